@@ -52,7 +52,7 @@ func (c backupCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	var b strings.Builder
-	if r.Voting {
+	if r.VoteWasOpen {
 		b.WriteString("A secret vote is open: its ballots are not in this backup. Make another one after the vote.\n")
 	}
 	if r.BallotsDamaged {
@@ -65,7 +65,7 @@ func (c backupCommand) Run(ctx context.Context, out io.Writer) error {
 		fmt.Fprintf(&b, "A document is damaged on this disk and is not in this backup: %s. Upload it again.\n", hash)
 	}
 	fmt.Fprintf(&b, "%s: %d documents, %d MB, encrypted and verified\n", c.File, r.Documents, r.Written>>20)
-	if backup.Unconfirmed(c.Data) {
+	if backup.IsKeyUnconfirmed(c.Data) {
 		b.WriteString(sheetReminder)
 	}
 	_, err = io.WriteString(out, b.String())

@@ -84,8 +84,8 @@ func (p *printer) line(format string, args ...any) {
 
 func (p *printer) chain(name string, c codec.ChainReport) {
 	if b := c.Broken; b != nil {
-		p.line("%s: line %d was modified, or an earlier line is missing: %s, %s\n", name, b.Line, b.What, b.At.Format("2006-01-02 15:04:05 MST"))
-		if c.LegacyEntries == b.Line {
+		p.line("%s: line %d was modified, or an earlier line is missing: %s, %s\n", name, b.Index, b.Description, b.At.Format("2006-01-02 15:04:05 MST"))
+		if c.LegacyEntries == b.Index {
 			p.line("          an earlier version wrote the lines up to this one, and one of them has changed since the upgrade\n")
 		}
 		return
@@ -119,7 +119,7 @@ func (p *printer) audit(r verifylog.Report) {
 
 func (p *printer) seen(head string, found codec.ChainReports) {
 	for name, c := range map[string]codec.ChainReport{"meetings": found.Events, "sign-ins": found.SignIns} {
-		if n, ok := c.Seen[head]; ok {
+		if n, ok := c.FoundHeads[head]; ok {
 			p.line("%s: the log of the %s still begins with the %d lines that this head covers\n", head, name, n)
 			return
 		}

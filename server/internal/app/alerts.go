@@ -22,7 +22,7 @@ func (f *DataDir) alerts(backups *backup.Scheduler, now time.Time) *protocol.Mai
 			out.Backup, out.LastBackup = string(problem), last
 		}
 	}
-	out.RecoverySheet = backup.Unconfirmed(f.Path)
+	out.RecoverySheet = backup.IsKeyUnconfirmed(f.Path)
 	if out.Backup == "" && !out.RecoverySheet && len(out.Damaged) == 0 && !out.Ballots {
 		return nil
 	}
@@ -40,7 +40,7 @@ func (f *DataDir) setUpMaintenance(reg prometheus.Registerer, backups *backup.Sc
 		return
 	}
 	backups.Room, backups.Sittings = f.RoomID, f.Registry.Sittings
-	backups.Changed, backups.Damaged = f.Registry.NotifyListChanged, f.Documents.Reverify
+	backups.OnChange, backups.OnDamaged = f.Registry.NotifyListChanged, f.Documents.Reverify
 	gauge("phonghop_backup_last_timestamp_seconds", "Unix time of the last successful backup, or 0 if there is none.", func() float64 {
 		last, _ := backups.Status()
 		return float64(max(0, last.Unix()))

@@ -110,13 +110,13 @@ func (c *imageCache) path(key string) string {
 // get returns a cached image, or false if it is missing or corrupt.
 func (c *imageCache) get(key string) (Image, bool) {
 	c.mu.Lock()
-	at, ok := c.entries[key]
-	var note bool
+	element, ok := c.entries[key]
+	var touch bool
 	now := time.Now()
 	if ok {
-		c.lru.MoveToFront(at)
-		e := at.Value.(*cacheEntry)
-		if note = now.Sub(e.lastUsed) > touchInterval; note {
+		c.lru.MoveToFront(element)
+		e := element.Value.(*cacheEntry)
+		if touch = now.Sub(e.lastUsed) > touchInterval; touch {
 			e.lastUsed = now
 		}
 	}
@@ -126,12 +126,12 @@ func (c *imageCache) get(key string) (Image, bool) {
 	}
 	data, err := os.ReadFile(c.path(key))
 	if err == nil {
-		var p Image
-		if p, err = decodeCacheFile(key, data); err == nil {
-			if note {
+		var img Image
+		if img, err = decodeCacheFile(key, data); err == nil {
+			if touch {
 				_ = os.Chtimes(c.path(key), now, now) // affects only the LRU order after a restart
 			}
-			return p, true
+			return img, true
 		}
 	}
 	c.remove(key)
@@ -150,7 +150,7 @@ func (c *imageCache) has(key string) bool {
 const lowDiskEvictions = 4
 
 // put caches an image. If disk space is low, it evicts old images instead, because they can be rendered again.
-func (c *imageCache) put(key string, p Image) error {
+func (c *imageCache) put(key string, img Image) error {
 	if !c.hasFreeSpace() {
 		c.mu.Lock()
 		keys := c.evictOldest(lowDiskEvictions)
@@ -158,7 +158,7 @@ func (c *imageCache) put(key string, p Image) error {
 		c.deleteFiles(keys)
 		return nil
 	}
-	data := encodeCacheFile(key, p)
+	data := encodeCacheFile(key, img)
 	path := c.path(key)
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return err
@@ -167,14 +167,14 @@ func (c *imageCache) put(key string, p Image) error {
 		return err
 	}
 	c.mu.Lock()
-	if at, ok := c.entries[key]; ok {
-		c.unindex(at)
+	if element, ok := c.entries[key]; ok {
+		c.unindex(element)
 	}
 	c.entries[key] = c.lru.PushFront(&cacheEntry{key: key, bytes: int64(len(data)), lastUsed: time.Now()})
 	c.bytes += int64(len(data))
-	drop := c.evictOverLimit()
+	evicted := c.evictOverLimit()
 	c.mu.Unlock()
-	c.deleteFiles(drop)
+	c.deleteFiles(evicted)
 	return nil
 }
 
@@ -201,9 +201,9 @@ func writeFileAtomic(path string, data []byte) (err error) {
 }
 
 // unindex removes an entry from the index. The caller must hold c.mu.
-func (c *imageCache) unindex(at *list.Element) {
-	e := at.Value.(*cacheEntry)
-	c.lru.Remove(at)
+func (c *imageCache) unindex(element *list.Element) {
+	e := element.Value.(*cacheEntry)
+	c.lru.Remove(element)
 	delete(c.entries, e.key)
 	c.bytes -= e.bytes
 }
@@ -239,8 +239,8 @@ func (c *imageCache) deleteFiles(keys []string) {
 
 func (c *imageCache) remove(key string) {
 	c.mu.Lock()
-	if at, ok := c.entries[key]; ok {
-		c.unindex(at)
+	if element, ok := c.entries[key]; ok {
+		c.unindex(element)
 	}
 	c.mu.Unlock()
 	c.deleteFiles([]string{key})
@@ -250,10 +250,10 @@ func (c *imageCache) remove(key string) {
 func (c *imageCache) removeDocument(hash string) {
 	c.mu.Lock()
 	var keys []string
-	for key, at := range c.entries {
+	for key, element := range c.entries {
 		if strings.HasPrefix(key, hash+"/") {
 			keys = append(keys, key)
-			c.unindex(at)
+			c.unindex(element)
 		}
 	}
 	c.mu.Unlock()
@@ -272,17 +272,17 @@ func checksum(key string, data []byte) uint32 {
 	return crc32.Update(crc32.Checksum([]byte(key), castagnoli), castagnoli, data)
 }
 
-func encodeCacheFile(key string, p Image) []byte {
+func encodeCacheFile(key string, img Image) []byte {
 	kind := uint32(1)
-	if p.ContentType == "image/jpeg" {
+	if img.ContentType == "image/jpeg" {
 		kind = 2
 	}
-	out := make([]byte, cacheHeaderSize, cacheHeaderSize+len(p.Data))
+	out := make([]byte, cacheHeaderSize, cacheHeaderSize+len(img.Data))
 	copy(out, "php1")
 	binary.BigEndian.PutUint32(out[8:], kind)
-	binary.BigEndian.PutUint32(out[12:], uint32(p.Width))
-	binary.BigEndian.PutUint32(out[16:], uint32(p.Height))
-	out = append(out, p.Data...)
+	binary.BigEndian.PutUint32(out[12:], uint32(img.Width))
+	binary.BigEndian.PutUint32(out[16:], uint32(img.Height))
+	out = append(out, img.Data...)
 	binary.BigEndian.PutUint32(out[4:], checksum(key, out[8:]))
 	return out
 }
@@ -292,12 +292,12 @@ func decodeCacheFile(key string, data []byte) (Image, error) {
 		binary.BigEndian.Uint32(data[4:]) != checksum(key, data[8:]) {
 		return Image{}, errors.New("corrupt image cache file")
 	}
-	p := Image{
+	img := Image{
 		ContentType: "image/png", Data: data[cacheHeaderSize:],
 		Width: int(binary.BigEndian.Uint32(data[12:])), Height: int(binary.BigEndian.Uint32(data[16:])),
 	}
 	if binary.BigEndian.Uint32(data[8:]) == 2 {
-		p.ContentType = "image/jpeg"
+		img.ContentType = "image/jpeg"
 	}
-	return p, nil
+	return img, nil
 }

@@ -63,7 +63,7 @@ func TestCacheShrinksWhenDiskIsLow(t *testing.T) {
 		t.Fatal(err)
 	}
 	if _, ok := c.get(testKey(1)); !ok {
-		t.Error("with room again, nothing is kept")
+		t.Error("nothing is cached after disk space was freed")
 	}
 }
 
@@ -79,12 +79,12 @@ func TestCacheEvictsLeastRecentlyUsed(t *testing.T) {
 			t.Fatal(err)
 		}
 		if _, ok := c.get(testKey(0)); !ok { // used all the time
-			t.Fatalf("the first is gone after %d", i)
+			t.Fatalf("the most used image was evicted after %d puts", i)
 		}
 	}
 	for i := range 15 {
 		if _, ok := c.get(testKey(i)); ok != (i == 0 || i >= 6) {
-			t.Errorf("%d is there: %v", i, ok)
+			t.Errorf("image %d cached = %v", i, ok)
 		}
 	}
 	if bytes, files := diskBytes(t, dir); files != 10 || bytes != c.bytes {
@@ -99,12 +99,12 @@ func TestCacheSurvivesARestart(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	long := time.Now().Add(-48 * time.Hour)
+	old := time.Now().Add(-48 * time.Hour)
 	for i := range 10 {
 		if err := c.put(testKey(i), testImage(1000)); err != nil {
 			t.Fatal(err)
 		}
-		at := long.Add(time.Duration(i) * time.Minute)
+		at := old.Add(time.Duration(i) * time.Minute)
 		if err := os.Chtimes(c.path(testKey(i)), at, at); err != nil {
 			t.Fatal(err)
 		}
@@ -113,7 +113,7 @@ func TestCacheSurvivesARestart(t *testing.T) {
 		t.Fatal(err)
 	}
 	if got, ok := c.get(testKey(0)); !ok || got.ContentType != "image/jpeg" || got.Width != 3 || got.Height != 4 || len(got.Data) != 1000 {
-		t.Fatalf("got %+v, %v", got, ok)
+		t.Fatalf("get() = %+v, %v", got, ok)
 	}
 	if err := os.WriteFile(filepath.Join(filepath.Dir(c.path(testKey(1))), "1"+tempSuffix), []byte("half"), 0o600); err != nil {
 		t.Fatal(err)
@@ -123,7 +123,7 @@ func TestCacheSurvivesARestart(t *testing.T) {
 	}
 	for i := range 10 {
 		if ok := c.has(testKey(i)); ok != (i == 0 || i >= 8) {
-			t.Errorf("%d is there: %v", i, ok)
+			t.Errorf("image %d cached = %v", i, ok)
 		}
 	}
 	if _, files := diskBytes(t, dir); files != 3 {
@@ -152,10 +152,10 @@ func TestCacheDetectsCorruption(t *testing.T) {
 				t.Fatal(err)
 			}
 			if _, ok := c.get(testKey(1)); ok {
-				t.Error("shown all the same")
+				t.Error("get returned a corrupt image")
 			}
 			if c.has(testKey(1)) || c.bytes != 0 {
-				t.Error("still counted")
+				t.Error("the corrupt image is still in the index")
 			}
 		})
 	}

@@ -34,7 +34,7 @@ type job struct {
 	waiters    int
 	run        func(context.Context) (any, error)
 	done       chan struct{} // closed when value and err are set
-	value      any
+	result     any
 	err        error
 }
 
@@ -51,21 +51,21 @@ func newJobQueue(workers int) *jobQueue {
 // runJob queues run, or joins the job with the same key, and returns the result. If ctx is done first, a job that has
 // started keeps running.
 func runJob[T any](ctx context.Context, q *jobQueue, key string, background bool, run func(context.Context) (T, error)) (T, error) {
-	var none T
+	var zero T
 	j, err := q.join(key, background, func(ctx context.Context) (any, error) { return run(ctx) })
 	if err != nil {
-		return none, err
+		return zero, err
 	}
 	select {
 	case <-j.done:
 	case <-ctx.Done():
 		q.leave(j)
-		return none, context.Cause(ctx)
+		return zero, context.Cause(ctx)
 	}
 	if j.err != nil {
-		return none, j.err
+		return zero, j.err
 	}
-	return j.value.(T), nil
+	return j.result.(T), nil
 }
 
 func (q *jobQueue) join(key string, background bool, run func(context.Context) (any, error)) (*job, error) {
@@ -113,8 +113,8 @@ func (q *jobQueue) push(j *job) {
 }
 
 func (q *jobQueue) remove(j *job) {
-	of := &q.queue[j.queueIndex()]
-	*of = slices.DeleteFunc(*of, func(o *job) bool { return o == j })
+	queue := &q.queue[j.queueIndex()]
+	*queue = slices.DeleteFunc(*queue, func(o *job) bool { return o == j })
 }
 
 func (q *jobQueue) work() {
@@ -166,7 +166,7 @@ func (q *jobQueue) finish(j *job, value any, err error) {
 			err = ErrClosed
 		}
 	}
-	j.value, j.err = value, err
+	j.result, j.err = value, err
 	close(j.done)
 }
 

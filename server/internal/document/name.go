@@ -20,9 +20,9 @@ const (
 // as "12/TTr" contain them. Truncation keeps the extension.
 func CleanName(name string) string {
 	// Limit the input before normalizing it; keep the end, which has the extension.
-	const most = 4 * utf8.UTFMax * maxNameRunes
-	if len(name) > most {
-		name = name[:most/2] + name[len(name)-most/2:]
+	const maxBytes = 4 * utf8.UTFMax * maxNameRunes
+	if len(name) > maxBytes {
+		name = name[:maxBytes/2] + name[len(name)-maxBytes/2:]
 	}
 	name = norm.NFC.String(strings.ToValidUTF8(name, ""))
 	name = strings.Map(func(r rune) rune {
@@ -40,10 +40,10 @@ func CleanName(name string) string {
 	if name == "" || strings.EqualFold(name, "pdf") {
 		return defaultName
 	}
-	return norm.NFC.String(shorten(name))
+	return norm.NFC.String(truncateName(name))
 }
 
-func shorten(name string) string {
+func truncateName(name string) string {
 	runes := []rune(name)
 	if len(runes) <= maxNameRunes {
 		return name

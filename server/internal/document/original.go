@@ -29,27 +29,27 @@ func (s *Service) convertUpload(ctx context.Context, name string, file blob.Info
 
 // findOrConvert returns the PDF of an earlier conversion of the file with that hash, or converts it.
 func (s *Service) findOrConvert(ctx context.Context, hash string) (Record, error) {
-	from, err := s.blobPath(hash)
+	path, err := s.blobPath(hash)
 	if err != nil {
 		return Record{}, err
 	}
-	if made, err := s.config.Store.ConvertedFrom(ctx, hash); err == nil {
-		if _, err := s.blobPath(made); err == nil {
-			return s.record(ctx, made)
+	if pdfHash, err := s.config.Store.ConvertedFrom(ctx, hash); err == nil {
+		if _, err := s.blobPath(pdfHash); err == nil {
+			return s.record(ctx, pdfHash)
 		}
 	} else if !errors.Is(err, ErrNotFound) {
 		return Record{}, err
 	}
 	var record Record
-	err = s.config.Converter.Convert(ctx, from, func(pdf string, replaced []string) (err error) {
-		record, err = s.storeConverted(ctx, pdf, replaced)
+	err = s.config.Converter.Convert(ctx, path, func(pdf string, replacedFonts []string) (err error) {
+		record, err = s.storeConverted(ctx, pdf, replacedFonts)
 		return err
 	})
 	return record, err
 }
 
 // storeConverted stores and inspects a PDF produced by the Converter.
-func (s *Service) storeConverted(ctx context.Context, pdf string, replaced []string) (Record, error) {
+func (s *Service) storeConverted(ctx context.Context, pdf string, replacedFonts []string) (Record, error) {
 	f, err := os.Open(pdf) //nolint:gosec // path from the converter
 	if err != nil {
 		return Record{}, err
@@ -59,7 +59,7 @@ func (s *Service) storeConverted(ctx context.Context, pdf string, replaced []str
 	if err != nil {
 		return Record{}, s.mapBlobError(err)
 	}
-	return s.keepIfValid(ctx, info, func() (Record, error) { return s.inspectOnce(ctx, info, replaced) })
+	return s.keepIfValid(ctx, info, func() (Record, error) { return s.inspectOnce(ctx, info, replacedFonts) })
 }
 
 // OpenOriginal opens the file that a document was converted from and returns its name. It returns a *Refusal with

@@ -21,8 +21,8 @@ type fakeConverter struct {
 	runs atomic.Int32
 }
 
-func (w *fakeConverter) Convert(_ context.Context, file string, take func(string, []string) error) error {
-	w.runs.Add(1)
+func (converter *fakeConverter) Convert(_ context.Context, file string, use func(string, []string) error) error {
+	converter.runs.Add(1)
 	data, err := os.ReadFile(file)
 	if err != nil {
 		return err
@@ -31,29 +31,29 @@ func (w *fakeConverter) Convert(_ context.Context, file string, take func(string
 	if !ok {
 		return Refuse(CodeNotPDF, "neither")
 	}
-	pdf := filepath.Join(w.dir, "made.pdf")
+	pdf := filepath.Join(converter.dir, "made.pdf")
 	if err := os.WriteFile(pdf, pages, 0o600); err != nil {
 		return err
 	}
-	return take(pdf, []string{"Tahoma"})
+	return use(pdf, []string{"Tahoma"})
 }
 
 func TestOriginalIsStoredWithConvertedPDF(t *testing.T) {
 	t.Parallel()
-	w := &fakeConverter{dir: t.TempDir()}
-	s := newService(t, func(c *Config) { c.Converter = w })
-	const came = "office 3 pages"
-	var wait sync.WaitGroup
+	converter := &fakeConverter{dir: t.TempDir()}
+	s := newService(t, func(c *Config) { c.Converter = converter })
+	const original = "office 3 pages"
+	var wg sync.WaitGroup
 	for range 5 { // concurrent uploads of the same file
-		wait.Go(func() {
-			d, err := s.Upload(t.Context(), "Tờ trình.docx", strings.NewReader(came))
+		wg.Go(func() {
+			d, err := s.Upload(t.Context(), "Tờ trình.docx", strings.NewReader(original))
 			if err != nil || d.Hash != hashOf("3 pages") || d.Bytes != 7 || d.Info.Pages() != 3 || d.Name != "Tờ trình.docx" || !slices.Equal(d.Info.ReplacedFonts, []string{"Tahoma"}) {
-				t.Errorf("%+v, %v", d, err)
+				t.Errorf("Upload() = %+v, %v", d, err)
 			}
 		})
 	}
-	wait.Wait()
-	if n := w.runs.Load(); n != 1 {
+	wg.Wait()
+	if n := converter.runs.Load(); n != 1 {
 		t.Errorf("converted %d times", n)
 	}
 	f, name, err := s.OpenOriginal(t.Context(), hashOf("3 pages"))
@@ -61,7 +61,7 @@ func TestOriginalIsStoredWithConvertedPDF(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer f.Close()
-	if data, err := io.ReadAll(f); err != nil || string(data) != came || name != "Tờ trình.docx" {
+	if data, err := io.ReadAll(f); err != nil || string(data) != original || name != "Tờ trình.docx" {
 		t.Errorf("the original %q is %q, %v", name, data, err)
 	}
 
@@ -76,13 +76,13 @@ func TestOriginalIsStoredWithConvertedPDF(t *testing.T) {
 		}
 	}
 	if _, _, err := s.OpenOriginal(t.Context(), hashOf("none")); !errors.Is(err, &Refusal{Code: CodeNotFound}) {
-		t.Errorf("the original of nothing: %v", err)
+		t.Errorf("OpenOriginal of an unknown document: %v", err)
 	}
 	if err := s.Delete(t.Context(), hashOf("3 pages")); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := s.config.Blobs.Path(hashOf(came)); err == nil {
-		t.Error("the original stays without its document")
+	if _, err := s.config.Blobs.Path(hashOf(original)); err == nil {
+		t.Error("the original remains after its document was deleted")
 	}
 }
 

@@ -20,9 +20,9 @@ func TestEachImageIsRenderedOnce(t *testing.T) {
 	t.Parallel()
 	s := newService(t, nil)
 	doc := s.upload(t, "5 pages")
-	var wait sync.WaitGroup
+	var wg sync.WaitGroup
 	for i := range 100 {
-		wait.Go(func() {
+		wg.Go(func() {
 			got, err := s.Page(t.Context(), doc.Hash, i%5+1, 800)
 			if err != nil {
 				t.Error(err)
@@ -34,7 +34,7 @@ func TestEachImageIsRenderedOnce(t *testing.T) {
 			}
 		})
 	}
-	wait.Wait()
+	wg.Wait()
 	for page := 1; page <= 5; page++ {
 		if n := s.fake.callCount(fmt.Sprintf("draw %d 800 {0 0 0 0}", page)); n != 1 {
 			t.Errorf("page %d was drawn %d times", page, n)
@@ -42,18 +42,18 @@ func TestEachImageIsRenderedOnce(t *testing.T) {
 	}
 }
 
-func TestETags(t *testing.T) {
+func TestPageETagsAndContentTypes(t *testing.T) {
 	t.Parallel()
 	s := newService(t, nil)
 	doc := s.upload(t, "2 pages")
-	show := func(page int) RenderedImage {
+	render := func(page int) RenderedImage {
 		d, err := s.Page(t.Context(), doc.Hash, page, 200)
 		if err != nil {
 			t.Fatal(err)
 		}
 		return d
 	}
-	a, again, b := show(1), show(1), show(2)
+	a, again, b := render(1), render(1), render(2)
 	if a.ETag != again.ETag || a.ETag == b.ETag || !strings.HasPrefix(a.ETag, `"`) {
 		t.Errorf("etags %s %s %s", a.ETag, again.ETag, b.ETag)
 	}
@@ -92,31 +92,31 @@ func TestTilesCoverThePage(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		size := Size{W: rapid.Float32Range(MinSidePoints, MaxSidePoints).Draw(t, "w"), H: rapid.Float32Range(MinSidePoints, MaxSidePoints).Draw(t, "h")}
-		v := imageRequest{width: rapid.SampledFrom(TileWidths).Draw(t, "width"), tile: true}
-		if finest := protocol.MaxTileWidth(float64(size.W), float64(size.H)); v.width > finest {
-			if _, err := v.tileRect(size); !errors.Is(err, &Refusal{Code: CodeBadRequest}) {
-				t.Fatalf("%d of a page of %v: %v", v.width, size, err)
+		req := imageRequest{width: rapid.SampledFrom(TileWidths).Draw(t, "width"), tile: true}
+		if maxWidth := protocol.MaxTileWidth(float64(size.W), float64(size.H)); req.width > maxWidth {
+			if _, err := req.tileRect(size); !errors.Is(err, &Refusal{Code: CodeBadRequest}) {
+				t.Fatalf("%d of a page of %v: %v", req.width, size, err)
 			}
-			v.width = finest
+			req.width = maxWidth
 		}
-		w, h := Grid(size, v.width)
+		w, h := Grid(size, req.width)
 		last := Rect{}
-		for v.x = 0; ; v.x++ {
-			part, err := v.tileRect(size)
+		for req.x = 0; ; req.x++ {
+			rect, err := req.tileRect(size)
 			if err != nil {
 				break
 			}
-			if part.Empty() || part.X != last.X+last.W || part.X+part.W > w || part.H > h {
-				t.Fatalf("tile %d is %+v of %dx%d", v.x, part, w, h)
+			if rect.Empty() || rect.X != last.X+last.W || rect.X+rect.W > w || rect.H > h {
+				t.Fatalf("tile %d is %+v of %dx%d", req.x, rect, w, h)
 			}
-			last = part
+			last = rect
 		}
 		if last.X+last.W != w {
 			t.Fatalf("the last column ends at %d of %d", last.X+last.W, w)
 		}
-		v.x, v.y = 0, (h-1)/TileSize
-		if part, err := v.tileRect(size); err != nil || part.Y+part.H != h {
-			t.Fatalf("the last row is %+v of %d, %v", part, h, err)
+		req.x, req.y = 0, (h-1)/TileSize
+		if rect, err := req.tileRect(size); err != nil || rect.Y+rect.H != h {
+			t.Fatalf("the last row is %+v of %d, %v", rect, h, err)
 		}
 	})
 }
@@ -127,9 +127,9 @@ func TestForegroundJobsRunFirst(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		q := newJobQueue(1)
 		var order []string
-		var wait sync.WaitGroup
-		ask := func(key string, background bool) {
-			wait.Go(func() {
+		var wg sync.WaitGroup
+		submit := func(key string, background bool) {
+			wg.Go(func() {
 				_, err := runJob(t.Context(), q, key, background, func(context.Context) (string, error) {
 					time.Sleep(time.Second)
 					order = append(order, key)
@@ -141,13 +141,13 @@ func TestForegroundJobsRunFirst(t *testing.T) {
 			})
 			synctest.Wait()
 		}
-		ask("running", true)
-		ask("background", true)
-		ask("promoted", true)
-		ask("urgent", false)
-		ask("promoted", false)
-		ask("promoted", true)
-		wait.Wait()
+		submit("running", true)
+		submit("background", true)
+		submit("promoted", true)
+		submit("urgent", false)
+		submit("promoted", false)
+		submit("promoted", true)
+		wg.Wait()
 		if got := strings.Join(order, " "); got != "running urgent promoted background" {
 			t.Errorf("order: %s", got)
 		}
@@ -160,16 +160,16 @@ func TestBackgroundJobsLeaveOneWorkerFree(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		q := newJobQueue(3)
 		running := map[bool]int{}
-		most := map[bool]int{}
+		maxRunning := map[bool]int{}
 		var mu sync.Mutex
-		var wait sync.WaitGroup
+		var wg sync.WaitGroup
 		for i := range 20 {
 			background := i%2 == 0
-			wait.Go(func() {
+			wg.Go(func() {
 				_, err := runJob(t.Context(), q, fmt.Sprint(i), background, func(context.Context) (int, error) {
 					mu.Lock()
 					running[background]++
-					most[background] = max(most[background], running[background])
+					maxRunning[background] = max(maxRunning[background], running[background])
 					mu.Unlock()
 					time.Sleep(time.Second)
 					mu.Lock()
@@ -182,21 +182,21 @@ func TestBackgroundJobsLeaveOneWorkerFree(t *testing.T) {
 				}
 			})
 		}
-		wait.Wait()
-		if most[true] > 2 || most[false] > 3 || most[false] < 2 {
-			t.Errorf("at a time: %v", most)
+		wg.Wait()
+		if maxRunning[true] > 2 || maxRunning[false] > 3 || maxRunning[false] < 2 {
+			t.Errorf("maximum concurrent jobs, by background flag = %v", maxRunning)
 		}
 		q.close()
 	})
 }
 
 // A queued job without waiters never starts. A running job finishes for the remaining waiters.
-func TestAbandonedWork(t *testing.T) {
+func TestJobWithoutWaitersIsDropped(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		q := newJobQueue(1)
 		var ran []string
-		ask := func(ctx context.Context, key string) chan error {
+		submit := func(ctx context.Context, key string) chan error {
 			done := make(chan error, 1)
 			go func() {
 				_, err := runJob(ctx, q, key, false, func(context.Context) (int, error) {
@@ -210,8 +210,8 @@ func TestAbandonedWork(t *testing.T) {
 			return done
 		}
 		ctx, cancel := context.WithCancel(t.Context())
-		first, second := ask(ctx, "first"), ask(t.Context(), "first")
-		queued := ask(ctx, "queued")
+		first, second := submit(ctx, "first"), submit(t.Context(), "first")
+		queued := submit(ctx, "queued")
 		cancel()
 		if err := <-first; !errors.Is(err, context.Canceled) {
 			t.Errorf("first: %v", err)
@@ -261,9 +261,9 @@ func TestTextIsReturnedWhenSaveFails(t *testing.T) {
 	}
 	text, err := s.Text(t.Context(), d.Hash, 2)
 	if err != nil || text.String() != "page-2\n" {
-		t.Errorf("%q, %v", text.String(), err)
+		t.Errorf("text.String() = %q, err = %v", text.String(), err)
 	}
 	if _, err := s.text(t.Context(), d.Hash, 1, true); err == nil {
-		t.Error("work ahead takes it for kept")
+		t.Error("background extraction ignored the save error")
 	}
 }

@@ -34,7 +34,7 @@ type prefetchTask struct {
 	hash     string
 	stage    stage
 	page     int // next page to process
-	failures int // consecutive
+	failures int // number of failures in a row
 }
 
 // prefetcher renders pages at WidthSmall and extracts their text in the background, one page at a time.
@@ -51,54 +51,54 @@ type prefetcher struct {
 }
 
 func newPrefetcher(s *Service) *prefetcher {
-	a := &prefetcher{service: s, added: make(chan struct{}, 1), idle: make(chan struct{})}
-	a.ctx, a.stop = context.WithCancel(context.Background())
-	a.wg.Go(a.run)
-	return a
+	p := &prefetcher{service: s, added: make(chan struct{}, 1), idle: make(chan struct{})}
+	p.ctx, p.stop = context.WithCancel(context.Background())
+	p.wg.Go(p.run)
+	return p
 }
 
 // add queues a document unless it is already queued.
-func (a *prefetcher) add(hash string) { a.push(&prefetchTask{hash: hash, page: 1}) }
+func (p *prefetcher) add(hash string) { p.push(&prefetchTask{hash: hash, page: 1}) }
 
-func (a *prefetcher) push(t *prefetchTask) {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	if slices.ContainsFunc(a.tasks, func(o *prefetchTask) bool { return o.hash == t.hash }) {
+func (p *prefetcher) push(t *prefetchTask) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if slices.ContainsFunc(p.tasks, func(o *prefetchTask) bool { return o.hash == t.hash }) {
 		return
 	}
-	a.tasks = append(a.tasks, t)
+	p.tasks = append(p.tasks, t)
 	select {
-	case <-a.idle:
-		a.idle = make(chan struct{})
+	case <-p.idle:
+		p.idle = make(chan struct{})
 	default:
 	}
 	select {
-	case a.added <- struct{}{}:
+	case p.added <- struct{}{}:
 	default:
 	}
 }
 
-func (a *prefetcher) remove(hash string) {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	a.tasks = slices.DeleteFunc(a.tasks, func(t *prefetchTask) bool { return t.hash == hash })
+func (p *prefetcher) remove(hash string) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.tasks = slices.DeleteFunc(p.tasks, func(t *prefetchTask) bool { return t.hash == hash })
 }
 
 // next returns the task with the earliest stage, or nil.
-func (a *prefetcher) next() *prefetchTask {
-	a.mu.Lock()
-	defer a.mu.Unlock()
+func (p *prefetcher) next() *prefetchTask {
+	p.mu.Lock()
+	defer p.mu.Unlock()
 	var best *prefetchTask
-	for _, t := range a.tasks {
+	for _, t := range p.tasks {
 		if best == nil || t.stage < best.stage {
 			best = t
 		}
 	}
 	if best == nil {
 		select {
-		case <-a.idle:
+		case <-p.idle:
 		default:
-			close(a.idle)
+			close(p.idle)
 		}
 	}
 	return best
@@ -120,91 +120,91 @@ func (s *Service) WaitIdle(ctx context.Context) error {
 	}
 }
 
-func (a *prefetcher) run() {
-	a.resume()
-	for a.ctx.Err() == nil {
-		t := a.next()
+func (p *prefetcher) run() {
+	p.resume()
+	for p.ctx.Err() == nil {
+		t := p.next()
 		if t == nil {
 			select {
-			case <-a.added:
-			case <-a.ctx.Done():
+			case <-p.added:
+			case <-p.ctx.Done():
 			}
 			continue
 		}
-		a.step(t)
+		p.step(t)
 	}
 }
 
 // resume queues the text extraction that an earlier run did not finish, then the text stored by older renderer
 // versions.
-func (a *prefetcher) resume() {
-	unread, err := a.service.config.Store.ListPendingText(a.ctx)
-	if err != nil && a.ctx.Err() == nil {
-		a.service.config.Log.Error("cannot list documents with pending text extraction", "error", err)
+func (p *prefetcher) resume() {
+	pending, err := p.service.config.Store.ListPendingText(p.ctx)
+	if err != nil && p.ctx.Err() == nil {
+		p.service.config.Log.Error("cannot list documents with pending text extraction", "error", err)
 	}
-	for _, u := range unread {
-		a.push(&prefetchTask{hash: u.Hash, stage: stageText, page: u.NextPage})
+	for _, u := range pending {
+		p.push(&prefetchTask{hash: u.Hash, stage: stageText, page: u.NextPage})
 	}
-	outdated, err := a.service.config.Store.ListOutdatedText(a.ctx, RendererVersion)
-	if err != nil && a.ctx.Err() == nil {
-		a.service.config.Log.Error("cannot list documents with outdated text", "error", err)
+	outdated, err := p.service.config.Store.ListOutdatedText(p.ctx, RendererVersion)
+	if err != nil && p.ctx.Err() == nil {
+		p.service.config.Log.Error("cannot list documents with outdated text", "error", err)
 	}
 	for _, u := range outdated {
-		a.push(&prefetchTask{hash: u.Hash, stage: stageReextract, page: u.NextPage})
+		p.push(&prefetchTask{hash: u.Hash, stage: stageReextract, page: u.NextPage})
 	}
 }
 
 // step processes one page and handles errors.
-func (a *prefetcher) step(t *prefetchTask) {
-	err := a.processNextPage(t)
+func (p *prefetcher) step(t *prefetchTask) {
+	err := p.processNextPage(t)
 	var refusal *Refusal
 	switch {
 	case err == nil:
 		t.failures = 0
-	case a.ctx.Err() != nil || errors.Is(err, ErrClosed):
-		a.stop()
+	case p.ctx.Err() != nil || errors.Is(err, ErrClosed):
+		p.stop()
 	case errors.Is(err, &Refusal{Code: CodeNotFound}):
-		a.remove(t.hash) // the document was deleted
+		p.remove(t.hash) // the document was deleted
 	case errors.As(err, &refusal): // skip; a client that requests the page gets the same error
 		t.page++
 	default:
 		t.failures++
-		a.service.config.Log.Warn("background document processing failed", "stage", int(t.stage), "page", t.page, "try", t.failures, "error", err)
+		p.service.config.Log.Warn("background document processing failed", "stage", int(t.stage), "page", t.page, "try", t.failures, "error", err)
 		if t.failures == maxAttempts {
-			a.remove(t.hash)
+			p.remove(t.hash)
 			return
 		}
-		a.sleep(retryDelay)
+		p.sleep(retryDelay)
 	}
 }
 
-func (a *prefetcher) sleep(d time.Duration) {
+func (p *prefetcher) sleep(d time.Duration) {
 	select {
 	case <-time.After(d):
-	case <-a.ctx.Done():
+	case <-p.ctx.Done():
 	}
 }
 
 // processNextPage processes the task's next page, or starts its next stage.
-func (a *prefetcher) processNextPage(t *prefetchTask) error {
-	s := a.service
-	record, err := s.record(a.ctx, t.hash)
+func (p *prefetcher) processNextPage(t *prefetchTask) error {
+	s := p.service
+	record, err := s.record(p.ctx, t.hash)
 	if err != nil {
 		return err
 	}
 	pages := record.Info.Pages()
-	drawn := min(pages, s.config.PrerenderPages)
+	prerendered := min(pages, s.config.PrerenderPages)
 	switch {
-	case t.stage == stageFirstPages && t.page <= min(firstPageCount, drawn), t.stage == stageOtherPages && t.page <= drawn:
-		err = a.render(imageRequest{hash: t.hash, page: t.page, width: WidthSmall})
+	case t.stage == stageFirstPages && t.page <= min(firstPageCount, prerendered), t.stage == stageOtherPages && t.page <= prerendered:
+		err = p.render(imageRequest{hash: t.hash, page: t.page, width: WidthSmall})
 	case t.stage == stageText && t.page <= pages:
-		_, err = s.text(a.ctx, t.hash, t.page, true)
+		_, err = s.text(p.ctx, t.hash, t.page, true)
 	case t.stage == stageReextract && t.page <= pages:
-		if _, err = s.text(a.ctx, t.hash, t.page, true); err == nil {
-			a.sleep(reextractInterval)
+		if _, err = s.text(p.ctx, t.hash, t.page, true); err == nil {
+			p.sleep(reextractInterval)
 		}
 	default:
-		a.nextStage(t)
+		p.nextStage(t)
 		return nil
 	}
 	if err == nil {
@@ -213,20 +213,20 @@ func (a *prefetcher) processNextPage(t *prefetchTask) error {
 	return err
 }
 
-func (a *prefetcher) nextStage(t *prefetchTask) {
-	a.mu.Lock()
+func (p *prefetcher) nextStage(t *prefetchTask) {
+	p.mu.Lock()
 	t.stage++
 	t.page = 1
-	a.mu.Unlock()
+	p.mu.Unlock()
 	if t.stage >= stageDone {
-		a.remove(t.hash)
+		p.remove(t.hash)
 	}
 }
 
-func (a *prefetcher) render(v imageRequest) error {
-	if a.service.images.has(v.key()) {
+func (p *prefetcher) render(req imageRequest) error {
+	if p.service.images.has(req.key()) {
 		return nil
 	}
-	_, err := a.service.getOrRender(a.ctx, v, true)
+	_, err := p.service.getOrRender(p.ctx, req, true)
 	return err
 }

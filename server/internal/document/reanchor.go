@@ -47,10 +47,10 @@ func (c *pageMapCache) put(key [2]string, m reanchor.Map) {
 	c.byHashes[key] = m
 }
 
-// ReanchorMap maps positions in the document with hash old to positions in the document with hash now. It extracts
+// ReanchorMap maps positions in the document with oldHash to positions in the document with newHash. It extracts
 // missing text first. It returns a *Refusal if either document does not exist.
-func (s *Service) ReanchorMap(ctx context.Context, old, now string) (reanchor.Map, error) {
-	key := [2]string{old, now}
+func (s *Service) ReanchorMap(ctx context.Context, oldHash, newHash string) (reanchor.Map, error) {
+	key := [2]string{oldHash, newHash}
 	if m, ok := s.pageMaps.get(key); ok {
 		return m, nil
 	}
@@ -63,13 +63,13 @@ func (s *Service) ReanchorMap(ctx context.Context, old, now string) (reanchor.Ma
 	if m, ok := s.pageMaps.get(key); ok { // computed while this call waited
 		return m, nil
 	}
-	from, err := s.pageLayouts(ctx, old)
+	from, err := s.pageLayouts(ctx, oldHash)
 	if err != nil {
 		return reanchor.Map{}, err
 	}
 	m := reanchor.Identity(from)
-	if old != now {
-		to, err := s.pageLayouts(ctx, now)
+	if oldHash != newHash {
+		to, err := s.pageLayouts(ctx, newHash)
 		if err != nil {
 			return reanchor.Map{}, err
 		}
@@ -87,11 +87,11 @@ func (s *Service) pageLayouts(ctx context.Context, hash string) ([]reanchor.Page
 	}
 	out := make([]reanchor.Page, record.Info.Pages())
 	for i, size := range record.Info.Sizes {
-		read, err := s.text(ctx, hash, i+1, true)
+		pageText, err := s.text(ctx, hash, i+1, true)
 		if err != nil {
 			return nil, err
 		}
-		out[i] = reanchor.Page{Width: float64(size.W), Height: float64(size.H), Lines: anchorLines(read)}
+		out[i] = reanchor.Page{Width: float64(size.W), Height: float64(size.H), Lines: anchorLines(pageText)}
 		if len(out[i].Lines) == 0 {
 			if out[i].ImageHash, err = s.pageFingerprint(ctx, hash, i+1); err != nil {
 				return nil, err

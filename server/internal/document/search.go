@@ -8,9 +8,9 @@ import (
 
 // Coverage describes how much of a document is searchable.
 type Coverage struct {
-	Pages int // total
-	Read  int // pages whose text has been extracted
-	Blank int // extracted pages without text, such as scans
+	Pages     int // total
+	Extracted int // pages whose text has been extracted
+	Blank     int // extracted pages without text, such as scans
 }
 
 // Search calls found for each page that matches q, in the order of hashes and then of pages, until found returns

@@ -138,22 +138,22 @@ func (s *Service) mapBlobError(err error) error {
 	return err
 }
 
-// keepIfValid runs examine on a newly stored file and deletes the file if it fails.
-func (s *Service) keepIfValid(ctx context.Context, info blob.Info, examine func() (Record, error)) (Record, error) {
+// keepIfValid runs inspect on a newly stored file and deletes the file if it fails.
+func (s *Service) keepIfValid(ctx context.Context, info blob.Info, inspect func() (Record, error)) (Record, error) {
 	s.beginUpload(info.Hash)
-	record, err := examine()
-	if gone := s.endUpload(ctx, info.Hash, err != nil); gone != nil {
-		s.config.Log.Warn("cannot remove refused upload", "error", gone)
+	record, err := inspect()
+	if cleanup := s.endUpload(ctx, info.Hash, err != nil); cleanup != nil {
+		s.config.Log.Warn("cannot remove refused upload", "error", cleanup)
 	}
 	return record, err
 }
 
-func (s *Service) inspectOnce(ctx context.Context, info blob.Info, replaced []string) (Record, error) {
-	return runJob(ctx, s.jobs, info.Hash+"/inspect", false, func(ctx context.Context) (Record, error) { return s.inspectAndSave(ctx, info, replaced) })
+func (s *Service) inspectOnce(ctx context.Context, info blob.Info, replacedFonts []string) (Record, error) {
+	return runJob(ctx, s.jobs, info.Hash+"/inspect", false, func(ctx context.Context) (Record, error) { return s.inspectAndSave(ctx, info, replacedFonts) })
 }
 
 // inspectAndSave inspects a stored file and saves its record.
-func (s *Service) inspectAndSave(ctx context.Context, file blob.Info, replaced []string) (Record, error) {
+func (s *Service) inspectAndSave(ctx context.Context, file blob.Info, replacedFonts []string) (Record, error) {
 	if record, err := s.record(ctx, file.Hash); err == nil {
 		if s.clearDamaged(file.Hash) {
 			s.prefetcher.add(file.Hash) // redo work that failed while the file was damaged
@@ -176,7 +176,7 @@ func (s *Service) inspectAndSave(ctx context.Context, file blob.Info, replaced [
 	if info.Pages() > s.config.MaxPages {
 		return Record{}, Refuse(CodeTooManyPages, "%d pages; at most %d are allowed", info.Pages(), s.config.MaxPages)
 	}
-	info.ReplacedFonts = replaced
+	info.ReplacedFonts = replacedFonts
 	record := Record{Hash: file.Hash, Bytes: file.Bytes, Info: info}
 	if err := s.config.Store.PutDocument(ctx, record); err != nil {
 		return Record{}, fmt.Errorf("cannot save document: %w", err)
@@ -191,9 +191,9 @@ func (s *Service) beginUpload(hash string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for s.discarding[hash] != nil {
-		gone := s.discarding[hash]
+		cleanup := s.discarding[hash]
 		s.mu.Unlock()
-		<-gone
+		<-cleanup
 		s.mu.Lock()
 	}
 	s.activeUploads[hash]++
@@ -211,14 +211,14 @@ func (s *Service) endUpload(ctx context.Context, hash string, refused bool) erro
 		s.mu.Unlock()
 		return nil
 	}
-	gone := make(chan struct{})
-	s.discarding[hash] = gone
+	cleanup := make(chan struct{})
+	s.discarding[hash] = cleanup
 	s.mu.Unlock()
 	err := s.discard(ctx, hash)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	delete(s.discarding, hash)
-	close(gone)
+	close(cleanup)
 	return err
 }
 

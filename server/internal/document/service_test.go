@@ -31,7 +31,7 @@ func TestUpload(t *testing.T) {
 		t.Fatal(err)
 	}
 	if doc.Hash != hashOf(content) || doc.Bytes != int64(len(content)) || doc.Info.Pages() != 3 || doc.Name != "Tờ trình 12-TTr.pdf" {
-		t.Errorf("got %+v", doc)
+		t.Errorf("doc = %+v", doc)
 	}
 	f, err := s.Open(t.Context(), doc.Hash)
 	if err != nil {
@@ -49,15 +49,15 @@ func TestUpload(t *testing.T) {
 func TestUploadTwiceInspectsOnce(t *testing.T) {
 	t.Parallel()
 	s := newService(t, nil)
-	var wait sync.WaitGroup
+	var wg sync.WaitGroup
 	for range 10 {
-		wait.Go(func() {
+		wg.Go(func() {
 			if _, err := s.Upload(t.Context(), "a.pdf", strings.NewReader("2 pages")); err != nil {
 				t.Error(err)
 			}
 		})
 	}
-	wait.Wait()
+	wg.Wait()
 	if n := s.fake.callCount("inspect"); n != 1 {
 		t.Errorf("inspected %d times", n)
 	}
@@ -65,7 +65,7 @@ func TestUploadTwiceInspectsOnce(t *testing.T) {
 
 func TestUploadRefusals(t *testing.T) {
 	t.Parallel()
-	lost := errors.New("the line broke")
+	errLost := errors.New("connection lost")
 	for _, c := range []struct {
 		name    string
 		content io.Reader
@@ -76,7 +76,7 @@ func TestUploadRefusals(t *testing.T) {
 		{"no bytes", strings.NewReader(""), CodeEmpty, nil},
 		{"too many bytes", bytes.NewReader(make([]byte, 101)), CodeTooLarge, nil},
 		{"too many pages", strings.NewReader("11 pages"), CodeTooManyPages, nil},
-		{"cut", io.MultiReader(strings.NewReader("3 pages"), iotest.ErrReader(lost)), "", lost},
+		{"cut", io.MultiReader(strings.NewReader("3 pages"), iotest.ErrReader(errLost)), "", errLost},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
@@ -84,7 +84,7 @@ func TestUploadRefusals(t *testing.T) {
 			_, err := s.Upload(t.Context(), "a.pdf", c.content)
 			if c.err != nil {
 				if !errors.Is(err, c.err) {
-					t.Errorf("got %v", err)
+					t.Errorf("err = %v", err)
 				}
 			} else {
 				wantCode(t, err, c.code)
@@ -138,15 +138,15 @@ func TestDelete(t *testing.T) {
 	s.upload(t, "2 pages")
 }
 
-func TestTextInTheBackground(t *testing.T) {
+func TestTextIsExtractedInBackground(t *testing.T) {
 	t.Parallel()
 	s := newService(t, func(c *Config) { c.PrerenderPages = 5 })
 	doc := s.upload(t, "12 pages")
 	if err := s.WaitIdle(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if unread, err := s.store.ListPendingText(t.Context()); err != nil || len(unread) != 0 {
-		t.Errorf("unread: %v, %v", unread, err)
+	if pending, err := s.store.ListPendingText(t.Context()); err != nil || len(pending) != 0 {
+		t.Errorf("unread: %v, %v", pending, err)
 	}
 	for page := 1; page <= 12; page++ {
 		if _, err := s.Text(t.Context(), doc.Hash, page); err != nil {
@@ -173,7 +173,7 @@ func TestBackgroundSkipsBadPages(t *testing.T) {
 	}
 	text, err := s.Text(t.Context(), doc.Hash, 2)
 	if err != nil || !text.Truncated || len(text.Lines) != 0 {
-		t.Errorf("got %+v, %v", text, err)
+		t.Errorf("Text() = %+v, %v", text, err)
 	}
 	if s.fake.callCount("text 3") != 1 || s.fake.callCount("draw 3 800 {0 0 0 0}") != 1 {
 		t.Errorf("calls: %v", s.fake.callOrder())
@@ -201,11 +201,11 @@ func TestTextExtractionResumesAfterRestart(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	again := newService(t, func(c *Config) { c.Store, c.Blobs = store, s.blobs })
-	if err := again.WaitIdle(t.Context()); err != nil {
+	restarted := newService(t, func(c *Config) { c.Store, c.Blobs = store, s.blobs })
+	if err := restarted.WaitIdle(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if got := strings.Join(again.fake.callOrder(), ","); got != "text 3,text 4" {
+	if got := strings.Join(restarted.fake.callOrder(), ","); got != "text 3,text 4" {
 		t.Errorf("calls: %s", got)
 	}
 }
@@ -220,25 +220,25 @@ func TestOutdatedTextIsExtractedAgain(t *testing.T) {
 		t.Fatal(err)
 	}
 	previous := Text{Lines: []Line{{Words: []Word{{Text: "th"}, {Text: "nh"}}}}, RendererVersion: 1}
-	age := func(pages ...int) {
+	makeOutdated := func(pages ...int) {
 		for _, page := range pages {
 			if err := store.PutText(t.Context(), doc.Hash, page, previous); err != nil {
 				t.Fatal(err)
 			}
 		}
 	}
-	age(2, 3)
-	again := newService(t, func(c *Config) { c.Store, c.Blobs = store, s.blobs })
-	again.fake.fail["text 3"] = Refuse(CodeBroken, "")
-	if err := again.WaitIdle(t.Context()); err != nil {
+	makeOutdated(2, 3)
+	restarted := newService(t, func(c *Config) { c.Store, c.Blobs = store, s.blobs })
+	restarted.fake.fail["text 3"] = Refuse(CodeBroken, "")
+	if err := restarted.WaitIdle(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if got := strings.Join(again.fake.callOrder(), ","); got != "text 2,text 3" {
+	if got := strings.Join(restarted.fake.callOrder(), ","); got != "text 2,text 3" {
 		t.Errorf("calls: %s", got)
 	}
-	age(4)
+	makeOutdated(4)
 	for page, want := range map[int]bool{2: false, 3: true, 4: false} {
-		text, err := again.Text(t.Context(), doc.Hash, page)
+		text, err := restarted.Text(t.Context(), doc.Hash, page)
 		if err != nil || text.RendererVersion != RendererVersion || (text.String() == previous.String()) != want {
 			t.Errorf("page %d: %+v, %v", page, text, err)
 		}
@@ -267,7 +267,7 @@ func TestClose(t *testing.T) {
 	}
 	for range cap(errs) {
 		if err := <-errs; !errors.Is(err, ErrClosed) {
-			t.Errorf("got %v", err)
+			t.Errorf("err = %v, want ErrClosed", err)
 		}
 	}
 	if _, err := s.Upload(t.Context(), "a.pdf", strings.NewReader("2 pages")); !errors.Is(err, ErrClosed) {
@@ -311,7 +311,7 @@ func TestAcknowledgedUploadKeepsItsFile(t *testing.T) {
 			synctest.Wait() // let the second upload run until it blocks
 		}
 		if _, err := s.Upload(t.Context(), "a.pdf", strings.NewReader("2 pages")); err == nil {
-			t.Fatal("the first was taken")
+			t.Fatal("the first upload succeeded, want an error")
 		}
 		hash := hashOf("2 pages")
 		if err := <-second; err == nil {
@@ -321,9 +321,9 @@ func TestAcknowledgedUploadKeepsItsFile(t *testing.T) {
 			}
 			_ = f.Close()
 		}
-		again, err := s.Upload(t.Context(), "c.pdf", strings.NewReader("2 pages"))
-		if err != nil || again.Hash != hash {
-			t.Errorf("once more: %v", err)
+		restarted, err := s.Upload(t.Context(), "c.pdf", strings.NewReader("2 pages"))
+		if err != nil || restarted.Hash != hash {
+			t.Errorf("third upload: %v", err)
 		}
 	})
 }
@@ -344,7 +344,7 @@ func TestDamagedDocument(t *testing.T) {
 		t.Fatal(err)
 	}
 	if _, err := s.Page(t.Context(), doc.Hash, 1, WidthSmall); err != nil {
-		t.Errorf("a page that is there: %v", err)
+		t.Errorf("Page from the cache: %v", err)
 	}
 	_, err = s.Page(t.Context(), doc.Hash, 1, WidthLarge)
 	wantCode(t, err, CodeDamaged)
@@ -377,6 +377,6 @@ func TestFencedServerDoesNotDeleteUpload(t *testing.T) {
 	}
 	sum := sha256.Sum256([]byte("3 pages"))
 	if _, err := f.blobs.Stat(hex.EncodeToString(sum[:])); err != nil {
-		t.Errorf("the file: %v", err)
+		t.Errorf("Stat of the uploaded file: %v", err)
 	}
 }

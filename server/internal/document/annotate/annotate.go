@@ -43,8 +43,8 @@ const strokeKey = "PhonghopStroke"
 // parsePDF parses a file with relaxed validation, so that anything viewers show can be exported.
 func parsePDF(in io.ReadSeeker) (ctx *model.Context, err error) {
 	defer func() {
-		if v := recover(); v != nil {
-			ctx, err = nil, fmt.Errorf("%w: %v", ErrFile, v)
+		if view := recover(); view != nil {
+			ctx, err = nil, fmt.Errorf("%w: %v", ErrFile, view)
 		}
 	}()
 	conf := model.NewStatelessConfiguration() // other configurations write to the home directory
@@ -63,8 +63,8 @@ func parsePDF(in io.ReadSeeker) (ctx *model.Context, err error) {
 // error wraps ErrFile if the file is at fault.
 func Write(in io.ReadSeeker, out io.Writer, strokes []Stroke) (err error) {
 	defer func() {
-		if v := recover(); v != nil {
-			err = fmt.Errorf("%w: %v", ErrFile, v)
+		if view := recover(); view != nil {
+			err = fmt.Errorf("%w: %v", ErrFile, view)
 		}
 	}()
 	if len(strokes) > MaxStrokes {
@@ -146,26 +146,26 @@ func (w *writer) annotatePage(number int, strokes []Stroke) error {
 }
 
 // annotation returns the annotation dictionary of a stroke, or nil if nothing is visible.
-func (w *writer) annotation(s Stroke, v pageTransform, page types.IndirectRef) (types.Dict, error) {
+func (w *writer) annotation(s Stroke, view pageTransform, page types.IndirectRef) (types.Dict, error) {
 	points, err := ink.Unpack(s.Ink)
 	if err != nil {
 		return nil, nil //nolint:nilerr // invalid strokes are skipped
 	}
-	form, box, err := w.appearance(s, points, v)
+	form, box, err := w.appearance(s, points, view)
 	if err != nil || form == nil {
 		return nil, err
 	}
-	own, err := json.Marshal(s.Stroke)
+	strokeJSON, err := json.Marshal(s.Stroke)
 	if err != nil {
 		return nil, err
 	}
 	c := s.RGB()
 	at := types.StringLiteral(types.DateString(s.Time()))
 	d := types.Dict{
-		"Type": types.Name("Annot"), "P": page, "Rect": v.rect(box), "NM": pdfString(s.ID), "T": pdfString(s.Name),
+		"Type": types.Name("Annot"), "P": page, "Rect": view.rect(box), "NM": pdfString(s.ID), "T": pdfString(s.Name),
 		"M": at, "CreationDate": at, "F": types.Integer(4), // Print flag
 		"C":  types.Array{pdfNumber(float64(c.R) / 255), pdfNumber(float64(c.G) / 255), pdfNumber(float64(c.B) / 255)},
-		"AP": types.Dict{"N": *form}, strokeKey: pdfString(string(own)),
+		"AP": types.Dict{"N": *form}, strokeKey: pdfString(string(strokeJSON)),
 	}
 	if s.Text != "" {
 		d["Contents"] = pdfString(s.Text)
@@ -173,18 +173,18 @@ func (w *writer) annotation(s Stroke, v pageTransform, page types.IndirectRef) (
 	if s.Subject != "" {
 		d["Subj"] = pdfString(s.Subject)
 	}
-	w.setSubtype(d, s, points, v)
+	w.setSubtype(d, s, points, view)
 	return d, nil
 }
 
 // setSubtype sets the annotation subtype and its geometry entries.
-func (w *writer) setSubtype(d types.Dict, s Stroke, points []ink.Point, v pageTransform) {
+func (w *writer) setSubtype(d types.Dict, s Stroke, points []ink.Point, view pageTransform) {
 	border := types.Dict{"W": pdfNumber(s.Thickness()), "S": types.Name("S")}
 	switch s.Tool {
 	case ink.TextHighlight:
-		d["Subtype"], d["QuadPoints"] = types.Name("Highlight"), quadPoints(points, v)
+		d["Subtype"], d["QuadPoints"] = types.Name("Highlight"), quadPoints(points, view)
 	case ink.Line, ink.Arrow:
-		d["Subtype"], d["L"], d["BS"] = types.Name("Line"), v.applyAll(points...), border
+		d["Subtype"], d["L"], d["BS"] = types.Name("Line"), view.applyAll(points...), border
 		if s.Tool == ink.Arrow {
 			d["LE"] = types.Array{types.Name("None"), types.Name("OpenArrow")}
 		}
@@ -199,7 +199,7 @@ func (w *writer) setSubtype(d types.Dict, s Stroke, points []ink.Point, v pageTr
 		d["IT"] = types.Name("FreeTextTypewriter")
 	default:
 		d["Subtype"], d["BS"] = types.Name("Ink"), border
-		d["InkList"] = types.Array{v.applyAll(ink.Curve(points, 0.1)...)}
+		d["InkList"] = types.Array{view.applyAll(ink.Curve(points, 0.1)...)}
 	}
 }
 
@@ -207,8 +207,8 @@ func (w *writer) setSubtype(d types.Dict, s Stroke, points []ink.Point, v pageTr
 // annotations.
 func Read(in io.ReadSeeker) (out []Stroke, err error) {
 	defer func() {
-		if v := recover(); v != nil {
-			out, err = nil, fmt.Errorf("%w: %v", ErrFile, v)
+		if view := recover(); view != nil {
+			out, err = nil, fmt.Errorf("%w: %v", ErrFile, view)
 		}
 	}()
 	ctx, err := parsePDF(in)
@@ -229,7 +229,7 @@ func Read(in io.ReadSeeker) (out []Stroke, err error) {
 			continue // not an array
 		}
 		for _, o := range all {
-			if s, ok := readOne(ctx, o); ok && s.Page == page {
+			if s, ok := readStroke(ctx, o); ok && s.Page == page {
 				out = append(out, s)
 			}
 		}
@@ -237,17 +237,17 @@ func Read(in io.ReadSeeker) (out []Stroke, err error) {
 	return out, nil
 }
 
-func readOne(ctx *model.Context, o types.Object) (Stroke, bool) {
+func readStroke(ctx *model.Context, o types.Object) (Stroke, bool) {
 	var s Stroke
 	d, err := ctx.DereferenceDict(o)
 	if err != nil || d == nil {
 		return s, false
 	}
-	own, ok := d.Find(strokeKey)
+	strokeJSON, ok := d.Find(strokeKey)
 	if !ok {
 		return s, false
 	}
-	data, err := ctx.DereferenceText(own)
+	data, err := ctx.DereferenceText(strokeJSON)
 	if err != nil || json.Unmarshal([]byte(data), &s.Stroke) != nil {
 		return s, false
 	}
@@ -258,8 +258,8 @@ func readOne(ctx *model.Context, o types.Object) (Stroke, bool) {
 	clean.Author, clean.At = s.Author, s.At
 	s.Stroke = clean
 	for to, name := range map[*string]string{&s.Name: "T", &s.Subject: "Subj"} {
-		if v, ok := d.Find(name); ok {
-			*to, _ = ctx.DereferenceText(v) // stays empty on error
+		if view, ok := d.Find(name); ok {
+			*to, _ = ctx.DereferenceText(view) // stays empty on error
 		}
 	}
 	return s, true

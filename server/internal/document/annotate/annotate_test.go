@@ -24,19 +24,19 @@ func TestTransformOfRotatedAndCroppedPages(t *testing.T) {
 		w, h    float64
 		corners [3][2]float64
 	}{
-		"nothing said": {model.InheritedPageAttrs{}, 612, 792, [3][2]float64{{0, 792}, {612, 792}, {612, 0}}},
-		"plain":        {model.InheritedPageAttrs{MediaBox: box(0, 0, 300, 200)}, 300, 200, [3][2]float64{{0, 200}, {300, 200}, {300, 0}}},
-		"turned 90":    {model.InheritedPageAttrs{MediaBox: box(0, 0, 200, 300), Rotate: 90}, 300, 200, [3][2]float64{{0, 0}, {0, 300}, {200, 300}}},
-		"turned 180":   {model.InheritedPageAttrs{MediaBox: box(0, 0, 300, 200), Rotate: 180}, 300, 200, [3][2]float64{{300, 0}, {0, 0}, {0, 200}}},
-		"turned -90":   {model.InheritedPageAttrs{MediaBox: box(0, 0, 200, 300), Rotate: -90}, 300, 200, [3][2]float64{{200, 300}, {200, 0}, {0, 0}}},
+		"no page boxes": {model.InheritedPageAttrs{}, 612, 792, [3][2]float64{{0, 792}, {612, 792}, {612, 0}}},
+		"plain":         {model.InheritedPageAttrs{MediaBox: box(0, 0, 300, 200)}, 300, 200, [3][2]float64{{0, 200}, {300, 200}, {300, 0}}},
+		"rotated 90":    {model.InheritedPageAttrs{MediaBox: box(0, 0, 200, 300), Rotate: 90}, 300, 200, [3][2]float64{{0, 0}, {0, 300}, {200, 300}}},
+		"rotated 180":   {model.InheritedPageAttrs{MediaBox: box(0, 0, 300, 200), Rotate: 180}, 300, 200, [3][2]float64{{300, 0}, {0, 0}, {0, 200}}},
+		"rotated -90":   {model.InheritedPageAttrs{MediaBox: box(0, 0, 200, 300), Rotate: -90}, 300, 200, [3][2]float64{{200, 300}, {200, 0}, {0, 0}}},
 		"cropped": {model.InheritedPageAttrs{MediaBox: box(0, 0, 500, 500), CropBox: box(100, 150, 400, 350)}, 300, 200,
 			[3][2]float64{{100, 350}, {400, 350}, {400, 150}}},
 		"cropped to nothing": {model.InheritedPageAttrs{MediaBox: box(0, 0, 300, 200), CropBox: box(900, 900, 950, 950)}, 300, 200,
 			[3][2]float64{{0, 200}, {300, 200}, {300, 0}}},
 	} {
 		v := newPageTransform(&c.page)
-		for i, at := range [3][2]float64{{0, 0}, {c.w, 0}, {c.w, c.h}} {
-			if x, y := v.apply(at[0], at[1]); math.Abs(x-c.corners[i][0]) > 1e-9 || math.Abs(y-c.corners[i][1]) > 1e-9 {
+		for i, glyphRange := range [3][2]float64{{0, 0}, {c.w, 0}, {c.w, c.h}} {
+			if x, y := v.apply(glyphRange[0], glyphRange[1]); math.Abs(x-c.corners[i][0]) > 1e-9 || math.Abs(y-c.corners[i][1]) > 1e-9 {
 				t.Errorf("%s: corner %d is at %v,%v, want %v", name, i, x, y, c.corners[i])
 			}
 		}
@@ -53,7 +53,7 @@ func TestSubsetHasUsedGlyphs(t *testing.T) {
 	if len(f.data) > 200_000 {
 		t.Errorf("%d bytes", len(f.data))
 	}
-	whole, err := sfnt.Parse(fonts.NotoSansRegular)
+	fullFont, err := sfnt.Parse(fonts.NotoSansRegular)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -65,7 +65,7 @@ func TestSubsetHasUsedGlyphs(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	at := func(loca []byte, g int) (from, to uint32) {
+	glyphRange := func(loca []byte, g int) (from, to uint32) {
 		n := func(i int) uint32 {
 			return uint32(loca[i])<<24 | uint32(loca[i+1])<<16 | uint32(loca[i+2])<<8 | uint32(loca[i+3])
 		}
@@ -73,22 +73,22 @@ func TestSubsetHasUsedGlyphs(t *testing.T) {
 	}
 	var buf sfnt.Buffer
 	for _, r := range words {
-		g, err := whole.GlyphIndex(&buf, r)
+		g, err := fullFont.GlyphIndex(&buf, r)
 		if err != nil || g == 0 {
 			t.Fatalf("the font has no %c", r)
 		}
-		a, b := at(tables["loca"], int(g))
-		c, d := at(old["loca"], int(g))
+		a, b := glyphRange(tables["loca"], int(g))
+		c, d := glyphRange(old["loca"], int(g))
 		if b-a < d-c || !bytes.Equal(tables["glyf"][a:a+d-c], old["glyf"][c:d]) {
 			t.Errorf("the outline of %c has changed", r)
 		}
 	}
-	if a, b := at(tables["loca"], int(f.glyphs['Đ'])+40); b > a && b-a > 4000 {
+	if a, b := glyphRange(tables["loca"], int(f.glyphs['Đ'])+40); b > a && b-a > 4000 {
 		t.Errorf("another glyph has an outline of %d bytes", b-a)
 	}
 	for _, bad := range [][]byte{nil, []byte("OTTO"), fonts.NotoSansRegular[:400]} {
-		if _, err := subset(bad, map[uint16]bool{1: true}); err == nil {
-			t.Error("a damaged font was taken")
+		if _, err := subsetFont(bad, map[uint16]bool{1: true}); err == nil {
+			t.Error("a corrupt font was accepted")
 		}
 	}
 }

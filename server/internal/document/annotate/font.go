@@ -29,7 +29,7 @@ type fontSubset struct {
 // .notdef glyph.
 func newFontSubset(strokes []Stroke) (*fontSubset, error) {
 	f := &fontSubset{glyphs: map[rune]uint16{}, widths: map[uint16]float64{}}
-	whole, err := sfnt.Parse(fonts.NotoSansRegular)
+	fullFont, err := sfnt.Parse(fonts.NotoSansRegular)
 	if err != nil {
 		return nil, fmt.Errorf("annotate: font: %w", err)
 	}
@@ -43,11 +43,11 @@ func newFontSubset(strokes []Stroke) (*fontSubset, error) {
 			if _, ok := f.glyphs[r]; ok {
 				continue
 			}
-			g, err := whole.GlyphIndex(&buf, r)
+			g, err := fullFont.GlyphIndex(&buf, r)
 			if err != nil {
 				return nil, fmt.Errorf("annotate: font: %w", err)
 			}
-			width, err := whole.GlyphAdvance(&buf, g, fixed.I(1000), font.HintingNone)
+			width, err := fullFont.GlyphAdvance(&buf, g, fixed.I(1000), font.HintingNone)
 			if err != nil {
 				return nil, fmt.Errorf("annotate: font: %w", err)
 			}
@@ -57,7 +57,7 @@ func newFontSubset(strokes []Stroke) (*fontSubset, error) {
 		}
 	}
 	if len(f.glyphs) > 0 {
-		f.data, err = subset(fonts.NotoSansRegular, used)
+		f.data, err = subsetFont(fonts.NotoSansRegular, used)
 	}
 	return f, err
 }
@@ -147,9 +147,9 @@ func (f *fontSubset) toUnicode() []byte {
 	b.WriteString("/CIDInit /ProcSet findresource begin\n12 dict begin\nbegincmap\n" +
 		"/CIDSystemInfo << /Registry (Adobe) /Ordering (UCS) /Supplement 0 >> def\n/CMapName /Adobe-Identity-UCS def\n/CMapType 2 def\n" +
 		"1 begincodespacerange\n<0000> <ffff>\nendcodespacerange\n")
-	for part := range slices.Chunk(runes, 100) {
-		fmt.Fprintf(&b, "%d beginbfchar\n", len(part))
-		for _, r := range part {
+	for component := range slices.Chunk(runes, 100) {
+		fmt.Fprintf(&b, "%d beginbfchar\n", len(component))
+		for _, r := range component {
 			fmt.Fprintf(&b, "<%04x> <%04x>\n", f.glyphs[r], r)
 		}
 		b.WriteString("endbfchar\n")
@@ -160,9 +160,9 @@ func (f *fontSubset) toUnicode() []byte {
 
 var errFont = errors.New("annotate: unsupported font file")
 
-// subset returns a TrueType file with only the outlines of the used glyphs and their components. All other glyphs
+// subsetFont returns a TrueType file with only the outlines of the used glyphs and their components. All other glyphs
 // become empty.
-func subset(data []byte, used map[uint16]bool) ([]byte, error) {
+func subsetFont(data []byte, used map[uint16]bool) ([]byte, error) {
 	tables, err := parseTables(data)
 	if err != nil {
 		return nil, err
@@ -179,20 +179,20 @@ func subset(data []byte, used map[uint16]bool) ([]byte, error) {
 		}
 		return glyf[from:to]
 	}
-	todo := make([]uint16, 0, len(used))
+	pending := make([]uint16, 0, len(used))
 	for g := range used {
-		todo = append(todo, g)
+		pending = append(pending, g)
 	}
-	for len(todo) > 0 {
-		g := todo[len(todo)-1]
-		todo = todo[:len(todo)-1]
+	for len(pending) > 0 {
+		g := pending[len(pending)-1]
+		pending = pending[:len(pending)-1]
 		if int(g) >= count {
 			continue
 		}
-		for _, part := range components(outline(int(g))) {
-			if !used[part] {
-				used[part] = true
-				todo = append(todo, part)
+		for _, component := range glyphComponents(outline(int(g))) {
+			if !used[component] {
+				used[component] = true
+				pending = append(pending, component)
 			}
 		}
 	}
@@ -208,7 +208,7 @@ func subset(data []byte, used map[uint16]bool) ([]byte, error) {
 		}
 	}
 	tables["glyf"], tables["loca"] = outlines, binary.BigEndian.AppendUint32(offsets, uint32(len(outlines))) //nolint:gosec // as above
-	return assemble(tables), nil
+	return assembleFont(tables), nil
 }
 
 func parseTables(data []byte) (map[string][]byte, error) {
@@ -217,38 +217,38 @@ func parseTables(data []byte) (map[string][]byte, error) {
 	}
 	out := map[string][]byte{}
 	for i := range int(binary.BigEndian.Uint16(data[4:])) {
-		at := 12 + 16*i
-		if at+16 > len(data) {
+		offset := 12 + 16*i
+		if offset+16 > len(data) {
 			return nil, errFont
 		}
-		from, size := int(binary.BigEndian.Uint32(data[at+8:])), int(binary.BigEndian.Uint32(data[at+12:]))
+		from, size := int(binary.BigEndian.Uint32(data[offset+8:])), int(binary.BigEndian.Uint32(data[offset+12:]))
 		if from < 0 || size < 0 || from+size > len(data) {
 			return nil, errFont
 		}
-		out[string(data[at:at+4])] = data[from : from+size]
+		out[string(data[offset:offset+4])] = data[from : from+size]
 	}
 	return out, nil
 }
 
-// components returns the glyphs that a composite glyph is made of.
-func components(outline []byte) (out []uint16) {
+// glyphComponents returns the glyphs that a composite glyph is made of.
+func glyphComponents(outline []byte) (out []uint16) {
 	if len(outline) < 10 || int16(binary.BigEndian.Uint16(outline)) >= 0 { //nolint:gosec // negative means composite
 		return nil
 	}
-	for at := 10; at+4 <= len(outline); {
-		flags := binary.BigEndian.Uint16(outline[at:])
-		out = append(out, binary.BigEndian.Uint16(outline[at+2:]))
-		at += 6
+	for offset := 10; offset+4 <= len(outline); {
+		flags := binary.BigEndian.Uint16(outline[offset:])
+		out = append(out, binary.BigEndian.Uint16(outline[offset+2:]))
+		offset += 6
 		if flags&1 != 0 {
-			at += 2 // arguments are words, not bytes
+			offset += 2 // arguments are words, not bytes
 		}
 		switch {
 		case flags&8 != 0:
-			at += 2
+			offset += 2
 		case flags&0x40 != 0:
-			at += 4
+			offset += 4
 		case flags&0x80 != 0:
-			at += 8
+			offset += 8
 		}
 		if flags&0x20 == 0 {
 			break
@@ -257,8 +257,8 @@ func components(outline []byte) (out []uint16) {
 	return out
 }
 
-// assemble writes the tables that PDF needs as a TrueType file.
-func assemble(tables map[string][]byte) []byte {
+// assembleFont writes the tables that PDF needs as a TrueType file.
+func assembleFont(tables map[string][]byte) []byte {
 	names := []string{"cvt ", "fpgm", "glyf", "head", "hhea", "hmtx", "loca", "maxp", "prep"}
 	names = slices.DeleteFunc(names, func(n string) bool { return len(tables[n]) == 0 })
 	out := []byte{0, 1, 0, 0}
@@ -270,14 +270,14 @@ func assemble(tables map[string][]byte) []byte {
 	for _, v := range []uint16{n, search * 16, log, n*16 - search*16} {
 		out = binary.BigEndian.AppendUint16(out, v)
 	}
-	at := 12 + 16*len(names)
+	offset := 12 + 16*len(names)
 	for _, name := range names {
 		t := tables[name]
 		out = append(out, name...)
-		for _, v := range []uint32{checksum(t), uint32(at), uint32(len(t))} { //nolint:gosec // bundled font
+		for _, v := range []uint32{checksum(t), uint32(offset), uint32(len(t))} { //nolint:gosec // bundled font
 			out = binary.BigEndian.AppendUint32(out, v)
 		}
-		at += (len(t) + 3) &^ 3
+		offset += (len(t) + 3) &^ 3
 	}
 	for _, name := range names {
 		out = append(out, tables[name]...)

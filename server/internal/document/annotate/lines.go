@@ -30,12 +30,12 @@ func ReadLineStyles(in io.ReadSeeker, page int) (out map[int]LineStyle, err erro
 	if err != nil {
 		return nil, fmt.Errorf("%w: page %d: %w", ErrFile, page, err)
 	}
-	notes, err := ctx.DereferenceArray(dict["Annots"])
+	annots, err := ctx.DereferenceArray(dict["Annots"])
 	if err != nil {
 		return nil, fmt.Errorf("%w: page %d: %w", ErrFile, page, err)
 	}
 	out = map[int]LineStyle{}
-	for i, o := range notes {
+	for i, o := range annots {
 		d, err := ctx.DereferenceDict(o)
 		if err != nil || d == nil {
 			continue
@@ -65,9 +65,9 @@ func parseLineStyle(ctx *model.Context, d types.Dict) LineStyle {
 	return l
 }
 
-func numberOr(ctx *model.Context, o types.Object, other float64) float64 {
+func numberOr(ctx *model.Context, o types.Object, fallback float64) float64 {
 	if n, err := ctx.DereferenceNumber(o); err == nil && o != nil {
 		return n
 	}
-	return other
+	return fallback
 }

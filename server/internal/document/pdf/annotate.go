@@ -36,10 +36,10 @@ func (e *engine) annotateFile(req request) error {
 	if !errors.Is(err, annotate.ErrFile) {
 		return err
 	}
-	whole := req.Out + ".pages"
-	defer func() { _ = os.Remove(whole) }() // the directory is removed later anyway
-	if how, unread := saveFlags(req.File); unread == nil && how != requests.SaveFlagIncremental && e.rebuild(req.File, whole) == nil {
-		err = writeAnnotations(whole, req.Out, req.Strokes)
+	rebuilt := req.Out + ".pages"
+	defer func() { _ = os.Remove(rebuilt) }() // the directory is removed later anyway
+	if flags, readErr := saveFlags(req.File); readErr == nil && flags != requests.SaveFlagIncremental && e.rebuild(req.File, rebuilt) == nil {
+		err = writeAnnotations(rebuilt, req.Out, req.Strokes)
 	}
 	if errors.Is(err, annotate.ErrFile) {
 		return document.Refuse(document.CodeNoExport, "%v", firstLine(err))
@@ -75,16 +75,16 @@ func writeFile(path string, fill func(io.Writer) error) (err error) {
 // rebuild copies the pages of file into a new document at out.
 func (e *engine) rebuild(file, out string) error {
 	return e.call(file, func(o *openFile) error {
-		created, err := o.lib.FPDF_CreateNewDocument(&requests.FPDF_CreateNewDocument{})
+		created, err := o.pdfium.FPDF_CreateNewDocument(&requests.FPDF_CreateNewDocument{})
 		if err != nil {
 			return err
 		}
-		_, err = o.lib.FPDF_ImportPages(&requests.FPDF_ImportPages{Source: o.doc, Destination: created.Document})
+		_, err = o.pdfium.FPDF_ImportPages(&requests.FPDF_ImportPages{Source: o.doc, Destination: created.Document})
 		if err != nil {
 			return err
 		}
 		return writeFile(out, func(w io.Writer) error {
-			_, err := o.lib.FPDF_SaveAsCopy(&requests.FPDF_SaveAsCopy{Document: created.Document, FileWriter: w})
+			_, err := o.pdfium.FPDF_SaveAsCopy(&requests.FPDF_SaveAsCopy{Document: created.Document, FileWriter: w})
 			return err
 		})
 	})

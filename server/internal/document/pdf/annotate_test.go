@@ -90,8 +90,8 @@ func textNote(t testing.TB) annotate.Stroke {
 	return s
 }
 
-// annotated exports the strokes and returns the output path.
-func annotated(t testing.TB, p *Pool, file string, strokes []annotate.Stroke) string {
+// exportStrokes exports the strokes and returns the output path.
+func exportStrokes(t testing.TB, p *Pool, file string, strokes []annotate.Stroke) string {
 	t.Helper()
 	out := filepath.Join(t.TempDir(), "out.pdf")
 	if err := p.Annotate(testContext(t), file, out, strokes); err != nil {
@@ -100,7 +100,7 @@ func annotated(t testing.TB, p *Pool, file string, strokes []annotate.Stroke) st
 	return out
 }
 
-func reread(t testing.TB, path string) []annotate.Stroke {
+func readStrokes(t testing.TB, path string) []annotate.Stroke {
 	t.Helper()
 	f, err := os.Open(path)
 	if err != nil {
@@ -119,17 +119,17 @@ var pages = map[string]struct {
 	entries string
 	w, h    float64
 }{
-	"plain":             {"/MediaBox [0 0 300 220]", 300, 220},
-	"turned 90":         {"/MediaBox [0 0 220 300] /Rotate 90", 300, 220},
-	"turned 180":        {"/MediaBox [0 0 300 220] /Rotate 180", 300, 220},
-	"turned 270":        {"/MediaBox [0 0 220 300] /Rotate 270", 300, 220},
-	"turned -90":        {"/MediaBox [0 0 220 300] /Rotate -90", 300, 220},
-	"cropped":           {"/MediaBox [0 0 500 500] /CropBox [100 150 400 370]", 300, 220},
-	"cropped, turned":   {"/MediaBox [0 0 500 500] /CropBox [100 150 320 450] /Rotate 90", 300, 220},
-	"below zero":        {"/MediaBox [-150 -110 150 110]", 300, 220},
-	"corners exchanged": {"/MediaBox [300 220 0 0]", 300, 220},
-	"crop beyond":       {"/MediaBox [0 0 300 220] /CropBox [-50 -50 900 900]", 300, 220},
-	"user units":        {"/MediaBox [0 0 300 220] /UserUnit 2", 300, 220},
+	"plain":               {"/MediaBox [0 0 300 220]", 300, 220},
+	"rotated 90":          {"/MediaBox [0 0 220 300] /Rotate 90", 300, 220},
+	"rotated 180":         {"/MediaBox [0 0 300 220] /Rotate 180", 300, 220},
+	"rotated 270":         {"/MediaBox [0 0 220 300] /Rotate 270", 300, 220},
+	"rotated -90":         {"/MediaBox [0 0 220 300] /Rotate -90", 300, 220},
+	"cropped":             {"/MediaBox [0 0 500 500] /CropBox [100 150 400 370]", 300, 220},
+	"cropped and rotated": {"/MediaBox [0 0 500 500] /CropBox [100 150 320 450] /Rotate 90", 300, 220},
+	"below zero":          {"/MediaBox [-150 -110 150 110]", 300, 220},
+	"corners exchanged":   {"/MediaBox [300 220 0 0]", 300, 220},
+	"crop beyond":         {"/MediaBox [0 0 300 220] /CropBox [-50 -50 900 900]", 300, 220},
+	"user units":          {"/MediaBox [0 0 300 220] /UserUnit 2", 300, 220},
 }
 
 // Exported strokes read back unchanged, with author and date, and qpdf accepts the file.
@@ -139,14 +139,14 @@ func TestExportReadsBack(t *testing.T) {
 	want[0].Subject = "phiên bản 1"
 	for name, page := range pages {
 		t.Run(name, func(t *testing.T) {
-			out := annotated(t, p, emptyPagePDF(t, page.entries), want)
-			if got := reread(t, out); !reflect.DeepEqual(got, want) {
+			out := exportStrokes(t, p, emptyPagePDF(t, page.entries), want)
+			if got := readStrokes(t, out); !reflect.DeepEqual(got, want) {
 				t.Errorf("read back:\n got %+v\nwant %+v", got, want)
 			}
 			checkWithQPDF(t, out)
 			// A second export keeps the first one's annotations.
-			again := annotated(t, p, out, want[:1])
-			if got := reread(t, again); len(got) != len(want)+1 {
+			again := exportStrokes(t, p, out, want[:1])
+			if got := readStrokes(t, again); len(got) != len(want)+1 {
 				t.Errorf("%d strokes after a second export", len(got))
 			}
 		})
@@ -191,7 +191,7 @@ func renderLikeClient(w, h float64, strokes []annotate.Stroke) *image.RGBA {
 	return out
 }
 
-func byPdfium(t testing.TB, p *Pool, path string, w float64) image.Image {
+func renderWithPdfium(t testing.TB, p *Pool, path string, w float64) image.Image {
 	t.Helper()
 	got, err := p.Draw(testContext(t), path, 1, int(w*scale), document.Rect{})
 	if err != nil {
@@ -204,7 +204,7 @@ func byPdfium(t testing.TB, p *Pool, path string, w float64) image.Image {
 	return img
 }
 
-func byPoppler(t testing.TB, path string) image.Image {
+func renderWithPoppler(t testing.TB, path string) image.Image {
 	t.Helper()
 	prereq.Programs(t, "pdftoppm")
 	to := filepath.Join(t.TempDir(), "page")
@@ -280,13 +280,13 @@ func TestExportLooksTheSameEverywhere(t *testing.T) {
 	for name, page := range pages {
 		t.Run(name, func(t *testing.T) {
 			strokes := everyTool(t)
-			out := annotated(t, p, emptyPagePDF(t, page.entries), strokes)
+			out := exportStrokes(t, p, emptyPagePDF(t, page.entries), strokes)
 			info, err := p.Inspect(testContext(t), out)
 			if err != nil || math.Abs(float64(info.Sizes[0].W)-page.w) > 0.01 || math.Abs(float64(info.Sizes[0].H)-page.h) > 0.01 {
 				t.Fatalf("the page is %v, %v", info.Sizes, err)
 			}
 			pictures := map[string]image.Image{
-				"canvas": renderLikeClient(page.w, page.h, strokes), "pdfium": byPdfium(t, p, out, page.w), "poppler": byPoppler(t, out),
+				"canvas": renderLikeClient(page.w, page.h, strokes), "pdfium": renderWithPdfium(t, p, out, page.w), "poppler": renderWithPoppler(t, out),
 			}
 			for a, one := range pictures {
 				for b, other := range pictures {
@@ -299,9 +299,9 @@ func TestExportLooksTheSameEverywhere(t *testing.T) {
 				}
 			}
 			// Text rendering varies more between viewers.
-			words := annotated(t, p, emptyPagePDF(t, page.entries), []annotate.Stroke{textNote(t)})
+			words := exportStrokes(t, p, emptyPagePDF(t, page.entries), []annotate.Stroke{textNote(t)})
 			if name != "user units" {
-				if share := mismatchRatio(byPdfium(t, p, words, page.w), byPoppler(t, words)); share > 0.02 {
+				if share := mismatchRatio(renderWithPdfium(t, p, words, page.w), renderWithPoppler(t, words)); share > 0.02 {
 					t.Errorf("%.2f %% of the note differs", share*100)
 				}
 			}
@@ -312,7 +312,7 @@ func TestExportLooksTheSameEverywhere(t *testing.T) {
 // Other programs can extract the text of Vietnamese notes.
 func TestExportedNoteIsText(t *testing.T) {
 	p := newPool(t, nil)
-	out := annotated(t, p, emptyPagePDF(t, pages["turned 90"].entries), []annotate.Stroke{textNote(t)})
+	out := exportStrokes(t, p, emptyPagePDF(t, pages["rotated 90"].entries), []annotate.Stroke{textNote(t)})
 	info, err := os.Stat(out)
 	if err != nil || info.Size() > 40_000 {
 		t.Errorf("%d bytes, %v: the font is not cut down", info.Size(), err)
@@ -332,7 +332,7 @@ func TestExportOfADocument(t *testing.T) {
 	for i := range strokes {
 		strokes[i].Page = 1 + i%4 // page 4 does not exist
 	}
-	out := annotated(t, p, file, strokes)
+	out := exportStrokes(t, p, file, strokes)
 	before, err := p.Inspect(testContext(t), file)
 	if err != nil {
 		t.Fatal(err)
@@ -348,7 +348,7 @@ func TestExportOfADocument(t *testing.T) {
 	if is, err := p.Text(testContext(t), out, 2); err != nil || !reflect.DeepEqual(was, is) {
 		t.Errorf("the text has changed, %v", err)
 	}
-	if got := reread(t, out); len(got) != len(strokes)-2 {
+	if got := readStrokes(t, out); len(got) != len(strokes)-2 {
 		t.Errorf("%d strokes", len(got))
 	}
 	checkWithQPDF(t, out)
@@ -366,12 +366,12 @@ func TestExportOfADamagedFile(t *testing.T) {
 		t.Skip("pdfium does not read it either")
 	}
 	strokes := everyTool(t)
-	out := annotated(t, p, file, strokes)
-	if got := reread(t, out); !reflect.DeepEqual(got, strokes) {
+	out := exportStrokes(t, p, file, strokes)
+	if got := readStrokes(t, out); !reflect.DeepEqual(got, strokes) {
 		t.Errorf("read back: %+v", got)
 	}
 	checkWithQPDF(t, out)
-	if share := mismatchRatio(renderLikeClient(300, 220, strokes), byPdfium(t, p, out, 300)); share > 0.005 {
+	if share := mismatchRatio(renderLikeClient(300, 220, strokes), renderWithPdfium(t, p, out, 300)); share > 0.005 {
 		t.Errorf("%.2f %% of the ink differs", share*100)
 	}
 	if left, err := filepath.Glob(filepath.Join(filepath.Dir(out), "*")); err != nil || len(left) != 1 {
@@ -389,8 +389,8 @@ func TestExportRefusesInvalidInput(t *testing.T) {
 	}
 	odd := everyTool(t)
 	odd[0].Ink, odd[1].Tool = "!", "spray"
-	out := annotated(t, p, emptyPagePDF(t, "/MediaBox [0 0 300 220]"), odd)
-	if got := reread(t, out); len(got) != len(odd)-2 {
+	out := exportStrokes(t, p, emptyPagePDF(t, "/MediaBox [0 0 300 220]"), odd)
+	if got := readStrokes(t, out); len(got) != len(odd)-2 {
 		t.Errorf("%d strokes", len(got))
 	}
 }

@@ -88,7 +88,7 @@ func (o *openFile) view(number, width int, tile document.Rect) (view, error) {
 func (o *openFile) render(v view) (document.Image, error) {
 	left, top := min(tileMargin, v.rect.X), min(tileMargin, v.rect.Y)
 	w, h := v.rect.W+left, v.rect.H+top
-	created, err := o.lib.FPDFBitmap_Create(&requests.FPDFBitmap_Create{Width: w, Height: h})
+	created, err := o.pdfium.FPDFBitmap_Create(&requests.FPDFBitmap_Create{Width: w, Height: h})
 	if err != nil {
 		return document.Image{}, err
 	}
@@ -101,7 +101,7 @@ func (o *openFile) render(v view) (document.Image, error) {
 		// pix points into pdfium's memory and is freed with the bitmap.
 		picture, err = encode(pixels{pix: pix[4*(top*w+left):], stride: 4 * w, w: v.rect.W, h: v.rect.H})
 	}
-	if _, closeErr := o.lib.FPDFBitmap_Destroy(&requests.FPDFBitmap_Destroy{Bitmap: created.Bitmap}); err == nil {
+	if _, closeErr := o.pdfium.FPDFBitmap_Destroy(&requests.FPDFBitmap_Destroy{Bitmap: created.Bitmap}); err == nil {
 		err = closeErr
 	}
 	return picture, err
@@ -109,7 +109,7 @@ func (o *openFile) render(v view) (document.Image, error) {
 
 // paint renders v with the given left and top margins and returns pdfium's pixel buffer.
 func (o *openFile) paint(v view, bitmap references.FPDF_BITMAP, left, top int) ([]byte, error) {
-	_, err := o.lib.FPDFBitmap_FillRect(&requests.FPDFBitmap_FillRect{
+	_, err := o.pdfium.FPDFBitmap_FillRect(&requests.FPDFBitmap_FillRect{
 		Bitmap: bitmap, Width: v.rect.W + left, Height: v.rect.H + top, Color: 0xFFFFFFFF,
 	})
 	if err != nil {
@@ -124,18 +124,18 @@ func (o *openFile) paint(v view, bitmap references.FPDF_BITMAP, left, top int) (
 	}
 	x, y := left-v.rect.X, top-v.rect.Y
 	const flags = enums.FPDF_RENDER_FLAG_ANNOT | enums.FPDF_RENDER_FLAG_REVERSE_BYTE_ORDER
-	_, err = o.lib.FPDF_RenderPageBitmap(&requests.FPDF_RenderPageBitmap{
+	_, err = o.pdfium.FPDF_RenderPageBitmap(&requests.FPDF_RenderPageBitmap{
 		Bitmap: bitmap, Page: v.page, StartX: x, StartY: y, SizeX: v.pageW, SizeY: v.pageH, Flags: flags,
 	})
 	if err == nil && form != "" {
-		_, err = o.lib.FPDF_FFLDraw(&requests.FPDF_FFLDraw{
+		_, err = o.pdfium.FPDF_FFLDraw(&requests.FPDF_FFLDraw{
 			FormHandle: form, Bitmap: bitmap, Page: v.page, StartX: x, StartY: y, SizeX: v.pageW, SizeY: v.pageH, Flags: flags,
 		})
 	}
 	if err != nil {
 		return nil, err
 	}
-	buffer, err := o.lib.FPDFBitmap_GetBuffer(&requests.FPDFBitmap_GetBuffer{Bitmap: bitmap})
+	buffer, err := o.pdfium.FPDFBitmap_GetBuffer(&requests.FPDFBitmap_GetBuffer{Bitmap: bitmap})
 	if err != nil {
 		return nil, err
 	}

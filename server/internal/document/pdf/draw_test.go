@@ -27,7 +27,7 @@ func decode(t testing.TB, p document.Image) image.Image {
 		t.Errorf("%s called %s", format, p.ContentType)
 	}
 	if b := img.Bounds(); b.Dx() != p.Width || b.Dy() != p.Height {
-		t.Errorf("picture is %v, said to be %dx%d", b, p.Width, p.Height)
+		t.Errorf("image bounds = %v, want %dx%d", b, p.Width, p.Height)
 	}
 	return img
 }
@@ -99,7 +99,7 @@ func TestDrawColours(t *testing.T) {
 		t.Errorf("writing with a stamp is %s", picture.ContentType)
 	}
 	if !hasPixel(img, func(r, g, b uint32) bool { return r > 0xb000 && g < 0x3000 && b < 0x3000 }) {
-		t.Error("the stamp lost its red")
+		t.Error("the stamp is no longer red")
 	}
 	photo, _ := drawPage(t, p, photoPDF(t), 1, 800)
 	if photo.ContentType != "image/jpeg" {

@@ -53,7 +53,7 @@ func encode(p pixels) (document.Image, error) {
 			return picture, nil
 		}
 	}
-	data, err := encodeJPEG(p, q.colours)
+	data, err := encodeJPEG(p, q.hasColor)
 	if err != nil {
 		return picture, err
 	}
@@ -65,16 +65,16 @@ func encode(p pixels) (document.Image, error) {
 
 // quantised is the result of quantise. page is nil if the bitmap has too many colours.
 type quantised struct {
-	page    *image.Paletted
-	colours bool // not only grays
+	page     *image.Paletted
+	hasColor bool // not only grays
 }
 
 // palette collects the colours of a page: 16 grays, then other colours in order of appearance.
 type palette struct {
-	colors  color.Palette
-	seen    [4096]uint8 // index in colors, or 0 if not seen yet
-	colours bool
-	full    bool
+	colors   color.Palette
+	seen     [4096]uint8 // index in colors, or 0 if not seen yet
+	hasColor bool
+	full     bool
 }
 
 func newPalette() *palette {
@@ -90,7 +90,7 @@ func (p *palette) index(r, g, b uint8) uint8 {
 	if max(r, g, b)-min(r, g, b) <= grayTolerance {
 		return uint8(nearestLevel[luma(r, g, b)])
 	}
-	p.colours = true
+	p.hasColor = true
 	key := nearestLevel[r]<<8 | nearestLevel[g]<<4 | nearestLevel[b]
 	if p.seen[key] == 0 {
 		if len(p.colors) == 256 {
@@ -117,7 +117,7 @@ func quantise(p pixels) quantised {
 			if now := [3]byte(row[4*x:]); now != last {
 				last = now
 				if index = colors.index(now[0], now[1], now[2]); colors.full {
-					return quantised{colours: true}
+					return quantised{hasColor: true}
 				}
 			}
 			out[x] = index
@@ -127,10 +127,10 @@ func quantise(p pixels) quantised {
 		}
 	}
 	if float64(mid) > maxMidTones*float64(p.w)*float64(p.h) {
-		return quantised{colours: colors.colours}
+		return quantised{hasColor: colors.hasColor}
 	}
 	img.Palette = colors.colors
-	return quantised{page: img, colours: colors.colours}
+	return quantised{page: img, hasColor: colors.hasColor}
 }
 
 func luma(r, g, b byte) byte {

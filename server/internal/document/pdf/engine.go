@@ -34,15 +34,15 @@ type engine struct {
 // openFile is an open document with its own pdfium instance. An instance never releases memory, so it is not reused
 // for another file.
 type openFile struct {
-	path      string
-	stat      os.FileInfo
-	file      *os.File
-	lib       pdfium.Pdfium
-	doc       references.FPDF_DOCUMENT
-	pages     int
-	maxWidths map[int]int                // by page number; see maxUsefulWidth
-	form      references.FPDF_FORMHANDLE // see initForm; empty until a page needs it
-	shaped    map[int]bool               // by page index; see addShapeAppearances
+	path        string
+	stat        os.FileInfo
+	file        *os.File
+	pdfium      pdfium.Pdfium
+	doc         references.FPDF_DOCUMENT
+	pages       int
+	maxWidths   map[int]int                // by page number; see maxUsefulWidth
+	form        references.FPDF_FORMHANDLE // see initForm; empty until a page needs it
+	shapesAdded map[int]bool               // by page index; see addShapeAppearances
 }
 
 // newEngine compiles pdfium (2 s) or loads it from the compilation cache (60 ms).
@@ -122,11 +122,11 @@ func (e *engine) load(path string, stat os.FileInfo) (_ *openFile, err error) {
 	if err != nil {
 		return nil, err
 	}
-	e.arena.refused = false
-	if o.lib, err = e.pdfium.GetInstance(30 * time.Second); err != nil {
+	e.arena.limitHit = false
+	if o.pdfium, err = e.pdfium.GetInstance(30 * time.Second); err != nil {
 		return nil, fmt.Errorf("pdfium instance: %w", err)
 	}
-	doc, err := o.lib.FPDF_LoadCustomDocument(&requests.FPDF_LoadCustomDocument{
+	doc, err := o.pdfium.FPDF_LoadCustomDocument(&requests.FPDF_LoadCustomDocument{
 		Reader: newBlockReader(bytes, size), Size: size,
 	})
 	if err != nil {
@@ -137,7 +137,7 @@ func (e *engine) load(path string, stat os.FileInfo) (_ *openFile, err error) {
 }
 
 func (o *openFile) countPages() (int, error) {
-	n, err := o.lib.FPDF_GetPageCount(&requests.FPDF_GetPageCount{Document: o.doc})
+	n, err := o.pdfium.FPDF_GetPageCount(&requests.FPDF_GetPageCount{Document: o.doc})
 	if err != nil {
 		return 0, err
 	}
@@ -146,8 +146,8 @@ func (o *openFile) countPages() (int, error) {
 
 // close releases the instance and the file. Errors are ignored, because the memory is freed either way.
 func (o *openFile) close() {
-	if o.lib != nil {
-		_ = o.lib.Close()
+	if o.pdfium != nil {
+		_ = o.pdfium.Close()
 	}
 	_ = o.file.Close()
 }
@@ -167,9 +167,9 @@ func (e *engine) call(path string, do func(*openFile) error) error {
 	if err != nil {
 		return err
 	}
-	e.arena.refused = false
+	e.arena.limitHit = false
 	err = do(o)
-	if err == nil && !e.arena.refused {
+	if err == nil && !e.arena.limitHit {
 		return nil
 	}
 	return e.classifyError(err)
@@ -178,7 +178,7 @@ func (e *engine) call(path string, do func(*openFile) error) error {
 // classifyError converts a pdfium error to a *document.Refusal. It closes the instance after a trap, which leaves its
 // state unknown.
 func (e *engine) classifyError(err error) error {
-	refused := e.arena.refused
+	refused := e.arena.limitHit
 	if refused || isTrap(err) {
 		e.close()
 	}
@@ -220,7 +220,7 @@ func (o *openFile) page(number int) (requests.Page, error) {
 
 // size returns the displayed size of a page in points, clamped to the document limits.
 func (o *openFile) size(number int) (document.Size, error) {
-	got, err := o.lib.FPDF_GetPageSizeByIndex(&requests.FPDF_GetPageSizeByIndex{Document: o.doc, Index: number - 1})
+	got, err := o.pdfium.FPDF_GetPageSizeByIndex(&requests.FPDF_GetPageSizeByIndex{Document: o.doc, Index: number - 1})
 	if err != nil {
 		return document.Size{}, err
 	}

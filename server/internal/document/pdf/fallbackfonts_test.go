@@ -36,12 +36,12 @@ func unembeddedFontPDF(t testing.TB, typeface, line string) string {
 		if err != nil {
 			t.Fatal(err)
 		}
-		wide, err := metrics.GlyphAdvance(nil, glyph, fixed.I(1000), font.HintingNone)
+		width, err := metrics.GlyphAdvance(nil, glyph, fixed.I(1000), font.HintingNone)
 		if err != nil {
 			t.Fatal(err)
 		}
 		fmt.Fprintf(&codes, "%02X", 33+i)
-		fmt.Fprintf(&widths, "%d ", wide.Round())
+		fmt.Fprintf(&widths, "%d ", width.Round())
 		fmt.Fprintf(&names, "/uni%04X ", r)
 	}
 	return writeTempFile(t, "named.pdf", buildPDF(

@@ -9,17 +9,17 @@ import (
 const maxReorderedFields = 1_000
 
 // reorderFields moves the text of form fields from the end of the page into reading order.
-func reorderFields(pieces []*textRun) []*textRun {
+func reorderFields(runs []*textRun) []*textRun {
 	var fields, out []*textRun
-	for _, p := range pieces {
-		if p.glyphs[0].field {
+	for _, p := range runs {
+		if p.glyphs[0].fromAnnotation {
 			fields = append(fields, p)
 		} else {
 			out = append(out, p)
 		}
 	}
 	if len(fields) == 0 || len(fields) > maxReorderedFields {
-		return pieces
+		return runs
 	}
 	for _, p := range fields {
 		out = slices.Insert(out, p.readingIndex(out), p)
@@ -34,7 +34,7 @@ func (p *textRun) readingIndex(others []*textRun) int {
 	farthest, lowest := math.Inf(-1), math.Inf(-1)
 	for i, o := range others {
 		switch {
-		case !parallel(o.glyphs[0], p.glyphs[0]):
+		case !isParallel(o.glyphs[0], p.glyphs[0]):
 		case sameBaseline(o.v0, o.v1, p.v0, p.v1):
 			if o.u0 < p.u0 && o.u1 > farthest {
 				left, farthest = i, o.u1

@@ -12,20 +12,20 @@ import (
 
 // initForm prepares the form fields of a page. It returns an empty handle if the page has no annotations.
 func (o *openFile) initForm(page requests.Page) (references.FPDF_FORMHANDLE, error) {
-	notes, err := o.lib.FPDFPage_GetAnnotCount(&requests.FPDFPage_GetAnnotCount{Page: page})
-	if err != nil || notes.Count == 0 {
-		return "", onlyTraps(err)
+	annots, err := o.pdfium.FPDFPage_GetAnnotCount(&requests.FPDFPage_GetAnnotCount{Page: page})
+	if err != nil || annots.Count == 0 {
+		return "", ignoreUnlessTrap(err)
 	}
 	if o.form == "" {
-		created, err := o.lib.FPDFDOC_InitFormFillEnvironment(&requests.FPDFDOC_InitFormFillEnvironment{
+		created, err := o.pdfium.FPDFDOC_InitFormFillEnvironment(&requests.FPDFDOC_InitFormFillEnvironment{
 			Document: o.doc, FormFillInfo: noopFormCallbacks(),
 		})
 		if err != nil {
-			return "", onlyTraps(err)
+			return "", ignoreUnlessTrap(err)
 		}
 		o.form = created.FormHandle
 	}
-	_, err = o.lib.FORM_OnAfterLoadPage(&requests.FORM_OnAfterLoadPage{Page: page, FormHandle: o.form})
+	_, err = o.pdfium.FORM_OnAfterLoadPage(&requests.FORM_OnAfterLoadPage{Page: page, FormHandle: o.form})
 	return o.form, err
 }
 
@@ -54,51 +54,51 @@ func noopFormCallbacks() structs.FPDF_FORMFILLINFO {
 const hiddenFlags = enums.FPDF_ANNOT_FLAG_INVISIBLE | enums.FPDF_ANNOT_FLAG_HIDDEN | enums.FPDF_ANNOT_FLAG_NOVIEW
 
 // flattenAnnotationText flattens fields, stamps and text notes into the page content, so that text extraction includes
-// them. Characters from index own onwards come from annotations. If merged is true, the page was modified and must be
+// them. Characters from index contentChars onwards come from annotations. If merged is true, the page was modified and must be
 // used only for text extraction.
-func (o *openFile) flattenAnnotationText(page requests.Page) (own int, merged bool, err error) {
-	own = maxChars
+func (o *openFile) flattenAnnotationText(page requests.Page) (contentChars int, merged bool, err error) {
+	contentChars = maxChars
 	if _, err := o.initForm(page); err != nil { // generates missing appearances
-		return own, false, err
+		return contentChars, false, err
 	}
-	notes, err := o.lib.FPDFPage_GetAnnotCount(&requests.FPDFPage_GetAnnotCount{Page: page})
-	if err != nil || notes.Count == 0 || notes.Count > maxAnnotations {
-		return own, false, onlyTraps(err)
+	annots, err := o.pdfium.FPDFPage_GetAnnotCount(&requests.FPDFPage_GetAnnotCount{Page: page})
+	if err != nil || annots.Count == 0 || annots.Count > maxAnnotations {
+		return contentChars, false, ignoreUnlessTrap(err)
 	}
 	var other []int
-	for i := range notes.Count {
+	for i := range annots.Count {
 		written, err := o.hasVisibleText(page, i)
 		if err != nil {
-			return own, false, err
+			return contentChars, false, err
 		}
 		if !written {
 			other = append(other, i)
 		}
 	}
-	if len(other) == notes.Count {
-		return own, false, nil
+	if len(other) == annots.Count {
+		return contentChars, false, nil
 	}
-	if own, err = o.countChars(page); err != nil {
-		return own, false, err
+	if contentChars, err = o.countChars(page); err != nil {
+		return contentChars, false, err
 	}
 	for i := len(other) - 1; i >= 0; i-- {
-		_, err := o.lib.FPDFPage_RemoveAnnot(&requests.FPDFPage_RemoveAnnot{Page: page, Index: other[i]})
+		_, err := o.pdfium.FPDFPage_RemoveAnnot(&requests.FPDFPage_RemoveAnnot{Page: page, Index: other[i]})
 		if isTrap(err) {
-			return own, true, err
+			return contentChars, true, err
 		}
 	}
-	_, err = o.lib.FPDFPage_Flatten(&requests.FPDFPage_Flatten{Page: page, Usage: requests.FPDFPage_FlattenUsageNormalDisplay})
-	return own, true, onlyTraps(err)
+	_, err = o.pdfium.FPDFPage_Flatten(&requests.FPDFPage_Flatten{Page: page, Usage: requests.FPDFPage_FlattenUsageNormalDisplay})
+	return contentChars, true, ignoreUnlessTrap(err)
 }
 
 // countChars returns the number of characters in the page content.
 func (o *openFile) countChars(page requests.Page) (int, error) {
-	loaded, err := o.lib.FPDFText_LoadPage(&requests.FPDFText_LoadPage{Page: page})
+	loaded, err := o.pdfium.FPDFText_LoadPage(&requests.FPDFText_LoadPage{Page: page})
 	if err != nil {
 		return 0, err
 	}
-	count, err := o.lib.FPDFText_CountChars(&requests.FPDFText_CountChars{TextPage: loaded.TextPage})
-	if _, closeErr := o.lib.FPDFText_ClosePage(&requests.FPDFText_ClosePage{TextPage: loaded.TextPage}); err == nil {
+	count, err := o.pdfium.FPDFText_CountChars(&requests.FPDFText_CountChars{TextPage: loaded.TextPage})
+	if _, closeErr := o.pdfium.FPDFText_ClosePage(&requests.FPDFText_ClosePage{TextPage: loaded.TextPage}); err == nil {
 		err = closeErr
 	}
 	if err != nil {
@@ -109,22 +109,22 @@ func (o *openFile) countChars(page requests.Page) (int, error) {
 
 // hasVisibleText reports whether the annotation at the given index can show text on the page.
 func (o *openFile) hasVisibleText(page requests.Page, at int) (bool, error) {
-	got, err := o.lib.FPDFPage_GetAnnot(&requests.FPDFPage_GetAnnot{Page: page, Index: at})
+	got, err := o.pdfium.FPDFPage_GetAnnot(&requests.FPDFPage_GetAnnot{Page: page, Index: at})
 	if err != nil {
-		return false, onlyTraps(err)
+		return false, ignoreUnlessTrap(err)
 	}
 	defer func() {
-		_, _ = o.lib.FPDFPage_CloseAnnot(&requests.FPDFPage_CloseAnnot{Annotation: got.Annotation}) // freed with the document at the latest
+		_, _ = o.pdfium.FPDFPage_CloseAnnot(&requests.FPDFPage_CloseAnnot{Annotation: got.Annotation}) // freed with the document at the latest
 	}()
-	kind, err := o.lib.FPDFAnnot_GetSubtype(&requests.FPDFAnnot_GetSubtype{Annotation: got.Annotation})
+	kind, err := o.pdfium.FPDFAnnot_GetSubtype(&requests.FPDFAnnot_GetSubtype{Annotation: got.Annotation})
 	if err != nil {
-		return false, onlyTraps(err)
+		return false, ignoreUnlessTrap(err)
 	}
 	switch kind.Subtype {
 	case enums.FPDF_ANNOT_SUBTYPE_WIDGET, enums.FPDF_ANNOT_SUBTYPE_FREETEXT, enums.FPDF_ANNOT_SUBTYPE_STAMP:
 	default:
 		return false, nil
 	}
-	flags, err := o.lib.FPDFAnnot_GetFlags(&requests.FPDFAnnot_GetFlags{Annotation: got.Annotation})
-	return err == nil && flags.Flags&hiddenFlags == 0, onlyTraps(err)
+	flags, err := o.pdfium.FPDFAnnot_GetFlags(&requests.FPDFAnnot_GetFlags{Annotation: got.Annotation})
+	return err == nil && flags.Flags&hiddenFlags == 0, ignoreUnlessTrap(err)
 }

@@ -31,15 +31,15 @@ func stream(dict, data string) string {
 
 // onePage builds a one-page PDF from page dictionary entries and content. Font /F is Helvetica, with codes A, B, C...
 // mapped to the given runes.
-func onePage(page, content string, meaning ...rune) []byte {
+func onePage(page, content string, runes ...rune) []byte {
 	var cmap strings.Builder
-	fmt.Fprintf(&cmap, "/CIDInit /ProcSet findresource begin 12 dict begin begincmap /CMapName /X def /CMapType 2 def 1 begincodespacerange <00> <FF> endcodespacerange %d beginbfchar\n", len(meaning))
-	for i, r := range meaning {
+	fmt.Fprintf(&cmap, "/CIDInit /ProcSet findresource begin 12 dict begin begincmap /CMapName /X def /CMapType 2 def 1 begincodespacerange <00> <FF> endcodespacerange %d beginbfchar\n", len(runes))
+	for i, r := range runes {
 		fmt.Fprintf(&cmap, "<%02X> <%04X>\n", 'A'+i, r)
 	}
 	cmap.WriteString("endbfchar endcmap end end")
 	unicode := ""
-	if len(meaning) > 0 {
+	if len(runes) > 0 {
 		unicode = "/ToUnicode 6 0 R"
 	}
 	return buildPDF(
@@ -52,7 +52,7 @@ func onePage(page, content string, meaning ...rune) []byte {
 	)
 }
 
-func onePageFile(t testing.TB, page, content string, meaning ...rune) string {
+func onePageFile(t testing.TB, page, content string, runes ...rune) string {
 	t.Helper()
-	return writeTempFile(t, "page.pdf", onePage(page, content, meaning...))
+	return writeTempFile(t, "page.pdf", onePage(page, content, runes...))
 }

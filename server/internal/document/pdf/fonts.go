@@ -9,13 +9,13 @@ import (
 	"phonghop/server/internal/document"
 )
 
-// detectLineFonts sets Bold and Coded on each line from a few sample glyphs. Querying every glyph would double the
+// detectLineFonts sets Bold and LegacyEncoded on each line from a few sample glyphs. Querying every glyph would double the
 // extraction time.
 func (o *openFile) detectLineFonts(page references.FPDF_TEXTPAGE, lines []document.Line, samples [][]int) error {
 	for i := range lines {
-		bold, coded := true, false
+		bold, legacy := true, false
 		for _, at := range samples[i] {
-			info, err := o.lib.FPDFText_GetFontInfo(&requests.FPDFText_GetFontInfo{TextPage: page, Index: at})
+			info, err := o.pdfium.FPDFText_GetFontInfo(&requests.FPDFText_GetFontInfo{TextPage: page, Index: at})
 			if isTrap(err) {
 				return err
 			}
@@ -24,9 +24,9 @@ func (o *openFile) detectLineFonts(page references.FPDF_TEXTPAGE, lines []docume
 				continue
 			}
 			bold = bold && isBoldFont(info.FontName, info.Flags)
-			coded = coded || isLegacyEncodedFont(info.FontName)
+			legacy = legacy || isLegacyEncodedFont(info.FontName)
 		}
-		lines[i].Bold, lines[i].LegacyEncoded = bold, coded
+		lines[i].Bold, lines[i].LegacyEncoded = bold, legacy
 	}
 	return nil
 }

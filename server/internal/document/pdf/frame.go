@@ -83,10 +83,10 @@ func writeFrame(w io.Writer, header any, body []byte) error {
 	if len(h) > maxHeader || len(body) > maxBody {
 		return fmt.Errorf("frame too large: header %d, body %d bytes", len(h), len(body))
 	}
-	front := make([]byte, 8, 8+len(h))
-	binary.BigEndian.PutUint32(front, uint32(len(h)))
-	binary.BigEndian.PutUint32(front[4:], uint32(len(body)))
-	if _, err := w.Write(append(front, h...)); err != nil {
+	pending := make([]byte, 8, 8+len(h))
+	binary.BigEndian.PutUint32(pending, uint32(len(h)))
+	binary.BigEndian.PutUint32(pending[4:], uint32(len(body)))
+	if _, err := w.Write(append(pending, h...)); err != nil {
 		return err
 	}
 	if len(body) == 0 {
@@ -99,11 +99,11 @@ func writeFrame(w io.Writer, header any, body []byte) error {
 // readFrame reads what writeFrame wrote. It returns io.EOF only when the
 // stream ends between two frames.
 func readFrame(r io.Reader, header any) (body []byte, err error) {
-	var front [8]byte
-	if _, err := io.ReadFull(r, front[:]); err != nil {
+	var pending [8]byte
+	if _, err := io.ReadFull(r, pending[:]); err != nil {
 		return nil, err
 	}
-	hn, bn := binary.BigEndian.Uint32(front[:]), binary.BigEndian.Uint32(front[4:])
+	hn, bn := binary.BigEndian.Uint32(pending[:]), binary.BigEndian.Uint32(pending[4:])
 	if hn > maxHeader || bn > maxBody {
 		return nil, fmt.Errorf("frame too large: header %d, body %d bytes", hn, bn)
 	}

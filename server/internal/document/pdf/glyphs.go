@@ -30,18 +30,18 @@ func (e *engine) text(path string, number int) (*document.Text, error) {
 		if err != nil {
 			return err
 		}
-		var own int
-		if own, merged, err = o.flattenAnnotationText(page); err != nil {
+		var contentChars int
+		if contentChars, merged, err = o.flattenAnnotationText(page); err != nil {
 			return err
 		}
-		loaded, err := o.lib.FPDFText_LoadPage(&requests.FPDFText_LoadPage{Page: page})
+		loaded, err := o.pdfium.FPDFText_LoadPage(&requests.FPDFText_LoadPage{Page: page})
 		if err != nil {
 			return err
 		}
-		var cut bool
-		text, cut, err = o.lines(loaded.TextPage, frame, own)
-		text.Truncated = text.Truncated || cut
-		if _, closeErr := o.lib.FPDFText_ClosePage(&requests.FPDFText_ClosePage{TextPage: loaded.TextPage}); err == nil {
+		var truncated bool
+		text, truncated, err = o.lines(loaded.TextPage, frame, contentChars)
+		text.Truncated = text.Truncated || truncated
+		if _, closeErr := o.pdfium.FPDFText_ClosePage(&requests.FPDFText_ClosePage{TextPage: loaded.TextPage}); err == nil {
 			err = closeErr
 		}
 		text.Links = links
@@ -58,19 +58,19 @@ func (e *engine) text(path string, number int) (*document.Text, error) {
 
 // lines extracts the lines of a page. A page whose characters are mostly meaningless is treated as a scan and has no
 // lines.
-func (o *openFile) lines(page references.FPDF_TEXTPAGE, f pageTransform, own int) (document.Text, bool, error) {
-	glyphs, cut, err := o.glyphs(page, f)
+func (o *openFile) lines(page references.FPDF_TEXTPAGE, f pageTransform, contentChars int) (document.Text, bool, error) {
+	glyphs, truncated, err := o.glyphs(page, f)
 	if err != nil {
 		return document.Text{}, false, err
 	}
 	for i := range glyphs {
-		glyphs[i].field = glyphs[i].index >= own
+		glyphs[i].fromAnnotation = glyphs[i].index >= contentChars
 	}
 	text, samples := layOut(glyphs)
 	if !forms.IsLegible(text.String()) {
-		return document.Text{}, cut, nil
+		return document.Text{}, truncated, nil
 	}
-	return text, cut, o.detectLineFonts(page, text.Lines, samples)
+	return text, truncated, o.detectLineFonts(page, text.Lines, samples)
 }
 
 // pageTransform converts PDF coordinates (origin at the bottom left, before rotation) to displayed coordinates.
@@ -80,11 +80,11 @@ type pageTransform struct {
 }
 
 func (o *openFile) transform(page requests.Page) (pageTransform, error) {
-	box, err := o.lib.FPDF_GetPageBoundingBox(&requests.FPDF_GetPageBoundingBox{Page: page})
+	box, err := o.pdfium.FPDF_GetPageBoundingBox(&requests.FPDF_GetPageBoundingBox{Page: page})
 	if err != nil {
 		return pageTransform{}, err
 	}
-	rotation, err := o.lib.FPDFPage_GetRotation(&requests.FPDFPage_GetRotation{Page: page})
+	rotation, err := o.pdfium.FPDFPage_GetRotation(&requests.FPDFPage_GetRotation{Page: page})
 	if err != nil {
 		return pageTransform{}, err
 	}
@@ -139,45 +139,45 @@ type glyph struct {
 	box       rect
 	direction int
 	index     int // pdfium's character index
-	// spaced is set if the file has a space before the glyph, centred on blankX, blankY. hinted is set if pdfium
+	// spaceBefore is set if the file has a space before the glyph, centred on spaceX, spaceY. hinted is set if pdfium
 	// inferred one.
-	spaced, hinted bool
-	blankX, blankY float64
-	field          bool   // comes from an annotation, not from the page content
-	slant          *slant // nil for horizontal or vertical text
+	spaceBefore, inferredSpace bool
+	spaceX, spaceY             float64
+	fromAnnotation             bool   // comes from an annotation, not from the page content
+	slant                      *slant // nil for horizontal or vertical text
 }
 
 // glyphs reads the characters of a page. The spaces and line breaks that pdfium generates are only hints, because it
 // breaks words in files that position each character separately.
-func (o *openFile) glyphs(page references.FPDF_TEXTPAGE, f pageTransform) (glyphs []glyph, cut bool, err error) {
-	count, err := o.lib.FPDFText_CountChars(&requests.FPDFText_CountChars{TextPage: page})
+func (o *openFile) glyphs(page references.FPDF_TEXTPAGE, f pageTransform) (glyphs []glyph, truncated bool, err error) {
+	count, err := o.pdfium.FPDFText_CountChars(&requests.FPDFText_CountChars{TextPage: page})
 	if err != nil {
 		return nil, false, err
 	}
 	n := min(max(count.Count, 0), maxChars)
 	glyphs = make([]glyph, 0, n)
-	var front glyph // the spacing before the next glyph
-	var high rune   // the first half of a surrogate pair
+	var pending glyph // the spacing before the next glyph
+	var high rune     // the first half of a surrogate pair
 	for i := range n {
-		code, err := o.lib.FPDFText_GetUnicode(&requests.FPDFText_GetUnicode{TextPage: page, Index: i})
+		code, err := o.pdfium.FPDFText_GetUnicode(&requests.FPDFText_GetUnicode{TextPage: page, Index: i})
 		if err != nil {
 			return nil, false, err
 		}
-		invented, err := o.lib.FPDFText_IsGenerated(&requests.FPDFText_IsGenerated{TextPage: page, Index: i})
+		generated, err := o.pdfium.FPDFText_IsGenerated(&requests.FPDFText_IsGenerated{TextPage: page, Index: i})
 		if err != nil {
 			return nil, false, err
 		}
 		kind, char := classify(rune(code.Unicode), &high)
 		switch {
-		case kind == classSpace && invented.IsGenerated:
-			front.hinted = true
+		case kind == classSpace && generated.IsGenerated:
+			pending.inferredSpace = true
 		case kind == classSpace:
 			blank, err := o.box(page, i, f)
 			if err != nil {
 				return nil, false, err
 			}
-			front.spaced, front.blankX, front.blankY = true, (blank.x0+blank.x1)/2, (blank.y0+blank.y1)/2
-		case kind == classGlyph && !invented.IsGenerated:
+			pending.spaceBefore, pending.spaceX, pending.spaceY = true, (blank.x0+blank.x1)/2, (blank.y0+blank.y1)/2
+		case kind == classGlyph && !generated.IsGenerated:
 			g, err := o.glyph(page, i, f)
 			if err != nil {
 				return nil, false, err
@@ -186,15 +186,15 @@ func (o *openFile) glyphs(page references.FPDF_TEXTPAGE, f pageTransform) (glyph
 				break // outside the visible page
 			}
 			g.index, g.char = i, char
-			g.spaced, g.hinted, g.blankX, g.blankY = front.spaced, front.hinted, front.blankX, front.blankY
-			glyphs, front = append(glyphs, g), glyph{}
+			g.spaceBefore, g.inferredSpace, g.spaceX, g.spaceY = pending.spaceBefore, pending.inferredSpace, pending.spaceX, pending.spaceY
+			glyphs, pending = append(glyphs, g), glyph{}
 		}
 	}
 	return glyphs, count.Count > n, nil
 }
 
 func (o *openFile) glyph(page references.FPDF_TEXTPAGE, i int, f pageTransform) (g glyph, err error) {
-	angle, err := o.lib.FPDFText_GetCharAngle(&requests.FPDFText_GetCharAngle{TextPage: page, Index: i})
+	angle, err := o.pdfium.FPDFText_GetCharAngle(&requests.FPDFText_GetCharAngle{TextPage: page, Index: i})
 	if isTrap(err) {
 		return glyph{}, err
 	}
@@ -212,7 +212,7 @@ func (o *openFile) glyph(page references.FPDF_TEXTPAGE, i int, f pageTransform) 
 
 // box returns the bounding box of character i.
 func (o *openFile) box(page references.FPDF_TEXTPAGE, i int, f pageTransform) (box rect, err error) {
-	loose, err := o.lib.FPDFText_GetLooseCharBox(&requests.FPDFText_GetLooseCharBox{TextPage: page, Index: i})
+	loose, err := o.pdfium.FPDFText_GetLooseCharBox(&requests.FPDFText_GetLooseCharBox{TextPage: page, Index: i})
 	if isTrap(err) {
 		return rect{}, err
 	}
@@ -224,7 +224,7 @@ func (o *openFile) box(page references.FPDF_TEXTPAGE, i int, f pageTransform) (b
 		}
 	}
 	// The font has no metrics, so use the outline's bounds.
-	ink, err := o.lib.FPDFText_GetCharBox(&requests.FPDFText_GetCharBox{TextPage: page, Index: i})
+	ink, err := o.pdfium.FPDFText_GetCharBox(&requests.FPDFText_GetCharBox{TextPage: page, Index: i})
 	if isTrap(err) {
 		return rect{}, err
 	}

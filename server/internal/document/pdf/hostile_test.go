@@ -27,7 +27,7 @@ func TestInspect(t *testing.T) {
 		t.Fatal(err)
 	}
 	if info.Title != "Bao cao kinh te" || info.Pages() != 3 || len(info.Outline) != 6 {
-		t.Fatalf("got %+v", info)
+		t.Fatalf("info = %+v", info)
 	}
 	if s := info.Sizes[0]; s.W < 595 || s.W > 596 || s.H < 841 || s.H > 842 {
 		t.Errorf("A4 is %+v", s)
@@ -229,7 +229,7 @@ func TestDeadline(t *testing.T) {
 	_, err := p.Draw(testContext(t), writeTempFile(t, "slow.pdf", buildPDF(objects...)), 1, 1600, document.Rect{})
 	wantCode(t, err, document.CodeTimeout)
 	if took := time.Since(started); took > 20*time.Second {
-		t.Errorf("given up after %v", took)
+		t.Errorf("timed out after %v", took)
 	}
 }
 
@@ -250,10 +250,10 @@ func TestCorpus(t *testing.T) {
 	p := newPool(t, func(c *Config) { c.Timeout = 60 * time.Second })
 	var mu sync.Mutex
 	count := map[string]int{}
-	var wait sync.WaitGroup
+	var wg sync.WaitGroup
 	work := make(chan string)
 	for range 2 {
-		wait.Go(func() {
+		wg.Go(func() {
 			for file := range work {
 				verdict := renderOrRefuse(t, p, file)
 				mu.Lock()
@@ -266,7 +266,7 @@ func TestCorpus(t *testing.T) {
 		work <- file
 	}
 	close(work)
-	wait.Wait()
+	wg.Wait()
 	t.Log(count)
 	if count["drawn"]*10 < len(files)*9 {
 		t.Errorf("only %d of %d files are drawn", count["drawn"], len(files))

@@ -23,12 +23,12 @@ func (e *engine) inspect(path string) (*document.Info, error) {
 		if info.Sizes, err = o.sizes(); err != nil {
 			return err
 		}
-		if title, err := o.lib.FPDF_GetMetaText(&requests.FPDF_GetMetaText{Document: o.doc, Tag: "Title"}); err == nil {
+		if title, err := o.pdfium.FPDF_GetMetaText(&requests.FPDF_GetMetaText{Document: o.doc, Tag: "Title"}); err == nil {
 			info.Title = cleanTitle(title.Value)
 		} else if isTrap(err) {
 			return err
 		}
-		rights, err := o.lib.FPDF_GetDocPermissions(&requests.FPDF_GetDocPermissions{Document: o.doc})
+		rights, err := o.pdfium.FPDF_GetDocPermissions(&requests.FPDF_GetDocPermissions{Document: o.doc})
 		if isTrap(err) {
 			return err
 		}
@@ -84,35 +84,35 @@ func (w *outlineWalk) children(parent *references.FPDF_BOOKMARK, level int) erro
 	if level >= document.MaxOutlineLevel {
 		return nil
 	}
-	lib, doc := w.file.lib, w.file.doc
+	lib, doc := w.file.pdfium, w.file.doc
 	child, err := lib.FPDFBookmark_GetFirstChild(&requests.FPDFBookmark_GetFirstChild{Document: doc, Bookmark: parent})
 	if err != nil {
 		return err
 	}
-	for mark := child.Bookmark; mark != nil && len(w.entries) < document.MaxOutline; {
-		if err := w.add(*mark, level); err != nil {
+	for bookmark := child.Bookmark; bookmark != nil && len(w.entries) < document.MaxOutline; {
+		if err := w.add(*bookmark, level); err != nil {
 			return err
 		}
-		if err := w.children(mark, level+1); err != nil {
+		if err := w.children(bookmark, level+1); err != nil {
 			return err
 		}
-		next, err := lib.FPDFBookmark_GetNextSibling(&requests.FPDFBookmark_GetNextSibling{Document: doc, Bookmark: *mark})
+		next, err := lib.FPDFBookmark_GetNextSibling(&requests.FPDFBookmark_GetNextSibling{Document: doc, Bookmark: *bookmark})
 		if err != nil {
 			return err
 		}
-		mark = next.Bookmark
+		bookmark = next.Bookmark
 	}
 	return nil
 }
 
-func (w *outlineWalk) add(mark references.FPDF_BOOKMARK, level int) error {
-	lib, doc := w.file.lib, w.file.doc
-	title, err := lib.FPDFBookmark_GetTitle(&requests.FPDFBookmark_GetTitle{Bookmark: mark})
+func (w *outlineWalk) add(bookmark references.FPDF_BOOKMARK, level int) error {
+	lib, doc := w.file.pdfium, w.file.doc
+	title, err := lib.FPDFBookmark_GetTitle(&requests.FPDFBookmark_GetTitle{Bookmark: bookmark})
 	if err != nil {
 		return err
 	}
 	entry := document.OutlineEntry{Title: cleanTitle(title.Title), Level: level}
-	dest, err := lib.FPDFBookmark_GetDest(&requests.FPDFBookmark_GetDest{Document: doc, Bookmark: mark})
+	dest, err := lib.FPDFBookmark_GetDest(&requests.FPDFBookmark_GetDest{Document: doc, Bookmark: bookmark})
 	if err != nil {
 		return err
 	}

@@ -15,20 +15,20 @@ const (
 
 // joinRuns merges runs that form one visual line. Some programs write a table cell's characters out of order; others
 // write a line with gaps and add the accented letters afterwards in a fallback font.
-func joinRuns(pieces []*textRun) []*textRun {
+func joinRuns(runs []*textRun) []*textRun {
 	for range maxJoinPasses {
-		before := len(pieces)
-		pieces = joinRunsOnce(pieces)
-		if len(pieces) == before {
+		before := len(runs)
+		runs = joinRunsOnce(runs)
+		if len(runs) == before {
 			break
 		}
 	}
-	return pieces
+	return runs
 }
 
-func joinRunsOnce(pieces []*textRun) []*textRun {
-	out := pieces[:0:0]
-	for _, p := range pieces {
+func joinRunsOnce(runs []*textRun) []*textRun {
+	out := runs[:0:0]
+	for _, p := range runs {
 		if to := findJoinTarget(out, p); to != nil {
 			to.merge(p)
 			continue
@@ -43,7 +43,7 @@ func findJoinTarget(earlier []*textRun, p *textRun) *textRun {
 	best, bestGap := (*textRun)(nil), math.Inf(1)
 	for i := len(earlier) - 1; i >= 0 && i >= len(earlier)-joinLookback; i-- {
 		e := earlier[i]
-		if !parallel(e.glyphs[0], p.glyphs[0]) || !sameBaseline(e.v0, e.v1, p.v0, p.v1) {
+		if !isParallel(e.glyphs[0], p.glyphs[0]) || !sameBaseline(e.v0, e.v1, p.v0, p.v1) {
 			continue
 		}
 		if e.fitsInGaps(p) {
@@ -103,8 +103,8 @@ func (p *textRun) merge(other *textRun) {
 func (p *textRun) reassignSpaces() {
 	for i := range p.glyphs {
 		g := &p.glyphs[i]
-		g.hinted = false
-		if !g.spaced {
+		g.inferredSpace = false
+		if !g.spaceBefore {
 			continue
 		}
 		at, _ := g.spacePosition()
@@ -114,8 +114,8 @@ func (p *textRun) reassignSpaces() {
 		}
 		if to != i {
 			first := &p.glyphs[to]
-			first.spaced, first.blankX, first.blankY = true, g.blankX, g.blankY
-			g.spaced = false
+			first.spaceBefore, first.spaceX, first.spaceY = true, g.spaceX, g.spaceY
+			g.spaceBefore = false
 		}
 	}
 }
@@ -123,9 +123,9 @@ func (p *textRun) reassignSpaces() {
 // spacePosition returns the position of the space before the glyph, in line coordinates.
 func (g placedGlyph) spacePosition() (u, v float64) {
 	if g.slant != nil {
-		return g.slant.toLine(g.blankX, g.blankY)
+		return g.slant.toLine(g.spaceX, g.spaceY)
 	}
-	g.box = rect{g.blankX, g.blankY, g.blankX, g.blankY}
+	g.box = rect{g.spaceX, g.spaceY, g.spaceX, g.spaceY}
 	at := g.place()
 	return at.u0, at.v0
 }

@@ -97,9 +97,9 @@ func (p *textRun) last() placedGlyph { return p.glyphs[len(p.glyphs)-1] }
 // layOut groups glyphs into lines and words. Lines keep the file's order, except that field values follow their
 // labels. samples holds, per line, the glyph indexes used to detect its font.
 func layOut(glyphs []glyph) (text document.Text, samples [][]int) {
-	pieces := reorderFields(withoutWatermarks(joinRuns(splitRuns(glyphs))))
+	runs := reorderFields(withoutWatermarks(joinRuns(splitRuns(glyphs))))
 	words, runes := 0, 0
-	for _, p := range pieces {
+	for _, p := range runs {
 		line := p.line()
 		for i, w := range line.Words {
 			words++
@@ -129,22 +129,22 @@ func (p *textRun) sampleIndexes() []int {
 
 // splitRuns starts a new run wherever a glyph does not continue the previous one.
 func splitRuns(glyphs []glyph) []*textRun {
-	var pieces []*textRun
+	var runs []*textRun
 	var current *textRun
 	for _, g := range glyphs {
 		p := g.place()
-		if current == nil || !continues(current.last(), p) {
-			p.spaced = p.spaced && p.follows(p.spacePosition())
+		if current == nil || !continuesRun(current.last(), p) {
+			p.spaceBefore = p.spaceBefore && p.follows(p.spacePosition())
 			current = &textRun{}
-			pieces = append(pieces, current)
+			runs = append(runs, current)
 		}
 		current.add(p)
 	}
-	return pieces
+	return runs
 }
 
-func continues(last, next placedGlyph) bool {
-	if !parallel(last, next) {
+func continuesRun(last, next placedGlyph) bool {
+	if !isParallel(last, next) {
 		return false
 	}
 	if unicode.Is(unicode.Mn, next.char) || isLigature(last, next) {
@@ -182,7 +182,7 @@ func (p *textRun) line() document.Line {
 	var word []placedGlyph
 	height, tracking := p.v1-p.v0, p.tracking()
 	for i, g := range p.glyphs {
-		if i > 0 && separates(p.glyphs[i-1], g, height, tracking) {
+		if i > 0 && startsNewWord(p.glyphs[i-1], g, height, tracking) {
 			line.Words = appendWord(line.Words, word)
 			word = word[:0]
 		}
@@ -192,32 +192,32 @@ func (p *textRun) line() document.Line {
 	return line
 }
 
-func separates(last, next placedGlyph, height, tracking float64) bool {
+func startsNewWord(last, next placedGlyph, height, tracking float64) bool {
 	if unicode.Is(unicode.Mn, next.char) || isLigature(last, next) {
 		return false
 	}
 	height = min(height, max(last.v1-last.v0, next.v1-next.v0))
 	gap := distance(last, next)
-	if tracking != 0 && !next.spaced && !next.hinted {
+	if tracking != 0 && !next.spaceBefore && !next.inferredSpace {
 		return gap-tracking > trackedGap*height
 	}
-	return next.spaced || gap > wordGap*height || next.hinted && gap > hintedGap*height
+	return next.spaceBefore || gap > wordGap*height || next.inferredSpace && gap > hintedGap*height
 }
 
 // tracking returns the negative letter spacing of a condensed line. It returns 0 for normal lines and for lines with
 // explicit spaces.
 func (p *textRun) tracking() float64 {
-	const few = 4
+	const minGaps = 4
 	var gaps []float64
 	for i, g := range p.glyphs[1:] {
-		if g.spaced {
+		if g.spaceBefore {
 			return 0
 		}
 		if last := p.glyphs[i]; !unicode.Is(unicode.Mn, g.char) && !isLigature(last, g) {
 			gaps = append(gaps, distance(last, g))
 		}
 	}
-	if len(gaps) < few {
+	if len(gaps) < minGaps {
 		return 0
 	}
 	slices.Sort(gaps)

@@ -94,11 +94,11 @@ func (l linePath) lineEnding(kind string, at, from vec) (drawn string, back vec)
 	return "", at
 }
 
-// regularPolygon returns evenly spaced corners at distance far from at.
-func regularPolygon(at, first vec, far float64, corners int) []vec {
+// regularPolygon returns evenly spaced corners on a circle of the given radius around at.
+func regularPolygon(at, first vec, radius float64, corners int) []vec {
 	out := make([]vec, corners)
 	for i := range out {
-		out[i] = at.addScaled(far, first.rotated(360*float64(i)/float64(corners)))
+		out[i] = at.addScaled(radius, first.rotated(360*float64(i)/float64(corners)))
 	}
 	return out
 }

@@ -18,10 +18,10 @@ const maxAnnotations = 4 * document.MaxLinks
 
 // links returns the links of a page, skipping damaged ones.
 func (o *openFile) links(page requests.Page, f pageTransform) (out []document.Link, err error) {
-	for at, looked := 0, 0; looked < maxAnnotations && len(out) < document.MaxLinks; looked++ {
-		next, err := o.lib.FPDFLink_Enumerate(&requests.FPDFLink_Enumerate{Page: page, StartPos: at})
+	for at, visited := 0, 0; visited < maxAnnotations && len(out) < document.MaxLinks; visited++ {
+		next, err := o.pdfium.FPDFLink_Enumerate(&requests.FPDFLink_Enumerate{Page: page, StartPos: at})
 		if err != nil {
-			return out, onlyTraps(err)
+			return out, ignoreUnlessTrap(err)
 		}
 		if next.Link == nil || next.NextStartPos == nil || *next.NextStartPos <= at {
 			return out, nil
@@ -40,16 +40,16 @@ func (o *openFile) links(page requests.Page, f pageTransform) (out []document.Li
 
 // link reads one link. ok is false if its target is missing or unsupported.
 func (o *openFile) link(ref references.FPDF_LINK, f pageTransform) (out document.Link, ok bool, err error) {
-	area, err := o.lib.FPDFLink_GetAnnotRect(&requests.FPDFLink_GetAnnotRect{Link: ref})
+	area, err := o.pdfium.FPDFLink_GetAnnotRect(&requests.FPDFLink_GetAnnotRect{Link: ref})
 	if err != nil || area.Rect == nil {
-		return out, false, onlyTraps(err)
+		return out, false, ignoreUnlessTrap(err)
 	}
 	r := area.Rect
 	out.Box = f.rect(float64(r.Left), float64(r.Bottom), float64(r.Right), float64(r.Top)).box()
 	if out.Box.W <= 0 || out.Box.H <= 0 {
 		return out, false, nil
 	}
-	direct, err := o.lib.FPDFLink_GetDest(&requests.FPDFLink_GetDest{Document: o.doc, Link: ref})
+	direct, err := o.pdfium.FPDFLink_GetDest(&requests.FPDFLink_GetDest{Document: o.doc, Link: ref})
 	if isTrap(err) {
 		return out, false, err
 	}
@@ -57,31 +57,31 @@ func (o *openFile) link(ref references.FPDF_LINK, f pageTransform) (out document
 		out.Page, err = o.pageOf(*direct.Dest)
 		return out, out.Page > 0, err
 	}
-	act, err := o.lib.FPDFLink_GetAction(&requests.FPDFLink_GetAction{Link: ref})
-	if err != nil || act.Action == nil {
-		return out, false, onlyTraps(err)
+	action, err := o.pdfium.FPDFLink_GetAction(&requests.FPDFLink_GetAction{Link: ref})
+	if err != nil || action.Action == nil {
+		return out, false, ignoreUnlessTrap(err)
 	}
-	return o.resolveAction(out, *act.Action)
+	return o.resolveAction(out, *action.Action)
 }
 
 // resolveAction resolves a link's action. Launch actions and links to other files are rejected.
-func (o *openFile) resolveAction(out document.Link, act references.FPDF_ACTION) (document.Link, bool, error) {
-	kind, err := o.lib.FPDFAction_GetType(&requests.FPDFAction_GetType{Action: act})
+func (o *openFile) resolveAction(out document.Link, action references.FPDF_ACTION) (document.Link, bool, error) {
+	kind, err := o.pdfium.FPDFAction_GetType(&requests.FPDFAction_GetType{Action: action})
 	if err != nil {
-		return out, false, onlyTraps(err)
+		return out, false, ignoreUnlessTrap(err)
 	}
 	switch kind.Type {
 	case enums.FPDF_ACTION_ACTION_GOTO:
-		to, err := o.lib.FPDFAction_GetDest(&requests.FPDFAction_GetDest{Document: o.doc, Action: act})
+		to, err := o.pdfium.FPDFAction_GetDest(&requests.FPDFAction_GetDest{Document: o.doc, Action: action})
 		if err != nil || to.Dest == nil {
-			return out, false, onlyTraps(err)
+			return out, false, ignoreUnlessTrap(err)
 		}
 		out.Page, err = o.pageOf(*to.Dest)
 		return out, out.Page > 0, err
 	case enums.FPDF_ACTION_ACTION_URI:
-		to, err := o.lib.FPDFAction_GetURIPath(&requests.FPDFAction_GetURIPath{Document: o.doc, Action: act})
+		to, err := o.pdfium.FPDFAction_GetURIPath(&requests.FPDFAction_GetURIPath{Document: o.doc, Action: action})
 		if err != nil || to.URIPath == nil {
-			return out, false, onlyTraps(err)
+			return out, false, ignoreUnlessTrap(err)
 		}
 		out.URI = cleanURI(*to.URIPath)
 		return out, out.URI != "", nil
@@ -91,15 +91,15 @@ func (o *openFile) resolveAction(out document.Link, act references.FPDF_ACTION) 
 
 // pageOf returns the 1-based page of a destination, or 0 if it has none.
 func (o *openFile) pageOf(dest references.FPDF_DEST) (int, error) {
-	at, err := o.lib.FPDFDest_GetDestPageIndex(&requests.FPDFDest_GetDestPageIndex{Document: o.doc, Dest: dest})
+	at, err := o.pdfium.FPDFDest_GetDestPageIndex(&requests.FPDFDest_GetDestPageIndex{Document: o.doc, Dest: dest})
 	if err != nil || at.Index < 0 || at.Index >= o.pages {
-		return 0, onlyTraps(err)
+		return 0, ignoreUnlessTrap(err)
 	}
 	return at.Index + 1, nil
 }
 
-// onlyTraps returns err if it is a trap, and ignores errors caused by a damaged file.
-func onlyTraps(err error) error {
+// ignoreUnlessTrap returns err if it is a trap, and ignores errors caused by a damaged file.
+func ignoreUnlessTrap(err error) error {
 	if isTrap(err) {
 		return err
 	}

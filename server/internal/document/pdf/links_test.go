@@ -106,11 +106,11 @@ func TestPrivateUseCharactersAreNotText(t *testing.T) {
 	p := newPool(t, nil)
 	file := onePageFile(t, a4Box, "BT /F 12 Tf 50 700 Td (ABC) Tj 0 -20 Td (CBA) Tj ET", 0xE001, 0xE002, 0xF0B7)
 	if text := readText(t, p, file, 1); len(text.Lines) != 0 {
-		t.Errorf("got %q", text)
+		t.Errorf("readText() = %q", text)
 	}
 	file = onePageFile(t, a4Box, "BT /F 12 Tf 50 700 Td (A) Tj 20 0 Td (words) Tj ET", 0xF0B7)
 	if text := readText(t, p, file, 1); len(text.Lines) == 0 {
-		t.Error("a bullet of a font of symbols takes its line away")
+		t.Error("a symbol font bullet hides the text of its line")
 	}
 }
 

@@ -121,7 +121,7 @@ func corpus(t testing.TB) []string {
 		t.Fatal(err)
 	}
 	if len(files) == 0 {
-		t.Skip("no folder of PDF files: name one in PHONGHOP_CORPUS")
+		t.Skip("set PHONGHOP_CORPUS to a directory of PDF files")
 	}
 	return files
 }

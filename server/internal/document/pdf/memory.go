@@ -11,8 +11,8 @@ const wasmPage = 64 << 10
 // arena allocates pdfium's linear memory up to a limit, and records whether the limit was hit. A failed malloc causes
 // a trap or an incomplete image; the flag distinguishes that from a damaged file.
 type arena struct {
-	limit   uint64
-	refused bool
+	limit    uint64
+	limitHit bool
 }
 
 // context returns a context whose WebAssembly modules allocate from a.
@@ -25,7 +25,7 @@ func (a *arena) context(ctx context.Context) context.Context {
 // allows reports whether the memory may grow to size bytes, and records a refusal.
 func (a *arena) allows(size uint64) bool {
 	if size > a.limit {
-		a.refused = true
+		a.limitHit = true
 		return false
 	}
 	return true

@@ -47,8 +47,8 @@ func (o *openFile) hasMissingGlyphs() (bool, error) {
 		if len(m.names) == 0 {
 			continue
 		}
-		if lacks, err := o.pageHasMissingGlyphs(page, m.names); err != nil || lacks {
-			return lacks, err
+		if missing, err := o.pageHasMissingGlyphs(page, m.names); err != nil || missing {
+			return missing, err
 		}
 	}
 	return false, nil
@@ -56,12 +56,12 @@ func (o *openFile) hasMissingGlyphs() (bool, error) {
 
 // collectPageFonts adds the page's unembedded fonts to m.
 func (o *openFile) collectPageFonts(page requests.Page, m *unembeddedFonts) error {
-	objects, err := o.lib.FPDFPage_CountObjects(&requests.FPDFPage_CountObjects{Page: page})
+	objects, err := o.pdfium.FPDFPage_CountObjects(&requests.FPDFPage_CountObjects{Page: page})
 	if err != nil {
-		return onlyTraps(err)
+		return ignoreUnlessTrap(err)
 	}
 	return o.collectObjectFonts(objects.Count, 0, m, func(i int) (references.FPDF_PAGEOBJECT, error) {
-		got, err := o.lib.FPDFPage_GetObject(&requests.FPDFPage_GetObject{Page: page, Index: i})
+		got, err := o.pdfium.FPDFPage_GetObject(&requests.FPDFPage_GetObject{Page: page, Index: i})
 		if err != nil {
 			return "", err
 		}
@@ -74,9 +74,9 @@ func (o *openFile) collectObjectFonts(count, depth int, m *unembeddedFonts, get 
 	for i := 0; i < min(count, maxPageObjects) && !m.legacyEncoded && !m.expired(); i++ {
 		object, err := get(i)
 		if err != nil {
-			return onlyTraps(err)
+			return ignoreUnlessTrap(err)
 		}
-		kind, err := o.lib.FPDFPageObj_GetType(&requests.FPDFPageObj_GetType{PageObject: object})
+		kind, err := o.pdfium.FPDFPageObj_GetType(&requests.FPDFPageObj_GetType{PageObject: object})
 		switch {
 		case err != nil:
 		case kind.Type == enums.FPDF_PAGEOBJ_TEXT:
@@ -93,12 +93,12 @@ func (o *openFile) collectObjectFonts(count, depth int, m *unembeddedFonts, get 
 
 // collectFormFonts adds the unembedded fonts of a form XObject, such as a letterhead or stamp, to m.
 func (o *openFile) collectFormFonts(form references.FPDF_PAGEOBJECT, depth int, m *unembeddedFonts) error {
-	objects, err := o.lib.FPDFFormObj_CountObjects(&requests.FPDFFormObj_CountObjects{PageObject: form})
+	objects, err := o.pdfium.FPDFFormObj_CountObjects(&requests.FPDFFormObj_CountObjects{PageObject: form})
 	if err != nil {
 		return err
 	}
 	return o.collectObjectFonts(objects.Count, depth, m, func(i int) (references.FPDF_PAGEOBJECT, error) {
-		got, err := o.lib.FPDFFormObj_GetObject(&requests.FPDFFormObj_GetObject{PageObject: form, Index: uint64(i)}) //nolint:gosec // i is not negative
+		got, err := o.pdfium.FPDFFormObj_GetObject(&requests.FPDFFormObj_GetObject{PageObject: form, Index: uint64(i)}) //nolint:gosec // i is not negative
 		if err != nil {
 			return "", err
 		}
@@ -117,48 +117,48 @@ func (o *openFile) collectTextFont(text references.FPDF_PAGEOBJECT, m *unembedde
 
 // unembeddedFontName returns the font name of a text object, or "" if the font is embedded.
 func (o *openFile) unembeddedFontName(text references.FPDF_PAGEOBJECT) (string, error) {
-	font, err := o.lib.FPDFTextObj_GetFont(&requests.FPDFTextObj_GetFont{PageObject: text})
+	font, err := o.pdfium.FPDFTextObj_GetFont(&requests.FPDFTextObj_GetFont{PageObject: text})
 	if err != nil {
-		return "", onlyTraps(err)
+		return "", ignoreUnlessTrap(err)
 	}
-	own, err := o.lib.FPDFFont_GetIsEmbedded(&requests.FPDFFont_GetIsEmbedded{Font: font.Font})
+	own, err := o.pdfium.FPDFFont_GetIsEmbedded(&requests.FPDFFont_GetIsEmbedded{Font: font.Font})
 	if err != nil || own.IsEmbedded {
-		return "", onlyTraps(err)
+		return "", ignoreUnlessTrap(err)
 	}
-	name, err := o.lib.FPDFFont_GetBaseFontName(&requests.FPDFFont_GetBaseFontName{Font: font.Font})
+	name, err := o.pdfium.FPDFFont_GetBaseFontName(&requests.FPDFFont_GetBaseFontName{Font: font.Font})
 	if err != nil {
-		return "", onlyTraps(err)
+		return "", ignoreUnlessTrap(err)
 	}
 	return name.BaseFontName, nil
 }
 
 // pageHasMissingGlyphs reports whether the page uses one of the named fonts for a letter that the fallback font lacks.
-func (o *openFile) pageHasMissingGlyphs(page requests.Page, named map[string]bool) (lacks bool, err error) {
-	loaded, err := o.lib.FPDFText_LoadPage(&requests.FPDFText_LoadPage{Page: page})
+func (o *openFile) pageHasMissingGlyphs(page requests.Page, named map[string]bool) (missing bool, err error) {
+	loaded, err := o.pdfium.FPDFText_LoadPage(&requests.FPDFText_LoadPage{Page: page})
 	if err != nil {
-		return false, onlyTraps(err)
+		return false, ignoreUnlessTrap(err)
 	}
 	defer func() {
-		_, _ = o.lib.FPDFText_ClosePage(&requests.FPDFText_ClosePage{TextPage: loaded.TextPage}) // freed with the document at the latest
+		_, _ = o.pdfium.FPDFText_ClosePage(&requests.FPDFText_ClosePage{TextPage: loaded.TextPage}) // freed with the document at the latest
 	}()
-	count, err := o.lib.FPDFText_CountChars(&requests.FPDFText_CountChars{TextPage: loaded.TextPage})
+	count, err := o.pdfium.FPDFText_CountChars(&requests.FPDFText_CountChars{TextPage: loaded.TextPage})
 	if err != nil {
-		return false, onlyTraps(err)
+		return false, ignoreUnlessTrap(err)
 	}
 	chars := min(count.Count, maxChars)
-	all, err := o.lib.FPDFText_GetText(&requests.FPDFText_GetText{TextPage: loaded.TextPage, Count: chars})
+	all, err := o.pdfium.FPDFText_GetText(&requests.FPDFText_GetText{TextPage: loaded.TextPage, Count: chars})
 	if err != nil || !strings.ContainsFunc(all.Text, lacksFallbackGlyph) {
-		return false, onlyTraps(err)
+		return false, ignoreUnlessTrap(err)
 	}
 	for i := range chars {
-		code, err := o.lib.FPDFText_GetUnicode(&requests.FPDFText_GetUnicode{TextPage: loaded.TextPage, Index: i})
+		code, err := o.pdfium.FPDFText_GetUnicode(&requests.FPDFText_GetUnicode{TextPage: loaded.TextPage, Index: i})
 		if err != nil {
-			return false, onlyTraps(err)
+			return false, ignoreUnlessTrap(err)
 		}
 		if !lacksFallbackGlyph(rune(code.Unicode)) {
 			continue
 		}
-		info, err := o.lib.FPDFText_GetFontInfo(&requests.FPDFText_GetFontInfo{TextPage: loaded.TextPage, Index: i})
+		info, err := o.pdfium.FPDFText_GetFontInfo(&requests.FPDFText_GetFontInfo{TextPage: loaded.TextPage, Index: i})
 		if isTrap(err) {
 			return false, err
 		}

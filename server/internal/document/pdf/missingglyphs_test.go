@@ -14,13 +14,13 @@ func TestMissingGlyphsAreReported(t *testing.T) {
 		file string
 		want bool
 	}{
-		"a typeface with a twin":    {unembeddedFontPDF(t, "TimesNewRomanPSMT", "Ủy ban nhân dân"), false},
-		"an unknown one":            {unembeddedFontPDF(t, "Calibri", "Ủy ban nhân dân"), false},
-		"an alphabet of its own":    {unembeddedFontPDF(t, ".VnTime", "ñy ban"), true},
-		"letters that nobody has":   {unembeddedFontPDF(t, "SimSun", "会议 Ủy ban"), true},
-		"a file with its own fonts": {textPDF(t, 1), false},
-		"in a form on a late page":  {nestedFormPDF(t, 30, ".VnTime"), true},
-		"all there on a late page":  {nestedFormPDF(t, 30, "ArialMT"), false},
+		"font with a metric-compatible substitute": {unembeddedFontPDF(t, "TimesNewRomanPSMT", "Ủy ban nhân dân"), false},
+		"an unknown one":                 {unembeddedFontPDF(t, "Calibri", "Ủy ban nhân dân"), false},
+		"font with a custom encoding":    {unembeddedFontPDF(t, ".VnTime", "ñy ban"), true},
+		"glyphs missing from every font": {unembeddedFontPDF(t, "SimSun", "会议 Ủy ban"), true},
+		"a file with its own fonts":      {textPDF(t, 1), false},
+		"in a form on a late page":       {nestedFormPDF(t, 30, ".VnTime"), true},
+		"all there on a late page":       {nestedFormPDF(t, 30, "ArialMT"), false},
 	} {
 		info, err := p.Inspect(testContext(t), c.file)
 		if err != nil {

@@ -20,9 +20,9 @@ import (
 var corners = [4]color.RGBA{{220, 30, 30, 255}, {30, 170, 30, 255}, {30, 30, 220, 255}, {20, 20, 20, 255}}
 
 // orientedImage returns the test image as stored for EXIF orientation 1 to 8.
-func orientedImage(turned, w, h int) *image.RGBA {
+func orientedImage(orientation, w, h int) *image.RGBA {
 	size := image.Rect(0, 0, w, h)
-	if turned >= 5 {
+	if orientation >= 5 {
 		size = image.Rect(0, 0, h, w)
 	}
 	out := image.NewRGBA(size)
@@ -31,7 +31,7 @@ func orientedImage(turned, w, h int) *image.RGBA {
 			at := [9]image.Point{
 				1: {x, y}, 2: {w - 1 - x, y}, 3: {w - 1 - x, h - 1 - y}, 4: {x, h - 1 - y},
 				5: {y, x}, 6: {y, w - 1 - x}, 7: {h - 1 - y, w - 1 - x}, 8: {h - 1 - y, x},
-			}[turned]
+			}[orientation]
 			out.SetRGBA(at.X, at.Y, corners[2*y/h*2+2*x/w])
 		}
 	}
@@ -48,10 +48,10 @@ func asJPEG(t *testing.T, i image.Image) []byte {
 }
 
 // photo returns a JPEG with an EXIF orientation.
-func photo(t *testing.T, turned, w, h int) []byte {
+func photo(t *testing.T, orientation, w, h int) []byte {
 	t.Helper()
-	data := asJPEG(t, orientedImage(turned, w, h))
-	exif := append([]byte("Exif\x00\x00MM\x00*\x00\x00\x00\x08\x00\x01\x01\x12\x00\x03\x00\x00\x00\x01\x00"), byte(turned), 0, 0, 0, 0, 0, 0)
+	data := asJPEG(t, orientedImage(orientation, w, h))
+	exif := append([]byte("Exif\x00\x00MM\x00*\x00\x00\x00\x08\x00\x01\x01\x12\x00\x03\x00\x00\x00\x01\x00"), byte(orientation), 0, 0, 0, 0, 0, 0)
 	head := binary.BigEndian.AppendUint16([]byte("\xff\xd8\xff\xe1"), uint16(len(exif)+2)) //nolint:gosec // short
 	return append(append(head, exif...), data[2:]...)
 }
@@ -65,7 +65,7 @@ func (p *Pool) convertAndRender(t *testing.T, data []byte) []image.Image {
 	}
 	checkWithQPDF(t, out)
 	if created, err := os.ReadFile(out); err != nil || bytes.Contains(created, []byte("Exif\x00")) { //nolint:gosec // of this test
-		t.Errorf("it tells where the photo was taken, or nothing: %v", err)
+		t.Errorf("the output keeps the photo's location or is empty: %v", err)
 	}
 	info, err := p.Inspect(testContext(t), out)
 	if err != nil {
@@ -95,18 +95,18 @@ func isUpright(page image.Image, part image.Rectangle) bool {
 
 func TestPhotosFollowEXIFOrientation(t *testing.T) {
 	p := newPool(t, nil)
-	for turned := 1; turned <= 8; turned++ {
+	for orientation := 1; orientation <= 8; orientation++ {
 		for _, size := range []image.Point{{1200, 900}, {900, 1200}} {
-			all := p.convertAndRender(t, photo(t, turned, size.X, size.Y))
+			all := p.convertAndRender(t, photo(t, orientation, size.X, size.Y))
 			if len(all) != 1 {
 				t.Fatalf("%d pages", len(all))
 			}
 			b := all[0].Bounds()
 			if (b.Dx() > b.Dy()) != (size.X > size.Y) {
-				t.Errorf("held %d, %v: the page lies as %v", turned, size, b)
+				t.Errorf("orientation %d, %v: page size = %v", orientation, size, b)
 			}
 			if !isUpright(all[0], b) {
-				t.Errorf("held %d, %v: not upright", turned, size)
+				t.Errorf("orientation %d, %v: image is not upright", orientation, size)
 			}
 		}
 	}
@@ -195,7 +195,7 @@ func TestMultiPageTIFF(t *testing.T) {
 	}
 	for n, page := range all {
 		if !isUpright(page, page.Bounds()) {
-			t.Errorf("page %d is another one", n+1)
+			t.Errorf("page %d differs", n+1)
 		}
 	}
 }
@@ -203,17 +203,17 @@ func TestMultiPageTIFF(t *testing.T) {
 func TestInvalidImagesAreRefused(t *testing.T) {
 	p := newPool(t, nil)
 	whole := photo(t, 1, 400, 300)
-	var wide bytes.Buffer
-	if err := png.Encode(&wide, image.NewGray(image.Rect(0, 0, 10, 10))); err != nil {
+	var small bytes.Buffer
+	if err := png.Encode(&small, image.NewGray(image.Rect(0, 0, 10, 10))); err != nil {
 		t.Fatal(err)
 	}
-	large := bytes.Clone(wide.Bytes())
+	large := bytes.Clone(small.Bytes())
 	copy(large[16:], "\x00\x01\x00\x00\x00\x01\x00\x00") // 65,536 x 65,536, with a wrong checksum
 	for name, c := range map[string]struct {
 		data []byte
 		code document.Code
 	}{
-		"cut off": {whole[:len(whole)/2], document.CodeBroken}, "a promise": {large, document.CodeBroken}, "no page": {[]byte("II*\x00\x00\x00\x00\x00\x00\x00\x00\x00"), document.CodeBroken},
+		"cut off": {whole[:len(whole)/2], document.CodeBroken}, "declared size without data": {large, document.CodeBroken}, "no page": {[]byte("II*\x00\x00\x00\x00\x00\x00\x00\x00\x00"), document.CodeBroken},
 		"text": {[]byte("chỉ là chữ thôi"), document.CodeNotPDF},
 	} {
 		err := p.FromImage(testContext(t), writeTempFile(t, "in", c.data), filepath.Join(t.TempDir(), "out.pdf"))

@@ -93,11 +93,11 @@ type Pool struct {
 
 // slot holds one worker. Its fields are owned by the goroutine that acquired it.
 type slot struct {
-	process *process // nil: not running
-	file    string   // the file that the worker has open
-	busy    bool     // guarded by Pool.mu, as are the two below
-	used    time.Time
-	running *process // the process to kill on Close
+	process  *process // nil: not running
+	file     string   // the file that the worker has open
+	busy     bool     // guarded by Pool.mu, as are the two below
+	lastUsed time.Time
+	running  *process // the process to kill on Close
 }
 
 type waiter struct {
@@ -205,16 +205,16 @@ func (p *Pool) call(ctx context.Context, req request) (response, []byte, error) 
 	if err != nil {
 		return response{}, nil, err
 	}
-	answered := make(chan result, 1)
+	done := make(chan result, 1)
 	go func() {
 		defer p.calls.Done() // matches the Add in acquire
 		var r result
 		r.res, r.body, r.err = p.run(s, req)
 		p.release(s) // release before replying, so that the caller's next call can reuse this worker
-		answered <- r
+		done <- r
 	}()
 	select {
-	case r := <-answered:
+	case r := <-done:
 		return r.res, r.body, r.err
 	case <-ctx.Done():
 		return response{}, nil, context.Cause(ctx)

@@ -92,8 +92,8 @@ func TestPoolKilledInACall(t *testing.T) {
 	p := stubPool(t, func(c *Config) { c.Workers = 1 })
 	before := workerPID(t, p, "/good")
 	var after int
-	var wait sync.WaitGroup
-	wait.Go(func() { after = workerPID(t, p, "/slow") })
+	var wg sync.WaitGroup
+	wg.Go(func() { after = workerPID(t, p, "/slow") })
 	for !anyBusy(p) {
 		runtime.Gosched()
 	}
@@ -104,7 +104,7 @@ func TestPoolKilledInACall(t *testing.T) {
 	if err := victim.Kill(); err != nil {
 		t.Fatal(err)
 	}
-	wait.Wait()
+	wg.Wait()
 	if after == before || after == 0 {
 		t.Errorf("answered by %d, killed %d", after, before)
 	}
@@ -142,28 +142,28 @@ func TestPoolContextStopsTheWait(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Millisecond)
 	defer cancel()
 	if _, err := p.Inspect(ctx, "/slow"); !errors.Is(err, context.DeadlineExceeded) {
-		t.Errorf("got %v", err)
+		t.Errorf("Inspect() error = %v, want context.DeadlineExceeded", err)
 	}
 	if _, err := p.Inspect(ctx, "/queued"); !errors.Is(err, context.DeadlineExceeded) {
-		t.Errorf("got %v", err)
+		t.Errorf("Inspect() error = %v, want context.DeadlineExceeded", err)
 	}
 	if workerPID(t, p, "/good") != pid {
-		t.Error("the worker was not let finish")
+		t.Error("the worker was stopped before it finished")
 	}
 }
 
 func TestPoolManyCallers(t *testing.T) {
 	t.Parallel()
 	p := stubPool(t, nil)
-	var wait sync.WaitGroup
+	var wg sync.WaitGroup
 	for i := range 60 {
-		wait.Go(func() { workerPID(t, p, "/"+string(rune('a'+i%5))) })
+		wg.Go(func() { workerPID(t, p, "/"+string(rune('a'+i%5))) })
 	}
-	wait.Wait()
+	wg.Wait()
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if len(p.waiting) != 0 {
-		t.Errorf("%d callers still wait", len(p.waiting))
+		t.Errorf("%d callers are still waiting, want 0", len(p.waiting))
 	}
 }
 
@@ -186,7 +186,7 @@ func TestPoolClose(t *testing.T) {
 	}
 	for range cap(errs) {
 		if err := <-errs; !errors.Is(err, ErrClosed) {
-			t.Errorf("got %v", err)
+			t.Errorf("err = %v, want ErrClosed", err)
 		}
 	}
 	if _, err := p.Inspect(testContext(t), "/good"); !errors.Is(err, ErrClosed) {
@@ -203,10 +203,10 @@ func TestPoolStopsIdleWorkers(t *testing.T) {
 		time.Sleep(10 * time.Millisecond)
 	}
 	if anyRunning(p) {
-		t.Fatal("the worker is still there")
+		t.Fatal("the worker is still running")
 	}
 	if workerPID(t, p, "/good") == first {
-		t.Error("answered by a dead process")
+		t.Error("a dead worker process handled the request")
 	}
 }
 

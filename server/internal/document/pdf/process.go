@@ -82,11 +82,11 @@ func environment() []string {
 
 // exchange sends a frame and reads the reply. On error (errTimeout, errMemory or errDied) the process has been
 // stopped.
-func (p *process) exchange(message any, answer *response, lim limits) (body []byte, err error) {
+func (p *process) exchange(message any, reply *response, lim limits) (body []byte, err error) {
 	watch := p.startWatchdog(lim)
 	err = writeFrame(p.in, message, nil)
 	if err == nil {
-		body, err = readFrame(p.out, answer)
+		body, err = readFrame(p.out, reply)
 	}
 	if killed := watch.end(); killed != nil {
 		err = killed
@@ -110,18 +110,18 @@ func (p *process) stop() {
 // startWatchdog monitors one call and kills the process if it exceeds a limit.
 func (p *process) startWatchdog(lim limits) *watchdog {
 	g := &watchdog{done: make(chan struct{})}
-	g.wait.Go(func() {
+	g.wg.Go(func() {
 		deadline := time.NewTimer(lim.time)
 		defer deadline.Stop()
-		look := time.NewTicker(lim.pollInterval)
-		defer look.Stop()
+		ticker := time.NewTicker(lim.pollInterval)
+		defer ticker.Stop()
 		for {
 			select {
 			case <-g.done:
 				return
 			case <-deadline.C:
 				g.reason = errTimeout
-			case <-look.C:
+			case <-ticker.C:
 				// During start-up the worker opens no untrusted file.
 				if p.baselineRSS == 0 || residentBytes(p.cmd.Process.Pid)-p.baselineRSS <= lim.resident {
 					continue
@@ -137,14 +137,14 @@ func (p *process) startWatchdog(lim limits) *watchdog {
 
 type watchdog struct {
 	done   chan struct{}
-	wait   sync.WaitGroup
+	wg     sync.WaitGroup
 	reason error
 }
 
 // end stops the watchdog and returns why it killed the process, or nil.
 func (g *watchdog) end() error {
 	close(g.done)
-	g.wait.Wait()
+	g.wg.Wait()
 	return g.reason
 }
 

@@ -24,13 +24,13 @@ func (o *openFile) maxUsefulWidth(number int, size document.Size) (int, error) {
 	if w, ok := o.maxWidths[number]; ok {
 		return w, nil
 	}
-	finest, err := o.maxImageDensity(number)
+	maxDensity, err := o.maxImageDensity(number)
 	if err != nil {
 		return 0, err
 	}
 	w := MaxWidth
-	if finest > 0 {
-		w = int(min(max(math.Ceil(maxUpscale*finest*float64(size.W)), protocol.TileWidthXL), MaxWidth))
+	if maxDensity > 0 {
+		w = int(min(max(math.Ceil(maxUpscale*maxDensity*float64(size.W)), protocol.TileWidthXL), MaxWidth))
 	}
 	if o.maxWidths == nil {
 		o.maxWidths = map[int]int{}
@@ -46,17 +46,17 @@ func (o *openFile) maxImageDensity(number int) (float64, error) {
 	if err != nil {
 		return 0, err
 	}
-	notes, err := o.lib.FPDFPage_GetAnnotCount(&requests.FPDFPage_GetAnnotCount{Page: page})
-	if err != nil || notes.Count > 0 {
+	annots, err := o.pdfium.FPDFPage_GetAnnotCount(&requests.FPDFPage_GetAnnotCount{Page: page})
+	if err != nil || annots.Count > 0 {
 		return 0, err
 	}
-	objects, err := o.lib.FPDFPage_CountObjects(&requests.FPDFPage_CountObjects{Page: page})
+	objects, err := o.pdfium.FPDFPage_CountObjects(&requests.FPDFPage_CountObjects{Page: page})
 	if err != nil || objects.Count > maxPageObjects {
 		return 0, err
 	}
-	finest := 0.0
+	maxDensity := 0.0
 	for i := range objects.Count {
-		got, err := o.lib.FPDFPage_GetObject(&requests.FPDFPage_GetObject{Page: page, Index: i})
+		got, err := o.pdfium.FPDFPage_GetObject(&requests.FPDFPage_GetObject{Page: page, Index: i})
 		if err != nil {
 			return 0, err
 		}
@@ -64,37 +64,37 @@ func (o *openFile) maxImageDensity(number int) (float64, error) {
 		if err != nil || other {
 			return 0, err
 		}
-		finest = max(finest, density)
+		maxDensity = max(maxDensity, density)
 	}
-	return finest, nil
+	return maxDensity, nil
 }
 
 // imageDensity returns an image's pixels per point, or 0 for invisible text. other is true for any other object.
 func (o *openFile) imageDensity(object references.FPDF_PAGEOBJECT) (density float64, other bool, err error) {
-	kind, err := o.lib.FPDFPageObj_GetType(&requests.FPDFPageObj_GetType{PageObject: object})
+	kind, err := o.pdfium.FPDFPageObj_GetType(&requests.FPDFPageObj_GetType{PageObject: object})
 	if err != nil {
 		return 0, false, err
 	}
 	switch kind.Type {
 	case enums.FPDF_PAGEOBJ_TEXT:
-		mode, err := o.lib.FPDFTextObj_GetTextRenderMode(&requests.FPDFTextObj_GetTextRenderMode{PageObject: object})
+		mode, err := o.pdfium.FPDFTextObj_GetTextRenderMode(&requests.FPDFTextObj_GetTextRenderMode{PageObject: object})
 		return 0, err != nil || mode.TextRenderMode != enums.FPDF_TEXTRENDERMODE_INVISIBLE, err
 	case enums.FPDF_PAGEOBJ_IMAGE:
 	default:
 		return 0, true, nil
 	}
-	pixels, err := o.lib.FPDFImageObj_GetImagePixelSize(&requests.FPDFImageObj_GetImagePixelSize{ImageObject: object})
+	pixels, err := o.pdfium.FPDFImageObj_GetImagePixelSize(&requests.FPDFImageObj_GetImagePixelSize{ImageObject: object})
 	if err != nil {
 		return 0, true, nil //nolint:nilerr // an unreadable image sets no limit
 	}
-	got, err := o.lib.FPDFPageObj_GetMatrix(&requests.FPDFPageObj_GetMatrix{PageObject: object})
+	got, err := o.pdfium.FPDFPageObj_GetMatrix(&requests.FPDFPageObj_GetMatrix{PageObject: object})
 	if err != nil {
 		return 0, true, nil //nolint:nilerr // an unreadable image sets no limit
 	}
 	m := got.Matrix
-	wide, high := math.Hypot(float64(m.A), float64(m.B)), math.Hypot(float64(m.C), float64(m.D))
-	if !(wide > 0 && high > 0) {
+	width, height := math.Hypot(float64(m.A), float64(m.B)), math.Hypot(float64(m.C), float64(m.D))
+	if !(width > 0 && height > 0) {
 		return 0, true, nil
 	}
-	return max(float64(pixels.Width)/wide, float64(pixels.Height)/high), false, nil
+	return max(float64(pixels.Width)/width, float64(pixels.Height)/height), false, nil
 }

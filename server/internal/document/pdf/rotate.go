@@ -50,7 +50,7 @@ func (e *engine) rotate(req request) error {
 			return err
 		}
 		return writeFile(req.Out, func(w io.Writer) error {
-			_, err := o.lib.FPDF_SaveAsCopy(&requests.FPDF_SaveAsCopy{Document: o.doc, Flags: flags, FileWriter: w})
+			_, err := o.pdfium.FPDF_SaveAsCopy(&requests.FPDF_SaveAsCopy{Document: o.doc, Flags: flags, FileWriter: w})
 			return err
 		})
 	})
@@ -80,11 +80,11 @@ func (o *openFile) rotatePage(number, degrees int) error {
 	if err != nil {
 		return err
 	}
-	got, err := o.lib.FPDFPage_GetRotation(&requests.FPDFPage_GetRotation{Page: page})
+	got, err := o.pdfium.FPDFPage_GetRotation(&requests.FPDFPage_GetRotation{Page: page})
 	if err != nil {
 		return err
 	}
 	quarters := ((int(got.PageRotation)+degrees/90)%4 + 4) % 4
-	_, err = o.lib.FPDFPage_SetRotation(&requests.FPDFPage_SetRotation{Page: page, Rotate: enums.FPDF_PAGE_ROTATION(quarters)})
+	_, err = o.pdfium.FPDFPage_SetRotation(&requests.FPDFPage_SetRotation{Page: page, Rotate: enums.FPDF_PAGE_ROTATION(quarters)})
 	return err
 }

@@ -33,7 +33,7 @@ func TestRotate(t *testing.T) {
 	}
 	one, info := turn(file, []int{2}, 90)
 	if s := info.Sizes; s[0] != before.Sizes[0] || s[1].W != before.Sizes[1].H || s[1].H != before.Sizes[1].W || s[2] != before.Sizes[2] {
-		t.Errorf("the second page turned: %v, before %v", s, before.Sizes)
+		t.Errorf("after rotating page 2: %v, before: %v", s, before.Sizes)
 	}
 	words, err := p.Text(testContext(t), one, 2)
 	if err != nil {
@@ -46,15 +46,15 @@ func TestRotate(t *testing.T) {
 	for _, line := range words.Lines {
 		for _, w := range line.Words {
 			if b := w.Box; b.X < 0 || b.Y < 0 || b.X+b.W > info.Sizes[1].W+1 || b.Y+b.H > info.Sizes[1].H+1 {
-				t.Errorf("a word lies beyond the turned page: %+v", w)
+				t.Errorf("a word is outside the rotated page: %+v", w)
 			}
 		}
 	}
 	if _, info := turn(one, []int{2}, -90); info.Sizes[1] != before.Sizes[1] {
-		t.Errorf("turned back it is %v", info.Sizes[1])
+		t.Errorf("after rotating back: %v", info.Sizes[1])
 	}
 	if _, info := turn(file, nil, 270); info.Sizes[0].W != before.Sizes[0].H || info.Sizes[2].W != before.Sizes[2].H {
-		t.Errorf("all pages turned: %v", info.Sizes)
+		t.Errorf("after rotating all pages: %v", info.Sizes)
 	}
 	// The worker must not reuse the rotated pages for the original file.
 	if again, err := p.Inspect(testContext(t), file); err != nil || again.Sizes[1] != before.Sizes[1] {
@@ -75,10 +75,10 @@ func TestRotateKeepsSignedBytes(t *testing.T) {
 	}
 	is, err := os.ReadFile(out)
 	if err != nil || !bytes.HasPrefix(is, was) {
-		t.Errorf("%d bytes became %d others, %v", len(was), len(is), err)
+		t.Errorf("input of %d bytes changed to %d bytes, error = %v", len(was), len(is), err)
 	}
 	if info, err := p.Inspect(testContext(t), out); err != nil || info.Sizes[0].W <= info.Sizes[0].H {
-		t.Errorf("turned: %+v, %v", info.Sizes, err)
+		t.Errorf("after rotating: %+v, %v", info.Sizes, err)
 	}
 }
 
@@ -89,6 +89,6 @@ func TestRotateRefusesInvalidInput(t *testing.T) {
 		t.Error(err)
 	}
 	if err := p.Rotate(testContext(t), writeTempFile(t, "x.pdf", []byte("no PDF")), out, nil, 90); err == nil {
-		t.Error("what is no PDF was turned")
+		t.Error("rotating a non-PDF file succeeded, want an error")
 	}
 }

@@ -66,7 +66,7 @@ func (p *Pool) bestIdleSlot(file string) *slot {
 		if s.busy {
 			continue
 		}
-		if best == nil || rank(s) > rank(best) || rank(s) == rank(best) && s.used.Before(best.used) {
+		if best == nil || rank(s) > rank(best) || rank(s) == rank(best) && s.lastUsed.Before(best.lastUsed) {
 			best = s
 		}
 	}
@@ -77,7 +77,7 @@ func (p *Pool) bestIdleSlot(file string) *slot {
 func (p *Pool) release(s *slot) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	s.used = time.Now()
+	s.lastUsed = time.Now()
 	if len(p.waiting) == 0 || p.closed {
 		s.busy = false
 		return
@@ -121,7 +121,7 @@ func (p *Pool) acquireExpired(now time.Time) []*slot {
 	defer p.mu.Unlock()
 	var out []*slot
 	for _, s := range p.slots {
-		if !s.busy && s.process != nil && now.Sub(s.used) >= p.config.IdleTimeout {
+		if !s.busy && s.process != nil && now.Sub(s.lastUsed) >= p.config.IdleTimeout {
 			s.busy = true
 			out = append(out, s)
 		}

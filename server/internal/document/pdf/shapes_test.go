@@ -33,7 +33,7 @@ func TestShapeAnnotationsAreRendered(t *testing.T) {
 		{"the first part of the polyline", 50, 300, "red"},
 		{"the second", 100, 350, "red"},
 		{"where it does not close", 55, 345, "white"},
-		{"the line with a look of its own", 350, 80, "blue"},
+		{"the line with its own appearance stream", 350, 80, "blue"},
 	} {
 		if got := colourAt(img, c.x, 400-c.y); got != c.want {
 			t.Errorf("%s is %s, want %s", c.what, got, c.want)
@@ -44,7 +44,7 @@ func TestShapeAnnotationsAreRendered(t *testing.T) {
 func TestLineEndingsAndOpacity(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, nil)
-	notes := []string{
+	annots := []string{
 		"/Line/L[50 350 350 350]/LE[/None/OpenArrow]/BS<</W 4>>",
 		"/Line/L[50 250 350 250]/LE[/ClosedArrow/Square]/IC[0 0 1]/Border[0 0 4]",
 		"/PolyLine/Vertices[50 150 200 150 350 150]/LE[/Butt/RClosedArrow]/IC[0 0 1]/Border[0 0 4]",
@@ -55,7 +55,7 @@ func TestLineEndingsAndOpacity(t *testing.T) {
 		"<</Type/Catalog/Pages 2 0 R>>", "<</Type/Pages/Kids[3 0 R]/Count 1>>",
 		"<</Type/Page/Parent 2 0 R/MediaBox[0 0 400 400]/Annots[4 0 R 5 0 R 6 0 R 7 0 R 8 0 R]>>",
 	}
-	for _, n := range notes {
+	for _, n := range annots {
 		objects = append(objects, "<</Type/Annot/Rect[0 0 400 400]/C[1 0 0]/F 4/Subtype"+n+">>")
 	}
 	_, img := drawPage(t, p, writeTempFile(t, "ends.pdf", buildPDF(objects...)), 1, 400)
@@ -72,7 +72,7 @@ func TestLineEndingsAndOpacity(t *testing.T) {
 		{"the crossbar", 50, 158, "red"},
 		{"the arrow that points back", 365, 150, "blue"},
 		{"within the arrow without a colour", 85, 300, "white"},
-		{"what shines through", 200, 60, "another colour"},
+		{"translucent fill", 200, 60, "another colour"},
 	} {
 		if got := colourAt(img, c.x, 400-c.y); got != c.want {
 			t.Errorf("%s is %s, want %s", c.what, got, c.want)

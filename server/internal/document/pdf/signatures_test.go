@@ -37,6 +37,6 @@ func TestSignatures(t *testing.T) {
 		t.Error(diff)
 	}
 	if info, err = p.Inspect(testContext(t), textPDF(t, 1)); err != nil || info.Signatures != nil {
-		t.Errorf("of a file without: %v, %v", info.Signatures, err)
+		t.Errorf("file without strokes: got %v, %v", info.Signatures, err)
 	}
 }

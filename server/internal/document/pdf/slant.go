@@ -23,8 +23,8 @@ func isDiagonal(angle float64) bool {
 	return math.Abs(math.Remainder(angle, math.Pi/2)) > skewTolerance
 }
 
-// parallel reports whether two glyphs have the same text direction.
-func parallel(a, b placedGlyph) bool {
+// isParallel reports whether two glyphs have the same text direction.
+func isParallel(a, b placedGlyph) bool {
 	if a.slant == nil || b.slant == nil {
 		return a.slant == b.slant && a.direction == b.direction
 	}
@@ -34,26 +34,26 @@ func parallel(a, b placedGlyph) bool {
 // slant returns the position of a glyph along its diagonal baseline, or nil if it is merely italic. pdfium's box is
 // axis-aligned and so cannot be used.
 func (o *openFile) slant(page references.FPDF_TEXTPAGE, i int, f pageTransform) (*slant, error) {
-	got, err := o.lib.FPDFText_GetMatrix(&requests.FPDFText_GetMatrix{TextPage: page, Index: i})
+	got, err := o.pdfium.FPDFText_GetMatrix(&requests.FPDFText_GetMatrix{TextPage: page, Index: i})
 	if err != nil {
-		return nil, onlyTraps(err)
+		return nil, ignoreUnlessTrap(err)
 	}
 	m := got.Matrix
 	angle := -math.Atan2(float64(m.B), float64(m.A))
-	size, err := o.lib.FPDFText_GetFontSize(&requests.FPDFText_GetFontSize{TextPage: page, Index: i})
+	size, err := o.pdfium.FPDFText_GetFontSize(&requests.FPDFText_GetFontSize{TextPage: page, Index: i})
 	if err != nil || !isDiagonal(angle) {
-		return nil, onlyTraps(err)
+		return nil, ignoreUnlessTrap(err)
 	}
-	at, err := o.lib.FPDFText_GetCharOrigin(&requests.FPDFText_GetCharOrigin{TextPage: page, Index: i})
+	at, err := o.pdfium.FPDFText_GetCharOrigin(&requests.FPDFText_GetCharOrigin{TextPage: page, Index: i})
 	if err != nil {
-		return nil, onlyTraps(err)
+		return nil, ignoreUnlessTrap(err)
 	}
 	em := size.FontSize * math.Hypot(float64(m.C), float64(m.D))
 	s := &slant{angle: angle + float64(f.quarterTurns)*math.Pi/2}
 	u, v := s.toLine(f.point(at.X, at.Y))
 	s.u0, s.u1, s.v0, s.v1 = u, u+em/2, v-0.75*em, v+0.25*em
 	// The next character, even a generated one, starts where this one ends.
-	next, err := o.lib.FPDFText_GetCharOrigin(&requests.FPDFText_GetCharOrigin{TextPage: page, Index: i + 1})
+	next, err := o.pdfium.FPDFText_GetCharOrigin(&requests.FPDFText_GetCharOrigin{TextPage: page, Index: i + 1})
 	if isTrap(err) {
 		return nil, err
 	}
@@ -73,28 +73,28 @@ func (s *slant) toLine(x, y float64) (u, v float64) {
 
 // withoutWatermarks removes diagonal runs that cross normal text, because they would appear in the middle of
 // sentences.
-func withoutWatermarks(pieces []*textRun) []*textRun {
+func withoutWatermarks(runs []*textRun) []*textRun {
 	const limit = 200 // diagonal runs; a page with more is a drawing
 	across := 0
-	for _, p := range pieces {
+	for _, p := range runs {
 		if p.glyphs[0].slant != nil {
 			across++
 		}
 	}
 	if across == 0 || across > limit {
-		return pieces
+		return runs
 	}
-	return slices.DeleteFunc(slices.Clone(pieces), func(p *textRun) bool { return p.overlapsText(pieces) })
+	return slices.DeleteFunc(slices.Clone(runs), func(p *textRun) bool { return p.overlapsText(runs) })
 }
 
 // overlapsText reports whether a diagonal run overlaps straight text.
-func (p *textRun) overlapsText(pieces []*textRun) bool {
-	const few = 2 // glyphs; a label may touch one
+func (p *textRun) overlapsText(runs []*textRun) bool {
+	const minGaps = 2 // glyphs; a label may touch one
 	s, on := p.glyphs[0].slant, 0
 	if s == nil {
 		return false
 	}
-	for _, other := range pieces {
+	for _, other := range runs {
 		if other.glyphs[0].slant != nil {
 			continue
 		}
@@ -104,5 +104,5 @@ func (p *textRun) overlapsText(pieces []*textRun) bool {
 			}
 		}
 	}
-	return on >= few
+	return on >= minGaps
 }

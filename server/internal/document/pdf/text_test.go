@@ -60,18 +60,18 @@ func TestTextContent(t *testing.T) {
 		{"upside down", "BT /F 12 Tf -1 0 0 -1 300 300 Tm (turned over) Tj ET", nil, "turned over"},
 		{"right to left", "BT /F 12 Tf 50 700 Td (CBA) Tj ET", []rune{'א', 'ב', 'ג'}, "אבג"},
 		{"beside the page", "BT /F 12 Tf 50 700 Td (on the page) Tj 0 200 Td (above it) Tj 600 -300 Td (beside it) Tj ET", nil, "on the page"},
-		{"letters lent by another font", withFallbackFont("[(th) -556 (nh ph)] TJ", "1 0 0 1 60.01 700 Tm (a) Tj 1 0 0 1 96.7 700 Tm (o) Tj"), nil, "thanh pho"},
-		{"a lent letter after a space", withFallbackFont("[(la ) -556 (y ban)] TJ", "1 0 0 1 62.67 700 Tm (u) Tj"), nil, "la uy ban"},
-		{"a lent letter at the beginning", withFallbackFont("6.672 0 Td (n dinh) Tj", "1 0 0 1 50 700 Tm (o) Tj"), nil, "on dinh"},
-		{"lent letters that go on", withFallbackFont("[(v) -556 (n d) -556 (u t)] TJ", "1 0 0 1 56 700 Tm (o) Tj 1 0 0 1 79.35 700 Tm (a) Tj 1 0 0 1 99.36 700 Tm (u) Tj"), nil, "von dau tu"},
+		{"letters from a fallback font", withFallbackFont("[(th) -556 (nh ph)] TJ", "1 0 0 1 60.01 700 Tm (a) Tj 1 0 0 1 96.7 700 Tm (o) Tj"), nil, "thanh pho"},
+		{"fallback font letter after a space", withFallbackFont("[(la ) -556 (y ban)] TJ", "1 0 0 1 62.67 700 Tm (u) Tj"), nil, "la uy ban"},
+		{"fallback font letter at the start", withFallbackFont("6.672 0 Td (n dinh) Tj", "1 0 0 1 50 700 Tm (o) Tj"), nil, "on dinh"},
+		{"consecutive fallback font letters", withFallbackFont("[(v) -556 (n d) -556 (u t)] TJ", "1 0 0 1 56 700 Tm (o) Tj 1 0 0 1 79.35 700 Tm (a) Tj 1 0 0 1 99.36 700 Tm (u) Tj"), nil, "von dau tu"},
 		{"a field between two words", "BT /F 12 Tf 50 700 Td (No.) Tj 60 0 Td (/TB) Tj -39 0 Td (48211) Tj ET", nil, "No. 48211 /TB"},
 		{"a condensed heading", "BT /F 12 Tf -1 Tc 50 700 Td [(SEVERAL) -167 (WORDS) -167 (TOGETHER)] TJ ET", nil, "SEVERAL WORDS TOGETHER"},
-		{"letters wider than their places", "BT /F 12 Tf -1 Tc 50 700 Td [(SEVER) -167 (AL WORDS)] TJ ET", nil, "SEVERAL WORDS"},
+		{"glyphs wider than their advance", "BT /F 12 Tf -1 Tc 50 700 Td [(SEVER) -167 (AL WORDS)] TJ ET", nil, "SEVERAL WORDS"},
 		{"a slanting label", "BT /F 12 Tf .7071 .7071 -.7071 .7071 300 300 Tm (up the hill) Tj ET", nil, "up the hill"},
 		{"steep and falling", "BT /F 12 Tf .5 -.866 .866 .5 300 300 Tm (down the hill) Tj ET", nil, "down the hill"},
 		{"labels side by side", "BT /F 12 Tf .7071 .7071 -.7071 .7071 300 300 Tm (one) Tj .7071 .7071 -.7071 .7071 320 300 Tm (two) Tj ET", nil, "one\ntwo"},
 		{"a watermark across the text", "BT /F 12 Tf 250 300 Td (what the page says) Tj 0 20 Td (and says again) Tj .7071 .7071 -.7071 .7071 250 280 Tm (copied by somebody) Tj ET", nil, "what the page says\nand says again"},
-		{"letters that lean on a straight line", "BT /F 12 Tf 1 0 .3 1 50 700 Tm (leaning) Tj 1 0 0 1 95 700 Tm (letters) Tj ET", nil, "leaning letters"},
+		{"slanted glyphs on a horizontal baseline", "BT /F 12 Tf 1 0 .3 1 50 700 Tm (leaning) Tj 1 0 0 1 95 700 Tm (letters) Tj ET", nil, "leaning letters"},
 		{"a ligature", "BT /F 12 Tf 50 700 Td (diAcult) Tj ET", []rune{0xFB03}, "difficult"},
 		{"nothing", "", nil, ""},
 	} {
@@ -95,7 +95,7 @@ func TestWordBoxesMatchRendering(t *testing.T) {
 					file := onePageFile(t, fmt.Sprintf("%s/Rotate %d", box, rotate), "BT /F 20 Tf "+matrix+" Tm (Hgwxpq) Tj ET")
 					text := readText(t, p, file, 1)
 					if len(text.Lines) != 1 || len(text.Lines[0].Words) != 1 || text.Lines[0].Words[0].Text != "Hgwxpq" {
-						t.Fatalf("got %+v", text)
+						t.Fatalf("readText() = %+v", text)
 					}
 					info, err := p.Inspect(testContext(t), file)
 					if err != nil {
@@ -158,8 +158,8 @@ func FuzzLayOut(f *testing.F) {
 		for i := 0; i+4 < len(data); i += 5 {
 			x, y := float64(data[i])*float64(step), float64(data[i+1])
 			glyphs = append(glyphs, glyph{
-				char: rune(data[i+2]) + 'a', direction: int(data[i+3] & 3), spaced: data[i+3]&4 != 0, hinted: data[i+3]&8 != 0,
-				box: rect{x, y, x + float64(data[i+4]&15), y + float64(data[i+4]>>4)}, index: i / 5, blankX: x - 1, blankY: y + 1, field: data[i+2]&64 != 0,
+				char: rune(data[i+2]) + 'a', direction: int(data[i+3] & 3), spaceBefore: data[i+3]&4 != 0, inferredSpace: data[i+3]&8 != 0,
+				box: rect{x, y, x + float64(data[i+4]&15), y + float64(data[i+4]>>4)}, index: i / 5, spaceX: x - 1, spaceY: y + 1, fromAnnotation: data[i+2]&64 != 0,
 			})
 			if data[i+3]&16 != 0 {
 				glyphs[i/5].slant = &slant{angle: float64(data[i+3] >> 5), u0: x, v0: y, u1: x + 5, v1: y + 10}

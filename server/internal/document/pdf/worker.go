@@ -27,13 +27,13 @@ func WorkerMain() int {
 
 // serve answers requests until r ends.
 func serve(ctx context.Context, r io.Reader, w io.Writer) error {
-	var set settings
-	if _, err := readFrame(r, &set); err != nil {
+	var config settings
+	if _, err := readFrame(r, &config); err != nil {
 		return fmt.Errorf("settings: %w", err)
 	}
 	// The Go heap holds only images; pdfium's memory is outside it.
-	debug.SetMemoryLimit(set.Memory)
-	e, err := newEngine(ctx, set)
+	debug.SetMemoryLimit(config.Memory)
+	e, err := newEngine(ctx, config)
 	if err != nil {
 		return err
 	}

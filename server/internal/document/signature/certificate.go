@@ -37,13 +37,13 @@ func parseSignerCert(value types.Dict) *signerCert {
 	if err != nil || len(message.Signers) != 1 {
 		return nil
 	}
-	by := message.Signers[0]
-	own, err := pkcs7.GetCertFromCertsByIssuerAndSerial(message.Certificates, by.IssuerAndSerialNumber)
+	signer := message.Signers[0]
+	own, err := pkcs7.GetCertFromCertsByIssuerAndSerial(message.Certificates, signer.IssuerAndSerialNumber)
 	if err != nil || own == nil {
 		return nil
 	}
 	c := &signerCert{Certificate: own, others: message.Certificates}
-	for _, a := range by.AuthenticatedAttributes {
+	for _, a := range signer.AuthenticatedAttributes {
 		if a.Type.Equal(oidSigningTime) {
 			if _, err := asn1.Unmarshal(a.Value.Bytes, &c.signedAt); err != nil {
 				c.signedAt = time.Time{}
@@ -56,12 +56,12 @@ func parseSignerCert(value types.Dict) *signerCert {
 // setSigner fills in the signer's identity and whether the certificate is trusted.
 func (s *foundSignature) setSigner(c *signerCert, at time.Time, authorities *x509.CertPool) {
 	s.At = at
-	s.Name = firstName(c.Subject.CommonName, c.Subject.Organization, c.Subject.OrganizationalUnit)
+	s.Name = firstNonEmptyName(c.Subject.CommonName, c.Subject.Organization, c.Subject.OrganizationalUnit)
 	s.Unit = strings.Join(slices.Concat(c.Subject.OrganizationalUnit, c.Subject.Organization), ", ")
 	if s.Unit == s.Name {
 		s.Unit = ""
 	}
-	s.Issuer = firstName(c.Issuer.CommonName, c.Issuer.Organization, c.Issuer.OrganizationalUnit)
+	s.Issuer = firstNonEmptyName(c.Issuer.CommonName, c.Issuer.Organization, c.Issuer.OrganizationalUnit)
 	s.Expired = !at.IsZero() && (at.Before(c.NotBefore) || at.After(c.NotAfter))
 	if at.IsZero() || s.Expired {
 		at = c.NotAfter // expiry does not change the signer's identity
@@ -70,7 +70,7 @@ func (s *foundSignature) setSigner(c *signerCert, at time.Time, authorities *x50
 	s.Trusted = err == nil
 }
 
-func firstName(name string, more ...[]string) string {
+func firstNonEmptyName(name string, more ...[]string) string {
 	for _, list := range more {
 		if name == "" && len(list) > 0 {
 			name = list[0]

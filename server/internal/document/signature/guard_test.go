@@ -20,11 +20,11 @@ func TestFakeSignatureFieldCannotHideChanges(t *testing.T) {
 		added map[int]string
 		want  string
 	}{
-		"a sheet": {map[int]string{
+		"page added": {map[int]string{
 			2:  "<</Type/Pages/Kids[3 0 R 20 0 R]/Count 1>>",
 			20: "<</Type/Page/FT/Sig/Parent 2 0 R/MediaBox[0 0 595 842]>>",
 		}, "changed"},
-		"a sheet that does not say what it is": {map[int]string{
+		"page without a type added": {map[int]string{
 			2:  "<</Type/Pages/Kids[3 0 R 20 0 R]/Count 1>>",
 			20: "<</FT/Sig/Parent 2 0 R/MediaBox[0 0 595 842]>>",
 		}, "changed"},
@@ -32,12 +32,12 @@ func TestFakeSignatureFieldCannotHideChanges(t *testing.T) {
 			3:  page("20 0 R"),
 			20: "<</Type/Annot/Subtype/Square/FT/Sig/T(s9)/F 4/Rect[0 0 90 40]/P 3 0 R>>",
 		}, "changed"},
-		"a place as large as the page": {map[int]string{
+		"page-sized signature field": {map[int]string{
 			3:  page("20 0 R"),
 			20: "<</Type/Annot/Subtype/Widget/FT/Sig/T(s9)/F 4/Rect[0 0 595 842]/P 3 0 R/AP<</N 21 0 R>>>>",
 			21: "<</Type/XObject/Subtype/Form/BBox[0 0 595 842]/Length 0>>\nstream\n\nendstream",
 		}, "changed"},
-		"a place that shows nothing": {map[int]string{
+		"invisible signature field": {map[int]string{
 			3:  page("20 0 R"),
 			20: "<</Type/Annot/Subtype/Widget/FT/Sig/T(s9)/F 4/Rect[0 0 90 40]/P 3 0 R>>",
 		}, "whole"},
@@ -57,6 +57,6 @@ func TestUnknownSignatureFormatIsUnchecked(t *testing.T) {
 	p.Sign(root.Issue(t, "An", "", 2024, 2029), signedAt)
 	other := bytes.Replace(p.Bytes(), []byte("/SubFilter/adbe.pkcs7.detached"), []byte("/SubFilter/test.unknown.kind00"), 1)
 	if got := check(t, other, root); len(got) != 1 || got[0].State != document.SignatureUnchecked || got[0].Trusted {
-		t.Errorf("of a kind that is not checked: %+v", got)
+		t.Errorf("unsupported signature type: %+v", got)
 	}
 }

@@ -100,8 +100,8 @@ func (r *revision) collectFields(list types.Object, kind types.Object, seen map[
 			continue
 		}
 		own := kind
-		if said, ok := d.Find("FT"); ok {
-			own = said
+		if declared, ok := d.Find("FT"); ok {
+			own = declared
 		}
 		widgets, more := r.splitKids(d)
 		if len(more) > 0 {
@@ -116,8 +116,8 @@ func (r *revision) collectFields(list types.Object, kind types.Object, seen map[
 			value = nil
 		}
 		f := signatureField{value: value, widgets: widgets, coveredArea: r.coveredArea(d)}
-		for _, seal := range widgets {
-			if kid, err := r.ctx.DereferenceDict(*types.NewIndirectRef(seal, 0)); err == nil {
+		for _, widget := range widgets {
+			if kid, err := r.ctx.DereferenceDict(*types.NewIndirectRef(widget, 0)); err == nil {
 				f.coveredArea = max(f.coveredArea, r.coveredArea(kid))
 			}
 		}
@@ -127,8 +127,8 @@ func (r *revision) collectFields(list types.Object, kind types.Object, seen map[
 
 // isFieldOrWidget reports whether d is only a field or a widget. A page object could claim to be a field.
 func isFieldOrWidget(d types.Dict) bool {
-	kind, look := d["Type"], d["Subtype"]
-	return d != nil && (kind == nil || kind == types.Name("Annot")) && (look == nil || look == types.Name("Widget"))
+	kind, subtype := d["Type"], d["Subtype"]
+	return d != nil && (kind == nil || kind == types.Name("Annot")) && (subtype == nil || subtype == types.Name("Widget"))
 }
 
 // coveredArea returns the page area that an annotation covers, in square points.
@@ -196,8 +196,8 @@ func (r *revision) harmlessAdditions(signedBefore map[int]bool) map[int]bool {
 			continue
 		}
 		out[number] = true
-		for _, seal := range f.widgets {
-			out[seal] = true
+		for _, widget := range f.widgets {
+			out[widget] = true
 		}
 	}
 	return out
@@ -240,7 +240,7 @@ type objectHasher struct {
 	out      objectHashes
 	excluded map[int]bool
 	pending  []int
-	into     hash.Hash
+	hash     hash.Hash
 }
 
 // formWithoutSignatures returns the AcroForm without the excluded signature fields, or nil if nothing else remains.
@@ -273,23 +273,23 @@ func (w *objectHasher) filterExcluded(list types.Object) types.Array {
 }
 
 func (w *objectHasher) add(number int, o types.Object) error {
-	w.into = sha256.New()
+	w.hash = sha256.New()
 	if err := w.write(o, 0); err != nil {
 		return err
 	}
-	w.out[number] = [sha256.Size]byte(w.into.Sum(nil))
+	w.out[number] = [sha256.Size]byte(w.hash.Sum(nil))
 	return nil
 }
 
 // maxDepth limits nesting within one object.
 const maxDepth = 100
 
-var errDeep = errors.New("signatures: object is nested too deeply")
+var errTooDeep = errors.New("signatures: object is nested too deeply")
 
 // write adds an object to the hash and queues the objects it references.
 func (w *objectHasher) write(o types.Object, depth int) error {
 	if depth > maxDepth {
-		return errDeep
+		return errTooDeep
 	}
 	switch o := o.(type) {
 	case nil:
@@ -308,7 +308,7 @@ func (w *objectHasher) write(o types.Object, depth int) error {
 		return w.dict(o, depth)
 	case types.StreamDict:
 		w.printf("stream %d", len(o.Raw))
-		_, _ = w.into.Write(o.Raw) // a hash never fails
+		_, _ = w.hash.Write(o.Raw) // a hash never fails
 		return w.dict(o.Dict, depth)
 	default:
 		text := o.PDFString()
@@ -340,7 +340,7 @@ func (w *objectHasher) dict(d types.Dict, depth int) error {
 }
 
 func (w *objectHasher) printf(format string, args ...any) {
-	_, _ = fmt.Fprintf(w.into, format+"\n", args...)
+	_, _ = fmt.Fprintf(w.hash, format+"\n", args...)
 }
 
 // compareRevisions compares each signed revision with the next, up to the current file. The returned function gives
@@ -356,18 +356,18 @@ func compareRevisions(in io.ReaderAt, size int64, all []*foundSignature) (func(*
 		return nil, nil // no intact signature
 	}
 	changed := int64(-1) // end of the last revision after which content changed
-	there := map[int64]map[int]bool{}
+	signedFieldsAt := map[int64]map[int]bool{}
 	var signedBefore map[int]bool
 	for i, end := range append(ends, size) {
 		if i > 0 && i == len(ends) && ends[i-1] == size {
 			break
 		}
-		now, err := openRevision(in, end)
+		current, err := openRevision(in, end)
 		if err != nil {
 			return nil, err
 		}
 		if i > 0 {
-			same, err := isUnchanged(in, ends[i-1], now, signedBefore)
+			same, err := isUnchanged(in, ends[i-1], current, signedBefore)
 			if err != nil {
 				return nil, err
 			}
@@ -375,12 +375,12 @@ func compareRevisions(in io.ReaderAt, size int64, all []*foundSignature) (func(*
 				changed = ends[i-1]
 			}
 		}
-		signedBefore = now.signedFields()
-		there[end] = signedBefore
+		signedBefore = current.signedFields()
+		signedFieldsAt[end] = signedBefore
 	}
 	return func(s *foundSignature) document.SignatureState {
 		switch {
-		case !there[s.end][s.field]:
+		case !signedFieldsAt[s.end][s.field]:
 			return document.SignatureInvalid // the signature is not part of the revision it covers
 		case s.end <= changed:
 			return document.SignatureChanged
@@ -389,20 +389,20 @@ func compareRevisions(in io.ReaderAt, size int64, all []*foundSignature) (func(*
 	}, nil
 }
 
-// isUnchanged reports whether now has the same content as the revision that ends at earlier. The allowed additions
-// depend on now, so the earlier revision is parsed again; keeping it would double the memory use.
-func isUnchanged(in io.ReaderAt, earlier int64, now *revision, signedBefore map[int]bool) (bool, error) {
-	excluded := now.harmlessAdditions(signedBefore)
-	after, err := now.hashObjects(signedBefore, excluded)
+// isUnchanged reports whether current has the same content as the revision that ends at earlier. The allowed additions
+// depend on current, so the earlier revision is parsed again; keeping it would double the memory use.
+func isUnchanged(in io.ReaderAt, earlier int64, current *revision, signedBefore map[int]bool) (bool, error) {
+	excluded := current.harmlessAdditions(signedBefore)
+	after, err := current.hashObjects(signedBefore, excluded)
 	if err != nil {
 		return false, err
 	}
-	was, err := openRevision(in, earlier)
+	previous, err := openRevision(in, earlier)
 	if err != nil {
 		return false, err
 	}
-	maps.Copy(excluded, was.harmlessAdditions(signedBefore)) // invisible fields that were removed later
-	before, err := was.hashObjects(signedBefore, excluded)
+	maps.Copy(excluded, previous.harmlessAdditions(signedBefore)) // invisible fields that were removed later
+	before, err := previous.hashObjects(signedBefore, excluded)
 	return maps.Equal(before, after), err
 }
 

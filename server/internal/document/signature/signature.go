@@ -45,13 +45,13 @@ func Verify(in io.ReaderAt, size int64, authorities *x509.CertPool) (out []docum
 	if err != nil {
 		return nil, err
 	}
-	since, err := compareRevisions(in, size, all)
+	finalState, err := compareRevisions(in, size, all)
 	if err != nil {
 		return nil, err
 	}
 	for _, s := range all {
 		if s.State == document.SignatureIntact {
-			s.State = since(s)
+			s.State = finalState(s)
 		}
 		out = append(out, s.Signature)
 	}
@@ -99,7 +99,7 @@ func isTimestamp(value types.Dict) bool {
 	return kind != nil && *kind == "ETSI.RFC3161"
 }
 
-var errRange = errors.New("signatures: signature does not cover the whole revision")
+var errInvalidByteRange = errors.New("signatures: signature does not cover the whole revision")
 
 // trailerPattern matches the end of every saved revision (ISO 32000-1, 7.5.5).
 var trailerPattern = regexp.MustCompile(`startxref\s+\d+\s+%%EOF\s*$`)
@@ -109,26 +109,26 @@ var trailerPattern = regexp.MustCompile(`startxref\s+\d+\s+%%EOF\s*$`)
 func signedRangeEnd(in io.ReaderAt, size int64, value types.Dict) (end int64, err error) {
 	list := value.ArrayEntry("ByteRange")
 	if len(list) != 4 {
-		return 0, errRange
+		return 0, errInvalidByteRange
 	}
-	var at [4]int64
+	var byteRange [4]int64
 	for i, o := range list {
 		n, ok := o.(types.Integer)
 		if !ok || n < 0 || int64(n) > size {
-			return 0, errRange
+			return 0, errInvalidByteRange
 		}
-		at[i] = int64(n)
+		byteRange[i] = int64(n)
 	}
-	end = at[2] + at[3]
-	if at[0] != 0 || at[1] == 0 || at[2] <= at[1] || end > size {
-		return 0, errRange
+	end = byteRange[2] + byteRange[3]
+	if byteRange[0] != 0 || byteRange[1] == 0 || byteRange[2] <= byteRange[1] || end > size {
+		return 0, errInvalidByteRange
 	}
-	if hole, err := readRange(in, at[1], at[2]); err != nil || !hexStringPattern.Match(hole) {
-		return 0, errRange
+	if gap, err := readRange(in, byteRange[1], byteRange[2]); err != nil || !hexStringPattern.Match(gap) {
+		return 0, errInvalidByteRange
 	}
-	tail, err := readRange(in, max(at[2], end-1024), end)
+	tail, err := readRange(in, max(byteRange[2], end-1024), end)
 	if err != nil || !trailerPattern.Match(tail) {
-		return 0, errRange
+		return 0, errInvalidByteRange
 	}
 	return end, nil
 }
@@ -145,7 +145,7 @@ func readRange(in io.ReaderAt, from, to int64) ([]byte, error) {
 
 // verify fills in the signer and checks the signature against its bytes. A state that is already set is kept.
 func (s *foundSignature) verify(in io.ReaderAt, ctx *model.Context, value types.Dict, authorities *x509.CertPool) {
-	stated := s.State
+	presetState := s.State
 	s.State = document.SignatureUnchecked
 	if c := parseSignerCert(value); c != nil {
 		s.setSigner(c, claimedTime(c, value).UTC(), authorities)
@@ -163,8 +163,8 @@ func (s *foundSignature) verify(in io.ReaderAt, ctx *model.Context, value types.
 			s.State, authentic = stateFromEvidence(evidence), evidence.SignatureAuthenticated == model.True
 		}
 	}
-	if stated != "" {
-		s.State = stated
+	if presetState != "" {
+		s.State = presetState
 	}
 	s.Trusted = s.Trusted && authentic // anyone can embed someone else's certificate
 }
@@ -195,6 +195,6 @@ func claimedTime(c *signerCert, value types.Dict) time.Time {
 	if err != nil {
 		return time.Time{}
 	}
-	at, _ := types.DateTime(text, true)
-	return at
+	byteRange, _ := types.DateTime(text, true)
+	return byteRange
 }

@@ -43,19 +43,19 @@ func states(all []document.Signature) string {
 func TestSignerAndTime(t *testing.T) {
 	root := signaturetest.NewCA(t, "CA của phòng")
 	person := root.Issue(t, "Nguyễn Thị Ánh Tuyết", "UBND tỉnh Thừa Thiên Huế", 2024, 2029)
-	paper := signaturetest.New(t, "To trinh")
-	if got := check(t, paper.Bytes()); len(got) != 0 {
-		t.Errorf("nobody signed, yet: %v", got)
+	pdf := signaturetest.New(t, "To trinh")
+	if got := check(t, pdf.Bytes()); len(got) != 0 {
+		t.Errorf("unsigned file: got %v, want no signatures", got)
 	}
-	paper.Sign(person, signedAt)
+	pdf.Sign(person, signedAt)
 	want := document.Signature{State: document.SignatureIntact, Name: "Nguyễn Thị Ánh Tuyết", Unit: "UBND tỉnh Thừa Thiên Huế", Issuer: "CA của phòng", At: signedAt, Trusted: true}
-	if diff := cmp.Diff([]document.Signature{want}, check(t, paper.Bytes(), root)); diff != "" {
+	if diff := cmp.Diff([]document.Signature{want}, check(t, pdf.Bytes(), root)); diff != "" {
 		t.Error(diff)
 	}
 	want.Trusted = false
 	for _, trusted := range [][]*signaturetest.Signer{nil, {signaturetest.NewCA(t, "CA của phòng")}} {
-		if diff := cmp.Diff([]document.Signature{want}, check(t, paper.Bytes(), trusted...)); diff != "" {
-			t.Errorf("by an authority that the room does not know: %s", diff)
+		if diff := cmp.Diff([]document.Signature{want}, check(t, pdf.Bytes(), trusted...)); diff != "" {
+			t.Errorf("untrusted authority: %s", diff)
 		}
 	}
 	late := signaturetest.New(t, "To trinh")
@@ -74,26 +74,26 @@ func TestChangesAfterSigning(t *testing.T) {
 		do         func(p *signaturetest.PDF)
 	}{
 		{"a second signature", "whole whole", func(p *signaturetest.PDF) { p.Sign(binh, signedAt.Add(time.Hour)) }},
-		{"a second signature where a place was left for it", "whole whole", func(p *signaturetest.PDF) {
+		{"second signature in an existing field", "whole whole", func(p *signaturetest.PDF) {
 			p.AddEmptyField()
 			p.Sign(binh, signedAt.Add(time.Hour))
 			p.AddEmptyField()
 		}},
-		{"other words", "changed", func(p *signaturetest.PDF) { p.SetText("Quyet dinh") }},
-		{"other words, then a second signature", "changed whole", func(p *signaturetest.PDF) {
+		{"content changed", "changed", func(p *signaturetest.PDF) { p.SetText("Quyet dinh") }},
+		{"content changed, then a second signature", "changed whole", func(p *signaturetest.PDF) {
 			p.SetText("Quyet dinh")
 			p.Sign(binh, signedAt.Add(time.Hour))
 		}},
-		{"a second signature, then other words", "changed changed", func(p *signaturetest.PDF) {
+		{"second signature, then content changed", "changed changed", func(p *signaturetest.PDF) {
 			p.Sign(binh, signedAt.Add(time.Hour))
 			p.SetText("Quyet dinh")
 		}},
-		{"the same words again", "whole", func(p *signaturetest.PDF) { p.SetText("To trinh") }},
+		{"same content rewritten", "whole", func(p *signaturetest.PDF) { p.SetText("To trinh") }},
 		{"a note on the page", "changed", func(p *signaturetest.PDF) {
 			p.Save(map[int]string{3: "<</Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]/Contents 4 0 R/Resources<</Font<</F 5 0 R>>>>/Annots[6 0 R 9 0 R]>>",
 				9: "<</Type/Annot/Subtype/Text/Rect[10 10 30 30]/Contents(x)>>"})
 		}},
-		{"another seal", "changed", func(p *signaturetest.PDF) {
+		{"seal image replaced", "changed", func(p *signaturetest.PDF) {
 			p.Save(map[int]string{8: "<</Type/XObject/Subtype/Form/BBox[0 0 160 50]/Length 0>>\nstream\n\nendstream"})
 		}},
 	} {
@@ -116,27 +116,27 @@ func TestByteRangeMustCoverRevision(t *testing.T) {
 		if _, err := fmt.Sscanf(string(whole[begin:]), "/ByteRange[0 %d %d %d]", &at[0], &at[1], &at[2]); err != nil {
 			t.Fatal(err)
 		}
-		said := fmt.Sprintf("/ByteRange[0 %010d %010d %010d]", at[0]+from, at[1]+to, at[2]-to+end)
-		return string(whole[:begin]) + said + string(whole[begin+len(said):])
+		declared := fmt.Sprintf("/ByteRange[0 %010d %010d %010d]", at[0]+from, at[1]+to, at[2]-to+end)
+		return string(whole[:begin]) + declared + string(whole[begin+len(declared):])
 	}
 	for name, c := range map[string]struct{ file, want string }{
-		"as it was signed":       {string(whole), "whole"},
-		"an empty line behind":   {string(whole) + "\r\n", "whole"},
-		"something else behind":  {string(whole) + "x", "changed"},
-		"another letter inside":  {strings.Replace(string(whole), "(To trinh)", "(Ta trinh)", 1), "changed"},
-		"it begins further on":   {strings.Replace(string(whole), "/ByteRange[0 ", "/ByteRange[9 ", 1), "invalid"},
-		"it leaves out words":    {ranged(-9, 0, 0), "invalid"},
-		"and those behind it":    {ranged(0, 9, 0), "invalid"},
-		"and the file's end":     {ranged(0, 0, -9), "invalid"},
-		"it says the same again": {ranged(0, 0, 0), "whole"},
-		"its bytes are not told": {strings.Replace(string(whole), "/ByteRange[0 ", "/ByteRange[0]", 1), "invalid"},
+		"unchanged":                        {string(whole), "whole"},
+		"empty line appended":              {string(whole) + "\r\n", "whole"},
+		"data appended":                    {string(whole) + "x", "changed"},
+		"another letter inside":            {strings.Replace(string(whole), "(To trinh)", "(Ta trinh)", 1), "changed"},
+		"byte range starts after 0":        {strings.Replace(string(whole), "/ByteRange[0 ", "/ByteRange[9 ", 1), "invalid"},
+		"byte range omits content":         {ranged(-9, 0, 0), "invalid"},
+		"gap includes the following bytes": {ranged(0, 9, 0), "invalid"},
+		"and the file's end":               {ranged(0, 0, -9), "invalid"},
+		"it says the same again":           {ranged(0, 0, 0), "whole"},
+		"no byte range":                    {strings.Replace(string(whole), "/ByteRange[0 ", "/ByteRange[0]", 1), "invalid"},
 	} {
 		if got := states(check(t, []byte(c.file))); got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
 	}
 	if got, err := signature.Verify(strings.NewReader("no paper"), 8, nil); err == nil {
-		t.Errorf("of a file that is none: %v", got)
+		t.Errorf("invalid file: got %v", got)
 	}
 }
 

@@ -12,49 +12,49 @@ import (
 
 // Calendar returns the meeting as an iCalendar file for any recipient, for example to share in a chat. It returns nil
 // if the meeting has no start time.
-func (o Invitation) Calendar() ([]byte, error) {
-	return o.calendarFor(mail.Address{}, mail.Address{}, o.Previous, o.Revision.Cancelled)
+func (inv Invitation) Calendar() ([]byte, error) {
+	return inv.calendarFor(mail.Address{}, mail.Address{}, inv.Previous, inv.Revision.Cancelled)
 }
 
 // calendarFor returns the iCalendar entry for one person. All revisions share one UID, so each replaces the earlier
 // ones. Times are in UTC; calendars show them in their own zone.
-func (o Invitation) calendarFor(from, to mail.Address, lastSent Revision, withdrawn bool) ([]byte, error) {
-	e := o.Revision
+func (inv Invitation) calendarFor(from, to mail.Address, lastSent Revision, withdrawn bool) ([]byte, error) {
+	revision := inv.Revision
 	if withdrawn {
-		e = lastSent.orIfUnscheduled(e) // cancel the entry as the recipient has it
+		revision = lastSent.orIfUnscheduled(revision) // cancel the entry as the recipient has it
 	}
-	if e.Starts.IsZero() {
+	if revision.Starts.IsZero() {
 		return nil, nil
 	}
-	c := ics.NewCalendar()
-	c.SetProductId("-//phonghop//phonghop//VI")
-	c.SetCalscale("GREGORIAN")
-	c.SetMethod(ics.Method(itipMethod(to, withdrawn)))
-	v := c.AddEvent(o.Meeting + "@phonghop")
-	v.SetDtStampTime(o.At)
-	v.SetSequence(o.Revision.Sequence)
-	v.SetStartAt(e.Starts)
-	ends := e.Ends
-	if !ends.After(e.Starts) {
-		ends = e.Starts.Add(defaultDuration)
+	calendar := ics.NewCalendar()
+	calendar.SetProductId("-//phonghop//phonghop//VI")
+	calendar.SetCalscale("GREGORIAN")
+	calendar.SetMethod(ics.Method(itipMethod(to, withdrawn)))
+	event := calendar.AddEvent(inv.Meeting + "@phonghop")
+	event.SetDtStampTime(inv.At)
+	event.SetSequence(inv.Revision.Sequence)
+	event.SetStartAt(revision.Starts)
+	ends := revision.Ends
+	if !ends.After(revision.Starts) {
+		ends = revision.Starts.Add(defaultDuration)
 	}
-	v.SetEndAt(ends)
-	v.SetSummary(sanitizeText(o.Data.Meeting.Title))
-	if e.Place != "" {
-		v.SetLocation(sanitizeText(e.Place))
+	event.SetEndAt(ends)
+	event.SetSummary(sanitizeText(inv.Data.Meeting.Title))
+	if revision.Place != "" {
+		event.SetLocation(sanitizeText(revision.Place))
 	}
-	v.SetStatus(ics.ObjectStatusConfirmed)
+	event.SetStatus(ics.ObjectStatusConfirmed)
 	if withdrawn {
-		v.SetStatus(ics.ObjectStatusCancelled)
+		event.SetStatus(ics.ObjectStatusCancelled)
 	} else {
-		v.SetDescription(sanitizeText(strings.Join(append(append(o.detailLines(), o.agendaLines()...), o.Data.Issuer()), "\n")))
+		event.SetDescription(sanitizeText(strings.Join(append(append(inv.detailLines(), inv.agendaLines()...), inv.Data.Issuer()), "\n")))
 	}
 	if to.Address != "" {
-		v.SetOrganizer(from.Address, ics.WithCN(sanitizeParam(from.Name)))
-		v.AddAttendee(to.Address, ics.WithCN(sanitizeParam(to.Name)), ics.ParticipationRoleReqParticipant, ics.ParticipationStatusNeedsAction, ics.WithRSVP(!withdrawn))
+		event.SetOrganizer(from.Address, ics.WithCN(sanitizeParam(from.Name)))
+		event.AddAttendee(to.Address, ics.WithCN(sanitizeParam(to.Name)), ics.ParticipationRoleReqParticipant, ics.ParticipationStatusNeedsAction, ics.WithRSVP(!withdrawn))
 	}
 	var b bytes.Buffer
-	if err := c.SerializeTo(&b, ics.WithNewLineWindows); err != nil {
+	if err := calendar.SerializeTo(&b, ics.WithNewLineWindows); err != nil {
 		return nil, fmt.Errorf("calendar: %w", err)
 	}
 	return b.Bytes(), nil

@@ -55,33 +55,33 @@ type Recipient struct {
 }
 
 // Attachment returns the invitation PDF that is attached to the e-mails.
-func (o Invitation) Attachment() (mailqueue.Attachment, error) {
-	p, err := o.Data.Invitation()
+func (inv Invitation) Attachment() (mailqueue.Attachment, error) {
+	p, err := inv.Data.Invitation()
 	if err != nil {
 		return mailqueue.Attachment{}, err
 	}
 	var b bytes.Buffer
-	if err := p.WithEdits(o.Edits).PDF(&b); err != nil {
+	if err := p.WithEdits(inv.Edits).PDF(&b); err != nil {
 		return mailqueue.Attachment{}, fmt.Errorf("invitation: %w", err)
 	}
 	return mailqueue.Attachment{Name: "Giấy mời.pdf", Type: "application/pdf", Data: b.Bytes()}, nil
 }
 
 // Email returns the e-mail for a current or former participant. Someone who is no longer invited gets a withdrawal.
-func (o Invitation) Email(from mail.Address, who Recipient) (mailqueue.Email, error) {
-	withdrawn := o.isWithdrawnFor(who.Person)
-	to := mail.Address{Name: who.Name, Address: who.Address}
-	entry, err := o.calendarFor(from, to, who.LastSent, withdrawn)
+func (inv Invitation) Email(from mail.Address, recipient Recipient) (mailqueue.Email, error) {
+	withdrawn := inv.isWithdrawnFor(recipient.Person)
+	to := mail.Address{Name: recipient.Name, Address: recipient.Address}
+	calendar, err := inv.calendarFor(from, to, recipient.LastSent, withdrawn)
 	if err != nil {
 		return mailqueue.Email{}, err
 	}
-	return mailqueue.Email{Person: who.Person, To: to, Subject: o.subject(who.LastSent, withdrawn), Text: o.emailBody(who, withdrawn),
-		Calendar: entry, Method: itipMethod(to, withdrawn), NoAttachments: withdrawn}, nil
+	return mailqueue.Email{Person: recipient.Person, To: to, Subject: inv.subject(recipient.LastSent, withdrawn), Text: inv.emailBody(recipient, withdrawn),
+		Calendar: calendar, Method: itipMethod(to, withdrawn), NoAttachments: withdrawn}, nil
 }
 
-func (o Invitation) isWithdrawnFor(who meeting.PersonID) bool {
-	p, there := o.Data.Meeting.People[who]
-	return o.Revision.Cancelled || !there || !p.ExpectsRSVP()
+func (inv Invitation) isWithdrawnFor(recipient meeting.PersonID) bool {
+	p, isParticipant := inv.Data.Meeting.People[recipient]
+	return inv.Revision.Cancelled || !isParticipant || !p.ExpectsRSVP()
 }
 
 // supersedes reports whether e changes an invitation that was already sent.
@@ -89,42 +89,42 @@ func (e Revision) supersedes(lastSent Revision) bool {
 	return lastSent.Sequence > 0 && !lastSent.Cancelled && lastSent.Sequence != e.Sequence
 }
 
-func (o Invitation) subject(lastSent Revision, withdrawn bool) string {
-	title := o.Data.Meeting.Title
+func (inv Invitation) subject(lastSent Revision, withdrawn bool) string {
+	title := inv.Data.Meeting.Title
 	switch {
 	case withdrawn:
 		return "Thu hồi giấy mời: " + title
-	case o.Revision.supersedes(lastSent):
+	case inv.Revision.supersedes(lastSent):
 		return "Thay đổi thời gian, địa điểm: " + title
 	}
 	return "Giấy mời: " + title
 }
 
 // emailBody returns the plain text, which is complete without the attachments.
-func (o Invitation) emailBody(who Recipient, withdrawn bool) string {
-	m, issuer := o.Data.Meeting, o.Data.Issuer()
-	out := []string{"Kính gửi: " + nameWithPosition(who.Participant), ""}
+func (inv Invitation) emailBody(recipient Recipient, withdrawn bool) string {
+	m, issuer := inv.Data.Meeting, inv.Data.Issuer()
+	out := []string{"Kính gửi: " + nameWithPosition(recipient.Participant), ""}
 	if withdrawn {
-		return strings.Join(append(out, o.withdrawalText(who.LastSent), "", issuer), "\n")
+		return strings.Join(append(out, inv.withdrawalText(recipient.LastSent), "", issuer), "\n")
 	}
-	if o.Revision.supersedes(who.LastSent) {
+	if inv.Revision.supersedes(recipient.LastSent) {
 		out = append(out, m.Title+" có thay đổi so với giấy mời đã gửi. Nay kính mời đại biểu dự theo thời gian, địa điểm mới:")
 	} else {
 		out = append(out, issuer+" trân trọng kính mời đại biểu dự "+m.Title+".")
 	}
-	out = append(append(out, ""), o.detailLines()...)
-	if items := guestItemLines(m, who.Participant); len(items) > 0 {
+	out = append(append(out, ""), inv.detailLines()...)
+	if items := guestItemLines(m, recipient.Participant); len(items) > 0 {
 		out = append(append(out, "", "Nội dung mời đại biểu dự:"), items...)
 	}
 	out = append(out, "", "Giấy mời và chương trình ở tệp PDF kèm theo.")
-	if !o.Revision.Starts.IsZero() {
+	if !inv.Revision.Starts.IsZero() {
 		out = append(out, "Mở tệp lịch kèm theo để ghi cuộc họp vào lịch của điện thoại hoặc máy tính.")
 	}
 	return strings.Join(append(out, "", issuer), "\n")
 }
 
-func (o Invitation) withdrawalText(lastSent Revision) string {
-	return o.Data.Issuer() + " xin thu hồi giấy mời dự " + o.Data.Meeting.Title + formatDateTime(" dự kiến ", o.Data, lastSent.orIfUnscheduled(o.Revision).Starts) + ". Mong đại biểu thông cảm."
+func (inv Invitation) withdrawalText(lastSent Revision) string {
+	return inv.Data.Issuer() + " xin thu hồi giấy mời dự " + inv.Data.Meeting.Title + formatDateTime(" dự kiến ", inv.Data, lastSent.orIfUnscheduled(inv.Revision).Starts) + ". Mong đại biểu thông cảm."
 }
 
 func nameWithPosition(p meeting.Participant) string {
@@ -142,8 +142,8 @@ func (e Revision) orIfUnscheduled(other Revision) Revision {
 }
 
 // detailLines returns one line each for the time, the venue and the chair.
-func (o Invitation) detailLines() (out []string) {
-	s := o.Data
+func (inv Invitation) detailLines() (out []string) {
+	s := inv.Data
 	if at := formatDateTime("", s, s.Meeting.Starts); at != "" {
 		out = append(out, "Thời gian: "+at)
 	}
@@ -159,8 +159,8 @@ func (o Invitation) detailLines() (out []string) {
 }
 
 // agendaLines lists the public agenda items.
-func (o Invitation) agendaLines() (out []string) {
-	m := o.Data.Meeting
+func (inv Invitation) agendaLines() (out []string) {
+	m := inv.Data.Meeting
 	for _, id := range m.Agenda {
 		i := m.Items[id]
 		if i.Restricted || i.State == meeting.Withdrawn || i.State == meeting.Postponed {
@@ -176,14 +176,14 @@ func (o Invitation) agendaLines() (out []string) {
 
 // guestItemLines lists the items that a guest is invited to, or nil for other participants. Restricted items show only
 // their number.
-func guestItemLines(m meeting.State, who meeting.Participant) (out []string) {
-	if !who.Has(meeting.Guest) {
+func guestItemLines(m meeting.State, recipient meeting.Participant) (out []string) {
+	if !recipient.Has(meeting.Guest) {
 		return nil
 	}
 	for _, id := range m.Agenda {
 		i := m.Items[id]
 		for _, p := range i.Audience {
-			if p == who.Person && i.State != meeting.Withdrawn && i.State != meeting.Postponed {
+			if p == recipient.Person && i.State != meeting.Withdrawn && i.State != meeting.Postponed {
 				line := "Nội dung " + m.Number(id)
 				if !i.Restricted {
 					line += ": " + m.ItemDetails(id).Title
@@ -196,27 +196,27 @@ func guestItemLines(m meeting.State, who meeting.Participant) (out []string) {
 }
 
 // formatDateTime formats a time with its weekday after the given prefix. It returns "" for the zero time.
-func formatDateTime(before string, s report.MeetingData, t time.Time) string {
+func formatDateTime(prefix string, s report.MeetingData, t time.Time) string {
 	if t.IsZero() {
 		return ""
 	}
 	t = t.In(s.Zone)
 	day := [...]string{"Chủ nhật", "thứ Hai", "thứ Ba", "thứ Tư", "thứ Năm", "thứ Sáu", "thứ Bảy"}[t.Weekday()]
-	return before + t.Format("15 giờ 04") + ", " + day + ", " + typeset.LongDate(t)
+	return prefix + t.Format("15 giờ 04") + ", " + day + ", " + typeset.LongDate(t)
 }
 
 // ShortText returns the invitation as one text for all recipients, to paste into SMS or Zalo.
-func (o Invitation) ShortText() string {
-	m, issuer := o.Data.Meeting, o.Data.Issuer()
-	facts := strings.Join(o.detailLines(), ". ")
-	if facts != "" {
-		facts += "."
+func (inv Invitation) ShortText() string {
+	m, issuer := inv.Data.Meeting, inv.Data.Issuer()
+	details := strings.Join(inv.detailLines(), ". ")
+	if details != "" {
+		details += "."
 	}
 	switch {
-	case o.Revision.Cancelled:
-		return o.withdrawalText(o.Previous)
-	case o.Revision.supersedes(o.Previous):
-		return m.Title + " có thay đổi. " + facts + " " + issuer + " trân trọng kính mời."
+	case inv.Revision.Cancelled:
+		return inv.withdrawalText(inv.Previous)
+	case inv.Revision.supersedes(inv.Previous):
+		return m.Title + " có thay đổi. " + details + " " + issuer + " trân trọng kính mời."
 	}
-	return strings.TrimSpace(issuer + " trân trọng kính mời đại biểu dự " + m.Title + ". " + facts)
+	return strings.TrimSpace(issuer + " trân trọng kính mời đại biểu dự " + m.Title + ". " + details)
 }

@@ -40,9 +40,9 @@ func sampleMeeting() meeting.State {
 	}
 }
 
-func newInvitation(m meeting.State, before Revision) Invitation {
+func newInvitation(m meeting.State, previous Revision) Invitation {
 	return Invitation{Data: report.MeetingData{Room: "UBND thành phố Hải Lam", Meeting: m, Zone: workday.Zone}, Meeting: "m",
-		Previous: before, Revision: before.Next(m.Description, false), At: time.Date(2026, 11, 20, 2, 0, 0, 0, time.UTC)}
+		Previous: previous, Revision: previous.Next(m.Description, false), At: time.Date(2026, 11, 20, 2, 0, 0, 0, time.UTC)}
 }
 
 func recipient(m meeting.State, id meeting.PersonID, lastSent Revision) Recipient {
@@ -66,11 +66,11 @@ func parseEvent(t *testing.T, data []byte) (*ics.Calendar, func(ics.ComponentPro
 
 func TestCalendarEntry(t *testing.T) {
 	m := sampleMeeting()
-	l, err := newInvitation(m, Revision{}).Email(sender, recipient(m, "an", Revision{}))
+	email, err := newInvitation(m, Revision{}).Email(sender, recipient(m, "an", Revision{}))
 	if err != nil {
 		t.Fatal(err)
 	}
-	c, value := parseEvent(t, l.Calendar)
+	c, value := parseEvent(t, email.Calendar)
 	for p, want := range map[ics.ComponentProperty]string{
 		ics.ComponentPropertyUniqueId: "m@phonghop", ics.ComponentPropertySequence: "1", ics.ComponentPropertyStatus: "CONFIRMED",
 		ics.ComponentPropertyDtStart: "20261124T010000Z", ics.ComponentPropertyDtEnd: "20261124T043000Z",
@@ -78,11 +78,11 @@ func TestCalendarEntry(t *testing.T) {
 		ics.ComponentPropertyOrganizer: "mailto:vanphong@hailam.gov.vn", ics.ComponentPropertyAttendee: "mailto:an@hailam.gov.vn",
 	} {
 		if got := value(p); got != want {
-			t.Errorf("%s is %q, not %q", p, got, want)
+			t.Errorf("%s = %q, want %q", p, got, want)
 		}
 	}
-	if l.Method != "REQUEST" || !strings.Contains(string(l.Calendar), "\r\nMETHOD:REQUEST\r\n") {
-		t.Errorf("the method is %s", l.Method)
+	if email.Method != "REQUEST" || !strings.Contains(string(email.Calendar), "\r\nMETHOD:REQUEST\r\n") {
+		t.Errorf("the method is %s", email.Method)
 	}
 	if cn := c.Events()[0].GetProperty(ics.ComponentPropertyOrganizer).ICalParameters["CN"]; len(cn) != 1 || cn[0] != "Văn phòng UBND thành phố Hải Lam" {
 		t.Errorf("the organizer is %q", cn)
@@ -104,7 +104,7 @@ func TestCalendarLineFolding(t *testing.T) {
 			}
 		}
 		if _, value := parseEvent(t, data); value(ics.ComponentPropertySummary) != m.Title || value(ics.ComponentPropertyLocation) != m.Place {
-			t.Fatal("it is read as something else")
+			t.Fatal("title or place changed after folding and parsing")
 		}
 	}
 }
@@ -113,12 +113,12 @@ func TestRevisionsUpdateOneCalendarEntry(t *testing.T) {
 	m := sampleMeeting()
 	first := Revision{}.Next(m.Description, false)
 	if again := first.Next(m.Description, false); again != first {
-		t.Errorf("the same is %+v", again)
+		t.Errorf("Next without a change = %+v, want the same revision", again)
 	}
 	renamed := m.Description
 	renamed.Title = "Phiên họp"
 	if again := first.Next(renamed, false); again.Sequence != first.Sequence {
-		t.Error("a title makes people answer anew")
+		t.Error("a title change increased the sequence number")
 	}
 	last := first
 	for name, change := range map[string]func(*meeting.Description){
@@ -133,9 +133,9 @@ func TestRevisionsUpdateOneCalendarEntry(t *testing.T) {
 		}
 		last = next
 	}
-	off := last.Next(m.Description, true)
-	if off.Sequence != last.Sequence+1 || off.Next(m.Description, false).Sequence != off.Sequence+1 {
-		t.Errorf("withdrawn: %+v", off)
+	cancelled := last.Next(m.Description, true)
+	if cancelled.Sequence != last.Sequence+1 || cancelled.Next(m.Description, false).Sequence != cancelled.Sequence+1 {
+		t.Errorf("withdrawn: %+v", cancelled)
 	}
 }
 
@@ -143,8 +143,8 @@ func TestEmailAnnouncesChanges(t *testing.T) {
 	m := sampleMeeting()
 	first := Revision{}.Next(m.Description, false)
 	m.Starts, m.Place = m.Starts.Add(24*time.Hour), "Hội trường"
-	o := newInvitation(m, first)
-	moved, err := o.Email(sender, recipient(m, "an", first))
+	inv := newInvitation(m, first)
+	moved, err := inv.Email(sender, recipient(m, "an", first))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -152,41 +152,41 @@ func TestEmailAnnouncesChanges(t *testing.T) {
 		t.Errorf("%s\n%s", moved.Subject, moved.Text)
 	}
 	if _, value := parseEvent(t, moved.Calendar); value(ics.ComponentPropertySequence) != "2" || value(ics.ComponentPropertyUniqueId) != "m@phonghop" {
-		t.Errorf("%s", moved.Calendar)
+		t.Errorf("moved.Calendar = %s", moved.Calendar)
 	}
 	// A new recipient gets a plain invitation, not a change notice.
-	fresh, err := o.Email(sender, recipient(m, "moi", Revision{}))
-	if err != nil || !strings.HasPrefix(fresh.Subject, "Giấy mời: ") || strings.Contains(fresh.Text, "thay đổi") {
-		t.Errorf("%v, %s\n%s", err, fresh.Subject, fresh.Text)
+	newcomer, err := inv.Email(sender, recipient(m, "moi", Revision{}))
+	if err != nil || !strings.HasPrefix(newcomer.Subject, "Giấy mời: ") || strings.Contains(newcomer.Text, "thay đổi") {
+		t.Errorf("%v, %s\n%s", err, newcomer.Subject, newcomer.Text)
 	}
 }
 
 // The withdrawal cancels the entry with the time that the recipient has.
-func TestAWithdrawnInvitation(t *testing.T) {
+func TestWithdrawalCancelsCalendarEntry(t *testing.T) {
 	m := sampleMeeting()
 	first := Revision{}.Next(m.Description, false)
-	gone := recipient(m, "moi", first)
+	removed := recipient(m, "moi", first)
 	delete(m.People, "moi")
 	m.Starts = m.Starts.Add(time.Hour)
-	o := newInvitation(m, first)
-	check := func(o Invitation, who Recipient) {
+	inv := newInvitation(m, first)
+	check := func(inv Invitation, who Recipient) {
 		t.Helper()
-		l, err := o.Email(sender, who)
+		email, err := inv.Email(sender, who)
 		if err != nil {
 			t.Fatal(err)
 		}
-		_, value := parseEvent(t, l.Calendar)
-		if l.Method != "CANCEL" || !l.NoAttachments || value(ics.ComponentPropertyStatus) != "CANCELLED" || value(ics.ComponentPropertySequence) != "2" ||
-			value(ics.ComponentPropertyDtStart) != "20261124T010000Z" || !strings.Contains(l.Text, "thu hồi giấy mời") || !strings.Contains(l.Text, "08 giờ 00, thứ Ba") {
-			t.Errorf("%s\n%s\n%s", l.Subject, l.Text, l.Calendar)
+		_, value := parseEvent(t, email.Calendar)
+		if email.Method != "CANCEL" || !email.NoAttachments || value(ics.ComponentPropertyStatus) != "CANCELLED" || value(ics.ComponentPropertySequence) != "2" ||
+			value(ics.ComponentPropertyDtStart) != "20261124T010000Z" || !strings.Contains(email.Text, "thu hồi giấy mời") || !strings.Contains(email.Text, "08 giờ 00, thứ Ba") {
+			t.Errorf("%s\n%s\n%s", email.Subject, email.Text, email.Calendar)
 		}
 	}
-	check(o, gone)
+	check(inv, removed)
 	m = sampleMeeting()
-	o = newInvitation(m, first)
-	o.Revision = first.Next(m.Description, true)
-	check(o, recipient(m, "an", first))
-	if s := o.ShortText(); !strings.Contains(s, "thu hồi") {
+	inv = newInvitation(m, first)
+	inv.Revision = first.Next(m.Description, true)
+	check(inv, recipient(m, "an", first))
+	if s := inv.ShortText(); !strings.Contains(s, "thu hồi") {
 		t.Error(s)
 	}
 }
@@ -196,19 +196,19 @@ func TestWithdrawingOnePersonDoesNotCancelMeeting(t *testing.T) {
 	var deliveries []mailqueue.Delivery
 	send := func(withdraw bool) {
 		t.Helper()
-		people, before, err := Statuses(m, map[roster.PersonID]roster.Contact{"an": {Mail: "an@hailam.gov.vn"}}, deliveries)
+		people, previous, err := Statuses(m, map[roster.PersonID]roster.Contact{"an": {Mail: "an@hailam.gov.vn"}}, deliveries)
 		if err != nil {
 			t.Fatal(err)
 		}
-		o := newInvitation(m, before)
-		o.Revision = before.Next(m.Description, withdraw)
-		people = slices.DeleteFunc(people, func(p Status) bool { return !p.NeedsEmail(o.Revision) })
-		sent, err := o.Mailing("", sender, people)
+		inv := newInvitation(m, previous)
+		inv.Revision = previous.Next(m.Description, withdraw)
+		people = slices.DeleteFunc(people, func(p Status) bool { return !p.NeedsEmail(inv.Revision) })
+		sent, err := inv.Mailing("", sender, people)
 		if err != nil || len(sent.Emails) != 1 {
-			t.Fatalf("%v, %d letters", err, len(sent.Emails))
+			t.Fatalf("Mailing: %v, %d e-mails", err, len(sent.Emails))
 		}
-		l := sent.Emails[0]
-		deliveries = append(deliveries, mailqueue.Delivery{Person: l.Person, Address: l.To.Address, State: mailqueue.Sent, Metadata: l.Metadata})
+		email := sent.Emails[0]
+		deliveries = append(deliveries, mailqueue.Delivery{Person: email.Person, Address: email.To.Address, State: mailqueue.Sent, Metadata: email.Metadata})
 		if _, last, err = Statuses(m, nil, deliveries); err != nil {
 			t.Fatal(err)
 		}
@@ -231,7 +231,7 @@ func TestWithdrawingOnePersonDoesNotCancelMeeting(t *testing.T) {
 
 func TestEmailBody(t *testing.T) {
 	m := sampleMeeting()
-	l, err := newInvitation(m, Revision{}).Email(sender, recipient(m, "moi", Revision{}))
+	email, err := newInvitation(m, Revision{}).Email(sender, recipient(m, "moi", Revision{}))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -251,24 +251,24 @@ Giấy mời và chương trình ở tệp PDF kèm theo.
 Mở tệp lịch kèm theo để ghi cuộc họp vào lịch của điện thoại hoặc máy tính.
 
 Ủy ban nhân dân thành phố Hải Lam`
-	if got := strings.ReplaceAll(l.Text, m.Title, "Phiên họp"); got != want {
-		t.Errorf("%s", got)
+	if got := strings.ReplaceAll(email.Text, m.Title, "Phiên họp"); got != want {
+		t.Errorf("text = %q, want %q", got, want)
 	}
-	if strings.Contains(l.Text+string(l.Calendar), "nhân sự") {
-		t.Error("the letter tells what few may know")
+	if strings.Contains(email.Text+string(email.Calendar), "nhân sự") {
+		t.Error("the e-mail reveals the title of a restricted item")
 	}
 	p, err := newInvitation(m, Revision{}).Attachment()
 	if err != nil || !bytes.HasPrefix(p.Data, []byte("%PDF-")) {
-		t.Errorf("%s, %v", p.Name, err)
+		t.Errorf("p.Name = %s, err = %v", p.Name, err)
 	}
 }
 
 func TestNoCalendarEntryWithoutStartTime(t *testing.T) {
 	m := sampleMeeting()
 	m.Starts, m.Ends, m.Place = time.Time{}, time.Time{}, ""
-	l, err := newInvitation(m, Revision{}).Email(sender, recipient(m, "an", Revision{}))
-	if err != nil || l.Calendar != nil || strings.Contains(l.Text, "tệp lịch") || strings.Contains(l.Text, "Thời gian") {
-		t.Errorf("%v\n%s", err, l.Text)
+	email, err := newInvitation(m, Revision{}).Email(sender, recipient(m, "an", Revision{}))
+	if err != nil || email.Calendar != nil || strings.Contains(email.Text, "tệp lịch") || strings.Contains(email.Text, "Thời gian") {
+		t.Errorf("%v\n%s", err, email.Text)
 	}
 	const want = "Ủy ban nhân dân thành phố Hải Lam trân trọng kính mời đại biểu dự Phiên họp. Chủ trì: Nguyễn Văn Minh, Chủ tịch."
 	if got := strings.ReplaceAll(newInvitation(m, Revision{}).ShortText(), m.Title, "Phiên họp"); got != want {

@@ -17,8 +17,8 @@ import (
 // Status is the invitation status of one person.
 type Status struct {
 	Recipient    // Address is empty if unknown
-	Asked        bool
-	Last         mailqueue.Delivery // last e-mail; State is empty if there is none
+	OnGuestList  bool
+	LastDelivery mailqueue.Delivery // last e-mail; State is empty if there is none
 	LastRevision Revision           // revision in that e-mail
 	deliveredTo  string             // address of the last e-mail that was sent
 }
@@ -32,28 +32,28 @@ type emailMetadata struct {
 // Statuses returns the status of all invitees in order of precedence, followed by former invitees. last is the latest
 // revision that was sent.
 func Statuses(m meeting.State, contacts map[roster.PersonID]roster.Contact, deliveries []mailqueue.Delivery) (all []Status, last Revision, err error) {
-	known := map[roster.PersonID]*Status{}
-	for _, r := range deliveries {
-		var a emailMetadata
-		if err := json.Unmarshal(r.Metadata, &a); err != nil {
-			return nil, last, fmt.Errorf("e-mail to %s: %w", r.Person, err)
+	byPerson := map[roster.PersonID]*Status{}
+	for _, delivery := range deliveries {
+		var metadata emailMetadata
+		if err := json.Unmarshal(delivery.Metadata, &metadata); err != nil {
+			return nil, last, fmt.Errorf("e-mail to %s: %w", delivery.Person, err)
 		}
-		e, general := a.Revision, a.Revision
-		general.Cancelled = e.Cancelled && !a.OnlyThisPerson
-		if general.Sequence > last.Sequence || general.Sequence == last.Sequence && !general.Cancelled {
-			last = general
+		revision, meetingRevision := metadata.Revision, metadata.Revision
+		meetingRevision.Cancelled = revision.Cancelled && !metadata.OnlyThisPerson
+		if meetingRevision.Sequence > last.Sequence || meetingRevision.Sequence == last.Sequence && !meetingRevision.Cancelled {
+			last = meetingRevision
 		}
-		if r.State == mailqueue.Replaced {
+		if delivery.State == mailqueue.Replaced {
 			continue
 		}
-		s := known[r.Person]
+		s := byPerson[delivery.Person]
 		if s == nil {
 			s = &Status{}
-			known[r.Person] = s
+			byPerson[delivery.Person] = s
 		}
-		s.Last, s.LastRevision = r, e
-		if r.State == mailqueue.Sent {
-			s.LastSent, s.deliveredTo = e, r.Address
+		s.LastDelivery, s.LastRevision = delivery, revision
+		if delivery.State == mailqueue.Sent {
+			s.LastSent, s.deliveredTo = revision, delivery.Address
 		}
 	}
 	for _, id := range m.Precedence() {
@@ -61,18 +61,18 @@ func Statuses(m meeting.State, contacts map[roster.PersonID]roster.Contact, deli
 		if !p.ExpectsRSVP() {
 			continue
 		}
-		s := Status{Asked: true}
-		if old := known[id]; old != nil {
-			s.Recipient, s.Last, s.LastRevision, s.deliveredTo = old.Recipient, old.Last, old.LastRevision, old.deliveredTo
-			delete(known, id)
+		s := Status{OnGuestList: true}
+		if old := byPerson[id]; old != nil {
+			s.Recipient, s.LastDelivery, s.LastRevision, s.deliveredTo = old.Recipient, old.LastDelivery, old.LastRevision, old.deliveredTo
+			delete(byPerson, id)
 		}
 		s.Participant, s.Address = p, contacts[id].Mail
 		all = append(all, s)
 	}
-	for _, id := range slices.Sorted(maps.Keys(known)) {
-		s := known[id]
+	for _, id := range slices.Sorted(maps.Keys(byPerson)) {
+		s := byPerson[id]
 		s.Participant, _ = m.Person(id)
-		s.Person, s.Address = id, s.Last.Address
+		s.Person, s.Address = id, s.LastDelivery.Address
 		all = append(all, *s)
 	}
 	return all, last, nil
@@ -81,55 +81,55 @@ func Statuses(m meeting.State, contacts map[roster.PersonID]roster.Contact, deli
 // Invited reports whether the person has a valid invitation, or one is queued. If a newer e-mail was refused, the
 // earlier invitation still counts.
 func (s Status) Invited() bool {
-	return !s.LastRevision.Cancelled && (s.Last.State == mailqueue.Pending || s.LastSent.Sequence > 0 && !s.LastSent.Cancelled)
+	return !s.LastRevision.Cancelled && (s.LastDelivery.State == mailqueue.Pending || s.LastSent.Sequence > 0 && !s.LastSent.Cancelled)
 }
 
 // AddressFor returns the address for an e-mail about a revision, or "". A withdrawal goes to the address that got the
 // invitation, even if the person's address has changed.
-func (s Status) AddressFor(now Revision) string {
-	if now.Cancelled || !s.Asked {
-		return cmp.Or(s.deliveredTo, s.Last.Address)
+func (s Status) AddressFor(revision Revision) string {
+	if revision.Cancelled || !s.OnGuestList {
+		return cmp.Or(s.deliveredTo, s.LastDelivery.Address)
 	}
 	return s.Address
 }
 
 // NeedsEmail reports whether the person must be e-mailed about a revision, including after an address change.
-func (s Status) NeedsEmail(now Revision) bool {
+func (s Status) NeedsEmail(revision Revision) bool {
 	switch {
-	case now.Cancelled, !s.Asked:
+	case revision.Cancelled, !s.OnGuestList:
 		return s.Invited()
 	case s.Address == "":
 		return false
 	}
-	return s.Last.State == "" || s.LastRevision.Cancelled || s.LastRevision.Sequence != now.Sequence || s.Last.Address != s.Address
+	return s.LastDelivery.State == "" || s.LastRevision.Cancelled || s.LastRevision.Sequence != revision.Sequence || s.LastDelivery.Address != s.Address
 }
 
 // defaultExpiry is how long e-mails are retried if the meeting has no start time or has started.
 const defaultExpiry = 48 * time.Hour
 
 // Mailing builds the mailing for the given recipients.
-func (o Invitation) Mailing(id string, from mail.Address, to []Status) (mailqueue.Mailing, error) {
-	out := mailqueue.Mailing{ID: id, Meeting: o.Meeting, At: o.At, Expires: o.Revision.Starts}
-	if !out.Expires.After(o.At) {
-		out.Expires = o.At.Add(defaultExpiry)
+func (inv Invitation) Mailing(id string, from mail.Address, to []Status) (mailqueue.Mailing, error) {
+	out := mailqueue.Mailing{ID: id, Meeting: inv.Meeting, At: inv.At, Expires: inv.Revision.Starts}
+	if !out.Expires.After(inv.At) {
+		out.Expires = inv.At.Add(defaultExpiry)
 	}
-	paper := false
+	needsAttachment := false
 	for _, s := range to {
-		s.Address = s.AddressFor(o.Revision)
-		l, err := o.Email(from, s.Recipient)
+		s.Address = s.AddressFor(inv.Revision)
+		email, err := inv.Email(from, s.Recipient)
 		if err != nil {
 			return out, err
 		}
-		meta := emailMetadata{Revision: o.Revision, OnlyThisPerson: l.NoAttachments && !o.Revision.Cancelled}
-		meta.Cancelled = l.NoAttachments
-		if l.Metadata, err = json.Marshal(meta); err != nil {
+		meta := emailMetadata{Revision: inv.Revision, OnlyThisPerson: email.NoAttachments && !inv.Revision.Cancelled}
+		meta.Cancelled = email.NoAttachments
+		if email.Metadata, err = json.Marshal(meta); err != nil {
 			return out, err
 		}
-		paper = paper || !l.NoAttachments
-		out.Emails = append(out.Emails, l)
+		needsAttachment = needsAttachment || !email.NoAttachments
+		out.Emails = append(out.Emails, email)
 	}
-	if paper {
-		f, err := o.Attachment()
+	if needsAttachment {
+		f, err := inv.Attachment()
 		if err != nil {
 			return out, err
 		}

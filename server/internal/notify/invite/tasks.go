@@ -13,37 +13,37 @@ import (
 
 // DeadlineCalendar returns an iCalendar feed with the due dates of a person's open tasks. Each task keeps its UID, and
 // its SEQUENCE increases with every step. The feed leaves the system, so like e-mails it omits task content.
-func DeadlineCalendar(room string, who task.PersonID, all []task.Task) ([]byte, error) {
-	c := ics.NewCalendar()
-	c.SetProductId("-//phonghop//phonghop//VI")
-	c.SetCalscale("GREGORIAN")
-	c.SetMethod(ics.MethodPublish)
-	c.SetXWRCalName(sanitizeText("Hạn việc, " + room))
-	for _, x := range all {
-		day, err := time.Parse(time.DateOnly, x.Due)
-		if err != nil || x.IsFinished() || x.State == task.Submitted || x.Assignee.Person != who && !x.IsHelper(who) {
+func DeadlineCalendar(room string, person task.PersonID, tasks []task.Task) ([]byte, error) {
+	calendar := ics.NewCalendar()
+	calendar.SetProductId("-//phonghop//phonghop//VI")
+	calendar.SetCalscale("GREGORIAN")
+	calendar.SetMethod(ics.MethodPublish)
+	calendar.SetXWRCalName(sanitizeText("Hạn việc, " + room))
+	for _, t := range tasks {
+		day, err := time.Parse(time.DateOnly, t.Due)
+		if err != nil || t.IsFinished() || t.State == task.Submitted || t.Assignee.Person != person && !t.IsHelper(person) {
 			continue
 		}
-		v := c.AddEvent(string(x.ID) + "@phonghop")
-		v.SetDtStampTime(x.UpdatedAt)
-		v.SetSequence(int(x.UpdatedAt.Sub(x.AssignedAt) / time.Second))
-		v.SetAllDayStartAt(day)
-		v.SetAllDayEndAt(day.AddDate(0, 0, 1))
-		v.SetTimeTransparency(ics.TransparencyTransparent) // does not block the day
-		v.SetSummary(sanitizeText("Hạn việc: " + taskOrigin(x)))
-		v.SetDescription("Nội dung có trong ứng dụng Phòng họp không giấy.")
+		event := calendar.AddEvent(string(t.ID) + "@phonghop")
+		event.SetDtStampTime(t.UpdatedAt)
+		event.SetSequence(int(t.UpdatedAt.Sub(t.AssignedAt) / time.Second))
+		event.SetAllDayStartAt(day)
+		event.SetAllDayEndAt(day.AddDate(0, 0, 1))
+		event.SetTimeTransparency(ics.TransparencyTransparent) // does not block the day
+		event.SetSummary(sanitizeText("Hạn việc: " + taskOrigin(t)))
+		event.SetDescription("Nội dung có trong ứng dụng Phòng họp không giấy.")
 	}
 	var b bytes.Buffer
-	if err := c.SerializeTo(&b, ics.WithNewLineWindows); err != nil {
+	if err := calendar.SerializeTo(&b, ics.WithNewLineWindows); err != nil {
 		return nil, fmt.Errorf("task calendar: %w", err)
 	}
 	return b.Bytes(), nil
 }
 
 // taskOrigin describes the source of a task without revealing its content.
-func taskOrigin(x task.Task) string {
-	if x.Source.Paper != "" {
-		return x.Source.Paper
+func taskOrigin(t task.Task) string {
+	if t.Source.Paper != "" {
+		return t.Source.Paper
 	}
-	return x.Assigner.Name + " giao ngày " + x.AssignedAt.In(workday.Zone).Format("02/01/2006")
+	return t.Assigner.Name + " giao ngày " + t.AssignedAt.In(workday.Zone).Format("02/01/2006")
 }

@@ -8,33 +8,33 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-func TestDeadlines(t *testing.T) {
-	given := time.Date(2027, 1, 4, 5, 0, 0, 0, time.UTC)
-	x := task.Task{ID: "t1", Description: "BÍ MẬT", Due: "2027-01-13", AssignedAt: given, UpdatedAt: given, Assigner: task.Party{Person: "an", Name: "Trần Thị An"}, Assignee: task.Party{Person: "binh"}}
-	others := []task.Task{x, x, x, x}
+func TestDeadlineCalendar(t *testing.T) {
+	assignedAt := time.Date(2027, 1, 4, 5, 0, 0, 0, time.UTC)
+	sample := task.Task{ID: "t1", Description: "BÍ MẬT", Due: "2027-01-13", AssignedAt: assignedAt, UpdatedAt: assignedAt, Assigner: task.Party{Person: "an", Name: "Trần Thị An"}, Assignee: task.Party{Person: "binh"}}
+	others := []task.Task{sample, sample, sample, sample}
 	for i := range others {
 		others[i].ID = task.ID("other-" + string(rune('a'+i)))
 	}
 	others[0].Assignee.Person, others[1].Due, others[2].State, others[3].State = "chi", "", task.Submitted, task.Withdrawn
-	entry := func(x task.Task) string {
+	feedFor := func(sample task.Task) string {
 		t.Helper()
-		data, err := DeadlineCalendar("Phòng họp số 1", "binh", append(others, x))
+		data, err := DeadlineCalendar("Phòng họp số 1", "binh", append(others, sample))
 		if err != nil {
 			t.Fatal(err)
 		}
 		if strings.Contains(string(data), "BÍ MẬT") || strings.Count(string(data), "BEGIN:VEVENT") != 1 {
-			t.Errorf("%s", data)
+			t.Errorf("data = %s", data)
 		}
 		return string(data)
 	}
-	first := entry(x)
+	first := feedFor(sample)
 	for _, want := range []string{"UID:t1@phonghop\r\n", "SEQUENCE:0\r\n", "DTSTART;VALUE=DATE:20270113\r\n", "DTEND;VALUE=DATE:20270114\r\n", "SUMMARY:Hạn việc: Trần Thị An giao ngày 04/01/2027\r\n"} {
 		if !strings.Contains(first, want) {
-			t.Errorf("it lacks %q:\n%s", want, first)
+			t.Errorf("calendar lacks %q:\n%s", want, first)
 		}
 	}
-	x.Due, x.UpdatedAt = "2027-01-20", given.Add(time.Hour)
-	if next := entry(x); !strings.Contains(next, "UID:t1@phonghop\r\n") || !strings.Contains(next, "SEQUENCE:3600\r\n") || !strings.Contains(next, "DATE:20270120") {
-		t.Errorf("later:\n%s", next)
+	sample.Due, sample.UpdatedAt = "2027-01-20", assignedAt.Add(time.Hour)
+	if next := feedFor(sample); !strings.Contains(next, "UID:t1@phonghop\r\n") || !strings.Contains(next, "SEQUENCE:3600\r\n") || !strings.Contains(next, "DATE:20270120") {
+		t.Errorf("calendar after the due date changed:\n%s", next)
 	}
 }

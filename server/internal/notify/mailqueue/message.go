@@ -61,10 +61,10 @@ func (m Message) Write(w io.Writer) error {
 // attachmentHeaders encodes non-ASCII file names as in RFC 2231. Only some mail clients understand go-mail's own
 // encoding.
 func attachmentHeaders(f Attachment) gomail.FileOption {
-	named := mime.FormatMediaType("attachment", map[string]string{"filename": sanitizeHeader(f.Name)})
+	disposition := mime.FormatMediaType("attachment", map[string]string{"filename": sanitizeHeader(f.Name)})
 	return func(out *gomail.File) {
 		out.Header.Set("Content-Type", f.Type)
-		out.Header.Set("Content-Disposition", strings.Replace(named, "; ", ";\r\n ", 1))
+		out.Header.Set("Content-Disposition", strings.Replace(disposition, "; ", ";\r\n ", 1))
 	}
 }
 

@@ -54,36 +54,36 @@ func TestMessageRoundTrip(t *testing.T) {
 	}
 	mixed := multipartReader(t, got.Header.Get("Content-Type"), got.Body, "multipart/mixed")
 	first := nextPart(t, mixed)
-	forms := multipartReader(t, first.Header.Get("Content-Type"), first, "multipart/alternative")
-	text := nextPart(t, forms)
+	alternatives := multipartReader(t, first.Header.Get("Content-Type"), first, "multipart/alternative")
+	text := nextPart(t, alternatives)
 	// NextRawPart does not decode the body.
-	said, err := io.ReadAll(quotedprintable.NewReader(text))
-	if err != nil || strings.ReplaceAll(string(said), "\r\n", "\n") != m.Text {
-		t.Errorf("the text is %q, %v", said, err)
+	decoded, err := io.ReadAll(quotedprintable.NewReader(text))
+	if err != nil || strings.ReplaceAll(string(decoded), "\r\n", "\n") != m.Text {
+		t.Errorf("the text is %q, %v", decoded, err)
 	}
-	entry := nextPart(t, forms)
-	kind, with, err := mime.ParseMediaType(entry.Header.Get("Content-Type"))
-	if err != nil || kind != "text/calendar" || with["method"] != "REQUEST" || with["charset"] != "UTF-8" || !bytes.Equal(decodeBase64(t, entry), m.Calendar) {
-		t.Errorf("the calendar's entry is %s with %v, %v", kind, with, err)
+	calendarPart := nextPart(t, alternatives)
+	mediaType, params, err := mime.ParseMediaType(calendarPart.Header.Get("Content-Type"))
+	if err != nil || mediaType != "text/calendar" || params["method"] != "REQUEST" || params["charset"] != "UTF-8" || !bytes.Equal(decodeBase64(t, calendarPart), m.Calendar) {
+		t.Errorf("the calendar's entry is %s with %v, %v", mediaType, params, err)
 	}
 	for _, want := range m.Files {
 		f := nextPart(t, mixed)
 		if f.FileName() != want.Name || f.Header.Get("Content-Type") != want.Type || !bytes.Equal(decodeBase64(t, f), want.Data) {
-			t.Errorf("%s came as %s", want.Name, f.FileName())
+			t.Errorf("attachment %s arrived as %s, or with other content", want.Name, f.FileName())
 		}
 	}
 	if _, err := mixed.NextRawPart(); err != io.EOF { //nolint:errorlint // returned unwrapped
-		t.Errorf("and then: %v", err)
+		t.Errorf("NextRawPart after the last attachment: %v, want EOF", err)
 	}
 }
 
-func multipartReader(t *testing.T, kind string, body io.Reader, want string) *multipart.Reader {
+func multipartReader(t *testing.T, mediaType string, body io.Reader, want string) *multipart.Reader {
 	t.Helper()
-	got, with, err := mime.ParseMediaType(kind)
+	got, params, err := mime.ParseMediaType(mediaType)
 	if err != nil || got != want {
-		t.Fatalf("%s is no %s: %v", kind, want, err)
+		t.Fatalf("Content-Type = %s, want %s (error %v)", mediaType, want, err)
 	}
-	return multipart.NewReader(body, with["boundary"])
+	return multipart.NewReader(body, params["boundary"])
 }
 
 func nextPart(t *testing.T, from *multipart.Reader) *multipart.Part {
@@ -113,7 +113,7 @@ func TestMessageLinesAreShortASCII(t *testing.T) {
 		}
 		for i := range len(line) {
 			if line[i] > 0x7e {
-				t.Fatalf("beyond ASCII: %q", line)
+				t.Fatalf("line is not ASCII: %q", line)
 			}
 		}
 	}
@@ -128,7 +128,7 @@ func TestNoHeaderInjection(t *testing.T) {
 		t.Fatal(err)
 	}
 	if got.Header.Get("Bcc") != "" || got.Header.Get("Content-Type") == "" || bytes.Contains(encodeMessage(t, m), []byte("\nX-Y")) {
-		t.Errorf("%v", got.Header)
+		t.Errorf("got.Header = %v", got.Header)
 	}
 }
 
@@ -144,8 +144,8 @@ func FuzzHeaders(f *testing.F) {
 			t.Fatal(err)
 		}
 		want, name := sanitizeHeader(s), sanitizeAddress(m.To).Name
-		if said, err := new(mime.WordDecoder).DecodeHeader(got.Header.Get("Subject")); err != nil || said != want {
-			t.Errorf("%q became %q, %v", s, said, err)
+		if decoded, err := new(mime.WordDecoder).DecodeHeader(got.Header.Get("Subject")); err != nil || decoded != want {
+			t.Errorf("%q became %q, %v", s, decoded, err)
 		}
 		if list, err := got.Header.AddressList("To"); err != nil || len(list) != 1 || list[0].Name != name {
 			t.Errorf("%q became %v, %v", s, list, err)

@@ -45,7 +45,7 @@ const (
 	maxRetryDelay = time.Hour
 )
 
-func backoff(tries int) time.Duration { return min(minRetryDelay<<min(tries, 10), maxRetryDelay) }
+func backoff(attempts int) time.Duration { return min(minRetryDelay<<min(attempts, 10), maxRetryDelay) }
 
 // Config configures a Service.
 type Config struct {
@@ -67,7 +67,7 @@ type Service struct {
 	mu            sync.Mutex
 	retries       map[emailKey]*retryState
 	serverFailure *Failure // nil if the mail server works
-	failedRounds  int      // consecutive
+	failedRounds  int      // number of rounds in a row with a server failure
 }
 
 type emailKey struct {
@@ -77,9 +77,9 @@ type emailKey struct {
 
 // retryState tracks the failed attempts of one e-mail.
 type retryState struct {
-	attempts int
-	next     time.Time
-	last     *Failure
+	attempts    int
+	nextAttempt time.Time
+	lastFailure *Failure
 }
 
 // New creates a Service. Call Run to start sending.
@@ -107,11 +107,11 @@ func (s *Service) Deliveries(ctx context.Context, meeting string) ([]Delivery, e
 	all, err := s.Store.Deliveries(ctx, meeting)
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for i, r := range all {
-		if r.State != Pending {
+	for i, delivery := range all {
+		if delivery.State != Pending {
 			continue
 		}
-		if f := s.lastFailure(emailKey{r.Mailing, r.Person}); f != nil {
+		if f := s.lastFailure(emailKey{delivery.Mailing, delivery.Person}); f != nil {
 			all[i].Code, all[i].ServerReply = f.Code, f.ServerReply
 		}
 	}
@@ -123,8 +123,8 @@ func (s *Service) lastFailure(k emailKey) *Failure {
 	if s.serverFailure != nil {
 		return s.serverFailure
 	}
-	if t := s.retries[k]; t != nil {
-		return t.last
+	if retry := s.retries[k]; retry != nil {
+		return retry.lastFailure
 	}
 	return nil
 }
@@ -157,9 +157,9 @@ const idlePollInterval = 24 * time.Hour
 
 type dueEmail struct {
 	emailKey
-	mailing *Mailing
-	email   Email
-	tries   int
+	mailing  *Mailing
+	email    Email
+	attempts int
 }
 
 // runRound sends the e-mails that are due and returns the delay until the next round.
@@ -170,37 +170,37 @@ func (s *Service) runRound(ctx context.Context) time.Duration {
 		return minRetryDelay
 	}
 	now, next := s.Now(), idlePollInterval
-	var list []dueEmail
+	var due []dueEmail
 	s.mu.Lock()
 	for i := range all {
-		for _, l := range all[i].Emails {
-			d := dueEmail{emailKey: emailKey{all[i].ID, l.Person}, mailing: &all[i], email: l}
-			if t := s.retries[d.emailKey]; t != nil {
-				d.tries = t.attempts
-				if left := t.next.Sub(now); left > 0 && now.Before(all[i].Expires) {
-					next = min(next, left)
+		for _, email := range all[i].Emails {
+			d := dueEmail{emailKey: emailKey{all[i].ID, email.Person}, mailing: &all[i], email: email}
+			if retry := s.retries[d.emailKey]; retry != nil {
+				d.attempts = retry.attempts
+				if delay := retry.nextAttempt.Sub(now); delay > 0 && now.Before(all[i].Expires) {
+					next = min(next, delay)
 					continue
 				}
 			}
-			list = append(list, d)
+			due = append(due, d)
 		}
 	}
 	s.mu.Unlock()
 	// Send retries last, so that an e-mail that breaks the connection does not block the others.
-	slices.SortStableFunc(list, func(a, b dueEmail) int { return cmp.Compare(a.tries, b.tries) })
-	return min(next, s.sendBatch(ctx, list))
+	slices.SortStableFunc(due, func(a, b dueEmail) int { return cmp.Compare(a.attempts, b.attempts) })
+	return min(next, s.sendBatch(ctx, due))
 }
 
 // sendBatch sends e-mails over one connection and returns the delay until the next retry.
-func (s *Service) sendBatch(ctx context.Context, list []dueEmail) time.Duration {
-	var line Conn
+func (s *Service) sendBatch(ctx context.Context, due []dueEmail) time.Duration {
+	var conn Conn
 	defer func() {
-		if line != nil {
-			line.Close()
+		if conn != nil {
+			conn.Close()
 		}
 	}()
 	next := idlePollInterval
-	for _, d := range list {
+	for _, d := range due {
 		if ctx.Err() != nil {
 			return next
 		}
@@ -209,8 +209,8 @@ func (s *Service) sendBatch(ctx context.Context, list []dueEmail) time.Duration 
 			s.saveOutcome(ctx, d, s.expiryFailure(d.emailKey))
 			continue
 		}
-		if line == nil {
-			line, err = s.Transport.Open(ctx)
+		if conn == nil {
+			conn, err = s.Transport.Open(ctx)
 		}
 		if err == nil {
 			pending, readErr := s.Store.IsPending(ctx, d.emailKey.mailing, d.person)
@@ -221,7 +221,7 @@ func (s *Service) sendBatch(ctx context.Context, list []dueEmail) time.Duration 
 			if !pending { // replaced since the round started
 				continue
 			}
-			err = line.Send(ctx, s.buildMessage(d))
+			err = conn.Send(ctx, s.buildMessage(d))
 		}
 		f := failureOf(err)
 		switch {
@@ -253,30 +253,30 @@ func failureOf(err error) *Failure {
 func (s *Service) scheduleRetry(k emailKey, f *Failure) time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	t := s.retries[k]
-	if t == nil {
-		t = &retryState{}
-		s.retries[k] = t
+	retry := s.retries[k]
+	if retry == nil {
+		retry = &retryState{}
+		s.retries[k] = retry
 	}
-	left := backoff(t.attempts)
+	delay := backoff(retry.attempts)
 	if f.AffectsAll {
-		left = 0 // the server backoff applies instead
+		delay = 0 // the server backoff applies instead
 	}
-	t.attempts, t.next, t.last = t.attempts+1, s.Now().Add(left), f
-	return left
+	retry.attempts, retry.nextAttempt, retry.lastFailure = retry.attempts+1, s.Now().Add(delay), f
+	return delay
 }
 
 // recordServerFailure records a failure that affects all e-mails and returns the backoff delay.
 func (s *Service) recordServerFailure(ctx context.Context, f *Failure) time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	left := backoff(s.failedRounds)
+	delay := backoff(s.failedRounds)
 	if ctx.Err() == nil {
 		s.serverFailure = f
 		s.failedRounds++
-		s.Log.Warn("mail server is not accepting e-mail; will retry", "err", f, "again_in", left)
+		s.Log.Warn("mail server is not accepting e-mail; will retry", "err", f, "again_in", delay)
 	}
-	return left
+	return delay
 }
 
 func (s *Service) clearServerFailure() {
@@ -298,12 +298,12 @@ func (s *Service) expiryFailure(k emailKey) *Failure {
 // saveOutcome saves the outcome of an e-mail. It retries until the store succeeds, because the e-mail would otherwise
 // be sent again.
 func (s *Service) saveOutcome(ctx context.Context, d dueEmail, f *Failure) {
-	r := Delivery{Mailing: d.emailKey.mailing, Person: d.person, State: Sent, At: s.Now()}
+	delivery := Delivery{Mailing: d.emailKey.mailing, Person: d.person, State: Sent, At: s.Now()}
 	if f != nil {
-		r.State, r.Code, r.ServerReply = Refused, f.Code, f.ServerReply
+		delivery.State, delivery.Code, delivery.ServerReply = Refused, f.Code, f.ServerReply
 	}
 	for n := 0; ; n++ {
-		err := s.Store.SaveOutcome(context.WithoutCancel(ctx), r)
+		err := s.Store.SaveOutcome(context.WithoutCancel(ctx), delivery)
 		if err == nil {
 			break
 		}

@@ -39,53 +39,53 @@ const (
 	acceptTimeout = 10 * time.Minute
 )
 
-// Open implements Carrier.
+// Open implements Transport.
 func (s *SMTP) Open(ctx context.Context) (Conn, error) {
 	dial := s.Dial
 	if dial == nil {
 		dial = new(net.Dialer).DialContext
 	}
-	short, cancel := context.WithTimeout(ctx, connectTimeout)
+	dialCtx, cancel := context.WithTimeout(ctx, connectTimeout)
 	defer cancel()
-	conn, err := dial(short, "tcp", net.JoinHostPort(s.Host, s.Port))
+	conn, err := dial(dialCtx, "tcp", net.JoinHostPort(s.Host, s.Port))
 	if err != nil {
 		return nil, newServerFailure(protocol.MailNoServer, err)
 	}
-	l := &smtpConn{conn: conn}
-	l.unwatch = context.AfterFunc(ctx, func() { _ = conn.SetDeadline(time.Now().Add(shutdownGrace)) })
-	if err := l.setDeadline(ctx, connectTimeout); err != nil {
-		l.Close()
+	c := &smtpConn{conn: conn}
+	c.stopWatching = context.AfterFunc(ctx, func() { _ = conn.SetDeadline(time.Now().Add(shutdownGrace)) })
+	if err := c.setDeadline(ctx, connectTimeout); err != nil {
+		c.Close()
 		return nil, err
 	}
-	if err := s.handshake(l); err != nil {
-		l.Close()
+	if err := s.handshake(c); err != nil {
+		c.Close()
 		return nil, err
 	}
-	return l, nil
+	return c, nil
 }
 
 // handshake starts TLS if available, and authenticates.
-func (s *SMTP) handshake(l *smtpConn) (err error) {
+func (s *SMTP) handshake(c *smtpConn) (err error) {
 	conf := &tls.Config{ServerName: s.Host, RootCAs: s.Roots, MinVersion: tls.VersionTLS12}
-	conn := l.conn
+	conn := c.conn
 	if s.Port == implicitTLSPort {
 		conn = tls.Client(conn, conf)
 	}
-	if l.client, err = smtp.NewClient(conn, s.Host); err != nil {
+	if c.client, err = smtp.NewClient(conn, s.Host); err != nil {
 		return newServerFailure(protocol.MailNoServer, err)
 	}
-	if ok, _ := l.client.Extension("STARTTLS"); ok && s.Port != implicitTLSPort {
-		if err := l.client.StartTLS(conf); err != nil {
+	if ok, _ := c.client.Extension("STARTTLS"); ok && s.Port != implicitTLSPort {
+		if err := c.client.StartTLS(conf); err != nil {
 			return newServerFailure(protocol.MailNoServer, err)
 		}
 	}
 	if s.User == "" {
 		return nil
 	}
-	if _, encrypted := l.client.TLSConnectionState(); !encrypted {
+	if _, encrypted := c.client.TLSConnectionState(); !encrypted {
 		return &Failure{Code: protocol.MailCertificate, ServerReply: "the mail server offers no encryption: the password is not sent", Temporary: true, AffectsAll: true}
 	}
-	if err := l.client.Auth(smtpAuth{s.User, s.Password}); err != nil {
+	if err := c.client.Auth(smtpAuth{s.User, s.Password}); err != nil {
 		return newServerFailure(protocol.MailSignIn, err)
 	}
 	return nil
@@ -96,8 +96,8 @@ type smtpAuth struct{ user, password string }
 
 // Start implements smtp.Auth.
 func (a smtpAuth) Start(server *smtp.ServerInfo) (string, []byte, error) {
-	for _, kind := range server.Auth {
-		if strings.EqualFold(kind, "PLAIN") {
+	for _, mechanism := range server.Auth {
+		if strings.EqualFold(mechanism, "PLAIN") {
 			return "PLAIN", []byte("\x00" + a.user + "\x00" + a.password), nil
 		}
 	}
@@ -105,29 +105,29 @@ func (a smtpAuth) Start(server *smtp.ServerInfo) (string, []byte, error) {
 }
 
 // Next implements smtp.Auth.
-func (a smtpAuth) Next(asked []byte, more bool) ([]byte, error) {
+func (a smtpAuth) Next(challenge []byte, more bool) ([]byte, error) {
 	switch {
 	case !more:
 		return nil, nil
-	case strings.HasPrefix(strings.ToLower(string(asked)), "user"):
+	case strings.HasPrefix(strings.ToLower(string(challenge)), "user"):
 		return []byte(a.user), nil
-	case strings.HasPrefix(strings.ToLower(string(asked)), "pass"):
+	case strings.HasPrefix(strings.ToLower(string(challenge)), "pass"):
 		return []byte(a.password), nil
 	}
-	return nil, fmt.Errorf("unexpected SMTP auth challenge %q", asked)
+	return nil, fmt.Errorf("unexpected SMTP auth challenge %q", challenge)
 }
 
 type smtpConn struct {
-	conn    net.Conn
-	client  *smtp.Client
-	unwatch func() bool
+	conn         net.Conn
+	client       *smtp.Client
+	stopWatching func() bool
 }
 
 // setDeadline sets the connection deadline, shortened to shutdownGrace once ctx is done.
-func (l *smtpConn) setDeadline(ctx context.Context, limit time.Duration) error {
-	err := l.conn.SetDeadline(time.Now().Add(limit))
+func (c *smtpConn) setDeadline(ctx context.Context, limit time.Duration) error {
+	err := c.conn.SetDeadline(time.Now().Add(limit))
 	if ctx.Err() != nil {
-		err = l.conn.SetDeadline(time.Now().Add(shutdownGrace))
+		err = c.conn.SetDeadline(time.Now().Add(shutdownGrace))
 	}
 	if err != nil {
 		return newServerFailure(protocol.MailNoServer, err)
@@ -136,47 +136,47 @@ func (l *smtpConn) setDeadline(ctx context.Context, limit time.Duration) error {
 }
 
 // Send implements Conn.
-func (l *smtpConn) Send(ctx context.Context, m Message) error {
-	if err := l.setDeadline(ctx, sendTimeout); err != nil {
+func (c *smtpConn) Send(ctx context.Context, m Message) error {
+	if err := c.setDeadline(ctx, sendTimeout); err != nil {
 		return err
 	}
-	if err := l.client.Mail(m.From.Address); err != nil {
+	if err := c.client.Mail(m.From.Address); err != nil {
 		return newServerFailure(protocol.MailSender, err)
 	}
-	err := l.client.Rcpt(m.To.Address)
+	err := c.client.Rcpt(m.To.Address)
 	if err != nil {
 		err = newMessageFailure(err, protocol.MailNoMailbox)
-	} else if err = l.sendData(ctx, m); err != nil {
+	} else if err = c.sendData(ctx, m); err != nil {
 		err = newMessageFailure(err, protocol.MailRefused)
 	}
 	var f *Failure
 	if errors.As(err, &f) && !f.AffectsAll {
-		_ = l.client.Reset() // the next e-mail detects a broken connection
+		_ = c.client.Reset() // the next e-mail detects a broken connection
 	}
 	return err
 }
 
-func (l *smtpConn) sendData(ctx context.Context, m Message) error {
-	w, err := l.client.Data()
+func (c *smtpConn) sendData(ctx context.Context, m Message) error {
+	w, err := c.client.Data()
 	if err != nil {
 		return err
 	}
 	if err := m.Write(w); err != nil {
 		return err
 	}
-	if err := l.setDeadline(ctx, acceptTimeout); err != nil {
+	if err := c.setDeadline(ctx, acceptTimeout); err != nil {
 		return err
 	}
 	return w.Close() // reads the server's reply
 }
 
 // Close implements Conn.
-func (l *smtpConn) Close() {
-	l.unwatch()
-	if l.client != nil {
-		_ = l.client.Quit() // every e-mail already has its outcome
+func (c *smtpConn) Close() {
+	c.stopWatching()
+	if c.client != nil {
+		_ = c.client.Quit() // every e-mail already has its outcome
 	}
-	_ = l.conn.Close()
+	_ = c.conn.Close()
 }
 
 // maxReplyRunes limits the stored reply text.
@@ -184,18 +184,18 @@ const maxReplyRunes = 300
 
 // newServerFailure classifies an error that affects the mail server as a whole.
 func newServerFailure(code string, err error) *Failure {
-	var bad *tls.CertificateVerificationError
-	if errors.As(err, &bad) {
+	var certErr *tls.CertificateVerificationError
+	if errors.As(err, &certErr) {
 		code = protocol.MailCertificate
 	}
-	var answer *textproto.Error
+	var reply *textproto.Error
 	switch {
 	case code == protocol.MailCertificate:
-	case !errors.As(err, &answer):
+	case !errors.As(err, &reply):
 		code = protocol.MailNoServer
-	case answer.Code == 530: // authentication required
+	case reply.Code == 530: // authentication required
 		code = protocol.MailSignIn
-	case answer.Code < 500:
+	case reply.Code < 500:
 		code = protocol.MailLater
 	}
 	return &Failure{Code: code, ServerReply: replyText(err), Temporary: true, AffectsAll: true}
@@ -204,26 +204,26 @@ func newServerFailure(code string, err error) *Failure {
 // newMessageFailure classifies the server's rejection of one e-mail. defaultCode applies if the reply gives no
 // specific reason.
 func newMessageFailure(err error, defaultCode string) *Failure {
-	var answer *textproto.Error
-	if !errors.As(err, &answer) {
+	var reply *textproto.Error
+	if !errors.As(err, &reply) {
 		return newServerFailure(protocol.MailNoServer, err)
 	}
-	if answer.Code == 421 { // the server closes the connection; omit its text, which may name the recipient, because all e-mails show this failure
+	if reply.Code == 421 { // the server closes the connection; omit its text, which may name the recipient, because all e-mails show this failure
 		return &Failure{Code: protocol.MailLater, ServerReply: "421", Temporary: true, AffectsAll: true}
 	}
-	f := &Failure{Code: defaultCode, ServerReply: replyText(err), Temporary: answer.Code < 500}
-	status, _, _ := strings.Cut(answer.Msg, " ") // such as 5.1.1, see RFC 3463
+	f := &Failure{Code: defaultCode, ServerReply: replyText(err), Temporary: reply.Code < 500}
+	status, _, _ := strings.Cut(reply.Msg, " ") // such as 5.1.1, see RFC 3463
 	_, detail, _ := strings.Cut(status, ".")
 	switch {
 	case detail == "2.2":
 		f.Code = protocol.MailFull
-	case detail == "3.4", detail == "2.3", answer.Code == 552 && defaultCode == protocol.MailRefused:
+	case detail == "3.4", detail == "2.3", reply.Code == 552 && defaultCode == protocol.MailRefused:
 		f.Code = protocol.MailTooLarge
-	case answer.Code == 552:
+	case reply.Code == 552:
 		f.Code = protocol.MailFull
 	case f.Temporary:
 		f.Code = protocol.MailLater
-	case strings.HasPrefix(detail, "7."), answer.Code == 554:
+	case strings.HasPrefix(detail, "7."), reply.Code == 554:
 		f.Code = protocol.MailRefused
 	}
 	return f
@@ -231,12 +231,12 @@ func newMessageFailure(err error, defaultCode string) *Failure {
 
 // replyText returns the server's reply as one line of limited length.
 func replyText(err error) string {
-	words := err.Error()
-	var answer *textproto.Error
-	if errors.As(err, &answer) {
-		words = fmt.Sprintf("%d %s", answer.Code, answer.Msg)
+	message := err.Error()
+	var reply *textproto.Error
+	if errors.As(err, &reply) {
+		message = fmt.Sprintf("%d %s", reply.Code, reply.Msg)
 	}
-	s := []rune(strings.ToValidUTF8(words, "?"))
+	s := []rune(strings.ToValidUTF8(message, "?"))
 	out, _ := text.CleanLine(string(s[:min(len(s), maxReplyRunes)]), 0, maxReplyRunes)
 	return out
 }

@@ -39,10 +39,10 @@ func sendVia(t *testing.T, c *mailqueue.SMTP, server *smtptest.Server) string {
 			return new(net.Dialer).DialContext(ctx, network, address)
 		}
 	}
-	line, err := c.Open(t.Context())
+	conn, err := c.Open(t.Context())
 	if err == nil {
-		defer line.Close()
-		err = line.Send(t.Context(), mailqueue.Message{ID: "1@hailam.gov.vn", From: mail.Address{Address: "vanphong@hailam.gov.vn"}, To: mail.Address{Address: "an@hailam.gov.vn"}, Date: time.Now(), Text: "Kính mời"})
+		defer conn.Close()
+		err = conn.Send(t.Context(), mailqueue.Message{ID: "1@hailam.gov.vn", From: mail.Address{Address: "vanphong@hailam.gov.vn"}, To: mail.Address{Address: "an@hailam.gov.vn"}, Date: time.Now(), Text: "Kính mời"})
 	}
 	var f *mailqueue.Failure
 	if errors.As(err, &f) {
@@ -64,23 +64,23 @@ func TestSMTPAuth(t *testing.T) {
 	}{
 		{"plain", &smtptest.Server{TLS: conf, User: "vp", Password: "mật khẩu"}, &mailqueue.SMTP{User: "vp", Password: "mật khẩu", Roots: roots}, ""},
 		{"login", &smtptest.Server{TLS: conf, User: "vp", Password: "1", LoginOnly: true}, &mailqueue.SMTP{User: "vp", Password: "1", Roots: roots}, ""},
-		{"encrypted at once", &smtptest.Server{TLS: conf, ImplicitTLS: true, User: "vp", Password: "1"}, &mailqueue.SMTP{User: "vp", Password: "1", Roots: roots}, ""},
-		{"encrypted at once by another", &smtptest.Server{TLS: conf, ImplicitTLS: true}, &mailqueue.SMTP{}, protocol.MailCertificate},
+		{"implicit TLS", &smtptest.Server{TLS: conf, ImplicitTLS: true, User: "vp", Password: "1"}, &mailqueue.SMTP{User: "vp", Password: "1", Roots: roots}, ""},
+		{"implicit TLS with an untrusted certificate", &smtptest.Server{TLS: conf, ImplicitTLS: true}, &mailqueue.SMTP{}, protocol.MailCertificate},
 		{"wrong password", &smtptest.Server{TLS: conf, User: "vp", Password: "1"}, &mailqueue.SMTP{User: "vp", Password: "2", Roots: roots}, protocol.MailSignIn},
 		{"no password", &smtptest.Server{TLS: conf, User: "vp", Password: "1"}, &mailqueue.SMTP{Roots: roots}, protocol.MailSignIn},
 		{"no encryption", &smtptest.Server{User: "vp", Password: "1"}, &mailqueue.SMTP{User: "vp", Password: "1"}, protocol.MailCertificate},
-		{"another server", &smtptest.Server{TLS: conf}, &mailqueue.SMTP{}, protocol.MailCertificate},
-		{"a server of the house", &smtptest.Server{}, &mailqueue.SMTP{}, ""},
+		{"untrusted certificate", &smtptest.Server{TLS: conf}, &mailqueue.SMTP{}, protocol.MailCertificate},
+		{"local relay without TLS or authentication", &smtptest.Server{}, &mailqueue.SMTP{}, ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			if got := sendVia(t, c.client, c.server); got != c.want {
-				t.Errorf("%q, not %q", got, c.want)
+				t.Errorf("failure code = %q, want %q", got, c.want)
 			}
 			if c.server.SawPlaintextAuth() {
 				t.Error("the password was sent without encryption")
 			}
-			if came := len(c.server.Messages()) == 1; came != (c.want == "") {
-				t.Errorf("the letter came: %t", came)
+			if delivered := len(c.server.Messages()) == 1; delivered != (c.want == "") {
+				t.Errorf("e-mail delivered = %t", delivered)
 			}
 		})
 	}

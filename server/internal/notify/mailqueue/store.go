@@ -55,7 +55,7 @@ type Delivery struct {
 	State   State
 	// At is when the state was reached, or when a pending e-mail was queued.
 	At time.Time
-	// Code tells why the e-mail was refused or is still pending; see package protocol. ServerReply is the mail
+	// Code is the reason why the e-mail was refused or is still pending; see package protocol. ServerReply is the mail
 	// server's response text.
 	Code, ServerReply string
 	Metadata          json.RawMessage
@@ -78,5 +78,6 @@ type Store interface {
 
 	// SetContact saves a person's contact details. An empty Contact deletes them.
 	SetContact(ctx context.Context, person roster.PersonID, c roster.Contact) error
+	// Contacts returns the contact details of everyone who has any.
 	Contacts(ctx context.Context) (map[roster.PersonID]roster.Contact, error)
 }

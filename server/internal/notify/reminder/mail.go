@@ -21,7 +21,7 @@ type MailQueue interface {
 	// Contacts returns contact details by person.
 	Contacts(ctx context.Context) (map[roster.PersonID]roster.Contact, error)
 	// Send queues a mailing. It is idempotent per mailing ID.
-	Send(ctx context.Context, m mailqueue.Mailing) error
+	Send(ctx context.Context, batch mailqueue.Mailing) error
 }
 
 // EmailNotifier sends reminders by e-mail. E-mail leaves the system, so it omits task content and gives only counts,
@@ -33,68 +33,68 @@ type EmailNotifier struct {
 }
 
 // Remind implements Notifier.
-func (w EmailNotifier) Remind(ctx context.Context, m Batch) error {
-	contacts, err := w.Queue.Contacts(ctx)
+func (n EmailNotifier) Remind(ctx context.Context, batch Batch) error {
+	contacts, err := n.Queue.Contacts(ctx)
 	if err != nil {
 		return fmt.Errorf("read contacts: %w", err)
 	}
-	room := w.Room()
-	out := mailqueue.Mailing{ID: m.ID, Meeting: m.ID, At: m.At, Expires: m.At.Add(reminderExpiry)}
-	for _, d := range m.Digests {
-		person, there := room.People[d.To]
-		if address := contacts[d.To].Mail; there && address != "" {
+	room := n.Room()
+	out := mailqueue.Mailing{ID: batch.ID, Meeting: batch.ID, At: batch.At, Expires: batch.At.Add(reminderExpiry)}
+	for _, digest := range batch.Digests {
+		person, inRoster := room.People[digest.To]
+		if address := contacts[digest.To].Mail; inRoster && address != "" {
 			out.Emails = append(out.Emails, mailqueue.Email{
-				Person: d.To, To: mail.Address{Name: person.Name, Address: address}, Subject: formatSubject(m, d), Text: formatBody(room.Name, person, m, d),
+				Person: digest.To, To: mail.Address{Name: person.Name, Address: address}, Subject: formatSubject(batch, digest), Text: formatBody(room.Name, person, batch, digest),
 			})
 		}
 	}
 	if len(out.Emails) == 0 {
 		return nil
 	}
-	return w.Queue.Send(ctx, out)
+	return n.Queue.Send(ctx, out)
 }
 
-func formatSubject(m Batch, d task.Digest) string {
+func formatSubject(batch Batch, digest task.Digest) string {
 	overdue := 0
-	for _, r := range d.Reminders {
+	for _, r := range digest.Reminders {
 		if r.Reason == task.PastDue || r.Reason == task.Escalated {
 			overdue++
 		}
 	}
-	out := fmt.Sprintf("Nhắc việc ngày %s: %d việc", m.At.In(workday.Zone).Format("02/01/2006"), len(d.Reminders))
+	out := fmt.Sprintf("Nhắc việc ngày %s: %d việc", batch.At.In(workday.Zone).Format("02/01/2006"), len(digest.Reminders))
 	if overdue > 0 {
 		out += fmt.Sprintf(", %d việc quá hạn", overdue)
 	}
 	return out
 }
 
-func formatBody(room string, to roster.Person, m Batch, d task.Digest) string {
+func formatBody(room string, to roster.Person, batch Batch, digest task.Digest) string {
 	name := to.Name
 	if to.Position != "" {
 		name += ", " + to.Position
 	}
 	out := []string{"Kính gửi: " + name, ""}
-	for _, r := range d.Reminders {
-		out = append(out, "- "+formatReminder(m.Tasks[r.Task], r))
+	for _, r := range digest.Reminders {
+		out = append(out, "- "+formatReminder(batch.Tasks[r.Task], r))
 	}
 	return strings.Join(append(out, "", "Nội dung từng việc có trong ứng dụng Phòng họp không giấy.", "", room), "\n")
 }
 
 // formatReminder describes the action that a task needs.
-func formatReminder(x task.Task, r task.Reminder) string {
+func formatReminder(t task.Task, r task.Reminder) string {
 	due := "Việc không có hạn"
-	if day, err := time.Parse(time.DateOnly, x.Due); err == nil {
+	if day, err := time.Parse(time.DateOnly, t.Due); err == nil {
 		due = "Việc có hạn ngày " + day.Format("02/01/2006")
 	}
-	if x.Source.Paper != "" {
-		due += " theo " + x.Source.Paper
+	if t.Source.Paper != "" {
+		due += " theo " + t.Source.Paper
 	}
 	return due + ": " + map[task.ReminderReason]string{
 		task.PastDue:         fmt.Sprintf("đã quá hạn %d ngày làm việc", r.Days),
-		task.Escalated:       fmt.Sprintf("%s chưa hoàn thành, đã quá hạn %d ngày làm việc", x.Assignee.Name, r.Days),
+		task.Escalated:       fmt.Sprintf("%s chưa hoàn thành, đã quá hạn %d ngày làm việc", t.Assignee.Name, r.Days),
 		task.AssigneeRemoved: "người chủ trì không còn ở phòng họp, đề nghị giao người khác",
 		task.DueToday:        "hôm nay là hạn cuối",
-		task.AwaitingReview:  fmt.Sprintf("%s đã báo cáo hoàn thành, đang chờ xác nhận", x.Assignee.Name),
+		task.AwaitingReview:  fmt.Sprintf("%s đã báo cáo hoàn thành, đang chờ xác nhận", t.Assignee.Name),
 		task.AwaitingReply:   fmt.Sprintf("có ý kiến đang chờ trả lời %d ngày làm việc", r.Days),
 		task.DueSoon:         fmt.Sprintf("còn %d ngày làm việc", r.Days),
 		task.NotAccepted:     "chưa được tiếp nhận",

@@ -49,7 +49,7 @@ type Batch struct {
 
 // Notifier delivers reminders. Repeating a batch must not notify anyone twice.
 type Notifier interface {
-	Remind(ctx context.Context, m Batch) error
+	Remind(ctx context.Context, batch Batch) error
 }
 
 // Service sends reminders through one Notifier, so that notifiers do not block each other. All fields are required
@@ -91,8 +91,8 @@ func (s *Service) SendDue(ctx context.Context) error {
 	if from.IsZero() { // first run, or an unreadable setting
 		return s.saveProgress(ctx, now)
 	}
-	begun := !to.IsZero() && morningDate(to) <= morningDate(now) && !s.hasWorkdayMorning(to, now)
-	if !begun {
+	resuming := !to.IsZero() && morningDate(to) <= morningDate(now) && !s.hasWorkdayMorning(to, now)
+	if !resuming {
 		from, to = task.ReminderWatermark(from, now, TimeOfDay), now
 		if !s.hasWorkdayMorning(from, to) {
 			return nil
@@ -112,8 +112,8 @@ func (s *Service) hasWorkdayMorning(from, to time.Time) bool {
 	if morningDate(from) == morningDate(to) {
 		return false
 	}
-	m := task.NewSchedule(s.Tasks.DaysOff(), TimeOfDay, to)
-	return m.At(from) < m.At(to)
+	batch := task.NewSchedule(s.Tasks.DaysOff(), TimeOfDay, to)
+	return batch.At(from) < batch.At(to)
 }
 
 // morningDate returns the date of the last morning before t, workday or not.
@@ -140,16 +140,16 @@ func (s *Service) remind(ctx context.Context, from, to time.Time) error {
 	if err != nil {
 		return fmt.Errorf("read tasks: %w", err)
 	}
-	mornings := task.NewSchedule(s.Tasks.DaysOff(), TimeOfDay, to)
-	m := Batch{ID: "tasks/" + to.UTC().Format(time.RFC3339), At: to, Tasks: map[task.ID]task.Task{}}
+	schedule := task.NewSchedule(s.Tasks.DaysOff(), TimeOfDay, to)
+	batch := Batch{ID: "tasks/" + to.UTC().Format(time.RFC3339), At: to, Tasks: map[task.ID]task.Task{}}
 	var all []task.Reminder
-	for _, x := range open {
-		if reminders := task.Reminders(x, task.DefaultReminderRules, mornings, from, to); len(reminders) > 0 {
-			all, m.Tasks[x.ID] = append(all, reminders...), x
+	for _, t := range open {
+		if reminders := task.Reminders(t, task.DefaultReminderRules, schedule, from, to); len(reminders) > 0 {
+			all, batch.Tasks[t.ID] = append(all, reminders...), t
 		}
 	}
-	if m.Digests = task.Digests(all); len(m.Digests) == 0 {
+	if batch.Digests = task.Digests(all); len(batch.Digests) == 0 {
 		return nil
 	}
-	return s.Notifier.Remind(ctx, m)
+	return s.Notifier.Remind(ctx, batch)
 }

@@ -32,15 +32,15 @@ type Webhook struct {
 	Room     func() roster.State
 	Contacts func(ctx context.Context) (map[roster.PersonID]roster.Contact, error)
 
-	batchID string // the batch that done refers to
-	done    map[task.PersonID]bool
+	batchID   string // the batch that delivered refers to
+	delivered map[task.PersonID]bool
 }
 
 // Webhook limits.
 const (
 	webhookTimeout = 10 * time.Second
 	minSecretBytes = 24 // per Standard Webhooks
-	maxSecret      = 64
+	maxSecretBytes = 64
 )
 
 // NewWebhook validates the service URL and the shared secret ("whsec_" followed by base64).
@@ -50,8 +50,8 @@ func NewWebhook(address, secret string) (*Webhook, error) {
 		return nil, fmt.Errorf("%q is not a URL such as https://tin-nhan.example.vn/nhac-viec; plain HTTP is allowed only for localhost", address)
 	}
 	key, err := base64.StdEncoding.DecodeString(strings.TrimPrefix(secret, "whsec_"))
-	if err != nil || len(key) < minSecretBytes || len(key) > maxSecret {
-		return nil, fmt.Errorf("the secret must be whsec_ and %d to %d random bytes as base64: echo whsec_$(openssl rand -base64 32)", minSecretBytes, maxSecret)
+	if err != nil || len(key) < minSecretBytes || len(key) > maxSecretBytes {
+		return nil, fmt.Errorf("the secret must be whsec_ and %d to %d random bytes as base64: echo whsec_$(openssl rand -base64 32)", minSecretBytes, maxSecretBytes)
 	}
 	return &Webhook{URL: address, Secret: key, Now: time.Now, Client: &http.Client{
 		Timeout: webhookTimeout,
@@ -87,28 +87,28 @@ func (w *Webhook) Remind(ctx context.Context, m Batch) error {
 		return fmt.Errorf("read contacts: %w", err)
 	}
 	if w.batchID != m.ID {
-		w.batchID, w.done = m.ID, map[task.PersonID]bool{}
+		w.batchID, w.delivered = m.ID, map[task.PersonID]bool{}
 	}
 	room := w.Room()
 	var refused, failed error
-	for _, d := range m.Digests {
-		person, there := room.People[d.To]
-		if !there || w.done[d.To] {
+	for _, digest := range m.Digests {
+		person, inRoster := room.People[digest.To]
+		if !inRoster || w.delivered[digest.To] {
 			continue
 		}
 		out := webhookPayload{Type: "tasks.reminded", Timestamp: m.At}
-		out.Data.Person, out.Data.Name = d.To, person.Name
-		out.Data.Phone, out.Data.Mail = contacts[d.To].Phone, contacts[d.To].Mail
-		out.Data.Subject, out.Data.Text = formatSubject(m, d), formatBody(room.Name, person, m, d)
-		result, err := w.post(ctx, m.ID+"/"+string(d.To), out)
+		out.Data.Person, out.Data.Name = digest.To, person.Name
+		out.Data.Phone, out.Data.Mail = contacts[digest.To].Phone, contacts[digest.To].Mail
+		out.Data.Subject, out.Data.Text = formatSubject(m, digest), formatBody(room.Name, person, m, digest)
+		result, err := w.post(ctx, m.ID+"/"+string(digest.To), out)
 		if result == outcomeServiceDown {
 			return err
 		}
-		if result == outcomeMessageFailed && (len(w.done) == 0 || w.Now().Sub(m.At) < reminderExpiry) {
+		if result == outcomeMessageFailed && (len(w.delivered) == 0 || w.Now().Sub(m.At) < reminderExpiry) {
 			failed = err // only the last is reported
 			continue
 		}
-		w.done[d.To] = true
+		w.delivered[digest.To] = true
 		refused = errors.Join(refused, err)
 	}
 	return errors.Join(refused, failed)
@@ -133,25 +133,25 @@ func (w *Webhook) post(ctx context.Context, id string, m webhookPayload) (outcom
 	if err != nil {
 		return outcomeFinal, err
 	}
-	at := strconv.FormatInt(w.Now().Unix(), 10)
+	timestamp := strconv.FormatInt(w.Now().Unix(), 10)
 	r.Header.Set("Content-Type", "application/json")
 	r.Header.Set("Webhook-Id", id)
-	r.Header.Set("Webhook-Timestamp", at)
-	r.Header.Set("Webhook-Signature", sign(w.Secret, id, at, body))
-	answer, err := w.Client.Do(r)
+	r.Header.Set("Webhook-Timestamp", timestamp)
+	r.Header.Set("Webhook-Signature", sign(w.Secret, id, timestamp, body))
+	resp, err := w.Client.Do(r)
 	if e := (*url.Error)(nil); errors.As(err, &e) {
 		err = e.Err // omit the URL, which may contain an API key
 	}
 	if err != nil {
 		return outcomeServiceDown, fmt.Errorf("messaging service: %w", err)
 	}
-	_, _ = io.CopyN(io.Discard, answer.Body, 64<<10) // allows connection reuse
-	_ = answer.Body.Close()
-	code := answer.StatusCode
+	_, _ = io.CopyN(io.Discard, resp.Body, 64<<10) // allows connection reuse
+	_ = resp.Body.Close()
+	code := resp.StatusCode
 	if code >= 200 && code < 300 {
 		return outcomeFinal, nil
 	}
-	err = fmt.Errorf("messaging service returned %s", answer.Status)
+	err = fmt.Errorf("messaging service returned %s", resp.Status)
 	switch code {
 	case http.StatusBadRequest, http.StatusUnprocessableEntity:
 		return outcomeFinal, err
@@ -162,8 +162,8 @@ func (w *Webhook) post(ctx context.Context, id string, m webhookPayload) (outcom
 }
 
 // sign returns the Standard Webhooks signature of a message.
-func sign(secret []byte, id, at string, body []byte) string {
+func sign(secret []byte, id, timestamp string, body []byte) string {
 	h := hmac.New(sha256.New, secret)
-	_, _ = fmt.Fprintf(h, "%s.%s.%s", id, at, body)
+	_, _ = fmt.Fprintf(h, "%s.%s.%s", id, timestamp, body)
 	return "v1," + base64.StdEncoding.EncodeToString(h.Sum(nil))
 }

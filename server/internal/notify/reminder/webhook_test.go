@@ -35,48 +35,48 @@ func TestNewWebhookRejectsInvalidSettings(t *testing.T) {
 		{"https://tin-nhan.example.vn", ""}, {"https://tin-nhan.example.vn", "whsec_c2hvcnQ="}, {"https://tin-nhan.example.vn", "whsec_" + strings.Repeat("A", 400)},
 	} {
 		if _, err := NewWebhook(c[0], c[1]); err == nil {
-			t.Errorf("%q is taken", c)
+			t.Errorf("NewWebhook accepted %q", c)
 		}
 	}
 }
 
 // fakeMessagingService answers each message with the next status code.
 type fakeMessagingService struct {
-	answers []int
-	ids     []string // all received
-	taken   []string // from accepted messages
-	bad     []string
+	statuses []int
+	ids      []string // all received
+	accepted []string // from accepted messages
+	invalid  []string
 }
 
-func (i *fakeMessagingService) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+func (s *fakeMessagingService) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	body, _ := io.ReadAll(r.Body)
 	key, _ := NewWebhook("https://a.vn", hookSecret)
 	h := r.Header
 	if h.Get("Webhook-Signature") != sign(key.Secret, h.Get("Webhook-Id"), h.Get("Webhook-Timestamp"), body) || strings.Contains(string(body), "BÍ MẬT") {
-		i.bad = append(i.bad, string(body))
+		s.invalid = append(s.invalid, string(body))
 	}
-	i.ids = append(i.ids, h.Get("Webhook-Id"))
+	s.ids = append(s.ids, h.Get("Webhook-Id"))
 	status := http.StatusNoContent
-	if len(i.answers) > 0 {
-		status, i.answers = i.answers[0], i.answers[1:]
+	if len(s.statuses) > 0 {
+		status, s.statuses = s.statuses[0], s.statuses[1:]
 	}
-	var m webhookPayload
-	if err := json.Unmarshal(body, &m); err != nil {
-		i.bad = append(i.bad, err.Error())
+	var batch webhookPayload
+	if err := json.Unmarshal(body, &batch); err != nil {
+		s.invalid = append(s.invalid, err.Error())
 	}
 	if status < 300 {
-		i.taken = append(i.taken, m.Data.Name+" "+m.Data.Phone+" "+m.Data.Subject)
+		s.accepted = append(s.accepted, batch.Data.Name+" "+batch.Data.Phone+" "+batch.Data.Subject)
 	}
 	w.Header().Set("Location", "/elsewhere")
 	w.WriteHeader(status)
 }
 
 // setupWebhook returns a Webhook constructor for the service and a batch for three people.
-func setupWebhook(t *testing.T, in *fakeMessagingService) (hook func() *Webhook, m Batch) {
+func setupWebhook(t *testing.T, service *fakeMessagingService) (newWebhook func() *Webhook, batch Batch) {
 	t.Helper()
-	server := httptest.NewServer(in)
+	server := httptest.NewServer(service)
 	t.Cleanup(server.Close)
-	hook = func() *Webhook {
+	newWebhook = func() *Webhook {
 		w, err := NewWebhook(server.URL, hookSecret)
 		if err != nil {
 			t.Fatal(err)
@@ -89,61 +89,61 @@ func setupWebhook(t *testing.T, in *fakeMessagingService) (hook func() *Webhook,
 		}
 		return w
 	}
-	m = Batch{ID: "tasks/1", At: time.Date(2027, 1, 18, 0, 30, 0, 0, time.UTC), Tasks: map[task.ID]task.Task{"t1": {Description: "BÍ MẬT", Due: "2027-01-13"}}}
-	for _, who := range []task.PersonID{"an", "binh", "chi", "gone"} {
-		m.Digests = append(m.Digests, task.Digest{To: who, Reminders: []task.Reminder{{To: who, Task: "t1", Reason: task.PastDue, Days: 3}}})
+	batch = Batch{ID: "tasks/1", At: time.Date(2027, 1, 18, 0, 30, 0, 0, time.UTC), Tasks: map[task.ID]task.Task{"t1": {Description: "BÍ MẬT", Due: "2027-01-13"}}}
+	for _, person := range []task.PersonID{"an", "binh", "chi", "gone"} {
+		batch.Digests = append(batch.Digests, task.Digest{To: person, Reminders: []task.Reminder{{To: person, Task: "t1", Reason: task.PastDue, Days: 3}}})
 	}
-	return hook, m
+	return newWebhook, batch
 }
 
 // A failing message does not delay the others, and is dropped when it expires.
 func TestFailingMessageDoesNotBlockOthers(t *testing.T) {
-	in := &fakeMessagingService{answers: []int{204, 500, 204, 500, 500}}
-	hook, m := setupWebhook(t, in)
-	w := hook()
-	for i, after := range []time.Duration{time.Minute, time.Hour, 13 * time.Hour} {
-		w.Now = func() time.Time { return m.At.Add(after) }
-		if err := w.Remind(t.Context(), m); err == nil {
-			t.Errorf("try %d: nobody is told of the failure", i)
+	service := &fakeMessagingService{statuses: []int{204, 500, 204, 500, 500}}
+	newWebhook, batch := setupWebhook(t, service)
+	w := newWebhook()
+	for s, after := range []time.Duration{time.Minute, time.Hour, 13 * time.Hour} {
+		w.Now = func() time.Time { return batch.At.Add(after) }
+		if err := w.Remind(t.Context(), batch); err == nil {
+			t.Errorf("attempt %d: Remind = nil, want an error", s)
 		}
 	}
-	if err := w.Remind(t.Context(), m); err != nil || len(in.taken) != 2 || len(in.ids) != 5 {
-		t.Errorf("%v; taken %q of %q", err, in.taken, in.ids)
+	if err := w.Remind(t.Context(), batch); err != nil || len(service.accepted) != 2 || len(service.ids) != 5 {
+		t.Errorf("Remind = %v; accepted %q of %q", err, service.accepted, service.ids)
 	}
 }
 
 // Many services put their key in the URL. It must not reach the log, which secretaries can read.
 func TestErrorOmitsWebhookURL(t *testing.T) {
-	hook, m := setupWebhook(t, &fakeMessagingService{})
-	w := hook()
+	newWebhook, batch := setupWebhook(t, &fakeMessagingService{})
+	w := newWebhook()
 	w.URL += "/bot-KEY1?key=KEY2"
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	if err := w.Remind(ctx, m); err == nil || strings.Contains(err.Error(), "KEY") {
+	if err := w.Remind(ctx, batch); err == nil || strings.Contains(err.Error(), "KEY") {
 		t.Error(err)
 	}
 }
 
 func TestWebhookNotifiesEachPersonOnce(t *testing.T) {
-	in := &fakeMessagingService{answers: []int{204, 503, 307, 422}}
-	hook, m := setupWebhook(t, in)
-	w := hook()
-	for i, want := range []bool{false, false, false, true} { // down, redirect, one rejection, all delivered
-		if err := w.Remind(t.Context(), m); (err == nil) != want {
-			t.Errorf("try %d: %v", i, err)
+	service := &fakeMessagingService{statuses: []int{204, 503, 307, 422}}
+	newWebhook, batch := setupWebhook(t, service)
+	w := newWebhook()
+	for s, want := range []bool{false, false, false, true} { // down, redirect, one rejection, all delivered
+		if err := w.Remind(t.Context(), batch); (err == nil) != want {
+			t.Errorf("try %d: %v", s, err)
 		}
 	}
 	want := []string{"tasks/1/an", "tasks/1/binh", "tasks/1/binh", "tasks/1/binh", "tasks/1/chi"}
-	if !slices.Equal(in.ids, want) {
-		t.Errorf("there came %q", in.ids)
+	if !slices.Equal(service.ids, want) {
+		t.Errorf("webhook IDs = %q", service.ids)
 	}
-	if err := hook().Remind(t.Context(), m); err != nil { // a restart reuses the IDs
+	if err := newWebhook().Remind(t.Context(), batch); err != nil { // a restart reuses the IDs
 		t.Error(err)
 	}
-	if again := in.ids[len(want):]; !slices.Equal(again, []string{"tasks/1/an", "tasks/1/binh", "tasks/1/chi"}) {
-		t.Errorf("after a restart there came %q", again)
+	if again := service.ids[len(want):]; !slices.Equal(again, []string{"tasks/1/an", "tasks/1/binh", "tasks/1/chi"}) {
+		t.Errorf("webhook IDs after a restart = %q", again)
 	}
-	if len(in.bad) != 0 || in.taken[0] != "An 0912345678 Nhắc việc ngày 18/01/2027: 1 việc, 1 việc quá hạn" {
-		t.Errorf("%q, %q", in.bad, in.taken)
+	if len(service.invalid) != 0 || service.accepted[0] != "An 0912345678 Nhắc việc ngày 18/01/2027: 1 việc, 1 việc quá hạn" {
+		t.Errorf("service.invalid = %q, service.accepted = %q", service.invalid, service.accepted)
 	}
 }

@@ -31,9 +31,9 @@ func BenchmarkIncremental(b *testing.B) {
 			var first, next time.Duration
 			for b.Loop() {
 				s := r.scheduler(b.TempDir())
-				first += timed(func() { s.once(b, true) })
+				first += measure(func() { s.backUpOnce(b, true) })
 				r.appendEvents(100)
-				next += timed(func() { s.once(b, false) })
+				next += measure(func() { s.backUpOnce(b, false) })
 			}
 			b.ReportMetric(first.Seconds()/float64(b.N), "s/first")
 			b.ReportMetric(next.Seconds()/float64(b.N), "s/next")
@@ -43,7 +43,7 @@ func BenchmarkIncremental(b *testing.B) {
 	}
 }
 
-func timed(do func()) time.Duration {
+func measure(do func()) time.Duration {
 	start := time.Now()
 	do()
 	return time.Since(start)

@@ -8,8 +8,7 @@ func chownLike(_, _ string) error { return nil }
 // syncDir does nothing: directories cannot be synced on this system.
 func syncDir(string) error { return nil }
 
-// diskOf reports no device. A missing disk has no drive letter here, so it cannot be
-// mistaken for an empty folder.
-func diskOf(string) (uint64, bool) { return 0, false }
+// deviceOf reports no device. A missing disk has no drive letter here, so it cannot be mistaken for an empty folder.
+func deviceOf(string) (uint64, bool) { return 0, false }
 
-func readOnly(error) bool { return false }
+func isReadOnlyFS(error) bool { return false }

@@ -12,8 +12,8 @@ import (
 
 // chownLike gives everything below a path to the owner of the data folder, because
 // the service has its own user while commands run as root.
-func chownLike(data, below string) error {
-	info, err := os.Stat(data)
+func chownLike(dataDir, root string) error {
+	info, err := os.Stat(dataDir)
 	if err != nil {
 		return err
 	}
@@ -21,7 +21,7 @@ func chownLike(data, below string) error {
 	if !ok || os.Geteuid() != 0 || owner.Uid == 0 {
 		return nil
 	}
-	return filepath.WalkDir(below, func(path string, _ fs.DirEntry, err error) error {
+	return filepath.WalkDir(root, func(path string, _ fs.DirEntry, err error) error {
 		if err == nil {
 			err = os.Lchown(path, int(owner.Uid), int(owner.Gid))
 		}
@@ -46,8 +46,8 @@ func syncDir(path string) error {
 	return nil
 }
 
-// diskOf returns the device number of the file system that holds path.
-func diskOf(path string) (uint64, bool) {
+// deviceOf returns the device number of the file system that holds path.
+func deviceOf(path string) (uint64, bool) {
 	info, err := os.Stat(path)
 	if err != nil {
 		return 0, false
@@ -59,4 +59,4 @@ func diskOf(path string) (uint64, bool) {
 	return uint64(s.Dev), true //nolint:gosec,unconvert // only compared; its type depends on the system
 }
 
-func readOnly(err error) bool { return errors.Is(err, syscall.EROFS) }
+func isReadOnlyFS(err error) bool { return errors.Is(err, syscall.EROFS) }

@@ -18,10 +18,10 @@ import (
 // partSuffix ends the name of a file that is being written.
 const partSuffix = ".part"
 
-// producer writes the contents of one file.
-type producer func(io.Writer) error
+// contentWriter writes the contents of one file.
+type contentWriter func(io.Writer) error
 
-func writeBytes(content []byte) producer {
+func writeBytes(content []byte) contentWriter {
 	return func(w io.Writer) error {
 		_, err := w.Write(content)
 		return err
@@ -29,7 +29,7 @@ func writeBytes(content []byte) producer {
 }
 
 // writeAtomic creates or replaces a file durably. After an error the file is unchanged.
-func writeAtomic(path string, write producer) error {
+func writeAtomic(path string, write contentWriter) error {
 	part, err := writePart(path, write)
 	if err != nil {
 		return err
@@ -38,7 +38,7 @@ func writeAtomic(path string, write producer) error {
 }
 
 // writePart writes and syncs a temporary file next to path, and returns its name.
-func writePart(path string, write producer) (string, error) {
+func writePart(path string, write contentWriter) (string, error) {
 	f, err := os.CreateTemp(filepath.Dir(path), filepath.Base(path)+".*"+partSuffix)
 	if err != nil {
 		return "", err
@@ -88,9 +88,9 @@ func (r contextReader) Read(p []byte) (int, error) {
 	return r.r.Read(p)
 }
 
-// sealedFile is a file that was just encrypted. Its file key stays in memory only
-// until the file has been read back.
-type sealedFile struct {
+// encryptedFile is a file that was just encrypted. Its file key stays in memory only until the file has been read
+// back.
+type encryptedFile struct {
 	fileInfo
 	fileKey []byte
 }
@@ -107,8 +107,8 @@ func (r *keyRecorder) Wrap(fileKey []byte) ([]*age.Stanza, error) {
 	return r.Recipient.Wrap(fileKey)
 }
 
-// seal returns a producer that encrypts the output of plain and fills in f.
-func (f *sealedFile) seal(key serverKey, plain producer) producer {
+// encrypt returns a producer that encrypts the output of plain and fills in f.
+func (f *encryptedFile) encrypt(key serverKey, plain contentWriter) contentWriter {
 	return func(out io.Writer) error {
 		recipient, err := age.ParseX25519Recipient(key.Recipient)
 		if err != nil {
@@ -131,7 +131,7 @@ func (f *sealedFile) seal(key serverKey, plain producer) producer {
 }
 
 // readBack decrypts the stored file to its end and compares its hash.
-func (f *sealedFile) readBack(ctx context.Context, fsys fs.FS) error {
+func (f *encryptedFile) readBack(ctx context.Context, fsys fs.FS) error {
 	return readVerified(ctx, fsys, f.fileInfo, func(r io.Reader) error {
 		plain, err := age.Decrypt(r, age.NewInjectedFileKeyIdentity(f.fileKey))
 		if err == nil {
@@ -157,8 +157,8 @@ func readVerified(ctx context.Context, fsys fs.FS, want fileInfo, use func(io.Re
 	if use != nil {
 		err = use(r)
 	}
-	if _, rest := io.Copy(io.Discard, r); rest != nil && !corruptZIP(rest) {
-		return fmt.Errorf("read %s: %w", want.Name, rest)
+	if _, readErr := io.Copy(io.Discard, r); readErr != nil && !isCorruptZIP(readErr) {
+		return fmt.Errorf("read %s: %w", want.Name, readErr)
 	}
 	if sum.sum() != want.SHA256 {
 		return fmt.Errorf("%w: %s has changed", ErrDamaged, want.Name)

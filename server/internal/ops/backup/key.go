@@ -84,7 +84,7 @@ func normalize(text string) string {
 
 // Sheet returns the recovery sheet for this key and the named room.
 func (k *RecoveryKey) Sheet(room string) *sheet.Sheet {
-	return &sheet.Sheet{Room: room, Key: k.identity.String(), KeyID: keyID(k.server().signer())}
+	return &sheet.Sheet{Room: room, Key: k.identity.String(), KeyID: keyID(k.serverKey().signer())}
 }
 
 // serverKey is what the server needs to write and verify backups. It cannot
@@ -102,7 +102,7 @@ func mac(key []byte, message string) []byte {
 	return h.Sum(nil)
 }
 
-func (k *RecoveryKey) server() serverKey {
+func (k *RecoveryKey) serverKey() serverKey {
 	return serverKey{Recipient: k.identity.Recipient().String(), Seed: mac([]byte(k.identity.String()), "phonghop backup seed")}
 }
 
@@ -123,16 +123,16 @@ func (k serverKey) documentName(hash string) string {
 	return "documents/" + id[:2] + "/" + id + ".age"
 }
 
-// Unconfirmed reports whether the recovery key is still in the data folder.
-func Unconfirmed(data string) bool {
-	_, err := os.Lstat(filepath.Join(data, StateDir, pendingFile))
+// IsKeyUnconfirmed reports whether the recovery key is still in the data folder.
+func IsKeyUnconfirmed(dataDir string) bool {
+	_, err := os.Lstat(filepath.Join(dataDir, StateDir, pendingFile))
 	return err == nil
 }
 
 // PendingKey returns the recovery key of a data folder. It returns ErrConfirmed
 // after Confirm, and if no key has been created yet.
-func PendingKey(data string) (*RecoveryKey, error) {
-	key, err := ReadKey(filepath.Join(data, StateDir, pendingFile))
+func PendingKey(dataDir string) (*RecoveryKey, error) {
+	key, err := ReadKey(filepath.Join(dataDir, StateDir, pendingFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, ErrConfirmed
 	}
@@ -140,13 +140,13 @@ func PendingKey(data string) (*RecoveryKey, error) {
 }
 
 // loadKey returns the current key. The error wraps fs.ErrNotExist if there is none.
-func loadKey(data string) (key serverKey, err error) {
-	if pending, err := PendingKey(data); err == nil {
-		return pending.server(), nil
+func loadKey(dataDir string) (key serverKey, err error) {
+	if pending, err := PendingKey(dataDir); err == nil {
+		return pending.serverKey(), nil
 	} else if !errors.Is(err, ErrConfirmed) {
 		return key, err
 	}
-	path := filepath.Join(data, StateDir, serverFile)
+	path := filepath.Join(dataDir, StateDir, serverFile)
 	text, err := os.ReadFile(path) //nolint:gosec // in the data folder
 	if err != nil {
 		return key, err
@@ -167,53 +167,53 @@ type savedKey struct {
 
 func (k serverKey) checksum() string { return hex.EncodeToString(mac(k.Seed, k.Recipient)[:8]) }
 
-func (k serverKey) save(data string) error {
+func (k serverKey) save(dataDir string) error {
 	text, err := json.Marshal(savedKey{k, k.checksum()})
 	if err != nil {
 		return err
 	}
-	return saveState(data, serverFile, text)
+	return saveState(dataDir, serverFile, text)
 }
 
-func (k *RecoveryKey) savePending(data string) error {
-	return saveState(data, pendingFile, []byte(k.identity.String()+"\n"))
+func (k *RecoveryKey) savePending(dataDir string) error {
+	return saveState(dataDir, pendingFile, []byte(k.identity.String()+"\n"))
 }
 
 // EnsureKey creates a key pair if the data folder has none, and reports whether it did.
-func EnsureKey(data string) (created bool, err error) {
+func EnsureKey(dataDir string) (created bool, err error) {
 	keyMu.Lock()
 	defer keyMu.Unlock()
-	if _, err := loadKey(data); !errors.Is(err, fs.ErrNotExist) {
+	if _, err := loadKey(dataDir); !errors.Is(err, fs.ErrNotExist) {
 		return false, err
 	}
-	_, err = createKey(data)
+	_, err = createKey(dataDir)
 	return err == nil, err
 }
 
-func currentKey(data string) (serverKey, error) {
-	if _, err := EnsureKey(data); err != nil {
+func currentKey(dataDir string) (serverKey, error) {
+	if _, err := EnsureKey(dataDir); err != nil {
 		return serverKey{}, err
 	}
-	return loadKey(data)
+	return loadKey(dataDir)
 }
 
 // ReplaceKey creates a new, unconfirmed key pair for all later backups. Existing
 // backups still need the previous key. It refuses while the current key is
 // unconfirmed, because it would destroy what may be the only copy.
-func ReplaceKey(data string) (*RecoveryKey, error) {
+func ReplaceKey(dataDir string) (*RecoveryKey, error) {
 	keyMu.Lock()
 	defer keyMu.Unlock()
-	if _, err := PendingKey(data); err == nil {
+	if _, err := PendingKey(dataDir); err == nil {
 		return nil, errors.New("the server still holds the current key: store it (backup-key show) and confirm that (backup-key confirm) first")
 	}
-	return createKey(data)
+	return createKey(dataDir)
 }
 
-func createKey(data string) (*RecoveryKey, error) {
+func createKey(dataDir string) (*RecoveryKey, error) {
 	identity, err := age.GenerateX25519Identity()
 	key := &RecoveryKey{identity: identity, pending: true}
 	if err == nil {
-		err = key.savePending(data)
+		err = key.savePending(dataDir)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("create the backup key: %w", err)
@@ -224,20 +224,20 @@ func createKey(data string) (*RecoveryKey, error) {
 // Confirm deletes the recovery key from the data folder. code must be at least the
 // last sheet.CodeLength characters of the key, which shows that the caller has the
 // current sheet. It returns ErrWrongCode or ErrConfirmed otherwise.
-func Confirm(data, code string) error {
+func Confirm(dataDir, code string) error {
 	keyMu.Lock()
 	defer keyMu.Unlock()
-	key, err := PendingKey(data)
+	key, err := PendingKey(dataDir)
 	if err != nil {
 		return err
 	}
 	if code = normalize(code); len(code) < sheet.CodeLength || !strings.HasSuffix(key.identity.String(), code) {
 		return ErrWrongCode
 	}
-	if err := key.server().save(data); err != nil {
+	if err := key.serverKey().save(dataDir); err != nil {
 		return fmt.Errorf("save the public backup key: %w", err)
 	}
-	if err := shred(filepath.Join(data, StateDir, pendingFile)); err != nil {
+	if err := shred(filepath.Join(dataDir, StateDir, pendingFile)); err != nil {
 		return fmt.Errorf("delete the recovery key: %w", err)
 	}
 	return nil
@@ -246,26 +246,26 @@ func Confirm(data, code string) error {
 // shred overwrites and removes a small file. It renames the file first, so that a
 // crash cannot leave a half-erased key under the real name.
 func shred(path string) error {
-	doomed := path + ".deleted"
-	if err := os.Rename(path, doomed); err != nil {
+	renamed := path + ".deleted"
+	if err := os.Rename(path, renamed); err != nil {
 		return err
 	}
 	if err := syncDir(filepath.Dir(path)); err != nil {
-		return errors.Join(err, os.Rename(doomed, path))
+		return errors.Join(err, os.Rename(renamed, path))
 	}
-	f, err := os.OpenFile(doomed, os.O_WRONLY, 0) //nolint:gosec // in the data folder
+	f, err := os.OpenFile(renamed, os.O_WRONLY, 0) //nolint:gosec // in the data folder
 	if err == nil {
 		_, err = f.Write(make([]byte, 512))
 		err = errors.Join(err, f.Sync(), f.Close())
 	}
-	return errors.Join(err, os.Remove(doomed), syncDir(filepath.Dir(path)))
+	return errors.Join(err, os.Remove(renamed), syncDir(filepath.Dir(path)))
 }
 
 // saveState atomically replaces a file in StateDir.
-func saveState(data, name string, content []byte) error {
-	dir := filepath.Join(data, StateDir)
+func saveState(dataDir, name string, content []byte) error {
+	dir := filepath.Join(dataDir, StateDir)
 	if err := os.Mkdir(dir, 0o700); err == nil {
-		if err := syncDir(data); err != nil {
+		if err := syncDir(dataDir); err != nil {
 			return err
 		}
 	} else if !errors.Is(err, fs.ErrExist) {
@@ -277,7 +277,7 @@ func saveState(data, name string, content []byte) error {
 		return err
 	}
 	// A running server must never see a file that only root can read.
-	if err := chownLike(data, dir); err != nil {
+	if err := chownLike(dataDir, dir); err != nil {
 		return errors.Join(err, os.Remove(part))
 	}
 	return commitPart(part, path)

@@ -32,7 +32,7 @@ func isLegacyFile(path string) bool {
 	return isLegacy(z)
 }
 
-func extractLegacy(ctx context.Context, z *zip.Reader, out output) error {
+func extractLegacy(ctx context.Context, z *zip.Reader, out extractTarget) error {
 	want, err := readLegacySums(z)
 	if err != nil {
 		return err
@@ -42,7 +42,7 @@ func extractLegacy(ctx context.Context, z *zip.Reader, out output) error {
 			continue
 		}
 		sum, listed := want[f.Name]
-		isDocument := documentPath.MatchString(f.Name)
+		isDocument := documentPathPattern.MatchString(f.Name)
 		if !listed || !isDocument && !inSnapshot(f.Name) {
 			return fmt.Errorf("%w: unexpected file %q", ErrDamaged, f.Name)
 		}
@@ -81,7 +81,7 @@ func readLegacySums(z *zip.Reader) (map[string]string, error) {
 	return sums, nil
 }
 
-func extractLegacyFile(ctx context.Context, f *zip.File, want string, out output) error {
+func extractLegacyFile(ctx context.Context, f *zip.File, want string, out extractTarget) error {
 	in, err := f.Open()
 	if err != nil {
 		return fmt.Errorf("%w: %s: %w", ErrDamaged, f.Name, err)
@@ -89,7 +89,7 @@ func extractLegacyFile(ctx context.Context, f *zip.File, want string, out output
 	defer func() { _ = in.Close() }()
 	sum := newDigest()
 	err = out.copy(f.Name, io.TeeReader(contextReader{ctx, in}, sum))
-	if corruptZIP(err) || errors.As(err, new(flate.CorruptInputError)) || err == nil && sum.sum() != want {
+	if isCorruptZIP(err) || errors.As(err, new(flate.CorruptInputError)) || err == nil && sum.sum() != want {
 		return fmt.Errorf("%w: %s has changed", ErrDamaged, f.Name)
 	}
 	return err

@@ -11,24 +11,24 @@ import (
 )
 
 const (
-	formatVersion  = 2 // 1 is the unencrypted ZIP archive, which has no manifest
-	manifestSuffix = ".json"
-	snapshotSuffix = ".tar.gz.age"
-	maxManifest    = 64 << 20 // bytes; enough for about 300,000 documents
+	formatVersion    = 2 // 1 is the unencrypted ZIP archive, which has no manifest
+	manifestSuffix   = ".json"
+	snapshotSuffix   = ".tar.gz.age"
+	maxManifestBytes = 64 << 20 // bytes; enough for about 300,000 documents
 
 	// signatureContext separates manifest signatures from any other use of the key.
 	signatureContext = "phonghop backup manifest\n"
 )
 
 var (
-	snapshotName  = regexp.MustCompile(`^[0-9a-z-]+\.tar\.gz\.age$`)
-	encryptedName = regexp.MustCompile(`^documents/[0-9a-f]{2}/[0-9a-f]{32}\.age$`)
+	snapshotNamePattern = regexp.MustCompile(`^[0-9a-z-]+\.tar\.gz\.age$`)
+	documentFilePattern = regexp.MustCompile(`^documents/[0-9a-f]{2}/[0-9a-f]{32}\.age$`)
 )
 
 // header is the part of a manifest that stays small.
 type header struct {
 	Format int    `json:"format"`
-	Name   string `json:"name"`             // of the manifest file, without its suffix
+	Name   string `json:"name"`             // name of the manifest file, without its suffix
 	Room   string `json:"room"`             // the room's random ID
 	Series string `json:"series,omitempty"` // the directory name; empty for a single file
 	// Seq orders the backups of a series. Created does not, because clocks jump.
@@ -49,7 +49,7 @@ type manifest struct {
 type fileInfo struct {
 	Name   string `json:"name"` // relative to the manifest, with slashes
 	Size   int64  `json:"size"`
-	SHA256 string `json:"sha256"` // of the ciphertext, hex
+	SHA256 string `json:"sha256"` // hash of the ciphertext, hex
 	// Modified is the modification time, in Unix nanoseconds, at which the hash was
 	// last seen to match.
 	Modified int64 `json:"modified,omitempty"`
@@ -74,7 +74,7 @@ func readManifest(fsys fs.FS, name string) (*manifest, error) {
 	if err != nil {
 		return nil, err
 	}
-	if !info.Mode().IsRegular() || info.Size() > maxManifest {
+	if !info.Mode().IsRegular() || info.Size() > maxManifestBytes {
 		return nil, fmt.Errorf("%w: %s is not a manifest", ErrDamaged, name)
 	}
 	text, err := fs.ReadFile(fsys, name)
@@ -101,11 +101,11 @@ func (m *manifest) validate() error {
 	if m.Format != formatVersion {
 		return fmt.Errorf("%w, or was written by a newer version: its format is %d", ErrDamaged, m.Format)
 	}
-	if !snapshotName.MatchString(m.Snapshot.Name) {
+	if !snapshotNamePattern.MatchString(m.Snapshot.Name) {
 		return fmt.Errorf("%w: unexpected file %q", ErrDamaged, m.Snapshot.Name)
 	}
 	for _, f := range m.Documents {
-		if !encryptedName.MatchString(f.Name) {
+		if !documentFilePattern.MatchString(f.Name) {
 			return fmt.Errorf("%w: unexpected file %q", ErrDamaged, f.Name)
 		}
 	}

@@ -13,7 +13,7 @@ import (
 
 // Backup is an opened backup. It is not safe for concurrent use.
 type Backup struct {
-	Path string // of the manifest or archive
+	Path string // path of the manifest or archive
 	Room string // the room's ID; for the old format it is set by Verify
 	// Created is when the backup was started. The old format does not record that:
 	// Verify sets it to the time of the last event.
@@ -68,18 +68,18 @@ func (b *Backup) load() (err error) {
 		} else if err != nil {
 			return fmt.Errorf("%w: %w", ErrDamaged, err)
 		}
-		if b.fsys, name = b.zip, singleName+manifestSuffix; isLegacy(b.zip) {
+		if b.fsys, name = b.zip, archiveBackupName+manifestSuffix; isLegacy(b.zip) {
 			return nil
 		}
 	}
-	if b.manifest, err = readManifest(b.fsys, name); errors.Is(err, fs.ErrNotExist) || corruptZIP(err) {
+	if b.manifest, err = readManifest(b.fsys, name); errors.Is(err, fs.ErrNotExist) || isCorruptZIP(err) {
 		return fmt.Errorf("%w: it has no readable manifest", ErrDamaged)
 	} else if err != nil {
 		return err
 	}
 	b.Room, b.Created, b.KeyID = b.manifest.Room, b.manifest.Created, keyID(b.manifest.Signer)
-	if b.key != nil && b.key.server().signer() != b.manifest.Signer {
-		return fmt.Errorf("%w: it names the key %s, and this key is %s", ErrWrongKey, b.KeyID, keyID(b.key.server().signer()))
+	if b.key != nil && b.key.serverKey().signer() != b.manifest.Signer {
+		return fmt.Errorf("%w: it names the key %s, and this key is %s", ErrWrongKey, b.KeyID, keyID(b.key.serverKey().signer()))
 	}
 	return nil
 }
@@ -96,7 +96,7 @@ func (b *Backup) Close() error {
 func findNewest(dir string, key *RecoveryKey) (string, error) {
 	signer := ""
 	if key != nil {
-		signer = key.server().signer()
+		signer = key.serverKey().signer()
 	}
 	if m := newestManifest(os.DirFS(dir), signer); m != nil {
 		return filepath.Join(dir, m.Name+manifestSuffix), nil

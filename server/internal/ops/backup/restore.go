@@ -21,19 +21,19 @@ import (
 	"phonghop/server/internal/store/sqlite/ballots"
 )
 
-// restored lists what Restore puts into a data folder. The database comes last,
-// because a folder without it has no room.
-var restored = []string{"documents", "tls", StateDir, ballots.FileName, sqlite.FileName}
+// restoredFiles lists what Restore puts into a data folder. The database comes last, because a folder without it has
+// no room.
+var restoredFiles = []string{"documents", "tls", StateDir, ballots.FileName, sqlite.FileName}
 
-// journals lists the files that SQLite would apply to the restored databases, although
-// they belong to earlier ones.
-var journals = []string{sqlite.FileName + "-wal", sqlite.FileName + "-journal", ballots.FileName + "-journal"}
+// journalFiles lists the files that SQLite would apply to the restored databases, although they belong to earlier
+// ones.
+var journalFiles = []string{sqlite.FileName + "-wal", sqlite.FileName + "-journal", ballots.FileName + "-journal"}
 
 // CheckEmpty returns an error that wraps ErrExists if Restore would refuse the folder.
-func CheckEmpty(data string) error {
-	for _, name := range slices.Concat(restored, journals) {
-		if _, err := os.Lstat(filepath.Join(data, name)); err == nil {
-			return fmt.Errorf("%s in %s: %w", name, data, ErrExists)
+func CheckEmpty(dataDir string) error {
+	for _, name := range slices.Concat(restoredFiles, journalFiles) {
+		if _, err := os.Lstat(filepath.Join(dataDir, name)); err == nil {
+			return fmt.Errorf("%s in %s: %w", name, dataDir, ErrExists)
 		}
 	}
 	return nil
@@ -71,7 +71,7 @@ func (b *Backup) withExtracted(ctx context.Context, databaseOnly bool, use func(
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(temp)) }()
-	if err := b.extract(ctx, output{dir: temp, databaseOnly: databaseOnly}); err != nil {
+	if err := b.extract(ctx, extractTarget{dir: temp, databaseOnly: databaseOnly}); err != nil {
 		return err
 	}
 	return use(temp)
@@ -79,19 +79,19 @@ func (b *Backup) withExtracted(ctx context.Context, databaseOnly bool, use func(
 
 // Restore copies the backup into a data folder that has no room, and ends all sign-ins.
 // Later backups use the same recovery key. After an error the folder still has no room.
-func (b *Backup) Restore(ctx context.Context, data string) (err error) {
-	if err := CheckEmpty(data); err != nil {
+func (b *Backup) Restore(ctx context.Context, dataDir string) (err error) {
+	if err := CheckEmpty(dataDir); err != nil {
 		return err
 	}
-	if err := os.MkdirAll(data, 0o700); err != nil {
+	if err := os.MkdirAll(dataDir, 0o700); err != nil {
 		return fmt.Errorf("create the data folder: %w", err)
 	}
-	temp, err := os.MkdirTemp(data, "restoring-")
+	temp, err := os.MkdirTemp(dataDir, "restoring-")
 	if err != nil {
 		return fmt.Errorf("restore: %w", err)
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(temp)) }()
-	if err := b.extract(ctx, output{dir: temp}); err != nil {
+	if err := b.extract(ctx, extractTarget{dir: temp}); err != nil {
 		return err
 	}
 	// Opening checks and migrates the database, and starts a new epoch.
@@ -102,45 +102,45 @@ func (b *Backup) Restore(ctx context.Context, data string) (err error) {
 	if err := errors.Join(db.RevokeAllSessions(ctx), db.Close(), b.saveKey(temp)); err != nil {
 		return err
 	}
-	if err := chownLike(data, temp); err != nil {
+	if err := chownLike(dataDir, temp); err != nil {
 		return fmt.Errorf("give the files to the owner of the data folder: %w", err)
 	}
-	return moveInto(temp, data)
+	return moveInto(temp, dataDir)
 }
 
-func (b *Backup) saveKey(data string) error {
+func (b *Backup) saveKey(dataDir string) error {
 	switch {
 	case b.manifest == nil:
 		return nil // the first start creates one
 	case b.key.pending:
-		return b.key.savePending(data)
+		return b.key.savePending(dataDir)
 	}
-	return b.key.server().save(data)
+	return b.key.serverKey().save(dataDir)
 }
 
-func moveInto(temp, data string) error {
+func moveInto(temp, dataDir string) error {
 	// Trusted roots that the operator has already put in place take precedence.
-	if _, err := os.Lstat(filepath.Join(data, "authorities")); err != nil {
-		if err := os.Rename(filepath.Join(temp, "authorities"), filepath.Join(data, "authorities")); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if _, err := os.Lstat(filepath.Join(dataDir, "authorities")); err != nil {
+		if err := os.Rename(filepath.Join(temp, "authorities"), filepath.Join(dataDir, "authorities")); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
 	}
-	for _, name := range restored {
-		if err := os.Rename(filepath.Join(temp, name), filepath.Join(data, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	for _, name := range restoredFiles {
+		if err := os.Rename(filepath.Join(temp, name), filepath.Join(dataDir, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
 	}
-	return syncDir(data)
+	return syncDir(dataDir)
 }
 
-// output receives the files of a backup.
-type output struct {
+// extractTarget receives the files of a backup.
+type extractTarget struct {
 	dir          string
 	databaseOnly bool // all other files are read and discarded
 }
 
 // copy stores a file under a name that the caller has validated.
-func (o output) copy(name string, r io.Reader) error {
+func (o extractTarget) copy(name string, r io.Reader) error {
 	if o.databaseOnly && name != sqlite.FileName {
 		_, err := io.Copy(io.Discard, r)
 		return err
@@ -155,7 +155,7 @@ func (o output) copy(name string, r io.Reader) error {
 	})
 }
 
-func (b *Backup) extract(ctx context.Context, out output) error {
+func (b *Backup) extract(ctx context.Context, out extractTarget) error {
 	if b.manifest == nil {
 		return extractLegacy(ctx, &b.zip.Reader, out)
 	}
@@ -182,7 +182,7 @@ func (b *Backup) extract(ctx context.Context, out output) error {
 	return nil
 }
 
-func (b *Backup) extractSnapshot(r io.Reader, out output) error {
+func (b *Backup) extractSnapshot(r io.Reader, out extractTarget) error {
 	plain, err := age.Decrypt(r, b.key.identity)
 	if err != nil {
 		return err
@@ -210,7 +210,7 @@ func (b *Backup) extractSnapshot(r io.Reader, out output) error {
 
 // extractDocument authenticates a document by its keyed name, not by the hash in the
 // manifest: a damaged file may have been encrypted again since, with another result.
-func (b *Backup) extractDocument(ctx context.Context, name string, out output) error {
+func (b *Backup) extractDocument(ctx context.Context, name string, out extractTarget) error {
 	damaged := func(err error) error { return fmt.Errorf("%w: %w: %s: %w", ErrDamaged, ErrDocumentDamaged, name, err) }
 	f, err := b.fsys.Open(name)
 	if err != nil {
@@ -223,12 +223,12 @@ func (b *Backup) extractDocument(ctx context.Context, name string, out output) e
 	}
 	const staged = "document"
 	sum := newDigest()
-	if err := out.copy(staged, io.TeeReader(sourceReader{plain}, sum)); errors.Is(err, errSource) {
+	if err := out.copy(staged, io.TeeReader(sourceReader{plain}, sum)); errors.Is(err, errSourceDamaged) {
 		return damaged(errors.New("it is truncated or corrupt"))
 	} else if err != nil {
 		return err
 	}
-	if b.key.server().documentName(sum.sum()) != name {
+	if b.key.serverKey().documentName(sum.sum()) != name {
 		return damaged(errors.New("it has other content"))
 	}
 	if out.databaseOnly {
@@ -253,8 +253,8 @@ func (b *Backup) verifyHashes(ctx context.Context) error {
 		}
 	}
 	for _, f := range b.manifest.Documents {
-		if now, ok := current[f.Name]; ok {
-			f = now
+		if latest, ok := current[f.Name]; ok {
+			f = latest
 		}
 		if err := readVerified(ctx, b.fsys, f, nil); err != nil {
 			return err
@@ -279,6 +279,6 @@ func newestManifest(fsys fs.FS, signer string) (newest *manifest) {
 	return newest
 }
 
-func corruptZIP(err error) bool {
+func isCorruptZIP(err error) bool {
 	return errors.Is(err, zip.ErrChecksum) || errors.Is(err, zip.ErrFormat) || errors.Is(err, io.ErrUnexpectedEOF)
 }

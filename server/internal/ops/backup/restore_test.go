@@ -22,10 +22,10 @@ import (
 	"phonghop/test/prereq"
 )
 
-func TestRestoreBringsTheRoomBack(t *testing.T) {
+func TestRestoreRoundTrip(t *testing.T) {
 	r := newRoom(t)
 	file, report := r.writeFile()
-	if report.Documents != 1 || report.Voting || len(report.Damaged) > 0 {
+	if report.Documents != 1 || report.VoteWasOpen || len(report.Damaged) > 0 {
 		t.Errorf("report: %+v", report)
 	}
 	r.appendEvents(1)
@@ -36,20 +36,20 @@ func TestRestoreBringsTheRoomBack(t *testing.T) {
 	if err := errors.Join(b.Restore(t.Context(), r.data), b.Close()); !errors.Is(err, ErrExists) {
 		t.Errorf("restoring over a room: %v", err)
 	}
-	back := r.restore(file)
-	back.wantReport()
-	if back.events() != 1 || must(back.db.Log().Epoch(t.Context())) == must(r.db.Log().Epoch(t.Context())) {
-		t.Errorf("%d events, or the epoch did not change", back.events())
+	restoredRoom := r.restore(file)
+	restoredRoom.wantDocument()
+	if restoredRoom.countEvents() != 1 || must(restoredRoom.db.Log().Epoch(t.Context())) == must(r.db.Log().Epoch(t.Context())) {
+		t.Errorf("%d events, or the epoch did not change", restoredRoom.countEvents())
 	}
-	files := readTree(t, back.data)
+	files := readTree(t, restoredRoom.data)
 	if string(files["tls/authority.pem"]) != tlsKey || string(files["authorities/Ban Cơ yếu.cer"]) != "a trusted root" {
 		t.Error("the room's key or its trusted roots are missing")
 	}
-	if Unconfirmed(back.data) {
+	if IsKeyUnconfirmed(restoredRoom.data) {
 		t.Error("the restored server holds the recovery key")
 	}
-	again, _ := back.writeFile()
-	r.restore(again).wantReport() // the same sheet opens later backups
+	again, _ := restoredRoom.writeFile()
+	r.restore(again).wantDocument() // the same sheet opens later backups
 }
 
 // SQLite would apply a leftover journal to the restored database.
@@ -58,7 +58,7 @@ func TestRestoreRefusesLeftoverJournals(t *testing.T) {
 	file, _ := r.writeFile()
 	for _, name := range []string{sqlite.FileName + "-wal", sqlite.FileName + "-journal", ballots.FileName + "-journal"} {
 		data := t.TempDir()
-		writeTo(t, filepath.Join(data, name), "pages of another database")
+		writeTestFile(t, filepath.Join(data, name), "pages of another database")
 		b := must(Open(file, r.key))
 		if err := errors.Join(b.Restore(t.Context(), data), b.Close()); !errors.Is(err, ErrExists) {
 			t.Errorf("restoring beside %s: %v", name, err)
@@ -66,12 +66,12 @@ func TestRestoreRefusesLeftoverJournals(t *testing.T) {
 	}
 }
 
-func TestBackupReportsDocumentsThatItLacks(t *testing.T) {
+func TestBackupReportsMissingDocuments(t *testing.T) {
 	r := newRoom(t)
 	if _, report := r.writeFile(); report.Missing != 0 {
 		t.Errorf("with all documents: %+v", report)
 	}
-	noErr(t, os.Remove(pathOfDocument(r.data, r.report)))
+	noErr(t, os.Remove(pathOfDocument(r.data, r.documentHash)))
 	if _, report := r.writeFile(); report.Missing != 1 {
 		t.Errorf("with a lost document: %+v", report)
 	}
@@ -87,16 +87,16 @@ func TestRestoreKeepsOrdersToWipeALostDevice(t *testing.T) {
 	}
 }
 
-func TestBackupsRevealNothing(t *testing.T) {
+func TestBackupsContainNoPlaintext(t *testing.T) {
 	r := newRoom(t)
 	r.key = must(ReplaceKey(r.data)) // unconfirmed, so it is in the data folder
 	s := r.scheduler(t.TempDir())
-	s.once(t, true)
+	s.backUpOnce(t, true)
 	file, _ := r.writeFile()
 	stored := readTree(t, s.Folder)
 	stored["manual"] = must(os.ReadFile(file))
 	for name, content := range stored {
-		for _, secret := range []string{reportText, tlsKey, "confidential", r.report, r.report[:16], "SQLite format", "AGE-SECRET", "authority"} {
+		for _, secret := range []string{documentText, tlsKey, "confidential", r.documentHash, r.documentHash[:16], "SQLite format", "AGE-SECRET", "authority"} {
 			if strings.Contains(name+string(content), secret) {
 				t.Errorf("%s contains %q", name, secret)
 			}
@@ -112,34 +112,34 @@ func TestBackupsRevealNothing(t *testing.T) {
 }
 
 // The commands are taken from the manual, so that they are known to work.
-func TestRecoveryByHandWithAge(t *testing.T) {
+func TestManualRecoveryWithAge(t *testing.T) {
 	prereq.Programs(t, "age", "tar", "sha256sum", "sh")
 	manual := must(os.ReadFile("../../../../docs/admin/backup.md"))
 	script := regexp.MustCompile("(?s)```sh\n(mkdir -m 700 .*?)```").FindSubmatch(manual)
 	if script == nil {
-		t.Fatal("the manual has no recovery by hand")
+		t.Fatal("the manual has no script for manual recovery")
 	}
 	r := newRoom(t)
 	r.upload(randomBytes(200<<10), 1)
 	s := r.scheduler(t.TempDir())
-	s.once(t, true)
+	s.backUpOnce(t, true)
 	file, _ := r.writeFile()
 	unzipped, z := t.TempDir(), must(zip.OpenReader(file))
 	noErr(t, errors.Join(os.CopyFS(unzipped, z), z.Close()))
 	key := filepath.Join(t.TempDir(), "key.txt")
-	writeTo(t, key, r.key.identity.String()+"\n")
-	for dir, name := range map[string]string{s.series.dir(): s.series.state.Last, unzipped: singleName} {
+	writeTestFile(t, key, r.key.identity.String()+"\n")
+	for dir, name := range map[string]string{s.series.dir(): s.series.state.Last, unzipped: archiveBackupName} {
 		out := filepath.Join(t.TempDir(), "data")
 		cmd := exec.CommandContext(t.Context(), "sh", "-ec", string(script[1])) //nolint:gosec // from our own manual
 		cmd.Dir, cmd.Env = dir, append(os.Environ(), "KEY="+key, "OUT="+out, "NAME="+name)
 		if text, err := cmd.CombinedOutput(); err != nil {
 			t.Fatalf("%v: %s", err, text)
 		}
-		back := openRoom(t, out)
-		back.report = r.report
-		back.wantReport()
-		if n := len(must(listDocuments(out))); back.events() != 1 || n != 2 {
-			t.Errorf("%d events, %d documents", back.events(), n)
+		restoredRoom := openRoom(t, out)
+		restoredRoom.documentHash = r.documentHash
+		restoredRoom.wantDocument()
+		if n := len(must(listDocuments(out))); restoredRoom.countEvents() != 1 || n != 2 {
+			t.Errorf("%d events, %d documents", restoredRoom.countEvents(), n)
 		}
 	}
 }
@@ -152,17 +152,17 @@ func TestOpenVoteIsLeftOut(t *testing.T) {
 	}
 	must(r.boxes.Seal(t.Context(), "m/i/closed"))
 	s := r.scheduler(t.TempDir())
-	s.once(t, false)
+	s.backUpOnce(t, false)
 	file, report := r.writeFile()
-	if !report.Voting {
+	if !report.VoteWasOpen {
 		t.Error("the report does not mention the vote")
 	}
 	for _, path := range []string{file, s.Folder} {
-		back := r.restore(path)
-		if bytes.Contains(readTree(t, back.data)[ballots.FileName], []byte("m/i/open")) {
+		restoredRoom := r.restore(path)
+		if bytes.Contains(readTree(t, restoredRoom.data)[ballots.FileName], []byte("m/i/open")) {
 			t.Errorf("%s has the open vote", path)
 		}
-		if closed := must(back.boxes.ClosedVotes(t.Context())); !slices.Equal(closed, []string{"m/i/closed"}) {
+		if closed := must(restoredRoom.boxes.ClosedVotes(t.Context())); !slices.Equal(closed, []string{"m/i/closed"}) {
 			t.Errorf("%s has the closed votes %q", path, closed)
 		}
 	}
@@ -173,12 +173,12 @@ func TestDamagedSourceFilesDoNotPreventABackup(t *testing.T) {
 	bad := r.upload([]byte("another document"), 1)
 	flipByte(t, pathOfDocument(r.data, bad), false)
 	noErr(t, r.boxes.Close())
-	writeTo(t, filepath.Join(r.data, ballots.FileName), strings.Repeat("not a database ", 1000))
+	writeTestFile(t, filepath.Join(r.data, ballots.FileName), strings.Repeat("not a database ", 1000))
 	file, report := r.writeFile()
 	if !slices.Equal(report.Damaged, []string{bad}) || !report.BallotsDamaged {
 		t.Errorf("report: %+v", report)
 	}
-	r.restore(file).wantReport()
+	r.restore(file).wantDocument()
 }
 
 // wantRefused checks that Verify and Restore both fail and leave nothing behind.
@@ -208,21 +208,21 @@ func TestDamagedOrForgedBackupsAreRefused(t *testing.T) {
 	r := newRoom(t)
 	large := r.upload(randomBytes(200<<10), 1) // more than one age chunk
 	s := r.scheduler(t.TempDir())
-	s.once(t, true)
-	key, name := r.key.server(), s.series.state.Last
+	s.backUpOnce(t, true)
+	key, name := r.key.serverKey(), s.series.state.Last
 	doc, manifestFile := key.documentName(large), name+manifestSuffix
-	stranger := must(createKey(t.TempDir())).server()
-	resign := func(with serverKey, change func(*manifest)) func() {
+	foreignKey := must(createKey(t.TempDir())).serverKey()
+	resign := func(signingKey serverKey, change func(*manifest)) func() {
 		return func() {
 			m := must(readManifest(os.DirFS("."), manifestFile))
 			change(m)
-			writeTo(t, manifestFile, string(must(m.sign(with))))
+			writeTestFile(t, manifestFile, string(must(m.sign(signingKey))))
 		}
 	}
 	reencrypt := func(name string) func() { // anyone who knows the public key can do this
-		return func() { noErr(t, writeAtomic(name, (&sealedFile{}).seal(key, writeBytes([]byte("forged"))))) }
+		return func() { noErr(t, writeAtomic(name, (&encryptedFile{}).encrypt(key, writeBytes([]byte("forged"))))) }
 	}
-	for title, c := range map[string]struct {
+	for caseName, c := range map[string]struct {
 		change func()
 		want   error
 	}{
@@ -233,12 +233,12 @@ func TestDamagedOrForgedBackupsAreRefused(t *testing.T) {
 		"missing document":   {func() { noErr(t, os.Remove(doc)) }, ErrDamaged},
 		"replaced document":  {reencrypt(doc), ErrDamaged},
 		"edited manifest": {func() {
-			writeTo(t, manifestFile, strings.Replace(string(must(os.ReadFile(manifestFile))), `"created": "2`, `"created": "3`, 1))
+			writeTestFile(t, manifestFile, strings.Replace(string(must(os.ReadFile(manifestFile))), `"created": "2`, `"created": "3`, 1))
 		}, ErrDamaged},
 		"path outside":       {resign(key, func(m *manifest) { m.Documents[0].Name = "../above" }), ErrDamaged},
-		"signed by stranger": {resign(stranger, func(*manifest) {}), ErrWrongKey},
+		"signed by stranger": {resign(foreignKey, func(*manifest) {}), ErrWrongKey},
 	} {
-		t.Run(title, func(t *testing.T) {
+		t.Run(caseName, func(t *testing.T) {
 			t.Chdir(t.TempDir())
 			noErr(t, os.CopyFS(".", s.series.fs()))
 			c.change()
@@ -253,17 +253,17 @@ func TestDamagedOrForgedBackupsAreRefused(t *testing.T) {
 func TestDamagedArchivesAreRefused(t *testing.T) {
 	r := newRoom(t)
 	file, _ := r.writeFile()
-	whole, old := string(must(os.ReadFile(file))), string(r.legacyArchive())
-	for title, content := range map[string]string{
-		"truncated": whole[:len(whole)/2], "empty": "", "not an archive": "a letter",
-		"changed":             whole[:len(whole)/2] + "changed" + whole[len(whole)/2+7:],
-		"old and changed":     strings.Replace(old, reportText, strings.ToUpper(reportText), 1),
+	archive, legacy := string(must(os.ReadFile(file))), string(r.legacyArchive())
+	for caseName, content := range map[string]string{
+		"truncated": archive[:len(archive)/2], "empty": "", "not an archive": "a letter",
+		"changed":             archive[:len(archive)/2] + "changed" + archive[len(archive)/2+7:],
+		"old and changed":     strings.Replace(legacy, documentText, strings.ToUpper(documentText), 1),
 		"old, no database":    string(legacyArchive(map[string][]byte{"letter.txt": nil})),
 		"old, a path outside": string(legacyArchive(map[string][]byte{sqlite.FileName: nil, "tls/..": nil})),
 	} {
-		t.Run(title, func(t *testing.T) {
+		t.Run(caseName, func(t *testing.T) {
 			path := filepath.Join(t.TempDir(), "b")
-			writeTo(t, path, content)
+			writeTestFile(t, path, content)
 			wantRefused(t, path, r.key, ErrDamaged)
 		})
 	}
@@ -271,14 +271,14 @@ func TestDamagedArchivesAreRefused(t *testing.T) {
 
 func TestSkipDamagedRestoresTheRest(t *testing.T) {
 	r := newRoom(t)
-	lost := r.key.server().documentName(r.upload([]byte("another document"), 1))
+	lost := r.key.serverKey().documentName(r.upload([]byte("another document"), 1))
 	s := r.scheduler(t.TempDir())
-	s.once(t, true)
+	s.backUpOnce(t, true)
 	flipByte(t, filepath.Join(s.series.dir(), lost), true)
 	b, data := must(Open(s.Folder, r.key)), t.TempDir()
 	b.SkipDamaged = true
 	noErr(t, b.Restore(t.Context(), data))
-	if got := must(listDocuments(data)); !slices.Equal(got, []string{r.report}) || !slices.Equal(b.Skipped, []string{lost}) {
+	if got := must(listDocuments(data)); !slices.Equal(got, []string{r.documentHash}) || !slices.Equal(b.Skipped, []string{lost}) {
 		t.Errorf("restored %q, skipped %q", got, b.Skipped)
 	}
 }
@@ -299,23 +299,23 @@ func (r *testRoom) legacyArchive() []byte {
 	db := filepath.Join(r.t.TempDir(), "copy")
 	noErr(r.t, sqlite.Copy(r.t.Context(), r.data, db))
 	return legacyArchive(map[string][]byte{
-		sqlite.FileName: must(os.ReadFile(db)), "tls/authority.pem": []byte(tlsKey), "documents/" + r.report[:2] + "/" + r.report: []byte(reportText),
+		sqlite.FileName: must(os.ReadFile(db)), "tls/authority.pem": []byte(tlsKey), "documents/" + r.documentHash[:2] + "/" + r.documentHash: []byte(documentText),
 	})
 }
 
-func TestOldFormatRestoresAndIsPointedOut(t *testing.T) {
+func TestLegacyFormatIsRestoredAndListed(t *testing.T) {
 	r, folder := newRoom(t), t.TempDir()
-	old := filepath.Join(folder, "phonghop-2026-11-20-0100.backup")
-	writeTo(t, old, string(r.legacyArchive()))
+	legacy := filepath.Join(folder, "phonghop-2026-11-20-0100.backup")
+	writeTestFile(t, legacy, string(r.legacyArchive()))
 	must(WriteFile(t.Context(), r.data, filepath.Join(folder, "phonghop-new.backup")))
-	if got := Unencrypted(folder); !slices.Equal(got, []string{old}) {
+	if got := ListUnencrypted(folder); !slices.Equal(got, []string{legacy}) {
 		t.Errorf("Unencrypted = %q", got)
 	}
 	r.key = nil
-	back := r.restore(old)
-	back.wantReport()
-	if back.events() != 1 {
-		t.Errorf("%d events", back.events())
+	restoredRoom := r.restore(legacy)
+	restoredRoom.wantDocument()
+	if restoredRoom.countEvents() != 1 {
+		t.Errorf("%d events", restoredRoom.countEvents())
 	}
 }
 
@@ -323,13 +323,13 @@ func TestSavedSheetServesAsKeyFile(t *testing.T) {
 	key := must(createKey(t.TempDir()))
 	got, err := ParseKey(must(key.Sheet("Phòng họp số 1").Text(discovery.OnLight)))
 	if err != nil || got.identity.String() != key.identity.String() {
-		t.Errorf("the sheet gives another key, or: %v", err)
+		t.Errorf("ParseKey of the sheet returned another key (error %v)", err)
 	}
 }
 
 func TestKeyLifecycle(t *testing.T) {
 	data := t.TempDir()
-	if !must(EnsureKey(data)) || must(EnsureKey(data)) || !Unconfirmed(data) {
+	if !must(EnsureKey(data)) || must(EnsureKey(data)) || !IsKeyUnconfirmed(data) {
 		t.Fatal("want exactly one new, unconfirmed key")
 	}
 	key := must(PendingKey(data))
@@ -348,7 +348,7 @@ func TestKeyLifecycle(t *testing.T) {
 			t.Errorf("%s still has the key", name)
 		}
 	}
-	if _, err := PendingKey(data); !errors.Is(err, ErrConfirmed) || must(EnsureKey(data)) || must(loadKey(data)).signer() != key.server().signer() {
+	if _, err := PendingKey(data); !errors.Is(err, ErrConfirmed) || must(EnsureKey(data)) || must(loadKey(data)).signer() != key.serverKey().signer() {
 		t.Errorf("after Confirm: %v, or the key has changed", err)
 	}
 	printed := regexp.MustCompile(`(?s)<pre>(.*?)</pre>`).FindStringSubmatch(string(must(key.Sheet("R").HTML())))[1]
@@ -356,11 +356,11 @@ func TestKeyLifecycle(t *testing.T) {
 		t.Errorf("the key as printed does not parse: %v", err)
 	}
 	path := filepath.Join(data, StateDir, serverFile)
-	writeTo(t, path, strings.Replace(string(must(os.ReadFile(path))), `"age1`, `"age2`, 1))
+	writeTestFile(t, path, strings.Replace(string(must(os.ReadFile(path))), `"age1`, `"age2`, 1))
 	if _, err := EnsureKey(data); err == nil {
 		t.Error("a corrupt server key is accepted")
 	}
-	if must(ReplaceKey(data)).identity.String() == secret || !Unconfirmed(data) {
+	if must(ReplaceKey(data)).identity.String() == secret || !IsKeyUnconfirmed(data) {
 		t.Error("ReplaceKey made no new, unconfirmed key")
 	}
 }

@@ -49,30 +49,30 @@ type Scheduler struct {
 	// Sittings reports whether a sitting is in progress, and a counter that changes at
 	// every break, adjournment and close. It must not block. It may be nil.
 	Sittings func() (active bool, breaks uint64)
-	// Changed is called when the Problem or the result of Unconfirmed changes. It may be nil.
-	Changed func()
-	// Damaged is called for each document found corrupt in the data folder. It may be nil.
-	Damaged func(hash string)
+	// OnChange is called when the Problem or the result of Unconfirmed changes. It may be nil.
+	OnChange func()
+	// OnDamaged is called for each document found corrupt in the data folder. It may be nil.
+	OnDamaged func(hash string)
 
 	// Replaced in tests.
 	wallClock   func() time.Time
-	diskOf      func(path string) (uint64, bool)
+	deviceOf    func(path string) (uint64, bool)
 	beforeWrite func() error
 
 	// Owned by the worker goroutine. These times use the monotonic clock.
-	series     series
-	breaks     uint64
-	sitting    bool
-	wanted     bool // a backup is needed now
-	evicted    bool // see evictOnFull
-	notBefore  time.Time
-	nextCheck  time.Time
-	nextPeriod time.Time // of the next backup within a sitting
-	rejected   []string  // manifests that the log has already named
+	series            series
+	breaks            uint64
+	sitting           bool
+	backupDue         bool // a backup is needed now
+	evicted           bool // see evictOnFull
+	notBefore         time.Time
+	nextCheck         time.Time
+	nextSittingBackup time.Time // time of the next backup within a sitting
+	rejected          []string  // invalid manifests that were already logged
 
 	mu           sync.Mutex
-	last         time.Time // of the newest verified backup, by the wall clock
-	err          error     // of the last attempt
+	lastBackup   time.Time // time of the newest verified backup, by the wall clock
+	lastErr      error     // error of the last attempt
 	lastProgress time.Time // zero while the worker is idle
 	lateAfter    time.Time // zero while the backups are not overdue
 }
@@ -91,11 +91,11 @@ func (s *Scheduler) Status() (last time.Time, problem Problem) {
 	defer s.mu.Unlock()
 	switch {
 	case !s.lastProgress.IsZero() && time.Since(s.lastProgress) > stallTimeout:
-		return s.last, Stalled
-	case s.err == nil && !s.lateAfter.IsZero() && !time.Now().Before(s.lateAfter) && Overdue(s.last, s.now()):
-		return s.last, Late
+		return s.lastBackup, Stalled
+	case s.lastErr == nil && !s.lateAfter.IsZero() && !time.Now().Before(s.lateAfter) && Overdue(s.lastBackup, s.now()):
+		return s.lastBackup, Late
 	}
-	return s.last, problemOf(s.err)
+	return s.lastBackup, classifyProblem(s.lastErr)
 }
 
 // Run runs the schedule until ctx is done. It then waits for the current file
@@ -105,24 +105,24 @@ func (s *Scheduler) Run(ctx context.Context) {
 	defer worker.Wait()
 	worker.Go(func() {
 		s.attempt(ctx, s.start)
-		every(ctx, func() { s.step(ctx) })
+		runPeriodically(ctx, func() { s.runDueWork(ctx) })
 	})
 	// Problems are reported from this goroutine, because the worker may hang.
-	reported, unconfirmed := OK, Unconfirmed(s.Data)
-	every(ctx, func() {
-		problem, err := s.watch()
+	reported, unconfirmed := OK, IsKeyUnconfirmed(s.Data)
+	runPeriodically(ctx, func() {
+		problem, err := s.updateLateness()
 		if problem != reported && problem != OK {
 			s.Log.Error("backups are not being made; meetings continue", "problem", string(problem), "folder", s.Folder, "do", remedies[problem], "err", err)
 		}
-		if now := Unconfirmed(s.Data); problem != reported || now != unconfirmed {
-			if reported, unconfirmed = problem, now; s.Changed != nil {
-				s.Changed()
+		if now := IsKeyUnconfirmed(s.Data); problem != reported || now != unconfirmed {
+			if reported, unconfirmed = problem, now; s.OnChange != nil {
+				s.OnChange()
 			}
 		}
 	})
 }
 
-func every(ctx context.Context, do func()) {
+func runPeriodically(ctx context.Context, do func()) {
 	ticker := time.NewTicker(pollInterval)
 	defer ticker.Stop()
 	for {
@@ -135,21 +135,21 @@ func every(ctx context.Context, do func()) {
 	}
 }
 
-// watch starts or ends the grace period for Late, and returns the current problem.
-func (s *Scheduler) watch() (Problem, error) {
+// updateLateness starts or ends the grace period for Late, and returns the current problem.
+func (s *Scheduler) updateLateness() (Problem, error) {
 	s.mu.Lock()
-	if !Overdue(s.last, s.now()) {
+	if !Overdue(s.lastBackup, s.now()) {
 		s.lateAfter = time.Time{}
 	} else if s.lateAfter.IsZero() {
 		s.lateAfter = time.Now().Add(lateGrace)
 	}
-	err := s.err
+	err := s.lastErr
 	s.mu.Unlock()
 	_, problem := s.Status()
 	return problem, err
 }
 
-func (s *Scheduler) progress() {
+func (s *Scheduler) recordProgress() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.lastProgress = time.Now()
@@ -158,7 +158,7 @@ func (s *Scheduler) progress() {
 func (s *Scheduler) setLast(last time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.last = last
+	s.lastBackup = last
 }
 
 // attempt runs do and records its result. A panic counts as a failed attempt.
@@ -174,26 +174,26 @@ func (s *Scheduler) attempt(ctx context.Context, do func(context.Context) error)
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		if s.lastProgress = (time.Time{}); ctx.Err() == nil {
-			s.err = err
+			s.lastErr = err
 		}
 	}()
-	s.progress()
+	s.recordProgress()
 	err = do(ctx)
 }
 
 // start loads the state and finds the newest backup.
 func (s *Scheduler) start(ctx context.Context) error {
-	st := loadState(s.Data)
-	s.series = series{data: s.Data, folder: s.Folder, state: st, progress: s.progress}
-	s.wanted = st.Pending
-	shortRuns := st.Starts
-	if st.Starts++; shortRuns < maxShortRuns {
+	saved := loadState(s.Data)
+	s.series = series{dataDir: s.Data, folder: s.Folder, state: saved, progress: s.recordProgress}
+	s.backupDue = saved.Pending
+	shortRuns := saved.Starts
+	if saved.Starts++; shortRuns < maxShortRuns {
 		s.notBefore = time.Now().Add(startDelay)
 	}
-	if err := st.save(s.Data); err != nil {
+	if err := saved.save(s.Data); err != nil {
 		return err
 	}
-	if err := s.check(ctx); err != nil {
+	if err := s.checkNewest(ctx); err != nil {
 		return err
 	}
 	if shortRuns > maxShortRuns { // the server never runs long enough for the grace period to end
@@ -201,24 +201,24 @@ func (s *Scheduler) start(ctx context.Context) error {
 		s.lateAfter = time.Now()
 		s.mu.Unlock()
 	}
-	if plain := Unencrypted(s.Folder); len(plain) > 0 {
-		s.Log.Warn("unencrypted backups of an earlier version remain; delete them once the recovery sheet is stored", "folder", s.Folder, "count", len(plain))
+	if unencrypted := ListUnencrypted(s.Folder); len(unencrypted) > 0 {
+		s.Log.Warn("unencrypted backups of an earlier version remain; delete them once the recovery sheet is stored", "folder", s.Folder, "count", len(unencrypted))
 	}
 	return nil
 }
 
-// step does whatever is due.
-func (s *Scheduler) step(ctx context.Context) {
-	s.observe()
+// runDueWork does whatever is due.
+func (s *Scheduler) runDueWork(ctx context.Context) {
+	s.observeSittings()
 	now := time.Now()
 	if now.Before(s.notBefore) {
 		return
 	}
-	if s.sitting && !now.Before(s.nextPeriod) {
-		s.wanted = true
+	if s.sitting && !now.Before(s.nextSittingBackup) {
+		s.backupDue = true
 	}
 	switch {
-	case s.wanted:
+	case s.backupDue:
 		s.attempt(ctx, func(ctx context.Context) error { return s.backUp(ctx, false) })
 	case s.dailyDue():
 		s.attempt(ctx, func(ctx context.Context) error { return s.backUp(ctx, true) })
@@ -238,13 +238,13 @@ func (s *Scheduler) dailyDue() bool {
 }
 
 func (s *Scheduler) checkAndRepair(ctx context.Context) error {
-	if err := s.check(ctx); err != nil {
+	if err := s.checkNewest(ctx); err != nil {
 		return err
 	}
-	if s.wanted {
+	if s.backupDue {
 		return s.backUp(ctx, false)
 	}
-	return s.upToDate()
+	return s.markUpToDate()
 }
 
 func (s *Scheduler) keyUnchanged() bool {
@@ -252,50 +252,50 @@ func (s *Scheduler) keyUnchanged() bool {
 	return err == nil && key.Recipient == s.series.key.Recipient
 }
 
-// observe turns the activity in the room into due backups.
-func (s *Scheduler) observe() {
+// observeSittings turns the activity in the room into due backups.
+func (s *Scheduler) observeSittings() {
 	if s.Sittings == nil {
 		return
 	}
 	sitting, breaks := s.Sittings()
 	if sitting && !s.sitting {
-		s.nextPeriod = time.Now().Add(sittingInterval)
+		s.nextSittingBackup = time.Now().Add(sittingInterval)
 	}
 	if breaks != s.breaks {
-		s.wanted, s.notBefore = true, time.Time{}
+		s.backupDue, s.notBefore = true, time.Time{}
 	}
 	s.sitting, s.breaks = sitting, breaks
 	// If the machine is switched off before the backup, the next start makes up for it.
-	if st := s.series.state; (sitting || s.wanted) && !st.Pending {
-		st.Pending = true
-		_ = st.save(s.Data) // the backup saves the state too, and reports the error
+	if saved := s.series.state; (sitting || s.backupDue) && !saved.Pending {
+		saved.Pending = true
+		_ = saved.save(s.Data) // the backup saves the state too, and reports the error
 	}
 }
 
-// open loads the key and lists the backups. It starts a new series if the key has
-// changed, or if a copy of this data folder has written to the directory.
-func (s *Scheduler) open() (err error) {
+// openSeries loads the key and lists the backups. It starts a new series if the key has changed, or if a copy of this
+// data folder has written to the directory.
+func (s *Scheduler) openSeries() (err error) {
 	if s.series.key, err = currentKey(s.Data); err != nil {
 		return err
 	}
 	if err := s.prepareFolder(); err != nil {
 		return err
 	}
-	st := s.series.state
-	if st.Signer != s.series.key.signer() {
-		s.series.restart(s.Room)
+	saved := s.series.state
+	if saved.Signer != s.series.key.signer() {
+		s.series.startNew(s.Room)
 	}
 	rejected, err := s.series.scan()
 	if len(rejected) > 0 && !slices.Equal(rejected, s.rejected) {
 		s.Log.Warn("ignoring backup manifests that are damaged or not signed by this room", "folder", s.series.dir(), "files", rejected)
 	}
 	s.rejected = rejected
-	if slices.ContainsFunc(s.series.backups, func(h header) bool { return !st.wrote(h) }) {
+	if slices.ContainsFunc(s.series.backups, func(h header) bool { return !saved.wrote(h) }) {
 		s.Log.Warn("a copy of this data folder also writes to the backup directory; continuing in a new one", "folder", s.series.dir())
-		s.series.restart(s.Room)
+		s.series.startNew(s.Room)
 	}
-	if all := s.series.backups; len(all) > 0 && all[0].Name == st.Writing { // the server stopped right after the commit
-		st.Seq, st.Last = all[0].Seq, all[0].Name
+	if all := s.series.backups; len(all) > 0 && all[0].Name == saved.Writing { // the server stopped right after the commit
+		saved.Seq, saved.Last = all[0].Seq, all[0].Name
 	}
 	if len(s.series.backups) == 0 {
 		s.setLast(time.Time{})
@@ -303,9 +303,9 @@ func (s *Scheduler) open() (err error) {
 	return err
 }
 
-// check verifies the newest backup, and asks for a new one if it is gone or damaged.
-func (s *Scheduler) check(ctx context.Context) error {
-	if err := s.open(); err != nil {
+// checkNewest verifies the newest backup, and asks for a new one if it is gone or damaged.
+func (s *Scheduler) checkNewest(ctx context.Context) error {
+	if err := s.openSeries(); err != nil {
 		return err
 	}
 	i := s.series.newestIntact(ctx)
@@ -315,7 +315,7 @@ func (s *Scheduler) check(ctx context.Context) error {
 		s.setLast(s.series.backups[i].Created)
 	}
 	if i != 0 || s.series.backups[0].Name != s.series.state.Last {
-		s.wanted = true
+		s.backupDue = true
 		if s.series.state.Last != "" && ctx.Err() == nil {
 			s.Log.Warn("the newest backup is missing or damaged; a new one will be made", "folder", s.series.dir())
 		}
@@ -323,22 +323,22 @@ func (s *Scheduler) check(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// upToDate records that the newest backup has just been verified.
-func (s *Scheduler) upToDate() error {
+// markUpToDate records that the newest backup has just been verified.
+func (s *Scheduler) markUpToDate() error {
 	s.nextCheck, s.series.state.Starts = time.Now().Add(checkInterval), 0
 	return s.series.state.save(s.Data)
 }
 
 func (s *Scheduler) backUp(ctx context.Context, full bool) error {
-	if err := s.open(); err != nil {
+	if err := s.openSeries(); err != nil {
 		return err
 	}
 	full = full || len(s.series.backups) == 0
 	began, now := time.Now(), s.now()
 	r, err := s.write(ctx, now, full)
-	if spare := len(s.series.backups) - keepOnFull; problemOf(err) == Full && !s.evicted && spare > 0 {
+	if evictable := len(s.series.backups) - keepOnFull; classifyProblem(err) == Full && !s.evicted && evictable > 0 {
 		s.evicted = true
-		oldest := s.series.backups[len(s.series.backups)-min(spare, evictOnFull):]
+		oldest := s.series.backups[len(s.series.backups)-min(evictable, evictOnFull):]
 		s.Log.Warn("the disk is full; deleting the oldest backups", "count", len(oldest))
 		if s.series.remove(oldest) == nil && s.series.collectGarbage() == nil {
 			r, err = s.write(ctx, now, full)
@@ -348,17 +348,17 @@ func (s *Scheduler) backUp(ctx context.Context, full bool) error {
 		return err
 	}
 	s.setLast(s.series.backups[0].Created)
-	s.wanted, s.evicted, s.nextPeriod = false, false, began.Add(sittingInterval)
+	s.backupDue, s.evicted, s.nextSittingBackup = false, false, began.Add(sittingInterval)
 	s.series.state.Pending = s.sitting
 	if full {
 		s.series.state.Verified = now
 	}
-	s.announce(r)
+	s.logReport(r)
 	// The backup is good even if old ones cannot be deleted.
 	if err := s.prune(ctx, full); err != nil {
 		s.Log.Warn("cannot delete old backups", "folder", s.series.dir(), "err", err)
 	}
-	return s.upToDate()
+	return s.markUpToDate()
 }
 
 func (s *Scheduler) write(ctx context.Context, now time.Time, full bool) (Report, error) {
@@ -370,7 +370,7 @@ func (s *Scheduler) write(ctx context.Context, now time.Time, full bool) (Report
 	return s.series.write(ctx, now, full)
 }
 
-func (s *Scheduler) announce(r Report) {
+func (s *Scheduler) logReport(r Report) {
 	s.Log.Info("backup written", "file", filepath.Join(s.series.dir(), s.series.state.Last+manifestSuffix), "documents", r.Documents, "bytes", r.Written)
 	if r.Missing > 0 {
 		s.Log.Warn("documents are neither in the data folder nor in the backup; unless they are in an S3 store, run verify-log to list them", "count", r.Missing)
@@ -379,8 +379,8 @@ func (s *Scheduler) announce(r Report) {
 		s.Log.Error("ballots.db is damaged and was left out of the backup; restart the server to set it aside")
 	}
 	for _, hash := range r.Damaged {
-		if s.Damaged != nil {
-			s.Damaged(hash)
+		if s.OnDamaged != nil {
+			s.OnDamaged(hash)
 		}
 	}
 }
@@ -397,7 +397,7 @@ func (s *Scheduler) prune(ctx context.Context, full bool) error {
 			return err
 		}
 	}
-	if err := s.series.remove(expired(s.series.backups, workday.Zone)); err != nil || !full {
+	if err := s.series.remove(expiredBackups(s.series.backups, workday.Zone)); err != nil || !full {
 		return err
 	}
 	return errors.Join(s.series.collectGarbage(), s.removeStaleTemp())
@@ -410,7 +410,7 @@ func (s *Scheduler) removeStaleTemp() error {
 		if !strings.HasPrefix(e.Name(), tempPrefix) {
 			continue
 		}
-		if info, failed := e.Info(); failed == nil && s.now().Sub(info.ModTime()) > maxAge {
+		if info, statErr := e.Info(); statErr == nil && s.now().Sub(info.ModTime()) > maxAge {
 			err = errors.Join(err, os.RemoveAll(filepath.Join(s.Data, e.Name())))
 		}
 	}

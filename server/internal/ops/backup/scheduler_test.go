@@ -18,23 +18,23 @@ import (
 	"phonghop/server/internal/store/blob"
 )
 
-// testScheduler lets a test play the room and set the wall clock.
+// testScheduler lets a test simulate sittings and set the wall clock.
 type testScheduler struct {
 	*Scheduler
-	active  atomic.Bool
-	count   atomic.Uint64 // of breaks
-	skew    atomic.Int64  // of the wall clock
-	changes atomic.Int64
-	fault   atomic.Pointer[func() error] // runs before each backup
+	active     atomic.Bool
+	breakCount atomic.Uint64 // number of breaks so far
+	clockSkew  atomic.Int64  // offset of the wall clock, in nanoseconds
+	changes    atomic.Int64
+	fault      atomic.Pointer[func() error] // runs before each backup
 }
 
 func (r *testRoom) scheduler(folder string) *testScheduler {
 	s := &testScheduler{}
 	s.Scheduler = &Scheduler{
 		Data: r.data, Folder: folder, Room: must(r.db.RoomID(r.t.Context())), Log: slog.New(slog.DiscardHandler),
-		Sittings:  func() (bool, uint64) { return s.active.Load(), s.count.Load() },
-		Changed:   func() { s.changes.Add(1) },
-		wallClock: func() time.Time { return time.Now().Round(0).Add(time.Duration(s.skew.Load())) },
+		Sittings:  func() (bool, uint64) { return s.active.Load(), s.breakCount.Load() },
+		OnChange:  func() { s.changes.Add(1) },
+		wallClock: func() time.Time { return time.Now().Round(0).Add(time.Duration(s.clockSkew.Load())) },
 		beforeWrite: func() error {
 			if fault := s.fault.Load(); fault != nil {
 				return (*fault)()
@@ -45,8 +45,8 @@ func (r *testRoom) scheduler(folder string) *testScheduler {
 	return s
 }
 
-// once writes one backup without running the schedule.
-func (s *testScheduler) once(t testing.TB, full bool) {
+// backUpOnce writes one backup without running the schedule.
+func (s *testScheduler) backUpOnce(t testing.TB, full bool) {
 	t.Helper()
 	if s.series.state == nil {
 		noErr(t, s.start(t.Context()))
@@ -66,28 +66,28 @@ func (s *testScheduler) run(t *testing.T) (stop func()) {
 
 func (s *testScheduler) failWith(fault func() error) { s.fault.Store(&fault) }
 
-func pass(d time.Duration) { time.Sleep(d); synctest.Wait() }
+func advance(d time.Duration) { time.Sleep(d); synctest.Wait() }
 
 const (
-	moment = 3 * pollInterval
-	day    = 24 * time.Hour
+	fewPolls = 3 * pollInterval
+	day      = 24 * time.Hour
 )
 
-// want checks how many backups the room has written so far, and the problem.
-func (s *testScheduler) want(t *testing.T, when string, written uint64, problem Problem) {
+// wantStatus checks how many backups the room has written so far, and the problem.
+func (s *testScheduler) wantStatus(t *testing.T, when string, written uint64, problem Problem) {
 	t.Helper()
 	if _, got := s.Status(); loadState(s.Data).Seq != written || got != problem {
-		t.Fatalf("%s: %d backups and problem %q, want %d and %q (%v)", when, loadState(s.Data).Seq, got, written, problem, s.err)
+		t.Fatalf("%s: %d backups and problem %q, want %d and %q (%v)", when, loadState(s.Data).Seq, got, written, problem, s.lastErr)
 	}
 }
 
-// started returns a running schedule that has made its first backup.
-func started(t *testing.T) (*testRoom, *testScheduler) {
+// startSchedule returns a running schedule that has made its first backup.
+func startSchedule(t *testing.T) (*testRoom, *testScheduler) {
 	r := newRoom(t)
 	s := r.scheduler(filepath.Join(t.TempDir(), "backups"))
 	s.run(t)
-	pass(startDelay + moment)
-	s.want(t, "after the start", 1, OK)
+	advance(startDelay + fewPolls)
+	s.wantStatus(t, "after the start", 1, OK)
 	return r, s
 }
 
@@ -97,41 +97,41 @@ func glob(folder, pattern string) []string {
 
 func TestScheduleFollowsTheSitting(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		r, s := started(t)
-		pass(2 * time.Hour)
-		s.want(t, "idle", 1, OK)
+		r, s := startSchedule(t)
+		advance(2 * time.Hour)
+		s.wantStatus(t, "idle", 1, OK)
 		s.active.Store(true)
-		pass(14 * time.Minute)
-		s.want(t, "14 minutes into the sitting", 1, OK)
-		pass(32 * time.Minute)
-		s.want(t, "46 minutes into the sitting", 4, OK)
-		s.count.Add(1)
-		pass(moment)
-		s.want(t, "at the break", 5, OK)
+		advance(14 * time.Minute)
+		s.wantStatus(t, "14 minutes into the sitting", 1, OK)
+		advance(32 * time.Minute)
+		s.wantStatus(t, "46 minutes into the sitting", 4, OK)
+		s.breakCount.Add(1)
+		advance(fewPolls)
+		s.wantStatus(t, "at the break", 5, OK)
 		r.appendEvents(1)
 		s.active.Store(false)
-		s.count.Add(1)
-		pass(time.Hour)
-		s.want(t, "after the close", 6, OK)
-		if n := r.restore(s.Folder).events(); n != 2 {
+		s.breakCount.Add(1)
+		advance(time.Hour)
+		s.wantStatus(t, "after the close", 6, OK)
+		if n := r.restore(s.Folder).countEvents(); n != 2 {
 			t.Errorf("the newest backup has %d events", n)
 		}
-		s.skew.Add(int64(20 * time.Hour))
-		pass(moment)
-		s.want(t, "a day after the first", 7, OK)
+		s.clockSkew.Add(int64(20 * time.Hour))
+		advance(fewPolls)
+		s.wantStatus(t, "a day after the first", 7, OK)
 	})
 }
 
 func TestScheduleSurvivesClockJumps(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		r, s := started(t)
+		r, s := startSchedule(t)
 		for i, jump := range []time.Duration{3650 * day, -3650 * day, day, -400 * day, day} {
 			r.appendEvents(1)
-			s.skew.Add(int64(jump))
-			pass(moment)
-			s.want(t, jump.String(), uint64(i+2), OK) //nolint:gosec // small
+			s.clockSkew.Add(int64(jump))
+			advance(fewPolls)
+			s.wantStatus(t, jump.String(), uint64(i+2), OK) //nolint:gosec // small
 		}
-		if n := r.restore(s.Folder).events(); n != 6 || len(glob(s.Folder, "*.json")) != 6 {
+		if n := r.restore(s.Folder).countEvents(); n != 6 || len(glob(s.Folder, "*.json")) != 6 {
 			t.Errorf("restore chose a backup with %d events among %q", n, glob(s.Folder, "*.json"))
 		}
 	})
@@ -144,15 +144,15 @@ func TestScheduleSurvivesFrequentRestarts(t *testing.T) {
 			s := r.scheduler(folder)
 			s.active.Store(sitting)
 			defer s.run(t)()
-			pass(d)
+			advance(d)
 			return s
 		}
-		runFor(moment, false)
-		runFor(moment, false)
-		runFor(moment, false).want(t, "after three short runs", 1, OK)
-		runFor(5*time.Minute, true).want(t, "switched off during a sitting", 1, OK)
-		runFor(2*time.Minute, false).want(t, "at the next start", 2, OK)
-		runFor(2*time.Minute, false).want(t, "with nothing to catch up", 2, OK)
+		runFor(fewPolls, false)
+		runFor(fewPolls, false)
+		runFor(fewPolls, false).wantStatus(t, "after three short runs", 1, OK)
+		runFor(5*time.Minute, true).wantStatus(t, "switched off during a sitting", 1, OK)
+		runFor(2*time.Minute, false).wantStatus(t, "at the next start", 2, OK)
+		runFor(2*time.Minute, false).wantStatus(t, "with nothing to catch up", 2, OK)
 	})
 }
 
@@ -162,30 +162,30 @@ func TestServerThatNeverFinishesABackupWarns(t *testing.T) {
 		for _, want := range []Problem{OK, OK, OK, Late} {
 			s := r.scheduler(folder)
 			stop := s.run(t)
-			pass(pollInterval / 2)
-			s.want(t, "a run too short for a backup", 0, want)
+			advance(pollInterval / 2)
+			s.wantStatus(t, "a run too short for a backup", 0, want)
 			stop()
 		}
 	})
 }
 
-func TestScheduleReportsAndOutlivesFailures(t *testing.T) {
+func TestScheduleReportsFailuresAndRecovers(t *testing.T) {
 	for want, fault := range map[Problem]func() error{
 		Full:   func() error { return blob.ErrNoSpace },
 		Denied: func() error { return os.ErrPermission },
 		Failed: func() error { panic("a bug") },
 	} {
 		synctest.Test(t, func(t *testing.T) {
-			_, s := started(t)
+			_, s := startSchedule(t)
 			s.failWith(fault)
-			s.count.Add(1)
-			pass(20 * time.Minute)
-			s.want(t, "failing", 1, want)
+			s.breakCount.Add(1)
+			advance(20 * time.Minute)
+			s.wantStatus(t, "failing", 1, want)
 			s.fault.Store(nil)
-			pass(retryInterval + moment)
-			s.want(t, "repaired", 2, OK)
+			advance(retryInterval + fewPolls)
+			s.wantStatus(t, "repaired", 2, OK)
 			if n := s.changes.Load(); n != 2 {
-				t.Errorf("%s: the desk was notified %d times, want 2", want, n)
+				t.Errorf("%s: the change callback ran %d times, want 2", want, n)
 			}
 		})
 	}
@@ -193,18 +193,18 @@ func TestScheduleReportsAndOutlivesFailures(t *testing.T) {
 
 func TestHungShareIsReported(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		_, s := started(t)
+		_, s := startSchedule(t)
 		release := make(chan struct{})
 		s.failWith(func() error { <-release; return nil })
-		s.count.Add(1)
-		pass(stallTimeout + 2*moment)
+		s.breakCount.Add(1)
+		advance(stallTimeout + 2*fewPolls)
 		_, problem := s.Status()
 		if problem != Stalled || s.changes.Load() != 1 {
 			t.Errorf("problem %q, %d notifications", problem, s.changes.Load())
 		}
 		close(release)
-		pass(moment)
-		s.want(t, "the share responds", 2, OK)
+		advance(fewPolls)
+		s.wantStatus(t, "the share responds", 2, OK)
 	})
 }
 
@@ -213,59 +213,59 @@ func TestUnmountedDiskIsReported(t *testing.T) {
 		parent := filepath.Join(t.TempDir(), "usb")
 		s := newRoom(t).scheduler(filepath.Join(parent, "backups"))
 		var unmounted atomic.Bool
-		s.diskOf = func(path string) (uint64, bool) {
+		s.deviceOf = func(path string) (uint64, bool) {
 			if !unmounted.Load() && strings.HasPrefix(path, parent) {
 				return 2, true
 			}
 			return 1, true
 		}
 		s.run(t)
-		pass(moment)
-		s.want(t, "no parent folder", 0, Missing)
+		advance(fewPolls)
+		s.wantStatus(t, "no parent folder", 0, Missing)
 		noErr(t, os.Mkdir(parent, 0o700))
-		pass(retryInterval + moment)
-		s.want(t, "mounted", 1, OK)
+		advance(retryInterval + fewPolls)
+		s.wantStatus(t, "mounted", 1, OK)
 		unmounted.Store(true)
-		pass(checkInterval + moment)
-		s.want(t, "only the mount point", 1, Missing)
+		advance(checkInterval + fewPolls)
+		s.wantStatus(t, "only the mount point", 1, Missing)
 		unmounted.Store(false)
-		pass(retryInterval + moment)
-		s.want(t, "mounted again", 1, OK)
+		advance(retryInterval + fewPolls)
+		s.wantStatus(t, "mounted again", 1, OK)
 	})
 }
 
 func TestDamagedBackupIsReplaced(t *testing.T) {
 	document := func(s *testScheduler) string { return glob(s.Folder, "documents/*/*")[0] }
-	for title, damage := range map[string]func(*testing.T, *testScheduler){
+	for caseName, damage := range map[string]func(*testing.T, *testScheduler){
 		"document deleted": func(t *testing.T, s *testScheduler) { noErr(t, os.Remove(document(s))) },
 		"document changed": func(t *testing.T, s *testScheduler) { flipByte(t, document(s), false) },
 		"snapshot changed": func(t *testing.T, s *testScheduler) { flipByte(t, glob(s.Folder, "*.age")[0], true) },
-		"manifest emptied": func(t *testing.T, s *testScheduler) { writeTo(t, glob(s.Folder, "*.json")[0], "") },
+		"manifest emptied": func(t *testing.T, s *testScheduler) { writeTestFile(t, glob(s.Folder, "*.json")[0], "") },
 		"all deleted":      func(t *testing.T, s *testScheduler) { noErr(t, os.RemoveAll(s.Folder)) },
 	} {
-		t.Run(title, func(t *testing.T) {
+		t.Run(caseName, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				r, s := started(t)
+				r, s := startSchedule(t)
 				damage(t, s)
-				if last := must(Latest(t.Context(), r.data, s.Folder)); !last.IsZero() {
-					t.Errorf("it still counts: %v", last)
+				if last := must(LatestTime(t.Context(), r.data, s.Folder)); !last.IsZero() {
+					t.Errorf("the damaged backup of %v is still reported as the latest", last)
 				}
-				pass(checkInterval + moment)
-				s.want(t, "an hour later", 2, OK)
-				r.restore(s.Folder).wantReport()
+				advance(checkInterval + fewPolls)
+				s.wantStatus(t, "an hour later", 2, OK)
+				r.restore(s.Folder).wantDocument()
 			})
 		})
 	}
 }
 
-func TestDailyBackupRewritesRottenDocuments(t *testing.T) {
+func TestDailyBackupRewritesCorruptDocuments(t *testing.T) {
 	r := newRoom(t)
 	s := r.scheduler(t.TempDir())
-	s.once(t, true)
+	s.backUpOnce(t, true)
 	first := glob(s.Folder, "*.json")[0]
 	flipByte(t, glob(s.Folder, "documents/*/*")[0], true)
-	s.once(t, true)
-	r.restore(first).wantReport() // the older backup is repaired too
+	s.backUpOnce(t, true)
+	r.restore(first).wantDocument() // the older backup is repaired too
 	noErr(t, must(Open(first, nil)).Verify(t.Context()))
 }
 
@@ -273,21 +273,21 @@ func TestIntactCopyOutlivesADamagedSource(t *testing.T) {
 	r := newRoom(t)
 	s := r.scheduler(t.TempDir())
 	var damaged []string
-	s.Damaged = func(hash string) { damaged = append(damaged, hash) }
-	s.once(t, true)
-	flipByte(t, pathOfDocument(r.data, r.report), true)
-	s.once(t, true)
-	r.restore(s.Folder).wantReport()
-	noErr(t, os.Remove(pathOfDocument(r.data, r.report)))
-	s.once(t, true)
-	r.restore(s.Folder).wantReport()
-	if !slices.Equal(damaged, []string{r.report}) {
+	s.OnDamaged = func(hash string) { damaged = append(damaged, hash) }
+	s.backUpOnce(t, true)
+	flipByte(t, pathOfDocument(r.data, r.documentHash), true)
+	s.backUpOnce(t, true)
+	r.restore(s.Folder).wantDocument()
+	noErr(t, os.Remove(pathOfDocument(r.data, r.documentHash)))
+	s.backUpOnce(t, true)
+	r.restore(s.Folder).wantDocument()
+	if !slices.Equal(damaged, []string{r.documentHash}) {
 		t.Errorf("reported as damaged: %q", damaged)
 	}
 }
 
-func TestRoomsOnOneShareKeepApart(t *testing.T) {
-	for title, second := range map[string]func(*testRoom, string) *testRoom{
+func TestRoomsOnOneShareUseSeparateSeries(t *testing.T) {
+	for caseName, second := range map[string]func(*testRoom, string) *testRoom{
 		"another room":  func(r *testRoom, _ string) *testRoom { return newRoom(r.t) },
 		"restored copy": func(r *testRoom, share string) *testRoom { return r.restore(share) },
 		"copied folder": func(r *testRoom, _ string) *testRoom {
@@ -298,15 +298,15 @@ func TestRoomsOnOneShareKeepApart(t *testing.T) {
 			return c
 		},
 	} {
-		t.Run(title, func(t *testing.T) {
+		t.Run(caseName, func(t *testing.T) {
 			a, share := newRoom(t), t.TempDir()
 			first := a.scheduler(share)
-			first.once(t, true)
+			first.backUpOnce(t, true)
 			b := second(a, share)
 			a.upload([]byte("only the first room has this"), 1)
-			first.once(t, true)
+			first.backUpOnce(t, true)
 			before := readTree(t, first.series.dir())
-			if last := must(Latest(t.Context(), b.data, share)); !last.IsZero() && title != "copied folder" {
+			if last := must(LatestTime(t.Context(), b.data, share)); !last.IsZero() && caseName != "copied folder" {
 				t.Errorf("the second room counts the first one's backup of %v", last)
 			}
 			b.appendEvents(2)
@@ -316,37 +316,37 @@ func TestRoomsOnOneShareKeepApart(t *testing.T) {
 				t.Errorf("the second room reports a backup of %v", last)
 			}
 			for range keepLatest + 1 {
-				other.once(t, true)
+				other.backUpOnce(t, true)
 			}
 			if !maps.EqualFunc(before, readTree(t, first.series.dir()), slices.Equal) {
 				t.Error("the second room changed the first one's files")
 			}
-			if x, y := a.restore(first.series.dir()).events(), b.restore(other.series.dir()).events(); x != 1 || y != 3 {
+			if x, y := a.restore(first.series.dir()).countEvents(), b.restore(other.series.dir()).countEvents(); x != 1 || y != 3 {
 				t.Errorf("restored %d and %d events, want 1 and 3", x, y)
 			}
-			if _, err := Open(share, b.key); (err == nil) != (title == "another room") {
+			if _, err := Open(share, b.key); (err == nil) != (caseName == "another room") {
 				t.Errorf("Open must choose by the key, and never guess between two servers: %v", err)
 			}
 		})
 	}
 }
 
-func TestPlantedFilesDoNotCount(t *testing.T) {
+func TestForgedManifestsAreIgnored(t *testing.T) {
 	r := newRoom(t)
 	s := r.scheduler(t.TempDir())
-	s.once(t, true)
+	s.backUpOnce(t, true)
 	dir, genuine := s.series.dir(), must(s.series.manifest(s.series.state.Last))
-	writeTo(t, filepath.Join(s.Folder, "phonghop-2099-01-01-0000.backup"), "")
-	writeTo(t, filepath.Join(dir, "999998-replayed.json"), string(must(genuine.sign(r.key.server()))))
+	writeTestFile(t, filepath.Join(s.Folder, "phonghop-2099-01-01-0000.backup"), "")
+	writeTestFile(t, filepath.Join(dir, "999998-replayed.json"), string(must(genuine.sign(r.key.serverKey()))))
 	forged := *genuine
 	forged.Name, forged.Seq, forged.Created = "999999-forged", 999999, genuine.Created.AddDate(50, 0, 0)
-	writeTo(t, filepath.Join(dir, "999999-forged.json"), string(must(forged.sign(must(createKey(t.TempDir())).server()))))
-	if last := must(Latest(t.Context(), r.data, s.Folder)); !last.Equal(genuine.Created) {
+	writeTestFile(t, filepath.Join(dir, "999999-forged.json"), string(must(forged.sign(must(createKey(t.TempDir())).serverKey()))))
+	if last := must(LatestTime(t.Context(), r.data, s.Folder)); !last.Equal(genuine.Created) {
 		t.Errorf("Latest = %v, want %v", last, genuine.Created)
 	}
 	r.appendEvents(1)
-	s.once(t, true)
-	if s.series.dir() != dir || len(s.series.backups) != 2 || r.restore(s.Folder).events() != 2 {
+	s.backUpOnce(t, true)
+	if s.series.dir() != dir || len(s.series.backups) != 2 || r.restore(s.Folder).countEvents() != 2 {
 		t.Errorf("backups in %s: %+v", s.series.dir(), s.series.backups)
 	}
 }
@@ -387,7 +387,7 @@ func TestInterruptedBackupResumes(t *testing.T) {
 	if resumed := must(s.series.write(t.Context(), time.Now(), true)); resumed.Written > 3*256<<10 {
 		t.Errorf("wrote %d bytes again", resumed.Written)
 	}
-	r.restore(s.Folder).wantReport()
+	r.restore(s.Folder).wantDocument()
 }
 
 func TestRetentionKeepsDailyBackups(t *testing.T) {
@@ -395,7 +395,7 @@ func TestRetentionKeepsDailyBackups(t *testing.T) {
 	start := time.Date(2026, 1, 1, 1, 0, 0, 0, time.UTC)
 	for n := range 60 * 32 { // 60 days of an 8-hour sitting
 		all = slices.Insert(all, 0, header{Created: start.AddDate(0, 0, n/32).Add(time.Duration(n%32) * sittingInterval)})
-		drop := expired(all, time.UTC)
+		drop := expiredBackups(all, time.UTC)
 		all = slices.DeleteFunc(all, func(h header) bool { return slices.Contains(drop, h) })
 	}
 	perDay := map[int]int{}
@@ -412,30 +412,30 @@ func TestGarbageCollectionKeepsWhatIsReferenced(t *testing.T) {
 	deleted := r.upload([]byte("to be deleted"), 1)
 	s := r.scheduler(t.TempDir())
 	s.wallClock = func() time.Time { return time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC) }
-	s.once(t, true)
+	s.backUpOnce(t, true)
 	noErr(t, errors.Join(r.db.Documents().DeleteDocument(t.Context(), deleted), r.blobs.Delete(deleted)))
 	for _, name := range []string{"letter.txt", "x.tar.gz.age.1.part", "000009-orphan.tar.gz.age"} {
-		writeTo(t, filepath.Join(s.series.dir(), name), "")
+		writeTestFile(t, filepath.Join(s.series.dir(), name), "")
 	}
 	manual := make(chan string)
 	go func() { file, _ := r.writeFile(); manual <- file }()
 	for range keepLatest - 1 {
-		s.once(t, true)
+		s.backUpOnce(t, true)
 	}
-	r.restore(<-manual).wantReport()
+	r.restore(<-manual).wantDocument()
 	if n := len(glob(s.Folder, "documents/*/*")); n != 2 {
 		t.Errorf("%d documents while the first backup is kept, want 2", n)
 	}
-	s.once(t, true)
+	s.backUpOnce(t, true)
 	if files := readTree(t, s.series.dir()); len(files) != 2*keepLatest+2 || files["letter.txt"] == nil {
-		t.Errorf("left: %q", slices.Sorted(maps.Keys(files)))
+		t.Errorf("remaining files = %q", slices.Sorted(maps.Keys(files)))
 	}
 }
 
 func TestFullDiskEvictsFewBackups(t *testing.T) {
 	s := newRoom(t).scheduler(t.TempDir())
 	for range 7 {
-		s.once(t, false)
+		s.backUpOnce(t, false)
 	}
 	limit := 7
 	s.failWith(func() error {
@@ -444,30 +444,30 @@ func TestFullDiskEvictsFewBackups(t *testing.T) {
 		}
 		return nil
 	})
-	s.once(t, false)
+	s.backUpOnce(t, false)
 	limit = 0 // something else has filled the disk
 	for range 5 {
-		if err := s.backUp(t.Context(), false); problemOf(err) != Full {
+		if err := s.backUp(t.Context(), false); classifyProblem(err) != Full {
 			t.Errorf("on a full disk: %v", err)
 		}
 	}
 	if left := glob(s.Folder, "*.json"); len(left) != 4 {
-		t.Errorf("left: %q", left)
+		t.Errorf("remaining files = %q", left)
 	}
 }
 
 func TestReplacedKeyStartsANewSeries(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		r, s := started(t)
+		r, s := startSchedule(t)
 		old := r.key
 		r.appendEvents(1)
 		r.key = must(ReplaceKey(r.data))
-		pass(moment)
-		back := r.restore(s.Folder)
-		back.wantReport()
+		advance(fewPolls)
+		restoredRoom := r.restore(s.Folder)
+		restoredRoom.wantDocument()
 		r.key = old
-		if back.events() != 2 || r.restore(s.Folder).events() != 1 || s.changes.Load() == 0 {
-			t.Error("each key must open its own backups, and the desk must be warned")
+		if restoredRoom.countEvents() != 2 || r.restore(s.Folder).countEvents() != 1 || s.changes.Load() == 0 {
+			t.Error("each key must open its own backups, and the change callback must run")
 		}
 	})
 }

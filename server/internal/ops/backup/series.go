@@ -24,38 +24,38 @@ const (
 	checkpointBytes = 64 << 20
 )
 
-// state is what the schedule remembers across restarts. It is not part of a backup,
-// so a restored room starts a series of its own.
-type state struct {
+// scheduleState is what the schedule remembers across restarts. It is not part of a backup, so a restored room starts
+// a series of its own.
+type scheduleState struct {
 	Series string `json:"series"` // the directory name
 	Signer string `json:"signer"` // a new key starts a new series
 
-	Seq     uint64 `json:"seq"`               // of the last backup that this data folder wrote
-	Last    string `json:"last"`              // its name
+	Seq     uint64 `json:"seq"`               // sequence number of the last backup that this data folder wrote
+	Last    string `json:"last"`              // name of that backup
 	Writing string `json:"writing,omitempty"` // the backup in progress
 	// Stored lists the documents of the backup in progress, so that it can resume.
 	Stored []fileInfo `json:"stored,omitempty"`
 
-	Verified time.Time `json:"verified,omitzero"` // of the last backup with all checks
+	Verified time.Time `json:"verified,omitzero"` // time of the last backup with all checks
 	Pending  bool      `json:"pending,omitempty"` // a sitting has not been backed up to its end
 	Starts   int       `json:"starts,omitempty"`  // server starts since the last completed check
 }
 
 // loadState returns the zero state if the file is missing or corrupt. The only cost
 // of that is a new series.
-func loadState(data string) *state {
-	s := &state{}
-	text, err := os.ReadFile(filepath.Join(data, StateDir, stateFile)) //nolint:gosec // in the data folder
+func loadState(dataDir string) *scheduleState {
+	s := &scheduleState{}
+	text, err := os.ReadFile(filepath.Join(dataDir, StateDir, stateFile)) //nolint:gosec // in the data folder
 	if err != nil || json.Unmarshal(text, s) != nil || !filepath.IsLocal(cmp.Or(s.Series, ".")) {
-		return &state{}
+		return &scheduleState{}
 	}
 	return s
 }
 
-func (s *state) save(data string) error {
+func (s *scheduleState) save(dataDir string) error {
 	text, err := json.Marshal(s)
 	if err == nil {
-		err = saveState(data, stateFile, text)
+		err = saveState(dataDir, stateFile, text)
 	}
 	if err != nil {
 		return fmt.Errorf("save the state of the backup schedule: %w", err)
@@ -64,25 +64,25 @@ func (s *state) save(data string) error {
 }
 
 // wrote reports whether this data folder wrote the backup, and not a copy of the folder.
-func (s *state) wrote(h header) bool {
+func (s *scheduleState) wrote(h header) bool {
 	return h.Seq < s.Seq || h.Name == s.Last || h.Name == s.Writing
 }
 
 // series is the directory that holds the scheduled backups of one data folder. Only
 // that folder's Scheduler writes to it. It is not safe for concurrent use.
 type series struct {
-	data, folder string
-	key          serverKey
-	state        *state
-	progress     func() // called for each file that is read or written
+	dataDir, folder string
+	key             serverKey
+	state           *scheduleState
+	progress        func() // called for each file that is read or written
 
 	backups []header                // the authentic ones, newest first
 	cache   map[string]cachedHeader // by file name; manifests can be large
 
 	// For the backup in progress:
-	known   map[string]fileInfo // documents that should already be stored
-	full    bool
-	unsaved int64 // bytes since the last checkpoint
+	storedDocuments map[string]fileInfo // documents that should already be stored
+	fullCheck       bool
+	unsavedBytes    int64 // bytes since the last checkpoint
 }
 
 type cachedHeader struct {
@@ -94,9 +94,9 @@ type cachedHeader struct {
 func (s *series) dir() string { return filepath.Join(s.folder, s.state.Series) }
 func (s *series) fs() fs.FS   { return os.DirFS(s.dir()) }
 
-// restart abandons the current directory, leaving its files alone.
-func (s *series) restart(room string) {
-	*s.state = state{
+// startNew abandons the current directory, leaving its files alone.
+func (s *series) startNew(room string) {
+	*s.state = scheduleState{
 		Series: "phonghop-" + room[:min(len(room), 8)] + "-" + randomName(8), Signer: s.key.signer(),
 		Pending: s.state.Pending, Starts: s.state.Starts,
 	}
@@ -175,17 +175,17 @@ func (s *series) newestIntact(ctx context.Context) int {
 // write adds a backup. With full it reads every stored document again.
 func (s *series) write(ctx context.Context, now time.Time, full bool) (r Report, err error) {
 	s.loadKnown()
-	s.full = full
-	j := &job{data: s.data, key: s.key, to: s, full: full}
+	s.fullCheck = full
+	j := &job{dataDir: s.dataDir, key: s.key, dest: s, fullCheck: full}
 	m := &j.manifest
 	m.Series, m.Seq, m.Created = s.state.Series, s.state.Seq+1, now.UTC().Truncate(time.Second)
 	m.Name = fmt.Sprintf("%06d-%sz-%s", m.Seq, m.Created.Format("2006-01-02-1504"), randomName(4))
 	s.state.Writing = m.Name
-	if err := s.state.save(s.data); err != nil {
+	if err := s.state.save(s.dataDir); err != nil {
 		return r, err
 	}
-	defer func() { err = errors.Join(err, s.state.save(s.data)) }()
-	temp := filepath.Join(s.data, tempPrefix+"scheduled")
+	defer func() { err = errors.Join(err, s.state.save(s.dataDir)) }()
+	temp := filepath.Join(s.dataDir, tempPrefix+"scheduled")
 	if err := errors.Join(os.RemoveAll(temp), os.Mkdir(temp, 0o700)); err != nil {
 		return r, err
 	}
@@ -214,32 +214,32 @@ func (s *series) commit(m *manifest) error {
 }
 
 func (s *series) loadKnown() {
-	s.known = map[string]fileInfo{}
+	s.storedDocuments = map[string]fileInfo{}
 	for _, h := range s.backups {
 		if m, err := s.manifest(h.Name); err == nil {
 			for _, f := range m.Documents {
-				s.known[f.Name] = f
+				s.storedDocuments[f.Name] = f
 			}
 			break
 		}
 	}
 	for _, f := range s.state.Stored {
-		s.known[f.Name] = f
+		s.storedDocuments[f.Name] = f
 	}
 }
 
 // reuse implements destination.
 func (s *series) reuse(ctx context.Context, name string) (fileInfo, bool) {
 	s.progress()
-	f, ok := s.known[name]
-	if !ok || f.recheck(ctx, s.fs(), s.full) != nil {
+	f, ok := s.storedDocuments[name]
+	if !ok || f.recheck(ctx, s.fs(), s.fullCheck) != nil {
 		return fileInfo{}, false
 	}
 	return f, true
 }
 
 // put implements destination.
-func (s *series) put(ctx context.Context, f *sealedFile, write producer) error {
+func (s *series) put(ctx context.Context, f *encryptedFile, write contentWriter) error {
 	s.progress()
 	path := filepath.Join(s.dir(), filepath.FromSlash(f.Name))
 	if err := mkdirBelow(s.folder, filepath.Dir(path)); err != nil {
@@ -250,7 +250,7 @@ func (s *series) put(ctx context.Context, f *sealedFile, write producer) error {
 	if err == nil {
 		err = f.readBack(ctx, s.fs())
 	}
-	if err != nil || !encryptedName.MatchString(f.Name) {
+	if err != nil || !documentFilePattern.MatchString(f.Name) {
 		return err
 	}
 	info, err := os.Stat(path)
@@ -259,11 +259,11 @@ func (s *series) put(ctx context.Context, f *sealedFile, write producer) error {
 	}
 	f.Modified = info.ModTime().UnixNano()
 	s.state.Stored = append(s.state.Stored, f.fileInfo)
-	if s.unsaved += f.Size; s.unsaved < checkpointBytes {
+	if s.unsavedBytes += f.Size; s.unsavedBytes < checkpointBytes {
 		return nil
 	}
-	s.unsaved = 0
-	return s.state.save(s.data)
+	s.unsavedBytes = 0
+	return s.state.save(s.dataDir)
 }
 
 // mkdirBelow durably creates dir and its parents, but never root itself, which may
@@ -289,8 +289,8 @@ const (
 	keepDays   = 30
 )
 
-// expired returns the backups that retention drops. all is ordered newest first.
-func expired(all []header, zone *time.Location) (drop []header) {
+// expiredBackups returns the backups that retention drops. all is ordered newest first.
+func expiredBackups(all []header, zone *time.Location) (drop []header) {
 	hours, days := map[string]bool{}, map[string]bool{}
 	newestOf := func(seen map[string]bool, period string, limit int) bool {
 		if seen[period] || len(seen) >= limit {
@@ -343,8 +343,8 @@ func (s *series) collectGarbage() error {
 	}
 	return fs.WalkDir(s.fs(), ".", func(name string, d fs.DirEntry, err error) error {
 		s.progress()
-		ours := encryptedName.MatchString(name) || snapshotName.MatchString(name) || strings.HasSuffix(name, partSuffix)
-		if err != nil || d.IsDir() || used[name] || !ours {
+		isBackupFile := documentFilePattern.MatchString(name) || snapshotNamePattern.MatchString(name) || strings.HasSuffix(name, partSuffix)
+		if err != nil || d.IsDir() || used[name] || !isBackupFile {
 			return err
 		}
 		return os.Remove(filepath.Join(s.dir(), filepath.FromSlash(name)))

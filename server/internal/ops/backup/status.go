@@ -39,7 +39,7 @@ var remedies = map[Problem]string{
 	Failed:  "check the disk; the server retries every 5 minutes",
 }
 
-func problemOf(err error) Problem {
+func classifyProblem(err error) Problem {
 	switch {
 	case err == nil:
 		return OK
@@ -47,7 +47,7 @@ func problemOf(err error) Problem {
 		return Missing
 	case errors.Is(err, blob.ErrNoSpace), errors.Is(err, engine.ErrStorageFull), blob.IsDiskFull(err):
 		return Full
-	case errors.Is(err, fs.ErrPermission), readOnly(err):
+	case errors.Is(err, fs.ErrPermission), isReadOnlyFS(err):
 		return Denied
 	}
 	return Failed
@@ -60,16 +60,16 @@ const maxAge = 25 * time.Hour
 // the future is overdue too, because its real age is unknown.
 func Overdue(last, now time.Time) bool { return now.Sub(last).Abs() > maxAge }
 
-// Latest returns the time of the newest intact backup that the Scheduler of a data
-// folder wrote to folder, or the zero time. It changes nothing.
-func Latest(ctx context.Context, data, folder string) (time.Time, error) {
+// LatestTime returns the time of the newest intact backup that the Scheduler of a data folder wrote to folder, or the
+// zero time. It changes nothing.
+func LatestTime(ctx context.Context, data, folder string) (time.Time, error) {
 	key, err := loadKey(data)
 	if errors.Is(err, fs.ErrNotExist) {
 		return time.Time{}, nil
 	} else if err != nil {
 		return time.Time{}, err
 	}
-	s := &series{data: data, folder: folder, key: key, state: loadState(data), progress: func() {}}
+	s := &series{dataDir: data, folder: folder, key: key, state: loadState(data), progress: func() {}}
 	if _, err := s.scan(); err != nil {
 		return time.Time{}, err
 	}
@@ -86,19 +86,18 @@ func Latest(ctx context.Context, data, folder string) (time.Time, error) {
 	return time.Time{}, ctx.Err()
 }
 
-// legacyName matches the daily backups of earlier versions and their temporary
-// directories, and the backup that the Linux packages make before an upgrade.
-var legacyName = regexp.MustCompile(`^(phonghop-.*\.backup|\.phonghop-backup-.*)$`)
+// legacyNamePattern matches the daily backups of earlier versions and their temporary directories, and the backup that
+// the Linux packages make before an upgrade.
+var legacyNamePattern = regexp.MustCompile(`^(phonghop-.*\.backup|\.phonghop-backup-.*)$`)
 
-// Unencrypted returns the paths of the plain backups that earlier versions left in
-// the folders. They are never deleted automatically, because on a share they may
-// belong to another room.
-func Unencrypted(folders ...string) (paths []string) {
+// ListUnencrypted returns the paths of the plain backups that earlier versions left in the folders. They are never
+// deleted automatically, because on a share they may belong to another room.
+func ListUnencrypted(folders ...string) (paths []string) {
 	for _, folder := range folders {
 		entries, _ := os.ReadDir(folder) // a missing folder has none
 		for _, e := range entries {
 			path := filepath.Join(folder, e.Name())
-			if legacyName.MatchString(e.Name()) && (e.IsDir() || e.Type().IsRegular() && isLegacyFile(path)) {
+			if legacyNamePattern.MatchString(e.Name()) && (e.IsDir() || e.Type().IsRegular() && isLegacyFile(path)) {
 				paths = append(paths, path)
 			}
 		}
@@ -108,8 +107,8 @@ func Unencrypted(folders ...string) (paths []string) {
 
 // SameDisk reports whether two folders are on the same file system.
 func SameDisk(a, b string) bool {
-	diskA, okA := diskOf(a)
-	diskB, okB := diskOf(b)
+	diskA, okA := deviceOf(a)
+	diskB, okB := deviceOf(b)
 	if !okA || !okB {
 		return filepath.VolumeName(a) == filepath.VolumeName(b)
 	}
@@ -129,9 +128,9 @@ func (s *Scheduler) prepareFolder() error {
 		return fmt.Errorf("%w: %s is a file", errNoFolder, s.Folder)
 	}
 	marker := filepath.Join(s.Data, mountMarker)
-	was, _ := os.ReadFile(marker) //nolint:gosec // in the data folder; usually absent
+	markedFolder, _ := os.ReadFile(marker) //nolint:gosec // in the data folder; usually absent
 	separate := s.onSeparateDisk()
-	if string(was) == s.Folder && !separate {
+	if string(markedFolder) == s.Folder && !separate {
 		return fmt.Errorf("%w: the disk of %s is not mounted. To use the data disk instead, remove %s", errNoFolder, s.Folder, marker)
 	}
 	if err := os.Mkdir(s.Folder, 0o700); errors.Is(err, fs.ErrNotExist) {
@@ -139,7 +138,7 @@ func (s *Scheduler) prepareFolder() error {
 	} else if err != nil && !errors.Is(err, fs.ErrExist) {
 		return fmt.Errorf("create the backup folder: %w", err)
 	}
-	if separate && string(was) != s.Folder {
+	if separate && string(markedFolder) != s.Folder {
 		return writeAtomic(marker, writeBytes([]byte(s.Folder)))
 	}
 	return nil
@@ -148,9 +147,9 @@ func (s *Scheduler) prepareFolder() error {
 // onSeparateDisk reports whether the backup folder is certainly neither on the data
 // disk nor on the system disk.
 func (s *Scheduler) onSeparateDisk() bool {
-	disk := s.diskOf
+	disk := s.deviceOf
 	if disk == nil {
-		disk = diskOf
+		disk = deviceOf
 	}
 	folder := s.Folder
 	if _, err := os.Stat(folder); err != nil {

@@ -35,9 +35,9 @@ type Report struct {
 	// Missing counts the documents that the database refers to, but that are neither in
 	// the data folder nor in the backup: lost, just deleted, or kept in an S3 store.
 	Missing int
-	// Voting means that a secret vote was open. Its ballots and key are left out,
-	// and it must be repeated after a restore.
-	Voting bool
+	// VoteWasOpen means that a secret vote was open. Its ballots and key are left out, and it must be repeated after a
+	// restore.
+	VoteWasOpen bool
 	// BallotsDamaged means that ballots.db is corrupt and was left out.
 	BallotsDamaged bool
 }
@@ -45,19 +45,19 @@ type Report struct {
 // destination stores the encrypted files of a backup.
 type destination interface {
 	// put stores what write produces as f.Name. write fills in the rest of f.
-	put(ctx context.Context, f *sealedFile, write producer) error
+	put(ctx context.Context, f *encryptedFile, write contentWriter) error
 	// reuse returns a document that an earlier backup stored, if it is intact.
 	reuse(ctx context.Context, name string) (fileInfo, bool)
 }
 
 // job writes the files of one backup.
 type job struct {
-	data string
-	key  serverKey
-	to   destination
-	// full adds the slow checks: SQLite's integrity check, and hashing the source of
-	// documents that are already stored.
-	full bool
+	dataDir string
+	key     serverKey
+	dest    destination
+	// fullCheck adds the slow checks: SQLite's integrity check, and hashing the source of documents that are already
+	// stored.
+	fullCheck bool
 
 	manifest manifest
 	report   Report
@@ -72,7 +72,7 @@ func (j *job) run(ctx context.Context, temp string) error {
 		return err
 	}
 	j.manifest.Room = contents.Room
-	hashes, err := listDocuments(j.data)
+	hashes, err := listDocuments(j.dataDir)
 	if err != nil {
 		return err
 	}
@@ -90,22 +90,22 @@ func (j *job) run(ctx context.Context, temp string) error {
 }
 
 func (j *job) copyDatabases(ctx context.Context, temp string) (c sqlite.Contents, err error) {
-	if info, err := os.Stat(filepath.Join(j.data, sqlite.FileName)); err == nil {
+	if info, err := os.Stat(filepath.Join(j.dataDir, sqlite.FileName)); err == nil {
 		// The copy must not take the space that the running meeting needs.
 		if free, _, known := blob.DiskSpace(temp); !blob.HasFreeSpace(temp) || known && free < 2*uint64(info.Size()) { //nolint:gosec // not negative
-			return c, fmt.Errorf("copy the database within %s: %w", j.data, blob.ErrNoSpace)
+			return c, fmt.Errorf("copy the database within %s: %w", j.dataDir, blob.ErrNoSpace)
 		}
 	}
 	db := filepath.Join(temp, sqlite.FileName)
-	if err := sqlite.Copy(ctx, j.data, db); err != nil {
+	if err := sqlite.Copy(ctx, j.dataDir, db); err != nil {
 		return c, err
 	}
-	if j.full {
+	if j.fullCheck {
 		if err := sqlite.Check(ctx, db); err != nil {
 			return c, err
 		}
 	}
-	j.report.Voting, err = ballots.Copy(ctx, j.data, temp)
+	j.report.VoteWasOpen, err = ballots.Copy(ctx, j.dataDir, temp)
 	if j.report.BallotsDamaged = errors.Is(err, ballots.ErrDamaged); j.report.BallotsDamaged {
 		err = os.Remove(filepath.Join(temp, ballots.FileName))
 	}
@@ -115,9 +115,9 @@ func (j *job) copyDatabases(ctx context.Context, temp string) (c sqlite.Contents
 	return sqlite.Inspect(ctx, db)
 }
 
-func (j *job) store(ctx context.Context, name string, plain producer) (fileInfo, error) {
-	f := &sealedFile{fileInfo: fileInfo{Name: name}}
-	if err := j.to.put(ctx, f, f.seal(j.key, plain)); err != nil {
+func (j *job) store(ctx context.Context, name string, plain contentWriter) (fileInfo, error) {
+	f := &encryptedFile{fileInfo: fileInfo{Name: name}}
+	if err := j.dest.put(ctx, f, f.encrypt(j.key, plain)); err != nil {
 		return fileInfo{}, fmt.Errorf("write %s: %w", name, err)
 	}
 	j.report.Written += f.Size
@@ -125,25 +125,25 @@ func (j *job) store(ctx context.Context, name string, plain producer) (fileInfo,
 }
 
 var (
-	documentPath = regexp.MustCompile(`^documents/[0-9a-f]{2}/([0-9a-f]{64})$`)
-	settingPath  = regexp.MustCompile(`^(tls|authorities)/[^/\\:]+$`)
+	documentPathPattern    = regexp.MustCompile(`^documents/[0-9a-f]{2}/([0-9a-f]{64})$`)
+	certificatePathPattern = regexp.MustCompile(`^(tls|authorities)/[^/\\:]+$`)
 )
 
 // inSnapshot reports whether a snapshot may hold a file of this name.
 func inSnapshot(name string) bool {
-	return name == sqlite.FileName || name == ballots.FileName || settingPath.MatchString(name) && fs.ValidPath(name)
+	return name == sqlite.FileName || name == ballots.FileName || certificatePathPattern.MatchString(name) && fs.ValidPath(name)
 }
 
-func pathOfDocument(data, hash string) string {
-	return filepath.Join(data, "documents", hash[:2], hash)
+func pathOfDocument(dataDir, hash string) string {
+	return filepath.Join(dataDir, "documents", hash[:2], hash)
 }
 
-func listDocuments(data string) (hashes []string, err error) {
-	err = fs.WalkDir(os.DirFS(data), "documents", func(p string, _ fs.DirEntry, err error) error {
+func listDocuments(dataDir string) (hashes []string, err error) {
+	err = fs.WalkDir(os.DirFS(dataDir), "documents", func(p string, _ fs.DirEntry, err error) error {
 		if errors.Is(err, fs.ErrNotExist) {
 			return nil // a finished upload, or a room without documents
 		}
-		if match := documentPath.FindStringSubmatch(p); match != nil && err == nil {
+		if match := documentPathPattern.FindStringSubmatch(p); match != nil && err == nil {
 			hashes = append(hashes, match[1])
 		}
 		return err
@@ -151,49 +151,49 @@ func listDocuments(data string) (hashes []string, err error) {
 	return hashes, err
 }
 
-// errSource marks a document that cannot be read from the data folder. One such
-// document must not prevent the backup of everything else.
-var errSource = errors.New("the document is damaged in the data folder")
+// errSourceDamaged marks a document that cannot be read from the data folder. One such document must not prevent the
+// backup of everything else.
+var errSourceDamaged = errors.New("the document is damaged in the data folder")
 
 func (j *job) addDocument(ctx context.Context, hash string) (err error) {
 	name := j.key.documentName(hash)
-	source := func(w io.Writer) error { return copyDocument(ctx, j.data, hash, w) }
-	f, stored := j.to.reuse(ctx, name)
-	switch _, missing := os.Lstat(pathOfDocument(j.data, hash)); {
-	case errors.Is(missing, fs.ErrNotExist): // just deleted, lost, or kept in an S3 store
+	source := func(w io.Writer) error { return copyDocument(ctx, j.dataDir, hash, w) }
+	f, stored := j.dest.reuse(ctx, name)
+	switch _, statErr := os.Lstat(pathOfDocument(j.dataDir, hash)); {
+	case errors.Is(statErr, fs.ErrNotExist): // just deleted, lost, or kept in an S3 store
 		if !stored {
 			j.report.Missing++
 		}
 	case !stored:
 		f, err = j.store(ctx, name, source)
 		stored = err == nil
-	case j.full:
+	case j.fullCheck:
 		err = source(io.Discard)
 	}
 	if stored {
 		j.manifest.Documents = append(j.manifest.Documents, f)
 	}
-	if errors.Is(err, errSource) {
+	if errors.Is(err, errSourceDamaged) {
 		j.report.Damaged, err = append(j.report.Damaged, hash), nil
 	}
 	return errors.Join(err, ctx.Err())
 }
 
-// sourceReader marks read errors with errSource.
+// sourceReader marks read errors with errSourceDamaged.
 type sourceReader struct{ io.Reader }
 
 func (r sourceReader) Read(p []byte) (int, error) {
 	n, err := r.Reader.Read(p)
 	if err != nil && !errors.Is(err, io.EOF) {
-		err = fmt.Errorf("%w: %w", errSource, err)
+		err = fmt.Errorf("%w: %w", errSourceDamaged, err)
 	}
 	return n, err
 }
 
-func copyDocument(ctx context.Context, data, hash string, w io.Writer) error {
-	f, err := os.Open(pathOfDocument(data, hash))
+func copyDocument(ctx context.Context, dataDir, hash string, w io.Writer) error {
+	f, err := os.Open(pathOfDocument(dataDir, hash))
 	if err != nil {
-		return fmt.Errorf("%w: %w", errSource, err)
+		return fmt.Errorf("%w: %w", errSourceDamaged, err)
 	}
 	defer func() { _ = f.Close() }()
 	sum := newDigest()
@@ -201,7 +201,7 @@ func copyDocument(ctx context.Context, data, hash string, w io.Writer) error {
 		return err
 	}
 	if sum.sum() != hash {
-		return errSource
+		return errSourceDamaged
 	}
 	return nil
 }
@@ -218,12 +218,12 @@ func (j *job) writeSnapshot(ctx context.Context, temp string, w io.Writer) error
 		}
 	}
 	for _, dir := range []string{"tls", "authorities"} {
-		entries, err := os.ReadDir(filepath.Join(j.data, dir))
+		entries, err := os.ReadDir(filepath.Join(j.dataDir, dir))
 		if err != nil && !errors.Is(err, fs.ErrNotExist) && dir == "tls" {
 			return err
 		}
 		for _, e := range entries {
-			if err := addToTar(ctx, archive, j.data, dir+"/"+e.Name()); err != nil {
+			if err := addToTar(ctx, archive, j.dataDir, dir+"/"+e.Name()); err != nil {
 				return err
 			}
 		}
@@ -252,33 +252,33 @@ func addToTar(ctx context.Context, archive *tar.Writer, root, name string) error
 	return err
 }
 
-// singleName is the name of the backup inside a file written by WriteFile.
-const singleName = "backup"
+// archiveBackupName is the name of the backup inside a file written by WriteFile.
+const archiveBackupName = "backup"
 
 // WriteFile writes a complete, encrypted backup of a data folder to a new file, and
 // reads it back. The file appears complete or not at all. It shares nothing with
 // scheduled backups, so both can run at the same time.
 //
 // It creates the key pair if there is none. The error wraps ErrExists if the file exists.
-func WriteFile(ctx context.Context, data, file string) (r Report, err error) {
+func WriteFile(ctx context.Context, dataDir, file string) (r Report, err error) {
 	if _, err := os.Lstat(file); err == nil {
 		return r, fmt.Errorf("%s: %w", file, ErrExists)
 	}
-	if _, err := os.Stat(filepath.Join(data, sqlite.FileName)); err != nil {
-		return r, fmt.Errorf("no room in %s: %w", data, err)
+	if _, err := os.Stat(filepath.Join(dataDir, sqlite.FileName)); err != nil {
+		return r, fmt.Errorf("no room in %s: %w", dataDir, err)
 	}
-	key, err := currentKey(data)
+	key, err := currentKey(dataDir)
 	if err != nil {
 		return r, err
 	}
-	temp, err := os.MkdirTemp(data, tempPrefix)
+	temp, err := os.MkdirTemp(dataDir, tempPrefix)
 	if err != nil {
 		return r, fmt.Errorf("write the backup: %w", err)
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(temp)) }()
 	to := &zipDestination{}
-	j := &job{data: data, key: key, to: to, full: true}
-	j.manifest.Name, j.manifest.Created = singleName, time.Now().UTC().Truncate(time.Second)
+	j := &job{dataDir: dataDir, key: key, dest: to, fullCheck: true}
+	j.manifest.Name, j.manifest.Created = archiveBackupName, time.Now().UTC().Truncate(time.Second)
 	part, err := writePart(file, func(w io.Writer) error {
 		to.zip = zip.NewWriter(io.MultiWriter(blob.NewSpaceGuard(filepath.Dir(file)), w))
 		if err := j.run(ctx, temp); err != nil {
@@ -298,12 +298,12 @@ func WriteFile(ctx context.Context, data, file string) (r Report, err error) {
 // zipDestination stores a backup in an uncompressed ZIP archive.
 type zipDestination struct {
 	zip   *zip.Writer
-	files []*sealedFile
+	files []*encryptedFile
 }
 
 func (*zipDestination) reuse(context.Context, string) (fileInfo, bool) { return fileInfo{}, false }
 
-func (d *zipDestination) put(_ context.Context, f *sealedFile, write producer) error {
+func (d *zipDestination) put(_ context.Context, f *encryptedFile, write contentWriter) error {
 	if err := d.add(f.Name, write); err != nil {
 		return err
 	}
@@ -311,7 +311,7 @@ func (d *zipDestination) put(_ context.Context, f *sealedFile, write producer) e
 	return nil
 }
 
-func (d *zipDestination) add(name string, write producer) error {
+func (d *zipDestination) add(name string, write contentWriter) error {
 	w, err := d.zip.CreateHeader(&zip.FileHeader{Name: name, Method: zip.Store, Modified: time.Now()})
 	if err != nil {
 		return err
@@ -324,7 +324,7 @@ func (d *zipDestination) finish(m *manifest, key serverKey) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(d.add(singleName+manifestSuffix, writeBytes(text)), d.zip.Close())
+	return errors.Join(d.add(archiveBackupName+manifestSuffix, writeBytes(text)), d.zip.Close())
 }
 
 func (d *zipDestination) readBack(ctx context.Context, path string) error {
@@ -338,6 +338,6 @@ func (d *zipDestination) readBack(ctx context.Context, path string) error {
 			return err
 		}
 	}
-	_, err = readManifest(z, singleName+manifestSuffix)
+	_, err = readManifest(z, archiveBackupName+manifestSuffix)
 	return err
 }

@@ -14,7 +14,7 @@ import (
 // backupState is the input of the backup check.
 type backupState struct {
 	folder       string // empty if scheduled backups are off
-	last         time.Time
+	lastBackup   time.Time
 	problem      backup.Problem
 	separateDisk bool // on another disk than the data
 	denied       bool // this user may not read the folders
@@ -26,23 +26,23 @@ func checkBackups(s backupState) Finding {
 	const id = "backup"
 	switch {
 	case s.postgres:
-		return unknown(id, "others")
+		return unknownFinding(id, "others")
 	case s.folder == "":
-		return warning(id, "off")
+		return warningFinding(id, "off")
 	case s.denied:
-		return unknown(id, "hidden")
+		return unknownFinding(id, "hidden")
 	case s.problem == backup.Stalled:
-		return bad(id, keyStuck)
+		return failedFinding(id, keyStuck)
 	case s.problem != backup.OK:
-		return bad(id, string(s.problem), s.folder, s.last)
-	case s.last.IsZero() && s.running:
-		return good(id, "soon", s.folder)
-	case s.last.IsZero():
-		return warning(id, "none", s.folder)
+		return failedFinding(id, string(s.problem), s.folder, s.lastBackup)
+	case s.lastBackup.IsZero() && s.running:
+		return okFinding(id, "soon", s.folder)
+	case s.lastBackup.IsZero():
+		return warningFinding(id, "none", s.folder)
 	case !s.separateDisk:
-		return warning(id, "same_disk", s.last, s.folder)
+		return warningFinding(id, "same_disk", s.lastBackup, s.folder)
 	}
-	return good(id, "apart", s.last, s.folder)
+	return okFinding(id, "apart", s.lastBackup, s.folder)
 }
 
 // readBackupState asks the running scheduler, or else verifies the newest backup itself.
@@ -53,18 +53,18 @@ func (c Config) readBackupState(ctx context.Context) (s backupState) {
 	}
 	s.separateDisk = !backup.SameDisk(c.Data, s.folder)
 	if c.Live != nil && c.Live.Backup != nil {
-		s.last, s.problem = c.Live.Backup()
+		s.lastBackup, s.problem = c.Live.Backup()
 		s.running = true
 		return s
 	}
 	var err error
-	s.last, err = backup.Latest(ctx, c.Data, s.folder)
+	s.lastBackup, err = backup.LatestTime(ctx, c.Data, s.folder)
 	switch {
 	case errors.Is(err, fs.ErrPermission):
 		s.denied = true
 	case err != nil:
 		s.problem = backup.Failed
-	case !s.last.IsZero() && backup.Overdue(s.last, c.Now()):
+	case !s.lastBackup.IsZero() && backup.Overdue(s.lastBackup, c.Now()):
 		s.problem = backup.Late
 	}
 	return s
@@ -75,7 +75,7 @@ func checkRecoverySheet(unconfirmed bool) Finding {
 	if !unconfirmed {
 		return Finding{}
 	}
-	return warning("recovery_sheet", "unconfirmed")
+	return warningFinding("recovery_sheet", "unconfirmed")
 }
 
 // checkUnencryptedBackups warns of the unencrypted backups that earlier versions wrote.
@@ -83,7 +83,7 @@ func checkUnencryptedBackups(paths []string) Finding {
 	if len(paths) == 0 {
 		return Finding{}
 	}
-	return warning("plain_backups", "found", len(paths), paths[:min(len(paths), 5)])
+	return warningFinding("plain_backups", "found", len(paths), paths[:min(len(paths), 5)])
 }
 
 // packagedData is the data folder of the Linux packages, which back it up to

@@ -20,32 +20,32 @@ func checkCertificate(chain []*x509.Certificate, own bool, err error, names []st
 	const id = "certificate"
 	switch {
 	case errors.Is(err, fs.ErrPermission):
-		return unknown(id, "denied")
+		return unknownFinding(id, "denied")
 	case errors.Is(err, fs.ErrNotExist):
-		return unknown(id, "none")
+		return unknownFinding(id, "none")
 	case err != nil:
-		return bad(id, "fails", err)
+		return failedFinding(id, "fails", err)
 	case len(chain) == 0:
-		return unknown(id, "none")
+		return unknownFinding(id, "none")
 	}
 	leaf := chain[0]
-	left := int(leaf.NotAfter.Sub(now) / (24 * time.Hour))
+	daysLeft := int(leaf.NotAfter.Sub(now) / (24 * time.Hour))
 	switch {
 	case own:
-		return good(id, "own", dateOnly(leaf.NotAfter))
+		return okFinding(id, "own", dateOnly(leaf.NotAfter))
 	case now.After(leaf.NotAfter):
-		return bad(id, "ended", issuerName(leaf), dateOnly(leaf.NotAfter))
+		return failedFinding(id, "ended", issuerName(leaf), dateOnly(leaf.NotAfter))
 	case now.Before(leaf.NotBefore):
-		return bad(id, "early", issuerName(leaf), dateOnly(leaf.NotBefore))
+		return failedFinding(id, "early", issuerName(leaf), dateOnly(leaf.NotBefore))
 	case pki.ExpiresSoon(leaf, now):
-		return warning(id, "ends", issuerName(leaf), left, dateOnly(leaf.NotAfter))
+		return warningFinding(id, "ends", issuerName(leaf), daysLeft, dateOnly(leaf.NotAfter))
 	}
 	for _, name := range names {
 		if leaf.VerifyHostname(name) != nil {
-			return warning(id, "other_name", subjectNames(leaf), name)
+			return warningFinding(id, "other_name", subjectNames(leaf), name)
 		}
 	}
-	return good(id, "institution", issuerName(leaf), subjectNames(leaf), dateOnly(leaf.NotAfter))
+	return okFinding(id, "institution", issuerName(leaf), subjectNames(leaf), dateOnly(leaf.NotAfter))
 }
 
 // issuerName returns a display name for a certificate's issuer.
@@ -66,9 +66,9 @@ func subjectNames(c *x509.Certificate) string {
 			out = append(out, a.Unmap().String())
 		}
 	}
-	const some = 4
-	if len(out) > some {
-		out = append(out[:some], "…")
+	const maxNames = 4
+	if len(out) > maxNames {
+		out = append(out[:maxNames], "…")
 	}
 	return strings.Join(out, ", ")
 }
@@ -95,10 +95,10 @@ func readChain(file string) ([]*x509.Certificate, error) {
 		if b.Type != "CERTIFICATE" {
 			continue
 		}
-		one, err := x509.ParseCertificate(b.Bytes)
+		cert, err := x509.ParseCertificate(b.Bytes)
 		if err != nil {
 			return nil, err
 		}
-		chain = append(chain, one)
+		chain = append(chain, cert)
 	}
 }

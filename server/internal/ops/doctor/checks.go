@@ -19,41 +19,41 @@ import (
 
 // checks returns all checks in report order.
 func (c Config) checks() []check {
-	answered := sync.OnceValue(func() portProbe { return probePort(context.Background(), c.Listen) })
-	const quiet, lost = protocol.CheckUnknown, protocol.CheckBad
+	probe := sync.OnceValue(func() portProbe { return probePort(context.Background(), c.Listen) })
+	const timeoutUnknown, timeoutBad = protocol.CheckUnknown, protocol.CheckBad
 	return []check{
-		{"port", func(context.Context) Finding { return checkPort(answered()) }, lost},
-		{"version", func(context.Context) Finding { return checkVersion(c.Program, answered()) }, quiet},
+		{"port", func(context.Context) Finding { return checkPort(probe()) }, timeoutBad},
+		{"version", func(context.Context) Finding { return checkVersion(c.Program, probe()) }, timeoutUnknown},
 		{"network", func(context.Context) Finding {
 			addrs, _ := pki.Addresses()
 			return checkNetwork(addrs, isDHCPAddress)
-		}, quiet},
-		{"firewall", func(context.Context) Finding { return c.checkFirewall() }, quiet},
+		}, timeoutUnknown},
+		{"firewall", func(context.Context) Finding { return c.checkFirewall() }, timeoutUnknown},
 		{"multicast", func(ctx context.Context) Finding {
-			return checkMulticast(c.Announce, answered(), func(room string) bool {
+			return checkMulticast(c.Announce, probe(), func(room string) bool {
 				ctx, cancel := context.WithTimeout(ctx, mdnsTimeout)
 				defer cancel()
 				return discoversRoom(ctx, room)
 			})
-		}, quiet},
-		{"wifi", func(context.Context) Finding { return checkWiFi() }, quiet},
-		{"disk", func(context.Context) Finding { return checkDiskSpaceOf(c.Data) }, lost},
+		}, timeoutUnknown},
+		{"wifi", func(context.Context) Finding { return checkWiFi() }, timeoutUnknown},
+		{"disk", func(context.Context) Finding { return checkDiskSpaceOf(c.Data) }, timeoutBad},
 		{"writing", func(context.Context) Finding {
-			took, err := measureWrite(c.Data)
-			return checkWriteLatency(took, err, c.Live != nil)
-		}, lost},
-		{"database", func(ctx context.Context) Finding { return checkDatabase(c.readDBState(ctx), c.damagedDocuments()) }, lost},
-		{"backup", func(ctx context.Context) Finding { return checkBackups(c.readBackupState(ctx)) }, lost},
-		{"recovery_sheet", func(context.Context) Finding { return checkRecoverySheet(backup.Unconfirmed(c.Data)) }, quiet},
+			elapsed, err := measureWrite(c.Data)
+			return checkWriteLatency(elapsed, err, c.Live != nil)
+		}, timeoutBad},
+		{"database", func(ctx context.Context) Finding { return checkDatabase(c.readDBState(ctx), c.damagedDocuments()) }, timeoutBad},
+		{"backup", func(ctx context.Context) Finding { return checkBackups(c.readBackupState(ctx)) }, timeoutBad},
+		{"recovery_sheet", func(context.Context) Finding { return checkRecoverySheet(backup.IsKeyUnconfirmed(c.Data)) }, timeoutUnknown},
 		{"plain_backups", func(context.Context) Finding {
-			return checkUnencryptedBackups(backup.Unencrypted(c.backupFolders()...))
-		}, quiet},
-		{"certificate", func(context.Context) Finding { return c.checkCertificate(answered()) }, quiet},
+			return checkUnencryptedBackups(backup.ListUnencrypted(c.backupFolders()...))
+		}, timeoutUnknown},
+		{"certificate", func(context.Context) Finding { return c.checkCertificate(probe()) }, timeoutUnknown},
 		{"clock", func(context.Context) Finding {
-			set, known := isClockSynced()
-			return checkClock(c.Now(), c.lastDBWrite(), set, known)
-		}, quiet},
-		{"office", func(context.Context) Finding { return checkConverters(c.converters()) }, quiet},
+			synced, known := isClockSynced()
+			return checkClock(c.Now(), c.lastDBWrite(), synced, known)
+		}, timeoutUnknown},
+		{"office", func(context.Context) Finding { return checkConverters(c.converters()) }, timeoutUnknown},
 	}
 }
 
@@ -72,15 +72,15 @@ func (c Config) damagedDocuments() int {
 	return c.Live.DamagedDocuments()
 }
 
-func (c Config) checkCertificate(a portProbe) Finding {
+func (c Config) checkCertificate(probe portProbe) Finding {
 	// Report the institution's certificate if there is one, because only it may need attention.
-	if chain, by := c.institutionChain(); len(chain) > 0 {
+	if chain, source := c.institutionChain(); len(chain) > 0 {
 		f := checkCertificate(chain, false, nil, nil, c.Now())
-		f.variant = by
+		f.variant = source
 		return f
 	}
-	if n := len(a.chain); n > 0 && a.isRoomServer() {
-		return checkCertificate(a.chain, keypin.IsRoomCA(a.chain[n-1]), nil, c.Names, c.Now())
+	if n := len(probe.chain); n > 0 && probe.isRoomServer() {
+		return checkCertificate(probe.chain, keypin.IsRoomCA(probe.chain[n-1]), nil, c.Names, c.Now())
 	}
 	chain, err := c.configuredChain()
 	return checkCertificate(chain, c.Cert == "", err, c.Names, c.Now())
@@ -88,7 +88,7 @@ func (c Config) checkCertificate(a portProbe) Finding {
 
 // institutionChain returns the institution's certificate that is served in addition to the room's own, and its source
 // ("uploaded" or "renewed"). The running server takes precedence over the file, which may be stale.
-func (c Config) institutionChain() (chain []*x509.Certificate, by string) {
+func (c Config) institutionChain() (chain []*x509.Certificate, source string) {
 	if c.Cert != "" {
 		return nil, ""
 	}
@@ -96,16 +96,16 @@ func (c Config) institutionChain() (chain []*x509.Certificate, by string) {
 		chain, _ = readChain(filepath.Join(c.Data, "tls", pki.InstitutionFile)) // a corrupt file is not served either
 		return chain, "uploaded"
 	}
-	one, renews := c.Live.Institution()
+	cert, renews := c.Live.Institution()
 	switch {
-	case one == nil:
+	case cert == nil:
 		return nil, ""
 	case renews:
-		by = "renewed"
+		source = "renewed"
 	default:
-		by = "uploaded"
+		source = "uploaded"
 	}
-	return []*x509.Certificate{one}, by
+	return []*x509.Certificate{cert}, source
 }
 
 // lastDBWrite returns the modification time of the SQLite file, or the zero time.

@@ -8,19 +8,19 @@ var earliestValidTime = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
 // maxClockSkew is how far in the future the database's modification time may be.
 const maxClockSkew = 5 * time.Minute
 
-// checkClock checks the system time, which appears in minutes and vote results. written is the last database write, or
-// zero if unknown. set reports whether the clock is synchronised, and known whether the OS reports that.
-func checkClock(now, written time.Time, set, known bool) Finding {
+// checkClock checks the system time, which appears in minutes and vote results. lastWrite is the last database write, or
+// zero if unknown. synced reports whether the clock is synchronised, and known whether the OS reports that.
+func checkClock(now, lastWrite time.Time, synced, known bool) Finding {
 	const id = "clock"
 	switch {
 	case now.Before(earliestValidTime):
-		return bad(id, "wrong", now)
-	case written.After(now.Add(maxClockSkew)):
-		return bad(id, "back", now, written)
+		return failedFinding(id, "wrong", now)
+	case lastWrite.After(now.Add(maxClockSkew)):
+		return failedFinding(id, "back", now, lastWrite)
 	case !known:
-		return unknown(id, "unknown", now)
-	case !set:
-		return warning(id, "alone", now)
+		return unknownFinding(id, "unknown", now)
+	case !synced:
+		return warningFinding(id, "alone", now)
 	}
-	return good(id, "set", now)
+	return okFinding(id, "set", now)
 }

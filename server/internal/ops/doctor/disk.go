@@ -16,17 +16,17 @@ import (
 
 // checkDiskSpace checks the free space on the data disk. Uploads are refused before it is full (see
 // blob.HasFreeSpace).
-func checkDiskSpace(free, total uint64, known, spare bool) Finding {
+func checkDiskSpace(free, total uint64, known, hasReserve bool) Finding {
 	const id = "disk"
 	switch {
 	case !known:
-		return unknown(id, "unknown")
-	case !spare:
-		return bad(id, "full", byteSize(free))
+		return unknownFinding(id, "unknown")
+	case !hasReserve:
+		return failedFinding(id, "full", byteSize(free))
 	case free < min(lowSpaceBytes, total/10):
-		return warning(id, "low", byteSize(free))
+		return warningFinding(id, "low", byteSize(free))
 	}
-	return good(id, "roomy", byteSize(free))
+	return okFinding(id, "roomy", byteSize(free))
 }
 
 // lowSpaceBytes is roughly the space for a few meetings with their documents and backups.
@@ -43,72 +43,72 @@ const (
 	writeSamples = 3
 )
 
-// checkWriteLatency evaluates the result of measureWrite. inside means that it ran in the server, which must have
+// checkWriteLatency evaluates the result of measureWrite. inServer means that it ran in the server, which must have
 // write access.
-func checkWriteLatency(took time.Duration, err error, inside bool) Finding {
+func checkWriteLatency(latency time.Duration, err error, inServer bool) Finding {
 	const id = "writing"
 	switch {
-	case errors.Is(err, fs.ErrNotExist) && !inside:
-		return unknown(id, "missing")
-	case errors.Is(err, fs.ErrPermission) && !inside:
-		return unknown(id, "denied")
+	case errors.Is(err, fs.ErrNotExist) && !inServer:
+		return unknownFinding(id, "missing")
+	case errors.Is(err, fs.ErrPermission) && !inServer:
+		return unknownFinding(id, "denied")
 	case blob.IsDiskFull(err):
-		return bad(id, "full")
+		return failedFinding(id, "full")
 	case err != nil:
-		return bad(id, "fails", err)
-	case took > slowWrite:
-		return warning(id, "slow", took.Milliseconds())
+		return failedFinding(id, "fails", err)
+	case latency > slowWrite:
+		return warningFinding(id, "slow", latency.Milliseconds())
 	}
-	return good(id, "fast", max(1, took.Milliseconds()))
+	return okFinding(id, "fast", max(1, latency.Milliseconds()))
 }
 
 // measureWrite returns the median time of a small synced write to a temporary file in folder.
-func measureWrite(folder string) (took time.Duration, err error) {
-	f, err := os.CreateTemp(folder, ".phonghop-doctor-")
+func measureWrite(folder string) (latency time.Duration, err error) {
+	state, err := os.CreateTemp(folder, ".phonghop-doctor-")
 	if err != nil {
 		return 0, err
 	}
-	defer func() { err = errors.Join(err, f.Close(), os.Remove(f.Name())) }()
-	all := make([]time.Duration, 0, writeSamples)
+	defer func() { err = errors.Join(err, state.Close(), os.Remove(state.Name())) }()
+	samples := make([]time.Duration, 0, writeSamples)
 	for range writeSamples {
 		began := time.Now()
-		if _, err := f.WriteAt(make([]byte, 4<<10), 0); err != nil {
+		if _, err := state.WriteAt(make([]byte, 4<<10), 0); err != nil {
 			return 0, err
 		}
-		if err := f.Sync(); err != nil {
+		if err := state.Sync(); err != nil {
 			return 0, err
 		}
-		all = append(all, time.Since(began))
+		samples = append(samples, time.Since(began))
 	}
-	slices.Sort(all)
-	return all[writeSamples/2], nil
+	slices.Sort(samples)
+	return samples[writeSamples/2], nil
 }
 
 // checkDatabase evaluates the state of the room's database. damaged is the number of corrupt documents, which only the
 // running server knows.
-func checkDatabase(found dbState, damaged int) Finding {
+func checkDatabase(state dbState, damaged int) Finding {
 	const id = "database"
 	switch {
-	case found.postgres && !found.pinged:
-		return unknown(id, "apart")
-	case found.postgres && found.err != nil:
-		return bad(id, "away")
-	case errors.Is(found.err, fs.ErrPermission):
-		return unknown(id, "denied")
-	case found.err != nil:
-		return bad(id, "fails", found.err)
-	case found.corrupt:
-		return bad(id, "damaged")
-	case found.missing:
-		return bad(id, "lost")
-	case found.size == 0 && !found.postgres:
-		return unknown(id, "none")
+	case state.postgres && !state.pinged:
+		return unknownFinding(id, "apart")
+	case state.postgres && state.err != nil:
+		return failedFinding(id, "away")
+	case errors.Is(state.err, fs.ErrPermission):
+		return unknownFinding(id, "denied")
+	case state.err != nil:
+		return failedFinding(id, "fails", state.err)
+	case state.corrupt:
+		return failedFinding(id, "damaged")
+	case state.missing:
+		return failedFinding(id, "lost")
+	case state.size == 0 && !state.postgres:
+		return unknownFinding(id, "none")
 	case damaged > 0:
-		return bad(id, "documents", damaged)
-	case found.postgres:
-		return good(id, "served")
+		return failedFinding(id, "documents", damaged)
+	case state.postgres:
+		return okFinding(id, "served")
 	}
-	return good(id, "sound")
+	return okFinding(id, "sound")
 }
 
 // dbState is what can be found out about the database without opening it.
@@ -123,17 +123,17 @@ type dbState struct {
 }
 
 // readDBState inspects the SQLite file, or has the running server ping PostgreSQL.
-func (c Config) readDBState(ctx context.Context) (f dbState) {
+func (c Config) readDBState(ctx context.Context) (state dbState) {
 	if !c.usesPostgres() {
 		return inspectSQLite(c.Data)
 	}
-	f.postgres = true
+	state.postgres = true
 	if c.Live != nil {
 		ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 		defer cancel()
-		f.pinged, f.err = true, c.Live.PingDB(ctx)
+		state.pinged, state.err = true, c.Live.PingDB(ctx)
 	}
-	return f
+	return state
 }
 
 // usesPostgres reports whether the room's database is in PostgreSQL.
@@ -142,18 +142,18 @@ func (c Config) usesPostgres() bool {
 	return err == nil && id != ""
 }
 
-func inspectSQLite(folder string) (f dbState) {
+func inspectSQLite(folder string) (state dbState) {
 	info, err := os.Stat(filepath.Join(folder, sqlite.FileName))
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		left, err := os.ReadDir(filepath.Join(folder, "documents"))
-		f.missing = err == nil && len(left) > 0
-		return f
+		documents, err := os.ReadDir(filepath.Join(folder, "documents"))
+		state.missing = err == nil && len(documents) > 0
+		return state
 	case err != nil:
-		f.err = err
-		return f
+		state.err = err
+		return state
 	}
-	f.size = uint64(info.Size())
-	f.corrupt, f.err = sqlite.NeedsFullCheck(folder)
-	return f
+	state.size = uint64(info.Size())
+	state.corrupt, state.err = sqlite.NeedsFullCheck(folder)
+	return state
 }

@@ -88,7 +88,7 @@ const keyStuck = "stuck"
 func (c check) runSafely(ctx context.Context) (f Finding) {
 	defer func() {
 		if recover() != nil {
-			f = unknown(c.id, keyStuck)
+			f = unknownFinding(c.id, keyStuck)
 		}
 	}()
 	return c.run(ctx)
@@ -123,18 +123,18 @@ func (d *Doctor) RunChecks(ctx context.Context) (Result, error) {
 	return d.last, nil
 }
 
-func (d *Doctor) run(ctx context.Context, ended chan struct{}) {
+func (d *Doctor) run(ctx context.Context, done chan struct{}) {
 	ctx, cancel := context.WithTimeout(ctx, runTimeout)
 	defer cancel()
 	all := d.checks()
 	found := make(chan Finding, len(all))
-	results, under := map[string]Finding{}, 0
+	results, pending := map[string]Finding{}, 0
 	for _, c := range all {
 		results[c.id] = Finding{ID: c.id, State: c.timeoutState, key: keyStuck}
 		if !d.begin(c.id) {
 			continue
 		}
-		under++
+		pending++
 		go func() {
 			f := c.runSafely(ctx)
 			f.ID = c.id // also if there is nothing to report
@@ -142,7 +142,7 @@ func (d *Doctor) run(ctx context.Context, ended chan struct{}) {
 			found <- f
 		}()
 	}
-	for ; under > 0 && ctx.Err() == nil; under-- {
+	for ; pending > 0 && ctx.Err() == nil; pending-- {
 		select {
 		case f := <-found:
 			results[f.ID] = f
@@ -158,7 +158,7 @@ func (d *Doctor) run(ctx context.Context, ended chan struct{}) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.last, d.running = out, nil
-	close(ended)
+	close(done)
 }
 
 // begin marks a check as running. It returns false if an earlier run of it is still hanging.
@@ -183,18 +183,18 @@ func HasFailures(r protocol.HealthReport) bool {
 	return slices.ContainsFunc(r.Checks, func(c protocol.HealthCheck) bool { return c.State == protocol.CheckBad })
 }
 
-func good(id, key string, args ...any) Finding {
+func okFinding(id, key string, args ...any) Finding {
 	return Finding{ID: id, State: protocol.CheckGood, key: key, args: args}
 }
 
-func warning(id, key string, args ...any) Finding {
+func warningFinding(id, key string, args ...any) Finding {
 	return Finding{ID: id, State: protocol.CheckWarning, key: key, args: args}
 }
 
-func bad(id, key string, args ...any) Finding {
+func failedFinding(id, key string, args ...any) Finding {
 	return Finding{ID: id, State: protocol.CheckBad, key: key, args: args}
 }
 
-func unknown(id, key string, args ...any) Finding {
+func unknownFinding(id, key string, args ...any) Finding {
 	return Finding{ID: id, State: protocol.CheckUnknown, key: key, args: args}
 }

@@ -21,11 +21,11 @@ import (
 )
 
 // newTestDoctor returns a Doctor whose disk check blocks on the disk channel.
-func newTestDoctor(looks *int, disk chan struct{}) *Doctor {
+func newTestDoctor(runs *int, disk chan struct{}) *Doctor {
 	return &Doctor{now: time.Now, inFlight: map[string]bool{}, checks: func() []check {
 		return []check{
-			{"version", func(context.Context) Finding { *looks++; return good("version", "same", "1") }, protocol.CheckUnknown},
-			{"writing", func(context.Context) Finding { <-disk; return good("writing", "fast", 1) }, protocol.CheckBad},
+			{"version", func(context.Context) Finding { *runs++; return okFinding("version", "same", "1") }, protocol.CheckUnknown},
+			{"writing", func(context.Context) Finding { <-disk; return okFinding("writing", "fast", 1) }, protocol.CheckBad},
 		}
 	}}
 }
@@ -33,23 +33,23 @@ func newTestDoctor(looks *int, disk chan struct{}) *Doctor {
 // A hung check does not block callers, is reported as stuck, and is not restarted until it returns.
 func TestHungCheckTimesOut(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		looks, disk := 0, make(chan struct{})
-		d := newTestDoctor(&looks, disk)
+		runs, disk := 0, make(chan struct{})
+		d := newTestDoctor(&runs, disk)
 		for i, wait := range []time.Duration{runTimeout, 0} {
 			began := time.Now()
 			found, err := d.RunChecks(t.Context())
-			if err != nil || time.Since(began) != wait || looks != i+1 {
-				t.Errorf("look %d took %s, %v", looks, time.Since(began), err)
+			if err != nil || time.Since(began) != wait || runs != i+1 {
+				t.Errorf("run %d took %s (error %v)", runs, time.Since(began), err)
 			}
-			if f := found.Findings; len(f) != 2 || f[0].State != isGood || f[1].State != isBad || f[1].ID != "writing" {
-				t.Errorf("%+v", f)
+			if f := found.Findings; len(f) != 2 || f[0].State != stateGood || f[1].State != stateBad || f[1].ID != "writing" {
+				t.Errorf("f = %+v", f)
 			}
 			time.Sleep(cacheTTL)
 		}
 		close(disk)
 		synctest.Wait()
-		if found, err := d.RunChecks(t.Context()); err != nil || found.Findings[1].State != isGood {
-			t.Errorf("when it answers again: %+v, %v", found, err)
+		if found, err := d.RunChecks(t.Context()); err != nil || found.Findings[1].State != stateGood {
+			t.Errorf("RunChecks after the disk recovered = %+v, %v", found, err)
 		}
 	})
 }
@@ -57,25 +57,25 @@ func TestHungCheckTimesOut(t *testing.T) {
 // Callers share one cached run, and a cancelled caller returns at once.
 func TestConcurrentCallersShareOneRun(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		looks, disk := 0, make(chan struct{})
-		d := newTestDoctor(&looks, disk)
-		hasty, cancel := context.WithCancel(t.Context())
+		runs, disk := 0, make(chan struct{})
+		d := newTestDoctor(&runs, disk)
+		cancelledCtx, cancel := context.WithCancel(t.Context())
 		cancel()
-		if _, err := d.RunChecks(hasty); err == nil {
-			t.Error("who had gone got an answer")
+		if _, err := d.RunChecks(cancelledCtx); err == nil {
+			t.Error("RunChecks with a cancelled context succeeded")
 		}
 		for range 5 {
 			go func() {
-				if found, err := d.RunChecks(t.Context()); err != nil || found.Findings[1].State != isGood {
-					t.Errorf("%+v, %v", found, err)
+				if found, err := d.RunChecks(t.Context()); err != nil || found.Findings[1].State != stateGood {
+					t.Errorf("RunChecks() = %+v, %v", found, err)
 				}
 			}()
 		}
 		synctest.Wait()
 		close(disk)
 		synctest.Wait()
-		if _, err := d.RunChecks(t.Context()); err != nil || looks != 1 {
-			t.Errorf("%d looks, %v", looks, err)
+		if _, err := d.RunChecks(t.Context()); err != nil || runs != 1 {
+			t.Errorf("checks ran %d times (error %v), want 1", runs, err)
 		}
 	})
 }
@@ -97,10 +97,10 @@ func TestProbePort(t *testing.T) {
 	first := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
 	defer first.Close()
 	if a := probePort(t.Context(), first.Listener.Addr().String()); !a.awaitingSetup {
-		t.Errorf("one that waits for its room's name: %+v", a)
+		t.Errorf("probe of a server awaiting setup = %+v", a)
 	}
 	if at, err := localAddr("[::]:8443"); err != nil || at != "127.0.0.1:8443" {
-		t.Errorf("a server on all addresses is at %s, %v", at, err)
+		t.Errorf("localAddr([::]:8443) = %s, %v", at, err)
 	}
 }
 
@@ -112,7 +112,7 @@ func TestDiagnosePrefersServerResults(t *testing.T) {
 			return
 		}
 		_ = json.NewEncoder(w).Encode(protocol.HealthReport{Checks: []protocol.HealthCheck{
-			{ID: "port", State: isBad, Summary: r.URL.RawQuery}, {ID: "backup", State: isBad, Summary: r.URL.RawQuery}, {ID: "database", State: isUnknown, Summary: "?"},
+			{ID: "port", State: stateBad, Summary: r.URL.RawQuery}, {ID: "backup", State: stateBad, Summary: r.URL.RawQuery}, {ID: "database", State: stateUnknown, Summary: "?"},
 		}})
 	}))
 	defer room.Close()
@@ -125,19 +125,19 @@ func TestDiagnosePrefersServerResults(t *testing.T) {
 	for _, c := range got.Checks {
 		all[c.ID] = c
 	}
-	const silent = 2 // recovery_sheet and plain_backups have nothing to report
-	if len(all) != len(got.Checks) || len(all) != len(Config{}.checks())-silent {
+	const omitted = 2 // recovery_sheet and plain_backups have nothing to report
+	if len(all) != len(got.Checks) || len(all) != len(Config{}.checks())-omitted {
 		t.Errorf("%d checks, %d different ones", len(got.Checks), len(all))
 	}
-	if all["port"].State != isGood || all["backup"].Summary != "lang=en" || all["database"].Summary == "?" || !HasFailures(got) {
+	if all["port"].State != stateGood || all["backup"].Summary != "lang=en" || all["database"].Summary == "?" || !HasFailures(got) {
 		t.Errorf("%+v", got)
 	}
 	if left, err := os.ReadDir(dir); err != nil || len(left) > 0 {
-		t.Errorf("it left %v, %v", left, err)
+		t.Errorf("files left behind = %v, %v", left, err)
 	}
 }
 
-func TestDataFolder(t *testing.T) {
+func TestReadDBState(t *testing.T) {
 	dir := t.TempDir()
 	if f := inspectSQLite(dir); f != (dbState{}) {
 		t.Errorf("an empty folder: %+v", f)
@@ -170,10 +170,10 @@ func TestDataFolder(t *testing.T) {
 	}
 	c.Live = &LiveState{PingDB: func(context.Context) error { return postgres.ErrUnavailable }}
 	if f := c.readDBState(t.Context()); !f.pinged || !errors.Is(f.err, postgres.ErrUnavailable) {
-		t.Errorf("one that is away: %+v", f)
+		t.Errorf("state of an unreachable PostgreSQL = %+v", f)
 	}
 	if k := c.readBackupState(t.Context()); !k.postgres {
-		t.Errorf("its backups: %+v", k)
+		t.Errorf("backup state with PostgreSQL = %+v", k)
 	}
 }
 
@@ -181,11 +181,11 @@ func TestDataFolder(t *testing.T) {
 func TestBackupCheckCreatesNoFolder(t *testing.T) {
 	dir := t.TempDir()
 	c := Config{Data: dir, Backups: filepath.Join(dir, "backups"), Now: func() time.Time { return today }}
-	if k := c.readBackupState(t.Context()); !k.last.IsZero() || k.problem != backup.OK || k.denied {
-		t.Errorf("%+v", k)
+	if k := c.readBackupState(t.Context()); !k.lastBackup.IsZero() || k.problem != backup.OK || k.denied {
+		t.Errorf("readBackupState() = %+v", k)
 	}
 	if left, _ := os.ReadDir(dir); len(left) > 0 {
-		t.Error("there is a folder now")
+		t.Error("the check created a folder")
 	}
 	if err := os.Mkdir(c.Backups, 0o700); err != nil {
 		t.Fatal(err)
@@ -195,18 +195,18 @@ func TestBackupCheckCreatesNoFolder(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if k := c.readBackupState(t.Context()); !k.last.IsZero() || k.separateDisk {
+	if k := c.readBackupState(t.Context()); !k.lastBackup.IsZero() || k.separateDisk {
 		t.Errorf("a file name counts as a backup: %+v", k)
 	}
 }
 
-func TestTable(t *testing.T) {
+func TestFormatTable(t *testing.T) {
 	r := protocol.HealthReport{Checked: today, Version: "phonghop-server 1.0", Checks: []protocol.HealthCheck{
-		{ID: "version", State: isGood, Summary: "Version 1.0."},
-		{ID: "disk", State: isWarning, Summary: "The data disk has only 812 MB free.", Advice: "Free up space, or move the backups to another disk (--backups)."},
-		{ID: "database", State: isUnknown, Summary: "The database is hidden.", Advice: "Use sudo."},
-		{ID: "backup", State: isUnknown, Summary: "The backups are hidden.", Advice: "Use sudo."},
-		{ID: "port", State: isBad, Summary: "Port 8443 is in use."},
+		{ID: "version", State: stateGood, Summary: "Version 1.0."},
+		{ID: "disk", State: stateWarning, Summary: "The data disk has only 812 MB free.", Advice: "Free up space, or move the backups to another disk (--backups)."},
+		{ID: "database", State: stateUnknown, Summary: "The database is hidden.", Advice: "Use sudo."},
+		{ID: "backup", State: stateUnknown, Summary: "The backups are hidden.", Advice: "Use sudo."},
+		{ID: "port", State: stateBad, Summary: "Port 8443 is in use."},
 	}}
 	want := `phonghop-server 1.0, 08:30 24 November 2026
 
@@ -231,7 +231,7 @@ func TestTable(t *testing.T) {
 	}
 }
 
-func TestLanguages(t *testing.T) {
+func TestLanguageFor(t *testing.T) {
 	for system, want := range map[string]string{"en_US.UTF-8": "en", "en-GB": "en", "vi_VN.UTF-8": "vi", "C.UTF-8": "vi", "": "vi"} {
 		if got := LanguageFor(system).name; got != want {
 			t.Errorf("%q: %s", system, got)

@@ -28,18 +28,18 @@ import (
 )
 
 const (
-	isGood    = protocol.CheckGood
-	isWarning = protocol.CheckWarning
-	isBad     = protocol.CheckBad
-	isUnknown = protocol.CheckUnknown
+	stateGood    = protocol.CheckGood
+	stateWarning = protocol.CheckWarning
+	stateBad     = protocol.CheckBad
+	stateUnknown = protocol.CheckUnknown
 )
 
 var (
 	today         = time.Date(2026, 11, 24, 1, 30, 0, 0, time.UTC)
-	lan           = pki.LocalAddr{Addr: netip.MustParseAddr("192.168.1.10")}
-	aside         = pki.LocalAddr{Addr: netip.MustParseAddr("172.17.0.1"), Virtual: true}
-	own           = pki.LocalAddr{Addr: netip.MustParseAddr("169.254.7.9")}
-	ours          = portProbe{addr: "127.0.0.1:8443", server: protocol.Health{Room: "room-4tq", Name: "Phòng họp số 1", Program: "phonghop-server 1.0"}}
+	lanAddr       = pki.LocalAddr{Addr: netip.MustParseAddr("192.168.1.10")}
+	virtualAddr   = pki.LocalAddr{Addr: netip.MustParseAddr("172.17.0.1"), Virtual: true}
+	linkLocalAddr = pki.LocalAddr{Addr: netip.MustParseAddr("169.254.7.9")}
+	roomProbe     = portProbe{addr: "127.0.0.1:8443", server: protocol.Health{Room: "room-4tq", Name: "Phòng họp số 1", Program: "phonghop-server 1.0"}}
 	allConverters = office.Capabilities{LibreOffice: true, HEIC: true, Sandbox: true, Faketime: true, Fonts: true}
 )
 
@@ -52,158 +52,158 @@ func institutionCert(from, until time.Time) []*x509.Certificate {
 func findingCases() []struct {
 	got   Finding
 	state string
-	words string
+	key   string
 } {
 	yesterday, old := today.Add(-20*time.Hour), today.Add(-50*time.Hour)
-	lent := func(netip.Addr) bool { return true }
-	hears := func(heard bool) func(string) bool {
-		return func(room string) bool { return heard && room == ours.server.Room }
+	isDHCP := func(netip.Addr) bool { return true }
+	discovers := func(heard bool) func(string) bool {
+		return func(room string) bool { return heard && room == roomProbe.server.Room }
 	}
 	const day = 24 * time.Hour
 	return []struct {
 		got   Finding
 		state string
-		words string
+		key   string
 	}{
-		{checkPort(ours), isGood, "answers"},
-		{checkPort(portProbe{addr: "127.0.0.1:8443", awaitingSetup: true}), isWarning, "waits"},
-		{checkPort(portProbe{addr: "127.0.0.1:8443", free: true}), isWarning, "free"},
-		{checkPort(portProbe{addr: "127.0.0.1:443", denied: true}), isBad, "denied"},
-		{checkPort(portProbe{addr: "127.0.0.1:8443"}), isBad, "taken"},
-		{checkPort(portProbe{addr: "8443"}), isBad, "invalid"},
-		{checkVersion("phonghop-server 1.0", ours), isGood, "same"},
-		{checkVersion("phonghop-server 1.1", ours), isWarning, "other"},
-		{checkVersion("phonghop-server 1.1", portProbe{}), isGood, "same"},
+		{checkPort(roomProbe), stateGood, "answers"},
+		{checkPort(portProbe{addr: "127.0.0.1:8443", awaitingSetup: true}), stateWarning, "waits"},
+		{checkPort(portProbe{addr: "127.0.0.1:8443", free: true}), stateWarning, "free"},
+		{checkPort(portProbe{addr: "127.0.0.1:443", denied: true}), stateBad, "denied"},
+		{checkPort(portProbe{addr: "127.0.0.1:8443"}), stateBad, "taken"},
+		{checkPort(portProbe{addr: "8443"}), stateBad, "invalid"},
+		{checkVersion("phonghop-server 1.0", roomProbe), stateGood, "same"},
+		{checkVersion("phonghop-server 1.1", roomProbe), stateWarning, "other"},
+		{checkVersion("phonghop-server 1.1", portProbe{}), stateGood, "same"},
 
-		{checkNetwork([]pki.LocalAddr{lan, aside}, nil), isGood, "fixed"},
-		{checkNetwork([]pki.LocalAddr{lan}, lent), isGood, "lent"},
-		{checkNetwork([]pki.LocalAddr{own}, lent), isBad, "own"},
-		{checkNetwork([]pki.LocalAddr{aside}, nil), isBad, "none"},
-		{checkNetwork(nil, nil), isBad, "none"},
+		{checkNetwork([]pki.LocalAddr{lanAddr, virtualAddr}, nil), stateGood, "fixed"},
+		{checkNetwork([]pki.LocalAddr{lanAddr}, isDHCP), stateGood, "lent"},
+		{checkNetwork([]pki.LocalAddr{linkLocalAddr}, isDHCP), stateBad, "own"},
+		{checkNetwork([]pki.LocalAddr{virtualAddr}, nil), stateBad, "none"},
+		{checkNetwork(nil, nil), stateBad, "none"},
 
-		{checkFirewall(true, "ufw", "8443"), isGood, "reached"},
-		{checkFirewall(false, "", "8443"), isUnknown, "untested"},
+		{checkFirewall(true, "ufw", "8443"), stateGood, "reached"},
+		{checkFirewall(false, "", "8443"), stateUnknown, "untested"},
 
-		{checkMulticast(true, ours, hears(true)), isGood, "heard"},
-		{checkMulticast(true, ours, hears(false)), isWarning, "silent"},
-		{checkMulticast(false, ours, hears(false)), isGood, "off"},
-		{checkMulticast(true, portProbe{}, hears(true)), isUnknown, "stopped"},
-		{checkWiFi(), isUnknown, "unknown"},
+		{checkMulticast(true, roomProbe, discovers(true)), stateGood, "heard"},
+		{checkMulticast(true, roomProbe, discovers(false)), stateWarning, "silent"},
+		{checkMulticast(false, roomProbe, discovers(false)), stateGood, "off"},
+		{checkMulticast(true, portProbe{}, discovers(true)), stateUnknown, "stopped"},
+		{checkWiFi(), stateUnknown, "unknown"},
 
-		{checkDiskSpace(100<<30, 500<<30, true, true), isGood, "roomy"},
-		{checkDiskSpace(3<<30, 500<<30, true, true), isWarning, "low"},
-		{checkDiskSpace(3<<30, 16<<30, true, true), isGood, "roomy"}, // a small disk
-		{checkDiskSpace(100<<20, 500<<30, true, false), isBad, "full"},
-		{checkDiskSpace(0, 0, false, true), isUnknown, "unknown"},
-		{checkWriteLatency(3*time.Millisecond, nil, true), isGood, "fast"},
-		{checkWriteLatency(300*time.Millisecond, nil, true), isWarning, "slow"},
-		{checkWriteLatency(0, fs.ErrNotExist, false), isUnknown, "missing"},
-		{checkWriteLatency(0, fs.ErrNotExist, true), isBad, "fails"},
-		{checkWriteLatency(0, fs.ErrPermission, false), isUnknown, "denied"},
-		{checkWriteLatency(0, fs.ErrPermission, true), isBad, "fails"},
-		{checkWriteLatency(0, errors.New("input/output error"), true), isBad, "fails"},
-		{checkWriteLatency(0, fmt.Errorf("write: %w", fullDisk), true), isBad, "full"},
+		{checkDiskSpace(100<<30, 500<<30, true, true), stateGood, "roomy"},
+		{checkDiskSpace(3<<30, 500<<30, true, true), stateWarning, "low"},
+		{checkDiskSpace(3<<30, 16<<30, true, true), stateGood, "roomy"}, // a small disk
+		{checkDiskSpace(100<<20, 500<<30, true, false), stateBad, "full"},
+		{checkDiskSpace(0, 0, false, true), stateUnknown, "unknown"},
+		{checkWriteLatency(3*time.Millisecond, nil, true), stateGood, "fast"},
+		{checkWriteLatency(300*time.Millisecond, nil, true), stateWarning, "slow"},
+		{checkWriteLatency(0, fs.ErrNotExist, false), stateUnknown, "missing"},
+		{checkWriteLatency(0, fs.ErrNotExist, true), stateBad, "fails"},
+		{checkWriteLatency(0, fs.ErrPermission, false), stateUnknown, "denied"},
+		{checkWriteLatency(0, fs.ErrPermission, true), stateBad, "fails"},
+		{checkWriteLatency(0, errors.New("input/output error"), true), stateBad, "fails"},
+		{checkWriteLatency(0, fmt.Errorf("write: %w", errDiskFull), true), stateBad, "full"},
 
-		{checkDatabase(dbState{size: 5 << 20}, 0), isGood, "sound"},
-		{checkDatabase(dbState{size: 5 << 20}, 2), isBad, "documents"},
-		{checkDatabase(dbState{size: 5 << 20, corrupt: true}, 0), isBad, "damaged"},
-		{checkDatabase(dbState{missing: true}, 0), isBad, "lost"},
-		{checkDatabase(dbState{}, 0), isUnknown, "none"},
-		{checkDatabase(dbState{postgres: true}, 0), isUnknown, "apart"},
-		{checkDatabase(dbState{postgres: true, pinged: true}, 0), isGood, "served"},
-		{checkDatabase(dbState{postgres: true, pinged: true}, 1), isBad, "documents"},
-		{checkDatabase(dbState{postgres: true, pinged: true, err: errors.New("refused")}, 0), isBad, "away"},
-		{checkDatabase(dbState{err: fs.ErrPermission}, 0), isUnknown, "denied"},
-		{checkDatabase(dbState{err: errors.New("input/output error")}, 0), isBad, "fails"},
+		{checkDatabase(dbState{size: 5 << 20}, 0), stateGood, "sound"},
+		{checkDatabase(dbState{size: 5 << 20}, 2), stateBad, "documents"},
+		{checkDatabase(dbState{size: 5 << 20, corrupt: true}, 0), stateBad, "damaged"},
+		{checkDatabase(dbState{missing: true}, 0), stateBad, "lost"},
+		{checkDatabase(dbState{}, 0), stateUnknown, "none"},
+		{checkDatabase(dbState{postgres: true}, 0), stateUnknown, "apart"},
+		{checkDatabase(dbState{postgres: true, pinged: true}, 0), stateGood, "served"},
+		{checkDatabase(dbState{postgres: true, pinged: true}, 1), stateBad, "documents"},
+		{checkDatabase(dbState{postgres: true, pinged: true, err: errors.New("refused")}, 0), stateBad, "away"},
+		{checkDatabase(dbState{err: fs.ErrPermission}, 0), stateUnknown, "denied"},
+		{checkDatabase(dbState{err: errors.New("input/output error")}, 0), stateBad, "fails"},
 
-		{checkBackups(backupState{folder: "/mnt", last: yesterday, separateDisk: true}), isGood, "apart"},
-		{checkBackups(backupState{folder: "/mnt", last: yesterday}), isWarning, "same_disk"},
-		{checkBackups(backupState{folder: "/mnt", running: true}), isGood, "soon"},
-		{checkBackups(backupState{folder: "/mnt"}), isWarning, "none"},
-		{checkBackups(backupState{}), isWarning, "off"},
-		{checkBackups(backupState{postgres: true}), isUnknown, "others"},
-		{checkBackups(backupState{folder: "/mnt", denied: true}), isUnknown, "hidden"},
-		{checkBackups(backupState{folder: "/mnt", last: old, problem: backup.Late, separateDisk: true}), isBad, "late"},
-		{checkBackups(backupState{folder: "/mnt", last: old, problem: backup.Missing}), isBad, "missing"},
-		{checkBackups(backupState{folder: "/mnt", last: old, problem: backup.Full}), isBad, "full"},
-		{checkBackups(backupState{folder: "/mnt", problem: backup.Denied}), isBad, "denied"},
-		{checkBackups(backupState{folder: "/mnt", problem: backup.Failed}), isBad, "failed"},
-		{checkBackups(backupState{folder: "/mnt", problem: backup.Stalled}), isBad, keyStuck},
-		{checkRecoverySheet(true), isWarning, "unconfirmed"},
-		{checkUnencryptedBackups([]string{"/mnt/phonghop-2026-11-20-0100.backup"}), isWarning, "found"},
+		{checkBackups(backupState{folder: "/mnt", lastBackup: yesterday, separateDisk: true}), stateGood, "apart"},
+		{checkBackups(backupState{folder: "/mnt", lastBackup: yesterday}), stateWarning, "same_disk"},
+		{checkBackups(backupState{folder: "/mnt", running: true}), stateGood, "soon"},
+		{checkBackups(backupState{folder: "/mnt"}), stateWarning, "none"},
+		{checkBackups(backupState{}), stateWarning, "off"},
+		{checkBackups(backupState{postgres: true}), stateUnknown, "others"},
+		{checkBackups(backupState{folder: "/mnt", denied: true}), stateUnknown, "hidden"},
+		{checkBackups(backupState{folder: "/mnt", lastBackup: old, problem: backup.Late, separateDisk: true}), stateBad, "late"},
+		{checkBackups(backupState{folder: "/mnt", lastBackup: old, problem: backup.Missing}), stateBad, "missing"},
+		{checkBackups(backupState{folder: "/mnt", lastBackup: old, problem: backup.Full}), stateBad, "full"},
+		{checkBackups(backupState{folder: "/mnt", problem: backup.Denied}), stateBad, "denied"},
+		{checkBackups(backupState{folder: "/mnt", problem: backup.Failed}), stateBad, "failed"},
+		{checkBackups(backupState{folder: "/mnt", problem: backup.Stalled}), stateBad, keyStuck},
+		{checkRecoverySheet(true), stateWarning, "unconfirmed"},
+		{checkUnencryptedBackups([]string{"/mnt/phonghop-2026-11-20-0100.backup"}), stateWarning, "found"},
 
-		{checkCertificate(institutionCert(today.Add(-day), today.Add(30*day)), true, nil, nil, today), isGood, "own"},
-		{checkCertificate(institutionCert(today.Add(-300*day), today.Add(61*day)), false, nil, []string{"hop.example.vn"}, today), isGood, "institution"},
-		{checkCertificate(institutionCert(today.Add(-300*day), today.Add(30*day)), false, nil, nil, today), isWarning, "ends"},
-		{checkCertificate(institutionCert(today.Add(-9*day), today.Add(-day)), false, nil, nil, today), isBad, "ended"},
-		{checkCertificate(institutionCert(today.Add(day), today.Add(90*day)), false, nil, nil, today), isBad, "early"},
-		{checkCertificate(institutionCert(today.Add(-day), today.Add(90*day)), false, nil, []string{"192.168.1.10"}, today), isWarning, "other_name"},
-		{checkCertificate(nil, false, fs.ErrNotExist, nil, today), isUnknown, "none"},
-		{checkCertificate(nil, false, fs.ErrPermission, nil, today), isUnknown, "denied"},
-		{checkCertificate(nil, false, errors.New("x509: malformed certificate"), nil, today), isBad, "fails"},
+		{checkCertificate(institutionCert(today.Add(-day), today.Add(30*day)), true, nil, nil, today), stateGood, "own"},
+		{checkCertificate(institutionCert(today.Add(-300*day), today.Add(61*day)), false, nil, []string{"hop.example.vn"}, today), stateGood, "institution"},
+		{checkCertificate(institutionCert(today.Add(-300*day), today.Add(30*day)), false, nil, nil, today), stateWarning, "ends"},
+		{checkCertificate(institutionCert(today.Add(-9*day), today.Add(-day)), false, nil, nil, today), stateBad, "ended"},
+		{checkCertificate(institutionCert(today.Add(day), today.Add(90*day)), false, nil, nil, today), stateBad, "early"},
+		{checkCertificate(institutionCert(today.Add(-day), today.Add(90*day)), false, nil, []string{"192.168.1.10"}, today), stateWarning, "other_name"},
+		{checkCertificate(nil, false, fs.ErrNotExist, nil, today), stateUnknown, "none"},
+		{checkCertificate(nil, false, fs.ErrPermission, nil, today), stateUnknown, "denied"},
+		{checkCertificate(nil, false, errors.New("x509: malformed certificate"), nil, today), stateBad, "fails"},
 
-		{checkClock(today, yesterday, true, true), isGood, "set"},
-		{checkClock(today, yesterday, false, true), isWarning, "alone"},
-		{checkClock(today, yesterday, false, false), isUnknown, "unknown"},
-		{checkClock(today, today.Add(time.Hour), true, true), isBad, "back"},
-		{checkClock(time.Unix(0, 0), yesterday, true, true), isBad, "wrong"},
+		{checkClock(today, yesterday, true, true), stateGood, "set"},
+		{checkClock(today, yesterday, false, true), stateWarning, "alone"},
+		{checkClock(today, yesterday, false, false), stateUnknown, "unknown"},
+		{checkClock(today, today.Add(time.Hour), true, true), stateBad, "back"},
+		{checkClock(time.Unix(0, 0), yesterday, true, true), stateBad, "wrong"},
 
-		{checkConverters(allConverters), isGood, "whole"},
-		{checkConverters(office.Capabilities{Sandbox: true}), isWarning, "none"},
-		{checkConverters(office.Capabilities{LibreOffice: true}), isWarning, "open"},
-		{checkConverters(office.Capabilities{LibreOffice: true, Sandbox: true, Faketime: true, Fonts: true}), isWarning, "lacks"},
+		{checkConverters(allConverters), stateGood, "whole"},
+		{checkConverters(office.Capabilities{Sandbox: true}), stateWarning, "none"},
+		{checkConverters(office.Capabilities{LibreOffice: true}), stateWarning, "open"},
+		{checkConverters(office.Capabilities{LibreOffice: true, Sandbox: true, Faketime: true, Fonts: true}), stateWarning, "lacks"},
 	}
 }
 
-// fullDisk is the OS error for a full disk.
-var fullDisk = map[bool]error{true: syscall.Errno(112), false: syscall.ENOSPC}[runtime.GOOS == "windows"]
+// errDiskFull is the OS error for a full disk.
+var errDiskFull = map[bool]error{true: syscall.Errno(112), false: syscall.ENOSPC}[runtime.GOOS == "windows"]
 
 func TestFindings(t *testing.T) {
 	for _, v := range findingCases() {
-		if v.got.State != v.state || v.got.key != v.words {
-			t.Errorf("%s: %s, %s; want %s, %s", v.got.ID, v.got.State, v.got.key, v.state, v.words)
+		if v.got.State != v.state || v.got.key != v.key {
+			t.Errorf("%s: %s, %s; want %s, %s", v.got.ID, v.got.State, v.got.key, v.state, v.key)
 		}
 	}
 }
 
 // Every finding has text in both languages, every problem has a fix, and no message is unused.
 func TestEveryFindingIsTranslated(t *testing.T) {
-	said := map[string]bool{}
-	all := []Finding{{ID: "office", State: isUnknown, key: keyStuck}}
+	usedKeys := map[string]bool{}
+	all := []Finding{{ID: "office", State: stateUnknown, key: keyStuck}}
 	for _, v := range findingCases() {
 		all = append(all, v.got)
 	}
 	for _, id := range []string{"disk", "writing", "database", "backup"} {
-		all = append(all, Finding{ID: id, State: isBad, key: keyStuck})
+		all = append(all, Finding{ID: id, State: stateBad, key: keyStuck})
 	}
 	for _, f := range all {
 		if f.ID == "" {
 			continue
 		}
-		said[f.ID+"."+f.key] = true
-		for _, in := range []Language{Vietnamese, English} {
-			says, do := in.translate(f, ""), in.translate(f, ".do")
-			if says == "" || do == "" && f.State != isGood && f.key != "none" || strings.Contains(says+do, "{") {
-				t.Errorf("%s, %s in %s: %q, %q", f.ID, f.key, in.name, says, do)
+		usedKeys[f.ID+"."+f.key] = true
+		for _, lang := range []Language{Vietnamese, English} {
+			summary, advice := lang.translate(f, ""), lang.translate(f, ".do")
+			if summary == "" || advice == "" && f.State != stateGood && f.key != "none" || strings.Contains(summary+advice, "{") {
+				t.Errorf("%s, %s in %s: %q, %q", f.ID, f.key, lang.name, summary, advice)
 			}
 		}
 	}
-	for key := range Vietnamese.table {
-		if English.table[key] == "" {
-			t.Errorf("no English words for %s", key)
+	for key := range Vietnamese.messages {
+		if English.messages[key] == "" {
+			t.Errorf("no English message for %s", key)
 		}
 		parts := strings.SplitN(key, ".", 3)
-		if of := strings.Join(parts[:min(2, len(parts))], "."); !said[of] && parts[0] != "state" && parts[0] != keyStuck && parts[0] != "check" && parts[0] != "never" {
-			t.Errorf("nothing says %s", key)
+		if findingKey := strings.Join(parts[:min(2, len(parts))], "."); !usedKeys[findingKey] && parts[0] != "state" && parts[0] != keyStuck && parts[0] != "check" && parts[0] != "never" {
+			t.Errorf("no finding uses the message %s", key)
 		}
 	}
-	if len(English.table) != len(Vietnamese.table) {
-		t.Error("there are English words without Vietnamese ones")
+	if len(English.messages) != len(Vietnamese.messages) {
+		t.Error("some English messages have no Vietnamese version")
 	}
 }
 
 // The advice for an uploaded certificate is to upload a new one. A corrupt file is ignored.
-func TestAnUploadedCertificateIsUploadedAgain(t *testing.T) {
+func TestCertificateAdviceDependsOnSource(t *testing.T) {
 	c := Config{Data: t.TempDir(), Now: func() time.Time { return today }}
 	file := filepath.Join(c.Data, "tls", pki.InstitutionFile)
 	write := func(text []byte) {
@@ -216,33 +216,33 @@ func TestAnUploadedCertificateIsUploadedAgain(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		one := &x509.Certificate{SerialNumber: big.NewInt(1), NotBefore: today.AddDate(-1, 0, 0), NotAfter: ends, DNSNames: []string{"hop.example.vn"}}
-		der, err := x509.CreateCertificate(rand.Reader, one, one, key.Public(), key)
+		cert := &x509.Certificate{SerialNumber: big.NewInt(1), NotBefore: today.AddDate(-1, 0, 0), NotAfter: ends, DNSNames: []string{"hop.example.vn"}}
+		der, err := x509.CreateCertificate(rand.Reader, cert, cert, key.Public(), key)
 		if err != nil {
 			t.Fatal(err)
 		}
 		write(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der}))
-		for _, in := range []Language{Vietnamese, English} {
-			if do := in.translate(c.checkCertificate(portProbe{}), ".do"); !strings.Contains(do, "/certificate") {
-				t.Errorf("ends %s: %s", ends, do)
+		for _, lang := range []Language{Vietnamese, English} {
+			if advice := lang.translate(c.checkCertificate(portProbe{}), ".do"); !strings.Contains(advice, "/certificate") {
+				t.Errorf("ends %s: %s", ends, advice)
 			}
 		}
 	}
 	// The running server's certificate takes precedence over the uploaded file.
-	ended := institutionCert(today.AddDate(-1, 0, 0), today.AddDate(0, 0, -1))[0]
-	c.Live = &LiveState{Institution: func() (*x509.Certificate, bool) { return ended, true }}
-	for _, in := range []Language{Vietnamese, English} {
-		if do := in.translate(c.checkCertificate(portProbe{}), ".do"); !strings.Contains(do, "443") {
-			t.Errorf("one that is renewed by itself: %s", do)
+	expired := institutionCert(today.AddDate(-1, 0, 0), today.AddDate(0, 0, -1))[0]
+	c.Live = &LiveState{Institution: func() (*x509.Certificate, bool) { return expired, true }}
+	for _, lang := range []Language{Vietnamese, English} {
+		if advice := lang.translate(c.checkCertificate(portProbe{}), ".do"); !strings.Contains(advice, "443") {
+			t.Errorf("advice for an automatically renewed certificate = %s", advice)
 		}
 	}
 	c.Live.Institution = func() (*x509.Certificate, bool) { return nil, true }
-	if f := c.checkCertificate(portProbe{server: ours.server, chain: institutionCert(today, today.AddDate(1, 0, 0))}); f.key != "institution" {
-		t.Errorf("one that is not shown: %s", f.key)
+	if f := c.checkCertificate(portProbe{server: roomProbe.server, chain: institutionCert(today, today.AddDate(1, 0, 0))}); f.key != "institution" {
+		t.Errorf("finding when the uploaded certificate is not served = %s", f.key)
 	}
 	c.Live = nil
 	write([]byte("no certificate"))
-	if f := c.checkCertificate(portProbe{server: ours.server, chain: institutionCert(today, today.AddDate(1, 0, 0))}); f.key != "institution" {
+	if f := c.checkCertificate(portProbe{server: roomProbe.server, chain: institutionCert(today, today.AddDate(1, 0, 0))}); f.key != "institution" {
 		t.Errorf("with a damaged file: %s", f.key)
 	}
 }
@@ -250,15 +250,15 @@ func TestAnUploadedCertificateIsUploadedAgain(t *testing.T) {
 // A stuck check is shown with its display name, not its ID.
 func TestStuckChecksHaveNames(t *testing.T) {
 	for _, c := range (Config{Data: t.TempDir()}).checks() {
-		for _, in := range []Language{Vietnamese, English} {
-			if says := in.translate(Finding{ID: c.id, State: c.timeoutState, key: keyStuck}, ""); strings.Contains(says, "{") || strings.Contains(says, "“"+c.id+"”") || strings.Contains(says, "“”") {
-				t.Error(says)
+		for _, lang := range []Language{Vietnamese, English} {
+			if summary := lang.translate(Finding{ID: c.id, State: c.timeoutState, key: keyStuck}, ""); strings.Contains(summary, "{") || strings.Contains(summary, "“"+c.id+"”") || strings.Contains(summary, "“”") {
+				t.Error(summary)
 			}
 		}
 	}
 }
 
-func TestFirewallCommandFitsTheMachine(t *testing.T) {
+func TestFirewallAdviceMatchesTool(t *testing.T) {
 	const ufw, nft = "etc/ufw/ufw.conf", "etc/nftables.conf"
 	for want, root := range map[string]fstest.MapFS{
 		"sudo ufw allow 9443/tcp": {ufw: {Data: []byte("ENABLED=yes\n")}, nft: {}},
@@ -266,9 +266,9 @@ func TestFirewallCommandFitsTheMachine(t *testing.T) {
 		"tcp dport 9443 accept":   {ufw: {Data: []byte("# ENABLED=yes\nENABLED=no\n")}, nft: {}},
 		"9443":                    {},
 	} {
-		for _, in := range []Language{Vietnamese, English} {
-			if do := in.translate(checkFirewall(false, firewallTool(root), "9443"), ".do"); !strings.Contains(do, want) {
-				t.Errorf("%s: got %q, want %q in it", in.name, do, want)
+		for _, lang := range []Language{Vietnamese, English} {
+			if advice := lang.translate(checkFirewall(false, firewallTool(root), "9443"), ".do"); !strings.Contains(advice, want) {
+				t.Errorf("%s: got %q, want %q in it", lang.name, advice, want)
 			}
 		}
 	}

@@ -10,9 +10,9 @@ import (
 // (see firewallTool).
 func checkFirewall(reached bool, tool, port string) Finding {
 	if reached {
-		return good("firewall", "reached", port)
+		return okFinding("firewall", "reached", port)
 	}
-	f := unknown("firewall", "untested", port)
+	f := unknownFinding("firewall", "untested", port)
 	f.variant = tool
 	return f
 }

@@ -25,9 +25,9 @@ var (
 
 // Language formats findings in one language.
 type Language struct {
-	name  string
-	table map[string]string
-	date  string
+	name       string
+	messages   map[string]string
+	dateLayout string
 }
 
 // The supported languages.
@@ -39,14 +39,14 @@ var (
 func mustParseCatalog(file []byte) map[string]string {
 	table := map[string]string{}
 	if err := json.Unmarshal(file, &table); err != nil {
-		panic(fmt.Sprintf("words of the doctor: %v", err)) // the file is embedded, so this is a bug
+		panic(fmt.Sprintf("invalid message catalogue: %v", err)) // the file is embedded, so this is a bug
 	}
 	return table
 }
 
 // LanguageFor returns the language for a locale name such as en_US.UTF-8. The default is Vietnamese.
-func LanguageFor(system string) Language {
-	if name := strings.ToLower(system); strings.HasPrefix(name, "en") {
+func LanguageFor(locale string) Language {
+	if name := strings.ToLower(locale); strings.HasPrefix(name, "en") {
 		return English
 	}
 	return Vietnamese
@@ -56,20 +56,20 @@ func LanguageFor(system string) Language {
 func SystemLanguage() Language { return LanguageFor(systemLocale()) }
 
 // Report converts the result to a report in the given language.
-func (e Result) Report(program string, in Language) protocol.HealthReport {
-	out := protocol.HealthReport{Checked: e.At.UTC().Truncate(time.Second), Version: program}
-	for _, f := range e.Findings {
-		out.Checks = append(out.Checks, protocol.HealthCheck{ID: f.ID, State: f.State, Summary: in.translate(f, ""), Advice: in.translate(f, ".do")})
+func (r Result) Report(program string, lang Language) protocol.HealthReport {
+	out := protocol.HealthReport{Checked: r.At.UTC().Truncate(time.Second), Version: program}
+	for _, f := range r.Findings {
+		out.Checks = append(out.Checks, protocol.HealthCheck{ID: f.ID, State: f.State, Summary: lang.translate(f, ""), Advice: lang.translate(f, ".do")})
 	}
 	return out
 }
 
-// translate returns the message for a finding, or "" if there is none. part is "" or ".do".
-func (l Language) translate(f Finding, part string) string {
-	key := f.ID + "." + f.key + part
-	text := cmp.Or(l.table[key+"."+f.variant], l.table[key+"."+runtime.GOOS], l.table[key])
+// translate returns the message for a finding, or "" if there is none. suffix is "" or ".do".
+func (l Language) translate(f Finding, suffix string) string {
+	key := f.ID + "." + f.key + suffix
+	text := cmp.Or(l.messages[key+"."+f.variant], l.messages[key+"."+runtime.GOOS], l.messages[key])
 	if f.key == keyStuck && text == "" {
-		text = strings.ReplaceAll(l.table[keyStuck+part], "{0}", l.table["check."+f.ID])
+		text = strings.ReplaceAll(l.messages[keyStuck+suffix], "{0}", l.messages["check."+f.ID])
 	}
 	pairs := make([]string, 0, 2*len(f.args))
 	for i, v := range f.args {
@@ -85,11 +85,11 @@ func (l Language) formatValue(v any) string {
 	switch v := v.(type) {
 	case time.Time:
 		if v.IsZero() {
-			return l.table["never"]
+			return l.messages["never"]
 		}
-		return v.In(workday.Zone).Format("15:04 " + l.date)
+		return v.In(workday.Zone).Format("15:04 " + l.dateLayout)
 	case dateOnly:
-		return time.Time(v).In(workday.Zone).Format(l.date)
+		return time.Time(v).In(workday.Zone).Format(l.dateLayout)
 	case byteSize:
 		if v >= 10<<30 {
 			return fmt.Sprintf("%d GB", v>>30)

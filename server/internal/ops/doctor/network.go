@@ -8,32 +8,32 @@ import (
 	"phonghop/shared/discovery"
 )
 
-// checkNetwork checks that the host has an address that devices can reach. lent, which may be nil, reports whether an
+// checkNetwork checks that the host has an address that devices can reach. isDHCP, which may be nil, reports whether an
 // address is a DHCP lease.
-func checkNetwork(addrs []pki.LocalAddr, lent func(netip.Addr) bool) Finding {
+func checkNetwork(addrs []pki.LocalAddr, isDHCP func(netip.Addr) bool) Finding {
 	const id = "network"
 	var out []string
-	given := false
+	routable := false
 	for _, p := range addrs {
 		if p.Virtual {
 			continue
 		}
 		out = append(out, p.String())
-		given = given || !p.IsLinkLocalUnicast()
+		routable = routable || !p.IsLinkLocalUnicast()
 	}
 	switch {
 	case len(out) == 0:
-		return bad(id, "none")
-	case !given:
-		return bad(id, "own", out[0])
-	case lent != nil && lent(addrs[0].Addr):
-		return good(id, "lent", out[0])
+		return failedFinding(id, "none")
+	case !routable:
+		return failedFinding(id, "own", out[0])
+	case isDHCP != nil && isDHCP(addrs[0].Addr):
+		return okFinding(id, "lent", out[0])
 	}
-	return good(id, "fixed", out[0])
+	return okFinding(id, "fixed", out[0])
 }
 
 // checkWiFi always reports "unknown", because Wi-Fi client isolation cannot be detected from a wired host.
-func checkWiFi() Finding { return unknown("wifi", "unknown") }
+func checkWiFi() Finding { return unknownFinding("wifi", "unknown") }
 
 // discoversRoom reports whether this host receives the room's mDNS announcement before ctx is done.
 func discoversRoom(ctx context.Context, room string) bool {
@@ -53,15 +53,15 @@ func discoversRoom(ctx context.Context, room string) bool {
 	}
 }
 
-func checkMulticast(announce bool, a portProbe, hears func(room string) bool) Finding {
+func checkMulticast(announce bool, probe portProbe, isDiscovered func(room string) bool) Finding {
 	const id = "multicast"
 	switch {
 	case !announce:
-		return good(id, "off")
-	case !a.isRoomServer():
-		return unknown(id, "stopped")
-	case hears(a.server.Room):
-		return good(id, "heard")
+		return okFinding(id, "off")
+	case !probe.isRoomServer():
+		return unknownFinding(id, "stopped")
+	case isDiscovered(probe.server.Room):
+		return okFinding(id, "heard")
 	}
-	return warning(id, "silent")
+	return warningFinding(id, "silent")
 }

@@ -3,24 +3,24 @@ package doctor
 import "phonghop/server/internal/document/convert/office"
 
 // checkConverters checks that the converters for non-PDF files are installed and sandboxed.
-func checkConverters(m office.Capabilities) Finding {
+func checkConverters(tools office.Capabilities) Finding {
 	const id = "office"
-	var lacks []string
+	var missing []string
 	for _, part := range []struct {
-		name  string
-		there bool
-	}{{"faketime", m.Faketime}, {"Carlito", m.Fonts}, {"libheif", m.HEIC}} {
-		if !part.there {
-			lacks = append(lacks, part.name)
+		name      string
+		installed bool
+	}{{"faketime", tools.Faketime}, {"Carlito", tools.Fonts}, {"libheif", tools.HEIC}} {
+		if !part.installed {
+			missing = append(missing, part.name)
 		}
 	}
 	switch {
-	case !m.LibreOffice:
-		return warning(id, "none", office.InstallCommand)
-	case !m.Sandbox:
-		return warning(id, "open")
-	case len(lacks) > 0:
-		return warning(id, "lacks", office.InstallCommand, lacks)
+	case !tools.LibreOffice:
+		return warningFinding(id, "none", office.InstallCommand)
+	case !tools.Sandbox:
+		return warningFinding(id, "open")
+	case len(missing) > 0:
+		return warningFinding(id, "lacks", office.InstallCommand, missing)
 	}
-	return good(id, "whole")
+	return okFinding(id, "whole")
 }

@@ -27,7 +27,7 @@ type portProbe struct {
 }
 
 // isRoomServer reports whether a phonghop server answered.
-func (a portProbe) isRoomServer() bool { return a.server.Room != "" }
+func (probe portProbe) isRoomServer() bool { return probe.server.Room != "" }
 
 // probeTimeout is how long a local server may take to respond.
 const probeTimeout = 3 * time.Second
@@ -46,40 +46,40 @@ func localAddr(listen string) (string, error) {
 
 // probePort finds out what listens on the server's port. It accepts any certificate and sends no room data.
 func probePort(ctx context.Context, listen string) portProbe {
-	at, err := localAddr(listen)
-	a := portProbe{addr: at}
+	addr, err := localAddr(listen)
+	probe := portProbe{addr: addr}
 	if err != nil {
-		return a
+		return probe
 	}
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
-	status, body, chain := get(ctx, "https://"+at+"/healthz")
-	if a.chain = chain; status == http.StatusOK && json.Unmarshal(body, &a.server) == nil && a.isRoomServer() {
-		return a
+	status, body, chain := httpGet(ctx, "https://"+addr+"/healthz")
+	if probe.chain = chain; status == http.StatusOK && json.Unmarshal(body, &probe.server) == nil && probe.isRoomServer() {
+		return probe
 	}
-	a.server = protocol.Health{}
+	probe.server = protocol.Health{}
 	if chain == nil { // before setup, the server answers plain HTTP with an empty body
-		status, body, _ = get(ctx, "http://"+at+"/")
-		if a.awaitingSetup = status == http.StatusOK && len(body) == 0; a.awaitingSetup {
-			return a
+		status, body, _ = httpGet(ctx, "http://"+addr+"/")
+		if probe.awaitingSetup = status == http.StatusOK && len(body) == 0; probe.awaitingSetup {
+			return probe
 		}
 	}
-	if c, err := (&net.Dialer{}).DialContext(ctx, "tcp", at); err == nil {
+	if c, err := (&net.Dialer{}).DialContext(ctx, "tcp", addr); err == nil {
 		_ = c.Close()
-		return a
+		return probe
 	}
-	l, err := (&net.ListenConfig{}).Listen(ctx, "tcp", at)
+	l, err := (&net.ListenConfig{}).Listen(ctx, "tcp", addr)
 	if err == nil {
 		_ = l.Close()
 	}
-	a.free, a.denied = err == nil, errors.Is(err, os.ErrPermission)
-	return a
+	probe.free, probe.denied = err == nil, errors.Is(err, os.ErrPermission)
+	return probe
 }
 
 const maxResponseBytes = 64 << 10
 
-// get sends a GET request. The status is 0 if it failed.
-func get(ctx context.Context, url string) (status int, body []byte, chain []*x509.Certificate) {
+// httpGet sends a GET request. The status is 0 if it failed.
+func httpGet(ctx context.Context, url string) (status int, body []byte, chain []*x509.Certificate) {
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
 	if err != nil {
 		return 0, nil, nil
@@ -105,27 +105,27 @@ func get(ctx context.Context, url string) (status int, body []byte, chain []*x50
 	return resp.StatusCode, body, chain
 }
 
-func checkPort(a portProbe) Finding {
+func checkPort(probe portProbe) Finding {
 	const id = "port"
-	_, number, err := net.SplitHostPort(a.addr)
+	_, port, err := net.SplitHostPort(probe.addr)
 	switch {
-	case err != nil || number == "":
-		return bad(id, "invalid", a.addr)
-	case a.isRoomServer():
-		return good(id, "answers", a.server.Name, number)
-	case a.awaitingSetup:
-		return warning(id, "waits", "http://"+a.addr)
-	case a.free:
-		return warning(id, "free", number)
-	case a.denied:
-		return bad(id, "denied", number)
+	case err != nil || port == "":
+		return failedFinding(id, "invalid", probe.addr)
+	case probe.isRoomServer():
+		return okFinding(id, "answers", probe.server.Name, port)
+	case probe.awaitingSetup:
+		return warningFinding(id, "waits", "http://"+probe.addr)
+	case probe.free:
+		return warningFinding(id, "free", port)
+	case probe.denied:
+		return failedFinding(id, "denied", port)
 	}
-	return bad(id, "taken", number)
+	return failedFinding(id, "taken", port)
 }
 
-func checkVersion(program string, a portProbe) Finding {
-	if a.isRoomServer() && a.server.Program != program {
-		return warning("version", "other", a.server.Program, program)
+func checkVersion(program string, probe portProbe) Finding {
+	if probe.isRoomServer() && probe.server.Program != program {
+		return warningFinding("version", "other", probe.server.Program, program)
 	}
-	return good("version", "same", program)
+	return okFinding("version", "same", program)
 }

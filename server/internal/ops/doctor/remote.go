@@ -14,48 +14,48 @@ var alwaysLocalChecks = []string{"port", "version"}
 
 // Diagnose checks a server from a separate process on its host. It uses the running server's own results where they
 // are conclusive, and runs the other checks locally.
-func Diagnose(ctx context.Context, c Config, in Language) (protocol.HealthReport, error) {
-	remote := fetchServerChecks(ctx, c.Listen, in)
+func Diagnose(ctx context.Context, c Config, lang Language) (protocol.HealthReport, error) {
+	remote := fetchServerChecks(ctx, c.Listen, lang)
 	all := c.checks()
 	d := New(c)
 	d.checks = func() []check {
 		return slices.DeleteFunc(slices.Clone(all), func(one check) bool {
-			t, ok := remote[one.id]
-			return ok && t.State != protocol.CheckUnknown && !slices.Contains(alwaysLocalChecks, one.id)
+			reported, ok := remote[one.id]
+			return ok && reported.State != protocol.CheckUnknown && !slices.Contains(alwaysLocalChecks, one.id)
 		})
 	}
 	found, err := d.RunChecks(ctx)
 	if err != nil {
 		return protocol.HealthReport{}, err
 	}
-	out := found.Report(c.Program, in)
-	seen := map[string]protocol.HealthCheck{}
+	out := found.Report(c.Program, lang)
+	local := map[string]protocol.HealthCheck{}
 	for _, one := range out.Checks {
-		seen[one.ID] = one
+		local[one.ID] = one
 	}
 	out.Checks = nil
 	for _, one := range all {
-		mine, looked := seen[one.id]
-		if t, ok := remote[one.id]; ok && (!looked || mine.State == protocol.CheckUnknown && t.State != protocol.CheckUnknown) {
-			mine = t
+		check, ranLocally := local[one.id]
+		if reported, ok := remote[one.id]; ok && (!ranLocally || check.State == protocol.CheckUnknown && reported.State != protocol.CheckUnknown) {
+			check = reported
 		}
-		if mine.ID != "" { // a check may have nothing to report
-			out.Checks = append(out.Checks, mine)
+		if check.ID != "" { // a check may have nothing to report
+			out.Checks = append(out.Checks, check)
 		}
 	}
 	return out, nil
 }
 
 // fetchServerChecks returns the local server's own results by check ID, or nil if no server runs or it is too old.
-func fetchServerChecks(ctx context.Context, listen string, in Language) map[string]protocol.HealthCheck {
-	at, err := localAddr(listen)
+func fetchServerChecks(ctx context.Context, listen string, lang Language) map[string]protocol.HealthCheck {
+	addr, err := localAddr(listen)
 	if err != nil {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, runTimeout+probeTimeout)
 	defer cancel()
 	var r protocol.HealthReport
-	status, body, _ := get(ctx, "https://"+at+"/v1/health-report?lang="+in.name)
+	status, body, _ := httpGet(ctx, "https://"+addr+"/v1/health-report?lang="+lang.name)
 	if status != http.StatusOK || json.Unmarshal(body, &r) != nil {
 		return nil
 	}

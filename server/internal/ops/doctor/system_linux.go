@@ -9,7 +9,7 @@ import (
 )
 
 // isClockSynced reports whether the system clock is synchronised with a time server.
-func isClockSynced() (set, known bool) {
+func isClockSynced() (synced, known bool) {
 	var t unix.Timex
 	if _, err := unix.Adjtimex(&t); err != nil {
 		return false, false
@@ -34,14 +34,14 @@ func isDHCPAddress(a netip.Addr) bool {
 		}
 		var flags uint32
 		found := false
-		for _, at := range attributes {
-			switch at.Attr.Type {
+		for _, attr := range attributes {
+			switch attr.Attr.Type {
 			case unix.IFA_FLAGS:
-				if len(at.Value) >= 4 {
-					flags = binary.NativeEndian.Uint32(at.Value)
+				if len(attr.Value) >= 4 {
+					flags = binary.NativeEndian.Uint32(attr.Value)
 				}
 			case unix.IFA_LOCAL:
-				ip, ok := netip.AddrFromSlice(at.Value)
+				ip, ok := netip.AddrFromSlice(attr.Value)
 				found = found || ok && ip == a
 			}
 		}

@@ -5,7 +5,7 @@ package doctor
 import "net/netip"
 
 // isClockSynced is not supported on this platform.
-func isClockSynced() (set, known bool) { return false, false }
+func isClockSynced() (synced, known bool) { return false, false }
 
 // isDHCPAddress is not supported on this platform.
 func isDHCPAddress(netip.Addr) bool { return false }

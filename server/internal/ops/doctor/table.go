@@ -16,18 +16,18 @@ var stateOrder = []string{protocol.CheckBad, protocol.CheckWarning, protocol.Che
 func (l Language) FormatTable(r protocol.HealthReport, width int) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s, %s\n\n", r.Version, l.formatValue(r.Checked))
-	wide := 0
+	stateWidth := 0
 	for _, s := range stateOrder {
-		wide = max(wide, utf8.RuneCountInString(l.table["state."+s]))
+		stateWidth = max(stateWidth, utf8.RuneCountInString(l.messages["state."+s]))
 	}
 	checks := slices.Clone(r.Checks)
 	slices.SortStableFunc(checks, func(a, b protocol.HealthCheck) int {
 		return slices.Index(stateOrder, a.State) - slices.Index(stateOrder, b.State)
 	})
-	margin := strings.Repeat(" ", wide+4)
+	margin := strings.Repeat(" ", stateWidth+4)
 	for i, c := range checks {
-		state := l.table["state."+c.State]
-		fmt.Fprintf(&b, "  %s%s  %s\n", state, strings.Repeat(" ", wide-utf8.RuneCountInString(state)), wrapText(c.Summary, margin, width))
+		state := l.messages["state."+c.State]
+		fmt.Fprintf(&b, "  %s%s  %s\n", state, strings.Repeat(" ", stateWidth-utf8.RuneCountInString(state)), wrapText(c.Summary, margin, width))
 		if next := i + 1; c.Advice != "" && (next == len(checks) || checks[next].Advice != c.Advice) { // print identical advice only once
 			fmt.Fprintf(&b, "%s> %s\n", margin, wrapText(c.Advice, margin+"  ", width))
 		}
@@ -38,20 +38,20 @@ func (l Language) FormatTable(r protocol.HealthReport, width int) string {
 // wrapText wraps text at word boundaries and indents the continuation lines with margin.
 func wrapText(text, margin string, width int) string {
 	var b strings.Builder
-	at := len(margin)
+	column := len(margin)
 	for i, word := range strings.Fields(text) {
 		n := utf8.RuneCountInString(word)
 		switch {
 		case i == 0:
-		case at+1+n > width:
+		case column+1+n > width:
 			b.WriteString("\n" + margin)
-			at = len(margin)
+			column = len(margin)
 		default:
 			b.WriteByte(' ')
-			at++
+			column++
 		}
 		b.WriteString(word)
-		at += n
+		column += n
 	}
 	return b.String()
 }

@@ -85,14 +85,14 @@ func (h *Handler) WithGroup(name string) slog.Handler {
 }
 
 func (h *Handler) newEntry(r slog.Record) protocol.LogEntry {
-	more := slices.Clone(h.attrs)
+	details := slices.Clone(h.attrs)
 	r.Attrs(func(a slog.Attr) bool {
-		more = append(more, h.formatAttr(a))
+		details = append(details, h.formatAttr(a))
 		return true
 	})
 	return protocol.LogEntry{
 		At: r.Time.UTC().Truncate(time.Second), Error: r.Level >= slog.LevelError, Count: 1,
-		Message: sanitize(r.Message, maxMessageRunes), Details: sanitize(strings.Join(more, " · "), maxDetailRunes),
+		Message: sanitize(r.Message, maxMessageRunes), Details: sanitize(strings.Join(details, " · "), maxDetailRunes),
 	}
 }
 
@@ -105,7 +105,7 @@ func (h *Handler) formatAttr(a slog.Attr) string {
 func sanitize(s string, limit int) string {
 	words := strings.Fields(strings.ToValidUTF8(s, "?"))
 	for i, w := range words {
-		if at := strings.IndexByte(w, '@'); at > 0 && at < len(w)-1 {
+		if index := strings.IndexByte(w, '@'); index > 0 && index < len(w)-1 {
 			words[i] = "…@…"
 		}
 	}
@@ -118,28 +118,28 @@ func sanitize(s string, limit int) string {
 }
 
 // add appends an entry. It merges identical entries, so that one repeating error does not evict the others.
-func (b *buffer) add(line protocol.LogEntry) {
+func (b *buffer) add(entry protocol.LogEntry) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if at := slices.IndexFunc(b.entries, func(l protocol.LogEntry) bool {
-		return l.Message == line.Message && l.Details == line.Details && l.Error == line.Error
-	}); at >= 0 {
-		line.Count += b.entries[at].Count
-		b.entries = slices.Delete(b.entries, at, at+1)
+	if index := slices.IndexFunc(b.entries, func(l protocol.LogEntry) bool {
+		return l.Message == entry.Message && l.Details == entry.Details && l.Error == entry.Error
+	}); index >= 0 {
+		entry.Count += b.entries[index].Count
+		b.entries = slices.Delete(b.entries, index, index+1)
 	}
-	b.limitSimilar(line)
+	b.limitSimilar(entry)
 	if len(b.entries) >= maxEntries {
 		b.entries = slices.Delete(b.entries, 0, 1)
 	}
-	b.entries = append(b.entries, line)
+	b.entries = append(b.entries, entry)
 }
 
 // limitSimilar drops the oldest entry with the same message if there are too many, so that variants of one error do
 // not evict the others.
-func (b *buffer) limitSimilar(line protocol.LogEntry) {
+func (b *buffer) limitSimilar(entry protocol.LogEntry) {
 	oldest, n := 0, 0
 	for i, l := range slices.Backward(b.entries) {
-		if l.Message == line.Message && l.Error == line.Error {
+		if l.Message == entry.Message && l.Error == entry.Error {
 			oldest, n = i, n+1
 		}
 	}

@@ -14,16 +14,16 @@ import (
 // recordsPerEntry keeps a baseline entry at about 150 kB.
 const recordsPerEntry = 1000
 
-// EnsureBaseline brings a room under the chain, once in its life. It rebuilds the
+// EnsureBaseline makes the hash chain cover a room's records; later calls do nothing. It rebuilds the
 // meeting and task lists from the events, because earlier versions wrote fewer fields,
 // and logs the digest of every record as it is now. Nothing else may write meanwhile.
 //
 // A new room gets an empty baseline. Otherwise a row inserted later would be adopted
 // at the next start.
 func EnsureBaseline(ctx context.Context, query codec.Query, log engine.Log) error {
-	done, err := column(query, `SELECT s.name FROM owner o JOIN stream s ON s.owner = o.id JOIN entry e ON e.stream = s.id
+	baselines, err := queryColumn(query, `SELECT s.name FROM owner o JOIN stream s ON s.owner = o.id JOIN entry e ON e.stream = s.id
 		WHERE o.name = $1 AND s.name = $2 AND e.seq = 1`, codec.RecordsOwner, codec.BaselineStream)
-	if err != nil || len(done) > 0 {
+	if err != nil || len(baselines) > 0 {
 		return err
 	}
 	if err := rebuildLists(ctx, query, log); err != nil {
@@ -55,12 +55,12 @@ func rebuildLists(ctx context.Context, query codec.Query, log engine.Log) error 
 	if err != nil {
 		return err
 	}
-	owners, err := column(query, allOwners)
+	owners, err := queryColumn(query, allOwnersSQL)
 	if err != nil {
 		return err
 	}
 	for _, owner := range owners {
-		batch, err := listRows(query, owner, summaries)
+		batch, err := rebuildListRows(query, owner, summaries)
 		if err != nil {
 			// One unreadable meeting must not keep the room closed. verify-log reports it.
 			slog.Error("cannot replay events; run phonghop-server verify-log", "owner", owner, "err", err)
@@ -76,15 +76,15 @@ func rebuildLists(ctx context.Context, query codec.Query, log engine.Log) error 
 	return nil
 }
 
-// listRows replays an owner and returns its rows of the meeting or task list. A
-// meeting's row is left out if the stored one is right.
-func listRows(query codec.Query, owner string, stored map[string]engine.Summary) (engine.Batch, error) {
+// rebuildListRows replays an owner and returns its rows of the meeting or task list. A meeting's row is left out if
+// the stored one is right.
+func rebuildListRows(query codec.Query, owner string, stored map[string]engine.Summary) (engine.Batch, error) {
 	batch, replay := engine.Batch{Owner: owner}, engine.NewReplay(owner)
 	if replay == nil {
 		return batch, nil
 	}
 	var last time.Time
-	err := eachEntry(query, owner, func(e engine.Entry) error {
+	err := forEachEntry(query, owner, func(e engine.Entry) error {
 		last = e.At
 		return replay.Apply(e)
 	})

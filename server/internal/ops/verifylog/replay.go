@@ -19,9 +19,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// lists holds the stored rows of the meeting and task lists that no replay has
-// accounted for yet.
-type lists struct {
+// listRowSet holds the stored rows of the meeting and task lists that no replay has accounted for yet.
+type listRowSet struct {
 	meetings map[string]engine.Summary
 	tasks    map[string]engine.TaskRow
 }
@@ -41,39 +40,39 @@ func readSummaries(query codec.Query) (map[string]engine.Summary, error) {
 
 // checkOwners replays the roster, every meeting and every stream of tasks, one at a
 // time so that memory use does not grow with the room's history.
-func (a *auditor) checkOwners() error {
+func (a *verifier) checkOwners() error {
 	summaries, err := readSummaries(a.Query)
 	if err != nil {
 		return err
 	}
-	lines, err := a.Tasks()
+	rows, err := a.Tasks()
 	if err != nil {
 		return err
 	}
-	left := lists{summaries, map[string]engine.TaskRow{}}
-	for _, l := range lines {
-		left.tasks[l.Task] = l
+	unchecked := listRowSet{summaries, map[string]engine.TaskRow{}}
+	for _, row := range rows {
+		unchecked.tasks[row.Task] = row
 	}
-	a.ListRows = len(summaries) + len(lines)
-	owners, err := column(a.Query, allOwners)
+	a.ListRows = len(summaries) + len(rows)
+	owners, err := queryColumn(a.Query, allOwnersSQL)
 	if err != nil {
 		return err
 	}
 	for _, owner := range owners {
-		if err := a.checkOwner(owner, left); err != nil {
+		if err := a.checkOwner(owner, unchecked); err != nil {
 			return fmt.Errorf("replay %q: %w", owner, err)
 		}
 	}
-	for _, id := range slices.Sorted(maps.Keys(left.meetings)) {
-		a.problem("meeting list: %q is not in the log", id)
+	for _, id := range slices.Sorted(maps.Keys(unchecked.meetings)) {
+		a.addProblem("meeting list: %q is not in the log", id)
 	}
-	for _, id := range slices.Sorted(maps.Keys(left.tasks)) {
-		a.problem("task list: %q is not in the log", id)
+	for _, id := range slices.Sorted(maps.Keys(unchecked.tasks)) {
+		a.addProblem("task list: %q is not in the log", id)
 	}
 	return nil
 }
 
-func (a *auditor) checkOwner(owner string, left lists) error {
+func (a *verifier) checkOwner(owner string, unchecked listRowSet) error {
 	replay := engine.NewReplay(owner)
 	if replay == nil {
 		return nil
@@ -84,10 +83,10 @@ func (a *auditor) checkOwner(owner string, left lists) error {
 	}
 	switch r := replay.(type) {
 	case *engine.MeetingReplay:
-		a.checkSummary(r, times, left)
+		a.checkSummary(r, times, unchecked)
 		a.checkBallots(r)
 	case *engine.TasksReplay:
-		return a.checkTasks(r, left)
+		return a.checkTasks(r, unchecked)
 	}
 	return nil
 }
@@ -95,7 +94,7 @@ func (a *auditor) checkOwner(owner string, left lists) error {
 // checkSnapshots applies all entries of an owner, and compares each snapshot when its
 // stream reaches the snapshot's position. Snapshots of another reducer version are
 // skipped: the server does not load them. It returns the entries' times in Unix ms.
-func (a *auditor) checkSnapshots(owner string, replay engine.Replay) (times []int64, err error) {
+func (a *verifier) checkSnapshots(owner string, replay engine.Replay) (times []int64, err error) {
 	all, err := a.LoadSnapshots(owner, replay.Reducer())
 	if err != nil {
 		return nil, err
@@ -105,7 +104,7 @@ func (a *auditor) checkSnapshots(owner string, replay engine.Replay) (times []in
 	for _, s := range all {
 		pending[s.Stream] = s
 	}
-	err = eachEntry(a.Query, owner, func(e engine.Entry) error {
+	err = forEachEntry(a.Query, owner, func(e engine.Entry) error {
 		times = append(times, e.At.UnixMilli())
 		if err := replay.Apply(e); err != nil {
 			return err
@@ -113,45 +112,45 @@ func (a *auditor) checkSnapshots(owner string, replay engine.Replay) (times []in
 		if s, ok := pending[e.Stream]; ok && s.Seq == e.Seq {
 			delete(pending, e.Stream)
 			if err := replay.Check(s); err != nil {
-				a.problem("snapshot of %q: %v", s.Stream, err)
+				a.addProblem("snapshot of %q: %v", s.Stream, err)
 			}
 		}
 		return nil
 	})
 	for _, stream := range slices.Sorted(maps.Keys(pending)) {
-		a.problem("snapshot of %q: the log has no event %d", stream, pending[stream].Seq)
+		a.addProblem("snapshot of %q: the log has no event %d", stream, pending[stream].Seq)
 	}
 	return times, err
 }
 
-func (a *auditor) checkSummary(r *engine.MeetingReplay, times []int64, left lists) {
-	stored, ok := left.meetings[r.ID]
-	delete(left.meetings, r.ID)
+func (a *verifier) checkSummary(r *engine.MeetingReplay, times []int64, unchecked listRowSet) {
+	stored, ok := unchecked.meetings[r.ID]
+	delete(unchecked.meetings, r.ID)
 	if !ok {
-		a.problem("meeting list: %q is missing", r.ID)
+		a.addProblem("meeting list: %q is missing", r.ID)
 	} else if err := r.CheckSummary(stored.Body); err != nil {
-		a.problem("meeting list: %q: %v", r.ID, err)
+		a.addProblem("meeting list: %q: %v", r.ID, err)
 	} else if !slices.Contains(times, stored.Changed.UnixMilli()) { // which event it is depends on batching
-		a.problem("meeting list: %q: no event has its time of change", r.ID)
+		a.addProblem("meeting list: %q: no event has its time of change", r.ID)
 	}
 }
 
-func (a *auditor) checkTasks(r *engine.TasksReplay, left lists) error {
-	lines, err := r.Rows()
-	for _, want := range lines {
-		stored, ok := left.tasks[want.Task]
-		delete(left.tasks, want.Task)
+func (a *verifier) checkTasks(r *engine.TasksReplay, unchecked listRowSet) error {
+	rows, err := r.Rows()
+	for _, want := range rows {
+		stored, ok := unchecked.tasks[want.Task]
+		delete(unchecked.tasks, want.Task)
 		if !ok {
-			a.problem("task list: %q is missing", want.Task)
+			a.addProblem("task list: %q is missing", want.Task)
 		} else if err := engine.CheckTaskRow(stored, want); err != nil {
-			a.problem("task list: %q: %v", want.Task, err)
+			a.addProblem("task list: %q: %v", want.Task, err)
 		}
 	}
 	return err
 }
 
 // checkBallots recounts the list of ballots that is served for each announced secret vote.
-func (a *auditor) checkBallots(r *engine.MeetingReplay) {
+func (a *verifier) checkBallots(r *engine.MeetingReplay) {
 	for _, item := range slices.Sorted(maps.Keys(r.State.Contents)) {
 		for _, v := range r.State.Contents[item].Votes {
 			if v.Plan.Poll.Mode != poll.Secret || v.State != meeting.Announced {
@@ -169,7 +168,7 @@ func (a *auditor) checkBallots(r *engine.MeetingReplay) {
 				err = recount(name, v, stored)
 			}
 			if err != nil {
-				a.problem("ballots of %q: %v", name, err)
+				a.addProblem("ballots of %q: %v", name, err)
 			}
 		}
 	}
@@ -192,7 +191,7 @@ func recount(name string, v meeting.Voting, stored []ballotbox.Ballot) error {
 
 // checkNotes compares the snapshots of private notes with their entries. Those entries
 // are not chained, because superseded reading positions are deleted from them.
-func (a *auditor) checkNotes() error {
+func (a *verifier) checkNotes() error {
 	type snapshot struct {
 		book, seq       int64
 		person, meeting string
@@ -210,14 +209,14 @@ func (a *auditor) checkNotes() error {
 	}
 	a.Snapshots += len(all)
 	for _, s := range all {
-		if err := checkBook(a.Query, s.book, s.seq); err != nil {
-			a.problem("snapshot of the private notes of %q in %q: %v", s.person, s.meeting, err)
+		if err := checkNotebook(a.Query, s.book, s.seq); err != nil {
+			a.addProblem("snapshot of the private notes of %q in %q: %v", s.person, s.meeting, err)
 		}
 	}
 	return nil
 }
 
-func checkBook(query codec.Query, book, seq int64) error {
+func checkNotebook(query codec.Query, book, seq int64) error {
 	var state notes.State
 	var last int64
 	err := query(`SELECT seq, at, body FROM note_entry WHERE book = $1 AND seq <= $2 ORDER BY seq`, []any{book, seq}, func(scan codec.Scan) error {

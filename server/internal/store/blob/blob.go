@@ -55,7 +55,7 @@ func Open(root string) (*Store, error) {
 	if err := os.MkdirAll(s.partialDir, 0o700); err != nil {
 		return nil, fmt.Errorf("create blob store: %w", err)
 	}
-	s.sweep("")
+	s.removeStalePartials("")
 	return s, nil
 }
 
@@ -65,7 +65,7 @@ func Open(root string) (*Store, error) {
 func (s *Store) Put(ctx context.Context, r io.Reader, limit int64) (info Info, err error) {
 	f, err := os.CreateTemp(s.tempDir, "*.part")
 	if err != nil {
-		return Info{}, wrapIOError("make a file", err)
+		return Info{}, wrapIOError("create file", err)
 	}
 	defer func() {
 		if err != nil {
@@ -76,16 +76,16 @@ func (s *Store) Put(ctx context.Context, r io.Reader, limit int64) (info Info, e
 	sum := sha256.New()
 	n, err := io.Copy(writerOnly{io.MultiWriter(&spaceGuard{hasFreeSpace: s.hasFreeSpace}, f, sum)}, &contextReader{ctx: ctx, r: io.LimitReader(r, limit+1)})
 	if err != nil {
-		return Info{}, wrapIOError("write a file", err)
+		return Info{}, wrapIOError("write file", err)
 	}
 	if n > limit {
 		return Info{}, fmt.Errorf("%w: more than %d bytes", ErrTooLarge, limit)
 	}
 	if err := f.Sync(); err != nil {
-		return Info{}, wrapIOError("write a file", err)
+		return Info{}, wrapIOError("write file", err)
 	}
 	if err := f.Close(); err != nil {
-		return Info{}, wrapIOError("write a file", err)
+		return Info{}, wrapIOError("write file", err)
 	}
 	info = Info{Hash: hex.EncodeToString(sum.Sum(nil)), Bytes: n}
 	return info, s.commitFile(f.Name(), info)
@@ -100,16 +100,16 @@ func (s *Store) commitFile(temp string, info Info) error {
 	dir := filepath.Dir(path)
 	if err := os.Mkdir(dir, 0o700); err == nil {
 		if err := syncDir(s.root); err != nil {
-			return wrapIOError("make a folder", err)
+			return wrapIOError("create folder", err)
 		}
 	} else if !errors.Is(err, fs.ErrExist) {
-		return wrapIOError("make a folder", err)
+		return wrapIOError("create folder", err)
 	}
 	if err := os.Rename(temp, path); err != nil {
-		return wrapIOError("move a file to its place", err)
+		return wrapIOError("move file into the store", err)
 	}
 	if err := syncDir(dir); err != nil {
-		return wrapIOError("move a file to its place", err)
+		return wrapIOError("move file into the store", err)
 	}
 	return nil
 }

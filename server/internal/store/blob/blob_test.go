@@ -28,8 +28,8 @@ func open(t testing.TB) *Store {
 	return s
 }
 
-// files returns the names of all files in the store, including partial ones.
-func files(t testing.TB, s *Store) []string {
+// listFiles returns the names of all files in the store, including partial ones.
+func listFiles(t testing.TB, s *Store) []string {
 	t.Helper()
 	var names []string
 	err := filepath.WalkDir(s.root, func(path string, d fs.DirEntry, err error) error {
@@ -78,25 +78,25 @@ func TestPutAndRead(t *testing.T) {
 func TestContentIsDeduplicated(t *testing.T) {
 	t.Parallel()
 	s := open(t)
-	var wait sync.WaitGroup
+	var wg sync.WaitGroup
 	for range 20 {
-		wait.Go(func() {
+		wg.Go(func() {
 			if _, err := s.Put(t.Context(), strings.NewReader("the same"), 100); err != nil {
 				t.Error(err)
 			}
 		})
 	}
-	wait.Wait()
-	if got := files(t, s); len(got) != 1 {
-		t.Errorf("files: %v", got)
+	wg.Wait()
+	if got := listFiles(t, s); len(got) != 1 {
+		t.Errorf("stored files = %v, want exactly one", got)
 	}
 }
 
 func TestPutFailures(t *testing.T) {
 	t.Parallel()
-	broken := errors.New("the line broke")
-	gone, cancel := context.WithCancelCause(t.Context())
-	cancel(broken)
+	errBroken := errors.New("connection lost")
+	cancelled, cancel := context.WithCancelCause(t.Context())
+	cancel(errBroken)
 	for _, c := range []struct {
 		name string
 		ctx  context.Context
@@ -104,28 +104,28 @@ func TestPutFailures(t *testing.T) {
 		want error
 	}{
 		{"one byte too many", t.Context(), strings.NewReader("12345678901"), ErrTooLarge},
-		{"endless", t.Context(), endless{}, ErrTooLarge},
-		{"cut in the middle", t.Context(), io.MultiReader(strings.NewReader("12345"), iotest.ErrReader(broken)), broken},
-		{"cut like a request body", t.Context(), io.MultiReader(strings.NewReader("12345"), iotest.ErrReader(io.ErrUnexpectedEOF)), io.ErrUnexpectedEOF},
-		{"the caller is gone", gone, strings.NewReader("12345"), broken},
+		{"endless", t.Context(), endlessReader{}, ErrTooLarge},
+		{"read error midway", t.Context(), io.MultiReader(strings.NewReader("12345"), iotest.ErrReader(errBroken)), errBroken},
+		{"truncated request body", t.Context(), io.MultiReader(strings.NewReader("12345"), iotest.ErrReader(io.ErrUnexpectedEOF)), io.ErrUnexpectedEOF},
+		{"cancelled context", cancelled, strings.NewReader("12345"), errBroken},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := open(t)
 			if _, err := s.Put(c.ctx, c.r, 10); !errors.Is(err, c.want) {
 				t.Errorf("got %v, want %v", err, c.want)
 			}
-			if left := files(t, s); len(left) > 0 {
-				t.Errorf("left: %v", left)
+			if left := listFiles(t, s); len(left) > 0 {
+				t.Errorf("files left behind = %v, want none", left)
 			}
 		})
 	}
 }
 
-type endless struct{}
+type endlessReader struct{}
 
-func (endless) Read(p []byte) (int, error) { return len(p), nil }
+func (endlessReader) Read(p []byte) (int, error) { return len(p), nil }
 
-func TestLeftoversAreCleaned(t *testing.T) {
+func TestOpenRemovesTemporaryFiles(t *testing.T) {
 	t.Parallel()
 	s := open(t)
 	info, err := s.Put(t.Context(), strings.NewReader("kept"), 100)
@@ -139,8 +139,8 @@ func TestLeftoversAreCleaned(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := files(t, s); len(got) != 1 || got[0] != info.Hash {
-		t.Errorf("files: %v", got)
+	if got := listFiles(t, s); len(got) != 1 || got[0] != info.Hash {
+		t.Errorf("stored files = %v, want exactly one", got)
 	}
 }
 
@@ -154,7 +154,7 @@ func TestDamagedIsReplaced(t *testing.T) {
 			t.Fatal(err)
 		}
 		if stat, err := s.Stat(info.Hash); err != nil || stat.Bytes != 7 {
-			t.Fatalf("%+v, %v", stat, err)
+			t.Fatalf("Stat() = %+v, %v", stat, err)
 		}
 		if err := os.Truncate(s.filePath(info.Hash), 3); err != nil {
 			t.Fatal(err)
@@ -190,18 +190,18 @@ func TestDamagedFiles(t *testing.T) {
 			t.Fatal(err)
 		}
 		if f, err := s.Open(info.Hash); !errors.Is(err, ErrDamaged) {
-			t.Errorf("%s: opened: %v, %v", name, f, err)
+			t.Errorf("%s: Open = %v, %v", name, f, err)
 		}
 		if _, err := s.Path(info.Hash); !errors.Is(err, ErrDamaged) {
-			t.Errorf("%s: found: %v", name, err)
+			t.Errorf("%s: Path: %v", name, err)
 		}
 		put()
 		f, err := s.Open(info.Hash)
 		if err != nil {
-			t.Fatalf("%s, and stored again: %v", name, err)
+			t.Fatalf("%s: Open after repair: %v", name, err)
 		}
 		if data, err := io.ReadAll(f); string(data) != "tờ trình" || err != nil {
-			t.Errorf("%s, and stored again: %q, %v", name, data, err)
+			t.Errorf("%s: content after repair = %q, %v", name, data, err)
 		}
 		_ = f.Close()
 	}

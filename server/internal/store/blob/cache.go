@@ -28,7 +28,7 @@ type Remote interface {
 }
 
 const (
-	cacheBytes    = 20 << 30
+	maxCacheBytes = 20 << 30
 	minCacheAge   = time.Hour        // a caller of Path has opened the file by then
 	fetchTimeout  = 10 * time.Minute // 500 MB at 7 Mbit/s
 	deleteTimeout = 30 * time.Second
@@ -55,8 +55,8 @@ type fetch struct {
 }
 
 type cacheEntry struct {
-	bytes int64
-	used  time.Time
+	bytes    int64
+	lastUsed time.Time
 }
 
 // OpenCache opens or creates the cache folder. It does not contact remote.
@@ -65,7 +65,7 @@ func OpenCache(dir string, remote Remote) (*Cache, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := &Cache{local: local, remote: remote, limit: cacheBytes, entries: map[string]*cacheEntry{}, fetches: map[string]*fetch{}}
+	c := &Cache{local: local, remote: remote, limit: maxCacheBytes, entries: map[string]*cacheEntry{}, fetches: map[string]*fetch{}}
 	found, err := filepath.Glob(filepath.Join(dir, "[0-9a-f][0-9a-f]", "*"))
 	if err != nil {
 		return nil, fmt.Errorf("list cached documents: %w", err)
@@ -107,7 +107,7 @@ func (c *Cache) upload(ctx context.Context, info Info) (Info, error) {
 	if err != nil {
 		return Info{}, err
 	}
-	defer func() { _ = f.Close() }() // only read
+	defer func() { _ = f.Close() }() // nothing was written
 	if err := c.remote.Put(ctx, f, info); err != nil {
 		err = fmt.Errorf("store a document: %w", err)
 		if !c.touch(info.Hash) {
@@ -139,7 +139,7 @@ func (c *Cache) touch(hash string) bool {
 	defer c.mu.Unlock()
 	e := c.entries[hash]
 	if e != nil {
-		e.used = time.Now()
+		e.lastUsed = time.Now()
 	}
 	return e != nil
 }
@@ -234,7 +234,7 @@ func (c *Cache) download(hash string) error {
 	if err != nil {
 		return err
 	}
-	defer func() { _ = body.Close() }() // only read
+	defer func() { _ = body.Close() }() // nothing was written
 	c.evict(time.Now())
 	info, err := c.local.Put(ctx, body, math.MaxInt64-1)
 	if err != nil {
@@ -270,9 +270,11 @@ func (c *Cache) evict(now time.Time) {
 		total += e.bytes
 		oldest = append(oldest, hash)
 	}
-	slices.SortFunc(oldest, func(a, b string) int { return cmp.Or(c.entries[a].used.Compare(c.entries[b].used), cmp.Compare(a, b)) })
+	slices.SortFunc(oldest, func(a, b string) int {
+		return cmp.Or(c.entries[a].lastUsed.Compare(c.entries[b].lastUsed), cmp.Compare(a, b))
+	})
 	for _, hash := range oldest {
-		if e := c.entries[hash]; total <= c.limit && c.local.hasFreeSpace() || now.Sub(e.used) < minCacheAge {
+		if e := c.entries[hash]; total <= c.limit && c.local.hasFreeSpace() || now.Sub(e.lastUsed) < minCacheAge {
 			return
 		}
 		total -= c.entries[hash].bytes

@@ -22,14 +22,14 @@ func TestDiskFull(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := s.Put(t.Context(), endless{}, 1<<30); !errors.Is(err, ErrNoSpace) {
-		t.Fatalf("got %v", err)
+	if _, err := s.Put(t.Context(), endlessReader{}, 1<<30); !errors.Is(err, ErrNoSpace) {
+		t.Fatalf("Put() error = %v, want ErrNoSpace", err)
 	}
-	if left := files(t, s); len(left) > 0 {
-		t.Errorf("left: %v", left)
+	if left := listFiles(t, s); len(left) > 0 {
+		t.Errorf("files left behind = %v, want none", left)
 	}
 	if _, err := s.Put(t.Context(), strings.NewReader("small"), 1<<30); err != nil {
-		t.Errorf("afterwards: %v", err)
+		t.Errorf("Put after the failed upload: %v", err)
 	}
 }
 
@@ -37,10 +37,10 @@ func TestDiskFullErrors(t *testing.T) {
 	t.Parallel()
 	for _, err := range []error{syscall.ENOSPC, syscall.EDQUOT} {
 		if got := wrapIOError("write", err); !errors.Is(got, ErrNoSpace) {
-			t.Errorf("%v is %v", err, got)
+			t.Errorf("wrapIOError(%v) = %v, want ErrNoSpace", err, got)
 		}
 	}
 	if errors.Is(wrapIOError("write", syscall.EIO), ErrNoSpace) {
-		t.Error("EIO is no full disk")
+		t.Error("EIO is reported as ErrNoSpace")
 	}
 }

@@ -30,8 +30,8 @@ var (
 
 // uploadLocks tracks the uploads that a request is working on.
 type uploadLocks struct {
-	mu   sync.Mutex
-	busy map[string]*activeUpload
+	mu     sync.Mutex
+	active map[string]*activeUpload
 }
 
 // activeUpload is a request's exclusive use of one upload.
@@ -51,11 +51,11 @@ func (s *Store) partialPath(key string) string {
 // UploadProgress returns the size and SHA-256 of the bytes received so far; the size is 0 for an unknown upload. The
 // sender chooses key freely, and the upload is accessible only with it.
 func (s *Store) UploadProgress(ctx context.Context, key string) (Info, error) {
-	free, err := s.lockUpload(ctx, key, nil)
+	unlock, err := s.lockUpload(ctx, key, nil)
 	if err != nil {
 		return Info{}, err
 	}
-	defer free()
+	defer unlock()
 	f, err := os.Open(s.partialPath(key))
 	if errors.Is(err, fs.ErrNotExist) {
 		sum := sha256.Sum256(nil)
@@ -64,7 +64,7 @@ func (s *Store) UploadProgress(ctx context.Context, key string) (Info, error) {
 	if err != nil {
 		return Info{}, fmt.Errorf("read partial upload: %w", err)
 	}
-	defer func() { _ = f.Close() }() // only read
+	defer func() { _ = f.Close() }() // nothing was written
 	return hashFile(ctx, f)
 }
 
@@ -86,7 +86,7 @@ func (s *Store) ResumeUpload(ctx context.Context, key string, from, size int64, 
 	}
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	free, err := s.lockUpload(ctx, key, func() {
+	unlock, err := s.lockUpload(ctx, key, func() {
 		stop(errSuperseded)
 		if interrupt != nil {
 			interrupt()
@@ -95,54 +95,54 @@ func (s *Store) ResumeUpload(ctx context.Context, key string, from, size int64, 
 	if err != nil {
 		return Info{}, err
 	}
-	defer free()
-	s.sweep(s.partialPath(key))
+	defer unlock()
+	s.removeStalePartials(s.partialPath(key))
 	f, err := os.OpenFile(s.partialPath(key), os.O_RDWR|os.O_CREATE, 0o600)
 	if err != nil {
-		return Info{}, wrapIOError("make a part", err)
+		return Info{}, wrapIOError("create partial upload", err)
 	}
 	defer func() { _ = f.Close() }() // committed or kept for a retry by then
 	if from == 0 {
 		err = f.Truncate(0) // restart from the beginning
 	}
-	have, seekErr := f.Seek(0, io.SeekEnd)
+	received, seekErr := f.Seek(0, io.SeekEnd)
 	if err = errors.Join(err, seekErr); err != nil {
-		return Info{}, wrapIOError("write a part", err)
+		return Info{}, wrapIOError("write partial upload", err)
 	}
-	if have != from {
-		return Info{}, fmt.Errorf("%w: %d bytes received so far", ErrOffset, have)
+	if received != from {
+		return Info{}, fmt.Errorf("%w: %d bytes received so far", ErrOffset, received)
 	}
 	n, err := io.Copy(writerOnly{io.MultiWriter(&spaceGuard{hasFreeSpace: s.hasFreeSpace}, f)}, &contextReader{ctx: ctx, r: io.LimitReader(r, limit+1-from)})
 	if err != nil {
-		if err = wrapIOError("write a part", err); errors.Is(err, ErrNoSpace) {
+		if err = wrapIOError("write partial upload", err); errors.Is(err, ErrNoSpace) {
 			discardPartial(f) // free the space for the event log
 		}
 		return Info{}, err
 	}
-	return s.complete(ctx, key, f, from+n, size, limit)
+	return s.finishUpload(ctx, key, f, from+n, size, limit)
 }
 
-// complete checks the length of an upload and stores it if it is complete.
-func (s *Store) complete(ctx context.Context, key string, f *os.File, have, size, limit int64) (Info, error) {
+// finishUpload checks the length of an upload and stores it if it is complete.
+func (s *Store) finishUpload(ctx context.Context, key string, f *os.File, received, size, limit int64) (Info, error) {
 	switch {
-	case have > limit || size >= 0 && have > size:
+	case received > limit || size >= 0 && received > size:
 		discardPartial(f)
 		return Info{}, fmt.Errorf("%w: more than %d bytes", ErrTooLarge, limit)
-	case have < size:
-		return Info{}, fmt.Errorf("%w: %d of %d bytes", ErrIncomplete, have, size)
+	case received < size:
+		return Info{}, fmt.Errorf("%w: %d of %d bytes", ErrIncomplete, received, size)
 	}
 	if err := f.Sync(); err != nil {
-		return Info{}, wrapIOError("write a file", err)
+		return Info{}, wrapIOError("write file", err)
 	}
 	if _, err := f.Seek(0, io.SeekStart); err != nil {
-		return Info{}, wrapIOError("read a part", err)
+		return Info{}, wrapIOError("read partial upload", err)
 	}
 	info, err := hashFile(ctx, f)
 	if err != nil {
 		return Info{}, err
 	}
 	if err := f.Close(); err != nil {
-		return Info{}, wrapIOError("write a file", err)
+		return Info{}, wrapIOError("write file", err)
 	}
 	return info, s.commitFile(s.partialPath(key), info)
 }
@@ -155,11 +155,11 @@ func discardPartial(f *os.File) {
 
 // AbortUpload deletes a partial upload.
 func (s *Store) AbortUpload(ctx context.Context, key string) error {
-	free, err := s.lockUpload(ctx, key, nil)
+	unlock, err := s.lockUpload(ctx, key, nil)
 	if err != nil {
 		return err
 	}
-	defer free()
+	defer unlock()
 	if err := os.Remove(s.partialPath(key)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
@@ -167,40 +167,40 @@ func (s *Store) AbortUpload(ctx context.Context, key string) error {
 }
 
 // lockUpload gets exclusive use of an upload. It asks the current holder to stop and waits for it.
-func (s *Store) lockUpload(ctx context.Context, key string, stop func()) (free func(), err error) {
+func (s *Store) lockUpload(ctx context.Context, key string, stop func()) (unlock func(), err error) {
 	if stop == nil {
 		stop = func() {}
 	}
-	mine := &activeUpload{stop: stop, done: make(chan struct{})}
+	upload := &activeUpload{stop: stop, done: make(chan struct{})}
 	for {
 		s.partials.mu.Lock()
-		other := s.partials.busy[key]
-		if other == nil {
-			if s.partials.busy == nil {
-				s.partials.busy = map[string]*activeUpload{}
+		holder := s.partials.active[key]
+		if holder == nil {
+			if s.partials.active == nil {
+				s.partials.active = map[string]*activeUpload{}
 			}
-			s.partials.busy[key] = mine
+			s.partials.active[key] = upload
 			s.partials.mu.Unlock()
 			return func() {
 				s.partials.mu.Lock()
-				delete(s.partials.busy, key)
+				delete(s.partials.active, key)
 				s.partials.mu.Unlock()
-				close(mine.done)
+				close(upload.done)
 			}, nil
 		}
-		other.stop() // under the lock: later, its connection may be serving another request
+		holder.stop() // under the lock: later, its connection may be serving another request
 		s.partials.mu.Unlock()
 		select {
-		case <-other.done:
+		case <-holder.done:
 		case <-ctx.Done():
 			return nil, context.Cause(ctx)
 		}
 	}
 }
 
-// sweep removes expired partial uploads, and the oldest ones beyond maxPartials. Active uploads and the path keep are
-// spared.
-func (s *Store) sweep(keep string) {
+// removeStalePartials removes expired partial uploads, and the oldest ones beyond maxPartials. Active uploads and the
+// path keep are spared.
+func (s *Store) removeStalePartials(keep string) {
 	s.partials.mu.Lock()
 	defer s.partials.mu.Unlock()
 	entries, err := os.ReadDir(s.partialDir)
@@ -208,14 +208,14 @@ func (s *Store) sweep(keep string) {
 		return // the next upload reports the error
 	}
 	busy := map[string]bool{keep: true}
-	for key := range s.partials.busy {
+	for key := range s.partials.active {
 		busy[s.partialPath(key)] = true
 	}
 	type part struct {
-		path string
-		at   time.Time
+		path    string
+		modTime time.Time
 	}
-	var left []part
+	var remaining []part
 	for _, e := range entries {
 		path := filepath.Join(s.partialDir, e.Name())
 		info, err := e.Info()
@@ -226,16 +226,16 @@ func (s *Store) sweep(keep string) {
 			_ = os.Remove(path) // on failure, the next sweep retries
 			continue
 		}
-		left = append(left, part{path, info.ModTime()})
+		remaining = append(remaining, part{path, info.ModTime()})
 	}
-	for len(left)+len(busy) > maxPartials && len(left) > 0 {
+	for len(remaining)+len(busy) > maxPartials && len(remaining) > 0 {
 		oldest := 0
-		for i, p := range left {
-			if p.at.Before(left[oldest].at) {
+		for i, p := range remaining {
+			if p.modTime.Before(remaining[oldest].modTime) {
 				oldest = i
 			}
 		}
-		_ = os.Remove(left[oldest].path) // on failure, the next sweep retries
-		left = append(left[:oldest], left[oldest+1:]...)
+		_ = os.Remove(remaining[oldest].path) // on failure, the next sweep retries
+		remaining = append(remaining[:oldest], remaining[oldest+1:]...)
 	}
 }

@@ -34,12 +34,12 @@ var errUnplugged = errors.New("unplugged")
 
 // failAfter returns a reader that yields b and then fails.
 func failAfter(b []byte) io.Reader {
-	return io.MultiReader(bytes.NewReader(b), failing{})
+	return io.MultiReader(bytes.NewReader(b), failingReader{})
 }
 
-type failing struct{}
+type failingReader struct{}
 
-func (failing) Read([]byte) (int, error) { return 0, errUnplugged }
+func (failingReader) Read([]byte) (int, error) { return 0, errUnplugged }
 
 // The stored file is intact after any number of interruptions and restarts.
 func TestUploadResumesAfterInterruptions(t *testing.T) {
@@ -48,20 +48,20 @@ func TestUploadResumesAfterInterruptions(t *testing.T) {
 		if err != nil {
 			rt.Fatal(err)
 		}
-		whole := bytes.Repeat([]byte("phòng họp "), rapid.IntRange(1, 500).Draw(rt, "length"))
+		content := bytes.Repeat([]byte("phòng họp "), rapid.IntRange(1, 500).Draw(rt, "length"))
 		s, ctx := openAt(t, dir), context.Background()
-		known := rapid.Bool().Draw(rt, "length known")
+		sizeKnown := rapid.Bool().Draw(rt, "length known")
 		size := int64(-1)
-		if known {
-			size = int64(len(whole))
+		if sizeKnown {
+			size = int64(len(content))
 		}
 		for range rapid.IntRange(0, 5).Draw(rt, "cuts") {
-			part, err := s.UploadProgress(ctx, "a")
-			if err != nil || part.Hash != hashOf(whole[:part.Bytes]) {
-				rt.Fatalf("%+v %v", part, err)
+			progress, err := s.UploadProgress(ctx, "a")
+			if err != nil || progress.Hash != hashOf(content[:progress.Bytes]) {
+				rt.Fatalf("%+v %v", progress, err)
 			}
-			more := rapid.IntRange(0, len(whole)-int(part.Bytes)).Draw(rt, "more")
-			_, err = s.ResumeUpload(ctx, "a", part.Bytes, size, failAfter(whole[part.Bytes:int(part.Bytes)+more]), 1<<20, nil)
+			more := rapid.IntRange(0, len(content)-int(progress.Bytes)).Draw(rt, "more")
+			_, err = s.ResumeUpload(ctx, "a", progress.Bytes, size, failAfter(content[progress.Bytes:int(progress.Bytes)+more]), 1<<20, nil)
 			if !errors.Is(err, errUnplugged) {
 				rt.Fatal(err)
 			}
@@ -69,18 +69,18 @@ func TestUploadResumesAfterInterruptions(t *testing.T) {
 				s = openAt(t, dir)
 			}
 		}
-		part, _ := s.UploadProgress(ctx, "a")
-		got, err := s.ResumeUpload(ctx, "a", part.Bytes, size, bytes.NewReader(whole[part.Bytes:]), 1<<20, nil)
-		if err != nil || got.Hash != hashOf(whole) || got.Bytes != int64(len(whole)) {
+		progress, _ := s.UploadProgress(ctx, "a")
+		got, err := s.ResumeUpload(ctx, "a", progress.Bytes, size, bytes.NewReader(content[progress.Bytes:]), 1<<20, nil)
+		if err != nil || got.Hash != hashOf(content) || got.Bytes != int64(len(content)) {
 			rt.Fatalf("%+v %v", got, err)
 		}
-		if part, _ := s.UploadProgress(ctx, "a"); part.Bytes != 0 {
-			rt.Fatal("a part is left of what is whole")
+		if progress, _ := s.UploadProgress(ctx, "a"); progress.Bytes != 0 {
+			rt.Fatal("a partial file remains after the upload completed")
 		}
 	})
 }
 
-func TestAnUploadThatDoesNotFitIsRefused(t *testing.T) {
+func TestResumeUploadRejectsWrongOffsetOrSize(t *testing.T) {
 	s, ctx := openAt(t, t.TempDir()), context.Background()
 	_, _ = s.ResumeUpload(ctx, "a", 0, 10, failAfter([]byte("01234")), 100, nil)
 	for name, c := range map[string]struct {
@@ -88,13 +88,13 @@ func TestAnUploadThatDoesNotFitIsRefused(t *testing.T) {
 		body       string
 		want       error
 	}{
-		"from further":       {6, 10, "6789", ErrOffset},
-		"from before":        {4, 10, "456789", ErrOffset},
-		"longer than said":   {5, 7, "56789", ErrTooLarge},
-		"longer than may be": {0, 200, "", ErrTooLarge},
-		"endless":            {0, -1, string(make([]byte, 101)), ErrTooLarge},
+		"offset too high":               {6, 10, "6789", ErrOffset},
+		"offset too low":                {4, 10, "456789", ErrOffset},
+		"longer than the declared size": {5, 7, "56789", ErrTooLarge},
+		"declared size over the limit":  {0, 200, "", ErrTooLarge},
+		"endless":                       {0, -1, string(make([]byte, 101)), ErrTooLarge},
 	} {
-		if name == "longer than said" {
+		if name == "longer than the declared size" {
 			_, _ = s.ResumeUpload(ctx, "a", 0, 10, failAfter([]byte("01234")), 100, nil)
 		}
 		if _, err := s.ResumeUpload(ctx, "a", c.from, c.size, bytes.NewReader([]byte(c.body)), 100, nil); !errors.Is(err, c.want) {
@@ -102,16 +102,16 @@ func TestAnUploadThatDoesNotFitIsRefused(t *testing.T) {
 		}
 	}
 	if _, err := s.ResumeUpload(ctx, "b", 0, 10, bytes.NewReader([]byte("01234")), 100, nil); !errors.Is(err, ErrIncomplete) {
-		t.Errorf("half of it: %v", err)
+		t.Errorf("incomplete upload: %v", err)
 	}
-	if part, _ := s.UploadProgress(ctx, "b"); part.Bytes != 5 {
-		t.Errorf("of half of it %d bytes are kept", part.Bytes)
+	if progress, _ := s.UploadProgress(ctx, "b"); progress.Bytes != 5 {
+		t.Errorf("incomplete upload kept %d bytes", progress.Bytes)
 	}
 	if err := s.AbortUpload(ctx, "b"); err != nil {
 		t.Fatal(err)
 	}
-	if part, _ := s.UploadProgress(ctx, "b"); part.Bytes != 0 {
-		t.Error("it is still there")
+	if progress, _ := s.UploadProgress(ctx, "b"); progress.Bytes != 0 {
+		t.Error("the partial file remains after AbortUpload")
 	}
 }
 
@@ -126,9 +126,9 @@ func TestNewAttemptCancelsStalledUpload(t *testing.T) {
 	if _, err := w.Write([]byte("012")); err != nil {
 		t.Fatal(err)
 	}
-	part, err := s.UploadProgress(ctx, "a") // asks too, and so ends it
-	if err != nil || part.Bytes != 3 {
-		t.Fatalf("%+v %v", part, err)
+	progress, err := s.UploadProgress(ctx, "a") // takes the upload's lock, which interrupts the first request
+	if err != nil || progress.Bytes != 3 {
+		t.Fatalf("%+v %v", progress, err)
 	}
 	if err := <-first; !errors.Is(err, errUnplugged) && !errors.Is(err, errSuperseded) {
 		t.Error(err)
@@ -138,7 +138,7 @@ func TestNewAttemptCancelsStalledUpload(t *testing.T) {
 	}
 }
 
-func TestOldPartsAreSwept(t *testing.T) {
+func TestStalePartialUploadsAreRemoved(t *testing.T) {
 	dir := t.TempDir()
 	s, ctx := openAt(t, dir), context.Background()
 	for i := range maxPartials + 10 {
@@ -146,18 +146,18 @@ func TestOldPartsAreSwept(t *testing.T) {
 	}
 	files, _ := os.ReadDir(filepath.Join(dir, "partial"))
 	if len(files) > maxPartials {
-		t.Errorf("%d parts are kept", len(files))
+		t.Errorf("%d partial files remain, want at most maxPartials", len(files))
 	}
 	old := time.Now().Add(-2 * partialTTL)
 	if err := os.Chtimes(s.partialPath("70"), old, old); err != nil {
 		t.Fatal(err)
 	}
 	s = openAt(t, dir)
-	if part, _ := s.UploadProgress(ctx, "70"); part.Bytes != 0 {
-		t.Error("what nobody went on with is kept for ever")
+	if progress, _ := s.UploadProgress(ctx, "70"); progress.Bytes != 0 {
+		t.Error("an expired partial upload was not removed")
 	}
-	if part, _ := s.UploadProgress(ctx, "71"); part.Bytes != 3 {
-		t.Error("what is new is gone after a restart")
+	if progress, _ := s.UploadProgress(ctx, "71"); progress.Bytes != 3 {
+		t.Error("a recent partial upload was lost at restart")
 	}
 }
 
@@ -170,10 +170,10 @@ func TestRejectedUploadLeavesNoPartialFile(t *testing.T) {
 	_, _ = s.ResumeUpload(ctx, "kept", 0, 10, failAfter([]byte("012")), 100, nil)
 	s.hasFreeSpace = func() bool { return false }
 	if _, err := s.ResumeUpload(ctx, "kept", 3, 10, bytes.NewReader([]byte("3456789")), 100, nil); !errors.Is(err, ErrNoSpace) {
-		t.Errorf("no room: %v", err)
+		t.Errorf("ResumeUpload on a full disk: %v", err)
 	}
 	if left, err := os.ReadDir(filepath.Join(dir, "partial")); err != nil || len(left) > 0 {
-		t.Errorf("left: %v, %v", left, err)
+		t.Errorf("files left behind = %v, %v, want none", left, err)
 	}
 }
 
@@ -200,6 +200,6 @@ func TestActiveUploadIsNotSwept(t *testing.T) {
 	}
 	_ = w.Close()
 	if err := <-done; err != nil {
-		t.Errorf("its part is gone: %v", err)
+		t.Errorf("the active upload failed: %v", err)
 	}
 }

@@ -35,13 +35,13 @@ func IsDiskFull(err error) bool { return isDiskFull(err) }
 // spaceGuard checks free disk space on the first write and then periodically.
 type spaceGuard struct {
 	hasFreeSpace func() bool
-	left         int // bytes until the next check
+	untilCheck   int // bytes until the next check
 }
 
 // Write implements io.Writer.
 func (t *spaceGuard) Write(p []byte) (int, error) {
-	if t.left -= len(p); t.left <= 0 {
-		t.left = spaceCheckBytes
+	if t.untilCheck -= len(p); t.untilCheck <= 0 {
+		t.untilCheck = spaceCheckBytes
 		if !t.hasFreeSpace() {
 			return 0, fmt.Errorf("%w: the remaining space is reserved for meetings", ErrNoSpace)
 		}

@@ -13,32 +13,32 @@ func TestDiskReserveIsPreserved(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	looks := 0
-	s.hasFreeSpace = func() bool { looks++; return looks <= 2 }
+	checks := 0
+	s.hasFreeSpace = func() bool { checks++; return checks <= 2 }
 	large := bytes.NewReader(make([]byte, 4*spaceCheckBytes))
 	if _, err := s.Put(t.Context(), large, 1<<30); !errors.Is(err, ErrNoSpace) {
-		t.Fatalf("got %v", err)
+		t.Fatalf("Put() error = %v, want ErrNoSpace", err)
 	}
-	if taken := 4*spaceCheckBytes - large.Len(); taken < spaceCheckBytes || taken > 3*spaceCheckBytes {
-		t.Errorf("%d bytes were taken", taken)
+	if consumed := 4*spaceCheckBytes - large.Len(); consumed < spaceCheckBytes || consumed > 3*spaceCheckBytes {
+		t.Errorf("Put consumed %d bytes before failing, want 1 to 3 check intervals", consumed)
 	}
-	if left := files(t, s); len(left) > 0 {
-		t.Errorf("left: %v", left)
+	if left := listFiles(t, s); len(left) > 0 {
+		t.Errorf("files left behind = %v, want none", left)
 	}
 	if _, err := s.Put(t.Context(), strings.NewReader("small"), 1<<30); !errors.Is(err, ErrNoSpace) {
-		t.Errorf("a small one: %v", err)
+		t.Errorf("small Put: %v", err)
 	}
 	s.hasFreeSpace = func() bool { return true }
 	if _, err := s.Put(t.Context(), strings.NewReader("small"), 1<<30); err != nil {
-		t.Errorf("when there is room again: %v", err)
+		t.Errorf("Put after space was freed: %v", err)
 	}
 }
 
-func TestSpace(t *testing.T) {
+func TestDiskSpace(t *testing.T) {
 	if free, total, ok := diskSpace(t.TempDir()); ok && (total == 0 || free > total) {
 		t.Errorf("%d of %d bytes are free", free, total)
 	}
 	if !HasFreeSpace("/no/such/folder") {
-		t.Error("an unknown disk has no room")
+		t.Error("HasFreeSpace of a missing folder = false, want true")
 	}
 }

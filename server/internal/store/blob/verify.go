@@ -34,15 +34,15 @@ type verification struct {
 func (s *verifyCache) entry(hash string) *verification {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	r, ok := s.byHash[hash]
+	v, ok := s.byHash[hash]
 	if !ok {
 		if s.byHash == nil {
 			s.byHash = map[string]*verification{}
 		}
-		r = &verification{}
-		s.byHash[hash] = r
+		v = &verification{}
+		s.byHash[hash] = v
 	}
-	return r
+	return v
 }
 
 func (s *verifyCache) evict(hash string) {
@@ -68,7 +68,7 @@ func (s *Store) verify(hash string) error {
 	if err != nil {
 		return err
 	}
-	defer func() { _ = f.Close() }() // only read
+	defer func() { _ = f.Close() }() // nothing was written
 	last := s.verified.entry(hash)
 	last.Lock()
 	defer last.Unlock()

@@ -26,30 +26,32 @@ func BallotBlockFor(marks int) BallotBlock {
 	return BallotBlock(headerSize + poll.TokenSize + signatureSize + 2*marks)
 }
 
-func (r BallotBlock) recordAt(data []byte, n int) []byte { return data[n*int(r) : (n+1)*int(r)] }
+func (block BallotBlock) recordAt(data []byte, n int) []byte {
+	return data[n*int(block) : (n+1)*int(block)]
+}
 
-func (r BallotBlock) token(record []byte) []byte {
+func (block BallotBlock) token(record []byte) []byte {
 	return record[headerSize : headerSize+poll.TokenSize]
 }
 
 // Len returns the number of ballots in data.
-func (r BallotBlock) Len(data []byte) int {
-	return sort.Search(len(data)/int(r), func(n int) bool { return binary.BigEndian.Uint16(r.recordAt(data, n)) == 0 })
+func (block BallotBlock) Len(data []byte) int {
+	return sort.Search(len(data)/int(block), func(n int) bool { return binary.BigEndian.Uint16(block.recordAt(data, n)) == 0 })
 }
 
 // find returns the index of token, or the index at which to insert it.
-func (r BallotBlock) find(data []byte, token []byte) (n int, found bool) {
-	return sort.Find(r.Len(data), func(n int) int { return bytes.Compare(token, r.token(r.recordAt(data, n))) })
+func (block BallotBlock) find(data []byte, token []byte) (n int, found bool) {
+	return sort.Find(block.Len(data), func(n int) int { return bytes.Compare(token, block.token(block.recordAt(data, n))) })
 }
 
-// CheckDuplicate looks for b's token in data. answer is nil if it is new, ballotbox.ErrDuplicate if it is stored with
+// CheckDuplicate looks for b's token in data. rejection is nil if it is new, ballotbox.ErrDuplicate if it is stored with
 // the same marks, and ballotbox.ErrTokenUsed if the marks differ.
-func (r BallotBlock) CheckDuplicate(data []byte, b ballotbox.Ballot) (answer, err error) {
-	n, found := r.find(data, b.Token[:])
+func (block BallotBlock) CheckDuplicate(data []byte, b ballotbox.Ballot) (rejection, err error) {
+	n, found := block.find(data, b.Token[:])
 	if !found {
 		return nil, nil
 	}
-	old, err := r.unpack(r.recordAt(data, n))
+	old, err := block.unpack(block.recordAt(data, n))
 	if err != nil {
 		return nil, err
 	}
@@ -59,25 +61,25 @@ func (r BallotBlock) CheckDuplicate(data []byte, b ballotbox.Ballot) (answer, er
 	return ballotbox.ErrDuplicate, nil
 }
 
-// Insert inserts a new packed ballot in token order and returns the updated data. If data is full, it grows by more
+// Insert inserts a new packed ballot in token order and returns the updated data. If data is full, it grows by growBy
 // records.
-func (r BallotBlock) Insert(data, record []byte, more int) []byte {
-	used := r.Len(data)
-	if (used+1)*int(r) > len(data) {
-		data = append(data[:len(data):len(data)], make([]byte, int(r)*more)...)
+func (block BallotBlock) Insert(data, record []byte, growBy int) []byte {
+	used := block.Len(data)
+	if (used+1)*int(block) > len(data) {
+		data = append(data[:len(data):len(data)], make([]byte, int(block)*growBy)...)
 	}
-	n, _ := r.find(data, r.token(record))
-	copy(data[(n+1)*int(r):], data[n*int(r):used*int(r)])
-	copy(r.recordAt(data, n), record)
+	n, _ := block.find(data, block.token(record))
+	copy(data[(n+1)*int(block):], data[n*int(block):used*int(block)])
+	copy(block.recordAt(data, n), record)
 	return data
 }
 
 // Pack encodes a ballot. It returns an error if the ballot does not fit this layout or has a mark out of range.
-func (r BallotBlock) Pack(b ballotbox.Ballot) ([]byte, error) {
-	if len(b.Signature) != signatureSize || BallotBlockFor(len(b.Marks)) > r {
+func (block BallotBlock) Pack(b ballotbox.Ballot) ([]byte, error) {
+	if len(b.Signature) != signatureSize || BallotBlockFor(len(b.Marks)) > block {
 		return nil, errors.New("ballot does not fit the record layout")
 	}
-	out := make([]byte, 0, r)
+	out := make([]byte, 0, block)
 	out = binary.BigEndian.AppendUint16(out, uint16(len(b.Marks)+1)) //nolint:gosec // bounded by size
 	out = append(out, b.Token[:]...)
 	out = append(out, b.Signature...)
@@ -87,16 +89,16 @@ func (r BallotBlock) Pack(b ballotbox.Ballot) ([]byte, error) {
 		}
 		out = binary.BigEndian.AppendUint16(out, uint16(m)) //nolint:gosec // checked above
 	}
-	return out[:r], nil
+	return out[:block], nil
 }
 
-func (r BallotBlock) unpack(record []byte) (b ballotbox.Ballot, err error) {
+func (block BallotBlock) unpack(record []byte) (b ballotbox.Ballot, err error) {
 	n := int(binary.BigEndian.Uint16(record)) - 1
 	rest := record[headerSize+poll.TokenSize+signatureSize:]
 	if n < 0 || 2*n > len(rest) {
-		return b, fmt.Errorf("the ballot %x is damaged", r.token(record))
+		return b, fmt.Errorf("the ballot %x is damaged", block.token(record))
 	}
-	copy(b.Token[:], r.token(record))
+	copy(b.Token[:], block.token(record))
 	b.Signature = bytes.Clone(record[headerSize+poll.TokenSize : headerSize+poll.TokenSize+signatureSize])
 	b.Marks = make([]int, n)
 	for i := range b.Marks {
@@ -106,10 +108,10 @@ func (r BallotBlock) unpack(record []byte) (b ballotbox.Ballot, err error) {
 }
 
 // Ballots decodes all ballots in data, in token order.
-func (r BallotBlock) Ballots(vote string, data []byte) ([]ballotbox.Ballot, error) {
-	out := make([]ballotbox.Ballot, r.Len(data))
+func (block BallotBlock) Ballots(vote string, data []byte) ([]ballotbox.Ballot, error) {
+	out := make([]ballotbox.Ballot, block.Len(data))
 	for n := range out {
-		b, err := r.unpack(r.recordAt(data, n))
+		b, err := block.unpack(block.recordAt(data, n))
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", vote, err)
 		}

@@ -17,7 +17,7 @@ type ChainHash [sha256.Size]byte
 // ChainHasher computes chain hashes, reusing one buffer.
 type ChainHasher struct{ buf []byte }
 
-func (c *ChainHasher) begin(before ChainHash) { c.buf = append(c.buf[:0], before[:]...) }
+func (c *ChainHasher) begin(previous ChainHash) { c.buf = append(c.buf[:0], previous[:]...) }
 
 func (c *ChainHasher) writeString(s string) {
 	c.buf = binary.AppendUvarint(c.buf, uint64(len(s)))
@@ -47,8 +47,8 @@ func (e *EventRow) Fields() []any {
 }
 
 // ComputeHash returns the chain hash of the event, given the previous hash.
-func (e *EventRow) ComputeHash(before ChainHash, c *ChainHasher) ChainHash {
-	c.begin(before)
+func (e *EventRow) ComputeHash(previous ChainHash, c *ChainHasher) ChainHash {
+	c.begin(previous)
 	c.writeString(e.Owner)
 	c.writeString(e.Stream)
 	c.writeInt(e.Seq)
@@ -68,32 +68,32 @@ type AuditRow struct {
 }
 
 // Fields returns the scan destinations: id, at, person, refused, body, hash.
-func (v *AuditRow) Fields() []any {
-	return []any{&v.ID, &v.At, &v.Person, &v.Refused, &v.Body, &v.Hash}
+func (row *AuditRow) Fields() []any {
+	return []any{&row.ID, &row.At, &row.Person, &row.Refused, &row.Body, &row.Hash}
 }
 
 // ComputeHash returns the chain hash of the row, given the previous hash.
-func (v *AuditRow) ComputeHash(before ChainHash, c *ChainHasher) ChainHash {
-	c.begin(before)
-	c.writeInt(v.ID)
-	c.writeInt(v.At)
-	c.writeString(v.Person)
-	c.writeInt(map[bool]int64{true: 1}[v.Refused])
-	return c.sum(v.Body)
+func (row *AuditRow) ComputeHash(previous ChainHash, c *ChainHasher) ChainHash {
+	c.begin(previous)
+	c.writeInt(row.ID)
+	c.writeInt(row.At)
+	c.writeString(row.Person)
+	c.writeInt(map[bool]int64{true: 1}[row.Refused])
+	return c.sum(row.Body)
 }
 
 // NewAuditRow converts a record to a row, leaving ID and Hash unset.
 func NewAuditRow(r protocol.SignInRecord) (AuditRow, error) {
-	v := AuditRow{At: r.At.UnixMilli(), Person: r.Person, Refused: r.What == protocol.SignInRefused}
+	row := AuditRow{At: r.At.UnixMilli(), Person: r.Person, Refused: r.What == protocol.SignInRefused}
 	r.ID, r.At, r.Person = 0, time.Time{}, ""
 	var err error
-	v.Body, err = json.Marshal(r)
-	return v, err
+	row.Body, err = json.Marshal(r)
+	return row, err
 }
 
 // Record decodes the row.
-func (v *AuditRow) Record() (r protocol.SignInRecord, err error) {
-	err = json.Unmarshal(v.Body, &r)
-	r.ID, r.At, r.Person = v.ID, time.UnixMilli(v.At).UTC(), v.Person
+func (row *AuditRow) Record() (r protocol.SignInRecord, err error) {
+	err = json.Unmarshal(row.Body, &r)
+	r.ID, r.At, r.Person = row.ID, time.UnixMilli(row.At).UTC(), row.Person
 	return r, err
 }

@@ -30,8 +30,8 @@ func DecodeReceipt(stored string, r *engine.Receipt) error {
 	if !strings.HasPrefix(stored, "{") {
 		return json.Unmarshal([]byte(stored), &r.Positions)
 	}
-	var no refusal
-	err := json.Unmarshal([]byte(stored), &no)
-	r.Code, r.What = no.Code, no.What
+	var refused refusal
+	err := json.Unmarshal([]byte(stored), &refused)
+	r.Code, r.What = refused.Code, refused.What
 	return err
 }

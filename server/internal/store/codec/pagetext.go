@@ -23,7 +23,7 @@ const (
 // Flags of a text line.
 const (
 	flagBold = 1 << iota
-	flagCoded
+	flagLegacyEncoded
 )
 
 // errCorruptText means that stored page text is corrupt.
@@ -78,7 +78,7 @@ func lineFlags(l document.Line) (out byte) {
 		out |= flagBold
 	}
 	if l.LegacyEncoded {
-		out |= flagCoded
+		out |= flagLegacyEncoded
 	}
 	return out
 }
@@ -102,7 +102,7 @@ func DecodePageText(packed []byte) (text document.Text, err error) {
 		line := document.Line{Words: r.words()}
 		if raw[0] == textFormatV2 {
 			s := r.flags()
-			line.Bold, line.LegacyEncoded = s&flagBold != 0, s&flagCoded != 0
+			line.Bold, line.LegacyEncoded = s&flagBold != 0, s&flagLegacyEncoded != 0
 		}
 		text.Lines = append(text.Lines, line)
 	}

@@ -26,7 +26,7 @@ func TestDecodePageTextV1(t *testing.T) {
 	}
 	raw[0] = textFormatV2
 	if _, err := DecodePageText(deflated(t, raw)); err == nil {
-		t.Error("words without their signs are taken")
+		t.Error("DecodePageText accepted version 2 data without line flags")
 	}
 }
 
@@ -85,7 +85,7 @@ func FuzzDecodePageText(f *testing.F) {
 			t.Fatal(err)
 		}
 		if got, err := DecodePageText(again); err != nil || len(got.Lines) != len(text.Lines) {
-			t.Fatalf("%+v, %v", got, err)
+			t.Fatalf("DecodePageText() = %+v, %v", got, err)
 		}
 	})
 }

@@ -14,10 +14,9 @@ import (
 	"phonghop/server/internal/store/kvstore"
 )
 
-// A record is a table row that shapes what is served but is not derived from events:
-// an edited passage, a template, a document's metadata or the text of a page. Every
-// change of a record appends its digest to the event log in the same transaction, so
-// the hash chain covers it.
+// A record is a table row that affects what is served but is not derived from events: an edited passage, a template, a
+// document's metadata or the text of a page. Every change of a record appends its digest to the event log in the same
+// transaction, so the hash chain covers it.
 
 // Names of the records' entries in the event log. No client can subscribe to them.
 const (
@@ -38,23 +37,23 @@ type Query func(sql string, args []any, row func(Scan) error) error
 
 // Scope selects a set of records.
 type Scope struct {
-	kind    string
-	sql     string // selects the key and then the content
-	columns int    // of the content
-	args    []any
+	kind           string
+	sql            string // selects the key and then the content
+	contentColumns int    // number of columns after the key
+	args           []any
 }
 
 const (
 	pageKey = `d.hash || '/' || CAST(p.number AS text)`
-	// Other drawer files are secrets or statistics, and are not part of any document.
-	officialFiles = `(name LIKE '` + kvstore.TemplatePrefix + `%' OR name LIKE '` + kvstore.PassagePrefix + `%')`
+	// The other files in the key-value store are secrets or statistics, and are not part of any document.
+	templatesAndPassagesSQL = `(name LIKE '` + kvstore.TemplatePrefix + `%' OR name LIKE '` + kvstore.PassagePrefix + `%')`
 )
 
 var (
-	kvFiles   = Scope{kind: "drawer", columns: 4, sql: `SELECT name, title, by, at, data FROM drawer WHERE ` + officialFiles}
-	documents = Scope{kind: "document", columns: 3, sql: `SELECT d.hash, d.bytes, d.pages, d.info FROM document d WHERE true`}
-	originals = Scope{kind: "original", columns: 3, sql: `SELECT d.hash, o.hash, o.name, o.bytes FROM document d JOIN original o ON o.document = d.id WHERE true`}
-	pages     = Scope{kind: "page", columns: 2, sql: `SELECT ` + pageKey + `, p.edition, p.words FROM document d JOIN page p ON p.document = d.id WHERE true`}
+	kvFileScope   = Scope{kind: "drawer", contentColumns: 4, sql: `SELECT name, title, by, at, data FROM drawer WHERE ` + templatesAndPassagesSQL}
+	documentScope = Scope{kind: "document", contentColumns: 3, sql: `SELECT d.hash, d.bytes, d.pages, d.info FROM document d WHERE true`}
+	originalScope = Scope{kind: "original", contentColumns: 3, sql: `SELECT d.hash, o.hash, o.name, o.bytes FROM document d JOIN original o ON o.document = d.id WHERE true`}
+	pageScope     = Scope{kind: "page", contentColumns: 2, sql: `SELECT ` + pageKey + `, p.edition, p.words FROM document d JOIN page p ON p.document = d.id WHERE true`}
 )
 
 func (s Scope) where(condition string, args ...any) Scope {
@@ -63,24 +62,24 @@ func (s Scope) where(condition string, args ...any) Scope {
 }
 
 // AllRecords selects every record of a room.
-func AllRecords() []Scope { return []Scope{kvFiles, documents, originals, pages} }
+func AllRecords() []Scope { return []Scope{kvFileScope, documentScope, originalScope, pageScope} }
 
-// KVRecord selects a drawer file. It selects nothing unless the file is a template or holds edited passages.
-func KVRecord(name string) []Scope { return []Scope{kvFiles.where(`name = $1`, name)} }
+// KVRecord selects a file in the key-value store. It selects nothing unless the file is a template or holds edited passages.
+func KVRecord(name string) []Scope { return []Scope{kvFileScope.where(`name = $1`, name)} }
 
 // DocumentRecord selects a document's metadata and the reference to its original file.
 func DocumentRecord(hash string) []Scope {
-	return []Scope{documents.where(`d.hash = $1`, hash), originals.where(`d.hash = $1`, hash)}
+	return []Scope{documentScope.where(`d.hash = $1`, hash), originalScope.where(`d.hash = $1`, hash)}
 }
 
 // PageRecord selects the text of one page, numbered from 1.
 func PageRecord(hash string, page int) []Scope {
-	return []Scope{pages.where(`d.hash = $1 AND p.number = $2`, hash, page)}
+	return []Scope{pageScope.where(`d.hash = $1 AND p.number = $2`, hash, page)}
 }
 
 // DocumentRecords selects everything that is deleted with a document.
 func DocumentRecords(hash string) []Scope {
-	return append(DocumentRecord(hash), pages.where(`d.hash = $1`, hash))
+	return append(DocumentRecord(hash), pageScope.where(`d.hash = $1`, hash))
 }
 
 // Digests maps the key of a record, such as "drawer/form/minutes", to the SHA-256 of
@@ -92,7 +91,7 @@ func ReadDigests(query Query, scopes []Scope) (Digests, error) {
 	out := Digests{}
 	for _, s := range scopes {
 		var key string
-		values, dest := make([]any, s.columns), []any{&key}
+		values, dest := make([]any, s.contentColumns), []any{&key}
 		for i := range values {
 			dest = append(dest, &values[i])
 		}

@@ -17,79 +17,79 @@ type ChainReport struct {
 	LegacyEntries int
 	Head          string // hash of the last entry; "" if there is none
 	Broken        *ChainBreak
-	// Seen maps each requested head that was found to the number of entries it covers.
-	Seen map[string]int
+	// FoundHeads maps each requested head that was found to the number of entries it covers.
+	FoundHeads map[string]int
 }
 
 // ChainBreak identifies the first entry that was modified or that follows a missing one.
 type ChainBreak struct {
-	Line int // 1-based
-	What string
-	At   time.Time
+	Index       int // 1-based
+	Description string
+	At          time.Time
 }
 
 // ChainReports holds the reports for a room's event log and audit log.
 type ChainReports struct{ Events, SignIns ChainReport }
 
-// errStop stops the reading of a log whose chain is broken.
-var errStop = errors.New("broken")
+// errChainBroken stops the reading of a log whose chain is broken.
+var errChainBroken = errors.New("broken")
 
 // Verifier checks a hash chain one entry at a time.
 type Verifier struct {
-	chain   ChainReport
-	hasher  ChainHasher
-	last    ChainHash
-	lastAt  time.Time
-	chained bool
-	seen    []string
+	report     ChainReport
+	hasher     ChainHasher
+	lastHash   ChainHash
+	lastAt     time.Time
+	chained    bool
+	knownHeads []string
 }
 
-// NewVerifier returns a verifier at the start of a chain. seen lists previously recorded heads to look for.
-func NewVerifier(seen []string) *Verifier { return &Verifier{seen: seen} }
+// NewVerifier returns a verifier at the start of a chain. knownHeads lists previously recorded heads to look for.
+func NewVerifier(knownHeads []string) *Verifier { return &Verifier{knownHeads: knownHeads} }
 
 // StartAfter starts the chain after the given hash of a pruned entry. Nil starts it at the first entry.
-func (v *Verifier) StartAfter(before []byte) {
-	copy(v.last[:], before)
+func (v *Verifier) StartAfter(prunedHash []byte) {
+	copy(v.lastHash[:], prunedHash)
 	v.chained = true
 }
 
 // AddEvent checks the next event log entry. The caller must stop reading on error.
 func (v *Verifier) AddEvent(e EventRow) error {
-	return v.addEntry(e.ComputeHash(v.last, &v.hasher), e.Hash, e.At, fmt.Sprintf("%s, number %d", e.Stream, e.Seq))
+	return v.addEntry(e.ComputeHash(v.lastHash, &v.hasher), e.Hash, e.At, fmt.Sprintf("%s, number %d", e.Stream, e.Seq))
 }
 
 // AddAuditRow checks the next audit log entry. The caller must stop reading on error.
-func (v *Verifier) AddAuditRow(l AuditRow) error {
-	if -64 <= l.At && l.At < 64 {
-		// A one-byte time is the first letter of an event's owner: the row could have the
-		// hash of an event, and keep a noted head of a rewritten event log alive.
-		l.Hash = nil
+func (v *Verifier) AddAuditRow(row AuditRow) error {
+	if -64 <= row.At && row.At < 64 {
+		// A time that encodes to one byte could be the first letter of an event's owner. The row could then have the
+		// same hash as an event, and make a recorded head of a rewritten event log appear valid.
+		row.Hash = nil
 	}
-	return v.addEntry(l.ComputeHash(v.last, &v.hasher), l.Hash, l.At, fmt.Sprintf("number %d", l.ID))
+	return v.addEntry(row.ComputeHash(v.lastHash, &v.hasher), row.Hash, row.At, fmt.Sprintf("number %d", row.ID))
 }
 
 // addEntry compares the stored hash of the next entry with the computed hash, want.
-func (v *Verifier) addEntry(want ChainHash, stored []byte, at int64, what string) error {
-	c := &v.chain
+func (v *Verifier) addEntry(want ChainHash, stored []byte, at int64, description string) error {
+	c := &v.report
 	c.Entries++
 	v.lastAt = time.UnixMilli(at).UTC()
 	switch {
 	case stored == nil && !v.chained:
 		c.LegacyEntries++
 	case !bytes.Equal(stored, want[:]):
-		c.Broken = &ChainBreak{Line: c.Entries, What: what, At: v.lastAt}
+		c.Broken = &ChainBreak{Index: c.Entries, Description: description, At: v.lastAt}
 		if !v.chained && c.LegacyEntries > 0 {
 			c.LegacyEntries++ // this hash covers all legacy entries
 		}
-		return errStop
+		return errChainBroken
 	case !v.chained:
 		if v.chained = true; c.LegacyEntries > 0 {
 			c.LegacyEntries++
 		}
 	}
-	v.last = want
-	if len(v.seen) > 0 && v.chained {
-		if head := hex.EncodeToString(want[:]); slices.Contains(v.seen, head) {
+	v.lastHash = want
+	if len(v.knownHeads) > 0 && v.chained {
+		if head := hex.EncodeToString(want[:]); slices.Contains(v.knownHeads, head) {
 			v.recordSeen(head)
 		}
 	}
@@ -97,22 +97,22 @@ func (v *Verifier) addEntry(want ChainHash, stored []byte, at int64, what string
 }
 
 func (v *Verifier) recordSeen(head string) {
-	if v.chain.Seen == nil {
-		v.chain.Seen = map[string]int{}
+	if v.report.FoundHeads == nil {
+		v.report.FoundHeads = map[string]int{}
 	}
-	v.chain.Seen[head] = v.chain.Entries
+	v.report.FoundHeads[head] = v.report.Entries
 }
 
 // Finish returns the report. err is the error that ended the reading, if any.
 func (v *Verifier) Finish(err error) (ChainReport, error) {
-	if errors.Is(err, errStop) {
-		return v.chain, nil
+	if errors.Is(err, errChainBroken) {
+		return v.report, nil
 	}
-	if !v.chained && v.chain.Entries > 0 { // every start chains the log, so the hashes were removed
-		v.chain.Broken = &ChainBreak{Line: v.chain.Entries, What: "no line has a hash", At: v.lastAt}
+	if !v.chained && v.report.Entries > 0 { // the server adds hashes at startup, so they were removed
+		v.report.Broken = &ChainBreak{Index: v.report.Entries, Description: "no line has a hash", At: v.lastAt}
 	}
-	if v.chained && v.chain.Entries > 0 {
-		v.chain.Head = hex.EncodeToString(v.last[:])
+	if v.chained && v.report.Entries > 0 {
+		v.report.Head = hex.EncodeToString(v.lastHash[:])
 	}
-	return v.chain, err
+	return v.report, err
 }

@@ -98,7 +98,7 @@ func (c *txn) AddReceipts(owner string, receipts []engine.Receipt) error {
 
 // LogChanges implements sqlcommon.Tx.
 func (c *txn) LogChanges(changes []codec.Change) error {
-	stream, err := c.stream(codec.RecordsOwner, codec.ChangesStream)
+	stream, err := c.streamHead(codec.RecordsOwner, codec.ChangesStream)
 	if err != nil {
 		return err
 	}

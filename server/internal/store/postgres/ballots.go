@@ -56,7 +56,7 @@ const boxColumns = `key, private, public, poll, size, room`
 
 // rowQuerier is a transaction or the read pool.
 type rowQuerier interface {
-	QueryRow(ctx context.Context, text string, args ...any) pgx.Row
+	QueryRow(ctx context.Context, query string, args ...any) pgx.Row
 }
 
 // keyWaitTimeout is how long a newly started node waits for keys from the other nodes.
@@ -95,29 +95,29 @@ func findBox(ctx context.Context, q rowQuerier, vote string, ballots bool) (b bo
 }
 
 // findAndDecrypt reads a box and decrypts it if the vote is still open.
-func (s *BallotStore) findAndDecrypt(ctx context.Context, q rowQuerier, vote string, ballots bool) (b boxRow, k keyring.Key, err error) {
+func (s *BallotStore) findAndDecrypt(ctx context.Context, q rowQuerier, vote string, ballots bool) (b boxRow, key keyring.Key, err error) {
 	if b, err = s.find(ctx, q, vote, ballots); err != nil || b.Sealed {
-		return b, k, err
+		return b, key, err
 	}
-	if k, err = s.keys.Key(b.keyName); err == nil {
-		b.Private, err = k.Decrypt(purposePrivateKey, b.private)
+	if key, err = s.keys.Key(b.keyName); err == nil {
+		b.Private, err = key.Decrypt(purposePrivateKey, b.private)
 	}
 	if err == nil && len(b.ballots) > 0 {
-		b.ballots, err = k.Decrypt(purposeBallots, b.ballots)
+		b.ballots, err = key.Decrypt(purposeBallots, b.ballots)
 	}
 	if err != nil {
 		err = fmt.Errorf("%s: %w", vote, err)
 	}
-	return b, k, err
+	return b, key, err
 }
 
 // Create implements ballotbox.Store.
 func (s *BallotStore) Create(ctx context.Context, b ballotbox.Box) (ballotbox.Box, error) {
-	name, k, err := s.keys.NewKey(ctx, s.db.room.Schema)
+	name, key, err := s.keys.NewKey(ctx, s.db.room.Schema)
 	if err != nil {
 		return b, err
 	}
-	private, err := k.Encrypt(purposePrivateKey, b.Private)
+	private, err := key.Encrypt(purposePrivateKey, b.Private)
 	if err != nil {
 		return b, errors.Join(err, s.keys.Destroy(name))
 	}
@@ -147,12 +147,12 @@ func (s *BallotStore) Find(ctx context.Context, vote string) (ballotbox.Box, err
 // Allocate implements ballotbox.Store.
 func (s *BallotStore) Allocate(ctx context.Context, vote string, poll []byte, marks, voters int) error {
 	return s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
-		b, k, err := s.findAndDecrypt(ctx, tx, vote, false)
+		b, key, err := s.findAndDecrypt(ctx, tx, vote, false)
 		if err != nil || len(b.Poll) > 0 || b.Sealed {
 			return err
 		}
 		layout := codec.BallotBlockFor(marks)
-		empty, err := k.Encrypt(purposeBallots, make([]byte, int(layout)*voters))
+		empty, err := key.Encrypt(purposeBallots, make([]byte, int(layout)*voters))
 		if err != nil {
 			return err
 		}
@@ -163,34 +163,34 @@ func (s *BallotStore) Allocate(ctx context.Context, vote string, poll []byte, ma
 
 // Claim implements ballotbox.Store.
 func (s *BallotStore) Claim(ctx context.Context, vote, person string, blinded []byte) ([]byte, error) {
-	b, k, err := s.findAndDecrypt(ctx, s.db.read, vote, false)
+	b, key, err := s.findAndDecrypt(ctx, s.db.read, vote, false)
 	if err != nil {
 		return nil, err
 	}
 	if b.Sealed {
 		return nil, fmt.Errorf("%s: %w", vote, ballotbox.ErrSealed)
 	}
-	alias, err := k.Pseudonym(person)
+	pseudonym, err := key.Pseudonym(person)
 	if err != nil {
 		return nil, err
 	}
-	closed, err := k.Encrypt(purposeClaim, blinded)
+	ciphertext, err := key.Encrypt(purposeClaim, blinded)
 	if err != nil {
 		return nil, err
 	}
-	const first = `SELECT blinded FROM ballot_claim WHERE vote = $1 AND person = $2`
+	const selectClaimSQL = `SELECT blinded FROM ballot_claim WHERE vote = $1 AND person = $2`
 	var found []byte
-	err = s.db.read.QueryRow(ctx, first, vote, alias).Scan(&found)
+	err = s.db.read.QueryRow(ctx, selectClaimSQL, vote, pseudonym).Scan(&found)
 	if errors.Is(err, pgx.ErrNoRows) {
 		err = s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
 			// The vote may have been closed meanwhile.
-			done, err := tx.Exec(ctx, `INSERT INTO ballot_claim (vote, person, blinded) SELECT vote, $2, $3 FROM ballot_box WHERE vote = $1 AND key = $4
-				ON CONFLICT DO NOTHING`, vote, alias, closed, b.keyName)
+			tag, err := tx.Exec(ctx, `INSERT INTO ballot_claim (vote, person, blinded) SELECT vote, $2, $3 FROM ballot_box WHERE vote = $1 AND key = $4
+				ON CONFLICT DO NOTHING`, vote, pseudonym, ciphertext, b.keyName)
 			if err != nil {
 				return err
 			}
-			err = tx.QueryRow(ctx, first, vote, alias).Scan(&found)
-			if done.RowsAffected() == 0 && errors.Is(err, pgx.ErrNoRows) {
+			err = tx.QueryRow(ctx, selectClaimSQL, vote, pseudonym).Scan(&found)
+			if tag.RowsAffected() == 0 && errors.Is(err, pgx.ErrNoRows) {
 				return fmt.Errorf("%s: %w", vote, ballotbox.ErrSealed)
 			}
 			return err
@@ -199,11 +199,11 @@ func (s *BallotStore) Claim(ctx context.Context, vote, person string, blinded []
 	if err != nil {
 		return nil, s.db.mapError(err)
 	}
-	return k.Decrypt(purposeClaim, found)
+	return key.Decrypt(purposeClaim, found)
 }
 
 // Add implements ballotbox.Store.
-func (s *BallotStore) Add(ctx context.Context, all []ballotbox.Ballot) ([]error, error) {
+func (s *BallotStore) Add(ctx context.Context, batch []ballotbox.Ballot) ([]error, error) {
 	s.addMu.Lock()
 	defer s.addMu.Unlock()
 	select {
@@ -211,13 +211,13 @@ func (s *BallotStore) Add(ctx context.Context, all []ballotbox.Ballot) ([]error,
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
-	answers := make([]error, len(all))
+	results := make([]error, len(batch))
 	written := 0
 	err := s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
 		w := batchWriter{s: s, tx: tx, boxes: map[string]*loadedBox{}}
-		for i, b := range all {
+		for i, b := range batch {
 			var err error
-			if answers[i], err = w.add(ctx, b); err != nil {
+			if results[i], err = w.add(ctx, b); err != nil {
 				return err
 			}
 		}
@@ -226,7 +226,7 @@ func (s *BallotStore) Add(ctx context.Context, all []ballotbox.Ballot) ([]error,
 		return err
 	})
 	s.nextWrite = time.Now().Add(time.Duration(written) * time.Second / maxBoxBytesPerSecond)
-	return answers, err
+	return results, err
 }
 
 // loadedBox is a decrypted and possibly modified box.
@@ -247,32 +247,32 @@ func (w *batchWriter) box(ctx context.Context, vote string) (*loadedBox, error) 
 	if b, ok := w.boxes[vote]; ok {
 		return b, nil
 	}
-	found, k, err := w.s.findAndDecrypt(ctx, w.tx, vote, true)
+	found, key, err := w.s.findAndDecrypt(ctx, w.tx, vote, true)
 	if err != nil && !errors.Is(err, ballotbox.ErrNoVote) {
 		return nil, err
 	}
 	if err != nil || len(found.Poll) == 0 {
 		w.boxes[vote] = nil
 	} else {
-		w.boxes[vote] = &loadedBox{boxRow: found, key: k}
+		w.boxes[vote] = &loadedBox{boxRow: found, key: key}
 	}
 	return w.boxes[vote], nil
 }
 
-func (w *batchWriter) add(ctx context.Context, x ballotbox.Ballot) (answer, err error) {
-	b, err := w.box(ctx, x.Vote)
+func (w *batchWriter) add(ctx context.Context, ballot ballotbox.Ballot) (rejection, err error) {
+	b, err := w.box(ctx, ballot.Vote)
 	if err != nil {
 		return nil, err
 	}
 	if b == nil {
 		return ballotbox.ErrNoVote, nil
 	}
-	record, err := b.layout.Pack(x)
+	record, err := b.layout.Pack(ballot)
 	if err != nil {
 		return ballotbox.ErrInvalidBallot, nil //nolint:nilerr // rejects only this ballot
 	}
-	if answer, err := b.layout.CheckDuplicate(b.ballots, x); answer != nil || err != nil {
-		return answer, err
+	if rejection, err := b.layout.CheckDuplicate(b.ballots, ballot); rejection != nil || err != nil {
+		return rejection, err
 	}
 	if b.Sealed {
 		return ballotbox.ErrSealed, nil
@@ -286,14 +286,14 @@ func (w *batchWriter) flush(ctx context.Context) (written int, err error) {
 		if b == nil || !b.changed {
 			continue
 		}
-		closed, err := b.key.Encrypt(purposeBallots, b.ballots)
+		ciphertext, err := b.key.Encrypt(purposeBallots, b.ballots)
 		if err == nil {
-			_, err = w.tx.Exec(ctx, `UPDATE ballot_box SET ballots = $2 WHERE vote = $1`, vote, closed)
+			_, err = w.tx.Exec(ctx, `UPDATE ballot_box SET ballots = $2 WHERE vote = $1`, vote, ciphertext)
 		}
 		if err != nil {
 			return written, err
 		}
-		written += len(closed)
+		written += len(ciphertext)
 	}
 	return written, nil
 }
@@ -329,10 +329,10 @@ func (s *BallotStore) Seal(ctx context.Context, vote string) (out []ballotbox.Ba
 	if err != nil {
 		return nil, err
 	}
-	return b.list()
+	return b.decodeBallots()
 }
 
-func (b *boxRow) list() ([]ballotbox.Ballot, error) {
+func (b *boxRow) decodeBallots() ([]ballotbox.Ballot, error) {
 	if len(b.Poll) == 0 {
 		return nil, nil
 	}
@@ -341,8 +341,8 @@ func (b *boxRow) list() ([]ballotbox.Ballot, error) {
 
 // Ballots implements ballotbox.Store.
 func (s *BallotStore) Ballots(ctx context.Context, vote string) ([]ballotbox.Ballot, error) {
-	all, err := closedBallots(ctx, s.db.read, vote)
-	return all, s.db.mapError(err)
+	batch, err := closedBallots(ctx, s.db.read, vote)
+	return batch, s.db.mapError(err)
 }
 
 func closedBallots(ctx context.Context, q rowQuerier, vote string) ([]ballotbox.Ballot, error) {
@@ -353,7 +353,7 @@ func closedBallots(ctx context.Context, q rowQuerier, vote string) ([]ballotbox.
 	if !b.Sealed {
 		return nil, fmt.Errorf("%s is open: %w", vote, ballotbox.ErrNoVote)
 	}
-	return b.list()
+	return b.decodeBallots()
 }
 
 // Discard implements ballotbox.Store. It needs no key.
@@ -373,14 +373,14 @@ func (s *BallotStore) Discard(ctx context.Context, vote string) error {
 }
 
 // ImportClosed stores a vote that was closed in another store, with its ballots.
-func (s *BallotStore) ImportClosed(ctx context.Context, b ballotbox.Box, all []ballotbox.Ballot) error {
+func (s *BallotStore) ImportClosed(ctx context.Context, b ballotbox.Box, batch []ballotbox.Ballot) error {
 	marks := 0
-	for _, x := range all {
-		marks = max(marks, len(x.Marks))
+	for _, ballot := range batch {
+		marks = max(marks, len(ballot.Marks))
 	}
 	layout, list := codec.BallotBlockFor(marks), []byte{}
-	for _, x := range all {
-		record, err := layout.Pack(x)
+	for _, ballot := range batch {
+		record, err := layout.Pack(ballot)
 		if err != nil {
 			return fmt.Errorf("a ballot of %s: %w", b.Vote, err)
 		}
@@ -388,7 +388,7 @@ func (s *BallotStore) ImportClosed(ctx context.Context, b ballotbox.Box, all []b
 	}
 	return s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
 		_, err := tx.Exec(ctx, `INSERT INTO ballot_box (vote, `+boxColumns+`, ballots) VALUES ($1, '', '', $2, $3, $4, $5, $6) ON CONFLICT (vote) DO NOTHING`,
-			b.Vote, b.Public, sqlcommon.NonNil(b.Poll), int(layout), len(all), list)
+			b.Vote, b.Public, sqlcommon.NonNil(b.Poll), int(layout), len(batch), list)
 		return err
 	})
 }

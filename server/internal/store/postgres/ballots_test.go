@@ -24,8 +24,8 @@ import (
 
 const vote = "m/i/v"
 
-// startKeyring runs a node's keyring until the test ends or end is called.
-func startKeyring(t *testing.T, url, dir string) (r *keyring.Ring, end func()) {
+// startKeyring runs a node's keyring until the test ends or stop is called.
+func startKeyring(t *testing.T, url, dir string) (r *keyring.Ring, stop func()) {
 	t.Helper()
 	registry, err := postgres.OpenRegistry(t.Context(), url)
 	if err != nil {
@@ -35,11 +35,11 @@ func startKeyring(t *testing.T, url, dir string) (r *keyring.Ring, end func()) {
 		t.Fatal(err)
 	}
 	ctx, cancel := context.WithCancel(context.Background())
-	ended := make(chan struct{})
-	go func() { r.Run(ctx); registry.Close(); close(ended) }()
-	end = func() { cancel(); <-ended }
-	t.Cleanup(end)
-	return r, end
+	stopped := make(chan struct{})
+	go func() { r.Run(ctx); registry.Close(); close(stopped) }()
+	stop = func() { cancel(); <-stopped }
+	t.Cleanup(stop)
+	return r, stop
 }
 
 // openInCluster opens a cluster room, taking it from its current owner.
@@ -68,9 +68,9 @@ func TestBallots(t *testing.T) {
 // old node's writes are rejected. After the vote no node has the key.
 func TestBallotsSurviveNodeFailure(t *testing.T) {
 	server := pgtest.Start(t)
-	url, here, there := server.Database(t), t.TempDir(), t.TempDir()
-	keys, end := startKeyring(t, url, here)
-	others, endOthers := startKeyring(t, url, there)
+	url, firstDir, secondDir := server.Database(t), t.TempDir(), t.TempDir()
+	keys, stop := startKeyring(t, url, firstDir)
+	secondKeys, stopSecond := startKeyring(t, url, secondDir)
 	first := openInCluster(t, url, "a").BallotStore(keys)
 	storetest.CreateBox(t, first, vote, 1, 20)
 	if _, err := first.Claim(t.Context(), vote, "anh", []byte("blinded")); err != nil {
@@ -79,15 +79,15 @@ func TestBallotsSurviveNodeFailure(t *testing.T) {
 	ballots := []ballotbox.Ballot{storetest.NewBallot(vote, 0, 0), storetest.NewBallot(vote, 1, 1), storetest.NewBallot(vote, 2, 2)}
 	storetest.AddBallots(t, first, ballots[:2]...)
 
-	second := openInCluster(t, url, "a").BallotStore(others)
+	second := openInCluster(t, url, "a").BallotStore(secondKeys)
 	if _, err := first.Add(t.Context(), ballots[2:]); !errors.Is(err, postgres.ErrOwnershipLost) {
-		t.Errorf("the first server: %v", err)
+		t.Errorf("write by the previous owner: %v", err)
 	}
 	if _, err := first.Seal(t.Context(), vote); !errors.Is(err, postgres.ErrOwnershipLost) {
-		t.Errorf("the first server closes the vote: %v", err)
+		t.Errorf("Seal by the previous owner: %v", err)
 	}
 	if got, err := second.Claim(t.Context(), vote, "anh", []byte("other")); string(got) != "blinded" || err != nil {
-		t.Errorf("a second wish of one person: %s, %v", got, err)
+		t.Errorf("repeated Claim = %s, %v, want the first claim", got, err)
 	}
 	for i, err := range storetest.AddBallots(t, second, ballots...) {
 		if want := []error{ballotbox.ErrDuplicate, ballotbox.ErrDuplicate, nil}[i]; !errors.Is(err, want) {
@@ -96,29 +96,29 @@ func TestBallotsSurviveNodeFailure(t *testing.T) {
 	}
 
 	// Then all nodes lose power, and only the second restarts.
-	end()
-	endOthers()
+	stop()
+	stopSecond()
 	server.Kill()
 	if err := server.Run(); err != nil {
 		t.Fatal(err)
 	}
-	others, endOthers = startKeyring(t, url, there)
-	third := openInCluster(t, url, "a").BallotStore(others)
+	secondKeys, stopSecond = startKeyring(t, url, secondDir)
+	third := openInCluster(t, url, "a").BallotStore(secondKeys)
 	if n, err := third.Count(t.Context(), vote); n != len(ballots) || err != nil {
 		t.Errorf("%d ballots, %v", n, err)
 	}
-	conflicts, _ := startKeyring(t, url, t.TempDir())
-	if _, _, err := conflicts.NewKey(t.Context(), "room_b"); err != nil { // by then it has the others, too
+	newNodeKeys, _ := startKeyring(t, url, t.TempDir())
+	if _, _, err := newNodeKeys.NewKey(t.Context(), "room_b"); err != nil { // by then the new node has the existing keys too
 		t.Fatal(err)
 	}
 	list, err := third.Seal(t.Context(), vote)
 	if err != nil || len(list) != len(ballots) {
 		t.Fatalf("%d ballots, %v", len(list), err)
 	}
-	endOthers()
-	left, err := os.ReadDir(there)
+	stopSecond()
+	left, err := os.ReadDir(secondDir)
 	if err != nil || slices.ContainsFunc(left, func(e os.DirEntry) bool { return e.Name()[:6] == "room_a" }) {
-		t.Errorf("the key is still there: %v, %v", left, err)
+		t.Errorf("key files after Seal = %v, %v, want none for this room", left, err)
 	}
 }
 
@@ -145,7 +145,7 @@ func TestDatabaseHidesCastingOrder(t *testing.T) {
 	for i := range order {
 		order[i] = i
 	}
-	var opened, sealed []byte
+	var plaintext, sealed []byte
 	for run := range 4 {
 		name := fmt.Sprint("order", run)
 		s := openInCluster(t, url, name).BallotStore(keys)
@@ -155,7 +155,7 @@ func TestDatabaseHidesCastingOrder(t *testing.T) {
 			storetest.AddBallots(t, s, storetest.NewBallot(vote, n, n%3))
 			_, now := readBoxRow(t, url, name)
 			if len(now) != len(before) || countEqualBytes(now, before) > len(now)/50 {
-				t.Fatalf("%d bytes have become %d, of which %d are the same", len(before), len(now), countEqualBytes(now, before))
+				t.Fatalf("box changed from %d to %d bytes with %d equal bytes, want the same length and new content", len(before), len(now), countEqualBytes(now, before))
 			}
 			before = now
 		}
@@ -171,10 +171,10 @@ func TestDatabaseHidesCastingOrder(t *testing.T) {
 			t.Fatal(err)
 		}
 		_, list := readBoxRow(t, url, name)
-		if run > 0 && (!bytes.Equal(content, opened) || !bytes.Equal(list, sealed)) {
-			t.Fatalf("the box is another one after the order %v", order)
+		if run > 0 && (!bytes.Equal(content, plaintext) || !bytes.Equal(list, sealed)) {
+			t.Fatalf("the box differs for casting order %v", order)
 		}
-		opened, sealed = content, list
+		plaintext, sealed = content, list
 		rand.Shuffle(len(order), func(i, j int) { order[i], order[j] = order[j], order[i] })
 	}
 }
@@ -212,7 +212,7 @@ func TestOpenVoteIsEncryptedAtRest(t *testing.T) {
 		"token": b.Token[:16], "signature": b.Signature[:16], "private key": []byte("private-key-"),
 		"person": []byte("person-anh"), "claim": []byte("blinded-by"), "vote's key": key[:16],
 	}
-	look := func() map[string]string {
+	findSecrets := func() map[string]string {
 		found := map[string]string{}
 		server.WalkDataFiles(t, func(file string, content []byte) {
 			for what, secret := range secrets {
@@ -226,13 +226,13 @@ func TestOpenVoteIsEncryptedAtRest(t *testing.T) {
 		})
 		return found
 	}
-	if found := look(); len(found) != 1 || found["name"] == "" {
-		t.Errorf("while the vote is open there are %v", found)
+	if found := findSecrets(); len(found) != 1 || found["name"] == "" {
+		t.Errorf("data files of an open vote contain %v, want only the key name", found)
 	}
 	if _, err := s.Seal(t.Context(), vote); err != nil {
 		t.Fatal(err)
 	}
-	if found := look(); len(found) != 3 || found["token"] == "" || found["signature"] == "" {
-		t.Errorf("after the vote there are %v", found)
+	if found := findSecrets(); len(found) != 3 || found["token"] == "" || found["signature"] == "" {
+		t.Errorf("data files of a closed vote contain %v, want only key name, token and signature", found)
 	}
 }

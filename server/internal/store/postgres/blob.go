@@ -39,14 +39,14 @@ type Blobs struct {
 // uploads that an earlier server did not finish.
 func (db *DB) Blobs(ctx context.Context) (*Blobs, error) {
 	b := &Blobs{db: db}
-	if err := db.update(ctx, b.sweep); err != nil {
+	if err := db.update(ctx, b.deleteUnfinished); err != nil {
 		return nil, fmt.Errorf("remove unfinished uploads: %w", err)
 	}
 	return b, nil
 }
 
-// sweep deletes incomplete blobs that no Put is writing.
-func (b *Blobs) sweep(ctx context.Context, tx pgx.Tx) error {
+// deleteUnfinished deletes incomplete blobs that no Put is writing.
+func (b *Blobs) deleteUnfinished(ctx context.Context, tx pgx.Tx) error {
 	b.mu.Lock()
 	running := append([]string{}, b.uploading...) // nil would be NULL
 	b.mu.Unlock()
@@ -68,7 +68,7 @@ func (b *Blobs) Put(ctx context.Context, f *os.File, info blob.Info) error {
 	if err != nil && !errors.Is(err, ErrUnavailable) {
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), outageTimeout)
 		defer cancel()
-		if err := b.db.update(ctx, b.sweep); err != nil {
+		if err := b.db.update(ctx, b.deleteUnfinished); err != nil {
 			slog.Warn("cannot remove an unfinished upload yet", "err", err)
 		}
 	}
@@ -82,7 +82,7 @@ func (b *Blobs) Put(ctx context.Context, f *os.File, info blob.Info) error {
 // does not rewrite intact ones.
 func (b *Blobs) write(ctx context.Context, r io.Reader, info blob.Info) error {
 	err := b.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
-		if err := b.sweep(ctx, tx); err != nil {
+		if err := b.deleteUnfinished(ctx, tx); err != nil {
 			return err
 		}
 		_, err := tx.Exec(ctx, `INSERT INTO blob (hash, bytes) VALUES ($1, $2) ON CONFLICT DO NOTHING`, info.Hash, info.Bytes)

@@ -88,23 +88,23 @@ func wantContent(t *testing.T, c *blob.Cache, hash string, want []byte) {
 // Without the standby an upload is not acknowledged, even of a cached file.
 func TestUploadSurvivesFailover(t *testing.T) {
 	p := startPair(t)
-	db, data := openAt(t, p.both), randomBytes(3<<20+1)
+	db, data := openAt(t, p.multiHostURL), randomBytes(3<<20+1)
 	cache := cachedBlobs(t, db, t.TempDir())
 	hash := upload(t, cache, data)
 	p.standby.Disconnect(t)
-	done := background(func() error { _, err := cache.Put(t.Context(), bytes.NewReader(data), 4<<20); return err })
+	done := runAsync(func() error { _, err := cache.Put(t.Context(), bytes.NewReader(data), 4<<20); return err })
 	p.interrupt(t, "pg_cancel_backend")
 	p.primary.Kill()
 	wantContent(t, cache, hash, data) // from the cache, while there is no primary
 	p.standby.Promote(t)
-	if err := result(t, done); !errors.Is(err, postgres.ErrUnavailable) {
-		t.Errorf("an upload without the standby: %v, want ErrAway", err)
+	if err := awaitResult(t, done); !errors.Is(err, postgres.ErrUnavailable) {
+		t.Errorf("an upload without the standby: %v, want ErrUnavailable", err)
 	}
 	wantContent(t, cachedBlobs(t, db, t.TempDir()), hash, data)
 }
 
 // An unreachable database is not reported as a missing or damaged document.
-func TestBlobsWhileDatabaseIsAway(t *testing.T) {
+func TestBlobsDuringDatabaseOutage(t *testing.T) {
 	server := pgtest.Start(t)
 	db, data := openAt(t, server.Database(t)), randomBytes(1000)
 	db.SetOutageTimeout(0)
@@ -114,7 +114,7 @@ func TestBlobsWhileDatabaseIsAway(t *testing.T) {
 	server.Kill()
 	wantContent(t, cache, hash, data)
 	if _, err := cold.Path(hash); !errors.Is(err, postgres.ErrUnavailable) || errors.Is(err, fs.ErrNotExist) {
-		t.Errorf("a document that is not cached: %v, want ErrAway", err)
+		t.Errorf("a document that is not cached: %v, want ErrUnavailable", err)
 	}
 }
 
@@ -167,7 +167,7 @@ func stalledUpload(t *testing.T, url string, remote *postgres.Blobs) (hash strin
 		t.Fatal(err)
 	}
 	hash, before := strings.Repeat("a", 64), countChunks(t, url)
-	done := background(func() error { return remote.Put(t.Context(), r, blob.Info{Hash: hash, Bytes: 1 << 20}) })
+	done := runAsync(func() error { return remote.Put(t.Context(), r, blob.Info{Hash: hash, Bytes: 1 << 20}) })
 	if _, err := w.Write(make([]byte, 300<<10)); err != nil {
 		t.Fatal(err)
 	}
@@ -176,7 +176,7 @@ func stalledUpload(t *testing.T, url string, remote *postgres.Blobs) (hash strin
 	}
 	return hash, func() {
 		_ = w.Close()
-		if result(t, done) == nil {
+		if awaitResult(t, done) == nil {
 			t.Error("an incomplete upload succeeded")
 		}
 		_ = r.Close()

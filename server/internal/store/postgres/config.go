@@ -31,25 +31,24 @@ var dialer = net.Dialer{
 	Control:         setUserTimeout,
 }
 
-// sessionSettings runs on every connection. Session values take precedence over
-// those of the URL, the role, the database and a later configuration reload.
+// sessionSettingsSQL runs on every connection. Session values take precedence over those of the URL, the role, the
+// database and a later configuration reload.
 //
-// The TCP settings make PostgreSQL drop the session of a vanished node, with its locks
-// and its open transaction, after about 10 seconds. client_min_messages lets the
-// warning through that closeOnLocalCommit needs.
-const sessionSettings = `
+// The TCP settings make PostgreSQL drop the session of a vanished node, with its locks and its open transaction, after
+// about 10 seconds. client_min_messages lets the warning through that closeOnLocalCommit needs.
+const sessionSettingsSQL = `
 	SET client_min_messages = warning;
 	SET tcp_keepalives_idle = 4; SET tcp_keepalives_interval = 2; SET tcp_keepalives_count = 3; SET tcp_user_timeout = '10s';
 	SELECT set_config('synchronous_commit',
 		CASE current_setting('synchronous_commit') WHEN 'remote_apply' THEN 'remote_apply' ELSE 'on' END, false)`
 
-// barrier writes an empty WAL record, so that the commit of its transaction waits for
-// the synchronous standby; a transaction that wrote no WAL does not wait. WAL is
-// replicated in order, so that commit also confirms everything visible before it.
-const barrier = `SELECT pg_logical_emit_message(true, 'phonghop', '')`
+// replicationBarrierSQL writes an empty WAL record, so that the commit of its transaction waits for the synchronous
+// standby; a transaction that wrote no WAL does not wait. WAL is replicated in order, so that commit also confirms
+// everything visible before it.
+const replicationBarrierSQL = `SELECT pg_logical_emit_message(true, 'phonghop', '')`
 
-// configure parses a database URL. Every connection must be made from its result.
-func configure(url string) (*pgxpool.Config, error) {
+// parseConfig parses a database URL. Every connection must be made from its result.
+func parseConfig(url string) (*pgxpool.Config, error) {
 	config, err := pgxpool.ParseConfig(url)
 	if err != nil {
 		return nil, fmt.Errorf("open the database: %w", err) // pgx redacts the password
@@ -65,10 +64,10 @@ func configure(url string) (*pgxpool.Config, error) {
 	c.AfterConnect = func(ctx context.Context, conn *pgconn.PgConn) error {
 		ctx, cancel := context.WithTimeout(ctx, connectTimeout)
 		defer cancel()
-		return conn.Exec(ctx, sessionSettings).Close()
+		return conn.Exec(ctx, sessionSettingsSQL).Close()
 	}
-	if multiHost(c) {
-		c.DialFunc = trackerFor(url, c).dial
+	if isMultiHost(c) {
+		c.DialFunc = primaryTrackerFor(url, c).dial
 	}
 	return config, nil
 }

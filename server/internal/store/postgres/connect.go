@@ -28,12 +28,12 @@ const closeTimeout = 2 * time.Second
 
 // waitUntilReachable waits up to db.outageTimeout for an unreachable database, which may be restarting.
 func (db *DB) waitUntilReachable(ctx context.Context, config *pgx.ConnConfig) error {
-	for began := time.Now(); ; {
+	for start := time.Now(); ; {
 		conn, err := pgx.ConnectConfig(ctx, config)
 		if err == nil {
 			return conn.Close(ctx)
 		}
-		if !errors.Is(db.mapError(err), ErrUnavailable) || time.Since(began) > db.outageTimeout || ctx.Err() != nil || !db.waitRetry() {
+		if !errors.Is(db.mapError(err), ErrUnavailable) || time.Since(start) > db.outageTimeout || ctx.Err() != nil || !db.waitRetry() {
 			return err
 		}
 	}
@@ -102,16 +102,16 @@ const lockClaimSQL = `SELECT true FROM ` + registrySchema + `.room WHERE name = 
 // are refused. No other node can take the room meanwhile.
 func (w *writer) fencePreviousOwner(ctx context.Context, conn *pgx.Conn) error {
 	return pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error {
-		var ours, made bool
-		c, lock := w.db.room.Claim, w.db.room.lockID()
-		err := tx.QueryRow(ctx, lockClaimSQL, c.Name, c.Owner, c.Term).Scan(&ours)
+		var claimValid, hasTables bool
+		claim, lock := w.db.room.Claim, w.db.room.lockID()
+		err := tx.QueryRow(ctx, lockClaimSQL, claim.Name, claim.Owner, claim.Term).Scan(&claimValid)
 		if errors.Is(err, pgx.ErrNoRows) {
 			return errRoomTaken
 		}
 		if err == nil {
-			err = tx.QueryRow(ctx, `SELECT to_regclass('hold') IS NOT NULL`).Scan(&made)
+			err = tx.QueryRow(ctx, `SELECT to_regclass('hold') IS NOT NULL`).Scan(&hasTables)
 		}
-		if err != nil || !made {
+		if err != nil || !hasTables {
 			return err
 		}
 		if _, err = tx.Exec(ctx, terminateHolderSQL, lock); err == nil {

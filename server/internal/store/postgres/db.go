@@ -53,7 +53,7 @@ type DB struct {
 	quit          chan struct{} // closed by Close
 	closeOnce     sync.Once
 	writerDone    chan struct{} // closed when the writer has stopped
-	lost          chan error    // receives the error that stopped the writer
+	writerErr     chan error    // receives the error that stopped the writer
 }
 
 // Open connects to a database, given as postgres://user:password@host/name or as a libpq key/value string, and creates
@@ -76,7 +76,7 @@ const maxClusterReaders = 2
 
 // Open opens the room r; see the function Open.
 func (r Room) Open(ctx context.Context, url string) (*DB, error) {
-	config, err := configure(url)
+	config, err := parseConfig(url)
 	if err != nil {
 		return nil, err
 	}
@@ -84,7 +84,7 @@ func (r Room) Open(ctx context.Context, url string) (*DB, error) {
 		configureClusterNode(config, r.Schema)
 		config.MaxConns, config.MaxConnIdleTime = maxClusterReaders, time.Minute
 	}
-	db := &DB{room: r, fencingToken: rand.Text(), outageTimeout: outageTimeout, checkInterval: ownershipCheckInterval, jobs: make(chan *job), quit: make(chan struct{}), writerDone: make(chan struct{}), lost: make(chan error, 1)}
+	db := &DB{room: r, fencingToken: rand.Text(), outageTimeout: outageTimeout, checkInterval: ownershipCheckInterval, jobs: make(chan *job), quit: make(chan struct{}), writerDone: make(chan struct{}), writerErr: make(chan error, 1)}
 	db.Stores = sqlcommon.NewStores(backend{db})
 	db.shutdownCtx, db.beginShutdown = context.WithCancel(context.Background())
 	if err := db.waitUntilReachable(ctx, config.ConnConfig); err != nil {
@@ -95,7 +95,7 @@ func (r Room) Open(ctx context.Context, url string) (*DB, error) {
 		return nil, fmt.Errorf("open the database: %w", db.mapError(err))
 	}
 	config.BeforeConnect, config.AfterConnect = db.waitUntilReachable, setReadOnly
-	db.read = &reader{db: db, now: progress{writes: w.writes, changed: make(chan struct{})}}
+	db.read = &reader{db: db, state: replicationState{lastWrite: w.lastWrite, changed: make(chan struct{})}}
 	if db.read.pool, err = pgxpool.NewWithConfig(ctx, config); err != nil {
 		return nil, errors.Join(fmt.Errorf("open the database: %w", err), w.close())
 	}
@@ -167,17 +167,17 @@ func (db *DB) isClosed() bool {
 // the room. After it returns, writes no longer wait for an unreachable database.
 func (db *DB) Monitor(ctx context.Context) error {
 	defer db.beginShutdown()
-	look := time.NewTicker(db.checkInterval)
-	defer look.Stop()
+	ticker := time.NewTicker(db.checkInterval)
+	defer ticker.Stop()
 	for {
 		select {
 		case <-ctx.Done():
 			return ctx.Err()
-		case err := <-db.lost:
+		case err := <-db.writerErr:
 			return err
 		case <-db.quit:
 			return nil
-		case <-look.C:
+		case <-ticker.C:
 			if err := db.read.do(ctx, func(*pgxpool.Conn) error { return nil }); errors.Is(err, errRoomTaken) {
 				return err
 			}
@@ -202,7 +202,7 @@ func (db *DB) submit(ctx context.Context, f func(*txn) error) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
-	j := &job{f: f, done: make(chan error, 1)}
+	j := &job{run: f, done: make(chan error, 1)}
 	select {
 	case db.jobs <- j:
 		return db.mapError(<-j.done)

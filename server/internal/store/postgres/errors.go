@@ -38,15 +38,15 @@ var errRoomTaken = fmt.Errorf("%w: another server has taken the room", ErrOwners
 
 // PostgreSQL SQLSTATE codes and classes.
 const (
-	uniqueViolation   = "23505"
-	diskFull          = "53100"
-	lockNotAvailable  = "55P03"
-	readOnly          = "25006" // the host has become a standby
-	undefinedTable    = "42P01"
-	undefinedSchema   = "3F000"
-	idleInTransaction = "25P03" // see configureClusterNode
-	connectionClass   = "08"
-	shutdownClass     = "57P" // the server is shutting down, has crashed or is starting
+	uniqueViolation     = "23505"
+	diskFull            = "53100"
+	lockNotAvailable    = "55P03"
+	readOnlyTransaction = "25006" // the host has become a standby
+	undefinedTable      = "42P01"
+	undefinedSchema     = "3F000"
+	idleInTransaction   = "25P03" // see configureClusterNode
+	connectionClass     = "08"
+	shutdownClass       = "57P" // the server is shutting down, has crashed or is starting
 )
 
 // sqlState returns the SQLSTATE of err, or "".
@@ -82,7 +82,7 @@ func mapPgError(err error) error {
 		return err
 	case c == diskFull:
 		return fmt.Errorf("%w: %w", engine.ErrStorageFull, err)
-	case c == idleInTransaction, c == readOnly, strings.HasPrefix(c, connectionClass), strings.HasPrefix(c, shutdownClass), c == "" && isConnectionError(err):
+	case c == idleInTransaction, c == readOnlyTransaction, strings.HasPrefix(c, connectionClass), strings.HasPrefix(c, shutdownClass), c == "" && isConnectionError(err):
 		return fmt.Errorf("%w: %w", ErrUnavailable, err)
 	}
 	return err
@@ -91,8 +91,8 @@ func mapPgError(err error) error {
 // isConnectionError reports whether a client-side error means that the connection was lost or could not be
 // established.
 func isConnectionError(err error) bool {
-	var refused *pgconn.ConnectError
-	var network net.Error
-	return errors.As(err, &refused) || errors.As(err, &network) || errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) ||
+	var connectErr *pgconn.ConnectError
+	var netErr net.Error
+	return errors.As(err, &connectErr) || errors.As(err, &netErr) || errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) ||
 		errors.Is(err, net.ErrClosed) || errors.Is(err, pgconn.ErrConnClosed) || pgconn.SafeToRetry(err)
 }

@@ -15,7 +15,7 @@ func (db *DB) SetOutageTimeout(d time.Duration) { db.outageTimeout = d }
 
 // Dial connects as the connections to the database at url do.
 func Dial(ctx context.Context, url, address string) (net.Conn, error) {
-	config, err := configure(url)
+	config, err := parseConfig(url)
 	if err != nil {
 		return nil, err
 	}
@@ -37,10 +37,10 @@ func (db *DB) SetCheckInterval(d time.Duration) { db.checkInterval = d }
 func (r *Registry) BeginHeartbeat(ctx context.Context, m cluster.Member) (commit func() error, err error) {
 	tx, err := r.pool.Begin(ctx)
 	if err == nil {
-		_, err = tx.Exec(ctx, lockMember, m.Address)
+		_, err = tx.Exec(ctx, lockMemberSQL, m.Address)
 	}
 	if err == nil {
-		_, err = tx.Exec(ctx, upsertMember, m.Address, m.Run, m.Heartbeats, m.Draining, m.Lease, m.Joining)
+		_, err = tx.Exec(ctx, upsertMemberSQL, m.Address, m.Run, m.Heartbeats, m.Draining, m.Lease, m.Joining)
 	}
 	return func() error { return tx.Commit(ctx) }, err
 }

@@ -20,50 +20,50 @@ import (
 	"phonghop/server/internal/store/postgres/pgtest"
 )
 
-// pair is a primary with a synchronous standby.
-type pair struct {
+// replicatedPair is a primary with a synchronous standby.
+type replicatedPair struct {
 	primary, standby *pgtest.Server
-	single           string // URL of the primary alone
-	both             string // URL of both hosts, the primary first
+	primaryURL       string // URL of the primary alone
+	multiHostURL     string // URL of both hosts, the primary first
 }
 
-func startPair(t *testing.T) pair {
+func startPair(t *testing.T) replicatedPair {
 	t.Helper()
-	p := pair{primary: pgtest.Start(t)}
-	p.single = p.primary.Database(t)
+	p := replicatedPair{primary: pgtest.Start(t)}
+	p.primaryURL = p.primary.Database(t)
 	p.standby = p.primary.Standby(t)
-	p.both = pgtest.Hosts(t, p.single, p.primary, p.standby)
+	p.multiHostURL = pgtest.Hosts(t, p.primaryURL, p.primary, p.standby)
 	return p
 }
 
-const waitingCommits = ` FROM pg_stat_activity WHERE wait_event = 'SyncRep'`
+const waitingCommitsSQL = ` FROM pg_stat_activity WHERE wait_event = 'SyncRep'`
 
 // interrupt waits for a commit that hangs, and ends its wait with pg_cancel_backend
 // or pg_terminate_backend. The commit is then visible on the primary only.
-func (p pair) interrupt(t *testing.T, function string) {
+func (p replicatedPair) interrupt(t *testing.T, function string) {
 	t.Helper()
-	p.primary.Await(t, `(SELECT count(`+function+`(pid)) > 0`+waitingCommits+`)`)
+	p.primary.Await(t, `(SELECT count(`+function+`(pid)) > 0`+waitingCommitsSQL+`)`)
 }
 
-func (p pair) failover(t *testing.T) {
+func (p replicatedPair) failover(t *testing.T) {
 	t.Helper()
 	p.primary.Kill()
 	p.standby.Promote(t)
 }
 
-func background(f func() error) <-chan error {
+func runAsync(f func() error) <-chan error {
 	done := make(chan error, 1)
 	go func() { done <- f() }()
 	return done
 }
 
-func result(t *testing.T, done <-chan error) error {
+func awaitResult(t *testing.T, done <-chan error) error {
 	t.Helper()
 	select {
 	case err := <-done:
 		return err
 	case <-time.After(30 * time.Second):
-		t.Fatal("no answer")
+		t.Fatal("timed out waiting for the result")
 		return nil
 	}
 }
@@ -85,11 +85,11 @@ func mustAppend(t *testing.T, l engine.Log, seq uint64) {
 // A commit that only the primary has is neither acknowledged nor readable, however
 // its wait for the standby ended. After a failover it is reported as not written.
 func TestLocalCommitIsNotAcknowledged(t *testing.T) {
-	for name, endWait := range map[string]func(*testing.T, pair){
-		"cancelled":  func(t *testing.T, p pair) { p.interrupt(t, "pg_cancel_backend") },
-		"terminated": func(t *testing.T, p pair) { p.interrupt(t, "pg_terminate_backend") },
-		"primary restarted": func(t *testing.T, p pair) {
-			p.primary.Await(t, `EXISTS (SELECT`+waitingCommits+`)`)
+	for name, endWait := range map[string]func(*testing.T, replicatedPair){
+		"cancelled":  func(t *testing.T, p replicatedPair) { p.interrupt(t, "pg_cancel_backend") },
+		"terminated": func(t *testing.T, p replicatedPair) { p.interrupt(t, "pg_terminate_backend") },
+		"primary restarted": func(t *testing.T, p replicatedPair) {
+			p.primary.Await(t, `EXISTS (SELECT`+waitingCommitsSQL+`)`)
 			p.primary.Kill()
 			if err := p.primary.Run(); err != nil {
 				t.Fatal(err)
@@ -99,10 +99,10 @@ func TestLocalCommitIsNotAcknowledged(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			p := startPair(t)
 			p.primary.Exec(t, "postgres", `ALTER ROLE phonghop SET client_min_messages = error`) // hides the warning
-			l := openAt(t, p.both).Log()
+			l := openAt(t, p.multiHostURL).Log()
 			mustAppend(t, l, 1)
 			p.standby.Disconnect(t)
-			done := background(func() error { return l.Append(t.Context(), singleEntryBatch("meeting/m", 2)) })
+			done := runAsync(func() error { return l.Append(t.Context(), singleEntryBatch("meeting/m", 2)) })
 			endWait(t, p)
 			if _, found, _ := l.Receipt(shortContext(t), "meeting/m", singleEntryBatch("meeting/m", 2).Receipts[0].CommandKey); found {
 				t.Error("a repeated command would be answered from the local commit")
@@ -111,8 +111,8 @@ func TestLocalCommitIsNotAcknowledged(t *testing.T) {
 				t.Error("the local commit was loaded")
 			}
 			p.failover(t)
-			if err := result(t, done); !errors.Is(err, postgres.ErrUnavailable) {
-				t.Fatalf("a write that the standby never had: %v, want ErrAway", err)
+			if err := awaitResult(t, done); !errors.Is(err, postgres.ErrUnavailable) {
+				t.Fatalf("a write that the standby never had: %v, want ErrUnavailable", err)
 			}
 			mustAppend(t, l, 2)
 			if n := countEntries(t, l, "meeting/m"); n != 2 {
@@ -126,21 +126,21 @@ func TestLocalCommitIsNotAcknowledged(t *testing.T) {
 // write is acknowledged once the standby is back.
 func TestTimedOutCommitWaitsForStandby(t *testing.T) {
 	p := startPair(t)
-	l := openAt(t, p.single).Log()
+	l := openAt(t, p.primaryURL).Log()
 	p.standby.Disconnect(t)
-	done := background(func() error { return l.Append(t.Context(), singleEntryBatch("meeting/m", 1)) })
-	p.primary.Await(t, `EXISTS (SELECT`+waitingCommits+` AND query <> 'commit')`) // it gave up, and checks
+	done := runAsync(func() error { return l.Append(t.Context(), singleEntryBatch("meeting/m", 1)) })
+	p.primary.Await(t, `EXISTS (SELECT`+waitingCommitsSQL+` AND query <> 'commit')`) // the commit timed out, and the writer is checking its outcome
 	select {
 	case err := <-done:
 		t.Fatalf("answered without the standby: %v", err)
 	default:
 	}
 	p.standby.Follow(t, p.primary)
-	if err := result(t, done); err != nil {
+	if err := awaitResult(t, done); err != nil {
 		t.Fatal(err)
 	}
 	p.failover(t)
-	if n := countEntries(t, openAt(t, p.both).Log(), "meeting/m"); n != 1 {
+	if n := countEntries(t, openAt(t, p.multiHostURL).Log(), "meeting/m"); n != 1 {
 		t.Errorf("%d entries, want 1", n)
 	}
 }
@@ -148,16 +148,16 @@ func TestTimedOutCommitWaitsForStandby(t *testing.T) {
 // While a commit waits for the standby, everything confirmed earlier stays readable.
 func TestReadsContinueWithoutStandby(t *testing.T) {
 	p := startPair(t)
-	l := openAt(t, p.both).Log()
+	l := openAt(t, p.multiHostURL).Log()
 	mustAppend(t, l, 1)
 	p.standby.Disconnect(t)
-	done := background(func() error { return l.Append(t.Context(), singleEntryBatch("meeting/m", 2)) })
-	p.primary.Await(t, `EXISTS (SELECT`+waitingCommits+`)`)
+	done := runAsync(func() error { return l.Append(t.Context(), singleEntryBatch("meeting/m", 2)) })
+	p.primary.Await(t, `EXISTS (SELECT`+waitingCommitsSQL+`)`)
 	if n := countEntries(t, l, "meeting/m"); n != 1 {
 		t.Errorf("%d entries, want 1", n)
 	}
 	p.standby.Follow(t, p.primary)
-	if err := result(t, done); err != nil {
+	if err := awaitResult(t, done); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -166,22 +166,22 @@ func TestReadsContinueWithoutStandby(t *testing.T) {
 // predecessor. It does not open the room until its own commit is replicated.
 func TestOpenWaitsForStandby(t *testing.T) {
 	p := startPair(t)
-	if err := openAt(t, p.single).Close(); err != nil {
+	if err := openAt(t, p.primaryURL).Close(); err != nil {
 		t.Fatal(err)
 	}
 	p.standby.Disconnect(t)
-	done := background(func() error {
-		db, err := postgres.Open(t.Context(), p.single)
+	done := runAsync(func() error {
+		db, err := postgres.Open(t.Context(), p.primaryURL)
 		if err == nil {
 			err = db.Close()
 		}
 		return err
 	})
 	for len(done) == 0 {
-		p.primary.Exec(t, "postgres", `SELECT pg_cancel_backend(pid)`+waitingCommits)
+		p.primary.Exec(t, "postgres", `SELECT pg_cancel_backend(pid)`+waitingCommitsSQL)
 	}
 	if err := <-done; !errors.Is(err, postgres.ErrUnavailable) {
-		t.Errorf("Open: %v, want ErrAway", err)
+		t.Errorf("Open: %v, want ErrUnavailable", err)
 	}
 }
 
@@ -189,14 +189,14 @@ func TestOpenWaitsForStandby(t *testing.T) {
 // commit nor its repetition, which finds nothing left to do, is acknowledged.
 func TestSharedWritesWaitForStandby(t *testing.T) {
 	p := startPair(t)
-	registry, err := postgres.OpenRegistry(t.Context(), p.single)
+	registry, err := postgres.OpenRegistry(t.Context(), p.primaryURL)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer registry.Close()
-	ctx, common := t.Context(), registry.SharedDirectory("a")
+	ctx, directory := t.Context(), registry.SharedDirectory("a")
 	added := cluster.Room{Name: "b", Port: 2}
-	accounts, token := common.Accounts(), account.Hash{1}
+	accounts, token := directory.Accounts(), account.Hash{1}
 	if _, err := accounts.SetSecret(ctx, "p1", "old"); err != nil {
 		t.Fatal(err)
 	}
@@ -210,7 +210,7 @@ func TestSharedWritesWaitForStandby(t *testing.T) {
 		name string
 		call func() error
 	}{
-		{"claim an id", func() error { _, err := common.Claim(ctx, "p2"); return err }},
+		{"claim an id", func() error { _, err := directory.Claim(ctx, "p2"); return err }},
 		{"add a room", func() error { return registry.AddRoom(ctx, added) }},
 		{"prepare it again", func() error { return registry.Prepare(ctx, added) }},
 		{"sign out", func() error { _, err := accounts.EndSession(ctx, token); return err }},
@@ -219,12 +219,12 @@ func TestSharedWritesWaitForStandby(t *testing.T) {
 		{"read the changed PIN", func() error { _, err := accounts.Secret(ctx, "p1"); return err }},
 	} {
 		for attempt := range 2 {
-			done := background(c.call)
+			done := runAsync(c.call)
 			for len(done) == 0 {
-				p.primary.Exec(t, "postgres", `SELECT pg_cancel_backend(pid)`+waitingCommits)
+				p.primary.Exec(t, "postgres", `SELECT pg_cancel_backend(pid)`+waitingCommitsSQL)
 			}
 			if err := <-done; !errors.Is(err, postgres.ErrUnavailable) {
-				t.Errorf("%s, attempt %d: %v, want ErrAway", c.name, attempt+1, err)
+				t.Errorf("%s, attempt %d: %v, want ErrUnavailable", c.name, attempt+1, err)
 			}
 		}
 	}
@@ -238,21 +238,21 @@ func TestSynchronousCommitCannotBeWeakened(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer registry.Close()
-	l := openAt(t, p.single).Log()
+	l := openAt(t, p.primaryURL).Log()
 	p.primary.Set(t, "synchronous_commit", "local") // after the writer has connected
 	p.standby.Disconnect(t)
 	writes := []<-chan error{
-		background(func() error { return l.Append(t.Context(), singleEntryBatch("meeting/m", 1)) }),
-		background(func() error { return registry.Prepare(t.Context(), cluster.Room{Name: "a", Port: 1}) }),
+		runAsync(func() error { return l.Append(t.Context(), singleEntryBatch("meeting/m", 1)) }),
+		runAsync(func() error { return registry.Prepare(t.Context(), cluster.Room{Name: "a", Port: 1}) }),
 	}
-	for !p.primary.IsTrue(t, `(SELECT count(*) = 2`+waitingCommits+`)`) {
+	for !p.primary.IsTrue(t, `(SELECT count(*) = 2`+waitingCommitsSQL+`)`) {
 		if len(writes[0])+len(writes[1]) > 0 {
 			t.Fatal("a write returned without the standby")
 		}
 	}
 	p.standby.Follow(t, p.primary)
 	for _, done := range writes {
-		if err := result(t, done); err != nil {
+		if err := awaitResult(t, done); err != nil {
 			t.Error(err)
 		}
 	}
@@ -262,16 +262,16 @@ func TestSynchronousCommitCannotBeWeakened(t *testing.T) {
 // promoted. The hanging write ends, and writes and reads move to the new primary.
 func TestWritesLeaveIsolatedPrimary(t *testing.T) {
 	p := startPair(t)
-	db := openAt(t, p.both)
+	db := openAt(t, p.multiHostURL)
 	l := db.Log()
 	mustAppend(t, l, 1)
 	p.standby.Disconnect(t)
-	done := background(func() error { return l.Append(t.Context(), singleEntryBatch("meeting/m", 2)) })
-	p.primary.Await(t, `EXISTS (SELECT`+waitingCommits+`)`)
+	done := runAsync(func() error { return l.Append(t.Context(), singleEntryBatch("meeting/m", 2)) })
+	p.primary.Await(t, `EXISTS (SELECT`+waitingCommitsSQL+`)`)
 	p.standby.Promote(t)
 	promoted := time.Now()
-	if err := result(t, done); !errors.Is(err, postgres.ErrUnavailable) {
-		t.Fatalf("the hanging write: %v, want ErrAway", err)
+	if err := awaitResult(t, done); !errors.Is(err, postgres.ErrUnavailable) {
+		t.Fatalf("the hanging write: %v, want ErrUnavailable", err)
 	}
 	mustAppend(t, l, 2)
 	t.Logf("writes resumed %v after the promotion", time.Since(promoted))
@@ -282,7 +282,7 @@ func TestWritesLeaveIsolatedPrimary(t *testing.T) {
 	if err := db.Close(); err != nil {
 		t.Fatal(err)
 	}
-	mustAppend(t, openAt(t, p.both+"&application_name=restarted").Log(), 4)
+	mustAppend(t, openAt(t, p.multiHostURL+"&application_name=restarted").Log(), 4)
 }
 
 // A silent first host delays no connection. The log shows how long all took.

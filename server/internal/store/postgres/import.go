@@ -26,40 +26,40 @@ const settingImporting = "filling"
 
 // tableImport describes how one table is imported. Cache tables are not imported but rebuilt.
 type tableImport struct {
-	from, to     string // source and target table; to defaults to from
-	columns      []string
-	extraColumns []string              // columns only in the target, appended last
-	convert      func(row []any) []any // converts a source row; nil means no conversion
-	hasSequence  bool                  // the id column uses a sequence
+	source, target string // source and target table; target defaults to source
+	columns        []string
+	extraColumns   []string              // columns only in the target, appended last
+	convert        func(row []any) []any // converts a source row; nil means no conversion
+	hasSequence    bool                  // the id column uses a sequence
 }
 
 // importTables lists the tables in import order.
 var importTables = []tableImport{
-	{from: "owner", columns: []string{"id", "name"}, hasSequence: true},
-	{from: "stream", columns: []string{"id", "owner", "name"}, hasSequence: true},
-	{from: "entry", columns: []string{"id", "stream", "seq", "command", "at", "by", "for", "body", "hash"}, extraColumns: []string{"file"}, convert: withFile},
-	{from: "receipt", columns: []string{"owner", "person", "client", "command", "positions"}},
-	{from: "summary", columns: []string{"meeting", "changed", "body"}},
-	{from: "task", columns: []string{"id", "top", "giver", "meeting", "due", "changed", "body", "over", "people"}, convert: taskRow},
-	{from: "secret", columns: []string{"person", "hash", "generation", "state"}},
-	{from: "session", columns: []string{"id", "token", "name", "person", "device", "device_name", "started", "expires", "wipe", "shared"}, convert: lastColumnToBool, hasSequence: true},
-	{from: "sign_in", columns: []string{"id", "at", "person", "body", "hash", "refused"}, convert: lastColumnToBool},
-	{from: "note_book", columns: []string{"id", "person", "meeting"}, hasSequence: true},
-	{from: "note_entry", columns: []string{"book", "seq", "client", "command", "at", "body"}},
-	{from: "contact", columns: []string{"person", "mail", "phone"}},
-	{from: "mailing", columns: []string{"id", "name", "meeting", "at", "until", "files"}, hasSequence: true},
-	{from: "letter", columns: []string{"mailing", "person", "address", "state", "at", "code", "said", "about", "body"}},
-	{from: "drawer", columns: []string{"name", "title", "by", "at", "data"}},
-	{from: "document", columns: []string{"id", "hash", "bytes", "pages", "info"}, hasSequence: true},
-	{from: "upload", columns: []string{"document", "person"}},
-	{from: "original", columns: []string{"document", "hash", "name", "bytes"}},
-	{from: "page", columns: []string{"document", "number", "words", "edition", "text"}, convert: pageRow},
-	{from: "page", to: "page_text", columns: []string{"document", "number", "text"}, convert: textRow},
-	{from: "inherited", columns: []string{"person", "stream", "seq"}},
-	{from: "setting", columns: []string{"name", "value"}},
+	{source: "owner", columns: []string{"id", "name"}, hasSequence: true},
+	{source: "stream", columns: []string{"id", "owner", "name"}, hasSequence: true},
+	{source: "entry", columns: []string{"id", "stream", "seq", "command", "at", "by", "for", "body", "hash"}, extraColumns: []string{"file"}, convert: addFileColumn},
+	{source: "receipt", columns: []string{"owner", "person", "client", "command", "positions"}},
+	{source: "summary", columns: []string{"meeting", "changed", "body"}},
+	{source: "task", columns: []string{"id", "top", "giver", "meeting", "due", "changed", "body", "over", "people"}, convert: convertTaskRow},
+	{source: "secret", columns: []string{"person", "hash", "generation", "state"}},
+	{source: "session", columns: []string{"id", "token", "name", "person", "device", "device_name", "started", "expires", "wipe", "shared"}, convert: lastColumnToBool, hasSequence: true},
+	{source: "sign_in", columns: []string{"id", "at", "person", "body", "hash", "refused"}, convert: lastColumnToBool},
+	{source: "note_book", columns: []string{"id", "person", "meeting"}, hasSequence: true},
+	{source: "note_entry", columns: []string{"book", "seq", "client", "command", "at", "body"}},
+	{source: "contact", columns: []string{"person", "mail", "phone"}},
+	{source: "mailing", columns: []string{"id", "name", "meeting", "at", "until", "files"}, hasSequence: true},
+	{source: "letter", columns: []string{"mailing", "person", "address", "state", "at", "code", "said", "about", "body"}},
+	{source: "drawer", columns: []string{"name", "title", "by", "at", "data"}},
+	{source: "document", columns: []string{"id", "hash", "bytes", "pages", "info"}, hasSequence: true},
+	{source: "upload", columns: []string{"document", "person"}},
+	{source: "original", columns: []string{"document", "hash", "name", "bytes"}},
+	{source: "page", columns: []string{"document", "number", "words", "edition", "text"}, convert: convertPageRow},
+	{source: "page", target: "page_text", columns: []string{"document", "number", "text"}, convert: convertSearchRow},
+	{source: "inherited", columns: []string{"person", "stream", "seq"}},
+	{source: "setting", columns: []string{"name", "value"}},
 }
 
-func withFile(row []any) []any {
+func addFileColumn(row []any) []any {
 	body, _ := row[7].([]byte)
 	return append(row, attachedHash(body))
 }
@@ -70,19 +70,19 @@ func lastColumnToBool(row []any) []any {
 	return row
 }
 
-func taskRow(row []any) []any {
+func convertTaskRow(row []any) []any {
 	people, _ := row[8].(string)
 	row[7], row[8] = row[7] != int64(0), strings.Fields(people)
 	return row
 }
 
-func pageRow(row []any) []any {
+func convertPageRow(row []any) []any {
 	row[4] = row[4] == ""
 	return row
 }
 
-// textRow builds a search index row, or returns nil for a page without text.
-func textRow(row []any) []any {
+// convertSearchRow builds a search index row, or returns nil for a page without text.
+func convertSearchRow(row []any) []any {
 	words, _ := row[2].(string)
 	if words == "" {
 		return nil
@@ -92,21 +92,21 @@ func textRow(row []any) []any {
 }
 
 // targetTable returns the name of the table to insert into.
-func (m tableImport) targetTable() string {
-	if m.to != "" {
-		return m.to
+func (table tableImport) targetTable() string {
+	if table.target != "" {
+		return table.target
 	}
-	return m.from
+	return table.source
 }
 
-func (m tableImport) targetColumns() []string {
-	switch m.targetTable() {
+func (table tableImport) targetColumns() []string {
+	switch table.targetTable() {
 	case "page":
 		return []string{"document", "number", "words", "edition", "blank"}
 	case "page_text":
 		return []string{"document", "number", "exact", "folded", "words"}
 	}
-	return append(append([]string{}, m.columns...), m.extraColumns...)
+	return append(append([]string{}, table.columns...), table.extraColumns...)
 }
 
 // Limits per import transaction.
@@ -121,17 +121,17 @@ func (db *DB) Import(ctx context.Context, from ImportSource) error {
 	if err := db.update(ctx, prepareImport); err != nil {
 		return fmt.Errorf("import room: %w", err)
 	}
-	for _, m := range importTables {
-		if err := db.importTable(ctx, from, m); err != nil {
-			return fmt.Errorf("import room: %s: %w", m.targetTable(), err)
+	for _, table := range importTables {
+		if err := db.importTable(ctx, from, table); err != nil {
+			return fmt.Errorf("import room: %s: %w", table.targetTable(), err)
 		}
 	}
 	err := db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
-		for _, m := range importTables {
-			if !m.hasSequence {
+		for _, table := range importTables {
+			if !table.hasSequence {
 				continue
 			}
-			if _, err := tx.Exec(ctx, `SELECT setval(pg_get_serial_sequence($1, 'id'), (SELECT coalesce(max(id), 0) + 1 FROM `+m.from+`), false)`, m.from); err != nil {
+			if _, err := tx.Exec(ctx, `SELECT setval(pg_get_serial_sequence($1, 'id'), (SELECT coalesce(max(id), 0) + 1 FROM `+table.source+`), false)`, table.source); err != nil {
 				return err
 			}
 		}
@@ -157,33 +157,33 @@ func (db *DB) FinishImport(ctx context.Context) error {
 
 // IsImporting reports whether an import has started but not finished.
 func (db *DB) IsImporting(ctx context.Context) (bool, error) {
-	_, half, err := db.Setting(ctx, settingImporting)
-	return half, err
+	_, importing, err := db.Setting(ctx, settingImporting)
+	return importing, err
 }
 
 // prepareImport empties the tables for an import. It fails if the database already has a room.
 func prepareImport(ctx context.Context, tx pgx.Tx) error {
-	var used bool
-	// A server that only waited for its room has written the baseline of records.
+	var hasRoom bool
+	// A server that was started but never set up has written only the baseline of records.
 	err := tx.QueryRow(ctx, `SELECT EXISTS (SELECT 1 FROM entry e JOIN stream s ON s.id = e.stream WHERE s.name <> $2)
-		AND NOT EXISTS (SELECT 1 FROM setting WHERE name = $1)`, settingImporting, codec.BaselineStream).Scan(&used)
-	if err == nil && used {
+		AND NOT EXISTS (SELECT 1 FROM setting WHERE name = $1)`, settingImporting, codec.BaselineStream).Scan(&hasRoom)
+	if err == nil && hasRoom {
 		err = errHasRoom
 	}
 	if err != nil {
 		return err
 	}
 	names := map[string]bool{"snapshot": true, "note_snapshot": true}
-	for _, m := range importTables {
-		names[m.targetTable()] = m.from != "setting"
+	for _, table := range importTables {
+		names[table.targetTable()] = table.source != "setting"
 	}
-	var all []string
-	for name, old := range names {
-		if old {
-			all = append(all, name)
+	var tables []string
+	for name, truncate := range names {
+		if truncate {
+			tables = append(tables, name)
 		}
 	}
-	if _, err := tx.Exec(ctx, `TRUNCATE `+strings.Join(all, ", ")); err != nil {
+	if _, err := tx.Exec(ctx, `TRUNCATE `+strings.Join(tables, ", ")); err != nil {
 		return err
 	}
 	_, err = tx.Exec(ctx, `DELETE FROM setting WHERE name <> $1`, settingInstance)
@@ -194,7 +194,7 @@ func prepareImport(ctx context.Context, tx pgx.Tx) error {
 }
 
 // importTable copies one table in batches.
-func (db *DB) importTable(ctx context.Context, from ImportSource, m tableImport) error {
+func (db *DB) importTable(ctx context.Context, from ImportSource, table tableImport) error {
 	var rows [][]any
 	size := 0
 	write := func() error {
@@ -202,15 +202,15 @@ func (db *DB) importTable(ctx context.Context, from ImportSource, m tableImport)
 			return nil
 		}
 		err := db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
-			_, err := tx.CopyFrom(ctx, pgx.Identifier{m.targetTable()}, m.targetColumns(), pgx.CopyFromRows(rows))
+			_, err := tx.CopyFrom(ctx, pgx.Identifier{table.targetTable()}, table.targetColumns(), pgx.CopyFromRows(rows))
 			return err
 		})
 		rows, size = nil, 0
 		return err
 	}
-	err := from.ExportRows(ctx, m.from, m.columns, func(row []any) error {
-		if m.convert != nil {
-			row = m.convert(row)
+	err := from.ExportRows(ctx, table.source, table.columns, func(row []any) error {
+		if table.convert != nil {
+			row = table.convert(row)
 		}
 		if row == nil {
 			return nil

@@ -27,109 +27,109 @@ func (r *Registry) KeyExchange() *KeyExchange {
 }
 
 // ensureConnected connects and starts listening, unless already connected.
-func (b *KeyExchange) ensureConnected(ctx context.Context) error {
-	if b.conn != nil && !b.conn.IsClosed() {
+func (e *KeyExchange) ensureConnected(ctx context.Context) error {
+	if e.conn != nil && !e.conn.IsClosed() {
 		return nil
 	}
-	conn, err := pgx.ConnectConfig(ctx, b.config)
+	conn, err := pgx.ConnectConfig(ctx, e.config)
 	if err != nil {
 		return err
 	}
 	if _, err := conn.Exec(ctx, `LISTEN `+keyringChannel); err != nil {
 		return errors.Join(err, conn.Close(ctx))
 	}
-	b.conn = conn
+	e.conn = conn
 	return nil
 }
 
 // Announce implements keyring.Exchange. A node that has been silent for 3 seconds is left out.
-func (b *KeyExchange) Announce(ctx context.Context, me keyring.Node) (servers []keyring.Node, copies []keyring.KeyCopy, err error) {
-	if err := b.ensureConnected(ctx); err != nil {
+func (e *KeyExchange) Announce(ctx context.Context, self keyring.Node) (nodes []keyring.Node, copies []keyring.KeyCopy, err error) {
+	if err := e.ensureConnected(ctx); err != nil {
 		return nil, nil, err
 	}
 	var batch pgx.Batch
 	batch.Queue(`DELETE FROM keyring_server WHERE at < now() - interval '1 minute'`)
-	batch.Queue(`INSERT INTO keyring_server (id, public) VALUES ($1, $2) ON CONFLICT (id) DO UPDATE SET public = excluded.public, at = now()`, me.ID, me.Public)
+	batch.Queue(`INSERT INTO keyring_server (id, public) VALUES ($1, $2) ON CONFLICT (id) DO UPDATE SET public = excluded.public, at = now()`, self.ID, self.Public)
 	batch.Queue(`SELECT id, public FROM keyring_server WHERE at > now() - interval '3 seconds'`).Query(func(rows pgx.Rows) (err error) {
-		servers, err = sqlcommon.Collect(rows, func(s *keyring.Node) []any { return []any{&s.ID, &s.Public} })
+		nodes, err = sqlcommon.Collect(rows, func(s *keyring.Node) []any { return []any{&s.ID, &s.Public} })
 		return err
 	})
 	batch.Queue(`SELECT key, server, closed FROM keyring_copy`).Query(func(rows pgx.Rows) (err error) {
 		copies, err = sqlcommon.Collect(rows, func(c *keyring.KeyCopy) []any { return []any{&c.Key, &c.NodeID, &c.Ciphertext} })
 		return err
 	})
-	return servers, copies, b.conn.SendBatch(ctx, &batch).Close()
+	return nodes, copies, e.conn.SendBatch(ctx, &batch).Close()
 }
 
 // Put implements keyring.Exchange.
-func (b *KeyExchange) Put(ctx context.Context, all []keyring.KeyCopy) error {
-	return b.applyAndNotify(ctx, all, func(batch *pgx.Batch, c keyring.KeyCopy) {
+func (e *KeyExchange) Put(ctx context.Context, copies []keyring.KeyCopy) error {
+	return e.applyAndNotify(ctx, copies, func(batch *pgx.Batch, c keyring.KeyCopy) {
 		batch.Queue(`INSERT INTO keyring_copy (key, server, closed) SELECT $1, id, $3 FROM keyring_server WHERE id = $2
 			ON CONFLICT (key, server) DO UPDATE SET closed = excluded.closed`, c.Key, c.NodeID, sqlcommon.NonNil(c.Ciphertext))
 	})
 }
 
 // Delete implements keyring.Exchange.
-func (b *KeyExchange) Delete(ctx context.Context, all []keyring.KeyCopy) error {
-	return b.applyAndNotify(ctx, all, func(batch *pgx.Batch, c keyring.KeyCopy) {
+func (e *KeyExchange) Delete(ctx context.Context, copies []keyring.KeyCopy) error {
+	return e.applyAndNotify(ctx, copies, func(batch *pgx.Batch, c keyring.KeyCopy) {
 		batch.Queue(`DELETE FROM keyring_copy WHERE key = $1 AND server = $2`, c.Key, c.NodeID)
 	})
 }
 
-func (b *KeyExchange) applyAndNotify(ctx context.Context, all []keyring.KeyCopy, queue func(*pgx.Batch, keyring.KeyCopy)) error {
-	if err := b.ensureConnected(ctx); err != nil {
+func (e *KeyExchange) applyAndNotify(ctx context.Context, copies []keyring.KeyCopy, queue func(*pgx.Batch, keyring.KeyCopy)) error {
+	if err := e.ensureConnected(ctx); err != nil {
 		return err
 	}
 	var batch pgx.Batch
-	for _, c := range all {
+	for _, c := range copies {
 		queue(&batch, c)
 	}
 	batch.Queue(`NOTIFY ` + keyringChannel)
-	return b.conn.SendBatch(ctx, &batch).Close()
+	return e.conn.SendBatch(ctx, &batch).Close()
 }
 
 // KeysInUse implements keyring.Exchange. The commit that ended a vote may be visible without being replicated, and the
 // vote would then be open again after a failover.
-func (b *KeyExchange) KeysInUse(ctx context.Context, room string, held []string) ([]string, error) {
-	if err := b.ensureConnected(ctx); err != nil {
+func (e *KeyExchange) KeysInUse(ctx context.Context, room string, held []string) ([]string, error) {
+	if err := e.ensureConnected(ctx); err != nil {
 		return nil, err
 	}
-	rows, _ := b.conn.Query(ctx, `SELECT key FROM `+pgx.Identifier{room, "ballot_box"}.Sanitize()+` WHERE key <> ''`) // a query error is reported through rows
+	rows, _ := e.conn.Query(ctx, `SELECT key FROM `+pgx.Identifier{room, "ballot_box"}.Sanitize()+` WHERE key <> ''`) // a query error is reported through rows
 	found, err := pgx.CollectRows(rows, pgx.RowTo[string])
 	if c := sqlState(err); c == undefinedTable || c == undefinedSchema { // the room was deleted
 		found, err = nil, nil
 	}
 	if err == nil && slices.ContainsFunc(held, func(key string) bool { return !slices.Contains(found, key) }) {
-		_, err = b.conn.Exec(ctx, barrier)
+		_, err = e.conn.Exec(ctx, replicationBarrierSQL)
 	}
 	return found, err
 }
 
 // Replicated implements keyring.Exchange.
-func (b *KeyExchange) Replicated(ctx context.Context) (replicated bool, err error) {
-	if err := b.ensureConnected(ctx); err != nil {
+func (e *KeyExchange) Replicated(ctx context.Context) (replicated bool, err error) {
+	if err := e.ensureConnected(ctx); err != nil {
 		return false, err
 	}
-	err = b.conn.QueryRow(ctx, `SELECT current_setting('synchronous_standby_names') <> ''`).Scan(&replicated)
+	err = e.conn.QueryRow(ctx, `SELECT current_setting('synchronous_standby_names') <> ''`).Scan(&replicated)
 	return replicated, err
 }
 
 // Wait implements keyring.Exchange.
-func (b *KeyExchange) Wait(ctx context.Context) {
-	if b.conn == nil {
+func (e *KeyExchange) Wait(ctx context.Context) {
+	if e.conn == nil {
 		<-ctx.Done()
 		return
 	}
-	_, _ = b.conn.WaitForNotification(ctx) // the caller polls in any case
+	_, _ = e.conn.WaitForNotification(ctx) // the caller polls in any case
 }
 
 // Leave implements keyring.Exchange.
-func (b *KeyExchange) Leave(ctx context.Context, id string) error {
-	if err := b.ensureConnected(ctx); err != nil {
+func (e *KeyExchange) Leave(ctx context.Context, id string) error {
+	if err := e.ensureConnected(ctx); err != nil {
 		return err
 	}
-	_, err := b.conn.Exec(ctx, `DELETE FROM keyring_server WHERE id = $1`, id)
-	if err = errors.Join(err, b.conn.Close(ctx)); err != nil {
+	_, err := e.conn.Exec(ctx, `DELETE FROM keyring_server WHERE id = $1`, id)
+	if err = errors.Join(err, e.conn.Close(ctx)); err != nil {
 		return fmt.Errorf("leave key exchange: %w", err)
 	}
 	return nil

@@ -20,14 +20,14 @@ import (
 // replicated by PostgreSQL.
 func TestSecretVoteSurvivesLossOfPrimaryAndOwner(t *testing.T) {
 	p := startPair(t)
-	keys, stopOwner := startKeyring(t, p.both, t.TempDir())
-	others, _ := startKeyring(t, p.both, t.TempDir())
-	db := openInCluster(t, p.both, "a")
+	keys, stopOwner := startKeyring(t, p.multiHostURL, t.TempDir())
+	secondKeys, _ := startKeyring(t, p.multiHostURL, t.TempDir())
+	db := openInCluster(t, p.multiHostURL, "a")
 	first := db.BallotStore(keys)
 	storetest.CreateBox(t, first, vote, 1, 20)
 	ballots := []ballotbox.Ballot{storetest.NewBallot(vote, 0, 0), storetest.NewBallot(vote, 1, 1), storetest.NewBallot(vote, 2, 2)}
 	storetest.AddBallots(t, first, ballots[:2]...)
-	name, _ := readBoxRow(t, p.single, "a")
+	name, _ := readBoxRow(t, p.primaryURL, "a")
 	key, err := keys.Key(name)
 	if err != nil {
 		t.Fatal(err)
@@ -48,8 +48,8 @@ func TestSecretVoteSurvivesLossOfPrimaryAndOwner(t *testing.T) {
 		t.Error("the standby's files do not contain the vote")
 	}
 
-	url := p.both + "&application_name=second" // waits for fresh probes
-	second := openInCluster(t, url, "a").BallotStore(others)
+	url := p.multiHostURL + "&application_name=second" // waits for fresh probes
+	second := openInCluster(t, url, "a").BallotStore(secondKeys)
 	for i, err := range storetest.AddBallots(t, second, ballots...) {
 		if want := []error{ballotbox.ErrDuplicate, ballotbox.ErrDuplicate, nil}[i]; !errors.Is(err, want) {
 			t.Errorf("ballot %d: %v, want %v", i, err, want)
@@ -71,20 +71,20 @@ func TestSecretVoteSurvivesLossOfPrimaryAndOwner(t *testing.T) {
 // after the failover the vote is open again.
 func TestKeyOutlivesUnreplicatedEndOfVote(t *testing.T) {
 	p := startPair(t)
-	keys, _ := startKeyring(t, p.both, t.TempDir())
-	_, _ = startKeyring(t, p.both, t.TempDir())
-	boxes := openInCluster(t, p.both, "a").BallotStore(keys)
+	keys, _ := startKeyring(t, p.multiHostURL, t.TempDir())
+	_, _ = startKeyring(t, p.multiHostURL, t.TempDir())
+	boxes := openInCluster(t, p.multiHostURL, "a").BallotStore(keys)
 	storetest.CreateBox(t, boxes, vote, 1, 20)
 	storetest.AddBallots(t, boxes, storetest.NewBallot(vote, 0, 0))
-	const rounds = 3 * time.Second // the nodes look every second; less only weakens the test
-	time.Sleep(rounds)
+	const pollWait = 3 * time.Second // the nodes poll every second; a shorter wait only weakens the test
+	time.Sleep(pollWait)
 	p.standby.Disconnect(t)
-	done := background(func() error { _, err := boxes.Seal(t.Context(), vote); return err })
+	done := runAsync(func() error { _, err := boxes.Seal(t.Context(), vote); return err })
 	p.interrupt(t, "pg_cancel_backend")
-	time.Sleep(rounds)
+	time.Sleep(pollWait)
 	p.failover(t)
-	if err := result(t, done); !errors.Is(err, postgres.ErrUnavailable) {
-		t.Fatalf("Seal without the standby: %v, want ErrAway", err)
+	if err := awaitResult(t, done); !errors.Is(err, postgres.ErrUnavailable) {
+		t.Fatalf("Seal without the standby: %v, want ErrUnavailable", err)
 	}
 	if list, err := boxes.Seal(t.Context(), vote); len(list) != 1 || err != nil {
 		t.Errorf("Seal after the failover: %d ballots, %v", len(list), err)
@@ -94,14 +94,14 @@ func TestKeyOutlivesUnreplicatedEndOfVote(t *testing.T) {
 // With a synchronous standby, a vote does not begin while only one node has its key.
 func TestNoSecretVoteOnOneNodeOfReplicatedCluster(t *testing.T) {
 	p := startPair(t)
-	keys, _ := startKeyring(t, p.both, t.TempDir())
+	keys, _ := startKeyring(t, p.multiHostURL, t.TempDir())
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Second)
 	defer cancel()
 	if _, _, err := keys.NewKey(ctx, "room_a"); !errors.Is(err, keyring.ErrNotReplicated) {
-		t.Errorf("New: %v, want ErrAlone", err)
+		t.Errorf("NewKey: %v, want ErrNotReplicated", err)
 	}
 	p.primary.Set(t, "synchronous_standby_names", "") // the operator accepts running on one host
 	if _, _, err := keys.NewKey(t.Context(), "room_a"); err != nil {
-		t.Errorf("New without replication: %v", err)
+		t.Errorf("NewKey without replication: %v", err)
 	}
 }

@@ -29,16 +29,16 @@ func (db *DB) Log() *Log { return &Log{sqlcommon.NewLog(backend{db}), db} }
 // Append implements engine.Log.
 func (l *Log) Append(ctx context.Context, b engine.Batch) error {
 	err := l.db.submit(ctx, func(c *txn) error {
-		var out pgx.Batch // sent in one round trip
-		if err := c.queueBatch(&out, b); err != nil {
+		var batch pgx.Batch // sent in one round trip
+		if err := c.queueBatch(&batch, b); err != nil {
 			return err
 		}
 		for _, extra := range b.With {
-			if err := c.queueBatch(&out, extra); err != nil {
+			if err := c.queueBatch(&batch, extra); err != nil {
 				return err
 			}
 		}
-		return c.send(&out)
+		return c.send(&batch)
 	})
 	if err != nil {
 		return fmt.Errorf("append to %s: %w", b.Owner, err)
@@ -46,37 +46,37 @@ func (l *Log) Append(ctx context.Context, b engine.Batch) error {
 	return nil
 }
 
-func (c *txn) queueBatch(out *pgx.Batch, b engine.Batch) error {
+func (c *txn) queueBatch(batch *pgx.Batch, b engine.Batch) error {
 	for _, e := range b.Entries {
-		if err := c.queueEntry(out, b.Owner, e); err != nil {
+		if err := c.queueEntry(batch, b.Owner, e); err != nil {
 			return err
 		}
-		if err := c.queueDirectoryUpdate(out, e); err != nil {
+		if err := c.queueDirectoryUpdate(batch, e); err != nil {
 			return err
 		}
 	}
-	if err := c.queueReceipts(out, b.Owner, b.Receipts); err != nil {
+	if err := c.queueReceipts(batch, b.Owner, b.Receipts); err != nil {
 		return err
 	}
 	for _, t := range b.Tasks {
-		queueTask(out, t)
+		queueTask(batch, t)
 	}
 	if s := b.Summary; s != nil {
-		out.Queue(`INSERT INTO summary (meeting, changed, body) VALUES ($1, $2, $3)
+		batch.Queue(`INSERT INTO summary (meeting, changed, body) VALUES ($1, $2, $3)
 			ON CONFLICT (meeting) DO UPDATE SET changed = excluded.changed, body = excluded.body`, s.Meeting, s.Changed.UnixMilli(), sqlcommon.NonNil(s.Body))
 		if shared := c.w.db.room.Shared; shared != nil {
-			return shared.queueIndexUpdate(out, *s)
+			return shared.queueIndexUpdate(batch, *s)
 		}
 	}
 	return nil
 }
 
 // send executes the queued statements. A duplicate key becomes engine.ErrConflict.
-func (c *txn) send(out *pgx.Batch) error {
-	if out.Len() == 0 {
+func (c *txn) send(batch *pgx.Batch) error {
+	if batch.Len() == 0 {
 		return nil
 	}
-	err := c.tx.SendBatch(c.ctx, out).Close()
+	err := c.tx.SendBatch(c.ctx, batch).Close()
 	if isDuplicateKey(err) {
 		return fmt.Errorf("%w: %w", engine.ErrConflict, err)
 	}
@@ -84,40 +84,40 @@ func (c *txn) send(out *pgx.Batch) error {
 }
 
 // queueReceipts queues the inserts for command receipts.
-func (c *txn) queueReceipts(out *pgx.Batch, owner string, all []engine.Receipt) error {
-	if len(all) == 0 {
+func (c *txn) queueReceipts(batch *pgx.Batch, owner string, items []engine.Receipt) error {
+	if len(items) == 0 {
 		return nil
 	}
 	id, err := c.ownerID(owner)
 	if err != nil {
 		return err
 	}
-	for _, r := range all {
-		answer, err := codec.EncodeReceipt(r)
+	for _, r := range items {
+		encoded, err := codec.EncodeReceipt(r)
 		if err != nil {
 			return err
 		}
-		out.Queue(`INSERT INTO receipt (owner, person, client, command, positions) VALUES ($1, $2, $3, $4, $5)`, id, r.Person, r.Client, r.Command, answer)
+		batch.Queue(`INSERT INTO receipt (owner, person, client, command, positions) VALUES ($1, $2, $3, $4, $5)`, id, r.Person, r.Client, r.Command, encoded)
 	}
 	return nil
 }
 
-func (c *txn) queueEntry(out *pgx.Batch, owner string, e engine.Entry) error {
-	s, err := c.stream(owner, e.Stream)
+func (c *txn) queueEntry(batch *pgx.Batch, owner string, e engine.Entry) error {
+	s, err := c.streamHead(owner, e.Stream)
 	if err != nil {
 		return err
 	}
 	if e.Seq != s.seq+1 {
 		return fmt.Errorf("%w: %s is at sequence %d, got %d", engine.ErrConflict, e.Stream, s.seq, e.Seq)
 	}
-	last := &c.w.tail
-	line := codec.EventRow{Owner: owner, Stream: e.Stream, Seq: int64(e.Seq), Command: e.Command, At: e.At.UnixMilli(), By: e.By, For: e.For, Body: sqlcommon.NonNil(e.Body)}
-	last.hash = line.ComputeHash(last.hash, &last.hasher)
-	last.id++
+	tail := &c.w.tail
+	row := codec.EventRow{Owner: owner, Stream: e.Stream, Seq: int64(e.Seq), Command: e.Command, At: e.At.UnixMilli(), By: e.By, For: e.For, Body: sqlcommon.NonNil(e.Body)}
+	tail.hash = row.ComputeHash(tail.hash, &tail.hasher)
+	tail.id++
 	s.seq++
-	hash := last.hash // copy, because the batch is sent later
-	out.Queue(`INSERT INTO entry (id, stream, seq, command, at, by, "for", body, hash, file) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)`,
-		last.id, s.id, line.Seq, line.Command, line.At, line.By, line.For, line.Body, hash[:], attachedHash(line.Body))
+	hash := tail.hash // copy, because the batch is sent later
+	batch.Queue(`INSERT INTO entry (id, stream, seq, command, at, by, "for", body, hash, file) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)`,
+		tail.id, s.id, row.Seq, row.Command, row.At, row.By, row.For, row.Body, hash[:], attachedHash(row.Body))
 	return nil
 }
 
@@ -155,8 +155,8 @@ func (c *txn) ownerID(name string) (id int64, err error) {
 	return id, err
 }
 
-// stream returns the head of a stream, inserting the stream if needed.
-func (c *txn) stream(owner, name string) (*streamHead, error) {
+// streamHead returns the head of a stream, inserting the stream if needed.
+func (c *txn) streamHead(owner, name string) (*streamHead, error) {
 	key := streamKey{owner, name}
 	if s, ok := c.w.streams[key]; ok {
 		return s, nil
@@ -185,7 +185,7 @@ func (l *Log) Load(ctx context.Context, owner string, reducer int) (engine.LoadR
 	batch.Queue(loadEntriesSQL, owner, reducer)
 	batch.Queue(lastTimeSQL, owner)
 	err := l.db.read.do(ctx, func(conn *pgxpool.Conn) (err error) {
-		saved, err = readSaved(conn.SendBatch(ctx, &batch))
+		saved, err = readLoadResults(conn.SendBatch(ctx, &batch))
 		return err
 	})
 	if err != nil {
@@ -194,23 +194,23 @@ func (l *Log) Load(ctx context.Context, owner string, reducer int) (engine.LoadR
 	return saved, nil
 }
 
-// readSaved reads and closes the results of the queries of Load.
-func readSaved(answers pgx.BatchResults) (saved engine.LoadResult, err error) {
-	rows, _ := answers.Query() // rows carries the error
+// readLoadResults reads and closes the results of the queries of Load.
+func readLoadResults(results pgx.BatchResults) (saved engine.LoadResult, err error) {
+	rows, _ := results.Query() // rows carries the error
 	saved.Snapshots, err = sqlcommon.Collect(rows, func(s *engine.Snapshot) []any { return []any{&s.Stream, &s.Seq, &s.State} })
 	if err == nil {
-		rows, _ = answers.Query()
+		rows, _ = results.Query()
 		saved.Entries, err = sqlcommon.Collect(rows, func(e *engine.Entry) []any {
 			return []any{&e.Stream, &e.Seq, &e.Command, (*sqlcommon.Millis)(&e.At), &e.By, &e.For, &e.Body}
 		})
 	}
 	if err == nil {
-		var last *int64
-		if err = answers.QueryRow().Scan(&last); last != nil {
-			saved.Last = time.UnixMilli(*last).UTC()
+		var tail *int64
+		if err = results.QueryRow().Scan(&tail); tail != nil {
+			saved.Last = time.UnixMilli(*tail).UTC()
 		}
 	}
-	return saved, errors.Join(err, answers.Close())
+	return saved, errors.Join(err, results.Close())
 }
 
 const loadSnapshotsSQL = `
@@ -236,33 +236,33 @@ const lastTimeSQL = `
 func (l *Log) StreamsWithFile(ctx context.Context, hash string) ([]string, error) {
 	rows, _ := l.db.read.Query(ctx, `SELECT s.name FROM entry e JOIN stream s ON s.id = e.stream
 		WHERE e.file = $1 GROUP BY s.id ORDER BY max(e.id) DESC`, hash)
-	out, err := pgx.CollectRows(rows, pgx.RowTo[string])
+	batch, err := pgx.CollectRows(rows, pgx.RowTo[string])
 	if err != nil {
 		return nil, fmt.Errorf("find meetings that use a document: %w", l.db.mapError(err))
 	}
-	return out, nil
+	return batch, nil
 }
 
 // SaveSnapshots implements engine.Log.
-func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducer int, all []engine.Snapshot) error {
-	if len(all) == 0 {
+func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducer int, items []engine.Snapshot) error {
+	if len(items) == 0 {
 		return ctx.Err()
 	}
 	err := l.db.submit(ctx, func(c *txn) error {
-		var out pgx.Batch
-		for _, s := range all {
-			of, err := c.stream(owner, s.Stream)
+		var batch pgx.Batch
+		for _, s := range items {
+			head, err := c.streamHead(owner, s.Stream)
 			if err != nil {
 				return err
 			}
-			if s.Seq > of.seq {
-				return fmt.Errorf("%s is at sequence %d, but the snapshot is at %d", s.Stream, of.seq, s.Seq)
+			if s.Seq > head.seq {
+				return fmt.Errorf("%s is at sequence %d, but the snapshot is at %d", s.Stream, head.seq, s.Seq)
 			}
-			out.Queue(`INSERT INTO snapshot (stream, seq, reducer, state) VALUES ($1, $2, $3, $4)
+			batch.Queue(`INSERT INTO snapshot (stream, seq, reducer, state) VALUES ($1, $2, $3, $4)
 				ON CONFLICT (stream) DO UPDATE SET seq = excluded.seq, reducer = excluded.reducer, state = excluded.state`,
-				of.id, int64(s.Seq), reducer, sqlcommon.NonNil(s.State))
+				head.id, int64(s.Seq), reducer, sqlcommon.NonNil(s.State))
 		}
-		return c.tx.SendBatch(c.ctx, &out).Close()
+		return c.tx.SendBatch(c.ctx, &batch).Close()
 	})
 	if err != nil {
 		return fmt.Errorf("save snapshots of %s: %w", owner, err)

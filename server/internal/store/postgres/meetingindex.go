@@ -13,31 +13,31 @@ import (
 
 // queueIndexUpdate adds a meeting to the cross-room meeting index, or removes it once it has ended.
 func (c *SharedDirectory) queueIndexUpdate(out *pgx.Batch, s engine.Summary) error {
-	l, err := engine.ParseListing(s)
+	listing, err := engine.ParseListing(s)
 	if err != nil {
 		return err
 	}
-	if l.IsFinished() {
+	if listing.IsFinished() {
 		out.Queue(`DELETE FROM phonghop.listed WHERE room = $1 AND meeting = $2`, c.room, s.Meeting)
 		return nil
 	}
 	out.Queue(`INSERT INTO phonghop.listed (room, meeting, changed, people, body) VALUES ($1, $2, $3, $4, $5)
 		ON CONFLICT (room, meeting) DO UPDATE SET changed = excluded.changed, people = excluded.people, body = excluded.body`,
-		c.room, s.Meeting, s.Changed.UnixMilli(), append([]string{}, l.People()...), s.Body)
+		c.room, s.Meeting, s.Changed.UnixMilli(), append([]string{}, listing.People()...), s.Body)
 	return nil
 }
 
 // rebuildMeetingIndex rewrites this room's part of the cross-room meeting index, because the room may have been
 // imported.
 func (db *DB) rebuildMeetingIndex(ctx context.Context) error {
-	all, err := db.Log().Summaries(ctx)
+	summaries, err := db.Log().Summaries(ctx)
 	if err != nil {
 		return err
 	}
 	err = db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
 		var out pgx.Batch
 		out.Queue(`DELETE FROM phonghop.listed WHERE room = $1`, db.room.Shared.room)
-		for _, s := range all {
+		for _, s := range summaries {
 			if err := db.room.Shared.queueIndexUpdate(&out, s); err != nil {
 				return err
 			}
@@ -72,8 +72,8 @@ func (c *SharedDirectory) RemoteMeetings(ctx context.Context) ([]RemoteMeeting, 
 		ORDER BY l.room, l.meeting`, c.room)
 	var out []RemoteMeeting
 	err := sqlcommon.ForEach(rows, func(r *row) []any {
-		at := &r.Room
-		return []any{&at.ID, &at.Name, &at.Port, &at.Host, &at.Fingerprint, &r.Summary.Meeting, (*sqlcommon.Millis)(&r.Changed), &r.Body, &r.People}
+		room := &r.Room
+		return []any{&room.ID, &room.Name, &room.Port, &room.Host, &room.Fingerprint, &r.Summary.Meeting, (*sqlcommon.Millis)(&r.Changed), &r.Body, &r.People}
 	}, func(r row) (err error) {
 		r.RemoteMeeting.Meeting, err = engine.ParseListing(r.Summary)
 		out = append(out, r.RemoteMeeting)

@@ -10,18 +10,18 @@ import (
 
 // A meeting is listed for people who belong to both rooms, until it ends.
 func TestCrossRoomMeetingIndex(t *testing.T) {
-	i := newTestCluster(t, "a", "b")
-	a, b := i.register.SharedDirectory("a"), i.register.SharedDirectory("b")
-	dbA, dbB := i.openRoom("a"), i.openRoom("b")
-	i.must(i.appendRosterEvent(dbA, "a", roster.PersonSet{Person: lam}))
-	i.must(i.appendRosterEvent(dbB, "b", roster.PersonSet{Person: dung}))
+	tc := newTestCluster(t, "a", "b")
+	a, b := tc.registry.SharedDirectory("a"), tc.registry.SharedDirectory("b")
+	dbA, dbB := tc.openRoom("a"), tc.openRoom("b")
+	tc.must(tc.appendRosterEvent(dbA, "a", roster.PersonSet{Person: lam}))
+	tc.must(tc.appendRosterEvent(dbB, "b", roster.PersonSet{Person: dung}))
 	_, _, err := b.AdmitGuest(t.Context(), lam.ID)
-	i.must(err)
-	i.must(i.appendRosterEvent(dbB, "b", roster.PersonSet{Person: lam}))
-	i.must(b.PublishRoom(t.Context(), "room-b", "Phòng b", "key"))
+	tc.must(err)
+	tc.must(tc.appendRosterEvent(dbB, "b", roster.PersonSet{Person: lam}))
+	tc.must(b.PublishRoom(t.Context(), "room-b", "Phòng b", "key"))
 	for phase, want := range map[string]int{"published": 1, "closed": 0} {
 		body := `{"id":"m","title":"Họp","phase":"` + phase + `","items":0,"people":{"lam":[],"dung":["chair"]}}`
-		i.must(dbB.Log().Append(t.Context(), engine.Batch{Owner: "meeting/m", Summary: &engine.Summary{Meeting: "m", Body: []byte(body)}}))
+		tc.must(dbB.Log().Append(t.Context(), engine.Batch{Owner: "meeting/m", Summary: &engine.Summary{Meeting: "m", Body: []byte(body)}}))
 		found, err := a.RemoteMeetings(t.Context())
 		if err != nil || len(found) != want {
 			t.Errorf("%s: %+v, %v", phase, found, err)

@@ -34,23 +34,23 @@ func (m migrationSet) migrate(ctx context.Context, conn *pgx.Conn) error {
 	if err != nil {
 		return err
 	}
-	seen, err := m.appliedMigrations(ctx, conn)
+	applied, err := m.appliedMigrations(ctx, conn)
 	if err != nil {
 		return err
 	}
-	for _, name := range seen {
+	for _, name := range applied {
 		if !slices.Contains(files, m.dir+"/"+name) {
 			return fmt.Errorf("%w (unknown migration %s)", ErrNewerSchema, name)
 		}
 	}
 	for _, file := range files {
 		name := path.Base(file)
-		if slices.Contains(seen, name) {
+		if slices.Contains(applied, name) {
 			continue
 		}
-		text, err := migrations.ReadFile(file)
+		script, err := migrations.ReadFile(file)
 		if err == nil {
-			err = applyMigration(ctx, conn, name, string(text))
+			err = applyMigration(ctx, conn, name, string(script))
 		}
 		if err != nil {
 			return fmt.Errorf("apply migration %s: %w", name, err)
@@ -59,9 +59,9 @@ func (m migrationSet) migrate(ctx context.Context, conn *pgx.Conn) error {
 	return nil
 }
 
-func applyMigration(ctx context.Context, conn *pgx.Conn, name, text string) error {
+func applyMigration(ctx context.Context, conn *pgx.Conn, name, script string) error {
 	return pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error {
-		if _, err := tx.Exec(ctx, text); err != nil {
+		if _, err := tx.Exec(ctx, script); err != nil {
 			return err
 		}
 		_, err := tx.Exec(ctx, `INSERT INTO migration (name) VALUES ($1)`, name)
@@ -71,18 +71,18 @@ func applyMigration(ctx context.Context, conn *pgx.Conn, name, text string) erro
 
 // appliedMigrations lists the migrations applied to the schema. It returns ErrForeignDatabase if the schema has
 // another program's tables.
-func (m migrationSet) appliedMigrations(ctx context.Context, conn *pgx.Conn) (seen []string, err error) {
+func (m migrationSet) appliedMigrations(ctx context.Context, conn *pgx.Conn) (applied []string, err error) {
 	var encoding string
-	var ours bool
+	var hasOurTables bool
 	var tables int
 	err = conn.QueryRow(ctx, `SELECT current_setting('server_encoding'), to_regclass('migration') IS NOT NULL AND to_regclass($1) IS NOT NULL,
-		(SELECT count(*) FROM pg_class WHERE relnamespace = current_schema()::regnamespace AND relkind = 'r')`, m.markerTable).Scan(&encoding, &ours, &tables)
+		(SELECT count(*) FROM pg_class WHERE relnamespace = current_schema()::regnamespace AND relkind = 'r')`, m.markerTable).Scan(&encoding, &hasOurTables, &tables)
 	switch {
 	case err != nil:
 		return nil, err
 	case encoding != "UTF8":
-		return nil, errors.New("the database keeps texts as " + encoding + ": create it with ENCODING 'UTF8'")
-	case ours:
+		return nil, errors.New("the database uses the encoding " + encoding + ": create it with ENCODING 'UTF8'")
+	case hasOurTables:
 		rows, _ := conn.Query(ctx, `SELECT name FROM migration`) // a query error is reported through rows
 		return pgx.CollectRows(rows, pgx.RowTo[string])
 	case tables > 0:
@@ -93,11 +93,11 @@ func (m migrationSet) appliedMigrations(ctx context.Context, conn *pgx.Conn) (se
 
 // instanceFingerprint identifies the database instance. The result changes after a restore from backup or the
 // promotion of a standby.
-func instanceFingerprint(ctx context.Context, conn *pgx.Conn) (place string, err error) {
+func instanceFingerprint(ctx context.Context, conn *pgx.Conn) (fingerprint string, err error) {
 	err = conn.QueryRow(ctx, `SELECT concat_ws(' ', (SELECT system_identifier FROM pg_control_system()),
-		substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8), 'entry'::regclass::oid)`).Scan(&place)
+		substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8), 'entry'::regclass::oid)`).Scan(&fingerprint)
 	if err != nil {
 		return "", fmt.Errorf("identify database instance: %w", err)
 	}
-	return place, nil
+	return fingerprint, nil
 }

@@ -12,7 +12,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func TestIdentity(t *testing.T) {
+func TestRoomIDAndSettingsPersist(t *testing.T) {
 	open := newReopener(t)
 	db := open()
 	id, err := db.RoomID(t.Context())
@@ -20,7 +20,7 @@ func TestIdentity(t *testing.T) {
 		t.Fatalf("RoomID: %q, %v", id, err)
 	}
 	if other, err := newReopener(t)().RoomID(t.Context()); other == id || err != nil {
-		t.Errorf("two rooms have the id %q, %v", other, err)
+		t.Errorf("RoomID of a second room = %q, %v, want a different ID", other, err)
 	}
 	if _, ok, err := db.Setting(t.Context(), "name"); ok || err != nil {
 		t.Errorf("Setting before it is set: %t, %v", ok, err)
@@ -36,7 +36,7 @@ func TestIdentity(t *testing.T) {
 	}
 	for _, name := range []string{"room", "epoch"} {
 		if err := db.SetSetting(t.Context(), name, "x"); err == nil {
-			t.Errorf("%s was changed", name)
+			t.Errorf("SetSetting changed the read-only setting %s", name)
 		}
 	}
 	if again, err := db.RoomID(t.Context()); again != id || err != nil {
@@ -58,7 +58,7 @@ func TestMultiHostURL(t *testing.T) {
 		t.Fatal(err)
 	}
 	if n := countEntries(t, db.Log(), "meeting/m"); n != 1 {
-		t.Errorf("%d are kept", n)
+		t.Errorf("stored entries = %d", n)
 	}
 }
 
@@ -86,14 +86,14 @@ func TestRestoreStartsNewEpoch(t *testing.T) {
 	}
 	db = openAt(t, copied)
 	if again, err := db.RoomID(t.Context()); again != id || err != nil {
-		t.Errorf("the room was %s and is %s, %v", id, again, err)
+		t.Errorf("room ID changed from %s to %s (error %v)", id, again, err)
 	}
-	now, err := db.Log().Epoch(t.Context())
-	if now == epoch || err != nil {
-		t.Errorf("the epoch is still %s, %v", now, err)
+	newEpoch, err := db.Log().Epoch(t.Context())
+	if newEpoch == epoch || err != nil {
+		t.Errorf("Epoch after a restore = %s, %v, want a new epoch", newEpoch, err)
 	}
 	if before, err := db.Log().PreviousEpoch(t.Context(), "", "meeting/m"); before != (protocol.Position{Stream: "meeting/m", Epoch: epoch, Seq: 3}) || err != nil {
-		t.Errorf("of the epoch before: %+v, %v", before, err)
+		t.Errorf("PreviousEpoch = %+v, %v", before, err)
 	}
 	if err := db.Log().Append(t.Context(), singleEntryBatch("meeting/m", 4)); err != nil {
 		t.Error(err)
@@ -101,25 +101,25 @@ func TestRestoreStartsNewEpoch(t *testing.T) {
 	if err := db.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if again, err := openAt(t, copied).Log().Epoch(t.Context()); again != now || err != nil {
-		t.Errorf("after another start the epoch is %s, %v, want %s", again, err, now)
+	if again, err := openAt(t, copied).Log().Epoch(t.Context()); again != newEpoch || err != nil {
+		t.Errorf("after another start the epoch is %s, %v, want %s", again, err, newEpoch)
 	}
 }
 
 func TestOpenRejectsUnusableDatabases(t *testing.T) {
 	server := pgtest.Start(t)
 	for name, c := range map[string]struct {
-		spoil string
-		want  error
+		statement string
+		want      error
 	}{
-		"another program's": {`DROP SCHEMA public CASCADE; CREATE SCHEMA public; GRANT ALL ON SCHEMA public TO public; CREATE TABLE recipes (name text)`, postgres.ErrForeignDatabase},
-		"newer":             {`INSERT INTO migration VALUES ('9999_later.sql')`, postgres.ErrNewerSchema},
+		"foreign database": {`DROP SCHEMA public CASCADE; CREATE SCHEMA public; GRANT ALL ON SCHEMA public TO public; CREATE TABLE recipes (name text)`, postgres.ErrForeignDatabase},
+		"newer":            {`INSERT INTO migration VALUES ('9999_later.sql')`, postgres.ErrNewerSchema},
 	} {
 		address := server.Database(t)
 		if err := openAt(t, address).Close(); err != nil {
 			t.Fatal(err)
 		}
-		server.ExecAt(t, address, c.spoil)
+		server.ExecAt(t, address, c.statement)
 		for range 2 {
 			db, err := postgres.Open(t.Context(), address)
 			if !errors.Is(err, c.want) {
@@ -131,7 +131,7 @@ func TestOpenRejectsUnusableDatabases(t *testing.T) {
 
 func TestChainReportsTamperedEntry(t *testing.T) {
 	server := pgtest.Start(t)
-	for statement, line := range map[string]int{
+	for statement, wantIndex := range map[string]int{
 		`SELECT`: 0,
 		`UPDATE entry SET body = '[]' WHERE id = 3`:   3,
 		`UPDATE entry SET at = at + 1 WHERE id = 5`:   5,
@@ -141,15 +141,15 @@ func TestChainReportsTamperedEntry(t *testing.T) {
 		`UPDATE entry SET hash = '\x00' WHERE id = 4`: 4,
 	} {
 		address := server.Database(t)
-		for half := range uint64(2) { // the chain continues after a restart
+		for run := range uint64(2) { // the chain continues after a restart
 			db := openAt(t, address)
 			for seq := range uint64(3) {
-				if err := db.Log().Append(t.Context(), singleEntryBatch("meeting/m", 3*half+seq+1)); err != nil {
+				if err := db.Log().Append(t.Context(), singleEntryBatch("meeting/m", 3*run+seq+1)); err != nil {
 					t.Fatal(err)
 				}
 			}
 			if err := db.Log().Append(t.Context(), singleEntryBatch("meeting/m", 99)); err == nil {
-				t.Fatal("a gap was taken")
+				t.Fatal("Append accepted a gap in the sequence numbers")
 			}
 			if err := db.Close(); err != nil {
 				t.Fatal(err)
@@ -160,8 +160,8 @@ func TestChainReportsTamperedEntry(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if b := found.Events.Broken; line == 0 && (b != nil || found.Events.Entries != 6) || line != 0 && (b == nil || b.Line != line) {
-			t.Errorf("%s: %+v, want line %d", statement, found.Events, line)
+		if b := found.Events.Broken; wantIndex == 0 && (b != nil || found.Events.Entries != 6) || wantIndex != 0 && (b == nil || b.Index != wantIndex) {
+			t.Errorf("%s: %+v, want line %d", statement, found.Events, wantIndex)
 		}
 	}
 }

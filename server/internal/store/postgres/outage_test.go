@@ -38,7 +38,7 @@ func countEntries(t *testing.T, l engine.Log, owner string) uint64 {
 	}
 	for i, e := range saved.Entries {
 		if e.Seq != uint64(i+1) {
-			t.Fatalf("%s: number %d stands at %d", owner, e.Seq, i+1)
+			t.Fatalf("%s: sequence number = %d, want %d", owner, e.Seq, i+1)
 		}
 	}
 	return uint64(len(saved.Entries))
@@ -51,15 +51,15 @@ func TestDatabaseKilled(t *testing.T) {
 	address := server.Database(t)
 	db := openAt(t, address)
 	l := db.Log()
-	const meetings, rounds, between = 6, 5, 200
+	const meetings, rounds, writesPerRound = 6, 5, 200
 	var done atomic.Bool
 	var refused atomic.Int64
 	var written [meetings]uint64
-	var writing sync.WaitGroup
+	var wg sync.WaitGroup
 	acknowledged := make(chan struct{}, 1<<20)
 	for i := range meetings {
 		owner := fmt.Sprintf("meeting/%d", i)
-		writing.Go(func() {
+		wg.Go(func() {
 			for !done.Load() {
 				if err := l.Append(t.Context(), singleEntryBatch(owner, written[i]+1)); err == nil {
 					written[i]++
@@ -72,7 +72,7 @@ func TestDatabaseKilled(t *testing.T) {
 		})
 	}
 	for range rounds {
-		for range between {
+		for range writesPerRound {
 			<-acknowledged
 		}
 		server.Kill()
@@ -81,18 +81,18 @@ func TestDatabaseKilled(t *testing.T) {
 		}
 	}
 	done.Store(true)
-	writing.Wait()
+	wg.Wait()
 	total := uint64(0)
 	for i := range meetings {
 		owner := fmt.Sprintf("meeting/%d", i)
 		if n := countEntries(t, l, owner); n != written[i] {
-			t.Errorf("%s: %d acknowledged, %d kept", owner, written[i], n)
+			t.Errorf("%s: %d writes acknowledged, but %d stored", owner, written[i], n)
 		}
 		total += written[i]
 	}
 	found, err := postgres.VerifyChains(t.Context(), address, "", nil)
 	if err != nil || found.Events.Broken != nil || found.Events.Entries != int(total) {
-		t.Errorf("the chain: %+v, %v, want %d lines", found.Events, err, total)
+		t.Errorf("VerifyChains = %+v, %v, want %d entries", found.Events, err, total)
 	}
 	t.Logf("%d kills, %d acknowledged and kept, %d refused", rounds, total, refused.Load())
 }
@@ -100,12 +100,12 @@ func TestDatabaseKilled(t *testing.T) {
 // faultProxy is a proxy between server and database that can drop the connection around a commit.
 type faultProxy struct {
 	url   string
-	fault atomic.Int32 // cutBefore or cutAfter; applied once
+	fault atomic.Int32 // dropCommit or dropCommitResponse; applied once
 }
 
 const (
-	cutBefore = iota + 1 // the commit is dropped
-	cutAfter             // the commit succeeds, but its response is dropped
+	dropCommit         = iota + 1 // the commit is dropped
+	dropCommitResponse            // the commit succeeds, but its response is dropped
 )
 
 func newFaultProxy(t *testing.T, address string) *faultProxy {
@@ -147,13 +147,13 @@ func (c *faultProxy) forward(in net.Conn, to string) {
 		return
 	}
 	defer func() { _ = errors.Join(in.Close(), out.Close()) }()
-	var swallow atomic.Bool
+	var dropResponse atomic.Bool
 	go func() {
 		defer func() { _ = errors.Join(in.Close(), out.Close()) }()
 		b := make([]byte, 64<<10)
 		for {
 			n, err := out.Read(b)
-			if err != nil || swallow.Load() {
+			if err != nil || dropResponse.Load() {
 				return
 			}
 			if _, err := in.Write(b[:n]); err != nil {
@@ -169,10 +169,10 @@ func (c *faultProxy) forward(in net.Conn, to string) {
 		}
 		if bytes.Contains(b[:n], []byte("commit\x00")) {
 			switch c.fault.Swap(0) {
-			case cutBefore:
+			case dropCommit:
 				return
-			case cutAfter:
-				swallow.Store(true)
+			case dropCommitResponse:
+				dropResponse.Store(true)
 			}
 		}
 		if _, err := io.Copy(out, bytes.NewReader(b[:n])); err != nil {
@@ -183,23 +183,23 @@ func (c *faultProxy) forward(in net.Conn, to string) {
 
 // The outcome of a commit whose response was lost is looked up.
 func TestLostCommitResponse(t *testing.T) {
-	line := newFaultProxy(t, pgtest.Database(t))
-	l := openAt(t, line.url).Log()
+	proxy := newFaultProxy(t, pgtest.Database(t))
+	l := openAt(t, proxy.url).Log()
 	next := uint64(1)
 	for range 3 {
-		line.fault.Store(cutAfter)
+		proxy.fault.Store(dropCommitResponse)
 		if err := l.Append(t.Context(), singleEntryBatch("meeting/m", next)); err != nil {
-			t.Fatalf("a commit that was done: %v", err)
+			t.Fatalf("Append with a lost commit response: %v", err)
 		}
 		next++
-		line.fault.Store(cutBefore)
+		proxy.fault.Store(dropCommit)
 		if err := l.Append(t.Context(), singleEntryBatch("meeting/m", next)); !errors.Is(err, postgres.ErrUnavailable) {
-			t.Fatalf("a commit that never arrived: %v", err)
+			t.Fatalf("Append with a lost commit: %v", err)
 		}
 		if n := countEntries(t, l, "meeting/m"); n != next-1 {
-			t.Fatalf("%d are kept, want %d", n, next-1)
+			t.Fatalf("stored entries = %d, want %d", n, next-1)
 		}
-		if err := l.Append(t.Context(), singleEntryBatch("meeting/m", next)); err != nil { // again
+		if err := l.Append(t.Context(), singleEntryBatch("meeting/m", next)); err != nil { // retry
 			t.Fatal(err)
 		}
 		next++
@@ -226,10 +226,10 @@ func TestWritesFailDuringOutage(t *testing.T) {
 		t.Fatal(err)
 	}
 	if err := l.Append(t.Context(), singleEntryBatch("meeting/m", 2)); err != nil {
-		t.Errorf("Append when it is back: %v", err)
+		t.Errorf("Append after the outage: %v", err)
 	}
 	if n := countEntries(t, l, "meeting/m"); n != 2 {
-		t.Errorf("%d are kept", n)
+		t.Errorf("stored entries = %d", n)
 	}
 }
 
@@ -251,7 +251,7 @@ func TestFencedServerCannotWrite(t *testing.T) {
 	}
 	for range 2 {
 		if err := first.Log().Append(t.Context(), singleEntryBatch("meeting/m", 2)); !errors.Is(err, postgres.ErrOwnershipLost) {
-			t.Errorf("the first server: %v", err)
+			t.Errorf("write by the previous owner: %v", err)
 		}
 	}
 	if err := second.Log().Append(t.Context(), singleEntryBatch("meeting/m", 3)); err != nil {
@@ -262,6 +262,6 @@ func TestFencedServerCannotWrite(t *testing.T) {
 	openAt(t, address)
 	second.SetCheckInterval(time.Millisecond)
 	if err := second.Monitor(t.Context()); !errors.Is(err, postgres.ErrOwnershipLost) {
-		t.Errorf("Sound: %v", err)
+		t.Errorf("Monitor: %v", err)
 	}
 }

@@ -30,51 +30,50 @@ var (
 	errNoPrimary  = errors.New("no host is a current primary")
 )
 
-// tracker finds the current primary among the hosts of a multi-host URL, and keeps
-// all connections of the process on it. It is safe for concurrent use.
+// primaryTracker finds the current primary among the hosts of a multi-host URL, and keeps all connections of the
+// process on it. It is safe for concurrent use.
 //
-// Trying the hosts in order, as pgx and libpq do, is not enough. Every connection
-// would first wait for a silent host. And a former primary that is cut off from its
-// standbys still accepts connections, although no commit completes there. Each
-// promotion starts a higher WAL timeline, so the highest timeline is the current one.
+// Trying the hosts in order, as pgx and libpq do, is not enough. Every connection would first wait for a silent host.
+// And a former primary that is cut off from its standbys still accepts connections, although no commit completes
+// there. Each promotion starts a higher WAL timeline, so the highest timeline is the current one.
 //
 // Durability does not depend on this choice: only a replicated commit is acknowledged.
-type tracker struct {
+type primaryTracker struct {
 	hosts []*pgconn.Config // one per host
 
-	mu       sync.Mutex
-	users    int // open connections and running dials
-	lastUse  time.Time
-	round    *probing // nil: idle
-	current  *primary // nil: none is known
-	timeline uint64   // the highest seen since probing began
+	mu          sync.Mutex
+	activeConns int // open connections and running dials
+	lastUse     time.Time
+	round       *probeRound // nil while no host is being probed
+	current     *primary    // nil if no primary is known
+	timeline    uint64      // the highest seen since probing began
 }
 
-// probing is one period in which the hosts are probed.
-type probing struct {
+// probeRound is one period in which the hosts are probed.
+type probeRound struct {
 	stop     context.CancelFunc
 	ready    context.Context // done once the first results are in
 	setReady context.CancelFunc
-	results  map[int]error // the latest of each host
+	results  map[int]error // latest probe result, by host index
 }
 
 // primary is a host for as long as it is the current primary.
 type primary struct {
-	host    int             // index into tracker.hosts
-	address string          // as dialled: ip:port, or the path of a socket
-	ctx     context.Context // done when it is replaced
-	replace context.CancelFunc
+	host         int             // index into tracker.hosts
+	address      string          // as dialled: ip:port, or the path of a socket
+	ctx          context.Context // done when it is replaced
+	markReplaced context.CancelFunc
 }
 
 // trackers maps URLs to their *tracker, so that all rooms share one set of probes.
 var trackers sync.Map
 
-func multiHost(c *pgconn.Config) bool {
+func isMultiHost(c *pgconn.Config) bool {
 	return slices.ContainsFunc(c.Fallbacks, func(f *pgconn.FallbackConfig) bool { return f.Host != c.Host || f.Port != c.Port })
 }
 
-func trackerFor(url string, c *pgconn.Config) *tracker {
-	t := &tracker{}
+func primaryTrackerFor(url string, c *pgconn.Config) *primaryTracker {
+	t := &primaryTracker{}
 	var host *pgconn.Config
 	for _, f := range append([]*pgconn.FallbackConfig{{Host: c.Host, Port: c.Port, TLSConfig: c.TLSConfig}}, c.Fallbacks...) {
 		if host != nil && host.Host == f.Host && host.Port == f.Port { // sslmode=prefer lists a host twice
@@ -87,12 +86,12 @@ func trackerFor(url string, c *pgconn.Config) *tracker {
 		t.hosts = append(t.hosts, host)
 	}
 	shared, _ := trackers.LoadOrStore(url, t)
-	return shared.(*tracker) //nolint:errcheck // the map holds nothing else
+	return shared.(*primaryTracker) //nolint:errcheck // the map holds nothing else
 }
 
 // dial is a pgconn.DialFunc that refuses every address but the current primary's.
 // The connection is closed as soon as another host becomes the primary.
-func (t *tracker) dial(ctx context.Context, network, address string) (_ net.Conn, err error) {
+func (t *primaryTracker) dial(ctx context.Context, network, address string) (_ net.Conn, err error) {
 	round, release := t.use(ctx)
 	defer func() {
 		if err != nil {
@@ -117,7 +116,7 @@ func (t *tracker) dial(ctx context.Context, network, address string) (_ net.Conn
 	} else if err != nil {
 		return nil, err
 	}
-	stop := context.AfterFunc(p.ctx, func() { _ = conn.Close() }) // its user gets the error
+	stop := context.AfterFunc(p.ctx, func() { _ = conn.Close() }) // the connection's owner sees the error
 	return &trackedConn{conn, func() { stop(); release() }}, nil
 }
 
@@ -132,7 +131,7 @@ func (c *trackedConn) Close() error {
 	return c.Conn.Close()
 }
 
-func (t *tracker) primaryAt(round *probing, address string) (*primary, error) {
+func (t *primaryTracker) primaryAt(round *probeRound, address string) (*primary, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.current == nil {
@@ -157,12 +156,12 @@ func sameAddress(a, b string) bool {
 }
 
 // use keeps the probes running until release is called, which may be repeated.
-func (t *tracker) use(ctx context.Context) (round *probing, release func()) {
+func (t *primaryTracker) use(ctx context.Context) (round *probeRound, release func()) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.users++
+	t.activeConns++
 	if t.round == nil {
-		round := &probing{results: map[int]error{}}
+		round := &probeRound{results: map[int]error{}}
 		ctx, round.stop = context.WithCancel(context.WithoutCancel(ctx))
 		round.ready, round.setReady = context.WithCancel(ctx)
 		t.round, t.timeline = round, 0
@@ -173,13 +172,13 @@ func (t *tracker) use(ctx context.Context) (round *probing, release func()) {
 	return t.round, sync.OnceFunc(func() {
 		t.mu.Lock()
 		defer t.mu.Unlock()
-		t.users--
+		t.activeConns--
 		t.lastUse = time.Now()
 	})
 }
 
 // watch probes one host until the round ends.
-func (t *tracker) watch(ctx context.Context, round *probing, host int) {
+func (t *primaryTracker) watch(ctx context.Context, round *probeRound, host int) {
 	p := prober{config: t.hosts[host]}
 	defer p.close(ctx)
 	for ctx.Err() == nil {
@@ -194,13 +193,13 @@ func (t *tracker) watch(ctx context.Context, round *probing, host int) {
 
 // report records the result of a probe. A failed probe alone does not close the
 // primary's connections: the host may only be slow, and they have their own timeouts.
-func (t *tracker) report(round *probing, host int, address string, timeline uint64, err error) {
+func (t *primaryTracker) report(round *probeRound, host int, address string, timeline uint64, err error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.round != round {
 		return
 	}
-	if t.users == 0 && time.Since(t.lastUse) > probeLinger {
+	if t.activeConns == 0 && time.Since(t.lastUse) > probeLinger {
 		round.stop()
 		t.round = nil
 		t.setPrimary(-1, "")
@@ -229,14 +228,14 @@ func (t *tracker) report(round *probing, host int, address string, timeline uint
 
 // setPrimary closes the connections to the current primary. A negative host means
 // that there is no new one.
-func (t *tracker) setPrimary(host int, address string) {
+func (t *primaryTracker) setPrimary(host int, address string) {
 	if t.current != nil {
-		t.current.replace()
+		t.current.markReplaced()
 		t.current = nil
 	}
 	if host >= 0 {
 		t.current = &primary{host: host, address: address}
-		t.current.ctx, t.current.replace = context.WithCancel(context.Background())
+		t.current.ctx, t.current.markReplaced = context.WithCancel(context.Background())
 	}
 }
 
@@ -244,7 +243,7 @@ func (t *tracker) setPrimary(host int, address string) {
 type prober struct {
 	config  *pgconn.Config
 	conn    *pgconn.PgConn
-	address string // of conn
+	address string // remote address of conn
 }
 
 // probe returns the WAL timeline of a primary, and 0 for a standby.
@@ -270,6 +269,6 @@ func (p *prober) probe(ctx context.Context) (timeline uint64, err error) {
 
 func (p *prober) close(ctx context.Context) {
 	if p.conn != nil {
-		_ = p.conn.Close(context.WithoutCancel(ctx)) // it only reads
+		_ = p.conn.Close(context.WithoutCancel(ctx)) // the connection made no changes
 	}
 }

@@ -13,9 +13,9 @@ import (
 
 var errUnconfirmed = fmt.Errorf("%w: the synchronous standby has not confirmed the last write", ErrUnavailable)
 
-// progress is what the writer knows to be replicated.
-type progress struct {
-	writes    int64         // the number of the last confirmed write
+// replicationState is what the writer knows to be replicated.
+type replicationState struct {
+	lastWrite int64         // the number of the last confirmed write
 	discarded int64         // counts the commits that turned out to be lost
 	changed   chan struct{} // closed when this value is outdated
 }
@@ -29,14 +29,14 @@ type reader struct {
 	db   *DB
 	pool *pgxpool.Pool
 
-	mu  sync.Mutex
-	now progress
+	mu    sync.Mutex
+	state replicationState
 }
 
-func (r *reader) progress() progress {
+func (r *reader) snapshot() replicationState {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return r.now
+	return r.state
 }
 
 // confirm records the last replicated write. discarded reports that the write after
@@ -44,17 +44,17 @@ func (r *reader) progress() progress {
 func (r *reader) confirm(writes int64, discarded bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	close(r.now.changed)
-	r.now.writes, r.now.changed = writes, make(chan struct{})
+	close(r.state.changed)
+	r.state.lastWrite, r.state.changed = writes, make(chan struct{})
 	if discarded {
-		r.now.discarded++
+		r.state.discarded++
 	}
 }
 
 // acquire returns a connection, and a function that must be called once with the
 // outcome of the queries. That releases the connection and returns the final outcome.
 func (r *reader) acquire(ctx context.Context) (*pgxpool.Conn, func(error) error, error) {
-	before := r.progress()
+	atStart := r.snapshot()
 	conn, err := r.pool.Acquire(ctx)
 	return conn, func(outcome error) error {
 		if outcome != nil && !errors.Is(outcome, pgx.ErrNoRows) {
@@ -69,7 +69,7 @@ func (r *reader) acquire(ctx context.Context) (*pgxpool.Conn, func(error) error,
 			err = errRoomTaken
 		}
 		if err == nil {
-			err = r.awaitConfirmed(ctx, before, visible)
+			err = r.awaitConfirmed(ctx, atStart, visible)
 		}
 		if err != nil {
 			return err
@@ -78,14 +78,14 @@ func (r *reader) acquire(ctx context.Context) (*pgxpool.Conn, func(error) error,
 	}, err
 }
 
-func (r *reader) awaitConfirmed(ctx context.Context, before progress, visible int64) error {
+func (r *reader) awaitConfirmed(ctx context.Context, atStart replicationState, visible int64) error {
 	timeout := time.After(outageTimeout)
 	for {
-		now := r.progress()
-		if now.discarded != before.discarded {
+		now := r.snapshot()
+		if now.discarded != atStart.discarded {
 			return errUnconfirmed
 		}
-		if visible <= now.writes {
+		if visible <= now.lastWrite {
 			return nil
 		}
 		select {
@@ -138,7 +138,7 @@ func (r *reader) Query(ctx context.Context, query string, args ...any) (pgx.Rows
 
 type confirmedRows struct {
 	pgx.Rows
-	finish func(error) error // nil: closed
+	finish func(error) error // nil once the rows are closed
 	err    error
 }
 

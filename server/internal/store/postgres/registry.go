@@ -30,8 +30,8 @@ var (
 	ErrRoomExists         = errors.New("another room has this name, port or host name")
 )
 
-// roomName matches names that are safe in a schema name, a path and a URL.
-var roomName = regexp.MustCompile(`^[a-z][a-z0-9_]{0,39}$`)
+// roomNamePattern matches names that are safe in a schema name, a path and a URL.
+var roomNamePattern = regexp.MustCompile(`^[a-z][a-z0-9_]{0,39}$`)
 
 // SchemaOf returns the name of a room's schema.
 func SchemaOf(room string) string { return "room_" + room }
@@ -44,7 +44,7 @@ const registryConns = 8
 // OpenRegistry opens the registry of a database, and creates or migrates it if necessary. The error wraps
 // ErrUnavailable if the database is unreachable.
 func OpenRegistry(ctx context.Context, url string) (*Registry, error) {
-	config, err := configure(url)
+	config, err := parseConfig(url)
 	if err != nil {
 		return nil, err
 	}
@@ -53,7 +53,7 @@ func OpenRegistry(ctx context.Context, url string) (*Registry, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open the cluster registry: %w: %w", ErrUnavailable, err)
 	}
-	_, err = conn.Exec(ctx, `SELECT pg_advisory_lock($1)`, Room{Schema: registrySchema}.lockID()) // one at a time
+	_, err = conn.Exec(ctx, `SELECT pg_advisory_lock($1)`, Room{Schema: registrySchema}.lockID()) // only one node migrates at a time
 	if err == nil {
 		_, err = conn.Exec(ctx, `CREATE SCHEMA IF NOT EXISTS `+registrySchema)
 	}
@@ -84,7 +84,7 @@ func registryConfig(base *pgxpool.Config) *pgxpool.Config {
 	config.MaxConns, config.MaxConnIdleTime = registryConns, time.Minute
 	config.ShouldPing = func(context.Context, pgxpool.ShouldPingParams) bool { return false }
 	config.ConnConfig.DefaultQueryExecMode = pgx.QueryExecModeExec
-	config.ConnConfig.RuntimeParams["default_transaction_isolation"] = "read committed" // see lockMember
+	config.ConnConfig.RuntimeParams["default_transaction_isolation"] = "read committed" // see lockMemberSQL
 	return config
 }
 
@@ -94,12 +94,12 @@ func (r *Registry) Close() {
 	r.sharedPool.Close()
 }
 
-// lockMember serializes a node's heartbeats with the acquisition of its rooms. A row
-// lock would not do, because the row may not exist. Each call below is one batch: the
-// database commits it without waiting for the node, so a paused node holds no lock.
-const lockMember = `SELECT pg_advisory_xact_lock(2, hashtext($1))`
+// lockMemberSQL serializes a node's heartbeats with the acquisition of its rooms. A row lock would not do, because the
+// row may not exist. Each call below is one batch: the database commits it without waiting for the node, so a paused
+// node holds no lock.
+const lockMemberSQL = `SELECT pg_advisory_xact_lock(2, hashtext($1))`
 
-const upsertMember = `INSERT INTO server (address, run, beats, ending, lease) VALUES ($1, $2, $3, $4, $5)
+const upsertMemberSQL = `INSERT INTO server (address, run, beats, ending, lease) VALUES ($1, $2, $3, $4, $5)
 	ON CONFLICT (address) DO UPDATE SET run = excluded.run, beats = excluded.beats, ending = excluded.ending, lease = excluded.lease, at = now()
 	WHERE server.run = excluded.run OR $6`
 
@@ -107,8 +107,8 @@ const upsertMember = `INSERT INTO server (address, run, beats, ending, lease) VA
 func (r *Registry) Heartbeat(ctx context.Context, m cluster.Member) (v cluster.View, err error) {
 	var batch pgx.Batch
 	var stored bool
-	batch.Queue(lockMember, m.Address)
-	batch.Queue(upsertMember, m.Address, m.Run, m.Heartbeats, m.Draining, m.Lease, m.Joining).Exec(func(tag pgconn.CommandTag) error {
+	batch.Queue(lockMemberSQL, m.Address)
+	batch.Queue(upsertMemberSQL, m.Address, m.Run, m.Heartbeats, m.Draining, m.Lease, m.Joining).Exec(func(tag pgconn.CommandTag) error {
 		stored = tag.RowsAffected() == 1
 		return nil
 	})
@@ -130,14 +130,14 @@ func (r *Registry) Heartbeat(ctx context.Context, m cluster.Member) (v cluster.V
 	return v, nil
 }
 
-const acquireRoom = `UPDATE room SET owner = $3, lease = $4, term = term + 1 WHERE name = $1 AND term = $2
+const acquireRoomSQL = `UPDATE room SET owner = $3, lease = $4, term = term + 1 WHERE name = $1 AND term = $2
 	AND NOT EXISTS (SELECT FROM server WHERE address = $5 AND run = $6 AND beats <> $7)`
 
 // Acquire implements cluster.Registry.
 func (r *Registry) Acquire(ctx context.Context, room cluster.Room, lastSeen, owner cluster.Member) (acquired bool, err error) {
 	var batch pgx.Batch
-	batch.Queue(lockMember, lastSeen.Address)
-	batch.Queue(acquireRoom, room.Name, room.Term, owner.ID(), owner.Lease, lastSeen.Address, lastSeen.Run, lastSeen.Heartbeats).Exec(func(tag pgconn.CommandTag) error {
+	batch.Queue(lockMemberSQL, lastSeen.Address)
+	batch.Queue(acquireRoomSQL, room.Name, room.Term, owner.ID(), owner.Lease, lastSeen.Address, lastSeen.Run, lastSeen.Heartbeats).Exec(func(tag pgconn.CommandTag) error {
 		acquired = tag.RowsAffected() == 1
 		return nil
 	})
@@ -160,7 +160,7 @@ func (r *Registry) Deregister(ctx context.Context, m cluster.Member) error {
 // Prepare validates the Name, Port and Host of a new room and creates its schema. It is idempotent. The error wraps
 // ErrInvalidRoomName, ErrInvalidRoomAddress or ErrRoomExists if the room cannot be added.
 func (r *Registry) Prepare(ctx context.Context, room cluster.Room) error {
-	if !roomName.MatchString(room.Name) {
+	if !roomNamePattern.MatchString(room.Name) {
 		return fmt.Errorf("%w: %q", ErrInvalidRoomName, room.Name)
 	}
 	if room.Port == 0 && room.Host == "" || !validHost(room.Host) {
@@ -169,7 +169,7 @@ func (r *Registry) Prepare(ctx context.Context, room cluster.Room) error {
 	var other string
 	err := r.pool.QueryRow(ctx, `SELECT name FROM room WHERE name = $1 OR port = $2 OR host = $3`, room.Name, room.Port, room.Host).Scan(&other)
 	if err == nil {
-		return r.inUse(ctx, other)
+		return r.roomExistsError(ctx, other)
 	}
 	if errors.Is(err, pgx.ErrNoRows) {
 		_, err = r.pool.Exec(ctx, `CREATE SCHEMA IF NOT EXISTS `+SchemaOf(room.Name)) // validated above
@@ -182,15 +182,15 @@ func (r *Registry) Prepare(ctx context.Context, room cluster.Room) error {
 func (r *Registry) AddRoom(ctx context.Context, room cluster.Room) error {
 	_, err := r.pool.Exec(ctx, `INSERT INTO room (name, port, host) VALUES ($1, nullif($2::int, 0), nullif($3, ''))`, room.Name, room.Port, room.Host)
 	if isDuplicateKey(err) {
-		return r.inUse(ctx, room.Name)
+		return r.roomExistsError(ctx, room.Name)
 	}
 	return mapPgError(err)
 }
 
-// inUse returns ErrRoomExists once the conflicting row is replicated. It may come from an earlier attempt that only
-// the primary has, and the caller would rely on it.
-func (r *Registry) inUse(ctx context.Context, name string) error {
-	if _, err := r.pool.Exec(ctx, barrier); err != nil {
+// roomExistsError returns ErrRoomExists once the conflicting row is replicated. It may come from an earlier attempt
+// that only the primary has, and the caller would rely on it.
+func (r *Registry) roomExistsError(ctx context.Context, name string) error {
+	if _, err := r.pool.Exec(ctx, replicationBarrierSQL); err != nil {
 		return mapPgError(err)
 	}
 	return fmt.Errorf("%w: %s", ErrRoomExists, name)
@@ -216,8 +216,10 @@ func (r *Registry) SetHost(ctx context.Context, room, host string) error {
 
 const checkViolation = "23514"
 
-// hostName matches lower-case DNS names. The last label begins with a letter, which
-// excludes IP addresses: clients do not send those in SNI (RFC 6066, 3).
-var hostName = regexp.MustCompile(`^([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)*[a-z]([a-z0-9-]{0,61}[a-z0-9])?$`)
+// hostNamePattern matches lower-case DNS names. The last label begins with a letter, which excludes IP addresses:
+// clients do not send those in SNI (RFC 6066, 3).
+var hostNamePattern = regexp.MustCompile(`^([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)*[a-z]([a-z0-9-]{0,61}[a-z0-9])?$`)
 
-func validHost(host string) bool { return host == "" || len(host) <= 253 && hostName.MatchString(host) }
+func validHost(host string) bool {
+	return host == "" || len(host) <= 253 && hostNamePattern.MatchString(host)
+}

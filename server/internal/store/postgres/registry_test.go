@@ -62,9 +62,9 @@ func TestOneNodeAcquiresARoom(t *testing.T) {
 	for term := range int64(5) {
 		room.Term = term
 		var winners atomic.Int32
-		var all sync.WaitGroup
+		var wg sync.WaitGroup
 		for i := range 8 {
-			all.Go(func() {
+			wg.Go(func() {
 				ok, err := r.Acquire(t.Context(), room, cluster.Member{}, member(i))
 				if err != nil {
 					t.Error(err)
@@ -74,7 +74,7 @@ func TestOneNodeAcquiresARoom(t *testing.T) {
 				}
 			})
 		}
-		all.Wait()
+		wg.Wait()
 		if n := winners.Load(); n != 1 {
 			t.Errorf("term %d has %d owners", term, n)
 		}
@@ -91,12 +91,12 @@ func TestNewHeartbeatPreventsAcquisition(t *testing.T) {
 	}
 	a.Draining = true
 	if v := heartbeat(t, r, &a); v.Rooms[0].Owner != b.ID() || v.Rooms[0].Lease != b.Lease || !slices.Equal(v.Members, []cluster.Member{a, b}) {
-		t.Errorf("%+v", v)
+		t.Errorf("heartbeat() = %+v", v)
 	}
 	next := cluster.Member{Address: a.Address, Run: "next", Heartbeats: 7, Joining: true}
 	heartbeat(t, r, &next)
 	if _, err := r.Heartbeat(t.Context(), a); !errors.Is(err, cluster.ErrReplaced) {
-		t.Errorf("a replaced node gets %v", err)
+		t.Errorf("Heartbeat of a replaced node: %v", err)
 	}
 	if err := r.Deregister(t.Context(), next); err != nil {
 		t.Error(err)
@@ -205,7 +205,7 @@ func TestRoomHostNames(t *testing.T) {
 		}
 	}
 	if rooms := heartbeat(t, r, &a).Rooms; len(rooms) != 3 || rooms[0].Host != "a.example" || rooms[0].Port != 9101 || rooms[1].Port != 0 {
-		t.Errorf("%+v", rooms)
+		t.Errorf("rooms = %+v", rooms)
 	}
 }
 
@@ -225,23 +225,23 @@ func TestTakeoverFencesPausedWriter(t *testing.T) {
 	if err := first.Log().Append(t.Context(), singleEntryBatch("meeting/m", 1)); err != nil {
 		t.Fatal(err)
 	}
-	still, wake, woken := make(chan struct{}), make(chan struct{}), make(chan error)
+	paused, resume, writeErr := make(chan struct{}), make(chan struct{}), make(chan error)
 	go func() {
-		woken <- first.Write(t.Context(), func() { close(still); <-wake })
+		writeErr <- first.Write(t.Context(), func() { close(paused); <-resume })
 	}()
-	<-still
+	<-paused
 	second := open()
 	if err := second.Log().Append(t.Context(), singleEntryBatch("meeting/m", 2)); err != nil {
 		t.Fatal(err)
 	}
-	close(wake)
-	if err := <-woken; !errors.Is(err, postgres.ErrOwnershipLost) {
-		t.Errorf("the write under way: %v", err)
+	close(resume)
+	if err := <-writeErr; !errors.Is(err, postgres.ErrOwnershipLost) {
+		t.Errorf("the paused write: %v", err)
 	}
 	if err := first.Log().Append(t.Context(), singleEntryBatch("meeting/m", 3)); !errors.Is(err, postgres.ErrOwnershipLost) {
-		t.Errorf("a write afterwards: %v", err)
+		t.Errorf("a later write by the previous owner: %v", err)
 	}
 	if n := countEntries(t, second.Log(), "meeting/m"); n != 2 {
-		t.Errorf("%d are kept", n)
+		t.Errorf("stored entries = %d", n)
 	}
 }

@@ -29,12 +29,12 @@ func indexTokens(folded string) []string {
 }
 
 // indexPage replaces the search index entry of a page.
-func indexPage(ctx context.Context, tx pgx.Tx, hash string, page int, words string) error {
-	if words == "" {
+func indexPage(ctx context.Context, tx pgx.Tx, hash string, page int, plain string) error {
+	if plain == "" {
 		_, err := tx.Exec(ctx, `DELETE FROM page_text WHERE document = (SELECT id FROM document WHERE hash = $1) AND number = $2`, hash, page)
 		return err
 	}
-	exact, folded := text.Index(words)
+	exact, folded := text.Index(plain)
 	_, err := tx.Exec(ctx, `INSERT INTO page_text (document, number, exact, folded, words) SELECT id, $2, $3, $4, $5 FROM document WHERE hash = $1
 		ON CONFLICT (document, number) DO UPDATE SET exact = excluded.exact, folded = excluded.folded, words = excluded.words`,
 		hash, page, exact, folded, indexTokens(folded))
@@ -56,7 +56,7 @@ const searchBatchSize = 20
 // Search implements document.Store. It finds all matching pages first, then reads them in batches until found returns
 // false.
 func (d *Documents) Search(ctx context.Context, hashes []string, q text.Query, skip int, found func(hash string, page int, text document.Text) bool) error {
-	type place struct {
+	type pageRef struct {
 		document int64
 		number   int
 	}
@@ -65,13 +65,13 @@ func (d *Documents) Search(ctx context.Context, hashes []string, q text.Query, s
 		rows, _ := tx.Query(ctx, `SELECT f.document, f.number
 			FROM unnest($3::text[]) WITH ORDINALITY wanted (hash, place) JOIN document d ON d.hash = wanted.hash JOIN page_text f ON f.document = d.id
 			WHERE `+condition+` ORDER BY wanted.place, f.number OFFSET $4`, append(args, hashes, skip)...)
-		places, err := sqlcommon.Collect(rows, func(p *place) []any { return []any{&p.document, &p.number} })
+		matches, err := sqlcommon.Collect(rows, func(p *pageRef) []any { return []any{&p.document, &p.number} })
 		if err != nil {
 			return err
 		}
-		for some := range slices.Chunk(places, searchBatchSize) {
-			documents, numbers := make([]int64, len(some)), make([]int, len(some))
-			for i, p := range some {
+		for chunk := range slices.Chunk(matches, searchBatchSize) {
+			documents, numbers := make([]int64, len(chunk)), make([]int, len(chunk))
+			for i, p := range chunk {
 				documents[i], numbers[i] = p.document, p.number
 			}
 			rows, _ := tx.Query(ctx, `SELECT d.hash, p.number, p.words
@@ -116,7 +116,7 @@ func (d *Documents) Coverage(ctx context.Context, hashes []string) (map[string]d
 	rows, _ := d.db.read.Query(ctx, `SELECT d.hash, d.pages, count(p.number), count(p.number) FILTER (WHERE p.blank)
 		FROM document d LEFT JOIN page p ON p.document = d.id WHERE d.hash = ANY ($1) GROUP BY d.id`, hashes)
 	out := make(map[string]document.Coverage, len(hashes))
-	err := sqlcommon.ForEach(rows, func(r *row) []any { return []any{&r.hash, &r.Pages, &r.Read, &r.Blank} }, func(r row) error { out[r.hash] = r.Coverage; return nil })
+	err := sqlcommon.ForEach(rows, func(r *row) []any { return []any{&r.hash, &r.Pages, &r.Extracted, &r.Blank} }, func(r row) error { out[r.hash] = r.Coverage; return nil })
 	if err != nil {
 		return nil, fmt.Errorf("count pages: %w", d.db.mapError(err))
 	}

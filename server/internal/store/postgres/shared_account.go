@@ -72,7 +72,7 @@ func (a SharedAccounts) SwapState(ctx context.Context, person roster.PersonID, o
 // SetSecret implements account.Store. The error is ErrOtherRoom where the person belongs to another room.
 func (a SharedAccounts) SetSecret(ctx context.Context, person roster.PersonID, secret string) ([]account.Record, error) {
 	return a.updateSessions(ctx, "set the secret", person, func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
-		if others, err := a.belongsToOtherRoom(ctx, tx, person); err != nil || others {
+		if inOtherRoom, err := a.belongsToOtherRoom(ctx, tx, person); err != nil || inOtherRoom {
 			return nil, errors.Join(err, ErrOtherRoom)
 		}
 		_, err := tx.Exec(ctx, `INSERT INTO secret (person, hash) VALUES ($1, $2)
@@ -84,9 +84,9 @@ func (a SharedAccounts) SetSecret(ctx context.Context, person roster.PersonID, s
 	})
 }
 
-func (a SharedAccounts) belongsToOtherRoom(ctx context.Context, tx pgx.Tx, person roster.PersonID) (others bool, err error) {
-	err = tx.QueryRow(ctx, `SELECT `+inOtherRoomSQL, person, a.room).Scan(&others)
-	return others, err
+func (a SharedAccounts) belongsToOtherRoom(ctx context.Context, tx pgx.Tx, person roster.PersonID) (inOtherRoom bool, err error) {
+	err = tx.QueryRow(ctx, `SELECT `+inOtherRoomSQL, person, a.room).Scan(&inOtherRoom)
+	return inOtherRoom, err
 }
 
 // ChangeSecret implements account.Store.
@@ -111,7 +111,7 @@ func (a SharedAccounts) RehashSecret(ctx context.Context, person roster.PersonID
 // RemoveSecret implements account.Store. It does nothing for a person of another room.
 func (a SharedAccounts) RemoveSecret(ctx context.Context, person roster.PersonID) ([]account.Record, error) {
 	return a.updateSessions(ctx, "remove the secret", person, func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
-		if others, err := a.belongsToOtherRoom(ctx, tx, person); err != nil || others {
+		if inOtherRoom, err := a.belongsToOtherRoom(ctx, tx, person); err != nil || inOtherRoom {
 			return nil, err
 		}
 		if _, err := tx.Exec(ctx, `DELETE FROM secret WHERE person = $1`, person); err != nil {
@@ -148,17 +148,17 @@ func (a SharedAccounts) AddSession(ctx context.Context, r account.Record, secret
 // sign-out and wipes its data.
 func (a SharedAccounts) Session(ctx context.Context, token account.Hash) (account.Record, error) {
 	var s codec.SessionRow
-	var here bool
+	var usedHere bool
 	const find = `SELECT ` + codec.SessionColumns + `, $2 = ANY(rooms) FROM session WHERE token = $1`
-	err := a.pool.QueryRow(ctx, find, token[:], a.room).Scan(append(s.Fields(), &here)...)
-	if errors.Is(err, pgx.ErrNoRows) || err == nil && (!here || s.Record().Wipe != "") {
+	err := a.pool.QueryRow(ctx, find, token[:], a.room).Scan(append(s.Fields(), &usedHere)...)
+	if errors.Is(err, pgx.ErrNoRows) || err == nil && (!usedHere || s.Record().Wipe != "") {
 		err = a.withPersonLock(ctx, s.Record().Person, func(ctx context.Context, tx pgx.Tx) error {
 			s = codec.SessionRow{}
 			_, err := tx.Exec(ctx, `UPDATE session SET rooms = rooms || $2::text WHERE token = $1 AND wipe = '' AND $2 <> ALL(rooms)`, token[:], a.room)
 			if err != nil {
 				return err
 			}
-			return tx.QueryRow(ctx, find+` AND $2 = ANY(rooms)`, token[:], a.room).Scan(append(s.Fields(), &here)...)
+			return tx.QueryRow(ctx, find+` AND $2 = ANY(rooms)`, token[:], a.room).Scan(append(s.Fields(), &usedHere)...)
 		})
 	}
 	if errors.Is(err, pgx.ErrNoRows) {
@@ -194,7 +194,7 @@ func (a SharedAccounts) EndSession(ctx context.Context, token account.Hash) (acc
 
 // WipeSession implements account.Store.
 func (a SharedAccounts) WipeSession(ctx context.Context, person roster.PersonID, id string) (account.Record, error) {
-	return sqlcommon.SingleSession(a.updateSessions(ctx, "lose a session", person, func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
+	return sqlcommon.SingleSession(a.updateSessions(ctx, "revoke session", person, func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
 		return modifySessions(ctx, tx, `UPDATE session SET wipe = $1 WHERE person = $2 AND name = $3`, protocol.WipeAll, person, sanitizeText(id))
 	}))
 }
@@ -202,11 +202,11 @@ func (a SharedAccounts) WipeSession(ctx context.Context, person roster.PersonID,
 // EndedSessions implements account.SharedStore.
 func (a SharedAccounts) EndedSessions(ctx context.Context, ids []string) ([]string, error) {
 	rows, _ := a.pool.Query(ctx, `SELECT asked FROM unnest($1::text[]) asked WHERE NOT EXISTS (SELECT FROM session WHERE name = asked AND wipe = '')`, ids)
-	over, err := pgx.CollectRows(rows, pgx.RowTo[string])
+	ended, err := pgx.CollectRows(rows, pgx.RowTo[string])
 	if err != nil {
 		return nil, fmt.Errorf("find ended sessions: %w", mapPgError(err))
 	}
-	return over, nil
+	return ended, nil
 }
 
 // updateSessions runs a transaction that ends sessions. Its errors contain no personal data.
@@ -221,14 +221,14 @@ func (a SharedAccounts) updateSessions(ctx context.Context, op string, person ro
 	return ended, nil
 }
 
-// swapSecret replaces the secret if it still equals old, and adds step to its generation.
-func swapSecret(ctx context.Context, tx pgx.Tx, person roster.PersonID, old, secret string, step int) error {
-	return requireAffected(tx.Exec(ctx, `UPDATE secret SET hash = $1, generation = generation + $4 WHERE person = $2 AND hash = $3`, secret, person, old, step))
+// swapSecret replaces the secret if it still equals old, and adds increment to its generation.
+func swapSecret(ctx context.Context, tx pgx.Tx, person roster.PersonID, old, secret string, increment int) error {
+	return requireAffected(tx.Exec(ctx, `UPDATE secret SET hash = $1, generation = generation + $4 WHERE person = $2 AND hash = $3`, secret, person, old, increment))
 }
 
 // requireAffected returns account.ErrConflict if a conditional statement affected no row.
-func requireAffected(done pgconn.CommandTag, err error) error {
-	if err == nil && done.RowsAffected() == 0 {
+func requireAffected(tag pgconn.CommandTag, err error) error {
+	if err == nil && tag.RowsAffected() == 0 {
 		err = account.ErrConflict
 	}
 	return err

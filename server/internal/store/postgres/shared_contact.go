@@ -14,23 +14,23 @@ import (
 // sharedMailQueue is a room's mail queue that takes contact details from the shared directory.
 type sharedMailQueue struct {
 	mailqueue.Store
-	c *SharedDirectory
+	directory *SharedDirectory
 }
 
 // MailQueue wraps a room's mail queue so that contact details come from the shared directory.
-func (c *SharedDirectory) MailQueue(of mailqueue.Store) mailqueue.Store {
-	return sharedMailQueue{of, c}
+func (c *SharedDirectory) MailQueue(queue mailqueue.Store) mailqueue.Store {
+	return sharedMailQueue{queue, c}
 }
 
 // SetContact implements mailqueue.Store. It does nothing for a person of another room.
-func (o sharedMailQueue) SetContact(ctx context.Context, person roster.PersonID, to roster.Contact) error {
-	err := o.c.withPersonLock(ctx, person, func(ctx context.Context, tx pgx.Tx) error {
-		if to == (roster.Contact{}) {
-			_, err := tx.Exec(ctx, `DELETE FROM contact WHERE person = $1 AND NOT `+inOtherRoomSQL, person, o.c.room)
+func (q sharedMailQueue) SetContact(ctx context.Context, person roster.PersonID, contact roster.Contact) error {
+	err := q.directory.withPersonLock(ctx, person, func(ctx context.Context, tx pgx.Tx) error {
+		if contact == (roster.Contact{}) {
+			_, err := tx.Exec(ctx, `DELETE FROM contact WHERE person = $1 AND NOT `+inOtherRoomSQL, person, q.directory.room)
 			return err
 		}
 		_, err := tx.Exec(ctx, `INSERT INTO contact (person, mail, phone) SELECT $1, $3, $4 WHERE NOT `+inOtherRoomSQL+`
-			ON CONFLICT (person) DO UPDATE SET mail = excluded.mail, phone = excluded.phone`, person, o.c.room, to.Mail, to.Phone)
+			ON CONFLICT (person) DO UPDATE SET mail = excluded.mail, phone = excluded.phone`, person, q.directory.room, contact.Mail, contact.Phone)
 		return err
 	})
 	if err != nil {
@@ -40,8 +40,8 @@ func (o sharedMailQueue) SetContact(ctx context.Context, person roster.PersonID,
 }
 
 // Contacts implements mailqueue.Store.
-func (o sharedMailQueue) Contacts(ctx context.Context) (map[roster.PersonID]roster.Contact, error) {
-	rows, _ := o.c.pool.Query(ctx, `SELECT person, mail, phone FROM contact c
-		WHERE EXISTS (SELECT FROM member WHERE person = c.person AND room = $1)`, o.c.room)
+func (q sharedMailQueue) Contacts(ctx context.Context) (map[roster.PersonID]roster.Contact, error) {
+	rows, _ := q.directory.pool.Query(ctx, `SELECT person, mail, phone FROM contact c
+		WHERE EXISTS (SELECT FROM member WHERE person = c.person AND room = $1)`, q.directory.room)
 	return sqlcommon.CollectContacts(mappedRows{rows, mapPgError})
 }

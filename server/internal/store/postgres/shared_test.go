@@ -24,88 +24,88 @@ import (
 type testCluster struct {
 	t        *testing.T
 	url      string
-	register *postgres.Registry
+	registry *postgres.Registry
 	seq      map[string]uint64
 }
 
 func newTestCluster(t *testing.T, rooms ...string) *testCluster {
 	t.Helper()
-	i := &testCluster{t: t, url: pgtest.Database(t), seq: map[string]uint64{}}
-	i.open()
+	tc := &testCluster{t: t, url: pgtest.Database(t), seq: map[string]uint64{}}
+	tc.open()
 	for n, name := range rooms {
-		if err := i.register.Prepare(t.Context(), cluster.Room{Name: name, Port: 9101 + n}); err != nil {
+		if err := tc.registry.Prepare(t.Context(), cluster.Room{Name: name, Port: 9101 + n}); err != nil {
 			t.Fatal(err)
 		}
-		if err := i.register.AddRoom(t.Context(), cluster.Room{Name: name, Port: 9101 + n}); err != nil {
+		if err := tc.registry.AddRoom(t.Context(), cluster.Room{Name: name, Port: 9101 + n}); err != nil {
 			t.Fatal(err)
 		}
 	}
-	return i
+	return tc
 }
 
-func (i *testCluster) open() {
-	i.t.Helper()
+func (tc *testCluster) open() {
+	tc.t.Helper()
 	var err error
-	if i.register, err = postgres.OpenRegistry(i.t.Context(), i.url); err != nil {
-		i.t.Fatal(err)
+	if tc.registry, err = postgres.OpenRegistry(tc.t.Context(), tc.url); err != nil {
+		tc.t.Fatal(err)
 	}
-	i.t.Cleanup(i.register.Close)
+	tc.t.Cleanup(tc.registry.Close)
 }
 
 // openRoom opens one of the rooms.
-func (i *testCluster) openRoom(name string) *postgres.DB {
-	i.t.Helper()
-	db, err := postgres.Room{Schema: postgres.SchemaOf(name), Shared: i.register.SharedDirectory(name)}.Open(i.t.Context(), i.url)
+func (tc *testCluster) openRoom(name string) *postgres.DB {
+	tc.t.Helper()
+	db, err := postgres.Room{Schema: postgres.SchemaOf(name), Shared: tc.registry.SharedDirectory(name)}.Open(tc.t.Context(), tc.url)
 	if err != nil {
-		i.t.Fatal(err)
+		tc.t.Fatal(err)
 	}
-	i.t.Cleanup(func() { _ = db.Close() })
+	tc.t.Cleanup(func() { _ = db.Close() })
 	return db
 }
 
 // appendRosterEvent appends a roster event to a room's log.
-func (i *testCluster) appendRosterEvent(db *postgres.DB, of string, e roster.Event) error {
-	i.t.Helper()
+func (tc *testCluster) appendRosterEvent(db *postgres.DB, room string, e roster.Event) error {
+	tc.t.Helper()
 	body, err := roster.EncodeEvent(e)
 	if err != nil {
-		i.t.Fatal(err)
+		tc.t.Fatal(err)
 	}
-	err = db.Log().Append(i.t.Context(), engine.Batch{Owner: protocol.RoomStream, Entries: []engine.Entry{
-		{Stream: protocol.RoomStream, Seq: i.seq[of] + 1, At: time.UnixMilli(1), Body: body},
+	err = db.Log().Append(tc.t.Context(), engine.Batch{Owner: protocol.RoomStream, Entries: []engine.Entry{
+		{Stream: protocol.RoomStream, Seq: tc.seq[room] + 1, At: time.UnixMilli(1), Body: body},
 	}})
 	if err == nil {
-		i.seq[of]++
+		tc.seq[room]++
 	}
 	return err
 }
 
-func (i *testCluster) must(err error) {
-	i.t.Helper()
+func (tc *testCluster) must(err error) {
+	tc.t.Helper()
 	if err != nil {
-		i.t.Fatal(err)
+		tc.t.Fatal(err)
 	}
 }
 
 // After a database restart, backend PIDs can repeat. A reconnecting room must not terminate another room's connection.
 func TestReusedBackendPIDIsNotTerminated(t *testing.T) {
-	i := newTestCluster(t, "a", "b")
-	a, b := i.openRoom("a"), i.openRoom("b")
+	tc := newTestCluster(t, "a", "b")
+	a, b := tc.openRoom("a"), tc.openRoom("b")
 	previous, err := b.BackendPID(t.Context())
-	i.must(err)
+	tc.must(err)
 	if err := a.DropConnection(t.Context(), previous); !errors.Is(err, postgres.ErrUnavailable) {
 		t.Errorf("a write whose connection was lost: %v", err)
 	}
 	if now, err := b.BackendPID(t.Context()); err != nil || now != previous {
-		t.Errorf("the other room's connection was %d, and is %d, %v", previous, now, err)
+		t.Errorf("the other room's backend changed from %d to %d (error %v)", previous, now, err)
 	}
 }
 
 func TestSharedAccounts(t *testing.T) {
 	storetest.RunAccountStoreTests(t, func(t *testing.T) func() account.Store {
-		i := newTestCluster(t, "a")
+		tc := newTestCluster(t, "a")
 		return func() account.Store {
-			i.open()
-			return i.register.SharedDirectory("a").Accounts()
+			tc.open()
+			return tc.registry.SharedDirectory("a").Accounts()
 		}
 	})
 }
@@ -117,33 +117,33 @@ var (
 
 // When several rooms claim an ID at once, one wins and the others cannot add a person with that ID.
 func TestPersonIDIsUniqueAcrossRooms(t *testing.T) {
-	i := newTestCluster(t, "a", "b", "c", "d")
-	var wait sync.WaitGroup
-	var had atomic.Int32
+	tc := newTestCluster(t, "a", "b", "c", "d")
+	var wg sync.WaitGroup
+	var winners atomic.Int32
 	var owner atomic.Value
 	for _, name := range []string{"a", "b", "c", "d"} {
-		wait.Go(func() {
-			ours, err := i.register.SharedDirectory(name).Claim(t.Context(), lam.ID)
+		wg.Go(func() {
+			ours, err := tc.registry.SharedDirectory(name).Claim(t.Context(), lam.ID)
 			if err != nil {
 				t.Errorf("%s: %v", name, err)
 			}
 			if ours {
-				had.Add(1)
+				winners.Add(1)
 				owner.Store(name)
 			}
 		})
 	}
-	wait.Wait()
-	if had.Load() != 1 {
-		t.Fatalf("%d rooms have the id", had.Load())
+	wg.Wait()
+	if winners.Load() != 1 {
+		t.Fatalf("%d rooms have the id", winners.Load())
 	}
 	for _, name := range []string{"a", "b"} {
-		db := i.openRoom(name)
-		if err := i.appendRosterEvent(db, name, roster.PersonSet{Person: lam}); (err == nil) != (owner.Load() == name) {
-			t.Errorf("%s writes of a person of %s: %v", name, owner.Load(), err)
+		db := tc.openRoom(name)
+		if err := tc.appendRosterEvent(db, name, roster.PersonSet{Person: lam}); (err == nil) != (owner.Load() == name) {
+			t.Errorf("room %s adding a person owned by room %s: %v", name, owner.Load(), err)
 		}
-		if err := i.appendRosterEvent(db, name, roster.RoomNamed{Name: "Phòng " + name}); err != nil {
-			t.Errorf("%s after that: %v", name, err)
+		if err := tc.appendRosterEvent(db, name, roster.RoomNamed{Name: "Phòng " + name}); err != nil {
+			t.Errorf("later write in room %s: %v", name, err)
 		}
 	}
 }
@@ -162,105 +162,105 @@ func signIn(t *testing.T, c *postgres.SharedDirectory, person roster.PersonID, n
 // A member of two rooms signs in once. Ending the session ends it in both, and each room that the device used reports
 // the wipe. Only the home room can set a new PIN.
 func TestOneSignInForAllRooms(t *testing.T) {
-	i := newTestCluster(t, "a", "b", "c")
-	a, b, c := i.register.SharedDirectory("a"), i.register.SharedDirectory("b"), i.register.SharedDirectory("c")
-	dbA, dbB := i.openRoom("a"), i.openRoom("b")
-	i.must(i.appendRosterEvent(dbA, "a", roster.PersonSet{Person: lam}))
+	tc := newTestCluster(t, "a", "b", "c")
+	a, b, c := tc.registry.SharedDirectory("a"), tc.registry.SharedDirectory("b"), tc.registry.SharedDirectory("c")
+	dbA, dbB := tc.openRoom("a"), tc.openRoom("b")
+	tc.must(tc.appendRosterEvent(dbA, "a", roster.PersonSet{Person: lam}))
 	if _, err := a.Accounts().SetSecret(t.Context(), lam.ID, "$pin"); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := b.Accounts().Secret(t.Context(), lam.ID); !errors.Is(err, account.ErrNoSecret) {
-		t.Errorf("his PIN can be tried in a room that does not have him: %v", err)
+		t.Errorf("Secret in a room where the person is not a member: %v", err)
 	}
 	if p, ok, err := b.AdmitGuest(t.Context(), lam.ID); p != lam || !ok || err != nil {
-		t.Fatalf("%+v, %v, %v", p, ok, err)
+		t.Fatalf("AdmitGuest() = %+v, %v, %v", p, ok, err)
 	}
-	i.must(i.appendRosterEvent(dbB, "b", roster.PersonSet{Person: lam}))
+	tc.must(tc.appendRosterEvent(dbB, "b", roster.PersonSet{Person: lam}))
 	if _, err := b.Accounts().SetSecret(t.Context(), lam.ID, "$theirs"); !errors.Is(err, postgres.ErrOtherRoom) {
-		t.Errorf("another room gives him a PIN: %v", err)
+		t.Errorf("SetSecret outside the home room: %v", err)
 	}
 	r := signIn(t, b, lam.ID, 1)
-	for _, in := range []*postgres.SharedDirectory{a, b} {
-		if got, err := in.Accounts().Session(t.Context(), r.Hash); err != nil || !reflect.DeepEqual(got, r) {
+	for _, directory := range []*postgres.SharedDirectory{a, b} {
+		if got, err := directory.Accounts().Session(t.Context(), r.Hash); err != nil || !reflect.DeepEqual(got, r) {
 			t.Errorf("%+v, %v", got, err)
 		}
 	}
-	if over, err := a.Accounts().EndedSessions(t.Context(), []string{r.ID, "old"}); err != nil || !slices.Equal(over, []string{"old"}) {
-		t.Errorf("over are %v, %v", over, err)
+	if ended, err := a.Accounts().EndedSessions(t.Context(), []string{r.ID, "old"}); err != nil || !slices.Equal(ended, []string{"old"}) {
+		t.Errorf("EndedSessions = %v, %v", ended, err)
 	}
 	if _, err := a.Accounts().SetSecret(t.Context(), lam.ID, "$new"); err != nil {
 		t.Fatal(err)
 	}
-	if over, err := b.Accounts().EndedSessions(t.Context(), []string{r.ID}); err != nil || len(over) != 1 {
-		t.Errorf("over are %v, %v", over, err)
+	if ended, err := b.Accounts().EndedSessions(t.Context(), []string{r.ID}); err != nil || len(ended) != 1 {
+		t.Errorf("EndedSessions = %v, %v", ended, err)
 	}
-	for _, in := range []*postgres.SharedDirectory{a, b} { // the device confirms the wipe in each room
-		if got, err := in.Accounts().EndSession(t.Context(), r.Hash); err != nil || got.Wipe != protocol.WipeSynced {
+	for _, directory := range []*postgres.SharedDirectory{a, b} { // the device confirms the wipe in each room
+		if got, err := directory.Accounts().EndSession(t.Context(), r.Hash); err != nil || got.Wipe != protocol.WipeSynced {
 			t.Errorf("%+v, %v", got, err)
 		}
-		if _, err := in.Accounts().Session(t.Context(), r.Hash); !errors.Is(err, account.ErrNoSession) {
-			t.Errorf("after it has wiped: %v", err)
+		if _, err := directory.Accounts().Session(t.Context(), r.Hash); !errors.Is(err, account.ErrNoSession) {
+			t.Errorf("Session after the wipe was confirmed: %v", err)
 		}
 	}
 	if _, err := c.Accounts().Session(t.Context(), r.Hash); !errors.Is(err, account.ErrNoSession) {
-		t.Errorf("where it never was: %v", err)
+		t.Errorf("Session in a room that the device never used: %v", err)
 	}
 }
 
 // A person removed from one room stays in the others; the PIN is deleted with the last membership.
 func TestPINIsDeletedWithLastMembership(t *testing.T) {
-	i := newTestCluster(t, "a", "b")
-	a, b := i.register.SharedDirectory("a"), i.register.SharedDirectory("b")
-	dbA, dbB := i.openRoom("a"), i.openRoom("b")
-	i.must(i.appendRosterEvent(dbA, "a", roster.PersonSet{Person: lam}))
+	tc := newTestCluster(t, "a", "b")
+	a, b := tc.registry.SharedDirectory("a"), tc.registry.SharedDirectory("b")
+	dbA, dbB := tc.openRoom("a"), tc.openRoom("b")
+	tc.must(tc.appendRosterEvent(dbA, "a", roster.PersonSet{Person: lam}))
 	if _, err := a.Accounts().SetSecret(t.Context(), lam.ID, "$pin"); err != nil {
 		t.Fatal(err)
 	}
 	_, _, err := b.AdmitGuest(t.Context(), lam.ID)
-	i.must(err)
-	i.must(i.appendRosterEvent(dbB, "b", roster.PersonSet{Person: lam}))
+	tc.must(err)
+	tc.must(tc.appendRosterEvent(dbB, "b", roster.PersonSet{Person: lam}))
 	r := signIn(t, a, lam.ID, 1)
-	i.must(i.appendRosterEvent(dbA, "a", roster.PersonRemoved{Person: lam.ID}))
+	tc.must(tc.appendRosterEvent(dbA, "a", roster.PersonRemoved{Person: lam.ID}))
 	if ended, err := a.Accounts().RemoveSecret(t.Context(), lam.ID); err != nil || len(ended) > 0 {
-		t.Errorf("%v, %v", ended, err)
+		t.Errorf("ended = %v, err = %v", ended, err)
 	}
 	if _, others, err := b.HomeRoom(t.Context(), lam.ID); others || err != nil {
-		t.Errorf("he is nobody's: %v", err)
+		t.Errorf("the remaining room did not become the home room (error %v)", err)
 	}
 	if _, err := b.Accounts().Session(t.Context(), r.Hash); err != nil {
-		t.Errorf("his sign-in: %v", err)
+		t.Errorf("Session in the remaining room: %v", err)
 	}
-	i.must(i.appendRosterEvent(dbB, "b", roster.PersonRemoved{Person: lam.ID}))
+	tc.must(tc.appendRosterEvent(dbB, "b", roster.PersonRemoved{Person: lam.ID}))
 	if ended, err := b.Accounts().RemoveSecret(t.Context(), lam.ID); err != nil || len(ended) != 1 {
-		t.Errorf("%v, %v", ended, err)
+		t.Errorf("ended = %v, err = %v", ended, err)
 	}
 	if ours, err := a.Claim(t.Context(), lam.ID); ours || err != nil {
-		t.Errorf("the id is given again: %v", err)
+		t.Errorf("Claim succeeded for a retired ID (error %v)", err)
 	}
 }
 
 // An imported room brings its people, PINs and sessions. A conflicting ID does not take over another room's person.
 func TestImportedRoomAddsPeopleToDirectory(t *testing.T) {
-	i := newTestCluster(t, "a", "b")
-	a, b := i.register.SharedDirectory("a"), i.register.SharedDirectory("b")
-	i.must(i.appendRosterEvent(i.openRoom("a"), "a", roster.PersonSet{Person: lam}))
-	own := i.openRoom("b").Accounts()
+	tc := newTestCluster(t, "a", "b")
+	a, b := tc.registry.SharedDirectory("a"), tc.registry.SharedDirectory("b")
+	tc.must(tc.appendRosterEvent(tc.openRoom("a"), "a", roster.PersonSet{Person: lam}))
+	roomAccounts := tc.openRoom("b").Accounts()
 	for _, id := range []roster.PersonID{lam.ID, dung.ID} {
-		if _, err := own.SetSecret(t.Context(), id, "$own"); err != nil {
+		if _, err := roomAccounts.SetSecret(t.Context(), id, "$own"); err != nil {
 			t.Fatal(err)
 		}
 	}
 	state := roster.State{People: map[roster.PersonID]roster.Person{lam.ID: lam, dung.ID: dung}}
 	for range 2 { // each time it is opened
 		if conflicts, err := b.SyncRoster(t.Context(), state); err != nil || !slices.Equal(conflicts, []roster.PersonID{lam.ID}) {
-			t.Fatalf("strangers are %v, %v", conflicts, err)
+			t.Fatalf("SyncRoster conflicts = %v, %v", conflicts, err)
 		}
 	}
 	if got, err := b.Accounts().Secret(t.Context(), dung.ID); got != "$own" || err != nil {
 		t.Errorf("%q, %v", got, err)
 	}
-	for _, in := range []*postgres.SharedDirectory{a, b} {
-		if got, err := in.Accounts().Secret(t.Context(), lam.ID); !errors.Is(err, account.ErrNoSecret) {
+	for _, directory := range []*postgres.SharedDirectory{a, b} {
+		if got, err := directory.Accounts().Secret(t.Context(), lam.ID); !errors.Is(err, account.ErrNoSecret) {
 			t.Errorf("%q, %v", got, err)
 		}
 	}
@@ -274,43 +274,43 @@ func TestImportedRoomAddsPeopleToDirectory(t *testing.T) {
 
 // The search works with or without diacritics.
 func TestPeopleAreFoundInAllRooms(t *testing.T) {
-	i := newTestCluster(t, "a", "b")
+	tc := newTestCluster(t, "a", "b")
 	for name, people := range map[string][]roster.Person{"a": {lam, {ID: "wall", Kind: roster.KindProjector, Name: "Màn hình chung"}}, "b": {dung}} {
-		db := i.openRoom(name)
-		i.must(i.appendRosterEvent(db, name, roster.RoomNamed{Name: "Phòng " + name}))
+		db := tc.openRoom(name)
+		tc.must(tc.appendRosterEvent(db, name, roster.RoomNamed{Name: "Phòng " + name}))
 		for _, p := range people {
-			i.must(i.appendRosterEvent(db, name, roster.PersonSet{Person: p}))
+			tc.must(tc.appendRosterEvent(db, name, roster.PersonSet{Person: p}))
 		}
 	}
-	known := lam
-	known.Admin = false
+	wantLam := lam
+	wantLam.Admin = false
 	for _, c := range []struct {
 		words []string
 		want  []protocol.DirectoryPerson
 	}{
-		{[]string{"lam", "ch"}, []protocol.DirectoryPerson{{Person: known, Room: "Phòng a"}}},
+		{[]string{"lam", "ch"}, []protocol.DirectoryPerson{{Person: wantLam, Room: "Phòng a"}}},
 		{[]string{"d"}, []protocol.DirectoryPerson{{Person: dung, Room: "Phòng b"}}},
-		{[]string{"v"}, []protocol.DirectoryPerson{{Person: dung, Room: "Phòng b"}, {Person: known, Room: "Phòng a"}}},
+		{[]string{"v"}, []protocol.DirectoryPerson{{Person: dung, Room: "Phòng b"}, {Person: wantLam, Room: "Phòng a"}}},
 		{[]string{"lam", "dung"}, nil},
 		{[]string{"man", "hinh"}, nil},
 	} {
-		if got, err := i.register.SharedDirectory("b").Find(t.Context(), c.words); err != nil || !reflect.DeepEqual(got, c.want) {
+		if got, err := tc.registry.SharedDirectory("b").Find(t.Context(), c.words); err != nil || !reflect.DeepEqual(got, c.want) {
 			t.Errorf("%v: %+v, %v", c.words, got, err)
 		}
 	}
 }
 
 func TestRemovedIDsStayRetiredInACluster(t *testing.T) {
-	i := newTestCluster(t, "a", "b")
-	a, b := i.register.SharedDirectory("a"), i.register.SharedDirectory("b")
-	dbA, dbB := i.openRoom("a"), i.openRoom("b")
-	left, namesake := roster.Person{ID: "left", Kind: roster.KindPerson, Name: "An"}, roster.Person{ID: "old", Kind: roster.KindPerson, Name: "Bình"}
-	err := errors.Join(i.appendRosterEvent(dbA, "a", roster.PersonSet{Person: left}), i.appendRosterEvent(dbA, "a", roster.PersonRemoved{Person: left.ID}),
-		i.appendRosterEvent(dbB, "b", roster.PersonSet{Person: namesake}))
+	tc := newTestCluster(t, "a", "b")
+	a, b := tc.registry.SharedDirectory("a"), tc.registry.SharedDirectory("b")
+	dbA, dbB := tc.openRoom("a"), tc.openRoom("b")
+	removed, namesake := roster.Person{ID: "left", Kind: roster.KindPerson, Name: "An"}, roster.Person{ID: "old", Kind: roster.KindPerson, Name: "Bình"}
+	err := errors.Join(tc.appendRosterEvent(dbA, "a", roster.PersonSet{Person: removed}), tc.appendRosterEvent(dbA, "a", roster.PersonRemoved{Person: removed.ID}),
+		tc.appendRosterEvent(dbB, "b", roster.PersonSet{Person: namesake}))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if ours, err := b.Claim(t.Context(), left.ID); ours || err != nil {
+	if ours, err := b.Claim(t.Context(), removed.ID); ours || err != nil {
 		t.Errorf("another room gets the id of a removed person: %v, %v", ours, err)
 	}
 	// Room a removed "old" before it joined the cluster, and still has that person's notes.
@@ -318,23 +318,23 @@ func TestRemovedIDsStayRetiredInACluster(t *testing.T) {
 		t.Fatal(err)
 	}
 	if _, ok, err := a.AdmitGuest(t.Context(), namesake.ID); ok || err != nil {
-		t.Errorf("a namesake is let in: %v, %v", ok, err)
+		t.Errorf("AdmitGuest with a retired ID = %v, %v, want false", ok, err)
 	}
 }
 
 func TestRoomsShareAnAccountsGuessBudget(t *testing.T) {
-	i := newTestCluster(t, "a", "b")
-	i.must(i.appendRosterEvent(i.openRoom("a"), "a", roster.PersonSet{Person: lam}))
-	if _, ok, err := i.register.SharedDirectory("b").AdmitGuest(t.Context(), lam.ID); !ok || err != nil {
+	tc := newTestCluster(t, "a", "b")
+	tc.must(tc.appendRosterEvent(tc.openRoom("a"), "a", roster.PersonSet{Person: lam}))
+	if _, ok, err := tc.registry.SharedDirectory("b").AdmitGuest(t.Context(), lam.ID); !ok || err != nil {
 		t.Fatal(ok, err)
 	}
 	var rooms []*account.Service
 	for _, name := range []string{"a", "b"} {
-		s, err := account.New(account.Config{Store: i.register.SharedDirectory(name).Accounts(), Now: func() time.Time { return time.UnixMilli(1) }, Params: account.HashParams{Memory: 64, Passes: 1}})
-		i.must(err)
+		s, err := account.New(account.Config{Store: tc.registry.SharedDirectory(name).Accounts(), Now: func() time.Time { return time.UnixMilli(1) }, Params: account.HashParams{Memory: 64, Passes: 1}})
+		tc.must(err)
 		rooms = append(rooms, s)
 	}
-	i.must(rooms[0].SetSecret(t.Context(), lam.ID, "493817"))
+	tc.must(rooms[0].SetSecret(t.Context(), lam.ID, "493817"))
 	var checked atomic.Int32
 	var wg sync.WaitGroup
 	for n := range 40 {

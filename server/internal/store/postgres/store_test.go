@@ -27,7 +27,7 @@ func TestAccounts(t *testing.T) {
 }
 
 func TestAuditLog(t *testing.T) {
-	storetest.SignIns(t, func(t *testing.T) func() audit.Store {
+	storetest.RunAuditStoreTests(t, func(t *testing.T) func() audit.Store {
 		open := newReopener(t)
 		return func() audit.Store { return open().AuditLog() }
 	})
@@ -68,8 +68,8 @@ func TestAuditLogChain(t *testing.T) {
 	db := openAt(t, address)
 	noon := time.Date(2026, 3, 5, 12, 0, 0, 0, time.UTC)
 	for i := range 6 {
-		line := protocol.SignInRecord{At: noon.Add(audit.Retention / 4 * time.Duration(i)), What: protocol.SignedIn, Person: "p1"}
-		if err := db.AuditLog().Add(t.Context(), line); err != nil {
+		record := protocol.SignInRecord{At: noon.Add(audit.Retention / 4 * time.Duration(i)), What: protocol.SignedIn, Person: "p1"}
+		if err := db.AuditLog().Add(t.Context(), record); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -78,12 +78,12 @@ func TestAuditLogChain(t *testing.T) {
 		t.Fatal(err)
 	}
 	found, err := postgres.VerifyChains(t.Context(), address, "", []string{head})
-	if got := found.SignIns; err != nil || got.Broken != nil || got.Entries != 5 || got.Head != head || got.Seen[head] != 5 {
+	if got := found.SignIns; err != nil || got.Broken != nil || got.Entries != 5 || got.Head != head || got.FoundHeads[head] != 5 {
 		t.Errorf("%+v, %v", got, err)
 	}
 	server.ExecAt(t, address, `UPDATE sign_in SET person = 'p2' WHERE id = 4`)
 	found, err = postgres.VerifyChains(t.Context(), address, "", nil)
-	if got := found.SignIns.Broken; err != nil || got == nil || got.Line != 3 {
+	if got := found.SignIns.Broken; err != nil || got == nil || got.Index != 3 {
 		t.Errorf("%+v, %v", got, err)
 	}
 }
@@ -91,12 +91,12 @@ func TestAuditLogChain(t *testing.T) {
 // Looking up text that PostgreSQL cannot store returns "not found", not an error.
 func TestLookupOfInvalidTextFindsNothing(t *testing.T) {
 	db := openAt(t, pgtest.Database(t))
-	for _, odd := range []string{"a\x00b", "\xff"} {
-		if _, err := db.Accounts().WipeSession(t.Context(), "p1", odd); !errors.Is(err, account.ErrNoSession) {
-			t.Errorf("a session %q: %v", odd, err)
+	for _, invalid := range []string{"a\x00b", "\xff"} {
+		if _, err := db.Accounts().WipeSession(t.Context(), "p1", invalid); !errors.Is(err, account.ErrNoSession) {
+			t.Errorf("a session %q: %v", invalid, err)
 		}
-		if found, err := db.AuditLog().Find(t.Context(), audit.Query{Person: odd, Limit: 9}); len(found) > 0 || err != nil {
-			t.Errorf("sign-ins of %q: %v, %v", odd, found, err)
+		if found, err := db.AuditLog().Find(t.Context(), audit.Query{Person: invalid, Limit: 9}); len(found) > 0 || err != nil {
+			t.Errorf("sign-ins of %q: %v, %v", invalid, found, err)
 		}
 	}
 }

@@ -12,24 +12,24 @@ import (
 )
 
 // queueTask queues the upsert of a task's row.
-func queueTask(out *pgx.Batch, t engine.TaskRow) {
-	out.Queue(`INSERT INTO task (id, top, giver, meeting, due, over, changed, people, body) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)
+func queueTask(batch *pgx.Batch, t engine.TaskRow) {
+	batch.Queue(`INSERT INTO task (id, top, giver, meeting, due, over, changed, people, body) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)
 		ON CONFLICT (id) DO UPDATE SET top = excluded.top, giver = excluded.giver, meeting = excluded.meeting, due = excluded.due,
 			over = excluded.over, changed = excluded.changed, people = excluded.people, body = excluded.body`,
 		t.Task, t.Root, t.Assigner, t.Meeting, t.Due, t.Finished, t.Changed.UnixMilli(), append([]string{}, t.People...), sqlcommon.NonNil(t.Body))
 }
 
 // Tasks implements engine.Log.
-func (l *Log) Tasks(ctx context.Context, of engine.TaskFilter) ([]engine.TaskRow, error) {
-	out, err := queryTasks(ctx, l.db.read, of)
+func (l *Log) Tasks(ctx context.Context, filter engine.TaskFilter) ([]engine.TaskRow, error) {
+	batch, err := queryTasks(ctx, l.db.read, filter)
 	if err != nil {
 		return nil, fmt.Errorf("list tasks: %w", l.db.mapError(err))
 	}
-	return out, nil
+	return batch, nil
 }
 
-func queryTasks(ctx context.Context, db queryable, of engine.TaskFilter) ([]engine.TaskRow, error) {
-	query, args := tasksQuery(of)
+func queryTasks(ctx context.Context, db queryable, filter engine.TaskFilter) ([]engine.TaskRow, error) {
+	query, args := tasksQuery(filter)
 	rows, _ := db.Query(ctx, query, args...)
 	return sqlcommon.Collect(rows, func(t *engine.TaskRow) []any {
 		return []any{&t.Task, &t.Root, &t.Assigner, &t.Meeting, &t.Due, &t.Finished, (*sqlcommon.Millis)(&t.Changed), &t.People, &t.Body}
@@ -37,21 +37,21 @@ func queryTasks(ctx context.Context, db queryable, of engine.TaskFilter) ([]engi
 }
 
 // tasksQuery builds the SQL query for a task filter.
-func tasksQuery(of engine.TaskFilter) (query string, args []any) {
+func tasksQuery(filter engine.TaskFilter) (query string, args []any) {
 	var b strings.Builder
 	b.WriteString(`SELECT id, top, giver, meeting, due, over, changed, people, body FROM task WHERE true`)
 	for _, f := range []struct{ text, value string }{
-		{` AND id = $%d`, of.Task},
-		{` AND giver = $%d`, of.Assigner},
-		{` AND meeting <> '' AND meeting = $%d`, of.Meeting},
-		{` AND people @> ARRAY[$%d]`, of.Person},
+		{` AND id = $%d`, filter.Task},
+		{` AND giver = $%d`, filter.Assigner},
+		{` AND meeting <> '' AND meeting = $%d`, filter.Meeting},
+		{` AND people @> ARRAY[$%d]`, filter.Person},
 	} {
 		if f.value != "" {
 			args = append(args, f.value)
 			fmt.Fprintf(&b, f.text, len(args))
 		}
 	}
-	if of.Open {
+	if filter.Open {
 		b.WriteString(` AND NOT over`)
 	}
 	b.WriteString(` ORDER BY id`)

@@ -14,8 +14,8 @@ import (
 	"phonghop/server/internal/store/postgres/pgtest"
 )
 
-// silence makes the kernel drop every packet for conn, as after a power cut.
-func silence(t *testing.T, conn net.Conn) {
+// dropAllPackets makes the kernel drop every packet for conn, as after a power cut.
+func dropAllPackets(t *testing.T, conn net.Conn) {
 	t.Helper()
 	raw, err := conn.(*net.TCPConn).SyscallConn()
 	if err != nil {
@@ -51,7 +51,7 @@ func TestSilentHostBreaksConnection(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer func() { _ = host.Close() }()
-			silence(t, host)
+			dropAllPackets(t, host)
 			began := time.Now()
 			_, err = conn.Write([]byte(sent))
 			if err = errors.Join(err, conn.SetReadDeadline(began.Add(30*time.Second))); err != nil {
@@ -68,12 +68,12 @@ func TestSilentHostBreaksConnection(t *testing.T) {
 // Over TCP and with host names, the primary is found, and it is told to drop the
 // session of a vanished node.
 func TestServerSideTimeouts(t *testing.T) {
-	free, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.1:0")
+	listener, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
-	port := strconv.Itoa(free.Addr().(*net.TCPAddr).Port)
-	_ = free.Close()
+	port := strconv.Itoa(listener.Addr().(*net.TCPAddr).Port)
+	_ = listener.Close()
 	u, err := url.Parse(pgtest.Start(t, "listen_addresses=127.0.0.1", "port="+port).Database(t))
 	if err != nil {
 		t.Fatal(err)

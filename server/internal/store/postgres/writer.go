@@ -25,7 +25,7 @@ const (
 
 // job is a queued write.
 type job struct {
-	f    func(*txn) error
+	run  func(*txn) error
 	done chan error
 }
 
@@ -33,9 +33,9 @@ type job struct {
 type writer struct {
 	db               *DB
 	config           *pgx.ConnConfig
-	conn             *pgx.Conn // nil or closed: lost
+	conn             *pgx.Conn // nil or closed after the connection was lost
 	pid              uint32    // the backend that last asked for the room's lock
-	writes           int64     // the number of the last confirmed write
+	lastWrite        int64     // the number of the last confirmed write
 	unreachableSince time.Time // since when the database has been unreachable
 	stopErr          error     // why the writer has stopped for good
 	instance         string    // see instanceFingerprint
@@ -78,18 +78,18 @@ func newWriter(ctx context.Context, db *DB, config *pgx.ConnConfig) (*writer, er
 	if err := w.connect(ctx); err != nil {
 		return nil, err
 	}
-	if err := w.begin(ctx); err != nil {
+	if err := w.takeRoom(ctx); err != nil {
 		return nil, errors.Join(err, w.close())
 	}
 	return w, nil
 }
 
-func (w *writer) begin(ctx context.Context) error {
+func (w *writer) takeRoom(ctx context.Context) error {
 	if err := roomMigrations.migrate(ctx, w.conn); err != nil {
 		return err
 	}
 	// This commit is also a barrier: it confirms what the previous holder left behind.
-	err := w.conn.QueryRow(ctx, `UPDATE hold SET holder = $1 RETURNING writes`, w.db.fencingToken).Scan(&w.writes)
+	err := w.conn.QueryRow(ctx, `UPDATE hold SET holder = $1 RETURNING writes`, w.db.fencingToken).Scan(&w.lastWrite)
 	if err != nil {
 		return fmt.Errorf("take the room: %w", err)
 	}
@@ -119,7 +119,7 @@ func (w *writer) run() {
 	for {
 		select {
 		case first := <-w.db.jobs:
-			w.write(w.gather(first))
+			w.write(w.collectWaitingJobs(first))
 		case <-w.db.quit:
 			if err := w.close(); err != nil {
 				slog.Warn("cannot close the database connection", "err", err) // no write is pending
@@ -129,18 +129,18 @@ func (w *writer) run() {
 	}
 }
 
-// gather adds the jobs that are already waiting.
-func (w *writer) gather(first *job) []*job {
-	all := []*job{first}
-	for len(all) < maxBatch {
+// collectWaitingJobs adds the jobs that are already waiting.
+func (w *writer) collectWaitingJobs(first *job) []*job {
+	jobs := []*job{first}
+	for len(jobs) < maxBatch {
 		select {
 		case j := <-w.db.jobs:
-			all = append(all, j)
+			jobs = append(jobs, j)
 		default:
-			return all
+			return jobs
 		}
 	}
-	return all
+	return jobs
 }
 
 // write commits jobs as one transaction, in which each may fail separately, and
@@ -157,7 +157,7 @@ func (w *writer) write(jobs []*job) {
 		w.clearCache()
 	}
 	for i, j := range jobs {
-		if err != nil { // a job's own refusal may rest on another job that is now lost
+		if err != nil { // a job's own error may depend on another job that was rolled back
 			errs[i] = err
 		}
 		j.done <- errs[i]
@@ -165,21 +165,21 @@ func (w *writer) write(jobs []*job) {
 }
 
 func (w *writer) transact(jobs []*job, errs []error) error {
-	tx, err := w.open()
+	tx, err := w.beginTx()
 	if err != nil {
 		return err
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), writeTimeout)
 	defer cancel()
-	good := 0
+	succeeded := 0
 	for i, j := range jobs {
 		if errs[i] = w.runJob(ctx, tx, j, len(jobs) > 1); errs[i] == nil {
-			good++
+			succeeded++
 		} else if w.conn.IsClosed() {
 			return fmt.Errorf("%w: %w", ErrUnavailable, errs[i]) // the other jobs are rolled back too
 		}
 	}
-	if good > 0 {
+	if succeeded > 0 {
 		return w.commit(tx)
 	}
 	if err := tx.Rollback(ctx); err != nil {
@@ -194,11 +194,11 @@ func (w *writer) commit(tx pgx.Tx) error {
 	defer cancel()
 	err := tx.Commit(ctx)
 	if err != nil && w.conn.IsClosed() {
-		return w.resolve(err)
+		return w.resolveCommit(err)
 	}
 	if err == nil {
-		w.writes++
-		w.db.read.confirm(w.writes, false)
+		w.lastWrite++
+		w.db.read.confirm(w.lastWrite, false)
 	}
 	return err
 }
@@ -210,7 +210,7 @@ func (w *writer) commit(tx pgx.Tx) error {
 // until shutdown it is better to wait: cancelling would make the unreplicated commit
 // visible, and so block the room's reads.
 func (w *writer) commitContext() (context.Context, context.CancelFunc) {
-	if !multiHost(&w.config.Config) {
+	if !isMultiHost(&w.config.Config) {
 		return context.WithTimeout(context.Background(), commitTimeout)
 	}
 	ctx, cancel := context.WithCancel(context.Background())
@@ -224,13 +224,13 @@ func warnIfSlow() *time.Timer {
 	})
 }
 
-// open begins a transaction, and reconnects if the connection was lost while idle.
-func (w *writer) open() (pgx.Tx, error) {
+// beginTx begins a transaction, and reconnects if the connection was lost while idle.
+func (w *writer) beginTx() (pgx.Tx, error) {
 	if w.stopErr != nil {
 		return nil, w.stopErr
 	}
 	for {
-		tx, err := w.tryOpen()
+		tx, err := w.tryBeginTx()
 		if err == nil {
 			w.unreachableSince = time.Time{}
 			return tx, nil
@@ -248,20 +248,20 @@ func (w *writer) open() (pgx.Tx, error) {
 	}
 }
 
-// tryOpen is one attempt of open, with its own deadlines.
-func (w *writer) tryOpen() (pgx.Tx, error) {
+// tryBeginTx is one attempt of open, with its own deadlines.
+func (w *writer) tryBeginTx() (pgx.Tx, error) {
 	if w.conn == nil || w.conn.IsClosed() {
 		writes, err := w.reconnect()
 		if err != nil {
 			return nil, err
 		}
-		if writes != w.writes {
-			return nil, w.diverged(writes)
+		if writes != w.lastWrite {
+			return nil, w.stopOnDivergence(writes)
 		}
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), silenceTimeout)
 	defer cancel()
-	tx, err := w.conn.BeginTx(ctx, pgx.TxOptions{BeginQuery: fmt.Sprintf(`BEGIN; SELECT begin_write(%d, '%s')`, w.writes+1, w.db.fencingToken)})
+	tx, err := w.conn.BeginTx(ctx, pgx.TxOptions{BeginQuery: fmt.Sprintf(`BEGIN; SELECT begin_write(%d, '%s')`, w.lastWrite+1, w.db.fencingToken)})
 	if err != nil {
 		_ = w.close() // it may be inside a failed transaction, or on a standby
 	}
@@ -269,7 +269,7 @@ func (w *writer) tryOpen() (pgx.Tx, error) {
 }
 
 // runJob runs one job. With other jobs in the transaction it uses a savepoint.
-func (w *writer) runJob(ctx context.Context, tx pgx.Tx, j *job, others bool) (err error) {
+func (w *writer) runJob(ctx context.Context, tx pgx.Tx, j *job, useSavepoint bool) (err error) {
 	before := w.tail
 	defer func() {
 		if err != nil {
@@ -277,40 +277,40 @@ func (w *writer) runJob(ctx context.Context, tx pgx.Tx, j *job, others bool) (er
 			w.clearCache()
 		}
 	}()
-	if !others {
-		return j.f(&txn{ctx, tx, w})
+	if !useSavepoint {
+		return j.run(&txn{ctx, tx, w})
 	}
-	part, err := tx.Begin(ctx)
+	savepoint, err := tx.Begin(ctx)
 	if err != nil {
 		return err
 	}
-	if err := j.f(&txn{ctx, part, w}); err != nil {
-		if back := part.Rollback(ctx); back != nil && !w.conn.IsClosed() {
-			err = errors.Join(err, back, w.close()) // its changes cannot be separated from the others
+	if err := j.run(&txn{ctx, savepoint, w}); err != nil {
+		if rollbackErr := savepoint.Rollback(ctx); rollbackErr != nil && !w.conn.IsClosed() {
+			err = errors.Join(err, rollbackErr, w.close()) // its changes cannot be separated from the others
 		}
 		return err
 	}
-	return part.Commit(ctx)
+	return savepoint.Commit(ctx)
 }
 
-// resolve determines the outcome of a commit that got no confirmation. It retries
-// until the outcome is certain or the server shuts down.
-func (w *writer) resolve(cause error) error {
+// resolveCommit determines the outcome of a commit that got no confirmation. It retries until the outcome is certain
+// or the server shuts down.
+func (w *writer) resolveCommit(cause error) error {
 	slog.Warn("a database commit was not confirmed; its outcome is checked when the database accepts writes again", "err", cause)
 	for {
 		writes, err := w.replicatedWrites()
 		switch {
 		case w.stopErr != nil:
 			return w.stopErr
-		case err == nil && writes == w.writes+1:
-			w.writes = writes
+		case err == nil && writes == w.lastWrite+1:
+			w.lastWrite = writes
 			w.db.read.confirm(writes, false)
 			return nil
-		case err == nil && writes == w.writes:
+		case err == nil && writes == w.lastWrite:
 			w.db.read.confirm(writes, true)
 			return fmt.Errorf("%w: %w", ErrUnavailable, cause)
 		case err == nil:
-			return w.diverged(writes)
+			return w.stopOnDivergence(writes)
 		case !w.db.waitRetry():
 			return w.stop(fmt.Errorf("%w: %w", ErrOutcomeUnknown, err))
 		}
@@ -327,20 +327,20 @@ func (w *writer) replicatedWrites() (int64, error) {
 	}
 	ctx, cancel := w.commitContext()
 	defer cancel()
-	_, err = w.conn.Exec(ctx, barrier)
+	_, err = w.conn.Exec(ctx, replicationBarrierSQL)
 	return writes, err
 }
 
-func (w *writer) diverged(writes int64) error {
-	return w.stop(fmt.Errorf("%w: it has %d writes instead of %d", ErrOwnershipLost, writes, w.writes))
+func (w *writer) stopOnDivergence(writes int64) error {
+	return w.stop(fmt.Errorf("%w: it has %d writes instead of %d", ErrOwnershipLost, writes, w.lastWrite))
 }
 
 // stop stops all further writes.
-func (w *writer) stop(why error) error {
-	w.stopErr = why
+func (w *writer) stop(cause error) error {
+	w.stopErr = cause
 	select {
-	case w.db.lost <- why:
+	case w.db.writerErr <- cause:
 	default:
 	}
-	return why
+	return cause
 }

@@ -106,12 +106,12 @@ func collectStrings(rows sqlcommon.Rows) ([]string, error) {
 
 // Query implements sqlcommon.Tx.
 func (c *txn) Query(query string, args ...any) sqlcommon.Rows {
-	return queryRows(c.ctx, c.db, query, args...)
+	return queryRows(c.ctx, c.conn, query, args...)
 }
 
 // Exec implements sqlcommon.Tx.
 func (c *txn) Exec(query string, args ...any) (int64, error) {
-	return rowsAffected(c.db.ExecContext(c.ctx, query, args...))
+	return rowsAffected(c.conn.ExecContext(c.ctx, query, args...))
 }
 
 func rowsAffected(result sql.Result, err error) (int64, error) {

@@ -76,7 +76,7 @@ func BenchmarkAppend(b *testing.B) {
 		b.Run(fmt.Sprint(size), func(b *testing.B) {
 			l := openAt(b, b.TempDir()).Log()
 			raw := rawInsert(b, size)
-			var ours, plain time.Duration
+			var storeTime, rawTime time.Duration
 			seq := uint64(1)
 			for b.Loop() {
 				batch := commandBatch(seq, size)
@@ -85,14 +85,14 @@ func BenchmarkAppend(b *testing.B) {
 				if err := l.Append(b.Context(), batch); err != nil {
 					b.Fatal(err)
 				}
-				ours += time.Since(start)
+				storeTime += time.Since(start)
 				start = time.Now()
 				raw()
-				plain += time.Since(start)
+				rawTime += time.Since(start)
 			}
-			b.ReportMetric(float64(seq-1)/ours.Seconds(), "commands/s")
-			b.ReportMetric(float64(seq-1)/plain.Seconds(), "raw-rows/s")
-			b.ReportMetric(float64(ours)/float64(plain), "x-raw")
+			b.ReportMetric(float64(seq-1)/storeTime.Seconds(), "commands/s")
+			b.ReportMetric(float64(seq-1)/rawTime.Seconds(), "raw-rows/s")
+			b.ReportMetric(float64(storeTime)/float64(rawTime), "x-raw")
 		})
 	}
 }

@@ -16,7 +16,7 @@ const allEventsSQL = `SELECT e.id, o.name, s.name, e.seq, e.command, e.at, e.by,
 // it, the last entry gets a hash that covers all entries.
 func (w *writer) resumeChain(ctx context.Context) error {
 	var hash []byte
-	err := w.db.QueryRowContext(ctx, `SELECT hash FROM entry WHERE hash IS NOT NULL ORDER BY id DESC LIMIT 1`).Scan(&hash)
+	err := w.conn.QueryRowContext(ctx, `SELECT hash FROM entry WHERE hash IS NOT NULL ORDER BY id DESC LIMIT 1`).Scan(&hash)
 	if err == nil {
 		copy(w.lastHash[:], hash)
 		return nil

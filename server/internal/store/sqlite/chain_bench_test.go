@@ -17,8 +17,8 @@ func BenchmarkChainHash(b *testing.B) {
 	}
 	defer func() { _ = db.Close() }()
 	e := engine.Entry{Stream: "meeting/m", Command: strings.Repeat("c", 36), At: time.UnixMilli(1_790_000_000_000), By: strings.Repeat("p", 36), Body: []byte(strings.Repeat("x", 130))}
-	var appending, linking time.Duration
-	var chain codec.ChainHasher
+	var appendTime, hashTime time.Duration
+	var hasher codec.ChainHasher
 	var last codec.ChainHash
 	for b.Loop() {
 		e.Seq++
@@ -26,11 +26,11 @@ func BenchmarkChainHash(b *testing.B) {
 		if err := db.Log().Append(b.Context(), engine.Batch{Owner: "meeting/m", Entries: []engine.Entry{e}}); err != nil {
 			b.Fatal(err)
 		}
-		appending += time.Since(start)
+		appendTime += time.Since(start)
 		start = time.Now()
-		line := codec.EventRow{Owner: "meeting/m", Stream: e.Stream, Seq: int64(e.Seq), Command: e.Command, At: e.At.UnixMilli(), By: e.By, Body: e.Body}
-		last = line.ComputeHash(last, &chain)
-		linking += time.Since(start)
+		row := codec.EventRow{Owner: "meeting/m", Stream: e.Stream, Seq: int64(e.Seq), Command: e.Command, At: e.At.UnixMilli(), By: e.By, Body: e.Body}
+		last = row.ComputeHash(last, &hasher)
+		hashTime += time.Since(start)
 	}
-	b.ReportMetric(100*float64(linking)/float64(appending), "%share")
+	b.ReportMetric(100*float64(hashTime)/float64(appendTime), "%share")
 }

@@ -27,9 +27,9 @@ func tamper(t *testing.T, dir, statement string) {
 	}
 }
 
-func verifyChains(t *testing.T, dir string, seen ...string) codec.ChainReports {
+func verifyChains(t *testing.T, dir string, knownHeads ...string) codec.ChainReports {
 	t.Helper()
-	found, err := sqlite.VerifyChains(t.Context(), filepath.Join(dir, sqlite.FileName), seen)
+	found, err := sqlite.VerifyChains(t.Context(), filepath.Join(dir, sqlite.FileName), knownHeads)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -49,11 +49,11 @@ func newChainedLog(t *testing.T) (dir string, heads []string) {
 			if err := db.Log().Append(t.Context(), commandBatch(uint64(part*6+i*3+1), 3)); err != nil {
 				t.Fatal(err)
 			}
-			// It can be read while the server writes.
+			// Verification works while the server has the database open.
 			heads = append(heads, verifyChains(t, dir).Events.Head)
 		}
 		if err := db.Log().Append(t.Context(), commandBatch(99, 1)); err == nil {
-			t.Fatal("a gap was taken")
+			t.Fatal("Append accepted a gap in the sequence numbers")
 		}
 		if err := db.Close(); err != nil {
 			t.Fatal(err)
@@ -69,14 +69,14 @@ func TestEventLogChain(t *testing.T) {
 		t.Errorf("%+v", got)
 	}
 	for i, head := range heads {
-		if got.Seen[head] != 3*i+3 {
-			t.Errorf("the head after %d lines is seen after %d", 3*i+3, got.Seen[head])
+		if got.FoundHeads[head] != 3*i+3 {
+			t.Errorf("the head after %d entries was found after %d", 3*i+3, got.FoundHeads[head])
 		}
 	}
 }
 
 func TestChainReportsTamperedEntry(t *testing.T) {
-	for statement, line := range map[string]int{
+	for statement, wantIndex := range map[string]int{
 		`UPDATE entry SET body = CAST(replace(CAST(body AS TEXT), '12', '13') AS BLOB) WHERE id = 5`: 5,
 		`UPDATE entry SET by = 'somebody else' WHERE id = 1`:                                         1,
 		`UPDATE entry SET at = at + 1 WHERE id = 12`:                                                 12,
@@ -86,13 +86,13 @@ func TestChainReportsTamperedEntry(t *testing.T) {
 	} {
 		dir, _ := newChainedLog(t)
 		tamper(t, dir, statement)
-		if got := verifyChains(t, dir).Events; got.Broken == nil || got.Broken.Line != line {
-			t.Errorf("%s: %+v, want line %d", statement, got.Broken, line)
+		if got := verifyChains(t, dir).Events; got.Broken == nil || got.Broken.Index != wantIndex {
+			t.Errorf("%s: %+v, want line %d", statement, got.Broken, wantIndex)
 		}
 		// A restart does not repair the chain.
 		openAt(t, dir)
-		if got := verifyChains(t, dir).Events; got.Broken == nil || got.Broken.Line != line {
-			t.Errorf("%s, after a start: %+v, want line %d", statement, got.Broken, line)
+		if got := verifyChains(t, dir).Events; got.Broken == nil || got.Broken.Index != wantIndex {
+			t.Errorf("%s, after a restart: break = %+v, want entry %d", statement, got.Broken, wantIndex)
 		}
 	}
 }
@@ -102,13 +102,13 @@ func TestChainDetectsTruncation(t *testing.T) {
 	dir, heads := newChainedLog(t)
 	tamper(t, dir, `DELETE FROM entry WHERE id > 10`)
 	got := verifyChains(t, dir, heads...).Events
-	if got.Broken != nil || len(got.Seen) != 3 || got.Seen[heads[3]] != 0 {
+	if got.Broken != nil || len(got.FoundHeads) != 3 || got.FoundHeads[heads[3]] != 0 {
 		t.Errorf("%+v", got)
 	}
 }
 
 func TestChainCoversLegacyLog(t *testing.T) {
-	earlier := func() string {
+	newLegacyLog := func() string {
 		dir, _ := newChainedLog(t)
 		tamper(t, dir, `UPDATE entry SET hash = NULL`)
 		db, err := sqlite.Open(t.Context(), dir)
@@ -120,16 +120,16 @@ func TestChainCoversLegacyLog(t *testing.T) {
 		}
 		return dir
 	}
-	if got := verifyChains(t, earlier()).Events; got.Broken != nil || got.Entries != 14 || got.LegacyEntries != 12 {
+	if got := verifyChains(t, newLegacyLog()).Events; got.Broken != nil || got.Entries != 14 || got.LegacyEntries != 12 {
 		t.Errorf("%+v", got)
 	}
 	for statement, want := range map[string][]int{
 		`UPDATE entry SET by = 'x' WHERE id = 3`:  {12, 12},
 		`UPDATE entry SET by = 'x' WHERE id = 13`: {13, 12},
 	} {
-		dir := earlier()
+		dir := newLegacyLog()
 		tamper(t, dir, statement)
-		if got := verifyChains(t, dir).Events; got.Broken == nil || !slices.Equal([]int{got.Broken.Line, got.LegacyEntries}, want) {
+		if got := verifyChains(t, dir).Events; got.Broken == nil || !slices.Equal([]int{got.Broken.Index, got.LegacyEntries}, want) {
 			t.Errorf("%s: %+v, want %v", statement, got, want)
 		}
 	}

@@ -30,8 +30,8 @@ type checkpointer struct {
 
 // startCheckpointer starts the background checkpoint goroutine.
 func (db *DB) startCheckpointer() {
-	ctx, end := context.WithCancel(context.Background())
-	db.checkpointer.wake, db.checkpointer.cancel, db.checkpointer.done = make(chan struct{}, 1), end, make(chan struct{})
+	ctx, cancel := context.WithCancel(context.Background())
+	db.checkpointer.wake, db.checkpointer.cancel, db.checkpointer.done = make(chan struct{}, 1), cancel, make(chan struct{})
 	db.checkpointer.wake <- struct{}{}
 	db.checkpointer.pause = func(ctx context.Context) {
 		select {
@@ -58,37 +58,37 @@ func (db *DB) startCheckpointer() {
 }
 
 // onCommit is called after each commit. It never blocks.
-func (f *checkpointer) onCommit() {
-	if f.commits.Add(1)%checkpointPollCommits != 0 {
+func (c *checkpointer) onCommit() {
+	if c.commits.Add(1)%checkpointPollCommits != 0 {
 		return
 	}
 	select {
-	case f.wake <- struct{}{}:
+	case c.wake <- struct{}{}:
 	default:
 	}
 }
 
-func (f *checkpointer) stop() {
-	f.cancel()
-	<-f.done
+func (c *checkpointer) stop() {
+	c.cancel()
+	<-c.done
 }
 
 // checkpointIfNeeded checkpoints the WAL if it is large enough. The WAL restarts at the first commit after a complete
 // checkpoint.
 func (db *DB) checkpointIfNeeded(ctx context.Context) error {
-	for written := int64(-1); ; {
-		now := db.checkpointer.commits.Load()
-		frames, moved, err := checkpoint(ctx, db.read, "NOOP")
+	for previousCommits := int64(-1); ; {
+		commits := db.checkpointer.commits.Load()
+		frames, checkpointed, err := checkpoint(ctx, db.read, "NOOP")
 		if err != nil || ctx.Err() != nil {
 			return err
 		}
-		if db.preallocateWAL(ctx, frames); frames-moved < checkpointMinPages {
+		if db.preallocateWAL(ctx, frames); frames-checkpointed < checkpointMinPages {
 			return nil
 		}
-		if now == written || frames-moved >= checkpointUrgentPages {
+		if commits == previousCommits || frames-checkpointed >= checkpointUrgentPages {
 			break
 		}
-		written = now
+		previousCommits = commits
 		db.checkpointer.pause(ctx)
 	}
 	frames, _, err := checkpoint(ctx, db.read, "PASSIVE")
@@ -101,7 +101,7 @@ func (db *DB) checkpointIfNeeded(ctx context.Context) error {
 			return nil
 		}
 		defer func() { db.writer <- w }()
-		_, _, err = checkpoint(context.WithoutCancel(ctx), w.db, "PASSIVE") // waiting for readers would block all writes
+		_, _, err = checkpoint(context.WithoutCancel(ctx), w.conn, "PASSIVE") // waiting for readers would block all writes
 		return err
 	case <-ctx.Done():
 		return nil
@@ -109,11 +109,11 @@ func (db *DB) checkpointIfNeeded(ctx context.Context) error {
 }
 
 // checkpoint runs wal_checkpoint and returns the number of frames in the WAL and how many of them are checkpointed.
-func checkpoint(ctx context.Context, db queryable, mode string) (frames, moved int, err error) {
+func checkpoint(ctx context.Context, db queryable, mode string) (frames, checkpointed int, err error) {
 	var busy int
-	err = db.QueryRowContext(ctx, "PRAGMA wal_checkpoint("+mode+")").Scan(&busy, &frames, &moved)
+	err = db.QueryRowContext(ctx, "PRAGMA wal_checkpoint("+mode+")").Scan(&busy, &frames, &checkpointed)
 	if errors.Is(err, context.Canceled) {
 		err = nil
 	}
-	return frames, moved, err
+	return frames, checkpointed, err
 }

@@ -27,22 +27,22 @@ func TestBackgroundCheckpoint(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	state := func() (frames, moved int) {
+	state := func() (frames, checkpointed int) {
 		t.Helper()
-		frames, moved, err := checkpoint(context.Background(), db.read, "NOOP")
+		frames, checkpointed, err := checkpoint(context.Background(), db.read, "NOOP")
 		if err != nil {
 			t.Fatal(err)
 		}
-		return frames, moved
+		return frames, checkpointed
 	}
 	write((checkpointMinPages + 100) * 4096)
-	if frames, moved := state(); frames < checkpointMinPages || moved > 0 {
-		t.Fatalf("%d pages in the journal, %d moved: a commit did it", frames, moved)
+	if frames, checkpointed := state(); frames < checkpointMinPages || checkpointed > 0 {
+		t.Fatalf("WAL has %d frames, %d checkpointed; a commit must not checkpoint", frames, checkpointed)
 	}
 	pauses := 0
 	db.checkpointer.pause = func(context.Context) {
-		if _, moved := state(); moved > 0 {
-			t.Errorf("%d pages were moved while somebody wrote", moved)
+		if _, checkpointed := state(); checkpointed > 0 {
+			t.Errorf("%d frames were checkpointed during writes, want 0", checkpointed)
 		}
 		if pauses++; pauses < 3 {
 			write(1)
@@ -52,25 +52,25 @@ func TestBackgroundCheckpoint(t *testing.T) {
 		t.Fatal(err)
 	}
 	if pauses != 3 {
-		t.Errorf("it took %d moments, the third of them without a commit", pauses)
+		t.Errorf("checkpointer paused %d times, want 3", pauses)
 	}
-	if frames, moved := state(); moved != frames {
-		t.Fatalf("%d of %d pages are moved", moved, frames)
+	if frames, checkpointed := state(); checkpointed != frames {
+		t.Fatalf("checkpointed %d frames, want %d", checkpointed, frames)
 	}
 	write(1)
 	if frames, _ := state(); frames > 100 {
-		t.Fatalf("the journal goes on with %d pages", frames)
+		t.Fatalf("WAL has %d frames after a checkpoint, want it restarted", frames)
 	}
-	db.checkpointer.pause = func(context.Context) { t.Error("a long journal waits") }
+	db.checkpointer.pause = func(context.Context) { t.Error("an urgent checkpoint waited for a pause") }
 	write((checkpointUrgentPages + 100) * 4096)
 	if err := db.checkpointIfNeeded(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if frames, moved := state(); moved != frames {
-		t.Fatalf("%d of %d pages are moved", moved, frames)
+	if frames, checkpointed := state(); checkpointed != frames {
+		t.Fatalf("checkpointed %d frames, want %d", checkpointed, frames)
 	}
 	if info, err := os.Stat(db.path + "-wal"); err != nil || info.Size() > walLimitBytes {
-		t.Fatalf("%v, %v", info, err)
+		t.Fatalf("Stat() = %v, %v", info, err)
 	}
 }
 
@@ -81,7 +81,7 @@ func TestWALIsPreallocated(t *testing.T) {
 	}
 	defer func() { _ = db.Close() }()
 	if free, _, ok := blob.DiskSpace(filepath.Dir(db.path)); !ok || free < preallocMinFree {
-		t.Skip("the disk has too little room")
+		t.Skip("not enough free disk space")
 	}
 	db.checkpointer.stop() // the test checkpoints manually
 	size := func() int64 {
@@ -100,13 +100,13 @@ func TestWALIsPreallocated(t *testing.T) {
 		before := size()
 		for range 2 * checkpointPollCommits {
 			seq++
-			appendRoom(t, db, seq)
+			appendRoomEntry(t, db, seq)
 		}
 		if after := size(); after != before {
-			t.Fatalf("commits made the journal longer: from %d to %d bytes", before, after)
+			t.Fatalf("commits grew the WAL from %d to %d bytes", before, after)
 		}
 	}
 	if frames, _, err := checkpoint(t.Context(), db.read, "NOOP"); err != nil || frames < 6*checkpointPollCommits {
-		t.Errorf("%d pages are in the journal: %v", frames, err)
+		t.Errorf("WAL has only %d frames (error %v)", frames, err)
 	}
 }

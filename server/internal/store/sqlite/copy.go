@@ -66,30 +66,30 @@ type Contents struct {
 }
 
 // Inspect reads the Contents of a database file without migrating it.
-func Inspect(ctx context.Context, path string) (c Contents, err error) {
+func Inspect(ctx context.Context, path string) (contents Contents, err error) {
 	db, err := sql.Open("sqlite", dsn(path, false))
 	if err != nil {
-		return c, fmt.Errorf("open %s: %w", path, err)
+		return contents, fmt.Errorf("open %s: %w", path, err)
 	}
 	defer func() { err = errors.Join(err, db.Close()) }()
 	var last int64
 	var hasOriginals bool // the table is missing in old databases
 	err = db.QueryRowContext(ctx, `SELECT value, ifnull((SELECT at FROM entry ORDER BY id DESC LIMIT 1), 0),
-		EXISTS (SELECT 1 FROM sqlite_schema WHERE name = 'original') FROM setting WHERE name = ?`, sqlcommon.SettingRoomID).Scan(&c.Room, &last, &hasOriginals)
+		EXISTS (SELECT 1 FROM sqlite_schema WHERE name = 'original') FROM setting WHERE name = ?`, sqlcommon.SettingRoomID).Scan(&contents.Room, &last, &hasOriginals)
 	if err != nil {
-		return c, fmt.Errorf("inspect %s: %w", path, err)
+		return contents, fmt.Errorf("inspect %s: %w", path, err)
 	}
 	if last != 0 {
-		c.LastEvent = time.UnixMilli(last).UTC()
+		contents.LastEvent = time.UnixMilli(last).UTC()
 	}
 	query := `SELECT hash FROM document`
 	if hasOriginals {
 		query += ` UNION SELECT hash FROM original`
 	}
-	if c.Documents, err = collectStrings(queryRows(ctx, db, query)); err != nil {
-		return c, fmt.Errorf("list the documents of %s: %w", path, err)
+	if contents.Documents, err = collectStrings(queryRows(ctx, db, query)); err != nil {
+		return contents, fmt.Errorf("list the documents of %s: %w", path, err)
 	}
-	return c, nil
+	return contents, nil
 }
 
 // RoomName reads the current name of the room in a data folder, also while a server
@@ -121,11 +121,11 @@ func RoomName(ctx context.Context, dir string) (name string, err error) {
 // an order to wipe the device stay, so that the device still receives the order. It must be called before the room is
 // served, because the account service caches sessions.
 func (db *DB) RevokeAllSessions(ctx context.Context) error {
-	err := db.update(ctx, func(c *txn) error {
-		if _, err := c.Exec(`DELETE FROM session WHERE wipe = ''`); err != nil {
+	err := db.update(ctx, func(contents *txn) error {
+		if _, err := contents.Exec(`DELETE FROM session WHERE wipe = ''`); err != nil {
 			return err
 		}
-		_, err := c.Exec(`DELETE FROM drawer WHERE name GLOB 'calendar/*'`)
+		_, err := contents.Exec(`DELETE FROM drawer WHERE name GLOB 'calendar/*'`)
 		return err
 	})
 	if err != nil {

@@ -77,13 +77,13 @@ func Open(ctx context.Context, dir string) (*DB, error) {
 		return nil, err
 	}
 	path := filepath.Join(dir, FileName)
-	same := matchesFingerprint(lock.prevFingerprint, path)
-	db, err := open(ctx, dir, !same || lock.needsFullCheck)
+	sameFile := matchesFingerprint(lock.prevFingerprint, path)
+	db, err := open(ctx, dir, !sameFile || lock.needsFullCheck)
 	if err != nil {
 		return nil, errors.Join(err, lock.release())
 	}
 	db.lock = lock
-	if !same {
+	if !sameFile {
 		if _, err := db.Log().RenewEpoch(ctx); err != nil {
 			return nil, errors.Join(err, db.Close())
 		}
@@ -93,9 +93,9 @@ func Open(ctx context.Context, dir string) (*DB, error) {
 	return db, nil
 }
 
-// open opens the database in a locked directory. It runs the full integrity check if all is set, and the quick check
+// open opens the database in a locked directory. It runs the full integrity check if fullCheck is set, and the quick check
 // otherwise.
-func open(ctx context.Context, dir string, all bool) (*DB, error) {
+func open(ctx context.Context, dir string, fullCheck bool) (*DB, error) {
 	path := filepath.Join(dir, FileName)
 	if err := createFile(path); err != nil {
 		return nil, fmt.Errorf("create database: %w", wrapDiskFull(err))
@@ -109,7 +109,7 @@ func open(ctx context.Context, dir string, all bool) (*DB, error) {
 	write.SetMaxOpenConns(1)
 	db := &DB{path: path, write: write, writer: make(chan *writer, 1)}
 	db.Stores = sqlcommon.NewStores(backend{db})
-	db.deferredCheck.pending = !all
+	db.deferredCheck.pending = !fullCheck
 	if err := db.prepare(ctx, path); err != nil {
 		if db.read != nil {
 			err = errors.Join(err, db.read.Close())
@@ -175,7 +175,7 @@ func (db *DB) Close() error {
 		close(db.writer)
 		errs := []error{db.read.Close()}
 		// With no readers left, the checkpoint is complete. If the disk is full, the WAL stays and no data is lost.
-		_, err := w.db.ExecContext(context.Background(), "PRAGMA wal_checkpoint(TRUNCATE)")
+		_, err := w.conn.ExecContext(context.Background(), "PRAGMA wal_checkpoint(TRUNCATE)")
 		if isWriteFailure(resultCode(err)) {
 			err = nil
 		}
@@ -190,7 +190,7 @@ func (db *DB) Close() error {
 }
 
 // dsn returns the data source name. The settings are part of it so that every pooled connection gets them.
-func dsn(path string, writes bool) string {
+func dsn(path string, writable bool) string {
 	slashed := filepath.ToSlash(path)
 	if !strings.HasPrefix(slashed, "/") { // C:/…
 		slashed = "/" + slashed
@@ -201,7 +201,7 @@ func dsn(path string, writes bool) string {
 	q.Set("_dqs", "0")
 	q.Set("_error_rc", "1")
 	q.Add("_pragma", "temp_store(MEMORY)")
-	if writes {
+	if writable {
 		q.Set("_txlock", "immediate")
 		q.Set("_journal_mode", "WAL")
 		q.Set("_synchronous", "FULL")

@@ -97,23 +97,23 @@ func TestAcknowledgedWritesSurviveKill(t *testing.T) {
 	var acknowledged uint64
 	epoch := readEpoch(t, dir)
 	for round := range rounds {
-		output := killRound(t, dir, time.Duration(rand.IntN(150))*time.Millisecond)
-		acknowledged = max(acknowledged, output)
-		stored := checkKilled(t, dir, acknowledged)
+		lastAcked := writeAndKill(t, dir, time.Duration(rand.IntN(150))*time.Millisecond)
+		acknowledged = max(acknowledged, lastAcked)
+		stored := verifyAfterKill(t, dir, acknowledged)
 		if t.Failed() {
-			t.Fatalf("round %d: acknowledged %d, kept %d", round, acknowledged, stored)
+			t.Fatalf("round %d: acknowledged %d, stored %d", round, acknowledged, stored)
 		}
 		acknowledged = stored
 	}
-	if is := readEpoch(t, dir); is != epoch {
-		t.Errorf("the epoch was %s and is %s: every device has to get everything anew", epoch, is)
+	if current := readEpoch(t, dir); current != epoch {
+		t.Errorf("epoch changed from %s to %s, which forces every device to resynchronize", epoch, current)
 	}
 	t.Logf("%d rounds, %d entries kept in each of two streams", rounds, acknowledged)
 }
 
-// killRound lets a child process write for a while after its first batch, kills it, and returns the last sequence
+// writeAndKill lets a child process write for a while after its first batch, kills it, and returns the last sequence
 // number that it acknowledged.
-func killRound(t *testing.T, dir string, after time.Duration) uint64 {
+func writeAndKill(t *testing.T, dir string, after time.Duration) uint64 {
 	t.Helper()
 	cmd := exec.Command(os.Args[0])
 	cmd.Env = append(os.Environ(), envAppendDir+"="+dir)
@@ -141,13 +141,13 @@ func killRound(t *testing.T, dir string, after time.Duration) uint64 {
 		t.Fatalf("the server wrote nothing: %v", cmd.Wait())
 	}
 	if err := cmd.Wait(); cmd.ProcessState.Exited() {
-		t.Fatalf("the server ended by itself: %v", err)
+		t.Fatalf("the child process exited before it was killed: %v", err)
 	}
 	return last
 }
 
-// checkKilled verifies the database of a killed server and returns its last sequence number.
-func checkKilled(t *testing.T, dir string, acknowledged uint64) uint64 {
+// verifyAfterKill verifies the database of a killed server and returns its last sequence number.
+func verifyAfterKill(t *testing.T, dir string, acknowledged uint64) uint64 {
 	t.Helper()
 	db, err := sqlite.Open(t.Context(), dir)
 	if err != nil {
@@ -165,12 +165,12 @@ func checkKilled(t *testing.T, dir string, acknowledged uint64) uint64 {
 	heads := map[string]uint64{}
 	for _, e := range saved.Entries {
 		if heads[e.Stream]++; e.Seq != heads[e.Stream] {
-			t.Fatalf("%s: number %d where %d belongs", e.Stream, e.Seq, heads[e.Stream])
+			t.Fatalf("%s: sequence number = %d, want %d", e.Stream, e.Seq, heads[e.Stream])
 		}
 	}
 	stored := heads["a"]
 	if stored < acknowledged || heads["b"] != stored {
-		t.Errorf("kept: %v", heads)
+		t.Errorf("stream heads = %v, want equal and not behind the acknowledged write", heads)
 	}
 	for _, seq := range []uint64{acknowledged, stored} {
 		want := killedReceipt(seq)

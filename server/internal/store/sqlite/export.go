@@ -16,11 +16,11 @@ func (db *DB) ExportRows(ctx context.Context, table string, columns []string, ea
 		}
 		defer func() { err = errors.Join(err, rows.Close()) }()
 		for rows.Next() {
-			row, into := make([]any, len(columns)), make([]any, len(columns))
+			row, dest := make([]any, len(columns)), make([]any, len(columns))
 			for i := range row {
-				into[i] = &row[i]
+				dest[i] = &row[i]
 			}
-			if err := rows.Scan(into...); err != nil {
+			if err := rows.Scan(dest...); err != nil {
 				return err
 			}
 			if err := each(row); err != nil {

@@ -13,22 +13,22 @@ func fileFingerprint(path string, closed bool) string {
 	if err != nil {
 		return ""
 	}
-	var made, changed int64
+	var created, changed int64
 	if t.HasBirthTime() {
-		made = t.BirthTime().UnixNano()
+		created = t.BirthTime().UnixNano()
 	}
 	if closed && t.HasChangeTime() {
 		changed = t.ChangeTime().UnixNano()
 	}
-	return fmt.Sprintf("%d %d", made, changed)
+	return fmt.Sprintf("%d %d", created, changed)
 }
 
-// matchesFingerprint reports whether the file at path has the fingerprint left. After an unclean shutdown only the
+// matchesFingerprint reports whether the file at path has the recorded fingerprint. After an unclean shutdown only the
 // creation time is compared.
-func matchesFingerprint(left, path string) bool {
-	var made, changed int64
-	if _, err := fmt.Sscanf(left, "%d %d", &made, &changed); err != nil {
+func matchesFingerprint(recorded, path string) bool {
+	var created, changed int64
+	if _, err := fmt.Sscanf(recorded, "%d %d", &created, &changed); err != nil {
 		return false
 	}
-	return left == fileFingerprint(path, changed != 0)
+	return recorded == fileFingerprint(path, changed != 0)
 }

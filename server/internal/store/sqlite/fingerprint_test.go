@@ -30,42 +30,42 @@ func readEpoch(t *testing.T, dir string) string {
 // A restored copy reuses sequence numbers that devices already have, however it was copied.
 func TestCopyStartsNewEpoch(t *testing.T) {
 	if runtime.GOOS == "windows" {
-		t.Skip("the copies are made with programs of other systems")
+		t.Skip("the test needs Unix tools")
 	}
-	for name, how := range map[string]string{
-		"copied":                  `cp -a "$OLD" "$NEW"`,
-		"moved":                   `mv "$DATA" "$NEW"`,
-		"packed":                  `mkdir "$NEW" && tar -C "$OLD" -cf - . | tar -C "$NEW" -xpf -`,
-		"put back into its place": `rm -r "$DATA" && cp -a "$OLD" "$DATA"`,
-		"written over":            `cp -a "$OLD/." "$DATA"`,
-		"the database alone":      `cp -a "$OLD/phonghop.db" "$DATA"`,
-		"with other rights":       `chmod 700 "$DATA"`,
+	for name, script := range map[string]string{
+		"copied":                             `cp -a "$OLD" "$NEW"`,
+		"moved":                              `mv "$DATA" "$NEW"`,
+		"archived with tar":                  `mkdir "$NEW" && tar -C "$OLD" -cf - . | tar -C "$NEW" -xpf -`,
+		"restored to the same path":          `rm -r "$DATA" && cp -a "$OLD" "$DATA"`,
+		"overwritten":                        `cp -a "$OLD/." "$DATA"`,
+		"only the database file overwritten": `cp -a "$OLD/phonghop.db" "$DATA"`,
+		"permissions changed":                `chmod 700 "$DATA"`,
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
 			data, old, other := filepath.Join(dir, "data"), filepath.Join(dir, "old"), filepath.Join(dir, "new")
 			readEpoch(t, data)
-			run(t, `cp -a "$DATA" "$OLD"`, data, old, other)
-			was := readEpoch(t, data)
-			run(t, how, data, old, other)
-			at := data
+			runShell(t, `cp -a "$DATA" "$OLD"`, data, old, other)
+			before := readEpoch(t, data)
+			runShell(t, script, data, old, other)
+			openedDir := data
 			if _, err := os.Stat(other); err == nil {
-				at = other
+				openedDir = other
 			}
-			same := name == "moved" || name == "with other rights"
-			if is := readEpoch(t, at); (is == was) != same {
-				t.Errorf("the epoch was %s and is %s", was, is)
+			wantSameEpoch := name == "moved" || name == "permissions changed"
+			if after := readEpoch(t, openedDir); (after == before) != wantSameEpoch {
+				t.Errorf("epoch before = %s, after = %s", before, after)
 			}
-			if is, again := readEpoch(t, at), readEpoch(t, at); is != again {
-				t.Errorf("started again, the epoch was %s and is %s", is, again)
+			if after, again := readEpoch(t, openedDir), readEpoch(t, openedDir); after != again {
+				t.Errorf("a restart changed the epoch from %s to %s", after, again)
 			}
 		})
 	}
 }
 
-func run(t *testing.T, script, data, old, other string) {
+func runShell(t *testing.T, script, data, old, other string) {
 	t.Helper()
-	cmd := exec.Command("sh", "-c", script) //nolint:gosec // of this test
+	cmd := exec.Command("sh", "-c", script) //nolint:gosec // a fixed test script
 	cmd.Env = append(os.Environ(), "DATA="+data, "OLD="+old, "NEW="+other)
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("%s: %v %s", script, err, out)

@@ -61,49 +61,49 @@ type deferredCheck struct {
 }
 
 // begin starts an attempt and returns its context, or false if there is nothing to do.
-func (l *deferredCheck) begin(ctx context.Context) (context.Context, bool) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if !l.pending || l.closed || l.cancel != nil {
+func (check *deferredCheck) begin(ctx context.Context) (context.Context, bool) {
+	check.mu.Lock()
+	defer check.mu.Unlock()
+	if !check.pending || check.closed || check.cancel != nil {
 		return nil, false
 	}
-	ctx, l.cancel = context.WithCancel(ctx)
-	l.wg.Add(1)
+	ctx, check.cancel = context.WithCancel(ctx)
+	check.wg.Add(1)
 	return ctx, true
 }
 
-func (l *deferredCheck) end(done bool) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.cancel()
-	l.cancel, l.pending = nil, !done
-	l.wg.Done()
+func (check *deferredCheck) end(done bool) {
+	check.mu.Lock()
+	defer check.mu.Unlock()
+	check.cancel()
+	check.cancel, check.pending = nil, !done
+	check.wg.Done()
 }
 
 // interrupt cancels the running check, whose read transaction would block truncating the WAL.
-func (l *deferredCheck) interrupt() {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if l.cancel != nil {
-		l.cancel()
+func (check *deferredCheck) interrupt() {
+	check.mu.Lock()
+	defer check.mu.Unlock()
+	if check.cancel != nil {
+		check.cancel()
 	}
 }
 
 // close stops the check permanently.
-func (l *deferredCheck) close() {
-	l.mu.Lock()
-	l.closed = true
-	l.mu.Unlock()
-	l.interrupt()
-	l.wg.Wait()
+func (check *deferredCheck) close() {
+	check.mu.Lock()
+	check.closed = true
+	check.mu.Unlock()
+	check.interrupt()
+	check.wg.Wait()
 }
 
 // release closes the file. Call it after the connections are closed.
-func (l *deferredCheck) release() error {
-	if l.file == nil {
+func (check *deferredCheck) release() error {
+	if check.file == nil {
 		return nil
 	}
-	return l.file.Close()
+	return check.file.Close()
 }
 
 // Monitor runs the full integrity check that Open postponed, while the database is in use. It returns when the check
@@ -113,12 +113,12 @@ func (l *deferredCheck) release() error {
 // the next Open rebuilds it.
 func (db *DB) Monitor(ctx context.Context) error {
 	for {
-		try, ok := db.deferredCheck.begin(ctx)
+		attemptCtx, ok := db.deferredCheck.begin(ctx)
 		if !ok {
 			return ctx.Err()
 		}
-		err := db.readAndCheck(try)
-		stopped := err != nil && try.Err() != nil
+		err := db.readAndCheck(attemptCtx)
+		stopped := err != nil && attemptCtx.Err() != nil
 		if errors.Is(err, ErrDamaged) { // includes the search index
 			stopped = false
 			db.lock.requireFullCheck(fileFingerprint(db.path, false))
@@ -149,25 +149,25 @@ func (db *DB) readAndCheck(ctx context.Context) (err error) {
 	if err := warmPageCache(ctx, db.deferredCheck.file); err != nil {
 		return err
 	}
-	other, err := sql.Open("sqlite", dsn(db.path, false))
+	checkDB, err := sql.Open("sqlite", dsn(db.path, false))
 	if err != nil {
 		return err
 	}
-	other.SetMaxOpenConns(1)
-	return errors.Join(checkIntegrity(ctx, other), other.Close())
+	checkDB.SetMaxOpenConns(1)
+	return errors.Join(checkIntegrity(ctx, checkDB), checkDB.Close())
 }
 
 // warmPageCache reads the file sequentially, so that the random reads of the integrity check hit the OS page cache.
 func warmPageCache(ctx context.Context, f *os.File) error {
-	part := make([]byte, 1<<20)
-	for at := int64(0); ctx.Err() == nil; {
-		n, err := f.ReadAt(part, at)
+	buf := make([]byte, 1<<20)
+	for offset := int64(0); ctx.Err() == nil; {
+		n, err := f.ReadAt(buf, offset)
 		if errors.Is(err, io.EOF) {
 			return nil
 		} else if err != nil {
 			return fmt.Errorf("%w: %w", ErrDamaged, err) // disk read error
 		}
-		at += int64(n)
+		offset += int64(n)
 	}
 	return ctx.Err()
 }

@@ -24,11 +24,11 @@ func simulatePowerCut(t *testing.T, dir string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	left := strings.Fields(string(text))
-	if len(left) < 3 {
-		t.Fatalf("the mark is %q", text)
+	fields := strings.Fields(string(text))
+	if len(fields) < 3 {
+		t.Fatalf("lock file = %q, want at least 3 fields", text)
 	}
-	fingerprint := fmt.Sprintf("%s\n%s 0 %s", left[0], left[1], strings.Join(left[3:], " "))
+	fingerprint := fmt.Sprintf("%s\n%s 0 %s", fields[0], fields[1], strings.Join(fields[3:], " "))
 	if err := os.WriteFile(name, fmt.Appendf(nil, "%-79s\n", fingerprint), 0o600); err != nil {
 		t.Fatal(err)
 	}
@@ -52,7 +52,7 @@ func TestDeferredCheckFindsCorruption(t *testing.T) {
 	}
 	for range 2 {
 		if err := db.Monitor(t.Context()); err != nil {
-			t.Fatalf("a whole database: %v", err)
+			t.Fatalf("Monitor of an intact database: %v", err)
 		}
 	}
 	mustClose(t, db)
@@ -62,18 +62,18 @@ func TestDeferredCheckFindsCorruption(t *testing.T) {
 	}
 	db = openAt(t, dir)
 	if again, err := db.Log().Epoch(t.Context()); again != epoch || err != nil {
-		t.Errorf("the epoch was %s and is %s, %v", epoch, again, err)
+		t.Errorf("epoch changed from %s to %s (error %v)", epoch, again, err)
 	}
 	late := engine.Batch{Owner: "meeting/late", Entries: []engine.Entry{{Stream: "meeting/late", Seq: 1, Body: []byte("{}")}}}
 	if err := db.Log().Append(t.Context(), late); err != nil {
-		t.Errorf("a write before anything was found: %v", err)
+		t.Errorf("Append before the corruption was found: %v", err)
 	}
 	late.Entries[0].Seq = 2
 	if err := db.Monitor(t.Context()); !errors.Is(err, sqlite.ErrDamaged) {
-		t.Fatalf("Sound: %v, want ErrDamaged", err)
+		t.Fatalf("Monitor: %v, want ErrDamaged", err)
 	}
 	if err := db.Log().Append(t.Context(), late); !errors.Is(err, sqlite.ErrDamaged) {
-		t.Errorf("a write after that: %v, want ErrDamaged", err)
+		t.Errorf("Append after the corruption was found: %v, want ErrDamaged", err)
 	}
 	mustClose(t, db)
 	for range 2 {
@@ -108,16 +108,16 @@ func TestDeferredCheckFindsCorruptIndex(t *testing.T) {
 	}
 	db = openAt(t, dir)
 	if err := db.Monitor(t.Context()); err != nil {
-		t.Errorf("Sound: %v", err)
+		t.Errorf("Monitor: %v", err)
 	}
 	meanwhile := engine.Batch{Owner: "meeting/m", Entries: []engine.Entry{{Stream: "meeting/m", Seq: 1, Body: []byte("{}")}}}
 	if err := db.Log().Append(t.Context(), meanwhile); err != nil {
-		t.Errorf("the meeting does not go on: %v", err)
+		t.Errorf("Append with a corrupt search index: %v", err)
 	}
 	mustClose(t, db)
 	db = openAt(t, dir)
 	if again, err := db.Log().Epoch(t.Context()); again != epoch || err != nil {
-		t.Errorf("the epoch was %s and is %s, %v", epoch, again, err)
+		t.Errorf("epoch changed from %s to %s (error %v)", epoch, again, err)
 	}
 	mustClose(t, db)
 	if err := sqlite.Check(t.Context(), filepath.Join(dir, sqlite.FileName)); err != nil {
@@ -125,7 +125,7 @@ func TestDeferredCheckFindsCorruptIndex(t *testing.T) {
 	}
 	found := 0
 	db = openAt(t, dir)
-	err = db.Documents().Search(t.Context(), []string{hash}, query(t, "từ1"), 0, func(string, int, document.Text) bool { found++; return true })
+	err = db.Documents().Search(t.Context(), []string{hash}, parseQuery(t, "từ1"), 0, func(string, int, document.Text) bool { found++; return true })
 	if err != nil || found == 0 {
 		t.Errorf("found on %d pages, %v", found, err)
 	}
@@ -136,7 +136,7 @@ func bytesRead(t *testing.T) (n int64) {
 	t.Helper()
 	text, err := os.ReadFile("/proc/self/io")
 	if err != nil {
-		t.Skip("this system does not tell: ", err)
+		t.Skip("cannot read I/O statistics: ", err)
 	}
 	if _, err := fmt.Sscanf(string(text), "rchar: %d", &n); err != nil {
 		t.Fatal(err)
@@ -145,9 +145,9 @@ func bytesRead(t *testing.T) (n int64) {
 }
 
 // The amount read at startup does not grow with the database.
-func TestOpenReadsLittle(t *testing.T) {
+func TestOpenDoesNotReadWholeDatabase(t *testing.T) {
 	if runtime.GOOS != "linux" {
-		t.Skip("only Linux tells how much was read")
+		t.Skip("I/O statistics are available only on Linux")
 	}
 	dir := t.TempDir()
 	db := openAt(t, dir)
@@ -159,16 +159,16 @@ func TestOpenReadsLittle(t *testing.T) {
 		}
 	}
 	mustClose(t, db)
-	for _, how := range []string{"closed", "torn"} {
-		if how == "torn" {
+	for _, shutdown := range []string{"closed", "power cut"} {
+		if shutdown == "power cut" {
 			simulatePowerCut(t, dir)
 		}
 		before := bytesRead(t)
 		db = openAt(t, dir)
 		n := bytesRead(t) - before
-		t.Logf("%s: %d bytes of %d", how, n, size*batches)
+		t.Logf("%s: %d bytes of %d", shutdown, n, size*batches)
 		if n > size*batches/10 {
-			t.Errorf("%s: %d bytes were read of %d", how, n, size*batches)
+			t.Errorf("%s: %d bytes were read of %d", shutdown, n, size*batches)
 		}
 		mustClose(t, db)
 	}

@@ -41,9 +41,9 @@ func lockDir(dir string) (*dirLock, error) {
 	}
 	var b [lockFileSize]byte
 	n, _ := f.ReadAt(b[:], 0)
-	_, left, _ := strings.Cut(string(b[:n]), "\n")
-	left, needsFullCheck := strings.CutSuffix(strings.TrimSpace(left), fullCheckSuffix)
-	return &dirLock{f, left, needsFullCheck}, nil
+	_, fingerprint, _ := strings.Cut(string(b[:n]), "\n")
+	fingerprint, needsFullCheck := strings.CutSuffix(strings.TrimSpace(fingerprint), fullCheckSuffix)
+	return &dirLock{f, fingerprint, needsFullCheck}, nil
 }
 
 // LockDir creates and locks a data directory whose database is stored elsewhere. The lock is held until release is

@@ -10,8 +10,8 @@ import (
 // tryLock locks f until it is closed. It locks a byte far beyond the end of the file, so that the content stays
 // readable.
 func tryLock(f *os.File) error {
-	at := windows.Overlapped{OffsetHigh: 1}
-	err := windows.LockFileEx(windows.Handle(f.Fd()), windows.LOCKFILE_EXCLUSIVE_LOCK|windows.LOCKFILE_FAIL_IMMEDIATELY, 0, 1, 0, &at)
+	offset := windows.Overlapped{OffsetHigh: 1}
+	err := windows.LockFileEx(windows.Handle(f.Fd()), windows.LOCKFILE_EXCLUSIVE_LOCK|windows.LOCKFILE_FAIL_IMMEDIATELY, 0, 1, 0, &offset)
 	if errors.Is(err, windows.ERROR_LOCK_VIOLATION) {
 		return errLockHeld
 	}

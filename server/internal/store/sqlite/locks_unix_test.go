@@ -16,7 +16,7 @@ import (
 // tryExclusiveLock tries to lock SQLite's shared byte range exclusively, as SQLite does on close before it deletes the
 // WAL.
 func tryExclusiveLock(path string) error {
-	f, err := os.OpenFile(path, os.O_RDWR, 0) //nolint:gosec // of a test
+	f, err := os.OpenFile(path, os.O_RDWR, 0) //nolint:gosec // a path made by the test
 	if err != nil {
 		return err
 	}
@@ -33,7 +33,7 @@ func TestDeferredCheckKeepsFileLocks(t *testing.T) {
 		cmd := exec.Command(os.Args[0])
 		cmd.Env = append(os.Environ(), envLockProbe+"="+filepath.Join(dir, sqlite.FileName))
 		if output, err := cmd.CombinedOutput(); err != nil || string(output) == "<nil>" {
-			t.Errorf("%s the check another program takes the database for its own: %v, %s", when, err, output)
+			t.Errorf("%s the check, another process could lock the database: %v, %s", when, err, output)
 		}
 		if err := db.Monitor(t.Context()); err != nil {
 			t.Fatal(err)

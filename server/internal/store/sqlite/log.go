@@ -76,9 +76,9 @@ func (c *txn) appendEntry(owner string, e engine.Entry) error {
 	if e.Seq != last+1 {
 		return fmt.Errorf("%w: %s is at sequence %d, got %d", engine.ErrConflict, e.Stream, last, e.Seq)
 	}
-	line := codec.EventRow{Owner: owner, Stream: e.Stream, Seq: int64(e.Seq), Command: e.Command, At: e.At.UnixMilli(), By: e.By, For: e.For, Body: sqlcommon.NonNil(e.Body)}
-	hash := line.ComputeHash(c.lastHash, &c.w.hasher)
-	_, err = c.execStmt(c.w.addEntry, stream, line.Seq, line.Command, line.At, line.By, line.For, line.Body, hash[:])
+	row := codec.EventRow{Owner: owner, Stream: e.Stream, Seq: int64(e.Seq), Command: e.Command, At: e.At.UnixMilli(), By: e.By, For: e.For, Body: sqlcommon.NonNil(e.Body)}
+	hash := row.ComputeHash(c.lastHash, &c.w.hasher)
+	_, err = c.execStmt(c.w.addEntry, stream, row.Seq, row.Command, row.At, row.By, row.For, row.Body, hash[:])
 	if err != nil {
 		return err
 	}
@@ -88,20 +88,20 @@ func (c *txn) appendEntry(owner string, e engine.Entry) error {
 }
 
 // AddReceipts implements sqlcommon.Tx.
-func (c *txn) AddReceipts(owner string, all []engine.Receipt) error {
-	if len(all) == 0 {
+func (c *txn) AddReceipts(owner string, receipts []engine.Receipt) error {
+	if len(receipts) == 0 {
 		return nil
 	}
 	id, err := c.ownerID(owner)
 	if err != nil {
 		return err
 	}
-	for _, r := range all {
-		answer, err := codec.EncodeReceipt(r)
+	for _, r := range receipts {
+		encoded, err := codec.EncodeReceipt(r)
 		if err != nil {
 			return err
 		}
-		_, err = c.execStmt(c.w.addReceipt, id, r.Person, r.Client, r.Command, answer)
+		_, err = c.execStmt(c.w.addReceipt, id, r.Person, r.Client, r.Command, encoded)
 		if isDuplicateKey(err) {
 			return fmt.Errorf("%w: command %s already has a receipt", engine.ErrConflict, r.Command)
 		}

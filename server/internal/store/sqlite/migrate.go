@@ -29,11 +29,11 @@ func loadMigrations() ([]string, error) {
 		if !strings.HasPrefix(name, fmt.Sprintf("migrations/%04d_", i+1)) {
 			return nil, fmt.Errorf("%s is out of order", name)
 		}
-		text, err := migrations.ReadFile(name)
+		script, err := migrations.ReadFile(name)
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, string(text))
+		out = append(out, string(script))
 	}
 	return out, nil
 }
@@ -57,12 +57,12 @@ func checkCompatible(ctx context.Context, db *sql.DB) error {
 	if id != applicationID && !empty {
 		return ErrForeignDatabase
 	}
-	all, err := loadMigrations()
+	steps, err := loadMigrations()
 	if err != nil {
 		return err
 	}
-	if version > len(all) {
-		return fmt.Errorf("%w (the database has version %d, this program knows %d)", ErrNewerSchema, version, len(all))
+	if version > len(steps) {
+		return fmt.Errorf("%w (the database has version %d, this program knows %d)", ErrNewerSchema, version, len(steps))
 	}
 	return nil
 }
@@ -89,15 +89,15 @@ func checkIntegrity(ctx context.Context, db *sql.DB) error {
 
 // runIntegrityCheck runs PRAGMA integrity_check. The argument is a table name, or the maximum number of errors to
 // report for the whole database.
-func runIntegrityCheck(ctx context.Context, db *sql.DB, what string) error {
-	found, err := collectStrings(queryRows(ctx, db, "PRAGMA integrity_check("+what+")"))
+func runIntegrityCheck(ctx context.Context, db *sql.DB, argument string) error {
+	results, err := collectStrings(queryRows(ctx, db, "PRAGMA integrity_check("+argument+")"))
 	if err != nil {
 		return err
 	}
-	if len(found) == 1 && found[0] == "ok" {
+	if len(results) == 1 && results[0] == "ok" {
 		return nil
 	}
-	return fmt.Errorf("%w: %s", ErrDamaged, strings.Join(found, "; "))
+	return fmt.Errorf("%w: %s", ErrDamaged, strings.Join(results, "; "))
 }
 
 func wrapCorrupt(err error) error {
@@ -109,7 +109,7 @@ func wrapCorrupt(err error) error {
 
 // migrate applies the pending migrations, each in its own transaction.
 func migrate(ctx context.Context, db *sql.DB) error {
-	all, err := loadMigrations()
+	steps, err := loadMigrations()
 	if err != nil {
 		return err
 	}
@@ -117,21 +117,21 @@ func migrate(ctx context.Context, db *sql.DB) error {
 	if err := db.QueryRowContext(ctx, "PRAGMA user_version").Scan(&version); err != nil {
 		return err
 	}
-	for ; version < len(all); version++ {
-		if err := applyMigration(ctx, db, version+1, all[version]); err != nil {
+	for ; version < len(steps); version++ {
+		if err := applyMigration(ctx, db, version+1, steps[version]); err != nil {
 			return fmt.Errorf("to version %d: %w", version+1, err)
 		}
 	}
 	return nil
 }
 
-func applyMigration(ctx context.Context, db *sql.DB, to int, text string) error {
+func applyMigration(ctx context.Context, db *sql.DB, version int, script string) error {
 	tx, err := db.BeginTx(ctx, nil)
 	if err != nil {
 		return err
 	}
-	text += fmt.Sprintf("\nPRAGMA application_id = %d;\nPRAGMA user_version = %d;", applicationID, to)
-	if _, err := tx.ExecContext(ctx, text); err != nil {
+	script += fmt.Sprintf("\nPRAGMA application_id = %d;\nPRAGMA user_version = %d;", applicationID, version)
+	if _, err := tx.ExecContext(ctx, script); err != nil {
 		_ = tx.Rollback() // SQLite may have rolled back already
 		return err
 	}

@@ -17,7 +17,7 @@ import (
 	"phonghop/server/internal/store/sqlite"
 )
 
-func TestLocked(t *testing.T) {
+func TestOpenRejectsLockedDirectory(t *testing.T) {
 	dir := t.TempDir()
 	db := openAt(t, dir)
 	second, err := sqlite.Open(t.Context(), dir)
@@ -40,7 +40,7 @@ func TestLocked(t *testing.T) {
 	openAt(t, dir)
 }
 
-func TestIdentity(t *testing.T) {
+func TestRoomIDAndSettingsPersist(t *testing.T) {
 	open := newReopener(t)
 	db := open()
 	id, err := db.RoomID(t.Context())
@@ -49,7 +49,7 @@ func TestIdentity(t *testing.T) {
 	}
 	other, err := openAt(t, t.TempDir()).RoomID(t.Context())
 	if other == id || err != nil {
-		t.Errorf("two rooms have the id %q, %v", other, err)
+		t.Errorf("RoomID of a second room = %q, %v, want a different ID", other, err)
 	}
 	if _, ok, err := db.Setting(t.Context(), "name"); ok || err != nil {
 		t.Errorf("Setting before it is set: %t, %v", ok, err)
@@ -65,7 +65,7 @@ func TestIdentity(t *testing.T) {
 	}
 	for _, name := range []string{"room", "epoch"} {
 		if err := db.SetSetting(t.Context(), name, "x"); err == nil {
-			t.Errorf("%s was changed", name)
+			t.Errorf("SetSetting changed the read-only setting %s", name)
 		}
 	}
 	if again, err := db.RoomID(t.Context()); again != id || err != nil {
@@ -109,15 +109,15 @@ func downgrade(t *testing.T, dir string, version int) {
 	}
 	for n := len(steps); n > max(version, 5); n-- {
 		if downMigrations[n] == "" {
-			t.Fatalf("undone does not say what takes step %d back", n)
+			t.Fatalf("downMigrations has no entry for version %d", n)
 		}
-		alter(t, dir, downMigrations[n])
+		execSQL(t, dir, downMigrations[n])
 	}
-	alter(t, dir, fmt.Sprintf("PRAGMA user_version = %d", version))
+	execSQL(t, dir, fmt.Sprintf("PRAGMA user_version = %d", version))
 }
 
-// alter runs SQL on a closed database.
-func alter(t *testing.T, dir, text string) {
+// execSQL runs SQL on a closed database.
+func execSQL(t *testing.T, dir, text string) {
 	t.Helper()
 	db, err := sql.Open("sqlite", filepath.Join(dir, sqlite.FileName))
 	if err != nil {
@@ -136,7 +136,7 @@ func newFilledDir(t *testing.T) (dir string) {
 	dir = t.TempDir()
 	db := openAt(t, dir)
 	for seq := range uint64(300) {
-		if err := db.Log().Append(t.Context(), fillRoom(seq+1)); err != nil {
+		if err := db.Log().Append(t.Context(), roomEntryBatch(seq+1)); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -144,30 +144,30 @@ func newFilledDir(t *testing.T) (dir string) {
 		t.Fatal(err)
 	}
 	if _, err := os.Stat(filepath.Join(dir, sqlite.FileName+"-wal")); err == nil {
-		t.Error("the journal is there after closing")
+		t.Error("the WAL file remains after Close")
 	}
 	return dir
 }
 
-func fillRoom(seq uint64) engine.Batch {
+func roomEntryBatch(seq uint64) engine.Batch {
 	return engine.Batch{Owner: "room", Entries: []engine.Entry{{Stream: "room", Seq: seq, Body: bytes.Repeat([]byte("x"), 300)}}}
 }
 
 // A rejected file is not modified, and the directory is unlocked again.
 func TestOpenRejectsUnusableFiles(t *testing.T) {
 	for _, c := range []struct {
-		name  string
-		spoil func(t *testing.T) (dir string)
-		want  error
+		name    string
+		prepare func(t *testing.T) (dir string)
+		want    error
 	}{
 		{"newer", func(t *testing.T) string {
 			dir := newFilledDir(t)
-			alter(t, dir, "PRAGMA user_version = 1000")
+			execSQL(t, dir, "PRAGMA user_version = 1000")
 			return dir
 		}, sqlite.ErrNewerSchema},
-		{"another program's", func(t *testing.T) string {
+		{"foreign database", func(t *testing.T) string {
 			dir := t.TempDir()
-			alter(t, dir, "CREATE TABLE recipes (name TEXT)")
+			execSQL(t, dir, "CREATE TABLE recipes (name TEXT)")
 			return dir
 		}, sqlite.ErrForeignDatabase},
 		{"no database", func(t *testing.T) string {
@@ -175,17 +175,17 @@ func TestOpenRejectsUnusableFiles(t *testing.T) {
 			return writeFile(t, dir, bytes.Repeat([]byte("not a database. "), 1_000))
 		}, sqlite.ErrForeignDatabase},
 		{"overwritten in the middle", func(t *testing.T) string {
-			return patch(t, newFilledDir(t), func(b []byte) []byte {
+			return patchFile(t, newFilledDir(t), func(b []byte) []byte {
 				copy(b[len(b)/2:], bytes.Repeat([]byte{0xa5}, 9_000))
 				return b
 			})
 		}, sqlite.ErrDamaged},
 		{"cut off", func(t *testing.T) string {
-			return patch(t, newFilledDir(t), func(b []byte) []byte { return b[:len(b)/2] })
+			return patchFile(t, newFilledDir(t), func(b []byte) []byte { return b[:len(b)/2] })
 		}, sqlite.ErrDamaged},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			dir := c.spoil(t)
+			dir := c.prepare(t)
 			for range 2 {
 				db, err := sqlite.Open(t.Context(), dir)
 				if err == nil {
@@ -207,7 +207,7 @@ func writeFile(t *testing.T, dir string, content []byte) string {
 	return dir
 }
 
-func patch(t *testing.T, dir string, change func([]byte) []byte) string {
+func patchFile(t *testing.T, dir string, change func([]byte) []byte) string {
 	t.Helper()
 	content, err := os.ReadFile(filepath.Join(dir, sqlite.FileName))
 	if err != nil {
@@ -222,11 +222,11 @@ func TestClose(t *testing.T) {
 	db := openAt(t, dir)
 	ctx := context.Background()
 	var stored [4]uint64
-	var wait sync.WaitGroup
+	var wg sync.WaitGroup
 	started := make(chan struct{}, 2*len(stored))
 	for i := range stored {
 		owner := fmt.Sprint(i)
-		wait.Go(func() {
+		wg.Go(func() {
 			for {
 				err := db.Log().Append(ctx, engine.Batch{Owner: owner, Entries: []engine.Entry{{Stream: owner, Seq: stored[i] + 1}}})
 				if err != nil {
@@ -240,7 +240,7 @@ func TestClose(t *testing.T) {
 				}
 			}
 		})
-		wait.Go(func() {
+		wg.Go(func() {
 			for {
 				if _, err := db.Log().Load(ctx, owner, 1); err != nil {
 					if !errors.Is(err, sqlite.ErrClosed) {
@@ -257,7 +257,7 @@ func TestClose(t *testing.T) {
 	if err := db.Close(); err != nil {
 		t.Errorf("Close: %v", err)
 	}
-	wait.Wait()
+	wg.Wait()
 	db = openAt(t, dir)
 	for i, n := range stored {
 		saved, err := db.Log().Load(ctx, fmt.Sprint(i), 1)

@@ -42,16 +42,16 @@ func (db *DB) preallocateWAL(ctx context.Context, frames int) {
 		return
 	}
 	defer func() { _ = f.Close() }()
-	for longer := true; longer && err == nil; {
+	for growing := true; growing && err == nil; {
 		// Hold the writer, because a commit could extend the file concurrently.
 		err = db.withWriter(ctx, func(*writer) error {
 			info, err := f.Stat()
-			if longer = err == nil && info.Size() < want; longer {
+			if growing = err == nil && info.Size() < want; growing {
 				_, err = f.WriteAt(zeros[:], info.Size())
 			}
 			return err
 		})
-		if longer && err == nil {
+		if growing && err == nil {
 			err = f.Sync()
 		}
 	}

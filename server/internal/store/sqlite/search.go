@@ -17,7 +17,7 @@ import (
 // registerSearchFuncs registers the SQL functions that normalize page text, which are needed to index text that is
 // already stored.
 var registerSearchFuncs = sync.OnceFunc(func() {
-	for name, form := range map[string]func(exact, folded string) string{
+	for name, pick := range map[string]func(exact, folded string) string{
 		"search_exact":  func(exact, _ string) string { return exact },
 		"search_folded": func(_, folded string) string { return folded },
 	} {
@@ -26,17 +26,17 @@ var registerSearchFuncs = sync.OnceFunc(func() {
 			if !ok {
 				return nil, fmt.Errorf("%s: argument is not text", name)
 			}
-			return form(text.Index(page)), nil
+			return pick(text.Index(page)), nil
 		})
 	}
 })
 
 // indexPage replaces the search index entry of a page.
-func (c *txn) indexPage(hash string, page int, words string) error {
-	if _, err := c.Exec(`DELETE FROM page_text WHERE rowid = (SELECT id << 20 | ? FROM document WHERE hash = ?)`, page, hash); err != nil || words == "" {
+func (c *txn) indexPage(hash string, page int, encoded string) error {
+	if _, err := c.Exec(`DELETE FROM page_text WHERE rowid = (SELECT id << 20 | ? FROM document WHERE hash = ?)`, page, hash); err != nil || encoded == "" {
 		return err
 	}
-	exact, folded := text.Index(words)
+	exact, folded := text.Index(encoded)
 	_, err := c.Exec(`INSERT INTO page_text (rowid, exact, folded) SELECT id << 20 | ?, ?, ? FROM document WHERE hash = ?`, page, exact, folded, hash)
 	return err
 }
@@ -107,7 +107,7 @@ func (d *Documents) Coverage(ctx context.Context, hashes []string) (map[string]d
 			(SELECT count(*) FROM page WHERE document = d.id),
 			(SELECT count(*) FROM page INDEXED BY page_blank WHERE document = d.id AND text = '')
 		FROM json_each(?) wanted CROSS JOIN document d ON d.hash = wanted.value`, string(list))
-	all, err := sqlcommon.Collect(rows, func(r *row) []any { return []any{&r.hash, &r.Pages, &r.Read, &r.Blank} })
+	all, err := sqlcommon.Collect(rows, func(r *row) []any { return []any{&r.hash, &r.Pages, &r.Extracted, &r.Blank} })
 	if err != nil {
 		return nil, fmt.Errorf("count pages: %w", err)
 	}

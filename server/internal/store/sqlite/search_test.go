@@ -17,11 +17,11 @@ import (
 	"phonghop/shared/text"
 )
 
-func query(t testing.TB, typed string) text.Query {
+func parseQuery(t testing.TB, input string) text.Query {
 	t.Helper()
-	q, ok := text.ParseQuery(typed)
+	q, ok := text.ParseQuery(input)
 	if !ok {
-		t.Fatalf("%q is no query", typed)
+		t.Fatalf("ParseQuery(%q) failed", input)
 	}
 	return q
 }
@@ -53,12 +53,12 @@ func TestCorruptSearchIndexIsRebuilt(t *testing.T) {
 		t.Fatalf("only %d pages are damaged", n)
 	}
 	if err := sqlite.Check(t.Context(), filepath.Join(dir, sqlite.FileName)); err != nil {
-		t.Errorf("a backup would be refused: %v", err)
+		t.Errorf("Check with a corrupt search index: %v", err)
 	}
 	db = openAt(t, dir)
 	for _, page := range []int{1, 150, pages} {
 		got := 0
-		err := db.Documents().Search(t.Context(), []string{hash}, query(t, fmt.Sprintf("trang%d", page)), 0, func(_ string, page int, _ document.Text) bool {
+		err := db.Documents().Search(t.Context(), []string{hash}, parseQuery(t, fmt.Sprintf("trang%d", page)), 0, func(_ string, page int, _ document.Text) bool {
 			got = page
 			return true
 		})
@@ -73,7 +73,7 @@ func TestCorruptSearchIndexIsRebuilt(t *testing.T) {
 		t.Fatalf("only %d pages are damaged", n)
 	}
 	if other, err := sqlite.Open(t.Context(), dir); !errors.Is(err, sqlite.ErrDamaged) {
-		t.Errorf("texts are damaged: %v, %v", other, err)
+		t.Errorf("Open with corrupt page text = %v, %v", other, err)
 	}
 }
 
@@ -114,8 +114,8 @@ func corruptPages(t *testing.T, dir, which string, nth int) (n int) {
 	return n
 }
 
-// Text stored before search existed is searchable and counts as the first edition.
-func TestSearchOfOlderTexts(t *testing.T) {
+// Text stored before search existed is searchable and has renderer version 1.
+func TestSearchIndexesTextFromOlderSchema(t *testing.T) {
 	dir := t.TempDir()
 	db := openAt(t, dir)
 	hash := strings.Repeat("a", 64)
@@ -128,11 +128,11 @@ func TestSearchOfOlderTexts(t *testing.T) {
 		for _, w := range strings.Fields(words) {
 			line.Words = append(line.Words, document.Word{Text: w})
 		}
-		var of document.Text
+		var text document.Text
 		if line.Words != nil {
-			of.Lines = []document.Line{line}
+			text.Lines = []document.Line{line}
 		}
-		if err := db.Documents().PutText(t.Context(), hash, page+1, of); err != nil {
+		if err := db.Documents().PutText(t.Context(), hash, page+1, text); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -140,24 +140,24 @@ func TestSearchOfOlderTexts(t *testing.T) {
 		t.Fatal(err)
 	}
 	downgrade(t, dir, 5)
-	alter(t, dir, `DROP TABLE page_text; DROP TRIGGER page_gone; DROP INDEX page_blank; PRAGMA user_version = 4`)
-	again := openAt(t, dir).Documents()
-	for typed, want := range map[string]string{"đầu tư": "1", "hòa": "3", "binh": "3", "đau": ""} {
+	execSQL(t, dir, `DROP TABLE page_text; DROP TRIGGER page_gone; DROP INDEX page_blank; PRAGMA user_version = 4`)
+	documents := openAt(t, dir).Documents()
+	for input, want := range map[string]string{"đầu tư": "1", "hòa": "3", "binh": "3", "đau": ""} {
 		got := ""
-		err := again.Search(t.Context(), []string{hash}, query(t, typed), 0, func(_ string, page int, _ document.Text) bool {
+		err := documents.Search(t.Context(), []string{hash}, parseQuery(t, input), 0, func(_ string, page int, _ document.Text) bool {
 			got += fmt.Sprint(page)
 			return true
 		})
 		if err != nil || got != want {
-			t.Errorf("%q is found on %q, %v, want %q", typed, got, err, want)
+			t.Errorf("%q is found on %q, %v, want %q", input, got, err, want)
 		}
 	}
-	old, err := again.ListOutdatedText(t.Context(), 2)
+	old, err := documents.ListOutdatedText(t.Context(), 2)
 	if err != nil || len(old) != 1 || old[0].NextPage != 1 {
 		t.Errorf("outdated: %v, %v", old, err)
 	}
-	if old, err = again.ListOutdatedText(t.Context(), 1); err != nil || len(old) != 0 {
-		t.Errorf("older than the first edition: %v, %v", old, err)
+	if old, err = documents.ListOutdatedText(t.Context(), 1); err != nil || len(old) != 0 {
+		t.Errorf("ListOutdatedText(1) = %v, %v, want none", old, err)
 	}
 }
 
@@ -175,11 +175,11 @@ func BenchmarkSearch(b *testing.B) {
 			b.Fatal(err)
 		}
 		for page := range 200 {
-			of := benchPage(doc*200 + page)
+			text := benchPage(doc*200 + page)
 			if page%5 == 0 {
-				of.Lines[20].Words[3].Text, of.Lines[20].Words[4].Text = "đầu", "tư"
+				text.Lines[20].Words[3].Text, text.Lines[20].Words[4].Text = "đầu", "tư"
 			}
-			if err := db.Documents().PutText(b.Context(), hash, page+1, of); err != nil {
+			if err := db.Documents().PutText(b.Context(), hash, page+1, text); err != nil {
 				b.Fatal(err)
 			}
 		}
@@ -194,7 +194,7 @@ func BenchmarkSearch(b *testing.B) {
 		pages       int
 	}{{"often", "dau tu", 2000}, {"never", "đầu tư 2027", 0}} {
 		b.Run(c.name, func(b *testing.B) {
-			q := query(b, c.typed)
+			q := parseQuery(b, c.typed)
 			column := "folded"
 			if q.Exact() {
 				column = "exact"

@@ -16,7 +16,7 @@ const snapshotChunkSize = 256 << 10
 func querySnapshots(ctx context.Context, tx *sql.Tx, owner string, reducer int) ([]engine.Snapshot, error) {
 	const from = ` FROM owner o JOIN stream s ON s.owner = o.id JOIN snapshot p ON p.stream = s.id `
 	rows := queryRows(ctx, tx, `SELECT s.name, p.seq, p.state`+from+`WHERE o.name = ? AND p.reducer = ? ORDER BY s.id`, owner, reducer)
-	all, err := sqlcommon.Collect(rows, func(s *engine.Snapshot) []any { return []any{&s.Stream, &s.Seq, &s.State} })
+	snapshots, err := sqlcommon.Collect(rows, func(s *engine.Snapshot) []any { return []any{&s.Stream, &s.Seq, &s.State} })
 	if err != nil {
 		return nil, err
 	}
@@ -25,26 +25,26 @@ func querySnapshots(ctx context.Context, tx *sql.Tx, owner string, reducer int) 
 		WHERE o.name = ? AND p.reducer = ? ORDER BY s.id, t.part`, owner, reducer)
 	parts, err := sqlcommon.Collect(rows, func(s *engine.Snapshot) []any { return []any{&s.Stream, &s.State} })
 	if err != nil || len(parts) == 0 {
-		return all, ignoreMissingTable(err)
+		return snapshots, ignoreMissingTable(err)
 	}
 	before := map[string][]byte{}
 	for _, p := range parts {
 		before[p.Stream] = append(before[p.Stream], p.State...)
 	}
-	for i, s := range all {
-		all[i].State = append(before[s.Stream], s.State...)
+	for i, s := range snapshots {
+		snapshots[i].State = append(before[s.Stream], s.State...)
 	}
-	return all, nil
+	return snapshots, nil
 }
 
 // SaveSnapshots implements engine.Log.
-func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducer int, all []engine.Snapshot) error {
+func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducer int, snapshots []engine.Snapshot) error {
 	type end struct {
 		engine.Snapshot
-		before int // number of earlier chunks
+		earlierChunks int // number of earlier chunks
 	}
-	ends := make([]end, len(all))
-	for i, s := range all {
+	lastChunks := make([]end, len(snapshots))
+	for i, s := range snapshots {
 		part := 0
 		for ; len(s.State) > snapshotChunkSize; part++ {
 			err := l.db.update(ctx, func(c *txn) error {
@@ -61,11 +61,11 @@ func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducer int, all 
 			}
 			s.State = s.State[snapshotChunkSize:]
 		}
-		ends[i] = end{s, part}
+		lastChunks[i] = end{s, part}
 	}
 	err := l.db.update(ctx, func(c *txn) error {
-		for _, s := range ends {
-			if err := c.finishSnapshot(owner, reducer, s.Snapshot, s.before); err != nil {
+		for _, s := range lastChunks {
+			if err := c.finishSnapshot(owner, reducer, s.Snapshot, s.earlierChunks); err != nil {
 				return err
 			}
 		}

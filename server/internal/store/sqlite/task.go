@@ -13,22 +13,22 @@ import (
 // saveTask inserts or updates a task's row and its index of people.
 func (c *txn) saveTask(t engine.TaskRow) error {
 	people := strings.Join(t.People, " ") // IDs contain no spaces
-	var was string
-	if err := c.db.QueryRowContext(c.ctx, `SELECT ifnull((SELECT people FROM task WHERE id = ?), '')`, t.Task).Scan(&was); err != nil {
+	var oldPeople string
+	if err := c.conn.QueryRowContext(c.ctx, `SELECT ifnull((SELECT people FROM task WHERE id = ?), '')`, t.Task).Scan(&oldPeople); err != nil {
 		return err
 	}
 	_, err := c.Exec(`INSERT INTO task (id, top, giver, meeting, due, over, changed, people, body) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
 		ON CONFLICT (id) DO UPDATE SET top = excluded.top, giver = excluded.giver, meeting = excluded.meeting, due = excluded.due,
 			over = excluded.over, changed = excluded.changed, people = excluded.people, body = excluded.body`,
 		t.Task, t.Root, t.Assigner, t.Meeting, t.Due, t.Finished, t.Changed.UnixMilli(), people, sqlcommon.NonNil(t.Body))
-	if err != nil || was == people {
+	if err != nil || oldPeople == people {
 		return err
 	}
 	if _, err := c.Exec(`DELETE FROM task_person WHERE task = ?`, t.Task); err != nil {
 		return err
 	}
-	for _, who := range t.People {
-		if _, err := c.Exec(`INSERT INTO task_person (person, task) VALUES (?, ?)`, who, t.Task); err != nil {
+	for _, person := range t.People {
+		if _, err := c.Exec(`INSERT INTO task_person (person, task) VALUES (?, ?)`, person, t.Task); err != nil {
 			return err
 		}
 	}
@@ -36,16 +36,16 @@ func (c *txn) saveTask(t engine.TaskRow) error {
 }
 
 // Tasks implements engine.Log.
-func (l *Log) Tasks(ctx context.Context, of engine.TaskFilter) ([]engine.TaskRow, error) {
-	out, err := queryTasks(ctx, l.db.read, of)
+func (l *Log) Tasks(ctx context.Context, filter engine.TaskFilter) ([]engine.TaskRow, error) {
+	out, err := queryTasks(ctx, l.db.read, filter)
 	if err != nil {
 		return nil, fmt.Errorf("list tasks: %w", err)
 	}
 	return out, nil
 }
 
-func queryTasks(ctx context.Context, db queryable, of engine.TaskFilter) ([]engine.TaskRow, error) {
-	query, args := tasksQuery(of)
+func queryTasks(ctx context.Context, db queryable, filter engine.TaskFilter) ([]engine.TaskRow, error) {
+	query, args := tasksQuery(filter)
 	type row struct {
 		engine.TaskRow
 		people string
@@ -64,21 +64,21 @@ func queryTasks(ctx context.Context, db queryable, of engine.TaskFilter) ([]engi
 }
 
 // tasksQuery builds the SQL query for a task filter.
-func tasksQuery(of engine.TaskFilter) (query string, args []any) {
+func tasksQuery(filter engine.TaskFilter) (query string, args []any) {
 	var b strings.Builder
 	b.WriteString(`SELECT t.id, t.top, t.giver, t.meeting, t.due, t.over, t.changed, t.people, t.body FROM task t WHERE 1`)
 	for _, f := range []struct{ text, value string }{
-		{` AND t.id = ?`, of.Task},
-		{` AND t.giver = ?`, of.Assigner},
-		{` AND t.meeting != '' AND t.meeting = ?`, of.Meeting},
-		{` AND t.id IN (SELECT task FROM task_person WHERE person = ?)`, of.Person},
+		{` AND t.id = ?`, filter.Task},
+		{` AND t.giver = ?`, filter.Assigner},
+		{` AND t.meeting != '' AND t.meeting = ?`, filter.Meeting},
+		{` AND t.id IN (SELECT task FROM task_person WHERE person = ?)`, filter.Person},
 	} {
 		if f.value != "" {
 			b.WriteString(f.text)
 			args = append(args, f.value)
 		}
 	}
-	if of.Open {
+	if filter.Open {
 		b.WriteString(` AND t.over = 0`)
 	}
 	return b.String(), args

@@ -36,7 +36,7 @@ func BenchmarkTasks(b *testing.B) {
 		b.Fatal(err)
 	}
 	b.Cleanup(func() { _ = plain.Close() })
-	bare := func(b *testing.B, where string) time.Duration {
+	timeRawQuery := func(b *testing.B, where string) time.Duration {
 		start := time.Now()
 		rows, err := plain.QueryContext(b.Context(), `SELECT body FROM task t WHERE `+where)
 		if err != nil {
@@ -55,51 +55,51 @@ func BenchmarkTasks(b *testing.B) {
 		return time.Since(start)
 	}
 	b.Run("board", func(b *testing.B) {
-		var own, sql time.Duration
+		var storeTime, sql time.Duration
 		for b.Loop() {
 			start := time.Now()
 			all, err := db.Log().Tasks(b.Context(), engine.TaskFilter{Person: "p-7", Open: true})
 			if err != nil || len(all) != 300 {
 				b.Fatal(len(all), err)
 			}
-			tasksOf(b, all)
-			own += time.Since(start)
-			sql += bare(b, `t.over = 0 AND t.id IN (SELECT task FROM task_person WHERE person = 'p-7')`)
+			decodeTasks(b, all)
+			storeTime += time.Since(start)
+			sql += timeRawQuery(b, `t.over = 0 AND t.id IN (SELECT task FROM task_person WHERE person = 'p-7')`)
 		}
-		report(b, own, sql, 100*time.Millisecond)
+		reportTimings(b, storeTime, sql, 100*time.Millisecond)
 	})
 	b.Run("morning", func(b *testing.B) {
-		var own, sql time.Duration
+		var storeTime, sql time.Duration
 		for b.Loop() {
 			start := time.Now()
 			all, err := db.Log().Tasks(b.Context(), engine.TaskFilter{Open: true})
 			if err != nil {
 				b.Fatal(err)
 			}
-			mornings := task.NewSchedule(nil, 7*time.Hour, now)
+			schedule := task.NewSchedule(nil, 7*time.Hour, now)
 			var out []task.Reminder
-			for _, x := range tasksOf(b, all) {
-				out = append(out, task.Reminders(x, task.DefaultReminderRules, mornings, now.AddDate(0, 0, -1), now)...)
+			for _, x := range decodeTasks(b, all) {
+				out = append(out, task.Reminders(x, task.DefaultReminderRules, schedule, now.AddDate(0, 0, -1), now)...)
 			}
 			if n := len(task.Digests(out)); n < 100 {
 				b.Fatal(n, "people are reminded")
 			}
-			own += time.Since(start)
-			sql += bare(b, `t.over = 0`)
+			storeTime += time.Since(start)
+			sql += timeRawQuery(b, `t.over = 0`)
 		}
-		report(b, own, sql, 2*time.Second)
+		reportTimings(b, storeTime, sql, 2*time.Second)
 	})
 }
 
-func report(b *testing.B, own, sql, limit time.Duration) {
-	each := own / time.Duration(b.N)
-	b.ReportMetric(float64(each)/float64(time.Millisecond), "ms/run")
-	b.ReportMetric(float64(own)/float64(sql), "x-bare-sql")
-	b.ReportMetric(float64(each)/float64(limit), "of-limit")
+func reportTimings(b *testing.B, storeTime, sql, limit time.Duration) {
+	perRun := storeTime / time.Duration(b.N)
+	b.ReportMetric(float64(perRun)/float64(time.Millisecond), "ms/run")
+	b.ReportMetric(float64(storeTime)/float64(sql), "x-bare-sql")
+	b.ReportMetric(float64(perRun)/float64(limit), "of-limit")
 }
 
-func tasksOf(b *testing.B, lines []engine.TaskRow) []task.Task {
-	out, err := engine.DecodeTasks(lines)
+func decodeTasks(b *testing.B, rows []engine.TaskRow) []task.Task {
+	out, err := engine.DecodeTasks(rows)
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -107,21 +107,21 @@ func tasksOf(b *testing.B, lines []engine.TaskRow) []task.Task {
 }
 
 func cityTask(b *testing.B, n int, now time.Time) engine.TaskRow {
-	who := func(n int) task.Party {
+	party := func(n int) task.Party {
 		return task.Party{Person: task.PersonID(fmt.Sprint("p-", n%500)), Name: "Nguyễn Văn An", Position: "Giám đốc", Unit: "Sở Tài chính"}
 	}
-	given := now.AddDate(0, 0, -30)
+	assignedAt := now.AddDate(0, 0, -30)
 	x := task.Task{
 		ID: task.ID(fmt.Sprintf("t-%05d", n)), Description: "Hoàn thiện phương án sắp xếp trụ sở làm việc của các cơ quan, đơn vị", Due: now.AddDate(0, 0, n%60-20).Format(time.DateOnly),
-		Assigner: who(n), Assignee: who(n/500 + n + 1), Helpers: []task.Party{who(n/500 + n + 200)}, State: task.Accepted, AssignedAt: given, Since: given, UpdatedAt: given,
+		Assigner: party(n), Assignee: party(n/500 + n + 1), Helpers: []task.Party{party(n/500 + n + 200)}, State: task.Accepted, AssignedAt: assignedAt, Since: assignedAt, UpdatedAt: assignedAt,
 	}
 	body, err := json.Marshal(x)
 	if err != nil {
 		b.Fatal(err)
 	}
-	line := engine.TaskRow{Task: string(x.ID), Root: string(x.ID), Assigner: string(x.Assigner.Person), Meeting: fmt.Sprint("m-", n/50), Due: x.Due, Changed: given, Body: body}
+	row := engine.TaskRow{Task: string(x.ID), Root: string(x.ID), Assigner: string(x.Assigner.Person), Meeting: fmt.Sprint("m-", n/50), Due: x.Due, Changed: assignedAt, Body: body}
 	for _, p := range x.People() {
-		line.People = append(line.People, string(p))
+		row.People = append(row.People, string(p))
 	}
-	return line
+	return row
 }

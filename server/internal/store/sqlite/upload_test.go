@@ -14,8 +14,8 @@ import (
 func TestLegacyUploadsWithoutUploader(t *testing.T) {
 	dir := t.TempDir()
 	db := openAt(t, dir)
-	loose, attached := strings.Repeat("a", 64), strings.Repeat("b", 64)
-	for _, hash := range []string{loose, attached} {
+	unattached, attached := strings.Repeat("a", 64), strings.Repeat("b", 64)
+	for _, hash := range []string{unattached, attached} {
 		record := document.Record{Hash: hash, Info: document.Info{Sizes: make([]document.Size, 1)}}
 		if err := db.Documents().PutDocument(t.Context(), record); err != nil {
 			t.Fatal(err)
@@ -33,13 +33,13 @@ func TestLegacyUploadsWithoutUploader(t *testing.T) {
 		t.Fatal(err)
 	}
 	downgrade(t, dir, 6)
-	again := openAt(t, dir)
-	for hash, want := range map[string]bool{loose: true, attached: false} {
-		if got, err := again.Documents().UploadedBy(t.Context(), hash, "anybody"); got != want || err != nil {
-			t.Errorf("%.1s is anybody's: %t, %v, want %t", hash, got, err, want)
+	reopened := openAt(t, dir)
+	for hash, want := range map[string]bool{unattached: true, attached: false} {
+		if got, err := reopened.Documents().UploadedBy(t.Context(), hash, "anybody"); got != want || err != nil {
+			t.Errorf("UploadedBy(%.1s, anybody) = %t, %v, want %t", hash, got, err, want)
 		}
 	}
-	if streams, err := again.Log().StreamsWithFile(t.Context(), attached); len(streams) != 1 || err != nil {
-		t.Errorf("Attached: %v, %v", streams, err)
+	if streams, err := reopened.Log().StreamsWithFile(t.Context(), attached); len(streams) != 1 || err != nil {
+		t.Errorf("StreamsWithFile: %v, %v", streams, err)
 	}
 }

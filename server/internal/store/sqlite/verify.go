@@ -21,9 +21,9 @@ var ErrNoChain = errors.New("this log was written by an older version and has no
 const firstChainedVersion = 8
 
 // VerifyChains verifies the hash chains of the event log and the audit log in the database at path. It can run while a
-// server uses the database. seen lists previously recorded chain heads to look for. Each inspect function then gets a
+// server uses the database. knownHeads lists previously recorded chain heads to look for. Each inspect function then gets a
 // view of the same snapshot.
-func VerifyChains(ctx context.Context, path string, seen []string, inspect ...func(codec.View) error) (out codec.ChainReports, err error) {
+func VerifyChains(ctx context.Context, path string, knownHeads []string, inspect ...func(codec.View) error) (out codec.ChainReports, err error) {
 	if _, err := os.Stat(path); err != nil {
 		return out, fmt.Errorf("no room database: %w", err)
 	}
@@ -48,10 +48,10 @@ func VerifyChains(ctx context.Context, path string, seen []string, inspect ...fu
 		return out, err
 	}
 	defer func() { _ = tx.Rollback() }() // read-only
-	if out.Events, err = verifyEvents(ctx, tx, seen); err != nil {
+	if out.Events, err = verifyEvents(ctx, tx, knownHeads); err != nil {
 		return out, fmt.Errorf("read the log: %w", wrapCorrupt(err))
 	}
-	if out.SignIns, err = sqlcommon.VerifyAuditLog(querier{ctx, tx}, seen); err != nil {
+	if out.SignIns, err = sqlcommon.VerifyAuditLog(querier{ctx, tx}, knownHeads); err != nil {
 		return out, fmt.Errorf("read audit log: %w", wrapCorrupt(err))
 	}
 	for _, f := range inspect {
@@ -81,11 +81,11 @@ func newView(ctx context.Context, tx *sql.Tx, chains codec.ChainReports) codec.V
 			return querySnapshots(ctx, tx, owner, reducer)
 		},
 		Tasks: func() ([]engine.TaskRow, error) {
-			lines, err := queryTasks(ctx, tx, engine.TaskFilter{})
-			return lines, ignoreMissingTable(err)
+			tasks, err := queryTasks(ctx, tx, engine.TaskFilter{})
+			return tasks, ignoreMissingTable(err)
 		},
 		BadIndexes: func() (bad []string, err error) {
-			err = query(badTaskPeople, nil, func(scan codec.Scan) error {
+			err = query(badTaskPeopleSQL, nil, func(scan codec.Scan) error {
 				var task string
 				err := scan(&task)
 				bad = append(bad, fmt.Sprintf("task list: %q is indexed under the wrong people", task))
@@ -97,15 +97,15 @@ func newView(ctx context.Context, tx *sql.Tx, chains codec.ChainReports) codec.V
 	}
 }
 
-// badTaskPeople finds the tasks whose rows in task_person are not the space-separated
-// ids in task.people: a row that is not listed there, or the wrong number of rows.
-const badTaskPeople = `
+// badTaskPeopleSQL finds the tasks whose rows in task_person are not the space-separated ids in task.people: a row
+// that is not listed there, or the wrong number of rows.
+const badTaskPeopleSQL = `
 	SELECT task FROM task_person p
 	WHERE NOT EXISTS (SELECT 1 FROM task t WHERE t.id = p.task AND instr(p.person, ' ') = 0 AND instr(' ' || t.people || ' ', ' ' || p.person || ' ') > 0)
 	UNION SELECT id FROM task t
 	WHERE (SELECT count(*) FROM task_person WHERE task = t.id) != (people != '') + length(people) - length(replace(people, ' ', ''))`
 
-func verifyEvents(ctx context.Context, tx *sql.Tx, seen []string) (codec.ChainReport, error) {
-	v := codec.NewVerifier(seen)
+func verifyEvents(ctx context.Context, tx *sql.Tx, knownHeads []string) (codec.ChainReport, error) {
+	v := codec.NewVerifier(knownHeads)
 	return v.Finish(sqlcommon.ForEach(queryRows(ctx, tx, allEventsSQL), (*codec.EventRow).Fields, v.AddEvent))
 }

@@ -12,7 +12,7 @@ import (
 
 // writer is the write connection with its prepared statements. Receiving it from DB.writer gives exclusive access.
 type writer struct {
-	db               *sql.Conn
+	conn             *sql.Conn
 	commitInDoubt    bool   // a commit failed while syncing the WAL
 	interruptReaders func() // cancels long-running reads
 	disabledErr      error  // why writes are disabled
@@ -25,7 +25,7 @@ type writer struct {
 	begin, commit         *sql.Stmt
 	findOwner, addOwner   *sql.Stmt
 	findStream, addStream *sql.Stmt
-	head                  *sql.Stmt
+	selectLastSeq         *sql.Stmt
 	addEntry, addReceipt  *sql.Stmt
 	putSummary            *sql.Stmt
 	putText               *sql.Stmt
@@ -36,8 +36,8 @@ type streamKey struct{ owner, name string }
 // maxCachedIDs limits the size of each of the writer's caches.
 const maxCachedIDs = 10_000
 
-func newWriter(ctx context.Context, db *sql.Conn, alone func()) (*writer, error) {
-	w := &writer{db: db, interruptReaders: alone, owners: map[string]int64{}, streams: map[streamKey]int64{}, heads: map[int64]uint64{}}
+func newWriter(ctx context.Context, db *sql.Conn, interruptReaders func()) (*writer, error) {
+	w := &writer{conn: db, interruptReaders: interruptReaders, owners: map[string]int64{}, streams: map[streamKey]int64{}, heads: map[int64]uint64{}}
 	for _, s := range []struct {
 		to   **sql.Stmt
 		text string
@@ -48,7 +48,7 @@ func newWriter(ctx context.Context, db *sql.Conn, alone func()) (*writer, error)
 		{&w.addOwner, `INSERT INTO owner (name) VALUES (?)`},
 		{&w.findStream, `SELECT id FROM stream WHERE owner = ? AND name = ?`},
 		{&w.addStream, `INSERT INTO stream (owner, name) VALUES (?, ?)`},
-		{&w.head, `SELECT ifnull(max(seq), 0) FROM entry WHERE stream = ?`},
+		{&w.selectLastSeq, `SELECT ifnull(max(seq), 0) FROM entry WHERE stream = ?`},
 		{&w.addEntry, `INSERT INTO entry (stream, seq, command, at, by, "for", body, hash) VALUES (?, ?, ?, ?, ?, ?, ?, ?)`},
 		{&w.addReceipt, `INSERT INTO receipt (owner, person, client, command, positions) VALUES (?, ?, ?, ?, ?)`},
 		{&w.putSummary, `INSERT INTO summary (meeting, changed, body) VALUES (?, ?, ?)
@@ -70,14 +70,14 @@ func newWriter(ctx context.Context, db *sql.Conn, alone func()) (*writer, error)
 func (w *writer) close() error {
 	var errs []error
 	for _, s := range []*sql.Stmt{
-		w.begin, w.commit, w.findOwner, w.addOwner, w.findStream, w.addStream, w.head,
+		w.begin, w.commit, w.findOwner, w.addOwner, w.findStream, w.addStream, w.selectLastSeq,
 		w.addEntry, w.addReceipt, w.putSummary, w.putText,
 	} {
 		if s != nil {
 			errs = append(errs, s.Close())
 		}
 	}
-	return errors.Join(append(errs, w.db.Close())...)
+	return errors.Join(append(errs, w.conn.Close())...)
 }
 
 // update runs f in a transaction and commits it. On error nothing is saved. ctx limits only the wait for the writer: a
@@ -106,11 +106,11 @@ func (db *DB) withWriter(ctx context.Context, f func(*writer) error) error {
 	}
 }
 
-// disableWrites waits for the write in progress and makes all later writes fail with why, so that no write to a
+// disableWrites waits for the write in progress and makes all later writes fail with cause, so that no write to a
 // corrupt database is acknowledged.
-func (db *DB) disableWrites(why error) {
+func (db *DB) disableWrites(cause error) {
 	if w, open := <-db.writer; open {
-		w.disabledErr = why
+		w.disabledErr = cause
 		db.writer <- w
 	}
 }
@@ -125,7 +125,7 @@ func (w *writer) update(ctx context.Context, f func(*txn) error) error {
 	if _, err := w.begin.ExecContext(ctx); err != nil {
 		return err
 	}
-	c := &txn{ctx: ctx, db: w.db, w: w, heads: map[int64]uint64{}, lastHash: w.lastHash}
+	c := &txn{ctx: ctx, conn: w.conn, w: w, heads: map[int64]uint64{}, lastHash: w.lastHash}
 	if err := f(c); err != nil {
 		w.rollBack(ctx)
 		return err
@@ -144,15 +144,15 @@ func (w *writer) update(ctx context.Context, f func(*txn) error) error {
 
 // rollBack rolls back a failed transaction. After some errors SQLite has already done so.
 func (w *writer) rollBack(ctx context.Context) {
-	_, _ = w.db.ExecContext(ctx, `ROLLBACK`)
+	_, _ = w.conn.ExecContext(ctx, `ROLLBACK`)
 }
 
 // mergeCache adds committed values to a cache, clearing it first if it would grow too large.
-func mergeCache[K comparable, V any](known, more map[K]V) {
-	if len(known)+len(more) > maxCachedIDs {
-		clear(known)
+func mergeCache[K comparable, V any](committedCache, added map[K]V) {
+	if len(committedCache)+len(added) > maxCachedIDs {
+		clear(committedCache)
 	}
-	maps.Copy(known, more)
+	maps.Copy(committedCache, added)
 }
 
 // discardFailedCommit undoes a commit that failed while syncing the WAL. The complete transaction may be in the WAL
@@ -164,7 +164,7 @@ func (w *writer) discardFailedCommit(ctx context.Context) error {
 	}
 	w.interruptReaders()
 	var busy, frames, moved int
-	err := w.db.QueryRowContext(ctx, "PRAGMA wal_checkpoint(TRUNCATE)").Scan(&busy, &frames, &moved)
+	err := w.conn.QueryRowContext(ctx, "PRAGMA wal_checkpoint(TRUNCATE)").Scan(&busy, &frames, &moved)
 	if err != nil {
 		return fmt.Errorf("discard failed commit: %w", err)
 	}
@@ -177,9 +177,9 @@ func (w *writer) discardFailedCommit(ctx context.Context) error {
 
 // txn is a write transaction in progress.
 type txn struct {
-	ctx context.Context
-	db  *sql.Conn
-	w   *writer
+	ctx  context.Context
+	conn *sql.Conn
+	w    *writer
 
 	owners   map[string]int64 // merged into the writer's caches on commit
 	streams  map[streamKey]int64
@@ -220,31 +220,31 @@ func (c *txn) streamID(owner, name string) (int64, error) {
 }
 
 // cachedID looks up an ID in the writer's cache, then in the transaction's cache, then with read.
-func cachedID[K comparable](mine *map[K]int64, known map[K]int64, key K, read func() (int64, error)) (int64, error) {
-	if id, ok := known[key]; ok {
+func cachedID[K comparable](txnCache *map[K]int64, committedCache map[K]int64, key K, read func() (int64, error)) (int64, error) {
+	if id, ok := committedCache[key]; ok {
 		return id, nil
 	}
-	if id, ok := (*mine)[key]; ok {
+	if id, ok := (*txnCache)[key]; ok {
 		return id, nil
 	}
 	id, err := read()
 	if err != nil {
 		return 0, err
 	}
-	if *mine == nil {
-		*mine = map[K]int64{}
+	if *txnCache == nil {
+		*txnCache = map[K]int64{}
 	}
-	(*mine)[key] = id
+	(*txnCache)[key] = id
 	return id, nil
 }
 
 // findOrInsert returns the ID of a row, inserting the row if needed.
-func (c *txn) findOrInsert(find, add *sql.Stmt, args ...any) (int64, error) {
+func (c *txn) findOrInsert(find, insert *sql.Stmt, args ...any) (int64, error) {
 	id, ok, err := c.queryID(find, args...)
 	if ok || err != nil {
 		return id, err
 	}
-	r, err := c.execStmt(add, args...)
+	r, err := c.execStmt(insert, args...)
 	if err != nil {
 		return 0, err
 	}
@@ -259,6 +259,6 @@ func (c *txn) lastSeq(stream int64) (uint64, error) {
 	if seq, ok := c.w.heads[stream]; ok {
 		return seq, nil
 	}
-	seq, _, err := c.queryID(c.w.head, stream)
+	seq, _, err := c.queryID(c.w.selectLastSeq, stream)
 	return uint64(seq), err
 }

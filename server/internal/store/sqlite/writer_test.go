@@ -13,7 +13,7 @@ import (
 	"phonghop/server/internal/store/sqlcommon"
 )
 
-func appendRoom(t *testing.T, db *DB, seq uint64) {
+func appendRoomEntry(t *testing.T, db *DB, seq uint64) {
 	t.Helper()
 	b := engine.Batch{Owner: "room", Entries: []engine.Entry{{Stream: "room", Seq: seq}}}
 	if err := db.Log().Append(t.Context(), b); err != nil {
@@ -35,23 +35,23 @@ func TestUnsyncedCommitIsDiscarded(t *testing.T) {
 	}()
 	db.checkpointer.stop() // it would preallocate the WAL
 	for seq := range uint64(50) {
-		appendRoom(t, db, seq+1)
+		appendRoomEntry(t, db, seq+1)
 	}
-	journal := filepath.Join(dir, FileName+"-wal")
-	before, err := os.Stat(journal)
+	walPath := filepath.Join(dir, FileName+"-wal")
+	before, err := os.Stat(walPath)
 	if err != nil {
 		t.Fatal(err)
 	}
 	w := <-db.writer
 	w.commitInDoubt = true
 	db.writer <- w
-	appendRoom(t, db, 51)
-	after, err := os.Stat(journal)
+	appendRoomEntry(t, db, 51)
+	after, err := os.Stat(walPath)
 	if err != nil {
 		t.Fatal(err)
 	}
 	if after.Size() >= before.Size() {
-		t.Errorf("the journal has %d bytes, before it had %d", after.Size(), before.Size())
+		t.Errorf("WAL size = %d, want less than %d", after.Size(), before.Size())
 	}
 	saved, err := db.Log().Load(t.Context(), "room", 1)
 	if err != nil || len(saved.Entries) != 51 {
@@ -67,17 +67,17 @@ func TestRollbackDoesNotCacheStreamID(t *testing.T) {
 	defer func() { _ = db.Close() }()
 	bad := engine.Batch{Owner: "room", Entries: []engine.Entry{{Stream: "a", Seq: 1}, {Stream: "b", Seq: 2}}}
 	if err := db.Log().Append(t.Context(), bad); err == nil {
-		t.Fatal("a batch with a gap was taken")
+		t.Fatal("Append accepted a batch with a gap")
 	}
-	appendRoom(t, db, 1)
+	appendRoomEntry(t, db, 1)
 	saved, err := db.Log().Load(t.Context(), "room", 1)
 	if err != nil || len(saved.Entries) != 1 || saved.Entries[0].Stream != "room" {
-		t.Errorf("%v, %v", saved.Entries, err)
+		t.Errorf("saved.Entries = %v, err = %v", saved.Entries, err)
 	}
 }
 
 // IDs and sequence numbers are cached between commands.
-func TestWritingReadsNothing(t *testing.T) {
+func TestAppendUsesCachedIDs(t *testing.T) {
 	db, err := Open(t.Context(), t.TempDir())
 	if err != nil {
 		t.Fatal(err)
@@ -92,22 +92,22 @@ func TestWritingReadsNothing(t *testing.T) {
 		t.Fatal(err)
 	}
 	w := <-db.writer
-	for _, s := range []*sql.Stmt{w.findOwner, w.findStream, w.head} {
+	for _, s := range []*sql.Stmt{w.findOwner, w.findStream, w.selectLastSeq} {
 		if err := s.Close(); err != nil {
 			t.Error(err)
 		}
 	}
 	db.writer <- w
 	if err := write(2); err != nil {
-		t.Errorf("something was looked up: %v", err)
+		t.Errorf("Append used a lookup statement: %v", err)
 	}
 	if err := write(2); !errors.Is(err, engine.ErrConflict) {
-		t.Errorf("the same number again: %v", err)
+		t.Errorf("Append with a duplicate sequence number: %v", err)
 	}
 }
 
 // Every connection has the settings required for durability and integrity.
-func TestSettings(t *testing.T) {
+func TestConnectionPragmas(t *testing.T) {
 	db, err := Open(t.Context(), t.TempDir())
 	if err != nil {
 		t.Fatal(err)
@@ -120,12 +120,12 @@ func TestSettings(t *testing.T) {
 		"application_id": "1349019464", "query_only": "0",
 	} {
 		var got string
-		if err := w.db.QueryRowContext(t.Context(), "PRAGMA "+name).Scan(&got); err != nil || got != want {
+		if err := w.conn.QueryRowContext(t.Context(), "PRAGMA "+name).Scan(&got); err != nil || got != want {
 			t.Errorf("%s is %q, %v, want %q", name, got, err, want)
 		}
 	}
 	if _, err := db.read.Exec("DELETE FROM entry"); err == nil {
-		t.Error("a reader can write")
+		t.Error("a read connection was able to write")
 	}
 }
 
@@ -136,19 +136,19 @@ func TestQueryPlans(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer func() { _ = db.Close() }()
-	type line struct {
+	type planStep struct {
 		id, parent, unused int
 		text               string
 	}
 	for query, values := range map[string][]any{loadEntriesSQL: {1, "room"}, lastTimeSQL: {"room"}, findAttachedSQL: {strings.Repeat("a", 64)}} {
 		rows := queryRows(t.Context(), db.read, "EXPLAIN QUERY PLAN "+query, values...)
-		plan, err := sqlcommon.Collect(rows, func(l *line) []any { return []any{&l.id, &l.parent, &l.unused, &l.text} })
+		plan, err := sqlcommon.Collect(rows, func(l *planStep) []any { return []any{&l.id, &l.parent, &l.unused, &l.text} })
 		if err != nil {
 			t.Fatal(err)
 		}
 		for _, l := range plan {
 			if strings.HasPrefix(l.text, "SCAN") {
-				t.Errorf("the plan has %q", l.text)
+				t.Errorf("query plan has a table scan: %q", l.text)
 			}
 		}
 	}

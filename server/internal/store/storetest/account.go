@@ -24,14 +24,14 @@ func RunAccountStoreTests(t *testing.T, setup func(t *testing.T) (open func() ac
 		{"SecretChanged", accountSecretChanged},
 		{"State", accountState},
 		{"Sessions", accountSessions},
-		{"SessionOfOldSecret", accountOldSecret},
-		{"SessionTwice", accountDuplicateToken},
-		{"MostSessions", accountSessionLimit},
+		{"SessionWithOldSecret", accountOldSecret},
+		{"DuplicateToken", accountDuplicateToken},
+		{"SessionLimit", accountSessionLimit},
 		{"Expired", accountExpired},
-		{"End", accountEndSession},
+		{"EndSession", accountEndSession},
 		{"SecretEndsSessions", accountSecretEndsSessions},
 		{"Wipe", accountWipe},
-		{"CancelledBefore", accountCancelled},
+		{"CancelledContext", accountCancelled},
 		{"Concurrent", accountConcurrent},
 	} {
 		t.Run(c.name, func(t *testing.T) { c.test(t, setup(t)) })
@@ -40,7 +40,7 @@ func RunAccountStoreTests(t *testing.T, setup func(t *testing.T) (open func() ac
 
 // newSession returns a session that starts the given minutes after noon.
 func newSession(person roster.PersonID, number byte, minutes int) account.Record {
-	at := noon.Add(time.Duration(minutes) * time.Minute)
+	at := testTime.Add(time.Duration(minutes) * time.Minute)
 	return account.Record{Hash: account.Hash{0: 1, 31: number}, Session: account.Session{
 		ID:      fmt.Sprintf("s%d", number),
 		Person:  person,
@@ -89,9 +89,9 @@ func wantSessions(t *testing.T, s account.Store, want ...account.Record) {
 	}
 }
 
-func wantNoSessions(t *testing.T, s account.Store, gone ...account.Record) {
+func wantNoSessions(t *testing.T, s account.Store, ended ...account.Record) {
 	t.Helper()
-	for _, r := range gone {
+	for _, r := range ended {
 		if got, err := s.Session(t.Context(), r.Hash); !errors.Is(err, account.ErrNoSession) {
 			t.Errorf("session %s: %v, %v, want ErrNoSession", r.ID, got, err)
 		}
@@ -156,16 +156,16 @@ func accountSecretChanged(t *testing.T, open func() account.Store) {
 	addSession(t, s, b, "$one", 9)
 	for _, person := range []roster.PersonID{"p1", "p2"} {
 		if _, err := s.ChangeSecret(t.Context(), person, "$other", "$two", account.Hash{}); !errors.Is(err, account.ErrConflict) {
-			t.Errorf("ChangeSecret from another one: %v, want ErrChanged", err)
+			t.Errorf("ChangeSecret with a wrong old secret: %v, want ErrConflict", err)
 		}
 		if err := s.RehashSecret(t.Context(), person, "$other", "$two"); !errors.Is(err, account.ErrConflict) {
-			t.Errorf("RenewSecret from another one: %v, want ErrChanged", err)
+			t.Errorf("RehashSecret with a wrong old secret: %v, want ErrConflict", err)
 		}
 	}
 	wantSecret(t, s, "p1", "$one")
 	wantSecret(t, s, "p2", "")
 	if err := s.RehashSecret(t.Context(), "p1", "$one", "$two"); err != nil {
-		t.Errorf("RenewSecret: %v", err)
+		t.Errorf("RehashSecret: %v", err)
 	}
 	wantSessions(t, s, a, b)
 	ended, err := s.ChangeSecret(t.Context(), "p1", "$two", "$three", b.Hash)
@@ -193,22 +193,22 @@ func accountSessions(t *testing.T, open func() account.Store) {
 
 func accountOldSecret(t *testing.T, open func() account.Store) {
 	s := open()
-	r, kept := newSession("p1", 1, 0), newSession("p1", 2, 0)
-	refused := func(secret string) {
+	r, existing := newSession("p1", 1, 0), newSession("p1", 2, 0)
+	wantRejected := func(secret string) {
 		t.Helper()
 		if _, err := s.AddSession(t.Context(), r, secret, 1); !errors.Is(err, account.ErrConflict) {
-			t.Errorf("AddSession: %v, want ErrChanged", err)
+			t.Errorf("AddSession: %v, want ErrConflict", err)
 		}
 		wantNoSessions(t, s, r)
 	}
-	refused("$one")
-	refused("")
+	wantRejected("$one")
+	wantRejected("")
 	setSecret(t, s, "p1", "$one")
 	setSecret(t, s, "p2", "$other")
-	addSession(t, s, kept, "$one", 1)
-	refused("$other")
-	refused("")
-	wantSessions(t, s, kept) // the rejected session evicted nothing
+	addSession(t, s, existing, "$one", 1)
+	wantRejected("$other")
+	wantRejected("")
+	wantSessions(t, s, existing) // the rejected session evicted nothing
 }
 
 func accountDuplicateToken(t *testing.T, open func() account.Store) {
@@ -254,15 +254,15 @@ func accountExpired(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$one")
 	setSecret(t, s, "p2", "$two")
-	old, others, fresh := newSession("p1", 1, 0), newSession("p2", 2, 0), newSession("p1", 3, 1)
+	old, otherPersons, fresh := newSession("p1", 1, 0), newSession("p2", 2, 0), newSession("p1", 3, 1)
 	addSession(t, s, old, "$one", 9)
-	addSession(t, s, others, "$two", 9)
+	addSession(t, s, otherPersons, "$two", 9)
 	addSession(t, s, fresh, "$one", 9)
 	wantSessions(t, s, old)
-	now := newSession("p1", 4, 12*60) // the moment at which the first two expire
-	addSession(t, s, now, "$one", 2)
-	wantNoSessions(t, s, old, others)
-	wantSessions(t, s, fresh, now)
+	current := newSession("p1", 4, 12*60) // the moment at which the first two expire
+	addSession(t, s, current, "$one", 2)
+	wantNoSessions(t, s, old, otherPersons)
+	wantSessions(t, s, fresh, current)
 }
 
 func accountEndSession(t *testing.T, open func() account.Store) {
@@ -281,12 +281,12 @@ func accountEndSession(t *testing.T, open func() account.Store) {
 	}
 	for _, id := range []string{b.ID, d.ID, ""} { // deleted, another person's, unknown
 		if _, err := s.WipeSession(t.Context(), "p1", id); !errors.Is(err, account.ErrNoSession) {
-			t.Errorf("LoseSession %q: %v, want ErrNoSession", id, err)
+			t.Errorf("WipeSession %q: %v, want ErrNoSession", id, err)
 		}
 	}
 	for range 2 {
 		got, err = s.WipeSession(t.Context(), "p1", a.ID)
-		sameSessions(t, "LoseSession", []account.Record{got}, err, a)
+		sameSessions(t, "WipeSession", []account.Record{got}, err, a)
 		a.Wipe = protocol.WipeAll
 	}
 	s = open()
@@ -382,14 +382,14 @@ func accountConcurrent(t *testing.T, open func() account.Store) {
 		}
 	}
 	wg.Wait()
-	now, err := s.Secret(t.Context(), "p1")
+	current, err := s.Secret(t.Context(), "p1")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for i := range 20 {
 		r, err := s.Session(t.Context(), newSession("p1", byte(i+1), 0).Hash)
-		if err == nil && r.Wipe == "" && r.Device.Name != now {
-			t.Errorf("a session started with %s is there, and the secret is %s", r.Device.Name, now)
+		if err == nil && r.Wipe == "" && r.Device.Name != current {
+			t.Errorf("a session started with secret %s is active, but the secret is now %s", r.Device.Name, current)
 		}
 	}
 }

@@ -15,7 +15,7 @@ const vote = "m/i/v"
 // RunBallotStoreTests tests an implementation of ballotbox.Store. See storetest.RunEventLogTests for setup.
 func RunBallotStoreTests(t *testing.T, setup func(t *testing.T) (open func() ballotbox.Store)) {
 	for name, test := range map[string]func(*testing.T, func() ballotbox.Store){
-		"kept": ballotsPersist, "claims": ballotClaims, "keys": boxKeys, "more than room": ballotsOverflowSlot, "many marks": ballotWithManyMarks,
+		"persistence": ballotsPersist, "claims": ballotClaims, "keys": boxKeys, "slot overflow": ballotsOverflowSlot, "many marks": ballotWithManyMarks,
 	} {
 		t.Run(name, func(t *testing.T) { test(t, setup(t)) })
 	}
@@ -47,11 +47,11 @@ func testBallot(n, mark int) ballotbox.Ballot { return NewBallot(vote, n, mark) 
 // AddBallots adds ballots and returns the result for each.
 func AddBallots(t testing.TB, s ballotbox.Store, all ...ballotbox.Ballot) []error {
 	t.Helper()
-	answers, err := s.Add(t.Context(), all)
+	results, err := s.Add(t.Context(), all)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return answers
+	return results
 }
 
 func ballotsPersist(t *testing.T, open func() ballotbox.Store) {
@@ -66,10 +66,10 @@ func ballotsPersist(t *testing.T, open func() ballotbox.Store) {
 	}
 	other := first
 	other.Marks = []int{2}
-	stray := testBallot(3, 0)
-	stray.Vote = "m/i/w"
-	if got := AddBallots(t, s, other, stray); !errors.Is(got[0], ballotbox.ErrTokenUsed) || !errors.Is(got[1], ballotbox.ErrNoVote) {
-		t.Errorf("%v", got)
+	unknownVote := testBallot(3, 0)
+	unknownVote.Vote = "m/i/w"
+	if got := AddBallots(t, s, other, unknownVote); !errors.Is(got[0], ballotbox.ErrTokenUsed) || !errors.Is(got[1], ballotbox.ErrNoVote) {
+		t.Errorf("AddBallots() = %v", got)
 	}
 	s = open()
 	if got := AddBallots(t, s, first)[0]; !errors.Is(got, ballotbox.ErrDuplicate) {
@@ -80,7 +80,7 @@ func ballotsPersist(t *testing.T, open func() ballotbox.Store) {
 	}
 	list, err := s.Seal(ctx, vote)
 	if err != nil || len(list) != 2 || bytes.Compare(list[0].Token[:], list[1].Token[:]) >= 0 {
-		t.Fatalf("%v, %v", list, err)
+		t.Fatalf("Seal() = %v, %v", list, err)
 	}
 	for _, b := range list {
 		want := first
@@ -88,7 +88,7 @@ func ballotsPersist(t *testing.T, open func() ballotbox.Store) {
 			want = second
 		}
 		if !bytes.Equal(b.Signature, want.Signature) || !slices.Equal(b.Marks, want.Marks) || b.Vote != vote {
-			t.Errorf("%+v", b)
+			t.Errorf("b = %+v", b)
 		}
 	}
 	if got := AddBallots(t, s, testBallot(4, 0), second); !errors.Is(got[0], ballotbox.ErrSealed) || !errors.Is(got[1], ballotbox.ErrDuplicate) {
@@ -115,7 +115,7 @@ func ballotClaims(t *testing.T, open func() ballotbox.Store) {
 		t.Errorf("after the close: %v", err)
 	}
 	if b, err := s.Find(ctx, vote); err != nil || len(b.Private) > 0 || !b.Sealed {
-		t.Errorf("the key is still there: %v, %v", b, err)
+		t.Errorf("Find after Seal = %v, %v, want a sealed box without a private key", b, err)
 	}
 	if _, err := s.Claim(ctx, "m/i/w", "chi", []byte("three")); !errors.Is(err, ballotbox.ErrNoVote) {
 		t.Errorf("no vote: %v", err)
@@ -128,12 +128,12 @@ func boxKeys(t *testing.T, open func() ballotbox.Store) {
 	first := ballotbox.Box{Vote: vote, Private: []byte("first"), Public: []byte("public 1")}
 	for _, b := range []ballotbox.Box{first, {Vote: vote, Private: []byte("second"), Public: []byte("public 2")}} {
 		if got, err := s.Create(t.Context(), b); err != nil || string(got.Private) != "first" || string(got.Public) != "public 1" {
-			t.Errorf("made %+v, %v", got, err)
+			t.Errorf("Create = %+v, %v, want the first keys", got, err)
 		}
 	}
 	s = open()
 	if got, err := s.Find(t.Context(), vote); err != nil || string(got.Private) != "first" || string(got.Public) != "public 1" || got.Sealed || len(got.Poll) > 0 {
-		t.Errorf("found %+v, %v", got, err)
+		t.Errorf("Find = %+v, %v, want an open box with the first keys", got, err)
 	}
 	if got := AddBallots(t, s, testBallot(1, 0))[0]; !errors.Is(got, ballotbox.ErrNoVote) {
 		t.Errorf("a ballot before the first claim: %v", got)
@@ -142,7 +142,7 @@ func boxKeys(t *testing.T, open func() ballotbox.Store) {
 		t.Errorf("%d ballots, %v", n, err)
 	}
 	if list, err := s.Seal(t.Context(), vote); len(list) > 0 || err != nil { // no voter used it
-		t.Errorf("%v, %v", list, err)
+		t.Errorf("Seal() = %v, %v", list, err)
 	}
 	for range 2 {
 		if err := s.Discard(t.Context(), vote); err != nil {
@@ -168,7 +168,7 @@ func ballotsOverflowSlot(t *testing.T, open func() ballotbox.Store) {
 		}
 	}
 	if n, err := s.Count(t.Context(), vote); n != 300 || err != nil {
-		t.Errorf("%d, %v", n, err)
+		t.Errorf("Count() = %d, %v", n, err)
 	}
 }
 
@@ -182,20 +182,20 @@ func ballotWithManyMarks(t *testing.T, open func() ballotbox.Store) {
 	}
 	blank := testBallot(2, 0)
 	blank.Marks = []int{}
-	more := testBallot(3, 0)
-	more.Marks = append(slices.Clone(b.Marks), 450)
-	beyond := testBallot(4, 500)
-	got := AddBallots(t, s, b, blank, more, beyond)
+	tooManyMarks := testBallot(3, 0)
+	tooManyMarks.Marks = append(slices.Clone(b.Marks), 450)
+	outOfRange := testBallot(4, 500)
+	got := AddBallots(t, s, b, blank, tooManyMarks, outOfRange)
 	if got[0] != nil || got[1] != nil || !errors.Is(got[2], ballotbox.ErrInvalidBallot) || !errors.Is(got[3], ballotbox.ErrInvalidBallot) {
-		t.Fatalf("%v", got)
+		t.Fatalf("AddBallots() = %v", got)
 	}
 	list, err := s.Seal(t.Context(), vote)
 	if err != nil || len(list) != 2 {
 		t.Fatal(list, err)
 	}
-	for _, x := range list {
-		if want := b.Marks; x.Token == b.Token && !slices.Equal(x.Marks, want) || x.Token == blank.Token && len(x.Marks) > 0 {
-			t.Errorf("%v", x.Marks)
+	for _, got := range list {
+		if want := b.Marks; got.Token == b.Token && !slices.Equal(got.Marks, want) || got.Token == blank.Token && len(got.Marks) > 0 {
+			t.Errorf("got.Marks = %v", got.Marks)
 		}
 	}
 }

@@ -25,8 +25,8 @@ func RunBlobStoreTests(t *testing.T, setup func(t *testing.T) (open func() docum
 		name string
 		test func(t *testing.T, open func() document.Blobs)
 	}{
-		{"Read", blobsRead}, {"Once", blobsDeduplicate}, {"Delete", blobsDelete}, {"Failures", blobsFailures}, {"BadHashes", blobsBadHashes},
-		{"Continue", blobsResumeUpload}, {"Bounds", blobsBounds},
+		{"Read", blobsRead}, {"Deduplicate", blobsDeduplicate}, {"Delete", blobsDelete}, {"Failures", blobsFailures}, {"BadHashes", blobsBadHashes},
+		{"ResumeUpload", blobsResumeUpload}, {"UploadLimits", blobsUploadLimits},
 	} {
 		t.Run(c.name, func(t *testing.T) { c.test(t, setup(t)) })
 	}
@@ -59,7 +59,7 @@ func wantBlob(t *testing.T, s document.Blobs, data []byte) {
 			t.Fatal(err)
 		}
 		if got, err := io.ReadAll(f); err != nil || !bytes.Equal(got, data[from:]) {
-			t.Errorf("%d bytes from %d on, %v, want %d", len(got), from, err, len(data)-from)
+			t.Errorf("read %d bytes from offset %d, %v, want %d", len(got), from, err, len(data)-from)
 		}
 	}
 }
@@ -84,15 +84,15 @@ func blobsRead(t *testing.T, open func() document.Blobs) {
 
 func blobsDeduplicate(t *testing.T, open func() document.Blobs) {
 	s, data := open(), []byte("the same")
-	var wait sync.WaitGroup
+	var wg sync.WaitGroup
 	for range 20 {
-		wait.Go(func() {
+		wg.Go(func() {
 			if _, err := s.Put(t.Context(), bytes.NewReader(data), 100); err != nil {
 				t.Error(err)
 			}
 		})
 	}
-	wait.Wait()
+	wg.Wait()
 	wantBlob(t, open(), data)
 }
 
@@ -128,7 +128,7 @@ func failAfter(data []byte) io.Reader {
 
 func blobsFailures(t *testing.T, open func() document.Blobs) {
 	s := open()
-	gone, cancel := context.WithCancelCause(t.Context())
+	cancelled, cancel := context.WithCancelCause(t.Context())
 	cancel(errConnectionLost)
 	for name, c := range map[string]struct {
 		ctx  context.Context
@@ -138,15 +138,15 @@ func blobsFailures(t *testing.T, open func() document.Blobs) {
 		"one byte too many": {t.Context(), strings.NewReader("12345678901"), blob.ErrTooLarge},
 		"cut off":           {t.Context(), failAfter([]byte("12345")), errConnectionLost},
 		"cut off by HTTP":   {t.Context(), io.MultiReader(strings.NewReader("12345"), iotest.ErrReader(io.ErrUnexpectedEOF)), io.ErrUnexpectedEOF},
-		"the caller left":   {gone, strings.NewReader("12345"), errConnectionLost},
+		"cancelled context": {cancelled, strings.NewReader("12345"), errConnectionLost},
 	} {
 		if _, err := s.Put(c.ctx, c.r, 10); !errors.Is(err, c.want) {
 			t.Errorf("%s: %v, want %v", name, err, c.want)
 		}
 	}
-	for _, left := range []string{"12345", "1234567890", "12345678901"} {
-		if _, err := s.Open(sha256Hex([]byte(left))); !errors.Is(err, fs.ErrNotExist) {
-			t.Errorf("%q is kept: %v", left, err)
+	for _, content := range []string{"12345", "1234567890", "12345678901"} {
+		if _, err := s.Open(sha256Hex([]byte(content))); !errors.Is(err, fs.ErrNotExist) {
+			t.Errorf("Open(%q) after a failed Put: %v", content, err)
 		}
 	}
 }
@@ -168,31 +168,31 @@ func blobsBadHashes(t *testing.T, open func() document.Blobs) {
 
 // blobsResumeUpload checks that a file is intact after any number of interruptions and restarts.
 func blobsResumeUpload(t *testing.T, open func() document.Blobs) {
-	whole := bytes.Repeat([]byte("biên bản "), 5_000)
-	for _, size := range []int64{-1, int64(len(whole))} {
+	content := bytes.Repeat([]byte("biên bản "), 5_000)
+	for _, size := range []int64{-1, int64(len(content))} {
 		s, key := open(), fmt.Sprint("of ", size)
-		for _, at := range []int{0, 1, 30_000, 30_000} {
-			part, err := s.UploadProgress(t.Context(), key)
-			if err != nil || part.Hash != sha256Hex(whole[:part.Bytes]) {
-				t.Fatalf("%+v, %v", part, err)
+		for _, cutAt := range []int{0, 1, 30_000, 30_000} {
+			progress, err := s.UploadProgress(t.Context(), key)
+			if err != nil || progress.Hash != sha256Hex(content[:progress.Bytes]) {
+				t.Fatalf("UploadProgress() = %+v, %v", progress, err)
 			}
-			if _, err = s.ResumeUpload(t.Context(), key, part.Bytes, size, failAfter(whole[part.Bytes:max(at, int(part.Bytes))]), 1<<20, nil); !errors.Is(err, errConnectionLost) {
+			if _, err = s.ResumeUpload(t.Context(), key, progress.Bytes, size, failAfter(content[progress.Bytes:max(cutAt, int(progress.Bytes))]), 1<<20, nil); !errors.Is(err, errConnectionLost) {
 				t.Fatal(err)
 			}
 			s = open()
 		}
-		got, err := s.ResumeUpload(t.Context(), key, 30_000, size, bytes.NewReader(whole[30_000:]), 1<<20, nil)
-		if err != nil || got != (blob.Info{Hash: sha256Hex(whole), Bytes: int64(len(whole))}) {
-			t.Fatalf("%+v, %v", got, err)
+		got, err := s.ResumeUpload(t.Context(), key, 30_000, size, bytes.NewReader(content[30_000:]), 1<<20, nil)
+		if err != nil || got != (blob.Info{Hash: sha256Hex(content), Bytes: int64(len(content))}) {
+			t.Fatalf("ResumeUpload() = %+v, %v", got, err)
 		}
-		if part, err := s.UploadProgress(t.Context(), key); part.Bytes != 0 || err != nil {
-			t.Errorf("a part is left of what is whole: %+v, %v", part, err)
+		if progress, err := s.UploadProgress(t.Context(), key); progress.Bytes != 0 || err != nil {
+			t.Errorf("UploadProgress after completion = %+v, %v", progress, err)
 		}
-		wantBlob(t, open(), whole)
+		wantBlob(t, open(), content)
 	}
 }
 
-func blobsBounds(t *testing.T, open func() document.Blobs) {
+func blobsUploadLimits(t *testing.T, open func() document.Blobs) {
 	s := open()
 	_, _ = s.ResumeUpload(t.Context(), "a", 0, 10, failAfter([]byte("01234")), 100, nil)
 	for name, c := range map[string]struct {
@@ -200,24 +200,24 @@ func blobsBounds(t *testing.T, open func() document.Blobs) {
 		body       []byte
 		want       error
 	}{
-		"from further":       {6, 10, []byte("6789"), blob.ErrOffset},
-		"from before":        {4, 10, []byte("456789"), blob.ErrOffset},
-		"longer than may be": {0, 200, nil, blob.ErrTooLarge},
+		"offset too high":              {6, 10, []byte("6789"), blob.ErrOffset},
+		"offset too low":               {4, 10, []byte("456789"), blob.ErrOffset},
+		"declared size over the limit": {0, 200, nil, blob.ErrTooLarge},
 	} {
 		if _, err := s.ResumeUpload(t.Context(), "a", c.from, c.size, bytes.NewReader(c.body), 100, nil); !errors.Is(err, c.want) {
 			t.Errorf("%s: %v, want %v", name, err, c.want)
 		}
 	}
 	if _, err := s.ResumeUpload(t.Context(), "b", 0, 10, strings.NewReader("01234"), 100, nil); !errors.Is(err, blob.ErrIncomplete) {
-		t.Errorf("half of it: %v", err)
+		t.Errorf("incomplete upload: %v", err)
 	}
 	if err := s.AbortUpload(t.Context(), "b"); err != nil {
 		t.Fatal(err)
 	}
-	if part, err := s.UploadProgress(t.Context(), "b"); part.Bytes != 0 || err != nil {
-		t.Errorf("what was dropped is there: %+v, %v", part, err)
+	if progress, err := s.UploadProgress(t.Context(), "b"); progress.Bytes != 0 || err != nil {
+		t.Errorf("UploadProgress after AbortUpload = %+v, %v", progress, err)
 	}
 	if data := slices.Repeat([]byte{1}, 100); putBlob(t, s, data) != sha256Hex(data) { // exactly the limit
-		t.Error("another hash")
+		t.Error("Put at the size limit returned the wrong hash")
 	}
 }

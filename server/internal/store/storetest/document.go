@@ -18,7 +18,7 @@ func RunDocumentStoreTests(t *testing.T, setup func(t *testing.T) (open func() d
 	}{
 		{"Records", documentRecords},
 		{"Texts", documentTexts},
-		{"Unread", documentUnread},
+		{"PendingText", documentPendingText},
 		{"Outdated", documentOutdated},
 		{"Uploaders", documentUploaders},
 		{"Originals", documentOriginals},
@@ -34,7 +34,7 @@ func RunDocumentStoreTests(t *testing.T, setup func(t *testing.T) (open func() d
 // fakeHash returns a hash made of one repeated digit.
 func fakeHash(digit string) string { return strings.Repeat(digit, 64) }
 
-func record(digit string, pages int) document.Record {
+func newDocument(digit string, pages int) document.Record {
 	r := document.Record{Hash: fakeHash(digit), Bytes: 4<<30 + int64(pages)}
 	for i := range pages {
 		r.Info.Sizes = append(r.Info.Sizes, document.Size{W: 595.276 + float32(i), H: 841.8898})
@@ -67,12 +67,12 @@ func putText(t *testing.T, s document.Store, hash string, page int, text documen
 func documentRecords(t *testing.T, open func() document.Store) {
 	s := open()
 	if _, err := s.Document(t.Context(), fakeHash("0")); !errors.Is(err, document.ErrNotFound) {
-		t.Errorf("Document: %v, want ErrUnknown", err)
+		t.Errorf("Document: %v, want ErrNotFound", err)
 	}
-	long := record("a", 5_000)
+	long := newDocument("a", 5_000)
 	long.Info.Title = "Tờ trình về “dự toán”"
 	long.Info.Outline = []document.OutlineEntry{{Title: "Phần I", Page: 1}, {Title: "1.", Page: 0, Level: 3}}
-	all := []document.Record{long, record("b", 1)}
+	all := []document.Record{long, newDocument("b", 1)}
 	for range 2 { // repeating it changes nothing
 		for _, r := range all {
 			putDocument(t, s, r)
@@ -92,11 +92,11 @@ func documentRecords(t *testing.T, open func() document.Store) {
 func documentTexts(t *testing.T, open func() document.Store) {
 	s := open()
 	if err := s.PutText(t.Context(), fakeHash("a"), 1, pageText("x")); !errors.Is(err, document.ErrNotFound) {
-		t.Errorf("PutText without a document: %v, want ErrUnknown", err)
+		t.Errorf("PutText without a document: %v, want ErrNotFound", err)
 	}
-	putDocument(t, s, record("a", 4))
+	putDocument(t, s, newDocument("a", 4))
 	if _, err := s.Text(t.Context(), fakeHash("a"), 1); !errors.Is(err, document.ErrNotFound) {
-		t.Errorf("Text before it was read: %v, want ErrUnknown", err)
+		t.Errorf("Text before PutText: %v, want ErrNotFound", err)
 	}
 	want := map[int]document.Text{
 		1: pageText("Ủy", "ban", "nhân", "dân", `"`, "\x00"),
@@ -108,7 +108,7 @@ func documentTexts(t *testing.T, open func() document.Store) {
 			putText(t, s, fakeHash("a"), page, text)
 		}
 	}
-	putDocument(t, s, record("a", 4)) // leaves the texts alone
+	putDocument(t, s, newDocument("a", 4)) // leaves the texts alone
 	for range 2 {
 		for page, text := range want {
 			got, err := s.Text(t.Context(), fakeHash("a"), page)
@@ -118,7 +118,7 @@ func documentTexts(t *testing.T, open func() document.Store) {
 		}
 		for _, page := range []int{0, 4, 5} {
 			if _, err := s.Text(t.Context(), fakeHash("a"), page); !errors.Is(err, document.ErrNotFound) {
-				t.Errorf("Text of page %d: %v, want ErrUnknown", page, err)
+				t.Errorf("Text of page %d: %v, want ErrNotFound", page, err)
 			}
 		}
 		s = open()
@@ -129,17 +129,17 @@ func documentTexts(t *testing.T, open func() document.Store) {
 	}
 }
 
-func documentUnread(t *testing.T, open func() document.Store) {
+func documentPendingText(t *testing.T, open func() document.Store) {
 	s := open()
 	check := func(want ...document.PendingText) {
 		t.Helper()
 		got, err := s.ListPendingText(t.Context())
 		if err != nil || fmt.Sprint(got) != fmt.Sprint(want) {
-			t.Fatalf("Unread: %v, %v, want %v", got, err, want)
+			t.Fatalf("ListPendingText: %v, %v, want %v", got, err, want)
 		}
 	}
 	check()
-	for _, r := range []document.Record{record("c", 3), record("a", 2), record("b", 1)} {
+	for _, r := range []document.Record{newDocument("c", 3), newDocument("a", 2), newDocument("b", 1)} {
 		putDocument(t, s, r)
 	}
 	a, b, c := fakeHash("a"), fakeHash("b"), fakeHash("c")
@@ -159,32 +159,32 @@ func documentUnread(t *testing.T, open func() document.Store) {
 func documentOutdated(t *testing.T, open func() document.Store) {
 	s := open()
 	for _, digit := range []string{"b", "c", "a"} {
-		putDocument(t, s, record(digit, 3))
+		putDocument(t, s, newDocument(digit, 3))
 	}
-	at := func(digit string, page, edition int) {
+	putVersion := func(digit string, page, version int) {
 		text := pageText("x")
-		text.RendererVersion = edition
+		text.RendererVersion = version
 		putText(t, s, fakeHash(digit), page, text)
 	}
-	check := func(edition int, want ...document.PendingText) {
+	check := func(version int, want ...document.PendingText) {
 		t.Helper()
-		got, err := s.ListOutdatedText(t.Context(), edition)
+		got, err := s.ListOutdatedText(t.Context(), version)
 		if err != nil || fmt.Sprint(got) != fmt.Sprint(want) {
-			t.Fatalf("Outdated: %v, %v, want %v", got, err, want)
+			t.Fatalf("ListOutdatedText: %v, %v, want %v", got, err, want)
 		}
 	}
 	check(9)
-	for page, edition := range []int{3, 1, 2} {
-		at("a", page+1, edition)
-		at("b", page+1, 2)
+	for page, version := range []int{3, 1, 2} {
+		putVersion("a", page+1, version)
+		putVersion("b", page+1, 2)
 	}
-	at("c", 2, 3)
+	putVersion("c", 2, 3)
 	s = open()
 	check(1)
 	check(2, document.PendingText{Hash: fakeHash("a"), NextPage: 2})
 	check(3, document.PendingText{Hash: fakeHash("a"), NextPage: 2}, document.PendingText{Hash: fakeHash("b"), NextPage: 1})
-	at("a", 2, 3)
-	at("b", 1, 3)
+	putVersion("a", 2, 3)
+	putVersion("b", 1, 3)
 	check(3, document.PendingText{Hash: fakeHash("a"), NextPage: 3}, document.PendingText{Hash: fakeHash("b"), NextPage: 2})
 }
 
@@ -192,24 +192,24 @@ func documentOriginals(t *testing.T, open func() document.Store) {
 	s := open()
 	first, second := document.Original{Hash: fakeHash("1"), Name: "Tờ trình.docx", Bytes: 12}, document.Original{Hash: fakeHash("2"), Bytes: 5 << 30}
 	if err := s.PutOriginal(t.Context(), fakeHash("a"), first); !errors.Is(err, document.ErrNotFound) {
-		t.Errorf("PutOriginal without a document: %v, want ErrUnknown", err)
+		t.Errorf("PutOriginal without a document: %v, want ErrNotFound", err)
 	}
 	put := func(digit string, o document.Original) {
 		t.Helper()
-		putDocument(t, s, record(digit, 1))
+		putDocument(t, s, newDocument(digit, 1))
 		for range 2 {
 			if err := s.PutOriginal(t.Context(), fakeHash(digit), o); err != nil {
 				t.Fatal(err)
 			}
 		}
 	}
-	check := func(digit string, of document.Original, last string) {
+	check := func(digit string, want document.Original, wantDigit string) {
 		t.Helper()
-		if got, err := s.Original(t.Context(), fakeHash(digit)); err != nil || got != of {
-			t.Errorf("Original: %v, %v, want %v", got, err, of)
+		if got, err := s.Original(t.Context(), fakeHash(digit)); err != nil || got != want {
+			t.Errorf("Original: %v, %v, want %v", got, err, want)
 		}
-		if got, err := s.ConvertedFrom(t.Context(), of.Hash); err != nil || got != fakeHash(last) {
-			t.Errorf("MadeOf: %s, %v, want %s", got, err, last)
+		if got, err := s.ConvertedFrom(t.Context(), want.Hash); err != nil || got != fakeHash(wantDigit) {
+			t.Errorf("ConvertedFrom: %s, %v, want %s", got, err, wantDigit)
 		}
 	}
 	put("b", first)
@@ -220,34 +220,34 @@ func documentOriginals(t *testing.T, open func() document.Store) {
 	put("a", second)
 	check("a", second, "a")
 	check("b", first, "b")
-	putDocument(t, s, record("c", 1))
+	putDocument(t, s, newDocument("c", 1))
 	if _, err := s.Original(t.Context(), fakeHash("c")); !errors.Is(err, document.ErrNotFound) {
-		t.Errorf("Original of what came as it is: %v, want ErrUnknown", err)
+		t.Errorf("Original of an unconverted document: %v, want ErrNotFound", err)
 	}
 	if err := s.DeleteDocument(t.Context(), fakeHash("b")); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := s.ConvertedFrom(t.Context(), first.Hash); !errors.Is(err, document.ErrNotFound) {
-		t.Errorf("MadeOf after the document is gone: %v, want ErrUnknown", err)
+		t.Errorf("ConvertedFrom after the document is gone: %v, want ErrNotFound", err)
 	}
 }
 
 func documentUploaders(t *testing.T, open func() document.Store) {
 	s := open()
 	if err := s.PutUploader(t.Context(), fakeHash("a"), "p1"); !errors.Is(err, document.ErrNotFound) {
-		t.Errorf("PutUploader without a document: %v, want ErrUnknown", err)
+		t.Errorf("PutUploader without a document: %v, want ErrNotFound", err)
 	}
-	putDocument(t, s, record("a", 1))
-	putDocument(t, s, record("b", 1))
-	for _, who := range []string{"p1", "p2", "p1"} { // idempotent
-		if err := s.PutUploader(t.Context(), fakeHash("a"), who); err != nil {
+	putDocument(t, s, newDocument("a", 1))
+	putDocument(t, s, newDocument("b", 1))
+	for _, person := range []string{"p1", "p2", "p1"} { // idempotent
+		if err := s.PutUploader(t.Context(), fakeHash("a"), person); err != nil {
 			t.Fatalf("PutUploader: %v", err)
 		}
 	}
-	check := func(digit, who string, want bool) {
+	check := func(digit, person string, want bool) {
 		t.Helper()
-		if got, err := s.UploadedBy(t.Context(), fakeHash(digit), who); got != want || err != nil {
-			t.Errorf("%s by %s: %t, %v, want %t", digit, who, got, err, want)
+		if got, err := s.UploadedBy(t.Context(), fakeHash(digit), person); got != want || err != nil {
+			t.Errorf("%s by %s: %t, %v, want %t", digit, person, got, err, want)
 		}
 	}
 	for range 2 {
@@ -261,14 +261,14 @@ func documentUploaders(t *testing.T, open func() document.Store) {
 	if err := s.DeleteDocument(t.Context(), fakeHash("a")); err != nil {
 		t.Fatal(err)
 	}
-	putDocument(t, s, record("a", 1))
+	putDocument(t, s, newDocument("a", 1))
 	check("a", "p1", false)
 }
 
 func documentDelete(t *testing.T, open func() document.Store) {
 	s := open()
 	for _, digit := range []string{"a", "b"} {
-		putDocument(t, s, record(digit, 2))
+		putDocument(t, s, newDocument(digit, 2))
 		putText(t, s, fakeHash(digit), 1, pageText(digit))
 	}
 	for range 2 {
@@ -277,13 +277,13 @@ func documentDelete(t *testing.T, open func() document.Store) {
 		}
 	}
 	if _, err := s.Document(t.Context(), fakeHash("a")); !errors.Is(err, document.ErrNotFound) {
-		t.Errorf("Document: %v, want ErrUnknown", err)
+		t.Errorf("Document: %v, want ErrNotFound", err)
 	}
-	putDocument(t, s, record("a", 2)) // added again, without its text
+	putDocument(t, s, newDocument("a", 2)) // added again, without its text
 	if _, err := s.Text(t.Context(), fakeHash("a"), 1); !errors.Is(err, document.ErrNotFound) {
-		t.Errorf("Text: %v, want ErrUnknown", err)
+		t.Errorf("Text: %v, want ErrNotFound", err)
 	}
 	if got, err := s.Text(t.Context(), fakeHash("b"), 1); err != nil || !reflect.DeepEqual(got, pageText("b")) {
-		t.Errorf("Text of the other: %v, %v", got, err)
+		t.Errorf("Text of another document = %v, %v", got, err)
 	}
 }

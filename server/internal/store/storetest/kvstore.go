@@ -11,10 +11,10 @@ import (
 func RunKVStoreTests(t *testing.T, setup func(t *testing.T) (open func() kvstore.Store)) {
 	open := setup(t)
 	s := open()
-	first := kvstore.File{Name: "form/minutes", Title: "Mẫu biên bản.docx", By: "p1", At: noon, Data: []byte("PK\x00first")}
-	other := kvstore.File{Name: "form/notice", Title: "Mẫu.docx", By: "p2", At: noon, Data: []byte{0}}
-	apart := kvstore.File{Name: "forms", Title: "_", By: "p2", At: noon, Data: []byte("x")}
-	for _, f := range []kvstore.File{apart, other, {Name: first.Name, Title: "cũ", By: "p2", At: noon, Data: []byte("old")}, first} {
+	first := kvstore.File{Name: "form/minutes", Title: "Mẫu biên bản.docx", By: "p1", At: testTime, Data: []byte("PK\x00first")}
+	other := kvstore.File{Name: "form/notice", Title: "Mẫu.docx", By: "p2", At: testTime, Data: []byte{0}}
+	outsidePrefix := kvstore.File{Name: "forms", Title: "_", By: "p2", At: testTime, Data: []byte("x")}
+	for _, f := range []kvstore.File{outsidePrefix, other, {Name: first.Name, Title: "cũ", By: "p2", At: testTime, Data: []byte("old")}, first} {
 		if err := s.Put(t.Context(), f); err != nil {
 			t.Fatal(err)
 		}
@@ -36,9 +36,9 @@ func RunKVStoreTests(t *testing.T, setup func(t *testing.T) (open func() kvstore
 		}
 	}
 	if _, ok, err := s.Open(t.Context(), first.Name); ok || err != nil {
-		t.Errorf("what was dropped is there: %t, %v", ok, err)
+		t.Errorf("Open of a deleted file = %t, %v, want false", ok, err)
 	}
 	if _, ok, err := s.Open(t.Context(), other.Name); !ok || err != nil {
-		t.Errorf("what was not dropped is there: %t, %v", ok, err)
+		t.Errorf("Open of another file = %t, %v, want true", ok, err)
 	}
 }

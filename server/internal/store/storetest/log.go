@@ -28,22 +28,22 @@ func RunEventLogTests(t *testing.T, setup func(t *testing.T) (open func() engine
 		{"Conflict", logConflict},
 		{"Atomic", logAtomic},
 		{"Receipts", logReceipts},
-		{"ReceiptsAlone", logReceiptsWithoutEntries},
-		{"ReceiptTwice", logDuplicateReceipt},
+		{"ReceiptsWithoutEntries", logReceiptsWithoutEntries},
+		{"DuplicateReceipt", logDuplicateReceipt},
 		{"Snapshots", logSnapshots},
 		{"SnapshotOfOtherReducer", logOtherReducer},
 		{"SnapshotsReplaced", logSnapshotsReplaced},
 		{"SnapshotAhead", logSnapshotAhead},
 		{"SnapshotLarge", logSnapshotLarge},
-		{"Attached", logAttached},
+		{"StreamsWithFile", logStreamsWithFile},
 		{"Summaries", logSummaries},
-		{"Together", logMultiOwnerBatch},
+		{"MultiOwnerBatch", logMultiOwnerBatch},
 		{"Tasks", logTasks},
 		{"Reopen", logReopen},
 		{"Owners", logOwners},
 		{"Cancelled", logCancelled},
 		{"Concurrent", logConcurrent},
-		{"Against", logAgainstModel},
+		{"AgainstModel", logAgainstModel},
 	} {
 		t.Run(c.name, func(t *testing.T) { c.test(t, setup(t)) })
 	}
@@ -56,11 +56,11 @@ const (
 	reducer = 3
 )
 
-var noon = time.Date(2026, 3, 5, 12, 0, 0, 123_000_000, time.UTC)
+var testTime = time.Date(2026, 3, 5, 12, 0, 0, 123_000_000, time.UTC)
 
 func entry(stream string, seq uint64) engine.Entry {
 	return engine.Entry{
-		Stream: stream, Seq: seq, Command: fmt.Sprintf("command-%s-%d", stream, seq), At: noon, By: "p1",
+		Stream: stream, Seq: seq, Command: fmt.Sprintf("command-%s-%d", stream, seq), At: testTime, By: "p1",
 		Body: fmt.Appendf(nil, `{"kind":"page-turned","v":1,"data":{"page":%d}}`, seq),
 	}
 }
@@ -74,7 +74,7 @@ func appendOK(t *testing.T, l engine.Log, b engine.Batch) {
 	}
 }
 
-func load(t *testing.T, l engine.Log, owner string, reducer int) engine.LoadResult {
+func loadOwner(t *testing.T, l engine.Log, owner string, reducer int) engine.LoadResult {
 	t.Helper()
 	saved, err := l.Load(t.Context(), owner, reducer)
 	if err != nil {
@@ -102,8 +102,8 @@ func summarize(all []engine.Entry) (out []string) {
 
 func logEmpty(t *testing.T, open func() engine.Log) {
 	l := open()
-	if saved := load(t, l, owner, reducer); len(saved.Entries)+len(saved.Snapshots) != 0 {
-		t.Errorf("an unknown owner loads %v", saved)
+	if saved := loadOwner(t, l, owner, reducer); len(saved.Entries)+len(saved.Snapshots) != 0 {
+		t.Errorf("Load of an unknown owner = %v, want nothing", saved)
 	}
 	if _, ok, err := l.Receipt(t.Context(), owner, engine.CommandKey{Person: "p", Client: "c", Command: "x"}); ok || err != nil {
 		t.Errorf("Receipt of an unknown owner: %t, %v", ok, err)
@@ -115,14 +115,14 @@ func logEmpty(t *testing.T, open func() engine.Log) {
 		t.Errorf("Epoch: %q, %v", epoch, err)
 	}
 	appendOK(t, l, engine.Batch{Owner: owner})
-	if saved := load(t, l, owner, reducer); len(saved.Entries) != 0 {
+	if saved := loadOwner(t, l, owner, reducer); len(saved.Entries) != 0 {
 		t.Errorf("an empty batch left %v", saved.Entries)
 	}
 }
 
-func logAttached(t *testing.T, open func() engine.Log) {
+func logStreamsWithFile(t *testing.T, open func() engine.Log) {
 	l := open()
-	at := func(stream string, seq uint64, b meeting.Body) engine.Entry {
+	eventEntry := func(stream string, seq uint64, b meeting.Body) engine.Entry {
 		e := entry(stream, seq)
 		var err error
 		if e.Body, err = meeting.EncodeBody(b); err != nil {
@@ -131,17 +131,17 @@ func logAttached(t *testing.T, open func() engine.Log) {
 		return e
 	}
 	appendOK(t, l, batch(
-		at(item, 1, meeting.DocumentAttached{Document: "d1", Hash: fakeHash("a"), Title: "Tờ trình"}),
-		at("item/m1/i2", 1, meeting.DocumentAttached{Document: "d1", Hash: fakeHash("b")}),
-		at("item/m1/i2", 2, meeting.DocumentReplaced{Document: "d1", Hash: fakeHash("a")}),
-		at("item/m1/i2", 3, meeting.DocumentRemoved{Document: "d1"}),
-		at("item/m1/i2", 4, meeting.DocumentAttached{Document: "d1", Hash: fakeHash("a")}),
-		at("item/m1/i3", 1, meeting.ItemDetailsSet{Details: meeting.ItemDetails{Title: fakeHash("a")}}),
+		eventEntry(item, 1, meeting.DocumentAttached{Document: "d1", Hash: fakeHash("a"), Title: "Tờ trình"}),
+		eventEntry("item/m1/i2", 1, meeting.DocumentAttached{Document: "d1", Hash: fakeHash("b")}),
+		eventEntry("item/m1/i2", 2, meeting.DocumentReplaced{Document: "d1", Hash: fakeHash("a")}),
+		eventEntry("item/m1/i2", 3, meeting.DocumentRemoved{Document: "d1"}),
+		eventEntry("item/m1/i2", 4, meeting.DocumentAttached{Document: "d1", Hash: fakeHash("a")}),
+		eventEntry("item/m1/i3", 1, meeting.ItemDetailsSet{Details: meeting.ItemDetails{Title: fakeHash("a")}}),
 	))
 	for range 2 {
 		for digit, want := range map[string]string{"a": "[item/m1/i2 item/m1/i1]", "b": "[item/m1/i2]", "c": "[]"} {
 			if got, err := l.StreamsWithFile(t.Context(), fakeHash(digit)); fmt.Sprint(got) != want || err != nil {
-				t.Errorf("Attached %s: %v, %v, want %s", digit, got, err, want)
+				t.Errorf("StreamsWithFile(%s): %v, %v, want %s", digit, got, err, want)
 			}
 		}
 		l = open()
@@ -154,7 +154,7 @@ func logOrder(t *testing.T, open func() engine.Log) {
 	appendOK(t, l, batch(want[:3]...))
 	appendOK(t, l, batch(want[3]))
 	appendOK(t, l, batch(want[4:]...))
-	wantEntries(t, load(t, l, owner, reducer), want...)
+	wantEntries(t, loadOwner(t, l, owner, reducer), want...)
 }
 
 func logValues(t *testing.T, open func() engine.Log) {
@@ -164,33 +164,33 @@ func logValues(t *testing.T, open func() engine.Log) {
 		By: "đồng chí'; --", For: "ông/bà", Body: []byte("{\"data\":\"\\u0000 ữ\"}\xff\x00"),
 	}
 	appendOK(t, l, batch(e))
-	wantEntries(t, load(t, l, owner, reducer), e)
+	wantEntries(t, loadOwner(t, l, owner, reducer), e)
 
 	local := entry(stream, 1)
-	local.At = noon.In(time.FixedZone("", 7*3600))
+	local.At = testTime.In(time.FixedZone("", 7*3600))
 	appendOK(t, l, batch(local))
-	wantEntries(t, load(t, l, owner, reducer), e, entry(stream, 1))
+	wantEntries(t, loadOwner(t, l, owner, reducer), e, entry(stream, 1))
 }
 
 func logConflict(t *testing.T, open func() engine.Log) {
 	l := open()
 	appendOK(t, l, batch(entry(stream, 1), entry(stream, 2)))
 	for name, b := range map[string]engine.Batch{
-		"taken":           batch(entry(stream, 2)),
-		"gap":             batch(entry(stream, 4)),
-		"zero":            batch(entry(stream, 0)),
-		"huge":            batch(entry(stream, 1<<63)),
-		"new from 2":      batch(entry(item, 2)),
-		"twice in one":    batch(entry(stream, 3), entry(stream, 3)),
-		"gap in one":      batch(entry(stream, 3), entry(stream, 5)),
-		"backwards":       batch(entry(stream, 4), entry(stream, 3)),
-		"good, then gone": batch(entry(item, 1), entry(stream, 2)),
+		"duplicate sequence number":      batch(entry(stream, 2)),
+		"gap":                            batch(entry(stream, 4)),
+		"zero":                           batch(entry(stream, 0)),
+		"huge":                           batch(entry(stream, 1<<63)),
+		"new stream starting at 2":       batch(entry(item, 2)),
+		"duplicate within the batch":     batch(entry(stream, 3), entry(stream, 3)),
+		"gap within the batch":           batch(entry(stream, 3), entry(stream, 5)),
+		"backwards":                      batch(entry(stream, 4), entry(stream, 3)),
+		"valid entry before a duplicate": batch(entry(item, 1), entry(stream, 2)),
 	} {
 		if err := l.Append(t.Context(), b); !errors.Is(err, engine.ErrConflict) {
 			t.Errorf("%s: %v, want ErrConflict", name, err)
 		}
 	}
-	wantEntries(t, load(t, l, owner, reducer), entry(stream, 1), entry(stream, 2))
+	wantEntries(t, loadOwner(t, l, owner, reducer), entry(stream, 1), entry(stream, 2))
 	appendOK(t, l, batch(entry(stream, 3)))
 }
 
@@ -202,13 +202,13 @@ func logAtomic(t *testing.T, open func() engine.Log) {
 		Owner:    owner,
 		Entries:  []engine.Entry{entry(item, 1), entry(item, 2), entry(stream, 7)},
 		Receipts: []engine.Receipt{{CommandKey: key, Positions: []protocol.Position{{Stream: item, Seq: 2}}}},
-		Summary:  &engine.Summary{Meeting: "m1", Changed: noon, Body: []byte("{}")},
+		Summary:  &engine.Summary{Meeting: "m1", Changed: testTime, Body: []byte("{}")},
 	}
 	if err := l.Append(t.Context(), bad); !errors.Is(err, engine.ErrConflict) {
 		t.Fatalf("Append: %v, want ErrConflict", err)
 	}
 	for range 2 {
-		wantEntries(t, load(t, l, owner, reducer))
+		wantEntries(t, loadOwner(t, l, owner, reducer))
 		if _, ok, err := l.Receipt(t.Context(), owner, key); ok || err != nil {
 			t.Errorf("Receipt: %t, %v", ok, err)
 		}
@@ -234,7 +234,7 @@ func logCancelled(t *testing.T, open func() engine.Log) {
 	if _, err := l.Load(ctx, owner, reducer); !errors.Is(err, ctx.Err()) {
 		t.Errorf("Load: %v, want %v", err, ctx.Err())
 	}
-	wantEntries(t, load(t, l, owner, reducer), entry(stream, 1))
+	wantEntries(t, loadOwner(t, l, owner, reducer), entry(stream, 1))
 }
 
 func logReopen(t *testing.T, open func() engine.Log) {
@@ -245,7 +245,7 @@ func logReopen(t *testing.T, open func() engine.Log) {
 	}
 	key := engine.CommandKey{Person: "p", Client: "c", Command: "x"}
 	receipt := engine.Receipt{CommandKey: key, Positions: []protocol.Position{{Stream: item, Seq: 1}, {Stream: stream, Seq: 2}}}
-	summary := engine.Summary{Meeting: "m1", Changed: noon, Body: []byte(`{"title":"Phiên họp"}`)}
+	summary := engine.Summary{Meeting: "m1", Changed: testTime, Body: []byte(`{"title":"Phiên họp"}`)}
 	appendOK(t, l, engine.Batch{
 		Owner: owner, Entries: []engine.Entry{entry(stream, 1), entry(item, 1), entry(stream, 2)},
 		Receipts: []engine.Receipt{receipt}, Summary: &summary,
@@ -253,10 +253,10 @@ func logReopen(t *testing.T, open func() engine.Log) {
 	if err := l.SaveSnapshots(t.Context(), owner, reducer, []engine.Snapshot{{Stream: stream, Seq: 1, State: []byte("s")}}); err != nil {
 		t.Fatal(err)
 	}
-	before := load(t, l, owner, reducer)
+	before := loadOwner(t, l, owner, reducer)
 	for range 2 {
 		l = open()
-		if after := load(t, l, owner, reducer); !reflect.DeepEqual(before, after) {
+		if after := loadOwner(t, l, owner, reducer); !reflect.DeepEqual(before, after) {
 			t.Fatalf("loaded after opening again:\n got %v\nwant %v", after, before)
 		}
 		if got, err := l.Epoch(t.Context()); got != epoch || err != nil {
@@ -270,7 +270,7 @@ func logReopen(t *testing.T, open func() engine.Log) {
 		}
 	}
 	if err := l.Append(t.Context(), batch(entry(stream, 2))); !errors.Is(err, engine.ErrConflict) {
-		t.Errorf("Append of what was there before: %v", err)
+		t.Errorf("Append with a used sequence number: %v", err)
 	}
 	appendOK(t, l, batch(entry(stream, 3)))
 }
@@ -285,8 +285,8 @@ func logOwners(t *testing.T, open func() engine.Log) {
 	if err := l.SaveSnapshots(t.Context(), owner, reducer, nil); err != nil {
 		t.Fatal(err)
 	}
-	wantEntries(t, load(t, l, owner, reducer), entry(stream, 1))
-	saved := load(t, l, "room", reducer)
+	wantEntries(t, loadOwner(t, l, owner, reducer), entry(stream, 1))
+	saved := loadOwner(t, l, "room", reducer)
 	wantEntries(t, saved, entry("room", 2))
 	if len(saved.Snapshots) != 1 {
 		t.Errorf("snapshots of the room: %v", saved.Snapshots)
@@ -335,7 +335,7 @@ func logConcurrent(t *testing.T, open func() engine.Log) {
 	reading.Wait()
 	for w := range writers {
 		name := fmt.Sprintf("meeting/w%d", w)
-		if n := len(load(t, l, name, reducer).Entries); n != batches*size {
+		if n := len(loadOwner(t, l, name, reducer).Entries); n != batches*size {
 			t.Errorf("%s has %d entries, want %d", name, n, batches*size)
 		}
 	}

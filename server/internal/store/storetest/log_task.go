@@ -13,25 +13,25 @@ import (
 // logMultiOwnerBatch checks that a batch for several owners is atomic.
 func logMultiOwnerBatch(t *testing.T, open func() engine.Log) {
 	l := open()
-	beside := func(name string, seq uint64) engine.Batch {
+	batchFor := func(name string, seq uint64) engine.Batch {
 		return engine.Batch{Owner: name, Entries: []engine.Entry{entry(name, seq)}}
 	}
 	receipt := engine.Receipt{CommandKey: engine.CommandKey{Person: "an", Client: "c", Command: "k1"}}
-	appendOK(t, l, engine.Batch{Owner: "tasks", Receipts: []engine.Receipt{receipt}, With: []engine.Batch{beside("task/t1", 1), beside("tasks/an", 1), beside("tasks/binh", 1)}})
-	line := engine.TaskRow{Task: "t9", Root: "t9", People: []string{"an"}}
-	err := l.Append(t.Context(), engine.Batch{Owner: "tasks", Tasks: []engine.TaskRow{line}, With: []engine.Batch{beside("task/t1", 2), beside("tasks/an", 2), beside("tasks/binh", 1)}})
+	appendOK(t, l, engine.Batch{Owner: "tasks", Receipts: []engine.Receipt{receipt}, With: []engine.Batch{batchFor("task/t1", 1), batchFor("tasks/an", 1), batchFor("tasks/binh", 1)}})
+	row := engine.TaskRow{Task: "t9", Root: "t9", People: []string{"an"}}
+	err := l.Append(t.Context(), engine.Batch{Owner: "tasks", Tasks: []engine.TaskRow{row}, With: []engine.Batch{batchFor("task/t1", 2), batchFor("tasks/an", 2), batchFor("tasks/binh", 1)}})
 	if !errors.Is(err, engine.ErrConflict) {
-		t.Fatalf("a number that is taken: %v", err)
+		t.Fatalf("Append with a used sequence number: %v", err)
 	}
 	for range 2 {
 		for _, name := range []string{"task/t1", "tasks/an", "tasks/binh"} {
-			wantEntries(t, load(t, l, name, reducer), entry(name, 1))
+			wantEntries(t, loadOwner(t, l, name, reducer), entry(name, 1))
 		}
 		if _, ok, err := l.Receipt(t.Context(), "tasks", receipt.CommandKey); !ok || err != nil {
 			t.Errorf("the receipt: %t, %v", ok, err)
 		}
 		if all, err := l.Tasks(t.Context(), engine.TaskFilter{}); len(all) != 0 || err != nil {
-			t.Errorf("a line of what was refused: %+v, %v", all, err)
+			t.Errorf("Tasks after a rejected batch = %+v, %v, want none", all, err)
 		}
 		l = open()
 	}
@@ -39,20 +39,20 @@ func logMultiOwnerBatch(t *testing.T, open func() engine.Log) {
 
 func logTasks(t *testing.T, open func() engine.Log) {
 	l := open()
-	line := func(id, giver, meeting string, over bool, people ...string) engine.TaskRow {
-		return engine.TaskRow{Task: id, Root: "t1", Assigner: giver, Meeting: meeting, Due: "2026-12-15", People: people, Finished: over, Changed: noon, Body: fmt.Appendf(nil, "{%q}", id)}
+	row := func(id, assigner, meeting string, finished bool, people ...string) engine.TaskRow {
+		return engine.TaskRow{Task: id, Root: "t1", Assigner: assigner, Meeting: meeting, Due: "2026-12-15", People: people, Finished: finished, Changed: testTime, Body: fmt.Appendf(nil, "{%q}", id)}
 	}
 	all := []engine.TaskRow{
-		line("t1", "an", "m1", false, "an", "binh"), line("t2", "an", "", true, "an", "binh"), line("t3", "binh", "m1", false, "binh", "chi"), line("t4", "chi", "m2", false, "chi"),
+		row("t1", "an", "m1", false, "an", "binh"), row("t2", "an", "", true, "an", "binh"), row("t3", "binh", "m1", false, "binh", "chi"), row("t4", "chi", "m2", false, "chi"),
 	}
 	local := all[3]
-	local.Changed = noon.In(time.FixedZone("", 7*3600))
-	appendOK(t, l, engine.Batch{Owner: "tasks", Tasks: []engine.TaskRow{line("t1", "dung", "m9", true, "dung", "an"), all[1], all[2], local}})
+	local.Changed = testTime.In(time.FixedZone("", 7*3600))
+	appendOK(t, l, engine.Batch{Owner: "tasks", Tasks: []engine.TaskRow{row("t1", "dung", "m9", true, "dung", "an"), all[1], all[2], local}})
 	appendOK(t, l, engine.Batch{Owner: "tasks", Tasks: all[:1]}) // replaces the first
 	for range 2 {
 		for _, c := range []struct {
-			of   engine.TaskFilter
-			want []int
+			filter engine.TaskFilter
+			want   []int
 		}{
 			{engine.TaskFilter{}, []int{0, 1, 2, 3}}, {engine.TaskFilter{Task: "t3"}, []int{2}}, {engine.TaskFilter{Task: "t"}, nil},
 			{engine.TaskFilter{Assigner: "an"}, []int{0, 1}}, {engine.TaskFilter{Assigner: "an", Open: true}, []int{0}}, {engine.TaskFilter{Assigner: "dung"}, nil},
@@ -63,8 +63,8 @@ func logTasks(t *testing.T, open func() engine.Log) {
 			for _, n := range c.want {
 				want = append(want, all[n])
 			}
-			if got, err := l.Tasks(t.Context(), c.of); err != nil || !reflect.DeepEqual(got, want) {
-				t.Errorf("%+v:\n got %+v, %v\nwant %+v", c.of, got, err, want)
+			if got, err := l.Tasks(t.Context(), c.filter); err != nil || !reflect.DeepEqual(got, want) {
+				t.Errorf("%+v:\n got %+v, %v\nwant %+v", c.filter, got, err, want)
 			}
 		}
 		l = open()

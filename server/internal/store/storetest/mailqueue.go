@@ -14,29 +14,29 @@ import (
 
 // RunMailQueueStoreTests tests an implementation of mailqueue.Store. See storetest.RunEventLogTests for setup.
 func RunMailQueueStoreTests(t *testing.T, setup func(t *testing.T) (open func() mailqueue.Store)) {
-	t.Run("Letters", func(t *testing.T) { mailQueueEmails(t, setup(t)) })
+	t.Run("Emails", func(t *testing.T) { mailQueueEmails(t, setup(t)) })
 	t.Run("Contacts", func(t *testing.T) { mailQueueContacts(t, setup(t)) })
 }
 
 func mailQueueEmails(t *testing.T, open func() mailqueue.Store) {
 	at := time.Date(2026, 11, 20, 2, 0, 0, 0, time.UTC)
-	letter := func(person roster.PersonID, about string) mailqueue.Email {
+	email := func(person roster.PersonID, metadata string) mailqueue.Email {
 		return mailqueue.Email{Person: person, To: mail.Address{Name: "Trần Thị " + string(person), Address: string(person) + "@hailam.gov.vn"},
-			Subject: "Giấy mời", Text: "Kính mời", Calendar: []byte("BEGIN"), Method: "REQUEST", Metadata: json.RawMessage(about)}
+			Subject: "Giấy mời", Text: "Kính mời", Calendar: []byte("BEGIN"), Method: "REQUEST", Metadata: json.RawMessage(metadata)}
 	}
 	first := mailqueue.Mailing{ID: "one", Meeting: "m", At: at, Expires: at.Add(time.Hour),
-		Files: []mailqueue.Attachment{{Name: "Giấy mời.pdf", Type: "application/pdf", Data: []byte{0, 1, 255}}}, Emails: []mailqueue.Email{letter("a", "1"), letter("b", "1"), letter("c", "1")}}
+		Files: []mailqueue.Attachment{{Name: "Giấy mời.pdf", Type: "application/pdf", Data: []byte{0, 1, 255}}}, Emails: []mailqueue.Email{email("a", "1"), email("b", "1"), email("c", "1")}}
 	s := open()
-	again := first
-	again.Emails = []mailqueue.Email{letter("d", "1")}
-	for _, m := range []mailqueue.Mailing{first, again} {
+	duplicate := first
+	duplicate.Emails = []mailqueue.Email{email("d", "1")}
+	for _, m := range []mailqueue.Mailing{first, duplicate} {
 		if err := s.Add(t.Context(), m); err != nil {
 			t.Fatal(err)
 		}
 	}
 	s = open()
 	wantPending(t, s, first)
-	settle := func(r mailqueue.Delivery) {
+	saveOutcome := func(r mailqueue.Delivery) {
 		t.Helper()
 		if err := s.SaveOutcome(t.Context(), r); err != nil {
 			t.Fatal(err)
@@ -44,15 +44,15 @@ func mailQueueEmails(t *testing.T, open func() mailqueue.Store) {
 	}
 	sent := mailqueue.Delivery{Mailing: "one", Person: "a", State: mailqueue.Sent, At: at.Add(time.Second)}
 	refused := mailqueue.Delivery{Mailing: "one", Person: "b", State: mailqueue.Refused, At: at.Add(2 * time.Second), Code: protocol.MailNoMailbox, ServerReply: "550 không có"}
-	settle(sent)
-	settle(refused)
-	settle(mailqueue.Delivery{Mailing: "one", Person: "a", State: mailqueue.Refused, At: at.Add(time.Minute)}) // already sent: final
+	saveOutcome(sent)
+	saveOutcome(refused)
+	saveOutcome(mailqueue.Delivery{Mailing: "one", Person: "a", State: mailqueue.Refused, At: at.Add(time.Minute)}) // already sent: final
 	first.Emails = first.Emails[2:]
 	s = open()
 	wantPending(t, s, first)
 
-	second := mailqueue.Mailing{ID: "two", Meeting: "m", At: at.Add(time.Minute), Expires: at.Add(time.Hour), Emails: []mailqueue.Email{letter("a", "2"), letter("c", "2")}}
-	other := mailqueue.Mailing{ID: "three", Meeting: "n", At: at, Expires: at.Add(time.Hour), Emails: []mailqueue.Email{letter("c", "1")}}
+	second := mailqueue.Mailing{ID: "two", Meeting: "m", At: at.Add(time.Minute), Expires: at.Add(time.Hour), Emails: []mailqueue.Email{email("a", "2"), email("c", "2")}}
+	other := mailqueue.Mailing{ID: "three", Meeting: "n", At: at, Expires: at.Add(time.Hour), Emails: []mailqueue.Email{email("c", "1")}}
 	for _, m := range []mailqueue.Mailing{other, second} {
 		if err := s.Add(t.Context(), m); err != nil {
 			t.Fatal(err)
@@ -61,10 +61,10 @@ func mailQueueEmails(t *testing.T, open func() mailqueue.Store) {
 	wantPending(t, s, other, second)
 	for mailing, want := range map[string]bool{"one": false, "two": true, "four": false} {
 		if got, err := s.IsPending(t.Context(), mailing, "c"); err != nil || got != want {
-			t.Errorf("waits in %s: %v, %v", mailing, got, err)
+			t.Errorf("IsPending(%s) = %v, %v", mailing, got, err)
 		}
 	}
-	settle(mailqueue.Delivery{Mailing: "one", Person: "c", State: mailqueue.Refused, At: at.Add(time.Hour)}) // already replaced: final
+	saveOutcome(mailqueue.Delivery{Mailing: "one", Person: "c", State: mailqueue.Refused, At: at.Add(time.Hour)}) // already replaced: final
 	s = open()
 	records, err := s.Deliveries(t.Context(), "m")
 	if err != nil {
@@ -76,13 +76,13 @@ func mailQueueEmails(t *testing.T, open func() mailqueue.Store) {
 		want[i].Address, want[i].Metadata = string(want[i].Person)+"@hailam.gov.vn", json.RawMessage(map[bool]string{true: "1", false: "2"}[i < 3])
 	}
 	if !reflect.DeepEqual(records, want) {
-		t.Errorf("%+v\nnot\n%+v", records, want)
+		t.Errorf("%+v\nwant\n%+v", records, want)
 	}
 	// It was being sent when it was replaced.
 	want[2].State, want[2].At = mailqueue.Sent, at.Add(2*time.Hour)
-	settle(want[2])
+	saveOutcome(want[2])
 	if records, err = s.Deliveries(t.Context(), "m"); err != nil || !reflect.DeepEqual(records, want) {
-		t.Errorf("%v, %+v\nnot\n%+v", err, records, want)
+		t.Errorf("%v, %+v\nwant\n%+v", err, records, want)
 	}
 	wantPending(t, s, other, second)
 }
@@ -92,7 +92,7 @@ func wantPending(t *testing.T, s mailqueue.Store, want ...mailqueue.Mailing) {
 	t.Helper()
 	got, err := s.ListPending(t.Context())
 	if err != nil || !reflect.DeepEqual(got, want) {
-		t.Fatalf("%v, %+v\nnot\n%+v", err, got, want)
+		t.Fatalf("%v, %+v\nwant\n%+v", err, got, want)
 	}
 }
 
@@ -109,6 +109,6 @@ func mailQueueContacts(t *testing.T, open func() mailqueue.Store) {
 	s = open()
 	got, err := s.Contacts(t.Context())
 	if want := (map[roster.PersonID]roster.Contact{"a": {Mail: "a2@hailam.gov.vn", Phone: "113"}}); err != nil || !reflect.DeepEqual(got, want) {
-		t.Errorf("%v, %v", got, err)
+		t.Errorf("Contacts() = %v, %v", got, err)
 	}
 }

@@ -17,8 +17,8 @@ func RunNotesStoreTests(t *testing.T, setup func(t *testing.T) (open func() priv
 		name string
 		test func(t *testing.T, open func() privatenotes.Store)
 	}{
-		{"Order", notesOrder}, {"Conflict", notesConflict}, {"Wishes", notesFindCommand}, {"Answers", notesResultsWithoutEntries}, {"Books", notesIsolation},
-		{"Snapshots", notesSnapshots}, {"Reopen", notesReopen}, {"Concurrent", notesConcurrent}, {"Drop", notesDelete},
+		{"Order", notesOrder}, {"Conflict", notesConflict}, {"FindCommand", notesFindCommand}, {"ResultsWithoutEntries", notesResultsWithoutEntries}, {"Isolation", notesIsolation},
+		{"Snapshots", notesSnapshots}, {"Reopen", notesReopen}, {"Concurrent", notesConcurrent}, {"Compact", notesCompact},
 	} {
 		t.Run(c.name, func(t *testing.T) { c.test(t, setup(t)) })
 	}
@@ -27,7 +27,7 @@ func RunNotesStoreTests(t *testing.T, setup func(t *testing.T) (open func() priv
 var testBook = privatenotes.BookID{Person: "an", Meeting: "m1"}
 
 func note(seq uint64) privatenotes.Entry {
-	return privatenotes.Entry{Seq: seq, Client: "c", Command: fmt.Sprint("k", seq), At: noon, Body: fmt.Appendf(nil, `{"n":%d}`, seq)}
+	return privatenotes.Entry{Seq: seq, Client: "c", Command: fmt.Sprint("k", seq), At: testTime, Body: fmt.Appendf(nil, `{"n":%d}`, seq)}
 }
 
 func appendNotes(t *testing.T, s privatenotes.Store, b privatenotes.BookID, all ...privatenotes.Entry) {
@@ -57,7 +57,7 @@ func notesOrder(t *testing.T, open func() privatenotes.Store) {
 	s := open()
 	wantNotes(t, s, testBook, 1, privatenotes.Saved{})
 	local := note(2)
-	local.At = noon.In(time.FixedZone("", 7*3600))
+	local.At = testTime.In(time.FixedZone("", 7*3600))
 	appendNotes(t, s, testBook, note(1), local, note(3))
 	wantNotes(t, s, testBook, 1, privatenotes.Saved{Entries: []privatenotes.Entry{note(1), note(2), note(3)}})
 }
@@ -65,15 +65,15 @@ func notesOrder(t *testing.T, open func() privatenotes.Store) {
 func notesConflict(t *testing.T, open func() privatenotes.Store) {
 	s := open()
 	appendNotes(t, s, testBook, note(1), note(2))
-	again := note(3)
-	again.Command = "k1"
-	for name, e := range map[string]privatenotes.Entry{"taken": note(2), "gap": note(4), "zero": note(0), "the same wish": again} {
+	duplicate := note(3)
+	duplicate.Command = "k1"
+	for name, e := range map[string]privatenotes.Entry{"duplicate sequence number": note(2), "gap": note(4), "zero": note(0), "duplicate command": duplicate} {
 		if err := s.Append(t.Context(), testBook, e); !errors.Is(err, privatenotes.ErrConflict) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
 	if err := s.Append(t.Context(), privatenotes.BookID{Person: "new", Meeting: "m1"}, note(2)); !errors.Is(err, privatenotes.ErrConflict) {
-		t.Errorf("a new book from 2: %v", err)
+		t.Errorf("Append to a new notebook at sequence 2: %v", err)
 	}
 	appendNotes(t, s, testBook, note(3))
 	wantNotes(t, s, testBook, 1, privatenotes.Saved{Entries: []privatenotes.Entry{note(1), note(2), note(3)}})
@@ -91,8 +91,8 @@ func notesFindCommand(t *testing.T, open func() privatenotes.Store) {
 		{testBook, "c", "k2", 2, true}, {testBook, "c", "k3", 0, false}, {testBook, "other", "k2", 0, false},
 		{privatenotes.BookID{Person: "an", Meeting: "m2"}, "c", "k2", 0, false}, {privatenotes.BookID{Person: "binh", Meeting: "m1"}, "c", "k2", 0, false},
 	} {
-		if a, ok, err := s.Find(t.Context(), c.book, c.client, c.command); a.Seq != c.seq || ok != c.ok || err != nil {
-			t.Errorf("Find %+v: %+v, %t, %v", c, a, ok, err)
+		if result, ok, err := s.Find(t.Context(), c.book, c.client, c.command); result.Seq != c.seq || ok != c.ok || err != nil {
+			t.Errorf("Find %+v: %+v, %t, %v", c, result, ok, err)
 		}
 	}
 }
@@ -101,24 +101,24 @@ func notesFindCommand(t *testing.T, open func() privatenotes.Store) {
 // alone.
 func notesResultsWithoutEntries(t *testing.T, open func() privatenotes.Store) {
 	s := open()
-	nothing := privatenotes.Result{Client: "c", Command: "nothing"}
+	noChange := privatenotes.Result{Client: "c", Command: "nothing"}
 	refused := privatenotes.Result{Client: "c", Command: "refused", Code: "not_found", What: "document"}
-	if err := s.Append(t.Context(), testBook, note(1), nothing); err != nil {
+	if err := s.Append(t.Context(), testBook, note(1), noChange); err != nil {
 		t.Fatal(err)
 	}
 	if err := s.SaveResults(t.Context(), testBook, refused); err != nil {
 		t.Fatal(err)
 	}
-	if err := s.Append(t.Context(), testBook, note(2), nothing); !errors.Is(err, privatenotes.ErrConflict) {
-		t.Errorf("an answer twice: %v", err)
+	if err := s.Append(t.Context(), testBook, note(2), noChange); !errors.Is(err, privatenotes.ErrConflict) {
+		t.Errorf("Append with a duplicate result: %v", err)
 	}
 	s = open()
-	for _, want := range []privatenotes.Result{nothing, refused} {
-		if a, ok, err := s.Find(t.Context(), testBook, want.Client, want.Command); a != want || !ok || err != nil {
-			t.Errorf("Find: %+v, %t, %v", a, ok, err)
+	for _, want := range []privatenotes.Result{noChange, refused} {
+		if result, ok, err := s.Find(t.Context(), testBook, want.Client, want.Command); result != want || !ok || err != nil {
+			t.Errorf("Find: %+v, %t, %v", result, ok, err)
 		}
-		if a, ok, err := s.Find(t.Context(), privatenotes.BookID{Person: "binh", Meeting: "m1"}, want.Client, want.Command); ok || err != nil {
-			t.Errorf("Find in another book: %+v, %v", a, err)
+		if result, ok, err := s.Find(t.Context(), privatenotes.BookID{Person: "binh", Meeting: "m1"}, want.Client, want.Command); ok || err != nil {
+			t.Errorf("Find in another book: %+v, %v", result, err)
 		}
 	}
 	wantNotes(t, s, testBook, 1, privatenotes.Saved{Entries: []privatenotes.Entry{note(1)}})
@@ -180,10 +180,10 @@ func notesReopen(t *testing.T, open func() privatenotes.Store) {
 
 func notesConcurrent(t *testing.T, open func() privatenotes.Store) {
 	s := open()
-	var wait sync.WaitGroup
+	var wg sync.WaitGroup
 	for w := range 4 {
 		b := privatenotes.BookID{Person: fmt.Sprint("p", w), Meeting: "m"}
-		wait.Go(func() {
+		wg.Go(func() {
 			for n := range uint64(30) {
 				if err := s.Append(t.Context(), b, note(n+1)); err != nil {
 					t.Errorf("Append: %v", err)
@@ -192,7 +192,7 @@ func notesConcurrent(t *testing.T, open func() privatenotes.Store) {
 			}
 		})
 	}
-	wait.Wait()
+	wg.Wait()
 	for w := range 4 {
 		got, err := s.Load(t.Context(), privatenotes.BookID{Person: fmt.Sprint("p", w), Meeting: "m"}, 1)
 		if err != nil || len(got.Entries) != 30 {
@@ -201,9 +201,9 @@ func notesConcurrent(t *testing.T, open func() privatenotes.Store) {
 	}
 }
 
-// notesDelete checks that deleted entries stay deleted and numbering continues, and that the newest entry, other
+// notesCompact checks that deleted entries stay deleted and numbering continues, and that the newest entry, other
 // notebooks and command results remain.
-func notesDelete(t *testing.T, open func() privatenotes.Store) {
+func notesCompact(t *testing.T, open func() privatenotes.Store) {
 	s := open()
 	other := privatenotes.BookID{Person: "an", Meeting: "m2"}
 	appendNotes(t, s, testBook, note(1), note(2), note(3), note(4), note(5))
@@ -223,11 +223,11 @@ func notesDelete(t *testing.T, open func() privatenotes.Store) {
 	wantNotes(t, s, testBook, 2, privatenotes.Saved{Entries: []privatenotes.Entry{note(1), note(3), note(5)}})
 	wantNotes(t, s, testBook, 1, privatenotes.Saved{Snapshot: &privatenotes.Snapshot{Seq: 2, State: []byte("s")}, Entries: []privatenotes.Entry{note(3), note(5)}})
 	wantNotes(t, s, other, 1, privatenotes.Saved{Entries: []privatenotes.Entry{note(1), note(2)}})
-	if a, ok, err := s.Find(t.Context(), testBook, "c", "k4"); !ok || err != nil || a.Seq != 4 || a.Code != "" {
-		t.Errorf("the wish of an entry that was dropped was answered %+v, %v, %v", a, ok, err)
+	if result, ok, err := s.Find(t.Context(), testBook, "c", "k4"); !ok || err != nil || result.Seq != 4 || result.Code != "" {
+		t.Errorf("Find for a compacted entry = %+v, %v, %v", result, ok, err)
 	}
 	if err := s.Append(t.Context(), testBook, note(4)); !errors.Is(err, privatenotes.ErrConflict) {
-		t.Errorf("a number is given again: %v", err)
+		t.Errorf("Append with the sequence number of a compacted entry: %v", err)
 	}
 	appendNotes(t, s, testBook, note(6))
 }

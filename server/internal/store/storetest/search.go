@@ -10,8 +10,8 @@ import (
 	"phonghop/shared/text"
 )
 
-// page builds page text from lines of words.
-func page(lines ...string) (out document.Text) {
+// textFromLines builds page text from lines of words.
+func textFromLines(lines ...string) (out document.Text) {
 	for y, line := range lines {
 		var words document.Line
 		for x, w := range strings.Fields(line) {
@@ -23,11 +23,11 @@ func page(lines ...string) (out document.Text) {
 }
 
 // searchPages returns the pages that contain a phrase, such as "a3 b1".
-func searchPages(t *testing.T, s document.Store, typed string, skip, limit int, digits ...string) string {
+func searchPages(t *testing.T, s document.Store, input string, skip, limit int, digits ...string) string {
 	t.Helper()
-	q, ok := text.ParseQuery(typed)
+	q, ok := text.ParseQuery(input)
 	if !ok {
-		t.Fatalf("%q is no query", typed)
+		t.Fatalf("ParseQuery(%q) failed", input)
 	}
 	var hashes, out []string
 	for _, d := range digits {
@@ -35,7 +35,7 @@ func searchPages(t *testing.T, s document.Store, typed string, skip, limit int, 
 	}
 	err := s.Search(t.Context(), hashes, q, skip, func(hash string, page int, text document.Text) bool {
 		if len(q.Find(text.Strings(), 1)) == 0 {
-			t.Errorf("%q is not on page %d of %s: %v", typed, page, hash, text)
+			t.Errorf("%q is not on page %d of %s: %v", input, page, hash, text)
 		}
 		out = append(out, fmt.Sprint(hash[:1], page))
 		return len(out) < limit
@@ -49,19 +49,19 @@ func searchPages(t *testing.T, s document.Store, typed string, skip, limit int, 
 func documentSearch(t *testing.T, open func() document.Store) {
 	s := open()
 	for digit, pages := range map[string][]document.Text{
-		"a": {page("Tổng mức Đầu", "tư công năm 2027"), {}, page("dau tu (khong dau)"), page("ĐẦU-TƯ CÔNG: 12%", "đầu tư")},
-		"b": {page("hoà bình"), page("Hòa Bình", `"OR" NEAR * công`)},
-		"c": {page("đầu tư")},
+		"a": {textFromLines("Tổng mức Đầu", "tư công năm 2027"), {}, textFromLines("dau tu (khong dau)"), textFromLines("ĐẦU-TƯ CÔNG: 12%", "đầu tư")},
+		"b": {textFromLines("hoà bình"), textFromLines("Hòa Bình", `"OR" NEAR * công`)},
+		"c": {textFromLines("đầu tư")},
 	} {
-		putDocument(t, s, record(digit, 10))
+		putDocument(t, s, newDocument(digit, 10))
 		for i := len(pages); i > 0; i-- {
 			putText(t, s, fakeHash(digit), i, pages[i-1])
 		}
 	}
-	check := func(want, typed string, digits ...string) {
+	check := func(want, input string, digits ...string) {
 		t.Helper()
-		if got := searchPages(t, s, typed, 0, 100, digits...); got != want {
-			t.Errorf("%q in %v: %q, want %q", typed, digits, got, want)
+		if got := searchPages(t, s, input, 0, 100, digits...); got != want {
+			t.Errorf("%q in %v: %q, want %q", input, digits, got, want)
 		}
 	}
 	for range 2 {
@@ -80,43 +80,43 @@ func documentSearch(t *testing.T, open func() document.Store) {
 		s = open()
 	}
 	if got := searchPages(t, s, "dau tu", 1, 2, "a", "c"); got != "a3 a4" {
-		t.Errorf("two after the first: %q", got)
+		t.Errorf("Search with skip 1 and limit 2 = %q", got)
 	}
 	if got := searchPages(t, s, "dau tu", 9, 2, "a", "c"); got != "" {
-		t.Errorf("after the last: %q", got)
+		t.Errorf("Search past the last match = %q", got)
 	}
 	// Replaced or deleted text is no longer found.
-	putText(t, s, fakeHash("a"), 1, page("khác"))
+	putText(t, s, fakeHash("a"), 1, textFromLines("khác"))
 	putText(t, s, fakeHash("a"), 4, document.Text{})
-	putDocument(t, s, record("a", 10))
+	putDocument(t, s, newDocument("a", 10))
 	check("a3", "dau tu", "a")
 	check("a1", "khac", "a")
 	if err := s.DeleteDocument(t.Context(), fakeHash("a")); err != nil {
 		t.Fatal(err)
 	}
 	check("c1", "dau tu", "a", "b", "c")
-	putDocument(t, s, record("d", 2)) // replaces the deleted one
+	putDocument(t, s, newDocument("d", 2)) // replaces the deleted one
 	check("", "dau tu", "d")
-	putDocument(t, s, record("a", 10))
+	putDocument(t, s, newDocument("a", 10))
 	check("", "dau tu", "a")
 }
 
 func documentSearchAll(t *testing.T, open func() document.Store) {
 	s := open()
 	for digit, pages := range map[string][]document.Text{
-		"a": {page("Tổng mức đầu", "tư công"), {}, page("dau tu"), page("ĐẦU-TƯ")},
-		"b": {page("hoà bình")}, "c": {page("đầu tư")}, "d": {page("đầu"), page("tư")},
+		"a": {textFromLines("Tổng mức đầu", "tư công"), {}, textFromLines("dau tu"), textFromLines("ĐẦU-TƯ")},
+		"b": {textFromLines("hoà bình")}, "c": {textFromLines("đầu tư")}, "d": {textFromLines("đầu"), textFromLines("tư")},
 	} {
-		putDocument(t, s, record(digit, 10))
+		putDocument(t, s, newDocument(digit, 10))
 		for i, text := range pages {
 			putText(t, s, fakeHash(digit), i+1, text)
 		}
 	}
-	check := func(typed string, want map[string]int) {
+	check := func(input string, want map[string]int) {
 		t.Helper()
-		q, ok := text.ParseQuery(typed)
+		q, ok := text.ParseQuery(input)
 		if got, err := s.SearchAll(t.Context(), q); !ok || err != nil || !reflect.DeepEqual(got, want) {
-			t.Errorf("%q: %v, %v, want %v", typed, got, err, want)
+			t.Errorf("%q: %v, %v, want %v", input, got, err, want)
 		}
 	}
 	for range 2 {
@@ -134,12 +134,12 @@ func documentSearchAll(t *testing.T, open func() document.Store) {
 
 func documentCoverage(t *testing.T, open func() document.Store) {
 	s := open()
-	putDocument(t, s, record("a", 4))
-	putDocument(t, s, record("b", 2))
-	for i, text := range []document.Text{page("chữ"), {}, {Truncated: true}} {
+	putDocument(t, s, newDocument("a", 4))
+	putDocument(t, s, newDocument("b", 2))
+	for i, text := range []document.Text{textFromLines("chữ"), {}, {Truncated: true}} {
 		putText(t, s, fakeHash("a"), i+1, text)
 	}
-	want := map[string]document.Coverage{fakeHash("a"): {Pages: 4, Read: 3, Blank: 2}, fakeHash("b"): {Pages: 2}}
+	want := map[string]document.Coverage{fakeHash("a"): {Pages: 4, Extracted: 3, Blank: 2}, fakeHash("b"): {Pages: 2}}
 	for range 2 {
 		got, err := s.Coverage(t.Context(), []string{fakeHash("b"), fakeHash("c"), fakeHash("a")})
 		if err != nil || !reflect.DeepEqual(got, want) {
@@ -147,7 +147,7 @@ func documentCoverage(t *testing.T, open func() document.Store) {
 		}
 		s = open()
 	}
-	putText(t, s, fakeHash("a"), 2, page("đã đọc lại"))
+	putText(t, s, fakeHash("a"), 2, textFromLines("đã đọc lại"))
 	if got, err := s.Coverage(t.Context(), []string{fakeHash("a")}); err != nil || got[fakeHash("a")].Blank != 1 {
 		t.Errorf("Coverage: %v, %v", got, err)
 	}

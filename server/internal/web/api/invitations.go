@@ -71,11 +71,11 @@ func (h *ReportHandler) invitationStatus(inv invitationState) protocol.Invitatio
 			out.Due++
 		}
 		invitee := protocol.Invitee{Person: p.Person, Name: p.Name, Mail: p.Address, Phone: inv.contacts[p.Person].Phone,
-			State: string(p.Last.State), At: p.Last.At, Code: p.Last.Code, ServerReply: p.Last.ServerReply}
-		if p.Last.State != "" {
+			State: string(p.LastDelivery.State), At: p.LastDelivery.At, Code: p.LastDelivery.Code, ServerReply: p.LastDelivery.ServerReply}
+		if p.LastDelivery.State != "" {
 			invitee.Outdated = p.LastRevision.Sequence != inv.Revision.Sequence && !p.LastRevision.Cancelled
 		}
-		if p.Last.State == mailqueue.Sent && p.LastRevision.Cancelled {
+		if p.LastDelivery.State == mailqueue.Sent && p.LastRevision.Cancelled {
 			invitee.State = protocol.EmailWithdrawn
 		}
 		out.People = append(out.People, invitee)

@@ -34,20 +34,20 @@ func encodeImage(s sourceImage) (pdfImage, error) {
 	if passthrough && len(s.jpegData) <= maxPassthroughBytes {
 		return jpegImage(s.image, s.jpegData), nil
 	}
-	small := downscale(s.image, factor)
+	scaled := downscale(s.image, factor)
 	if s.jpegData == nil {
-		if p, ok := encodeIndexed(small); ok {
+		if p, ok := encodeIndexed(scaled); ok {
 			return p, nil
 		}
 	}
 	var out bytes.Buffer
-	if err := jpeg.Encode(&out, small, &jpeg.Options{Quality: jpegQuality}); err != nil {
+	if err := jpeg.Encode(&out, scaled, &jpeg.Options{Quality: jpegQuality}); err != nil {
 		return pdfImage{}, err
 	}
 	if passthrough && out.Len() >= len(s.jpegData) {
 		return jpegImage(s.image, s.jpegData), nil
 	}
-	return jpegImage(small, out.Bytes()), nil
+	return jpegImage(scaled, out.Bytes()), nil
 }
 
 // hasPortableColors reports whether all viewers show the same colours for this kind of JPEG.
@@ -60,12 +60,12 @@ func hasPortableColors(i image.Image) bool {
 }
 
 func jpegImage(i image.Image, data []byte) pdfImage {
-	colours := "/DeviceRGB"
+	colors := "/DeviceRGB"
 	if _, gray := i.(*image.Gray); gray {
-		colours = "/DeviceGray"
+		colors = "/DeviceGray"
 	}
 	size := i.Bounds().Size()
-	return pdfImage{size.X, size.Y, "/ColorSpace " + colours + " /BitsPerComponent 8 /Filter /DCTDecode", data}
+	return pdfImage{size.X, size.Y, "/ColorSpace " + colors + " /BitsPerComponent 8 /Filter /DCTDecode", data}
 }
 
 // downscale averages blocks of factor x factor pixels, on a white background.
@@ -86,13 +86,13 @@ func downscale(from image.Image, factor int) image.Image {
 			continue
 		}
 		for x := range width {
-			average(to[4*x:4*x+4], rows, x*factor, factor)
+			averageBlock(to[4*x:4*x+4], rows, x*factor, factor)
 		}
 	}
 	return out
 }
 
-func average(to []byte, rows *image.RGBA, from, factor int) {
+func averageBlock(to []byte, rows *image.RGBA, from, factor int) {
 	var sum [4]int
 	for y := range factor {
 		line := rows.Pix[y*rows.Stride+4*from:][:4*factor]
@@ -108,46 +108,46 @@ func average(to []byte, rows *image.RGBA, from, factor int) {
 // encodeIndexed encodes an image losslessly with a palette, if the result is small enough. Two-colour scans use one
 // bit per pixel.
 func encodeIndexed(i image.Image) (pdfImage, bool) {
-	places, colours, ok := buildPalette(i)
+	indexes, colors, ok := buildPalette(i)
 	if !ok {
 		return pdfImage{}, false
 	}
 	size := i.Bounds().Size()
 	bits := 8
-	if len(colours) <= 6 {
+	if len(colors) <= 6 {
 		bits = 1
-		places = packBits(places, size.X)
+		indexes = packBits(indexes, size.X)
 	}
 	var out bytes.Buffer
 	z := zlib.NewWriter(&out)
-	_, err := z.Write(places)
+	_, err := z.Write(indexes)
 	if err != nil || z.Close() != nil || out.Len() > size.X*size.Y/8+1_000 {
 		return pdfImage{}, false
 	}
-	of := fmt.Sprintf("/ColorSpace [/Indexed /DeviceRGB %d <%x>] /BitsPerComponent %d /Filter /FlateDecode", len(colours)/3-1, colours, bits)
-	return pdfImage{size.X, size.Y, of, out.Bytes()}, true
+	dict := fmt.Sprintf("/ColorSpace [/Indexed /DeviceRGB %d <%x>] /BitsPerComponent %d /Filter /FlateDecode", len(colors)/3-1, colors, bits)
+	return pdfImage{size.X, size.Y, dict, out.Bytes()}, true
 }
 
 // buildPalette returns the palette index of each pixel and the RGB palette. ok is false for more than 256 colours.
-func buildPalette(i image.Image) (places, colours []byte, ok bool) {
+func buildPalette(i image.Image) (indexes, colors []byte, ok bool) {
 	size := i.Bounds().Size()
-	places = make([]byte, 0, size.X*size.Y)
-	numbers := map[[3]byte]byte{}
-	last, number := [3]byte{}, byte(0)
-	see := func(c [3]byte) bool {
-		if c != last || len(numbers) == 0 {
-			n, known := numbers[c]
+	indexes = make([]byte, 0, size.X*size.Y)
+	indexOf := map[[3]byte]byte{}
+	last, index := [3]byte{}, byte(0)
+	addPixel := func(c [3]byte) bool {
+		if c != last || len(indexOf) == 0 {
+			n, known := indexOf[c]
 			if !known {
-				if len(numbers) == 256 {
+				if len(indexOf) == 256 {
 					return false
 				}
-				n = byte(len(numbers)) //nolint:gosec // below 256
-				numbers[c] = n
-				colours = append(colours, c[:]...)
+				n = byte(len(indexOf)) //nolint:gosec // below 256
+				indexOf[c] = n
+				colors = append(colors, c[:]...)
 			}
-			last, number = c, n
+			last, index = c, n
 		}
-		places = append(places, number)
+		indexes = append(indexes, index)
 		return true
 	}
 	for y := range size.Y {
@@ -163,21 +163,21 @@ func buildPalette(i image.Image) (places, colours []byte, ok bool) {
 				rgba, _ := color.RGBAModel.Convert(i.At(x, y)).(color.RGBA)
 				c = [3]byte{rgba.R, rgba.G, rgba.B}
 			}
-			if !see(c) {
+			if !addPixel(c) {
 				return nil, nil, false
 			}
 		}
 	}
-	return places, colours, true
+	return indexes, colors, true
 }
 
 // packBits packs eight pixels per byte. Each row starts on a new byte.
-func packBits(places []byte, width int) []byte {
-	out := make([]byte, 0, len(places)/8+1)
-	for ; len(places) > 0; places = places[width:] {
+func packBits(indexes []byte, width int) []byte {
+	out := make([]byte, 0, len(indexes)/8+1)
+	for ; len(indexes) > 0; indexes = indexes[width:] {
 		for x := 0; x < width; x += 8 {
 			var b byte
-			for i, v := range places[x:min(x+8, width)] {
+			for i, v := range indexes[x:min(x+8, width)] {
 				b |= v << (7 - i)
 			}
 			out = append(out, b)

@@ -9,28 +9,28 @@ import (
 
 // Output is small, and text stays sharp.
 func TestEncodeImage(t *testing.T) {
-	writing := image.NewGray(image.Rect(0, 0, 1654, 2339)) // A4 at 200 dpi
+	textScan := image.NewGray(image.Rect(0, 0, 1654, 2339)) // A4 at 200 dpi
 	noisy := image.NewRGBA(image.Rect(0, 0, 7300, 200))
-	for i := range writing.Pix {
-		writing.Pix[i] = 255 * byte(min(1, i/7%5)) //nolint:gosec // 0 or 255
+	for i := range textScan.Pix {
+		textScan.Pix[i] = 255 * byte(min(1, i/7%5)) //nolint:gosec // 0 or 255
 	}
 	random := rand.New(rand.NewPCG(1, 2)) //nolint:gosec // test data
 	for i := range noisy.Pix {
 		noisy.Pix[i] = byte(random.Uint32()) | 0x80
 	}
 	for name, c := range map[string]struct {
-		image  image.Image
-		source []byte
-		width  int
-		most   int
-		of     string
+		image    image.Image
+		source   []byte
+		width    int
+		maxBytes int
+		dict     string
 	}{
-		"a scan of two colours":    {writing, nil, 1654, 60_000, "/ColorSpace [/Indexed /DeviceRGB 1 <000000ffffff>] /BitsPerComponent 1 /Filter /FlateDecode"},
-		"a photo of many pixels":   {noisy, nil, 3650, 600_000, "/ColorSpace /DeviceRGB /BitsPerComponent 8 /Filter /DCTDecode"},
-		"a JPEG that is no burden": {image.NewYCbCr(image.Rect(0, 0, 2000, 10), image.YCbCrSubsampleRatio420), []byte("as it is"), 2000, 8, "/ColorSpace /DeviceRGB /BitsPerComponent 8 /Filter /DCTDecode"},
+		"a scan of two colours":  {textScan, nil, 1654, 60_000, "/ColorSpace [/Indexed /DeviceRGB 1 <000000ffffff>] /BitsPerComponent 1 /Filter /FlateDecode"},
+		"a photo of many pixels": {noisy, nil, 3650, 600_000, "/ColorSpace /DeviceRGB /BitsPerComponent 8 /Filter /DCTDecode"},
+		"small JPEG":             {image.NewYCbCr(image.Rect(0, 0, 2000, 10), image.YCbCrSubsampleRatio420), []byte("as it is"), 2000, 8, "/ColorSpace /DeviceRGB /BitsPerComponent 8 /Filter /DCTDecode"},
 	} {
 		p, err := encodeImage(sourceImage{image: c.image, jpegData: c.source})
-		if err != nil || p.width != c.width || len(p.data) > c.most || p.dict != c.of {
+		if err != nil || p.width != c.width || len(p.data) > c.maxBytes || p.dict != c.dict {
 			t.Errorf("%s: %d wide, %d bytes, %s, %v", name, p.width, len(p.data), p.dict, err)
 		}
 	}

@@ -90,12 +90,12 @@ func decodeSingle(file io.ReaderAt, size int64, kind Format) (sourceImage, error
 		return sourceImage{}, err
 	}
 	s := sourceImage{}
-	decode, look := png.Decode, png.DecodeConfig
+	decode, decodeConfig := png.Decode, png.DecodeConfig
 	if kind == JPEG {
-		decode, look = jpeg.Decode, jpeg.DecodeConfig
+		decode, decodeConfig = jpeg.Decode, jpeg.DecodeConfig
 		s.jpegData, s.orientation = StripExif(data), exifOrientation(data)
 	}
-	config, err := look(bytes.NewReader(data))
+	config, err := decodeConfig(bytes.NewReader(data))
 	if err == nil {
 		err = checkDimensions(config.Width, config.Height)
 	}

@@ -34,7 +34,7 @@ const (
 	maxValues = 100_000 // per tag
 )
 
-var errTags = errors.New("corrupt TIFF directory")
+var errCorruptDirectory = errors.New("corrupt TIFF directory")
 
 // directory is a TIFF image file directory (IFD). EXIF uses the same structure.
 type directory struct {
@@ -43,78 +43,78 @@ type directory struct {
 	next   int64          // offset of the next directory; 0 if none
 }
 
-func (t directory) get(tag, without int) int {
-	if v := t.values[tag]; len(v) > 0 {
+func (dir directory) get(tag, fallback int) int {
+	if v := dir.values[tag]; len(v) > 0 {
 		return v[0]
 	}
-	return without
+	return fallback
 }
 
 // readHeader returns the byte order and the offset of the first directory.
 func readHeader(file io.ReaderAt) (binary.ByteOrder, int64, error) {
 	head := make([]byte, 8)
 	if _, err := file.ReadAt(head, 0); err != nil {
-		return nil, 0, errTags
+		return nil, 0, errCorruptDirectory
 	}
-	var o binary.ByteOrder = binary.LittleEndian
+	var order binary.ByteOrder = binary.LittleEndian
 	if head[0] == 'M' {
-		o = binary.BigEndian
+		order = binary.BigEndian
 	}
-	return o, int64(o.Uint32(head[4:])), nil
+	return order, int64(order.Uint32(head[4:])), nil
 }
 
 // readDirectory reads the directory at the given offset.
-func readDirectory(file io.ReaderAt, o binary.ByteOrder, at int64) (directory, error) {
-	t := directory{values: map[int][]int{}, raw: map[int][]byte{}}
+func readDirectory(file io.ReaderAt, order binary.ByteOrder, offset int64) (directory, error) {
+	dir := directory{values: map[int][]int{}, raw: map[int][]byte{}}
 	count := make([]byte, 2)
-	if _, err := file.ReadAt(count, at); err != nil {
-		return t, errTags
+	if _, err := file.ReadAt(count, offset); err != nil {
+		return dir, errCorruptDirectory
 	}
-	n := int(o.Uint16(count))
+	n := int(order.Uint16(count))
 	if n == 0 || n > maxTags {
-		return t, errTags
+		return dir, errCorruptDirectory
 	}
 	entries := make([]byte, 12*n+4)
-	if got, _ := file.ReadAt(entries, at+2); got < 12*n { // some writers omit the next-directory offset
-		return t, errTags
+	if got, _ := file.ReadAt(entries, offset+2); got < 12*n { // some writers omit the next-directory offset
+		return dir, errCorruptDirectory
 	}
 	for i := range n {
 		e := entries[12*i:]
-		t.readEntry(file, o, int(o.Uint16(e)), o.Uint16(e[2:]), int64(o.Uint32(e[4:])), e[8:12])
+		dir.readEntry(file, order, int(order.Uint16(e)), order.Uint16(e[2:]), int64(order.Uint32(e[4:])), e[8:12])
 	}
-	t.next = int64(o.Uint32(entries[12*n:]))
-	return t, nil
+	dir.next = int64(order.Uint32(entries[12*n:]))
+	return dir, nil
 }
 
 // readEntry reads the values of a tag, stored inline or at an offset. Rationals are converted to thousandths.
-func (t directory) readEntry(file io.ReaderAt, o binary.ByteOrder, tag int, of uint16, count int64, value []byte) {
-	size := map[uint16]int64{1: 1, 3: 2, 4: 4, 5: 8, 7: 1}[of]
+func (dir directory) readEntry(file io.ReaderAt, order binary.ByteOrder, tag int, valueType uint16, count int64, value []byte) {
+	size := map[uint16]int64{1: 1, 3: 2, 4: 4, 5: 8, 7: 1}[valueType]
 	if size == 0 || count > maxValues {
 		return // unused type or too many values
 	}
 	if size*count > int64(len(value)) {
-		at := int64(o.Uint32(value))
+		offset := int64(order.Uint32(value))
 		value = make([]byte, size*count)
-		if n, _ := file.ReadAt(value, at); n < len(value) {
+		if n, _ := file.ReadAt(value, offset); n < len(value) {
 			return // offset is outside the file
 		}
 	}
 	value = value[:size*count]
-	switch of {
+	switch valueType {
 	case 1, 7:
-		t.raw[tag] = value
+		dir.raw[tag] = value
 	case 3:
 		for ; len(value) > 0; value = value[2:] {
-			t.values[tag] = append(t.values[tag], int(o.Uint16(value)))
+			dir.values[tag] = append(dir.values[tag], int(order.Uint16(value)))
 		}
 	case 4:
 		for ; len(value) > 0; value = value[4:] {
-			t.values[tag] = append(t.values[tag], int(o.Uint32(value)))
+			dir.values[tag] = append(dir.values[tag], int(order.Uint32(value)))
 		}
 	case 5:
 		for ; len(value) > 0; value = value[8:] {
-			if over := int(o.Uint32(value[4:])); over > 0 {
-				t.values[tag] = append(t.values[tag], int(o.Uint32(value))*1000/over)
+			if denominator := int(order.Uint32(value[4:])); denominator > 0 {
+				dir.values[tag] = append(dir.values[tag], int(order.Uint32(value))*1000/denominator)
 			}
 		}
 	}
@@ -122,20 +122,20 @@ func (t directory) readEntry(file io.ReaderAt, o binary.ByteOrder, tag int, of u
 
 // exifOrientation returns the EXIF orientation of a JPEG (Exif 2.3, 4.6.4), or 1 if absent.
 func exifOrientation(data []byte) int {
-	for at := 2; at+4 <= len(data) && data[at] == 0xff; {
-		kind, length := data[at+1], int(binary.BigEndian.Uint16(data[at+2:]))
-		if kind == 0xda || length < 2 || at+2+length > len(data) { // start of image data
+	for offset := 2; offset+4 <= len(data) && data[offset] == 0xff; {
+		kind, length := data[offset+1], int(binary.BigEndian.Uint16(data[offset+2:]))
+		if kind == 0xda || length < 2 || offset+2+length > len(data) { // start of image data
 			break
 		}
-		if body := data[at+4 : at+2+length]; kind == 0xe1 && bytes.HasPrefix(body, []byte("Exif\x00\x00")) {
+		if body := data[offset+4 : offset+2+length]; kind == 0xe1 && bytes.HasPrefix(body, []byte("Exif\x00\x00")) {
 			in := bytes.NewReader(body[6:])
-			if o, first, err := readHeader(in); err == nil {
-				if t, err := readDirectory(in, o, first); err == nil {
-					return t.get(tagOrientation, 1)
+			if order, first, err := readHeader(in); err == nil {
+				if dir, err := readDirectory(in, order, first); err == nil {
+					return dir.get(tagOrientation, 1)
 				}
 			}
 		}
-		at += 2 + length
+		offset += 2 + length
 	}
 	return 1
 }
@@ -145,16 +145,16 @@ func StripExif(data []byte) []byte {
 	if len(data) < 2 {
 		return data
 	}
-	out, at := append([]byte{}, data[:2]...), 2
-	for at+4 <= len(data) && data[at] == 0xff && data[at+1] != 0xda { // 0xda starts the image data
-		next := at + 2 + int(binary.BigEndian.Uint16(data[at+2:]))
+	out, offset := append([]byte{}, data[:2]...), 2
+	for offset+4 <= len(data) && data[offset] == 0xff && data[offset+1] != 0xda { // 0xda starts the image data
+		next := offset + 2 + int(binary.BigEndian.Uint16(data[offset+2:]))
 		if next > len(data) {
 			break
 		}
-		if data[at+1] != 0xe1 {
-			out = append(out, data[at:next]...)
+		if data[offset+1] != 0xe1 {
+			out = append(out, data[offset:next]...)
 		}
-		at = next
+		offset = next
 	}
-	return append(out, data[at:]...)
+	return append(out, data[offset:]...)
 }

@@ -49,14 +49,14 @@ func (w *pdfWriter) addPage(s sourceImage) error {
 	if err != nil {
 		return err
 	}
-	picture := w.beginObject()
+	imageObject := w.beginObject()
 	w.print("<</Type /XObject /Subtype /Image /Width %d /Height %d %s /Length %d>>\nstream\n%s\nendstream\nendobj\n", p.width, p.height, p.dict, len(p.data), p.data)
 	page, matrix := layoutPage(s)
 	content := fmt.Sprintf("q %s cm /P Do Q", matrix)
-	drawn := w.beginObject()
+	contentObject := w.beginObject()
 	w.print("<</Length %d>>\nstream\n%s\nendstream\nendobj\n", len(content), content)
 	w.pages = append(w.pages, w.beginObject())
-	w.print("<</Type /Page /Parent 2 0 R /MediaBox [0 0 %.2f %.2f] /Contents %d 0 R /Resources <</XObject <</P %d 0 R>>>>>>\nendobj\n", page[0], page[1], drawn, picture)
+	w.print("<</Type /Page /Parent 2 0 R /MediaBox [0 0 %.2f %.2f] /Contents %d 0 R /Resources <</XObject <</P %d 0 R>>>>>>\nendobj\n", page[0], page[1], contentObject, imageObject)
 	return w.err
 }
 
@@ -77,8 +77,8 @@ func layoutPage(s sourceImage) (page [2]float64, matrix string) {
 	case h > maxPageAspect*w:
 		page[1] = min(a4Short*h/w, 14_400)
 	}
-	by := min(page[0]/w, page[1]/h, 1) // never enlarge
-	w, h = w*by, h*by
+	scale := min(page[0]/w, page[1]/h, 1) // never enlarge
+	w, h = w*scale, h*scale
 	x, y := (page[0]-w)/2, (page[1]-h)/2
 	m := [6]float64{w, 0, 0, h, x, y}
 	switch s.orientation {
@@ -110,11 +110,11 @@ func (w *pdfWriter) close() error {
 		w.print("%d 0 R ", p)
 	}
 	w.print("]>>\nendobj\n")
-	table := w.offset
+	xrefOffset := w.offset
 	w.print("xref\n0 %d\n0000000000 65535 f \n", len(w.objectOffsets)+1)
 	for _, at := range w.objectOffsets {
 		w.print("%010d 00000 n \n", at)
 	}
-	w.print("trailer\n<</Size %d /Root 1 0 R>>\nstartxref\n%d\n%%%%EOF\n", len(w.objectOffsets)+1, table)
+	w.print("trailer\n<</Size %d /Root 1 0 R>>\nstartxref\n%d\n%%%%EOF\n", len(w.objectOffsets)+1, xrefOffset)
 	return w.err
 }

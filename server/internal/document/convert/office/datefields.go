@@ -30,7 +30,7 @@ func mayUseCurrentDate(data []byte) bool {
 
 // hasWord reports whether data contains word as a whole word.
 func hasWord(data, word []byte) bool {
-	letter := func(i int) bool {
+	isWordByte := func(i int) bool {
 		if i < 0 || i >= len(data) {
 			return false
 		}
@@ -42,7 +42,7 @@ func hasWord(data, word []byte) bool {
 		if next < 0 {
 			return false
 		}
-		if at += next; !letter(at-1) && !letter(at+len(word)) {
+		if at += next; !isWordByte(at-1) && !isWordByte(at+len(word)) {
 			return true
 		}
 	}

@@ -23,21 +23,21 @@ func makeDeterministic(file string) error {
 	if err != nil {
 		return err
 	}
-	var places [][]byte
-	for _, stamp := range volatilePDFFields {
-		all := stamp.FindAllSubmatch(data, -1)
+	var fields [][]byte
+	for _, pattern := range volatilePDFFields {
+		all := pattern.FindAllSubmatch(data, -1)
 		if len(all) > 0 { // earlier matches belong to embedded files
-			places = append(places, all[len(all)-1][1:]...)
+			fields = append(fields, all[len(all)-1][1:]...)
 		}
 	}
-	for _, p := range places {
+	for _, p := range fields {
 		copy(p, bytes.Repeat([]byte("0"), len(p)))
 	}
 	sum := sha256.Sum256(data)
-	number := bytes.ToUpper([]byte(hex.EncodeToString(sum[:16])))
-	for _, p := range places {
-		if len(p) == len(number) {
-			copy(p, number)
+	id := bytes.ToUpper([]byte(hex.EncodeToString(sum[:16])))
+	for _, p := range fields {
+		if len(p) == len(id) {
+			copy(p, id)
 		} else {
 			copy(p, "20000101")
 		}

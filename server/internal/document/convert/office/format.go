@@ -37,8 +37,8 @@ const (
 // ooxmlContentTypes identifies Office Open XML formats by the content type of the main part (ECMA-376, Part 1, section
 // 11.3). Macro-enabled files have their own types.
 var ooxmlContentTypes = []struct {
-	of    fileFormat
-	types []string
+	format fileFormat
+	types  []string
 }{
 	{docx, []string{"wordprocessingml.document.main+xml", "wordprocessingml.template.main+xml", "ms-word.document.macroEnabled.main+xml", "ms-word.template.macroEnabledTemplate.main+xml"}},
 	{xlsx, []string{"spreadsheetml.sheet.main+xml", "spreadsheetml.template.main+xml", "ms-excel.sheet.macroEnabled.main+xml", "ms-excel.template.macroEnabled.main+xml"}},
@@ -98,7 +98,7 @@ func detectZipFormat(file string) fileFormat {
 	for _, m := range ooxmlContentTypes {
 		for _, t := range m.types {
 			if bytes.Contains(types, []byte(t)) {
-				return m.of
+				return m.format
 			}
 		}
 	}

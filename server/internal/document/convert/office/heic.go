@@ -32,8 +32,8 @@ func (c *Converter) heicToJPEG(ctx context.Context, file, work string) (string, 
 	if err := r.copyIn(file); err != nil {
 		return "", err
 	}
-	made := filepath.Join(work, "photo.jpg")
-	command := append(append(append([]string{}, c.sandbox.bwrap...), c.sandbox.prlimit...), c.heic, "-q", "88", r.file(), made)
+	jpegPath := filepath.Join(work, "photo.jpg")
+	command := append(append(append([]string{}, c.sandbox.bwrap...), c.sandbox.prlimit...), c.heic, "-q", "88", r.file(), jpegPath)
 	cmd, err := c.sandbox.process(ctx, work, command)
 	if err != nil {
 		return "", err
@@ -45,14 +45,14 @@ func (c *Converter) heicToJPEG(ctx context.Context, file, work string) (string, 
 	case ctx.Err() != nil:
 		return "", context.Cause(ctx)
 	}
-	if _, missing := os.Stat(made); missing != nil { // a multi-image file gives several outputs; the first is the primary image
-		made = filepath.Join(work, "photo-1.jpg")
+	if _, fileErr := os.Stat(jpegPath); fileErr != nil { // a multi-image file gives several outputs; the first is the primary image
+		jpegPath = filepath.Join(work, "photo-1.jpg")
 	}
-	data, missing := os.ReadFile(made) //nolint:gosec // private work directory
-	if missing != nil || err != nil {
-		c.log.Info("cannot decode HEIC photo", "error", err, "said", string(output[:min(len(output), 500)]))
+	data, fileErr := os.ReadFile(jpegPath) //nolint:gosec // private work directory
+	if fileErr != nil || err != nil {
+		c.log.Info("cannot decode HEIC photo", "error", err, "output", string(output[:min(len(output), 500)]))
 		return "", document.Refuse(document.CodeBroken, "libheif cannot read it")
 	}
 	// Some libheif versions rotate the image but leave the EXIF orientation tag in place.
-	return made, os.WriteFile(made, imagepdf.StripExif(data), 0o600) //nolint:gosec // private work directory
+	return jpegPath, os.WriteFile(jpegPath, imagepdf.StripExif(data), 0o600) //nolint:gosec // private work directory
 }

@@ -33,8 +33,8 @@ type legacyFont struct {
 func lookupLegacyFont(name string) (legacyFont, bool) {
 	lower := strings.ToLower(name)
 	f := legacyFont{replacement: "Times New Roman"}
-	for _, plain := range []string{"arial", "helve", "avant", "univer", "swiss", "tahoma", "verdana"} {
-		if strings.Contains(lower, plain) {
+	for _, sansSerif := range []string{"arial", "helve", "avant", "univer", "swiss", "tahoma", "verdana"} {
+		if strings.Contains(lower, sansSerif) {
 			f.replacement = "Arial"
 		}
 	}
@@ -70,23 +70,23 @@ func decodeTCVN3(text string) string {
 
 func decodeVNI(text string) string {
 	var out strings.Builder
-	before := rune(0)
+	previous := rune(0)
 	for _, r := range text {
 		r = fromPrivateUse(r)
-		small := unicode.ToLower(r)
-		mark, isMark := vniMarks[small]
-		one, isLetter := vniLetters[small]
+		lower := unicode.ToLower(r)
+		mark, isMark := vniMarks[lower]
+		letter, isLetter := vniLetters[lower]
 		switch {
-		case isMark && (before == 0 || strings.ContainsRune("aeouyôöAEOUYÔÖ", before)):
+		case isMark && (previous == 0 || strings.ContainsRune("aeouyôöAEOUYÔÖ", previous)):
 			out.WriteString(mark)
-		case isLetter && r != small:
-			out.WriteRune(unicode.ToUpper(one))
+		case isLetter && r != lower:
+			out.WriteRune(unicode.ToUpper(letter))
 		case isLetter:
-			out.WriteRune(one)
+			out.WriteRune(letter)
 		default:
 			out.WriteRune(r)
 		}
-		before = r
+		previous = r
 	}
 	return norm.NFC.String(out.String())
 }

@@ -30,18 +30,18 @@ func TestLegacyEncodings(t *testing.T) {
 				continue
 			}
 			if got[0] != got[1] {
-				t.Errorf("%q instead of %q", got[0], got[1])
+				t.Errorf("decoded %q, want %q", got[0], got[1])
 			}
 		}
 	}
 	if got := plain.toUnicode(capitalsTCVN3); got != capitalsUnicode {
-		t.Errorf("%q", got)
+		t.Errorf("toUnicode() = %q", got)
 	}
 	if got := plain.toUnicode("Uû ban nh©n d©n ph\u00adêng §¨k ¦íc"); got != "Uỷ ban nhân dân phường Đăk Ước" {
-		t.Errorf("%q", got)
+		t.Errorf("toUnicode() = %q", got)
 	}
 	if got := vni.toUnicode("UÛY BAN NHAÂN DAÂN phöôøng Ñaék Öôùc, hoäi nghò"); got != "ỦY BAN NHÂN DÂN phường Đắk Ước, hội nghị" {
-		t.Errorf("%q", got)
+		t.Errorf("toUnicode() = %q", got)
 	}
 	for name, want := range map[string]string{".VnArialH": "Arial", "VNI-Helve-Condense": "Arial", ".VnTime": "Times New Roman", "Times New Roman": "", "Vnitour": ""} {
 		if f, old := lookupLegacyFont(name); old != (want != "") || old && f.replacement != want {

@@ -37,17 +37,17 @@ func (r *conversion) scanCellFonts() *cellFonts {
 		if err != nil {
 			continue // leave the sheet unchanged
 		}
-		m := &xmlEditor{data: data}
-		font, shared, value := "", false, false
-		m.walk(func(e xmlToken) {
+		editor := &xmlEditor{data: data}
+		font, shared, inValue := "", false, false
+		editor.walk(func(e xmlToken) {
 			switch {
 			case e.start != nil && e.start.Name.Local == "c":
 				font, shared = c.font(e), e.attr("t") == "s"
 			case e.start != nil:
-				value = e.start.Name.Local == "v" || e.start.Name.Local == "t"
+				inValue = e.start.Name.Local == "v" || e.start.Name.Local == "t"
 			case e.end != "":
-				value = false
-			case value:
+				inValue = false
+			case inValue:
 				r.fonts[font] = true
 				if n, err := strconv.Atoi(string(e.text)); err == nil && shared {
 					c.sharedStrings[n] = font
@@ -60,28 +60,28 @@ func (r *conversion) scanCellFonts() *cellFonts {
 
 // parseStyles reads the font of each cell format.
 func (c *cellFonts) parseStyles(data []byte) {
-	m := &xmlEditor{data: data}
+	editor := &xmlEditor{data: data}
 	var fonts []string
-	in := ""
-	m.walk(func(e xmlToken) {
+	element := ""
+	editor.walk(func(e xmlToken) {
 		if e.start == nil {
 			return
 		}
 		switch name := e.start.Name.Local; name {
 		case "fonts", "cellStyleXfs", "cellXfs", "dxfs", "cellStyles":
-			in = name
+			element = name
 		case "font":
-			if in == "fonts" {
+			if element == "fonts" {
 				fonts = append(fonts, "")
 			}
 		case "name":
-			if in == "fonts" && len(fonts) > 0 {
+			if element == "fonts" && len(fonts) > 0 {
 				fonts[len(fonts)-1] = e.attr("val")
-				_, is := lookupLegacyFont(e.attr("val"))
-				c.hasLegacy = c.hasLegacy || is
+				_, isLegacy := lookupLegacyFont(e.attr("val"))
+				c.hasLegacy = c.hasLegacy || isLegacy
 			}
 		case "xf":
-			if in == "cellXfs" {
+			if element == "cellXfs" {
 				n, _ := strconv.Atoi(e.attr("fontId")) // defaults to 0
 				font := ""
 				if n >= 0 && n < len(fonts) {
@@ -93,8 +93,8 @@ func (c *cellFonts) parseStyles(data []byte) {
 	})
 }
 
-func (c *cellFonts) font(cell xmlToken) string {
-	n, _ := strconv.Atoi(cell.attr("s")) // defaults to 0
+func (c *cellFonts) font(cellFont xmlToken) string {
+	n, _ := strconv.Atoi(cellFont.attr("s")) // defaults to 0
 	if n < 0 || n >= len(c.formats) {
 		return ""
 	}
@@ -110,51 +110,51 @@ func (c *cellFonts) wrapEditors(before func(string) func([]byte) []byte) func(st
 		edit := before(name)
 		switch {
 		case path.Dir(name) == "xl/worksheets" && edit != nil:
-			return func(data []byte) []byte { return c.translate(edit(data)) }
+			return func(data []byte) []byte { return c.transcode(edit(data)) }
 		case name == "xl/sharedStrings.xml", name == "xl/styles.xml":
-			return c.translate
+			return c.transcode
 		}
 		return edit
 	}
 }
 
-// translate converts legacy text and font names in sheets (inline strings), shared strings and styles.
-func (c *cellFonts) translate(data []byte) []byte {
-	m := &xmlEditor{data: data}
-	text, own, cell, in, written := -1, "", "", "", false
-	ok := m.walk(func(e xmlToken) {
+// transcode converts legacy text and font names in sheets (inline strings), shared strings and styles.
+func (c *cellFonts) transcode(data []byte) []byte {
+	editor := &xmlEditor{data: data}
+	text, runFont, cellFont, element, isFormulaString := -1, "", "", "", false
+	ok := editor.walk(func(e xmlToken) {
 		switch {
 		case e.start != nil:
-			in = e.start.Name.Local
-			switch in {
+			element = e.start.Name.Local
+			switch element {
 			case "si":
 				text++
-				cell, own = c.sharedStrings[text], ""
+				cellFont, runFont = c.sharedStrings[text], ""
 			case "c":
-				cell, own = c.font(e), ""
-				written = e.attr("t") == "str"
+				cellFont, runFont = c.font(e), ""
+				isFormulaString = e.attr("t") == "str"
 			case "r":
-				own = ""
+				runFont = ""
 			case "rFont", "name":
-				own = e.attr("val")
-				if font, old := lookupLegacyFont(own); old {
-					m.replace(e.from, e.to, "<"+m.prefix(e)+in+` val="`+font.replacement+`"/>`)
+				runFont = e.attr("val")
+				if font, isLegacy := lookupLegacyFont(runFont); isLegacy {
+					editor.replace(e.from, e.to, "<"+editor.prefix(e)+element+` val="`+font.replacement+`"/>`)
 				}
 			}
 		case e.end != "":
-			in = ""
-		case in == "t" || in == "v" && written:
-			name := own
+			element = ""
+		case element == "t" || element == "v" && isFormulaString:
+			name := runFont
 			if name == "" {
-				name = cell
+				name = cellFont
 			}
-			if font, old := lookupLegacyFont(name); old {
-				m.replace(e.from, e.to, escapeXML(font.toUnicode(string(e.text))))
+			if font, isLegacy := lookupLegacyFont(name); isLegacy {
+				editor.replace(e.from, e.to, escapeXML(font.toUnicode(string(e.text))))
 			}
 		}
 	})
 	if !ok {
 		return data
 	}
-	return m.bytes()
+	return editor.bytes()
 }

@@ -29,34 +29,34 @@ func readODFStyles(file string) odfStyles {
 }
 
 func (f odfStyles) read(data []byte) {
-	m := &xmlEditor{data: data}
-	now, bullets := "", false
-	m.walk(func(e xmlToken) {
+	editor := &xmlEditor{data: data}
+	style, inListStyle := "", false
+	editor.walk(func(e xmlToken) {
 		if e.end == "list-style" {
-			bullets = false
+			inListStyle = false
 		}
 		if e.start == nil {
 			return
 		}
 		switch e.start.Name.Local {
 		case "list-style":
-			bullets = true
+			inListStyle = true
 		case "font-face":
 			f.declared[e.attr("name")] = unquoteFamily(e.attr("font-family"))
 		case "default-style":
-			now = e.attr("family")
+			style = e.attr("family")
 		case "style":
-			now = e.attr("family") + "/" + e.attr("name")
+			style = e.attr("family") + "/" + e.attr("name")
 			if parent := e.attr("parent-style-name"); parent != "" {
-				f.parents[now] = e.attr("family") + "/" + parent
+				f.parents[style] = e.attr("family") + "/" + parent
 			}
 		case "text-properties":
 			font := unquoteFamily(e.attr("font-family"))
 			if name := e.attr("font-name"); name != "" {
 				font = f.declared[name]
 			}
-			if font != "" && now != "" && !bullets {
-				f.fonts[now] = font
+			if font != "" && style != "" && !inListStyle {
+				f.fonts[style] = font
 			}
 		}
 	})
@@ -101,42 +101,42 @@ func (f odfStyles) fontOfElement(e xmlToken) string {
 	return ""
 }
 
-// translate converts legacy text and fonts in a part to Unicode and records the fonts in use.
-func (f odfStyles) translate(data []byte, used map[string]bool) []byte {
-	m := &xmlEditor{data: data}
-	first := f.fonts["paragraph"]
-	if first == "" {
-		first = f.fonts["graphic"]
+// transcode converts legacy text and fonts in a part to Unicode and records the fonts in use.
+func (f odfStyles) transcode(data []byte, used map[string]bool) []byte {
+	editor := &xmlEditor{data: data}
+	defaultFont := f.fonts["paragraph"]
+	if defaultFont == "" {
+		defaultFont = f.fonts["graphic"]
 	}
-	around := []string{first}
-	body := false // text outside the body holds settings
-	ok := m.walk(func(e xmlToken) {
+	fontStack := []string{defaultFont}
+	inBody := false // text outside the body holds settings
+	ok := editor.walk(func(e xmlToken) {
 		switch {
 		case e.start != nil:
 			font := f.fontOfElement(e)
 			if font == "" {
-				font = around[len(around)-1]
+				font = fontStack[len(fontStack)-1]
 			}
-			around = append(around, font)
-			body = body || e.start.Name.Local == "body" || e.start.Name.Local == "master-styles"
+			fontStack = append(fontStack, font)
+			inBody = inBody || e.start.Name.Local == "body" || e.start.Name.Local == "master-styles"
 			for _, a := range e.start.Attr {
-				if old, is := lookupLegacyFont(unquoteFamily(a.Value)); is && a.Name.Local == "font-family" {
+				if legacy, isLegacy := lookupLegacyFont(unquoteFamily(a.Value)); isLegacy && a.Name.Local == "font-family" {
 					before, family, _ := strings.Cut(string(data[e.from:e.to]), "font-family=") // keep the font-face name, which styles refer to
-					m.replace(e.from, e.to, before+"font-family="+strings.Replace(family, unquoteFamily(a.Value), old.replacement, 1))
+					editor.replace(e.from, e.to, before+"font-family="+strings.Replace(family, unquoteFamily(a.Value), legacy.replacement, 1))
 				}
 			}
 		case e.end != "":
-			around = around[:max(1, len(around)-1)]
-		case body && strings.TrimSpace(string(e.text)) != "":
-			font := around[len(around)-1]
+			fontStack = fontStack[:max(1, len(fontStack)-1)]
+		case inBody && strings.TrimSpace(string(e.text)) != "":
+			font := fontStack[len(fontStack)-1]
 			used[font] = true
-			if old, is := lookupLegacyFont(font); is {
-				m.replace(e.from, e.to, escapeXML(old.toUnicode(string(e.text))))
+			if legacy, isLegacy := lookupLegacyFont(font); isLegacy {
+				editor.replace(e.from, e.to, escapeXML(legacy.toUnicode(string(e.text))))
 			}
 		}
 	})
 	if !ok {
 		return data
 	}
-	return m.bytes()
+	return editor.bytes()
 }

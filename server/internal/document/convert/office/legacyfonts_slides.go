@@ -20,26 +20,26 @@ func readSlideFonts(file string) slideFontMap {
 		return out
 	}
 	defer func() { _ = z.Close() }() // read-only
-	known := slideFontMap{}          // by the master's name
+	byMaster := slideFontMap{}       // by the master's name
 	for _, f := range z.File {
 		if path.Dir(f.Name) != "ppt/slides" {
 			continue
 		}
 		master := relatedPart(&z.Reader, relatedPart(&z.Reader, f.Name, "slideLayout"), "slideMaster")
-		if _, seen := known[master]; !seen {
-			known[master] = readMasterFonts(&z.Reader, master)
+		if _, seen := byMaster[master]; !seen {
+			byMaster[master] = readMasterFonts(&z.Reader, master)
 		}
-		out[f.Name] = known[master]
+		out[f.Name] = byMaster[master]
 	}
 	return out
 }
 
 // relatedPart returns the target of a part's relationship of the given type, or "".
-func relatedPart(z *zip.Reader, from, of string) (to string) {
+func relatedPart(z *zip.Reader, from, relType string) (to string) {
 	data, _ := readPart(z, path.Join(path.Dir(from), "_rels", path.Base(from)+".rels"))
-	m := &xmlEditor{data: data}
-	m.walk(func(e xmlToken) {
-		if e.start == nil || e.start.Name.Local != "Relationship" || path.Base(e.attr("Type")) != of {
+	editor := &xmlEditor{data: data}
+	editor.walk(func(e xmlToken) {
+		if e.start == nil || e.start.Name.Local != "Relationship" || path.Base(e.attr("Type")) != relType {
 			return
 		}
 		if to = e.attr("Target"); !strings.HasPrefix(to, "/") {
@@ -55,32 +55,32 @@ func readMasterFonts(z *zip.Reader, master string) slideFonts {
 	faces := map[string]string{} // from the theme, then from the master's styles
 	read := func(name string, in ...string) {
 		data, _ := readPart(z, name)
-		m := &xmlEditor{data: data}
-		now := ""
-		m.walk(func(e xmlToken) {
+		editor := &xmlEditor{data: data}
+		section := ""
+		editor.walk(func(e xmlToken) {
 			if e.start == nil {
 				return
 			}
-			for _, one := range in {
-				if e.start.Name.Local == one {
-					now = one
+			for _, candidate := range in {
+				if e.start.Name.Local == candidate {
+					section = candidate
 				}
 			}
-			if e.start.Name.Local == "latin" && now != "" && faces[now] == "" {
-				faces[now] = e.attr("typeface")
+			if e.start.Name.Local == "latin" && section != "" && faces[section] == "" {
+				faces[section] = e.attr("typeface")
 			}
 		})
 	}
 	read(relatedPart(z, master, "theme"), "majorFont", "minorFont")
 	read(master, "titleStyle", "bodyStyle", "otherStyle")
-	named := func(style, otherwise string) string {
+	named := func(style, fallback string) string {
 		switch face := faces[style]; face {
 		case "+mj-lt":
 			return faces["majorFont"]
 		case "+mn-lt":
 			return faces["minorFont"]
 		case "":
-			return faces[otherwise]
+			return faces[fallback]
 		default:
 			return face
 		}
@@ -89,7 +89,7 @@ func readMasterFonts(z *zip.Reader, master string) slideFonts {
 }
 
 // resolve returns the font for text, given its explicit font name and placeholder type.
-func (t slideFonts) resolve(named, place string) string {
+func (t slideFonts) resolve(named, placeholder string) string {
 	switch {
 	case named == "+mj-lt":
 		return t.title
@@ -97,9 +97,9 @@ func (t slideFonts) resolve(named, place string) string {
 		return t.text
 	case named != "":
 		return named
-	case place == "title" || place == "ctrTitle":
+	case placeholder == "title" || placeholder == "ctrTitle":
 		return t.title
-	case place != "":
+	case placeholder != "":
 		return t.text
 	}
 	return t.other
@@ -108,47 +108,47 @@ func (t slideFonts) resolve(named, place string) string {
 // transcodeSlide converts legacy text and fonts in a slide to Unicode (ECMA-376, Part 1, 21.1.2.3.7) and records the
 // fonts in use.
 func transcodeSlide(data []byte, t slideFonts, used map[string]bool) []byte {
-	m := &xmlEditor{data: data}
-	run, text, name, place := false, false, "", ""
-	ok := m.walk(func(e xmlToken) {
+	editor := &xmlEditor{data: data}
+	inRun, inText, name, placeholder := false, false, "", ""
+	ok := editor.walk(func(e xmlToken) {
 		switch {
 		case e.start != nil:
 			switch e.start.Name.Local {
 			case "sp", "graphicFrame":
-				place = ""
+				placeholder = ""
 			case "ph":
-				if place = e.attr("type"); place == "" {
-					place = "body"
+				if placeholder = e.attr("type"); placeholder == "" {
+					placeholder = "body"
 				}
 			case "r":
-				run, name = true, ""
+				inRun, name = true, ""
 			case "t":
-				text = run
+				inText = inRun
 			case "latin":
 				face := e.attr("typeface")
-				font, old := lookupLegacyFont(face)
-				if run {
+				font, isLegacy := lookupLegacyFont(face)
+				if inRun {
 					name = face
 				}
-				if old {
-					m.replace(e.from, e.to, strings.Replace(string(data[e.from:e.to]), `"`+escapeXML(face)+`"`, `"`+font.replacement+`"`, 1))
+				if isLegacy {
+					editor.replace(e.from, e.to, strings.Replace(string(data[e.from:e.to]), `"`+escapeXML(face)+`"`, `"`+font.replacement+`"`, 1))
 				}
 			}
 		case e.end != "":
-			text = false
-			run = run && e.end != "r"
-		case text:
-			face := t.resolve(name, place)
+			inText = false
+			inRun = inRun && e.end != "r"
+		case inText:
+			face := t.resolve(name, placeholder)
 			if strings.TrimSpace(string(e.text)) != "" {
 				used[face] = true
 			}
-			if font, old := lookupLegacyFont(face); old {
-				m.replace(e.from, e.to, escapeXML(font.toUnicode(string(e.text))))
+			if font, isLegacy := lookupLegacyFont(face); isLegacy {
+				editor.replace(e.from, e.to, escapeXML(font.toUnicode(string(e.text))))
 			}
 		}
 	})
 	if !ok {
 		return data
 	}
-	return m.bytes()
+	return editor.bytes()
 }

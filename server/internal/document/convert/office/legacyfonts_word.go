@@ -48,23 +48,23 @@ func readWordStyles(file string) wordStyles {
 	}
 	defer func() { _ = z.Close() }() // read-only
 	data, _ := readPart(&z.Reader, "word/styles.xml")
-	m := &xmlEditor{data: data}
-	now := ""
-	m.walk(func(e xmlToken) {
+	editor := &xmlEditor{data: data}
+	current := ""
+	editor.walk(func(e xmlToken) {
 		if e.start == nil {
 			return
 		}
 		switch e.start.Name.Local {
 		case "style":
-			now = e.attr("styleId")
+			current = e.attr("styleId")
 			if value := e.attr("default"); e.attr("type") == "paragraph" && (value == "1" || value == "true") {
-				s.defaultParagraph = now
+				s.defaultParagraph = current
 			}
 		case "basedOn":
-			s.basedOn[now] = e.attr("val")
+			s.basedOn[current] = e.attr("val")
 		case "rFonts":
-			if s.fonts[now] == "" {
-				s.fonts[now] = highANSIFont(e)
+			if s.fonts[current] == "" {
+				s.fonts[current] = highANSIFont(e)
 			}
 		}
 	})
@@ -74,7 +74,7 @@ func readWordStyles(file string) wordStyles {
 // textRun is the style context of the current paragraph and run.
 type textRun struct {
 	paragraph, style, font string
-	in                     bool
+	inRun                  bool
 }
 
 // wordTranscoder converts legacy text and fonts in a Word part to Unicode.
@@ -83,7 +83,7 @@ type wordTranscoder struct {
 	styles wordStyles
 	used   map[string]bool
 	runs   []textRun // a stack, because text boxes nest inside runs
-	text   bool
+	inText bool
 }
 
 // transcodeWord returns an edit that converts legacy text in a Word part to Unicode and records the fonts in use.
@@ -98,44 +98,44 @@ func transcodeWord(s wordStyles, used map[string]bool) func([]byte) []byte {
 }
 
 func (t *wordTranscoder) visit(e xmlToken) {
-	now := &t.runs[len(t.runs)-1]
+	current := &t.runs[len(t.runs)-1]
 	switch {
 	case e.start != nil:
-		t.onStart(e, now)
+		t.onStart(e, current)
 	case e.end == "p" && len(t.runs) > 1:
 		t.runs = t.runs[:len(t.runs)-1]
 	case e.end == "r":
-		now.in = false
+		current.inRun = false
 	case e.end != "":
-		t.text = false
-	case t.text && len(e.text) > 0:
-		name := t.font(*now)
+		t.inText = false
+	case t.inText && len(e.text) > 0:
+		name := t.font(*current)
 		t.used[name] = true
-		if font, old := lookupLegacyFont(name); old {
+		if font, isLegacy := lookupLegacyFont(name); isLegacy {
 			t.replace(e.from, e.to, escapeXML(font.toUnicode(string(e.text))))
 		}
 	}
 }
 
-func (t *wordTranscoder) onStart(e xmlToken, now *textRun) {
+func (t *wordTranscoder) onStart(e xmlToken, current *textRun) {
 	switch e.start.Name.Local {
 	case "p":
 		t.runs = append(t.runs, textRun{paragraph: t.styles.defaultParagraph})
 	case "pStyle":
-		now.paragraph = e.attr("val")
+		current.paragraph = e.attr("val")
 	case "r":
-		now.in, now.style, now.font = true, "", ""
+		current.inRun, current.style, current.font = true, "", ""
 	case "rStyle":
-		now.style = e.attr("val")
+		current.style = e.attr("val")
 	case "rFonts":
-		if now.in && now.font == "" {
-			now.font = highANSIFont(e)
+		if current.inRun && current.font == "" {
+			current.font = highANSIFont(e)
 		}
 		t.replaceLegacyFontNames(e)
 	case "t":
-		t.text = true
+		t.inText = true
 	case "softHyphen": // TCVN3 encodes ư as the soft hyphen
-		if font, old := lookupLegacyFont(t.font(*now)); old && font.toUnicode("\u00ad") != "\u00ad" {
+		if font, isLegacy := lookupLegacyFont(t.font(*current)); isLegacy && font.toUnicode("\u00ad") != "\u00ad" {
 			t.replace(e.from, e.to, "<"+t.prefix(e)+"t>"+font.toUnicode("\u00ad")+"</"+t.prefix(e)+"t>")
 		}
 	}
@@ -154,7 +154,7 @@ func (t *wordTranscoder) font(r textRun) string {
 func (t *wordTranscoder) replaceLegacyFontNames(e xmlToken) {
 	tag := string(t.data[e.from:e.to])
 	for _, a := range e.start.Attr {
-		if font, old := lookupLegacyFont(a.Value); old {
+		if font, isLegacy := lookupLegacyFont(a.Value); isLegacy {
 			tag = strings.ReplaceAll(tag, `"`+escapeXML(a.Value)+`"`, `"`+font.replacement+`"`)
 		}
 	}

@@ -8,30 +8,30 @@ func editODF(f odfStyles, used map[string]bool) func(name string) func([]byte) [
 		if name != "content.xml" && name != "styles.xml" {
 			return nil
 		}
-		return func(data []byte) []byte { return f.translate(freezeODF(data), used) }
+		return func(data []byte) []byte { return f.transcode(freezeODF(data), used) }
 	}
 }
 
 // freezeODF fixes date and time fields (OpenDocument 1.3, part 3, 7.3.2 and 19.851) and accepts tracked changes by
 // removing the list that holds deleted text (5.5).
 func freezeODF(data []byte) []byte {
-	m := &xmlEditor{data: data}
-	list := 0
-	ok := m.walk(func(e xmlToken) {
+	editor := &xmlEditor{data: data}
+	changesStart := 0
+	ok := editor.walk(func(e xmlToken) {
 		switch {
 		case e.end == "tracked-changes":
-			m.replace(list, e.to, "")
+			editor.replace(changesStart, e.to, "")
 		case e.start == nil || e.start.Name.Space != "text":
 		case e.start.Name.Local == "tracked-changes":
-			list = e.from
+			changesStart = e.from
 		case (e.start.Name.Local == "date" || e.start.Name.Local == "time") && e.attr("fixed") != "true":
 			tag := string(data[e.from:e.to])
 			tag = strings.Replace(tag, ` text:fixed="false"`, "", 1)
-			m.replace(e.from, e.to, strings.Replace(tag, "<text:"+e.start.Name.Local, "<text:"+e.start.Name.Local+` text:fixed="true"`, 1))
+			editor.replace(e.from, e.to, strings.Replace(tag, "<text:"+e.start.Name.Local, "<text:"+e.start.Name.Local+` text:fixed="true"`, 1))
 		}
 	})
 	if !ok {
 		return data
 	}
-	return m.bytes()
+	return editor.bytes()
 }

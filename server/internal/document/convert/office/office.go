@@ -88,18 +88,18 @@ func removeAllWithRetry(dir string) (err error) {
 const InstallCommand = "apt install --no-install-recommends libreoffice-writer-nogui libreoffice-calc-nogui libreoffice-impress-nogui bubblewrap faketime fonts-crosextra-carlito libheif-examples"
 
 // Convert implements document.Converter.
-func (c *Converter) Convert(ctx context.Context, file string, take func(pdf string, replaced []string) error) error {
-	of, err := detectFormat(file)
+func (c *Converter) Convert(ctx context.Context, file string, use func(pdf string, replacedFonts []string) error) error {
+	format, err := detectFormat(file)
 	switch {
 	case err != nil:
 		return err
-	case of == unknown:
-		return document.Refuse(document.CodeNotPDF, "of no known kind")
-	case of == encrypted:
+	case format == unknown:
+		return document.Refuse(document.CodeNotPDF, "unknown format")
+	case format == encrypted:
 		return document.Refuse(document.CodeEncrypted, "an office file")
-	case of == heic && c.heic == "":
+	case format == heic && c.heic == "":
 		return document.Refuse(document.CodeHEIC, "heif-convert is not installed")
-	case of != photo && of != heic && c.program == "":
+	case format != photo && format != heic && c.program == "":
 		return document.Refuse(document.CodeNoOffice, "LibreOffice is not installed")
 	}
 	work, err := os.MkdirTemp(c.dir, "run-")
@@ -107,19 +107,19 @@ func (c *Converter) Convert(ctx context.Context, file string, take func(pdf stri
 		return err
 	}
 	defer func() { _ = os.RemoveAll(work) }() // the next startup removes leftovers
-	if of == heic {
+	if format == heic {
 		if file, err = c.heicToJPEG(ctx, file, work); err != nil {
 			return err
 		}
 	}
-	if of == photo || of == heic {
-		made := filepath.Join(work, "photo.pdf")
-		if err := c.photos.FromImage(ctx, file, made); err != nil {
+	if format == photo || format == heic {
+		output := filepath.Join(work, "photo.pdf")
+		if err := c.photos.FromImage(ctx, file, output); err != nil {
 			return err
 		}
-		return take(made, nil)
+		return use(output, nil)
 	}
-	r := conversion{fonts: map[string]bool{}, usesCurrentDate: true, c: c, dir: work, format: of, savedAt: lastSaveTime(file, of)}
+	r := conversion{fonts: map[string]bool{}, usesCurrentDate: true, c: c, dir: work, format: format, savedAt: lastSaveTime(file, format)}
 	if err := r.copyIn(file); err != nil {
 		return err
 	}
@@ -130,7 +130,7 @@ func (c *Converter) Convert(ctx context.Context, file string, take func(pdf stri
 	if err := makeDeterministic(r.file()); err != nil {
 		return err
 	}
-	return take(r.file(), c.missingFonts(r.fonts))
+	return use(r.file(), c.missingFonts(r.fonts))
 }
 
 // conversion is the state of one multi-step conversion. The current file is DIR/STEP/document.FORMAT.
@@ -147,17 +147,17 @@ type conversion struct {
 
 func (r *conversion) file() string { return r.pathFor(r.step, r.format) }
 
-func (r *conversion) pathFor(step int, of fileFormat) string {
-	return filepath.Join(r.dir, fmt.Sprintf("%d", step), "document."+string(of))
+func (r *conversion) pathFor(step int, format fileFormat) string {
+	return filepath.Join(r.dir, fmt.Sprintf("%d", step), "document."+string(format))
 }
 
 // nextPath returns the output path of the next step and creates its directory.
-func (r *conversion) nextPath(of fileFormat) (string, error) {
-	path := r.pathFor(r.step+1, of)
+func (r *conversion) nextPath(format fileFormat) (string, error) {
+	path := r.pathFor(r.step+1, format)
 	return path, os.MkdirAll(filepath.Dir(path), 0o700)
 }
 
-func (r *conversion) advance(of fileFormat) { r.step, r.format = r.step+1, of }
+func (r *conversion) advance(format fileFormat) { r.step, r.format = r.step+1, format }
 
 // copyIn copies the input file into the work directory.
 func (r *conversion) copyIn(file string) (err error) {
@@ -187,7 +187,7 @@ var exportFilters = map[fileFormat]string{docx: "MS Word 2007 XML", xlsx: "Calc 
 
 // toPDF runs all steps from the input file to the PDF.
 func (r *conversion) toPDF(ctx context.Context) error {
-	if to, old := intermediateFormats[r.format]; old {
+	if to, needsConversion := intermediateFormats[r.format]; needsConversion {
 		if err := r.convert(ctx, to, string(to)+":"+exportFilters[to]); err != nil {
 			return err
 		}
@@ -240,12 +240,12 @@ func (r *conversion) partEditors() func(part string) func([]byte) []byte {
 
 // convert runs LibreOffice to produce another format. Its exit status is unreliable, so success means that the output
 // file exists.
-func (r *conversion) convert(ctx context.Context, to fileFormat, how string) error {
+func (r *conversion) convert(ctx context.Context, to fileFormat, filter string) error {
 	path, err := r.nextPath(to)
 	if err != nil {
 		return err
 	}
-	args := []string{"--convert-to", how, "--outdir", filepath.Dir(path), r.file()}
+	args := []string{"--convert-to", filter, "--outdir", filepath.Dir(path), r.file()}
 	if r.format == html {
 		args = append([]string{"--infilter=HTML (StarWriter)"}, args...)
 	}
@@ -256,12 +256,12 @@ func (r *conversion) convert(ctx context.Context, to fileFormat, how string) err
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
 	}
-	if info, missing := os.Stat(path); missing != nil || info.Size() == 0 {
+	if info, statErr := os.Stat(path); statErr != nil || info.Size() == 0 {
 		if r.usedWarmProcess { // the pre-warmed process may be at fault; retry with a new one
 			r.usesCurrentDate = true
-			return r.convert(ctx, to, how)
+			return r.convert(ctx, to, filter)
 		}
-		r.c.log.Info("LibreOffice produced no output", "kind", r.format, "error", err, "said", output)
+		r.c.log.Info("LibreOffice produced no output", "kind", r.format, "error", err, "output", output)
 		return document.Refuse(document.CodeBroken, "LibreOffice cannot read it")
 	}
 	r.advance(to)

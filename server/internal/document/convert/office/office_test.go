@@ -87,13 +87,13 @@ func rels(list ...string) string {
 	return header + `<Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships">` + strings.Join(list, "") + `</Relationships>`
 }
 
-func rel(id, of, target string) string {
-	return `<Relationship Id="` + id + `" Type="` + relation + "/" + of + `" Target="` + target + `"/>`
+func rel(id, relType, target string) string {
+	return `<Relationship Id="` + id + `" Type="` + relation + "/" + relType + `" Target="` + target + `"/>`
 }
 
-func contentTypes(main, of string, more ...string) string {
+func contentTypes(main, mainType string, more ...string) string {
 	return header + `<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types"><Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/><Default Extension="xml" ContentType="application/xml"/><Override PartName="/` +
-		main + `" ContentType="application/vnd.openxmlformats-officedocument.` + of + `.main+xml"/>` + strings.Join(more, "") + `</Types>`
+		main + `" ContentType="application/vnd.openxmlformats-officedocument.` + mainType + `.main+xml"/>` + strings.Join(more, "") + `</Types>`
 }
 
 // writeDocx writes a Word document with the given body.
@@ -149,17 +149,17 @@ func TestVietnameseInCommonOfficeFonts(t *testing.T) {
 }
 
 func complexField(instruction, result string) string {
-	mark := func(of string) string { return `<w:r><w:fldChar w:fldCharType="` + of + `"/></w:r>` }
+	mark := func(format string) string { return `<w:r><w:fldChar w:fldCharType="` + format + `"/></w:r>` }
 	return mark("begin") + `<w:r><w:instrText xml:space="preserve"> ` + instruction + ` </w:instrText></w:r>` + mark("separate") + plainRun(result) + mark("end")
 }
 
 // convertToText converts a file and returns its text and page count.
 func convertToText(t testing.TB, c *Converter, from string) (text string, pages int) {
 	t.Helper()
-	err := c.Convert(t.Context(), from, func(pdf string, replaced []string) error {
+	err := c.Convert(t.Context(), from, func(pdf string, replacedFonts []string) error {
 		data, err := exec.CommandContext(t.Context(), "pdftotext", "-layout", pdf, "-").Output()
 		text = string(data)
-		for _, font := range replaced {
+		for _, font := range replacedFonts {
 			text += "lacks " + font
 		}
 		return err
@@ -170,14 +170,14 @@ func convertToText(t testing.TB, c *Converter, from string) (text string, pages 
 	return text, strings.Count(text, "\f")
 }
 
-func assertText(t testing.TB, text string, want []string, not ...string) {
+func assertText(t testing.TB, text string, want []string, unwanted ...string) {
 	t.Helper()
 	for _, w := range want {
 		if !strings.Contains(text, w) {
 			t.Errorf("%q is not on the page: %s", w, text)
 		}
 	}
-	for _, w := range not {
+	for _, w := range unwanted {
 		if strings.Contains(text, w) {
 			t.Errorf("%q is on the page: %s", w, text)
 		}
@@ -209,8 +209,8 @@ func TestEmptyDateFieldShowsSaveDate(t *testing.T) {
 func TestConversionIsDeterministic(t *testing.T) {
 	c := newTestConverter(t)
 	from := writeDocx(t, paragraph(plainRun("Tờ trình")))
-	var made [2][]byte
-	for i := range made {
+	var outputs [2][]byte
+	for i := range outputs {
 		if i == 1 && len(c.sandbox.bwrap) > 0 { // also with a pre-warmed process
 			c.prewarmer.closed = false
 			t.Cleanup(c.Close)
@@ -218,7 +218,7 @@ func TestConversionIsDeterministic(t *testing.T) {
 			c.waitForWarmProcess(t)
 		}
 		err := c.Convert(t.Context(), from, func(pdf string, _ []string) (err error) {
-			made[i], err = os.ReadFile(pdf) //nolint:gosec // path from the converter
+			outputs[i], err = os.ReadFile(pdf) //nolint:gosec // path from the converter
 			return err
 		})
 		if err != nil {
@@ -226,15 +226,15 @@ func TestConversionIsDeterministic(t *testing.T) {
 		}
 		time.Sleep(time.Second) // so that timestamps would differ
 	}
-	if !bytes.Equal(made[0], made[1]) || !bytes.Contains(made[0], []byte("(D:20000101000000")) {
+	if !bytes.Equal(outputs[0], outputs[1]) || !bytes.Contains(outputs[0], []byte("(D:20000101000000")) {
 		t.Error("two documents")
 	}
 }
 
 func TestLinkedResourcesAreNotLoaded(t *testing.T) {
 	c := newTestConverter(t)
-	var asked atomic.Int32
-	s := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { asked.Add(1) }))
+	var requests atomic.Int32
+	s := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { requests.Add(1) }))
 	t.Cleanup(s.Close)
 	link := `<Relationship Id="r9" Type="` + relation + `/image" Target="` + s.URL + `/x.png" TargetMode="External"/>`
 	body := paragraph(`<w:r><w:pict><v:shape xmlns:v="urn:schemas-microsoft-com:vml" style="width:50pt;height:50pt"><v:imagedata r:link="r9"/></v:shape></w:pict></w:r>`) +
@@ -244,7 +244,7 @@ func TestLinkedResourcesAreNotLoaded(t *testing.T) {
 		text, _ := convertToText(t, c, writeDocx(t, body, link))
 		assertText(t, text, []string{"Nội dung"})
 	}
-	if n := asked.Load(); n != 0 {
+	if n := requests.Load(); n != 0 {
 		t.Errorf("asked %d times", n)
 	}
 }
@@ -256,8 +256,8 @@ func writeXlsx(t testing.TB, rows string) string {
 		return header + `<worksheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><cols><col min="2" max="2" width="12"/></cols><sheetData>` + rows +
 			`</sheetData><pageMargins left="0.7" right="0.7" top="0.75" bottom="0.75" header="0.3" footer="0.3"/><headerFooter><oddHeader>Ngày in &amp;D</oddHeader></headerFooter></worksheet>`
 	}
-	override := func(name, of string) string {
-		return `<Override PartName="/xl/` + name + `" ContentType="application/vnd.openxmlformats-officedocument.spreadsheetml.` + of + `+xml"/>`
+	override := func(name, format string) string {
+		return `<Override PartName="/xl/` + name + `" ContentType="application/vnd.openxmlformats-officedocument.spreadsheetml.` + format + `+xml"/>`
 	}
 	return writeArchive(t, "x.xlsx", map[string]string{
 		"[Content_Types].xml":        contentTypes("xl/workbook.xml", "spreadsheetml.sheet", override("worksheets/sheet1.xml", "worksheet"), override("worksheets/sheet2.xml", "worksheet"), override("styles.xml", "styles"), coreType),
@@ -296,16 +296,16 @@ func TestHTMLAndRTFNamedDoc(t *testing.T) {
 	c := newTestConverter(t)
 	var all sync.WaitGroup
 	defer all.Wait()
-	for name, made := range map[string]struct{ text, want string }{
+	for name, tc := range map[string]struct{ text, want string }{
 		"rich text": {`{\rtf1\ansi\uc1 T\u7901? tr\'ecnh}`, "Tờ trình"},
 		"more text": {`{\rtf1\ansi\uc1 B\u225?o c\u225?o}`, "Báo cáo"},
 		"HTML":      {"<html><head><meta charset=\"utf-8\"></head><body><p>CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM</p><p>Độc lập</p></body></html>", "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM"},
 	} {
-		from := writeTempFile(t, "x.doc", []byte(made.text))
+		from := writeTempFile(t, "x.doc", []byte(tc.text))
 		all.Go(func() {
 			err := c.Convert(t.Context(), from, func(pdf string, _ []string) error {
 				text, err := exec.CommandContext(t.Context(), "pdftotext", pdf, "-").Output()
-				assertText(t, string(text), []string{made.want})
+				assertText(t, string(text), []string{tc.want})
 				if pages := bytes.Count(text, []byte("\f")); pages != 1 {
 					t.Errorf("%s: %d pages", name, pages)
 				}
@@ -354,13 +354,13 @@ func TestUnconvertibleFilesAreRefused(t *testing.T) {
 		t.Errorf("without LibreOffice: %v", err)
 	}
 	if left, _ := filepath.Glob(filepath.Join(c.dir, "run-*")); len(left) > 0 {
-		t.Errorf("left behind: %v", left)
+		t.Errorf("leftover files = %v, want none", left)
 	}
 }
 
 // expectNoPDF returns a callback that fails the test if it is called.
 func expectNoPDF(t *testing.T) func(string, []string) error {
-	return func(string, []string) error { t.Error("there is a PDF"); return nil }
+	return func(string, []string) error { t.Error("a PDF was written, want none"); return nil }
 }
 
 func TestCancelLeavesNoProcess(t *testing.T) {
@@ -382,7 +382,7 @@ func TestCancelLeavesNoProcess(t *testing.T) {
 		err := c.Convert(ctx, writeDocx(t, strings.Repeat(paragraph(plainRun("Nội dung")), 2000)), expectNoPDF(t))
 		cancel()
 		if !errors.Is(err, context.Canceled) {
-			t.Fatalf("it was not ended, but: %v", err)
+			t.Fatalf("want the process to be killed, got: %v", err)
 		}
 		for until := time.Now().Add(10 * time.Second); running() != "" && time.Now().Before(until); { // killed processes take a moment to exit
 			time.Sleep(10 * time.Millisecond)

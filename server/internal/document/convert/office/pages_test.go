@@ -19,7 +19,7 @@ import (
 type sample struct {
 	name     string
 	file     string
-	saved    fileFormat // format that LibreOffice first saves it in; "" for none
+	saveAs   fileFormat // format that LibreOffice first saves it in; "" for none
 	pages    int
 	wants    []string // "lacks X" means that font X was substituted
 	unwanted []string
@@ -52,12 +52,12 @@ func convertBatch(t *testing.T, c *Converter, to fileFormat, how string, runs []
 	}
 	output, err := cmd.CombinedOutput()
 	for n, r := range runs {
-		path, bad := r.nextPath(to)
-		if bad == nil {
-			bad = os.Rename(filepath.Join(dir, "out", fmt.Sprintf("%02d.%s", n, to)), path)
+		path, renameErr := r.nextPath(to)
+		if renameErr == nil {
+			renameErr = os.Rename(filepath.Join(dir, "out", fmt.Sprintf("%02d.%s", n, to)), path)
 		}
-		if bad != nil {
-			t.Fatalf("%v, %v: %s", bad, err, output)
+		if renameErr != nil {
+			t.Fatalf("%v, %v: %s", renameErr, err, output)
 		}
 		r.advance(to)
 	}
@@ -77,26 +77,26 @@ func TestFilesFromDifferentProducers(t *testing.T) {
 	runs := make([]*conversion, len(samples))
 	saved := map[fileFormat][]*conversion{}
 	for n, s := range samples {
-		of, err := detectFormat(s.file)
-		if err != nil || of == unknown {
-			t.Fatalf("%s: %q, %v", s.name, of, err)
+		format, err := detectFormat(s.file)
+		if err != nil || format == unknown {
+			t.Fatalf("%s: %q, %v", s.name, format, err)
 		}
-		runs[n] = &conversion{c: c, dir: filepath.Join(c.dir, fmt.Sprintf("run-%d", n)), format: of, fonts: map[string]bool{}}
+		runs[n] = &conversion{c: c, dir: filepath.Join(c.dir, fmt.Sprintf("run-%d", n)), format: format, fonts: map[string]bool{}}
 		if err := runs[n].copyIn(s.file); err != nil {
 			t.Fatal(err)
 		}
-		if s.saved != "" {
-			saved[s.saved] = append(saved[s.saved], runs[n])
+		if s.saveAs != "" {
+			saved[s.saveAs] = append(saved[s.saveAs], runs[n])
 		}
 	}
-	for to, some := range saved {
-		convertBatch(t, c, to, string(to), some, sampleSaveTime)
+	for to, batch := range saved {
+		convertBatch(t, c, to, string(to), batch, sampleSaveTime)
 	}
-	checkPasswordDetection(t, runs[slices.IndexFunc(samples, func(s sample) bool { return s.saved == doc })].file())
+	checkPasswordDetection(t, runs[slices.IndexFunc(samples, func(s sample) bool { return s.saveAs == doc })].file())
 	old := map[fileFormat][]*conversion{}
 	for n, r := range runs {
-		if of, err := detectFormat(r.file()); err != nil || of != r.format {
-			t.Errorf("%s is taken for %q: %v", samples[n].name, of, err)
+		if format, err := detectFormat(r.file()); err != nil || format != r.format {
+			t.Errorf("%s: format = %q, error = %v", samples[n].name, format, err)
 		}
 		r.savedAt = lastSaveTime(r.file(), r.format)
 		if old := []fileFormat{doc, xls, ppt}; slices.Contains(old, r.format) && !r.savedAt.Equal(sampleSaveTime) {
@@ -106,8 +106,8 @@ func TestFilesFromDifferentProducers(t *testing.T) {
 			old[to] = append(old[to], r)
 		}
 	}
-	for to, some := range old {
-		convertBatch(t, c, to, string(to)+":"+exportFilters[to], some, sampleSaveTime)
+	for to, batch := range old {
+		convertBatch(t, c, to, string(to)+":"+exportFilters[to], batch, sampleSaveTime)
 	}
 	for n, r := range runs {
 		if err := r.prepare(); err != nil {
@@ -127,7 +127,7 @@ func TestFilesFromDifferentProducers(t *testing.T) {
 			}
 			assertText(t, text, s.wants, s.unwanted...)
 			if pages := strings.Count(text, "\f"); pages != s.pages {
-				t.Errorf("%d pages instead of %d: %s", pages, s.pages, text)
+				t.Errorf("got %d pages, want %d: %s", pages, s.pages, text)
 			}
 		})
 	}
@@ -145,7 +145,7 @@ func checkPasswordDetection(t *testing.T, from string) {
 		t.Fatal(at, err)
 	}
 	data[at+11] |= 1
-	if of, err := detectFormat(writeTempFile(t, "x.doc", data)); of != encrypted || err != nil {
-		t.Errorf("a document with a password is %q: %v", of, err)
+	if format, err := detectFormat(writeTempFile(t, "x.doc", data)); format != encrypted || err != nil {
+		t.Errorf("a document with a password is %q: %v", format, err)
 	}
 }

@@ -18,12 +18,12 @@ import (
 
 // fakeImageConverter replaces the PDF worker pool.
 type fakeImageConverter struct {
-	asked []string
+	files []string
 	last  []byte
 }
 
 func (a *fakeImageConverter) FromImage(_ context.Context, file, out string) error {
-	a.asked = append(a.asked, file)
+	a.files = append(a.files, file)
 	data, err := os.ReadFile(file) //nolint:gosec // test file
 	if err != nil {
 		return err
@@ -47,7 +47,7 @@ func TestPhotosNeedNoOffice(t *testing.T) {
 			taken = string(data) == "%PDF-"
 			return err
 		})
-		if err != nil || !taken || len(a.asked) != n+1 {
+		if err != nil || !taken || len(a.files) != n+1 {
 			t.Errorf("%q: %v, taken: %v", head, err, taken)
 		}
 	}
@@ -83,7 +83,7 @@ func TestHEICIsRotatedExactlyOnce(t *testing.T) {
 			t.Errorf("%v, red on the right: %v, on the left: %v", size, green < 0x4000, white < 0x4000)
 		}
 		if bytes.Contains(a.last, []byte("Exif")) {
-			t.Error("the page would be turned once more")
+			t.Error("the page would be rotated twice")
 		}
 	}
 	err = c.Convert(t.Context(), writeTempFile(t, "x.heic", portraitHEIC[:500]), expectNoPDF(t))
@@ -92,6 +92,6 @@ func TestHEICIsRotatedExactlyOnce(t *testing.T) {
 	}
 	c.heic = ""
 	if err := c.Convert(t.Context(), from, expectNoPDF(t)); !errors.Is(err, &document.Refusal{Code: document.CodeHEIC}) {
-		t.Errorf("where nothing reads it: %v", err)
+		t.Errorf("without a decoder: %v", err)
 	}
 }

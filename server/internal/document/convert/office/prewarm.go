@@ -61,10 +61,10 @@ func (s *prewarmer) start() {
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	w := &warmProcess{dir: dir, startedAt: time.Now(), idle: time.AfterFunc(warmIdleTimeout, cancel), cancel: cancel, exited: make(chan struct{})}
-	bwrap, own := slices.Clone(s.c.sandbox.bwrap), filepath.Join(dir, "tmp")
+	bwrap, tmpDir := slices.Clone(s.c.sandbox.bwrap), filepath.Join(dir, "tmp")
 	at := slices.Index(bwrap, "--tmpfs") // replace the tmpfs with a directory that the server can see
-	bwrap = slices.Replace(bwrap, at, at+2, "--bind", own, "/tmp")
-	err = os.Mkdir(own, 0o700)
+	bwrap = slices.Replace(bwrap, at, at+2, "--bind", tmpDir, "/tmp")
+	err = os.Mkdir(tmpDir, 0o700)
 	var cmd *exec.Cmd
 	if err == nil {
 		cmd, err = s.c.sandbox.command(ctx, s.c.program, dir, bwrap, time.Time{}, nil)
@@ -144,11 +144,11 @@ func (w *warmProcess) execute(ctx context.Context, args []string) error {
 	}
 	defer func() { _ = c.Close() }() // the process is killed anyway
 	defer context.AfterFunc(ctx, func() { _ = c.Close() })()
-	line := ipcArguments + fileURL(w.dir)
+	message := ipcArguments + fileURL(w.dir)
 	for _, a := range args {
-		line += "," + strings.NewReplacer(`\`, `\\`, ",", `\,`).Replace(a)
+		message += "," + strings.NewReplacer(`\`, `\\`, ",", `\,`).Replace(a)
 	}
-	if _, err := io.WriteString(c, line+"\x00"); err != nil {
+	if _, err := io.WriteString(c, message+"\x00"); err != nil {
 		return err
 	}
 	err = expectReply(c, ipcProcessingDone)
@@ -158,14 +158,14 @@ func (w *warmProcess) execute(ctx context.Context, args []string) error {
 	return err
 }
 
-var errUnexpectedReply = errors.New("LibreOffice says something else")
+var errUnexpectedReply = errors.New("unexpected LibreOffice output")
 
-func expectReply(r io.Reader, words string) error {
-	heard := make([]byte, len(words))
-	if _, err := io.ReadFull(r, heard); err != nil {
+func expectReply(r io.Reader, want string) error {
+	got := make([]byte, len(want))
+	if _, err := io.ReadFull(r, got); err != nil {
 		return err
 	}
-	if string(heard) != words {
+	if string(got) != want {
 		return errUnexpectedReply
 	}
 	return nil
@@ -192,12 +192,12 @@ func (c *Converter) Close() {
 func (r *conversion) withDateDetection(edit func(string) func([]byte) []byte) func(string) func([]byte) []byte {
 	r.usesCurrentDate = !slices.Contains([]fileFormat{docx, xlsx, pptx}, r.format)
 	return func(name string) func([]byte) []byte {
-		one := edit(name)
-		if one == nil {
+		editPart := edit(name)
+		if editPart == nil {
 			return nil
 		}
 		return func(data []byte) []byte {
-			data = one(data)
+			data = editPart(data)
 			r.usesCurrentDate = r.usesCurrentDate || mayUseCurrentDate(data)
 			return data
 		}

@@ -50,7 +50,7 @@ func (c *Converter) waitForWarmProcess(t testing.TB) {
 			return
 		}
 	}
-	t.Fatal("none is ready")
+	t.Fatal("no prewarmed process is ready")
 }
 
 // A pre-warmed process gives the same result. It is not used for a file that needs the save date.
@@ -68,17 +68,17 @@ func TestWarmProcessConvertsNextFile(t *testing.T) {
 		assertText(t, text, []string{"09/05/2026"})
 	}
 	if c.prewarmer.waiting == nil || c.prewarmer.waiting.dir != first {
-		t.Error("who needs a day has taken the one that has none")
+		t.Error("a conversion with a date used the prewarmed process that has none")
 	}
 	c.program = "/nowhere" // no new process can start
 	text, _ := convertToText(t, c, writeDocx(t, paragraph(plainRun("Tờ trình"))))
 	assertText(t, text, []string{"Tờ trình"})
 	if _, err := os.Stat(first); !os.IsNotExist(err) {
-		t.Error("it was not asked, or lives on")
+		t.Error("the process got no request or is still running")
 	}
 	c.Close()
 	if left, _ := filepath.Glob(filepath.Join(c.dir, "run-*")); len(left) > 0 {
-		t.Errorf("left behind: %v", left)
+		t.Errorf("leftover files = %v, want none", left)
 	}
 }
 

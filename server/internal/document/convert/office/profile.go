@@ -60,8 +60,8 @@ func writeFonts(dir string) error {
 		}
 	}
 	var b strings.Builder
-	for asked, given := range fontAliases {
-		fmt.Fprintf(&b, "<alias binding=\"same\"><family>%s</family><accept><family>%s</family></accept></alias>\n", asked, strings.Join(given, "</family><family>"))
+	for requested, given := range fontAliases {
+		fmt.Fprintf(&b, "<alias binding=\"same\"><family>%s</family><accept><family>%s</family></accept></alias>\n", requested, strings.Join(given, "</family><family>"))
 	}
 	return writeFile(filepath.Join(dir, "fonts.conf"), fmt.Appendf(nil, fontconfigTemplate, escapeXML(dir), escapeXML(filepath.Join(dir, "cache")), b.String()))
 }

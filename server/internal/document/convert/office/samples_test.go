@@ -26,9 +26,9 @@ func writeDocxWithParts(t *testing.T, body string, pieces ...docxPart) string {
 	var links []string
 	types := ""
 	for n, p := range pieces {
-		of := strings.TrimRight(p.name, "0123456789")
-		links = append(links, rel(fmt.Sprintf("x%d", n), of, p.name+".xml"))
-		types += `<Override PartName="/word/` + p.name + `.xml" ContentType="` + wordType + of + `+xml"/>`
+		format := strings.TrimRight(p.name, "0123456789")
+		links = append(links, rel(fmt.Sprintf("x%d", n), format, p.name+".xml"))
+		types += `<Override PartName="/word/` + p.name + `.xml" ContentType="` + wordType + format + `+xml"/>`
 	}
 	from := readParts(t, writeDocx(t, body, links...))
 	from["[Content_Types].xml"] = strings.Replace(from["[Content_Types].xml"], "</Types>", types+"</Types>", 1)
@@ -65,8 +65,8 @@ func wordSamples(t *testing.T) []sample {
 	level := func(n int, form, text string) string {
 		return fmt.Sprintf(`<w:lvl w:ilvl="%d"><w:start w:val="1"/><w:numFmt w:val="%s"/><w:suff w:val="space"/><w:lvlText w:val="%s"/></w:lvl>`, n, form, text)
 	}
-	note := func(id, of, text string) string {
-		return `<w:footnote w:id="` + id + `"` + of + `>` + paragraph(text) + `</w:footnote>`
+	note := func(id, format, text string) string {
+		return `<w:footnote w:id="` + id + `"` + format + `>` + paragraph(text) + `</w:footnote>`
 	}
 	macros := readParts(t, writeDocx(t, paragraph(plainRun("Tờ trình về ")+complexField("NUMPAGES", "12"))))
 	for name, text := range macros { // other prefixes, as some programs write them, and macros
@@ -98,7 +98,7 @@ func wordSamples(t *testing.T) []sample {
 		{name: "Word: footnotes", pages: 1, wants: []string{"Dự toán1 năm 2027", "1 Đã trừ phần bổ sung"},
 			file: writeDocxWithParts(t, paragraph(plainRun("Dự toán")+`<w:r><w:rPr><w:vertAlign w:val="superscript"/></w:rPr><w:footnoteReference w:id="2"/></w:r>`+plainRun(" năm 2027")),
 				docxPart{"footnotes", root("footnotes", note("0", ` w:type="separator"`, "<w:r><w:separator/></w:r>")+note("1", ` w:type="continuationSeparator"`, "<w:r><w:continuationSeparator/></w:r>")+note("2", "", `<w:r><w:footnoteRef/></w:r>`+plainRun(" Đã trừ phần bổ sung")))})},
-		{name: "Word: fields of the file and of letters to many", pages: 1, unwanted: []string{"Error"},
+		{name: "Word: document property and mail merge fields", pages: 1, unwanted: []string{"Error"},
 			wants: []string{"Kính gửi ông Nguyễn Văn A: Tờ trình số 12, xem Phụ lục 2 trang 7, mục lục trang 1"},
 			file: writeDocxWithParts(t, paragraph(plainRun("Kính gửi ")+complexField(`IF "Nam" = "Nam" "ông" "bà"`, "ông")+plainRun(" ")+complexField("MERGEFIELD Ten", "Nguyễn Văn A")+plainRun(": ")+complexField("TITLE", "Tờ trình")+plainRun(" số ")+
 				complexField("DOCPROPERTY So", "12")+plainRun(", xem ")+complexField(`REF _Ref1 \h`, "Phụ lục 2")+plainRun(" trang ")+complexField(`PAGEREF _Ref1 \h`, "7")+plainRun(", mục lục trang ")+complexField(`PAGEREF _Toc1 \h`, "3"))+paragraph(`<w:bookmarkStart w:id="7" w:name="_Toc1"/>`+plainRun("Điều 1")+`<w:bookmarkEnd w:id="7"/>`))},
@@ -111,13 +111,13 @@ func wordSamples(t *testing.T) []sample {
 		{name: "WPS Office", pages: 1, wants: []string{"Thông báo kết luận của Chủ tịch Ủy ban"}, unwanted: []string{"lacks"},
 			file: writeDocxWithParts(t, paragraph(`<w:r><w:rPr><w:rFonts w:hint="default" w:ascii="Times New Roman" w:hAnsi="Times New Roman" w:eastAsia="SimSun" w:cs="Times New Roman"/><w:lang w:val="vi-VN" w:eastAsia="zh-CN"/></w:rPr><w:t>Thông báo kết luận của Chủ tịch Ủy ban</w:t></w:r>`)+
 				`<w:sectPr><w:pgSz w:w="11906" w:h="16838"/><w:cols w:space="720" w:num="1"/><w:docGrid w:type="lines" w:linePitch="312" w:charSpace="0"/></w:sectPr>`)},
-		{name: "a program with macros and prefixes of its own", pages: 1, wants: []string{"Tờ trình về 12"}, file: writeArchive(t, "x.docm", macros)},
+		{name: "macro-enabled file with custom namespace prefixes", pages: 1, wants: []string{"Tờ trình về 12"}, file: writeArchive(t, "x.docm", macros)},
 		{name: "Word: strict Open XML", pages: 1, wants: append([]string{"Quyết định số 12"}, changes...), unwanted: hidden, file: writeArchive(t, "x.docx", strict)},
-		{name: "Word 97, in TCVN3", saved: doc, pages: 1, wants: append([]string{"UỶ BAN NHÂN DÂN phường", "lacks UTM Avo", "Hà Nội, 08/05/2026"}, changes...), unwanted: hidden,
+		{name: "Word 97, in TCVN3", saveAs: doc, pages: 1, wants: append([]string{"UỶ BAN NHÂN DÂN phường", "lacks UTM Avo", "Hà Nội, 08/05/2026"}, changes...), unwanted: hidden,
 			file: writeDocxWithParts(t, changed+paragraph(plainRun("Hà Nội, ")+complexField(`DATE \@ "dd/MM/yyyy"`, "9/5/2026"))+paragraph(inFont(".VnTimeH", "Uû ban nh©n d©n ")+inFont(".VnTime", "ph\u00adêng")+inFont("UTM Avo", " số 5")), remarks)},
 		{name: "rich text in two fonts", pages: 1, wants: []string{"Tờ trình Uỷ ban", "lacks UVN Bay Buom"},
 			file: writeTempFile(t, "x.doc", []byte(`{\rtf1\ansi\ansicpg1252\uc1{\fonttbl{\f0\froman\fcharset0 Times New Roman;}{\f1\fnil\fcharset0 .VnTime;}{\f2\fnil\fcharset0 UVN Bay Buom;}}\f0 T\u7901? tr\'ecnh \f1 U\'fb ban \f2 x}`))},
-		{name: "LibreOffice Writer", saved: odt, pages: 1, wants: append([]string{"lacks UTM Avo", "UỶ BAN", "Hà Nội, 08/05/2026"}, changes...), unwanted: hidden,
+		{name: "LibreOffice Writer", saveAs: odt, pages: 1, wants: append([]string{"lacks UTM Avo", "UỶ BAN", "Hà Nội, 08/05/2026"}, changes...), unwanted: hidden,
 			file: writeDocxWithParts(t, changed+paragraph(plainRun("Hà Nội, ")+complexField(`DATE \@ "dd/MM/yyyy"`, "9/5/2026"))+paragraph(inFont("UTM Avo", "số 5 ")+inFont(".VnTimeH", "Uû ban")), remarks)},
 	}
 }
@@ -154,10 +154,10 @@ func excelSamples(t *testing.T) []sample {
 		{name: "Excel: titles on each page", pages: 2, wants: []string{"STT 2 3", "STT 58"}, file: book(long, named("Print_Titles", "$1:$1"))},
 		{name: "Excel: a sum in a column as wide as it is in Calibri", pages: 1, wants: []string{"1.234.567.890,50"}, unwanted: []string{"#"}, file: singleCellWorkbook(t, "Calibri", 1234567890.5)},
 		{name: "Excel: a font that is not there", pages: 1, wants: []string{"Tờ trình", "lacks UTM Avo"}, file: rare},
-		{name: "a library's workbook", pages: 1, wants: []string{"Quý 1 ", "Quý 30"}, file: workbook(t)},
-		{name: "Excel 97", saved: xls, pages: 1, wants: []string{"Tờ trình về dự toán", "dự toán 08/05/2026", "Ngày in 08/05/2026"}, unwanted: []string{"số nháp", "19/03/2026"},
+		{name: "workbook written by a library", pages: 1, wants: []string{"Quý 1 ", "Quý 30"}, file: workbook(t)},
+		{name: "Excel 97", saveAs: xls, pages: 1, wants: []string{"Tờ trình về dự toán", "dự toán 08/05/2026", "Ngày in 08/05/2026"}, unwanted: []string{"số nháp", "19/03/2026"},
 			file: book(`<row r="1">`+text("A1", "Tờ trình về dự toán")+`</row><row r="2"><c r="B2" s="2"><f>TODAY()</f><v>46100</v></c></row>`, nil)},
-		{name: "LibreOffice Calc", saved: ods, pages: 1, wants: []string{"Tờ trình về dự toán", "lacks UTM Avo"}, file: rare},
+		{name: "LibreOffice Calc", saveAs: ods, pages: 1, wants: []string{"Tờ trình về dự toán", "lacks UTM Avo"}, file: rare},
 	}
 }
 

@@ -18,14 +18,14 @@ var errTimeout = errors.New("conversion timed out")
 
 // findLibreOffice returns the path of LibreOffice, or "" if it is not installed.
 func findLibreOffice() string {
-	places := []string{"soffice", "libreoffice"}
+	candidates := []string{"soffice", "libreoffice"}
 	switch runtime.GOOS {
 	case "windows":
-		places = append(places, filepath.Join(os.Getenv("ProgramFiles"), "LibreOffice", "program", "soffice.com"))
+		candidates = append(candidates, filepath.Join(os.Getenv("ProgramFiles"), "LibreOffice", "program", "soffice.com"))
 	case "darwin":
-		places = append(places, "/Applications/LibreOffice.app/Contents/MacOS/soffice")
+		candidates = append(candidates, "/Applications/LibreOffice.app/Contents/MacOS/soffice")
 	}
-	for _, p := range places {
+	for _, p := range candidates {
 		if path, err := exec.LookPath(p); err == nil {
 			return path
 		}
@@ -78,17 +78,17 @@ var isolationLevels = [][]string{
 
 // bwrapCommand returns a command prefix that exposes only system programs, fonts and dir, with no network. It returns
 // nil if bubblewrap is not installed.
-func bwrapCommand(dir string, walls []string) []string {
+func bwrapCommand(dir string, isolation []string) []string {
 	path, err := exec.LookPath("bwrap")
 	if err != nil {
 		return nil
 	}
-	bwrap := append([]string{path, "--die-with-parent", "--dev", "/dev", "--tmpfs", "/tmp"}, walls...)
-	for _, seen := range []string{
+	bwrap := append([]string{path, "--die-with-parent", "--dev", "/dev", "--tmpfs", "/tmp"}, isolation...)
+	for _, visible := range []string{
 		"/usr", "/bin", "/lib", "/lib64", "/opt", "/etc/alternatives", "/etc/fonts", "/etc/ld.so.cache", "/etc/libreoffice", "/etc/passwd", "/var/lib/libreoffice",
 		"/var/cache/fontconfig",
 	} {
-		bwrap = append(bwrap, "--ro-bind-try", seen, seen)
+		bwrap = append(bwrap, "--ro-bind-try", visible, visible)
 	}
 	return append(bwrap, "--bind", dir, dir, "--chdir", dir)
 }

@@ -11,8 +11,8 @@ import (
 )
 
 // lastSaveTime returns the last save time from a file's metadata, or zero. It is used as "today" during conversion.
-func lastSaveTime(file string, of fileFormat) time.Time {
-	switch of {
+func lastSaveTime(file string, format fileFormat) time.Time {
+	switch format {
 	case docx, xlsx, pptx, odt, ods, odp:
 		z, err := zip.OpenReader(file)
 		if err != nil {
@@ -20,7 +20,7 @@ func lastSaveTime(file string, of fileFormat) time.Time {
 		}
 		defer func() { _ = z.Close() }() // read-only
 		name := "docProps/core.xml"
-		if of == odt || of == ods || of == odp {
+		if format == odt || format == ods || format == odp {
 			name = "meta.xml"
 		}
 		data, _ := readPart(&z.Reader, name)
@@ -34,16 +34,16 @@ func lastSaveTime(file string, of fileFormat) time.Time {
 // saveTimeFromXML parses dcterms:modified or dc:date.
 func saveTimeFromXML(data []byte) (at time.Time) {
 	m := &xmlEditor{data: data}
-	in := ""
+	element := ""
 	m.walk(func(e xmlToken) {
 		switch {
 		case e.start != nil:
-			in = e.start.Name.Local
+			element = e.start.Name.Local
 		case e.end != "":
-			in = ""
-		case in == "modified" || in == "date":
-			for _, form := range []string{time.RFC3339, "2006-01-02T15:04:05.999999999"} {
-				if t, err := time.ParseInLocation(form, string(e.text), vietnamZone); err == nil {
+			element = ""
+		case element == "modified" || element == "date":
+			for _, layout := range []string{time.RFC3339, "2006-01-02T15:04:05.999999999"} {
+				if t, err := time.ParseInLocation(layout, string(e.text), vietnamZone); err == nil {
 					at = t
 					return
 				}
@@ -72,8 +72,8 @@ func saveTimeFromSummary(file string) time.Time {
 		if err != nil {
 			continue
 		}
-		for _, one := range p.Property {
-			if t, ok := one.T.(types.FileTime); ok && one.Name == "LastSaveTime" && t.Time().Year() > 1980 { // an earlier value means unset
+		for _, property := range p.Property {
+			if t, ok := property.T.(types.FileTime); ok && property.Name == "LastSaveTime" && t.Time().Year() > 1980 { // an earlier value means unset
 				return t.Time()
 			}
 		}

@@ -120,9 +120,9 @@ func (s *sheetEditor) onEnd(e xmlToken) {
 // recordColumnWidth records the width of a column range. Hidden columns have width 0.
 func (s *sheetEditor) recordColumnWidth(e xmlToken) {
 	first, err := strconv.Atoi(e.attr("min"))
-	last, bad := strconv.Atoi(e.attr("max"))
-	width, odd := strconv.ParseFloat(e.attr("width"), 64)
-	if err != nil || bad != nil || odd != nil || first < 1 {
+	last, lastErr := strconv.Atoi(e.attr("max"))
+	width, widthErr := strconv.ParseFloat(e.attr("width"), 64)
+	if err != nil || lastErr != nil || widthErr != nil || first < 1 {
 		return
 	}
 	if hidden := e.attr("hidden"); hidden == "1" || hidden == "true" {
@@ -191,7 +191,7 @@ func (s *sheetEditor) setAttrs(e xmlToken, to map[string]string) {
 	}
 	out := "<" + s.prefix(e) + e.start.Name.Local
 	for _, a := range e.start.Attr {
-		if _, gone := to[a.Name.Local]; !gone {
+		if _, replaced := to[a.Name.Local]; !replaced {
 			name := a.Name.Local
 			if a.Name.Space != "" {
 				name = a.Name.Space + ":" + name

@@ -21,26 +21,26 @@ func editSlides(t slideFontMap, used map[string]bool) func(name string) func([]b
 
 // freezeDates converts date fields to plain text (ECMA-376, Part 1, 21.1.2.2.4).
 func freezeDates(data []byte) []byte {
-	m := &xmlEditor{data: data}
-	dated, paragraph := false, -1
-	ok := m.walk(func(e xmlToken) {
+	editor := &xmlEditor{data: data}
+	inDateField, paragraph := false, -1
+	ok := editor.walk(func(e xmlToken) {
 		switch {
 		case e.start != nil && e.start.Name.Local == "fld" && strings.HasPrefix(e.attr("type"), "datetime") && data[e.to-2] != '/':
-			dated = true
-			m.replace(e.from, e.to, "<"+m.prefix(e)+"r>")
-		case dated && e.start != nil && e.start.Name.Local == "pPr":
+			inDateField = true
+			editor.replace(e.from, e.to, "<"+editor.prefix(e)+"r>")
+		case inDateField && e.start != nil && e.start.Name.Local == "pPr":
 			paragraph = e.from // allowed in a field but not in a run
-		case dated && e.end == "pPr" && paragraph >= 0:
-			m.replace(paragraph, e.to, "")
+		case inDateField && e.end == "pPr" && paragraph >= 0:
+			editor.replace(paragraph, e.to, "")
 			paragraph = -1
-		case dated && e.end == "fld":
-			dated = false
+		case inDateField && e.end == "fld":
+			inDateField = false
 			tag := string(data[e.from:e.to])
-			m.replace(e.from, e.to, strings.Replace(tag, "fld", "r", 1))
+			editor.replace(e.from, e.to, strings.Replace(tag, "fld", "r", 1))
 		}
 	})
 	if !ok {
 		return data
 	}
-	return m.bytes()
+	return editor.bytes()
 }

@@ -14,12 +14,12 @@ func slideTree(shapes string) string {
 
 // textShape returns a slide shape with one paragraph: the title if below is 0, otherwise text further down.
 func textShape(below int, runs string) string {
-	of := ""
+	format := ""
 	if below == 0 {
-		of = `<p:ph type="title"/>`
+		format = `<p:ph type="title"/>`
 	}
 	return fmt.Sprintf(`<p:sp><p:nvSpPr><p:cNvPr id="%d" name="x"/><p:cNvSpPr/><p:nvPr>%s</p:nvPr></p:nvSpPr><p:spPr><a:xfrm><a:off x="500000" y="%d"/><a:ext cx="8000000" cy="900000"/></a:xfrm><a:prstGeom prst="rect"><a:avLst/></a:prstGeom></p:spPr><p:txBody><a:bodyPr/><a:p>%s</a:p></p:txBody></p:sp>`,
-		2+below, of, 500_000+below*1_000_000, runs)
+		2+below, format, 500_000+below*1_000_000, runs)
 }
 
 func slideRun(text string) string { return `<a:r><a:rPr lang="vi-VN"/><a:t>` + text + `</a:t></a:r>` }
@@ -27,8 +27,8 @@ func slideRun(text string) string { return `<a:r><a:rPr lang="vi-VN"/><a:t>` + t
 // writePptx writes a presentation with titles in UTM Avo. The first slide has notes and the last is hidden.
 func writePptx(t *testing.T, slides ...string) string {
 	t.Helper()
-	override := func(name, of string) string {
-		return `<Override PartName="/ppt/` + name + `" ContentType="application/vnd.openxmlformats-officedocument.` + of + `+xml"/>`
+	override := func(name, format string) string {
+		return `<Override PartName="/ppt/` + name + `" ContentType="application/vnd.openxmlformats-officedocument.` + format + `+xml"/>`
 	}
 	types := []string{coreType, override("slideMasters/slideMaster1.xml", "presentationml.slideMaster"), override("slideLayouts/slideLayout1.xml", "presentationml.slideLayout"), override("theme/theme1.xml", "theme"), override("notesSlides/notesSlide1.xml", "presentationml.notesSlide")}
 	links := []string{rel("r1", "slideMaster", "slideMasters/slideMaster1.xml")}
@@ -83,12 +83,12 @@ func powerPointSamples(t *testing.T) []sample {
 	dated := textShape(1, slideRun("Báo cáo kinh tế, ngày ")+`<a:fld id="{5BCAD085-E8A6-8845-BD4E-CB4CCA059FC4}" type="datetime1"><a:rPr lang="vi-VN"/><a:pPr/><a:t>9/5/2026</a:t></a:fld>`) +
 		textShape(2, `<a:r><a:rPr lang="en-US"><a:latin typeface=".VnTimeH" pitchFamily="34"/></a:rPr><a:t>Uû ban nh©n d©n</a:t></a:r>`)
 	titled := textShape(0, slideRun("Tình hình quý III"))
-	nots := []string{"trang ẩn", "lời dặn", "mẫu"}
+	unwanted := []string{"trang ẩn", "lời dặn", "mẫu"}
 	shown := []string{"ngày 9/5/2026", "UỶ BAN NHÂN DÂN"}
 	return []sample{
-		{name: "PowerPoint: dates, notes and a hidden slide", pages: 2, wants: append([]string{"sau"}, shown...), unwanted: append([]string{"lacks"}, nots...), file: writePptx(t, dated, textShape(1, slideRun("sau")), textShape(1, slideRun("trang ẩn")))},
-		{name: "PowerPoint: a theme's font that is not there", pages: 1, wants: []string{"Tình hình quý III", "lacks UTM Avo"}, unwanted: nots, file: writePptx(t, titled)},
-		{name: "PowerPoint 97", saved: ppt, pages: 1, wants: append([]string{"Tình hình quý III", "lacks UTM Avo", "ngày 08/05/2026"}, shown[1:]...), unwanted: nots, file: writePptx(t, titled+dated, textShape(1, slideRun("trang ẩn")))},
-		{name: "LibreOffice Impress", saved: odp, pages: 1, wants: append([]string{"Tình hình quý III", "lacks UTM Avo", "ngày 08/05/2026"}, shown[1:]...), unwanted: nots, file: writePptx(t, titled+dated, textShape(1, slideRun("trang ẩn")))},
+		{name: "PowerPoint: dates, notes and a hidden slide", pages: 2, wants: append([]string{"sau"}, shown...), unwanted: append([]string{"lacks"}, unwanted...), file: writePptx(t, dated, textShape(1, slideRun("sau")), textShape(1, slideRun("trang ẩn")))},
+		{name: "PowerPoint: a theme's font that is not there", pages: 1, wants: []string{"Tình hình quý III", "lacks UTM Avo"}, unwanted: unwanted, file: writePptx(t, titled)},
+		{name: "PowerPoint 97", saveAs: ppt, pages: 1, wants: append([]string{"Tình hình quý III", "lacks UTM Avo", "ngày 08/05/2026"}, shown[1:]...), unwanted: unwanted, file: writePptx(t, titled+dated, textShape(1, slideRun("trang ẩn")))},
+		{name: "LibreOffice Impress", saveAs: odp, pages: 1, wants: append([]string{"Tình hình quý III", "lacks UTM Avo", "ngày 08/05/2026"}, shown[1:]...), unwanted: unwanted, file: writePptx(t, titled+dated, textShape(1, slideRun("trang ẩn")))},
 	}
 }

@@ -60,13 +60,13 @@ func requiredParts(name string, relations []byte) map[string]bool {
 		if e.start == nil || e.start.Name.Local != "Relationship" || e.attr("TargetMode") == "External" {
 			return
 		}
-		switch of := path.Base(e.attr("Type")); of {
+		switch relType := path.Base(e.attr("Type")); relType {
 		case "worksheet", "chartsheet", "sharedStrings", "officeDocument":
 			target := strings.ToLower(strings.ReplaceAll(e.attr("Target"), `\`, "/"))
 			if !strings.HasPrefix(target, "/") {
 				target = path.Join(folder, target)
 			}
-			out[strings.TrimPrefix(target, "/")] = of == "worksheet" || of == "chartsheet"
+			out[strings.TrimPrefix(target, "/")] = relType == "worksheet" || relType == "chartsheet"
 		}
 	})
 	return out
@@ -75,14 +75,14 @@ func requiredParts(name string, relations []byte) map[string]bool {
 // isBalancedXML reports whether data has at least one element and all elements are closed.
 func isBalancedXML(data []byte) bool {
 	m := &xmlEditor{data: data}
-	open, some := 0, false
+	depth, hasElement := 0, false
 	ok := m.walk(func(e xmlToken) {
 		switch {
 		case e.start != nil:
-			open, some = open+1, true
+			depth, hasElement = depth+1, true
 		case e.end != "":
-			open--
+			depth--
 		}
 	})
-	return ok && some && open == 0
+	return ok && hasElement && depth == 0
 }

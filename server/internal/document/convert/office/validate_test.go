@@ -11,7 +11,7 @@ import (
 func TestCorruptWorkbooksAreRefused(t *testing.T) {
 	ok := writeXlsx(t, `<row r="1"><c r="A1" t="inlineStr"><is><t>Dự toán</t></is></c></row>`)
 	if err := validateWorkbook(ok); err != nil {
-		t.Fatalf("a whole one: %v", err)
+		t.Fatalf("complete file: %v", err)
 	}
 	parts := readParts(t, ok)
 	c := newTestConverter(t)

@@ -45,8 +45,8 @@ func (f *field) shouldFreeze(part []byte) bool {
 		return false
 	}
 	name := strings.ToUpper(words[0])
-	lost := name == "PAGEREF" && len(words) > 1 && !bytes.Contains(part, []byte(`"`+words[1]+`"`))
-	return lost || slices.Contains(frozenFields, name)
+	bookmarkMissing := name == "PAGEREF" && len(words) > 1 && !bytes.Contains(part, []byte(`"`+words[1]+`"`))
+	return bookmarkMissing || slices.Contains(frozenFields, name)
 }
 
 // fieldFreezer tracks the nested fields of a part.

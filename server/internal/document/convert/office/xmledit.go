@@ -21,34 +21,34 @@ type textEdit struct {
 	text     string
 }
 
-func (m *xmlEditor) replace(from, to int, text string) {
-	m.edits = append(m.edits, textEdit{from, to, text})
+func (editor *xmlEditor) replace(from, to int, text string) {
+	editor.edits = append(editor.edits, textEdit{from, to, text})
 }
 
 // bytes returns the edited XML. If two edits overlap, the first wins.
-func (m *xmlEditor) bytes() []byte {
-	slices.SortStableFunc(m.edits, func(a, b textEdit) int { return cmp.Compare(a.from, b.from) })
+func (editor *xmlEditor) bytes() []byte {
+	slices.SortStableFunc(editor.edits, func(a, b textEdit) int { return cmp.Compare(a.from, b.from) })
 	var out bytes.Buffer
 	at := 0
-	for _, e := range m.edits {
+	for _, e := range editor.edits {
 		if e.from < at {
 			continue
 		}
-		out.Write(m.data[at:e.from])
+		out.Write(editor.data[at:e.from])
 		out.WriteString(e.text)
 		at = e.to
 	}
-	out.Write(m.data[at:])
+	out.Write(editor.data[at:])
 	return out.Bytes()
 }
 
 // prependChild inserts text after a start tag, expanding a self-closing tag if needed.
-func (m *xmlEditor) prependChild(e xmlToken, text string) {
-	if m.data[e.to-2] == '/' {
-		m.replace(e.to-2, e.to, ">"+text+"</"+m.prefix(e)+e.start.Name.Local+">")
+func (editor *xmlEditor) prependChild(e xmlToken, text string) {
+	if editor.data[e.to-2] == '/' {
+		editor.replace(e.to-2, e.to, ">"+text+"</"+editor.prefix(e)+e.start.Name.Local+">")
 		return
 	}
-	m.replace(e.to, e.to, text)
+	editor.replace(e.to, e.to, text)
 }
 
 // xmlToken is a start tag, end tag or text, with its byte range.
@@ -70,8 +70,8 @@ func (e xmlToken) attr(name string) string {
 }
 
 // walk calls visit for each token and reports whether the whole input was parsed.
-func (m *xmlEditor) walk(visit func(xmlToken)) bool {
-	d := xml.NewDecoder(bytes.NewReader(m.data))
+func (editor *xmlEditor) walk(visit func(xmlToken)) bool {
+	d := xml.NewDecoder(bytes.NewReader(editor.data))
 	d.Strict = false
 	d.CharsetReader = func(_ string, r io.Reader) (io.Reader, error) { return r, nil } // only ASCII is inspected
 	for {
@@ -96,8 +96,8 @@ func (m *xmlEditor) walk(visit func(xmlToken)) bool {
 }
 
 // prefix returns the namespace prefix of a tag, such as "w:".
-func (m *xmlEditor) prefix(e xmlToken) string {
-	tag, _, _ := strings.Cut(strings.TrimLeft(string(m.data[e.from:e.to]), "<"), " ")
+func (editor *xmlEditor) prefix(e xmlToken) string {
+	tag, _, _ := strings.Cut(strings.TrimLeft(string(editor.data[e.from:e.to]), "<"), " ")
 	if space, _, ok := strings.Cut(tag, ":"); ok {
 		return space + ":"
 	}

@@ -42,9 +42,9 @@ func readZipFile(f *zip.File) ([]byte, error) {
 	return data, err
 }
 
-// rewriteArchive copies an archive and applies the edit that editOf selects for each part. Parts that are too large
+// rewriteArchive copies an archive and applies the edit that editFor selects for each part. Parts that are too large
 // are copied unchanged.
-func rewriteArchive(from, to string, editOf func(name string) func([]byte) []byte) (err error) {
+func rewriteArchive(from, to string, editFor func(name string) func([]byte) []byte) (err error) {
 	z, err := zip.OpenReader(from)
 	if err != nil {
 		return err
@@ -60,7 +60,7 @@ func rewriteArchive(from, to string, editOf func(name string) func([]byte) []byt
 	defer func() { err = errors.Join(err, out.Close()) }()
 	w := zip.NewWriter(out)
 	for _, f := range z.File {
-		if err := copyPart(w, f, editOf(f.Name)); err != nil {
+		if err := copyPart(w, f, editFor(f.Name)); err != nil {
 			return fmt.Errorf("%s: %w", f.Name, err)
 		}
 	}
@@ -78,9 +78,9 @@ func copyPart(w *zip.Writer, f *zip.File, edit func([]byte) []byte) error {
 	if err != nil {
 		return err
 	}
-	into, err := w.Create(f.Name)
+	part, err := w.Create(f.Name)
 	if err == nil {
-		_, err = into.Write(edit(data))
+		_, err = part.Write(edit(data))
 	}
 	return err
 }

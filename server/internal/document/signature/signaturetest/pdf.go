@@ -82,18 +82,18 @@ const maxSignatureBytes = 8 << 10
 func (p *PDF) AddEmptyField() {
 	p.emptyField = len(p.objects) + 1
 	p.fields = append(p.fields, p.emptyField)
-	form, sheet := p.catalogAndPage()
-	p.Save(map[int]string{catalog: form, page: sheet, p.emptyField: p.field(p.emptyField, "")})
+	catalogObject, pageObject := p.catalogAndPage()
+	p.Save(map[int]string{catalog: catalogObject, page: pageObject, p.emptyField: p.field(p.emptyField, "")})
 }
 
 // catalogAndPage returns the catalog and page objects with the current fields.
-func (p *PDF) catalogAndPage() (form, sheet string) {
+func (p *PDF) catalogAndPage() (catalogObject, pageObject string) {
 	var refs strings.Builder
 	for _, f := range p.fields {
 		fmt.Fprintf(&refs, " %d 0 R", f)
 	}
-	sheet, _, _ = strings.Cut(strings.TrimSuffix(p.objects[page], ">>"), "/Annots")
-	return fmt.Sprintf("<</Type/Catalog/Pages 2 0 R/AcroForm<</SigFlags 3/Fields[%s]>>>>", refs.String()), fmt.Sprintf("%s/Annots[%s]>>", sheet, refs.String())
+	pageObject, _, _ = strings.Cut(strings.TrimSuffix(p.objects[page], ">>"), "/Annots")
+	return fmt.Sprintf("<</Type/Catalog/Pages 2 0 R/AcroForm<</SigFlags 3/Fields[%s]>>>>", refs.String()), fmt.Sprintf("%s/Annots[%s]>>", pageObject, refs.String())
 }
 
 func (p *PDF) field(number int, more string) string {
@@ -111,12 +111,12 @@ func (p *PDF) Sign(by *Signer, at time.Time) {
 		p.fields = append(p.fields, field)
 		next++
 	}
-	form, sheet := p.catalogAndPage()
+	catalogObject, pageObject := p.catalogAndPage()
 	seal := fmt.Sprintf("0.8 0 0 RG 2 w 1 1 158 48 re S 0.8 0 0 rg BT /F 12 Tf 10 20 Td (Seal %d) Tj ET", len(p.fields))
 	const ranges = "/ByteRange[0 0000000000 0000000000 0000000000]"
 	p.Save(map[int]string{
-		catalog:  form,
-		page:     sheet,
+		catalog:  catalogObject,
+		page:     pageObject,
 		field:    p.field(field, fmt.Sprintf("/V %d 0 R/AP<</N %d 0 R>>", next, next+1)),
 		next:     "<</Type/Sig/Filter/Adobe.PPKLite/SubFilter/adbe.pkcs7.detached" + ranges + "/Contents<" + strings.Repeat("0", 2*maxSignatureBytes) + ">>>",
 		next + 1: fmt.Sprintf("<</Type/XObject/Subtype/Form/BBox[0 0 160 50]/Resources<</Font<</F 5 0 R>>>>/Length %d>>\nstream\n%s\nendstream", len(seal), seal),

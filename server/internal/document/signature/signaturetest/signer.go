@@ -47,19 +47,19 @@ func issue(t testing.TB, by *Signer, c *x509.Certificate) *Signer {
 		t.Fatal(err)
 	}
 	c.SerialNumber.Add(c.SerialNumber, big.NewInt(1))
-	parent, with := c, key
+	parent, parentKey := c, key
 	if by != nil {
-		parent, with = by.Certificate, by.key
+		parent, parentKey = by.Certificate, by.key
 	}
-	der, err := x509.CreateCertificate(rand.Reader, c, parent, key.Public(), with)
+	der, err := x509.CreateCertificate(rand.Reader, c, parent, key.Public(), parentKey)
 	if err != nil {
 		t.Fatal(err)
 	}
-	made, err := x509.ParseCertificate(der)
+	cert, err := x509.ParseCertificate(der)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &Signer{Certificate: made, key: key}
+	return &Signer{Certificate: cert, key: key}
 }
 
 // sign returns a detached PKCS #7 signature, as PDF signing tools produce.

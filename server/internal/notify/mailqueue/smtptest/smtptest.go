@@ -73,12 +73,12 @@ func (s *Server) Dial(context.Context, string, string) (net.Conn, error) {
 	if s.Down {
 		return nil, &net.OpError{Op: "dial", Net: "tcp", Err: fmt.Errorf("connection refused")}
 	}
-	here, there := net.Pipe()
+	clientEnd, serverEnd := net.Pipe()
 	if s.Silent {
-		return here, nil
+		return clientEnd, nil
 	}
-	go s.serve(there)
-	return here, nil
+	go s.serve(serverEnd)
+	return clientEnd, nil
 }
 
 // Listen serves on a loopback port until the test ends, and returns host:port.
@@ -153,12 +153,12 @@ func (t *session) handleCommand(line string) bool {
 	case "RCPT":
 		to := strings.Trim(strings.TrimPrefix(rest, "TO:"), "<>")
 		t.mu.Lock()
-		answer := t.RcptReplies[to]
+		reply := t.RcptReplies[to]
 		t.mu.Unlock()
-		if answer == "" {
-			t.to, answer = to, "250 ok"
+		if reply == "" {
+			t.to, reply = to, "250 ok"
 		}
-		t.reply(answer)
+		t.reply(reply)
 	case "DATA":
 		return t.handleData()
 	case "RSET":
@@ -188,13 +188,13 @@ func (t *session) handleAuth(rest string) {
 	t.mu.Lock()
 	t.plaintextAuth = t.plaintextAuth || !t.encrypted
 	t.mu.Unlock()
-	kind, first, _ := strings.Cut(rest, " ")
-	credentials := decodeBase64(first)
-	if kind == "LOGIN" {
-		for _, ask := range []string{"Username:", "Password:"} {
-			t.reply("334 " + base64.StdEncoding.EncodeToString([]byte(ask)))
-			answer, _ := t.text.ReadLine()
-			credentials += "\x00" + decodeBase64(answer)
+	mechanism, initialResponse, _ := strings.Cut(rest, " ")
+	credentials := decodeBase64(initialResponse)
+	if mechanism == "LOGIN" {
+		for _, prompt := range []string{"Username:", "Password:"} {
+			t.reply("334 " + base64.StdEncoding.EncodeToString([]byte(prompt)))
+			reply, _ := t.text.ReadLine()
+			credentials += "\x00" + decodeBase64(reply)
 		}
 	}
 	t.authenticated = credentials == "\x00"+t.User+"\x00"+t.Password
@@ -214,15 +214,15 @@ func (t *session) handleData() bool {
 	}
 	m, err := mail.ReadMessage(bytes.NewReader(raw))
 	if err != nil {
-		t.reply("554 5.6.0 no letter")
+		t.reply("554 5.6.0 malformed message")
 		return true
 	}
 	body, _ := io.ReadAll(m.Body)
 	t.mu.Lock()
 	t.messages = append(t.messages, Message{To: t.to, ID: m.Header.Get("Message-ID"), Header: m.Header, Body: body})
-	took := t.OnMessage
+	onMessage := t.OnMessage
 	t.mu.Unlock()
-	if took != nil && !took(t.to) {
+	if onMessage != nil && !onMessage(t.to) {
 		return false
 	}
 	t.to = ""

@@ -24,15 +24,15 @@ type Sheet struct {
 	KeyID string // not secret; restore prints it to identify the sheet
 }
 
-type phrase struct{ Vi, En, Command string }
+type bilingualText struct{ Vi, En, Command string }
 
 var (
-	title   = phrase{Vi: "Phiếu khôi phục", En: "Recovery sheet"}
-	warning = phrase{
+	title   = bilingualText{Vi: "Phiếu khôi phục", En: "Recovery sheet"}
+	warning = bilingualText{
 		Vi: "Không có khóa này thì không ai mở được bản sao lưu. Ai có khóa và bản sao lưu thì đọc được mọi tài liệu. In hai bản, cất trong két, xa máy chủ.",
 		En: "Without this key nobody can open the backups. Anyone with the key and a backup can read every document. Print two copies and lock them away from the server.",
 	}
-	steps = []phrase{
+	steps = []bilingualText{
 		{Vi: "Cài phonghop-server, dừng dịch vụ, chuyển thư mục dữ liệu cũ đi nơi khác.", En: "Install phonghop-server, stop the service, and move the old data folder away."},
 		{
 			Vi: "Chạy lệnh sau (DATA: thư mục dữ liệu; BACKUPS: thư mục sao lưu), rồi nhập khóa:", En: "Run this (DATA: the data folder; BACKUPS: the backup folder), then type the key:",
@@ -72,7 +72,7 @@ func (s *Sheet) Text(style discovery.Style) (string, error) {
 	return b.String(), nil
 }
 
-var page = template.Must(template.New("sheet").Parse(`<h1 lang="vi">{{.Title.Vi}} <span lang="en">({{.Title.En}})</span></h1>
+var htmlTemplate = template.Must(template.New("sheet").Parse(`<h1 lang="vi">{{.Title.Vi}} <span lang="en">({{.Title.En}})</span></h1>
 <p><b>{{.Room}}</b><br>Số hiệu khóa (key ID): {{.KeyID}}</p>
 <p lang="vi">{{.Warning.Vi}}</p><p class="help" lang="en">{{.Warning.En}}</p>
 <pre>{{range .Lines}}{{.}}
@@ -95,7 +95,7 @@ func (s *Sheet) HTML() (template.HTML, error) {
 			}
 		}
 	}
-	err = page.Execute(&out, map[string]any{
+	err = htmlTemplate.Execute(&out, map[string]any{
 		"Title": title, "Warning": warning, "Steps": steps, "Room": s.Room, "KeyID": s.KeyID, "Lines": s.keyLines(), "Side": side, "Path": path.String(),
 	})
 	return template.HTML(out.String()), err //nolint:gosec // escaped by the template

@@ -22,7 +22,7 @@ import (
 )
 
 const (
-	maxTries        = 4
+	maxAttempts     = 4
 	responseTimeout = 30 * time.Second // after the last byte was sent
 	maxOwnerBytes   = 100
 )
@@ -41,27 +41,27 @@ func newClient(address string, env func(string) string) (*client, error) {
 		return nil, ErrInvalidAddress
 	}
 	q := u.Query()
-	at, err := url.Parse(q.Get("endpoint"))
+	endpoint, err := url.Parse(q.Get("endpoint"))
 	switch {
 	case err != nil:
 		return nil, ErrInvalidAddress
-	case *at == url.URL{}:
-		at = &url.URL{Scheme: "https", Host: "s3.amazonaws.com"}
-	case at.Scheme != "https" && at.Scheme != "http" || at.Host == "" || path.Clean("/"+at.Path) != "/":
+	case *endpoint == url.URL{}:
+		endpoint = &url.URL{Scheme: "https", Host: "s3.amazonaws.com"}
+	case endpoint.Scheme != "https" && endpoint.Scheme != "http" || endpoint.Host == "" || path.Clean("/"+endpoint.Path) != "/":
 		return nil, ErrInvalidAddress
 	}
 	creds := credentials.Value{AccessKeyID: env("AWS_ACCESS_KEY_ID"), SecretAccessKey: env("AWS_SECRET_ACCESS_KEY"), SessionToken: env("AWS_SESSION_TOKEN")}
 	if creds.AccessKeyID == "" || creds.SecretAccessKey == "" {
 		return nil, ErrNoKeys
 	}
-	secure := at.Scheme == "https"
+	secure := endpoint.Scheme == "https"
 	transport, err := minio.DefaultTransport(secure)
 	if err != nil {
 		return nil, err
 	}
 	transport.ResponseHeaderTimeout = responseTimeout
-	core, err := minio.NewCore(at.Host, &minio.Options{
-		Creds: credentials.NewStaticV4(creds.AccessKeyID, creds.SecretAccessKey, creds.SessionToken), Secure: secure, Region: q.Get("region"), Transport: transport, MaxRetries: maxTries,
+	core, err := minio.NewCore(endpoint.Host, &minio.Options{
+		Creds: credentials.NewStaticV4(creds.AccessKeyID, creds.SecretAccessKey, creds.SessionToken), Secure: secure, Region: q.Get("region"), Transport: transport, MaxRetries: maxAttempts,
 	})
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrInvalidAddress, err)
@@ -108,10 +108,10 @@ func (c *client) claim(ctx context.Context, room string) error {
 	if err != nil {
 		return err
 	}
-	defer func() { _ = body.Close() }() // only read
-	was, err := io.ReadAll(io.LimitReader(body, maxOwnerBytes))
-	if err == nil && string(was) != room {
-		err = fmt.Errorf("%w: the owner is %s", ErrOtherRoom, was)
+	defer func() { _ = body.Close() }() // nothing was written
+	owner, err := io.ReadAll(io.LimitReader(body, maxOwnerBytes))
+	if err == nil && string(owner) != room {
+		err = fmt.Errorf("%w: the owner is %s", ErrOtherRoom, owner)
 	}
 	return err
 }

@@ -31,19 +31,19 @@ func open(t testing.TB, address, folder string) *blob.Cache {
 
 // withEmptyCache returns a function that reopens the store with an empty cache, like another server.
 func withEmptyCache(t *testing.T, address string) func() document.Blobs {
-	near := t.TempDir()
+	cacheDir := t.TempDir()
 	return func() document.Blobs {
-		if err := os.RemoveAll(filepath.Join(near, "aa")); err != nil {
+		if err := os.RemoveAll(filepath.Join(cacheDir, "aa")); err != nil {
 			t.Fatal(err)
 		}
-		found, err := filepath.Glob(filepath.Join(near, "??"))
+		found, err := filepath.Glob(filepath.Join(cacheDir, "??"))
 		for _, folder := range found {
 			err = errors.Join(err, os.RemoveAll(folder))
 		}
 		if err != nil {
 			t.Fatal(err)
 		}
-		return open(t, address, near)
+		return open(t, address, cacheDir)
 	}
 }
 
@@ -60,7 +60,7 @@ const storeEnv = "PHONGHOP_TEST_S3"
 func TestRealStore(t *testing.T) {
 	endpoint := os.Getenv(storeEnv)
 	if endpoint == "" {
-		t.Skipf("no real store is named: %s=http://HOST, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY", storeEnv)
+		t.Skipf("set %s=http://HOST, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY to test a real store", storeEnv)
 	}
 	storetest.RunBlobStoreTests(t, func(t *testing.T) func() document.Blobs {
 		address := fmt.Sprintf("s3://phonghop-%s/of/ours?endpoint=%s", strings.ToLower(rand.Text()), endpoint)
@@ -88,33 +88,33 @@ func put(t *testing.T, s *blob.Cache, content string) string {
 func TestStoreUnavailable(t *testing.T) {
 	remote := s3test.New(t)
 	s := open(t, remote.Address, t.TempDir())
-	read, unread := put(t, s, "tờ trình"), put(t, open(t, remote.Address, t.TempDir()), "báo cáo")
+	cached, uncached := put(t, s, "tờ trình"), put(t, open(t, remote.Address, t.TempDir()), "báo cáo")
 	remote.SetUnavailable(true)
-	if _, err := s.Path(read); err != nil {
-		t.Errorf("what was read: %v", err)
+	if _, err := s.Path(cached); err != nil {
+		t.Errorf("Path of a cached file: %v", err)
 	}
-	if _, err := s.Path(unread); err == nil || errors.Is(err, fs.ErrNotExist) || errors.Is(err, blob.ErrDamaged) {
-		t.Errorf("what was not read is taken for lost: %v", err)
+	if _, err := s.Path(uncached); err == nil || errors.Is(err, fs.ErrNotExist) || errors.Is(err, blob.ErrDamaged) {
+		t.Errorf("Path of an uncached file: %v, want an outage error", err)
 	}
 	for _, content := range []string{"mới", "tờ trình"} {
 		if info, err := s.Put(t.Context(), strings.NewReader(content), 100); err == nil {
-			t.Errorf("%q is kept by nobody, and acknowledged: %v", content, info)
+			t.Errorf("Put(%q) = %v during an outage, want an error", content, info)
 		}
 	}
 	remote.SetUnavailable(false)
 	sum := sha256.Sum256([]byte("mới"))
 	if _, err := s.Path(hex.EncodeToString(sum[:])); !errors.Is(err, fs.ErrNotExist) {
-		t.Errorf("what was refused is there: %v", err)
+		t.Errorf("Path of a failed upload: %v", err)
 	}
-	for _, hash := range []string{read, unread} {
+	for _, hash := range []string{cached, uncached} {
 		if _, err := s.Path(hash); err != nil {
-			t.Errorf("when the store is back: %v", err)
+			t.Errorf("Path after the outage: %v", err)
 		}
 	}
 }
 
 // A corrupt remote file is never served; a corrupt cached file is downloaded again.
-func TestDamaged(t *testing.T) {
+func TestCorruptCopies(t *testing.T) {
 	remote := s3test.New(t)
 	s := open(t, remote.Address, t.TempDir())
 	hash := put(t, s, "tờ trình")
@@ -122,21 +122,21 @@ func TestDamaged(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	spoil := func() {
+	corruptCache := func() {
 		t.Helper()
 		if err := os.WriteFile(path, []byte("tờ"), 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
-	spoil()
+	corruptCache()
 	if again, err := s.Path(hash); err != nil || again != path {
-		t.Errorf("%q, %v", again, err)
+		t.Errorf("Path() = %q, %v", again, err)
 	}
 	if data, err := os.ReadFile(path); string(data) != "tờ trình" || err != nil {
-		t.Errorf("it is %q, %v", data, err)
+		t.Errorf("cached content = %q, %v", data, err)
 	}
 	remote.Corrupt(hash[:2]+"/"+hash, "tờ trìnH")
-	spoil()
+	corruptCache()
 	if _, err := s.Path(hash); !errors.Is(err, blob.ErrDamaged) {
 		t.Errorf("damaged in both places: %v", err)
 	}
@@ -146,7 +146,7 @@ func TestDamaged(t *testing.T) {
 	}
 }
 
-func TestRefused(t *testing.T) {
+func TestOpenErrors(t *testing.T) {
 	address := s3test.New(t).Address
 	open(t, address, t.TempDir())
 	for _, c := range []struct {

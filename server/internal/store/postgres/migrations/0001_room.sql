@@ -1,17 +1,17 @@
--- The steps that this database has seen.
+-- The migrations that have been applied.
 CREATE TABLE migration (
     name text PRIMARY KEY,
     at   timestamptz NOT NULL DEFAULT now()
 );
 
--- Small settings, the name of this history and the room's identity among them.
+-- Settings, including the epoch and the room ID.
 CREATE TABLE setting (
     name  text COLLATE "C" PRIMARY KEY,
     value text NOT NULL
 );
 
--- Which server writes, and the number of its last write: by these it finds out,
--- after a lost connection, whether that is kept.
+-- One row: the fencing token of the server that may write (holder) and the number of its last write.
+-- After a lost connection, the server reads them to learn whether that write was committed.
 CREATE TABLE hold (
     one    boolean PRIMARY KEY DEFAULT true CHECK (one),
     holder text    NOT NULL,
@@ -20,8 +20,8 @@ CREATE TABLE hold (
 
 INSERT INTO hold (holder, writes) VALUES ('', 0);
 
--- Every write begins with this. Whoever takes the room over waits for one under
--- way, and there is none after it.
+-- Every write transaction calls this first. A server that takes over the room waits for a running
+-- write, and later writes of the old owner fail.
 CREATE FUNCTION begin_write(number bigint, by_holder text) RETURNS void LANGUAGE plpgsql AS $$
 BEGIN
     UPDATE hold SET writes = number WHERE holder = by_holder;
@@ -30,10 +30,10 @@ BEGIN
     END IF;
 END $$;
 
--- How far each stream had come when the present epoch began: what a device holds
--- of the epoch before, up to there, is still true.
+-- The last sequence number of each stream when the current epoch began. Data that a device cached in
+-- the previous epoch is valid up to that number.
 CREATE TABLE inherited (
-    person text COLLATE "C" NOT NULL, -- whose notes they are; '' for streams of meetings
+    person text COLLATE "C" NOT NULL, -- owner of the private notes; '' for meeting streams
     stream text COLLATE "C" NOT NULL,
     seq    bigint NOT NULL,
     PRIMARY KEY (person, stream)

@@ -1,4 +1,4 @@
--- Streams are grouped by who orders them: a meeting, or the room.
+-- An owner (a meeting or the room) groups the streams whose events it orders.
 CREATE TABLE owner (
     id   bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
     name text COLLATE "C" NOT NULL UNIQUE
@@ -11,27 +11,26 @@ CREATE TABLE stream (
     UNIQUE (owner, name)
 );
 
--- Entries are only ever added: id is the order in which that happened, over all
--- streams. Their stream is no foreign key, nor is the owner of a receipt: each
--- entry would then write to the stream's row, too.
+-- The append-only event log. id is the insertion order across all streams. entry.stream and
+-- receipt.owner are not foreign keys, because each insert would then lock the referenced row.
 CREATE TABLE entry (
     id      bigint PRIMARY KEY,
     stream  bigint NOT NULL,
     seq     bigint NOT NULL CHECK (seq > 0),
     command text   NOT NULL,
-    at      bigint NOT NULL, -- milliseconds since 1970, UTC
+    at      bigint NOT NULL, -- Unix milliseconds
     by      text   NOT NULL,
     "for"   text   NOT NULL,
     body    bytea  NOT NULL,
-    hash    bytea  NOT NULL, -- covers the entry before it, too
-    file    text COLLATE "C", -- the hash of a document's content, where one was attached
+    hash    bytea  NOT NULL, -- chain hash; includes the previous entry's hash
+    file    text COLLATE "C", -- hash of the document that the event attaches, if any
     UNIQUE (stream, seq)
 );
 
 CREATE INDEX entry_file ON entry (file) WHERE file IS NOT NULL;
 
--- One for each command that was carried out. The key is ordered so that the
--- receipts of one device lie together.
+-- The result of each processed command, for idempotent retries. The key keeps the receipts of one
+-- device adjacent.
 CREATE TABLE receipt (
     owner     bigint NOT NULL,
     person    text COLLATE "C" NOT NULL,
@@ -51,12 +50,12 @@ CREATE TABLE snapshot (
 
 CREATE TABLE summary (
     meeting text COLLATE "C" PRIMARY KEY,
-    changed bigint NOT NULL, -- milliseconds since 1970, UTC
+    changed bigint NOT NULL, -- Unix milliseconds
     body    bytea  NOT NULL
 );
 
--- What lists of tasks, and those who remind of them, need to know of each. The
--- tasks themselves are in the log.
+-- A projection of the event log for task lists and reminders. top is the root task, giver is the
+-- assigner, and over means finished.
 CREATE TABLE task (
     id      text COLLATE "C" PRIMARY KEY,
     top     text    NOT NULL,
@@ -64,8 +63,8 @@ CREATE TABLE task (
     meeting text COLLATE "C" NOT NULL,
     due     text    NOT NULL,
     over    boolean NOT NULL,
-    changed bigint  NOT NULL, -- milliseconds since 1970, UTC
-    people  text[] COLLATE "C" NOT NULL, -- whom it concerns
+    changed bigint  NOT NULL, -- Unix milliseconds
+    people  text[] COLLATE "C" NOT NULL, -- IDs of the people involved
     body    bytea   NOT NULL
 );
 

@@ -4,7 +4,7 @@ CREATE TABLE secret (
     hash   text COLLATE "C" NOT NULL
 );
 
--- Ordered by id: the order in which the sessions were started.
+-- Sign-in sessions. id increases in the order of creation.
 CREATE TABLE session (
     id          bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
     token       bytea NOT NULL UNIQUE, -- SHA-256
@@ -13,10 +13,10 @@ CREATE TABLE session (
     device      text COLLATE "C" NOT NULL,
     device_name text NOT NULL,
     shared      boolean NOT NULL,
-    started     bigint NOT NULL, -- milliseconds since 1970, UTC
-    expires     bigint NOT NULL, -- likewise
-    -- What the device is to drop of a session that was ended from elsewhere: ''
-    -- while it goes on. Such a session stays until its device has said that it did.
+    started     bigint NOT NULL, -- Unix milliseconds
+    expires     bigint NOT NULL, -- Unix milliseconds
+    -- The data that the device must wipe after a remote sign-out; '' while the session is active. The row
+    -- stays until the device confirms the wipe.
     wipe        text COLLATE "C" NOT NULL DEFAULT '' CHECK (wipe IN ('', 'sent', 'all'))
 );
 

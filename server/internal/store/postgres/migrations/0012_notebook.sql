@@ -1,4 +1,4 @@
--- What people write for themselves alone: one book per person and meeting.
+-- Private notes: one notebook per person and meeting.
 CREATE TABLE note_book (
     id      bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
     person  text COLLATE "C" NOT NULL,
@@ -6,13 +6,13 @@ CREATE TABLE note_book (
     UNIQUE (person, meeting)
 );
 
--- Each is what one command led to. Places that a later one has taken leave.
+-- One entry per command. Reading positions that a later entry supersedes are deleted.
 CREATE TABLE note_entry (
     book    bigint NOT NULL REFERENCES note_book (id),
     seq     bigint NOT NULL CHECK (seq > 0),
     client  text COLLATE "C" NOT NULL,
     command text COLLATE "C" NOT NULL,
-    at      bigint NOT NULL, -- milliseconds since 1970, UTC
+    at      bigint NOT NULL, -- Unix milliseconds
     body    bytea NOT NULL,
     PRIMARY KEY (book, seq),
     UNIQUE (book, client, command)

@@ -1,24 +1,24 @@
--- How people are reached outside the room. It is apart from the room's people,
--- whom everybody may see.
+-- E-mail addresses and phone numbers. They are separate from the roster, which everyone can read.
 CREATE TABLE contact (
     person text COLLATE "C" PRIMARY KEY,
     mail   text NOT NULL,
     phone  text NOT NULL
 );
 
--- What was asked to be sent by mail. The files are there while a letter waits.
+-- A batch of e-mails. files holds the attachments while any of the e-mails is pending.
 CREATE TABLE mailing (
     id      bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
     name    text COLLATE "C" NOT NULL UNIQUE,
     meeting text COLLATE "C" NOT NULL,
-    at      bigint NOT NULL, -- milliseconds since 1970, UTC
-    until   bigint NOT NULL, -- likewise
+    at      bigint NOT NULL, -- Unix milliseconds
+    until   bigint NOT NULL, -- Unix milliseconds
     files   text NOT NULL    -- JSON
 );
 
 CREATE INDEX mailing_meeting ON mailing (meeting);
 
--- The letters, each with its text while it waits.
+-- One row per e-mail. body is cleared once it is no longer pending. said is the mail server's reply,
+-- and about is the sender's metadata.
 CREATE TABLE letter (
     mailing bigint NOT NULL REFERENCES mailing (id) ON DELETE CASCADE,
     person  text COLLATE "C" NOT NULL,

@@ -9,24 +9,22 @@ CREATE TABLE document (
 CREATE TABLE page (
     document bigint NOT NULL REFERENCES document (id) ON DELETE CASCADE,
     number   integer NOT NULL CHECK (number > 0),
-    blank    boolean NOT NULL, -- without a word: a scan
-    words    bytea NOT NULL,   -- deflated: see package kept
-    edition  integer NOT NULL, -- of the program's reading
+    blank    boolean NOT NULL, -- the page has no text, as in a scan
+    words    bytea NOT NULL,   -- see codec.EncodePageText
+    edition  integer NOT NULL, -- document.RendererVersion that extracted the text
     PRIMARY KEY (document, number)
 );
 
 CREATE INDEX page_edition ON page (edition, document, number);
 
--- Who has uploaded which content: whoever has the file may put it into a
--- meeting.
+-- Who uploaded each document. An uploader may attach it to a meeting.
 CREATE TABLE upload (
     document bigint NOT NULL REFERENCES document (id) ON DELETE CASCADE,
     person   text COLLATE "C" NOT NULL,
     PRIMARY KEY (document, person)
 );
 
--- Of which file of an office program a document was made. That file lies beside
--- the documents, by its hash.
+-- The office file that a document was converted from. It is in the blob store under its hash.
 CREATE TABLE original (
     document bigint PRIMARY KEY REFERENCES document (id) ON DELETE CASCADE,
     hash     text COLLATE "C" NOT NULL,

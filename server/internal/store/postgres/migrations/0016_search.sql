@@ -1,7 +1,6 @@
--- The texts of pages, ready for search: with accents and without, both cut into
--- words by the program, so that no dictionary of PostgreSQL's decides what a word
--- is. Of a page's words, without accents, the index has each once, and its first
--- letters only where it is very long.
+-- The search index: page text with diacritics (exact) and without (folded). The server tokenizes it,
+-- so results do not depend on PostgreSQL's dictionaries. words holds each distinct folded word,
+-- truncated if very long.
 CREATE TABLE page_text (
     document bigint  NOT NULL REFERENCES document (id) ON DELETE CASCADE,
     number   integer NOT NULL,

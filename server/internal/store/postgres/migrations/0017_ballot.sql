@@ -1,18 +1,17 @@
--- The boxes of secret votes, of rooms that can have any of several servers. What is
--- closed can be opened by a key that the servers have while the vote is open, and
--- nobody has afterwards.
+-- Ballot boxes of secret votes in a cluster. Encrypted columns use a key that the nodes hold only
+-- while the vote is open.
 CREATE TABLE ballot_box (
     vote    text COLLATE "C" PRIMARY KEY,
-    key     text COLLATE "C" NOT NULL, -- what the servers call that key; '' when the vote is closed
-    private bytea NOT NULL,            -- closed; empty when the vote is
+    key     text COLLATE "C" NOT NULL, -- name of the key in the keyring; '' once the vote is closed
+    private bytea NOT NULL,            -- encrypted signing key; empty once the vote is closed
     public  bytea NOT NULL,
     poll    bytea NOT NULL,            -- empty before the first claim
-    size    integer NOT NULL,          -- of a ballot
-    room    integer NOT NULL,          -- how many ballots there is room for at first
-    ballots bytea NOT NULL             -- closed, and written anew as a whole; plain, by their tokens, when the vote is closed
+    size    integer NOT NULL,          -- bytes per ballot
+    room    integer NOT NULL,          -- initial capacity in ballots
+    ballots bytea NOT NULL             -- encrypted and rewritten as a whole; plaintext in token order once the vote is closed
 );
 
--- Who asked for a signature, under other names, and for what; both closed.
+-- Requests for a blind signature. person is a pseudonym, and blinded is encrypted.
 CREATE TABLE ballot_claim (
     vote    text COLLATE "C" NOT NULL REFERENCES ballot_box ON DELETE CASCADE,
     person  bytea NOT NULL,
@@ -20,5 +19,5 @@ CREATE TABLE ballot_claim (
     PRIMARY KEY (vote, person)
 );
 
--- Random bytes do not get smaller.
+-- Encrypted data does not compress.
 ALTER TABLE ballot_box ALTER private SET STORAGE EXTERNAL, ALTER ballots SET STORAGE EXTERNAL;

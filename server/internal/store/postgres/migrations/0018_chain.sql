@@ -1,2 +1,2 @@
--- A room that comes from a file may be older than the chain of its log.
+-- A room imported from SQLite may have entries that predate the hash chain.
 ALTER TABLE entry ALTER hash DROP NOT NULL;

@@ -75,8 +75,8 @@ func Start(t testing.TB, settings ...string) *Server {
 	return s
 }
 
-// shared is the server for tests that need no dedicated one.
-var shared = sync.OnceValues(func() (*Server, error) {
+// sharedServer is the server for tests that need no dedicated one.
+var sharedServer = sync.OnceValues(func() (*Server, error) {
 	s, err := start()
 	startedShared.Store(s)
 	return s, err
@@ -99,7 +99,7 @@ func Main(m *testing.M) (code int) {
 func Database(t testing.TB) string {
 	t.Helper()
 	requirePostgreSQL(t)
-	s, err := shared()
+	s, err := sharedServer()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -184,7 +184,7 @@ func (s *Server) command(name string, args ...string) *exec.Cmd {
 
 // Run starts the server, or restarts it after Kill, and waits until it accepts connections.
 func (s *Server) Run() error {
-	output, ended := &bytes.Buffer{}, make(chan struct{})
+	output, exited := &bytes.Buffer{}, make(chan struct{})
 	args := []string{"-D", s.dataDir(), "-k", s.dir, "-c", "listen_addresses=", "-c", "max_connections=40"}
 	for _, setting := range s.settings {
 		args = append(args, "-c", setting)
@@ -194,15 +194,15 @@ func (s *Server) Run() error {
 	if err := cmd.Start(); err != nil {
 		return err
 	}
-	s.pgid, s.exited = cmd.Process.Pid, ended
-	go func() { _ = cmd.Wait(); close(ended) }() // the output is more informative
+	s.pgid, s.exited = cmd.Process.Pid, exited
+	go func() { _ = cmd.Wait(); close(exited) }() // the output is more informative
 	for {
 		err := s.exec("postgres", "SELECT")
 		if err == nil {
 			return nil
 		}
 		select {
-		case <-ended:
+		case <-exited:
 			return fmt.Errorf("PostgreSQL ended: %s", output)
 		case <-time.After(20 * time.Millisecond):
 		}
@@ -228,37 +228,37 @@ func (s *Server) url(user, database string) string {
 	return u.String()
 }
 
-func (s *Server) exec(database, text string) error {
+func (s *Server) exec(database, statements string) error {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
 	conn, err := pgx.Connect(ctx, s.url("postgres", database))
 	if err != nil {
 		return err
 	}
-	_, err = conn.Exec(ctx, text)
+	_, err = conn.Exec(ctx, statements)
 	return errors.Join(err, conn.Close(ctx))
 }
 
 // Exec runs statements as the superuser.
-func (s *Server) Exec(t testing.TB, database, text string) {
+func (s *Server) Exec(t testing.TB, database, statements string) {
 	t.Helper()
-	if err := s.exec(database, text); err != nil {
-		t.Fatalf("%s: %v", text, err)
+	if err := s.exec(database, statements); err != nil {
+		t.Fatalf("%s: %v", statements, err)
 	}
 }
 
 // ExecAt runs statements as the superuser in the database at a URL.
-func (s *Server) ExecAt(t testing.TB, address, text string) {
+func (s *Server) ExecAt(t testing.TB, address, statements string) {
 	t.Helper()
 	u, err := url.Parse(address)
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.Exec(t, strings.TrimPrefix(u.Path, "/"), text)
+	s.Exec(t, strings.TrimPrefix(u.Path, "/"), statements)
 }
 
-// WalkDataFiles runs a checkpoint and calls look with every file of the data directory, including the WAL.
-func (s *Server) WalkDataFiles(t testing.TB, look func(name string, content []byte)) {
+// WalkDataFiles runs a checkpoint and calls visit with every file of the data directory, including the WAL.
+func (s *Server) WalkDataFiles(t testing.TB, visit func(name string, content []byte)) {
 	t.Helper()
 	s.Exec(t, "postgres", `CHECKPOINT`)
 	err := filepath.WalkDir(s.dataDir(), func(path string, e fs.DirEntry, err error) error {
@@ -270,7 +270,7 @@ func (s *Server) WalkDataFiles(t testing.TB, look func(name string, content []by
 			content, err = os.ReadFile(path)
 		}
 		if err == nil {
-			look(strings.TrimPrefix(path, s.dataDir()), content)
+			visit(strings.TrimPrefix(path, s.dataDir()), content)
 		} else if errors.Is(err, fs.ErrNotExist) { // it was removed just now
 			err = nil
 		}
@@ -293,15 +293,15 @@ func (s *Server) Database(t testing.TB) string {
 func (s *Server) DumpAndRestore(t testing.TB, from string) string {
 	t.Helper()
 	to := s.Database(t)
-	dump, load := s.command("pg_dump", "--format", "custom", from), s.command("pg_restore", "--exit-on-error", "--no-owner", "--dbname", to)
+	dump, restore := s.command("pg_dump", "--format", "custom", from), s.command("pg_restore", "--exit-on-error", "--no-owner", "--dbname", to)
 	var err error
-	if load.Stdin, err = dump.StdoutPipe(); err != nil {
+	if restore.Stdin, err = dump.StdoutPipe(); err != nil {
 		t.Fatal(err)
 	}
-	var dumped, loaded bytes.Buffer
-	dump.Stderr, load.Stderr = &dumped, &loaded
-	if err := errors.Join(dump.Start(), load.Run(), dump.Wait()); err != nil {
-		t.Fatalf("%v: %s%s", err, &dumped, &loaded)
+	var dumpOutput, restoreOutput bytes.Buffer
+	dump.Stderr, restore.Stderr = &dumpOutput, &restoreOutput
+	if err := errors.Join(dump.Start(), restore.Run(), dump.Wait()); err != nil {
+		t.Fatalf("%v: %s%s", err, &dumpOutput, &restoreOutput)
 	}
 	return to
 }

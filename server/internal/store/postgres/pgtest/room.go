@@ -16,9 +16,9 @@ func AcquireRoom(t testing.TB, url, name string) *cluster.Room {
 		t.Fatal(err)
 	}
 	defer registry.Close()
-	me := cluster.Member{Address: "test", Run: "test", Heartbeats: 1}
+	node := cluster.Member{Address: "test", Run: "test", Heartbeats: 1}
 	find := func() (r cluster.Room, rooms int) {
-		v, err := registry.Heartbeat(t.Context(), me)
+		v, err := registry.Heartbeat(t.Context(), node)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -37,9 +37,9 @@ func AcquireRoom(t testing.TB, url, name string) *cluster.Room {
 		}
 		r, _ = find()
 	}
-	if ours, err := registry.Acquire(t.Context(), r, me, me); err != nil || !ours {
-		t.Fatalf("the room was not taken: %v", err)
+	if acquired, err := registry.Acquire(t.Context(), r, node, node); err != nil || !acquired {
+		t.Fatalf("cannot acquire the room: %v", err)
 	}
-	r.Owner, r.Term = me.ID(), r.Term+1
+	r.Owner, r.Term = node.ID(), r.Term+1
 	return &r
 }

@@ -62,7 +62,7 @@ func (s *Server) Promote(t testing.TB) {
 }
 
 // IsTrue evaluates a boolean SQL expression as the superuser.
-func (s *Server) IsTrue(t testing.TB, condition string) (holds bool) {
+func (s *Server) IsTrue(t testing.TB, condition string) (isTrue bool) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
@@ -71,10 +71,10 @@ func (s *Server) IsTrue(t testing.TB, condition string) (holds bool) {
 		t.Fatal(err)
 	}
 	defer func() { _ = conn.Close(ctx) }() // it only reads
-	if err := conn.QueryRow(ctx, `SELECT `+condition).Scan(&holds); err != nil {
+	if err := conn.QueryRow(ctx, `SELECT `+condition).Scan(&isTrue); err != nil {
 		t.Fatalf("%s: %v", condition, err)
 	}
-	return holds
+	return isTrue
 }
 
 // Await waits up to a minute until a boolean SQL expression is true.

@@ -112,16 +112,16 @@ func dsn(path string) string {
 }
 
 func (s *Store) prepare(ctx context.Context) error {
-	var id, at, tables int
+	var id, version, tables int
 	err := s.db.QueryRowContext(ctx, `SELECT
 		(SELECT application_id FROM pragma_application_id),
 		(SELECT user_version FROM pragma_user_version),
-		(SELECT count(*) FROM sqlite_schema)`).Scan(&id, &at, &tables)
+		(SELECT count(*) FROM sqlite_schema)`).Scan(&id, &version, &tables)
 	if err != nil {
 		return wrapCorrupt(err)
 	}
 	switch {
-	case id == 0 && at == 0 && tables == 0:
+	case id == 0 && version == 0 && tables == 0:
 		return s.update(ctx, func(c *txn) error {
 			c.exec(schema)
 			c.exec(fmt.Sprintf("PRAGMA application_id = %d", applicationID))
@@ -130,7 +130,7 @@ func (s *Store) prepare(ctx context.Context) error {
 		})
 	case id != applicationID:
 		return errors.New("not a phonghop ballot database")
-	case at > schemaVersion:
+	case version > schemaVersion:
 		return errors.New("written by a newer version of the program: install that version")
 	}
 	var found string
@@ -153,9 +153,9 @@ type txn struct {
 	err error
 }
 
-func (c *txn) exec(text string, args ...any) {
+func (c *txn) exec(query string, args ...any) {
 	if c.err == nil {
-		_, c.err = c.tx.ExecContext(c.ctx, text, args...)
+		_, c.err = c.tx.ExecContext(c.ctx, query, args...)
 	}
 }
 
@@ -268,25 +268,25 @@ func (s *Store) Claim(ctx context.Context, vote, person string, blinded []byte) 
 }
 
 // Add implements ballotbox.Store.
-func (s *Store) Add(ctx context.Context, all []ballotbox.Ballot) ([]error, error) {
-	answers := make([]error, len(all))
+func (s *Store) Add(ctx context.Context, ballots []ballotbox.Ballot) ([]error, error) {
+	results := make([]error, len(ballots))
 	err := s.update(ctx, func(c *txn) error {
 		w := batchWriter{c: c, boxes: map[string]*box{}, slots: map[slotKey]*slot{}}
-		for i, b := range all {
+		for i, b := range ballots {
 			var err error
-			if answers[i], err = w.add(b); err != nil {
+			if results[i], err = w.add(b); err != nil {
 				return err
 			}
 		}
 		return w.flush()
 	})
-	return answers, err
+	return results, err
 }
 
 // Count implements ballotbox.Store.
 func (s *Store) Count(ctx context.Context, vote string) (int, error) {
-	all, err := s.readBallots(ctx, vote)
-	return len(all), err
+	ballots, err := s.readBallots(ctx, vote)
+	return len(ballots), err
 }
 
 // Seal implements ballotbox.Store.
@@ -333,11 +333,11 @@ func (s *Store) readBallots(ctx context.Context, vote string) (out []ballotbox.B
 		if err := rows.Scan(&data); err != nil {
 			return nil, err
 		}
-		here, err := b.Ballots(vote, data)
+		slotBallots, err := b.Ballots(vote, data)
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, here...)
+		out = append(out, slotBallots...)
 	}
 	sortByToken(out)
 	return out, rows.Err()
@@ -388,31 +388,31 @@ func (w *batchWriter) box(vote string) (*box, error) {
 	return b, nil
 }
 
-func (w *batchWriter) add(x ballotbox.Ballot) (answer, err error) {
-	b, err := w.box(x.Vote)
+func (w *batchWriter) add(ballot ballotbox.Ballot) (rejection, err error) {
+	b, err := w.box(ballot.Vote)
 	if err != nil {
 		return nil, err
 	}
 	if b == nil {
 		return ballotbox.ErrNoVote, nil
 	}
-	record, err := b.Pack(x)
+	record, err := b.Pack(ballot)
 	if err != nil {
 		return ballotbox.ErrInvalidBallot, nil //nolint:nilerr // rejects only this ballot
 	}
-	at := slotKey{x.Vote, b.slotOf(x.Token)}
-	s, ok := w.slots[at]
+	key := slotKey{ballot.Vote, b.slotOf(ballot.Token)}
+	s, ok := w.slots[key]
 	if !ok {
 		s = &slot{}
-		err := w.c.tx.QueryRowContext(w.c.ctx, `SELECT ballots FROM slot WHERE vote = ? AND number = ?`, at.vote, at.number).Scan(&s.data)
+		err := w.c.tx.QueryRowContext(w.c.ctx, `SELECT ballots FROM slot WHERE vote = ? AND number = ?`, key.vote, key.number).Scan(&s.data)
 		if err != nil {
-			return nil, fmt.Errorf("slot %d of %s: %w", at.number, at.vote, err)
+			return nil, fmt.Errorf("slot %d of %s: %w", key.number, key.vote, err)
 		}
-		w.slots[at] = s
-		w.order = append(w.order, at)
+		w.slots[key] = s
+		w.order = append(w.order, key)
 	}
-	if answer, err := b.CheckDuplicate(s.data, x); answer != nil || err != nil {
-		return answer, err
+	if rejection, err := b.CheckDuplicate(s.data, ballot); rejection != nil || err != nil {
+		return rejection, err
 	}
 	if b.Sealed {
 		return ballotbox.ErrSealed, nil
@@ -422,9 +422,9 @@ func (w *batchWriter) add(x ballotbox.Ballot) (answer, err error) {
 }
 
 func (w *batchWriter) flush() error {
-	for _, at := range w.order {
-		if s := w.slots[at]; s.changed {
-			w.c.exec(`UPDATE slot SET ballots = ? WHERE vote = ? AND number = ?`, s.data, at.vote, at.number)
+	for _, key := range w.order {
+		if s := w.slots[key]; s.changed {
+			w.c.exec(`UPDATE slot SET ballots = ? WHERE vote = ? AND number = ?`, s.data, key.vote, key.number)
 		}
 	}
 	return w.c.err

@@ -67,7 +67,7 @@ func TestCopyLeavesOutOpenVotes(t *testing.T) {
 
 // Twenty people vote in a different order in each run, some of them twice. The files must be byte-identical.
 func TestFileHidesCastingOrder(t *testing.T) {
-	file := func(order []int) []byte {
+	fileFor := func(order []int) []byte {
 		dir := t.TempDir()
 		s := openAt(t, dir)
 		storetest.CreateBox(t, s, vote, 1, len(order))
@@ -77,7 +77,7 @@ func TestFileHidesCastingOrder(t *testing.T) {
 		if err := s.Close(); err != nil {
 			t.Fatal(err)
 		}
-		data, err := os.ReadFile(filepath.Join(dir, ballots.FileName)) //nolint:gosec // of the test
+		data, err := os.ReadFile(filepath.Join(dir, ballots.FileName)) //nolint:gosec // a path made by the test
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -90,10 +90,10 @@ func TestFileHidesCastingOrder(t *testing.T) {
 	for i := range order {
 		order[i] = i
 	}
-	want := file(order)
+	want := fileFor(order)
 	for range 5 {
 		rand.Shuffle(len(order), func(i, j int) { order[i], order[j] = order[j], order[i] })
-		got := file(order)
+		got := fileFor(order)
 		for i := range want {
 			if len(got) != len(want) || got[i] != want[i] {
 				t.Fatalf("the file of the order %v differs at byte %d of %d", order, i, len(want))
@@ -108,7 +108,7 @@ func TestDeletedDataIsErased(t *testing.T) {
 	s := openAt(t, dir)
 	ctx := t.Context()
 	read := func() []byte {
-		data, err := os.ReadFile(filepath.Join(dir, ballots.FileName)) //nolint:gosec // of the test
+		data, err := os.ReadFile(filepath.Join(dir, ballots.FileName)) //nolint:gosec // a path made by the test
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -125,7 +125,7 @@ func TestDeletedDataIsErased(t *testing.T) {
 	storetest.AddBallots(t, s, ballot)
 	for _, secret := range []string{"private-key-", "blinded-", "person-3"} {
 		if !bytes.Contains(read(), []byte(secret)) {
-			t.Fatalf("%s is not even there before", secret)
+			t.Fatalf("%s is not in the file before sealing", secret)
 		}
 	}
 	if _, err := s.Seal(ctx, vote); err != nil {
@@ -144,14 +144,14 @@ func TestDeletedDataIsErased(t *testing.T) {
 	}
 }
 
-func TestForeignFiles(t *testing.T) {
+func TestOpenRejectsForeignFiles(t *testing.T) {
 	for name, data := range map[string][]byte{"text": []byte("this is no database, and long enough to be looked at"), "zeros": make([]byte, 4096)} {
 		dir := t.TempDir()
 		if err := os.WriteFile(filepath.Join(dir, ballots.FileName), data, 0o600); err != nil {
 			t.Fatal(err)
 		}
 		if s, err := ballots.Open(t.Context(), dir); err == nil {
-			t.Errorf("%s is taken for ballot boxes", name)
+			t.Errorf("Open accepted a file of %s", name)
 			_ = s.Close()
 		}
 	}
@@ -163,7 +163,7 @@ func TestNewerFileIsRefused(t *testing.T) {
 		t.Fatal(err)
 	}
 	path := filepath.Join(dir, ballots.FileName)
-	data, err := os.ReadFile(path) //nolint:gosec // of the test
+	data, err := os.ReadFile(path) //nolint:gosec // a path made by the test
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -172,7 +172,7 @@ func TestNewerFileIsRefused(t *testing.T) {
 		t.Fatal(err)
 	}
 	if s, err := ballots.Open(t.Context(), dir); err == nil {
-		t.Error("it was opened")
+		t.Error("Open accepted a newer schema version")
 		_ = s.Close()
 	}
 }

@@ -53,7 +53,7 @@ func BenchmarkAdd(b *testing.B) {
 			s := openAt(b, b.TempDir())
 			journal := rawInsert(b, n, "_pragma=page_size(16384)&_pragma=journal_mode(DELETE)&_pragma=synchronous(EXTRA)&_pragma=secure_delete(ON)")
 			wal := rawInsert(b, n, "_journal_mode=WAL&_synchronous=FULL")
-			var ours, plain, logged time.Duration
+			var storeTime, journalTime, walTime time.Duration
 			total, next, round := 0, 0, 0
 			storetest.CreateBox(b, s, vote, 1, 1000)
 			for b.Loop() {
@@ -76,18 +76,18 @@ func BenchmarkAdd(b *testing.B) {
 						b.Fatal(err)
 					}
 				}
-				ours += time.Since(start)
+				storeTime += time.Since(start)
 				start = time.Now()
 				journal()
-				plain += time.Since(start)
+				journalTime += time.Since(start)
 				start = time.Now()
 				wal()
-				logged += time.Since(start)
+				walTime += time.Since(start)
 			}
-			b.ReportMetric(float64(total)/ours.Seconds(), "ballots/s")
-			b.ReportMetric(float64(total)/plain.Seconds(), "raw-rows/s")
-			b.ReportMetric(float64(ours)/float64(plain), "x-raw")
-			b.ReportMetric(float64(ours)/float64(logged), "x-wal")
+			b.ReportMetric(float64(total)/storeTime.Seconds(), "ballots/s")
+			b.ReportMetric(float64(total)/journalTime.Seconds(), "raw-rows/s")
+			b.ReportMetric(float64(storeTime)/float64(journalTime), "x-raw")
+			b.ReportMetric(float64(storeTime)/float64(walTime), "x-wal")
 		})
 	}
 }

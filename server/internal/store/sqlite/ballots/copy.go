@@ -18,11 +18,11 @@ const voteInProgressSQL = `SELECT EXISTS (SELECT 1 FROM box WHERE sealed = 0 AND
 // ClosedVotes lists the closed votes, for moving the room to another store. It returns ErrVoteInProgress during a
 // secret vote.
 func (s *Store) ClosedVotes(ctx context.Context) (votes []string, err error) {
-	var open bool
-	if err := s.db.QueryRowContext(ctx, voteInProgressSQL).Scan(&open); err != nil {
+	var hasOpenVote bool
+	if err := s.db.QueryRowContext(ctx, voteInProgressSQL).Scan(&hasOpenVote); err != nil {
 		return nil, err
 	}
-	if open {
+	if hasOpenVote {
 		return nil, ErrVoteInProgress
 	}
 	rows, err := s.db.QueryContext(ctx, `SELECT vote FROM box WHERE sealed = 1`)
@@ -45,9 +45,9 @@ func (s *Store) ClosedVotes(ctx context.Context) (votes []string, err error) {
 //
 // The key, claims and ballots of an open vote are never written, not even
 // temporarily: two copies made during one vote would reveal the order of
-// casting. open reports that such a vote was left out. The error wraps ErrDamaged
+// casting. hasOpenVote reports that such a vote was left out. The error wraps ErrDamaged
 // if the source is corrupt.
-func Copy(ctx context.Context, dir, to string) (open bool, err error) {
+func Copy(ctx context.Context, dir, to string) (hasOpenVote bool, err error) {
 	from, err := filepath.Abs(filepath.Join(dir, FileName))
 	if err != nil {
 		return false, fmt.Errorf("find the ballot boxes: %w", err)
@@ -66,19 +66,19 @@ func Copy(ctx context.Context, dir, to string) (open bool, err error) {
 	}
 	defer func() { err = errors.Join(err, conn.Close()) }()
 	if _, err = conn.ExecContext(ctx, `ATTACH ? AS live`, from); err == nil {
-		_, err = conn.ExecContext(ctx, copyClosed)
+		_, err = conn.ExecContext(ctx, copyClosedVotesSQL)
 	}
 	if err == nil {
-		err = conn.QueryRowContext(ctx, strings.Replace(voteInProgressSQL, "box", "live.box", 1)).Scan(&open)
+		err = conn.QueryRowContext(ctx, strings.Replace(voteInProgressSQL, "box", "live.box", 1)).Scan(&hasOpenVote)
 	}
 	if err != nil {
 		return false, fmt.Errorf("copy %s: %w", from, wrapCorrupt(wrapDiskFull(err)))
 	}
-	return open, nil
+	return hasOpenVote, nil
 }
 
-// copyClosed uses a deferred transaction, which takes only a read lock on the source.
-const copyClosed = `BEGIN;
+// copyClosedVotesSQL uses a deferred transaction, which takes only a read lock on the source.
+const copyClosedVotesSQL = `BEGIN;
 	INSERT INTO main.box SELECT * FROM live.box WHERE sealed = 1;
 	INSERT INTO main.claim SELECT * FROM live.claim WHERE vote IN (SELECT vote FROM main.box);
 	INSERT INTO main.slot SELECT * FROM live.slot WHERE vote IN (SELECT vote FROM main.box);

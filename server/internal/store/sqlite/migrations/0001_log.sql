@@ -1,10 +1,10 @@
--- The name of this history, the room's identity, and small settings.
+-- Settings, including the epoch and the room ID.
 CREATE TABLE setting (
     name  TEXT PRIMARY KEY,
     value TEXT NOT NULL
 ) STRICT, WITHOUT ROWID;
 
--- Streams are grouped by who orders them: a meeting, or the room.
+-- An owner (a meeting or the room) groups the streams whose events it orders.
 CREATE TABLE owner (
     id   INTEGER PRIMARY KEY,
     name TEXT NOT NULL UNIQUE
@@ -17,22 +17,21 @@ CREATE TABLE stream (
     UNIQUE (owner, name)
 ) STRICT;
 
--- Entries are only ever added: id is the order in which that happened, over
--- all streams.
+-- The append-only event log. id is the insertion order across all streams.
 CREATE TABLE entry (
     id      INTEGER PRIMARY KEY,
     stream  INTEGER NOT NULL REFERENCES stream (id),
     seq     INTEGER NOT NULL CHECK (seq > 0),
     command TEXT NOT NULL,
-    at      INTEGER NOT NULL, -- milliseconds since 1970, UTC
+    at      INTEGER NOT NULL, -- Unix milliseconds
     by      TEXT NOT NULL,
     "for"   TEXT NOT NULL,
     body    BLOB NOT NULL,
     UNIQUE (stream, seq)
 ) STRICT;
 
--- One for each command that was carried out. The key is ordered so that the
--- receipts of one device lie together.
+-- The result of each processed command, for idempotent retries. The key keeps the receipts of one
+-- device adjacent.
 CREATE TABLE receipt (
     owner     INTEGER NOT NULL REFERENCES owner (id),
     person    TEXT NOT NULL,
@@ -52,6 +51,6 @@ CREATE TABLE snapshot (
 
 CREATE TABLE summary (
     meeting TEXT PRIMARY KEY,
-    changed INTEGER NOT NULL, -- milliseconds since 1970, UTC
+    changed INTEGER NOT NULL, -- Unix milliseconds
     body    BLOB NOT NULL
 ) STRICT, WITHOUT ROWID;

@@ -6,13 +6,13 @@ CREATE TABLE document (
     info  BLOB NOT NULL -- JSON: title, sizes, outline
 ) STRICT;
 
--- The text of a page is kept twice: as it reads, which is what a search
--- looks through, and in words with their boxes, which is what is highlighted.
+-- Page text is stored twice: as plain text for searching, and as words with bounding boxes for
+-- highlighting.
 CREATE TABLE page (
     id       INTEGER PRIMARY KEY,
     document INTEGER NOT NULL REFERENCES document (id) ON DELETE CASCADE,
     number   INTEGER NOT NULL CHECK (number > 0),
     text     TEXT NOT NULL,
-    words    BLOB NOT NULL, -- deflated, see words.go
+    words    BLOB NOT NULL, -- see codec.EncodePageText
     UNIQUE (document, number)
 ) STRICT;

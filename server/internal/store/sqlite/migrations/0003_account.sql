@@ -4,7 +4,7 @@ CREATE TABLE secret (
     hash   TEXT NOT NULL
 ) STRICT, WITHOUT ROWID;
 
--- Ordered by id: the order in which the sessions were started.
+-- Sign-in sessions. id increases in the order of creation.
 CREATE TABLE session (
     id          INTEGER PRIMARY KEY,
     token       BLOB NOT NULL UNIQUE, -- SHA-256
@@ -13,8 +13,8 @@ CREATE TABLE session (
     device      TEXT NOT NULL,
     device_name TEXT NOT NULL,
     shared      INTEGER NOT NULL CHECK (shared IN (0, 1)),
-    started     INTEGER NOT NULL, -- milliseconds since 1970, UTC
-    expires     INTEGER NOT NULL  -- likewise
+    started     INTEGER NOT NULL, -- Unix milliseconds
+    expires     INTEGER NOT NULL  -- Unix milliseconds
 ) STRICT;
 
 CREATE INDEX session_person ON session (person);

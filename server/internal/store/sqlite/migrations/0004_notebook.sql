@@ -1,4 +1,4 @@
--- What people write for themselves alone: one book per person and meeting.
+-- Private notes: one notebook per person and meeting.
 CREATE TABLE note_book (
     id      INTEGER PRIMARY KEY,
     person  TEXT NOT NULL,
@@ -6,13 +6,13 @@ CREATE TABLE note_book (
     UNIQUE (person, meeting)
 ) STRICT;
 
--- Entries are only ever added. Each is what one command led to.
+-- One entry per command.
 CREATE TABLE note_entry (
     book    INTEGER NOT NULL REFERENCES note_book (id),
     seq     INTEGER NOT NULL CHECK (seq > 0),
     client  TEXT NOT NULL,
     command TEXT NOT NULL,
-    at      INTEGER NOT NULL, -- milliseconds since 1970, UTC
+    at      INTEGER NOT NULL, -- Unix milliseconds
     body    BLOB NOT NULL,
     PRIMARY KEY (book, seq),
     UNIQUE (book, client, command)

@@ -1,6 +1,6 @@
--- The texts of pages, ready for search: with accents and without, both cut
--- into words by the program, so that no tokenizer of SQLite's decides what a
--- word is. The row is the document's id and, in the lower 20 bits, the page.
+-- The search index: page text with diacritics (exact) and without (folded). The server tokenizes it,
+-- so results do not depend on SQLite's tokenizer. The rowid is the document ID, with the page number
+-- in the lower 20 bits.
 CREATE VIRTUAL TABLE page_text USING fts5 (
     exact, folded, content = '', contentless_delete = 1, tokenize = 'unicode61 remove_diacritics 0'
 );

@@ -1,12 +1,13 @@
--- Each entry's hash covers the one before it: see chain.go. Entries of before
--- have none, but for the last of them, whose hash covers them all.
+-- The hash chain: see codec.ChainHash. Older entries have no hash, except the last, whose hash covers
+-- them all.
 ALTER TABLE entry ADD COLUMN hash BLOB;
 
--- Who signed in, and who was refused. The oldest leave.
+-- The audit log of successful and refused sign-ins. The rows form a hash chain. Expired rows are
+-- pruned.
 CREATE TABLE sign_in (
     id      INTEGER PRIMARY KEY,
-    at      INTEGER NOT NULL, -- milliseconds since 1970, UTC
-    person  TEXT NOT NULL,    -- '' where the name is nobody's
+    at      INTEGER NOT NULL, -- Unix milliseconds
+    person  TEXT NOT NULL,    -- '' if the name matches no person
     refused INTEGER NOT NULL CHECK (refused IN (0, 1)),
     body    BLOB NOT NULL,    -- JSON
     hash    BLOB NOT NULL

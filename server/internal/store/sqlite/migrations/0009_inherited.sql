@@ -1,7 +1,7 @@
--- How far each stream had come when the present epoch began: what a device holds
--- of the epoch before, up to there, is still true.
+-- The last sequence number of each stream when the current epoch began. Data that a device cached in
+-- the previous epoch is valid up to that number.
 CREATE TABLE inherited (
-    person TEXT NOT NULL, -- whose notes they are; '' for streams of meetings
+    person TEXT NOT NULL, -- owner of the private notes; '' for meeting streams
     stream TEXT NOT NULL,
     seq    INTEGER NOT NULL,
     PRIMARY KEY (person, stream)

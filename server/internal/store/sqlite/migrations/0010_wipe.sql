@@ -1,3 +1,3 @@
--- What the device of a session is to drop that was ended from elsewhere: '' while the session goes on. Such a session stays
--- until its device has said that it did.
+-- The data that the device must wipe after a remote sign-out; '' while the session is active. The row
+-- stays until the device confirms the wipe.
 ALTER TABLE session ADD COLUMN wipe TEXT NOT NULL DEFAULT '' CHECK (wipe IN ('', 'sent', 'all'));

@@ -1,5 +1,4 @@
--- Of which file of an office program a document was made. That file lies beside
--- the documents, by its hash.
+-- The office file that a document was converted from. It is in the blob store under its hash.
 CREATE TABLE original (
     document INTEGER PRIMARY KEY REFERENCES document (id) ON DELETE CASCADE,
     hash     TEXT NOT NULL,

@@ -1,12 +1,11 @@
--- How people are reached outside the room. It is apart from the room's people,
--- whom everybody may see.
+-- E-mail addresses and phone numbers. They are separate from the roster, which everyone can read.
 CREATE TABLE contact (
     person TEXT PRIMARY KEY,
     mail   TEXT NOT NULL,
     phone  TEXT NOT NULL
 ) STRICT, WITHOUT ROWID;
 
--- What was asked to be sent by mail. The files are there while a letter waits.
+-- A batch of e-mails. files holds the attachments while any of the e-mails is pending.
 CREATE TABLE mailing (
     id      INTEGER PRIMARY KEY,
     name    TEXT NOT NULL UNIQUE,
@@ -18,7 +17,8 @@ CREATE TABLE mailing (
 
 CREATE INDEX mailing_meeting ON mailing (meeting);
 
--- The letters, each with its text while it waits.
+-- One row per e-mail. body is cleared once it is no longer pending. said is the mail server's reply,
+-- and about is the sender's metadata.
 CREATE TABLE letter (
     mailing INTEGER NOT NULL REFERENCES mailing (id) ON DELETE CASCADE,
     person  TEXT NOT NULL,

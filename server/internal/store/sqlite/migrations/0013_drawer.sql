@@ -1,4 +1,4 @@
--- What the office keeps beside the logs: files by their names.
+-- The key-value store: small named files outside the event log, such as templates.
 CREATE TABLE drawer (
     name  TEXT PRIMARY KEY,
     title TEXT NOT NULL,

@@ -1,5 +1,5 @@
--- What lists of tasks, and those who remind of them, need to know of each. The
--- tasks themselves are in the log.
+-- A projection of the event log for task lists and reminders. top is the root task, giver is the
+-- assigner, and over means finished.
 CREATE TABLE task (
     id      TEXT PRIMARY KEY,
     top     TEXT NOT NULL,
@@ -7,15 +7,15 @@ CREATE TABLE task (
     meeting TEXT NOT NULL,
     due     TEXT NOT NULL,
     over    INTEGER NOT NULL CHECK (over IN (0, 1)),
-    changed INTEGER NOT NULL, -- milliseconds since 1970, UTC
-    people  TEXT NOT NULL,    -- their ids, with a blank between two
+    changed INTEGER NOT NULL, -- Unix milliseconds
+    people  TEXT NOT NULL,    -- space-separated IDs of the people involved
     body    BLOB NOT NULL
 ) STRICT;
 
 CREATE INDEX task_giver ON task (giver, over);
 CREATE INDEX task_meeting ON task (meeting, over) WHERE meeting != '';
 
--- Whom each concerns.
+-- An index of task.people.
 CREATE TABLE task_person (
     person TEXT NOT NULL,
     task   TEXT NOT NULL REFERENCES task (id),

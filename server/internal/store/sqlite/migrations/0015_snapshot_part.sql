@@ -1,4 +1,4 @@
--- What a large snapshot has before its last part.
+-- All chunks of a large snapshot except the last.
 CREATE TABLE snapshot_part (
     stream  INTEGER NOT NULL REFERENCES stream (id),
     reducer INTEGER NOT NULL,

@@ -184,10 +184,10 @@ func (l *Log) Load(ctx context.Context, name string, reducer int) (engine.LoadRe
 	if o == nil {
 		return out, nil
 	}
-	from := map[string]uint64{}
+	snapshotSeq := map[string]uint64{}
 	for _, stream := range o.streams {
 		if s, ok := o.snapshots[stream]; ok && s.reducer == reducer {
-			from[stream] = s.Seq
+			snapshotSeq[stream] = s.Seq
 			s.State = bytes.Clone(s.State)
 			out.Snapshots = append(out.Snapshots, s.Snapshot)
 		}
@@ -196,7 +196,7 @@ func (l *Log) Load(ctx context.Context, name string, reducer int) (engine.LoadRe
 		if e.At.After(out.Last) {
 			out.Last = e.At
 		}
-		if e.Seq > from[e.Stream] {
+		if e.Seq > snapshotSeq[e.Stream] {
 			e.Body = bytes.Clone(e.Body)
 			out.Entries = append(out.Entries, e)
 		}
@@ -274,7 +274,7 @@ func (l *Log) SaveSnapshots(ctx context.Context, ownerID string, reducer int, sn
 	return nil
 }
 
-// Summaries implements engine.Log. They are ordered by the meetings' ids.
+// Summaries implements engine.Log. They are ordered by meeting ID.
 func (l *Log) Summaries(ctx context.Context) ([]engine.Summary, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, err

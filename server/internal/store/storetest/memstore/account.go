@@ -21,7 +21,7 @@ type Accounts struct {
 	secrets  map[roster.PersonID]string
 	accounts map[roster.PersonID]account.Account
 	sessions []account.Record // the oldest first
-	fail     error            // returned by the next RemoveSecret
+	nextErr  error            // returned by the next RemoveSecret
 }
 
 // NewAccounts returns an empty store.
@@ -34,7 +34,7 @@ func NewAccounts() *Accounts {
 func (m *Accounts) FailNext(err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.fail = err
+	m.nextErr = err
 }
 
 // Secret implements account.Store.
@@ -113,8 +113,8 @@ func (m *Accounts) RehashSecret(_ context.Context, person roster.PersonID, old, 
 func (m *Accounts) RemoveSecret(_ context.Context, person roster.PersonID) ([]account.Record, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if err := m.fail; err != nil {
-		m.fail = nil
+	if err := m.nextErr; err != nil {
+		m.nextErr = nil
 		return nil, fmt.Errorf("remove: %w", err)
 	}
 	delete(m.secrets, person)
@@ -200,8 +200,8 @@ func (m *Accounts) WipeSession(_ context.Context, person roster.PersonID, id str
 }
 
 func (m *Accounts) secretEquals(person roster.PersonID, secret string) bool {
-	have, ok := m.secrets[person]
-	return ok && have == secret
+	current, ok := m.secrets[person]
+	return ok && current == secret
 }
 
 // revokeSessions marks all of a person's sessions except keep with protocol.WipeSynced.
@@ -216,13 +216,13 @@ func (m *Accounts) revokeSessions(person roster.PersonID, keep account.Hash) (en
 }
 
 // deleteSessions removes and returns the sessions for which f is true.
-func (m *Accounts) deleteSessions(f func(account.Record) bool) (dropped []account.Record) {
+func (m *Accounts) deleteSessions(f func(account.Record) bool) (deleted []account.Record) {
 	m.sessions = slices.DeleteFunc(m.sessions, func(s account.Record) bool {
 		if !f(s) {
 			return false
 		}
-		dropped = append(dropped, s)
+		deleted = append(deleted, s)
 		return true
 	})
-	return dropped
+	return deleted
 }

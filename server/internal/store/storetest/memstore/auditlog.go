@@ -14,7 +14,7 @@ import (
 type AuditLog struct {
 	mu      sync.Mutex
 	entries []protocol.SignInRecord
-	last    int64
+	lastID  int64
 }
 
 // NewAuditLog returns an empty store.
@@ -24,10 +24,10 @@ func NewAuditLog() *AuditLog { return &AuditLog{} }
 func (m *AuditLog) Add(_ context.Context, entries ...protocol.SignInRecord) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	for _, l := range entries {
-		m.last++
-		l.ID = m.last
-		m.entries = append(m.entries, l)
+	for _, entry := range entries {
+		m.lastID++
+		entry.ID = m.lastID
+		m.entries = append(m.entries, entry)
 	}
 	newest := m.entries[len(m.entries)-1].At
 	for m.entries[0].At.Before(newest.Add(-audit.Retention)) {
@@ -41,25 +41,25 @@ func (m *AuditLog) Find(_ context.Context, q audit.Query) ([]protocol.SignInReco
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	var out []protocol.SignInRecord
-	for _, l := range slices.Backward(m.entries) {
-		if len(out) < q.Limit && (q.Before == 0 || l.ID < q.Before) && matchesQuery(q, l) {
-			out = append(out, l)
+	for _, entry := range slices.Backward(m.entries) {
+		if len(out) < q.Limit && (q.Before == 0 || entry.ID < q.Before) && matchesQuery(q, entry) {
+			out = append(out, entry)
 		}
 	}
 	return out, nil
 }
 
-func matchesQuery(q audit.Query, l protocol.SignInRecord) bool {
-	return (q.Person == "" || l.Person == q.Person) && (!q.Refused || l.What == protocol.SignInRefused) &&
-		(q.From.IsZero() || !l.At.Before(q.From)) && (q.Until.IsZero() || l.At.Before(q.Until))
+func matchesQuery(q audit.Query, entry protocol.SignInRecord) bool {
+	return (q.Person == "" || entry.Person == q.Person) && (!q.Refused || entry.What == protocol.SignInRefused) &&
+		(q.From.IsZero() || !entry.At.Before(q.From)) && (q.Until.IsZero() || entry.At.Before(q.Until))
 }
 
 // Head implements audit.Store.
 func (m *AuditLog) Head(context.Context) (string, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.last == 0 {
+	if m.lastID == 0 {
 		return "", nil
 	}
-	return strconv.FormatInt(m.last, 10), nil
+	return strconv.FormatInt(m.lastID, 10), nil
 }

@@ -109,9 +109,9 @@ func (m *Documents) Original(_ context.Context, hash string) (document.Original,
 func (m *Documents) ConvertedFrom(_ context.Context, original string) (hash string, err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	for made, o := range m.originals {
-		if o.Hash == original && m.order[made] > m.order[hash] {
-			hash = made
+	for converted, o := range m.originals {
+		if o.Hash == original && m.order[converted] > m.order[hash] {
+			hash = converted
 		}
 	}
 	if hash == "" {
@@ -160,13 +160,13 @@ func (m *Documents) ListPendingText(context.Context) ([]document.PendingText, er
 }
 
 // ListOutdatedText implements document.Store.
-func (m *Documents) ListOutdatedText(_ context.Context, edition int) ([]document.PendingText, error) {
+func (m *Documents) ListOutdatedText(_ context.Context, rendererVersion int) ([]document.PendingText, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	var out []document.PendingText
 	for hash, pages := range m.texts {
 		for _, page := range slices.Sorted(maps.Keys(pages)) {
-			if pages[page].RendererVersion < edition {
+			if pages[page].RendererVersion < rendererVersion {
 				out = append(out, document.PendingText{Hash: hash, NextPage: page})
 				break
 			}
@@ -219,7 +219,7 @@ func (m *Documents) Coverage(_ context.Context, hashes []string) (map[string]doc
 		if !ok {
 			continue
 		}
-		c := document.Coverage{Pages: r.Info.Pages(), Read: len(m.texts[hash])}
+		c := document.Coverage{Pages: r.Info.Pages(), Extracted: len(m.texts[hash])}
 		for _, t := range m.texts[hash] {
 			if len(t.Lines) == 0 {
 				c.Blank++

@@ -13,15 +13,15 @@ import (
 
 // MailQueue is an in-memory mailqueue.Store.
 type MailQueue struct {
-	mu       sync.Mutex
-	mailings []mailqueue.Mailing // with only their pending e-mails
-	records  map[string][]mailqueue.Delivery
-	contacts map[roster.PersonID]roster.Contact
+	mu         sync.Mutex
+	mailings   []mailqueue.Mailing // with only their pending e-mails
+	deliveries map[string][]mailqueue.Delivery
+	contacts   map[roster.PersonID]roster.Contact
 }
 
 // NewMailQueue returns an empty store.
 func NewMailQueue() *MailQueue {
-	return &MailQueue{records: map[string][]mailqueue.Delivery{}, contacts: map[roster.PersonID]roster.Contact{}}
+	return &MailQueue{deliveries: map[string][]mailqueue.Delivery{}, contacts: map[roster.PersonID]roster.Contact{}}
 }
 
 // Add implements mailqueue.Store.
@@ -31,13 +31,13 @@ func (s *MailQueue) Add(_ context.Context, m mailqueue.Mailing) error {
 	if slices.ContainsFunc(s.mailings, func(old mailqueue.Mailing) bool { return old.ID == m.ID }) {
 		return nil
 	}
-	for _, l := range m.Emails {
+	for _, email := range m.Emails {
 		for i := range s.mailings {
 			if old := s.mailings[i]; old.Meeting == m.Meeting {
-				s.saveOutcome(mailqueue.Delivery{Mailing: old.ID, Person: l.Person, State: mailqueue.Replaced, At: m.At})
+				s.saveOutcome(mailqueue.Delivery{Mailing: old.ID, Person: email.Person, State: mailqueue.Replaced, At: m.At})
 			}
 		}
-		s.records[m.Meeting] = append(s.records[m.Meeting], mailqueue.Delivery{Mailing: m.ID, Person: l.Person, Address: l.To.Address, State: mailqueue.Pending, At: m.At, Metadata: l.Metadata})
+		s.deliveries[m.Meeting] = append(s.deliveries[m.Meeting], mailqueue.Delivery{Mailing: m.ID, Person: email.Person, Address: email.To.Address, State: mailqueue.Pending, At: m.At, Metadata: email.Metadata})
 	}
 	m.Emails = slices.Clone(m.Emails)
 	s.mailings = append(s.mailings, m)
@@ -62,7 +62,7 @@ func (s *MailQueue) IsPending(_ context.Context, mailing string, person roster.P
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return slices.ContainsFunc(s.mailings, func(m mailqueue.Mailing) bool {
-		return m.ID == mailing && slices.ContainsFunc(m.Emails, func(l mailqueue.Email) bool { return l.Person == person })
+		return m.ID == mailing && slices.ContainsFunc(m.Emails, func(email mailqueue.Email) bool { return email.Person == person })
 	}), nil
 }
 
@@ -80,12 +80,12 @@ func (s *MailQueue) saveOutcome(r mailqueue.Delivery) {
 		if m.ID != r.Mailing {
 			continue
 		}
-		m.Emails = slices.DeleteFunc(slices.Clone(m.Emails), func(l mailqueue.Email) bool { return l.Person == r.Person })
-		for j, old := range s.records[m.Meeting] {
-			open := old.State == mailqueue.Pending || old.State == mailqueue.Replaced && r.State == mailqueue.Sent
-			if open && old.Mailing == r.Mailing && old.Person == r.Person {
+		m.Emails = slices.DeleteFunc(slices.Clone(m.Emails), func(email mailqueue.Email) bool { return email.Person == r.Person })
+		for j, old := range s.deliveries[m.Meeting] {
+			updatable := old.State == mailqueue.Pending || old.State == mailqueue.Replaced && r.State == mailqueue.Sent
+			if updatable && old.Mailing == r.Mailing && old.Person == r.Person {
 				r.Address, r.Metadata = old.Address, old.Metadata
-				s.records[m.Meeting][j] = r
+				s.deliveries[m.Meeting][j] = r
 			}
 		}
 	}
@@ -95,7 +95,7 @@ func (s *MailQueue) saveOutcome(r mailqueue.Delivery) {
 func (s *MailQueue) Deliveries(_ context.Context, meeting string) ([]mailqueue.Delivery, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	out := slices.Clone(s.records[meeting])
+	out := slices.Clone(s.deliveries[meeting])
 	first := map[string]int{}
 	for i, r := range out {
 		if _, seen := first[r.Mailing]; !seen {

@@ -11,9 +11,9 @@ import (
 
 // Notes is an in-memory privatenotes.Store.
 type Notes struct {
-	mu    sync.Mutex
-	books map[privatenotes.BookID]*memoryBook
-	fail  []error
+	mu       sync.Mutex
+	books    map[privatenotes.BookID]*memoryBook
+	nextErrs []error
 }
 
 type memoryBook struct {
@@ -30,7 +30,7 @@ func NewNotes() *Notes { return &Notes{books: map[privatenotes.BookID]*memoryBoo
 func (m *Notes) FailNext(err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.fail = append(m.fail, err)
+	m.nextErrs = append(m.nextErrs, err)
 }
 
 // Load implements privatenotes.Store.
@@ -40,76 +40,76 @@ func (m *Notes) Load(ctx context.Context, b privatenotes.BookID, reducer int) (p
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	k, ok := m.books[b]
+	book, ok := m.books[b]
 	if !ok {
 		return privatenotes.Saved{}, nil
 	}
-	if k.snapshot == nil || k.reducer != reducer {
-		return privatenotes.Saved{Entries: slices.Clone(k.entries)}, nil
+	if book.snapshot == nil || book.reducer != reducer {
+		return privatenotes.Saved{Entries: slices.Clone(book.entries)}, nil
 	}
-	s := *k.snapshot
-	after := slices.IndexFunc(k.entries, func(e privatenotes.Entry) bool { return e.Seq > s.Seq })
+	s := *book.snapshot
+	after := slices.IndexFunc(book.entries, func(e privatenotes.Entry) bool { return e.Seq > s.Seq })
 	if after < 0 {
 		return privatenotes.Saved{Snapshot: &s}, nil
 	}
-	return privatenotes.Saved{Snapshot: &s, Entries: slices.Clone(k.entries[after:])}, nil
+	return privatenotes.Saved{Snapshot: &s, Entries: slices.Clone(book.entries[after:])}, nil
 }
 
 // Append implements privatenotes.Store.
-func (m *Notes) Append(ctx context.Context, b privatenotes.BookID, e privatenotes.Entry, noOps ...privatenotes.Result) error {
+func (m *Notes) Append(ctx context.Context, b privatenotes.BookID, e privatenotes.Entry, results ...privatenotes.Result) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if len(m.fail) > 0 {
-		err := m.fail[0]
-		m.fail = m.fail[1:]
+	if len(m.nextErrs) > 0 {
+		err := m.nextErrs[0]
+		m.nextErrs = m.nextErrs[1:]
 		return fmt.Errorf("append: %w", err)
 	}
-	k := m.books[b]
-	if k == nil {
-		k = &memoryBook{}
+	book := m.books[b]
+	if book == nil {
+		book = &memoryBook{}
 	}
 	same := func(o privatenotes.Entry) bool { return o.Client == e.Client && o.Command == e.Command }
-	if e.Seq != k.lastSeq()+1 || slices.ContainsFunc(k.entries, same) {
+	if e.Seq != book.lastSeq()+1 || slices.ContainsFunc(book.entries, same) {
 		return privatenotes.ErrConflict
 	}
 	e.At, e.Body = e.At.UTC(), slices.Clone(e.Body)
-	if !k.addResults(noOps) {
+	if !book.addResults(results) {
 		return privatenotes.ErrConflict
 	}
-	k.entries = append(k.entries, e)
-	m.books[b] = k
+	book.entries = append(book.entries, e)
+	m.books[b] = book
 	return nil
 }
 
 // SaveResults implements privatenotes.Store.
-func (m *Notes) SaveResults(ctx context.Context, b privatenotes.BookID, noOps ...privatenotes.Result) error {
+func (m *Notes) SaveResults(ctx context.Context, b privatenotes.BookID, results ...privatenotes.Result) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	k := m.books[b]
-	if k == nil {
-		k = &memoryBook{}
+	book := m.books[b]
+	if book == nil {
+		book = &memoryBook{}
 	}
-	if !k.addResults(noOps) {
+	if !book.addResults(results) {
 		return privatenotes.ErrConflict
 	}
-	m.books[b] = k
+	m.books[b] = book
 	return nil
 }
 
 // addResults adds all results, or none if a command already has one.
-func (k *memoryBook) addResults(noOps []privatenotes.Result) bool {
-	for _, a := range noOps {
-		if slices.ContainsFunc(k.results, func(o privatenotes.Result) bool { return o.Client == a.Client && o.Command == a.Command }) {
+func (book *memoryBook) addResults(results []privatenotes.Result) bool {
+	for _, result := range results {
+		if slices.ContainsFunc(book.results, func(o privatenotes.Result) bool { return o.Client == result.Client && o.Command == result.Command }) {
 			return false
 		}
 	}
-	k.results = append(k.results, noOps...)
+	book.results = append(book.results, results...)
 	return true
 }
 
@@ -120,15 +120,15 @@ func (m *Notes) Find(ctx context.Context, b privatenotes.BookID, client, command
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if k, ok := m.books[b]; ok {
-		for _, e := range k.entries {
+	if book, ok := m.books[b]; ok {
+		for _, e := range book.entries {
 			if e.Client == client && e.Command == command {
 				return privatenotes.Result{Client: client, Command: command, Seq: e.Seq}, true, nil
 			}
 		}
-		for _, a := range k.results {
-			if a.Client == client && a.Command == command {
-				return a, true, nil
+		for _, result := range book.results {
+			if result.Client == client && result.Command == command {
+				return result, true, nil
 			}
 		}
 	}
@@ -142,21 +142,21 @@ func (m *Notes) SaveSnapshot(ctx context.Context, b privatenotes.BookID, reducer
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	k, ok := m.books[b]
-	if !ok || s.Seq > k.lastSeq() {
+	book, ok := m.books[b]
+	if !ok || s.Seq > book.lastSeq() {
 		return fmt.Errorf("snapshot is ahead of the log")
 	}
 	s.State = slices.Clone(s.State)
-	k.snapshot, k.reducer = &s, reducer
+	book.snapshot, book.reducer = &s, reducer
 	return nil
 }
 
 // lastSeq returns the sequence number of the newest entry, or 0.
-func (k *memoryBook) lastSeq() uint64 {
-	if len(k.entries) == 0 {
+func (book *memoryBook) lastSeq() uint64 {
+	if len(book.entries) == 0 {
 		return 0
 	}
-	return k.entries[len(k.entries)-1].Seq
+	return book.entries[len(book.entries)-1].Seq
 }
 
 // Compact implements privatenotes.Store.
@@ -166,13 +166,13 @@ func (m *Notes) Compact(ctx context.Context, b privatenotes.BookID, seqs []uint6
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if k, ok := m.books[b]; ok {
-		last := k.lastSeq()
-		k.entries = slices.DeleteFunc(k.entries, func(e privatenotes.Entry) bool {
+	if book, ok := m.books[b]; ok {
+		last := book.lastSeq()
+		book.entries = slices.DeleteFunc(book.entries, func(e privatenotes.Entry) bool {
 			if e.Seq == last || !slices.Contains(seqs, e.Seq) {
 				return false
 			}
-			k.results = append(k.results, privatenotes.Result{Client: e.Client, Command: e.Command, Seq: e.Seq})
+			book.results = append(book.results, privatenotes.Result{Client: e.Client, Command: e.Command, Seq: e.Seq})
 			return true
 		})
 	}

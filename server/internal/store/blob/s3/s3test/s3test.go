@@ -37,10 +37,10 @@ func New(t testing.TB) *Store {
 }
 
 // SetUnavailable sets whether all requests fail.
-func (s *Store) SetUnavailable(away bool) {
+func (s *Store) SetUnavailable(unavailable bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.unavailable = away
+	s.unavailable = unavailable
 }
 
 // Corrupt overwrites the content of an object.
@@ -52,30 +52,30 @@ func (s *Store) Corrupt(name, content string) {
 
 // ServeHTTP implements http.Handler.
 func (s *Store) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	sent, err := io.ReadAll(r.Body)
+	body, err := io.ReadAll(r.Body)
 	if err != nil {
 		return // the sender is gone
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	name, object := strings.CutPrefix(r.URL.Path, "/room/")
-	data, there := s.objects[name]
-	sum := sha256.Sum256(sent)
+	name, inBucket := strings.CutPrefix(r.URL.Path, "/room/")
+	data, exists := s.objects[name]
+	sum := sha256.Sum256(body)
 	switch {
 	case s.unavailable:
 		writeError(w, http.StatusNotImplemented, "NotImplemented") // a status that clients do not retry
 	case !strings.Contains(r.Header.Get("Authorization"), "Credential=key/"):
 		writeError(w, http.StatusForbidden, "InvalidAccessKeyId")
-	case !object:
+	case !inBucket:
 		writeError(w, http.StatusNotFound, "NoSuchBucket")
 	case r.Method == http.MethodPut && r.Header.Get("X-Amz-Content-Sha256") != hex.EncodeToString(sum[:]):
 		writeError(w, http.StatusBadRequest, "XAmzContentSHA256Mismatch")
 	case r.Method == http.MethodPut:
-		s.objects[name] = sent
+		s.objects[name] = body
 	case r.Method == http.MethodDelete:
 		delete(s.objects, name)
 		w.WriteHeader(http.StatusNoContent)
-	case !there:
+	case !exists:
 		writeError(w, http.StatusNotFound, "NoSuchKey")
 	default:
 		w.Header().Set("Last-Modified", time.Unix(0, 0).UTC().Format(http.TimeFormat))

@@ -1,14 +1,14 @@
--- The steps that this schema has seen.
+-- The migrations that have been applied.
 CREATE TABLE migration (
     name text PRIMARY KEY,
     at   timestamptz NOT NULL DEFAULT now()
 );
 
--- The servers that live. They say so several times a second; after a crash of the
--- database they say it anew.
+-- The running nodes. Each sends several heartbeats a second, which restore the rows after a database
+-- crash.
 CREATE UNLOGGED TABLE server (
-    address text COLLATE "C" PRIMARY KEY, -- host:port at which the others reach it
-    run     text COLLATE "C" NOT NULL,    -- of its present start
+    address text COLLATE "C" PRIMARY KEY, -- host:port at which other nodes reach it
+    run     text COLLATE "C" NOT NULL,    -- ID of the node's current process
     beats   bigint NOT NULL,
     at      timestamptz NOT NULL DEFAULT now()
 );
@@ -17,11 +17,11 @@ CREATE UNLOGGED TABLE server (
 CREATE TABLE room (
     name  text COLLATE "C" PRIMARY KEY,
     port  integer NOT NULL UNIQUE CHECK (port BETWEEN 1 AND 65535),
-    owner text COLLATE "C" NOT NULL DEFAULT '', -- address and run of the server that has it; '': none
+    owner text COLLATE "C" NOT NULL DEFAULT '', -- address and run of the owning node; '' if none
     term  bigint NOT NULL DEFAULT 0             -- grows with each new owner
 );
 
--- What all servers know in common.
+-- Settings shared by all nodes.
 CREATE TABLE setting (
     name  text COLLATE "C" PRIMARY KEY,
     value text NOT NULL

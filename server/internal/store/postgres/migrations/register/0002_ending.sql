@@ -1,2 +1,2 @@
--- A server that ends takes no more rooms.
+-- A draining node acquires no more rooms.
 ALTER TABLE server ADD ending boolean NOT NULL DEFAULT false;

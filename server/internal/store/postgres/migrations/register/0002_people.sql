@@ -1,19 +1,19 @@
--- How devices find a room, since a server has opened it.
+-- What devices need to find a room. It is set when a node first opens the room.
 ALTER TABLE room
     ADD id          text COLLATE "C" NOT NULL DEFAULT '',
-    ADD title       text NOT NULL DEFAULT '', -- its name for people
+    ADD title       text NOT NULL DEFAULT '', -- display name
     ADD fingerprint text COLLATE "C" NOT NULL DEFAULT '';
 
--- The people of all rooms. Everybody belongs to one room, at first to the one that
--- made him: only that changes what is known of him.
+-- The people of all rooms. Each has one home room, initially the room that added them. Only the home
+-- room may edit the entry.
 CREATE TABLE person (
     id    text COLLATE "C" PRIMARY KEY,
     room  text COLLATE "C" NOT NULL,
-    body  text NOT NULL DEFAULT '', -- JSON, as his own room has him; '': it is about to
-    words text NOT NULL DEFAULT ''  -- by which he is found, without accents, a blank before each
+    body  text NOT NULL DEFAULT '', -- the home room's roster entry as JSON; '' while the ID is only claimed
+    words text NOT NULL DEFAULT ''  -- search words without diacritics, each preceded by a space
 );
 
--- Which rooms have whom, in the order in which they took him in.
+-- Room memberships. number gives the order of joining.
 CREATE TABLE member (
     number bigint GENERATED ALWAYS AS IDENTITY,
     person text COLLATE "C" NOT NULL REFERENCES person (id) ON DELETE CASCADE,
@@ -23,8 +23,8 @@ CREATE TABLE member (
 
 CREATE INDEX member_room ON member (room);
 
--- A room's people have changed: these are part of the same write. One whose id is
--- another room's person's is refused, unless that was let in here before.
+-- Called in the transaction of a roster change. It rejects the ID of another room's person, unless
+-- that person was admitted as a guest.
 CREATE FUNCTION have_person(of_room text, of_id text, as_known text, as_words text) RETURNS void LANGUAGE plpgsql AS $$
 BEGIN
     INSERT INTO phonghop.person AS p (id, room, body, words) VALUES (of_id, of_room, as_known, as_words)
@@ -36,7 +36,8 @@ BEGIN
     END IF;
 END $$;
 
--- Whom his own room lets go belongs to the one that took him in next.
+-- Removes a membership. If it was the home room, the room that the person joined next becomes the home
+-- room.
 CREATE FUNCTION drop_person(of_room text, of_id text) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
     heir text;
@@ -57,7 +58,7 @@ CREATE TABLE secret (
     hash   text COLLATE "C" NOT NULL
 );
 
--- A sign-in is good in all rooms that have the person.
+-- A session is valid in all rooms of which the person is a member.
 CREATE TABLE session (
     id          bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
     token       bytea NOT NULL UNIQUE, -- SHA-256
@@ -66,11 +67,11 @@ CREATE TABLE session (
     device      text COLLATE "C" NOT NULL,
     device_name text NOT NULL,
     shared      boolean NOT NULL,
-    started     bigint NOT NULL, -- milliseconds since 1970, UTC
-    expires     bigint NOT NULL, -- likewise
+    started     bigint NOT NULL, -- Unix milliseconds
+    expires     bigint NOT NULL, -- Unix milliseconds
     wipe        text COLLATE "C" NOT NULL DEFAULT '' CHECK (wipe IN ('', 'sent', 'all')),
-    -- Where the device was. After the end: where it has not said yet that it dropped
-    -- what it is to.
+    -- The rooms that the device used. After the session ends: the rooms where it has not yet confirmed the
+    -- wipe.
     rooms       text[] COLLATE "C" NOT NULL
 );
 
@@ -78,7 +79,7 @@ CREATE INDEX session_name ON session (name);
 CREATE INDEX session_person ON session (person);
 CREATE INDEX session_expires ON session (expires);
 
--- How people are reached outside the rooms.
+-- E-mail addresses and phone numbers.
 CREATE TABLE contact (
     person text COLLATE "C" PRIMARY KEY,
     mail   text NOT NULL,

@@ -1,11 +1,11 @@
--- The meetings of all rooms that are not over. A room writes its own, each together
--- with the meeting's events.
+-- The unfinished meetings of all rooms. Each room writes its rows in the transaction of the meeting's
+-- events.
 CREATE TABLE listed (
     room    text COLLATE "C" NOT NULL,
     meeting text COLLATE "C" NOT NULL,
-    changed bigint NOT NULL, -- milliseconds since 1970, UTC
-    people  text[] COLLATE "C" NOT NULL, -- who takes part
-    body    bytea NOT NULL,  -- as the room keeps it
+    changed bigint NOT NULL, -- Unix milliseconds
+    people  text[] COLLATE "C" NOT NULL, -- IDs of the participants
+    body    bytea NOT NULL,  -- copy of the room's summary.body
     PRIMARY KEY (room, meeting)
 );
 

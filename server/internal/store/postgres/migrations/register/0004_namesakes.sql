@@ -1,12 +1,12 @@
--- A room's meetings and notes name people by their ids for good, and an id may be
--- somebody else's later: when it was given again, or the room came with it. So each room
--- notes whom it has meant by one, and lets nobody else in under it.
+-- Meetings and notes refer to people by ID permanently, but an ID can later belong to someone else: it
+-- was reused, or an imported room brought it. The table meant records which person each room knows
+-- under an ID, so that the room admits nobody else with it.
 ALTER TABLE person ADD number bigint GENERATED ALWAYS AS IDENTITY;
 
 CREATE TABLE meant (
     room   text COLLATE "C" NOT NULL,
     id     text COLLATE "C" NOT NULL,
-    number bigint NOT NULL, -- of the person; 0: somebody whom the directory never had
+    number bigint NOT NULL, -- person.number; 0 for someone who was never in the directory
     PRIMARY KEY (room, id)
 );
 

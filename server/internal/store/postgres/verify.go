@@ -16,9 +16,9 @@ import (
 )
 
 // VerifyChains verifies the hash chains of a room's event log and audit log. It can run while a server uses the
-// database. In a cluster, room is the name given to AddRoom. seen lists previously recorded chain heads to look for.
+// database. In a cluster, room is the name given to AddRoom. knownHeads lists previously recorded chain heads to look for.
 // Each inspect function then gets a view of the same snapshot.
-func VerifyChains(ctx context.Context, url, room string, seen []string, inspect ...func(codec.View) error) (out codec.ChainReports, err error) {
+func VerifyChains(ctx context.Context, url, room string, knownHeads []string, inspect ...func(codec.View) error) (out codec.ChainReports, err error) {
 	conn, err := connectToRoom(ctx, url, room)
 	if err != nil {
 		return out, err
@@ -26,10 +26,10 @@ func VerifyChains(ctx context.Context, url, room string, seen []string, inspect 
 	defer func() { err = errors.Join(err, conn.Close(context.WithoutCancel(ctx))) }()
 	// Use one snapshot for both logs.
 	err = pgx.BeginTxFunc(ctx, conn, pgx.TxOptions{IsoLevel: pgx.RepeatableRead, AccessMode: pgx.ReadOnly}, func(tx pgx.Tx) (err error) {
-		if out.Events, err = verifyEvents(ctx, tx, seen); err != nil {
+		if out.Events, err = verifyEvents(ctx, tx, knownHeads); err != nil {
 			return fmt.Errorf("read the log: %w", err)
 		}
-		if out.SignIns, err = sqlcommon.VerifyAuditLog(querier{ctx, tx}, seen); err != nil {
+		if out.SignIns, err = sqlcommon.VerifyAuditLog(querier{ctx, tx}, knownHeads); err != nil {
 			return fmt.Errorf("read audit log: %w", err)
 		}
 		for _, f := range inspect {
@@ -44,7 +44,7 @@ func VerifyChains(ctx context.Context, url, room string, seen []string, inspect 
 
 // connectToRoom opens a connection that reads a room's tables without owning the room.
 func connectToRoom(ctx context.Context, url, room string) (*pgx.Conn, error) {
-	config, err := configure(url)
+	config, err := parseConfig(url)
 	if err != nil {
 		return nil, err
 	}
@@ -98,25 +98,25 @@ func verifyBlob(ctx context.Context, conn *pgx.Conn, hash string) error {
 
 // selectRoom points the connection at a room's schema and checks that the room exists.
 func selectRoom(ctx context.Context, conn *pgx.Conn, room string) error {
-	var many bool
-	err := conn.QueryRow(ctx, `SELECT to_regclass($1) IS NOT NULL`, registrySchema+".room").Scan(&many)
+	var isCluster bool
+	err := conn.QueryRow(ctx, `SELECT to_regclass($1) IS NOT NULL`, registrySchema+".room").Scan(&isCluster)
 	if err == nil && room != "" {
 		_, err = conn.Exec(ctx, `SET search_path = `+pgx.Identifier{SchemaOf(room)}.Sanitize())
-	} else if many {
+	} else if isCluster {
 		err = errors.New("this database has several rooms; choose one with --room and the name given to add-room")
 	}
 	if err != nil {
 		return err
 	}
-	known, err := roomMigrations.appliedMigrations(ctx, conn)
-	if err == nil && len(known) == 0 {
+	applied, err := roomMigrations.appliedMigrations(ctx, conn)
+	if err == nil && len(applied) == 0 {
 		err = errors.New("there is no such room in this database")
 	}
 	return err
 }
 
-func verifyEvents(ctx context.Context, tx pgx.Tx, seen []string) (codec.ChainReport, error) {
-	v := codec.NewVerifier(seen)
+func verifyEvents(ctx context.Context, tx pgx.Tx, knownHeads []string) (codec.ChainReport, error) {
+	v := codec.NewVerifier(knownHeads)
 	rows, _ := tx.Query(ctx, `SELECT e.id, coalesce(o.name, ''), coalesce(s.name, ''), e.seq, e.command, e.at, e.by, e."for", e.body, e.hash
 		FROM entry e LEFT JOIN stream s ON s.id = e.stream LEFT JOIN owner o ON o.id = s.owner ORDER BY e.id`)
 	return v.Finish(sqlcommon.ForEach(rows, (*codec.EventRow).Fields, v.AddEvent))

@@ -73,7 +73,7 @@ func textPDF(t testing.TB, pages int) []byte {
 	return out.Bytes()
 }
 
-func TestRealDocument(t *testing.T) {
+func TestUploadAndRenderWithPdfium(t *testing.T) {
 	t.Parallel()
 	s := newPdfiumService(t)
 	doc, err := s.Upload(t.Context(), "report.pdf", bytes.NewReader(textPDF(t, 12)))
@@ -109,12 +109,12 @@ func TestRealDocument(t *testing.T) {
 	}
 }
 
-func TestRealRefusal(t *testing.T) {
+func TestPdfiumRefusesNonPDF(t *testing.T) {
 	t.Parallel()
 	s := newPdfiumService(t)
 	_, err := s.Upload(t.Context(), "picture.pdf", strings.NewReader("\x89PNG\r\n\x1a\n"))
 	if !errors.Is(err, &document.Refusal{Code: document.CodeNotPDF}) {
-		t.Errorf("got %v", err)
+		t.Errorf("Upload() error = %v", err)
 	}
 }
 
@@ -228,9 +228,9 @@ func TestScannedPagesAreMatchedByAppearance(t *testing.T) {
 		t.Errorf("pages %v, %v", m.Pages, err)
 	}
 	if m, err = s.ReanchorMap(t.Context(), hashes[0], hashes[0]); err != nil || fmt.Sprint(m.Pages) != "[1 2 3 4 5]" {
-		t.Errorf("on itself: pages %v, %v", m.Pages, err)
+		t.Errorf("map to the same document: pages = %v, %v", m.Pages, err)
 	}
 	if _, err = s.ReanchorMap(t.Context(), hashes[0], strings.Repeat("0", 64)); !errors.Is(err, &document.Refusal{Code: document.CodeNotFound}) {
-		t.Errorf("on nothing: %v", err)
+		t.Errorf("map to an unknown document: %v", err)
 	}
 }

@@ -15,15 +15,15 @@ import (
 )
 
 // HomeRoom returns the display name of the room that a person belongs to, and whether that is another room.
-func (c *SharedDirectory) HomeRoom(ctx context.Context, person roster.PersonID) (title string, others bool, err error) {
-	err = c.pool.QueryRow(ctx, `SELECT coalesce(r.title, ''), p.room <> $2 FROM person p LEFT JOIN room r ON r.name = p.room WHERE p.id = $1`, person, c.room).Scan(&title, &others)
+func (c *SharedDirectory) HomeRoom(ctx context.Context, person roster.PersonID) (title string, isOtherRoom bool, err error) {
+	err = c.pool.QueryRow(ctx, `SELECT coalesce(r.title, ''), p.room <> $2 FROM person p LEFT JOIN room r ON r.name = p.room WHERE p.id = $1`, person, c.room).Scan(&title, &isOtherRoom)
 	if errors.Is(err, pgx.ErrNoRows) {
 		return "", false, nil
 	}
 	if err != nil {
 		return "", false, fmt.Errorf("look up home room: %w", mapPgError(err))
 	}
-	return title, others, nil
+	return title, isOtherRoom, nil
 }
 
 // noIDConflictSQL is true if room $2 has never used the ID of person p for someone else.
@@ -33,13 +33,13 @@ const noIDConflictSQL = `NOT EXISTS (SELECT FROM meant m WHERE m.room = $2 AND m
 // is no such person, or if this room has used the ID for someone else.
 func (c *SharedDirectory) AdmitGuest(ctx context.Context, person roster.PersonID) (p roster.Person, ok bool, err error) {
 	err = c.withPersonLock(ctx, person, func(ctx context.Context, tx pgx.Tx) error {
-		var known string
-		err := tx.QueryRow(ctx, `SELECT body FROM person p WHERE id = $1 AND body <> '' AND `+noIDConflictSQL+` FOR UPDATE`, person, c.room).Scan(&known)
+		var entryJSON string
+		err := tx.QueryRow(ctx, `SELECT body FROM person p WHERE id = $1 AND body <> '' AND `+noIDConflictSQL+` FOR UPDATE`, person, c.room).Scan(&entryJSON)
 		if errors.Is(err, pgx.ErrNoRows) {
 			return nil
 		}
 		if err == nil {
-			err = json.Unmarshal([]byte(known), &p)
+			err = json.Unmarshal([]byte(entryJSON), &p)
 		}
 		if err != nil || p.Kind == roster.KindProjector {
 			return err
@@ -56,14 +56,14 @@ func (c *SharedDirectory) AdmitGuest(ctx context.Context, person roster.PersonID
 
 // Find returns the people for whom each of words is the prefix of a word in their name, position or unit.
 func (c *SharedDirectory) Find(ctx context.Context, words []string) ([]protocol.DirectoryPerson, error) {
-	type row struct{ known, room string }
+	type row struct{ entryJSON, room string }
 	rows, _ := c.pool.Query(ctx, `SELECT p.body, coalesce(r.title, '') FROM person p LEFT JOIN room r ON r.name = p.room
 		WHERE NOT EXISTS (SELECT FROM unnest($1::text[]) word WHERE strpos(p.words, ' ' || word) = 0) AND p.body <> '' AND p.body::jsonb->>'kind' <> $3
 		AND `+noIDConflictSQL+` ORDER BY p.words COLLATE "C", p.id LIMIT $4`, words, c.room, roster.KindProjector, protocol.MaxDirectory)
 	var out []protocol.DirectoryPerson
-	err := sqlcommon.ForEach(rows, func(r *row) []any { return []any{&r.known, &r.room} }, func(r row) error {
+	err := sqlcommon.ForEach(rows, func(r *row) []any { return []any{&r.entryJSON, &r.room} }, func(r row) error {
 		found := protocol.DirectoryPerson{Room: r.room}
-		err := json.Unmarshal([]byte(r.known), &found.Person)
+		err := json.Unmarshal([]byte(r.entryJSON), &found.Person)
 		found.Person.Admin = false // the admin role is per room
 		out = append(out, found)
 		return err
@@ -95,7 +95,7 @@ func (c *SharedDirectory) Guests(ctx context.Context) ([]roster.Person, error) {
 func (c *SharedDirectory) PublishRoom(ctx context.Context, id, title, fingerprint string) error {
 	_, err := c.pool.Exec(ctx, `UPDATE room SET id = $2, title = $3, fingerprint = $4 WHERE name = $1 AND (id, title, fingerprint) <> ($2, $3, $4)`, c.room, id, title, fingerprint)
 	if err != nil {
-		return fmt.Errorf("tell how the room is found: %w", mapPgError(err))
+		return fmt.Errorf("publish the room's ID and title: %w", mapPgError(err))
 	}
 	return nil
 }

@@ -1,6 +1,6 @@
 // Package verifylog checks that everything a room serves follows from its hash-chained
 // event log. It replays the events and compares the result with the snapshots, the
-// meeting and task lists, the records (see package kept), the lists of secret ballots
+// meeting and task lists, the records (see package codec), the lists of secret ballots
 // and the document files. docs/admin/verify-log.md lists what is not covered.
 package verifylog
 
@@ -20,7 +20,7 @@ import (
 type Report struct {
 	// Counts of what was compared.
 	Snapshots, ListRows, Records, BallotLists, Files int
-	// Problems describes everything that differs from the log. It is empty for honest data.
+	// Problems describes everything that differs from the log. It is empty if nothing was tampered with.
 	Problems []string
 	// Unchecked describes what could not be compared.
 	Unchecked []string
@@ -28,7 +28,7 @@ type Report struct {
 	hashes []string // for CheckFiles
 }
 
-type auditor struct {
+type verifier struct {
 	codec.View
 	Report
 }
@@ -37,8 +37,8 @@ type auditor struct {
 // found the chain intact. The document files are left to Report.CheckFiles.
 // The error is non-nil only if something cannot be read; findings are in the report.
 func Verify(view codec.View) (Report, error) {
-	a := &auditor{View: view}
-	for _, step := range []func() error{a.checkOwners, a.checkNotes, a.noteSkippedSnapshots, a.checkRecords, a.checkIndexes, a.listFiles} {
+	a := &verifier{View: view}
+	for _, step := range []func() error{a.checkOwners, a.checkNotes, a.reportSkippedSnapshots, a.checkRecords, a.checkIndexes, a.listFiles} {
 		if err := step(); err != nil {
 			return a.Report, err
 		}
@@ -46,13 +46,13 @@ func Verify(view codec.View) (Report, error) {
 	return a.Report, nil
 }
 
-func (r *Report) problem(format string, args ...any) {
+func (r *Report) addProblem(format string, args ...any) {
 	r.Problems = append(r.Problems, fmt.Sprintf(format, args...))
 }
 
-// noteSkippedSnapshots reports snapshots that this version ignores, because a server of
-// another version may still be using them.
-func (a *auditor) noteSkippedSnapshots() error {
+// reportSkippedSnapshots reports snapshots that this version ignores, because a server of another version may still be
+// using them.
+func (a *verifier) reportSkippedSnapshots() error {
 	return a.Query(`SELECT (SELECT count(*) FROM snapshot) + (SELECT count(*) FROM note_snapshot)`, nil, func(scan codec.Scan) error {
 		var stored int
 		err := scan(&stored)
@@ -63,16 +63,16 @@ func (a *auditor) noteSkippedSnapshots() error {
 	})
 }
 
-func (a *auditor) checkIndexes() error {
+func (a *verifier) checkIndexes() error {
 	bad, err := a.BadIndexes()
 	a.Problems = append(a.Problems, bad...)
 	return err
 }
 
 // checkRecords compares the records with the digests in the log, in both directions.
-func (a *auditor) checkRecords() error {
+func (a *verifier) checkRecords() error {
 	logged, covered := codec.Digests{}, false
-	err := eachEntry(a.Query, codec.RecordsOwner, func(e engine.Entry) error {
+	err := forEachEntry(a.Query, codec.RecordsOwner, func(e engine.Entry) error {
 		baseline := e.Stream == codec.BaselineStream
 		if covered = covered || baseline; !covered {
 			return nil // the baseline includes its effect
@@ -80,7 +80,7 @@ func (a *auditor) checkRecords() error {
 		changes, err := codec.ReadChanges(e.Body)
 		for _, c := range changes {
 			if c.Old != logged[c.Key] {
-				a.problem("record %q was changed outside the server before %s", c.Key, e.At.Format(time.DateTime+" MST"))
+				a.addProblem("record %q was changed outside the server before %s", c.Key, e.At.Format(time.DateTime+" MST"))
 			}
 			logged[c.Key] = c.New
 		}
@@ -101,11 +101,11 @@ func (a *auditor) checkRecords() error {
 	for _, c := range codec.Diff(logged, stored) {
 		switch {
 		case c.Old == "":
-			a.problem("record %q is not in the log", c.Key)
+			a.addProblem("record %q is not in the log", c.Key)
 		case c.New == "":
-			a.problem("record %q is missing", c.Key)
+			a.addProblem("record %q is missing", c.Key)
 		default:
-			a.problem("record %q differs from the log", c.Key)
+			a.addProblem("record %q differs from the log", c.Key)
 		}
 	}
 	return nil
@@ -113,12 +113,12 @@ func (a *auditor) checkRecords() error {
 
 // listFiles lists the hashes of all documents and originals. checkRecords has tied
 // them to the chain.
-func (a *auditor) listFiles() error {
-	documents, err := column(a.Query, `SELECT hash FROM document ORDER BY hash`)
+func (a *verifier) listFiles() error {
+	documents, err := queryColumn(a.Query, `SELECT hash FROM document ORDER BY hash`)
 	if err != nil {
 		return err
 	}
-	originals, err := column(a.Query, `SELECT DISTINCT hash FROM original ORDER BY hash`)
+	originals, err := queryColumn(a.Query, `SELECT DISTINCT hash FROM original ORDER BY hash`)
 	a.hashes = slices.Concat(documents, originals)
 	return err
 }
@@ -137,9 +137,9 @@ func (r *Report) CheckFiles(check func(hash string) error) error {
 		r.Files++
 		switch err := check(hash); {
 		case errors.Is(err, fs.ErrNotExist):
-			r.problem("file %q is missing", hash)
+			r.addProblem("file %q is missing", hash)
 		case errors.Is(err, blob.ErrDamaged), errors.Is(err, blob.ErrBadHash):
-			r.problem("file %q does not have that hash", hash)
+			r.addProblem("file %q does not have that hash", hash)
 		case err != nil:
 			return fmt.Errorf("read file %s: %w", hash, err)
 		}
@@ -147,8 +147,8 @@ func (r *Report) CheckFiles(check func(hash string) error) error {
 	return nil
 }
 
-// column returns the single text column of a query's result.
-func column(query codec.Query, sql string, args ...any) (out []string, err error) {
+// queryColumn returns the single text column of a query's result.
+func queryColumn(query codec.Query, sql string, args ...any) (out []string, err error) {
 	err = query(sql, args, func(scan codec.Scan) error {
 		out = append(out, "")
 		return scan(&out[len(out)-1])
@@ -156,8 +156,8 @@ func column(query codec.Query, sql string, args ...any) (out []string, err error
 	return out, err
 }
 
-// eachEntry streams the entries of an owner in log order.
-func eachEntry(query codec.Query, owner string, do func(engine.Entry) error) error {
+// forEachEntry streams the entries of an owner in log order.
+func forEachEntry(query codec.Query, owner string, do func(engine.Entry) error) error {
 	const sql = `SELECT s.name, e.seq, e.at, e.by, e."for", e.body
 		FROM owner o JOIN stream s ON s.owner = o.id JOIN entry e ON e.stream = s.id WHERE o.name = $1 ORDER BY e.id`
 	return query(sql, []any{owner}, func(scan codec.Scan) error {
@@ -171,4 +171,4 @@ func eachEntry(query codec.Query, owner string, do func(engine.Entry) error) err
 	})
 }
 
-const allOwners = `SELECT name FROM owner ORDER BY name`
+const allOwnersSQL = `SELECT name FROM owner ORDER BY name`

@@ -28,23 +28,23 @@ func TestNothingOutlivesTheServer(t *testing.T) {
 	if err := syscall.Mkfifo(gate, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	open, err := os.OpenFile(gate, os.O_RDWR, 0) //nolint:gosec // test file
+	gateFile, err := os.OpenFile(gate, os.O_RDWR, 0) //nolint:gosec // test file
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer func() { _ = open.Close() }()
+	defer func() { _ = gateFile.Close() }()
 	shell := func(script string, args ...string) []string {
 		return append([]string{"/bin/sh", "-c", "echo here >&2; " + script, "/bin/sh"}, args...)
 	}
 	inside := shell("sleep 60; true")
 	for _, bwrap := range availableSandboxes(&Converter{dir: dir}) {
 		for when, command := range map[string][]string{
-			"at work":           append(bwrap, inside...),
-			"still to be built": shell("read _ <"+gate+` && exec "$@"`, append(bwrap, inside...)...),
+			"running":        append(bwrap, inside...),
+			"still starting": shell("read _ <"+gate+` && exec "$@"`, append(bwrap, inside...)...),
 		} {
-			left := killServer(t, command, open)
-			if left {
-				t.Errorf("%s, %d bars: it is still there", when, len(bwrap))
+			survived := killServer(t, command, gateFile)
+			if survived {
+				t.Errorf("%s, %d sandbox arguments: a process outlived the server", when, len(bwrap))
 			}
 		}
 	}
@@ -52,7 +52,7 @@ func TestNothingOutlivesTheServer(t *testing.T) {
 
 // killServer starts a server that runs command, kills the server at the first output and opens the gate. It reports
 // whether any process survived.
-func killServer(t *testing.T, command []string, gate *os.File) (left bool) {
+func killServer(t *testing.T, command []string, gate *os.File) (survived bool) {
 	t.Helper()
 	output, stderr, err := os.Pipe()
 	if err != nil {

@@ -12,14 +12,14 @@ import (
 )
 
 func TestAuditLog(t *testing.T) {
-	storetest.SignIns(t, func(t *testing.T) func() audit.Store {
+	storetest.RunAuditStoreTests(t, func(t *testing.T) func() audit.Store {
 		open := newReopener(t)
 		return func() audit.Store { return open().AuditLog() }
 	})
 }
 
 func TestAuditLogInMemory(t *testing.T) {
-	storetest.SignIns(t, func(*testing.T) func() audit.Store {
+	storetest.RunAuditStoreTests(t, func(*testing.T) func() audit.Store {
 		s := memstore.NewAuditLog()
 		return func() audit.Store { return s }
 	})
@@ -33,10 +33,10 @@ func TestAuditLogChain(t *testing.T) {
 		t.Fatal(err)
 	}
 	noon := time.Date(2026, 3, 5, 12, 0, 0, 0, time.UTC)
-	line := protocol.SignInRecord{What: protocol.SignedIn, Person: "p1"}
+	record := protocol.SignInRecord{What: protocol.SignedIn, Person: "p1"}
 	for i := range 6 {
-		line.At = noon.Add(audit.Retention / 4 * time.Duration(i))
-		if err := db.AuditLog().Add(t.Context(), line); err != nil {
+		record.At = noon.Add(audit.Retention / 4 * time.Duration(i))
+		if err := db.AuditLog().Add(t.Context(), record); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -47,11 +47,11 @@ func TestAuditLogChain(t *testing.T) {
 	if err := db.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if got := verifyChains(t, dir, head).SignIns; got.Broken != nil || got.Entries != 5 || got.Head != head || got.Seen[head] != 5 {
+	if got := verifyChains(t, dir, head).SignIns; got.Broken != nil || got.Entries != 5 || got.Head != head || got.FoundHeads[head] != 5 {
 		t.Errorf("%+v", got)
 	}
 	tamper(t, dir, `UPDATE sign_in SET person = 'p2' WHERE id = 4`)
-	if got := verifyChains(t, dir).SignIns; got.Broken == nil || got.Broken.Line != 3 {
-		t.Errorf("%+v", got.Broken)
+	if got := verifyChains(t, dir).SignIns; got.Broken == nil || got.Broken.Index != 3 {
+		t.Errorf("got.Broken = %+v", got.Broken)
 	}
 }

@@ -41,11 +41,11 @@ type imageRequest struct {
 }
 
 // key returns the cache and job key of the image.
-func (v imageRequest) key() string {
-	if v.tile {
-		return fmt.Sprintf("%s/p%d-w%d-x%d-y%d", v.hash, v.page, v.width, v.x, v.y)
+func (req imageRequest) key() string {
+	if req.tile {
+		return fmt.Sprintf("%s/p%d-w%d-x%d-y%d", req.hash, req.page, req.width, req.x, req.y)
 	}
-	return fmt.Sprintf("%s/p%d-w%d", v.hash, v.page, v.width)
+	return fmt.Sprintf("%s/p%d-w%d", req.hash, req.page, req.width)
 }
 
 // Page returns the image of a whole page (1-based). width must be one of Widths; an extremely tall page is scaled
@@ -67,70 +67,70 @@ func (s *Service) Tile(ctx context.Context, hash string, page, width, x, y int) 
 	return s.getOrRender(ctx, imageRequest{hash: hash, page: page, width: width, tile: true, x: x, y: y}, false)
 }
 
-func (s *Service) getOrRender(ctx context.Context, v imageRequest, background bool) (RenderedImage, error) {
-	record, err := s.record(ctx, v.hash)
+func (s *Service) getOrRender(ctx context.Context, req imageRequest, background bool) (RenderedImage, error) {
+	record, err := s.record(ctx, req.hash)
 	if err != nil {
 		return RenderedImage{}, err
 	}
-	if v.page < 1 || v.page > record.Info.Pages() {
-		return RenderedImage{}, Refuse(CodeNoSuchPage, "page %d of %d", v.page, record.Info.Pages())
+	if req.page < 1 || req.page > record.Info.Pages() {
+		return RenderedImage{}, Refuse(CodeNoSuchPage, "page %d of %d", req.page, record.Info.Pages())
 	}
-	part, err := v.tileRect(record.Info.Sizes[v.page-1])
+	tileRect, err := req.tileRect(record.Info.Sizes[req.page-1])
 	if err != nil {
 		return RenderedImage{}, err
 	}
-	key := v.key()
-	if p, ok := s.images.get(key); ok {
-		return withETag(p), nil
+	key := req.key()
+	if img, ok := s.images.get(key); ok {
+		return withETag(img), nil
 	}
-	p, err := runJob(ctx, s.jobs, key, background, func(ctx context.Context) (Image, error) {
-		return s.renderAndCache(ctx, v, part)
+	img, err := runJob(ctx, s.jobs, key, background, func(ctx context.Context) (Image, error) {
+		return s.renderAndCache(ctx, req, tileRect)
 	})
 	if err != nil {
 		return RenderedImage{}, err
 	}
-	return withETag(p), nil
+	return withETag(img), nil
 }
 
 // tileRect returns the tile's rectangle, or a zero Rect for a whole page.
-func (v imageRequest) tileRect(size Size) (Rect, error) {
-	if !v.tile {
+func (req imageRequest) tileRect(size Size) (Rect, error) {
+	if !req.tile {
 		return Rect{}, nil
 	}
-	if finest := protocol.MaxTileWidth(float64(size.W), float64(size.H)); v.width > finest {
-		return Rect{}, Refuse(CodeBadRequest, "width %d: this page is drawn up to %d", v.width, finest)
+	if maxWidth := protocol.MaxTileWidth(float64(size.W), float64(size.H)); req.width > maxWidth {
+		return Rect{}, Refuse(CodeBadRequest, "width %d: this page is drawn up to %d", req.width, maxWidth)
 	}
-	w, h := Grid(size, v.width)
-	if v.x < 0 || v.y < 0 || v.x > (w-1)/TileSize || v.y > (h-1)/TileSize {
-		return Rect{}, Refuse(CodeBadRequest, "tile %d,%d of a page of %dx%d pixels", v.x, v.y, w, h)
+	w, h := Grid(size, req.width)
+	if req.x < 0 || req.y < 0 || req.x > (w-1)/TileSize || req.y > (h-1)/TileSize {
+		return Rect{}, Refuse(CodeBadRequest, "tile %d,%d of a page of %dx%d pixels", req.x, req.y, w, h)
 	}
-	x, y := v.x*TileSize, v.y*TileSize
+	x, y := req.x*TileSize, req.y*TileSize
 	return Rect{X: x, Y: y, W: min(TileSize, w-x), H: min(TileSize, h-y)}, nil
 }
 
 // renderAndCache renders an image and caches it. A cache write failure is only logged.
-func (s *Service) renderAndCache(ctx context.Context, v imageRequest, part Rect) (Image, error) {
-	key := v.key()
-	if p, ok := s.images.get(key); ok { // rendered while this job waited
-		return p, nil
+func (s *Service) renderAndCache(ctx context.Context, req imageRequest, tileRect Rect) (Image, error) {
+	key := req.key()
+	if img, ok := s.images.get(key); ok { // rendered while this job waited
+		return img, nil
 	}
-	path, err := s.blobPath(v.hash)
+	path, err := s.blobPath(req.hash)
 	if err != nil {
 		return Image{}, err
 	}
-	p, err := s.config.Renderer.Draw(ctx, path, v.page, v.width, part)
+	img, err := s.config.Renderer.Draw(ctx, path, req.page, req.width, tileRect)
 	if err != nil {
 		return Image{}, err
 	}
-	if err := s.images.put(key, p); err != nil {
+	if err := s.images.put(key, img); err != nil {
 		s.config.Log.Warn("cannot cache page image", "error", err)
 	}
-	return p, nil
+	return img, nil
 }
 
-func withETag(p Image) RenderedImage {
-	sum := sha256.Sum256(p.Data)
-	return RenderedImage{Image: p, ETag: `"` + hex.EncodeToString(sum[:16]) + `"`}
+func withETag(img Image) RenderedImage {
+	sum := sha256.Sum256(img.Data)
+	return RenderedImage{Image: img, ETag: `"` + hex.EncodeToString(sum[:16]) + `"`}
 }
 
 // Text returns the text of a page (1-based), extracting it first if it is missing or from an older RendererVersion. An
@@ -148,8 +148,8 @@ func (s *Service) text(ctx context.Context, hash string, page int, background bo
 		return Text{}, Refuse(CodeNoSuchPage, "page %d of %d", page, record.Info.Pages())
 	}
 	previous, err := s.config.Store.Text(ctx, hash, page)
-	known := err == nil
-	if known && previous.RendererVersion >= RendererVersion || !known && !errors.Is(err, ErrNotFound) {
+	stored := err == nil
+	if stored && previous.RendererVersion >= RendererVersion || !stored && !errors.Is(err, ErrNotFound) {
 		return previous, err
 	}
 	text, err := runJob(ctx, s.jobs, fmt.Sprintf("%s/p%d-text", hash, page), background, func(ctx context.Context) (Text, error) {
@@ -162,7 +162,7 @@ func (s *Service) text(ctx context.Context, hash string, page int, background bo
 	case errors.As(err, &saveErr):
 		s.config.Log.Warn("cannot save page text", "error", saveErr.err)
 		return saveErr.text, nil // still return the text to the caller
-	case known && ctx.Err() == nil:
+	case stored && ctx.Err() == nil:
 		s.config.Log.Warn("cannot extract page text again", "page", page, "error", err)
 		return previous, nil
 	}

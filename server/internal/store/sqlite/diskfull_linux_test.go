@@ -47,23 +47,23 @@ func TestDiskFull(t *testing.T) {
 		t.Helper()
 		saved, err := l.Load(t.Context(), "room", 1)
 		if err != nil || len(saved.Entries) != int(stored) {
-			t.Fatalf("%d entries are kept, %v; want %d", len(saved.Entries), err, stored)
+			t.Fatalf("Load = %d entries, %v; want %d", len(saved.Entries), err, stored)
 		}
 	}
 	check(l)
 	record := document.Record{Hash: "a", Info: document.Info{Sizes: make([]document.Size, 5_000)}}
 	if err := db.Documents().PutDocument(t.Context(), record); !errors.Is(err, engine.ErrStorageFull) {
-		t.Fatalf("PutDocument: %v, want ErrFull", err)
+		t.Fatalf("PutDocument: %v, want ErrStorageFull", err)
 	}
 	if _, err := db.Documents().Document(t.Context(), "a"); !errors.Is(err, document.ErrNotFound) {
-		t.Fatalf("Document: %v, want ErrUnknown", err)
+		t.Fatalf("Document: %v, want ErrNotFound", err)
 	}
 	if err := os.Remove(ballast); err != nil {
 		t.Fatal(err)
 	}
 	for range 3 {
-		if err := l.Append(t.Context(), fillBatch(stored+1)); err != nil {
-			t.Fatalf("Append after there is room: %v", err)
+		if err := l.Append(t.Context(), largeEntryBatch(stored+1)); err != nil {
+			t.Fatalf("Append after space was freed: %v", err)
 		}
 		stored++
 	}
@@ -78,23 +78,23 @@ func TestDiskFull(t *testing.T) {
 func fillLog(t *testing.T, l engine.Log) uint64 {
 	t.Helper()
 	for seq := uint64(1); seq < 1_000; seq++ {
-		err := l.Append(t.Context(), fillBatch(seq))
+		err := l.Append(t.Context(), largeEntryBatch(seq))
 		if err == nil {
 			continue
 		}
 		if !errors.Is(err, engine.ErrStorageFull) {
-			t.Fatalf("Append: %v, want ErrFull", err)
+			t.Fatalf("Append: %v, want ErrStorageFull", err)
 		}
-		if err := l.Append(t.Context(), fillBatch(seq)); !errors.Is(err, engine.ErrStorageFull) {
-			t.Fatalf("Append again: %v, want ErrFull", err)
+		if err := l.Append(t.Context(), largeEntryBatch(seq)); !errors.Is(err, engine.ErrStorageFull) {
+			t.Fatalf("Append again: %v, want ErrStorageFull", err)
 		}
 		return seq - 1
 	}
-	t.Fatal("the disk does not get full")
+	t.Fatal("the disk did not fill up")
 	return 0
 }
 
-func fillBatch(seq uint64) engine.Batch {
+func largeEntryBatch(seq uint64) engine.Batch {
 	return engine.Batch{
 		Owner:    "room",
 		Entries:  []engine.Entry{{Stream: "room", Seq: seq, Body: make([]byte, 9_000)}},
@@ -114,6 +114,6 @@ func TestOpenOnFullDisk(t *testing.T) {
 		_ = db.Close()
 	}
 	if !errors.Is(err, engine.ErrStorageFull) {
-		t.Fatalf("Open: %v, want ErrFull", err)
+		t.Fatalf("Open: %v, want ErrStorageFull", err)
 	}
 }

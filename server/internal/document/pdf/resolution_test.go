@@ -16,13 +16,13 @@ import (
 const a0Wide, a0High = 3370.0, 2384.0
 
 // surveyDrawingPDF creates a cadastral drawing with numbered parcels, 1.8 mm text and 0.13 mm lines.
-func surveyDrawingPDF(t testing.TB, wide, high float64, parcels int) string {
+func surveyDrawingPDF(t testing.TB, width, height float64, parcels int) string {
 	t.Helper()
 	random := rand.New(rand.NewPCG(7, 7))
 	var out strings.Builder
 	out.WriteString("0.37 w 0 0 0 RG\n")
 	for n := range parcels {
-		x, y := random.Float64()*(wide-30), random.Float64()*(high-20)
+		x, y := random.Float64()*(width-30), random.Float64()*(height-20)
 		fmt.Fprintf(&out, "%.2f %.2f m ", x, y)
 		for range 7 {
 			fmt.Fprintf(&out, "%.2f %.2f l ", x+random.Float64()*30, y+random.Float64()*20)
@@ -30,7 +30,7 @@ func surveyDrawingPDF(t testing.TB, wide, high float64, parcels int) string {
 		out.WriteString("s\n")
 		fmt.Fprintf(&out, "BT /F 5 Tf %.2f %.2f Td (%d/%d) Tj ET\n", x+4, y+6, n, random.IntN(900))
 	}
-	return onePageFile(t, fmt.Sprintf("/MediaBox[0 0 %g %g]", wide, high), out.String())
+	return onePageFile(t, fmt.Sprintf("/MediaBox[0 0 %g %g]", width, height), out.String())
 }
 
 // The page is a strip as wide as A0, so that it can also be rendered whole.
@@ -40,7 +40,7 @@ func TestHighResolutionTilesMatchWholePage(t *testing.T) {
 	for _, width := range []int{12_800, 25_600} {
 		picture, whole := drawPage(t, p, file, 1, width)
 		if picture.Width != width {
-			t.Fatalf("the whole page came %d wide", picture.Width)
+			t.Fatalf("full page width = %d", picture.Width)
 		}
 		last := (width - 1) / document.TileSize * document.TileSize
 		for _, x := range []int{0, 2 * document.TileSize, width / 2 / document.TileSize * document.TileSize, last} {
@@ -73,17 +73,17 @@ func difference(part, whole image.Image, tile document.Rect) (limit int, share f
 	return limit, float64(other) / float64(tile.W*tile.H)
 }
 
-// scanPDF creates a page of wide x high points with an image of the given pixel width, plus extra content.
-func scanPDF(t testing.TB, wide, high float64, pixels int, beside string) string {
+// scanPDF creates a page of width x height points with an image of the given pixel width, plus extra content.
+func scanPDF(t testing.TB, width, height float64, pixels int, extra string) string {
 	t.Helper()
-	rows := int(float64(pixels) * high / wide)
+	rows := int(float64(pixels) * height / width)
 	picture := stream(fmt.Sprintf("/Type/XObject/Subtype/Image/Width %d/Height %d/ColorSpace/DeviceGray/BitsPerComponent 1", pixels, rows),
 		strings.Repeat("\xaa", (pixels+7)/8*rows))
-	content := fmt.Sprintf("q %g 0 0 %g 0 0 cm /I Do Q %s", wide, high, beside)
+	content := fmt.Sprintf("q %g 0 0 %g 0 0 cm /I Do Q %s", width, height, extra)
 	return writeTempFile(t, "scan.pdf", buildPDF(
 		"<</Type/Catalog/Pages 2 0 R>>",
 		"<</Type/Pages/Kids[3 0 R]/Count 1>>",
-		fmt.Sprintf("<</Type/Page/Parent 2 0 R/Contents 4 0 R/MediaBox[0 0 %g %g]/Resources<</Font<</F 5 0 R>>/XObject<</I 6 0 R>>>>>>", wide, high),
+		fmt.Sprintf("<</Type/Page/Parent 2 0 R/Contents 4 0 R/MediaBox[0 0 %g %g]/Resources<</Font<</F 5 0 R>>/XObject<</I 6 0 R>>>>>>", width, height),
 		stream("", content),
 		"<</Type/Font/Subtype/Type1/BaseFont/Helvetica/Encoding/WinAnsiEncoding>>",
 		picture,

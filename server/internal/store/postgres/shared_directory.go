@@ -63,14 +63,14 @@ func (c *SharedDirectory) withPersonLock(ctx context.Context, person roster.Pers
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), sharedWriteTimeout)
 	defer cancel()
 	err = pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error {
-		if _, err := tx.Exec(ctx, barrier+`, pg_advisory_xact_lock(1, hashtext($1))`, person); err != nil {
+		if _, err := tx.Exec(ctx, replicationBarrierSQL+`, pg_advisory_xact_lock(1, hashtext($1))`, person); err != nil {
 			return err
 		}
 		return f(ctx, tx)
 	})
 	if err != nil && !conn.Conn().IsClosed() {
-		if _, unconfirmed := conn.Exec(ctx, barrier); unconfirmed != nil {
-			err = unconfirmed
+		if _, barrierErr := conn.Exec(ctx, replicationBarrierSQL); barrierErr != nil {
+			err = barrierErr
 		}
 	}
 	if errors.Is(err, context.DeadlineExceeded) {
@@ -81,7 +81,7 @@ func (c *SharedDirectory) withPersonLock(ctx context.Context, person roster.Pers
 
 // Claim reserves a person ID for this room before the person is added. It returns false if a person of another room
 // has or had the ID.
-func (c *SharedDirectory) Claim(ctx context.Context, person roster.PersonID) (ours bool, err error) {
+func (c *SharedDirectory) Claim(ctx context.Context, person roster.PersonID) (claimed bool, err error) {
 	err = c.withPersonLock(ctx, person, func(ctx context.Context, tx pgx.Tx) (err error) {
 		var retired bool // the room's own former ids are refused by its roster
 		err = tx.QueryRow(ctx, `SELECT EXISTS (SELECT FROM meant WHERE id = $1 AND room <> $2)
@@ -89,29 +89,29 @@ func (c *SharedDirectory) Claim(ctx context.Context, person roster.PersonID) (ou
 		if err != nil || retired {
 			return err
 		}
-		ours, err = c.claimLocked(ctx, tx, person)
+		claimed, err = c.claimLocked(ctx, tx, person)
 		return err
 	})
 	if err != nil {
 		return false, fmt.Errorf("claim a person's id: %w", err)
 	}
-	return ours, nil
+	return claimed, nil
 }
 
 // claimLocked is Claim for a caller that holds the person's lock. A new person inherits nothing from a previous owner
 // of the ID.
-func (c *SharedDirectory) claimLocked(ctx context.Context, tx pgx.Tx, person roster.PersonID) (ours bool, err error) {
+func (c *SharedDirectory) claimLocked(ctx context.Context, tx pgx.Tx, person roster.PersonID) (claimed bool, err error) {
 	var owner string
 	err = tx.QueryRow(ctx, `SELECT room FROM person WHERE id = $1`, person).Scan(&owner)
 	if !errors.Is(err, pgx.ErrNoRows) {
 		return owner == c.room, err
 	}
-	var all pgx.Batch
-	all.Queue(`SELECT have_person($1, $2, '', '')`, c.room, person)
-	all.Queue(`DELETE FROM secret WHERE person = $1`, person)
-	all.Queue(`DELETE FROM contact WHERE person = $1`, person)
-	all.Queue(`UPDATE session SET wipe = 'sent' WHERE person = $1 AND wipe = ''`, person)
-	return true, tx.SendBatch(ctx, &all).Close()
+	var batch pgx.Batch
+	batch.Queue(`SELECT have_person($1, $2, '', '')`, c.room, person)
+	batch.Queue(`DELETE FROM secret WHERE person = $1`, person)
+	batch.Queue(`DELETE FROM contact WHERE person = $1`, person)
+	batch.Queue(`UPDATE session SET wipe = 'sent' WHERE person = $1 AND wipe = ''`, person)
+	return true, tx.SendBatch(ctx, &batch).Close()
 }
 
 // SyncRoster makes the directory match the room's roster, importing new people with their PINs and sessions. It
@@ -124,11 +124,11 @@ func (c *SharedDirectory) SyncRoster(ctx context.Context, state roster.State) (c
 		return nil, fmt.Errorf("compare the room's people with the directory: %w", mapPgError(err))
 	}
 	for _, id := range missing {
-		ours, err := c.importPerson(ctx, state.People[id])
+		claimed, err := c.importPerson(ctx, state.People[id])
 		if err != nil {
-			return nil, fmt.Errorf("take a person into the directory: %w", err)
+			return nil, fmt.Errorf("add a person to the directory: %w", err)
 		}
-		if !ours {
+		if !claimed {
 			conflicts = append(conflicts, id)
 		}
 	}
@@ -146,58 +146,58 @@ func (c *SharedDirectory) SyncRoster(ctx context.Context, state roster.State) (c
 }
 
 // importPerson claims a person's ID and copies their PIN, contact details and sessions from the room's own tables.
-func (c *SharedDirectory) importPerson(ctx context.Context, p roster.Person) (ours bool, err error) {
-	known, found, err := directoryEntry(p)
+func (c *SharedDirectory) importPerson(ctx context.Context, p roster.Person) (claimed bool, err error) {
+	entryJSON, searchWords, err := directoryEntry(p)
 	if err != nil {
 		return false, err
 	}
-	from := SchemaOf(c.room)
+	schema := SchemaOf(c.room)
 	err = c.withPersonLock(ctx, p.ID, func(ctx context.Context, tx pgx.Tx) (err error) {
-		if ours, err = c.claimLocked(ctx, tx, p.ID); err != nil {
+		if claimed, err = c.claimLocked(ctx, tx, p.ID); err != nil {
 			return err
 		}
-		if !ours {
+		if !claimed {
 			_, err = tx.Exec(ctx, `INSERT INTO meant VALUES ($1, $2, 0) ON CONFLICT DO NOTHING`, c.room, p.ID)
 			return err
 		}
-		var all pgx.Batch
-		all.Queue(`SELECT have_person($1, $2, $3, $4)`, c.room, p.ID, known, found)
-		all.Queue(`INSERT INTO secret SELECT * FROM `+from+`.secret WHERE person = $1 ON CONFLICT DO NOTHING`, p.ID)
-		all.Queue(`INSERT INTO contact SELECT * FROM `+from+`.contact WHERE person = $1 ON CONFLICT DO NOTHING`, p.ID)
-		all.Queue(`INSERT INTO session (`+codec.SessionColumns+`, rooms) SELECT `+codec.SessionColumns+`, ARRAY[$2] FROM `+from+`.session WHERE person = $1 ORDER BY id ON CONFLICT DO NOTHING`, p.ID, c.room)
-		return tx.SendBatch(ctx, &all).Close()
+		var batch pgx.Batch
+		batch.Queue(`SELECT have_person($1, $2, $3, $4)`, c.room, p.ID, entryJSON, searchWords)
+		batch.Queue(`INSERT INTO secret SELECT * FROM `+schema+`.secret WHERE person = $1 ON CONFLICT DO NOTHING`, p.ID)
+		batch.Queue(`INSERT INTO contact SELECT * FROM `+schema+`.contact WHERE person = $1 ON CONFLICT DO NOTHING`, p.ID)
+		batch.Queue(`INSERT INTO session (`+codec.SessionColumns+`, rooms) SELECT `+codec.SessionColumns+`, ARRAY[$2] FROM `+schema+`.session WHERE person = $1 ORDER BY id ON CONFLICT DO NOTHING`, p.ID, c.room)
+		return tx.SendBatch(ctx, &batch).Close()
 	})
-	return ours, err
+	return claimed, err
 }
 
 // directoryEntry returns a person's directory entry as JSON, and the normalized words for searching it.
-func directoryEntry(p roster.Person) (known, found string, err error) {
+func directoryEntry(p roster.Person) (entryJSON, searchWords string, err error) {
 	body, err := json.Marshal(p)
 	return string(body), " " + strings.Join(text.Tokens(text.Fold(p.Name+" "+p.Position+" "+p.Unit)), " "), err
 }
 
 // queueDirectoryUpdate queues the directory update for a roster event, in the same transaction.
-func (c *txn) queueDirectoryUpdate(out *pgx.Batch, e engine.Entry) error {
+func (c *txn) queueDirectoryUpdate(batch *pgx.Batch, e engine.Entry) error {
 	shared := c.w.db.room.Shared
 	if shared == nil || e.Stream != protocol.RoomStream {
 		return nil
 	}
-	of := shared.room
+	roomName := shared.room
 	event, err := roster.DecodeEvent(e.Body)
 	if err != nil {
 		return err
 	}
 	switch e := event.(type) {
 	case roster.PersonSet:
-		known, found, err := directoryEntry(e.Person)
+		entryJSON, searchWords, err := directoryEntry(e.Person)
 		if err != nil {
 			return err
 		}
-		out.Queue(`SELECT phonghop.have_person($1, $2, $3, $4)`, of, e.Person.ID, known, found)
+		batch.Queue(`SELECT phonghop.have_person($1, $2, $3, $4)`, roomName, e.Person.ID, entryJSON, searchWords)
 	case roster.PersonRemoved:
-		out.Queue(`SELECT phonghop.drop_person($1, $2)`, of, e.Person)
+		batch.Queue(`SELECT phonghop.drop_person($1, $2)`, roomName, e.Person)
 	case roster.RoomNamed:
-		out.Queue(`UPDATE phonghop.room SET title = $2 WHERE name = $1`, of, e.Name)
+		batch.Queue(`UPDATE phonghop.room SET title = $2 WHERE name = $1`, roomName, e.Name)
 	}
 	return nil
 }

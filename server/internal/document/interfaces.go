@@ -61,7 +61,7 @@ type Store interface {
 	// ListPendingText returns the documents that have pages without stored text, in a stable order.
 	ListPendingText(ctx context.Context) ([]PendingText, error)
 	// ListOutdatedText returns the documents that have text from an older renderer version, newest document first.
-	ListOutdatedText(ctx context.Context, edition int) ([]PendingText, error)
+	ListOutdatedText(ctx context.Context, rendererVersion int) ([]PendingText, error)
 	// Search calls found for each page that matches q, in the order of hashes and then of pages, until found returns
 	// false. It skips the first skip matches and ignores unknown documents.
 	Search(ctx context.Context, hashes []string, q text.Query, skip int, found func(hash string, page int, text Text) bool) error
@@ -84,10 +84,10 @@ type Blobs interface {
 	Delete(hash string) error
 }
 
-// Converter converts other file formats to PDF. Convert calls take with the PDF's path and the names of substituted
+// Converter converts other file formats to PDF. Convert calls use with the PDF's path and the names of substituted
 // fonts, then deletes the PDF. It returns a *Refusal if the file is at fault, with CodeNotPDF for an unknown format.
 type Converter interface {
-	Convert(ctx context.Context, file string, take func(pdf string, replaced []string) error) error
+	Convert(ctx context.Context, file string, use func(pdf string, replacedFonts []string) error) error
 }
 
 // Renderer reads PDF files. Its methods return a *Refusal if the file is at fault. Page numbers are 1-based.

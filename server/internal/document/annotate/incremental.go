@@ -53,15 +53,15 @@ func (w *writer) writeIncremental(in io.ReadSeeker, out io.Writer) error {
 	if err != nil {
 		return fmt.Errorf("copy the file: %w", err)
 	}
-	to := w.ctx.Write
-	to.Increment, to.Offset = true, size+int64(n)
+	writeCtx := w.ctx.Write
+	writeCtx.Increment, writeCtx.Offset = true, size+int64(n)
 	w.ctx.WriteObjectStream = false
 	w.ctx.WriteXRefStream = w.ctx.Read.UsingXRefStreams // mixing xref tables and streams confuses viewers
-	for _, nr := range w.changedPages {
-		to.IncrementWithObjNr(nr)
+	for _, objectNumber := range w.changedPages {
+		writeCtx.IncrementWithObjNr(objectNumber)
 	}
-	for nr := w.firstNewObject; nr < *w.ctx.Size; nr++ {
-		to.IncrementWithObjNr(nr)
+	for objectNumber := w.firstNewObject; objectNumber < *w.ctx.Size; objectNumber++ {
+		writeCtx.IncrementWithObjNr(objectNumber)
 	}
 	if err := api.WriteIncrement(noDeadline, w.ctx, out); err != nil {
 		return fmt.Errorf("%w: %w", ErrFile, err)

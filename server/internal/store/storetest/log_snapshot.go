@@ -23,9 +23,9 @@ func logReceipts(t *testing.T, open func() engine.Log) {
 	one := receipt("x", protocol.Position{Stream: stream, Seq: 2}, protocol.Position{Stream: item, Seq: 1})
 	two := receipt("y", protocol.Position{Stream: item, Seq: 1})
 	b := batch(entry(stream, 1), entry(stream, 2), entry(item, 1))
-	no := receipt("no")
-	no.Code, no.What = "not_allowed", "page.show"
-	b.Receipts = []engine.Receipt{one, two, no, receipt("nothing")}
+	refused := receipt("no")
+	refused.Code, refused.What = "not_allowed", "page.show"
+	b.Receipts = []engine.Receipt{one, two, refused, receipt("nothing")}
 	appendOK(t, l, b)
 	for _, want := range b.Receipts {
 		got, ok, err := l.Receipt(t.Context(), owner, want.CommandKey)
@@ -52,7 +52,7 @@ func logReceiptsWithoutEntries(t *testing.T, open func() engine.Log) {
 	b := batch()
 	b.Receipts = []engine.Receipt{receipt("x")}
 	appendOK(t, l, b)
-	wantEntries(t, load(t, l, owner, reducer))
+	wantEntries(t, loadOwner(t, l, owner, reducer))
 	if _, ok, err := l.Receipt(t.Context(), owner, b.Receipts[0].CommandKey); !ok || err != nil {
 		t.Errorf("Receipt: %t, %v", ok, err)
 	}
@@ -75,7 +75,7 @@ func logDuplicateReceipt(t *testing.T, open func() engine.Log) {
 	if err := l.Append(t.Context(), again); !errors.Is(err, engine.ErrConflict) {
 		t.Errorf("Append of two receipts at once: %v, want ErrConflict", err)
 	}
-	wantEntries(t, load(t, l, owner, reducer), entry(stream, 1))
+	wantEntries(t, loadOwner(t, l, owner, reducer), entry(stream, 1))
 	again.Receipts = []engine.Receipt{receipt("y", protocol.Position{Stream: stream, Seq: 2})}
 	appendOK(t, l, again)
 }
@@ -83,23 +83,23 @@ func logDuplicateReceipt(t *testing.T, open func() engine.Log) {
 func logSnapshots(t *testing.T, open func() engine.Log) {
 	l := open()
 	appendOK(t, l, batch(entry(stream, 1), entry(item, 1), entry(stream, 2), entry(stream, 3), entry(item, 2)))
-	saves := []engine.Snapshot{
+	snapshots := []engine.Snapshot{
 		{Stream: stream, Seq: 2, State: []byte("state\x00of the meeting")},
 		{Stream: item, Seq: 0, State: []byte("empty")},
 	}
-	save(t, l, reducer, saves...)
-	saved := load(t, l, owner, reducer)
-	wantSnapshots(t, saved, saves...)
+	saveSnapshots(t, l, reducer, snapshots...)
+	saved := loadOwner(t, l, owner, reducer)
+	wantSnapshots(t, saved, snapshots...)
 	wantEntries(t, saved, entry(item, 1), entry(stream, 3), entry(item, 2))
 
 	// Saving a snapshot of one stream keeps those of the others.
-	save(t, l, reducer, engine.Snapshot{Stream: item, Seq: 2, State: []byte("i")})
-	saved = load(t, l, owner, reducer)
-	wantSnapshots(t, saved, saves[0], engine.Snapshot{Stream: item, Seq: 2, State: []byte("i")})
+	saveSnapshots(t, l, reducer, engine.Snapshot{Stream: item, Seq: 2, State: []byte("i")})
+	saved = loadOwner(t, l, owner, reducer)
+	wantSnapshots(t, saved, snapshots[0], engine.Snapshot{Stream: item, Seq: 2, State: []byte("i")})
 	wantEntries(t, saved, entry(stream, 3))
 }
 
-func save(t *testing.T, l engine.Log, reducer int, all ...engine.Snapshot) {
+func saveSnapshots(t *testing.T, l engine.Log, reducer int, all ...engine.Snapshot) {
 	t.Helper()
 	if err := l.SaveSnapshots(t.Context(), owner, reducer, all); err != nil {
 		t.Fatalf("SaveSnapshots: %v", err)
@@ -124,17 +124,17 @@ func wantSnapshots(t *testing.T, got engine.LoadResult, want ...engine.Snapshot)
 func logOtherReducer(t *testing.T, open func() engine.Log) {
 	l := open()
 	appendOK(t, l, batch(entry(stream, 1), entry(item, 1)))
-	save(t, l, reducer, engine.Snapshot{Stream: stream, Seq: 1, State: []byte("s")})
+	saveSnapshots(t, l, reducer, engine.Snapshot{Stream: stream, Seq: 1, State: []byte("s")})
 	for _, other := range []int{reducer - 1, reducer + 1} {
-		saved := load(t, l, owner, other)
+		saved := loadOwner(t, l, owner, other)
 		wantSnapshots(t, saved)
 		wantEntries(t, saved, entry(stream, 1), entry(item, 1))
 	}
-	save(t, l, reducer+1, engine.Snapshot{Stream: item, Seq: 1, State: []byte("i")})
-	saved := load(t, l, owner, reducer)
+	saveSnapshots(t, l, reducer+1, engine.Snapshot{Stream: item, Seq: 1, State: []byte("i")})
+	saved := loadOwner(t, l, owner, reducer)
 	wantSnapshots(t, saved, engine.Snapshot{Stream: stream, Seq: 1, State: []byte("s")})
 	wantEntries(t, saved, entry(item, 1))
-	saved = load(t, l, owner, reducer+1)
+	saved = loadOwner(t, l, owner, reducer+1)
 	wantSnapshots(t, saved, engine.Snapshot{Stream: item, Seq: 1, State: []byte("i")})
 	wantEntries(t, saved, entry(stream, 1))
 }
@@ -142,13 +142,13 @@ func logOtherReducer(t *testing.T, open func() engine.Log) {
 func logSnapshotsReplaced(t *testing.T, open func() engine.Log) {
 	l := open()
 	appendOK(t, l, batch(entry(stream, 1), entry(stream, 2)))
-	save(t, l, reducer, engine.Snapshot{Stream: stream, Seq: 2, State: []byte("new")})
-	save(t, l, reducer, engine.Snapshot{Stream: stream, Seq: 1, State: []byte("old")})
-	saved := load(t, l, owner, reducer)
+	saveSnapshots(t, l, reducer, engine.Snapshot{Stream: stream, Seq: 2, State: []byte("new")})
+	saveSnapshots(t, l, reducer, engine.Snapshot{Stream: stream, Seq: 1, State: []byte("old")})
+	saved := loadOwner(t, l, owner, reducer)
 	wantSnapshots(t, saved, engine.Snapshot{Stream: stream, Seq: 1, State: []byte("old")})
 	wantEntries(t, saved, entry(stream, 2))
-	save(t, l, reducer) // an empty list changes nothing
-	saved = load(t, l, owner, reducer)
+	saveSnapshots(t, l, reducer) // an empty list changes nothing
+	saved = loadOwner(t, l, owner, reducer)
 	wantSnapshots(t, saved, engine.Snapshot{Stream: stream, Seq: 1, State: []byte("old")})
 	wantEntries(t, saved, entry(stream, 2))
 }
@@ -168,8 +168,8 @@ func logSnapshotLarge(t *testing.T, open func() engine.Log) {
 		{Stream: stream, Seq: 2, State: state[:300<<10]},
 		{Stream: stream, Seq: 2, State: []byte("s")},
 	} {
-		save(t, l, reducer, s, small)
-		wantSnapshots(t, load(t, l, owner, reducer), s, small)
+		saveSnapshots(t, l, reducer, s, small)
+		wantSnapshots(t, loadOwner(t, l, owner, reducer), s, small)
 	}
 }
 
@@ -178,13 +178,13 @@ func logSnapshotLarge(t *testing.T, open func() engine.Log) {
 func logSnapshotAhead(t *testing.T, open func() engine.Log) {
 	l := open()
 	appendOK(t, l, batch(entry(stream, 1), entry(stream, 2)))
-	save(t, l, reducer, engine.Snapshot{Stream: stream, Seq: 1, State: []byte("s")})
+	saveSnapshots(t, l, reducer, engine.Snapshot{Stream: stream, Seq: 1, State: []byte("s")})
 	for _, s := range []engine.Snapshot{{Stream: stream, Seq: 3}, {Stream: item, Seq: 1}} {
 		if err := l.SaveSnapshots(t.Context(), owner, reducer, []engine.Snapshot{s}); err == nil {
-			t.Errorf("a snapshot after %d of %s was taken", s.Seq, s.Stream)
+			t.Errorf("SaveSnapshots accepted a snapshot at %d, ahead of stream %s", s.Seq, s.Stream)
 		}
 	}
-	saved := load(t, l, owner, reducer)
+	saved := loadOwner(t, l, owner, reducer)
 	wantSnapshots(t, saved, engine.Snapshot{Stream: stream, Seq: 1, State: []byte("s")})
 	wantEntries(t, saved, entry(stream, 2))
 }
@@ -192,9 +192,9 @@ func logSnapshotAhead(t *testing.T, open func() engine.Log) {
 func logSummaries(t *testing.T, open func() engine.Log) {
 	l := open()
 	for _, s := range []engine.Summary{
-		{Meeting: "m2", Changed: noon, Body: []byte("2")},
-		{Meeting: "m1", Changed: noon, Body: []byte("1")},
-		{Meeting: "m2", Changed: noon.AddDate(0, 0, 1), Body: []byte("2 again")},
+		{Meeting: "m2", Changed: testTime, Body: []byte("2")},
+		{Meeting: "m1", Changed: testTime, Body: []byte("1")},
+		{Meeting: "m2", Changed: testTime.AddDate(0, 0, 1), Body: []byte("2 again")},
 	} {
 		appendOK(t, l, engine.Batch{Owner: "meeting/" + s.Meeting, Summary: &s})
 	}
@@ -208,8 +208,8 @@ func logSummaries(t *testing.T, open func() engine.Log) {
 		byMeeting[s.Meeting] = s
 	}
 	want := map[string]engine.Summary{
-		"m1": {Meeting: "m1", Changed: noon, Body: []byte("1")},
-		"m2": {Meeting: "m2", Changed: noon.AddDate(0, 0, 1), Body: []byte("2 again")},
+		"m1": {Meeting: "m1", Changed: testTime, Body: []byte("1")},
+		"m2": {Meeting: "m2", Changed: testTime.AddDate(0, 0, 1), Body: []byte("2 again")},
 	}
 	if len(got) != 2 || !reflect.DeepEqual(byMeeting, want) {
 		t.Fatalf("Summaries: %v", got)
@@ -222,12 +222,12 @@ func logAgainstModel(t *testing.T, open func() engine.Log) {
 	l := open()
 	rapid.Check(t, func(r *rapid.T) {
 		run++ // the log is reused across runs
-		m := &model{owner: fmt.Sprintf("meeting/%d", run), heads: map[string]uint64{}}
+		m := &logModel{owner: fmt.Sprintf("meeting/%d", run), heads: map[string]uint64{}}
 		r.Repeat(map[string]func(*rapid.T){
 			"append":   func(r *rapid.T) { m.append(r, t.Context(), l) },
 			"snapshot": func(r *rapid.T) { m.save(r, t.Context(), l) },
 			"reopen": func(r *rapid.T) {
-				if rapid.IntRange(0, 9).Draw(r, "seldom") == 0 {
+				if rapid.IntRange(0, 9).Draw(r, "reopen if zero") == 0 {
 					l = open()
 				}
 			},
@@ -236,19 +236,19 @@ func logAgainstModel(t *testing.T, open func() engine.Log) {
 	})
 }
 
-type model struct {
-	owner   string
-	heads   map[string]uint64
-	entries []engine.Entry
-	saved   map[string]uint64
+type logModel struct {
+	owner        string
+	heads        map[string]uint64
+	entries      []engine.Entry
+	snapshotSeqs map[string]uint64
 }
 
 var modelStreams = []string{"meeting/a", "item/a/1", "item/a/2"}
 
-func (m *model) append(r *rapid.T, ctx context.Context, l engine.Log) {
+func (m *logModel) append(r *rapid.T, ctx context.Context, l engine.Log) {
 	b := engine.Batch{Owner: m.owner}
 	heads := map[string]uint64{}
-	good := true
+	valid := true
 	for range rapid.IntRange(1, 6).Draw(r, "entries") {
 		s := rapid.SampledFrom(modelStreams).Draw(r, "stream")
 		if _, ok := heads[s]; !ok {
@@ -259,14 +259,14 @@ func (m *model) append(r *rapid.T, ctx context.Context, l engine.Log) {
 			step = rapid.Uint64Range(0, 3).Draw(r, "step")
 		}
 		heads[s] += step
-		good = good && step == 1
+		valid = valid && step == 1
 		e := entry(s, heads[s])
-		e.At = noon.Add(time.Duration(len(m.entries)+len(b.Entries)) * time.Millisecond)
+		e.At = testTime.Add(time.Duration(len(m.entries)+len(b.Entries)) * time.Millisecond)
 		b.Entries = append(b.Entries, e)
 	}
 	err := l.Append(ctx, b)
-	if good != (err == nil) || err != nil && !errors.Is(err, engine.ErrConflict) {
-		r.Fatalf("Append of a batch that is good: %t: %v", good, err)
+	if valid != (err == nil) || err != nil && !errors.Is(err, engine.ErrConflict) {
+		r.Fatalf("Append (valid batch: %t): %v", valid, err)
 	}
 	if err == nil {
 		for s, seq := range heads {
@@ -276,15 +276,15 @@ func (m *model) append(r *rapid.T, ctx context.Context, l engine.Log) {
 	}
 }
 
-func (m *model) save(r *rapid.T, ctx context.Context, l engine.Log) {
-	if m.saved == nil {
-		m.saved = map[string]uint64{}
+func (m *logModel) save(r *rapid.T, ctx context.Context, l engine.Log) {
+	if m.snapshotSeqs == nil {
+		m.snapshotSeqs = map[string]uint64{}
 	}
 	var all []engine.Snapshot
 	for _, s := range modelStreams {
 		if rapid.Bool().Draw(r, "with "+s) {
-			m.saved[s] = rapid.Uint64Range(0, m.heads[s]).Draw(r, "seq")
-			all = append(all, engine.Snapshot{Stream: s, Seq: m.saved[s], State: []byte(s)})
+			m.snapshotSeqs[s] = rapid.Uint64Range(0, m.heads[s]).Draw(r, "seq")
+			all = append(all, engine.Snapshot{Stream: s, Seq: m.snapshotSeqs[s], State: []byte(s)})
 		}
 	}
 	if err := l.SaveSnapshots(ctx, m.owner, reducer, all); err != nil {
@@ -292,14 +292,14 @@ func (m *model) save(r *rapid.T, ctx context.Context, l engine.Log) {
 	}
 }
 
-func (m *model) compare(r *rapid.T, ctx context.Context, l engine.Log) {
+func (m *logModel) compare(r *rapid.T, ctx context.Context, l engine.Log) {
 	saved, err := l.Load(ctx, m.owner, reducer)
 	if err != nil {
 		r.Fatalf("Load: %v", err)
 	}
 	var want []engine.Entry
 	for _, e := range m.entries {
-		if e.Seq > m.saved[e.Stream] {
+		if e.Seq > m.snapshotSeqs[e.Stream] {
 			want = append(want, e)
 		}
 	}
@@ -307,9 +307,9 @@ func (m *model) compare(r *rapid.T, ctx context.Context, l engine.Log) {
 		r.Fatalf("entries:\n got %v\nwant %v", summarize(saved.Entries), summarize(want))
 	}
 	if n := len(m.entries); n > 0 && !saved.Last.Equal(m.entries[n-1].At) {
-		r.Fatalf("the last entry is of %v, want %v", saved.Last, m.entries[n-1].At)
+		r.Fatalf("time of the last entry = %v, want %v", saved.Last, m.entries[n-1].At)
 	}
-	if len(saved.Snapshots) != len(m.saved) {
-		r.Fatalf("%d snapshots, want %d", len(saved.Snapshots), len(m.saved))
+	if len(saved.Snapshots) != len(m.snapshotSeqs) {
+		r.Fatalf("%d snapshots, want %d", len(saved.Snapshots), len(m.snapshotSeqs))
 	}
 }

@@ -17,21 +17,21 @@ import (
 )
 
 const (
-	reportText = "%PDF of a confidential report"
-	tlsKey     = "the private key of the room"
-	eventText  = `{"title":"a confidential event"}`
+	documentText = "%PDF of a confidential report"
+	tlsKey       = "the private key of the room"
+	eventText    = `{"title":"a confidential event"}`
 )
 
 // testRoom is a data folder with open databases, as a running server has it.
 type testRoom struct {
-	t      testing.TB
-	data   string
-	db     *sqlite.DB
-	boxes  *ballots.Store
-	blobs  *blob.Store
-	key    *RecoveryKey
-	report string // the hash of its first document
-	seq    uint64
+	t            testing.TB
+	data         string
+	db           *sqlite.DB
+	boxes        *ballots.Store
+	blobs        *blob.Store
+	key          *RecoveryKey
+	documentHash string // the hash of its first document
+	seq          uint64
 }
 
 func must[T any](v T, err error) T {
@@ -60,9 +60,9 @@ func openRoom(t testing.TB, data string) *testRoom {
 func newRoom(t testing.TB) *testRoom {
 	t.Helper()
 	r := openRoom(t, filepath.Join(t.TempDir(), "data"))
-	r.report = r.upload([]byte(reportText), 1)
-	writeTo(t, filepath.Join(r.data, "tls", "authority.pem"), tlsKey)
-	writeTo(t, filepath.Join(r.data, "authorities", "Ban Cơ yếu.cer"), "a trusted root")
+	r.documentHash = r.upload([]byte(documentText), 1)
+	writeTestFile(t, filepath.Join(r.data, "tls", "authority.pem"), tlsKey)
+	writeTestFile(t, filepath.Join(r.data, "authorities", "Ban Cơ yếu.cer"), "a trusted root")
 	r.appendEvents(1)
 	must(EnsureKey(r.data))
 	secret := must(PendingKey(r.data)).identity.String()
@@ -71,7 +71,7 @@ func newRoom(t testing.TB) *testRoom {
 	return r
 }
 
-func writeTo(t testing.TB, path, content string) {
+func writeTestFile(t testing.TB, path, content string) {
 	t.Helper()
 	noErr(t, os.MkdirAll(filepath.Dir(path), 0o700))
 	_ = os.Remove(path) // documents are read-only
@@ -101,7 +101,7 @@ func (r *testRoom) appendEvents(n int) {
 	noErr(r.t, r.db.Log().Append(r.t.Context(), batch))
 }
 
-func (r *testRoom) events() int {
+func (r *testRoom) countEvents() int {
 	return len(must(r.db.Log().Load(r.t.Context(), "meeting/m", 1)).Entries)
 }
 
@@ -119,14 +119,14 @@ func (r *testRoom) restore(path string) *testRoom {
 	data := filepath.Join(r.t.TempDir(), "restored")
 	noErr(r.t, b.Verify(r.t.Context()))
 	noErr(r.t, b.Restore(r.t.Context(), data))
-	back := openRoom(r.t, data)
-	back.key, back.report, back.seq = r.key, r.report, uint64(back.events()) //nolint:gosec // not negative
-	return back
+	restoredRoom := openRoom(r.t, data)
+	restoredRoom.key, restoredRoom.documentHash, restoredRoom.seq = r.key, r.documentHash, uint64(restoredRoom.countEvents()) //nolint:gosec // not negative
+	return restoredRoom
 }
 
-func (r *testRoom) wantReport() {
+func (r *testRoom) wantDocument() {
 	r.t.Helper()
-	if got, err := os.ReadFile(pathOfDocument(r.data, r.report)); string(got) != reportText {
+	if got, err := os.ReadFile(pathOfDocument(r.data, r.documentHash)); string(got) != documentText {
 		r.t.Errorf("the document is %q, %v", got, err)
 	}
 }
@@ -150,7 +150,7 @@ func flipByte(t testing.TB, path string, silent bool) {
 	t.Helper()
 	modified, content := must(os.Stat(path)).ModTime(), must(os.ReadFile(path))
 	content[len(content)-3] ^= 1
-	writeTo(t, path, string(content))
+	writeTestFile(t, path, string(content))
 	if !silent {
 		modified = modified.Add(time.Minute)
 	}

@@ -24,18 +24,18 @@ func wrapCorrupt(err error) error {
 func Quarantine(dir string) (string, error) {
 	path := filepath.Join(dir, FileName)
 	for n := 1; ; n++ {
-		aside := fmt.Sprintf("%s.damaged-%d", path, n)
-		if _, err := os.Lstat(aside); err == nil {
+		newPath := fmt.Sprintf("%s.damaged-%d", path, n)
+		if _, err := os.Lstat(newPath); err == nil {
 			continue
 		}
 		// Move the journal first; otherwise it would be replayed into the new file.
-		err := os.Rename(path+"-journal", aside+"-journal")
+		err := os.Rename(path+"-journal", newPath+"-journal")
 		if err == nil || errors.Is(err, fs.ErrNotExist) {
-			err = os.Rename(path, aside)
+			err = os.Rename(path, newPath)
 		}
 		if err != nil {
 			return "", fmt.Errorf("move damaged ballot database aside: %w", err)
 		}
-		return aside, nil
+		return newPath, nil
 	}
 }

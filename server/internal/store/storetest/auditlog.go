@@ -10,21 +10,21 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// SignIns tests an implementation of audit.Store. See storetest.RunEventLogTests for setup.
-func SignIns(t *testing.T, setup func(t *testing.T) (open func() audit.Store)) {
+// RunAuditStoreTests tests an implementation of audit.Store. See storetest.RunEventLogTests for setup.
+func RunAuditStoreTests(t *testing.T, setup func(t *testing.T) (open func() audit.Store)) {
 	t.Run("Find", func(t *testing.T) { auditFind(t, setup(t)) })
-	t.Run("Bounds", func(t *testing.T) { auditRetention(t, setup(t)) })
+	t.Run("Retention", func(t *testing.T) { auditRetention(t, setup(t)) })
 }
 
 func signInAt(minutes int, person, what string) protocol.SignInRecord {
-	return protocol.SignInRecord{At: noon.Add(time.Duration(minutes) * time.Minute), What: what, Person: person, Name: "Đỗ Khắc Tường",
+	return protocol.SignInRecord{At: testTime.Add(time.Duration(minutes) * time.Minute), What: what, Person: person, Name: "Đỗ Khắc Tường",
 		Device: protocol.Device{ID: "d1", Name: "Máy tính bảng 12", Shared: true}, From: protocol.FromNetwork, Unencrypted: true, Code: "wrong_pin", Times: 3, By: "Trần Thu Vân"}
 }
 
 func auditFind(t *testing.T, open func() audit.Store) {
 	s := open()
 	if head, err := s.Head(t.Context()); head != "" || err != nil {
-		t.Errorf("the head of nothing: %q, %v", head, err)
+		t.Errorf("Head of an empty log = %q, %v", head, err)
 	}
 	all := []protocol.SignInRecord{
 		signInAt(0, "p1", protocol.SignedIn), signInAt(1, "", protocol.SignInRefused), signInAt(2, "p1", protocol.SignInRefused), signInAt(3, "p2", protocol.SignedIn),
@@ -40,7 +40,7 @@ func auditFind(t *testing.T, open func() audit.Store) {
 		t.Fatal(err)
 	}
 	if after, err := s.Head(t.Context()); err != nil || after == before {
-		t.Errorf("the head stays %q, %v", after, err)
+		t.Errorf("Head after Add = %q, %v, want a new head", after, err)
 	}
 	for i := range all {
 		all[i].ID = int64(i + 1)
@@ -93,6 +93,6 @@ func auditRetention(t *testing.T, open func() audit.Store) {
 	}
 	got, err := s.Find(t.Context(), audit.Query{Limit: len(many) + 9})
 	if err != nil || len(got) != len(many)+1 || got[len(got)-1].Person != "p1" {
-		t.Errorf("%d lines are kept, %v", len(got), err)
+		t.Errorf("Find = %d records, %v, want all of them", len(got), err)
 	}
 }
