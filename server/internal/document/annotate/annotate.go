@@ -43,8 +43,8 @@ const strokeKey = "PhonghopStroke"
 // parsePDF parses a file with relaxed validation, so that anything viewers show can be exported.
 func parsePDF(in io.ReadSeeker) (ctx *model.Context, err error) {
 	defer func() {
-		if view := recover(); view != nil {
-			ctx, err = nil, fmt.Errorf("%w: %v", ErrFile, view)
+		if v := recover(); v != nil {
+			ctx, err = nil, fmt.Errorf("%w: %v", ErrFile, v)
 		}
 	}()
 	conf := model.NewStatelessConfiguration() // other configurations write to the home directory
@@ -63,8 +63,8 @@ func parsePDF(in io.ReadSeeker) (ctx *model.Context, err error) {
 // error wraps ErrFile if the file is at fault.
 func Write(in io.ReadSeeker, out io.Writer, strokes []Stroke) (err error) {
 	defer func() {
-		if view := recover(); view != nil {
-			err = fmt.Errorf("%w: %v", ErrFile, view)
+		if v := recover(); v != nil {
+			err = fmt.Errorf("%w: %v", ErrFile, v)
 		}
 	}()
 	if len(strokes) > MaxStrokes {
@@ -207,8 +207,8 @@ func (w *writer) setSubtype(d types.Dict, s Stroke, points []ink.Point, view pag
 // annotations.
 func Read(in io.ReadSeeker) (out []Stroke, err error) {
 	defer func() {
-		if view := recover(); view != nil {
-			out, err = nil, fmt.Errorf("%w: %v", ErrFile, view)
+		if v := recover(); v != nil {
+			out, err = nil, fmt.Errorf("%w: %v", ErrFile, v)
 		}
 	}()
 	ctx, err := parsePDF(in)
@@ -258,8 +258,8 @@ func readStroke(ctx *model.Context, o types.Object) (Stroke, bool) {
 	clean.Author, clean.At = s.Author, s.At
 	s.Stroke = clean
 	for to, name := range map[*string]string{&s.Name: "T", &s.Subject: "Subj"} {
-		if view, ok := d.Find(name); ok {
-			*to, _ = ctx.DereferenceText(view) // stays empty on error
+		if value, ok := d.Find(name); ok {
+			*to, _ = ctx.DereferenceText(value) // stays empty on error
 		}
 	}
 	return s, true

@@ -35,8 +35,8 @@ func TestTransformOfRotatedAndCroppedPages(t *testing.T) {
 			[3][2]float64{{0, 200}, {300, 200}, {300, 0}}},
 	} {
 		v := newPageTransform(&c.page)
-		for i, glyphRange := range [3][2]float64{{0, 0}, {c.w, 0}, {c.w, c.h}} {
-			if x, y := v.apply(glyphRange[0], glyphRange[1]); math.Abs(x-c.corners[i][0]) > 1e-9 || math.Abs(y-c.corners[i][1]) > 1e-9 {
+		for i, corner := range [3][2]float64{{0, 0}, {c.w, 0}, {c.w, c.h}} {
+			if x, y := v.apply(corner[0], corner[1]); math.Abs(x-c.corners[i][0]) > 1e-9 || math.Abs(y-c.corners[i][1]) > 1e-9 {
 				t.Errorf("%s: corner %d is at %v,%v, want %v", name, i, x, y, c.corners[i])
 			}
 		}

@@ -147,9 +147,9 @@ func (f *fontSubset) toUnicode() []byte {
 	b.WriteString("/CIDInit /ProcSet findresource begin\n12 dict begin\nbegincmap\n" +
 		"/CIDSystemInfo << /Registry (Adobe) /Ordering (UCS) /Supplement 0 >> def\n/CMapName /Adobe-Identity-UCS def\n/CMapType 2 def\n" +
 		"1 begincodespacerange\n<0000> <ffff>\nendcodespacerange\n")
-	for component := range slices.Chunk(runes, 100) {
-		fmt.Fprintf(&b, "%d beginbfchar\n", len(component))
-		for _, r := range component {
+	for chunk := range slices.Chunk(runes, 100) {
+		fmt.Fprintf(&b, "%d beginbfchar\n", len(chunk))
+		for _, r := range chunk {
 			fmt.Fprintf(&b, "<%04x> <%04x>\n", f.glyphs[r], r)
 		}
 		b.WriteString("endbfchar\n")

@@ -195,6 +195,6 @@ func claimedTime(c *signerCert, value types.Dict) time.Time {
 	if err != nil {
 		return time.Time{}
 	}
-	byteRange, _ := types.DateTime(text, true)
-	return byteRange
+	parsed, _ := types.DateTime(text, true)
+	return parsed
 }

@@ -112,8 +112,8 @@ func (s *Service) hasWorkdayMorning(from, to time.Time) bool {
 	if morningDate(from) == morningDate(to) {
 		return false
 	}
-	batch := task.NewSchedule(s.Tasks.DaysOff(), TimeOfDay, to)
-	return batch.At(from) < batch.At(to)
+	schedule := task.NewSchedule(s.Tasks.DaysOff(), TimeOfDay, to)
+	return schedule.At(from) < schedule.At(to)
 }
 
 // morningDate returns the date of the last morning before t, workday or not.

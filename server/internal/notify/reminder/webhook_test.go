@@ -60,12 +60,12 @@ func (s *fakeMessagingService) ServeHTTP(w http.ResponseWriter, r *http.Request)
 	if len(s.statuses) > 0 {
 		status, s.statuses = s.statuses[0], s.statuses[1:]
 	}
-	var batch webhookPayload
-	if err := json.Unmarshal(body, &batch); err != nil {
+	var payload webhookPayload
+	if err := json.Unmarshal(body, &payload); err != nil {
 		s.invalid = append(s.invalid, err.Error())
 	}
 	if status < 300 {
-		s.accepted = append(s.accepted, batch.Data.Name+" "+batch.Data.Phone+" "+batch.Data.Subject)
+		s.accepted = append(s.accepted, payload.Data.Name+" "+payload.Data.Phone+" "+payload.Data.Subject)
 	}
 	w.Header().Set("Location", "/elsewhere")
 	w.WriteHeader(status)
@@ -101,10 +101,10 @@ func TestFailingMessageDoesNotBlockOthers(t *testing.T) {
 	service := &fakeMessagingService{statuses: []int{204, 500, 204, 500, 500}}
 	newWebhook, batch := setupWebhook(t, service)
 	w := newWebhook()
-	for s, after := range []time.Duration{time.Minute, time.Hour, 13 * time.Hour} {
+	for i, after := range []time.Duration{time.Minute, time.Hour, 13 * time.Hour} {
 		w.Now = func() time.Time { return batch.At.Add(after) }
 		if err := w.Remind(t.Context(), batch); err == nil {
-			t.Errorf("attempt %d: Remind = nil, want an error", s)
+			t.Errorf("attempt %d: Remind = nil, want an error", i)
 		}
 	}
 	if err := w.Remind(t.Context(), batch); err != nil || len(service.accepted) != 2 || len(service.ids) != 5 {
@@ -128,9 +128,9 @@ func TestWebhookNotifiesEachPersonOnce(t *testing.T) {
 	service := &fakeMessagingService{statuses: []int{204, 503, 307, 422}}
 	newWebhook, batch := setupWebhook(t, service)
 	w := newWebhook()
-	for s, want := range []bool{false, false, false, true} { // down, redirect, one rejection, all delivered
+	for i, want := range []bool{false, false, false, true} { // down, redirect, one rejection, all delivered
 		if err := w.Remind(t.Context(), batch); (err == nil) != want {
-			t.Errorf("try %d: %v", s, err)
+			t.Errorf("try %d: %v", i, err)
 		}
 	}
 	want := []string{"tasks/1/an", "tasks/1/binh", "tasks/1/binh", "tasks/1/binh", "tasks/1/chi"}

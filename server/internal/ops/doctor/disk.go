@@ -64,18 +64,18 @@ func checkWriteLatency(latency time.Duration, err error, inServer bool) Finding 
 
 // measureWrite returns the median time of a small synced write to a temporary file in folder.
 func measureWrite(folder string) (latency time.Duration, err error) {
-	state, err := os.CreateTemp(folder, ".phonghop-doctor-")
+	f, err := os.CreateTemp(folder, ".phonghop-doctor-")
 	if err != nil {
 		return 0, err
 	}
-	defer func() { err = errors.Join(err, state.Close(), os.Remove(state.Name())) }()
+	defer func() { err = errors.Join(err, f.Close(), os.Remove(f.Name())) }()
 	samples := make([]time.Duration, 0, writeSamples)
 	for range writeSamples {
 		began := time.Now()
-		if _, err := state.WriteAt(make([]byte, 4<<10), 0); err != nil {
+		if _, err := f.WriteAt(make([]byte, 4<<10), 0); err != nil {
 			return 0, err
 		}
-		if err := state.Sync(); err != nil {
+		if err := f.Sync(); err != nil {
 			return 0, err
 		}
 		samples = append(samples, time.Since(began))

@@ -236,11 +236,11 @@ const lastTimeSQL = `
 func (l *Log) StreamsWithFile(ctx context.Context, hash string) ([]string, error) {
 	rows, _ := l.db.read.Query(ctx, `SELECT s.name FROM entry e JOIN stream s ON s.id = e.stream
 		WHERE e.file = $1 GROUP BY s.id ORDER BY max(e.id) DESC`, hash)
-	batch, err := pgx.CollectRows(rows, pgx.RowTo[string])
+	found, err := pgx.CollectRows(rows, pgx.RowTo[string])
 	if err != nil {
 		return nil, fmt.Errorf("find meetings that use a document: %w", l.db.mapError(err))
 	}
-	return batch, nil
+	return found, nil
 }
 
 // SaveSnapshots implements engine.Log.

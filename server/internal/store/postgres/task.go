@@ -21,11 +21,11 @@ func queueTask(batch *pgx.Batch, t engine.TaskRow) {
 
 // Tasks implements engine.Log.
 func (l *Log) Tasks(ctx context.Context, filter engine.TaskFilter) ([]engine.TaskRow, error) {
-	batch, err := queryTasks(ctx, l.db.read, filter)
+	tasks, err := queryTasks(ctx, l.db.read, filter)
 	if err != nil {
 		return nil, fmt.Errorf("list tasks: %w", l.db.mapError(err))
 	}
-	return batch, nil
+	return tasks, nil
 }
 
 func queryTasks(ctx context.Context, db queryable, filter engine.TaskFilter) ([]engine.TaskRow, error) {

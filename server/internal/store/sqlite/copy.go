@@ -121,11 +121,11 @@ func RoomName(ctx context.Context, dir string) (name string, err error) {
 // an order to wipe the device stay, so that the device still receives the order. It must be called before the room is
 // served, because the account service caches sessions.
 func (db *DB) RevokeAllSessions(ctx context.Context) error {
-	err := db.update(ctx, func(contents *txn) error {
-		if _, err := contents.Exec(`DELETE FROM session WHERE wipe = ''`); err != nil {
+	err := db.update(ctx, func(c *txn) error {
+		if _, err := c.Exec(`DELETE FROM session WHERE wipe = ''`); err != nil {
 			return err
 		}
-		_, err := contents.Exec(`DELETE FROM drawer WHERE name GLOB 'calendar/*'`)
+		_, err := c.Exec(`DELETE FROM drawer WHERE name GLOB 'calendar/*'`)
 		return err
 	})
 	if err != nil {
