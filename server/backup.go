@@ -35,8 +35,8 @@ func runScheduler(ctx context.Context, s *backup.Scheduler) (stop func()) {
 }
 
 type backupCommand struct {
-	Data string `help:"The data folder." required:"" type:"path" placeholder:"DIR" env:"PHONGHOP_DATA"`
-	File string `arg:"" help:"The file to write, e.g. on another disk. Only the key on the recovery sheet opens it." type:"path"`
+	DataDir    string `name:"data" help:"The data folder." required:"" type:"path" placeholder:"DIR" env:"PHONGHOP_DATA"`
+	OutputFile string `name:"file" arg:"" help:"The file to write, e.g. on another disk. Only the key on the recovery sheet opens it." type:"path"`
 }
 
 var errPostgresBackup = errors.New("this room's database is PostgreSQL: back that up with pg_dump, and then copy the data folder. " +
@@ -44,10 +44,10 @@ var errPostgresBackup = errors.New("this room's database is PostgreSQL: back tha
 
 // Run implements the command.
 func (c backupCommand) Run(ctx context.Context, out io.Writer) error {
-	if id, err := postgres.ReadMarker(c.Data); err != nil || id != "" {
+	if id, err := postgres.ReadMarker(c.DataDir); err != nil || id != "" {
 		return errors.Join(err, errPostgresBackup)
 	}
-	r, err := backup.WriteFile(ctx, c.Data, c.File)
+	r, err := backup.WriteFile(ctx, c.DataDir, c.OutputFile)
 	if err != nil {
 		return err
 	}
@@ -58,14 +58,14 @@ func (c backupCommand) Run(ctx context.Context, out io.Writer) error {
 	if r.BallotsDamaged {
 		b.WriteString("ballots.db is damaged and is not in this backup. The results of the votes are.\n")
 	}
-	if r.Missing > 0 {
-		fmt.Fprintf(&b, "%d documents are not in the data folder, and so not in this backup. Unless they are in an S3 store, run verify-log to list them.\n", r.Missing)
+	if r.MissingDocuments > 0 {
+		fmt.Fprintf(&b, "%d documents are not in the data folder, and so not in this backup. Unless they are in an S3 store, run verify-log to list them.\n", r.MissingDocuments)
 	}
-	for _, hash := range r.Damaged {
+	for _, hash := range r.DamagedHashes {
 		fmt.Fprintf(&b, "A document is damaged on this disk and is not in this backup: %s. Upload it again.\n", hash)
 	}
-	fmt.Fprintf(&b, "%s: %d documents, %d MB, encrypted and verified\n", c.File, r.Documents, r.Written>>20)
-	if backup.IsKeyUnconfirmed(c.Data) {
+	fmt.Fprintf(&b, "%s: %d documents, %d MB, encrypted and verified\n", c.OutputFile, r.DocumentCount, r.WrittenBytes>>20)
+	if backup.IsKeyUnconfirmed(c.DataDir) {
 		b.WriteString(sheetReminder)
 	}
 	_, err = io.WriteString(out, b.String())
@@ -77,8 +77,8 @@ type recoveryKeyFlag struct {
 	RecoveryKey string `help:"A file with the key from the recovery sheet, or the key itself (then better by environment). In a terminal it is asked for." placeholder:"FILE" env:"PHONGHOP_RECOVERY_KEY"`
 }
 
-// key returns nil if the flag is not set.
-func (f recoveryKeyFlag) key() (*backup.RecoveryKey, error) {
+// readKey returns nil if the flag is not set.
+func (f recoveryKeyFlag) readKey() (*backup.RecoveryKey, error) {
 	if f.RecoveryKey == "" {
 		return nil, nil
 	}
@@ -92,10 +92,10 @@ func (f recoveryKeyFlag) key() (*backup.RecoveryKey, error) {
 	return key, nil
 }
 
-// open opens a backup, asking for the key in a terminal. If there is still no key,
-// it returns the backup without one, and hasKey is false.
-func (f recoveryKeyFlag) open(path string, out io.Writer) (b *backup.Backup, hasKey bool, err error) {
-	key, err := f.key()
+// openBackup opens a backup, asking for the key in a terminal. If there is still no key, it returns the backup without
+// one, and hasKey is false.
+func (f recoveryKeyFlag) openBackup(path string, out io.Writer) (b *backup.Backup, hasKey bool, err error) {
+	key, err := f.readKey()
 	if err != nil {
 		return nil, false, err
 	}
@@ -120,9 +120,9 @@ func (f recoveryKeyFlag) open(path string, out io.Writer) (b *backup.Backup, has
 	return b, true, err
 }
 
-// withFolder calls use with a temporary data folder that holds a backup's content.
-func (f recoveryKeyFlag) withFolder(ctx context.Context, path string, out io.Writer, use func(dir string) error) error {
-	b, _, err := f.open(path, out)
+// withExtractedBackup calls use with a temporary data folder that holds a backup's content.
+func (f recoveryKeyFlag) withExtractedBackup(ctx context.Context, path string, out io.Writer, use func(dir string) error) error {
+	b, _, err := f.openBackup(path, out)
 	if err != nil {
 		return err
 	}
@@ -145,11 +145,11 @@ func prompt(out io.Writer, question string) (string, error) {
 }
 
 type restoreCommand struct {
-	Data        string `help:"The data folder: a new one, or one without a room." type:"path" placeholder:"DIR" env:"PHONGHOP_DATA"`
-	Check       bool   `help:"Only read the backup to its end, and report whether it is intact."`
+	DataDir     string `name:"data" help:"The data folder: a new one, or one without a room." type:"path" placeholder:"DIR" env:"PHONGHOP_DATA"`
+	CheckOnly   bool   `name:"check" help:"Only read the backup to its end, and report whether it is intact."`
 	SkipDamaged bool   `help:"Leave out documents whose backup files are missing or damaged, instead of refusing."`
-	Yes         bool   `help:"Do not ask for confirmation in a terminal."`
-	File        string `arg:"" help:"The backup folder (for its newest backup), the .json file of one backup, or a file written by the backup command." type:"path"`
+	AssumeYes   bool   `name:"yes" help:"Do not ask for confirmation in a terminal."`
+	BackupPath  string `name:"file" arg:"" help:"The backup folder (for its newest backup), the .json file of one backup, or a file written by the backup command." type:"path"`
 
 	recoveryKeyFlag `embed:""`
 }
@@ -165,42 +165,42 @@ unsent work, and send them after signing in again.
 
 // Run implements the command.
 func (c restoreCommand) Run(ctx context.Context, out io.Writer) (err error) {
-	if !c.Check {
-		if c.Data == "" {
+	if !c.CheckOnly {
+		if c.DataDir == "" {
 			return errors.New("name the data folder to restore into: --data DIR")
 		}
-		if err := backup.CheckEmpty(c.Data); err != nil {
+		if err := backup.CheckEmpty(c.DataDir); err != nil {
 			return err
 		}
 	}
-	b, hasKey, err := c.open(c.File, out)
+	b, hasKey, err := c.openBackup(c.BackupPath, out)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, b.Close()) }()
 	locked := b.KeyID != "" && !hasKey
-	if locked && !c.Check {
+	if locked && !c.CheckOnly {
 		return fmt.Errorf("%w with the key %s", backup.ErrKeyRequired, b.KeyID)
 	}
 	b.SkipDamaged = c.SkipDamaged
 	if err := b.Verify(ctx); err != nil {
 		return fmt.Errorf("%s: %w", b.Path, err)
 	}
-	if _, err := io.WriteString(out, describeBackup(b, locked, time.Now())); err != nil || c.Check {
+	if _, err := io.WriteString(out, describeBackup(b, locked, time.Now())); err != nil || c.CheckOnly {
 		return err
 	}
 	if err := c.confirm(out); err != nil {
 		return err
 	}
-	if err := b.Restore(ctx, c.Data); err != nil {
+	if err := b.Restore(ctx, c.DataDir); err != nil {
 		return fmt.Errorf("restore %s: %w", b.Path, err)
 	}
-	_, err = fmt.Fprintf(out, "\nThe room is restored in %s. Start the server.\n", c.Data)
+	_, err = fmt.Fprintf(out, "\nThe room is restored in %s. Start the server.\n", c.DataDir)
 	return err
 }
 
 func (c restoreCommand) confirm(out io.Writer) error {
-	if _, err := io.WriteString(out, restoreWarning); err != nil || c.Yes || !isInteractive(out) {
+	if _, err := io.WriteString(out, restoreWarning); err != nil || c.AssumeYes || !isInteractive(out) {
 		return err
 	}
 	answer, err := prompt(out, "\nKhôi phục (restore)? [y/N] ")

@@ -24,11 +24,11 @@ import (
 
 var recoveryKeyPattern = regexp.MustCompile(`AGE-SECRET-KEY-1[0-9A-Z]{58}`)
 
-func awaitTrue(t *testing.T, what string, done func() bool) {
+func awaitTrue(t *testing.T, description string, done func() bool) {
 	t.Helper()
 	for end := time.Now().Add(time.Minute); !done(); time.Sleep(50 * time.Millisecond) {
 		if time.Now().After(end) {
-			t.Fatalf("timed out waiting for %s", what)
+			t.Fatalf("timed out waiting for %s", description)
 		}
 	}
 }
@@ -52,7 +52,7 @@ func wantText(t *testing.T, text string, parts ...string) {
 	}
 }
 
-func (a *apiClient) page(t *testing.T, method, path, form string) (int, string) {
+func (a *apiClient) requestPage(t *testing.T, method, path, form string) (int, string) {
 	t.Helper()
 	req, err := http.NewRequestWithContext(t.Context(), method, a.url+path, strings.NewReader(form))
 	if err != nil {
@@ -74,13 +74,13 @@ func (a *apiClient) page(t *testing.T, method, path, form string) (int, string) 
 
 func TestRecoverySheetIsForSecretariesUntilConfirmed(t *testing.T) {
 	dir, p := newRoom(t)
-	secretary := p.signIn(firstID, firstPIN)
+	secretary := p.signIn(firstSecretaryID, firstPIN)
 	sheet := runCLI(t, 0, "backup-key", "show", "--data", dir)
 	wantText(t, sheet, "Phòng họp số 2", "Phiếu khôi phục", "Recovery sheet", "phonghop-server restore", "█")
 	key := recoveryKeyPattern.FindString(sheet)
 	code := key[len(key)-6:]
 	warned := func() (bool, bool) {
-		_, report := secretary.page(t, "GET", "/v1/health-report?lang=en", "")
+		_, report := secretary.requestPage(t, "GET", "/v1/health-report?lang=en", "")
 		return secretary.maintenanceAlerts(t).RecoverySheet, strings.Contains(report, "recovery sheet is not confirmed")
 	}
 	if atDesk, byDoctor := warned(); !atDesk || !byDoctor {
@@ -92,16 +92,16 @@ func TestRecoverySheetIsForSecretariesUntilConfirmed(t *testing.T) {
 	}
 	for _, other := range []*apiClient{p.signIn("hung", "730164"), {http: p.anonymousClient(), url: p.url}} {
 		for _, method := range []string{"GET", "POST"} {
-			if _, page := other.page(t, method, "/recovery", "code="+code); strings.Contains(page, "AGE-SECRET") {
+			if _, page := other.requestPage(t, method, "/recovery", "code="+code); strings.Contains(page, "AGE-SECRET") {
 				t.Errorf("%s shows the key to someone who is not a secretary", method)
 			}
 		}
 	}
-	status, page := secretary.page(t, "POST", "/recovery", "code=BBBBBB")
+	status, page := secretary.requestPage(t, "POST", "/recovery", "code=BBBBBB")
 	if wantText(t, page, "Phòng họp số 2", code, "<svg"); status != http.StatusUnprocessableEntity {
 		t.Errorf("a wrong code: %d", status)
 	}
-	if _, page = secretary.page(t, "POST", "/recovery", "code="+code); strings.Contains(page, "AGE-SECRET") || secretary.maintenanceAlerts(t).RecoverySheet {
+	if _, page = secretary.requestPage(t, "POST", "/recovery", "code="+code); strings.Contains(page, "AGE-SECRET") || secretary.maintenanceAlerts(t).RecoverySheet {
 		t.Errorf("after the confirmation: %s", page)
 	}
 	wantText(t, runCLI(t, 1, "backup-key", "show", "--data", dir), "backup-key replace")
@@ -118,10 +118,10 @@ func TestRecoverySheetIsForSecretariesUntilConfirmed(t *testing.T) {
 }
 
 func TestServiceOutputHasNoRecoveryKey(t *testing.T) {
-	p := launch(t, filepath.Join(t.TempDir(), "data"), "--room", "R", "--secretary", firstSecretary, "--pin", firstPIN)
+	p := launchServer(t, filepath.Join(t.TempDir(), "data"), "--room", "R", "--secretary", firstSecretary, "--pin", firstPIN)
 	var out []byte
 	for part := make([]byte, 4096); !bytes.Contains(out, []byte("backup-key confirm")); {
-		n, err := p.out.Read(part)
+		n, err := p.stdout.Read(part)
 		if out = append(out, part[:n]...); err != nil {
 			t.Fatalf("%v: %s", err, out)
 		}
@@ -132,20 +132,20 @@ func TestServiceOutputHasNoRecoveryKey(t *testing.T) {
 }
 
 func TestSetupPageShowsTheRecoverySheet(t *testing.T) {
-	p := launch(t, filepath.Join(t.TempDir(), "data"), "--first-page")
-	line, err := bufio.NewReader(p.out).ReadString('\n')
+	p := launchServer(t, filepath.Join(t.TempDir(), "data"), "--first-page")
+	line, err := bufio.NewReader(p.stdout).ReadString('\n')
 	if err != nil {
 		t.Fatal(err)
 	}
 	form := url.Values{"room": {"R"}, "secretary": {firstSecretary}, "pin": {firstPIN}, "again": {firstPIN}}
-	_, page := post(t, regexp.MustCompile(`http://\S+`).FindString(line), "", form)
+	_, page := postSetupForm(t, regexp.MustCompile(`http://\S+`).FindString(line), "", form)
 	wantText(t, page, "AGE-SECRET-KEY-1", "<svg", "/recovery")
 }
 
-func TestBreaksAndCloseAreBackedUp(t *testing.T) {
+func TestBackupRunsAtMeetingBreakAndClose(t *testing.T) {
 	share := t.TempDir()
-	p := start(t, filepath.Join(t.TempDir(), "data"), "--backups", share, "--room", "R", "--secretary", firstSecretary, "--pin", firstPIN)
-	secretary, sent := p.signIn(firstID, firstPIN), 0
+	p := startServer(t, filepath.Join(t.TempDir(), "data"), "--backups", share, "--room", "R", "--secretary", firstSecretary, "--pin", firstPIN)
+	secretary, sent := p.signIn(firstSecretaryID, firstPIN), 0
 	send := func(commands ...meeting.Command) {
 		for _, c := range commands {
 			sent++
@@ -159,7 +159,7 @@ func TestBreaksAndCloseAreBackedUp(t *testing.T) {
 		return len(found)
 	}
 	send(meeting.Create{Description: meeting.Description{Title: "Họp", Starts: time.Now()}},
-		meeting.SetParticipant{Participant: meeting.Participant{Person: firstID, Roles: []meeting.Role{meeting.Secretary, meeting.Chair}}},
+		meeting.SetParticipant{Participant: meeting.Participant{Person: firstSecretaryID, Roles: []meeting.Role{meeting.Secretary, meeting.Chair}}},
 		meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}}, meeting.Publish{}, meeting.OpenSitting{})
 	for _, commands := range [][]meeting.Command{
 		{meeting.PauseSitting{}, meeting.ResumeSitting{}}, {meeting.EndSitting{}}, {meeting.OpenSitting{}, meeting.Close{}},
@@ -192,9 +192,9 @@ func writeOldFormat(t *testing.T, dir, file string) {
 	}
 }
 
-func TestRestoreStatesTheAgeAndEndsSignIns(t *testing.T) {
+func TestRestorePrintsBackupAgeAndRevokesSessions(t *testing.T) {
 	dir, p := newRoom(t)
-	secretary := p.signIn(firstID, firstPIN)
+	secretary := p.signIn(firstSecretaryID, firstPIN)
 	var feed protocol.TaskCalendar
 	if _, err := secretary.call("POST", "/v1/task-calendar", nil, &feed); err != nil || feed.Path == "" {
 		t.Fatal("no calendar feed", err)
@@ -215,7 +215,7 @@ func TestRestoreStatesTheAgeAndEndsSignIns(t *testing.T) {
 		if !regexp.MustCompile(`(?s)Its age is \d+ minutes.*people who were removed.*PINs that were changed.*is restored`).MatchString(output) {
 			t.Errorf("restore printed:\n%s", output)
 		}
-		back := start(t, to)
+		back := startServer(t, to)
 		stale := &apiClient{http: back.anonymousClient(), url: back.url, token: secretary.token}
 		if status, _ := stale.call("GET", "/v1/me", nil, nil); status != http.StatusUnauthorized {
 			t.Errorf("%q: the old token gets %d", args, status)
@@ -223,7 +223,7 @@ func TestRestoreStatesTheAgeAndEndsSignIns(t *testing.T) {
 		if status, _ := stale.call("GET", feed.Path, nil, nil); status != http.StatusNotFound {
 			t.Errorf("%q: the old calendar address gets %d", args, status)
 		}
-		if got := back.signIn(firstID, firstPIN).maintenanceAlerts(t).RecoverySheet; got != (len(args) == 1) {
+		if got := back.signIn(firstSecretaryID, firstPIN).maintenanceAlerts(t).RecoverySheet; got != (len(args) == 1) {
 			t.Errorf("%q: a new sheet is needed: %t", args, got)
 		}
 	}

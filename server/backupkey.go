@@ -23,13 +23,13 @@ Chưa xác nhận đã cất phiếu khôi phục (the recovery sheet is not con
 // offerRecoverySheet prints the sheet of a new key if a person is at the terminal,
 // and otherwise only a reminder: the output of a service ends up in its log. That
 // includes the terminal of a container, whose main process has the ID 1.
-func offerRecoverySheet(out io.Writer, data, room string, newKey bool) {
-	key, err := backup.PendingKey(data)
+func offerRecoverySheet(out io.Writer, dataDir, roomName string, isNewKey bool) {
+	key, err := backup.PendingKey(dataDir)
 	if err != nil {
 		return
 	}
-	if newKey && isInteractive(out) && os.Getpid() != 1 && os.Getppid() != 1 {
-		_ = printSheet(out, key, room) // on failure, the reminder explains how to print it
+	if isNewKey && isInteractive(out) && os.Getpid() != 1 && os.Getppid() != 1 {
+		_ = printSheet(out, key, roomName) // on failure, the reminder explains how to print it
 	}
 	_, _ = io.WriteString(out, sheetReminder)
 }
@@ -53,17 +53,17 @@ type backupKeyCommand struct {
 }
 
 type dataFlag struct {
-	Data string `help:"The data folder. The default is that of the installed service." type:"path" placeholder:"DIR" env:"PHONGHOP_DATA"`
+	DataDir string `name:"data" help:"The data folder. The default is that of the installed service." type:"path" placeholder:"DIR" env:"PHONGHOP_DATA"`
 }
 
-// room returns the data folder and the name of its room.
-func (f dataFlag) room(ctx context.Context) (data, name string, err error) {
-	data = cmp.Or(f.Data, service.Data())
-	if data == "" {
+// resolveRoom returns the data folder and the name of its room.
+func (f dataFlag) resolveRoom(ctx context.Context) (dataDir, name string, err error) {
+	dataDir = cmp.Or(f.DataDir, service.DefaultDataDir())
+	if dataDir == "" {
 		return "", "", errors.New("name the data folder: --data DIR")
 	}
-	name, err = sqlite.RoomName(ctx, data)
-	return data, name, err
+	name, err = sqlite.RoomName(ctx, dataDir)
+	return dataDir, name, err
 }
 
 type showKeyCommand struct {
@@ -72,7 +72,7 @@ type showKeyCommand struct {
 
 // Run implements the command.
 func (c showKeyCommand) Run(ctx context.Context, out io.Writer) error {
-	data, name, err := c.room(ctx)
+	data, name, err := c.resolveRoom(ctx)
 	if err != nil {
 		return err
 	}
@@ -96,7 +96,7 @@ type confirmKeyCommand struct {
 
 // Run implements the command.
 func (c confirmKeyCommand) Run(ctx context.Context, out io.Writer) error {
-	data, _, err := c.room(ctx)
+	data, _, err := c.resolveRoom(ctx)
 	if err == nil && c.Code == "" && isInteractive(out) {
 		c.Code, err = prompt(out, "6 ký tự cuối của khóa (the last 6 characters of the key): ")
 	}
@@ -116,7 +116,7 @@ type replaceKeyCommand struct {
 
 // Run implements the command.
 func (c replaceKeyCommand) Run(ctx context.Context, out io.Writer) error {
-	data, name, err := c.room(ctx)
+	data, name, err := c.resolveRoom(ctx)
 	if err != nil {
 		return err
 	}

@@ -50,23 +50,23 @@ func splitListen(listen string) (host string, port uint16, err error) {
 }
 
 // clusterConfig validates the flags, and fills in the settings that follow from them.
-func (c serveCommand) clusterConfig(opt app.Options) (config cluster.Config, err error) {
-	if c.Database == "" || c.HTTP != "" || c.Metrics != "" || opt.Issuer != nil {
+func (c serveCommand) clusterConfig(options app.Options) (config cluster.Config, err error) {
+	if c.DatabaseURL == "" || c.PlainHTTPAddr != "" || c.MetricsAddr != "" || options.ACME != nil {
 		return config, errClusterFlags
 	}
-	if host, port, err := net.SplitHostPort(c.Cluster); err != nil || host == "" || port == "0" || net.ParseIP(host).IsUnspecified() {
+	if host, port, err := net.SplitHostPort(c.ClusterAddr); err != nil || host == "" || port == "0" || net.ParseIP(host).IsUnspecified() {
 		return config, errClusterAddress
 	}
-	if _, err := (app.Location{Files: c.Files}).ForRoom("", nil); err != nil {
+	if _, err := (app.Location{DocumentStoreURL: c.DocumentStoreURL}).ForRoom("", nil); err != nil {
 		return config, err
 	}
 	timeouts := cluster.Timeouts(c.clusterTimeouts)
 	if err := timeouts.Validate(); err != nil {
 		return config, fmt.Errorf("check --cluster-heartbeat, --cluster-timeout and --cluster-lease: %w", err)
 	}
-	host, sharedPort, err := splitListen(c.Listen)
+	host, sharedPort, err := splitListen(c.ListenAddr)
 	return cluster.Config{
-		Timeouts: timeouts, Address: c.Cluster, SharedPort: int(sharedPort), Log: opt.Log,
+		Timeouts: timeouts, Address: c.ClusterAddr, SharedPort: int(sharedPort), Log: options.Log,
 		Listen: func(ctx context.Context, port int) (net.Listener, error) {
 			return new(net.ListenConfig).Listen(ctx, "tcp", net.JoinHostPort(host, strconv.Itoa(port)))
 		},
@@ -74,54 +74,54 @@ func (c serveCommand) clusterConfig(opt app.Options) (config cluster.Config, err
 }
 
 // serveCluster runs one node of a cluster. It ignores --first-page.
-func (c serveCommand) serveCluster(ctx context.Context, opt app.Options, out io.Writer) (err error) {
-	config, err := c.clusterConfig(opt)
+func (c serveCommand) serveCluster(ctx context.Context, options app.Options, out io.Writer) (err error) {
+	config, err := c.clusterConfig(options)
 	if err != nil {
 		return err
 	}
-	release, err := sqlite.LockDir(c.Data)
+	release, err := sqlite.LockDir(c.DataDir)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, release()) }()
-	registry, err := awaitRegistry(ctx, c.Database, opt.Log)
+	registry, err := awaitRegistry(ctx, c.DatabaseURL, options.Log)
 	if err != nil {
 		return err
 	}
 	defer registry.Close()
-	tools, err := app.OpenTools(c.Data, opt.Log)
+	tools, err := app.OpenTools(c.DataDir, options.Log)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, tools.Close()) }()
-	keys, err := keyring.Open(filepath.Join(c.Data, "vote-keys"), registry.KeyExchange(), opt.Log)
+	keys, err := keyring.Open(filepath.Join(c.DataDir, "vote-keys"), registry.KeyExchange(), options.Log)
 	if err != nil {
 		return err
 	}
 	defer runInBackground(ctx, keys.Run)()
-	if config.UnknownHost, err = app.UnknownHost(c.Data, opt); err != nil {
+	if config.ServeUnknownHost, err = app.UnknownHost(c.DataDir, options); err != nil {
 		return err
 	}
-	if config.PeerListener, err = new(net.ListenConfig).Listen(ctx, "tcp", c.Cluster); err != nil {
-		return fmt.Errorf("listen on %s: %w", c.Cluster, err)
+	if config.PeerListener, err = new(net.ListenConfig).Listen(ctx, "tcp", c.ClusterAddr); err != nil {
+		return fmt.Errorf("listen on %s: %w", c.ClusterAddr, err)
 	}
 	config.Registry = registry
-	node := newNode(config, app.Location{Dir: c.Data, Database: c.Database, Files: c.Files, Keys: keys, Tools: tools, Registry: registry}, opt)
-	_, err = fmt.Fprintf(out, "Cluster node started; the other nodes reach it at %s\n", c.Cluster)
+	node := newNode(config, app.Location{Dir: c.DataDir, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL, VoteKeys: keys, Tools: tools, Registry: registry}, options)
+	_, err = fmt.Fprintf(out, "Cluster node started; the other nodes reach it at %s\n", c.ClusterAddr)
 	return errors.Join(err, node.Run(ctx))
 }
 
-// newNode returns a node that derives each room's location from at.
-func newNode(config cluster.Config, at app.Location, opt app.Options) (node *cluster.Node) {
-	config.Open = func(ctx context.Context, r cluster.Room, l net.Listener, lease *cluster.Lease) (cluster.Tenant, error) {
+// newNode returns a node that derives each room's location from the node's own.
+func newNode(config cluster.Config, at app.Location, options app.Options) (node *cluster.Node) {
+	config.OpenTenant = func(ctx context.Context, r cluster.Room, l net.Listener, lease *cluster.Lease) (cluster.Tenant, error) {
 		location, err := at.ForRoom(r.Name, &r)
 		if err != nil {
 			return nil, err
 		}
-		opt := opt
-		opt.Listener, opt.Fallback = l, func() string { return node.Fallback(r.Port) }
+		opt := options
+		opt.Listener, opt.FallbackAddr = l, func() string { return node.FallbackAddr(r.Port) }
 		opt.Cluster = app.Cluster{
-			Lease: lease, Misdirected: func(req *http.Request) bool { return node.Misdirected(r.Name, req) },
+			Lease: lease, IsMisdirected: func(req *http.Request) bool { return node.IsMisdirected(r.Name, req) },
 			SharedPort: uint16(config.SharedPort), HostOnly: r.Port == 0, //nolint:gosec // parsed as 16 bits
 		}
 		if config.SharedPort != 0 {
@@ -134,7 +134,7 @@ func newNode(config cluster.Config, at app.Location, opt app.Options) (node *clu
 }
 
 // runInBackground starts f in the background. The returned function cancels it and waits.
-func runInBackground(ctx context.Context, f func(context.Context)) (end func()) {
+func runInBackground(ctx context.Context, f func(context.Context)) (stop func()) {
 	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	ended := make(chan struct{})
 	go func() { f(ctx); close(ended) }()
@@ -161,18 +161,18 @@ func awaitRegistry(ctx context.Context, url string, log *slog.Logger) (*postgres
 }
 
 type addRoomCommand struct {
-	Name     string   `arg:"" help:"A short name for administration, such as xa_hai_lam: lower-case letters, digits and _."`
-	Host     string   `help:"The room's own host name, such as hailam.example.vn. All such rooms share the port of --listen." placeholder:"HOST"`
-	Port     uint16   `help:"A dedicated port on every node, instead of --host or in addition to it." placeholder:"PORT"`
-	Listen   string   `help:"The --listen of the nodes. Its port is used in the printed join link of a room with --host." default:":8443" placeholder:"ADDR" env:"PHONGHOP_LISTEN"`
-	Database string   `help:"The PostgreSQL database of the rooms." required:"" placeholder:"URL" env:"PHONGHOP_DATABASE"`
-	Files    string   `help:"Where documents are stored, as for serve. The default is the database." placeholder:"URL" env:"PHONGHOP_FILES"`
-	Names    []string `name:"name" help:"The --name of the nodes. The first is used in the printed join link of a room without --host." placeholder:"HOST" env:"PHONGHOP_NAME"`
+	ShortName        string   `name:"name" arg:"" help:"A short name for administration, such as xa_hai_lam: lower-case letters, digits and _."`
+	Host             string   `help:"The room's own host name, such as hailam.example.vn. All such rooms share the port of --listen." placeholder:"HOST"`
+	Port             uint16   `help:"A dedicated port on every node, instead of --host or in addition to it." placeholder:"PORT"`
+	ListenAddr       string   `name:"listen" help:"The --listen of the nodes. Its port is used in the printed join link of a room with --host." default:":8443" placeholder:"ADDR" env:"PHONGHOP_LISTEN"`
+	DatabaseURL      string   `name:"database" help:"The PostgreSQL database of the rooms." required:"" placeholder:"URL" env:"PHONGHOP_DATABASE"`
+	DocumentStoreURL string   `name:"files" help:"Where documents are stored, as for serve. The default is the database." placeholder:"URL" env:"PHONGHOP_FILES"`
+	HostNames        []string `name:"name" help:"The --name of the nodes. The first is used in the printed join link of a room without --host." placeholder:"HOST" env:"PHONGHOP_NAME"`
 
-	From      string `help:"Import the room from this data folder, with all its data and its key. Stop its server first." type:"existingdir" placeholder:"DIR"`
-	Room      string `help:"The room's display name. Missing values are asked for in the terminal." placeholder:"NAME" env:"PHONGHOP_ROOM"`
-	Secretary string `help:"The full name of the first secretary." placeholder:"NAME" env:"PHONGHOP_SECRETARY"`
-	PIN       string `name:"pin" help:"The secretary's PIN. Prefer the environment variable." placeholder:"PIN" env:"PHONGHOP_PIN"`
+	ImportDir     string `name:"from" help:"Import the room from this data folder, with all its data and its key. Stop its server first." type:"existingdir" placeholder:"DIR"`
+	RoomName      string `name:"room" help:"The room's display name. Missing values are asked for in the terminal." placeholder:"NAME" env:"PHONGHOP_ROOM"`
+	SecretaryName string `name:"secretary" help:"The full name of the first secretary." placeholder:"NAME" env:"PHONGHOP_SECRETARY"`
+	PIN           string `name:"pin" help:"The secretary's PIN. Prefer the environment variable." placeholder:"PIN" env:"PHONGHOP_PIN"`
 }
 
 // Run implements the command. It can be repeated after an interruption.
@@ -181,8 +181,8 @@ func (c addRoomCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger
 	if err != nil {
 		return err
 	}
-	room := cluster.Room{Name: c.Name, Port: int(c.Port), Host: normalizeHost(c.Host)}
-	registry, err := postgres.OpenRegistry(ctx, c.Database)
+	room := cluster.Room{Name: c.ShortName, Port: int(c.Port), Host: normalizeHost(c.Host)}
+	registry, err := postgres.OpenRegistry(ctx, c.DatabaseURL)
 	if err != nil {
 		return err
 	}
@@ -195,12 +195,12 @@ func (c addRoomCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(folder)) }()
-	at, err := app.Location{Dir: folder, Database: c.Database, Files: c.Files, Registry: registry}.ForRoom(c.Name, nil)
+	at, err := app.Location{Dir: folder, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL, Registry: registry}.ForRoom(c.ShortName, nil)
 	if err != nil {
 		return err
 	}
-	if c.From != "" {
-		if err := app.Move(ctx, c.From, at, log); err != nil {
+	if c.ImportDir != "" {
+		if err := app.MoveToPostgres(ctx, c.ImportDir, at, log); err != nil {
 			return err
 		}
 	}
@@ -217,22 +217,22 @@ func (c addRoomCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger
 }
 
 // initialize creates the room's first secretary and keys, and returns its id and fingerprint.
-func (c addRoomCommand) initialize(ctx context.Context, at app.Location, log *slog.Logger) (made discovery.Address, err error) {
-	f, err := app.Open(ctx, at, log)
+func (c addRoomCommand) initialize(ctx context.Context, location app.Location, log *slog.Logger) (address discovery.Address, err error) {
+	f, err := app.Open(ctx, location, log)
 	if err != nil {
-		return made, err
+		return address, err
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
 	if !f.HasAdmin() {
-		first, err := promptFirstStart(app.RoomSetup{Room: cmp.Or(f.Registry.Roster().State().Name, c.Room), Secretary: c.Secretary, PIN: c.PIN}, os.Stdout)
+		first, err := promptFirstStart(app.RoomSetup{RoomName: cmp.Or(f.Registry.Roster().State().Name, c.RoomName), SecretaryName: c.SecretaryName, PIN: c.PIN}, os.Stdout)
 		if err != nil {
-			return made, err
+			return address, err
 		}
 		if _, err := f.CreateRoom(ctx, first); err != nil {
-			return made, err
+			return address, err
 		}
 	}
-	key, err := f.Fingerprint(c.Names)
+	key, err := f.Fingerprint(c.HostNames)
 	return discovery.Address{Fingerprint: key, Room: f.RoomID}, err
 }
 
@@ -240,14 +240,14 @@ func (c addRoomCommand) initialize(ctx context.Context, at app.Location, log *sl
 func (c addRoomCommand) address() (host string, port uint16, err error) {
 	switch {
 	case c.Host != "":
-		if _, port, err = splitListen(c.Listen); err == nil && port == 0 {
+		if _, port, err = splitListen(c.ListenAddr); err == nil && port == 0 {
 			err = errors.New("--host needs a port in --listen (PHONGHOP_LISTEN), here and on every node, such as :8443")
 		}
 		return normalizeHost(c.Host), port, err
 	case c.Port == 0:
 		return "", 0, errors.New("give the room a host name with --host, or a dedicated port with --port")
-	case len(c.Names) > 0:
-		return c.Names[0], c.Port, nil
+	case len(c.HostNames) > 0:
+		return c.HostNames[0], c.Port, nil
 	}
 	return "localhost", c.Port, nil
 }
@@ -255,19 +255,19 @@ func (c addRoomCommand) address() (host string, port uint16, err error) {
 func normalizeHost(host string) string { return strings.ToLower(strings.TrimSuffix(host, ".")) }
 
 type setHostCommand struct {
-	Name     string `arg:"" help:"The room's short name, as given to add-room."`
-	Host     string `arg:"" help:"Its host name, such as hailam.example.vn. An empty argument removes the name from a room that has a dedicated port."`
-	Database string `help:"The PostgreSQL database of the rooms." required:"" placeholder:"URL" env:"PHONGHOP_DATABASE"`
+	RoomShortName string `name:"name" arg:"" help:"The room's short name, as given to add-room."`
+	Host          string `arg:"" help:"Its host name, such as hailam.example.vn. An empty argument removes the name from a room that has a dedicated port."`
+	DatabaseURL   string `name:"database" help:"The PostgreSQL database of the rooms." required:"" placeholder:"URL" env:"PHONGHOP_DATABASE"`
 }
 
 // Run implements the command.
 func (c setHostCommand) Run(ctx context.Context, out io.Writer) error {
-	registry, err := postgres.OpenRegistry(ctx, c.Database)
+	registry, err := postgres.OpenRegistry(ctx, c.DatabaseURL)
 	if err != nil {
 		return err
 	}
 	defer registry.Close()
-	if err := registry.SetHost(ctx, c.Name, normalizeHost(c.Host)); err != nil {
+	if err := registry.SetHost(ctx, c.RoomShortName, normalizeHost(c.Host)); err != nil {
 		return err
 	}
 	_, err = fmt.Fprintln(out, "Saved. If the name has changed, the room restarts now and its devices reconnect. Host names are served on the port of --listen.")

@@ -51,14 +51,14 @@ func TestClusterFailoverMidCommand(t *testing.T) {
 	}
 	t.Setenv("PHONGHOP_DATABASE", pgtest.Start(t).Database(t))
 	port, inner := freePortOnBothIPs(t), freePortOnBothIPs(t)
-	made, err := command(t, "add-room", "xa_1", "--port", port, "--name", "127.0.0.1", "--room", "Phòng họp số 2", "--secretary", firstSecretary, "--pin", firstPIN).CombinedOutput()
+	made, err := serverCommand(t, "add-room", "xa_1", "--port", port, "--name", "127.0.0.1", "--room", "Phòng họp số 2", "--secretary", firstSecretary, "--pin", firstPIN).CombinedOutput()
 	if err != nil {
 		t.Fatalf("add-room: %v\n%s", err, made)
 	}
 	// Both nodes present the same key, which the client pins on first use.
 	device := &http.Client{Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(keypin.New(keypin.Fingerprint{})), DisableKeepAlives: true}, Timeout: 30 * time.Second}
 	serve := func(host string) (*process, *apiClient) {
-		p := launch(t, t.TempDir(), "--cluster", net.JoinHostPort(host, inner), "--listen", host+":0")
+		p := launchServer(t, t.TempDir(), "--cluster", net.JoinHostPort(host, inner), "--listen", host+":0")
 		go p.wait()
 		at := &apiClient{http: device, url: "https://" + net.JoinHostPort(host, port)}
 		for status := 0; status != http.StatusOK; time.Sleep(10 * time.Millisecond) {
@@ -75,7 +75,7 @@ func TestClusterFailoverMidCommand(t *testing.T) {
 	_, b := serve("127.0.0.2")
 
 	var s protocol.Session
-	if status, err := a.call("POST", "/v1/sessions", protocol.SignInRequest{Person: firstID, PIN: firstPIN, Device: protocol.Device{ID: "d"}}, &s); status != http.StatusCreated {
+	if status, err := a.call("POST", "/v1/sessions", protocol.SignInRequest{Person: firstSecretaryID, PIN: firstPIN, Device: protocol.Device{ID: "d"}}, &s); status != http.StatusCreated {
 		t.Fatal(status, err)
 	}
 	a.token, b.token = s.Token, s.Token
@@ -112,7 +112,7 @@ func TestClusterFailoverMidCommand(t *testing.T) {
 		t.Errorf("the stream is at %d, want the last acknowledged %d (%v)", view.Streams[0].Seq, last, err)
 	}
 	for room, want := range map[string]string{"xa_1": "lines, unmodified", "xa_2": "no such room", "": "--room"} {
-		if output, err := command(t, "verify-log", "--room="+room).CombinedOutput(); !strings.Contains(string(output), want) || (err == nil) != (room == "xa_1") {
+		if output, err := serverCommand(t, "verify-log", "--room="+room).CombinedOutput(); !strings.Contains(string(output), want) || (err == nil) != (room == "xa_1") {
 			t.Errorf("the log of %q: %v\n%s", room, err, output)
 		}
 	}

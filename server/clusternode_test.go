@@ -44,7 +44,7 @@ func newTestCluster(t *testing.T) *testCluster {
 
 func (c *testCluster) run(args ...string) string {
 	c.t.Helper()
-	out, err := command(c.t, args...).CombinedOutput()
+	out, err := serverCommand(c.t, args...).CombinedOutput()
 	if err != nil {
 		c.t.Fatalf("%s: %v\n%s", args[0], err, out)
 	}
@@ -56,7 +56,7 @@ func (c *testCluster) addRoom(name, secretary string, flags ...string) string {
 }
 
 func (c *testCluster) startNode(ip string) {
-	go launch(c.t, c.t.TempDir(), "--cluster", ip+":"+c.peerPort, "--listen", ip+":"+c.sharedPort, "--name", "all.test").wait()
+	go launchServer(c.t, c.t.TempDir(), "--cluster", ip+":"+c.peerPort, "--listen", ip+":"+c.sharedPort, "--name", "all.test").wait()
 }
 
 // clientVia returns a client for which every host name resolves to ip.
@@ -70,11 +70,11 @@ func clientVia(ip, url string, config *tls.Config) *apiClient {
 
 func nativeTLS() *tls.Config { return keypin.ClientConfig(keypin.New(keypin.Fingerprint{})) }
 
-func waitUntil(t *testing.T, what string, done func() bool) {
+func waitUntil(t *testing.T, description string, done func() bool) {
 	t.Helper()
 	for deadline := time.Now().Add(2 * time.Minute); !done(); time.Sleep(100 * time.Millisecond) {
 		if time.Now().After(deadline) {
-			t.Fatal("timed out waiting for", what)
+			t.Fatal("timed out waiting for", description)
 		}
 	}
 }
@@ -132,7 +132,7 @@ func (a *apiClient) openSocket(t *testing.T, header http.Header) (ws *websocket.
 func (a *apiClient) attachDocument(t *testing.T, padding int) string {
 	t.Helper()
 	var file bytes.Buffer
-	if err := demodata.Documents()[0].Make(&file); err != nil {
+	if err := demodata.Documents()[0].WritePDF(&file); err != nil {
 		t.Fatal(err)
 	}
 	trailer := bytes.Clone(file.Bytes()[bytes.LastIndex(file.Bytes(), []byte("startxref")):])
@@ -152,7 +152,7 @@ func TestExpiredLeaseServesOnlyDocuments(t *testing.T) {
 	c := newTestCluster(t)
 	c.addRoom("a", firstSecretary, "--host", "a.test")
 	c.startNode("127.0.0.1")
-	a := clientVia("127.0.0.1", "https://a.test:"+c.sharedPort, nativeTLS()).waitAndSignIn(t, firstID)
+	a := clientVia("127.0.0.1", "https://a.test:"+c.sharedPort, nativeTLS()).waitAndSignIn(t, firstSecretaryID)
 	document := a.attachDocument(t, 0)
 	ws, _ := a.openSocket(t, http.Header{})
 	if status, _ := a.fetch(t, document); status != http.StatusOK || ws == nil {
@@ -204,18 +204,18 @@ func TestRoomsShareOnePort(t *testing.T) {
 	c.addRoom("b", "Binh", "--port", ownPort)
 	c.startNode("127.0.0.1")
 	c.startNode("127.0.0.2")
-	a := clientVia("127.0.0.1", urlOf("a.test"), nativeTLS()).waitAndSignIn(t, firstID)
+	a := clientVia("127.0.0.1", urlOf("a.test"), nativeTLS()).waitAndSignIn(t, firstSecretaryID)
 	b := clientVia("127.0.0.2", "https://all.test:"+ownPort, nativeTLS()).waitAndSignIn(t, "binh")
 	if _, welcome := a.openSocket(t, http.Header{}); welcome.Address != "a.test:"+c.sharedPort || welcome.Standby != "" {
 		t.Errorf("the QR code would show %q, and the fallback is %q", welcome.Address, welcome.Standby)
 	}
 
-	if status, err := b.call("POST", "/v1/people", protocol.CreatePersonRequest{Person: roster.Person{ID: firstID}}, nil); status != http.StatusCreated {
+	if status, err := b.call("POST", "/v1/people", protocol.CreatePersonRequest{Person: roster.Person{ID: firstSecretaryID}}, nil); status != http.StatusCreated {
 		t.Fatal("add a person of the other room:", status, err)
 	}
 	mustDo(t, b, "a", meeting.Create{Description: meeting.Description{Title: "Họp", Starts: time.Now().Add(time.Hour)}})
 	mustDo(t, b, "b", meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
-	mustDo(t, b, "c", meeting.SetParticipant{Participant: meeting.Participant{Person: firstID, Roles: []meeting.Role{meeting.Secretary}}})
+	mustDo(t, b, "c", meeting.SetParticipant{Participant: meeting.Participant{Person: firstSecretaryID, Roles: []meeting.Role{meeting.Secretary}}})
 	waitForLink := func(link string) {
 		waitUntil(t, link, func() bool { _, body := a.fetch(t, "/v1/meetings"); return strings.Contains(body, link) })
 	}
@@ -270,7 +270,7 @@ func TestClusterFlagsAreValidated(t *testing.T) {
 		"--host":          {"add-room", "a"},
 		"--listen":        {"add-room", "a", "--host", "a.test", "--listen", ":0"},
 	} {
-		if out, err := command(t, args...).CombinedOutput(); err == nil || !strings.Contains(string(out), want) {
+		if out, err := serverCommand(t, args...).CombinedOutput(); err == nil || !strings.Contains(string(out), want) {
 			t.Errorf("%v: %v\n%s", args, err, out)
 		}
 	}

@@ -16,37 +16,37 @@ import (
 )
 
 type demoCommand struct {
-	Data     string    `help:"A data folder that has no room yet." required:"" type:"path" placeholder:"DIR" env:"PHONGHOP_DATA"`
-	Database string    `help:"An empty PostgreSQL database for the room, see serve." placeholder:"URL" env:"PHONGHOP_DATABASE"`
-	Files    string    `help:"An S3 store for the documents, see serve." placeholder:"URL" env:"PHONGHOP_FILES"`
-	Day      time.Time `help:"The day of the sample meeting; today if not given." format:"2006-01-02" placeholder:"YYYY-MM-DD"`
-	JSON     bool      `help:"Print the people as JSON."`
-	Prepared bool      `help:"Extract the text and render the pages now, instead of in the background after the server starts."`
+	DataDir          string    `name:"data" help:"A data folder that has no room yet." required:"" type:"path" placeholder:"DIR" env:"PHONGHOP_DATA"`
+	DatabaseURL      string    `name:"database" help:"An empty PostgreSQL database for the room, see serve." placeholder:"URL" env:"PHONGHOP_DATABASE"`
+	DocumentStoreURL string    `name:"files" help:"An S3 store for the documents, see serve." placeholder:"URL" env:"PHONGHOP_FILES"`
+	MeetingDay       time.Time `name:"day" help:"The day of the sample meeting; today if not given." format:"2006-01-02" placeholder:"YYYY-MM-DD"`
+	PrintJSON        bool      `name:"json" help:"Print the people as JSON."`
+	Prerender        bool      `name:"prepared" help:"Extract the text and render the pages now, instead of in the background after the server starts."`
 }
 
-var errHasRoom = errors.New("this data folder has a room already: the sample needs a new one")
+var errRoomExists = errors.New("this data folder has a room already: the sample needs a new one")
 
 // Run implements the command.
 func (c demoCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) (err error) {
-	if c.Day.IsZero() {
-		c.Day = time.Now().In(workday.Zone) // the time zone that clients use
+	if c.MeetingDay.IsZero() {
+		c.MeetingDay = time.Now().In(workday.Zone) // the time zone that clients use
 	}
-	f, err := app.Open(ctx, app.Location{Dir: c.Data, Database: c.Database, Files: c.Files}, log)
+	f, err := app.Open(ctx, app.Location{Dir: c.DataDir, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL}, log)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
 	if f.Registry.Roster().State().Name != "" {
-		return errHasRoom
+		return errRoomExists
 	}
-	people, err := sample.Seed(ctx, f.Services, c.Day)
-	if err == nil && c.Prepared {
+	people, err := sample.Seed(ctx, f.Services, c.MeetingDay)
+	if err == nil && c.Prerender {
 		err = f.Documents.WaitIdle(ctx)
 	}
 	if err != nil {
 		return err
 	}
-	if c.JSON {
+	if c.PrintJSON {
 		e := json.NewEncoder(out)
 		e.SetIndent("", "  ")
 		e.SetEscapeHTML(false)
@@ -61,6 +61,6 @@ func (c demoCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) (
 	if err := t.Flush(); err != nil {
 		return err
 	}
-	_, err = fmt.Fprintf(out, "\nphonghop-server serve --data %s\n", c.Data)
+	_, err = fmt.Fprintf(out, "\nphonghop-server serve --data %s\n", c.DataDir)
 	return err
 }

@@ -20,15 +20,15 @@ import (
 )
 
 type doctorCommand struct {
-	Data    string   `help:"The data folder. This and the following flags default to the installed service's settings." type:"path" placeholder:"DIR" env:"PHONGHOP_DATA"`
-	Backups string   `help:"The server's backup folder." type:"path" placeholder:"DIR" env:"PHONGHOP_BACKUPS"`
-	Listen  string   `help:"The server's listen address." default:":8443" placeholder:"ADDR" env:"PHONGHOP_LISTEN"`
-	MDNS    bool     `name:"mdns" help:"Whether the server uses mDNS." default:"true" negatable:"" env:"PHONGHOP_MDNS"`
-	Name    []string `help:"A host name by which devices reach the server; may be repeated." placeholder:"HOST" env:"PHONGHOP_NAME"`
-	Cert    string   `help:"The institution's own certificate." type:"path" placeholder:"FILE" env:"PHONGHOP_CERT"`
+	DataDir    string   `name:"data" help:"The data folder. This and the following flags default to the installed service's settings." type:"path" placeholder:"DIR" env:"PHONGHOP_DATA"`
+	BackupDir  string   `name:"backups" help:"The server's backup folder." type:"path" placeholder:"DIR" env:"PHONGHOP_BACKUPS"`
+	ListenAddr string   `name:"listen" help:"The server's listen address." default:":8443" placeholder:"ADDR" env:"PHONGHOP_LISTEN"`
+	MDNS       bool     `name:"mdns" help:"Whether the server uses mDNS." default:"true" negatable:"" env:"PHONGHOP_MDNS"`
+	HostNames  []string `name:"name" help:"A host name by which devices reach the server; may be repeated." placeholder:"HOST" env:"PHONGHOP_NAME"`
+	CertFile   string   `name:"cert" help:"The institution's own certificate." type:"path" placeholder:"FILE" env:"PHONGHOP_CERT"`
 
-	Lang string `help:"Output language: vi or en. The default is vi, or en if the system locale is English." placeholder:"LANGUAGE" enum:"vi,en," default:""`
-	JSON bool   `name:"json" help:"Print JSON, in the format of GET /v1/health-report."`
+	Lang      string `help:"Output language: vi or en. The default is vi, or en if the system locale is English." placeholder:"LANGUAGE" enum:"vi,en," default:""`
+	PrintJSON bool   `name:"json" help:"Print JSON, in the format of GET /v1/health-report."`
 }
 
 // errChecksFailed sets the exit status after the failed checks have been printed.
@@ -36,20 +36,20 @@ var errChecksFailed = errors.New("a check failed")
 
 // Run implements the command.
 func (c doctorCommand) Run(ctx context.Context, out io.Writer) error {
-	if c.Data == "" {
-		c.Data = service.Data()
+	if c.DataDir == "" {
+		c.DataDir = service.DefaultDataDir()
 	}
 	language := doctor.SystemLanguage()
 	if c.Lang != "" {
 		language = doctor.LanguageFor(c.Lang)
 	}
 	report, err := doctor.Diagnose(ctx, doctor.Config{
-		Data: c.Data, Backups: backupDir(c.Backups, c.Data), Listen: c.Listen, Names: c.Name, Cert: c.Cert, Announce: c.MDNS, Program: programVersion(), Now: time.Now,
+		DataDir: c.DataDir, BackupDir: backupDir(c.BackupDir, c.DataDir), ListenAddr: c.ListenAddr, HostNames: c.HostNames, CertFile: c.CertFile, AnnounceMDNS: c.MDNS, ProgramVersion: programVersion(), Now: time.Now,
 	}, language)
 	if err != nil {
 		return err
 	}
-	if c.JSON {
+	if c.PrintJSON {
 		lines := json.NewEncoder(out)
 		lines.SetEscapeHTML(false)
 		lines.SetIndent("", "  ")
@@ -80,7 +80,7 @@ func resolveFromServiceEnv(c *kong.Context, _ *kong.Path, f *kong.Flag) (any, er
 	if c.Selected() == nil || c.Selected().Name != "doctor" && !strings.HasPrefix(c.Command(), "backup-key") || slices.ContainsFunc(f.Envs, func(name string) bool { return os.Getenv(name) != "" }) {
 		return nil, nil
 	}
-	file, err := os.Open(filepath.Join(filepath.Dir(service.Settings()), "server.env"))
+	file, err := os.Open(filepath.Join(filepath.Dir(service.DefaultSettingsPath()), "server.env"))
 	if err != nil {
 		return nil, nil //nolint:nilerr // missing, or readable only by root
 	}

@@ -14,10 +14,10 @@ import (
 // The doctor uses a running server's own results, and checks locally if none runs.
 func TestDoctor(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data")
-	p := start(t, dir, "--room", "Phòng họp số 1", "--secretary", "Trần Thị An", "--pin", "480263")
+	p := startServer(t, dir, "--room", "Phòng họp số 1", "--secretary", "Trần Thị An", "--pin", "480263")
 	runDoctor := func() map[string]protocol.HealthCheck {
 		t.Helper()
-		cmd := command(t, "doctor", "--json", "--lang", "en", "--no-mdns", "--data", dir, "--listen", strings.TrimPrefix(p.url, "https://"))
+		cmd := serverCommand(t, "doctor", "--json", "--lang", "en", "--no-mdns", "--data", dir, "--listen", strings.TrimPrefix(p.url, "https://"))
 		out, err := cmd.Output()
 		if exit := (*exec.ExitError)(nil); err != nil && !errors.As(err, &exit) { // exit status 1 means that a check failed on the test machine
 			t.Fatal(err)

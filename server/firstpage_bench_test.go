@@ -28,8 +28,8 @@ import (
 func BenchmarkFirstPage(b *testing.B) {
 	file := largeSampleDocument(b)
 	dir := filepath.Join(b.TempDir(), "data")
-	p := start(b, dir, "--room", "R", "--secretary", firstSecretary, "--pin", firstPIN)
-	secretary, other := p.signIn(firstID, firstPIN), p.signIn(firstID, firstPIN)
+	p := startServer(b, dir, "--room", "R", "--secretary", firstSecretary, "--pin", firstPIN)
+	secretary, other := p.signIn(firstSecretaryID, firstPIN), p.signIn(firstSecretaryID, firstPIN)
 	mustDo(b, secretary, "a", meeting.Create{Description: meeting.Description{Title: "Họp"}})
 	mustDo(b, secretary, "b", meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
 	events := subscribe(b, p, other, protocol.ItemStream("m", "i"))
@@ -66,9 +66,9 @@ func BenchmarkFirstPage(b *testing.B) {
 	b.ReportMetric(all[len(all)/2].Seconds()/bare[len(bare)/2].Seconds(), "first-page/bare-upload")
 }
 
-func mustDo(b testing.TB, v *apiClient, id string, c meeting.Command) {
+func mustDo(b testing.TB, client *apiClient, id string, c meeting.Command) {
 	b.Helper()
-	if _, status, err := v.command(id, c); status != http.StatusOK {
+	if _, status, err := client.command(id, c); status != http.StatusOK {
 		b.Fatal(c.Kind(), status, err)
 	}
 }
@@ -79,7 +79,7 @@ func largeSampleDocument(b *testing.B) []byte {
 	for _, d := range demodata.Documents() {
 		if d.Key == demodata.DocProjects {
 			var out bytes.Buffer
-			if err := d.Make(&out); err != nil {
+			if err := d.WritePDF(&out); err != nil {
 				b.Fatal(err)
 			}
 			return out.Bytes()
@@ -90,14 +90,14 @@ func largeSampleDocument(b *testing.B) []byte {
 }
 
 // subscribe opens a socket on a stream and returns its messages.
-func subscribe(b *testing.B, p *process, v *apiClient, stream string) <-chan string {
+func subscribe(b *testing.B, p *process, client *apiClient, stream string) <-chan string {
 	b.Helper()
 	want, err := keypin.Parse(p.fingerprint)
 	if err != nil {
 		b.Fatal(err)
 	}
 	d := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(keypin.New(want))}
-	ws, resp, err := d.Dial("wss"+p.url[5:]+"/v1/socket", http.Header{"Authorization": {"Bearer " + v.token}})
+	ws, resp, err := d.Dial("wss"+p.url[5:]+"/v1/socket", http.Header{"Authorization": {"Bearer " + client.token}})
 	if err != nil {
 		b.Fatal(err)
 	}

@@ -29,31 +29,31 @@ const (
 // It reports stale if another machine may hold newer data. Such a room must not be
 // announced, or devices would find two servers with one identity. It fails only if the
 // machine that took this room over is reachable now.
-func checkFormerSpare(ctx context.Context, data string, log *slog.Logger) (stale bool, err error) {
+func checkFormerSpare(ctx context.Context, dataDir string, log *slog.Logger) (stale bool, err error) {
 	var peer struct{ Other string }
-	if path := filepath.Join(data, "spare.json"); readMarker(path, &peer) {
+	if path := filepath.Join(dataDir, "spare.json"); readMarker(path, &peer) {
 		log.Warn(spareRemoved+". Nothing is copied to the other machine any more: stop its service. "+
 			"If it took over while this server was off, the data here is stale", "other", peer.Other)
 		removeMarker(path, log)
 	}
-	removeMarker(filepath.Join(data, "spare-code.json"), log)
+	removeMarker(filepath.Join(dataDir, "spare-code.json"), log)
 
 	var replica struct{ Address string }
-	if path := filepath.Join(data, "following", "room.json"); readMarker(path, &replica) {
+	if path := filepath.Join(dataDir, "following", "room.json"); readMarker(path, &replica) {
 		log.Warn(spareRemoved+". This machine was the spare. Its copy may be stale and is neither updated nor served; "+
 			"see docs/admin/former-spare.md", "copy", filepath.Dir(path), "primary", replica.Address)
 		removeMarker(path, log) // it holds the pairing token; state.json still marks the copy
 	}
 
 	var state struct{ Whole time.Time }
-	if path := filepath.Join(data, "state.json"); readMarker(path, &state) && !state.Whole.IsZero() {
+	if path := filepath.Join(dataDir, "state.json"); readMarker(path, &state) && !state.Whole.IsZero() {
 		log.Warn("this folder is a former spare's copy and may be stale; the room is not announced on the network. "+
 			"If the primary is gone for good, delete the marker file", "last_in_sync", state.Whole, "marker", path)
 		stale = true
 	}
 
 	var successor struct{ Address string }
-	path := filepath.Join(data, "elsewhere.json")
+	path := filepath.Join(dataDir, "elsewhere.json")
 	if !readMarker(path, &successor) {
 		return stale, nil
 	}

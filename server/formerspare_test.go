@@ -28,7 +28,7 @@ func TestFormerPrimaryOpensAndLogsAdviceOnce(t *testing.T) {
 	writeMarker(t, dir, "spare.json", `{"token":"00","other":"192.0.2.1:8443"}`)
 	writeMarker(t, dir, "server.json", `{"after":"1m","witness":"192.0.2.2","anyway":true}`)
 	for _, want := range []int{1, 0} {
-		p = start(t, dir, "--config", filepath.Join(dir, "server.json"))
+		p = startServer(t, dir, "--config", filepath.Join(dir, "server.json"))
 		p.kill()
 		if got := strings.Count(p.stderr.String(), "docs/admin/high-availability.md"); got != want {
 			t.Errorf("advice logged %d times, want %d:\n%s", got, want, &p.stderr)
@@ -65,7 +65,7 @@ func TestDemotedPrimaryDoesNotServeBesideItsSuccessor(t *testing.T) {
 	defer successor.Close()
 	dir := t.TempDir()
 	writeMarker(t, dir, "elsewhere.json", fmt.Sprintf(`{"address":%q}`, successor.Listener.Addr()))
-	out, err := command(t, "serve", "--data", dir, "--listen", "127.0.0.1:0").CombinedOutput()
+	out, err := serverCommand(t, "serve", "--data", dir, "--listen", "127.0.0.1:0").CombinedOutput()
 	if err == nil || !strings.Contains(string(out), "is still running") {
 		t.Errorf("%v: %s", err, out)
 	}

@@ -12,7 +12,7 @@ import (
 )
 
 type healthCommand struct {
-	Listen string `help:"The server's listen address." default:":8443" placeholder:"ADDR" env:"PHONGHOP_LISTEN"`
+	ListenAddr string `name:"listen" help:"The server's listen address." default:":8443" placeholder:"ADDR" env:"PHONGHOP_LISTEN"`
 }
 
 // healthTimeout is how long the server may take to respond.
@@ -23,15 +23,15 @@ var errUnhealthy = errors.New("the server is unhealthy")
 // Run implements the command. A server that is waiting for setup counts as healthy; it listens only on the loopback
 // address.
 func (c healthCommand) Run(ctx context.Context, out io.Writer) error {
-	host, port, err := net.SplitHostPort(c.Listen)
+	host, port, err := net.SplitHostPort(c.ListenAddr)
 	if err != nil {
-		return fmt.Errorf("listen on %s: %w", c.Listen, err)
+		return fmt.Errorf("listen on %s: %w", c.ListenAddr, err)
 	}
 	ctx, cancel := context.WithTimeout(ctx, healthTimeout)
 	defer cancel()
 	output, err := checkHealth(ctx, net.JoinHostPort("127.0.0.1", port))
 	if ip := net.ParseIP(host); err != nil && host != "" && !ip.IsUnspecified() {
-		output, err = checkHealth(ctx, c.Listen)
+		output, err = checkHealth(ctx, c.ListenAddr)
 	}
 	if err != nil {
 		return err

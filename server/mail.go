@@ -15,7 +15,7 @@ import (
 
 // mailConfig returns the SMTP sender and the From address. The sender is nil if --smtp is not set.
 func (c serveCommand) mailConfig() (mailqueue.Transport, mail.Address, error) {
-	if c.SMTP == "" {
+	if c.SMTPAddr == "" {
 		return nil, mail.Address{}, nil
 	}
 	from, err := mail.ParseAddress(c.MailFrom)
@@ -26,8 +26,8 @@ func (c serveCommand) mailConfig() (mailqueue.Transport, mail.Address, error) {
 		return nil, mail.Address{}, fmt.Errorf("--mail-from %q is not an e-mail address such as vanphong@example.vn", c.MailFrom)
 	}
 	out := &mailqueue.SMTP{User: c.SMTPUser, Password: c.SMTPPassword}
-	if out.Host, out.Port, err = net.SplitHostPort(c.SMTP); err != nil || out.Host == "" || out.Port == "" {
-		return nil, mail.Address{}, fmt.Errorf("--smtp %q is not a host:port such as mail.example.vn:587", c.SMTP)
+	if out.Host, out.Port, err = net.SplitHostPort(c.SMTPAddr); err != nil || out.Host == "" || out.Port == "" {
+		return nil, mail.Address{}, fmt.Errorf("--smtp %q is not a host:port such as mail.example.vn:587", c.SMTPAddr)
 	}
 	if c.PasswordFile != "" {
 		password, err := os.ReadFile(c.PasswordFile)
@@ -44,10 +44,10 @@ func (c serveCommand) mailConfig() (mailqueue.Transport, mail.Address, error) {
 
 // webhook returns the webhook for task reminders, or nil if --hook is not set.
 func (c serveCommand) webhook() (*reminder.Webhook, error) {
-	if c.Hook == "" {
+	if c.WebhookURL == "" {
 		return nil, nil
 	}
-	out, err := reminder.NewWebhook(c.Hook, c.HookSecret)
+	out, err := reminder.NewWebhook(c.WebhookURL, c.WebhookSecret)
 	if err != nil {
 		return nil, fmt.Errorf("--hook: %w", err)
 	}

@@ -18,7 +18,7 @@ func TestMailConfig(t *testing.T) {
 	if err := os.WriteFile(file, []byte("mật khẩu \r\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	c := serveCommand{SMTP: "mail.hailam.vn:587", MailFrom: "Văn phòng <vp@hailam.vn>", SMTPUser: "vp", PasswordFile: file}
+	c := serveCommand{SMTPAddr: "mail.hailam.vn:587", MailFrom: "Văn phòng <vp@hailam.vn>", SMTPUser: "vp", PasswordFile: file}
 	sender, from, err := c.mailConfig()
 	if err != nil {
 		t.Fatal(err)
@@ -31,12 +31,12 @@ func TestMailConfig(t *testing.T) {
 		c    serveCommand
 		want string
 	}{
-		{serveCommand{SMTP: "mail.hailam.vn", MailFrom: "vp@hailam.vn"}, "host:port"},
-		{serveCommand{SMTP: ":25", MailFrom: "vp@hailam.vn"}, "host:port"},
-		{serveCommand{SMTP: "mail.hailam.vn:25", MailFrom: "Văn phòng"}, "--mail-from"},
-		{serveCommand{SMTP: "mail.hailam.vn:25", MailFrom: "vp@localhost"}, "--mail-from"},
-		{serveCommand{SMTP: "mail.hailam.vn:587", MailFrom: "vp@hailam.vn", SMTPUser: "vp"}, "go together"},
-		{serveCommand{SMTP: "mail.hailam.vn:587", MailFrom: "vp@hailam.vn", SMTPPassword: "1"}, "go together"},
+		{serveCommand{SMTPAddr: "mail.hailam.vn", MailFrom: "vp@hailam.vn"}, "host:port"},
+		{serveCommand{SMTPAddr: ":25", MailFrom: "vp@hailam.vn"}, "host:port"},
+		{serveCommand{SMTPAddr: "mail.hailam.vn:25", MailFrom: "Văn phòng"}, "--mail-from"},
+		{serveCommand{SMTPAddr: "mail.hailam.vn:25", MailFrom: "vp@localhost"}, "--mail-from"},
+		{serveCommand{SMTPAddr: "mail.hailam.vn:587", MailFrom: "vp@hailam.vn", SMTPUser: "vp"}, "go together"},
+		{serveCommand{SMTPAddr: "mail.hailam.vn:587", MailFrom: "vp@hailam.vn", SMTPPassword: "1"}, "go together"},
 	} {
 		if _, _, err := wrong.c.mailConfig(); err == nil || !strings.Contains(err.Error(), wrong.want) {
 			t.Errorf("%+v: %v", wrong.c, err)

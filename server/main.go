@@ -32,11 +32,11 @@ type cli struct {
 	Serve      serveCommand      `cmd:"" help:"Run the server. The first start on an empty data folder creates the room."`
 	Demo       demoCommand       `cmd:"" help:"Create a sample room in a new data folder, and print its PINs."`
 	Setup      setupCommand      `cmd:"" help:"Create the room and its first secretary on a newly installed server."`
-	Add        addRoomCommand    `cmd:"" name:"add-room" help:"Add a room to a cluster's PostgreSQL database."`
+	AddRoom    addRoomCommand    `cmd:"" name:"add-room" help:"Add a room to a cluster's PostgreSQL database."`
 	SetHost    setHostCommand    `cmd:"" name:"set-host" help:"Set or remove the host name by which clients reach a room of a cluster."`
 	Backup     backupCommand     `cmd:"" help:"Write an encrypted backup into one file, also while the server runs."`
 	Restore    restoreCommand    `cmd:"" help:"Restore a backup into an empty data folder, or check it."`
-	Key        backupKeyCommand  `cmd:"" name:"backup-key" help:"Show, confirm or replace the recovery key that decrypts the backups."`
+	BackupKey  backupKeyCommand  `cmd:"" name:"backup-key" help:"Show, confirm or replace the recovery key that decrypts the backups."`
 	VerifyVote verifyVoteCommand `cmd:"" name:"verify-vote" help:"Recount a secret vote from its ballot list, and verify every signature."`
 	VerifyLog  verifyLogCommand  `cmd:"" name:"verify-log" help:"Check that the logs are unchanged, and that the stored meetings, documents and ballots match them."`
 	Doctor     doctorCommand     `cmd:"" help:"Check the server and its host, and suggest fixes."`
@@ -75,7 +75,7 @@ func runUntil(ctx context.Context, args []string, out, errOut io.Writer) (code i
 		kong.Name("phonghop-server"),
 		kong.Description("The server of a paperless meeting room.\n\nA first room:  phonghop-server serve --data ./data\nA sample:      phonghop-server demo --data ./sample && phonghop-server serve --data ./sample"),
 		kong.Resolvers(kong.ResolverFunc(resolveFromServiceEnv)),
-		kong.Configuration(loadConfigFile, service.Settings()),
+		kong.Configuration(loadConfigFile, service.DefaultSettingsPath()),
 		kong.UsageOnError(), kong.ConfigureHelp(kong.HelpOptions{Compact: true}),
 		kong.Writers(out, errOut), kong.Exit(func(code int) { exited = code }),
 		kong.BindTo(out, (*io.Writer)(nil)),

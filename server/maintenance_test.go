@@ -44,9 +44,9 @@ func (a *apiClient) maintenanceAlerts(t *testing.T) protocol.MaintenanceAlerts {
 // A missing backup disk does not stop the room. The secretary and the operator are alerted; other users are not.
 func TestBackupFailureIsReported(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data")
-	p := start(t, dir, "--backups", filepath.Join(t.TempDir(), "usb", "room"),
+	p := startServer(t, dir, "--backups", filepath.Join(t.TempDir(), "usb", "room"),
 		"--room", "Phòng họp số 2", "--secretary", firstSecretary, "--pin", firstPIN)
-	secretary := p.signIn(firstID, firstPIN)
+	secretary := p.signIn(firstSecretaryID, firstPIN)
 	for end := time.Now().Add(20 * time.Second); secretary.maintenanceAlerts(t).Backup == "" && time.Now().Before(end); {
 		time.Sleep(20 * time.Millisecond) // the folder is checked in the background
 	}
@@ -73,8 +73,8 @@ func TestBackupFailureIsReported(t *testing.T) {
 		t.Errorf("the warning was logged %d times, want 1:\n%s", n, p.stderr.String())
 	}
 
-	p = start(t, dir, "--backups", "-")
-	secretary = p.signIn(firstID, firstPIN)
+	p = startServer(t, dir, "--backups", "-")
+	secretary = p.signIn(firstSecretaryID, firstPIN)
 	if got := secretary.maintenanceAlerts(t); got.Backup != "" {
 		t.Errorf("with backups off, the secretary's alerts are %+v", got)
 	}

@@ -32,8 +32,8 @@ import (
 
 const (
 	nginxPath = "/usr/sbin/nginx"
-	// nginxMain stands in for Debian's nginx.conf, with a more verbose error log.
-	nginxMain = `daemon off; master_process off; pid nginx.pid; error_log error.log info; events {}
+	// nginxMainConfig stands in for Debian's nginx.conf, with a more verbose error log.
+	nginxMainConfig = `daemon off; master_process off; pid nginx.pid; error_log error.log info; events {}
 		http { access_log access.log; gzip on; client_body_temp_path tmp; proxy_temp_path tmp; fastcgi_temp_path tmp;
 		uwsgi_temp_path tmp; scgi_temp_path tmp; include phonghop.conf; }`
 	// remoteIP is the address from which the test's clients reach nginx.
@@ -61,8 +61,8 @@ func newNginx(t *testing.T) *nginx {
 	n.must(err)
 	private, err := x509.MarshalPKCS8PrivateKey(key)
 	n.must(err)
-	n.write("fullchain.pem", pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: cert}))
-	n.write("key.pem", pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: private}))
+	n.writeFile("fullchain.pem", pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: cert}))
+	n.writeFile("key.pem", pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: private}))
 	return n
 }
 
@@ -73,7 +73,7 @@ func (n *nginx) must(err error) {
 	}
 }
 
-func (n *nginx) write(name string, data []byte) {
+func (n *nginx) writeFile(name string, data []byte) {
 	n.must(os.WriteFile(filepath.Join(n.dir, name), data, 0o600))
 }
 
@@ -89,27 +89,27 @@ func (n *nginx) start(upstream string, edits ...string) {
 		}
 		config = strings.ReplaceAll(config, edits[i], edits[i+1])
 	}
-	n.write("phonghop.conf", []byte(config))
-	n.write("nginx.conf", []byte(nginxMain))
+	n.writeFile("phonghop.conf", []byte(config))
+	n.writeFile("nginx.conf", []byte(nginxMainConfig))
 	cmd := exec.Command(nginxPath, "-p", n.dir, "-c", "nginx.conf", "-e", "error.log") //nolint:gosec,noctx // stopped below
 	n.must(cmd.Start())
 	n.stop = sync.OnceFunc(func() { _ = cmd.Process.Signal(syscall.SIGTERM); _ = cmd.Wait() })
 	n.t.Cleanup(n.stop)
 	waitUntil(n.t, "nginx", func() bool {
-		if log := n.log("error.log"); strings.Contains(log, "[emerg]") {
+		if log := n.readLog("error.log"); strings.Contains(log, "[emerg]") {
 			n.t.Fatal(log)
 		}
-		status, _ := n.client("hop.example.vn").fetch(n.t, "/healthz")
+		status, _ := n.newClient("hop.example.vn").fetch(n.t, "/healthz")
 		return status != 0
 	})
 }
 
-func (n *nginx) log(name string) string {
+func (n *nginx) readLog(name string) string {
 	data, _ := os.ReadFile(filepath.Join(n.dir, name)) //nolint:gosec // a missing log is empty
 	return string(data)
 }
 
-func (n *nginx) client(host string) *apiClient {
+func (n *nginx) newClient(host string) *apiClient {
 	v := clientVia("127.0.0.1", "https://"+host+":"+n.port, nativeTLS())
 	tr, _ := v.http.Transport.(*http.Transport)
 	tr.DialContext = func(ctx context.Context, network, _ string) (net.Conn, error) {
@@ -120,7 +120,7 @@ func (n *nginx) client(host string) *apiClient {
 
 // startServer starts a room with the flags that the configuration asks for.
 func (n *nginx) startServer(flags ...string) *process {
-	return start(n.t, n.t.TempDir(), append(flags, "--room", "R", "--secretary", firstSecretary, "--pin", firstPIN,
+	return startServer(n.t, n.t.TempDir(), append(flags, "--room", "R", "--secretary", firstSecretary, "--pin", firstPIN,
 		"--cert", filepath.Join(n.dir, "fullchain.pem"), "--key", filepath.Join(n.dir, "key.pem"))...)
 }
 
@@ -130,7 +130,7 @@ func (n *nginx) checkNotLocal(paths ...string) {
 	forge := func(r *http.Request) { r.Host = "localhost"; r.Header.Set("X-Forwarded-For", "127.0.0.1") }
 	for _, path := range paths {
 		for _, edit := range []func(*http.Request){func(*http.Request) {}, func(r *http.Request) { r.Host = "localhost" }, forge} {
-			if status, _ := n.client("hop.example.vn").fetch(n.t, path, edit); status < 401 || status > 404 {
+			if status, _ := n.newClient("hop.example.vn").fetch(n.t, path, edit); status < 401 || status > 404 {
 				n.t.Errorf("%s through the proxy: %d", path, status)
 			}
 		}
@@ -141,7 +141,7 @@ func (n *nginx) checkNotLocal(paths ...string) {
 func (a *apiClient) signedBallot(t *testing.T) protocol.SecretBallot {
 	rule, _ := poll.BuiltinRule(poll.SetCommittee)
 	for i, c := range []meeting.Command{
-		meeting.SetParticipant{Participant: meeting.Participant{Person: firstID, Member: true, Chairman: true, Roles: []meeting.Role{meeting.Chair, meeting.Secretary}}},
+		meeting.SetParticipant{Participant: meeting.Participant{Person: firstSecretaryID, Member: true, Chairman: true, Roles: []meeting.Role{meeting.Chair, meeting.Secretary}}},
 		meeting.Publish{}, meeting.OpenSitting{}, meeting.SetItemState{Item: "i", To: meeting.Running},
 		meeting.PrepareVote{Item: "i", Vote: "v", Plan: meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members,
 			Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}}},
@@ -173,11 +173,11 @@ func (a *apiClient) signedBallot(t *testing.T) protocol.SecretBallot {
 	return protocol.SecretBallot{Vote: "m/i/v", Token: hex.EncodeToString(token[:]), Signature: signature, Marks: []int{0}}
 }
 
-func TestNginxAsShipped(t *testing.T) {
+func TestShippedNginxConfig(t *testing.T) {
 	n := newNginx(t)
 	p := n.startServer("--trusted-proxy", "127.0.0.2")
 	n.start(p.url)
-	a := n.client("hop.example.vn").waitAndSignIn(t, firstID)
+	a := n.newClient("hop.example.vn").waitAndSignIn(t, firstSecretaryID)
 	if status, body := (&apiClient{http: p.anonymousClient(), url: "https://127.0.0.1:" + n.port}).fetch(t, "/healthz"); status != http.StatusOK {
 		t.Errorf("a client that pins the room's printed key: %s", body)
 	}
@@ -189,11 +189,11 @@ func TestNginxAsShipped(t *testing.T) {
 		t.Errorf("download: %d, %d bytes", status, len(body))
 	}
 	n.checkNotLocal("/metrics", "/v1/health-report")
-	if status, _ := p.signIn(firstID, firstPIN).fetch(t, "/metrics"); status != http.StatusOK {
+	if status, _ := p.signIn(firstSecretaryID, firstPIN).fetch(t, "/metrics"); status != http.StatusOK {
 		t.Errorf("metrics for a local program: %d", status)
 	}
 
-	signed, anonymous := a.signedBallot(t), n.client("hop.example.vn")
+	signed, anonymous := a.signedBallot(t), n.newClient("hop.example.vn")
 	if status, err := anonymous.call("POST", "/v1/ballots", signed, nil); status != http.StatusOK {
 		t.Error("ballot:", status, err)
 	}
@@ -203,10 +203,10 @@ func TestNginxAsShipped(t *testing.T) {
 	}
 	anonymous.fetch(t, "/v1/room")
 	n.stop()
-	if log := n.log("error.log"); !strings.Contains(log, "/v1/room") {
+	if log := n.readLog("error.log"); !strings.Contains(log, "/v1/room") {
 		t.Errorf("other failures must be logged:\n%s", log)
 	}
-	for name, log := range map[string]string{"access": n.log("access.log"), "error": n.log("error.log"), "server": p.stderr.String()} {
+	for name, log := range map[string]string{"access": n.readLog("access.log"), "error": n.readLog("error.log"), "server": p.stderr.String()} {
 		if strings.Contains(log, "ballot") || strings.Contains(log, "proxy_set_header") {
 			t.Errorf("the %s log has:\n%s", name, log)
 		}
@@ -228,7 +228,7 @@ func TestNginxMisconfigured(t *testing.T) {
 			n := newNginx(t)
 			p := n.startServer()
 			n.start(p.url, append(c.edits, "proxy_bind", "#")...)
-			a := n.client("hop.example.vn").waitAndSignIn(t, firstID)
+			a := n.newClient("hop.example.vn").waitAndSignIn(t, firstSecretaryID)
 			for range 3 {
 				if ws, _ := a.openSocket(t, http.Header{"Origin": {a.url}}); ws != nil {
 					t.Fatal("the socket opens")
@@ -251,7 +251,7 @@ func TestNginxCannotReachTheSetupPage(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			n, at := newNginx(t), "127.0.0.1:"+freePortOnBothIPs(t)
-			go launch(t, t.TempDir(), "--first-page", "--listen", at, "--trusted-proxy", "127.0.0.2").wait()
+			go launchServer(t, t.TempDir(), "--first-page", "--listen", at, "--trusted-proxy", "127.0.0.2").wait()
 			local := &apiClient{http: http.DefaultClient, url: "http://" + at}
 			waitUntil(t, "the setup page", func() bool { status, _ := local.fetch(t, "/"); return status == http.StatusOK })
 			n.start(local.url, edits...)
@@ -267,8 +267,8 @@ func TestNginxInFrontOfACluster(t *testing.T) {
 	t.Setenv("PHONGHOP_TRUSTED_PROXY", "127.0.0.2")
 	c.startNode("127.0.0.1")
 	n.start("https://127.0.0.1:" + c.sharedPort)
-	for host, person := range map[string]string{"a.test": firstID, "b.test": "binh"} {
-		a := n.client(host).waitAndSignIn(t, person)
+	for host, person := range map[string]string{"a.test": firstSecretaryID, "b.test": "binh"} {
+		a := n.newClient(host).waitAndSignIn(t, person)
 		if ws, welcome := a.openSocket(t, http.Header{"Origin": {a.url}}); ws == nil || "https://"+welcome.Address != a.url {
 			t.Errorf("socket at %s: %t, %q", host, ws != nil, welcome.Address)
 		}

@@ -44,7 +44,7 @@ type process struct {
 	t           testing.TB
 	dir         string
 	cmd         *exec.Cmd
-	out         io.Reader
+	stdout      io.Reader
 	url         string
 	fingerprint string
 	stderr      bytes.Buffer
@@ -52,7 +52,7 @@ type process struct {
 	done        chan struct{}
 }
 
-func command(t testing.TB, args ...string) *exec.Cmd {
+func serverCommand(t testing.TB, args ...string) *exec.Cmd {
 	t.Helper()
 	self, err := os.Executable()
 	if err != nil {
@@ -63,22 +63,22 @@ func command(t testing.TB, args ...string) *exec.Cmd {
 	return cmd
 }
 
-// start starts a server and waits until it prints its address.
-func start(t testing.TB, dir string, args ...string) *process {
+// startServer starts a server and waits until it prints its address.
+func startServer(t testing.TB, dir string, args ...string) *process {
 	t.Helper()
-	p := launch(t, dir, args...)
+	p := launchServer(t, dir, args...)
 	p.awaitAddress()
 	return p
 }
 
-// launch starts a server without waiting for it to be ready.
-func launch(t testing.TB, dir string, args ...string) *process {
+// launchServer starts a server without waiting for it to be ready.
+func launchServer(t testing.TB, dir string, args ...string) *process {
 	t.Helper()
 	p := &process{t: t, dir: dir, done: make(chan struct{})}
 	if !slices.Contains(args, "--listen") {
 		args = append(args, "--listen", "127.0.0.1:0")
 	}
-	p.cmd = command(t, append([]string{"serve", "--data", dir, "--no-mdns"}, args...)...)
+	p.cmd = serverCommand(t, append([]string{"serve", "--data", dir, "--no-mdns"}, args...)...)
 	p.cmd.Stderr = &p.stderr
 	out, err := p.cmd.StdoutPipe()
 	if err != nil {
@@ -87,14 +87,14 @@ func launch(t testing.TB, dir string, args ...string) *process {
 	if err := p.cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
-	p.out = out
+	p.stdout = out
 	t.Cleanup(p.kill)
 	return p
 }
 
 func (p *process) awaitAddress() {
 	p.t.Helper()
-	lines := bufio.NewScanner(p.out)
+	lines := bufio.NewScanner(p.stdout)
 	for lines.Scan() {
 		if _, url, ok := strings.Cut(lines.Text(), "(address)"); ok && p.url == "" {
 			p.url = strings.TrimSpace(url)
@@ -119,7 +119,7 @@ func (p *process) kill() {
 
 // wait waits for the server to exit.
 func (p *process) wait() {
-	p.once.Do(func() { _, _ = io.Copy(io.Discard, p.out); _ = p.cmd.Wait(); close(p.done) })
+	p.once.Do(func() { _, _ = io.Copy(io.Discard, p.stdout); _ = p.cmd.Wait(); close(p.done) })
 	<-p.done
 }
 
@@ -153,20 +153,20 @@ func (p *process) signIn(person, secret string) *apiClient {
 	return a
 }
 
-func (a *apiClient) call(method, path string, in, out any) (int, error) {
-	data, err := json.Marshal(in)
+func (a *apiClient) call(method, path string, request, out any) (int, error) {
+	data, err := json.Marshal(request)
 	if err != nil {
 		return 0, err
 	}
 	return a.send(method, path, "application/json", bytes.NewReader(data), out)
 }
 
-func (a *apiClient) send(method, path, kind string, body io.Reader, out any) (int, error) {
+func (a *apiClient) send(method, path, contentType string, body io.Reader, out any) (int, error) {
 	req, err := http.NewRequestWithContext(context.Background(), method, a.url+path, body)
 	if err != nil {
 		return 0, err
 	}
-	req.Header.Set("Content-Type", kind)
+	req.Header.Set("Content-Type", contentType)
 	if a.token != "" {
 		req.Header.Set("Authorization", "Bearer "+a.token)
 	}
@@ -196,35 +196,35 @@ func (a *apiClient) command(id string, c meeting.Command) (protocol.CommandRespo
 }
 
 const (
-	firstSecretary = "Trần Thị Thu Vân"
-	firstID        = "tran-thi-thu-van"
-	firstPIN       = "480263"
+	firstSecretary   = "Trần Thị Thu Vân"
+	firstSecretaryID = "tran-thi-thu-van"
+	firstPIN         = "480263"
 )
 
 func newRoom(t *testing.T) (dir string, p *process) {
 	t.Helper()
 	dir = filepath.Join(t.TempDir(), "data")
-	return dir, start(t, dir, "--room", "Phòng họp số 2", "--secretary", firstSecretary, "--pin", firstPIN)
+	return dir, startServer(t, dir, "--room", "Phòng họp số 2", "--secretary", firstSecretary, "--pin", firstPIN)
 }
 
 func TestFirstStartAndRestart(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data")
-	out, err := command(t, "serve", "--data", dir, "--listen", "127.0.0.1:0").CombinedOutput()
+	out, err := serverCommand(t, "serve", "--data", dir, "--listen", "127.0.0.1:0").CombinedOutput()
 	if err == nil || !strings.Contains(string(out), "--secretary") {
 		t.Errorf("an empty folder without flags: %v\n%s", err, out)
 	}
-	out, err = command(t, "serve", "--data", dir, "--room", "R", "--secretary", "V", "--pin", "123456").CombinedOutput()
+	out, err = serverCommand(t, "serve", "--data", dir, "--room", "R", "--secretary", "V", "--pin", "123456").CombinedOutput()
 	if err == nil || !strings.Contains(string(out), "6 digits") {
 		t.Errorf("a weak PIN: %v\n%s", err, out)
 	}
-	first := start(t, dir, "--room", "Phòng họp số 2", "--secretary", firstSecretary, "--pin", firstPIN)
-	first.signIn(firstID, firstPIN)
+	first := startServer(t, dir, "--room", "Phòng họp số 2", "--secretary", firstSecretary, "--pin", firstPIN)
+	first.signIn(firstSecretaryID, firstPIN)
 
-	out, err = command(t, "serve", "--data", dir, "--listen", "127.0.0.1:0").CombinedOutput()
+	out, err = serverCommand(t, "serve", "--data", dir, "--listen", "127.0.0.1:0").CombinedOutput()
 	if err == nil || !strings.Contains(string(out), "another server uses this data folder") {
 		t.Errorf("a second server: %v\n%s", err, out)
 	}
-	out, err = command(t, "demo", "--data", dir).CombinedOutput()
+	out, err = serverCommand(t, "demo", "--data", dir).CombinedOutput()
 	if err == nil {
 		t.Errorf("a sample in a folder in use: %s", out)
 	}
@@ -235,40 +235,40 @@ func TestFirstStartAndRestart(t *testing.T) {
 	if !first.cmd.ProcessState.Success() {
 		t.Errorf("exit after SIGTERM: %s\n%s", first.cmd.ProcessState, first.stderr.String())
 	}
-	out, err = command(t, "demo", "--data", dir).CombinedOutput()
+	out, err = serverCommand(t, "demo", "--data", dir).CombinedOutput()
 	if err == nil || !strings.Contains(string(out), "has a room already") {
 		t.Errorf("a sample in a room's folder: %v\n%s", err, out)
 	}
-	second := start(t, dir) // a restart needs no flags and keeps the key
+	second := startServer(t, dir) // a restart needs no flags and keeps the key
 	if second.fingerprint != first.fingerprint {
 		t.Error("the key changed after a restart")
 	}
-	second.signIn(firstID, firstPIN)
-	if out, err := command(t, "version").Output(); err != nil || !strings.HasPrefix(string(out), "phonghop-server ") {
+	second.signIn(firstSecretaryID, firstPIN)
+	if out, err := serverCommand(t, "version").Output(); err != nil || !strings.HasPrefix(string(out), "phonghop-server ") {
 		t.Errorf("version: %v %s", err, out)
 	}
 }
 
-// TestKillLosesNothingAcknowledged repeatedly kills the server while commands run. Every acknowledged command must
+// TestAcknowledgedCommandsSurviveKill repeatedly kills the server while commands run. Every acknowledged command must
 // survive and be applied only once.
-func TestKillLosesNothingAcknowledged(t *testing.T) {
-	t.Run("SQLite", killLosesNothing)
+func TestAcknowledgedCommandsSurviveKill(t *testing.T) {
+	t.Run("SQLite", checkKillLosesNothing)
 	t.Run("PostgreSQL", func(t *testing.T) {
 		t.Setenv("PHONGHOP_DATABASE", pgtest.Start(t).Database(t))
-		killLosesNothing(t)
+		checkKillLosesNothing(t)
 	})
 }
 
-func killLosesNothing(t *testing.T) {
+func checkKillLosesNothing(t *testing.T) {
 	dir, p := newRoom(t)
-	a := p.signIn(firstID, firstPIN)
+	a := p.signIn(firstSecretaryID, firstPIN)
 	if _, status, err := a.command("create", meeting.Create{Description: meeting.Description{Title: "Họp"}}); status != 200 {
 		t.Fatal(status, err)
 	}
 	var mu sync.Mutex
 	acked := map[string]protocol.CommandResponse{}
 	for round := range 4 {
-		a = p.signIn(firstID, firstPIN)
+		a = p.signIn(firstSecretaryID, firstPIN)
 		var wait sync.WaitGroup
 		for w := range 4 {
 			wait.Go(func() {
@@ -297,9 +297,9 @@ func killLosesNothing(t *testing.T) {
 		}
 		p.kill()
 		wait.Wait()
-		p = start(t, dir)
+		p = startServer(t, dir)
 	}
-	a = p.signIn(firstID, firstPIN)
+	a = p.signIn(firstSecretaryID, firstPIN)
 	var view protocol.MeetingView
 	if status, err := a.call("GET", "/v1/meetings/m", nil, &view); status != 200 {
 		t.Fatal(status, err)
@@ -319,26 +319,26 @@ func killLosesNothing(t *testing.T) {
 
 // slowBody sends the first part of a file, then blocks until the server is killed.
 type slowBody struct {
-	first io.Reader
-	sent  chan struct{}
-	once  sync.Once
-	hold  chan struct{}
+	firstPart     io.Reader
+	firstPartSent chan struct{}
+	once          sync.Once
+	release       chan struct{}
 }
 
 func (b *slowBody) Read(p []byte) (int, error) {
-	n, err := b.first.Read(p)
+	n, err := b.firstPart.Read(p)
 	if n > 0 || !errors.Is(err, io.EOF) {
 		return n, err
 	}
-	b.once.Do(func() { close(b.sent) })
-	<-b.hold
+	b.once.Do(func() { close(b.firstPartSent) })
+	<-b.release
 	return 0, io.ErrUnexpectedEOF
 }
 
 func TestKillDuringUpload(t *testing.T) {
 	dir, p := newRoom(t)
-	a := p.signIn(firstID, firstPIN)
-	body := &slowBody{first: bytes.NewReader(bytes.Repeat([]byte("%PDF-1.7 "), 100_000)), sent: make(chan struct{}), hold: make(chan struct{})}
+	a := p.signIn(firstSecretaryID, firstPIN)
+	body := &slowBody{firstPart: bytes.NewReader(bytes.Repeat([]byte("%PDF-1.7 "), 100_000)), firstPartSent: make(chan struct{}), release: make(chan struct{})}
 	ended := make(chan error, 1)
 	go func() {
 		status, err := a.send("POST", "/v1/documents?name=a.pdf", "application/pdf", body, nil)
@@ -349,14 +349,14 @@ func TestKillDuringUpload(t *testing.T) {
 		}
 		ended <- nil
 	}()
-	<-body.sent
+	<-body.firstPartSent
 	p.kill()
-	close(body.hold)
+	close(body.release)
 	if err := <-ended; err != nil {
 		t.Error(err)
 	}
-	p = start(t, dir)
-	a = p.signIn(firstID, firstPIN)
+	p = startServer(t, dir)
+	a = p.signIn(firstSecretaryID, firstPIN)
 	var left []string
 	err := filepath.WalkDir(filepath.Join(dir, "documents"), func(path string, d os.DirEntry, err error) error {
 		if err == nil && !d.IsDir() {

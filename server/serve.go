@@ -25,59 +25,59 @@ import (
 )
 
 type serveCommand struct {
-	Data string `help:"The folder for the room's database, documents and keys." required:"" type:"path" placeholder:"DIR" env:"PHONGHOP_DATA"`
+	DataDir string `name:"data" help:"The folder for the room's database, documents and keys." required:"" type:"path" placeholder:"DIR" env:"PHONGHOP_DATA"`
 
-	Database string `help:"Use PostgreSQL instead of SQLite: postgres://USER:PASSWORD@HOST/NAME. Without --cluster, documents, keys and secret ballots stay in the data folder. Prefer the environment variable." placeholder:"URL" env:"PHONGHOP_DATABASE"`
-	Files    string `help:"Store documents in an S3-compatible store, s3://BUCKET/FOLDER?endpoint=https://HOST, with credentials from AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Each room needs its own bucket or folder. With --cluster it may also be the absolute path of a shared folder. The default is the data folder or, with --cluster, the database." placeholder:"URL" env:"PHONGHOP_FILES"`
-	Backups  string `help:"Where to write the encrypted backups; use another disk or a share. The default is the folder backups in the data folder; - turns them off." type:"path" placeholder:"DIR" env:"PHONGHOP_BACKUPS"`
+	DatabaseURL      string `name:"database" help:"Use PostgreSQL instead of SQLite: postgres://USER:PASSWORD@HOST/NAME. Without --cluster, documents, keys and secret ballots stay in the data folder. Prefer the environment variable." placeholder:"URL" env:"PHONGHOP_DATABASE"`
+	DocumentStoreURL string `name:"files" help:"Store documents in an S3-compatible store, s3://BUCKET/FOLDER?endpoint=https://HOST, with credentials from AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Each room needs its own bucket or folder. With --cluster it may also be the absolute path of a shared folder. The default is the data folder or, with --cluster, the database." placeholder:"URL" env:"PHONGHOP_FILES"`
+	BackupDir        string `name:"backups" help:"Where to write the encrypted backups; use another disk or a share. The default is the folder backups in the data folder; - turns them off." type:"path" placeholder:"DIR" env:"PHONGHOP_BACKUPS"`
 
-	Cluster string `help:"Run as a cluster node that serves all rooms of --database. Other nodes connect to this HOST:PORT; block it for everyone else. Create rooms with add-room." placeholder:"ADDR" env:"PHONGHOP_CLUSTER"`
+	ClusterAddr string `name:"cluster" help:"Run as a cluster node that serves all rooms of --database. Other nodes connect to this HOST:PORT; block it for everyone else. Create rooms with add-room." placeholder:"ADDR" env:"PHONGHOP_CLUSTER"`
 
 	clusterTimeouts `embed:""`
 
-	Listen  string   `help:"Listen address: host:port, or :port for all IPv4 and IPv6 addresses." default:":8443" placeholder:"ADDR" env:"PHONGHOP_LISTEN" group:"net"`
-	HTTP    string   `name:"http" help:"Also serve plain HTTP at this address, such as :8080. Anyone on the network can then read everything, including PINs. For closed networks only." placeholder:"ADDR" env:"PHONGHOP_HTTP" group:"net"`
-	Metrics string   `help:"Also serve Prometheus metrics at this address, without TLS or authentication, such as 192.168.1.10:9464. Local programs can always read /metrics on the main port." placeholder:"ADDR" env:"PHONGHOP_METRICS" group:"net"`
-	MDNS    bool     `name:"mdns" help:"Announce the room with mDNS, so that clients can discover it." default:"true" negatable:"" env:"PHONGHOP_MDNS" group:"net"`
-	Name    []string `help:"A host name or address of the server, for its certificate and QR code. May be repeated; the first is preferred." placeholder:"HOST" env:"PHONGHOP_NAME" group:"net"`
-	Cert    string   `help:"A certificate chain (PEM) to use instead of the room's own." type:"existingfile" placeholder:"FILE" env:"PHONGHOP_CERT" group:"net" and:"cert" xor:"identity"`
-	Key     string   `help:"The private key (PEM) of --cert." type:"existingfile" placeholder:"FILE" env:"PHONGHOP_KEY" group:"net" and:"cert"`
+	ListenAddr    string   `name:"listen" help:"Listen address: host:port, or :port for all IPv4 and IPv6 addresses." default:":8443" placeholder:"ADDR" env:"PHONGHOP_LISTEN" group:"net"`
+	PlainHTTPAddr string   `name:"http" help:"Also serve plain HTTP at this address, such as :8080. Anyone on the network can then read everything, including PINs. For closed networks only." placeholder:"ADDR" env:"PHONGHOP_HTTP" group:"net"`
+	MetricsAddr   string   `name:"metrics" help:"Also serve Prometheus metrics at this address, without TLS or authentication, such as 192.168.1.10:9464. Local programs can always read /metrics on the main port." placeholder:"ADDR" env:"PHONGHOP_METRICS" group:"net"`
+	MDNS          bool     `name:"mdns" help:"Announce the room with mDNS, so that clients can discover it." default:"true" negatable:"" env:"PHONGHOP_MDNS" group:"net"`
+	HostNames     []string `name:"name" help:"A host name or address of the server, for its certificate and QR code. May be repeated; the first is preferred." placeholder:"HOST" env:"PHONGHOP_NAME" group:"net"`
+	CertFile      string   `name:"cert" help:"A certificate chain (PEM) to use instead of the room's own." type:"existingfile" placeholder:"FILE" env:"PHONGHOP_CERT" group:"net" and:"cert" xor:"identity"`
+	KeyFile       string   `name:"key" help:"The private key (PEM) of --cert." type:"existingfile" placeholder:"FILE" env:"PHONGHOP_KEY" group:"net" and:"cert"`
 
 	TrustedProxy []string `help:"IP address or CIDR range of a reverse proxy whose X-Forwarded-For header is trusted; may be repeated. Requests from it never count as local." placeholder:"ADDR" env:"PHONGHOP_TRUSTED_PROXY" group:"net"`
 
 	acmeFlags `embed:""`
 
-	SMTP         string `name:"smtp" help:"SMTP server (host:port) for invitations and reminders. Port 465 uses implicit TLS; other ports use STARTTLS if it is offered." placeholder:"ADDR" env:"PHONGHOP_SMTP" group:"mail" and:"mail"`
+	SMTPAddr     string `name:"smtp" help:"SMTP server (host:port) for invitations and reminders. Port 465 uses implicit TLS; other ports use STARTTLS if it is offered." placeholder:"ADDR" env:"PHONGHOP_SMTP" group:"mail" and:"mail"`
 	MailFrom     string `help:"Sender address, which also receives replies: vanphong@example.vn or 'Văn phòng <vanphong@example.vn>'." placeholder:"MAIL" env:"PHONGHOP_MAIL_FROM" group:"mail" and:"mail"`
 	SMTPUser     string `name:"smtp-user" help:"SMTP user name. The password is sent only over TLS." placeholder:"NAME" env:"PHONGHOP_SMTP_USER" group:"mail"`
 	SMTPPassword string `name:"smtp-password" help:"SMTP password. Prefer the environment variable." placeholder:"PASSWORD" env:"PHONGHOP_SMTP_PASSWORD" group:"mail" xor:"smtp-password"`
 	PasswordFile string `name:"smtp-password-file" help:"A file that contains only the SMTP password." type:"existingfile" placeholder:"FILE" env:"PHONGHOP_SMTP_PASSWORD_FILE" group:"mail" xor:"smtp-password"`
 
-	Hook       string `help:"Webhook URL that receives the morning task reminders, signed in the Standard Webhooks format." placeholder:"URL" env:"PHONGHOP_HOOK" group:"mail" and:"hook"`
-	HookSecret string `help:"Webhook secret: whsec_ followed by 24 to 64 random bytes in base64. Prefer the environment variable." placeholder:"SECRET" env:"PHONGHOP_HOOK_SECRET" group:"mail" and:"hook"`
+	WebhookURL    string `name:"hook" help:"Webhook URL that receives the morning task reminders, signed in the Standard Webhooks format." placeholder:"URL" env:"PHONGHOP_HOOK" group:"mail" and:"hook"`
+	WebhookSecret string `name:"hook-secret" help:"Webhook secret: whsec_ followed by 24 to 64 random bytes in base64. Prefer the environment variable." placeholder:"SECRET" env:"PHONGHOP_HOOK_SECRET" group:"mail" and:"hook"`
 
-	FirstPage bool   `help:"Do not prompt in the terminal. Wait for setup at http://127.0.0.1:8443 (the port of --listen) or by phonghop-server setup. For services." env:"PHONGHOP_FIRST_PAGE" group:"first"`
-	Room      string `help:"The room's name." placeholder:"NAME" env:"PHONGHOP_ROOM" group:"first"`
-	Secretary string `help:"The full name of the first secretary." placeholder:"NAME" env:"PHONGHOP_SECRETARY" group:"first"`
-	PIN       string `name:"pin" help:"The secretary's PIN: at least 6 digits or 8 characters. Prefer the environment variable." placeholder:"PIN" env:"PHONGHOP_PIN" group:"first"`
+	ServeSetupPage bool   `name:"first-page" help:"Do not prompt in the terminal. Wait for setup at http://127.0.0.1:8443 (the port of --listen) or by phonghop-server setup. For services." env:"PHONGHOP_FIRST_PAGE" group:"first"`
+	RoomName       string `name:"room" help:"The room's name." placeholder:"NAME" env:"PHONGHOP_ROOM" group:"first"`
+	SecretaryName  string `name:"secretary" help:"The full name of the first secretary." placeholder:"NAME" env:"PHONGHOP_SECRETARY" group:"first"`
+	PIN            string `name:"pin" help:"The secretary's PIN: at least 6 digits or 8 characters. Prefer the environment variable." placeholder:"PIN" env:"PHONGHOP_PIN" group:"first"`
 }
 
-// scheduler returns nil if scheduled backups are off or left to PostgreSQL's tools.
-func (c serveCommand) scheduler(log *slog.Logger) *backup.Scheduler {
-	folder := backupDir(c.Backups, c.Data)
-	if folder == "" || c.Database != "" {
+// newBackupScheduler returns nil if scheduled backups are off or left to PostgreSQL's tools.
+func (c serveCommand) newBackupScheduler(log *slog.Logger) *backup.Scheduler {
+	folder := backupDir(c.BackupDir, c.DataDir)
+	if folder == "" || c.DatabaseURL != "" {
 		return nil
 	}
-	return &backup.Scheduler{Data: c.Data, Folder: folder, Log: log}
+	return &backup.Scheduler{DataDir: c.DataDir, BackupDir: folder, Log: log}
 }
 
 // backupDir resolves the value of --backups to a directory, or "" if backups are off.
-func backupDir(output, data string) string {
+func backupDir(output, dataDir string) string {
 	switch filepath.Base(output) {
 	case "-": // kong has converted "-" to an absolute path
 		return ""
 	case ".":
-		return filepath.Join(data, "backups")
+		return filepath.Join(dataDir, "backups")
 	}
 	return output
 }
@@ -93,55 +93,55 @@ func (c serveCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) 
 	if err != nil {
 		return err
 	}
-	issuer, err := c.issuer(c.Name)
+	issuer, err := c.acmeConfig(c.HostNames)
 	if err != nil {
 		return err
 	}
 	opt := app.Options{
-		Listen: c.Listen, PlainHTTPListen: c.HTTP, Metrics: c.Metrics, Names: c.Name, Cert: c.Cert, Key: c.Key, Issuer: issuer, ACMEListen: c.acmeFlags.HTTP, Announce: c.MDNS, Mail: sender, MailFrom: from, Hook: hook, Program: programVersion(), Log: log,
+		ListenAddr: c.ListenAddr, PlainHTTPAddr: c.PlainHTTPAddr, MetricsAddr: c.MetricsAddr, HostNames: c.HostNames, CertFile: c.CertFile, KeyFile: c.KeyFile, ACME: issuer, ACMEListenAddr: c.acmeFlags.ChallengeAddr, AnnounceMDNS: c.MDNS, MailTransport: sender, MailFrom: from, ReminderWebhook: hook, ProgramVersion: programVersion(), Log: log,
 	}
 	if opt.TrustedProxies, err = parseTrustedProxies(c.TrustedProxy); err != nil {
 		return err
 	}
-	if c.Cluster != "" {
+	if c.ClusterAddr != "" {
 		return c.serveCluster(ctx, opt, out)
 	}
-	stale, err := checkFormerSpare(ctx, c.Data, log)
+	stale, err := checkFormerSpare(ctx, c.DataDir, log)
 	if err != nil {
 		return err
 	}
-	opt.Announce = opt.Announce && !stale
+	opt.AnnounceMDNS = opt.AnnounceMDNS && !stale
 	return c.serve(ctx, opt, out)
 }
 
 // serve runs a standalone server for the room in the data folder.
-func (c serveCommand) serve(ctx context.Context, opt app.Options, out io.Writer) (err error) {
-	log := opt.Log
-	f, err := app.Open(ctx, app.Location{Dir: c.Data, Database: c.Database, Files: c.Files}, log)
+func (c serveCommand) serve(ctx context.Context, options app.Options, out io.Writer) (err error) {
+	log := options.Log
+	f, err := app.Open(ctx, app.Location{Dir: c.DataDir, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL}, log)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
 	var newKey bool
-	if opt.Backups = c.scheduler(log); opt.Backups != nil {
-		newKey, _ = backup.EnsureKey(c.Data) // a failure must not keep the room closed; the scheduler reports it
+	if options.Backups = c.newBackupScheduler(log); options.Backups != nil {
+		newKey, _ = backup.EnsureKey(c.DataDir) // a failure must not keep the room closed; the scheduler reports it
 	}
 	if !f.HasRoom() {
-		if err := c.setUpRoom(ctx, f, opt, out); err != nil || !f.HasRoom() {
+		if err := c.setUpRoom(ctx, f, options, out); err != nil || !f.HasRoom() {
 			return err
 		}
 	}
-	s, err := app.New(ctx, f, opt)
+	s, err := app.New(ctx, f, options)
 	if err != nil {
 		return err
 	}
 	if err := printJoinInfo(out, f.Registry.Roster().State().Name, s); err != nil {
 		return err
 	}
-	if opt.Backups != nil {
-		offerRecoverySheet(out, c.Data, f.Registry.Roster().State().Name, newKey)
-		defer runScheduler(ctx, opt.Backups)()
-	} else if c.Database != "" {
+	if options.Backups != nil {
+		offerRecoverySheet(out, c.DataDir, f.Registry.Roster().State().Name, newKey)
+		defer runScheduler(ctx, options.Backups)()
+	} else if c.DatabaseURL != "" {
 		log.Info("scheduled backups are off for PostgreSQL; back up the database and the data folder yourself, see docs/admin/postgresql.md")
 	} else {
 		log.Warn("scheduled backups are turned off; run phonghop-server backup yourself, or set a folder with --backups")
@@ -151,13 +151,13 @@ func (c serveCommand) serve(ctx context.Context, opt app.Options, out io.Writer)
 
 // setUpRoom creates the room from the flags, terminal prompts or the setup page. If ctx ends first, it may return nil
 // without a room.
-func (c serveCommand) setUpRoom(ctx context.Context, f *app.DataDir, opt app.Options, out io.Writer) error {
-	if c.FirstPage && (c.Room == "" || c.Secretary == "" || c.PIN == "") {
-		return app.RunSetupPage(ctx, f, opt, func(url string) {
+func (c serveCommand) setUpRoom(ctx context.Context, f *app.DataDir, options app.Options, out io.Writer) error {
+	if c.ServeSetupPage && (c.RoomName == "" || c.SecretaryName == "" || c.PIN == "") {
+		return app.RunSetupPage(ctx, f, options, func(url string) {
 			_, _ = fmt.Fprintf(out, "Chưa có phòng họp. Tại máy này, mở (no room yet; at this machine, open) %s\nHoặc chạy (or run): phonghop-server setup\n", url)
 		})
 	}
-	first, err := promptFirstStart(app.RoomSetup{Room: c.Room, Secretary: c.Secretary, PIN: c.PIN}, out)
+	first, err := promptFirstStart(app.RoomSetup{RoomName: c.RoomName, SecretaryName: c.SecretaryName, PIN: c.PIN}, out)
 	if err != nil {
 		return err
 	}
@@ -166,43 +166,43 @@ func (c serveCommand) setUpRoom(ctx context.Context, f *app.DataDir, opt app.Opt
 }
 
 // promptFirstStart prompts in the terminal for the missing first-start values.
-func promptFirstStart(first app.RoomSetup, out io.Writer) (app.RoomSetup, error) {
-	if first.Room != "" && first.Secretary != "" && first.PIN != "" {
-		return first, nil
+func promptFirstStart(setup app.RoomSetup, out io.Writer) (app.RoomSetup, error) {
+	if setup.RoomName != "" && setup.SecretaryName != "" && setup.PIN != "" {
+		return setup, nil
 	}
 	if !term.IsTerminal(int(os.Stdin.Fd())) { //nolint:gosec // a descriptor is a small number
-		return first, errNeedsFlags
+		return setup, errNeedsFlags
 	}
 	in := bufio.NewReader(os.Stdin)
 	for _, q := range []struct {
 		prompt string
 		answer *string
 	}{
-		{"Tên phòng họp (name of the room): ", &first.Room},
-		{"Họ tên thư ký đầu tiên (full name of the first secretary): ", &first.Secretary},
+		{"Tên phòng họp (name of the room): ", &setup.RoomName},
+		{"Họ tên thư ký đầu tiên (full name of the first secretary): ", &setup.SecretaryName},
 	} {
 		for *q.answer == "" {
 			if _, err := fmt.Fprint(out, q.prompt); err != nil {
-				return first, err
+				return setup, err
 			}
 			line, err := in.ReadString('\n')
 			if err != nil {
-				return first, fmt.Errorf("no answer: %w", err)
+				return setup, fmt.Errorf("no answer: %w", err)
 			}
 			*q.answer = strings.TrimSpace(line)
 		}
 	}
-	for first.PIN == "" {
+	for setup.PIN == "" {
 		pin, err := promptPIN(out, func() (string, error) {
 			b, err := term.ReadPassword(int(os.Stdin.Fd())) //nolint:gosec // a descriptor is a small number
 			return string(b), err
 		})
 		if err != nil {
-			return first, err
+			return setup, err
 		}
-		first.PIN = pin
+		setup.PIN = pin
 	}
-	return first, nil
+	return setup, nil
 }
 
 // promptPIN reads a PIN twice without echo. If it is too weak or the entries differ, it prints why and returns "".
@@ -259,7 +259,7 @@ func errorWithHint(err error) string {
 	if _, weak := errors.AsType[*account.WeakSecretError](err); weak {
 		return err.Error() + "\n  choose another PIN: at least 6 digits that are not a sequence or a repetition, or at least 8 characters"
 	}
-	for _, h := range hints {
+	for _, h := range errorHints {
 		if errors.Is(err, h.err) {
 			return err.Error() + "\n  " + h.text
 		}
@@ -269,8 +269,8 @@ func errorWithHint(err error) string {
 
 const sameStoresHint = "give the folder, --database (PHONGHOP_DATABASE) and --files (PHONGHOP_FILES) as they were when the room was created"
 
-// hints lists what to do about each error. The first match is used.
-var hints = []struct {
+// errorHints lists what to do about each error. The first match is used.
+var errorHints = []struct {
 	err  error
 	text string
 }{

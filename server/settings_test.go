@@ -23,7 +23,7 @@ func TestSettingsFile(t *testing.T) {
 	if err := os.WriteFile(file, data, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	out, err := command(t, "serve", "--config", file).CombinedOutput()
+	out, err := serverCommand(t, "serve", "--config", file).CombinedOutput()
 	if err == nil || !strings.Contains(string(out), "choose another PIN") {
 		t.Errorf("%v: %s", err, out)
 	}
@@ -41,7 +41,7 @@ func TestClusterFlagsCheckedBeforeConnecting(t *testing.T) {
 		{"10.0.0.1:7443", "share", ":0", "as /srv/share"},
 		{"10.0.0.1:7443", "/srv/share", "nowhere", "listen on nowhere"},
 	} {
-		out, err := command(t, "serve", "--data", t.TempDir(), "--cluster", c.cluster, "--files", c.files, "--listen", c.listen).CombinedOutput()
+		out, err := serverCommand(t, "serve", "--data", t.TempDir(), "--cluster", c.cluster, "--files", c.files, "--listen", c.listen).CombinedOutput()
 		if err == nil || !strings.Contains(string(out), c.want) {
 			t.Errorf("%+v: %v: %s", c, err, out)
 		}

@@ -14,10 +14,10 @@ import (
 )
 
 type setupCommand struct {
-	At        string `help:"URL of the server that is waiting for setup." default:"http://127.0.0.1:8443" placeholder:"URL"`
-	Room      string `help:"The room's name. Missing values are asked for in the terminal." placeholder:"NAME" env:"PHONGHOP_ROOM"`
-	Secretary string `help:"The full name of the first secretary." placeholder:"NAME" env:"PHONGHOP_SECRETARY"`
-	PIN       string `name:"pin" help:"The secretary's PIN. Prefer the environment variable." placeholder:"PIN" env:"PHONGHOP_PIN"`
+	ServerURL     string `name:"at" help:"URL of the server that is waiting for setup." default:"http://127.0.0.1:8443" placeholder:"URL"`
+	RoomName      string `name:"room" help:"The room's name. Missing values are asked for in the terminal." placeholder:"NAME" env:"PHONGHOP_ROOM"`
+	SecretaryName string `name:"secretary" help:"The full name of the first secretary." placeholder:"NAME" env:"PHONGHOP_SECRETARY"`
+	PIN           string `name:"pin" help:"The secretary's PIN. Prefer the environment variable." placeholder:"PIN" env:"PHONGHOP_PIN"`
 }
 
 // setupTimeout bounds each request. Hashing and saving the PIN can be slow.
@@ -28,14 +28,14 @@ var errNotAwaitingSetup = errors.New("no server is waiting for setup at this add
 // Run implements the command. It submits the setup page for an administrator who has only a terminal.
 func (c setupCommand) Run(ctx context.Context, out io.Writer) error {
 	if status, _, err := c.send(ctx, http.MethodGet, nil); err != nil || status != http.StatusOK {
-		return errors.Join(fmt.Errorf("%s: %w", c.At, errNotAwaitingSetup), err)
+		return errors.Join(fmt.Errorf("%s: %w", c.ServerURL, errNotAwaitingSetup), err)
 	}
-	first, err := promptFirstStart(app.RoomSetup{Room: c.Room, Secretary: c.Secretary, PIN: c.PIN}, out)
+	first, err := promptFirstStart(app.RoomSetup{RoomName: c.RoomName, SecretaryName: c.SecretaryName, PIN: c.PIN}, out)
 	if err != nil {
 		return err
 	}
 	status, answer, err := c.send(ctx, http.MethodPost, url.Values{
-		"room": {first.Room}, "secretary": {first.Secretary}, "pin": {first.PIN}, "again": {first.PIN},
+		"room": {first.RoomName}, "secretary": {first.SecretaryName}, "pin": {first.PIN}, "again": {first.PIN},
 	})
 	if err != nil {
 		return err
@@ -51,7 +51,7 @@ func (c setupCommand) Run(ctx context.Context, out io.Writer) error {
 func (c setupCommand) send(ctx context.Context, method string, form url.Values) (status int, answer string, err error) {
 	ctx, cancel := context.WithTimeout(ctx, setupTimeout)
 	defer cancel()
-	req, err := http.NewRequestWithContext(ctx, method, strings.TrimSuffix(c.At, "/")+"/", strings.NewReader(form.Encode()))
+	req, err := http.NewRequestWithContext(ctx, method, strings.TrimSuffix(c.ServerURL, "/")+"/", strings.NewReader(form.Encode()))
 	if err != nil {
 		return 0, "", err
 	}

@@ -14,7 +14,7 @@ import (
 // A service has no terminal. It waits on the loopback address for setup by browser or by the setup command, and then
 // serves the room.
 func TestSetupPageCreatesRoom(t *testing.T) {
-	cmd := command(t, "serve", "--data", filepath.Join(t.TempDir(), "data"), "--listen", "127.0.0.1:0", "--no-mdns", "--first-page")
+	cmd := serverCommand(t, "serve", "--data", filepath.Join(t.TempDir(), "data"), "--listen", "127.0.0.1:0", "--no-mdns", "--first-page")
 	out, err := cmd.StdoutPipe()
 	if err != nil {
 		t.Fatal(err)
@@ -37,19 +37,19 @@ func TestSetupPageCreatesRoom(t *testing.T) {
 	wantHealthy(t, at, "waiting for setup")
 
 	for _, host := range []string{"room.example.vn", "192.0.2.7"} { // host names that an attacker's page could resolve to this machine
-		if status, _ := post(t, at, host, url.Values{}); status != http.StatusForbidden {
+		if status, _ := postSetupForm(t, at, host, url.Values{}); status != http.StatusForbidden {
 			t.Errorf("Host %s: status %d, want 403", host, status)
 		}
 	}
 	form := url.Values{"room": {"Phòng họp số 2"}, "secretary": {firstSecretary}, "pin": {firstPIN}, "again": {"480264"}}
-	if status, page := post(t, at, "", form); status != http.StatusUnprocessableEntity || !strings.Contains(page, "không giống nhau") || !strings.Contains(page, firstSecretary) {
+	if status, page := postSetupForm(t, at, "", form); status != http.StatusUnprocessableEntity || !strings.Contains(page, "không giống nhau") || !strings.Contains(page, firstSecretary) {
 		t.Errorf("different PINs: %d %s", status, page)
 	}
 	name := []string{"setup", "--at", at, "--room", "Phòng họp số 2", "--secretary", firstSecretary, "--pin"}
-	if output, err := command(t, append(name, "123456")...).CombinedOutput(); err == nil || !strings.Contains(string(output), "quá dễ đoán") {
+	if output, err := serverCommand(t, append(name, "123456")...).CombinedOutput(); err == nil || !strings.Contains(string(output), "quá dễ đoán") {
 		t.Errorf("a weak PIN: %v %s", err, output)
 	}
-	output, err := command(t, append(name, firstPIN)...).CombinedOutput()
+	output, err := serverCommand(t, append(name, firstPIN)...).CombinedOutput()
 	if err != nil {
 		t.Fatalf("%v: %s", err, output)
 	}
@@ -61,10 +61,10 @@ func TestSetupPageCreatesRoom(t *testing.T) {
 		t.Errorf("the room at %s with code %s was announced as %s", address, code, output)
 	}
 	p := &process{t: t, url: address, fingerprint: after("(key fingerprint)")}
-	p.signIn(firstID, firstPIN)
+	p.signIn(firstSecretaryID, firstPIN)
 	wantHealthy(t, address, "the room is open")
 
-	if output, err := command(t, "setup", "--at", strings.Replace(address, "https:", "http:", 1)).CombinedOutput(); err == nil || !strings.Contains(string(output), "already") {
+	if output, err := serverCommand(t, "setup", "--at", strings.Replace(address, "https:", "http:", 1)).CombinedOutput(); err == nil || !strings.Contains(string(output), "already") {
 		t.Errorf("a second time: %v %s", err, output)
 	}
 }
@@ -73,7 +73,7 @@ func TestSetupPageCreatesRoom(t *testing.T) {
 func wantHealthy(t *testing.T, url, want string) {
 	t.Helper()
 	_, at, _ := strings.Cut(url, "://")
-	if output, err := command(t, "health", "--listen", at).CombinedOutput(); err != nil || !strings.Contains(string(output), want) {
+	if output, err := serverCommand(t, "health", "--listen", at).CombinedOutput(); err != nil || !strings.Contains(string(output), want) {
 		t.Errorf("health at %s: %v %s", at, err, output)
 	}
 }
@@ -87,14 +87,14 @@ func TestHealthFailsWithoutServer(t *testing.T) {
 	if err := l.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if output, err := command(t, "health", "--listen", at).CombinedOutput(); err == nil {
+	if output, err := serverCommand(t, "health", "--listen", at).CombinedOutput(); err == nil {
 		t.Errorf("health succeeded without a server: %s", output)
 	}
 }
 
-func post(t *testing.T, at, host string, form url.Values) (status int, page string) {
+func postSetupForm(t *testing.T, serverURL, host string, form url.Values) (status int, page string) {
 	t.Helper()
-	req, err := http.NewRequestWithContext(t.Context(), http.MethodPost, at+"/", strings.NewReader(form.Encode()))
+	req, err := http.NewRequestWithContext(t.Context(), http.MethodPost, serverURL+"/", strings.NewReader(form.Encode()))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -12,12 +12,12 @@ import (
 )
 
 type verifyLogCommand struct {
-	Data     string   `help:"The data folder, also of a running server." type:"path" placeholder:"DIR" env:"PHONGHOP_DATA"`
-	Database string   `help:"The room's PostgreSQL database, see serve." placeholder:"URL" env:"PHONGHOP_DATABASE"`
-	Files    string   `help:"Where the room's documents are, see serve." placeholder:"URL" env:"PHONGHOP_FILES"`
-	Room     string   `help:"The short name of a cluster room, as given to add-room." placeholder:"NAME"`
-	Seen     []string `help:"Check that the log still contains this head, recorded from an earlier run or an exported sign-in log." placeholder:"HEAD"`
-	File     string   `arg:"" optional:"" help:"A backup, instead of the data folder." type:"path"`
+	DataDir          string   `name:"data" help:"The data folder, also of a running server." type:"path" placeholder:"DIR" env:"PHONGHOP_DATA"`
+	DatabaseURL      string   `name:"database" help:"The room's PostgreSQL database, see serve." placeholder:"URL" env:"PHONGHOP_DATABASE"`
+	DocumentStoreURL string   `name:"files" help:"Where the room's documents are, see serve." placeholder:"URL" env:"PHONGHOP_FILES"`
+	RoomShortName    string   `name:"room" help:"The short name of a cluster room, as given to add-room." placeholder:"NAME"`
+	KnownHeads       []string `name:"seen" help:"Check that the log still contains this head, recorded from an earlier run or an exported sign-in log." placeholder:"HEAD"`
+	BackupPath       string   `name:"file" arg:"" optional:"" help:"A backup, instead of the data folder." type:"path"`
 
 	recoveryKeyFlag `embed:""`
 }
@@ -33,97 +33,97 @@ func (c verifyLogCommand) Run(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	p := printer{out: out}
-	p.chain("meetings", found.Events)
-	p.chain("sign-ins", found.SignIns)
-	broken := found.Events.Broken != nil || found.SignIns.Broken != nil
-	if found.Events.Broken == nil {
-		p.audit(found.Report)
+	p := verifyLogPrinter{out: out}
+	p.printChain("meetings", found.Events)
+	p.printChain("sign-ins", found.AuditLog)
+	broken := found.Events.FirstBreak != nil || found.AuditLog.FirstBreak != nil
+	if found.Events.FirstBreak == nil {
+		p.printReport(found.Report)
 	}
-	for _, head := range c.Seen {
-		p.seen(head, found.ChainReports)
+	for _, head := range c.KnownHeads {
+		p.printKnownHead(head, found.ChainReports)
 	}
 	switch {
 	case p.err != nil:
 		return p.err
-	case broken || p.missing:
+	case broken || p.headMissing:
 		return errLogChanged
 	case len(found.Problems) > 0:
 		return errDataChanged
 	}
-	p.line("\nAnyone who can write to the server's disk can rewrite a whole chain. Record the heads elsewhere, and check them later with --seen.\n")
+	p.printLine("\nAnyone who can write to the server's disk can rewrite a whole chain. Record the heads elsewhere, and check them later with --seen.\n")
 	return p.err
 }
 
-func (c verifyLogCommand) verify(ctx context.Context, out io.Writer) (found app.Verified, err error) {
+func (c verifyLogCommand) verify(ctx context.Context, out io.Writer) (result app.VerifyResult, err error) {
 	switch {
-	case c.File != "":
-		err = c.withFolder(ctx, c.File, out, func(dir string) (err error) {
-			found, err = app.Verify(ctx, app.Location{Dir: dir}, "", c.Seen)
+	case c.BackupPath != "":
+		err = c.withExtractedBackup(ctx, c.BackupPath, out, func(dir string) (err error) {
+			result, err = app.Verify(ctx, app.Location{Dir: dir}, "", c.KnownHeads)
 			return err
 		})
-		return found, err
-	case c.Database == "" && c.Data == "":
-		return found, errors.New("specify --data DIR or a backup file")
+		return result, err
+	case c.DatabaseURL == "" && c.DataDir == "":
+		return result, errors.New("specify --data DIR or a backup file")
 	}
-	return app.Verify(ctx, app.Location{Dir: c.Data, Database: c.Database, Files: c.Files}, c.Room, c.Seen)
+	return app.Verify(ctx, app.Location{Dir: c.DataDir, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL}, c.RoomShortName, c.KnownHeads)
 }
 
-// printer writes formatted output and remembers the first write error.
-type printer struct {
-	out     io.Writer
-	missing bool // a --seen head was not found
-	err     error
+// verifyLogPrinter writes formatted output and remembers the first write error.
+type verifyLogPrinter struct {
+	out         io.Writer
+	headMissing bool // a --seen head was not found
+	err         error
 }
 
-func (p *printer) line(format string, args ...any) {
+func (p *verifyLogPrinter) printLine(format string, args ...any) {
 	if p.err == nil {
 		_, p.err = fmt.Fprintf(p.out, format, args...)
 	}
 }
 
-func (p *printer) chain(name string, c codec.ChainReport) {
-	if b := c.Broken; b != nil {
-		p.line("%s: line %d was modified, or an earlier line is missing: %s, %s\n", name, b.Index, b.Description, b.At.Format("2006-01-02 15:04:05 MST"))
+func (p *verifyLogPrinter) printChain(name string, c codec.ChainReport) {
+	if b := c.FirstBreak; b != nil {
+		p.printLine("%s: line %d was modified, or an earlier line is missing: %s, %s\n", name, b.Index, b.Description, b.At.Format("2006-01-02 15:04:05 MST"))
 		if c.LegacyEntries == b.Index {
-			p.line("          an earlier version wrote the lines up to this one, and one of them has changed since the upgrade\n")
+			p.printLine("          an earlier version wrote the lines up to this one, and one of them has changed since the upgrade\n")
 		}
 		return
 	}
-	if c.Entries == 0 {
-		p.line("%s: empty\n", name)
+	if c.EntryCount == 0 {
+		p.printLine("%s: empty\n", name)
 		return
 	}
-	p.line("%s: %d lines, unmodified\n", name, c.Entries)
+	p.printLine("%s: %d lines, unmodified\n", name, c.EntryCount)
 	if c.LegacyEntries > 0 {
-		p.line("          the first %d are from an earlier version, and unchanged since the upgrade\n", c.LegacyEntries)
+		p.printLine("          the first %d are from an earlier version, and unchanged since the upgrade\n", c.LegacyEntries)
 	}
-	p.line("          head %s\n", c.Head)
+	p.printLine("          head %s\n", c.HeadHash)
 }
 
 // maxProblems limits the output when a whole table was changed.
 const maxProblems = 50
 
-func (p *printer) audit(r verifylog.Report) {
-	p.line("compared with the log: %d snapshots, %d list rows, %d records, %d ballot lists, %d files\n", r.Snapshots, r.ListRows, r.Records, r.BallotLists, r.Files)
+func (p *verifyLogPrinter) printReport(r verifylog.Report) {
+	p.printLine("compared with the log: %d snapshots, %d list rows, %d records, %d ballot lists, %d files\n", r.Snapshots, r.ListRows, r.Records, r.BallotLists, r.Files)
 	for _, what := range r.Unchecked {
-		p.line("not checked: %s\n", what)
+		p.printLine("not checked: %s\n", what)
 	}
 	for _, problem := range r.Problems[:min(len(r.Problems), maxProblems)] {
-		p.line("MISMATCH: %s\n", problem)
+		p.printLine("MISMATCH: %s\n", problem)
 	}
 	if more := len(r.Problems) - maxProblems; more > 0 {
-		p.line("MISMATCH: and %d more\n", more)
+		p.printLine("MISMATCH: and %d more\n", more)
 	}
 }
 
-func (p *printer) seen(head string, found codec.ChainReports) {
-	for name, c := range map[string]codec.ChainReport{"meetings": found.Events, "sign-ins": found.SignIns} {
+func (p *verifyLogPrinter) printKnownHead(head string, reports codec.ChainReports) {
+	for name, c := range map[string]codec.ChainReport{"meetings": reports.Events, "sign-ins": reports.AuditLog} {
 		if n, ok := c.FoundHeads[head]; ok {
-			p.line("%s: the log of the %s still begins with the %d lines that this head covers\n", head, name, n)
+			p.printLine("%s: the log of the %s still begins with the %d lines that this head covers\n", head, name, n)
 			return
 		}
 	}
-	p.missing = true
-	p.line("%s: NO log here has this head: its lines were changed or removed, or are sign-ins past their retention period\n", head)
+	p.headMissing = true
+	p.printLine("%s: NO log here has this head: its lines were changed or removed, or are sign-ins past their retention period\n", head)
 }

@@ -37,23 +37,23 @@ func noError(t *testing.T, err error) {
 	}
 }
 
-// auditedRoom builds a closed room that has every kind of stream, record and list row,
-// and returns its data folder. database is a PostgreSQL URL, or "" for SQLite.
-func auditedRoom(t *testing.T, database string) (dir string) {
+// newAuditedRoom builds a closed room that has every kind of stream, record and list row, and returns its data folder.
+// database is a PostgreSQL URL, or "" for SQLite.
+func newAuditedRoom(t *testing.T, database string) (dir string) {
 	t.Helper()
 	dir = filepath.Join(t.TempDir(), "data")
-	f, at := &auditFixture{t: t}, app.Location{Dir: dir, Database: database}
+	f, at := &auditFixture{t: t}, app.Location{Dir: dir, DatabaseURL: database}
 	f.open(at)
-	_, err := f.CreateRoom(t.Context(), app.RoomSetup{Room: "Phòng họp", Secretary: firstSecretary, PIN: firstPIN})
+	_, err := f.CreateRoom(t.Context(), app.RoomSetup{RoomName: "Phòng họp", SecretaryName: firstSecretary, PIN: firstPIN})
 	noError(t, errors.Join(err, f.Close()))
 	hash := putDocument(t, at)
 	f.open(at)
-	f.meet(hash)
-	f.secretVote()
-	f.privateNotes()
-	f.tasks()
-	for _, name := range []string{passagesFile, kvstore.TemplatePrefix + "minutes", kvstore.TemplatePrefix + "dropped", "calendar/" + firstID} {
-		noError(t, f.KV.Put(t.Context(), kvstore.File{Name: name, Title: "Mẫu", By: firstID, At: time.Now(), Data: []byte("cấp 2 tỷ")}))
+	f.holdMeeting(hash)
+	f.holdSecretVote()
+	f.writePrivateNotes()
+	f.createTasks()
+	for _, name := range []string{passagesFile, kvstore.TemplatePrefix + "minutes", kvstore.TemplatePrefix + "dropped", "calendar/" + firstSecretaryID} {
+		noError(t, f.KV.Put(t.Context(), kvstore.File{Name: name, Title: "Mẫu", By: firstSecretaryID, At: time.Now(), Data: []byte("cấp 2 tỷ")}))
 	}
 	noError(t, f.KV.Delete(t.Context(), kvstore.TemplatePrefix+"dropped"))
 	noError(t, f.Close())
@@ -61,24 +61,24 @@ func auditedRoom(t *testing.T, database string) (dir string) {
 }
 
 // putDocument stores a document directly, which avoids compiling the PDF renderer.
-func putDocument(t *testing.T, at app.Location) (hash string) {
+func putDocument(t *testing.T, location app.Location) (hash string) {
 	t.Helper()
 	ctx := t.Context()
-	files, err := blob.Open(filepath.Join(at.Dir, "documents"))
+	files, err := blob.Open(filepath.Join(location.Dir, "documents"))
 	noError(t, err)
 	pdf, err := files.Put(ctx, bytes.NewReader([]byte("cấp 2 tỷ")), 100)
 	noError(t, err)
 	docx, err := files.Put(ctx, bytes.NewReader([]byte("bản gốc")), 100)
 	noError(t, err)
-	store, db := documentStore(t, at)
-	info := document.Info{Title: "cấp 2 tỷ", Sizes: []document.Size{{W: 595, H: 842}, {W: 595, H: 842}}}
+	store, db := documentStore(t, location)
+	info := document.Info{Title: "cấp 2 tỷ", PageSizes: []document.Size{{W: 595, H: 842}, {W: 595, H: 842}}}
 	text := func(word string) document.Text {
 		return document.Text{RendererVersion: document.RendererVersion, Lines: []document.Line{{Words: []document.Word{{Text: word}}}}}
 	}
 	noError(t, errors.Join(
-		store.PutDocument(ctx, document.Record{Hash: pdf.Hash, Bytes: pdf.Bytes, Info: info}),
-		store.PutUploader(ctx, pdf.Hash, firstID),
-		store.PutOriginal(ctx, pdf.Hash, document.Original{Hash: docx.Hash, Name: "a.docx", Bytes: docx.Bytes}),
+		store.PutDocument(ctx, document.Record{Hash: pdf.Hash, SizeBytes: pdf.SizeBytes, Info: info}),
+		store.PutUploader(ctx, pdf.Hash, firstSecretaryID),
+		store.PutOriginal(ctx, pdf.Hash, document.Original{Hash: docx.Hash, Name: "a.docx", SizeBytes: docx.SizeBytes}),
 		store.PutText(ctx, pdf.Hash, 1, text("hai")), store.PutText(ctx, pdf.Hash, 2, text("chín")),
 		store.PutDocument(ctx, document.Record{Hash: docx.Hash, Info: info}), store.PutText(ctx, docx.Hash, 1, text("xóa")), store.DeleteDocument(ctx, docx.Hash),
 		db.Close(),
@@ -86,41 +86,41 @@ func putDocument(t *testing.T, at app.Location) (hash string) {
 	return pdf.Hash
 }
 
-func documentStore(t *testing.T, at app.Location) (document.Store, io.Closer) {
+func documentStore(t *testing.T, location app.Location) (document.Store, io.Closer) {
 	t.Helper()
-	if at.Database != "" {
-		db, err := postgres.Open(t.Context(), at.Database)
+	if location.DatabaseURL != "" {
+		db, err := postgres.Open(t.Context(), location.DatabaseURL)
 		noError(t, err)
 		return db.Documents(), db
 	}
-	db, err := sqlite.Open(t.Context(), at.Dir)
+	db, err := sqlite.Open(t.Context(), location.Dir)
 	noError(t, err)
 	return db.Documents(), db
 }
 
 type auditFixture struct {
 	*app.DataDir
-	t        *testing.T
-	commands int
+	t            *testing.T
+	commandCount int
 }
 
-func (f *auditFixture) open(at app.Location) {
+func (f *auditFixture) open(location app.Location) {
 	var err error
-	f.DataDir, err = app.Open(f.t.Context(), at, slog.New(slog.DiscardHandler))
+	f.DataDir, err = app.Open(f.t.Context(), location, slog.New(slog.DiscardHandler))
 	noError(f.t, err)
 }
 
-func (f *auditFixture) key() engine.CommandKey {
-	f.commands++
-	return engine.CommandKey{Person: firstID, Client: "c", Command: fmt.Sprint(f.commands)}
+func (f *auditFixture) nextCommandKey() engine.CommandKey {
+	f.commandCount++
+	return engine.CommandKey{PersonID: firstSecretaryID, ClientID: "c", CommandID: fmt.Sprint(f.commandCount)}
 }
 
-func (f *auditFixture) do(commands ...meeting.Command) {
+func (f *auditFixture) mustDo(commands ...meeting.Command) {
 	f.t.Helper()
 	for _, c := range commands {
 		answer := make(chan engine.Result, 1)
 		noError(f.t, f.Registry.Submit(f.t.Context(), "m", engine.Command{
-			Key: f.key(), Actor: meeting.Actor{Person: firstID}, Payload: c, OnResult: func(r engine.Result) { answer <- r },
+			Key: f.nextCommandKey(), Actor: meeting.Actor{Person: firstSecretaryID}, Payload: c, OnResult: func(r engine.Result) { answer <- r },
 		}))
 		if r := <-answer; r.Code != "" {
 			f.t.Fatal(c.Kind(), r)
@@ -135,19 +135,19 @@ func votePlan(mode poll.Mode) meeting.VotePlan {
 	return plan
 }
 
-func (f *auditFixture) meet(hash string) {
-	f.do(
+func (f *auditFixture) holdMeeting(hash string) {
+	f.mustDo(
 		meeting.Create{Description: meeting.Description{Title: "cấp 2 tỷ"}},
-		meeting.SetParticipant{Participant: meeting.Participant{Person: firstID, Member: true, Roles: []meeting.Role{meeting.Chair, meeting.Secretary}}},
+		meeting.SetParticipant{Participant: meeting.Participant{Person: firstSecretaryID, Member: true, Roles: []meeting.Role{meeting.Chair, meeting.Secretary}}},
 		meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "cấp 2 tỷ"}},
 		meeting.AttachDocument{Item: "i", Document: "d", Title: "Tờ trình", Hash: hash, Name: "a.pdf"},
-		meeting.RequestSubmission{Item: "i", From: firstID, Due: "2099-11-20"},
+		meeting.RequestSubmission{Item: "i", From: firstSecretaryID, Due: "2099-11-20"},
 		meeting.PrepareVote{Item: "i", Vote: "open", Plan: votePlan(poll.NamedAfterResult)},
 		meeting.PrepareVote{Item: "i", Vote: "secret", Plan: votePlan(poll.Secret)},
 		meeting.Publish{},
 		meeting.OpenSitting{},
 		meeting.SetItemState{Item: "i", To: meeting.Running},
-		meeting.Announce{Notice: "n", To: firstID, Text: "cấp 2 tỷ"},
+		meeting.Announce{Notice: "n", To: firstSecretaryID, Text: "cấp 2 tỷ"},
 		meeting.OpenInk{Item: "i"},
 		meeting.AddStroke{Item: "i", Document: "d", Stroke: typedNote()},
 		meeting.OpenVote{Item: "i", Vote: "open"},
@@ -162,51 +162,51 @@ func typedNote() ink.Stroke {
 	return ink.Stroke{ID: "s", Page: 1, Version: 1, Tool: ink.Note, Text: "cấp 2 tỷ", Ink: at}
 }
 
-func (f *auditFixture) secretVote() {
+func (f *auditFixture) holdSecretVote() {
 	const name = "m/i/secret"
 	ctx := f.t.Context()
-	f.do(meeting.OpenVote{Item: "i", Vote: "secret"}, meeting.TakeBallot{Item: "i", Vote: "secret"})
+	f.mustDo(meeting.OpenVote{Item: "i", Vote: "secret"}, meeting.TakeBallot{Item: "i", Vote: "secret"})
 	key, err := f.Ballots.Key(ctx, name)
 	noError(f.t, err)
 	request, err := ballot.NewRequest(name, key, make([]byte, ballot.SeedSize))
 	noError(f.t, err)
-	noError(f.t, f.Ballots.Claim(ctx, name, votePlan(poll.Secret).Poll, 2, firstID, request.Blinded()))
-	blind, err := f.Ballots.Sign(ctx, name, firstID, request.Blinded())
+	noError(f.t, f.Ballots.Claim(ctx, name, votePlan(poll.Secret).Poll, 2, firstSecretaryID, request.Blinded()))
+	blind, err := f.Ballots.Sign(ctx, name, firstSecretaryID, request.Blinded())
 	noError(f.t, err)
 	signature, err := request.Finish(blind)
 	noError(f.t, err)
 	_, err = f.Ballots.Cast(ctx, ballotbox.Ballot{Vote: name, Token: request.Token(), Signature: signature, Marks: []int{1}})
 	noError(f.t, err)
-	f.do(meeting.CloseVote{Item: "i", Vote: "secret"})
+	f.mustDo(meeting.CloseVote{Item: "i", Vote: "secret"})
 	ctx, cancel := context.WithTimeout(ctx, 2*time.Minute)
 	defer cancel()
 	for ; ; time.Sleep(10 * time.Millisecond) {
-		view, _, err := f.Registry.Vote(ctx, firstID, "m", "i", "secret")
+		view, _, err := f.Registry.Vote(ctx, firstSecretaryID, "m", "i", "secret")
 		noError(f.t, err)
 		if view.Voting.HasResult() {
 			break
 		}
 	}
-	f.do(meeting.AnnounceVote{Item: "i", Vote: "secret"})
+	f.mustDo(meeting.AnnounceVote{Item: "i", Vote: "secret"})
 }
 
-// privateNotes turns pages, so that superseded entries are compacted away.
-func (f *auditFixture) privateNotes() {
+// writePrivateNotes turns pages, so that superseded entries are compacted away.
+func (f *auditFixture) writePrivateNotes() {
 	cmds := []meeting.Command{meeting.AddStroke{Item: "i", Document: "d", Stroke: typedNote()}}
 	for n := range 6 {
 		cmds = append(cmds, meeting.SaveReadingPosition{Item: "i", PageRef: meeting.PageRef{Document: "d", Version: 1, Page: n%2 + 1}})
 	}
 	for _, cmd := range cmds {
-		_, err := f.Notes.Submit(f.t.Context(), privatenotes.Command{BookID: privatenotes.BookID{Person: firstID, Meeting: "m"}, Client: "c", Command: f.key().Command, Payload: cmd})
+		_, err := f.Notes.Submit(f.t.Context(), privatenotes.Command{NotebookID: privatenotes.NotebookID{Person: firstSecretaryID, Meeting: "m"}, Client: "c", Command: f.nextCommandKey().CommandID, Payload: cmd})
 		noError(f.t, err)
 	}
 }
 
-// tasks assigns so many tasks that the person's stream gets a snapshot.
-func (f *auditFixture) tasks() {
+// createTasks assigns so many tasks that the person's stream gets a snapshot.
+func (f *auditFixture) createTasks() {
 	for n := range 300 {
-		send := task.Assign{Ref: task.Ref{Task: task.ID(fmt.Sprint("t", n))}, Description: "cấp 2 tỷ", Assigner: task.Party{Person: firstID}, Assignee: task.Party{Person: firstID}}
-		r, err := f.Registry.Tasks().Do(f.t.Context(), engine.TaskCommand{Key: f.key(), Payload: send})
+		send := task.Assign{Ref: task.Ref{Task: task.ID(fmt.Sprint("t", n))}, Description: "cấp 2 tỷ", Assigner: task.Party{Person: firstSecretaryID}, Assignee: task.Party{Person: firstSecretaryID}}
+		r, err := f.Registry.Tasks().Do(f.t.Context(), engine.TaskCommand{Key: f.nextCommandKey(), Payload: send})
 		if err != nil || r.Code != "" {
 			f.t.Fatal(r, err)
 		}

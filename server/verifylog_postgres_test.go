@@ -16,10 +16,10 @@ import (
 	"phonghop/server/internal/store/postgres/pgtest"
 )
 
-const postgresReplace = "convert_to(replace(convert_from(%s, 'UTF8'), '%s', '%s'), 'UTF8')"
+const postgresReplaceSQL = "convert_to(replace(convert_from(%s, 'UTF8'), '%s', '%s'), 'UTF8')"
 
 // checkTamperings applies each statement to a fresh copy of a database.
-func checkTamperings(t *testing.T, server *pgtest.Server, original, schema string, cases []tampering, args ...string) {
+func checkTamperings(t *testing.T, server *pgtest.Server, original, schema string, cases []tamperCase, args ...string) {
 	t.Helper()
 	args = append(args, "--seen", verifiedHead(t, append(args, "--database", original)...))
 	u, err := url.Parse(original)
@@ -39,11 +39,11 @@ func checkTamperings(t *testing.T, server *pgtest.Server, original, schema strin
 func TestVerifyLogFindsTamperingInPostgreSQL(t *testing.T) {
 	server := pgtest.Start(t, "fsync=off")
 	database := server.Database(t)
-	dir := auditedRoom(t, database)
-	checkTamperings(t, server, database, "public", append(tamperings(postgresReplace),
-		tampering{"UPDATE entry SET file = NULL", "wrong file"},
-		tampering{"UPDATE entry SET file = 'x' WHERE id = 2", "wrong file"},
-		tampering{"UPDATE task SET people = '{other}' WHERE id = 't1'", `task list: "t1"`},
+	dir := newAuditedRoom(t, database)
+	checkTamperings(t, server, database, "public", append(tamperCases(postgresReplaceSQL),
+		tamperCase{"UPDATE entry SET file = NULL", "wrong file"},
+		tamperCase{"UPDATE entry SET file = 'x' WHERE id = 2", "wrong file"},
+		tamperCase{"UPDATE task SET people = '{other}' WHERE id = 't1'", `task list: "t1"`},
 	), "--data", dir)
 	t.Run("a setting cannot redirect the check of the files", func(t *testing.T) {
 		server.ExecAt(t, database, "UPDATE setting SET value = 'the database' WHERE name = 'document_store'")
@@ -60,16 +60,16 @@ func TestVerifyLogFindsTamperingInAClusterRoom(t *testing.T) {
 	database := server.Database(t)
 	registry, err := postgres.OpenRegistry(t.Context(), database)
 	noError(t, err)
-	at, err := app.Location{Dir: t.TempDir(), Database: database, Registry: registry}.ForRoom("a", nil)
+	at, err := app.Location{Dir: t.TempDir(), DatabaseURL: database, Registry: registry}.ForRoom("a", nil)
 	noError(t, errors.Join(err, registry.Prepare(t.Context(), cluster.Room{Name: "a", Port: 9001})))
-	noError(t, app.Move(t.Context(), auditedRoom(t, ""), at, slog.New(slog.DiscardHandler)))
+	noError(t, app.MoveToPostgres(t.Context(), newAuditedRoom(t, ""), at, slog.New(slog.DiscardHandler)))
 	f := &auditFixture{t: t}
 	f.open(at)
-	_, err = f.Registry.View(t.Context(), firstID, "m") // closing then stores its snapshots
+	_, err = f.Registry.View(t.Context(), firstSecretaryID, "m") // closing then stores its snapshots
 	noError(t, errors.Join(err, f.Close()))
 	registry.Close()
-	checkTamperings(t, server, database, postgres.SchemaOf("a"), []tampering{
-		tamperings(postgresReplace)[0],
+	checkTamperings(t, server, database, postgres.SchemaOf("a"), []tamperCase{
+		tamperCases(postgresReplaceSQL)[0],
 		{"UPDATE drawer SET title = 'x'", `"drawer/form/minutes" differs`},
 		{"UPDATE ballot_box SET ballots = set_byte(ballots, 40, get_byte(ballots, 40) # 1)", `ballots of "m/i/secret"`},
 		{"UPDATE blob_chunk SET data = set_byte(data, 0, 0)", "does not have that hash"},

@@ -45,21 +45,21 @@ func wantMismatch(t *testing.T, want string, args ...string) {
 	}
 }
 
-// tampering is one SQL statement, and what verify-log must print after it.
-type tampering struct{ sql, want string }
+// tamperCase is one SQL statement, and what verify-log must print after it.
+type tamperCase struct{ sql, want string }
 
-// tamperings returns statements that both databases accept. replace is the format of
-// an expression that replaces text in a blob column: column, old, new.
-func tamperings(replace string) []tampering {
+// tamperCases returns statements that both databases accept. replace is the format of an expression that replaces text
+// in a blob column: column, old, new.
+func tamperCases(replace string) []tamperCase {
 	edit := func(table, column, old, with string) string {
 		return fmt.Sprintf("UPDATE %s SET %s = "+replace, table, column, column, old, with)
 	}
 	nine := func(table, column string) string { return edit(table, column, "2 tỷ", "9 tỷ") }
 	stream := func(name string) string { return "(SELECT id FROM stream WHERE name = '" + name + "')" }
-	snapshot := func(name, old, with string) tampering {
-		return tampering{edit("snapshot", "state", old, with) + " WHERE stream = " + stream(name), `snapshot of "` + name + `"`}
+	snapshot := func(name, old, with string) tamperCase {
+		return tamperCase{edit("snapshot", "state", old, with) + " WHERE stream = " + stream(name), `snapshot of "` + name + `"`}
 	}
-	return []tampering{
+	return []tamperCase{
 		snapshot("meeting/m", "2 tỷ", "9 tỷ"),
 		snapshot("item/m/i", "2 tỷ", "9 tỷ"),
 		snapshot("item/m/i", `"verdict":"failed"`, `"verdict":"passed"`),
@@ -67,11 +67,11 @@ func tamperings(replace string) []tampering {
 		snapshot("sealed/m/i", `"verdict":"failed"`, `"verdict":"passed"`),
 		snapshot("ink/m/i/d", "2 tỷ", "9 tỷ"),
 		snapshot("desk/m/i", "2099", "2098"),
-		snapshot("box/m/"+firstID, "2 tỷ", "9 tỷ"),
-		snapshot("tasks/"+firstID, "2 tỷ", "9 tỷ"),
+		snapshot("box/m/"+firstSecretaryID, "2 tỷ", "9 tỷ"),
+		snapshot("tasks/"+firstSecretaryID, "2 tỷ", "9 tỷ"),
 		{"UPDATE snapshot SET seq = seq + 5 WHERE stream = " + stream("item/m/i"), "the log has no event"},
 		{"UPDATE snapshot SET seq = 1 WHERE stream = " + stream("item/m/i"), `snapshot of "item/m/i"`},
-		{"INSERT INTO snapshot SELECT " + stream("task/t1") + ", 1, reducer, state FROM snapshot WHERE stream = " + stream("tasks/"+firstID), `snapshot of "task/t1"`},
+		{"INSERT INTO snapshot SELECT " + stream("task/t1") + ", 1, reducer, state FROM snapshot WHERE stream = " + stream("tasks/"+firstSecretaryID), `snapshot of "task/t1"`},
 		{fmt.Sprintf("INSERT INTO snapshot SELECT %s, 1, %d, state FROM snapshot WHERE stream = %s", stream("room"), engine.NewReplay("room").Reducer(), stream("meeting/m")), `snapshot of "room"`},
 		{nine("note_snapshot", "state"), "snapshot of the private notes"},
 		{nine("summary", "body"), `meeting list: "m"`},
@@ -96,18 +96,18 @@ func tamperings(replace string) []tampering {
 	}
 }
 
-const sqliteReplace = "CAST(replace(CAST(%s AS TEXT), '%s', '%s') AS BLOB)"
+const sqliteReplaceSQL = "CAST(replace(CAST(%s AS TEXT), '%s', '%s') AS BLOB)"
 
 func TestVerifyLogFindsTamperingInSQLite(t *testing.T) {
-	original := auditedRoom(t, "")
+	original := newAuditedRoom(t, "")
 	head := verifiedHead(t, "--data", original)
-	for _, c := range append(tamperings(sqliteReplace),
-		tampering{"DELETE FROM task_person WHERE task = 't1'", "wrong people"},
-		tampering{"UPDATE task_person SET person = 'other' WHERE task = 't1'", "wrong people"},
-		tampering{"INSERT INTO snapshot_part SELECT stream, reducer, seq, 0, x'7b' FROM snapshot", "cannot be decoded"},
-		tampering{"DROP TABLE drawer", "is missing"},
+	for _, c := range append(tamperCases(sqliteReplaceSQL),
+		tamperCase{"DELETE FROM task_person WHERE task = 't1'", "wrong people"},
+		tamperCase{"UPDATE task_person SET person = 'other' WHERE task = 't1'", "wrong people"},
+		tamperCase{"INSERT INTO snapshot_part SELECT stream, reducer, seq, 0, x'7b' FROM snapshot", "cannot be decoded"},
+		tamperCase{"DROP TABLE drawer", "is missing"},
 		// Without the primary key a row can have a twin, and the server reads the first.
-		tampering{`CREATE TABLE twins AS SELECT name, title, by, at, x'39' AS data FROM drawer UNION ALL SELECT name, title, by, at, data FROM drawer;
+		tamperCase{`CREATE TABLE twins AS SELECT name, title, by, at, x'39' AS data FROM drawer UNION ALL SELECT name, title, by, at, data FROM drawer;
 			DROP TABLE drawer; ALTER TABLE twins RENAME TO drawer`, `"drawer/form/minutes" differs`},
 	) {
 		t.Run(c.sql, func(t *testing.T) {
@@ -157,7 +157,7 @@ func TestVerifyLogFindsTamperingInSQLite(t *testing.T) {
 }
 
 func TestVerifyLogChecksABackup(t *testing.T) {
-	dir := auditedRoom(t, "")
+	dir := newAuditedRoom(t, "")
 	backUp := func() []string {
 		var out bytes.Buffer
 		file := filepath.Join(t.TempDir(), "room.backup")
@@ -167,12 +167,12 @@ func TestVerifyLogChecksABackup(t *testing.T) {
 		return []string{"--recovery-key", filepath.Join(dir, "backup-key", "recovery-key.txt"), file}
 	}
 	head := verifiedHead(t, backUp()...)
-	sqlitetest.Alter(t, dir, tamperings(sqliteReplace)[0].sql)
+	sqlitetest.Alter(t, dir, tamperCases(sqliteReplaceSQL)[0].sql)
 	wantMismatch(t, `snapshot of "meeting/m"`, append(backUp(), "--seen", head)...)
 }
 
 func TestVerifyLogChecksFilesInABucket(t *testing.T) {
-	dir, bucket := auditedRoom(t, ""), s3test.New(t)
+	dir, bucket := newAuditedRoom(t, ""), s3test.New(t)
 	wantMismatch(t, "is missing", "--data", dir, "--files", bucket.Address)
 	files, err := filepath.Glob(filepath.Join(dir, "documents", "??", "*"))
 	noError(t, err)
@@ -189,7 +189,7 @@ func TestVerifyLogChecksFilesInABucket(t *testing.T) {
 
 // A room of the previous version has no records in its log, and lists that lack fields.
 func TestFirstStartAddsOldDataToTheChain(t *testing.T) {
-	dir := auditedRoom(t, "")
+	dir := newAuditedRoom(t, "")
 	sqlitetest.Alter(t, dir, `DELETE FROM entry WHERE stream IN (SELECT id FROM stream WHERE name LIKE 'records/%');
 		DELETE FROM stream WHERE name LIKE 'records/%'; UPDATE entry SET hash = NULL;
 		UPDATE summary SET body = CAST(json_remove(CAST(body AS TEXT), '$.items') AS BLOB);

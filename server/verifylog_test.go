@@ -11,8 +11,8 @@ import (
 // Covers a running room, its backup, and a tampered room.
 func TestVerifyLog(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data")
-	p := start(t, dir, "--room", "R", "--secretary", firstSecretary, "--pin", firstPIN)
-	p.signIn(firstID, firstPIN)
+	p := startServer(t, dir, "--room", "R", "--secretary", firstSecretary, "--pin", firstPIN)
+	p.signIn(firstSecretaryID, firstPIN)
 	verify := func(args ...string) (code int, output string) {
 		var out bytes.Buffer
 		code = run(append([]string{"verify-log"}, args...), &out, &out)

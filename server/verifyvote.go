@@ -14,7 +14,7 @@ import (
 )
 
 type verifyVoteCommand struct {
-	File string `arg:"" help:"The ballot list of a secret vote, as saved from a member's device." type:"existingfile"`
+	BallotListFile string `name:"file" arg:"" help:"The ballot list of a secret vote, as saved from a member's device." type:"existingfile"`
 }
 
 // maxBallotListBytes limits the size of the input file. It allows more than 100,000 ballots.
@@ -22,7 +22,7 @@ const maxBallotListBytes = 128 << 20
 
 // Run recounts a published ballot list. It needs no server and no network.
 func (c verifyVoteCommand) Run(out io.Writer) (err error) {
-	f, err := os.Open(c.File)
+	f, err := os.Open(c.BallotListFile)
 	if err != nil {
 		return err
 	}
@@ -32,11 +32,11 @@ func (c verifyVoteCommand) Run(out io.Writer) (err error) {
 		return err
 	}
 	if len(data) > maxBallotListBytes {
-		return fmt.Errorf("%s is too large to be a ballot list", c.File)
+		return fmt.Errorf("%s is too large to be a ballot list", c.BallotListFile)
 	}
 	var l protocol.BallotList
 	if err := json.Unmarshal(data, &l); err != nil {
-		return fmt.Errorf("%s is not a ballot list: %w", c.File, err)
+		return fmt.Errorf("%s is not a ballot list: %w", c.BallotListFile, err)
 	}
 	r, err := ballot.Recount(l)
 	if err != nil {

@@ -19,8 +19,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// secretList returns the ballot list of a vote with one ballot in favour.
-func secretList(t *testing.T) protocol.BallotList {
+// secretBallotList returns the ballot list of a vote with one ballot in favour.
+func secretBallotList(t *testing.T) protocol.BallotList {
 	t.Helper()
 	k, err := rsa.GenerateKey(rand.Reader, 2048)
 	if err != nil {
@@ -52,7 +52,7 @@ func secretList(t *testing.T) protocol.BallotList {
 	return l
 }
 
-func verify(t *testing.T, content []byte) (code int, out, errOut string) {
+func runVerifyVote(t *testing.T, content []byte) (code int, out, errOut string) {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "list.json")
 	if err := os.WriteFile(path, content, 0o600); err != nil {
@@ -64,12 +64,12 @@ func verify(t *testing.T, content []byte) (code int, out, errOut string) {
 }
 
 func TestVerifyVote(t *testing.T) {
-	l := secretList(t)
+	l := secretBallotList(t)
 	data, err := json.Marshal(l)
 	if err != nil {
 		t.Fatal(err)
 	}
-	code, out, errOut := verify(t, data)
+	code, out, errOut := runVerifyVote(t, data)
 	if code != 0 || !strings.Contains(out, l.Digest) || !strings.Contains(out, "passed") || strings.Contains(out, "\x1b") {
 		t.Errorf("%d %q %q", code, out, errOut)
 	}
@@ -78,7 +78,7 @@ func TestVerifyVote(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, content := range map[string][]byte{"forged": data, "text": []byte("no list"), "empty": nil, "other": []byte(`{"format":"x"}`)} {
-		if code, out, errOut := verify(t, content); code == 0 || errOut == "" {
+		if code, out, errOut := runVerifyVote(t, content); code == 0 || errOut == "" {
 			t.Errorf("%s: %d %q", name, code, out)
 		}
 	}

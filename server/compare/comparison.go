@@ -42,22 +42,22 @@ func knownDifferences() map[string]string {
 }
 
 type comparison struct {
-	ours                        *pdf.Pool
-	theirs                      poppler
-	pages                       int
-	imageDir                    string
-	out                         io.Writer
-	reasons                     map[string]string
-	compared, differ, explained int
+	ourRenderer                                   *pdf.Pool
+	popplerRenderer                               poppler
+	maxPages                                      int
+	imageDir                                      string
+	out                                           io.Writer
+	knownDifferences                              map[string]string
+	comparedPages, differingPages, explainedPages int
 }
 
 // compareFile compares the first pages of a file.
 func (c *comparison) compareFile(ctx context.Context, path string) error {
-	info, err := c.ours.Inspect(ctx, path)
+	info, err := c.ourRenderer.Inspect(ctx, path)
 	var refusal *document.Refusal
 	if errors.As(err, &refusal) {
-		c.compared++
-		_, err := c.theirs.render(ctx, path, 1, renderWidth)
+		c.comparedPages++
+		_, err := c.popplerRenderer.render(ctx, path, 1, renderWidth)
 		if errors.Is(err, errUnreadable) {
 			return nil // neither program can open it
 		}
@@ -69,8 +69,8 @@ func (c *comparison) compareFile(ctx context.Context, path string) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", path, err)
 	}
-	for page := 1; page <= min(info.Pages(), c.pages); page++ {
-		c.compared++
+	for page := 1; page <= min(info.Pages(), c.maxPages); page++ {
+		c.comparedPages++
 		what, err := c.comparePage(ctx, path, page)
 		if err == nil && what != "" {
 			err = c.report(path, page, what)
@@ -85,18 +85,18 @@ func (c *comparison) compareFile(ctx context.Context, path string) error {
 // comparePage describes the differences on a page, or returns "".
 func (c *comparison) comparePage(ctx context.Context, path string, page int) (string, error) {
 	var out []string
-	read, err := c.ours.Text(ctx, path, page)
+	read, err := c.ourRenderer.Text(ctx, path, page)
 	if err != nil {
 		return describeRefusal(err)
 	}
-	theirs, err := c.theirs.extractText(ctx, path, page)
+	theirs, err := c.popplerRenderer.extractText(ctx, path, page)
 	if err != nil && !errors.Is(err, errUnreadable) {
 		return "", err
 	}
 	if similarity, a, b := compareWords(read.String(), theirs); err == nil && similarity < minWordSimilarity {
 		out = append(out, fmt.Sprintf("%.0f%% of the words match (only the server: %s; only Poppler: %s)", 100*similarity, abbreviate(a), abbreviate(b)))
 	}
-	drawn, err := c.ours.Draw(ctx, path, page, renderWidth, document.Rect{})
+	drawn, err := c.ourRenderer.Draw(ctx, path, page, renderWidth, document.Rect{})
 	if err != nil {
 		return describeRefusal(err)
 	}
@@ -104,7 +104,7 @@ func (c *comparison) comparePage(ctx context.Context, path string, page int) (st
 	if err != nil {
 		return "", err
 	}
-	b, err := c.theirs.render(ctx, path, page, renderWidth)
+	b, err := c.popplerRenderer.render(ctx, path, page, renderWidth)
 	if errors.Is(err, errUnreadable) {
 		return strings.Join(out, "; "), nil
 	}
@@ -138,14 +138,14 @@ func abbreviate(words []string) string {
 	return strings.Join(words, " ")
 }
 
-func (c *comparison) report(path string, page int, what string) error {
-	c.differ++
+func (c *comparison) report(path string, page int, difference string) error {
+	c.differingPages++
 	name := filepath.Base(path)
-	if reason := c.reasons[name]; reason != "" {
-		c.explained++
-		what += "\n    known: " + reason
+	if reason := c.knownDifferences[name]; reason != "" {
+		c.explainedPages++
+		difference += "\n    known: " + reason
 	}
-	_, err := fmt.Fprintf(c.out, "%s, page %d: %s\n", name, page, what)
+	_, err := fmt.Fprintf(c.out, "%s, page %d: %s\n", name, page, difference)
 	return err
 }
 

@@ -10,10 +10,10 @@ import (
 	"phonghop/shared/text"
 )
 
-// compareWords compares two texts regardless of word order, which is ambiguous for columns and tables. alike is 1 if
+// compareWords compares two texts regardless of word order, which is ambiguous for columns and tables. similarity is 1 if
 // all words match.
 func compareWords(ours, theirs string) (similarity float64, onlyOurs, onlyTheirs []string) {
-	a, b := tokens(ours), tokens(theirs)
+	a, b := splitWords(ours), splitWords(theirs)
 	counts := map[string]int{}
 	for _, w := range b {
 		counts[w]++
@@ -40,8 +40,8 @@ func compareWords(ours, theirs string) (similarity float64, onlyOurs, onlyTheirs
 // dehyphenate joins words that are hyphenated at the end of a line, as Poppler does.
 var dehyphenate = strings.NewReplacer("-\n", "", "\u00ad\n", "", "\u00ad", "")
 
-// tokens splits a page into words the way search does.
-func tokens(page string) []string {
+// splitWords splits a page into words the way search does.
+func splitWords(page string) []string {
 	return text.Tokens(text.Canonical(norm.NFKC.String(dehyphenate.Replace(page))))
 }
 

@@ -43,7 +43,7 @@ func main() {
 }
 
 // run compares the files and returns how many pages differ for no known reason.
-func run(ctx context.Context, out io.Writer, pages int, imageDir string, args []string) (found int, err error) {
+func run(ctx context.Context, out io.Writer, maxPages int, imageDir string, args []string) (unexplainedPages int, err error) {
 	dir, err := os.MkdirTemp("", "compare")
 	if err != nil {
 		return 0, err
@@ -69,21 +69,21 @@ func run(ctx context.Context, out io.Writer, pages int, imageDir string, args []
 		return 0, err
 	}
 	defer func() { err = errors.Join(err, pool.Close()) }()
-	c := comparison{ours: pool, theirs: poppler{dir: dir}, pages: pages, imageDir: imageDir, out: out, reasons: knownDifferences()}
+	c := comparison{ourRenderer: pool, popplerRenderer: poppler{dir: dir}, maxPages: maxPages, imageDir: imageDir, out: out, knownDifferences: knownDifferences()}
 	for _, f := range files {
 		if err := c.compareFile(ctx, f); err != nil {
 			return 0, err
 		}
 	}
-	_, err = fmt.Fprintf(out, "\n%d files, %d pages: %d differ, %d of them for a known reason\n", len(files), c.compared, c.differ, c.explained)
-	return c.differ - c.explained, err
+	_, err = fmt.Fprintf(out, "\n%d files, %d pages: %d differ, %d of them for a known reason\n", len(files), c.comparedPages, c.differingPages, c.explainedPages)
+	return c.differingPages - c.explainedPages, err
 }
 
 // codeCacheDir returns the directory that caches pdfium's compiled code between runs.
-func codeCacheDir(otherwise string) string {
+func codeCacheDir(fallback string) string {
 	dir, err := os.UserCacheDir()
 	if err != nil {
-		dir = otherwise
+		dir = fallback
 	}
 	return filepath.Join(dir, "phonghop", "wasm")
 }
@@ -101,7 +101,7 @@ func writeSamples(dir string) (files []string, err error) {
 		if err != nil {
 			return nil, err
 		}
-		if err := errors.Join(d.Make(f), f.Close()); err != nil {
+		if err := errors.Join(d.WritePDF(f), f.Close()); err != nil {
 			return nil, err
 		}
 		files = append(files, path)

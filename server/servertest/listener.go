@@ -10,8 +10,8 @@ import (
 // trackingListener is a listener that can drop the connections it has accepted.
 type trackingListener struct {
 	net.Listener
-	mu  sync.Mutex
-	all map[net.Conn]struct{}
+	mu    sync.Mutex
+	conns map[net.Conn]struct{}
 }
 
 // listen listens on address, retrying while a stopped server still holds the port.
@@ -21,7 +21,7 @@ func listen(address string) (*trackingListener, error) {
 		var l net.Listener
 		var lc net.ListenConfig
 		if l, err = lc.Listen(context.Background(), "tcp", address); err == nil {
-			return &trackingListener{Listener: l, all: map[net.Conn]struct{}{}}, nil
+			return &trackingListener{Listener: l, conns: map[net.Conn]struct{}{}}, nil
 		}
 		time.Sleep(20 * time.Millisecond)
 	}
@@ -36,7 +36,7 @@ func (l *trackingListener) Accept() (net.Conn, error) {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.all[c] = struct{}{}
+	l.conns[c] = struct{}{}
 	return &trackedConn{c, l}, nil
 }
 
@@ -44,7 +44,7 @@ func (l *trackingListener) Accept() (net.Conn, error) {
 func (l *trackingListener) dropAll() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	for c := range l.all {
+	for c := range l.conns {
 		if tcp, ok := c.(*net.TCPConn); ok {
 			_ = tcp.SetLinger(0) // send RST instead of FIN
 		}
@@ -60,7 +60,7 @@ type trackedConn struct {
 // Close implements net.Conn.
 func (c *trackedConn) Close() error {
 	c.listener.mu.Lock()
-	delete(c.listener.all, c.Conn)
+	delete(c.listener.conns, c.Conn)
 	c.listener.mu.Unlock()
 	return c.Conn.Close()
 }

@@ -9,13 +9,13 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// Remind runs one round of task reminders. It returns the emails by person ID, each with its subject on the first
-// line. Everyone has an email address.
-func (r *Room) Remind() map[string]string {
+// SendReminders runs one round of task reminders. It returns the emails by person ID, each with its subject on the
+// first line. Everyone has an email address.
+func (r *Room) SendReminders() map[string]string {
 	r.t.Helper()
 	sent := mailRecorder{r, map[string]string{}}
 	s := reminder.Service{
-		Tasks: r.services.Registry.Tasks(), Settings: r.settings, Notifier: reminder.EmailNotifier{Queue: sent, Room: r.services.Registry.Roster().State}, Now: r.Now, Log: slog.New(slog.DiscardHandler),
+		Tasks: r.services.Registry.Tasks(), Settings: r.settings, Notifier: reminder.EmailNotifier{Queue: sent, Roster: r.services.Registry.Roster().State}, Now: r.Now, Log: slog.New(slog.DiscardHandler),
 	}
 	if err := s.SendDue(context.Background()); err != nil {
 		r.t.Fatal(err)

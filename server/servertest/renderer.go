@@ -49,8 +49,8 @@ func PDF(title string, pages int) []byte {
 
 // Renderer is a fake document.Renderer for files made by PDF. It renders each page in its own shade of gray.
 type Renderer struct {
-	// Annotating, if set, runs before an annotated file is written.
-	Annotating func()
+	// BeforeAnnotate, if set, runs before an annotated file is written.
+	BeforeAnnotate func()
 }
 
 func parseFakePDF(file string) (title string, pages int, err error) {
@@ -80,18 +80,18 @@ func (Renderer) Inspect(_ context.Context, file string) (document.Info, error) {
 	}
 	info := document.Info{Title: title, MissingGlyphs: strings.HasPrefix(title, TitleMissingGlyphs), Outline: []document.OutlineEntry{{Title: title, Page: 1}}}
 	if strings.Contains(title, TitleSigned) {
-		info.Signatures = []document.Signature{{State: document.SignatureIntact, Name: Signer}}
+		info.Signatures = []document.Signature{{State: document.SignatureIntact, SignerName: Signer}}
 	}
 	for range pages {
-		info.Sizes = append(info.Sizes, document.Size{W: 595, H: 842})
+		info.PageSizes = append(info.PageSizes, document.Size{W: 595, H: 842})
 	}
 	return info, nil
 }
 
 // Annotate implements api.Annotator. It appends a newline and the strokes as JSON.
 func (r Renderer) Annotate(_ context.Context, file, out string, strokes []annotate.Stroke) error {
-	if r.Annotating != nil {
-		r.Annotating()
+	if r.BeforeAnnotate != nil {
+		r.BeforeAnnotate()
 	}
 	if _, _, err := parseFakePDF(file); err != nil {
 		return document.Refuse(document.CodeNoExport, "%v", err)
@@ -128,7 +128,7 @@ func (Renderer) Draw(_ context.Context, file string, page, width int, tile docum
 	if strings.HasPrefix(title, TitleLimitedZoom) && width > protocol.TileWidthXL {
 		return document.Image{}, document.Refuse(document.CodeBadRequest, "width %d", width)
 	}
-	w, h := document.Grid(document.Size{W: 595, H: 842}, width)
+	w, h := document.PixelSize(document.Size{W: 595, H: 842}, width)
 	if !tile.Empty() {
 		w, h = tile.W, tile.H
 	}
@@ -138,8 +138,8 @@ func (Renderer) Draw(_ context.Context, file string, page, width int, tile docum
 
 // imageKey holds everything that a rendered image depends on.
 type imageKey struct {
-	w, h, page int
-	dense      bool
+	width, height, page int
+	isDense             bool
 }
 
 // imageCache caches rendered images, as most tests request the same ones.
@@ -150,9 +150,9 @@ func (s imageKey) encoded() ([]byte, error) {
 		return bytes.Clone(data.([]byte)), nil
 	}
 	shade := uint8(s.page % 200) //nolint:gosec // below 200
-	img := image.NewPaletted(image.Rect(0, 0, s.w, s.h), color.Palette{color.Gray{Y: shade}, color.White})
-	if s.dense {
-		speckle(img, s.page)
+	img := image.NewPaletted(image.Rect(0, 0, s.width, s.height), color.Palette{color.Gray{Y: shade}, color.White})
+	if s.isDense {
+		addNoise(img, s.page)
 	}
 	var out bytes.Buffer
 	if err := png.Encode(&out, img); err != nil {
@@ -162,8 +162,8 @@ func (s imageKey) encoded() ([]byte, error) {
 	return out.Bytes(), nil
 }
 
-// speckle fills a quarter of a page with incompressible noise.
-func speckle(img *image.Paletted, page int) {
+// addNoise fills a quarter of a page with incompressible noise.
+func addNoise(img *image.Paletted, page int) {
 	random := rand.New(rand.NewPCG(uint64(page), 1)) //nolint:gosec // deterministic per page
 	for i := range img.Pix[:len(img.Pix)/4] {
 		img.Pix[i] = uint8(random.Uint64() & 1) //nolint:gosec // one bit
@@ -180,17 +180,17 @@ func (Renderer) Text(_ context.Context, file string, page int) (document.Text, e
 		return document.Text{}, nil
 	}
 	if own := strings.Fields(title); own[0] == TitlePaged && page < len(own) {
-		return pageAbout(own[page]), nil
+		return pageTextAbout(own[page]), nil
 	}
 	words := []document.Word{{Text: title, Box: document.Box{X: 72, Y: 72, W: 100, H: 12}},
 		{Text: strconv.Itoa(page), Box: document.Box{X: 180, Y: 72, W: 20, H: 12}}}
 	return document.Text{Lines: []document.Line{{Words: words}}}, nil
 }
 
-// pageAbout returns a page of ten lines that mention about.
-func pageAbout(about string) (out document.Text) {
+// pageTextAbout returns a page of ten lines that mention topic.
+func pageTextAbout(topic string) (out document.Text) {
 	for i := range 10 {
-		line := fmt.Sprintf("Line %c tells what there is to know of %s and of nothing else", 'a'+i, about)
+		line := fmt.Sprintf("Line %c tells what there is to know of %s and of nothing else", 'a'+i, topic)
 		out.Lines = append(out.Lines, document.Line{Words: []document.Word{{Text: line, Box: document.Box{X: 72, Y: 72 + 20*float32(i), W: 400, H: 12}}}})
 	}
 	return out

@@ -64,7 +64,7 @@ func (r *Room) RestoreBackup(file string) {
 		r.t.Fatal(err)
 	}
 	p := &r.deps
-	p.Log, p.Accounts, p.SignIns, p.Documents, p.Notes, p.Ballots, p.Blobs, p.KV = db.Log(), db.Accounts(), db.AuditLog(), db.Documents(), db.Notes(), ballotStore, blobs, db.KVStore()
+	p.EventLog, p.Accounts, p.AuditStore, p.Documents, p.Notes, p.Ballots, p.Blobs, p.KV = db.Log(), db.Accounts(), db.AuditLog(), db.Documents(), db.Notes(), ballotStore, blobs, db.KVStore()
 	r.dir, p.ImageCacheDir = dir, filepath.Join(dir, "pages")
 	r.Start()
 }

@@ -43,16 +43,16 @@ type Room struct {
 	URL         string
 	Fingerprint keypin.Fingerprint
 	ID          string
-	// Annotating, if set, runs before an annotated file is written.
-	Annotating func()
+	// BeforeAnnotate, if set, runs before an annotated file is written.
+	BeforeAnnotate func()
 	// AdvertisedAddress is the host:port that the server advertises for other devices.
 	AdvertisedAddress string
 	// Health, if set, supplies the health report in language "vi" or "en".
 	Health func(language string) protocol.HealthReport
-	// Fallback is the host:port that the server advertises as another cluster node, from the next Start on.
-	Fallback string
-	// Mail is the fake SMTP server. WithoutMail disables it from the next Start on.
-	Mail        smtptest.Server
+	// FallbackAddr is the host:port that the server advertises as another cluster node, from the next Start on.
+	FallbackAddr string
+	// SMTPServer is the fake SMTP server. WithoutMail disables it from the next Start on.
+	SMTPServer  smtptest.Server
 	WithoutMail bool
 
 	t           testing.TB
@@ -63,7 +63,7 @@ type Room struct {
 	web         *web.Server
 	http        *http.Server
 	listener    *trackingListener
-	served      chan struct{}
+	serveDone   chan struct{}
 	stopMail    func()
 	clockOffset atomic.Int64 // nanoseconds ahead of the system clock
 	settings    memorySettings
@@ -137,9 +137,9 @@ func newRoom(t testing.TB, dir string, log engine.Log, accounts account.Store, r
 		}
 	})
 	r := &Room{ID: "test-room", t: t, dir: dir, address: "127.0.0.1:0", settings: memorySettings{}, deps: app.Dependencies{
-		Log: log, Accounts: accounts, SignIns: signIns, KV: kv, Documents: records, Notes: notes, Ballots: ballotStore, Mail: mailQueue,
+		EventLog: log, Accounts: accounts, AuditStore: signIns, KV: kv, Documents: records, Notes: notes, Ballots: ballotStore, Mail: mailQueue,
 		Blobs: blobs, Renderer: Renderer{}, ImageCacheDir: filepath.Join(dir, "pages"),
-		HashParams: account.HashParams{Memory: 64, Passes: 1}, Logger: slog.New(slog.DiscardHandler),
+		HashParams: account.HashParams{MemoryKiB: 64, Iterations: 1}, Logger: slog.New(slog.DiscardHandler),
 	}}
 	r.deps.Now = r.Now
 	r.Start()
@@ -170,19 +170,19 @@ func (r *Room) Start() {
 	metrics := prometheus.NewRegistry()
 	mailQueue := mailqueue.New(mailqueue.Config{Store: r.services.Mail, From: mail.Address{Name: "Văn phòng", Address: "vanphong@hailam.gov.vn"}, Now: r.Now, Log: r.deps.Logger})
 	if !r.WithoutMail {
-		mailQueue.Transport = &mailqueue.SMTP{Host: "mail.test", Port: "25", Dial: r.Mail.Dial}
+		mailQueue.Transport = &mailqueue.SMTP{Host: "mail.test", Port: "25", Dial: r.SMTPServer.Dial}
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan struct{})
 	go func() { mailQueue.Run(ctx); close(done) }()
 	r.stopMail = func() { cancel(); <-done }
 	r.web, err = web.New(web.Config{
-		Registry: r.services.Registry, Accounts: r.services.Accounts, SignInLog: r.services.SignIns, KV: r.services.KV, Documents: r.services.Documents, Notes: r.services.Notes, Mail: mailQueue, Annotator: Renderer{Annotating: r.annotating}, Ballots: r.services.Ballots, Room: r.ID, Program: "test",
-		Fingerprint: identity.Fingerprint(), Code: identity.Code(), Authority: identity.CertificatePEM(), Certificates: identity, Now: r.Now,
+		Registry: r.services.Registry, Accounts: r.services.Accounts, AuditLog: r.services.AuditLog, KV: r.services.KV, Documents: r.services.Documents, Notes: r.services.Notes, Mail: mailQueue, Annotator: Renderer{BeforeAnnotate: r.runAnnotateHook}, Ballots: r.services.Ballots, RoomID: r.ID, ProgramVersion: "test",
+		Fingerprint: identity.Fingerprint(), FingerprintCode: identity.Code(), CACertPEM: identity.CertificatePEM(), Certificates: identity, Now: r.Now,
 		Metrics: metrics, Gatherer: metrics,
-		Health:            r.health,
+		CheckHealth:       r.health,
 		AdvertisedAddress: func(netip.Addr, netip.Addr) string { return r.AdvertisedAddress },
-		Fallback:          func() string { return r.Fallback },
+		FallbackAddr:      func() string { return r.FallbackAddr },
 	})
 	if err != nil {
 		r.t.Fatal(err)
@@ -196,13 +196,13 @@ func (r *Room) Start() {
 	}
 	r.address = r.listener.Addr().String()
 	r.URL = "https://" + r.address
-	r.served = make(chan struct{})
+	r.serveDone = make(chan struct{})
 	go func(h *http.Server, l *trackingListener, served chan struct{}) {
 		defer close(served)
 		if err := h.ServeTLS(l, "", ""); !errors.Is(err, http.ErrServerClosed) {
 			r.t.Errorf("serve: %v", err)
 		}
-	}(r.http, r.listener, r.served)
+	}(r.http, r.listener, r.serveDone)
 }
 
 func (r *Room) health(_ context.Context, language string) (protocol.HealthReport, error) {
@@ -212,17 +212,17 @@ func (r *Room) health(_ context.Context, language string) (protocol.HealthReport
 	return r.Health(language), nil
 }
 
-// FailOver stops the server and restarts it at the Fallback address.
+// FailOver stops the server and restarts it at FallbackAddr.
 func (r *Room) FailOver() {
 	r.t.Helper()
 	r.Stop()
-	r.address, r.Fallback = r.Fallback, ""
+	r.address, r.FallbackAddr = r.FallbackAddr, ""
 	r.Start()
 }
 
-func (r *Room) annotating() {
-	if r.Annotating != nil {
-		r.Annotating()
+func (r *Room) runAnnotateHook() {
+	if r.BeforeAnnotate != nil {
+		r.BeforeAnnotate()
 	}
 }
 
@@ -239,7 +239,7 @@ func (r *Room) Stop() {
 	if err := r.http.Close(); err != nil {
 		r.t.Errorf("close the HTTP server: %v", err)
 	}
-	<-r.served
+	<-r.serveDone
 	r.stopMail()
 	if err := r.services.Close(); err != nil {
 		r.t.Errorf("close: %v", err)
@@ -251,7 +251,7 @@ func (r *Room) Stop() {
 func (r *Room) Now() time.Time { return time.Now().Add(time.Duration(r.clockOffset.Load())) }
 
 // AdvanceClock moves the server's clock forward.
-func (r *Room) AdvanceClock(by time.Duration) { r.clockOffset.Add(int64(by)) }
+func (r *Room) AdvanceClock(duration time.Duration) { r.clockOffset.Add(int64(duration)) }
 
 // DropConnections resets all connections, as a network failure would.
 func (r *Room) DropConnections() { r.listener.dropAll() }
@@ -261,7 +261,7 @@ func (r *Room) Services() *app.Services { return r.services }
 
 // Log returns the in-memory event log, for fault injection.
 func (r *Room) Log() *memlog.Log {
-	l, ok := r.deps.Log.(*memlog.Log)
+	l, ok := r.deps.EventLog.(*memlog.Log)
 	if !ok {
 		r.t.Fatal("the room has no in-memory log")
 	}

@@ -20,7 +20,7 @@ func TestAppsFindTheFallbackNode(t *testing.T) {
 	if err != nil {
 		t.Skipf("this system has one loopback address only: %v", err)
 	}
-	room.Fallback = l.Addr().String()
+	room.FallbackAddr = l.Addr().String()
 	if err := l.Close(); err != nil {
 		t.Fatal(err)
 	}

@@ -30,7 +30,7 @@ type taskScenario struct {
 func (c *taskScenario) advanceToMorning(day int) func(who string) string {
 	c.Helper()
 	c.room.AdvanceClock(time.Date(2040, 2, day, 8, 0, 0, 0, workday.Zone).Sub(c.room.Now()))
-	letters := c.room.Remind()
+	letters := c.room.SendReminders()
 	return func(who string) string { return letters[who] }
 }
 
@@ -53,7 +53,7 @@ func TestTaskLifecycle(t *testing.T) {
 	c := &taskScenario{T: t, room: r, secretary: startDevice(t, t.TempDir()), d: startDevice(t, t.TempDir())}
 	c.secretary.signIn(r, servertest.Secretary, false)
 	c.d.signIn(r, servertest.Delegate, false)
-	r.Remind()
+	r.SendReminders()
 	c.conclude()
 	c.acceptAndReport()
 

@@ -23,10 +23,10 @@ func (s *Server) Port() int {
 // own addresses.
 func (s *Server) Addresses() []discovery.Address {
 	var named []discovery.Address
-	if c := s.opt.Cluster; c.Host != "" {
-		named = append(named, discovery.Address{Host: c.Host, Port: c.SharedPort, Fingerprint: s.Fingerprint(), Room: s.data.RoomID})
+	if c := s.options.Cluster; c.Host != "" {
+		named = append(named, discovery.Address{Host: c.Host, Port: c.SharedPort, Fingerprint: s.Fingerprint(), Room: s.dataDir.RoomID})
 	}
-	if s.opt.Cluster.HostOnly {
+	if s.options.Cluster.HostOnly {
 		return named
 	}
 	var bindIP net.IP
@@ -36,9 +36,9 @@ func (s *Server) Addresses() []discovery.Address {
 	return append(named, s.addressesAt(bindIP, s.Port())...)
 }
 
-// addressesAt lists the addresses of a server that listens on only, or on all interfaces if only is nil.
+// addressesAt lists the addresses of a server that listens on bindIP, or on all interfaces if bindIP is nil.
 func (s *Server) addressesAt(bindIP net.IP, port int) []discovery.Address {
-	hosts := slices.Clone(s.opt.Names)
+	hosts := slices.Clone(s.options.HostNames)
 	if bindIP != nil {
 		hosts = append(hosts, bindIP.String())
 	} else {
@@ -51,7 +51,7 @@ func (s *Server) addressesAt(bindIP net.IP, port int) []discovery.Address {
 	out := make([]discovery.Address, 0, len(hosts))
 	for _, h := range hosts {
 		out = append(out, discovery.Address{Host: h, Port: uint16(port), //nolint:gosec // a port has 16 bits
-			Fingerprint: s.Fingerprint(), Room: s.data.RoomID})
+			Fingerprint: s.Fingerprint(), Room: s.dataDir.RoomID})
 	}
 	return out
 }
@@ -61,7 +61,7 @@ func (s *Server) addressesAt(bindIP net.IP, port int) []discovery.Address {
 // IPv6.
 func (s *Server) advertisedAddress(local, remote netip.Addr) string {
 	local, remote = local.Unmap().WithZone(""), remote.Unmap().WithZone("")
-	if len(s.opt.Names) == 0 && s.opt.Cluster.Host == "" && local != remote && local.Is4() && !slices.ContainsFunc(s.localAddresses(), func(p pki.LocalAddr) bool { return p.Virtual && p.Addr == local }) {
+	if len(s.options.HostNames) == 0 && s.options.Cluster.Host == "" && local != remote && local.Is4() && !slices.ContainsFunc(s.localAddresses(), func(p pki.LocalAddr) bool { return p.IsVirtual && p.Addr == local }) {
 		return ""
 	}
 	for _, a := range s.Addresses() {
@@ -79,17 +79,17 @@ const addressCacheTTL = 3 * time.Second
 func (s *Server) localAddresses() []pki.LocalAddr {
 	s.addresses.Lock()
 	defer s.addresses.Unlock()
-	if now := time.Now(); s.addresses.at.IsZero() || now.Sub(s.addresses.at) > addressCacheTTL {
+	if now := time.Now(); s.addresses.fetchedAt.IsZero() || now.Sub(s.addresses.fetchedAt) > addressCacheTTL {
 		if all, err := pki.Addresses(); err == nil {
-			s.addresses.all, s.addresses.at = all, now
+			s.addresses.addrs, s.addresses.fetchedAt = all, now
 		}
 	}
-	return s.addresses.all
+	return s.addresses.addrs
 }
 
 // addressCache caches the machine's IP addresses.
 type addressCache struct {
 	sync.Mutex
-	all []pki.LocalAddr
-	at  time.Time
+	addrs     []pki.LocalAddr
+	fetchedAt time.Time
 }

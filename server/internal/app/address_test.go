@@ -15,10 +15,10 @@ func TestAdvertisedAddress(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer func() { _ = l.Close() }()
-	l = fixedPort{l}
+	l = fixedPortListener{l}
 	docker, lan := netip.MustParseAddr("172.17.0.1"), netip.MustParseAddr("192.168.1.10")
-	s := &Server{listener: l, data: &DataDir{}}
-	s.addresses = addressCache{at: time.Now().Add(time.Hour), all: []pki.LocalAddr{{Addr: lan}, {Addr: docker, Virtual: true}}}
+	s := &Server{listener: l, dataDir: &DataDir{}}
+	s.addresses = addressCache{fetchedAt: time.Now().Add(time.Hour), addrs: []pki.LocalAddr{{Addr: lan}, {Addr: docker, IsVirtual: true}}}
 	for name, test := range map[string]struct{ local, remote, want string }{
 		"a tablet":                              {"192.168.1.10", "192.168.1.23", ""},
 		"the server's own machine":              {"127.0.0.1", "127.0.0.1", "192.168.1.10:8443"},
@@ -33,7 +33,7 @@ func TestAdvertisedAddress(t *testing.T) {
 			t.Errorf("%s: %q, want %q", name, got, test.want)
 		}
 	}
-	s.opt.Names = []string{"hop.ubnd.gov.vn"}
+	s.options.HostNames = []string{"hop.ubnd.gov.vn"}
 	if got := s.advertisedAddress(lan, netip.MustParseAddr("192.168.1.23")); got != "hop.ubnd.gov.vn:8443" {
 		t.Errorf("the operator's name: %q", got)
 	}
@@ -42,6 +42,6 @@ func TestAdvertisedAddress(t *testing.T) {
 	}
 }
 
-type fixedPort struct{ net.Listener }
+type fixedPortListener struct{ net.Listener }
 
-func (fixedPort) Addr() net.Addr { return &net.TCPAddr{IP: net.IPv6unspecified, Port: 8443} }
+func (fixedPortListener) Addr() net.Addr { return &net.TCPAddr{IP: net.IPv6unspecified, Port: 8443} }

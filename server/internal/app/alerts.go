@@ -16,7 +16,7 @@ const ballotAlertDuration = 24 * time.Hour
 
 // alerts returns the warnings for the room's secretaries, or nil if there are none.
 func (f *DataDir) alerts(backups *backup.Scheduler, now time.Time) *protocol.MaintenanceAlerts {
-	out := protocol.MaintenanceAlerts{Damaged: f.Documents.Damaged(), Ballots: f.QuarantinedBallots != "" && now.Sub(f.opened) < ballotAlertDuration}
+	out := protocol.MaintenanceAlerts{Damaged: f.Documents.Damaged(), Ballots: f.QuarantinedBallots != "" && now.Sub(f.openedAt) < ballotAlertDuration}
 	if backups != nil {
 		if last, problem := backups.Status(); problem != backup.OK {
 			out.Backup, out.LastBackup = string(problem), last
@@ -39,7 +39,7 @@ func (f *DataDir) setUpMaintenance(reg prometheus.Registerer, backups *backup.Sc
 	if backups == nil {
 		return
 	}
-	backups.Room, backups.Sittings = f.RoomID, f.Registry.Sittings
+	backups.RoomID, backups.SittingStatus = f.RoomID, f.Registry.SittingStatus
 	backups.OnChange, backups.OnDamaged = f.Registry.NotifyListChanged, f.Documents.Reverify
 	gauge("phonghop_backup_last_timestamp_seconds", "Unix time of the last successful backup, or 0 if there is none.", func() float64 {
 		last, _ := backups.Status()
@@ -53,21 +53,21 @@ func (f *DataDir) setUpMaintenance(reg prometheus.Registerer, backups *backup.Sc
 	})
 }
 
-// recovery implements pages.Recovery.
-type recovery struct{ folder *DataDir }
+// recoverySheetProvider implements pages.Recovery.
+type recoverySheetProvider struct{ dataDir *DataDir }
 
-func (r recovery) Sheet() (*sheet.Sheet, error) {
-	key, err := backup.PendingKey(r.folder.Path)
+func (r recoverySheetProvider) Sheet() (*sheet.Sheet, error) {
+	key, err := backup.PendingKey(r.dataDir.Path)
 	if errors.Is(err, backup.ErrConfirmed) {
 		return nil, nil
 	} else if err != nil {
 		return nil, err
 	}
-	return key.Sheet(r.folder.Registry.Roster().State().Name), nil
+	return key.Sheet(r.dataDir.Registry.Roster().State().Name), nil
 }
 
-func (r recovery) Confirm(code string) (bool, error) {
-	err := backup.Confirm(r.folder.Path, code)
+func (r recoverySheetProvider) Confirm(code string) (bool, error) {
+	err := backup.Confirm(r.dataDir.Path, code)
 	if errors.Is(err, backup.ErrWrongCode) || errors.Is(err, backup.ErrConfirmed) {
 		return false, nil
 	}

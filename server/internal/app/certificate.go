@@ -15,14 +15,14 @@ import (
 // certificateStore returns the store for certificates uploaded at run time, or nil if one was given at startup.
 func (s *Server) certificateStore() pages.CertificateStore {
 	if a, ok := s.identity.(*pki.Authority); ok {
-		return &persistentAuthority{a, s.data.saveKeys}
+		return &persistentAuthority{a, s.dataDir.saveKeys}
 	}
 	return nil
 }
 
 // alerts returns the maintenance alerts for administrators, or nil if there are none.
 func (s *Server) alerts(now time.Time) *protocol.MaintenanceAlerts {
-	out := s.data.alerts(s.opt.Backups, now)
+	out := s.dataDir.alerts(s.options.Backups, now)
 	if c := s.identity.Institution(); c != nil && pki.ExpiresSoon(c, now) {
 		if out == nil {
 			out = &protocol.MaintenanceAlerts{}
@@ -49,8 +49,8 @@ func (s *Server) watchCertificate(ctx context.Context) {
 	defer day.Stop()
 	for {
 		if c := s.identity.Institution(); c != nil && pki.ExpiresSoon(c, time.Now()) {
-			s.opt.Log.Warn("the institution's certificate expires soon; upload a new one at /certificate or replace the --cert file", "names", c.DNSNames, "ends", c.NotAfter)
-			s.data.Registry.NotifyListChanged() // so that administrators fetch the alert
+			s.options.Log.Warn("the institution's certificate expires soon; upload a new one at /certificate or replace the --cert file", "names", c.DNSNames, "ends", c.NotAfter)
+			s.dataDir.Registry.NotifyListChanged() // so that administrators fetch the alert
 		}
 		select {
 		case <-ctx.Done():

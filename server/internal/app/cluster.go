@@ -24,11 +24,11 @@ import (
 
 // Cluster holds the options of a room that runs on a cluster node.
 type Cluster struct {
-	Lease       web.Lease
-	Misdirected func(*http.Request) bool // see web.Config
-	SharedPort  uint16                   // the port of all rooms that have a host name, or 0
-	Host        string                   // this room's host name, or ""
-	HostOnly    bool                     // the room has no dedicated port
+	Lease         web.Lease
+	IsMisdirected func(*http.Request) bool // see web.Config
+	SharedPort    uint16                   // the port of all rooms that have a host name, or 0
+	Host          string                   // this room's host name, or ""
+	HostOnly      bool                     // the room has no dedicated port
 }
 
 func (c Cluster) hosts() []string {
@@ -40,10 +40,10 @@ func (c Cluster) hosts() []string {
 
 // webDirectory returns the directory of the cluster, or nil on a single server.
 func (s *Server) webDirectory() api.Directory {
-	if s.data.directory == nil {
+	if s.dataDir.directory == nil {
 		return nil
 	}
-	return linkedDirectory{s.data.directory, s.opt}
+	return linkedDirectory{s.dataDir.directory, s.options}
 }
 
 // linkedDirectory completes the addresses in links to other rooms.
@@ -59,9 +59,9 @@ func (d linkedDirectory) RemoteMeetings(person roster.PersonID) []protocol.Other
 		switch to := &meetings[i].Room; {
 		case to.Host != "":
 			to.HostPort = d.opt.Cluster.SharedPort
-		case d.opt.Cluster.Host != "" && len(d.opt.Names) > 0:
+		case d.opt.Cluster.Host != "" && len(d.opt.HostNames) > 0:
 			// The other room's certificate does not cover this room's host name.
-			to.Host, to.HostPort = d.opt.Names[0], to.Port
+			to.Host, to.HostPort = d.opt.HostNames[0], to.Port
 		}
 	}
 	return meetings
@@ -72,16 +72,16 @@ const unknownHostText = `Không có phòng họp nào ở địa chỉ này. Hã
 There is no meeting room at this address. Open the room's host name (not an IP address), scan its QR code, or ask the secretary.
 `
 
-// UnknownHost returns the handler for cluster.Config.UnknownHost. It answers HTTP and
+// UnknownHost returns the handler for cluster.Config.ServeUnknownHost. It answers HTTP and
 // HTTPS with status 404 and an explanation, and logs at most one warning a minute. It
-// uses the certificate of opt, or else one of its own in the data folder.
-func UnknownHost(data string, opt Options) (func(c net.Conn, host string), error) {
+// uses the certificate of options, or else one of its own in the data folder.
+func UnknownHost(dataDir string, options Options) (func(c net.Conn, host string), error) {
 	var identity Identity
 	var err error
-	if opt.Cert != "" {
-		identity, err = pki.LoadFileCertificate(opt.Cert, opt.Key)
+	if options.CertFile != "" {
+		identity, err = pki.LoadFileCertificate(options.CertFile, options.KeyFile)
 	} else {
-		identity, err = pki.Open(filepath.Join(data, "tls-unknown-host"), time.Now(), opt.Names)
+		identity, err = pki.Open(filepath.Join(dataDir, "tls-unknown-host"), time.Now(), options.HostNames)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("load the certificate for unknown host names: %w", err)
@@ -98,7 +98,7 @@ func UnknownHost(data string, opt Options) (func(c net.Conn, host string), error
 	warn := rate.Sometimes{Interval: time.Minute}
 	return func(c net.Conn, host string) {
 		warn.Do(func() {
-			opt.Log.Warn("no room has the requested host name; correct the address, or assign the name with phonghop-server set-host",
+			options.Log.Warn("no room has the requested host name; correct the address, or assign the name with phonghop-server set-host",
 				"host", fmt.Sprintf("%.253s", host))
 		})
 		answerUnknownHost(c, config)
@@ -127,8 +127,8 @@ func answerUnknownHost(c net.Conn, config *tls.Config) {
 
 type bufferedConn struct {
 	net.Conn
-	in *bufio.Reader
+	reader *bufio.Reader
 }
 
 // Read implements net.Conn.
-func (c bufferedConn) Read(p []byte) (int, error) { return c.in.Read(p) }
+func (c bufferedConn) Read(p []byte) (int, error) { return c.reader.Read(p) }

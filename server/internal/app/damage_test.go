@@ -25,18 +25,18 @@ func mustOpen(t *testing.T, path string) *app.DataDir {
 	return f
 }
 
-func mustClose(t *testing.T, f *app.DataDir) {
+func mustClose(t *testing.T, dataDir *app.DataDir) {
 	t.Helper()
-	if err := f.Close(); err != nil {
+	if err := dataDir.Close(); err != nil {
 		t.Fatal(err)
 	}
 }
 
 // Damaged ballots do not stop the room, and a lost database is not mistaken for a first start.
-func TestDamageIsContained(t *testing.T) {
+func TestOpenWithDamagedOrMissingDatabases(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "data")
 	f := mustOpen(t, path)
-	if _, err := f.CreateRoom(t.Context(), app.RoomSetup{Room: "Phòng họp", Secretary: "Trần Thu Vân", PIN: "480263"}); err != nil {
+	if _, err := f.CreateRoom(t.Context(), app.RoomSetup{RoomName: "Phòng họp", SecretaryName: "Trần Thu Vân", PIN: "480263"}); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := f.Ballots.Key(t.Context(), "m/i/v"); err != nil {
@@ -109,10 +109,10 @@ func copyFile(to, from string) error {
 }
 
 // Damage found at run time stops the server, and so does the next start.
-func TestTheServerEndsWhenItsDatabaseIsDamaged(t *testing.T) {
+func TestServerStopsOnDamagedDatabase(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "data")
 	f := mustOpen(t, path)
-	if _, err := f.CreateRoom(t.Context(), app.RoomSetup{Room: "Phòng họp", Secretary: "Trần Thu Vân", PIN: "480263"}); err != nil {
+	if _, err := f.CreateRoom(t.Context(), app.RoomSetup{RoomName: "Phòng họp", SecretaryName: "Trần Thu Vân", PIN: "480263"}); err != nil {
 		t.Fatal(err)
 	}
 	mustClose(t, f)
@@ -142,10 +142,10 @@ func TestTheServerEndsWhenItsDatabaseIsDamaged(t *testing.T) {
 	if err := os.WriteFile(name, data, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	afterPowerCut(t, path)
+	simulatePowerCut(t, path)
 
 	f = mustOpen(t, path)
-	s, err := app.New(t.Context(), f, app.Options{Listen: "127.0.0.1:0", Log: slog.New(slog.DiscardHandler)})
+	s, err := app.New(t.Context(), f, app.Options{ListenAddr: "127.0.0.1:0", Log: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -158,8 +158,8 @@ func TestTheServerEndsWhenItsDatabaseIsDamaged(t *testing.T) {
 	}
 }
 
-// afterPowerCut makes a closed data directory look as if the server had crashed.
-func afterPowerCut(t *testing.T, path string) {
+// simulatePowerCut makes a closed data directory look as if the server had crashed.
+func simulatePowerCut(t *testing.T, path string) {
 	t.Helper()
 	name := filepath.Join(path, "phonghop.lock")
 	text, err := os.ReadFile(name)

@@ -18,20 +18,20 @@ import (
 // Location describes where a room's data is stored.
 type Location struct {
 	Dir string // the data directory
-	// Database is the URL of a PostgreSQL database to use instead of phonghop.db.
-	Database string
-	// Files is where the documents are stored: s3://BUCKET/FOLDER?endpoint=https://HOST
-	// or, in a cluster, the absolute path of a shared folder. If it is empty, a cluster
-	// uses the database and a single server its data folder.
-	Files string
+	// DatabaseURL is the URL of a PostgreSQL database to use instead of phonghop.db.
+	DatabaseURL string
+	// DocumentStoreURL is where the documents are stored: s3://BUCKET/FOLDER?endpoint=https://HOST or, in a cluster,
+	// the absolute path of a shared folder. If it is empty, a cluster uses the database and a single server its data
+	// folder.
+	DocumentStoreURL string
 
 	// Registry lists the rooms of a cluster. It is nil on a single server.
 	Registry *postgres.Registry
 	// Room selects the room in a database that has several.
 	Room postgres.Room
-	// Keys holds the secret-vote keys shared by the cluster's nodes. If it is set, ballots are stored in the database,
-	// otherwise in the data directory.
-	Keys *keyring.Ring
+	// VoteKeys holds the secret-vote keys shared by the cluster's nodes. If it is set, ballots are stored in the
+	// database, otherwise in the data directory.
+	VoteKeys *keyring.Ring
 	// Tools are shared by all rooms of the process. If it is nil, the room opens its own.
 	Tools *Tools
 }
@@ -46,45 +46,45 @@ type database interface {
 }
 
 // openDatabase opens the room's database and returns its stores.
-func openDatabase(ctx context.Context, at Location) (database, Dependencies, error) {
-	if at.Database == "" {
-		db, err := openSQLite(ctx, at.Dir)
+func openDatabase(ctx context.Context, location Location) (database, Dependencies, error) {
+	if location.DatabaseURL == "" {
+		db, err := openSQLite(ctx, location.Dir)
 		if err != nil {
 			return nil, Dependencies{}, err
 		}
-		return db, Dependencies{Log: db.Log(), Accounts: db.Accounts(), SignIns: db.AuditLog(), KV: db.KVStore(), Documents: db.Documents(), Notes: db.Notes(), Mail: db.MailQueue()}, nil
+		return db, Dependencies{EventLog: db.Log(), Accounts: db.Accounts(), AuditStore: db.AuditLog(), KV: db.KVStore(), Documents: db.Documents(), Notes: db.Notes(), Mail: db.MailQueue()}, nil
 	}
-	if _, err := os.Stat(filepath.Join(at.Dir, sqlite.FileName)); err == nil {
+	if _, err := os.Stat(filepath.Join(location.Dir, sqlite.FileName)); err == nil {
 		return nil, Dependencies{}, fmt.Errorf("%w: in the SQLite file %s; use an empty directory for a room in PostgreSQL", postgres.ErrDirMismatch, sqlite.FileName)
 	}
-	release, err := sqlite.LockDir(at.Dir)
+	release, err := sqlite.LockDir(location.Dir)
 	if err != nil {
 		return nil, Dependencies{}, err
 	}
-	db, err := at.Room.Open(ctx, at.Database)
+	db, err := location.Room.Open(ctx, location.DatabaseURL)
 	if err != nil {
 		return nil, Dependencies{}, errors.Join(err, release())
 	}
-	pg := &postgresDB{DB: db, release: release}
+	pg := &postgresDB{DB: db, unlockDir: release}
 	id, err := db.RoomID(ctx)
 	if err == nil {
-		err = postgres.WriteMarker(at.Dir, id)
+		err = postgres.WriteMarker(location.Dir, id)
 	}
-	if err == nil && at.Room.Schema != "" {
-		err = errors.Join(checkMoveComplete(ctx, db), pg.restoreKeys(ctx, at.Dir))
+	if err == nil && location.Room.Schema != "" {
+		err = errors.Join(checkMoveComplete(ctx, db), pg.restoreKeys(ctx, location.Dir))
 	}
 	if err != nil {
 		return nil, Dependencies{}, errors.Join(err, pg.Close())
 	}
-	deps := Dependencies{Log: db.Log(), Accounts: db.Accounts(), SignIns: db.AuditLog(), KV: db.KVStore(), Documents: db.Documents(), Notes: db.Notes(), Mail: db.MailQueue()}
-	if at.Keys != nil {
-		ballotStore := db.BallotStore(at.Keys)
+	deps := Dependencies{EventLog: db.Log(), Accounts: db.Accounts(), AuditStore: db.AuditLog(), KV: db.KVStore(), Documents: db.Documents(), Notes: db.Notes(), Mail: db.MailQueue()}
+	if location.VoteKeys != nil {
+		ballotStore := db.BallotStore(location.VoteKeys)
 		if err := ballotStore.WaitForKeys(ctx); err != nil {
 			return nil, Dependencies{}, errors.Join(err, pg.Close())
 		}
 		deps.Ballots = ballotStore
 	}
-	if c := at.Room.Shared; c != nil {
+	if c := location.Room.SharedDirectory; c != nil {
 		deps.Accounts, deps.Mail, deps.Directory = c.Accounts(), c.MailQueue(deps.Mail), &directory{SharedDirectory: c}
 	}
 	return pg, deps, nil
@@ -93,12 +93,12 @@ func openDatabase(ctx context.Context, at Location) (database, Dependencies, err
 // postgresDB is a PostgreSQL database together with the lock on its data directory.
 type postgresDB struct {
 	*postgres.DB
-	release func() error // unlocks the directory
-	keysDir string       // the TLS key directory, if it is mirrored in the database
+	unlockDir func() error // unlocks the directory
+	keysDir   string       // the TLS key directory, if it is mirrored in the database
 }
 
 // Close implements database.
-func (h *postgresDB) Close() error { return errors.Join(h.DB.Close(), h.release()) }
+func (h *postgresDB) Close() error { return errors.Join(h.DB.Close(), h.unlockDir()) }
 
 // openSQLite opens the SQLite database in folder. It refuses a directory that belongs to PostgreSQL, or that has
 // documents but no database.

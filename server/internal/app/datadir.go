@@ -31,7 +31,7 @@ type DataDir struct {
 	// QuarantinedBallots is where the ballot database was moved, if it was found damaged on opening.
 	QuarantinedBallots string
 
-	opened time.Time
+	openedAt time.Time
 
 	db          database
 	ballotStore *ballots.Store // nil if the ballots are in PostgreSQL
@@ -41,19 +41,19 @@ type DataDir struct {
 
 // Tools holds the PDF renderer pool and the office converter. Several rooms may share it.
 type Tools struct {
-	pool      *pdf.Pool
+	pdfPool   *pdf.Pool
 	converter *office.Converter
 }
 
 // OpenTools starts the tools, with their caches under folder.
 func OpenTools(folder string, log *slog.Logger) (t *Tools, err error) {
 	t = &Tools{}
-	t.pool, err = pdf.NewPool(pdf.Config{CacheDir: filepath.Join(folder, "cache", "code"), Authorities: filepath.Join(folder, "authorities")})
+	t.pdfPool, err = pdf.NewPool(pdf.Config{CacheDir: filepath.Join(folder, "cache", "code"), TrustedCADir: filepath.Join(folder, "authorities")})
 	if err != nil {
 		return nil, err
 	}
-	if t.converter, err = office.Open(filepath.Join(folder, "cache", "office"), t.pool, log); err != nil {
-		return nil, errors.Join(fmt.Errorf("open the office converter: %w", err), t.pool.Close())
+	if t.converter, err = office.Open(filepath.Join(folder, "cache", "office"), t.pdfPool, log); err != nil {
+		return nil, errors.Join(fmt.Errorf("open the office converter: %w", err), t.pdfPool.Close())
 	}
 	return t, nil
 }
@@ -61,7 +61,7 @@ func OpenTools(folder string, log *slog.Logger) (t *Tools, err error) {
 // Close stops the tools.
 func (t *Tools) Close() error {
 	t.converter.Close()
-	return t.pool.Close()
+	return t.pdfPool.Close()
 }
 
 // OpenDataDir opens a data directory, creating it if needed, and locks it until Close. It returns ErrNoDatabase if
@@ -71,14 +71,14 @@ func OpenDataDir(ctx context.Context, path string, log *slog.Logger) (*DataDir, 
 }
 
 // Open is like OpenDataDir, but the database and documents may be stored elsewhere.
-func Open(ctx context.Context, at Location, log *slog.Logger) (*DataDir, error) {
-	path := at.Dir
-	db, deps, err := openDatabase(ctx, at)
+func Open(ctx context.Context, location Location, log *slog.Logger) (*DataDir, error) {
+	path := location.Dir
+	db, deps, err := openDatabase(ctx, location)
 	if err != nil {
 		return nil, err
 	}
-	f := &DataDir{Path: path, db: db, opened: time.Now()}
-	err = f.open(ctx, at, deps, log)
+	f := &DataDir{Path: path, db: db, openedAt: time.Now()}
+	err = f.open(ctx, location, deps, log)
 	if err == nil && !f.HasRoom() {
 		if err = checkNoDocuments(path); err != nil {
 			err = errors.Join(err, f.Services.Close())
@@ -96,14 +96,14 @@ func Open(ctx context.Context, at Location, log *slog.Logger) (*DataDir, error) 
 	return f, nil
 }
 
-func (f *DataDir) open(ctx context.Context, at Location, deps Dependencies, log *slog.Logger) (err error) {
+func (f *DataDir) open(ctx context.Context, location Location, deps Dependencies, log *slog.Logger) (err error) {
 	if f.RoomID, err = f.db.RoomID(ctx); err != nil {
 		return err
 	}
-	if err := verifylog.EnsureBaseline(ctx, f.db.Query(ctx), deps.Log); err != nil {
+	if err := verifylog.EnsureBaseline(ctx, f.db.Query(ctx), deps.EventLog); err != nil {
 		return fmt.Errorf("add the room's records to the hash chain: %w", err)
 	}
-	blobs, err := f.openDocuments(ctx, at, log)
+	blobs, err := f.openDocuments(ctx, location, log)
 	if err != nil {
 		return err
 	}
@@ -113,13 +113,13 @@ func (f *DataDir) open(ctx context.Context, at Location, deps Dependencies, log 
 		}
 		deps.Ballots = f.ballotStore
 	}
-	if f.tools = at.Tools; f.tools == nil {
+	if f.tools = location.Tools; f.tools == nil {
 		if f.tools, err = OpenTools(f.Path, log); err != nil {
 			return err
 		}
 		f.ownsTools = true
 	}
-	deps.Blobs, deps.Renderer, deps.Converter = blobs, f.tools.pool, f.tools.converter
+	deps.Blobs, deps.Renderer, deps.Converter = blobs, f.tools.pdfPool, f.tools.converter
 	deps.ImageCacheDir, deps.Now, deps.Logger = filepath.Join(f.Path, "cache", "pages"), time.Now, log
 	if f.Services, err = NewServices(ctx, deps); err != nil {
 		return err

@@ -37,8 +37,8 @@ var ErrIDTaken = errors.New("this person ID is already taken")
 // directory implements Directory.
 type directory struct {
 	*postgres.SharedDirectory
-	conflicts sync.Map // set of person IDs
-	remote    atomic.Pointer[[]postgres.RemoteMeeting]
+	conflictingIDs sync.Map // set of person IDs
+	remoteMeetings atomic.Pointer[[]postgres.RemoteMeeting]
 }
 
 // Refresh implements Directory.
@@ -47,13 +47,13 @@ func (d *directory) Refresh(ctx context.Context) (changed bool, err error) {
 	if err != nil {
 		return false, err // keep the last known list
 	}
-	before := d.remote.Swap(&now)
+	before := d.remoteMeetings.Swap(&now)
 	return before == nil && len(now) > 0 || before != nil && !reflect.DeepEqual(*before, now), nil
 }
 
 // RemoteMeetings implements api.Directory.
 func (d *directory) RemoteMeetings(person roster.PersonID) (out []protocol.OtherRoomMeeting) {
-	all := d.remote.Load()
+	all := d.remoteMeetings.Load()
 	if all == nil || d.HasIDConflict(person) {
 		return nil
 	}
@@ -79,14 +79,14 @@ func (d *directory) RemoteMeetings(person roster.PersonID) (out []protocol.Other
 func (d *directory) PublishPeople(ctx context.Context, state roster.State) error {
 	found, err := d.SharedDirectory.SyncRoster(ctx, state)
 	for _, id := range found {
-		d.conflicts.Store(id, true)
+		d.conflictingIDs.Store(id, true)
 	}
 	return err
 }
 
 // HasIDConflict implements api.Directory.
 func (d *directory) HasIDConflict(person roster.PersonID) bool {
-	_, is := d.conflicts.Load(person)
+	_, is := d.conflictingIDs.Load(person)
 	return is
 }
 
@@ -155,18 +155,18 @@ func (s *Server) pollCluster(ctx context.Context) {
 		var err error
 		poll, cancel := context.WithTimeout(ctx, pollTimeout)
 		if !published {
-			err = s.data.directory.PublishRoom(poll, s.data.RoomID, s.data.Registry.Roster().State().Name, s.fingerprint.String())
+			err = s.dataDir.directory.PublishRoom(poll, s.dataDir.RoomID, s.dataDir.Registry.Roster().State().Name, s.fingerprint.String())
 			published = err == nil
 		}
-		changed, refreshErr := s.data.directory.Refresh(poll)
+		changed, refreshErr := s.dataDir.directory.Refresh(poll)
 		if changed {
-			s.data.Registry.NotifyListChanged()
+			s.dataDir.Registry.NotifyListChanged()
 		}
-		err = errors.Join(err, refreshErr, s.web.RecheckSessions(poll), s.data.syncGuests(poll))
+		err = errors.Join(err, refreshErr, s.web.RecheckSessions(poll), s.dataDir.syncGuests(poll))
 		cancel()
 		if unavailable != (err != nil) && ctx.Err() == nil {
 			unavailable = err != nil
-			s.opt.Log.Warn("cluster directory availability changed", "unavailable", unavailable, "err", err)
+			s.options.Log.Warn("cluster directory availability changed", "unavailable", unavailable, "err", err)
 		}
 		select {
 		case <-ctx.Done():

@@ -30,14 +30,14 @@ import (
 
 // testTenant is one room of a multi-room installation, with its first secretary signed in.
 type testTenant struct {
-	t          *testing.T
-	address    string
-	adminToken string // the secretary's session token
-	person     string // the secretary's ID
-	idle       func() bool
+	t           *testing.T
+	address     string
+	adminToken  string // the secretary's session token
+	secretaryID string // the secretary's ID
+	isIdle      func() bool
 }
 
-const pin = "480263"
+const testPIN = "480263"
 
 // openTenants opens several rooms of one database, as a cluster node does. Their first secretaries all have the same
 // name.
@@ -54,7 +54,7 @@ func openTenants(t *testing.T, names ...string) (out []*testTenant) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = tools.Close() })
-	all := app.Location{Dir: filepath.Join(folder, "data"), Database: url, Files: filepath.Join(folder, "files"), Tools: tools, Registry: registry}
+	all := app.Location{Dir: filepath.Join(folder, "data"), DatabaseURL: url, DocumentStoreURL: filepath.Join(folder, "files"), Tools: tools, Registry: registry}
 	for i, name := range names {
 		if err := registry.Prepare(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
 			t.Fatal(err)
@@ -67,7 +67,7 @@ func openTenants(t *testing.T, names ...string) (out []*testTenant) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		first, err := f.CreateRoom(t.Context(), app.RoomSetup{Room: "Phòng " + name, Secretary: "Trần Thu Vân", PIN: pin})
+		first, err := f.CreateRoom(t.Context(), app.RoomSetup{RoomName: "Phòng " + name, SecretaryName: "Trần Thu Vân", PIN: testPIN})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -75,23 +75,23 @@ func openTenants(t *testing.T, names ...string) (out []*testTenant) {
 		if err := registry.AddRoom(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
 			t.Fatal(err)
 		}
-		tenant, address := run(t, at, log)
-		h := &testTenant{t: t, address: address, person: string(first.ID), idle: tenant.Idle}
-		h.adminToken = h.signIn(h.person)
+		tenant, address := serveTenant(t, at, log)
+		h := &testTenant{t: t, address: address, secretaryID: string(first.ID), isIdle: tenant.Idle}
+		h.adminToken = h.signIn(h.secretaryID)
 		out = append(out, h)
 	}
 	return out
 }
 
-// run serves a room until the test ends.
-func run(t *testing.T, at app.Location, log *slog.Logger) (_ *app.Tenant, address string) {
+// serveTenant serves a room until the test ends.
+func serveTenant(t *testing.T, location app.Location, log *slog.Logger) (_ *app.Tenant, address string) {
 	t.Helper()
 	var lc net.ListenConfig
 	l, err := lc.Listen(t.Context(), "tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
-	h, err := app.OpenTenant(t.Context(), at, app.Options{Listener: l, Log: log})
+	h, err := app.OpenTenant(t.Context(), location, app.Options{Listener: l, Log: log})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -110,7 +110,7 @@ func run(t *testing.T, at app.Location, log *slog.Logger) (_ *app.Tenant, addres
 // A cluster moves idle rooms between nodes, which would disconnect a meeting in progress.
 func TestRoomWithAConnectedClientIsNotIdle(t *testing.T) {
 	room := openTenants(t, "a")[0]
-	if !room.idle() {
+	if !room.isIdle() {
 		t.Fatal("a room without clients is not idle")
 	}
 	dialer := websocket.Dialer{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}
@@ -120,17 +120,17 @@ func TestRoomWithAConnectedClientIsNotIdle(t *testing.T) {
 	}
 	_ = resp.Body.Close()
 	defer conn.Close()
-	for deadline := time.Now().Add(20 * time.Second); room.idle(); time.Sleep(time.Millisecond) {
+	for deadline := time.Now().Add(20 * time.Second); room.isIdle(); time.Sleep(time.Millisecond) {
 		if time.Now().After(deadline) {
 			t.Fatal("a room with a connected client is idle")
 		}
 	}
 }
 
-var client = &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}} //nolint:gosec // the key is not what is tested
+var insecureClient = &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}} //nolint:gosec // the key is not what is tested
 
 // request sends a request and returns the status and any error response.
-func (h *testTenant) request(token, method, path string, body, answer any) (status int, value protocol.Problem) {
+func (h *testTenant) request(token, method, path string, body, response any) (status int, problem protocol.Problem) {
 	h.t.Helper()
 	data, err := json.Marshal(body)
 	if err != nil {
@@ -142,28 +142,28 @@ func (h *testTenant) request(token, method, path string, body, answer any) (stat
 	}
 	r.Header.Set("Content-Type", "application/json")
 	r.Header.Set("Authorization", "Bearer "+token)
-	resp, err := client.Do(r)
+	resp, err := insecureClient.Do(r)
 	if err != nil {
 		h.t.Fatal(err)
 	}
 	got, err := io.ReadAll(resp.Body)
 	_ = resp.Body.Close()
 	if err == nil && resp.StatusCode >= 300 {
-		answer = &value
+		response = &problem
 	}
-	if err == nil && answer != nil {
-		err = json.Unmarshal(got, answer)
+	if err == nil && response != nil {
+		err = json.Unmarshal(got, response)
 	}
 	if err != nil {
 		h.t.Fatalf("%s %s: %d %s: %v", method, path, resp.StatusCode, got, err)
 	}
-	return resp.StatusCode, value
+	return resp.StatusCode, problem
 }
 
 // expectResponse sends a request and checks the status and error code of the response.
-func (h *testTenant) expectResponse(status int, code, token, method, path string, body, answer any) {
+func (h *testTenant) expectResponse(status int, code, token, method, path string, body, response any) {
 	h.t.Helper()
-	if got, value := h.request(token, method, path, body, answer); got != status || value.Code != code {
+	if got, value := h.request(token, method, path, body, response); got != status || value.Code != code {
 		h.t.Fatalf("%s %s: %d %s %s, want %d %s", method, path, got, value.Code, value.What, status, code)
 	}
 }
@@ -171,19 +171,19 @@ func (h *testTenant) expectResponse(status int, code, token, method, path string
 func (h *testTenant) signIn(person string) string {
 	h.t.Helper()
 	var s protocol.Session
-	h.expectResponse(http.StatusCreated, "", "", "POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: pin, Device: protocol.Device{ID: "tablet-of-" + person}}, &s)
+	h.expectResponse(http.StatusCreated, "", "", "POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: testPIN, Device: protocol.Device{ID: "tablet-of-" + person}}, &s)
 	return s.Token
 }
 
 // A person added from another room keeps their session and still belongs to their home room.
-func TestOnePersonOfTwoRooms(t *testing.T) {
+func TestPersonInTwoRooms(t *testing.T) {
 	all := openTenants(t, "a", "b")
 	a, b := all[0], all[1]
-	if a.person == b.person {
-		t.Fatalf("the secretaries of two rooms are both %s", a.person)
+	if a.secretaryID == b.secretaryID {
+		t.Fatalf("the secretaries of two rooms are both %s", a.secretaryID)
 	}
 	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm", Order: 7}
-	a.expectResponse(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: pin, Contact: roster.Contact{Mail: "lam@hailam.gov.vn"}}, nil)
+	a.expectResponse(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: testPIN, Contact: roster.Contact{Mail: "lam@hailam.gov.vn"}}, nil)
 	b.expectResponse(http.StatusConflict, "exists", b.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: "730591"}, nil)
 	token := a.signIn("p-lam")
 	b.expectResponse(http.StatusUnauthorized, protocol.CodeSignIn, token, "GET", "/v1/me", nil, nil)
@@ -232,14 +232,14 @@ func TestNoRoomReusesAnID(t *testing.T) {
 	all := openTenants(t, "a", "b")
 	a, b := all[0], all[1]
 	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm"}
-	a.expectResponse(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: pin}, nil)
+	a.expectResponse(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: testPIN}, nil)
 	for range 2 { // the same person may be added again
 		b.expectResponse(http.StatusCreated, "", b.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam}, nil)
 		b.expectResponse(http.StatusNoContent, "", b.adminToken, "DELETE", "/v1/people/p-lam", nil, nil)
 	}
 	a.expectResponse(http.StatusNoContent, "", a.adminToken, "DELETE", "/v1/people/p-lam", nil, nil)
 	for _, h := range all {
-		h.expectResponse(http.StatusConflict, "exists", h.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: pin}, nil)
+		h.expectResponse(http.StatusConflict, "exists", h.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: testPIN}, nil)
 	}
 	b.checkCannotAdd("p-lam", "lam")
 }
@@ -273,32 +273,32 @@ func TestPersonIDConflict(t *testing.T) {
 		if err := registry.Prepare(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
 			t.Fatal(err)
 		}
-		all := app.Location{Dir: filepath.Join(folder, "data"), Database: url, Files: filepath.Join(folder, "files"), Tools: tools, Registry: registry}
+		all := app.Location{Dir: filepath.Join(folder, "data"), DatabaseURL: url, DocumentStoreURL: filepath.Join(folder, "files"), Tools: tools, Registry: registry}
 		if b, err = all.ForRoom(name, nil); err != nil {
 			t.Fatal(err)
 		}
 		alone := b
 		if name == "b" {
-			alone.Room.Shared = nil
+			alone.Room.SharedDirectory = nil
 		}
 		f, err := app.Open(t.Context(), alone, log)
 		if err != nil {
 			t.Fatal(err)
 		}
-		_, err = f.CreateRoom(t.Context(), app.RoomSetup{Room: "Phòng " + name, Secretary: "Trần Thu Vân", PIN: pin})
+		_, err = f.CreateRoom(t.Context(), app.RoomSetup{RoomName: "Phòng " + name, SecretaryName: "Trần Thu Vân", PIN: testPIN})
 		if err == nil {
-			err = f.AddPerson(t.Context(), roster.Person{ID: roster.PersonID("nam-" + name), Name: "Lê Nam", Admin: true}, pin)
+			err = f.AddPerson(t.Context(), roster.Person{ID: roster.PersonID("nam-" + name), Name: "Lê Nam", Admin: true}, testPIN)
 		}
 		if err != nil {
 			t.Fatal(err)
 		}
 		mustClose(t, f)
 	}
-	_, address := run(t, b, log)
+	_, address := serveTenant(t, b, log)
 	h := &testTenant{t: t, address: address}
 	h.adminToken = h.signIn("nam-b")
 	const duplicateID = "tran-thu-van"
-	h.expectResponse(http.StatusUnauthorized, "wrong_pin", "", "POST", "/v1/sessions", protocol.SignInRequest{Person: duplicateID, PIN: pin, Device: protocol.Device{ID: "d"}}, nil)
+	h.expectResponse(http.StatusUnauthorized, "wrong_pin", "", "POST", "/v1/sessions", protocol.SignInRequest{Person: duplicateID, PIN: testPIN, Device: protocol.Device{ID: "d"}}, nil)
 	h.expectResponse(http.StatusNoContent, "", h.adminToken, "DELETE", "/v1/people/"+duplicateID, nil, nil)
 	h.checkCannotAdd(duplicateID, "van")
 }
@@ -308,7 +308,7 @@ func TestMeetingsOfOtherRoomsAreInOneList(t *testing.T) {
 	all := openTenants(t, "a", "b")
 	a, b := all[0], all[1]
 	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm"}
-	a.expectResponse(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: pin}, nil)
+	a.expectResponse(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: testPIN}, nil)
 	b.expectResponse(http.StatusCreated, "", b.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam}, nil)
 	token := a.signIn("p-lam")
 	for i, command := range []string{

@@ -25,20 +25,20 @@ var ErrDocumentStoreMismatch = errors.New("the documents of this data directory 
 
 // openDocuments opens the room's document store. With PostgreSQL the data folder cannot
 // tell which store that is, so the choice is checked against the database.
-func (f *DataDir) openDocuments(ctx context.Context, at Location, log *slog.Logger) (document.Blobs, error) {
+func (f *DataDir) openDocuments(ctx context.Context, location Location, log *slog.Logger) (document.Blobs, error) {
 	pg, ok := f.db.(*postgresDB)
 	if !ok {
-		return openFiles(ctx, at, nil, f.RoomID, log)
+		return openDocumentStore(ctx, location, nil, f.RoomID, log)
 	}
-	files, err := openFiles(ctx, at, pg.DB, f.RoomID, log)
+	files, err := openDocumentStore(ctx, location, pg.DB, f.RoomID, log)
 	if err != nil {
 		return nil, err
 	}
-	return files, checkStore(ctx, pg.DB, at.storeName(), files)
+	return files, checkStore(ctx, pg.DB, location.storeName(), files)
 }
 
-// settingStore is the storeName with which the room was last opened.
-const settingStore = "document_store"
+// documentStoreSetting is the storeName with which the room was last opened.
+const documentStoreSetting = "document_store"
 
 const (
 	storeInDatabase = "the database"
@@ -48,8 +48,8 @@ const (
 // storeName identifies the document store. It contains no credentials.
 func (p Location) storeName() string {
 	switch {
-	case p.Files != "":
-		return p.Files
+	case p.DocumentStoreURL != "":
+		return p.DocumentStoreURL
 	case p.Room.Schema != "":
 		return storeInDatabase
 	}
@@ -57,19 +57,19 @@ func (p Location) storeName() string {
 }
 
 const (
-	storeSample       = 5 // documents looked up in a new store
-	storeCheckTimeout = 10 * time.Second
+	storeCheckSampleSize = 5 // documents looked up in a new store
+	storeCheckTimeout    = 10 * time.Second
 )
 
 // checkStore accepts a store other than the last one only if it has the room's newest
 // documents. A room from a version that recorded no store may have lost some of them,
 // so there one is enough, and an unreachable store is checked at the next start.
 func checkStore(ctx context.Context, db *postgres.DB, name string, files document.Blobs) error {
-	last, recorded, err := db.Setting(ctx, settingStore)
+	last, recorded, err := db.Setting(ctx, documentStoreSetting)
 	if err != nil || last == name {
 		return err
 	}
-	newest, err := db.Documents().Newest(ctx, storeSample)
+	newest, err := db.Documents().Newest(ctx, storeCheckSampleSize)
 	if err != nil {
 		return err
 	}
@@ -83,7 +83,7 @@ func checkStore(ctx context.Context, db *postgres.DB, name string, files documen
 		return fmt.Errorf("%w: %s lacks %d of the %d newest documents; the room last used %s",
 			ErrDocumentStoreMismatch, name, missing, len(newest), cmp.Or(last, "another value of --files"))
 	}
-	return db.SetSetting(ctx, settingStore, name)
+	return db.SetSetting(ctx, documentStoreSetting, name)
 }
 
 func countMissing(ctx context.Context, files document.Blobs, hashes []string) (missing int, err error) {
@@ -104,45 +104,45 @@ func countMissing(ctx context.Context, files document.Blobs, hashes []string) (m
 	return missing, nil
 }
 
-// openFiles opens the document store that at names. db is nil for a room in SQLite.
-func openFiles(ctx context.Context, at Location, db *postgres.DB, room string, log *slog.Logger) (document.Blobs, error) {
+// openDocumentStore opens the document store that location names. db is nil for a room in SQLite.
+func openDocumentStore(ctx context.Context, location Location, db *postgres.DB, room string, log *slog.Logger) (document.Blobs, error) {
 	switch {
-	case at.Room.Schema != "" && at.Files == "":
+	case location.Room.Schema != "" && location.DocumentStoreURL == "":
 		remote, err := db.Blobs(ctx)
 		if err != nil {
 			return nil, err
 		}
-		return blob.OpenCache(filepath.Join(at.Dir, "cache", "documents"), remote)
-	case at.Room.Schema != "" && filepath.IsAbs(at.Files):
-		if _, err := os.Stat(at.Files); err != nil && at.Room.Claim != nil { // add-room created it
+		return blob.OpenCache(filepath.Join(location.Dir, "cache", "documents"), remote)
+	case location.Room.Schema != "" && filepath.IsAbs(location.DocumentStoreURL):
+		if _, err := os.Stat(location.DocumentStoreURL); err != nil && location.Room.Claim != nil { // add-room created it
 			return nil, fmt.Errorf("%w: is the shared folder mounted? %w", ErrDocumentStoreMismatch, err)
 		}
-		return blob.Open(at.Files)
+		return blob.Open(location.DocumentStoreURL)
 	}
-	return openLocalOrS3(ctx, at, room, log)
+	return openLocalOrS3(ctx, location, room, log)
 }
 
-func openLocalOrS3(ctx context.Context, at Location, room string, log *slog.Logger) (document.Blobs, error) {
-	marker := filepath.Join(at.Dir, s3MarkerFile)
+func openLocalOrS3(ctx context.Context, location Location, room string, log *slog.Logger) (document.Blobs, error) {
+	marker := filepath.Join(location.Dir, s3MarkerFile)
 	_, err := os.Stat(marker)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
 	known := err == nil
 	switch {
-	case at.Files == "" && known:
+	case location.DocumentStoreURL == "" && known:
 		return nil, fmt.Errorf("%w: in an S3 store", ErrDocumentStoreMismatch)
-	case at.Files == "":
-		files, err := blob.Open(filepath.Join(at.Dir, "documents"))
+	case location.DocumentStoreURL == "":
+		files, err := blob.Open(filepath.Join(location.Dir, "documents"))
 		if err != nil {
 			return nil, fmt.Errorf("open the documents' folder: %w", err)
 		}
 		return files, nil
-	case !known && checkNoDocuments(at.Dir) != nil:
+	case !known && checkNoDocuments(location.Dir) != nil:
 		return nil, fmt.Errorf("%w: in the local documents directory; copy its contents to the bucket and move the directory away", ErrDocumentStoreMismatch)
 	}
-	files, err := s3.Open(ctx, at.Files, filepath.Join(at.Dir, "cache", "documents"), room, func(err error) error {
-		if !known && at.Room.Claim == nil { // a cluster room already exists and is only new to this node
+	files, err := s3.Open(ctx, location.DocumentStoreURL, filepath.Join(location.Dir, "cache", "documents"), room, func(err error) error {
+		if !known && location.Room.Claim == nil { // a cluster room already exists and is only new to this node
 			return err
 		}
 		log.Warn("the document store is unreachable: only cached documents can be read, and uploads will fail", "err", err)
@@ -153,7 +153,7 @@ func openLocalOrS3(ctx context.Context, at Location, room string, log *slog.Logg
 	}
 	if !known {
 		// Backups and copies expect this directory, even if it is empty.
-		err = errors.Join(os.MkdirAll(filepath.Join(at.Dir, "documents"), 0o700), os.WriteFile(marker, nil, 0o600))
+		err = errors.Join(os.MkdirAll(filepath.Join(location.Dir, "documents"), 0o700), os.WriteFile(marker, nil, 0o600))
 	}
 	return files, err
 }

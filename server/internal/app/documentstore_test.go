@@ -22,7 +22,7 @@ func folderWithDocument(t *testing.T) (folder, hash string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := f.CreateRoom(t.Context(), app.RoomSetup{Room: "Phòng họp", Secretary: "Trần Thu Vân", PIN: "480263"}); err != nil {
+	if _, err := f.CreateRoom(t.Context(), app.RoomSetup{RoomName: "Phòng họp", SecretaryName: "Trần Thu Vân", PIN: "480263"}); err != nil {
 		t.Fatal(err)
 	}
 	mustClose(t, f)
@@ -38,7 +38,7 @@ func TestRoomRefusesAnEmptyDocumentStore(t *testing.T) {
 			url, node := server.Database(t), t.TempDir()
 			pgtest.AcquireRoom(t, url, "a")
 			place := func(files string) app.Location {
-				at, err := app.Location{Dir: node, Database: url, Files: files}.ForRoom("a", nil)
+				at, err := app.Location{Dir: node, DatabaseURL: url, DocumentStoreURL: files}.ForRoom("a", nil)
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -47,7 +47,7 @@ func TestRoomRefusesAnEmptyDocumentStore(t *testing.T) {
 			stores := map[string]string{"database": "", "folder": t.TempDir(), "bucket": s3test.New(t).Address}
 			stores["other folder"], stores["other bucket"] = t.TempDir(), s3test.New(t).Address
 			folder, hash := folderWithDocument(t)
-			if err := app.Move(t.Context(), folder, place(stores[home]), log); err != nil {
+			if err := app.MoveToPostgres(t.Context(), folder, place(stores[home]), log); err != nil {
 				t.Fatal(err)
 			}
 			for _, recorded := range []bool{false, true} { // the second time, the document is cached too
@@ -80,11 +80,11 @@ func TestMoveRefusesDocumentsInS3(t *testing.T) {
 	url := pgtest.Database(t)
 	pgtest.AcquireRoom(t, url, "a")
 	folder, _ := folderWithDocument(t)
-	to, err := app.Location{Dir: t.TempDir(), Database: url}.ForRoom("a", nil)
+	to, err := app.Location{Dir: t.TempDir(), DatabaseURL: url}.ForRoom("a", nil)
 	if err = errors.Join(err, os.WriteFile(filepath.Join(folder, "documents-in-s3"), nil, 0o600)); err != nil {
 		t.Fatal(err)
 	}
-	if err := app.Move(t.Context(), folder, to, slog.New(slog.DiscardHandler)); !errors.Is(err, app.ErrDocumentStoreMismatch) {
+	if err := app.MoveToPostgres(t.Context(), folder, to, slog.New(slog.DiscardHandler)); !errors.Is(err, app.ErrDocumentStoreMismatch) {
 		t.Errorf("Move: %v, want ErrDocumentStoreMismatch", err)
 	}
 }

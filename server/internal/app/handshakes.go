@@ -36,14 +36,14 @@ func (l handshakeLimiter) Accept() (net.Conn, error) {
 // limitedConn is a connection accepted by a handshakeLimiter.
 type limitedConn struct {
 	net.Conn
-	slots   chan struct{}
-	hasSlot atomic.Bool
-	exempt  atomic.Bool // set by the first write or by Close
+	slots      chan struct{}
+	hasSlot    atomic.Bool
+	skipsLimit atomic.Bool // set by the first write or by Close
 }
 
 // Read implements net.Conn.
 func (c *limitedConn) Read(p []byte) (int, error) {
-	if c.exempt.Load() {
+	if c.skipsLimit.Load() {
 		return c.Conn.Read(p)
 	}
 	c.release()
@@ -57,7 +57,7 @@ func (c *limitedConn) Read(p []byte) (int, error) {
 		return 0, os.ErrDeadlineExceeded
 	}
 	c.hasSlot.Store(true)
-	if c.exempt.Load() { // closed while it waited
+	if c.skipsLimit.Load() { // closed while it waited
 		c.release()
 	}
 	return n, nil
@@ -65,7 +65,7 @@ func (c *limitedConn) Read(p []byte) (int, error) {
 
 // Write implements net.Conn.
 func (c *limitedConn) Write(p []byte) (int, error) {
-	if !c.exempt.Load() {
+	if !c.skipsLimit.Load() {
 		c.stopLimiting()
 	}
 	return c.Conn.Write(p)
@@ -78,7 +78,7 @@ func (c *limitedConn) Close() error {
 }
 
 func (c *limitedConn) stopLimiting() {
-	c.exempt.Store(true)
+	c.skipsLimit.Store(true)
 	c.release()
 }
 

@@ -19,33 +19,33 @@ func (s *Server) health(ctx context.Context, language string) (protocol.HealthRe
 	if err != nil {
 		return protocol.HealthReport{}, err
 	}
-	return found.Report(s.opt.Program, doctor.LanguageFor(language)), nil
+	return found.Report(s.options.ProgramVersion, doctor.LanguageFor(language)), nil
 }
 
 // doctorConfig describes the running server to the health checks.
 func (s *Server) doctorConfig() doctor.Config {
 	inner := &doctor.LiveState{
-		Office:           s.data.tools.converter.Capabilities,
-		PingDB:           func(ctx context.Context) error { _, err := s.data.db.RoomID(ctx); return err },
-		DamagedDocuments: func() int { return len(s.data.Documents.Damaged()) },
-		Reached:          s.reached.Load,
+		OfficeCapabilities: s.dataDir.tools.converter.Capabilities,
+		PingDB:             func(ctx context.Context) error { _, err := s.dataDir.db.RoomID(ctx); return err },
+		DamagedDocuments:   func() int { return len(s.dataDir.Documents.Damaged()) },
+		HasRemoteClient:    s.hasRemoteClient.Load,
 	}
 	c := doctor.Config{
-		Data: s.data.Path, Listen: s.listener.Addr().String(), Names: s.opt.Names, Cert: s.opt.Cert, Announce: s.opt.Announce,
-		Program: s.opt.Program, Live: inner, Now: time.Now,
+		DataDir: s.dataDir.Path, ListenAddr: s.listener.Addr().String(), HostNames: s.options.HostNames, CertFile: s.options.CertFile, AnnounceMDNS: s.options.AnnounceMDNS,
+		ProgramVersion: s.options.ProgramVersion, Live: inner, Now: time.Now,
 	}
 	if i := s.certificateStore(); i != nil {
-		inner.Institution = func() (*x509.Certificate, bool) { return i.Institution(), i.Renews() }
+		inner.InstitutionCert = func() (*x509.Certificate, bool) { return i.Institution(), i.Renews() }
 	}
-	if k := s.opt.Backups; k != nil {
-		c.Backups, inner.Backup = k.Folder, k.Status
+	if k := s.options.Backups; k != nil {
+		c.BackupDir, inner.BackupStatus = k.BackupDir, k.Status
 	}
 	return c
 }
 
 // recordRemoteConn records that another machine has connected, which shows that no firewall blocks all devices.
 func (s *Server) recordRemoteConn(c net.Conn, _ http.ConnState) {
-	if s.reached.Load() {
+	if s.hasRemoteClient.Load() {
 		return
 	}
 	local, ok := c.LocalAddr().(*net.TCPAddr)
@@ -54,7 +54,7 @@ func (s *Server) recordRemoteConn(c net.Conn, _ http.ConnState) {
 		return
 	}
 	at := local.AddrPort().Addr().Unmap().WithZone("")
-	if !slices.ContainsFunc(s.localAddresses(), func(p pki.LocalAddr) bool { return p.Virtual && p.Addr == at }) {
-		s.reached.Store(true)
+	if !slices.ContainsFunc(s.localAddresses(), func(p pki.LocalAddr) bool { return p.IsVirtual && p.Addr == at }) {
+		s.hasRemoteClient.Store(true)
 	}
 }

@@ -15,8 +15,8 @@ import (
 
 // In a cluster the room's TLS keys are also stored in the database, so devices see the same identity on every node.
 
-// settingKeys is the setting that holds the files of the tls directory, by name.
-const settingKeys = "keys"
+// tlsKeysSetting is the setting that holds the files of the tls directory, by name.
+const tlsKeysSetting = "keys"
 
 const keySaveTimeout = 10 * time.Second
 
@@ -26,7 +26,7 @@ var regeneratedKeyFiles = map[string]bool{pki.ServerFile: true}
 // restoreKeys replaces the local TLS keys with those in the database, if it has any.
 func (h *postgresDB) restoreKeys(ctx context.Context, folder string) error {
 	h.keysDir = filepath.Join(folder, "tls")
-	value, ok, err := h.Setting(ctx, settingKeys)
+	value, ok, err := h.Setting(ctx, tlsKeysSetting)
 	if err != nil || !ok {
 		return err
 	}
@@ -72,10 +72,10 @@ func (h *postgresDB) saveKeys() error {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), keySaveTimeout)
 	defer cancel()
-	if was, ok, err := h.Setting(ctx, settingKeys); err != nil || ok && was == string(value) {
+	if was, ok, err := h.Setting(ctx, tlsKeysSetting); err != nil || ok && was == string(value) {
 		return err
 	}
-	return h.SetSetting(ctx, settingKeys, string(value))
+	return h.SetSetting(ctx, tlsKeysSetting, string(value))
 }
 
 // saveKeys copies the TLS keys to the database if the room is in a cluster.
@@ -89,15 +89,15 @@ func (f *DataDir) saveKeys() error {
 // persistentAuthority is a CA that saves certificate changes to the database before acknowledging them.
 type persistentAuthority struct {
 	*pki.Authority
-	save func() error
+	saveKeys func() error
 }
 
 // InstallInstitution implements pages.CertificateStore.
-func (a *persistentAuthority) InstallInstitution(g *pki.Bundle) error {
-	if err := a.Authority.InstallInstitution(g); err != nil {
+func (a *persistentAuthority) InstallInstitution(bundle *pki.Bundle) error {
+	if err := a.Authority.InstallInstitution(bundle); err != nil {
 		return err
 	}
-	return a.save()
+	return a.saveKeys()
 }
 
 // RemoveInstitution implements pages.CertificateStore.
@@ -105,5 +105,5 @@ func (a *persistentAuthority) RemoveInstitution() error {
 	if err := a.Authority.RemoveInstitution(); err != nil {
 		return err
 	}
-	return a.save()
+	return a.saveKeys()
 }

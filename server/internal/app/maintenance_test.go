@@ -19,7 +19,7 @@ import (
 func TestTheBackupFindsDamagedDocuments(t *testing.T) {
 	f := mustOpen(t, filepath.Join(t.TempDir(), "data"))
 	defer mustClose(t, f)
-	if _, err := f.CreateRoom(t.Context(), app.RoomSetup{Room: "Phòng họp", Secretary: "Trần Thu Vân", PIN: "480263"}); err != nil {
+	if _, err := f.CreateRoom(t.Context(), app.RoomSetup{RoomName: "Phòng họp", SecretaryName: "Trần Thu Vân", PIN: "480263"}); err != nil {
 		t.Fatal(err)
 	}
 	hash := strings.Repeat("ab", 32)
@@ -31,11 +31,11 @@ func TestTheBackupFindsDamagedDocuments(t *testing.T) {
 		t.Fatal(err)
 	}
 	log := slog.New(slog.DiscardHandler)
-	k := &backup.Scheduler{Data: f.Path, Folder: filepath.Join(t.TempDir(), "backups"), Log: log}
-	if _, err := app.New(t.Context(), f, app.Options{Listen: "127.0.0.1:0", Backups: k, Log: log}); err != nil {
+	k := &backup.Scheduler{DataDir: f.Path, BackupDir: filepath.Join(t.TempDir(), "backups"), Log: log}
+	if _, err := app.New(t.Context(), f, app.Options{ListenAddr: "127.0.0.1:0", Backups: k, Log: log}); err != nil {
 		t.Fatal(err)
 	}
-	k.Sittings = func() (bool, uint64) { return false, 1 } // a break skips the delay after a start
+	k.SittingStatus = func() (bool, uint64) { return false, 1 } // a break skips the delay after a start
 	ctx, stop := context.WithCancel(t.Context())
 	var running sync.WaitGroup
 	running.Go(func() { k.Run(ctx) })

@@ -17,7 +17,7 @@ import (
 	"phonghop/server/internal/store/sqlite/ballots"
 )
 
-// errMoveIncomplete reports that Move was interrupted.
+// errMoveIncomplete reports that MoveToPostgres was interrupted.
 var errMoveIncomplete = errors.New("the room was only partly imported: run add-room with --from again")
 
 // checkMoveComplete returns an error if the room is only partly imported.
@@ -29,10 +29,10 @@ func checkMoveComplete(ctx context.Context, db *postgres.DB) error {
 	return err
 }
 
-// Move copies a stopped room from its data directory to PostgreSQL, including its keys and sessions. Open secret votes
-// must be closed first. The directory keeps its data and is marked so that no server opens it by mistake. Move can be
-// repeated after an interruption, and does nothing after success.
-func Move(ctx context.Context, folder string, to Location, log *slog.Logger) (err error) {
+// MoveToPostgres copies a stopped room from its data directory to PostgreSQL, including its keys and sessions. Open
+// secret votes must be closed first. The directory keeps its data and is marked so that no server opens it by mistake.
+// Move can be repeated after an interruption, and does nothing after success.
+func MoveToPostgres(ctx context.Context, folder string, to Location, log *slog.Logger) (err error) {
 	marker, err := postgres.ReadMarker(folder)
 	if err != nil {
 		return err
@@ -42,7 +42,7 @@ func Move(ctx context.Context, folder string, to Location, log *slog.Logger) (er
 	} else if err != nil {
 		return fmt.Errorf("the folder has no room: %w", err)
 	}
-	if _, err := os.Stat(filepath.Join(folder, s3MarkerFile)); err == nil && !strings.HasPrefix(to.Files, "s3:") {
+	if _, err := os.Stat(filepath.Join(folder, s3MarkerFile)); err == nil && !strings.HasPrefix(to.DocumentStoreURL, "s3:") {
 		return fmt.Errorf("%w: in an S3 store; copy the bucket's folders into %s, delete the file %s and try again",
 			ErrDocumentStoreMismatch, filepath.Join(folder, "documents"), filepath.Join(folder, s3MarkerFile))
 	}
@@ -64,7 +64,7 @@ func Move(ctx context.Context, folder string, to Location, log *slog.Logger) (er
 	if err != nil {
 		return err
 	}
-	db, err := to.Room.Open(ctx, to.Database)
+	db, err := to.Room.Open(ctx, to.DatabaseURL)
 	if err != nil {
 		return err
 	}
@@ -90,7 +90,7 @@ func Move(ctx context.Context, folder string, to Location, log *slog.Logger) (er
 
 // moveRemainingData copies the documents and keys, then marks the move as complete.
 func moveRemainingData(ctx context.Context, folder, id string, db *postgres.DB, to Location, log *slog.Logger) error {
-	files, err := openFiles(ctx, to, db, id, log)
+	files, err := openDocumentStore(ctx, to, db, id, log)
 	if err != nil {
 		return err
 	}

@@ -36,11 +36,11 @@ func TestMove(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	who, err := f.CreateRoom(t.Context(), app.RoomSetup{Room: "Phòng họp", Secretary: "Trần Thu Vân", PIN: "480263"})
+	who, err := f.CreateRoom(t.Context(), app.RoomSetup{RoomName: "Phòng họp", SecretaryName: "Trần Thu Vân", PIN: "480263"})
 	if err != nil {
 		t.Fatal(err)
 	}
-	create(t, f, who.ID)
+	createMeeting(t, f, who.ID)
 	mustClose(t, f)
 	hash := addDocument(t, folder)
 	// Simulate a log from an older version, where only the last entry is in the hash chain.
@@ -59,7 +59,7 @@ func TestMove(t *testing.T) {
 	if err := errors.Join(registry.Prepare(t.Context(), cluster.Room{Name: "old", Port: 9001}), registry.Prepare(t.Context(), cluster.Room{Name: "other", Port: 9002})); err != nil {
 		t.Fatal(err)
 	}
-	to, err := app.Location{Dir: t.TempDir(), Database: url}.ForRoom("old", nil)
+	to, err := app.Location{Dir: t.TempDir(), DatabaseURL: url}.ForRoom("old", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -69,12 +69,12 @@ func TestMove(t *testing.T) {
 	}
 	defer mustClose(t, f)
 	now := viewRoom(t, f, who.ID)
-	if now.room != was.room || now.key != was.key || now.found == 0 || now.found != was.found || !reflect.DeepEqual(now.meetings, was.meetings) {
+	if now.roomID != was.roomID || now.key != was.key || now.searchHits == 0 || now.searchHits != was.searchHits || !reflect.DeepEqual(now.meetings, was.meetings) {
 		t.Errorf("the room was\n%+v\nand is\n%+v", was, now)
 	}
-	for i := range was.view {
-		if !reflect.DeepEqual(now.view[i], was.view[i]) {
-			t.Errorf("stream %s differs after the move", was.view[i].Stream)
+	for i := range was.streams {
+		if !reflect.DeepEqual(now.streams[i], was.streams[i]) {
+			t.Errorf("stream %s differs after the move", was.streams[i].Stream)
 		}
 	}
 	if _, _, err := f.Accounts.SignIn(t.Context(), who.ID, "480263", protocol.Device{ID: "d"}, "10.0.0.1"); err != nil {
@@ -88,7 +88,7 @@ func TestMove(t *testing.T) {
 	if again, err := app.OpenDataDir(t.Context(), folder, log); !errors.Is(err, postgres.ErrDirMismatch) {
 		t.Errorf("the old folder: %v, %v", again, err)
 	}
-	if found, err := postgres.VerifyChains(t.Context(), url, "old", nil); err != nil || found.Events.Broken != nil || found.Events.Entries == 0 {
+	if found, err := postgres.VerifyChains(t.Context(), url, "old", nil); err != nil || found.Events.FirstBreak != nil || found.Events.EntryCount == 0 {
 		t.Errorf("the chain: %+v, %v", found, err)
 	}
 }
@@ -111,7 +111,7 @@ func moveAgain(t *testing.T, folder, hash string, to app.Location) {
 		}
 		at := to
 		at.Dir = t.TempDir()
-		if err := app.Move(t.Context(), folder, at, log); (err != nil) != step.fails {
+		if err := app.MoveToPostgres(t.Context(), folder, at, log); (err != nil) != step.fails {
 			t.Fatalf("the document is %q: %v", step.content, err)
 		}
 		if step.fails {
@@ -120,20 +120,20 @@ func moveAgain(t *testing.T, folder, hash string, to app.Location) {
 			}
 		}
 	}
-	other, err := app.Location{Dir: t.TempDir(), Database: to.Database, Files: t.TempDir()}.ForRoom("other", nil)
+	other, err := app.Location{Dir: t.TempDir(), DatabaseURL: to.DatabaseURL, DocumentStoreURL: t.TempDir()}.ForRoom("other", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := app.Move(t.Context(), folder, other, log); !errors.Is(err, postgres.ErrDirMismatch) {
+	if err := app.MoveToPostgres(t.Context(), folder, other, log); !errors.Is(err, postgres.ErrDirMismatch) {
 		t.Errorf("a second move: got %v, want ErrDirMismatch", err)
 	}
 }
 
 // A node without the document share mounted leaves the room to other nodes and does not create the directory.
-func TestShareThatIsNotMounted(t *testing.T) {
+func TestUnmountedDocumentShareIsRefused(t *testing.T) {
 	url, share, log := pgtest.Database(t), filepath.Join(t.TempDir(), "share"), slog.New(slog.DiscardHandler)
 	pgtest.AcquireRoom(t, url, "xa_1")
-	at, err := app.Location{Dir: t.TempDir(), Database: url, Files: share}.ForRoom("xa_1", nil)
+	at, err := app.Location{Dir: t.TempDir(), DatabaseURL: url, DocumentStoreURL: share}.ForRoom("xa_1", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -141,14 +141,14 @@ func TestShareThatIsNotMounted(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := f.CreateRoom(t.Context(), app.RoomSetup{Room: "Phòng họp", Secretary: "Trần Thu Vân", PIN: "480263"}); err != nil {
+	if _, err := f.CreateRoom(t.Context(), app.RoomSetup{RoomName: "Phòng họp", SecretaryName: "Trần Thu Vân", PIN: "480263"}); err != nil {
 		t.Fatal(err)
 	}
 	mustClose(t, f)
 	if err := os.Rename(share, share+"-away"); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := app.OpenTenant(t.Context(), at, app.Options{Listen: "127.0.0.1:0", Log: log}); !errors.Is(err, fs.ErrNotExist) {
+	if _, err := app.OpenTenant(t.Context(), at, app.Options{ListenAddr: "127.0.0.1:0", Log: log}); !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("the room was opened: %v", err)
 	}
 	if _, err := os.Stat(share); err == nil {
@@ -156,12 +156,12 @@ func TestShareThatIsNotMounted(t *testing.T) {
 	}
 }
 
-// create makes a meeting.
-func create(t *testing.T, f *app.DataDir, by roster.PersonID) {
+// createMeeting makes a meeting.
+func createMeeting(t *testing.T, dataDir *app.DataDir, creator roster.PersonID) {
 	t.Helper()
 	answer := make(chan engine.Result, 1)
-	err := f.Registry.Submit(t.Context(), "m", engine.Command{
-		Key: engine.CommandKey{Person: string(by), Client: "c", Command: "1"}, Actor: meeting.Actor{Person: by}, Payload: meeting.Create{Description: meeting.Description{Title: "Phiên họp tháng 12"}},
+	err := dataDir.Registry.Submit(t.Context(), "m", engine.Command{
+		Key: engine.CommandKey{PersonID: string(creator), ClientID: "c", CommandID: "1"}, Actor: meeting.Actor{Person: creator}, Payload: meeting.Create{Description: meeting.Description{Title: "Phiên họp tháng 12"}},
 		OnResult: func(r engine.Result) { answer <- r },
 	})
 	if err != nil {
@@ -190,8 +190,8 @@ func addDocument(t *testing.T, folder string) (hash string) {
 	words := document.Text{RendererVersion: 1_000, Lines: []document.Line{{Words: []document.Word{{Text: "Ngân"}, {Text: "sách"}}}}}
 	store := db.Documents()
 	err = errors.Join(
-		store.PutDocument(t.Context(), document.Record{Hash: info.Hash, Bytes: info.Bytes, Info: document.Info{Sizes: make([]document.Size, 2)}}),
-		store.PutUploader(t.Context(), info.Hash, "somebody"), store.PutOriginal(t.Context(), info.Hash, document.Original{Hash: info.Hash, Name: "a.docx", Bytes: 7}),
+		store.PutDocument(t.Context(), document.Record{Hash: info.Hash, SizeBytes: info.SizeBytes, Info: document.Info{PageSizes: make([]document.Size, 2)}}),
+		store.PutUploader(t.Context(), info.Hash, "somebody"), store.PutOriginal(t.Context(), info.Hash, document.Original{Hash: info.Hash, Name: "a.docx", SizeBytes: 7}),
 		store.PutText(t.Context(), info.Hash, 1, words), store.PutText(t.Context(), info.Hash, 2, document.Text{RendererVersion: 1_000}), db.Close(),
 	)
 	if err != nil {
@@ -202,35 +202,35 @@ func addDocument(t *testing.T, folder string) (hash string) {
 
 // roomView is what a user sees of a room.
 type roomView struct {
-	room, key string
-	meetings  []protocol.MeetingSummary
-	view      []protocol.StreamView
-	found     int
+	roomID, key string
+	meetings    []protocol.MeetingSummary
+	streams     []protocol.StreamView
+	searchHits  int
 }
 
-func viewRoom(t *testing.T, f *app.DataDir, who roster.PersonID) (s roomView) {
+func viewRoom(t *testing.T, dataDir *app.DataDir, viewer roster.PersonID) (s roomView) {
 	t.Helper()
-	key, err := f.Fingerprint(nil)
+	key, err := dataDir.Fingerprint(nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.room, s.key, s.meetings = f.RoomID, key.String(), f.Registry.Meetings(string(who))
+	s.roomID, s.key, s.meetings = dataDir.RoomID, key.String(), dataDir.Registry.Meetings(string(viewer))
 	if len(s.meetings) == 0 {
 		t.Fatal("there is no meeting")
 	}
-	if s.view, err = f.Registry.View(t.Context(), string(who), s.meetings[0].ID); err != nil {
+	if s.streams, err = dataDir.Registry.View(t.Context(), string(viewer), s.meetings[0].ID); err != nil {
 		t.Fatal(err)
 	}
-	for i := range s.view {
-		s.view[i].Snapshot = bytes.Clone(s.view[i].Snapshot)
+	for i := range s.streams {
+		s.streams[i].Snapshot = bytes.Clone(s.streams[i].Snapshot)
 	}
 	q, _ := text.ParseQuery("ngân sách")
-	pages, err := f.Documents.SearchAll(t.Context(), q)
+	pages, err := dataDir.Documents.SearchAll(t.Context(), q)
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, n := range pages {
-		s.found += n
+		s.searchHits += n
 	}
 	return s
 }

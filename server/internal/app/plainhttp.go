@@ -20,24 +20,24 @@ type plainServer struct {
 // listenPlain opens the configured non-TLS listeners: for devices, metrics and ACME challenges.
 func (s *Server) listenPlain(ctx context.Context) (err error) {
 	handler := s.web.PlainHTTPHandler()
-	if s.renewal != nil {
-		handler = s.renewal.HTTPHandler(handler)
+	if s.acmeRenewer != nil {
+		handler = s.acmeRenewer.HTTPHandler(handler)
 	}
-	if s.plainHTTP, err = s.newPlainServer(ctx, s.opt.PlainHTTPListen, handler); err != nil {
-		return fmt.Errorf("listen for plain HTTP on %s: %w", s.opt.PlainHTTPListen, err)
+	if s.plainHTTP, err = s.newPlainServer(ctx, s.options.PlainHTTPAddr, handler); err != nil {
+		return fmt.Errorf("listen for plain HTTP on %s: %w", s.options.PlainHTTPAddr, err)
 	}
 	if s.plainHTTP != nil {
-		s.opt.Log.Warn("also serving plain HTTP: anyone on this network can read all traffic, including PINs", "at", s.plainHTTP.listener.Addr().String())
+		s.options.Log.Warn("also serving plain HTTP: anyone on this network can read all traffic, including PINs", "at", s.plainHTTP.listener.Addr().String())
 	}
-	if s.metrics, err = s.newPlainServer(ctx, s.opt.Metrics, s.web.Metrics()); err != nil {
-		err = fmt.Errorf("serve metrics on %s: %w", s.opt.Metrics, err)
+	if s.metrics, err = s.newPlainServer(ctx, s.options.MetricsAddr, s.web.Metrics()); err != nil {
+		err = fmt.Errorf("serve metrics on %s: %w", s.options.MetricsAddr, err)
 		if s.plainHTTP != nil {
 			err = errors.Join(err, s.plainHTTP.listener.Close())
 		}
 		return err
 	}
 	if s.metrics != nil {
-		s.opt.Log.Info("metrics served", "at", s.metrics.listener.Addr().String())
+		s.options.Log.Info("metrics served", "at", s.metrics.listener.Addr().String())
 	}
 	s.listenACME(ctx)
 	return nil
@@ -46,16 +46,16 @@ func (s *Server) listenPlain(ctx context.Context) (err error) {
 // listenACME listens for ACME HTTP challenges and redirects other requests to the room. Failure is not fatal, because
 // the CA can also validate on port 443.
 func (s *Server) listenACME(ctx context.Context) {
-	if s.renewal == nil || s.opt.ACMEListen == "" || s.opt.ACMEListen == s.opt.PlainHTTPListen {
+	if s.acmeRenewer == nil || s.options.ACMEListenAddr == "" || s.options.ACMEListenAddr == s.options.PlainHTTPAddr {
 		return
 	}
-	room := "https://" + net.JoinHostPort(s.opt.Issuer.Name, strconv.Itoa(s.Port())) + "/"
+	room := "https://" + net.JoinHostPort(s.options.ACME.HostName, strconv.Itoa(s.Port())) + "/"
 	var err error
-	s.acme, err = s.newPlainServer(ctx, s.opt.ACMEListen, s.renewal.HTTPHandler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	s.acme, err = s.newPlainServer(ctx, s.options.ACMEListenAddr, s.acmeRenewer.HTTPHandler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		http.Redirect(w, r, room, http.StatusTemporaryRedirect)
 	})))
 	if err != nil {
-		s.opt.Log.Warn("cannot listen for ACME HTTP challenges; the CA must reach the room on port 443", "err", err)
+		s.options.Log.Warn("cannot listen for ACME HTTP challenges; the CA must reach the room on port 443", "err", err)
 	}
 }
 
@@ -69,7 +69,7 @@ func (s *Server) newPlainServer(ctx context.Context, address string, handler htt
 		return nil, err
 	}
 	p := &plainServer{listener: l}
-	configureHTTP(&p.Server, handler, s.opt.Log)
+	configureHTTP(&p.Server, handler, s.options.Log)
 	return p, nil
 }
 

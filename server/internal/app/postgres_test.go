@@ -31,11 +31,11 @@ func TestRoomInPostgreSQL(t *testing.T) {
 	open := func(at app.Location) (*app.DataDir, error) {
 		return app.Open(t.Context(), at, slog.New(slog.DiscardHandler))
 	}
-	f, err := open(app.Location{Dir: folder, Database: here})
+	f, err := open(app.Location{Dir: folder, DatabaseURL: here})
 	if err != nil {
 		t.Fatal(err)
 	}
-	p, err := f.CreateRoom(t.Context(), app.RoomSetup{Room: "Phòng họp", Secretary: "Trần Thu Vân", PIN: "480263"})
+	p, err := f.CreateRoom(t.Context(), app.RoomSetup{RoomName: "Phòng họp", SecretaryName: "Trần Thu Vân", PIN: "480263"})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -43,20 +43,20 @@ func TestRoomInPostgreSQL(t *testing.T) {
 		at   app.Location
 		want error
 	}{
-		"two servers, one folder":   {app.Location{Dir: folder, Database: other}, sqlite.ErrLocked},
-		"two servers, one database": {app.Location{Dir: empty, Database: here}, postgres.ErrLocked},
+		"two servers, one folder":   {app.Location{Dir: folder, DatabaseURL: other}, sqlite.ErrLocked},
+		"two servers, one database": {app.Location{Dir: empty, DatabaseURL: here}, postgres.ErrLocked},
 	} {
 		if f, err := open(c.at); !errors.Is(err, c.want) {
 			t.Errorf("%s: %v, %v", name, f, err)
 		}
 	}
 	mustClose(t, f)
-	for name, at := range map[string]app.Location{"the folder alone": {Dir: folder}, "another database": {Dir: folder, Database: other}} {
+	for name, at := range map[string]app.Location{"the folder alone": {Dir: folder}, "another database": {Dir: folder, DatabaseURL: other}} {
 		if f, err := open(at); !errors.Is(err, postgres.ErrDirMismatch) {
 			t.Errorf("%s: %v, %v", name, f, err)
 		}
 	}
-	if f, err = open(app.Location{Dir: folder, Database: here}); err != nil {
+	if f, err = open(app.Location{Dir: folder, DatabaseURL: here}); err != nil {
 		t.Fatal(err)
 	}
 	defer mustClose(t, f)
@@ -66,10 +66,10 @@ func TestRoomInPostgreSQL(t *testing.T) {
 }
 
 // A node can take over a room for the first time while the document store is unavailable.
-func TestRoomWithoutItsDocuments(t *testing.T) {
+func TestRoomOpensWithoutDocumentStore(t *testing.T) {
 	url, store, folder := pgtest.Database(t), s3test.New(t), t.TempDir()
 	store.SetUnavailable(true)
-	at, err := app.Location{Dir: folder, Database: url, Files: store.Address}.ForRoom("xa_1", pgtest.AcquireRoom(t, url, "xa_1"))
+	at, err := app.Location{Dir: folder, DatabaseURL: url, DocumentStoreURL: store.Address}.ForRoom("xa_1", pgtest.AcquireRoom(t, url, "xa_1"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -97,14 +97,14 @@ func openNode(t *testing.T, url, name string) (room *app.DataDir, folder string)
 	ended := make(chan struct{})
 	go func() { keys.Run(ctx); close(ended) }()
 	t.Cleanup(func() { cancel(); <-ended })
-	at, err := app.Location{Dir: folder, Database: url, Files: filepath.Join(folder, "documents"), Keys: keys}.ForRoom(name, pgtest.AcquireRoom(t, url, name))
+	at, err := app.Location{Dir: folder, DatabaseURL: url, DocumentStoreURL: filepath.Join(folder, "documents"), VoteKeys: keys}.ForRoom(name, pgtest.AcquireRoom(t, url, name))
 	if err != nil {
 		t.Fatal(err)
 	}
 	if room, err := app.Open(t.Context(), at, slog.New(slog.DiscardHandler)); !errors.Is(err, app.ErrDocumentStoreMismatch) {
 		t.Fatalf("without the shared folder: %v, %v", room, err)
 	}
-	if err := os.MkdirAll(at.Files, 0o700); err != nil {
+	if err := os.MkdirAll(at.DocumentStoreURL, 0o700); err != nil {
 		t.Fatal(err)
 	}
 	if room, err = app.Open(t.Context(), at, slog.New(slog.DiscardHandler)); err != nil {
@@ -113,25 +113,25 @@ func openNode(t *testing.T, url, name string) (room *app.DataDir, folder string)
 	return room, folder
 }
 
-const vote = "m/i/v"
+const testVoteName = "m/i/v"
 
-// credential obtains a signed ballot, as a client does.
-func credential(t *testing.T, at *app.DataDir, person string, seed byte) ballotbox.Ballot {
+// obtainSignedBallot obtains a signed ballot, as a client does.
+func obtainSignedBallot(t *testing.T, dataDir *app.DataDir, person string, seed byte) ballotbox.Ballot {
 	t.Helper()
 	rule, _ := poll.BuiltinRule(poll.SetCommittee)
 	question := poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}
-	key, err := at.Ballots.Key(t.Context(), vote)
+	key, err := dataDir.Ballots.Key(t.Context(), testVoteName)
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := ballot.NewRequest(vote, key, append(make([]byte, ballot.SeedSize-1), seed))
+	r, err := ballot.NewRequest(testVoteName, key, append(make([]byte, ballot.SeedSize-1), seed))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := at.Ballots.Claim(t.Context(), vote, question, 5, person, r.Blinded()); err != nil {
+	if err := dataDir.Ballots.Claim(t.Context(), testVoteName, question, 5, person, r.Blinded()); err != nil {
 		t.Fatal(err)
 	}
-	answer, err := at.Ballots.Sign(t.Context(), vote, person, r.Blinded())
+	answer, err := dataDir.Ballots.Sign(t.Context(), testVoteName, person, r.Blinded())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -139,11 +139,11 @@ func credential(t *testing.T, at *app.DataDir, person string, seed byte) ballotb
 	if err != nil {
 		t.Fatal(err)
 	}
-	return ballotbox.Ballot{Vote: vote, Token: r.Token(), Signature: signature, Marks: []int{0}}
+	return ballotbox.Ballot{Vote: testVoteName, Token: r.Token(), Signature: signature, Marks: []int{0}}
 }
 
 // A secret vote continues after a failover, both between the credential and the ballot and after the ballot.
-func TestSecretVoteOutlivesItsServer(t *testing.T) {
+func TestSecretVoteSurvivesFailover(t *testing.T) {
 	url := pgtest.Start(t).Database(t)
 	first, folder := openNode(t, url, "a")
 	cast := func(at *app.DataDir, b ballotbox.Ballot, known bool) {
@@ -152,7 +152,7 @@ func TestSecretVoteOutlivesItsServer(t *testing.T) {
 			t.Errorf("cast: again %t, %v", again, err)
 		}
 	}
-	an, binh := credential(t, first, "an", 1), credential(t, first, "binh", 2)
+	an, binh := obtainSignedBallot(t, first, "an", 1), obtainSignedBallot(t, first, "binh", 2)
 	cast(first, an, false)
 
 	second, _ := openNode(t, url, "a")
@@ -162,8 +162,8 @@ func TestSecretVoteOutlivesItsServer(t *testing.T) {
 	}
 	cast(second, an, true)
 	cast(second, binh, false)
-	cast(second, credential(t, second, "chi", 3), false)
-	if list, err := second.Ballots.Seal(t.Context(), vote); len(list) != 3 || err != nil {
+	cast(second, obtainSignedBallot(t, second, "chi", 3), false)
+	if list, err := second.Ballots.Seal(t.Context(), testVoteName); len(list) != 3 || err != nil {
 		t.Errorf("%d ballots, %v", len(list), err)
 	}
 	_ = first.Close() // it has lost the room
@@ -173,50 +173,50 @@ func TestSecretVoteOutlivesItsServer(t *testing.T) {
 }
 
 // Moving a room into a cluster copies the ballot lists of secret votes. A vote in progress must end first.
-func TestMoveBringsSecretVotes(t *testing.T) {
+func TestMoveCopiesSecretVotes(t *testing.T) {
 	url, log := pgtest.Database(t), slog.New(slog.DiscardHandler)
 	folder := filepath.Join(t.TempDir(), "data")
 	f, err := app.OpenDataDir(t.Context(), folder, log)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := f.CreateRoom(t.Context(), app.RoomSetup{Room: "Phòng họp", Secretary: "Trần Thu Vân", PIN: "480263"}); err != nil {
+	if _, err := f.CreateRoom(t.Context(), app.RoomSetup{RoomName: "Phòng họp", SecretaryName: "Trần Thu Vân", PIN: "480263"}); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := f.Fingerprint(nil); err != nil {
 		t.Fatal(err)
 	}
 	for i, who := range []string{"an", "binh"} {
-		if _, err := f.Ballots.Cast(t.Context(), credential(t, f, who, byte(i))); err != nil {
+		if _, err := f.Ballots.Cast(t.Context(), obtainSignedBallot(t, f, who, byte(i))); err != nil {
 			t.Fatal(err)
 		}
 	}
 	mustClose(t, f)
-	to, err := app.Location{Dir: t.TempDir(), Database: url, Files: t.TempDir()}.ForRoom("moved", pgtest.AcquireRoom(t, url, "moved"))
+	to, err := app.Location{Dir: t.TempDir(), DatabaseURL: url, DocumentStoreURL: t.TempDir()}.ForRoom("moved", pgtest.AcquireRoom(t, url, "moved"))
 	if err == nil {
-		err = os.MkdirAll(to.Files, 0o700)
+		err = os.MkdirAll(to.DocumentStoreURL, 0o700)
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := app.Move(t.Context(), folder, to, log); !errors.Is(err, ballots.ErrVoteInProgress) {
+	if err := app.MoveToPostgres(t.Context(), folder, to, log); !errors.Is(err, ballots.ErrVoteInProgress) {
 		t.Fatalf("during the vote: %v", err)
 	}
 	if f, err = app.OpenDataDir(t.Context(), folder, log); err != nil {
 		t.Fatal(err)
 	}
-	_, err = f.Ballots.Seal(t.Context(), vote)
-	want, failed := f.Ballots.Ballots(t.Context(), vote)
+	_, err = f.Ballots.Seal(t.Context(), testVoteName)
+	want, failed := f.Ballots.Ballots(t.Context(), testVoteName)
 	if err = errors.Join(err, failed); err != nil || len(want) != 2 {
 		t.Fatal(want, err)
 	}
 	mustClose(t, f)
-	if err := app.Move(t.Context(), folder, to, log); err != nil {
+	if err := app.MoveToPostgres(t.Context(), folder, to, log); err != nil {
 		t.Fatal(err)
 	}
 	f, _ = openNode(t, url, "moved")
 	defer mustClose(t, f)
-	if got, err := f.Ballots.Ballots(t.Context(), vote); err != nil || !reflect.DeepEqual(got, want) {
+	if got, err := f.Ballots.Ballots(t.Context(), testVoteName); err != nil || !reflect.DeepEqual(got, want) {
 		t.Errorf("the list is %v, %v, want %v", got, err, want)
 	}
 }

@@ -34,17 +34,17 @@ func (l redirectListener) Accept() (net.Conn, error) {
 // handshake's deadline and is not concurrent.
 type sniffingConn struct {
 	net.Conn
-	handler http.Handler
-	sniffed bool
+	handler          http.Handler
+	firstByteChecked bool
 }
 
 // Read implements net.Conn.
 func (c *sniffingConn) Read(p []byte) (int, error) {
 	n, err := c.Conn.Read(p)
-	if c.sniffed || n == 0 {
+	if c.firstByteChecked || n == 0 {
 		return n, err
 	}
-	c.sniffed = true
+	c.firstByteChecked = true
 	if p[0] < 'A' || p[0] > 'Z' { // a TLS record starts with byte 22 (RFC 8446, 5.1), an HTTP request with a method name
 		return n, err
 	}
@@ -57,8 +57,8 @@ const maxPlainRequestBytes = 16 << 10
 
 // servePlainHTTP answers one plain HTTP request. It ignores errors, which mean that the peer has gone or does not
 // speak HTTP.
-func (c *sniffingConn) servePlainHTTP(from io.Reader) {
-	r, err := http.ReadRequest(bufio.NewReader(io.LimitReader(from, maxPlainRequestBytes)))
+func (c *sniffingConn) servePlainHTTP(request io.Reader) {
+	r, err := http.ReadRequest(bufio.NewReader(io.LimitReader(request, maxPlainRequestBytes)))
 	if err != nil {
 		return
 	}

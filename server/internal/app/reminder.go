@@ -10,33 +10,34 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// reminders creates the task reminder services: email if a mail server is configured, and the webhook if there is one.
-func (f *DataDir) reminders(mailQueue *mailqueue.Service, hook *reminder.Webhook, log *slog.Logger) (out []*reminder.Service) {
+// newReminderServices creates the task reminder services: email if a mail server is configured, and the webhook if
+// there is one.
+func (f *DataDir) newReminderServices(mailQueue *mailqueue.Service, hook *reminder.Webhook, log *slog.Logger) (out []*reminder.Service) {
 	by := func(name string, notifier reminder.Notifier) {
-		out = append(out, &reminder.Service{Tasks: f.Registry.Tasks(), Settings: f.db, Notifier: roomScopedChannel{notifier, f.RoomID}, Name: name, Now: time.Now, Log: log})
+		out = append(out, &reminder.Service{Tasks: f.Registry.Tasks(), Settings: f.db, Notifier: roomScopedNotifier{notifier, f.RoomID}, Name: name, Now: time.Now, Log: log})
 	}
 	if mailQueue.Enabled() {
-		by("", reminder.EmailNotifier{Queue: mailer{mailQueue}, Room: f.Registry.Roster().State})
+		by("", reminder.EmailNotifier{Queue: mailer{mailQueue}, Roster: f.Registry.Roster().State})
 	}
 	if hook != nil {
 		own := *hook // copied, because other rooms share hook
-		own.Room, own.Contacts = f.Registry.Roster().State, mailer{mailQueue}.Contacts
+		own.Roster, own.Contacts = f.Registry.Roster().State, mailer{mailQueue}.Contacts
 		by("/hook", &own)
 	}
 	return out
 }
 
-// roomScopedChannel adds the room ID to reminder IDs. Otherwise a member of two rooms would get two messages with one
+// roomScopedNotifier adds the room ID to reminder IDs. Otherwise a member of two rooms would get two messages with one
 // ID, and the mailbox would drop one.
-type roomScopedChannel struct {
+type roomScopedNotifier struct {
 	reminder.Notifier
-	room string
+	roomID string
 }
 
 // Remind implements reminder.Notifier.
-func (w roomScopedChannel) Remind(ctx context.Context, m reminder.Batch) error {
-	m.ID += "/" + w.room
-	return w.Notifier.Remind(ctx, m)
+func (w roomScopedNotifier) Remind(ctx context.Context, batch reminder.Batch) error {
+	batch.ID += "/" + w.roomID
+	return w.Notifier.Remind(ctx, batch)
 }
 
 // mailer adds contact lookup to the mail queue.

@@ -41,23 +41,23 @@ import (
 
 // Options configures a Server.
 type Options struct {
-	Listen          string              // host:port; an empty host means all IPv4 and IPv6 addresses
-	Listener        net.Listener        // used instead of Listen if set
-	Fallback        func() string       // returns the host:port of another node that serves the room; may be nil
-	Cluster         Cluster             // zero on a single server
-	Names           []string            // host names and addresses for devices, best first
-	Cert, Key       string              // PEM files of the institution's certificate; set both or neither
-	Issuer          *pki.ACMEConfig     // the institution's ACME CA; may be nil
-	ACMEListen      string              // host:port for ACME HTTP challenges
-	PlainHTTPListen string              // host:port for plain HTTP; "" disables it
-	Metrics         string              // host:port for Prometheus metrics over plain HTTP; "" disables it
-	Announce        bool                // announce the room by mDNS
-	Mail            mailqueue.Transport // the mail server; nil disables email
-	MailFrom        mail.Address        // the name defaults to the room's
-	Hook            *reminder.Webhook   // webhook for reminders; may be nil
-	Backups         *backup.Scheduler   // started by the caller after New; nil disables scheduled backups
-	Program         string              // the server's name and version
-	Log             *slog.Logger
+	ListenAddr        string              // host:port; an empty host means all IPv4 and IPv6 addresses
+	Listener          net.Listener        // used instead of ListenAddr if set
+	FallbackAddr      func() string       // returns the host:port of another node that serves the room; may be nil
+	Cluster           Cluster             // zero on a single server
+	HostNames         []string            // host names and addresses for devices, best first
+	CertFile, KeyFile string              // PEM files of the institution's certificate; set both or neither
+	ACME              *pki.ACMEConfig     // the institution's ACME CA; may be nil
+	ACMEListenAddr    string              // host:port for ACME HTTP challenges
+	PlainHTTPAddr     string              // host:port for plain HTTP; "" disables it
+	MetricsAddr       string              // host:port for Prometheus metrics over plain HTTP; "" disables it
+	AnnounceMDNS      bool                // announce the room by mDNS
+	MailTransport     mailqueue.Transport // the mail server; nil disables email
+	MailFrom          mail.Address        // the name defaults to the room's
+	ReminderWebhook   *reminder.Webhook   // webhook for reminders; may be nil
+	Backups           *backup.Scheduler   // started by the caller after New; nil disables scheduled backups
+	ProgramVersion    string              // the server's name and version
+	Log               *slog.Logger
 
 	TrustedProxies []netip.Prefix // see web.Config
 }
@@ -81,30 +81,30 @@ const (
 
 // Server serves one room from an open data directory.
 type Server struct {
-	data        *DataDir
-	opt         Options
-	identity    Identity
-	fingerprint keypin.Fingerprint
-	listener    net.Listener
-	web         *web.Server
-	http        *http.Server
-	addresses   addressCache
-	mail        *mailqueue.Service
-	reminders   []*reminder.Service
-	doctor      *doctor.Doctor
-	reached     atomic.Bool // another machine has connected
+	dataDir         *DataDir
+	options         Options
+	identity        Identity
+	fingerprint     keypin.Fingerprint
+	listener        net.Listener
+	web             *web.Server
+	http            *http.Server
+	addresses       addressCache
+	mail            *mailqueue.Service
+	reminders       []*reminder.Service
+	doctor          *doctor.Doctor
+	hasRemoteClient atomic.Bool // another machine has connected
 
-	renewal *pki.ACMERenewer // nil without ACME
+	acmeRenewer *pki.ACMERenewer // nil without ACME
 
 	plainHTTP, metrics, acme *plainServer // nil if disabled
 }
 
-// New opens the listeners; Run starts serving. The caller must still close f.
-func New(ctx context.Context, f *DataDir, opt Options) (*Server, error) {
-	if !f.HasRoom() {
+// New opens the listeners; Run starts serving. The caller must still close dataDir.
+func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error) {
+	if !dataDir.HasRoom() {
 		return nil, ErrNoRoom
 	}
-	s := &Server{data: f, opt: opt}
+	s := &Server{dataDir: dataDir, options: options}
 	if err := s.loadIdentity(); err != nil {
 		return nil, fmt.Errorf("the room's certificate: %w", err)
 	}
@@ -112,42 +112,42 @@ func New(ctx context.Context, f *DataDir, opt Options) (*Server, error) {
 	reg.MustRegister(collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
 	reg.MustRegister(prometheus.NewCounterFunc(prometheus.CounterOpts{
 		Name: "phonghop_events_total", Help: "Number of events committed to the log.",
-	}, func() float64 { return float64(f.Stats.Events.Load()) }))
-	f.setUpMaintenance(reg, opt.Backups)
+	}, func() float64 { return float64(dataDir.Stats.CommittedEvents.Load()) }))
+	dataDir.setUpMaintenance(reg, options.Backups)
 	s.registerCertificateMetrics(reg)
-	from := opt.MailFrom
-	from.Name = cmp.Or(from.Name, f.Registry.Roster().State().Name)
-	s.mail = mailqueue.New(mailqueue.Config{Store: f.Mail, Transport: opt.Mail, From: from, Now: time.Now, Log: opt.Log})
-	s.reminders = f.reminders(s.mail, opt.Hook, opt.Log)
-	client, err := browserClient(opt.Log)
+	from := options.MailFrom
+	from.Name = cmp.Or(from.Name, dataDir.Registry.Roster().State().Name)
+	s.mail = mailqueue.New(mailqueue.Config{Store: dataDir.Mail, Transport: options.MailTransport, From: from, Now: time.Now, Log: options.Log})
+	s.reminders = dataDir.newReminderServices(s.mail, options.ReminderWebhook, options.Log)
+	client, err := browserClient(options.Log)
 	if err != nil {
 		return nil, err
 	}
 	handler := web.Config{
-		Registry: f.Registry, Accounts: f.Accounts, SignInLog: f.SignIns, KV: f.KV, Documents: f.Documents, Ballots: f.Ballots, Notes: f.Notes, Mail: s.mail, Annotator: f.tools.pool, Room: f.RoomID, Program: opt.Program, Directory: s.webDirectory(),
-		Fingerprint: s.identity.Fingerprint(), Code: s.identity.Code(), Authority: s.identity.CertificatePEM(), AdvertisedAddress: s.advertisedAddress,
-		Browser: client, PlainHTTPEnabled: opt.PlainHTTPListen != "", Now: time.Now, Log: opt.Log, Metrics: reg, Gatherer: reg,
+		Registry: dataDir.Registry, Accounts: dataDir.Accounts, AuditLog: dataDir.AuditLog, KV: dataDir.KV, Documents: dataDir.Documents, Ballots: dataDir.Ballots, Notes: dataDir.Notes, Mail: s.mail, Annotator: dataDir.tools.pdfPool, RoomID: dataDir.RoomID, ProgramVersion: options.ProgramVersion, Directory: s.webDirectory(),
+		Fingerprint: s.identity.Fingerprint(), FingerprintCode: s.identity.Code(), CACertPEM: s.identity.CertificatePEM(), AdvertisedAddress: s.advertisedAddress,
+		WebClient: client, PlainHTTPEnabled: options.PlainHTTPAddr != "", Now: time.Now, Log: options.Log, Metrics: reg, Gatherer: reg,
 		Certificates:   s.certificateStore(),
-		Fallback:       opt.Fallback,
-		TrustedProxies: opt.TrustedProxies,
-		Lease:          opt.Cluster.Lease,
-		Misdirected:    opt.Cluster.Misdirected,
-		Recovery:       recovery{f},
-		Health:         s.health,
+		FallbackAddr:   options.FallbackAddr,
+		TrustedProxies: options.TrustedProxies,
+		Lease:          options.Cluster.Lease,
+		IsMisdirected:  options.Cluster.IsMisdirected,
+		Recovery:       recoverySheetProvider{dataDir},
+		CheckHealth:    s.health,
 		Alerts:         func() *protocol.MaintenanceAlerts { return s.alerts(time.Now()) },
-		RecentLogs:     func() []protocol.LogEntry { return logbuffer.Entries(opt.Log) },
+		RecentLogs:     func() []protocol.LogEntry { return logbuffer.Entries(options.Log) },
 	}
 	s.web, err = web.New(handler)
 	if err != nil {
 		return nil, err
 	}
-	if s.listener = opt.Listener; s.listener == nil {
+	if s.listener = options.Listener; s.listener == nil {
 		var lc net.ListenConfig
-		if s.listener, err = lc.Listen(ctx, "tcp", opt.Listen); err != nil {
-			return nil, fmt.Errorf("listen on %s: %w", opt.Listen, err)
+		if s.listener, err = lc.Listen(ctx, "tcp", options.ListenAddr); err != nil {
+			return nil, fmt.Errorf("listen on %s: %w", options.ListenAddr, err)
 		}
 	}
-	s.http = NewHTTPServer(s.web, s.identity, opt.Log)
+	s.http = NewHTTPServer(s.web, s.identity, options.Log)
 	s.http.ConnState = s.recordRemoteConn
 	s.doctor = doctor.New(s.doctorConfig())
 	if err := s.listenPlain(ctx); err != nil {
@@ -170,21 +170,21 @@ func browserClient(log *slog.Logger) (pages.WebClient, error) {
 }
 
 func (s *Server) loadIdentity() (err error) {
-	if s.opt.Cert != "" || s.opt.Key != "" {
-		s.identity, err = pki.LoadFileCertificate(s.opt.Cert, s.opt.Key)
+	if s.options.CertFile != "" || s.options.KeyFile != "" {
+		s.identity, err = pki.LoadFileCertificate(s.options.CertFile, s.options.KeyFile)
 	} else {
 		var names []string
-		if names, err = pki.LocalNames(slices.Concat(s.opt.Names, s.opt.Cluster.hosts(), []string{discovery.HostName(s.data.RoomID)})...); err != nil {
+		if names, err = pki.LocalNames(slices.Concat(s.options.HostNames, s.options.Cluster.hosts(), []string{discovery.HostName(s.dataDir.RoomID)})...); err != nil {
 			return err
 		}
 		var own *pki.Authority
-		if own, err = pki.Open(filepath.Join(s.data.Path, "tls"), time.Now(), names); err == nil && s.opt.Issuer != nil {
-			s.renewal, err = own.EnableACME(*s.opt.Issuer, s.opt.Log)
+		if own, err = pki.Open(filepath.Join(s.dataDir.Path, "tls"), time.Now(), names); err == nil && s.options.ACME != nil {
+			s.acmeRenewer, err = own.EnableACME(*s.options.ACME, s.options.Log)
 		}
 		s.identity = own
 	}
 	if err == nil {
-		err = s.data.saveKeys()
+		err = s.dataDir.saveKeys()
 	}
 	if err != nil {
 		return err
@@ -211,16 +211,16 @@ func (s *Server) Run(ctx context.Context) error {
 	defer wait.Wait()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	if s.opt.Announce && !s.opt.Cluster.HostOnly { // mDNS announces IP addresses
+	if s.options.AnnounceMDNS && !s.options.Cluster.HostOnly { // mDNS announces IP addresses
 		wait.Go(func() { s.announce(ctx) })
 	}
-	wait.Go(func() { s.data.Registry.WarmSearchCache(ctx) })
+	wait.Go(func() { s.dataDir.Registry.WarmSearchCache(ctx) })
 	wait.Go(func() { s.mail.Run(ctx) })
 	wait.Go(func() { s.watchCertificate(ctx) })
-	if s.renewal != nil {
-		wait.Go(func() { s.renewal.Run(ctx) })
+	if s.acmeRenewer != nil {
+		wait.Go(func() { s.acmeRenewer.Run(ctx) })
 	}
-	if s.data.directory != nil {
+	if s.dataDir.directory != nil {
 		wait.Go(func() { s.pollCluster(ctx) })
 	}
 	for _, r := range s.reminders {
@@ -228,10 +228,10 @@ func (s *Server) Run(ctx context.Context) error {
 	}
 	ended := make(chan error, 5)
 	wait.Go(func() {
-		if err := s.data.db.Monitor(ctx); errors.Is(err, sqlite.ErrDamaged) || errors.Is(err, postgres.ErrOwnershipLost) {
+		if err := s.dataDir.db.Monitor(ctx); errors.Is(err, sqlite.ErrDamaged) || errors.Is(err, postgres.ErrOwnershipLost) {
 			ended <- err // stop writing to it; the exit message explains what to do
 		} else if err != nil && ctx.Err() == nil {
-			s.opt.Log.Warn("the database integrity check did not finish", "err", err)
+			s.options.Log.Warn("the database integrity check did not finish", "err", err)
 		}
 	})
 	handler := limitHandshakes(redirectListener{s.listener, s.web}, runtime.GOMAXPROCS(0))
@@ -241,13 +241,13 @@ func (s *Server) Run(ctx context.Context) error {
 			go func() { ended <- wrapServeError(p.listener, p.Serve(p.listener)) }()
 		}
 	}
-	s.opt.Log.Info("serving", "address", s.listener.Addr().String(), "version", s.opt.Program)
+	s.options.Log.Info("serving", "address", s.listener.Addr().String(), "version", s.options.ProgramVersion)
 	select {
 	case err := <-ended:
 		return errors.Join(err, s.shutdown(context.WithoutCancel(ctx)))
 	case <-ctx.Done():
 	}
-	s.opt.Log.Info("shutting down")
+	s.options.Log.Info("shutting down")
 	return s.shutdown(context.WithoutCancel(ctx))
 }
 
@@ -277,18 +277,18 @@ func (s *Server) shutdown(ctx context.Context) error {
 }
 
 func (s *Server) announce(ctx context.Context) {
-	name := []rune(s.data.Registry.Roster().State().Name)
+	name := []rune(s.dataDir.Registry.Roster().State().Name)
 	if len(name) > discovery.MaxName {
 		name = name[:discovery.MaxName]
 	}
 	err := discovery.Advertise(ctx, discovery.Service{
-		ID: s.data.RoomID, Name: string(name), Version: protocol.Version, Fingerprint: s.Fingerprint(),
+		ID: s.dataDir.RoomID, Name: string(name), Version: protocol.Version, Fingerprint: s.Fingerprint(),
 		Port: uint16(s.Port()), //nolint:gosec // a port has 16 bits
 	}, func(err error) {
-		s.opt.Log.Warn("the room is not announced on the network; devices can still join by QR code or address", "err", err)
+		s.options.Log.Warn("the room is not announced on the network; devices can still join by QR code or address", "err", err)
 	})
 	if err != nil {
-		s.opt.Log.Warn("the room is not announced on the network; devices can still join by QR code or address",
+		s.options.Log.Warn("the room is not announced on the network; devices can still join by QR code or address",
 			"err", err, "port", strconv.Itoa(s.Port()))
 	}
 }

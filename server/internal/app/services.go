@@ -22,18 +22,18 @@ import (
 
 // Dependencies holds the stores and tools that Services are built from.
 type Dependencies struct {
-	Log      engine.Log
+	EventLog engine.Log
 	Accounts account.Store
 	// Directory is nil unless the room is in a cluster.
-	Directory Directory
-	SignIns   audit.Store
-	KV        kvstore.Store
-	Documents document.Store
-	Notes     privatenotes.Store
-	Ballots   ballotbox.Store
-	Mail      mailqueue.Store
-	Blobs     document.Blobs
-	Renderer  document.Renderer
+	Directory  Directory
+	AuditStore audit.Store
+	KV         kvstore.Store
+	Documents  document.Store
+	Notes      privatenotes.Store
+	Ballots    ballotbox.Store
+	Mail       mailqueue.Store
+	Blobs      document.Blobs
+	Renderer   document.Renderer
 	// Converter converts other formats to PDF. If it is nil, they are refused.
 	Converter document.Converter
 
@@ -47,7 +47,7 @@ type Dependencies struct {
 type Services struct {
 	Registry  *engine.Registry
 	Accounts  *account.Service
-	SignIns   *audit.Log
+	AuditLog  *audit.Log
 	KV        kvstore.Store
 	Documents *document.Service
 	Notes     *privatenotes.Service
@@ -59,25 +59,25 @@ type Services struct {
 }
 
 // NewServices opens a room's services.
-func NewServices(ctx context.Context, p Dependencies) (*Services, error) {
+func NewServices(ctx context.Context, deps Dependencies) (*Services, error) {
 	docs, err := document.New(document.Config{
-		Store: p.Documents, Blobs: p.Blobs, Renderer: p.Renderer, Converter: p.Converter, Log: p.Logger, CacheDir: p.ImageCacheDir,
+		Store: deps.Documents, Blobs: deps.Blobs, Renderer: deps.Renderer, Converter: deps.Converter, Log: deps.Logger, CacheDir: deps.ImageCacheDir,
 	})
 	if err != nil {
 		return nil, fmt.Errorf("open the documents: %w", err)
 	}
-	accounts, err := account.New(account.Config{Store: p.Accounts, Now: p.Now, Params: p.HashParams})
+	accounts, err := account.New(account.Config{Store: deps.Accounts, Now: deps.Now, Params: deps.HashParams})
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("open the accounts: %w", err), docs.Close())
 	}
-	stats, box := &engine.Stats{}, ballotbox.Open(p.Ballots)
-	registry, err := engine.Open(ctx, engine.Options{Log: p.Log, Files: documentFiles{docs}, BallotBox: box, Now: p.Now, Prepare: ws.Prepare, Stats: stats})
+	stats, box := &engine.Stats{}, ballotbox.Open(deps.Ballots)
+	registry, err := engine.Open(ctx, engine.Options{Log: deps.EventLog, Files: documentFiles{docs}, BallotBox: box, Now: deps.Now, PrepareFrame: ws.PrepareMessage, Stats: stats})
 	if err != nil {
 		box.Close()
 		return nil, errors.Join(fmt.Errorf("open the room: %w", err), docs.Close())
 	}
-	notes := privatenotes.New(privatenotes.Config{Store: p.Notes, Meetings: registry, Epoch: registry.Epoch(), Now: p.Now, Log: p.Logger})
-	return &Services{Registry: registry, Accounts: accounts, SignIns: audit.New(p.SignIns, p.Now), KV: p.KV, Documents: docs, Notes: notes, Ballots: box, Mail: p.Mail, Stats: stats, directory: p.Directory}, nil
+	notes := privatenotes.New(privatenotes.Config{Store: deps.Notes, Meetings: registry, Epoch: registry.Epoch(), Now: deps.Now, Log: deps.Logger})
+	return &Services{Registry: registry, Accounts: accounts, AuditLog: audit.New(deps.AuditStore, deps.Now), KV: deps.KV, Documents: docs, Notes: notes, Ballots: box, Mail: deps.Mail, Stats: stats, directory: deps.Directory}, nil
 }
 
 // Close stops the meetings, then the document service. All acknowledged changes are already durable.
@@ -85,7 +85,7 @@ func (s *Services) Close() error {
 	s.Notes.Close()
 	s.Registry.Close()
 	s.Ballots.Close()
-	return errors.Join(s.SignIns.Flush(context.Background()), s.Documents.Close())
+	return errors.Join(s.AuditLog.Flush(context.Background()), s.Documents.Close())
 }
 
 // documentFiles adapts the document service to engine.FileStore.
@@ -105,9 +105,9 @@ func (f documentFiles) File(ctx context.Context, hash string) (engine.FileInfo, 
 	case err != nil:
 		return engine.FileInfo{}, false, err
 	}
-	sizes := make([][2]float64, len(d.Info.Sizes))
-	for i, page := range d.Info.Sizes {
+	sizes := make([][2]float64, len(d.Info.PageSizes))
+	for i, page := range d.Info.PageSizes {
 		sizes[i] = [2]float64{float64(page.W), float64(page.H)}
 	}
-	return engine.FileInfo{Pages: d.Info.Pages(), Bytes: d.Bytes, Sizes: sizes}, true, nil
+	return engine.FileInfo{PageCount: d.Info.Pages(), SizeBytes: d.SizeBytes, PageSizes: sizes}, true, nil
 }

@@ -17,9 +17,9 @@ import (
 
 // RoomSetup holds the values needed to create a room.
 type RoomSetup struct {
-	Room      string // the room's name
-	Secretary string // the full name of the first secretary
-	PIN       string // the secretary's PIN
+	RoomName      string // the room's name
+	SecretaryName string // the full name of the first secretary
+	PIN           string // the secretary's PIN
 }
 
 // ErrNoRoom reports that the data directory has no room yet.
@@ -40,17 +40,17 @@ func (s *Services) HasRoom() bool {
 }
 
 // CreateRoom names the room and adds its first secretary. It can be repeated after an interruption.
-func (s *Services) CreateRoom(ctx context.Context, f RoomSetup) (roster.Person, error) {
+func (s *Services) CreateRoom(ctx context.Context, setup RoomSetup) (roster.Person, error) {
 	owner := roster.Actor{Owner: true}
-	if err := s.Registry.Roster().Do(ctx, owner, roster.SetRoomName{Name: f.Room}); err != nil {
+	if err := s.Registry.Roster().Do(ctx, owner, roster.SetRoomName{Name: setup.RoomName}); err != nil {
 		return roster.Person{}, fmt.Errorf("the room's name: %w", err)
 	}
-	id, err := s.claimFreeID(ctx, personID(f.Secretary))
+	id, err := s.claimFreeID(ctx, personID(setup.SecretaryName))
 	if err != nil {
 		return roster.Person{}, fmt.Errorf("the first secretary: %w", err)
 	}
-	p := roster.Person{ID: id, Kind: roster.KindPerson, Name: f.Secretary, Admin: true}
-	if err := s.AddPerson(ctx, p, f.PIN); err != nil {
+	p := roster.Person{ID: id, Kind: roster.KindPerson, Name: setup.SecretaryName, Admin: true}
+	if err := s.AddPerson(ctx, p, setup.PIN); err != nil {
 		return roster.Person{}, fmt.Errorf("the first secretary: %w", err)
 	}
 	return s.Registry.Roster().State().People[p.ID], nil

@@ -14,21 +14,21 @@ import (
 
 // RunSetupPage serves the first-run page on the server's port, on loopback only, and passes its URL to onReady. It
 // returns when the room has been created or ctx ends.
-func RunSetupPage(ctx context.Context, f *DataDir, opt Options, onReady func(url string)) error {
-	s := &Server{data: f, opt: opt}
+func RunSetupPage(ctx context.Context, dataDir *DataDir, options Options, onReady func(url string)) error {
+	s := &Server{dataDir: dataDir, options: options}
 	if err := s.loadIdentity(); err != nil {
 		return fmt.Errorf("the room's certificate: %w", err)
 	}
-	host, port, err := net.SplitHostPort(opt.Listen)
+	host, port, err := net.SplitHostPort(options.ListenAddr)
 	if err != nil {
-		return fmt.Errorf("listen on %s: %w", opt.Listen, err)
+		return fmt.Errorf("listen on %s: %w", options.ListenAddr, err)
 	}
 	var lc net.ListenConfig
 	if s.listener, err = lc.Listen(ctx, "tcp", net.JoinHostPort("127.0.0.1", port)); err != nil {
 		return fmt.Errorf("listen for the setup page: %w", err)
 	}
-	first := &pages.Setup{Code: s.Fingerprint().Code(), Recovery: recovery{f}, CreateRoom: func(ctx context.Context, room, secretary, pin string) error {
-		_, err := f.CreateRoom(ctx, RoomSetup{Room: room, Secretary: secretary, PIN: pin})
+	first := &pages.Setup{Code: s.Fingerprint().Code(), Recovery: recoverySheetProvider{dataDir}, CreateRoom: func(ctx context.Context, room, secretary, pin string) error {
+		_, err := dataDir.CreateRoom(ctx, RoomSetup{RoomName: room, SecretaryName: secretary, PIN: pin})
 		return err
 	}}
 	bindIP := net.ParseIP(host)
@@ -38,12 +38,12 @@ func RunSetupPage(ctx context.Context, f *DataDir, opt Options, onReady func(url
 	for _, a := range s.addressesAt(bindIP, s.Port()) {
 		first.Addresses = append(first.Addresses, a.URL())
 	}
-	page, err := web.NewSetupHandler(first, web.Config{Log: opt.Log, TrustedProxies: opt.TrustedProxies})
+	page, err := web.NewSetupHandler(first, web.Config{Log: options.Log, TrustedProxies: options.TrustedProxies})
 	if err != nil {
 		return errors.Join(err, s.listener.Close())
 	}
 	h := &http.Server{} //nolint:gosec // configureHTTP sets the timeouts
-	configureHTTP(h, page, opt.Log)
+	configureHTTP(h, page, options.Log)
 	ended := make(chan error, 1)
 	go func() { ended <- h.Serve(s.listener) }()
 	onReady("http://" + s.listener.Addr().String())

@@ -14,33 +14,33 @@ import (
 	"phonghop/shared/keypin"
 )
 
-// ErrFilesUnknown means that Location.Files is not a location that all nodes can share.
-var ErrFilesUnknown = errors.New("--files must be s3://BUCKET or an absolute path such as /srv/share; omit it to store documents in the database")
+// ErrInvalidDocumentStore means that Location.DocumentStoreURL is not a location that all nodes can share.
+var ErrInvalidDocumentStore = errors.New("--files must be s3://BUCKET or an absolute path such as /srv/share; omit it to store documents in the database")
 
 // ForRoom returns the location of one room of a cluster: its database schema, its document directory or prefix, and a
 // local cache directory. claim is this node's ownership of the room; nil means that no node may be serving it.
 func (p Location) ForRoom(room string, claim *cluster.Room) (Location, error) {
-	if filepath.IsAbs(p.Files) {
-		p.Files = filepath.Join(p.Files, room)
-	} else if p.Files != "" {
-		u, err := url.Parse(p.Files)
+	if filepath.IsAbs(p.DocumentStoreURL) {
+		p.DocumentStoreURL = filepath.Join(p.DocumentStoreURL, room)
+	} else if p.DocumentStoreURL != "" {
+		u, err := url.Parse(p.DocumentStoreURL)
 		if err != nil || u.Scheme == "" {
-			return p, errors.Join(ErrFilesUnknown, err)
+			return p, errors.Join(ErrInvalidDocumentStore, err)
 		}
 		u.Path = path.Join("/", u.Path, room)
-		p.Files = u.String()
+		p.DocumentStoreURL = u.String()
 	}
 	p.Dir = filepath.Join(p.Dir, "rooms", room)
 	p.Room = postgres.Room{Schema: postgres.SchemaOf(room), Claim: claim}
 	if p.Registry != nil {
-		p.Room.Shared = p.Registry.SharedDirectory(room)
+		p.Room.SharedDirectory = p.Registry.SharedDirectory(room)
 	}
 	return p, nil
 }
 
 // Fingerprint returns the fingerprint of the key that devices pin, creating the key if needed.
 func (f *DataDir) Fingerprint(names []string) (keypin.Fingerprint, error) {
-	s := &Server{data: f, opt: Options{Names: names}}
+	s := &Server{dataDir: f, options: Options{HostNames: names}}
 	err := s.loadIdentity()
 	return s.fingerprint, err
 }
@@ -48,21 +48,21 @@ func (f *DataDir) Fingerprint(names []string) (keypin.Fingerprint, error) {
 // Tenant is a room's data directory and server, which are closed together.
 type Tenant struct {
 	*Server
-	data *DataDir
+	dataDir *DataDir
 }
 
 // OpenTenant opens a room and creates its server. It returns ErrNoRoom if the room is not set up yet.
-func OpenTenant(ctx context.Context, at Location, opt Options) (*Tenant, error) {
-	if filepath.IsAbs(at.Files) { // with the share unmounted, new documents would stay on this node
-		if _, err := os.Stat(at.Files); err != nil {
+func OpenTenant(ctx context.Context, location Location, options Options) (*Tenant, error) {
+	if filepath.IsAbs(location.DocumentStoreURL) { // with the share unmounted, new documents would stay on this node
+		if _, err := os.Stat(location.DocumentStoreURL); err != nil {
 			return nil, fmt.Errorf("cannot access the room's documents; is the share mounted? %w", err)
 		}
 	}
-	f, err := Open(ctx, at, opt.Log)
+	f, err := Open(ctx, location, options.Log)
 	if err != nil {
 		return nil, err
 	}
-	s, err := New(ctx, f, opt)
+	s, err := New(ctx, f, options)
 	if err != nil {
 		return nil, errors.Join(err, f.Close())
 	}
@@ -71,7 +71,7 @@ func OpenTenant(ctx context.Context, at Location, opt Options) (*Tenant, error) 
 
 // Run is like Server.Run, and closes the data directory afterwards.
 func (h *Tenant) Run(ctx context.Context) error {
-	return errors.Join(h.Server.Run(ctx), h.data.Close())
+	return errors.Join(h.Server.Run(ctx), h.dataDir.Close())
 }
 
 // Idle reports whether no client is connected. A secret vote continues on another node.

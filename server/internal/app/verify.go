@@ -16,8 +16,8 @@ import (
 	"phonghop/server/internal/vote/ballotbox"
 )
 
-// Verified is the result of Verify. Report is empty if the chain of events is broken.
-type Verified struct {
+// VerifyResult is the result of Verify. Report is empty if the chain of events is broken.
+type VerifyResult struct {
 	codec.ChainReports
 	verifylog.Report
 }
@@ -25,66 +25,66 @@ type Verified struct {
 // Verify checks a room's hash chains and compares what it stores with its events (see
 // package verifylog). It does not open the room, so a server may be running.
 //
-// at gives Dir, Database and Files as for Open; what is left out is reported as
-// unchecked. room is the room's name in a cluster, otherwise "". seen are heads that
+// location gives Dir, DatabaseURL and DocumentStoreURL as for Open; what is left out is reported as
+// unchecked. room is the room's name in a cluster, otherwise "". knownHeads are heads that
 // were noted earlier.
-func Verify(ctx context.Context, at Location, room string, seen []string) (out Verified, err error) {
+func Verify(ctx context.Context, location Location, room string, knownHeads []string) (out VerifyResult, err error) {
 	settings := map[string]string{}
 	inspect := func(view codec.View) (err error) {
-		if view.Chains.Events.Broken != nil {
+		if view.Chains.Events.FirstBreak != nil {
 			return nil // there is nothing trustworthy to compare with
 		}
-		if room == "" && at.Dir != "" {
-			view.Ballots = func(vote string) ([]ballotbox.Ballot, error) { return ballots.Read(ctx, at.Dir, vote) }
+		if room == "" && location.Dir != "" {
+			view.Ballots = func(vote string) ([]ballotbox.Ballot, error) { return ballots.Read(ctx, location.Dir, vote) }
 		}
 		if out.Report, err = verifylog.Verify(view); err != nil {
 			return err
 		}
-		return view.Query(`SELECT name, value FROM setting WHERE name IN ($1, $2)`, []any{settingRoomID, settingStore}, func(scan codec.Scan) error {
+		return view.Query(`SELECT name, value FROM setting WHERE name IN ($1, $2)`, []any{settingRoomID, documentStoreSetting}, func(scan codec.Scan) error {
 			var name, value string
 			err := scan(&name, &value)
 			settings[name] = value
 			return err
 		})
 	}
-	if at.Database != "" {
-		out.ChainReports, err = postgres.VerifyChains(ctx, at.Database, room, seen, inspect)
+	if location.DatabaseURL != "" {
+		out.ChainReports, err = postgres.VerifyChains(ctx, location.DatabaseURL, room, knownHeads, inspect)
 	} else {
-		out.ChainReports, err = sqlite.VerifyChains(ctx, filepath.Join(at.Dir, sqlite.FileName), seen, inspect)
+		out.ChainReports, err = sqlite.VerifyChains(ctx, filepath.Join(location.Dir, sqlite.FileName), knownHeads, inspect)
 	}
-	if err != nil || out.Events.Broken != nil {
+	if err != nil || out.Events.FirstBreak != nil {
 		return out, err
 	}
-	err = checkFiles(ctx, at, room, settings, &out.Report)
+	err = checkFiles(ctx, location, room, settings, &out.Report)
 	return out, err
 }
 
 // settingRoomID is the setting in which both databases keep the room's id.
 const settingRoomID = "room"
 
-// checkFiles finds the documents as openFiles does, but leaves the server's folders alone.
-func checkFiles(ctx context.Context, at Location, room string, settings map[string]string, report *verifylog.Report) (err error) {
+// checkFiles finds the documents as openDocumentStore does, but leaves the server's folders alone.
+func checkFiles(ctx context.Context, location Location, room string, settings map[string]string, report *verifylog.Report) (err error) {
 	if room != "" {
-		if at, err = at.ForRoom(room, nil); err != nil {
+		if location, err = location.ForRoom(room, nil); err != nil {
 			return err
 		}
 	}
-	_, notS3 := os.Stat(filepath.Join(at.Dir, s3MarkerFile))
-	root := at.Files
+	_, notS3 := os.Stat(filepath.Join(location.Dir, s3MarkerFile))
+	root := location.DocumentStoreURL
 	switch {
-	case at.Files == "" && room != "" && settings[settingStore] == storeInDatabase:
-		return postgres.VerifyBlobs(ctx, at.Database, room, report.CheckFiles)
-	case at.Files == "" && at.Dir == "":
+	case location.DocumentStoreURL == "" && room != "" && settings[documentStoreSetting] == storeInDatabase:
+		return postgres.VerifyBlobs(ctx, location.DatabaseURL, room, report.CheckFiles)
+	case location.DocumentStoreURL == "" && location.Dir == "":
 		return report.CheckFiles(nil)
-	case at.Files == "" && (room != "" || notS3 == nil):
+	case location.DocumentStoreURL == "" && (room != "" || notS3 == nil):
 		// The chain covers neither the setting nor the marker file, so they must not turn the check off.
 		report.Problems = append(report.Problems, "document files: the room names another store; give --files as for serve. "+
-			"If serve has no --files, the setting "+settingStore+" or the file "+s3MarkerFile+" was tampered with")
+			"If serve has no --files, the setting "+documentStoreSetting+" or the file "+s3MarkerFile+" was tampered with")
 		return nil
-	case at.Files == "":
-		root = filepath.Join(at.Dir, "documents")
-	case !filepath.IsAbs(at.Files):
-		return checkBucket(ctx, at.Files, settings[settingRoomID], report)
+	case location.DocumentStoreURL == "":
+		root = filepath.Join(location.Dir, "documents")
+	case !filepath.IsAbs(location.DocumentStoreURL):
+		return checkBucket(ctx, location.DocumentStoreURL, settings[settingRoomID], report)
 	}
 	return report.CheckFiles(func(hash string) error { return blob.Verify(root, hash) })
 }

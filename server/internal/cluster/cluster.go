@@ -26,16 +26,16 @@ import (
 
 // Member is a node's entry in the registry.
 type Member struct {
-	Address    string        // host:port for connections from other nodes; unique
-	Run        string        // random, new for each start of the process
-	Heartbeats int64         // grows with every attempt, successful or not
-	Lease      time.Duration // the node's Timeouts.Lease
-	Joining    bool          // no heartbeat has succeeded yet; not stored
-	Draining   bool          // the node is shutting down and acquires no more rooms
+	Address        string        // host:port for connections from other nodes; unique
+	RunID          string        // random, new for each start of the process
+	HeartbeatCount int64         // grows with every attempt, successful or not
+	LeaseDuration  time.Duration // the node's Timeouts.Lease
+	Joining        bool          // no heartbeat has succeeded yet; not stored
+	Draining       bool          // the node is shutting down and acquires no more rooms
 }
 
 // ID identifies one run of a node.
-func (m Member) ID() string { return m.Address + " " + m.Run }
+func (m Member) ID() string { return m.Address + " " + m.RunID }
 
 // addressOf returns the address part of a Member.ID.
 func addressOf(id string) string {
@@ -45,19 +45,19 @@ func addressOf(id string) string {
 
 // Room is a room's entry in the registry. It has a Port, a Host, or both.
 type Room struct {
-	Name  string        // names its schema and its folder
-	Port  int           // its dedicated port on every node, or 0
-	Host  string        // its lower-case host name on the shared port, or ""
-	Owner string        // Member.ID of the owner, or ""
-	Term  int64         // grows with each new owner
-	Lease time.Duration // the owner's lease duration; outlives the owner's Member entry
+	Name          string        // names its schema and its folder
+	Port          int           // its dedicated port on every node, or 0
+	Host          string        // its lower-case host name on the shared port, or ""
+	OwnerID       string        // Member.ID of the owner, or ""
+	OwnershipTerm int64         // grows with each new owner
+	LeaseDuration time.Duration // the owner's lease duration; outlives the owner's Member entry
 }
 
 // View is the content of the registry at one moment.
 type View struct {
-	Members []Member
-	Rooms   []Room
-	Secret  string // authenticates connections between nodes
+	Members    []Member
+	Rooms      []Room
+	PeerSecret string // authenticates connections between nodes
 }
 
 // ErrReplaced is returned when another node has started with this node's address.
@@ -72,10 +72,10 @@ type Registry interface {
 	// address; any other member gets ErrReplaced if its address belongs to another run.
 	Heartbeat(ctx context.Context, m Member) (View, error)
 	// Acquire makes owner the owner of r and increments the term. It returns false if the
-	// term is no longer r.Term, or if the previous owner has sent a heartbeat other than
+	// term is no longer r.OwnershipTerm, or if the previous owner has sent a heartbeat other than
 	// lastSeen. It is serialized with that node's heartbeats.
 	Acquire(ctx context.Context, r Room, lastSeen, owner Member) (bool, error)
-	// Release clears the owner of r if its owner and term are still r.Owner and r.Term.
+	// Release clears the owner of r if its owner and term are still those of r.
 	Release(ctx context.Context, r Room) error
 	// Deregister removes a member that has released all its rooms.
 	Deregister(ctx context.Context, m Member) error
@@ -111,6 +111,6 @@ func (t Timeouts) Validate() error {
 	return nil
 }
 
-// expiry returns when the lease from a heartbeat sent at the given time ends. It is 2 %
-// early, in case the clock of another node runs faster.
-func (t Timeouts) expiry(sent time.Time) time.Time { return sent.Add(t.Lease - t.Lease/50) }
+// leaseExpiry returns when the lease from a heartbeat sent at the given time ends. It is 2 % early, in case the clock
+// of another node runs faster.
+func (t Timeouts) leaseExpiry(sentAt time.Time) time.Time { return sentAt.Add(t.Lease - t.Lease/50) }

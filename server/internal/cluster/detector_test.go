@@ -8,17 +8,17 @@ import (
 	"pgregory.net/rapid"
 )
 
-// fleet is a set of detectors that observe one registry, stepped by the test.
-type fleet struct {
+// simulatedFleet is a set of detectors that observe one registry, stepped by the test.
+type simulatedFleet struct {
 	now        time.Time
 	view       View
-	detectors  map[string]*detector // by ID, of running nodes
+	detectors  map[string]*failureDetector // by ID, of running nodes
 	heartbeats map[string]int64
-	starts     int
+	startCount int
 }
 
-func newFleet(nodes, rooms int) *fleet {
-	c := &fleet{now: time.Date(2026, 12, 24, 8, 0, 0, 0, time.UTC), detectors: map[string]*detector{}, heartbeats: map[string]int64{}}
+func newFleet(nodes, rooms int) *simulatedFleet {
+	c := &simulatedFleet{now: time.Date(2026, 12, 24, 8, 0, 0, 0, time.UTC), detectors: map[string]*failureDetector{}, heartbeats: map[string]int64{}}
 	for i := range rooms {
 		c.view.Rooms = append(c.view.Rooms, Room{Name: fmt.Sprint("r", i)})
 	}
@@ -31,13 +31,13 @@ func newFleet(nodes, rooms int) *fleet {
 func address(node int) string { return fmt.Sprintf("10.0.0.%d:7", node) }
 
 // start starts or restarts a node.
-func (c *fleet) start(node int) {
+func (c *simulatedFleet) start(node int) {
 	c.kill(node)
-	c.starts++
-	c.detectors[Member{Address: address(node), Run: fmt.Sprint("run", c.starts)}.ID()] = &detector{timeouts: testTimeouts}
+	c.startCount++
+	c.detectors[Member{Address: address(node), RunID: fmt.Sprint("run", c.startCount)}.ID()] = &failureDetector{timeouts: testTimeouts}
 }
 
-func (c *fleet) kill(node int) {
+func (c *simulatedFleet) kill(node int) {
 	for id := range c.detectors {
 		if addressOf(id) == address(node) {
 			delete(c.detectors, id)
@@ -45,9 +45,9 @@ func (c *fleet) kill(node int) {
 	}
 }
 
-func (c *fleet) heartbeat(id string) {
+func (c *simulatedFleet) heartbeat(id string) {
 	c.heartbeats[id]++
-	s := Member{Address: addressOf(id), Run: id[len(addressOf(id))+1:], Heartbeats: c.heartbeats[id], Lease: testTimeouts.Lease}
+	s := Member{Address: addressOf(id), RunID: id[len(addressOf(id))+1:], HeartbeatCount: c.heartbeats[id], LeaseDuration: testTimeouts.Lease}
 	for i, o := range c.view.Members {
 		if o.Address == s.Address {
 			c.view.Members[i] = s
@@ -58,7 +58,7 @@ func (c *fleet) heartbeat(id string) {
 }
 
 // step advances the time. Every running node that is not paused sends a heartbeat.
-func (c *fleet) step(elapsed time.Duration, paused func(id string) bool) {
+func (c *simulatedFleet) step(elapsed time.Duration, paused func(id string) bool) {
 	c.now = c.now.Add(elapsed)
 	for id := range c.detectors {
 		if !paused(id) {
@@ -73,20 +73,20 @@ func (c *fleet) step(elapsed time.Duration, paused func(id string) bool) {
 }
 
 // acquire applies every node's plan, and returns how many nodes wanted each room.
-func (c *fleet) acquire() map[string]int {
+func (c *simulatedFleet) acquire() map[string]int {
 	wantedBy := map[string]int{}
 	view := View{Members: c.view.Members, Rooms: append([]Room(nil), c.view.Rooms...)}
 	for id, w := range c.detectors {
-		if !w.ready() {
+		if !w.isReady() {
 			continue
 		}
-		wanted, _ := w.plan(view, id)
+		wanted, _ := w.planAcquisitions(view, id)
 		for _, r := range wanted {
 			wantedBy[r.Name]++
 			for i := range c.view.Rooms {
-				if c.view.Rooms[i].Name == r.Name && c.view.Rooms[i].Term == r.Term {
-					c.view.Rooms[i].Owner, c.view.Rooms[i].Term = id, r.Term+1
-					c.view.Rooms[i].Lease = testTimeouts.Lease
+				if c.view.Rooms[i].Name == r.Name && c.view.Rooms[i].OwnershipTerm == r.OwnershipTerm {
+					c.view.Rooms[i].OwnerID, c.view.Rooms[i].OwnershipTerm = id, r.OwnershipTerm+1
+					c.view.Rooms[i].LeaseDuration = testTimeouts.Lease
 				}
 			}
 		}
@@ -97,7 +97,7 @@ func (c *fleet) acquire() map[string]int {
 func neverPaused(string) bool { return false }
 
 // settle runs without faults for two leases, and sums the results of acquire.
-func (c *fleet) settle() map[string]int {
+func (c *simulatedFleet) settle() map[string]int {
 	wantedBy := map[string]int{}
 	for range 2*testTimeouts.Lease/testTimeouts.Heartbeat + 3 {
 		c.step(testTimeouts.Heartbeat, neverPaused)
@@ -143,8 +143,8 @@ func TestEveryRoomGetsOneOwner(t *testing.T) {
 			}
 		}
 		for _, r := range c.view.Rooms {
-			if c.detectors[r.Owner] == nil {
-				t.Errorf("%s has %q", r.Name, r.Owner)
+			if c.detectors[r.OwnerID] == nil {
+				t.Errorf("%s has %q", r.Name, r.OwnerID)
 			}
 		}
 	})
@@ -156,12 +156,12 @@ func TestDistributionIsEven(t *testing.T) {
 		c.settle()
 		count := map[string]int{}
 		for _, r := range c.view.Rooms {
-			count[r.Owner]++
+			count[r.OwnerID]++
 		}
 		low, high := len(c.view.Rooms), 0
 		for id, w := range c.detectors {
 			low, high = min(low, count[id]), max(high, count[id])
-			if _, overloaded := w.plan(c.view, id); overloaded {
+			if _, overloaded := w.planAcquisitions(c.view, id); overloaded {
 				t.Errorf("%s has %d of %v", id, count[id], count)
 			}
 		}
@@ -214,7 +214,7 @@ func TestDrainingNodeGetsNoRooms(t *testing.T) {
 	c.view.Members[0].Draining = true
 	draining := c.view.Members[0].ID()
 	for id, w := range c.detectors {
-		wanted, _ := w.plan(c.view, id)
+		wanted, _ := w.planAcquisitions(c.view, id)
 		if id != draining && len(wanted) != 3 {
 			t.Errorf("remaining node wants %d rooms, want 3", len(wanted))
 		}

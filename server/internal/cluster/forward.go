@@ -26,8 +26,8 @@ const (
 )
 
 const (
-	requestField  = proxyproto.PP2_TYPE_MIN_CUSTOM
-	headerTimeout = 10 * time.Second // for a PROXY header, a ClientHello or an HTTP header
+	requestTLVType = proxyproto.PP2_TYPE_MIN_CUSTOM
+	headerTimeout  = 10 * time.Second // for a PROXY header, a ClientHello or an HTTP header
 )
 
 var errNotPeer = errors.New("the connection is not from a node of this cluster")
@@ -47,7 +47,7 @@ func dialTCP(ctx context.Context, address string) (net.Conn, error) {
 // It reads nothing from client, so the caller may try again.
 func (n *Node) dialPeer(ctx context.Context, address string, client net.Conn, request string) (net.Conn, error) {
 	n.mu.Lock()
-	secret := n.secret
+	secret := n.peerSecret
 	n.mu.Unlock()
 	ctx, cancel := context.WithTimeout(ctx, n.Timeouts.Request)
 	defer cancel()
@@ -66,7 +66,7 @@ func (n *Node) dialPeer(ctx context.Context, address string, client net.Conn, re
 
 func writeHeader(secret string, client, peer net.Conn, request string) error {
 	h := proxyproto.HeaderProxyFromAddrs(2, client.RemoteAddr(), client.LocalAddr())
-	if err := h.SetTLVs([]proxyproto.TLV{{Type: requestField, Value: signRequest(secret, request, client.RemoteAddr())}}); err != nil {
+	if err := h.SetTLVs([]proxyproto.TLV{{Type: requestTLVType, Value: signRequest(secret, request, client.RemoteAddr())}}); err != nil {
 		return err
 	}
 	_, err := h.WriteTo(peer)
@@ -89,7 +89,7 @@ func readHeader(secret string, raw net.Conn) (c net.Conn, request string, err er
 		return nil, "", err
 	}
 	for _, f := range fields {
-		if f.Type != requestField || len(f.Value) <= sha256.Size {
+		if f.Type != requestTLVType || len(f.Value) <= sha256.Size {
 			continue
 		}
 		request = string(f.Value[sha256.Size:])
@@ -103,7 +103,7 @@ func readHeader(secret string, raw net.Conn) (c net.Conn, request string, err er
 // servePeer handles one connection from another node.
 func (n *Node) servePeer(ctx context.Context, raw net.Conn) {
 	n.mu.Lock()
-	secret := n.secret
+	secret := n.peerSecret
 	n.mu.Unlock()
 	c, request, err := readHeader(secret, raw)
 	if err == nil && request == probeRequest {

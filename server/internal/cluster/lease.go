@@ -12,19 +12,19 @@ import (
 // the room has had no other owner; a revoked lease never does. It is safe for concurrent
 // use.
 type Lease struct {
-	mu      sync.Mutex
-	until   time.Time
-	revoked bool
-	changed chan struct{} // closed when until or revoked changes
-	timer   *time.Timer   // fires at until
-	guarded connSet
+	mu           sync.Mutex
+	expiresAt    time.Time
+	revoked      bool
+	changed      chan struct{} // closed when expiresAt or revoked changes
+	timer        *time.Timer   // fires at expiresAt
+	guardedConns connSet
 }
 
-func newLease(until time.Time) *Lease {
-	l := &Lease{until: until, changed: make(chan struct{})}
-	l.timer = time.AfterFunc(time.Until(until), func() {
+func newLease(expiresAt time.Time) *Lease {
+	l := &Lease{expiresAt: expiresAt, changed: make(chan struct{})}
+	l.timer = time.AfterFunc(time.Until(expiresAt), func() {
 		if valid, _, _ := l.state(); !valid {
-			l.guarded.closeAll()
+			l.guardedConns.closeAll()
 		}
 	})
 	return l
@@ -36,17 +36,17 @@ func (l *Lease) state() (valid, revoked bool, changed <-chan struct{}) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	now := time.Now()
-	return !l.revoked && now.Before(l.until) && now.Round(0).Before(l.until.Round(0)), l.revoked, l.changed
+	return !l.revoked && now.Before(l.expiresAt) && now.Round(0).Before(l.expiresAt.Round(0)), l.revoked, l.changed
 }
 
-func (l *Lease) renew(until time.Time) {
+func (l *Lease) renew(expiresAt time.Time) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.revoked {
 		return
 	}
-	l.until = until
-	l.timer.Reset(time.Until(until))
+	l.expiresAt = expiresAt
+	l.timer.Reset(time.Until(expiresAt))
 	close(l.changed)
 	l.changed = make(chan struct{})
 }
@@ -60,7 +60,7 @@ func (l *Lease) revoke() {
 	l.revoked = true
 	l.timer.Stop()
 	close(l.changed)
-	l.guarded.closeAll()
+	l.guardedConns.closeAll()
 }
 
 // Wait reports whether the lease is valid. If it has expired, Wait blocks until it is
@@ -82,7 +82,7 @@ func (l *Lease) Wait(ctx context.Context) bool {
 // Guard wraps a long-lived connection that carries live state. Nothing is written to it
 // without a valid lease, and it is closed when the lease expires, so that the client
 // shows that it is offline.
-func (l *Lease) Guard(c net.Conn) net.Conn { return guardedConn{l.guarded.add(c), l} }
+func (l *Lease) Guard(c net.Conn) net.Conn { return guardedConn{l.guardedConns.add(c), l} }
 
 type guardedConn struct {
 	*trackedConn
@@ -93,7 +93,7 @@ type guardedConn struct {
 // process, a write may run before it.
 func (c guardedConn) Write(p []byte) (int, error) {
 	if valid, _, _ := c.lease.state(); !valid {
-		c.lease.guarded.closeAll()
+		c.lease.guardedConns.closeAll()
 		return 0, net.ErrClosed
 	}
 	return c.Conn.Write(p)

@@ -10,17 +10,17 @@ import (
 
 // Besides its own assertions, every test here relies on sim.checkLeases.
 
-func longLease(n *simNode) { n.timeouts.Lease = 10 * time.Second }
+func withLongLease(n *simNode) { n.timeouts.Lease = 10 * time.Second }
 
 // A firewall rejects the owner's connections, so it cannot tell that its peer is healthy.
 func TestFailedHeartbeatDoesNotRenewLease(t *testing.T) {
-	simulate(t, 1, func(t *testing.T, s *sim) {
+	simulate(t, 1, func(t *testing.T, s *simCluster) {
 		a, b := s.ownerAndPeer()
 		socket := s.connect(1, 0)
 		if servedBy := socket.state(); servedBy != a.Address {
 			t.Fatalf("unexpected reply from %q", servedBy)
 		}
-		a.registry.cut.Store(true)
+		a.registry.isDisconnected.Store(true)
 		_ = b.PeerListener.Close()
 		cut := time.Now()
 		if _, err := io.ReadAll(socket); err != nil || time.Since(cut) > testTimeouts.Lease {
@@ -33,14 +33,14 @@ func TestFailedHeartbeatDoesNotRenewLease(t *testing.T) {
 		if servedBy := s.connect(1, 0).state(); servedBy != "" {
 			t.Errorf("stale state from %q", servedBy)
 		}
-		if servedBy := s.connect(1, 0).ask("document"); servedBy != a.Address {
+		if servedBy := s.connect(1, 0).sendLine("document"); servedBy != a.Address {
 			t.Errorf("a document comes from %q", servedBy)
 		}
 	})
 }
 
 func TestRefusedConnectionDoesNotEndLease(t *testing.T) {
-	simulate(t, 1, func(t *testing.T, s *sim) {
+	simulate(t, 1, func(t *testing.T, s *simCluster) {
 		a, b := s.ownerAndPeer()
 		_ = a.PeerListener.Close()
 		defer a.registry.pause()()
@@ -56,7 +56,7 @@ func TestRefusedConnectionDoesNotEndLease(t *testing.T) {
 }
 
 func TestLeaseCountsFromBeforeTheHeartbeat(t *testing.T) {
-	simulate(t, 1, func(t *testing.T, s *sim) {
+	simulate(t, 1, func(t *testing.T, s *simCluster) {
 		a, b := s.ownerAndPeer()
 		a.registry.replyDelay.Store(int64(5 * time.Second))
 		time.Sleep(20 * time.Second)
@@ -68,20 +68,20 @@ func TestLeaseCountsFromBeforeTheHeartbeat(t *testing.T) {
 
 // A heartbeat that was committed but not acknowledged must differ from the next one.
 func TestHeartbeatAfterLostReplyIsVisible(t *testing.T) {
-	simulate(t, 1, func(t *testing.T, s *sim) {
+	simulate(t, 1, func(t *testing.T, s *simCluster) {
 		a, _ := s.ownerAndPeer()
 		a.registry.loseReplies.Store(true)
 		time.Sleep(testTimeouts.Lease - testTimeouts.Heartbeat)
 		a.registry.loseReplies.Store(false)
 		time.Sleep(testTimeouts.Heartbeat)
-		a.registry.cut.Store(true)
+		a.registry.isDisconnected.Store(true)
 		time.Sleep(10 * time.Second)
 	})
 }
 
 // The other nodes watch only heartbeats, so an acquisition must not extend the lease.
 func TestAcquisitionDoesNotRenewLease(t *testing.T) {
-	simulate(t, 0, func(t *testing.T, s *sim) {
+	simulate(t, 0, func(t *testing.T, s *simCluster) {
 		a, b := s.ownerAndPeer()
 		a.registry.replyDelay.Store(int64(600 * time.Millisecond))
 		s.edit(func(v *View) {
@@ -101,8 +101,8 @@ func TestAcquisitionDoesNotRenewLease(t *testing.T) {
 }
 
 func TestOwnersLeaseSettingApplies(t *testing.T) {
-	simulate(t, 1, func(t *testing.T, s *sim) {
-		a, b := s.ownerAndPeer(longLease)
+	simulate(t, 1, func(t *testing.T, s *simCluster) {
+		a, b := s.ownerAndPeer(withLongLease)
 		defer a.registry.pause()()
 		time.Sleep(9 * time.Second)
 		if servedBy := s.connect(2, 0).state(); servedBy != a.Address {
@@ -117,22 +117,22 @@ func TestOwnersLeaseSettingApplies(t *testing.T) {
 
 // The database is silent for 22 s, as in a Patroni failover.
 func TestDatabaseOutage(t *testing.T) {
-	simulate(t, 1, func(t *testing.T, s *sim) {
+	simulate(t, 1, func(t *testing.T, s *simCluster) {
 		a, b := s.ownerAndPeer()
-		a.registry.silent.Store(true)
-		b.registry.silent.Store(true)
+		a.registry.isHanging.Store(true)
+		b.registry.isHanging.Store(true)
 		time.Sleep(testTimeouts.Lease)
 		for range 20 {
 			for node := 1; node <= 2; node++ {
-				if s.connect(node, 0).state() != "" || s.connect(node, 0).ask("document") != a.Address {
+				if s.connect(node, 0).state() != "" || s.connect(node, 0).sendLine("document") != a.Address {
 					t.Fatalf("node %d must serve documents and no state", node)
 				}
 			}
 			time.Sleep(time.Second)
 		}
-		b.registry.silent.Store(false) // the peer reconnects first
+		b.registry.isHanging.Store(false) // the peer reconnects first
 		time.Sleep(time.Second)
-		a.registry.silent.Store(false)
+		a.registry.isHanging.Store(false)
 		back := time.Now()
 		if servedBy := s.retry(2, 0); servedBy != a.Address || time.Since(back) > testTimeouts.Request+testTimeouts.Heartbeat {
 			t.Errorf("%q answers after %s", servedBy, time.Since(back))
@@ -145,18 +145,18 @@ func TestDatabaseOutage(t *testing.T) {
 }
 
 func TestNodeWithoutDatabaseRelaysClients(t *testing.T) {
-	simulate(t, 2, func(t *testing.T, s *sim) {
+	simulate(t, 2, func(t *testing.T, s *simCluster) {
 		a, _ := s.ownerAndPeer()
-		s.start(3, busy)
+		s.start(3, withBusyRooms)
 		time.Sleep(5 * time.Second)
-		a.registry.cut.Store(true)
+		a.registry.isDisconnected.Store(true)
 		time.Sleep(5 * time.Second)
 		for room := range 2 { // one of them needs a second hop
 			if servedBy := s.connect(1, room).state(); servedBy == "" || servedBy == a.Address || servedBy != s.connect(2, room).state() {
 				t.Errorf("room %d: %q answers", room, servedBy)
 			}
 		}
-		a.registry.cut.Store(false)
+		a.registry.isDisconnected.Store(false)
 		time.Sleep(time.Second)
 		if servedBy := s.connect(1, 0).state(); servedBy == "" || len(a.Rooms()) != 0 {
 			t.Errorf("after the repair %q answers, and the node has %v", servedBy, a.Rooms())
@@ -167,7 +167,7 @@ func TestNodeWithoutDatabaseRelaysClients(t *testing.T) {
 // Nodes with different settings suffer random faults. Afterwards every room is served.
 func TestLeasesNeverOverlap(t *testing.T) {
 	for seed := range uint64(30) {
-		simulate(t, 4, func(t *testing.T, s *sim) {
+		simulate(t, 4, func(t *testing.T, s *simCluster) {
 			random := rand.New(rand.NewPCG(seed, 0)) //nolint:gosec // reproducible faults
 			s.start(1)
 			s.start(2, func(n *simNode) {
@@ -180,8 +180,8 @@ func TestLeasesNeverOverlap(t *testing.T) {
 					if step == 60 {
 						fault = -1
 					}
-					n.registry.cut.Store(fault == 0)
-					n.registry.silent.Store(fault == 1)
+					n.registry.isDisconnected.Store(fault == 0)
+					n.registry.isHanging.Store(fault == 1)
 					n.registry.loseReplies.Store(fault == 2)
 					n.isolated.Store(fault == 1 || fault == 3)
 					n.registry.replyDelay.Store(0)

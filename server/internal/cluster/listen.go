@@ -20,14 +20,14 @@ type endpoint struct {
 }
 
 // updateRoutes opens and closes ports, and points each room's route at its owner.
-func (n *Node) updateRoutes(ctx context.Context, d *detector, rooms []Room) {
+func (n *Node) updateRoutes(ctx context.Context, detector *failureDetector, rooms []Room) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	routes, endpoints, ports := map[string]*route{}, map[endpoint]*route{}, map[int]bool{}
 	for _, room := range rooms {
 		r := n.routes[room.Name]
 		if r == nil {
-			r = &route{room: room.Name, dial: n.dialPeer, target: target{relay: n.relay}, changed: make(chan struct{})}
+			r = &route{room: room.Name, dial: n.dialPeer, target: routeTarget{relayAddr: n.relayAddr}, changed: make(chan struct{})}
 		}
 		routes[room.Name] = r
 		if room.Port != 0 {
@@ -36,10 +36,10 @@ func (n *Node) updateRoutes(ctx context.Context, d *detector, rooms []Room) {
 		if room.Host != "" {
 			endpoints[endpoint{n.SharedPort, room.Host}], ports[n.SharedPort] = r, true
 		}
-		if room.Owner == n.self.ID() || !d.alive(room.Owner) {
-			room.Owner = ""
+		if room.OwnerID == n.self.ID() || !detector.isAlive(room.OwnerID) {
+			room.OwnerID = ""
 		}
-		r.update(func(t *target) { t.owner = room.Owner })
+		r.update(func(t *routeTarget) { t.ownerID = room.OwnerID })
 	}
 	n.routes, n.endpoints = routes, endpoints
 	for port := range ports {
@@ -57,7 +57,7 @@ var errNoSharedPort = errors.New("a room has a host name, but --listen has no po
 
 // openPort starts listening for clients on port, unless it already does or failed recently. The caller must hold n.mu.
 func (n *Node) openPort(ctx context.Context, port int) {
-	if n.listeners[port] != nil || time.Now().Before(n.listenAfter[port]) {
+	if n.listeners[port] != nil || time.Now().Before(n.listenRetryAt[port]) {
 		return
 	}
 	l, err := net.Listener(nil), errNoSharedPort
@@ -66,11 +66,11 @@ func (n *Node) openPort(ctx context.Context, port int) {
 	}
 	if err != nil {
 		n.Log.Error("cannot listen for clients", "port", port, "err", err)
-		n.listenAfter[port] = time.Now().Add(failureBackoff)
+		n.listenRetryAt[port] = time.Now().Add(failureBackoff)
 		return
 	}
 	n.listeners[port] = l
-	n.background.Go(func() { acceptLoop(ctx, l, func(c net.Conn) { n.serveClient(ctx, c, port) }) })
+	n.backgroundGroup.Go(func() { acceptLoop(ctx, l, func(c net.Conn) { n.serveClient(ctx, c, port) }) })
 }
 
 func (n *Node) closeListeners() {
@@ -113,7 +113,7 @@ func (n *Node) serveClient(ctx context.Context, c net.Conn, port int) {
 	if r := n.lookup(port, host); r != nil {
 		r.deliver(ctx, c, fromClient)
 	} else {
-		n.UnknownHost(c, host)
+		n.ServeUnknownHost(c, host)
 	}
 }
 
@@ -127,10 +127,9 @@ func (n *Node) lookup(port int, host string) *route {
 	return n.endpoints[endpoint{port: port}]
 }
 
-// Misdirected reports whether a request that arrived at the given room is addressed to
-// another one. That happens when a client or a proxy reuses a connection to the shared
-// port for a different host name (RFC 9110, 7.4).
-func (n *Node) Misdirected(room string, r *http.Request) bool {
+// IsMisdirected reports whether a request that arrived at the given room is addressed to another one. That happens
+// when a client or a proxy reuses a connection to the shared port for a different host name (RFC 9110, 7.4).
+func (n *Node) IsMisdirected(room string, r *http.Request) bool {
 	local, ok := r.Context().Value(http.LocalAddrContextKey).(*net.TCPAddr)
 	if !ok || local.Port != n.SharedPort {
 		return false
@@ -147,7 +146,7 @@ func withoutPort(host string) string {
 }
 
 const (
-	maxPeek            = 64 << 10 // bytes
+	maxPeekBytes       = 64 << 10 // bytes
 	tlsHandshakeRecord = 22       // RFC 8446, 5.1
 )
 
@@ -157,7 +156,7 @@ const (
 func peekHost(c net.Conn) (replay net.Conn, host string, ok bool) {
 	var consumed bytes.Buffer
 	_ = c.SetReadDeadline(time.Now().Add(headerTimeout)) // if this fails, so does the read
-	reader := bufio.NewReader(io.TeeReader(io.LimitReader(c, maxPeek), &consumed))
+	reader := bufio.NewReader(io.TeeReader(io.LimitReader(c, maxPeekBytes), &consumed))
 	if first, err := reader.Peek(1); err == nil && first[0] == tlsHandshakeRecord {
 		config := &tls.Config{MinVersion: tls.VersionTLS12, GetConfigForClient: func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
 			host, ok = hello.ServerName, true

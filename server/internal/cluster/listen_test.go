@@ -9,12 +9,12 @@ import (
 	"time"
 )
 
-func (s *sim) roomByHost(node int, host string) string {
-	return s.connectPort(node, sharedPort).ask("GET / HTTP/1.1\r\nHost: " + host + "\r\n\r\nroom")
+func (s *simCluster) roomByHost(node int, host string) string {
+	return s.connectPort(node, sharedPort).sendLine("GET / HTTP/1.1\r\nHost: " + host + "\r\n\r\nroom")
 }
 
 func TestRouteByHostName(t *testing.T) {
-	simulate(t, 3, func(t *testing.T, s *sim) {
+	simulate(t, 3, func(t *testing.T, s *simCluster) {
 		s.edit(func(v *View) { v.Rooms[0].Host, v.Rooms[0].Port, v.Rooms[1].Host = "a.example", 0, "b.example" })
 		s.ownerAndPeer()
 		for host, want := range map[string]string{
@@ -26,7 +26,7 @@ func TestRouteByHostName(t *testing.T) {
 				}
 			}
 		}
-		if got := s.connect(2, 1).ask("room"); got != "r1/b.example" {
+		if got := s.connect(2, 1).sendLine("room"); got != "r1/b.example" {
 			t.Errorf("the dedicated port leads to %q", got)
 		}
 		s.edit(func(v *View) { v.Rooms[1].Host, v.Rooms[2].Host = "", "b.example" })
@@ -39,7 +39,7 @@ func TestRouteByHostName(t *testing.T) {
 
 // Installations from before host names may have a room at the default port of --listen.
 func TestDedicatedPortEqualsSharedPort(t *testing.T) {
-	simulate(t, 2, func(t *testing.T, s *sim) {
+	simulate(t, 2, func(t *testing.T, s *simCluster) {
 		s.edit(func(v *View) { v.Rooms[0].Port, v.Rooms[1].Host = sharedPort, "b.example" })
 		s.ownerAndPeer()
 		if a, b := s.roomByHost(2, "10.0.0.2"), s.roomByHost(2, "b.example"); a != "r0/" || b != "r1/b.example" {
@@ -79,7 +79,7 @@ func TestPeekFragmentedClientHello(t *testing.T) {
 }
 
 func TestSharedPortDropsSilentClients(t *testing.T) {
-	simulate(t, 1, func(t *testing.T, s *sim) {
+	simulate(t, 1, func(t *testing.T, s *simCluster) {
 		s.edit(func(v *View) { v.Rooms[0].Host = "a.example" })
 		s.ownerAndPeer()
 		connected := time.Now()

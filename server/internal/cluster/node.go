@@ -30,58 +30,58 @@ type Config struct {
 	Listen func(ctx context.Context, port int) (net.Listener, error)
 	// SharedPort is the port for rooms that have a host name; 0 disables it.
 	SharedPort int
-	// UnknownHost answers and closes a connection to the shared port that names no room.
-	UnknownHost func(c net.Conn, host string)
+	// ServeUnknownHost answers and closes a connection to the shared port that names no room.
+	ServeUnknownHost func(c net.Conn, host string)
 	// PeerListener accepts connections from other nodes, which dial Address.
 	PeerListener net.Listener
 	Address      string
-	// Open opens a room that this node has acquired. The tenant accepts clients from l,
-	// and must send them meeting state only while lease is valid.
-	Open func(ctx context.Context, r Room, l net.Listener, lease *Lease) (Tenant, error)
-	Log  *slog.Logger
+	// OpenTenant opens a room that this node has acquired. The tenant accepts clients from l, and must send them
+	// meeting state only while lease is valid.
+	OpenTenant func(ctx context.Context, r Room, l net.Listener, lease *Lease) (Tenant, error)
+	Log        *slog.Logger
 }
 
 // Node is one server of the cluster. It is safe for concurrent use.
 type Node struct {
 	Config
-	dial        func(ctx context.Context, address string) (net.Conn, error)
-	self        Member    // without the fields that change
-	views       chan View // holds the newest view that is not reconciled yet
-	rebalancing atomic.Bool
-	probing     atomic.Bool
-	running     sync.WaitGroup // tenants
-	background  sync.WaitGroup // accept loops and probes
+	dial            func(ctx context.Context, address string) (net.Conn, error)
+	self            Member    // without the fields that change
+	newestView      chan View // holds the newest view that is not reconciled yet
+	rebalancing     atomic.Bool
+	probing         atomic.Bool
+	tenantGroup     sync.WaitGroup // tenants
+	backgroundGroup sync.WaitGroup // accept loops and probes
 
 	mu               sync.Mutex
 	lastHeartbeat    time.Time     // when the last successful heartbeat was sent
 	heartbeatDone    chan struct{} // closed at the next successful heartbeat
 	partitionedSince time.Time     // since when only other nodes reach the database, or zero
-	relay            string        // address of the peer that gets all clients meanwhile, or ""
+	relayAddr        string        // address of the peer that gets all clients meanwhile, or ""
 	draining         bool
-	secret           string
+	peerSecret       string
 	peers            []Member             // live, and not draining
 	listeners        map[int]net.Listener // by port
-	listenAfter      map[int]time.Time    // retry times of ports that could not be opened
+	listenRetryAt    map[int]time.Time    // retry times of ports that could not be opened
 	endpoints        map[endpoint]*route
 	routes           map[string]*route    // by room name
 	tenants          map[string]*tenant   // by room name
-	openAfter        map[string]time.Time // earliest time to acquire a room again
+	openRetryAt      map[string]time.Time // earliest time to acquire a room again
 }
 
 // New returns a Node that does nothing until Run is called.
 func New(c Config) *Node {
 	return &Node{
-		Config: c, dial: dialTCP, self: Member{Address: c.Address, Run: rand.Text(), Lease: c.Timeouts.Lease},
-		views: make(chan View, 1), heartbeatDone: make(chan struct{}),
-		listeners: map[int]net.Listener{}, listenAfter: map[int]time.Time{},
-		tenants: map[string]*tenant{}, openAfter: map[string]time.Time{},
+		Config: c, dial: dialTCP, self: Member{Address: c.Address, RunID: rand.Text(), LeaseDuration: c.Timeouts.Lease},
+		newestView: make(chan View, 1), heartbeatDone: make(chan struct{}),
+		listeners: map[int]net.Listener{}, listenRetryAt: map[int]time.Time{},
+		tenants: map[string]*tenant{}, openRetryAt: map[string]time.Time{},
 	}
 }
 
-// Fallback returns host:port of a room's dedicated port on another live node, for
-// clients that cannot reach this one. It returns "" if there is no other node, or if
-// port is 0: an IP address cannot select a room on the shared port.
-func (n *Node) Fallback(port int) string {
+// FallbackAddr returns host:port of a room's dedicated port on another live node, for clients that cannot reach this
+// one. It returns "" if there is no other node, or if port is 0: an IP address cannot select a room on the shared
+// port.
+func (n *Node) FallbackAddr(port int) string {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if len(n.peers) == 0 || port == 0 {
@@ -106,18 +106,18 @@ func (n *Node) Rooms() []string {
 func (n *Node) Run(ctx context.Context) error {
 	serving, stop := context.WithCancel(context.WithoutCancel(ctx)) // rooms shut down gracefully
 	defer stop()
-	n.background.Go(func() { acceptLoop(serving, n.PeerListener, func(c net.Conn) { n.servePeer(serving, c) }) })
+	n.backgroundGroup.Go(func() { acceptLoop(serving, n.PeerListener, func(c net.Conn) { n.servePeer(serving, c) }) })
 	reconciled := make(chan struct{})
 	go func() {
 		defer close(reconciled)
 		n.reconcileLoop(serving)
 	}()
 	err := n.heartbeatLoop(serving, ctx.Done())
-	close(n.views)
+	close(n.newestView)
 	<-reconciled
 	n.closeListeners()
 	stop()
-	n.background.Wait()
+	n.backgroundGroup.Wait()
 	return err
 }
 
@@ -129,7 +129,7 @@ func (n *Node) heartbeatLoop(ctx context.Context, shutdown <-chan struct{}) erro
 	drained, failing, self := make(chan struct{}), false, n.self
 	self.Joining = true
 	for {
-		self.Heartbeats++ // also after an error: that attempt may have been committed and seen
+		self.HeartbeatCount++ // also after an error: that attempt may have been committed and seen
 		err := n.heartbeat(ctx, self)
 		switch {
 		case errors.Is(err, ErrReplaced):
@@ -165,26 +165,26 @@ func (n *Node) heartbeat(ctx context.Context, self Member) error {
 		return err
 	}
 	n.recordHeartbeat(sent)
-	n.updateLeases(v.Rooms, n.Timeouts.expiry(sent))
+	n.updateLeases(v.Rooms, n.Timeouts.leaseExpiry(sent))
 	select {
-	case <-n.views: // superseded
+	case <-n.newestView: // superseded
 	default:
 	}
-	n.views <- v
+	n.newestView <- v
 	return nil
 }
 
 // updateLeases renews the leases of the rooms that this node still owns, and revokes
 // the others.
-func (n *Node) updateLeases(rooms []Room, until time.Time) {
+func (n *Node) updateLeases(rooms []Room, expiresAt time.Time) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	for name, t := range n.tenants {
 		i := slices.IndexFunc(rooms, func(r Room) bool { return r.Name == name })
 		switch {
-		case i >= 0 && rooms[i].Term < t.term: // the view is older than the acquisition
-		case i >= 0 && rooms[i].Term == t.term && rooms[i].Owner == n.self.ID():
-			t.lease.renew(until)
+		case i >= 0 && rooms[i].OwnershipTerm < t.ownershipTerm: // the view is older than the acquisition
+		case i >= 0 && rooms[i].OwnershipTerm == t.ownershipTerm && rooms[i].OwnerID == n.self.ID():
+			t.lease.renew(expiresAt)
 			if rooms[i].Host != t.host {
 				t.stop() // it reopens with a certificate and join links for the new name
 			}
@@ -204,7 +204,7 @@ func (n *Node) drain() {
 		t.stop()
 	}
 	n.mu.Unlock()
-	n.running.Wait()
+	n.tenantGroup.Wait()
 }
 
 func (n *Node) deregister(ctx context.Context) {

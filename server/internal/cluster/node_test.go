@@ -9,7 +9,7 @@ import (
 )
 
 func TestNodesShareRoomsAndForward(t *testing.T) {
-	simulate(t, 7, func(t *testing.T, s *sim) {
+	simulate(t, 7, func(t *testing.T, s *simCluster) {
 		s.start(1)
 		s.start(2)
 		s.start(3)
@@ -33,10 +33,10 @@ func TestNodesShareRoomsAndForward(t *testing.T) {
 }
 
 func TestPausedNodeLosesItsRooms(t *testing.T) {
-	simulate(t, 2, func(t *testing.T, s *sim) {
+	simulate(t, 2, func(t *testing.T, s *simCluster) {
 		a, b := s.ownerAndPeer()
 		direct, forwarded := s.connect(1, 0), s.connect(2, 0)
-		if direct.ask("document") != a.Address || forwarded.ask("document") != a.Address {
+		if direct.sendLine("document") != a.Address || forwarded.sendLine("document") != a.Address {
 			t.Fatal("the first node does not own the room")
 		}
 		resume := a.registry.pause()
@@ -45,7 +45,7 @@ func TestPausedNodeLosesItsRooms(t *testing.T) {
 		if servedBy := s.connect(2, 0).state(); servedBy != b.Address {
 			t.Errorf("the owner is %q", servedBy)
 		}
-		if servedBy := forwarded.ask("document"); servedBy != "" {
+		if servedBy := forwarded.sendLine("document"); servedBy != "" {
 			t.Errorf("a client is still forwarded to %q", servedBy)
 		}
 		if servedBy := s.connect(1, 0).state(); servedBy != "" {
@@ -53,7 +53,7 @@ func TestPausedNodeLosesItsRooms(t *testing.T) {
 		}
 		resume()
 		time.Sleep(time.Second)
-		if servedBy := direct.ask("document"); servedBy != "" {
+		if servedBy := direct.sendLine("document"); servedBy != "" {
 			t.Errorf("%q keeps a connection to a room that it knows it has lost", servedBy)
 		}
 		if servedBy := s.retry(1, 0); servedBy != b.Address {
@@ -63,7 +63,7 @@ func TestPausedNodeLosesItsRooms(t *testing.T) {
 }
 
 func TestShortPauseKeepsConnections(t *testing.T) {
-	simulate(t, 1, func(t *testing.T, s *sim) {
+	simulate(t, 1, func(t *testing.T, s *simCluster) {
 		a, _ := s.ownerAndPeer()
 		c := s.connect(2, 0)
 		for range 10 {
@@ -80,10 +80,10 @@ func TestShortPauseKeepsConnections(t *testing.T) {
 
 // A restarted or duplicated node must wait for the lease of the run that it replaces.
 func TestReplacedNode(t *testing.T) {
-	simulate(t, 2, func(t *testing.T, s *sim) {
-		a, _ := s.ownerAndPeer(longLease)
+	simulate(t, 2, func(t *testing.T, s *simCluster) {
+		a, _ := s.ownerAndPeer(withLongLease)
 		resume := a.registry.pause()
-		s.start(1, busy)
+		s.start(1, withBusyRooms)
 		time.Sleep(15 * time.Second)
 		resume()
 		if err := a.wait(); !errors.Is(err, ErrReplaced) {
@@ -96,9 +96,9 @@ func TestReplacedNode(t *testing.T) {
 }
 
 func TestAnotherNodeOpensARoomThatFailed(t *testing.T) {
-	simulate(t, 1, func(t *testing.T, s *sim) {
-		s.start(1, busy, func(n *simNode) { n.failOpen = "r0" })
-		b := s.start(2, busy)
+	simulate(t, 1, func(t *testing.T, s *simCluster) {
+		s.start(1, withBusyRooms, func(n *simNode) { n.failOpen = "r0" })
+		b := s.start(2, withBusyRooms)
 		time.Sleep(6 * time.Second)
 		if servedBy := s.retry(1, 0); servedBy != b.Address {
 			t.Errorf("the owner is %q", servedBy)
@@ -107,7 +107,7 @@ func TestAnotherNodeOpensARoomThatFailed(t *testing.T) {
 }
 
 func TestNoRebalancingToABrokenNode(t *testing.T) {
-	simulate(t, 4, func(t *testing.T, s *sim) {
+	simulate(t, 4, func(t *testing.T, s *simCluster) {
 		s.start(1)
 		time.Sleep(3 * time.Second)
 		s.start(2, func(n *simNode) { n.failOpen = "r" })
@@ -119,7 +119,7 @@ func TestNoRebalancingToABrokenNode(t *testing.T) {
 }
 
 func TestRebalanceAndGracefulShutdown(t *testing.T) {
-	simulate(t, 6, func(t *testing.T, s *sim) {
+	simulate(t, 6, func(t *testing.T, s *simCluster) {
 		a := s.start(1)
 		time.Sleep(3 * time.Second)
 		b := s.start(2)

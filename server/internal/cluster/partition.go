@@ -15,10 +15,10 @@ import (
 const probeOK = '1'
 
 // recordHeartbeat records the success of a heartbeat that was sent at the given time.
-func (n *Node) recordHeartbeat(sent time.Time) {
+func (n *Node) recordHeartbeat(sentAt time.Time) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	n.lastHeartbeat, n.partitionedSince = sent, time.Time{}
+	n.lastHeartbeat, n.partitionedSince = sentAt, time.Time{}
 	n.setRelay("")
 	close(n.heartbeatDone)
 	n.heartbeatDone = make(chan struct{})
@@ -29,7 +29,7 @@ func (n *Node) checkPartition(ctx context.Context) {
 	if !n.probing.CompareAndSwap(false, true) {
 		return
 	}
-	n.background.Go(func() {
+	n.backgroundGroup.Go(func() {
 		defer n.probing.Store(false)
 		started := time.Now()
 		peer := n.findHealthyPeer(ctx)
@@ -50,12 +50,12 @@ func (n *Node) checkPartition(ctx context.Context) {
 
 // setRelay sends all clients through peer, or stops relaying if it is "". The caller must hold n.mu.
 func (n *Node) setRelay(peer string) {
-	if peer == n.relay {
+	if peer == n.relayAddr {
 		return
 	}
-	n.relay = peer
+	n.relayAddr = peer
 	for _, r := range n.routes {
-		r.update(func(t *target) { t.relay = peer })
+		r.update(func(t *routeTarget) { t.relayAddr = peer })
 	}
 	if peer == "" {
 		return
@@ -70,14 +70,14 @@ func (n *Node) setRelay(peer string) {
 // prefers the current relay, because a change disconnects the clients.
 func (n *Node) findHealthyPeer(ctx context.Context) string {
 	n.mu.Lock()
-	peers, relay := n.peers, n.relay
+	peers, relay := n.peers, n.relayAddr
 	n.mu.Unlock()
 	if relay != "" && n.probe(ctx, relay) {
 		return relay
 	}
 	results := make(chan string, len(peers))
 	for _, p := range peers {
-		n.background.Go(func() {
+		n.backgroundGroup.Go(func() {
 			if n.probe(ctx, p.Address) {
 				results <- p.Address
 			} else {

@@ -8,36 +8,36 @@ import (
 )
 
 const (
-	// ownerWait is how long a client waits for a room that has no reachable owner.
-	ownerWait = 15 * time.Second
+	// ownerWaitTimeout is how long a client waits for a room that has no reachable owner.
+	ownerWaitTimeout = 15 * time.Second
 	// retryDelay is the pause after a failed dial or accept.
 	retryDelay = 100 * time.Millisecond
 )
 
-// source is where a connection came from. It limits the number of hops.
-type source int
+// connSource is where a connection came from. It limits the number of hops.
+type connSource int
 
 const (
-	fromClient source = iota // may be relayed or forwarded
-	fromRelay                // may be forwarded
-	fromPeer                 // must be served here
+	fromClient connSource = iota // may be relayed or forwarded
+	fromRelay                    // may be forwarded
+	fromPeer                     // must be served here
 )
 
-// target is where a room's connections can go.
-type target struct {
-	relay string          // address of the peer to relay through, or ""
-	local *tenantListener // nil unless the room is open on this node
-	owner string          // Member.ID of another live node that owns the room, or ""
+// routeTarget is where a room's connections can go.
+type routeTarget struct {
+	relayAddr     string          // address of the peer to relay through, or ""
+	localListener *tenantListener // nil unless the room is open on this node
+	ownerID       string          // Member.ID of another live node that owns the room, or ""
 }
 
 // nextHop returns the peer for a connection, and the prefix of the request. The peer is
 // "" if the connection stays on this node.
-func (t target) nextHop(from source) (peer, prefix string) {
+func (t routeTarget) nextHop(source connSource) (peer, prefix string) {
 	switch {
-	case from == fromClient && t.relay != "":
-		return t.relay, relayPrefix
-	case from != fromPeer && t.local == nil:
-		return t.owner, ""
+	case source == fromClient && t.relayAddr != "":
+		return t.relayAddr, relayPrefix
+	case source != fromPeer && t.localListener == nil:
+		return t.ownerID, ""
 	}
 	return "", ""
 }
@@ -48,17 +48,17 @@ type route struct {
 	dial func(ctx context.Context, address string, client net.Conn, request string) (net.Conn, error)
 
 	mu      sync.Mutex
-	target  target
+	target  routeTarget
 	changed chan struct{} // closed when target changes
 }
 
-func (r *route) current() (target, <-chan struct{}) {
+func (r *route) current() (routeTarget, <-chan struct{}) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return r.target, r.changed
 }
 
-func (r *route) update(change func(*target)) {
+func (r *route) update(change func(*routeTarget)) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	before := r.target
@@ -71,24 +71,24 @@ func (r *route) update(change func(*target)) {
 
 // deliver hands c to the local tenant or forwards it, waiting for an owner if necessary.
 // It closes c if that fails; the client then reconnects.
-func (r *route) deliver(ctx context.Context, c net.Conn, from source) {
-	ctx, cancel := context.WithTimeout(ctx, ownerWait)
+func (r *route) deliver(ctx context.Context, c net.Conn, source connSource) {
+	ctx, cancel := context.WithTimeout(ctx, ownerWaitTimeout)
 	defer cancel()
 	for {
 		t, changed := r.current()
 		var retry <-chan time.Time
-		switch peer, prefix := t.nextHop(from); {
+		switch peer, prefix := t.nextHop(source); {
 		case peer != "":
 			if upstream, err := r.dial(ctx, addressOf(peer), c, prefix+r.room); err == nil {
-				r.forward(c, upstream, from, peer)
+				r.forward(c, upstream, source, peer)
 				return
 			}
 			retry = time.After(retryDelay)
-		case t.local != nil:
-			if t.local.offer(ctx, c) {
+		case t.localListener != nil:
+			if t.localListener.offer(ctx, c) {
 				return
 			}
-		case t.owner != "": // the sender's view is outdated
+		case t.ownerID != "": // the sender's view is outdated
 			cancel()
 		}
 		select {
@@ -103,12 +103,12 @@ func (r *route) deliver(ctx context.Context, c net.Conn, from source) {
 
 // forward splices the connections as long as peer is the next hop. A paused or
 // unreachable peer would never close its side.
-func (r *route) forward(c, upstream net.Conn, from source, peer string) {
+func (r *route) forward(c, upstream net.Conn, source connSource, peer string) {
 	done := make(chan struct{})
 	go func() { splice(c, upstream); close(done) }()
 	for {
 		t, changed := r.current()
-		if nextHop, _ := t.nextHop(from); nextHop != peer {
+		if nextHop, _ := t.nextHop(source); nextHop != peer {
 			_, _ = c.Close(), upstream.Close()
 			return
 		}
@@ -123,7 +123,7 @@ func (r *route) forward(c, upstream net.Conn, from source, peer string) {
 // listen directs the room's connections to a new listener with the given address.
 func (r *route) listen(addr net.Addr) *tenantListener {
 	l := &tenantListener{route: r, addr: addr, pending: make(chan net.Conn), closed: make(chan struct{})}
-	r.update(func(t *target) { t.local = l })
+	r.update(func(t *routeTarget) { t.localListener = l })
 	return l
 }
 
@@ -161,9 +161,9 @@ func (l *tenantListener) Accept() (net.Conn, error) {
 func (l *tenantListener) Close() error {
 	l.once.Do(func() {
 		close(l.closed)
-		l.route.update(func(t *target) {
-			if t.local == l {
-				t.local = nil
+		l.route.update(func(t *routeTarget) {
+			if t.localListener == l {
+				t.localListener = nil
 			}
 		})
 	})

@@ -22,9 +22,9 @@ var testTimeouts = Timeouts{Heartbeat: 300 * time.Millisecond, Request: 1200 * t
 
 const sharedPort = 8443
 
-// sim is an in-memory cluster for synctest: nodes, their registry and the network.
-// Room i is named "ri" and has port 9000+i.
-type sim struct {
+// simCluster is an in-memory cluster for synctest: nodes, their registry and the network. Room i is named "ri" and has
+// port 9000+i.
+type simCluster struct {
 	t      *testing.T
 	nodes  []*simNode
 	conns  []net.Conn
@@ -38,9 +38,9 @@ type sim struct {
 
 // simulate runs f with fake time. It fails the test if a node ever has a valid lease on a
 // room that it does not own.
-func simulate(t *testing.T, rooms int, f func(t *testing.T, s *sim)) {
+func simulate(t *testing.T, rooms int, f func(t *testing.T, s *simCluster)) {
 	synctest.Test(t, func(t *testing.T) {
-		s := &sim{t: t, view: View{Secret: "s"}, listeners: map[string]*simListener{}, leases: map[*Lease]Room{}}
+		s := &simCluster{t: t, view: View{PeerSecret: "s"}, listeners: map[string]*simListener{}, leases: map[*Lease]Room{}}
 		for i := range rooms {
 			s.view.Rooms = append(s.view.Rooms, Room{Name: fmt.Sprint("r", i), Port: 9000 + i})
 		}
@@ -67,20 +67,22 @@ func simulate(t *testing.T, rooms int, f func(t *testing.T, s *sim)) {
 	})
 }
 
-func (s *sim) checkLeases() bool {
+func (s *simCluster) checkLeases() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for lease, r := range s.leases {
 		valid, _, _ := lease.state()
-		if valid && !slices.ContainsFunc(s.view.Rooms, func(now Room) bool { return now.Name == r.Name && now.Term == r.Term && now.Owner == r.Owner }) {
-			s.t.Errorf("%s has lost %s, but its lease is still valid", r.Owner, r.Name)
+		if valid && !slices.ContainsFunc(s.view.Rooms, func(now Room) bool {
+			return now.Name == r.Name && now.OwnershipTerm == r.OwnershipTerm && now.OwnerID == r.OwnerID
+		}) {
+			s.t.Errorf("%s has lost %s, but its lease is still valid", r.OwnerID, r.Name)
 			return false
 		}
 	}
 	return true
 }
 
-func (s *sim) edit(f func(*View)) {
+func (s *simCluster) edit(f func(*View)) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	f(&s.view)
@@ -90,13 +92,13 @@ var errDatabaseDown = errors.New("the database is unreachable")
 
 // simRegistry is one node's connection to the registry.
 type simRegistry struct {
-	*sim
-	paused      atomic.Pointer[chan struct{}] // closed on resume
-	cut         atomic.Bool                   // calls fail at once
-	silent      atomic.Bool                   // calls hang until their deadline
-	noHeartbeat atomic.Bool                   // only heartbeats fail
-	loseReplies atomic.Bool                   // calls are applied, and then fail
-	replyDelay  atomic.Int64                  // a time.Duration
+	*simCluster
+	paused         atomic.Pointer[chan struct{}] // closed on resume
+	isDisconnected atomic.Bool                   // calls fail at once
+	isHanging      atomic.Bool                   // calls hang until their deadline
+	noHeartbeat    atomic.Bool                   // only heartbeats fail
+	loseReplies    atomic.Bool                   // calls are applied, and then fail
+	replyDelay     atomic.Int64                  // a time.Duration
 }
 
 // pause blocks the node's calls, past their deadlines, until resume is called.
@@ -110,10 +112,10 @@ func (r *simRegistry) call(ctx context.Context, f func(*View)) error {
 	if until := r.paused.Load(); until != nil {
 		<-*until
 	}
-	if r.silent.Load() {
+	if r.isHanging.Load() {
 		<-ctx.Done()
 	}
-	if ctx.Err() != nil || r.dbDown.Load() || r.cut.Load() {
+	if ctx.Err() != nil || r.dbDown.Load() || r.isDisconnected.Load() {
 		return errDatabaseDown
 	}
 	r.edit(f)
@@ -133,24 +135,24 @@ func (r *simRegistry) Heartbeat(ctx context.Context, m Member) (out View, replac
 		switch i := slices.IndexFunc(v.Members, func(o Member) bool { return o.Address == m.Address }); {
 		case i < 0:
 			v.Members = append(v.Members, m)
-		case v.Members[i].Run == m.Run || m.Joining:
+		case v.Members[i].RunID == m.RunID || m.Joining:
 			v.Members[i] = m
 		default:
 			replaced = ErrReplaced
 		}
-		out = View{Members: slices.Clone(v.Members), Rooms: slices.Clone(v.Rooms), Secret: v.Secret}
+		out = View{Members: slices.Clone(v.Members), Rooms: slices.Clone(v.Rooms), PeerSecret: v.PeerSecret}
 	})
 	return out, errors.Join(err, replaced)
 }
 
 func (r *simRegistry) Acquire(ctx context.Context, room Room, lastSeen, owner Member) (ok bool, err error) {
 	err = r.call(ctx, func(v *View) {
-		if slices.ContainsFunc(v.Members, func(m Member) bool { return m.ID() == lastSeen.ID() && m.Heartbeats != lastSeen.Heartbeats }) {
+		if slices.ContainsFunc(v.Members, func(m Member) bool { return m.ID() == lastSeen.ID() && m.HeartbeatCount != lastSeen.HeartbeatCount }) {
 			return
 		}
 		for i, o := range v.Rooms {
-			if o.Name == room.Name && o.Term == room.Term {
-				o.Owner, o.Term, o.Lease = owner.ID(), o.Term+1, owner.Lease
+			if o.Name == room.Name && o.OwnershipTerm == room.OwnershipTerm {
+				o.OwnerID, o.OwnershipTerm, o.LeaseDuration = owner.ID(), o.OwnershipTerm+1, owner.LeaseDuration
 				v.Rooms[i], ok = o, true
 			}
 		}
@@ -161,8 +163,8 @@ func (r *simRegistry) Acquire(ctx context.Context, room Room, lastSeen, owner Me
 func (r *simRegistry) Release(ctx context.Context, room Room) error {
 	return r.call(ctx, func(v *View) {
 		for i, o := range v.Rooms {
-			if o.Name == room.Name && o.Owner == room.Owner && o.Term == room.Term {
-				v.Rooms[i].Owner = ""
+			if o.Name == room.Name && o.OwnerID == room.OwnerID && o.OwnershipTerm == room.OwnershipTerm {
+				v.Rooms[i].OwnerID = ""
 			}
 		}
 	})
@@ -207,7 +209,7 @@ type simConn struct {
 func (c simConn) LocalAddr() net.Addr  { return c.local }
 func (c simConn) RemoteAddr() net.Addr { return c.remote }
 
-func (s *sim) listen(address string) net.Listener {
+func (s *simCluster) listen(address string) net.Listener {
 	l := &simListener{address: address, pending: make(chan net.Conn), closed: make(chan struct{})}
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -215,7 +217,7 @@ func (s *sim) listen(address string) net.Listener {
 	return l
 }
 
-func (s *sim) dial(to string) (net.Conn, error) {
+func (s *simCluster) dial(to string) (net.Conn, error) {
 	s.mu.Lock()
 	l := s.listeners[to]
 	s.mu.Unlock()
@@ -234,28 +236,28 @@ func (s *sim) dial(to string) (net.Conn, error) {
 
 type simNode struct {
 	*Node
-	registry *simRegistry
-	stop     context.CancelFunc
-	wait     func() error
-	timeouts Timeouts
-	failOpen string      // prefix of the rooms that it cannot open, or ""
-	busy     bool        // its rooms are never idle
-	isolated atomic.Bool // it cannot dial other nodes
+	registry  *simRegistry
+	stop      context.CancelFunc
+	wait      func() error
+	timeouts  Timeouts
+	failOpen  string      // prefix of the rooms that it cannot open, or ""
+	neverIdle bool        // its rooms are never idle
+	isolated  atomic.Bool // it cannot dial other nodes
 }
 
-func busy(n *simNode) { n.busy = true }
+func withBusyRooms(n *simNode) { n.neverIdle = true }
 
 // start starts the node 10.0.0.number.
-func (s *sim) start(number int, options ...func(*simNode)) *simNode {
+func (s *simCluster) start(number int, options ...func(*simNode)) *simNode {
 	ip := fmt.Sprint("10.0.0.", number)
-	n := &simNode{registry: &simRegistry{sim: s}, timeouts: testTimeouts}
+	n := &simNode{registry: &simRegistry{simCluster: s}, timeouts: testTimeouts}
 	for _, o := range options {
 		o(n)
 	}
 	n.Node = New(Config{
 		Registry: n.registry, Timeouts: n.timeouts, PeerListener: s.listen(ip + ":7"), Address: ip + ":7", Log: slog.New(slog.DiscardHandler),
-		SharedPort: sharedPort, Open: n.open,
-		UnknownHost: func(c net.Conn, _ string) { _, _ = fmt.Fprintln(c, "unknown"); _ = c.Close() },
+		SharedPort: sharedPort, OpenTenant: n.open,
+		ServeUnknownHost: func(c net.Conn, _ string) { _, _ = fmt.Fprintln(c, "unknown"); _ = c.Close() },
 		Listen: func(_ context.Context, port int) (net.Listener, error) {
 			return s.listen(net.JoinHostPort(ip, strconv.Itoa(port))), nil
 		},
@@ -276,10 +278,10 @@ func (s *sim) start(number int, options ...func(*simNode)) *simNode {
 }
 
 // ownerAndPeer starts a busy node that gets all rooms, and then a second one.
-func (s *sim) ownerAndPeer(ownerOptions ...func(*simNode)) (owner, peer *simNode) {
-	owner = s.start(1, append(ownerOptions, busy)...)
+func (s *simCluster) ownerAndPeer(ownerOptions ...func(*simNode)) (owner, peer *simNode) {
+	owner = s.start(1, append(ownerOptions, withBusyRooms)...)
 	time.Sleep(2 * owner.timeouts.Lease)
-	peer = s.start(2, busy)
+	peer = s.start(2, withBusyRooms)
 	time.Sleep(2*testTimeouts.Lease + 10*time.Millisecond)
 	return owner, peer
 }
@@ -288,7 +290,7 @@ func (n *simNode) open(_ context.Context, r Room, l net.Listener, lease *Lease) 
 	if n.failOpen != "" && strings.HasPrefix(r.Name, n.failOpen) {
 		return nil, errors.New("disk full")
 	}
-	s := n.registry.sim
+	s := n.registry.simCluster
 	s.mu.Lock()
 	s.leases[lease] = r
 	s.mu.Unlock()
@@ -304,7 +306,7 @@ type simTenant struct {
 	lease    *Lease
 }
 
-func (t *simTenant) Idle() bool { return !t.node.busy }
+func (t *simTenant) Idle() bool { return !t.node.neverIdle }
 
 func (t *simTenant) Run(ctx context.Context) error {
 	defer context.AfterFunc(ctx, func() { _ = t.listener.Close() })()
@@ -342,9 +344,9 @@ type simClient struct {
 	lines *bufio.Reader
 }
 
-func (s *sim) connect(node, room int) *simClient { return s.connectPort(node, 9000+room) }
+func (s *simCluster) connect(node, room int) *simClient { return s.connectPort(node, 9000+room) }
 
-func (s *sim) connectPort(node, port int) *simClient {
+func (s *simCluster) connectPort(node, port int) *simClient {
 	s.t.Helper()
 	c, err := s.dial(fmt.Sprintf("10.0.0.%d:%d", node, port))
 	if err != nil {
@@ -354,8 +356,8 @@ func (s *sim) connectPort(node, port int) *simClient {
 	return &simClient{c, bufio.NewReader(c)}
 }
 
-// ask returns the reply to a line, or "" if the connection fails.
-func (c *simClient) ask(line string) string {
+// sendLine returns the reply to a line, or "" if the connection fails.
+func (c *simClient) sendLine(line string) string {
 	_ = c.SetDeadline(time.Now().Add(time.Minute))
 	if _, err := fmt.Fprintln(c, line); err != nil {
 		return ""
@@ -365,10 +367,10 @@ func (c *simClient) ask(line string) string {
 }
 
 // state returns the address of the node that sends meeting state, or "".
-func (c *simClient) state() string { return c.ask("state") }
+func (c *simClient) state() string { return c.sendLine("state") }
 
 // retry reconnects, as clients do, until a node sends meeting state.
-func (s *sim) retry(node, room int) string {
+func (s *simCluster) retry(node, room int) string {
 	for range 300 {
 		if servedBy := s.connect(node, room).state(); servedBy != "" {
 			return servedBy
@@ -379,13 +381,13 @@ func (s *sim) retry(node, room int) string {
 }
 
 // distribution returns the number of open rooms per node, and the number of acquisitions.
-func (s *sim) distribution() (counts []int, acquisitions int64) {
+func (s *simCluster) distribution() (counts []int, acquisitions int64) {
 	for _, n := range s.nodes {
 		counts = append(counts, len(n.Rooms()))
 	}
 	s.edit(func(v *View) {
 		for _, r := range v.Rooms {
-			acquisitions += r.Term
+			acquisitions += r.OwnershipTerm
 		}
 	})
 	return counts, acquisitions

@@ -12,34 +12,34 @@ const failureBackoff = 5 * time.Second
 
 // tenant is a room that this node owns, from its acquisition to its release.
 type tenant struct {
-	term     int64
-	host     string
-	stop     context.CancelFunc
-	lease    *Lease
-	listener *tenantListener
-	opened   Tenant        // nil while the room is opening; guarded by Node.mu
-	released chan struct{} // closed after the room is released
+	ownershipTerm int64
+	host          string
+	stop          context.CancelFunc
+	lease         *Lease
+	listener      *tenantListener
+	opened        Tenant        // nil while the room is opening; guarded by Node.mu
+	released      chan struct{} // closed after the room is released
 }
 
 // reconcileLoop acts on each view until n.views is closed. It is separate from the
 // heartbeats so that it cannot delay them.
 func (n *Node) reconcileLoop(ctx context.Context) {
-	d := &detector{timeouts: n.Timeouts}
-	for v := range n.views {
+	d := &failureDetector{timeouts: n.Timeouts}
+	for v := range n.newestView {
 		d.observe(v, time.Now())
 		n.updatePeers(d, v)
 		n.updateRoutes(ctx, d, v.Rooms)
-		if !d.ready() {
+		if !d.isReady() {
 			continue
 		}
-		wanted, overloaded := d.plan(v, n.self.ID())
+		wanted, overloaded := d.planAcquisitions(v, n.self.ID())
 		for _, r := range v.Rooms {
-			if r.Owner == n.self.ID() { // possibly from a call whose reply was lost
+			if r.OwnerID == n.self.ID() { // possibly from a call whose reply was lost
 				wanted = append(wanted, r)
 			}
 		}
 		for _, r := range wanted {
-			if n.acquire(ctx, r, d.lastSeen(r.Owner)) != nil {
+			if n.acquire(ctx, r, d.lastSeen(r.OwnerID)) != nil {
 				break // the next view shows what was applied
 			}
 		}
@@ -52,12 +52,12 @@ func (n *Node) reconcileLoop(ctx context.Context) {
 	}
 }
 
-func (n *Node) updatePeers(d *detector, v View) {
+func (n *Node) updatePeers(detector *failureDetector, v View) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	n.secret, n.peers = v.Secret, nil
+	n.peerSecret, n.peers = v.PeerSecret, nil
 	for _, m := range v.Members {
-		if m.Address != n.Address && d.alive(m.ID()) && !m.Draining {
+		if m.Address != n.Address && detector.isAlive(m.ID()) && !m.Draining {
 			n.peers = append(n.peers, m)
 		}
 	}
@@ -68,11 +68,11 @@ func (n *Node) updatePeers(d *detector, v View) {
 func (n *Node) acquire(ctx context.Context, r Room, lastSeen Member) error {
 	n.mu.Lock()
 	isOpen := n.tenants[r.Name] != nil
-	canOpen := n.listeners[cmp.Or(r.Port, n.SharedPort)] != nil && !n.draining && !time.Now().Before(n.openAfter[r.Name])
+	canOpen := n.listeners[cmp.Or(r.Port, n.SharedPort)] != nil && !n.draining && !time.Now().Before(n.openRetryAt[r.Name])
 	// The other nodes count from the last heartbeat, not from the acquisition.
-	until := n.Timeouts.expiry(n.lastHeartbeat)
+	until := n.Timeouts.leaseExpiry(n.lastHeartbeat)
 	n.mu.Unlock()
-	isOwner := r.Owner == n.self.ID()
+	isOwner := r.OwnerID == n.self.ID()
 	switch {
 	case isOpen, !canOpen && !isOwner:
 		return nil
@@ -86,7 +86,7 @@ func (n *Node) acquire(ctx context.Context, r Room, lastSeen Member) error {
 	if acquired, err := n.Registry.Acquire(callCtx, r, lastSeen, n.self); err != nil || !acquired {
 		return err
 	}
-	r.Owner, r.Term, r.Lease = n.self.ID(), r.Term+1, n.self.Lease
+	r.OwnerID, r.OwnershipTerm, r.LeaseDuration = n.self.ID(), r.OwnershipTerm+1, n.self.LeaseDuration
 	if !n.start(ctx, r, until) {
 		return n.release(ctx, r)
 	}
@@ -101,7 +101,7 @@ func (n *Node) release(ctx context.Context, r Room) error {
 
 // start opens and runs an acquired room in the background. It returns false if the node
 // has begun to shut down.
-func (n *Node) start(ctx context.Context, r Room, until time.Time) bool {
+func (n *Node) start(ctx context.Context, r Room, expiresAt time.Time) bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if n.draining {
@@ -109,11 +109,11 @@ func (n *Node) start(ctx context.Context, r Room, until time.Time) bool {
 	}
 	ctx, stop := context.WithCancel(ctx)
 	t := &tenant{
-		term: r.Term, host: r.Host, stop: stop, lease: newLease(until), released: make(chan struct{}),
+		ownershipTerm: r.OwnershipTerm, host: r.Host, stop: stop, lease: newLease(expiresAt), released: make(chan struct{}),
 		listener: n.routes[r.Name].listen(n.listeners[cmp.Or(r.Port, n.SharedPort)].Addr()),
 	}
 	n.tenants[r.Name] = t
-	n.running.Go(func() {
+	n.tenantGroup.Go(func() {
 		defer stop()
 		n.finish(ctx, r, t, n.runTenant(ctx, r, t))
 	})
@@ -122,7 +122,7 @@ func (n *Node) start(ctx context.Context, r Room, until time.Time) bool {
 
 func (n *Node) runTenant(ctx context.Context, r Room, t *tenant) error {
 	defer func() { _ = t.listener.Close() }()
-	opened, err := n.Open(ctx, r, t.listener, t.lease)
+	opened, err := n.OpenTenant(ctx, r, t.listener, t.lease)
 	if err != nil {
 		return fmt.Errorf("open the room: %w", err)
 	}
@@ -147,7 +147,7 @@ func (n *Node) finish(ctx context.Context, r Room, t *tenant, err error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	delete(n.tenants, r.Name)
-	n.openAfter[r.Name] = time.Now().Add(backoff)
+	n.openRetryAt[r.Name] = time.Now().Add(backoff)
 	close(t.released)
 }
 

@@ -26,19 +26,19 @@ const RendererVersion = 3
 // power failure counts as a miss.
 type imageCache struct {
 	dir          string
-	limit        int64
+	maxBytes     int64
 	hasFreeSpace func() bool // reports whether the disk has enough free space
 
-	mu      sync.Mutex
-	entries map[string]*list.Element // by key
-	lru     *list.List               // of *cacheEntry, most recently used first
-	bytes   int64
+	mu        sync.Mutex
+	entries   map[string]*list.Element // by key
+	lru       *list.List               // of *cacheEntry, most recently used first
+	usedBytes int64
 }
 
 type cacheEntry struct {
-	key      string
-	bytes    int64
-	lastUsed time.Time // the file's modification time
+	key       string
+	sizeBytes int64
+	lastUsed  time.Time // the file's modification time
 }
 
 // touchInterval is how often a file's modification time is refreshed on use. It only restores the LRU order after a
@@ -46,7 +46,7 @@ type cacheEntry struct {
 const touchInterval = time.Hour
 
 func openImageCache(dir string, limit int64) (*imageCache, error) {
-	c := &imageCache{dir: filepath.Join(dir, fmt.Sprintf("v%d-keyed", RendererVersion)), limit: limit, entries: map[string]*list.Element{}, lru: list.New()}
+	c := &imageCache{dir: filepath.Join(dir, fmt.Sprintf("v%d-keyed", RendererVersion)), maxBytes: limit, entries: map[string]*list.Element{}, lru: list.New()}
 	c.hasFreeSpace = func() bool { return blob.HasFreeSpace(c.dir) }
 	if err := os.MkdirAll(c.dir, 0o700); err != nil {
 		return nil, fmt.Errorf("image cache: %w", err)
@@ -61,7 +61,7 @@ func openImageCache(dir string, limit int64) (*imageCache, error) {
 	slices.SortFunc(found, func(a, b *cacheEntry) int { return cmp.Or(a.lastUsed.Compare(b.lastUsed), cmp.Compare(a.key, b.key)) })
 	for _, e := range found {
 		c.entries[e.key] = c.lru.PushFront(e)
-		c.bytes += e.bytes
+		c.usedBytes += e.sizeBytes
 	}
 	c.deleteFiles(c.evictOverLimit())
 	return c, nil
@@ -94,7 +94,7 @@ func (c *imageCache) scan() ([]*cacheEntry, error) {
 			return err
 		}
 		key := filepath.Base(filepath.Dir(path)) + "/" + d.Name()
-		found = append(found, &cacheEntry{key: key, bytes: info.Size(), lastUsed: info.ModTime()})
+		found = append(found, &cacheEntry{key: key, sizeBytes: info.Size(), lastUsed: info.ModTime()})
 		return nil
 	})
 	return found, err
@@ -170,8 +170,8 @@ func (c *imageCache) put(key string, img Image) error {
 	if element, ok := c.entries[key]; ok {
 		c.unindex(element)
 	}
-	c.entries[key] = c.lru.PushFront(&cacheEntry{key: key, bytes: int64(len(data)), lastUsed: time.Now()})
-	c.bytes += int64(len(data))
+	c.entries[key] = c.lru.PushFront(&cacheEntry{key: key, sizeBytes: int64(len(data)), lastUsed: time.Now()})
+	c.usedBytes += int64(len(data))
 	evicted := c.evictOverLimit()
 	c.mu.Unlock()
 	c.deleteFiles(evicted)
@@ -205,14 +205,14 @@ func (c *imageCache) unindex(element *list.Element) {
 	e := element.Value.(*cacheEntry)
 	c.lru.Remove(element)
 	delete(c.entries, e.key)
-	c.bytes -= e.bytes
+	c.usedBytes -= e.sizeBytes
 }
 
 // evictOverLimit unindexes images until the cache fits its limit, but never the newest, and returns their keys. The
 // caller must have exclusive access.
 func (c *imageCache) evictOverLimit() []string {
 	var keys []string
-	for c.bytes > c.limit && c.lru.Len() > 1 {
+	for c.usedBytes > c.maxBytes && c.lru.Len() > 1 {
 		keys = append(keys, c.evictOldest(1)...)
 	}
 	return keys

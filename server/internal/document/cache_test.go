@@ -54,8 +54,8 @@ func TestCacheShrinksWhenDiskIsLow(t *testing.T) {
 			t.Fatal(err)
 		}
 		bytes, files := diskBytes(t, dir)
-		if want := max(0, 10-(i+1)*lowDiskEvictions); files != want || bytes != c.bytes {
-			t.Errorf("%d files, %d bytes, want %d files; counted %d", files, bytes, want, c.bytes)
+		if want := max(0, 10-(i+1)*lowDiskEvictions); files != want || bytes != c.usedBytes {
+			t.Errorf("%d files, %d bytes, want %d files; counted %d", files, bytes, want, c.usedBytes)
 		}
 	}
 	c.hasFreeSpace = func() bool { return true }
@@ -87,8 +87,8 @@ func TestCacheEvictsLeastRecentlyUsed(t *testing.T) {
 			t.Errorf("image %d cached = %v", i, ok)
 		}
 	}
-	if bytes, files := diskBytes(t, dir); files != 10 || bytes != c.bytes {
-		t.Errorf("%d files, %d bytes; counted %d", files, bytes, c.bytes)
+	if bytes, files := diskBytes(t, dir); files != 10 || bytes != c.usedBytes {
+		t.Errorf("%d files, %d bytes; counted %d", files, bytes, c.usedBytes)
 	}
 }
 
@@ -154,7 +154,7 @@ func TestCacheDetectsCorruption(t *testing.T) {
 			if _, ok := c.get(testKey(1)); ok {
 				t.Error("get returned a corrupt image")
 			}
-			if c.has(testKey(1)) || c.bytes != 0 {
+			if c.has(testKey(1)) || c.usedBytes != 0 {
 				t.Error("the corrupt image is still in the index")
 			}
 		})
@@ -184,8 +184,8 @@ func TestCacheSizeMatchesDiskAndLimit(t *testing.T) {
 			case 3:
 				c.removeDocument(key[:64])
 			}
-			if bytes, files := diskBytes(t, dir); bytes != c.bytes || files != len(c.entries) || bytes > 5000 {
-				rt.Fatalf("%d bytes in %d files, counted %d in %d", bytes, files, c.bytes, len(c.entries))
+			if bytes, files := diskBytes(t, dir); bytes != c.usedBytes || files != len(c.entries) || bytes > 5000 {
+				rt.Fatalf("%d bytes in %d files, counted %d in %d", bytes, files, c.usedBytes, len(c.entries))
 			}
 		}
 	})

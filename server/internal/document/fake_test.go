@@ -15,30 +15,30 @@ import (
 
 // fakeRenderer treats files of the form "N pages ..." as documents. It records calls and can block them.
 type fakeRenderer struct {
-	mu         sync.Mutex
-	calls      []string       // in start order
-	count      map[string]int // by call
-	running    int
-	maxRunning int
-	gate       chan struct{} // when not nil, every call takes a token
-	fail       map[string]error
+	mu           sync.Mutex
+	calls        []string       // in start order
+	countByCall  map[string]int // by call
+	runningCalls int
+	maxRunning   int
+	gate         chan struct{} // when not nil, every call takes a token
+	errByCall    map[string]error
 }
 
 func newFakeRenderer() *fakeRenderer {
-	return &fakeRenderer{count: map[string]int{}, fail: map[string]error{}}
+	return &fakeRenderer{countByCall: map[string]int{}, errByCall: map[string]error{}}
 }
 
 func (f *fakeRenderer) begin(ctx context.Context, call string) error {
 	f.mu.Lock()
 	f.calls = append(f.calls, call)
-	f.count[call]++
-	f.running++
-	f.maxRunning = max(f.maxRunning, f.running)
-	gate, err := f.gate, f.fail[call]
+	f.countByCall[call]++
+	f.runningCalls++
+	f.maxRunning = max(f.maxRunning, f.runningCalls)
+	gate, err := f.gate, f.errByCall[call]
 	f.mu.Unlock()
 	defer func() {
 		f.mu.Lock()
-		f.running--
+		f.runningCalls--
 		f.mu.Unlock()
 	}()
 	if gate != nil {
@@ -65,7 +65,7 @@ func (f *fakeRenderer) Inspect(ctx context.Context, file string) (Info, error) {
 	}
 	info := Info{Title: "title"}
 	for range pages {
-		info.Sizes = append(info.Sizes, Size{W: 595, H: 842})
+		info.PageSizes = append(info.PageSizes, Size{W: 595, H: 842})
 	}
 	return info, nil
 }
@@ -92,7 +92,7 @@ func (f *fakeRenderer) Text(ctx context.Context, _ string, page int) (Text, erro
 func (f *fakeRenderer) callCount(call string) int {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	return f.count[call]
+	return f.countByCall[call]
 }
 
 func (f *fakeRenderer) callOrder() []string {

@@ -15,16 +15,16 @@ var ErrNotFound = errors.New("not in the store")
 
 // Record is the stored, immutable metadata of a document.
 type Record struct {
-	Hash  string // SHA-256 of the file, 64 lower-case hexadecimal digits
-	Bytes int64
-	Info  Info
+	Hash      string // SHA-256 of the file, 64 lower-case hexadecimal digits
+	SizeBytes int64
+	Info      Info
 }
 
 // Original describes the uploaded file that a document was converted from.
 type Original struct {
-	Hash  string // SHA-256 of its bytes
-	Name  string // see CleanName
-	Bytes int64
+	Hash      string // SHA-256 of its bytes
+	Name      string // see CleanName
+	SizeBytes int64
 }
 
 // PendingText identifies a document with pages whose text is missing or outdated.
@@ -69,7 +69,7 @@ type Store interface {
 	// omitted.
 	SearchAll(ctx context.Context, q text.Query) (pages map[string]int, err error)
 	// Coverage returns page counts per document. Unknown documents are omitted.
-	Coverage(ctx context.Context, hashes []string) (map[string]Coverage, error)
+	Coverage(ctx context.Context, hashes []string) (map[string]TextCoverage, error)
 }
 
 // Blobs stores the document files. See package blob for the contract of each method.
@@ -94,7 +94,7 @@ type Converter interface {
 type Renderer interface {
 	// Inspect returns a document's page sizes (at least one), outline and title.
 	Inspect(ctx context.Context, file string) (Info, error)
-	// Draw renders a page scaled to width pixels. If tile is not zero, it renders only that part of Grid(size, width).
+	// Draw renders a page scaled to width pixels. If tile is not zero, it renders only that part of PixelSize(size, width).
 	// Above TileWidthXL, it returns CodeBadRequest for a tile of an image-only page at more than twice the images' own
 	// resolution.
 	Draw(ctx context.Context, file string, page, width int, tile Rect) (Image, error)

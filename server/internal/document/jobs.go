@@ -28,14 +28,14 @@ type jobQueue struct {
 }
 
 type job struct {
-	key        string
-	background bool
-	running    bool
-	waiters    int
-	run        func(context.Context) (any, error)
-	done       chan struct{} // closed when value and err are set
-	result     any
-	err        error
+	key          string
+	isBackground bool
+	running      bool
+	waiterCount  int
+	run          func(context.Context) (any, error)
+	done         chan struct{} // closed when value and err are set
+	result       any
+	err          error
 }
 
 func newJobQueue(workers int) *jobQueue {
@@ -77,15 +77,15 @@ func (q *jobQueue) join(key string, background bool, run func(context.Context) (
 	j := q.byKey[key]
 	switch {
 	case j == nil:
-		j = &job{key: key, background: background, run: run, done: make(chan struct{})}
+		j = &job{key: key, isBackground: background, run: run, done: make(chan struct{})}
 		q.byKey[key] = j
 		q.push(j)
-	case j.background && !background && !j.running:
+	case j.isBackground && !background && !j.running:
 		q.remove(j)
-		j.background = false
+		j.isBackground = false
 		q.push(j)
 	}
-	j.waiters++
+	j.waiterCount++
 	return j, nil
 }
 
@@ -93,14 +93,14 @@ func (q *jobQueue) join(key string, background bool, run func(context.Context) (
 func (q *jobQueue) leave(j *job) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	if j.waiters--; j.waiters == 0 && !j.running {
+	if j.waiterCount--; j.waiterCount == 0 && !j.running {
 		q.remove(j)
 		delete(q.byKey, j.key)
 	}
 }
 
 func (j *job) queueIndex() int {
-	if j.background {
+	if j.isBackground {
 		return 1
 	}
 	return 0
@@ -155,7 +155,7 @@ func (q *jobQueue) next() *job {
 func (q *jobQueue) finish(j *job, value any, err error) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	if j.background {
+	if j.isBackground {
 		q.runningBackground--
 		q.changed.Broadcast()
 	}

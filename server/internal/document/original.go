@@ -20,7 +20,7 @@ func (s *Service) convertUpload(ctx context.Context, name string, file blob.Info
 			return Record{}, err
 		}
 		// Saved inside the job, so that another upload either joins the job or finds this record.
-		if err := s.config.Store.PutOriginal(ctx, record.Hash, Original{Hash: file.Hash, Name: CleanName(name), Bytes: file.Bytes}); err != nil {
+		if err := s.config.Store.PutOriginal(ctx, record.Hash, Original{Hash: file.Hash, Name: CleanName(name), SizeBytes: file.SizeBytes}); err != nil {
 			return Record{}, fmt.Errorf("cannot save original file record: %w", err)
 		}
 		return record, nil
@@ -76,7 +76,7 @@ func (s *Service) OpenOriginal(ctx context.Context, hash string) (f *File, name 
 	if err != nil {
 		return nil, "", s.trackDamage(o.Hash, err)
 	}
-	return &File{File: file, Bytes: o.Bytes, ETag: `"` + o.Hash + `"`}, o.Name, nil
+	return &File{File: file, Bytes: o.SizeBytes, ETag: `"` + o.Hash + `"`}, o.Name, nil
 }
 
 // PDFName returns name with a .pdf extension.

@@ -17,12 +17,12 @@ import (
 
 // fakeConverter converts "office N pages" to a fake PDF of N pages and counts its calls.
 type fakeConverter struct {
-	dir  string
-	runs atomic.Int32
+	dir      string
+	runCount atomic.Int32
 }
 
 func (converter *fakeConverter) Convert(_ context.Context, file string, use func(string, []string) error) error {
-	converter.runs.Add(1)
+	converter.runCount.Add(1)
 	data, err := os.ReadFile(file)
 	if err != nil {
 		return err
@@ -47,13 +47,13 @@ func TestOriginalIsStoredWithConvertedPDF(t *testing.T) {
 	for range 5 { // concurrent uploads of the same file
 		wg.Go(func() {
 			d, err := s.Upload(t.Context(), "Tờ trình.docx", strings.NewReader(original))
-			if err != nil || d.Hash != hashOf("3 pages") || d.Bytes != 7 || d.Info.Pages() != 3 || d.Name != "Tờ trình.docx" || !slices.Equal(d.Info.ReplacedFonts, []string{"Tahoma"}) {
+			if err != nil || d.Hash != hashOf("3 pages") || d.SizeBytes != 7 || d.Info.Pages() != 3 || d.Name != "Tờ trình.docx" || !slices.Equal(d.Info.ReplacedFonts, []string{"Tahoma"}) {
 				t.Errorf("Upload() = %+v, %v", d, err)
 			}
 		})
 	}
 	wg.Wait()
-	if n := converter.runs.Load(); n != 1 {
+	if n := converter.runCount.Load(); n != 1 {
 		t.Errorf("converted %d times", n)
 	}
 	f, name, err := s.OpenOriginal(t.Context(), hashOf("3 pages"))
@@ -112,7 +112,7 @@ func TestUploadWhileOriginalIsBeingRecordedIsNotConvertedAgain(t *testing.T) {
 	<-saving
 	upload()
 	first.Wait()
-	if n := converter.runs.Load(); n != 1 {
+	if n := converter.runCount.Load(); n != 1 {
 		t.Errorf("converted %d times", n)
 	}
 }

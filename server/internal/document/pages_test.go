@@ -92,14 +92,14 @@ func TestTilesCoverThePage(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		size := Size{W: rapid.Float32Range(MinSidePoints, MaxSidePoints).Draw(t, "w"), H: rapid.Float32Range(MinSidePoints, MaxSidePoints).Draw(t, "h")}
-		req := imageRequest{width: rapid.SampledFrom(TileWidths).Draw(t, "width"), tile: true}
+		req := imageRequest{width: rapid.SampledFrom(TileWidths).Draw(t, "width"), isTile: true}
 		if maxWidth := protocol.MaxTileWidth(float64(size.W), float64(size.H)); req.width > maxWidth {
 			if _, err := req.tileRect(size); !errors.Is(err, &Refusal{Code: CodeBadRequest}) {
 				t.Fatalf("%d of a page of %v: %v", req.width, size, err)
 			}
 			req.width = maxWidth
 		}
-		w, h := Grid(size, req.width)
+		w, h := PixelSize(size, req.width)
 		last := Rect{}
 		for req.x = 0; ; req.x++ {
 			rect, err := req.tileRect(size)

@@ -93,7 +93,7 @@ func TestUploadAndRenderWithPdfium(t *testing.T) {
 		}
 	}
 	for _, width := range document.TileWidths {
-		w, h := document.Grid(doc.Info.Sizes[0], width)
+		w, h := document.PixelSize(doc.Info.PageSizes[0], width)
 		for _, at := range [][2]int{{0, 0}, {(w - 1) / document.TileSize, (h - 1) / document.TileSize}} {
 			if _, err := s.Tile(t.Context(), doc.Hash, 1, width, at[0], at[1]); err != nil {
 				t.Errorf("tile %v at %d: %v", at, width, err)

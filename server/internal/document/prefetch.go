@@ -8,14 +8,14 @@ import (
 	"time"
 )
 
-// stage is a step in the background processing of a document. Earlier stages of all documents run before any later
-// stage, so that new uploads can be opened at once.
-type stage int
+// prefetchStage is a step in the background processing of a document. Earlier stages of all documents run before any
+// later stage, so that new uploads can be opened at once.
+type prefetchStage int
 
 const (
-	stageFirstPages stage = iota // render the first pages
-	stageText                    // extract the text of all pages
-	stageOtherPages              // render the remaining pages
+	stageFirstPages prefetchStage = iota // render the first pages
+	stageText                            // extract the text of all pages
+	stageOtherPages                      // render the remaining pages
 	stageDone
 	stageReextract // extract again text stored by an older renderer version
 )
@@ -32,8 +32,8 @@ const (
 
 type prefetchTask struct {
 	hash     string
-	stage    stage
-	page     int // next page to process
+	stage    prefetchStage
+	nextPage int // next page to process
 	failures int // number of failures in a row
 }
 
@@ -58,7 +58,7 @@ func newPrefetcher(s *Service) *prefetcher {
 }
 
 // add queues a document unless it is already queued.
-func (p *prefetcher) add(hash string) { p.push(&prefetchTask{hash: hash, page: 1}) }
+func (p *prefetcher) add(hash string) { p.push(&prefetchTask{hash: hash, nextPage: 1}) }
 
 func (p *prefetcher) push(t *prefetchTask) {
 	p.mu.Lock()
@@ -143,14 +143,14 @@ func (p *prefetcher) resume() {
 		p.service.config.Log.Error("cannot list documents with pending text extraction", "error", err)
 	}
 	for _, u := range pending {
-		p.push(&prefetchTask{hash: u.Hash, stage: stageText, page: u.NextPage})
+		p.push(&prefetchTask{hash: u.Hash, stage: stageText, nextPage: u.NextPage})
 	}
 	outdated, err := p.service.config.Store.ListOutdatedText(p.ctx, RendererVersion)
 	if err != nil && p.ctx.Err() == nil {
 		p.service.config.Log.Error("cannot list documents with outdated text", "error", err)
 	}
 	for _, u := range outdated {
-		p.push(&prefetchTask{hash: u.Hash, stage: stageReextract, page: u.NextPage})
+		p.push(&prefetchTask{hash: u.Hash, stage: stageReextract, nextPage: u.NextPage})
 	}
 }
 
@@ -166,10 +166,10 @@ func (p *prefetcher) step(t *prefetchTask) {
 	case errors.Is(err, &Refusal{Code: CodeNotFound}):
 		p.remove(t.hash) // the document was deleted
 	case errors.As(err, &refusal): // skip; a client that requests the page gets the same error
-		t.page++
+		t.nextPage++
 	default:
 		t.failures++
-		p.service.config.Log.Warn("background document processing failed", "stage", int(t.stage), "page", t.page, "try", t.failures, "error", err)
+		p.service.config.Log.Warn("background document processing failed", "stage", int(t.stage), "page", t.nextPage, "try", t.failures, "error", err)
 		if t.failures == maxAttempts {
 			p.remove(t.hash)
 			return
@@ -195,12 +195,12 @@ func (p *prefetcher) processNextPage(t *prefetchTask) error {
 	pages := record.Info.Pages()
 	prerendered := min(pages, s.config.PrerenderPages)
 	switch {
-	case t.stage == stageFirstPages && t.page <= min(firstPageCount, prerendered), t.stage == stageOtherPages && t.page <= prerendered:
-		err = p.render(imageRequest{hash: t.hash, page: t.page, width: WidthSmall})
-	case t.stage == stageText && t.page <= pages:
-		_, err = s.text(p.ctx, t.hash, t.page, true)
-	case t.stage == stageReextract && t.page <= pages:
-		if _, err = s.text(p.ctx, t.hash, t.page, true); err == nil {
+	case t.stage == stageFirstPages && t.nextPage <= min(firstPageCount, prerendered), t.stage == stageOtherPages && t.nextPage <= prerendered:
+		err = p.render(imageRequest{hash: t.hash, page: t.nextPage, width: WidthSmall})
+	case t.stage == stageText && t.nextPage <= pages:
+		_, err = s.text(p.ctx, t.hash, t.nextPage, true)
+	case t.stage == stageReextract && t.nextPage <= pages:
+		if _, err = s.text(p.ctx, t.hash, t.nextPage, true); err == nil {
 			p.sleep(reextractInterval)
 		}
 	default:
@@ -208,7 +208,7 @@ func (p *prefetcher) processNextPage(t *prefetchTask) error {
 		return nil
 	}
 	if err == nil {
-		t.page++
+		t.nextPage++
 	}
 	return err
 }
@@ -216,7 +216,7 @@ func (p *prefetcher) processNextPage(t *prefetchTask) error {
 func (p *prefetcher) nextStage(t *prefetchTask) {
 	p.mu.Lock()
 	t.stage++
-	t.page = 1
+	t.nextPage = 1
 	p.mu.Unlock()
 	if t.stage >= stageDone {
 		p.remove(t.hash)

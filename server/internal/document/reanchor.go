@@ -86,7 +86,7 @@ func (s *Service) pageLayouts(ctx context.Context, hash string) ([]reanchor.Page
 		return nil, err
 	}
 	out := make([]reanchor.Page, record.Info.Pages())
-	for i, size := range record.Info.Sizes {
+	for i, size := range record.Info.PageSizes {
 		pageText, err := s.text(ctx, hash, i+1, true)
 		if err != nil {
 			return nil, err

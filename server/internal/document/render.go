@@ -33,16 +33,16 @@ type RenderedImage struct {
 
 // imageRequest identifies a page or tile image.
 type imageRequest struct {
-	hash  string
-	page  int
-	width int
-	tile  bool
-	x, y  int // 0-based tile column and row
+	hash   string
+	page   int
+	width  int
+	isTile bool
+	x, y   int // 0-based tile column and row
 }
 
 // key returns the cache and job key of the image.
 func (req imageRequest) key() string {
-	if req.tile {
+	if req.isTile {
 		return fmt.Sprintf("%s/p%d-w%d-x%d-y%d", req.hash, req.page, req.width, req.x, req.y)
 	}
 	return fmt.Sprintf("%s/p%d-w%d", req.hash, req.page, req.width)
@@ -58,13 +58,13 @@ func (s *Service) Page(ctx context.Context, hash string, page, width int) (Rende
 }
 
 // Tile returns one tile of a page (1-based) rendered at one of TileWidths. x and y are the 0-based column and row in a
-// grid of TileSize pixels from the top left; see Grid. It returns a *Refusal if the tile does not exist or cannot be
+// grid of TileSize pixels from the top left; see PixelSize. It returns a *Refusal if the tile does not exist or cannot be
 // rendered, or if the width is finer than the page needs.
 func (s *Service) Tile(ctx context.Context, hash string, page, width, x, y int) (RenderedImage, error) {
 	if !slices.Contains(TileWidths, width) {
 		return RenderedImage{}, Refuse(CodeBadRequest, "width %d: tiles are drawn at %v", width, TileWidths)
 	}
-	return s.getOrRender(ctx, imageRequest{hash: hash, page: page, width: width, tile: true, x: x, y: y}, false)
+	return s.getOrRender(ctx, imageRequest{hash: hash, page: page, width: width, isTile: true, x: x, y: y}, false)
 }
 
 func (s *Service) getOrRender(ctx context.Context, req imageRequest, background bool) (RenderedImage, error) {
@@ -75,7 +75,7 @@ func (s *Service) getOrRender(ctx context.Context, req imageRequest, background 
 	if req.page < 1 || req.page > record.Info.Pages() {
 		return RenderedImage{}, Refuse(CodeNoSuchPage, "page %d of %d", req.page, record.Info.Pages())
 	}
-	tileRect, err := req.tileRect(record.Info.Sizes[req.page-1])
+	tileRect, err := req.tileRect(record.Info.PageSizes[req.page-1])
 	if err != nil {
 		return RenderedImage{}, err
 	}
@@ -94,13 +94,13 @@ func (s *Service) getOrRender(ctx context.Context, req imageRequest, background 
 
 // tileRect returns the tile's rectangle, or a zero Rect for a whole page.
 func (req imageRequest) tileRect(size Size) (Rect, error) {
-	if !req.tile {
+	if !req.isTile {
 		return Rect{}, nil
 	}
 	if maxWidth := protocol.MaxTileWidth(float64(size.W), float64(size.H)); req.width > maxWidth {
 		return Rect{}, Refuse(CodeBadRequest, "width %d: this page is drawn up to %d", req.width, maxWidth)
 	}
-	w, h := Grid(size, req.width)
+	w, h := PixelSize(size, req.width)
 	if req.x < 0 || req.y < 0 || req.x > (w-1)/TileSize || req.y > (h-1)/TileSize {
 		return Rect{}, Refuse(CodeBadRequest, "tile %d,%d of a page of %dx%d pixels", req.x, req.y, w, h)
 	}

@@ -10,8 +10,8 @@ import (
 
 // UploadProgress describes the bytes received so far for a resumable upload.
 type UploadProgress struct {
-	Bytes int64
-	Hash  string // SHA-256 of these bytes
+	ReceivedBytes int64
+	Hash          string // SHA-256 of these bytes
 }
 
 // ErrOffset is returned when an upload resumes at an offset that does not match the bytes received.
@@ -32,7 +32,7 @@ func (s *Service) ResumeUpload(ctx context.Context, key, name string, from, size
 // UploadProgress returns how much of a resumable upload has been received.
 func (s *Service) UploadProgress(ctx context.Context, key string) (UploadProgress, error) {
 	info, err := s.config.Blobs.UploadProgress(ctx, key)
-	return UploadProgress{info.Bytes, info.Hash}, err
+	return UploadProgress{info.SizeBytes, info.Hash}, err
 }
 
 // AbortUpload discards the partial data of a resumable upload.

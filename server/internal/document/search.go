@@ -6,11 +6,11 @@ import (
 	"phonghop/shared/text"
 )
 
-// Coverage describes how much of a document is searchable.
-type Coverage struct {
-	Pages     int // total
-	Extracted int // pages whose text has been extracted
-	Blank     int // extracted pages without text, such as scans
+// TextCoverage describes how much of a document is searchable.
+type TextCoverage struct {
+	TotalPages     int // total
+	ExtractedPages int // pages whose text has been extracted
+	BlankPages     int // extracted pages without text, such as scans
 }
 
 // Search calls found for each page that matches q, in the order of hashes and then of pages, until found returns
@@ -26,6 +26,6 @@ func (s *Service) SearchAll(ctx context.Context, q text.Query) (pages map[string
 }
 
 // Coverage returns how much of each document is searchable. Unknown documents are omitted.
-func (s *Service) Coverage(ctx context.Context, hashes []string) (map[string]Coverage, error) {
+func (s *Service) Coverage(ctx context.Context, hashes []string) (map[string]TextCoverage, error) {
 	return s.config.Store.Coverage(ctx, hashes)
 }

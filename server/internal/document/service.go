@@ -25,7 +25,7 @@ type Config struct {
 	Log       *slog.Logger // for background work; nil disables logging
 
 	CacheDir       string // directory for rendered images
-	CacheBytes     int64  // image cache size; default 2 GiB
+	MaxCacheBytes  int64  // image cache size; default 2 GiB
 	MaxBytes       int64  // per upload; default 500 MiB
 	MaxPages       int    // per document; default 5,000
 	Workers        int    // concurrent Renderer calls; default 2
@@ -33,8 +33,8 @@ type Config struct {
 }
 
 func (c Config) withDefaults() Config {
-	if c.CacheBytes <= 0 {
-		c.CacheBytes = 2 << 30
+	if c.MaxCacheBytes <= 0 {
+		c.MaxCacheBytes = 2 << 30
 	}
 	if c.MaxBytes <= 0 {
 		c.MaxBytes = 500 << 20
@@ -56,10 +56,10 @@ func (c Config) withDefaults() Config {
 
 // Document is an uploaded file. Name is specific to the upload; the other fields depend only on the content.
 type Document struct {
-	Hash  string
-	Name  string // see CleanName
-	Bytes int64
-	Info  Info
+	Hash      string
+	Name      string // see CleanName
+	SizeBytes int64
+	Info      Info
 }
 
 // Service stores and renders documents. It is safe for concurrent use. The caller must check access rights.
@@ -81,7 +81,7 @@ type Service struct {
 // New creates a Service and resumes unfinished background work.
 func New(config Config) (*Service, error) {
 	config = config.withDefaults()
-	cache, err := openImageCache(config.CacheDir, config.CacheBytes)
+	cache, err := openImageCache(config.CacheDir, config.MaxCacheBytes)
 	if err != nil {
 		return nil, err
 	}
@@ -124,7 +124,7 @@ func (s *Service) finishUpload(ctx context.Context, name string, info blob.Info,
 	if err != nil {
 		return Document{}, err
 	}
-	return Document{Hash: record.Hash, Name: CleanName(name), Bytes: record.Bytes, Info: record.Info}, nil
+	return Document{Hash: record.Hash, Name: CleanName(name), SizeBytes: record.SizeBytes, Info: record.Info}, nil
 }
 
 // mapBlobError converts size limit and disk full errors to refusals.
@@ -162,7 +162,7 @@ func (s *Service) inspectAndSave(ctx context.Context, file blob.Info, replacedFo
 	} else if !errors.Is(err, &Refusal{Code: CodeNotFound}) {
 		return Record{}, err
 	}
-	if file.Bytes == 0 {
+	if file.SizeBytes == 0 {
 		return Record{}, Refuse(CodeEmpty, "the file has no bytes")
 	}
 	path, err := s.config.Blobs.Path(file.Hash)
@@ -177,7 +177,7 @@ func (s *Service) inspectAndSave(ctx context.Context, file blob.Info, replacedFo
 		return Record{}, Refuse(CodeTooManyPages, "%d pages; at most %d are allowed", info.Pages(), s.config.MaxPages)
 	}
 	info.ReplacedFonts = replacedFonts
-	record := Record{Hash: file.Hash, Bytes: file.Bytes, Info: info}
+	record := Record{Hash: file.Hash, SizeBytes: file.SizeBytes, Info: info}
 	if err := s.config.Store.PutDocument(ctx, record); err != nil {
 		return Record{}, fmt.Errorf("cannot save document: %w", err)
 	}
@@ -300,7 +300,7 @@ func (s *Service) Open(ctx context.Context, hash string) (*File, error) {
 	if err != nil {
 		return nil, s.trackDamage(hash, err)
 	}
-	return &File{File: f, Bytes: record.Bytes, ETag: `"` + hash + `"`}, nil
+	return &File{File: f, Bytes: record.SizeBytes, ETag: `"` + hash + `"`}, nil
 }
 
 // Delete removes a document with its texts and cached images. A missing document is not an error.

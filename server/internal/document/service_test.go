@@ -30,7 +30,7 @@ func TestUpload(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if doc.Hash != hashOf(content) || doc.Bytes != int64(len(content)) || doc.Info.Pages() != 3 || doc.Name != "Tờ trình 12-TTr.pdf" {
+	if doc.Hash != hashOf(content) || doc.SizeBytes != int64(len(content)) || doc.Info.Pages() != 3 || doc.Name != "Tờ trình 12-TTr.pdf" {
 		t.Errorf("doc = %+v", doc)
 	}
 	f, err := s.Open(t.Context(), doc.Hash)
@@ -101,7 +101,7 @@ func TestUploadRefusals(t *testing.T) {
 func TestUploadCanBeRetriedAfterTransientFailure(t *testing.T) {
 	t.Parallel()
 	s := newService(t, nil)
-	s.fake.fail["inspect"] = errors.New("no worker")
+	s.fake.errByCall["inspect"] = errors.New("no worker")
 	if _, err := s.Upload(t.Context(), "a.pdf", strings.NewReader("2 pages")); err == nil {
 		t.Fatal("no error")
 	}
@@ -109,7 +109,7 @@ func TestUploadCanBeRetriedAfterTransientFailure(t *testing.T) {
 		t.Error("the file was kept")
 	}
 	s.fake.mu.Lock()
-	delete(s.fake.fail, "inspect")
+	delete(s.fake.errByCall, "inspect")
 	s.fake.mu.Unlock()
 	s.upload(t, "2 pages")
 }
@@ -132,8 +132,8 @@ func TestDelete(t *testing.T) {
 	wantCode(t, err, CodeNotFound)
 	_, err = s.Text(t.Context(), doc.Hash, 1)
 	wantCode(t, err, CodeNotFound)
-	if s.images.bytes != 0 {
-		t.Errorf("%d bytes of pictures are left", s.images.bytes)
+	if s.images.usedBytes != 0 {
+		t.Errorf("%d bytes of pictures are left", s.images.usedBytes)
 	}
 	s.upload(t, "2 pages")
 }
@@ -165,8 +165,8 @@ func TestTextIsExtractedInBackground(t *testing.T) {
 func TestBackgroundSkipsBadPages(t *testing.T) {
 	t.Parallel()
 	s := newService(t, func(c *Config) { c.PrerenderPages = 10 })
-	s.fake.fail["text 2"] = Refuse(CodeBroken, "")
-	s.fake.fail["draw 1 800 {0 0 0 0}"] = Refuse(CodeTimeout, "")
+	s.fake.errByCall["text 2"] = Refuse(CodeBroken, "")
+	s.fake.errByCall["draw 1 800 {0 0 0 0}"] = Refuse(CodeTimeout, "")
 	doc := s.upload(t, "3 pages")
 	if err := s.WaitIdle(t.Context()); err != nil {
 		t.Fatal(err)
@@ -229,7 +229,7 @@ func TestOutdatedTextIsExtractedAgain(t *testing.T) {
 	}
 	makeOutdated(2, 3)
 	restarted := newService(t, func(c *Config) { c.Store, c.Blobs = store, s.blobs })
-	restarted.fake.fail["text 3"] = Refuse(CodeBroken, "")
+	restarted.fake.errByCall["text 3"] = Refuse(CodeBroken, "")
 	if err := restarted.WaitIdle(t.Context()); err != nil {
 		t.Fatal(err)
 	}
@@ -298,11 +298,11 @@ func TestAcknowledgedUploadKeepsItsFile(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		store := &hookStore{}
 		s := newService(t, func(c *Config) { store.Store, c.Store = c.Store, store })
-		s.fake.fail["inspect"] = errors.New("the worker has died")
+		s.fake.errByCall["inspect"] = errors.New("the worker has died")
 		second := make(chan error, 1)
 		store.hook = func() { // the first upload is about to delete the file
 			s.fake.mu.Lock()
-			delete(s.fake.fail, "inspect")
+			delete(s.fake.errByCall, "inspect")
 			s.fake.mu.Unlock()
 			go func() {
 				_, err := s.Upload(context.Background(), "b.pdf", strings.NewReader("2 pages"))

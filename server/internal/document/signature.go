@@ -5,15 +5,15 @@ import "time"
 // Signature is the result of verifying a digital signature offline. Certificate revocation is not checked.
 type Signature struct {
 	State SignatureState `json:"state"`
-	// Name and Unit come from the certificate's subject and may be empty. Issuer is the CA that issued it.
-	Name   string `json:"name,omitempty"`
-	Unit   string `json:"unit,omitempty"`
-	Issuer string `json:"issuer,omitempty"`
-	// At is the signing time according to the signer's clock, or zero if absent.
-	At time.Time `json:"at,omitzero"`
+	// SignerName and SignerUnit come from the certificate's subject and may be empty. Issuer is the CA that issued it.
+	SignerName string `json:"name,omitempty"`
+	SignerUnit string `json:"unit,omitempty"`
+	Issuer     string `json:"issuer,omitempty"`
+	// SignedAt is the signing time according to the signer's clock, or zero if absent.
+	SignedAt time.Time `json:"at,omitzero"`
 	// Trusted means that the certificate chains to a CA that this tenant trusts.
 	Trusted bool `json:"known,omitempty"`
-	// Expired means that At is outside the certificate's validity period.
+	// Expired means that SignedAt is outside the certificate's validity period.
 	Expired bool `json:"expired,omitempty"`
 }
 

@@ -4,15 +4,15 @@ import "math"
 
 // Limits on data extracted from a document. A Renderer truncates anything longer, so that no file can fill the store.
 const (
-	MaxTitleRunes   = 500   // document title and each outline title
-	MaxOutline      = 2_000 // outline entries
-	MaxOutlineLevel = 16    // outline depth; deeper entries are omitted
-	MaxWordsPerPage = 20_000
-	MaxRunesPerPage = 200_000
-	MaxSidePoints   = 100_000 // longer page sides are clamped
-	MinSidePoints   = 1
-	MaxLinks        = 500   // per page; further links are omitted
-	MaxURIRunes     = 2_000 // links with a longer URI are omitted
+	MaxTitleRunes     = 500   // document title and each outline title
+	MaxOutlineEntries = 2_000 // outline entries
+	MaxOutlineLevel   = 16    // outline depth; deeper entries are omitted
+	MaxWordsPerPage   = 20_000
+	MaxRunesPerPage   = 200_000
+	MaxSidePoints     = 100_000 // longer page sides are clamped
+	MinSidePoints     = 1
+	MaxLinks          = 500   // per page; further links are omitted
+	MaxURIRunes       = 2_000 // links with a longer URI are omitted
 )
 
 // Size is a page as displayed (the page's own rotation applied), in points:
@@ -32,9 +32,9 @@ type OutlineEntry struct {
 
 // Info is the metadata of a document.
 type Info struct {
-	Title   string         `json:"title,omitempty"` // from the file's metadata, NFC; often empty or wrong
-	Sizes   []Size         `json:"sizes"`           // one per page, in order
-	Outline []OutlineEntry `json:"outline,omitempty"`
+	Title     string         `json:"title,omitempty"` // from the file's metadata, NFC; often empty or wrong
+	PageSizes []Size         `json:"sizes"`           // one per page, in order
+	Outline   []OutlineEntry `json:"outline,omitempty"`
 	// NoCopy means that the author forbids copying text from the document.
 	NoCopy bool `json:"noCopy,omitempty"`
 	// MissingGlyphs means that some characters render incorrectly because their font is not embedded.
@@ -47,7 +47,7 @@ type Info struct {
 }
 
 // Pages returns the number of pages.
-func (i Info) Pages() int { return len(i.Sizes) }
+func (i Info) Pages() int { return len(i.PageSizes) }
 
 // Box is a rectangle on a page in points as displayed; the origin is the
 // page's top left corner.
@@ -157,8 +157,8 @@ type Image struct {
 // maxGridSide limits the height in px of a page that is split into tiles.
 const maxGridSide = 4_000_000
 
-// Grid returns the pixel size of a whole page rendered at width, for splitting into tiles.
-func Grid(size Size, width int) (w, h int) {
+// PixelSize returns the pixel size of a whole page rendered at width, for splitting into tiles.
+func PixelSize(size Size, width int) (w, h int) {
 	height := math.Round(float64(width) * float64(size.H) / float64(size.W))
 	return width, int(min(max(height, 1), maxGridSide))
 }

@@ -41,9 +41,9 @@ func (reg *Registry) state(ctx context.Context, id string) (meeting.State, error
 	if err != nil {
 		return meeting.State{}, err
 	}
-	actor.idle.used.Store(true)
+	actor.idleTracker.usedSinceCheck.Store(true)
 	s := actor.committed.get()
-	s.RoomProjectors = reg.opt.projectors()
+	s.RoomProjectors = reg.options.projectors()
 	return s, nil
 }
 
@@ -122,7 +122,7 @@ func (reg *Registry) ReadableFiles(ctx context.Context, person, id, item, hash s
 	return files, hash == "" || len(files) > 0, nil
 }
 
-func readableFiles(s meeting.State, who meeting.PersonID, item meeting.ItemID, hash string) (out []ReadableFile) {
+func readableFiles(s meeting.State, person meeting.PersonID, item meeting.ItemID, hash string) (out []ReadableFile) {
 	seen := map[string]bool{}
 	add := func(i meeting.ItemID, d meeting.DocumentID, v meeting.Version) {
 		if v.Hash != "" && !seen[v.Hash] {
@@ -131,7 +131,7 @@ func readableFiles(s meeting.State, who meeting.PersonID, item meeting.ItemID, h
 		}
 	}
 	for _, i := range s.Agenda {
-		if item != "" && i != item || !s.MaySee(who, i) {
+		if item != "" && i != item || !s.MaySee(person, i) {
 			continue
 		}
 		for _, d := range s.Contents[i].Documents {

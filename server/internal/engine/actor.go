@@ -24,10 +24,10 @@ const (
 // MeetingActor runs one meeting. A single goroutine orders all of the meeting's streams: it decides the queued
 // commands in turn, commits them as one batch, and only then publishes them.
 type MeetingActor struct {
-	id      string
-	owner   string
-	opt     Options
-	encoder frameEncoder
+	id       string
+	logOwner string
+	options  Options
+	encoder  frameEncoder
 
 	inbox   chan request
 	inboxMu sync.RWMutex // read-locked while sending to inbox
@@ -44,17 +44,17 @@ type MeetingActor struct {
 	stateVersion    uint64        // changes with every committed batch; 0 after loading
 	lastEventAt     time.Time     // of the newest event
 	clockOffset     time.Duration // compensates for a clock that was set back
-	feeds           map[string]*feed
+	feeds           map[string]*streamFeed
 	receipts        *receiptCache
 	unsavedReceipts []Receipt // of commands that changed nothing
-	saver           snapshotSaver
-	idle            idleTracker
+	snapshotSaver   snapshotSaver
+	idleTracker     idleTracker
 	ballots         ballotBuffer
 	checkReceipts   bool // look up every command's receipt in the log
 	summary         []byte
 	summaryStale    bool // the summary may have changed without an event
 	presence        presence
-	votes           voteScheduler
+	voteScheduler   voteScheduler
 	pageSizeCache   map[string][][2]float64 // page sizes by file hash
 	batch           pendingBatch
 }
@@ -63,12 +63,12 @@ type MeetingActor struct {
 type request interface{ handle(*MeetingActor) }
 
 // startActor loads a meeting and starts its goroutine. The state is empty if the meeting does not exist yet.
-func startActor(ctx context.Context, id string, epoch *Epoch, opt Options) (*MeetingActor, error) {
-	actor, err := loadActor(ctx, id, epoch, opt)
+func startActor(ctx context.Context, id string, epoch *Epoch, options Options) (*MeetingActor, error) {
+	actor, err := loadActor(ctx, id, epoch, options)
 	if err != nil {
 		return nil, err
 	}
-	actor.summary, actor.summaryStale = opt.storedSummary(id), true
+	actor.summary, actor.summaryStale = options.storedSummary(id), true
 	if len(actor.state.UnmigratedReasons()) > 0 {
 		actor.issueServerCommand(fmt.Sprintf("reasons-%d", actor.eventTime().UnixMilli()), meeting.Actor{Server: true}, meeting.MigrateReasons{})
 		actor.commit() // if it fails, it is tried again at the next load
@@ -78,23 +78,23 @@ func startActor(ctx context.Context, id string, epoch *Epoch, opt Options) (*Mee
 }
 
 // loadActor loads a meeting from the log without starting it.
-func loadActor(ctx context.Context, id string, epoch *Epoch, opt Options) (*MeetingActor, error) {
+func loadActor(ctx context.Context, id string, epoch *Epoch, options Options) (*MeetingActor, error) {
 	actor := &MeetingActor{
-		id: id, owner: logOwnerOf(id), opt: opt, encoder: frameEncoder{opt.Prepare},
+		id: id, logOwner: logOwnerOf(id), options: options, encoder: frameEncoder{options.PrepareFrame},
 		inbox: make(chan request, inboxSize), quit: make(chan struct{}), done: make(chan struct{}),
-		epoch: epoch, feeds: map[string]*feed{}, receipts: newReceiptCache(),
+		epoch: epoch, feeds: map[string]*streamFeed{}, receipts: newReceiptCache(),
 	}
-	actor.saver.done = make(chan struct{}, 1)
-	actor.idle.timer = time.NewTimer(idleCheckInterval)
+	actor.snapshotSaver.done = make(chan struct{}, 1)
+	actor.idleTracker.timer = time.NewTimer(idleCheckInterval)
 	actor.presence.init()
 	actor.ballots.init()
-	actor.votes.init()
-	saved, err := opt.Log.Load(ctx, actor.owner, meeting.ReducerVersion)
+	actor.voteScheduler.init()
+	saved, err := options.Log.Load(ctx, actor.logOwner, meeting.ReducerVersion)
 	if err != nil {
-		return nil, fmt.Errorf("load %s: %w", actor.owner, err)
+		return nil, fmt.Errorf("load %s: %w", actor.logOwner, err)
 	}
 	if err := actor.restore(saved); err != nil {
-		return nil, fmt.Errorf("load %s: %w", actor.owner, err)
+		return nil, fmt.Errorf("load %s: %w", actor.logOwner, err)
 	}
 	return actor, nil
 }
@@ -112,8 +112,8 @@ func (a *MeetingActor) restore(saved LoadResult) error {
 			return fmt.Errorf("snapshot of %s: %w", s.Stream, err)
 		}
 		f := newFeed(s.Stream, a.epoch, s.Seq)
-		f.stored.seq = s.Seq
-		f.size.Store(int64(len(s.State)))
+		f.storedSnapshot.seq = s.Seq
+		f.snapshotBytes.Store(int64(len(s.State)))
 		a.feeds[s.Stream] = f
 	}
 	for _, e := range saved.Entries {
@@ -121,7 +121,7 @@ func (a *MeetingActor) restore(saved LoadResult) error {
 		if err != nil {
 			return err
 		}
-		f := a.feed(e.Stream)
+		f := a.feedFor(e.Stream)
 		if e.Seq != f.seq+1 {
 			return fmt.Errorf("%s: sequence number %d follows %d", e.Stream, e.Seq, f.seq)
 		}
@@ -129,8 +129,8 @@ func (a *MeetingActor) restore(saved LoadResult) error {
 		a.recordEntry(f, e, event)
 	}
 	a.committed.set(a.state)
-	a.saver.unsaved = len(saved.Entries)
-	a.lastEventAt = latest(a.lastEventAt, saved.Last)
+	a.snapshotSaver.eventsSinceCheck = len(saved.Entries)
+	a.lastEventAt = latest(a.lastEventAt, saved.LastEntryAt)
 	return nil
 }
 
@@ -149,7 +149,7 @@ func decodeEntry(e Entry) (meeting.Event, error) {
 	}, nil
 }
 
-func (a *MeetingActor) feed(name string) *feed {
+func (a *MeetingActor) feedFor(name string) *streamFeed {
 	f, ok := a.feeds[name]
 	if !ok {
 		f = newFeed(name, a.epoch, 0)
@@ -160,22 +160,22 @@ func (a *MeetingActor) feed(name string) *feed {
 
 // recordEntry records an entry for resuming subscribers. Resuming never replays the period before an item became
 // restricted, or the period when a layer was hidden.
-func (a *MeetingActor) recordEntry(f *feed, e Entry, event meeting.Event) {
-	f.stored.bytesSince += int64(len(e.Body))
+func (a *MeetingActor) recordEntry(feed *streamFeed, e Entry, event meeting.Event) {
+	feed.storedSnapshot.bytesSince += int64(len(e.Body))
 	if event.Sealed {
-		f.setSeq(e.Seq) // sealed streams have no subscribers
+		feed.setSeq(e.Seq) // sealed streams have no subscribers
 	} else {
-		f.addRecent(protocol.Event{Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body})
+		feed.addRecent(protocol.Event{Seq: e.Seq, Command: e.CommandID, At: e.At, By: e.By, For: e.For, Body: e.Body})
 	}
-	a.votes.stale = a.votes.stale || affectsVoteScheduler(event.Body)
+	a.voteScheduler.needsCheck = a.voteScheduler.needsCheck || affectsVoteScheduler(event.Body)
 	if body, ok := event.Body.(meeting.AudienceSet); ok && body.Restricted {
-		f.minResumeSeq = e.Seq
+		feed.minResumeSeq = e.Seq
 	}
 	if body, ok := event.Body.(meeting.RSVPGiven); ok && body.Reason != "" {
-		f.minResumeSeq = e.Seq // an earlier version wrote a private reason into it
+		feed.minResumeSeq = e.Seq // an earlier version wrote a private reason into it
 	}
 	if hidden, ok := event.Body.(ink.LayerHidden); ok && !hidden.On {
-		f.minResumeSeq = e.Seq // strokes added and erased while hidden must not be replayed
+		feed.minResumeSeq = e.Seq // strokes added and erased while hidden must not be replayed
 	}
 	a.lastEventAt = latest(a.lastEventAt, e.At)
 }
@@ -183,21 +183,21 @@ func (a *MeetingActor) recordEntry(f *feed, e Entry, event meeting.Event) {
 func (a *MeetingActor) run() {
 	defer close(a.done)
 	for {
-		if a.votes.stale {
+		if a.voteScheduler.needsCheck {
 			a.checkVotes()
 		}
 		select {
 		case r := <-a.inbox:
 			a.drain(r)
-		case <-a.votes.due():
+		case <-a.voteScheduler.timerChan():
 			a.checkVotes()
-		case <-a.presence.due():
+		case <-a.presence.timerChan():
 			a.flushPresence()
 		case <-a.ballots.timer.C:
 			a.onBallotTimer()
-		case <-a.saver.done:
+		case <-a.snapshotSaver.done:
 			a.onSnapshotsSaved()
-		case <-a.idle.timer.C:
+		case <-a.idleTracker.timer.C:
 			if a.tryEvict() {
 				a.stopEvicted()
 				return
@@ -244,7 +244,7 @@ func (a *MeetingActor) finish() {
 	a.saveAllSnapshots()
 	a.setCountdown(false)
 	a.presence.stop()
-	a.idle.timer.Stop()
+	a.idleTracker.timer.Stop()
 }
 
 // close stops the goroutine and waits for it. Queued requests are still handled; new ones are rejected.
@@ -254,7 +254,7 @@ func (a *MeetingActor) close() {
 	a.inboxMu.Unlock()
 	close(a.quit)
 	<-a.done
-	a.votes.stop()
+	a.voteScheduler.stop()
 }
 
 // send queues a request. If it returns nil, the request will be handled.

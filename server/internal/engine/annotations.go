@@ -49,11 +49,11 @@ func (reg *Registry) PageBounds(ctx context.Context, person, id, item, document 
 
 // SharedAnnotations holds the shared annotations on a file, for export.
 type SharedAnnotations struct {
-	Documents []meeting.DocumentID // the item's documents that have this file as a version
-	Versions  map[meeting.DocumentID]int
-	Files     map[meeting.DocumentID]map[int]string // the hash of each version
-	Strokes   map[meeting.DocumentID][]ink.Stroke   // of the shared layers that the person may see
-	Names     map[string]string                     // participant names by ID
+	Documents        []meeting.DocumentID // the item's documents that have this file as a version
+	Versions         map[meeting.DocumentID]int
+	HashesByVersion  map[meeting.DocumentID]map[int]string // the hash of each version
+	Strokes          map[meeting.DocumentID][]ink.Stroke   // of the shared layers that the person may see
+	ParticipantNames map[string]string                     // participant names by ID
 }
 
 // SharedAnnotations returns the shared annotations on a file of an item. ok is false if person may not see the file.
@@ -63,7 +63,7 @@ func (reg *Registry) SharedAnnotations(ctx context.Context, person, id, item, ha
 	if err != nil || !s.MaySee(who, meeting.ItemID(item)) {
 		return SharedAnnotations{}, false, err
 	}
-	out = SharedAnnotations{Versions: map[meeting.DocumentID]int{}, Files: map[meeting.DocumentID]map[int]string{}, Strokes: map[meeting.DocumentID][]ink.Stroke{}, Names: map[string]string{}}
+	out = SharedAnnotations{Versions: map[meeting.DocumentID]int{}, HashesByVersion: map[meeting.DocumentID]map[int]string{}, Strokes: map[meeting.DocumentID][]ink.Stroke{}, ParticipantNames: map[string]string{}}
 	for _, d := range s.Contents[meeting.ItemID(item)].Documents {
 		files := map[int]string{}
 		for _, v := range d.Versions {
@@ -75,14 +75,14 @@ func (reg *Registry) SharedAnnotations(ctx context.Context, person, id, item, ha
 		if out.Versions[d.ID] == 0 {
 			continue
 		}
-		out.Documents, out.Files[d.ID] = append(out.Documents, d.ID), files
+		out.Documents, out.HashesByVersion[d.ID] = append(out.Documents, d.ID), files
 		layer := s.Layers[meeting.LayerID{Item: meeting.ItemID(item), Document: d.ID}]
 		if !layer.Hidden || s.MayChair(who) {
 			out.Strokes[d.ID] = layer.Page(0)
 		}
 	}
 	for id, p := range s.People {
-		out.Names[string(id)] = p.Name
+		out.ParticipantNames[string(id)] = p.Name
 	}
 	return out, len(out.Documents) > 0, nil
 }

@@ -11,14 +11,14 @@ import (
 	"phonghop/shared/protocol"
 )
 
-var everybody = []string{"desk", "clerk", "head", "deputy", "member", "guest", "wall", "outsider", "nobody"}
+var allTestPeople = []string{"desk", "clerk", "head", "deputy", "member", "guest", "wall", "outsider", "nobody"}
 
 // allowedReaders lists the people who may subscribe to a stream.
 func (fx *fixture) allowedReaders(stream string) (who []string) {
 	fx.t.Helper()
-	for _, w := range everybody {
+	for _, w := range allTestPeople {
 		r := fx.join(w, stream)
-		m := r.take(fx.t)[0]
+		m := r.takeMessages(fx.t)[0]
 		if m.Code == "" {
 			who = append(who, w)
 		} else if m.Code != protocol.CodeNotFound || m.Snapshot != nil || m.Events != nil || m.Seq != 0 {
@@ -37,7 +37,7 @@ func TestDraftIsVisibleToSecretaries(t *testing.T) { // [A2]
 		if v := fx.view("head", "m1"); len(v) != 0 {
 			t.Errorf("chair's view of a draft = %v, want none", v)
 		}
-		if _, ok, err := fx.registry.MayRead(context.Background(), "head", "m1", "i1", hash("a")); ok || err != nil {
+		if _, ok, err := fx.registry.MayRead(context.Background(), "head", "m1", "i1", fakeHash("a")); ok || err != nil {
 			t.Errorf("the head may read a draft's document: %v %v", ok, err)
 		}
 		fx.mustDo("desk", "m1", meeting.Publish{})
@@ -56,12 +56,12 @@ func TestStreamAccess(t *testing.T) { // [A3] [A4] [S5]
 			assertEqual(t, stream, fx.allowedReaders(stream), want)
 		}
 		for who, want := range map[string]bool{"deputy": true, "desk": true, "head": false, "guest": false, "nobody": false} {
-			name, ok, err := fx.registry.MayRead(context.Background(), who, "m1", "i2", hash("b"))
+			name, ok, err := fx.registry.MayRead(context.Background(), who, "m1", "i2", fakeHash("b"))
 			if ok != want || err != nil || ok && name != "kin.pdf" {
 				t.Errorf("%s may read: %q %v %v", who, name, ok, err)
 			}
 		}
-		for _, c := range [][3]string{{"m1", "i1", hash("b")}, {"m1", "i9", hash("a")}} {
+		for _, c := range [][3]string{{"m1", "i1", fakeHash("b")}, {"m1", "i9", fakeHash("a")}} {
 			if _, ok, err := fx.registry.MayRead(context.Background(), "desk", c[0], c[1], c[2]); ok || err != nil {
 				t.Errorf("%v: %v %v", c, ok, err)
 			}
@@ -93,20 +93,20 @@ func TestExcludedSubscriberIsDroppedFirst(t *testing.T) { // [A6]
 				readers := map[string]*fakeSubscriber{}
 				for _, who := range []string{"head", "deputy", "member", "guest", "wall"} {
 					readers[who] = fx.join(who, "item/m1/i1")
-					readers[who].take(t)
+					readers[who].takeMessages(t)
 				}
 				fx.mustDo(c.by, "m1", c.cmd)
 				fx.do("desk", "m1", meeting.RetitleDocument{Item: "i1", Document: "d1", Title: "Sau đó"}) // refused if the meeting is closed
 				for who, r := range readers {
-					got := withoutPresence(r.take(t))
+					got := withoutPresence(r.takeMessages(t))
 					if slices.Contains(c.dropped, who) {
-						expect(t, who, got, "dropped item/m1/i1 "+protocol.CodeNotFound)
+						expectMessages(t, who, got, "dropped item/m1/i1 "+protocol.CodeNotFound)
 						continue
 					}
 					if _, last := c.cmd.(meeting.Close); !last {
-						expect(t, who, got[max(0, len(got)-1):], "event item/m1/i1 document.retitled")
+						expectMessages(t, who, got[max(0, len(got)-1):], "event item/m1/i1 document.retitled")
 					} else {
-						expect(t, who, got)
+						expectMessages(t, who, got)
 					}
 				}
 			})
@@ -118,16 +118,16 @@ func TestExcludedSubscriberGetsNothingFromSameBatch(t *testing.T) { // [A6]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		r := fx.join("member", "meeting/m1", "item/m1/i3")
-		r.take(t)
-		release := fx.log.hold()
-		fx.send(fx.key("head"), "m1", showPage(2))
+		r.takeMessages(t)
+		release := fx.log.blockAppends()
+		fx.send(fx.nextCommandKey("head"), "m1", showPage(2))
 		synctest.Wait()
-		fx.send(fx.key("desk"), "m1", meeting.SetAudience{ID: "i3", Restricted: true})
-		fx.send(fx.key("desk"), "m1", meeting.AttachDocument{Item: "i3", Document: "d7", Hash: hash("a"), Name: "mật.pdf"})
-		last := fx.send(fx.key("desk"), "m1", meeting.RemoveParticipant{Person: "member"})
+		fx.send(fx.nextCommandKey("desk"), "m1", meeting.SetAudience{ID: "i3", Restricted: true})
+		fx.send(fx.nextCommandKey("desk"), "m1", meeting.AttachDocument{Item: "i3", Document: "d7", Hash: fakeHash("a"), Name: "mật.pdf"})
+		last := fx.send(fx.nextCommandKey("desk"), "m1", meeting.RemoveParticipant{Person: "member"})
 		release()
 		<-last
-		got := describe(withoutPresence(r.take(t)))
+		got := describeMessages(withoutPresence(r.takeMessages(t)))
 		slices.Sort(got)
 		assertEqual(t, "the member", got, []string{"dropped item/m1/i3 not_found", "dropped meeting/m1 not_found"})
 	})

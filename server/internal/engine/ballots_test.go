@@ -20,7 +20,7 @@ func TestBallotsAreBatched(t *testing.T) { // [S3a] [C5]
 				fx.openVote(mode, nil)
 				const stream = "item/m1/i1"
 				subscribe := func(who string, revision int) *fakeSubscriber {
-					r := &fakeSubscriber{who: who, revision: revision}
+					r := &fakeSubscriber{personID: who, revision: revision}
 					fx.subscribe(r, protocol.Position{Stream: stream})
 					return r
 				}
@@ -31,8 +31,8 @@ func TestBallotsAreBatched(t *testing.T) { // [S3a] [C5]
 				}
 				startSeq := fx.view("member", "m1")[stream].Seq
 				for i, who := range people {
-					fx.cast(who, i%2)
-					received := eventsOf(voters[i].take(t))
+					fx.castBallot(who, i%2)
+					received := eventsOf(voters[i].takeMessages(t))
 					if len(received) == 0 || received[len(received)-1].By != who {
 						t.Fatalf("%s got the result before their own ballot event", who)
 					}
@@ -40,12 +40,12 @@ func TestBallotsAreBatched(t *testing.T) { // [S3a] [C5]
 				}
 				fx.mustDo("head", "m1", showPage(2)) // sent at once, after the buffered ballots
 
-				got := withoutPresence(newClient.take(t))
+				got := withoutPresence(newClient.takeMessages(t))
 				if n := len(got) - 1; n > 25 {
 					t.Errorf("%d messages for %d ballots in a second", n, len(people))
 				}
 				all := eventsOf(got)
-				if n := len(eventsOf(oldClient.take(t))); n != len(all) || n != len(people)+1 {
+				if n := len(eventsOf(oldClient.takeMessages(t))); n != len(all) || n != len(people)+1 {
 					t.Errorf("got %d events, and %d on an old client; want one per command on both", len(all), n)
 				}
 				s, err := meeting.State{}.RestoreItem("i1", got[0].Snapshot)
@@ -72,16 +72,16 @@ func TestBallotIntervalGrowsWithAudience(t *testing.T) { // [S3a]
 		fx.openVote(poll.NamedLive, nil)
 		var r *fakeSubscriber
 		for range 1000 {
-			r = &fakeSubscriber{who: "member", revision: protocol.Revision}
+			r = &fakeSubscriber{personID: "member", revision: protocol.Revision}
 			fx.subscribe(r, protocol.Position{Stream: "item/m1/i1"})
 		}
-		r.take(t)
+		r.takeMessages(t)
 		for _, who := range people {
-			fx.cast(who, 0)
+			fx.castBallot(who, 0)
 			time.Sleep(10 * time.Millisecond)
 		}
 		time.Sleep(201 * time.Millisecond)
-		if got := withoutPresence(r.take(t)); len(got) > 7 || len(eventsOf(got)) != len(people) {
+		if got := withoutPresence(r.takeMessages(t)); len(got) > 7 || len(eventsOf(got)) != len(people) {
 			t.Errorf("%d ballots of a second came in %d messages", len(eventsOf(got)), len(got))
 		}
 	})
@@ -92,15 +92,15 @@ func TestLateSubscriberMissesNoBallot(t *testing.T) { // [S3] [R3]
 		people := fx.openWithVoters(3)
 		fx.openVote(poll.NamedLive, nil)
 		first := fx.join("member", "item/m1/i1")
-		fx.cast(people[0], 0)
-		fx.cast(people[1], 0)
+		fx.castBallot(people[0], 0)
+		fx.castBallot(people[1], 0)
 		late := fx.join("member", "item/m1/i1")
-		fx.cast(people[2], 0)
+		fx.castBallot(people[2], 0)
 		time.Sleep(time.Second)
-		if n := len(eventsOf(first.take(t))); n != 3 {
+		if n := len(eventsOf(first.takeMessages(t))); n != 3 {
 			t.Errorf("early subscriber got %d ballots, want 3", n)
 		}
-		got := withoutPresence(late.take(t))
+		got := withoutPresence(late.takeMessages(t))
 		all := slices.DeleteFunc(eventsOf(got), func(e protocol.Event) bool { return e.Seq <= got[0].Seq })
 		if len(all) != 1 || all[0].Seq != got[0].Seq+1 {
 			t.Errorf("late subscriber at seq %d got %+v, want only the next event", got[0].Seq, all)
@@ -115,22 +115,22 @@ func TestOldClientGetsBallotsUnbuffered(t *testing.T) { // [S3a]
 		fx.openVote(poll.NamedLive, nil)
 		voter, other := fx.join(people[3], "item/m1/i1"), fx.join("member", "item/m1/i1")
 		for _, r := range []*fakeSubscriber{voter, other} {
-			r.take(t)
+			r.takeMessages(t)
 		}
 		for _, who := range people { // with no delay between them
-			fx.cast(who, 0)
-			expect(t, "the voter", voter.take(t), "event item/m1/i1 vote.cast")
-			expect(t, "non-voter", other.take(t), "event item/m1/i1 vote.cast")
+			fx.castBallot(who, 0)
+			expectMessages(t, "the voter", voter.takeMessages(t), "event item/m1/i1 vote.cast")
+			expectMessages(t, "non-voter", other.takeMessages(t), "event item/m1/i1 vote.cast")
 		}
 		time.Sleep(time.Second)
-		expect(t, "the voter, later", withoutPresence(voter.take(t)))
-		expect(t, "non-voter, later", withoutPresence(other.take(t)))
+		expectMessages(t, "the voter, later", withoutPresence(voter.takeMessages(t)))
+		expectMessages(t, "non-voter, later", withoutPresence(other.takeMessages(t)))
 	})
 }
 
 // eventsOf extracts the events from messages, in order.
-func eventsOf(all []protocol.Message) (out []protocol.Event) {
-	for _, m := range all {
+func eventsOf(messages []protocol.Message) (out []protocol.Event) {
+	for _, m := range messages {
 		switch m.Type {
 		case protocol.TypeEvent:
 			out = append(out, protocol.Event{Seq: m.Seq, Command: m.Command, At: m.At, By: m.By, For: m.For, Body: m.Body})

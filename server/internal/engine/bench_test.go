@@ -16,7 +16,7 @@ func (fx *fixture) openWithVoters(n int) (people []string) {
 	fx.openSitting()
 	for i := range n {
 		who := roster.Person{ID: roster.PersonID(fmt.Sprint("voter", i)), Name: fmt.Sprint("Đại biểu ", i), Position: "Phó Giám đốc Sở"}
-		must(fx.t, fx.registry.Roster().Do(context.Background(), owner, roster.SetPerson{Person: who}))
+		must(fx.t, fx.registry.Roster().Do(context.Background(), ownerActor, roster.SetPerson{Person: who}))
 		fx.mustDo("desk", "m1", meeting.SetParticipant{Participant: meeting.Participant{Person: who.ID, Member: true}})
 		people = append(people, string(who.ID))
 	}
@@ -54,7 +54,7 @@ func BenchmarkBallots(b *testing.B) {
 				b.StartTimer()
 				var results []<-chan engine.Result
 				for _, who := range people {
-					results = append(results, fx.send(fx.key(who), "m1", meeting.CastVote{Item: "i1", Vote: vote, Ballot: ballot(i)}))
+					results = append(results, fx.send(fx.nextCommandKey(who), "m1", meeting.CastVote{Item: "i1", Vote: vote, Ballot: ballot(i)}))
 				}
 				for _, a := range results {
 					if r := <-a; r.Code != "" {

@@ -16,9 +16,9 @@ const maxGroupBytes = 256 << 10
 // eventGroup is a run of events of one stream from one commit, not interleaved with another subscribed stream.
 // Grouping turns a thousand ballots into a few messages per device.
 type eventGroup struct {
-	feed       *feed
+	feed       *streamFeed
 	events     []protocol.Event
-	size       int
+	sizeBytes  int
 	hidesLayer bool // the events hide or show an annotation layer
 	sentSingly int  // events already sent to old clients that take one event per message
 }
@@ -29,14 +29,14 @@ func isLayerHidden(e meeting.Event) bool {
 }
 
 // accepts reports whether an event may join the group.
-func (g *eventGroup) accepts(f *feed, e Entry, event meeting.Event) bool {
-	return g.feed == f && g.hidesLayer == isLayerHidden(event) && g.size+len(e.Body) <= maxGroupBytes
+func (g *eventGroup) accepts(feed *streamFeed, e Entry, event meeting.Event) bool {
+	return g.feed == feed && g.hidesLayer == isLayerHidden(event) && g.sizeBytes+len(e.Body) <= maxGroupBytes
 }
 
-func (g *eventGroup) add(f *feed, e Entry, event meeting.Event) {
-	g.feed, g.hidesLayer = f, isLayerHidden(event)
-	g.size += len(e.Body)
-	g.events = append(g.events, protocol.Event{Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body})
+func (g *eventGroup) add(feed *streamFeed, e Entry, event meeting.Event) {
+	g.feed, g.hidesLayer = feed, isLayerHidden(event)
+	g.sizeBytes += len(e.Body)
+	g.events = append(g.events, protocol.Event{Seq: e.Seq, Command: e.CommandID, At: e.At, By: e.By, For: e.For, Body: e.Body})
 }
 
 // minBallotInterval is the minimum interval between ballot broadcasts to those who did not cast them. Old clients get
@@ -58,8 +58,8 @@ func (g *eventGroup) ballotDelay() time.Duration {
 // device would stall a vote of a thousand people. Any other event flushes the buffer first.
 type ballotBuffer struct {
 	eventGroup
-	timer *time.Timer
-	armed bool // ballots were broadcast recently
+	timer      *time.Timer
+	timerArmed bool // ballots were broadcast recently
 }
 
 func (b *ballotBuffer) init() {
@@ -81,9 +81,9 @@ func onlyBallots(events []meeting.Event) bool {
 // broadcastBallots sends g to the voters of the newest events, and to everyone else unless ballots were broadcast
 // recently.
 func (a *MeetingActor) broadcastBallots(g eventGroup, newest []meeting.Event) {
-	if !a.ballots.armed {
+	if !a.ballots.timerArmed {
 		a.broadcast(g, nil)
-		a.ballots.armed = true
+		a.ballots.timerArmed = true
 		a.ballots.timer.Reset(g.ballotDelay())
 		return
 	}
@@ -104,16 +104,16 @@ func (a *MeetingActor) flushBallots() {
 
 // onBallotTimer flushes the ballots buffered since the last broadcast.
 func (a *MeetingActor) onBallotTimer() {
-	if a.ballots.armed = len(a.ballots.events) > 0; a.ballots.armed {
+	if a.ballots.timerArmed = len(a.ballots.events) > 0; a.ballots.timerArmed {
 		a.ballots.timer.Reset(a.ballots.ballotDelay())
 		a.flushBallots()
 	}
 }
 
-// broadcast sends a group to its stream's subscribers: as one message, or event by event to old clients. If only is
+// broadcast sends a group to its stream's subscribers: as one message, or event by event to old clients. If onlyPeople is
 // set, it sends just to those people and to old clients; those people later get the events again and skip the
 // duplicates.
-func (a *MeetingActor) broadcast(g eventGroup, only map[string]bool) {
+func (a *MeetingActor) broadcast(g eventGroup, onlyPeople map[string]bool) {
 	if len(g.events) == 0 {
 		return
 	}
@@ -121,7 +121,7 @@ func (a *MeetingActor) broadcast(g eventGroup, only map[string]bool) {
 	var batchedFrames, singleFrames []*Frame
 	for sub := range g.feed.subscribers.all() {
 		isOldClient := sub.Revision() < protocol.RevisionEvents
-		if only != nil && !only[sub.Person()] && !isOldClient {
+		if onlyPeople != nil && !onlyPeople[sub.Person()] && !isOldClient {
 			continue
 		}
 		if !g.hidesLayer && name.Document != "" && a.isLayerHiddenFrom(meeting.PersonID(sub.Person()), name) {

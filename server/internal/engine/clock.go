@@ -8,36 +8,36 @@ import (
 // clock provides the time that is sent to devices and written to the log. It follows the system clock, which may jump,
 // except during a vote countdown, when it advances monotonically.
 type clock struct {
-	system  func() time.Time
-	started time.Time // base for monotonic time
+	systemNow func() time.Time
+	startedAt time.Time // base for monotonic time
 
 	mu            sync.Mutex
 	syncedAt      time.Time     // system time at the last sync
 	syncedElapsed time.Duration // monotonic time of the last sync
-	freezes       int           // number of meetings with a running countdown
+	freezeCount   int           // number of meetings with a running countdown
 }
 
 func newClock(system func() time.Time) *clock {
-	return &clock{system: system, started: time.Now(), syncedAt: system().Round(0)}
+	return &clock{systemNow: system, startedAt: time.Now(), syncedAt: system().Round(0)}
 }
 
 func (c *clock) now() time.Time {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	elapsed := time.Since(c.started)
-	if c.freezes == 0 {
-		c.syncedAt, c.syncedElapsed = c.system().Round(0), elapsed // Round strips the monotonic reading
+	elapsed := time.Since(c.startedAt)
+	if c.freezeCount == 0 {
+		c.syncedAt, c.syncedElapsed = c.systemNow().Round(0), elapsed // Round strips the monotonic reading
 	}
 	return c.syncedAt.Add(elapsed - c.syncedElapsed)
 }
 
 // freezeOffset stops (true) or resumes (false) following the system clock. Calls nest.
-func (c *clock) freezeOffset(on bool) {
+func (c *clock) freezeOffset(enabled bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if on {
-		c.freezes++
+	if enabled {
+		c.freezeCount++
 	} else {
-		c.freezes--
+		c.freezeCount--
 	}
 }

@@ -19,10 +19,10 @@ import (
 func TestCloseAnswersQueuedCommands(t *testing.T) { // [C10]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		release := fx.log.hold()
+		release := fx.log.blockAppends()
 		var results []<-chan engine.Result
 		for page := 2; page < 9; page++ {
-			results = append(results, fx.send(fx.key("head"), "m1", showPage(page)))
+			results = append(results, fx.send(fx.nextCommandKey("head"), "m1", showPage(page)))
 		}
 		closed := make(chan struct{})
 		go func() { fx.registry.Close(); close(closed) }()
@@ -47,15 +47,15 @@ func TestNoDeliveryAfterUnsubscribeDuringClose(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		r := fx.join("member", "item/m1/i1")
-		r.take(t)
-		release := fx.log.hold()
-		result := fx.send(fx.key("head"), "m1", showPage(2))
+		r.takeMessages(t)
+		release := fx.log.blockAppends()
+		result := fx.send(fx.nextCommandKey("head"), "m1", showPage(2))
 		registry, closed, left := fx.registry, make(chan struct{}), make(chan []protocol.Message, 1)
 		go func() { registry.Close(); close(closed) }()
 		synctest.Wait()
 		go func() {
 			registry.UnsubscribeAll(r)
-			left <- r.take(t)
+			left <- r.takeMessages(t)
 		}()
 		synctest.Wait()
 		release()
@@ -63,7 +63,7 @@ func TestNoDeliveryAfterUnsubscribeDuringClose(t *testing.T) {
 		<-closed
 		<-left
 		synctest.Wait()
-		expect(t, "after leaving", r.take(t))
+		expectMessages(t, "after leaving", r.takeMessages(t))
 		fx.open()
 	})
 }
@@ -76,16 +76,16 @@ func TestAfterClose(t *testing.T) { // [C10]
 		closed := fx.registry
 		closed.Close()
 		closed.Close()
-		r.take(t)
+		r.takeMessages(t)
 		result := func(engine.Result) { t.Error("answered after the close") }
 		_, view := closed.View(ctx, "head", "m1")
-		_, _, read := closed.MayRead(ctx, "head", "m1", "i1", hash("a"))
+		_, _, read := closed.MayRead(ctx, "head", "m1", "i1", fakeHash("a"))
 		for name, err := range map[string]error{
-			"submit":    closed.Submit(ctx, "m1", engine.Command{Key: fx.key("head"), Actor: meeting.Actor{Person: "head"}, Payload: showPage(2), OnResult: result}),
+			"submit":    closed.Submit(ctx, "m1", engine.Command{Key: fx.nextCommandKey("head"), Actor: meeting.Actor{Person: "head"}, Payload: showPage(2), OnResult: result}),
 			"subscribe": closed.Subscribe(ctx, r, protocol.Position{Stream: "meeting/m1"}),
 			"the room":  closed.Subscribe(ctx, r, protocol.Position{Stream: "room"}),
 			"tell":      closed.SendPresence(ctx, r, "item/m1/i1", readingPresence(true)),
-			"roster":    closed.Roster().Do(ctx, owner, roster.SetRoomName{Name: "x"}),
+			"roster":    closed.Roster().Do(ctx, ownerActor, roster.SetRoomName{Name: "x"}),
 			"view":      view,
 			"read":      read,
 		} {
@@ -94,7 +94,7 @@ func TestAfterClose(t *testing.T) { // [C10]
 			}
 		}
 		closed.UnsubscribeAll(r)
-		expect(t, "the reader", r.take(t))
+		expectMessages(t, "the reader", r.takeMessages(t))
 		fx.open()
 	})
 }
@@ -110,7 +110,7 @@ func TestCloseUnderLoad(t *testing.T) { // [C10]
 			done.Go(func() {
 				for n := 0; ; n++ {
 					err := fx.registry.Submit(context.Background(), "m1", engine.Command{
-						Key:   engine.CommandKey{Person: "head", Client: fmt.Sprint("c", i), Command: fmt.Sprint("k", n)},
+						Key:   engine.CommandKey{PersonID: "head", ClientID: fmt.Sprint("c", i), CommandID: fmt.Sprint("k", n)},
 						Actor: meeting.Actor{Person: "head"}, Payload: meeting.RecallFollowers{Item: "i1"},
 						OnResult: func(r engine.Result) {
 							if r.Code != "" {

@@ -26,9 +26,9 @@ type Command struct {
 	Key     CommandKey
 	Actor   meeting.Actor
 	Payload meeting.Command
-	// After is the ID of an earlier command from the same client. Until that command has a final result, this one
-	// fails with a retryable error, which preserves their order.
-	After string
+	// AfterCommandID is the ID of an earlier command from the same client. Until that command has a final result, this
+	// one fails with a retryable error, which preserves their order.
+	AfterCommandID string
 	// OnResult is called once, on the actor's goroutine, after the events have been delivered. It must not block.
 	OnResult func(Result)
 
@@ -62,7 +62,7 @@ func (c *Command) handle(actor *MeetingActor) {
 		return
 	}
 	if receipt, ok, err := actor.receipt(c.Key); err != nil {
-		slog.Error("cannot read command receipt", "owner", actor.owner, "err", err)
+		slog.Error("cannot read command receipt", "owner", actor.logOwner, "err", err)
 		c.OnResult(Result{Code: protocol.CodeUnavailable})
 		return
 	} else if ok {
@@ -82,7 +82,7 @@ func (c *Command) handle(actor *MeetingActor) {
 		}
 		return
 	}
-	c.Actor.Room = actor.opt.roomName()
+	c.Actor.Room = actor.options.roomName()
 	events, err := meeting.Decide(b.state, c.Actor, c.Payload, at)
 	if err != nil {
 		var refusal *meeting.Refusal
@@ -107,7 +107,7 @@ func (a *MeetingActor) tryFastPath(c *Command) bool {
 	if a.checkFacts(c, at) != nil {
 		return false
 	}
-	c.Actor.Room = a.opt.roomName()
+	c.Actor.Room = a.options.roomName()
 	events, err := meeting.Decide(a.batch.state, c.Actor, c.Payload, at)
 	if err != nil || len(events) == 0 {
 		return false
@@ -129,7 +129,7 @@ func (a *MeetingActor) retryWithReceipts(commands []*Command) {
 // stageEvents adds the events of a command to the pending batch.
 func (a *MeetingActor) stageEvents(c *Command, events []meeting.Event) {
 	b := &a.batch
-	entries, err := a.encodeEvents(c.Key.Command, events)
+	entries, err := a.encodeEvents(c.Key.CommandID, events)
 	if err != nil {
 		slog.Error("cannot encode event", "command", c.Payload.Kind(), "err", err)
 		a.replyAfterCommit(c, Result{Code: protocol.CodeUnavailable})
@@ -201,8 +201,8 @@ func (a *MeetingActor) replyAfterCommit(c *Command, r Result) {
 // eventTime returns the current time at millisecond precision, never earlier than the last logged event. If the clock
 // was set back, the result stays constant until the clock catches up, except during a vote countdown.
 func (a *MeetingActor) eventTime() time.Time {
-	now := a.opt.clock.now().UTC().Truncate(time.Millisecond)
-	if !a.votes.inCountdown {
+	now := a.options.clock.now().UTC().Truncate(time.Millisecond)
+	if !a.voteScheduler.inCountdown {
 		a.clockOffset = max(0, a.lastEventAt.Sub(now))
 	}
 	return latest(now.Add(a.clockOffset), a.lastEventAt)
@@ -258,7 +258,7 @@ func (a *MeetingActor) encodeEvent(command string, e meeting.Event) (Entry, erro
 	seq++
 	a.batch.seqs[stream] = seq
 	a.lastEventAt = latest(a.lastEventAt, e.At)
-	return Entry{Stream: stream, Seq: seq, Command: command, At: e.At, By: string(e.By), For: string(e.For), Body: body}, nil
+	return Entry{Stream: stream, Seq: seq, CommandID: command, At: e.At, By: string(e.By), For: string(e.For), Body: body}, nil
 }
 
 // commit persists the pending batch, then delivers its events, then its results. If the write fails, the batch has no
@@ -280,7 +280,7 @@ func (a *MeetingActor) commit() {
 			if errors.Is(err, ErrStorageFull) {
 				code = protocol.CodeStorageFull
 			}
-			slog.Error("cannot commit events", "owner", a.owner, "events", len(b.entries), "err", err)
+			slog.Error("cannot commit events", "owner", a.logOwner, "events", len(b.entries), "err", err)
 			for i, reply := range b.onFailure {
 				res := Result{Code: code}
 				if receipt, ok, err := a.receipt(b.commands[i].Key); ok && err == nil {
@@ -302,7 +302,7 @@ func (a *MeetingActor) commit() {
 func (a *MeetingActor) append(b pendingBatch) error {
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
-	out := Batch{Owner: a.owner, Entries: b.entries, Receipts: slices.Concat(a.unsavedReceipts, b.receipts)}
+	out := Batch{Owner: a.logOwner, Entries: b.entries, Receipts: slices.Concat(a.unsavedReceipts, b.receipts)}
 	summary, changed := a.summary, false
 	if a.summaryStale || slices.ContainsFunc(b.events, affectsSummary) {
 		var err error
@@ -312,9 +312,9 @@ func (a *MeetingActor) append(b pendingBatch) error {
 		changed = string(summary) != string(a.summary)
 	}
 	if changed {
-		out.Summary = &Summary{Meeting: a.id, Changed: b.entries[len(b.entries)-1].At, Body: summary}
+		out.Summary = &Summary{MeetingID: a.id, ChangedAt: b.entries[len(b.entries)-1].At, Body: summary}
 	}
-	if err := a.opt.Log.Append(ctx, out); err != nil {
+	if err := a.options.Log.Append(ctx, out); err != nil {
 		return err
 	}
 	a.unsavedReceipts, a.summaryStale = nil, false
@@ -323,7 +323,7 @@ func (a *MeetingActor) append(b pendingBatch) error {
 	}
 	if changed {
 		a.summary = summary
-		a.opt.onSummary(*out.Summary)
+		a.options.onSummary(*out.Summary)
 	}
 	return nil
 }
@@ -333,9 +333,9 @@ func (a *MeetingActor) append(b pendingBatch) error {
 func (a *MeetingActor) publish(b pendingBatch) {
 	a.state = b.state
 	a.committed.set(b.state)
-	a.stateVersion = a.opt.stateVersions.Add(1)
-	a.saver.unsaved += len(b.entries)
-	a.opt.Stats.Events.Add(int64(len(b.entries)))
+	a.stateVersion = a.options.stateVersions.Add(1)
+	a.snapshotSaver.eventsSinceCheck += len(b.entries)
+	a.options.Stats.CommittedEvents.Add(int64(len(b.entries)))
 	ballots := onlyBallots(b.events)
 	if !ballots {
 		a.flushBallots()
@@ -348,7 +348,7 @@ func (a *MeetingActor) publish(b pendingBatch) {
 	}
 	g := a.ballots.eventGroup
 	for i, e := range b.entries {
-		f := a.feed(e.Stream)
+		f := a.feedFor(e.Stream)
 		a.recordEntry(f, e, b.events[i])
 		if f.subscribers.len() == 0 {
 			continue

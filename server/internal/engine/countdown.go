@@ -30,17 +30,17 @@ func hasCountdown(s meeting.State) bool {
 }
 
 // setCountdown keeps the clock monotonic while a countdown runs in this meeting.
-func (a *MeetingActor) setCountdown(on bool) {
-	if a.votes.inCountdown != on {
-		a.votes.inCountdown = on
-		a.opt.clock.freezeOffset(on)
+func (a *MeetingActor) setCountdown(enabled bool) {
+	if a.voteScheduler.inCountdown != enabled {
+		a.voteScheduler.inCountdown = enabled
+		a.options.clock.freezeOffset(enabled)
 	}
 }
 
 // extendVotesAfterStall runs before any decision. After a stall (system sleep, hung disk, restart) it extends open
 // votes so that devices can deliver the ballots cast meanwhile. It reports whether it extended a vote.
 func (a *MeetingActor) extendVotesAfterStall() (extended bool) {
-	scheduler, now := &a.votes, a.opt.Now()
+	scheduler, now := &a.voteScheduler, a.options.Now()
 	// System sleep may stop either the monotonic or the wall clock.
 	if !scheduler.nextCheck.IsZero() && max(now.Sub(scheduler.nextCheck), now.Round(0).Sub(scheduler.nextCheck.Round(0))) >= stallThreshold {
 		scheduler.nextCheck, scheduler.chairAbsentSince, scheduler.resumedAt = time.Time{}, time.Time{}, a.eventTime()

@@ -41,7 +41,7 @@ func TestClockSetDuringAVote(t *testing.T) { // [E4] [Q17]
 				fx.clockOffset.Store(int64(by))
 				time.Sleep(39 * time.Second)
 				synctest.Wait()
-				fx.cast("member", 0)
+				fx.castBallot("member", 0)
 				s := fx.voteView("head")
 				if left := s.Voting.Deadline.Sub(fx.registry.Now()); s.Voting.State != meeting.Polling || left != time.Second {
 					t.Fatalf("%s after 59 seconds, with %v left", s.Voting.State, left)
@@ -73,7 +73,7 @@ func TestVoteAfterTheClockWasSetBack(t *testing.T) {
 		fx.openVote(poll.NamedLive, withOneMinuteLimit)
 		time.Sleep(59 * time.Second)
 		synctest.Wait()
-		fx.cast("member", 0)
+		fx.castBallot("member", 0)
 		time.Sleep(time.Second)
 		synctest.Wait()
 		if s := fx.voteView("head"); s.Voting.State != meeting.Tallied || s.Result.Cast != 1 {
@@ -90,12 +90,12 @@ func TestVoteIsExtendedAfterStall(t *testing.T) { // [Q17]
 		fx.openVote(poll.NamedLive, withOneMinuteLimit)
 		time.Sleep(55 * time.Second)
 		cast := func(who string) <-chan engine.Result {
-			return fx.send(fx.key(who), "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}})
+			return fx.send(fx.nextCommandKey(who), "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}})
 		}
 		for range 2 { // the first attempt to save the extension fails too
 			fx.log.FailNext(errBroken)
 		}
-		release := fx.log.hold()
+		release := fx.log.blockAppends()
 		first := cast("head")
 		time.Sleep(3 * time.Second)
 		second := cast("deputy")
@@ -106,10 +106,10 @@ func TestVoteIsExtendedAfterStall(t *testing.T) { // [Q17]
 				t.Errorf("got permanent refusal %s %s, want a retryable one", r.Code, r.What)
 			}
 		}
-		fx.cast("head", 0)
-		fx.cast("deputy", 0)
+		fx.castBallot("head", 0)
+		fx.castBallot("deputy", 0)
 		time.Sleep(8 * time.Second)
-		fx.cast("member", 0)
+		fx.castBallot("member", 0)
 		time.Sleep(3 * time.Second)
 		synctest.Wait()
 		if s := fx.voteView("head"); s.Voting.State != meeting.Tallied || s.Result.Cast != 3 {
@@ -143,10 +143,10 @@ func TestOpinionPollEndsAtDeadline(t *testing.T) { // [Q17]
 				c.meanwhile(fx)
 				synctest.Wait()
 				if c.open > 0 {
-					fx.cast("member", 0)
+					fx.castBallot("member", 0)
 					time.Sleep(c.open - time.Minute)
 					synctest.Wait()
-					fx.cast("deputy", 0)
+					fx.castBallot("deputy", 0)
 					time.Sleep(time.Minute + 2*maxDeadlineWait)
 					synctest.Wait()
 				}

@@ -13,7 +13,7 @@ import (
 // Refusals must not reveal restricted versions, prepared votes, uploaded files or drafts.
 func TestRefusalsLeakNothing(t *testing.T) { // [H4] [C8]
 	withFixture(t, func(t *testing.T, fx *fixture) {
-		fx.files[hash("b")] = engine.FileInfo{Pages: 1, Bytes: 400, Sizes: [][2]float64{{100, 100}}}
+		fx.files[fakeHash("b")] = engine.FileInfo{PageCount: 1, SizeBytes: 400, PageSizes: [][2]float64{{100, 100}}}
 		fx.openSitting()
 		rule, _ := poll.BuiltinRule(poll.SetCommittee)
 		fx.mustDo("desk", "m1", meeting.PrepareVote{Item: "i2", Vote: "v1", Plan: meeting.VotePlan{Question: "Kín?", Electors: meeting.Everybody,
@@ -31,9 +31,9 @@ func TestRefusalsLeakNothing(t *testing.T) { // [H4] [C8]
 			"a stroke":             {"member", offPageStroke("i2"), offPageStroke("i9"), ""},
 			"strokes":              {"member", meeting.ReplaceStrokes{Item: "i2", Document: "d1", Strokes: []ink.Stroke{offPageStroke("i2").Stroke}}, meeting.ReplaceStrokes{Item: "i9", Document: "d1", Strokes: []ink.Stroke{offPageStroke("i2").Stroke}}, ""},
 			"a vote":               {"head", meeting.OpenVote{Item: "i2", Vote: "v1"}, meeting.OpenVote{Item: "i9", Vote: "v1"}, ""},
-			"a file":               {"member", meeting.AttachDocument{Item: "i1", Document: "d7", Hash: hash("c")}, meeting.AttachDocument{Item: "i1", Document: "d7", Hash: hash("b")}, ""},
-			"a version":            {"member", meeting.ReplaceDocument{Item: "i1", Document: "d1", Hash: hash("c")}, meeting.ReplaceDocument{Item: "i1", Document: "d1", Hash: hash("b")}, ""},
-			"a meeting, by a file": {"outsider", meeting.AttachDocument{Item: "i1", Document: "d7", Hash: hash("c")}, meeting.AttachDocument{Item: "i1", Document: "d7", Hash: hash("c")}, "m9"},
+			"a file":               {"member", meeting.AttachDocument{Item: "i1", Document: "d7", Hash: fakeHash("c")}, meeting.AttachDocument{Item: "i1", Document: "d7", Hash: fakeHash("b")}, ""},
+			"a version":            {"member", meeting.ReplaceDocument{Item: "i1", Document: "d1", Hash: fakeHash("c")}, meeting.ReplaceDocument{Item: "i1", Document: "d1", Hash: fakeHash("b")}, ""},
+			"a meeting, by a file": {"outsider", meeting.AttachDocument{Item: "i1", Document: "d7", Hash: fakeHash("c")}, meeting.AttachDocument{Item: "i1", Document: "d7", Hash: fakeHash("c")}, "m9"},
 			"a meeting, by a name": {"outsider", meeting.SetParticipant{Participant: meeting.Participant{Person: "none"}}, meeting.SetParticipant{Participant: meeting.Participant{Person: "none"}}, "m9"},
 		} {
 			meetingID := c.meetingID
@@ -45,7 +45,7 @@ func TestRefusalsLeakNothing(t *testing.T) { // [H4] [C8]
 			}
 		}
 		// A user who prepares the meeting gets the real reason.
-		if r := fx.do("clerk", "m1", meeting.AttachDocument{Item: "i1", Document: "d7", Hash: hash("c")}); r.Code != string(meeting.NotFound) || r.What != "hash" {
+		if r := fx.do("clerk", "m1", meeting.AttachDocument{Item: "i1", Document: "d7", Hash: fakeHash("c")}); r.Code != string(meeting.NotFound) || r.What != "hash" {
 			t.Errorf("the clerk: %s %q", r.Code, r.What)
 		}
 	})
@@ -59,13 +59,13 @@ func TestHiddenDraftLooksMissing(t *testing.T) { // [H4]
 			if v, err := fx.registry.View(ctx, "head", id); len(v) != 0 || err != nil {
 				t.Errorf("view of %s: %v %v", id, v, err)
 			}
-			if _, ok, err := fx.registry.MayRead(ctx, "head", id, "i1", hash("a")); ok || err != nil {
+			if _, ok, err := fx.registry.MayRead(ctx, "head", id, "i1", fakeHash("a")); ok || err != nil {
 				t.Errorf("a document of %s: %v %v", id, ok, err)
 			}
 			if _, ok, err := fx.registry.ReadableFiles(ctx, "head", id, "", ""); ok || err != nil {
 				t.Errorf("a search in %s: %v %v", id, ok, err)
 			}
-			if _, ok, err := fx.registry.SharedAnnotations(ctx, "head", id, "i1", hash("a")); ok || err != nil {
+			if _, ok, err := fx.registry.SharedAnnotations(ctx, "head", id, "i1", fakeHash("a")); ok || err != nil {
 				t.Errorf("the ink of %s: %v %v", id, ok, err)
 			}
 			if _, ok, err := fx.registry.PageBounds(ctx, "head", id, "i1", "d1"); ok || err != nil {

@@ -27,18 +27,18 @@ func TestNothingIsSeenBeforeItIsDurable(t *testing.T) { // [C5]
 		fx.openSitting()
 		r := fx.join("member", "item/m1/i1")
 		synctest.Wait()
-		r.take(t)
-		release := fx.log.hold()
-		result := fx.send(fx.key("head"), "m1", showPage(2))
+		r.takeMessages(t)
+		release := fx.log.blockAppends()
+		result := fx.send(fx.nextCommandKey("head"), "m1", showPage(2))
 		synctest.Wait()
 		if _, ok := resultIfReady(result); ok {
 			t.Error("answered while the disk is still writing")
 		}
-		expect(t, "while the disk is writing", r.take(t))
+		expectMessages(t, "while the disk is writing", r.takeMessages(t))
 		release()
 		got := <-result
 		synctest.Wait()
-		expect(t, "afterwards", withoutPresence(r.take(t)), "event item/m1/i1 page.shown")
+		expectMessages(t, "afterwards", withoutPresence(r.takeMessages(t)), "event item/m1/i1 page.shown")
 		want := []protocol.Position{{Stream: "item/m1/i1", Epoch: "epoch-1", Seq: fx.view("head", "m1")["item/m1/i1"].Seq}}
 		assertEqual(t, "positions", got, engine.Result{Positions: want})
 	})
@@ -52,18 +52,18 @@ func TestReadsDoNotWaitForCommit(t *testing.T) { // [C5] [A1]
 		reads := func() [4]bool {
 			ctx, cancel := context.WithTimeout(context.Background(), time.Millisecond)
 			defer cancel()
-			_, page, err := fx.registry.MayRead(ctx, "member", "m1", "i1", hash("a"))
+			_, page, err := fx.registry.MayRead(ctx, "member", "m1", "i1", fakeHash("a"))
 			must(t, err)
 			_, search, err := fx.registry.ReadableFiles(ctx, "member", "m1", "i1", "")
 			must(t, err)
-			_, annotations, err := fx.registry.SharedAnnotations(ctx, "member", "m1", "i1", hash("a"))
+			_, annotations, err := fx.registry.SharedAnnotations(ctx, "member", "m1", "i1", fakeHash("a"))
 			must(t, err)
 			seen, _, err := fx.registry.VisibleState(ctx, "member", "m1")
 			must(t, err)
 			return [4]bool{page, search, annotations, len(seen.Contents["i1"].Documents) > 0}
 		}
-		release := fx.log.hold()
-		result := fx.send(fx.key("desk"), "m1", meeting.SetAudience{ID: "i1", Restricted: true, Audience: []meeting.PersonID{"head"}})
+		release := fx.log.blockAppends()
+		result := fx.send(fx.nextCommandKey("desk"), "m1", meeting.SetAudience{ID: "i1", Restricted: true, Audience: []meeting.PersonID{"head"}})
 		synctest.Wait()
 		assertEqual(t, "while it is written", reads(), [4]bool{true, true, true, true})
 		release()
@@ -80,7 +80,7 @@ func TestFailedCommitHasNoEffect(t *testing.T) { // [C6]
 		"the log fails":    {func(fx *fixture) { fx.log.FailNext(errors.New("broken")) }, protocol.CodeUnavailable},
 		"the disk is full": {func(fx *fixture) { fx.log.FailNext(engine.ErrStorageFull) }, protocol.CodeStorageFull},
 		"the disk hangs": {func(fx *fixture) {
-			release := fx.log.hold()
+			release := fx.log.blockAppends()
 			go func() { time.Sleep(15 * time.Second); release() }()
 		}, protocol.CodeUnavailable},
 	} {
@@ -89,11 +89,11 @@ func TestFailedCommitHasNoEffect(t *testing.T) { // [C6]
 				fx.openSitting()
 				r := fx.join("member", "meeting/m1", "item/m1/i1")
 				before, list := fx.view("desk", "m1"), fx.registry.Meetings("desk")
-				r.take(t)
+				r.takeMessages(t)
 				c.fail(fx)
-				key := fx.key("head")
+				key := fx.nextCommandKey("head")
 				assertEqual(t, "answer", <-fx.send(key, "m1", showPage(2)), engine.Result{Code: c.code})
-				expect(t, "the reader", withoutPresence(r.take(t)))
+				expectMessages(t, "the reader", withoutPresence(r.takeMessages(t)))
 				assertEqual(t, "state", fx.view("desk", "m1"), before)
 				assertEqual(t, "list", fx.registry.Meetings("desk"), list)
 				time.Sleep(20 * time.Second)
@@ -109,12 +109,12 @@ func TestFailedCommitHasNoEffect(t *testing.T) { // [C6]
 func TestBatchFailsAtomically(t *testing.T) { // [C6]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		release := fx.log.hold()
-		first := fx.send(fx.key("head"), "m1", showPage(2))
+		release := fx.log.blockAppends()
+		first := fx.send(fx.nextCommandKey("head"), "m1", showPage(2))
 		synctest.Wait() // the first batch is being written; later commands form the next batch
 		var results []<-chan engine.Result
 		for _, c := range []meeting.Command{showPage(3), meeting.Close{}, showPage(4)} {
-			results = append(results, fx.send(fx.key("head"), "m1", c))
+			results = append(results, fx.send(fx.nextCommandKey("head"), "m1", c))
 		}
 		before := fx.log.Appends()
 		fx.log.FailNext(errors.New("broken"))
@@ -147,20 +147,20 @@ func TestAddItemAfterFailedCommit(t *testing.T) { // [C6]
 func TestCommandKeyIsIdempotent(t *testing.T) { // [C4]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		key := fx.key("head")
+		key := fx.nextCommandKey("head")
 		first := <-fx.send(key, "m1", meeting.RecallFollowers{Item: "i1"})
 		if len(first.Positions) != 1 {
 			t.Fatalf("%+v", first)
 		}
 		subscriber := fx.join("member", "item/m1/i1")
-		subscriber.take(t)
+		subscriber.takeMessages(t)
 		assertEqual(t, "again", <-fx.send(key, "m1", meeting.RecallFollowers{Item: "i1"}), first)
 		fx.reopen()
 		assertEqual(t, "after a restart", <-fx.send(key, "m1", meeting.RecallFollowers{Item: "i1"}), first)
-		expect(t, "the reader", withoutPresence(subscriber.take(t)))
+		expectMessages(t, "the reader", withoutPresence(subscriber.takeMessages(t)))
 		for _, other := range []engine.CommandKey{
-			{Person: "head", Client: "c-other", Command: key.Command},
-			{Person: "head", Client: key.Client, Command: "k-other"},
+			{PersonID: "head", ClientID: "c-other", CommandID: key.CommandID},
+			{PersonID: "head", ClientID: key.ClientID, CommandID: "k-other"},
 		} {
 			if got := <-fx.send(other, "m1", meeting.RecallFollowers{Item: "i1"}); got.Code != "" || got.Positions[0].Seq == first.Positions[0].Seq {
 				t.Errorf("key %+v: result = %+v, want a new execution", other, got)
@@ -173,24 +173,24 @@ func TestCommandKeyIsIdempotent(t *testing.T) { // [C4]
 func TestARefusedCommandStaysRefused(t *testing.T) { // [C4]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		turn, add := fx.key("member"), fx.key("desk")
+		turn, add := fx.nextCommandKey("member"), fx.nextCommandKey("desk")
 		refused := <-fx.send(turn, "m1", showPage(2))
 		if refused.Code != protocol.CodeNotAllowed {
 			t.Fatalf("%+v", refused)
 		}
-		unknown := <-fx.send(add, "m1", meeting.AttachDocument{Item: "i1", Document: "d9", Hash: hash("c"), Name: "c.pdf"})
+		unknown := <-fx.send(add, "m1", meeting.AttachDocument{Item: "i1", Document: "d9", Hash: fakeHash("c"), Name: "c.pdf"})
 		fx.mustDo("head", "m1", meeting.GivePresenter{Item: "i1", To: "member"})
-		fx.files[hash("c")] = engine.FileInfo{Pages: 1, Bytes: 1}
+		fx.files[fakeHash("c")] = engine.FileInfo{PageCount: 1, SizeBytes: 1}
 		assertEqual(t, "again", <-fx.send(turn, "m1", showPage(2)), refused)
-		assertEqual(t, "again", <-fx.send(add, "m1", meeting.AttachDocument{Item: "i1", Document: "d9", Hash: hash("c"), Name: "c.pdf"}), unknown)
+		assertEqual(t, "again", <-fx.send(add, "m1", meeting.AttachDocument{Item: "i1", Document: "d9", Hash: fakeHash("c"), Name: "c.pdf"}), unknown)
 		fx.mustDo("member", "m1", showPage(2)) // with a new key it succeeds
 
-		release := fx.log.hold() // the same within one batch
-		fx.send(fx.key("member"), "m1", showPage(3))
+		release := fx.log.blockAppends() // the same within one batch
+		fx.send(fx.nextCommandKey("member"), "m1", showPage(3))
 		synctest.Wait()
-		turn = fx.key("head")
+		turn = fx.nextCommandKey("head")
 		first := fx.send(turn, "m1", showPage(4))
-		fx.send(fx.key("member"), "m1", meeting.GivePresenter{Item: "i1", To: "head"})
+		fx.send(fx.nextCommandKey("member"), "m1", meeting.GivePresenter{Item: "i1", To: "head"})
 		second := fx.send(turn, "m1", showPage(4))
 		release()
 		assertEqual(t, "the second", <-second, <-first)
@@ -200,10 +200,10 @@ func TestARefusedCommandStaysRefused(t *testing.T) { // [C4]
 func TestTheSameKeyTwiceInOneBatch(t *testing.T) { // [C4]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		release := fx.log.hold()
-		fx.send(fx.key("head"), "m1", showPage(2))
+		release := fx.log.blockAppends()
+		fx.send(fx.nextCommandKey("head"), "m1", showPage(2))
 		synctest.Wait()
-		key := fx.key("head")
+		key := fx.nextCommandKey("head")
 		one, two := fx.send(key, "m1", meeting.RecallFollowers{Item: "i1"}), fx.send(key, "m1", meeting.RecallFollowers{Item: "i1"})
 		before := fx.log.Appends()
 		release()
@@ -218,11 +218,11 @@ func TestExecutedCommandIsNeverRefusedOnRetry(t *testing.T) { // [C4]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		ctx := context.Background()
 		fx.createDraft()
-		create, set, attach := fx.key("desk"), fx.key("desk"), fx.key("desk")
+		create, set, attach := fx.nextCommandKey("desk"), fx.nextCommandKey("desk"), fx.nextCommandKey("desk")
 		cmds := map[engine.CommandKey]meeting.Command{
 			create: meeting.Create{Description: meeting.Description{Title: "Họp"}},
 			set:    meeting.SetParticipant{Participant: meeting.Participant{Person: "outsider"}},
-			attach: meeting.AttachDocument{Item: "i1", Document: "d9", Hash: hash("b"), Name: "x.pdf"},
+			attach: meeting.AttachDocument{Item: "i1", Document: "d9", Hash: fakeHash("b"), Name: "x.pdf"},
 		}
 		meetings := map[engine.CommandKey]string{create: "m2", set: "m1", attach: "m1"}
 		first := map[engine.CommandKey]engine.Result{}
@@ -231,18 +231,18 @@ func TestExecutedCommandIsNeverRefusedOnRetry(t *testing.T) { // [C4]
 				t.Fatalf("%s: %+v", c.Kind(), first[key])
 			}
 		}
-		must(t, fx.registry.Roster().Do(ctx, owner, setPersonByID("second", true)))
-		must(t, fx.registry.Roster().Do(ctx, owner, setPersonByID("desk", false)))
-		must(t, fx.registry.Roster().Do(ctx, owner, removePerson("outsider")))
-		delete(fx.files, hash("b"))
+		must(t, fx.registry.Roster().Do(ctx, ownerActor, setPersonByID("second", true)))
+		must(t, fx.registry.Roster().Do(ctx, ownerActor, setPersonByID("desk", false)))
+		must(t, fx.registry.Roster().Do(ctx, ownerActor, removePerson("outsider")))
+		delete(fx.files, fakeHash("b"))
 		for key, c := range cmds {
 			assertEqual(t, c.Kind(), <-fx.send(key, meetings[key], c), first[key])
 		}
 		// Nor is it rejected when the write fails for another command in its batch.
-		release := fx.log.hold()
-		fx.send(fx.key("desk"), "m1", meeting.MoveItem{ID: "i1"})
+		release := fx.log.blockAppends()
+		fx.send(fx.nextCommandKey("desk"), "m1", meeting.MoveItem{ID: "i1"})
 		synctest.Wait()
-		other := fx.send(fx.key("desk"), "m1", meeting.MoveItem{ID: "i2"})
+		other := fx.send(fx.nextCommandKey("desk"), "m1", meeting.MoveItem{ID: "i2"})
 		again := fx.send(set, "m1", cmds[set])
 		fx.log.FailNext(errors.New("broken"))
 		fx.log.FailNext(errors.New("broken"))
@@ -257,8 +257,8 @@ func TestExecutedCommandIsNeverRefusedOnRetry(t *testing.T) { // [C4]
 func TestServerOverridesClientFacts(t *testing.T) { // [C7]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.createDraft()
-		fx.mustDo("desk", "m1", meeting.AttachDocument{Item: "i3", Document: "d1", Hash: hash("a"), Name: "của-tôi.pdf", Pages: 1, Bytes: 1})
-		fx.mustDo("desk", "m1", meeting.ReplaceDocument{Item: "i3", Document: "d1", Hash: hash("b"), Name: "hai.pdf", Pages: 1, Bytes: 1})
+		fx.mustDo("desk", "m1", meeting.AttachDocument{Item: "i3", Document: "d1", Hash: fakeHash("a"), Name: "của-tôi.pdf", Pages: 1, Bytes: 1})
+		fx.mustDo("desk", "m1", meeting.ReplaceDocument{Item: "i3", Document: "d1", Hash: fakeHash("b"), Name: "hai.pdf", Pages: 1, Bytes: 1})
 		fx.mustDo("desk", "m1", meeting.SetParticipant{Participant: meeting.Participant{Person: "outsider", Name: "Ai đó", Position: "Bí thư", Order: 77}})
 		var c meeting.Content
 		decode(t, fx.view("desk", "m1")["item/m1/i3"].Snapshot, &c)
@@ -274,8 +274,8 @@ func TestServerOverridesClientFacts(t *testing.T) { // [C7]
 			t.Errorf("participant %+v", got)
 		}
 		for _, c := range []meeting.Command{
-			meeting.AttachDocument{Item: "i3", Document: "d2", Hash: hash("c"), Name: "x.pdf", Pages: 1, Bytes: 1},
-			meeting.ReplaceDocument{Item: "i3", Document: "d1", Hash: hash("c"), Name: "x.pdf", Pages: 1, Bytes: 1},
+			meeting.AttachDocument{Item: "i3", Document: "d2", Hash: fakeHash("c"), Name: "x.pdf", Pages: 1, Bytes: 1},
+			meeting.ReplaceDocument{Item: "i3", Document: "d1", Hash: fakeHash("c"), Name: "x.pdf", Pages: 1, Bytes: 1},
 			meeting.SetParticipant{Participant: meeting.Participant{Person: "nobody", Name: "x"}},
 		} {
 			if r := fx.do("desk", "m1", c); r.Code != protocol.CodeNotFound {
@@ -297,7 +297,7 @@ func TestTimeNeverRunsBackwards(t *testing.T) { // [E4]
 	r := fx.join("head", "item/m1/i1")
 	now = now.Add(-time.Hour)
 	fx.mustDo("head", "m1", showPage(3))
-	all := withoutPresence(r.take(t))
+	all := withoutPresence(r.takeMessages(t))
 	last := all[len(all)-1]
 	if want := time.Date(2026, 11, 24, 1, 0, 0, 123_000_000, time.UTC); !last.At.Equal(want) {
 		t.Errorf("at %v, want %v", last.At, want)

@@ -15,9 +15,9 @@ type Epoch struct {
 	log  Log
 	name atomic.Pointer[string]
 
-	mu      sync.Mutex
-	renewed bool // a client has already triggered a renewal
-	onRenew func()
+	mu              sync.Mutex
+	renewedByClient bool // a client has already triggered a renewal
+	onRenew         func()
 }
 
 func openEpoch(ctx context.Context, log Log) (*Epoch, error) {
@@ -42,15 +42,15 @@ func (e *Epoch) OnRenew(f func()) {
 }
 
 // CommonPrefix returns, for a client positioned in another epoch, how much of the previous epoch's stream is part of
-// the current one. It returns nil if at is in the current epoch or the answer is unknown. person is set only for
+// the current one. It returns nil if position is in the current epoch or the answer is unknown. person is set only for
 // private notes.
-func (e *Epoch) CommonPrefix(person string, at protocol.Position) *protocol.Position {
-	if at.Epoch == "" || at.Epoch == e.Name() {
+func (e *Epoch) CommonPrefix(person string, position protocol.Position) *protocol.Position {
+	if position.Epoch == "" || position.Epoch == e.Name() {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
-	previous, err := e.log.PreviousEpoch(ctx, person, at.Stream)
+	previous, err := e.log.PreviousEpoch(ctx, person, position.Stream)
 	if err != nil {
 		slog.Warn("cannot read the stream position of the previous epoch", "err", err) // the device then treats its history as lost, which is safe
 		return nil
@@ -66,10 +66,10 @@ func (e *Epoch) CommonPrefix(person string, at protocol.Position) *protocol.Posi
 //
 // Any signed-in client can trigger this, so it happens at most once per server run. That is enough: a log is only
 // rolled back while the server is stopped, and old positions mean nothing in the new epoch.
-func (e *Epoch) HandleClientAhead(person string, at protocol.Position, logSeq uint64) {
+func (e *Epoch) HandleClientAhead(person string, position protocol.Position, logSeq uint64) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	if e.renewed || at.Epoch != e.Name() {
+	if e.renewedByClient || position.Epoch != e.Name() {
 		return
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
@@ -80,8 +80,8 @@ func (e *Epoch) HandleClientAhead(person string, at protocol.Position, logSeq ui
 		return
 	}
 	slog.Warn("a device is ahead of the log: the data directory is an older copy; all devices will resync",
-		"person", person, "stream", at.Stream, "device_has", at.Seq, "log_has", logSeq)
-	e.renewed = true
+		"person", person, "stream", position.Stream, "device_has", position.Seq, "log_has", logSeq)
+	e.renewedByClient = true
 	e.name.Store(&name)
 	e.onRenew()
 }

@@ -27,8 +27,8 @@ var errEvicted = errors.New("the meeting was evicted")
 
 // idleTracker tracks whether a meeting is in use.
 type idleTracker struct {
-	timer *time.Timer
-	used  atomic.Bool // since the last check; set from any goroutine
+	timer          *time.Timer
+	usedSinceCheck atomic.Bool // since the last check; set from any goroutine
 }
 
 // disconnectRequest removes a closed connection from a meeting. Every actor receives it, but it counts as use only
@@ -42,7 +42,7 @@ func (f disconnectRequest) handle(actor *MeetingActor) {
 	actor.commit()
 	for _, feed := range actor.feeds {
 		if feed.subscribers.has(f.subscriber) {
-			actor.idle.used.Store(true)
+			actor.idleTracker.usedSinceCheck.Store(true)
 		}
 	}
 	(&unsubscribeRequest{f.subscriber, ""}).handle(actor)
@@ -52,7 +52,7 @@ func (f disconnectRequest) handle(actor *MeetingActor) {
 // dispatch handles a request and marks the meeting as used.
 func (a *MeetingActor) dispatch(r request) {
 	if _, isDisconnect := r.(disconnectRequest); !isDisconnect {
-		a.idle.used.Store(true)
+		a.idleTracker.usedSinceCheck.Store(true)
 	}
 	r.handle(a)
 }
@@ -68,7 +68,7 @@ func (reg *Registry) triggerEviction() {
 		select {
 		case <-slot.ready:
 			if slot.actor != nil {
-				slot.actor.idle.timer.Reset(0)
+				slot.actor.idleTracker.timer.Reset(0)
 			}
 		default: // still loading
 		}
@@ -80,7 +80,7 @@ func (reg *Registry) triggerEviction() {
 
 // canEvict reports whether the meeting has no subscribers and no work in progress that a reload would lose.
 func (a *MeetingActor) canEvict() bool {
-	if a.idle.used.Swap(false) || hasPendingVote(a.state) || len(a.votes.busy)+len(a.votes.waitingSince) > 0 || a.saver.inFlight != nil {
+	if a.idleTracker.usedSinceCheck.Swap(false) || hasPendingVote(a.state) || len(a.voteScheduler.callInProgress)+len(a.voteScheduler.waitingSince) > 0 || a.snapshotSaver.inFlight != nil {
 		return false
 	}
 	for _, f := range a.feeds {
@@ -90,7 +90,7 @@ func (a *MeetingActor) canEvict() bool {
 	}
 	for item, c := range a.state.Contents {
 		for _, v := range c.Votes {
-			if v.State == meeting.Cancelled && v.Key != "" && !a.votes.discarded[VoteName(a.id, item, v.ID)] {
+			if v.State == meeting.Cancelled && v.Key != "" && !a.voteScheduler.discardedVotes[VoteName(a.id, item, v.ID)] {
 				return false // its ballots are not destroyed yet
 			}
 		}
@@ -101,7 +101,7 @@ func (a *MeetingActor) canEvict() bool {
 // tryEvict closes the inbox if the meeting can be evicted and the inbox is empty. It never blocks on a sender.
 func (a *MeetingActor) tryEvict() bool {
 	evictable := a.canEvict()
-	a.idle.timer.Reset(idleCheckInterval)
+	a.idleTracker.timer.Reset(idleCheckInterval)
 	if !evictable || !a.inboxMu.TryLock() {
 		return false
 	}
@@ -116,8 +116,8 @@ func (a *MeetingActor) tryEvict() bool {
 // stopEvicted shuts down an evicted actor.
 func (a *MeetingActor) stopEvicted() {
 	a.finish()
-	a.votes.stop()
-	a.opt.onEvicted(a)
+	a.voteScheduler.stop()
+	a.options.onEvicted(a)
 }
 
 // removeEvicted removes an evicted actor from the registry.

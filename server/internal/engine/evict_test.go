@@ -23,7 +23,7 @@ func TestIdleMeetingIsEvicted(t *testing.T) {
 			t.Fatalf("Running() = %q, want m1, which has a subscriber", got)
 		}
 		fx.registry.UnsubscribeAll(r)
-		key := fx.key("head")
+		key := fx.nextCommandKey("head")
 		first := <-fx.send(key, "m1", showPage(3))
 		before, list := fx.view("desk", "m1"), fx.registry.Meetings("desk")
 		time.Sleep(3 * engine.IdleCheckInterval)
@@ -35,9 +35,9 @@ func TestIdleMeetingIsEvicted(t *testing.T) {
 		assertEqual(t, "the same command again", <-fx.send(key, "m1", showPage(3)), first)
 		assertEqual(t, "view after the retry", fx.view("desk", "m1"), before)
 		r = fx.join("member", "item/m1/i1")
-		r.take(t)
+		r.takeMessages(t)
 		fx.mustDo("head", "m1", showPage(4))
-		expect(t, "the next page", withoutPresence(r.take(t)), "event item/m1/i1 page.shown")
+		expectMessages(t, "the next page", withoutPresence(r.takeMessages(t)), "event item/m1/i1 page.shown")
 	})
 }
 
@@ -51,7 +51,7 @@ func TestDisconnectDoesNotDelayOtherEvictions(t *testing.T) {
 		time.Sleep(time.Minute)
 		assertEqual(t, "running right after the disconnect", fx.registry.Running(), []string{"m1"})
 		for range 10 {
-			fx.registry.UnsubscribeAll(&fakeSubscriber{who: "head"})
+			fx.registry.UnsubscribeAll(&fakeSubscriber{personID: "head"})
 			time.Sleep(engine.IdleCheckInterval / 4)
 		}
 		if got := fx.registry.Running(); len(got) > 0 {
@@ -77,9 +77,9 @@ func TestEvictionIsFasterAboveLimit(t *testing.T) {
 				t.Fatalf("meeting %d is empty after eviction", i)
 			}
 		}
-		r.take(t)
+		r.takeMessages(t)
 		fx.mustDo("head", "m1", showPage(4))
-		expect(t, "subscriber", withoutPresence(r.take(t)), "event item/m1/i1 page.shown")
+		expectMessages(t, "subscriber", withoutPresence(r.takeMessages(t)), "event item/m1/i1 page.shown")
 	})
 }
 
@@ -112,7 +112,7 @@ func TestRequestDuringEvictionIsNotLost(t *testing.T) { // [C5] [S3]
 		for i := range rounds {
 			fx.registry.EvictIdle()
 			fx.view("head", "m1") // loads the actor; the second idle check is the first to find it idle
-			r := &fakeSubscriber{who: "member"}
+			r := &fakeSubscriber{personID: "member"}
 			done := make(chan engine.Result, perRound)
 			for n := range perRound {
 				go func() {
@@ -123,7 +123,7 @@ func TestRequestDuringEvictionIsNotLost(t *testing.T) { // [C5] [S3]
 						}
 					}
 					err := fx.registry.Submit(context.Background(), "m1", engine.Command{
-						Key: engine.CommandKey{Person: "head", Client: "c", Command: string(rune('a'+n)) + time.Now().Format("150405")}, Actor: meeting.Actor{Person: "head"},
+						Key: engine.CommandKey{PersonID: "head", ClientID: "c", CommandID: string(rune('a'+n)) + time.Now().Format("150405")}, Actor: meeting.Actor{Person: "head"},
 						Payload: meeting.RecallFollowers{Item: "i1"}, OnResult: func(r engine.Result) { done <- r },
 					})
 					if err != nil {
@@ -140,9 +140,9 @@ func TestRequestDuringEvictionIsNotLost(t *testing.T) { // [C5] [S3]
 			if want := start + uint64((i+1)*perRound); now != want {
 				t.Fatalf("the stream is at %d, want %d", now, want)
 			}
-			all := withoutPresence(r.take(t))
+			all := withoutPresence(r.takeMessages(t))
 			if len(all) == 0 || all[0].Type != protocol.TypeStream || all[0].Seq+uint64(len(all)-1) != now {
-				t.Fatalf("the reader has %q up to %d, want all to %d", describe(all), all[0].Seq, now)
+				t.Fatalf("the reader has %q up to %d, want all to %d", describeMessages(all), all[0].Seq, now)
 			}
 			fx.registry.UnsubscribeAll(r)
 		}
@@ -176,7 +176,7 @@ func TestInFlightCommandReloadsEvictedMeeting(t *testing.T) { // [C5]
 		}}})
 		must(t, err)
 		before := fx.view("desk", "m1")["item/m1/i1"].Seq
-		fx.mustDo("desk", "m1", meeting.AttachDocument{Item: "i1", Document: "d7", Hash: hash("b"), Name: "b.pdf"})
+		fx.mustDo("desk", "m1", meeting.AttachDocument{Item: "i1", Document: "d7", Hash: fakeHash("b"), Name: "b.pdf"})
 		if now := fx.view("desk", "m1")["item/m1/i1"].Seq; now != before+1 || times < 2 {
 			t.Errorf("seq went from %d to %d with %d file lookups, want one event and at least 2 lookups", before, now, times)
 		}

@@ -36,13 +36,13 @@ func (reg *Registry) EvictIdle() {
 func (a *MeetingActor) evictNow() (retry bool) {
 	evictable := false
 	err := a.call(context.Background(), func() {
-		a.idle.used.Store(false)
+		a.idleTracker.usedSinceCheck.Store(false)
 		evictable = a.canEvict()
 	})
 	if err != nil || !evictable {
 		return false
 	}
-	a.idle.timer.Reset(0) // no request is pending now
+	a.idleTracker.timer.Reset(0) // no request is pending now
 	select {
 	case <-a.done:
 		return false

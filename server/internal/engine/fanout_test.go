@@ -11,14 +11,14 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// encodings returns how many shared frames were encoded since the last call.
-func (fx *fixture) encodings() (n int) {
+// encodingCount returns how many shared frames were encoded since the last call.
+func (fx *fixture) encodingCount() (n int) {
 	fx.mu.Lock()
 	defer fx.mu.Unlock()
-	for _, times := range fx.prepared {
+	for _, times := range fx.preparedCounts {
 		n += times
 	}
-	clear(fx.prepared)
+	clear(fx.preparedCounts)
 	return n
 }
 
@@ -29,24 +29,24 @@ func TestSubscribeResponseIsEncodedOnce(t *testing.T) { // [S3] [R2]
 		fx.mustDo("head", "m1", showPage(2))
 		streams := []string{"room", "meeting/m1", "item/m1/i1"}
 		subscribeMany := func(positions ...protocol.Position) (all []*fakeSubscriber) {
-			fx.encodings()
+			fx.encodingCount()
 			for range 200 {
-				r := &fakeSubscriber{who: "member"}
+				r := &fakeSubscriber{personID: "member"}
 				for _, at := range positions {
 					must(t, fx.registry.Subscribe(context.Background(), r, at))
 				}
 				all = append(all, r)
 			}
 			fx.waitIdle("m1")
-			if n := fx.encodings(); n != 0 {
+			if n := fx.encodingCount(); n != 0 {
 				t.Errorf("%d messages were encoded before anybody sent one", n)
 			}
 			for _, r := range all {
-				if got := withoutPresence(r.take(t)); len(got) != len(positions) {
-					t.Fatalf("got %q", describe(got))
+				if got := withoutPresence(r.takeMessages(t)); len(got) != len(positions) {
+					t.Fatalf("got %q", describeMessages(got))
 				}
 			}
-			if n := fx.encodings(); n != len(positions) {
+			if n := fx.encodingCount(); n != len(positions) {
 				t.Errorf("%d encodings of %d streams for %d devices", n, len(positions), len(all))
 			}
 			return all
@@ -77,17 +77,17 @@ func TestSubscribeResponseIsEncodedOnce(t *testing.T) { // [S3] [R2]
 func TestSubscribeDoesNotSplitBatch(t *testing.T) { // [S3] [C5]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		release := fx.log.hold()
-		first := fx.send(fx.key("head"), "m1", showPage(2))
+		release := fx.log.blockAppends()
+		first := fx.send(fx.nextCommandKey("head"), "m1", showPage(2))
 		synctest.Wait() // the first batch is being written; later commands form the next batch
 		before := fx.log.Appends()
 		var results []<-chan engine.Result
 		var all []*fakeSubscriber
 		for i := range 50 {
-			r := &fakeSubscriber{who: "member"}
+			r := &fakeSubscriber{personID: "member"}
 			must(t, fx.registry.Subscribe(context.Background(), r, protocol.Position{Stream: "item/m1/i1"}))
 			all = append(all, r)
-			results = append(results, fx.send(fx.key("head"), "m1", showPage(3+i%2)))
+			results = append(results, fx.send(fx.nextCommandKey("head"), "m1", showPage(3+i%2)))
 		}
 		release()
 		for _, a := range append(results, first) {
@@ -100,7 +100,7 @@ func TestSubscribeDoesNotSplitBatch(t *testing.T) { // [S3] [C5]
 		}
 		last := fx.view("member", "m1")["item/m1/i1"]
 		for _, r := range all { // no subscriber misses an event
-			got := withoutPresence(r.take(t))
+			got := withoutPresence(r.takeMessages(t))
 			s, err := meeting.State{}.RestoreItem("i1", got[0].Snapshot)
 			must(t, err)
 			for i, e := range got[1:] {
@@ -121,30 +121,30 @@ func TestSubscribeDoesNotSplitBatch(t *testing.T) { // [S3] [C5]
 func TestBatchIsSentAsOneMessage(t *testing.T) { // [S3a] [M5]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		newClient, oldClient := &fakeSubscriber{who: "member", revision: protocol.Revision}, &fakeSubscriber{who: "member"}
+		newClient, oldClient := &fakeSubscriber{personID: "member", revision: protocol.Revision}, &fakeSubscriber{personID: "member"}
 		for _, r := range []*fakeSubscriber{newClient, oldClient} {
 			fx.subscribe(r, protocol.Position{Stream: "item/m1/i1"})
 			fx.waitIdle("m1")
-			r.take(t)
+			r.takeMessages(t)
 		}
-		fx.encodings()
-		release := fx.log.hold()
-		results := []<-chan engine.Result{fx.send(fx.key("head"), "m1", showPage(2))}
+		fx.encodingCount()
+		release := fx.log.blockAppends()
+		results := []<-chan engine.Result{fx.send(fx.nextCommandKey("head"), "m1", showPage(2))}
 		synctest.Wait() // the first batch is being written; later commands form the next batch
 		const pages = 50
 		for i := range pages {
-			results = append(results, fx.send(fx.key("head"), "m1", showPage(3+i%2)))
+			results = append(results, fx.send(fx.nextCommandKey("head"), "m1", showPage(3+i%2)))
 		}
 		release()
 		for _, a := range results {
 			<-a
 		}
-		if n := fx.encodings(); n != 1+1+pages {
+		if n := fx.encodingCount(); n != 1+1+pages {
 			t.Errorf("%d encodings", n)
 		}
-		one, all := withoutPresence(oldClient.take(t)), withoutPresence(newClient.take(t))
+		one, all := withoutPresence(oldClient.takeMessages(t)), withoutPresence(newClient.takeMessages(t))
 		if len(one) != 1+pages || len(all) != 2 || all[1].Type != protocol.TypeEvents {
-			t.Fatalf("one by one %d messages, together %q", len(one), describe(all))
+			t.Fatalf("one by one %d messages, together %q", len(one), describeMessages(all))
 		}
 		for i, e := range all[1].Events {
 			m := one[1+i]

@@ -28,7 +28,7 @@ func NewFrame(data []byte, prepared any) *Frame {
 	return f
 }
 
-// Content returns the encoded message and the result of Options.Prepare.
+// Content returns the encoded message and the result of Options.PrepareFrame.
 func (f *Frame) Content() (data []byte, prepared any) { return f.content() }
 
 // Ready reports whether the frame was encoded eagerly, so that Content never blocks.
@@ -82,101 +82,101 @@ func (e frameEncoder) lazyFrame(weight int64, encode func() (protocol.Message, e
 	})}
 }
 
-// feed is the in-memory side of one stream: its sequence number, recent events for resuming, and subscribers. Only its
-// owner's goroutine may use it.
-type feed struct {
+// streamFeed is the in-memory side of one stream: its sequence number, recent events for resuming, and subscribers.
+// Only its owner's goroutine may use it.
+type streamFeed struct {
 	name         string
 	epoch        *Epoch
 	seq          uint64
-	recent       []protocol.Event // consecutive, ending at seq
+	recentEvents []protocol.Event // consecutive, ending at seq
 	minResumeSeq uint64           // clients before this position get a snapshot
 	subscribers  subscriberSet
 
-	snapshot  func() ([]byte, error) // at seq; created on first use
-	responses map[responseKey]*Frame // cached subscribe responses at seq
-	size      *atomic.Int64          // of the last encoded snapshot
-	stored    storedSnapshot
+	snapshot        func() ([]byte, error) // at seq; created on first use
+	cachedResponses map[responseKey]*Frame // cached subscribe responses at seq
+	snapshotBytes   *atomic.Int64          // of the last encoded snapshot
+	storedSnapshot  storedSnapshot
 }
 
 // responseKey holds everything that a subscribe response depends on.
 type responseKey struct {
-	epoch      string
-	after      uint64 // send the events after this number; 0 means a snapshot
-	otherEpoch bool   // the client's position is in another epoch
+	epoch        string
+	afterSeq     uint64 // send the events after this number; 0 means a snapshot
+	isOtherEpoch bool   // the client's position is in another epoch
 }
 
 // maxCachedResponses limits the responses cached per sequence number. Clients that reconnect after an outage mostly
 // share one position.
 const maxCachedResponses = 16
 
-func newFeed(name string, epoch *Epoch, seq uint64) *feed {
-	return &feed{name: name, epoch: epoch, seq: seq, size: new(atomic.Int64)}
+func newFeed(name string, epoch *Epoch, seq uint64) *streamFeed {
+	return &streamFeed{name: name, epoch: epoch, seq: seq, snapshotBytes: new(atomic.Int64)}
 }
 
 // setSeq moves the stream to seq and clears its caches.
-func (f *feed) setSeq(seq uint64) { f.seq, f.snapshot, f.responses = seq, nil, nil }
+func (f *streamFeed) setSeq(seq uint64) { f.seq, f.snapshot, f.cachedResponses = seq, nil, nil }
 
 // addRecent records an event for clients that resume.
-func (f *feed) addRecent(e protocol.Event) {
+func (f *streamFeed) addRecent(e protocol.Event) {
 	f.setSeq(e.Seq)
-	if len(f.recent) >= 2*protocol.MaxResume {
-		f.recent = append(f.recent[:0:0], f.recent[len(f.recent)-protocol.MaxResume:]...)
+	if len(f.recentEvents) >= 2*protocol.MaxResume {
+		f.recentEvents = append(f.recentEvents[:0:0], f.recentEvents[len(f.recentEvents)-protocol.MaxResume:]...)
 	}
-	f.recent = append(f.recent, e)
+	f.recentEvents = append(f.recentEvents, e)
 }
 
 // eventsAfter returns the events after at. ok is false if the client needs a snapshot instead.
-func (f *feed) eventsAfter(at uint64) (events []protocol.Event, ok bool) {
+func (f *streamFeed) eventsAfter(at uint64) (events []protocol.Event, ok bool) {
 	if at > f.seq || at < f.minResumeSeq {
 		return nil, false
 	}
 	n := f.seq - at
-	if n > uint64(len(f.recent)) || n > protocol.MaxResume {
+	if n > uint64(len(f.recentEvents)) || n > protocol.MaxResume {
 		return nil, false
 	}
-	events = slices.Clip(f.recent[uint64(len(f.recent))-n:])
+	events = slices.Clip(f.recentEvents[uint64(len(f.recentEvents))-n:])
 	return events, protocol.TotalBodySize(events) <= protocol.MaxResumeSize
 }
 
-// subscribeResponse returns the response to a subscription at position at: the missed events or a snapshot. Clients at
+// subscribeResponse returns the response to a subscription at position: the missed events or a snapshot. Clients at
 // the same position share a frame. It does not block: snapshot is called on first send, from any goroutine.
-func (f *feed) subscribeResponse(sub Subscriber, at protocol.Position, encoder frameEncoder, snapshot func() ([]byte, error)) *Frame {
-	if at.Seq > f.seq {
-		f.epoch.HandleClientAhead(sub.Person(), at, f.seq)
+func (f *streamFeed) subscribeResponse(sub Subscriber, position protocol.Position, encoder frameEncoder, snapshot func() ([]byte, error)) *Frame {
+	if position.Seq > f.seq {
+		f.epoch.HandleClientAhead(sub.Person(), position, f.seq)
 	}
 	key := responseKey{epoch: f.epoch.Name()}
-	events, ok := f.eventsAfter(at.Seq)
-	if ok && at.Seq > 0 && at.Epoch == key.epoch {
-		key.after = at.Seq
+	events, ok := f.eventsAfter(position.Seq)
+	if ok && position.Seq > 0 && position.Epoch == key.epoch {
+		key.afterSeq = position.Seq
 	} else {
-		key.otherEpoch = at.Epoch != "" && at.Epoch != key.epoch
+		key.isOtherEpoch = position.Epoch != "" && position.Epoch != key.epoch
 	}
-	if frame, ok := f.responses[key]; ok {
+	if frame, ok := f.cachedResponses[key]; ok {
 		return frame
 	}
 	msg := protocol.Message{Type: protocol.TypeStream, Stream: f.name, Epoch: key.epoch, Seq: f.seq}
 	weight, encode := int64(protocol.TotalBodySize(events)), func() (protocol.Message, error) { msg.Events = events; return msg, nil }
-	if key.after == 0 {
-		weight = f.size.Load()
+	if key.afterSeq == 0 {
+		weight = f.snapshotBytes.Load()
 		encodeSnapshot, epoch := f.cachedSnapshot(snapshot), f.epoch
 		encode = func() (_ protocol.Message, err error) {
-			msg.Before = epoch.CommonPrefix("", protocol.Position{Stream: msg.Stream, Epoch: at.Epoch})
+			msg.Before = epoch.CommonPrefix("", protocol.Position{Stream: msg.Stream, Epoch: position.Epoch})
 			msg.Snapshot, err = encodeSnapshot()
 			return msg, err
 		}
 	}
-	if len(f.responses) >= maxCachedResponses || f.responses == nil {
-		f.responses = map[responseKey]*Frame{}
+	if len(f.cachedResponses) >= maxCachedResponses || f.cachedResponses == nil {
+		f.cachedResponses = map[responseKey]*Frame{}
 	}
 	frame := encoder.lazyFrame(weight, encode, refusedStream(f.name, protocol.CodeUnavailable))
-	f.responses[key] = frame
+	f.cachedResponses[key] = frame
 	return frame
 }
 
 // cachedSnapshot returns a function that encodes the snapshot at the current sequence number at most once.
-func (f *feed) cachedSnapshot(snapshot func() ([]byte, error)) func() ([]byte, error) {
+func (f *streamFeed) cachedSnapshot(snapshot func() ([]byte, error)) func() ([]byte, error) {
 	if f.snapshot == nil {
-		name, size := f.name, f.size
+		name, size := f.name, f.snapshotBytes
 		f.snapshot = sync.OnceValues(func() ([]byte, error) {
 			data, err := snapshot()
 			if err != nil {
@@ -189,7 +189,7 @@ func (f *feed) cachedSnapshot(snapshot func() ([]byte, error)) func() ([]byte, e
 	return f.snapshot
 }
 
-func (f *feed) deliver(frame *Frame) {
+func (f *streamFeed) deliver(frame *Frame) {
 	for sub := range f.subscribers.all() {
 		sub.Deliver(frame)
 	}

@@ -19,21 +19,21 @@ type fileClaim struct {
 }
 
 // isValid reports whether the claim is valid in state s. A nil claim is valid.
-func (c *fileClaim) isValid(s meeting.State, who meeting.PersonID) bool {
+func (c *fileClaim) isValid(s meeting.State, person meeting.PersonID) bool {
 	if c == nil || c.verified {
 		return true
 	}
 	for _, i := range s.Agenda {
-		if s.MaySee(who, i) && findVersion(s.Contents[i], c.hash).Hash != "" {
+		if s.MaySee(person, i) && findVersion(s.Contents[i], c.hash).Hash != "" {
 			return true
 		}
 	}
-	return s.People[who].Has(meeting.Secretary) && slices.ContainsFunc(c.items, func(i meeting.ItemID) bool { return s.MaySee(who, i) })
+	return s.People[person].Has(meeting.Secretary) && slices.ContainsFunc(c.items, func(i meeting.ItemID) bool { return s.MaySee(person, i) })
 }
 
 // fileClaimFor collects the evidence for a command that names a file. Access within the command's own meeting is
 // checked later, when the actor decides the command.
-func (reg *Registry) fileClaimFor(ctx context.Context, who meeting.PersonID, id string, cmd meeting.Command) (*fileClaim, error) {
+func (reg *Registry) fileClaimFor(ctx context.Context, person meeting.PersonID, id string, cmd meeting.Command) (*fileClaim, error) {
 	c := &fileClaim{}
 	switch wish := cmd.(type) {
 	case meeting.AttachDocument:
@@ -46,10 +46,10 @@ func (reg *Registry) fileClaimFor(ctx context.Context, who meeting.PersonID, id 
 		return nil, nil //nolint:nilnil // the command names no file
 	}
 	var err error
-	if c.verified, err = reg.opt.Files.HasSent(ctx, c.hash, string(who)); err != nil || c.verified {
+	if c.verified, err = reg.options.Files.HasSent(ctx, c.hash, string(person)); err != nil || c.verified {
 		return c, err
 	}
-	streams, err := reg.opt.Log.StreamsWithFile(ctx, c.hash)
+	streams, err := reg.options.Log.StreamsWithFile(ctx, c.hash)
 	if err != nil {
 		return nil, err
 	}
@@ -59,10 +59,10 @@ func (reg *Registry) fileClaimFor(ctx context.Context, who meeting.PersonID, id 
 			c.items = append(c.items, meeting.ItemID(name.Item))
 			continue
 		}
-		if !reg.isParticipant(string(who), name.Meeting) {
+		if !reg.isParticipant(string(person), name.Meeting) {
 			continue
 		}
-		if _, c.verified, err = reg.MayRead(ctx, string(who), name.Meeting, name.Item, c.hash); err != nil || c.verified {
+		if _, c.verified, err = reg.MayRead(ctx, string(person), name.Meeting, name.Item, c.hash); err != nil || c.verified {
 			return c, err
 		}
 	}
@@ -73,6 +73,6 @@ func (reg *Registry) fileClaimFor(ctx context.Context, who meeting.PersonID, id 
 func (reg *Registry) isParticipant(person, id string) bool {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
-	_, ok := reg.summaries[id].body.People[person]
+	_, ok := reg.summaries[id].body.RolesByPerson[person]
 	return ok
 }

@@ -29,10 +29,10 @@ func TestAttachFilePermissions(t *testing.T) {
 			return r
 		}
 		attach := func(item, doc, digit string) meeting.Command {
-			return meeting.AttachDocument{Item: meeting.ItemID(item), Document: meeting.DocumentID(doc), Hash: hash(digit), Name: "a.pdf"}
+			return meeting.AttachDocument{Item: meeting.ItemID(item), Document: meeting.DocumentID(doc), Hash: fakeHash(digit), Name: "a.pdf"}
 		}
 		replace := func(item, doc, digit string) meeting.Command {
-			return meeting.ReplaceDocument{Item: meeting.ItemID(item), Document: meeting.DocumentID(doc), Hash: hash(digit), Name: "a.pdf"}
+			return meeting.ReplaceDocument{Item: meeting.ItemID(item), Document: meeting.DocumentID(doc), Hash: fakeHash(digit), Name: "a.pdf"}
 		}
 		// A file of another meeting, or of an item that the user cannot see, is reported as not found.
 		foreign := try("outsider", "m2", attach("x", "o1", "a"), protocol.CodeNotFound)
@@ -42,7 +42,7 @@ func TestAttachFilePermissions(t *testing.T) {
 		try("clerk", "m1", replace("i1", "d1", "b"), protocol.CodeNotFound)
 		// A readable file can be copied to another item and another meeting.
 		try("clerk", "m1", attach("i3", "c2", "a"), "")
-		copied := fx.key("clerk")
+		copied := fx.nextCommandKey("clerk")
 		if r := <-fx.send(copied, "m2", attach("x", "c2", "a")); r.Code != "" {
 			t.Errorf("a copy: %+v", r)
 		}

@@ -35,15 +35,15 @@ type faultyLog struct {
 	*memlog.Log
 	mu             sync.Mutex
 	blocked        chan struct{}
-	killed         bool // if set, snapshots are no longer saved
+	dropsSnapshots bool // if set, snapshots are no longer saved
 	onSave         func([]engine.Snapshot)
 	receiptLookups int  // calls of Receipt
 	lostReceipts   bool // receipts of no-op commands were lost, because no later write carried them
 }
 
-func (d *faultyLog) SaveSnapshots(ctx context.Context, owner string, reducer int, all []engine.Snapshot) error {
+func (d *faultyLog) SaveSnapshots(ctx context.Context, owner string, reducerVersion int, all []engine.Snapshot) error {
 	d.mu.Lock()
-	killed, saving := d.killed, d.onSave
+	killed, saving := d.dropsSnapshots, d.onSave
 	d.mu.Unlock()
 	if killed {
 		return errors.New("killed")
@@ -51,7 +51,7 @@ func (d *faultyLog) SaveSnapshots(ctx context.Context, owner string, reducer int
 	if saving != nil {
 		saving(all)
 	}
-	return d.Log.SaveSnapshots(ctx, owner, reducer, all)
+	return d.Log.SaveSnapshots(ctx, owner, reducerVersion, all)
 }
 
 func (d *faultyLog) Receipt(ctx context.Context, owner string, k engine.CommandKey) (engine.Receipt, bool, error) {
@@ -68,14 +68,14 @@ func (d *faultyLog) receiptLookupCount() int {
 	return d.receiptLookups
 }
 
-func (d *faultyLog) kill(on bool) {
+func (d *faultyLog) setDropSnapshots(enabled bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.killed = on
+	d.dropsSnapshots = enabled
 }
 
-// hold blocks every Append until release is called or its context ends.
-func (d *faultyLog) hold() (release func()) {
+// blockAppends blocks every Append until release is called or its context ends.
+func (d *faultyLog) blockAppends() (release func()) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	snapshot := make(chan struct{})
@@ -125,10 +125,10 @@ func (a fakeFiles) File(_ context.Context, hash string) (engine.FileInfo, bool, 
 
 // HasSent reports that "desk" uploaded every file and "member" uploaded file e.
 func (a fakeFiles) HasSent(_ context.Context, fileHash, person string) (bool, error) {
-	return person == "desk" || person == "member" && fileHash == hash("e"), nil
+	return person == "desk" || person == "member" && fileHash == fakeHash("e"), nil
 }
 
-func hash(c string) string { return strings.Repeat(c, 64) }
+func fakeHash(c string) string { return strings.Repeat(c, 64) }
 
 // fixture is a room under test: its persistent stores and the registry running on them.
 type fixture struct {
@@ -136,13 +136,13 @@ type fixture struct {
 	log          *faultyLog
 	files        fakeFiles
 	stats        engine.Stats
-	box          *fakeBallotBox
+	ballotBox    *fakeBallotBox
 	clockOffset  atomic.Int64 // clock offset in nanoseconds
 	registry     *engine.Registry
 	commandCount int
-	// prepared counts the messages encoded as shared frames.
-	prepared map[string]int
-	mu       sync.Mutex
+	// preparedCounts counts the messages encoded as shared frames.
+	preparedCounts map[string]int
+	mu             sync.Mutex
 }
 
 // testPeople is the test roster: desk and clerk are the meeting's secretaries, head and deputy may chair, and guest is
@@ -154,8 +154,8 @@ var testPeople = []roster.Person{
 }
 
 func newFixture(t tester) *fixture {
-	p := &fixture{t: t, log: &faultyLog{Log: memlog.New("epoch-1")}, box: &fakeBallotBox{}, prepared: map[string]int{}, files: fakeFiles{
-		hash("a"): {Pages: 9, Bytes: 900}, hash("b"): {Pages: 4, Bytes: 400},
+	p := &fixture{t: t, log: &faultyLog{Log: memlog.New("epoch-1")}, ballotBox: &fakeBallotBox{}, preparedCounts: map[string]int{}, files: fakeFiles{
+		fakeHash("a"): {PageCount: 9, SizeBytes: 900}, fakeHash("b"): {PageCount: 4, SizeBytes: 400},
 	}}
 	p.open()
 	for _, who := range testPeople {
@@ -169,11 +169,11 @@ func newFixture(t tester) *fixture {
 func (fx *fixture) open() {
 	fx.t.Helper()
 	registry, err := engine.Open(context.Background(), engine.Options{
-		Log: fx.log, Files: fx.files, BallotBox: fx.box, Now: func() time.Time { return time.Now().Add(time.Duration(fx.clockOffset.Load())) }, Stats: &fx.stats,
-		Prepare: func(data []byte) any {
+		Log: fx.log, Files: fx.files, BallotBox: fx.ballotBox, Now: func() time.Time { return time.Now().Add(time.Duration(fx.clockOffset.Load())) }, Stats: &fx.stats,
+		PrepareFrame: func(data []byte) any {
 			fx.mu.Lock()
 			defer fx.mu.Unlock()
-			fx.prepared[string(data)]++
+			fx.preparedCounts[string(data)]++
 			return len(data)
 		},
 	})
@@ -193,9 +193,9 @@ func (fx *fixture) reopen() {
 // crash simulates a restart after a kill, with stale or missing snapshots.
 func (fx *fixture) crash() {
 	fx.t.Helper()
-	fx.log.kill(true)
+	fx.log.setDropSnapshots(true)
 	fx.registry.Close()
-	fx.log.kill(false)
+	fx.log.setDropSnapshots(false)
 	fx.open()
 }
 
@@ -206,11 +206,11 @@ func (fx *fixture) send(key engine.CommandKey, id string, c meeting.Command) <-c
 }
 
 // sendAfter submits a command that must run after an earlier one.
-func (fx *fixture) sendAfter(before string, key engine.CommandKey, id string, c meeting.Command) <-chan engine.Result {
+func (fx *fixture) sendAfter(afterCommandID string, key engine.CommandKey, id string, c meeting.Command) <-chan engine.Result {
 	fx.t.Helper()
 	result := make(chan engine.Result, 2)
 	err := fx.registry.Submit(context.Background(), id, engine.Command{
-		Key: key, Actor: meeting.Actor{Person: meeting.PersonID(key.Person)}, Payload: c, After: before,
+		Key: key, Actor: meeting.Actor{Person: meeting.PersonID(key.PersonID)}, Payload: c, AfterCommandID: afterCommandID,
 		OnResult: func(r engine.Result) { result <- r },
 	})
 	if err != nil {
@@ -219,23 +219,23 @@ func (fx *fixture) sendAfter(before string, key engine.CommandKey, id string, c 
 	return result
 }
 
-func (fx *fixture) key(who string) engine.CommandKey {
+func (fx *fixture) nextCommandKey(person string) engine.CommandKey {
 	fx.commandCount++
-	return engine.CommandKey{Person: who, Client: "c-" + who, Command: fmt.Sprint("k", fx.commandCount)}
+	return engine.CommandKey{PersonID: person, ClientID: "c-" + person, CommandID: fmt.Sprint("k", fx.commandCount)}
 }
 
 // do submits a command and waits for its result.
-func (fx *fixture) do(who, id string, c meeting.Command) engine.Result {
+func (fx *fixture) do(person, id string, c meeting.Command) engine.Result {
 	fx.t.Helper()
-	return <-fx.send(fx.key(who), id, c)
+	return <-fx.send(fx.nextCommandKey(person), id, c)
 }
 
 // mustDo runs a command and fails the test if it is rejected.
-func (fx *fixture) mustDo(who, id string, c meeting.Command) engine.Result {
+func (fx *fixture) mustDo(person, id string, c meeting.Command) engine.Result {
 	fx.t.Helper()
-	r := fx.do(who, id, c)
+	r := fx.do(person, id, c)
 	if r.Code != "" {
-		fx.t.Fatalf("%s by %s: %s %s", c.Kind(), who, r.Code, r.What)
+		fx.t.Fatalf("%s by %s: %s %s", c.Kind(), person, r.Code, r.What)
 	}
 	return r
 }
@@ -254,8 +254,8 @@ func (fx *fixture) createDraft() {
 		meeting.AddItem{ID: "i1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Một"}, Audience: []meeting.PersonID{"guest"}},
 		meeting.AddItem{ID: "i2", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Kín"}, Restricted: true, Audience: []meeting.PersonID{"deputy"}},
 		meeting.AddItem{ID: "i3", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Ba"}},
-		meeting.AttachDocument{Item: "i1", Document: "d1", Hash: hash("a"), Name: "bao-cao.pdf"},
-		meeting.AttachDocument{Item: "i2", Document: "d1", Hash: hash("b"), Name: "kin.pdf"},
+		meeting.AttachDocument{Item: "i1", Document: "d1", Hash: fakeHash("a"), Name: "bao-cao.pdf"},
+		meeting.AttachDocument{Item: "i2", Document: "d1", Hash: fakeHash("b"), Name: "kin.pdf"},
 	} {
 		fx.mustDo("desk", "m1", c)
 	}
@@ -276,14 +276,14 @@ func showPage(page int) meeting.Command {
 
 // fakeSubscriber records every frame it receives.
 type fakeSubscriber struct {
-	who      string
+	personID string
 	revision int
 	mu       sync.Mutex
 	frames   []*engine.Frame
 	closed   bool // simulates a slow subscriber that accepts no more frames
 }
 
-func (r *fakeSubscriber) Person() string { return r.who }
+func (r *fakeSubscriber) Person() string { return r.personID }
 
 func (r *fakeSubscriber) Revision() int { return r.revision }
 
@@ -295,8 +295,8 @@ func (r *fakeSubscriber) Deliver(f *engine.Frame) {
 	}
 }
 
-// take returns the messages received since the last call.
-func (r *fakeSubscriber) take(t tester) []protocol.Message {
+// takeMessages returns the messages received since the last call.
+func (r *fakeSubscriber) takeMessages(t tester) []protocol.Message {
 	t.Helper()
 	r.mu.Lock()
 	frames := r.frames
@@ -315,29 +315,29 @@ func (r *fakeSubscriber) take(t tester) []protocol.Message {
 }
 
 // join subscribes a new reader to streams.
-func (fx *fixture) join(who string, streams ...string) *fakeSubscriber {
+func (fx *fixture) join(person string, streams ...string) *fakeSubscriber {
 	fx.t.Helper()
-	r := &fakeSubscriber{who: who}
+	r := &fakeSubscriber{personID: person}
 	for _, s := range streams {
 		fx.subscribe(r, protocol.Position{Stream: s})
 	}
 	return r
 }
 
-func (fx *fixture) subscribe(r *fakeSubscriber, at protocol.Position) {
+func (fx *fixture) subscribe(subscriber *fakeSubscriber, position protocol.Position) {
 	fx.t.Helper()
-	if err := fx.registry.Subscribe(context.Background(), r, at); err != nil {
+	if err := fx.registry.Subscribe(context.Background(), subscriber, position); err != nil {
 		fx.t.Fatal(err)
 	}
-	if name, ok := protocol.ParseStream(at.Stream); ok && name.Meeting != "" {
+	if name, ok := protocol.ParseStream(position.Stream); ok && name.Meeting != "" {
 		fx.waitIdle(name.Meeting)
 	}
 }
 
-// describe summarizes each message as its type, stream, and kind or code.
-func describe(all []protocol.Message) []string {
+// describeMessages summarizes each message as its type, stream, and kind or code.
+func describeMessages(messages []protocol.Message) []string {
 	out := []string{}
-	for _, m := range all {
+	for _, m := range messages {
 		var body struct {
 			Kind string `json:"kind"`
 		}
@@ -347,21 +347,21 @@ func describe(all []protocol.Message) []string {
 	return out
 }
 
-func expect(t tester, what string, got []protocol.Message, want ...string) {
+func expectMessages(t tester, description string, got []protocol.Message, want ...string) {
 	t.Helper()
-	if s := describe(got); !slices.Equal(s, want) {
-		t.Errorf("%s:\ngot  %q\nwant %q", what, s, want)
+	if s := describeMessages(got); !slices.Equal(s, want) {
+		t.Errorf("%s:\ngot  %q\nwant %q", description, s, want)
 	}
 }
 
 // withoutPresence filters out presence messages.
-func withoutPresence(all []protocol.Message) []protocol.Message {
-	return slices.DeleteFunc(all, func(m protocol.Message) bool { return m.Type == protocol.TypePresence })
+func withoutPresence(messages []protocol.Message) []protocol.Message {
+	return slices.DeleteFunc(messages, func(m protocol.Message) bool { return m.Type == protocol.TypePresence })
 }
 
-func (fx *fixture) view(who, id string) map[string]protocol.StreamView {
+func (fx *fixture) view(person, id string) map[string]protocol.StreamView {
 	fx.t.Helper()
-	all, err := fx.registry.View(context.Background(), who, id)
+	all, err := fx.registry.View(context.Background(), person, id)
 	if err != nil {
 		fx.t.Fatal(err)
 	}
@@ -381,10 +381,10 @@ func withFixture(t *testing.T, test func(t *testing.T, fx *fixture)) {
 	})
 }
 
-func assertEqual(t tester, what string, got, want any) {
+func assertEqual(t tester, description string, got, want any) {
 	t.Helper()
 	if !reflect.DeepEqual(got, want) {
-		t.Errorf("%s:\ngot  %+v\nwant %+v", what, got, want)
+		t.Errorf("%s:\ngot  %+v\nwant %+v", description, got, want)
 	}
 }
 

@@ -32,7 +32,7 @@ func TestRetriedNoOpIsNotExecutedLater(t *testing.T) { // [C4]
 					fx.openSitting()
 					fx.mustDo("head", "m1", showPage(1))
 					fx.openVote(poll.NamedLive, func(plan *meeting.VotePlan) { plan.Poll.AllowChanges = true })
-					fx.cast("head", 0)
+					fx.castBallot("head", 0)
 					keys, results := []engine.CommandKey{}, []engine.Result{}
 					for _, w := range cmds {
 						who := "desk"
@@ -40,7 +40,7 @@ func TestRetriedNoOpIsNotExecutedLater(t *testing.T) { // [C4]
 						case meeting.ShowPage, meeting.CastVote:
 							who = "head"
 						}
-						keys = append(keys, fx.key(who))
+						keys = append(keys, fx.nextCommandKey(who))
 						results = append(results, <-fx.send(keys[len(keys)-1], "m1", w))
 					}
 					before := fx.observe()
@@ -85,10 +85,10 @@ func TestNoOpCommandsCauseNoWrite(t *testing.T) {
 func TestOrderIsPreservedAfterRetryableFailure(t *testing.T) { // [C6]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		first, second := fx.key("head"), fx.key("head")
+		first, second := fx.nextCommandKey("head"), fx.nextCommandKey("head")
 		fx.log.FailNext(errors.New("broken"))
 		assertEqual(t, "the first", <-fx.send(first, "m1", showPage(2)), engine.Result{Code: protocol.CodeUnavailable})
-		next := func() engine.Result { return <-fx.sendAfter(first.Command, second, "m1", showPage(5)) }
+		next := func() engine.Result { return <-fx.sendAfter(first.CommandID, second, "m1", showPage(5)) }
 		if r := next(); r.Code != protocol.CodeUnavailable {
 			t.Fatalf("second command ran before the first: %+v", r)
 		}
@@ -111,7 +111,7 @@ func TestFastPathIsIdempotent(t *testing.T) { // [C4]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		recall := meeting.RecallFollowers{Item: "i1"} // produces an event every time
-		old := fx.key("head")
+		old := fx.nextCommandKey("head")
 		first := <-fx.send(old, "m1", recall)
 		for range 3000 { // evicts the receipt from the cache, so that only the log has it
 			fx.mustDo("head", "m1", recall)
@@ -124,11 +124,11 @@ func TestFastPathIsIdempotent(t *testing.T) { // [C4]
 			t.Errorf("got %d receipt lookups for 100 new commands, want 0", n)
 		}
 		at := fx.view("head", "m1")["item/m1/i1"].Seq
-		release := fx.log.hold()
-		busy := fx.send(fx.key("head"), "m1", recall)
+		release := fx.log.blockAppends()
+		busy := fx.send(fx.nextCommandKey("head"), "m1", recall)
 		synctest.Wait() // the write is in progress; the following commands form one batch
-		results := []<-chan engine.Result{busy, fx.send(fx.key("head"), "m1", recall), fx.send(fx.key("member"), "m1", meeting.Close{}),
-			fx.send(old, "m1", recall), fx.send(fx.key("head"), "m1", recall)}
+		results := []<-chan engine.Result{busy, fx.send(fx.nextCommandKey("head"), "m1", recall), fx.send(fx.nextCommandKey("member"), "m1", meeting.Close{}),
+			fx.send(old, "m1", recall), fx.send(fx.nextCommandKey("head"), "m1", recall)}
 		release()
 		for i, want := range []uint64{at + 1, at + 2, 0, first.Positions[0].Seq, at + 3} {
 			r := <-results[i]
@@ -149,7 +149,7 @@ func TestFastPathIsIdempotent(t *testing.T) { // [C4]
 func TestRetrySucceedsWhenDiskIsFull(t *testing.T) { // [C4] [C6]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		old := fx.key("head")
+		old := fx.nextCommandKey("head")
 		first := <-fx.send(old, "m1", meeting.RecallFollowers{Item: "i1"})
 		fx.reopen() // only the log has the receipt
 		fx.log.FailNext(engine.ErrStorageFull)

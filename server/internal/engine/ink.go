@@ -18,9 +18,9 @@ func layerIDOf(n protocol.StreamName) meeting.LayerID {
 // once the layer is shown.
 const hiddenLayerEpoch = "hidden"
 
-// isLayerHiddenFrom reports whether the stream is an annotation layer whose strokes must not be sent to who.
-func (a *MeetingActor) isLayerHiddenFrom(who meeting.PersonID, name protocol.StreamName) bool {
-	return name.Document != "" && a.state.Layers[layerIDOf(name)].Hidden && !a.state.MayChair(who)
+// isLayerHiddenFrom reports whether the stream is an annotation layer whose strokes must not be sent to person.
+func (a *MeetingActor) isLayerHiddenFrom(person meeting.PersonID, name protocol.StreamName) bool {
+	return name.Document != "" && a.state.Layers[layerIDOf(name)].Hidden && !a.state.MayChair(person)
 }
 
 // hiddenLayerMessage returns a snapshot that reveals only that the layer is hidden.
@@ -30,9 +30,9 @@ func hiddenLayerMessage(stream string) (protocol.Message, error) {
 }
 
 // deliverInk sends a frame to the subscribers who may see the layer's strokes.
-func (a *MeetingActor) deliverInk(f *feed, frame *Frame) {
-	name, _ := protocol.ParseStream(f.name)
-	for sub := range f.subscribers.all() {
+func (a *MeetingActor) deliverInk(feed *streamFeed, frame *Frame) {
+	name, _ := protocol.ParseStream(feed.name)
+	for sub := range feed.subscribers.all() {
 		if !a.isLayerHiddenFrom(meeting.PersonID(sub.Person()), name) {
 			sub.Deliver(frame)
 		}
@@ -47,7 +47,7 @@ const (
 )
 
 // handleLiveStroke buffers a segment of a stroke that is being drawn on a shared layer.
-func (req *presenceRequest) handleLiveStroke(actor *MeetingActor, f *feed) {
+func (req *presenceRequest) handleLiveStroke(actor *MeetingActor, feed *streamFeed) {
 	who := meeting.PersonID(req.subscriber.Person())
 	if req.body.Kind != protocol.PresenceInk || len(req.body.Strokes) != 1 || !actor.state.MayAnnotate(who, meeting.ItemID(req.name.Item)) {
 		return
@@ -60,7 +60,7 @@ func (req *presenceRequest) handleLiveStroke(actor *MeetingActor, f *feed) {
 		return
 	}
 	s.By = string(who)
-	segments := actor.presence.liveStrokes[f.name]
+	segments := actor.presence.liveStrokes[feed.name]
 	ownCount, oldest := 0, -1
 	for i, o := range segments {
 		if o.By == s.By {
@@ -75,8 +75,8 @@ func (req *presenceRequest) handleLiveStroke(actor *MeetingActor, f *feed) {
 	case len(segments) >= maxLiveStrokesPerLayer:
 		return
 	}
-	actor.presence.liveStrokes[f.name] = append(segments, s)
-	actor.presence.arm()
+	actor.presence.liveStrokes[feed.name] = append(segments, s)
+	actor.presence.armTimer()
 }
 
 // isValidLiveStroke validates a segment as if it were a complete stroke.
@@ -112,14 +112,14 @@ func (req *presenceRequest) handleLaser(actor *MeetingActor, i *itemPresence) {
 	if c.Presenter != meeting.PersonID(req.subscriber.Person()) || page != c.Shown || !isValidCoordinate(b.X) || !isValidCoordinate(b.Y) {
 		return
 	}
-	i.laser = &protocol.Presence{Kind: b.Kind, Document: b.Document, Version: b.Version, Page: b.Page, X: b.X, Y: b.Y, Off: b.Off}
-	actor.presence.arm()
+	i.pendingLaser = &protocol.Presence{Kind: b.Kind, Document: b.Document, Version: b.Version, Page: b.Page, X: b.X, Y: b.Y, Off: b.Off}
+	actor.presence.armTimer()
 }
 
 func isValidCoordinate(x float64) bool { return x >= -ink.EdgeMargin && x <= ink.MaxCoordinate }
 
 // checkStrokeBounds refuses strokes outside their page, if the page size is known and the writer may see the page.
-func (a *MeetingActor) checkStrokeBounds(who meeting.PersonID, c meeting.Command) *meeting.Refusal {
+func (a *MeetingActor) checkStrokeBounds(person meeting.PersonID, c meeting.Command) *meeting.Refusal {
 	var layer meeting.LayerID
 	var strokes []ink.Stroke
 	switch c := c.(type) {
@@ -131,7 +131,7 @@ func (a *MeetingActor) checkStrokeBounds(who meeting.PersonID, c meeting.Command
 		return nil
 	}
 	doc, ok := a.batch.state.Contents[layer.Item].Document(layer.Document)
-	if !ok || len(strokes) > ink.MaxBatch || !a.batch.state.MaySee(who, layer.Item) {
+	if !ok || len(strokes) > ink.MaxBatch || !a.batch.state.MaySee(person, layer.Item) {
 		return nil // Decide refuses these
 	}
 	for _, s := range strokes {
@@ -156,17 +156,17 @@ func (a *MeetingActor) pageSizes(hash string) [][2]float64 {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
-	f, ok, err := a.opt.Files.File(ctx, hash)
+	f, ok, err := a.options.Files.File(ctx, hash)
 	if err != nil {
-		slog.Warn("cannot read page sizes", "owner", a.owner, "err", err)
+		slog.Warn("cannot read page sizes", "owner", a.logOwner, "err", err)
 		return nil
 	}
 	if a.pageSizeCache == nil || len(a.pageSizeCache) >= maxCachedPageSizes {
 		a.pageSizeCache = map[string][][2]float64{}
 	}
 	if !ok {
-		f.Sizes = nil
+		f.PageSizes = nil
 	}
-	a.pageSizeCache[hash] = f.Sizes
-	return f.Sizes
+	a.pageSizeCache[hash] = f.PageSizes
+	return f.PageSizes
 }

@@ -44,19 +44,19 @@ func TestStrokesUseOnlyLayerStream(t *testing.T) {
 		fx.openSitting()
 		member := fx.join("member", "meeting/m1", "item/m1/i1", layerStream)
 		unsubscribed := fx.join("deputy", "meeting/m1", "item/m1/i1")
-		member.take(t)
-		unsubscribed.take(t)
+		member.takeMessages(t)
+		unsubscribed.takeMessages(t)
 		res := fx.mustDo("head", "m1", addStroke(t, "s1"))
 		assertEqual(t, "positions", res.Positions, []protocol.Position{{Stream: layerStream, Epoch: "epoch-1", Seq: 1}})
-		expect(t, "layer subscriber", withoutPresence(member.take(t)), "event "+layerStream+" stroke.added")
-		expect(t, "subscriber without the layer", withoutPresence(unsubscribed.take(t)))
+		expectMessages(t, "layer subscriber", withoutPresence(member.takeMessages(t)), "event "+layerStream+" stroke.added")
+		expectMessages(t, "subscriber without the layer", withoutPresence(unsubscribed.takeMessages(t)))
 		for stream, v := range fx.view("member", "m1") {
 			if strings.Contains(string(v.Snapshot), "s1") {
 				t.Errorf("the stroke is in %s", stream)
 			}
 		}
 		late := fx.join("guest", layerStream)
-		if l := decodeLayer(t, late.take(t)[0]); l.Len() != 1 || l.Page(3)[0].Author != "head" || l.Page(3)[0].At == 0 {
+		if l := decodeLayer(t, late.takeMessages(t)[0]); l.Len() != 1 || l.Page(3)[0].Author != "head" || l.Page(3)[0].At == 0 {
 			t.Errorf("a late reader has %v", l.Page(0))
 		}
 	})
@@ -68,66 +68,66 @@ func TestHiddenLayerStrokesAreNotSent(t *testing.T) {
 		fx.openSitting()
 		fx.mustDo("head", "m1", addStroke(t, "before"))
 		here, chair := fx.join("member", layerStream), fx.join("head", layerStream)
-		snapshot := here.take(t)[0]
-		chair.take(t)
+		snapshot := here.takeMessages(t)[0]
+		chair.takeMessages(t)
 		fx.mustDo("head", "m1", hide(true))
-		expect(t, "layer subscriber", here.take(t), "event "+layerStream+" layer.hidden")
+		expectMessages(t, "layer subscriber", here.takeMessages(t), "event "+layerStream+" layer.hidden")
 		fx.mustDo("head", "m1", addStroke(t, "meanwhile"))
 		fx.mustDo("head", "m1", addStroke(t, "gone"))
 		fx.mustDo("head", "m1", meeting.EraseStrokes{Item: "i1", Document: "d1", IDs: []string{"gone"}})
-		expect(t, "layer subscriber while hidden", here.take(t))
-		expect(t, "the chair", chair.take(t), "event "+layerStream+" layer.hidden", "event "+layerStream+" stroke.added",
+		expectMessages(t, "layer subscriber while hidden", here.takeMessages(t))
+		expectMessages(t, "the chair", chair.takeMessages(t), "event "+layerStream+" layer.hidden", "event "+layerStream+" stroke.added",
 			"event "+layerStream+" stroke.added", "event "+layerStream+" strokes.erased")
-		late, back := fx.join("deputy", layerStream), &fakeSubscriber{who: "member"}
+		late, back := fx.join("deputy", layerStream), &fakeSubscriber{personID: "member"}
 		fx.subscribe(back, protocol.Position{Stream: layerStream, Epoch: snapshot.Epoch, Seq: snapshot.Seq})
 		for who, r := range map[string]*fakeSubscriber{"new subscriber": late, "resuming subscriber": back} {
-			if m := r.take(t)[0]; string(m.Snapshot) != `{"hidden":true}` || m.Seq != 0 || m.Epoch == snapshot.Epoch {
+			if m := r.takeMessages(t)[0]; string(m.Snapshot) != `{"hidden":true}` || m.Seq != 0 || m.Epoch == snapshot.Epoch {
 				t.Errorf("%s has %s, %s %d", who, m.Snapshot, m.Epoch, m.Seq)
 			}
 		}
 		fx.mustDo("head", "m1", hide(false))
 		for who, r := range map[string]*fakeSubscriber{"earlier subscriber": here, "subscriber who joined while hidden": late} {
-			shown := r.take(t)
-			expect(t, who, shown, "event "+layerStream+" layer.hidden")
+			shown := r.takeMessages(t)
+			expectMessages(t, who, shown, "event "+layerStream+" layer.hidden")
 			// The sequence number is not the next one for either client, so both resubscribe.
 			at := protocol.Position{Stream: layerStream, Epoch: snapshot.Epoch, Seq: snapshot.Seq + 1}
 			if shown[0].Seq <= at.Seq+1 {
 				t.Errorf("%s gets number %d", who, shown[0].Seq)
 			}
 			fx.subscribe(r, at)
-			if m := r.take(t)[0]; len(m.Events) > 0 || decodeLayer(t, m).Len() != 2 {
+			if m := r.takeMessages(t)[0]; len(m.Events) > 0 || decodeLayer(t, m).Len() != 2 {
 				t.Errorf("%s then has %s, %d events", who, m.Snapshot, len(m.Events))
 			}
 		}
 	})
 }
 
-func TestLayerIsForItsAudience(t *testing.T) {
+func TestOnlyAudienceReadsLayer(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		for stream, who := range map[string]string{
 			"ink/m1/i2/d1": "member", "ink/m1/i1/none": "head", "ink/m1/none/d1": "head", "ink/m1/i3/d1": "head",
 			"ink/none/i1/d1": "head", "person/m1": "head", layerStream: "outsider",
 		} {
-			expect(t, stream+" for "+who, fx.join(who, stream).take(t), "stream "+stream+" not_found")
+			expectMessages(t, stream+" for "+who, fx.join(who, stream).takeMessages(t), "stream "+stream+" not_found")
 		}
-		expect(t, "the guest", fx.join("guest", layerStream).take(t), "stream "+layerStream)
+		expectMessages(t, "the guest", fx.join("guest", layerStream).takeMessages(t), "stream "+layerStream)
 		guest := fx.join("guest", layerStream)
 		deputy := fx.join("deputy", "ink/m1/i2/d1")
-		guest.take(t)
-		expect(t, "the deputy", deputy.take(t), "stream ink/m1/i2/d1")
+		guest.takeMessages(t)
+		expectMessages(t, "the deputy", deputy.takeMessages(t), "stream ink/m1/i2/d1")
 		fx.mustDo("head", "m1", meeting.SetItemState{Item: "i1", To: meeting.Done})
-		expect(t, "when the item has ended", guest.take(t), "dropped "+layerStream+" not_found")
-		fx.mustDo("clerk", "m1", meeting.AttachDocument{Item: "i3", Document: "d9", Hash: hash("a"), Name: "a.pdf"})
+		expectMessages(t, "when the item has ended", guest.takeMessages(t), "dropped "+layerStream+" not_found")
+		fx.mustDo("clerk", "m1", meeting.AttachDocument{Item: "i3", Document: "d9", Hash: fakeHash("a"), Name: "a.pdf"})
 		open := fx.join("member", "ink/m1/i3/d9")
-		open.take(t)
+		open.takeMessages(t)
 		fx.mustDo("clerk", "m1", meeting.RemoveDocument{Item: "i3", Document: "d9"})
-		expect(t, "after the document is removed", open.take(t), "dropped ink/m1/i3/d9 not_found")
+		expectMessages(t, "after the document is removed", open.takeMessages(t), "dropped ink/m1/i3/d9 not_found")
 	})
 }
 
 // A stroke survives a restart with and without snapshots, and a resent stroke is not duplicated.
-func TestStrokesSurvive(t *testing.T) {
+func TestStrokesSurviveRestart(t *testing.T) {
 	for name, again := range map[string]func(*fixture){"restart": (*fixture).reopen, "crash": (*fixture).crash} {
 		t.Run(name, func(t *testing.T) {
 			withFixture(t, func(t *testing.T, fx *fixture) {
@@ -136,20 +136,20 @@ func TestStrokesSurvive(t *testing.T) {
 				for n := range 30 {
 					fx.mustDo("member", "m1", addStroke(t, fmt.Sprint("s", n)))
 				}
-				key := fx.key("head")
+				key := fx.nextCommandKey("head")
 				first := <-fx.send(key, "m1", addStroke(t, "last"))
 				at := protocol.Position{Stream: layerStream, Epoch: "epoch-1", Seq: 25}
 				again(fx)
 				assertEqual(t, "sent again", <-fx.send(key, "m1", addStroke(t, "last")), first)
 				assertEqual(t, "from somebody else", fx.do("member", "m1", addStroke(t, "last")).Code, string(meeting.Exists))
-				r := &fakeSubscriber{who: "deputy"}
+				r := &fakeSubscriber{personID: "deputy"}
 				fx.subscribe(r, protocol.Position{Stream: layerStream})
-				if l := decodeLayer(t, r.take(t)[0]); l.Len() != 31 {
+				if l := decodeLayer(t, r.takeMessages(t)[0]); l.Len() != 31 {
 					t.Errorf("%d strokes", l.Len())
 				}
-				resumed := &fakeSubscriber{who: "member"}
+				resumed := &fakeSubscriber{personID: "member"}
 				fx.subscribe(resumed, at)
-				m := resumed.take(t)[0]
+				m := resumed.takeMessages(t)[0]
 				if got := len(m.Events); m.Seq != 31 || got != 6 && len(m.Snapshot) == 0 {
 					t.Errorf("resumed with %d events to %d", got, m.Seq)
 				}
@@ -164,7 +164,7 @@ func TestStrokesOffTheirPageAreRefused(t *testing.T) {
 		for i := range sizes {
 			sizes[i] = [2]float64{595, 842}
 		}
-		fx.files[hash("a")] = engine.FileInfo{Pages: 9, Bytes: 900, Sizes: sizes}
+		fx.files[fakeHash("a")] = engine.FileInfo{PageCount: 9, SizeBytes: 900, PageSizes: sizes}
 		fx.openSitting()
 		far := addStroke(t, "far")
 		far.Stroke.Ink = packPoints(t, ink.Point{X: 700, Y: 10})
@@ -191,7 +191,7 @@ func TestLiveStrokes(t *testing.T) {
 		head, member, unsubscribed := fx.join("head", layerStream), fx.join("member", layerStream, "item/m1/i1"), fx.join("deputy", "item/m1/i1")
 		time.Sleep(time.Second)
 		for _, r := range []*fakeSubscriber{head, member, unsubscribed} {
-			r.take(t)
+			r.takeMessages(t)
 		}
 		for n := range 30 { // 30 a second
 			fx.sendPresence(head, layerStream, liveStroke(t, "s", n, ink.Point{X: float64(n), Y: 5}))
@@ -212,7 +212,7 @@ func TestLiveStrokes(t *testing.T) {
 		assertEqual(t, "subscriber without the layer", takePresence(t, unsubscribed, protocol.PresenceInk), []protocol.Presence(nil))
 		fx.waitIdle("m1")
 		late := fx.join("member", layerStream)
-		if l := decodeLayer(t, late.take(t)[0]); l.Len() != 0 {
+		if l := decodeLayer(t, late.takeMessages(t)[0]); l.Len() != 0 {
 			t.Error("unfinished strokes were stored")
 		}
 	})
@@ -222,12 +222,12 @@ func TestUnauthorizedLiveStrokesAreDropped(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		head, member := fx.join("head", layerStream), fx.join("member", layerStream)
-		stranger := &fakeSubscriber{who: "deputy"}
+		stranger := &fakeSubscriber{personID: "deputy"}
 		segment := liveStroke(t, "s", 0, ink.Point{X: 1})
 		checkFrames := func(what string, r *fakeSubscriber, body protocol.Presence, want int) {
 			t.Helper()
 			time.Sleep(time.Second)
-			head.take(t)
+			head.takeMessages(t)
 			fx.sendPresence(r, layerStream, body)
 			time.Sleep(time.Second)
 			if got := len(takePresence(t, head, protocol.PresenceInk)); got != want {
@@ -253,7 +253,7 @@ func TestUnauthorizedLiveStrokesAreDropped(t *testing.T) {
 		checkFrames("locked", member, segment, 0)
 		checkFrames("locked, the chair", head, segment, 1)
 		// When a writer floods the server, only the newest segments are kept.
-		head.take(t)
+		head.takeMessages(t)
 		for n := range 50 {
 			fx.sendPresence(head, layerStream, liveStroke(t, "s", n, ink.Point{X: 1}))
 		}
@@ -275,7 +275,7 @@ func TestLaserPointer(t *testing.T) {
 		take := func(r *fakeSubscriber, body protocol.Presence) []protocol.Presence {
 			t.Helper()
 			time.Sleep(time.Second)
-			wall.take(t)
+			wall.takeMessages(t)
 			fx.sendPresence(r, "item/m1/i1", body)
 			time.Sleep(time.Second)
 			return takePresence(t, wall, protocol.PresenceLaser)
@@ -313,7 +313,7 @@ func TestLayerOfTenWritersIsSmall(t *testing.T) {
 		for n := range 1000 {
 			fx.mustDo([]string{"head", "deputy", "member", "clerk"}[n%4], "m1", addStroke(t, fmt.Sprint("s", n)))
 		}
-		m := fx.join("guest", layerStream).take(t)[0]
+		m := fx.join("guest", layerStream).takeMessages(t)[0]
 		data, err := json.Marshal(m)
 		if err != nil || len(data) > 200_000 {
 			t.Errorf("%d bytes, %v", len(data), err)

@@ -19,7 +19,7 @@ type Listing struct {
 func ParseListing(s Summary) (Listing, error) {
 	l := Listing{summary: s}
 	if err := json.Unmarshal(s.Body, &l.body); err != nil {
-		return l, fmt.Errorf("summary of %s: %w", s.Meeting, err)
+		return l, fmt.Errorf("summary of %s: %w", s.MeetingID, err)
 	}
 	return l, nil
 }
@@ -28,7 +28,7 @@ func ParseListing(s Summary) (Listing, error) {
 func (l Listing) IsFinished() bool { return isClosed(l.body.Phase) || l.body.Discarded != "" }
 
 // People returns the sorted IDs of the participants.
-func (l Listing) People() []string { return slices.Sorted(maps.Keys(l.body.People)) }
+func (l Listing) People() []string { return slices.Sorted(maps.Keys(l.body.RolesByPerson)) }
 
 // SummaryFor returns the list entry for person, and whether they may see it.
 func (l Listing) SummaryFor(person string) (protocol.MeetingSummary, bool) {

@@ -20,11 +20,11 @@ var (
 // Log is the durable event store. Streams are grouped by owner: all streams of a meeting have the owner "meeting/ID",
 // and the room's stream has the owner "room".
 type Log interface {
-	// Load returns an owner's newest snapshots for this reducer version, and the entries after each stream's snapshot
+	// Load returns an owner's newest snapshots for this reducerVersion, and the entries after each stream's snapshot
 	// in append order across streams. An unknown owner loads as empty.
-	Load(ctx context.Context, owner string, reducer int) (LoadResult, error)
+	Load(ctx context.Context, owner string, reducerVersion int) (LoadResult, error)
 
-	// Append writes b and b.With atomically and durably. On success all of it survives a power cut; on error none of
+	// Append writes b and b.OtherOwners atomically and durably. On success all of it survives a power cut; on error none of
 	// it is written. A stream's entries must continue its sequence without gaps, or Append returns ErrConflict.
 	Append(ctx context.Context, b Batch) error
 
@@ -37,7 +37,7 @@ type Log interface {
 
 	// SaveSnapshots replaces the snapshots of the given streams and leaves the owner's others alone. Snapshots are
 	// only a cache.
-	SaveSnapshots(ctx context.Context, owner string, reducer int, snapshots []Snapshot) error
+	SaveSnapshots(ctx context.Context, owner string, reducerVersion int, snapshots []Snapshot) error
 
 	// Summaries returns the latest summary of every meeting.
 	Summaries(ctx context.Context) ([]Summary, error)
@@ -58,19 +58,19 @@ type Log interface {
 
 // Entry is a stored event.
 type Entry struct {
-	Stream  string
-	Seq     uint64 // from 1, without gaps, per stream
-	Command string
-	At      time.Time // UTC, milliseconds
-	By, For string
-	Body    []byte // {"kind":…,"v":…,"data":…}
+	Stream    string
+	Seq       uint64 // from 1, without gaps, per stream
+	CommandID string
+	At        time.Time // UTC, milliseconds
+	By, For   string
+	Body      []byte // {"kind":…,"v":…,"data":…}
 }
 
 // CommandKey is the idempotency key of a command.
 type CommandKey struct {
-	Person  string
-	Client  string
-	Command string
+	PersonID  string
+	ClientID  string
+	CommandID string
 }
 
 // Receipt is the stored result of a command. Code is empty unless it was refused.
@@ -89,9 +89,9 @@ type Snapshot struct {
 
 // Summary is a meeting's row in the meeting list.
 type Summary struct {
-	Meeting string
-	Changed time.Time
-	Body    []byte // JSON, opaque to the Log
+	MeetingID string
+	ChangedAt time.Time
+	Body      []byte // JSON, opaque to the Log
 }
 
 // Batch is the unit of an atomic write.
@@ -101,35 +101,35 @@ type Batch struct {
 	Receipts []Receipt
 	Summary  *Summary // nil: unchanged
 	Tasks    []TaskRow
-	// With holds batches of other owners to write in the same transaction. They must not be nested further.
-	With []Batch
+	// OtherOwners holds batches of other owners to write in the same transaction. They must not be nested further.
+	OtherOwners []Batch
 }
 
 // TaskRow is the index row of a task, used for lists and reminders. A later row replaces an earlier one.
 type TaskRow struct {
-	Task string
-	// Root is the top-level task of its family, possibly itself. A family's events share one owner.
-	Root     string
-	Assigner string
-	Meeting  string
-	Due      string   // 2006-01-02, or empty
-	People   []string // people involved, sorted and unique
-	Finished bool
-	Changed  time.Time
-	Body     []byte // JSON, opaque to the Log
+	TaskID string
+	// RootTaskID is the top-level task of its family, possibly itself. A family's events share one owner.
+	RootTaskID string
+	AssignerID string
+	MeetingID  string
+	DueDate    string   // 2006-01-02, or empty
+	People     []string // people involved, sorted and unique
+	Finished   bool
+	ChangedAt  time.Time
+	Body       []byte // JSON, opaque to the Log
 }
 
 // TaskFilter selects the task rows that match all non-zero fields.
 type TaskFilter struct {
 	Task, Assigner, Person, Meeting string
-	// Open excludes finished tasks.
-	Open bool
+	// OnlyOpen excludes finished tasks.
+	OnlyOpen bool
 }
 
 // LoadResult is the result of Log.Load.
 type LoadResult struct {
 	Snapshots []Snapshot
 	Entries   []Entry
-	// Last is the time of the latest entry, including those covered by snapshots.
-	Last time.Time
+	// LastEntryAt is the time of the latest entry, including those covered by snapshots.
+	LastEntryAt time.Time
 }

@@ -17,17 +17,17 @@ const presenceInterval = 50 * time.Millisecond
 // presence holds transient state that is never logged: who follows the presenter, and the presenter's viewport.
 type presence struct {
 	timer       *time.Timer
-	armed       bool
+	timerArmed  bool
 	byItem      map[string]*itemPresence
 	liveStrokes map[string][]protocol.LiveStroke // unsent segments by layer stream
 }
 
 type itemPresence struct {
-	following     map[Subscriber]bool
+	isFollowing   map[Subscriber]bool
 	viewport      *protocol.Presence
 	viewportDirty bool
 	countsDirty   bool
-	laser         *protocol.Presence // not yet sent
+	pendingLaser  *protocol.Presence // not yet sent
 }
 
 func (p *presence) init() {
@@ -37,12 +37,12 @@ func (p *presence) init() {
 	p.timer.Stop()
 }
 
-func (p *presence) due() <-chan time.Time { return p.timer.C }
-func (p *presence) stop()                 { p.timer.Stop() }
+func (p *presence) timerChan() <-chan time.Time { return p.timer.C }
+func (p *presence) stop()                       { p.timer.Stop() }
 
-func (p *presence) arm() {
-	if !p.armed {
-		p.armed = true
+func (p *presence) armTimer() {
+	if !p.timerArmed {
+		p.timerArmed = true
 		p.timer.Reset(presenceInterval)
 	}
 }
@@ -50,7 +50,7 @@ func (p *presence) arm() {
 func (p *presence) item(id string) *itemPresence {
 	i, ok := p.byItem[id]
 	if !ok {
-		i = &itemPresence{following: map[Subscriber]bool{}}
+		i = &itemPresence{isFollowing: map[Subscriber]bool{}}
 		p.byItem[id] = i
 	}
 	return i
@@ -60,7 +60,7 @@ func (p *presence) item(id string) *itemPresence {
 func (a *MeetingActor) sendInitialPresence(sub Subscriber, name protocol.StreamName) {
 	i := a.presence.item(name.Item)
 	i.countsDirty = true
-	a.presence.arm()
+	a.presence.armTimer()
 	if i.viewport == nil || i.viewportDirty { // the next flush sends it to everyone
 		return
 	}
@@ -74,10 +74,10 @@ func (p *presence) removeSubscriber(item string, sub Subscriber) {
 	if !ok {
 		return
 	}
-	if _, had := i.following[sub]; had {
-		delete(i.following, sub)
+	if _, had := i.isFollowing[sub]; had {
+		delete(i.isFollowing, sub)
 		i.countsDirty = true
-		p.arm()
+		p.armTimer()
 	}
 }
 
@@ -90,7 +90,7 @@ func (p *presence) stateChanged(s meeting.State) {
 		}
 		if string(s.Current) == id {
 			i.countsDirty = true
-			p.arm()
+			p.armTimer()
 		}
 	}
 }
@@ -119,10 +119,10 @@ func (req *presenceRequest) handle(actor *MeetingActor) {
 	case protocol.PresenceLaser:
 		req.handleLaser(actor, i)
 	case protocol.PresenceReading:
-		if wasFollowing, known := i.following[req.subscriber]; !known || wasFollowing != req.body.Following {
-			i.following[req.subscriber] = req.body.Following
+		if wasFollowing, known := i.isFollowing[req.subscriber]; !known || wasFollowing != req.body.Following {
+			i.isFollowing[req.subscriber] = req.body.Following
 			i.countsDirty = true
-			actor.presence.arm()
+			actor.presence.armTimer()
 		}
 	case protocol.PresenceView:
 		c := actor.state.Contents[meeting.ItemID(req.name.Item)]
@@ -133,14 +133,14 @@ func (req *presenceRequest) handle(actor *MeetingActor) {
 		v := req.body
 		v.Following, v.Followers, v.Independent, v.X, v.Y, v.Off, v.Strokes = false, 0, 0, 0, 0, false, nil
 		i.viewport, i.viewportDirty = &v, true
-		actor.presence.arm()
+		actor.presence.armTimer()
 	}
 }
 
 func isFraction(x float64) bool { return !math.IsNaN(x) && x >= 0 && x <= 1 }
 
 func (a *MeetingActor) flushPresence() {
-	a.presence.armed = false
+	a.presence.timerArmed = false
 	a.flushLiveStrokes()
 	for id, i := range a.presence.byItem {
 		f, ok := a.feeds[protocol.ItemStream(a.id, id)]
@@ -151,9 +151,9 @@ func (a *MeetingActor) flushPresence() {
 			i.countsDirty = false
 			a.sendFollowerCounts(id, i, f)
 		}
-		if i.laser != nil {
-			frame := a.presenceFrame(f.name, *i.laser)
-			i.laser = nil
+		if i.pendingLaser != nil {
+			frame := a.presenceFrame(f.name, *i.pendingLaser)
+			i.pendingLaser = nil
 			if frame != nil {
 				f.deliver(frame)
 			}
@@ -169,10 +169,10 @@ func (a *MeetingActor) flushPresence() {
 
 // sendFollowerCounts sends follower counts to the presenter and the chair. A person with several devices counts once,
 // and follows if any device does.
-func (a *MeetingActor) sendFollowerCounts(item string, i *itemPresence, f *feed) {
+func (a *MeetingActor) sendFollowerCounts(item string, i *itemPresence, feed *streamFeed) {
 	presenter := a.state.Contents[meeting.ItemID(item)].Presenter
 	people := map[meeting.PersonID]bool{}
-	for sub, following := range i.following {
+	for sub, following := range i.isFollowing {
 		who := meeting.PersonID(sub.Person())
 		if who == presenter || a.state.IsProjector(who) {
 			continue
@@ -187,11 +187,11 @@ func (a *MeetingActor) sendFollowerCounts(item string, i *itemPresence, f *feed)
 			p.Independent++
 		}
 	}
-	frame := a.presenceFrame(f.name, p)
+	frame := a.presenceFrame(feed.name, p)
 	if frame == nil {
 		return
 	}
-	for sub := range f.subscribers.all() {
+	for sub := range feed.subscribers.all() {
 		who := meeting.PersonID(sub.Person())
 		if who == presenter || a.state.MayChair(who) {
 			sub.Deliver(frame)

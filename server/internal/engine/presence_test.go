@@ -11,9 +11,9 @@ import (
 )
 
 // takePresence returns the received presence messages of one kind.
-func takePresence(t tester, r *fakeSubscriber, kind string) (out []protocol.Presence) {
+func takePresence(t tester, subscriber *fakeSubscriber, kind string) (out []protocol.Presence) {
 	t.Helper()
-	for _, m := range r.take(t) {
+	for _, m := range subscriber.takeMessages(t) {
 		if m.Type != protocol.TypePresence {
 			continue
 		}
@@ -26,9 +26,9 @@ func takePresence(t tester, r *fakeSubscriber, kind string) (out []protocol.Pres
 	return out
 }
 
-func (fx *fixture) sendPresence(r *fakeSubscriber, stream string, what protocol.Presence) {
+func (fx *fixture) sendPresence(subscriber *fakeSubscriber, stream string, presence protocol.Presence) {
 	fx.t.Helper()
-	must(fx.t, fx.registry.SendPresence(context.Background(), r, stream, what))
+	must(fx.t, fx.registry.SendPresence(context.Background(), subscriber, stream, presence))
 }
 
 func readingPresence(following bool) protocol.Presence {
@@ -42,7 +42,7 @@ func TestFollowerCounts(t *testing.T) { // [N5] [N6]
 		deputy, wall := fx.join("deputy", "item/m1/i1"), fx.join("wall", "item/m1/i1")
 		time.Sleep(time.Second)
 		for _, r := range []*fakeSubscriber{head, member, phone, deputy, wall} {
-			r.take(t)
+			r.takeMessages(t)
 		}
 		fx.sendPresence(head, "item/m1/i1", readingPresence(true)) // the presenter follows nobody
 		fx.sendPresence(wall, "item/m1/i1", readingPresence(true)) // projectors are not counted
@@ -68,7 +68,7 @@ func TestOnlyPresenterSetsViewport(t *testing.T) { // [N7]
 		fx.openSitting()
 		head, member := fx.join("head", "item/m1/i1"), fx.join("member", "item/m1/i1")
 		time.Sleep(time.Second)
-		member.take(t)
+		member.takeMessages(t)
 		view := protocol.Presence{Kind: protocol.PresenceView, Document: "d1", Version: 1, Page: 1, Top: 0.25, Height: 0.5}
 		with := func(change func(*protocol.Presence)) protocol.Presence { v := view; change(&v); return v }
 		fx.sendPresence(member, "item/m1/i1", view)
@@ -81,9 +81,9 @@ func TestOnlyPresenterSetsViewport(t *testing.T) { // [N7]
 		}
 		fx.sendPresence(head, "room", view)
 		fx.sendPresence(head, "meeting/m1", view)
-		fx.sendPresence(head, "item/m1/i3", view)                         // not subscribed
-		fx.sendPresence(&fakeSubscriber{who: "head"}, "item/m1/i1", view) // this connection is not subscribed
-		fx.sendPresence(head, "item/m9/i1", view)                         // no such meeting
+		fx.sendPresence(head, "item/m1/i3", view)                              // not subscribed
+		fx.sendPresence(&fakeSubscriber{personID: "head"}, "item/m1/i1", view) // this connection is not subscribed
+		fx.sendPresence(head, "item/m9/i1", view)                              // no such meeting
 		time.Sleep(time.Second)
 		assertEqual(t, "invalid viewports", takePresence(t, member, protocol.PresenceView), []protocol.Presence(nil))
 		for i := range 100 { // fast scrolling
@@ -112,12 +112,12 @@ func TestPresenceStaysInTheAudience(t *testing.T) { // [N2]
 		assertEqual(t, "with the guest", takePresence(t, head, protocol.PresenceFollowers), []protocol.Presence{{Kind: protocol.PresenceFollowers, Followers: 1}})
 		fx.mustDo("desk", "m1", meeting.SetAudience{ID: "i1"})
 		time.Sleep(time.Second)
-		guest.take(t)
+		guest.takeMessages(t)
 		assertEqual(t, "without the guest", takePresence(t, head, protocol.PresenceFollowers), []protocol.Presence{{Kind: protocol.PresenceFollowers}})
 		fx.sendPresence(guest, "item/m1/i1", readingPresence(true))
 		fx.sendPresence(head, "item/m1/i1", protocol.Presence{Kind: protocol.PresenceView, Document: "d1", Version: 1, Page: 1, Height: 1})
 		time.Sleep(time.Second)
-		expect(t, "the guest", guest.take(t))
+		expectMessages(t, "the guest", guest.takeMessages(t))
 		assertEqual(t, "counts after a removed guest's update", takePresence(t, head, protocol.PresenceFollowers), []protocol.Presence(nil))
 	})
 }

@@ -15,7 +15,7 @@ const projectorListRetention = 12 * time.Hour
 
 // refreshProjectors updates the list of projectors and unsubscribes accounts that no longer are one.
 func (a *MeetingActor) refreshProjectors() {
-	projectors := a.opt.projectors()
+	projectors := a.options.projectors()
 	if slices.Equal(projectors, a.state.RoomProjectors) {
 		return
 	}
@@ -47,12 +47,12 @@ func (reg *Registry) refreshProjectors() {
 // forProjector returns the list entry for a projector that is not a participant of the meeting.
 func (b summaryBody) forProjector(stored Summary, now time.Time) (protocol.MeetingSummary, bool) {
 	out := b.MeetingSummary
-	out.Changed = stored.Changed
+	out.Changed = stored.ChangedAt
 	switch meeting.Phase(out.Phase) {
 	case meeting.Draft:
 		return protocol.MeetingSummary{}, false
 	case meeting.Closed:
-		return out, now.Sub(stored.Changed) < projectorListRetention
+		return out, now.Sub(stored.ChangedAt) < projectorListRetention
 	}
 	return out, true
 }

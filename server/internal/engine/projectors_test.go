@@ -22,8 +22,8 @@ func (fx *fixture) addAccount(who string, kind roster.Kind) {
 }
 
 // listedMeetings returns the IDs in a person's meeting list.
-func (fx *fixture) listedMeetings(who string) (ids []string) {
-	for _, m := range fx.registry.Meetings(who) {
+func (fx *fixture) listedMeetings(person string) (ids []string) {
+	for _, m := range fx.registry.Meetings(person) {
 		ids = append(ids, m.ID)
 	}
 	return ids
@@ -45,13 +45,13 @@ func TestProjectorReceivesPublicStreams(t *testing.T) { // [A1a]
 		fx.mustDo("head", "m1", meeting.SetItemState{Item: "i1", To: meeting.Running})
 		both := []*fakeSubscriber{fx.join("left", "meeting/m1", "item/m1/i1"), fx.join("right", "meeting/m1", "item/m1/i1", "item/m1/i2")}
 		for _, r := range both {
-			r.take(t)
+			r.takeMessages(t)
 		}
 		fx.mustDo("head", "m1", showPage(2))
 		for _, r := range both {
-			expect(t, r.who, withoutPresence(r.take(t)), "event item/m1/i1 page.shown")
+			expectMessages(t, r.personID, withoutPresence(r.takeMessages(t)), "event item/m1/i1 page.shown")
 		}
-		if _, ok, err := fx.registry.MayRead(context.Background(), "left", "m1", "i1", hash("a")); !ok || err != nil {
+		if _, ok, err := fx.registry.MayRead(context.Background(), "left", "m1", "i1", fakeHash("a")); !ok || err != nil {
 			t.Errorf("the presented document: %v, %v", ok, err)
 		}
 		fx.mustDo("head", "m1", meeting.EndSitting{})
@@ -69,29 +69,29 @@ func TestProjectorReceivesNoRestrictedItem(t *testing.T) { // [A1a] [A4]
 		fx.addAccount("left", roster.KindProjector)
 		fx.openSitting()
 		r := fx.join("left", "meeting/m1", "item/m1/i1", "item/m1/i2", "item/m1/i3")
-		all := r.take(t)
+		all := r.takeMessages(t)
 		fx.mustDo("desk", "m1", meeting.PassChair{To: "deputy"})
 		fx.mustDo("deputy", "m1", meeting.SetItemState{Item: "i2", To: meeting.Running})
 		fx.mustDo("deputy", "m1", meeting.ShowPage{Item: "i2", PageRef: meeting.PageRef{Document: "d1", Page: 3}})
-		all = append(all, r.take(t)...)
+		all = append(all, r.takeMessages(t)...)
 		for _, m := range all {
 			if m.Stream == "item/m1/i2" && m.Code != protocol.CodeNotFound {
 				t.Errorf("of the restricted item: %+v", m)
 			}
-			if text := string(m.Snapshot) + string(m.Body); strings.Contains(text, "Kín") || strings.Contains(text, "kin.pdf") || strings.Contains(text, hash("b")) {
+			if text := string(m.Snapshot) + string(m.Body); strings.Contains(text, "Kín") || strings.Contains(text, "kin.pdf") || strings.Contains(text, fakeHash("b")) {
 				t.Errorf("message leaks restricted content: %s", text)
 			}
 		}
-		if _, ok, err := fx.registry.MayRead(context.Background(), "left", "m1", "i2", hash("b")); ok || err != nil {
+		if _, ok, err := fx.registry.MayRead(context.Background(), "left", "m1", "i2", fakeHash("b")); ok || err != nil {
 			t.Errorf("the restricted document: %v, %v", ok, err)
 		}
 		// An item becomes restricted while it is on the projector.
 		fx.mustDo("deputy", "m1", meeting.SetItemState{Item: "i3", To: meeting.Running})
-		r.take(t)
+		r.takeMessages(t)
 		fx.mustDo("desk", "m1", meeting.SetAudience{ID: "i3", Restricted: true})
 		fx.mustDo("desk", "m1", meeting.ChangeItem{ID: "i3", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Kín rồi"}})
-		got := withoutPresence(r.take(t))
-		expect(t, "the wall", got[:1], "dropped item/m1/i3 "+protocol.CodeNotFound)
+		got := withoutPresence(r.takeMessages(t))
+		expectMessages(t, "the wall", got[:1], "dropped item/m1/i3 "+protocol.CodeNotFound)
 		for _, m := range got {
 			if strings.Contains(string(m.Body), "Kín") {
 				t.Errorf("message leaks restricted content: %s", m.Body)
@@ -105,16 +105,16 @@ func TestFormerProjectorIsUnsubscribed(t *testing.T) {
 		fx.openSitting()
 		fx.addAccount("left", roster.KindPerson)
 		r := fx.join("left", "meeting/m1")
-		expect(t, "a person", r.take(t), "stream meeting/m1 "+protocol.CodeNotFound)
+		expectMessages(t, "a person", r.takeMessages(t), "stream meeting/m1 "+protocol.CodeNotFound)
 		fx.addAccount("left", roster.KindProjector)
 		synctest.Wait()
 		r = fx.join("left", "meeting/m1", "item/m1/i1")
-		r.take(t)
+		r.takeMessages(t)
 		fx.addAccount("left", roster.KindPerson)
 		synctest.Wait()
-		assertEqual(t, "dropped", len(withoutPresence(r.take(t))), 2)
+		assertEqual(t, "dropped", len(withoutPresence(r.takeMessages(t))), 2)
 		fx.mustDo("head", "m1", showPage(2))
-		expect(t, "afterwards", withoutPresence(r.take(t)))
+		expectMessages(t, "afterwards", withoutPresence(r.takeMessages(t)))
 		assertEqual(t, "the list", fx.listedMeetings("left"), []string(nil))
 	})
 }
@@ -129,7 +129,7 @@ func TestProjectorIsNotCountedAsFollower(t *testing.T) { // [N5]
 		}
 		time.Sleep(time.Second)
 		var last string
-		for _, m := range head.take(t) {
+		for _, m := range head.takeMessages(t) {
 			if m.Type == protocol.TypePresence {
 				last = string(m.Body)
 			}

@@ -52,16 +52,16 @@ func (a *MeetingActor) receipt(k CommandKey) (Receipt, bool, error) {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
-	return a.opt.Log.Receipt(ctx, a.owner, k)
+	return a.options.Log.Receipt(ctx, a.logOwner, k)
 }
 
 // isOutOfOrder reports whether c would overtake its predecessor, which the client must resend first.
 func (a *MeetingActor) isOutOfOrder(c *Command) bool {
-	if c.After == "" {
+	if c.AfterCommandID == "" {
 		return false
 	}
 	before := c.Key
-	before.Command = c.After
+	before.CommandID = c.AfterCommandID
 	_, answered, err := a.receipt(before)
 	return err != nil || !answered
 }
@@ -86,9 +86,9 @@ func (a *MeetingActor) flushReceipts() bool {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
-	if err := a.opt.Log.Append(ctx, Batch{Owner: a.owner, Receipts: a.unsavedReceipts}); err != nil {
+	if err := a.options.Log.Append(ctx, Batch{Owner: a.logOwner, Receipts: a.unsavedReceipts}); err != nil {
 		// Losing them is harmless for now: the state is unchanged, so a retry still changes nothing.
-		slog.Warn("cannot save command receipts", "owner", a.owner, "answers", len(a.unsavedReceipts), "err", err)
+		slog.Warn("cannot save command receipts", "owner", a.logOwner, "answers", len(a.unsavedReceipts), "err", err)
 		if len(a.unsavedReceipts) > maxUnsavedReceipts {
 			a.unsavedReceipts = nil
 		}

@@ -31,10 +31,10 @@ type FileStore interface {
 
 // FileInfo describes an uploaded file.
 type FileInfo struct {
-	Pages int
-	Bytes int64
-	// Sizes holds the displayed width and height of each page, in points. If it is empty, page bounds are unknown.
-	Sizes [][2]float64
+	PageCount int
+	SizeBytes int64
+	// PageSizes holds the displayed width and height of each page, in points. If it is empty, page bounds are unknown.
+	PageSizes [][2]float64
 }
 
 // Options configures a Registry. Log, Files and Now are required.
@@ -44,8 +44,8 @@ type Options struct {
 	Now   func() time.Time
 	// BallotBox stores secret ballots. If it is nil, secret votes are refused.
 	BallotBox BallotBox
-	// Prepare optionally converts an encoded message into a form that is cheap to send many times.
-	Prepare func([]byte) any
+	// PrepareFrame optionally converts an encoded message into a form that is cheap to send many times.
+	PrepareFrame func([]byte) any
 	// Stats receives counters. It may be nil.
 	Stats *Stats
 
@@ -64,24 +64,24 @@ type Options struct {
 
 // Stats holds counters since the server started.
 type Stats struct {
-	Events atomic.Int64 // events committed
+	CommittedEvents atomic.Int64 // events committed
 }
 
 // Registry holds the meeting actors, roster and tasks of one room. It loads meetings from the log on demand and evicts
 // idle ones. It is safe for concurrent use.
 type Registry struct {
-	opt         Options
+	options     Options
 	epoch       *Epoch
 	rosterActor *RosterActor
 	tasks       *Tasks
 
 	searchCache searchCache
 
-	mu            sync.Mutex
-	meetings      map[string]*actorSlot
-	summaries     map[string]summaryEntry
-	interruptions uint64 // see Sittings
-	closed        bool
+	mu                sync.Mutex
+	meetings          map[string]*actorSlot
+	summaries         map[string]summaryEntry
+	sittingBreakCount uint64 // see SittingStatus
+	closed            bool
 }
 
 // actorSlot is a meeting actor that may still be loading. actor and err are valid once ready is closed.
@@ -97,24 +97,24 @@ type summaryEntry struct {
 }
 
 // Open loads a room from the log and starts it.
-func Open(ctx context.Context, opt Options) (*Registry, error) {
-	if opt.Stats == nil {
-		opt.Stats = &Stats{}
+func Open(ctx context.Context, options Options) (*Registry, error) {
+	if options.Stats == nil {
+		options.Stats = &Stats{}
 	}
 	reg := &Registry{meetings: map[string]*actorSlot{}, summaries: map[string]summaryEntry{}, searchCache: newSearchCache()}
-	opt.onSummary, opt.clock = reg.onSummary, newClock(opt.Now)
-	opt.roomName = func() string { return reg.rosterActor.State().Name }
-	opt.projectors = func() []roster.PersonID { return reg.rosterActor.Projectors() }
-	opt.onProjectorsChanged = reg.refreshProjectors
-	opt.onPersonRemoved = func(who roster.PersonID) { reg.tasks.onPersonRemoved(who) }
-	opt.storedSummary = reg.storedSummary
-	opt.onEvicted, opt.stateVersions = reg.removeEvicted, &atomic.Uint64{}
-	reg.opt = opt
+	options.onSummary, options.clock = reg.onSummary, newClock(options.Now)
+	options.roomName = func() string { return reg.rosterActor.State().Name }
+	options.projectors = func() []roster.PersonID { return reg.rosterActor.Projectors() }
+	options.onProjectorsChanged = reg.refreshProjectors
+	options.onPersonRemoved = func(who roster.PersonID) { reg.tasks.onPersonRemoved(who) }
+	options.storedSummary = reg.storedSummary
+	options.onEvicted, options.stateVersions = reg.removeEvicted, &atomic.Uint64{}
+	reg.options = options
 	var err error
-	if reg.epoch, err = openEpoch(ctx, opt.Log); err != nil {
+	if reg.epoch, err = openEpoch(ctx, options.Log); err != nil {
 		return nil, err
 	}
-	summaries, err := opt.Log.Summaries(ctx)
+	summaries, err := options.Log.Summaries(ctx)
 	if err != nil {
 		return nil, fmt.Errorf("summaries: %w", err)
 	}
@@ -124,7 +124,7 @@ func Open(ctx context.Context, opt Options) (*Registry, error) {
 		}
 	}
 	reg.tasks = newTasks(reg)
-	if reg.rosterActor, err = openRosterActor(ctx, reg.epoch, opt); err != nil {
+	if reg.rosterActor, err = openRosterActor(ctx, reg.epoch, options); err != nil {
 		return nil, err
 	}
 	reg.tasks.reconcileRemovedPeople()
@@ -138,7 +138,7 @@ func (reg *Registry) startMeetingsWithVotes(ctx context.Context) {
 	var ids []string
 	reg.mu.Lock()
 	for id, s := range reg.summaries {
-		if s.body.Due {
+		if s.body.HasPendingVote {
 			ids = append(ids, id)
 		}
 	}
@@ -177,7 +177,7 @@ func (reg *Registry) Close() {
 func (reg *Registry) Epoch() *Epoch { return reg.epoch }
 
 // Now returns the room's time, which vote deadlines are measured against.
-func (reg *Registry) Now() time.Time { return reg.opt.clock.now() }
+func (reg *Registry) Now() time.Time { return reg.options.clock.now() }
 
 // Tasks returns the room's task service.
 func (reg *Registry) Tasks() *Tasks { return reg.tasks }
@@ -215,7 +215,7 @@ func (reg *Registry) getOrStart(ctx context.Context, id string, create bool) (*M
 			return nil, ctx.Err()
 		}
 	}
-	slot.actor, slot.err = startActor(context.WithoutCancel(ctx), id, reg.epoch, reg.opt)
+	slot.actor, slot.err = startActor(context.WithoutCancel(ctx), id, reg.epoch, reg.options)
 	if slot.err != nil {
 		reg.mu.Lock()
 		delete(reg.meetings, id) // so that the next caller retries
@@ -260,10 +260,10 @@ func (reg *Registry) Submit(ctx context.Context, id string, c Command) error {
 }
 
 // submit adds server-side facts to a command and queues it.
-func (reg *Registry) submit(ctx context.Context, actor *MeetingActor, c Command, who roster.Person) error {
-	cmd, err := reg.withFacts(ctx, c.Payload, who)
+func (reg *Registry) submit(ctx context.Context, actor *MeetingActor, c Command, person roster.Person) error {
+	cmd, err := reg.withFacts(ctx, c.Payload, person)
 	if open, ok := cmd.(meeting.OpenVote); ok {
-		cmd, err = reg.withVoteKey(ctx, actor, open, who.ID)
+		cmd, err = reg.withVoteKey(ctx, actor, open, person.ID)
 	}
 	if errors.As(err, &c.refusal) {
 		// Queue it anyway: it may have succeeded earlier under different facts, and the actor checks the receipt
@@ -271,7 +271,7 @@ func (reg *Registry) submit(ctx context.Context, actor *MeetingActor, c Command,
 		return actor.send(ctx, &c)
 	}
 	if err == nil {
-		c.file, err = reg.fileClaimFor(ctx, who.ID, actor.id, cmd)
+		c.file, err = reg.fileClaimFor(ctx, person.ID, actor.id, cmd)
 	}
 	if err != nil {
 		return err
@@ -282,13 +282,13 @@ func (reg *Registry) submit(ctx context.Context, actor *MeetingActor, c Command,
 
 // withFacts overwrites the fields that clients are not trusted with: names come from the roster, page and byte counts
 // from the uploaded file.
-func (reg *Registry) withFacts(ctx context.Context, c meeting.Command, by roster.Person) (meeting.Command, error) {
+func (reg *Registry) withFacts(ctx context.Context, c meeting.Command, actor roster.Person) (meeting.Command, error) {
 	switch c := c.(type) {
 	case meeting.Create:
-		c.Creator = withRosterDetails(c.Creator, by)
+		c.Creator = withRosterDetails(c.Creator, actor)
 		return c, nil
 	case meeting.TakeOver:
-		c.By = withRosterDetails(c.By, by)
+		c.By = withRosterDetails(c.By, actor)
 		return c, nil
 	case meeting.OpenSitting:
 		c.Rule = poll.SittingQuorumRule(reg.rosterActor.State().SortedRules())
@@ -302,22 +302,22 @@ func (reg *Registry) withFacts(ctx context.Context, c meeting.Command, by roster
 		return c, nil
 	case meeting.AttachDocument:
 		f, err := reg.file(ctx, c.Hash)
-		c.Pages, c.Bytes = f.Pages, f.Bytes
+		c.Pages, c.Bytes = f.PageCount, f.SizeBytes
 		return c, err
 	case meeting.ReplaceDocument:
 		f, err := reg.file(ctx, c.Hash)
-		c.Pages, c.Bytes = f.Pages, f.Bytes
+		c.Pages, c.Bytes = f.PageCount, f.SizeBytes
 		return c, err
 	case meeting.Submit:
 		f, err := reg.file(ctx, c.Hash)
-		c.Pages, c.Bytes = f.Pages, f.Bytes
+		c.Pages, c.Bytes = f.PageCount, f.SizeBytes
 		return c, err
 	}
 	return c, nil
 }
 
 func (reg *Registry) file(ctx context.Context, hash string) (FileInfo, error) {
-	f, ok, err := reg.opt.Files.File(ctx, hash)
+	f, ok, err := reg.options.Files.File(ctx, hash)
 	if err == nil && !ok {
 		err = &meeting.Refusal{Code: meeting.NotFound, What: "hash"}
 	}
@@ -330,25 +330,25 @@ func withRosterDetails(p meeting.Participant, r roster.Person) meeting.Participa
 }
 
 // Subscribe subscribes sub to a stream. It receives one stream message, then every later event.
-func (reg *Registry) Subscribe(ctx context.Context, sub Subscriber, at protocol.Position) error {
-	name, ok := protocol.ParseStream(at.Stream)
+func (reg *Registry) Subscribe(ctx context.Context, sub Subscriber, position protocol.Position) error {
+	name, ok := protocol.ParseStream(position.Stream)
 	ok = ok && !name.Private
 	if ok && name.IsTasks() {
-		return reg.tasks.subscribe(ctx, sub, at)
+		return reg.tasks.subscribe(ctx, sub, position)
 	}
 	if ok && name.Meeting == "" {
-		return reg.rosterActor.subscribe(ctx, sub, at)
+		return reg.rosterActor.subscribe(ctx, sub, position)
 	}
 	if ok {
-		err := reg.withActor(ctx, name.Meeting, false, func(actor *MeetingActor) error { return actor.send(ctx, &subscribeRequest{sub, name, at}) })
+		err := reg.withActor(ctx, name.Meeting, false, func(actor *MeetingActor) error { return actor.send(ctx, &subscribeRequest{sub, name, position}) })
 		if err != error(errNotFound) { //nolint:errorlint // sentinel, never wrapped
 			return err
 		}
-		if at.Seq > 0 {
-			reg.epoch.HandleClientAhead(sub.Person(), at, 0) // meetings are never deleted, so the log was rolled back
+		if position.Seq > 0 {
+			reg.epoch.HandleClientAhead(sub.Person(), position, 0) // meetings are never deleted, so the log was rolled back
 		}
 	}
-	frame, err := frameEncoder{}.frame(refusedStream(at.Stream, protocol.CodeNotFound))
+	frame, err := frameEncoder{}.frame(refusedStream(position.Stream, protocol.CodeNotFound))
 	if err == nil {
 		sub.Deliver(frame)
 	}
@@ -435,7 +435,7 @@ func (reg *Registry) View(ctx context.Context, person, id string) ([]protocol.St
 // view lists the streams that person may read, with a snapshot encoder for each.
 func (a *MeetingActor) view(person string) (out []protocol.StreamView, snapshots []func() ([]byte, error)) {
 	for _, n := range readableStreams(a.state, a.id, meeting.PersonID(person)) {
-		f := a.feed(n.String())
+		f := a.feedFor(n.String())
 		out = append(out, protocol.StreamView{Stream: f.name, Epoch: a.epoch.Name(), Seq: f.seq})
 		snapshots = append(snapshots, f.cachedSnapshot(a.snapshotEncoder(f.name)))
 	}

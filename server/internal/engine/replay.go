@@ -33,10 +33,10 @@ type Replay interface {
 func NewReplay(owner string) Replay {
 	name, ok := protocol.ParseStream(owner)
 	switch {
-	case owner == rosterOwner:
+	case owner == rosterLogOwner:
 		return &rosterReplay{}
 	case strings.HasPrefix(owner, familyStreamPrefix):
-		return &TasksReplay{list: task.List{}.Unbounded(), family: true}
+		return &TasksReplay{list: task.List{}.Unbounded(), isFamilyStream: true}
 	case ok && name.IsTasks():
 		return &TasksReplay{}
 	case ok && owner == logOwnerOf(name.Meeting):
@@ -93,9 +93,9 @@ func (r *MeetingReplay) CheckSummary(body []byte) error {
 
 // TasksReplay replays a family of tasks, or the tasks of one person.
 type TasksReplay struct {
-	list    task.List
-	pending []task.Event // applied in bulk, because each task.Apply copies the list
-	family  bool
+	list           task.List
+	pending        []task.Event // applied in bulk, because each task.Apply copies the list
+	isFamilyStream bool
 }
 
 // Reducer implements Replay.
@@ -122,7 +122,7 @@ func (r *TasksReplay) Check(s Snapshot) error {
 
 // Rows returns the rows that a family contributes to the task list. A person's stream contributes none.
 func (r *TasksReplay) Rows() (out []TaskRow, err error) {
-	if !r.family {
+	if !r.isFamilyStream {
 		return nil, nil
 	}
 	for _, t := range r.current().All() {
@@ -138,7 +138,7 @@ func (r *TasksReplay) Rows() (out []TaskRow, err error) {
 // CheckTaskRow returns an error unless a stored row of the task list is equivalent to a replayed one.
 func CheckTaskRow(stored, want TaskRow) error {
 	columns := func(l TaskRow) string {
-		return fmt.Sprintf("%q %q %v %d", []string{l.Task, l.Root, l.Assigner, l.Meeting, l.Due}, l.People, l.Finished, l.Changed.UnixMilli())
+		return fmt.Sprintf("%q %q %v %d", []string{l.TaskID, l.RootTaskID, l.AssignerID, l.MeetingID, l.DueDate}, l.People, l.Finished, l.ChangedAt.UnixMilli())
 	}
 	if columns(stored) != columns(want) {
 		return ErrReplayMismatch
@@ -149,7 +149,7 @@ func CheckTaskRow(stored, want TaskRow) error {
 type rosterReplay struct{ state roster.State }
 
 // Reducer implements Replay.
-func (*rosterReplay) Reducer() int { return rosterReducer }
+func (*rosterReplay) Reducer() int { return rosterReducerVersion }
 
 // Apply implements Replay.
 func (r *rosterReplay) Apply(e Entry) error {

@@ -15,9 +15,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// TestReplayEqualsLive runs random commands with disk failures and restarts. The state must survive restarts and equal
-// a replay of the log, and retried commands must get the same result without changing anything.
-func TestReplayEqualsLive(t *testing.T) { // [R3] [C4] [C6]
+// TestReplayedStateEqualsLiveState runs random commands with disk failures and restarts. The state must survive
+// restarts and equal a replay of the log, and retried commands must get the same result without changing anything.
+func TestReplayedStateEqualsLiveState(t *testing.T) { // [R3] [C4] [C6]
 	rapid.Check(t, func(t *rapid.T) {
 		fx := newFixture(t)
 		defer func() { fx.registry.Close() }()
@@ -42,7 +42,7 @@ func TestReplayEqualsLive(t *testing.T) { // [R3] [C4] [C6]
 			case 3:
 				who := rapid.SampledFrom(testPeople).Draw(t, "person")
 				who.Name = rapid.SampledFrom([]string{"Một", "Hai"}).Draw(t, "name")
-				_ = fx.registry.Roster().Do(context.Background(), owner, setPerson(who)) // the disk may fail
+				_ = fx.registry.Roster().Do(context.Background(), ownerActor, setPerson(who)) // the disk may fail
 			default:
 				g := drawCommand(t)
 				g.result = <-fx.send(g.key, g.meeting, g.cmd)
@@ -71,23 +71,23 @@ type issuedCommand struct {
 	result  engine.Result
 }
 
-func (fx *fixture) checkRetryResult(g issuedCommand) {
+func (fx *fixture) checkRetryResult(issued issuedCommand) {
 	fx.t.Helper()
-	if len(g.result.Positions) > 0 || !fx.log.hasLostReceipts() {
-		assertEqual(fx.t, "retry", <-fx.send(g.key, g.meeting, g.cmd), g.result)
+	if len(issued.result.Positions) > 0 || !fx.log.hasLostReceipts() {
+		assertEqual(fx.t, "retry", <-fx.send(issued.key, issued.meeting, issued.cmd), issued.result)
 	}
 }
 
-// observation is everything that clients can see of the room.
-type observation struct {
+// observedState is everything that clients can see of the room.
+type observedState struct {
 	views  map[string]map[string]protocol.StreamView
 	lists  map[string][]protocol.MeetingSummary
 	roster any
 }
 
-func (fx *fixture) observe() observation {
-	o := observation{map[string]map[string]protocol.StreamView{}, map[string][]protocol.MeetingSummary{}, fx.registry.Roster().State()}
-	for _, who := range everybody {
+func (fx *fixture) observe() observedState {
+	o := observedState{map[string]map[string]protocol.StreamView{}, map[string][]protocol.MeetingSummary{}, fx.registry.Roster().State()}
+	for _, who := range allTestPeople {
 		o.lists[who] = fx.registry.Meetings(who)
 		for _, id := range []string{"m1", "m2"} {
 			all, err := fx.registry.View(context.Background(), who, id)
@@ -113,7 +113,7 @@ func (fx *fixture) checkSameAfterRestart(restart func()) {
 	after := fx.observe()
 	assertEqual(fx.t, "the roster after a restart", after.roster, before.roster)
 	assertEqual(fx.t, "the lists after a restart", after.lists, before.lists)
-	for _, who := range everybody {
+	for _, who := range allTestPeople {
 		for stream, was := range before.views[who] {
 			now := after.views[who][stream]
 			if string(now.Snapshot) != string(was.Snapshot) || now.Seq != was.Seq {
@@ -143,7 +143,7 @@ func (fx *fixture) checkMatchesReplay() {
 			s = meeting.Apply(s, decodeEvent(fx.t, protocol.Message{Stream: e.Stream, By: e.By, For: e.For, At: e.At, Body: e.Body}))
 		}
 		for _, stored := range summaries {
-			if want, err := engine.SummaryOf(id, s); stored.Meeting == id && (err != nil || string(stored.Body) != string(want)) {
+			if want, err := engine.SummaryOf(id, s); stored.MeetingID == id && (err != nil || string(stored.Body) != string(want)) {
 				fx.t.Errorf("in the list\nlive %s\nlog  %s", stored.Body, want)
 			}
 		}
@@ -175,7 +175,7 @@ func drawCommand(t *rapid.T) issuedCommand {
 	someone := meeting.PersonID(pick("someone", "clerk", "head", "deputy", "member", "guest", "outsider"))
 	item, other := meeting.ItemID(pick("item", "i1", "i1", "i2", "i3", "i4")), meeting.ItemID(pick("other", "", "i1", "i3"))
 	document := meeting.DocumentID(pick("document", "d1", "d1", "d2"))
-	content := hash(pick("hash", "a", "b", "c"))
+	content := fakeHash(pick("hash", "a", "b", "c"))
 	details := meeting.ItemDetails{Title: pick("title", "Một", "Hai", "Ba", ""), Reporter: meeting.PersonID(pick("reporter", "", "member", "guest"))}
 	yes := rapid.Bool().Draw(t, "yes")
 	page := rapid.IntRange(1, 10).Draw(t, "page")
@@ -209,7 +209,7 @@ func drawCommand(t *rapid.T) issuedCommand {
 		cmds = []meeting.Command{meeting.Close{}}
 	}
 	return issuedCommand{
-		key:     engine.CommandKey{Person: who, Client: pick("client", "c1", "c2"), Command: fmt.Sprint("k", rapid.Uint64().Draw(t, "command"))},
+		key:     engine.CommandKey{PersonID: who, ClientID: pick("client", "c1", "c2"), CommandID: fmt.Sprint("k", rapid.Uint64().Draw(t, "command"))},
 		meeting: pick("meeting", "m1", "m1", "m1", "m1", "m2"),
 		cmd:     rapid.SampledFrom(cmds).Draw(t, "wish"),
 	}

@@ -22,27 +22,27 @@ import (
 
 // testClient is a device with its replica.
 type testClient struct {
-	p          *fixture
-	who        string
+	fixture    *fixture
+	personID   string
 	replica    *replica.Replica
 	conn       *fakeSubscriber
 	results    map[string]string // by command ID; empty while pending
 	needsRetry bool              // a command failed with a retryable error
 }
 
-func (fx *fixture) newClient(who string) *testClient {
-	return &testClient{p: fx, who: who, results: map[string]string{},
-		replica: replica.New(replica.Options{Person: meeting.PersonID(who), Client: "c-" + who})}
+func (fx *fixture) newClient(person string) *testClient {
+	return &testClient{fixture: fx, personID: person, results: map[string]string{},
+		replica: replica.New(replica.Options{Person: meeting.PersonID(person), Client: "c-" + person})}
 }
 
 func (s *testClient) connect() {
-	s.conn = &fakeSubscriber{who: s.who, revision: len(s.who) % 2} // some clients use an older protocol revision
+	s.conn = &fakeSubscriber{personID: s.personID, revision: len(s.personID) % 2} // some clients use an older protocol revision
 	s.serve(s.replica.Connected(time.Now())...)
 }
 
 func (s *testClient) disconnect() {
 	if s.conn != nil {
-		s.p.registry.UnsubscribeAll(s.conn)
+		s.fixture.registry.UnsubscribeAll(s.conn)
 		s.replica.Disconnected()
 		s.conn = nil
 	}
@@ -64,14 +64,14 @@ func (s *testClient) serve(all ...protocol.Message) {
 		switch m.Type {
 		case protocol.TypeHello, protocol.TypeSubscribe:
 			if m.Type == protocol.TypeHello {
-				sendTo(s.p.t, s.conn, protocol.Message{Type: protocol.TypeWelcome, Now: time.Now(), Person: s.who, Room: "room-1"})
+				sendTo(s.fixture.t, s.conn, protocol.Message{Type: protocol.TypeWelcome, Now: time.Now(), Person: s.personID, Room: "room-1"})
 			}
 			for _, at := range m.Streams {
-				s.check(s.p.registry.Subscribe(ctx, s.conn, at))
+				s.check(s.fixture.registry.Subscribe(ctx, s.conn, at))
 			}
 		case protocol.TypeUnsubscribe:
 			for _, at := range m.Streams {
-				s.check(s.p.registry.Unsubscribe(ctx, s.conn, at.Stream))
+				s.check(s.fixture.registry.Unsubscribe(ctx, s.conn, at.Stream))
 			}
 		case protocol.TypeCommand:
 			s.command(m)
@@ -84,22 +84,22 @@ func (s *testClient) command(m protocol.Message) {
 	s.check(err)
 	name, _ := protocol.ParseStream(m.Stream)
 	to := s.conn
-	s.check(s.p.registry.Submit(context.Background(), name.Meeting, engine.Command{
-		Key: engine.CommandKey{Person: s.who, Client: "c-" + s.who, Command: m.Command}, Actor: meeting.Actor{Person: meeting.PersonID(s.who)}, Payload: cmd, After: m.After,
+	s.check(s.fixture.registry.Submit(context.Background(), name.Meeting, engine.Command{
+		Key: engine.CommandKey{PersonID: s.personID, ClientID: "c-" + s.personID, CommandID: m.Command}, Actor: meeting.Actor{Person: meeting.PersonID(s.personID)}, Payload: cmd, AfterCommandID: m.After,
 		OnResult: func(r engine.Result) {
 			a := protocol.Message{Type: protocol.TypeDone, Command: m.Command, Positions: r.Positions}
 			if r.Code != "" {
 				a = protocol.Message{Type: protocol.TypeRefused, Command: m.Command, Code: r.Code, What: r.What}
 			}
-			sendTo(s.p.t, to, a)
+			sendTo(s.fixture.t, to, a)
 		},
 	}))
 }
 
 func (s *testClient) check(err error) {
-	s.p.t.Helper()
+	s.fixture.t.Helper()
 	if err != nil {
-		s.p.t.Fatal(s.who, ": ", err)
+		s.fixture.t.Fatal(s.personID, ": ", err)
 	}
 }
 
@@ -116,51 +116,52 @@ func (s *testClient) receive(n int) (received int) {
 		s.conn.mu.Unlock()
 		var m protocol.Message
 		data, _ := f.Content()
-		decode(s.p.t, data, &m)
+		decode(s.fixture.t, data, &m)
 		e, err := s.replica.Receive(time.Now(), m)
 		s.check(err)
-		s.effects(e)
+		s.applyEffects(e)
 	}
 	return received
 }
 
-func (s *testClient) effects(e replica.Effects) {
+func (s *testClient) applyEffects(e replica.Effects) {
 	if s.conn != nil {
 		s.serve(e.Send...)
 	}
 	s.needsRetry = s.needsRetry || e.RetryCode != ""
 	for _, id := range e.Done {
-		s.answered(id, "done")
+		s.recordResult(id, "done")
 	}
 	for _, r := range e.Refused {
-		s.answered(r.ID, r.Code)
+		s.recordResult(r.ID, r.Code)
 	}
 }
 
 // retry resends the commands that failed with a retryable error.
 func (s *testClient) retry() {
 	s.needsRetry = false
-	s.effects(s.replica.Retry())
+	s.applyEffects(s.replica.Retry())
 }
 
-func (s *testClient) answered(id, how string) {
+func (s *testClient) recordResult(id, outcome string) {
 	if before := s.results[id]; before != "" {
-		s.p.t.Errorf("%s: %s is answered %s after %s", s.who, id, how, before)
+		s.fixture.t.Errorf("%s: %s is answered %s after %s", s.personID, id, outcome, before)
 	}
-	s.results[id] = how
+	s.results[id] = outcome
 }
 
 func (s *testClient) submit(id string, n int, c meeting.Command) {
-	name := fmt.Sprintf("%s-%d", s.who, n)
+	name := fmt.Sprintf("%s-%d", s.personID, n)
 	s.results[name] = ""
 	e, err := s.replica.Submit(time.Now(), name, protocol.MeetingStream(id), c)
 	s.check(err)
-	s.effects(e)
+	s.applyEffects(e)
 }
 
-// TestReplicasOnARealRoom runs replicas over unreliable connections with disk failures and restarts. In the end all
-// replicas converge, every command is answered, refused commands leave no trace, and each device's order is preserved.
-func TestReplicasOnARealRoom(t *testing.T) { // [R3] [C3] [C4] [C6] [C9] [A5]
+// TestReplicasConvergeWithRegistry runs replicas over unreliable connections with disk failures and restarts. In the
+// end all replicas converge, every command is answered, refused commands leave no trace, and each device's order is
+// preserved.
+func TestReplicasConvergeWithRegistry(t *testing.T) { // [R3] [C3] [C4] [C6] [C9] [A5]
 	cmds := rapid.Custom(drawCommand)
 	for seed := range 60 {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
@@ -181,14 +182,14 @@ func TestReplicasOnARealRoom(t *testing.T) { // [R3] [C3] [C4] [C6] [C9] [A5]
 	}
 }
 
-func randomStep(fx *fixture, rnd *rand.Rand, all []*testClient, n int, g issuedCommand) {
+func randomStep(fx *fixture, rnd *rand.Rand, all []*testClient, n int, issued issuedCommand) {
 	s := all[rnd.IntN(len(all))]
 	switch x := rnd.IntN(100); {
 	case x < 40:
 		s.receive(1 + rnd.IntN(5))
 	case x < 75:
-		if i := slices.IndexFunc(all, func(s *testClient) bool { return s.who == g.key.Person }); i >= 0 {
-			all[i].submit(g.meeting, n, g.cmd)
+		if i := slices.IndexFunc(all, func(s *testClient) bool { return s.personID == issued.key.PersonID }); i >= 0 {
+			all[i].submit(issued.meeting, n, issued.cmd)
 		}
 	case x < 88:
 		if s.conn == nil {
@@ -197,7 +198,7 @@ func randomStep(fx *fixture, rnd *rand.Rand, all []*testClient, n int, g issuedC
 	case x < 92:
 		s.disconnect()
 	case x < 96:
-		s.effects(s.replica.Open([]string{"m1", "m2"}[rnd.IntN(2)]))
+		s.applyEffects(s.replica.Open([]string{"m1", "m2"}[rnd.IntN(2)]))
 	case x < 97:
 		for _, s := range all {
 			s.disconnect()
@@ -217,8 +218,8 @@ func settle(fx *fixture, all []*testClient) {
 		if s.conn == nil {
 			s.connect()
 		}
-		s.effects(s.replica.Open("m1"))
-		s.effects(s.replica.Open("m2"))
+		s.applyEffects(s.replica.Open("m1"))
+		s.applyEffects(s.replica.Open("m2"))
 	}
 	for range 100 {
 		time.Sleep(time.Second) // lets the server finish its work
@@ -245,8 +246,8 @@ func checkConverged(fx *fixture, all []*testClient) {
 			fx.t.Fatal(err)
 		}
 		for _, e := range saved.Entries {
-			traces[e.Command] = true
-			who, number, _ := strings.Cut(e.Command, "-")
+			traces[e.CommandID] = true
+			who, number, _ := strings.Cut(e.CommandID, "-")
 			n, err := strconv.Atoi(number)
 			if before := last[who+" "+id]; err == nil && n < before {
 				fx.t.Errorf("%s: command %d came after %d", who, n, before)
@@ -256,14 +257,14 @@ func checkConverged(fx *fixture, all []*testClient) {
 	}
 	for _, s := range all {
 		if n := s.replica.PendingCount(); n > 0 {
-			fx.t.Errorf("%s: %d commands wait", s.who, n)
+			fx.t.Errorf("%s: %d commands wait", s.personID, n)
 		}
 		for id, how := range s.results {
 			if how == "" || how != "done" && traces[id] {
-				fx.t.Errorf("%s: %s was answered %q, and left a trace: %v", s.who, id, how, traces[id])
+				fx.t.Errorf("%s: %s was answered %q, and left a trace: %v", s.personID, id, how, traces[id])
 			}
 		}
-		assertEqual(fx.t, s.who+": roster", s.replica.Roster(), fx.registry.Roster().State())
+		assertEqual(fx.t, s.personID+": roster", s.replica.Roster(), fx.registry.Roster().State())
 		for _, id := range []string{"m1", "m2"} {
 			s.compare(id)
 		}
@@ -271,9 +272,9 @@ func checkConverged(fx *fixture, all []*testClient) {
 }
 
 func (s *testClient) compare(id string) {
-	views, err := s.p.registry.View(context.Background(), s.who, id)
+	views, err := s.fixture.registry.View(context.Background(), s.personID, id)
 	if err != nil && !errors.As(err, new(*meeting.Refusal)) {
-		s.p.t.Fatal(err)
+		s.fixture.t.Fatal(err)
 	}
 	confirmed, _ := s.replica.Confirmed(id)
 	predicted, _ := s.replica.Meeting(id)
@@ -285,7 +286,7 @@ func (s *testClient) compare(id string) {
 		snapshot++
 	}
 	if snapshot != len(views) {
-		s.p.t.Errorf("%s: replica has %d streams of %s, want %d", s.who, snapshot, id, len(views))
+		s.fixture.t.Errorf("%s: replica has %d streams of %s, want %d", s.personID, snapshot, id, len(views))
 	}
 	for _, v := range views {
 		name, _ := protocol.ParseStream(v.Stream)
@@ -301,7 +302,7 @@ func (s *testClient) compare(id string) {
 				data, err = state.ItemSnapshot(meeting.ItemID(name.Item))
 			}
 			if err != nil || string(data) != string(v.Snapshot) {
-				s.p.t.Errorf("%s: %s\nheld %s\nroom %s", s.who, v.Stream, data, v.Snapshot)
+				s.fixture.t.Errorf("%s: %s\nheld %s\nroom %s", s.personID, v.Stream, data, v.Snapshot)
 			}
 		}
 	}

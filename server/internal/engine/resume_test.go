@@ -14,11 +14,11 @@ import (
 )
 
 // takeStreamMessage returns the single stream message that answers a subscription.
-func takeStreamMessage(t tester, r *fakeSubscriber) protocol.Message {
+func takeStreamMessage(t tester, subscriber *fakeSubscriber) protocol.Message {
 	t.Helper()
-	all := withoutPresence(r.take(t))
+	all := withoutPresence(subscriber.takeMessages(t))
 	if len(all) != 1 || all[0].Type != protocol.TypeStream {
-		t.Fatalf("got %q", describe(all))
+		t.Fatalf("got %q", describeMessages(all))
 	}
 	return all[0]
 }
@@ -36,7 +36,7 @@ func TestSubscriberGetsSnapshotThenEvents(t *testing.T) { // [S3] [R3]
 		for page := 2; page < 6; page++ {
 			fx.mustDo("head", "m1", showPage(page))
 		}
-		for i, e := range withoutPresence(r.take(t)) {
+		for i, e := range withoutPresence(r.takeMessages(t)) {
 			if e.Seq != m.Seq+uint64(i)+1 || e.By != "head" || e.Command == "" || e.At.IsZero() {
 				t.Errorf("event %d: %+v", i, e)
 			}
@@ -68,14 +68,14 @@ func TestResume(t *testing.T) { // [R2]
 		last := start + protocol.MaxResume
 		check := func(when string, cases map[string]resumeCase) {
 			for name, c := range cases {
-				r := &fakeSubscriber{who: "member"}
-				c.at.Stream = "item/m1/i1"
-				fx.subscribe(r, c.at)
+				r := &fakeSubscriber{personID: "member"}
+				c.position.Stream = "item/m1/i1"
+				fx.subscribe(r, c.position)
 				m := takeStreamMessage(t, r)
-				if m.Seq != last || m.Epoch != "epoch-1" || len(m.Events) != c.events || (m.Snapshot != nil) != c.snapshot {
+				if m.Seq != last || m.Epoch != "epoch-1" || len(m.Events) != c.wantEvents || (m.Snapshot != nil) != c.wantSnapshot {
 					t.Errorf("%s, %s: at %s %d, %d events, snapshot %v", when, name, m.Epoch, m.Seq, len(m.Events), m.Snapshot != nil)
 				}
-				if n := len(m.Events); n > 0 && (m.Events[0].Seq != c.at.Seq+1 || m.Events[n-1].Seq != last) {
+				if n := len(m.Events); n > 0 && (m.Events[0].Seq != c.position.Seq+1 || m.Events[n-1].Seq != last) {
 					t.Errorf("%s, %s: events %d to %d", when, name, m.Events[0].Seq, m.Events[n-1].Seq)
 				}
 			}
@@ -94,10 +94,10 @@ func TestResume(t *testing.T) { // [R2]
 		// Events covered by a snapshot are not reloaded. A killed server has an intermediate snapshot; one that shut
 		// down cleanly has a final one.
 		fx.crash()
-		all["far behind"] = resumeCase{all["far behind"].at, 0, true}
+		all["far behind"] = resumeCase{all["far behind"].position, 0, true}
 		check("after a crash", all)
 		fx.reopen()
-		all["one behind"] = resumeCase{all["one behind"].at, 0, true}
+		all["one behind"] = resumeCase{all["one behind"].position, 0, true}
 		check("after a restart", all)
 	})
 }
@@ -111,7 +111,7 @@ func TestClientAheadOfLogRenewsEpoch(t *testing.T) { // [R1]
 		renewals := 0
 		fx.registry.Epoch().OnRenew(func() { renewals++ })
 		subscribe := func(who, name, epoch string, seq uint64) protocol.Message {
-			r := &fakeSubscriber{who: who}
+			r := &fakeSubscriber{personID: who}
 			fx.subscribe(r, protocol.Position{Stream: name, Epoch: epoch, Seq: seq})
 			return takeStreamMessage(t, r)
 		}
@@ -150,9 +150,9 @@ func TestClientAheadOfLogRenewsEpoch(t *testing.T) { // [R1]
 }
 
 type resumeCase struct {
-	at       protocol.Position
-	events   int
-	snapshot bool
+	position     protocol.Position
+	wantEvents   int
+	wantSnapshot bool
 }
 
 func TestNoResumeAcrossPublicTitleChange(t *testing.T) { // [R4]
@@ -165,7 +165,7 @@ func TestNoResumeAcrossPublicTitleChange(t *testing.T) { // [R4]
 		fx.mustDo("desk", "m1", meeting.SetAudience{ID: "i9", Restricted: true})
 		fx.mustDo("desk", "m1", meeting.MoveItem{ID: "i1"})
 		for _, when := range []string{"live", "after a crash"} {
-			r := &fakeSubscriber{who: "member"}
+			r := &fakeSubscriber{personID: "member"}
 			fx.subscribe(r, protocol.Position{Stream: "meeting/m1", Epoch: before.Epoch, Seq: before.Seq})
 			m := takeStreamMessage(t, r)
 			if data, _ := json.Marshal(m); m.Snapshot == nil || strings.Contains(string(data), "chủ chốt") {
@@ -181,20 +181,20 @@ func TestSlowSubscriberDoesNotBlockOthers(t *testing.T) { // [R7]
 		fx.openSitting()
 		slow, quick := fx.join("member", "item/m1/i1"), fx.join("deputy", "item/m1/i1")
 		at := takeStreamMessage(t, slow)
-		quick.take(t)
+		quick.takeMessages(t)
 		fx.mustDo("head", "m1", showPage(2))
-		withoutPresence(slow.take(t))
+		withoutPresence(slow.takeMessages(t))
 		slow.mu.Lock()
 		slow.closed = true // its queue is full, so it is disconnected and will reconnect
 		slow.mu.Unlock()
 		for page := 3; page < 9; page++ {
 			fx.mustDo("head", "m1", showPage(page))
 		}
-		if n := len(withoutPresence(quick.take(t))); n != 7 {
+		if n := len(withoutPresence(quick.takeMessages(t))); n != 7 {
 			t.Errorf("the other one got %d events", n)
 		}
 		fx.registry.UnsubscribeAll(slow)
-		again := &fakeSubscriber{who: "member"}
+		again := &fakeSubscriber{personID: "member"}
 		fx.subscribe(again, protocol.Position{Stream: at.Stream, Epoch: at.Epoch, Seq: at.Seq + 1})
 		if m := takeStreamMessage(t, again); len(m.Events) != 6 || m.Snapshot != nil {
 			t.Errorf("resumed with %d events", len(m.Events))
@@ -210,7 +210,7 @@ func TestOneEncodingForManyReaders(t *testing.T) {
 			all = append(all, fx.join("member", "item/m1/i1"))
 		}
 		for _, r := range all {
-			r.take(t)
+			r.takeMessages(t)
 		}
 		fx.mustDo("head", "m1", showPage(2))
 		synctest.Wait()
@@ -224,7 +224,7 @@ func TestOneEncodingForManyReaders(t *testing.T) {
 			}
 		}
 		data, prepared := first[0].Content()
-		if n := fx.prepared[string(data)]; n != 1 || prepared != len(data) {
+		if n := fx.preparedCounts[string(data)]; n != 1 || prepared != len(data) {
 			t.Errorf("prepared %d times, as %v", n, prepared)
 		}
 	})
@@ -235,17 +235,17 @@ func TestUnsubscribeAndLeave(t *testing.T) { // [S4]
 		ctx := context.Background()
 		fx.openSitting()
 		r := fx.join("member", "room", "meeting/m1", "item/m1/i1")
-		r.take(t)
+		r.takeMessages(t)
 		must(t, fx.registry.Unsubscribe(ctx, r, "item/m1/i1"))
 		must(t, fx.registry.Unsubscribe(ctx, r, "item/m9/i1"))
 		must(t, fx.registry.Unsubscribe(ctx, r, "no such stream"))
 		fx.mustDo("head", "m1", showPage(2))
 		fx.mustDo("head", "m1", meeting.PauseSitting{})
-		expect(t, "after unsubscribe", withoutPresence(r.take(t)), "event meeting/m1 sitting.paused")
+		expectMessages(t, "after unsubscribe", withoutPresence(r.takeMessages(t)), "event meeting/m1 sitting.paused")
 		fx.registry.UnsubscribeAll(r)
 		fx.mustDo("head", "m1", meeting.ResumeSitting{})
-		must(t, fx.registry.Roster().Do(ctx, owner, setPersonByID("new", false)))
-		expect(t, "after leaving", r.take(t))
+		must(t, fx.registry.Roster().Do(ctx, ownerActor, setPersonByID("new", false)))
+		expectMessages(t, "after leaving", r.takeMessages(t))
 		must(t, fx.registry.Unsubscribe(ctx, r, "room"))
 	})
 }
@@ -270,7 +270,7 @@ func TestMissedEventsFitIntoAMessage(t *testing.T) { // [R2]
 			}
 			fx.mustDo("head", "m1", meeting.EraseStrokes{Item: "i1", Document: "d1", IDs: ids})
 		}
-		r := &fakeSubscriber{who: "member"}
+		r := &fakeSubscriber{personID: "member"}
 		fx.subscribe(r, protocol.Position{Stream: layerStream, Epoch: "epoch-1", Seq: 1})
 		if m := takeStreamMessage(t, r); m.Snapshot == nil || len(m.Events) > 0 {
 			t.Errorf("%d events", len(m.Events))
@@ -283,8 +283,8 @@ func TestResumeFrameWeightMatchesEvents(t *testing.T) {
 		fx.openSitting()
 		seq := fx.view("member", "m1")["item/m1/i1"].Seq
 		fx.mustDo("head", "m1", showPage(2))
-		fx.join("member", "item/m1/i1").take(t) // the snapshot is encoded, and its size known
-		r := &fakeSubscriber{who: "member"}
+		fx.join("member", "item/m1/i1").takeMessages(t) // the snapshot is encoded, and its size known
+		r := &fakeSubscriber{personID: "member"}
 		fx.subscribe(r, protocol.Position{Stream: "item/m1/i1", Epoch: "epoch-1", Seq: seq + 1})
 		if n := r.frames[0].Weight(); n != 0 {
 			t.Errorf("Weight() = %d for an up-to-date subscriber, want 0", n)

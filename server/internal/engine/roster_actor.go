@@ -13,15 +13,15 @@ import (
 )
 
 const (
-	rosterOwner   = protocol.RoomStream
-	rosterReducer = 3
+	rosterLogOwner       = protocol.RoomStream
+	rosterReducerVersion = 3
 	// listNotifyInterval is the minimum interval between notifications that the meeting list changed.
 	listNotifyInterval = 300 * time.Millisecond
 )
 
 // RosterActor serializes changes to the room's stream: its name and its people. It is safe for concurrent use.
 type RosterActor struct {
-	opt         Options
+	options     Options
 	encoder     frameEncoder
 	inbox       chan func()
 	quit        chan struct{}
@@ -32,16 +32,16 @@ type RosterActor struct {
 
 	// The fields below are owned by the actor's goroutine.
 	state roster.State
-	feed  *feed
+	feed  *streamFeed
 }
 
-func openRosterActor(ctx context.Context, epoch *Epoch, opt Options) (*RosterActor, error) {
+func openRosterActor(ctx context.Context, epoch *Epoch, options Options) (*RosterActor, error) {
 	ra := &RosterActor{
-		opt: opt, encoder: frameEncoder{opt.Prepare}, inbox: make(chan func(), inboxSize),
+		options: options, encoder: frameEncoder{options.PrepareFrame}, inbox: make(chan func(), inboxSize),
 		quit: make(chan struct{}), done: make(chan struct{}), listChanged: make(chan struct{}, 1),
 		feed: newFeed(protocol.RoomStream, epoch, 0),
 	}
-	saved, err := opt.Log.Load(ctx, rosterOwner, rosterReducer)
+	saved, err := options.Log.Load(ctx, rosterLogOwner, rosterReducerVersion)
 	if err != nil {
 		return nil, fmt.Errorf("load the roster: %w", err)
 	}
@@ -57,7 +57,7 @@ func openRosterActor(ctx context.Context, epoch *Epoch, opt Options) (*RosterAct
 			return nil, fmt.Errorf("roster entry %d: %w", e.Seq, err)
 		}
 		ra.state = roster.Apply(ra.state, event)
-		ra.feed.addRecent(protocol.Event{Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, Body: e.Body})
+		ra.feed.addRecent(protocol.Event{Seq: e.Seq, Command: e.CommandID, At: e.At, By: e.By, Body: e.Body})
 	}
 	ra.publishState()
 	go ra.run()
@@ -69,7 +69,7 @@ func (ra *RosterActor) publishState() {
 	ra.committed.Store(&s)
 	if projectors := s.Projectors(); ra.projectors.Load() == nil || !slices.Equal(projectors, ra.Projectors()) {
 		ra.projectors.Store(&projectors)
-		ra.opt.onProjectorsChanged()
+		ra.options.onProjectorsChanged()
 		ra.meetingsChanged()
 	}
 }
@@ -155,7 +155,7 @@ func (ra *RosterActor) Do(ctx context.Context, by roster.Actor, c roster.Command
 		return err // the command may still run, so failed must not be read
 	}
 	if c, ok := c.(roster.RemovePerson); ok && result == nil {
-		ra.opt.onPersonRemoved(c.Person)
+		ra.options.onPersonRemoved(c.Person)
 	}
 	return result
 }
@@ -165,8 +165,8 @@ func (ra *RosterActor) do(by roster.Actor, c roster.Command) error {
 	if err != nil || len(events) == 0 {
 		return err
 	}
-	at := ra.opt.clock.now().UTC().Truncate(time.Millisecond)
-	batch := Batch{Owner: rosterOwner}
+	at := ra.options.clock.now().UTC().Truncate(time.Millisecond)
+	batch := Batch{Owner: rosterLogOwner}
 	next := ra.state
 	for i, e := range events {
 		body, err := roster.EncodeEvent(e)
@@ -180,12 +180,12 @@ func (ra *RosterActor) do(by roster.Actor, c roster.Command) error {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
-	if err := ra.opt.Log.Append(ctx, batch); err != nil {
+	if err := ra.options.Log.Append(ctx, batch); err != nil {
 		return fmt.Errorf("save roster: %w", err)
 	}
 	ra.state = next
 	ra.publishState()
-	ra.opt.Stats.Events.Add(int64(len(events)))
+	ra.options.Stats.CommittedEvents.Add(int64(len(events)))
 	for _, e := range batch.Entries {
 		ra.broadcast(e)
 	}
@@ -204,9 +204,9 @@ func (ra *RosterActor) broadcast(e Entry) {
 	ra.feed.deliver(frame)
 }
 
-func (ra *RosterActor) subscribe(ctx context.Context, sub Subscriber, at protocol.Position) error {
+func (ra *RosterActor) subscribe(ctx context.Context, sub Subscriber, position protocol.Position) error {
 	return ra.call(ctx, func() {
-		sub.Deliver(ra.feed.subscribeResponse(sub, at, ra.encoder, ra.state.Snapshot))
+		sub.Deliver(ra.feed.subscribeResponse(sub, position, ra.encoder, ra.state.Snapshot))
 		ra.feed.subscribers.add(sub)
 	})
 }

@@ -14,10 +14,10 @@ import (
 	"phonghop/shared/protocol"
 )
 
-var owner = roster.Actor{Owner: true}
+var ownerActor = roster.Actor{Owner: true}
 
-func setPersonByID(id string, desk bool) roster.Command {
-	return roster.SetPerson{Person: roster.Person{ID: roster.PersonID(id), Name: "Tên " + id, Admin: desk}}
+func setPersonByID(id string, isAdmin bool) roster.Command {
+	return roster.SetPerson{Person: roster.Person{ID: roster.PersonID(id), Name: "Tên " + id, Admin: isAdmin}}
 }
 
 func removePerson(id string) roster.Command { return roster.RemovePerson{Person: roster.PersonID(id)} }
@@ -40,27 +40,27 @@ func TestRoster(t *testing.T) { // [T1] [T3]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		ctx, rosterActor := context.Background(), fx.registry.Roster()
 		r := fx.join("member", "room")
-		expect(t, "joined", r.take(t), "stream room")
+		expectMessages(t, "joined", r.takeMessages(t), "stream room")
 		must(t, rosterActor.Do(ctx, roster.Actor{Person: "desk"}, roster.SetRoomName{Name: "Phòng họp số 1"}))
 		must(t, rosterActor.Do(ctx, roster.Actor{Person: "desk"}, setPersonByID("new", false)))
 		must(t, rosterActor.Do(ctx, roster.Actor{Person: "desk"}, setPersonByID("new", false))) // a no-op
 		must(t, rosterActor.Do(ctx, roster.Actor{Person: "desk"}, removePerson("new")))
-		expect(t, "told", r.take(t), "event room room.named", "event room person.set", "event room person.removed")
+		expectMessages(t, "told", r.takeMessages(t), "event room room.named", "event room person.set", "event room person.removed")
 		for name, c := range map[string]struct {
 			who  roster.Actor
 			cmd  roster.Command
 			code string
 		}{
 			"no secretary":       {roster.Actor{Person: "member"}, roster.SetRoomName{Name: "x"}, "not_allowed"},
-			"the last secretary": {owner, removePerson("desk"), "last_secretary"},
-			"no name":            {owner, roster.SetRoomName{Name: " \u202e "}, "invalid"},
+			"the last secretary": {ownerActor, removePerson("desk"), "last_secretary"},
+			"no name":            {ownerActor, roster.SetRoomName{Name: " \u202e "}, "invalid"},
 		} {
 			var refusal *roster.Refusal
 			if err := rosterActor.Do(ctx, c.who, c.cmd); !errors.As(err, &refusal) || refusal.Code != c.code {
 				t.Errorf("%s: %v", name, err)
 			}
 		}
-		expect(t, "after refusals", r.take(t))
+		expectMessages(t, "after refusals", r.takeMessages(t))
 		want := rosterActor.State()
 		fx.reopen()
 		assertEqual(t, "after a restart", fx.registry.Roster().State(), want)
@@ -71,26 +71,26 @@ func TestTheRosterIsDurableBeforeItIsVisible(t *testing.T) { // [C5] [C6]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		ctx, rosterActor := context.Background(), fx.registry.Roster()
 		r := fx.join("member", "room")
-		r.take(t)
+		r.takeMessages(t)
 		before := rosterActor.State()
-		release := fx.log.hold()
+		release := fx.log.blockAppends()
 		done := make(chan error, 1)
-		go func() { done <- rosterActor.Do(ctx, owner, setPersonByID("new", false)) }()
+		go func() { done <- rosterActor.Do(ctx, ownerActor, setPersonByID("new", false)) }()
 		synctest.Wait()
 		assertEqual(t, "while the disk is writing", rosterActor.State(), before)
-		expect(t, "while the disk is writing", r.take(t))
+		expectMessages(t, "while the disk is writing", r.takeMessages(t))
 		release()
 		must(t, <-done)
-		expect(t, "afterwards", r.take(t), "event room person.set")
+		expectMessages(t, "afterwards", r.takeMessages(t), "event room person.set")
 
 		before = rosterActor.State()
 		fx.log.FailNext(engine.ErrStorageFull)
-		if err := rosterActor.Do(ctx, owner, setPersonByID("other", false)); !errors.Is(err, engine.ErrStorageFull) {
+		if err := rosterActor.Do(ctx, ownerActor, setPersonByID("other", false)); !errors.Is(err, engine.ErrStorageFull) {
 			t.Errorf("%v", err)
 		}
 		assertEqual(t, "after a full disk", rosterActor.State(), before)
-		expect(t, "after a full disk", r.take(t))
-		must(t, rosterActor.Do(ctx, owner, setPersonByID("other", false)))
+		expectMessages(t, "after a full disk", r.takeMessages(t))
+		must(t, rosterActor.Do(ctx, ownerActor, setPersonByID("other", false)))
 	})
 }
 
@@ -99,11 +99,11 @@ func TestCancelledCallerDoesNotRaceWithActor(t *testing.T) {
 		fx.openSitting()
 		ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 		defer cancel()
-		release := fx.log.hold()
-		fx.send(fx.key("head"), "m1", showPage(2))
+		release := fx.log.blockAppends()
+		fx.send(fx.nextCommandKey("head"), "m1", showPage(2))
 		go func() { time.Sleep(2 * time.Second); release() }()
 		done := make(chan error, 3)
-		go func() { done <- fx.registry.Roster().Do(ctx, owner, setPersonByID("new", true)) }()
+		go func() { done <- fx.registry.Roster().Do(ctx, ownerActor, setPersonByID("new", true)) }()
 		go func() { _, err := fx.registry.View(ctx, "head", "m1"); done <- err }()
 		go func() { _, _, err := fx.registry.PageBounds(ctx, "head", "m1", "i1", "d1"); done <- err }()
 		for range 3 {
@@ -138,11 +138,11 @@ func TestMeetingListHasSittingTimes(t *testing.T) { // [H14]
 func TestMeetingList(t *testing.T) { // [H14] [N4]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		r := fx.join("member", "room")
-		r.take(t)
+		r.takeMessages(t)
 		fx.createDraft()
 		fx.mustDo("desk", "m2", meeting.Create{Description: meeting.Description{Title: "Họp sau", Starts: time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC)}})
 		time.Sleep(time.Second)
-		expect(t, "many changes", r.take(t), "presence room meetings")
+		expectMessages(t, "many changes", r.takeMessages(t), "presence room meetings")
 		ids := func(who string) (out []string) {
 			for _, m := range fx.registry.Meetings(who) {
 				out = append(out, m.ID)
@@ -194,4 +194,4 @@ func TestUnknownPersonIsRefused(t *testing.T) { // [C8]
 	})
 }
 
-func setPerson(who roster.Person) roster.Command { return roster.SetPerson{Person: who} }
+func setPerson(person roster.Person) roster.Command { return roster.SetPerson{Person: person} }

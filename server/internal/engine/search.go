@@ -27,7 +27,7 @@ func (f MeetingFilter) matches(m protocol.MeetingSummary) bool {
 // SearchableMeeting is a meeting as one person may currently search it.
 type SearchableMeeting struct {
 	Summary protocol.MeetingSummary
-	who     meeting.PersonID
+	viewer  meeting.PersonID
 	entry   *searchEntry
 }
 
@@ -47,7 +47,7 @@ func (reg *Registry) Search(ctx context.Context, person string, filter MeetingFi
 			continue
 		}
 		m := SearchableMeeting{summary, meeting.PersonID(person), entry}
-		if entry.state.MaySeeMeeting(m.who) && m.matchesUnit(filter.Unit) && !visit(m) {
+		if entry.state.MaySeeMeeting(m.viewer) && m.matchesUnit(filter.Unit) && !visit(m) {
 			return nil
 		}
 	}
@@ -55,17 +55,17 @@ func (reg *Registry) Search(ctx context.Context, person string, filter MeetingFi
 }
 
 func (m SearchableMeeting) matchesUnit(q text.Query) bool {
-	return q.Phrase() == "" || m.entry.index.MatchesUnit(m.entry.state, m.who, q)
+	return q.Phrase() == "" || m.entry.index.MatchesUnit(m.entry.state, m.viewer, q)
 }
 
 // FindText returns the first matches of q in the meeting's text that the person may see.
 func (m SearchableMeeting) FindText(q text.Query, limit int) []protocol.MeetingHit {
-	return m.entry.index.Find(m.entry.state, m.who, q, limit)
+	return m.entry.index.Find(m.entry.state, m.viewer, q, limit)
 }
 
 // Documents lists the documents that the person may read.
 func (m SearchableMeeting) Documents() []ReadableFile {
-	return readableFiles(m.entry.state, m.who, "", "")
+	return readableFiles(m.entry.state, m.viewer, "", "")
 }
 
 // PageHit returns the search hit for a page of a document.
@@ -95,13 +95,13 @@ func newSearchEntry(s meeting.State, stateVersion uint64) *searchEntry {
 
 // searchCache caches search entries by meeting ID.
 type searchCache struct {
-	mu      sync.Mutex
-	entries map[string]*searchEntry
-	loads   chan struct{} // allows one load at a time, as many users search right after a start
+	mu       sync.Mutex
+	entries  map[string]*searchEntry
+	loadSlot chan struct{} // allows one load at a time, as many users search right after a start
 }
 
 func newSearchCache() searchCache {
-	return searchCache{entries: map[string]*searchEntry{}, loads: make(chan struct{}, 1)}
+	return searchCache{entries: map[string]*searchEntry{}, loadSlot: make(chan struct{}, 1)}
 }
 
 func (s *searchCache) get(id string) *searchEntry {
@@ -146,21 +146,21 @@ func (reg *Registry) searchEntryFor(ctx context.Context, id string) (*searchEntr
 		return entry, nil
 	}
 	select {
-	case reg.searchCache.loads <- struct{}{}:
-		defer func() { <-reg.searchCache.loads }()
+	case reg.searchCache.loadSlot <- struct{}{}:
+		defer func() { <-reg.searchCache.loadSlot }()
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
 	if entry := reg.searchCache.get(id); entry != nil {
 		return entry, nil
 	}
-	actor, err := loadActor(ctx, id, reg.epoch, reg.opt)
+	actor, err := loadActor(ctx, id, reg.epoch, reg.options)
 	if err != nil {
 		return nil, err
 	}
 	actor.presence.stop()
-	actor.votes.stop()
-	actor.idle.timer.Stop()
+	actor.voteScheduler.stop()
+	actor.idleTracker.timer.Stop()
 	return reg.searchCache.put(id, newSearchEntry(actor.state, 0)), nil
 }
 

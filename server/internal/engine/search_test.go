@@ -14,10 +14,10 @@ import (
 )
 
 // search returns the hits for a phrase in the meetings that a person may see, as "meeting: place item".
-func (fx *fixture) search(who, phrase string, w engine.MeetingFilter) (out []string) {
+func (fx *fixture) search(person, phrase string, filter engine.MeetingFilter) (out []string) {
 	fx.t.Helper()
 	q, _ := text.ParseQuery(phrase)
-	err := fx.registry.Search(context.Background(), who, w, func(m engine.SearchableMeeting) bool {
+	err := fx.registry.Search(context.Background(), person, filter, func(m engine.SearchableMeeting) bool {
 		for _, at := range m.FindText(q, 9) {
 			out = append(out, fmt.Sprintf("%s: %s %s", m.Summary.ID, at.In, at.Item))
 		}
@@ -32,7 +32,7 @@ func (fx *fixture) search(who, phrase string, w engine.MeetingFilter) (out []str
 // checkSearchMatchesAccess checks that each person's search covers exactly the documents they may read.
 func (fx *fixture) checkSearchMatchesAccess(when string) {
 	fx.t.Helper()
-	for _, who := range everybody {
+	for _, who := range allTestPeople {
 		found := map[string][]engine.ReadableFile{}
 		if err := fx.registry.Search(context.Background(), who, engine.MeetingFilter{}, func(m engine.SearchableMeeting) bool {
 			found[m.Summary.ID] = m.Documents()

@@ -30,44 +30,44 @@ type storedSnapshot struct {
 
 // snapshotSaver tracks the background save. Only one runs at a time.
 type snapshotSaver struct {
-	unsaved  int           // events since the last check
-	inFlight []string      // streams being saved
-	done     chan struct{} // signalled when the save ends
-	failed   atomic.Bool
+	eventsSinceCheck int           // events since the last check
+	inFlight         []string      // streams being saved
+	done             chan struct{} // signalled when the save ends
+	failed           atomic.Bool
 }
 
 // saveSnapshots starts saving the snapshots that are due.
 func (a *MeetingActor) saveSnapshots() {
-	if a.saver.unsaved < snapshotCheckEvents || a.saver.inFlight != nil {
+	if a.snapshotSaver.eventsSinceCheck < snapshotCheckEvents || a.snapshotSaver.inFlight != nil {
 		return
 	}
 	snapshots := a.snapshotsDue(snapshotGrowthDivisor)
-	if a.saver.unsaved = 0; len(snapshots) == 0 {
+	if a.snapshotSaver.eventsSinceCheck = 0; len(snapshots) == 0 {
 		return
 	}
 	for _, s := range snapshots {
-		a.saver.inFlight = append(a.saver.inFlight, s.stream)
+		a.snapshotSaver.inFlight = append(a.snapshotSaver.inFlight, s.stream)
 	}
 	go func() {
-		a.saver.failed.Store(!a.writeSnapshots(snapshots))
-		a.saver.done <- struct{}{}
+		a.snapshotSaver.failed.Store(!a.writeSnapshots(snapshots))
+		a.snapshotSaver.done <- struct{}{}
 	}()
 }
 
 // onSnapshotsSaved is called when a background save ends.
 func (a *MeetingActor) onSnapshotsSaved() {
-	if a.saver.failed.Load() {
-		for _, name := range a.saver.inFlight {
-			a.feeds[name].stored.seq = 0 // retried at the next check
+	if a.snapshotSaver.failed.Load() {
+		for _, name := range a.snapshotSaver.inFlight {
+			a.feeds[name].storedSnapshot.seq = 0 // retried at the next check
 		}
 	}
-	a.saver.inFlight = nil
+	a.snapshotSaver.inFlight = nil
 }
 
 // saveAllSnapshots saves the snapshots of all changed streams and waits.
 func (a *MeetingActor) saveAllSnapshots() {
-	if a.saver.inFlight != nil {
-		<-a.saver.done
+	if a.snapshotSaver.inFlight != nil {
+		<-a.snapshotSaver.done
 		a.onSnapshotsSaved()
 	}
 	a.writeSnapshots(a.snapshotsDue(0))
@@ -83,14 +83,14 @@ type pendingSnapshot struct {
 // snapshotsDue lists the streams that have grown by 1/divisor of their snapshot size. With divisor 0, any change counts.
 func (a *MeetingActor) snapshotsDue(divisor int64) (out []pendingSnapshot) {
 	for name, f := range a.feeds {
-		if f.seq == f.stored.seq || f.stored.seq > 0 && f.stored.bytesSince*divisor < f.size.Load() && divisor > 0 {
+		if f.seq == f.storedSnapshot.seq || f.storedSnapshot.seq > 0 && f.storedSnapshot.bytesSince*divisor < f.snapshotBytes.Load() && divisor > 0 {
 			continue
 		}
 		if name == protocol.MeetingStream(a.id) && len(a.state.UnmigratedReasons()) > 0 {
 			continue // the snapshot has no reasons, so the next load must replay them
 		}
 		out = append(out, pendingSnapshot{name, f.seq, f.cachedSnapshot(a.snapshotEncoder(name))})
-		f.stored = storedSnapshot{seq: f.seq}
+		f.storedSnapshot = storedSnapshot{seq: f.seq}
 	}
 	return out
 }
@@ -110,10 +110,10 @@ func (a *MeetingActor) writeSnapshots(snapshots []pendingSnapshot) (ok bool) {
 			continue
 		}
 		ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
-		err = a.opt.Log.SaveSnapshots(ctx, a.owner, meeting.ReducerVersion, group)
+		err = a.options.Log.SaveSnapshots(ctx, a.logOwner, meeting.ReducerVersion, group)
 		cancel()
 		if err != nil {
-			slog.Warn("cannot save snapshots", "owner", a.owner, "err", err)
+			slog.Warn("cannot save snapshots", "owner", a.logOwner, "err", err)
 			return false
 		}
 		group, size = nil, 0

@@ -41,7 +41,7 @@ func (reg *Registry) SubmissionRequests(person string) []protocol.SubmissionRequ
 	defer reg.mu.Unlock()
 	var out []protocol.SubmissionRequest
 	for _, s := range reg.summaries {
-		out = append(out, s.body.ToHandIn[person]...)
+		out = append(out, s.body.SubmissionRequests[person]...)
 	}
 	slices.SortStableFunc(out, func(a, b protocol.SubmissionRequest) int {
 		return cmp.Or(cmp.Compare(a.Due, b.Due), cmp.Compare(a.Meeting, b.Meeting))
@@ -57,7 +57,7 @@ func (reg *Registry) MayUpload(person string) bool {
 	}
 	reg.mu.Lock()
 	for _, s := range reg.summaries {
-		if len(s.body.ToHandIn[person]) > 0 {
+		if len(s.body.SubmissionRequests[person]) > 0 {
 			reg.mu.Unlock()
 			return true
 		}
@@ -74,7 +74,7 @@ func (reg *Registry) MayPrepare(person string) bool {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
 	for _, s := range reg.summaries {
-		if slices.Contains(s.body.People[person], string(meeting.Secretary)) {
+		if slices.Contains(s.body.RolesByPerson[person], string(meeting.Secretary)) {
 			return true
 		}
 	}

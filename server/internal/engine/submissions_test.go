@@ -15,8 +15,8 @@ import (
 func TestSubmissionToDraftMeeting(t *testing.T) { // [C34] [A8a] [H14]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.createDraft()
-		fx.files[hash("e")] = engine.FileInfo{Pages: 3, Bytes: 300}
-		submit := meeting.Submit{Item: "i2", Submission: "h1", Hash: hash("e"), Name: "to-trinh.docx"}
+		fx.files[fakeHash("e")] = engine.FileInfo{PageCount: 3, SizeBytes: 300}
+		submit := meeting.Submit{Item: "i2", Submission: "h1", Hash: fakeHash("e"), Name: "to-trinh.docx"}
 		if r := fx.do("member", "m1", submit); r.Code != protocol.CodeNotFound || fx.registry.MayUpload("member") {
 			t.Errorf("unrequested submission: result = %+v, want not_found and no upload permission", r)
 		}
@@ -29,13 +29,13 @@ func TestSubmissionToDraftMeeting(t *testing.T) { // [C34] [A8a] [H14]
 		if r := fx.mustDo("member", "m1", submit); len(r.Positions) != 0 {
 			t.Errorf("Positions = %+v, want none that the submitter cannot read", r.Positions)
 		}
-		submit.Submission, submit.Hash = "h2", hash("b") // knows the hash but has not uploaded the file
+		submit.Submission, submit.Hash = "h2", fakeHash("b") // knows the hash but has not uploaded the file
 		if r := fx.do("member", "m1", submit); r.Code != protocol.CodeNotFound || r.What != "hash" {
 			t.Errorf("a file of others: %+v", r)
 		}
 		readers := func() (out []string) {
-			for _, who := range everybody {
-				if name, ok, err := fx.registry.MayRead(context.Background(), who, "m1", "i2", hash("e")); ok && err == nil && name == "to-trinh.docx" {
+			for _, who := range allTestPeople {
+				if name, ok, err := fx.registry.MayRead(context.Background(), who, "m1", "i2", fakeHash("e")); ok && err == nil && name == "to-trinh.docx" {
 					out = append(out, who)
 				}
 			}

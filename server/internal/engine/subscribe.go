@@ -12,7 +12,7 @@ import (
 type subscribeRequest struct {
 	subscriber Subscriber
 	name       protocol.StreamName
-	at         protocol.Position
+	position   protocol.Position
 }
 
 func (s *subscribeRequest) handle(actor *MeetingActor) {
@@ -27,7 +27,7 @@ func (s *subscribeRequest) handle(actor *MeetingActor) {
 		s.reply(refusedStream(stream, protocol.CodeNotFound))
 		return
 	}
-	f := actor.feed(stream)
+	f := actor.feedFor(stream)
 	if actor.isLayerHiddenFrom(who, s.name) {
 		msg, err := hiddenLayerMessage(stream)
 		if err != nil {
@@ -36,7 +36,7 @@ func (s *subscribeRequest) handle(actor *MeetingActor) {
 		}
 		s.reply(msg)
 	} else {
-		s.subscriber.Deliver(f.subscribeResponse(s.subscriber, s.at, actor.encoder, actor.snapshotEncoder(stream)))
+		s.subscriber.Deliver(f.subscribeResponse(s.subscriber, s.position, actor.encoder, actor.snapshotEncoder(stream)))
 	}
 	f.subscribers.add(s.subscriber)
 	if isItemStream(s.name) {
@@ -59,35 +59,35 @@ func isItemStream(name protocol.StreamName) bool {
 	return name.Item != "" && name.Document == "" && !name.Desk
 }
 
-func mayRead(s meeting.State, who meeting.PersonID, name protocol.StreamName) bool {
+func mayRead(s meeting.State, person meeting.PersonID, name protocol.StreamName) bool {
 	switch {
 	case name.Private:
 		return false // private notes are not part of the meeting
 	case name.Person != "":
-		return s.MaySeeInbox(who, meeting.PersonID(name.Person))
+		return s.MaySeeInbox(person, meeting.PersonID(name.Person))
 	case name.Absence:
-		return s.MaySeeAbsences(who)
+		return s.MaySeeAbsences(person)
 	case name.Desk:
-		return s.MaySeeSecretariat(who, meeting.ItemID(name.Item))
+		return s.MaySeeSecretariat(person, meeting.ItemID(name.Item))
 	case name.Item == "":
-		return s.MaySeeMeeting(who)
+		return s.MaySeeMeeting(person)
 	case name.Document != "" && !s.HasLayerDocument(layerIDOf(name)):
 		return false
 	}
-	return s.MaySee(who, meeting.ItemID(name.Item))
+	return s.MaySee(person, meeting.ItemID(name.Item))
 }
 
-// readableStreams lists the streams of a meeting that who may read, except annotation layers.
-func readableStreams(s meeting.State, id string, who meeting.PersonID) []protocol.StreamName {
+// readableStreams lists the streams of a meeting that person may read, except annotation layers.
+func readableStreams(s meeting.State, id string, person meeting.PersonID) []protocol.StreamName {
 	names := []protocol.StreamName{{Meeting: id}}
 	for _, item := range s.Agenda {
 		names = append(names, protocol.StreamName{Meeting: id, Item: string(item)})
 	}
-	names = append(names, protocol.StreamName{Meeting: id, Person: string(who)}, protocol.StreamName{Meeting: id, Desk: true}, protocol.StreamName{Meeting: id, Absence: true})
+	names = append(names, protocol.StreamName{Meeting: id, Person: string(person)}, protocol.StreamName{Meeting: id, Desk: true}, protocol.StreamName{Meeting: id, Absence: true})
 	for _, item := range s.Agenda {
 		names = append(names, protocol.StreamName{Meeting: id, Item: string(item), Desk: true})
 	}
-	return slices.DeleteFunc(names, func(n protocol.StreamName) bool { return !mayRead(s, who, n) })
+	return slices.DeleteFunc(names, func(n protocol.StreamName) bool { return !mayRead(s, person, n) })
 }
 
 // unsubscribeRequest removes a subscriber from one stream or from all.

@@ -28,7 +28,7 @@ const (
 func (a *MeetingActor) checkChairPresence() (checkAgain, issued bool) {
 	s := a.state
 	if s.Phase != meeting.Open && s.Phase != meeting.Paused {
-		a.votes.chairAbsentSince = time.Time{}
+		a.voteScheduler.chairAbsentSince = time.Time{}
 		return false, false
 	}
 	chairConnected, substituteConnected := false, false
@@ -42,11 +42,11 @@ func (a *MeetingActor) checkChairPresence() (checkAgain, issued bool) {
 	reportedAway := !s.ChairAway.IsZero()
 	switch {
 	case chairConnected || !substituteConnected:
-		a.votes.chairAbsentSince = time.Time{}
-	case a.votes.chairAbsentSince.IsZero():
-		a.votes.chairAbsentSince = time.Now()
+		a.voteScheduler.chairAbsentSince = time.Time{}
+	case a.voteScheduler.chairAbsentSince.IsZero():
+		a.voteScheduler.chairAbsentSince = time.Now()
 	}
-	timedOut := !a.votes.chairAbsentSince.IsZero() && time.Since(a.votes.chairAbsentSince) >= chairAbsenceTimeout
+	timedOut := !a.voteScheduler.chairAbsentSince.IsZero() && time.Since(a.voteScheduler.chairAbsentSince) >= chairAbsenceTimeout
 	if reportedAway && chairConnected || !reportedAway && timedOut {
 		a.issueServerCommand(fmt.Sprintf("chair-%d", a.eventTime().UnixMilli()), meeting.Actor{Server: true}, meeting.ReportChairConnection{Away: !reportedAway})
 		return true, true
@@ -69,7 +69,7 @@ func (reg *Registry) reassignOrphans(ctx context.Context, successor roster.Perso
 	for id, s := range reg.summaries {
 		var removed []meeting.PersonID
 		hasSecretary := false
-		for who, roles := range s.body.People {
+		for who, roles := range s.body.RolesByPerson {
 			if _, inRoster := people[roster.PersonID(who)]; !inRoster {
 				removed = append(removed, meeting.PersonID(who))
 			} else {

@@ -13,9 +13,9 @@ import (
 )
 
 // eventSummaries returns the meeting stream's new events, each as "kind by for".
-func eventSummaries(t *testing.T, r *fakeSubscriber) (out []string) {
+func eventSummaries(t *testing.T, subscriber *fakeSubscriber) (out []string) {
 	t.Helper()
-	for _, m := range r.take(t) {
+	for _, m := range subscriber.takeMessages(t) {
 		var body struct {
 			Kind string `json:"kind"`
 		}
@@ -26,8 +26,8 @@ func eventSummaries(t *testing.T, r *fakeSubscriber) (out []string) {
 	return out
 }
 
-func (fx *fixture) disconnect(r *fakeSubscriber) {
-	fx.registry.UnsubscribeAll(r)
+func (fx *fixture) disconnect(subscriber *fakeSubscriber) {
+	fx.registry.UnsubscribeAll(subscriber)
 	fx.waitIdle("m1")
 }
 

@@ -16,13 +16,13 @@ import (
 // replay, so a new field needs the stored rows rebuilt (see verifylog.EnsureBaseline).
 type summaryBody struct {
 	protocol.MeetingSummary
-	People map[string][]string `json:"people"` // roles by person
-	// Answers holds the replies to the invitation, by person.
-	Answers map[string]string `json:"answers,omitempty"`
-	// Due is true if the meeting must run to close or count a vote.
-	Due bool `json:"due,omitempty"`
-	// ToHandIn holds the open submission requests, by person.
-	ToHandIn map[string][]protocol.SubmissionRequest `json:"to_hand_in,omitempty"`
+	RolesByPerson map[string][]string `json:"people"` // roles by person
+	// RSVPByPerson holds the replies to the invitation, by person.
+	RSVPByPerson map[string]string `json:"answers,omitempty"`
+	// HasPendingVote is true if the meeting must run to close or count a vote.
+	HasPendingVote bool `json:"due,omitempty"`
+	// SubmissionRequests holds the open submission requests, by person.
+	SubmissionRequests map[string][]protocol.SubmissionRequest `json:"to_hand_in,omitempty"`
 }
 
 func summaryOf(id string, s meeting.State) ([]byte, error) {
@@ -32,9 +32,9 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 			Starts: s.Starts, Ends: s.Ends, Items: len(s.Agenda),
 			TakenOver: protocol.TakenOver{By: string(s.TakenOver.By), At: s.TakenOver.At},
 		},
-		People:  make(map[string][]string, len(s.People)),
-		Answers: map[string]string{},
-		Due:     hasPendingVote(s), ToHandIn: submissionRequests(id, s),
+		RolesByPerson:  make(map[string][]string, len(s.People)),
+		RSVPByPerson:   map[string]string{},
+		HasPendingVote: hasPendingVote(s), SubmissionRequests: submissionRequests(id, s),
 	}
 	if n := len(s.Sittings); n > 0 {
 		b.Since = s.Sittings[n-1].Ended
@@ -47,11 +47,11 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 		for i, f := range p.Roles {
 			roles[i] = string(f)
 		}
-		b.People[string(id)] = roles
+		b.RolesByPerson[string(id)] = roles
 		if a, ok := s.RSVPs[id]; ok {
-			b.Answers[string(id)] = string(a.Reply)
+			b.RSVPByPerson[string(id)] = string(a.Reply)
 		} else if s.MayRSVP(id) {
-			b.Answers[string(id)] = protocol.RSVPPending
+			b.RSVPByPerson[string(id)] = protocol.RSVPPending
 		}
 	}
 	out, err := json.Marshal(b)
@@ -79,13 +79,13 @@ func affectsSummary(e meeting.Event) bool {
 
 // forPerson returns the list entry for person, and whether they may see it.
 func (b summaryBody) forPerson(person string, stored Summary) (protocol.MeetingSummary, bool) {
-	roles, ok := b.People[person]
+	roles, ok := b.RolesByPerson[person]
 	if !ok {
 		return protocol.MeetingSummary{}, false
 	}
 	out := b.MeetingSummary
-	out.Roles, out.RSVP = roles, b.Answers[person]
-	out.Changed = stored.Changed
+	out.Roles, out.RSVP = roles, b.RSVPByPerson[person]
+	out.Changed = stored.ChangedAt
 	if slices.Contains(roles, string(meeting.Secretary)) {
 		return out, true
 	}
@@ -102,7 +102,7 @@ func (reg *Registry) Meetings(person string) []protocol.MeetingSummary {
 	out := []protocol.MeetingSummary{}
 	for _, s := range reg.summaries {
 		summary, ok := s.body.forPerson(person, s.Summary)
-		if _, isParticipant := s.body.People[person]; isProjector && !isParticipant {
+		if _, isParticipant := s.body.RolesByPerson[person]; isProjector && !isParticipant {
 			summary, ok = s.body.forProjector(s.Summary, now)
 		}
 		if ok {
@@ -126,12 +126,12 @@ func (reg *Registry) OtherMeetings(person string) (out []protocol.TakeoverCandid
 	defer reg.mu.Unlock()
 	for id, s := range reg.summaries {
 		secretaries := []string{}
-		for who, roles := range s.body.People {
+		for who, roles := range s.body.RolesByPerson {
 			if slices.Contains(roles, string(meeting.Secretary)) {
 				secretaries = append(secretaries, who)
 			}
 		}
-		if isClosed(s.body.Phase) && now.Sub(s.Changed) >= takeOverWindow || s.body.Discarded != "" || slices.Contains(secretaries, person) {
+		if isClosed(s.body.Phase) && now.Sub(s.ChangedAt) >= takeOverWindow || s.body.Discarded != "" || slices.Contains(secretaries, person) {
 			continue
 		}
 		slices.Sort(secretaries)
@@ -166,14 +166,14 @@ func (reg *Registry) onSummary(s Summary) {
 func (reg *Registry) cacheSummary(s Summary) error {
 	e := summaryEntry{Summary: s}
 	if err := json.Unmarshal(s.Body, &e.body); err != nil {
-		return fmt.Errorf("summary of %s: %w", s.Meeting, err)
+		return fmt.Errorf("summary of %s: %w", s.MeetingID, err)
 	}
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
-	if previous := reg.summaries[s.Meeting].body.Phase; previous != e.body.Phase && previous != "" && isInterrupted(e.body.Phase) {
-		reg.interruptions++
+	if previous := reg.summaries[s.MeetingID].body.Phase; previous != e.body.Phase && previous != "" && isInterrupted(e.body.Phase) {
+		reg.sittingBreakCount++
 	}
-	reg.summaries[s.Meeting] = e
+	reg.summaries[s.MeetingID] = e
 	return nil
 }
 
@@ -181,17 +181,17 @@ func isInterrupted(phase string) bool {
 	return phase == string(meeting.Paused) || phase == string(meeting.Adjourned) || isClosed(phase)
 }
 
-// Sittings reports whether any meeting is in a sitting (a break counts as part of
-// it), and how often a meeting has been paused, adjourned or closed since Open.
-func (reg *Registry) Sittings() (active bool, breaks uint64) {
+// SittingStatus reports whether any meeting is in a sitting (a break counts as part of it), and how often a meeting
+// has been paused, adjourned or closed since Open.
+func (reg *Registry) SittingStatus() (active bool, breaks uint64) {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
 	for _, s := range reg.summaries {
 		if s.body.Phase == string(meeting.Open) || s.body.Phase == string(meeting.Paused) {
-			return true, reg.interruptions
+			return true, reg.sittingBreakCount
 		}
 	}
-	return false, reg.interruptions
+	return false, reg.sittingBreakCount
 }
 
 func (reg *Registry) storedSummary(id string) []byte {

@@ -16,7 +16,7 @@ import (
 )
 
 const (
-	tasksOwner           = "tasks" // owner of task command receipts
+	tasksLogOwner        = "tasks" // owner of task command receipts
 	maxCachedTaskStreams = 500     // above this, streams without subscribers are evicted
 	taskSnapshotEvents   = 300     // events between snapshots
 	familyStreamPrefix   = "task/" // followed by the root task's ID; clients cannot name it
@@ -37,9 +37,9 @@ type Tasks struct {
 
 // taskStream is a task stream and its current state.
 type taskStream struct {
-	feed    *feed
-	list    task.List
-	unsaved int
+	feed                *streamFeed
+	list                task.List
+	eventsSinceSnapshot int
 }
 
 func newTasks(reg *Registry) *Tasks {
@@ -50,18 +50,18 @@ func newTasks(reg *Registry) *Tasks {
 type TaskCommand struct {
 	Key     CommandKey
 	Payload task.Command
-	// After is the id of an earlier command of the same client, as in Command.
-	After string
+	// AfterCommandID is the id of an earlier command of the same client, as in Command.
+	AfterCommandID string
 }
 
 // Do executes a command. If the result has positions, the change is durable and visible. An error means that the room
 // is closed or ctx is done, and the command may be retried.
 func (t *Tasks) Do(ctx context.Context, c TaskCommand) (Result, error) {
-	who := t.registry.rosterActor.State().People[roster.PersonID(c.Key.Person)]
+	who := t.registry.rosterActor.State().People[roster.PersonID(c.Key.PersonID)]
 	if who.ID == "" {
 		return Result{Code: protocol.CodeNotAllowed, What: "person"}, nil
 	}
-	resolved := resolvedTaskCommand{commandID: c.Key.Command, raw: c.Payload}
+	resolved := resolvedTaskCommand{commandID: c.Key.CommandID, raw: c.Payload}
 	var err error
 	if resolved.actor, err = t.registry.taskActor(ctx, who, c.Payload); err == nil {
 		resolved.resolved, err = t.registry.taskFacts(ctx, who, c.Payload)
@@ -75,9 +75,9 @@ func (t *Tasks) Do(ctx context.Context, c TaskCommand) (Result, error) {
 		return Result{}, ErrClosed
 	}
 	r, answered, err := t.receipt(ctx, c.Key)
-	if err == nil && !answered && c.After != "" {
+	if err == nil && !answered && c.AfterCommandID != "" {
 		before := c.Key
-		before.Command = c.After
+		before.CommandID = c.AfterCommandID
 		if _, found, err := t.receipt(ctx, before); err != nil || !found {
 			return Result{Code: protocol.CodeUnavailable, What: "after"}, nil
 		}
@@ -101,7 +101,7 @@ func (t *Tasks) receipt(ctx context.Context, k CommandKey) (Receipt, bool, error
 	if r, ok := t.receipts.byKey[k]; ok {
 		return r, true, nil
 	}
-	return t.registry.opt.Log.Receipt(ctx, tasksOwner, k)
+	return t.registry.options.Log.Receipt(ctx, tasksLogOwner, k)
 }
 
 // resolvedTaskCommand is a task command with server-side facts added.
@@ -115,12 +115,12 @@ type resolvedTaskCommand struct {
 
 // decide returns the command's events. Permission errors take precedence over refusals based on facts, so that the
 // facts do not leak.
-func (o resolvedTaskCommand) decide(b task.List, at time.Time) ([]task.Event, error) {
+func (o resolvedTaskCommand) decide(list task.List, at time.Time) ([]task.Event, error) {
 	if o.refusal == nil {
-		return task.Decide(b, o.actor, o.resolved, at)
+		return task.Decide(list, o.actor, o.resolved, at)
 	}
 	var earlier *meeting.Refusal
-	if _, err := task.Decide(b, o.actor, o.raw, at); errors.As(err, &earlier) && earlier.Code != meeting.Invalid {
+	if _, err := task.Decide(list, o.actor, o.raw, at); errors.As(err, &earlier) && earlier.Code != meeting.Invalid {
 		return nil, earlier
 	}
 	return nil, o.refusal
@@ -145,7 +145,7 @@ func (t *Tasks) execute(ctx context.Context, k CommandKey, cmd resolvedTaskComma
 		return r, err
 	}
 	for _, change := range plan.changes {
-		if change.feed.name == protocol.TasksStream(k.Person) {
+		if change.feed.name == protocol.TasksStream(k.PersonID) {
 			r.Positions = setPosition(r.Positions, change.feed.name, change.entries[len(change.entries)-1].Seq)
 		}
 	}
@@ -157,7 +157,7 @@ func (t *Tasks) execute(ctx context.Context, k CommandKey, cmd resolvedTaskComma
 
 // now returns the room's time, never earlier than the newest event.
 func (t *Tasks) now() time.Time {
-	return latest(t.registry.opt.clock.now().UTC().Truncate(time.Millisecond), t.lastEventAt)
+	return latest(t.registry.options.clock.now().UTC().Truncate(time.Millisecond), t.lastEventAt)
 }
 
 // familyOf returns the stream of the task family that c refers to.
@@ -170,12 +170,12 @@ func (t *Tasks) familyOf(ctx context.Context, c task.Command) (*taskStream, erro
 		if id == "" {
 			continue
 		}
-		rows, err := t.registry.opt.Log.Tasks(ctx, TaskFilter{Task: string(id)})
+		rows, err := t.registry.options.Log.Tasks(ctx, TaskFilter{Task: string(id)})
 		if err != nil {
 			return nil, err
 		}
 		if len(rows) > 0 {
-			return t.loadStream(ctx, familyStreamPrefix+rows[0].Root)
+			return t.loadStream(ctx, familyStreamPrefix+rows[0].RootTaskID)
 		}
 	}
 	return &taskStream{feed: newFeed(familyStreamPrefix+string(c.TaskID()), t.registry.epoch, 0), list: task.List{}.Unbounded()}, nil // a new family is cached after its first commit
@@ -186,11 +186,11 @@ func (t *Tasks) loadStream(ctx context.Context, name string) (*taskStream, error
 	if f, ok := t.streams[name]; ok {
 		return f, nil
 	}
-	saved, err := t.registry.opt.Log.Load(ctx, name, task.ReducerVersion)
+	saved, err := t.registry.options.Log.Load(ctx, name, task.ReducerVersion)
 	if err != nil {
 		return nil, err
 	}
-	f := &taskStream{feed: newFeed(name, t.registry.epoch, 0), unsaved: len(saved.Entries)}
+	f := &taskStream{feed: newFeed(name, t.registry.epoch, 0), eventsSinceSnapshot: len(saved.Entries)}
 	for _, s := range saved.Snapshots {
 		if f.list, err = task.Restore(s.State); err != nil {
 			return nil, fmt.Errorf("%s: %w", name, err)
@@ -207,10 +207,10 @@ func (t *Tasks) loadStream(ctx context.Context, name string) (*taskStream, error
 			return nil, err
 		}
 		events = append(events, event)
-		f.feed.addRecent(protocol.Event{Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body})
+		f.feed.addRecent(protocol.Event{Seq: e.Seq, Command: e.CommandID, At: e.At, By: e.By, For: e.For, Body: e.Body})
 	}
 	f.list = task.Apply(f.list, events...)
-	t.lastEventAt = latest(t.lastEventAt, saved.Last)
+	t.lastEventAt = latest(t.lastEventAt, saved.LastEntryAt)
 	t.cacheStream(f)
 	return f, nil
 }

@@ -18,56 +18,56 @@ import (
 
 // TaskQuery selects tasks for the task board.
 type TaskQuery struct {
-	Meeting         string // source meeting; "" matches every task
+	MeetingID       string // source meeting; "" matches every task
 	IncludeFinished bool   // also list finished tasks
 	OnlyOwn         bool   // only tasks that involve the person
-	// Review selects the tasks to review in public at a meeting of Kind: top-level tasks from unrestricted items of
-	// meetings of that kind (which have the same participants), including recently finished ones.
-	Review bool
-	Kind   string
+	// ForPublicReview selects the tasks to review in public at a meeting of MeetingKind: top-level tasks from unrestricted
+	// items of meetings of that kind (which have the same participants), including recently finished ones.
+	ForPublicReview bool
+	MeetingKind     string
 }
 
 // reviewWindow is how long a finished task stays in the review.
 const reviewWindow = 40 * 24 * time.Hour
 
-// Board lists the tasks that who may browse, without steps and in order of assignment: those involving them, and those
+// Board lists the tasks that person may browse, without steps and in order of assignment: those involving them, and those
 // from visible items of meetings where they are a secretary or chair.
-func (t *Tasks) Board(ctx context.Context, who roster.PersonID, query TaskQuery) ([]task.Task, error) {
-	query.IncludeFinished = query.IncludeFinished || query.Review
+func (t *Tasks) Board(ctx context.Context, person roster.PersonID, query TaskQuery) ([]task.Task, error) {
+	query.IncludeFinished = query.IncludeFinished || query.ForPublicReview
 	found := map[string]TaskRow{}
 	add := func(f TaskFilter, accept func(task.Source) bool) error {
-		rows, err := t.registry.opt.Log.Tasks(ctx, f)
+		rows, err := t.registry.options.Log.Tasks(ctx, f)
 		for _, row := range rows {
 			var body struct {
 				Source task.Source `json:"source"`
 			}
-			if _, seen := found[row.Task]; seen {
+			if _, seen := found[row.TaskID]; seen {
 				continue
 			}
 			if accept != nil && (json.Unmarshal(row.Body, &body) != nil || !accept(body.Source)) {
 				continue
 			}
-			found[row.Task] = row
+			found[row.TaskID] = row
 		}
 		return err
 	}
-	if err := add(TaskFilter{Person: string(who), Meeting: query.Meeting, Open: !query.IncludeFinished}, nil); err != nil {
+	if err := add(TaskFilter{Person: string(person), Meeting: query.MeetingID, OnlyOpen: !query.IncludeFinished}, nil); err != nil {
 		return nil, err
 	}
-	for _, id := range t.registry.meetingsRunBy(who) {
-		if query.OnlyOwn || query.Meeting != "" && id != query.Meeting {
+	for _, id := range t.registry.meetingsRunBy(person) {
+		if query.OnlyOwn || query.MeetingID != "" && id != query.MeetingID {
 			continue
 		}
-		if err := add(TaskFilter{Meeting: id, Open: !query.IncludeFinished}, t.registry.sourceFilter(ctx, who, id)); err != nil {
+		if err := add(TaskFilter{Meeting: id, OnlyOpen: !query.IncludeFinished}, t.registry.sourceFilter(ctx, person, id)); err != nil {
 			return nil, err
 		}
 	}
 	tasks, err := DecodeTasks(slices.Collect(maps.Values(found)))
-	if query.Review {
+	if query.ForPublicReview {
 		since := t.registry.Now().Add(-reviewWindow)
 		tasks = slices.DeleteFunc(tasks, func(candidate task.Task) bool {
 			old := candidate.IsFinished() && (candidate.State == task.Withdrawn || candidate.Since.Before(since))
-			return old || candidate.Parent != "" || !t.registry.isPublicSource(ctx, candidate.Source, query.Kind)
+			return old || candidate.Parent != "" || !t.registry.isPublicSource(ctx, candidate.Source, query.MeetingKind)
 		})
 	}
 	return tasks, err
@@ -95,7 +95,7 @@ func DecodeTasks(rows []TaskRow) ([]task.Task, error) {
 		wg.Go(func() {
 			for i := chunk * rowsPerGoroutine; i < min((chunk+1)*rowsPerGoroutine, len(rows)) && errs[chunk] == nil; i++ {
 				if err := json.Unmarshal(rows[i].Body, &out[i]); err != nil {
-					errs[chunk] = fmt.Errorf("task %s: %w", rows[i].Task, err)
+					errs[chunk] = fmt.Errorf("task %s: %w", rows[i].TaskID, err)
 				}
 			}
 		})
@@ -105,12 +105,12 @@ func DecodeTasks(rows []TaskRow) ([]task.Task, error) {
 	return out, errors.Join(errs...)
 }
 
-// meetingsRunBy lists the meetings in which who is a secretary or chair.
-func (reg *Registry) meetingsRunBy(who roster.PersonID) (out []string) {
+// meetingsRunBy lists the meetings in which person is a secretary or chair.
+func (reg *Registry) meetingsRunBy(person roster.PersonID) (out []string) {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
 	for id, s := range reg.summaries {
-		ownRoles := s.body.People[string(who)]
+		ownRoles := s.body.RolesByPerson[string(person)]
 		if slices.Contains(ownRoles, string(meeting.Chair)) || slices.Contains(ownRoles, string(meeting.Secretary)) {
 			out = append(out, id)
 		}
@@ -118,14 +118,14 @@ func (reg *Registry) meetingsRunBy(who roster.PersonID) (out []string) {
 	return out
 }
 
-// sourceFilter returns a predicate for the task sources that who may see in a meeting. It loads the meeting lazily, as
+// sourceFilter returns a predicate for the task sources that person may see in a meeting. It loads the meeting lazily, as
 // most have no tasks.
-func (reg *Registry) sourceFilter(ctx context.Context, who roster.PersonID, id string) func(task.Source) bool {
+func (reg *Registry) sourceFilter(ctx context.Context, person roster.PersonID, id string) func(task.Source) bool {
 	known := map[meeting.ItemID]bool{}
 	return func(source task.Source) bool {
 		visible, cached := known[source.Item]
 		if !cached {
-			visible = reg.checkSourceVisible(ctx, who, task.Source{Meeting: id, Item: source.Item}) == nil
+			visible = reg.checkSourceVisible(ctx, person, task.Source{Meeting: id, Item: source.Item}) == nil
 			known[source.Item] = visible
 		}
 		return visible

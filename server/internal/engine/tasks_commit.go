@@ -12,8 +12,8 @@ import (
 // streamChange holds the entries that a command appends to one task stream.
 type streamChange struct {
 	*taskStream
-	entries []Entry
-	next    task.List // state after the entries
+	entries   []Entry
+	listAfter task.List // state after the entries
 }
 
 // taskChanges holds all effects of one command.
@@ -31,24 +31,24 @@ func (c *taskChanges) add(name, command string, e task.Event, after task.Task, l
 		if err != nil {
 			return err
 		}
-		change = &streamChange{taskStream: stream, next: stream.list}
+		change = &streamChange{taskStream: stream, listAfter: stream.list}
 		c.byStream[name], c.changes = change, append(c.changes, change)
 	}
-	e = change.next.AdaptEvent(e, after)
+	e = change.listAfter.AdaptEvent(e, after)
 	body, err := task.EncodeBody(e.Body)
 	if err != nil {
 		return err
 	}
-	change.next = task.Apply(change.next, e)
+	change.listAfter = task.Apply(change.listAfter, e)
 	change.entries = append(change.entries, Entry{
-		Stream: name, Seq: change.feed.seq + 1 + uint64(len(change.entries)), Command: command, At: e.At, By: string(e.By), For: string(e.For), Body: body,
+		Stream: name, Seq: change.feed.seq + 1 + uint64(len(change.entries)), CommandID: command, At: e.At, By: string(e.By), For: string(e.For), Body: body,
 	})
 	return nil
 }
 
 // planChanges computes the entries for the family's stream and for the streams of everyone involved.
 func (t *Tasks) planChanges(ctx context.Context, family *taskStream, command string, events []task.Event) (taskChanges, error) {
-	plan, list := taskChanges{batch: Batch{Owner: tasksOwner}, byStream: map[string]*streamChange{}}, family.list
+	plan, list := taskChanges{batch: Batch{Owner: tasksLogOwner}, byStream: map[string]*streamChange{}}, family.list
 	loadFamily := func(string) (*taskStream, error) { return family, nil }
 	loadStream := func(name string) (*taskStream, error) { return t.loadStream(ctx, name) }
 	rowIndex := map[string]int{}
@@ -68,15 +68,15 @@ func (t *Tasks) planChanges(ctx context.Context, family *taskStream, command str
 		if err != nil {
 			return plan, err
 		}
-		if i, ok := rowIndex[row.Task]; ok {
+		if i, ok := rowIndex[row.TaskID]; ok {
 			plan.batch.Tasks[i] = row
 			continue
 		}
-		rowIndex[row.Task] = len(plan.batch.Tasks)
+		rowIndex[row.TaskID] = len(plan.batch.Tasks)
 		plan.batch.Tasks = append(plan.batch.Tasks, row)
 	}
 	for _, change := range plan.changes {
-		plan.batch.With = append(plan.batch.With, Batch{Owner: change.feed.name, Entries: change.entries})
+		plan.batch.OtherOwners = append(plan.batch.OtherOwners, Batch{Owner: change.feed.name, Entries: change.entries})
 	}
 	return plan, nil
 }
@@ -85,10 +85,10 @@ func (t *Tasks) planChanges(ctx context.Context, family *taskStream, command str
 func taskRowOf(t task.Task) (TaskRow, error) {
 	t.Steps, t.Result = nil, task.Step{ID: t.Result.ID, Kind: t.Result.Kind, By: t.Result.By, At: t.Result.At}
 	row := TaskRow{
-		Task: string(t.ID), Root: string(t.Root), Assigner: string(t.Assigner.Person), Meeting: t.Source.Meeting, Due: t.Due, Finished: t.IsFinished(), Changed: t.UpdatedAt,
+		TaskID: string(t.ID), RootTaskID: string(t.Root), AssignerID: string(t.Assigner.Person), MeetingID: t.Source.Meeting, DueDate: t.Due, Finished: t.IsFinished(), ChangedAt: t.UpdatedAt,
 	}
-	if row.Root == "" {
-		row.Root = row.Task
+	if row.RootTaskID == "" {
+		row.RootTaskID = row.TaskID
 	}
 	for _, who := range t.People() {
 		row.People = append(row.People, string(who))
@@ -105,14 +105,14 @@ func (t *Tasks) commit(plan taskChanges) error {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
-	if err := t.registry.opt.Log.Append(ctx, plan.batch); err != nil {
+	if err := t.registry.options.Log.Append(ctx, plan.batch); err != nil {
 		return err
 	}
 	for _, r := range plan.batch.Receipts {
 		t.receipts.put(r)
 	}
 	for _, change := range plan.changes {
-		change.list = change.next
+		change.list = change.listAfter
 		if _, cached := t.streams[change.feed.name]; !cached {
 			t.cacheStream(change.taskStream)
 		}
@@ -120,52 +120,52 @@ func (t *Tasks) commit(plan taskChanges) error {
 			t.lastEventAt = latest(t.lastEventAt, e.At)
 			t.broadcast(change.feed, e)
 		}
-		t.registry.opt.Stats.Events.Add(int64(len(change.entries)))
-		if change.unsaved += len(change.entries); change.unsaved >= taskSnapshotEvents {
+		t.registry.options.Stats.CommittedEvents.Add(int64(len(change.entries)))
+		if change.eventsSinceSnapshot += len(change.entries); change.eventsSinceSnapshot >= taskSnapshotEvents {
 			t.saveSnapshot(ctx, change.taskStream)
 		}
 	}
 	return nil
 }
 
-func (t *Tasks) broadcast(f *feed, e Entry) {
-	f.addRecent(protocol.Event{Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body})
-	if f.subscribers.len() == 0 {
+func (t *Tasks) broadcast(feed *streamFeed, e Entry) {
+	feed.addRecent(protocol.Event{Seq: e.Seq, Command: e.CommandID, At: e.At, By: e.By, For: e.For, Body: e.Body})
+	if feed.subscribers.len() == 0 {
 		return
 	}
-	frame, err := frameEncoder{t.registry.opt.Prepare}.frame(protocol.Message{
-		Type: protocol.TypeEvent, Stream: e.Stream, Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body,
+	frame, err := frameEncoder{t.registry.options.PrepareFrame}.frame(protocol.Message{
+		Type: protocol.TypeEvent, Stream: e.Stream, Seq: e.Seq, Command: e.CommandID, At: e.At, By: e.By, For: e.For, Body: e.Body,
 	})
 	if err != nil {
 		slog.Error("cannot encode event message", "stream", e.Stream, "err", err)
 		return
 	}
-	f.deliver(frame)
+	feed.deliver(frame)
 }
 
 // saveSnapshot saves a snapshot to speed up the next load.
 func (t *Tasks) saveSnapshot(ctx context.Context, f *taskStream) {
 	state, err := f.list.Snapshot()
 	if err == nil {
-		err = t.registry.opt.Log.SaveSnapshots(ctx, f.feed.name, task.ReducerVersion, []Snapshot{{Stream: f.feed.name, Seq: f.feed.seq, State: state}})
+		err = t.registry.options.Log.SaveSnapshots(ctx, f.feed.name, task.ReducerVersion, []Snapshot{{Stream: f.feed.name, Seq: f.feed.seq, State: state}})
 	}
 	if err != nil {
 		slog.Warn("cannot save task snapshot", "owner", f.feed.name, "err", err) // harmless: snapshots are a cache
 		return
 	}
-	f.unsaved = 0
+	f.eventsSinceSnapshot = 0
 }
 
 // subscribe subscribes sub to its own task stream.
-func (t *Tasks) subscribe(ctx context.Context, sub Subscriber, at protocol.Position) error {
+func (t *Tasks) subscribe(ctx context.Context, sub Subscriber, position protocol.Position) error {
 	refuse := func(code string) error {
-		frame, err := frameEncoder{}.frame(refusedStream(at.Stream, code))
+		frame, err := frameEncoder{}.frame(refusedStream(position.Stream, code))
 		if err == nil {
 			sub.Deliver(frame)
 		}
 		return err
 	}
-	if at.Stream != protocol.TasksStream(sub.Person()) {
+	if position.Stream != protocol.TasksStream(sub.Person()) {
 		return refuse(protocol.CodeNotFound)
 	}
 	t.mu.Lock()
@@ -173,12 +173,12 @@ func (t *Tasks) subscribe(ctx context.Context, sub Subscriber, at protocol.Posit
 	if t.closed {
 		return ErrClosed
 	}
-	f, err := t.loadStream(ctx, at.Stream)
+	f, err := t.loadStream(ctx, position.Stream)
 	if err != nil {
-		slog.Error("cannot load task stream", "stream", at.Stream, "err", err)
+		slog.Error("cannot load task stream", "stream", position.Stream, "err", err)
 		return refuse(protocol.CodeUnavailable)
 	}
-	sub.Deliver(f.feed.subscribeResponse(sub, at, frameEncoder{t.registry.opt.Prepare}, f.list.Snapshot))
+	sub.Deliver(f.feed.subscribeResponse(sub, position, frameEncoder{t.registry.options.PrepareFrame}, f.list.Snapshot))
 	f.feed.subscribers.add(sub)
 	return nil
 }
@@ -216,6 +216,6 @@ func (t *Tasks) MayRead(ctx context.Context, person string, id task.ID, hash str
 func (t *Tasks) hasOpenTask(person string) bool {
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
-	rows, err := t.registry.opt.Log.Tasks(ctx, TaskFilter{Person: person, Open: true})
+	rows, err := t.registry.options.Log.Tasks(ctx, TaskFilter{Person: person, OnlyOpen: true})
 	return err == nil && len(rows) > 0
 }

@@ -15,49 +15,49 @@ import (
 
 // taskActor returns a person's task permissions. Chairs and administrators may assign tasks in their own name, and a
 // meeting's secretary in the name of its chairs.
-func (reg *Registry) taskActor(ctx context.Context, who roster.Person, c task.Command) (task.Actor, error) {
-	a := task.Actor{Person: who.ID, Admin: who.Admin, MayAssign: who.Admin}
+func (reg *Registry) taskActor(ctx context.Context, person roster.Person, c task.Command) (task.Actor, error) {
+	a := task.Actor{Person: person.ID, Admin: person.Admin, MayAssign: person.Admin}
 	assign, ok := c.(task.Assign)
 	if !ok {
 		return a, nil
 	}
 	reg.mu.Lock()
 	for _, s := range reg.summaries {
-		ownRoles := s.body.People[string(who.ID)]
+		ownRoles := s.body.RolesByPerson[string(person.ID)]
 		a.MayAssign = a.MayAssign || slices.Contains(ownRoles, string(meeting.Chair))
 		if !slices.Contains(ownRoles, string(meeting.Secretary)) {
 			continue
 		}
-		for other, roles := range s.body.People {
+		for other, roles := range s.body.RolesByPerson {
 			if slices.Contains(roles, string(meeting.Chair)) {
 				a.MayAssignFor = append(a.MayAssignFor, roster.PersonID(other))
 			}
 		}
 	}
 	reg.mu.Unlock()
-	assigner := who.ID
+	assigner := person.ID
 	if !assign.Assigner.IsZero() {
 		assigner = assign.Assigner.Person
 	}
-	open, err := reg.opt.Log.Tasks(ctx, TaskFilter{Assigner: string(assigner), Open: true})
+	open, err := reg.options.Log.Tasks(ctx, TaskFilter{Assigner: string(assigner), OnlyOpen: true})
 	a.OpenTasks = len(open)
 	return a, err
 }
 
 // taskFacts overwrites the fields that clients are not trusted with: names come from the roster, page and byte counts
 // from the user's own uploads. The user must be able to see the task's source.
-func (reg *Registry) taskFacts(ctx context.Context, who roster.Person, c task.Command) (task.Command, error) {
+func (reg *Registry) taskFacts(ctx context.Context, person roster.Person, c task.Command) (task.Command, error) {
 	var err error
 	switch c := c.(type) {
 	case task.Assign:
 		if c.Assigner.IsZero() {
-			c.Assigner.Person = who.ID
+			c.Assigner.Person = person.ID
 		}
 		if err = reg.resolveParties("people", &c.Assigner, &c.Assignee); err == nil {
 			c.Helpers, err = reg.resolveHelpers(c.Helpers)
 		}
 		if err == nil {
-			err = reg.checkSourceVisible(ctx, who.ID, c.Source)
+			err = reg.checkSourceVisible(ctx, person.ID, c.Source)
 		}
 		return c, err
 	case task.Reassign:
@@ -67,20 +67,20 @@ func (reg *Registry) taskFacts(ctx context.Context, who roster.Person, c task.Co
 		c.Helpers, err = reg.resolveHelpers(c.Helpers)
 		return c, err
 	case task.TakeOver:
-		c.By.Person = who.ID
+		c.By.Person = person.ID
 		err = reg.resolveParties("by", &c.By)
 		return c, err
 	case task.Report:
-		c.Files, err = reg.taskFiles(ctx, who.ID, c.Files)
+		c.Files, err = reg.taskFiles(ctx, person.ID, c.Files)
 		return c, err
 	case task.Ask:
-		c.Files, err = reg.taskFiles(ctx, who.ID, c.Files)
+		c.Files, err = reg.taskFiles(ctx, person.ID, c.Files)
 		return c, err
 	case task.Answer:
-		c.Files, err = reg.taskFiles(ctx, who.ID, c.Files)
+		c.Files, err = reg.taskFiles(ctx, person.ID, c.Files)
 		return c, err
 	case task.Submit:
-		c.Files, err = reg.taskFiles(ctx, who.ID, c.Files)
+		c.Files, err = reg.taskFiles(ctx, person.ID, c.Files)
 		return c, err
 	}
 	return c, nil
@@ -112,21 +112,21 @@ func (reg *Registry) resolveHelpers(helpers []task.Party) ([]task.Party, error) 
 	return helpers, nil
 }
 
-// checkSourceVisible refuses a task source that who may not see.
-func (reg *Registry) checkSourceVisible(ctx context.Context, who roster.PersonID, source task.Source) error {
+// checkSourceVisible refuses a task source that person may not see.
+func (reg *Registry) checkSourceVisible(ctx context.Context, person roster.PersonID, source task.Source) error {
 	if source.Meeting == "" {
 		return nil
 	}
 	s, err := reg.state(ctx, source.Meeting)
-	visible := s.MaySeeMeeting(who) && (source.Item == "" || s.MaySee(who, source.Item))
+	visible := s.MaySeeMeeting(person) && (source.Item == "" || s.MaySee(person, source.Item))
 	if err == nil && !visible {
 		err = &meeting.Refusal{Code: meeting.NotFound, What: "source"}
 	}
 	return err
 }
 
-// taskFiles fills in file metadata. Knowing a hash is not enough: who must have uploaded the file.
-func (reg *Registry) taskFiles(ctx context.Context, who roster.PersonID, files []task.File) ([]task.File, error) {
+// taskFiles fills in file metadata. Knowing a hash is not enough: person must have uploaded the file.
+func (reg *Registry) taskFiles(ctx context.Context, person roster.PersonID, files []task.File) ([]task.File, error) {
 	if len(files) > task.MaxFiles {
 		return files, &meeting.Refusal{Code: meeting.TooMany, What: "files"}
 	}
@@ -136,26 +136,26 @@ func (reg *Registry) taskFiles(ctx context.Context, who roster.PersonID, files [
 		if err != nil {
 			return files, err
 		}
-		sent, err := reg.opt.Files.HasSent(ctx, files[i].Hash, string(who))
+		sent, err := reg.options.Files.HasSent(ctx, files[i].Hash, string(person))
 		if err == nil && !sent {
 			err = &meeting.Refusal{Code: meeting.NotFound, What: "hash"}
 		}
 		if err != nil {
 			return files, err
 		}
-		files[i].Pages, files[i].Bytes = f.Pages, f.Bytes
+		files[i].Pages, files[i].Bytes = f.PageCount, f.SizeBytes
 	}
 	return files, nil
 }
 
 // onPersonRemoved records in the background, on all of a person's open tasks, that they were removed from the roster.
 // Work interrupted by shutdown resumes at the next start.
-func (t *Tasks) onPersonRemoved(who roster.PersonID) {
+func (t *Tasks) onPersonRemoved(person roster.PersonID) {
 	t.goBackground(func() {
-		rows, err := t.registry.opt.Log.Tasks(context.Background(), TaskFilter{Person: string(who), Open: true})
+		rows, err := t.registry.options.Log.Tasks(context.Background(), TaskFilter{Person: string(person), OnlyOpen: true})
 		for _, row := range rows {
 			if err == nil {
-				err = t.markPersonRemoved(task.RemovePerson{Ref: task.Ref{Task: task.ID(row.Task)}, Person: who})
+				err = t.markPersonRemoved(task.RemovePerson{Ref: task.Ref{Task: task.ID(row.TaskID)}, Person: person})
 			}
 		}
 		if err != nil && !errors.Is(err, ErrClosed) {
@@ -186,7 +186,7 @@ func (t *Tasks) markPersonRemoved(c task.RemovePerson) error {
 // reconcileRemovedPeople updates the tasks of people whose removal was interrupted by a shutdown.
 func (t *Tasks) reconcileRemovedPeople() {
 	t.goBackground(func() {
-		rows, err := t.registry.opt.Log.Tasks(context.Background(), TaskFilter{Open: true})
+		rows, err := t.registry.options.Log.Tasks(context.Background(), TaskFilter{OnlyOpen: true})
 		if err != nil {
 			slog.Warn("cannot list open tasks", "err", err)
 			return
@@ -205,19 +205,19 @@ func (t *Tasks) reconcileRemovedPeople() {
 	})
 }
 
-// stillInvolves reports whether a task still has who in an active role.
-func stillInvolves(row TaskRow, who roster.PersonID) bool {
+// stillInvolves reports whether a task still has person in an active role.
+func stillInvolves(row TaskRow, person roster.PersonID) bool {
 	var t task.Task
 	if err := json.Unmarshal(row.Body, &t); err != nil {
 		return false
 	}
-	isActive := func(p task.Party) bool { return p.Person == who && p.RemovedAt.IsZero() }
-	return isActive(t.Assigner) || isActive(t.Assignee) || t.IsHelper(who) || t.Clerk == who
+	isActive := func(p task.Party) bool { return p.Person == person && p.RemovedAt.IsZero() }
+	return isActive(t.Assigner) || isActive(t.Assignee) || t.IsHelper(person) || t.Clerk == person
 }
 
 // ListOpen returns all unfinished tasks, without their steps.
 func (t *Tasks) ListOpen(ctx context.Context) ([]task.Task, error) {
-	rows, err := t.registry.opt.Log.Tasks(ctx, TaskFilter{Open: true})
+	rows, err := t.registry.options.Log.Tasks(ctx, TaskFilter{OnlyOpen: true})
 	if err != nil {
 		return nil, err
 	}

@@ -13,7 +13,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-var t1 = task.Ref{Task: "t1"}
+var firstTaskRef = task.Ref{Task: "t1"}
 
 // doTask runs a task command and returns its result.
 func (fx *fixture) doTask(key engine.CommandKey, c task.Command) engine.Result {
@@ -25,26 +25,26 @@ func (fx *fixture) doTask(key engine.CommandKey, c task.Command) engine.Result {
 	return r
 }
 
-func (fx *fixture) mustDoTasks(who string, all ...task.Command) {
+func (fx *fixture) mustDoTasks(person string, all ...task.Command) {
 	fx.t.Helper()
 	for _, c := range all {
-		if r := fx.doTask(fx.key(who), c); r.Code != "" || len(r.Positions) != 1 {
-			fx.t.Fatalf("%s by %s: %+v", c.Kind(), who, r)
+		if r := fx.doTask(fx.nextCommandKey(person), c); r.Code != "" || len(r.Positions) != 1 {
+			fx.t.Fatalf("%s by %s: %+v", c.Kind(), person, r)
 		}
 	}
 }
 
 func assignTask(lead roster.PersonID) task.Assign {
-	return task.Assign{Ref: t1, Description: "Trình phương án", Assigner: task.Party{Person: "head"}, Assignee: task.Party{Person: lead, Name: "Ai đó"}, Source: task.Source{Meeting: "m1", Item: "i1"}}
+	return task.Assign{Ref: firstTaskRef, Description: "Trình phương án", Assigner: task.Party{Person: "head"}, Assignee: task.Party{Person: lead, Name: "Ai đó"}, Source: task.Source{Meeting: "m1", Item: "i1"}}
 }
 
 // tasksOf returns the task list that a newly connected client receives.
-func (fx *fixture) tasksOf(who string) task.List {
+func (fx *fixture) tasksOf(person string) task.List {
 	fx.t.Helper()
-	r := fx.join(who, protocol.TasksStream(who))
-	all := r.take(fx.t)
+	r := fx.join(person, protocol.TasksStream(person))
+	all := r.takeMessages(fx.t)
 	if len(all) != 1 || all[0].Snapshot == nil {
-		fx.t.Fatalf("%s gets %+v", who, all)
+		fx.t.Fatalf("%s gets %+v", person, all)
 	}
 	b, err := task.Restore(all[0].Snapshot)
 	must(fx.t, err)
@@ -56,24 +56,24 @@ func TestTaskReachesAssignee(t *testing.T) { // [Z1] [Z3]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		member, head, guest := fx.join("member", "tasks/member"), fx.join("head", "tasks/head"), fx.join("guest", "tasks/guest", "tasks/member")
-		expect(t, "empty task list", member.take(t), "stream tasks/member")
-		expect(t, "another person's task stream", guest.take(t), "stream tasks/guest", "stream tasks/member not_found")
-		head.take(t)
+		expectMessages(t, "empty task list", member.takeMessages(t), "stream tasks/member")
+		expectMessages(t, "another person's task stream", guest.takeMessages(t), "stream tasks/guest", "stream tasks/member not_found")
+		head.takeMessages(t)
 		fx.mustDoTasks("clerk", assignTask("member"))
-		messages := member.take(t)
-		expect(t, "assignee", messages, "event tasks/member task.given")
-		expect(t, "assigner", head.take(t), "event tasks/head task.given")
-		expect(t, "nobody else", guest.take(t))
+		messages := member.takeMessages(t)
+		expectMessages(t, "assignee", messages, "event tasks/member task.given")
+		expectMessages(t, "assigner", head.takeMessages(t), "event tasks/head task.given")
+		expectMessages(t, "nobody else", guest.takeMessages(t))
 		if messages[0].By != "clerk" || messages[0].For != "head" {
 			t.Errorf("given by %q for %q", messages[0].By, messages[0].For)
 		}
 		must(t, fx.registry.Unsubscribe(context.Background(), member, "tasks/member"))
-		fx.mustDoTasks("member", task.Accept{Ref: t1}, task.Submit{Ref: t1, Message: task.Message{Step: "s1", Text: "Xong"}})
-		fx.mustDoTasks("head", task.Confirm{Ref: t1, Result: "s1"})
-		expect(t, "away", member.take(t))
+		fx.mustDoTasks("member", task.Accept{Ref: firstTaskRef}, task.Submit{Ref: firstTaskRef, Message: task.Message{Step: "s1", Text: "Xong"}})
+		fx.mustDoTasks("head", task.Confirm{Ref: firstTaskRef, Result: "s1"})
+		expectMessages(t, "away", member.takeMessages(t))
 		at := protocol.Position{Stream: "tasks/member", Epoch: fx.registry.Epoch().Name(), Seq: 1}
 		fx.subscribe(member, at)
-		missed := member.take(t)
+		missed := member.takeMessages(t)
 		if len(missed) != 1 || len(missed[0].Events) != 3 || missed[0].Seq != 4 {
 			t.Errorf("back again: %+v", missed)
 		}
@@ -88,28 +88,28 @@ func TestTaskCommandIsIdempotent(t *testing.T) { // [C4] [C5] [C6]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		fx.mustDoTasks("clerk", assignTask("member"))
-		key := fx.key("member")
-		report := task.Report{Ref: t1, Message: task.Message{Step: "s1", Text: "Đang làm"}}
+		key := fx.nextCommandKey("member")
+		report := task.Report{Ref: firstTaskRef, Message: task.Message{Step: "s1", Text: "Đang làm"}}
 		fx.log.FailNext(engine.ErrStorageFull)
 		if r := fx.doTask(key, report); r.Code != protocol.CodeStorageFull {
 			t.Errorf("on a full disk: %+v", r)
 		}
 		first := fx.doTask(key, report)
-		refused := fx.key("guest")
-		if r := fx.doTask(refused, task.Accept{Ref: t1}); r.Code != protocol.CodeNotFound {
+		refused := fx.nextCommandKey("guest")
+		if r := fx.doTask(refused, task.Accept{Ref: firstTaskRef}); r.Code != protocol.CodeNotFound {
 			t.Errorf("another person's task: result = %+v, want not_found", r)
 		}
 		for name, restart := range map[string]func(){"at once": func() {}, "after a restart": fx.reopen, "after a crash": fx.crash} {
 			restart()
 			assertEqual(t, name, fx.doTask(key, report), first)
-			if r := fx.doTask(refused, task.Accept{Ref: t1}); r.Code != protocol.CodeNotFound {
+			if r := fx.doTask(refused, task.Accept{Ref: firstTaskRef}); r.Code != protocol.CodeNotFound {
 				t.Errorf("%s: %+v", name, r)
 			}
 			if got, _ := fx.tasksOf("member").Task("t1"); len(got.Steps) != 2 || got.State != task.Accepted {
 				t.Errorf("%s: %+v", name, got)
 			}
 		}
-		early := engine.TaskCommand{Key: fx.key("member"), Payload: task.Accept{Ref: t1}, After: "unheard"}
+		early := engine.TaskCommand{Key: fx.nextCommandKey("member"), Payload: task.Accept{Ref: firstTaskRef}, AfterCommandID: "unheard"}
 		if r, err := fx.registry.Tasks().Do(context.Background(), early); err != nil || r.Code != protocol.CodeUnavailable {
 			t.Errorf("out-of-order command = %+v, %v, want unavailable", r, err)
 		}
@@ -121,7 +121,7 @@ func TestServerOverridesTaskFacts(t *testing.T) { // [C7] [Z2]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		file := func(c string) task.Command {
-			return task.Report{Ref: t1, Message: task.Message{Step: "s1", Files: []task.File{{Hash: hash(c), Name: "a.pdf", Pages: 77}}}}
+			return task.Report{Ref: firstTaskRef, Message: task.Message{Step: "s1", Files: []task.File{{Hash: fakeHash(c), Name: "a.pdf", Pages: 77}}}}
 		}
 		hidden, own, nobody, projector := assignTask("member"), assignTask("member"), assignTask("nobody"), assignTask("wall")
 		hidden.Source.Item, own.Assigner = "i2", task.Party{}
@@ -137,20 +137,20 @@ func TestServerOverridesTaskFacts(t *testing.T) { // [C7] [Z2]
 			"projector as assignee":                     {"clerk", projector, "not_found"},
 			"unknown sender":                            {"nobody", own, "not_allowed"},
 			"sender outside the meeting":                {"outsider", assignTask("guest"), "not_allowed"},
-			"a task that is not there":                  {"head", task.Withdraw{Ref: t1, Text: "Thôi"}, "not_found"},
-			"server-only command":                       {"head", task.RemovePerson{Ref: t1, Person: "member"}, "not_found"},
+			"a task that is not there":                  {"head", task.Withdraw{Ref: firstTaskRef, Text: "Thôi"}, "not_found"},
+			"server-only command":                       {"head", task.RemovePerson{Ref: firstTaskRef, Person: "member"}, "not_found"},
 		} {
-			if r := fx.doTask(fx.key(c.who), c.cmd); r.Code != c.code {
+			if r := fx.doTask(fx.nextCommandKey(c.who), c.cmd); r.Code != c.code {
 				t.Errorf("%s: %+v, want %s", name, r, c.code)
 			}
 		}
 		fx.mustDoTasks("clerk", assignTask("member"))
-		if r := fx.doTask(fx.key("member"), file("a")); r.Code != protocol.CodeNotFound {
+		if r := fx.doTask(fx.nextCommandKey("member"), file("a")); r.Code != protocol.CodeNotFound {
 			t.Errorf("file uploaded by someone else: result = %+v, want not_found", r)
 		}
-		fx.files[hash("e")] = engine.FileInfo{Pages: 3, Bytes: 30}
+		fx.files[fakeHash("e")] = engine.FileInfo{PageCount: 3, SizeBytes: 30}
 		fx.mustDoTasks("member", file("e"))
-		if got, _ := fx.tasksOf("head").Task("t1"); got.Steps[1].Files[0] != (task.File{Hash: hash("e"), Name: "a.pdf", Pages: 3, Bytes: 30}) {
+		if got, _ := fx.tasksOf("head").Task("t1"); got.Steps[1].Files[0] != (task.File{Hash: fakeHash("e"), Name: "a.pdf", Pages: 3, Bytes: 30}) {
 			t.Errorf("the file is %+v", got.Steps[1].Files)
 		}
 	})
@@ -160,19 +160,19 @@ func TestRemovedPersonIsMarkedOnTasks(t *testing.T) { // [Z4]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		fx.mustDoTasks("clerk", assignTask("member"))
-		must(t, fx.registry.Roster().Do(context.Background(), owner, removePerson("member")))
+		must(t, fx.registry.Roster().Do(context.Background(), ownerActor, removePerson("member")))
 		synctest.Wait()
 		if got, _ := fx.tasksOf("head").Task("t1"); got.Assignee.RemovedAt.IsZero() {
 			t.Errorf("assignee = %+v, want RemovedAt set", got.Assignee)
 		}
 		// The server is killed before the tasks are updated.
-		fx.mustDoTasks("head", task.Reassign{Ref: t1, To: task.Party{Person: "guest"}})
+		fx.mustDoTasks("head", task.Reassign{Ref: firstTaskRef, To: task.Party{Person: "guest"}})
 		body, err := roster.EncodeEvent(roster.PersonRemoved{Person: "guest"})
 		must(t, err)
 		saved, err := fx.log.Load(context.Background(), "room", 0)
 		must(t, err)
 		fx.registry.Close()
-		must(t, fx.log.Append(context.Background(), engine.Batch{Owner: "room", Entries: []engine.Entry{{Stream: "room", Seq: uint64(len(saved.Entries)) + 1, At: saved.Last, Body: body}}}))
+		must(t, fx.log.Append(context.Background(), engine.Batch{Owner: "room", Entries: []engine.Entry{{Stream: "room", Seq: uint64(len(saved.Entries)) + 1, At: saved.LastEntryAt, Body: body}}}))
 		fx.open()
 		synctest.Wait()
 		got, _ := fx.tasksOf("head").Task("t1")
@@ -188,7 +188,7 @@ func TestTaskStreamReloadsFromSnapshot(t *testing.T) {
 		fx.mustDoTasks("clerk", assignTask("member"))
 		for n := range 350 {
 			time.Sleep(time.Minute)
-			fx.mustDoTasks("head", task.Amend{Ref: t1, Description: "Việc " + string(rune('a'+n%20))})
+			fx.mustDoTasks("head", task.Amend{Ref: firstTaskRef, Description: "Việc " + string(rune('a'+n%20))})
 		}
 		want, err := json.Marshal(fx.tasksOf("member").All())
 		must(t, err)
@@ -199,7 +199,7 @@ func TestTaskStreamReloadsFromSnapshot(t *testing.T) {
 		part := task.Assign{Ref: task.Ref{Task: "t2"}, Description: "Một phần", Assignee: task.Party{Person: "guest"}, Parent: "t1"}
 		fx.mustDoTasks("member", part)
 		fx.crash()
-		fx.mustDoTasks("head", task.Withdraw{Ref: t1, Text: "Thôi"})
+		fx.mustDoTasks("head", task.Withdraw{Ref: firstTaskRef, Text: "Thôi"})
 		if got, _ := fx.tasksOf("guest").Task("t2"); got.State != task.Withdrawn {
 			t.Errorf("subtask = %+v, want it withdrawn with its parent", got)
 		}

@@ -15,12 +15,12 @@ type VoteReport struct {
 	meeting.VoteRecord
 	// People holds all participants, with the details from VoteRecord where it has them.
 	People map[meeting.PersonID]meeting.Participant
-	// Times holds when each ballot visible to the person was cast.
-	Times map[meeting.PersonID]time.Time
+	// BallotTimes holds when each ballot visible to the person was cast.
+	BallotTimes map[meeting.PersonID]time.Time
 }
 
 // VoteReport returns the data for a vote's documents. ok is false if the vote does not exist or is hidden from person.
-func (reg *Registry) VoteReport(ctx context.Context, person, id, item, vote string) (s VoteReport, ok bool, err error) {
+func (reg *Registry) VoteReport(ctx context.Context, person, id, item, vote string) (report VoteReport, ok bool, err error) {
 	var out VoteReport
 	var found bool
 	room := reg.rosterActor.State().Name
@@ -43,10 +43,10 @@ func (reg *Registry) VoteReport(ctx context.Context, person, id, item, vote stri
 		for _, submission := range record.People {
 			out.People[submission.Person] = submission
 		}
-		out.Times = visibleBallotTimes(actor.state.Sealed[itemID].Votes[out.Voting.ID].Times, meeting.PersonID(person), out.VoteView)
+		out.BallotTimes = visibleBallotTimes(actor.state.Sealed[itemID].Votes[out.Voting.ID].Times, meeting.PersonID(person), out.VoteView)
 	})
 	if err != nil {
-		return s, false, err // the actor may still be writing to out
+		return report, false, err // the actor may still be writing to out
 	}
 	return out, found, nil
 }

@@ -19,8 +19,8 @@ func TestBallotTimesAreRevealedWithChoices(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		fx.openVote(poll.NamedAfterResult, nil)
-		fx.cast("member", 0)
-		fx.cast("deputy", 1)
+		fx.castBallot("member", 0)
+		fx.castBallot("deputy", 1)
 		checkTimes := func(when string, want map[string][]meeting.PersonID) {
 			t.Helper()
 			for who, people := range want {
@@ -28,7 +28,7 @@ func TestBallotTimesAreRevealedWithChoices(t *testing.T) {
 				if err != nil || !ok {
 					t.Fatalf("%s, %s: %t, %v", when, who, ok, err)
 				}
-				if got := slices.Sorted(maps.Keys(s.Times)); !slices.Equal(got, people) {
+				if got := slices.Sorted(maps.Keys(s.BallotTimes)); !slices.Equal(got, people) {
 					t.Errorf("%s, %s sees ballot times of %q, want %q", when, who, got, people)
 				}
 			}
@@ -56,7 +56,7 @@ func TestReportOfCountedVoteIsFinal(t *testing.T) {
 		const oldName = "Ủy ban nhân dân thành phố Hải Lam"
 		renameRoom(oldName)
 		fx.openVote(poll.NamedAfterResult, nil)
-		fx.cast("member", 0)
+		fx.castBallot("member", 0)
 		fx.mustDo("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
 		fx.mustDo("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: "v1"})
 		loadReport := func() (s engine.VoteReport) {

@@ -48,12 +48,12 @@ const (
 // only ballot box calls run elsewhere.
 type voteScheduler struct {
 	timer *time.Timer
-	// stale is true if votes or the chair changed since the last check.
-	stale bool
+	// needsCheck is true if votes or the chair changed since the last check.
+	needsCheck bool
 	// chairAbsentSince is when the last person who may chair disconnected, or zero.
 	chairAbsentSince time.Time
-	// busy holds the secret votes with a ballot box call in progress.
-	busy map[string]bool
+	// callInProgress holds the secret votes with a ballot box call in progress.
+	callInProgress map[string]bool
 	// inCountdown is true while a vote countdown runs.
 	inCountdown bool
 	// nextCheck is when the next check is due, or zero if none is scheduled. It starts in the distant past, so that
@@ -63,8 +63,8 @@ type voteScheduler struct {
 	resumedAt time.Time
 	// waitingSince records when each closed secret vote began waiting for its last ballots.
 	waitingSince map[string]time.Time
-	// discarded holds the cancelled votes whose ballots have been destroyed.
-	discarded map[string]bool
+	// discardedVotes holds the cancelled votes whose ballots have been destroyed.
+	discardedVotes map[string]bool
 
 	ctx    context.Context
 	cancel context.CancelFunc
@@ -74,12 +74,12 @@ type voteScheduler struct {
 func (t *voteScheduler) init() {
 	t.timer = time.NewTimer(time.Hour)
 	t.timer.Stop()
-	t.stale, t.nextCheck = true, time.Unix(0, 0)
-	t.busy, t.discarded, t.waitingSince = map[string]bool{}, map[string]bool{}, map[string]time.Time{}
+	t.needsCheck, t.nextCheck = true, time.Unix(0, 0)
+	t.callInProgress, t.discardedVotes, t.waitingSince = map[string]bool{}, map[string]bool{}, map[string]time.Time{}
 	t.ctx, t.cancel = context.WithCancel(context.Background())
 }
 
-func (t *voteScheduler) due() <-chan time.Time { return t.timer.C }
+func (t *voteScheduler) timerChan() <-chan time.Time { return t.timer.C }
 
 // stop cancels ballot box calls and waits for them. Their results are dropped, and the calls are repeated after a
 // restart.
@@ -100,7 +100,7 @@ func affectsVoteScheduler(b meeting.Body) bool {
 
 // checkVotes closes expired votes, starts counting closed secret votes, and sets the timer for the next deadline.
 func (a *MeetingActor) checkVotes() {
-	a.votes.stale = false
+	a.voteScheduler.needsCheck = false
 	extended := a.extendVotesAfterStall()
 	countingDown := hasCountdown(a.state)
 	a.setCountdown(countingDown)
@@ -139,10 +139,10 @@ func (a *MeetingActor) checkVotes() {
 		a.commit()
 		checkWithin(retryInterval) // in case the commit failed
 	}
-	a.votes.nextCheck = time.Time{}
+	a.voteScheduler.nextCheck = time.Time{}
 	if next >= 0 {
-		a.votes.timer.Reset(next)
-		a.votes.nextCheck = a.opt.Now().Add(next)
+		a.voteScheduler.timer.Reset(next)
+		a.voteScheduler.nextCheck = a.options.Now().Add(next)
 	}
 }
 
@@ -177,9 +177,9 @@ func (a *MeetingActor) issueVoteCommand(action string, item meeting.ItemID, v me
 
 // issueServerCommand issues a command on behalf of the server. Clients cannot send these.
 func (a *MeetingActor) issueServerCommand(name string, by meeting.Actor, cmd meeting.Command) {
-	(&Command{Key: CommandKey{Client: "room", Command: name}, Actor: by, Payload: cmd, OnResult: func(r Result) {
+	(&Command{Key: CommandKey{ClientID: "room", CommandID: name}, Actor: by, Payload: cmd, OnResult: func(r Result) {
 		if r.Code != "" {
-			slog.Warn("the server's own command was rejected", "kind", cmd.Kind(), "owner", a.owner, "code", r.Code)
+			slog.Warn("the server's own command was rejected", "kind", cmd.Kind(), "owner", a.logOwner, "code", r.Code)
 		}
 	}}).handle(a)
 }
@@ -187,15 +187,15 @@ func (a *MeetingActor) issueServerCommand(name string, by meeting.Actor, cmd mee
 // callBallotBox runs f in a new goroutine, one at a time per vote, and handles the request it returns on the actor's
 // goroutine.
 func (a *MeetingActor) callBallotBox(name string, f func(ctx context.Context) request) {
-	if a.opt.BallotBox == nil || a.votes.busy[name] {
+	if a.options.BallotBox == nil || a.voteScheduler.callInProgress[name] {
 		return
 	}
-	a.votes.busy[name] = true
-	a.votes.wg.Go(func() {
-		r := f(a.votes.ctx)
+	a.voteScheduler.callInProgress[name] = true
+	a.voteScheduler.wg.Go(func() {
+		r := f(a.voteScheduler.ctx)
 		// An error means shutdown; the call is repeated after the restart.
-		_ = a.send(a.votes.ctx, funcRequest(func() {
-			delete(a.votes.busy, name)
+		_ = a.send(a.voteScheduler.ctx, funcRequest(func() {
+			delete(a.voteScheduler.callInProgress, name)
 			r.handle(a)
 		}))
 	})
@@ -205,25 +205,25 @@ func (a *MeetingActor) callBallotBox(name string, f func(ctx context.Context) re
 // returns the delay until the next check.
 func (a *MeetingActor) countSecretVote(item meeting.ItemID, v meeting.Voting) time.Duration {
 	name := VoteName(a.id, item, v.ID)
-	since, ok := a.votes.waitingSince[name]
+	since, ok := a.voteScheduler.waitingSince[name]
 	if !ok {
 		since = time.Now()
-		a.votes.waitingSince[name] = since
+		a.voteScheduler.waitingSince[name] = since
 	}
 	stillWaiting := time.Since(since) < lateBallotTimeout
 	a.callBallotBox(name, func(ctx context.Context) request {
 		if stillWaiting && v.Voted.Len() > 0 {
-			if n, err := a.opt.BallotBox.Count(ctx, name); err != nil || n < v.Voted.Len() {
+			if n, err := a.options.BallotBox.Count(ctx, name); err != nil || n < v.Voted.Len() {
 				return funcRequest(func() {})
 			}
 		}
-		list, err := a.opt.BallotBox.Seal(ctx, name)
+		list, err := a.options.BallotBox.Seal(ctx, name)
 		return funcRequest(func() {
 			if err != nil {
 				a.logAndRetry("cannot count secret ballots", name, err)
 				return
 			}
-			delete(a.votes.waitingSince, name)
+			delete(a.voteScheduler.waitingSince, name)
 			a.issueVoteCommand("count", item, v, meeting.CountVote{Item: item, Vote: v.ID, Name: name, List: list})
 		})
 	})
@@ -236,25 +236,25 @@ func (a *MeetingActor) countSecretVote(item meeting.ItemID, v meeting.Voting) ti
 // discardBallots destroys the ballots of a cancelled vote.
 func (a *MeetingActor) discardBallots(item meeting.ItemID, v meeting.Voting) {
 	name := VoteName(a.id, item, v.ID)
-	delete(a.votes.waitingSince, name) // stop waiting for ballots
-	if a.votes.discarded[name] {
+	delete(a.voteScheduler.waitingSince, name) // stop waiting for ballots
+	if a.voteScheduler.discardedVotes[name] {
 		return
 	}
 	a.callBallotBox(name, func(ctx context.Context) request {
-		err := a.opt.BallotBox.Discard(ctx, name)
+		err := a.options.BallotBox.Discard(ctx, name)
 		return funcRequest(func() {
 			if err != nil {
 				a.logAndRetry("cannot destroy the ballots of a cancelled vote", name, err)
 				return
 			}
-			a.votes.discarded[name] = true
+			a.voteScheduler.discardedVotes[name] = true
 		})
 	})
 }
 
 func (a *MeetingActor) logAndRetry(message, name string, err error) {
 	slog.Error(message, "vote", name, "err", err)
-	a.votes.timer.Reset(retryInterval)
+	a.voteScheduler.timer.Reset(retryInterval)
 }
 
 // hasPendingVote reports whether a meeting must keep running to close or count a vote, even without clients.
@@ -279,8 +279,8 @@ type VoteView struct {
 	CanManage bool
 	// OwnBallot is the person's open ballot, or nil.
 	OwnBallot *poll.Ballot
-	// Connected lists, sorted, the people connected to the item. It is set only if CanManage is true.
-	Connected []meeting.PersonID
+	// ConnectedPeople lists, sorted, the people connected to the item. It is set only if CanManage is true.
+	ConnectedPeople []meeting.PersonID
 	// Result is nil until the person may see the result.
 	Result *poll.Result
 	Digest string
@@ -293,7 +293,7 @@ func (reg *Registry) Vote(ctx context.Context, person, id, item, vote string) (s
 	err = reg.query(ctx, id, func(actor *MeetingActor) {
 		view, found = voteViewFor(actor.state, meeting.PersonID(person), meeting.ItemID(item), meeting.VoteID(vote))
 		if view.CanManage {
-			view.Connected = slices.Sorted(maps.Keys(actor.connectedPeople(meeting.ItemID(item))))
+			view.ConnectedPeople = slices.Sorted(maps.Keys(actor.connectedPeople(meeting.ItemID(item))))
 		}
 	})
 	if err != nil {
@@ -302,16 +302,16 @@ func (reg *Registry) Vote(ctx context.Context, person, id, item, vote string) (s
 	return view, found, nil
 }
 
-func voteViewFor(s meeting.State, who meeting.PersonID, item meeting.ItemID, vote meeting.VoteID) (out VoteView, ok bool) {
-	if !s.MaySee(who, item) {
+func voteViewFor(s meeting.State, person meeting.PersonID, item meeting.ItemID, vote meeting.VoteID) (out VoteView, ok bool) {
+	if !s.MaySee(person, item) {
 		return out, false
 	}
 	if out.Voting, ok = s.Contents[item].FindVote(vote); !ok {
 		return out, false
 	}
-	out.MayVote = s.MayVote(who, item, out.Voting)
-	out.CanManage = s.MayChair(who) || out.Voting.Plan.InAdvance && s.People[who].Has(meeting.Secretary)
-	if b, voted := s.Choice(item, vote, who); voted {
+	out.MayVote = s.MayVote(person, item, out.Voting)
+	out.CanManage = s.MayChair(person) || out.Voting.Plan.InAdvance && s.People[person].Has(meeting.Secretary)
+	if b, voted := s.Choice(item, vote, person); voted {
 		out.OwnBallot = &b
 	}
 	sealed := s.Sealed[item].Votes[vote]
@@ -340,7 +340,7 @@ func (reg *Registry) closeIfAllVoted(ctx context.Context, actor *MeetingActor, i
 	if err != nil || v.State != meeting.Polling || !v.Plan.AutoClose || len(v.PendingVoters()) > 0 {
 		return err
 	}
-	n, err := reg.opt.BallotBox.Count(ctx, VoteName(actor.id, meeting.ItemID(item), v.ID))
+	n, err := reg.options.BallotBox.Count(ctx, VoteName(actor.id, meeting.ItemID(item), v.ID))
 	if err != nil || n < v.Voted.Len() {
 		return err
 	}
@@ -368,21 +368,21 @@ func (a *MeetingActor) checkVoteKey(c meeting.Command) *meeting.Refusal {
 }
 
 // withVoteKey fills in the key of a secret vote that is being opened. A client-supplied key is ignored.
-func (reg *Registry) withVoteKey(ctx context.Context, actor *MeetingActor, c meeting.OpenVote, who meeting.PersonID) (meeting.OpenVote, error) {
+func (reg *Registry) withVoteKey(ctx context.Context, actor *MeetingActor, c meeting.OpenVote, person meeting.PersonID) (meeting.OpenVote, error) {
 	c.Key = ""
 	var secret bool
 	err := actor.call(ctx, func() {
-		s, _ := voteViewFor(actor.state, who, c.Item, c.Vote)
+		s, _ := voteViewFor(actor.state, person, c.Item, c.Vote)
 		v := s.Voting
 		secret = s.CanManage && v.Plan.Poll.Mode == poll.Secret && (v.State == meeting.Prepared || v.State == meeting.Posed)
 	})
 	if err != nil || !secret {
 		return c, err
 	}
-	if reg.opt.BallotBox == nil {
+	if reg.options.BallotBox == nil {
 		return c, &meeting.Refusal{Code: meeting.BadState, What: "ballot box"}
 	}
-	key, err := reg.opt.BallotBox.Key(ctx, VoteName(actor.id, c.Item, c.Vote))
+	key, err := reg.options.BallotBox.Key(ctx, VoteName(actor.id, c.Item, c.Vote))
 	c.Key = base64.StdEncoding.EncodeToString(key)
 	return c, err
 }

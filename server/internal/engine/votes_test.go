@@ -19,7 +19,7 @@ import (
 type fakeBallotBox struct {
 	mu        sync.Mutex
 	ballots   []poll.ListedBallot
-	sealed    int
+	sealCount int
 	discarded []string
 	broken    bool
 	onCount   func(n int) // called while n ballots are being counted
@@ -33,10 +33,10 @@ func (b *fakeBallotBox) put(all ...poll.ListedBallot) {
 	b.ballots = append(b.ballots, all...)
 }
 
-func (b *fakeBallotBox) fail(on bool) {
+func (b *fakeBallotBox) setBroken(enabled bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.broken = on
+	b.broken = enabled
 }
 
 func (b *fakeBallotBox) Key(_ context.Context, vote string) ([]byte, error) {
@@ -49,7 +49,7 @@ func (b *fakeBallotBox) Seal(ctx context.Context, _ string) ([]poll.ListedBallot
 	if err := ctx.Err(); err != nil || b.broken {
 		return nil, errors.Join(err, errBroken)
 	}
-	b.sealed++
+	b.sealCount++
 	return slices.Clone(b.ballots), nil
 }
 
@@ -93,28 +93,28 @@ func (fx *fixture) openVote(mode poll.Mode, change func(*meeting.VotePlan)) {
 	fx.mustDo("head", "m1", meeting.OpenVote{Item: "i1", Vote: "v1", Key: "forged"})
 }
 
-func (fx *fixture) cast(who string, mark int) {
+func (fx *fixture) castBallot(person string, mark int) {
 	fx.t.Helper()
-	fx.mustDo(who, "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{mark}}})
+	fx.mustDo(person, "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{mark}}})
 }
 
-func (fx *fixture) voteView(who string) engine.VoteView {
+func (fx *fixture) voteView(person string) engine.VoteView {
 	fx.t.Helper()
-	s, ok, err := fx.registry.Vote(context.Background(), who, "m1", "i1", "v1")
+	s, ok, err := fx.registry.Vote(context.Background(), person, "m1", "i1", "v1")
 	if err != nil || !ok {
-		fx.t.Fatalf("the vote is not there for %s: %v", who, err)
+		fx.t.Fatalf("the vote is not there for %s: %v", person, err)
 	}
 	return s
 }
 
 func withOneMinuteLimit(p *meeting.VotePlan) { p.Seconds = 60 }
 
-func TestVoteEndsByItself(t *testing.T) {
+func TestVoteClosesAtDeadline(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		r := fx.join("member", "item/m1/i1")
 		fx.openVote(poll.NamedAfterResult, withOneMinuteLimit)
-		fx.cast("member", 0)
+		fx.castBallot("member", 0)
 		time.Sleep(59 * time.Second)
 		synctest.Wait()
 		if s := fx.voteView("head"); s.Voting.State != meeting.Polling {
@@ -132,9 +132,9 @@ func TestVoteEndsByItself(t *testing.T) {
 		if s := fx.voteView("deputy"); s.OwnBallot != nil || s.Voting.Choices.Len() > 0 {
 			t.Errorf("the deputy: %+v", s)
 		}
-		last := withoutPresence(r.take(t))
+		last := withoutPresence(r.takeMessages(t))
 		if n := len(last); n < 2 || !strings.Contains(string(last[n-2].Body), "vote.closed") || last[n-2].By != "" {
-			t.Errorf("messages = %q, want vote.closed by the server", describe(last))
+			t.Errorf("messages = %q, want vote.closed by the server", describeMessages(last))
 		}
 		fx.mustDo("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: "v1"})
 		if s := fx.voteView("deputy"); s.Result == nil || s.Voting.Choices.Len() != 1 {
@@ -151,7 +151,7 @@ func TestVoteEndsAfterARestart(t *testing.T) {
 			withFixture(t, func(t *testing.T, fx *fixture) {
 				fx.openSitting()
 				fx.openVote(poll.NamedLive, withOneMinuteLimit)
-				fx.cast("head", 0)
+				fx.castBallot("head", 0)
 				fx.registry.Close()
 				time.Sleep(away)
 				before := fx.log.Appends() // expired votes end while the registry opens
@@ -166,7 +166,7 @@ func TestVoteEndsAfterARestart(t *testing.T) {
 				time.Sleep(9 * time.Second)
 				synctest.Wait()
 				if away > time.Minute {
-					fx.cast("member", 0) // the ballot that the client queued while the server was down
+					fx.castBallot("member", 0) // the ballot that the client queued while the server was down
 				}
 				time.Sleep(5 * time.Second)
 				synctest.Wait()
@@ -208,7 +208,7 @@ func TestVoteWaitsForDisconnectedVoters(t *testing.T) {
 		deputy := fx.join("deputy", "item/m1/i1")
 		fx.join("member", "item/m1/i1")
 		fx.openVote(poll.NamedLive, func(plan *meeting.VotePlan) { plan.Seconds, plan.WaitForOffline = 60, true })
-		fx.cast("head", 0)
+		fx.castBallot("head", 0)
 		fx.registry.UnsubscribeAll(deputy)
 		time.Sleep(time.Hour)
 		synctest.Wait()
@@ -256,15 +256,15 @@ func TestSecretVoteIsCounted(t *testing.T) {
 		for _, who := range []string{"head", "deputy", "member"} {
 			fx.mustDo(who, "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
 		}
-		fx.box.put(listedBallot(7, 0), listedBallot(3, 1))
-		fx.box.fail(true)
+		fx.ballotBox.put(listedBallot(7, 0), listedBallot(3, 1))
+		fx.ballotBox.setBroken(true)
 		fx.mustDo("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
 		synctest.Wait()
 		if s := fx.voteView("head"); s.Voting.State != meeting.PollClosed {
 			t.Fatalf("state = %s while the ballot box fails, want closed", s.Voting.State)
 		}
 		fx.crash() // it goes on after a restart
-		fx.box.fail(false)
+		fx.ballotBox.setBroken(false)
 		time.Sleep(30 * time.Second) // one ballot never comes
 		synctest.Wait()
 		s := fx.voteView("head")
@@ -280,8 +280,8 @@ func TestSecretVoteIsCounted(t *testing.T) {
 			}
 		}
 		fx.checkSameAfterRestart(fx.reopen)
-		if fx.box.sealed != 1 {
-			t.Errorf("counted %d times", fx.box.sealed)
+		if fx.ballotBox.sealCount != 1 {
+			t.Errorf("counted %d times", fx.ballotBox.sealCount)
 		}
 	})
 }
@@ -323,19 +323,19 @@ func TestCountWaitsForInFlightBallots(t *testing.T) { // [Q9]
 				for _, who := range []string{"head", "deputy", "member"} {
 					fx.mustDo(who, "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
 				}
-				fx.box.put(listedBallot(1, 0))
-				fx.box.fail(true) // a failed count must not end the wait
+				fx.ballotBox.put(listedBallot(1, 0))
+				fx.ballotBox.setBroken(true) // a failed count must not end the wait
 				fx.mustDo("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
 				time.Sleep(2 * time.Second)
-				fx.box.fail(false)
+				fx.ballotBox.setBroken(false)
 				meanwhile(fx)
-				fx.box.put(listedBallot(2, 0))
+				fx.ballotBox.put(listedBallot(2, 0))
 				time.Sleep(2 * time.Second)
 				synctest.Wait()
 				if s := fx.voteView("head"); s.Voting.State != meeting.PollClosed {
 					t.Fatalf("state = %s while a ballot is in flight", s.Voting.State)
 				}
-				fx.box.put(listedBallot(3, 0))
+				fx.ballotBox.put(listedBallot(3, 0))
 				time.Sleep(time.Second)
 				synctest.Wait()
 				if s := fx.voteView("head"); s.Voting.State != meeting.Tallied || s.Result.Cast != 3 {
@@ -351,7 +351,7 @@ func TestSecretVoteClosesWithItsLastBallot(t *testing.T) {
 		fx.openSitting()
 		fx.openVote(poll.Secret, func(plan *meeting.VotePlan) { plan.AutoClose = true })
 		castBallot := func(token byte) {
-			fx.box.put(listedBallot(token, 0))
+			fx.ballotBox.put(listedBallot(token, 0))
 			if err := fx.registry.NotifyBallotCast(context.Background(), "m1", "i1", "v1"); err != nil {
 				t.Fatal(err)
 			}
@@ -381,7 +381,7 @@ func TestAutoCloseWaitsForLateVoter(t *testing.T) {
 			fx.mustDo(who, "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
 		}
 		fx.mustDo("desk", "m1", meeting.SetParticipant{Participant: meeting.Participant{Person: "outsider", Member: true}})
-		fx.box.onCount = func(n int) {
+		fx.ballotBox.onCount = func(n int) {
 			if n == 3 {
 				fx.mustDo("outsider", "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
 			}
@@ -390,7 +390,7 @@ func TestAutoCloseWaitsForLateVoter(t *testing.T) {
 			if s := fx.voteView("head"); s.Voting.State != meeting.Polling {
 				t.Fatalf("%s with %d ballots of 4", s.Voting.State, token)
 			}
-			fx.box.put(listedBallot(token, 0))
+			fx.ballotBox.put(listedBallot(token, 0))
 			if err := fx.registry.NotifyBallotCast(context.Background(), "m1", "i1", "v1"); err != nil {
 				t.Fatal(err)
 			}
@@ -406,26 +406,26 @@ func TestBallotsOfACancelledVoteAreDestroyed(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		fx.openVote(poll.Secret, nil)
-		fx.box.fail(true)
+		fx.ballotBox.setBroken(true)
 		fx.mustDo("head", "m1", meeting.CancelVote{Item: "i1", Vote: "v1", Reason: "Nhầm câu hỏi"})
 		time.Sleep(5 * time.Second)
-		fx.box.fail(false)
+		fx.ballotBox.setBroken(false)
 		time.Sleep(5 * time.Second)
 		synctest.Wait()
-		if !slices.Equal(fx.box.discarded, []string{"m1/i1/v1"}) {
-			t.Errorf("destroyed %v", fx.box.discarded)
+		if !slices.Equal(fx.ballotBox.discarded, []string{"m1/i1/v1"}) {
+			t.Errorf("destroyed %v", fx.ballotBox.discarded)
 		}
 	})
 }
 
 // An item has two log streams: a readable one, and a sealed one that clients cannot subscribe to.
-func TestSealedStreamCannotBeAskedFor(t *testing.T) {
+func TestSealedStreamRejectsSubscription(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		fx.openVote(poll.NamedAfterResult, nil)
-		fx.cast("member", 1)
+		fx.castBallot("member", 1)
 		r := fx.join("head", "sealed/m1/i1", "item/sealed/m1", "sealed/m1")
-		for _, m := range r.take(t) {
+		for _, m := range r.takeMessages(t) {
 			if m.Code == "" || len(m.Snapshot) > 0 {
 				t.Errorf("%s %s %s", m.Type, m.Stream, m.Snapshot)
 			}
@@ -436,7 +436,7 @@ func TestSealedStreamCannotBeAskedFor(t *testing.T) {
 	})
 }
 
-func TestVoteIsForItsAudience(t *testing.T) {
+func TestOnlyAudienceReadsVote(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		fx.openVote(poll.NamedLive, nil)
@@ -464,11 +464,11 @@ func TestOpenAndCloseAtOnce(t *testing.T) {
 			fx.openVote(poll.NamedAfterResult, nil)
 			var wait []<-chan engine.Result
 			for _, who := range []string{"head", "deputy", "member"} {
-				wait = append(wait, fx.send(fx.key(who), "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}}))
-				fx.send(fx.key("head"), "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
+				wait = append(wait, fx.send(fx.nextCommandKey(who), "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}}))
+				fx.send(fx.nextCommandKey("head"), "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
 				if who == "deputy" {
-					fx.send(fx.key("head"), "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
-					fx.send(fx.key("head"), "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
+					fx.send(fx.nextCommandKey("head"), "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
+					fx.send(fx.nextCommandKey("head"), "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
 				}
 			}
 			counted := 0

@@ -16,7 +16,7 @@ func TestRepeatedNoOpClearKeepsLaterStroke(t *testing.T) {
 			store := memstore.NewNotes()
 			s := newService(store)
 			clearing := privatenotes.Command{
-				BookID: privatenotes.BookID{Person: "an", Meeting: "m1"}, Client: "c", Command: "k-clear",
+				NotebookID: privatenotes.NotebookID{Person: "an", Meeting: "m1"}, Client: "c", Command: "k-clear",
 				Payload: meeting.ClearLayer{Item: "i", Document: "d", Page: 1},
 			}
 			if _, err := s.Submit(t.Context(), clearing); err != nil {
@@ -65,7 +65,7 @@ func TestNotesKeepTheirOrder(t *testing.T) { // [C6]
 	s := newService(memstore.NewNotes())
 	savePage := func(id, after string, page int) error {
 		_, err := s.Submit(t.Context(), privatenotes.Command{
-			BookID: privatenotes.BookID{Person: "an", Meeting: "m1"}, Client: "c", Command: id, After: after,
+			NotebookID: privatenotes.NotebookID{Person: "an", Meeting: "m1"}, Client: "c", Command: id, AfterCommandID: after,
 			Payload: meeting.SaveReadingPosition{Item: "i", PageRef: meeting.PageRef{Document: "d", Version: 1, Page: page}},
 		})
 		return err

@@ -15,7 +15,7 @@ import (
 func savePosition(t testing.TB, s *privatenotes.Service, id, document string, page int) {
 	t.Helper()
 	_, err := s.Submit(t.Context(), privatenotes.Command{
-		BookID: privatenotes.BookID{Person: "an", Meeting: "m1"}, Client: "c", Command: id,
+		NotebookID: privatenotes.NotebookID{Person: "an", Meeting: "m1"}, Client: "c", Command: id,
 		Payload: meeting.SaveReadingPosition{Item: "i", PageRef: meeting.PageRef{Document: meeting.DocumentID(document), Version: 1, Page: page}},
 	})
 	if err != nil {
@@ -47,7 +47,7 @@ func TestPositionsAreCompacted(t *testing.T) {
 		}
 	}
 	s.Close()
-	saved, err := store.Load(t.Context(), privatenotes.BookID{Person: "an", Meeting: "m1"}, notes.ReducerVersion+1)
+	saved, err := store.Load(t.Context(), privatenotes.NotebookID{Person: "an", Meeting: "m1"}, notes.ReducerVersion+1)
 	if err != nil || len(saved.Entries) > 26+3 {
 		t.Fatalf("%d entries are left, %v", len(saved.Entries), err)
 	}
@@ -69,7 +69,7 @@ func TestPositionsAreCompacted(t *testing.T) {
 	r := &fakeSubscriber{person: "an"}
 	subscribe(t, s, r, protocol.Position{})
 	savePosition(t, s, "one more", "d0", 499)
-	if received := r.take(); len(received) != 1 || received[0].Seq != turns+26+1 {
+	if received := r.takeMessages(); len(received) != 1 || received[0].Seq != turns+26+1 {
 		t.Errorf("messages = %+v, want one event with the next seq", received)
 	}
 }
@@ -77,6 +77,6 @@ func TestPositionsAreCompacted(t *testing.T) {
 // noSnapshotStore ignores all snapshots.
 type noSnapshotStore struct{ *memstore.Notes }
 
-func (b noSnapshotStore) Load(ctx context.Context, book privatenotes.BookID, reducer int) (privatenotes.Saved, error) {
-	return b.Notes.Load(ctx, book, reducer+1000)
+func (b noSnapshotStore) Load(ctx context.Context, book privatenotes.NotebookID, reducerVersion int) (privatenotes.LoadResult, error) {
+	return b.Notes.Load(ctx, book, reducerVersion+1000)
 }

@@ -17,7 +17,7 @@ import (
 
 const (
 	writeTimeout       = 10 * time.Second // a slower disk is considered failed
-	snapshotInterval   = 500              // entries between snapshots
+	eventsPerSnapshot  = 500              // entries between snapshots
 	maxCachedNotebooks = 300              // above this, notebooks without subscribers are evicted
 	evictionSampleSize = 32               // notebooks examined per eviction
 	maxPendingResults  = 200              // no-op results per notebook that may wait for the next write
@@ -34,9 +34,9 @@ type Meetings interface {
 type Epoch interface {
 	Name() string
 	// HandleClientAhead is called when a subscriber's position is beyond the end of the stream.
-	HandleClientAhead(person string, at protocol.Position, logSeq uint64)
+	HandleClientAhead(person string, position protocol.Position, logSeq uint64)
 	// CommonPrefix returns how much of another epoch's stream this epoch contains, or nil if unknown.
-	CommonPrefix(person string, at protocol.Position) *protocol.Position
+	CommonPrefix(person string, position protocol.Position) *protocol.Position
 }
 
 // Subscriber is a client connection. Send must not block.
@@ -59,22 +59,22 @@ type Service struct {
 	config Config
 
 	mu        sync.Mutex
-	notebooks map[BookID]*notebook
+	notebooks map[NotebookID]*notebook
 }
 
 // notebook is the in-memory state of one person's notes in one meeting.
 type notebook struct {
-	id   BookID
-	refs int // calls in progress; guarded by Service.mu
+	id       NotebookID
+	refCount int // calls in progress; guarded by Service.mu
 
-	mu          sync.Mutex
-	loaded      bool
-	state       notes.State
-	seq         uint64
-	lastEventAt time.Time
-	recent      []protocol.Event
-	unsaved     int
-	subscribers map[Subscriber]struct{}
+	mu                  sync.Mutex
+	loaded              bool
+	state               notes.State
+	seq                 uint64
+	lastEventAt         time.Time
+	recentEvents        []protocol.Event
+	eventsSinceSnapshot int
+	subscribers         map[Subscriber]struct{}
 	// lastPositionSeq holds, per document, the newest reading position entry since loading. obsoleteSeqs lists the
 	// position entries that newer ones replaced.
 	lastPositionSeq map[meeting.LayerID]uint64
@@ -89,11 +89,11 @@ func New(config Config) *Service {
 	if config.Log == nil {
 		config.Log = slog.New(slog.DiscardHandler)
 	}
-	return &Service{config: config, notebooks: map[BookID]*notebook{}}
+	return &Service{config: config, notebooks: map[NotebookID]*notebook{}}
 }
 
 // withNotebook loads a notebook if needed and runs f with exclusive access to it.
-func (s *Service) withNotebook(ctx context.Context, id BookID, f func(*notebook) error) error {
+func (s *Service) withNotebook(ctx context.Context, id NotebookID, f func(*notebook) error) error {
 	s.mu.Lock()
 	b, ok := s.notebooks[id]
 	if !ok {
@@ -101,11 +101,11 @@ func (s *Service) withNotebook(ctx context.Context, id BookID, f func(*notebook)
 		b = &notebook{id: id, subscribers: map[Subscriber]struct{}{}, lastPositionSeq: map[meeting.LayerID]uint64{}}
 		s.notebooks[id] = b
 	}
-	b.refs++
+	b.refCount++
 	s.mu.Unlock()
 	defer func() {
 		s.mu.Lock()
-		b.refs--
+		b.refCount--
 		s.mu.Unlock()
 	}()
 	b.mu.Lock()
@@ -129,7 +129,7 @@ func (s *Service) evict() {
 		if remaining--; remaining < 0 {
 			return
 		}
-		if b.refs > 0 || !b.mu.TryLock() {
+		if b.refCount > 0 || !b.mu.TryLock() {
 			continue
 		}
 		if len(b.subscribers) == 0 {
@@ -143,8 +143,8 @@ func (s *Service) evict() {
 	}
 }
 
-func (s *Service) load(ctx context.Context, b *notebook) error {
-	saved, err := s.config.Store.Load(ctx, b.id, notes.ReducerVersion)
+func (s *Service) load(ctx context.Context, book *notebook) error {
+	saved, err := s.config.Store.Load(ctx, book.id, notes.ReducerVersion)
 	if err != nil {
 		return fmt.Errorf("load notes: %w", err)
 	}
@@ -155,7 +155,7 @@ func (s *Service) load(ctx context.Context, b *notebook) error {
 		}
 		seq = saved.Snapshot.Seq
 	}
-	b.recent, b.lastPositionSeq, b.obsoleteSeqs = nil, map[meeting.LayerID]uint64{}, nil
+	book.recentEvents, book.lastPositionSeq, book.obsoleteSeqs = nil, map[meeting.LayerID]uint64{}, nil
 	for _, e := range saved.Entries {
 		event, err := notes.Decode(e.Body, e.At)
 		if err != nil {
@@ -165,14 +165,14 @@ func (s *Service) load(ctx context.Context, b *notebook) error {
 			return fmt.Errorf("notes: sequence number %d after %d", e.Seq, seq)
 		}
 		if e.Seq != seq+1 {
-			b.recent = nil // compacted gap: clients cannot resume across it
+			book.recentEvents = nil // compacted gap: clients cannot resume across it
 		}
 		seq = e.Seq
 		state = notes.Apply(state, event)
-		b.addRecent(e)
-		b.trackPosition(event, e.Seq)
+		book.addRecent(e)
+		book.trackPosition(event, e.Seq)
 	}
-	b.state, b.seq, b.unsaved, b.loaded = state, seq, len(saved.Entries), true
+	book.state, book.seq, book.eventsSinceSnapshot, book.loaded = state, seq, len(saved.Entries), true
 	return nil
 }
 
@@ -189,11 +189,11 @@ func (b *notebook) trackPosition(e notes.Event, seq uint64) {
 
 // addRecent buffers an entry for clients that resume.
 func (b *notebook) addRecent(e Entry) protocol.Event {
-	if len(b.recent) >= 2*protocol.MaxResume {
-		b.recent = append(b.recent[:0:0], b.recent[len(b.recent)-protocol.MaxResume:]...)
+	if len(b.recentEvents) >= 2*protocol.MaxResume {
+		b.recentEvents = append(b.recentEvents[:0:0], b.recentEvents[len(b.recentEvents)-protocol.MaxResume:]...)
 	}
 	event := protocol.Event{Seq: e.Seq, Command: e.Command, At: e.At, By: b.id.Person, Body: e.Body}
-	b.recent = append(b.recent, event)
+	b.recentEvents = append(b.recentEvents, event)
 	if e.At.After(b.lastEventAt) {
 		b.lastEventAt = e.At
 	}
@@ -201,10 +201,10 @@ func (b *notebook) addRecent(e Entry) protocol.Event {
 }
 
 // Subscribe sends sub the missed events or a snapshot of its person's notebook, and then every new event.
-func (s *Service) Subscribe(ctx context.Context, sub Subscriber, at protocol.Position) error {
-	name, ok := protocol.ParseStream(at.Stream)
+func (s *Service) Subscribe(ctx context.Context, sub Subscriber, position protocol.Position) error {
+	name, ok := protocol.ParseStream(position.Stream)
 	refuse := func(code string) {
-		sub.Send(protocol.Message{Type: protocol.TypeStream, Stream: at.Stream, Code: code})
+		sub.Send(protocol.Message{Type: protocol.TypeStream, Stream: position.Stream, Code: code})
 	}
 	if !ok || !name.Private {
 		refuse(protocol.CodeNotFound)
@@ -214,15 +214,15 @@ func (s *Service) Subscribe(ctx context.Context, sub Subscriber, at protocol.Pos
 	if err != nil {
 		return err
 	}
-	err = s.withNotebook(ctx, BookID{sub.Person(), name.Meeting}, func(b *notebook) error {
-		if at.Seq > b.seq {
-			s.config.Epoch.HandleClientAhead(b.id.Person, at, b.seq)
+	err = s.withNotebook(ctx, NotebookID{sub.Person(), name.Meeting}, func(b *notebook) error {
+		if position.Seq > b.seq {
+			s.config.Epoch.HandleClientAhead(b.id.Person, position, b.seq)
 		}
 		if !isParticipant && b.seq == 0 {
 			refuse(protocol.CodeNotFound) // people removed from a meeting keep their notes
 			return nil
 		}
-		m, err := s.catchUpMessage(b, at)
+		m, err := s.catchUpMessage(b, position)
 		if err != nil {
 			return err
 		}
@@ -238,24 +238,24 @@ func (s *Service) Subscribe(ctx context.Context, sub Subscriber, at protocol.Pos
 	return err
 }
 
-func (s *Service) catchUpMessage(b *notebook, at protocol.Position) (protocol.Message, error) {
-	m := protocol.Message{Type: protocol.TypeStream, Stream: at.Stream, Epoch: s.config.Epoch.Name(), Seq: b.seq}
-	if n := b.seq - at.Seq; at.Epoch == m.Epoch && at.Seq > 0 && at.Seq <= b.seq && n <= min(uint64(len(b.recent)), protocol.MaxResume) {
-		if missed := b.recent[uint64(len(b.recent))-n:]; protocol.TotalBodySize(missed) <= protocol.MaxResumeSize {
+func (s *Service) catchUpMessage(book *notebook, position protocol.Position) (protocol.Message, error) {
+	m := protocol.Message{Type: protocol.TypeStream, Stream: position.Stream, Epoch: s.config.Epoch.Name(), Seq: book.seq}
+	if n := book.seq - position.Seq; position.Epoch == m.Epoch && position.Seq > 0 && position.Seq <= book.seq && n <= min(uint64(len(book.recentEvents)), protocol.MaxResume) {
+		if missed := book.recentEvents[uint64(len(book.recentEvents))-n:]; protocol.TotalBodySize(missed) <= protocol.MaxResumeSize {
 			m.Events = slices.Clone(missed)
 			return m, nil
 		}
 	}
 	var err error
-	m.Snapshot, err = b.state.Snapshot()
-	m.Before = s.config.Epoch.CommonPrefix(b.id.Person, at)
+	m.Snapshot, err = book.state.Snapshot()
+	m.Before = s.config.Epoch.CommonPrefix(book.id.Person, position)
 	return m, err
 }
 
 // Unsubscribe ends sub's subscription to its person's notebook of a meeting.
 func (s *Service) Unsubscribe(sub Subscriber, meeting string) {
 	s.mu.Lock()
-	b, ok := s.notebooks[BookID{sub.Person(), meeting}]
+	b, ok := s.notebooks[NotebookID{sub.Person(), meeting}]
 	s.mu.Unlock()
 	if ok {
 		b.mu.Lock()
@@ -283,12 +283,12 @@ func (s *Service) UnsubscribeAll(sub Subscriber) {
 
 // Command is a request from a notebook's owner.
 type Command struct {
-	BookID
+	NotebookID
 	Client, Command string
 	Payload         meeting.Command
-	// After is the ID of an earlier command of the same client, or empty. Until that command has a result, this one
-	// fails with ErrOutOfOrder.
-	After string
+	// AfterCommandID is the ID of an earlier command of the same client, or empty. Until that command has a result,
+	// this one fails with ErrOutOfOrder.
+	AfterCommandID string
 }
 
 // ErrOutOfOrder means that the preceding command must be submitted again first.
@@ -304,7 +304,7 @@ func (s *Service) Submit(ctx context.Context, c Command) ([]protocol.Position, e
 		return nil, err
 	}
 	var out []protocol.Position
-	err = s.withNotebook(ctx, c.BookID, func(b *notebook) error {
+	err = s.withNotebook(ctx, c.NotebookID, func(b *notebook) error {
 		if !isParticipant && b.seq == 0 {
 			return &meeting.Refusal{Code: meeting.NotFound, What: "meeting"}
 		}
@@ -324,63 +324,63 @@ func (s *Service) Submit(ctx context.Context, c Command) ([]protocol.Position, e
 }
 
 // findResult returns the earlier result of a command, if any.
-func (s *Service) findResult(ctx context.Context, b *notebook, client, command string) (result Result, done bool, err error) {
-	for _, result := range b.pendingResults {
+func (s *Service) findResult(ctx context.Context, book *notebook, client, command string) (result Result, done bool, err error) {
+	for _, result := range book.pendingResults {
 		if result.Client == client && result.Command == command {
 			return result, true, nil
 		}
 	}
-	if result, done, err = s.config.Store.Find(ctx, b.id, client, command); err != nil {
+	if result, done, err = s.config.Store.Find(ctx, book.id, client, command); err != nil {
 		return result, false, fmt.Errorf("look up command result: %w", err)
 	}
 	return result, done, nil
 }
 
 // executeOnce returns the earlier result of a command, or executes it.
-func (s *Service) executeOnce(ctx context.Context, b *notebook, c Command, bounds ink.PageBounds) (Result, error) {
-	result, done, err := s.findResult(ctx, b, c.Client, c.Command)
+func (s *Service) executeOnce(ctx context.Context, book *notebook, c Command, bounds ink.PageBounds) (Result, error) {
+	result, done, err := s.findResult(ctx, book, c.Client, c.Command)
 	if err != nil || done {
 		return result, err
 	}
-	if c.After != "" {
-		if _, done, err := s.findResult(ctx, b, c.Client, c.After); err != nil || !done {
+	if c.AfterCommandID != "" {
+		if _, done, err := s.findResult(ctx, book, c.Client, c.AfterCommandID); err != nil || !done {
 			return result, errors.Join(ErrOutOfOrder, err)
 		}
 	}
 	result = Result{Client: c.Client, Command: c.Command}
-	result.Seq, err = s.execute(ctx, b, c, bounds)
+	result.Seq, err = s.execute(ctx, book, c, bounds)
 	var refusal *meeting.Refusal
 	if errors.As(err, &refusal) {
 		result.Code, result.What, err = string(refusal.Code), refusal.What, nil
 	}
 	if err == nil && result.Seq == 0 {
-		if b.pendingResults = append(b.pendingResults, result); len(b.pendingResults) > maxPendingResults {
-			s.flushResults(b)
+		if book.pendingResults = append(book.pendingResults, result); len(book.pendingResults) > maxPendingResults {
+			s.flushResults(book)
 		}
 	}
 	return result, err
 }
 
 // flushResults stores the pending results without an entry.
-func (s *Service) flushResults(b *notebook) {
-	if len(b.pendingResults) == 0 {
+func (s *Service) flushResults(book *notebook) {
+	if len(book.pendingResults) == 0 {
 		return
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), writeTimeout)
 	defer cancel()
-	if err := s.config.Store.SaveResults(ctx, b.id, b.pendingResults...); err != nil {
+	if err := s.config.Store.SaveResults(ctx, book.id, book.pendingResults...); err != nil {
 		s.config.Log.Warn("cannot save command results", "err", err) // those commands changed nothing
 	}
-	b.pendingResults = nil
+	book.pendingResults = nil
 }
 
 // execute decides a command, stores its event and notifies the subscribers.
-func (s *Service) execute(ctx context.Context, b *notebook, c Command, bounds ink.PageBounds) (uint64, error) {
+func (s *Service) execute(ctx context.Context, book *notebook, c Command, bounds ink.PageBounds) (uint64, error) {
 	at := s.config.Now().UTC().Truncate(time.Millisecond)
-	if at.Before(b.lastEventAt) {
-		at = b.lastEventAt
+	if at.Before(book.lastEventAt) {
+		at = book.lastEventAt
 	}
-	event, err := notes.Decide(b.state, c.Payload, bounds, at)
+	event, err := notes.Decide(book.state, c.Payload, bounds, at)
 	if err != nil || event == nil {
 		return 0, err
 	}
@@ -388,55 +388,55 @@ func (s *Service) execute(ctx context.Context, b *notebook, c Command, bounds in
 	if err != nil {
 		return 0, err
 	}
-	e := Entry{Seq: b.seq + 1, Client: c.Client, Command: c.Command, At: at, Body: body}
+	e := Entry{Seq: book.seq + 1, Client: c.Client, Command: c.Command, At: at, Body: body}
 	writeCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), writeTimeout)
 	defer cancel()
-	if err := s.config.Store.Append(writeCtx, b.id, e, b.pendingResults...); err != nil {
+	if err := s.config.Store.Append(writeCtx, book.id, e, book.pendingResults...); err != nil {
 		// After a conflict the cached state is stale, so reload it next time.
-		b.loaded = !errors.Is(err, ErrConflict)
+		book.loaded = !errors.Is(err, ErrConflict)
 		return 0, fmt.Errorf("save note: %w", err)
 	}
-	b.pendingResults = nil
-	b.state, b.seq = notes.Apply(b.state, *event), e.Seq
-	recent := b.addRecent(e)
-	b.trackPosition(*event, e.Seq)
-	for sub := range b.subscribers {
+	book.pendingResults = nil
+	book.state, book.seq = notes.Apply(book.state, *event), e.Seq
+	recent := book.addRecent(e)
+	book.trackPosition(*event, e.Seq)
+	for sub := range book.subscribers {
 		sub.Send(protocol.Message{
-			Type: protocol.TypeEvent, Stream: protocol.PrivateStream(b.id.Meeting), Seq: recent.Seq,
+			Type: protocol.TypeEvent, Stream: protocol.PrivateStream(book.id.Meeting), Seq: recent.Seq,
 			Command: recent.Command, At: recent.At, By: recent.By, Body: recent.Body,
 		})
 	}
-	if b.unsaved++; b.unsaved >= snapshotInterval {
-		s.saveSnapshot(b)
+	if book.eventsSinceSnapshot++; book.eventsSinceSnapshot >= eventsPerSnapshot {
+		s.saveSnapshot(book)
 	}
 	return e.Seq, nil
 }
 
-func (s *Service) saveSnapshot(b *notebook) {
-	s.flushResults(b)
-	if b.unsaved == 0 || !b.loaded {
+func (s *Service) saveSnapshot(book *notebook) {
+	s.flushResults(book)
+	if book.eventsSinceSnapshot == 0 || !book.loaded {
 		return
 	}
-	state, err := b.state.Snapshot()
+	state, err := book.state.Snapshot()
 	if err == nil {
 		ctx, cancel := context.WithTimeout(context.Background(), writeTimeout)
 		defer cancel()
-		err = s.config.Store.SaveSnapshot(ctx, b.id, notes.ReducerVersion, Snapshot{Seq: b.seq, State: state})
-		if err == nil && len(b.obsoleteSeqs) > 0 {
-			err = s.config.Store.Compact(ctx, b.id, b.obsoleteSeqs)
-			b.obsoleteSeqs = nil // on failure they stay in the log, which is harmless
+		err = s.config.Store.SaveSnapshot(ctx, book.id, notes.ReducerVersion, Snapshot{Seq: book.seq, State: state})
+		if err == nil && len(book.obsoleteSeqs) > 0 {
+			err = s.config.Store.Compact(ctx, book.id, book.obsoleteSeqs)
+			book.obsoleteSeqs = nil // on failure they stay in the log, which is harmless
 		}
 	}
 	if err != nil {
 		s.config.Log.Warn("cannot save notes snapshot", "err", err) // the log is still complete
 	}
-	b.unsaved = 0
+	book.eventsSinceSnapshot = 0
 }
 
 // Notes returns a person's private notes in a meeting, for export.
 func (s *Service) Notes(ctx context.Context, person, meeting string) (notes.State, error) {
 	var out notes.State
-	err := s.withNotebook(ctx, BookID{person, meeting}, func(b *notebook) error {
+	err := s.withNotebook(ctx, NotebookID{person, meeting}, func(b *notebook) error {
 		out = b.state
 		return nil
 	})

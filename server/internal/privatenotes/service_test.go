@@ -38,7 +38,7 @@ func (r *fakeSubscriber) Send(m protocol.Message) {
 	r.messages = append(r.messages, m)
 }
 
-func (r *fakeSubscriber) take() []protocol.Message {
+func (r *fakeSubscriber) takeMessages() []protocol.Message {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	out := r.messages
@@ -65,19 +65,19 @@ func addStroke(t testing.TB, s *privatenotes.Service, person, id string) error {
 		t.Fatal(err)
 	}
 	_, err = s.Submit(t.Context(), privatenotes.Command{
-		BookID: privatenotes.BookID{Person: person, Meeting: "m1"}, Client: "c", Command: "k-" + id,
+		NotebookID: privatenotes.NotebookID{Person: person, Meeting: "m1"}, Client: "c", Command: "k-" + id,
 		Payload: meeting.AddStroke{Item: "i", Document: "d", Stroke: ink.Stroke{ID: id, Page: 1, Version: 1, Tool: ink.Pen, Ink: packed}},
 	})
 	return err
 }
 
-func subscribe(t testing.TB, s *privatenotes.Service, r *fakeSubscriber, at protocol.Position) protocol.Message {
+func subscribe(t testing.TB, s *privatenotes.Service, r *fakeSubscriber, position protocol.Position) protocol.Message {
 	t.Helper()
-	at.Stream = "person/m1"
-	if err := s.Subscribe(t.Context(), r, at); err != nil {
+	position.Stream = "person/m1"
+	if err := s.Subscribe(t.Context(), r, position); err != nil {
 		t.Fatal(err)
 	}
-	all := r.take()
+	all := r.takeMessages()
 	if len(all) != 1 {
 		t.Fatalf("%d messages", len(all))
 	}
@@ -94,7 +94,7 @@ func TestFailedWriteIsNotBroadcast(t *testing.T) {
 	if err := addStroke(t, s, "an", "s1"); !errors.Is(err, engine.ErrStorageFull) {
 		t.Fatal(err)
 	}
-	if got := r.take(); len(got) != 0 {
+	if got := r.takeMessages(); len(got) != 0 {
 		t.Errorf("unexpected messages %+v", got)
 	}
 	store.FailNext(privatenotes.ErrConflict)
@@ -104,7 +104,7 @@ func TestFailedWriteIsNotBroadcast(t *testing.T) {
 	if err := addStroke(t, s, "an", "s1"); err != nil {
 		t.Fatal(err)
 	}
-	if got := r.take(); len(got) != 1 || got[0].Seq != 1 {
+	if got := r.takeMessages(); len(got) != 1 || got[0].Seq != 1 {
 		t.Errorf("unexpected messages %+v", got)
 	}
 }
@@ -153,7 +153,7 @@ func TestMissedNotesFitIntoAMessage(t *testing.T) {
 	last := 0
 	submit := func(c meeting.Command) {
 		last++
-		_, err := s.Submit(t.Context(), privatenotes.Command{BookID: privatenotes.BookID{Person: "an", Meeting: "m1"}, Client: "c", Command: fmt.Sprint("k", last), Payload: c})
+		_, err := s.Submit(t.Context(), privatenotes.Command{NotebookID: privatenotes.NotebookID{Person: "an", Meeting: "m1"}, Client: "c", Command: fmt.Sprint("k", last), Payload: c})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -175,7 +175,7 @@ func TestMissedNotesFitIntoAMessage(t *testing.T) {
 func TestCommandsAreIdempotent(t *testing.T) {
 	store := memstore.NewNotes()
 	s := newService(store)
-	erase := privatenotes.Command{BookID: privatenotes.BookID{Person: "an", Meeting: "m1"}, Client: "c", Command: "erase",
+	erase := privatenotes.Command{NotebookID: privatenotes.NotebookID{Person: "an", Meeting: "m1"}, Client: "c", Command: "erase",
 		Payload: meeting.EraseStrokes{Item: "i", Document: "d", IDs: []string{"s1"}}}
 	if err := addStroke(t, s, "an", "s1"); err != nil {
 		t.Fatal(err)
@@ -209,7 +209,7 @@ func TestUnsubscribe(t *testing.T) {
 	if err := addStroke(t, s, "an", "s1"); err != nil {
 		t.Fatal(err)
 	}
-	if len(disconnected.take())+len(unsubscribed.take()) != 0 || len(stays.take()) != 1 {
+	if len(disconnected.takeMessages())+len(unsubscribed.takeMessages()) != 0 || len(stays.takeMessages()) != 1 {
 		t.Error("event went to the wrong subscribers")
 	}
 	for _, stream := range []string{"person/none", "meeting/m1", "nonsense"} {
@@ -217,7 +217,7 @@ func TestUnsubscribe(t *testing.T) {
 		if err := s.Subscribe(t.Context(), r, protocol.Position{Stream: stream}); err != nil {
 			t.Fatal(err)
 		}
-		if got := r.take(); len(got) != 1 || got[0].Code != protocol.CodeNotFound {
+		if got := r.takeMessages(); len(got) != 1 || got[0].Code != protocol.CodeNotFound {
 			t.Errorf("%s: %+v", stream, got)
 		}
 	}
@@ -229,9 +229,9 @@ type loadCountingStore struct {
 	loads *int
 }
 
-func (c loadCountingStore) Load(ctx context.Context, book privatenotes.BookID, reducer int) (privatenotes.Saved, error) {
+func (c loadCountingStore) Load(ctx context.Context, book privatenotes.NotebookID, reducerVersion int) (privatenotes.LoadResult, error) {
 	*c.loads++
-	return c.Notes.Load(ctx, book, reducer)
+	return c.Notes.Load(ctx, book, reducerVersion)
 }
 
 func TestNotebooksWithoutSubscribersAreEvicted(t *testing.T) {

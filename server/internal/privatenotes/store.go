@@ -12,8 +12,8 @@ import (
 // same store.
 var ErrConflict = errors.New("privatenotes: sequence conflict")
 
-// BookID identifies the notes of one person in one meeting.
-type BookID struct{ Person, Meeting string }
+// NotebookID identifies the notes of one person in one meeting.
+type NotebookID struct{ Person, Meeting string }
 
 // Entry is a stored event. Client and Command together are the idempotency key of the command that caused it.
 type Entry struct {
@@ -36,8 +36,8 @@ type Snapshot struct {
 	State []byte
 }
 
-// Saved is the stored content of a notebook, as returned by Load.
-type Saved struct {
+// LoadResult is the stored content of a notebook, as returned by Load.
+type LoadResult struct {
 	Snapshot *Snapshot // nil if there is none for this reducer version
 	Entries  []Entry   // after the snapshot, in order
 }
@@ -45,19 +45,19 @@ type Saved struct {
 // Store persists notebooks. Implementations must be safe for concurrent use.
 type Store interface {
 	// Load returns a notebook. An unknown notebook is empty.
-	Load(ctx context.Context, b BookID, reducer int) (Saved, error)
+	Load(ctx context.Context, notebook NotebookID, reducerVersion int) (LoadResult, error)
 	// Append durably stores an entry, together with the results of commands that changed nothing. If it returns an
 	// error, the entry is not stored. It returns ErrConflict if the sequence number is not the next one or the command
 	// is already stored, and engine.ErrStorageFull if the disk is full.
-	Append(ctx context.Context, b BookID, e Entry, noOps ...Result) error
+	Append(ctx context.Context, notebook NotebookID, e Entry, noOps ...Result) error
 	// SaveResults stores the results of commands that changed nothing, without an entry.
-	SaveResults(ctx context.Context, b BookID, noOps ...Result) error
+	SaveResults(ctx context.Context, notebook NotebookID, noOps ...Result) error
 	// Find returns the stored result of a command.
-	Find(ctx context.Context, b BookID, client, command string) (result Result, ok bool, err error)
+	Find(ctx context.Context, notebook NotebookID, client, command string) (result Result, ok bool, err error)
 	// SaveSnapshot replaces a notebook's snapshot. Snapshots are only a cache.
-	SaveSnapshot(ctx context.Context, b BookID, reducer int, s Snapshot) error
+	SaveSnapshot(ctx context.Context, notebook NotebookID, reducerVersion int, s Snapshot) error
 	// Compact permanently deletes entries that later ones have made obsolete, ignoring missing ones. It always keeps
 	// the newest entry, which holds the last sequence number. It also keeps the commands' results, so that a repeated
 	// command cannot overwrite later changes.
-	Compact(ctx context.Context, b BookID, seqs []uint64) error
+	Compact(ctx context.Context, notebook NotebookID, seqs []uint64) error
 }

@@ -67,7 +67,7 @@ var mayKnowReason = map[string]bool{servertest.Secretary: true, servertest.Chair
 func checkReasonAudience(t *testing.T, r *servertest.Room, before protocol.Position) {
 	t.Helper()
 	for person, allowed := range mayKnowReason {
-		d := signedIn(t, r, person)
+		d := newSignedInDevice(t, r, person)
 		for how, got := range map[string][]byte{
 			"snapshot": d.connect(everyStream(person, protocol.Position{})...).rawUntilQuiet(),
 			"resume":   d.connect(everyStream(person, before)...).rawUntilQuiet(),
@@ -93,13 +93,13 @@ func checkReasonAudience(t *testing.T, r *servertest.Room, before protocol.Posit
 func TestAbsenceReasonReachesOnlyItsAudience(t *testing.T) { // [C17]
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
-	secretary.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Member: true}})
+	secretary.command(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Member: true}})
 	before, live := secretary.meetingPosition(), map[string]*socket{}
 	for person := range mayKnowReason {
-		live[person] = signedIn(t, r, person).connect(everyStream(person, protocol.Position{})...)
+		live[person] = newSignedInDevice(t, r, person).connect(everyStream(person, protocol.Position{})...)
 		live[person].rawUntilQuiet()
 	}
-	signedIn(t, r, servertest.Delegate).command(theMeeting, meeting.GiveRSVP{Reply: meeting.Absent, Reason: privateReason})
+	newSignedInDevice(t, r, servertest.Delegate).command(testMeetingID, meeting.GiveRSVP{Reply: meeting.Absent, Reason: privateReason})
 	for person, allowed := range mayKnowReason {
 		if got := live[person].rawUntilQuiet(); bytes.Contains(got, []byte(privateReason)) != allowed {
 			t.Errorf("%s receives the events %s", person, got)
@@ -108,8 +108,8 @@ func TestAbsenceReasonReachesOnlyItsAudience(t *testing.T) { // [C17]
 	checkReasonAudience(t, r, before)
 
 	// A chair who becomes a guest receives no later reason.
-	secretary.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Guest}}})
-	secretary.command(theMeeting, meeting.GiveRSVP{Person: servertest.Delegate, Reply: meeting.StandsIn, Name: "Chi", Reason: "vẫn " + privateReason})
+	secretary.command(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Guest}}})
+	secretary.command(testMeetingID, meeting.GiveRSVP{Person: servertest.Delegate, Reply: meeting.StandsIn, Name: "Chi", Reason: "vẫn " + privateReason})
 	if got := live[servertest.Chair].rawUntilQuiet(); bytes.Contains(got, []byte(privateReason)) {
 		t.Errorf("the former chair receives %s", got)
 	}
@@ -119,11 +119,11 @@ func TestAbsenceReasonReachesOnlyItsAudience(t *testing.T) { // [C17]
 func TestAbsenceReasonOfAnOlderVersionIsPrivateToo(t *testing.T) { // [C17]
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
-	secretary.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Member: true}})
-	signedIn(t, r, servertest.Chair).command(theMeeting, meeting.OpenSitting{})
+	secretary.command(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Member: true}})
+	newSignedInDevice(t, r, servertest.Chair).command(testMeetingID, meeting.OpenSitting{})
 	before := secretary.meetingPosition()
 	r.Stop()
-	old := engine.Entry{Stream: "meeting/m1", Seq: before.Seq + 1, Command: "old", At: r.Now().UTC().Truncate(time.Millisecond), By: servertest.Delegate,
+	old := engine.Entry{Stream: "meeting/m1", Seq: before.Seq + 1, CommandID: "old", At: r.Now().UTC().Truncate(time.Millisecond), By: servertest.Delegate,
 		Body: json.RawMessage(`{"kind":"answer.given","v":1,"data":{"person":"delegate","reply":"absent","reason":"` + privateReason + `"}}`)}
 	if err := r.Log().Append(t.Context(), engine.Batch{Owner: "meeting/m1", Entries: []engine.Entry{old}}); err != nil {
 		t.Fatal(err)
@@ -131,7 +131,7 @@ func TestAbsenceReasonOfAnOlderVersionIsPrivateToo(t *testing.T) { // [C17]
 	for range 2 { // from the events, then from the new snapshots
 		r.Start()
 		checkReasonAudience(t, r, before)
-		minutes := servertest.DOCXText(t, signedIn(t, r, servertest.Secretary).rawGet("/v1/meetings/m1/papers/minutes.docx"))
+		minutes := servertest.DOCXText(t, newSignedInDevice(t, r, servertest.Secretary).rawGet("/v1/meetings/m1/papers/minutes.docx"))
 		if !strings.Contains(minutes, privateReason) {
 			t.Errorf("the minutes have lost the reason: %s", minutes)
 		}

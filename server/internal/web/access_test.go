@@ -58,9 +58,9 @@ func TestDocumentAccess(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	secretary.command(theMeeting, meeting.AddItem{ID: "other", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Khác"}, Audience: []meeting.PersonID{servertest.Guest}})
-	secretary.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: "former"}})
-	secretary.command(theMeeting, meeting.RemoveParticipant{Person: "former"})
+	secretary.command(testMeetingID, meeting.AddItem{ID: "other", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Khác"}, Audience: []meeting.PersonID{servertest.Guest}})
+	secretary.command(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: "former"}})
+	secretary.command(testMeetingID, meeting.RemoveParticipant{Person: "former"})
 	secretary.command("m2", meeting.Create{Description: meeting.Description{Title: "Phiên khác"}})
 	secretary.command("m2", meeting.SetParticipant{Participant: meeting.Participant{Person: "foreign", Roles: []meeting.Role{meeting.Secretary}}})
 	secretary.command("m2", meeting.AddItem{ID: "mine", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Của tôi"}})
@@ -73,10 +73,10 @@ func TestDocumentAccess(t *testing.T) {
 
 	people := []string{servertest.Delegate, servertest.Guest, "foreign", "former", ""}
 	for i, who := range people {
-		d := signedIn(t, r, who)
+		d := newSignedInDevice(t, r, who)
 		for _, c := range contentRoutes {
 			method, path, _ := strings.Cut(c.route, " ")
-			into := theMeeting
+			into := testMeetingID
 			if strings.HasSuffix(path, "/commands") {
 				into = "m2"
 			}

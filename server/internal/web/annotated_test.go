@@ -20,7 +20,7 @@ import (
 // exportAnnotated fetches an annotated copy and checks that it is labelled as one.
 func (d *device) exportAnnotated(item, hash, layer string) (header http.Header, strokes []annotate.Stroke) {
 	d.t.Helper()
-	resp := d.do("GET", "/v1/meetings/"+theMeeting+"/items/"+item+"/documents/"+hash+"/annotated?layer="+layer, nil, nil)
+	resp := d.do("GET", "/v1/meetings/"+testMeetingID+"/items/"+item+"/documents/"+hash+"/annotated?layer="+layer, nil, nil)
 	defer func() { _ = resp.Body.Close() }()
 	data, err := io.ReadAll(resp.Body)
 	if err != nil || resp.StatusCode != http.StatusOK {
@@ -43,7 +43,7 @@ func (d *device) exportAnnotated(item, hash, layer string) (header http.Header, 
 func describeStrokes(all []annotate.Stroke) string {
 	var out []string
 	for _, s := range all {
-		out = append(out, strings.TrimSpace(s.ID+" by "+s.Name+" "+s.Subject))
+		out = append(out, strings.TrimSpace(s.ID+" by "+s.AuthorName+" "+s.Subject))
 	}
 	return strings.Join(out, ", ")
 }
@@ -51,13 +51,13 @@ func describeStrokes(all []annotate.Stroke) string {
 func TestExportAnnotated(t *testing.T) { // [W8]
 	r := servertest.New(t)
 	_, open, closed := prepareMeeting(t, r)
-	chair, delegate := signedIn(t, r, servertest.Chair), signedIn(t, r, servertest.Delegate)
-	chair.command(theMeeting, meeting.OpenSitting{})
-	chair.command(theMeeting, meeting.SetItemState{Item: "open", To: meeting.Running})
-	chair.command(theMeeting, noteStroke(t, "open", "d1", "of-the-chair", 2))
-	s := delegate.connect(protocol.Position{Stream: myNotes})
-	s.command(myNotes, "k1", noteStroke(t, "open", "d1", "mine", 2))
-	s.command(myNotes, "k2", noteStroke(t, "open", "other", "elsewhere", 2))
+	chair, delegate := newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Delegate)
+	chair.command(testMeetingID, meeting.OpenSitting{})
+	chair.command(testMeetingID, meeting.SetItemState{Item: "open", To: meeting.Running})
+	chair.command(testMeetingID, noteStroke(t, "open", "d1", "of-the-chair", 2))
+	s := delegate.connect(protocol.Position{Stream: notesStream})
+	s.command(notesStream, "k1", noteStroke(t, "open", "d1", "mine", 2))
+	s.command(notesStream, "k2", noteStroke(t, "open", "other", "elsewhere", 2))
 
 	header, strokes := delegate.exportAnnotated("open", open, "shared")
 	if got := describeStrokes(strokes); got != "of-the-chair by Đỗ Khắc Tường" {
@@ -74,7 +74,7 @@ func TestExportAnnotated(t *testing.T) { // [W8]
 		t.Errorf("the chair has the delegate's: %s", describeStrokes(strokes))
 	}
 
-	chair.command(theMeeting, meeting.HideLayer{Item: "open", Document: "d1", On: true})
+	chair.command(testMeetingID, meeting.HideLayer{Item: "open", Document: "d1", On: true})
 	if _, strokes = delegate.exportAnnotated("open", open, "shared"); len(strokes) != 0 {
 		t.Errorf("a hidden layer: %s", describeStrokes(strokes))
 	}
@@ -83,13 +83,13 @@ func TestExportAnnotated(t *testing.T) { // [W8]
 	}
 
 	path := func(item, hash, layer string) string {
-		return "/v1/meetings/" + theMeeting + "/items/" + item + "/documents/" + hash + "/annotated" + layer
+		return "/v1/meetings/" + testMeetingID + "/items/" + item + "/documents/" + hash + "/annotated" + layer
 	}
 	delegate.expectError("GET", path("closed", closed, "?layer=shared"), nil, http.StatusNotFound, protocol.CodeNotFound)
 	delegate.expectError("GET", path("open", closed, "?layer=mine"), nil, http.StatusNotFound, protocol.CodeNotFound)
 	delegate.expectError("GET", path("open", open, ""), nil, http.StatusBadRequest, protocol.CodeInvalid)
 	delegate.expectError("GET", path("open", open, "?layer=chair"), nil, http.StatusBadRequest, protocol.CodeInvalid)
-	signedIn(t, r, "").expectError("GET", path("open", open, "?layer=shared"), nil, http.StatusUnauthorized, protocol.CodeSignIn)
+	newSignedInDevice(t, r, "").expectError("GET", path("open", open, "?layer=shared"), nil, http.StatusUnauthorized, protocol.CodeSignIn)
 }
 
 // Strokes move with their text to a new version, and a note lists those that cannot be placed.
@@ -98,17 +98,17 @@ func TestExportReanchorsStrokes(t *testing.T) { // [W8] [W10]
 	secretary, open, closed := prepareMeeting(t, r)
 	replace := func(title string, pages int) string {
 		hash := secretary.upload("bao-cao.pdf", servertest.PDF(title, pages)).Hash
-		secretary.command(theMeeting, meeting.ReplaceDocument{Item: "open", Document: "d1", Hash: hash, Name: "bao-cao.pdf"})
+		secretary.command(testMeetingID, meeting.ReplaceDocument{Item: "open", Document: "d1", Hash: hash, Name: "bao-cao.pdf"})
 		return hash
 	}
 	second := replace("paged budget roads schools", 3)
 	third := replace("paged cover budget schools", 3)
-	delegate := signedIn(t, r, servertest.Delegate)
-	s := delegate.connect(protocol.Position{Stream: myNotes})
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
+	s := delegate.connect(protocol.Position{Stream: notesStream})
 	for i, page := range []int{1, 2, 3} {
 		cmd := noteStroke(t, "open", "d1", []string{"budget", "roads", "schools"}[i], page)
 		cmd.Stroke.Version = 2
-		s.command(myNotes, "k"+strconv.Itoa(page), cmd)
+		s.command(notesStream, "k"+strconv.Itoa(page), cmd)
 	}
 	where := func(hash string) (out string) {
 		_, strokes := delegate.exportAnnotated("open", hash, "mine")
@@ -143,13 +143,13 @@ func TestExportReanchorsStrokes(t *testing.T) { // [W8] [W10]
 func TestExportRechecksAccess(t *testing.T) {
 	r := servertest.New(t)
 	secretary, open, _ := prepareMeeting(t, r)
-	delegate, guest := signedIn(t, r, servertest.Delegate), signedIn(t, r, servertest.Guest)
+	delegate, guest := newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, servertest.Guest)
 	path := "/v1/meetings/m1/items/open/documents/" + open + "/annotated?layer=mine"
-	r.Annotating = func() {
-		secretary.command(theMeeting, meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Guest}})
+	r.BeforeAnnotate = func() {
+		secretary.command(testMeetingID, meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Guest}})
 	}
 	delegate.expectError("GET", path, nil, http.StatusNotFound, protocol.CodeNotFound)
-	r.Annotating = func() {
+	r.BeforeAnnotate = func() {
 		if status := secretary.call("PUT", "/v1/people/"+servertest.Guest+"/pin", protocol.ChangePINRequest{New: "904417"}, nil); status != http.StatusNoContent {
 			t.Errorf("the guest's PIN: %d", status)
 		}

@@ -59,7 +59,7 @@ func profileValues(t *testing.T, profile []byte) map[string]string {
 // An iPad installs the room's CA as a profile. A newer profile of the same room replaces the old one.
 func TestAppleProfile(t *testing.T) {
 	r := servertest.New(t)
-	d := signedIn(t, r, "")
+	d := newSignedInDevice(t, r, "")
 	fetch := func(path string) []byte {
 		resp := d.do("GET", path, nil, map[string]string{"Accept-Language": "en"})
 		data, err := io.ReadAll(resp.Body)
@@ -106,9 +106,9 @@ func TestAppleProfile(t *testing.T) {
 }
 
 // The help page lists the user's platform first. An iPad identifies itself as a Mac.
-func TestHelpBeginsWithTheReadersDevice(t *testing.T) {
+func TestHelpListsDetectedSystemFirst(t *testing.T) {
 	r := servertest.New(t)
-	d := signedIn(t, r, "")
+	d := newSignedInDevice(t, r, "")
 	for agent, want := range map[string]struct {
 		first string
 		scans bool

@@ -21,7 +21,7 @@ import (
 )
 
 // issueCertificate creates a certificate and key issued by an institution's CA.
-func issueCertificate(t *testing.T, host string, ends time.Time) (root *x509.Certificate, files map[string][]byte) {
+func issueCertificate(t *testing.T, host string, notAfter time.Time) (root *x509.Certificate, files map[string][]byte) {
 	t.Helper()
 	sign := func(tpl, parent *x509.Certificate, public, by *ecdsa.PrivateKey) *x509.Certificate {
 		tpl.SerialNumber, tpl.NotBefore = big.NewInt(time.Now().UnixNano()), time.Now().Add(-48*time.Hour)
@@ -44,7 +44,7 @@ func issueCertificate(t *testing.T, host string, ends time.Time) (root *x509.Cer
 	}
 	ca := &x509.Certificate{Subject: pkix.Name{CommonName: "CA của tỉnh"}, NotAfter: time.Now().AddDate(9, 0, 0), IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageCertSign}
 	ca = sign(ca, ca, keys[0], keys[0])
-	leaf := sign(&x509.Certificate{Subject: pkix.Name{CommonName: host}, NotAfter: ends, DNSNames: []string{host}}, ca, keys[1], keys[0])
+	leaf := sign(&x509.Certificate{Subject: pkix.Name{CommonName: host}, NotAfter: notAfter, DNSNames: []string{host}}, ca, keys[1], keys[0])
 	key, err := x509.MarshalPKCS8PrivateKey(keys[1])
 	if err != nil {
 		t.Fatal(err)
@@ -67,25 +67,25 @@ func (b *noScriptBrowser) sendFiles(path string, files map[string][]byte) (int, 
 	if err := form.Close(); err != nil {
 		b.t.Fatal(err)
 	}
-	req, err := http.NewRequestWithContext(b.t.Context(), "POST", b.base+path, &body)
+	req, err := http.NewRequestWithContext(b.t.Context(), "POST", b.baseURL+path, &body)
 	if err != nil {
 		b.t.Fatal(err)
 	}
 	req.Header.Set("Content-Type", form.FormDataContentType())
-	req.Header.Set("Origin", b.base)
+	req.Header.Set("Origin", b.baseURL)
 	return b.do(req)
 }
 
 // An uploaded certificate takes effect at once without dropping connections.
 func TestCertificateUpload(t *testing.T) {
 	r := servertest.New(t)
-	d := signedIn(t, r, servertest.Delegate)
+	d := newSignedInDevice(t, r, servertest.Delegate)
 	socket := d.connect()
 	b := newNoScriptBrowser(t, r)
 	if _, page := b.open("/certificate"); !strings.Contains(page, `name="then" value="/certificate"`) {
 		t.Fatalf("anonymous user did not get the sign-in page: %s", page)
 	}
-	status, page := b.send("/read/sign-in", url.Values{"person": {servertest.Secretary}, "pin": {servertest.PIN}, "then": {"/certificate"}}, b.base)
+	status, page := b.send("/read/sign-in", url.Values{"person": {servertest.Secretary}, "pin": {servertest.PIN}, "then": {"/certificate"}}, b.baseURL)
 	if status != http.StatusOK || !strings.Contains(page, `enctype="multipart/form-data"`) {
 		t.Fatalf("signed in: %d %s", status, page)
 	}
@@ -122,7 +122,7 @@ func TestCertificateUpload(t *testing.T) {
 	}
 	socket.send(protocol.Message{Type: protocol.TypeSubscribe, Streams: []protocol.Position{{Stream: protocol.RoomStream}}})
 	socket.readUntil(protocol.TypeStream)
-	if _, page = b.send("/certificate/drop", nil, b.base); strings.Contains(page, "https://localhost:") || trusted() == nil {
+	if _, page = b.send("/certificate/drop", nil, b.baseURL); strings.Contains(page, "https://localhost:") || trusted() == nil {
 		t.Errorf("removed: %s", page)
 	}
 
@@ -144,7 +144,7 @@ func TestCertificateUploadRequiresTLSAndAdmin(t *testing.T) {
 	}
 	b := newNoScriptBrowser(t, r)
 	plain := newNoScriptBrowser(t, r)
-	plain.base = s.URL
+	plain.baseURL = s.URL
 	if _, page := plain.open("/help"); !strings.Contains(page, `class="open"`) || strings.Contains(page, `href="/certificate"`) {
 		t.Error("plain HTTP help page lacks the warning or links to /certificate")
 	}

@@ -29,7 +29,7 @@ func deviceOf(t *testing.T, all []protocol.DeviceState, person string) protocol.
 
 func TestListAllDevices(t *testing.T) { // [H37] [H38]
 	r := servertest.NewDurable(t)
-	admin, chair, delegate := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair), signedIn(t, r, servertest.Delegate)
+	admin, chair, delegate := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Delegate)
 	socket := chair.connect()
 	if status := chair.call("PUT", "/v1/devices/current", protocol.DeviceReport{Documents: 14, Ready: 11}, nil); status != http.StatusNoContent {
 		t.Fatal(status)
@@ -61,7 +61,7 @@ func TestListAllDevices(t *testing.T) { // [H37] [H38]
 // A remote sign-out is logged and does not wipe the device.
 func TestRemoteSignOut(t *testing.T) { // [H37]
 	r := servertest.NewDurable(t)
-	admin, chair := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair)
+	admin, chair := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Chair)
 	socket := chair.connect()
 	id := admin.devicesOf(servertest.Chair)[0].ID
 	path := "/v1/people/" + servertest.Chair + "/devices/" + id + "/sign-in"
@@ -74,15 +74,15 @@ func TestRemoteSignOut(t *testing.T) { // [H37]
 		t.Errorf("its socket was closed with %d", code)
 	}
 	chair.expectWipe("")
-	if lines := admin.signIns("person=" + servertest.Chair); lines[0].What != protocol.SignedOut || lines[0].By == "" {
+	if lines := admin.listSignIns("person=" + servertest.Chair); lines[0].What != protocol.SignedOut || lines[0].By == "" {
 		t.Errorf("%+v", lines)
 	}
 }
 
 // A sign-out does not cancel a wipe order.
-func TestALostDeviceStaysLost(t *testing.T) { // [H28] [H37]
+func TestLostDeviceStaysRevoked(t *testing.T) { // [H28] [H37]
 	r := servertest.New(t)
-	admin, chair := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair)
+	admin, chair := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Chair)
 	path := "/v1/people/" + servertest.Chair + "/devices/" + admin.devicesOf(servertest.Chair)[0].ID
 	if status := admin.call("DELETE", path, nil, nil); status != http.StatusNoContent {
 		t.Fatal(status)

@@ -28,7 +28,7 @@ func (d *device) expectWipe(want string) {
 
 func TestLostDevice(t *testing.T) { // [G5a] [H28]
 	r := servertest.NewDurable(t)
-	admin, lost, other := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair), signedIn(t, r, servertest.Chair)
+	admin, lost, other := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Chair)
 	socket := lost.connect()
 	all := admin.devicesOf(servertest.Chair)
 	if len(all) != 2 || all[0].Wipe != "" || all[0].Device.ID == "" {
@@ -59,7 +59,7 @@ func TestLostDevice(t *testing.T) { // [G5a] [H28]
 	if all = admin.devicesOf(servertest.Chair); len(all) != 1 {
 		t.Errorf("%+v", all)
 	}
-	lines := admin.signIns("person=" + servertest.Chair)
+	lines := admin.listSignIns("person=" + servertest.Chair)
 	if len(lines) != 4 || lines[0].What != protocol.DeviceWiped || lines[1].What != protocol.DeviceLost || lines[1].By == "" {
 		t.Errorf("the log has %+v", lines)
 	}
@@ -67,7 +67,7 @@ func TestLostDevice(t *testing.T) { // [G5a] [H28]
 
 func TestNewPINWipesDevices(t *testing.T) { // [G5a]
 	r := servertest.New(t)
-	admin, chair, delegate := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair), signedIn(t, r, servertest.Delegate)
+	admin, chair, delegate := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Delegate)
 	if admin.call("PUT", "/v1/people/"+servertest.Chair+"/pin", protocol.ChangePINRequest{New: "904419"}, nil) != http.StatusNoContent {
 		t.Error("administrator cannot set the PIN")
 	}

@@ -18,7 +18,7 @@ import (
 // A server built without the browser client redirects to a page that explains this.
 func TestServerWithoutBrowserClient(t *testing.T) {
 	r := servertest.New(t)
-	d := signedIn(t, r, "")
+	d := newSignedInDevice(t, r, "")
 	d.http.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
 	resp := d.do("GET", "/", nil, nil)
 	_ = resp.Body.Close()
@@ -40,9 +40,9 @@ func TestServerWithoutBrowserClient(t *testing.T) {
 }
 
 // Cross-site requests, including sign-ins, are rejected even though the browser adds the cookie.
-func TestOtherSitesChangeNothing(t *testing.T) {
+func TestCrossOriginWritesAreRejected(t *testing.T) {
 	r := servertest.New(t)
-	d := signedIn(t, r, servertest.Secretary)
+	d := newSignedInDevice(t, r, servertest.Secretary)
 	cookie := "__Host-phonghop=" + d.token
 	d.token = ""
 	for _, from := range []map[string]string{
@@ -72,9 +72,9 @@ func TestOtherSitesChangeNothing(t *testing.T) {
 }
 
 // A cross-site page cannot open a socket, even with the cookie or a stolen ticket.
-func TestOtherSitesOpenNoSocket(t *testing.T) {
+func TestCrossOriginSocketIsRejected(t *testing.T) {
 	r := servertest.New(t)
-	d := signedIn(t, r, servertest.Delegate)
+	d := newSignedInDevice(t, r, servertest.Delegate)
 	dialer := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(keypin.New(r.Fingerprint))}
 	for name, with := range map[string]func() (query string, header http.Header){
 		"cookie": func() (string, http.Header) { return "", http.Header{"Cookie": {"__Host-phonghop=" + d.token}} },
@@ -109,9 +109,9 @@ func TestOtherSitesOpenNoSocket(t *testing.T) {
 }
 
 // All tabs share the cookie. A tab of a previously signed-in person must not use it.
-func TestAnothersCookieIsNotUsed(t *testing.T) {
+func TestCookieOfAnotherPersonIsIgnored(t *testing.T) {
 	r := servertest.New(t)
-	d := signedIn(t, r, servertest.Delegate)
+	d := newSignedInDevice(t, r, servertest.Delegate)
 	cookie := "__Host-phonghop=" + d.token
 	d.token = ""
 	for person, want := range map[string]int{servertest.Delegate: http.StatusOK, "": http.StatusOK, servertest.Chair: http.StatusUnauthorized, "nobody": http.StatusUnauthorized} {
@@ -132,7 +132,7 @@ func TestAnothersCookieIsNotUsed(t *testing.T) {
 // A shared device gets a session cookie, which expires when the browser closes.
 func TestSharedDeviceGetsSessionCookie(t *testing.T) {
 	r := servertest.New(t)
-	d := signedIn(t, r, servertest.Delegate)
+	d := newSignedInDevice(t, r, servertest.Delegate)
 	d.token = ""
 	for _, shared := range []bool{false, true} {
 		body, err := json.Marshal(protocol.SignInRequest{Person: servertest.Delegate, PIN: servertest.PIN, Device: protocol.Device{ID: "device-9", Shared: shared}})

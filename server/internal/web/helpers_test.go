@@ -21,14 +21,14 @@ import (
 
 // device is a test client that uses only what SPEC.md defines.
 type device struct {
-	t     testing.TB
-	room  *servertest.Room
-	token string
-	http  *http.Client
-	count int
+	t            testing.TB
+	room         *servertest.Room
+	token        string
+	http         *http.Client
+	commandCount int
 }
 
-func signedIn(t testing.TB, r *servertest.Room, person string) *device {
+func newSignedInDevice(t testing.TB, r *servertest.Room, person string) *device {
 	t.Helper()
 	tr := &http.Transport{TLSClientConfig: keypin.ClientConfig(keypin.New(r.Fingerprint))}
 	t.Cleanup(tr.CloseIdleConnections)
@@ -94,10 +94,10 @@ func (d *device) call(method, path string, reqBody, respBody any) int {
 }
 
 // expectError makes a call and checks that it fails with the given status and code.
-func (d *device) expectError(method, path string, in any, status int, code string) {
+func (d *device) expectError(method, path string, reqBody any, status int, code string) {
 	d.t.Helper()
 	var p protocol.Problem
-	if got := d.call(method, path, in, &p); got != status || p.Code != code || p.Message == "" {
+	if got := d.call(method, path, reqBody, &p); got != status || p.Code != code || p.Message == "" {
 		d.t.Errorf("%s %s: %d %q (%s; %q), want %d %q", method, path, got, p.Code, p.What, p.Message, status, code)
 	}
 }
@@ -114,10 +114,10 @@ func encodeCommand(t testing.TB, c meeting.Command) json.RawMessage {
 // command runs a command over HTTP.
 func (d *device) command(id string, c meeting.Command) {
 	d.t.Helper()
-	d.count++
+	d.commandCount++
 	var p protocol.Problem
 	status := d.call("POST", "/v1/meetings/"+id+"/commands",
-		protocol.CommandRequest{Client: "http", Command: commandID(d.count), Body: encodeCommand(d.t, c)}, &p)
+		protocol.CommandRequest{Client: "http", Command: commandID(d.commandCount), Body: encodeCommand(d.t, c)}, &p)
 	if status != http.StatusOK {
 		d.t.Fatalf("%s: %d %s %s", c.Kind(), status, p.Code, p.What)
 	}
@@ -137,30 +137,30 @@ func (d *device) upload(name string, data []byte) protocol.UploadResponse {
 	return out
 }
 
-const theMeeting = "m1"
+const testMeetingID = "m1"
 
 // prepareMeeting makes a published meeting: item "open" with a document of 20 pages, and item "closed" for the chair
 // and the secretary only.
-func prepareMeeting(t testing.TB, r *servertest.Room) (secretary *device, open, closed string) {
+func prepareMeeting(t testing.TB, r *servertest.Room) (secretary *device, publicHash, restrictedHash string) {
 	t.Helper()
-	s := signedIn(t, r, servertest.Secretary)
-	s.command(theMeeting, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ"}})
+	s := newSignedInDevice(t, r, servertest.Secretary)
+	s.command(testMeetingID, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ"}})
 	for person, f := range map[string]meeting.Role{servertest.Chair: meeting.Chair, servertest.Delegate: "", servertest.Guest: meeting.Guest, servertest.Screen: meeting.Projector} {
 		p := meeting.Participant{Person: meeting.PersonID(person)}
 		if f != "" {
 			p.Roles = []meeting.Role{f}
 		}
-		s.command(theMeeting, meeting.SetParticipant{Participant: p})
+		s.command(testMeetingID, meeting.SetParticipant{Participant: p})
 	}
-	s.command(theMeeting, meeting.AddItem{ID: "open", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
-	s.command(theMeeting, meeting.AddItem{ID: "closed", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Nhân sự"},
+	s.command(testMeetingID, meeting.AddItem{ID: "open", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
+	s.command(testMeetingID, meeting.AddItem{ID: "closed", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Nhân sự"},
 		Restricted: true, Audience: []meeting.PersonID{servertest.Chair, servertest.Secretary}})
-	open = s.upload("bao-cao.pdf", servertest.PDF("report", 20)).Hash
-	closed = s.upload("nhan-su.pdf", servertest.PDF("personnel", 3)).Hash
-	s.command(theMeeting, meeting.AttachDocument{Item: "open", Document: "d1", Title: "Báo cáo", Hash: open, Name: "bao-cao.pdf"})
-	s.command(theMeeting, meeting.AttachDocument{Item: "closed", Document: "d2", Title: "Tờ trình", Hash: closed, Name: "nhan-su.pdf"})
-	s.command(theMeeting, meeting.Publish{})
-	return s, open, closed
+	publicHash = s.upload("bao-cao.pdf", servertest.PDF("report", 20)).Hash
+	restrictedHash = s.upload("nhan-su.pdf", servertest.PDF("personnel", 3)).Hash
+	s.command(testMeetingID, meeting.AttachDocument{Item: "open", Document: "d1", Title: "Báo cáo", Hash: publicHash, Name: "bao-cao.pdf"})
+	s.command(testMeetingID, meeting.AttachDocument{Item: "closed", Document: "d2", Title: "Tờ trình", Hash: restrictedHash, Name: "nhan-su.pdf"})
+	s.command(testMeetingID, meeting.Publish{})
+	return s, publicHash, restrictedHash
 }
 
 // socket is an open socket.
@@ -197,11 +197,11 @@ func (d *device) tryDial(query string) (*socket, error) {
 // connect opens a socket, sends the hello and reads the welcome.
 func (d *device) connect(streams ...protocol.Position) *socket {
 	d.t.Helper()
-	return d.connectAs("client-"+strconv.FormatInt(sockets.Add(1), 10), streams...)
+	return d.connectAs("client-"+strconv.FormatInt(socketCount.Add(1), 10), streams...)
 }
 
-// sockets counts the opened sockets, to give each a unique client ID.
-var sockets atomic.Int64
+// socketCount counts the opened sockets, to give each a unique client ID.
+var socketCount atomic.Int64
 
 func (d *device) connectAs(client string, streams ...protocol.Position) *socket {
 	d.t.Helper()

@@ -18,9 +18,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func TestOpenRoutes(t *testing.T) {
+func TestPublicRoutes(t *testing.T) {
 	r := servertest.New(t)
-	d := signedIn(t, r, "")
+	d := newSignedInDevice(t, r, "")
 	var h protocol.Health
 	if d.call("GET", "/healthz", nil, &h) != 200 || h.Status != "ok" || h.Room != r.ID || h.Protocol != protocol.Version {
 		t.Errorf("health: %+v", h)
@@ -44,7 +44,7 @@ func TestOpenRoutes(t *testing.T) {
 
 func TestRoutesRequireSession(t *testing.T) {
 	r := servertest.New(t)
-	d := signedIn(t, r, "")
+	d := newSignedInDevice(t, r, "")
 	for _, token := range []string{"", "x", strings.Repeat("A", 43), strings.Repeat("é", 500)} {
 		d.token = token
 		for _, path := range []string{"GET /v1/me", "GET /v1/meetings", "GET /v1/meetings/m1", "POST /v1/meetings/m1/commands", "POST /v1/documents",
@@ -58,7 +58,7 @@ func TestRoutesRequireSession(t *testing.T) {
 
 func TestSignInAndOut(t *testing.T) {
 	r := servertest.New(t)
-	d := signedIn(t, r, "")
+	d := newSignedInDevice(t, r, "")
 	in := protocol.SignInRequest{Person: servertest.Chair, PIN: "000000", Device: protocol.Device{ID: "d"}}
 	d.expectError("POST", "/v1/sessions", in, http.StatusUnauthorized, protocol.CodeWrongPIN)
 	in.Person = "nobody"
@@ -66,7 +66,7 @@ func TestSignInAndOut(t *testing.T) {
 	in.Device.ID = "not an id"
 	d.expectError("POST", "/v1/sessions", in, http.StatusBadRequest, protocol.CodeInvalid)
 
-	d = signedIn(t, r, servertest.Chair)
+	d = newSignedInDevice(t, r, servertest.Chair)
 	s := d.connect()
 	old := d.token
 	if got := d.call("DELETE", "/v1/sessions/current", nil, nil); got != http.StatusNoContent {
@@ -84,7 +84,7 @@ func TestSignInAndOut(t *testing.T) {
 
 func TestWrongPINsAreSlowedDown(t *testing.T) {
 	r := servertest.New(t)
-	d := signedIn(t, r, "")
+	d := newSignedInDevice(t, r, "")
 	in := protocol.SignInRequest{Person: servertest.Chair, PIN: "736150", Device: protocol.Device{ID: "d"}}
 	for range 10 {
 		var p protocol.Problem
@@ -100,7 +100,7 @@ func TestWrongPINsAreSlowedDown(t *testing.T) {
 
 func TestCookie(t *testing.T) {
 	r := servertest.New(t)
-	d := signedIn(t, r, "")
+	d := newSignedInDevice(t, r, "")
 	body, _ := json.Marshal(protocol.SignInRequest{Person: servertest.Chair, PIN: servertest.PIN, Device: protocol.Device{ID: "d"}})
 	resp := d.do("POST", "/v1/sessions", bytes.NewReader(body), map[string]string{"X-Phonghop-Cookie": "1"})
 	defer func() { _ = resp.Body.Close() }()
@@ -128,7 +128,7 @@ func TestCookie(t *testing.T) {
 
 func TestPeople(t *testing.T) {
 	r := servertest.New(t)
-	admin, chair := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair)
+	admin, chair := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Chair)
 	p := protocol.CreatePersonRequest{Person: roster.Person{ID: "binh", Kind: roster.KindPerson, Name: "Lê  Thanh Bình\u202e"}, PIN: "618203"}
 	chair.expectError("POST", "/v1/people", p, http.StatusForbidden, protocol.CodeNotAllowed)
 	var got roster.Person
@@ -144,7 +144,7 @@ func TestPeople(t *testing.T) {
 	p.Person.ID = "a/b"
 	admin.expectError("POST", "/v1/people", p, http.StatusBadRequest, protocol.CodeInvalid)
 
-	d := signedIn(t, r, "")
+	d := newSignedInDevice(t, r, "")
 	d.call("POST", "/v1/sessions", protocol.SignInRequest{Person: "binh", PIN: "618203", Device: protocol.Device{ID: "d"}}, nil)
 	s := chair.connect(protocol.Position{Stream: protocol.RoomStream})
 	s.readUntil(protocol.TypeStream)
@@ -177,10 +177,10 @@ func TestPeople(t *testing.T) {
 }
 
 // A removed person loses access at once, even if ending their sessions could not be saved.
-func TestRemovedPersonIsOutAtOnce(t *testing.T) { // [G5]
+func TestRemovedPersonLosesAccessImmediately(t *testing.T) { // [G5]
 	r := servertest.New(t)
 	prepareMeeting(t, r)
-	admin, delegate := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Delegate)
+	admin, delegate := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Delegate)
 	s := delegate.connect(protocol.Position{Stream: protocol.MeetingStream("m1")})
 	s.readUntil(protocol.TypeStream)
 	r.AccountStore().FailNext(engine.ErrStorageFull)
@@ -208,7 +208,7 @@ func (w *deadlineRecorder) SetWriteDeadline(at time.Time) error { w.write = at; 
 func TestSlowRoutesExtendDeadlines(t *testing.T) {
 	r := servertest.New(t)
 	_, open, _ := prepareMeeting(t, r)
-	d := signedIn(t, r, servertest.Delegate)
+	d := newSignedInDevice(t, r, servertest.Delegate)
 	for path, minimum := range map[string]time.Duration{"/info": 40 * time.Second, "/pages/1?width=800": 30 * time.Second, "/annotated?layer=mine": 2 * time.Minute} {
 		w := &deadlineRecorder{ResponseRecorder: httptest.NewRecorder()}
 		req := httptest.NewRequest("GET", "/v1/meetings/m1/items/open/documents/"+open+path, nil)
@@ -223,7 +223,7 @@ func TestSlowRoutesExtendDeadlines(t *testing.T) {
 
 func TestBadBodies(t *testing.T) {
 	r := servertest.New(t)
-	d := signedIn(t, r, servertest.Secretary)
+	d := newSignedInDevice(t, r, servertest.Secretary)
 	for name, c := range map[string]struct {
 		path, body, kind string
 		status           int
@@ -251,8 +251,8 @@ func TestBadBodies(t *testing.T) {
 func TestDocuments(t *testing.T) {
 	r := servertest.New(t)
 	secretary, open, closed := prepareMeeting(t, r)
-	delegate := signedIn(t, r, servertest.Delegate)
-	base := "/v1/meetings/" + theMeeting + "/items/open/documents/" + open
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
+	base := "/v1/meetings/" + testMeetingID + "/items/open/documents/" + open
 
 	resp := delegate.do("GET", base, nil, map[string]string{"Range": "bytes=5-8"})
 	part, _ := io.ReadAll(resp.Body)
@@ -294,13 +294,13 @@ func TestDocuments(t *testing.T) {
 		t.Error("the secretary cannot read the restricted document")
 	}
 	delegate.expectError("POST", "/v1/documents?name=a.pdf", struct{}{}, http.StatusForbidden, protocol.CodeNotAllowed)
-	screen := signedIn(t, r, servertest.Screen)
+	screen := newSignedInDevice(t, r, servertest.Screen)
 	screen.expectError("GET", "/v1/meetings/m1/items/closed/documents/"+closed, nil, 404, protocol.CodeNotFound)
 }
 
 func TestUpload(t *testing.T) {
 	r := servertest.New(t)
-	d := signedIn(t, r, servertest.Secretary)
+	d := newSignedInDevice(t, r, servertest.Secretary)
 	for name, c := range map[string]struct {
 		body   string
 		status int
@@ -345,7 +345,7 @@ func TestUpload(t *testing.T) {
 func TestRepeatedCommandIsIdempotent(t *testing.T) {
 	r := servertest.New(t)
 	prepareMeeting(t, r)
-	chair := signedIn(t, r, servertest.Chair)
+	chair := newSignedInDevice(t, r, servertest.Chair)
 	req := protocol.CommandRequest{Client: "c", Command: "open-1", Body: encodeCommand(t, meeting.OpenSitting{})}
 	var first, second protocol.CommandResponse
 	if chair.call("POST", "/v1/meetings/m1/commands", req, &first) != 200 || chair.call("POST", "/v1/meetings/m1/commands", req, &second) != 200 {

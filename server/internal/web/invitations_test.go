@@ -19,13 +19,13 @@ import (
 // setUpInvitations publishes a meeting whose people have or lack e-mail addresses, and returns its secretary.
 func setUpInvitations(t *testing.T, r *servertest.Room) *device {
 	t.Helper()
-	d := signedIn(t, r, servertest.Secretary)
-	d.command(theMeeting, meeting.Create{Description: plannedFor(8)})
+	d := newSignedInDevice(t, r, servertest.Secretary)
+	d.command(testMeetingID, meeting.Create{Description: plannedFor(8)})
 	for _, id := range []meeting.PersonID{servertest.Chair, servertest.Delegate, servertest.Guest} {
 		f := map[meeting.PersonID][]meeting.Role{servertest.Chair: {meeting.Chair}, servertest.Guest: {meeting.Guest}}[id]
-		d.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: id, Roles: f}})
+		d.command(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: id, Roles: f}})
 	}
-	d.command(theMeeting, meeting.AddItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
+	d.command(testMeetingID, meeting.AddItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
 	for id, c := range map[string]roster.Contact{servertest.Chair: {Mail: "tuong@hailam.gov.vn"}, servertest.Delegate: {Mail: "ngan@hailam.gov.vn", Phone: "0912 345 678"}} {
 		if status := d.call("PUT", "/v1/people/"+id+"/contact", c, nil); status != http.StatusOK {
 			t.Fatalf("contact of %s: %d", id, status)
@@ -38,7 +38,7 @@ func plannedFor(hour int) meeting.Description {
 	return meeting.Description{Title: "Phiên họp thường kỳ", Place: "Phòng họp số 1", Starts: time.Date(2099, 11, 24, hour-7, 0, 0, 0, time.UTC)}
 }
 
-const invitationsPath = "/v1/meetings/" + theMeeting + "/invitations"
+const invitationsPath = "/v1/meetings/" + testMeetingID + "/invitations"
 
 // waitTimeout only elapses when a test fails.
 const waitTimeout = 90 * time.Second
@@ -74,10 +74,10 @@ func formatDeliveryStates(i protocol.Invitations) string {
 // Covers the first e-mail, a wrong address, a time change and the end. Everybody gets each update once.
 func TestInvitationEmailLifecycle(t *testing.T) { // [H33] [H34]
 	r := servertest.New(t)
-	r.Mail.RcptReplies = map[string]string{"ngan@hailam.gov.vn": "550 5.1.1 no such user"}
+	r.SMTPServer.RcptReplies = map[string]string{"ngan@hailam.gov.vn": "550 5.1.1 no such user"}
 	d := setUpInvitations(t, r)
 	d.expectError("POST", invitationsPath, protocol.SendInvitations{ID: "s0"}, http.StatusConflict, string(meeting.BadState))
-	d.command(theMeeting, meeting.Publish{})
+	d.command(testMeetingID, meeting.Publish{})
 	var before protocol.Invitations
 	d.call("GET", invitationsPath, nil, &before)
 	if !before.Mail || before.Due != 2 || len(before.People) != 3 || !strings.Contains(before.Text, "08 giờ 00, thứ Ba, ngày 24 tháng 11 năm 2099") {
@@ -89,17 +89,17 @@ func TestInvitationEmailLifecycle(t *testing.T) { // [H33] [H34]
 	}
 	sendNow(t, d, protocol.SendInvitations{ID: "s1"}) // the answer was lost
 	sendNow(t, d, protocol.SendInvitations{ID: "s2"}) // a second request sends nothing new
-	if n := len(r.Mail.Messages()); n != 1 {
+	if n := len(r.SMTPServer.Messages()); n != 1 {
 		t.Errorf("unexpected number of emails: %d", n)
 	}
 
 	d.call("PUT", "/v1/people/delegate/contact", roster.Contact{Mail: "ngan.luu@hailam.gov.vn"}, nil)
-	if got = sendNow(t, d, protocol.SendInvitations{ID: "s3"}); formatDeliveryStates(got) != "chair:sent delegate:sent guest:" || len(r.Mail.Messages()) != 2 {
+	if got = sendNow(t, d, protocol.SendInvitations{ID: "s3"}); formatDeliveryStates(got) != "chair:sent delegate:sent guest:" || len(r.SMTPServer.Messages()) != 2 {
 		t.Errorf("with the right address: %s", formatDeliveryStates(got))
 	}
 
-	d.command(theMeeting, meeting.Describe{Description: plannedFor(14)})
-	d.command(theMeeting, meeting.RemoveParticipant{Person: servertest.Delegate})
+	d.command(testMeetingID, meeting.Describe{Description: plannedFor(14)})
+	d.command(testMeetingID, meeting.RemoveParticipant{Person: servertest.Delegate})
 	d.call("GET", invitationsPath, nil, &before)
 	if before.Due != 2 || !before.People[0].Outdated {
 		t.Errorf("after a change: %+v", before)
@@ -108,20 +108,20 @@ func TestInvitationEmailLifecycle(t *testing.T) { // [H33] [H34]
 		t.Errorf("after a change: %s, %d due", formatDeliveryStates(got), got.Due)
 	}
 	// The cancellation goes to the address that received the invitation, even if the last e-mail was rejected.
-	r.Mail.Set(func(s *smtptest.Server) {
+	r.SMTPServer.Set(func(s *smtptest.Server) {
 		s.RcptReplies = map[string]string{"tuong@hailam.gov.vn": "552 5.2.2 mailbox full"}
 	})
-	d.command(theMeeting, meeting.Describe{Description: plannedFor(15)})
+	d.command(testMeetingID, meeting.Describe{Description: plannedFor(15)})
 	if got = sendNow(t, d, protocol.SendInvitations{ID: "s4a"}); formatDeliveryStates(got) != "chair:refusedmailbox_full guest: delegate:withdrawn" {
 		t.Errorf("to a full mailbox: %s", formatDeliveryStates(got))
 	}
-	r.Mail.Set(func(s *smtptest.Server) { s.RcptReplies = nil })
+	r.SMTPServer.Set(func(s *smtptest.Server) { s.RcptReplies = nil })
 	d.call("PUT", "/v1/people/chair/contact", roster.Contact{}, nil)
 	got = sendNow(t, d, protocol.SendInvitations{ID: "s5", Withdraw: true})
 	if formatDeliveryStates(got) != "chair:withdrawn guest: delegate:withdrawn" || !got.Withdrawn || !strings.Contains(got.Text, "thu hồi giấy mời") {
 		t.Errorf("withdrawn: %s, %+v", formatDeliveryStates(got), got)
 	}
-	if n := len(r.Mail.Messages()); n != 5 {
+	if n := len(r.SMTPServer.Messages()); n != 5 {
 		t.Errorf("unexpected number of emails: %d", n)
 	}
 	d.expectError("POST", invitationsPath, protocol.SendInvitations{ID: "s6", People: []roster.PersonID{servertest.Guest}}, http.StatusBadRequest, protocol.CodeInvalid)
@@ -134,14 +134,14 @@ func TestInvitationsWithoutMail(t *testing.T) { // [H34] [H35]
 	r.WithoutMail = true
 	r.Start()
 	d := setUpInvitations(t, r)
-	d.command(theMeeting, meeting.Publish{})
+	d.command(testMeetingID, meeting.Publish{})
 	d.expectError("POST", invitationsPath, protocol.SendInvitations{ID: "s1"}, http.StatusConflict, string(meeting.BadState))
 	var got protocol.Invitations
 	if status := d.call("GET", invitationsPath, nil, &got); status != http.StatusOK || got.Mail || got.Text == "" {
 		t.Errorf("%d, %+v", status, got)
 	}
 	for path, begins := range map[string]string{"phones": "PK", "calendar": "BEGIN:VCALENDAR\r\n"} {
-		resp := d.do("GET", "/v1/meetings/"+theMeeting+"/"+path, nil, nil)
+		resp := d.do("GET", "/v1/meetings/"+testMeetingID+"/"+path, nil, nil)
 		data, err := io.ReadAll(resp.Body)
 		_ = resp.Body.Close()
 		if err != nil || resp.StatusCode != http.StatusOK || !bytes.HasPrefix(data, []byte(begins)) {

@@ -55,7 +55,7 @@ func requireLease(mux *http.ServeMux, lease Lease, misdirected func(*http.Reques
 		case waitForLease(r.Context(), lease):
 			lw := &leasedWriter{ResponseWriter: w, lease: lease}
 			mux.ServeHTTP(lw, r)
-			lw.check()
+			lw.checkLease()
 		case r.Pattern == "GET /v1/socket":
 			panic(http.ErrAbortHandler) // after a 503, clients would back off for up to 5 s
 		default:
@@ -75,26 +75,26 @@ func waitForLease(ctx context.Context, l Lease) bool {
 // command may have been applied, and the client must retry it.
 type leasedWriter struct {
 	http.ResponseWriter
-	lease   Lease
-	checked bool
+	lease        Lease
+	leaseChecked bool
 }
 
-func (w *leasedWriter) check() {
-	if !w.checked && !waitForLease(context.Background(), w.lease) {
+func (w *leasedWriter) checkLease() {
+	if !w.leaseChecked && !waitForLease(context.Background(), w.lease) {
 		panic(http.ErrAbortHandler)
 	}
-	w.checked = true
+	w.leaseChecked = true
 }
 
 // WriteHeader implements http.ResponseWriter.
 func (w *leasedWriter) WriteHeader(status int) {
-	w.check()
+	w.checkLease()
 	w.ResponseWriter.WriteHeader(status)
 }
 
 // Write implements http.ResponseWriter.
 func (w *leasedWriter) Write(p []byte) (int, error) {
-	w.check()
+	w.checkLease()
 	return w.ResponseWriter.Write(p)
 }
 
@@ -107,6 +107,6 @@ func (w *leasedWriter) Hijack() (net.Conn, *bufio.ReadWriter, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	w.checked = true
+	w.leaseChecked = true
 	return w.lease.Guard(c), buffers, nil
 }

@@ -20,9 +20,9 @@ import (
 
 // noScriptBrowser is a browser without scripts: it follows links and sends forms.
 type noScriptBrowser struct {
-	t    *testing.T
-	base string
-	http *http.Client
+	t       *testing.T
+	baseURL string
+	http    *http.Client
 }
 
 func newNoScriptBrowser(t *testing.T, r *servertest.Room) *noScriptBrowser {
@@ -52,7 +52,7 @@ func (b *noScriptBrowser) do(req *http.Request) (int, string) {
 
 func (b *noScriptBrowser) open(path string) (int, string) {
 	b.t.Helper()
-	req, err := http.NewRequestWithContext(b.t.Context(), "GET", b.base+strings.ReplaceAll(path, "&amp;", "&"), nil)
+	req, err := http.NewRequestWithContext(b.t.Context(), "GET", b.baseURL+strings.ReplaceAll(path, "&amp;", "&"), nil)
 	if err != nil {
 		b.t.Fatal(err)
 	}
@@ -61,7 +61,7 @@ func (b *noScriptBrowser) open(path string) (int, string) {
 
 func (b *noScriptBrowser) send(path string, form url.Values, origin string) (int, string) {
 	b.t.Helper()
-	req, err := http.NewRequestWithContext(b.t.Context(), "POST", b.base+path, strings.NewReader(form.Encode()))
+	req, err := http.NewRequestWithContext(b.t.Context(), "POST", b.baseURL+path, strings.NewReader(form.Encode()))
 	if err != nil {
 		b.t.Fatal(err)
 	}
@@ -70,8 +70,8 @@ func (b *noScriptBrowser) send(path string, form url.Values, origin string) (int
 	return b.do(req)
 }
 
-// link returns the target of the first link whose text contains word.
-func (b *noScriptBrowser) link(page, word string) string {
+// findLink returns the target of the first link whose text contains word.
+func (b *noScriptBrowser) findLink(page, word string) string {
 	b.t.Helper()
 	for _, m := range regexp.MustCompile(`(?s)<a [^>]*href="([^"]+)"[^>]*>(.*?)</a>`).FindAllStringSubmatch(page, -1) {
 		if strings.Contains(m[2], word) {
@@ -84,7 +84,7 @@ func (b *noScriptBrowser) link(page, word string) string {
 
 func (b *noScriptBrowser) signIn(person string) string {
 	b.t.Helper()
-	status, page := b.send("/read/sign-in", url.Values{"person": {person}, "pin": {servertest.PIN}}, b.base)
+	status, page := b.send("/read/sign-in", url.Values{"person": {person}, "pin": {servertest.PIN}}, b.baseURL)
 	if status != http.StatusOK {
 		b.t.Fatalf("sign in: %d %s", status, page)
 	}
@@ -103,21 +103,21 @@ func TestReadingWithoutScripts(t *testing.T) {
 	if strings.Contains(page, `value="`+servertest.Screen+`"`) {
 		t.Error("sign-in page lists the projector")
 	}
-	if status, page = b.send("/read/sign-in", url.Values{"person": {servertest.Delegate}, "pin": {"000000"}}, b.base); status != http.StatusUnauthorized ||
+	if status, page = b.send("/read/sign-in", url.Values{"person": {servertest.Delegate}, "pin": {"000000"}}, b.baseURL); status != http.StatusUnauthorized ||
 		!strings.Contains(page, `role="alert"`) || !strings.Contains(page, `value="delegate" selected`) {
 		t.Errorf("a wrong PIN: %d %s", status, page)
 	}
 
 	page = b.signIn(servertest.Delegate)
-	status, page = b.open(b.link(page, "Phiên họp"))
+	status, page = b.open(b.findLink(page, "Phiên họp"))
 	if status != http.StatusOK {
 		t.Fatalf("agenda: %d %s", status, page)
 	}
-	status, page = b.open(b.link(page, "Báo cáo"))
+	status, page = b.open(b.findLink(page, "Báo cáo"))
 	if status != http.StatusOK || !strings.Contains(page, "1/20") {
 		t.Fatalf("document: %d %s", status, page)
 	}
-	status, page = b.open(b.link(page, "Sau"))
+	status, page = b.open(b.findLink(page, "Sau"))
 	if status != http.StatusOK || !strings.Contains(page, "2/20") {
 		t.Fatalf("next page: %d %s", status, page)
 	}
@@ -125,7 +125,7 @@ func TestReadingWithoutScripts(t *testing.T) {
 	if picture == nil {
 		t.Fatalf("no picture: %s", page)
 	}
-	resp, err := b.http.Get(b.base + html.UnescapeString(picture[1])) //nolint:noctx // a test of links
+	resp, err := b.http.Get(b.baseURL + html.UnescapeString(picture[1])) //nolint:noctx // a test of links
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -133,17 +133,17 @@ func TestReadingWithoutScripts(t *testing.T) {
 		t.Errorf("the picture: %d %s", resp.StatusCode, resp.Header.Get("Content-Type"))
 	}
 	for address, want := range map[string]string{"?page=99": "20/20", "?page=-5": "1/20", "?page=x": "1/20", "": "1/20"} {
-		if _, page := b.open("/read/" + theMeeting + "/open/" + open + address); !strings.Contains(page, want) {
+		if _, page := b.open("/read/" + testMeetingID + "/open/" + open + address); !strings.Contains(page, want) {
 			t.Errorf("%s does not lead to %s", address, want)
 		}
 	}
-	if status, _ := b.send("/read/sign-out", nil, b.base); status != http.StatusOK {
+	if status, _ := b.send("/read/sign-out", nil, b.baseURL); status != http.StatusOK {
 		t.Errorf("sign out: %d", status)
 	}
-	if _, page = b.open("/read/" + theMeeting); !strings.Contains(page, `action="/read/sign-in"`) {
+	if _, page = b.open("/read/" + testMeetingID); !strings.Contains(page, `action="/read/sign-in"`) {
 		t.Error("still signed in after signing out")
 	}
-	if last := signedIn(t, r, servertest.Secretary).signIns("person=delegate")[0]; last.What != protocol.SignedOut {
+	if last := newSignedInDevice(t, r, servertest.Secretary).listSignIns("person=delegate")[0]; last.What != protocol.SignedOut {
 		t.Errorf("the sign-out is not in the sign-in log: %+v", last)
 	}
 }
@@ -154,7 +154,7 @@ func TestNoScriptPagesRespectAudience(t *testing.T) {
 	_, open, closed := prepareMeeting(t, r)
 	b := newNoScriptBrowser(t, r)
 	b.signIn(servertest.Guest)
-	base := "/read/" + theMeeting
+	base := "/read/" + testMeetingID
 	for _, path := range []string{base, base + "/open/" + open, base + "/now", "/read/nothing", "/read/nothing/now"} {
 		if status, page := b.open(path); status == http.StatusOK && strings.Contains(page, open) {
 			t.Errorf("%s: %d shows what is not for a guest", path, status)
@@ -174,17 +174,17 @@ func TestNoScriptPageFollowsPresenter(t *testing.T) {
 	_, open, _ := prepareMeeting(t, r)
 	b := newNoScriptBrowser(t, r)
 	b.signIn(servertest.Delegate)
-	path := "/read/" + theMeeting + "/now"
+	path := "/read/" + testMeetingID + "/now"
 	if _, page := b.open(path); !strings.Contains(page, `http-equiv="refresh"`) || strings.Contains(page, "<img") {
 		t.Errorf("before anything is presented: %s", page)
 	}
-	chair := signedIn(t, r, servertest.Chair)
+	chair := newSignedInDevice(t, r, servertest.Chair)
 	item := meeting.ItemID("open")
 	for _, c := range []meeting.Command{
 		meeting.OpenSitting{}, meeting.SetItemState{Item: item, To: meeting.Running}, meeting.GivePresenter{Item: item, To: servertest.Chair},
 		meeting.ShowPage{Item: item, PageRef: meeting.PageRef{Document: "d1", Version: 1, Page: 20}},
 	} {
-		chair.command(theMeeting, c)
+		chair.command(testMeetingID, c)
 	}
 	if _, page := b.open(path); !strings.Contains(page, "20/20") || !strings.Contains(page, open+"/pages/20") {
 		t.Errorf("the presented page is not shown: %s", page)
@@ -201,7 +201,7 @@ func TestNoScriptFormsRejectCrossSite(t *testing.T) {
 			}
 		}
 	}
-	if status, _ := b.send("/read/sign-in", url.Values{"pin": {strings.Repeat("1", 10_000)}}, b.base); status != http.StatusBadRequest {
+	if status, _ := b.send("/read/sign-in", url.Values{"pin": {strings.Repeat("1", 10_000)}}, b.baseURL); status != http.StatusBadRequest {
 		t.Errorf("a huge form: %d", status)
 	}
 }
@@ -209,7 +209,7 @@ func TestNoScriptFormsRejectCrossSite(t *testing.T) {
 // Pages have no scripts, and only the style that the CSP allows.
 func TestPagesHaveStrictCSP(t *testing.T) {
 	r := servertest.New(t)
-	d := signedIn(t, r, "")
+	d := newSignedInDevice(t, r, "")
 	for _, path := range []string{"/join", "/help", "/read", "/read/nothing"} {
 		for _, agent := range []string{"", "Mozilla/5.0 (iPad; CPU OS 17_0 like Mac OS X)"} {
 			resp := d.do("GET", path, nil, map[string]string{"User-Agent": agent, "Accept-Language": "en"})
@@ -243,7 +243,7 @@ func TestPagesHaveStrictCSP(t *testing.T) {
 
 func TestSecurityHeaders(t *testing.T) {
 	r := servertest.New(t)
-	d := signedIn(t, r, servertest.Delegate)
+	d := newSignedInDevice(t, r, servertest.Delegate)
 	for _, path := range []string{"/healthz", "/v1/room", "/v1/me", "/v1/nothing", "/join", "/help", "/read", "/authority.pem", "/metrics", "/client/nothing.js"} {
 		resp := d.do("GET", path, nil, nil)
 		_ = resp.Body.Close()

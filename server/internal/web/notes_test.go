@@ -14,7 +14,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-const myNotes = "person/" + theMeeting
+const notesStream = "person/" + testMeetingID
 
 func noteStroke(t testing.TB, item, document, id string, page int) meeting.AddStroke {
 	t.Helper()
@@ -54,29 +54,29 @@ func restoreNotes(t testing.TB, m protocol.Message) notes.State {
 func TestNotesSyncAcrossDevices(t *testing.T) { // [W7]
 	r := servertest.NewDurable(t)
 	prepareMeeting(t, r)
-	d := signedIn(t, r, servertest.Delegate)
-	first, second := d.connect(protocol.Position{Stream: myNotes}), d.connect(protocol.Position{Stream: myNotes})
+	d := newSignedInDevice(t, r, servertest.Delegate)
+	first, second := d.connect(protocol.Position{Stream: notesStream}), d.connect(protocol.Position{Stream: notesStream})
 	restoreNotes(t, first.readUntil(protocol.TypeStream))
 	at := second.readUntil(protocol.TypeStream)
-	done := first.command(myNotes, "k1", noteStroke(t, "open", "d1", "s1", 2))
-	if len(done.Positions) != 1 || done.Positions[0].Stream != myNotes || done.Positions[0].Seq != 1 {
+	done := first.command(notesStream, "k1", noteStroke(t, "open", "d1", "s1", 2))
+	if len(done.Positions) != 1 || done.Positions[0].Stream != notesStream || done.Positions[0].Seq != 1 {
 		t.Fatalf("%+v", done)
 	}
-	if e := second.readUntil(protocol.TypeEvent); e.Stream != myNotes || e.Seq != 1 || e.By != servertest.Delegate || !strings.Contains(string(e.Body), "bí mật s1") {
+	if e := second.readUntil(protocol.TypeEvent); e.Stream != notesStream || e.Seq != 1 || e.By != servertest.Delegate || !strings.Contains(string(e.Body), "bí mật s1") {
 		t.Errorf("%+v", e)
 	}
-	first.command(myNotes, "k2", noteStroke(t, "open", "d1", "s2", 2))
+	first.command(notesStream, "k2", noteStroke(t, "open", "d1", "s2", 2))
 	r.Stop()
 	r.Start()
-	again := d.connect(protocol.Position{Stream: myNotes, Epoch: at.Epoch, Seq: 1})
+	again := d.connect(protocol.Position{Stream: notesStream, Epoch: at.Epoch, Seq: 1})
 	m := again.readUntil(protocol.TypeStream)
 	if len(m.Events) != 1 && len(m.Snapshot) == 0 || m.Seq != 2 || m.Epoch != at.Epoch {
 		t.Errorf("resumed: %+v", m)
 	}
-	if done := again.command(myNotes, "k1", noteStroke(t, "open", "d1", "s1", 2)); done.Type != protocol.TypeDone || len(done.Positions) != 0 {
+	if done := again.command(notesStream, "k1", noteStroke(t, "open", "d1", "s1", 2)); done.Type != protocol.TypeDone || len(done.Positions) != 0 {
 		t.Errorf("the same stroke from another device: %+v", done)
 	}
-	fresh := d.connect(protocol.Position{Stream: myNotes})
+	fresh := d.connect(protocol.Position{Stream: notesStream})
 	if s := restoreNotes(t, fresh.readUntil(protocol.TypeStream)); s.Layer(meeting.LayerID{Item: "open", Document: "d1"}).Len() != 2 {
 		t.Errorf("%v", s.LayerIDs())
 	}
@@ -86,21 +86,21 @@ func TestNotesSyncAcrossDevices(t *testing.T) { // [W7]
 func TestNotesArePrivate(t *testing.T) { // [W7]
 	r := servertest.New(t)
 	prepareMeeting(t, r)
-	owner := signedIn(t, r, servertest.Delegate).connect(protocol.Position{Stream: myNotes})
+	owner := newSignedInDevice(t, r, servertest.Delegate).connect(protocol.Position{Stream: notesStream})
 	owner.readUntil(protocol.TypeStream)
-	if m := owner.command(myNotes, "k1", noteStroke(t, "open", "d1", "s1", 2)); m.Type != protocol.TypeDone {
+	if m := owner.command(notesStream, "k1", noteStroke(t, "open", "d1", "s1", 2)); m.Type != protocol.TypeDone {
 		t.Fatalf("%+v", m)
 	}
 	for _, who := range []string{servertest.Secretary, servertest.Chair, servertest.Screen, servertest.Guest} {
-		d := signedIn(t, r, who)
+		d := newSignedInDevice(t, r, who)
 		var seen bytes.Buffer
-		for _, path := range []string{"/v1/meetings/" + theMeeting, "/v1/meetings"} {
+		for _, path := range []string{"/v1/meetings/" + testMeetingID, "/v1/meetings"} {
 			var body json.RawMessage
 			d.call("GET", path, nil, &body)
 			seen.Write(body)
 		}
-		streams := []string{myNotes, "person/" + servertest.Delegate, "person/" + theMeeting + "/" + servertest.Delegate, "person",
-			"room", "meeting/" + theMeeting, "item/" + theMeeting + "/open", "ink/" + theMeeting + "/open/d1"}
+		streams := []string{notesStream, "person/" + servertest.Delegate, "person/" + testMeetingID + "/" + servertest.Delegate, "person",
+			"room", "meeting/" + testMeetingID, "item/" + testMeetingID + "/open", "ink/" + testMeetingID + "/open/d1"}
 		var all []protocol.Position
 		for _, s := range streams {
 			all = append(all, protocol.Position{Stream: s})
@@ -114,13 +114,13 @@ func TestNotesArePrivate(t *testing.T) { // [W7]
 			seen.Write(data)
 		}
 		// Erasing the same stroke ID affects only the user's own notes.
-		s.command(myNotes, "erase", meeting.EraseStrokes{Item: "open", Document: "d1", IDs: []string{"s1"}})
-		s.command(myNotes, "clear", meeting.ClearLayer{Item: "open", Document: "d1"})
+		s.command(notesStream, "erase", meeting.EraseStrokes{Item: "open", Document: "d1", IDs: []string{"s1"}})
+		s.command(notesStream, "clear", meeting.ClearLayer{Item: "open", Document: "d1"})
 		if strings.Contains(seen.String(), "bí mật") || strings.Contains(seen.String(), `s1`) {
 			t.Errorf("%s sees the notes", who)
 		}
 	}
-	fresh := signedIn(t, r, servertest.Delegate).connect(protocol.Position{Stream: myNotes})
+	fresh := newSignedInDevice(t, r, servertest.Delegate).connect(protocol.Position{Stream: notesStream})
 	if s := restoreNotes(t, fresh.readUntil(protocol.TypeStream)); len(s.LayerIDs()) != 1 {
 		t.Error("somebody else changed the notes")
 	}
@@ -129,20 +129,20 @@ func TestNotesArePrivate(t *testing.T) { // [W7]
 func TestNotesAreRefused(t *testing.T) {
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
-	s := signedIn(t, r, servertest.Delegate).connect(protocol.Position{Stream: myNotes})
+	s := newSignedInDevice(t, r, servertest.Delegate).connect(protocol.Position{Stream: notesStream})
 	s.readUntil(protocol.TypeStream)
 	for name, c := range map[string]struct {
 		stream string
 		cmd    meeting.Command
 		code   string
 	}{
-		"no such page":      {myNotes, noteStroke(t, "open", "d1", "s1", 21), protocol.CodeInvalid},
-		"another command":   {myNotes, meeting.Publish{}, string(meeting.UnknownKind)},
+		"no such page":      {notesStream, noteStroke(t, "open", "d1", "s1", 21), protocol.CodeInvalid},
+		"another command":   {notesStream, meeting.Publish{}, string(meeting.UnknownKind)},
 		"no such meeting":   {"person/none", noteStroke(t, "open", "d1", "s1", 1), protocol.CodeNotFound},
-		"a restricted item": {myNotes, noteStroke(t, "closed", "d2", "s1", 99), ""}, // the page count is not revealed
-		"an unknown item":   {myNotes, noteStroke(t, "none", "d2", "s2", 99), ""},
-		"the shared layer":  {"ink/" + theMeeting + "/open/d1", noteStroke(t, "open", "d1", "s1", 1), string(meeting.BadState)},
-		"invalid item ID":   {myNotes, noteStroke(t, "../x", "d2", "s1", 1), protocol.CodeInvalid},
+		"a restricted item": {notesStream, noteStroke(t, "closed", "d2", "s1", 99), ""}, // the page count is not revealed
+		"an unknown item":   {notesStream, noteStroke(t, "none", "d2", "s2", 99), ""},
+		"the shared layer":  {"ink/" + testMeetingID + "/open/d1", noteStroke(t, "open", "d1", "s1", 1), string(meeting.BadState)},
+		"invalid item ID":   {notesStream, noteStroke(t, "../x", "d2", "s1", 1), protocol.CodeInvalid},
 	} {
 		m := s.command(c.stream, strings.ReplaceAll(name, " ", "-"), c.cmd)
 		if m.Code != c.code {
@@ -160,20 +160,20 @@ func TestNotesAreRefused(t *testing.T) {
 func TestRemovedParticipantKeepsNotes(t *testing.T) {
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
-	d := signedIn(t, r, servertest.Delegate)
-	s := d.connect(protocol.Position{Stream: myNotes})
+	d := newSignedInDevice(t, r, servertest.Delegate)
+	s := d.connect(protocol.Position{Stream: notesStream})
 	s.readUntil(protocol.TypeStream)
-	s.command(myNotes, "k1", noteStroke(t, "open", "d1", "s1", 2))
-	secretary.command(theMeeting, meeting.RemoveParticipant{Person: servertest.Delegate})
-	if m := s.command(myNotes, "k2", noteStroke(t, "open", "d1", "s2", 2)); m.Type != protocol.TypeDone {
+	s.command(notesStream, "k1", noteStroke(t, "open", "d1", "s1", 2))
+	secretary.command(testMeetingID, meeting.RemoveParticipant{Person: servertest.Delegate})
+	if m := s.command(notesStream, "k2", noteStroke(t, "open", "d1", "s2", 2)); m.Type != protocol.TypeDone {
 		t.Errorf("note after removal from the meeting: got %+v, want done", m)
 	}
-	if s := restoreNotes(t, d.connect(protocol.Position{Stream: myNotes}).readUntil(protocol.TypeStream)); s.Layer(meeting.LayerID{Item: "open", Document: "d1"}).Len() != 2 {
+	if s := restoreNotes(t, d.connect(protocol.Position{Stream: notesStream}).readUntil(protocol.TypeStream)); s.Layer(meeting.LayerID{Item: "open", Document: "d1"}).Len() != 2 {
 		t.Error("the notes are gone")
 	}
-	s.send(protocol.Message{Type: protocol.TypeUnsubscribe, Streams: []protocol.Position{{Stream: myNotes}}})
+	s.send(protocol.Message{Type: protocol.TypeUnsubscribe, Streams: []protocol.Position{{Stream: notesStream}}})
 	for n := range 3 {
-		if m := s.command(myNotes, fmt.Sprint("late", n), noteStroke(t, "open", "d1", fmt.Sprint("late", n), 2)); m.Type != protocol.TypeDone {
+		if m := s.command(notesStream, fmt.Sprint("late", n), noteStroke(t, "open", "d1", fmt.Sprint("late", n), 2)); m.Type != protocol.TypeDone {
 			t.Errorf("%+v", m)
 		}
 	}

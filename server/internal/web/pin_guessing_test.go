@@ -22,9 +22,9 @@ func (d *device) tryPIN(person, pin, deviceID string) string {
 	return p.Code
 }
 
-func TestOwnPINBuysNoGuessesAtAnother(t *testing.T) { // [G4]
+func TestOwnSignInDoesNotResetGuessLimit(t *testing.T) { // [G4]
 	r := servertest.NewDurable(t)
-	admin, attacker := signedIn(t, r, servertest.Secretary), signedIn(t, r, "")
+	admin, attacker := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, "")
 	start, checked := r.Now(), 0
 	for i := range 60 {
 		id := fmt.Sprintf("attacker-device-%04d", i)
@@ -42,20 +42,20 @@ func TestOwnPINBuysNoGuessesAtAnother(t *testing.T) { // [G4]
 	if limit := 15 + int(r.Now().Sub(start).Minutes()); checked > limit {
 		t.Errorf("%d guesses were checked, want at most %d", checked, limit)
 	}
-	if got := admin.signIns("person=chair"); !bytes.Contains(fmt.Append(nil, got), []byte("guessing")) {
+	if got := admin.listSignIns("person=chair"); !bytes.Contains(fmt.Append(nil, got), []byte("guessing")) {
 		t.Errorf("the sign-in log has no warning: %+v", got)
 	}
 	if got := admin.rawGet("/v1/meetings"); !bytes.Contains(got, []byte(`"guessed":["chair"]`)) {
 		t.Errorf("administrator gets no guessing alert: %s", got)
 	}
-	if got := signedIn(t, r, servertest.Delegate).rawGet("/v1/meetings"); bytes.Contains(got, []byte("guess")) {
+	if got := newSignedInDevice(t, r, servertest.Delegate).rawGet("/v1/meetings"); bytes.Contains(got, []byte("guess")) {
 		t.Errorf("a delegate is warned: %s", got)
 	}
 }
 
 func TestPersonIDIsNeverReused(t *testing.T) { // [T1]
 	r := servertest.NewDurable(t)
-	admin := signedIn(t, r, servertest.Secretary)
+	admin := newSignedInDevice(t, r, servertest.Secretary)
 	if status := admin.call("DELETE", "/v1/people/"+servertest.Delegate, nil, nil); status != http.StatusNoContent {
 		t.Fatal(status)
 	}
@@ -70,17 +70,17 @@ func TestPersonIDIsNeverReused(t *testing.T) { // [T1]
 	}
 }
 
-func TestNewPINEndsTheCalendarAddress(t *testing.T) { // [Z9]
+func TestNewPINRevokesCalendarURL(t *testing.T) { // [Z9]
 	for _, by := range []string{servertest.Delegate, servertest.Secretary} {
 		r := servertest.New(t)
 		otherRoom := r.NewSibling() // the PIN is changed in another room of the installation
-		owner, reader := signedIn(t, r, servertest.Delegate), signedIn(t, r, "")
+		owner, reader := newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, "")
 		var calendar, shown protocol.TaskCalendar
 		owner.call("POST", "/v1/task-calendar", nil, &calendar)
 		if !bytes.Contains(reader.rawGet(calendar.Path), []byte("VCALENDAR")) {
 			t.Fatal("there is no calendar")
 		}
-		if status := signedIn(t, otherRoom, by).call("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{Old: servertest.PIN, New: "860214"}, nil); status != http.StatusNoContent {
+		if status := newSignedInDevice(t, otherRoom, by).call("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{Old: servertest.PIN, New: "860214"}, nil); status != http.StatusNoContent {
 			t.Fatal(status)
 		}
 		if bytes.Contains(reader.rawGet(calendar.Path), []byte("VCALENDAR")) {
@@ -104,7 +104,7 @@ func TestNewPINEndsTheCalendarAddress(t *testing.T) { // [Z9]
 
 func TestPINResetIsReportedDespiteAnEarlierSignIn(t *testing.T) { // [G7]
 	r := servertest.NewDurable(t)
-	admin, d := signedIn(t, r, servertest.Secretary), signedIn(t, r, "")
+	admin, d := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, "")
 	admin.call("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{New: "860214"}, nil)
 	var session struct {
 		Token  string
@@ -127,7 +127,7 @@ func TestPINResetIsReportedDespiteAnEarlierSignIn(t *testing.T) { // [G7]
 
 func TestSecretaryAdmitsABlockedPersonWithoutScripts(t *testing.T) { // [G4a]
 	r := servertest.New(t)
-	admin, browser := signedIn(t, r, servertest.Secretary), signedIn(t, r, "")
+	admin, browser := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, "")
 	jar, err := cookiejar.New(nil)
 	if err != nil {
 		t.Fatal(err)
@@ -151,7 +151,7 @@ func TestSecretaryAdmitsABlockedPersonWithoutScripts(t *testing.T) { // [G4a]
 	}
 	submit(admission.Code[:3]+"+"+admission.Code[3:], "Đã nhận mã mở khóa")
 	submit(servertest.PIN, "/read/sign-out")
-	log := fmt.Sprint(admin.signIns("person=chair"))
+	log := fmt.Sprint(admin.listSignIns("person=chair"))
 	for _, want := range []string{" admission chair", " admitted chair", "Trần Thu Vân"} {
 		if !strings.Contains(log, want) || strings.Contains(log, admission.Code) {
 			t.Errorf("the log lacks %q, or has the code: %s", want, log)

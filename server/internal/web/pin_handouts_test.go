@@ -13,8 +13,8 @@ import (
 func TestPINHandouts(t *testing.T) { // [H26]
 	r := servertest.New(t)
 	one := protocol.PINHandoutRequest{Address: "192.168.1.10:8443", Handouts: []protocol.PINHandout{{Person: servertest.Chair, PIN: "480217"}}}
-	signedIn(t, r, servertest.Chair).expectError("POST", "/v1/slips", one, http.StatusForbidden, protocol.CodeNotAllowed)
-	d := signedIn(t, r, servertest.Secretary)
+	newSignedInDevice(t, r, servertest.Chair).expectError("POST", "/v1/slips", one, http.StatusForbidden, protocol.CodeNotAllowed)
+	d := newSignedInDevice(t, r, servertest.Secretary)
 	if got := d.call("POST", "/v1/slips", one, nil); got != http.StatusOK {
 		t.Errorf("one handout: status = %d, want 200", got)
 	}

@@ -84,7 +84,7 @@ func TestPlainHTTPCookie(t *testing.T) {
 	if resp := plainHTTPRequest(t, "GET", s.URL+"/v1/me", nil, other); resp.StatusCode != http.StatusUnauthorized {
 		t.Errorf("with the encrypted port's cookie: %d", resp.StatusCode)
 	}
-	d := signedIn(t, r, "")
+	d := newSignedInDevice(t, r, "")
 	resp := d.do("GET", "/v1/me", nil, own)
 	_ = resp.Body.Close()
 	if resp.StatusCode != http.StatusUnauthorized {

@@ -21,7 +21,7 @@ func TestRecoveryPageNeedsTLSAndFollowsTheSignIn(t *testing.T) { // [P7]
 	if _, page := b.open("/recovery"); !strings.Contains(page, `name="then" value="/recovery"`) {
 		t.Fatalf("before signing in: %s", page)
 	}
-	_, page := b.send("/read/sign-in", url.Values{"person": {servertest.Secretary}, "pin": {servertest.PIN}, "then": {"/recovery"}}, b.base)
+	_, page := b.send("/read/sign-in", url.Values{"person": {servertest.Secretary}, "pin": {servertest.PIN}, "then": {"/recovery"}}, b.baseURL)
 	if !strings.Contains(page, "backup-key replace") {
 		t.Errorf("after signing in: %s", page)
 	}

@@ -9,13 +9,13 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-func newEditor(d *device, paper string) *editor {
-	e := &editor{device: d, path: "/v1/meetings/" + theMeeting + "/papers/" + paper + "/text"}
+func newEditor(d *device, reportKind string) *reportEditor {
+	e := &reportEditor{device: d, path: "/v1/meetings/" + testMeetingID + "/papers/" + reportKind + "/text"}
 	e.load()
 	return e
 }
 
-func (e *editor) mustWrite(id, text string) {
+func (e *reportEditor) mustWrite(id, text string) {
 	e.t.Helper()
 	if status := e.write(id, text); status != http.StatusOK {
 		e.t.Fatalf("%s: %d", id, status)
@@ -26,18 +26,18 @@ func (e *editor) mustWrite(id, text string) {
 // when it is public again.
 func TestEditsOfRestrictedItemAreHidden(t *testing.T) {
 	r := servertest.New(t)
-	d, other := setUpInvitations(t, r), signedIn(t, r, servertest.Delegate)
-	d.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
-	d.command(theMeeting, meeting.Publish{})
+	d, other := setUpInvitations(t, r), newSignedInDevice(t, r, servertest.Delegate)
+	d.command(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
+	d.command(testMeetingID, meeting.Publish{})
 	invitation := newEditor(d, "invitation")
 	invitation.mustWrite("programme/item a/text.0", "1. Xem xét việc của ông Y.")
-	signedIn(t, r, servertest.Chair).command(theMeeting, meeting.OpenSitting{})
+	newSignedInDevice(t, r, servertest.Chair).command(testMeetingID, meeting.OpenSitting{})
 	minutes := newEditor(d, "minutes")
 	minutes.mustWrite("item a/subheading.0", "Nội dung 1. Việc của ông Y")
 	minutes.mustWrite("item a/concluded/blank.0", "Đồng ý với ông Y.")
 
-	d.command(theMeeting, meeting.SetAudience{ID: "a", Restricted: true, Audience: []meeting.PersonID{servertest.Secretary, servertest.Chair}})
-	for name, e := range map[string]*editor{"invitation": invitation, "minutes": minutes} {
+	d.command(testMeetingID, meeting.SetAudience{ID: "a", Restricted: true, Audience: []meeting.PersonID{servertest.Secretary, servertest.Chair}})
+	for name, e := range map[string]*reportEditor{"invitation": invitation, "minutes": minutes} {
 		if strings.Contains(e.exportedXML(), "ông Y") {
 			t.Errorf("public %s contains the restricted edit", name)
 		}
@@ -49,7 +49,7 @@ func TestEditsOfRestrictedItemAreHidden(t *testing.T) {
 		}
 	}
 	otherEditor.mustWrite("kind", "BIÊN BẢN PHIÊN HỌP")
-	d.command(theMeeting, meeting.SetAudience{ID: "a"})
+	d.command(testMeetingID, meeting.SetAudience{ID: "a"})
 	if text := minutes.exportedXML(); !strings.Contains(text, "Đồng ý với ông Y") || !strings.Contains(text, "BIÊN BẢN PHIÊN HỌP") {
 		t.Error("edits are missing after the item became public again")
 	}
@@ -58,11 +58,11 @@ func TestEditsOfRestrictedItemAreHidden(t *testing.T) {
 func TestEditFollowsMovedParagraph(t *testing.T) {
 	r := servertest.New(t)
 	d := setUpInvitations(t, r)
-	d.command(theMeeting, meeting.Publish{})
-	signedIn(t, r, servertest.Chair).command(theMeeting, meeting.OpenSitting{})
-	d.command(theMeeting, meeting.RecordConclusion{Item: "a", Text: "Giao Sở Tài chính.\nGiao Sở Xây dựng."})
+	d.command(testMeetingID, meeting.Publish{})
+	newSignedInDevice(t, r, servertest.Chair).command(testMeetingID, meeting.OpenSitting{})
+	d.command(testMeetingID, meeting.RecordConclusion{Item: "a", Text: "Giao Sở Tài chính.\nGiao Sở Xây dựng."})
 	newEditor(d, "notice").mustWrite("item a/text.1", "Giao Sở Xây dựng chủ trì.")
-	d.command(theMeeting, meeting.RecordConclusion{Item: "a", Text: "Thống nhất chủ trương.\nGiao Sở Tài chính.\nGiao Sở Xây dựng."})
+	d.command(testMeetingID, meeting.RecordConclusion{Item: "a", Text: "Thống nhất chủ trương.\nGiao Sở Tài chính.\nGiao Sở Xây dựng."})
 	e := newEditor(d, "notice")
 	if got := e.passage("item a/text.1").Text + e.passage("item a/text.2").Text; got != "Giao Sở Tài chính.Giao Sở Xây dựng chủ trì." {
 		t.Errorf("text = %q, want the edit on the moved paragraph", got)
@@ -75,10 +75,10 @@ func TestEditFollowsMovedParagraph(t *testing.T) {
 
 func TestChairCannotReadEditedNotes(t *testing.T) {
 	r := servertest.New(t)
-	d, chair := setUpInvitations(t, r), signedIn(t, r, servertest.Chair)
-	d.command(theMeeting, meeting.Publish{})
-	chair.command(theMeeting, meeting.OpenSitting{})
-	d.command(theMeeting, meeting.TakeNote{Item: "a", Note: "n1", Text: "Hỏi về kinh phí"})
+	d, chair := setUpInvitations(t, r), newSignedInDevice(t, r, servertest.Chair)
+	d.command(testMeetingID, meeting.Publish{})
+	chair.command(testMeetingID, meeting.OpenSitting{})
+	d.command(testMeetingID, meeting.TakeNote{Item: "a", Note: "n1", Text: "Hỏi về kinh phí"})
 	e := newEditor(d, "minutes")
 	for _, p := range e.current.Passages {
 		if strings.Contains(p.Text, "kinh phí") {

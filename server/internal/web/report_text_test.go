@@ -13,14 +13,14 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// editor is a secretary who is editing a meeting's minutes.
-type editor struct {
+// reportEditor is a secretary who is editing a meeting's minutes.
+type reportEditor struct {
 	*device
 	path    string
 	current protocol.ReportText
 }
 
-func (e *editor) load() {
+func (e *reportEditor) load() {
 	e.t.Helper()
 	e.current = protocol.ReportText{}
 	if status := e.call("GET", e.path, nil, &e.current); status != http.StatusOK {
@@ -28,7 +28,7 @@ func (e *editor) load() {
 	}
 }
 
-func (e *editor) passage(id string) protocol.Passage {
+func (e *reportEditor) passage(id string) protocol.Passage {
 	at := slices.IndexFunc(e.current.Passages, func(p protocol.Passage) bool { return p.ID == id })
 	if at < 0 {
 		return protocol.Passage{}
@@ -36,7 +36,7 @@ func (e *editor) passage(id string) protocol.Passage {
 	return e.current.Passages[at]
 }
 
-func (e *editor) write(id, text string) int {
+func (e *reportEditor) write(id, text string) int {
 	e.t.Helper()
 	var next protocol.ReportText
 	status := e.call("PUT", e.path, protocol.PassageChange{ID: id, ETag: e.passage(id).ETag, Text: text}, &next)
@@ -47,9 +47,9 @@ func (e *editor) write(id, text string) int {
 }
 
 // exportedXML returns the document XML of the DOCX export.
-func (e *editor) exportedXML() string {
+func (e *reportEditor) exportedXML() string {
 	e.t.Helper()
-	_, data := e.read("GET", strings.Replace(e.path, "/text", ".docx", 1), nil)
+	_, data := e.readResponse("GET", strings.Replace(e.path, "/text", ".docx", 1), nil)
 	z, err := zip.NewReader(strings.NewReader(data), int64(len(data)))
 	if err != nil {
 		e.t.Fatal(err)
@@ -64,16 +64,16 @@ func (e *editor) exportedXML() string {
 // Secretaries edit a generated document in turn, and later changes to the meeting still appear. [H36]
 func TestEditGeneratedDocument(t *testing.T) {
 	r := servertest.New(t)
-	d, other, chair := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Delegate), signedIn(t, r, servertest.Chair)
-	d.command(theMeeting, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ", Place: "Phòng số 1"}})
-	d.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Member: true, Roles: []meeting.Role{meeting.Chair}}})
-	d.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
-	d.command(theMeeting, meeting.AddItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
-	d.command(theMeeting, meeting.Publish{})
-	chair.command(theMeeting, meeting.OpenSitting{})
+	d, other, chair := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, servertest.Chair)
+	d.command(testMeetingID, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ", Place: "Phòng số 1"}})
+	d.command(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Member: true, Roles: []meeting.Role{meeting.Chair}}})
+	d.command(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
+	d.command(testMeetingID, meeting.AddItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
+	d.command(testMeetingID, meeting.Publish{})
+	chair.command(testMeetingID, meeting.OpenSitting{})
 	const place, heading, room, own = "dia diem.0", "item a/subheading.0", "item a/concluded/blank.0", "item a/subheading.0+"
-	first := &editor{device: d, path: "/v1/meetings/" + theMeeting + "/papers/minutes/text"}
-	second := &editor{device: other, path: first.path}
+	first := &reportEditor{device: d, path: "/v1/meetings/" + testMeetingID + "/papers/minutes/text"}
+	second := &reportEditor{device: other, path: first.path}
 	first.load()
 	second.load()
 	if !first.current.MayChange || first.passage(place).Text != "Địa điểm: Phòng số 1." || first.passage(heading).Text != "Nội dung 1. Báo cáo" {
@@ -102,9 +102,9 @@ func TestEditGeneratedDocument(t *testing.T) {
 		t.Error("exported file does not match the edits")
 	}
 	// When the meeting changes, unedited passages are updated and edited ones are flagged.
-	d.command(theMeeting, meeting.ChangeItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo quý IV"}})
-	d.command(theMeeting, meeting.RecordConclusion{Item: "a", Text: "Giao Sở Tài chính."})
-	d.command(theMeeting, meeting.Describe{Description: meeting.Description{Title: "Phiên họp thường kỳ", Place: "Phòng số 2"}})
+	d.command(testMeetingID, meeting.ChangeItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo quý IV"}})
+	d.command(testMeetingID, meeting.RecordConclusion{Item: "a", Text: "Giao Sở Tài chính."})
+	d.command(testMeetingID, meeting.Describe{Description: meeting.Description{Title: "Phiên họp thường kỳ", Place: "Phòng số 2"}})
 	first.load()
 	if p := first.passage(place); !p.SourceChanged || p.Source != "Địa điểm: Phòng số 2." || p.Text != "Địa điểm: Phòng khánh tiết." {
 		t.Errorf("the changed place: %+v", p)

@@ -18,12 +18,12 @@ import (
 // Before a sitting only the invitation is available; afterwards every document is, and the output is deterministic.
 func TestMeetingDocuments(t *testing.T) { // [H31]
 	r := servertest.New(t)
-	d := signedIn(t, r, servertest.Secretary)
-	d.command(theMeeting, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ"}})
-	d.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Member: true, Roles: []meeting.Role{meeting.Chair}}})
-	d.command(theMeeting, meeting.AddItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
-	d.command(theMeeting, meeting.Publish{})
-	path := "/v1/meetings/" + theMeeting + "/papers/"
+	d := newSignedInDevice(t, r, servertest.Secretary)
+	d.command(testMeetingID, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ"}})
+	d.command(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Member: true, Roles: []meeting.Role{meeting.Chair}}})
+	d.command(testMeetingID, meeting.AddItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
+	d.command(testMeetingID, meeting.Publish{})
+	path := "/v1/meetings/" + testMeetingID + "/papers/"
 	get := func(name string) []byte {
 		t.Helper()
 		resp := d.do("GET", path+name, nil, nil)
@@ -38,9 +38,9 @@ func TestMeetingDocuments(t *testing.T) { // [H31]
 		t.Errorf("the invitation begins with %q", data[:min(8, len(data))])
 	}
 	d.expectError("GET", path+"minutes.pdf", nil, http.StatusConflict, string(meeting.BadState))
-	chair := signedIn(t, r, servertest.Chair)
-	chair.command(theMeeting, meeting.RecordPresence{As: "present"})
-	chair.command(theMeeting, meeting.OpenSitting{})
+	chair := newSignedInDevice(t, r, servertest.Chair)
+	chair.command(testMeetingID, meeting.RecordPresence{As: "present"})
+	chair.command(testMeetingID, meeting.OpenSitting{})
 	for _, name := range protocol.ReportKinds() {
 		if data := get(name + ".docx"); !bytes.HasPrefix(data, []byte("PK")) || !bytes.Equal(data, get(name+".docx")) {
 			t.Errorf("%s begins with %q, or differs between two requests", name, data[:min(8, len(data))])
@@ -68,7 +68,7 @@ func checkCustomTemplate(t *testing.T, d *device, path string) {
 		if err := errors.Join(err, z.Close()); err != nil {
 			t.Fatal(err)
 		}
-		return d.read("PUT", "/v1/forms/minutes?name=M%E1%BA%ABu.docx", &file)
+		return d.readResponse("PUT", "/v1/forms/minutes?name=M%E1%BA%ABu.docx", &file)
 	}
 	d.expectError("GET", path+"minutes.docx?own", nil, http.StatusNotFound, protocol.CodeNotFound)
 	for _, said := range []string{"Họp {{địa điểm}}", "Về {{trích yếu}}"} {
@@ -83,7 +83,7 @@ func checkCustomTemplate(t *testing.T, d *device, path string) {
 	if d.call("GET", strings.TrimSuffix(path, "/"), nil, &all); len(all.Templates) != 1 || all.Templates[0].Report != protocol.ReportMinutes || all.Templates[0].Name != "Mẫu.docx" || all.Templates[0].By == "" {
 		t.Errorf("the forms: %+v", all)
 	}
-	status, data := d.read("GET", path+"minutes.docx?own", nil)
+	status, data := d.readResponse("GET", path+"minutes.docx?own", nil)
 	archive, err := zip.NewReader(strings.NewReader(data), int64(len(data)))
 	if err != nil {
 		t.Fatal(status, err)
@@ -92,14 +92,14 @@ func checkCustomTemplate(t *testing.T, d *device, path string) {
 		t.Errorf("filled in: %s, %v", text, err)
 	}
 	d.expectError("GET", path+"minutes.pdf?own", nil, http.StatusNotFound, protocol.CodeNotFound)
-	if status, text := d.read("DELETE", "/v1/forms/minutes", nil); status != http.StatusNoContent {
+	if status, text := d.readResponse("DELETE", "/v1/forms/minutes", nil); status != http.StatusNoContent {
 		t.Errorf("taken away: %d, %s", status, text)
 	}
 	d.expectError("GET", path+"minutes.docx?own", nil, http.StatusNotFound, protocol.CodeNotFound)
 }
 
-// read sends a raw body and returns the status and the raw response.
-func (d *device) read(method, path string, body io.Reader) (int, string) {
+// readResponse sends a raw body and returns the status and the raw response.
+func (d *device) readResponse(method, path string, body io.Reader) (int, string) {
 	d.t.Helper()
 	resp := d.do(method, path, body, nil)
 	defer func() { _ = resp.Body.Close() }()

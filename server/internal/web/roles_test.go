@@ -152,7 +152,7 @@ const (
 	taskDocumentPath = "/v1/tasks/{task}/documents/{hash}"
 )
 
-var table = []routeCase{
+var routeCases = []routeCase{
 	{"GET /healthz", "H6", allowEveryone, ""},
 	{"GET /metrics", "H6", featureDisabled, ""},
 	{"GET /join", "H6", allowEveryone, ""},
@@ -262,10 +262,10 @@ func pageRule(allowed accessRule) accessRule {
 
 // roleFixture is a meeting with one person for each role in the table.
 type roleFixture struct {
-	room    *servertest.Room
-	devices map[string]*device
-	hashes  map[string]string // by item
-	count   int
+	room         *servertest.Room
+	devices      map[string]*device
+	hashByItem   map[string]string // by item
+	requestCount int
 }
 
 func newRoleFixture(t *testing.T) *roleFixture {
@@ -280,32 +280,32 @@ func newRoleFixture(t *testing.T) *roleFixture {
 		}
 	}
 	for _, role := range roles {
-		p.devices[role] = signedIn(t, r, role)
+		p.devices[role] = newSignedInDevice(t, r, role)
 	}
 	s := p.devices[servertest.Secretary]
-	s.command(theMeeting, meeting.Create{Description: meeting.Description{Title: "Phiên họp"}})
+	s.command(testMeetingID, meeting.Create{Description: meeting.Description{Title: "Phiên họp"}})
 	for id, f := range map[string]meeting.Role{meetingSecretary: meeting.Secretary, servertest.Chair: meeting.Chair, servertest.Delegate: "", servertest.Guest: meeting.Guest,
 		servertest.Screen: meeting.Projector, formerParticipant: ""} {
 		part := meeting.Participant{Person: meeting.PersonID(id), Member: id == servertest.Chair || id == servertest.Delegate}
 		if f != "" {
 			part.Roles = []meeting.Role{f}
 		}
-		s.command(theMeeting, meeting.SetParticipant{Participant: part})
+		s.command(testMeetingID, meeting.SetParticipant{Participant: part})
 	}
-	s.command(theMeeting, meeting.AddItem{ID: "open", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}, Audience: []meeting.PersonID{servertest.Guest}})
-	s.command(theMeeting, meeting.AddItem{ID: "closed", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Nhân sự"},
+	s.command(testMeetingID, meeting.AddItem{ID: "open", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}, Audience: []meeting.PersonID{servertest.Guest}})
+	s.command(testMeetingID, meeting.AddItem{ID: "closed", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Nhân sự"},
 		Restricted: true, Audience: []meeting.PersonID{servertest.Chair, servertest.Secretary}})
-	p.hashes = map[string]string{}
+	p.hashByItem = map[string]string{}
 	for _, item := range []string{"open", "closed"} {
-		p.hashes[item] = s.upload(item+".pdf", servertest.PDF(item, 2)).Hash
-		s.command(theMeeting, meeting.AttachDocument{Item: meeting.ItemID(item), Document: "d", Title: item, Hash: p.hashes[item], Name: item + ".pdf"})
+		p.hashByItem[item] = s.upload(item+".pdf", servertest.PDF(item, 2)).Hash
+		s.command(testMeetingID, meeting.AttachDocument{Item: meeting.ItemID(item), Document: "d", Title: item, Hash: p.hashByItem[item], Name: item + ".pdf"})
 		for id, name := range map[meeting.VoteID]string{"secret": meeting.TemplatePersonnel, "written": meeting.TemplateOpinion} {
 			plan, _ := meeting.VoteTemplate(name)
 			plan.Question = "Thông qua?"
-			s.command(theMeeting, meeting.PrepareVote{Item: meeting.ItemID(item), Vote: id, Plan: plan})
+			s.command(testMeetingID, meeting.PrepareVote{Item: meeting.ItemID(item), Vote: id, Plan: plan})
 		}
 	}
-	s.command(theMeeting, meeting.RemoveParticipant{Person: formerParticipant})
+	s.command(testMeetingID, meeting.RemoveParticipant{Person: formerParticipant})
 	if status := s.call("DELETE", "/v1/people/"+removedPerson, nil, nil); status != http.StatusNoContent {
 		t.Fatalf("taken off the room: %d", status)
 	}
@@ -317,35 +317,35 @@ func (p *roleFixture) advanceTo(to meeting.Phase) {
 	s, chair := p.devices[servertest.Secretary], p.devices[servertest.Chair]
 	switch to {
 	case meeting.Published:
-		s.command(theMeeting, meeting.Publish{})
+		s.command(testMeetingID, meeting.Publish{})
 	case meeting.Open:
-		chair.command(theMeeting, meeting.OpenSitting{})
+		chair.command(testMeetingID, meeting.OpenSitting{})
 	case meeting.Paused:
-		chair.command(theMeeting, meeting.PauseSitting{})
+		chair.command(testMeetingID, meeting.PauseSitting{})
 	case meeting.Adjourned:
-		chair.command(theMeeting, meeting.EndSitting{})
+		chair.command(testMeetingID, meeting.EndSitting{})
 	case meeting.Closed:
-		chair.command(theMeeting, meeting.Close{})
+		chair.command(testMeetingID, meeting.Close{})
 	}
 }
 
-var queries = map[string]string{"/pages/{page}": "?width=200", "/pages/{page}/tile": "?width=3200&x=0&y=0", "/search": "?q=open", "/annotated": "?layer=shared", "/carried": "?from={hash}",
+var queryByRoute = map[string]string{"/pages/{page}": "?width=200", "/pages/{page}/tile": "?width=3200&x=0&y=0", "/search": "?q=open", "/annotated": "?layer=shared", "/carried": "?from={hash}",
 	"/v1/documents": "?name=a.pdf", "/opinions/{person}": "?form=forms"}
 
 // request sends the request of a table row and returns the error code.
 func (p *roleFixture) request(t *testing.T, row routeCase, role, item string) string {
 	t.Helper()
 	method, path, _ := strings.Cut(row.route, " ")
-	for end, query := range queries {
+	for end, query := range queryByRoute {
 		if strings.HasSuffix(path, end) {
 			path += query
 			break
 		}
 	}
-	path = strings.NewReplacer("{meeting}", theMeeting, "{item}", item, "{hash}", p.hashes[item], "{vote}", map[bool]string{true: "written", false: "secret"}[strings.Contains(path, "/opinions")], "{page}", "1", "{list}", "places",
+	path = strings.NewReplacer("{meeting}", testMeetingID, "{item}", item, "{hash}", p.hashByItem[item], "{vote}", map[bool]string{true: "written", false: "secret"}[strings.Contains(path, "/opinions")], "{page}", "1", "{list}", "places",
 		"{person}", map[bool]string{true: "not-there", false: servertest.Secretary}[method == http.MethodDelete], "{rule}", "r", "{year}", "2040", "{upload}", "u", "{task}", "t", "{paper}", "minutes.docx").Replace(path)
-	p.count++
-	body := strings.NewReplacer("COMMAND", fmt.Sprint("k", p.count), "ROLE", role).Replace(row.body)
+	p.requestCount++
+	body := strings.NewReplacer("COMMAND", fmt.Sprint("k", p.requestCount), "ROLE", role).Replace(row.body)
 	r := httptest.NewRequest(method, "https://room"+path, strings.NewReader(body))
 	r.Header.Set("Content-Type", "application/json")
 	if token := p.devices[role].token; strings.HasPrefix(path, "/read") {
@@ -376,7 +376,7 @@ func TestEveryRouteByRoleAndPhase(t *testing.T) { // [H1] [H4] [H6]
 	p := newRoleFixture(t)
 	for _, phase := range phases {
 		p.advanceTo(phase)
-		for _, row := range table {
+		for _, row := range routeCases {
 			for _, role := range roles {
 				got, want := p.request(t, row, role, "open"), row.access(role, phase)
 				if got != want {
@@ -416,7 +416,7 @@ func TestOwnNotesByRoleAndPhase(t *testing.T) { // [W7] [W9]
 	cmd := func(s *socket, kind, data string) string {
 		count++
 		id := fmt.Sprint("n-", count)
-		s.send(protocol.Message{Type: protocol.TypeCommand, Command: id, Stream: protocol.PrivateStream(theMeeting),
+		s.send(protocol.Message{Type: protocol.TypeCommand, Command: id, Stream: protocol.PrivateStream(testMeetingID),
 			Body: json.RawMessage(`{"kind":"` + kind + `","data":{"item":"open","document":"d",` + data + `}}`)})
 		return s.receive().Code
 	}
@@ -468,7 +468,7 @@ func TestEveryRouteIsInTheTable(t *testing.T) {
 			served = append(served, m[1])
 		}
 	}
-	for _, row := range table {
+	for _, row := range routeCases {
 		listed = append(listed, row.route)
 		for _, rule := range strings.Fields(row.specRules) {
 			if !bytes.Contains(spec, []byte("**["+rule+"]**")) {

@@ -15,26 +15,26 @@ func (s *Server) routes(c Config, auth *httpx.Authenticator) *http.ServeMux {
 	router := &httpx.Router{Mux: mux, Responder: responder, Auth: auth}
 
 	people := &api.PeopleHandler{
-		Auth: auth, Registry: c.Registry, Accounts: c.Accounts, SignInLog: c.SignInLog, Mail: c.Mail, Directory: c.Directory,
-		Hub: s.hub, Devices: s.sockets.Devices, Translator: responder.Translator, Program: c.Program, Now: c.Now, Log: c.Log,
+		Auth: auth, Registry: c.Registry, Accounts: c.Accounts, AuditLog: c.AuditLog, Mail: c.Mail, Directory: c.Directory,
+		Hub: s.hub, Devices: s.sockets.Devices, Translator: responder.Translator, ProgramVersion: c.ProgramVersion, Now: c.Now, Log: c.Log,
 	}
 	people.Register(router)
 	c.Accounts.OnGuessing(people.ReportGuessing)
 	(&api.RoomHandler{
-		Auth: auth, Registry: c.Registry, Translator: responder.Translator, Room: c.Room, Program: c.Program, Fingerprint: c.Fingerprint,
-		Health: c.Health, RecentLogs: c.RecentLogs, Started: c.Now().UTC().Truncate(time.Second), Now: c.Now,
+		Auth: auth, Registry: c.Registry, Translator: responder.Translator, RoomID: c.RoomID, ProgramVersion: c.ProgramVersion, Fingerprint: c.Fingerprint,
+		CheckHealth: c.CheckHealth, RecentLogs: c.RecentLogs, StartedAt: c.Now().UTC().Truncate(time.Second), Now: c.Now,
 	}).Register(router)
 	(&api.MeetingHandler{Registry: c.Registry, Accounts: c.Accounts, Ballots: c.Ballots, Directory: c.Directory, Alerts: c.Alerts}).Register(router)
 	(&api.DocumentHandler{
 		Auth: auth, Registry: c.Registry, Documents: c.Documents, Notes: c.Notes, Annotator: c.Annotator, MaxUploads: c.MaxUploads, Log: c.Log,
 	}).Register(router)
 	(&api.ReportHandler{
-		Registry: c.Registry, KV: c.KV, Mail: c.Mail, Translator: responder.Translator, Room: c.Room, Fingerprint: c.Fingerprint, Code: c.Code, Now: c.Now,
+		Registry: c.Registry, KV: c.KV, Mail: c.Mail, Translator: responder.Translator, Room: c.RoomID, Fingerprint: c.Fingerprint, Code: c.FingerprintCode, Now: c.Now,
 	}).Register(router)
 	(&api.TaskHandler{Registry: c.Registry, Accounts: c.Accounts, KV: c.KV, Now: c.Now}).Register(router)
 	(&pages.Handler{
-		Responder: responder, Auth: auth, Registry: c.Registry, Accounts: c.Accounts, Browser: c.Browser, Certificates: c.Certificates,
-		Recovery: c.Recovery, Authority: c.Authority, Fingerprint: c.Fingerprint, Code: c.Code, AdvertisedAddress: c.AdvertisedAddress, Now: c.Now,
+		Responder: responder, Auth: auth, Registry: c.Registry, Accounts: c.Accounts, WebClient: c.WebClient, Certificates: c.Certificates,
+		Recovery: c.Recovery, CACertPEM: c.CACertPEM, Fingerprint: c.Fingerprint, Code: c.FingerprintCode, AdvertisedAddress: c.AdvertisedAddress, Now: c.Now,
 	}).Register(mux)
 
 	router.SignedIn("POST /v1/socket-ticket", s.sockets.IssueTicket)

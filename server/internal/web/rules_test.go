@@ -12,7 +12,7 @@ import (
 
 func TestVotingRules(t *testing.T) { // [T5]
 	r := servertest.New(t)
-	admin, member := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair)
+	admin, member := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Chair)
 	rule := roster.Rule{Name: " Quy chế làm việc ", Source: "Quyết định số 12/2026/QĐ-UBND", Date: "2026-09-05", Base: roster.OfMembers,
 		Need: roster.Share{Num: 1, Den: 2, More: true}, Tie: roster.TieChairman, StandIns: true}
 	const at = "/v1/rules/r-1"
@@ -48,7 +48,7 @@ func TestVotingRules(t *testing.T) { // [T5]
 
 func TestDaysOffOfAYear(t *testing.T) { // [T6]
 	r := servertest.New(t)
-	admin, member := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair)
+	admin, member := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Chair)
 	n := workday.Schedule{Source: "Thông báo số 12/TB-BNV", Off: []string{"2028-01-25"}, Worked: []string{"2028-02-05"}}
 	const at = "/v1/days-off/2028"
 	member.expectError("PUT", at, n, 403, protocol.CodeNotAllowed)

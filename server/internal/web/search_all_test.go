@@ -44,7 +44,7 @@ func formatMeetings(f protocol.MeetingSearchResponse) string {
 func TestFindInAllMeetings(t *testing.T) { // [H24a]
 	r := servertest.New(t)
 	secretary, open, closed := prepareMeeting(t, r)
-	delegate, chair := signedIn(t, r, servertest.Delegate), signedIn(t, r, servertest.Chair)
+	delegate, chair := newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, servertest.Chair)
 	secretary.extractText("open", open, 20)
 	secretary.extractText("closed", closed, 3)
 	// The delegate is not a participant of the second meeting, which has the same file.
@@ -79,8 +79,8 @@ func TestFindInAllMeetings(t *testing.T) { // [H24a]
 	for _, bad := range []string{"", "?q=", "?q=%20-%20", "?q=" + strings.Repeat("a", 201), "?q=a&from=-1", "?q=a&after=2026", "?q=a&before=x", "?q=a&unit=-", "?from=3"} {
 		delegate.expectError("GET", "/v1/search"+bad, nil, 400, protocol.CodeInvalid)
 	}
-	signedIn(t, r, "").expectError("GET", "/v1/search?q=a", nil, 401, protocol.CodeSignIn)
-	secretary.command(theMeeting, meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Chair}})
+	newSignedInDevice(t, r, "").expectError("GET", "/v1/search?q=a", nil, 401, protocol.CodeSignIn)
+	secretary.command(testMeetingID, meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Chair}})
 	if got := formatMeetings(delegate.searchAll("q=report")); got != "" {
 		t.Errorf("found %s in an item that is now restricted", got)
 	}
@@ -90,8 +90,8 @@ func TestFindInAllMeetings(t *testing.T) { // [H24a]
 func TestSearchNormalizesQuery(t *testing.T) { // [H24a]
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
-	delegate := signedIn(t, r, servertest.Delegate)
-	secretary.command(theMeeting, meeting.ChangeItem{ID: "closed", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: norm.NFD.String("Hoà giải về nhân sự"), Unit: "Sở Nội vụ"}})
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
+	secretary.command(testMeetingID, meeting.ChangeItem{ID: "closed", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: norm.NFD.String("Hoà giải về nhân sự"), Unit: "Sở Nội vụ"}})
 	for _, phrase := range []string{"hoà giải", "hòa giải", "HÒA GIẢI", "hoa giai", "  hòa,  giải "} {
 		for _, form := range []norm.Form{norm.NFC, norm.NFD} {
 			query := "q=" + url.QueryEscape(form.String(phrase))
@@ -112,7 +112,7 @@ func TestSearchNormalizesQuery(t *testing.T) { // [H24a]
 // Each meeting appears exactly once across the result pages.
 func TestSearchAllMeetingsPagination(t *testing.T) { // [H24a]
 	r := servertest.New(t)
-	s := signedIn(t, r, servertest.Secretary)
+	s := newSignedInDevice(t, r, servertest.Secretary)
 	const all = 2*protocol.MaxFoundMeetings + 3
 	for i := range all {
 		s.command(fmt.Sprintf("m%02d", i), meeting.Create{Description: meeting.Description{Title: "Họp tuần", Starts: time.Now().Add(-time.Duration(i) * time.Hour)}})
@@ -142,11 +142,11 @@ func TestSearchAllMeetingsPagination(t *testing.T) { // [H24a]
 // phrase. x-raw is the ratio of the two times. The target is 100 ms per response.
 func BenchmarkFind(b *testing.B) {
 	r := servertest.NewDurable(b)
-	s := signedIn(b, r, servertest.Secretary)
+	s := newSignedInDevice(b, r, servertest.Secretary)
 	records := r.DocumentStore()
 	for doc := range 50 {
 		hash := fmt.Sprintf("%064x", doc)
-		if err := records.PutDocument(b.Context(), document.Record{Hash: hash, Bytes: 1, Info: document.Info{Sizes: make([]document.Size, 200)}}); err != nil {
+		if err := records.PutDocument(b.Context(), document.Record{Hash: hash, SizeBytes: 1, Info: document.Info{PageSizes: make([]document.Size, 200)}}); err != nil {
 			b.Fatal(err)
 		}
 		if err := records.PutUploader(b.Context(), hash, servertest.Secretary); err != nil {

@@ -15,16 +15,16 @@ import (
 func (d *device) extractText(item, hash string, pages int) {
 	d.t.Helper()
 	for page := 1; page <= pages; page++ {
-		if status := d.call("GET", fmt.Sprintf("/v1/meetings/%s/items/%s/documents/%s/pages/%d/text", theMeeting, item, hash, page), nil, nil); status != 200 {
+		if status := d.call("GET", fmt.Sprintf("/v1/meetings/%s/items/%s/documents/%s/pages/%d/text", testMeetingID, item, hash, page), nil, nil); status != 200 {
 			d.t.Fatalf("text of page %d: %d", page, status)
 		}
 	}
 }
 
-func (d *device) search(phrase, more string) (found protocol.SearchResponse) {
+func (d *device) search(phrase, extraQuery string) (found protocol.SearchResponse) {
 	d.t.Helper()
-	if status := d.call("GET", "/v1/meetings/"+theMeeting+"/search?q="+url.QueryEscape(phrase)+more, nil, &found); status != 200 {
-		d.t.Fatalf("search %q%s: %d", phrase, more, status)
+	if status := d.call("GET", "/v1/meetings/"+testMeetingID+"/search?q="+url.QueryEscape(phrase)+extraQuery, nil, &found); status != 200 {
+		d.t.Fatalf("search %q%s: %d", phrase, extraQuery, status)
 	}
 	return found
 }
@@ -42,7 +42,7 @@ func formatHits(f protocol.SearchResponse) string {
 func TestSearch(t *testing.T) { // [H23] [H24]
 	r := servertest.New(t)
 	secretary, open, closed := prepareMeeting(t, r)
-	delegate, chair := signedIn(t, r, servertest.Delegate), signedIn(t, r, servertest.Chair)
+	delegate, chair := newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, servertest.Chair)
 	secretary.extractText("open", open, 20)
 	secretary.extractText("closed", closed, 3)
 
@@ -66,10 +66,10 @@ func TestSearch(t *testing.T) { // [H23] [H24]
 	for _, bad := range []string{"", "?q=", "?q=%20-%20", "?q=%ff", "?q=" + strings.Repeat("a", 201), "?q=a&from=-1", "?q=a&from=x", "?q=a&from=99999999999999999999"} {
 		delegate.expectError("GET", "/v1/meetings/m1/search"+bad, nil, 400, protocol.CodeInvalid)
 	}
-	signedIn(t, r, "").expectError("GET", "/v1/meetings/m1/search?q=a", nil, 401, protocol.CodeSignIn)
+	newSignedInDevice(t, r, "").expectError("GET", "/v1/meetings/m1/search?q=a", nil, 401, protocol.CodeSignIn)
 
 	// An item that becomes restricted is no longer searched for users outside its audience.
-	secretary.command(theMeeting, meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Chair}})
+	secretary.command(testMeetingID, meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Chair}})
 	if got := delegate.search("report", ""); len(got.Hits) > 0 {
 		t.Errorf("found %s in an item that is now restricted", formatHits(got))
 	}
@@ -81,9 +81,9 @@ func TestSearchVersionsAndPages(t *testing.T) { // [H23]
 	s, old, _ := prepareMeeting(t, r)
 	grown := s.upload("moi.pdf", servertest.PDF("report đầu tư", 120)).Hash
 	scan := s.upload("scan.pdf", servertest.PDF(servertest.TitleScan, 4)).Hash
-	s.command(theMeeting, meeting.ReplaceDocument{Item: "open", Document: "d1", Hash: grown, Name: "moi.pdf"})
-	s.command(theMeeting, meeting.AttachDocument{Item: "closed", Document: "d3", Title: "Cùng tệp", Hash: grown, Name: "moi.pdf"})
-	s.command(theMeeting, meeting.AttachDocument{Item: "open", Document: "d4", Title: "Bản quét", Hash: scan, Name: "scan.pdf"})
+	s.command(testMeetingID, meeting.ReplaceDocument{Item: "open", Document: "d1", Hash: grown, Name: "moi.pdf"})
+	s.command(testMeetingID, meeting.AttachDocument{Item: "closed", Document: "d3", Title: "Cùng tệp", Hash: grown, Name: "moi.pdf"})
+	s.command(testMeetingID, meeting.AttachDocument{Item: "open", Document: "d4", Title: "Bản quét", Hash: scan, Name: "scan.pdf"})
 	s.extractText("open", old, 20)
 	s.extractText("open", grown, 120)
 	s.extractText("open", scan, 4)

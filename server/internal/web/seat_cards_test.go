@@ -13,9 +13,9 @@ import (
 // Only those who run the meeting can get the door and seat QR codes, which link only to this room.
 func TestSeatCards(t *testing.T) { // [H30]
 	r := servertest.New(t)
-	d := signedIn(t, r, servertest.Secretary)
-	d.command(theMeeting, meeting.Create{Description: meeting.Description{Title: "Phiên họp"}})
-	const path = "/v1/meetings/" + theMeeting + "/seat-cards"
+	d := newSignedInDevice(t, r, servertest.Secretary)
+	d.command(testMeetingID, meeting.Create{Description: meeting.Description{Title: "Phiên họp"}})
+	const path = "/v1/meetings/" + testMeetingID + "/seat-cards"
 	resp := d.do("GET", path+"?address=192.168.1.10:8443", nil, nil)
 	_ = resp.Body.Close()
 	if resp.StatusCode != http.StatusOK || resp.Header.Get("Content-Type") != "application/pdf" {

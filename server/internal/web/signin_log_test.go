@@ -11,7 +11,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func (d *device) signIns(query string) []protocol.SignInRecord {
+func (d *device) listSignIns(query string) []protocol.SignInRecord {
 	d.t.Helper()
 	var found protocol.SignInLog
 	if status := d.call("GET", "/v1/sign-ins?"+query, nil, &found); status != http.StatusOK || found.Head == "" {
@@ -20,9 +20,9 @@ func (d *device) signIns(query string) []protocol.SignInRecord {
 	return found.SignIns
 }
 
-func TestLogOfSignIns(t *testing.T) {
+func TestSignInAuditLog(t *testing.T) {
 	r := servertest.NewDurable(t)
-	admin, stranger := signedIn(t, r, servertest.Secretary), signedIn(t, r, "")
+	admin, stranger := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, "")
 	try := func(person, pin string, status int) {
 		t.Helper()
 		in := protocol.SignInRequest{Person: person, PIN: pin, Device: protocol.Device{ID: "tablet-12", Name: "=Máy 12"}}
@@ -38,7 +38,7 @@ func TestLogOfSignIns(t *testing.T) {
 		t.Fatal(status)
 	}
 
-	all := admin.signIns("")
+	all := admin.listSignIns("")
 	counts := map[string]int{}
 	for _, l := range all {
 		counts[l.What+" "+l.Person+" "+l.Name] += max(l.Times, 1)
@@ -53,14 +53,14 @@ func TestLogOfSignIns(t *testing.T) {
 	if len(counts) != 5 {
 		t.Errorf("%v", counts)
 	}
-	if got := admin.signIns("person=chair&refused=1"); len(got) != 2 || got[0].Device.Name != "=Máy 12" || got[0].From != protocol.FromServer || got[0].Code != protocol.CodeWrongPIN {
+	if got := admin.listSignIns("person=chair&refused=1"); len(got) != 2 || got[0].Device.Name != "=Máy 12" || got[0].From != protocol.FromServer || got[0].Code != protocol.CodeWrongPIN {
 		t.Errorf("%+v", got)
 	}
-	if got := admin.signIns("to=2020-01-01"); len(got) != 0 {
+	if got := admin.listSignIns("to=2020-01-01"); len(got) != 0 {
 		t.Errorf("records before 2020 = %+v, want none", got)
 	}
 	admin.expectError("GET", "/v1/sign-ins?from=1/2/2026", nil, http.StatusBadRequest, protocol.CodeInvalid)
-	signedIn(t, r, servertest.Delegate).expectError("GET", "/v1/sign-ins", nil, http.StatusForbidden, protocol.CodeNotAllowed)
+	newSignedInDevice(t, r, servertest.Delegate).expectError("GET", "/v1/sign-ins", nil, http.StatusForbidden, protocol.CodeNotAllowed)
 
 	resp := admin.do("GET", "/v1/sign-ins?form=csv", nil, nil)
 	defer func() { _ = resp.Body.Close() }()
@@ -76,7 +76,7 @@ func TestLogOfSignIns(t *testing.T) {
 	in := csv.NewReader(strings.NewReader(strings.TrimPrefix(string(data), "\ufeff")))
 	in.FieldsPerRecord = -1
 	rows, err := in.ReadAll()
-	if err != nil || len(rows) != 4+len(admin.signIns("")) || rows[3][1] != "Họ và tên" {
+	if err != nil || len(rows) != 4+len(admin.listSignIns("")) || rows[3][1] != "Họ và tên" {
 		t.Fatalf("%d rows, %v: %q", len(rows), err, rows)
 	}
 	if !strings.Contains(string(data), "'=Máy 12") {

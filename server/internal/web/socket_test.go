@@ -22,7 +22,7 @@ import (
 func TestSocketFollowsPages(t *testing.T) {
 	r := servertest.New(t)
 	prepareMeeting(t, r)
-	chair, delegate := signedIn(t, r, servertest.Chair), signedIn(t, r, servertest.Delegate)
+	chair, delegate := newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Delegate)
 	open, mine := protocol.ItemStream("m1", "open"), protocol.MeetingStream("m1")
 	s := delegate.connect(protocol.Position{Stream: mine}, protocol.Position{Stream: open},
 		protocol.Position{Stream: protocol.ItemStream("m1", "closed")}, protocol.Position{Stream: "nonsense/x"})
@@ -76,12 +76,12 @@ func TestSocketFollowsPages(t *testing.T) {
 }
 
 // All clients reconnect and receive full snapshots.
-func TestSocketsEndWithTheirEpoch(t *testing.T) { // [R1]
+func TestSocketsCloseOnEpochChange(t *testing.T) { // [R1]
 	r := servertest.New(t)
 	prepareMeeting(t, r)
 	at := protocol.Position{Stream: protocol.MeetingStream("m1")}
-	other := signedIn(t, r, servertest.Chair).connect(at)
-	d := signedIn(t, r, servertest.Delegate)
+	other := newSignedInDevice(t, r, servertest.Chair).connect(at)
+	d := newSignedInDevice(t, r, servertest.Delegate)
 	first := d.connect(at).readUntil(protocol.TypeStream)
 	at.Epoch, at.Seq = first.Epoch, first.Seq+1
 	ahead := d.connect() // otherwise the close could overtake a queued welcome
@@ -110,14 +110,14 @@ func TestSocketsEndWithTheirEpoch(t *testing.T) { // [R1]
 	}
 }
 
-func TestSocketRefusesFromEveryWrongRole(t *testing.T) {
+func TestSocketRefusesCommandsFromWrongRoles(t *testing.T) {
 	r := servertest.New(t)
 	prepareMeeting(t, r)
-	chair := signedIn(t, r, servertest.Chair)
+	chair := newSignedInDevice(t, r, servertest.Chair)
 	chair.command("m1", meeting.OpenSitting{})
 	chair.command("m1", meeting.SetItemState{Item: "open", To: meeting.Running})
 	for _, who := range []string{servertest.Delegate, servertest.Guest, servertest.Screen} {
-		s := signedIn(t, r, who).connect()
+		s := newSignedInDevice(t, r, who).connect()
 		for n, cmd := range []meeting.Command{meeting.EndSitting{}, meeting.Close{}, meeting.Publish{},
 			meeting.ShowPage{Item: "open", PageRef: meeting.PageRef{Document: "d1", Page: 2}}, meeting.RecallFollowers{Item: "open"},
 			meeting.AddItem{ID: "x", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "x"}}, meeting.SetItemState{Item: "open", To: meeting.Done},
@@ -138,7 +138,7 @@ func TestSocketRefusesFromEveryWrongRole(t *testing.T) {
 func TestSocketClosesOnInvalidMessage(t *testing.T) {
 	r := servertest.New(t)
 	prepareMeeting(t, r)
-	d := signedIn(t, r, servertest.Delegate)
+	d := newSignedInDevice(t, r, servertest.Delegate)
 	hello := protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, Client: "c"}
 	for name, c := range map[string]struct {
 		send func(s *socket)
@@ -178,7 +178,7 @@ func TestSocketClosesOnInvalidMessage(t *testing.T) {
 
 func TestSocketTickets(t *testing.T) { // [M2]
 	r := servertest.New(t)
-	d := signedIn(t, r, servertest.Delegate)
+	d := newSignedInDevice(t, r, servertest.Delegate)
 	var ticket struct{ Ticket string }
 	if d.call("POST", "/v1/socket-ticket", nil, &ticket) != http.StatusCreated || ticket.Ticket == "" {
 		t.Fatal("no ticket")
@@ -211,7 +211,7 @@ func TestSocketTickets(t *testing.T) { // [M2]
 func TestRestrictionDropsReaders(t *testing.T) {
 	r := servertest.New(t)
 	secretary, open, _ := prepareMeeting(t, r)
-	delegate := signedIn(t, r, servertest.Delegate)
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
 	s := delegate.connect(protocol.Position{Stream: protocol.ItemStream("m1", "open")})
 	s.readUntil(protocol.TypeStream)
 	secretary.command("m1", meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Chair, servertest.Secretary}})
@@ -224,7 +224,7 @@ func TestRestrictionDropsReaders(t *testing.T) {
 func TestFailedWriteIsNotAcknowledged(t *testing.T) {
 	r := servertest.New(t)
 	prepareMeeting(t, r)
-	chair, delegate := signedIn(t, r, servertest.Chair), signedIn(t, r, servertest.Delegate)
+	chair, delegate := newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Delegate)
 	s := delegate.connect(protocol.Position{Stream: "meeting/m1"})
 	s.readUntil(protocol.TypeStream)
 	c := chair.connect()
@@ -245,7 +245,7 @@ func TestFailedWriteIsNotAcknowledged(t *testing.T) {
 func TestRestart(t *testing.T) {
 	r := servertest.New(t)
 	prepareMeeting(t, r)
-	d := signedIn(t, r, servertest.Delegate)
+	d := newSignedInDevice(t, r, servertest.Delegate)
 	s := d.connect(protocol.Position{Stream: "meeting/m1"})
 	at := s.readUntil(protocol.TypeStream)
 	r.Stop()
@@ -264,9 +264,9 @@ func TestRestart(t *testing.T) {
 func TestReconnectReplacesOldSocket(t *testing.T) {
 	r := servertest.New(t)
 	prepareMeeting(t, r)
-	d := signedIn(t, r, servertest.Delegate)
+	d := newSignedInDevice(t, r, servertest.Delegate)
 	old := d.connectAs("tablet")
-	other := signedIn(t, r, servertest.Delegate).connectAs("phone")
+	other := newSignedInDevice(t, r, servertest.Delegate).connectAs("phone")
 	again := d.connectAs("tablet", protocol.Position{Stream: "meeting/m1"})
 	if m := again.readUntil(protocol.TypeStream); m.Code != "" {
 		t.Errorf("%+v", m)
@@ -283,18 +283,18 @@ func TestReconnectReplacesOldSocket(t *testing.T) {
 func TestSlowReader(t *testing.T) {
 	r := servertest.New(t)
 	prepareMeeting(t, r)
-	chair := signedIn(t, r, servertest.Chair)
+	chair := newSignedInDevice(t, r, servertest.Chair)
 	chair.command("m1", meeting.OpenSitting{})
 	chair.command("m1", meeting.SetItemState{Item: "open", To: meeting.Running})
 	open := protocol.ItemStream("m1", "open")
-	slow := signedIn(t, r, servertest.Delegate).dial()
+	slow := newSignedInDevice(t, r, servertest.Delegate).dial()
 	if c, ok := slow.ws.NetConn().(interface{ NetConn() net.Conn }); ok {
 		if tcp, ok := c.NetConn().(*net.TCPConn); ok {
 			_ = tcp.SetReadBuffer(4 << 10)
 		}
 	}
 	slow.send(protocol.Message{Type: protocol.TypeHello, Version: 1, Client: "slow", Streams: []protocol.Position{{Stream: open}}})
-	quick := signedIn(t, r, servertest.Screen).connect(protocol.Position{Stream: open})
+	quick := newSignedInDevice(t, r, servertest.Screen).connect(protocol.Position{Stream: open})
 	quick.readUntil(protocol.TypeStream)
 	c := chair.connect(protocol.Position{Stream: open})
 	c.readUntil(protocol.TypeStream)

@@ -16,11 +16,11 @@ import (
 
 // The people of the examples in SPEC.md.
 const (
-	an    = "p-an"   // chairs the meeting and is the committee's Chairman
-	binh  = "p-binh" // a member, as is p-dung
-	chi   = "p-chi"  // may preside
-	vp    = "p-vp"   // room administrator and meeting secretary
-	khach = "p-khach"
+	personAn     = "p-an"   // chairs the meeting and is the committee's Chairman
+	personBinh   = "p-binh" // a member, as is p-dung
+	personChi    = "p-chi"  // may preside
+	personOffice = "p-vp"   // room administrator and meeting secretary
+	personGuest  = "p-khach"
 )
 
 // setupStages are cumulative setup stages that build a meeting for the examples. Each step has the form "WHO COMMAND".
@@ -72,113 +72,113 @@ var exampleSetups = map[string]struct {
 	who, stage string
 	before     []string
 }{
-	"meeting.create":       {vp, "nothing", nil},
+	"meeting.create":       {personOffice, "nothing", nil},
 	"meeting.take_over":    {"p-dung", "documents", nil},
-	"meeting.discard":      {vp, "documents", nil},
-	"meeting.describe":     {vp, "documents", nil},
-	"participant.set":      {vp, "documents", nil},
-	"participant.remove":   {vp, "documents", nil},
-	"item.add":             {vp, "people", nil},
-	"item.change":          {vp, "items", nil},
-	"item.move":            {vp, "items", nil},
-	"item.move 2":          {vp, "items", []string{`p-vp {"kind":"item.move","data":{"id":"i-04","parent":"i-03"}}`}},
-	"item.remove":          {vp, "documents", nil},
-	"item.restore":         {vp, "documents", []string{"p-vp EXAMPLE item.remove"}},
-	"item.set_audience":    {vp, "documents", nil},
-	"document.attach":      {vp, "items", nil},
-	"document.replace":     {vp, "documents", nil},
-	"document.retitle":     {vp, "documents", nil},
-	"document.move":        {vp, "documents", nil},
-	"document.remove":      {vp, "documents", nil},
-	"meeting.publish":      {vp, "documents", nil},
-	"acting.allow":         {an, "published", nil},
-	"sitting.open":         {an, "published", nil},
-	"sitting.pause":        {an, "open", nil},
-	"sitting.resume":       {an, "open", []string{"p-an EXAMPLE sitting.pause"}},
-	"sitting.end":          {an, "open", nil},
-	"meeting.close":        {an, "open", nil},
-	"wall.choose":          {an, "open", nil},
-	"conclusion.record":    {vp, "open", nil},
-	"conclusion.approve":   {an, "open", []string{"p-vp EXAMPLE conclusion.record"}},
-	"chair.pass":           {an, "open", nil},
-	"item.set_state":       {an, "open", nil},
-	"item.set_state 2":     {an, "open", nil},
-	"followers.recall":     {an, "open", nil},
-	"followers.hold":       {an, "open", nil},
-	"presenter.give":       {an, "open", nil},
-	"presenter.ask":        {binh, "open", nil},
-	"presenter.drop":       {binh, "open", []string{"p-binh EXAMPLE presenter.ask"}},
-	"page.show":            {an, "open", nil},
-	"page.show 2":          {an, "open", nil},
-	"answer.give":          {binh, "published", nil},
-	"answer.remind":        {vp, "published", nil},
-	"presence.note":        {vp, "open", nil},
-	"floor.ask":            {binh, "open", nil},
-	"floor.drop":           {binh, "open", []string{"p-binh EXAMPLE floor.ask"}},
-	"floor.move":           {an, "open", []string{`p-chi {"kind":"floor.ask","data":{"item":"i-03","type":"point"}}`, "p-binh EXAMPLE floor.ask"}},
-	"floor.sort":           {an, "open", []string{`p-chi {"kind":"floor.ask","data":{"item":"i-03","type":"point"}}`, "p-binh EXAMPLE floor.ask"}},
-	"floor.give":           {an, "open", []string{"p-binh EXAMPLE floor.ask"}},
-	"floor.limit":          {an, "open", []string{"p-an EXAMPLE floor.give"}},
-	"floor.end":            {an, "open", []string{"p-an EXAMPLE floor.give"}},
-	"floor.close":          {an, "open", nil},
-	"questions.use":        {vp, "open", nil},
-	"question.ask":         {binh, "open", []string{"p-vp EXAMPLE questions.use"}},
-	"question.withdraw":    {binh, "open", []string{"p-vp EXAMPLE questions.use", "p-binh EXAMPLE question.ask"}},
-	"question.call":        {an, "open", []string{"p-vp EXAMPLE questions.use", "p-binh EXAMPLE question.ask"}},
-	"question.settle":      {an, "open", []string{"p-vp EXAMPLE questions.use", "p-binh EXAMPLE question.ask"}},
-	"place.keep":           {binh, "published", []string{replaceDocumentStep}},
-	"page.mark":            {binh, "published", []string{replaceDocumentStep}},
-	"meeting.see":          {binh, "published", nil},
-	"ink.open":             {an, "open", nil},
-	"ink.close":            {an, "open", []string{"p-an EXAMPLE ink.open"}},
-	"stroke.add":           {an, "open", nil},
-	"strokes.erase":        {an, "open", []string{addStrokeStep}},
-	"strokes.replace":      {an, "open", []string{addStrokeStep}},
-	"layer.clear":          {an, "open", []string{addStrokeStep}},
-	"layer.lock":           {an, "open", nil},
-	"layer.hide":           {an, "open", []string{`p-an {"kind":"layer.hide","data":{"item":"i-03","document":"d-1","on":true}}`}},
-	"vote.prepare":         {vp, "open", nil},
-	"vote.remove":          {vp, "open", []string{"p-vp EXAMPLE vote.prepare"}},
-	"vote.pose":            {an, "open", []string{"p-vp EXAMPLE vote.prepare"}},
-	"vote.open":            {an, "open", []string{"p-vp EXAMPLE vote.prepare"}},
-	"vote.cast":            {binh, "voting", nil},
-	"vote.take":            {binh, "open", []string{prepareSecretVoteStep, "p-an EXAMPLE vote.open"}},
-	"vote.remind":          {an, "voting", nil},
-	"vote.extend":          {an, "voting", nil},
-	"vote.close":           {an, "voting", nil},
-	"vote.cancel":          {an, "voting", nil},
-	"vote.repeat":          {vp, "counted", nil},
-	"vote.enter_figures":   {vp, "open", []string{"p-vp EXAMPLE vote.prepare"}},
-	"vote.enter_figures 2": {vp, "open", []string{prepareGradeVoteStep, `p-an {"kind":"vote.pose","data":{"item":"i-03","vote":"v-2"}}`}},
-	"vote.correct":         {an, "open", []string{"p-vp EXAMPLE vote.prepare", "p-vp EXAMPLE vote.enter_figures", "p-an EXAMPLE vote.announce"}},
-	"vote.announce":        {an, "counted", nil},
-	"seats.arrange":        {vp, "open", nil},
-	"seat.give":            {vp, "open", []string{`p-vp {"kind":"seats.arrange","data":{"shape":"u","seats":20}}`, `p-vp {"kind":"seat.give","data":{"person":"p-an","seat":3}}`}},
-	"guests.note":          {an, "open", []string{`p-vp {"kind":"item.set_audience","data":{"id":"i-03","audience":["p-khach"]}}`}},
-	"note.take":            {vp, "open", nil},
-	"note.mend":            {vp, "open", []string{"p-vp EXAMPLE note.take"}},
-	"note.remove":          {vp, "open", []string{"p-vp EXAMPLE note.take"}},
-	"call.make":            {binh, "open", nil},
-	"call.mark":            {vp, "open", []string{"p-binh EXAMPLE call.make"}},
-	"notice.give":          {vp, "open", nil},
-	"papers.ask":           {vp, "documents", nil},
-	"papers.remind":        {vp, "documents", []string{"p-vp EXAMPLE papers.ask"}},
-	"paper.hand_in":        {binh, "documents", []string{"p-vp EXAMPLE papers.ask"}},
-	"paper.take_back":      {binh, "open", submissionSteps},
-	"paper.accept":         {vp, "open", submissionSteps},
-	"paper.return":         {vp, "open", submissionSteps},
-	"meeting.publish 2":    {vp, "documents", nil},
+	"meeting.discard":      {personOffice, "documents", nil},
+	"meeting.describe":     {personOffice, "documents", nil},
+	"participant.set":      {personOffice, "documents", nil},
+	"participant.remove":   {personOffice, "documents", nil},
+	"item.add":             {personOffice, "people", nil},
+	"item.change":          {personOffice, "items", nil},
+	"item.move":            {personOffice, "items", nil},
+	"item.move 2":          {personOffice, "items", []string{`p-vp {"kind":"item.move","data":{"id":"i-04","parent":"i-03"}}`}},
+	"item.remove":          {personOffice, "documents", nil},
+	"item.restore":         {personOffice, "documents", []string{"p-vp EXAMPLE item.remove"}},
+	"item.set_audience":    {personOffice, "documents", nil},
+	"document.attach":      {personOffice, "items", nil},
+	"document.replace":     {personOffice, "documents", nil},
+	"document.retitle":     {personOffice, "documents", nil},
+	"document.move":        {personOffice, "documents", nil},
+	"document.remove":      {personOffice, "documents", nil},
+	"meeting.publish":      {personOffice, "documents", nil},
+	"acting.allow":         {personAn, "published", nil},
+	"sitting.open":         {personAn, "published", nil},
+	"sitting.pause":        {personAn, "open", nil},
+	"sitting.resume":       {personAn, "open", []string{"p-an EXAMPLE sitting.pause"}},
+	"sitting.end":          {personAn, "open", nil},
+	"meeting.close":        {personAn, "open", nil},
+	"wall.choose":          {personAn, "open", nil},
+	"conclusion.record":    {personOffice, "open", nil},
+	"conclusion.approve":   {personAn, "open", []string{"p-vp EXAMPLE conclusion.record"}},
+	"chair.pass":           {personAn, "open", nil},
+	"item.set_state":       {personAn, "open", nil},
+	"item.set_state 2":     {personAn, "open", nil},
+	"followers.recall":     {personAn, "open", nil},
+	"followers.hold":       {personAn, "open", nil},
+	"presenter.give":       {personAn, "open", nil},
+	"presenter.ask":        {personBinh, "open", nil},
+	"presenter.drop":       {personBinh, "open", []string{"p-binh EXAMPLE presenter.ask"}},
+	"page.show":            {personAn, "open", nil},
+	"page.show 2":          {personAn, "open", nil},
+	"answer.give":          {personBinh, "published", nil},
+	"answer.remind":        {personOffice, "published", nil},
+	"presence.note":        {personOffice, "open", nil},
+	"floor.ask":            {personBinh, "open", nil},
+	"floor.drop":           {personBinh, "open", []string{"p-binh EXAMPLE floor.ask"}},
+	"floor.move":           {personAn, "open", []string{`p-chi {"kind":"floor.ask","data":{"item":"i-03","type":"point"}}`, "p-binh EXAMPLE floor.ask"}},
+	"floor.sort":           {personAn, "open", []string{`p-chi {"kind":"floor.ask","data":{"item":"i-03","type":"point"}}`, "p-binh EXAMPLE floor.ask"}},
+	"floor.give":           {personAn, "open", []string{"p-binh EXAMPLE floor.ask"}},
+	"floor.limit":          {personAn, "open", []string{"p-an EXAMPLE floor.give"}},
+	"floor.end":            {personAn, "open", []string{"p-an EXAMPLE floor.give"}},
+	"floor.close":          {personAn, "open", nil},
+	"questions.use":        {personOffice, "open", nil},
+	"question.ask":         {personBinh, "open", []string{"p-vp EXAMPLE questions.use"}},
+	"question.withdraw":    {personBinh, "open", []string{"p-vp EXAMPLE questions.use", "p-binh EXAMPLE question.ask"}},
+	"question.call":        {personAn, "open", []string{"p-vp EXAMPLE questions.use", "p-binh EXAMPLE question.ask"}},
+	"question.settle":      {personAn, "open", []string{"p-vp EXAMPLE questions.use", "p-binh EXAMPLE question.ask"}},
+	"place.keep":           {personBinh, "published", []string{replaceDocumentStep}},
+	"page.mark":            {personBinh, "published", []string{replaceDocumentStep}},
+	"meeting.see":          {personBinh, "published", nil},
+	"ink.open":             {personAn, "open", nil},
+	"ink.close":            {personAn, "open", []string{"p-an EXAMPLE ink.open"}},
+	"stroke.add":           {personAn, "open", nil},
+	"strokes.erase":        {personAn, "open", []string{addStrokeStep}},
+	"strokes.replace":      {personAn, "open", []string{addStrokeStep}},
+	"layer.clear":          {personAn, "open", []string{addStrokeStep}},
+	"layer.lock":           {personAn, "open", nil},
+	"layer.hide":           {personAn, "open", []string{`p-an {"kind":"layer.hide","data":{"item":"i-03","document":"d-1","on":true}}`}},
+	"vote.prepare":         {personOffice, "open", nil},
+	"vote.remove":          {personOffice, "open", []string{"p-vp EXAMPLE vote.prepare"}},
+	"vote.pose":            {personAn, "open", []string{"p-vp EXAMPLE vote.prepare"}},
+	"vote.open":            {personAn, "open", []string{"p-vp EXAMPLE vote.prepare"}},
+	"vote.cast":            {personBinh, "voting", nil},
+	"vote.take":            {personBinh, "open", []string{prepareSecretVoteStep, "p-an EXAMPLE vote.open"}},
+	"vote.remind":          {personAn, "voting", nil},
+	"vote.extend":          {personAn, "voting", nil},
+	"vote.close":           {personAn, "voting", nil},
+	"vote.cancel":          {personAn, "voting", nil},
+	"vote.repeat":          {personOffice, "counted", nil},
+	"vote.enter_figures":   {personOffice, "open", []string{"p-vp EXAMPLE vote.prepare"}},
+	"vote.enter_figures 2": {personOffice, "open", []string{prepareGradeVoteStep, `p-an {"kind":"vote.pose","data":{"item":"i-03","vote":"v-2"}}`}},
+	"vote.correct":         {personAn, "open", []string{"p-vp EXAMPLE vote.prepare", "p-vp EXAMPLE vote.enter_figures", "p-an EXAMPLE vote.announce"}},
+	"vote.announce":        {personAn, "counted", nil},
+	"seats.arrange":        {personOffice, "open", nil},
+	"seat.give":            {personOffice, "open", []string{`p-vp {"kind":"seats.arrange","data":{"shape":"u","seats":20}}`, `p-vp {"kind":"seat.give","data":{"person":"p-an","seat":3}}`}},
+	"guests.note":          {personAn, "open", []string{`p-vp {"kind":"item.set_audience","data":{"id":"i-03","audience":["p-khach"]}}`}},
+	"note.take":            {personOffice, "open", nil},
+	"note.mend":            {personOffice, "open", []string{"p-vp EXAMPLE note.take"}},
+	"note.remove":          {personOffice, "open", []string{"p-vp EXAMPLE note.take"}},
+	"call.make":            {personBinh, "open", nil},
+	"call.mark":            {personOffice, "open", []string{"p-binh EXAMPLE call.make"}},
+	"notice.give":          {personOffice, "open", nil},
+	"papers.ask":           {personOffice, "documents", nil},
+	"papers.remind":        {personOffice, "documents", []string{"p-vp EXAMPLE papers.ask"}},
+	"paper.hand_in":        {personBinh, "documents", []string{"p-vp EXAMPLE papers.ask"}},
+	"paper.take_back":      {personBinh, "open", submissionSteps},
+	"paper.accept":         {personOffice, "open", submissionSteps},
+	"paper.return":         {personOffice, "open", submissionSteps},
+	"meeting.publish 2":    {personOffice, "documents", nil},
 }
 
-// example is an example command from SPEC.md.
-type example struct {
+// specExample is an example command from SPEC.md.
+type specExample struct {
 	line int
 	key  string
 	body string
 }
 
 // examplesOf returns the SPEC.md code blocks with the given label.
-func examplesOf(t *testing.T, form string) (out []example) {
+func examplesOf(t *testing.T, format string) (out []specExample) {
 	t.Helper()
 	data, err := os.ReadFile("../../../shared/protocol/SPEC.md")
 	if err != nil {
@@ -186,8 +186,8 @@ func examplesOf(t *testing.T, form string) (out []example) {
 	}
 	lines := strings.Split(string(data), "\n")
 	for i, line := range lines {
-		if line == "```json "+form {
-			out = append(out, example{line: i + 2, body: lines[i+1]})
+		if line == "```json "+format {
+			out = append(out, specExample{line: i + 2, body: lines[i+1]})
 		}
 	}
 	return out
@@ -196,8 +196,8 @@ func examplesOf(t *testing.T, form string) (out []example) {
 // submitterCommands are commands whose events the sender cannot read.
 var submitterCommands = map[string]bool{"paper.hand_in": true, "paper.take_back": true}
 
-// examples reads the commands of SPEC.md, also those within messages and requests.
-func examples(t *testing.T) (out []example) {
+// commandExamples reads the commands of SPEC.md, also those within messages and requests.
+func commandExamples(t *testing.T) (out []specExample) {
 	t.Helper()
 	all := examplesOf(t, "command")
 	for _, e := range append(examplesOf(t, "message"), examplesOf(t, "CommandRequest")...) {
@@ -209,7 +209,7 @@ func examples(t *testing.T) (out []example) {
 			t.Fatalf("SPEC.md, line %d: %v", e.line, err)
 		}
 		if m.Type == "" || m.Type == protocol.TypeCommand {
-			all = append(all, example{line: e.line, body: string(m.Body)})
+			all = append(all, specExample{line: e.line, body: string(m.Body)})
 		}
 	}
 	seen := map[string]int{}
@@ -229,32 +229,32 @@ func examples(t *testing.T) (out []example) {
 
 // exampleRunner runs each example in its own meeting.
 type exampleRunner struct {
-	t         *testing.T
-	room      *servertest.Room
-	sockets   map[string]*socket
-	sentCount map[string]int
-	replacer  *strings.Replacer
-	bodies    map[string]string // of the examples, by key
-	count     int
+	t            *testing.T
+	room         *servertest.Room
+	sockets      map[string]*socket
+	sentCount    map[string]int
+	replacer     *strings.Replacer
+	bodyByKey    map[string]string // of the examples, by key
+	commandCount int
 }
 
 // mustDo sends a command and fails the test if it is rejected.
-func (s *exampleRunner) mustDo(id, who, body string) protocol.Message {
+func (s *exampleRunner) mustDo(id, person, body string) protocol.Message {
 	s.t.Helper()
-	if s.count++; s.sentCount[who]%150 == 0 { // reconnect to avoid the rate limit [L2]
-		s.sockets[who] = signedIn(s.t, s.room, who).connect()
+	if s.commandCount++; s.sentCount[person]%150 == 0 { // reconnect to avoid the rate limit [L2]
+		s.sockets[person] = newSignedInDevice(s.t, s.room, person).connect()
 	}
-	s.sentCount[who]++
+	s.sentCount[person]++
 	stream := protocol.MeetingStream(id)
 	for _, own := range []string{"place.keep", "page.mark", "meeting.see"} { // [W9]
 		if strings.Contains(body, own) {
 			stream = protocol.PrivateStream(id)
 		}
 	}
-	command := fmt.Sprint("k-", s.count)
-	s.sockets[who].send(protocol.Message{Type: protocol.TypeCommand, Command: command, Stream: stream, Body: json.RawMessage(s.replacer.Replace(body))})
+	command := fmt.Sprint("k-", s.commandCount)
+	s.sockets[person].send(protocol.Message{Type: protocol.TypeCommand, Command: command, Stream: stream, Body: json.RawMessage(s.replacer.Replace(body))})
 	for {
-		if m := s.sockets[who].receive(); m.Command == command && m.Type != protocol.TypeEvent {
+		if m := s.sockets[person].receive(); m.Command == command && m.Type != protocol.TypeEvent {
 			return m
 		}
 	}
@@ -272,7 +272,7 @@ func (s *exampleRunner) prepare(id, stage string, before []string) {
 	for _, step := range append(steps, before...) {
 		who, body, _ := strings.Cut(step, " ")
 		if key, ok := strings.CutPrefix(body, "EXAMPLE "); ok {
-			body = s.bodies[key]
+			body = s.bodyByKey[key]
 		}
 		if m := s.mustDo(id, who, body); m.Type != protocol.TypeDone {
 			s.t.Fatalf("%s: before the example: %s: %s %s", id, body, m.Code, m.What)
@@ -284,20 +284,20 @@ func (s *exampleRunner) prepare(id, stage string, before []string) {
 func newExampleRunner(t *testing.T) *exampleRunner {
 	t.Helper()
 	r := servertest.New(t)
-	s := &exampleRunner{t: t, room: r, sockets: map[string]*socket{}, sentCount: map[string]int{}, bodies: map[string]string{}}
-	for i, id := range []string{an, binh, chi, "p-dung", vp, khach} {
-		who := roster.Person{ID: roster.PersonID(id), Kind: roster.KindPerson, Name: "Người " + id, Order: 10 + i, Admin: id == vp || id == "p-dung"}
+	s := &exampleRunner{t: t, room: r, sockets: map[string]*socket{}, sentCount: map[string]int{}, bodyByKey: map[string]string{}}
+	for i, id := range []string{personAn, personBinh, personChi, "p-dung", personOffice, personGuest} {
+		who := roster.Person{ID: roster.PersonID(id), Kind: roster.KindPerson, Name: "Người " + id, Order: 10 + i, Admin: id == personOffice || id == "p-dung"}
 		if err := r.Services().AddPerson(context.Background(), who, servertest.PIN); err != nil {
 			t.Fatal(err)
 		}
 	}
-	admin := signedIn(t, r, vp)
+	admin := newSignedInDevice(t, r, personOffice)
 	first, second := admin.upload("a.pdf", servertest.PDF("first", 20)).Hash, admin.upload("b.pdf", servertest.PDF("second", 20)).Hash
 	s.replacer = strings.NewReplacer("FIRST", first, "SECOND", second, // substitute existing files and a future date
 		"9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08", first, "60303ae22b998861bce3b28f33eec1be758a213c86c93c076dbe9f558c11c752", second,
 		"2026-11-24T", time.Now().AddDate(0, 0, 1).Format("2006-01-02T"))
-	for _, e := range examples(t) {
-		s.bodies[e.key] = e.body
+	for _, e := range commandExamples(t) {
+		s.bodyByKey[e.key] = e.body
 	}
 	return s
 }
@@ -305,7 +305,7 @@ func newExampleRunner(t *testing.T) *exampleRunner {
 // Each command runs in a meeting that is set up for it.
 func TestServerAcceptsSpecCommands(t *testing.T) { // [C1] [H16]
 	s := newExampleRunner(t)
-	all := examples(t)
+	all := commandExamples(t)
 	for _, e := range all {
 		f, ok := exampleSetups[e.key]
 		if !ok {

@@ -21,24 +21,24 @@ import (
 func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 	r := servertest.New(t)
 	const anPIN = "402917" // the PIN used in the examples
-	for id, code := range map[string]string{an: anPIN, vp: servertest.PIN} {
-		who := roster.Person{ID: roster.PersonID(id), Kind: roster.KindPerson, Name: "Người " + id, Admin: id == vp}
+	for id, code := range map[string]string{personAn: anPIN, personOffice: servertest.PIN} {
+		who := roster.Person{ID: roster.PersonID(id), Kind: roster.KindPerson, Name: "Người " + id, Admin: id == personOffice}
 		if err := r.Services().AddPerson(context.Background(), who, code); err != nil {
 			t.Fatal(err)
 		}
 	}
-	admin := signedIn(t, r, vp)
+	admin := newSignedInDevice(t, r, personOffice)
 	hash := admin.upload("a.pdf", servertest.PDF("turned", 3)).Hash
-	admin.command(theMeeting, meeting.Create{Description: meeting.Description{Title: "Phiên họp"}})
-	admin.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: an, Roles: []meeting.Role{meeting.Chair}}})
-	admin.command(theMeeting, meeting.AddItem{ID: "i-03", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
-	admin.command(theMeeting, meeting.AttachDocument{Item: "i-03", Document: "d-1", Hash: hash, Name: "a.pdf"})
+	admin.command(testMeetingID, meeting.Create{Description: meeting.Description{Title: "Phiên họp"}})
+	admin.command(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: personAn, Roles: []meeting.Role{meeting.Chair}}})
+	admin.command(testMeetingID, meeting.AddItem{ID: "i-03", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
+	admin.command(testMeetingID, meeting.AttachDocument{Item: "i-03", Document: "d-1", Hash: hash, Name: "a.pdf"})
 
 	spec, err := os.ReadFile("../../../shared/protocol/SPEC.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	fill := strings.NewReplacer("{meeting}", theMeeting, "{item}", "i-03", "{hash}", hash, "{list}", "places", "{rule}", "r-1", "{year}", "2028")
+	fill := strings.NewReplacer("{meeting}", testMeetingID, "{item}", "i-03", "{hash}", hash, "{list}", "places", "{rule}", "r-1", "{year}", "2028")
 	requests := 0
 	for _, m := range regexp.MustCompile("(?m)^\\| `((?:POST|PUT) [^`]*)` \\| ([A-Z][A-Za-z]+) \\| (\\d+)").FindAllStringSubmatch(string(spec), -1) {
 		route, body, want := m[1], m[2], m[3]
@@ -50,7 +50,7 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 		}
 		found := examplesOf(t, body)
 		if body == "Person" { // SPEC.md shows it only inside other examples
-			found = []example{{body: `{"id":"p-binh","kind":"person","name":"Lê Văn Bình"}`}}
+			found = []specExample{{body: `{"id":"p-binh","kind":"person","name":"Lê Văn Bình"}`}}
 		}
 		if len(found) != 1 {
 			t.Errorf("SPEC.md has %d examples of %s", len(found), body)
@@ -59,7 +59,7 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 		method, path, _ := strings.Cut(route, " ")
 		who, person := admin, "p-binh" // added by an earlier example
 		if body == "NewPIN" {          // the example changes the caller's own PIN
-			who, person = &device{t: t, room: r, http: admin.http, token: signInToken(t, r, an, anPIN)}, an
+			who, person = &device{t: t, room: r, http: admin.http, token: signInToken(t, r, personAn, anPIN)}, personAn
 		}
 		resp := who.do(method, strings.ReplaceAll(fill.Replace(path), "{person}", person), strings.NewReader(found[0].body), nil)
 		respBody, err := io.ReadAll(resp.Body)
@@ -78,7 +78,7 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 func signInToken(t *testing.T, r *servertest.Room, person, code string) string {
 	t.Helper()
 	var s protocol.Session
-	signedIn(t, r, "").call("POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: code, Device: protocol.Device{ID: "device-of-" + person}}, &s)
+	newSignedInDevice(t, r, "").call("POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: code, Device: protocol.Device{ID: "device-of-" + person}}, &s)
 	return s.Token
 }
 
@@ -87,7 +87,7 @@ func TestServerAcceptsSpecMessages(t *testing.T) { // [M3] [S3]
 	s := newExampleRunner(t)
 	const id = "m-0041" // of the examples
 	s.prepare(id, "open", nil)
-	ws := signedIn(t, s.room, an).dial()
+	ws := newSignedInDevice(t, s.room, personAn).dial()
 	sent := 0
 	for _, e := range examplesOf(t, "message") {
 		var m protocol.Message

@@ -23,15 +23,15 @@ func TestTaskBoardAccess(t *testing.T) { // [Z8]
 			t.Fatalf("%+v", m)
 		}
 	}
-	assign("t-open", task.Source{Meeting: theMeeting, Item: "open"})
-	assign("t-closed", task.Source{Meeting: theMeeting, Item: "closed"})
+	assign("t-open", task.Source{Meeting: testMeetingID, Item: "open"})
+	assign("t-closed", task.Source{Meeting: testMeetingID, Item: "closed"})
 	assign("t-own", task.Source{})
 	for _, c := range []struct{ who, query, want string }{
-		{servertest.Delegate, "", "t-open t-closed t-own"}, {servertest.Chair, "&meeting=" + theMeeting, "t-open t-closed"}, {servertest.Secretary, "", "t-open t-closed"},
+		{servertest.Delegate, "", "t-open t-closed t-own"}, {servertest.Chair, "&meeting=" + testMeetingID, "t-open t-closed"}, {servertest.Secretary, "", "t-open t-closed"},
 		{meetingSecretary, "", "t-open"}, {meetingSecretary, "&meeting=other", ""}, {outsideAdmin, "", ""}, {servertest.Guest, "", ""}, {servertest.Chair, "&review", "t-open"}, {servertest.Secretary, "&review", "t-open"},
 		{servertest.Secretary, "&review&kind=other", ""}, // tasks from a restricted item are not shown to a wider audience
 	} {
-		status, data := p.devices[c.who].read("GET", "/v1/tasks?form=docx"+c.query, nil)
+		status, data := p.devices[c.who].readResponse("GET", "/v1/tasks?form=docx"+c.query, nil)
 		if status != http.StatusOK {
 			t.Fatalf("%+v: %d %s", c, status, data)
 		}
@@ -52,7 +52,7 @@ func TestTaskBoardAccess(t *testing.T) { // [Z8]
 func TestTaskCalendar(t *testing.T) { // [Z9]
 	r := servertest.New(t)
 	prepareMeeting(t, r)
-	d, chair, nobody := signedIn(t, r, servertest.Delegate), signedIn(t, r, servertest.Chair).connect(), signedIn(t, r, servertest.Guest)
+	d, chair, nobody := newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, servertest.Chair).connect(), newSignedInDevice(t, r, servertest.Guest)
 	nobody.token = ""
 	chair.taskCommand(servertest.Chair, "k1", task.Assign{Ref: task.Ref{Task: "t-1"}, Description: "Trình phương án", Due: "2100-03-05", Assignee: task.Party{Person: servertest.Delegate}})
 	var at, next protocol.TaskCalendar
@@ -60,11 +60,11 @@ func TestTaskCalendar(t *testing.T) { // [Z9]
 		t.Errorf("calendar = %+v before it was created, want none", at)
 	}
 	d.call("POST", "/v1/task-calendar", nil, &at)
-	if status, text := nobody.read("GET", at.Path, nil); status != http.StatusOK || !strings.Contains(text, "DTSTART;VALUE=DATE:21000305") {
+	if status, text := nobody.readResponse("GET", at.Path, nil); status != http.StatusOK || !strings.Contains(text, "DTSTART;VALUE=DATE:21000305") {
 		t.Errorf("%d %s", status, text)
 	}
 	d.call("POST", "/v1/task-calendar", nil, &next)
-	if status, _ := nobody.read("GET", at.Path, nil); status != http.StatusNotFound || next.Path == at.Path {
+	if status, _ := nobody.readResponse("GET", at.Path, nil); status != http.StatusNotFound || next.Path == at.Path {
 		t.Errorf("the former address: %d", status)
 	}
 	if d.call("GET", "/v1/task-calendar", nil, &at); at != next {
@@ -73,7 +73,7 @@ func TestTaskCalendar(t *testing.T) { // [Z9]
 	if status := d.call("DELETE", "/v1/task-calendar", nil, nil); status != http.StatusNoContent {
 		t.Errorf("%d", status)
 	}
-	if status, _ := nobody.read("GET", next.Path, nil); status != http.StatusNotFound {
+	if status, _ := nobody.readResponse("GET", next.Path, nil); status != http.StatusNotFound {
 		t.Errorf("after the end: %d", status)
 	}
 }

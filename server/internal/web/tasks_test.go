@@ -10,13 +10,13 @@ import (
 )
 
 // taskCommand sends a command on the user's task stream and waits for the response.
-func (s *socket) taskCommand(who, id string, c task.Command) protocol.Message {
+func (s *socket) taskCommand(person, id string, c task.Command) protocol.Message {
 	s.t.Helper()
 	body, err := task.EncodeCommand(c)
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	s.send(protocol.Message{Type: protocol.TypeCommand, Command: id, Stream: protocol.TasksStream(who), Body: body})
+	s.send(protocol.Message{Type: protocol.TypeCommand, Command: id, Stream: protocol.TasksStream(person), Body: body})
 	for {
 		if m := s.receive(); m.Command == id && (m.Type == protocol.TypeDone || m.Type == protocol.TypeRefused) {
 			return m
@@ -29,11 +29,11 @@ func TestTasksBetweenDevices(t *testing.T) { // [Z1] [C1] [S1]
 	r := servertest.NewDurable(t)
 	prepareMeeting(t, r)
 	mine := protocol.TasksStream(servertest.Delegate)
-	chair, delegate := signedIn(t, r, servertest.Chair), signedIn(t, r, servertest.Delegate)
+	chair, delegate := newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Delegate)
 	first, second := chair.connect(), delegate.connect(protocol.Position{Stream: mine})
 	at := second.readUntil(protocol.TypeStream)
 	ref := task.Ref{Task: "t-1"}
-	assign := task.Assign{Ref: ref, Description: "Trình phương án", Assignee: task.Party{Person: servertest.Delegate}, Source: task.Source{Meeting: theMeeting, Item: "open"}}
+	assign := task.Assign{Ref: ref, Description: "Trình phương án", Assignee: task.Party{Person: servertest.Delegate}, Source: task.Source{Meeting: testMeetingID, Item: "open"}}
 	done := first.taskCommand(servertest.Chair, "k1", assign)
 	if done.Type != protocol.TypeDone || len(done.Positions) != 1 || done.Positions[0].Stream != protocol.TasksStream(servertest.Chair) {
 		t.Fatalf("%+v", done)
@@ -59,7 +59,7 @@ func TestTasksBetweenDevices(t *testing.T) { // [Z1] [C1] [S1]
 	if status := chair.call("GET", info, nil, &protocol.DocumentInfo{}); status != http.StatusOK {
 		t.Errorf("assigner reads the report: status = %d, want 200", status)
 	}
-	other := signedIn(t, r, servertest.Secretary)
+	other := newSignedInDevice(t, r, servertest.Secretary)
 	other.expectError("GET", info, nil, http.StatusNotFound, protocol.CodeNotFound)
 	r.Stop()
 	r.Start()

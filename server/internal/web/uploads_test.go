@@ -41,10 +41,10 @@ func (d *device) uploadProgress(id string) (part protocol.UploadProgress) {
 // Only the uploader can resume an interrupted upload, even if others know its ID.
 func TestUploadResumes(t *testing.T) { // [H17a]
 	r := servertest.New(t)
-	d := signedIn(t, r, servertest.Secretary)
+	d := newSignedInDevice(t, r, servertest.Secretary)
 	d.command("m2", meeting.Create{Description: meeting.Description{Title: "Giao ban"}})
 	d.command("m2", meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
-	other := signedIn(t, r, servertest.Delegate)
+	other := newSignedInDevice(t, r, servertest.Delegate)
 	file := servertest.PDF("resumed", 3)
 	half := len(file) / 2
 	sum := sha256.Sum256(file[:half])
@@ -83,7 +83,7 @@ func TestUploadResumes(t *testing.T) { // [H17a]
 
 func TestUploadsAreBounded(t *testing.T) {
 	r := servertest.New(t)
-	d := signedIn(t, r, servertest.Secretary)
+	d := newSignedInDevice(t, r, servertest.Secretary)
 	for _, query := range []string{
 		"upload=u1", "upload=u1&from=x", "upload=u1&from=-1", "upload=u1&from=0&size=x", "upload=u1&from=0&size=-2", "upload=u1&from=2&size=1",
 		"upload=..%2Fu1&from=0", "upload=u1&from=99999999999999999999",
@@ -96,7 +96,7 @@ func TestUploadsAreBounded(t *testing.T) {
 		t.Errorf("oversized upload: got %d %s, want 413", status, code)
 	}
 	d.expectError("GET", "/v1/uploads/..%2Fu1", nil, http.StatusNotFound, protocol.CodeNotFound)
-	chair := signedIn(t, r, servertest.Chair)
+	chair := newSignedInDevice(t, r, servertest.Chair)
 	chair.expectError("GET", "/v1/uploads/u1", nil, http.StatusForbidden, protocol.CodeNotAllowed)
 	chair.expectError("DELETE", "/v1/uploads/u1", nil, http.StatusForbidden, protocol.CodeNotAllowed)
 	if status, code, _ := chair.uploadChunk("upload=u1&from=0", []byte("%PDF-")); status != http.StatusForbidden || code != protocol.CodeNotAllowed {
@@ -118,10 +118,10 @@ func TestRotatePages(t *testing.T) { // [H17b]
 		d.expectError("POST", items+"open/documents/"+open+"/turned", protocol.RotatePagesRequest{Degrees: degrees}, http.StatusBadRequest, protocol.CodeInvalid)
 	}
 	d.expectError("POST", items+"open/documents/"+open+"/turned", protocol.RotatePagesRequest{Degrees: 90, Pages: make([]int, meeting.MaxPages+1)}, http.StatusBadRequest, protocol.CodeInvalid)
-	signedIn(t, r, servertest.Chair).expectError("POST", items+"open/documents/"+open+"/turned", turn, http.StatusForbidden, protocol.CodeNotAllowed)
+	newSignedInDevice(t, r, servertest.Chair).expectError("POST", items+"open/documents/"+open+"/turned", turn, http.StatusForbidden, protocol.CodeNotAllowed)
 	d.command("m2", meeting.Create{Description: meeting.Description{Title: "Giao ban"}})
 	d.command("m2", meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
-	other := signedIn(t, r, servertest.Delegate)
+	other := newSignedInDevice(t, r, servertest.Delegate)
 	other.expectError("POST", items+"closed/documents/"+closed+"/turned", turn, http.StatusNotFound, protocol.CodeNotFound)
 	other.expectError("POST", items+"open/documents/"+closed+"/turned", turn, http.StatusNotFound, protocol.CodeNotFound)
 }

@@ -42,7 +42,7 @@ func newVoteFixture(t *testing.T, r *servertest.Room, n int) *voteFixture {
 	t.Helper()
 	h := &voteFixture{t: t, room: r}
 	h.secretary, _, _ = prepareMeeting(t, r)
-	h.secretary.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{
+	h.secretary.command(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{
 		Person: servertest.Chair, Member: true, Chairman: true, Roles: []meeting.Role{meeting.Chair}}})
 	for i := range n {
 		id := fmt.Sprintf("voter-%02d", i)
@@ -50,18 +50,18 @@ func newVoteFixture(t *testing.T, r *servertest.Room, n int) *voteFixture {
 		if err := r.Services().AddPerson(context.Background(), p, servertest.PIN); err != nil {
 			t.Fatal(err)
 		}
-		h.secretary.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: roster.PersonID(id), Member: true}})
+		h.secretary.command(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: roster.PersonID(id), Member: true}})
 		h.members = append(h.members, h.device(id))
 	}
-	h.chair = signedIn(t, r, servertest.Chair)
-	h.chair.command(theMeeting, meeting.OpenSitting{})
-	h.chair.command(theMeeting, meeting.SetItemState{Item: "open", To: meeting.Running})
+	h.chair = newSignedInDevice(t, r, servertest.Chair)
+	h.chair.command(testMeetingID, meeting.OpenSitting{})
+	h.chair.command(testMeetingID, meeting.SetItemState{Item: "open", To: meeting.Running})
 	return h
 }
 
 // device returns a signed-in device without using the rate-limited sign-in request.
 func (h *voteFixture) device(person string) *device {
-	d := signedIn(h.t, h.room, "")
+	d := newSignedInDevice(h.t, h.room, "")
 	d.token = h.room.SignIn(person)
 	return d
 }
@@ -72,23 +72,23 @@ func (h *voteFixture) open(id meeting.VoteID, mode poll.Mode) {
 	rule, _ := poll.BuiltinRule(poll.SetCommittee)
 	plan := meeting.VotePlan{Question: "Thông qua phương án nhân sự?", Electors: meeting.Members,
 		Poll: poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}}
-	h.secretary.command(theMeeting, meeting.PrepareVote{Item: "open", Vote: id, Plan: plan})
-	h.chair.command(theMeeting, meeting.OpenVote{Item: "open", Vote: id})
+	h.secretary.command(testMeetingID, meeting.PrepareVote{Item: "open", Vote: id, Plan: plan})
+	h.chair.command(testMeetingID, meeting.OpenVote{Item: "open", Vote: id})
 }
 
 func (h *voteFixture) close(id meeting.VoteID) {
 	h.t.Helper()
-	h.chair.command(theMeeting, meeting.CloseVote{Item: "open", Vote: id})
+	h.chair.command(testMeetingID, meeting.CloseVote{Item: "open", Vote: id})
 }
 
-// state returns the vote as a member sees it in the item's stream.
-func (h *voteFixture) state(id meeting.VoteID) meeting.Voting {
+// voteState returns the vote as a member sees it in the item's stream.
+func (h *voteFixture) voteState(id meeting.VoteID) meeting.Voting {
 	h.t.Helper()
 	var view protocol.MeetingView
-	h.chair.call("GET", "/v1/meetings/"+theMeeting, nil, &view)
+	h.chair.call("GET", "/v1/meetings/"+testMeetingID, nil, &view)
 	var s meeting.State
 	for _, v := range view.Streams {
-		if v.Stream == protocol.ItemStream(theMeeting, "open") {
+		if v.Stream == protocol.ItemStream(testMeetingID, "open") {
 			var err error
 			if s, err = s.RestoreItem("open", v.Snapshot); err != nil {
 				h.t.Fatal(err)
@@ -102,17 +102,17 @@ func (h *voteFixture) state(id meeting.VoteID) meeting.Voting {
 	return v
 }
 
-func (h *voteFixture) key(id meeting.VoteID) []byte {
+func (h *voteFixture) voteKey(id meeting.VoteID) []byte {
 	h.t.Helper()
-	key, err := base64.StdEncoding.DecodeString(h.state(id).Key)
+	key, err := base64.StdEncoding.DecodeString(h.voteState(id).Key)
 	if err != nil {
 		h.t.Fatal(err)
 	}
 	return key
 }
 
-// request creates a ballot request from a one-byte seed.
-func (h *voteFixture) request(id meeting.VoteID, key []byte, seed byte) *ballot.Request {
+// newBallotRequest creates a ballot request from a one-byte seed.
+func (h *voteFixture) newBallotRequest(id meeting.VoteID, key []byte, seed byte) *ballot.Request {
 	h.t.Helper()
 	r, err := ballot.NewRequest("m1/open/"+string(id), key, bytes.Repeat([]byte{seed}, ballot.SeedSize))
 	if err != nil {
@@ -121,10 +121,10 @@ func (h *voteFixture) request(id meeting.VoteID, key []byte, seed byte) *ballot.
 	return r
 }
 
-// credential gets a signed ballot, without marks.
-func (h *voteFixture) credential(d *device, id meeting.VoteID, key []byte, seed byte) protocol.SecretBallot {
+// obtainSignedBallot gets a signed ballot, without marks.
+func (h *voteFixture) obtainSignedBallot(d *device, id meeting.VoteID, key []byte, seed byte) protocol.SecretBallot {
 	h.t.Helper()
-	r := h.request(id, key, seed)
+	r := h.newBallotRequest(id, key, seed)
 	var a protocol.CredentialResponse
 	if status := d.call("POST", votesPath+string(id)+"/credential", protocol.CredentialRequest{Blinded: r.Blinded()}, &a); status != 200 {
 		h.t.Fatalf("credential: %d", status)
@@ -137,18 +137,18 @@ func (h *voteFixture) credential(d *device, id meeting.VoteID, key []byte, seed 
 	return protocol.SecretBallot{Vote: "m1/open/" + string(id), Token: hex.EncodeToString(token[:]), Signature: signature}
 }
 
-func marked(b protocol.SecretBallot, marks ...int) protocol.SecretBallot {
+func withMarks(b protocol.SecretBallot, marks ...int) protocol.SecretBallot {
 	b.Marks = marks
 	return b
 }
 
-// anonymous returns a device with its own connection and no session.
-func (h *voteFixture) anonymous() *device { return signedIn(h.t, h.room, "") }
+// anonymousDevice returns a device with its own connection and no session.
+func (h *voteFixture) anonymousDevice() *device { return newSignedInDevice(h.t, h.room, "") }
 
-func (h *voteFixture) cast(b protocol.SecretBallot, again bool) {
+func (h *voteFixture) cast(b protocol.SecretBallot, wantDuplicate bool) {
 	h.t.Helper()
 	var a protocol.BallotResponse
-	if status := h.anonymous().call("POST", "/v1/ballots", b, &a); status != 200 || a.Duplicate != again {
+	if status := h.anonymousDevice().call("POST", "/v1/ballots", b, &a); status != 200 || a.Duplicate != wantDuplicate {
 		h.t.Errorf("cast: %d, again %v", status, a.Duplicate)
 	}
 }
@@ -157,7 +157,7 @@ func (h *voteFixture) cast(b protocol.SecretBallot, again bool) {
 func (h *voteFixture) waitUntilTallied(id meeting.VoteID) {
 	h.t.Helper()
 	for range 400 {
-		if h.state(id).State == meeting.Tallied {
+		if h.voteState(id).State == meeting.Tallied {
 			return
 		}
 		time.Sleep(10 * time.Millisecond)
@@ -169,36 +169,36 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 	r := servertest.New(t)
 	h := newVoteFixture(t, r, 3)
 	h.open("v1", poll.Secret)
-	key := h.key("v1")
-	first := h.credential(h.members[0], "v1", key, 1)
-	if again := h.credential(h.members[0], "v1", key, 1); again.Token != first.Token || !bytes.Equal(again.Signature, first.Signature) {
+	key := h.voteKey("v1")
+	first := h.obtainSignedBallot(h.members[0], "v1", key, 1)
+	if again := h.obtainSignedBallot(h.members[0], "v1", key, 1); again.Token != first.Token || !bytes.Equal(again.Signature, first.Signature) {
 		t.Error("the same request was signed differently")
 	}
-	second := h.request("v1", key, 99)
+	second := h.newBallotRequest("v1", key, 99)
 	h.device("voter-00").expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: second.Blinded()}, 409, string(meeting.Exists))
-	h.cast(marked(first, 0), false)
-	h.cast(marked(first, 0), true)
+	h.cast(withMarks(first, 0), false)
+	h.cast(withMarks(first, 0), true)
 
 	// The server restarts between the credential and the ballot.
-	mine := h.credential(h.members[1], "v1", key, 2)
+	mine := h.obtainSignedBallot(h.members[1], "v1", key, 2)
 	r.Stop()
 	r.Start()
-	h.cast(marked(mine, 1), false)
-	h.cast(marked(first, 0), true)
+	h.cast(withMarks(mine, 1), false)
+	h.cast(withMarks(first, 0), true)
 
 	var seen protocol.VoteView
 	if h.chair.call("GET", votesPath+"v1", nil, &seen); seen.BallotsReceived != 2 || seen.Result != nil || !seen.MayVote {
 		t.Errorf("the chair sees %+v", seen)
 	}
-	if v := h.state("v1"); !slices.Equal(v.Voted.List(), []meeting.PersonID{"voter-00", "voter-01"}) || v.Choices.Len() > 0 {
+	if v := h.voteState("v1"); !slices.Equal(v.Voted.List(), []meeting.PersonID{"voter-00", "voter-01"}) || v.Choices.Len() > 0 {
 		t.Errorf("the room sees %+v", v)
 	}
 	h.members[0].expectError("GET", votesPath+"v1/ballots", nil, 404, protocol.CodeNotFound)
 	h.close("v1")
 	h.waitUntilTallied("v1")
-	late := h.request("v1", key, 3)
+	late := h.newBallotRequest("v1", key, 3)
 	h.members[2].expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: late.Blinded()}, 409, string(meeting.BadState))
-	h.cast(marked(mine, 1), true) // a voter who lost the response still learns that the ballot counts
+	h.cast(withMarks(mine, 1), true) // a voter who lost the response still learns that the ballot counts
 
 	if h.members[0].call("GET", votesPath+"v1", nil, &seen); seen.Result != nil {
 		t.Error("a member sees the result before the announcement")
@@ -207,7 +207,7 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 		t.Errorf("the chair sees %+v", seen)
 	}
 	h.members[0].expectError("GET", votesPath+"v1/ballots", nil, 404, protocol.CodeNotFound)
-	h.chair.command(theMeeting, meeting.AnnounceVote{Item: "open", Vote: "v1"})
+	h.chair.command(testMeetingID, meeting.AnnounceVote{Item: "open", Vote: "v1"})
 	var list protocol.BallotList
 	if status := h.members[2].call("GET", votesPath+"v1/ballots", nil, &list); status != 200 {
 		t.Fatalf("list: %d", status)
@@ -216,7 +216,7 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 	if err != nil || result.Cast != 2 || result.Reason != poll.TiedSecret {
 		t.Errorf("%+v, %v", result, err)
 	}
-	v := h.state("v1")
+	v := h.voteState("v1")
 	if list.Digest != v.Digest || !bytes.Equal(list.Key, key) {
 		t.Error("the list is not that of the vote")
 	}
@@ -231,18 +231,18 @@ func TestInFlightBallotsAreCounted(t *testing.T) { // [Q8] [Q9]
 	r := servertest.New(t)
 	h := newVoteFixture(t, r, 3)
 	h.open("v1", poll.Secret)
-	key := h.key("v1")
-	away := h.credential(h.members[0], "v1", key, 1)
-	h.credential(h.members[1], "v1", key, 2) // the response is lost
+	key := h.voteKey("v1")
+	away := h.obtainSignedBallot(h.members[0], "v1", key, 1)
+	h.obtainSignedBallot(h.members[1], "v1", key, 2) // the response is lost
 	h.close("v1")
-	h.cast(marked(away, 0), false)
+	h.cast(withMarks(away, 0), false)
 	var seen protocol.VoteView
 	if h.chair.call("GET", votesPath+"v1", nil, &seen); seen.State != string(meeting.PollClosed) || seen.BallotsReceived != 1 || seen.MayVote {
 		t.Errorf("the chair sees %+v", seen)
 	}
-	late := h.request("v1", key, 3)
+	late := h.newBallotRequest("v1", key, 3)
 	h.members[2].expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: late.Blinded()}, 409, string(meeting.BadState))
-	h.cast(marked(h.credential(h.members[1], "v1", key, 2), 1), false)
+	h.cast(withMarks(h.obtainSignedBallot(h.members[1], "v1", key, 2), 1), false)
 	h.waitUntilTallied("v1")
 	if h.chair.call("GET", votesPath+"v1", nil, &seen); seen.Result == nil || seen.Result.Cast != 2 {
 		t.Errorf("counted %+v", seen.Result)
@@ -253,28 +253,28 @@ func TestBallotsRefused(t *testing.T) { // [Q9]
 	r := servertest.New(t)
 	h := newVoteFixture(t, r, 2)
 	h.open("v1", poll.Secret)
-	one := h.credential(h.members[0], "v1", h.key("v1"), 1)
-	h.cast(marked(one, 0), false)
-	two := h.credential(h.members[1], "v1", h.key("v1"), 2)
-	nobody := h.anonymous()
+	one := h.obtainSignedBallot(h.members[0], "v1", h.voteKey("v1"), 1)
+	h.cast(withMarks(one, 0), false)
+	two := h.obtainSignedBallot(h.members[1], "v1", h.voteKey("v1"), 2)
+	nobody := h.anonymousDevice()
 	for name, c := range map[string]struct {
 		b      protocol.SecretBallot
 		status int
 		code   string
 	}{
-		"another mark":  {marked(one, 1), 409, "exists"},
-		"no mark":       {marked(two), 400, "invalid"},
-		"no option":     {marked(two, 3), 400, "invalid"},
-		"negative":      {marked(two, -1), 400, "invalid"},
-		"two marks":     {marked(two, 0, 1), 400, "invalid"},
-		"stolen":        {marked(protocol.SecretBallot{Vote: two.Vote, Token: two.Token, Signature: one.Signature}, 0), 403, "not_allowed"},
-		"no signature":  {marked(protocol.SecretBallot{Vote: two.Vote, Token: two.Token}, 0), 403, "not_allowed"},
-		"odd token":     {marked(protocol.SecretBallot{Vote: two.Vote, Token: "zz", Signature: two.Signature}, 0), 400, "invalid"},
-		"no token":      {marked(protocol.SecretBallot{Vote: two.Vote, Signature: two.Signature}, 0), 400, "invalid"},
-		"odd vote":      {marked(protocol.SecretBallot{Vote: "m1/open", Token: two.Token, Signature: two.Signature}, 0), 400, "invalid"},
-		"path":          {marked(protocol.SecretBallot{Vote: "../../v1", Token: two.Token, Signature: two.Signature}, 0), 400, "invalid"},
-		"unknown vote":  {marked(protocol.SecretBallot{Vote: "m1/open/v9", Token: two.Token, Signature: two.Signature}, 0), 404, "not_found"},
-		"long":          {marked(protocol.SecretBallot{Vote: two.Vote, Token: two.Token, Signature: make([]byte, 200_000)}, 0), 413, "too_large"},
+		"another mark":  {withMarks(one, 1), 409, "exists"},
+		"no mark":       {withMarks(two), 400, "invalid"},
+		"no option":     {withMarks(two, 3), 400, "invalid"},
+		"negative":      {withMarks(two, -1), 400, "invalid"},
+		"two marks":     {withMarks(two, 0, 1), 400, "invalid"},
+		"stolen":        {withMarks(protocol.SecretBallot{Vote: two.Vote, Token: two.Token, Signature: one.Signature}, 0), 403, "not_allowed"},
+		"no signature":  {withMarks(protocol.SecretBallot{Vote: two.Vote, Token: two.Token}, 0), 403, "not_allowed"},
+		"odd token":     {withMarks(protocol.SecretBallot{Vote: two.Vote, Token: "zz", Signature: two.Signature}, 0), 400, "invalid"},
+		"no token":      {withMarks(protocol.SecretBallot{Vote: two.Vote, Signature: two.Signature}, 0), 400, "invalid"},
+		"odd vote":      {withMarks(protocol.SecretBallot{Vote: "m1/open", Token: two.Token, Signature: two.Signature}, 0), 400, "invalid"},
+		"path":          {withMarks(protocol.SecretBallot{Vote: "../../v1", Token: two.Token, Signature: two.Signature}, 0), 400, "invalid"},
+		"unknown vote":  {withMarks(protocol.SecretBallot{Vote: "m1/open/v9", Token: two.Token, Signature: two.Signature}, 0), 404, "not_found"},
+		"long":          {withMarks(protocol.SecretBallot{Vote: two.Vote, Token: two.Token, Signature: make([]byte, 200_000)}, 0), 413, "too_large"},
 		"open question": {protocol.SecretBallot{}, 400, "invalid"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -283,17 +283,17 @@ func TestBallotsRefused(t *testing.T) { // [Q9]
 			d.expectError("POST", "/v1/ballots", c.b, c.status, c.code)
 		})
 	}
-	h.members[1].expectError("POST", "/v1/ballots", marked(two, 0), 400, protocol.CodeInvalid) // sent with a session
+	h.members[1].expectError("POST", "/v1/ballots", withMarks(two, 0), 400, protocol.CodeInvalid) // sent with a session
 	h.secretary.expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 403, protocol.CodeNotAllowed)
 	h.chair.expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: []byte("short")}, 400, protocol.CodeInvalid)
 	h.chair.expectError("POST", votesPath+"v9/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 404, protocol.CodeNotFound)
-	h.anonymous().expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 401, protocol.CodeSignIn)
+	h.anonymousDevice().expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 401, protocol.CodeSignIn)
 	outsider := h.device(servertest.Guest)
 	outsider.expectError("GET", votesPath+"v1", nil, 404, protocol.CodeNotFound) // not invited to this item
 
-	h.chair.command(theMeeting, meeting.CancelVote{Item: "open", Vote: "v1", Reason: "Nhầm câu hỏi"})
+	h.chair.command(testMeetingID, meeting.CancelVote{Item: "open", Vote: "v1", Reason: "Nhầm câu hỏi"})
 	for range 400 { // the ballot box is emptied asynchronously
-		if h.anonymous().call("POST", "/v1/ballots", marked(one, 0), nil) == 404 {
+		if h.anonymousDevice().call("POST", "/v1/ballots", withMarks(one, 0), nil) == 404 {
 			return
 		}
 		time.Sleep(10 * time.Millisecond)
@@ -306,7 +306,7 @@ func TestOwnBallot(t *testing.T) { // [Q4] [Q7]
 	r := servertest.New(t)
 	h := newVoteFixture(t, r, 2)
 	h.open("v1", poll.NamedAfterResult)
-	h.members[0].command(theMeeting, meeting.CastVote{Item: "open", Vote: "v1", Ballot: poll.Ballot{Marks: []int{1}}})
+	h.members[0].command(testMeetingID, meeting.CastVote{Item: "open", Vote: "v1", Ballot: poll.Ballot{Marks: []int{1}}})
 	for i, want := range []bool{true, false} {
 		var seen protocol.VoteView
 		h.members[i].call("GET", votesPath+"v1", nil, &seen)
@@ -314,7 +314,7 @@ func TestOwnBallot(t *testing.T) { // [Q4] [Q7]
 			t.Errorf("member %d sees %+v", i, seen.Mine)
 		}
 	}
-	if v := h.state("v1"); v.Choices.Len() > 0 || v.Voted.Len() != 1 {
+	if v := h.voteState("v1"); v.Choices.Len() > 0 || v.Voted.Len() != 1 {
 		t.Errorf("%+v", v)
 	}
 	h.chair.expectError("GET", votesPath+"v1/ballots", nil, 404, protocol.CodeNotFound)
@@ -368,10 +368,10 @@ func TestDataDirDoesNotLinkVoterToChoice(t *testing.T) {
 	r := servertest.NewDurable(t)
 	h := newVoteFixture(t, r, 12)
 	h.open("v1", poll.Secret)
-	key := h.key("v1")
+	key := h.voteKey("v1")
 	var ballots []protocol.SecretBallot
 	for i, d := range h.members {
-		ballots = append(ballots, marked(h.credential(d, "v1", key, byte(i+1)), i%3))
+		ballots = append(ballots, withMarks(h.obtainSignedBallot(d, "v1", key, byte(i+1)), i%3))
 	}
 	rand.Shuffle(len(ballots), func(i, j int) { ballots[i], ballots[j] = ballots[j], ballots[i] })
 	for _, b := range ballots {
@@ -405,7 +405,7 @@ func TestDataDirDoesNotLinkVoterToChoice(t *testing.T) {
 
 	h.close("v1")
 	h.waitUntilTallied("v1")
-	h.chair.command(theMeeting, meeting.AnnounceVote{Item: "open", Vote: "v1"})
+	h.chair.command(testMeetingID, meeting.AnnounceVote{Item: "open", Vote: "v1"})
 	checkClosed(t, r.Dir(), ballots)
 	r.Stop()
 	checkClosed(t, r.Dir(), ballots)
@@ -453,25 +453,25 @@ func checkClosed(t *testing.T, dir string, ballots []protocol.SecretBallot) {
 }
 
 // Many voters cast at once and retry. Each ballot is counted once, and the chair is still served.
-func TestManyVoteAtOnce(t *testing.T) {
+func TestConcurrentVoters(t *testing.T) {
 	r := servertest.NewDurable(t)
 	const n = 40
 	h := newVoteFixture(t, r, n)
 	h.open("v1", poll.Secret)
-	key := h.key("v1")
+	key := h.voteKey("v1")
 	var wait sync.WaitGroup
 	for i, d := range h.members {
 		wait.Go(func() {
-			b := marked(h.credential(d, "v1", key, byte(i+1)), 0)
+			b := withMarks(h.obtainSignedBallot(d, "v1", key, byte(i+1)), 0)
 			for range 3 {
-				if status := h.anonymous().call("POST", "/v1/ballots", b, nil); status != http.StatusOK {
+				if status := h.anonymousDevice().call("POST", "/v1/ballots", b, nil); status != http.StatusOK {
 					t.Errorf("voter %d: %d", i, status)
 				}
 			}
 		})
 	}
 	for range 5 {
-		h.chair.command(theMeeting, meeting.RemindVoters{Item: "open", Vote: "v1"})
+		h.chair.command(testMeetingID, meeting.RemindVoters{Item: "open", Vote: "v1"})
 	}
 	wait.Wait()
 	h.close("v1")
@@ -487,7 +487,7 @@ func TestVoteReport(t *testing.T) { // [Q13]
 	h := newVoteFixture(t, r, 2)
 	h.open("v1", poll.NamedAfterResult)
 	mark := meeting.CastVote{Item: "open", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}}
-	h.members[0].command(theMeeting, mark)
+	h.members[0].command(testMeetingID, mark)
 	h.chair.expectError("GET", votesPath+"v1/report", nil, 409, string(meeting.BadState))
 	h.close("v1")
 	h.waitUntilTallied("v1")
@@ -499,7 +499,7 @@ func TestVoteReport(t *testing.T) { // [Q13]
 	if status := h.chair.call("GET", votesPath+"v1/report?form=json", nil, &first); status != 200 || first.Result.For != 1 || len(first.Choices) > 0 {
 		t.Errorf("the chair first: %d, %+v", status, first)
 	}
-	h.chair.command(theMeeting, meeting.AnnounceVote{Item: "open", Vote: "v1"})
+	h.chair.command(testMeetingID, meeting.AnnounceVote{Item: "open", Vote: "v1"})
 	if status := h.members[1].call("GET", votesPath+"v1/report?form=json", nil, &later); status != 200 || len(later.Choices) != 1 {
 		t.Errorf("a member later: %d, %+v", status, later)
 	}

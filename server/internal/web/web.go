@@ -33,7 +33,7 @@ import (
 type Config struct {
 	Registry  *engine.Registry
 	Accounts  *account.Service
-	SignInLog *audit.Log
+	AuditLog  *audit.Log
 	KV        kvstore.Store
 	Documents *document.Service
 	Ballots   *ballotbox.Service // nil disables secret votes
@@ -44,11 +44,11 @@ type Config struct {
 	// Directory holds the people of all rooms of a cluster. It is nil on a single server.
 	Directory api.Directory
 
-	Room        string // the room's id
-	Program     string // the program and its version
-	Fingerprint string // of the key that clients pin
-	Code        string // short form of Fingerprint, for comparing by eye
-	Authority   []byte // PEM of the room's own CA; nil if an institution's certificate is used
+	RoomID          string // the room's id
+	ProgramVersion  string // the program and its version
+	Fingerprint     string // of the key that clients pin
+	FingerprintCode string // short form of Fingerprint, for comparing by eye
+	CACertPEM       []byte // PEM of the room's own CA; nil if an institution's certificate is used
 
 	// Certificates manages an institution's certificate alongside the CA. It is nil if the server was started with a
 	// certificate.
@@ -58,11 +58,11 @@ type Config struct {
 	// will do. It may be nil.
 	AdvertisedAddress func(local, remote netip.Addr) string
 
-	Browser pages.WebClient // nil if the browser client is not built in
+	WebClient pages.WebClient // nil if the browser client is not built in
 
-	// Fallback returns the host:port of another cluster node that clients try when this one
-	// is unreachable, or "" if there is none. It may be nil.
-	Fallback func() string
+	// FallbackAddr returns the host:port of another cluster node that clients try when this one is unreachable, or ""
+	// if there is none. It may be nil.
+	FallbackAddr func() string
 
 	// TrustedProxies are the reverse proxies whose X-Forwarded-For header is believed.
 	// Requests from these addresses never count as coming from the server's own host.
@@ -70,8 +70,8 @@ type Config struct {
 
 	// Lease limits when a cluster node may serve meeting state. It is nil on a single server.
 	Lease Lease
-	// Misdirected reports whether a request is addressed to another room. It may be nil.
-	Misdirected func(*http.Request) bool
+	// IsMisdirected reports whether a request is addressed to another room. It may be nil.
+	IsMisdirected func(*http.Request) bool
 
 	// Recovery holds the recovery sheet for the backups; nil if there is none.
 	Recovery pages.Recovery
@@ -79,8 +79,8 @@ type Config struct {
 	// Alerts returns maintenance alerts for administrators. It may be nil.
 	Alerts func() *protocol.MaintenanceAlerts
 
-	// Health checks the server and its host, and reports in language "vi" or "en". It may be nil.
-	Health func(ctx context.Context, language string) (protocol.HealthReport, error)
+	// CheckHealth checks the server and its host, and reports in language "vi" or "en". It may be nil.
+	CheckHealth func(ctx context.Context, language string) (protocol.HealthReport, error)
 
 	// RecentLogs returns the latest warnings and errors, newest first. It may be nil.
 	RecentLogs func() []protocol.LogEntry
@@ -124,17 +124,17 @@ func New(c Config) (*Server, error) {
 		return nil, err
 	}
 	responder := &httpx.Responder{Log: c.Log, Translator: translator}
-	auth := &httpx.Authenticator{Responder: responder, Registry: c.Registry, Accounts: c.Accounts, SignInLog: c.SignInLog, Directory: c.Directory}
+	auth := &httpx.Authenticator{Responder: responder, Registry: c.Registry, Accounts: c.Accounts, AuditLog: c.AuditLog, Directory: c.Directory}
 	s := &Server{hub: ws.NewHub(c.MaxSockets), accounts: c.Accounts, gatherer: c.Gatherer}
 	s.sockets = ws.NewHandler(ws.Config{
 		Auth: auth, Hub: s.hub, Devices: ws.NewDeviceTracker(c.KV, c.Now), Registry: c.Registry, Notes: c.Notes,
-		Room: c.Room, Program: c.Program, AdvertisedAddress: c.AdvertisedAddress, Fallback: c.Fallback, Now: c.Now,
+		RoomID: c.RoomID, ProgramVersion: c.ProgramVersion, AdvertisedAddress: c.AdvertisedAddress, FallbackAddr: c.FallbackAddr, Now: c.Now,
 	}, responder)
 	c.Accounts.OnRevoked(s.hub.DisconnectSession)
 	c.Registry.Epoch().OnRenew(s.hub.DisconnectAll)
 
 	metrics := newHTTPMetrics(c.Metrics, s.hub.Count)
-	handler := requireLease(s.routes(c, auth), c.Lease, c.Misdirected, responder)
+	handler := requireLease(s.routes(c, auth), c.Lease, c.IsMisdirected, responder)
 	handler = withCSRFAndRecovery(handler, responder, metrics.panics)
 	handler = metrics.instrument(withSecurityHeaders(handler, c.PlainHTTPEnabled))
 	s.handler = httpx.WithClientAddress(handler, c.TrustedProxies, c.Log)

@@ -49,12 +49,12 @@ func (d pageData) T(key string) string { return d.texts[key] }
 // assetLinks gives the template the URLs and sizes of the client's files.
 type assetLinks struct{ client *Client }
 
-func (l assetLinks) Program() string           { return l.client.program.url }
-func (l assetLinks) Bytes() int64              { return l.client.program.bytes }
+func (l assetLinks) Program() string           { return l.client.wasmAsset.url }
+func (l assetLinks) Bytes() int64              { return l.client.wasmAsset.uncompressedSize }
 func (l assetLinks) Worker() string            { return PathPrefix + serviceWorkerFile }
-func (l assetLinks) CompressedBytes() int      { return len(l.client.program.brotli) }
+func (l assetLinks) CompressedBytes() int      { return len(l.client.wasmAsset.brotli) }
 func (l assetLinks) Runtime() string           { return l.client.runtimeURL }
-func (l assetLinks) Script(name string) string { return l.client.scripts[name] }
+func (l assetLinks) Script(name string) string { return l.client.scriptURLs[name] }
 func (l assetLinks) Style() string             { return l.client.styleURL }
 func (l assetLinks) Manifest() string          { return l.client.manifestURL }
 func (l assetLinks) Icon(name string) string   { return l.client.icons[name] }

@@ -130,7 +130,7 @@ func parseAcceptEncoding(header string) map[string]bool {
 
 // serveDecompressed serves clients that accept no compression. Browsers always accept it.
 func (f *asset) serveDecompressed(w http.ResponseWriter, r *http.Request) {
-	w.Header().Set("Content-Length", strconv.FormatInt(f.bytes, 10))
+	w.Header().Set("Content-Length", strconv.FormatInt(f.uncompressedSize, 10))
 	body, err := gzip.NewReader(bytes.NewReader(f.gzip))
 	if err != nil {
 		http.Error(w, "the browser client is damaged", http.StatusInternalServerError)

@@ -30,40 +30,40 @@ var ErrNotBuilt = errors.New("this server has no browser client; build it with m
 
 // Names of the build outputs. The program is stored only in compressed form.
 const (
-	buildInfoFile = "built.json"
-	programBr     = "phonghop.wasm.br"
-	programGz     = "phonghop.wasm.gz"
-	wasmExecFile  = "wasm_exec.js"
+	buildInfoFile  = "built.json"
+	wasmBrotliFile = "phonghop.wasm.br"
+	wasmGzipFile   = "phonghop.wasm.gz"
+	wasmExecFile   = "wasm_exec.js"
 )
 
 // buildInfo describes the built program.
 type buildInfo struct {
-	Hash  string `json:"hash"`  // SHA-256 of the program, hex
-	Bytes int64  `json:"bytes"` // uncompressed size
+	Hash              string `json:"hash"`  // SHA-256 of the program, hex
+	UncompressedBytes int64  `json:"bytes"` // uncompressed size
 }
 
 // Client serves the files of the browser client. It is safe for concurrent use.
 type Client struct {
-	files       map[string]*asset // by hashed file name
-	program     *asset
-	runtimeURL  string
-	scripts     map[string]string // URLs by source file name
-	styleURL    string
-	manifestURL string
-	worker      []byte
-	version     string // hash of all files
-	icons       map[string]string
+	files         map[string]*asset // by hashed file name
+	wasmAsset     *asset
+	runtimeURL    string
+	scriptURLs    map[string]string // URLs by source file name
+	styleURL      string
+	manifestURL   string
+	serviceWorker []byte
+	version       string // hash of all files
+	icons         map[string]string
 }
 
 // asset is an immutable file whose name contains its hash.
 type asset struct {
-	contentType  string
-	uncompressed []byte // nil for the program
-	gzip         []byte // nil if not worth compressing
-	brotli       []byte
-	hash         string
-	url          string
-	bytes        int64 // uncompressed
+	contentType      string
+	uncompressed     []byte // nil for the program
+	gzip             []byte // nil if not worth compressing
+	brotli           []byte
+	hash             string
+	url              string
+	uncompressedSize int64 // uncompressed
 }
 
 // Open loads the embedded client. It returns ErrNotBuilt if there is none.
@@ -84,17 +84,17 @@ func load(files fs.FS) (*Client, error) {
 		return nil, err
 	}
 	var info buildInfo
-	if err := json.Unmarshal(data, &info); err != nil || len(info.Hash) != 2*sha256.Size || info.Bytes <= 0 {
+	if err := json.Unmarshal(data, &info); err != nil || len(info.Hash) != 2*sha256.Size || info.UncompressedBytes <= 0 {
 		return nil, fmt.Errorf("%s is invalid: rebuild with make browser", buildInfoFile)
 	}
-	c := &Client{files: map[string]*asset{}, icons: map[string]string{}, scripts: map[string]string{}}
-	c.program = &asset{contentType: "application/wasm", hash: info.Hash, bytes: info.Bytes}
-	for name, dst := range map[string]*[]byte{programBr: &c.program.brotli, programGz: &c.program.gzip} {
+	c := &Client{files: map[string]*asset{}, icons: map[string]string{}, scriptURLs: map[string]string{}}
+	c.wasmAsset = &asset{contentType: "application/wasm", hash: info.Hash, uncompressedSize: info.UncompressedBytes}
+	for name, dst := range map[string]*[]byte{wasmBrotliFile: &c.wasmAsset.brotli, wasmGzipFile: &c.wasmAsset.gzip} {
 		if *dst, err = fs.ReadFile(files, name); err != nil {
 			return nil, fmt.Errorf("the browser client is incomplete, build it again with make browser: %w", err)
 		}
 	}
-	c.register("phonghop.wasm", c.program)
+	c.register("phonghop.wasm", c.wasmAsset)
 	wasmExec, err := fs.ReadFile(files, wasmExecFile)
 	if err != nil {
 		return nil, fmt.Errorf("the browser client is incomplete, build it again with make browser: %w", err)
@@ -117,7 +117,7 @@ func (c *Client) loadPageAssets() error {
 		case ".svg", ".png":
 			c.icons[name] = c.add(name, data)
 		case ".js":
-			c.scripts[name] = c.add(name, data)
+			c.scriptURLs[name] = c.add(name, data)
 		case ".css":
 			c.styleURL = c.add(name, data)
 		default:
@@ -139,7 +139,7 @@ var contentTypes = map[string]string{
 // add registers a small file and returns its URL.
 func (c *Client) add(name string, data []byte) string {
 	sum := sha256.Sum256(data)
-	f := &asset{contentType: contentTypes[path.Ext(name)], uncompressed: data, bytes: int64(len(data)), hash: hex.EncodeToString(sum[:])}
+	f := &asset{contentType: contentTypes[path.Ext(name)], uncompressed: data, uncompressedSize: int64(len(data)), hash: hex.EncodeToString(sum[:])}
 	if path.Ext(name) != ".png" && len(data) > 1000 {
 		f.gzip = gzipBytes(data)
 	}

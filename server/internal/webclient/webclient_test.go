@@ -75,7 +75,7 @@ func TestContentEncodingNegotiation(t *testing.T) {
 		"gzip, deflate, br, zstd": "br", "gzip, deflate": "gzip", "br;q=0, gzip;q=0.5": "gzip", "": "", "identity": "", "GZIP": "gzip",
 		"br;q=x, gzip": "gzip", strings.Repeat("br,", 500): "",
 	} {
-		resp := get(c, c.program.url, map[string]string{"Accept-Encoding": accept})
+		resp := get(c, c.wasmAsset.url, map[string]string{"Accept-Encoding": accept})
 		var body io.Reader = resp.Body
 		switch resp.Header().Get("Content-Encoding") {
 		case "br":
@@ -98,7 +98,7 @@ func TestContentEncodingNegotiation(t *testing.T) {
 		if h.Get("Content-Type") != "application/wasm" || !strings.Contains(h.Get("Cache-Control"), "immutable") || h.Get("Vary") != "Accept-Encoding" {
 			t.Errorf("%.30q: %v", accept, h)
 		}
-		again := get(c, c.program.url, map[string]string{"Accept-Encoding": accept, "If-None-Match": h.Get("ETag")})
+		again := get(c, c.wasmAsset.url, map[string]string{"Accept-Encoding": accept, "If-None-Match": h.Get("ETag")})
 		if again.Code != http.StatusNotModified {
 			t.Errorf("%.30q: asked again: %d", accept, again.Code)
 		}
@@ -108,7 +108,7 @@ func TestContentEncodingNegotiation(t *testing.T) {
 // A download resumes only with the same encoding and ETag.
 func TestInterruptedDownloadResumes(t *testing.T) {
 	c := newTestClient(t)
-	whole := get(c, c.program.url, map[string]string{"Accept-Encoding": "br"})
+	whole := get(c, c.wasmAsset.url, map[string]string{"Accept-Encoding": "br"})
 	all, etag := whole.Body.Bytes(), whole.Header().Get("ETag")
 	half := len(all) / 2
 	for name, tc := range map[string]struct {
@@ -127,7 +127,7 @@ func TestInterruptedDownloadResumes(t *testing.T) {
 		"several":            {"bytes=0-1,5-6", etag, http.StatusOK, 0, len(all)},
 		"nonsense":           {"bytes=x-y", etag, http.StatusOK, 0, len(all)},
 	} {
-		got := get(c, c.program.url, map[string]string{"Accept-Encoding": "br", "Range": tc.byteRange, "If-Range": tc.ifRange})
+		got := get(c, c.wasmAsset.url, map[string]string{"Accept-Encoding": "br", "Range": tc.byteRange, "If-Range": tc.ifRange})
 		if got.Code != tc.status || !bytes.Equal(got.Body.Bytes(), all[tc.from:tc.to]) || got.Header().Get("Content-Encoding") != "br" || got.Header().Get("ETag") != etag {
 			t.Errorf("%s: %d, %d bytes, %v", name, got.Code, got.Body.Len(), got.Header())
 		}
@@ -254,7 +254,7 @@ func TestServiceWorkerCachesOneVersion(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if other.version == c.version || bytes.Equal(other.worker, c.worker) {
+		if other.version == c.version || bytes.Equal(other.serviceWorker, c.serviceWorker) {
 			t.Errorf("changing %s does not change the version", name)
 		}
 	}

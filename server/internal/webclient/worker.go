@@ -41,7 +41,7 @@ func (c *Client) buildServiceWorker() error {
 	}
 	sum := sha256.Sum256(slices.Concat(list, rendered.Bytes(), text))
 	c.version = hex.EncodeToString(sum[:8])
-	c.worker = []byte(strings.NewReplacer("{{version}}", c.version, "{{files}}", string(list)).Replace(string(text)))
+	c.serviceWorker = []byte(strings.NewReplacer("{{version}}", c.version, "{{files}}", string(list)).Replace(string(text)))
 	return nil
 }
 
@@ -59,9 +59,9 @@ func (c *Client) serveWorker(w http.ResponseWriter, r *http.Request) {
 		w.WriteHeader(http.StatusNotModified)
 		return
 	}
-	h.Set("Content-Length", strconv.Itoa(len(c.worker)))
+	h.Set("Content-Length", strconv.Itoa(len(c.serviceWorker)))
 	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(chunkTimeout))
 	if r.Method != http.MethodHead {
-		_, _ = w.Write(c.worker) // the client has disconnected
+		_, _ = w.Write(c.serviceWorker) // the client has disconnected
 	}
 }

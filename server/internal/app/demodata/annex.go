@@ -16,36 +16,36 @@ func makeAnnex(w io.Writer) error {
 	opt.Landscape, opt.BodySize = true, 13
 	opt.Margins = [4]float64{20, 16, 16, 20}
 	d := typeset.New(opt)
-	annexHeading(d, "01", "DỰ TOÁN THU NGÂN SÁCH NHÀ NƯỚC TRÊN ĐỊA BÀN NĂM 2027")
+	writeAnnexHeading(d, "01", "DỰ TOÁN THU NGÂN SÁCH NHÀ NƯỚC TRÊN ĐỊA BÀN NĂM 2027")
 	all, inner := sumLines(append([]budgetLine{customsRevenue}, domesticRevenue...)), sumLines(domesticRevenue)
 	rows := []typeset.Row{budgetRow("", withName("TỔNG THU TRÊN ĐỊA BÀN", all), "B"), budgetRow("A", withName("Thu nội địa", inner), "B")}
 	rows = append(rows, budgetRows(domesticRevenue)...)
 	d.DrawTable(wideBudgetTable(), append(rows, budgetRow("B", customsRevenue, "B")))
-	annexTable(d, "02", "CÂN ĐỐI THU, CHI NGÂN SÁCH ĐỊA PHƯƠNG NĂM 2027", balanceRows())
-	annexTable(d, "03", "CHI ĐẦU TƯ PHÁT TRIỂN VÀ CHI THƯỜNG XUYÊN NĂM 2027 THEO NGUỒN, LĨNH VỰC", fieldRows())
+	writeAnnexTable(d, "02", "CÂN ĐỐI THU, CHI NGÂN SÁCH ĐỊA PHƯƠNG NĂM 2027", balanceRows())
+	writeAnnexTable(d, "03", "CHI ĐẦU TƯ PHÁT TRIỂN VÀ CHI THƯỜNG XUYÊN NĂM 2027 THEO NGUỒN, LĨNH VỰC", categoryRows())
 	d.NewPageOf(typeset.A3, true)
-	annexAgencies(d)
+	writeAgencyAnnex(d)
 	d.NewPage()
-	annexCommunes(d)
+	writeCommuneAnnex(d)
 	return d.Write(w)
 }
 
-func annexHeading(d *typeset.Doc, number, title string) {
-	d.Bookmark("Biểu số "+number+". "+title, 0)
-	d.Paragraph("Biểu số "+number, typeset.ParagraphStyle{Style: "B", Align: "R", After: 1})
-	d.Paragraph(title, typeset.ParagraphStyle{Style: "B", Align: "C", After: 0.5})
-	d.Paragraph("(Kèm theo Tờ trình số 12/TTr-STC ngày 18 tháng 11 năm 2026 của Sở Tài chính)", typeset.ParagraphStyle{Style: "I", Align: "C", After: 3})
+func writeAnnexHeading(doc *typeset.Doc, number, title string) {
+	doc.Bookmark("Biểu số "+number+". "+title, 0)
+	doc.Paragraph("Biểu số "+number, typeset.ParagraphStyle{Style: "B", Align: "R", After: 1})
+	doc.Paragraph(title, typeset.ParagraphStyle{Style: "B", Align: "C", After: 0.5})
+	doc.Paragraph("(Kèm theo Tờ trình số 12/TTr-STC ngày 18 tháng 11 năm 2026 của Sở Tài chính)", typeset.ParagraphStyle{Style: "I", Align: "C", After: 3})
 	unit := "tỷ đồng"
 	if number > "03" {
 		unit = "triệu đồng"
 	}
-	unitNote(d, unit)
+	writeUnitNote(doc, unit)
 }
 
-func annexTable(d *typeset.Doc, number, title string, rows []typeset.Row) {
-	d.NewPage()
-	annexHeading(d, number, title)
-	d.DrawTable(wideBudgetTable(), rows)
+func writeAnnexTable(doc *typeset.Doc, number, title string, rows []typeset.Row) {
+	doc.NewPage()
+	writeAnnexHeading(doc, number, title)
+	doc.DrawTable(wideBudgetTable(), rows)
 }
 
 func wideBudgetTable() typeset.Table {
@@ -63,7 +63,7 @@ func balanceRows() []typeset.Row {
 	return append(rows, budgetRow("C", withName("BỘI CHI NGÂN SÁCH ĐỊA PHƯƠNG", budgetLine{}), "B"))
 }
 
-func fieldRows() []typeset.Row {
+func categoryRows() []typeset.Row {
 	rows := []typeset.Row{budgetRow("A", withName("CHI ĐẦU TƯ PHÁT TRIỂN", sumLines(investmentSpending)), "B")}
 	rows = append(rows, budgetRows(investmentSpending)...)
 	rows = append(rows, budgetRow("B", withName("CHI THƯỜNG XUYÊN", sumLines(recurrentSpending)), "B"))
@@ -94,31 +94,31 @@ func allocateMatrix(amounts []int64, rows int, weight func(row, col int) float64
 	return out
 }
 
-// shortFieldTitles are the category headings for wide tables.
-var shortFieldTitles = []string{
+// shortCategoryTitles are the category headings for wide tables.
+var shortCategoryTitles = []string{
 	"Giáo dục, đào tạo và dạy nghề", "Y tế, dân số, gia đình", "Khoa học, công nghệ, chuyển đổi số", "Văn hóa, thể thao, du lịch",
 	"Bảo đảm xã hội", "Hoạt động kinh tế", "Bảo vệ môi trường", "Quản lý nhà nước, đảng, đoàn thể", "Quốc phòng, an ninh", "Chi khác",
 }
 
-func annexAgencies(d *typeset.Doc) {
-	annexHeading(d, "04", "PHÂN BỔ CHI THƯỜNG XUYÊN NGÂN SÁCH CẤP THÀNH PHỐ NĂM 2027 CHO TỪNG CƠ QUAN, ĐƠN VỊ")
+func writeAgencyAnnex(doc *typeset.Doc) {
+	writeAnnexHeading(doc, "04", "PHÂN BỔ CHI THƯỜNG XUYÊN NGÂN SÁCH CẤP THÀNH PHỐ NĂM 2027 CHO TỪNG CƠ QUAN, ĐƠN VỊ")
 	amounts := make([]int64, len(recurrentSpending))
 	for i := range recurrentSpending {
 		amounts[i] = recurrentSpending[i].budget2027 - communeRecurrentSpending[i]
 	}
-	cells := allocateMatrix(amounts, len(agencies), func(row, col int) float64 { return agencies[row].share[col] })
+	cells := allocateMatrix(amounts, len(agencies), func(row, col int) float64 { return agencies[row].weightByCategory[col] })
 	t := typeset.Table{Size: 11, NumberColumns: true, Columns: []typeset.Column{
 		{Width: 11, Align: "C"}, {Width: 66}, {Width: 24, Align: "R"},
 	}, Head: []typeset.HeadCell{
 		{Text: "STT", RowSpan: 2}, {Text: "Cơ quan, đơn vị", Col: 1, RowSpan: 2}, {Text: "Tổng số", Col: 2, RowSpan: 2},
-		{Text: "Chia theo lĩnh vực chi", Col: 3, ColSpan: len(shortFieldTitles)}, {Text: "Thuyết minh", Col: 3 + len(shortFieldTitles), RowSpan: 2},
+		{Text: "Chia theo lĩnh vực chi", Col: 3, ColSpan: len(shortCategoryTitles)}, {Text: "Thuyết minh", Col: 3 + len(shortCategoryTitles), RowSpan: 2},
 	}}
-	for i, f := range shortFieldTitles {
+	for i, f := range shortCategoryTitles {
 		t.Columns = append(t.Columns, typeset.Column{Width: 23, Align: "R"})
 		t.Head = append(t.Head, typeset.HeadCell{Text: f, Row: 1, Col: 3 + i})
 	}
 	t.Columns = append(t.Columns, typeset.Column{Width: 62})
-	s := d.StartTable(t)
+	s := doc.StartTable(t)
 	s.Row(matrixRow("", "TỔNG SỐ", columnSums(cells), "", "B"))
 	for i, a := range agencies {
 		s.Row(matrixRow(typeset.Number(int64(i+1)), a.name, cells[i], a.note, ""))
@@ -156,22 +156,22 @@ func matrixRow(number, name string, values []int64, note, style string) typeset.
 	return row
 }
 
-// annexCommunes writes the allocation of each of the 62 communes. The columns add up to the totals of the commune
+// writeCommuneAnnex writes the allocation of each of the 62 communes. The columns add up to the totals of the commune
 // level.
-func annexCommunes(d *typeset.Doc) {
-	annexHeading(d, "05", "DỰ TOÁN CHI NGÂN SÁCH CẤP XÃ NĂM 2027 CHO TỪNG PHƯỜNG, XÃ, ĐẶC KHU")
+func writeCommuneAnnex(doc *typeset.Doc) {
+	writeAnnexHeading(doc, "05", "DỰ TOÁN CHI NGÂN SÁCH CẤP XÃ NĂM 2027 CHO TỪNG PHƯỜNG, XÃ, ĐẶC KHU")
 	units := communes()
 	heads := []string{"Chi đầu tư phát triển"}
 	amounts := []int64{spendingByLevel[0][1]}
 	for i, v := range communeRecurrentSpending {
 		if v > 0 {
-			heads, amounts = append(heads, shortFieldTitles[i]), append(amounts, v)
+			heads, amounts = append(heads, shortCategoryTitles[i]), append(amounts, v)
 		}
 	}
 	heads, amounts = append(heads, "Dự phòng ngân sách"), append(amounts, spendingByLevel[4][1])
 	r := newRandom(505)
 	cells := allocateMatrix(amounts, len(units), func(row, _ int) float64 {
-		return float64(units[row].people) * (0.85 + 0.3*r.Float64())
+		return float64(units[row].population) * (0.85 + 0.3*r.Float64())
 	})
 	t := typeset.Table{Size: 11, NumberColumns: true, Columns: []typeset.Column{
 		{Title: "STT", Width: 11, Align: "C"}, {Title: "Phường, xã, đặc khu", Width: 46}, {Title: "Tổng số", Width: 26, Align: "R"},
@@ -180,7 +180,7 @@ func annexCommunes(d *typeset.Doc) {
 		t.Columns = append(t.Columns, typeset.Column{Title: h, Width: 25, Align: "R"})
 	}
 	t.Columns = append(t.Columns, typeset.Column{Title: "Ghi chú", Width: 34})
-	s := d.StartTable(t)
+	s := doc.StartTable(t)
 	s.Row(matrixRow("", "TỔNG SỐ", columnSums(cells), "", "B"))
 	for i, u := range units {
 		s.Row(matrixRow(typeset.Number(int64(i+1)), u.capitalisedName(), cells[i], communeNote(u), ""))

@@ -13,8 +13,8 @@ func makeConclusions(w io.Writer) error {
 	date := date2026(time.October, 30)
 	d := typeset.New(documentOptions("Thông báo số 402/TB-VP kết luận phiên họp tháng 10", date))
 	d.DrawLetterhead(typeset.Letterhead{
-		Superior: cityLines, Issuer: []string{"VĂN PHÒNG"},
-		Number: "402/TB-VP", Place: City, Date: date,
+		Superior: cityIssuerLines, Issuer: []string{"VĂN PHÒNG"},
+		Number: "402/TB-VP", Place: CityName, Date: date,
 	})
 	d.Bookmark("Thông báo số 402/TB-VP", 0)
 	d.Title("THÔNG BÁO", "Kết luận của Chủ tịch UBND thành phố "+nameOf("tuong"), "tại phiên họp thường kỳ tháng 10 năm 2026")
@@ -24,8 +24,8 @@ func makeConclusions(w io.Writer) error {
 			"các Ban của HĐND và lãnh đạo các cơ quan liên quan.",
 		"Sau khi nghe báo cáo và ý kiến thảo luận của các thành viên, Chủ tịch UBND thành phố kết luận như sau:",
 	)
-	conclusionsOnEconomy(d)
-	conclusionsOnItems(d)
+	writeEconomyConclusions(d)
+	writeItemConclusions(d)
 	d.Text("Văn phòng UBND thành phố thông báo để các cơ quan, đơn vị, địa phương biết, thực hiện./.")
 	d.Sign(typeset.Signature{
 		Lines: []string{"TL. CHỦ TỊCH", "CHÁNH VĂN PHÒNG"}, Name: nameOf("dinh"),
@@ -37,13 +37,13 @@ func makeConclusions(w io.Writer) error {
 	return d.Write(w)
 }
 
-func conclusionsOnEconomy(d *typeset.Doc) {
+func writeEconomyConclusions(doc *typeset.Doc) {
 	ten := monthlyRevenue[:10]
-	d.Section("1. Về tình hình kinh tế - xã hội tháng 10 và 10 tháng năm 2026", 1)
-	d.Texts(
+	doc.Section("1. Về tình hình kinh tế - xã hội tháng 10 và 10 tháng năm 2026", 1)
+	doc.Texts(
 		"Cơ bản thống nhất với báo cáo của Sở Tài chính và ý kiến của các thành viên. Kinh tế thành phố tiếp tục phục hồi tích cực: chỉ số sản xuất "+
 			"công nghiệp tháng 10 tăng "+typeset.Decimal(monthlyIndustrialGrowth[9], 1)+"% so với cùng kỳ; thu ngân sách nhà nước trên địa bàn 10 tháng đạt "+
-			formatBillions(total(ten))+"; giải ngân vốn đầu tư công đạt "+typeset.Decimal(disbursed[9], 1)+"% kế hoạch. Tuy nhiên, tiền sử dụng đất thu chậm, "+
+			formatBillions(roundedSum(ten))+"; giải ngân vốn đầu tư công đạt "+typeset.Decimal(monthlyDisbursedPercent[9], 1)+"% kế hoạch. Tuy nhiên, tiền sử dụng đất thu chậm, "+
 			"02 khu đất đấu giá còn vướng quy hoạch phân khu; tỷ lệ hồ sơ đất đai quá hạn ở một số phường còn cao.",
 		"Các cấp, các ngành tập trung hoàn thành các chỉ tiêu năm 2026, trong đó:",
 		"a) Sở Tài chính theo dõi tiến độ giải ngân hằng tuần, trình điều chuyển vốn của các dự án chậm trước ngày 15 tháng 11 năm 2026.",
@@ -52,18 +52,18 @@ func conclusionsOnEconomy(d *typeset.Doc) {
 	)
 }
 
-func conclusionsOnItems(d *typeset.Doc) {
-	d.Section("2. Về dự toán ngân sách năm 2027", 1)
-	d.Text("Giao Sở Tài chính tiếp thu ý kiến các thành viên, hoàn thiện dự toán và phương án phân bổ, gửi các thành viên nghiên cứu trước phiên họp ít nhất " +
+func writeItemConclusions(doc *typeset.Doc) {
+	doc.Section("2. Về dự toán ngân sách năm 2027", 1)
+	doc.Text("Giao Sở Tài chính tiếp thu ý kiến các thành viên, hoàn thiện dự toán và phương án phân bổ, gửi các thành viên nghiên cứu trước phiên họp ít nhất " +
 		"03 ngày làm việc, trình UBND thành phố tại phiên họp thường kỳ tháng 11 năm 2026 trước khi trình " + council + ".")
-	d.Section("3. Về đồ án quy hoạch phân khu đô thị ven sông Lam Giang", 1)
-	d.Text("Giao Sở Xây dựng lấy ý kiến UBND các phường Vọng Hải, Bến Lam và cộng đồng dân cư; làm rõ hành lang thoát lũ, diện tích cây xanh và phương án " +
+	doc.Section("3. Về đồ án quy hoạch phân khu đô thị ven sông Lam Giang", 1)
+	doc.Text("Giao Sở Xây dựng lấy ý kiến UBND các phường Vọng Hải, Bến Lam và cộng đồng dân cư; làm rõ hành lang thoát lũ, diện tích cây xanh và phương án " +
 		"tái định cư; báo cáo UBND thành phố tại phiên họp tháng 11 năm 2026.")
-	d.Section("4. Về phòng, chống thiên tai và bảo đảm an toàn hồ đập", 1)
-	d.Text("Bộ Chỉ huy quân sự, Công an thành phố, Sở Nông nghiệp và Môi trường và UBND các phường, xã ven sông, ven biển duy trì trực 24/24 giờ; " +
+	doc.Section("4. Về phòng, chống thiên tai và bảo đảm an toàn hồ đập", 1)
+	doc.Text("Bộ Chỉ huy quân sự, Công an thành phố, Sở Nông nghiệp và Môi trường và UBND các phường, xã ven sông, ven biển duy trì trực 24/24 giờ; " +
 		"kiểm tra 37 hồ chứa trước ngày 15 tháng 11 năm 2026; rà soát phương án sơ tán dân tại các khu vực có nguy cơ sạt lở.")
-	d.Section("5. Về họp không giấy", 1)
-	d.Text("Từ phiên họp tháng 11 năm 2026, tài liệu của phiên họp UBND thành phố được gửi và sử dụng trên hệ thống phòng họp không giấy; chỉ in tài liệu " +
+	doc.Section("5. Về họp không giấy", 1)
+	doc.Text("Từ phiên họp tháng 11 năm 2026, tài liệu của phiên họp UBND thành phố được gửi và sử dụng trên hệ thống phòng họp không giấy; chỉ in tài liệu " +
 		"khi thành viên có yêu cầu. Văn phòng UBND thành phố hướng dẫn sử dụng và có phương án dự phòng khi mất điện, mất mạng.")
 }
 
@@ -73,11 +73,11 @@ func makeProgramme(w io.Writer) error {
 	opt := documentOptions("Dự thảo Chương trình công tác tháng 12 năm 2026", date)
 	opt.Landscape, opt.BodySize = true, 13
 	d := typeset.New(opt)
-	d.DrawLetterhead(typeset.Letterhead{Issuer: cityLines, Symbol: "/CTr-UBND", Place: City, Draft: true})
+	d.DrawLetterhead(typeset.Letterhead{Issuer: cityIssuerLines, Symbol: "/CTr-UBND", Place: CityName, Draft: true})
 	d.Bookmark("Chương trình công tác tháng 12", 0)
 	d.Title("CHƯƠNG TRÌNH CÔNG TÁC", "Tháng 12 năm 2026 của Ủy ban nhân dân thành phố")
-	programmeFollowUp(d)
-	programmeTable(d)
+	writeProgrammeFollowUp(d)
+	writeProgrammeTable(d)
 	d.Sign(typeset.Signature{
 		Lines: []string{"TM. ỦY BAN NHÂN DÂN", "CHỦ TỊCH"}, Name: nameOf("tuong"),
 		Recipients: []string{"Các thành viên UBND thành phố", "Các sở, ban, ngành thành phố", "UBND các phường, xã, đặc khu", "Lưu: VT, TH"},
@@ -85,9 +85,9 @@ func makeProgramme(w io.Writer) error {
 	return d.Write(w)
 }
 
-func programmeFollowUp(d *typeset.Doc) {
-	d.Section("I. KẾT QUẢ THỰC HIỆN THÔNG BÁO KẾT LUẬN SỐ 402/TB-VP NGÀY 30/10/2026", 1)
-	d.DrawTable(typeset.Table{Size: 12, Columns: []typeset.Column{
+func writeProgrammeFollowUp(doc *typeset.Doc) {
+	doc.Section("I. KẾT QUẢ THỰC HIỆN THÔNG BÁO KẾT LUẬN SỐ 402/TB-VP NGÀY 30/10/2026", 1)
+	doc.DrawTable(typeset.Table{Size: 12, Columns: []typeset.Column{
 		{Title: "STT", Width: 11, Align: "C"}, {Title: "Nhiệm vụ được giao", Width: 90}, {Title: "Cơ quan chủ trì", Width: 40},
 		{Title: "Thời hạn", Width: 22, Align: "C"}, {Title: "Kết quả", Width: 72},
 	}}, []typeset.Row{
@@ -100,11 +100,11 @@ func programmeFollowUp(d *typeset.Doc) {
 	})
 }
 
-func programmeTable(d *typeset.Doc) {
+func writeProgrammeTable(doc *typeset.Doc) {
 	const minSpace = 60 // keep the heading with the table's first rows
-	d.EnsureSpace(minSpace)
-	d.Section("II. NỘI DUNG TRÌNH ỦY BAN NHÂN DÂN THÀNH PHỐ TRONG THÁNG 12 NĂM 2026", 1)
-	s := d.StartTable(typeset.Table{Size: 12, NumberColumns: true, Columns: []typeset.Column{
+	doc.EnsureSpace(minSpace)
+	doc.Section("II. NỘI DUNG TRÌNH ỦY BAN NHÂN DÂN THÀNH PHỐ TRONG THÁNG 12 NĂM 2026", 1)
+	s := doc.StartTable(typeset.Table{Size: 12, NumberColumns: true, Columns: []typeset.Column{
 		{Title: "STT", Width: 11, Align: "C"}, {Title: "Nội dung", Width: 104}, {Title: "Cơ quan trình", Width: 46},
 		{Title: "Lãnh đạo phụ trách", Width: 44}, {Title: "Thời gian", Width: 24, Align: "C"},
 	}})

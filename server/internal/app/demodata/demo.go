@@ -12,17 +12,17 @@ import (
 
 // The fictional city.
 const (
-	// City is the city's name as written in a document's date line.
-	City = "Hải Lam"
-	// Room is the name of the meeting room.
-	Room = "Phòng họp số 1 - UBND thành phố Hải Lam"
+	// CityName is the city's name as written in a document's date line.
+	CityName = "Hải Lam"
+	// RoomName is the name of the meeting room.
+	RoomName = "Phòng họp số 1 - UBND thành phố Hải Lam"
 )
 
-// zone is the room's time zone, UTC+7.
-var zone = time.FixedZone("+07", 7*60*60)
+// vietnamZone is the room's time zone, UTC+7.
+var vietnamZone = time.FixedZone("+07", 7*60*60)
 
-// Day is the date of the sample meeting, which the documents refer to.
-var Day = time.Date(2026, time.November, 25, 0, 0, 0, 0, zone)
+// MeetingDay is the date of the sample meeting, which the documents refer to.
+var MeetingDay = time.Date(2026, time.November, 25, 0, 0, 0, 0, vietnamZone)
 
 // Role is a person's role in a meeting.
 type Role string
@@ -45,8 +45,8 @@ type Person struct {
 	Name, Position, Unit string
 	// Precedence is the position in lists, from 1, without gaps or duplicates.
 	Precedence int
-	// Member is true for committee members, who may vote.
-	Member bool
+	// IsCommitteeMember is true for committee members, who may vote.
+	IsCommitteeMember bool
 	// Role is the person's default role.
 	Role Role
 	// PIN has six digits. It is public and must never be used in a real room.
@@ -76,7 +76,7 @@ const (
 // Ballot is a vote prepared for an item.
 type Ballot struct {
 	Question string
-	Secret   bool
+	IsSecret bool
 }
 
 // Item is an item of the agenda.
@@ -88,25 +88,25 @@ type Item struct {
 	// NeutralTitle is the title shown to people outside the item's audience; empty unless Restricted.
 	NeutralTitle string
 	Kind         Kind
-	// Unit is the agency that prepares the item. Reporter is the key of its presenter.
-	Unit, Reporter string
-	// Minutes is the planned duration.
-	Minutes int
+	// Unit is the agency that prepares the item. ReporterKey is the key of its presenter.
+	Unit, ReporterKey string
+	// DurationMinutes is the planned duration.
+	DurationMinutes int
 	// Restricted items are visible only to members, the meeting's secretaries and the item's guests. A personnel item
 	// has no guests.
 	Restricted bool
-	// Guests are the keys of the people invited for this item.
-	Guests []string
-	// Documents are the keys of the item's documents, in reading order.
-	Documents []string
+	// GuestKeys are the keys of the people invited for this item.
+	GuestKeys []string
+	// DocumentKeys are the keys of the item's documents, in reading order.
+	DocumentKeys []string
 	// Ballot is the prepared vote; nil unless Kind is KindVote.
 	Ballot *Ballot
 }
 
 // Participant is a person's role in one meeting.
 type Participant struct {
-	Person string // a Person.Key
-	Role   Role
+	PersonKey string // a Person.Key
+	Role      Role
 }
 
 // Meeting is a sample meeting.
@@ -123,7 +123,7 @@ type Meeting struct {
 
 // Document is a PDF file that the package can generate.
 type Document struct {
-	// Key identifies the document in Item.Documents. It has lower-case ASCII letters and hyphens.
+	// Key identifies the document in Item.DocumentKeys. It has lower-case ASCII letters and hyphens.
 	Key string
 	// FileName is a realistic file name, with diacritics.
 	FileName string
@@ -133,6 +133,6 @@ type Document struct {
 	Kind string
 	// Restricted documents belong to a restricted item only.
 	Restricted bool
-	// Make writes the PDF deterministically. It may run concurrently with Make of other documents.
-	Make func(io.Writer) error
+	// WritePDF writes the PDF deterministically. It may run concurrently with WritePDF of other documents.
+	WritePDF func(io.Writer) error
 }

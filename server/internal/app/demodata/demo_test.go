@@ -31,7 +31,7 @@ func TestPeople(t *testing.T) {
 	keys, names, pins := map[string]bool{}, map[string]bool{}, map[string]bool{}
 	for i, p := range demodata.People() {
 		counts[p.Role]++
-		if p.Member {
+		if p.IsCommitteeMember {
 			members++
 		}
 		if strings.HasPrefix(p.Position, "Phó Chủ tịch") {
@@ -75,12 +75,12 @@ func TestMeetings(t *testing.T) {
 		documents[d.Key] = d
 	}
 	used := map[string]int{}
-	for _, m := range demodata.Meetings(demodata.Day) {
+	for _, m := range demodata.Meetings(demodata.MeetingDay) {
 		participants := map[string]bool{}
 		chairs := 0
 		for _, p := range m.Participants {
-			person(t, p.Person)
-			participants[p.Person] = true
+			person(t, p.PersonKey)
+			participants[p.PersonKey] = true
 			if p.Role == demodata.RoleChair {
 				chairs++
 			}
@@ -89,21 +89,21 @@ func TestMeetings(t *testing.T) {
 			t.Errorf("%s: %d chairs, want 1", m.Title, chairs)
 		}
 		for _, item := range m.Items {
-			if !participants[item.Reporter] {
-				t.Errorf("%s, item %s: the reporter %q does not take part", m.Title, item.Number, item.Reporter)
+			if !participants[item.ReporterKey] {
+				t.Errorf("%s, item %s: the reporter %q does not take part", m.Title, item.Number, item.ReporterKey)
 			}
-			for _, g := range item.Guests {
-				if !participants[g] || person(t, g).Member {
+			for _, g := range item.GuestKeys {
+				if !participants[g] || person(t, g).IsCommitteeMember {
 					t.Errorf("%s, item %s: %q is not a guest of the meeting", m.Title, item.Number, g)
 				}
 			}
-			if p := person(t, item.Reporter); !p.Member && !contains(item.Guests, p.Key) {
+			if p := person(t, item.ReporterKey); !p.IsCommitteeMember && !contains(item.GuestKeys, p.Key) {
 				t.Errorf("item %s is reported by %s, who is not invited to it", item.Number, p.Name)
 			}
 			if item.Restricted != (item.NeutralTitle != "") || (item.Ballot != nil) != (item.Kind == demodata.KindVote) {
 				t.Errorf("item %s: its neutral title or ballot does not match its kind", item.Number)
 			}
-			for _, key := range item.Documents {
+			for _, key := range item.DocumentKeys {
 				used[key]++
 				if d, ok := documents[key]; !ok || d.Restricted != item.Restricted {
 					t.Errorf("item %s: document %q is missing or of another audience", item.Number, key)
@@ -128,7 +128,7 @@ func contains(list []string, key string) bool {
 }
 
 func TestRegularMeeting(t *testing.T) {
-	all := demodata.Meetings(demodata.Day)
+	all := demodata.Meetings(demodata.MeetingDay)
 	m := all[0]
 	if m.Title != "Phiên họp thường kỳ tháng 11 năm 2026" || m.Status != demodata.StatusPublished || len(m.Items) != 6 {
 		t.Errorf("the first meeting is %q, %s, with %d items", m.Title, m.Status, len(m.Items))
@@ -136,10 +136,10 @@ func TestRegularMeeting(t *testing.T) {
 	if want := time.Date(2026, 11, 25, 1, 0, 0, 0, time.UTC); !m.Start.Equal(want) {
 		t.Errorf("it starts at %v, want %v", m.Start, want)
 	}
-	if !m.Items[4].Ballot.Secret || m.Items[1].Ballot.Secret {
+	if !m.Items[4].Ballot.IsSecret || m.Items[1].Ballot.IsSecret {
 		t.Error("the vote about personnel must be secret, that about the budget open")
 	}
-	if len(m.Items[4].Guests) > 0 {
+	if len(m.Items[4].GuestKeys) > 0 {
 		t.Error("the restricted item has guests")
 	}
 	if all[1].Status != demodata.StatusDraft || !all[1].Start.After(m.Start) {
@@ -156,7 +156,7 @@ var generatedDocuments = sync.OnceValues(func() (map[string][]byte, error) {
 	out := map[string][]byte{}
 	for _, d := range demodata.Documents() {
 		var b bytes.Buffer
-		if err := d.Make(&b); err != nil {
+		if err := d.WritePDF(&b); err != nil {
 			return nil, err
 		}
 		out[d.Key] = b.Bytes()
@@ -213,7 +213,7 @@ func TestDocumentsAreDeterministic(t *testing.T) {
 	for _, d := range demodata.Documents() {
 		wait.Go(func() {
 			var again bytes.Buffer
-			if err := d.Make(&again); err != nil {
+			if err := d.WritePDF(&again); err != nil {
 				t.Errorf("%s: %v", d.Key, err)
 				return
 			}

@@ -99,8 +99,8 @@ func cityTotal() int64 {
 
 func communeTotal() int64 { return sumLines(spending).budget2027 - cityTotal() }
 
-// months are the labels of the eleven months reported.
-var months = []string{"T1", "T2", "T3", "T4", "T5", "T6", "T7", "T8", "T9", "T10", "T11"}
+// monthLabels are the labels of the eleven months reported.
+var monthLabels = []string{"T1", "T2", "T3", "T4", "T5", "T6", "T7", "T8", "T9", "T10", "T11"}
 
 var (
 	monthlyRevenue          = []float64{5120, 3010, 3460, 4280, 3390, 3620, 4310, 3380, 3540, 4390, 3680}
@@ -109,23 +109,23 @@ var (
 	monthlyImport           = []float64{640, 515, 672, 690, 701, 715, 722, 731, 708, 726, 734} // million USD
 	monthlyIndustrialGrowth = []float64{9.1, 7.8, 10.2, 10.9, 11.4, 11.8, 12.1, 11.9, 11.6, 11.7, 12.3}
 	monthlyTourists         = []float64{620, 780, 690, 810, 905, 1120, 1180, 1060, 860, 790, 735} // thousands
-	disbursed               = []float64{3.2, 6.1, 12.4, 18.9, 25.7, 34.8, 42.3, 50.6, 58.9, 68.2, 76.4}
+	monthlyDisbursedPercent = []float64{3.2, 6.1, 12.4, 18.9, 25.7, 34.8, 42.3, 50.6, 58.9, 68.2, 76.4}
 
-	growthYears = []string{"2021", "2022", "2023", "2024", "2025", "Ước 2026"}
-	growth      = []float64{4.9, 8.7, 7.8, 9.1, 9.8, 10.4}
+	growthYears         = []string{"2021", "2022", "2023", "2024", "2025", "Ước 2026"}
+	yearlyGrowthPercent = []float64{4.9, 8.7, 7.8, 9.1, 9.8, 10.4}
 )
 
 // Other figures that several documents use.
 const (
-	industrialGrowth    = 11.2   // growth of industrial production in 11 months, per cent
-	grossProduct        = 198600 // the city's GRDP in 2026
-	population          = 1912400
-	investmentDisbursed = 8587 // public investment paid out by 20 November
-	newCompanies        = 5240
-	foreignCapital      = 1850 // million USD
+	industrialGrowthPercent = 11.2   // growth of industrial production in 11 months, per cent
+	grossProduct            = 198600 // the city's GRDP in 2026
+	population              = 1912400
+	investmentDisbursed     = 8587 // public investment paid out by 20 November
+	newCompanies            = 5240
+	foreignCapital          = 1850 // million USD
 )
 
-func total(values []float64) int64 {
+func roundedSum(values []float64) int64 {
 	t := 0.0
 	for _, v := range values {
 		t += v
@@ -135,9 +135,9 @@ func total(values []float64) int64 {
 
 // commune is a ward, a commune or the special zone.
 type commune struct {
-	kind, name string
-	people     int64
-	weight     float64 // relative size of its economy
+	kind, name     string
+	population     int64
+	economicWeight float64 // relative size of its economy
 }
 
 func (c commune) fullName() string { return c.kind + " " + c.name }
@@ -164,23 +164,23 @@ func communes() []commune {
 	var all []commune
 	add := func(kind, names string, low, high float64) {
 		for name := range strings.SplitSeq(names, ",") {
-			all = append(all, commune{kind: kind, name: name, weight: low + (high-low)*r.Float64()})
+			all = append(all, commune{kind: kind, name: name, economicWeight: low + (high-low)*r.Float64()})
 		}
 	}
 	add("phường", wardNames, 0.8, 1.7)
 	add("xã", communeNames, 0.35, 0.9)
 	add("đặc khu", "Hòn Sam", 0.25, 0.26)
-	people := apportion(population/10, weights(all))
+	people := apportion(population/10, communeWeights(all))
 	for i := range all {
-		all[i].people = people[i] * 10
+		all[i].population = people[i] * 10
 	}
 	return all
 }
 
-func weights(all []commune) []float64 {
+func communeWeights(all []commune) []float64 {
 	w := make([]float64, len(all))
 	for i, c := range all {
-		w[i] = c.weight
+		w[i] = c.economicWeight
 	}
 	return w
 }
@@ -190,9 +190,9 @@ func newRandom(seed uint64) *rand.Rand {
 	return rand.New(rand.NewPCG(seed, 20261125)) //nolint:gosec // sample data needs no secure randomness
 }
 
-// apportion splits whole by weight into integers that add up exactly, using the largest remainder method. Ties go to
+// apportion splits total by weight into integers that add up exactly, using the largest remainder method. Ties go to
 // the lower index.
-func apportion(whole int64, weights []float64) []int64 {
+func apportion(total int64, weights []float64) []int64 {
 	all := 0.0
 	for _, w := range weights {
 		all += w
@@ -200,9 +200,9 @@ func apportion(whole int64, weights []float64) []int64 {
 	parts := make([]int64, len(weights))
 	order := make([]int, len(weights))
 	rest := make([]float64, len(weights))
-	left := whole
+	left := total
 	for i, w := range weights {
-		exact := float64(whole) * w / all
+		exact := float64(total) * w / all
 		parts[i] = int64(exact)
 		rest[i] = exact - float64(parts[i])
 		left -= parts[i]
@@ -215,8 +215,8 @@ func apportion(whole int64, weights []float64) []int64 {
 	return parts
 }
 
-// pick returns a random element.
-func pick[T any](r *rand.Rand, from []T) T { return from[r.IntN(len(from))] }
+// pickRandom returns a random element.
+func pickRandom[T any](rng *rand.Rand, from []T) T { return from[rng.IntN(len(from))] }
 
 // insertName replaces the first %s in sentence.
 func insertName(sentence, name string) string { return strings.Replace(sentence, "%s", name, 1) }

@@ -33,15 +33,15 @@ func TestBudgetBalances(t *testing.T) {
 }
 
 func TestProjectsUseTheWholePlan(t *testing.T) {
-	for level, groups := range [][][]project{cityList(), localList()} {
+	for level, groups := range [][][]project{generateCityProjects(), generateCommuneProjects()} {
 		_, price, spent, plan := sumProjects(groups...)
 		if want := spendingByLevel[0][level] * millionsPerBillion; plan != want {
 			t.Errorf("level %d: the plans sum to %d, want %d", level, plan, want)
 		}
 		for _, list := range groups {
 			for _, p := range list {
-				if p.plan <= 0 || p.spent < 0 || p.spent+p.plan > p.price {
-					t.Fatalf("%s: price %d, spent %d, plan %d", p.name, p.price, p.spent, p.plan)
+				if p.allocation2027 <= 0 || p.spentSoFar < 0 || p.spentSoFar+p.allocation2027 > p.totalCost {
+					t.Fatalf("%s: price %d, spent %d, plan %d", p.name, p.totalCost, p.spentSoFar, p.allocation2027)
 				}
 			}
 		}
@@ -56,7 +56,7 @@ func TestCommunes(t *testing.T) {
 	var people int64
 	for _, c := range communes() {
 		names[c.name] = true
-		people += c.people
+		people += c.population
 	}
 	if len(names) != 62 || people != population {
 		t.Errorf("%d names, %d people; want 62 and %d", len(names), people, int64(population))
@@ -64,16 +64,16 @@ func TestCommunes(t *testing.T) {
 }
 
 func TestPlanAreas(t *testing.T) {
-	p := layOut()
+	p := layOutPlan()
 	all := 0.0
-	for i, a := range p.area {
+	for i, a := range p.areaByLandUse {
 		if a <= 0 {
 			t.Errorf("%s has no area", landUses[i].name)
 		}
 		all += a
 	}
-	if math.Abs(all-p.total) > 1e-6*p.total {
-		t.Errorf("the land uses sum to %.1f m², the site %.1f", all, p.total)
+	if math.Abs(all-p.totalArea) > 1e-6*p.totalArea {
+		t.Errorf("the land uses sum to %.1f m², the site %.1f", all, p.totalArea)
 	}
 }
 

@@ -9,8 +9,8 @@ import (
 // Shared by all documents: issuing bodies, dates and number formats.
 
 var (
-	cityLines    = []string{"ỦY BAN NHÂN DÂN", "THÀNH PHỐ HẢI LAM"}
-	councilLines = []string{"HỘI ĐỒNG NHÂN DÂN", "THÀNH PHỐ HẢI LAM"}
+	cityIssuerLines    = []string{"ỦY BAN NHÂN DÂN", "THÀNH PHỐ HẢI LAM"}
+	councilIssuerLines = []string{"HỘI ĐỒNG NHÂN DÂN", "THÀNH PHỐ HẢI LAM"}
 )
 
 const (
@@ -33,8 +33,8 @@ func documentOptions(title string, date time.Time) typeset.Options {
 func formatBillions(v int64) string { return typeset.Number(v) + "\u00a0tỷ\u00a0đồng" }
 
 // formatChange formats a change in per cent: "tăng 6,1%" or "giảm 0,9%".
-func formatChange(now, before int64) string {
-	change := float64(now-before) * 100 / float64(before)
+func formatChange(current, previous int64) string {
+	change := float64(current-previous) * 100 / float64(previous)
 	if change < 0 {
 		return "giảm " + typeset.Decimal(-change, 1) + "%"
 	}
@@ -70,9 +70,9 @@ func budgetTable(size float64) typeset.Table {
 	}}
 }
 
-// unitNote writes the unit of a table's amounts directly above it.
-func unitNote(d *typeset.Doc, unit string) {
+// writeUnitNote writes the unit of a table's amounts directly above it.
+func writeUnitNote(doc *typeset.Doc, unit string) {
 	const minSpace = 45 // room for the table's heading and a few rows
-	d.EnsureSpace(minSpace)
-	d.Paragraph("Đơn vị tính: "+unit, typeset.ParagraphStyle{Style: "I", Align: "R", Size: 12, After: 0.8})
+	doc.EnsureSpace(minSpace)
+	doc.Paragraph("Đơn vị tính: "+unit, typeset.ParagraphStyle{Style: "I", Align: "R", Size: 12, After: 0.8})
 }

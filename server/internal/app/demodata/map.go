@@ -14,17 +14,17 @@ import (
 type landUseMap struct {
 	doc    *typeset.Doc
 	canvas *fpdf.Fpdf
-	plan   plan
+	plan   zoningPlan
 }
 
 const (
-	sheetW, sheetH = 1189.0, 841.0
-	mapScale       = 0.5 // millimetres on paper per metre on the ground
-	mapX, mapY     = 48.0, 190.0
-	fieldW, fieldH = 880.0, 801.0 // size of the drawing inside the frame
-	frameAt        = 20.0
-	panelX         = 912.0
-	panelW         = 252.0
+	sheetWidth, sheetHeight = 1189.0, 841.0
+	mapScale                = 0.5 // millimetres on paper per metre on the ground
+	mapX, mapY              = 48.0, 190.0
+	fieldW, fieldH          = 880.0, 801.0 // size of the drawing inside the frame
+	frameInset              = 20.0
+	panelX                  = 912.0
+	panelWidth              = 252.0
 )
 
 // makeMap draws the land use map.
@@ -32,16 +32,16 @@ func makeMap(w io.Writer) error {
 	opt := documentOptions("QH-04: Bản đồ quy hoạch tổng mặt bằng sử dụng đất", date2026(time.November, 16))
 	opt.Page, opt.Landscape, opt.Sans, opt.Unnumbered = typeset.A0, true, true, true
 	d := typeset.New(opt)
-	m := &landUseMap{doc: d, canvas: d.Canvas(), plan: layOut()}
-	m.canvas.ClipRect(frameAt, frameAt, fieldW, fieldH, false)
-	m.surroundings()
-	m.river()
-	m.site()
-	m.roadNames()
-	m.grid()
+	m := &landUseMap{doc: d, canvas: d.Canvas(), plan: layOutPlan()}
+	m.canvas.ClipRect(frameInset, frameInset, fieldW, fieldH, false)
+	m.drawSurroundings()
+	m.drawRiver()
+	m.drawSite()
+	m.drawRoadNames()
+	m.drawGrid()
 	m.canvas.ClipEnd()
-	m.frame()
-	m.panel()
+	m.drawFrame()
+	m.drawPanel()
 	return d.Write(w)
 }
 
@@ -57,10 +57,10 @@ func (m *landUseMap) toPagePolygon(points []point) []fpdf.PointType {
 	return out
 }
 
-// surroundings draws the built-up plots outside the plan's boundary in muted colours.
-func (m *landUseMap) surroundings() {
+// drawSurroundings draws the built-up plots outside the plan's boundary in muted colours.
+func (m *landUseMap) drawSurroundings() {
 	m.canvas.SetFillColor(246, 244, 238)
-	m.canvas.Rect(frameAt, frameAt, fieldW, fieldH, "F")
+	m.canvas.Rect(frameInset, frameInset, fieldW, fieldH, "F")
 	m.canvas.SetLineWidth(0.15)
 	m.canvas.SetDrawColor(196, 190, 178)
 	m.canvas.SetFillColor(233, 229, 219)
@@ -85,8 +85,8 @@ func (m *landUseMap) surroundings() {
 	}
 }
 
-// river fills the water between the banks and draws depth lines.
-func (m *landUseMap) river() {
+// drawRiver fills the water between the banks and draws depth lines.
+func (m *landUseMap) drawRiver() {
 	const far = -190.0
 	m.canvas.SetFillColor(186, 216, 236)
 	m.canvas.SetDrawColor(70, 130, 180)
@@ -95,12 +95,12 @@ func (m *landUseMap) river() {
 	m.canvas.SetDrawColor(140, 184, 214)
 	m.canvas.SetLineWidth(0.2)
 	for v := far + 20; v < -20; v += 18 {
-		m.polyline(-120, 1800, v)
+		m.drawPolyline(-120, 1800, v)
 	}
 	m.canvas.SetFillColor(186, 216, 236)
 	m.canvas.Polygon(m.toPagePolygon(outline(1668, 1700, -20, 1300)), "F")
-	m.text(m.toPage(point{1684, 560}), "KÊNH SẬY", 20, 90, 30, 90, 150)
-	m.spacedText("SÔNG LAM GIANG", 340, -92, 46, 58)
+	m.drawText(m.toPage(point{1684, 560}), "KÊNH SẬY", 20, 90, 30, 90, 150)
+	m.drawSpacedText("SÔNG LAM GIANG", 340, -92, 46, 58)
 	m.canvas.SetDrawColor(30, 90, 150)
 	m.canvas.SetLineWidth(0.8)
 	a, b := m.toPage(toGround(1240, -120)), m.toPage(toGround(1360, -120))
@@ -109,7 +109,7 @@ func (m *landUseMap) river() {
 	m.canvas.Line(b.X, b.Y, b.X-8, b.Y+3)
 }
 
-func (m *landUseMap) polyline(u0, u1, v float64) {
+func (m *landUseMap) drawPolyline(u0, u1, v float64) {
 	const step = 12.0
 	last := m.toPage(toGround(u0, v))
 	for u := u0 + step; u <= u1; u += step {
@@ -119,8 +119,8 @@ func (m *landUseMap) polyline(u0, u1, v float64) {
 	}
 }
 
-// spacedText writes evenly spaced letters along the river.
-func (m *landUseMap) spacedText(text string, u, v, size, advance float64) {
+// drawSpacedText writes evenly spaced letters along the river.
+func (m *landUseMap) drawSpacedText(text string, u, v, size, advance float64) {
 	m.canvas.SetTextColor(30, 90, 150)
 	for _, r := range text {
 		p := m.toPage(toGround(u, v))
@@ -130,17 +130,17 @@ func (m *landUseMap) spacedText(text string, u, v, size, advance float64) {
 	m.canvas.SetTextColor(0, 0, 0)
 }
 
-// site draws the planned area: blocks, plots, trees and the boundary.
-func (m *landUseMap) site() {
+// drawSite draws the planned area: blocks, plots, trees and the boundary.
+func (m *landUseMap) drawSite() {
 	road := landUses[len(landUses)-1]
 	m.canvas.SetFillColor(road.r, road.g, road.b)
 	limit := m.toPagePolygon(outline(0, siteLength, 0, siteDepth))
 	m.canvas.Polygon(limit, "F")
 	for _, b := range m.plan.blocks {
-		m.block(b)
+		m.drawBlock(b)
 	}
-	m.centreLines()
-	m.bridge()
+	m.drawCentreLines()
+	m.drawBridge()
 	m.canvas.SetDrawColor(200, 20, 30)
 	m.canvas.SetLineWidth(1.3)
 	m.canvas.SetDashPattern([]float64{9, 3, 2, 3}, 0)
@@ -148,23 +148,23 @@ func (m *landUseMap) site() {
 	m.canvas.SetDashPattern(nil, 0)
 }
 
-func (m *landUseMap) block(b block) {
-	u := landUses[b.use]
+func (m *landUseMap) drawBlock(b landBlock) {
+	u := landUses[b.landUseIndex]
 	m.canvas.SetFillColor(u.r, u.g, u.b)
 	m.canvas.SetDrawColor(80, 80, 80)
 	m.canvas.SetLineWidth(0.35)
 	m.canvas.Polygon(m.toPagePolygon(b.outline), "FD")
 	switch u.key {
 	case 'o', 'c':
-		m.plots(b)
+		m.drawPlots(b)
 	case 'x':
-		m.trees(b)
+		m.drawTrees(b)
 	}
-	m.label(b)
+	m.drawLabel(b)
 }
 
-// plots divides a residential block into two rows of plots.
-func (m *landUseMap) plots(b block) {
+// drawPlots divides a residential block into two rows of plots.
+func (m *landUseMap) drawPlots(b landBlock) {
 	m.canvas.SetDrawColor(176, 150, 90)
 	m.canvas.SetLineWidth(0.12)
 	line := func(ua, va, ub, vb float64) {
@@ -184,10 +184,10 @@ func (m *landUseMap) plots(b block) {
 	}
 }
 
-func (m *landUseMap) trees(b block) {
+func (m *landUseMap) drawTrees(b landBlock) {
 	r := newRandom(uint64(b.u0)*7 + uint64(b.v0) + 3)
 	m.canvas.SetFillColor(96, 160, 84)
-	count := int(b.area / 260)
+	count := int(b.areaSquareMetres / 260)
 	for range count {
 		u := b.u0 + 5 + (b.u1-b.u0-10)*r.Float64()
 		v := b.v0 + 5 + (b.v1-b.v0-10)*r.Float64()
@@ -196,8 +196,8 @@ func (m *landUseMap) trees(b block) {
 	}
 }
 
-// label writes a block's name, area and maximum height at its centre.
-func (m *landUseMap) label(b block) {
+// drawLabel writes a block's name, area and maximum height at its centre.
+func (m *landUseMap) drawLabel(b landBlock) {
 	p := m.toPage(toGround((b.u0+b.u1)/2, (b.v0+b.v1)/2))
 	const w, h = 40.0, 19.0
 	m.canvas.SetFillColor(255, 255, 255)
@@ -205,13 +205,13 @@ func (m *landUseMap) label(b block) {
 	m.canvas.RoundedRect(p.X-w/2, p.Y-h/2, w, h, 2, "1234", "F")
 	m.canvas.SetAlpha(1, "Normal")
 	m.doc.TextIn(p.X-w/2, p.Y-h/2+0.4, w, b.name, "B", 20, "C")
-	m.doc.TextIn(p.X-w/2, p.Y+0.6, w, formatHectares(b.area)+" ha"+storeys(b), "", 15, "C")
+	m.doc.TextIn(p.X-w/2, p.Y+0.6, w, formatHectares(b.areaSquareMetres)+" ha"+storeyLabel(b), "", 15, "C")
 }
 
-// storeys returns the height label that the submission prescribes: 5 storeys near the river, 9 behind, 25 along the
-// southern road.
-func storeys(b block) string {
-	switch landUses[b.use].key {
+// storeyLabel returns the height label that the submission prescribes: 5 storeys near the river, 9 behind, 25 along
+// the southern road.
+func storeyLabel(b landBlock) string {
+	switch landUses[b.landUseIndex].key {
 	case 'x', 'k':
 		return ""
 	case 'g', 'y':
@@ -226,15 +226,15 @@ func storeys(b block) string {
 	return " - 25T"
 }
 
-func (m *landUseMap) centreLines() {
+func (m *landUseMap) drawCentreLines() {
 	m.canvas.SetDrawColor(150, 60, 60)
 	m.canvas.SetLineWidth(0.15)
 	m.canvas.SetDashPattern([]float64{5, 1.5, 1, 1.5}, 0)
 	for _, v := range []float64{60, 174, 312, 460, 604, 758} {
-		m.polyline(0, siteLength, v)
+		m.drawPolyline(0, siteLength, v)
 	}
-	for i := 1; i < len(spans); i++ {
-		u := (spans[i-1][1] + spans[i][0]) / 2
+	for i := 1; i < len(blockSpans); i++ {
+		u := (blockSpans[i-1][1] + blockSpans[i][0]) / 2
 		last := m.toPage(toGround(u, parkDepth))
 		for v := parkDepth + 12; v <= siteDepth; v += 12 {
 			p := m.toPage(toGround(u, v))
@@ -245,18 +245,18 @@ func (m *landUseMap) centreLines() {
 	m.canvas.SetDashPattern(nil, 0)
 }
 
-// bridge draws the bridge in line with the eastern avenue.
-func (m *landUseMap) bridge() {
+// drawBridge draws the bridge in line with the eastern avenue.
+func (m *landUseMap) drawBridge() {
 	m.canvas.SetFillColor(250, 250, 248)
 	m.canvas.SetDrawColor(60, 60, 60)
 	m.canvas.SetLineWidth(0.5)
 	ring := []point{toGround(814, 66), toGround(834, 66), toGround(834, -215), toGround(814, -215)}
 	m.canvas.Polygon(m.toPagePolygon(ring), "FD")
-	m.text(m.toPage(toGround(824, -90)), "CẦU VỌNG HẢI", 17, 90, 60, 60, 60)
+	m.drawText(m.toPage(toGround(824, -90)), "CẦU VỌNG HẢI", 17, 90, 60, 60, 60)
 }
 
-// text writes a line centred on a point and rotated by degrees.
-func (m *landUseMap) text(p fpdf.PointType, text string, size, degrees float64, r, g, b int) {
+// drawText writes a line centred on a point and rotated by degrees.
+func (m *landUseMap) drawText(p fpdf.PointType, text string, size, degrees float64, r, g, b int) {
 	m.canvas.SetTextColor(r, g, b)
 	m.canvas.TransformBegin()
 	m.canvas.TransformRotate(degrees, p.X, p.Y)
@@ -265,7 +265,7 @@ func (m *landUseMap) text(p fpdf.PointType, text string, size, degrees float64, 
 	m.canvas.SetTextColor(0, 0, 0)
 }
 
-func (m *landUseMap) roadNames() {
+func (m *landUseMap) drawRoadNames() {
 	for _, n := range []struct {
 		text string
 		u, v float64
@@ -281,14 +281,14 @@ func (m *landUseMap) roadNames() {
 	} {
 		a, b := toGround(n.u-40, n.v), toGround(n.u+40, n.v)
 		angle := -math.Atan2(b.y-a.y, b.x-a.x) * 180 / math.Pi
-		m.text(m.toPage(toGround(n.u, n.v)), n.text, n.size, angle, 110, 40, 40)
+		m.drawText(m.toPage(toGround(n.u, n.v)), n.text, n.size, angle, 110, 40, 40)
 	}
-	m.text(m.toPage(point{-22, 520}), "Đường Bến Cũ (rộng 20 m)", 22, 90, 110, 40, 40)
-	m.text(m.toPage(toGround(824, 690)), "Đại lộ Vọng Hải (rộng 24 m)", 20, 90, 110, 40, 40)
+	m.drawText(m.toPage(point{-22, 520}), "Đường Bến Cũ (rộng 20 m)", 22, 90, 110, 40, 40)
+	m.drawText(m.toPage(toGround(824, 690)), "Đại lộ Vọng Hải (rộng 24 m)", 20, 90, 110, 40, 40)
 }
 
-// grid marks every 200 m with a cross and, at the frame, with coordinates.
-func (m *landUseMap) grid() {
+// drawGrid marks every 200 m with a cross and, at the frame, with coordinates.
+func (m *landUseMap) drawGrid() {
 	m.canvas.SetDrawColor(60, 60, 60)
 	m.canvas.SetLineWidth(0.2)
 	for x := 0.0; x <= 1700; x += 200 {
@@ -298,19 +298,19 @@ func (m *landUseMap) grid() {
 			m.canvas.Line(p.X, p.Y-3, p.X, p.Y+3)
 		}
 		p := m.toPage(point{x, 0})
-		m.doc.TextIn(p.X-25, frameAt+fieldH-9, 50, typeset.Number(561200+int64(x)), "", 13, "C")
+		m.doc.TextIn(p.X-25, frameInset+fieldH-9, 50, typeset.Number(561200+int64(x)), "", 13, "C")
 	}
 	for y := -200.0; y <= 1200; y += 200 {
 		p := m.toPage(point{0, y})
-		m.text(fpdf.PointType{X: frameAt + 6, Y: p.Y}, typeset.Number(1824600-int64(y)), 13, 90, 0, 0, 0)
+		m.drawText(fpdf.PointType{X: frameInset + 6, Y: p.Y}, typeset.Number(1824600-int64(y)), 13, 90, 0, 0, 0)
 	}
 }
 
-func (m *landUseMap) frame() {
+func (m *landUseMap) drawFrame() {
 	m.canvas.SetDrawColor(0, 0, 0)
 	m.canvas.SetLineWidth(1.2)
-	m.canvas.Rect(frameAt, frameAt, sheetW-2*frameAt, sheetH-2*frameAt, "D")
+	m.canvas.Rect(frameInset, frameInset, sheetWidth-2*frameInset, sheetHeight-2*frameInset, "D")
 	m.canvas.SetLineWidth(0.4)
-	m.canvas.Rect(frameAt-4, frameAt-4, sheetW-2*frameAt+8, sheetH-2*frameAt+8, "D")
-	m.canvas.Line(frameAt+fieldW, frameAt, frameAt+fieldW, sheetH-frameAt)
+	m.canvas.Rect(frameInset-4, frameInset-4, sheetWidth-2*frameInset+8, sheetHeight-2*frameInset+8, "D")
+	m.canvas.Line(frameInset+fieldW, frameInset, frameInset+fieldW, sheetHeight-frameInset)
 }

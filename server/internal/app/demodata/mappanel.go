@@ -8,31 +8,31 @@ import (
 
 // This file draws the right-hand panel: title, north arrow, legend, land use table, scale and title block.
 
-func (m *landUseMap) panel() {
-	y := m.title(34)
-	m.northArrow(panelX+panelW/2, y+32)
-	y = m.legend(y + 72)
-	y = m.landUseTable(y + 12)
-	m.scaleBar(y + 14)
-	m.notes(y + 50)
-	m.titleBlock()
+func (m *landUseMap) drawPanel() {
+	y := m.drawTitle(34)
+	m.drawNorthArrow(panelX+panelWidth/2, y+32)
+	y = m.drawLegend(y + 72)
+	y = m.drawLandUseTable(y + 12)
+	m.drawScaleBar(y + 14)
+	m.drawNotes(y + 50)
+	m.drawTitleBlock()
 }
 
-func (m *landUseMap) title(y float64) float64 {
+func (m *landUseMap) drawTitle(y float64) float64 {
 	m.canvas.SetTextColor(160, 20, 30)
 	for _, line := range []string{"QUY HOẠCH PHÂN KHU ĐÔ THỊ", "VEN SÔNG LAM GIANG"} {
-		m.doc.TextIn(panelX, y, panelW, line, "B", 42, "C")
+		m.doc.TextIn(panelX, y, panelWidth, line, "B", 42, "C")
 		y += 20
 	}
 	m.canvas.SetTextColor(0, 0, 0)
-	m.doc.TextIn(panelX, y+2, panelW, "Phường Vọng Hải, phường Bến Lam, thành phố Hải Lam", "", 23, "C")
-	m.doc.TextIn(panelX, y+18, panelW, "BẢN ĐỒ QUY HOẠCH TỔNG MẶT BẰNG", "B", 31, "C")
-	m.doc.TextIn(panelX, y+32, panelW, "SỬ DỤNG ĐẤT", "B", 31, "C")
-	m.doc.TextIn(panelX, y+48, panelW, "TỶ LỆ 1/2000", "B", 28, "C")
+	m.doc.TextIn(panelX, y+2, panelWidth, "Phường Vọng Hải, phường Bến Lam, thành phố Hải Lam", "", 23, "C")
+	m.doc.TextIn(panelX, y+18, panelWidth, "BẢN ĐỒ QUY HOẠCH TỔNG MẶT BẰNG", "B", 31, "C")
+	m.doc.TextIn(panelX, y+32, panelWidth, "SỬ DỤNG ĐẤT", "B", 31, "C")
+	m.doc.TextIn(panelX, y+48, panelWidth, "TỶ LỆ 1/2000", "B", 28, "C")
 	return y + 62
 }
 
-func (m *landUseMap) northArrow(x, y float64) {
+func (m *landUseMap) drawNorthArrow(x, y float64) {
 	m.canvas.SetDrawColor(0, 0, 0)
 	m.canvas.SetLineWidth(0.5)
 	m.canvas.Circle(x, y+4, 24, "D")
@@ -43,8 +43,8 @@ func (m *landUseMap) northArrow(x, y float64) {
 	m.doc.TextIn(x+14, y-28, 16, "B", "B", 34, "C")
 }
 
-func (m *landUseMap) legend(y float64) float64 {
-	m.doc.TextIn(panelX, y, panelW, "KÝ HIỆU", "B", 28, "C")
+func (m *landUseMap) drawLegend(y float64) float64 {
+	m.doc.TextIn(panelX, y, panelWidth, "KÝ HIỆU", "B", 28, "C")
 	y += 18
 	for _, u := range landUses {
 		m.canvas.SetFillColor(u.r, u.g, u.b)
@@ -67,11 +67,11 @@ func (m *landUseMap) legend(y float64) float64 {
 	return y + 14.5
 }
 
-// landUseTable draws the table of land use, with the areas of the drawn blocks.
-func (m *landUseMap) landUseTable(y float64) float64 {
+// drawLandUseTable draws the table of land use, with the areas of the drawn blocks.
+func (m *landUseMap) drawLandUseTable(y float64) float64 {
 	const rowH = 13.0
 	widths := []float64{30, 120, 52, 50}
-	m.doc.TextIn(panelX, y, panelW, "BẢNG CÂN BẰNG SỬ DỤNG ĐẤT", "B", 26, "C")
+	m.doc.TextIn(panelX, y, panelWidth, "BẢNG CÂN BẰNG SỬ DỤNG ĐẤT", "B", 26, "C")
 	y += 16
 	row := func(style string, cells ...string) {
 		x := panelX
@@ -93,16 +93,16 @@ func (m *landUseMap) landUseTable(y float64) float64 {
 	}
 	row("B", "Ký hiệu", "Loại đất", "Diện tích (ha)", "Tỷ lệ (%)")
 	for i, u := range landUses {
-		row("", u.code, u.name, formatHectares(m.plan.area[i]), typeset.Decimal(m.plan.area[i]*100/m.plan.total, 1))
+		row("", u.code, u.name, formatHectares(m.plan.areaByLandUse[i]), typeset.Decimal(m.plan.areaByLandUse[i]*100/m.plan.totalArea, 1))
 	}
-	row("B", "", "Tổng cộng", formatHectares(m.plan.total), "100,0")
+	row("B", "", "Tổng cộng", formatHectares(m.plan.totalArea), "100,0")
 	return y
 }
 
-// scaleBar shows 0 to 300 m: 150 mm on this sheet.
-func (m *landUseMap) scaleBar(y float64) {
+// drawScaleBar shows 0 to 300 m: 150 mm on this sheet.
+func (m *landUseMap) drawScaleBar(y float64) {
 	const piece = 50 * mapScale
-	x := panelX + (panelW-6*piece)/2
+	x := panelX + (panelWidth-6*piece)/2
 	m.canvas.SetDrawColor(0, 0, 0)
 	m.canvas.SetLineWidth(0.4)
 	for i := range 6 {
@@ -116,7 +116,7 @@ func (m *landUseMap) scaleBar(y float64) {
 	m.doc.TextAt(x+6*piece+9, y, "m", "", 19)
 }
 
-func (m *landUseMap) notes(y float64) {
+func (m *landUseMap) drawNotes(y float64) {
 	m.doc.TextAt(panelX+4, y, "Ghi chú:", "B", 20)
 	for _, line := range []string{
 		"- Diện tích tính theo ranh giới lô, làm tròn đến 0,01 ha.",
@@ -130,7 +130,7 @@ func (m *landUseMap) notes(y float64) {
 	}
 }
 
-func (m *landUseMap) titleBlock() {
+func (m *landUseMap) drawTitleBlock() {
 	rows := [][2]string{
 		{"Cơ quan phê duyệt", "UBND thành phố Hải Lam"},
 		{"Cơ quan trình", "Sở Xây dựng"},
@@ -139,12 +139,12 @@ func (m *landUseMap) titleBlock() {
 		{"Hệ tọa độ", "VN-2000 (tọa độ giả định)"},
 	}
 	const rowH = 14.0
-	y := sheetH - frameAt - 8 - rowH*float64(len(rows))
+	y := sheetHeight - frameInset - 8 - rowH*float64(len(rows))
 	for _, r := range rows {
 		m.canvas.SetDrawColor(0, 0, 0)
 		m.canvas.SetLineWidth(0.4)
 		m.canvas.Rect(panelX, y, 84, rowH, "D")
-		m.canvas.Rect(panelX+84, y, panelW-84, rowH, "D")
+		m.canvas.Rect(panelX+84, y, panelWidth-84, rowH, "D")
 		m.doc.TextAt(panelX+3, y+2.4, r[0], "", 19)
 		m.doc.TextAt(panelX+87, y+2.4, r[1], "B", 19)
 		y += rowH

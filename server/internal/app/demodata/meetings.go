@@ -6,7 +6,7 @@ import "time"
 // draft meeting a week later. Only the date of day, in its own zone, is used.
 func Meetings(day time.Time) []Meeting {
 	y, m, d := day.Date()
-	start := time.Date(y, m, d, 8, 0, 0, 0, zone)
+	start := time.Date(y, m, d, 8, 0, 0, 0, vietnamZone)
 	return []Meeting{regularMeeting(start), lunarNewYearMeeting(start.AddDate(0, 0, 7).Add(6 * time.Hour))}
 }
 
@@ -23,76 +23,76 @@ func regularMeeting(start time.Time) Meeting {
 		Status:       StatusPublished,
 		Unit:         unitCommittee,
 		Participants: participants,
-		Items:        []Item{itemReport(), itemBudget(), itemProjects(), itemPlanning(), itemPersonnel(), itemProgramme()},
+		Items:        []Item{reportAgendaItem(), budgetAgendaItem(), projectsAgendaItem(), planningAgendaItem(), personnelAgendaItem(), programmeAgendaItem()},
 	}
 }
 
-func itemReport() Item {
+func reportAgendaItem() Item {
 	return Item{
 		Number: "1",
 		Title: "Báo cáo tình hình kinh tế - xã hội, quốc phòng, an ninh tháng 11 và 11 tháng năm 2026; " +
 			"nhiệm vụ, giải pháp trọng tâm tháng 12 năm 2026",
-		Kind: KindReport, Unit: unitFinance, Reporter: "trach", Minutes: 40,
-		Guests:    []string{"lanh", "thao", "que"},
-		Documents: []string{DocReport, DocSlides},
+		Kind: KindReport, Unit: unitFinance, ReporterKey: "trach", DurationMinutes: 40,
+		GuestKeys:    []string{"lanh", "thao", "que"},
+		DocumentKeys: []string{DocReport, DocSlides},
 	}
 }
 
-func itemBudget() Item {
+func budgetAgendaItem() Item {
 	return Item{
 		Number: "2",
 		Title: "Dự toán ngân sách địa phương và phương án phân bổ ngân sách cấp thành phố năm 2027, " +
 			"trình Hội đồng nhân dân thành phố",
-		Kind: KindVote, Unit: unitFinance, Reporter: "trach", Minutes: 60,
-		Guests:    []string{"lanh", "chi", "thao"},
-		Documents: []string{DocSubmission, DocResolution, DocAnnex},
+		Kind: KindVote, Unit: unitFinance, ReporterKey: "trach", DurationMinutes: 60,
+		GuestKeys:    []string{"lanh", "chi", "thao"},
+		DocumentKeys: []string{DocSubmission, DocResolution, DocAnnex},
 		Ballot: &Ballot{Question: "Thông qua nội dung trình Hội đồng nhân dân thành phố về dự toán ngân sách địa phương " +
 			"và phương án phân bổ ngân sách cấp thành phố năm 2027"},
 	}
 }
 
-func itemProjects() Item {
+func projectsAgendaItem() Item {
 	return Item{
 		Number: "3",
 		Title:  "Danh mục công trình, dự án sử dụng vốn đầu tư công năm 2027 của thành phố",
-		Kind:   KindDecide, Unit: unitFinance, Reporter: "chi", Minutes: 30,
-		Guests:    []string{"lanh", "chi", "kich"},
-		Documents: []string{DocProjects},
+		Kind:   KindDecide, Unit: unitFinance, ReporterKey: "chi", DurationMinutes: 30,
+		GuestKeys:    []string{"lanh", "chi", "kich"},
+		DocumentKeys: []string{DocProjects},
 	}
 }
 
-func itemPlanning() Item {
+func planningAgendaItem() Item {
 	return Item{
 		Number: "4",
 		Title:  "Đồ án quy hoạch phân khu đô thị ven sông Lam Giang, tỷ lệ 1/2000",
-		Kind:   KindDiscuss, Unit: unitBuilding, Reporter: "khoat", Minutes: 45,
-		Guests:    []string{"toan", "mai", "thoa", "an"},
-		Documents: []string{DocPlanning, DocMap, DocScan},
+		Kind:   KindDiscuss, Unit: unitBuilding, ReporterKey: "khoat", DurationMinutes: 45,
+		GuestKeys:    []string{"toan", "mai", "thoa", "an"},
+		DocumentKeys: []string{DocPlanning, DocMap, DocScan},
 	}
 }
 
-func itemPersonnel() Item {
+func personnelAgendaItem() Item {
 	return Item{
 		Number:       "5",
 		Title:        "Kiện toàn nhân sự lãnh đạo Ban Quản lý dự án đầu tư xây dựng thành phố",
 		NeutralTitle: "Nội dung có thành phần hạn chế",
-		Kind:         KindVote, Unit: unitInterior, Reporter: "khue", Minutes: 20,
-		Restricted: true,
-		Documents:  []string{DocPersonnel},
+		Kind:         KindVote, Unit: unitInterior, ReporterKey: "khue", DurationMinutes: 20,
+		Restricted:   true,
+		DocumentKeys: []string{DocPersonnel},
 		Ballot: &Ballot{
 			Question: "Thống nhất chủ trương bổ nhiệm ông Hà Thiện Lương giữ chức vụ Phó Giám đốc Ban Quản lý dự án " +
 				"đầu tư xây dựng thành phố",
-			Secret: true,
+			IsSecret: true,
 		},
 	}
 }
 
-func itemProgramme() Item {
+func programmeAgendaItem() Item {
 	return Item{
 		Number: "6",
 		Title:  "Việc thực hiện kết luận phiên họp tháng 10 và Chương trình công tác tháng 12 năm 2026",
-		Kind:   KindDecide, Unit: unitOffice, Reporter: "dinh", Minutes: 20,
-		Documents: []string{DocConclusions, DocProgramme},
+		Kind:   KindDecide, Unit: unitOffice, ReporterKey: "dinh", DurationMinutes: 20,
+		DocumentKeys: []string{DocConclusions, DocProgramme},
 	}
 }
 
@@ -120,11 +120,11 @@ func lunarNewYearMeeting(start time.Time) Meeting {
 		Items: []Item{
 			{
 				Number: "1", Title: "Phương án dự trữ hàng hóa thiết yếu, bình ổn thị trường dịp Tết",
-				Kind: KindReport, Unit: "Sở Công Thương", Reporter: "chan", Minutes: 30,
+				Kind: KindReport, Unit: "Sở Công Thương", ReporterKey: "chan", DurationMinutes: 30,
 			},
 			{
 				Number: "2", Title: "Kế hoạch tổ chức các hoạt động văn hóa, lễ hội đón năm mới và bảo đảm an ninh trật tự",
-				Kind: KindDiscuss, Unit: "Sở Văn hóa, Thể thao và Du lịch", Reporter: "uyen", Minutes: 45,
+				Kind: KindDiscuss, Unit: "Sở Văn hóa, Thể thao và Du lịch", ReporterKey: "uyen", DurationMinutes: 45,
 			},
 		},
 	}

@@ -55,7 +55,7 @@ var projector = Person{Key: "projector", Name: "Màn hình chung", Role: RolePro
 func People() []Person {
 	var all []Person
 	for _, p := range members {
-		p.Member = true
+		p.IsCommitteeMember = true
 		if p.Role == "" {
 			p.Role = RoleDelegate
 		}

@@ -12,8 +12,8 @@ func makePersonnel(w io.Writer) error {
 	date := date2026(time.November, 19)
 	d := typeset.New(documentOptions("Tờ trình số 96/TTr-SNV về nhân sự", date))
 	d.DrawLetterhead(typeset.Letterhead{
-		Superior: cityLines, Issuer: []string{"SỞ NỘI VỤ"},
-		Number: "96/TTr-SNV", Place: City, Date: date,
+		Superior: cityIssuerLines, Issuer: []string{"SỞ NỘI VỤ"},
+		Number: "96/TTr-SNV", Place: CityName, Date: date,
 	})
 	d.Bookmark("Tờ trình số 96/TTr-SNV", 0)
 	d.Title("TỜ TRÌNH", "Về việc bổ nhiệm Phó Giám đốc Ban Quản lý dự án", "đầu tư xây dựng thành phố")
@@ -23,9 +23,9 @@ func makePersonnel(w io.Writer) error {
 			"nhân sự giữ chức vụ lãnh đạo, quản lý; Quy chế làm việc của " + committee + "; xét đề nghị của Ban Quản lý dự án đầu tư xây dựng thành phố " +
 			"tại Tờ trình số 188/TTr-BQLDA ngày 27 tháng 10 năm 2026, Sở Nội vụ kính trình " + committee + " như sau:",
 	)
-	personnelNeed(d)
-	personnelCandidate(d)
-	personnelProcess(d)
+	writePersonnelNeed(d)
+	writePersonnelCandidate(d)
+	writePersonnelProcess(d)
 	d.Sign(typeset.Signature{
 		Lines: []string{"GIÁM ĐỐC"}, Name: nameOf("khue"),
 		Recipients: []string{"Như trên", "Chủ tịch, các Phó Chủ tịch UBND thành phố", "Lưu: VT, TCCB (02 bản)"},
@@ -33,9 +33,9 @@ func makePersonnel(w io.Writer) error {
 	return d.Write(w)
 }
 
-func personnelNeed(d *typeset.Doc) {
-	d.Section("I. Thực trạng và sự cần thiết", 1)
-	d.Texts(
+func writePersonnelNeed(doc *typeset.Doc) {
+	doc.Section("I. Thực trạng và sự cần thiết", 1)
+	doc.Texts(
 		"Ban Quản lý dự án đầu tư xây dựng thành phố được tổ chức lại từ ba ban quản lý dự án, hiện có 214 viên chức và người lao động, "+
 			"làm chủ đầu tư 96 dự án với kế hoạch vốn năm 2026 là 3.860 tỷ đồng. Theo đề án được duyệt, Ban có Giám đốc và không quá 03 Phó Giám đốc; "+
 			"hiện còn thiếu 01 Phó Giám đốc phụ trách khối giao thông, thoát nước do người tiền nhiệm nghỉ hưu từ ngày 01 tháng 9 năm 2026.",
@@ -44,10 +44,10 @@ func personnelNeed(d *typeset.Doc) {
 	)
 }
 
-func personnelCandidate(d *typeset.Doc) {
-	d.Section("II. Nhân sự đề nghị bổ nhiệm", 1)
-	d.Text("Sau khi thực hiện các bước theo quy định, tập thể lãnh đạo Ban giới thiệu nhân sự sau:")
-	d.DrawTable(typeset.Table{Size: 12.5, Columns: []typeset.Column{
+func writePersonnelCandidate(doc *typeset.Doc) {
+	doc.Section("II. Nhân sự đề nghị bổ nhiệm", 1)
+	doc.Text("Sau khi thực hiện các bước theo quy định, tập thể lãnh đạo Ban giới thiệu nhân sự sau:")
+	doc.DrawTable(typeset.Table{Size: 12.5, Columns: []typeset.Column{
 		{Title: "Nội dung", Width: 42}, {Title: "Thông tin", Width: 110},
 	}}, []typeset.Row{
 		{Cells: []string{"Họ và tên", "**Hà Thiện Lương**"}},
@@ -62,9 +62,9 @@ func personnelCandidate(d *typeset.Doc) {
 	})
 }
 
-func personnelProcess(d *typeset.Doc) {
-	d.Section("III. Kết quả thực hiện quy trình", 1)
-	d.DrawTable(typeset.Table{Size: 12.5, Columns: []typeset.Column{
+func writePersonnelProcess(doc *typeset.Doc) {
+	doc.Section("III. Kết quả thực hiện quy trình", 1)
+	doc.DrawTable(typeset.Table{Size: 12.5, Columns: []typeset.Column{
 		{Title: "Bước", Width: 14, Align: "C"}, {Title: "Hội nghị", Width: 74}, {Title: "Có mặt", Width: 22, Align: "C"},
 		{Title: "Số phiếu giới thiệu", Width: 26, Align: "C"}, {Title: "Tỷ lệ", Width: 20, Align: "C"},
 	}}, []typeset.Row{
@@ -73,8 +73,8 @@ func personnelProcess(d *typeset.Doc) {
 		{Cells: []string{"3", "Cán bộ chủ chốt", "61/64", "55", typeset.Percent(55, 61)}},
 		{Cells: []string{"4", "Tập thể lãnh đạo (lần 2)", "5/5", "5", "100,0%"}},
 	})
-	d.Section("IV. Đề xuất", 1)
-	d.Texts(
+	doc.Section("IV. Đề xuất", 1)
+	doc.Texts(
 		"Sở Nội vụ đã thẩm định hồ sơ, nhân sự đủ tiêu chuẩn, điều kiện bổ nhiệm. Kính trình "+committee+
 			" xem xét, biểu quyết bằng phiếu kín về chủ trương bổ nhiệm ông Hà Thiện Lương giữ chức vụ Phó Giám đốc Ban Quản lý dự án "+
 			"đầu tư xây dựng thành phố, thời hạn 05 năm.",

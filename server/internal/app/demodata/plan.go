@@ -33,28 +33,28 @@ const (
 
 // Bands between streets, from the river southwards, and their land uses from west to east.
 var (
-	bands = [][2]float64{{68, 168}, {180, 300}, {324, 454}, {466, 596}, {612, 752}, {764, 1000}}
-	uses  = []string{"thoxohhoxt", "oogoxyoogo", "oocoxoooco", "ccgoxohgok", "ccooxoyooo", "hhhtxthhhk"}
-	spans = [][2]float64{
+	blockBands        = [][2]float64{{68, 168}, {180, 300}, {324, 454}, {466, 596}, {612, 752}, {764, 1000}}
+	landUseKeysByBand = []string{"thoxohhoxt", "oogoxyoogo", "oocoxoooco", "ccgoxohgok", "ccooxoyooo", "hhhtxthhhk"}
+	blockSpans        = [][2]float64{
 		{0, 150}, {166, 322}, {336, 494}, {508, 676}, {700, 812}, {836, 996}, {1010, 1166}, {1180, 1330}, {1344, 1484}, {1498, 1640},
 	}
 )
 
 const parkDepth = 52.0 // of the park along the river
 
-// block is a piece of land bounded by streets.
-type block struct {
-	use            int // index into landUses
-	name           string
-	u0, u1, v0, v1 float64
-	outline        []point
-	area           float64 // square metres
+// landBlock is a piece of land bounded by streets.
+type landBlock struct {
+	landUseIndex     int // index into landUses
+	name             string
+	u0, u1, v0, v1   float64
+	outline          []point
+	areaSquareMetres float64 // square metres
 }
 
-type plan struct {
-	blocks []block
-	area   []float64 // by land use, square metres
-	total  float64
+type zoningPlan struct {
+	blocks        []landBlock
+	areaByLandUse []float64 // by land use, square metres
+	totalArea     float64
 }
 
 // toGround converts plan coordinates to the ground. The curve of the river bank fades towards the south.
@@ -81,8 +81,8 @@ func outline(u0, u1, v0, v1 float64) []point {
 	return ring
 }
 
-// areaOf returns the area of a simple polygon.
-func areaOf(ring []point) float64 {
+// polygonArea returns the area of a simple polygon.
+func polygonArea(ring []point) float64 {
 	twice := 0.0
 	for i, p := range ring {
 		q := ring[(i+1)%len(ring)]
@@ -91,37 +91,37 @@ func areaOf(ring []point) float64 {
 	return math.Abs(twice) / 2
 }
 
-// layOut divides the site into blocks and measures them.
-func layOut() plan {
-	p := plan{area: make([]float64, len(landUses)), total: areaOf(outline(0, siteLength, 0, siteDepth))}
+// layOutPlan divides the site into blocks and measures them.
+func layOutPlan() zoningPlan {
+	p := zoningPlan{areaByLandUse: make([]float64, len(landUses)), totalArea: polygonArea(outline(0, siteLength, 0, siteDepth))}
 	counts := make([]int, len(landUses))
 	add := func(key byte, u0, u1, v0, v1 float64) {
-		use := useOf(key)
+		use := landUseIndexOf(key)
 		counts[use]++
-		b := block{use: use, u0: u0, u1: u1, v0: v0, v1: v1, outline: outline(u0, u1, v0, v1)}
+		b := landBlock{landUseIndex: use, u0: u0, u1: u1, v0: v0, v1: v1, outline: outline(u0, u1, v0, v1)}
 		b.name = landUses[use].code + "-" + twoDigits(counts[use])
-		b.area = areaOf(b.outline)
+		b.areaSquareMetres = polygonArea(b.outline)
 		p.blocks = append(p.blocks, b)
-		p.area[use] += b.area
+		p.areaByLandUse[use] += b.areaSquareMetres
 	}
 	add('x', 0, 676, 0, parkDepth)
 	add('x', 700, 812, 0, parkDepth)
 	add('x', 836, 996, 0, parkDepth)
 	add('x', 1010, siteLength, 0, parkDepth)
-	for i, band := range bands {
-		for j, span := range spans {
-			add(uses[i][j], span[0], span[1], band[0], band[1])
+	for i, band := range blockBands {
+		for j, span := range blockSpans {
+			add(landUseKeysByBand[i][j], span[0], span[1], band[0], band[1])
 		}
 	}
-	roads := p.total
-	for _, a := range p.area {
+	roads := p.totalArea
+	for _, a := range p.areaByLandUse {
 		roads -= a
 	}
-	p.area[len(landUses)-1] = roads
+	p.areaByLandUse[len(landUses)-1] = roads
 	return p
 }
 
-func useOf(key byte) int {
+func landUseIndexOf(key byte) int {
 	for i, u := range landUses {
 		if u.key == key {
 			return i

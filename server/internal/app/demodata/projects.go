@@ -11,8 +11,8 @@ import (
 )
 
 const (
-	cityProjects    = 1210 // number run by the city
-	communeProjects = 26   // minimum per ward or commune
+	cityProjectCount    = 1210 // number run by the city
+	communeProjectCount = 26   // minimum per ward or commune
 )
 
 // makeProjects writes the long project list: a cover with totals, the city's projects by sector, and the others by
@@ -22,28 +22,29 @@ func makeProjects(w io.Writer) error {
 	opt.Landscape, opt.BodySize = true, 13
 	opt.Margins = [4]float64{20, 15, 15, 20}
 	d := typeset.New(opt)
-	city, local := cityList(), localList()
-	projectsCover(d, city, local)
+	city, local := generateCityProjects(), generateCommuneProjects()
+	writeProjectsCover(d, city, local)
 	d.NewPage()
 	s := d.StartTable(projectsTable())
 	d.Bookmark("A. Dự án do thành phố quản lý", 0)
 	s.Row(groupRow("A", "DỰ ÁN DO THÀNH PHỐ QUẢN LÝ", city...))
 	number := 0
 	for i, list := range city {
-		number = projectRows(d, s, roman(i+1), sectors[i].name, list, number)
+		number = writeProjectRows(d, s, romanNumeral(i+1), sectors[i].name, list, number)
 	}
 	units := communes()
 	d.Bookmark("B. Dự án do phường, xã, đặc khu quản lý", 0)
 	s.Row(groupRow("B", "DỰ ÁN DO PHƯỜNG, XÃ, ĐẶC KHU QUẢN LÝ", local...))
 	for i, list := range local {
-		number = projectRows(d, s, typeset.Number(int64(i+1)), units[i].capitalisedName(), list, number)
+		number = writeProjectRows(d, s, typeset.Number(int64(i+1)), units[i].capitalisedName(), list, number)
 	}
 	s.Row(groupRow("", "TỔNG CỘNG", append(append([][]project{}, city...), local...)...))
 	return d.Write(w)
 }
 
-// cityList generates the city's projects by sector. Their 2027 allocations add up exactly to the city's investment.
-func cityList() [][]project {
+// generateCityProjects generates the city's projects by sector. Their 2027 allocations add up exactly to the city's
+// investment.
+func generateCityProjects() [][]project {
 	r := newRandom(1100)
 	units := communes()
 	var all []project
@@ -51,31 +52,31 @@ func cityList() [][]project {
 	var counts []int
 	shareAll := 0.0
 	for _, s := range sectors {
-		shareAll += s.weight
+		shareAll += s.capitalShare
 	}
 	for _, s := range sectors {
-		n := int(cityProjects * s.weight / shareAll)
+		n := int(cityProjectCount * s.capitalShare / shareAll)
 		counts = append(counts, n)
 		for range n {
-			p, w := draftProject(r, pick(r, s.works), pick(r, units))
-			p.owner = pick(r, owners[s.name])
+			p, w := draftProject(r, pickRandom(r, s.templates), pickRandom(r, units))
+			p.owner = pickRandom(r, projectOwners[s.name])
 			all, weight = append(all, p), append(weight, w)
 		}
 	}
 	return priceAndGroup(r, all, weight, counts, spendingByLevel[0][0], "TP")
 }
 
-// localList generates the projects of the wards and communes.
-func localList() [][]project {
+// generateCommuneProjects generates the projects of the wards and communes.
+func generateCommuneProjects() [][]project {
 	r := newRandom(6200)
 	var all []project
 	var weight []float64
 	var counts []int
 	for _, u := range communes() {
-		n := communeProjects + r.IntN(3)
+		n := communeProjectCount + r.IntN(3)
 		counts = append(counts, n)
 		for range n {
-			p, w := draftProject(r, pick(r, communeWorks), u)
+			p, w := draftProject(r, pickRandom(r, communeWorks), u)
 			p.owner = "UBND " + u.fullName()
 			all, weight = append(all, p), append(weight, w)
 		}
@@ -84,10 +85,10 @@ func localList() [][]project {
 }
 
 // priceAndGroup prices the projects and splits them into groups. amount is in billions.
-func priceAndGroup(r *rand.Rand, all []project, weight []float64, counts []int, amount int64, prefix string) [][]project {
+func priceAndGroup(rng *rand.Rand, all []project, weight []float64, counts []int, amount int64, prefix string) [][]project {
 	plans := apportion(amount*millionsPerBillion/10, weight)
 	for i := range all {
-		all[i] = withAmounts(r, all[i], plans[i]*10)
+		all[i] = withAmounts(rng, all[i], plans[i]*10)
 		all[i].code = fmt.Sprintf("%s27.%04d", prefix, i+1)
 	}
 	var groups [][]project
@@ -98,19 +99,19 @@ func priceAndGroup(r *rand.Rand, all []project, weight []float64, counts []int, 
 	return groups
 }
 
-func roman(n int) string {
+func romanNumeral(n int) string {
 	return []string{"", "I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX", "X"}[n]
 }
 
 // sumProjects returns the count and the totals of lists of projects.
-func sumProjects(lists ...[]project) (count int, price, spent, plan int64) {
+func sumProjects(lists ...[]project) (count int, price, spent, allocation int64) {
 	for _, list := range lists {
 		count += len(list)
 		for _, p := range list {
-			price, spent, plan = price+p.price, spent+p.spent, plan+p.plan
+			price, spent, allocation = price+p.totalCost, spent+p.spentSoFar, allocation+p.allocation2027
 		}
 	}
-	return count, price, spent, plan
+	return count, price, spent, allocation
 }
 
 func projectsTable() typeset.Table {
@@ -129,29 +130,29 @@ func groupRow(number, name string, lists ...[]project) typeset.Row {
 	}}
 }
 
-// projectRows writes a group of projects and returns the number of the last one.
-func projectRows(d *typeset.Doc, s *typeset.TableWriter, mark, name string, list []project, number int) int {
+// writeProjectRows writes a group of projects and returns the number of the last one.
+func writeProjectRows(doc *typeset.Doc, s *typeset.TableWriter, mark, name string, list []project, number int) int {
 	row := groupRow(mark, name, list)
 	const minSpace = 45 // keep a group's row with its first projects
 	s.EnsureSpace(minSpace)
-	d.Bookmark(mark+". "+name, 1)
+	doc.Bookmark(mark+". "+name, 1)
 	s.Row(row)
 	for _, p := range list {
 		number++
 		s.Row(typeset.Row{Cells: []string{
 			typeset.Number(int64(number)), p.code, p.name, p.place, p.owner, p.size, p.years,
-			typeset.Number(p.price), numberOrDash(p.spent), typeset.Number(p.plan),
+			typeset.Number(p.totalCost), numberOrDash(p.spentSoFar), typeset.Number(p.allocation2027),
 		}})
 	}
 	return number
 }
 
-func projectsCover(d *typeset.Doc, city, local [][]project) {
-	d.DrawLetterhead(typeset.Letterhead{Superior: cityLines, Issuer: []string{"SỞ TÀI CHÍNH"}, Number: "13/DM-STC", Place: City, Date: date2026(time.November, 18)})
-	d.Bookmark("Tổng hợp", 0)
-	d.Title("DANH MỤC CÔNG TRÌNH, DỰ ÁN", "Sử dụng vốn đầu tư công năm 2027 của thành phố Hải Lam")
-	unitNote(d, "triệu đồng")
-	s := d.StartTable(typeset.Table{Size: 12, Columns: []typeset.Column{
+func writeProjectsCover(doc *typeset.Doc, city, local [][]project) {
+	doc.DrawLetterhead(typeset.Letterhead{Superior: cityIssuerLines, Issuer: []string{"SỞ TÀI CHÍNH"}, Number: "13/DM-STC", Place: CityName, Date: date2026(time.November, 18)})
+	doc.Bookmark("Tổng hợp", 0)
+	doc.Title("DANH MỤC CÔNG TRÌNH, DỰ ÁN", "Sử dụng vốn đầu tư công năm 2027 của thành phố Hải Lam")
+	writeUnitNote(doc, "triệu đồng")
+	s := doc.StartTable(typeset.Table{Size: 12, Columns: []typeset.Column{
 		{Title: "STT", Width: 14, Align: "C"}, {Title: "Nhóm dự án", Width: 110}, {Title: "Số dự án", Width: 24, Align: "R"},
 		{Title: "Tổng mức đầu tư", Width: 36, Align: "R"}, {Title: "Vốn đã bố trí đến hết 2026", Width: 36, Align: "R"},
 		{Title: "Kế hoạch năm 2027", Width: 36, Align: "R"},
@@ -169,7 +170,7 @@ func projectsCover(d *typeset.Doc, city, local [][]project) {
 	row("", "TỔNG CỘNG", "B", append(append([][]project{}, city...), local...)...)
 	row("A", "Dự án do thành phố quản lý", "B", city...)
 	for i, list := range city {
-		row(roman(i+1), sectors[i].name, "", list)
+		row(romanNumeral(i+1), sectors[i].name, "", list)
 	}
 	row("B", "Dự án do phường, xã, đặc khu quản lý", "B", local...)
 	s.End()

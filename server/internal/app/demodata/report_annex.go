@@ -6,33 +6,33 @@ import (
 	"phonghop/shared/typeset"
 )
 
-// reportTables writes the tables of the first annex.
-func reportTables(d *typeset.Doc) {
-	d.CenterTitle(0, "PHỤ LỤC I", "MỘT SỐ CHỈ TIÊU CHỦ YẾU")
-	unitNote(d, "như ghi trong bảng")
-	d.DrawTable(typeset.Table{Size: 12, NumberColumns: true, Columns: []typeset.Column{
+// writeReportTables writes the tables of the first annex.
+func writeReportTables(doc *typeset.Doc) {
+	doc.CenterTitle(0, "PHỤ LỤC I", "MỘT SỐ CHỈ TIÊU CHỦ YẾU")
+	writeUnitNote(doc, "như ghi trong bảng")
+	doc.DrawTable(typeset.Table{Size: 12, NumberColumns: true, Columns: []typeset.Column{
 		{Title: "STT", Width: 12, Align: "C"}, {Title: "Chỉ tiêu", Width: 74}, {Title: "Đơn vị", Width: 26, Align: "C"},
 		{Title: "11 tháng năm 2026", Width: 30, Align: "R"}, {Title: "So với cùng kỳ", Width: 26, Align: "R"},
 	}}, indicatorRows())
 	all := sumLines(append([]budgetLine{customsRevenue}, domesticRevenue...))
-	d.CenterTitle(1, "Bảng 2. Thu ngân sách nhà nước trên địa bàn")
-	unitNote(d, "tỷ đồng")
-	d.DrawTable(budgetTable(12), append([]typeset.Row{budgetRow("", withName("TỔNG THU", all), "B")}, append(budgetRows(domesticRevenue), budgetRow("13", customsRevenue, ""))...))
-	d.CenterTitle(1, "Bảng 3. Kết quả theo tháng")
-	s := d.StartTable(typeset.Table{Size: 12, Zebra: true, Columns: []typeset.Column{
+	doc.CenterTitle(1, "Bảng 2. Thu ngân sách nhà nước trên địa bàn")
+	writeUnitNote(doc, "tỷ đồng")
+	doc.DrawTable(budgetTable(12), append([]typeset.Row{budgetRow("", withName("TỔNG THU", all), "B")}, append(budgetRows(domesticRevenue), budgetRow("13", customsRevenue, ""))...))
+	doc.CenterTitle(1, "Bảng 3. Kết quả theo tháng")
+	s := doc.StartTable(typeset.Table{Size: 12, Zebra: true, Columns: []typeset.Column{
 		{Title: "Tháng", Width: 16, Align: "C"}, {Title: "Thu ngân sách (tỷ đồng)", Width: 26, Align: "R"}, {Title: "Bán lẻ, dịch vụ (tỷ đồng)", Width: 26, Align: "R"},
 		{Title: "Xuất khẩu (triệu USD)", Width: 26, Align: "R"}, {Title: "Khách du lịch (nghìn lượt)", Width: 27, Align: "R"},
 		{Title: "Sản xuất công nghiệp (%)", Width: 27, Align: "R"}, {Title: "Giải ngân lũy kế (%)", Width: 24, Align: "R"},
 	}})
-	for i, m := range months {
+	for i, m := range monthLabels {
 		s.Row(typeset.Row{Cells: []string{
 			m, typeset.Decimal(monthlyRevenue[i], 0), typeset.Decimal(monthlyRetail[i], 0), typeset.Decimal(monthlyExport[i], 0),
-			typeset.Decimal(monthlyTourists[i], 0), typeset.Decimal(monthlyIndustrialGrowth[i], 1), typeset.Decimal(disbursed[i], 1),
+			typeset.Decimal(monthlyTourists[i], 0), typeset.Decimal(monthlyIndustrialGrowth[i], 1), typeset.Decimal(monthlyDisbursedPercent[i], 1),
 		}})
 	}
 	s.Row(typeset.Row{Style: "B", Fill: typeset.GroupFill(), Cells: []string{
-		"Cộng", typeset.Number(total(monthlyRevenue)), typeset.Number(total(monthlyRetail)), typeset.Number(total(monthlyExport)),
-		typeset.Number(total(monthlyTourists)), typeset.Decimal(industrialGrowth, 1), typeset.Decimal(disbursed[10], 1),
+		"Cộng", typeset.Number(roundedSum(monthlyRevenue)), typeset.Number(roundedSum(monthlyRetail)), typeset.Number(roundedSum(monthlyExport)),
+		typeset.Number(roundedSum(monthlyTourists)), typeset.Decimal(industrialGrowthPercent, 1), typeset.Decimal(monthlyDisbursedPercent[10], 1),
 	}})
 	s.End()
 }
@@ -40,13 +40,13 @@ func reportTables(d *typeset.Doc) {
 func indicatorRows() []typeset.Row {
 	var rows []typeset.Row
 	for i, r := range [][4]string{
-		{"Tốc độ tăng GRDP (ước cả năm)", "%", typeset.Decimal(growth[5], 1), "-"},
-		{"Chỉ số sản xuất công nghiệp", "%", typeset.Decimal(industrialGrowth, 1), "tăng 1,3 điểm"},
-		{"Tổng mức bán lẻ và doanh thu dịch vụ", "tỷ đồng", typeset.Number(total(monthlyRetail)), "112,6%"},
-		{"Kim ngạch xuất khẩu", "triệu USD", typeset.Number(total(monthlyExport)), "114,3%"},
-		{"Kim ngạch nhập khẩu", "triệu USD", typeset.Number(total(monthlyImport)), "111,8%"},
-		{"Lượt khách du lịch", "nghìn lượt", typeset.Number(total(monthlyTourists)), "118,2%"},
-		{"Thu ngân sách nhà nước trên địa bàn", "tỷ đồng", typeset.Number(total(monthlyRevenue)), "109,4%"},
+		{"Tốc độ tăng GRDP (ước cả năm)", "%", typeset.Decimal(yearlyGrowthPercent[5], 1), "-"},
+		{"Chỉ số sản xuất công nghiệp", "%", typeset.Decimal(industrialGrowthPercent, 1), "tăng 1,3 điểm"},
+		{"Tổng mức bán lẻ và doanh thu dịch vụ", "tỷ đồng", typeset.Number(roundedSum(monthlyRetail)), "112,6%"},
+		{"Kim ngạch xuất khẩu", "triệu USD", typeset.Number(roundedSum(monthlyExport)), "114,3%"},
+		{"Kim ngạch nhập khẩu", "triệu USD", typeset.Number(roundedSum(monthlyImport)), "111,8%"},
+		{"Lượt khách du lịch", "nghìn lượt", typeset.Number(roundedSum(monthlyTourists)), "118,2%"},
+		{"Thu ngân sách nhà nước trên địa bàn", "tỷ đồng", typeset.Number(roundedSum(monthlyRevenue)), "109,4%"},
 		{"Giải ngân vốn đầu tư công (đến ngày 20/11)", "tỷ đồng", typeset.Number(investmentDisbursed), "tăng 6,3 điểm"},
 		{"Doanh nghiệp thành lập mới", "doanh nghiệp", typeset.Number(newCompanies), "115,8%"},
 		{"Vốn đầu tư trực tiếp nước ngoài", "triệu USD", typeset.Number(foreignCapital), "121,0%"},
@@ -61,9 +61,9 @@ func indicatorRows() []typeset.Row {
 
 // communeFigures holds one commune's figures for the report.
 type communeFigures struct {
-	unit                       commune
-	revenue, plan              int64 // millions
-	files, late                int64
+	commune                    commune
+	revenue, plannedRevenue    int64 // millions
+	caseCount, lateCaseCount   int64
 	households, shops, percent int64
 }
 
@@ -72,24 +72,24 @@ func allCommuneFigures() []communeFigures {
 	const sharedRevenue = 3_864_500 // millions: the revenue shared with the commune level
 	r := newRandom(1126)
 	units := communes()
-	revenue := apportion(sharedRevenue/10, weights(units))
+	revenue := apportion(sharedRevenue/10, communeWeights(units))
 	out := make([]communeFigures, len(units))
 	for i, u := range units {
-		l := communeFigures{unit: u, revenue: revenue[i] * 10, files: u.people/2 + int64(r.IntN(3000)), percent: 62 + int64(r.IntN(35))}
-		l.plan = l.revenue * 1000 / int64(880+r.IntN(190)) / 10 * 10
-		l.late = l.files * int64(8+r.IntN(50)) / 1000
-		l.households, l.shops = u.people*10/37, u.people/int64(16+r.IntN(14))
+		l := communeFigures{commune: u, revenue: revenue[i] * 10, caseCount: u.population/2 + int64(r.IntN(3000)), percent: 62 + int64(r.IntN(35))}
+		l.plannedRevenue = l.revenue * 1000 / int64(880+r.IntN(190)) / 10 * 10
+		l.lateCaseCount = l.caseCount * int64(8+r.IntN(50)) / 1000
+		l.households, l.shops = u.population*10/37, u.population/int64(16+r.IntN(14))
 		out[i] = l
 	}
 	return out
 }
 
-// reportCommunes writes the second annex: a page for each unit.
-func reportCommunes(d *typeset.Doc) {
-	d.CenterTitle(0, "PHỤ LỤC II", "TÌNH HÌNH TẠI CÁC PHƯỜNG, XÃ, ĐẶC KHU")
+// writeCommunePages writes the second annex: a page for each unit.
+func writeCommunePages(doc *typeset.Doc) {
+	doc.CenterTitle(0, "PHỤ LỤC II", "TÌNH HÌNH TẠI CÁC PHƯỜNG, XÃ, ĐẶC KHU")
 	r := newRandom(3031)
 	for i, l := range allCommuneFigures() {
-		communePage(d, r, i+1, l)
+		writeCommunePage(doc, r, i+1, l)
 	}
 }
 
@@ -112,49 +112,49 @@ var (
 	}
 )
 
-func communePage(d *typeset.Doc, r *rand.Rand, number int, l communeFigures) {
+func writeCommunePage(doc *typeset.Doc, rng *rand.Rand, number int, figures communeFigures) {
 	if number > 1 {
-		d.NewPage()
+		doc.NewPage()
 	}
-	name := l.unit.fullName()
-	d.Section(typeset.Number(int64(number))+". "+l.unit.capitalisedName(), 1)
-	d.Text(l.unit.capitalisedName() + " có " + typeset.Number(l.unit.people) + " người, " + typeset.Number(l.households) + " hộ. Thu ngân sách được phân cấp 11 tháng đạt " +
-		typeset.Number(l.revenue) + " triệu đồng, bằng " + typeset.Percent(l.revenue, l.plan) + " dự toán; giải ngân vốn đầu tư do địa phương quản lý đạt " +
-		typeset.Number(l.percent) + "% kế hoạch. Bộ phận phục vụ hành chính công tiếp nhận " + typeset.Number(l.files) + " hồ sơ, trả đúng hạn " +
-		typeset.Percent(l.files-l.late, l.files) + ".")
-	d.DrawTable(typeset.Table{Size: 12, Columns: []typeset.Column{
+	name := figures.commune.fullName()
+	doc.Section(typeset.Number(int64(number))+". "+figures.commune.capitalisedName(), 1)
+	doc.Text(figures.commune.capitalisedName() + " có " + typeset.Number(figures.commune.population) + " người, " + typeset.Number(figures.households) + " hộ. Thu ngân sách được phân cấp 11 tháng đạt " +
+		typeset.Number(figures.revenue) + " triệu đồng, bằng " + typeset.Percent(figures.revenue, figures.plannedRevenue) + " dự toán; giải ngân vốn đầu tư do địa phương quản lý đạt " +
+		typeset.Number(figures.percent) + "% kế hoạch. Bộ phận phục vụ hành chính công tiếp nhận " + typeset.Number(figures.caseCount) + " hồ sơ, trả đúng hạn " +
+		typeset.Percent(figures.caseCount-figures.lateCaseCount, figures.caseCount) + ".")
+	doc.DrawTable(typeset.Table{Size: 12, Columns: []typeset.Column{
 		{Title: "Thu ngân sách (triệu đồng)", Width: 30, Align: "C"}, {Title: "Dự toán (triệu đồng)", Width: 30, Align: "C"},
 		{Title: "Hồ sơ tiếp nhận", Width: 26, Align: "C"}, {Title: "Hồ sơ quá hạn", Width: 26, Align: "C"},
 		{Title: "Hộ kinh doanh", Width: 26, Align: "C"}, {Title: "Giải ngân (%)", Width: 24, Align: "C"},
 	}}, []typeset.Row{{Cells: []string{
-		typeset.Number(l.revenue), typeset.Number(l.plan), typeset.Number(l.files), typeset.Number(l.late), typeset.Number(l.shops), typeset.Number(l.percent),
+		typeset.Number(figures.revenue), typeset.Number(figures.plannedRevenue), typeset.Number(figures.caseCount), typeset.Number(figures.lateCaseCount), typeset.Number(figures.shops), typeset.Number(figures.percent),
 	}}})
-	order := r.Perm(len(themeTexts))
+	order := rng.Perm(len(themeTexts))
 	for _, i := range order[:4] {
-		d.Text(capitalise(insertName(themeTexts[i], name)))
+		doc.Text(capitalise(insertName(themeTexts[i], name)))
 	}
-	d.Text(pick(r, difficultyTexts))
-	filesChart(d, r, l)
-	d.Text(insertName(pick(r, planTexts), name))
+	doc.Text(pickRandom(rng, difficultyTexts))
+	drawCasesChart(doc, rng, figures)
+	doc.Text(insertName(pickRandom(rng, planTexts), name))
 }
 
-// filesChart charts a commune's administrative cases by month.
-func filesChart(d *typeset.Doc, r *rand.Rand, l communeFigures) {
-	weight := make([]float64, len(months))
+// drawCasesChart charts a commune's administrative cases by month.
+func drawCasesChart(doc *typeset.Doc, rng *rand.Rand, figures communeFigures) {
+	weight := make([]float64, len(monthLabels))
 	for i := range weight {
-		weight[i] = 0.8 + 0.4*r.Float64()
+		weight[i] = 0.8 + 0.4*rng.Float64()
 	}
-	parts := apportion(l.files, weight)
+	parts := apportion(figures.caseCount, weight)
 	values := make([]float64, len(parts))
 	for i, v := range parts {
 		values[i] = float64(v)
 	}
-	d.Space(2)
-	d.BarChart(typeset.Chart{
-		Title: "Hồ sơ thủ tục hành chính tiếp nhận theo tháng, " + l.unit.fullName(), Unit: "hồ sơ", Labels: months, ShowValues: true, Height: 66,
-		Series: []typeset.Series{series("Hồ sơ tiếp nhận", 11, values)},
+	doc.Space(2)
+	doc.BarChart(typeset.Chart{
+		Title: "Hồ sơ thủ tục hành chính tiếp nhận theo tháng, " + figures.commune.fullName(), Unit: "hồ sơ", Labels: monthLabels, ShowValues: true, Height: 66,
+		Series: []typeset.Series{chartSeries("Hồ sơ tiếp nhận", 11, values)},
 	})
-	d.Space(3)
+	doc.Space(3)
 }
 
 var planTexts = []string{

@@ -1,6 +1,6 @@
 package demodata
 
-func reportSociety() []section {
+func societySections() []section {
 	return []section{
 		{"XII. KHOA HỌC, CÔNG NGHỆ VÀ CHUYỂN ĐỔI SỐ", []string{
 			"Hệ thống giải quyết thủ tục hành chính đã kết nối 58/62 phường, xã, đặc khu; tỷ lệ hồ sơ trực tuyến toàn trình đạt 81,3%, hồ sơ đúng hạn 96,8%. Kho dữ liệu dùng chung của thành phố có 214 bộ dữ liệu, phục vụ 37 ứng dụng nghiệp vụ. " +
@@ -46,7 +46,7 @@ func reportSociety() []section {
 	}
 }
 
-func reportTasks() []section {
+func taskSections() []section {
 	return []section{
 		{"I. NHIỆM VỤ CHUNG", []string{
 			"Tập trung hoàn thành cao nhất các chỉ tiêu năm 2026; chuẩn bị chu đáo nội dung trình kỳ họp thường lệ cuối năm của " + council + "; giao kế hoạch, dự toán năm 2027 trước ngày 20 tháng 12 năm 2026; chăm lo Tết Nguyên đán Đinh Mùi cho Nhân dân.",

@@ -10,7 +10,7 @@ import (
 // makeResolution writes the draft resolution for the People's Council.
 func makeResolution(w io.Writer) error {
 	d := typeset.New(documentOptions("Dự thảo Nghị quyết về dự toán ngân sách năm 2027", date2026(time.November, 18)))
-	d.DrawLetterhead(typeset.Letterhead{Issuer: councilLines, Symbol: "/NQ-HĐND", Place: City, Draft: true})
+	d.DrawLetterhead(typeset.Letterhead{Issuer: councilIssuerLines, Symbol: "/NQ-HĐND", Place: CityName, Draft: true})
 	d.Bookmark("Dự thảo Nghị quyết", 0)
 	d.Title("NGHỊ QUYẾT", "Về dự toán ngân sách địa phương và phương án phân bổ", "ngân sách cấp thành phố năm 2027")
 	d.Paragraph("HỘI ĐỒNG NHÂN DÂN THÀNH PHỐ HẢI LAM", typeset.ParagraphStyle{Style: "B", Align: "C", After: 0.2})
@@ -19,7 +19,7 @@ func makeResolution(w io.Writer) error {
 		d.Paragraph(basis, typeset.ParagraphStyle{Style: "I", Indent: 12.7})
 	}
 	d.Paragraph("QUYẾT NGHỊ:", typeset.ParagraphStyle{Style: "B", Align: "C", After: 3})
-	resolutionArticles(d)
+	writeResolutionArticles(d)
 	d.Text("Nghị quyết này đã được Hội đồng nhân dân thành phố Hải Lam Khóa XVII, Kỳ họp thứ tư thông qua ngày … tháng 12 năm 2026./.")
 	d.Sign(typeset.Signature{
 		Lines: []string{"CHỦ TỊCH"},
@@ -42,36 +42,36 @@ func resolutionBasis() []string {
 	}
 }
 
-func resolutionArticles(d *typeset.Doc) {
+func writeResolutionArticles(doc *typeset.Doc) {
 	inner, all, local, s := sumLines(domesticRevenue), sumLines(append([]budgetLine{customsRevenue}, domesticRevenue...)), sumLines(localRevenue), sumLines(spending)
-	article(d, "Điều 1.", "Quyết định dự toán ngân sách năm 2027")
-	d.Texts(
+	writeArticle(doc, "Điều 1.", "Quyết định dự toán ngân sách năm 2027")
+	doc.Texts(
 		"1. Tổng thu ngân sách nhà nước trên địa bàn: "+formatBillions(all.budget2027)+", trong đó:",
 		"a) Thu nội địa: "+formatBillions(inner.budget2027)+";",
 		"b) Thu từ hoạt động xuất khẩu, nhập khẩu: "+formatBillions(customsRevenue.budget2027)+".",
 		"2. Tổng thu ngân sách địa phương: "+formatBillions(local.budget2027)+".",
 		"3. Tổng chi ngân sách địa phương: "+formatBillions(s.budget2027)+", trong đó:",
 	)
-	clauses(d, spending, func(l budgetLine) int64 { return l.budget2027 })
-	d.Text("4. Bội chi ngân sách địa phương: không có.")
-	article(d, "Điều 2.", "Quyết định phương án phân bổ ngân sách năm 2027")
-	d.Texts(
+	writeClauses(doc, spending, func(l budgetLine) int64 { return l.budget2027 })
+	doc.Text("4. Bội chi ngân sách địa phương: không có.")
+	writeArticle(doc, "Điều 2.", "Quyết định phương án phân bổ ngân sách năm 2027")
+	doc.Texts(
 		"1. Chi ngân sách cấp thành phố: "+formatBillions(cityTotal())+"; chi ngân sách cấp xã: "+formatBillions(communeTotal())+".",
 		"2. Chi đầu tư phát triển "+formatBillions(spending[0].budget2027)+", bố trí theo các nguồn vốn:",
 	)
-	clauses(d, investmentSpending, func(l budgetLine) int64 { return l.budget2027 })
-	d.Text("3. Chi thường xuyên " + formatBillions(spending[1].budget2027) + ", phân bổ theo các lĩnh vực:")
-	clauses(d, recurrentSpending, func(l budgetLine) int64 { return l.budget2027 })
-	d.Text("4. Chi tiết thu, chi theo từng cơ quan, đơn vị và từng phường, xã, đặc khu tại các biểu trong Phụ lục kèm theo Nghị quyết này.")
-	article(d, "Điều 3.", "Một số giải pháp thực hiện dự toán")
-	d.Texts(
+	writeClauses(doc, investmentSpending, func(l budgetLine) int64 { return l.budget2027 })
+	doc.Text("3. Chi thường xuyên " + formatBillions(spending[1].budget2027) + ", phân bổ theo các lĩnh vực:")
+	writeClauses(doc, recurrentSpending, func(l budgetLine) int64 { return l.budget2027 })
+	doc.Text("4. Chi tiết thu, chi theo từng cơ quan, đơn vị và từng phường, xã, đặc khu tại các biểu trong Phụ lục kèm theo Nghị quyết này.")
+	writeArticle(doc, "Điều 3.", "Một số giải pháp thực hiện dự toán")
+	doc.Texts(
 		"1. Phấn đấu thu ngân sách nhà nước trên địa bàn vượt từ 5% trở lên so với dự toán; số tăng thu sau khi trích tạo nguồn cải cách tiền lương "+
 			"được ưu tiên cho các công trình giao thông, chống ngập và trường học.",
 		"2. Thực hiện tiết kiệm thêm 10% chi thường xuyên ngoài tiền lương và các khoản có tính chất lương; không bố trí dự toán cho nhiệm vụ chưa thật sự cần thiết.",
 		"3. Việc bố trí vốn từ nguồn thu tiền sử dụng đất căn cứ vào tiến độ thu thực tế; nếu hụt thu thì giảm chi tương ứng.",
 	)
-	article(d, "Điều 4.", "Tổ chức thực hiện")
-	d.Texts(
+	writeArticle(doc, "Điều 4.", "Tổ chức thực hiện")
+	doc.Texts(
 		"1. Ủy ban nhân dân thành phố giao dự toán cho các cơ quan, đơn vị, địa phương trước ngày 20 tháng 12 năm 2026; báo cáo kết quả thực hiện với "+
 			"Hội đồng nhân dân thành phố theo quy định của Luật Ngân sách nhà nước.",
 		"2. Thường trực Hội đồng nhân dân, các Ban, Tổ đại biểu và đại biểu Hội đồng nhân dân thành phố giám sát việc thực hiện Nghị quyết.",
@@ -79,21 +79,21 @@ func resolutionArticles(d *typeset.Doc) {
 	)
 }
 
-// clauses lists amounts as lettered clauses in Vietnamese order (đ follows d).
-func clauses(d *typeset.Doc, lines []budgetLine, amount func(budgetLine) int64) {
+// writeClauses lists amounts as lettered clauses in Vietnamese order (đ follows d).
+func writeClauses(doc *typeset.Doc, lines []budgetLine, amount func(budgetLine) int64) {
 	letters := []rune("abcdđeghiklmn")
 	for i, l := range lines {
 		end := ";"
 		if i == len(lines)-1 {
 			end = "."
 		}
-		d.Text(string(letters[i]) + ") " + l.name + ": " + formatBillions(amount(l)) + end)
+		doc.Text(string(letters[i]) + ") " + l.name + ": " + formatBillions(amount(l)) + end)
 	}
 }
 
-func article(d *typeset.Doc, number, title string) {
+func writeArticle(doc *typeset.Doc, number, title string) {
 	const minSpace = 24 // keep the title with the first lines below it
-	d.EnsureSpace(minSpace)
-	d.Bookmark(number+" "+title, 1)
-	d.Text("**" + number + " " + title + "**")
+	doc.EnsureSpace(minSpace)
+	doc.Bookmark(number+" "+title, 1)
+	doc.Text("**" + number + " " + title + "**")
 }

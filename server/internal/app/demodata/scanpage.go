@@ -17,9 +17,9 @@ import (
 
 // pageRasterizer renders the clean pages of the scanned letter as images.
 type pageRasterizer struct {
-	faces map[string]font.Face
-	pages []*image.Gray
-	y     int // top of the next line, in pixels
+	faces     map[string]font.Face
+	pages     []*image.Gray
+	nextLineY int // top of the next line, in pixels
 }
 
 const (
@@ -46,15 +46,15 @@ func letterPages() ([]*image.Gray, error) {
 		p.faces[style] = face
 	}
 	p.newPage()
-	p.letterhead()
+	p.drawLetterhead()
 	for _, text := range scanText {
 		style := ""
 		if strings.HasPrefix(text, "*") {
 			style, text = "B", text[1:]
 		}
-		p.paragraph(text, style)
+		p.drawParagraph(text, style)
 	}
-	p.signatureBlock()
+	p.drawSignatureBlock()
 	for _, f := range p.faces {
 		if err := f.Close(); err != nil {
 			return nil, err
@@ -64,66 +64,66 @@ func letterPages() ([]*image.Gray, error) {
 }
 
 func (p *pageRasterizer) newPage() {
-	page := image.NewGray(image.Rect(0, 0, scanW, scanH))
+	page := image.NewGray(image.Rect(0, 0, scanWidthPixels, scanHeightPixels))
 	draw.Draw(page, page.Bounds(), image.White, image.Point{}, draw.Src)
 	p.pages = append(p.pages, page)
-	p.y = textTop
+	p.nextLineY = textTop
 	if n := len(p.pages); n > 1 {
-		p.drawCentred(string(rune('0'+n)), "", scanW/2, 96)
+		p.drawCentred(string(rune('0'+n)), "", scanWidthPixels/2, 96)
 	}
 }
 
-func (p *pageRasterizer) page() *image.Gray { return p.pages[len(p.pages)-1] }
+func (p *pageRasterizer) currentPage() *image.Gray { return p.pages[len(p.pages)-1] }
 
-func (p *pageRasterizer) width(text, style string) int {
+func (p *pageRasterizer) textWidth(text, style string) int {
 	return font.MeasureString(p.faces[style], text).Round()
 }
 
 func (p *pageRasterizer) drawText(text, style string, x, y int) {
 	const baseline = 38
-	d := font.Drawer{Dst: p.page(), Src: image.NewUniform(color.Gray{Y: 28}), Face: p.faces[style], Dot: fixed.P(x, y+baseline)}
+	d := font.Drawer{Dst: p.currentPage(), Src: image.NewUniform(color.Gray{Y: 28}), Face: p.faces[style], Dot: fixed.P(x, y+baseline)}
 	d.DrawString(text)
 }
 
 // drawCentred centres a line on x.
 func (p *pageRasterizer) drawCentred(text, style string, x, y int) {
-	p.drawText(text, style, x-p.width(text, style)/2, y)
+	p.drawText(text, style, x-p.textWidth(text, style)/2, y)
 }
 
-func (p *pageRasterizer) rule(x, y, w int) {
-	draw.Draw(p.page(), image.Rect(x-w/2, y, x+w/2, y+2), image.NewUniform(color.Gray{Y: 40}), image.Point{}, draw.Src)
+func (p *pageRasterizer) drawRule(x, y, w int) {
+	draw.Draw(p.currentPage(), image.Rect(x-w/2, y, x+w/2, y+2), image.NewUniform(color.Gray{Y: 40}), image.Point{}, draw.Src)
 }
 
-func (p *pageRasterizer) letterhead() {
+func (p *pageRasterizer) drawLetterhead() {
 	const left, right = 470, 1096
-	p.drawCentred("ỦY BAN NHÂN DÂN", "B", left, p.y)
-	p.drawCentred("PHƯỜNG VỌNG HẢI", "B", left, p.y+48)
-	p.rule(left, p.y+106, 150)
+	p.drawCentred("ỦY BAN NHÂN DÂN", "B", left, p.nextLineY)
+	p.drawCentred("PHƯỜNG VỌNG HẢI", "B", left, p.nextLineY+48)
+	p.drawRule(left, p.nextLineY+106, 150)
 	nation := "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM"
-	p.drawText(nation, "B", textRight-p.width(nation, "B")+30, p.y)
-	p.drawCentred("Độc lập - Tự do - Hạnh phúc", "B", right, p.y+48)
-	p.rule(right, p.y+106, p.width("Độc lập - Tự do - Hạnh phúc", "B"))
-	p.drawCentred("Số: 317/UBND-KTHTĐT", "", left, p.y+128)
-	p.drawCentred("Vọng Hải, ngày 16 tháng 11 năm 2026", "I", right, p.y+128)
-	p.drawCentred("V/v góp ý đồ án quy hoạch", "", left, p.y+188)
-	p.drawCentred("phân khu ven sông Lam Giang", "", left, p.y+236)
-	p.receivedStamp()
-	p.y += 360
-	p.drawCentred("Kính gửi: Sở Xây dựng.", "", scanW/2, p.y)
-	p.y += 90
+	p.drawText(nation, "B", textRight-p.textWidth(nation, "B")+30, p.nextLineY)
+	p.drawCentred("Độc lập - Tự do - Hạnh phúc", "B", right, p.nextLineY+48)
+	p.drawRule(right, p.nextLineY+106, p.textWidth("Độc lập - Tự do - Hạnh phúc", "B"))
+	p.drawCentred("Số: 317/UBND-KTHTĐT", "", left, p.nextLineY+128)
+	p.drawCentred("Vọng Hải, ngày 16 tháng 11 năm 2026", "I", right, p.nextLineY+128)
+	p.drawCentred("V/v góp ý đồ án quy hoạch", "", left, p.nextLineY+188)
+	p.drawCentred("phân khu ven sông Lam Giang", "", left, p.nextLineY+236)
+	p.drawReceivedStamp()
+	p.nextLineY += 360
+	p.drawCentred("Kính gửi: Sở Xây dựng.", "", scanWidthPixels/2, p.nextLineY)
+	p.nextLineY += 90
 }
 
-// receivedStamp draws the stamp of the receiving office.
-func (p *pageRasterizer) receivedStamp() {
-	box := image.Rect(1010, p.y+196, 1420, p.y+330)
+// drawReceivedStamp draws the stamp of the receiving office.
+func (p *pageRasterizer) drawReceivedStamp() {
+	box := image.Rect(1010, p.nextLineY+196, 1420, p.nextLineY+330)
 	for i := range 4 {
-		frame(p.page(), box.Inset(i), color.Gray{Y: 96})
+		drawFrame(p.currentPage(), box.Inset(i), color.Gray{Y: 96})
 	}
-	p.drawCentred("CÔNG VĂN ĐẾN", "B", 1215, p.y+204)
-	p.drawCentred("Số 4127 - 17/11/2026", "", 1215, p.y+262)
+	p.drawCentred("CÔNG VĂN ĐẾN", "B", 1215, p.nextLineY+204)
+	p.drawCentred("Số 4127 - 17/11/2026", "", 1215, p.nextLineY+262)
 }
 
-func frame(img *image.Gray, r image.Rectangle, c color.Gray) {
+func drawFrame(img *image.Gray, r image.Rectangle, c color.Gray) {
 	for x := r.Min.X; x < r.Max.X; x++ {
 		img.SetGray(x, r.Min.Y, c)
 		img.SetGray(x, r.Max.Y-1, c)
@@ -134,20 +134,20 @@ func frame(img *image.Gray, r image.Rectangle, c color.Gray) {
 	}
 }
 
-// paragraph draws justified text with an indent.
-func (p *pageRasterizer) paragraph(text, style string) {
-	space := p.width(" ", style)
+// drawParagraph draws justified text with an indent.
+func (p *pageRasterizer) drawParagraph(text, style string) {
+	space := p.textWidth(" ", style)
 	var line []string
 	used, indent := 0, textIndent
 	flush := func(last bool) {
-		if p.y+textLineHeight > textBottom {
+		if p.nextLineY+textLineHeight > textBottom {
 			p.newPage()
 		}
-		p.line(line, style, textLeft+indent, textRight-textLeft-indent, last)
+		p.drawLine(line, style, textLeft+indent, textRight-textLeft-indent, last)
 		line, used, indent = nil, 0, 0
 	}
 	for _, w := range strings.Fields(text) {
-		wide := p.width(w, style)
+		wide := p.textWidth(w, style)
 		if len(line) > 0 && used+space+wide > textRight-textLeft-indent {
 			flush(false)
 		}
@@ -157,44 +157,44 @@ func (p *pageRasterizer) paragraph(text, style string) {
 		line, used = append(line, w), used+wide
 	}
 	flush(true)
-	p.y += 18
+	p.nextLineY += 18
 }
 
-func (p *pageRasterizer) line(words []string, style string, x, width int, last bool) {
+func (p *pageRasterizer) drawLine(words []string, style string, x, width int, last bool) {
 	natural := 0
 	for _, w := range words {
-		natural += p.width(w, style)
+		natural += p.textWidth(w, style)
 	}
-	gap := float64(p.width(" ", style))
+	gap := float64(p.textWidth(" ", style))
 	if !last && len(words) > 1 {
 		gap = float64(width-natural) / float64(len(words)-1)
 	}
 	at := float64(x)
 	for _, w := range words {
-		p.drawText(w, style, int(math.Round(at)), p.y)
-		at += float64(p.width(w, style)) + gap
+		p.drawText(w, style, int(math.Round(at)), p.nextLineY)
+		at += float64(p.textWidth(w, style)) + gap
 	}
-	p.y += textLineHeight
+	p.nextLineY += textLineHeight
 }
 
-func (p *pageRasterizer) signatureBlock() {
+func (p *pageRasterizer) drawSignatureBlock() {
 	const left, right = textLeft, 1190
-	if p.y+520 > textBottom {
+	if p.nextLineY+520 > textBottom {
 		p.newPage()
 	}
-	p.y += 20
-	p.drawText("Nơi nhận:", "BI", left, p.y)
+	p.nextLineY += 20
+	p.drawText("Nơi nhận:", "BI", left, p.nextLineY)
 	for i, line := range []string{"- Như trên;", "- Thường trực Đảng ủy, HĐND phường;", "- Lưu: VT, KTHTĐT."} {
-		p.drawText(line, "", left, p.y+(i+1)*48)
+		p.drawText(line, "", left, p.nextLineY+(i+1)*48)
 	}
-	p.drawCentred("TM. ỦY BAN NHÂN DÂN", "B", right, p.y)
-	p.drawCentred("CHỦ TỊCH", "B", right, p.y+48)
-	p.scribble(right-150, p.y+150)
-	p.drawCentred(nameOf("thoa"), "B", right, p.y+300)
+	p.drawCentred("TM. ỦY BAN NHÂN DÂN", "B", right, p.nextLineY)
+	p.drawCentred("CHỦ TỊCH", "B", right, p.nextLineY+48)
+	p.drawSignature(right-150, p.nextLineY+150)
+	p.drawCentred(nameOf("thoa"), "B", right, p.nextLineY+300)
 }
 
-// scribble draws a fictional signature.
-func (p *pageRasterizer) scribble(x, y int) {
+// drawSignature draws a fictional signature.
+func (p *pageRasterizer) drawSignature(x, y int) {
 	const steps = 160
 	ink := image.NewUniform(color.Gray{Y: 52})
 	point := func(i int) (float32, float32) {
@@ -202,7 +202,7 @@ func (p *pageRasterizer) scribble(x, y int) {
 		return float32(float64(x) + 300*t + 34*math.Sin(t*19)),
 			float32(float64(y) + 46*math.Sin(t*27)*(1-0.6*t) + 18*math.Cos(t*7))
 	}
-	z := vector.NewRasterizer(scanW, scanH)
+	z := vector.NewRasterizer(scanWidthPixels, scanHeightPixels)
 	for i := range steps {
 		x0, y0 := point(i)
 		x1, y1 := point(i + 1)
@@ -215,7 +215,7 @@ func (p *pageRasterizer) scribble(x, y int) {
 		z.LineTo(x0-nx, y0-ny)
 		z.ClosePath()
 	}
-	z.Draw(p.page(), p.page().Bounds(), ink, image.Point{})
+	z.Draw(p.currentPage(), p.currentPage().Bounds(), ink, image.Point{})
 }
 
 var scanText = []string{

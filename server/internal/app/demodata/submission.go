@@ -12,18 +12,18 @@ func makeSubmission(w io.Writer) error {
 	date := date2026(time.November, 18)
 	d := typeset.New(documentOptions("Tờ trình số 12/TTr-STC về dự toán ngân sách năm 2027", date))
 	d.DrawLetterhead(typeset.Letterhead{
-		Superior: cityLines, Issuer: []string{"SỞ TÀI CHÍNH"},
-		Number: "12/TTr-STC", Place: City, Date: date,
+		Superior: cityIssuerLines, Issuer: []string{"SỞ TÀI CHÍNH"},
+		Number: "12/TTr-STC", Place: CityName, Date: date,
 	})
 	d.Bookmark("Tờ trình số 12/TTr-STC", 0)
 	d.Title("TỜ TRÌNH", "Về dự toán ngân sách địa phương và phương án phân bổ", "ngân sách cấp thành phố năm 2027")
 	d.Addressee(committee + ".")
-	submissionBasis(d)
-	submissionReview(d)
-	submissionRevenue(d)
-	submissionSpending(d)
-	submissionMeasures(d)
-	submissionRequest(d)
+	writeSubmissionBasis(d)
+	writeSubmissionReview(d)
+	writeSubmissionRevenue(d)
+	writeSubmissionSpending(d)
+	writeSubmissionMeasures(d)
+	writeSubmissionRequest(d)
 	d.Sign(typeset.Signature{
 		Lines: []string{"GIÁM ĐỐC"}, Name: nameOf("trach"),
 		Recipients: []string{
@@ -35,16 +35,16 @@ func makeSubmission(w io.Writer) error {
 	return d.Write(w)
 }
 
-func submissionBasis(d *typeset.Doc) {
-	d.Texts(
+func writeSubmissionBasis(doc *typeset.Doc) {
+	doc.Texts(
 		"Căn cứ Luật Tổ chức chính quyền địa phương số 72/2025/QH15; Luật Ngân sách nhà nước số 89/2025/QH15; Luật Đầu tư công số 58/2024/QH15; " +
 			"Nghị định số 314/2025/NĐ-CP ngày 08 tháng 12 năm 2025 của Chính phủ về Quy chế làm việc mẫu của Ủy ban nhân dân tỉnh, thành phố; " +
 			"trên cơ sở số dự kiến giao của cơ quan có thẩm quyền ở Trung ương và kết quả thảo luận dự toán với các sở, ban, ngành, " +
 			"Ủy ban nhân dân 62 phường, xã, đặc khu từ ngày 05 đến ngày 16 tháng 10 năm 2026, Sở Tài chính kính trình " + committee +
 			" dự toán ngân sách địa phương và phương án phân bổ ngân sách cấp thành phố năm 2027 như sau:",
 	)
-	d.Section("I. SỰ CẦN THIẾT VÀ QUÁ TRÌNH XÂY DỰNG", 1)
-	d.Texts(
+	doc.Section("I. SỰ CẦN THIẾT VÀ QUÁ TRÌNH XÂY DỰNG", 1)
+	doc.Texts(
 		"Năm 2027 là năm thứ hai thực hiện Kế hoạch phát triển kinh tế - xã hội 5 năm 2026 - 2030 và là năm đầu của việc phân cấp nguồn thu, "+
 			"nhiệm vụ chi ổn định giữa ngân sách cấp thành phố và ngân sách cấp xã theo mô hình chính quyền địa phương hai cấp. "+
 			"Việc quyết định dự toán đúng thời hạn là điều kiện để các đơn vị phân bổ, giao dự toán trước ngày 31 tháng 12 năm 2026 "+
@@ -57,12 +57,12 @@ func submissionBasis(d *typeset.Doc) {
 	)
 }
 
-func submissionReview(d *typeset.Doc) {
+func writeSubmissionReview(doc *typeset.Doc) {
 	inner, all := sumLines(domesticRevenue), sumLines(append([]budgetLine{customsRevenue}, domesticRevenue...))
-	eleven := total(monthlyRevenue)
-	d.Section("II. ĐÁNH GIÁ THỰC HIỆN DỰ TOÁN NGÂN SÁCH NĂM 2026", 1)
-	d.Section("1. Thu ngân sách nhà nước trên địa bàn", 2)
-	d.Texts(
+	eleven := roundedSum(monthlyRevenue)
+	doc.Section("II. ĐÁNH GIÁ THỰC HIỆN DỰ TOÁN NGÂN SÁCH NĂM 2026", 1)
+	doc.Section("1. Thu ngân sách nhà nước trên địa bàn", 2)
+	doc.Texts(
 		"Thu ngân sách nhà nước trên địa bàn 11 tháng đạt "+formatBillions(eleven)+", bằng "+typeset.Percent(eleven, all.budget2026)+
 			" dự toán. Ước thực hiện cả năm là "+formatBillions(all.expected2026)+", bằng "+typeset.Percent(all.expected2026, all.budget2026)+" dự toán "+
 			council+" giao ("+formatBillions(all.budget2026)+"), trong đó:",
@@ -74,9 +74,9 @@ func submissionReview(d *typeset.Doc) {
 		"c) Thu từ hoạt động xuất khẩu, nhập khẩu ước đạt "+formatBillions(customsRevenue.expected2026)+", bằng "+
 			typeset.Percent(customsRevenue.expected2026, customsRevenue.budget2026)+" dự toán.",
 	)
-	d.Section("2. Chi ngân sách địa phương", 2)
+	doc.Section("2. Chi ngân sách địa phương", 2)
 	s := sumLines(spending)
-	d.Texts(
+	doc.Texts(
 		"Tổng chi ngân sách địa phương ước thực hiện " + formatBillions(s.expected2026) + ", bằng " + typeset.Percent(s.expected2026, s.budget2026) +
 			" dự toán. Chi đầu tư phát triển ước " + formatBillions(spending[0].expected2026) + ", bằng " +
 			typeset.Percent(spending[0].expected2026, spending[0].budget2026) + " dự toán; đến ngày 20 tháng 11 năm 2026 đã giải ngân " +
@@ -84,8 +84,8 @@ func submissionReview(d *typeset.Doc) {
 			formatBillions(spending[1].expected2026) + ", bằng " + typeset.Percent(spending[1].expected2026, spending[1].budget2026) +
 			" dự toán, bảo đảm đầy đủ các chế độ, chính sách đã ban hành, nhất là chính sách cho cán bộ, công chức sau sắp xếp bộ máy và an sinh xã hội.",
 	)
-	d.Section("3. Hạn chế và nguyên nhân", 2)
-	d.Texts(
+	doc.Section("3. Hạn chế và nguyên nhân", 2)
+	doc.Texts(
 		"Tiến độ giải ngân vốn đầu tư công 6 tháng đầu năm còn chậm (34,8%), tập trung ở các dự án vướng giải phóng mặt bằng; " +
 			"một số đơn vị cấp xã mới thành lập còn lúng túng trong thẩm định dự toán, quyết toán; nợ thuế khó thu chiếm 4,6% tổng thu nội địa. " +
 			"Nguyên nhân chủ yếu là quy trình phối hợp giữa các cơ quan sau sắp xếp chưa thông suốt, cơ sở dữ liệu về đất đai và tài sản công " +
@@ -93,11 +93,11 @@ func submissionReview(d *typeset.Doc) {
 	)
 }
 
-func submissionRevenue(d *typeset.Doc) {
+func writeSubmissionRevenue(doc *typeset.Doc) {
 	inner, all := sumLines(domesticRevenue), sumLines(append([]budgetLine{customsRevenue}, domesticRevenue...))
-	d.Section("III. DỰ TOÁN NGÂN SÁCH NHÀ NƯỚC NĂM 2027", 1)
-	d.Section("1. Dự toán thu ngân sách nhà nước trên địa bàn", 2)
-	d.Texts(
+	doc.Section("III. DỰ TOÁN NGÂN SÁCH NHÀ NƯỚC NĂM 2027", 1)
+	doc.Section("1. Dự toán thu ngân sách nhà nước trên địa bàn", 2)
+	doc.Texts(
 		"Tổng thu ngân sách nhà nước trên địa bàn năm 2027 là **" + formatBillions(all.budget2027) + "**, " + formatChange(all.budget2027, all.expected2026) +
 			" so với ước thực hiện năm 2026; trong đó thu nội địa " + formatBillions(inner.budget2027) + " (" + formatChange(inner.budget2027, inner.expected2026) + "), " +
 			"thu từ hoạt động xuất khẩu, nhập khẩu " + formatBillions(customsRevenue.budget2027) + " (" + formatChange(customsRevenue.budget2027, customsRevenue.expected2026) + "). " +
@@ -105,48 +105,48 @@ func submissionRevenue(d *typeset.Doc) {
 			formatChange(inner.budget2027-domesticRevenue[8].budget2027-domesticRevenue[10].budget2027, inner.expected2026-domesticRevenue[8].expected2026-domesticRevenue[10].expected2026) +
 			", phù hợp với mức tăng trưởng kinh tế dự kiến 10,5% và yêu cầu chống thất thu.",
 	)
-	unitNote(d, "tỷ đồng")
+	writeUnitNote(doc, "tỷ đồng")
 	rows := []typeset.Row{budgetRow("", withName("TỔNG THU TRÊN ĐỊA BÀN", all), "B"), budgetRow("A", withName("Thu nội địa", inner), "B")}
 	rows = append(rows, budgetRows(domesticRevenue)...)
 	rows = append(rows, budgetRow("B", customsRevenue, "B"))
-	d.DrawTable(budgetTable(12), rows)
-	d.Section("2. Thu ngân sách địa phương", 2)
+	doc.DrawTable(budgetTable(12), rows)
+	doc.Section("2. Thu ngân sách địa phương", 2)
 	local := sumLines(localRevenue)
-	d.Text("Thu cân đối ngân sách địa phương năm 2027 là **" + formatBillions(local.budget2027) + "**, gồm: thu được hưởng theo phân cấp " +
+	doc.Text("Thu cân đối ngân sách địa phương năm 2027 là **" + formatBillions(local.budget2027) + "**, gồm: thu được hưởng theo phân cấp " +
 		formatBillions(localRevenue[0].budget2027) + ", thu bổ sung có mục tiêu từ ngân sách trung ương " + formatBillions(localRevenue[1].budget2027) +
 		", thu chuyển nguồn cải cách tiền lương " + formatBillions(localRevenue[2].budget2027) + ".")
 }
 
-func submissionSpending(d *typeset.Doc) {
+func writeSubmissionSpending(doc *typeset.Doc) {
 	s := sumLines(spending)
-	d.Section("3. Dự toán chi ngân sách địa phương", 2)
-	d.Text("Tổng chi ngân sách địa phương năm 2027 là **" + formatBillions(s.budget2027) + "**, bằng tổng thu ngân sách địa phương; không có bội chi. " +
+	doc.Section("3. Dự toán chi ngân sách địa phương", 2)
+	doc.Text("Tổng chi ngân sách địa phương năm 2027 là **" + formatBillions(s.budget2027) + "**, bằng tổng thu ngân sách địa phương; không có bội chi. " +
 		"Dự toán ưu tiên chi đầu tư phát triển (" + typeset.Percent(spending[0].budget2027, s.budget2027) + " tổng chi), giáo dục và đào tạo (" +
 		typeset.Percent(recurrentSpending[0].budget2027, spending[1].budget2027) + " chi thường xuyên), khoa học, công nghệ, đổi mới sáng tạo và chuyển đổi số (" +
 		typeset.Percent(recurrentSpending[2].budget2027, spending[1].budget2027) + " chi thường xuyên); tiết kiệm thêm 10% chi thường xuyên ngoài lương để tạo nguồn cải cách tiền lương.")
-	unitNote(d, "tỷ đồng")
+	writeUnitNote(doc, "tỷ đồng")
 	rows := []typeset.Row{budgetRow("", withName("TỔNG CHI NGÂN SÁCH ĐỊA PHƯƠNG", s), "B")}
-	d.DrawTable(budgetTable(12), append(rows, budgetRows(spending)...))
-	d.Section("4. Chi đầu tư phát triển theo nguồn vốn", 2)
-	d.Text("Chi đầu tư phát triển " + formatBillions(spending[0].budget2027) + " được bố trí từ bốn nguồn: vốn xây dựng cơ bản tập trung " +
+	doc.DrawTable(budgetTable(12), append(rows, budgetRows(spending)...))
+	doc.Section("4. Chi đầu tư phát triển theo nguồn vốn", 2)
+	doc.Text("Chi đầu tư phát triển " + formatBillions(spending[0].budget2027) + " được bố trí từ bốn nguồn: vốn xây dựng cơ bản tập trung " +
 		formatBillions(investmentSpending[0].budget2027) + "; vốn từ thu tiền sử dụng đất " + formatBillions(investmentSpending[1].budget2027) + "; vốn xổ số kiến thiết " +
 		formatBillions(investmentSpending[2].budget2027) + "; vốn ngân sách trung ương bổ sung có mục tiêu " + formatBillions(investmentSpending[3].budget2027) +
 		". Danh mục công trình, dự án kèm theo từng nguồn vốn được trình riêng tại nội dung 3 của phiên họp.")
-	d.Section("5. Phân bổ giữa ngân sách cấp thành phố và ngân sách cấp xã", 2)
-	d.Text("Ngân sách cấp thành phố được bố trí " + formatBillions(cityTotal()) + " (" + typeset.Percent(cityTotal(), s.budget2027) +
+	doc.Section("5. Phân bổ giữa ngân sách cấp thành phố và ngân sách cấp xã", 2)
+	doc.Text("Ngân sách cấp thành phố được bố trí " + formatBillions(cityTotal()) + " (" + typeset.Percent(cityTotal(), s.budget2027) +
 		"); ngân sách 62 phường, xã, đặc khu " + formatBillions(communeTotal()) + " (" + typeset.Percent(communeTotal(), s.budget2027) + "), cụ thể:")
-	unitNote(d, "tỷ đồng")
-	d.DrawTable(levelTable(), levelRows())
+	writeUnitNote(doc, "tỷ đồng")
+	doc.DrawTable(spendingByLevelTable(), spendingByLevelRows())
 }
 
-func levelTable() typeset.Table {
+func spendingByLevelTable() typeset.Table {
 	return typeset.Table{Size: 12, Columns: []typeset.Column{
 		{Title: "STT", Width: 10, Align: "C"}, {Title: "Nội dung chi", Width: 72}, {Title: "Tổng số", Width: 24, Align: "R"},
 		{Title: "Cấp thành phố", Width: 26, Align: "R"}, {Title: "Cấp xã", Width: 24, Align: "R"},
 	}}
 }
 
-func levelRows() []typeset.Row {
+func spendingByLevelRows() []typeset.Row {
 	rows := []typeset.Row{{Style: "B", Fill: typeset.GroupFill(), Cells: []string{
 		"", "TỔNG CHI", typeset.Number(sumLines(spending).budget2027), typeset.Number(cityTotal()), typeset.Number(communeTotal()),
 	}}}
@@ -158,9 +158,9 @@ func levelRows() []typeset.Row {
 	return rows
 }
 
-func submissionMeasures(d *typeset.Doc) {
-	d.Section("IV. GIẢI PHÁP TỔ CHỨC THỰC HIỆN", 1)
-	d.Texts(
+func writeSubmissionMeasures(doc *typeset.Doc) {
+	doc.Section("IV. GIẢI PHÁP TỔ CHỨC THỰC HIỆN", 1)
+	doc.Texts(
 		"1. Thuế thành phố chủ trì rà soát nguồn thu theo từng ngành, từng địa bàn; mở rộng hóa đơn điện tử khởi tạo từ máy tính tiền, "+
 			"phấn đấu 100% hộ kinh doanh nộp thuế theo phương pháp kê khai trong quý I năm 2027; giảm nợ thuế có khả năng thu xuống dưới 3,5% tổng thu nội địa.",
 		"2. Sở Nông nghiệp và Môi trường, Sở Xây dựng phối hợp Ủy ban nhân dân các phường, xã hoàn thành thủ tục đấu giá quyền sử dụng đất "+
@@ -174,9 +174,9 @@ func submissionMeasures(d *typeset.Doc) {
 	)
 }
 
-func submissionRequest(d *typeset.Doc) {
-	d.Section("V. KIẾN NGHỊ", 1)
-	d.Texts(
+func writeSubmissionRequest(doc *typeset.Doc) {
+	doc.Section("V. KIẾN NGHỊ", 1)
+	doc.Texts(
 		"Sở Tài chính kính đề nghị "+committee+" xem xét, thảo luận và biểu quyết thông qua nội dung trình "+council+
 			" tại kỳ họp thường lệ cuối năm 2026, gồm:",
 		"1. Dự toán thu ngân sách nhà nước trên địa bàn, thu, chi ngân sách địa phương năm 2027 như Mục III Tờ trình này.",

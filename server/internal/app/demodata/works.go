@@ -13,15 +13,15 @@ import (
 // school's name, {n} a small number, {h} a multiple of ten, {m} a length in metres, and {o} a hamlet or residential
 // group.
 type workTemplate struct {
-	name, size string
-	low, high  float64 // price in millions of đồng
+	name, size         string
+	minPrice, maxPrice float64 // price in millions of đồng
 }
 
 // sector is an investment sector and its share of the city's capital.
 type sector struct {
-	name   string
-	weight float64
-	works  []workTemplate
+	name         string
+	capitalShare float64
+	templates    []workTemplate
 }
 
 var sectors = []sector{
@@ -84,12 +84,12 @@ var communeWorks = []workTemplate{
 const projectBoard = "Ban Quản lý dự án đầu tư xây dựng thành phố"
 
 var (
-	roads = strings.Split("Trần Lãm,Vọng Giang,Bến Cũ,Hàng Sỏi,Phố Cảng,Cầu Ngà,Lò Gốm,Đồng Sen,Thợ Nhuộm,Rạng Đông,Cánh Buồm,Hải Đăng,"+
+	roadNames = strings.Split("Trần Lãm,Vọng Giang,Bến Cũ,Hàng Sỏi,Phố Cảng,Cầu Ngà,Lò Gốm,Đồng Sen,Thợ Nhuộm,Rạng Đông,Cánh Buồm,Hải Đăng,"+
 		"Bạch Sa,Thủy Triều,Bình Minh,Vườn Quế,Giếng Đá,Gò Mây,Hoa Ban,Lúa Vàng,Sao Biển,Cửa Vân,Mùa Xuân,Ngư Dân", ",")
-	canals  = strings.Split("kênh Sậy,kênh Đào,sông Ngà,rạch Bàu Sen,suối Ngà,sông Khải,kênh Vọng,rạch Cồn Sim,sông Lam Giang", ",")
-	schools = strings.Split("Hướng Dương,Sao Mai,Bình Minh,Hoa Phượng,Ánh Dương,Măng Non,Hải Âu,Tuổi Ngọc,Rạng Đông,Hoa Sen,Vành Khuyên,"+
+	canalNames  = strings.Split("kênh Sậy,kênh Đào,sông Ngà,rạch Bàu Sen,suối Ngà,sông Khải,kênh Vọng,rạch Cồn Sim,sông Lam Giang", ",")
+	schoolNames = strings.Split("Hướng Dương,Sao Mai,Bình Minh,Hoa Phượng,Ánh Dương,Măng Non,Hải Âu,Tuổi Ngọc,Rạng Đông,Hoa Sen,Vành Khuyên,"+
 		"Sơn Ca,Ban Mai,Họa Mi,Tương Lai,Hòa Bình,Cánh Diều,Biển Xanh", ",")
-	owners = map[string][]string{
+	projectOwners = map[string][]string{
 		"Giao thông":                   {projectBoard, projectBoard, projectBoard, "Sở Xây dựng", "Ban Quản lý Khu kinh tế Hải Lam"},
 		"Thoát nước, chống ngập":       {projectBoard, projectBoard, "Sở Xây dựng"},
 		"Y tế":                         {projectBoard, "Sở Y tế"},
@@ -104,48 +104,48 @@ var (
 // project is a row of the list. Amounts are in millions of đồng.
 type project struct {
 	code, name, place, owner, size, years string
-	price, spent, plan                    int64
+	totalCost, spentSoFar, allocation2027 int64
 }
 
 // expandPattern replaces the placeholders in a pattern.
-func expandPattern(r *rand.Rand, pattern, place string, few, metres int, unit commune) string {
+func expandPattern(rng *rand.Rand, pattern, place string, few, metres int, unit commune) string {
 	part := "tổ dân phố số "
 	if unit.kind != "phường" {
 		part = "thôn "
 	}
 	return strings.NewReplacer(
-		"{x}", place, "{d}", pick(r, roads), "{k}", pick(r, canals), "{t}", pick(r, schools),
-		"{n}", twoDigits(few), "{h}", typeset.Number(int64(few*10+40)), "{m}", typeset.Number(int64(metres)), "{o}", part+typeset.Number(int64(1+r.IntN(18))),
+		"{x}", place, "{d}", pickRandom(rng, roadNames), "{k}", pickRandom(rng, canalNames), "{t}", pickRandom(rng, schoolNames),
+		"{n}", twoDigits(few), "{h}", typeset.Number(int64(few*10+40)), "{m}", typeset.Number(int64(metres)), "{o}", part+typeset.Number(int64(1+rng.IntN(18))),
 	).Replace(pattern)
 }
 
 // draftProject generates a project and its weight, from which the amounts are derived later.
-func draftProject(r *rand.Rand, w workTemplate, unit commune) (project, float64) {
-	few, metres := 2+r.IntN(10), 180+20*r.IntN(90)
+func draftProject(rng *rand.Rand, w workTemplate, unit commune) (project, float64) {
+	few, metres := 2+rng.IntN(10), 180+20*rng.IntN(90)
 	p := project{
-		name:  expandPattern(r, w.name, unit.fullName(), few, metres, unit),
-		size:  expandPattern(r, w.size, unit.fullName(), few, metres, unit),
+		name:  expandPattern(rng, w.name, unit.fullName(), few, metres, unit),
+		size:  expandPattern(rng, w.size, unit.fullName(), few, metres, unit),
 		place: unit.capitalisedName(),
 	}
-	share := r.Float64()
-	return p, w.low + (w.high-w.low)*share*share
+	share := rng.Float64()
+	return p, w.minPrice + (w.maxPrice-w.minPrice)*share*share
 }
 
 // withAmounts sets a project's 2027 allocation and derives a matching total cost, earlier spending and years.
-func withAmounts(r *rand.Rand, p project, plan int64) project {
-	p.plan = plan
-	rest := int64(float64(plan)*(0.02+1.2*r.Float64())) / 10 * 10
-	begin := 2025 + r.IntN(3)
+func withAmounts(rng *rand.Rand, p project, allocation int64) project {
+	p.allocation2027 = allocation
+	rest := int64(float64(allocation)*(0.02+1.2*rng.Float64())) / 10 * 10
+	begin := 2025 + rng.IntN(3)
 	if begin < 2027 {
-		p.spent = int64(float64(plan)*(0.2+1.1*r.Float64())) / 10 * 10
+		p.spentSoFar = int64(float64(allocation)*(0.2+1.1*rng.Float64())) / 10 * 10
 	}
 	end := 2027
-	if rest > plan/3 {
-		end = 2028 + r.IntN(2)
+	if rest > allocation/3 {
+		end = 2028 + rng.IntN(2)
 	} else {
 		rest = rest / 4 / 10 * 10
 	}
-	p.price = p.spent + p.plan + rest
+	p.totalCost = p.spentSoFar + p.allocation2027 + rest
 	p.years = formatYears(begin, end)
 	return p
 }

@@ -45,7 +45,7 @@ func Seed(ctx context.Context, s *app.Services, day time.Time) ([]Person, error)
 }
 
 func addPeople(ctx context.Context, s *app.Services) ([]Person, error) {
-	if err := s.Registry.Roster().Do(ctx, roster.Actor{Owner: true}, roster.SetRoomName{Name: demodata.Room}); err != nil {
+	if err := s.Registry.Roster().Do(ctx, roster.Actor{Owner: true}, roster.SetRoomName{Name: demodata.RoomName}); err != nil {
 		return nil, fmt.Errorf("sample room: %w", err)
 	}
 	var out []Person
@@ -89,7 +89,7 @@ func uploadOne(ctx context.Context, s *app.Services, d demodata.Document) (docum
 	made := make(chan struct{})
 	go func() {
 		defer close(made)
-		_ = w.CloseWithError(d.Make(w)) // always returns nil
+		_ = w.CloseWithError(d.WritePDF(w)) // always returns nil
 	}()
 	stored, err := s.Documents.Upload(ctx, d.FileName, r)
 	_ = r.CloseWithError(io.ErrClosedPipe) // unblocks the writer if the upload stopped early
@@ -99,19 +99,19 @@ func uploadOne(ctx context.Context, s *app.Services, d demodata.Document) (docum
 
 // commandSubmitter submits commands to one meeting as its secretary.
 type commandSubmitter struct {
-	services  *app.Services
-	meeting   string
-	secretary string
-	count     int
+	services     *app.Services
+	meetingID    string
+	secretaryID  string
+	commandCount int
 }
 
 func (w *commandSubmitter) submit(ctx context.Context, commands ...meeting.Command) error {
 	for _, c := range commands {
-		w.count++
+		w.commandCount++
 		answered := make(chan engine.Result, 1)
-		err := w.services.Registry.Submit(ctx, w.meeting, engine.Command{
-			Key:      engine.CommandKey{Person: w.secretary, Client: "sample", Command: fmt.Sprintf("sample-%d", w.count)},
-			Actor:    meeting.Actor{Person: meeting.PersonID(w.secretary)},
+		err := w.services.Registry.Submit(ctx, w.meetingID, engine.Command{
+			Key:      engine.CommandKey{PersonID: w.secretaryID, ClientID: "sample", CommandID: fmt.Sprintf("sample-%d", w.commandCount)},
+			Actor:    meeting.Actor{Person: meeting.PersonID(w.secretaryID)},
 			Payload:  c,
 			OnResult: func(r engine.Result) { answered <- r },
 		})
@@ -135,10 +135,10 @@ func createMeeting(ctx context.Context, s *app.Services, m demodata.Meeting, fil
 	if at < 0 {
 		return fmt.Errorf("has no secretary")
 	}
-	w := &commandSubmitter{services: s, meeting: m.Key, secretary: m.Participants[at].Person}
+	w := &commandSubmitter{services: s, meetingID: m.Key, secretaryID: m.Participants[at].PersonKey}
 	minutes := 0
 	for _, i := range m.Items {
-		minutes += i.Minutes
+		minutes += i.DurationMinutes
 	}
 	err := w.submit(ctx, meeting.Create{Description: meeting.Description{
 		Title: m.Title, Place: m.Place, Starts: m.Start.UTC(),
@@ -164,12 +164,12 @@ func createMeeting(ctx context.Context, s *app.Services, m demodata.Meeting, fil
 func addParticipants(ctx context.Context, w *commandSubmitter, m demodata.Meeting) error {
 	members := map[string]bool{}
 	for _, p := range demodata.People() {
-		members[p.Key] = p.Member
+		members[p.Key] = p.IsCommitteeMember
 	}
 	chairman := demodata.People()[0].Key
 	for _, p := range m.Participants {
 		part := meeting.Participant{
-			Person: meeting.PersonID(p.Person), Member: members[p.Person], Chairman: p.Person == chairman,
+			Person: meeting.PersonID(p.PersonKey), Member: members[p.PersonKey], Chairman: p.PersonKey == chairman,
 		}
 		if p.Role != demodata.RoleDelegate {
 			part.Roles = []meeting.Role{meeting.Role(p.Role)}
@@ -183,10 +183,10 @@ func addParticipants(ctx context.Context, w *commandSubmitter, m demodata.Meetin
 
 func addItem(ctx context.Context, w *commandSubmitter, id string, m demodata.Meeting, i demodata.Item, files map[string]uploadedFile) error {
 	add := meeting.AddItem{
-		ID: meeting.ItemID(id), Type: meeting.ItemKind(i.Kind), Minutes: i.Minutes, Restricted: i.Restricted,
-		Details: meeting.ItemDetails{Title: i.Title, Unit: i.Unit, Reporter: meeting.PersonID(i.Reporter)},
+		ID: meeting.ItemID(id), Type: meeting.ItemKind(i.Kind), Minutes: i.DurationMinutes, Restricted: i.Restricted,
+		Details: meeting.ItemDetails{Title: i.Title, Unit: i.Unit, Reporter: meeting.PersonID(i.ReporterKey)},
 	}
-	for _, guest := range i.Guests {
+	for _, guest := range i.GuestKeys {
 		add.Audience = append(add.Audience, meeting.PersonID(guest))
 	}
 	if i.Restricted {
@@ -195,9 +195,9 @@ func addItem(ctx context.Context, w *commandSubmitter, id string, m demodata.Mee
 	if err := w.submit(ctx, add); err != nil {
 		return err
 	}
-	for n, key := range i.Documents {
+	for n, key := range i.DocumentKeys {
 		f := files[key]
-		if err := w.services.Documents.RecordUploader(ctx, f.hash, w.secretary); err != nil {
+		if err := w.services.Documents.RecordUploader(ctx, f.hash, w.secretaryID); err != nil {
 			return err
 		}
 		err := w.submit(ctx, meeting.AttachDocument{
@@ -215,7 +215,7 @@ func addItem(ctx context.Context, w *commandSubmitter, id string, m demodata.Mee
 	if err != nil {
 		return err
 	}
-	if len(i.Documents) > 0 {
+	if len(i.DocumentKeys) > 0 {
 		plan.About = meeting.PageRef{Document: meeting.DocumentID(id + "-1"), Page: 1}
 	}
 	return w.submit(ctx, meeting.PrepareVote{Item: add.ID, Vote: meeting.VoteID(id + "-vote"), Plan: plan})
@@ -224,7 +224,7 @@ func addItem(ctx context.Context, w *commandSubmitter, id string, m demodata.Mee
 // votePlan returns the plan of a demo vote: a committee resolution, or a secret personnel vote.
 func votePlan(b demodata.Ballot) (meeting.VotePlan, error) {
 	name := meeting.TemplateResolution
-	if b.Secret {
+	if b.IsSecret {
 		name = meeting.TemplatePersonnel
 	}
 	plan, ok := meeting.VoteTemplate(name)
@@ -239,12 +239,12 @@ func votePlan(b demodata.Ballot) (meeting.VotePlan, error) {
 func restrictedAudience(m demodata.Meeting) []meeting.PersonID {
 	members := map[string]bool{}
 	for _, p := range demodata.People() {
-		members[p.Key] = p.Member
+		members[p.Key] = p.IsCommitteeMember
 	}
 	var out []meeting.PersonID
 	for _, p := range m.Participants {
-		if members[p.Person] || p.Role == demodata.RoleSecretary {
-			out = append(out, meeting.PersonID(p.Person))
+		if members[p.PersonKey] || p.Role == demodata.RoleSecretary {
+			out = append(out, meeting.PersonID(p.PersonKey))
 		}
 	}
 	return out

@@ -157,11 +157,11 @@ func prepareDir(path string) error {
 	if err := os.MkdirAll(filepath.Join(path, "log"), 0o700); err != nil {
 		return err
 	}
-	settings, err := json.MarshalIndent(map[string]any{"data": Data(), "listen": ":8443", "first-page": true}, "", "  ")
+	settings, err := json.MarshalIndent(map[string]any{"data": DefaultDataDir(), "listen": ":8443", "first-page": true}, "", "  ")
 	if err != nil {
 		return err
 	}
-	f, err := os.OpenFile(Settings(), os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
+	f, err := os.OpenFile(DefaultSettingsPath(), os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
 	if errors.Is(err, fs.ErrExist) {
 		return nil // keep the existing settings
 	}

@@ -2,8 +2,8 @@
 
 package service
 
-// Settings returns the default path of the settings file.
-func Settings() string { return "/etc/phonghop/server.json" }
+// DefaultSettingsPath returns the default path of the settings file.
+func DefaultSettingsPath() string { return "/etc/phonghop/server.json" }
 
-// Data returns the data directory of the installed service.
-func Data() string { return "/var/lib/phonghop" }
+// DefaultDataDir returns the data directory of the installed service.
+func DefaultDataDir() string { return "/var/lib/phonghop" }

@@ -23,11 +23,11 @@ func baseDir() string {
 	return filepath.Join(all, "phonghop")
 }
 
-// Settings returns the default path of the settings file.
-func Settings() string { return filepath.Join(baseDir(), "server.json") }
+// DefaultSettingsPath returns the default path of the settings file.
+func DefaultSettingsPath() string { return filepath.Join(baseDir(), "server.json") }
 
-// Data returns the data directory of the installed service.
-func Data() string { return filepath.Join(baseDir(), "data") }
+// DefaultDataDir returns the data directory of the installed service.
+func DefaultDataDir() string { return filepath.Join(baseDir(), "data") }
 
 // maxLogBytes is the size at which the log is rotated.
 const maxLogBytes = 10 << 20

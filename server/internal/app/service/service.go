@@ -27,18 +27,18 @@ func serviceSID(name string) string {
 	return out
 }
 
-// rotatingLog is the service's log file. At maxSize it is rotated, and one old file is kept.
+// rotatingLog is the service's log file. At maxBytes it is rotated, and one old file is kept.
 type rotatingLog struct {
-	path    string
-	maxSize int64 // bytes
+	path     string
+	maxBytes int64 // bytes
 
-	mu   sync.Mutex
-	file *os.File
-	size int64
+	mu           sync.Mutex
+	file         *os.File
+	writtenBytes int64
 }
 
-func openLog(path string, bound int64) (*rotatingLog, error) {
-	l := &rotatingLog{path: path, maxSize: bound}
+func openLog(path string, maxBytes int64) (*rotatingLog, error) {
+	l := &rotatingLog{path: path, maxBytes: maxBytes}
 	return l, l.open()
 }
 
@@ -50,7 +50,7 @@ func (l *rotatingLog) open() (err error) {
 	if err != nil {
 		return errors.Join(err, l.file.Close())
 	}
-	l.size = info.Size()
+	l.writtenBytes = info.Size()
 	return nil
 }
 
@@ -58,12 +58,12 @@ func (l *rotatingLog) open() (err error) {
 func (l *rotatingLog) Write(p []byte) (int, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.size > 0 && l.size+int64(len(p)) > l.maxSize {
+	if l.writtenBytes > 0 && l.writtenBytes+int64(len(p)) > l.maxBytes {
 		l.rotate()
 	}
 	if l.file != nil {
 		n, _ := l.file.Write(p)
-		l.size += int64(n)
+		l.writtenBytes += int64(n)
 	}
 	return len(p), nil
 }

@@ -40,9 +40,9 @@ var (
 // RateLimitError reports that a rate limit refused the attempt (protocol.CodeSlowDown).
 type RateLimitError struct {
 	RetryAfter time.Duration // more than 0, at most a minute
-	// Blocked is set if a budget that others share is used up, so that waiting
-	// may not help. Otherwise the device is in its own backoff.
-	Blocked bool
+	// SharedLimitReached is set if a budget that others share is used up, so that waiting may not help. Otherwise the
+	// device is in its own backoff.
+	SharedLimitReached bool
 }
 
 func (e *RateLimitError) Error() string {
@@ -54,7 +54,7 @@ func (e *RateLimitError) Error() string {
 type SessionRevokedError struct{ Session Session }
 
 func (e *SessionRevokedError) Error() string {
-	return "the session was ended, and its device is to wipe: " + e.Session.Wipe
+	return "the session was ended, and its device is to wipe: " + e.Session.PendingWipe
 }
 
 // Unwrap returns ErrNoSession.
@@ -78,14 +78,14 @@ func (e *WeakSecretError) Error() string { return "the PIN is not accepted: " + 
 
 // Session is a person's sign-in on one device.
 type Session struct {
-	ID      string // public identifier; not the token, and grants no access
-	Person  roster.PersonID
-	Device  protocol.Device
-	Started time.Time // UTC, millisecond precision, like Expires
-	Expires time.Time // the session is invalid from this instant
-	// Wipe is "" for an active session. For a revoked one it says what the device must erase: protocol.WipeSynced or
-	// protocol.WipeAll.
-	Wipe string
+	ID        string // public identifier; not the token, and grants no access
+	Person    roster.PersonID
+	Device    protocol.Device
+	StartedAt time.Time // UTC, millisecond precision, like ExpiresAt
+	ExpiresAt time.Time // the session is invalid from this instant
+	// PendingWipe is "" for an active session. For a revoked one it says what the device must erase:
+	// protocol.WipeSynced or protocol.WipeAll.
+	PendingWipe string
 }
 
 // Hash is the SHA-256 of a session's token.
@@ -93,14 +93,14 @@ type Hash [sha256.Size]byte
 
 // Record is a stored session with its token hash.
 type Record struct {
-	Hash Hash
+	TokenHash Hash
 	Session
 }
 
 // Account is what is stored beside a person's secret, and removed with it.
 type Account struct {
-	Generation int64  // incremented when SetSecret or ChangeSecret replaces the secret
-	State      string // opaque to the store; "" at first
+	SecretGeneration int64  // incremented when SetSecret or ChangeSecret replaces the secret
+	State            string // opaque to the store; "" at first
 }
 
 // Store persists secrets and sessions. Each method is atomic, durable on return and safe for concurrent use.
@@ -112,31 +112,31 @@ type Store interface {
 	Secret(ctx context.Context, person roster.PersonID) (string, error)
 	// SetSecret sets a person's secret and ends the person's sessions.
 	SetSecret(ctx context.Context, person roster.PersonID, secret string) (ended []Record, err error)
-	// ChangeSecret replaces a person's secret if it still equals old, and ends all their sessions except keep.
+	// ChangeSecret replaces a person's secret if it still equals oldSecret, and ends all their sessions except keepToken.
 	// Otherwise it returns ErrConflict.
-	ChangeSecret(ctx context.Context, person roster.PersonID, old, secret string, keep Hash) (ended []Record, err error)
-	// RehashSecret replaces a person's secret if it still equals old, without ending sessions. Otherwise it returns
+	ChangeSecret(ctx context.Context, person roster.PersonID, oldSecret, secret string, keepToken Hash) (ended []Record, err error)
+	// RehashSecret replaces a person's secret if it still equals oldSecret, without ending sessions. Otherwise it returns
 	// ErrConflict.
-	RehashSecret(ctx context.Context, person roster.PersonID, old, secret string) error
+	RehashSecret(ctx context.Context, person roster.PersonID, oldSecret, secret string) error
 	// RemoveSecret removes a person's secret, if any, and ends the person's
 	// sessions.
 	RemoveSecret(ctx context.Context, person roster.PersonID) (ended []Record, err error)
 
 	// Account returns a person's account. The error is ErrNoSecret.
 	Account(ctx context.Context, person roster.PersonID) (Account, error)
-	// SwapState sets Account.State if it is still old. The error is ErrConflict, also if there is no such account.
-	SwapState(ctx context.Context, person roster.PersonID, old, state string) error
+	// SwapState sets Account.State if it is still oldState. The error is ErrConflict, also if there is no such account.
+	SwapState(ctx context.Context, person roster.PersonID, oldState, state string) error
 
 	// AddSession adds a session if the person's secret still equals secret, and returns ErrConflict otherwise. It
-	// deletes all sessions that expired by r.Started without returning them; those with a pending wipe stay
+	// deletes all sessions that expired by r.StartedAt without returning them; those with a pending wipe stay
 	// WipeRetention longer. It then ends the person's oldest active sessions beyond the limit.
 	AddSession(ctx context.Context, r Record, secret string, limit int) (ended []Record, err error)
 	// Session returns a session, even if it has expired or has a pending wipe, or ErrNoSession.
-	Session(ctx context.Context, token Hash) (Record, error)
+	Session(ctx context.Context, tokenHash Hash) (Record, error)
 	// Sessions returns all of a person's stored sessions, newest first.
 	Sessions(ctx context.Context, person roster.PersonID) ([]Record, error)
 	// EndSession deletes a session, or returns ErrNoSession.
-	EndSession(ctx context.Context, token Hash) (ended Record, err error)
+	EndSession(ctx context.Context, tokenHash Hash) (ended Record, err error)
 	// WipeSession marks a person's session with WipeAll, even if it is already marked protocol.WipeSynced, or returns
 	// ErrNoSession.
 	WipeSession(ctx context.Context, person roster.PersonID, id string) (ended Record, err error)

@@ -26,26 +26,26 @@ const (
 // admissionRate keeps a secretary from using admissions to guess a PIN.
 var admissionRate = rate{3, time.Hour}
 
-// admission gives one device a few attempts outside all other limits.
-type admission struct {
-	Code     string    `json:"code"` // digest of the code
-	Expires  time.Time `json:"expires"`
-	Device   deviceRef `json:"device,omitzero"` // the first device that sent the code
-	Attempts int       `json:"attempts"`        // attempts left
+// admissionGrant gives one device a few attempts outside all other limits.
+type admissionGrant struct {
+	CodeDigest   string    `json:"code"` // digest of the code
+	Expires      time.Time `json:"expires"`
+	Device       deviceRef `json:"device,omitzero"` // the first device that sent the code
+	AttemptsLeft int       `json:"attempts"`        // attempts left
 }
 
-func (a *admission) take(d deviceRef, now time.Time) bool {
-	if a.Device != d || d.ID == "" || a.Attempts <= 0 || !now.Before(a.Expires) {
+func (a *admissionGrant) takeAttempt(ref deviceRef, now time.Time) bool {
+	if a.Device != ref || ref.ID == "" || a.AttemptsLeft <= 0 || !now.Before(a.Expires) {
 		return false
 	}
-	a.Attempts--
+	a.AttemptsLeft--
 	return true
 }
 
-// Admit issues a code with which one device gets 5 attempts at the person's PIN within 10 minutes, even if the account
-// or the address is blocked. The code does not sign anybody in. It replaces the previous one. The errors are
-// ErrNoSecret, and *RateLimitError after three codes (then one an hour).
-func (s *Service) Admit(ctx context.Context, person roster.PersonID) (protocol.Admission, error) {
+// IssueAdmissionCode issues a code with which one device gets 5 attempts at the person's PIN within 10 minutes, even
+// if the account or the address is blocked. The code does not sign anybody in. It replaces the previous one. The
+// errors are ErrNoSecret, and *RateLimitError after three codes (then one an hour).
+func (s *Service) IssueAdmissionCode(ctx context.Context, person roster.PersonID) (protocol.Admission, error) {
 	n, err := rand.Int(s.rand, big.NewInt(1e9))
 	if err != nil {
 		return protocol.Admission{}, fmt.Errorf("get random bytes: %w", err)
@@ -53,10 +53,10 @@ func (s *Service) Admit(ctx context.Context, person roster.PersonID) (protocol.A
 	now := s.now().UTC().Truncate(time.Millisecond)
 	out := protocol.Admission{Code: fmt.Sprintf("%0*d", admissionDigits, n), Expires: now.Add(admissionTTL)}
 	err = s.updateState(ctx, person, func(st *accountState) error {
-		if !st.Admissions.take(admissionRate, now) {
-			return newRateLimitError(st.Admissions.wait(admissionRate, now), false)
+		if !st.AdmissionBucket.takeToken(admissionRate, now) {
+			return newRateLimitError(st.AdmissionBucket.waitForToken(admissionRate, now), false)
 		}
-		st.Admission = admission{Code: digest(out.Code), Expires: out.Expires, Attempts: admissionAttempts}
+		st.Admission = admissionGrant{CodeDigest: digest(out.Code), Expires: out.Expires, AttemptsLeft: admissionAttempts}
 		return nil
 	})
 	if err != nil {
@@ -68,17 +68,17 @@ func (s *Service) Admit(ctx context.Context, person roster.PersonID) (protocol.A
 // redeemAdmissionCode returns ErrAdmitted if input is the account's admission code, and nil
 // if it is not. It is not rate limited, because an attacker could exhaust that
 // limit too; a guessed code is worth only admissionAttempts guesses.
-func (s *Service) redeemAdmissionCode(ctx context.Context, a attempt, input string) error {
+func (s *Service) redeemAdmissionCode(ctx context.Context, attempt signInAttempt, input string) error {
 	input = strings.ReplaceAll(input, " ", "") // it is displayed in groups
 	if len(input) != admissionDigits {
 		return nil
 	}
-	err := s.updateState(ctx, a.person, func(st *accountState) error {
+	err := s.updateState(ctx, attempt.person, func(st *accountState) error {
 		pending := &st.Admission
-		if pending.Code != digest(input) || !s.now().Before(pending.Expires) || pending.Device.ID != "" && pending.Device != a.device {
+		if pending.CodeDigest != digest(input) || !s.now().Before(pending.Expires) || pending.Device.ID != "" && pending.Device != attempt.device {
 			return ErrInvalidCredentials
 		}
-		pending.Device = a.device
+		pending.Device = attempt.device
 		return nil
 	})
 	switch {

@@ -1,4 +1,4 @@
 package account
 
 // HashSlotsInUse returns the number of running hashes in the process and the limit.
-func HashSlotsInUse() (now, limit int) { return len(globalHashSlots), cap(globalHashSlots) }
+func HashSlotsInUse() (inUse, limit int) { return len(globalHashSlots), cap(globalHashSlots) }

@@ -14,27 +14,27 @@ import (
 	"phonghop/shared/protocol"
 )
 
-var stranger = protocol.Device{ID: "stranger-0123456789"}
+var unknownDevice = protocol.Device{ID: "stranger-0123456789"}
 
 func TestWrongPINsAreSlowedDown(t *testing.T) {
 	for _, person := range []roster.PersonID{"p1", "nobody"} { // known and unknown accounts behave the same
 		fx := newFixture(t, "p1")
 		for i := range 5 {
-			if w := fx.guess(person, stranger, clientAddr); w != 0 {
+			if w := fx.guessWrongPIN(person, unknownDevice, clientAddr); w != 0 {
 				t.Fatalf("%s: wait %v before guess %d", person, w, i+1)
 			}
 		}
 		for _, want := range []time.Duration{1, 2, 4, 8, 16, 32, 60, 60, 60} {
 			want *= time.Second
-			if w := fx.guess(person, stranger, clientAddr); w != want {
+			if w := fx.guessWrongPIN(person, unknownDevice, clientAddr); w != want {
 				t.Fatalf("%s: wait %v, want %v", person, w, want)
 			}
 			fx.advanceClock(want - time.Millisecond)
-			if w := fx.guess(person, stranger, clientAddr); w != time.Millisecond {
+			if w := fx.guessWrongPIN(person, unknownDevice, clientAddr); w != time.Millisecond {
 				t.Fatalf("%s: wait another %v", person, w)
 			}
 			fx.advanceClock(time.Millisecond)
-			if w := fx.guess(person, stranger, clientAddr); w != 0 {
+			if w := fx.guessWrongPIN(person, unknownDevice, clientAddr); w != 0 {
 				t.Fatalf("%s: wait %v after the wait", person, w)
 			}
 		}
@@ -45,14 +45,14 @@ func TestCorrectPINResetsBackoff(t *testing.T) {
 	fx := newFixture(t, "p1")
 	for range 3 {
 		for range 4 {
-			if w := fx.guess("p1", tablet, clientAddr); w != 0 {
+			if w := fx.guessWrongPIN("p1", tablet, clientAddr); w != 0 {
 				t.Fatalf("wait %v", w)
 			}
 		}
 		fx.signIn("p1")
 	}
 	for range 8 {
-		fx.guess("p1", tablet, clientAddr)
+		fx.guessWrongPIN("p1", tablet, clientAddr)
 	}
 	var rateLimited *account.RateLimitError
 	if _, _, err := fx.SignIn(t.Context(), "p1", goodPIN, tablet, clientAddr); !errors.As(err, &rateLimited) {
@@ -60,7 +60,7 @@ func TestCorrectPINResetsBackoff(t *testing.T) {
 	}
 	fx.advanceClock(rateLimited.RetryAfter)
 	fx.signIn("p1")
-	if w := fx.guess("p1", tablet, clientAddr); w != 0 {
+	if w := fx.guessWrongPIN("p1", tablet, clientAddr); w != 0 {
 		t.Errorf("wait %v after the right PIN", w)
 	}
 }
@@ -73,7 +73,7 @@ func TestGuessingDeviceDoesNotBlockOthers(t *testing.T) {
 	for minute := range 30 {
 		for second := range 60 {
 			for range 20 {
-				fx.guess(people[second%len(people)], stranger, clientAddr)
+				fx.guessWrongPIN(people[second%len(people)], unknownDevice, clientAddr)
 			}
 			fx.advanceClock(time.Second)
 		}
@@ -92,26 +92,26 @@ func TestExistingSessionMakesADeviceKnown(t *testing.T) {
 	if err := errors.Join(err, fx.store.SwapState(t.Context(), "p1", stored.State, "")); err != nil {
 		t.Fatal(err)
 	}
-	fx.exhaust("p1")
-	fx.mustTry("p1", goodPIN, tablet, tabletKey, nil)
+	fx.exhaustBudgets("p1")
+	fx.wantSignInResult("p1", goodPIN, tablet, tabletKey, nil)
 }
 
 func TestKnownDeviceIsNotBlockedByOthers(t *testing.T) {
 	fx := newFixture(t, "p1")
 	fx.signIn("p1")
 	for range 50 {
-		fx.guess("p1", stranger, clientAddr)
+		fx.guessWrongPIN("p1", unknownDevice, clientAddr)
 		fx.advanceClock(time.Minute)
 	}
-	for fx.guess("p1", stranger, clientAddr) == 0 {
+	for fx.guessWrongPIN("p1", unknownDevice, clientAddr) == 0 {
 	}
-	if fx.guess("p1", tablet, clientAddr) != 0 {
+	if fx.guessWrongPIN("p1", tablet, clientAddr) != 0 {
 		t.Error("known device is blocked by a stranger's guesses")
 	}
 	for range 4 {
-		fx.guess("p1", tablet, clientAddr)
+		fx.guessWrongPIN("p1", tablet, clientAddr)
 	}
-	if fx.guess("p1", tablet, clientAddr) == 0 {
+	if fx.guessWrongPIN("p1", tablet, clientAddr) == 0 {
 		t.Error("known device is never rate limited")
 	}
 }
@@ -119,12 +119,12 @@ func TestKnownDeviceIsNotBlockedByOthers(t *testing.T) {
 func TestNewPINClearsBackoff(t *testing.T) {
 	fx := newFixture(t, "p1")
 	for range 9 {
-		fx.guess("p1", stranger, clientAddr)
+		fx.guessWrongPIN("p1", unknownDevice, clientAddr)
 	}
 	if err := fx.SetSecret(t.Context(), "p1", "860214"); err != nil {
 		t.Fatal(err)
 	}
-	if _, _, err := fx.SignIn(t.Context(), "p1", "860214", stranger, clientAddr); err != nil {
+	if _, _, err := fx.SignIn(t.Context(), "p1", "860214", unknownDevice, clientAddr); err != nil {
 		t.Errorf("with the new PIN: %v", err)
 	}
 }
@@ -136,7 +136,7 @@ func TestConcurrentGuessesGetNoExtraAttempts(t *testing.T) {
 	for i := range 100 {
 		wg.Go(func() {
 			from := fmt.Sprintf("10.0.0.%d", i)
-			_, _, err := fx.SignIn(t.Context(), "p1", fmt.Sprintf("7%05d", i*317), stranger, from)
+			_, _, err := fx.SignIn(t.Context(), "p1", fmt.Sprintf("7%05d", i*317), unknownDevice, from)
 			var rateLimited *account.RateLimitError
 			switch {
 			case errors.Is(err, account.ErrInvalidCredentials):
@@ -159,12 +159,12 @@ func numberedDevice(i int) protocol.Device {
 func TestClockSetBackLocksNobodyOut(t *testing.T) {
 	fx := newFixture(t, "p1")
 	for range 40 {
-		fx.guess("p1", stranger, clientAddr)
+		fx.guessWrongPIN("p1", unknownDevice, clientAddr)
 		fx.advanceClock(time.Minute)
 	}
-	fx.guess("p1", stranger, clientAddr)
+	fx.guessWrongPIN("p1", unknownDevice, clientAddr)
 	fx.advanceClock(-24 * 365 * time.Hour)
-	if w := fx.guess("p1", stranger, clientAddr); w > time.Minute {
+	if w := fx.guessWrongPIN("p1", unknownDevice, clientAddr); w > time.Minute {
 		t.Errorf("wait %v", w)
 	}
 	fx.advanceClock(time.Minute)
@@ -177,12 +177,12 @@ func TestCancelledAttemptsAreNotCharged(t *testing.T) {
 	gone := errors.New("the device has gone")
 	cancel(gone)
 	for range 50 {
-		if _, _, err := fx.SignIn(ctx, "p1", wrongPIN, stranger, clientAddr); !errors.Is(err, gone) {
+		if _, _, err := fx.SignIn(ctx, "p1", wrongPIN, unknownDevice, clientAddr); !errors.Is(err, gone) {
 			t.Fatalf("SignIn: %v", err)
 		}
 	}
 	for range 4 {
-		if w := fx.guess("p1", stranger, clientAddr); w != 0 {
+		if w := fx.guessWrongPIN("p1", unknownDevice, clientAddr); w != 0 {
 			t.Fatalf("wait %v", w)
 		}
 	}
@@ -204,7 +204,7 @@ func (s *blockingStore) Secret(ctx context.Context, p roster.PersonID) (string, 
 func TestConcurrentHashesAreBounded(t *testing.T) {
 	fx := newFixture(t, "p1", "p2", "p3")
 	held := &blockingStore{fx.store, make(chan struct{}, 8), make(chan struct{})}
-	two := newFixtureWithStore(t, held, account.HashParams{Memory: 64, Passes: 1, Threads: 1, Parallel: 2})
+	two := newFixtureWithStore(t, held, account.HashParams{MemoryKiB: 64, Iterations: 1, Threads: 1, MaxConcurrent: 2})
 	var wg sync.WaitGroup
 	for _, p := range []roster.PersonID{"p1", "p2"} {
 		wg.Go(func() {
@@ -236,7 +236,7 @@ func TestHashesOfAllRoomsAreBounded(t *testing.T) {
 	var wg sync.WaitGroup
 	for range limit {
 		fx := newFixture(t, "p1")
-		room := newFixtureWithStore(t, &blockingStore{fx.store, entered, proceed}, account.HashParams{Memory: 64, Passes: 1, Threads: 1})
+		room := newFixtureWithStore(t, &blockingStore{fx.store, entered, proceed}, account.HashParams{MemoryKiB: 64, Iterations: 1, Threads: 1})
 		wg.Go(func() {
 			if _, _, err := room.SignIn(t.Context(), "p1", goodPIN, tablet, clientAddr); err != nil {
 				t.Errorf("SignIn: %v", err)

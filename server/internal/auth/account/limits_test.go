@@ -15,34 +15,34 @@ import (
 
 const tabletKey = "key-of-the-tablet"
 
-func (fx *fixture) try(person roster.PersonID, pin string, device protocol.Device, key string) error {
+func (fx *fixture) trySignIn(person roster.PersonID, pin string, device protocol.Device, key string) error {
 	_, _, err := fx.SignInWithKey(fx.t.Context(), protocol.SignInRequest{Person: string(person), PIN: pin, Device: device, DeviceKey: key}, clientAddr)
 	return err
 }
 
-func (fx *fixture) mustTry(person roster.PersonID, pin string, device protocol.Device, key string, want error) {
+func (fx *fixture) wantSignInResult(person roster.PersonID, pin string, device protocol.Device, key string, want error) {
 	fx.t.Helper()
-	if err := fx.try(person, pin, device, key); !errors.Is(err, want) {
+	if err := fx.trySignIn(person, pin, device, key); !errors.Is(err, want) {
 		fx.t.Fatalf("%s on %s: %v, want %v", person, device.ID, err, want)
 	}
 }
 
-// exhaust uses up the budget of the account and that of the address.
-func (fx *fixture) exhaust(person roster.PersonID) {
+// exhaustBudgets uses up the budget of the account and that of the address.
+func (fx *fixture) exhaustBudgets(person roster.PersonID) {
 	for i := range 300 {
-		fx.guess(person, numberedDevice(i), clientAddr)
-		fx.guess(roster.PersonID(fmt.Sprint("q", i)), numberedDevice(i), clientAddr)
+		fx.guessWrongPIN(person, numberedDevice(i), clientAddr)
+		fx.guessWrongPIN(roster.PersonID(fmt.Sprint("q", i)), numberedDevice(i), clientAddr)
 	}
 }
 
-func blocked(err error) bool {
+func isBlockedError(err error) bool {
 	var rateLimited *account.RateLimitError
-	return errors.As(err, &rateLimited) && rateLimited.Blocked
+	return errors.As(err, &rateLimited) && rateLimited.SharedLimitReached
 }
 
 // The attacker has a PIN, new devices and addresses, several rooms, restarts,
 // and sends in parallel. The victim's own sign-ins refill nothing either.
-func TestAccountBudgetHoldsAcrossEverything(t *testing.T) {
+func TestAccountGuessLimitCannotBeBypassed(t *testing.T) {
 	first := newFixture(t, "victim", "attacker")
 	first.signIn("victim")
 	var checked, n atomic.Int32
@@ -54,7 +54,7 @@ func TestAccountBudgetHoldsAcrossEverything(t *testing.T) {
 			room.signIn("victim")
 			for range 8 {
 				i := int(n.Add(1))
-				room.mustTry("attacker", goodPIN, numberedDevice(i), "", nil)
+				room.wantSignInResult("attacker", goodPIN, numberedDevice(i), "", nil)
 				wg.Go(func() {
 					_, _, err := room.SignIn(t.Context(), "victim", wrongPIN, numberedDevice(i), fmt.Sprintf("10.0.%d.%d", i/200, i%200))
 					if errors.Is(err, account.ErrInvalidCredentials) {
@@ -76,14 +76,14 @@ func TestSourceBudgetHoldsAcrossAccounts(t *testing.T) {
 		for i := range 500 {
 			from := fmt.Sprintf(format, i+1)
 			_, _, _ = fx.SignIn(t.Context(), "attacker", goodPIN, tablet, from) // refills nothing
-			if fx.guess(roster.PersonID(fmt.Sprint("p", i)), numberedDevice(i), from) == 0 {
+			if fx.guessWrongPIN(roster.PersonID(fmt.Sprint("p", i)), numberedDevice(i), from) == 0 {
 				checked++
 			}
 		}
 		if checked != want {
 			t.Errorf("%s: %d guesses were checked, want %d", format, checked, want)
 		}
-		if got := fx.Guessing(); len(got) != 1 || got[0] != "" {
+		if got := fx.AccountsUnderAttack(); len(got) != 1 || got[0] != "" {
 			t.Errorf("%s: alerts %q", format, got)
 		}
 	}
@@ -99,41 +99,41 @@ func TestManyUsersBehindOneAddress(t *testing.T) {
 		}
 		wg.Go(func() {
 			if i < 40 {
-				_, _ = fx.try(person, wrongPIN, numberedDevice(i), ""), fx.try(person, wrongPIN, numberedDevice(i), "")
+				_, _ = fx.trySignIn(person, wrongPIN, numberedDevice(i), ""), fx.trySignIn(person, wrongPIN, numberedDevice(i), "")
 			}
-			if err := fx.try(person, goodPIN, numberedDevice(i), ""); err != nil {
+			if err := fx.trySignIn(person, goodPIN, numberedDevice(i), ""); err != nil {
 				t.Errorf("%s: %v", person, err)
 			}
 		})
 	}
 	wg.Wait()
-	if got := fx.Guessing(); len(got) > 0 {
+	if got := fx.AccountsUnderAttack(); len(got) > 0 {
 		t.Errorf("false alerts: %q", got)
 	}
 }
 
-func TestKnownDeviceGetsInDuringAnAttack(t *testing.T) {
+func TestKnownDeviceCanSignInDuringAttack(t *testing.T) {
 	fx := newFixture(t, "p1")
-	fx.mustTry("p1", goodPIN, tablet, tabletKey, nil)
+	fx.wantSignInResult("p1", goodPIN, tablet, tabletKey, nil)
 	for i := range 9 { // shared devices do not evict it
-		fx.mustTry("p1", goodPIN, protocol.Device{ID: fmt.Sprint("shared-", i), Shared: true}, "key", nil)
+		fx.wantSignInResult("p1", goodPIN, protocol.Device{ID: fmt.Sprint("shared-", i), Shared: true}, "key", nil)
 	}
 	fx = newFixtureWithStore(t, fx.store, fastParams) // a restart
-	fx.exhaust("p1")
+	fx.exhaustBudgets("p1")
 	for i := range 50 { // the attacker has seen the tablet's id
 		for _, key := range []string{"", fmt.Sprint(i)} {
-			if err := fx.try("p1", goodPIN, tablet, key); !blocked(err) {
+			if err := fx.trySignIn("p1", goodPIN, tablet, key); !isBlockedError(err) {
 				t.Fatalf("with a forged id: %v", err)
 			}
 		}
 	}
-	fx.mustTry("p1", wrongPIN, tablet, tabletKey, account.ErrInvalidCredentials)
-	fx.mustTry("p1", goodPIN, tablet, tabletKey, nil)
+	fx.wantSignInResult("p1", wrongPIN, tablet, tabletKey, account.ErrInvalidCredentials)
+	fx.wantSignInResult("p1", goodPIN, tablet, tabletKey, nil)
 
 	checked := 0
 	for range 60 { // whoever holds the tablet has a bounded budget too
-		fx.exhaust("p1")
-		if errors.Is(fx.try("p1", wrongPIN, tablet, tabletKey), account.ErrInvalidCredentials) {
+		fx.exhaustBudgets("p1")
+		if errors.Is(fx.trySignIn("p1", wrongPIN, tablet, tabletKey), account.ErrInvalidCredentials) {
 			checked++
 		}
 		fx.advanceClock(time.Minute)
@@ -149,8 +149,8 @@ func TestLostDeviceIsNoLongerKnown(t *testing.T) {
 	if _, err := fx.RevokeAndWipe(t.Context(), "p1", session.ID); err != nil {
 		t.Fatal(err)
 	}
-	fx.exhaust("p1")
-	if err := fx.try("p1", goodPIN, tablet, ""); !blocked(err) {
+	fx.exhaustBudgets("p1")
+	if err := fx.trySignIn("p1", goodPIN, tablet, ""); !isBlockedError(err) {
 		t.Errorf("the lost device: %v", err)
 	}
 }
@@ -158,8 +158,8 @@ func TestLostDeviceIsNoLongerKnown(t *testing.T) {
 func TestChangingThePINSharesTheBudget(t *testing.T) {
 	fx := newFixture(t, "p1")
 	token, _ := fx.signIn("p1")
-	fx.exhaust("p1")
-	if err := fx.ChangeSecret(t.Context(), "p1", goodPIN, "860214", ""); !blocked(err) {
+	fx.exhaustBudgets("p1")
+	if err := fx.ChangeSecret(t.Context(), "p1", goodPIN, "860214", ""); !isBlockedError(err) {
 		t.Errorf("from an unknown device: %v", err)
 	}
 	if err := fx.ChangeSecret(t.Context(), "p1", goodPIN, "860214", token); err != nil {
@@ -171,7 +171,7 @@ func TestAdmissionLetsOneDeviceTryThePIN(t *testing.T) {
 	fx, borrowed := newFixture(t, "p1", "p2"), protocol.Device{ID: "borrowed"}
 	admit := func() string {
 		t.Helper()
-		a, err := fx.Admit(t.Context(), "p1")
+		a, err := fx.IssueAdmissionCode(t.Context(), "p1")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -180,33 +180,33 @@ func TestAdmissionLetsOneDeviceTryThePIN(t *testing.T) {
 	wantBlocked := func(what string, person roster.PersonID, pin, key string) {
 		t.Helper()
 		var rateLimited *account.RateLimitError
-		if err := fx.try(person, pin, borrowed, key); !errors.As(err, &rateLimited) {
+		if err := fx.trySignIn(person, pin, borrowed, key); !errors.As(err, &rateLimited) {
 			t.Fatalf("%s: %v", what, err)
 		}
 	}
-	fx.exhaust("p1")
+	fx.exhaustBudgets("p1")
 	code := admit()
 	wantBlocked("before the code", "p1", goodPIN, "k")
 	wantBlocked("another person", "p2", code, "k")
 	for range 2 { // the first answer may be lost
-		fx.mustTry("p1", code, borrowed, "k", account.ErrAdmitted)
+		fx.wantSignInResult("p1", code, borrowed, "k", account.ErrAdmitted)
 	}
 	wantBlocked("the code on a second device", "p1", code, "other")
 	wantBlocked("the PIN on a second device", "p1", goodPIN, "other")
 	for range 5 {
-		fx.mustTry("p1", wrongPIN, borrowed, "k", account.ErrInvalidCredentials)
+		fx.wantSignInResult("p1", wrongPIN, borrowed, "k", account.ErrInvalidCredentials)
 	}
-	fx.mustTry("p1", code, borrowed, "k", account.ErrAdmitted)
+	fx.wantSignInResult("p1", code, borrowed, "k", account.ErrAdmitted)
 	wantBlocked("a sixth attempt", "p1", goodPIN, "k")
 
 	code = admit()
 	fx.advanceClock(10 * time.Minute)
-	fx.exhaust("p1")
+	fx.exhaustBudgets("p1")
 	wantBlocked("an expired code", "p1", code, "k")
 
-	fx.mustTry("p1", admit(), borrowed, "k", account.ErrAdmitted)
-	fx.mustTry("p1", goodPIN, borrowed, "k", nil)
-	if _, err := fx.Admit(t.Context(), "p1"); err == nil {
+	fx.wantSignInResult("p1", admit(), borrowed, "k", account.ErrAdmitted)
+	fx.wantSignInResult("p1", goodPIN, borrowed, "k", nil)
+	if _, err := fx.IssueAdmissionCode(t.Context(), "p1"); err == nil {
 		t.Error("a secretary can issue codes without limit")
 	}
 }
@@ -215,15 +215,15 @@ func TestSlowGuessingRaisesAnAlert(t *testing.T) {
 	fx, calls := newFixture(t, "p1"), 0
 	fx.OnGuessing(func(roster.PersonID) { calls++ })
 	for i := range 24 { // always within the budget
-		if fx.guess("p1", numberedDevice(i), clientAddr) != 0 {
+		if fx.guessWrongPIN("p1", numberedDevice(i), clientAddr) != 0 {
 			t.Fatal("blocked")
 		}
 		fx.advanceClock(2 * time.Minute)
 	}
-	if got := fx.Guessing(); len(got) != 1 || got[0] != "p1" || calls != 1 {
+	if got := fx.AccountsUnderAttack(); len(got) != 1 || got[0] != "p1" || calls != 1 {
 		t.Errorf("alerts %q, reported %d times", got, calls)
 	}
-	if fx.advanceClock(time.Hour); len(fx.Guessing()) > 0 {
+	if fx.advanceClock(time.Hour); len(fx.AccountsUnderAttack()) > 0 {
 		t.Error("the alert never ends")
 	}
 }
@@ -241,7 +241,7 @@ func TestResetNoticeCannotBeConsumedOrPushedOut(t *testing.T) {
 	}{{0, 10}, {89, 10}, {300, 10}, {0, 0}} {
 		fx.advanceClock(time.Duration(step.days) * 24 * time.Hour)
 		fx.signIn("p1")
-		got, err := fx.Resets(t.Context(), "p1")
+		got, err := fx.PINResets(t.Context(), "p1")
 		if err != nil || len(got) != step.want || step.want > 0 && (got[0].By != "admin0" || got[9].By != "admin29") {
 			t.Fatalf("%d days later: %+v, %v", step.days, got, err)
 		}

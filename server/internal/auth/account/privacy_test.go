@@ -33,7 +33,7 @@ func (brokenStore) Sessions(context.Context, roster.PersonID) ([]account.Record,
 
 // Errors are logged, and person IDs can be derived from names, so errors must not contain them.
 func TestErrorsContainNoPersonID(t *testing.T) {
-	s, err := account.New(account.Config{Store: brokenStore{memstore.NewAccounts()}, Params: account.HashParams{Memory: 64, Passes: 1}})
+	s, err := account.New(account.Config{Store: brokenStore{memstore.NewAccounts()}, Params: account.HashParams{MemoryKiB: 64, Iterations: 1}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -22,9 +22,9 @@ const (
 	maxResets      = 10
 )
 
-type reset struct {
+type pinResetNotice struct {
 	protocol.PINReset
-	Final bool `json:"final,omitempty"` // reported to a sign-in after resetNoticeTTL
+	FinalNoticeShown bool `json:"final,omitempty"` // reported to a sign-in after resetNoticeTTL
 }
 
 // addReset records a reset. A full list keeps its oldest entries, so that more
@@ -33,19 +33,19 @@ func (st *accountState) addReset(r protocol.PINReset) {
 	if n := len(st.Resets); n > 0 && st.Resets[n-1].By == r.By && r.At.Sub(st.Resets[n-1].At).Abs() < resetRetryTime {
 		return
 	}
-	st.Resets = append(st.Resets[:min(len(st.Resets), maxResets-1)], reset{PINReset: r})
+	st.Resets = append(st.Resets[:min(len(st.Resets), maxResets-1)], pinResetNotice{PINReset: r})
 }
 
 // ageResets runs at each sign-in.
 func (st *accountState) ageResets(now time.Time) {
-	st.Resets = slices.DeleteFunc(st.Resets, func(r reset) bool { return r.Final })
+	st.Resets = slices.DeleteFunc(st.Resets, func(r pinResetNotice) bool { return r.FinalNoticeShown })
 	for i, r := range st.Resets {
-		st.Resets[i].Final = now.Sub(r.At) >= resetNoticeTTL
+		st.Resets[i].FinalNoticeShown = now.Sub(r.At) >= resetNoticeTTL
 	}
 }
 
 // ResetSecret is SetSecret by a secretary. It also leaves a notice for the
-// person; see Resets.
+// person; see PINResets.
 func (s *Service) ResetSecret(ctx context.Context, person roster.PersonID, pin string, by roster.Person) error {
 	if err := ValidateSecret(pin); err != nil {
 		return err
@@ -67,9 +67,9 @@ func (s *Service) ResetSecret(ctx context.Context, person roster.PersonID, pin s
 	return s.updateState(ctx, person, record)
 }
 
-// Resets returns the PIN resets to report to a person who has just signed in,
-// the oldest first, at most 10. The error is ErrNoSecret.
-func (s *Service) Resets(ctx context.Context, person roster.PersonID) (out []protocol.PINReset, err error) {
+// PINResets returns the PIN resets to report to a person who has just signed in, the oldest first, at most 10. The
+// error is ErrNoSecret.
+func (s *Service) PINResets(ctx context.Context, person roster.PersonID) (out []protocol.PINReset, err error) {
 	st, _, err := s.loadState(ctx, person)
 	if err != nil {
 		return nil, fmt.Errorf("read the PIN resets: %w", err)
@@ -88,7 +88,7 @@ func (s *Service) Generation(ctx context.Context, person roster.PersonID) (int64
 	if err != nil {
 		return 0, fmt.Errorf("read the account: %w", err)
 	}
-	return account.Generation, nil
+	return account.SecretGeneration, nil
 }
 
 // SessionGeneration is Generation for issuing a credential to the holder of a

@@ -15,10 +15,10 @@ import (
 
 // HashParams sets the cost of argon2id hashing. Zero fields get the defaults.
 type HashParams struct {
-	Memory   uint32 // KiB per hash; default 19 MiB
-	Passes   uint32 // iterations; default 2
-	Threads  uint8  // per hash; default 1
-	Parallel int    // maximum concurrent hashes; 0 uses the process-wide limit
+	MemoryKiB     uint32 // KiB per hash; default 19 MiB
+	Iterations    uint32 // iterations; default 2
+	Threads       uint8  // per hash; default 1
+	MaxConcurrent int    // maximum concurrent hashes; 0 uses the process-wide limit
 }
 
 // globalHashSlots limits concurrent hashing across all rooms of a server, because everyone signs in at the same time
@@ -27,9 +27,9 @@ var globalHashSlots = make(chan struct{}, max(2, runtime.GOMAXPROCS(0)/2))
 
 // The defaults follow OWASP. Two concurrent hashes use 38 MiB.
 const (
-	defaultMemory  = 19 << 10
-	defaultPasses  = 2
-	defaultThreads = 1
+	defaultMemoryKiB  = 19 << 10
+	defaultIterations = 2
+	defaultThreads    = 1
 
 	saltBytes = 16
 	keyBytes  = 32
@@ -37,18 +37,18 @@ const (
 
 // Limits on the parameters of a stored hash, so that a corrupt one cannot crash the server or exhaust its memory.
 const (
-	maxMemory         = 1 << 20 // KiB
-	maxPasses         = 64
+	maxMemoryKiB      = 1 << 20 // KiB
+	maxIterations     = 64
 	maxThreads        = 16
 	maxHashFieldBytes = 64 // bytes of salt or key
 )
 
 func (p HashParams) withDefaults() HashParams {
-	if p.Memory == 0 {
-		p.Memory = defaultMemory
+	if p.MemoryKiB == 0 {
+		p.MemoryKiB = defaultMemoryKiB
 	}
-	if p.Passes == 0 {
-		p.Passes = defaultPasses
+	if p.Iterations == 0 {
+		p.Iterations = defaultIterations
 	}
 	if p.Threads == 0 {
 		p.Threads = defaultThreads
@@ -57,18 +57,18 @@ func (p HashParams) withDefaults() HashParams {
 }
 
 func (p HashParams) validate() error {
-	if p.Memory > maxMemory || p.Passes < 1 || p.Passes > maxPasses || p.Threads < 1 || p.Threads > maxThreads ||
-		p.Memory < 8*uint32(p.Threads) {
-		return fmt.Errorf("invalid argon2id parameters m=%d,t=%d,p=%d", p.Memory, p.Passes, p.Threads)
+	if p.MemoryKiB > maxMemoryKiB || p.Iterations < 1 || p.Iterations > maxIterations || p.Threads < 1 || p.Threads > maxThreads ||
+		p.MemoryKiB < 8*uint32(p.Threads) {
+		return fmt.Errorf("invalid argon2id parameters m=%d,t=%d,p=%d", p.MemoryKiB, p.Iterations, p.Threads)
 	}
 	return nil
 }
 
 // hash is an argon2id hash with its parameters and salt.
 type hash struct {
-	memory, passes uint32
-	threads        uint8
-	salt, key      []byte
+	memoryKiB, iterations uint32
+	threads               uint8
+	salt, key             []byte
 }
 
 var errInvalidHash = errors.New("a stored secret is damaged: set the person's PIN again")
@@ -77,7 +77,7 @@ var errInvalidHash = errors.New("a stored secret is damaged: set the person's PI
 func (h hash) String() string {
 	b64 := base64.RawStdEncoding.EncodeToString
 	return fmt.Sprintf("$argon2id$v=%d$m=%d,t=%d,p=%d$%s$%s",
-		argon2.Version, h.memory, h.passes, h.threads, b64(h.salt), b64(h.key))
+		argon2.Version, h.memoryKiB, h.iterations, h.threads, b64(h.salt), b64(h.key))
 }
 
 // parseHash parses the output of hash.String, or returns errInvalidHash.
@@ -86,10 +86,10 @@ func parseHash(s string) (h hash, err error) {
 	if len(parts) != 6 || parts[0] != "" || parts[1] != "argon2id" || parts[2] != fmt.Sprintf("v=%d", argon2.Version) {
 		return hash{}, errInvalidHash
 	}
-	if n, err := fmt.Sscanf(parts[3], "m=%d,t=%d,p=%d", &h.memory, &h.passes, &h.threads); err != nil || n != 3 {
+	if n, err := fmt.Sscanf(parts[3], "m=%d,t=%d,p=%d", &h.memoryKiB, &h.iterations, &h.threads); err != nil || n != 3 {
 		return hash{}, errInvalidHash
 	}
-	if (HashParams{Memory: h.memory, Passes: h.passes, Threads: h.threads}).validate() != nil {
+	if (HashParams{MemoryKiB: h.memoryKiB, Iterations: h.iterations, Threads: h.threads}).validate() != nil {
 		return hash{}, errInvalidHash
 	}
 	if h.salt, err = base64.RawStdEncoding.Strict().DecodeString(parts[4]); err != nil || len(h.salt) < 8 || len(h.salt) > maxHashFieldBytes {
@@ -106,10 +106,10 @@ func parseHash(s string) (h hash, err error) {
 
 // hasher hashes secrets with bounded concurrency.
 type hasher struct {
-	params HashParams
-	rand   io.Reader
-	slots  chan struct{}
-	dummy  hash // compared when a person has no secret; matches no PIN
+	params    HashParams
+	rand      io.Reader
+	slots     chan struct{}
+	dummyHash hash // compared when a person has no secret; matches no PIN
 }
 
 func newHasher(p HashParams, rand io.Reader) (*hasher, error) {
@@ -118,11 +118,11 @@ func newHasher(p HashParams, rand io.Reader) (*hasher, error) {
 		return nil, err
 	}
 	h := &hasher{params: p, rand: rand, slots: globalHashSlots}
-	if p.Parallel > 0 {
-		h.slots = make(chan struct{}, p.Parallel)
+	if p.MaxConcurrent > 0 {
+		h.slots = make(chan struct{}, p.MaxConcurrent)
 	}
-	h.dummy = hash{memory: p.Memory, passes: p.Passes, threads: p.Threads, salt: make([]byte, saltBytes), key: make([]byte, keyBytes)}
-	for _, b := range [][]byte{h.dummy.salt, h.dummy.key} {
+	h.dummyHash = hash{memoryKiB: p.MemoryKiB, iterations: p.Iterations, threads: p.Threads, salt: make([]byte, saltBytes), key: make([]byte, keyBytes)}
+	for _, b := range [][]byte{h.dummyHash.salt, h.dummyHash.key} {
 		if _, err := io.ReadFull(rand, b); err != nil {
 			return nil, fmt.Errorf("get random bytes: %w", err)
 		}
@@ -148,7 +148,7 @@ func (h *hasher) release() { <-h.slots }
 // hashSecret hashes a normalised secret.
 func (h *hasher) hashSecret(ctx context.Context, secret string) (string, error) {
 	p := h.params
-	out := hash{memory: p.Memory, passes: p.Passes, threads: p.Threads, salt: make([]byte, saltBytes)}
+	out := hash{memoryKiB: p.MemoryKiB, iterations: p.Iterations, threads: p.Threads, salt: make([]byte, saltBytes)}
 	if _, err := io.ReadFull(h.rand, out.salt); err != nil {
 		return "", fmt.Errorf("get random bytes: %w", err)
 	}
@@ -156,18 +156,18 @@ func (h *hasher) hashSecret(ctx context.Context, secret string) (string, error) 
 		return "", err
 	}
 	defer h.release()
-	out.key = argon2.IDKey([]byte(secret), out.salt, out.passes, out.memory, out.threads, keyBytes)
+	out.key = argon2.IDKey([]byte(secret), out.salt, out.iterations, out.memoryKiB, out.threads, keyBytes)
 	return out.String(), nil
 }
 
 // matches reports whether a normalised secret matches h. The caller must hold a hashing slot.
 func (h hash) matches(secret string) bool {
-	got := argon2.IDKey([]byte(secret), h.salt, h.passes, h.memory, h.threads, uint32(len(h.key)))
+	got := argon2.IDKey([]byte(secret), h.salt, h.iterations, h.memoryKiB, h.threads, uint32(len(h.key)))
 	return subtle.ConstantTimeCompare(got, h.key) == 1
 }
 
 // needsRehash reports whether a hash was made with other parameters than the current ones.
 func (h *hasher) needsRehash(current hash) bool {
-	return current.memory != h.params.Memory || current.passes != h.params.Passes || current.threads != h.params.Threads ||
+	return current.memoryKiB != h.params.MemoryKiB || current.iterations != h.params.Iterations || current.threads != h.params.Threads ||
 		len(current.key) != keyBytes
 }

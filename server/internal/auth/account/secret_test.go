@@ -56,7 +56,7 @@ func FuzzAccept(f *testing.F) {
 }
 
 func TestHashes(t *testing.T) {
-	h, err := newHasher(HashParams{Memory: 64, Passes: 1}, rand.Reader)
+	h, err := newHasher(HashParams{MemoryKiB: 64, Iterations: 1}, rand.Reader)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -75,7 +75,7 @@ func TestHashes(t *testing.T) {
 	if h.needsRehash(read) {
 		t.Error("a new hash is outdated")
 	}
-	for _, p := range []HashParams{{Memory: 65, Passes: 1}, {Memory: 64, Passes: 2}, {Memory: 64, Passes: 1, Threads: 2}} {
+	for _, p := range []HashParams{{MemoryKiB: 65, Iterations: 1}, {MemoryKiB: 64, Iterations: 2}, {MemoryKiB: 64, Iterations: 1, Threads: 2}} {
 		other, err := newHasher(p, rand.Reader)
 		if err != nil {
 			t.Fatal(err)
@@ -84,7 +84,7 @@ func TestHashes(t *testing.T) {
 			t.Errorf("with %+v it is not outdated", p)
 		}
 	}
-	if h.dummy.String() == (hash{}).String() || h.needsRehash(h.dummy) {
+	if h.dummyHash.String() == (hash{}).String() || h.needsRehash(h.dummyHash) {
 		t.Error("dummy hash has other parameters than a real one, so timing reveals unknown accounts")
 	}
 }
@@ -98,7 +98,7 @@ func TestHashMatchesReferenceVector(t *testing.T) {
 	}
 }
 
-func TestParseHashRefuses(t *testing.T) {
+func TestParseHashRejectsInvalidInput(t *testing.T) {
 	const good = "$argon2id$v=19$m=64,t=1,p=1$AAAAAAAAAAAAAAAAAAAAAA$AAAAAAAAAAAAAAAAAAAAAA"
 	if _, err := parseHash(good); err != nil {
 		t.Fatal(err)
@@ -126,18 +126,18 @@ func FuzzParseHash(f *testing.F) {
 		if h.String() != s {
 			t.Errorf("%q became %q", s, h)
 		}
-		if h.memory < 1024 && h.passes < 4 && h.threads < 4 {
+		if h.memoryKiB < 1024 && h.iterations < 4 && h.threads < 4 {
 			h.matches("493817") // does not panic
 		}
 	})
 }
 
-var morning = time.Date(2026, 9, 14, 8, 0, 0, 0, time.UTC)
+var testTime = time.Date(2026, 9, 14, 8, 0, 0, 0, time.UTC)
 
 func TestFloodEvictsNoExhaustedAddress(t *testing.T) {
 	th := newThrottle()
 	from := func(i int, address string) error {
-		return th.charge(attempt{roster.PersonID(fmt.Sprint("p", i)), deviceRef{ID: fmt.Sprint("d", i)}, address}, accountBudget, morning)
+		return th.charge(signInAttempt{roster.PersonID(fmt.Sprint("p", i)), deviceRef{ID: fmt.Sprint("d", i)}, address}, accountBudget, testTime)
 	}
 	for i := 0; from(i, "192.168.1.20") == nil; i++ {
 	}
@@ -163,16 +163,16 @@ func TestShortDeviceIDsAreNotRemembered(t *testing.T) {
 
 func TestCacheIgnoresPutAfterEviction(t *testing.T) {
 	c := newSessionCache()
-	r := Record{Hash: Hash{1}}
-	_, _, evictions := c.get(r.Hash) // then it is read from the store
-	c.evict(r.Hash)                  // and ended
+	r := Record{TokenHash: Hash{1}}
+	_, _, evictions := c.get(r.TokenHash) // then it is read from the store
+	c.evict(r.TokenHash)                  // and ended
 	c.put(r, evictions)
-	if _, ok, _ := c.get(r.Hash); ok {
+	if _, ok, _ := c.get(r.TokenHash); ok {
 		t.Error("a session that has ended is remembered")
 	}
 	for i := range maxCachedSessions + 100 {
-		_, _, evictions := c.get(r.Hash)
-		c.put(Record{Hash: Hash{byte(i), byte(i >> 8), byte(i >> 16)}}, evictions)
+		_, _, evictions := c.get(r.TokenHash)
+		c.put(Record{TokenHash: Hash{byte(i), byte(i >> 8), byte(i >> 16)}}, evictions)
 	}
 	if len(c.sessions) != maxCachedSessions {
 		t.Errorf("%d sessions are remembered", len(c.sessions))
@@ -185,6 +185,6 @@ func BenchmarkHash(b *testing.B) {
 		b.Fatal(err)
 	}
 	for b.Loop() {
-		h.dummy.matches("493817")
+		h.dummyHash.matches("493817")
 	}
 }

@@ -19,10 +19,10 @@ import (
 
 // Session lifetimes and limits.
 const (
-	OwnDeviceTTL    = 30 * 24 * time.Hour
-	SharedDeviceTTL = 12 * time.Hour
-	MaxSessions     = 20 // per person; beyond this the oldest is ended
-	MaxDeviceName   = 80 // runes
+	OwnDeviceTTL       = 30 * 24 * time.Hour
+	SharedDeviceTTL    = 12 * time.Hour
+	MaxSessions        = 20 // per person; beyond this the oldest is ended
+	MaxDeviceNameRunes = 80 // runes
 )
 
 const (
@@ -48,7 +48,7 @@ type Service struct {
 	rand     io.Reader
 	hasher   *hasher
 	throttle *throttle
-	alerts   alerts
+	alerts   guessingAlerts
 	cache    *sessionCache
 
 	mu        sync.RWMutex
@@ -74,7 +74,7 @@ func New(c Config) (*Service, error) {
 
 // OnRevoked registers f to be called with the ID of each session that ends early: by sign-out, revocation, the session
 // limit or a change of the secret. The session is already invalid when f is called. f must not block. Normal expiry is
-// not reported; see Session.Expires.
+// not reported; see Session.ExpiresAt.
 //
 // A caller that tracks connections must check the token again after registering a connection, or it can miss a
 // revocation in between.
@@ -117,7 +117,7 @@ func (s *Service) SetSecret(ctx context.Context, person roster.PersonID, pin str
 // resetLimits lifts the limits that earlier failures have put on an account.
 func (s *Service) resetLimits(ctx context.Context, person roster.PersonID) error {
 	s.throttle.clearBackoffs(person)
-	return s.updateState(ctx, person, func(st *accountState) error { st.refill(); return nil })
+	return s.updateState(ctx, person, func(st *accountState) error { st.refillBuckets(); return nil })
 }
 
 // hasSecret reports whether secret is the person's current secret. It is false if the stored one is missing or
@@ -152,15 +152,15 @@ func (s *Service) RemoveSecret(ctx context.Context, person roster.PersonID) erro
 	return nil
 }
 
-// ChangeSecret replaces a person's secret if old is the current one, and ends all their sessions except that of
+// ChangeSecret replaces a person's secret if oldSecret is the current one, and ends all their sessions except that of
 // keepToken, which may be "". Wrong guesses count towards the same limits as in SignIn. The errors are
 // ErrInvalidCredentials, *RateLimitError and *WeakSecretError.
-func (s *Service) ChangeSecret(ctx context.Context, person roster.PersonID, old, pin, keepToken string) error {
+func (s *Service) ChangeSecret(ctx context.Context, person roster.PersonID, oldSecret, pin, keepToken string) error {
 	secret, err := normaliseAndValidate(pin)
 	if err != nil {
 		return err
 	}
-	stored, err := s.verify(ctx, attempt{person: validPerson(person), device: s.deviceOf(ctx, person, keepToken)}, old, func(*accountState) {})
+	stored, err := s.verify(ctx, signInAttempt{person: validPerson(person), device: s.deviceOf(ctx, person, keepToken)}, oldSecret, func(*accountState) {})
 	if err != nil {
 		return err
 	}
@@ -213,7 +213,7 @@ func (s *Service) SignInWithKey(ctx context.Context, req protocol.SignInRequest,
 	if err != nil || len(req.DeviceKey) > protocol.MaxPIN {
 		return "", Session{}, ErrInvalidDevice
 	}
-	a := attempt{validPerson(roster.PersonID(req.Person)), deviceRef{device.ID, digest(req.DeviceKey)}, cmp.Or(address, "unknown")}
+	a := signInAttempt{validPerson(roster.PersonID(req.Person)), deviceRef{device.ID, digest(req.DeviceKey)}, cmp.Or(address, "unknown")}
 	if err := s.redeemAdmissionCode(ctx, a, req.PIN); err != nil {
 		return "", Session{}, err
 	}
@@ -242,7 +242,7 @@ func validPerson(person roster.PersonID) roster.PersonID {
 }
 
 func checkDevice(d protocol.Device) (protocol.Device, error) {
-	name, ok := text.CleanLine(d.Name, 0, MaxDeviceName)
+	name, ok := text.CleanLine(d.Name, 0, MaxDeviceNameRunes)
 	if !ok || !text.ValidID(d.ID) {
 		return protocol.Device{}, ErrInvalidDevice
 	}
@@ -254,11 +254,11 @@ func checkDevice(d protocol.Device) (protocol.Device, error) {
 // hash.
 func (s *Service) loadSecret(ctx context.Context, person roster.PersonID) (string, hash, error) {
 	if person == "" {
-		return "", s.hasher.dummy, nil
+		return "", s.hasher.dummyHash, nil
 	}
 	stored, err := s.store.Secret(ctx, person)
 	if errors.Is(err, ErrNoSecret) {
-		return "", s.hasher.dummy, nil
+		return "", s.hasher.dummyHash, nil
 	}
 	var want hash
 	if err == nil {
@@ -272,21 +272,21 @@ func (s *Service) loadSecret(ctx context.Context, person roster.PersonID) (strin
 
 // rehashIfNeeded rehashes a verified secret if the parameters have changed, and returns the stored hash. Errors are
 // ignored, because the next sign-in tries again.
-func (s *Service) rehashIfNeeded(ctx context.Context, person roster.PersonID, pin, stored string) string {
-	current, err := parseHash(stored)
+func (s *Service) rehashIfNeeded(ctx context.Context, person roster.PersonID, pin, storedHash string) string {
+	current, err := parseHash(storedHash)
 	if err != nil || !s.hasher.needsRehash(current) {
-		return stored
+		return storedHash
 	}
 	secret, _ := normalise(pin)
 	hashed, err := s.hasher.hashSecret(ctx, secret)
-	if err != nil || s.store.RehashSecret(ctx, person, stored, hashed) != nil {
-		return stored
+	if err != nil || s.store.RehashSecret(ctx, person, storedHash, hashed) != nil {
+		return storedHash
 	}
 	return hashed
 }
 
-// startSession creates a session if the person's secret still equals stored.
-func (s *Service) startSession(ctx context.Context, person roster.PersonID, device protocol.Device, stored string) (string, Session, error) {
+// startSession creates a session if the person's secret still equals storedHash.
+func (s *Service) startSession(ctx context.Context, person roster.PersonID, device protocol.Device, storedHash string) (string, Session, error) {
 	var random [tokenBytes + sessionIDBytes]byte
 	if _, err := io.ReadFull(s.rand, random[:]); err != nil {
 		return "", Session{}, fmt.Errorf("get random bytes: %w", err)
@@ -297,12 +297,12 @@ func (s *Service) startSession(ctx context.Context, person roster.PersonID, devi
 	if device.Shared {
 		ttl = SharedDeviceTTL
 	}
-	r := Record{Hash: sha256.Sum256([]byte(token)), Session: Session{
+	r := Record{TokenHash: sha256.Sum256([]byte(token)), Session: Session{
 		ID:     base64.RawURLEncoding.EncodeToString(random[tokenBytes:]),
-		Person: person, Device: device, Started: now, Expires: now.Add(ttl),
+		Person: person, Device: device, StartedAt: now, ExpiresAt: now.Add(ttl),
 	}}
-	_, _, evictions := s.cache.get(r.Hash)
-	ended, err := s.store.AddSession(ctx, r, stored, MaxSessions)
+	_, _, evictions := s.cache.get(r.TokenHash)
+	ended, err := s.store.AddSession(ctx, r, storedHash, MaxSessions)
 	if err != nil {
 		return "", Session{}, fmt.Errorf("start a session: %w", err)
 	}

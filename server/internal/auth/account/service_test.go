@@ -18,7 +18,7 @@ import (
 )
 
 // fastParams makes a hash in a millisecond.
-var fastParams = account.HashParams{Memory: 64, Passes: 1, Threads: 1}
+var fastParams = account.HashParams{MemoryKiB: 64, Iterations: 1, Threads: 1}
 
 const (
 	goodPIN    = "493817"
@@ -34,9 +34,9 @@ type fixture struct {
 	t     *testing.T
 	store account.Store
 
-	mu      sync.Mutex
-	now     time.Time
-	revoked []string
+	mu         sync.Mutex
+	now        time.Time
+	revokedIDs []string
 }
 
 func newFixture(t *testing.T, people ...roster.PersonID) *fixture {
@@ -48,14 +48,14 @@ func newFixtureWithStore(t *testing.T, store account.Store, params account.HashP
 	t.Helper()
 	fx := &fixture{t: t, store: store, now: time.Date(2026, 9, 14, 8, 0, 0, 123_456_789, time.UTC)}
 	var err error
-	fx.Service, err = account.New(account.Config{Store: store, Now: fx.time, Params: params})
+	fx.Service, err = account.New(account.Config{Store: store, Now: fx.currentTime, Params: params})
 	if err != nil {
 		t.Fatal(err)
 	}
 	fx.OnRevoked(func(id string) {
 		fx.mu.Lock()
 		defer fx.mu.Unlock()
-		fx.revoked = append(fx.revoked, id)
+		fx.revokedIDs = append(fx.revokedIDs, id)
 	})
 	for _, p := range people {
 		if err := fx.SetSecret(t.Context(), p, goodPIN); err != nil {
@@ -65,7 +65,7 @@ func newFixtureWithStore(t *testing.T, store account.Store, params account.HashP
 	return fx
 }
 
-func (fx *fixture) time() time.Time {
+func (fx *fixture) currentTime() time.Time {
 	fx.mu.Lock()
 	defer fx.mu.Unlock()
 	return fx.now
@@ -81,8 +81,8 @@ func (fx *fixture) advanceClock(d time.Duration) {
 func (fx *fixture) takeRevoked() []string {
 	fx.mu.Lock()
 	defer fx.mu.Unlock()
-	out := fx.revoked
-	fx.revoked = nil
+	out := fx.revokedIDs
+	fx.revokedIDs = nil
 	return out
 }
 
@@ -95,8 +95,8 @@ func (fx *fixture) signIn(person roster.PersonID) (string, account.Session) {
 	return token, s
 }
 
-// guess tries a wrong PIN and returns how long to wait, or 0.
-func (fx *fixture) guess(person roster.PersonID, device protocol.Device, from string) time.Duration {
+// guessWrongPIN tries a wrong PIN and returns how long to wait, or 0.
+func (fx *fixture) guessWrongPIN(person roster.PersonID, device protocol.Device, from string) time.Duration {
 	fx.t.Helper()
 	_, _, err := fx.SignIn(fx.t.Context(), person, wrongPIN, device, from)
 	var rateLimited *account.RateLimitError
@@ -137,8 +137,8 @@ func TestSignIn(t *testing.T) {
 	if s.Person != "p1" || s.Device != tablet || s.ID == "" || strings.Contains(token, s.ID) {
 		t.Errorf("session %+v", s)
 	}
-	if s.Expires.Sub(s.Started) != account.OwnDeviceTTL || s.Started != fx.time().Truncate(time.Millisecond) {
-		t.Errorf("from %s to %s", s.Started, s.Expires)
+	if s.ExpiresAt.Sub(s.StartedAt) != account.OwnDeviceTTL || s.StartedAt != fx.currentTime().Truncate(time.Millisecond) {
+		t.Errorf("from %s to %s", s.StartedAt, s.ExpiresAt)
 	}
 	fx.wantSignedIn(token, s)
 	other, s2 := fx.signIn("p1")
@@ -163,7 +163,7 @@ func TestSessionsExpire(t *testing.T) {
 		device := tablet
 		device.Shared = shared
 		token, s, err := fx.SignIn(t.Context(), "p1", goodPIN, device, clientAddr)
-		if err != nil || s.Expires.Sub(s.Started) != ttl {
+		if err != nil || s.ExpiresAt.Sub(s.StartedAt) != ttl {
 			t.Fatalf("shared %v: %v, %v", shared, s, err)
 		}
 		fx.advanceClock(ttl - time.Millisecond)
@@ -197,7 +197,7 @@ func (fx *fixture) wantWipe(token, want string) {
 	fx.t.Helper()
 	_, err := fx.Authenticate(fx.t.Context(), token)
 	var ended *account.SessionRevokedError
-	if !errors.Is(err, account.ErrNoSession) || errors.As(err, &ended) != (want != "") || ended != nil && ended.Session.Wipe != want {
+	if !errors.Is(err, account.ErrNoSession) || errors.As(err, &ended) != (want != "") || ended != nil && ended.Session.PendingWipe != want {
 		fx.t.Errorf("Authenticate() error = %v, want wipe order %q", err, want)
 	}
 }
@@ -212,7 +212,7 @@ func TestLostDevice(t *testing.T) {
 		t.Errorf("a device of somebody else: %v", err)
 	}
 	for _, before := range []string{"", protocol.WipeAll} {
-		if previous, err := fx.RevokeAndWipe(t.Context(), "p1", s1.ID); err != nil || previous.Wipe != before {
+		if previous, err := fx.RevokeAndWipe(t.Context(), "p1", s1.ID); err != nil || previous.PendingWipe != before {
 			t.Errorf("RevokeAndWipe() = %+v, %v, want previous Wipe %q", previous, err, before)
 		}
 		fx.wantWipe(t1, protocol.WipeAll)
@@ -222,7 +222,7 @@ func TestLostDevice(t *testing.T) {
 	if got := fx.takeRevoked(); !slices.Equal(got, []string{s1.ID, s1.ID}) {
 		t.Errorf("OnRevoked got %v, want the ended sessions", got)
 	}
-	if records, err := fx.Sessions(t.Context(), "p1"); err != nil || len(records) != 2 || records[0] != s2 || records[1].Wipe != protocol.WipeAll {
+	if records, err := fx.Sessions(t.Context(), "p1"); err != nil || len(records) != 2 || records[0] != s2 || records[1].PendingWipe != protocol.WipeAll {
 		t.Errorf("%+v, %v", records, err)
 	}
 
@@ -232,7 +232,7 @@ func TestLostDevice(t *testing.T) {
 	}
 	fx.wantWipe(t1, protocol.WipeAll)
 	fx.wantWipe(t2, protocol.WipeSynced)
-	if previous, err := fx.RevokeAndWipe(t.Context(), "p1", s2.ID); err != nil || previous.Wipe != protocol.WipeSynced {
+	if previous, err := fx.RevokeAndWipe(t.Context(), "p1", s2.ID); err != nil || previous.PendingWipe != protocol.WipeSynced {
 		t.Errorf("signed out by the PIN, then lost: %+v, %v", previous, err)
 	}
 	fx.wantWipe(t2, protocol.WipeAll)
@@ -275,7 +275,7 @@ func TestSetSecretEndsSessions(t *testing.T) {
 	if got := fx.takeRevoked(); !slices.Equal(got, []string{s.ID}) {
 		t.Errorf("OnRevoked got %v, want the ended sessions", got)
 	}
-	if fx.guess("p1", tablet, clientAddr) != 0 {
+	if fx.guessWrongPIN("p1", tablet, clientAddr) != 0 {
 		t.Error("slowed down after one wrong PIN")
 	}
 	if _, _, err := fx.SignIn(t.Context(), "p1", goodPIN, tablet, clientAddr); !errors.Is(err, account.ErrInvalidCredentials) {
@@ -384,8 +384,8 @@ func TestParamsCanBeRaised(t *testing.T) {
 		t.Fatalf("%q, %v", old, err)
 	}
 	token, s := fx.signIn("p1")
-	raised := newFixtureWithStore(t, fx.store, account.HashParams{Memory: 128, Passes: 2, Threads: 1})
-	raised.guess("p1", tablet, clientAddr)
+	raised := newFixtureWithStore(t, fx.store, account.HashParams{MemoryKiB: 128, Iterations: 2, Threads: 1})
+	raised.guessWrongPIN("p1", tablet, clientAddr)
 	if stored, _ := fx.store.Secret(t.Context(), "p1"); stored != old {
 		t.Error("secret was rehashed after a wrong PIN")
 	}
@@ -402,7 +402,7 @@ func TestParamsCanBeRaised(t *testing.T) {
 }
 
 func TestParamsOutOfBounds(t *testing.T) {
-	for _, p := range []account.HashParams{{Memory: 1 << 30}, {Passes: 1000}, {Threads: 200}, {Memory: 4, Threads: 1}} {
+	for _, p := range []account.HashParams{{MemoryKiB: 1 << 30}, {Iterations: 1000}, {Threads: 200}, {MemoryKiB: 4, Threads: 1}} {
 		if _, err := account.New(account.Config{Store: memstore.NewAccounts(), Params: p}); err == nil {
 			t.Errorf("%+v was accepted", p)
 		}
@@ -447,7 +447,7 @@ func (failingStore) EndSession(context.Context, account.Hash) (account.Record, e
 	return account.Record{}, errDisk
 }
 
-func TestStoreThatFails(t *testing.T) {
+func TestStoreErrors(t *testing.T) {
 	fx := newFixture(t, "p1")
 	token, s := fx.signIn("p1")
 	fx.wantSignedIn(token, s)
@@ -484,7 +484,7 @@ func TestNewSessionIsCached(t *testing.T) {
 }
 
 func BenchmarkAuthenticate(b *testing.B) {
-	s, err := account.New(account.Config{Store: memstore.NewAccounts(), Params: account.HashParams{Memory: 64, Passes: 1}})
+	s, err := account.New(account.Config{Store: memstore.NewAccounts(), Params: account.HashParams{MemoryKiB: 64, Iterations: 1}})
 	if err != nil {
 		b.Fatal(err)
 	}

@@ -29,13 +29,13 @@ func (s *Service) Authenticate(ctx context.Context, token string) (Session, erro
 		if err != nil {
 			return Session{}, fmt.Errorf("look up session: %w", err)
 		}
-		if r.Wipe != "" {
+		if r.PendingWipe != "" {
 			return Session{}, &SessionRevokedError{r.Session}
 		}
 		session = r.Session
 		s.cache.put(r, evictions)
 	}
-	if !s.now().Before(session.Expires) {
+	if !s.now().Before(session.ExpiresAt) {
 		s.cache.evict(h)
 		return Session{}, ErrNoSession
 	}
@@ -75,11 +75,11 @@ func (s *Service) EndSession(ctx context.Context, person roster.PersonID, id str
 	if err != nil {
 		return Session{}, fmt.Errorf("look up session: %w", err)
 	}
-	i := slices.IndexFunc(records, func(r Record) bool { return r.ID == id && r.Wipe == "" })
+	i := slices.IndexFunc(records, func(r Record) bool { return r.ID == id && r.PendingWipe == "" })
 	if i < 0 {
 		return Session{}, ErrNoSession
 	}
-	r, err := s.store.EndSession(ctx, records[i].Hash)
+	r, err := s.store.EndSession(ctx, records[i].TokenHash)
 	if errors.Is(err, ErrNoSession) {
 		return Session{}, ErrNoSession
 	}
@@ -132,7 +132,7 @@ func (s *Service) SyncRevocations(ctx context.Context, openIDs []string) error {
 // evictAndNotify removes ended sessions from the cache and calls the OnRevoked callbacks.
 func (s *Service) evictAndNotify(ended ...Record) {
 	for _, r := range ended {
-		s.cache.evict(r.Hash)
+		s.cache.evict(r.TokenHash)
 	}
 	ids := make([]string, len(ended))
 	for i, r := range ended {
@@ -157,9 +157,9 @@ const maxCachedSessions = 20_000
 
 // sessionCache holds recently used sessions.
 type sessionCache struct {
-	mu        sync.RWMutex
-	sessions  map[Hash]Session
-	evictions uint64
+	mu            sync.RWMutex
+	sessions      map[Hash]Session
+	evictionCount uint64
 }
 
 func newSessionCache() *sessionCache { return &sessionCache{sessions: map[Hash]Session{}} }
@@ -169,7 +169,7 @@ func (c *sessionCache) get(h Hash) (s Session, ok bool, evictions uint64) {
 	c.mu.RLock()
 	defer c.mu.RUnlock()
 	s, ok = c.sessions[h]
-	return s, ok, c.evictions
+	return s, ok, c.evictionCount
 }
 
 // put caches a session that was read or written after get. It does nothing if any session was evicted since, because
@@ -177,7 +177,7 @@ func (c *sessionCache) get(h Hash) (s Session, ok bool, evictions uint64) {
 func (c *sessionCache) put(r Record, evictions uint64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.evictions != evictions {
+	if c.evictionCount != evictions {
 		return
 	}
 	if len(c.sessions) >= maxCachedSessions {
@@ -186,13 +186,13 @@ func (c *sessionCache) put(r Record, evictions uint64) {
 			break
 		}
 	}
-	c.sessions[r.Hash] = r.Session
+	c.sessions[r.TokenHash] = r.Session
 }
 
 func (c *sessionCache) evict(h Hash) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.evictions++
+	c.evictionCount++
 	delete(c.sessions, h)
 }
 
@@ -210,6 +210,6 @@ func (c *sessionCache) ids() []string {
 func (c *sessionCache) evictIDs(ids []string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.evictions++
+	c.evictionCount++
 	maps.DeleteFunc(c.sessions, func(_ Hash, s Session) bool { return slices.Contains(ids, s.ID) })
 }

@@ -25,27 +25,27 @@ var (
 )
 
 const (
-	maxKnownDevices = 5
-	minDeviceID     = 16 // bytes; a shorter id without a key could be guessed
+	maxKnownDevices   = 5
+	minDeviceIDLength = 16 // bytes; a shorter id without a key could be guessed
 )
 
-// budget names what an attempt is charged to.
-type budget int
+// budgetKind names what an attempt is charged to.
+type budgetKind int
 
 const (
-	accountBudget budget = iota
+	accountBudget budgetKind = iota
 	knownDeviceBudget
 	admissionBudget
 )
 
 // accountState is the JSON in Account.State.
 type accountState struct {
-	Guesses    bucket        `json:"guesses,omitempty"`
-	Failures   bucket        `json:"failures,omitempty"`
-	Devices    []knownDevice `json:"devices,omitempty"` // the most recently used last
-	Admissions bucket        `json:"admissions,omitempty"`
-	Admission  admission     `json:"admission,omitzero"`
-	Resets     []reset       `json:"resets,omitempty"`
+	GuessBucket     tokenBucket      `json:"guesses,omitempty"`
+	FailureBucket   tokenBucket      `json:"failures,omitempty"`
+	Devices         []knownDevice    `json:"devices,omitempty"` // the most recently used last
+	AdmissionBucket tokenBucket      `json:"admissions,omitempty"`
+	Admission       admissionGrant   `json:"admission,omitzero"`
+	Resets          []pinResetNotice `json:"resets,omitempty"`
 }
 
 // deviceRef identifies a device. Key is the digest of its secret key; older
@@ -58,8 +58,8 @@ type deviceRef struct {
 // knownDevice is a device on which this account has signed in.
 type knownDevice struct {
 	deviceRef
-	Shared  bool   `json:"shared,omitempty"`
-	Guesses bucket `json:"guesses,omitempty"`
+	IsSharedDevice bool        `json:"shared,omitempty"`
+	GuessBucket    tokenBucket `json:"guesses,omitempty"`
 }
 
 // digest returns a SHA-256 in hexadecimal, and "" for "".
@@ -71,11 +71,11 @@ func digest(secret string) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// known returns the entry of a known device, or nil. An entry with a key
-// matches only a caller who has that key.
-func (st *accountState) known(d deviceRef) *knownDevice {
+// findKnownDevice returns the entry of a known device, or nil. An entry with a key matches only a caller who has that
+// key.
+func (st *accountState) findKnownDevice(ref deviceRef) *knownDevice {
 	for i, k := range st.Devices {
-		if k.ID == d.ID && (k.Key == "" || k.Key == d.Key) {
+		if k.ID == ref.ID && (k.Key == "" || k.Key == ref.Key) {
 			return &st.Devices[i]
 		}
 	}
@@ -83,17 +83,17 @@ func (st *accountState) known(d deviceRef) *knownDevice {
 }
 
 // rememberDevice makes a device known. Shared devices are evicted first.
-func (st *accountState) rememberDevice(d deviceRef, shared bool) {
-	if d.Key == "" && len(d.ID) < minDeviceID {
+func (st *accountState) rememberDevice(ref deviceRef, shared bool) {
+	if ref.Key == "" && len(ref.ID) < minDeviceIDLength {
 		return
 	}
-	entry := knownDevice{deviceRef: d, Shared: shared}
-	if old := st.known(d); old != nil {
-		entry.Guesses = old.Guesses
+	entry := knownDevice{deviceRef: ref, IsSharedDevice: shared}
+	if old := st.findKnownDevice(ref); old != nil {
+		entry.GuessBucket = old.GuessBucket
 	}
-	st.forgetDevice(d.ID)
+	st.forgetDevice(ref.ID)
 	if len(st.Devices) >= maxKnownDevices {
-		i := max(0, slices.IndexFunc(st.Devices, func(k knownDevice) bool { return k.Shared }))
+		i := max(0, slices.IndexFunc(st.Devices, func(k knownDevice) bool { return k.IsSharedDevice }))
 		st.Devices = slices.Delete(st.Devices, i, i+1)
 	}
 	st.Devices = append(st.Devices, entry)
@@ -103,51 +103,51 @@ func (st *accountState) forgetDevice(deviceID string) {
 	st.Devices = slices.DeleteFunc(st.Devices, func(k knownDevice) bool { return k.ID == deviceID })
 }
 
-// charge records what was taken for an attempt.
-type charge struct {
-	budget budget
-	alert  bool // state.Failures had no token left
+// guessCharge records what was taken for an attempt.
+type guessCharge struct {
+	budget      budgetKind
+	raisesAlert bool // state.FailureBucket had no token left
 }
 
 // charge counts an attempt as a failure, or returns a *RateLimitError.
-func (st *accountState) charge(d deviceRef, now time.Time) (charge, error) {
-	var c charge
-	switch known := st.known(d); {
-	case st.Admission.take(d, now):
+func (st *accountState) charge(ref deviceRef, now time.Time) (guessCharge, error) {
+	var c guessCharge
+	switch known := st.findKnownDevice(ref); {
+	case st.Admission.takeAttempt(ref, now):
 		c.budget = admissionBudget
-	case known != nil && known.Guesses.take(knownDeviceRate, now):
+	case known != nil && known.GuessBucket.takeToken(knownDeviceRate, now):
 		c.budget = knownDeviceBudget
-	case !st.Guesses.take(accountRate, now):
-		c.alert = st.Failures.wait(accountAlertRate, now) > 0
-		return c, newRateLimitError(st.Guesses.wait(accountRate, now), true)
+	case !st.GuessBucket.takeToken(accountRate, now):
+		c.raisesAlert = st.FailureBucket.waitForToken(accountAlertRate, now) > 0
+		return c, newRateLimitError(st.GuessBucket.waitForToken(accountRate, now), true)
 	}
-	c.alert = !st.Failures.take(accountAlertRate, now)
+	c.raisesAlert = !st.FailureBucket.takeToken(accountAlertRate, now)
 	return c, nil
 }
 
 // refund undoes one charge. Earlier failures stay counted.
-func (st *accountState) refund(d deviceRef, c charge) {
-	switch known := st.known(d); {
-	case c.budget == accountBudget:
-		st.Guesses.refund(accountRate)
-	case c.budget == knownDeviceBudget && known != nil:
-		known.Guesses.refund(knownDeviceRate)
+func (st *accountState) refund(ref deviceRef, charged guessCharge) {
+	switch known := st.findKnownDevice(ref); {
+	case charged.budget == accountBudget:
+		st.GuessBucket.refund(accountRate)
+	case charged.budget == knownDeviceBudget && known != nil:
+		known.GuessBucket.refund(knownDeviceRate)
 	}
-	if !c.alert {
-		st.Failures.refund(accountAlertRate)
+	if !charged.raisesAlert {
+		st.FailureBucket.refund(accountAlertRate)
 	}
 }
 
-// refill resets the budgets after a new PIN: earlier guesses are worthless now.
-func (st *accountState) refill() {
-	st.Guesses, st.Failures, st.Admission = 0, 0, admission{}
+// refillBuckets resets the budgets after a new PIN: earlier guesses are worthless now.
+func (st *accountState) refillBuckets() {
+	st.GuessBucket, st.FailureBucket, st.Admission = 0, 0, admissionGrant{}
 	for i := range st.Devices {
-		st.Devices[i].Guesses = 0
+		st.Devices[i].GuessBucket = 0
 	}
 }
 
 // loadState returns an account's state, decoded and as stored. The error is ErrNoSecret.
-func (s *Service) loadState(ctx context.Context, person roster.PersonID) (st accountState, stored string, err error) {
+func (s *Service) loadState(ctx context.Context, person roster.PersonID) (st accountState, storedHash string, err error) {
 	if person == "" {
 		return st, "", ErrNoSecret
 	}
@@ -161,7 +161,7 @@ func (s *Service) loadState(ctx context.Context, person roster.PersonID) (st acc
 	// An account of an earlier version: its sessions show which devices are known.
 	sessions, err := s.store.Sessions(ctx, person)
 	for _, r := range slices.Backward(sessions) {
-		if r.Wipe != protocol.WipeAll {
+		if r.PendingWipe != protocol.WipeAll {
 			st.rememberDevice(deviceRef{ID: r.Device.ID}, r.Device.Shared)
 		}
 	}

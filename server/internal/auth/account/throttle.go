@@ -18,15 +18,15 @@ type rate struct {
 	interval time.Duration
 }
 
-// bucket is a token bucket, stored as the time at which it is full again, in
-// Unix milliseconds. The zero value is full.
-type bucket int64
+// tokenBucket is a token bucket, stored as the time at which it is full again, in Unix milliseconds. The zero value is
+// full.
+type tokenBucket int64
 
 // clockSlack is how far clocks may disagree before a bucket is reset.
 const clockSlack = 5 * time.Minute
 
-// debt returns how long the bucket needs to become full.
-func (b bucket) debt(r rate, now time.Time) time.Duration {
+// timeUntilFull returns how long the bucket needs to become full.
+func (b tokenBucket) timeUntilFull(r rate, now time.Time) time.Duration {
 	debt := time.UnixMilli(int64(b)).Sub(now)
 	if debt < 0 || debt > time.Duration(r.burst)*r.interval+clockSlack { // the latter: the clock was set back
 		return 0
@@ -34,22 +34,22 @@ func (b bucket) debt(r rate, now time.Time) time.Duration {
 	return debt
 }
 
-// wait returns the time until the bucket has a token, 0 if it has one now.
-func (b bucket) wait(r rate, now time.Time) time.Duration {
-	return max(0, b.debt(r, now)-time.Duration(r.burst-1)*r.interval)
+// waitForToken returns the time until the bucket has a token, 0 if it has one now.
+func (b tokenBucket) waitForToken(r rate, now time.Time) time.Duration {
+	return max(0, b.timeUntilFull(r, now)-time.Duration(r.burst-1)*r.interval)
 }
 
-// take removes a token and reports whether there was one.
-func (b *bucket) take(r rate, now time.Time) bool {
-	if b.wait(r, now) > 0 {
+// takeToken removes a token and reports whether there was one.
+func (b *tokenBucket) takeToken(r rate, now time.Time) bool {
+	if b.waitForToken(r, now) > 0 {
 		return false
 	}
-	*b = bucket(now.Add(b.debt(r, now) + r.interval).UnixMilli())
+	*b = tokenBucket(now.Add(b.timeUntilFull(r, now) + r.interval).UnixMilli())
 	return true
 }
 
 // refund returns one token that was taken.
-func (b *bucket) refund(r rate) { *b -= bucket(r.interval.Milliseconds()) }
+func (b *tokenBucket) refund(r rate) { *b -= tokenBucket(r.interval.Milliseconds()) }
 
 // Limits of a source across all accounts.
 var (
@@ -64,16 +64,16 @@ var (
 
 // Exponential backoff of one device at one account.
 const (
-	freeAttempts  = 5
-	maxRetryAfter = time.Minute
-	backoffExpiry = 24 * time.Hour
+	attemptsBeforeBackoff = 5
+	maxRetryAfter         = time.Minute
+	backoffExpiry         = 24 * time.Hour
 )
 
 // maxThrottleEntries bounds each table of the throttle.
 const maxThrottleEntries = 10_000
 
-// attempt is one try of a PIN.
-type attempt struct {
+// signInAttempt is one try of a PIN.
+type signInAttempt struct {
 	person  roster.PersonID // "" if the id is not valid
 	device  deviceRef
 	address string // with or without port; "" for a signed-in caller, who can try one account only
@@ -85,8 +85,8 @@ type backoffKey struct {
 }
 
 type backoff struct {
-	failures int
-	last     time.Time
+	failures      int
+	lastFailureAt time.Time
 }
 
 // throttle limits attempts per source. It is safe for concurrent use. Devices
@@ -94,37 +94,37 @@ type backoff struct {
 type throttle struct {
 	mu       sync.Mutex
 	backoffs map[backoffKey]backoff
-	devices  map[deviceRef]bucket
-	networks map[netip.Prefix]bucket
+	devices  map[deviceRef]tokenBucket
+	networks map[netip.Prefix]tokenBucket
 }
 
 func newThrottle() *throttle {
-	return &throttle{backoffs: map[backoffKey]backoff{}, devices: map[deviceRef]bucket{}, networks: map[netip.Prefix]bucket{}}
+	return &throttle{backoffs: map[backoffKey]backoff{}, devices: map[deviceRef]tokenBucket{}, networks: map[netip.Prefix]tokenBucket{}}
 }
 
 // check returns a *RateLimitError if the attempt must wait. It charges nothing.
-func (t *throttle) check(a attempt, payer budget, now time.Time) error {
+func (t *throttle) check(attempt signInAttempt, budget budgetKind, now time.Time) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	return t.checkLocked(a, payer, now)
+	return t.checkLocked(attempt, budget, now)
 }
 
-func (t *throttle) checkLocked(a attempt, payer budget, now time.Time) error {
-	if payer == admissionBudget {
+func (t *throttle) checkLocked(attempt signInAttempt, budget budgetKind, now time.Time) error {
+	if budget == admissionBudget {
 		return nil
 	}
-	if wait := t.backoffs[backoffKey{a.person, a.device}].wait(now); wait > 0 {
+	if wait := t.backoffs[backoffKey{attempt.person, attempt.device}].remainingWait(now); wait > 0 {
 		return newRateLimitError(wait, false)
 	}
-	if !a.limitedBySource(payer) {
+	if !attempt.limitedBySource(budget) {
 		return nil
 	}
-	for network, r := range networksOf(a.address) {
-		if wait := t.networks[network].wait(r, now); wait > 0 {
+	for network, r := range networksOf(attempt.address) {
+		if wait := t.networks[network].waitForToken(r, now); wait > 0 {
 			return newRateLimitError(wait, true)
 		}
 	}
-	if wait := t.devices[a.device].wait(deviceRate, now); wait > 0 {
+	if wait := t.devices[attempt.device].waitForToken(deviceRate, now); wait > 0 {
 		return newRateLimitError(wait, true)
 	}
 	return nil
@@ -132,25 +132,27 @@ func (t *throttle) checkLocked(a attempt, payer budget, now time.Time) error {
 
 // limitedBySource is false for known and admitted devices, so that an attacker
 // behind the same router cannot block them.
-func (a attempt) limitedBySource(payer budget) bool { return payer == accountBudget && a.address != "" }
+func (a signInAttempt) limitedBySource(budget budgetKind) bool {
+	return budget == accountBudget && a.address != ""
+}
 
 // charge counts the attempt as a failure, or returns a *RateLimitError.
-func (t *throttle) charge(a attempt, payer budget, now time.Time) error {
+func (t *throttle) charge(attempt signInAttempt, budget budgetKind, now time.Time) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if err := t.checkLocked(a, payer, now); err != nil {
+	if err := t.checkLocked(attempt, budget, now); err != nil {
 		return err
 	}
-	key := backoffKey{a.person, a.device}
+	key := backoffKey{attempt.person, attempt.device}
 	b := t.backoffs[key]
-	if now.Sub(b.last) > backoffExpiry {
+	if now.Sub(b.lastFailureAt) > backoffExpiry {
 		b.failures = 0
 	}
-	putBounded(t.backoffs, key, backoff{b.failures + 1, now}, func(b backoff) int64 { return b.last.UnixMilli() })
-	if a.limitedBySource(payer) {
-		takeFrom(t.devices, a.device, deviceRate, now)
-		for network, r := range networksOf(a.address) {
-			takeFrom(t.networks, network, r, now)
+	putBounded(t.backoffs, key, backoff{b.failures + 1, now}, func(b backoff) int64 { return b.lastFailureAt.UnixMilli() })
+	if attempt.limitedBySource(budget) {
+		takeTokenFor(t.devices, attempt.device, deviceRate, now)
+		for network, r := range networksOf(attempt.address) {
+			takeTokenFor(t.networks, network, r, now)
 		}
 	}
 	return nil
@@ -158,14 +160,14 @@ func (t *throttle) charge(a attempt, payer budget, now time.Time) error {
 
 // refund undoes the charge of an attempt that had the right PIN, and ends the
 // backoff of that device at that account. Other failures stay counted.
-func (t *throttle) refund(a attempt, payer budget) {
+func (t *throttle) refund(attempt signInAttempt, budget budgetKind) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	delete(t.backoffs, backoffKey{a.person, a.device})
-	if a.limitedBySource(payer) {
-		refundTo(t.devices, a.device, deviceRate)
-		for network, r := range networksOf(a.address) {
-			refundTo(t.networks, network, r)
+	delete(t.backoffs, backoffKey{attempt.person, attempt.device})
+	if attempt.limitedBySource(budget) {
+		refundTokenFor(t.devices, attempt.device, deviceRate)
+		for network, r := range networksOf(attempt.address) {
+			refundTokenFor(t.networks, network, r)
 		}
 	}
 }
@@ -181,27 +183,27 @@ func (t *throttle) clearBackoffs(person roster.PersonID) {
 	}
 }
 
-// wait returns the rest of the delay: 1 s after freeAttempts failures, then
-// doubling. It is 0 if the clock was set back.
-func (b backoff) wait(now time.Time) time.Duration {
-	if b.failures < freeAttempts || b.last.Sub(now) > maxRetryAfter {
+// remainingWait returns the rest of the delay: 1 s after attemptsBeforeBackoff failures, then doubling. It is 0 if the
+// clock was set back.
+func (b backoff) remainingWait(now time.Time) time.Duration {
+	if b.failures < attemptsBeforeBackoff || b.lastFailureAt.Sub(now) > maxRetryAfter {
 		return 0
 	}
-	delay := min(time.Second<<min(b.failures-freeAttempts, 6), maxRetryAfter)
-	return b.last.Add(delay).Sub(now)
+	delay := min(time.Second<<min(b.failures-attemptsBeforeBackoff, 6), maxRetryAfter)
+	return b.lastFailureAt.Add(delay).Sub(now)
 }
 
 func newRateLimitError(wait time.Duration, blocked bool) error {
-	return &RateLimitError{RetryAfter: min(wait, maxRetryAfter), Blocked: blocked}
+	return &RateLimitError{RetryAfter: min(wait, maxRetryAfter), SharedLimitReached: blocked}
 }
 
-func takeFrom[K comparable](table map[K]bucket, key K, r rate, now time.Time) {
+func takeTokenFor[K comparable](table map[K]tokenBucket, key K, r rate, now time.Time) {
 	b := table[key]
-	b.take(r, now)
-	putBounded(table, key, b, func(b bucket) int64 { return int64(b) })
+	b.takeToken(r, now)
+	putBounded(table, key, b, func(b tokenBucket) int64 { return int64(b) })
 }
 
-func refundTo[K comparable](table map[K]bucket, key K, r rate) {
+func refundTokenFor[K comparable](table map[K]tokenBucket, key K, r rate) {
 	if b, ok := table[key]; ok {
 		b.refund(r)
 		table[key] = b

@@ -19,32 +19,32 @@ const refundTimeout = 10 * time.Second
 //
 // The attempt is stored as a failure before the PIN is compared, so concurrent requests and crashes give no extra
 // guesses.
-func (s *Service) verify(ctx context.Context, a attempt, pin string, onSuccess func(*accountState)) (stored string, err error) {
-	var c charge
-	err = s.updateState(ctx, a.person, func(st *accountState) (err error) {
-		if c, err = st.charge(a.device, s.now()); err != nil {
+func (s *Service) verify(ctx context.Context, attempt signInAttempt, pin string, onSuccess func(*accountState)) (storedHash string, err error) {
+	var c guessCharge
+	err = s.updateState(ctx, attempt.person, func(st *accountState) (err error) {
+		if c, err = st.charge(attempt.device, s.now()); err != nil {
 			return err
 		}
-		return s.throttle.check(a, c.budget, s.now())
+		return s.throttle.check(attempt, c.budget, s.now())
 	})
 	if errors.Is(err, ErrNoSecret) {
-		err = s.throttle.check(a, c.budget, s.now())
+		err = s.throttle.check(attempt, c.budget, s.now())
 	}
 	if err != nil {
-		if c.alert { // alerts are in memory, and the attack may have begun before a restart
-			s.alerts.raise(a.person, s.now())
+		if c.raisesAlert { // alerts are in memory, and the attack may have begun before a restart
+			s.alerts.raise(attempt.person, s.now())
 		}
 		return "", err
 	}
-	stored, err = s.compare(ctx, a, c.budget, pin)
+	storedHash, err = s.compare(ctx, attempt, c.budget, pin)
 	if errors.Is(err, ErrInvalidCredentials) {
-		s.alerts.failed(a.person, c.alert, s.now())
+		s.alerts.recordFailure(attempt.person, c.raisesAlert, s.now())
 		return "", err
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), refundTimeout)
 	defer cancel()
-	refundErr := s.updateState(ctx, a.person, func(st *accountState) error {
-		if st.refund(a.device, c); err == nil {
+	refundErr := s.updateState(ctx, attempt.person, func(st *accountState) error {
+		if st.refund(attempt.device, c); err == nil {
 			onSuccess(st)
 		}
 		return nil
@@ -55,29 +55,29 @@ func (s *Service) verify(ctx context.Context, a attempt, pin string, onSuccess f
 	if err == nil {
 		err = refundErr
 	}
-	return stored, err
+	return storedHash, err
 }
 
 // compare hashes the PIN and returns the stored hash if it matches. The source
 // is charged only once a hashing slot is free: many users who sign in at
 // the same moment from one address then hold only a few tokens at a time.
-func (s *Service) compare(ctx context.Context, a attempt, payer budget, pin string) (string, error) {
+func (s *Service) compare(ctx context.Context, attempt signInAttempt, budget budgetKind, pin string) (string, error) {
 	if err := s.hasher.acquire(ctx); err != nil {
 		return "", err
 	}
 	defer s.hasher.release()
-	stored, want, err := s.loadSecret(ctx, a.person)
+	stored, want, err := s.loadSecret(ctx, attempt.person)
 	if err != nil {
 		return "", err
 	}
-	if err := s.throttle.charge(a, payer, s.now()); err != nil {
+	if err := s.throttle.charge(attempt, budget, s.now()); err != nil {
 		return "", err
 	}
 	// Without a secret it takes just as long, and nothing matches.
 	if secret, ok := normalise(pin); !ok || !want.matches(secret) || stored == "" {
 		return "", ErrInvalidCredentials
 	}
-	s.throttle.refund(a, payer)
+	s.throttle.refund(attempt, budget)
 	return stored, nil
 }
 
@@ -87,20 +87,20 @@ var roomAlertRate = rate{100, time.Minute}
 // alertDuration is how long an alert lasts, and how often it is repeated.
 const alertDuration = time.Hour
 
-// alerts tracks where guessing is under way. The key "" stands for many accounts.
-type alerts struct {
-	mu       sync.Mutex
-	failures bucket
-	active   map[roster.PersonID]alert
-	notify   func(roster.PersonID)
+// guessingAlerts tracks where guessing is under way. The key "" stands for many accounts.
+type guessingAlerts struct {
+	mu            sync.Mutex
+	failureBucket tokenBucket
+	active        map[roster.PersonID]alert
+	notify        func(roster.PersonID)
 }
 
-type alert struct{ last, notified time.Time }
+type alert struct{ lastRaisedAt, notifiedAt time.Time }
 
-// failed counts a wrong PIN. targeted is set if the account had too many.
-func (a *alerts) failed(person roster.PersonID, targeted bool, now time.Time) {
+// recordFailure counts a wrong PIN. targeted is set if the account had too many.
+func (a *guessingAlerts) recordFailure(person roster.PersonID, targeted bool, now time.Time) {
 	a.mu.Lock()
-	manyAccounts := !a.failures.take(roomAlertRate, now)
+	manyAccounts := !a.failureBucket.takeToken(roomAlertRate, now)
 	a.mu.Unlock()
 	if targeted {
 		a.raise(person, now)
@@ -110,12 +110,12 @@ func (a *alerts) failed(person roster.PersonID, targeted bool, now time.Time) {
 	}
 }
 
-func (a *alerts) raise(person roster.PersonID, now time.Time) {
+func (a *guessingAlerts) raise(person roster.PersonID, now time.Time) {
 	a.mu.Lock()
 	entry, notify := a.active[person], a.notify
-	due := now.Sub(entry.notified).Abs() >= alertDuration
-	if entry.last = now; due {
-		entry.notified = now
+	due := now.Sub(entry.notifiedAt).Abs() >= alertDuration
+	if entry.lastRaisedAt = now; due {
+		entry.notifiedAt = now
 	}
 	a.active[person] = entry
 	a.mu.Unlock()
@@ -133,11 +133,11 @@ func (s *Service) OnGuessing(f func(roster.PersonID)) {
 	s.alerts.notify = f
 }
 
-// Guessing returns the sorted targets of the last hour, as OnGuessing reports them.
-func (s *Service) Guessing() []roster.PersonID {
+// AccountsUnderAttack returns the sorted targets of the last hour, as OnGuessing reports them.
+func (s *Service) AccountsUnderAttack() []roster.PersonID {
 	now := s.now()
 	s.alerts.mu.Lock()
 	defer s.alerts.mu.Unlock()
-	maps.DeleteFunc(s.alerts.active, func(_ roster.PersonID, a alert) bool { return now.Sub(a.last).Abs() >= alertDuration })
+	maps.DeleteFunc(s.alerts.active, func(_ roster.PersonID, a alert) bool { return now.Sub(a.lastRaisedAt).Abs() >= alertDuration })
 	return slices.Sorted(maps.Keys(s.alerts.active))
 }

@@ -19,10 +19,10 @@ const Retention = 365 * 24 * time.Hour
 
 // Query selects entries. Zero filter fields match everything; Limit is the maximum number of results.
 type Query struct {
-	Person      string
-	Refused     bool // only refusals
+	PersonID    string
+	OnlyRefused bool // only refusals
 	From, Until time.Time
-	Before      int64 // only entries with smaller IDs, for paging
+	BeforeID    int64 // only entries with smaller IDs, for paging
 	Limit       int
 }
 
@@ -61,9 +61,9 @@ type groupKey struct {
 
 // group counts similar entries within one window.
 type group struct {
-	until   time.Time
-	count   int
-	pending protocol.SignInRecord // the latest unwritten entry; Times holds the count
+	windowEnd time.Time
+	count     int
+	pending   protocol.SignInRecord // the latest unwritten entry; Times holds the count
 }
 
 // New returns a Log.
@@ -94,13 +94,13 @@ func (l *Log) RecordRefusal(ctx context.Context, entry protocol.SignInRecord, re
 // of expired groups.
 func (l *Log) aggregate(ctx context.Context, key groupKey, entry protocol.SignInRecord, maxIndividual int) error {
 	l.mu.Lock()
-	toWrite := l.expire(entry.At)
+	toWrite := l.expireGroups(entry.At)
 	if l.groups[key] == nil && len(l.groups) >= maxGroups {
 		key.network = netip.Prefix{}
 	}
 	g := l.groups[key]
 	if g == nil {
-		g = &group{until: entry.At.Add(aggregationWindow)}
+		g = &group{windowEnd: entry.At.Add(aggregationWindow)}
 		l.groups[key] = g
 	}
 	if g.count++; g.count <= maxIndividual {
@@ -144,10 +144,10 @@ func (l *Log) Flush(ctx context.Context) error {
 	return l.store.Add(ctx, counted...)
 }
 
-// expire removes the groups whose window has ended and returns their pending entries. The caller must hold l.mu.
-func (l *Log) expire(now time.Time) (entries []protocol.SignInRecord) {
+// expireGroups removes the groups whose window has ended and returns their pending entries. The caller must hold l.mu.
+func (l *Log) expireGroups(now time.Time) (entries []protocol.SignInRecord) {
 	for key, g := range l.groups {
-		if !now.Before(g.until) || g.until.Sub(now) > 2*aggregationWindow { // the latter: the clock was set back
+		if !now.Before(g.windowEnd) || g.windowEnd.Sub(now) > 2*aggregationWindow { // the latter: the clock was set back
 			if g.pending.Times > 0 {
 				entries = append(entries, g.pending)
 			}

@@ -22,7 +22,7 @@ func newFixture(t *testing.T) *fixture {
 	return fx
 }
 
-func (fx *fixture) refuse(person, from string, count int) {
+func (fx *fixture) recordRefusals(person, from string, count int) {
 	fx.t.Helper()
 	for range count {
 		if err := fx.log.RecordRefusal(fx.t.Context(), protocol.SignInRecord{Person: person, Code: protocol.CodeWrongPIN}, from); err != nil {
@@ -44,11 +44,11 @@ func (fx *fixture) entries() []protocol.SignInRecord {
 func TestGuessingDoesNotFillTheLog(t *testing.T) {
 	fx := newFixture(t)
 	for range 24 * 60 {
-		fx.refuse("p1", "192.168.1.20:50000", 10)
+		fx.recordRefusals("p1", "192.168.1.20:50000", 10)
 		fx.now = fx.now.Add(time.Minute)
 	}
-	fx.refuse("p2", "192.168.1.20:50000", 1)
-	fx.refuse("p2", "192.168.1.21:50000", 1)
+	fx.recordRefusals("p2", "192.168.1.20:50000", 1)
+	fx.recordRefusals("p2", "192.168.1.21:50000", 1)
 	found, count := fx.entries(), 0
 	for _, l := range found {
 		count += l.Times
@@ -81,7 +81,7 @@ func TestFloodsAreAggregated(t *testing.T) {
 	const n = 5000
 	for i := range n {
 		from := fmt.Sprintf("10.0.%d.%d", i/250, i%250)
-		fx.refuse("victim", from, 1)
+		fx.recordRefusals("victim", from, 1)
 		for _, what := range []string{protocol.SignedIn, protocol.SignedOut} {
 			if err := fx.log.Record(t.Context(), protocol.SignInRecord{What: what, Person: "attacker"}, from); err != nil {
 				t.Fatal(err)

@@ -24,9 +24,9 @@ var ErrACME = errors.New("ACME requires the room's own fully qualified host name
 
 // ACMEConfig configures the institution's ACME CA (RFC 8555).
 type ACMEConfig struct {
-	Directory string // directory URL
-	Name      string // host name at which the CA reaches the server
-	Roots     []byte // PEM roots for the directory URL; nil uses the system roots
+	DirectoryURL string // directory URL
+	HostName     string // host name at which the CA reaches the server
+	RootsPEM     []byte // PEM roots for the directory URL; nil uses the system roots
 
 	// External account binding, if the CA requires it.
 	KeyID   string
@@ -36,7 +36,7 @@ type ACMEConfig struct {
 // ACMERenewer obtains and renews a certificate through ACME.
 type ACMERenewer struct {
 	authority *Authority
-	name      string
+	hostName  string
 	manager   *autocert.Manager
 	log       *slog.Logger
 }
@@ -44,25 +44,25 @@ type ACMERenewer struct {
 // EnableACME configures the institution's certificate to come from an ACME CA. Call Run on the result to obtain it.
 // The CA validates on port 443 (tls-alpn-01, served by TLS) or port 80 (http-01, served by HTTPHandler).
 func (a *Authority) EnableACME(config ACMEConfig, log *slog.Logger) (*ACMERenewer, error) {
-	if !isValidHostName(config.Name) || !strings.Contains(config.Name, ".") || net.ParseIP(config.Name) != nil {
-		return nil, fmt.Errorf("%w: %q", ErrACME, config.Name)
+	if !isValidHostName(config.HostName) || !strings.Contains(config.HostName, ".") || net.ParseIP(config.HostName) != nil {
+		return nil, fmt.Errorf("%w: %q", ErrACME, config.HostName)
 	}
-	client := &acme.Client{DirectoryURL: config.Directory, UserAgent: "phonghop"}
-	if config.Roots != nil {
+	client := &acme.Client{DirectoryURL: config.DirectoryURL, UserAgent: "phonghop"}
+	if config.RootsPEM != nil {
 		roots := x509.NewCertPool()
-		if !roots.AppendCertsFromPEM(config.Roots) {
-			return nil, fmt.Errorf("%w: no certificate in the PEM roots for %s", errInvalidKeyPair, config.Directory)
+		if !roots.AppendCertsFromPEM(config.RootsPEM) {
+			return nil, fmt.Errorf("%w: no certificate in the PEM roots for %s", errInvalidKeyPair, config.DirectoryURL)
 		}
 		client.HTTPClient = &http.Client{Timeout: time.Minute, Transport: &http.Transport{
 			Proxy: http.ProxyFromEnvironment, TLSClientConfig: &tls.Config{RootCAs: roots, MinVersion: tls.VersionTLS12},
 		}}
 	}
-	m := &autocert.Manager{Prompt: autocert.AcceptTOS, Cache: acmeCache(a.dir), HostPolicy: autocert.HostWhitelist(config.Name), Client: client}
+	m := &autocert.Manager{Prompt: autocert.AcceptTOS, Cache: acmeCache(a.dir), HostPolicy: autocert.HostWhitelist(config.HostName), Client: client}
 	if config.KeyID != "" {
 		m.ExternalAccountBinding = &acme.ExternalAccountBinding{KID: config.KeyID, Key: config.HMACKey}
 	}
-	a.renewal = &ACMERenewer{authority: a, name: config.Name, manager: m, log: log}
-	return a.renewal, nil
+	a.acmeRenewer = &ACMERenewer{authority: a, hostName: config.HostName, manager: m, log: log}
+	return a.acmeRenewer, nil
 }
 
 // HTTPHandler answers http-01 challenges and passes other requests to next.
@@ -82,7 +82,7 @@ func (r *ACMERenewer) Run(ctx context.Context) {
 		wait := acmeRefreshInterval
 		if err := r.refresh(ctx); err != nil && ctx.Err() == nil {
 			wait = acmeRetryInterval
-			r.log.Warn("no certificate from the ACME CA, retrying in a few minutes; the CA must reach this host by name on port 80 or 443", "name", r.name, "err", err)
+			r.log.Warn("no certificate from the ACME CA, retrying in a few minutes; the CA must reach this host by name on port 80 or 443", "name", r.hostName, "err", err)
 		}
 		select {
 		case <-ctx.Done():
@@ -95,7 +95,7 @@ func (r *ACMERenewer) Run(ctx context.Context) {
 func (r *ACMERenewer) refresh(ctx context.Context) error {
 	done := make(chan error, 1)
 	go func() { // GetCertificate cannot be cancelled
-		cert, err := r.manager.GetCertificate(&tls.ClientHelloInfo{ServerName: r.name, CipherSuites: []uint16{tls.TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256}})
+		cert, err := r.manager.GetCertificate(&tls.ClientHelloInfo{ServerName: r.hostName, CipherSuites: []uint16{tls.TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256}})
 		if err == nil {
 			r.install(cert)
 		}
@@ -110,8 +110,8 @@ func (r *ACMERenewer) refresh(ctx context.Context) error {
 }
 
 func (r *ACMERenewer) install(cert *tls.Certificate) {
-	if old := r.authority.institution.Swap(cert); old == nil || !old.Leaf.Equal(cert.Leaf) {
-		r.log.Info("installed ACME certificate", "name", r.name, "ends", cert.Leaf.NotAfter)
+	if old := r.authority.institutionCert.Swap(cert); old == nil || !old.Leaf.Equal(cert.Leaf) {
+		r.log.Info("installed ACME certificate", "name", r.hostName, "ends", cert.Leaf.NotAfter)
 	}
 }
 

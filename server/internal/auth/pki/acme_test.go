@@ -60,7 +60,7 @@ func TestACMECertificate(t *testing.T) {
 	}
 	for _, challenge := range []string{"TLS", "HTTP"} {
 		dir := t.TempDir()
-		a := open(t, dir, time.Now(), "127.0.0.1")
+		a := openTestAuthority(t, dir, time.Now(), "127.0.0.1")
 		discardLog, store := log.New(io.Discard, "", 0), db.NewMemoryStore()
 		if err := store.AddExternalAccountKeyByID(account, secret); err != nil {
 			t.Fatal(err)
@@ -85,8 +85,8 @@ func TestACMECertificate(t *testing.T) {
 		defer directory.Close()
 
 		r, err := a.EnableACME(ACMEConfig{
-			Directory: directory.URL + wfe.DirectoryPath, Name: name, KeyID: account, HMACKey: key,
-			Roots: pem.EncodeToMemory(&pem.Block{Type: blockCert, Bytes: directory.Certificate().Raw}),
+			DirectoryURL: directory.URL + wfe.DirectoryPath, HostName: name, KeyID: account, HMACKey: key,
+			RootsPEM: pem.EncodeToMemory(&pem.Block{Type: pemTypeCert, Bytes: directory.Certificate().Raw}),
 		}, slog.New(slog.DiscardHandler))
 		if err != nil {
 			t.Fatal(err)
@@ -107,7 +107,7 @@ func TestACMECertificate(t *testing.T) {
 			t.Fatalf("%s: a browser: %v", challenge, err)
 		}
 		_ = conn.Close()
-		app := keypin.ClientConfig(pinned(t, a))
+		app := keypin.ClientConfig(pinFor(t, a))
 		app.ServerName = name
 		if conn, err = tls.Dial("tcp", room.Addr().String(), app); err != nil {
 			t.Fatalf("%s: an app: %v", challenge, err)
@@ -116,8 +116,8 @@ func TestACMECertificate(t *testing.T) {
 
 		// A restart does not contact the CA.
 		directory.Close()
-		again := open(t, dir, time.Now(), "127.0.0.1")
-		r, err = again.EnableACME(ACMEConfig{Directory: directory.URL, Name: name}, slog.New(slog.DiscardHandler))
+		again := openTestAuthority(t, dir, time.Now(), "127.0.0.1")
+		r, err = again.EnableACME(ACMEConfig{DirectoryURL: directory.URL, HostName: name}, slog.New(slog.DiscardHandler))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -37,7 +37,7 @@ func (a *Authority) openInstitution(now time.Time) error {
 	var p parsedFiles
 	if p.add(data, "") == nil {
 		if bundle, err := p.buildBundle(now); err == nil {
-			a.institution.Store(bundle.tlsCertificate())
+			a.institutionCert.Store(bundle.tlsCertificate())
 		}
 	}
 	return nil
@@ -53,7 +53,7 @@ func (a *Authority) InstallInstitution(bundle *Bundle) error {
 	if err := writeFile(filepath.Join(a.dir, InstitutionFile), data); err != nil {
 		return fmt.Errorf("save the institution's certificate: %w", err)
 	}
-	a.institution.Store(bundle.tlsCertificate())
+	a.institutionCert.Store(bundle.tlsCertificate())
 	return nil
 }
 
@@ -62,16 +62,16 @@ func (a *Authority) RemoveInstitution() error {
 	if err := os.Remove(filepath.Join(a.dir, InstitutionFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("remove the institution's certificate: %w", err)
 	}
-	a.institution.Store(nil)
+	a.institutionCert.Store(nil)
 	return syncDir(a.dir)
 }
 
 // Renews reports whether the institution's certificate comes from ACME, in which case it cannot be installed manually.
-func (a *Authority) Renews() bool { return a.renewal != nil }
+func (a *Authority) Renews() bool { return a.acmeRenewer != nil }
 
 // Institution returns the institution's certificate, or nil.
 func (a *Authority) Institution() *x509.Certificate {
-	if c := a.institution.Load(); c != nil {
+	if c := a.institutionCert.Load(); c != nil {
 		return c.Leaf
 	}
 	return nil
@@ -99,7 +99,7 @@ func HostName(cert *x509.Certificate) string {
 // institutionCertFor returns the institution's certificate if this client should get it, or nil. It never returns an
 // expired certificate.
 func (a *Authority) institutionCertFor(hello *tls.ClientHelloInfo, now time.Time) *tls.Certificate {
-	c := a.institution.Load()
+	c := a.institutionCert.Load()
 	if c == nil || now.After(c.Leaf.NotAfter) || hello == nil || slices.Contains(hello.SupportedProtos, keypin.ALPNProtocol) {
 		return nil
 	}

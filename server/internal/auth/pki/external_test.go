@@ -31,12 +31,12 @@ func bundleOf(t *testing.T, issuer testCA) *Bundle {
 // it is added, rekeyed or removed.
 func TestInstitutionCertIsServedOnlyToBrowsers(t *testing.T) {
 	dir := t.TempDir()
-	a := open(t, dir, today, "192.168.1.10")
-	server := a.TLS(clock(today))
-	app := keypin.ClientConfig(pinned(t, a))
+	a := openTestAuthority(t, dir, today, "192.168.1.10")
+	server := a.TLS(fixedClock(today))
+	app := keypin.ClientConfig(pinFor(t, a))
 	app.ServerName = "phonghop.hailam.gov.vn"
 	browserTrusts := func(issuer testCA, name string) bool {
-		c := browserConfig(t, pemOf(blockCert, issuer.root.cert.Raw), name, today)
+		c := browserConfig(t, pemOf(pemTypeCert, issuer.root.cert.Raw), name, today)
 		c.NextProtos = []string{"h2", "http/1.1"}
 		_, err := handshake(t, server, c)
 		return err == nil
@@ -59,7 +59,7 @@ func TestInstitutionCertIsServedOnlyToBrowsers(t *testing.T) {
 		if err != nil || cs.NegotiatedProtocol != "http/1.1" {
 			t.Errorf("an app: %v, speaks %q", err, cs.NegotiatedProtocol)
 		}
-		before := &tls.Config{InsecureSkipVerify: true, VerifyConnection: pinned(t, a).VerifyConnection, ServerName: "192.168.1.10"} //nolint:gosec // like older apps
+		before := &tls.Config{InsecureSkipVerify: true, VerifyConnection: pinFor(t, a).VerifyConnection, ServerName: "192.168.1.10"} //nolint:gosec // like older apps
 		if _, err := handshake(t, server, before); err != nil {
 			t.Errorf("an earlier app: %v", err)
 		}
@@ -68,8 +68,8 @@ func TestInstitutionCertIsServedOnlyToBrowsers(t *testing.T) {
 	if info, err := os.Stat(path); err != nil || info.Mode().Perm() != 0o600 {
 		t.Errorf("the key's file: %v %v", info, err)
 	}
-	a = open(t, dir, today, "192.168.1.10")
-	server = a.TLS(clock(today))
+	a = openTestAuthority(t, dir, today, "192.168.1.10")
+	server = a.TLS(fixedClock(today))
 	if !browserTrusts(second, "phonghop.hailam.gov.vn") {
 		t.Error("certificate is not served after a restart")
 	}
@@ -82,23 +82,23 @@ func TestInstitutionCertIsServedOnlyToBrowsers(t *testing.T) {
 	if err := os.WriteFile(path, []byte("cut o"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if a = open(t, dir, today); a.Institution() != nil {
+	if a = openTestAuthority(t, dir, today); a.Institution() != nil {
 		t.Error("corrupt certificate file was loaded")
 	}
 }
 
 func TestInstitutionCertForIPAddress(t *testing.T) {
 	issuer := newTestCA(t, func(c *x509.Certificate) { c.DNSNames, c.IPAddresses = nil, []net.IP{net.IPv4(127, 0, 0, 1)} })
-	a := open(t, t.TempDir(), today)
+	a := openTestAuthority(t, t.TempDir(), today)
 	if err := a.InstallInstitution(bundleOf(t, issuer)); err != nil {
 		t.Fatal(err)
 	}
-	c := browserConfig(t, pemOf(blockCert, issuer.root.cert.Raw), "127.0.0.1", today)
+	c := browserConfig(t, pemOf(pemTypeCert, issuer.root.cert.Raw), "127.0.0.1", today)
 	c.NextProtos = []string{"http/1.1"}
-	if _, err := handshake(t, a.TLS(clock(today)), c); err != nil {
+	if _, err := handshake(t, a.TLS(fixedClock(today)), c); err != nil {
 		t.Errorf("a browser: %v", err)
 	}
-	if _, err := handshake(t, a.TLS(clock(today)), keypin.ClientConfig(pinned(t, a))); err != nil {
+	if _, err := handshake(t, a.TLS(fixedClock(today)), keypin.ClientConfig(pinFor(t, a))); err != nil {
 		t.Errorf("an app: %v", err)
 	}
 	if name := HostName(a.Institution()); name != "127.0.0.1" {
@@ -122,7 +122,7 @@ func TestExpiresSoon(t *testing.T) {
 
 // Browsers that do not support its key type get the room's own certificate.
 func TestUnsupportedKeyTypeFallsBack(t *testing.T) {
-	a, issuer := open(t, t.TempDir(), today, "192.168.1.10"), newTestCA(t, nil)
+	a, issuer := openTestAuthority(t, t.TempDir(), today, "192.168.1.10"), newTestCA(t, nil)
 	public, key, err := ed25519.GenerateKey(rand.Reader)
 	if err != nil {
 		t.Fatal(err)
@@ -149,15 +149,15 @@ func TestUnsupportedKeyTypeFallsBack(t *testing.T) {
 
 // Devices that trust the room's CA can still connect after the institution's certificate expires.
 func TestExpiredInstitutionCertFallsBack(t *testing.T) {
-	a, issuer := open(t, t.TempDir(), today, "phonghop.hailam.gov.vn"), newTestCA(t, nil)
+	a, issuer := openTestAuthority(t, t.TempDir(), today, "phonghop.hailam.gov.vn"), newTestCA(t, nil)
 	if err := a.InstallInstitution(bundleOf(t, issuer)); err != nil {
 		t.Fatal(err)
 	}
-	for days, root := range map[int][]byte{-1: pemOf(blockCert, issuer.root.cert.Raw), 1: a.CertificatePEM()} {
+	for days, root := range map[int][]byte{-1: pemOf(pemTypeCert, issuer.root.cert.Raw), 1: a.CertificatePEM()} {
 		at := issuer.leaf.NotAfter.AddDate(0, 0, days)
 		c := browserConfig(t, root, issuer.leaf.DNSNames[0], at)
 		c.NextProtos = []string{"h2", "http/1.1"}
-		if _, err := handshake(t, a.TLS(clock(at)), c); err != nil {
+		if _, err := handshake(t, a.TLS(fixedClock(at)), c); err != nil {
 			t.Errorf("%d days after its end: %v", days, err)
 		}
 	}

@@ -14,8 +14,8 @@ import (
 )
 
 const (
-	blockKey  = "PRIVATE KEY"
-	blockCert = "CERTIFICATE"
+	pemTypeKey  = "PRIVATE KEY"
+	pemTypeCert = "CERTIFICATE"
 
 	maxFileBytes = 1 << 20 // a key with its chain takes a few kB
 )
@@ -30,7 +30,7 @@ func readKeyPair(path string) (keyPair, error) {
 	}
 	key, rest := pem.Decode(b)
 	cert, _ := pem.Decode(rest)
-	if key == nil || key.Type != blockKey || cert == nil || cert.Type != blockCert {
+	if key == nil || key.Type != pemTypeKey || cert == nil || cert.Type != pemTypeCert {
 		return keyPair{}, errInvalidKeyPair
 	}
 	parsed, err := x509.ParsePKCS8PrivateKey(key.Bytes)
@@ -73,8 +73,8 @@ func writeKeyPair(path string, p keyPair) error {
 	if err != nil {
 		return err
 	}
-	b := pem.EncodeToMemory(&pem.Block{Type: blockKey, Bytes: key})
-	b = append(b, pem.EncodeToMemory(&pem.Block{Type: blockCert, Bytes: p.cert.Raw})...)
+	b := pem.EncodeToMemory(&pem.Block{Type: pemTypeKey, Bytes: key})
+	b = append(b, pem.EncodeToMemory(&pem.Block{Type: pemTypeCert, Bytes: p.cert.Raw})...)
 	return writeFile(path, b)
 }
 

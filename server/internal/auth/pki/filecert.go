@@ -12,8 +12,8 @@ import (
 	"phonghop/shared/keypin"
 )
 
-// errOtherKey means that the new certificate's key differs from the one that devices have pinned.
-var errOtherKey = errors.New("the new certificate has a different key")
+// errKeyChanged means that the new certificate's key differs from the one that devices have pinned.
+var errKeyChanged = errors.New("the new certificate has a different key")
 
 // reloadInterval is how often the certificate files are checked for changes.
 const reloadInterval = 10 * time.Second
@@ -91,7 +91,7 @@ func (c *FileCertificate) load() (*tls.Certificate, keypin.Fingerprint, error) {
 	return &chain, f, nil
 }
 
-// reload reads the files again and uses the certificate for new connections. It returns errOtherKey if the key
+// reload reads the files again and uses the certificate for new connections. It returns errKeyChanged if the key
 // differs. After any error, the old certificate stays in use.
 func (c *FileCertificate) reload() error {
 	chain, f, err := c.load()
@@ -99,7 +99,7 @@ func (c *FileCertificate) reload() error {
 		return err
 	}
 	if !f.Equal(c.fingerprint) {
-		return errOtherKey
+		return errKeyChanged
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -38,13 +38,13 @@ func writeInstitutionFiles(t *testing.T, certFile, keyFile string, ca keyPair, k
 	}
 	var chain []byte
 	for _, c := range []*x509.Certificate{leaf.cert, ca.cert} {
-		chain = append(chain, pem.EncodeToMemory(&pem.Block{Type: blockCert, Bytes: c.Raw})...)
+		chain = append(chain, pem.EncodeToMemory(&pem.Block{Type: pemTypeCert, Bytes: c.Raw})...)
 	}
 	der, err := x509.MarshalPKCS8PrivateKey(key)
 	if err != nil {
 		t.Fatal(err)
 	}
-	for path, b := range map[string][]byte{certFile: chain, keyFile: pem.EncodeToMemory(&pem.Block{Type: blockKey, Bytes: der})} {
+	for path, b := range map[string][]byte{certFile: chain, keyFile: pem.EncodeToMemory(&pem.Block{Type: pemTypeKey, Bytes: der})} {
 		if err := os.WriteFile(path, b, 0o600); err != nil {
 			t.Fatal(err)
 		}
@@ -54,7 +54,7 @@ func writeInstitutionFiles(t *testing.T, certFile, keyFile string, ca keyPair, k
 	}
 }
 
-func publicAuthority(t *testing.T) keyPair {
+func newPublicCA(t *testing.T) keyPair {
 	t.Helper()
 	key := newKey(t)
 	tpl := &x509.Certificate{
@@ -70,7 +70,7 @@ func publicAuthority(t *testing.T) keyPair {
 
 func TestFileCertificate(t *testing.T) {
 	certFile, keyFile := filepath.Join(t.TempDir(), "c.pem"), filepath.Join(t.TempDir(), "k.pem")
-	ca, key := publicAuthority(t), newKey(t)
+	ca, key := newPublicCA(t), newKey(t)
 	writeInstitutionFiles(t, certFile, keyFile, ca, key, today)
 	c, err := LoadFileCertificate(certFile, keyFile)
 	if err != nil {
@@ -80,7 +80,7 @@ func TestFileCertificate(t *testing.T) {
 	config := c.TLS(func() time.Time { return now })
 	seen := func() *x509.Certificate {
 		t.Helper()
-		cs, err := handshake(t, config, keypin.ClientConfig(pinned(t, c)))
+		cs, err := handshake(t, config, keypin.ClientConfig(pinFor(t, c)))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -109,7 +109,7 @@ func TestFileCertificate(t *testing.T) {
 	if !seen().Equal(renewed) {
 		t.Error("another key is used without a restart")
 	}
-	if err := c.reload(); !errors.Is(err, errOtherKey) {
+	if err := c.reload(); !errors.Is(err, errKeyChanged) {
 		t.Errorf("reload: %v, want errOtherKey", err)
 	}
 	if err := os.WriteFile(certFile, []byte("half"), 0o600); err != nil {
@@ -131,7 +131,7 @@ func TestFileCertificate(t *testing.T) {
 func TestFileCertificateRejectsInvalidFiles(t *testing.T) {
 	dir := t.TempDir()
 	certFile, keyFile := filepath.Join(dir, "c.pem"), filepath.Join(dir, "k.pem")
-	ca := publicAuthority(t)
+	ca := newPublicCA(t)
 	writeInstitutionFiles(t, certFile, keyFile, ca, newKey(t), today)
 	writeInstitutionFiles(t, filepath.Join(dir, "c2.pem"), filepath.Join(dir, "k2.pem"), ca, newKey(t), today)
 	if err := os.WriteFile(filepath.Join(dir, "noise.pem"), []byte("noise"), 0o600); err != nil {
@@ -149,7 +149,7 @@ func TestFileCertificateRejectsInvalidFiles(t *testing.T) {
 
 func TestFileCertificateIssuedByRoomCA(t *testing.T) {
 	dir := t.TempDir()
-	room := open(t, dir, today, "10.0.0.1")
+	room := openTestAuthority(t, dir, today, "10.0.0.1")
 	certFile, keyFile := filepath.Join(dir, "c.pem"), filepath.Join(dir, "k.pem")
 	writeInstitutionFiles(t, certFile, keyFile, room.ca, newKey(t), today)
 	c, err := LoadFileCertificate(certFile, keyFile)
@@ -159,7 +159,7 @@ func TestFileCertificateIssuedByRoomCA(t *testing.T) {
 	if c.Fingerprint() != room.Fingerprint() {
 		t.Error("not recognised by the authority that issued it")
 	}
-	if _, err := handshake(t, c.TLS(clock(today)), keypin.ClientConfig(pinned(t, room))); err != nil {
+	if _, err := handshake(t, c.TLS(fixedClock(today)), keypin.ClientConfig(pinFor(t, room))); err != nil {
 		t.Error(err)
 	}
 }

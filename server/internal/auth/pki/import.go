@@ -255,9 +255,9 @@ func (bundle *Bundle) encodePEM() ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("write the institution's key: %w", err)
 	}
-	out := pem.EncodeToMemory(&pem.Block{Type: blockKey, Bytes: key})
+	out := pem.EncodeToMemory(&pem.Block{Type: pemTypeKey, Bytes: key})
 	for _, c := range bundle.Chain {
-		out = append(out, pem.EncodeToMemory(&pem.Block{Type: blockCert, Bytes: c.Raw})...)
+		out = append(out, pem.EncodeToMemory(&pem.Block{Type: pemTypeCert, Bytes: c.Raw})...)
 	}
 	return out, nil
 }

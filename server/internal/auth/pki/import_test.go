@@ -26,7 +26,7 @@ type testCA struct {
 
 func newTestCA(t *testing.T, change func(*x509.Certificate)) testCA {
 	t.Helper()
-	issuer := testCA{root: publicAuthority(t), key: newKey(t)}
+	issuer := testCA{root: newPublicCA(t), key: newKey(t)}
 	intermediate := newKey(t)
 	var err error
 	if issuer.intermediate, err = sign(&x509.Certificate{
@@ -116,9 +116,9 @@ func TestParseBundleFormats(t *testing.T) {
 		files         [][]byte
 		unknownIssuer string
 	}{
-		"PEM, two files":             {[][]byte{pemOf(blockCert, leaf, intermediate, root), pemOf(blockKey, key)}, ""},
-		"one file, the root first":   {[][]byte{slices.Concat(pemOf(blockCert, root, intermediate, leaf), pemOf("EC PRIVATE KEY", old))}, ""},
-		"PEM with a byte order mark": {[][]byte{slices.Concat([]byte("\xef\xbb\xbf"), pemOf(blockKey, key), pemOf(blockCert, leaf, intermediate, root))}, ""},
+		"PEM, two files":             {[][]byte{pemOf(pemTypeCert, leaf, intermediate, root), pemOf(pemTypeKey, key)}, ""},
+		"one file, the root first":   {[][]byte{slices.Concat(pemOf(pemTypeCert, root, intermediate, leaf), pemOf("EC PRIVATE KEY", old))}, ""},
+		"PEM with a byte order mark": {[][]byte{slices.Concat([]byte("\xef\xbb\xbf"), pemOf(pemTypeKey, key), pemOf(pemTypeCert, leaf, intermediate, root))}, ""},
 		"DER, four files":            {[][]byte{root, key, leaf, intermediate}, ""},
 		"PKCS #7":                    {[][]byte{pkcs7Chain(t, issuer.root.cert, issuer.leaf, issuer.intermediate.cert), key}, ""},
 		"PKCS #7 in PEM":             {[][]byte{pemOf("PKCS7", pkcs7Chain(t, issuer.root.cert, issuer.leaf, issuer.intermediate.cert)), old}, ""},
@@ -126,7 +126,7 @@ func TestParseBundleFormats(t *testing.T) {
 		"PFX of a new Windows":       {[][]byte{pfx(pkcs12.Modern)}, ""},
 		"PFX, and its parts besides": {[][]byte{pfx(pkcs12.Modern), leaf, intermediate}, ""},
 		"without the root":           {[][]byte{leaf, intermediate, key}, "a public authority"},
-		"without the intermediate":   {[][]byte{pemOf(blockCert, leaf), key}, "CA cấp tỉnh"},
+		"without the intermediate":   {[][]byte{pemOf(pemTypeCert, leaf), key}, "CA cấp tỉnh"},
 	} {
 		bundle, err := ParseBundle(c.files, "mật khẩu", today)
 		if err != nil {

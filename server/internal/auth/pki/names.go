@@ -17,8 +17,8 @@ import (
 var ErrInvalidName = errors.New("not a host name or an IP address")
 
 const (
-	maxNames    = 200
-	maxHostName = 253
+	maxNames          = 200
+	maxHostNameLength = 253
 )
 
 // subjectNames holds the subject alternative names of a certificate, sorted and without duplicates.
@@ -56,11 +56,11 @@ func (n subjectNames) normalize() subjectNames {
 	return subjectNames{slices.Compact(n.hosts), slices.Compact(n.addrs)}
 }
 
-func (n subjectNames) has(ip netip.Addr) bool { return slices.Contains(n.addrs, ip) }
+func (n subjectNames) hasAddr(ip netip.Addr) bool { return slices.Contains(n.addrs, ip) }
 
-// with returns a copy with more addresses.
-func (n subjectNames) with(more []netip.Addr) subjectNames {
-	return subjectNames{slices.Clone(n.hosts), slices.Concat(n.addrs, more)}.normalize()
+// withAddrs returns a copy with more addresses.
+func (n subjectNames) withAddrs(extra []netip.Addr) subjectNames {
+	return subjectNames{slices.Clone(n.hosts), slices.Concat(n.addrs, extra)}.normalize()
 }
 
 // matches reports whether cert has exactly these names.
@@ -75,7 +75,7 @@ func (n subjectNames) matches(cert *x509.Certificate) bool {
 // isValidHostName reports whether s is valid in a certificate: labels of 1 to 63 lower-case letters, digits, hyphens
 // and underscores.
 func isValidHostName(s string) bool {
-	if len(s) > maxHostName {
+	if len(s) > maxHostNameLength {
 		return false
 	}
 	for label := range strings.SplitSeq(s, ".") {
@@ -118,8 +118,8 @@ func LocalNames(extra ...string) ([]string, error) {
 // LocalAddr is an IP address of this machine.
 type LocalAddr struct {
 	netip.Addr
-	// Virtual means that the address leads to local VMs, containers or a VPN instead of to devices in the room.
-	Virtual        bool
+	// IsVirtual means that the address leads to local VMs, containers or a VPN instead of to devices in the room.
+	IsVirtual      bool
 	isDefaultRoute bool
 }
 
@@ -144,22 +144,22 @@ func Addresses() ([]LocalAddr, error) {
 		for _, a := range list {
 			if p, err := netip.ParsePrefix(a.String()); err == nil && isReachable(p.Addr().Unmap()) {
 				ip := p.Addr().Unmap()
-				out = append(out, LocalAddr{Addr: ip, Virtual: virtual, isDefaultRoute: ip == gateway})
+				out = append(out, LocalAddr{Addr: ip, IsVirtual: virtual, isDefaultRoute: ip == gateway})
 			}
 		}
 	}
 	return sortAddrs(out), nil
 }
 
-// sortAddrs sorts addresses in display order. If all are virtual, as in a container, it clears their Virtual flags.
+// sortAddrs sorts addresses in display order. If all are virtual, as in a container, it clears their IsVirtual flags.
 func sortAddrs(addrs []LocalAddr) []LocalAddr {
-	if !slices.ContainsFunc(addrs, func(p LocalAddr) bool { return !p.Virtual }) {
+	if !slices.ContainsFunc(addrs, func(p LocalAddr) bool { return !p.IsVirtual }) {
 		for i := range addrs {
-			addrs[i].Virtual = false
+			addrs[i].IsVirtual = false
 		}
 	}
 	slices.SortFunc(addrs, func(a, b LocalAddr) int {
-		return cmp.Or(compareTrueLast(a.Virtual, b.Virtual), cmp.Compare(displayRank(a.Addr), displayRank(b.Addr)), compareTrueLast(!a.isDefaultRoute, !b.isDefaultRoute), a.Compare(b.Addr))
+		return cmp.Or(compareTrueLast(a.IsVirtual, b.IsVirtual), cmp.Compare(displayRank(a.Addr), displayRank(b.Addr)), compareTrueLast(!a.isDefaultRoute, !b.isDefaultRoute), a.Compare(b.Addr))
 	})
 	return slices.CompactFunc(addrs, func(a, b LocalAddr) bool { return a.Addr == b.Addr })
 }

@@ -57,9 +57,9 @@ func FuzzParseNames(f *testing.F) {
 			return
 		}
 		// Every accepted name survives a round trip through a certificate.
-		a := open(t, dir, today, s)
-		if !a.names.matches(a.server.cert) {
-			t.Errorf("%q became %v %v", s, a.server.cert.DNSNames, a.server.cert.IPAddresses)
+		a := openTestAuthority(t, dir, today, s)
+		if !a.names.matches(a.serverKeyPair.cert) {
+			t.Errorf("%q became %v %v", s, a.serverKeyPair.cert.DNSNames, a.serverKeyPair.cert.IPAddresses)
 		}
 	})
 }
@@ -117,7 +117,7 @@ func TestContainersAndVPNsComeLast(t *testing.T) {
 		"a container": {[]LocalAddr{at("172.17.0.2", true, true), at("172.18.0.2", true, false)}, "172.17.0.2"},
 		"only IPv6":   {[]LocalAddr{at("172.17.0.1", true, false), at("fd00::5", false, false)}, "fd00::5"},
 	} {
-		if got := sortAddrs(test.all); got[0].String() != test.want || got[0].Virtual {
+		if got := sortAddrs(test.all); got[0].String() != test.want || got[0].IsVirtual {
 			t.Errorf("%s: %v first, want %s", name, got[0], test.want)
 		}
 	}

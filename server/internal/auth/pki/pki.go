@@ -54,17 +54,17 @@ var ErrDamaged = errors.New("the room's CA file is damaged: restore it from a ba
 
 // Authority is the room's private CA with its server certificate. It is safe for concurrent use.
 type Authority struct {
-	dir         string
-	fingerprint keypin.Fingerprint
-	institution atomic.Pointer[tls.Certificate] // nil if none
-	renewal     *ACMERenewer                    // nil without ACME
+	dir             string
+	fingerprint     keypin.Fingerprint
+	institutionCert atomic.Pointer[tls.Certificate] // nil if none
+	acmeRenewer     *ACMERenewer                    // nil without ACME
 
-	mu        sync.Mutex
-	ca        keyPair
-	server    keyPair
-	names     subjectNames
-	seenAddrs []netip.Addr // local addresses of connections that are not in names; newest last
-	chain     *tls.Certificate
+	mu            sync.Mutex
+	ca            keyPair
+	serverKeyPair keyPair
+	names         subjectNames
+	seenAddrs     []netip.Addr // local addresses of connections that are not in names; newest last
+	chain         *tls.Certificate
 }
 
 // keyPair is a private key and its certificate.
@@ -92,8 +92,8 @@ func Open(dir string, now time.Time, names []string) (*Authority, error) {
 	}
 	a.fingerprint = keypin.FingerprintOf(a.ca.cert)
 	// Recreate an unusable server certificate. Devices do not pin its key.
-	if a.server, err = readKeyPair(filepath.Join(dir, ServerFile)); err != nil || !a.isValidServerCert(a.server.cert) {
-		a.server = keyPair{}
+	if a.serverKeyPair, err = readKeyPair(filepath.Join(dir, ServerFile)); err != nil || !a.isValidServerCert(a.serverKeyPair.cert) {
+		a.serverKeyPair = keyPair{}
 	}
 	if err := a.ensureServerCert(now); err != nil {
 		return nil, err
@@ -144,15 +144,15 @@ func (a *Authority) ensureCACert(now time.Time) error {
 // ensureServerCert issues the server certificate if it is missing, about to expire or has other names. It reuses the
 // existing key.
 func (a *Authority) ensureServerCert(now time.Time) error {
-	names := a.names.with(a.seenAddrs)
-	if a.server.cert != nil && !needsRenewal(a.server.cert, now, renewBefore) && names.matches(a.server.cert) {
-		a.setChain(a.server)
+	names := a.names.withAddrs(a.seenAddrs)
+	if a.serverKeyPair.cert != nil && !needsRenewal(a.serverKeyPair.cert, now, renewBefore) && names.matches(a.serverKeyPair.cert) {
+		a.setChain(a.serverKeyPair)
 		return nil
 	}
 	if err := a.ensureCACert(now); err != nil {
 		return err
 	}
-	key := a.server.key
+	key := a.serverKeyPair.key
 	if key == nil {
 		var err error
 		if key, err = ecdsa.GenerateKey(elliptic.P256(), rand.Reader); err != nil {
@@ -163,7 +163,7 @@ func (a *Authority) ensureServerCert(now time.Time) error {
 	if err != nil {
 		return fmt.Errorf("create server certificate: %w", err)
 	}
-	a.server = server
+	a.serverKeyPair = server
 	a.setChain(server)
 	if err := writeKeyPair(filepath.Join(a.dir, ServerFile), server); err != nil {
 		return fmt.Errorf("save server certificate: %w", err)
@@ -237,13 +237,13 @@ func signServer(ca keyPair, key *ecdsa.PrivateKey, n subjectNames, now time.Time
 	return sign(t, ca.cert, key, ca.key)
 }
 
-func sign(t, parent *x509.Certificate, key, issuerKey *ecdsa.PrivateKey) (keyPair, error) {
+func sign(template, parent *x509.Certificate, key, issuerKey *ecdsa.PrivateKey) (keyPair, error) {
 	serial, err := rand.Int(rand.Reader, new(big.Int).Lsh(big.NewInt(1), 127))
 	if err != nil {
 		return keyPair{}, err
 	}
-	t.SerialNumber = serial.Add(serial, big.NewInt(1))
-	der, err := x509.CreateCertificate(rand.Reader, t, parent, key.Public(), issuerKey)
+	template.SerialNumber = serial.Add(serial, big.NewInt(1))
+	der, err := x509.CreateCertificate(rand.Reader, template, parent, key.Public(), issuerKey)
 	if err != nil {
 		return keyPair{}, err
 	}
@@ -278,7 +278,7 @@ func (a *Authority) Code() string { return a.fingerprint.Code() }
 func (a *Authority) CertificatePEM() []byte {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	return pem.EncodeToMemory(&pem.Block{Type: blockCert, Bytes: a.ca.cert.Raw})
+	return pem.EncodeToMemory(&pem.Block{Type: pemTypeCert, Bytes: a.ca.cert.Raw})
 }
 
 // TLS returns a server configuration with TLS 1.2 or newer and only HTTP/1.1 in NextProtos, as WebSockets require. The
@@ -286,22 +286,22 @@ func (a *Authority) CertificatePEM() []byte {
 // connection's local address. Browsers that ask for a name in the institution's certificate get that one.
 func (a *Authority) TLS(now func() time.Time) *tls.Config {
 	c := newTLSConfig(func(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
-		if a.renewal.isChallenge(hello) {
-			return a.renewal.manager.GetCertificate(hello)
+		if a.acmeRenewer.isChallenge(hello) {
+			return a.acmeRenewer.manager.GetCertificate(hello)
 		}
 		if c := a.institutionCertFor(hello, now()); c != nil {
 			return c, nil
 		}
 		return a.certificate(now(), localAddrOf(hello))
 	})
-	if a.renewal != nil {
+	if a.acmeRenewer != nil {
 		c.NextProtos = append(c.NextProtos, acme.ALPNProto)
 	}
 	return c
 }
 
-func newTLSConfig(get func(*tls.ClientHelloInfo) (*tls.Certificate, error)) *tls.Config {
-	return &tls.Config{MinVersion: tls.VersionTLS12, NextProtos: []string{"http/1.1"}, GetCertificate: get}
+func newTLSConfig(getCertificate func(*tls.ClientHelloInfo) (*tls.Certificate, error)) *tls.Config {
+	return &tls.Config{MinVersion: tls.VersionTLS12, NextProtos: []string{"http/1.1"}, GetCertificate: getCertificate}
 }
 
 // maxSeenAddrs limits the addresses added to the certificate because connections arrived on them.
@@ -311,7 +311,7 @@ const maxSeenAddrs = 16
 func (a *Authority) certificate(now time.Time, localIP netip.Addr) (*tls.Certificate, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if isReachable(localIP) && !a.names.has(localIP) && !slices.Contains(a.seenAddrs, localIP) {
+	if isReachable(localIP) && !a.names.hasAddr(localIP) && !slices.Contains(a.seenAddrs, localIP) {
 		if len(a.seenAddrs) == maxSeenAddrs {
 			a.seenAddrs = a.seenAddrs[1:]
 		}

@@ -24,7 +24,7 @@ var (
 	day   = 24 * time.Hour
 )
 
-func open(t *testing.T, dir string, now time.Time, names ...string) *Authority {
+func openTestAuthority(t *testing.T, dir string, now time.Time, names ...string) *Authority {
 	t.Helper()
 	a, err := Open(dir, now, names)
 	if err != nil {
@@ -33,7 +33,7 @@ func open(t *testing.T, dir string, now time.Time, names ...string) *Authority {
 	return a
 }
 
-func clock(at time.Time) func() time.Time { return func() time.Time { return at } }
+func fixedClock(at time.Time) func() time.Time { return func() time.Time { return at } }
 
 // handshake connects a client to a server over loopback.
 func handshake(t *testing.T, server, client *tls.Config) (tls.ConnectionState, error) {
@@ -64,14 +64,14 @@ func handshake(t *testing.T, server, client *tls.Config) (tls.ConnectionState, e
 // servedChain returns the certificates that a connection receives.
 func servedChain(t *testing.T, a *Authority, now time.Time) []*x509.Certificate {
 	t.Helper()
-	cs, err := handshake(t, a.TLS(clock(now)), keypin.ClientConfig(pinned(t, a)))
+	cs, err := handshake(t, a.TLS(fixedClock(now)), keypin.ClientConfig(pinFor(t, a)))
 	if err != nil {
 		t.Fatalf("handshake: %v", err)
 	}
 	return cs.PeerCertificates
 }
 
-func pinned(t *testing.T, a interface{ Fingerprint() string }) *keypin.Pin {
+func pinFor(t *testing.T, a interface{ Fingerprint() string }) *keypin.Pin {
 	t.Helper()
 	f, err := keypin.Parse(a.Fingerprint())
 	if err != nil {
@@ -87,13 +87,13 @@ func browserConfig(t *testing.T, ca []byte, name string, now time.Time) *tls.Con
 	if !roots.AppendCertsFromPEM(ca) {
 		t.Fatal("the authority's certificate is not PEM")
 	}
-	return &tls.Config{RootCAs: roots, ServerName: name, Time: clock(now)}
+	return &tls.Config{RootCAs: roots, ServerName: name, Time: fixedClock(now)}
 }
 
-func TestDevicesRecogniseTheRoom(t *testing.T) {
-	room := open(t, t.TempDir(), today)
-	other := open(t, t.TempDir(), today)
-	cs, err := handshake(t, room.TLS(clock(today)), keypin.ClientConfig(pinned(t, room)))
+func TestClientsPinRoomKey(t *testing.T) {
+	room := openTestAuthority(t, t.TempDir(), today)
+	other := openTestAuthority(t, t.TempDir(), today)
+	cs, err := handshake(t, room.TLS(fixedClock(today)), keypin.ClientConfig(pinFor(t, room)))
 	if err != nil {
 		t.Fatalf("the room was refused: %v", err)
 	}
@@ -101,51 +101,51 @@ func TestDevicesRecogniseTheRoom(t *testing.T) {
 		t.Error("the authority was not sent with the certificate")
 	}
 	learnedPin := keypin.New(keypin.Fingerprint{})
-	if _, err := handshake(t, room.TLS(clock(today)), keypin.ClientConfig(learnedPin)); err != nil {
+	if _, err := handshake(t, room.TLS(fixedClock(today)), keypin.ClientConfig(learnedPin)); err != nil {
 		t.Fatal(err)
 	}
 	if f := learnedPin.Fingerprint(); f.String() != room.Fingerprint() || f.Code() != room.Code() {
 		t.Errorf("pinned fingerprint = %s, want %s (%s)", f, room.Fingerprint(), room.Code())
 	}
 	var changed *keypin.KeyChangedError
-	if _, err := handshake(t, other.TLS(clock(today)), keypin.ClientConfig(learnedPin)); !errors.As(err, &changed) {
+	if _, err := handshake(t, other.TLS(fixedClock(today)), keypin.ClientConfig(learnedPin)); !errors.As(err, &changed) {
 		t.Errorf("another room: %v, want a KeyChangedError", err)
 	}
 }
 
 func TestTLSVersionAndProtocols(t *testing.T) {
-	room := open(t, t.TempDir(), today)
-	client := keypin.ClientConfig(pinned(t, room))
+	room := openTestAuthority(t, t.TempDir(), today)
+	client := keypin.ClientConfig(pinFor(t, room))
 	client.NextProtos = []string{"h2", "http/1.1"}
-	cs, err := handshake(t, room.TLS(clock(today)), client)
+	cs, err := handshake(t, room.TLS(fixedClock(today)), client)
 	if err != nil || cs.NegotiatedProtocol != "http/1.1" || cs.Version != tls.VersionTLS13 {
 		t.Errorf("protocol %q over %x, %v", cs.NegotiatedProtocol, cs.Version, err)
 	}
-	old := keypin.ClientConfig(pinned(t, room))
+	old := keypin.ClientConfig(pinFor(t, room))
 	old.MinVersion, old.MaxVersion = tls.VersionTLS10, tls.VersionTLS11
-	if _, err := handshake(t, room.TLS(clock(today)), old); err == nil {
+	if _, err := handshake(t, room.TLS(fixedClock(today)), old); err == nil {
 		t.Error("TLS 1.1 was accepted")
 	}
 }
 
 func TestBrowsersThatTrustTheAuthority(t *testing.T) {
-	room := open(t, t.TempDir(), today, "192.168.1.10", "fd00::10", "Phonghop", "phonghop.local", "hop.ubnd.gov.vn.")
+	room := openTestAuthority(t, t.TempDir(), today, "192.168.1.10", "fd00::10", "Phonghop", "phonghop.local", "hop.ubnd.gov.vn.")
 	for _, name := range []string{"192.168.1.10", "fd00::10", "phonghop", "phonghop.local", "hop.ubnd.gov.vn", "localhost", "127.0.0.1", "::1"} {
 		for _, at := range []time.Time{today.Add(-50 * day), today, today.Add(200 * day)} {
-			if _, err := handshake(t, room.TLS(clock(today)), browserConfig(t, room.CertificatePEM(), name, at)); err != nil {
+			if _, err := handshake(t, room.TLS(fixedClock(today)), browserConfig(t, room.CertificatePEM(), name, at)); err != nil {
 				t.Errorf("%s at %s: %v", name, at, err)
 			}
 		}
 	}
 	for _, name := range []string{"192.168.1.11", "bank.example"} {
-		if _, err := handshake(t, room.TLS(clock(today)), browserConfig(t, room.CertificatePEM(), name, today)); err == nil {
+		if _, err := handshake(t, room.TLS(fixedClock(today)), browserConfig(t, room.CertificatePEM(), name, today)); err == nil {
 			t.Errorf("the certificate is good for %s", name)
 		}
 	}
 }
 
 func TestCertificateLifetimes(t *testing.T) {
-	chain := servedChain(t, open(t, t.TempDir(), today), today)
+	chain := servedChain(t, openTestAuthority(t, t.TempDir(), today), today)
 	if life := chain[0].NotAfter.Sub(chain[0].NotBefore); life > 398*day || life < 300*day {
 		t.Errorf("the server's certificate is valid for %v", life)
 	}
@@ -157,10 +157,10 @@ func TestCertificateLifetimes(t *testing.T) {
 	}
 }
 
-func TestRestartKeepsEverything(t *testing.T) {
+func TestRestartKeepsKeysAndCertificates(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data", "tls")
-	first := open(t, dir, today, "room", "10.0.0.1")
-	again := open(t, dir, today.Add(day), "10.0.0.1", "room")
+	first := openTestAuthority(t, dir, today, "room", "10.0.0.1")
+	again := openTestAuthority(t, dir, today.Add(day), "10.0.0.1", "room")
 	if again.Fingerprint() != first.Fingerprint() {
 		t.Error("the fingerprint has changed")
 	}
@@ -177,7 +177,7 @@ func TestKeyFilesHaveOwnerOnlyPermissions(t *testing.T) {
 		t.Skip("Windows uses access control lists")
 	}
 	dir := filepath.Join(t.TempDir(), "tls")
-	open(t, dir, today)
+	openTestAuthority(t, dir, today)
 	check := func() {
 		t.Helper()
 		for name, want := range map[string]os.FileMode{"": 0o700, AuthorityFile: 0o600, ServerFile: 0o600} {
@@ -197,7 +197,7 @@ func TestKeyFilesHaveOwnerOnlyPermissions(t *testing.T) {
 	if err := os.WriteFile(left, []byte("half a key"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	open(t, dir, today)
+	openTestAuthority(t, dir, today)
 	check()
 	if _, err := os.Stat(left); !errors.Is(err, os.ErrNotExist) {
 		t.Errorf("temporary file was not removed: %v", err)
@@ -206,7 +206,7 @@ func TestKeyFilesHaveOwnerOnlyPermissions(t *testing.T) {
 
 func TestRenewal(t *testing.T) {
 	dir := t.TempDir()
-	room := open(t, dir, today)
+	room := openTestAuthority(t, dir, today)
 	first := servedChain(t, room, today)
 	if !servedChain(t, room, today.Add(serverLifetime-renewBefore-day))[0].Equal(first[0]) {
 		t.Error("renewed too early")
@@ -219,14 +219,14 @@ func TestRenewal(t *testing.T) {
 	if keypin.FingerprintOf(next[0]) != keypin.FingerprintOf(first[0]) || !next[1].Equal(first[1]) {
 		t.Error("a renewal changed a key or the authority")
 	}
-	if !servedChain(t, open(t, dir, then), then)[0].Equal(next[0]) {
-		t.Error("the renewed certificate was not kept")
+	if !servedChain(t, openTestAuthority(t, dir, then), then)[0].Equal(next[0]) {
+		t.Error("the renewed certificate was not saved")
 	}
 }
 
 func TestCAKeySurvivesCertificateRenewal(t *testing.T) {
 	dir := t.TempDir()
-	room := open(t, dir, today)
+	room := openTestAuthority(t, dir, today)
 	fingerprint, old := room.Fingerprint(), room.CertificatePEM()
 	for at := today; at.Before(today.AddDate(11, 0, 0)); at = at.AddDate(0, 5, 0) {
 		servedChain(t, room, at) // devices that pin the key accept each one
@@ -236,10 +236,10 @@ func TestCAKeySurvivesCertificateRenewal(t *testing.T) {
 	}
 	// A browser that trusts the old CA certificate works until that expires.
 	late := today.Add(authorityLifetime - 30*day)
-	if _, err := handshake(t, open(t, dir, late).TLS(clock(late)), browserConfig(t, old, "localhost", late)); err != nil {
+	if _, err := handshake(t, openTestAuthority(t, dir, late).TLS(fixedClock(late)), browserConfig(t, old, "localhost", late)); err != nil {
 		t.Errorf("a browser with the authority's first certificate: %v", err)
 	}
-	if open(t, dir, today.AddDate(11, 0, 0)).Fingerprint() != fingerprint {
+	if openTestAuthority(t, dir, today.AddDate(11, 0, 0)).Fingerprint() != fingerprint {
 		t.Error("the key has changed")
 	}
 }
@@ -254,7 +254,7 @@ func TestWrongClocks(t *testing.T) {
 		dir := t.TempDir()
 		fingerprint := ""
 		for _, now := range clocks {
-			room := open(t, dir, now)
+			room := openTestAuthority(t, dir, now)
 			if fingerprint == "" {
 				fingerprint = room.Fingerprint()
 			}
@@ -264,23 +264,23 @@ func TestWrongClocks(t *testing.T) {
 			servedChain(t, room, now)
 		}
 		last := clocks[len(clocks)-1]
-		room := open(t, dir, last)
-		if _, err := handshake(t, room.TLS(clock(last)), browserConfig(t, room.CertificatePEM(), "localhost", last)); err != nil {
+		room := openTestAuthority(t, dir, last)
+		if _, err := handshake(t, room.TLS(fixedClock(last)), browserConfig(t, room.CertificatePEM(), "localhost", last)); err != nil {
 			t.Errorf("%s: a browser, once the clock is right: %v", name, err)
 		}
 	}
 	// An implausible time triggers no renewal.
 	dir := t.TempDir()
-	before := servedChain(t, open(t, dir, today), today)
-	if after := servedChain(t, open(t, dir, time.Unix(0, 0)), time.Unix(0, 0)); !after[0].Equal(before[0]) {
+	before := servedChain(t, openTestAuthority(t, dir, today), today)
+	if after := servedChain(t, openTestAuthority(t, dir, time.Unix(0, 0)), time.Unix(0, 0)); !after[0].Equal(before[0]) {
 		t.Error("valid certificate was replaced after the clock was reset")
 	}
 }
 
-func TestNamesThatChange(t *testing.T) {
+func TestHostNameChanges(t *testing.T) {
 	dir := t.TempDir()
-	first := servedChain(t, open(t, dir, today, "10.0.0.1"), today)[0]
-	room := open(t, dir, today, "10.0.0.2", "room.local")
+	first := servedChain(t, openTestAuthority(t, dir, today, "10.0.0.1"), today)[0]
+	room := openTestAuthority(t, dir, today, "10.0.0.2", "room.local")
 	next := servedChain(t, room, today)[0]
 	if next.VerifyHostname("10.0.0.2") != nil || next.VerifyHostname("room.local") != nil || next.VerifyHostname("10.0.0.1") == nil {
 		t.Errorf("the certificate is for %v %v", next.DNSNames, next.IPAddresses)
@@ -291,13 +291,13 @@ func TestNamesThatChange(t *testing.T) {
 	if _, err := Open(dir, today, []string{"not a name"}); !errors.Is(err, ErrInvalidName) {
 		t.Errorf("a bad name: %v", err)
 	}
-	if !servedChain(t, open(t, dir, today, "room.local", "10.0.0.2"), today)[0].Equal(next) {
+	if !servedChain(t, openTestAuthority(t, dir, today, "room.local", "10.0.0.2"), today)[0].Equal(next) {
 		t.Error("certificate was reissued for the same names")
 	}
 }
 
 func TestConnectionAddressIsAddedToCertificate(t *testing.T) {
-	room := open(t, t.TempDir(), today, "10.0.0.1")
+	room := openTestAuthority(t, t.TempDir(), today, "10.0.0.1")
 	get := func(ip string) *x509.Certificate {
 		t.Helper()
 		chain, err := room.certificate(today, netip.MustParseAddr(ip))
@@ -322,7 +322,7 @@ func TestConnectionAddressIsAddedToCertificate(t *testing.T) {
 }
 
 func TestConnectionsWhileAddressesChange(t *testing.T) {
-	room := open(t, t.TempDir(), today)
+	room := openTestAuthority(t, t.TempDir(), today)
 	var wg sync.WaitGroup
 	for i := range 4 {
 		wg.Go(func() {
@@ -341,7 +341,7 @@ func TestConnectionsWhileAddressesChange(t *testing.T) {
 
 func TestBrokenAuthority(t *testing.T) {
 	dir := t.TempDir()
-	open(t, dir, today)
+	openTestAuthority(t, dir, today)
 	path := filepath.Join(dir, AuthorityFile)
 	good, err := os.ReadFile(path)
 	if err != nil {
@@ -360,8 +360,8 @@ func TestBrokenAuthority(t *testing.T) {
 		"without key":         cert,
 		"another certificate": append(pem.EncodeToMemory(key), server[bytes.Index(server, []byte("-----BEGIN CERT")):]...),
 		"the server's own":    server,
-		"invalid key":         append(pem.EncodeToMemory(&pem.Block{Type: blockKey, Bytes: []byte("x")}), cert...),
-		"invalid certificate": append(pem.EncodeToMemory(key), pem.EncodeToMemory(&pem.Block{Type: blockCert, Bytes: []byte("x")})...),
+		"invalid key":         append(pem.EncodeToMemory(&pem.Block{Type: pemTypeKey, Bytes: []byte("x")}), cert...),
+		"invalid certificate": append(pem.EncodeToMemory(key), pem.EncodeToMemory(&pem.Block{Type: pemTypeCert, Bytes: []byte("x")})...),
 		"far too large":       append(slices.Clone(good), make([]byte, maxFileBytes)...),
 	} {
 		if err := os.WriteFile(path, b, 0o600); err != nil {
@@ -378,8 +378,8 @@ func TestBrokenAuthority(t *testing.T) {
 
 func TestCorruptServerCertificateIsRecreated(t *testing.T) {
 	dir, elsewhere := t.TempDir(), t.TempDir()
-	room := open(t, dir, today)
-	open(t, elsewhere, today)
+	room := openTestAuthority(t, dir, today)
+	openTestAuthority(t, elsewhere, today)
 	foreign, err := os.ReadFile(filepath.Join(elsewhere, ServerFile))
 	if err != nil {
 		t.Fatal(err)
@@ -388,7 +388,7 @@ func TestCorruptServerCertificateIsRecreated(t *testing.T) {
 		if err := os.WriteFile(filepath.Join(dir, ServerFile), b, 0o600); err != nil {
 			t.Fatal(err)
 		}
-		again := open(t, dir, today)
+		again := openTestAuthority(t, dir, today)
 		if again.Fingerprint() != room.Fingerprint() {
 			t.Errorf("%s: the fingerprint has changed", name)
 		}
@@ -408,7 +408,7 @@ func TestOpenFailsIfDirIsAFile(t *testing.T) {
 
 func TestRenewalWithoutDisk(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "tls")
-	room := open(t, dir, today)
+	room := openTestAuthority(t, dir, today)
 	if err := os.RemoveAll(dir); err != nil {
 		t.Fatal(err)
 	}

@@ -19,8 +19,8 @@ import (
 	"phonghop/shared/domain/ink"
 )
 
-// ErrFile means that the file cannot be rewritten, although it may still be readable.
-var ErrFile = errors.New("annotate: cannot write file with annotations")
+// ErrCannotAnnotate means that the file cannot be rewritten, although it may still be readable.
+var ErrCannotAnnotate = errors.New("annotate: cannot write file with annotations")
 
 // MaxStrokes limits the strokes in one export.
 const MaxStrokes = 20_000
@@ -31,8 +31,8 @@ var noDeadline = context.Background()
 // Stroke is an ink stroke with its author.
 type Stroke struct {
 	ink.Stroke
-	// Name is the author's name, shown in PDF viewers.
-	Name string `json:"name,omitempty"`
+	// AuthorName is the author's name, shown in PDF viewers.
+	AuthorName string `json:"name,omitempty"`
 	// Subject is a short note, such as the document version the stroke was drawn on.
 	Subject string `json:"subject,omitempty"`
 }
@@ -41,36 +41,36 @@ type Stroke struct {
 const strokeKey = "PhonghopStroke"
 
 // parsePDF parses a file with relaxed validation, so that anything viewers show can be exported.
-func parsePDF(in io.ReadSeeker) (ctx *model.Context, err error) {
+func parsePDF(src io.ReadSeeker) (ctx *model.Context, err error) {
 	defer func() {
 		if v := recover(); v != nil {
-			ctx, err = nil, fmt.Errorf("%w: %v", ErrFile, v)
+			ctx, err = nil, fmt.Errorf("%w: %v", ErrCannotAnnotate, v)
 		}
 	}()
 	conf := model.NewStatelessConfiguration() // other configurations write to the home directory
 	conf.ValidationMode = model.ValidationRelaxed
-	ctx, err = api.ReadContext(noDeadline, in, conf)
+	ctx, err = api.ReadContext(noDeadline, src, conf)
 	if err == nil {
 		err = ctx.EnsurePageCount()
 	}
 	if err != nil {
-		return nil, fmt.Errorf("%w: %w", ErrFile, err)
+		return nil, fmt.Errorf("%w: %w", ErrCannotAnnotate, err)
 	}
 	return ctx, nil
 }
 
 // Write copies a PDF and adds the strokes as annotations. It skips invalid strokes and strokes on missing pages. The
-// error wraps ErrFile if the file is at fault.
-func Write(in io.ReadSeeker, out io.Writer, strokes []Stroke) (err error) {
+// error wraps ErrCannotAnnotate if the file is at fault.
+func Write(src io.ReadSeeker, out io.Writer, strokes []Stroke) (err error) {
 	defer func() {
 		if v := recover(); v != nil {
-			err = fmt.Errorf("%w: %v", ErrFile, v)
+			err = fmt.Errorf("%w: %v", ErrCannotAnnotate, v)
 		}
 	}()
 	if len(strokes) > MaxStrokes {
 		return fmt.Errorf("annotate: too many strokes: %d", len(strokes))
 	}
-	ctx, err := parsePDF(in)
+	ctx, err := parsePDF(src)
 	if err != nil {
 		return err
 	}
@@ -86,18 +86,18 @@ func Write(in io.ReadSeeker, out io.Writer, strokes []Stroke) (err error) {
 	}
 	for page, all := range byPage {
 		if err := w.annotatePage(page, all); err != nil {
-			return fmt.Errorf("%w: page %d: %w", ErrFile, page, err)
+			return fmt.Errorf("%w: page %d: %w", ErrCannotAnnotate, page, err)
 		}
 	}
-	signed, err := IsSigned(in)
+	signed, err := IsSigned(src)
 	if err != nil {
 		return err
 	}
 	if signed {
-		return w.writeIncremental(in, out)
+		return w.writeIncremental(src, out)
 	}
 	if err := api.WriteContext(noDeadline, ctx, out); err != nil {
-		return fmt.Errorf("%w: %w", ErrFile, err)
+		return fmt.Errorf("%w: %w", ErrCannotAnnotate, err)
 	}
 	return nil
 }
@@ -162,7 +162,7 @@ func (w *writer) annotation(s Stroke, view pageTransform, page types.IndirectRef
 	c := s.RGB()
 	at := types.StringLiteral(types.DateString(s.Time()))
 	d := types.Dict{
-		"Type": types.Name("Annot"), "P": page, "Rect": view.rect(box), "NM": pdfString(s.ID), "T": pdfString(s.Name),
+		"Type": types.Name("Annot"), "P": page, "Rect": view.rect(box), "NM": pdfString(s.ID), "T": pdfString(s.AuthorName),
 		"M": at, "CreationDate": at, "F": types.Integer(4), // Print flag
 		"C":  types.Array{pdfNumber(float64(c.R) / 255), pdfNumber(float64(c.G) / 255), pdfNumber(float64(c.B) / 255)},
 		"AP": types.Dict{"N": *form}, strokeKey: pdfString(string(strokeJSON)),
@@ -205,20 +205,20 @@ func (w *writer) setSubtype(d types.Dict, s Stroke, points []ink.Point, view pag
 
 // Read returns the strokes that Write stored in a file, in page and drawing order. It ignores other programs'
 // annotations.
-func Read(in io.ReadSeeker) (out []Stroke, err error) {
+func Read(src io.ReadSeeker) (out []Stroke, err error) {
 	defer func() {
 		if v := recover(); v != nil {
-			out, err = nil, fmt.Errorf("%w: %v", ErrFile, v)
+			out, err = nil, fmt.Errorf("%w: %v", ErrCannotAnnotate, v)
 		}
 	}()
-	ctx, err := parsePDF(in)
+	ctx, err := parsePDF(src)
 	if err != nil {
 		return nil, err
 	}
 	for page := 1; page <= ctx.PageCount && len(out) < MaxStrokes; page++ {
 		dict, _, _, err := ctx.PageDict(noDeadline, page, false)
 		if err != nil {
-			return nil, fmt.Errorf("%w: page %d: %w", ErrFile, page, err)
+			return nil, fmt.Errorf("%w: page %d: %w", ErrCannotAnnotate, page, err)
 		}
 		annots, ok := dict.Find("Annots")
 		if !ok {
@@ -257,7 +257,7 @@ func readStroke(ctx *model.Context, o types.Object) (Stroke, bool) {
 	}
 	clean.Author, clean.At = s.Author, s.At
 	s.Stroke = clean
-	for to, name := range map[*string]string{&s.Name: "T", &s.Subject: "Subj"} {
+	for to, name := range map[*string]string{&s.AuthorName: "T", &s.Subject: "Subj"} {
 		if value, ok := d.Find(name); ok {
 			*to, _ = ctx.DereferenceText(value) // stays empty on error
 		}

@@ -158,7 +158,7 @@ func (f *fontSubset) toUnicode() []byte {
 	return b.Bytes()
 }
 
-var errFont = errors.New("annotate: unsupported font file")
+var errUnsupportedFont = errors.New("annotate: unsupported font file")
 
 // subsetFont returns a TrueType file with only the outlines of the used glyphs and their components. All other glyphs
 // become empty.
@@ -169,7 +169,7 @@ func subsetFont(data []byte, used map[uint16]bool) ([]byte, error) {
 	}
 	head, loca, glyf := tables["head"], tables["loca"], tables["glyf"]
 	if len(head) < 54 || len(loca) < 4 || binary.BigEndian.Uint16(head[50:]) != 1 {
-		return nil, errFont // the bundled fonts use long offsets
+		return nil, errUnsupportedFont // the bundled fonts use long offsets
 	}
 	count := len(loca)/4 - 1
 	outline := func(g int) []byte {
@@ -213,17 +213,17 @@ func subsetFont(data []byte, used map[uint16]bool) ([]byte, error) {
 
 func parseTables(data []byte) (map[string][]byte, error) {
 	if len(data) < 12 {
-		return nil, errFont
+		return nil, errUnsupportedFont
 	}
 	out := map[string][]byte{}
 	for i := range int(binary.BigEndian.Uint16(data[4:])) {
 		offset := 12 + 16*i
 		if offset+16 > len(data) {
-			return nil, errFont
+			return nil, errUnsupportedFont
 		}
 		from, size := int(binary.BigEndian.Uint32(data[offset+8:])), int(binary.BigEndian.Uint32(data[offset+12:]))
 		if from < 0 || size < 0 || from+size > len(data) {
-			return nil, errFont
+			return nil, errUnsupportedFont
 		}
 		out[string(data[offset:offset+4])] = data[from : from+size]
 	}

@@ -14,13 +14,13 @@ import (
 var byteRange = []byte("/ByteRange")
 
 // IsSigned reports whether a file has a digital signature.
-func IsSigned(in io.ReadSeeker) (bool, error) {
-	if _, err := in.Seek(0, io.SeekStart); err != nil {
+func IsSigned(src io.ReadSeeker) (bool, error) {
+	if _, err := src.Seek(0, io.SeekStart); err != nil {
 		return false, fmt.Errorf("reread file: %w", err)
 	}
 	window := make([]byte, 0, 1<<16)
 	for {
-		n, err := io.ReadFull(in, window[len(window):cap(window)])
+		n, err := io.ReadFull(src, window[len(window):cap(window)])
 		window = window[:len(window)+n]
 		if bytes.Contains(window, byteRange) {
 			return true, nil
@@ -38,11 +38,11 @@ func IsSigned(in io.ReadSeeker) (bool, error) {
 
 // writeIncremental copies the file unchanged and appends an incremental update, so that signatures stay valid for the
 // signed revision (ISO 32000-1, 7.5.6).
-func (w *writer) writeIncremental(in io.ReadSeeker, out io.Writer) error {
-	if _, err := in.Seek(0, io.SeekStart); err != nil {
+func (w *writer) writeIncremental(src io.ReadSeeker, out io.Writer) error {
+	if _, err := src.Seek(0, io.SeekStart); err != nil {
 		return fmt.Errorf("reread file: %w", err)
 	}
-	size, err := io.Copy(out, in)
+	size, err := io.Copy(out, src)
 	if err != nil {
 		return fmt.Errorf("copy the file: %w", err)
 	}
@@ -64,7 +64,7 @@ func (w *writer) writeIncremental(in io.ReadSeeker, out io.Writer) error {
 		writeCtx.IncrementWithObjNr(objectNumber)
 	}
 	if err := api.WriteIncrement(noDeadline, w.ctx, out); err != nil {
-		return fmt.Errorf("%w: %w", ErrFile, err)
+		return fmt.Errorf("%w: %w", ErrCannotAnnotate, err)
 	}
 	return nil
 }

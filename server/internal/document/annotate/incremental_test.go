@@ -40,7 +40,7 @@ func TestASignedFileKeepsItsSignature(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	stroke := Stroke{Stroke: ink.Stroke{ID: "s", Page: 1, Version: 1, Tool: ink.Pen, Ink: packed}, Name: "An"}
+	stroke := Stroke{Stroke: ink.Stroke{ID: "s", Page: 1, Version: 1, Tool: ink.Pen, Ink: packed}, AuthorName: "An"}
 	for _, padding := range []int{0, 65_000, 65_120, 200_000} {
 		file := signedPDF(padding)
 		var out bytes.Buffer

@@ -11,28 +11,28 @@ import (
 // LineStyle is the style of a line or polygon annotation, for drawing one that has no appearance stream (ISO 32000-1,
 // 12.5.6.7).
 type LineStyle struct {
-	Width float64
-	Ends  [2]string // e.g. "OpenArrow"; "" or "None" for none
+	Width       float64
+	LineEndings [2]string // e.g. "OpenArrow"; "" or "None" for none
 }
 
 // ReadLineStyles returns the styles of a page's line and polygon annotations, by annotation index.
-func ReadLineStyles(in io.ReadSeeker, page int) (out map[int]LineStyle, err error) {
+func ReadLineStyles(src io.ReadSeeker, page int) (out map[int]LineStyle, err error) {
 	defer func() {
 		if v := recover(); v != nil {
-			out, err = nil, fmt.Errorf("%w: %v", ErrFile, v)
+			out, err = nil, fmt.Errorf("%w: %v", ErrCannotAnnotate, v)
 		}
 	}()
-	ctx, err := parsePDF(in)
+	ctx, err := parsePDF(src)
 	if err != nil {
 		return nil, err
 	}
 	dict, _, _, err := ctx.PageDict(noDeadline, page, false)
 	if err != nil {
-		return nil, fmt.Errorf("%w: page %d: %w", ErrFile, page, err)
+		return nil, fmt.Errorf("%w: page %d: %w", ErrCannotAnnotate, page, err)
 	}
 	annots, err := ctx.DereferenceArray(dict["Annots"])
 	if err != nil {
-		return nil, fmt.Errorf("%w: page %d: %w", ErrFile, page, err)
+		return nil, fmt.Errorf("%w: page %d: %w", ErrCannotAnnotate, page, err)
 	}
 	out = map[int]LineStyle{}
 	for i, o := range annots {
@@ -56,10 +56,10 @@ func parseLineStyle(ctx *model.Context, d types.Dict) LineStyle {
 	if style, err := ctx.DereferenceDict(d["BS"]); err == nil && style != nil {
 		l.Width = numberOr(ctx, style["W"], 1)
 	}
-	if ends, err := ctx.DereferenceArray(d["LE"]); err == nil && len(ends) == len(l.Ends) {
+	if ends, err := ctx.DereferenceArray(d["LE"]); err == nil && len(ends) == len(l.LineEndings) {
 		for i, o := range ends {
 			name, _ := ctx.DereferenceName(o, model.V10, nil) // no line ending on error
-			l.Ends[i] = name.Value()
+			l.LineEndings[i] = name.Value()
 		}
 	}
 	return l

@@ -16,14 +16,14 @@ import (
 	"phonghop/server/internal/document/annotate"
 )
 
-// Annotate writes a copy of file to out, overwriting it, with strokes added as PDF annotations. It returns a
-// *document.Refusal with CodeNoExport if the file cannot be rewritten; out is then unusable.
-func (p *Pool) Annotate(ctx context.Context, file, out string, strokes []annotate.Stroke) error {
-	out, err := filepath.Abs(out)
+// Annotate writes a copy of file to outFile, overwriting it, with strokes added as PDF annotations. It returns a
+// *document.Refusal with CodeNoExport if the file cannot be rewritten; outFile is then unusable.
+func (p *Pool) Annotate(ctx context.Context, file, outFile string, strokes []annotate.Stroke) error {
+	outFile, err := filepath.Abs(outFile)
 	if err != nil {
 		return err
 	}
-	_, _, err = p.call(ctx, request{Op: opAnnotate, File: file, Out: out, Strokes: strokes})
+	_, _, err = p.call(ctx, request{Op: opAnnotate, File: file, OutputFile: outFile, Strokes: strokes})
 	return err
 }
 
@@ -32,28 +32,28 @@ func (p *Pool) Annotate(ctx context.Context, file, out string, strokes []annotat
 func (e *engine) annotateFile(req request) error {
 	e.close() // free pdfium's memory first
 	defer debug.FreeOSMemory()
-	err := writeAnnotations(req.File, req.Out, req.Strokes)
-	if !errors.Is(err, annotate.ErrFile) {
+	err := writeAnnotations(req.File, req.OutputFile, req.Strokes)
+	if !errors.Is(err, annotate.ErrCannotAnnotate) {
 		return err
 	}
-	rebuilt := req.Out + ".pages"
+	rebuilt := req.OutputFile + ".pages"
 	defer func() { _ = os.Remove(rebuilt) }() // the directory is removed later anyway
 	if flags, readErr := saveFlags(req.File); readErr == nil && flags != requests.SaveFlagIncremental && e.rebuild(req.File, rebuilt) == nil {
-		err = writeAnnotations(rebuilt, req.Out, req.Strokes)
+		err = writeAnnotations(rebuilt, req.OutputFile, req.Strokes)
 	}
-	if errors.Is(err, annotate.ErrFile) {
+	if errors.Is(err, annotate.ErrCannotAnnotate) {
 		return document.Refuse(document.CodeNoExport, "%v", firstLine(err))
 	}
 	return err
 }
 
-func writeAnnotations(file, out string, strokes []annotate.Stroke) (err error) {
+func writeAnnotations(file, outFile string, strokes []annotate.Stroke) (err error) {
 	in, err := os.Open(file)
 	if err != nil {
 		return err
 	}
 	defer func() { _ = in.Close() }() // read-only
-	return writeFile(out, func(w io.Writer) error { return annotate.Write(in, w, strokes) })
+	return writeFile(outFile, func(w io.Writer) error { return annotate.Write(in, w, strokes) })
 }
 
 func writeFile(path string, fill func(io.Writer) error) (err error) {
@@ -72,8 +72,8 @@ func writeFile(path string, fill func(io.Writer) error) (err error) {
 	return nil
 }
 
-// rebuild copies the pages of file into a new document at out.
-func (e *engine) rebuild(file, out string) error {
+// rebuild copies the pages of file into a new document at outFile.
+func (e *engine) rebuild(file, outFile string) error {
 	return e.call(file, func(o *openFile) error {
 		created, err := o.pdfium.FPDF_CreateNewDocument(&requests.FPDF_CreateNewDocument{})
 		if err != nil {
@@ -83,7 +83,7 @@ func (e *engine) rebuild(file, out string) error {
 		if err != nil {
 			return err
 		}
-		return writeFile(out, func(w io.Writer) error {
+		return writeFile(outFile, func(w io.Writer) error {
 			_, err := o.pdfium.FPDF_SaveAsCopy(&requests.FPDF_SaveAsCopy{Document: created.Document, FileWriter: w})
 			return err
 		})

@@ -55,13 +55,13 @@ func newStroke(t testing.TB, id string, tool ink.Tool, pressure bool, points ...
 	if err != nil {
 		t.Fatal(err)
 	}
-	return annotate.Stroke{Name: "Lưu Thị Hoài Ngân", Stroke: ink.Stroke{
+	return annotate.Stroke{AuthorName: "Lưu Thị Hoài Ngân", Stroke: ink.Stroke{
 		ID: id, Page: 1, Version: 1, Tool: tool, Width: 1, Ink: packed, Author: "ngan", At: strokeTime.UnixMilli(),
 	}}
 }
 
-// everyTool returns one stroke per tool, within 280 x 200 points.
-func everyTool(t testing.TB) []annotate.Stroke {
+// strokesForEveryTool returns one stroke per tool, within 280 x 200 points.
+func strokesForEveryTool(t testing.TB) []annotate.Stroke {
 	t.Helper()
 	var wave, pressed, high []ink.Point
 	for i := range 40 {
@@ -135,7 +135,7 @@ var pages = map[string]struct {
 // Exported strokes read back unchanged, with author and date, and qpdf accepts the file.
 func TestExportReadsBack(t *testing.T) {
 	p := newPool(t, nil)
-	want := append(everyTool(t), textNote(t))
+	want := append(strokesForEveryTool(t), textNote(t))
 	want[0].Subject = "phiên bản 1"
 	for name, page := range pages {
 		t.Run(name, func(t *testing.T) {
@@ -279,11 +279,11 @@ func TestExportLooksTheSameEverywhere(t *testing.T) {
 	const tolerance = 0.005
 	for name, page := range pages {
 		t.Run(name, func(t *testing.T) {
-			strokes := everyTool(t)
+			strokes := strokesForEveryTool(t)
 			out := exportStrokes(t, p, emptyPagePDF(t, page.entries), strokes)
 			info, err := p.Inspect(testContext(t), out)
-			if err != nil || math.Abs(float64(info.Sizes[0].W)-page.w) > 0.01 || math.Abs(float64(info.Sizes[0].H)-page.h) > 0.01 {
-				t.Fatalf("the page is %v, %v", info.Sizes, err)
+			if err != nil || math.Abs(float64(info.PageSizes[0].W)-page.w) > 0.01 || math.Abs(float64(info.PageSizes[0].H)-page.h) > 0.01 {
+				t.Fatalf("the page is %v, %v", info.PageSizes, err)
 			}
 			pictures := map[string]image.Image{
 				"canvas": renderLikeClient(page.w, page.h, strokes), "pdfium": renderWithPdfium(t, p, out, page.w), "poppler": renderWithPoppler(t, out),
@@ -328,7 +328,7 @@ func TestExportedNoteIsText(t *testing.T) {
 func TestExportOfADocument(t *testing.T) {
 	p := newPool(t, nil)
 	file := textPDF(t, 3)
-	strokes := everyTool(t)
+	strokes := strokesForEveryTool(t)
 	for i := range strokes {
 		strokes[i].Page = 1 + i%4 // page 4 does not exist
 	}
@@ -365,7 +365,7 @@ func TestExportOfADamagedFile(t *testing.T) {
 	if _, err := p.Inspect(testContext(t), file); err != nil {
 		t.Skip("pdfium does not read it either")
 	}
-	strokes := everyTool(t)
+	strokes := strokesForEveryTool(t)
 	out := exportStrokes(t, p, file, strokes)
 	if got := readStrokes(t, out); !reflect.DeepEqual(got, strokes) {
 		t.Errorf("read back: %+v", got)
@@ -382,12 +382,12 @@ func TestExportOfADamagedFile(t *testing.T) {
 func TestExportRefusesInvalidInput(t *testing.T) {
 	p := newPool(t, nil)
 	for name, data := range map[string]string{"no PDF": "hello", "empty": "", "cut off": "%PDF-1.7\n1 0 obj\n<<"} {
-		err := p.Annotate(testContext(t), writeTempFile(t, "x.pdf", []byte(data)), filepath.Join(t.TempDir(), "out.pdf"), everyTool(t))
+		err := p.Annotate(testContext(t), writeTempFile(t, "x.pdf", []byte(data)), filepath.Join(t.TempDir(), "out.pdf"), strokesForEveryTool(t))
 		if !errors.Is(err, &document.Refusal{Code: document.CodeNoExport}) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	odd := everyTool(t)
+	odd := strokesForEveryTool(t)
 	odd[0].Ink, odd[1].Tool = "!", "spray"
 	out := exportStrokes(t, p, emptyPagePDF(t, "/MediaBox [0 0 300 220]"), odd)
 	if got := readStrokes(t, out); len(got) != len(odd)-2 {

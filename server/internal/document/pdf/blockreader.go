@@ -19,11 +19,11 @@ type block struct {
 
 // blockReader is an io.ReadSeeker over a fixed-size file, with an LRU cache of blocks.
 type blockReader struct {
-	src    io.ReaderAt
-	size   int64
-	pos    int64
-	clock  uint64
-	blocks map[int64]*block
+	src           io.ReaderAt
+	size          int64
+	pos           int64
+	accessCounter uint64
+	blocks        map[int64]*block
 }
 
 func newBlockReader(src io.ReaderAt, size int64) *blockReader {
@@ -68,9 +68,9 @@ func (b *blockReader) Read(p []byte) (int, error) {
 }
 
 func (b *blockReader) block(index int64) ([]byte, error) {
-	b.clock++
+	b.accessCounter++
 	if got, ok := b.blocks[index]; ok {
-		got.lastUsed = b.clock
+		got.lastUsed = b.accessCounter
 		return got.data, nil
 	}
 	data := b.evictOrAllocate()
@@ -79,7 +79,7 @@ func (b *blockReader) block(index int64) ([]byte, error) {
 	if err != nil && !errors.Is(err, io.EOF) {
 		return nil, err
 	}
-	b.blocks[index] = &block{data: data[:n], lastUsed: b.clock}
+	b.blocks[index] = &block{data: data[:n], lastUsed: b.accessCounter}
 	return data[:n], nil
 }
 

@@ -26,7 +26,7 @@ const (
 
 // fitPixelLimit returns the pixel size of a whole page, scaled down if it would exceed maxPixels or maxSide.
 func fitPixelLimit(size document.Size, width int) (w, h int) {
-	w, h = document.Grid(size, width)
+	w, h = document.PixelSize(size, width)
 	shrink := min(1, math.Sqrt(maxPixels/(float64(w)*float64(h))), maxSide/float64(h))
 	if shrink < 1 {
 		w = max(1, int(float64(w)*shrink))
@@ -49,43 +49,43 @@ func (e *engine) draw(path string, page, width int, tile document.Rect) (documen
 	return picture, err
 }
 
-// view selects what to render: the rectangle rect of the page scaled to pageW x pageH.
-type view struct {
+// renderView selects what to render: the rectangle rect of the page scaled to pageW x pageH.
+type renderView struct {
 	page         requests.Page
 	pageW, pageH int
 	rect         document.Rect
 }
 
-func (o *openFile) view(number, width int, tile document.Rect) (view, error) {
+func (o *openFile) view(number, width int, tile document.Rect) (renderView, error) {
 	page, err := o.page(number)
 	if err != nil {
-		return view{}, err
+		return renderView{}, err
 	}
 	if width < MinWidth || width > MaxWidth {
-		return view{}, document.Refuse(document.CodeBadRequest, "width %d is not within %d..%d", width, MinWidth, MaxWidth)
+		return renderView{}, document.Refuse(document.CodeBadRequest, "width %d is not within %d..%d", width, MinWidth, MaxWidth)
 	}
 	size, err := o.size(number)
 	if err != nil {
-		return view{}, err
+		return renderView{}, err
 	}
 	if tile == (document.Rect{}) {
 		w, h := fitPixelLimit(size, width)
-		return view{page: page, pageW: w, pageH: h, rect: document.Rect{W: w, H: h}}, nil
+		return renderView{page: page, pageW: w, pageH: h, rect: document.Rect{W: w, H: h}}, nil
 	}
 	if limit, err := o.maxUsefulWidth(number, size); err != nil {
-		return view{}, err
+		return renderView{}, err
 	} else if width > limit {
-		return view{}, document.Refuse(document.CodeBadRequest, "width %d: the pictures of this page are worth %d", width, limit)
+		return renderView{}, document.Refuse(document.CodeBadRequest, "width %d: the pictures of this page are worth %d", width, limit)
 	}
-	w, h := document.Grid(size, width)
+	w, h := document.PixelSize(size, width)
 	if tile.Empty() || tile.X < 0 || tile.Y < 0 || tile.W > MaxTileSide || tile.H > MaxTileSide ||
 		tile.X > w-tile.W || tile.Y > h-tile.H {
-		return view{}, document.Refuse(document.CodeBadRequest, "tile %+v is not within a page of %dx%d px", tile, w, h)
+		return renderView{}, document.Refuse(document.CodeBadRequest, "tile %+v is not within a page of %dx%d px", tile, w, h)
 	}
-	return view{page: page, pageW: w, pageH: h, rect: tile}, nil
+	return renderView{page: page, pageW: w, pageH: h, rect: tile}, nil
 }
 
-func (o *openFile) render(v view) (document.Image, error) {
+func (o *openFile) render(v renderView) (document.Image, error) {
 	left, top := min(tileMargin, v.rect.X), min(tileMargin, v.rect.Y)
 	w, h := v.rect.W+left, v.rect.H+top
 	created, err := o.pdfium.FPDFBitmap_Create(&requests.FPDFBitmap_Create{Width: w, Height: h})
@@ -108,7 +108,7 @@ func (o *openFile) render(v view) (document.Image, error) {
 }
 
 // paint renders v with the given left and top margins and returns pdfium's pixel buffer.
-func (o *openFile) paint(v view, bitmap references.FPDF_BITMAP, left, top int) ([]byte, error) {
+func (o *openFile) paint(v renderView, bitmap references.FPDF_BITMAP, left, top int) ([]byte, error) {
 	_, err := o.pdfium.FPDFBitmap_FillRect(&requests.FPDFBitmap_FillRect{
 		Bitmap: bitmap, Width: v.rect.W + left, Height: v.rect.H + top, Color: 0xFFFFFFFF,
 	})

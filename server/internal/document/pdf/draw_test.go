@@ -169,7 +169,7 @@ func TestDrawSizes(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if s := info.Sizes[0]; s.W < document.MinSidePoints || s.H > document.MaxSidePoints {
+			if s := info.PageSizes[0]; s.W < document.MinSidePoints || s.H > document.MaxSidePoints {
 				t.Errorf("size %+v", s)
 			}
 			for _, width := range []int{200, 800, 1600} {
@@ -178,7 +178,7 @@ func TestDrawSizes(t *testing.T) {
 					t.Errorf("%dx%d px", picture.Width, picture.Height)
 				}
 			}
-			w, h := document.Grid(info.Sizes[0], 6400)
+			w, h := document.PixelSize(info.PageSizes[0], 6400)
 			tile := document.Rect{X: max(0, w-512), Y: max(0, h-512), W: min(512, w), H: min(512, h)}
 			if _, err := p.Draw(testContext(t), file, 1, 6400, tile); err != nil {
 				t.Errorf("last tile of %dx%d: %v", w, h, err)

@@ -71,10 +71,10 @@ type quantised struct {
 
 // palette collects the colours of a page: 16 grays, then other colours in order of appearance.
 type palette struct {
-	colors   color.Palette
-	seen     [4096]uint8 // index in colors, or 0 if not seen yet
-	hasColor bool
-	full     bool
+	colors       color.Palette
+	indexByColor [4096]uint8 // index in colors, or 0 if not seen yet
+	hasColor     bool
+	isFull       bool
 }
 
 func newPalette() *palette {
@@ -92,15 +92,15 @@ func (p *palette) index(r, g, b uint8) uint8 {
 	}
 	p.hasColor = true
 	key := nearestLevel[r]<<8 | nearestLevel[g]<<4 | nearestLevel[b]
-	if p.seen[key] == 0 {
+	if p.indexByColor[key] == 0 {
 		if len(p.colors) == 256 {
-			p.full = true
+			p.isFull = true
 			return 0
 		}
-		p.seen[key] = uint8(len(p.colors))
+		p.indexByColor[key] = uint8(len(p.colors))
 		p.colors = append(p.colors, color.RGBA{R: uint8(key>>8) * 17, G: uint8(key>>4&15) * 17, B: uint8(key&15) * 17, A: 255})
 	}
-	return p.seen[key]
+	return p.indexByColor[key]
 }
 
 // quantise maps every pixel to one of 16 grays or of 4,096 colours, and gives
@@ -116,7 +116,7 @@ func quantise(p pixels) quantised {
 		for x := range out {
 			if now := [3]byte(row[4*x:]); now != last {
 				last = now
-				if index = colors.index(now[0], now[1], now[2]); colors.full {
+				if index = colors.index(now[0], now[1], now[2]); colors.isFull {
 					return quantised{hasColor: true}
 				}
 			}

@@ -26,7 +26,7 @@ import (
 // engine wraps pdfium inside a worker process. It has at most one file open and is not safe for concurrent use.
 type engine struct {
 	settings settings
-	arena    arena
+	arena    memoryBudget
 	pdfium   pdfium.Pool
 	open     *openFile
 }
@@ -39,7 +39,7 @@ type openFile struct {
 	file        *os.File
 	pdfium      pdfium.Pdfium
 	doc         references.FPDF_DOCUMENT
-	pages       int
+	pageCount   int
 	maxWidths   map[int]int                // by page number; see maxUsefulWidth
 	form        references.FPDF_FORMHANDLE // see initForm; empty until a page needs it
 	shapesAdded map[int]bool               // by page index; see addShapeAppearances
@@ -47,7 +47,7 @@ type openFile struct {
 
 // newEngine compiles pdfium (2 s) or loads it from the compilation cache (60 ms).
 func newEngine(ctx context.Context, set settings) (*engine, error) {
-	e := &engine{settings: set, arena: arena{limit: uint64(set.Memory)}}
+	e := &engine{settings: set, arena: memoryBudget{limitBytes: uint64(set.MemoryLimitBytes)}}
 	config := wazero.NewRuntimeConfig().
 		WithCoreFeatures(api.CoreFeaturesV2 | experimental.CoreFeaturesExceptionHandling)
 	// The arena enforces the memory limit. WithMemoryLimitPages would refuse before the arena could record it.
@@ -90,16 +90,16 @@ func (e *engine) ensureOpen(path string) (*openFile, error) {
 		return nil, e.classifyError(err)
 	}
 	e.open = o
-	if o.pages, err = o.countPages(); err != nil {
+	if o.pageCount, err = o.countPages(); err != nil {
 		return nil, e.classifyError(err)
 	}
 	switch {
-	case o.pages == 0:
+	case o.pageCount == 0:
 		e.close()
 		return nil, document.Refuse(document.CodeBroken, "no page is found in it")
-	case o.pages > e.settings.MaxPages:
+	case o.pageCount > e.settings.MaxPages:
 		e.close()
-		return nil, document.Refuse(document.CodeTooManyPages, "%d pages; at most %d are allowed", o.pages, e.settings.MaxPages)
+		return nil, document.Refuse(document.CodeTooManyPages, "%d pages; at most %d are allowed", o.pageCount, e.settings.MaxPages)
 	}
 	return o, nil
 }
@@ -185,7 +185,7 @@ func (e *engine) classifyError(err error) error {
 	var refusal *document.Refusal
 	switch {
 	case refused:
-		return document.Refuse(document.CodeMemory, "needs more than %d MiB", e.settings.Memory>>20)
+		return document.Refuse(document.CodeMemory, "needs more than %d MiB", e.settings.MemoryLimitBytes>>20)
 	case errors.As(err, &refusal), errors.Is(err, fs.ErrNotExist), errors.Is(err, fs.ErrPermission):
 		return err
 	case errors.Is(err, pdfiumerr.ErrPassword), errors.Is(err, pdfiumerr.ErrSecurity):
@@ -212,8 +212,8 @@ func firstLine(err error) string {
 
 // page validates a 1-based page number and returns pdfium's reference to the page.
 func (o *openFile) page(number int) (requests.Page, error) {
-	if number < 1 || number > o.pages {
-		return requests.Page{}, document.Refuse(document.CodeNoSuchPage, "page %d of %d", number, o.pages)
+	if number < 1 || number > o.pageCount {
+		return requests.Page{}, document.Refuse(document.CodeNoSuchPage, "page %d of %d", number, o.pageCount)
 	}
 	return requests.Page{ByIndex: &requests.PageByIndex{Document: o.doc, Index: number - 1}}, nil
 }

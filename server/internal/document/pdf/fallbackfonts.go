@@ -35,8 +35,8 @@ func fallbackFonts() memFS {
 // A TrueType file has a 12-byte header and a 16-byte entry per table: tag, checksum, offset and length. See "Table
 // Directory" and "name" in the OpenType specification.
 const (
-	sfntHeader = 12
-	sfntEntry  = 16
+	sfntHeaderSize = 12
+	sfntEntrySize  = 16
 )
 
 // renameFont returns a copy of a TrueType font with another name. The copy never leaves the worker's memory.
@@ -48,7 +48,7 @@ func renameFont(font []byte, family, style string) []byte {
 	}
 	names := nameTable(family, style)
 	for i := range int(order.Uint16(out[4:])) {
-		entry := out[sfntHeader+i*sfntEntry:]
+		entry := out[sfntHeaderSize+i*sfntEntrySize:]
 		if string(entry[:4]) == "name" {
 			order.PutUint32(entry[8:], uint32(len(out)))
 			order.PutUint32(entry[12:], uint32(len(names)))

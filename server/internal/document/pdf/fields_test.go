@@ -63,7 +63,7 @@ func TestFormFieldsAreRenderedAndExtracted(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			scale := 800 / float64(info.Sizes[0].W)
+			scale := 800 / float64(info.PageSizes[0].W)
 			if want := 80 * 20 * scale * scale; float64(reds) < 0.9*want || float64(reds) > 1.1*want {
 				t.Errorf("%d red pixels, of one seal %.0f", reds, want)
 			}

@@ -31,11 +31,11 @@ func (o *openFile) detectLineFonts(page references.FPDF_TEXTPAGE, lines []docume
 	return nil
 }
 
-// forceBold is a font descriptor flag (PDF 1.7, table 123).
-const forceBold = 1 << 18
+// forceBoldFlag is a font descriptor flag (PDF 1.7, table 123).
+const forceBoldFlag = 1 << 18
 
 func isBoldFont(name string, flags int) bool {
-	if flags&forceBold != 0 {
+	if flags&forceBoldFlag != 0 {
 		return true
 	}
 	name = strings.ToLower(baseName(name))

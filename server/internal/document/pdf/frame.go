@@ -14,15 +14,15 @@ import (
 // A frame is two big-endian 32-bit lengths, a JSON header and a raw body. Both ends are the same binary, so the
 // protocol has no version.
 const (
-	maxHeader = 16 << 20
-	maxBody   = 64 << 20
+	maxHeaderBytes = 16 << 20
+	maxBodyBytes   = 64 << 20
 )
 
 // settings is the first frame a worker reads.
 type settings struct {
-	CacheDir string `json:"cacheDir,omitempty"`
-	Memory   int64  `json:"memory"`
-	MaxPages int    `json:"maxPages"`
+	CacheDir         string `json:"cacheDir,omitempty"`
+	MemoryLimitBytes int64  `json:"memory"`
+	MaxPages         int    `json:"maxPages"`
 }
 
 type operation string
@@ -46,12 +46,12 @@ type request struct {
 	Width int           `json:"width,omitempty"`
 	Tile  document.Rect `json:"tile,omitzero"`
 
-	Out     string            `json:"out,omitempty"` // absolute path
-	Strokes []annotate.Stroke `json:"strokes,omitempty"`
-	Pages   []int             `json:"pages,omitempty"`
-	Degrees int               `json:"degrees,omitempty"`
+	OutputFile string            `json:"out,omitempty"` // absolute path
+	Strokes    []annotate.Stroke `json:"strokes,omitempty"`
+	Pages      []int             `json:"pages,omitempty"`
+	Degrees    int               `json:"degrees,omitempty"`
 
-	Authorities string `json:"authorities,omitempty"` // directory of trusted CA certificates
+	TrustedCADir string `json:"authorities,omitempty"` // directory of trusted CA certificates
 }
 
 // response is a worker's reply. The first one has only Ready set, and is sent once pdfium is compiled.
@@ -80,7 +80,7 @@ func writeFrame(w io.Writer, header any, body []byte) error {
 	if err != nil {
 		return fmt.Errorf("frame header: %w", err)
 	}
-	if len(h) > maxHeader || len(body) > maxBody {
+	if len(h) > maxHeaderBytes || len(body) > maxBodyBytes {
 		return fmt.Errorf("frame too large: header %d, body %d bytes", len(h), len(body))
 	}
 	pending := make([]byte, 8, 8+len(h))
@@ -104,7 +104,7 @@ func readFrame(r io.Reader, header any) (body []byte, err error) {
 		return nil, err
 	}
 	hn, bn := binary.BigEndian.Uint32(pending[:]), binary.BigEndian.Uint32(pending[4:])
-	if hn > maxHeader || bn > maxBody {
+	if hn > maxHeaderBytes || bn > maxBodyBytes {
 		return nil, fmt.Errorf("frame too large: header %d, body %d bytes", hn, bn)
 	}
 	h := make([]byte, hn)

@@ -58,8 +58,8 @@ func (e *engine) text(path string, number int) (*document.Text, error) {
 
 // lines extracts the lines of a page. A page whose characters are mostly meaningless is treated as a scan and has no
 // lines.
-func (o *openFile) lines(page references.FPDF_TEXTPAGE, f pageTransform, contentChars int) (document.Text, bool, error) {
-	glyphs, truncated, err := o.glyphs(page, f)
+func (o *openFile) lines(page references.FPDF_TEXTPAGE, transform pageTransform, contentChars int) (document.Text, bool, error) {
+	glyphs, truncated, err := o.glyphs(page, transform)
 	if err != nil {
 		return document.Text{}, false, err
 	}
@@ -143,13 +143,13 @@ type glyph struct {
 	// inferred one.
 	spaceBefore, inferredSpace bool
 	spaceX, spaceY             float64
-	fromAnnotation             bool   // comes from an annotation, not from the page content
-	slant                      *slant // nil for horizontal or vertical text
+	fromAnnotation             bool        // comes from an annotation, not from the page content
+	slant                      *slantedBox // nil for horizontal or vertical text
 }
 
 // glyphs reads the characters of a page. The spaces and line breaks that pdfium generates are only hints, because it
 // breaks words in files that position each character separately.
-func (o *openFile) glyphs(page references.FPDF_TEXTPAGE, f pageTransform) (glyphs []glyph, truncated bool, err error) {
+func (o *openFile) glyphs(page references.FPDF_TEXTPAGE, transform pageTransform) (glyphs []glyph, truncated bool, err error) {
 	count, err := o.pdfium.FPDFText_CountChars(&requests.FPDFText_CountChars{TextPage: page})
 	if err != nil {
 		return nil, false, err
@@ -172,17 +172,17 @@ func (o *openFile) glyphs(page references.FPDF_TEXTPAGE, f pageTransform) (glyph
 		case kind == classSpace && generated.IsGenerated:
 			pending.inferredSpace = true
 		case kind == classSpace:
-			blank, err := o.box(page, i, f)
+			blank, err := o.box(page, i, transform)
 			if err != nil {
 				return nil, false, err
 			}
 			pending.spaceBefore, pending.spaceX, pending.spaceY = true, (blank.x0+blank.x1)/2, (blank.y0+blank.y1)/2
 		case kind == classGlyph && !generated.IsGenerated:
-			g, err := o.glyph(page, i, f)
+			g, err := o.glyph(page, i, transform)
 			if err != nil {
 				return nil, false, err
 			}
-			if !f.contains(g.box) {
+			if !transform.contains(g.box) {
 				break // outside the visible page
 			}
 			g.index, g.char = i, char
@@ -193,32 +193,32 @@ func (o *openFile) glyphs(page references.FPDF_TEXTPAGE, f pageTransform) (glyph
 	return glyphs, count.Count > n, nil
 }
 
-func (o *openFile) glyph(page references.FPDF_TEXTPAGE, i int, f pageTransform) (g glyph, err error) {
+func (o *openFile) glyph(page references.FPDF_TEXTPAGE, i int, transform pageTransform) (g glyph, err error) {
 	angle, err := o.pdfium.FPDFText_GetCharAngle(&requests.FPDFText_GetCharAngle{TextPage: page, Index: i})
 	if isTrap(err) {
 		return glyph{}, err
 	}
 	if err == nil {
-		g.direction = f.direction(float64(angle.CharAngle))
+		g.direction = transform.direction(float64(angle.CharAngle))
 		if isDiagonal(float64(angle.CharAngle)) {
-			if g.slant, err = o.slant(page, i, f); err != nil {
+			if g.slant, err = o.slant(page, i, transform); err != nil {
 				return glyph{}, err
 			}
 		}
 	}
-	g.box, err = o.box(page, i, f)
+	g.box, err = o.box(page, i, transform)
 	return g, err
 }
 
 // box returns the bounding box of character i.
-func (o *openFile) box(page references.FPDF_TEXTPAGE, i int, f pageTransform) (box rect, err error) {
+func (o *openFile) box(page references.FPDF_TEXTPAGE, i int, transform pageTransform) (box rect, err error) {
 	loose, err := o.pdfium.FPDFText_GetLooseCharBox(&requests.FPDFText_GetLooseCharBox{TextPage: page, Index: i})
 	if isTrap(err) {
 		return rect{}, err
 	}
 	if err == nil {
 		r := loose.Rect
-		box = f.rect(float64(r.Left), float64(r.Bottom), float64(r.Right), float64(r.Top))
+		box = transform.rect(float64(r.Left), float64(r.Bottom), float64(r.Right), float64(r.Top))
 		if box.x1 > box.x0 && box.y1 > box.y0 {
 			return box, nil
 		}
@@ -229,7 +229,7 @@ func (o *openFile) box(page references.FPDF_TEXTPAGE, i int, f pageTransform) (b
 		return rect{}, err
 	}
 	if err == nil {
-		box = f.rect(ink.Left, ink.Bottom, ink.Right, ink.Top)
+		box = transform.rect(ink.Left, ink.Bottom, ink.Right, ink.Top)
 	}
 	return box, nil
 }

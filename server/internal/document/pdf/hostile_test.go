@@ -29,7 +29,7 @@ func TestInspect(t *testing.T) {
 	if info.Title != "Bao cao kinh te" || info.Pages() != 3 || len(info.Outline) != 6 {
 		t.Fatalf("info = %+v", info)
 	}
-	if s := info.Sizes[0]; s.W < 595 || s.W > 596 || s.H < 841 || s.H > 842 {
+	if s := info.PageSizes[0]; s.W < 595 || s.W > 596 || s.H < 841 || s.H > 842 {
 		t.Errorf("A4 is %+v", s)
 	}
 	if e := info.Outline[3]; e != (document.OutlineEntry{Title: "Section 2.1", Page: 2, Level: 1}) {
@@ -159,7 +159,7 @@ func TestCyclicOutlineTerminates(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(info.Outline) > document.MaxOutline {
+	if len(info.Outline) > document.MaxOutlineEntries {
 		t.Errorf("%d entries", len(info.Outline))
 	}
 }
@@ -189,7 +189,7 @@ func TestTruncated(t *testing.T) {
 // A page over the memory limit is refused, and the next document still works.
 func TestMemoryLimit(t *testing.T) {
 	t.Parallel()
-	p := newPool(t, func(c *Config) { c.Memory = 48 << 20; c.Workers = 1 })
+	p := newPool(t, func(c *Config) { c.MemoryLimitBytes = 48 << 20; c.Workers = 1 })
 	var packed bytes.Buffer
 	z := zlib.NewWriter(&packed)
 	for range 200 { // 200 MB of content in 200 kB

@@ -20,7 +20,7 @@ func (e *engine) inspect(path string) (*document.Info, error) {
 	var info document.Info
 	err := e.call(path, func(o *openFile) error {
 		var err error
-		if info.Sizes, err = o.sizes(); err != nil {
+		if info.PageSizes, err = o.sizes(); err != nil {
 			return err
 		}
 		if title, err := o.pdfium.FPDF_GetMetaText(&requests.FPDF_GetMetaText{Document: o.doc, Tag: "Title"}); err == nil {
@@ -33,7 +33,7 @@ func (e *engine) inspect(path string) (*document.Info, error) {
 			return err
 		}
 		info.NoCopy = err == nil && !rights.CopyOrExtractText
-		walk := outlineWalk{file: o, pages: len(info.Sizes)}
+		walk := outlineWalk{file: o, pageCount: len(info.PageSizes)}
 		if err := walk.children(nil, 0); isTrap(err) {
 			return err
 		}
@@ -49,10 +49,10 @@ func (e *engine) inspect(path string) (*document.Info, error) {
 
 // sizes returns the size of every page. Pages missing at the end of the page tree are not counted.
 func (o *openFile) sizes() ([]document.Size, error) {
-	sizes := make([]document.Size, 0, o.pages)
+	sizes := make([]document.Size, 0, o.pageCount)
 	readable := 0
 	var first error
-	for n := 1; n <= o.pages; n++ {
+	for n := 1; n <= o.pageCount; n++ {
 		size, err := o.size(n)
 		switch {
 		case err == nil:
@@ -74,9 +74,9 @@ func (o *openFile) sizes() ([]document.Size, error) {
 }
 
 type outlineWalk struct {
-	file    *openFile
-	pages   int
-	entries []document.OutlineEntry
+	file      *openFile
+	pageCount int
+	entries   []document.OutlineEntry
 }
 
 // children adds the entries below parent. The entry and depth limits stop cycles in damaged outlines.
@@ -89,7 +89,7 @@ func (w *outlineWalk) children(parent *references.FPDF_BOOKMARK, level int) erro
 	if err != nil {
 		return err
 	}
-	for bookmark := child.Bookmark; bookmark != nil && len(w.entries) < document.MaxOutline; {
+	for bookmark := child.Bookmark; bookmark != nil && len(w.entries) < document.MaxOutlineEntries; {
 		if err := w.add(*bookmark, level); err != nil {
 			return err
 		}
@@ -121,7 +121,7 @@ func (w *outlineWalk) add(bookmark references.FPDF_BOOKMARK, level int) error {
 		if err != nil {
 			return err
 		}
-		if at.Index >= 0 && at.Index < w.pages {
+		if at.Index >= 0 && at.Index < w.pageCount {
 			entry.Page = at.Index + 1
 		}
 	}

@@ -42,8 +42,8 @@ func (l linePath) operators() string {
 		return out.String()
 	}
 	last := len(path) - 1
-	first, firstBack := l.lineEnding(l.Ends[0], path[0], path[1])
-	final, finalBack := l.lineEnding(l.Ends[1], path[last], path[last-1])
+	first, firstBack := l.lineEnding(l.LineEndings[0], path[0], path[1])
+	final, finalBack := l.lineEnding(l.LineEndings[1], path[last], path[last-1])
 	path[0], path[last] = firstBack, finalBack
 	out.WriteString(pathOperators(path) + "S " + first + final)
 	return out.String()
@@ -61,7 +61,7 @@ func (s vec) rotated(degrees float64) vec {
 
 // lineEnding returns the operators for a line ending (ISO 32000-1, table 176). back is where the line must stop so
 // that it does not show inside the ending.
-func (l linePath) lineEnding(kind string, at, from vec) (drawn string, back vec) {
+func (l linePath) lineEnding(endingName string, at, from vec) (drawn string, back vec) {
 	long := math.Hypot(at.x-from.x, at.y-from.y)
 	if long == 0 {
 		return "", at
@@ -71,7 +71,7 @@ func (l linePath) lineEnding(kind string, at, from vec) (drawn string, back vec)
 		return []vec{tip.addScaled(size, towards.rotated(30)), tip, tip.addScaled(size, towards.rotated(-30))}
 	}
 	inwards, half := out.rotated(180), size/2
-	switch kind {
+	switch endingName {
 	case "OpenArrow":
 		return pathOperators(arms(at, inwards)) + "S ", at
 	case "ROpenArrow":

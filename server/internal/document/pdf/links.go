@@ -17,7 +17,7 @@ import (
 const maxAnnotations = 4 * document.MaxLinks
 
 // links returns the links of a page, skipping damaged ones.
-func (o *openFile) links(page requests.Page, f pageTransform) (out []document.Link, err error) {
+func (o *openFile) links(page requests.Page, transform pageTransform) (out []document.Link, err error) {
 	for at, visited := 0, 0; visited < maxAnnotations && len(out) < document.MaxLinks; visited++ {
 		next, err := o.pdfium.FPDFLink_Enumerate(&requests.FPDFLink_Enumerate{Page: page, StartPos: at})
 		if err != nil {
@@ -27,7 +27,7 @@ func (o *openFile) links(page requests.Page, f pageTransform) (out []document.Li
 			return out, nil
 		}
 		at = *next.NextStartPos
-		link, ok, err := o.link(*next.Link, f)
+		link, ok, err := o.link(*next.Link, transform)
 		if err != nil {
 			return nil, err
 		}
@@ -39,13 +39,13 @@ func (o *openFile) links(page requests.Page, f pageTransform) (out []document.Li
 }
 
 // link reads one link. ok is false if its target is missing or unsupported.
-func (o *openFile) link(ref references.FPDF_LINK, f pageTransform) (out document.Link, ok bool, err error) {
+func (o *openFile) link(ref references.FPDF_LINK, transform pageTransform) (out document.Link, ok bool, err error) {
 	area, err := o.pdfium.FPDFLink_GetAnnotRect(&requests.FPDFLink_GetAnnotRect{Link: ref})
 	if err != nil || area.Rect == nil {
 		return out, false, ignoreUnlessTrap(err)
 	}
 	r := area.Rect
-	out.Box = f.rect(float64(r.Left), float64(r.Bottom), float64(r.Right), float64(r.Top)).box()
+	out.Box = transform.rect(float64(r.Left), float64(r.Bottom), float64(r.Right), float64(r.Top)).box()
 	if out.Box.W <= 0 || out.Box.H <= 0 {
 		return out, false, nil
 	}
@@ -92,7 +92,7 @@ func (o *openFile) resolveAction(out document.Link, action references.FPDF_ACTIO
 // pageOf returns the 1-based page of a destination, or 0 if it has none.
 func (o *openFile) pageOf(dest references.FPDF_DEST) (int, error) {
 	at, err := o.pdfium.FPDFDest_GetDestPageIndex(&requests.FPDFDest_GetDestPageIndex{Document: o.doc, Dest: dest})
-	if err != nil || at.Index < 0 || at.Index >= o.pages {
+	if err != nil || at.Index < 0 || at.Index >= o.pageCount {
 		return 0, ignoreUnlessTrap(err)
 	}
 	return at.Index + 1, nil

@@ -62,7 +62,7 @@ func newPool(t testing.TB, change func(*Config)) *Pool {
 	if err != nil {
 		t.Fatal(err)
 	}
-	config := Config{Command: command, CacheDir: cacheDir, Timeout: time.Minute, StartTimeout: 15 * time.Minute}
+	config := Config{WorkerCommand: command, CacheDir: cacheDir, Timeout: time.Minute, StartTimeout: 15 * time.Minute}
 	if change != nil {
 		change(&config)
 	}

@@ -6,11 +6,11 @@ import "github.com/tetratelabs/wazero/experimental"
 
 // linearMemory is backed by a slice that doubles as it grows.
 type linearMemory struct {
-	arena *arena
+	arena *memoryBudget
 	mem   []byte
 }
 
-func newLinearMemory(a *arena) experimental.LinearMemory { return &linearMemory{arena: a} }
+func newLinearMemory(a *memoryBudget) experimental.LinearMemory { return &linearMemory{arena: a} }
 
 // Reallocate implements experimental.LinearMemory.
 func (l *linearMemory) Reallocate(size uint64) []byte {
@@ -18,7 +18,7 @@ func (l *linearMemory) Reallocate(size uint64) []byte {
 		return nil
 	}
 	if size > uint64(cap(l.mem)) {
-		grown := make([]byte, size, max(size, min(2*uint64(cap(l.mem)), l.arena.limit)))
+		grown := make([]byte, size, max(size, min(2*uint64(cap(l.mem)), l.arena.limitBytes)))
 		copy(grown, l.mem)
 		l.mem = grown
 	}

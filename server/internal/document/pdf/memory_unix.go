@@ -11,12 +11,12 @@ import (
 // linearMemory maps address space for the whole limit at once, so it grows without copying. The OS commits only
 // touched pages, and gets all of them back on Free.
 type linearMemory struct {
-	arena *arena
+	arena *memoryBudget
 	mem   []byte
 }
 
-func newLinearMemory(a *arena) experimental.LinearMemory {
-	mem, err := syscall.Mmap(-1, 0, int(a.limit),
+func newLinearMemory(a *memoryBudget) experimental.LinearMemory {
+	mem, err := syscall.Mmap(-1, 0, int(a.limitBytes),
 		syscall.PROT_READ|syscall.PROT_WRITE, syscall.MAP_ANON|syscall.MAP_PRIVATE)
 	if err != nil {
 		mem = nil

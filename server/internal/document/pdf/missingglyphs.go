@@ -35,7 +35,7 @@ func (m *unembeddedFonts) expired() bool { return !time.Now().Before(m.deadline)
 // hasMissingGlyphs reports whether the document has characters that neither an embedded nor a fallback font can show.
 func (o *openFile) hasMissingGlyphs() (bool, error) {
 	m := unembeddedFonts{deadline: time.Now().Add(glyphCheckTimeout)}
-	for n := 1; n <= o.pages && !m.expired(); n++ {
+	for n := 1; n <= o.pageCount && !m.expired(); n++ {
 		page, err := o.page(n)
 		if err != nil {
 			return false, err

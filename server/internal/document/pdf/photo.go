@@ -10,14 +10,14 @@ import (
 	"phonghop/server/internal/document/convert/imagepdf"
 )
 
-// FromImage converts a JPEG, PNG or TIFF file to a PDF at out, overwriting it. It returns a *document.Refusal if the
+// FromImage converts a JPEG, PNG or TIFF file to a PDF at outFile, overwriting it. It returns a *document.Refusal if the
 // input is invalid.
-func (p *Pool) FromImage(ctx context.Context, file, out string) error {
-	out, err := filepath.Abs(out)
+func (p *Pool) FromImage(ctx context.Context, file, outFile string) error {
+	outFile, err := filepath.Abs(outFile)
 	if err != nil {
 		return err
 	}
-	_, _, err = p.call(ctx, request{Op: opFromImage, File: file, Out: out})
+	_, _, err = p.call(ctx, request{Op: opFromImage, File: file, OutputFile: outFile})
 	return err
 }
 
@@ -34,5 +34,5 @@ func (e *engine) fromImage(req request) error {
 	if err != nil {
 		return err
 	}
-	return writeFile(req.Out, func(w io.Writer) error { return imagepdf.Write(in, info.Size(), e.settings.MaxPages, w) })
+	return writeFile(req.OutputFile, func(w io.Writer) error { return imagepdf.Write(in, info.Size(), e.settings.MaxPages, w) })
 }

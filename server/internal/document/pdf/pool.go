@@ -18,18 +18,18 @@ var ErrClosed = errors.New("PDF worker pool is closed")
 
 // Config configures a Pool. Zero fields take their defaults.
 type Config struct {
-	// Command starts a worker. Default: this binary with WorkerArg.
-	Command []string
+	// WorkerCommand starts a worker. Default: this binary with WorkerArg.
+	WorkerCommand []string
 	// CacheDir caches pdfium's compiled code, so that a worker starts in 60 ms instead of 2 s. It must not be writable
 	// by other users. Empty disables the cache.
 	CacheDir string
 	// Workers is the number of processes. Default 2.
 	Workers int
-	// Memory limits pdfium's memory per document, in bytes. On Linux, a worker is killed if its resident memory grows
-	// by 256 MiB more than this. Default 512 MiB, at most 3 GiB.
-	Memory int64
-	// Authorities is the directory of CA certificates trusted for signatures. It need not exist.
-	Authorities string
+	// MemoryLimitBytes limits pdfium's memory per document, in bytes. On Linux, a worker is killed if its resident
+	// memory grows by 256 MiB more than this. Default 512 MiB, at most 3 GiB.
+	MemoryLimitBytes int64
+	// TrustedCADir is the directory of CA certificates trusted for signatures. It need not exist.
+	TrustedCADir string
 	// MaxPages is the number of pages above which a document is refused.
 	// Default 5,000.
 	MaxPages int
@@ -42,20 +42,20 @@ type Config struct {
 }
 
 func (c Config) withDefaults() (Config, error) {
-	if len(c.Command) == 0 {
+	if len(c.WorkerCommand) == 0 {
 		self, err := os.Executable()
 		if err != nil {
 			return c, fmt.Errorf("locate executable: %w", err)
 		}
-		c.Command = []string{self, WorkerArg}
+		c.WorkerCommand = []string{self, WorkerArg}
 	}
 	if c.Workers <= 0 {
 		c.Workers = 2
 	}
-	if c.Memory <= 0 {
-		c.Memory = 512 << 20
+	if c.MemoryLimitBytes <= 0 {
+		c.MemoryLimitBytes = 512 << 20
 	}
-	c.Memory = min(c.Memory, 3<<30) / wasmPage * wasmPage
+	c.MemoryLimitBytes = min(c.MemoryLimitBytes, 3<<30) / wasmPageSize * wasmPageSize
 	if c.MaxPages <= 0 {
 		c.MaxPages = 5_000
 	}
@@ -80,10 +80,10 @@ const memoryOverhead = 256 << 20
 // invalid. Cancelling the context stops the wait, but not the worker. Calls prefer the worker that already has the
 // file open.
 type Pool struct {
-	config   Config
-	starting sync.Mutex // serialises starts, so that the first one fills the cache
-	calls    sync.WaitGroup
-	stopped  chan struct{}
+	config      Config
+	startMu     sync.Mutex // serialises starts, so that the first one fills the cache
+	activeCalls sync.WaitGroup
+	stopped     chan struct{}
 
 	mu      sync.Mutex
 	closed  bool
@@ -101,9 +101,9 @@ type slot struct {
 }
 
 type waiter struct {
-	file    string
-	skipped int // how many later calls were served first
-	granted chan *slot
+	file         string
+	timesSkipped int // how many later calls were served first
+	granted      chan *slot
 }
 
 // NewPool creates a Pool. Workers start on demand.
@@ -121,7 +121,7 @@ func NewPool(config Config) (*Pool, error) {
 	for range config.Workers {
 		p.slots = append(p.slots, &slot{})
 	}
-	p.calls.Go(p.reap)
+	p.activeCalls.Go(p.reap)
 	return p, nil
 }
 
@@ -131,7 +131,7 @@ func (p *Pool) Inspect(ctx context.Context, file string) (document.Info, error) 
 	if err != nil {
 		return document.Info{}, err
 	}
-	if res.Info == nil || len(res.Info.Sizes) == 0 || len(res.Info.Sizes) > p.config.MaxPages {
+	if res.Info == nil || len(res.Info.PageSizes) == 0 || len(res.Info.PageSizes) > p.config.MaxPages {
 		return document.Info{}, errors.New("invalid response from PDF worker")
 	}
 	res.Info.Signatures, err = p.signatures(ctx, file)
@@ -139,7 +139,7 @@ func (p *Pool) Inspect(ctx context.Context, file string) (document.Info, error) 
 }
 
 // Draw renders a 1-based page at width pixels (MinWidth to MaxWidth), or only the given tile if it is not zero. A tile
-// must lie within document.Grid(size, width), with sides of at most MaxTileSide.
+// must lie within document.PixelSize(size, width), with sides of at most MaxTileSide.
 func (p *Pool) Draw(ctx context.Context, file string, page, width int, tile document.Rect) (document.Image, error) {
 	res, body, err := p.call(ctx, request{Op: opDraw, File: file, Page: page, Width: width, Tile: tile})
 	if err != nil {
@@ -179,7 +179,7 @@ func (p *Pool) Close() error {
 		}
 	}
 	p.mu.Unlock()
-	p.calls.Wait()
+	p.activeCalls.Wait()
 	for _, s := range p.slots {
 		if s.process != nil {
 			s.process.stop()
@@ -207,7 +207,7 @@ func (p *Pool) call(ctx context.Context, req request) (response, []byte, error) 
 	}
 	done := make(chan result, 1)
 	go func() {
-		defer p.calls.Done() // matches the Add in acquire
+		defer p.activeCalls.Done() // matches the Add in acquire
 		var r result
 		r.res, r.body, r.err = p.run(s, req)
 		p.release(s) // release before replying, so that the caller's next call can reuse this worker
@@ -228,7 +228,7 @@ func (p *Pool) run(s *slot, req request) (response, []byte, error) {
 	var err error
 	for range 2 {
 		res, body, err = p.try(s, req)
-		if !errors.Is(err, errDied) || p.isClosed() {
+		if !errors.Is(err, errWorkerDied) || p.isClosed() {
 			break
 		}
 	}
@@ -238,8 +238,8 @@ func (p *Pool) run(s *slot, req request) (response, []byte, error) {
 	case errors.Is(err, errTimeout):
 		return response{}, nil, document.Refuse(document.CodeTimeout, "not done within %v", p.timeoutFor(req))
 	case errors.Is(err, errMemory):
-		return response{}, nil, document.Refuse(document.CodeMemory, "the worker took more than %d MiB", (p.config.Memory+memoryOverhead)>>20)
-	case errors.Is(err, errDied):
+		return response{}, nil, document.Refuse(document.CodeMemory, "the worker took more than %d MiB", (p.config.MemoryLimitBytes+memoryOverhead)>>20)
+	case errors.Is(err, errWorkerDied):
 		return response{}, nil, document.Refuse(document.CodeBroken, "%v", err)
 	case err != nil:
 		return response{}, nil, err
@@ -268,7 +268,7 @@ func (p *Pool) try(s *slot, req request) (response, []byte, error) {
 	var res response
 	body, err := s.process.exchange(req, &res, p.limits(p.timeoutFor(req)))
 	if err != nil {
-		if last := s.process.stderr.String(); last != "" && errors.Is(err, errDied) {
+		if last := s.process.stderr.String(); last != "" && errors.Is(err, errWorkerDied) {
 			err = fmt.Errorf("%w: %s", err, last)
 		}
 		p.setProcess(s, nil)
@@ -287,24 +287,24 @@ func (p *Pool) timeoutFor(req request) time.Duration {
 }
 
 func (p *Pool) limits(t time.Duration) limits {
-	return limits{time: t, resident: p.config.Memory + memoryOverhead, pollInterval: 100 * time.Millisecond}
+	return limits{timeout: t, maxResidentBytes: p.config.MemoryLimitBytes + memoryOverhead, pollInterval: 100 * time.Millisecond}
 }
 
 func (p *Pool) start(s *slot) error {
-	p.starting.Lock()
-	defer p.starting.Unlock()
+	p.startMu.Lock()
+	defer p.startMu.Unlock()
 	if p.isClosed() {
 		return ErrClosed
 	}
-	started, err := launch(p.config.Command)
+	started, err := launch(p.config.WorkerCommand)
 	if err != nil {
 		return err
 	}
 	p.setProcess(s, started)
-	set := settings{CacheDir: p.config.CacheDir, Memory: p.config.Memory, MaxPages: p.config.MaxPages}
+	set := settings{CacheDir: p.config.CacheDir, MemoryLimitBytes: p.config.MemoryLimitBytes, MaxPages: p.config.MaxPages}
 	if err := started.prepare(set, p.limits(p.config.StartTimeout)); err != nil {
 		p.setProcess(s, nil)
-		// Do not wrap: errDied and similar errors would be blamed on the document.
+		// Do not wrap: errWorkerDied and similar errors would be blamed on the document.
 		return errors.New("start a PDF worker: " + err.Error() + ": " + started.stderr.String())
 	}
 	return nil

@@ -17,7 +17,7 @@ import (
 func stubPool(t testing.TB, change func(*Config)) *Pool {
 	t.Helper()
 	return newPool(t, func(c *Config) {
-		c.Command = []string{os.Args[0], stubArg}
+		c.WorkerCommand = []string{os.Args[0], stubArg}
 		c.CacheDir = ""
 		c.Timeout = 20 * time.Second
 		if change != nil {
@@ -75,7 +75,7 @@ func TestPoolEnforcesMemoryLimit(t *testing.T) {
 		t.Skip("the memory of another process is read on Linux only")
 	}
 	t.Parallel()
-	p := stubPool(t, func(c *Config) { c.Workers, c.Memory, c.Timeout = 1, 16<<20, 2*time.Minute })
+	p := stubPool(t, func(c *Config) { c.Workers, c.MemoryLimitBytes, c.Timeout = 1, 16<<20, 2*time.Minute })
 	_, err := p.Inspect(testContext(t), "/eat")
 	wantCode(t, err, document.CodeMemory)
 	workerPID(t, p, "/good")
@@ -223,7 +223,7 @@ func anyRunning(p *Pool) bool {
 
 func TestPoolStartFails(t *testing.T) {
 	t.Parallel()
-	p := newPool(t, func(c *Config) { c.Command = []string{filepath.Join(t.TempDir(), "missing")} })
+	p := newPool(t, func(c *Config) { c.WorkerCommand = []string{filepath.Join(t.TempDir(), "missing")} })
 	_, err := p.Inspect(testContext(t), "/good")
 	var refusal *document.Refusal
 	if err == nil || errors.As(err, &refusal) {

@@ -11,27 +11,27 @@ import (
 	"time"
 )
 
-// Reasons why a worker ended. errDied means that the pool did not kill it.
+// Reasons why a worker ended. errWorkerDied means that the pool did not kill it.
 var (
-	errTimeout = errors.New("time limit exceeded")
-	errMemory  = errors.New("memory limit exceeded")
-	errDied    = errors.New("the worker process died")
+	errTimeout    = errors.New("time limit exceeded")
+	errMemory     = errors.New("memory limit exceeded")
+	errWorkerDied = errors.New("the worker process died")
 )
 
 // process is one running worker. It serves one call at a time.
 type process struct {
 	cmd         *exec.Cmd
-	in          io.WriteCloser
-	out         *bufio.Reader
+	stdin       io.WriteCloser
+	stdout      *bufio.Reader
 	stderr      tailBuffer
 	baselineRSS int64 // resident memory after start-up, in bytes
 }
 
 // limits are the resource limits of one call.
 type limits struct {
-	time         time.Duration
-	resident     int64 // bytes of resident memory above the baseline
-	pollInterval time.Duration
+	timeout          time.Duration
+	maxResidentBytes int64 // bytes of resident memory above the baseline
+	pollInterval     time.Duration
 }
 
 // launch starts a worker process. Call prepare before sending requests.
@@ -48,7 +48,7 @@ func launch(command []string) (*process, error) {
 	if err != nil {
 		return nil, err
 	}
-	p.in, p.out = in, bufio.NewReaderSize(out, 64<<10)
+	p.stdin, p.stdout = in, bufio.NewReaderSize(out, 64<<10)
 	if err := p.cmd.Start(); err != nil {
 		return nil, fmt.Errorf("start a PDF worker: %w", err)
 	}
@@ -56,9 +56,9 @@ func launch(command []string) (*process, error) {
 }
 
 // prepare sends the settings and waits until the worker is ready. On error the process has been stopped.
-func (p *process) prepare(set settings, lim limits) error {
+func (p *process) prepare(set settings, limit limits) error {
 	var ready response
-	if _, err := p.exchange(set, &ready, lim); err != nil {
+	if _, err := p.exchange(set, &ready, limit); err != nil {
 		return err
 	}
 	if !ready.Ready {
@@ -80,18 +80,18 @@ func environment() []string {
 	return env
 }
 
-// exchange sends a frame and reads the reply. On error (errTimeout, errMemory or errDied) the process has been
+// exchange sends a frame and reads the reply. On error (errTimeout, errMemory or errWorkerDied) the process has been
 // stopped.
-func (p *process) exchange(message any, reply *response, lim limits) (body []byte, err error) {
-	watch := p.startWatchdog(lim)
-	err = writeFrame(p.in, message, nil)
+func (p *process) exchange(message any, reply *response, limit limits) (body []byte, err error) {
+	watch := p.startWatchdog(limit)
+	err = writeFrame(p.stdin, message, nil)
 	if err == nil {
-		body, err = readFrame(p.out, reply)
+		body, err = readFrame(p.stdout, reply)
 	}
 	if killed := watch.end(); killed != nil {
 		err = killed
 	} else if err != nil {
-		err = fmt.Errorf("%w: %w", errDied, err)
+		err = fmt.Errorf("%w: %w", errWorkerDied, err)
 	}
 	if err != nil {
 		p.stop()
@@ -102,18 +102,18 @@ func (p *process) exchange(message any, reply *response, lim limits) (body []byt
 
 // stop kills the process and waits for it to exit.
 func (p *process) stop() {
-	_ = p.in.Close()
+	_ = p.stdin.Close()
 	_ = p.cmd.Process.Kill() // fails only if it has already exited
 	_ = p.cmd.Wait()         // reports the kill
 }
 
 // startWatchdog monitors one call and kills the process if it exceeds a limit.
-func (p *process) startWatchdog(lim limits) *watchdog {
+func (p *process) startWatchdog(limit limits) *watchdog {
 	g := &watchdog{done: make(chan struct{})}
 	g.wg.Go(func() {
-		deadline := time.NewTimer(lim.time)
+		deadline := time.NewTimer(limit.timeout)
 		defer deadline.Stop()
-		ticker := time.NewTicker(lim.pollInterval)
+		ticker := time.NewTicker(limit.pollInterval)
 		defer ticker.Stop()
 		for {
 			select {
@@ -123,7 +123,7 @@ func (p *process) startWatchdog(lim limits) *watchdog {
 				g.reason = errTimeout
 			case <-ticker.C:
 				// During start-up the worker opens no untrusted file.
-				if p.baselineRSS == 0 || residentBytes(p.cmd.Process.Pid)-p.baselineRSS <= lim.resident {
+				if p.baselineRSS == 0 || residentBytes(p.cmd.Process.Pid)-p.baselineRSS <= limit.maxResidentBytes {
 					continue
 				}
 				g.reason = errMemory

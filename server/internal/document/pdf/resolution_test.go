@@ -13,7 +13,7 @@ import (
 )
 
 // A0 landscape, in points.
-const a0Wide, a0High = 3370.0, 2384.0
+const a0Width, a0Height = 3370.0, 2384.0
 
 // surveyDrawingPDF creates a cadastral drawing with numbered parcels, 1.8 mm text and 0.13 mm lines.
 func surveyDrawingPDF(t testing.TB, width, height float64, parcels int) string {
@@ -36,7 +36,7 @@ func surveyDrawingPDF(t testing.TB, width, height float64, parcels int) string {
 // The page is a strip as wide as A0, so that it can also be rendered whole.
 func TestHighResolutionTilesMatchWholePage(t *testing.T) {
 	t.Parallel()
-	p, file := newPool(t, nil), surveyDrawingPDF(t, a0Wide, 60, 400)
+	p, file := newPool(t, nil), surveyDrawingPDF(t, a0Width, 60, 400)
 	for _, width := range []int{12_800, 25_600} {
 		picture, whole := drawPage(t, p, file, 1, width)
 		if picture.Width != width {
@@ -58,7 +58,7 @@ func TestHighResolutionTilesMatchWholePage(t *testing.T) {
 
 // difference returns the largest pixel difference (0 to 255) and the fraction of pixels that differ. pdfium rounds
 // positions to 1/256 px from the bitmap's corner, so an edge pixel can be one gray level off.
-func difference(part, whole image.Image, tile document.Rect) (limit int, share float64) {
+func difference(part, whole image.Image, tile document.Rect) (maxDiff int, diffRatio float64) {
 	other := 0
 	for y := range tile.H {
 		for x := range tile.W {
@@ -66,11 +66,11 @@ func difference(part, whole image.Image, tile document.Rect) (limit int, share f
 			b := color.GrayModel.Convert(whole.At(tile.X+x, tile.Y+y)).(color.Gray).Y
 			if a != b {
 				other++
-				limit = max(limit, int(a)-int(b), int(b)-int(a))
+				maxDiff = max(maxDiff, int(a)-int(b), int(b)-int(a))
 			}
 		}
 	}
-	return limit, float64(other) / float64(tile.W*tile.H)
+	return maxDiff, float64(other) / float64(tile.W*tile.H)
 }
 
 // scanPDF creates a page of width x height points with an image of the given pixel width, plus extra content.
@@ -124,9 +124,9 @@ func TestScanResolutionLimit(t *testing.T) {
 
 // BenchmarkDrawingTile renders tiles of a dense A0 drawing, as a ratio to the lowest zoom level in the same run.
 func BenchmarkDrawingTile(b *testing.B) {
-	p, file := newPool(b, func(c *Config) { c.Workers = 1 }), surveyDrawingPDF(b, a0Wide, a0High, 20_000)
+	p, file := newPool(b, func(c *Config) { c.Workers = 1 }), surveyDrawingPDF(b, a0Width, a0Height, 20_000)
 	per := func(width, tiles int) time.Duration {
-		w, h := document.Grid(document.Size{W: a0Wide, H: a0High}, width)
+		w, h := document.PixelSize(document.Size{W: a0Width, H: a0Height}, width)
 		began := time.Now()
 		for n := range tiles {
 			x, y := w*(n%5+1)/7, h*(n%3+1)/5

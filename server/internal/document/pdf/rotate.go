@@ -16,15 +16,15 @@ import (
 	"phonghop/server/internal/document/annotate"
 )
 
-// Rotate writes a copy of file to out, overwriting it, with the given 1-based pages (all, if empty) rotated clockwise
+// Rotate writes a copy of file to outFile, overwriting it, with the given 1-based pages (all, if empty) rotated clockwise
 // by a multiple of 90 degrees. Only the pages' /Rotate entries change. It uses pdfium, so it accepts the files that
 // can be rendered. It returns a *document.Refusal if the file cannot be rewritten.
-func (p *Pool) Rotate(ctx context.Context, file, out string, pages []int, degrees int) error {
-	out, err := filepath.Abs(out)
+func (p *Pool) Rotate(ctx context.Context, file, outFile string, pages []int, degrees int) error {
+	outFile, err := filepath.Abs(outFile)
 	if err != nil {
 		return err
 	}
-	_, _, err = p.call(ctx, request{Op: opRotate, File: file, Out: out, Pages: pages, Degrees: degrees})
+	_, _, err = p.call(ctx, request{Op: opRotate, File: file, OutputFile: outFile, Pages: pages, Degrees: degrees})
 	return err
 }
 
@@ -36,7 +36,7 @@ func (e *engine) rotate(req request) error {
 	err := e.call(req.File, func(o *openFile) error {
 		pages := req.Pages
 		if len(pages) == 0 {
-			for n := range o.pages {
+			for n := range o.pageCount {
 				pages = append(pages, n+1)
 			}
 		}
@@ -49,7 +49,7 @@ func (e *engine) rotate(req request) error {
 		if err != nil {
 			return err
 		}
-		return writeFile(req.Out, func(w io.Writer) error {
+		return writeFile(req.OutputFile, func(w io.Writer) error {
 			_, err := o.pdfium.FPDF_SaveAsCopy(&requests.FPDF_SaveAsCopy{Document: o.doc, Flags: flags, FileWriter: w})
 			return err
 		})

@@ -32,8 +32,8 @@ func TestRotate(t *testing.T) {
 		return out, info
 	}
 	one, info := turn(file, []int{2}, 90)
-	if s := info.Sizes; s[0] != before.Sizes[0] || s[1].W != before.Sizes[1].H || s[1].H != before.Sizes[1].W || s[2] != before.Sizes[2] {
-		t.Errorf("after rotating page 2: %v, before: %v", s, before.Sizes)
+	if s := info.PageSizes; s[0] != before.PageSizes[0] || s[1].W != before.PageSizes[1].H || s[1].H != before.PageSizes[1].W || s[2] != before.PageSizes[2] {
+		t.Errorf("after rotating page 2: %v, before: %v", s, before.PageSizes)
 	}
 	words, err := p.Text(testContext(t), one, 2)
 	if err != nil {
@@ -45,20 +45,20 @@ func TestRotate(t *testing.T) {
 	}
 	for _, line := range words.Lines {
 		for _, w := range line.Words {
-			if b := w.Box; b.X < 0 || b.Y < 0 || b.X+b.W > info.Sizes[1].W+1 || b.Y+b.H > info.Sizes[1].H+1 {
+			if b := w.Box; b.X < 0 || b.Y < 0 || b.X+b.W > info.PageSizes[1].W+1 || b.Y+b.H > info.PageSizes[1].H+1 {
 				t.Errorf("a word is outside the rotated page: %+v", w)
 			}
 		}
 	}
-	if _, info := turn(one, []int{2}, -90); info.Sizes[1] != before.Sizes[1] {
-		t.Errorf("after rotating back: %v", info.Sizes[1])
+	if _, info := turn(one, []int{2}, -90); info.PageSizes[1] != before.PageSizes[1] {
+		t.Errorf("after rotating back: %v", info.PageSizes[1])
 	}
-	if _, info := turn(file, nil, 270); info.Sizes[0].W != before.Sizes[0].H || info.Sizes[2].W != before.Sizes[2].H {
-		t.Errorf("after rotating all pages: %v", info.Sizes)
+	if _, info := turn(file, nil, 270); info.PageSizes[0].W != before.PageSizes[0].H || info.PageSizes[2].W != before.PageSizes[2].H {
+		t.Errorf("after rotating all pages: %v", info.PageSizes)
 	}
 	// The worker must not reuse the rotated pages for the original file.
-	if again, err := p.Inspect(testContext(t), file); err != nil || again.Sizes[1] != before.Sizes[1] {
-		t.Errorf("the file itself is %v now, %v", again.Sizes, err)
+	if again, err := p.Inspect(testContext(t), file); err != nil || again.PageSizes[1] != before.PageSizes[1] {
+		t.Errorf("the file itself is %v now, %v", again.PageSizes, err)
 	}
 }
 
@@ -77,8 +77,8 @@ func TestRotateKeepsSignedBytes(t *testing.T) {
 	if err != nil || !bytes.HasPrefix(is, was) {
 		t.Errorf("input of %d bytes changed to %d bytes, error = %v", len(was), len(is), err)
 	}
-	if info, err := p.Inspect(testContext(t), out); err != nil || info.Sizes[0].W <= info.Sizes[0].H {
-		t.Errorf("after rotating: %+v, %v", info.Sizes, err)
+	if info, err := p.Inspect(testContext(t), out); err != nil || info.PageSizes[0].W <= info.PageSizes[0].H {
+		t.Errorf("after rotating: %+v, %v", info.PageSizes, err)
 	}
 }
 

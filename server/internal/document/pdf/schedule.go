@@ -18,7 +18,7 @@ func (p *Pool) acquire(ctx context.Context, file string) (*slot, error) {
 	}
 	if s := p.bestIdleSlot(file); s != nil {
 		s.busy = true
-		p.calls.Add(1)
+		p.activeCalls.Add(1)
 		p.mu.Unlock()
 		return s, nil
 	}
@@ -41,7 +41,7 @@ func (p *Pool) acquire(ctx context.Context, file string) (*slot, error) {
 	select {
 	case s := <-w.granted: // granted concurrently with the cancellation
 		p.release(s)
-		p.calls.Done()
+		p.activeCalls.Done()
 	default:
 	}
 	return nil, err
@@ -83,17 +83,17 @@ func (p *Pool) release(s *slot) {
 		return
 	}
 	next := 0
-	if p.waiting[0].skipped < maxSkips {
+	if p.waiting[0].timesSkipped < maxSkips {
 		if same := slices.IndexFunc(p.waiting, func(w *waiter) bool { return w.file == s.file }); same > 0 {
 			next = same
 			for _, w := range p.waiting[:same] {
-				w.skipped++
+				w.timesSkipped++
 			}
 		}
 	}
 	w := p.waiting[next]
 	p.waiting = slices.Delete(p.waiting, next, next+1)
-	p.calls.Add(1)
+	p.activeCalls.Add(1)
 	w.granted <- s
 }
 

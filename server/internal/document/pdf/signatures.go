@@ -14,7 +14,7 @@ import (
 // signatures verifies the signatures of a file. If verification cannot finish, it reports an unchecked signature
 // instead of refusing the file.
 func (p *Pool) signatures(ctx context.Context, file string) ([]document.Signature, error) {
-	res, _, err := p.call(ctx, request{Op: opSignatures, File: file, Authorities: p.config.Authorities})
+	res, _, err := p.call(ctx, request{Op: opSignatures, File: file, TrustedCADir: p.config.TrustedCADir})
 	if err == nil {
 		return res.Signatures, nil
 	}
@@ -45,8 +45,8 @@ func (e *engine) signatures(req request) ([]document.Signature, error) {
 		return nil, err
 	}
 	var authorities *x509.CertPool
-	if req.Authorities != "" {
-		authorities = signature.LoadTrustedCAs(os.DirFS(req.Authorities))
+	if req.TrustedCADir != "" {
+		authorities = signature.LoadTrustedCAs(os.DirFS(req.TrustedCADir))
 	}
 	all, err := signature.Verify(in, stat.Size(), authorities)
 	if err != nil {
@@ -54,7 +54,7 @@ func (e *engine) signatures(req request) ([]document.Signature, error) {
 	}
 	for i := range all {
 		s := &all[i]
-		s.Name, s.Unit, s.Issuer = cleanTitle(s.Name), cleanTitle(s.Unit), cleanTitle(s.Issuer)
+		s.SignerName, s.SignerUnit, s.Issuer = cleanTitle(s.SignerName), cleanTitle(s.SignerUnit), cleanTitle(s.Issuer)
 	}
 	return all, nil
 }

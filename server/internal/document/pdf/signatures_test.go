@@ -24,14 +24,14 @@ func TestSignatures(t *testing.T) {
 	paper.Sign(root.Issue(t, "Nguye\u0302\u0303n Văn A\n", "UBND", 2024, 2029), at)
 	paper.SetText("Quyet dinh")
 	paper.Sign(root.Issue(t, "Văn thư", "", 2024, 2029), at.Add(time.Hour))
-	p := newPool(t, func(c *Config) { c.Authorities = trusted })
+	p := newPool(t, func(c *Config) { c.TrustedCADir = trusted })
 	info, err := p.Inspect(testContext(t), writeTempFile(t, "signed.pdf", paper.Bytes()))
 	if err != nil {
 		t.Fatal(err)
 	}
 	want := []document.Signature{
-		{State: document.SignatureChanged, Name: "Nguyễn Văn A", Unit: "UBND", Issuer: "CA của tỉnh", At: at, Trusted: true},
-		{State: document.SignatureIntact, Name: "Văn thư", Issuer: "CA của tỉnh", At: at.Add(time.Hour), Trusted: true},
+		{State: document.SignatureChanged, SignerName: "Nguyễn Văn A", SignerUnit: "UBND", Issuer: "CA của tỉnh", SignedAt: at, Trusted: true},
+		{State: document.SignatureIntact, SignerName: "Văn thư", Issuer: "CA của tỉnh", SignedAt: at.Add(time.Hour), Trusted: true},
 	}
 	if diff := cmp.Diff(want, info.Signatures); diff != "" {
 		t.Error(diff)

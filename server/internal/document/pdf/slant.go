@@ -8,9 +8,9 @@ import (
 	"github.com/klippa-app/go-pdfium/requests"
 )
 
-// slant is the position of a glyph on a diagonal line, such as a watermark or chart label, in the line coordinates of
-// placedGlyph.
-type slant struct {
+// slantedBox is the position of a glyph on a diagonal line, such as a watermark or chart label, in the line
+// coordinates of placedGlyph.
+type slantedBox struct {
 	angle          float64 // radians clockwise from left-to-right, as displayed
 	u0, v0, u1, v1 float64
 }
@@ -33,7 +33,7 @@ func isParallel(a, b placedGlyph) bool {
 
 // slant returns the position of a glyph along its diagonal baseline, or nil if it is merely italic. pdfium's box is
 // axis-aligned and so cannot be used.
-func (o *openFile) slant(page references.FPDF_TEXTPAGE, i int, f pageTransform) (*slant, error) {
+func (o *openFile) slant(page references.FPDF_TEXTPAGE, i int, transform pageTransform) (*slantedBox, error) {
 	got, err := o.pdfium.FPDFText_GetMatrix(&requests.FPDFText_GetMatrix{TextPage: page, Index: i})
 	if err != nil {
 		return nil, ignoreUnlessTrap(err)
@@ -49,8 +49,8 @@ func (o *openFile) slant(page references.FPDF_TEXTPAGE, i int, f pageTransform) 
 		return nil, ignoreUnlessTrap(err)
 	}
 	em := size.FontSize * math.Hypot(float64(m.C), float64(m.D))
-	s := &slant{angle: angle + float64(f.quarterTurns)*math.Pi/2}
-	u, v := s.toLine(f.point(at.X, at.Y))
+	s := &slantedBox{angle: angle + float64(transform.quarterTurns)*math.Pi/2}
+	u, v := s.toLine(transform.point(at.X, at.Y))
 	s.u0, s.u1, s.v0, s.v1 = u, u+em/2, v-0.75*em, v+0.25*em
 	// The next character, even a generated one, starts where this one ends.
 	next, err := o.pdfium.FPDFText_GetCharOrigin(&requests.FPDFText_GetCharOrigin{TextPage: page, Index: i + 1})
@@ -58,7 +58,7 @@ func (o *openFile) slant(page references.FPDF_TEXTPAGE, i int, f pageTransform) 
 		return nil, err
 	}
 	if err == nil {
-		if end, across := s.toLine(f.point(next.X, next.Y)); end > u && end < u+1.5*em && math.Abs(across-v) < em/4 {
+		if end, across := s.toLine(transform.point(next.X, next.Y)); end > u && end < u+1.5*em && math.Abs(across-v) < em/4 {
 			s.u1 = end
 		}
 	}
@@ -66,7 +66,7 @@ func (o *openFile) slant(page references.FPDF_TEXTPAGE, i int, f pageTransform) 
 }
 
 // toLine converts a page point to line coordinates.
-func (s *slant) toLine(x, y float64) (u, v float64) {
+func (s *slantedBox) toLine(x, y float64) (u, v float64) {
 	sin, cos := math.Sincos(s.angle)
 	return x*cos + y*sin, y*cos - x*sin
 }

@@ -46,7 +46,7 @@ func stubWorker() int {
 		case strings.HasSuffix(req.File, "eat"):
 			exhaustMemory()
 		}
-		info := document.Info{Title: detail, Sizes: []document.Size{{W: 1, H: 1}}}
+		info := document.Info{Title: detail, PageSizes: []document.Size{{W: 1, H: 1}}}
 		if err := writeFrame(os.Stdout, response{Info: &info}, nil); err != nil {
 			return 1
 		}

@@ -101,7 +101,7 @@ func TestWordBoxesMatchRendering(t *testing.T) {
 					if err != nil {
 						t.Fatal(err)
 					}
-					width := int(math.Round(float64(info.Sizes[0].W)))
+					width := int(math.Round(float64(info.PageSizes[0].W)))
 					_, img := drawPage(t, p, file, 1, width)
 					checkInk(t, text.Lines[0].Words[0].Box, inkBox(img))
 				})
@@ -162,7 +162,7 @@ func FuzzLayOut(f *testing.F) {
 				box: rect{x, y, x + float64(data[i+4]&15), y + float64(data[i+4]>>4)}, index: i / 5, spaceX: x - 1, spaceY: y + 1, fromAnnotation: data[i+2]&64 != 0,
 			})
 			if data[i+3]&16 != 0 {
-				glyphs[i/5].slant = &slant{angle: float64(data[i+3] >> 5), u0: x, v0: y, u1: x + 5, v1: y + 10}
+				glyphs[i/5].slant = &slantedBox{angle: float64(data[i+3] >> 5), u0: x, v0: y, u1: x + 5, v1: y + 10}
 			}
 		}
 		text, samples := layOut(glyphs)

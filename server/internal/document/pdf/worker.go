@@ -32,7 +32,7 @@ func serve(ctx context.Context, r io.Reader, w io.Writer) error {
 		return fmt.Errorf("settings: %w", err)
 	}
 	// The Go heap holds only images; pdfium's memory is outside it.
-	debug.SetMemoryLimit(config.Memory)
+	debug.SetMemoryLimit(config.MemoryLimitBytes)
 	e, err := newEngine(ctx, config)
 	if err != nil {
 		return err

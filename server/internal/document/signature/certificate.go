@@ -17,8 +17,8 @@ import (
 // signerCert is a signer's certificate, with the other embedded certificates and the signed signing time.
 type signerCert struct {
 	*x509.Certificate
-	others   []*x509.Certificate
-	signedAt time.Time
+	otherCerts []*x509.Certificate
+	signedAt   time.Time
 }
 
 var oidSigningTime = asn1.ObjectIdentifier{1, 2, 840, 113549, 1, 9, 5}
@@ -42,7 +42,7 @@ func parseSignerCert(value types.Dict) *signerCert {
 	if err != nil || own == nil {
 		return nil
 	}
-	c := &signerCert{Certificate: own, others: message.Certificates}
+	c := &signerCert{Certificate: own, otherCerts: message.Certificates}
 	for _, a := range signer.AuthenticatedAttributes {
 		if a.Type.Equal(oidSigningTime) {
 			if _, err := asn1.Unmarshal(a.Value.Bytes, &c.signedAt); err != nil {
@@ -55,18 +55,18 @@ func parseSignerCert(value types.Dict) *signerCert {
 
 // setSigner fills in the signer's identity and whether the certificate is trusted.
 func (s *foundSignature) setSigner(c *signerCert, at time.Time, authorities *x509.CertPool) {
-	s.At = at
-	s.Name = firstNonEmptyName(c.Subject.CommonName, c.Subject.Organization, c.Subject.OrganizationalUnit)
-	s.Unit = strings.Join(slices.Concat(c.Subject.OrganizationalUnit, c.Subject.Organization), ", ")
-	if s.Unit == s.Name {
-		s.Unit = ""
+	s.SignedAt = at
+	s.SignerName = firstNonEmptyName(c.Subject.CommonName, c.Subject.Organization, c.Subject.OrganizationalUnit)
+	s.SignerUnit = strings.Join(slices.Concat(c.Subject.OrganizationalUnit, c.Subject.Organization), ", ")
+	if s.SignerUnit == s.SignerName {
+		s.SignerUnit = ""
 	}
 	s.Issuer = firstNonEmptyName(c.Issuer.CommonName, c.Issuer.Organization, c.Issuer.OrganizationalUnit)
 	s.Expired = !at.IsZero() && (at.Before(c.NotBefore) || at.After(c.NotAfter))
 	if at.IsZero() || s.Expired {
 		at = c.NotAfter // expiry does not change the signer's identity
 	}
-	_, err := pkcs7.VerifyCertChain(c.Certificate, c.others, authorities, at)
+	_, err := pkcs7.VerifyCertChain(c.Certificate, c.otherCerts, authorities, at)
 	s.Trusted = err == nil
 }
 

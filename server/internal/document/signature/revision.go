@@ -42,10 +42,10 @@ func (f signatureField) isHarmless() bool {
 }
 
 // openRevision parses the first size bytes of a file.
-func openRevision(in io.ReaderAt, size int64) (*revision, error) {
+func openRevision(file io.ReaderAt, size int64) (*revision, error) {
 	conf := model.NewStatelessConfiguration() // other configurations write to the home directory
 	conf.Offline = true                       // otherwise pdfcpu contacts URLs named in certificates
-	ctx, err := api.ReadContext(noDeadline, io.NewSectionReader(in, 0, size), conf)
+	ctx, err := api.ReadContext(noDeadline, io.NewSectionReader(file, 0, size), conf)
 	if err != nil {
 		return nil, fmt.Errorf("signatures: %w", err)
 	}
@@ -206,7 +206,7 @@ func (r *revision) harmlessAdditions(signedBefore map[int]bool) map[int]bool {
 // hashObjects hashes the revision without what a later signature may add: the excluded objects and certificate
 // validation data. The fields in signedBefore are always included.
 func (r *revision) hashObjects(signedBefore, excluded map[int]bool) (objectHashes, error) {
-	w := &objectHasher{revision: r, out: objectHashes{}, excluded: excluded, pending: slices.Sorted(maps.Keys(signedBefore))}
+	w := &objectHasher{revision: r, hashes: objectHashes{}, excluded: excluded, pending: slices.Sorted(maps.Keys(signedBefore))}
 	root := maps.Clone(r.root)
 	for _, name := range []string{"AcroForm", "DSS", "Extensions", "MarkInfo", "Metadata", "Perms", "StructTreeRoot", "Version"} {
 		delete(root, name)
@@ -220,7 +220,7 @@ func (r *revision) hashObjects(signedBefore, excluded map[int]bool) (objectHashe
 	for len(w.pending) > 0 {
 		number := w.pending[len(w.pending)-1]
 		w.pending = w.pending[:len(w.pending)-1]
-		if _, known := w.out[number]; known {
+		if _, known := w.hashes[number]; known {
 			continue
 		}
 		o, err := r.ctx.Dereference(*types.NewIndirectRef(number, 0))
@@ -231,13 +231,13 @@ func (r *revision) hashObjects(signedBefore, excluded map[int]bool) (objectHashe
 			return nil, err
 		}
 	}
-	return w.out, nil
+	return w.hashes, nil
 }
 
 // objectHasher hashes all objects reachable from the root.
 type objectHasher struct {
 	*revision
-	out      objectHashes
+	hashes   objectHashes
 	excluded map[int]bool
 	pending  []int
 	hash     hash.Hash
@@ -277,7 +277,7 @@ func (w *objectHasher) add(number int, o types.Object) error {
 	if err := w.write(o, 0); err != nil {
 		return err
 	}
-	w.out[number] = [sha256.Size]byte(w.hash.Sum(nil))
+	w.hashes[number] = [sha256.Size]byte(w.hash.Sum(nil))
 	return nil
 }
 
@@ -345,11 +345,11 @@ func (w *objectHasher) printf(format string, args ...any) {
 
 // compareRevisions compares each signed revision with the next, up to the current file. The returned function gives
 // the final state of a signature.
-func compareRevisions(in io.ReaderAt, size int64, all []*foundSignature) (func(*foundSignature) document.SignatureState, error) {
+func compareRevisions(file io.ReaderAt, size int64, all []*foundSignature) (func(*foundSignature) document.SignatureState, error) {
 	var ends []int64
 	for _, s := range all {
-		if s.State == document.SignatureIntact && (len(ends) == 0 || ends[len(ends)-1] != s.end) {
-			ends = append(ends, s.end)
+		if s.State == document.SignatureIntact && (len(ends) == 0 || ends[len(ends)-1] != s.signedRangeEnd) {
+			ends = append(ends, s.signedRangeEnd)
 		}
 	}
 	if len(ends) == 0 {
@@ -362,16 +362,16 @@ func compareRevisions(in io.ReaderAt, size int64, all []*foundSignature) (func(*
 		if i > 0 && i == len(ends) && ends[i-1] == size {
 			break
 		}
-		current, err := openRevision(in, end)
+		current, err := openRevision(file, end)
 		if err != nil {
 			return nil, err
 		}
 		if i > 0 {
-			same, err := isUnchanged(in, ends[i-1], current, signedBefore)
+			same, err := isUnchanged(file, ends[i-1], current, signedBefore)
 			if err != nil {
 				return nil, err
 			}
-			if !same || i == len(ends) && !hasCleanEnd(in, size) {
+			if !same || i == len(ends) && !hasCleanEnd(file, size) {
 				changed = ends[i-1]
 			}
 		}
@@ -380,9 +380,9 @@ func compareRevisions(in io.ReaderAt, size int64, all []*foundSignature) (func(*
 	}
 	return func(s *foundSignature) document.SignatureState {
 		switch {
-		case !signedFieldsAt[s.end][s.field]:
+		case !signedFieldsAt[s.signedRangeEnd][s.fieldObjectNumber]:
 			return document.SignatureInvalid // the signature is not part of the revision it covers
-		case s.end <= changed:
+		case s.signedRangeEnd <= changed:
 			return document.SignatureChanged
 		}
 		return document.SignatureIntact
@@ -391,13 +391,13 @@ func compareRevisions(in io.ReaderAt, size int64, all []*foundSignature) (func(*
 
 // isUnchanged reports whether current has the same content as the revision that ends at earlier. The allowed additions
 // depend on current, so the earlier revision is parsed again; keeping it would double the memory use.
-func isUnchanged(in io.ReaderAt, earlier int64, current *revision, signedBefore map[int]bool) (bool, error) {
+func isUnchanged(file io.ReaderAt, earlier int64, current *revision, signedBefore map[int]bool) (bool, error) {
 	excluded := current.harmlessAdditions(signedBefore)
 	after, err := current.hashObjects(signedBefore, excluded)
 	if err != nil {
 		return false, err
 	}
-	previous, err := openRevision(in, earlier)
+	previous, err := openRevision(file, earlier)
 	if err != nil {
 		return false, err
 	}
@@ -408,7 +408,7 @@ func isUnchanged(in io.ReaderAt, earlier int64, current *revision, signedBefore 
 
 // hasCleanEnd reports whether the file has no data after %%EOF. Viewers disagree on whether such data belongs to the
 // file.
-func hasCleanEnd(in io.ReaderAt, size int64) bool {
-	tail, err := readRange(in, max(0, size-1024), size)
+func hasCleanEnd(file io.ReaderAt, size int64) bool {
+	tail, err := readRange(file, max(0, size-1024), size)
 	return err == nil && trailerPattern.Match(tail)
 }

@@ -29,7 +29,7 @@ var noDeadline = context.Background()
 
 // Verify verifies up to document.MaxSignatures signatures of a file, earliest first. authorities holds the trusted
 // CAs; nil trusts none. It returns an error if the file is too large or cannot be parsed.
-func Verify(in io.ReaderAt, size int64, authorities *x509.CertPool) (out []document.Signature, err error) {
+func Verify(file io.ReaderAt, size int64, authorities *x509.CertPool) (out []document.Signature, err error) {
 	defer func() {
 		if v := recover(); v != nil {
 			out, err = nil, fmt.Errorf("signatures: %v", v)
@@ -41,11 +41,11 @@ func Verify(in io.ReaderAt, size int64, authorities *x509.CertPool) (out []docum
 	if authorities == nil {
 		authorities = x509.NewCertPool() // nil would select the system roots
 	}
-	all, err := findSignatures(in, size, authorities)
+	all, err := findSignatures(file, size, authorities)
 	if err != nil {
 		return nil, err
 	}
-	finalState, err := compareRevisions(in, size, all)
+	finalState, err := compareRevisions(file, size, all)
 	if err != nil {
 		return nil, err
 	}
@@ -61,13 +61,13 @@ func Verify(in io.ReaderAt, size int64, authorities *x509.CertPool) (out []docum
 // foundSignature is a signature with its location in the file.
 type foundSignature struct {
 	document.Signature
-	field int   // object number
-	end   int64 // end of the signed bytes
+	fieldObjectNumber int   // object number
+	signedRangeEnd    int64 // end of the signed bytes
 }
 
 // findSignatures returns the signatures, each verified against its own byte range.
-func findSignatures(in io.ReaderAt, size int64, authorities *x509.CertPool) ([]*foundSignature, error) {
-	r, err := openRevision(in, size)
+func findSignatures(file io.ReaderAt, size int64, authorities *x509.CertPool) ([]*foundSignature, error) {
+	r, err := openRevision(file, size)
 	if err != nil {
 		return nil, err
 	}
@@ -76,19 +76,19 @@ func findSignatures(in io.ReaderAt, size int64, authorities *x509.CertPool) ([]*
 		if f.value == nil || isTimestamp(f.value) {
 			continue
 		}
-		s := &foundSignature{field: number}
-		s.end, err = signedRangeEnd(in, size, f.value)
+		s := &foundSignature{fieldObjectNumber: number}
+		s.signedRangeEnd, err = signedRangeEnd(file, size, f.value)
 		if err != nil {
 			s.State = document.SignatureInvalid
 		}
-		s.verify(in, r.ctx, f.value, authorities)
+		s.verify(file, r.ctx, f.value, authorities)
 		out = append(out, s)
 	}
 	slices.SortFunc(out, func(a, b *foundSignature) int {
-		if a.end != b.end {
-			return int(a.end - b.end) // at most MaxBytes
+		if a.signedRangeEnd != b.signedRangeEnd {
+			return int(a.signedRangeEnd - b.signedRangeEnd) // at most MaxBytes
 		}
-		return a.field - b.field
+		return a.fieldObjectNumber - b.fieldObjectNumber
 	})
 	return out[:min(len(out), document.MaxSignatures)], nil
 }
@@ -106,7 +106,7 @@ var trailerPattern = regexp.MustCompile(`startxref\s+\d+\s+%%EOF\s*$`)
 
 // signedRangeEnd returns the end of the signed bytes. They must span from the start of the file to the end of a
 // revision, except for the signature value.
-func signedRangeEnd(in io.ReaderAt, size int64, value types.Dict) (end int64, err error) {
+func signedRangeEnd(file io.ReaderAt, size int64, value types.Dict) (end int64, err error) {
 	list := value.ArrayEntry("ByteRange")
 	if len(list) != 4 {
 		return 0, errInvalidByteRange
@@ -123,10 +123,10 @@ func signedRangeEnd(in io.ReaderAt, size int64, value types.Dict) (end int64, er
 	if byteRange[0] != 0 || byteRange[1] == 0 || byteRange[2] <= byteRange[1] || end > size {
 		return 0, errInvalidByteRange
 	}
-	if gap, err := readRange(in, byteRange[1], byteRange[2]); err != nil || !hexStringPattern.Match(gap) {
+	if gap, err := readRange(file, byteRange[1], byteRange[2]); err != nil || !hexStringPattern.Match(gap) {
 		return 0, errInvalidByteRange
 	}
-	tail, err := readRange(in, max(byteRange[2], end-1024), end)
+	tail, err := readRange(file, max(byteRange[2], end-1024), end)
 	if err != nil || !trailerPattern.Match(tail) {
 		return 0, errInvalidByteRange
 	}
@@ -137,14 +137,14 @@ func signedRangeEnd(in io.ReaderAt, size int64, value types.Dict) (end int64, er
 var hexStringPattern = regexp.MustCompile(`^<[0-9A-Fa-f\s]*>$`)
 
 // readRange reads the bytes in [from, to).
-func readRange(in io.ReaderAt, from, to int64) ([]byte, error) {
+func readRange(file io.ReaderAt, from, to int64) ([]byte, error) {
 	out := make([]byte, to-from)
-	_, err := io.ReadFull(io.NewSectionReader(in, from, to-from), out)
+	_, err := io.ReadFull(io.NewSectionReader(file, from, to-from), out)
 	return out, err
 }
 
 // verify fills in the signer and checks the signature against its bytes. A state that is already set is kept.
-func (s *foundSignature) verify(in io.ReaderAt, ctx *model.Context, value types.Dict, authorities *x509.CertPool) {
+func (s *foundSignature) verify(file io.ReaderAt, ctx *model.Context, value types.Dict, authorities *x509.CertPool) {
 	presetState := s.State
 	s.State = document.SignatureUnchecked
 	if c := parseSignerCert(value); c != nil {
@@ -157,7 +157,7 @@ func (s *foundSignature) verify(in io.ReaderAt, ctx *model.Context, value types.
 	}
 	switch found.Details.SubFilter {
 	case "adbe.pkcs7.detached", "ETSI.CAdES.detached", "adbe.pkcs7.sha1":
-		err := sign.ValidatePKCS7Signatures(noDeadline, in, value, false, false, true, 0, authorities, &found, ctx)
+		err := sign.ValidatePKCS7Signatures(noDeadline, file, value, false, false, true, 0, authorities, &found, ctx)
 		if err == nil && len(found.Details.Signers) == 1 {
 			evidence := found.Details.Signers[0].Evidence
 			s.State, authentic = stateFromEvidence(evidence), evidence.SignatureAuthenticated == model.True

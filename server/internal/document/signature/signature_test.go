@@ -48,7 +48,7 @@ func TestSignerAndTime(t *testing.T) {
 		t.Errorf("unsigned file: got %v, want no signatures", got)
 	}
 	pdf.Sign(person, signedAt)
-	want := document.Signature{State: document.SignatureIntact, Name: "Nguyễn Thị Ánh Tuyết", Unit: "UBND tỉnh Thừa Thiên Huế", Issuer: "CA của phòng", At: signedAt, Trusted: true}
+	want := document.Signature{State: document.SignatureIntact, SignerName: "Nguyễn Thị Ánh Tuyết", SignerUnit: "UBND tỉnh Thừa Thiên Huế", Issuer: "CA của phòng", SignedAt: signedAt, Trusted: true}
 	if diff := cmp.Diff([]document.Signature{want}, check(t, pdf.Bytes(), root)); diff != "" {
 		t.Error(diff)
 	}

@@ -64,7 +64,7 @@ func (inv Invitation) Attachment() (mailqueue.Attachment, error) {
 	if err := p.WithEdits(inv.Edits).PDF(&b); err != nil {
 		return mailqueue.Attachment{}, fmt.Errorf("invitation: %w", err)
 	}
-	return mailqueue.Attachment{Name: "Giấy mời.pdf", Type: "application/pdf", Data: b.Bytes()}, nil
+	return mailqueue.Attachment{Name: "Giấy mời.pdf", MediaType: "application/pdf", Data: b.Bytes()}, nil
 }
 
 // Email returns the e-mail for a current or former participant. Someone who is no longer invited gets a withdrawal.
@@ -76,7 +76,7 @@ func (inv Invitation) Email(from mail.Address, recipient Recipient) (mailqueue.E
 		return mailqueue.Email{}, err
 	}
 	return mailqueue.Email{Person: recipient.Person, To: to, Subject: inv.subject(recipient.LastSent, withdrawn), Text: inv.emailBody(recipient, withdrawn),
-		Calendar: calendar, Method: itipMethod(to, withdrawn), NoAttachments: withdrawn}, nil
+		Calendar: calendar, CalendarMethod: itipMethod(to, withdrawn), NoAttachments: withdrawn}, nil
 }
 
 func (inv Invitation) isWithdrawnFor(recipient meeting.PersonID) bool {

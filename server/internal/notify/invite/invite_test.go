@@ -81,8 +81,8 @@ func TestCalendarEntry(t *testing.T) {
 			t.Errorf("%s = %q, want %q", p, got, want)
 		}
 	}
-	if email.Method != "REQUEST" || !strings.Contains(string(email.Calendar), "\r\nMETHOD:REQUEST\r\n") {
-		t.Errorf("the method is %s", email.Method)
+	if email.CalendarMethod != "REQUEST" || !strings.Contains(string(email.Calendar), "\r\nMETHOD:REQUEST\r\n") {
+		t.Errorf("the method is %s", email.CalendarMethod)
 	}
 	if cn := c.Events()[0].GetProperty(ics.ComponentPropertyOrganizer).ICalParameters["CN"]; len(cn) != 1 || cn[0] != "Văn phòng UBND thành phố Hải Lam" {
 		t.Errorf("the organizer is %q", cn)
@@ -176,7 +176,7 @@ func TestWithdrawalCancelsCalendarEntry(t *testing.T) {
 			t.Fatal(err)
 		}
 		_, value := parseEvent(t, email.Calendar)
-		if email.Method != "CANCEL" || !email.NoAttachments || value(ics.ComponentPropertyStatus) != "CANCELLED" || value(ics.ComponentPropertySequence) != "2" ||
+		if email.CalendarMethod != "CANCEL" || !email.NoAttachments || value(ics.ComponentPropertyStatus) != "CANCELLED" || value(ics.ComponentPropertySequence) != "2" ||
 			value(ics.ComponentPropertyDtStart) != "20261124T010000Z" || !strings.Contains(email.Text, "thu hồi giấy mời") || !strings.Contains(email.Text, "08 giờ 00, thứ Ba") {
 			t.Errorf("%s\n%s\n%s", email.Subject, email.Text, email.Calendar)
 		}

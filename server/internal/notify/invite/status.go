@@ -109,7 +109,7 @@ const defaultExpiry = 48 * time.Hour
 
 // Mailing builds the mailing for the given recipients.
 func (inv Invitation) Mailing(id string, from mail.Address, to []Status) (mailqueue.Mailing, error) {
-	out := mailqueue.Mailing{ID: id, Meeting: inv.Meeting, At: inv.At, Expires: inv.Revision.Starts}
+	out := mailqueue.Mailing{ID: id, MeetingID: inv.Meeting, QueuedAt: inv.At, Expires: inv.Revision.Starts}
 	if !out.Expires.After(inv.At) {
 		out.Expires = inv.At.Add(defaultExpiry)
 	}
@@ -133,7 +133,7 @@ func (inv Invitation) Mailing(id string, from mail.Address, to []Status) (mailqu
 		if err != nil {
 			return out, err
 		}
-		out.Files = []mailqueue.Attachment{f}
+		out.Attachments = []mailqueue.Attachment{f}
 	}
 	return out, nil
 }

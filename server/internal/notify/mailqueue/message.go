@@ -17,9 +17,9 @@ import (
 
 // Attachment is a file attached to an e-mail.
 type Attachment struct {
-	Name string `json:"name"` // display name; may be non-ASCII
-	Type string `json:"type"` // media type
-	Data []byte `json:"data"`
+	Name      string `json:"name"` // display name; may be non-ASCII
+	MediaType string `json:"type"` // media type
+	Data      []byte `json:"data"`
 }
 
 // Message is a complete e-mail message.
@@ -30,10 +30,10 @@ type Message struct {
 	Date     time.Time // in the time zone to display
 	Subject  string
 	Text     string
-	// Calendar is an optional iCalendar object, and Method is its iTIP method.
-	Calendar []byte
-	Method   string
-	Files    []Attachment
+	// Calendar is an optional iCalendar object, and CalendarMethod is its iTIP method.
+	Calendar       []byte
+	CalendarMethod string
+	Attachments    []Attachment
 }
 
 // Write writes the message in RFC 5322 format, as ASCII lines ending in CRLF.
@@ -47,9 +47,9 @@ func (m Message) Write(w io.Writer) error {
 	out.SetMessageIDWithValue(sanitizeHeader(m.ID))
 	out.SetBodyString(gomail.TypeTextPlain, strings.ToValidUTF8(m.Text, "?"))
 	if len(m.Calendar) > 0 { // Outlook and Gmail expect the calendar as an alternative to the text
-		out.AddAlternativeString(gomail.ContentType("text/calendar; method="+m.Method), string(m.Calendar), gomail.WithPartEncoding(gomail.EncodingB64))
+		out.AddAlternativeString(gomail.ContentType("text/calendar; method="+m.CalendarMethod), string(m.Calendar), gomail.WithPartEncoding(gomail.EncodingB64))
 	}
-	for _, f := range m.Files {
+	for _, f := range m.Attachments {
 		if err := out.AttachReader("", bytes.NewReader(f.Data), attachmentHeaders(f)); err != nil {
 			return fmt.Errorf("attach %s: %w", f.Name, err)
 		}
@@ -63,7 +63,7 @@ func (m Message) Write(w io.Writer) error {
 func attachmentHeaders(f Attachment) gomail.FileOption {
 	disposition := mime.FormatMediaType("attachment", map[string]string{"filename": sanitizeHeader(f.Name)})
 	return func(out *gomail.File) {
-		out.Header.Set("Content-Type", f.Type)
+		out.Header.Set("Content-Type", f.MediaType)
 		out.Header.Set("Content-Disposition", strings.Replace(disposition, "; ", ";\r\n ", 1))
 	}
 }

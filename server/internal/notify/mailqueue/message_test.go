@@ -21,8 +21,8 @@ func sampleMessage() Message {
 		To:   mail.Address{Name: "Nguyễn Thị Hồng Hạnh", Address: "hanh@hailam.gov.vn"},
 		Date: time.Date(2026, 11, 20, 8, 30, 0, 0, workday.Zone), Subject: "Giấy mời dự Phiên họp thường kỳ tháng 11 của Ủy ban nhân dân thành phố Hải Lam nhiệm kỳ 2026-2031",
 		Text:     "Kính gửi: Nguyễn Thị Hồng Hạnh\n\nTrân trọng kính mời.\n.\nMột dòng = một ý.",
-		Calendar: []byte("BEGIN:VCALENDAR\r\nEND:VCALENDAR\r\n"), Method: "REQUEST",
-		Files: []Attachment{{Name: "Giấy mời.pdf", Type: "application/pdf", Data: bytes.Repeat([]byte("%PDF-"), 100)}, {Name: "lich.ics", Type: "application/ics", Data: []byte("x")}},
+		Calendar: []byte("BEGIN:VCALENDAR\r\nEND:VCALENDAR\r\n"), CalendarMethod: "REQUEST",
+		Attachments: []Attachment{{Name: "Giấy mời.pdf", MediaType: "application/pdf", Data: bytes.Repeat([]byte("%PDF-"), 100)}, {Name: "lich.ics", MediaType: "application/ics", Data: []byte("x")}},
 	}
 }
 
@@ -66,9 +66,9 @@ func TestMessageRoundTrip(t *testing.T) {
 	if err != nil || mediaType != "text/calendar" || params["method"] != "REQUEST" || params["charset"] != "UTF-8" || !bytes.Equal(decodeBase64(t, calendarPart), m.Calendar) {
 		t.Errorf("the calendar's entry is %s with %v, %v", mediaType, params, err)
 	}
-	for _, want := range m.Files {
+	for _, want := range m.Attachments {
 		f := nextPart(t, mixed)
-		if f.FileName() != want.Name || f.Header.Get("Content-Type") != want.Type || !bytes.Equal(decodeBase64(t, f), want.Data) {
+		if f.FileName() != want.Name || f.Header.Get("Content-Type") != want.MediaType || !bytes.Equal(decodeBase64(t, f), want.Data) {
 			t.Errorf("attachment %s arrived as %s, or with other content", want.Name, f.FileName())
 		}
 	}
@@ -122,7 +122,7 @@ func TestMessageLinesAreShortASCII(t *testing.T) {
 func TestNoHeaderInjection(t *testing.T) {
 	m := sampleMessage()
 	m.Subject, m.To.Name, m.ID = "x\r\nBcc: a@b.vn", "An\r\n\r\nthân", "1\r\nBcc: c@d.vn"
-	m.Files[0].Name = "a\r\nX-Y: z.pdf"
+	m.Attachments[0].Name = "a\r\nX-Y: z.pdf"
 	got, err := mail.ReadMessage(bytes.NewReader(encodeMessage(t, m)))
 	if err != nil {
 		t.Fatal(err)

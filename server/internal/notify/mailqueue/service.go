@@ -111,7 +111,7 @@ func (s *Service) Deliveries(ctx context.Context, meeting string) ([]Delivery, e
 		if delivery.State != Pending {
 			continue
 		}
-		if f := s.lastFailure(emailKey{delivery.Mailing, delivery.Person}); f != nil {
+		if f := s.lastFailure(emailKey{delivery.MailingID, delivery.Person}); f != nil {
 			all[i].Code, all[i].ServerReply = f.Code, f.ServerReply
 		}
 	}
@@ -298,7 +298,7 @@ func (s *Service) expiryFailure(k emailKey) *Failure {
 // saveOutcome saves the outcome of an e-mail. It retries until the store succeeds, because the e-mail would otherwise
 // be sent again.
 func (s *Service) saveOutcome(ctx context.Context, d dueEmail, f *Failure) {
-	delivery := Delivery{Mailing: d.emailKey.mailing, Person: d.person, State: Sent, At: s.Now()}
+	delivery := Delivery{MailingID: d.emailKey.mailing, Person: d.person, State: Sent, At: s.Now()}
 	if f != nil {
 		delivery.State, delivery.Code, delivery.ServerReply = Refused, f.Code, f.ServerReply
 	}
@@ -321,10 +321,10 @@ func (s *Service) saveOutcome(ctx context.Context, d dueEmail, f *Failure) {
 
 func (s *Service) buildMessage(d dueEmail) Message {
 	_, domain, _ := strings.Cut(s.From.Address, "@")
-	m := Message{ID: d.emailKey.mailing + "." + string(d.person) + "@" + domain, From: s.From, To: d.email.To, Date: d.mailing.At,
-		Subject: d.email.Subject, Text: d.email.Text, Calendar: d.email.Calendar, Method: d.email.Method}
+	m := Message{ID: d.emailKey.mailing + "." + string(d.person) + "@" + domain, From: s.From, To: d.email.To, Date: d.mailing.QueuedAt,
+		Subject: d.email.Subject, Text: d.email.Text, Calendar: d.email.Calendar, CalendarMethod: d.email.CalendarMethod}
 	if !d.email.NoAttachments {
-		m.Files = d.mailing.Files
+		m.Attachments = d.mailing.Attachments
 	}
 	return m
 }

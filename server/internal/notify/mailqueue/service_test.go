@@ -54,8 +54,8 @@ func address(n int) string { return "p" + strconv.Itoa(n) + "@hailam.gov.vn" }
 // enqueue queues an e-mail to each of the first n people, expiring in two days.
 func (fx *fixture) enqueue(id string, n int) {
 	fx.t.Helper()
-	m := mailqueue.Mailing{ID: id, Meeting: "m", At: time.Now(), Expires: time.Now().Add(48 * time.Hour),
-		Files: []mailqueue.Attachment{{Name: "Giấy mời.pdf", Type: "application/pdf", Data: []byte("%PDF-")}}}
+	m := mailqueue.Mailing{ID: id, MeetingID: "m", QueuedAt: time.Now(), Expires: time.Now().Add(48 * time.Hour),
+		Attachments: []mailqueue.Attachment{{Name: "Giấy mời.pdf", MediaType: "application/pdf", Data: []byte("%PDF-")}}}
 	for i := range n {
 		m.Emails = append(m.Emails, mailqueue.Email{Person: roster.PersonID("p" + strconv.Itoa(i)), To: mail.Address{Name: "Trần Thị An", Address: address(i)}, Subject: "Giấy mời", Text: "Kính mời"})
 	}

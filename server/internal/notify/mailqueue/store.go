@@ -12,13 +12,13 @@ import (
 // Mailing is one send request: an e-mail for each of several people, with shared attachments.
 type Mailing struct {
 	// ID is the idempotency key: repeating a request sends nothing twice.
-	ID      string
-	Meeting string
-	At      time.Time
+	ID        string
+	MeetingID string
+	QueuedAt  time.Time
 	// Expires is the time after which unsent e-mails are given up.
-	Expires time.Time
-	Files   []Attachment
-	Emails  []Email
+	Expires     time.Time
+	Attachments []Attachment
+	Emails      []Email
 }
 
 // Email is one recipient's message in a Mailing.
@@ -27,9 +27,9 @@ type Email struct {
 	To      mail.Address    `json:"to"`
 	Subject string          `json:"subject"`
 	Text    string          `json:"text"`
-	// Calendar is an iCalendar object, and Method is its iTIP method.
-	Calendar []byte `json:"calendar,omitempty"`
-	Method   string `json:"method,omitempty"`
+	// Calendar is an iCalendar object, and CalendarMethod is its iTIP method.
+	Calendar       []byte `json:"calendar,omitempty"`
+	CalendarMethod string `json:"method,omitempty"`
 	// NoAttachments omits the mailing's files.
 	NoAttachments bool `json:"bare,omitempty"`
 	// Metadata is opaque caller data, returned in the Delivery.
@@ -49,10 +49,10 @@ const (
 
 // Delivery is the delivery status of one e-mail.
 type Delivery struct {
-	Mailing string
-	Person  roster.PersonID
-	Address string
-	State   State
+	MailingID string
+	Person    roster.PersonID
+	Address   string
+	State     State
 	// At is when the state was reached, or when a pending e-mail was queued.
 	At time.Time
 	// Code is the reason why the e-mail was refused or is still pending; see package protocol. ServerReply is the mail

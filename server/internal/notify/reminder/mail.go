@@ -28,8 +28,8 @@ type MailQueue interface {
 // due dates and source documents.
 type EmailNotifier struct {
 	Queue MailQueue
-	// Room returns the roster, for names.
-	Room func() roster.State
+	// Roster returns the roster, for names.
+	Roster func() roster.State
 }
 
 // Remind implements Notifier.
@@ -38,8 +38,8 @@ func (n EmailNotifier) Remind(ctx context.Context, batch Batch) error {
 	if err != nil {
 		return fmt.Errorf("read contacts: %w", err)
 	}
-	room := n.Room()
-	out := mailqueue.Mailing{ID: batch.ID, Meeting: batch.ID, At: batch.At, Expires: batch.At.Add(reminderExpiry)}
+	room := n.Roster()
+	out := mailqueue.Mailing{ID: batch.ID, MeetingID: batch.ID, QueuedAt: batch.At, Expires: batch.At.Add(reminderExpiry)}
 	for _, digest := range batch.Digests {
 		person, inRoster := room.People[digest.To]
 		if address := contacts[digest.To].Mail; inRoster && address != "" {

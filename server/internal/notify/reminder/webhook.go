@@ -28,8 +28,8 @@ type Webhook struct {
 	Secret []byte // signing key
 	Client *http.Client
 	Now    func() time.Time
-	// Room returns the roster, for names. Contacts returns phone numbers and e-mail addresses.
-	Room     func() roster.State
+	// Roster returns the roster, for names. Contacts returns phone numbers and e-mail addresses.
+	Roster   func() roster.State
 	Contacts func(ctx context.Context) (map[roster.PersonID]roster.Contact, error)
 
 	batchID   string // the batch that delivered refers to
@@ -89,7 +89,7 @@ func (w *Webhook) Remind(ctx context.Context, m Batch) error {
 	if w.batchID != m.ID {
 		w.batchID, w.delivered = m.ID, map[task.PersonID]bool{}
 	}
-	room := w.Room()
+	room := w.Roster()
 	var refused, failed error
 	for _, digest := range m.Digests {
 		person, inRoster := room.People[digest.To]

@@ -81,7 +81,7 @@ func setupWebhook(t *testing.T, service *fakeMessagingService) (newWebhook func(
 		if err != nil {
 			t.Fatal(err)
 		}
-		w.Room = func() roster.State {
+		w.Roster = func() roster.State {
 			return roster.State{People: map[roster.PersonID]roster.Person{"an": {Name: "An"}, "binh": {Name: "Bình"}, "chi": {Name: "Chi"}}}
 		}
 		w.Contacts = func(context.Context) (map[roster.PersonID]roster.Contact, error) {

@@ -179,7 +179,7 @@ func statSized(fsys fs.FS, want fileInfo) (fs.FileInfo, error) {
 	return info, nil
 }
 
-// recheck verifies a file that was written earlier, and updates f.Modified. Unless
+// recheck verifies a file that was written earlier, and updates f.ModTimeNanos. Unless
 // full is set, it reads the file only if its modification time has changed.
 func (f *fileInfo) recheck(ctx context.Context, fsys fs.FS, full bool) error {
 	info, err := statSized(fsys, *f)
@@ -187,11 +187,11 @@ func (f *fileInfo) recheck(ctx context.Context, fsys fs.FS, full bool) error {
 		return err
 	}
 	modified := info.ModTime().UnixNano()
-	if full || modified != f.Modified {
+	if full || modified != f.ModTimeNanos {
 		if err := readVerified(ctx, fsys, *f, nil); err != nil {
 			return err
 		}
 	}
-	f.Modified = modified
+	f.ModTimeNanos = modified
 	return nil
 }

@@ -81,7 +81,7 @@ func writeTestFile(t testing.TB, path, content string) {
 func (r *testRoom) upload(content []byte, pages int) (hash string) {
 	r.t.Helper()
 	hash = must(r.blobs.Put(r.t.Context(), bytes.NewReader(content), 1<<30)).Hash
-	noErr(r.t, r.db.Documents().PutDocument(r.t.Context(), document.Record{Hash: hash, Info: document.Info{Sizes: make([]document.Size, pages)}}))
+	noErr(r.t, r.db.Documents().PutDocument(r.t.Context(), document.Record{Hash: hash, Info: document.Info{PageSizes: make([]document.Size, pages)}}))
 	return hash
 }
 

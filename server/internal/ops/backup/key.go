@@ -40,8 +40,8 @@ var keyMu sync.Mutex
 
 // RecoveryKey is the private key that decrypts a room's backups.
 type RecoveryKey struct {
-	identity *age.X25519Identity
-	pending  bool // it was read from a data folder, so nobody has confirmed storing it
+	identity      *age.X25519Identity
+	isUnconfirmed bool // it was read from a data folder, so nobody has confirmed storing it
 }
 
 // ParseKey parses a key as printed on the recovery sheet, or an age identity file.
@@ -73,7 +73,7 @@ func ReadKey(path string) (*RecoveryKey, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
-	key.pending = filepath.Base(filepath.Dir(path)) == StateDir
+	key.isUnconfirmed = filepath.Base(filepath.Dir(path)) == StateDir
 	return key, nil
 }
 
@@ -91,9 +91,9 @@ func (k *RecoveryKey) Sheet(room string) *sheet.Sheet {
 // decrypt them.
 type serverKey struct {
 	Recipient string `json:"recipient"` // the age public key
-	// Seed is derived one-way from the recovery key. The recovery sheet alone is
-	// therefore enough to authenticate a manifest on a new machine.
-	Seed []byte `json:"signing_seed"`
+	// SigningSeed is derived one-way from the recovery key. The recovery sheet alone is therefore enough to
+	// authenticate a manifest on a new machine.
+	SigningSeed []byte `json:"signing_seed"`
 }
 
 func mac(key []byte, message string) []byte {
@@ -103,11 +103,11 @@ func mac(key []byte, message string) []byte {
 }
 
 func (k *RecoveryKey) serverKey() serverKey {
-	return serverKey{Recipient: k.identity.Recipient().String(), Seed: mac([]byte(k.identity.String()), "phonghop backup seed")}
+	return serverKey{Recipient: k.identity.Recipient().String(), SigningSeed: mac([]byte(k.identity.String()), "phonghop backup seed")}
 }
 
 func (k serverKey) signingKey() ed25519.PrivateKey {
-	return ed25519.NewKeyFromSeed(mac(k.Seed, "manifest"))
+	return ed25519.NewKeyFromSeed(mac(k.SigningSeed, "manifest"))
 }
 
 // signer returns the public half of the signing key in hex.
@@ -119,7 +119,7 @@ func keyID(signer string) string { return strings.ToUpper(signer[:8]) }
 // documentName returns the file name of the document with this SHA-256. The name is
 // keyed, so a reader of the share cannot test whether the room has a known document.
 func (k serverKey) documentName(hash string) string {
-	id := hex.EncodeToString(mac(k.Seed, "document "+hash)[:16])
+	id := hex.EncodeToString(mac(k.SigningSeed, "document "+hash)[:16])
 	return "documents/" + id[:2] + "/" + id + ".age"
 }
 
@@ -165,7 +165,7 @@ type savedKey struct {
 	Checksum string `json:"checksum"`
 }
 
-func (k serverKey) checksum() string { return hex.EncodeToString(mac(k.Seed, k.Recipient)[:8]) }
+func (k serverKey) checksum() string { return hex.EncodeToString(mac(k.SigningSeed, k.Recipient)[:8]) }
 
 func (k serverKey) save(dataDir string) error {
 	text, err := json.Marshal(savedKey{k, k.checksum()})
@@ -211,7 +211,7 @@ func ReplaceKey(dataDir string) (*RecoveryKey, error) {
 
 func createKey(dataDir string) (*RecoveryKey, error) {
 	identity, err := age.GenerateX25519Identity()
-	key := &RecoveryKey{identity: identity, pending: true}
+	key := &RecoveryKey{identity: identity, isUnconfirmed: true}
 	if err == nil {
 		err = key.savePending(dataDir)
 	}

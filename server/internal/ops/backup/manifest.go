@@ -25,23 +25,23 @@ var (
 	documentFilePattern = regexp.MustCompile(`^documents/[0-9a-f]{2}/[0-9a-f]{32}\.age$`)
 )
 
-// header is the part of a manifest that stays small.
-type header struct {
-	Format int    `json:"format"`
-	Name   string `json:"name"`             // name of the manifest file, without its suffix
-	Room   string `json:"room"`             // the room's random ID
-	Series string `json:"series,omitempty"` // the directory name; empty for a single file
+// manifestHeader is the part of a manifest that stays small.
+type manifestHeader struct {
+	FormatVersion int    `json:"format"`
+	Name          string `json:"name"`             // name of the manifest file, without its suffix
+	RoomID        string `json:"room"`             // the room's random ID
+	Series        string `json:"series,omitempty"` // the directory name; empty for a single file
 	// Seq orders the backups of a series. Created does not, because clocks jump.
-	Seq      uint64    `json:"seq,omitempty"`
-	Created  time.Time `json:"created"`
-	Signer   string    `json:"signer"` // Ed25519 public key, hex
-	Snapshot fileInfo  `json:"snapshot"`
+	Seq             uint64    `json:"seq,omitempty"`
+	Created         time.Time `json:"created"`
+	SignerPublicKey string    `json:"signer"` // Ed25519 public key, hex
+	Snapshot        fileInfo  `json:"snapshot"`
 }
 
 // manifest describes one backup. It is stored unencrypted, so it must not hold
 // names, titles or hashes of plaintext.
 type manifest struct {
-	header
+	manifestHeader
 	Documents []fileInfo `json:"documents"`
 }
 
@@ -50,14 +50,13 @@ type fileInfo struct {
 	Name   string `json:"name"` // relative to the manifest, with slashes
 	Size   int64  `json:"size"`
 	SHA256 string `json:"sha256"` // hash of the ciphertext, hex
-	// Modified is the modification time, in Unix nanoseconds, at which the hash was
-	// last seen to match.
-	Modified int64 `json:"modified,omitempty"`
+	// ModTimeNanos is the modification time, in Unix nanoseconds, at which the hash was last seen to match.
+	ModTimeNanos int64 `json:"modified,omitempty"`
 }
 
 // sign returns the contents of the manifest file.
 func (m *manifest) sign(key serverKey) ([]byte, error) {
-	m.Format, m.Signer = formatVersion, key.signer()
+	m.FormatVersion, m.SignerPublicKey = formatVersion, key.signer()
 	body, err := json.MarshalIndent(m, "", " ")
 	if err != nil {
 		return nil, err
@@ -66,8 +65,8 @@ func (m *manifest) sign(key serverKey) ([]byte, error) {
 	return fmt.Appendf(nil, "{\"signature\": \"%x\", \"manifest\": %s}\n", signature, body), nil
 }
 
-// readManifest reads a manifest and checks that its Signer signed it. The caller
-// must decide whether it trusts that Signer. The error wraps ErrDamaged unless the
+// readManifest reads a manifest and checks that its SignerPublicKey signed it. The caller
+// must decide whether it trusts that key. The error wraps ErrDamaged unless the
 // file cannot be read.
 func readManifest(fsys fs.FS, name string) (*manifest, error) {
 	info, err := fs.Stat(fsys, name)
@@ -89,7 +88,7 @@ func readManifest(fsys fs.FS, name string) (*manifest, error) {
 	if json.Unmarshal(text, &signed) != nil || json.Unmarshal(signed.Manifest, m) != nil {
 		return nil, fmt.Errorf("%w: %s is not a manifest", ErrDamaged, name)
 	}
-	signer, _ := hex.DecodeString(m.Signer) // bad hex fails the checks below
+	signer, _ := hex.DecodeString(m.SignerPublicKey) // bad hex fails the checks below
 	signature, _ := hex.DecodeString(signed.Signature)
 	if len(signer) != ed25519.PublicKeySize || !ed25519.Verify(signer, append([]byte(signatureContext), signed.Manifest...), signature) {
 		return nil, fmt.Errorf("%w: the signature of %s is invalid", ErrDamaged, name)
@@ -98,8 +97,8 @@ func readManifest(fsys fs.FS, name string) (*manifest, error) {
 }
 
 func (m *manifest) validate() error {
-	if m.Format != formatVersion {
-		return fmt.Errorf("%w, or was written by a newer version: its format is %d", ErrDamaged, m.Format)
+	if m.FormatVersion != formatVersion {
+		return fmt.Errorf("%w, or was written by a newer version: its format is %d", ErrDamaged, m.FormatVersion)
 	}
 	if !snapshotNamePattern.MatchString(m.Snapshot.Name) {
 		return fmt.Errorf("%w: unexpected file %q", ErrDamaged, m.Snapshot.Name)

@@ -13,8 +13,8 @@ import (
 
 // Backup is an opened backup. It is not safe for concurrent use.
 type Backup struct {
-	Path string // path of the manifest or archive
-	Room string // the room's ID; for the old format it is set by Verify
+	Path   string // path of the manifest or archive
+	RoomID string // the room's ID; for the old format it is set by Verify
 	// Created is when the backup was started. The old format does not record that:
 	// Verify sets it to the time of the last event.
 	Created time.Time
@@ -77,8 +77,8 @@ func (b *Backup) load() (err error) {
 	} else if err != nil {
 		return err
 	}
-	b.Room, b.Created, b.KeyID = b.manifest.Room, b.manifest.Created, keyID(b.manifest.Signer)
-	if b.key != nil && b.key.serverKey().signer() != b.manifest.Signer {
+	b.RoomID, b.Created, b.KeyID = b.manifest.RoomID, b.manifest.Created, keyID(b.manifest.SignerPublicKey)
+	if b.key != nil && b.key.serverKey().signer() != b.manifest.SignerPublicKey {
 		return fmt.Errorf("%w: it names the key %s, and this key is %s", ErrWrongKey, b.KeyID, keyID(b.key.serverKey().signer()))
 	}
 	return nil
@@ -111,7 +111,7 @@ func findNewest(dir string, key *RecoveryKey) (string, error) {
 		series := filepath.Join(dir, e.Name())
 		if m := newestManifest(os.DirFS(series), signer); m != nil {
 			path = filepath.Join(series, m.Name+manifestSuffix)
-			choices = append(choices, fmt.Sprintf("%s (key %s, last backup %s)", series, keyID(m.Signer), m.Created.Format(time.RFC3339)))
+			choices = append(choices, fmt.Sprintf("%s (key %s, last backup %s)", series, keyID(m.SignerPublicKey), m.Created.Format(time.RFC3339)))
 		}
 	}
 	switch {

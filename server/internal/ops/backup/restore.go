@@ -53,7 +53,7 @@ func (b *Backup) Verify(ctx context.Context) error {
 		}
 		contents, err := sqlite.Inspect(ctx, db)
 		if b.manifest == nil {
-			b.Room, b.Created = contents.Room, contents.LastEvent
+			b.RoomID, b.Created = contents.RoomID, contents.LastEventAt
 		}
 		return err
 	})
@@ -112,7 +112,7 @@ func (b *Backup) saveKey(dataDir string) error {
 	switch {
 	case b.manifest == nil:
 		return nil // the first start creates one
-	case b.key.pending:
+	case b.key.isUnconfirmed:
 		return b.key.savePending(dataDir)
 	}
 	return b.key.serverKey().save(dataDir)
@@ -247,7 +247,7 @@ func (b *Backup) verifyHashes(ctx context.Context) error {
 	}
 	// A later backup may have rewritten a damaged document.
 	current := map[string]fileInfo{}
-	if newest := newestManifest(b.fsys, b.manifest.Signer); newest != nil {
+	if newest := newestManifest(b.fsys, b.manifest.SignerPublicKey); newest != nil {
 		for _, f := range newest.Documents {
 			current[f.Name] = f
 		}
@@ -272,7 +272,7 @@ func newestManifest(fsys fs.FS, signer string) (newest *manifest) {
 			continue
 		}
 		m, err := readManifest(fsys, e.Name())
-		if err == nil && e.Name() == m.Name+manifestSuffix && (signer == "" || m.Signer == signer) && (newest == nil || m.Seq > newest.Seq) {
+		if err == nil && e.Name() == m.Name+manifestSuffix && (signer == "" || m.SignerPublicKey == signer) && (newest == nil || m.Seq > newest.Seq) {
 			newest = m
 		}
 	}

@@ -25,7 +25,7 @@ import (
 func TestRestoreRoundTrip(t *testing.T) {
 	r := newRoom(t)
 	file, report := r.writeFile()
-	if report.Documents != 1 || report.VoteWasOpen || len(report.Damaged) > 0 {
+	if report.DocumentCount != 1 || report.VoteWasOpen || len(report.DamagedHashes) > 0 {
 		t.Errorf("report: %+v", report)
 	}
 	r.appendEvents(1)
@@ -68,11 +68,11 @@ func TestRestoreRefusesLeftoverJournals(t *testing.T) {
 
 func TestBackupReportsMissingDocuments(t *testing.T) {
 	r := newRoom(t)
-	if _, report := r.writeFile(); report.Missing != 0 {
+	if _, report := r.writeFile(); report.MissingDocuments != 0 {
 		t.Errorf("with all documents: %+v", report)
 	}
 	noErr(t, os.Remove(pathOfDocument(r.data, r.documentHash)))
-	if _, report := r.writeFile(); report.Missing != 1 {
+	if _, report := r.writeFile(); report.MissingDocuments != 1 {
 		t.Errorf("with a lost document: %+v", report)
 	}
 }
@@ -82,7 +82,7 @@ func TestRestoreKeepsOrdersToWipeALostDevice(t *testing.T) {
 	sqlitetest.Alter(t, r.data, `INSERT INTO session (token, name, person, device, device_name, shared, started, expires, wipe)
 		VALUES (randomblob(32), 'a', 'p', 'in use', '', 0, 1, 1e15, ''), (randomblob(32), 'b', 'p', 'lost', '', 0, 1, 1e15, 'all')`)
 	file, _ := r.writeFile()
-	if left := must(r.restore(file).db.Accounts().Sessions(t.Context(), "p")); len(left) != 1 || left[0].Wipe != "all" {
+	if left := must(r.restore(file).db.Accounts().Sessions(t.Context(), "p")); len(left) != 1 || left[0].PendingWipe != "all" {
 		t.Errorf("sessions after the restore: %+v", left)
 	}
 }
@@ -93,7 +93,7 @@ func TestBackupsContainNoPlaintext(t *testing.T) {
 	s := r.scheduler(t.TempDir())
 	s.backUpOnce(t, true)
 	file, _ := r.writeFile()
-	stored := readTree(t, s.Folder)
+	stored := readTree(t, s.BackupDir)
 	stored["manual"] = must(os.ReadFile(file))
 	for name, content := range stored {
 		for _, secret := range []string{documentText, tlsKey, "confidential", r.documentHash, r.documentHash[:16], "SQLite format", "AGE-SECRET", "authority"} {
@@ -104,7 +104,7 @@ func TestBackupsContainNoPlaintext(t *testing.T) {
 	}
 	secret := r.key.identity.String()
 	r.key = must(ParseKey(secret))
-	for name, content := range readTree(t, r.restore(s.Folder).data) {
+	for name, content := range readTree(t, r.restore(s.BackupDir).data) {
 		if bytes.Contains(content, []byte(secret)) {
 			t.Errorf("the backup brought the recovery key back in %s", name)
 		}
@@ -128,7 +128,7 @@ func TestManualRecoveryWithAge(t *testing.T) {
 	noErr(t, errors.Join(os.CopyFS(unzipped, z), z.Close()))
 	key := filepath.Join(t.TempDir(), "key.txt")
 	writeTestFile(t, key, r.key.identity.String()+"\n")
-	for dir, name := range map[string]string{s.series.dir(): s.series.state.Last, unzipped: archiveBackupName} {
+	for dir, name := range map[string]string{s.series.dir(): s.series.state.LastBackupName, unzipped: archiveBackupName} {
 		out := filepath.Join(t.TempDir(), "data")
 		cmd := exec.CommandContext(t.Context(), "sh", "-ec", string(script[1])) //nolint:gosec // from our own manual
 		cmd.Dir, cmd.Env = dir, append(os.Environ(), "KEY="+key, "OUT="+out, "NAME="+name)
@@ -147,7 +147,7 @@ func TestManualRecoveryWithAge(t *testing.T) {
 func TestOpenVoteIsLeftOut(t *testing.T) {
 	r := newRoom(t)
 	for _, vote := range []string{"m/i/closed", "m/i/open"} {
-		must(r.boxes.Create(t.Context(), ballotbox.Box{Vote: vote, Private: []byte("private key of " + vote), Public: []byte("q")}))
+		must(r.boxes.Create(t.Context(), ballotbox.Box{Vote: vote, PrivateKey: []byte("private key of " + vote), PublicKey: []byte("q")}))
 		noErr(t, r.boxes.Allocate(t.Context(), vote, []byte("{}"), 1, 5))
 	}
 	must(r.boxes.Seal(t.Context(), "m/i/closed"))
@@ -157,7 +157,7 @@ func TestOpenVoteIsLeftOut(t *testing.T) {
 	if !report.VoteWasOpen {
 		t.Error("the report does not mention the vote")
 	}
-	for _, path := range []string{file, s.Folder} {
+	for _, path := range []string{file, s.BackupDir} {
 		restoredRoom := r.restore(path)
 		if bytes.Contains(readTree(t, restoredRoom.data)[ballots.FileName], []byte("m/i/open")) {
 			t.Errorf("%s has the open vote", path)
@@ -175,7 +175,7 @@ func TestDamagedSourceFilesDoNotPreventABackup(t *testing.T) {
 	noErr(t, r.boxes.Close())
 	writeTestFile(t, filepath.Join(r.data, ballots.FileName), strings.Repeat("not a database ", 1000))
 	file, report := r.writeFile()
-	if !slices.Equal(report.Damaged, []string{bad}) || !report.BallotsDamaged {
+	if !slices.Equal(report.DamagedHashes, []string{bad}) || !report.BallotsDamaged {
 		t.Errorf("report: %+v", report)
 	}
 	r.restore(file).wantDocument()
@@ -209,7 +209,7 @@ func TestDamagedOrForgedBackupsAreRefused(t *testing.T) {
 	large := r.upload(randomBytes(200<<10), 1) // more than one age chunk
 	s := r.scheduler(t.TempDir())
 	s.backUpOnce(t, true)
-	key, name := r.key.serverKey(), s.series.state.Last
+	key, name := r.key.serverKey(), s.series.state.LastBackupName
 	doc, manifestFile := key.documentName(large), name+manifestSuffix
 	foreignKey := must(createKey(t.TempDir())).serverKey()
 	resign := func(signingKey serverKey, change func(*manifest)) func() {
@@ -275,7 +275,7 @@ func TestSkipDamagedRestoresTheRest(t *testing.T) {
 	s := r.scheduler(t.TempDir())
 	s.backUpOnce(t, true)
 	flipByte(t, filepath.Join(s.series.dir(), lost), true)
-	b, data := must(Open(s.Folder, r.key)), t.TempDir()
+	b, data := must(Open(s.BackupDir, r.key)), t.TempDir()
 	b.SkipDamaged = true
 	noErr(t, b.Restore(t.Context(), data))
 	if got := must(listDocuments(data)); !slices.Equal(got, []string{r.documentHash}) || !slices.Equal(b.Skipped, []string{lost}) {

@@ -39,16 +39,16 @@ const (
 
 // Scheduler backs up a data folder once a day, at every break and close of a
 // meeting, and every 15 minutes during a sitting. It writes into its own directory
-// below Folder, so several rooms can share Folder.
+// below BackupDir, so several rooms can share BackupDir.
 //
 // Set the fields before Run. Status is safe for concurrent use.
 type Scheduler struct {
-	Data, Folder string
-	Room         string // the room's ID, used in the directory name
-	Log          *slog.Logger
-	// Sittings reports whether a sitting is in progress, and a counter that changes at
-	// every break, adjournment and close. It must not block. It may be nil.
-	Sittings func() (active bool, breaks uint64)
+	DataDir, BackupDir string
+	RoomID             string // the room's ID, used in the directory name
+	Log                *slog.Logger
+	// SittingStatus reports whether a sitting is in progress, and a counter that changes at every break, adjournment
+	// and close. It must not block. It may be nil.
+	SittingStatus func() (active bool, breaks uint64)
 	// OnChange is called when the Problem or the result of Unconfirmed changes. It may be nil.
 	OnChange func()
 	// OnDamaged is called for each document found corrupt in the data folder. It may be nil.
@@ -60,15 +60,15 @@ type Scheduler struct {
 	beforeWrite func() error
 
 	// Owned by the worker goroutine. These times use the monotonic clock.
-	series            series
-	breaks            uint64
-	sitting           bool
+	series            backupSeries
+	lastBreakCount    uint64
+	sittingActive     bool
 	backupDue         bool // a backup is needed now
-	evicted           bool // see evictOnFull
+	hasEvictedBackups bool // see evictOnFull
 	notBefore         time.Time
 	nextCheck         time.Time
 	nextSittingBackup time.Time // time of the next backup within a sitting
-	rejected          []string  // invalid manifests that were already logged
+	rejectedManifests []string  // invalid manifests that were already logged
 
 	mu           sync.Mutex
 	lastBackup   time.Time // time of the newest verified backup, by the wall clock
@@ -108,13 +108,13 @@ func (s *Scheduler) Run(ctx context.Context) {
 		runPeriodically(ctx, func() { s.runDueWork(ctx) })
 	})
 	// Problems are reported from this goroutine, because the worker may hang.
-	reported, unconfirmed := OK, IsKeyUnconfirmed(s.Data)
+	reported, unconfirmed := OK, IsKeyUnconfirmed(s.DataDir)
 	runPeriodically(ctx, func() {
 		problem, err := s.updateLateness()
 		if problem != reported && problem != OK {
-			s.Log.Error("backups are not being made; meetings continue", "problem", string(problem), "folder", s.Folder, "do", remedies[problem], "err", err)
+			s.Log.Error("backups are not being made; meetings continue", "problem", string(problem), "folder", s.BackupDir, "do", remedies[problem], "err", err)
 		}
-		if now := IsKeyUnconfirmed(s.Data); problem != reported || now != unconfirmed {
+		if now := IsKeyUnconfirmed(s.DataDir); problem != reported || now != unconfirmed {
 			if reported, unconfirmed = problem, now; s.OnChange != nil {
 				s.OnChange()
 			}
@@ -183,14 +183,14 @@ func (s *Scheduler) attempt(ctx context.Context, do func(context.Context) error)
 
 // start loads the state and finds the newest backup.
 func (s *Scheduler) start(ctx context.Context) error {
-	saved := loadState(s.Data)
-	s.series = series{dataDir: s.Data, folder: s.Folder, state: saved, progress: s.recordProgress}
-	s.backupDue = saved.Pending
-	shortRuns := saved.Starts
-	if saved.Starts++; shortRuns < maxShortRuns {
+	saved := loadState(s.DataDir)
+	s.series = backupSeries{dataDir: s.DataDir, folder: s.BackupDir, state: saved, onProgress: s.recordProgress}
+	s.backupDue = saved.SittingBackupPending
+	shortRuns := saved.StartsSinceCheck
+	if saved.StartsSinceCheck++; shortRuns < maxShortRuns {
 		s.notBefore = time.Now().Add(startDelay)
 	}
-	if err := saved.save(s.Data); err != nil {
+	if err := saved.save(s.DataDir); err != nil {
 		return err
 	}
 	if err := s.checkNewest(ctx); err != nil {
@@ -201,8 +201,8 @@ func (s *Scheduler) start(ctx context.Context) error {
 		s.lateAfter = time.Now()
 		s.mu.Unlock()
 	}
-	if unencrypted := ListUnencrypted(s.Folder); len(unencrypted) > 0 {
-		s.Log.Warn("unencrypted backups of an earlier version remain; delete them once the recovery sheet is stored", "folder", s.Folder, "count", len(unencrypted))
+	if unencrypted := ListUnencrypted(s.BackupDir); len(unencrypted) > 0 {
+		s.Log.Warn("unencrypted backups of an earlier version remain; delete them once the recovery sheet is stored", "folder", s.BackupDir, "count", len(unencrypted))
 	}
 	return nil
 }
@@ -214,7 +214,7 @@ func (s *Scheduler) runDueWork(ctx context.Context) {
 	if now.Before(s.notBefore) {
 		return
 	}
-	if s.sitting && !now.Before(s.nextSittingBackup) {
+	if s.sittingActive && !now.Before(s.nextSittingBackup) {
 		s.backupDue = true
 	}
 	switch {
@@ -230,8 +230,8 @@ func (s *Scheduler) runDueWork(ctx context.Context) {
 // dailyDue lets the daily backup wait up to a day for a sitting to end, because it
 // reads every file. It is also due if the clock was set back.
 func (s *Scheduler) dailyDue() bool {
-	age := s.now().Sub(s.series.state.Verified)
-	if s.sitting {
+	age := s.now().Sub(s.series.state.VerifiedAt)
+	if s.sittingActive {
 		return age.Abs() >= 2*dailyInterval
 	}
 	return age >= dailyInterval || age < -time.Minute
@@ -248,34 +248,34 @@ func (s *Scheduler) checkAndRepair(ctx context.Context) error {
 }
 
 func (s *Scheduler) keyUnchanged() bool {
-	key, err := loadKey(s.Data)
+	key, err := loadKey(s.DataDir)
 	return err == nil && key.Recipient == s.series.key.Recipient
 }
 
 // observeSittings turns the activity in the room into due backups.
 func (s *Scheduler) observeSittings() {
-	if s.Sittings == nil {
+	if s.SittingStatus == nil {
 		return
 	}
-	sitting, breaks := s.Sittings()
-	if sitting && !s.sitting {
+	sitting, breaks := s.SittingStatus()
+	if sitting && !s.sittingActive {
 		s.nextSittingBackup = time.Now().Add(sittingInterval)
 	}
-	if breaks != s.breaks {
+	if breaks != s.lastBreakCount {
 		s.backupDue, s.notBefore = true, time.Time{}
 	}
-	s.sitting, s.breaks = sitting, breaks
+	s.sittingActive, s.lastBreakCount = sitting, breaks
 	// If the machine is switched off before the backup, the next start makes up for it.
-	if saved := s.series.state; (sitting || s.backupDue) && !saved.Pending {
-		saved.Pending = true
-		_ = saved.save(s.Data) // the backup saves the state too, and reports the error
+	if saved := s.series.state; (sitting || s.backupDue) && !saved.SittingBackupPending {
+		saved.SittingBackupPending = true
+		_ = saved.save(s.DataDir) // the backup saves the state too, and reports the error
 	}
 }
 
 // openSeries loads the key and lists the backups. It starts a new series if the key has changed, or if a copy of this
 // data folder has written to the directory.
 func (s *Scheduler) openSeries() (err error) {
-	if s.series.key, err = currentKey(s.Data); err != nil {
+	if s.series.key, err = currentKey(s.DataDir); err != nil {
 		return err
 	}
 	if err := s.prepareFolder(); err != nil {
@@ -283,19 +283,19 @@ func (s *Scheduler) openSeries() (err error) {
 	}
 	saved := s.series.state
 	if saved.Signer != s.series.key.signer() {
-		s.series.startNew(s.Room)
+		s.series.startNew(s.RoomID)
 	}
 	rejected, err := s.series.scan()
-	if len(rejected) > 0 && !slices.Equal(rejected, s.rejected) {
+	if len(rejected) > 0 && !slices.Equal(rejected, s.rejectedManifests) {
 		s.Log.Warn("ignoring backup manifests that are damaged or not signed by this room", "folder", s.series.dir(), "files", rejected)
 	}
-	s.rejected = rejected
-	if slices.ContainsFunc(s.series.backups, func(h header) bool { return !saved.wrote(h) }) {
+	s.rejectedManifests = rejected
+	if slices.ContainsFunc(s.series.backups, func(h manifestHeader) bool { return !saved.wrote(h) }) {
 		s.Log.Warn("a copy of this data folder also writes to the backup directory; continuing in a new one", "folder", s.series.dir())
-		s.series.startNew(s.Room)
+		s.series.startNew(s.RoomID)
 	}
-	if all := s.series.backups; len(all) > 0 && all[0].Name == saved.Writing { // the server stopped right after the commit
-		saved.Seq, saved.Last = all[0].Seq, all[0].Name
+	if all := s.series.backups; len(all) > 0 && all[0].Name == saved.NameInProgress { // the server stopped right after the commit
+		saved.Seq, saved.LastBackupName = all[0].Seq, all[0].Name
 	}
 	if len(s.series.backups) == 0 {
 		s.setLast(time.Time{})
@@ -314,9 +314,9 @@ func (s *Scheduler) checkNewest(ctx context.Context) error {
 	} else {
 		s.setLast(s.series.backups[i].Created)
 	}
-	if i != 0 || s.series.backups[0].Name != s.series.state.Last {
+	if i != 0 || s.series.backups[0].Name != s.series.state.LastBackupName {
 		s.backupDue = true
-		if s.series.state.Last != "" && ctx.Err() == nil {
+		if s.series.state.LastBackupName != "" && ctx.Err() == nil {
 			s.Log.Warn("the newest backup is missing or damaged; a new one will be made", "folder", s.series.dir())
 		}
 	}
@@ -325,8 +325,8 @@ func (s *Scheduler) checkNewest(ctx context.Context) error {
 
 // markUpToDate records that the newest backup has just been verified.
 func (s *Scheduler) markUpToDate() error {
-	s.nextCheck, s.series.state.Starts = time.Now().Add(checkInterval), 0
-	return s.series.state.save(s.Data)
+	s.nextCheck, s.series.state.StartsSinceCheck = time.Now().Add(checkInterval), 0
+	return s.series.state.save(s.DataDir)
 }
 
 func (s *Scheduler) backUp(ctx context.Context, full bool) error {
@@ -336,8 +336,8 @@ func (s *Scheduler) backUp(ctx context.Context, full bool) error {
 	full = full || len(s.series.backups) == 0
 	began, now := time.Now(), s.now()
 	r, err := s.write(ctx, now, full)
-	if evictable := len(s.series.backups) - keepOnFull; classifyProblem(err) == Full && !s.evicted && evictable > 0 {
-		s.evicted = true
+	if evictable := len(s.series.backups) - keepOnFull; classifyProblem(err) == Full && !s.hasEvictedBackups && evictable > 0 {
+		s.hasEvictedBackups = true
 		oldest := s.series.backups[len(s.series.backups)-min(evictable, evictOnFull):]
 		s.Log.Warn("the disk is full; deleting the oldest backups", "count", len(oldest))
 		if s.series.remove(oldest) == nil && s.series.collectGarbage() == nil {
@@ -348,10 +348,10 @@ func (s *Scheduler) backUp(ctx context.Context, full bool) error {
 		return err
 	}
 	s.setLast(s.series.backups[0].Created)
-	s.backupDue, s.evicted, s.nextSittingBackup = false, false, began.Add(sittingInterval)
-	s.series.state.Pending = s.sitting
+	s.backupDue, s.hasEvictedBackups, s.nextSittingBackup = false, false, began.Add(sittingInterval)
+	s.series.state.SittingBackupPending = s.sittingActive
 	if full {
-		s.series.state.Verified = now
+		s.series.state.VerifiedAt = now
 	}
 	s.logReport(r)
 	// The backup is good even if old ones cannot be deleted.
@@ -371,14 +371,14 @@ func (s *Scheduler) write(ctx context.Context, now time.Time, full bool) (Report
 }
 
 func (s *Scheduler) logReport(r Report) {
-	s.Log.Info("backup written", "file", filepath.Join(s.series.dir(), s.series.state.Last+manifestSuffix), "documents", r.Documents, "bytes", r.Written)
-	if r.Missing > 0 {
-		s.Log.Warn("documents are neither in the data folder nor in the backup; unless they are in an S3 store, run verify-log to list them", "count", r.Missing)
+	s.Log.Info("backup written", "file", filepath.Join(s.series.dir(), s.series.state.LastBackupName+manifestSuffix), "documents", r.DocumentCount, "bytes", r.WrittenBytes)
+	if r.MissingDocuments > 0 {
+		s.Log.Warn("documents are neither in the data folder nor in the backup; unless they are in an S3 store, run verify-log to list them", "count", r.MissingDocuments)
 	}
 	if r.BallotsDamaged {
 		s.Log.Error("ballots.db is damaged and was left out of the backup; restart the server to set it aside")
 	}
-	for _, hash := range r.Damaged {
+	for _, hash := range r.DamagedHashes {
 		if s.OnDamaged != nil {
 			s.OnDamaged(hash)
 		}
@@ -405,13 +405,13 @@ func (s *Scheduler) prune(ctx context.Context, full bool) error {
 
 // removeStaleTemp deletes the database copies of manual backups that were killed.
 func (s *Scheduler) removeStaleTemp() error {
-	entries, err := os.ReadDir(s.Data)
+	entries, err := os.ReadDir(s.DataDir)
 	for _, e := range entries {
 		if !strings.HasPrefix(e.Name(), tempPrefix) {
 			continue
 		}
 		if info, statErr := e.Info(); statErr == nil && s.now().Sub(info.ModTime()) > maxAge {
-			err = errors.Join(err, os.RemoveAll(filepath.Join(s.Data, e.Name())))
+			err = errors.Join(err, os.RemoveAll(filepath.Join(s.DataDir, e.Name())))
 		}
 	}
 	return err

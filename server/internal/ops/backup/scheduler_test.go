@@ -31,10 +31,10 @@ type testScheduler struct {
 func (r *testRoom) scheduler(folder string) *testScheduler {
 	s := &testScheduler{}
 	s.Scheduler = &Scheduler{
-		Data: r.data, Folder: folder, Room: must(r.db.RoomID(r.t.Context())), Log: slog.New(slog.DiscardHandler),
-		Sittings:  func() (bool, uint64) { return s.active.Load(), s.breakCount.Load() },
-		OnChange:  func() { s.changes.Add(1) },
-		wallClock: func() time.Time { return time.Now().Round(0).Add(time.Duration(s.clockSkew.Load())) },
+		DataDir: r.data, BackupDir: folder, RoomID: must(r.db.RoomID(r.t.Context())), Log: slog.New(slog.DiscardHandler),
+		SittingStatus: func() (bool, uint64) { return s.active.Load(), s.breakCount.Load() },
+		OnChange:      func() { s.changes.Add(1) },
+		wallClock:     func() time.Time { return time.Now().Round(0).Add(time.Duration(s.clockSkew.Load())) },
 		beforeWrite: func() error {
 			if fault := s.fault.Load(); fault != nil {
 				return (*fault)()
@@ -76,8 +76,8 @@ const (
 // wantStatus checks how many backups the room has written so far, and the problem.
 func (s *testScheduler) wantStatus(t *testing.T, when string, written uint64, problem Problem) {
 	t.Helper()
-	if _, got := s.Status(); loadState(s.Data).Seq != written || got != problem {
-		t.Fatalf("%s: %d backups and problem %q, want %d and %q (%v)", when, loadState(s.Data).Seq, got, written, problem, s.lastErr)
+	if _, got := s.Status(); loadState(s.DataDir).Seq != written || got != problem {
+		t.Fatalf("%s: %d backups and problem %q, want %d and %q (%v)", when, loadState(s.DataDir).Seq, got, written, problem, s.lastErr)
 	}
 }
 
@@ -113,7 +113,7 @@ func TestScheduleFollowsTheSitting(t *testing.T) {
 		s.breakCount.Add(1)
 		advance(time.Hour)
 		s.wantStatus(t, "after the close", 6, OK)
-		if n := r.restore(s.Folder).countEvents(); n != 2 {
+		if n := r.restore(s.BackupDir).countEvents(); n != 2 {
 			t.Errorf("the newest backup has %d events", n)
 		}
 		s.clockSkew.Add(int64(20 * time.Hour))
@@ -131,8 +131,8 @@ func TestScheduleSurvivesClockJumps(t *testing.T) {
 			advance(fewPolls)
 			s.wantStatus(t, jump.String(), uint64(i+2), OK) //nolint:gosec // small
 		}
-		if n := r.restore(s.Folder).countEvents(); n != 6 || len(glob(s.Folder, "*.json")) != 6 {
-			t.Errorf("restore chose a backup with %d events among %q", n, glob(s.Folder, "*.json"))
+		if n := r.restore(s.BackupDir).countEvents(); n != 6 || len(glob(s.BackupDir, "*.json")) != 6 {
+			t.Errorf("restore chose a backup with %d events among %q", n, glob(s.BackupDir, "*.json"))
 		}
 	})
 }
@@ -235,24 +235,24 @@ func TestUnmountedDiskIsReported(t *testing.T) {
 }
 
 func TestDamagedBackupIsReplaced(t *testing.T) {
-	document := func(s *testScheduler) string { return glob(s.Folder, "documents/*/*")[0] }
+	document := func(s *testScheduler) string { return glob(s.BackupDir, "documents/*/*")[0] }
 	for caseName, damage := range map[string]func(*testing.T, *testScheduler){
 		"document deleted": func(t *testing.T, s *testScheduler) { noErr(t, os.Remove(document(s))) },
 		"document changed": func(t *testing.T, s *testScheduler) { flipByte(t, document(s), false) },
-		"snapshot changed": func(t *testing.T, s *testScheduler) { flipByte(t, glob(s.Folder, "*.age")[0], true) },
-		"manifest emptied": func(t *testing.T, s *testScheduler) { writeTestFile(t, glob(s.Folder, "*.json")[0], "") },
-		"all deleted":      func(t *testing.T, s *testScheduler) { noErr(t, os.RemoveAll(s.Folder)) },
+		"snapshot changed": func(t *testing.T, s *testScheduler) { flipByte(t, glob(s.BackupDir, "*.age")[0], true) },
+		"manifest emptied": func(t *testing.T, s *testScheduler) { writeTestFile(t, glob(s.BackupDir, "*.json")[0], "") },
+		"all deleted":      func(t *testing.T, s *testScheduler) { noErr(t, os.RemoveAll(s.BackupDir)) },
 	} {
 		t.Run(caseName, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				r, s := startSchedule(t)
 				damage(t, s)
-				if last := must(LatestTime(t.Context(), r.data, s.Folder)); !last.IsZero() {
+				if last := must(LatestTime(t.Context(), r.data, s.BackupDir)); !last.IsZero() {
 					t.Errorf("the damaged backup of %v is still reported as the latest", last)
 				}
 				advance(checkInterval + fewPolls)
 				s.wantStatus(t, "an hour later", 2, OK)
-				r.restore(s.Folder).wantDocument()
+				r.restore(s.BackupDir).wantDocument()
 			})
 		})
 	}
@@ -262,8 +262,8 @@ func TestDailyBackupRewritesCorruptDocuments(t *testing.T) {
 	r := newRoom(t)
 	s := r.scheduler(t.TempDir())
 	s.backUpOnce(t, true)
-	first := glob(s.Folder, "*.json")[0]
-	flipByte(t, glob(s.Folder, "documents/*/*")[0], true)
+	first := glob(s.BackupDir, "*.json")[0]
+	flipByte(t, glob(s.BackupDir, "documents/*/*")[0], true)
 	s.backUpOnce(t, true)
 	r.restore(first).wantDocument() // the older backup is repaired too
 	noErr(t, must(Open(first, nil)).Verify(t.Context()))
@@ -277,10 +277,10 @@ func TestIntactCopyOutlivesADamagedSource(t *testing.T) {
 	s.backUpOnce(t, true)
 	flipByte(t, pathOfDocument(r.data, r.documentHash), true)
 	s.backUpOnce(t, true)
-	r.restore(s.Folder).wantDocument()
+	r.restore(s.BackupDir).wantDocument()
 	noErr(t, os.Remove(pathOfDocument(r.data, r.documentHash)))
 	s.backUpOnce(t, true)
-	r.restore(s.Folder).wantDocument()
+	r.restore(s.BackupDir).wantDocument()
 	if !slices.Equal(damaged, []string{r.documentHash}) {
 		t.Errorf("reported as damaged: %q", damaged)
 	}
@@ -335,18 +335,18 @@ func TestForgedManifestsAreIgnored(t *testing.T) {
 	r := newRoom(t)
 	s := r.scheduler(t.TempDir())
 	s.backUpOnce(t, true)
-	dir, genuine := s.series.dir(), must(s.series.manifest(s.series.state.Last))
-	writeTestFile(t, filepath.Join(s.Folder, "phonghop-2099-01-01-0000.backup"), "")
+	dir, genuine := s.series.dir(), must(s.series.manifest(s.series.state.LastBackupName))
+	writeTestFile(t, filepath.Join(s.BackupDir, "phonghop-2099-01-01-0000.backup"), "")
 	writeTestFile(t, filepath.Join(dir, "999998-replayed.json"), string(must(genuine.sign(r.key.serverKey()))))
 	forged := *genuine
 	forged.Name, forged.Seq, forged.Created = "999999-forged", 999999, genuine.Created.AddDate(50, 0, 0)
 	writeTestFile(t, filepath.Join(dir, "999999-forged.json"), string(must(forged.sign(must(createKey(t.TempDir())).serverKey()))))
-	if last := must(LatestTime(t.Context(), r.data, s.Folder)); !last.Equal(genuine.Created) {
+	if last := must(LatestTime(t.Context(), r.data, s.BackupDir)); !last.Equal(genuine.Created) {
 		t.Errorf("Latest = %v, want %v", last, genuine.Created)
 	}
 	r.appendEvents(1)
 	s.backUpOnce(t, true)
-	if s.series.dir() != dir || len(s.series.backups) != 2 || r.restore(s.Folder).countEvents() != 2 {
+	if s.series.dir() != dir || len(s.series.backups) != 2 || r.restore(s.BackupDir).countEvents() != 2 {
 		t.Errorf("backups in %s: %+v", s.series.dir(), s.series.backups)
 	}
 }
@@ -360,7 +360,7 @@ func TestDocumentsAreWrittenOnce(t *testing.T) {
 	noErr(t, s.start(t.Context()))
 	first := must(s.series.write(t.Context(), time.Now(), true))
 	r.appendEvents(100)
-	if next := must(s.series.write(t.Context(), time.Now(), false)); next.Written*10 > first.Written || next.Documents != 9 {
+	if next := must(s.series.write(t.Context(), time.Now(), false)); next.WrittenBytes*10 > first.WrittenBytes || next.DocumentCount != 9 {
 		t.Errorf("first %+v, next %+v", first, next)
 	}
 }
@@ -374,29 +374,29 @@ func TestInterruptedBackupResumes(t *testing.T) {
 	noErr(t, s.start(t.Context()))
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	s.series.progress = func() {
-		if len(s.series.state.Stored) == 7 {
+	s.series.onProgress = func() {
+		if len(s.series.state.StoredDocuments) == 7 {
 			cancel()
 		}
 	}
-	if _, err := s.series.write(ctx, time.Now(), true); !errors.Is(err, context.Canceled) || len(glob(s.Folder, "*.json")) > 0 {
+	if _, err := s.series.write(ctx, time.Now(), true); !errors.Is(err, context.Canceled) || len(glob(s.BackupDir, "*.json")) > 0 {
 		t.Fatalf("not interrupted: %v", err)
 	}
-	s = r.scheduler(s.Folder)
+	s = r.scheduler(s.BackupDir)
 	noErr(t, s.start(t.Context()))
-	if resumed := must(s.series.write(t.Context(), time.Now(), true)); resumed.Written > 3*256<<10 {
-		t.Errorf("wrote %d bytes again", resumed.Written)
+	if resumed := must(s.series.write(t.Context(), time.Now(), true)); resumed.WrittenBytes > 3*256<<10 {
+		t.Errorf("wrote %d bytes again", resumed.WrittenBytes)
 	}
-	r.restore(s.Folder).wantDocument()
+	r.restore(s.BackupDir).wantDocument()
 }
 
 func TestRetentionKeepsDailyBackups(t *testing.T) {
-	var all []header
+	var all []manifestHeader
 	start := time.Date(2026, 1, 1, 1, 0, 0, 0, time.UTC)
 	for n := range 60 * 32 { // 60 days of an 8-hour sitting
-		all = slices.Insert(all, 0, header{Created: start.AddDate(0, 0, n/32).Add(time.Duration(n%32) * sittingInterval)})
+		all = slices.Insert(all, 0, manifestHeader{Created: start.AddDate(0, 0, n/32).Add(time.Duration(n%32) * sittingInterval)})
 		drop := expiredBackups(all, time.UTC)
-		all = slices.DeleteFunc(all, func(h header) bool { return slices.Contains(drop, h) })
+		all = slices.DeleteFunc(all, func(h manifestHeader) bool { return slices.Contains(drop, h) })
 	}
 	perDay := map[int]int{}
 	for _, h := range all {
@@ -423,7 +423,7 @@ func TestGarbageCollectionKeepsWhatIsReferenced(t *testing.T) {
 		s.backUpOnce(t, true)
 	}
 	r.restore(<-manual).wantDocument()
-	if n := len(glob(s.Folder, "documents/*/*")); n != 2 {
+	if n := len(glob(s.BackupDir, "documents/*/*")); n != 2 {
 		t.Errorf("%d documents while the first backup is kept, want 2", n)
 	}
 	s.backUpOnce(t, true)
@@ -439,7 +439,7 @@ func TestFullDiskEvictsFewBackups(t *testing.T) {
 	}
 	limit := 7
 	s.failWith(func() error {
-		if len(glob(s.Folder, "*.json")) >= limit {
+		if len(glob(s.BackupDir, "*.json")) >= limit {
 			return blob.ErrNoSpace
 		}
 		return nil
@@ -451,7 +451,7 @@ func TestFullDiskEvictsFewBackups(t *testing.T) {
 			t.Errorf("on a full disk: %v", err)
 		}
 	}
-	if left := glob(s.Folder, "*.json"); len(left) != 4 {
+	if left := glob(s.BackupDir, "*.json"); len(left) != 4 {
 		t.Errorf("remaining files = %q", left)
 	}
 }
@@ -463,10 +463,10 @@ func TestReplacedKeyStartsANewSeries(t *testing.T) {
 		r.appendEvents(1)
 		r.key = must(ReplaceKey(r.data))
 		advance(fewPolls)
-		restoredRoom := r.restore(s.Folder)
+		restoredRoom := r.restore(s.BackupDir)
 		restoredRoom.wantDocument()
 		r.key = old
-		if restoredRoom.countEvents() != 2 || r.restore(s.Folder).countEvents() != 1 || s.changes.Load() == 0 {
+		if restoredRoom.countEvents() != 2 || r.restore(s.BackupDir).countEvents() != 1 || s.changes.Load() == 0 {
 			t.Error("each key must open its own backups, and the change callback must run")
 		}
 	})

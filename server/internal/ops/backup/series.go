@@ -30,15 +30,15 @@ type scheduleState struct {
 	Series string `json:"series"` // the directory name
 	Signer string `json:"signer"` // a new key starts a new series
 
-	Seq     uint64 `json:"seq"`               // sequence number of the last backup that this data folder wrote
-	Last    string `json:"last"`              // name of that backup
-	Writing string `json:"writing,omitempty"` // the backup in progress
-	// Stored lists the documents of the backup in progress, so that it can resume.
-	Stored []fileInfo `json:"stored,omitempty"`
+	Seq            uint64 `json:"seq"`               // sequence number of the last backup that this data folder wrote
+	LastBackupName string `json:"last"`              // name of that backup
+	NameInProgress string `json:"writing,omitempty"` // the backup in progress
+	// StoredDocuments lists the documents of the backup in progress, so that it can resume.
+	StoredDocuments []fileInfo `json:"stored,omitempty"`
 
-	Verified time.Time `json:"verified,omitzero"` // time of the last backup with all checks
-	Pending  bool      `json:"pending,omitempty"` // a sitting has not been backed up to its end
-	Starts   int       `json:"starts,omitempty"`  // server starts since the last completed check
+	VerifiedAt           time.Time `json:"verified,omitzero"` // time of the last backup with all checks
+	SittingBackupPending bool      `json:"pending,omitempty"` // a sitting has not been backed up to its end
+	StartsSinceCheck     int       `json:"starts,omitempty"`  // server starts since the last completed check
 }
 
 // loadState returns the zero state if the file is missing or corrupt. The only cost
@@ -64,19 +64,19 @@ func (s *scheduleState) save(dataDir string) error {
 }
 
 // wrote reports whether this data folder wrote the backup, and not a copy of the folder.
-func (s *scheduleState) wrote(h header) bool {
-	return h.Seq < s.Seq || h.Name == s.Last || h.Name == s.Writing
+func (s *scheduleState) wrote(h manifestHeader) bool {
+	return h.Seq < s.Seq || h.Name == s.LastBackupName || h.Name == s.NameInProgress
 }
 
-// series is the directory that holds the scheduled backups of one data folder. Only
-// that folder's Scheduler writes to it. It is not safe for concurrent use.
-type series struct {
+// backupSeries is the directory that holds the scheduled backups of one data folder. Only that folder's Scheduler
+// writes to it. It is not safe for concurrent use.
+type backupSeries struct {
 	dataDir, folder string
 	key             serverKey
 	state           *scheduleState
-	progress        func() // called for each file that is read or written
+	onProgress      func() // called for each file that is read or written
 
-	backups []header                // the authentic ones, newest first
+	backups []manifestHeader        // the authentic ones, newest first
 	cache   map[string]cachedHeader // by file name; manifests can be large
 
 	// For the backup in progress:
@@ -86,19 +86,19 @@ type series struct {
 }
 
 type cachedHeader struct {
-	header
+	manifestHeader
 	size     int64
 	modified time.Time
 }
 
-func (s *series) dir() string { return filepath.Join(s.folder, s.state.Series) }
-func (s *series) fs() fs.FS   { return os.DirFS(s.dir()) }
+func (s *backupSeries) dir() string { return filepath.Join(s.folder, s.state.Series) }
+func (s *backupSeries) fs() fs.FS   { return os.DirFS(s.dir()) }
 
 // startNew abandons the current directory, leaving its files alone.
-func (s *series) startNew(room string) {
+func (s *backupSeries) startNew(room string) {
 	*s.state = scheduleState{
 		Series: "phonghop-" + room[:min(len(room), 8)] + "-" + randomName(8), Signer: s.key.signer(),
-		Pending: s.state.Pending, Starts: s.state.Starts,
+		SittingBackupPending: s.state.SittingBackupPending, StartsSinceCheck: s.state.StartsSinceCheck,
 	}
 	s.backups, s.cache = nil, nil
 }
@@ -107,7 +107,7 @@ func randomName(length int) string { return strings.ToLower(rand.Text()[:length]
 
 // scan lists the authentic manifests in s.backups, and returns the names of the
 // files that look like manifests but are not.
-func (s *series) scan() (rejected []string, err error) {
+func (s *backupSeries) scan() (rejected []string, err error) {
 	entries, err := os.ReadDir(s.dir())
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("list the backups: %w", err)
@@ -124,14 +124,14 @@ func (s *series) scan() (rejected []string, err error) {
 			continue
 		}
 		cache[e.Name()] = h
-		s.backups = append(s.backups, h.header)
+		s.backups = append(s.backups, h.manifestHeader)
 	}
 	s.cache = cache
-	slices.SortFunc(s.backups, func(a, b header) int { return cmp.Compare(b.Seq, a.Seq) })
+	slices.SortFunc(s.backups, func(a, b manifestHeader) int { return cmp.Compare(b.Seq, a.Seq) })
 	return rejected, nil
 }
 
-func (s *series) header(e fs.DirEntry) (cachedHeader, error) {
+func (s *backupSeries) header(e fs.DirEntry) (cachedHeader, error) {
 	info, err := e.Info()
 	if err != nil {
 		return cachedHeader{}, err
@@ -143,17 +143,17 @@ func (s *series) header(e fs.DirEntry) (cachedHeader, error) {
 	if err != nil {
 		return cachedHeader{}, err
 	}
-	return cachedHeader{m.header, info.Size(), info.ModTime()}, nil
+	return cachedHeader{m.manifestHeader, info.Size(), info.ModTime()}, nil
 }
 
 // manifest reads a manifest that this room signed for this directory and name.
-func (s *series) manifest(name string) (*manifest, error) {
-	s.progress()
+func (s *backupSeries) manifest(name string) (*manifest, error) {
+	s.onProgress()
 	m, err := readManifest(s.fs(), name+manifestSuffix)
 	if err != nil {
 		return nil, err
 	}
-	if m.Signer != s.key.signer() || m.Series != s.state.Series || m.Name != name {
+	if m.SignerPublicKey != s.key.signer() || m.Series != s.state.Series || m.Name != name {
 		return nil, fmt.Errorf("%w: %s belongs elsewhere", ErrDamaged, name)
 	}
 	return m, nil
@@ -161,11 +161,11 @@ func (s *series) manifest(name string) (*manifest, error) {
 
 // newestIntact returns the index in s.backups of the newest backup whose files match
 // its manifest, or -1.
-func (s *series) newestIntact(ctx context.Context) int {
-	return slices.IndexFunc(s.backups, func(h header) bool {
+func (s *backupSeries) newestIntact(ctx context.Context) int {
+	return slices.IndexFunc(s.backups, func(h manifestHeader) bool {
 		m, err := s.manifest(h.Name)
 		for i := 0; err == nil && i < len(m.Documents); i++ {
-			s.progress()
+			s.onProgress()
 			err = m.Documents[i].recheck(ctx, s.fs(), false)
 		}
 		return err == nil && m.Snapshot.recheck(ctx, s.fs(), true) == nil
@@ -173,14 +173,14 @@ func (s *series) newestIntact(ctx context.Context) int {
 }
 
 // write adds a backup. With full it reads every stored document again.
-func (s *series) write(ctx context.Context, now time.Time, full bool) (r Report, err error) {
+func (s *backupSeries) write(ctx context.Context, now time.Time, full bool) (r Report, err error) {
 	s.loadKnown()
 	s.fullCheck = full
 	j := &job{dataDir: s.dataDir, key: s.key, dest: s, fullCheck: full}
 	m := &j.manifest
 	m.Series, m.Seq, m.Created = s.state.Series, s.state.Seq+1, now.UTC().Truncate(time.Second)
 	m.Name = fmt.Sprintf("%06d-%sz-%s", m.Seq, m.Created.Format("2006-01-02-1504"), randomName(4))
-	s.state.Writing = m.Name
+	s.state.NameInProgress = m.Name
 	if err := s.state.save(s.dataDir); err != nil {
 		return r, err
 	}
@@ -197,7 +197,7 @@ func (s *series) write(ctx context.Context, now time.Time, full bool) (r Report,
 }
 
 // commit writes the manifest, which turns the stored files into a backup.
-func (s *series) commit(m *manifest) error {
+func (s *backupSeries) commit(m *manifest) error {
 	text, err := m.sign(s.key)
 	if err != nil {
 		return err
@@ -208,12 +208,12 @@ func (s *series) commit(m *manifest) error {
 	if _, err := s.manifest(m.Name); err != nil {
 		return err
 	}
-	s.backups = slices.Insert(s.backups, 0, m.header)
-	s.state.Seq, s.state.Last, s.state.Writing, s.state.Stored = m.Seq, m.Name, "", nil
+	s.backups = slices.Insert(s.backups, 0, m.manifestHeader)
+	s.state.Seq, s.state.LastBackupName, s.state.NameInProgress, s.state.StoredDocuments = m.Seq, m.Name, "", nil
 	return nil
 }
 
-func (s *series) loadKnown() {
+func (s *backupSeries) loadKnown() {
 	s.storedDocuments = map[string]fileInfo{}
 	for _, h := range s.backups {
 		if m, err := s.manifest(h.Name); err == nil {
@@ -223,14 +223,14 @@ func (s *series) loadKnown() {
 			break
 		}
 	}
-	for _, f := range s.state.Stored {
+	for _, f := range s.state.StoredDocuments {
 		s.storedDocuments[f.Name] = f
 	}
 }
 
 // reuse implements destination.
-func (s *series) reuse(ctx context.Context, name string) (fileInfo, bool) {
-	s.progress()
+func (s *backupSeries) reuse(ctx context.Context, name string) (fileInfo, bool) {
+	s.onProgress()
 	f, ok := s.storedDocuments[name]
 	if !ok || f.recheck(ctx, s.fs(), s.fullCheck) != nil {
 		return fileInfo{}, false
@@ -239,8 +239,8 @@ func (s *series) reuse(ctx context.Context, name string) (fileInfo, bool) {
 }
 
 // put implements destination.
-func (s *series) put(ctx context.Context, f *encryptedFile, write contentWriter) error {
-	s.progress()
+func (s *backupSeries) put(ctx context.Context, f *encryptedFile, write contentWriter) error {
+	s.onProgress()
 	path := filepath.Join(s.dir(), filepath.FromSlash(f.Name))
 	if err := mkdirBelow(s.folder, filepath.Dir(path)); err != nil {
 		return err
@@ -257,8 +257,8 @@ func (s *series) put(ctx context.Context, f *encryptedFile, write contentWriter)
 	if err != nil {
 		return err
 	}
-	f.Modified = info.ModTime().UnixNano()
-	s.state.Stored = append(s.state.Stored, f.fileInfo)
+	f.ModTimeNanos = info.ModTime().UnixNano()
+	s.state.StoredDocuments = append(s.state.StoredDocuments, f.fileInfo)
 	if s.unsavedBytes += f.Size; s.unsavedBytes < checkpointBytes {
 		return nil
 	}
@@ -290,7 +290,7 @@ const (
 )
 
 // expiredBackups returns the backups that retention drops. all is ordered newest first.
-func expiredBackups(all []header, zone *time.Location) (drop []header) {
+func expiredBackups(all []manifestHeader, zone *time.Location) (drop []manifestHeader) {
 	hours, days := map[string]bool{}, map[string]bool{}
 	newestOf := func(seen map[string]bool, period string, limit int) bool {
 		if seen[period] || len(seen) >= limit {
@@ -310,9 +310,9 @@ func expiredBackups(all []header, zone *time.Location) (drop []header) {
 }
 
 // damagedSnapshots returns the backups whose snapshot is missing or has changed.
-func (s *series) damagedSnapshots(ctx context.Context) (bad []header) {
+func (s *backupSeries) damagedSnapshots(ctx context.Context) (bad []manifestHeader) {
 	for _, h := range s.backups {
-		s.progress()
+		s.onProgress()
 		if errors.Is(readVerified(ctx, s.fs(), h.Snapshot, nil), ErrDamaged) {
 			bad = append(bad, h)
 		}
@@ -322,27 +322,27 @@ func (s *series) damagedSnapshots(ctx context.Context) (bad []header) {
 
 // remove deletes backups, but not their documents. The manifest goes first, so that
 // no incomplete backup is ever listed.
-func (s *series) remove(drop []header) error {
+func (s *backupSeries) remove(drop []manifestHeader) error {
 	for _, h := range slices.Clone(drop) {
 		for _, name := range []string{h.Name + manifestSuffix, h.Snapshot.Name} {
 			if err := os.Remove(filepath.Join(s.dir(), name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 				return fmt.Errorf("remove an old backup: %w", err)
 			}
 		}
-		s.backups = slices.DeleteFunc(s.backups, func(b header) bool { return b.Name == h.Name })
+		s.backups = slices.DeleteFunc(s.backups, func(b manifestHeader) bool { return b.Name == h.Name })
 	}
 	return nil
 }
 
 // collectGarbage deletes documents and snapshots that no manifest refers to, and
 // files left by interrupted backups. It deletes nothing if a manifest is unreadable.
-func (s *series) collectGarbage() error {
+func (s *backupSeries) collectGarbage() error {
 	used, err := s.usedFiles()
 	if err != nil {
 		return fmt.Errorf("find unused backup files: %w", err)
 	}
 	return fs.WalkDir(s.fs(), ".", func(name string, d fs.DirEntry, err error) error {
-		s.progress()
+		s.onProgress()
 		isBackupFile := documentFilePattern.MatchString(name) || snapshotNamePattern.MatchString(name) || strings.HasSuffix(name, partSuffix)
 		if err != nil || d.IsDir() || used[name] || !isBackupFile {
 			return err
@@ -351,7 +351,7 @@ func (s *series) collectGarbage() error {
 	})
 }
 
-func (s *series) usedFiles() (map[string]bool, error) {
+func (s *backupSeries) usedFiles() (map[string]bool, error) {
 	entries, err := os.ReadDir(s.dir())
 	if err != nil {
 		return nil, err
@@ -362,7 +362,7 @@ func (s *series) usedFiles() (map[string]bool, error) {
 			used[f.Name] = true
 		}
 	}
-	add(s.state.Stored)
+	add(s.state.StoredDocuments)
 	for _, e := range entries {
 		name, ok := strings.CutSuffix(e.Name(), manifestSuffix)
 		if !ok {

@@ -69,7 +69,7 @@ func LatestTime(ctx context.Context, data, folder string) (time.Time, error) {
 	} else if err != nil {
 		return time.Time{}, err
 	}
-	s := &series{dataDir: data, folder: folder, key: key, state: loadState(data), progress: func() {}}
+	s := &backupSeries{dataDir: data, folder: folder, key: key, state: loadState(data), onProgress: func() {}}
 	if _, err := s.scan(); err != nil {
 		return time.Time{}, err
 	}
@@ -124,22 +124,22 @@ const mountMarker = "backups-on-another-disk"
 
 // prepareFolder creates the backup folder, but not its parents, which may be a mount point.
 func (s *Scheduler) prepareFolder() error {
-	if info, err := os.Stat(s.Folder); err == nil && !info.IsDir() {
-		return fmt.Errorf("%w: %s is a file", errNoFolder, s.Folder)
+	if info, err := os.Stat(s.BackupDir); err == nil && !info.IsDir() {
+		return fmt.Errorf("%w: %s is a file", errNoFolder, s.BackupDir)
 	}
-	marker := filepath.Join(s.Data, mountMarker)
+	marker := filepath.Join(s.DataDir, mountMarker)
 	markedFolder, _ := os.ReadFile(marker) //nolint:gosec // in the data folder; usually absent
 	separate := s.onSeparateDisk()
-	if string(markedFolder) == s.Folder && !separate {
-		return fmt.Errorf("%w: the disk of %s is not mounted. To use the data disk instead, remove %s", errNoFolder, s.Folder, marker)
+	if string(markedFolder) == s.BackupDir && !separate {
+		return fmt.Errorf("%w: the disk of %s is not mounted. To use the data disk instead, remove %s", errNoFolder, s.BackupDir, marker)
 	}
-	if err := os.Mkdir(s.Folder, 0o700); errors.Is(err, fs.ErrNotExist) {
+	if err := os.Mkdir(s.BackupDir, 0o700); errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("%w: %w", errNoFolder, err)
 	} else if err != nil && !errors.Is(err, fs.ErrExist) {
 		return fmt.Errorf("create the backup folder: %w", err)
 	}
-	if separate && string(markedFolder) != s.Folder {
-		return writeAtomic(marker, writeBytes([]byte(s.Folder)))
+	if separate && string(markedFolder) != s.BackupDir {
+		return writeAtomic(marker, writeBytes([]byte(s.BackupDir)))
 	}
 	return nil
 }
@@ -151,12 +151,12 @@ func (s *Scheduler) onSeparateDisk() bool {
 	if disk == nil {
 		disk = deviceOf
 	}
-	folder := s.Folder
+	folder := s.BackupDir
 	if _, err := os.Stat(folder); err != nil {
 		folder = filepath.Dir(folder)
 	}
 	backups, ok1 := disk(folder)
-	data, ok2 := disk(s.Data)
-	system, ok3 := disk(filepath.VolumeName(s.Data) + string(filepath.Separator))
+	data, ok2 := disk(s.DataDir)
+	system, ok3 := disk(filepath.VolumeName(s.DataDir) + string(filepath.Separator))
 	return ok1 && ok2 && ok3 && backups != data && backups != system
 }

@@ -27,14 +27,14 @@ const tempPrefix = "backup-temp-"
 
 // Report describes a backup that was written.
 type Report struct {
-	Documents int
-	Written   int64 // bytes written; documents that were already stored do not count
-	// Damaged lists the hashes of documents that are corrupt or unreadable in the
-	// data folder. The backup has them only if an earlier one stored an intact copy.
-	Damaged []string
-	// Missing counts the documents that the database refers to, but that are neither in
-	// the data folder nor in the backup: lost, just deleted, or kept in an S3 store.
-	Missing int
+	DocumentCount int
+	WrittenBytes  int64 // bytes written; documents that were already stored do not count
+	// DamagedHashes lists the hashes of documents that are corrupt or unreadable in the data folder. The backup has
+	// them only if an earlier one stored an intact copy.
+	DamagedHashes []string
+	// MissingDocuments counts the documents that the database refers to, but that are neither in the data folder nor
+	// in the backup: lost, just deleted, or kept in an S3 store.
+	MissingDocuments int
 	// VoteWasOpen means that a secret vote was open. Its ballots and key are left out, and it must be repeated after a
 	// restore.
 	VoteWasOpen bool
@@ -71,20 +71,20 @@ func (j *job) run(ctx context.Context, temp string) error {
 	if err != nil {
 		return err
 	}
-	j.manifest.Room = contents.Room
+	j.manifest.RoomID = contents.RoomID
 	hashes, err := listDocuments(j.dataDir)
 	if err != nil {
 		return err
 	}
 	// A document that has vanished from the data folder keeps its stored copy.
-	hashes = append(hashes, contents.Documents...)
+	hashes = append(hashes, contents.DocumentHashes...)
 	slices.Sort(hashes)
 	for _, hash := range slices.Compact(hashes) {
 		if err := j.addDocument(ctx, hash); err != nil {
 			return err
 		}
 	}
-	j.report.Documents = len(j.manifest.Documents)
+	j.report.DocumentCount = len(j.manifest.Documents)
 	j.manifest.Snapshot, err = j.store(ctx, j.manifest.Name+snapshotSuffix, func(w io.Writer) error { return j.writeSnapshot(ctx, temp, w) })
 	return err
 }
@@ -120,7 +120,7 @@ func (j *job) store(ctx context.Context, name string, plain contentWriter) (file
 	if err := j.dest.put(ctx, f, f.encrypt(j.key, plain)); err != nil {
 		return fileInfo{}, fmt.Errorf("write %s: %w", name, err)
 	}
-	j.report.Written += f.Size
+	j.report.WrittenBytes += f.Size
 	return f.fileInfo, nil
 }
 
@@ -162,7 +162,7 @@ func (j *job) addDocument(ctx context.Context, hash string) (err error) {
 	switch _, statErr := os.Lstat(pathOfDocument(j.dataDir, hash)); {
 	case errors.Is(statErr, fs.ErrNotExist): // just deleted, lost, or kept in an S3 store
 		if !stored {
-			j.report.Missing++
+			j.report.MissingDocuments++
 		}
 	case !stored:
 		f, err = j.store(ctx, name, source)
@@ -174,7 +174,7 @@ func (j *job) addDocument(ctx context.Context, hash string) (err error) {
 		j.manifest.Documents = append(j.manifest.Documents, f)
 	}
 	if errors.Is(err, errSourceDamaged) {
-		j.report.Damaged, err = append(j.report.Damaged, hash), nil
+		j.report.DamagedHashes, err = append(j.report.DamagedHashes, hash), nil
 	}
 	return errors.Join(err, ctx.Err())
 }

@@ -13,33 +13,33 @@ import (
 
 // backupState is the input of the backup check.
 type backupState struct {
-	folder       string // empty if scheduled backups are off
-	lastBackup   time.Time
-	problem      backup.Problem
-	separateDisk bool // on another disk than the data
-	denied       bool // this user may not read the folders
-	running      bool // the server runs, so the first backup is imminent
-	postgres     bool // backups are left to PostgreSQL's tools
+	folder         string // empty if scheduled backups are off
+	lastBackup     time.Time
+	problem        backup.Problem
+	onSeparateDisk bool // on another disk than the data
+	accessDenied   bool // this user may not read the folders
+	serverRunning  bool // the server runs, so the first backup is imminent
+	usesPostgres   bool // backups are left to PostgreSQL's tools
 }
 
 func checkBackups(s backupState) Finding {
 	const id = "backup"
 	switch {
-	case s.postgres:
+	case s.usesPostgres:
 		return unknownFinding(id, "others")
 	case s.folder == "":
 		return warningFinding(id, "off")
-	case s.denied:
+	case s.accessDenied:
 		return unknownFinding(id, "hidden")
 	case s.problem == backup.Stalled:
 		return failedFinding(id, keyStuck)
 	case s.problem != backup.OK:
 		return failedFinding(id, string(s.problem), s.folder, s.lastBackup)
-	case s.lastBackup.IsZero() && s.running:
+	case s.lastBackup.IsZero() && s.serverRunning:
 		return okFinding(id, "soon", s.folder)
 	case s.lastBackup.IsZero():
 		return warningFinding(id, "none", s.folder)
-	case !s.separateDisk:
+	case !s.onSeparateDisk:
 		return warningFinding(id, "same_disk", s.lastBackup, s.folder)
 	}
 	return okFinding(id, "apart", s.lastBackup, s.folder)
@@ -47,21 +47,21 @@ func checkBackups(s backupState) Finding {
 
 // readBackupState asks the running scheduler, or else verifies the newest backup itself.
 func (c Config) readBackupState(ctx context.Context) (s backupState) {
-	s.folder, s.postgres = c.Backups, c.usesPostgres()
-	if s.folder == "" || s.postgres {
+	s.folder, s.usesPostgres = c.BackupDir, c.usesPostgres()
+	if s.folder == "" || s.usesPostgres {
 		return s
 	}
-	s.separateDisk = !backup.SameDisk(c.Data, s.folder)
-	if c.Live != nil && c.Live.Backup != nil {
-		s.lastBackup, s.problem = c.Live.Backup()
-		s.running = true
+	s.onSeparateDisk = !backup.SameDisk(c.DataDir, s.folder)
+	if c.Live != nil && c.Live.BackupStatus != nil {
+		s.lastBackup, s.problem = c.Live.BackupStatus()
+		s.serverRunning = true
 		return s
 	}
 	var err error
-	s.lastBackup, err = backup.LatestTime(ctx, c.Data, s.folder)
+	s.lastBackup, err = backup.LatestTime(ctx, c.DataDir, s.folder)
 	switch {
 	case errors.Is(err, fs.ErrPermission):
-		s.denied = true
+		s.accessDenied = true
 	case err != nil:
 		s.problem = backup.Failed
 	case !s.lastBackup.IsZero() && backup.Overdue(s.lastBackup, c.Now()):
@@ -92,8 +92,8 @@ const packagedData, upgradeBackups = "/var/lib/phonghop", "/var/backups"
 
 // backupFolders lists the folders in which earlier versions may have left backups.
 func (c Config) backupFolders() []string {
-	folders := []string{c.Backups, filepath.Join(c.Data, "backups")}
-	if c.Data == packagedData {
+	folders := []string{c.BackupDir, filepath.Join(c.DataDir, "backups")}
+	if c.DataDir == packagedData {
 		folders = append(folders, upgradeBackups)
 	}
 	return slices.Compact(folders)

@@ -75,10 +75,10 @@ func subjectNames(c *x509.Certificate) string {
 
 // configuredChain reads from disk the certificate chain that the server would present.
 func (c Config) configuredChain() ([]*x509.Certificate, error) {
-	if c.Cert != "" {
-		return readChain(c.Cert)
+	if c.CertFile != "" {
+		return readChain(c.CertFile)
 	}
-	return readChain(filepath.Join(c.Data, "tls", pki.ServerFile))
+	return readChain(filepath.Join(c.DataDir, "tls", pki.ServerFile))
 }
 
 func readChain(file string) ([]*x509.Certificate, error) {

@@ -19,32 +19,32 @@ import (
 
 // checks returns all checks in report order.
 func (c Config) checks() []check {
-	probe := sync.OnceValue(func() portProbe { return probePort(context.Background(), c.Listen) })
+	probe := sync.OnceValue(func() portProbe { return probePort(context.Background(), c.ListenAddr) })
 	const timeoutUnknown, timeoutBad = protocol.CheckUnknown, protocol.CheckBad
 	return []check{
 		{"port", func(context.Context) Finding { return checkPort(probe()) }, timeoutBad},
-		{"version", func(context.Context) Finding { return checkVersion(c.Program, probe()) }, timeoutUnknown},
+		{"version", func(context.Context) Finding { return checkVersion(c.ProgramVersion, probe()) }, timeoutUnknown},
 		{"network", func(context.Context) Finding {
 			addrs, _ := pki.Addresses()
 			return checkNetwork(addrs, isDHCPAddress)
 		}, timeoutUnknown},
 		{"firewall", func(context.Context) Finding { return c.checkFirewall() }, timeoutUnknown},
 		{"multicast", func(ctx context.Context) Finding {
-			return checkMulticast(c.Announce, probe(), func(room string) bool {
+			return checkMulticast(c.AnnounceMDNS, probe(), func(room string) bool {
 				ctx, cancel := context.WithTimeout(ctx, mdnsTimeout)
 				defer cancel()
 				return discoversRoom(ctx, room)
 			})
 		}, timeoutUnknown},
 		{"wifi", func(context.Context) Finding { return checkWiFi() }, timeoutUnknown},
-		{"disk", func(context.Context) Finding { return checkDiskSpaceOf(c.Data) }, timeoutBad},
+		{"disk", func(context.Context) Finding { return checkDiskSpaceOf(c.DataDir) }, timeoutBad},
 		{"writing", func(context.Context) Finding {
-			elapsed, err := measureWrite(c.Data)
+			elapsed, err := measureWrite(c.DataDir)
 			return checkWriteLatency(elapsed, err, c.Live != nil)
 		}, timeoutBad},
 		{"database", func(ctx context.Context) Finding { return checkDatabase(c.readDBState(ctx), c.damagedDocuments()) }, timeoutBad},
 		{"backup", func(ctx context.Context) Finding { return checkBackups(c.readBackupState(ctx)) }, timeoutBad},
-		{"recovery_sheet", func(context.Context) Finding { return checkRecoverySheet(backup.IsKeyUnconfirmed(c.Data)) }, timeoutUnknown},
+		{"recovery_sheet", func(context.Context) Finding { return checkRecoverySheet(backup.IsKeyUnconfirmed(c.DataDir)) }, timeoutUnknown},
 		{"plain_backups", func(context.Context) Finding {
 			return checkUnencryptedBackups(backup.ListUnencrypted(c.backupFolders()...))
 		}, timeoutUnknown},
@@ -61,8 +61,8 @@ func (c Config) checks() []check {
 const mdnsTimeout = 3 * time.Second
 
 func (c Config) checkFirewall() Finding {
-	_, port, _ := net.SplitHostPort(c.Listen)
-	return checkFirewall(c.Live != nil && c.Live.Reached(), firewallTool(os.DirFS("/")), port)
+	_, port, _ := net.SplitHostPort(c.ListenAddr)
+	return checkFirewall(c.Live != nil && c.Live.HasRemoteClient(), firewallTool(os.DirFS("/")), port)
 }
 
 func (c Config) damagedDocuments() int {
@@ -80,23 +80,23 @@ func (c Config) checkCertificate(probe portProbe) Finding {
 		return f
 	}
 	if n := len(probe.chain); n > 0 && probe.isRoomServer() {
-		return checkCertificate(probe.chain, keypin.IsRoomCA(probe.chain[n-1]), nil, c.Names, c.Now())
+		return checkCertificate(probe.chain, keypin.IsRoomCA(probe.chain[n-1]), nil, c.HostNames, c.Now())
 	}
 	chain, err := c.configuredChain()
-	return checkCertificate(chain, c.Cert == "", err, c.Names, c.Now())
+	return checkCertificate(chain, c.CertFile == "", err, c.HostNames, c.Now())
 }
 
 // institutionChain returns the institution's certificate that is served in addition to the room's own, and its source
 // ("uploaded" or "renewed"). The running server takes precedence over the file, which may be stale.
 func (c Config) institutionChain() (chain []*x509.Certificate, source string) {
-	if c.Cert != "" {
+	if c.CertFile != "" {
 		return nil, ""
 	}
-	if c.Live == nil || c.Live.Institution == nil {
-		chain, _ = readChain(filepath.Join(c.Data, "tls", pki.InstitutionFile)) // a corrupt file is not served either
+	if c.Live == nil || c.Live.InstitutionCert == nil {
+		chain, _ = readChain(filepath.Join(c.DataDir, "tls", pki.InstitutionFile)) // a corrupt file is not served either
 		return chain, "uploaded"
 	}
-	cert, renews := c.Live.Institution()
+	cert, renews := c.Live.InstitutionCert()
 	switch {
 	case cert == nil:
 		return nil, ""
@@ -110,7 +110,7 @@ func (c Config) institutionChain() (chain []*x509.Certificate, source string) {
 
 // lastDBWrite returns the modification time of the SQLite file, or the zero time.
 func (c Config) lastDBWrite() time.Time {
-	info, err := os.Stat(filepath.Join(c.Data, sqlite.FileName))
+	info, err := os.Stat(filepath.Join(c.DataDir, sqlite.FileName))
 	if err != nil {
 		return time.Time{}
 	}
@@ -121,5 +121,5 @@ func (c Config) converters() office.Capabilities {
 	if c.Live == nil {
 		return office.DetectCapabilities()
 	}
-	return c.Live.Office()
+	return c.Live.OfficeCapabilities()
 }

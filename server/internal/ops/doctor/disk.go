@@ -89,9 +89,9 @@ func measureWrite(folder string) (latency time.Duration, err error) {
 func checkDatabase(state dbState, damaged int) Finding {
 	const id = "database"
 	switch {
-	case state.postgres && !state.pinged:
+	case state.usesPostgres && !state.pinged:
 		return unknownFinding(id, "apart")
-	case state.postgres && state.err != nil:
+	case state.usesPostgres && state.err != nil:
 		return failedFinding(id, "away")
 	case errors.Is(state.err, fs.ErrPermission):
 		return unknownFinding(id, "denied")
@@ -101,11 +101,11 @@ func checkDatabase(state dbState, damaged int) Finding {
 		return failedFinding(id, "damaged")
 	case state.missing:
 		return failedFinding(id, "lost")
-	case state.size == 0 && !state.postgres:
+	case state.sizeBytes == 0 && !state.usesPostgres:
 		return unknownFinding(id, "none")
 	case damaged > 0:
 		return failedFinding(id, "documents", damaged)
-	case state.postgres:
+	case state.usesPostgres:
 		return okFinding(id, "served")
 	}
 	return okFinding(id, "sound")
@@ -113,21 +113,21 @@ func checkDatabase(state dbState, damaged int) Finding {
 
 // dbState is what can be found out about the database without opening it.
 type dbState struct {
-	size    uint64
-	missing bool // documents exist, but the database file does not
-	corrupt bool
-	err     error
+	sizeBytes uint64
+	missing   bool // documents exist, but the database file does not
+	corrupt   bool
+	err       error
 
-	postgres bool
-	pinged   bool // PostgreSQL was queried; err holds the result
+	usesPostgres bool
+	pinged       bool // PostgreSQL was queried; err holds the result
 }
 
 // readDBState inspects the SQLite file, or has the running server ping PostgreSQL.
 func (c Config) readDBState(ctx context.Context) (state dbState) {
 	if !c.usesPostgres() {
-		return inspectSQLite(c.Data)
+		return inspectSQLite(c.DataDir)
 	}
-	state.postgres = true
+	state.usesPostgres = true
 	if c.Live != nil {
 		ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 		defer cancel()
@@ -138,7 +138,7 @@ func (c Config) readDBState(ctx context.Context) (state dbState) {
 
 // usesPostgres reports whether the room's database is in PostgreSQL.
 func (c Config) usesPostgres() bool {
-	id, err := postgres.ReadMarker(c.Data)
+	id, err := postgres.ReadMarker(c.DataDir)
 	return err == nil && id != ""
 }
 
@@ -153,7 +153,7 @@ func inspectSQLite(folder string) (state dbState) {
 		state.err = err
 		return state
 	}
-	state.size = uint64(info.Size())
+	state.sizeBytes = uint64(info.Size())
 	state.corrupt, state.err = sqlite.NeedsFullCheck(folder)
 	return state
 }

@@ -16,22 +16,22 @@ import (
 
 // Finding is the result of one check.
 type Finding struct {
-	ID      string // ID of the check
-	State   string // protocol.CheckGood and so on
-	key     string // message key within the check's ID
-	args    []any  // values for the message's placeholders
-	variant string // selects a variant of the message, such as "ufw"
+	CheckID    string // ID of the check
+	State      string // protocol.CheckGood and so on
+	messageKey string // message key within the check's ID
+	args       []any  // values for the message's placeholders
+	variant    string // selects a variant of the message, such as "ufw"
 }
 
 // Config describes the server to check.
 type Config struct {
-	Data     string   // the data directory; "" if unknown
-	Backups  string   // the backup directory; "" if backups are off
-	Listen   string   // the server's address, host:port or :port
-	Names    []string // configured host names of the server
-	Cert     string   // the institution's certificate (PEM file); "" for the room's own
-	Announce bool     // whether mDNS is on
-	Program  string   // name and version of this program
+	DataDir        string   // the data directory; "" if unknown
+	BackupDir      string   // the backup directory; "" if backups are off
+	ListenAddr     string   // the server's address, host:port or :port
+	HostNames      []string // configured host names of the server
+	CertFile       string   // the institution's certificate (PEM file); "" for the room's own
+	AnnounceMDNS   bool     // whether mDNS is on
+	ProgramVersion string   // name and version of this program
 
 	// Live is set inside the running server, and nil in a separate process.
 	Live *LiveState
@@ -41,14 +41,14 @@ type Config struct {
 
 // LiveState provides the state that only the running server knows.
 type LiveState struct {
-	Backup           func() (last time.Time, problem backup.Problem) // nil if backups are off
-	Office           func() office.Capabilities
-	PingDB           func(context.Context) error
-	DamagedDocuments func() int
-	// Institution returns the institution's certificate, or nil if there is none, and whether it is renewed
+	BackupStatus       func() (last time.Time, problem backup.Problem) // nil if backups are off
+	OfficeCapabilities func() office.Capabilities
+	PingDB             func(context.Context) error
+	DamagedDocuments   func() int
+	// InstitutionCert returns the institution's certificate, or nil if there is none, and whether it is renewed
 	// automatically. The function is nil if this is unknown.
-	Institution func() (cert *x509.Certificate, renews bool)
-	Reached     func() bool // whether another machine has connected since startup
+	InstitutionCert func() (cert *x509.Certificate, renews bool)
+	HasRemoteClient func() bool // whether another machine has connected since startup
 }
 
 // Time limits for running the checks.
@@ -130,14 +130,14 @@ func (d *Doctor) run(ctx context.Context, done chan struct{}) {
 	found := make(chan Finding, len(all))
 	results, pending := map[string]Finding{}, 0
 	for _, c := range all {
-		results[c.id] = Finding{ID: c.id, State: c.timeoutState, key: keyStuck}
+		results[c.id] = Finding{CheckID: c.id, State: c.timeoutState, messageKey: keyStuck}
 		if !d.begin(c.id) {
 			continue
 		}
 		pending++
 		go func() {
 			f := c.runSafely(ctx)
-			f.ID = c.id // also if there is nothing to report
+			f.CheckID = c.id // also if there is nothing to report
 			d.end(c.id)
 			found <- f
 		}()
@@ -145,7 +145,7 @@ func (d *Doctor) run(ctx context.Context, done chan struct{}) {
 	for ; pending > 0 && ctx.Err() == nil; pending-- {
 		select {
 		case f := <-found:
-			results[f.ID] = f
+			results[f.CheckID] = f
 		case <-ctx.Done():
 		}
 	}
@@ -184,17 +184,17 @@ func HasFailures(r protocol.HealthReport) bool {
 }
 
 func okFinding(id, key string, args ...any) Finding {
-	return Finding{ID: id, State: protocol.CheckGood, key: key, args: args}
+	return Finding{CheckID: id, State: protocol.CheckGood, messageKey: key, args: args}
 }
 
 func warningFinding(id, key string, args ...any) Finding {
-	return Finding{ID: id, State: protocol.CheckWarning, key: key, args: args}
+	return Finding{CheckID: id, State: protocol.CheckWarning, messageKey: key, args: args}
 }
 
 func failedFinding(id, key string, args ...any) Finding {
-	return Finding{ID: id, State: protocol.CheckBad, key: key, args: args}
+	return Finding{CheckID: id, State: protocol.CheckBad, messageKey: key, args: args}
 }
 
 func unknownFinding(id, key string, args ...any) Finding {
-	return Finding{ID: id, State: protocol.CheckUnknown, key: key, args: args}
+	return Finding{CheckID: id, State: protocol.CheckUnknown, messageKey: key, args: args}
 }

@@ -41,7 +41,7 @@ func TestHungCheckTimesOut(t *testing.T) {
 			if err != nil || time.Since(began) != wait || runs != i+1 {
 				t.Errorf("run %d took %s (error %v)", runs, time.Since(began), err)
 			}
-			if f := found.Findings; len(f) != 2 || f[0].State != stateGood || f[1].State != stateBad || f[1].ID != "writing" {
+			if f := found.Findings; len(f) != 2 || f[0].State != stateGood || f[1].State != stateBad || f[1].CheckID != "writing" {
 				t.Errorf("f = %+v", f)
 			}
 			time.Sleep(cacheTTL)
@@ -91,7 +91,7 @@ func TestProbePort(t *testing.T) {
 	}
 	other := httptest.NewTLSServer(http.NotFoundHandler())
 	defer other.Close()
-	if a := probePort(t.Context(), other.Listener.Addr().String()); a.isRoomServer() || a.awaitingSetup || a.free {
+	if a := probePort(t.Context(), other.Listener.Addr().String()); a.isRoomServer() || a.awaitingSetup || a.isFree {
 		t.Errorf("another server: %+v", a)
 	}
 	first := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
@@ -117,7 +117,7 @@ func TestDiagnosePrefersServerResults(t *testing.T) {
 	}))
 	defer room.Close()
 	dir := t.TempDir()
-	got, err := Diagnose(t.Context(), Config{Data: dir, Listen: room.Listener.Addr().String(), Program: "phonghop-server 1.0", Now: time.Now}, English)
+	got, err := Diagnose(t.Context(), Config{DataDir: dir, ListenAddr: room.Listener.Addr().String(), ProgramVersion: "phonghop-server 1.0", Now: time.Now}, English)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -149,7 +149,7 @@ func TestReadDBState(t *testing.T) {
 	if err := db.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if f := inspectSQLite(dir); f.size == 0 || f.corrupt || f.missing || f.err != nil {
+	if f := inspectSQLite(dir); f.sizeBytes == 0 || f.corrupt || f.missing || f.err != nil {
 		t.Errorf("a room: %+v", f)
 	}
 	if err := os.MkdirAll(filepath.Join(dir, "documents", "ab"), 0o700); err != nil {
@@ -158,21 +158,21 @@ func TestReadDBState(t *testing.T) {
 	if err := os.Remove(filepath.Join(dir, sqlite.FileName)); err != nil {
 		t.Fatal(err)
 	}
-	c := Config{Data: dir}
+	c := Config{DataDir: dir}
 	if f := c.readDBState(t.Context()); !f.missing {
 		t.Errorf("documents without a room: %+v", f)
 	}
 	if err := postgres.WriteMarker(dir, "room-4tq"); err != nil {
 		t.Fatal(err)
 	}
-	if f := c.readDBState(t.Context()); f.missing || !f.postgres || f.pinged {
+	if f := c.readDBState(t.Context()); f.missing || !f.usesPostgres || f.pinged {
 		t.Errorf("a room in PostgreSQL: %+v", f)
 	}
 	c.Live = &LiveState{PingDB: func(context.Context) error { return postgres.ErrUnavailable }}
 	if f := c.readDBState(t.Context()); !f.pinged || !errors.Is(f.err, postgres.ErrUnavailable) {
 		t.Errorf("state of an unreachable PostgreSQL = %+v", f)
 	}
-	if k := c.readBackupState(t.Context()); !k.postgres {
+	if k := c.readBackupState(t.Context()); !k.usesPostgres {
 		t.Errorf("backup state with PostgreSQL = %+v", k)
 	}
 }
@@ -180,22 +180,22 @@ func TestReadDBState(t *testing.T) {
 // A folder created by the check would have the wrong owner.
 func TestBackupCheckCreatesNoFolder(t *testing.T) {
 	dir := t.TempDir()
-	c := Config{Data: dir, Backups: filepath.Join(dir, "backups"), Now: func() time.Time { return today }}
-	if k := c.readBackupState(t.Context()); !k.lastBackup.IsZero() || k.problem != backup.OK || k.denied {
+	c := Config{DataDir: dir, BackupDir: filepath.Join(dir, "backups"), Now: func() time.Time { return today }}
+	if k := c.readBackupState(t.Context()); !k.lastBackup.IsZero() || k.problem != backup.OK || k.accessDenied {
 		t.Errorf("readBackupState() = %+v", k)
 	}
 	if left, _ := os.ReadDir(dir); len(left) > 0 {
 		t.Error("the check created a folder")
 	}
-	if err := os.Mkdir(c.Backups, 0o700); err != nil {
+	if err := os.Mkdir(c.BackupDir, 0o700); err != nil {
 		t.Fatal(err)
 	}
 	for _, name := range []string{"phonghop-2026-11-20-0100.backup", "phonghop-2026-11-21-0100.backup", "other"} {
-		if err := os.WriteFile(filepath.Join(c.Backups, name), nil, 0o600); err != nil {
+		if err := os.WriteFile(filepath.Join(c.BackupDir, name), nil, 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if k := c.readBackupState(t.Context()); !k.lastBackup.IsZero() || k.separateDisk {
+	if k := c.readBackupState(t.Context()); !k.lastBackup.IsZero() || k.onSeparateDisk {
 		t.Errorf("a file name counts as a backup: %+v", k)
 	}
 }
@@ -240,7 +240,7 @@ func TestLanguageFor(t *testing.T) {
 }
 
 func TestCheckWithNothingToReportIsLeftOut(t *testing.T) {
-	d := New(Config{Data: t.TempDir(), Now: time.Now})
+	d := New(Config{DataDir: t.TempDir(), Now: time.Now})
 	all := d.checks()
 	d.checks = func() []check {
 		return slices.DeleteFunc(all, func(c check) bool { return c.id != "recovery_sheet" && c.id != "plain_backups" })

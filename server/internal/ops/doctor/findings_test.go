@@ -37,10 +37,10 @@ const (
 var (
 	today         = time.Date(2026, 11, 24, 1, 30, 0, 0, time.UTC)
 	lanAddr       = pki.LocalAddr{Addr: netip.MustParseAddr("192.168.1.10")}
-	virtualAddr   = pki.LocalAddr{Addr: netip.MustParseAddr("172.17.0.1"), Virtual: true}
+	virtualAddr   = pki.LocalAddr{Addr: netip.MustParseAddr("172.17.0.1"), IsVirtual: true}
 	linkLocalAddr = pki.LocalAddr{Addr: netip.MustParseAddr("169.254.7.9")}
 	roomProbe     = portProbe{addr: "127.0.0.1:8443", server: protocol.Health{Room: "room-4tq", Name: "Phòng họp số 1", Program: "phonghop-server 1.0"}}
-	allConverters = office.Capabilities{LibreOffice: true, HEIC: true, Sandbox: true, Faketime: true, Fonts: true}
+	allConverters = office.Capabilities{LibreOffice: true, HasHEICDecoder: true, HasSandbox: true, HasFaketime: true, HasCarlitoFont: true}
 )
 
 // institutionCert returns an institution's certificate for one host name.
@@ -67,8 +67,8 @@ func findingCases() []struct {
 	}{
 		{checkPort(roomProbe), stateGood, "answers"},
 		{checkPort(portProbe{addr: "127.0.0.1:8443", awaitingSetup: true}), stateWarning, "waits"},
-		{checkPort(portProbe{addr: "127.0.0.1:8443", free: true}), stateWarning, "free"},
-		{checkPort(portProbe{addr: "127.0.0.1:443", denied: true}), stateBad, "denied"},
+		{checkPort(portProbe{addr: "127.0.0.1:8443", isFree: true}), stateWarning, "free"},
+		{checkPort(portProbe{addr: "127.0.0.1:443", bindDenied: true}), stateBad, "denied"},
 		{checkPort(portProbe{addr: "127.0.0.1:8443"}), stateBad, "taken"},
 		{checkPort(portProbe{addr: "8443"}), stateBad, "invalid"},
 		{checkVersion("phonghop-server 1.0", roomProbe), stateGood, "same"},
@@ -104,26 +104,26 @@ func findingCases() []struct {
 		{checkWriteLatency(0, errors.New("input/output error"), true), stateBad, "fails"},
 		{checkWriteLatency(0, fmt.Errorf("write: %w", errDiskFull), true), stateBad, "full"},
 
-		{checkDatabase(dbState{size: 5 << 20}, 0), stateGood, "sound"},
-		{checkDatabase(dbState{size: 5 << 20}, 2), stateBad, "documents"},
-		{checkDatabase(dbState{size: 5 << 20, corrupt: true}, 0), stateBad, "damaged"},
+		{checkDatabase(dbState{sizeBytes: 5 << 20}, 0), stateGood, "sound"},
+		{checkDatabase(dbState{sizeBytes: 5 << 20}, 2), stateBad, "documents"},
+		{checkDatabase(dbState{sizeBytes: 5 << 20, corrupt: true}, 0), stateBad, "damaged"},
 		{checkDatabase(dbState{missing: true}, 0), stateBad, "lost"},
 		{checkDatabase(dbState{}, 0), stateUnknown, "none"},
-		{checkDatabase(dbState{postgres: true}, 0), stateUnknown, "apart"},
-		{checkDatabase(dbState{postgres: true, pinged: true}, 0), stateGood, "served"},
-		{checkDatabase(dbState{postgres: true, pinged: true}, 1), stateBad, "documents"},
-		{checkDatabase(dbState{postgres: true, pinged: true, err: errors.New("refused")}, 0), stateBad, "away"},
+		{checkDatabase(dbState{usesPostgres: true}, 0), stateUnknown, "apart"},
+		{checkDatabase(dbState{usesPostgres: true, pinged: true}, 0), stateGood, "served"},
+		{checkDatabase(dbState{usesPostgres: true, pinged: true}, 1), stateBad, "documents"},
+		{checkDatabase(dbState{usesPostgres: true, pinged: true, err: errors.New("refused")}, 0), stateBad, "away"},
 		{checkDatabase(dbState{err: fs.ErrPermission}, 0), stateUnknown, "denied"},
 		{checkDatabase(dbState{err: errors.New("input/output error")}, 0), stateBad, "fails"},
 
-		{checkBackups(backupState{folder: "/mnt", lastBackup: yesterday, separateDisk: true}), stateGood, "apart"},
+		{checkBackups(backupState{folder: "/mnt", lastBackup: yesterday, onSeparateDisk: true}), stateGood, "apart"},
 		{checkBackups(backupState{folder: "/mnt", lastBackup: yesterday}), stateWarning, "same_disk"},
-		{checkBackups(backupState{folder: "/mnt", running: true}), stateGood, "soon"},
+		{checkBackups(backupState{folder: "/mnt", serverRunning: true}), stateGood, "soon"},
 		{checkBackups(backupState{folder: "/mnt"}), stateWarning, "none"},
 		{checkBackups(backupState{}), stateWarning, "off"},
-		{checkBackups(backupState{postgres: true}), stateUnknown, "others"},
-		{checkBackups(backupState{folder: "/mnt", denied: true}), stateUnknown, "hidden"},
-		{checkBackups(backupState{folder: "/mnt", lastBackup: old, problem: backup.Late, separateDisk: true}), stateBad, "late"},
+		{checkBackups(backupState{usesPostgres: true}), stateUnknown, "others"},
+		{checkBackups(backupState{folder: "/mnt", accessDenied: true}), stateUnknown, "hidden"},
+		{checkBackups(backupState{folder: "/mnt", lastBackup: old, problem: backup.Late, onSeparateDisk: true}), stateBad, "late"},
 		{checkBackups(backupState{folder: "/mnt", lastBackup: old, problem: backup.Missing}), stateBad, "missing"},
 		{checkBackups(backupState{folder: "/mnt", lastBackup: old, problem: backup.Full}), stateBad, "full"},
 		{checkBackups(backupState{folder: "/mnt", problem: backup.Denied}), stateBad, "denied"},
@@ -149,9 +149,9 @@ func findingCases() []struct {
 		{checkClock(time.Unix(0, 0), yesterday, true, true), stateBad, "wrong"},
 
 		{checkConverters(allConverters), stateGood, "whole"},
-		{checkConverters(office.Capabilities{Sandbox: true}), stateWarning, "none"},
+		{checkConverters(office.Capabilities{HasSandbox: true}), stateWarning, "none"},
 		{checkConverters(office.Capabilities{LibreOffice: true}), stateWarning, "open"},
-		{checkConverters(office.Capabilities{LibreOffice: true, Sandbox: true, Faketime: true, Fonts: true}), stateWarning, "lacks"},
+		{checkConverters(office.Capabilities{LibreOffice: true, HasSandbox: true, HasFaketime: true, HasCarlitoFont: true}), stateWarning, "lacks"},
 	}
 }
 
@@ -160,8 +160,8 @@ var errDiskFull = map[bool]error{true: syscall.Errno(112), false: syscall.ENOSPC
 
 func TestFindings(t *testing.T) {
 	for _, v := range findingCases() {
-		if v.got.State != v.state || v.got.key != v.key {
-			t.Errorf("%s: %s, %s; want %s, %s", v.got.ID, v.got.State, v.got.key, v.state, v.key)
+		if v.got.State != v.state || v.got.messageKey != v.key {
+			t.Errorf("%s: %s, %s; want %s, %s", v.got.CheckID, v.got.State, v.got.messageKey, v.state, v.key)
 		}
 	}
 }
@@ -169,22 +169,22 @@ func TestFindings(t *testing.T) {
 // Every finding has text in both languages, every problem has a fix, and no message is unused.
 func TestEveryFindingIsTranslated(t *testing.T) {
 	usedKeys := map[string]bool{}
-	all := []Finding{{ID: "office", State: stateUnknown, key: keyStuck}}
+	all := []Finding{{CheckID: "office", State: stateUnknown, messageKey: keyStuck}}
 	for _, v := range findingCases() {
 		all = append(all, v.got)
 	}
 	for _, id := range []string{"disk", "writing", "database", "backup"} {
-		all = append(all, Finding{ID: id, State: stateBad, key: keyStuck})
+		all = append(all, Finding{CheckID: id, State: stateBad, messageKey: keyStuck})
 	}
 	for _, f := range all {
-		if f.ID == "" {
+		if f.CheckID == "" {
 			continue
 		}
-		usedKeys[f.ID+"."+f.key] = true
+		usedKeys[f.CheckID+"."+f.messageKey] = true
 		for _, lang := range []Language{Vietnamese, English} {
 			summary, advice := lang.translate(f, ""), lang.translate(f, ".do")
-			if summary == "" || advice == "" && f.State != stateGood && f.key != "none" || strings.Contains(summary+advice, "{") {
-				t.Errorf("%s, %s in %s: %q, %q", f.ID, f.key, lang.name, summary, advice)
+			if summary == "" || advice == "" && f.State != stateGood && f.messageKey != "none" || strings.Contains(summary+advice, "{") {
+				t.Errorf("%s, %s in %s: %q, %q", f.CheckID, f.messageKey, lang.name, summary, advice)
 			}
 		}
 	}
@@ -204,8 +204,8 @@ func TestEveryFindingIsTranslated(t *testing.T) {
 
 // The advice for an uploaded certificate is to upload a new one. A corrupt file is ignored.
 func TestCertificateAdviceDependsOnSource(t *testing.T) {
-	c := Config{Data: t.TempDir(), Now: func() time.Time { return today }}
-	file := filepath.Join(c.Data, "tls", pki.InstitutionFile)
+	c := Config{DataDir: t.TempDir(), Now: func() time.Time { return today }}
+	file := filepath.Join(c.DataDir, "tls", pki.InstitutionFile)
 	write := func(text []byte) {
 		if err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o700), os.WriteFile(file, text, 0o600)); err != nil {
 			t.Fatal(err)
@@ -230,28 +230,28 @@ func TestCertificateAdviceDependsOnSource(t *testing.T) {
 	}
 	// The running server's certificate takes precedence over the uploaded file.
 	expired := institutionCert(today.AddDate(-1, 0, 0), today.AddDate(0, 0, -1))[0]
-	c.Live = &LiveState{Institution: func() (*x509.Certificate, bool) { return expired, true }}
+	c.Live = &LiveState{InstitutionCert: func() (*x509.Certificate, bool) { return expired, true }}
 	for _, lang := range []Language{Vietnamese, English} {
 		if advice := lang.translate(c.checkCertificate(portProbe{}), ".do"); !strings.Contains(advice, "443") {
 			t.Errorf("advice for an automatically renewed certificate = %s", advice)
 		}
 	}
-	c.Live.Institution = func() (*x509.Certificate, bool) { return nil, true }
-	if f := c.checkCertificate(portProbe{server: roomProbe.server, chain: institutionCert(today, today.AddDate(1, 0, 0))}); f.key != "institution" {
-		t.Errorf("finding when the uploaded certificate is not served = %s", f.key)
+	c.Live.InstitutionCert = func() (*x509.Certificate, bool) { return nil, true }
+	if f := c.checkCertificate(portProbe{server: roomProbe.server, chain: institutionCert(today, today.AddDate(1, 0, 0))}); f.messageKey != "institution" {
+		t.Errorf("finding when the uploaded certificate is not served = %s", f.messageKey)
 	}
 	c.Live = nil
 	write([]byte("no certificate"))
-	if f := c.checkCertificate(portProbe{server: roomProbe.server, chain: institutionCert(today, today.AddDate(1, 0, 0))}); f.key != "institution" {
-		t.Errorf("with a damaged file: %s", f.key)
+	if f := c.checkCertificate(portProbe{server: roomProbe.server, chain: institutionCert(today, today.AddDate(1, 0, 0))}); f.messageKey != "institution" {
+		t.Errorf("with a damaged file: %s", f.messageKey)
 	}
 }
 
 // A stuck check is shown with its display name, not its ID.
 func TestStuckChecksHaveNames(t *testing.T) {
-	for _, c := range (Config{Data: t.TempDir()}).checks() {
+	for _, c := range (Config{DataDir: t.TempDir()}).checks() {
 		for _, lang := range []Language{Vietnamese, English} {
-			if summary := lang.translate(Finding{ID: c.id, State: c.timeoutState, key: keyStuck}, ""); strings.Contains(summary, "{") || strings.Contains(summary, "“"+c.id+"”") || strings.Contains(summary, "“”") {
+			if summary := lang.translate(Finding{CheckID: c.id, State: c.timeoutState, messageKey: keyStuck}, ""); strings.Contains(summary, "{") || strings.Contains(summary, "“"+c.id+"”") || strings.Contains(summary, "“”") {
 				t.Error(summary)
 			}
 		}

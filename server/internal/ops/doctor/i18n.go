@@ -59,17 +59,17 @@ func SystemLanguage() Language { return LanguageFor(systemLocale()) }
 func (r Result) Report(program string, lang Language) protocol.HealthReport {
 	out := protocol.HealthReport{Checked: r.At.UTC().Truncate(time.Second), Version: program}
 	for _, f := range r.Findings {
-		out.Checks = append(out.Checks, protocol.HealthCheck{ID: f.ID, State: f.State, Summary: lang.translate(f, ""), Advice: lang.translate(f, ".do")})
+		out.Checks = append(out.Checks, protocol.HealthCheck{ID: f.CheckID, State: f.State, Summary: lang.translate(f, ""), Advice: lang.translate(f, ".do")})
 	}
 	return out
 }
 
 // translate returns the message for a finding, or "" if there is none. suffix is "" or ".do".
 func (l Language) translate(f Finding, suffix string) string {
-	key := f.ID + "." + f.key + suffix
+	key := f.CheckID + "." + f.messageKey + suffix
 	text := cmp.Or(l.messages[key+"."+f.variant], l.messages[key+"."+runtime.GOOS], l.messages[key])
-	if f.key == keyStuck && text == "" {
-		text = strings.ReplaceAll(l.messages[keyStuck+suffix], "{0}", l.messages["check."+f.ID])
+	if f.messageKey == keyStuck && text == "" {
+		text = strings.ReplaceAll(l.messages[keyStuck+suffix], "{0}", l.messages["check."+f.CheckID])
 	}
 	pairs := make([]string, 0, 2*len(f.args))
 	for i, v := range f.args {

@@ -15,7 +15,7 @@ func checkNetwork(addrs []pki.LocalAddr, isDHCP func(netip.Addr) bool) Finding {
 	var out []string
 	routable := false
 	for _, p := range addrs {
-		if p.Virtual {
+		if p.IsVirtual {
 			continue
 		}
 		out = append(out, p.String())

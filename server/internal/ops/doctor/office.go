@@ -9,7 +9,7 @@ func checkConverters(tools office.Capabilities) Finding {
 	for _, part := range []struct {
 		name      string
 		installed bool
-	}{{"faketime", tools.Faketime}, {"Carlito", tools.Fonts}, {"libheif", tools.HEIC}} {
+	}{{"faketime", tools.HasFaketime}, {"Carlito", tools.HasCarlitoFont}, {"libheif", tools.HasHEICDecoder}} {
 		if !part.installed {
 			missing = append(missing, part.name)
 		}
@@ -17,7 +17,7 @@ func checkConverters(tools office.Capabilities) Finding {
 	switch {
 	case !tools.LibreOffice:
 		return warningFinding(id, "none", office.InstallCommand)
-	case !tools.Sandbox:
+	case !tools.HasSandbox:
 		return warningFinding(id, "open")
 	case len(missing) > 0:
 		return warningFinding(id, "lacks", office.InstallCommand, missing)

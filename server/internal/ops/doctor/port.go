@@ -22,8 +22,8 @@ type portProbe struct {
 	chain  []*x509.Certificate // the certificates it presented
 
 	awaitingSetup bool // a server that is waiting for first-time setup
-	free          bool // nothing listens
-	denied        bool // nothing listens, and this user may not bind the port
+	isFree        bool // nothing listens
+	bindDenied    bool // nothing listens, and this user may not bind the port
 }
 
 // isRoomServer reports whether a phonghop server answered.
@@ -72,7 +72,7 @@ func probePort(ctx context.Context, listen string) portProbe {
 	if err == nil {
 		_ = l.Close()
 	}
-	probe.free, probe.denied = err == nil, errors.Is(err, os.ErrPermission)
+	probe.isFree, probe.bindDenied = err == nil, errors.Is(err, os.ErrPermission)
 	return probe
 }
 
@@ -115,9 +115,9 @@ func checkPort(probe portProbe) Finding {
 		return okFinding(id, "answers", probe.server.Name, port)
 	case probe.awaitingSetup:
 		return warningFinding(id, "waits", "http://"+probe.addr)
-	case probe.free:
+	case probe.isFree:
 		return warningFinding(id, "free", port)
-	case probe.denied:
+	case probe.bindDenied:
 		return failedFinding(id, "denied", port)
 	}
 	return failedFinding(id, "taken", port)

@@ -15,7 +15,7 @@ var alwaysLocalChecks = []string{"port", "version"}
 // Diagnose checks a server from a separate process on its host. It uses the running server's own results where they
 // are conclusive, and runs the other checks locally.
 func Diagnose(ctx context.Context, c Config, lang Language) (protocol.HealthReport, error) {
-	remote := fetchServerChecks(ctx, c.Listen, lang)
+	remote := fetchServerChecks(ctx, c.ListenAddr, lang)
 	all := c.checks()
 	d := New(c)
 	d.checks = func() []check {
@@ -28,7 +28,7 @@ func Diagnose(ctx context.Context, c Config, lang Language) (protocol.HealthRepo
 	if err != nil {
 		return protocol.HealthReport{}, err
 	}
-	out := found.Report(c.Program, lang)
+	out := found.Report(c.ProgramVersion, lang)
 	local := map[string]protocol.HealthCheck{}
 	for _, one := range out.Checks {
 		local[one.ID] = one

@@ -96,7 +96,7 @@ func rebuildListRows(query codec.Query, owner string, stored map[string]engine.S
 		batch.Tasks, err = r.Rows()
 	case *engine.MeetingReplay:
 		if r.CheckSummary(stored[r.ID].Body) != nil {
-			batch.Summary = &engine.Summary{Meeting: r.ID, Changed: last}
+			batch.Summary = &engine.Summary{MeetingID: r.ID, ChangedAt: last}
 			batch.Summary.Body, err = r.Summary()
 		}
 	}

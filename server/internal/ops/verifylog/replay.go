@@ -30,9 +30,9 @@ func readSummaries(query codec.Query) (map[string]engine.Summary, error) {
 	err := query(`SELECT meeting, changed, body FROM summary`, nil, func(scan codec.Scan) error {
 		var s engine.Summary
 		var changed int64
-		err := scan(&s.Meeting, &changed, &s.Body)
-		s.Changed = time.UnixMilli(changed).UTC()
-		out[s.Meeting] = s
+		err := scan(&s.MeetingID, &changed, &s.Body)
+		s.ChangedAt = time.UnixMilli(changed).UTC()
+		out[s.MeetingID] = s
 		return err
 	})
 	return out, err
@@ -51,7 +51,7 @@ func (a *verifier) checkOwners() error {
 	}
 	unchecked := listRowSet{summaries, map[string]engine.TaskRow{}}
 	for _, row := range rows {
-		unchecked.tasks[row.Task] = row
+		unchecked.tasks[row.TaskID] = row
 	}
 	a.ListRows = len(summaries) + len(rows)
 	owners, err := queryColumn(a.Query, allOwnersSQL)
@@ -130,7 +130,7 @@ func (a *verifier) checkSummary(r *engine.MeetingReplay, times []int64, unchecke
 		a.addProblem("meeting list: %q is missing", r.ID)
 	} else if err := r.CheckSummary(stored.Body); err != nil {
 		a.addProblem("meeting list: %q: %v", r.ID, err)
-	} else if !slices.Contains(times, stored.Changed.UnixMilli()) { // which event it is depends on batching
+	} else if !slices.Contains(times, stored.ChangedAt.UnixMilli()) { // which event it is depends on batching
 		a.addProblem("meeting list: %q: no event has its time of change", r.ID)
 	}
 }
@@ -138,12 +138,12 @@ func (a *verifier) checkSummary(r *engine.MeetingReplay, times []int64, unchecke
 func (a *verifier) checkTasks(r *engine.TasksReplay, unchecked listRowSet) error {
 	rows, err := r.Rows()
 	for _, want := range rows {
-		stored, ok := unchecked.tasks[want.Task]
-		delete(unchecked.tasks, want.Task)
+		stored, ok := unchecked.tasks[want.TaskID]
+		delete(unchecked.tasks, want.TaskID)
 		if !ok {
-			a.addProblem("task list: %q is missing", want.Task)
+			a.addProblem("task list: %q is missing", want.TaskID)
 		} else if err := engine.CheckTaskRow(stored, want); err != nil {
-			a.addProblem("task list: %q: %v", want.Task, err)
+			a.addProblem("task list: %q: %v", want.TaskID, err)
 		}
 	}
 	return err

@@ -79,10 +79,10 @@ func (a *verifier) checkRecords() error {
 		}
 		changes, err := codec.ReadChanges(e.Body)
 		for _, c := range changes {
-			if c.Old != logged[c.Key] {
+			if c.OldDigest != logged[c.Key] {
 				a.addProblem("record %q was changed outside the server before %s", c.Key, e.At.Format(time.DateTime+" MST"))
 			}
-			logged[c.Key] = c.New
+			logged[c.Key] = c.NewDigest
 		}
 		return err
 	})
@@ -100,9 +100,9 @@ func (a *verifier) checkRecords() error {
 	a.Records = len(stored)
 	for _, c := range codec.Diff(logged, stored) {
 		switch {
-		case c.Old == "":
+		case c.OldDigest == "":
 			a.addProblem("record %q is not in the log", c.Key)
-		case c.New == "":
+		case c.NewDigest == "":
 			a.addProblem("record %q is missing", c.Key)
 		default:
 			a.addProblem("record %q differs from the log", c.Key)

@@ -26,8 +26,8 @@ var (
 
 // Info describes a stored file.
 type Info struct {
-	Hash  string // SHA-256, 64 lower-case hexadecimal digits
-	Bytes int64
+	Hash      string // SHA-256, 64 lower-case hexadecimal digits
+	SizeBytes int64
 }
 
 // Store stores files under a directory. It is safe for concurrent use. Only one Store may use a directory at a time.
@@ -87,7 +87,7 @@ func (s *Store) Put(ctx context.Context, r io.Reader, limit int64) (info Info, e
 	if err := f.Close(); err != nil {
 		return Info{}, wrapIOError("write file", err)
 	}
-	info = Info{Hash: hex.EncodeToString(sum.Sum(nil)), Bytes: n}
+	info = Info{Hash: hex.EncodeToString(sum.Sum(nil)), SizeBytes: n}
 	return info, s.commitFile(f.Name(), info)
 }
 
@@ -159,7 +159,7 @@ func (s *Store) Stat(hash string) (Info, error) {
 	if err != nil {
 		return Info{}, err
 	}
-	return Info{Hash: hash, Bytes: stat.Size()}, nil
+	return Info{Hash: hash, SizeBytes: stat.Size()}, nil
 }
 
 // Open opens a file for reading. Errors are as with Path.

@@ -54,7 +54,7 @@ func TestPutAndRead(t *testing.T) {
 			t.Fatal(err)
 		}
 		sum := sha256.Sum256(data)
-		if want := (Info{Hash: hex.EncodeToString(sum[:]), Bytes: int64(len(data))}); info != want {
+		if want := (Info{Hash: hex.EncodeToString(sum[:]), SizeBytes: int64(len(data))}); info != want {
 			t.Fatalf("got %+v, want %+v", info, want)
 		}
 		if again, err := s.Stat(info.Hash); err != nil || again != info {
@@ -153,7 +153,7 @@ func TestDamagedIsReplaced(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if stat, err := s.Stat(info.Hash); err != nil || stat.Bytes != 7 {
+		if stat, err := s.Stat(info.Hash); err != nil || stat.SizeBytes != 7 {
 			t.Fatalf("Stat() = %+v, %v", stat, err)
 		}
 		if err := os.Truncate(s.filePath(info.Hash), 3); err != nil {

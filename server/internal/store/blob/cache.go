@@ -40,9 +40,9 @@ const (
 //
 // It is safe for concurrent use. Only one Cache may use a folder at a time.
 type Cache struct {
-	local  *Store
-	remote Remote
-	limit  int64 // bytes in the folder
+	local    *Store
+	remote   Remote
+	maxBytes int64 // bytes in the folder
 
 	mu      sync.Mutex
 	entries map[string]*cacheEntry // by hash
@@ -55,8 +55,8 @@ type fetch struct {
 }
 
 type cacheEntry struct {
-	bytes    int64
-	lastUsed time.Time
+	sizeBytes int64
+	lastUsed  time.Time
 }
 
 // OpenCache opens or creates the cache folder. It does not contact remote.
@@ -65,7 +65,7 @@ func OpenCache(dir string, remote Remote) (*Cache, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := &Cache{local: local, remote: remote, limit: maxCacheBytes, entries: map[string]*cacheEntry{}, fetches: map[string]*fetch{}}
+	c := &Cache{local: local, remote: remote, maxBytes: maxCacheBytes, entries: map[string]*cacheEntry{}, fetches: map[string]*fetch{}}
 	found, err := filepath.Glob(filepath.Join(dir, "[0-9a-f][0-9a-f]", "*"))
 	if err != nil {
 		return nil, fmt.Errorf("list cached documents: %w", err)
@@ -122,7 +122,7 @@ func (c *Cache) upload(ctx context.Context, info Info) (Info, error) {
 func (c *Cache) add(info Info) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.entries[info.Hash] = &cacheEntry{info.Bytes, time.Now()}
+	c.entries[info.Hash] = &cacheEntry{info.SizeBytes, time.Now()}
 }
 
 // Uncache removes the local copy of a file. The Remote keeps its own.
@@ -267,17 +267,17 @@ func (c *Cache) evict(now time.Time) {
 	defer c.mu.Unlock()
 	total, oldest := int64(0), make([]string, 0, len(c.entries))
 	for hash, e := range c.entries {
-		total += e.bytes
+		total += e.sizeBytes
 		oldest = append(oldest, hash)
 	}
 	slices.SortFunc(oldest, func(a, b string) int {
 		return cmp.Or(c.entries[a].lastUsed.Compare(c.entries[b].lastUsed), cmp.Compare(a, b))
 	})
 	for _, hash := range oldest {
-		if e := c.entries[hash]; total <= c.limit && c.local.hasFreeSpace() || now.Sub(e.lastUsed) < minCacheAge {
+		if e := c.entries[hash]; total <= c.maxBytes && c.local.hasFreeSpace() || now.Sub(e.lastUsed) < minCacheAge {
 			return
 		}
-		total -= c.entries[hash].bytes
+		total -= c.entries[hash].sizeBytes
 		delete(c.entries, hash)
 		_ = c.local.Delete(hash) // on failure, the file is found again at the next start
 	}

@@ -19,7 +19,7 @@ type folderRemote struct {
 }
 
 func (r *folderRemote) Put(ctx context.Context, f *os.File, info Info) error {
-	_, err := r.store.Put(ctx, f, info.Bytes)
+	_, err := r.store.Put(ctx, f, info.SizeBytes)
 	return err
 }
 
@@ -41,7 +41,7 @@ func TestCacheIsBounded(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	c.limit = 25
+	c.maxBytes = 25
 	var all []string
 	for i := range 5 {
 		info, err := c.Put(t.Context(), strings.NewReader(fmt.Sprintf("ten bytes%d", i)), 10)

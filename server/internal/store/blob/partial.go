@@ -71,7 +71,7 @@ func (s *Store) UploadProgress(ctx context.Context, key string) (Info, error) {
 func hashFile(ctx context.Context, f *os.File) (Info, error) {
 	sum := sha256.New()
 	n, err := io.Copy(sum, &contextReader{ctx: ctx, r: f})
-	return Info{Hash: hex.EncodeToString(sum.Sum(nil)), Bytes: n}, err
+	return Info{Hash: hex.EncodeToString(sum.Sum(nil)), SizeBytes: n}, err
 }
 
 // ResumeUpload appends r to the upload with the given key, starting at offset from. size is the total length (at most

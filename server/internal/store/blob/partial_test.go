@@ -57,11 +57,11 @@ func TestUploadResumesAfterInterruptions(t *testing.T) {
 		}
 		for range rapid.IntRange(0, 5).Draw(rt, "cuts") {
 			progress, err := s.UploadProgress(ctx, "a")
-			if err != nil || progress.Hash != hashOf(content[:progress.Bytes]) {
+			if err != nil || progress.Hash != hashOf(content[:progress.SizeBytes]) {
 				rt.Fatalf("%+v %v", progress, err)
 			}
-			more := rapid.IntRange(0, len(content)-int(progress.Bytes)).Draw(rt, "more")
-			_, err = s.ResumeUpload(ctx, "a", progress.Bytes, size, failAfter(content[progress.Bytes:int(progress.Bytes)+more]), 1<<20, nil)
+			more := rapid.IntRange(0, len(content)-int(progress.SizeBytes)).Draw(rt, "more")
+			_, err = s.ResumeUpload(ctx, "a", progress.SizeBytes, size, failAfter(content[progress.SizeBytes:int(progress.SizeBytes)+more]), 1<<20, nil)
 			if !errors.Is(err, errUnplugged) {
 				rt.Fatal(err)
 			}
@@ -70,11 +70,11 @@ func TestUploadResumesAfterInterruptions(t *testing.T) {
 			}
 		}
 		progress, _ := s.UploadProgress(ctx, "a")
-		got, err := s.ResumeUpload(ctx, "a", progress.Bytes, size, bytes.NewReader(content[progress.Bytes:]), 1<<20, nil)
-		if err != nil || got.Hash != hashOf(content) || got.Bytes != int64(len(content)) {
+		got, err := s.ResumeUpload(ctx, "a", progress.SizeBytes, size, bytes.NewReader(content[progress.SizeBytes:]), 1<<20, nil)
+		if err != nil || got.Hash != hashOf(content) || got.SizeBytes != int64(len(content)) {
 			rt.Fatalf("%+v %v", got, err)
 		}
-		if progress, _ := s.UploadProgress(ctx, "a"); progress.Bytes != 0 {
+		if progress, _ := s.UploadProgress(ctx, "a"); progress.SizeBytes != 0 {
 			rt.Fatal("a partial file remains after the upload completed")
 		}
 	})
@@ -104,13 +104,13 @@ func TestResumeUploadRejectsWrongOffsetOrSize(t *testing.T) {
 	if _, err := s.ResumeUpload(ctx, "b", 0, 10, bytes.NewReader([]byte("01234")), 100, nil); !errors.Is(err, ErrIncomplete) {
 		t.Errorf("incomplete upload: %v", err)
 	}
-	if progress, _ := s.UploadProgress(ctx, "b"); progress.Bytes != 5 {
-		t.Errorf("incomplete upload kept %d bytes", progress.Bytes)
+	if progress, _ := s.UploadProgress(ctx, "b"); progress.SizeBytes != 5 {
+		t.Errorf("incomplete upload kept %d bytes", progress.SizeBytes)
 	}
 	if err := s.AbortUpload(ctx, "b"); err != nil {
 		t.Fatal(err)
 	}
-	if progress, _ := s.UploadProgress(ctx, "b"); progress.Bytes != 0 {
+	if progress, _ := s.UploadProgress(ctx, "b"); progress.SizeBytes != 0 {
 		t.Error("the partial file remains after AbortUpload")
 	}
 }
@@ -127,7 +127,7 @@ func TestNewAttemptCancelsStalledUpload(t *testing.T) {
 		t.Fatal(err)
 	}
 	progress, err := s.UploadProgress(ctx, "a") // takes the upload's lock, which interrupts the first request
-	if err != nil || progress.Bytes != 3 {
+	if err != nil || progress.SizeBytes != 3 {
 		t.Fatalf("%+v %v", progress, err)
 	}
 	if err := <-first; !errors.Is(err, errUnplugged) && !errors.Is(err, errSuperseded) {
@@ -153,10 +153,10 @@ func TestStalePartialUploadsAreRemoved(t *testing.T) {
 		t.Fatal(err)
 	}
 	s = openAt(t, dir)
-	if progress, _ := s.UploadProgress(ctx, "70"); progress.Bytes != 0 {
+	if progress, _ := s.UploadProgress(ctx, "70"); progress.SizeBytes != 0 {
 		t.Error("an expired partial upload was not removed")
 	}
-	if progress, _ := s.UploadProgress(ctx, "71"); progress.Bytes != 3 {
+	if progress, _ := s.UploadProgress(ctx, "71"); progress.SizeBytes != 3 {
 		t.Error("a recent partial upload was lost at restart")
 	}
 }

@@ -28,7 +28,7 @@ type verification struct {
 	sync.Mutex // held while hashing, so that concurrent readers hash only once
 
 	verifiedAt, modTime time.Time
-	bytes               int64
+	sizeBytes           int64
 }
 
 func (s *verifyCache) entry(hash string) *verification {
@@ -76,7 +76,7 @@ func (s *Store) verify(hash string) error {
 	if err != nil {
 		return err
 	}
-	if last.bytes == info.Size() && last.modTime.Equal(info.ModTime()) && time.Since(last.verifiedAt) < verifyInterval {
+	if last.sizeBytes == info.Size() && last.modTime.Equal(info.ModTime()) && time.Since(last.verifiedAt) < verifyInterval {
 		return nil
 	}
 	sum := sha256.New()
@@ -86,6 +86,6 @@ func (s *Store) verify(hash string) error {
 	if hex.EncodeToString(sum.Sum(nil)) != hash {
 		return ErrDamaged
 	}
-	last.verifiedAt, last.modTime, last.bytes = time.Now(), info.ModTime(), info.Size()
+	last.verifiedAt, last.modTime, last.sizeBytes = time.Now(), info.ModTime(), info.Size()
 	return nil
 }

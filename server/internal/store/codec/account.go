@@ -19,12 +19,12 @@ type SessionRow struct {
 // Fields returns the scan destinations for SessionColumns.
 func (s *SessionRow) Fields() []any {
 	r := &s.record
-	return []any{&s.token, &r.ID, &r.Person, &r.Device.ID, &r.Device.Name, &r.Device.Shared, &s.started, &s.expires, &r.Wipe}
+	return []any{&s.token, &r.ID, &r.Person, &r.Device.ID, &r.Device.Name, &r.Device.Shared, &s.started, &s.expires, &r.PendingWipe}
 }
 
 // Record converts the row to an account.Record.
 func (s *SessionRow) Record() account.Record {
-	copy(s.record.Hash[:], s.token)
-	s.record.Started, s.record.Expires = time.UnixMilli(s.started).UTC(), time.UnixMilli(s.expires).UTC()
+	copy(s.record.TokenHash[:], s.token)
+	s.record.StartedAt, s.record.ExpiresAt = time.UnixMilli(s.started).UTC(), time.UnixMilli(s.expires).UTC()
 	return s.record
 }

@@ -131,10 +131,10 @@ func digest(values []any) string {
 // Change is one change of a record. An empty digest means that the record is absent.
 type Change struct {
 	Key string `json:"key"`
-	// Old is the digest of the row that was overwritten. Without it, a legitimate edit
-	// of a tampered row would carry the tampering into the chain unnoticed.
-	Old string `json:"old,omitempty"`
-	New string `json:"new,omitempty"`
+	// OldDigest is the digest of the row that was overwritten. Without it, a legitimate edit of a tampered row would
+	// carry the tampering into the chain unnoticed.
+	OldDigest string `json:"old,omitempty"`
+	NewDigest string `json:"new,omitempty"`
 }
 
 // Diff returns the changes that lead from before to after, sorted by key.
@@ -164,9 +164,9 @@ func Track(query Query, scopes []Scope, write func() error) ([]Change, error) {
 }
 
 type changesBody struct {
-	Kind string   `json:"kind"`
-	V    int      `json:"v"`
-	Data []Change `json:"data"`
+	Kind    string   `json:"kind"`
+	Version int      `json:"v"`
+	Data    []Change `json:"data"`
 }
 
 // ChangesEntry returns the log entry for changes, dated now.

@@ -11,12 +11,12 @@ import (
 
 // ChainReport is the result of verifying the hash chain of a log.
 type ChainReport struct {
-	Entries int
+	EntryCount int
 	// LegacyEntries counts the entries written before hash chains existed. A change to them is detected but cannot be
 	// located.
 	LegacyEntries int
-	Head          string // hash of the last entry; "" if there is none
-	Broken        *ChainBreak
+	HeadHash      string // hash of the last entry; "" if there is none
+	FirstBreak    *ChainBreak
 	// FoundHeads maps each requested head that was found to the number of entries it covers.
 	FoundHeads map[string]int
 }
@@ -29,19 +29,19 @@ type ChainBreak struct {
 }
 
 // ChainReports holds the reports for a room's event log and audit log.
-type ChainReports struct{ Events, SignIns ChainReport }
+type ChainReports struct{ Events, AuditLog ChainReport }
 
 // errChainBroken stops the reading of a log whose chain is broken.
 var errChainBroken = errors.New("broken")
 
 // Verifier checks a hash chain one entry at a time.
 type Verifier struct {
-	report     ChainReport
-	hasher     ChainHasher
-	lastHash   ChainHash
-	lastAt     time.Time
-	chained    bool
-	knownHeads []string
+	report       ChainReport
+	hasher       ChainHasher
+	lastHash     ChainHash
+	lastAt       time.Time
+	chainStarted bool
+	knownHeads   []string
 }
 
 // NewVerifier returns a verifier at the start of a chain. knownHeads lists previously recorded heads to look for.
@@ -50,7 +50,7 @@ func NewVerifier(knownHeads []string) *Verifier { return &Verifier{knownHeads: k
 // StartAfter starts the chain after the given hash of a pruned entry. Nil starts it at the first entry.
 func (v *Verifier) StartAfter(prunedHash []byte) {
 	copy(v.lastHash[:], prunedHash)
-	v.chained = true
+	v.chainStarted = true
 }
 
 // AddEvent checks the next event log entry. The caller must stop reading on error.
@@ -71,24 +71,24 @@ func (v *Verifier) AddAuditRow(row AuditRow) error {
 // addEntry compares the stored hash of the next entry with the computed hash, want.
 func (v *Verifier) addEntry(want ChainHash, stored []byte, at int64, description string) error {
 	c := &v.report
-	c.Entries++
+	c.EntryCount++
 	v.lastAt = time.UnixMilli(at).UTC()
 	switch {
-	case stored == nil && !v.chained:
+	case stored == nil && !v.chainStarted:
 		c.LegacyEntries++
 	case !bytes.Equal(stored, want[:]):
-		c.Broken = &ChainBreak{Index: c.Entries, Description: description, At: v.lastAt}
-		if !v.chained && c.LegacyEntries > 0 {
+		c.FirstBreak = &ChainBreak{Index: c.EntryCount, Description: description, At: v.lastAt}
+		if !v.chainStarted && c.LegacyEntries > 0 {
 			c.LegacyEntries++ // this hash covers all legacy entries
 		}
 		return errChainBroken
-	case !v.chained:
-		if v.chained = true; c.LegacyEntries > 0 {
+	case !v.chainStarted:
+		if v.chainStarted = true; c.LegacyEntries > 0 {
 			c.LegacyEntries++
 		}
 	}
 	v.lastHash = want
-	if len(v.knownHeads) > 0 && v.chained {
+	if len(v.knownHeads) > 0 && v.chainStarted {
 		if head := hex.EncodeToString(want[:]); slices.Contains(v.knownHeads, head) {
 			v.recordSeen(head)
 		}
@@ -100,7 +100,7 @@ func (v *Verifier) recordSeen(head string) {
 	if v.report.FoundHeads == nil {
 		v.report.FoundHeads = map[string]int{}
 	}
-	v.report.FoundHeads[head] = v.report.Entries
+	v.report.FoundHeads[head] = v.report.EntryCount
 }
 
 // Finish returns the report. err is the error that ended the reading, if any.
@@ -108,11 +108,11 @@ func (v *Verifier) Finish(err error) (ChainReport, error) {
 	if errors.Is(err, errChainBroken) {
 		return v.report, nil
 	}
-	if !v.chained && v.report.Entries > 0 { // the server adds hashes at startup, so they were removed
-		v.report.Broken = &ChainBreak{Index: v.report.Entries, Description: "no line has a hash", At: v.lastAt}
+	if !v.chainStarted && v.report.EntryCount > 0 { // the server adds hashes at startup, so they were removed
+		v.report.FirstBreak = &ChainBreak{Index: v.report.EntryCount, Description: "no line has a hash", At: v.lastAt}
 	}
-	if v.chained && v.report.Entries > 0 {
-		v.report.Head = hex.EncodeToString(v.lastHash[:])
+	if v.chainStarted && v.report.EntryCount > 0 {
+		v.report.HeadHash = hex.EncodeToString(v.lastHash[:])
 	}
 	return v.report, err
 }

@@ -23,7 +23,7 @@ func TestEventCannotPassAsAuditRow(t *testing.T) {
 	}
 	v := codec.NewVerifier([]string{hex.EncodeToString(head[:])})
 	v.StartAfter(previous[:])
-	if chain, err := v.Finish(v.AddAuditRow(forged)); err != nil || chain.Broken == nil || len(chain.FoundHeads) > 0 {
+	if chain, err := v.Finish(v.AddAuditRow(forged)); err != nil || chain.FirstBreak == nil || len(chain.FoundHeads) > 0 {
 		t.Errorf("got %+v, %v; want a broken chain without that head", chain, err)
 	}
 }

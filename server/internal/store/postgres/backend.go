@@ -17,7 +17,7 @@ import (
 type backend struct{ db *DB }
 
 func (b backend) Query(ctx context.Context, query string, args ...any) sqlcommon.Rows {
-	rows, _ := b.db.read.Query(ctx, query, args...) // rows.Err reports the error
+	rows, _ := b.db.reader.Query(ctx, query, args...) // rows.Err reports the error
 	return mappedRows{rows, b.db.mapError}
 }
 
@@ -40,7 +40,7 @@ func sanitizeText(s string) string {
 
 // Query returns a function that reads committed data.
 func (db *DB) Query(ctx context.Context) codec.Query {
-	return sqlcommon.QueryFunc(querier{ctx, db.read}.Query)
+	return sqlcommon.QueryFunc(querier{ctx, db.reader}.Query)
 }
 
 // mappedRows converts the error of its rows to one of this package's errors.

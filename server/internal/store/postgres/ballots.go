@@ -45,11 +45,11 @@ const maxBoxBytesPerSecond = 1 << 20
 // boxRow is the database row of a ballot box.
 type boxRow struct {
 	ballotbox.Box
-	keyName  string // "" once the vote is closed
-	private  []byte
-	layout   codec.BallotBlock
-	capacity int
-	ballots  []byte
+	keyName    string // "" once the vote is closed
+	privateKey []byte
+	layout     codec.BallotBlock
+	capacity   int
+	ballots    []byte
 }
 
 const boxColumns = `key, private, public, poll, size, room`
@@ -64,7 +64,7 @@ const keyWaitTimeout = 3 * time.Second
 
 // WaitForKeys waits up to keyWaitTimeout for the keys of all open votes.
 func (s *BallotStore) WaitForKeys(ctx context.Context) error {
-	rows, _ := s.db.read.Query(ctx, `SELECT key FROM ballot_box WHERE key <> ''`) // rows carries the error
+	rows, _ := s.db.reader.Query(ctx, `SELECT key FROM ballot_box WHERE key <> ''`) // rows carries the error
 	names, err := pgx.CollectRows(rows, pgx.RowTo[string])
 	ctx, cancel := context.WithTimeout(ctx, keyWaitTimeout)
 	defer cancel()
@@ -83,7 +83,7 @@ func (s *BallotStore) find(ctx context.Context, q rowQuerier, vote string, ballo
 func findBox(ctx context.Context, q rowQuerier, vote string, ballots bool) (b boxRow, err error) {
 	b.Vote = vote
 	err = q.QueryRow(ctx, `SELECT `+boxColumns+`, CASE WHEN $2 THEN ballots ELSE '' END FROM ballot_box WHERE vote = $1`, vote, ballots).
-		Scan(&b.keyName, &b.private, &b.Public, &b.Poll, &b.layout, &b.capacity, &b.ballots)
+		Scan(&b.keyName, &b.privateKey, &b.PublicKey, &b.PollJSON, &b.layout, &b.capacity, &b.ballots)
 	if errors.Is(err, pgx.ErrNoRows) {
 		return b, fmt.Errorf("%s: %w", vote, ballotbox.ErrNoVote)
 	}
@@ -100,7 +100,7 @@ func (s *BallotStore) findAndDecrypt(ctx context.Context, q rowQuerier, vote str
 		return b, key, err
 	}
 	if key, err = s.keys.Key(b.keyName); err == nil {
-		b.Private, err = key.Decrypt(purposePrivateKey, b.private)
+		b.PrivateKey, err = key.Decrypt(purposePrivateKey, b.privateKey)
 	}
 	if err == nil && len(b.ballots) > 0 {
 		b.ballots, err = key.Decrypt(purposeBallots, b.ballots)
@@ -117,14 +117,14 @@ func (s *BallotStore) Create(ctx context.Context, b ballotbox.Box) (ballotbox.Bo
 	if err != nil {
 		return b, err
 	}
-	private, err := key.Encrypt(purposePrivateKey, b.Private)
+	private, err := key.Encrypt(purposePrivateKey, b.PrivateKey)
 	if err != nil {
 		return b, errors.Join(err, s.keys.Destroy(name))
 	}
 	var out boxRow
 	err = s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) (err error) {
 		_, err = tx.Exec(ctx, `INSERT INTO ballot_box (vote, `+boxColumns+`, ballots) VALUES ($1, $2, $3, $4, '', 0, 0, '') ON CONFLICT (vote) DO NOTHING`,
-			b.Vote, name, private, b.Public)
+			b.Vote, name, private, b.PublicKey)
 		if err == nil {
 			out, _, err = s.findAndDecrypt(ctx, tx, b.Vote, false)
 		}
@@ -140,7 +140,7 @@ func (s *BallotStore) Create(ctx context.Context, b ballotbox.Box) (ballotbox.Bo
 
 // Find implements ballotbox.Store.
 func (s *BallotStore) Find(ctx context.Context, vote string) (ballotbox.Box, error) {
-	b, _, err := s.findAndDecrypt(ctx, s.db.read, vote, false)
+	b, _, err := s.findAndDecrypt(ctx, s.db.reader, vote, false)
 	return b.Box, err
 }
 
@@ -148,7 +148,7 @@ func (s *BallotStore) Find(ctx context.Context, vote string) (ballotbox.Box, err
 func (s *BallotStore) Allocate(ctx context.Context, vote string, poll []byte, marks, voters int) error {
 	return s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
 		b, key, err := s.findAndDecrypt(ctx, tx, vote, false)
-		if err != nil || len(b.Poll) > 0 || b.Sealed {
+		if err != nil || len(b.PollJSON) > 0 || b.Sealed {
 			return err
 		}
 		layout := codec.BallotBlockFor(marks)
@@ -163,7 +163,7 @@ func (s *BallotStore) Allocate(ctx context.Context, vote string, poll []byte, ma
 
 // Claim implements ballotbox.Store.
 func (s *BallotStore) Claim(ctx context.Context, vote, person string, blinded []byte) ([]byte, error) {
-	b, key, err := s.findAndDecrypt(ctx, s.db.read, vote, false)
+	b, key, err := s.findAndDecrypt(ctx, s.db.reader, vote, false)
 	if err != nil {
 		return nil, err
 	}
@@ -180,7 +180,7 @@ func (s *BallotStore) Claim(ctx context.Context, vote, person string, blinded []
 	}
 	const selectClaimSQL = `SELECT blinded FROM ballot_claim WHERE vote = $1 AND person = $2`
 	var found []byte
-	err = s.db.read.QueryRow(ctx, selectClaimSQL, vote, pseudonym).Scan(&found)
+	err = s.db.reader.QueryRow(ctx, selectClaimSQL, vote, pseudonym).Scan(&found)
 	if errors.Is(err, pgx.ErrNoRows) {
 		err = s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
 			// The vote may have been closed meanwhile.
@@ -214,7 +214,7 @@ func (s *BallotStore) Add(ctx context.Context, batch []ballotbox.Ballot) ([]erro
 	results := make([]error, len(batch))
 	written := 0
 	err := s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
-		w := batchWriter{s: s, tx: tx, boxes: map[string]*loadedBox{}}
+		w := batchWriter{store: s, tx: tx, boxes: map[string]*loadedBox{}}
 		for i, b := range batch {
 			var err error
 			if results[i], err = w.add(ctx, b); err != nil {
@@ -238,7 +238,7 @@ type loadedBox struct {
 
 // batchWriter adds one batch of ballots within a transaction.
 type batchWriter struct {
-	s     *BallotStore
+	store *BallotStore
 	tx    pgx.Tx
 	boxes map[string]*loadedBox // nil if the box does not exist or has no poll yet
 }
@@ -247,11 +247,11 @@ func (w *batchWriter) box(ctx context.Context, vote string) (*loadedBox, error) 
 	if b, ok := w.boxes[vote]; ok {
 		return b, nil
 	}
-	found, key, err := w.s.findAndDecrypt(ctx, w.tx, vote, true)
+	found, key, err := w.store.findAndDecrypt(ctx, w.tx, vote, true)
 	if err != nil && !errors.Is(err, ballotbox.ErrNoVote) {
 		return nil, err
 	}
-	if err != nil || len(found.Poll) == 0 {
+	if err != nil || len(found.PollJSON) == 0 {
 		w.boxes[vote] = nil
 	} else {
 		w.boxes[vote] = &loadedBox{boxRow: found, key: key}
@@ -300,8 +300,8 @@ func (w *batchWriter) flush(ctx context.Context) (written int, err error) {
 
 // Count implements ballotbox.Store.
 func (s *BallotStore) Count(ctx context.Context, vote string) (int, error) {
-	b, _, err := s.findAndDecrypt(ctx, s.db.read, vote, true)
-	if err != nil || len(b.Poll) == 0 {
+	b, _, err := s.findAndDecrypt(ctx, s.db.reader, vote, true)
+	if err != nil || len(b.PollJSON) == 0 {
 		return 0, err
 	}
 	return b.layout.Len(b.ballots), nil
@@ -314,7 +314,7 @@ func (s *BallotStore) Seal(ctx context.Context, vote string) (out []ballotbox.Ba
 		if b, _, err = s.findAndDecrypt(ctx, tx, vote, true); err != nil || b.Sealed {
 			return err
 		}
-		if len(b.Poll) > 0 {
+		if len(b.PollJSON) > 0 {
 			b.ballots = b.ballots[:b.layout.Len(b.ballots)*int(b.layout)]
 		}
 		if _, err = tx.Exec(ctx, `UPDATE ballot_box SET key = '', private = '', ballots = $2 WHERE vote = $1`, vote, sqlcommon.NonNil(b.ballots)); err != nil {
@@ -333,7 +333,7 @@ func (s *BallotStore) Seal(ctx context.Context, vote string) (out []ballotbox.Ba
 }
 
 func (b *boxRow) decodeBallots() ([]ballotbox.Ballot, error) {
-	if len(b.Poll) == 0 {
+	if len(b.PollJSON) == 0 {
 		return nil, nil
 	}
 	return b.layout.Ballots(b.Vote, b.ballots)
@@ -341,7 +341,7 @@ func (b *boxRow) decodeBallots() ([]ballotbox.Ballot, error) {
 
 // Ballots implements ballotbox.Store.
 func (s *BallotStore) Ballots(ctx context.Context, vote string) ([]ballotbox.Ballot, error) {
-	batch, err := closedBallots(ctx, s.db.read, vote)
+	batch, err := closedBallots(ctx, s.db.reader, vote)
 	return batch, s.db.mapError(err)
 }
 
@@ -388,7 +388,7 @@ func (s *BallotStore) ImportClosed(ctx context.Context, b ballotbox.Box, batch [
 	}
 	return s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
 		_, err := tx.Exec(ctx, `INSERT INTO ballot_box (vote, `+boxColumns+`, ballots) VALUES ($1, '', '', $2, $3, $4, $5, $6) ON CONFLICT (vote) DO NOTHING`,
-			b.Vote, b.Public, sqlcommon.NonNil(b.Poll), int(layout), len(batch), list)
+			b.Vote, b.PublicKey, sqlcommon.NonNil(b.PollJSON), int(layout), len(batch), list)
 		return err
 	})
 }

@@ -85,12 +85,12 @@ func (b *Blobs) write(ctx context.Context, r io.Reader, info blob.Info) error {
 		if err := b.deleteUnfinished(ctx, tx); err != nil {
 			return err
 		}
-		_, err := tx.Exec(ctx, `INSERT INTO blob (hash, bytes) VALUES ($1, $2) ON CONFLICT DO NOTHING`, info.Hash, info.Bytes)
+		_, err := tx.Exec(ctx, `INSERT INTO blob (hash, bytes) VALUES ($1, $2) ON CONFLICT DO NOTHING`, info.Hash, info.SizeBytes)
 		return err
 	})
-	buffer := make([]byte, min(chunkBytes, info.Bytes))
-	for start := int64(0); err == nil && start < info.Bytes; start += chunkBytes {
-		chunk := buffer[:min(chunkBytes, info.Bytes-start)]
+	buffer := make([]byte, min(chunkBytes, info.SizeBytes))
+	for start := int64(0); err == nil && start < info.SizeBytes; start += chunkBytes {
+		chunk := buffer[:min(chunkBytes, info.SizeBytes-start)]
 		if _, err := io.ReadFull(r, chunk); err != nil {
 			return err
 		}
@@ -105,7 +105,7 @@ func (b *Blobs) write(ctx context.Context, r io.Reader, info blob.Info) error {
 	}
 	return b.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
 		tag, err := tx.Exec(ctx, `UPDATE blob SET complete = true, bytes = $2
-			WHERE hash = $1 AND (SELECT coalesce(sum(length(data)), 0) FROM blob_chunk WHERE hash = $1) = $2::bigint`, info.Hash, info.Bytes)
+			WHERE hash = $1 AND (SELECT coalesce(sum(length(data)), 0) FROM blob_chunk WHERE hash = $1) = $2::bigint`, info.Hash, info.SizeBytes)
 		if err == nil && tag.RowsAffected() == 0 {
 			return errDeletedConcurrently
 		}
@@ -117,7 +117,7 @@ func (b *Blobs) write(ctx context.Context, r io.Reader, info blob.Info) error {
 // held between two chunks.
 func (b *Blobs) Get(ctx context.Context, hash string) (io.ReadCloser, error) {
 	r := &chunkReader{ctx: ctx, db: b.db, hash: hash}
-	err := b.db.read.QueryRow(ctx, `SELECT bytes FROM blob WHERE hash = $1 AND complete`, hash).Scan(&r.size)
+	err := b.db.reader.QueryRow(ctx, `SELECT bytes FROM blob WHERE hash = $1 AND complete`, hash).Scan(&r.size)
 	if errors.Is(err, pgx.ErrNoRows) {
 		return nil, fs.ErrNotExist
 	}
@@ -128,18 +128,18 @@ func (b *Blobs) Get(ctx context.Context, hash string) (io.ReadCloser, error) {
 }
 
 type chunkReader struct {
-	ctx        context.Context
-	db         *DB
-	hash       string
-	size, next int64 // next is the offset of the first chunk not yet fetched
-	chunk      bytes.Reader
+	ctx              context.Context
+	db               *DB
+	hash             string
+	size, nextOffset int64 // nextOffset is the offset of the first chunk not yet fetched
+	chunk            bytes.Reader
 }
 
 // Read implements io.Reader.
 func (r *chunkReader) Read(p []byte) (int, error) {
-	if r.chunk.Len() == 0 && r.next < r.size {
+	if r.chunk.Len() == 0 && r.nextOffset < r.size {
 		var data []byte
-		err := r.db.read.QueryRow(r.ctx, `SELECT data FROM blob_chunk WHERE hash = $1 AND start = $2 AND length(data) > 0`, r.hash, r.next).Scan(&data)
+		err := r.db.reader.QueryRow(r.ctx, `SELECT data FROM blob_chunk WHERE hash = $1 AND start = $2 AND length(data) > 0`, r.hash, r.nextOffset).Scan(&data)
 		if errors.Is(err, pgx.ErrNoRows) {
 			return 0, blob.ErrDamaged
 		}
@@ -147,7 +147,7 @@ func (r *chunkReader) Read(p []byte) (int, error) {
 			return 0, r.db.mapError(err)
 		}
 		r.chunk.Reset(data)
-		r.next += int64(len(data))
+		r.nextOffset += int64(len(data))
 	}
 	return r.chunk.Read(p)
 }
@@ -162,7 +162,7 @@ func (b *Blobs) Delete(ctx context.Context, hash string) error {
 
 // Newest returns the hashes of at most limit documents, the newest first.
 func (d *Documents) Newest(ctx context.Context, limit int) ([]string, error) {
-	rows, _ := d.db.read.Query(ctx, `SELECT hash FROM document ORDER BY id DESC LIMIT $1`, limit) // a query error is reported through rows
+	rows, _ := d.db.reader.Query(ctx, `SELECT hash FROM document ORDER BY id DESC LIMIT $1`, limit) // a query error is reported through rows
 	hashes, err := pgx.CollectRows(rows, pgx.RowTo[string])
 	if err != nil {
 		return nil, fmt.Errorf("list the newest documents: %w", d.db.mapError(err))

@@ -167,7 +167,7 @@ func stalledUpload(t *testing.T, url string, remote *postgres.Blobs) (hash strin
 		t.Fatal(err)
 	}
 	hash, before := strings.Repeat("a", 64), countChunks(t, url)
-	done := runAsync(func() error { return remote.Put(t.Context(), r, blob.Info{Hash: hash, Bytes: 1 << 20}) })
+	done := runAsync(func() error { return remote.Put(t.Context(), r, blob.Info{Hash: hash, SizeBytes: 1 << 20}) })
 	if _, err := w.Write(make([]byte, 300<<10)); err != nil {
 		t.Fatal(err)
 	}

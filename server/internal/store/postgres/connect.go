@@ -104,7 +104,7 @@ func (w *writer) fencePreviousOwner(ctx context.Context, conn *pgx.Conn) error {
 	return pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error {
 		var claimValid, hasTables bool
 		claim, lock := w.db.room.Claim, w.db.room.lockID()
-		err := tx.QueryRow(ctx, lockClaimSQL, claim.Name, claim.Owner, claim.Term).Scan(&claimValid)
+		err := tx.QueryRow(ctx, lockClaimSQL, claim.Name, claim.OwnerID, claim.OwnershipTerm).Scan(&claimValid)
 		if errors.Is(err, pgx.ErrNoRows) {
 			return errRoomTaken
 		}
@@ -137,7 +137,7 @@ func (w *writer) reconnect() (writes int64, err error) {
 		return 0, errors.Join(err, w.close())
 	}
 	w.clearCache()
-	w.db.read.pool.Reset() // its connections may lead to the previous primary
+	w.db.reader.pool.Reset() // its connections may lead to the previous primary
 	slog.Info("reconnected to the database")
 	return writes, nil
 }

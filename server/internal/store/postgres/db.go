@@ -33,8 +33,8 @@ type Room struct {
 	// Claim is the registry entry under which this node acquired the room; any previous owner is fenced. If nil, Open
 	// fails when another server has the room.
 	Claim *cluster.Room
-	// Shared is the cluster's shared directory, or nil for a standalone room.
-	Shared *SharedDirectory
+	// SharedDirectory is the cluster's shared directory, or nil for a standalone room.
+	SharedDirectory *SharedDirectory
 }
 
 // DB is an open database. It is safe for concurrent use.
@@ -42,7 +42,7 @@ type DB struct {
 	sqlcommon.Stores
 
 	room          Room
-	read          *reader
+	reader        *reader
 	fencingToken  string // identifies this server's ownership of the room
 	outageTimeout time.Duration
 	checkInterval time.Duration // how often Monitor checks ownership
@@ -95,15 +95,15 @@ func (r Room) Open(ctx context.Context, url string) (*DB, error) {
 		return nil, fmt.Errorf("open the database: %w", db.mapError(err))
 	}
 	config.BeforeConnect, config.AfterConnect = db.waitUntilReachable, setReadOnly
-	db.read = &reader{db: db, state: replicationState{lastWrite: w.lastWrite, changed: make(chan struct{})}}
-	if db.read.pool, err = pgxpool.NewWithConfig(ctx, config); err != nil {
+	db.reader = &reader{db: db, state: replicationState{lastWrite: w.lastWrite, changed: make(chan struct{})}}
+	if db.reader.pool, err = pgxpool.NewWithConfig(ctx, config); err != nil {
 		return nil, errors.Join(fmt.Errorf("open the database: %w", err), w.close())
 	}
 	go w.run()
 	if err := db.initSettings(ctx, w.instance); err != nil {
 		return nil, errors.Join(fmt.Errorf("open the database: %w", err), db.Close())
 	}
-	if r.Shared != nil {
+	if r.SharedDirectory != nil {
 		if err := db.rebuildMeetingIndex(ctx); err != nil {
 			return nil, errors.Join(fmt.Errorf("open the database: %w", err), db.Close())
 		}
@@ -149,7 +149,7 @@ func (db *DB) Close() error {
 		db.beginShutdown()
 		close(db.quit)
 		<-db.writerDone
-		db.read.pool.Close()
+		db.reader.pool.Close()
 	})
 	return nil
 }
@@ -178,7 +178,7 @@ func (db *DB) Monitor(ctx context.Context) error {
 		case <-db.quit:
 			return nil
 		case <-ticker.C:
-			if err := db.read.do(ctx, func(*pgxpool.Conn) error { return nil }); errors.Is(err, errRoomTaken) {
+			if err := db.reader.do(ctx, func(*pgxpool.Conn) error { return nil }); errors.Is(err, errRoomTaken) {
 				return err
 			}
 		}
@@ -187,7 +187,7 @@ func (db *DB) Monitor(ctx context.Context) error {
 
 // view runs f in a read-only transaction, on a consistent snapshot.
 func (db *DB) view(ctx context.Context, f func(ctx context.Context, tx pgx.Tx) error) error {
-	return db.mapError(db.read.do(ctx, func(conn *pgxpool.Conn) error {
+	return db.mapError(db.reader.do(ctx, func(conn *pgxpool.Conn) error {
 		return pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error { return f(ctx, tx) })
 	}))
 }

@@ -21,7 +21,7 @@ func (db *DB) Documents() *Documents { return &Documents{sqlcommon.NewDocuments(
 
 // UploadedBy implements document.Store.
 func (d *Documents) UploadedBy(ctx context.Context, hash, person string) (uploaded bool, err error) {
-	err = d.db.read.QueryRow(ctx, `SELECT EXISTS (SELECT 1 FROM document d JOIN upload u ON u.document = d.id
+	err = d.db.reader.QueryRow(ctx, `SELECT EXISTS (SELECT 1 FROM document d JOIN upload u ON u.document = d.id
 		WHERE d.hash = $1 AND u.person = $2)`, hash, person).Scan(&uploaded)
 	if err != nil {
 		return false, fmt.Errorf("look up uploader of %s: %w", hash, d.db.mapError(err))

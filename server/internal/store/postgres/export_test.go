@@ -40,22 +40,22 @@ func (r *Registry) BeginHeartbeat(ctx context.Context, m cluster.Member) (commit
 		_, err = tx.Exec(ctx, lockMemberSQL, m.Address)
 	}
 	if err == nil {
-		_, err = tx.Exec(ctx, upsertMemberSQL, m.Address, m.Run, m.Heartbeats, m.Draining, m.Lease, m.Joining)
+		_, err = tx.Exec(ctx, upsertMemberSQL, m.Address, m.RunID, m.HeartbeatCount, m.Draining, m.LeaseDuration, m.Joining)
 	}
 	return func() error { return tx.Commit(ctx) }, err
 }
 
 // BackendPID returns the process ID of the writer's backend.
 func (db *DB) BackendPID(ctx context.Context) (pid uint32, err error) {
-	err = db.submit(ctx, func(c *txn) error { pid = c.w.pid; return nil })
+	err = db.submit(ctx, func(c *txn) error { pid = c.writer.pid; return nil })
 	return pid, err
 }
 
 // DropConnection closes the write connection and records pid as its backend.
 func (db *DB) DropConnection(ctx context.Context, pid uint32) error {
 	return db.submit(ctx, func(c *txn) error {
-		c.w.pid = pid
-		return c.w.conn.Close(ctx)
+		c.writer.pid = pid
+		return c.writer.conn.Close(ctx)
 	})
 }
 

@@ -200,8 +200,8 @@ func TestSharedWritesWaitForStandby(t *testing.T) {
 	if _, err := accounts.SetSecret(ctx, "p1", "old"); err != nil {
 		t.Fatal(err)
 	}
-	session := account.Record{Hash: token}
-	session.ID, session.Person, session.Started, session.Expires = "s", "p1", time.Now(), time.Now().Add(time.Hour)
+	session := account.Record{TokenHash: token}
+	session.ID, session.Person, session.StartedAt, session.ExpiresAt = "s", "p1", time.Now(), time.Now().Add(time.Hour)
 	if _, err := accounts.AddSession(ctx, session, "old", 5); err != nil {
 		t.Fatal(err)
 	}

@@ -49,13 +49,13 @@ func (e *KeyExchange) Announce(ctx context.Context, self keyring.Node) (nodes []
 	}
 	var batch pgx.Batch
 	batch.Queue(`DELETE FROM keyring_server WHERE at < now() - interval '1 minute'`)
-	batch.Queue(`INSERT INTO keyring_server (id, public) VALUES ($1, $2) ON CONFLICT (id) DO UPDATE SET public = excluded.public, at = now()`, self.ID, self.Public)
+	batch.Queue(`INSERT INTO keyring_server (id, public) VALUES ($1, $2) ON CONFLICT (id) DO UPDATE SET public = excluded.public, at = now()`, self.ID, self.PublicKey)
 	batch.Queue(`SELECT id, public FROM keyring_server WHERE at > now() - interval '3 seconds'`).Query(func(rows pgx.Rows) (err error) {
-		nodes, err = sqlcommon.Collect(rows, func(s *keyring.Node) []any { return []any{&s.ID, &s.Public} })
+		nodes, err = sqlcommon.Collect(rows, func(s *keyring.Node) []any { return []any{&s.ID, &s.PublicKey} })
 		return err
 	})
 	batch.Queue(`SELECT key, server, closed FROM keyring_copy`).Query(func(rows pgx.Rows) (err error) {
-		copies, err = sqlcommon.Collect(rows, func(c *keyring.KeyCopy) []any { return []any{&c.Key, &c.NodeID, &c.Ciphertext} })
+		copies, err = sqlcommon.Collect(rows, func(c *keyring.KeyCopy) []any { return []any{&c.KeyName, &c.NodeID, &c.Ciphertext} })
 		return err
 	})
 	return nodes, copies, e.conn.SendBatch(ctx, &batch).Close()
@@ -65,14 +65,14 @@ func (e *KeyExchange) Announce(ctx context.Context, self keyring.Node) (nodes []
 func (e *KeyExchange) Put(ctx context.Context, copies []keyring.KeyCopy) error {
 	return e.applyAndNotify(ctx, copies, func(batch *pgx.Batch, c keyring.KeyCopy) {
 		batch.Queue(`INSERT INTO keyring_copy (key, server, closed) SELECT $1, id, $3 FROM keyring_server WHERE id = $2
-			ON CONFLICT (key, server) DO UPDATE SET closed = excluded.closed`, c.Key, c.NodeID, sqlcommon.NonNil(c.Ciphertext))
+			ON CONFLICT (key, server) DO UPDATE SET closed = excluded.closed`, c.KeyName, c.NodeID, sqlcommon.NonNil(c.Ciphertext))
 	})
 }
 
 // Delete implements keyring.Exchange.
 func (e *KeyExchange) Delete(ctx context.Context, copies []keyring.KeyCopy) error {
 	return e.applyAndNotify(ctx, copies, func(batch *pgx.Batch, c keyring.KeyCopy) {
-		batch.Queue(`DELETE FROM keyring_copy WHERE key = $1 AND server = $2`, c.Key, c.NodeID)
+		batch.Queue(`DELETE FROM keyring_copy WHERE key = $1 AND server = $2`, c.KeyName, c.NodeID)
 	})
 }
 

@@ -33,7 +33,7 @@ func (l *Log) Append(ctx context.Context, b engine.Batch) error {
 		if err := c.queueBatch(&batch, b); err != nil {
 			return err
 		}
-		for _, extra := range b.With {
+		for _, extra := range b.OtherOwners {
 			if err := c.queueBatch(&batch, extra); err != nil {
 				return err
 			}
@@ -63,8 +63,8 @@ func (c *txn) queueBatch(batch *pgx.Batch, b engine.Batch) error {
 	}
 	if s := b.Summary; s != nil {
 		batch.Queue(`INSERT INTO summary (meeting, changed, body) VALUES ($1, $2, $3)
-			ON CONFLICT (meeting) DO UPDATE SET changed = excluded.changed, body = excluded.body`, s.Meeting, s.Changed.UnixMilli(), sqlcommon.NonNil(s.Body))
-		if shared := c.w.db.room.Shared; shared != nil {
+			ON CONFLICT (meeting) DO UPDATE SET changed = excluded.changed, body = excluded.body`, s.MeetingID, s.ChangedAt.UnixMilli(), sqlcommon.NonNil(s.Body))
+		if shared := c.writer.db.room.SharedDirectory; shared != nil {
 			return shared.queueIndexUpdate(batch, *s)
 		}
 	}
@@ -97,7 +97,7 @@ func (c *txn) queueReceipts(batch *pgx.Batch, owner string, items []engine.Recei
 		if err != nil {
 			return err
 		}
-		batch.Queue(`INSERT INTO receipt (owner, person, client, command, positions) VALUES ($1, $2, $3, $4, $5)`, id, r.Person, r.Client, r.Command, encoded)
+		batch.Queue(`INSERT INTO receipt (owner, person, client, command, positions) VALUES ($1, $2, $3, $4, $5)`, id, r.PersonID, r.ClientID, r.CommandID, encoded)
 	}
 	return nil
 }
@@ -110,8 +110,8 @@ func (c *txn) queueEntry(batch *pgx.Batch, owner string, e engine.Entry) error {
 	if e.Seq != s.seq+1 {
 		return fmt.Errorf("%w: %s is at sequence %d, got %d", engine.ErrConflict, e.Stream, s.seq, e.Seq)
 	}
-	tail := &c.w.tail
-	row := codec.EventRow{Owner: owner, Stream: e.Stream, Seq: int64(e.Seq), Command: e.Command, At: e.At.UnixMilli(), By: e.By, For: e.For, Body: sqlcommon.NonNil(e.Body)}
+	tail := &c.writer.tail
+	row := codec.EventRow{Owner: owner, Stream: e.Stream, Seq: int64(e.Seq), Command: e.CommandID, At: e.At.UnixMilli(), By: e.By, For: e.For, Body: sqlcommon.NonNil(e.Body)}
 	tail.hash = row.ComputeHash(tail.hash, &tail.hasher)
 	tail.id++
 	s.seq++
@@ -142,7 +142,7 @@ func attachedHash(body []byte) *string {
 
 // ownerID returns the row ID of an owner, inserting it if needed.
 func (c *txn) ownerID(name string) (id int64, err error) {
-	if id, ok := c.w.owners[name]; ok {
+	if id, ok := c.writer.owners[name]; ok {
 		return id, nil
 	}
 	err = c.tx.QueryRow(c.ctx, `SELECT id FROM owner WHERE name = $1`, name).Scan(&id)
@@ -150,7 +150,7 @@ func (c *txn) ownerID(name string) (id int64, err error) {
 		err = c.tx.QueryRow(c.ctx, `INSERT INTO owner (name) VALUES ($1) RETURNING id`, name).Scan(&id)
 	}
 	if err == nil {
-		c.w.owners[name] = id
+		c.writer.owners[name] = id
 	}
 	return id, err
 }
@@ -158,7 +158,7 @@ func (c *txn) ownerID(name string) (id int64, err error) {
 // streamHead returns the head of a stream, inserting the stream if needed.
 func (c *txn) streamHead(owner, name string) (*streamHead, error) {
 	key := streamKey{owner, name}
-	if s, ok := c.w.streams[key]; ok {
+	if s, ok := c.writer.streams[key]; ok {
 		return s, nil
 	}
 	o, err := c.ownerID(owner)
@@ -173,18 +173,18 @@ func (c *txn) streamHead(owner, name string) (*streamHead, error) {
 	if err != nil {
 		return nil, err
 	}
-	c.w.streams[key] = s
+	c.writer.streams[key] = s
 	return s, nil
 }
 
 // Load implements engine.Log. Snapshots are ordered by the creation of their streams.
-func (l *Log) Load(ctx context.Context, owner string, reducer int) (engine.LoadResult, error) {
+func (l *Log) Load(ctx context.Context, owner string, reducerVersion int) (engine.LoadResult, error) {
 	var saved engine.LoadResult
 	var batch pgx.Batch // one round trip, one snapshot
-	batch.Queue(loadSnapshotsSQL, owner, reducer)
-	batch.Queue(loadEntriesSQL, owner, reducer)
+	batch.Queue(loadSnapshotsSQL, owner, reducerVersion)
+	batch.Queue(loadEntriesSQL, owner, reducerVersion)
 	batch.Queue(lastTimeSQL, owner)
-	err := l.db.read.do(ctx, func(conn *pgxpool.Conn) (err error) {
+	err := l.db.reader.do(ctx, func(conn *pgxpool.Conn) (err error) {
 		saved, err = readLoadResults(conn.SendBatch(ctx, &batch))
 		return err
 	})
@@ -201,13 +201,13 @@ func readLoadResults(results pgx.BatchResults) (saved engine.LoadResult, err err
 	if err == nil {
 		rows, _ = results.Query()
 		saved.Entries, err = sqlcommon.Collect(rows, func(e *engine.Entry) []any {
-			return []any{&e.Stream, &e.Seq, &e.Command, (*sqlcommon.Millis)(&e.At), &e.By, &e.For, &e.Body}
+			return []any{&e.Stream, &e.Seq, &e.CommandID, (*sqlcommon.Millis)(&e.At), &e.By, &e.For, &e.Body}
 		})
 	}
 	if err == nil {
 		var tail *int64
 		if err = results.QueryRow().Scan(&tail); tail != nil {
-			saved.Last = time.UnixMilli(*tail).UTC()
+			saved.LastEntryAt = time.UnixMilli(*tail).UTC()
 		}
 	}
 	return saved, errors.Join(err, results.Close())
@@ -234,7 +234,7 @@ const lastTimeSQL = `
 
 // StreamsWithFile implements engine.Log.
 func (l *Log) StreamsWithFile(ctx context.Context, hash string) ([]string, error) {
-	rows, _ := l.db.read.Query(ctx, `SELECT s.name FROM entry e JOIN stream s ON s.id = e.stream
+	rows, _ := l.db.reader.Query(ctx, `SELECT s.name FROM entry e JOIN stream s ON s.id = e.stream
 		WHERE e.file = $1 GROUP BY s.id ORDER BY max(e.id) DESC`, hash)
 	found, err := pgx.CollectRows(rows, pgx.RowTo[string])
 	if err != nil {
@@ -244,7 +244,7 @@ func (l *Log) StreamsWithFile(ctx context.Context, hash string) ([]string, error
 }
 
 // SaveSnapshots implements engine.Log.
-func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducer int, items []engine.Snapshot) error {
+func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducerVersion int, items []engine.Snapshot) error {
 	if len(items) == 0 {
 		return ctx.Err()
 	}
@@ -260,7 +260,7 @@ func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducer int, item
 			}
 			batch.Queue(`INSERT INTO snapshot (stream, seq, reducer, state) VALUES ($1, $2, $3, $4)
 				ON CONFLICT (stream) DO UPDATE SET seq = excluded.seq, reducer = excluded.reducer, state = excluded.state`,
-				head.id, int64(s.Seq), reducer, sqlcommon.NonNil(s.State))
+				head.id, int64(s.Seq), reducerVersion, sqlcommon.NonNil(s.State))
 		}
 		return c.tx.SendBatch(c.ctx, &batch).Close()
 	})

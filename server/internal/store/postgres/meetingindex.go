@@ -18,12 +18,12 @@ func (c *SharedDirectory) queueIndexUpdate(out *pgx.Batch, s engine.Summary) err
 		return err
 	}
 	if listing.IsFinished() {
-		out.Queue(`DELETE FROM phonghop.listed WHERE room = $1 AND meeting = $2`, c.room, s.Meeting)
+		out.Queue(`DELETE FROM phonghop.listed WHERE room = $1 AND meeting = $2`, c.room, s.MeetingID)
 		return nil
 	}
 	out.Queue(`INSERT INTO phonghop.listed (room, meeting, changed, people, body) VALUES ($1, $2, $3, $4, $5)
 		ON CONFLICT (room, meeting) DO UPDATE SET changed = excluded.changed, people = excluded.people, body = excluded.body`,
-		c.room, s.Meeting, s.Changed.UnixMilli(), append([]string{}, listing.People()...), s.Body)
+		c.room, s.MeetingID, s.ChangedAt.UnixMilli(), append([]string{}, listing.People()...), s.Body)
 	return nil
 }
 
@@ -36,9 +36,9 @@ func (db *DB) rebuildMeetingIndex(ctx context.Context) error {
 	}
 	err = db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
 		var out pgx.Batch
-		out.Queue(`DELETE FROM phonghop.listed WHERE room = $1`, db.room.Shared.room)
+		out.Queue(`DELETE FROM phonghop.listed WHERE room = $1`, db.room.SharedDirectory.room)
 		for _, s := range summaries {
-			if err := db.room.Shared.queueIndexUpdate(&out, s); err != nil {
+			if err := db.room.SharedDirectory.queueIndexUpdate(&out, s); err != nil {
 				return err
 			}
 		}
@@ -73,7 +73,7 @@ func (c *SharedDirectory) RemoteMeetings(ctx context.Context) ([]RemoteMeeting, 
 	var out []RemoteMeeting
 	err := sqlcommon.ForEach(rows, func(r *row) []any {
 		room := &r.Room
-		return []any{&room.ID, &room.Name, &room.Port, &room.Host, &room.Fingerprint, &r.Summary.Meeting, (*sqlcommon.Millis)(&r.Changed), &r.Body, &r.People}
+		return []any{&room.ID, &room.Name, &room.Port, &room.Host, &room.Fingerprint, &r.Summary.MeetingID, (*sqlcommon.Millis)(&r.ChangedAt), &r.Body, &r.People}
 	}, func(r row) (err error) {
 		r.RemoteMeeting.Meeting, err = engine.ParseListing(r.Summary)
 		out = append(out, r.RemoteMeeting)

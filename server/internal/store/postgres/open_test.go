@@ -160,7 +160,7 @@ func TestChainReportsTamperedEntry(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if b := found.Events.Broken; wantIndex == 0 && (b != nil || found.Events.Entries != 6) || wantIndex != 0 && (b == nil || b.Index != wantIndex) {
+		if b := found.Events.FirstBreak; wantIndex == 0 && (b != nil || found.Events.EntryCount != 6) || wantIndex != 0 && (b == nil || b.Index != wantIndex) {
 			t.Errorf("%s: %+v, want line %d", statement, found.Events, wantIndex)
 		}
 	}

@@ -24,8 +24,8 @@ import (
 func singleEntryBatch(owner string, seq uint64) engine.Batch {
 	return engine.Batch{
 		Owner:    owner,
-		Entries:  []engine.Entry{{Stream: owner, Seq: seq, Command: fmt.Sprint(seq), At: time.UnixMilli(1_790_000_000_000), Body: []byte("{}")}},
-		Receipts: []engine.Receipt{{CommandKey: engine.CommandKey{Person: "p", Client: "c", Command: fmt.Sprint(seq)}}},
+		Entries:  []engine.Entry{{Stream: owner, Seq: seq, CommandID: fmt.Sprint(seq), At: time.UnixMilli(1_790_000_000_000), Body: []byte("{}")}},
+		Receipts: []engine.Receipt{{CommandKey: engine.CommandKey{PersonID: "p", ClientID: "c", CommandID: fmt.Sprint(seq)}}},
 	}
 }
 
@@ -91,7 +91,7 @@ func TestDatabaseKilled(t *testing.T) {
 		total += written[i]
 	}
 	found, err := postgres.VerifyChains(t.Context(), address, "", nil)
-	if err != nil || found.Events.Broken != nil || found.Events.Entries != int(total) {
+	if err != nil || found.Events.FirstBreak != nil || found.Events.EntryCount != int(total) {
 		t.Errorf("VerifyChains = %+v, %v, want %d entries", found.Events, err, total)
 	}
 	t.Logf("%d kills, %d acknowledged and kept, %d refused", rounds, total, refused.Load())

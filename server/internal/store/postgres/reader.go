@@ -15,9 +15,9 @@ var errUnconfirmed = fmt.Errorf("%w: the synchronous standby has not confirmed t
 
 // replicationState is what the writer knows to be replicated.
 type replicationState struct {
-	lastWrite int64         // the number of the last confirmed write
-	discarded int64         // counts the commits that turned out to be lost
-	changed   chan struct{} // closed when this value is outdated
+	lastWrite   int64         // the number of the last confirmed write
+	lostCommits int64         // counts the commits that turned out to be lost
+	changed     chan struct{} // closed when this value is outdated
 }
 
 // reader runs a room's read-only queries on a pool. It is safe for concurrent use.
@@ -47,7 +47,7 @@ func (r *reader) confirm(writes int64, discarded bool) {
 	close(r.state.changed)
 	r.state.lastWrite, r.state.changed = writes, make(chan struct{})
 	if discarded {
-		r.state.discarded++
+		r.state.lostCommits++
 	}
 }
 
@@ -82,7 +82,7 @@ func (r *reader) awaitConfirmed(ctx context.Context, atStart replicationState, v
 	timeout := time.After(outageTimeout)
 	for {
 		now := r.snapshot()
-		if now.discarded != atStart.discarded {
+		if now.lostCommits != atStart.lostCommits {
 			return errUnconfirmed
 		}
 		if visible <= now.lastWrite {

@@ -108,19 +108,23 @@ func (r *Registry) Heartbeat(ctx context.Context, m cluster.Member) (v cluster.V
 	var batch pgx.Batch
 	var stored bool
 	batch.Queue(lockMemberSQL, m.Address)
-	batch.Queue(upsertMemberSQL, m.Address, m.Run, m.Heartbeats, m.Draining, m.Lease, m.Joining).Exec(func(tag pgconn.CommandTag) error {
+	batch.Queue(upsertMemberSQL, m.Address, m.RunID, m.HeartbeatCount, m.Draining, m.LeaseDuration, m.Joining).Exec(func(tag pgconn.CommandTag) error {
 		stored = tag.RowsAffected() == 1
 		return nil
 	})
 	batch.Queue(`SELECT address, run, beats, ending, lease FROM server ORDER BY address`).Query(func(rows pgx.Rows) (err error) {
-		v.Members, err = sqlcommon.Collect(rows, func(m *cluster.Member) []any { return []any{&m.Address, &m.Run, &m.Heartbeats, &m.Draining, &m.Lease} })
+		v.Members, err = sqlcommon.Collect(rows, func(m *cluster.Member) []any {
+			return []any{&m.Address, &m.RunID, &m.HeartbeatCount, &m.Draining, &m.LeaseDuration}
+		})
 		return err
 	})
 	batch.Queue(`SELECT name, coalesce(port, 0), coalesce(host, ''), owner, term, lease FROM room ORDER BY name`).Query(func(rows pgx.Rows) (err error) {
-		v.Rooms, err = sqlcommon.Collect(rows, func(r *cluster.Room) []any { return []any{&r.Name, &r.Port, &r.Host, &r.Owner, &r.Term, &r.Lease} })
+		v.Rooms, err = sqlcommon.Collect(rows, func(r *cluster.Room) []any {
+			return []any{&r.Name, &r.Port, &r.Host, &r.OwnerID, &r.OwnershipTerm, &r.LeaseDuration}
+		})
 		return err
 	})
-	batch.Queue(`SELECT value FROM setting WHERE name = 'secret'`).QueryRow(func(row pgx.Row) error { return row.Scan(&v.Secret) })
+	batch.Queue(`SELECT value FROM setting WHERE name = 'secret'`).QueryRow(func(row pgx.Row) error { return row.Scan(&v.PeerSecret) })
 	if err := r.pool.SendBatch(ctx, &batch).Close(); err != nil {
 		return cluster.View{}, err
 	}
@@ -137,7 +141,7 @@ const acquireRoomSQL = `UPDATE room SET owner = $3, lease = $4, term = term + 1 
 func (r *Registry) Acquire(ctx context.Context, room cluster.Room, lastSeen, owner cluster.Member) (acquired bool, err error) {
 	var batch pgx.Batch
 	batch.Queue(lockMemberSQL, lastSeen.Address)
-	batch.Queue(acquireRoomSQL, room.Name, room.Term, owner.ID(), owner.Lease, lastSeen.Address, lastSeen.Run, lastSeen.Heartbeats).Exec(func(tag pgconn.CommandTag) error {
+	batch.Queue(acquireRoomSQL, room.Name, room.OwnershipTerm, owner.ID(), owner.LeaseDuration, lastSeen.Address, lastSeen.RunID, lastSeen.HeartbeatCount).Exec(func(tag pgconn.CommandTag) error {
 		acquired = tag.RowsAffected() == 1
 		return nil
 	})
@@ -147,13 +151,13 @@ func (r *Registry) Acquire(ctx context.Context, room cluster.Room, lastSeen, own
 
 // Release implements cluster.Registry.
 func (r *Registry) Release(ctx context.Context, room cluster.Room) error {
-	_, err := r.pool.Exec(ctx, `UPDATE room SET owner = '' WHERE name = $1 AND owner = $2 AND term = $3`, room.Name, room.Owner, room.Term)
+	_, err := r.pool.Exec(ctx, `UPDATE room SET owner = '' WHERE name = $1 AND owner = $2 AND term = $3`, room.Name, room.OwnerID, room.OwnershipTerm)
 	return err
 }
 
 // Deregister implements cluster.Registry. It also removes nodes that have been silent for a day.
 func (r *Registry) Deregister(ctx context.Context, m cluster.Member) error {
-	_, err := r.pool.Exec(ctx, `DELETE FROM server WHERE address = $1 AND run = $2 OR at < now() - interval '1 day'`, m.Address, m.Run)
+	_, err := r.pool.Exec(ctx, `DELETE FROM server WHERE address = $1 AND run = $2 OR at < now() - interval '1 day'`, m.Address, m.RunID)
 	return err
 }
 

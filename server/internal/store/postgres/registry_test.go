@@ -30,7 +30,7 @@ func openRegistry(t *testing.T, url string) *postgres.Registry {
 }
 
 func member(n int) cluster.Member {
-	return cluster.Member{Address: fmt.Sprintf("10.0.0.%d:7", n), Run: "run", Lease: time.Duration(n) * 1500 * time.Millisecond}
+	return cluster.Member{Address: fmt.Sprintf("10.0.0.%d:7", n), RunID: "run", LeaseDuration: time.Duration(n) * 1500 * time.Millisecond}
 }
 
 // heartbeat retries, because a crash leaves dead connections in the pool.
@@ -38,7 +38,7 @@ func heartbeat(t *testing.T, r *postgres.Registry, m *cluster.Member) (v cluster
 	t.Helper()
 	var err error
 	for range 10 {
-		m.Heartbeats++
+		m.HeartbeatCount++
 		if v, err = r.Heartbeat(t.Context(), *m); err == nil {
 			return v
 		}
@@ -60,7 +60,7 @@ func TestOneNodeAcquiresARoom(t *testing.T) {
 	r, a := openRegistry(t, pgtest.Database(t)), member(1)
 	room := heartbeat(t, r, &a).Rooms[0]
 	for term := range int64(5) {
-		room.Term = term
+		room.OwnershipTerm = term
 		var winners atomic.Int32
 		var wg sync.WaitGroup
 		for i := range 8 {
@@ -90,10 +90,10 @@ func TestNewHeartbeatPreventsAcquisition(t *testing.T) {
 		t.Fatal("a room must be acquired only if its owner's last heartbeat was seen")
 	}
 	a.Draining = true
-	if v := heartbeat(t, r, &a); v.Rooms[0].Owner != b.ID() || v.Rooms[0].Lease != b.Lease || !slices.Equal(v.Members, []cluster.Member{a, b}) {
+	if v := heartbeat(t, r, &a); v.Rooms[0].OwnerID != b.ID() || v.Rooms[0].LeaseDuration != b.LeaseDuration || !slices.Equal(v.Members, []cluster.Member{a, b}) {
 		t.Errorf("heartbeat() = %+v", v)
 	}
-	next := cluster.Member{Address: a.Address, Run: "next", Heartbeats: 7, Joining: true}
+	next := cluster.Member{Address: a.Address, RunID: "next", HeartbeatCount: 7, Joining: true}
 	heartbeat(t, r, &next)
 	if _, err := r.Heartbeat(t.Context(), a); !errors.Is(err, cluster.ErrReplaced) {
 		t.Errorf("Heartbeat of a replaced node: %v", err)
@@ -110,7 +110,7 @@ func TestNewHeartbeatPreventsAcquisition(t *testing.T) {
 func TestAcquisitionWaitsForARunningHeartbeat(t *testing.T) {
 	r, a := openRegistry(t, pgtest.Database(t)), member(1)
 	seen := a
-	a.Heartbeats++
+	a.HeartbeatCount++
 	commit, err := r.BeginHeartbeat(t.Context(), a)
 	if err != nil {
 		t.Fatal(err)
@@ -129,10 +129,10 @@ func TestLateReleaseIsIgnored(t *testing.T) {
 	acquire(t, r, cluster.Member{}, &a)
 	first := heartbeat(t, r, &a).Rooms[0]
 	acquire(t, r, cluster.Member{}, &a)
-	if err := r.Release(t.Context(), first); err != nil || heartbeat(t, r, &a).Rooms[0].Owner != a.ID() {
+	if err := r.Release(t.Context(), first); err != nil || heartbeat(t, r, &a).Rooms[0].OwnerID != a.ID() {
 		t.Errorf("an earlier term released the room: %v", err)
 	}
-	if err := r.Release(t.Context(), heartbeat(t, r, &a).Rooms[0]); err != nil || heartbeat(t, r, &a).Rooms[0].Owner != "" {
+	if err := r.Release(t.Context(), heartbeat(t, r, &a).Rooms[0]); err != nil || heartbeat(t, r, &a).Rooms[0].OwnerID != "" {
 		t.Errorf("the room was not released: %v", err)
 	}
 }
@@ -149,7 +149,7 @@ func TestHeartbeatFailsWithoutSynchronousStandby(t *testing.T) {
 	}
 	for timeouts := 0; timeouts < 2; {
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
-		a.Heartbeats++
+		a.HeartbeatCount++
 		if _, err := r.Heartbeat(ctx, a); err == nil {
 			t.Fatal("a heartbeat succeeded that no standby has")
 		}

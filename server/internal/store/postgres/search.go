@@ -98,7 +98,7 @@ func (d *Documents) SearchAll(ctx context.Context, q text.Query) (map[string]int
 		hash  string
 		pages int
 	}
-	rows, _ := d.db.read.Query(ctx, `SELECT d.hash, count(*) FROM page_text f JOIN document d ON d.id = f.document WHERE `+condition+` GROUP BY d.hash`, args...)
+	rows, _ := d.db.reader.Query(ctx, `SELECT d.hash, count(*) FROM page_text f JOIN document d ON d.id = f.document WHERE `+condition+` GROUP BY d.hash`, args...)
 	out := map[string]int{}
 	err := sqlcommon.ForEach(rows, func(r *row) []any { return []any{&r.hash, &r.pages} }, func(r row) error { out[r.hash] = r.pages; return nil })
 	if err != nil {
@@ -108,15 +108,15 @@ func (d *Documents) SearchAll(ctx context.Context, q text.Query) (map[string]int
 }
 
 // Coverage implements document.Store.
-func (d *Documents) Coverage(ctx context.Context, hashes []string) (map[string]document.Coverage, error) {
+func (d *Documents) Coverage(ctx context.Context, hashes []string) (map[string]document.TextCoverage, error) {
 	type row struct {
 		hash string
-		document.Coverage
+		document.TextCoverage
 	}
-	rows, _ := d.db.read.Query(ctx, `SELECT d.hash, d.pages, count(p.number), count(p.number) FILTER (WHERE p.blank)
+	rows, _ := d.db.reader.Query(ctx, `SELECT d.hash, d.pages, count(p.number), count(p.number) FILTER (WHERE p.blank)
 		FROM document d LEFT JOIN page p ON p.document = d.id WHERE d.hash = ANY ($1) GROUP BY d.id`, hashes)
-	out := make(map[string]document.Coverage, len(hashes))
-	err := sqlcommon.ForEach(rows, func(r *row) []any { return []any{&r.hash, &r.Pages, &r.Extracted, &r.Blank} }, func(r row) error { out[r.hash] = r.Coverage; return nil })
+	out := make(map[string]document.TextCoverage, len(hashes))
+	err := sqlcommon.ForEach(rows, func(r *row) []any { return []any{&r.hash, &r.TotalPages, &r.ExtractedPages, &r.BlankPages} }, func(r row) error { out[r.hash] = r.TextCoverage; return nil })
 	if err != nil {
 		return nil, fmt.Errorf("count pages: %w", d.db.mapError(err))
 	}

@@ -48,7 +48,7 @@ func (a SharedAccounts) Secret(ctx context.Context, person roster.PersonID) (str
 
 // Account implements account.Store. All rooms that have the person share it.
 func (a SharedAccounts) Account(ctx context.Context, person roster.PersonID) (out account.Account, err error) {
-	err = a.pool.QueryRow(ctx, `SELECT generation, state`+ownSecretSQL, person, a.room).Scan(&out.Generation, &out.State)
+	err = a.pool.QueryRow(ctx, `SELECT generation, state`+ownSecretSQL, person, a.room).Scan(&out.SecretGeneration, &out.State)
 	if errors.Is(err, pgx.ErrNoRows) {
 		return out, account.ErrNoSecret
 	}
@@ -90,12 +90,12 @@ func (a SharedAccounts) belongsToOtherRoom(ctx context.Context, tx pgx.Tx, perso
 }
 
 // ChangeSecret implements account.Store.
-func (a SharedAccounts) ChangeSecret(ctx context.Context, person roster.PersonID, old, secret string, keep account.Hash) ([]account.Record, error) {
+func (a SharedAccounts) ChangeSecret(ctx context.Context, person roster.PersonID, old, secret string, keepToken account.Hash) ([]account.Record, error) {
 	return a.updateSessions(ctx, "change the secret", person, func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
 		if err := swapSecret(ctx, tx, person, old, secret, 1); err != nil {
 			return nil, err
 		}
-		return endSessions(ctx, tx, person, keep)
+		return endSessions(ctx, tx, person, keepToken)
 	})
 }
 
@@ -126,13 +126,13 @@ func (a SharedAccounts) AddSession(ctx context.Context, r account.Record, secret
 	return a.updateSessions(ctx, "add a session", r.Person, func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
 		_, err := tx.Exec(ctx, `DELETE FROM session WHERE id IN (SELECT id FROM session
 			WHERE expires <= $1 AND (wipe = '' OR expires <= $2) FOR UPDATE SKIP LOCKED)`,
-			r.Started.UnixMilli(), r.Started.Add(-account.WipeRetention).UnixMilli())
+			r.StartedAt.UnixMilli(), r.StartedAt.Add(-account.WipeRetention).UnixMilli())
 		if err != nil {
 			return nil, err
 		}
 		err = requireAffected(tx.Exec(ctx, `INSERT INTO session (`+codec.SessionColumns+`, rooms)
 			SELECT $1, $2, person, $3, $4, $5, $6, $7, '', ARRAY[$10] FROM secret WHERE person = $8 AND hash = $9`,
-			r.Hash[:], r.ID, r.Device.ID, r.Device.Name, r.Device.Shared, r.Started.UnixMilli(), r.Expires.UnixMilli(), r.Person, secret, a.room))
+			r.TokenHash[:], r.ID, r.Device.ID, r.Device.Name, r.Device.Shared, r.StartedAt.UnixMilli(), r.ExpiresAt.UnixMilli(), r.Person, secret, a.room))
 		if err != nil {
 			return nil, err
 		}
@@ -151,7 +151,7 @@ func (a SharedAccounts) Session(ctx context.Context, token account.Hash) (accoun
 	var usedHere bool
 	const find = `SELECT ` + codec.SessionColumns + `, $2 = ANY(rooms) FROM session WHERE token = $1`
 	err := a.pool.QueryRow(ctx, find, token[:], a.room).Scan(append(s.Fields(), &usedHere)...)
-	if errors.Is(err, pgx.ErrNoRows) || err == nil && (!usedHere || s.Record().Wipe != "") {
+	if errors.Is(err, pgx.ErrNoRows) || err == nil && (!usedHere || s.Record().PendingWipe != "") {
 		err = a.withPersonLock(ctx, s.Record().Person, func(ctx context.Context, tx pgx.Tx) error {
 			s = codec.SessionRow{}
 			_, err := tx.Exec(ctx, `UPDATE session SET rooms = rooms || $2::text WHERE token = $1 AND wipe = '' AND $2 <> ALL(rooms)`, token[:], a.room)
@@ -234,10 +234,10 @@ func requireAffected(tag pgconn.CommandTag, err error) error {
 	return err
 }
 
-// endSessions ends all sessions of a person except keep, and returns their previous state. The rows stay, flagged for
+// endSessions ends all sessions of a person except keepToken, and returns their previous state. The rows stay, flagged for
 // a wipe, so that the devices can be notified.
-func endSessions(ctx context.Context, tx pgx.Tx, person roster.PersonID, keep account.Hash) ([]account.Record, error) {
-	return modifySessions(ctx, tx, `UPDATE session SET wipe = $1 WHERE person = $2 AND token <> $3 AND wipe = ''`, protocol.WipeSynced, person, keep[:])
+func endSessions(ctx context.Context, tx pgx.Tx, person roster.PersonID, keepToken account.Hash) ([]account.Record, error) {
+	return modifySessions(ctx, tx, `UPDATE session SET wipe = $1 WHERE person = $2 AND token <> $3 AND wipe = ''`, protocol.WipeSynced, person, keepToken[:])
 }
 
 // modifySessions runs an UPDATE or DELETE on sessions and returns their previous state, oldest first. This works

@@ -178,7 +178,7 @@ func directoryEntry(p roster.Person) (entryJSON, searchWords string, err error) 
 
 // queueDirectoryUpdate queues the directory update for a roster event, in the same transaction.
 func (c *txn) queueDirectoryUpdate(batch *pgx.Batch, e engine.Entry) error {
-	shared := c.w.db.room.Shared
+	shared := c.writer.db.room.SharedDirectory
 	if shared == nil || e.Stream != protocol.RoomStream {
 		return nil
 	}

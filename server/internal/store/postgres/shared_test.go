@@ -55,7 +55,7 @@ func (tc *testCluster) open() {
 // openRoom opens one of the rooms.
 func (tc *testCluster) openRoom(name string) *postgres.DB {
 	tc.t.Helper()
-	db, err := postgres.Room{Schema: postgres.SchemaOf(name), Shared: tc.registry.SharedDirectory(name)}.Open(tc.t.Context(), tc.url)
+	db, err := postgres.Room{Schema: postgres.SchemaOf(name), SharedDirectory: tc.registry.SharedDirectory(name)}.Open(tc.t.Context(), tc.url)
 	if err != nil {
 		tc.t.Fatal(err)
 	}
@@ -152,7 +152,7 @@ func TestPersonIDIsUniqueAcrossRooms(t *testing.T) {
 func signIn(t *testing.T, c *postgres.SharedDirectory, person roster.PersonID, number byte) account.Record {
 	t.Helper()
 	at := time.UnixMilli(1_790_000_000_000).UTC()
-	r := account.Record{Hash: account.Hash{number}, Session: account.Session{ID: "s" + string('0'+rune(number)), Person: person, Device: protocol.Device{ID: "d"}, Started: at, Expires: at.Add(time.Hour)}}
+	r := account.Record{TokenHash: account.Hash{number}, Session: account.Session{ID: "s" + string('0'+rune(number)), Person: person, Device: protocol.Device{ID: "d"}, StartedAt: at, ExpiresAt: at.Add(time.Hour)}}
 	if _, err := c.Accounts().AddSession(t.Context(), r, "$pin", 9); err != nil {
 		t.Fatal(err)
 	}
@@ -181,7 +181,7 @@ func TestOneSignInForAllRooms(t *testing.T) {
 	}
 	r := signIn(t, b, lam.ID, 1)
 	for _, directory := range []*postgres.SharedDirectory{a, b} {
-		if got, err := directory.Accounts().Session(t.Context(), r.Hash); err != nil || !reflect.DeepEqual(got, r) {
+		if got, err := directory.Accounts().Session(t.Context(), r.TokenHash); err != nil || !reflect.DeepEqual(got, r) {
 			t.Errorf("%+v, %v", got, err)
 		}
 	}
@@ -195,14 +195,14 @@ func TestOneSignInForAllRooms(t *testing.T) {
 		t.Errorf("EndedSessions = %v, %v", ended, err)
 	}
 	for _, directory := range []*postgres.SharedDirectory{a, b} { // the device confirms the wipe in each room
-		if got, err := directory.Accounts().EndSession(t.Context(), r.Hash); err != nil || got.Wipe != protocol.WipeSynced {
+		if got, err := directory.Accounts().EndSession(t.Context(), r.TokenHash); err != nil || got.PendingWipe != protocol.WipeSynced {
 			t.Errorf("%+v, %v", got, err)
 		}
-		if _, err := directory.Accounts().Session(t.Context(), r.Hash); !errors.Is(err, account.ErrNoSession) {
+		if _, err := directory.Accounts().Session(t.Context(), r.TokenHash); !errors.Is(err, account.ErrNoSession) {
 			t.Errorf("Session after the wipe was confirmed: %v", err)
 		}
 	}
-	if _, err := c.Accounts().Session(t.Context(), r.Hash); !errors.Is(err, account.ErrNoSession) {
+	if _, err := c.Accounts().Session(t.Context(), r.TokenHash); !errors.Is(err, account.ErrNoSession) {
 		t.Errorf("Session in a room that the device never used: %v", err)
 	}
 }
@@ -227,7 +227,7 @@ func TestPINIsDeletedWithLastMembership(t *testing.T) {
 	if _, others, err := b.HomeRoom(t.Context(), lam.ID); others || err != nil {
 		t.Errorf("the remaining room did not become the home room (error %v)", err)
 	}
-	if _, err := b.Accounts().Session(t.Context(), r.Hash); err != nil {
+	if _, err := b.Accounts().Session(t.Context(), r.TokenHash); err != nil {
 		t.Errorf("Session in the remaining room: %v", err)
 	}
 	tc.must(tc.appendRosterEvent(dbB, "b", roster.PersonRemoved{Person: lam.ID}))
@@ -330,7 +330,7 @@ func TestRoomsShareAnAccountsGuessBudget(t *testing.T) {
 	}
 	var rooms []*account.Service
 	for _, name := range []string{"a", "b"} {
-		s, err := account.New(account.Config{Store: tc.registry.SharedDirectory(name).Accounts(), Now: func() time.Time { return time.UnixMilli(1) }, Params: account.HashParams{Memory: 64, Passes: 1}})
+		s, err := account.New(account.Config{Store: tc.registry.SharedDirectory(name).Accounts(), Now: func() time.Time { return time.UnixMilli(1) }, Params: account.HashParams{MemoryKiB: 64, Iterations: 1}})
 		tc.must(err)
 		rooms = append(rooms, s)
 	}

@@ -78,12 +78,12 @@ func TestAuditLogChain(t *testing.T) {
 		t.Fatal(err)
 	}
 	found, err := postgres.VerifyChains(t.Context(), address, "", []string{head})
-	if got := found.SignIns; err != nil || got.Broken != nil || got.Entries != 5 || got.Head != head || got.FoundHeads[head] != 5 {
+	if got := found.AuditLog; err != nil || got.FirstBreak != nil || got.EntryCount != 5 || got.HeadHash != head || got.FoundHeads[head] != 5 {
 		t.Errorf("%+v, %v", got, err)
 	}
 	server.ExecAt(t, address, `UPDATE sign_in SET person = 'p2' WHERE id = 4`)
 	found, err = postgres.VerifyChains(t.Context(), address, "", nil)
-	if got := found.SignIns.Broken; err != nil || got == nil || got.Index != 3 {
+	if got := found.AuditLog.FirstBreak; err != nil || got == nil || got.Index != 3 {
 		t.Errorf("%+v, %v", got, err)
 	}
 }
@@ -95,7 +95,7 @@ func TestLookupOfInvalidTextFindsNothing(t *testing.T) {
 		if _, err := db.Accounts().WipeSession(t.Context(), "p1", invalid); !errors.Is(err, account.ErrNoSession) {
 			t.Errorf("a session %q: %v", invalid, err)
 		}
-		if found, err := db.AuditLog().Find(t.Context(), audit.Query{Person: invalid, Limit: 9}); len(found) > 0 || err != nil {
+		if found, err := db.AuditLog().Find(t.Context(), audit.Query{PersonID: invalid, Limit: 9}); len(found) > 0 || err != nil {
 			t.Errorf("sign-ins of %q: %v, %v", invalid, found, err)
 		}
 	}

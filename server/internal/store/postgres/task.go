@@ -16,12 +16,12 @@ func queueTask(batch *pgx.Batch, t engine.TaskRow) {
 	batch.Queue(`INSERT INTO task (id, top, giver, meeting, due, over, changed, people, body) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)
 		ON CONFLICT (id) DO UPDATE SET top = excluded.top, giver = excluded.giver, meeting = excluded.meeting, due = excluded.due,
 			over = excluded.over, changed = excluded.changed, people = excluded.people, body = excluded.body`,
-		t.Task, t.Root, t.Assigner, t.Meeting, t.Due, t.Finished, t.Changed.UnixMilli(), append([]string{}, t.People...), sqlcommon.NonNil(t.Body))
+		t.TaskID, t.RootTaskID, t.AssignerID, t.MeetingID, t.DueDate, t.Finished, t.ChangedAt.UnixMilli(), append([]string{}, t.People...), sqlcommon.NonNil(t.Body))
 }
 
 // Tasks implements engine.Log.
 func (l *Log) Tasks(ctx context.Context, filter engine.TaskFilter) ([]engine.TaskRow, error) {
-	tasks, err := queryTasks(ctx, l.db.read, filter)
+	tasks, err := queryTasks(ctx, l.db.reader, filter)
 	if err != nil {
 		return nil, fmt.Errorf("list tasks: %w", l.db.mapError(err))
 	}
@@ -32,7 +32,7 @@ func queryTasks(ctx context.Context, db queryable, filter engine.TaskFilter) ([]
 	query, args := tasksQuery(filter)
 	rows, _ := db.Query(ctx, query, args...)
 	return sqlcommon.Collect(rows, func(t *engine.TaskRow) []any {
-		return []any{&t.Task, &t.Root, &t.Assigner, &t.Meeting, &t.Due, &t.Finished, (*sqlcommon.Millis)(&t.Changed), &t.People, &t.Body}
+		return []any{&t.TaskID, &t.RootTaskID, &t.AssignerID, &t.MeetingID, &t.DueDate, &t.Finished, (*sqlcommon.Millis)(&t.ChangedAt), &t.People, &t.Body}
 	})
 }
 
@@ -51,7 +51,7 @@ func tasksQuery(filter engine.TaskFilter) (query string, args []any) {
 			fmt.Fprintf(&b, f.text, len(args))
 		}
 	}
-	if filter.Open {
+	if filter.OnlyOpen {
 		b.WriteString(` AND NOT over`)
 	}
 	b.WriteString(` ORDER BY id`)

@@ -29,7 +29,7 @@ func VerifyChains(ctx context.Context, url, room string, knownHeads []string, in
 		if out.Events, err = verifyEvents(ctx, tx, knownHeads); err != nil {
 			return fmt.Errorf("read the log: %w", err)
 		}
-		if out.SignIns, err = sqlcommon.VerifyAuditLog(querier{ctx, tx}, knownHeads); err != nil {
+		if out.AuditLog, err = sqlcommon.VerifyAuditLog(querier{ctx, tx}, knownHeads); err != nil {
 			return fmt.Errorf("read audit log: %w", err)
 		}
 		for _, f := range inspect {

@@ -65,9 +65,9 @@ const maxCachedStreams = 10_000
 
 // txn is an open transaction.
 type txn struct {
-	ctx context.Context
-	tx  pgx.Tx
-	w   *writer
+	ctx    context.Context
+	tx     pgx.Tx
+	writer *writer
 }
 
 // newWriter takes the room and migrates its tables.
@@ -198,7 +198,7 @@ func (w *writer) commit(tx pgx.Tx) error {
 	}
 	if err == nil {
 		w.lastWrite++
-		w.db.read.confirm(w.lastWrite, false)
+		w.db.reader.confirm(w.lastWrite, false)
 	}
 	return err
 }
@@ -304,10 +304,10 @@ func (w *writer) resolveCommit(cause error) error {
 			return w.stopErr
 		case err == nil && writes == w.lastWrite+1:
 			w.lastWrite = writes
-			w.db.read.confirm(writes, false)
+			w.db.reader.confirm(writes, false)
 			return nil
 		case err == nil && writes == w.lastWrite:
-			w.db.read.confirm(writes, true)
+			w.db.reader.confirm(writes, true)
 			return fmt.Errorf("%w: %w", ErrUnavailable, cause)
 		case err == nil:
 			return w.stopOnDivergence(writes)

@@ -30,7 +30,7 @@ func (a *Accounts) Secret(ctx context.Context, person roster.PersonID) (string, 
 
 // Account implements account.Store.
 func (a *Accounts) Account(ctx context.Context, person roster.PersonID) (out account.Account, err error) {
-	found, err := scanOptional(a.db.Query(ctx, `SELECT generation, state FROM secret WHERE person = $1`, person), &out.Generation, &out.State)
+	found, err := scanOptional(a.db.Query(ctx, `SELECT generation, state FROM secret WHERE person = $1`, person), &out.SecretGeneration, &out.State)
 	if err == nil && !found {
 		return out, account.ErrNoSecret
 	}
@@ -38,9 +38,9 @@ func (a *Accounts) Account(ctx context.Context, person roster.PersonID) (out acc
 }
 
 // SwapState implements account.Store.
-func (a *Accounts) SwapState(ctx context.Context, person roster.PersonID, old, state string) error {
+func (a *Accounts) SwapState(ctx context.Context, person roster.PersonID, oldState, state string) error {
 	return wrap("save account state", a.db.Update(ctx, func(tx Tx) error {
-		return execOrFail(tx, account.ErrConflict, `UPDATE secret SET state = $1 WHERE person = $2 AND state = $3`, state, person, old)
+		return execOrFail(tx, account.ErrConflict, `UPDATE secret SET state = $1 WHERE person = $2 AND state = $3`, state, person, oldState)
 	}))
 }
 
@@ -57,20 +57,20 @@ func (a *Accounts) SetSecret(ctx context.Context, person roster.PersonID, secret
 }
 
 // ChangeSecret implements account.Store.
-func (a *Accounts) ChangeSecret(ctx context.Context, person roster.PersonID, old, secret string, keep account.Hash) ([]account.Record, error) {
+func (a *Accounts) ChangeSecret(ctx context.Context, person roster.PersonID, oldSecret, secret string, keepToken account.Hash) ([]account.Record, error) {
 	return a.updateSessions(ctx, "change secret", func(tx Tx) ([]account.Record, error) {
-		err := execOrFail(tx, account.ErrConflict, `UPDATE secret SET hash = $1, generation = generation + 1 WHERE person = $2 AND hash = $3`, secret, person, old)
+		err := execOrFail(tx, account.ErrConflict, `UPDATE secret SET hash = $1, generation = generation + 1 WHERE person = $2 AND hash = $3`, secret, person, oldSecret)
 		if err != nil {
 			return nil, err
 		}
-		return endSessions(tx, person, keep)
+		return endSessions(tx, person, keepToken)
 	})
 }
 
 // RehashSecret implements account.Store.
-func (a *Accounts) RehashSecret(ctx context.Context, person roster.PersonID, old, secret string) error {
+func (a *Accounts) RehashSecret(ctx context.Context, person roster.PersonID, oldSecret, secret string) error {
 	return wrap("rehash secret", a.db.Update(ctx, func(tx Tx) error {
-		return execOrFail(tx, account.ErrConflict, `UPDATE secret SET hash = $1 WHERE person = $2 AND hash = $3`, secret, person, old)
+		return execOrFail(tx, account.ErrConflict, `UPDATE secret SET hash = $1 WHERE person = $2 AND hash = $3`, secret, person, oldSecret)
 	}))
 }
 
@@ -88,13 +88,13 @@ func (a *Accounts) RemoveSecret(ctx context.Context, person roster.PersonID) ([]
 func (a *Accounts) AddSession(ctx context.Context, r account.Record, secret string, limit int) ([]account.Record, error) {
 	return a.updateSessions(ctx, "add session", func(tx Tx) ([]account.Record, error) {
 		_, err := tx.Exec(`DELETE FROM session WHERE expires <= $1 AND (wipe = '' OR expires <= $2)`,
-			r.Started.UnixMilli(), r.Started.Add(-account.WipeRetention).UnixMilli())
+			r.StartedAt.UnixMilli(), r.StartedAt.Add(-account.WipeRetention).UnixMilli())
 		if err != nil {
 			return nil, err
 		}
 		err = execOrFail(tx, account.ErrConflict, `INSERT INTO session (`+codec.SessionColumns+`)
 			SELECT $1, $2, person, $3, $4, $5, $6, $7, '' FROM secret WHERE person = $8 AND hash = $9`,
-			r.Hash[:], r.ID, r.Device.ID, r.Device.Name, r.Device.Shared, r.Started.UnixMilli(), r.Expires.UnixMilli(), r.Person, secret)
+			r.TokenHash[:], r.ID, r.Device.ID, r.Device.Name, r.Device.Shared, r.StartedAt.UnixMilli(), r.ExpiresAt.UnixMilli(), r.Person, secret)
 		if err != nil {
 			return nil, err
 		}
@@ -141,10 +141,10 @@ func (a *Accounts) updateSessions(ctx context.Context, operation string, f func(
 	return ended, nil
 }
 
-// endSessions ends all sessions of a person except keep, and returns their previous state. The rows stay, flagged for
+// endSessions ends all sessions of a person except keepToken, and returns their previous state. The rows stay, flagged for
 // a wipe, so that the devices can be notified.
-func endSessions(tx Tx, person roster.PersonID, keep account.Hash) ([]account.Record, error) {
-	return modifySessions(tx, `UPDATE session SET wipe = '`+protocol.WipeSynced+`'`, `person = $1 AND token <> $2 AND wipe = ''`, person, keep[:])
+func endSessions(tx Tx, person roster.PersonID, keepToken account.Hash) ([]account.Record, error) {
+	return modifySessions(tx, `UPDATE session SET wipe = '`+protocol.WipeSynced+`'`, `person = $1 AND token <> $2 AND wipe = ''`, person, keepToken[:])
 }
 
 // modifySessions runs an UPDATE or DELETE on the sessions that match condition, and returns their previous state,

@@ -84,10 +84,10 @@ func (l *AuditLog) Find(ctx context.Context, q audit.Query) ([]protocol.SignInRe
 		args = append(args, arg)
 		conditions = append(conditions, fmt.Sprintf("%s $%d", comparison, len(args)))
 	}
-	if q.Person != "" {
-		add("person =", l.db.SanitizeText(q.Person))
+	if q.PersonID != "" {
+		add("person =", l.db.SanitizeText(q.PersonID))
 	}
-	if q.Refused {
+	if q.OnlyRefused {
 		conditions = append(conditions, "refused")
 	}
 	if !q.From.IsZero() {
@@ -96,8 +96,8 @@ func (l *AuditLog) Find(ctx context.Context, q audit.Query) ([]protocol.SignInRe
 	if !q.Until.IsZero() {
 		add("at <", q.Until.UnixMilli())
 	}
-	if q.Before > 0 {
-		add("id <", q.Before)
+	if q.BeforeID > 0 {
+		add("id <", q.BeforeID)
 	}
 	rows := l.db.Query(ctx, `SELECT `+auditColumns+` FROM sign_in WHERE `+strings.Join(conditions, " AND ")+` ORDER BY id DESC LIMIT $1`, args...)
 	var out []protocol.SignInRecord

@@ -22,7 +22,7 @@ func (d Documents) PutDocument(ctx context.Context, r document.Record) error {
 		err = updateRecords(ctx, d.db, codec.DocumentRecord(r.Hash), nil, statement(`
 			INSERT INTO document (hash, bytes, pages, info) VALUES ($1, $2, $3, $4)
 			ON CONFLICT (hash) DO UPDATE SET bytes = excluded.bytes, pages = excluded.pages, info = excluded.info`,
-			r.Hash, r.Bytes, r.Info.Pages(), info))
+			r.Hash, r.SizeBytes, r.Info.Pages(), info))
 	}
 	return wrap("save document "+r.Hash, err)
 }
@@ -31,7 +31,7 @@ func (d Documents) PutDocument(ctx context.Context, r document.Record) error {
 func (d Documents) Document(ctx context.Context, hash string) (document.Record, error) {
 	r := document.Record{Hash: hash}
 	var info []byte
-	err := scanOrFail(d.db.Query(ctx, `SELECT bytes, info FROM document WHERE hash = $1`, hash), document.ErrNotFound, &r.Bytes, &info)
+	err := scanOrFail(d.db.Query(ctx, `SELECT bytes, info FROM document WHERE hash = $1`, hash), document.ErrNotFound, &r.SizeBytes, &info)
 	if err == nil {
 		err = json.Unmarshal(info, &r.Info)
 	}
@@ -54,13 +54,13 @@ func (d Documents) PutOriginal(ctx context.Context, hash string, o document.Orig
 	return wrap("record original file of "+hash, updateRecords(ctx, d.db, codec.DocumentRecord(hash), document.ErrNotFound, statement(`
 		INSERT INTO original (document, hash, name, bytes) SELECT id, $1, $2, $3 FROM document WHERE hash = $4
 		ON CONFLICT (document) DO UPDATE SET hash = excluded.hash, name = excluded.name, bytes = excluded.bytes`,
-		o.Hash, d.db.SanitizeText(o.Name), o.Bytes, hash)))
+		o.Hash, d.db.SanitizeText(o.Name), o.SizeBytes, hash)))
 }
 
 // Original implements document.Store.
 func (d Documents) Original(ctx context.Context, hash string) (o document.Original, err error) {
 	rows := d.db.Query(ctx, `SELECT o.hash, o.name, o.bytes FROM document d JOIN original o ON o.document = d.id WHERE d.hash = $1`, hash)
-	if err := scanOrFail(rows, document.ErrNotFound, &o.Hash, &o.Name, &o.Bytes); err != nil {
+	if err := scanOrFail(rows, document.ErrNotFound, &o.Hash, &o.Name, &o.SizeBytes); err != nil {
 		return document.Original{}, wrap("look up original file of "+hash, err)
 	}
 	return o, nil

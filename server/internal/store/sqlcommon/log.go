@@ -20,7 +20,7 @@ func (l Log) Receipt(ctx context.Context, owner string, key engine.CommandKey) (
 	var encoded string
 	found, err := scanOptional(l.db.Query(ctx, `SELECT positions FROM receipt
 		WHERE owner = (SELECT id FROM owner WHERE name = $1) AND person = $2 AND client = $3 AND command = $4`,
-		owner, key.Person, key.Client, key.Command), &encoded)
+		owner, key.PersonID, key.ClientID, key.CommandID), &encoded)
 	receipt := engine.Receipt{CommandKey: key}
 	if found {
 		err = codec.DecodeReceipt(encoded, &receipt)
@@ -34,7 +34,7 @@ func (l Log) Receipt(ctx context.Context, owner string, key engine.CommandKey) (
 // Summaries implements engine.Log. The summaries are ordered by meeting ID.
 func (l Log) Summaries(ctx context.Context) ([]engine.Summary, error) {
 	rows := l.db.Query(ctx, `SELECT meeting, changed, body FROM summary ORDER BY meeting`)
-	summaries, err := Collect(rows, func(s *engine.Summary) []any { return []any{&s.Meeting, (*Millis)(&s.Changed), &s.Body} })
+	summaries, err := Collect(rows, func(s *engine.Summary) []any { return []any{&s.MeetingID, (*Millis)(&s.ChangedAt), &s.Body} })
 	return summaries, wrap("list meetings", err)
 }
 

@@ -20,14 +20,14 @@ const clearAttachmentsSQL = `UPDATE mailing SET files = '' WHERE files <> '' AND
 
 // Add implements mailqueue.Store.
 func (q *MailQueue) Add(ctx context.Context, m mailqueue.Mailing) error {
-	files, err := json.Marshal(m.Files)
+	files, err := json.Marshal(m.Attachments)
 	if err != nil {
 		return err
 	}
 	return wrap("queue e-mails", q.db.Update(ctx, func(tx Tx) error {
 		var rowID int64
 		inserted, err := scanOptional(tx.Query(`INSERT INTO mailing (name, meeting, at, until, files) VALUES ($1, $2, $3, $4, $5)
-			ON CONFLICT (name) DO NOTHING RETURNING id`, m.ID, m.Meeting, m.At.UnixMilli(), m.Expires.UnixMilli(), string(files)), &rowID)
+			ON CONFLICT (name) DO NOTHING RETURNING id`, m.ID, m.MeetingID, m.QueuedAt.UnixMilli(), m.Expires.UnixMilli(), string(files)), &rowID)
 		if !inserted {
 			return err // nil if the mailing is already queued
 		}
@@ -39,9 +39,9 @@ func (q *MailQueue) Add(ctx context.Context, m mailqueue.Mailing) error {
 			}
 			batch = append(batch,
 				statement(`UPDATE letter SET state = 'replaced', at = $1, body = '' WHERE state = 'waiting' AND person = $2
-					AND mailing IN (SELECT id FROM mailing WHERE meeting = $3)`, m.At.UnixMilli(), email.Person, m.Meeting),
+					AND mailing IN (SELECT id FROM mailing WHERE meeting = $3)`, m.QueuedAt.UnixMilli(), email.Person, m.MeetingID),
 				statement(`INSERT INTO letter (mailing, person, address, state, at, about, body) VALUES ($1, $2, $3, 'waiting', $4, $5, $6)`,
-					rowID, email.Person, email.To.Address, m.At.UnixMilli(), string(email.Metadata), string(body)))
+					rowID, email.Person, email.To.Address, m.QueuedAt.UnixMilli(), string(email.Metadata), string(body)))
 		}
 		return tx.ExecBatch(append(batch, statement(clearAttachmentsSQL)))
 	}))
@@ -57,10 +57,10 @@ func (q *MailQueue) ListPending(ctx context.Context) ([]mailqueue.Mailing, error
 		FROM letter l JOIN mailing m ON m.id = l.mailing WHERE l.state = 'waiting' ORDER BY m.id, l.person`)
 	var out []mailqueue.Mailing
 	err := ForEach(rows, func(r *row) []any {
-		return []any{&r.ID, &r.Meeting, (*Millis)(&r.At), (*Millis)(&r.Expires), &r.files, &r.metadata, &r.body}
+		return []any{&r.ID, &r.MeetingID, (*Millis)(&r.QueuedAt), (*Millis)(&r.Expires), &r.files, &r.metadata, &r.body}
 	}, func(r row) error {
 		if len(out) == 0 || out[len(out)-1].ID != r.ID {
-			if err := json.Unmarshal([]byte(r.files), &r.Files); err != nil {
+			if err := json.Unmarshal([]byte(r.files), &r.Attachments); err != nil {
 				return err
 			}
 			out = append(out, r.Mailing)
@@ -91,7 +91,7 @@ func (q *MailQueue) SaveOutcome(ctx context.Context, d mailqueue.Delivery) error
 		return tx.ExecBatch([]Statement{
 			statement(`UPDATE letter SET state = $1, at = $2, code = $3, said = $4, body = ''
 				WHERE (state = 'waiting' OR state = 'replaced' AND $1 = 'sent') AND person = $5 AND mailing = (SELECT id FROM mailing WHERE name = $6)`,
-				string(d.State), d.At.UnixMilli(), d.Code, q.db.SanitizeText(d.ServerReply), d.Person, d.Mailing),
+				string(d.State), d.At.UnixMilli(), d.Code, q.db.SanitizeText(d.ServerReply), d.Person, d.MailingID),
 			statement(clearAttachmentsSQL),
 		})
 	}))
@@ -102,7 +102,7 @@ func (q *MailQueue) Deliveries(ctx context.Context, meeting string) ([]mailqueue
 	rows := q.db.Query(ctx, `SELECT m.name, l.person, l.address, l.state, l.at, l.code, l.said, l.about
 		FROM letter l JOIN mailing m ON m.id = l.mailing WHERE m.meeting = $1 ORDER BY m.id, l.person`, meeting)
 	deliveries, err := Collect(rows, func(d *mailqueue.Delivery) []any {
-		return []any{&d.Mailing, &d.Person, &d.Address, &d.State, (*Millis)(&d.At), &d.Code, &d.ServerReply, (*[]byte)(&d.Metadata)}
+		return []any{&d.MailingID, &d.Person, &d.Address, &d.State, (*Millis)(&d.At), &d.Code, &d.ServerReply, (*[]byte)(&d.Metadata)}
 	})
 	return deliveries, wrap("read e-mail delivery status", err)
 }

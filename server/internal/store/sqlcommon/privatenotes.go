@@ -18,19 +18,19 @@ type Notes struct{ db Backend }
 // Notes returns the store for private notes.
 func (s Stores) Notes() *Notes { return &Notes{s.db} }
 
-// bookIDSQL selects the row ID of the notebook of person $1 in meeting $2.
-const bookIDSQL = `(SELECT id FROM note_book WHERE person = $1 AND meeting = $2)`
+// notebookIDSQL selects the row ID of the notebook of person $1 in meeting $2.
+const notebookIDSQL = `(SELECT id FROM note_book WHERE person = $1 AND meeting = $2)`
 
 // lastNoteSeqSQL selects the last sequence number in that notebook, or 0.
-const lastNoteSeqSQL = `coalesce((SELECT max(seq) FROM note_entry WHERE book = ` + bookIDSQL + `), 0)`
+const lastNoteSeqSQL = `coalesce((SELECT max(seq) FROM note_entry WHERE book = ` + notebookIDSQL + `), 0)`
 
 var errSnapshotAhead = errors.New("snapshot is ahead of the last entry")
 
 // Load implements privatenotes.Store.
-func (n *Notes) Load(ctx context.Context, b privatenotes.BookID, reducer int) (saved privatenotes.Saved, err error) {
+func (n *Notes) Load(ctx context.Context, notebook privatenotes.NotebookID, reducerVersion int) (saved privatenotes.LoadResult, err error) {
 	err = n.db.View(ctx, func(tx Querier) error {
 		var snapshot privatenotes.Snapshot
-		rows := tx.Query(`SELECT seq, state FROM note_snapshot WHERE book = `+bookIDSQL+` AND reducer = $3`, b.Person, b.Meeting, reducer)
+		rows := tx.Query(`SELECT seq, state FROM note_snapshot WHERE book = `+notebookIDSQL+` AND reducer = $3`, notebook.Person, notebook.Meeting, reducerVersion)
 		found, err := scanOptional(rows, &snapshot.Seq, &snapshot.State)
 		if err != nil {
 			return err
@@ -38,29 +38,29 @@ func (n *Notes) Load(ctx context.Context, b privatenotes.BookID, reducer int) (s
 		if found {
 			saved.Snapshot = &snapshot
 		}
-		rows = tx.Query(`SELECT seq, client, command, at, body FROM note_entry WHERE book = `+bookIDSQL+` AND seq > $3 ORDER BY seq`,
-			b.Person, b.Meeting, int64(snapshot.Seq))
+		rows = tx.Query(`SELECT seq, client, command, at, body FROM note_entry WHERE book = `+notebookIDSQL+` AND seq > $3 ORDER BY seq`,
+			notebook.Person, notebook.Meeting, int64(snapshot.Seq))
 		saved.Entries, err = Collect(rows, func(e *privatenotes.Entry) []any {
 			return []any{&e.Seq, &e.Client, &e.Command, (*Millis)(&e.At), &e.Body}
 		})
 		return err
 	})
 	if err != nil {
-		return privatenotes.Saved{}, wrap("load notes", err)
+		return privatenotes.LoadResult{}, wrap("load notes", err)
 	}
 	return saved, nil
 }
 
 // Append implements privatenotes.Store.
-func (n *Notes) Append(ctx context.Context, b privatenotes.BookID, e privatenotes.Entry, results ...privatenotes.Result) error {
+func (n *Notes) Append(ctx context.Context, notebook privatenotes.NotebookID, e privatenotes.Entry, results ...privatenotes.Result) error {
 	return wrap("save note", n.db.Update(ctx, func(tx Tx) error {
-		_, err := tx.Exec(`INSERT INTO note_book (person, meeting) VALUES ($1, $2) ON CONFLICT (person, meeting) DO NOTHING`, b.Person, b.Meeting)
+		_, err := tx.Exec(`INSERT INTO note_book (person, meeting) VALUES ($1, $2) ON CONFLICT (person, meeting) DO NOTHING`, notebook.Person, notebook.Meeting)
 		if err != nil {
 			return err
 		}
 		var bookID int64
 		var lastSeq uint64
-		if _, err := scanOptional(tx.Query(`SELECT `+bookIDSQL+`, `+lastNoteSeqSQL, b.Person, b.Meeting), &bookID, &lastSeq); err != nil {
+		if _, err := scanOptional(tx.Query(`SELECT `+notebookIDSQL+`, `+lastNoteSeqSQL, notebook.Person, notebook.Meeting), &bookID, &lastSeq); err != nil {
 			return err
 		}
 		if e.Seq != lastSeq+1 {
@@ -74,27 +74,27 @@ func (n *Notes) Append(ctx context.Context, b privatenotes.BookID, e privatenote
 		if inserted == 0 {
 			return fmt.Errorf("%w: duplicate command", privatenotes.ErrConflict)
 		}
-		return saveNoteResults(tx, b, results)
+		return saveNoteResults(tx, notebook, results)
 	}))
 }
 
 // SaveResults implements privatenotes.Store.
-func (n *Notes) SaveResults(ctx context.Context, b privatenotes.BookID, results ...privatenotes.Result) error {
-	return wrap("save command results", n.db.Update(ctx, func(tx Tx) error { return saveNoteResults(tx, b, results) }))
+func (n *Notes) SaveResults(ctx context.Context, notebook privatenotes.NotebookID, results ...privatenotes.Result) error {
+	return wrap("save command results", n.db.Update(ctx, func(tx Tx) error { return saveNoteResults(tx, notebook, results) }))
 }
 
 // noteReceiptOwner returns the owner under which the command results of a notebook are stored in the receipt table.
-func noteReceiptOwner(b privatenotes.BookID) string { return "notes/" + b.Meeting }
+func noteReceiptOwner(notebook privatenotes.NotebookID) string { return "notes/" + notebook.Meeting }
 
-func saveNoteResults(tx Tx, b privatenotes.BookID, results []privatenotes.Result) error {
+func saveNoteResults(tx Tx, notebook privatenotes.NotebookID, results []privatenotes.Result) error {
 	receipts := make([]engine.Receipt, len(results))
 	for i, r := range results {
-		receipts[i] = engine.Receipt{CommandKey: engine.CommandKey{Person: b.Person, Client: r.Client, Command: r.Command}, Code: r.Code, What: r.What}
+		receipts[i] = engine.Receipt{CommandKey: engine.CommandKey{PersonID: notebook.Person, ClientID: r.Client, CommandID: r.Command}, Code: r.Code, What: r.What}
 		if r.Seq > 0 {
 			receipts[i].Positions = []protocol.Position{{Seq: r.Seq}} // the notebook implies the stream
 		}
 	}
-	err := tx.AddReceipts(noteReceiptOwner(b), receipts)
+	err := tx.AddReceipts(noteReceiptOwner(notebook), receipts)
 	if errors.Is(err, engine.ErrConflict) {
 		return fmt.Errorf("%w: %w", privatenotes.ErrConflict, err)
 	}
@@ -102,9 +102,9 @@ func saveNoteResults(tx Tx, b privatenotes.BookID, results []privatenotes.Result
 }
 
 // Find implements privatenotes.Store.
-func (n *Notes) Find(ctx context.Context, b privatenotes.BookID, client, command string) (privatenotes.Result, bool, error) {
+func (n *Notes) Find(ctx context.Context, notebook privatenotes.NotebookID, client, command string) (privatenotes.Result, bool, error) {
 	result := privatenotes.Result{Client: client, Command: command}
-	rows := n.db.Query(ctx, `SELECT seq FROM note_entry WHERE book = `+bookIDSQL+` AND client = $3 AND command = $4`, b.Person, b.Meeting, client, command)
+	rows := n.db.Query(ctx, `SELECT seq FROM note_entry WHERE book = `+notebookIDSQL+` AND client = $3 AND command = $4`, notebook.Person, notebook.Meeting, client, command)
 	found, err := scanOptional(rows, &result.Seq)
 	if err != nil {
 		return privatenotes.Result{}, false, wrap("find note", err)
@@ -112,7 +112,7 @@ func (n *Notes) Find(ctx context.Context, b privatenotes.BookID, client, command
 	if found {
 		return result, true, nil
 	}
-	receipt, found, err := NewLog(n.db).Receipt(ctx, noteReceiptOwner(b), engine.CommandKey{Person: b.Person, Client: client, Command: command})
+	receipt, found, err := NewLog(n.db).Receipt(ctx, noteReceiptOwner(notebook), engine.CommandKey{PersonID: notebook.Person, ClientID: client, CommandID: command})
 	if err != nil || !found {
 		return privatenotes.Result{}, false, err
 	}
@@ -124,23 +124,23 @@ func (n *Notes) Find(ctx context.Context, b privatenotes.BookID, client, command
 }
 
 // SaveSnapshot implements privatenotes.Store. It rejects a snapshot that is ahead of the last entry.
-func (n *Notes) SaveSnapshot(ctx context.Context, b privatenotes.BookID, reducer int, s privatenotes.Snapshot) error {
+func (n *Notes) SaveSnapshot(ctx context.Context, notebook privatenotes.NotebookID, reducerVersion int, s privatenotes.Snapshot) error {
 	return wrap("save notes snapshot", n.db.Update(ctx, func(tx Tx) error {
 		return execOrFail(tx, errSnapshotAhead, `INSERT INTO note_snapshot (book, seq, reducer, state)
 			SELECT id, $3, $4, $5 FROM note_book WHERE person = $1 AND meeting = $2 AND $3 <= `+lastNoteSeqSQL+`
 			ON CONFLICT (book) DO UPDATE SET seq = excluded.seq, reducer = excluded.reducer, state = excluded.state`,
-			b.Person, b.Meeting, int64(s.Seq), reducer, NonNil(s.State))
+			notebook.Person, notebook.Meeting, int64(s.Seq), reducerVersion, NonNil(s.State))
 	}))
 }
 
 // Compact implements privatenotes.Store.
-func (n *Notes) Compact(ctx context.Context, b privatenotes.BookID, seqs []uint64) error {
+func (n *Notes) Compact(ctx context.Context, notebook privatenotes.NotebookID, seqs []uint64) error {
 	if len(seqs) == 0 {
 		return ctx.Err()
 	}
 	return wrap("delete notes", n.db.Update(ctx, func(tx Tx) error {
-		rows := tx.Query(`SELECT seq, client, command FROM note_entry WHERE book = `+bookIDSQL+` AND seq BETWEEN $3 AND $4 AND seq < `+lastNoteSeqSQL,
-			b.Person, b.Meeting, int64(slices.Min(seqs)), int64(slices.Max(seqs)))
+		rows := tx.Query(`SELECT seq, client, command FROM note_entry WHERE book = `+notebookIDSQL+` AND seq BETWEEN $3 AND $4 AND seq < `+lastNoteSeqSQL,
+			notebook.Person, notebook.Meeting, int64(slices.Min(seqs)), int64(slices.Max(seqs)))
 		results, err := Collect(rows, func(r *privatenotes.Result) []any { return []any{&r.Seq, &r.Client, &r.Command} })
 		if err != nil {
 			return err
@@ -148,11 +148,11 @@ func (n *Notes) Compact(ctx context.Context, b privatenotes.BookID, seqs []uint6
 		results = slices.DeleteFunc(results, func(r privatenotes.Result) bool { return !slices.Contains(seqs, r.Seq) })
 		var deletes []Statement
 		for _, r := range results {
-			deletes = append(deletes, statement(`DELETE FROM note_entry WHERE book = `+bookIDSQL+` AND seq = $3`, b.Person, b.Meeting, int64(r.Seq)))
+			deletes = append(deletes, statement(`DELETE FROM note_entry WHERE book = `+notebookIDSQL+` AND seq = $3`, notebook.Person, notebook.Meeting, int64(r.Seq)))
 		}
 		if err := tx.ExecBatch(deletes); err != nil {
 			return err
 		}
-		return saveNoteResults(tx, b, results)
+		return saveNoteResults(tx, notebook, results)
 	}))
 }

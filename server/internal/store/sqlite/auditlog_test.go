@@ -47,11 +47,11 @@ func TestAuditLogChain(t *testing.T) {
 	if err := db.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if got := verifyChains(t, dir, head).SignIns; got.Broken != nil || got.Entries != 5 || got.Head != head || got.FoundHeads[head] != 5 {
+	if got := verifyChains(t, dir, head).AuditLog; got.FirstBreak != nil || got.EntryCount != 5 || got.HeadHash != head || got.FoundHeads[head] != 5 {
 		t.Errorf("%+v", got)
 	}
 	tamper(t, dir, `UPDATE sign_in SET person = 'p2' WHERE id = 4`)
-	if got := verifyChains(t, dir).SignIns; got.Broken == nil || got.Broken.Index != 3 {
-		t.Errorf("got.Broken = %+v", got.Broken)
+	if got := verifyChains(t, dir).AuditLog; got.FirstBreak == nil || got.FirstBreak.Index != 3 {
+		t.Errorf("got.Broken = %+v", got.FirstBreak)
 	}
 }

@@ -13,7 +13,7 @@ import (
 type backend struct{ db *DB }
 
 func (b backend) Query(ctx context.Context, query string, args ...any) sqlcommon.Rows {
-	return queryRows(ctx, b.db.read, query, args...)
+	return queryRows(ctx, b.db.readDB, query, args...)
 }
 
 func (b backend) View(ctx context.Context, f func(sqlcommon.Querier) error) error {
@@ -31,12 +31,12 @@ func (backend) DamagedError() error { return ErrDamaged }
 
 // Query returns a function that reads committed data.
 func (db *DB) Query(ctx context.Context) codec.Query {
-	return sqlcommon.QueryFunc(querier{ctx, db.read}.Query)
+	return sqlcommon.QueryFunc(querier{ctx, db.readDB}.Query)
 }
 
 // view runs f in a read-only transaction, on a consistent snapshot.
 func (db *DB) view(ctx context.Context, f func(*sql.Tx) error) error {
-	tx, err := db.read.BeginTx(ctx, &sql.TxOptions{ReadOnly: true})
+	tx, err := db.readDB.BeginTx(ctx, &sql.TxOptions{ReadOnly: true})
 	if err != nil {
 		return mapError(err)
 	}

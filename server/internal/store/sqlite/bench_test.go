@@ -24,11 +24,11 @@ func commandBatch(seq uint64, size int) engine.Batch {
 	for i := range uint64(size) {
 		command := fmt.Sprintf("0198f0b2-7a4e-7cc1-9d5e-%012x", seq+i)
 		b.Entries = append(b.Entries, engine.Entry{
-			Stream: meeting, Seq: seq + i, Command: command, At: time.UnixMilli(1_790_000_000_000),
+			Stream: meeting, Seq: seq + i, CommandID: command, At: time.UnixMilli(1_790_000_000_000),
 			By: "0198f0b2-0000-7cc1-9d5e-1f2a3b4c5d6e", Body: benchBody,
 		})
 		b.Receipts = append(b.Receipts, engine.Receipt{
-			CommandKey: engine.CommandKey{Person: "0198f0b2-0000-7cc1-9d5e-1f2a3b4c5d6e", Client: "0198f0b2-1111-7cc1-9d5e-1f2a3b4c5d6e", Command: command},
+			CommandKey: engine.CommandKey{PersonID: "0198f0b2-0000-7cc1-9d5e-1f2a3b4c5d6e", ClientID: "0198f0b2-1111-7cc1-9d5e-1f2a3b4c5d6e", CommandID: command},
 			Positions:  []protocol.Position{{Stream: meeting, Seq: seq + i}},
 		})
 	}
@@ -125,7 +125,7 @@ func BenchmarkOpen(b *testing.B) {
 			b.Fatal(err)
 		}
 	}
-	record := document.Record{Hash: "a", Info: document.Info{Sizes: make([]document.Size, 3_000)}}
+	record := document.Record{Hash: "a", Info: document.Info{PageSizes: make([]document.Size, 3_000)}}
 	if err := db.Documents().PutDocument(b.Context(), record); err != nil {
 		b.Fatal(err)
 	}

@@ -50,7 +50,7 @@ func newChainedLog(t *testing.T) (dir string, heads []string) {
 				t.Fatal(err)
 			}
 			// Verification works while the server has the database open.
-			heads = append(heads, verifyChains(t, dir).Events.Head)
+			heads = append(heads, verifyChains(t, dir).Events.HeadHash)
 		}
 		if err := db.Log().Append(t.Context(), commandBatch(99, 1)); err == nil {
 			t.Fatal("Append accepted a gap in the sequence numbers")
@@ -65,7 +65,7 @@ func newChainedLog(t *testing.T) (dir string, heads []string) {
 func TestEventLogChain(t *testing.T) {
 	dir, heads := newChainedLog(t)
 	got := verifyChains(t, dir, heads...).Events
-	if got.Broken != nil || got.Entries != 12 || got.LegacyEntries != 0 || got.Head != heads[3] {
+	if got.FirstBreak != nil || got.EntryCount != 12 || got.LegacyEntries != 0 || got.HeadHash != heads[3] {
 		t.Errorf("%+v", got)
 	}
 	for i, head := range heads {
@@ -86,13 +86,13 @@ func TestChainReportsTamperedEntry(t *testing.T) {
 	} {
 		dir, _ := newChainedLog(t)
 		tamper(t, dir, statement)
-		if got := verifyChains(t, dir).Events; got.Broken == nil || got.Broken.Index != wantIndex {
-			t.Errorf("%s: %+v, want line %d", statement, got.Broken, wantIndex)
+		if got := verifyChains(t, dir).Events; got.FirstBreak == nil || got.FirstBreak.Index != wantIndex {
+			t.Errorf("%s: %+v, want line %d", statement, got.FirstBreak, wantIndex)
 		}
 		// A restart does not repair the chain.
 		openAt(t, dir)
-		if got := verifyChains(t, dir).Events; got.Broken == nil || got.Broken.Index != wantIndex {
-			t.Errorf("%s, after a restart: break = %+v, want entry %d", statement, got.Broken, wantIndex)
+		if got := verifyChains(t, dir).Events; got.FirstBreak == nil || got.FirstBreak.Index != wantIndex {
+			t.Errorf("%s, after a restart: break = %+v, want entry %d", statement, got.FirstBreak, wantIndex)
 		}
 	}
 }
@@ -102,7 +102,7 @@ func TestChainDetectsTruncation(t *testing.T) {
 	dir, heads := newChainedLog(t)
 	tamper(t, dir, `DELETE FROM entry WHERE id > 10`)
 	got := verifyChains(t, dir, heads...).Events
-	if got.Broken != nil || len(got.FoundHeads) != 3 || got.FoundHeads[heads[3]] != 0 {
+	if got.FirstBreak != nil || len(got.FoundHeads) != 3 || got.FoundHeads[heads[3]] != 0 {
 		t.Errorf("%+v", got)
 	}
 }
@@ -120,7 +120,7 @@ func TestChainCoversLegacyLog(t *testing.T) {
 		}
 		return dir
 	}
-	if got := verifyChains(t, newLegacyLog()).Events; got.Broken != nil || got.Entries != 14 || got.LegacyEntries != 12 {
+	if got := verifyChains(t, newLegacyLog()).Events; got.FirstBreak != nil || got.EntryCount != 14 || got.LegacyEntries != 12 {
 		t.Errorf("%+v", got)
 	}
 	for statement, want := range map[string][]int{
@@ -129,7 +129,7 @@ func TestChainCoversLegacyLog(t *testing.T) {
 	} {
 		dir := newLegacyLog()
 		tamper(t, dir, statement)
-		if got := verifyChains(t, dir).Events; got.Broken == nil || !slices.Equal([]int{got.Broken.Index, got.LegacyEntries}, want) {
+		if got := verifyChains(t, dir).Events; got.FirstBreak == nil || !slices.Equal([]int{got.FirstBreak.Index, got.LegacyEntries}, want) {
 			t.Errorf("%s: %+v, want %v", statement, got, want)
 		}
 	}

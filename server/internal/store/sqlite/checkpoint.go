@@ -78,7 +78,7 @@ func (c *checkpointer) stop() {
 func (db *DB) checkpointIfNeeded(ctx context.Context) error {
 	for previousCommits := int64(-1); ; {
 		commits := db.checkpointer.commits.Load()
-		frames, checkpointed, err := checkpoint(ctx, db.read, "NOOP")
+		frames, checkpointed, err := checkpoint(ctx, db.readDB, "NOOP")
 		if err != nil || ctx.Err() != nil {
 			return err
 		}
@@ -91,7 +91,7 @@ func (db *DB) checkpointIfNeeded(ctx context.Context) error {
 		previousCommits = commits
 		db.checkpointer.pause(ctx)
 	}
-	frames, _, err := checkpoint(ctx, db.read, "PASSIVE")
+	frames, _, err := checkpoint(ctx, db.readDB, "PASSIVE")
 	if err != nil || frames < checkpointBlockPages {
 		return err
 	}

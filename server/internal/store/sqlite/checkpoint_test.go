@@ -29,7 +29,7 @@ func TestBackgroundCheckpoint(t *testing.T) {
 	}
 	state := func() (frames, checkpointed int) {
 		t.Helper()
-		frames, checkpointed, err := checkpoint(context.Background(), db.read, "NOOP")
+		frames, checkpointed, err := checkpoint(context.Background(), db.readDB, "NOOP")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -106,7 +106,7 @@ func TestWALIsPreallocated(t *testing.T) {
 			t.Fatalf("commits grew the WAL from %d to %d bytes", before, after)
 		}
 	}
-	if frames, _, err := checkpoint(t.Context(), db.read, "NOOP"); err != nil || frames < 6*checkpointPollCommits {
+	if frames, _, err := checkpoint(t.Context(), db.readDB, "NOOP"); err != nil || frames < 6*checkpointPollCommits {
 		t.Errorf("WAL has only %d frames (error %v)", frames, err)
 	}
 }

@@ -60,9 +60,9 @@ func Check(ctx context.Context, path string) error {
 
 // Contents summarises a database file for a backup.
 type Contents struct {
-	Room      string    // see DB.RoomID
-	LastEvent time.Time // zero if there are no events
-	Documents []string  // hashes of all documents and of their original office files
+	RoomID         string    // see DB.RoomID
+	LastEventAt    time.Time // zero if there are no events
+	DocumentHashes []string  // hashes of all documents and of their original office files
 }
 
 // Inspect reads the Contents of a database file without migrating it.
@@ -75,18 +75,18 @@ func Inspect(ctx context.Context, path string) (contents Contents, err error) {
 	var last int64
 	var hasOriginals bool // the table is missing in old databases
 	err = db.QueryRowContext(ctx, `SELECT value, ifnull((SELECT at FROM entry ORDER BY id DESC LIMIT 1), 0),
-		EXISTS (SELECT 1 FROM sqlite_schema WHERE name = 'original') FROM setting WHERE name = ?`, sqlcommon.SettingRoomID).Scan(&contents.Room, &last, &hasOriginals)
+		EXISTS (SELECT 1 FROM sqlite_schema WHERE name = 'original') FROM setting WHERE name = ?`, sqlcommon.SettingRoomID).Scan(&contents.RoomID, &last, &hasOriginals)
 	if err != nil {
 		return contents, fmt.Errorf("inspect %s: %w", path, err)
 	}
 	if last != 0 {
-		contents.LastEvent = time.UnixMilli(last).UTC()
+		contents.LastEventAt = time.UnixMilli(last).UTC()
 	}
 	query := `SELECT hash FROM document`
 	if hasOriginals {
 		query += ` UNION SELECT hash FROM original`
 	}
-	if contents.Documents, err = collectStrings(queryRows(ctx, db, query)); err != nil {
+	if contents.DocumentHashes, err = collectStrings(queryRows(ctx, db, query)); err != nil {
 		return contents, fmt.Errorf("list the documents of %s: %w", path, err)
 	}
 	return contents, nil

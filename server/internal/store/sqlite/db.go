@@ -44,11 +44,11 @@ var ErrClosed = errors.New("the database is closed")
 type DB struct {
 	sqlcommon.Stores
 
-	path   string
-	lock   *dirLock
-	read   *sql.DB
-	write  *sql.DB
-	writer chan *writer // holds the writer while it is idle; closed by Close
+	path    string
+	lock    *dirLock
+	readDB  *sql.DB
+	writeDB *sql.DB
+	writer  chan *writer // holds the writer while it is idle; closed by Close
 
 	deferredCheck deferredCheck
 	checkpointer  checkpointer
@@ -107,12 +107,12 @@ func open(ctx context.Context, dir string, fullCheck bool) (*DB, error) {
 		return nil, fmt.Errorf("open %s: %w", path, err)
 	}
 	write.SetMaxOpenConns(1)
-	db := &DB{path: path, write: write, writer: make(chan *writer, 1)}
+	db := &DB{path: path, writeDB: write, writer: make(chan *writer, 1)}
 	db.Stores = sqlcommon.NewStores(backend{db})
 	db.deferredCheck.pending = !fullCheck
 	if err := db.prepare(ctx, path); err != nil {
-		if db.read != nil {
-			err = errors.Join(err, db.read.Close())
+		if db.readDB != nil {
+			err = errors.Join(err, db.readDB.Close())
 		}
 		return nil, errors.Join(wrapCorrupt(err), write.Close())
 	}
@@ -121,35 +121,35 @@ func open(ctx context.Context, dir string, fullCheck bool) (*DB, error) {
 
 // prepare checks and migrates the database, and sets up the read pool and the writer.
 func (db *DB) prepare(ctx context.Context, path string) error {
-	if err := checkCompatible(ctx, db.write); err != nil {
+	if err := checkCompatible(ctx, db.writeDB); err != nil {
 		return fmt.Errorf("open %s: %w", path, err)
 	}
 	var err error
 	if db.deferredCheck.pending {
-		err = quickCheck(ctx, db.write, path)
+		err = quickCheck(ctx, db.writeDB, path)
 	} else {
-		err = checkIntegrity(ctx, db.write)
+		err = checkIntegrity(ctx, db.writeDB)
 	}
 	if errors.Is(err, errIndexDamaged) {
 		slog.Warn("search index is corrupt; rebuilding it", "err", err)
-		err = wrapDiskFull(dropIndex(ctx, db.write))
+		err = wrapDiskFull(dropIndex(ctx, db.writeDB))
 	}
 	if err != nil {
 		return fmt.Errorf("check %s: %w", path, err)
 	}
-	if err := migrate(ctx, db.write); err != nil {
+	if err := migrate(ctx, db.writeDB); err != nil {
 		return fmt.Errorf("migrate %s: %w", path, wrapDiskFull(err))
 	}
-	if err := ensureIndex(ctx, db.write); err != nil {
+	if err := ensureIndex(ctx, db.writeDB); err != nil {
 		return fmt.Errorf("create search index in %s: %w", path, wrapDiskFull(err))
 	}
-	db.read, err = sql.Open("sqlite", dsn(path, false))
+	db.readDB, err = sql.Open("sqlite", dsn(path, false))
 	if err != nil {
 		return fmt.Errorf("open %s: %w", path, err)
 	}
-	db.read.SetMaxOpenConns(maxReaders)
-	db.read.SetMaxIdleConns(maxReaders)
-	conn, err := db.write.Conn(ctx)
+	db.readDB.SetMaxOpenConns(maxReaders)
+	db.readDB.SetMaxIdleConns(maxReaders)
+	conn, err := db.writeDB.Conn(ctx)
 	if err != nil {
 		return fmt.Errorf("open %s: %w", path, err)
 	}
@@ -173,13 +173,13 @@ func (db *DB) Close() error {
 		db.checkpointer.stop()
 		w := <-db.writer
 		close(db.writer)
-		errs := []error{db.read.Close()}
+		errs := []error{db.readDB.Close()}
 		// With no readers left, the checkpoint is complete. If the disk is full, the WAL stays and no data is lost.
 		_, err := w.conn.ExecContext(context.Background(), "PRAGMA wal_checkpoint(TRUNCATE)")
 		if isWriteFailure(resultCode(err)) {
 			err = nil
 		}
-		errs = append(errs, err, w.close(), db.write.Close(), db.deferredCheck.release())
+		errs = append(errs, err, w.close(), db.writeDB.Close(), db.deferredCheck.release())
 		db.lock.write(fileFingerprint(db.path, true))
 		errs = append(errs, db.lock.release())
 		if err := errors.Join(errs...); err != nil {

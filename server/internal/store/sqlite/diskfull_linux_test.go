@@ -51,7 +51,7 @@ func TestDiskFull(t *testing.T) {
 		}
 	}
 	check(l)
-	record := document.Record{Hash: "a", Info: document.Info{Sizes: make([]document.Size, 5_000)}}
+	record := document.Record{Hash: "a", Info: document.Info{PageSizes: make([]document.Size, 5_000)}}
 	if err := db.Documents().PutDocument(t.Context(), record); !errors.Is(err, engine.ErrStorageFull) {
 		t.Fatalf("PutDocument: %v, want ErrStorageFull", err)
 	}
@@ -98,7 +98,7 @@ func largeEntryBatch(seq uint64) engine.Batch {
 	return engine.Batch{
 		Owner:    "room",
 		Entries:  []engine.Entry{{Stream: "room", Seq: seq, Body: make([]byte, 9_000)}},
-		Receipts: []engine.Receipt{{CommandKey: engine.CommandKey{Command: fmt.Sprint(seq)}}},
+		Receipts: []engine.Receipt{{CommandKey: engine.CommandKey{CommandID: fmt.Sprint(seq)}}},
 	}
 }
 

@@ -22,7 +22,7 @@ func (db *DB) Documents() *Documents { return &Documents{sqlcommon.NewDocuments(
 // UploadedBy implements document.Store. A document uploaded before uploaders were recorded has the uploader "", which
 // matches everyone, until it is attached to a meeting.
 func (d *Documents) UploadedBy(ctx context.Context, hash, person string) (uploaded bool, err error) {
-	err = d.db.read.QueryRowContext(ctx, `SELECT EXISTS (SELECT 1 FROM document d JOIN upload u ON u.document = d.id
+	err = d.db.readDB.QueryRowContext(ctx, `SELECT EXISTS (SELECT 1 FROM document d JOIN upload u ON u.document = d.id
 		WHERE d.hash = ? AND u.person IN (?, ''))`, hash, person).Scan(&uploaded)
 	if err != nil {
 		return false, fmt.Errorf("look up uploader of %s: %w", hash, mapError(err))
@@ -39,7 +39,7 @@ func (d *Documents) PutText(ctx context.Context, hash string, page int, text doc
 	plain := text.String()
 	err = d.db.update(ctx, func(c *txn) error {
 		return sqlcommon.TrackRecords(c, codec.PageRecord(hash, page), func() error {
-			saved, err := rowsAffected(c.execStmt(c.w.putText, page, plain, encoded, text.RendererVersion, hash))
+			saved, err := rowsAffected(c.execStmt(c.writer.putText, page, plain, encoded, text.RendererVersion, hash))
 			if saved == 0 {
 				return cmp.Or(err, document.ErrNotFound)
 			}

@@ -58,7 +58,7 @@ func appendForever(ctx context.Context, dir string, out io.Writer) error {
 			b.Entries = append(b.Entries, killedEntry("a", seq), killedEntry("b", seq))
 			b.Receipts = append(b.Receipts, killedReceipt(seq))
 		}
-		b.Summary = &engine.Summary{Meeting: "killed", Body: fmt.Append(nil, seq)}
+		b.Summary = &engine.Summary{MeetingID: "killed", Body: fmt.Append(nil, seq)}
 		if err := l.Append(ctx, b); err != nil {
 			return err
 		}
@@ -81,7 +81,7 @@ func killedEntry(stream string, seq uint64) engine.Entry {
 
 func killedReceipt(seq uint64) engine.Receipt {
 	return engine.Receipt{
-		CommandKey: engine.CommandKey{Person: "p", Client: "c", Command: fmt.Sprint(seq)},
+		CommandKey: engine.CommandKey{PersonID: "p", ClientID: "c", CommandID: fmt.Sprint(seq)},
 		Positions:  []protocol.Position{{Stream: "a", Seq: seq}},
 	}
 }

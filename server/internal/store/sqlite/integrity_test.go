@@ -89,7 +89,7 @@ func TestDeferredCheckFindsCorruptIndex(t *testing.T) {
 	db := openAt(t, dir)
 	hash := strings.Repeat("a", 64)
 	const pages = 30
-	if err := db.Documents().PutDocument(t.Context(), document.Record{Hash: hash, Info: document.Info{Sizes: make([]document.Size, pages)}}); err != nil {
+	if err := db.Documents().PutDocument(t.Context(), document.Record{Hash: hash, Info: document.Info{PageSizes: make([]document.Size, pages)}}); err != nil {
 		t.Fatal(err)
 	}
 	for page := range pages {

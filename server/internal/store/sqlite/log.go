@@ -30,7 +30,7 @@ func (l *Log) Append(ctx context.Context, b engine.Batch) error {
 		if err := c.appendBatch(b); err != nil {
 			return err
 		}
-		for _, extra := range b.With {
+		for _, extra := range b.OtherOwners {
 			if err := c.appendBatch(extra); err != nil {
 				return err
 			}
@@ -58,7 +58,7 @@ func (c *txn) appendBatch(b engine.Batch) error {
 		}
 	}
 	if s := b.Summary; s != nil {
-		_, err := c.execStmt(c.w.putSummary, s.Meeting, s.Changed.UnixMilli(), sqlcommon.NonNil(s.Body))
+		_, err := c.execStmt(c.writer.putSummary, s.MeetingID, s.ChangedAt.UnixMilli(), sqlcommon.NonNil(s.Body))
 		return err
 	}
 	return nil
@@ -76,14 +76,14 @@ func (c *txn) appendEntry(owner string, e engine.Entry) error {
 	if e.Seq != last+1 {
 		return fmt.Errorf("%w: %s is at sequence %d, got %d", engine.ErrConflict, e.Stream, last, e.Seq)
 	}
-	row := codec.EventRow{Owner: owner, Stream: e.Stream, Seq: int64(e.Seq), Command: e.Command, At: e.At.UnixMilli(), By: e.By, For: e.For, Body: sqlcommon.NonNil(e.Body)}
-	hash := row.ComputeHash(c.lastHash, &c.w.hasher)
-	_, err = c.execStmt(c.w.addEntry, stream, row.Seq, row.Command, row.At, row.By, row.For, row.Body, hash[:])
+	row := codec.EventRow{Owner: owner, Stream: e.Stream, Seq: int64(e.Seq), Command: e.CommandID, At: e.At.UnixMilli(), By: e.By, For: e.For, Body: sqlcommon.NonNil(e.Body)}
+	hash := row.ComputeHash(c.lastHash, &c.writer.hasher)
+	_, err = c.execStmt(c.writer.addEntry, stream, row.Seq, row.Command, row.At, row.By, row.For, row.Body, hash[:])
 	if err != nil {
 		return err
 	}
 	c.lastHash = hash
-	c.heads[stream] = e.Seq
+	c.lastSeqByStream[stream] = e.Seq
 	return nil
 }
 
@@ -101,9 +101,9 @@ func (c *txn) AddReceipts(owner string, receipts []engine.Receipt) error {
 		if err != nil {
 			return err
 		}
-		_, err = c.execStmt(c.w.addReceipt, id, r.Person, r.Client, r.Command, encoded)
+		_, err = c.execStmt(c.writer.addReceipt, id, r.PersonID, r.ClientID, r.CommandID, encoded)
 		if isDuplicateKey(err) {
-			return fmt.Errorf("%w: command %s already has a receipt", engine.ErrConflict, r.Command)
+			return fmt.Errorf("%w: command %s already has a receipt", engine.ErrConflict, r.CommandID)
 		}
 		if err != nil {
 			return err
@@ -113,19 +113,19 @@ func (c *txn) AddReceipts(owner string, receipts []engine.Receipt) error {
 }
 
 // Load implements engine.Log. Snapshots are ordered by the creation of their streams.
-func (l *Log) Load(ctx context.Context, owner string, reducer int) (engine.LoadResult, error) {
+func (l *Log) Load(ctx context.Context, owner string, reducerVersion int) (engine.LoadResult, error) {
 	var saved engine.LoadResult
 	err := l.db.view(ctx, func(tx *sql.Tx) error {
 		var err error
-		if saved.Snapshots, err = querySnapshots(ctx, tx, owner, reducer); err != nil {
+		if saved.Snapshots, err = querySnapshots(ctx, tx, owner, reducerVersion); err != nil {
 			return err
 		}
-		if saved.Entries, err = queryEntries(ctx, tx, owner, reducer); err != nil {
+		if saved.Entries, err = queryEntries(ctx, tx, owner, reducerVersion); err != nil {
 			return err
 		}
 		var last sql.Null[sqlcommon.Millis]
 		err = tx.QueryRowContext(ctx, lastTimeSQL, owner).Scan(&last)
-		saved.Last = time.Time(last.V)
+		saved.LastEntryAt = time.Time(last.V)
 		return err
 	})
 	if err != nil {
@@ -148,9 +148,9 @@ const loadEntriesSQL = `
 	JOIN entry e ON e.stream = s.id AND e.seq > ifnull(p.seq, 0)
 	WHERE o.name = ? ORDER BY e.id`
 
-func queryEntries(ctx context.Context, tx *sql.Tx, owner string, reducer int) ([]engine.Entry, error) {
-	return sqlcommon.Collect(queryRows(ctx, tx, loadEntriesSQL, reducer, owner), func(e *engine.Entry) []any {
-		return []any{&e.Stream, &e.Seq, &e.Command, (*sqlcommon.Millis)(&e.At), &e.By, &e.For, &e.Body}
+func queryEntries(ctx context.Context, tx *sql.Tx, owner string, reducerVersion int) ([]engine.Entry, error) {
+	return sqlcommon.Collect(queryRows(ctx, tx, loadEntriesSQL, reducerVersion, owner), func(e *engine.Entry) []any {
+		return []any{&e.Stream, &e.Seq, &e.CommandID, (*sqlcommon.Millis)(&e.At), &e.By, &e.For, &e.Body}
 	})
 }
 
@@ -163,7 +163,7 @@ const findAttachedSQL = `
 
 // StreamsWithFile implements engine.Log.
 func (l *Log) StreamsWithFile(ctx context.Context, hash string) ([]string, error) {
-	out, err := collectStrings(queryRows(ctx, l.db.read, findAttachedSQL, hash))
+	out, err := collectStrings(queryRows(ctx, l.db.readDB, findAttachedSQL, hash))
 	if err != nil {
 		return nil, fmt.Errorf("find meetings that use a document: %w", err)
 	}

@@ -48,7 +48,7 @@ func (d *Documents) Search(ctx context.Context, hashes []string, q text.Query, s
 	if err != nil {
 		return fmt.Errorf("search: %w", err)
 	}
-	rows := queryRows(ctx, d.db.read, `
+	rows := queryRows(ctx, d.db.readDB, `
 		SELECT d.hash, p.number, p.words
 		FROM json_each(?) wanted
 		CROSS JOIN document d ON d.hash = wanted.value
@@ -77,7 +77,7 @@ func (d *Documents) SearchAll(ctx context.Context, q text.Query) (map[string]int
 		hash  string
 		pages int
 	}
-	rows := queryRows(ctx, d.db.read, `
+	rows := queryRows(ctx, d.db.readDB, `
 		SELECT d.hash, found.pages
 		FROM (SELECT rowid >> 20 AS document, count(*) AS pages FROM page_text WHERE page_text MATCH ? GROUP BY 1) found
 		CROSS JOIN document d ON d.id = found.document`, matchExpr(q))
@@ -93,27 +93,27 @@ func (d *Documents) SearchAll(ctx context.Context, q text.Query) (map[string]int
 }
 
 // Coverage implements document.Store.
-func (d *Documents) Coverage(ctx context.Context, hashes []string) (map[string]document.Coverage, error) {
+func (d *Documents) Coverage(ctx context.Context, hashes []string) (map[string]document.TextCoverage, error) {
 	list, err := json.Marshal(hashes)
 	if err != nil {
 		return nil, fmt.Errorf("count pages: %w", err)
 	}
 	type row struct {
 		hash string
-		document.Coverage
+		document.TextCoverage
 	}
-	rows := queryRows(ctx, d.db.read, `
+	rows := queryRows(ctx, d.db.readDB, `
 		SELECT d.hash, d.pages,
 			(SELECT count(*) FROM page WHERE document = d.id),
 			(SELECT count(*) FROM page INDEXED BY page_blank WHERE document = d.id AND text = '')
 		FROM json_each(?) wanted CROSS JOIN document d ON d.hash = wanted.value`, string(list))
-	all, err := sqlcommon.Collect(rows, func(r *row) []any { return []any{&r.hash, &r.Pages, &r.Extracted, &r.Blank} })
+	all, err := sqlcommon.Collect(rows, func(r *row) []any { return []any{&r.hash, &r.TotalPages, &r.ExtractedPages, &r.BlankPages} })
 	if err != nil {
 		return nil, fmt.Errorf("count pages: %w", err)
 	}
-	out := make(map[string]document.Coverage, len(all))
+	out := make(map[string]document.TextCoverage, len(all))
 	for _, r := range all {
-		out[r.hash] = r.Coverage
+		out[r.hash] = r.TextCoverage
 	}
 	return out, nil
 }

@@ -32,7 +32,7 @@ func TestCorruptSearchIndexIsRebuilt(t *testing.T) {
 	db := openAt(t, dir)
 	hash := strings.Repeat("a", 64)
 	const pages = 300
-	record := document.Record{Hash: hash, Info: document.Info{Sizes: make([]document.Size, pages)}}
+	record := document.Record{Hash: hash, Info: document.Info{PageSizes: make([]document.Size, pages)}}
 	if err := db.Documents().PutDocument(t.Context(), record); err != nil {
 		t.Fatal(err)
 	}
@@ -119,7 +119,7 @@ func TestSearchIndexesTextFromOlderSchema(t *testing.T) {
 	dir := t.TempDir()
 	db := openAt(t, dir)
 	hash := strings.Repeat("a", 64)
-	record := document.Record{Hash: hash, Info: document.Info{Sizes: make([]document.Size, 3)}}
+	record := document.Record{Hash: hash, Info: document.Info{PageSizes: make([]document.Size, 3)}}
 	if err := db.Documents().PutDocument(t.Context(), record); err != nil {
 		t.Fatal(err)
 	}
@@ -170,7 +170,7 @@ func BenchmarkSearch(b *testing.B) {
 	for doc := range 50 {
 		hash := fmt.Sprintf("%064x", doc)
 		hashes = append(hashes, hash)
-		record := document.Record{Hash: hash, Info: document.Info{Sizes: make([]document.Size, 200)}}
+		record := document.Record{Hash: hash, Info: document.Info{PageSizes: make([]document.Size, 200)}}
 		if err := db.Documents().PutDocument(b.Context(), record); err != nil {
 			b.Fatal(err)
 		}

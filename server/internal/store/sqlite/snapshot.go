@@ -13,16 +13,16 @@ import (
 // one chunk. All chunks but the last go to a separate table and are ignored until the last one is saved.
 const snapshotChunkSize = 256 << 10
 
-func querySnapshots(ctx context.Context, tx *sql.Tx, owner string, reducer int) ([]engine.Snapshot, error) {
+func querySnapshots(ctx context.Context, tx *sql.Tx, owner string, reducerVersion int) ([]engine.Snapshot, error) {
 	const from = ` FROM owner o JOIN stream s ON s.owner = o.id JOIN snapshot p ON p.stream = s.id `
-	rows := queryRows(ctx, tx, `SELECT s.name, p.seq, p.state`+from+`WHERE o.name = ? AND p.reducer = ? ORDER BY s.id`, owner, reducer)
+	rows := queryRows(ctx, tx, `SELECT s.name, p.seq, p.state`+from+`WHERE o.name = ? AND p.reducer = ? ORDER BY s.id`, owner, reducerVersion)
 	snapshots, err := sqlcommon.Collect(rows, func(s *engine.Snapshot) []any { return []any{&s.Stream, &s.Seq, &s.State} })
 	if err != nil {
 		return nil, err
 	}
 	rows = queryRows(ctx, tx, `SELECT s.name, t.state`+from+`
 		JOIN snapshot_part t ON t.stream = p.stream AND t.reducer = p.reducer AND t.seq = p.seq
-		WHERE o.name = ? AND p.reducer = ? ORDER BY s.id, t.part`, owner, reducer)
+		WHERE o.name = ? AND p.reducer = ? ORDER BY s.id, t.part`, owner, reducerVersion)
 	parts, err := sqlcommon.Collect(rows, func(s *engine.Snapshot) []any { return []any{&s.Stream, &s.State} })
 	if err != nil || len(parts) == 0 {
 		return snapshots, ignoreMissingTable(err)
@@ -38,7 +38,7 @@ func querySnapshots(ctx context.Context, tx *sql.Tx, owner string, reducer int) 
 }
 
 // SaveSnapshots implements engine.Log.
-func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducer int, snapshots []engine.Snapshot) error {
+func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducerVersion int, snapshots []engine.Snapshot) error {
 	type end struct {
 		engine.Snapshot
 		earlierChunks int // number of earlier chunks
@@ -53,7 +53,7 @@ func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducer int, snap
 					return err
 				}
 				_, err = c.Exec(`INSERT OR REPLACE INTO snapshot_part (stream, reducer, seq, part, state) VALUES (?, ?, ?, ?, ?)`,
-					stream, reducer, int64(s.Seq), part, s.State[:snapshotChunkSize])
+					stream, reducerVersion, int64(s.Seq), part, s.State[:snapshotChunkSize])
 				return err
 			})
 			if err != nil {
@@ -65,7 +65,7 @@ func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducer int, snap
 	}
 	err := l.db.update(ctx, func(c *txn) error {
 		for _, s := range lastChunks {
-			if err := c.finishSnapshot(owner, reducer, s.Snapshot, s.earlierChunks); err != nil {
+			if err := c.finishSnapshot(owner, reducerVersion, s.Snapshot, s.earlierChunks); err != nil {
 				return err
 			}
 		}
@@ -92,15 +92,15 @@ func (c *txn) snapshotStreamID(owner string, s engine.Snapshot) (int64, error) {
 
 // finishSnapshot saves the last chunk of a snapshot, replacing the previous snapshot. before is the number of chunks
 // already saved.
-func (c *txn) finishSnapshot(owner string, reducer int, s engine.Snapshot, before int) error {
+func (c *txn) finishSnapshot(owner string, reducerVersion int, s engine.Snapshot, before int) error {
 	stream, err := c.snapshotStreamID(owner, s)
 	if err != nil {
 		return err
 	}
-	if _, err := c.Exec(`DELETE FROM snapshot_part WHERE stream = ? AND ((reducer, seq) != (?, ?) OR part >= ?)`, stream, reducer, int64(s.Seq), before); err != nil {
+	if _, err := c.Exec(`DELETE FROM snapshot_part WHERE stream = ? AND ((reducer, seq) != (?, ?) OR part >= ?)`, stream, reducerVersion, int64(s.Seq), before); err != nil {
 		return err
 	}
 	_, err = c.Exec(`INSERT OR REPLACE INTO snapshot (stream, seq, reducer, state) VALUES (?, ?, ?, ?)`,
-		stream, int64(s.Seq), reducer, sqlcommon.NonNil(s.State))
+		stream, int64(s.Seq), reducerVersion, sqlcommon.NonNil(s.State))
 	return err
 }

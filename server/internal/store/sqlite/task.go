@@ -14,21 +14,21 @@ import (
 func (c *txn) saveTask(t engine.TaskRow) error {
 	people := strings.Join(t.People, " ") // IDs contain no spaces
 	var oldPeople string
-	if err := c.conn.QueryRowContext(c.ctx, `SELECT ifnull((SELECT people FROM task WHERE id = ?), '')`, t.Task).Scan(&oldPeople); err != nil {
+	if err := c.conn.QueryRowContext(c.ctx, `SELECT ifnull((SELECT people FROM task WHERE id = ?), '')`, t.TaskID).Scan(&oldPeople); err != nil {
 		return err
 	}
 	_, err := c.Exec(`INSERT INTO task (id, top, giver, meeting, due, over, changed, people, body) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
 		ON CONFLICT (id) DO UPDATE SET top = excluded.top, giver = excluded.giver, meeting = excluded.meeting, due = excluded.due,
 			over = excluded.over, changed = excluded.changed, people = excluded.people, body = excluded.body`,
-		t.Task, t.Root, t.Assigner, t.Meeting, t.Due, t.Finished, t.Changed.UnixMilli(), people, sqlcommon.NonNil(t.Body))
+		t.TaskID, t.RootTaskID, t.AssignerID, t.MeetingID, t.DueDate, t.Finished, t.ChangedAt.UnixMilli(), people, sqlcommon.NonNil(t.Body))
 	if err != nil || oldPeople == people {
 		return err
 	}
-	if _, err := c.Exec(`DELETE FROM task_person WHERE task = ?`, t.Task); err != nil {
+	if _, err := c.Exec(`DELETE FROM task_person WHERE task = ?`, t.TaskID); err != nil {
 		return err
 	}
 	for _, person := range t.People {
-		if _, err := c.Exec(`INSERT INTO task_person (person, task) VALUES (?, ?)`, person, t.Task); err != nil {
+		if _, err := c.Exec(`INSERT INTO task_person (person, task) VALUES (?, ?)`, person, t.TaskID); err != nil {
 			return err
 		}
 	}
@@ -37,7 +37,7 @@ func (c *txn) saveTask(t engine.TaskRow) error {
 
 // Tasks implements engine.Log.
 func (l *Log) Tasks(ctx context.Context, filter engine.TaskFilter) ([]engine.TaskRow, error) {
-	out, err := queryTasks(ctx, l.db.read, filter)
+	out, err := queryTasks(ctx, l.db.readDB, filter)
 	if err != nil {
 		return nil, fmt.Errorf("list tasks: %w", err)
 	}
@@ -52,14 +52,14 @@ func queryTasks(ctx context.Context, db queryable, filter engine.TaskFilter) ([]
 	}
 	var out []engine.TaskRow
 	err := sqlcommon.ForEach(queryRows(ctx, db, query, args...), func(r *row) []any {
-		return []any{&r.Task, &r.Root, &r.Assigner, &r.Meeting, &r.Due, &r.Finished, (*sqlcommon.Millis)(&r.Changed), &r.people, &r.Body}
+		return []any{&r.TaskID, &r.RootTaskID, &r.AssignerID, &r.MeetingID, &r.DueDate, &r.Finished, (*sqlcommon.Millis)(&r.ChangedAt), &r.people, &r.Body}
 	}, func(r row) error {
 		r.People = strings.Fields(r.people)
 		out = append(out, r.TaskRow)
 		return nil
 	})
 	// Sort here: a table scan reads sequentially, which an index scan would not.
-	slices.SortFunc(out, func(a, b engine.TaskRow) int { return strings.Compare(a.Task, b.Task) })
+	slices.SortFunc(out, func(a, b engine.TaskRow) int { return strings.Compare(a.TaskID, b.TaskID) })
 	return out, err
 }
 
@@ -78,7 +78,7 @@ func tasksQuery(filter engine.TaskFilter) (query string, args []any) {
 			args = append(args, f.value)
 		}
 	}
-	if filter.Open {
+	if filter.OnlyOpen {
 		b.WriteString(` AND t.over = 0`)
 	}
 	return b.String(), args

@@ -58,7 +58,7 @@ func BenchmarkTasks(b *testing.B) {
 		var storeTime, sql time.Duration
 		for b.Loop() {
 			start := time.Now()
-			all, err := db.Log().Tasks(b.Context(), engine.TaskFilter{Person: "p-7", Open: true})
+			all, err := db.Log().Tasks(b.Context(), engine.TaskFilter{Person: "p-7", OnlyOpen: true})
 			if err != nil || len(all) != 300 {
 				b.Fatal(len(all), err)
 			}
@@ -72,7 +72,7 @@ func BenchmarkTasks(b *testing.B) {
 		var storeTime, sql time.Duration
 		for b.Loop() {
 			start := time.Now()
-			all, err := db.Log().Tasks(b.Context(), engine.TaskFilter{Open: true})
+			all, err := db.Log().Tasks(b.Context(), engine.TaskFilter{OnlyOpen: true})
 			if err != nil {
 				b.Fatal(err)
 			}
@@ -119,7 +119,7 @@ func cityTask(b *testing.B, n int, now time.Time) engine.TaskRow {
 	if err != nil {
 		b.Fatal(err)
 	}
-	row := engine.TaskRow{Task: string(x.ID), Root: string(x.ID), Assigner: string(x.Assigner.Person), Meeting: fmt.Sprint("m-", n/50), Due: x.Due, Changed: assignedAt, Body: body}
+	row := engine.TaskRow{TaskID: string(x.ID), RootTaskID: string(x.ID), AssignerID: string(x.Assigner.Person), MeetingID: fmt.Sprint("m-", n/50), DueDate: x.Due, ChangedAt: assignedAt, Body: body}
 	for _, p := range x.People() {
 		row.People = append(row.People, string(p))
 	}

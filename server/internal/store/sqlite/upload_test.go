@@ -16,7 +16,7 @@ func TestLegacyUploadsWithoutUploader(t *testing.T) {
 	db := openAt(t, dir)
 	unattached, attached := strings.Repeat("a", 64), strings.Repeat("b", 64)
 	for _, hash := range []string{unattached, attached} {
-		record := document.Record{Hash: hash, Info: document.Info{Sizes: make([]document.Size, 1)}}
+		record := document.Record{Hash: hash, Info: document.Info{PageSizes: make([]document.Size, 1)}}
 		if err := db.Documents().PutDocument(t.Context(), record); err != nil {
 			t.Fatal(err)
 		}

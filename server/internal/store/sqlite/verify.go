@@ -51,7 +51,7 @@ func VerifyChains(ctx context.Context, path string, knownHeads []string, inspect
 	if out.Events, err = verifyEvents(ctx, tx, knownHeads); err != nil {
 		return out, fmt.Errorf("read the log: %w", wrapCorrupt(err))
 	}
-	if out.SignIns, err = sqlcommon.VerifyAuditLog(querier{ctx, tx}, knownHeads); err != nil {
+	if out.AuditLog, err = sqlcommon.VerifyAuditLog(querier{ctx, tx}, knownHeads); err != nil {
 		return out, fmt.Errorf("read audit log: %w", wrapCorrupt(err))
 	}
 	for _, f := range inspect {

@@ -18,7 +18,7 @@ type writer struct {
 	disabledErr      error  // why writes are disabled
 	owners           map[string]int64
 	streams          map[streamKey]int64
-	heads            map[int64]uint64 // last sequence number by stream ID
+	lastSeqByStream  map[int64]uint64 // last sequence number by stream ID
 	lastHash         codec.ChainHash  // hash of the newest log entry
 	hasher           codec.ChainHasher
 
@@ -37,7 +37,7 @@ type streamKey struct{ owner, name string }
 const maxCachedIDs = 10_000
 
 func newWriter(ctx context.Context, db *sql.Conn, interruptReaders func()) (*writer, error) {
-	w := &writer{conn: db, interruptReaders: interruptReaders, owners: map[string]int64{}, streams: map[streamKey]int64{}, heads: map[int64]uint64{}}
+	w := &writer{conn: db, interruptReaders: interruptReaders, owners: map[string]int64{}, streams: map[streamKey]int64{}, lastSeqByStream: map[int64]uint64{}}
 	for _, s := range []struct {
 		to   **sql.Stmt
 		text string
@@ -125,7 +125,7 @@ func (w *writer) update(ctx context.Context, f func(*txn) error) error {
 	if _, err := w.begin.ExecContext(ctx); err != nil {
 		return err
 	}
-	c := &txn{ctx: ctx, conn: w.conn, w: w, heads: map[int64]uint64{}, lastHash: w.lastHash}
+	c := &txn{ctx: ctx, conn: w.conn, writer: w, lastSeqByStream: map[int64]uint64{}, lastHash: w.lastHash}
 	if err := f(c); err != nil {
 		w.rollBack(ctx)
 		return err
@@ -137,7 +137,7 @@ func (w *writer) update(ctx context.Context, f func(*txn) error) error {
 	}
 	mergeCache(w.owners, c.owners)
 	mergeCache(w.streams, c.streams)
-	mergeCache(w.heads, c.heads)
+	mergeCache(w.lastSeqByStream, c.lastSeqByStream)
 	w.lastHash = c.lastHash
 	return nil
 }
@@ -177,14 +177,14 @@ func (w *writer) discardFailedCommit(ctx context.Context) error {
 
 // txn is a write transaction in progress.
 type txn struct {
-	ctx  context.Context
-	conn *sql.Conn
-	w    *writer
+	ctx    context.Context
+	conn   *sql.Conn
+	writer *writer
 
-	owners   map[string]int64 // merged into the writer's caches on commit
-	streams  map[streamKey]int64
-	heads    map[int64]uint64
-	lastHash codec.ChainHash
+	owners          map[string]int64 // merged into the writer's caches on commit
+	streams         map[streamKey]int64
+	lastSeqByStream map[int64]uint64
+	lastHash        codec.ChainHash
 }
 
 // execStmt executes a prepared statement.
@@ -203,19 +203,19 @@ func (c *txn) queryID(s *sql.Stmt, args ...any) (id int64, ok bool, err error) {
 
 // ownerID returns the row ID of an owner, inserting it if needed.
 func (c *txn) ownerID(name string) (int64, error) {
-	return cachedID(&c.owners, c.w.owners, name, func() (int64, error) {
-		return c.findOrInsert(c.w.findOwner, c.w.addOwner, name)
+	return cachedID(&c.owners, c.writer.owners, name, func() (int64, error) {
+		return c.findOrInsert(c.writer.findOwner, c.writer.addOwner, name)
 	})
 }
 
 // streamID returns the row ID of a stream, inserting it if needed.
 func (c *txn) streamID(owner, name string) (int64, error) {
-	return cachedID(&c.streams, c.w.streams, streamKey{owner, name}, func() (int64, error) {
+	return cachedID(&c.streams, c.writer.streams, streamKey{owner, name}, func() (int64, error) {
 		o, err := c.ownerID(owner)
 		if err != nil {
 			return 0, err
 		}
-		return c.findOrInsert(c.w.findStream, c.w.addStream, o, name)
+		return c.findOrInsert(c.writer.findStream, c.writer.addStream, o, name)
 	})
 }
 
@@ -253,12 +253,12 @@ func (c *txn) findOrInsert(find, insert *sql.Stmt, args ...any) (int64, error) {
 
 // lastSeq returns the sequence number of a stream's newest entry, or 0.
 func (c *txn) lastSeq(stream int64) (uint64, error) {
-	if seq, ok := c.heads[stream]; ok {
+	if seq, ok := c.lastSeqByStream[stream]; ok {
 		return seq, nil
 	}
-	if seq, ok := c.w.heads[stream]; ok {
+	if seq, ok := c.writer.lastSeqByStream[stream]; ok {
 		return seq, nil
 	}
-	seq, _, err := c.queryID(c.w.selectLastSeq, stream)
+	seq, _, err := c.queryID(c.writer.selectLastSeq, stream)
 	return uint64(seq), err
 }

@@ -85,7 +85,7 @@ func TestAppendUsesCachedIDs(t *testing.T) {
 	defer func() { _ = db.Close() }()
 	write := func(seq uint64) error {
 		return db.Log().Append(t.Context(), engine.Batch{
-			Owner: "room", Entries: []engine.Entry{{Stream: "room", Seq: seq}}, Receipts: []engine.Receipt{{CommandKey: engine.CommandKey{Command: strconv.FormatUint(seq, 10)}}},
+			Owner: "room", Entries: []engine.Entry{{Stream: "room", Seq: seq}}, Receipts: []engine.Receipt{{CommandKey: engine.CommandKey{CommandID: strconv.FormatUint(seq, 10)}}},
 		})
 	}
 	if err := write(1); err != nil {
@@ -124,7 +124,7 @@ func TestConnectionPragmas(t *testing.T) {
 			t.Errorf("%s is %q, %v, want %q", name, got, err, want)
 		}
 	}
-	if _, err := db.read.Exec("DELETE FROM entry"); err == nil {
+	if _, err := db.readDB.Exec("DELETE FROM entry"); err == nil {
 		t.Error("a read connection was able to write")
 	}
 }
@@ -141,7 +141,7 @@ func TestQueryPlans(t *testing.T) {
 		text               string
 	}
 	for query, values := range map[string][]any{loadEntriesSQL: {1, "room"}, lastTimeSQL: {"room"}, findAttachedSQL: {strings.Repeat("a", 64)}} {
-		rows := queryRows(t.Context(), db.read, "EXPLAIN QUERY PLAN "+query, values...)
+		rows := queryRows(t.Context(), db.readDB, "EXPLAIN QUERY PLAN "+query, values...)
 		plan, err := sqlcommon.Collect(rows, func(l *planStep) []any { return []any{&l.id, &l.parent, &l.unused, &l.text} })
 		if err != nil {
 			t.Fatal(err)

@@ -41,11 +41,11 @@ func RunAccountStoreTests(t *testing.T, setup func(t *testing.T) (open func() ac
 // newSession returns a session that starts the given minutes after noon.
 func newSession(person roster.PersonID, number byte, minutes int) account.Record {
 	at := testTime.Add(time.Duration(minutes) * time.Minute)
-	return account.Record{Hash: account.Hash{0: 1, 31: number}, Session: account.Session{
-		ID:      fmt.Sprintf("s%d", number),
-		Person:  person,
-		Device:  protocol.Device{ID: fmt.Sprintf("d%d", number), Name: "Máy tính bảng “phòng họp”", Shared: number%2 == 0},
-		Started: at, Expires: at.Add(12 * time.Hour),
+	return account.Record{TokenHash: account.Hash{0: 1, 31: number}, Session: account.Session{
+		ID:        fmt.Sprintf("s%d", number),
+		Person:    person,
+		Device:    protocol.Device{ID: fmt.Sprintf("d%d", number), Name: "Máy tính bảng “phòng họp”", Shared: number%2 == 0},
+		StartedAt: at, ExpiresAt: at.Add(12 * time.Hour),
 	}}
 }
 
@@ -83,7 +83,7 @@ func wantSecret(t *testing.T, s account.Store, person roster.PersonID, want stri
 func wantSessions(t *testing.T, s account.Store, want ...account.Record) {
 	t.Helper()
 	for _, r := range want {
-		if got, err := s.Session(t.Context(), r.Hash); err != nil || !reflect.DeepEqual(got, r) {
+		if got, err := s.Session(t.Context(), r.TokenHash); err != nil || !reflect.DeepEqual(got, r) {
 			t.Errorf("session: %v, %v, want %v", got, err, r)
 		}
 	}
@@ -92,7 +92,7 @@ func wantSessions(t *testing.T, s account.Store, want ...account.Record) {
 func wantNoSessions(t *testing.T, s account.Store, ended ...account.Record) {
 	t.Helper()
 	for _, r := range ended {
-		if got, err := s.Session(t.Context(), r.Hash); !errors.Is(err, account.ErrNoSession) {
+		if got, err := s.Session(t.Context(), r.TokenHash); !errors.Is(err, account.ErrNoSession) {
 			t.Errorf("session %s: %v, %v, want ErrNoSession", r.ID, got, err)
 		}
 	}
@@ -121,7 +121,7 @@ func accountState(t *testing.T, open func() account.Store) {
 	s, ctx := open(), t.Context()
 	want := func(after string, generation int64, state string) {
 		t.Helper()
-		if got, err := s.Account(ctx, "p1"); err != nil || got != (account.Account{Generation: generation, State: state}) {
+		if got, err := s.Account(ctx, "p1"); err != nil || got != (account.Account{SecretGeneration: generation, State: state}) {
 			t.Errorf("after %s: %+v, %v", after, got, err)
 		}
 	}
@@ -168,11 +168,11 @@ func accountSecretChanged(t *testing.T, open func() account.Store) {
 		t.Errorf("RehashSecret: %v", err)
 	}
 	wantSessions(t, s, a, b)
-	ended, err := s.ChangeSecret(t.Context(), "p1", "$two", "$three", b.Hash)
+	ended, err := s.ChangeSecret(t.Context(), "p1", "$two", "$three", b.TokenHash)
 	sameSessions(t, "ChangeSecret", ended, err, a)
 	s = open()
 	wantSecret(t, s, "p1", "$three")
-	a.Wipe = protocol.WipeSynced
+	a.PendingWipe = protocol.WipeSynced
 	wantSessions(t, s, a, b)
 }
 
@@ -274,9 +274,9 @@ func accountEndSession(t *testing.T, open func() account.Store) {
 		addSession(t, s, r, "$one", 9)
 	}
 	addSession(t, s, d, "$two", 9)
-	got, err := s.EndSession(t.Context(), b.Hash)
+	got, err := s.EndSession(t.Context(), b.TokenHash)
 	sameSessions(t, "EndSession", []account.Record{got}, err, b)
-	if _, err := s.EndSession(t.Context(), b.Hash); !errors.Is(err, account.ErrNoSession) {
+	if _, err := s.EndSession(t.Context(), b.TokenHash); !errors.Is(err, account.ErrNoSession) {
 		t.Errorf("EndSession again: %v, want ErrNoSession", err)
 	}
 	for _, id := range []string{b.ID, d.ID, ""} { // deleted, another person's, unknown
@@ -287,7 +287,7 @@ func accountEndSession(t *testing.T, open func() account.Store) {
 	for range 2 {
 		got, err = s.WipeSession(t.Context(), "p1", a.ID)
 		sameSessions(t, "WipeSession", []account.Record{got}, err, a)
-		a.Wipe = protocol.WipeAll
+		a.PendingWipe = protocol.WipeAll
 	}
 	s = open()
 	wantNoSessions(t, s, b)
@@ -307,14 +307,14 @@ func accountWipe(t *testing.T, open func() account.Store) {
 	a, b := newSession("p1", 1, 0), newSession("p1", 2, 1)
 	addSession(t, s, a, "$one", 9)
 	setSecret(t, s, "p1", "$two", a)
-	a.Wipe = protocol.WipeSynced
+	a.PendingWipe = protocol.WipeSynced
 	addSession(t, s, b, "$two", 1)
 	wantSessions(t, s, a, b)
 	setSecret(t, s, "p1", "$three", b)
-	b.Wipe = protocol.WipeSynced
+	b.PendingWipe = protocol.WipeSynced
 	late := newSession("p1", 3, 0)
-	late.Started = a.Expires.Add(account.WipeRetention)
-	late.Expires = late.Started.Add(time.Hour)
+	late.StartedAt = a.ExpiresAt.Add(account.WipeRetention)
+	late.ExpiresAt = late.StartedAt.Add(time.Hour)
 	addSession(t, s, late, "$three", 1)
 	s = open()
 	wantNoSessions(t, s, a)
@@ -335,7 +335,7 @@ func accountSecretEndsSessions(t *testing.T, open func() account.Store) {
 	ended, err := s.RemoveSecret(t.Context(), "p1")
 	sameSessions(t, "RemoveSecret", ended, err, c)
 	s = open()
-	a.Wipe, b.Wipe, c.Wipe = protocol.WipeSynced, protocol.WipeSynced, protocol.WipeSynced
+	a.PendingWipe, b.PendingWipe, c.PendingWipe = protocol.WipeSynced, protocol.WipeSynced, protocol.WipeSynced
 	wantSessions(t, s, a, b, c)
 	wantSessions(t, s, other)
 }
@@ -387,8 +387,8 @@ func accountConcurrent(t *testing.T, open func() account.Store) {
 		t.Fatal(err)
 	}
 	for i := range 20 {
-		r, err := s.Session(t.Context(), newSession("p1", byte(i+1), 0).Hash)
-		if err == nil && r.Wipe == "" && r.Device.Name != current {
+		r, err := s.Session(t.Context(), newSession("p1", byte(i+1), 0).TokenHash)
+		if err == nil && r.PendingWipe == "" && r.Device.Name != current {
 			t.Errorf("a session started with secret %s is active, but the secret is now %s", r.Device.Name, current)
 		}
 	}

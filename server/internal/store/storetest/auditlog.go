@@ -16,8 +16,8 @@ func RunAuditStoreTests(t *testing.T, setup func(t *testing.T) (open func() audi
 	t.Run("Retention", func(t *testing.T) { auditRetention(t, setup(t)) })
 }
 
-func signInAt(minutes int, person, what string) protocol.SignInRecord {
-	return protocol.SignInRecord{At: testTime.Add(time.Duration(minutes) * time.Minute), What: what, Person: person, Name: "Đỗ Khắc Tường",
+func signInAt(minutes int, person, kind string) protocol.SignInRecord {
+	return protocol.SignInRecord{At: testTime.Add(time.Duration(minutes) * time.Minute), What: kind, Person: person, Name: "Đỗ Khắc Tường",
 		Device: protocol.Device{ID: "d1", Name: "Máy tính bảng 12", Shared: true}, From: protocol.FromNetwork, Unencrypted: true, Code: "wrong_pin", Times: 3, By: "Trần Thu Vân"}
 }
 
@@ -52,11 +52,11 @@ func auditFind(t *testing.T, open func() audit.Store) {
 	}{
 		{audit.Query{Limit: 9}, []int{4, 3, 2, 1}},
 		{audit.Query{Limit: 2}, []int{4, 3}},
-		{audit.Query{Limit: 2, Before: 3}, []int{2, 1}},
-		{audit.Query{Limit: 9, Person: "p1"}, []int{3, 1}},
-		{audit.Query{Limit: 9, Refused: true}, []int{3, 2}},
+		{audit.Query{Limit: 2, BeforeID: 3}, []int{2, 1}},
+		{audit.Query{Limit: 9, PersonID: "p1"}, []int{3, 1}},
+		{audit.Query{Limit: 9, OnlyRefused: true}, []int{3, 2}},
 		{audit.Query{Limit: 9, From: all[1].At, Until: all[3].At}, []int{3, 2}},
-		{audit.Query{Limit: 9, Person: "p1", Refused: true, Until: all[2].At}, nil},
+		{audit.Query{Limit: 9, PersonID: "p1", OnlyRefused: true, Until: all[2].At}, nil},
 	} {
 		got, err := s.Find(t.Context(), c.q)
 		var want []protocol.SignInRecord

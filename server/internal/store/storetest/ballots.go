@@ -24,7 +24,7 @@ func RunBallotStoreTests(t *testing.T, setup func(t *testing.T) (open func() bal
 // CreateBox creates a ballot box with capacity for the given number of voters.
 func CreateBox(t testing.TB, s ballotbox.Store, vote string, marks, voters int) {
 	t.Helper()
-	b := ballotbox.Box{Vote: vote, Private: bytes.Repeat([]byte("private-key-"), 100), Public: []byte("public")}
+	b := ballotbox.Box{Vote: vote, PrivateKey: bytes.Repeat([]byte("private-key-"), 100), PublicKey: []byte("public")}
 	if _, err := s.Create(t.Context(), b); err != nil {
 		t.Fatal(err)
 	}
@@ -114,7 +114,7 @@ func ballotClaims(t *testing.T, open func() ballotbox.Store) {
 	if _, err := s.Claim(ctx, vote, "chi", []byte("three")); !errors.Is(err, ballotbox.ErrSealed) {
 		t.Errorf("after the close: %v", err)
 	}
-	if b, err := s.Find(ctx, vote); err != nil || len(b.Private) > 0 || !b.Sealed {
+	if b, err := s.Find(ctx, vote); err != nil || len(b.PrivateKey) > 0 || !b.Sealed {
 		t.Errorf("Find after Seal = %v, %v, want a sealed box without a private key", b, err)
 	}
 	if _, err := s.Claim(ctx, "m/i/w", "chi", []byte("three")); !errors.Is(err, ballotbox.ErrNoVote) {
@@ -125,14 +125,14 @@ func ballotClaims(t *testing.T, open func() ballotbox.Store) {
 // boxKeys checks that a vote's key never changes until the vote is closed.
 func boxKeys(t *testing.T, open func() ballotbox.Store) {
 	s := open()
-	first := ballotbox.Box{Vote: vote, Private: []byte("first"), Public: []byte("public 1")}
-	for _, b := range []ballotbox.Box{first, {Vote: vote, Private: []byte("second"), Public: []byte("public 2")}} {
-		if got, err := s.Create(t.Context(), b); err != nil || string(got.Private) != "first" || string(got.Public) != "public 1" {
+	first := ballotbox.Box{Vote: vote, PrivateKey: []byte("first"), PublicKey: []byte("public 1")}
+	for _, b := range []ballotbox.Box{first, {Vote: vote, PrivateKey: []byte("second"), PublicKey: []byte("public 2")}} {
+		if got, err := s.Create(t.Context(), b); err != nil || string(got.PrivateKey) != "first" || string(got.PublicKey) != "public 1" {
 			t.Errorf("Create = %+v, %v, want the first keys", got, err)
 		}
 	}
 	s = open()
-	if got, err := s.Find(t.Context(), vote); err != nil || string(got.Private) != "first" || string(got.Public) != "public 1" || got.Sealed || len(got.Poll) > 0 {
+	if got, err := s.Find(t.Context(), vote); err != nil || string(got.PrivateKey) != "first" || string(got.PublicKey) != "public 1" || got.Sealed || len(got.PollJSON) > 0 {
 		t.Errorf("Find = %+v, %v, want an open box with the first keys", got, err)
 	}
 	if got := AddBallots(t, s, testBallot(1, 0))[0]; !errors.Is(got, ballotbox.ErrNoVote) {

@@ -40,7 +40,7 @@ func sha256Hex(data []byte) string {
 func putBlob(t *testing.T, s document.Blobs, data []byte) string {
 	t.Helper()
 	info, err := s.Put(t.Context(), iotest.HalfReader(bytes.NewReader(data)), int64(len(data)))
-	if want := (blob.Info{Hash: sha256Hex(data), Bytes: int64(len(data))}); err != nil || info != want {
+	if want := (blob.Info{Hash: sha256Hex(data), SizeBytes: int64(len(data))}); err != nil || info != want {
 		t.Fatalf("put: %+v, %v, want %+v", info, err, want)
 	}
 	return info.Hash
@@ -173,19 +173,19 @@ func blobsResumeUpload(t *testing.T, open func() document.Blobs) {
 		s, key := open(), fmt.Sprint("of ", size)
 		for _, cutAt := range []int{0, 1, 30_000, 30_000} {
 			progress, err := s.UploadProgress(t.Context(), key)
-			if err != nil || progress.Hash != sha256Hex(content[:progress.Bytes]) {
+			if err != nil || progress.Hash != sha256Hex(content[:progress.SizeBytes]) {
 				t.Fatalf("UploadProgress() = %+v, %v", progress, err)
 			}
-			if _, err = s.ResumeUpload(t.Context(), key, progress.Bytes, size, failAfter(content[progress.Bytes:max(cutAt, int(progress.Bytes))]), 1<<20, nil); !errors.Is(err, errConnectionLost) {
+			if _, err = s.ResumeUpload(t.Context(), key, progress.SizeBytes, size, failAfter(content[progress.SizeBytes:max(cutAt, int(progress.SizeBytes))]), 1<<20, nil); !errors.Is(err, errConnectionLost) {
 				t.Fatal(err)
 			}
 			s = open()
 		}
 		got, err := s.ResumeUpload(t.Context(), key, 30_000, size, bytes.NewReader(content[30_000:]), 1<<20, nil)
-		if err != nil || got != (blob.Info{Hash: sha256Hex(content), Bytes: int64(len(content))}) {
+		if err != nil || got != (blob.Info{Hash: sha256Hex(content), SizeBytes: int64(len(content))}) {
 			t.Fatalf("ResumeUpload() = %+v, %v", got, err)
 		}
-		if progress, err := s.UploadProgress(t.Context(), key); progress.Bytes != 0 || err != nil {
+		if progress, err := s.UploadProgress(t.Context(), key); progress.SizeBytes != 0 || err != nil {
 			t.Errorf("UploadProgress after completion = %+v, %v", progress, err)
 		}
 		wantBlob(t, open(), content)
@@ -214,7 +214,7 @@ func blobsUploadLimits(t *testing.T, open func() document.Blobs) {
 	if err := s.AbortUpload(t.Context(), "b"); err != nil {
 		t.Fatal(err)
 	}
-	if progress, err := s.UploadProgress(t.Context(), "b"); progress.Bytes != 0 || err != nil {
+	if progress, err := s.UploadProgress(t.Context(), "b"); progress.SizeBytes != 0 || err != nil {
 		t.Errorf("UploadProgress after AbortUpload = %+v, %v", progress, err)
 	}
 	if data := slices.Repeat([]byte{1}, 100); putBlob(t, s, data) != sha256Hex(data) { // exactly the limit

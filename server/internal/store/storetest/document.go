@@ -35,9 +35,9 @@ func RunDocumentStoreTests(t *testing.T, setup func(t *testing.T) (open func() d
 func fakeHash(digit string) string { return strings.Repeat(digit, 64) }
 
 func newDocument(digit string, pages int) document.Record {
-	r := document.Record{Hash: fakeHash(digit), Bytes: 4<<30 + int64(pages)}
+	r := document.Record{Hash: fakeHash(digit), SizeBytes: 4<<30 + int64(pages)}
 	for i := range pages {
-		r.Info.Sizes = append(r.Info.Sizes, document.Size{W: 595.276 + float32(i), H: 841.8898})
+		r.Info.PageSizes = append(r.Info.PageSizes, document.Size{W: 595.276 + float32(i), H: 841.8898})
 	}
 	return r
 }
@@ -190,7 +190,7 @@ func documentOutdated(t *testing.T, open func() document.Store) {
 
 func documentOriginals(t *testing.T, open func() document.Store) {
 	s := open()
-	first, second := document.Original{Hash: fakeHash("1"), Name: "Tờ trình.docx", Bytes: 12}, document.Original{Hash: fakeHash("2"), Bytes: 5 << 30}
+	first, second := document.Original{Hash: fakeHash("1"), Name: "Tờ trình.docx", SizeBytes: 12}, document.Original{Hash: fakeHash("2"), SizeBytes: 5 << 30}
 	if err := s.PutOriginal(t.Context(), fakeHash("a"), first); !errors.Is(err, document.ErrNotFound) {
 		t.Errorf("PutOriginal without a document: %v, want ErrNotFound", err)
 	}

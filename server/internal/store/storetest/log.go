@@ -60,7 +60,7 @@ var testTime = time.Date(2026, 3, 5, 12, 0, 0, 123_000_000, time.UTC)
 
 func entry(stream string, seq uint64) engine.Entry {
 	return engine.Entry{
-		Stream: stream, Seq: seq, Command: fmt.Sprintf("command-%s-%d", stream, seq), At: testTime, By: "p1",
+		Stream: stream, Seq: seq, CommandID: fmt.Sprintf("command-%s-%d", stream, seq), At: testTime, By: "p1",
 		Body: fmt.Appendf(nil, `{"kind":"page-turned","v":1,"data":{"page":%d}}`, seq),
 	}
 }
@@ -74,9 +74,9 @@ func appendOK(t *testing.T, l engine.Log, b engine.Batch) {
 	}
 }
 
-func loadOwner(t *testing.T, l engine.Log, owner string, reducer int) engine.LoadResult {
+func loadOwner(t *testing.T, l engine.Log, owner string, reducerVersion int) engine.LoadResult {
 	t.Helper()
-	saved, err := l.Load(t.Context(), owner, reducer)
+	saved, err := l.Load(t.Context(), owner, reducerVersion)
 	if err != nil {
 		t.Fatalf("Load: %v", err)
 	}
@@ -95,7 +95,7 @@ func wantEntries(t *testing.T, got engine.LoadResult, want ...engine.Entry) {
 
 func summarize(all []engine.Entry) (out []string) {
 	for _, e := range all {
-		out = append(out, fmt.Sprintf("%s:%d %s %s/%s %s %s", e.Stream, e.Seq, e.At, e.By, e.For, e.Command, e.Body))
+		out = append(out, fmt.Sprintf("%s:%d %s %s/%s %s %s", e.Stream, e.Seq, e.At, e.By, e.For, e.CommandID, e.Body))
 	}
 	return out
 }
@@ -105,7 +105,7 @@ func logEmpty(t *testing.T, open func() engine.Log) {
 	if saved := loadOwner(t, l, owner, reducer); len(saved.Entries)+len(saved.Snapshots) != 0 {
 		t.Errorf("Load of an unknown owner = %v, want nothing", saved)
 	}
-	if _, ok, err := l.Receipt(t.Context(), owner, engine.CommandKey{Person: "p", Client: "c", Command: "x"}); ok || err != nil {
+	if _, ok, err := l.Receipt(t.Context(), owner, engine.CommandKey{PersonID: "p", ClientID: "c", CommandID: "x"}); ok || err != nil {
 		t.Errorf("Receipt of an unknown owner: %t, %v", ok, err)
 	}
 	if all, err := l.Summaries(t.Context()); len(all) != 0 || err != nil {
@@ -160,7 +160,7 @@ func logOrder(t *testing.T, open func() engine.Log) {
 func logValues(t *testing.T, open func() engine.Log) {
 	l := open()
 	e := engine.Entry{
-		Stream: item, Seq: 1, Command: "lệnh “một”", At: time.Date(1969, 7, 20, 20, 17, 40, 999_000_000, time.UTC),
+		Stream: item, Seq: 1, CommandID: "lệnh “một”", At: time.Date(1969, 7, 20, 20, 17, 40, 999_000_000, time.UTC),
 		By: "đồng chí'; --", For: "ông/bà", Body: []byte("{\"data\":\"\\u0000 ữ\"}\xff\x00"),
 	}
 	appendOK(t, l, batch(e))
@@ -197,12 +197,12 @@ func logConflict(t *testing.T, open func() engine.Log) {
 // logAtomic checks that a rejected batch stores nothing.
 func logAtomic(t *testing.T, open func() engine.Log) {
 	l := open()
-	key := engine.CommandKey{Person: "p", Client: "c", Command: "x"}
+	key := engine.CommandKey{PersonID: "p", ClientID: "c", CommandID: "x"}
 	bad := engine.Batch{
 		Owner:    owner,
 		Entries:  []engine.Entry{entry(item, 1), entry(item, 2), entry(stream, 7)},
 		Receipts: []engine.Receipt{{CommandKey: key, Positions: []protocol.Position{{Stream: item, Seq: 2}}}},
-		Summary:  &engine.Summary{Meeting: "m1", Changed: testTime, Body: []byte("{}")},
+		Summary:  &engine.Summary{MeetingID: "m1", ChangedAt: testTime, Body: []byte("{}")},
 	}
 	if err := l.Append(t.Context(), bad); !errors.Is(err, engine.ErrConflict) {
 		t.Fatalf("Append: %v, want ErrConflict", err)
@@ -243,9 +243,9 @@ func logReopen(t *testing.T, open func() engine.Log) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	key := engine.CommandKey{Person: "p", Client: "c", Command: "x"}
+	key := engine.CommandKey{PersonID: "p", ClientID: "c", CommandID: "x"}
 	receipt := engine.Receipt{CommandKey: key, Positions: []protocol.Position{{Stream: item, Seq: 1}, {Stream: stream, Seq: 2}}}
-	summary := engine.Summary{Meeting: "m1", Changed: testTime, Body: []byte(`{"title":"Phiên họp"}`)}
+	summary := engine.Summary{MeetingID: "m1", ChangedAt: testTime, Body: []byte(`{"title":"Phiên họp"}`)}
 	appendOK(t, l, engine.Batch{
 		Owner: owner, Entries: []engine.Entry{entry(stream, 1), entry(item, 1), entry(stream, 2)},
 		Receipts: []engine.Receipt{receipt}, Summary: &summary,

@@ -15,7 +15,7 @@ import (
 )
 
 func receipt(command string, positions ...protocol.Position) engine.Receipt {
-	return engine.Receipt{CommandKey: engine.CommandKey{Person: "p1", Client: "c1", Command: command}, Positions: positions}
+	return engine.Receipt{CommandKey: engine.CommandKey{PersonID: "p1", ClientID: "c1", CommandID: command}, Positions: positions}
 }
 
 func logReceipts(t *testing.T, open func() engine.Log) {
@@ -34,8 +34,8 @@ func logReceipts(t *testing.T, open func() engine.Log) {
 		}
 	}
 	for _, k := range []engine.CommandKey{
-		{Person: "p2", Client: "c1", Command: "x"}, {Person: "p1", Client: "c2", Command: "x"},
-		{Person: "p1", Client: "c1", Command: "z"}, {Person: "p1", Client: "c1"},
+		{PersonID: "p2", ClientID: "c1", CommandID: "x"}, {PersonID: "p1", ClientID: "c2", CommandID: "x"},
+		{PersonID: "p1", ClientID: "c1", CommandID: "z"}, {PersonID: "p1", ClientID: "c1"},
 	} {
 		if got, ok, err := l.Receipt(t.Context(), owner, k); ok || err != nil {
 			t.Errorf("Receipt of %v: %v, %v", k, got, err)
@@ -99,9 +99,9 @@ func logSnapshots(t *testing.T, open func() engine.Log) {
 	wantEntries(t, saved, entry(stream, 3))
 }
 
-func saveSnapshots(t *testing.T, l engine.Log, reducer int, all ...engine.Snapshot) {
+func saveSnapshots(t *testing.T, l engine.Log, reducerVersion int, all ...engine.Snapshot) {
 	t.Helper()
-	if err := l.SaveSnapshots(t.Context(), owner, reducer, all); err != nil {
+	if err := l.SaveSnapshots(t.Context(), owner, reducerVersion, all); err != nil {
 		t.Fatalf("SaveSnapshots: %v", err)
 	}
 }
@@ -192,11 +192,11 @@ func logSnapshotAhead(t *testing.T, open func() engine.Log) {
 func logSummaries(t *testing.T, open func() engine.Log) {
 	l := open()
 	for _, s := range []engine.Summary{
-		{Meeting: "m2", Changed: testTime, Body: []byte("2")},
-		{Meeting: "m1", Changed: testTime, Body: []byte("1")},
-		{Meeting: "m2", Changed: testTime.AddDate(0, 0, 1), Body: []byte("2 again")},
+		{MeetingID: "m2", ChangedAt: testTime, Body: []byte("2")},
+		{MeetingID: "m1", ChangedAt: testTime, Body: []byte("1")},
+		{MeetingID: "m2", ChangedAt: testTime.AddDate(0, 0, 1), Body: []byte("2 again")},
 	} {
-		appendOK(t, l, engine.Batch{Owner: "meeting/" + s.Meeting, Summary: &s})
+		appendOK(t, l, engine.Batch{Owner: "meeting/" + s.MeetingID, Summary: &s})
 	}
 	appendOK(t, l, batch(entry(stream, 1))) // without a summary: unchanged
 	got, err := l.Summaries(t.Context())
@@ -205,11 +205,11 @@ func logSummaries(t *testing.T, open func() engine.Log) {
 	}
 	byMeeting := map[string]engine.Summary{}
 	for _, s := range got {
-		byMeeting[s.Meeting] = s
+		byMeeting[s.MeetingID] = s
 	}
 	want := map[string]engine.Summary{
-		"m1": {Meeting: "m1", Changed: testTime, Body: []byte("1")},
-		"m2": {Meeting: "m2", Changed: testTime.AddDate(0, 0, 1), Body: []byte("2 again")},
+		"m1": {MeetingID: "m1", ChangedAt: testTime, Body: []byte("1")},
+		"m2": {MeetingID: "m2", ChangedAt: testTime.AddDate(0, 0, 1), Body: []byte("2 again")},
 	}
 	if len(got) != 2 || !reflect.DeepEqual(byMeeting, want) {
 		t.Fatalf("Summaries: %v", got)
@@ -306,8 +306,8 @@ func (m *logModel) compare(r *rapid.T, ctx context.Context, l engine.Log) {
 	if len(want)+len(saved.Entries) > 0 && !reflect.DeepEqual(want, saved.Entries) {
 		r.Fatalf("entries:\n got %v\nwant %v", summarize(saved.Entries), summarize(want))
 	}
-	if n := len(m.entries); n > 0 && !saved.Last.Equal(m.entries[n-1].At) {
-		r.Fatalf("time of the last entry = %v, want %v", saved.Last, m.entries[n-1].At)
+	if n := len(m.entries); n > 0 && !saved.LastEntryAt.Equal(m.entries[n-1].At) {
+		r.Fatalf("time of the last entry = %v, want %v", saved.LastEntryAt, m.entries[n-1].At)
 	}
 	if len(saved.Snapshots) != len(m.snapshotSeqs) {
 		r.Fatalf("%d snapshots, want %d", len(saved.Snapshots), len(m.snapshotSeqs))

@@ -16,10 +16,10 @@ func logMultiOwnerBatch(t *testing.T, open func() engine.Log) {
 	batchFor := func(name string, seq uint64) engine.Batch {
 		return engine.Batch{Owner: name, Entries: []engine.Entry{entry(name, seq)}}
 	}
-	receipt := engine.Receipt{CommandKey: engine.CommandKey{Person: "an", Client: "c", Command: "k1"}}
-	appendOK(t, l, engine.Batch{Owner: "tasks", Receipts: []engine.Receipt{receipt}, With: []engine.Batch{batchFor("task/t1", 1), batchFor("tasks/an", 1), batchFor("tasks/binh", 1)}})
-	row := engine.TaskRow{Task: "t9", Root: "t9", People: []string{"an"}}
-	err := l.Append(t.Context(), engine.Batch{Owner: "tasks", Tasks: []engine.TaskRow{row}, With: []engine.Batch{batchFor("task/t1", 2), batchFor("tasks/an", 2), batchFor("tasks/binh", 1)}})
+	receipt := engine.Receipt{CommandKey: engine.CommandKey{PersonID: "an", ClientID: "c", CommandID: "k1"}}
+	appendOK(t, l, engine.Batch{Owner: "tasks", Receipts: []engine.Receipt{receipt}, OtherOwners: []engine.Batch{batchFor("task/t1", 1), batchFor("tasks/an", 1), batchFor("tasks/binh", 1)}})
+	row := engine.TaskRow{TaskID: "t9", RootTaskID: "t9", People: []string{"an"}}
+	err := l.Append(t.Context(), engine.Batch{Owner: "tasks", Tasks: []engine.TaskRow{row}, OtherOwners: []engine.Batch{batchFor("task/t1", 2), batchFor("tasks/an", 2), batchFor("tasks/binh", 1)}})
 	if !errors.Is(err, engine.ErrConflict) {
 		t.Fatalf("Append with a used sequence number: %v", err)
 	}
@@ -40,13 +40,13 @@ func logMultiOwnerBatch(t *testing.T, open func() engine.Log) {
 func logTasks(t *testing.T, open func() engine.Log) {
 	l := open()
 	row := func(id, assigner, meeting string, finished bool, people ...string) engine.TaskRow {
-		return engine.TaskRow{Task: id, Root: "t1", Assigner: assigner, Meeting: meeting, Due: "2026-12-15", People: people, Finished: finished, Changed: testTime, Body: fmt.Appendf(nil, "{%q}", id)}
+		return engine.TaskRow{TaskID: id, RootTaskID: "t1", AssignerID: assigner, MeetingID: meeting, DueDate: "2026-12-15", People: people, Finished: finished, ChangedAt: testTime, Body: fmt.Appendf(nil, "{%q}", id)}
 	}
 	all := []engine.TaskRow{
 		row("t1", "an", "m1", false, "an", "binh"), row("t2", "an", "", true, "an", "binh"), row("t3", "binh", "m1", false, "binh", "chi"), row("t4", "chi", "m2", false, "chi"),
 	}
 	local := all[3]
-	local.Changed = testTime.In(time.FixedZone("", 7*3600))
+	local.ChangedAt = testTime.In(time.FixedZone("", 7*3600))
 	appendOK(t, l, engine.Batch{Owner: "tasks", Tasks: []engine.TaskRow{row("t1", "dung", "m9", true, "dung", "an"), all[1], all[2], local}})
 	appendOK(t, l, engine.Batch{Owner: "tasks", Tasks: all[:1]}) // replaces the first
 	for range 2 {
@@ -55,9 +55,9 @@ func logTasks(t *testing.T, open func() engine.Log) {
 			want   []int
 		}{
 			{engine.TaskFilter{}, []int{0, 1, 2, 3}}, {engine.TaskFilter{Task: "t3"}, []int{2}}, {engine.TaskFilter{Task: "t"}, nil},
-			{engine.TaskFilter{Assigner: "an"}, []int{0, 1}}, {engine.TaskFilter{Assigner: "an", Open: true}, []int{0}}, {engine.TaskFilter{Assigner: "dung"}, nil},
+			{engine.TaskFilter{Assigner: "an"}, []int{0, 1}}, {engine.TaskFilter{Assigner: "an", OnlyOpen: true}, []int{0}}, {engine.TaskFilter{Assigner: "dung"}, nil},
 			{engine.TaskFilter{Person: "binh"}, []int{0, 1, 2}}, {engine.TaskFilter{Person: "binh", Meeting: "m1"}, []int{0, 2}}, {engine.TaskFilter{Person: "dung"}, nil},
-			{engine.TaskFilter{Meeting: "m2"}, []int{3}}, {engine.TaskFilter{Meeting: "m9"}, nil}, {engine.TaskFilter{Open: true}, []int{0, 2, 3}},
+			{engine.TaskFilter{Meeting: "m2"}, []int{3}}, {engine.TaskFilter{Meeting: "m9"}, nil}, {engine.TaskFilter{OnlyOpen: true}, []int{0, 2, 3}},
 		} {
 			var want []engine.TaskRow
 			for _, n := range c.want {

@@ -22,10 +22,10 @@ func mailQueueEmails(t *testing.T, open func() mailqueue.Store) {
 	at := time.Date(2026, 11, 20, 2, 0, 0, 0, time.UTC)
 	email := func(person roster.PersonID, metadata string) mailqueue.Email {
 		return mailqueue.Email{Person: person, To: mail.Address{Name: "Trần Thị " + string(person), Address: string(person) + "@hailam.gov.vn"},
-			Subject: "Giấy mời", Text: "Kính mời", Calendar: []byte("BEGIN"), Method: "REQUEST", Metadata: json.RawMessage(metadata)}
+			Subject: "Giấy mời", Text: "Kính mời", Calendar: []byte("BEGIN"), CalendarMethod: "REQUEST", Metadata: json.RawMessage(metadata)}
 	}
-	first := mailqueue.Mailing{ID: "one", Meeting: "m", At: at, Expires: at.Add(time.Hour),
-		Files: []mailqueue.Attachment{{Name: "Giấy mời.pdf", Type: "application/pdf", Data: []byte{0, 1, 255}}}, Emails: []mailqueue.Email{email("a", "1"), email("b", "1"), email("c", "1")}}
+	first := mailqueue.Mailing{ID: "one", MeetingID: "m", QueuedAt: at, Expires: at.Add(time.Hour),
+		Attachments: []mailqueue.Attachment{{Name: "Giấy mời.pdf", MediaType: "application/pdf", Data: []byte{0, 1, 255}}}, Emails: []mailqueue.Email{email("a", "1"), email("b", "1"), email("c", "1")}}
 	s := open()
 	duplicate := first
 	duplicate.Emails = []mailqueue.Email{email("d", "1")}
@@ -42,17 +42,17 @@ func mailQueueEmails(t *testing.T, open func() mailqueue.Store) {
 			t.Fatal(err)
 		}
 	}
-	sent := mailqueue.Delivery{Mailing: "one", Person: "a", State: mailqueue.Sent, At: at.Add(time.Second)}
-	refused := mailqueue.Delivery{Mailing: "one", Person: "b", State: mailqueue.Refused, At: at.Add(2 * time.Second), Code: protocol.MailNoMailbox, ServerReply: "550 không có"}
+	sent := mailqueue.Delivery{MailingID: "one", Person: "a", State: mailqueue.Sent, At: at.Add(time.Second)}
+	refused := mailqueue.Delivery{MailingID: "one", Person: "b", State: mailqueue.Refused, At: at.Add(2 * time.Second), Code: protocol.MailNoMailbox, ServerReply: "550 không có"}
 	saveOutcome(sent)
 	saveOutcome(refused)
-	saveOutcome(mailqueue.Delivery{Mailing: "one", Person: "a", State: mailqueue.Refused, At: at.Add(time.Minute)}) // already sent: final
+	saveOutcome(mailqueue.Delivery{MailingID: "one", Person: "a", State: mailqueue.Refused, At: at.Add(time.Minute)}) // already sent: final
 	first.Emails = first.Emails[2:]
 	s = open()
 	wantPending(t, s, first)
 
-	second := mailqueue.Mailing{ID: "two", Meeting: "m", At: at.Add(time.Minute), Expires: at.Add(time.Hour), Emails: []mailqueue.Email{email("a", "2"), email("c", "2")}}
-	other := mailqueue.Mailing{ID: "three", Meeting: "n", At: at, Expires: at.Add(time.Hour), Emails: []mailqueue.Email{email("c", "1")}}
+	second := mailqueue.Mailing{ID: "two", MeetingID: "m", QueuedAt: at.Add(time.Minute), Expires: at.Add(time.Hour), Emails: []mailqueue.Email{email("a", "2"), email("c", "2")}}
+	other := mailqueue.Mailing{ID: "three", MeetingID: "n", QueuedAt: at, Expires: at.Add(time.Hour), Emails: []mailqueue.Email{email("c", "1")}}
 	for _, m := range []mailqueue.Mailing{other, second} {
 		if err := s.Add(t.Context(), m); err != nil {
 			t.Fatal(err)
@@ -64,14 +64,14 @@ func mailQueueEmails(t *testing.T, open func() mailqueue.Store) {
 			t.Errorf("IsPending(%s) = %v, %v", mailing, got, err)
 		}
 	}
-	saveOutcome(mailqueue.Delivery{Mailing: "one", Person: "c", State: mailqueue.Refused, At: at.Add(time.Hour)}) // already replaced: final
+	saveOutcome(mailqueue.Delivery{MailingID: "one", Person: "c", State: mailqueue.Refused, At: at.Add(time.Hour)}) // already replaced: final
 	s = open()
 	records, err := s.Deliveries(t.Context(), "m")
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := []mailqueue.Delivery{sent, refused, {Mailing: "one", Person: "c", State: mailqueue.Replaced, At: second.At},
-		{Mailing: "two", Person: "a", State: mailqueue.Pending, At: second.At}, {Mailing: "two", Person: "c", State: mailqueue.Pending, At: second.At}}
+	want := []mailqueue.Delivery{sent, refused, {MailingID: "one", Person: "c", State: mailqueue.Replaced, At: second.QueuedAt},
+		{MailingID: "two", Person: "a", State: mailqueue.Pending, At: second.QueuedAt}, {MailingID: "two", Person: "c", State: mailqueue.Pending, At: second.QueuedAt}}
 	for i := range want {
 		want[i].Address, want[i].Metadata = string(want[i].Person)+"@hailam.gov.vn", json.RawMessage(map[bool]string{true: "1", false: "2"}[i < 3])
 	}

@@ -24,24 +24,24 @@ func RunNotesStoreTests(t *testing.T, setup func(t *testing.T) (open func() priv
 	}
 }
 
-var testBook = privatenotes.BookID{Person: "an", Meeting: "m1"}
+var testNotebook = privatenotes.NotebookID{Person: "an", Meeting: "m1"}
 
 func note(seq uint64) privatenotes.Entry {
 	return privatenotes.Entry{Seq: seq, Client: "c", Command: fmt.Sprint("k", seq), At: testTime, Body: fmt.Appendf(nil, `{"n":%d}`, seq)}
 }
 
-func appendNotes(t *testing.T, s privatenotes.Store, b privatenotes.BookID, all ...privatenotes.Entry) {
+func appendNotes(t *testing.T, s privatenotes.Store, notebook privatenotes.NotebookID, all ...privatenotes.Entry) {
 	t.Helper()
 	for _, e := range all {
-		if err := s.Append(t.Context(), b, e); err != nil {
+		if err := s.Append(t.Context(), notebook, e); err != nil {
 			t.Fatalf("Append: %v", err)
 		}
 	}
 }
 
-func wantNotes(t *testing.T, s privatenotes.Store, b privatenotes.BookID, reducer int, want privatenotes.Saved) {
+func wantNotes(t *testing.T, s privatenotes.Store, notebook privatenotes.NotebookID, reducerVersion int, want privatenotes.LoadResult) {
 	t.Helper()
-	got, err := s.Load(t.Context(), b, reducer)
+	got, err := s.Load(t.Context(), notebook, reducerVersion)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -55,41 +55,41 @@ func wantNotes(t *testing.T, s privatenotes.Store, b privatenotes.BookID, reduce
 
 func notesOrder(t *testing.T, open func() privatenotes.Store) {
 	s := open()
-	wantNotes(t, s, testBook, 1, privatenotes.Saved{})
+	wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{})
 	local := note(2)
 	local.At = testTime.In(time.FixedZone("", 7*3600))
-	appendNotes(t, s, testBook, note(1), local, note(3))
-	wantNotes(t, s, testBook, 1, privatenotes.Saved{Entries: []privatenotes.Entry{note(1), note(2), note(3)}})
+	appendNotes(t, s, testNotebook, note(1), local, note(3))
+	wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{Entries: []privatenotes.Entry{note(1), note(2), note(3)}})
 }
 
 func notesConflict(t *testing.T, open func() privatenotes.Store) {
 	s := open()
-	appendNotes(t, s, testBook, note(1), note(2))
+	appendNotes(t, s, testNotebook, note(1), note(2))
 	duplicate := note(3)
 	duplicate.Command = "k1"
 	for name, e := range map[string]privatenotes.Entry{"duplicate sequence number": note(2), "gap": note(4), "zero": note(0), "duplicate command": duplicate} {
-		if err := s.Append(t.Context(), testBook, e); !errors.Is(err, privatenotes.ErrConflict) {
+		if err := s.Append(t.Context(), testNotebook, e); !errors.Is(err, privatenotes.ErrConflict) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	if err := s.Append(t.Context(), privatenotes.BookID{Person: "new", Meeting: "m1"}, note(2)); !errors.Is(err, privatenotes.ErrConflict) {
+	if err := s.Append(t.Context(), privatenotes.NotebookID{Person: "new", Meeting: "m1"}, note(2)); !errors.Is(err, privatenotes.ErrConflict) {
 		t.Errorf("Append to a new notebook at sequence 2: %v", err)
 	}
-	appendNotes(t, s, testBook, note(3))
-	wantNotes(t, s, testBook, 1, privatenotes.Saved{Entries: []privatenotes.Entry{note(1), note(2), note(3)}})
+	appendNotes(t, s, testNotebook, note(3))
+	wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{Entries: []privatenotes.Entry{note(1), note(2), note(3)}})
 }
 
 func notesFindCommand(t *testing.T, open func() privatenotes.Store) {
 	s := open()
-	appendNotes(t, s, testBook, note(1), note(2))
+	appendNotes(t, s, testNotebook, note(1), note(2))
 	for _, c := range []struct {
-		book            privatenotes.BookID
+		book            privatenotes.NotebookID
 		client, command string
 		seq             uint64
 		ok              bool
 	}{
-		{testBook, "c", "k2", 2, true}, {testBook, "c", "k3", 0, false}, {testBook, "other", "k2", 0, false},
-		{privatenotes.BookID{Person: "an", Meeting: "m2"}, "c", "k2", 0, false}, {privatenotes.BookID{Person: "binh", Meeting: "m1"}, "c", "k2", 0, false},
+		{testNotebook, "c", "k2", 2, true}, {testNotebook, "c", "k3", 0, false}, {testNotebook, "other", "k2", 0, false},
+		{privatenotes.NotebookID{Person: "an", Meeting: "m2"}, "c", "k2", 0, false}, {privatenotes.NotebookID{Person: "binh", Meeting: "m1"}, "c", "k2", 0, false},
 	} {
 		if result, ok, err := s.Find(t.Context(), c.book, c.client, c.command); result.Seq != c.seq || ok != c.ok || err != nil {
 			t.Errorf("Find %+v: %+v, %t, %v", c, result, ok, err)
@@ -103,31 +103,31 @@ func notesResultsWithoutEntries(t *testing.T, open func() privatenotes.Store) {
 	s := open()
 	noChange := privatenotes.Result{Client: "c", Command: "nothing"}
 	refused := privatenotes.Result{Client: "c", Command: "refused", Code: "not_found", What: "document"}
-	if err := s.Append(t.Context(), testBook, note(1), noChange); err != nil {
+	if err := s.Append(t.Context(), testNotebook, note(1), noChange); err != nil {
 		t.Fatal(err)
 	}
-	if err := s.SaveResults(t.Context(), testBook, refused); err != nil {
+	if err := s.SaveResults(t.Context(), testNotebook, refused); err != nil {
 		t.Fatal(err)
 	}
-	if err := s.Append(t.Context(), testBook, note(2), noChange); !errors.Is(err, privatenotes.ErrConflict) {
+	if err := s.Append(t.Context(), testNotebook, note(2), noChange); !errors.Is(err, privatenotes.ErrConflict) {
 		t.Errorf("Append with a duplicate result: %v", err)
 	}
 	s = open()
 	for _, want := range []privatenotes.Result{noChange, refused} {
-		if result, ok, err := s.Find(t.Context(), testBook, want.Client, want.Command); result != want || !ok || err != nil {
+		if result, ok, err := s.Find(t.Context(), testNotebook, want.Client, want.Command); result != want || !ok || err != nil {
 			t.Errorf("Find: %+v, %t, %v", result, ok, err)
 		}
-		if result, ok, err := s.Find(t.Context(), privatenotes.BookID{Person: "binh", Meeting: "m1"}, want.Client, want.Command); ok || err != nil {
+		if result, ok, err := s.Find(t.Context(), privatenotes.NotebookID{Person: "binh", Meeting: "m1"}, want.Client, want.Command); ok || err != nil {
 			t.Errorf("Find in another book: %+v, %v", result, err)
 		}
 	}
-	wantNotes(t, s, testBook, 1, privatenotes.Saved{Entries: []privatenotes.Entry{note(1)}})
+	wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{Entries: []privatenotes.Entry{note(1)}})
 }
 
 // notesIsolation checks that notebooks are separate, even with similar names.
 func notesIsolation(t *testing.T, open func() privatenotes.Store) {
 	s := open()
-	all := []privatenotes.BookID{
+	all := []privatenotes.NotebookID{
 		{Person: "an", Meeting: "m1"}, {Person: "an", Meeting: "m2"}, {Person: "binh", Meeting: "m1"},
 		{Person: "a", Meeting: "nm1"}, {Person: "anm", Meeting: "1"}, {Person: "An", Meeting: "m1"},
 	}
@@ -139,7 +139,7 @@ func notesIsolation(t *testing.T, open func() privatenotes.Store) {
 	for i, b := range all {
 		e := note(1)
 		e.Command = fmt.Sprint("of ", i)
-		wantNotes(t, s, b, 1, privatenotes.Saved{Entries: []privatenotes.Entry{e}})
+		wantNotes(t, s, b, 1, privatenotes.LoadResult{Entries: []privatenotes.Entry{e}})
 	}
 }
 
@@ -148,41 +148,41 @@ func notesSnapshots(t *testing.T, open func() privatenotes.Store) {
 	snap := func(seq uint64) privatenotes.Snapshot {
 		return privatenotes.Snapshot{Seq: seq, State: fmt.Append(nil, "state ", seq)}
 	}
-	if err := s.SaveSnapshot(t.Context(), testBook, 1, snap(1)); err == nil {
+	if err := s.SaveSnapshot(t.Context(), testNotebook, 1, snap(1)); err == nil {
 		t.Error("a snapshot of a missing notebook was accepted")
 	}
-	appendNotes(t, s, testBook, note(1), note(2), note(3))
-	if err := s.SaveSnapshot(t.Context(), testBook, 1, snap(4)); err == nil {
+	appendNotes(t, s, testNotebook, note(1), note(2), note(3))
+	if err := s.SaveSnapshot(t.Context(), testNotebook, 1, snap(4)); err == nil {
 		t.Error("a snapshot ahead of the last entry was accepted")
 	}
 	for _, seq := range []uint64{1, 2} {
-		if err := s.SaveSnapshot(t.Context(), testBook, 1, snap(seq)); err != nil {
+		if err := s.SaveSnapshot(t.Context(), testNotebook, 1, snap(seq)); err != nil {
 			t.Fatal(err)
 		}
 	}
 	want := snap(2)
-	wantNotes(t, s, testBook, 1, privatenotes.Saved{Snapshot: &want, Entries: []privatenotes.Entry{note(3)}})
-	wantNotes(t, s, testBook, 2, privatenotes.Saved{Entries: []privatenotes.Entry{note(1), note(2), note(3)}})
+	wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{Snapshot: &want, Entries: []privatenotes.Entry{note(3)}})
+	wantNotes(t, s, testNotebook, 2, privatenotes.LoadResult{Entries: []privatenotes.Entry{note(1), note(2), note(3)}})
 }
 
 func notesReopen(t *testing.T, open func() privatenotes.Store) {
 	s := open()
-	appendNotes(t, s, testBook, note(1), note(2))
-	if err := s.SaveSnapshot(t.Context(), testBook, 1, privatenotes.Snapshot{Seq: 1, State: []byte("s")}); err != nil {
+	appendNotes(t, s, testNotebook, note(1), note(2))
+	if err := s.SaveSnapshot(t.Context(), testNotebook, 1, privatenotes.Snapshot{Seq: 1, State: []byte("s")}); err != nil {
 		t.Fatal(err)
 	}
 	for range 2 {
 		s = open()
-		wantNotes(t, s, testBook, 1, privatenotes.Saved{Snapshot: &privatenotes.Snapshot{Seq: 1, State: []byte("s")}, Entries: []privatenotes.Entry{note(2)}})
+		wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{Snapshot: &privatenotes.Snapshot{Seq: 1, State: []byte("s")}, Entries: []privatenotes.Entry{note(2)}})
 	}
-	appendNotes(t, s, testBook, note(3))
+	appendNotes(t, s, testNotebook, note(3))
 }
 
 func notesConcurrent(t *testing.T, open func() privatenotes.Store) {
 	s := open()
 	var wg sync.WaitGroup
 	for w := range 4 {
-		b := privatenotes.BookID{Person: fmt.Sprint("p", w), Meeting: "m"}
+		b := privatenotes.NotebookID{Person: fmt.Sprint("p", w), Meeting: "m"}
 		wg.Go(func() {
 			for n := range uint64(30) {
 				if err := s.Append(t.Context(), b, note(n+1)); err != nil {
@@ -194,7 +194,7 @@ func notesConcurrent(t *testing.T, open func() privatenotes.Store) {
 	}
 	wg.Wait()
 	for w := range 4 {
-		got, err := s.Load(t.Context(), privatenotes.BookID{Person: fmt.Sprint("p", w), Meeting: "m"}, 1)
+		got, err := s.Load(t.Context(), privatenotes.NotebookID{Person: fmt.Sprint("p", w), Meeting: "m"}, 1)
 		if err != nil || len(got.Entries) != 30 {
 			t.Errorf("%d entries, %v", len(got.Entries), err)
 		}
@@ -205,29 +205,29 @@ func notesConcurrent(t *testing.T, open func() privatenotes.Store) {
 // notebooks and command results remain.
 func notesCompact(t *testing.T, open func() privatenotes.Store) {
 	s := open()
-	other := privatenotes.BookID{Person: "an", Meeting: "m2"}
-	appendNotes(t, s, testBook, note(1), note(2), note(3), note(4), note(5))
+	other := privatenotes.NotebookID{Person: "an", Meeting: "m2"}
+	appendNotes(t, s, testNotebook, note(1), note(2), note(3), note(4), note(5))
 	appendNotes(t, s, other, note(1), note(2))
-	if err := s.SaveSnapshot(t.Context(), testBook, 1, privatenotes.Snapshot{Seq: 2, State: []byte("s")}); err != nil {
+	if err := s.SaveSnapshot(t.Context(), testNotebook, 1, privatenotes.Snapshot{Seq: 2, State: []byte("s")}); err != nil {
 		t.Fatal(err)
 	}
 	for range 2 {
-		if err := s.Compact(t.Context(), testBook, []uint64{2, 4, 5, 77}); err != nil {
+		if err := s.Compact(t.Context(), testNotebook, []uint64{2, 4, 5, 77}); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if err := s.Compact(t.Context(), privatenotes.BookID{Person: "none", Meeting: "m1"}, []uint64{1}); err != nil {
+	if err := s.Compact(t.Context(), privatenotes.NotebookID{Person: "none", Meeting: "m1"}, []uint64{1}); err != nil {
 		t.Error(err)
 	}
 	s = open()
-	wantNotes(t, s, testBook, 2, privatenotes.Saved{Entries: []privatenotes.Entry{note(1), note(3), note(5)}})
-	wantNotes(t, s, testBook, 1, privatenotes.Saved{Snapshot: &privatenotes.Snapshot{Seq: 2, State: []byte("s")}, Entries: []privatenotes.Entry{note(3), note(5)}})
-	wantNotes(t, s, other, 1, privatenotes.Saved{Entries: []privatenotes.Entry{note(1), note(2)}})
-	if result, ok, err := s.Find(t.Context(), testBook, "c", "k4"); !ok || err != nil || result.Seq != 4 || result.Code != "" {
+	wantNotes(t, s, testNotebook, 2, privatenotes.LoadResult{Entries: []privatenotes.Entry{note(1), note(3), note(5)}})
+	wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{Snapshot: &privatenotes.Snapshot{Seq: 2, State: []byte("s")}, Entries: []privatenotes.Entry{note(3), note(5)}})
+	wantNotes(t, s, other, 1, privatenotes.LoadResult{Entries: []privatenotes.Entry{note(1), note(2)}})
+	if result, ok, err := s.Find(t.Context(), testNotebook, "c", "k4"); !ok || err != nil || result.Seq != 4 || result.Code != "" {
 		t.Errorf("Find for a compacted entry = %+v, %v, %v", result, ok, err)
 	}
-	if err := s.Append(t.Context(), testBook, note(4)); !errors.Is(err, privatenotes.ErrConflict) {
+	if err := s.Append(t.Context(), testNotebook, note(4)); !errors.Is(err, privatenotes.ErrConflict) {
 		t.Errorf("Append with the sequence number of a compacted entry: %v", err)
 	}
-	appendNotes(t, s, testBook, note(6))
+	appendNotes(t, s, testNotebook, note(6))
 }

@@ -139,7 +139,7 @@ func documentCoverage(t *testing.T, open func() document.Store) {
 	for i, text := range []document.Text{textFromLines("chữ"), {}, {Truncated: true}} {
 		putText(t, s, fakeHash("a"), i+1, text)
 	}
-	want := map[string]document.Coverage{fakeHash("a"): {Pages: 4, Extracted: 3, Blank: 2}, fakeHash("b"): {Pages: 2}}
+	want := map[string]document.TextCoverage{fakeHash("a"): {TotalPages: 4, ExtractedPages: 3, BlankPages: 2}, fakeHash("b"): {TotalPages: 2}}
 	for range 2 {
 		got, err := s.Coverage(t.Context(), []string{fakeHash("b"), fakeHash("c"), fakeHash("a")})
 		if err != nil || !reflect.DeepEqual(got, want) {
@@ -148,7 +148,7 @@ func documentCoverage(t *testing.T, open func() document.Store) {
 		s = open()
 	}
 	putText(t, s, fakeHash("a"), 2, textFromLines("đã đọc lại"))
-	if got, err := s.Coverage(t.Context(), []string{fakeHash("a")}); err != nil || got[fakeHash("a")].Blank != 1 {
+	if got, err := s.Coverage(t.Context(), []string{fakeHash("a")}); err != nil || got[fakeHash("a")].BlankPages != 1 {
 		t.Errorf("Coverage: %v, %v", got, err)
 	}
 }

@@ -65,11 +65,11 @@ var ErrDuplicate = errors.New("already in the box")
 
 // Box is the ballot box of one vote.
 type Box struct {
-	Vote    string
-	Private []byte // PKCS #8; empty once sealed
-	Public  []byte // SubjectPublicKeyInfo
-	Poll    []byte // JSON; empty until allocated
-	Sealed  bool
+	Vote       string
+	PrivateKey []byte // PKCS #8; empty once sealed
+	PublicKey  []byte // SubjectPublicKeyInfo
+	PollJSON   []byte // JSON; empty until allocated
+	Sealed     bool
 }
 
 // Ballot is one cast ballot.
@@ -96,11 +96,11 @@ const keygenDelay = 20 * time.Second
 
 // Service manages all ballot boxes. It is safe for concurrent use.
 type Service struct {
-	store   Store
-	keys    chan *rsa.PrivateKey
-	pending chan pendingBallot
-	quit    chan struct{}
-	wg      sync.WaitGroup
+	store            Store
+	pregeneratedKeys chan *rsa.PrivateKey
+	pending          chan pendingBallot
+	quit             chan struct{}
+	wg               sync.WaitGroup
 
 	// signing limits concurrent signing, to leave CPU for the meeting.
 	signingSlots chan struct{}
@@ -119,7 +119,7 @@ type ballotVerifier struct {
 // Open starts the service. The caller remains responsible for closing store.
 func Open(store Store) *Service {
 	s := &Service{
-		store: store, keys: make(chan *rsa.PrivateKey, pregeneratedKeys), pending: make(chan pendingBallot), quit: make(chan struct{}),
+		store: store, pregeneratedKeys: make(chan *rsa.PrivateKey, pregeneratedKeys), pending: make(chan pendingBallot), quit: make(chan struct{}),
 		signingSlots: make(chan struct{}, max(1, runtime.GOMAXPROCS(0)-1)),
 		verifiers:    map[string]*ballotVerifier{}, privateKeys: map[string]*rsa.PrivateKey{},
 	}
@@ -151,7 +151,7 @@ func (s *Service) generateKeys() {
 			return // Key generates its own and reports the error
 		}
 		select {
-		case s.keys <- k:
+		case s.pregeneratedKeys <- k:
 		case <-s.quit:
 			return
 		}
@@ -166,30 +166,30 @@ func newKey() (*rsa.PrivateKey, error) {
 func (s *Service) Key(ctx context.Context, vote string) ([]byte, error) {
 	b, err := s.store.Find(ctx, vote)
 	if err == nil {
-		return b.Public, nil
+		return b.PublicKey, nil
 	}
 	if !errors.Is(err, ErrNoVote) {
 		return nil, err
 	}
 	var k *rsa.PrivateKey
 	select {
-	case k = <-s.keys:
+	case k = <-s.pregeneratedKeys:
 	default:
 		if k, err = newKey(); err != nil {
 			return nil, fmt.Errorf("generate vote key: %w", err)
 		}
 	}
 	b = Box{Vote: vote}
-	if b.Private, err = x509.MarshalPKCS8PrivateKey(k); err != nil {
+	if b.PrivateKey, err = x509.MarshalPKCS8PrivateKey(k); err != nil {
 		return nil, err
 	}
-	if b.Public, err = x509.MarshalPKIXPublicKey(&k.PublicKey); err != nil {
+	if b.PublicKey, err = x509.MarshalPKIXPublicKey(&k.PublicKey); err != nil {
 		return nil, err
 	}
 	if b, err = s.store.Create(ctx, b); err != nil {
 		return nil, fmt.Errorf("save vote key: %w", err)
 	}
-	return b.Public, nil
+	return b.PublicKey, nil
 }
 
 // Claim records the blinded token that a person wants signed. Each person gets one signature per vote: repeating the
@@ -207,7 +207,7 @@ func (s *Service) Claim(ctx context.Context, vote string, p poll.Poll, voters in
 	} else if err := checkSize(k, blinded); err != nil {
 		return err
 	}
-	if len(b.Poll) == 0 {
+	if len(b.PollJSON) == 0 {
 		data, err := json.Marshal(p)
 		if err != nil {
 			return err
@@ -259,7 +259,7 @@ func (s *Service) Sign(ctx context.Context, vote, person string, blinded []byte)
 
 // privateKey returns the private key of an unsealed box.
 func (s *Service) privateKey(b Box) (*rsa.PrivateKey, error) {
-	if len(b.Private) == 0 {
+	if len(b.PrivateKey) == 0 {
 		return nil, ErrSealed
 	}
 	s.mu.Lock()
@@ -267,7 +267,7 @@ func (s *Service) privateKey(b Box) (*rsa.PrivateKey, error) {
 	if k, ok := s.privateKeys[b.Vote]; ok {
 		return k, nil
 	}
-	parsed, err := x509.ParsePKCS8PrivateKey(b.Private)
+	parsed, err := x509.ParsePKCS8PrivateKey(b.PrivateKey)
 	if err != nil {
 		return nil, fmt.Errorf("parse key of %s: %w", b.Vote, err)
 	}

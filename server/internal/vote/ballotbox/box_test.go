@@ -25,7 +25,7 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-const vote = "m/i/v"
+const testVoteName = "m/i/v"
 
 // fixture is a Service with a store on disk.
 type fixture struct {
@@ -55,7 +55,7 @@ func secretPoll() poll.Poll {
 	return poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}
 }
 
-func key(t testing.TB, fx *fixture, name string) []byte {
+func voteKey(t testing.TB, fx *fixture, name string) []byte {
 	t.Helper()
 	k, err := fx.Key(context.Background(), name)
 	if err != nil {
@@ -64,10 +64,10 @@ func key(t testing.TB, fx *fixture, name string) []byte {
 	return k
 }
 
-// credential obtains a signed token as a device does.
-func credential(t testing.TB, fx *fixture, name, person string, seed byte) ballotbox.Ballot {
+// obtainSignedBallot obtains a signed token as a device does.
+func obtainSignedBallot(t testing.TB, fx *fixture, name, person string, seed byte) ballotbox.Ballot {
 	t.Helper()
-	r, err := ballot.NewRequest(name, key(t, fx, name), append(make([]byte, ballot.SeedSize-1), seed))
+	r, err := ballot.NewRequest(name, voteKey(t, fx, name), append(make([]byte, ballot.SeedSize-1), seed))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -102,9 +102,9 @@ func TestSecretBallots(t *testing.T) {
 	dir := t.TempDir()
 	fx := openAt(t, dir)
 	ctx := context.Background()
-	an := credential(t, fx, vote, "an", 1)
-	binh := credential(t, fx, vote, "binh", 2)
-	other := credential(t, fx, "m/i/w", "an", 3)
+	an := obtainSignedBallot(t, fx, testVoteName, "an", 1)
+	binh := obtainSignedBallot(t, fx, testVoteName, "binh", 2)
+	other := obtainSignedBallot(t, fx, "m/i/w", "an", 3)
 	castAndCheck(t, fx, withMarks(an, 0), false, nil)
 	castAndCheck(t, fx, withMarks(an, 0), true, nil)
 	castAndCheck(t, fx, withMarks(an, 1), false, ballotbox.ErrTokenUsed)
@@ -115,7 +115,7 @@ func TestSecretBallots(t *testing.T) {
 	forged.Token[3] ^= 1
 	castAndCheck(t, fx, withMarks(forged, 0), false, ballot.ErrForged)
 	moved := other
-	moved.Vote = vote
+	moved.Vote = testVoteName
 	castAndCheck(t, fx, withMarks(moved, 0), false, ballot.ErrForged)
 	nowhere := binh
 	nowhere.Vote = "m/i/none"
@@ -125,33 +125,33 @@ func TestSecretBallots(t *testing.T) {
 	fx.close(t)
 	fx = openAt(t, dir)
 	defer fx.close(t)
-	if duplicate := credential(t, fx, vote, "binh", 2); duplicate.Token != binh.Token || string(duplicate.Signature) != string(binh.Signature) {
+	if duplicate := obtainSignedBallot(t, fx, testVoteName, "binh", 2); duplicate.Token != binh.Token || string(duplicate.Signature) != string(binh.Signature) {
 		t.Error("the same request was signed differently")
 	}
-	r, err := ballot.NewRequest(vote, key(t, fx, vote), make([]byte, ballot.SeedSize))
+	r, err := ballot.NewRequest(testVoteName, voteKey(t, fx, testVoteName), make([]byte, ballot.SeedSize))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := fx.Claim(ctx, vote, secretPoll(), 20, "binh", r.Blinded()); !errors.Is(err, ballotbox.ErrAlreadyClaimed) {
+	if err := fx.Claim(ctx, testVoteName, secretPoll(), 20, "binh", r.Blinded()); !errors.Is(err, ballotbox.ErrAlreadyClaimed) {
 		t.Errorf("a second ballot of one person: %v", err)
 	}
-	if _, err := fx.Sign(ctx, vote, "binh", r.Blinded()); !errors.Is(err, ballotbox.ErrAlreadyClaimed) {
+	if _, err := fx.Sign(ctx, testVoteName, "binh", r.Blinded()); !errors.Is(err, ballotbox.ErrAlreadyClaimed) {
 		t.Errorf("a second signature of one person: %v", err)
 	}
 	castAndCheck(t, fx, withMarks(binh, 2), false, nil)
 
-	list, err := fx.Seal(ctx, vote)
+	list, err := fx.Seal(ctx, testVoteName)
 	if err != nil || len(list) != 2 {
 		t.Fatal(list, err)
 	}
 	castAndCheck(t, fx, withMarks(binh, 2), true, nil)
-	late := withMarks(credential(t, fx, "m/i/w", "chi", 9), 0)
-	late.Vote = vote
+	late := withMarks(obtainSignedBallot(t, fx, "m/i/w", "chi", 9), 0)
+	late.Vote = testVoteName
 	castAndCheck(t, fx, late, false, ballot.ErrForged)
-	if err := fx.Claim(ctx, vote, secretPoll(), 20, "dung", r.Blinded()); !errors.Is(err, ballotbox.ErrSealed) {
+	if err := fx.Claim(ctx, testVoteName, secretPoll(), 20, "dung", r.Blinded()); !errors.Is(err, ballotbox.ErrSealed) {
 		t.Errorf("a claim after the close: %v", err)
 	}
-	if err := fx.Discard(ctx, vote); err != nil {
+	if err := fx.Discard(ctx, testVoteName); err != nil {
 		t.Error(err)
 	}
 	castAndCheck(t, fx, withMarks(binh, 2), false, ballotbox.ErrNoVote)
@@ -161,9 +161,9 @@ func TestClaimsRefused(t *testing.T) {
 	fx := openAt(t, t.TempDir())
 	defer fx.close(t)
 	ctx := context.Background()
-	key(t, fx, vote)
+	voteKey(t, fx, testVoteName)
 	for name, blinded := range map[string][]byte{"none": nil, "short": make([]byte, 255), "long": make([]byte, 257), "too large": bytes.Repeat([]byte{0xff}, 256)} {
-		if err := fx.Claim(ctx, vote, secretPoll(), 20, "an", blinded); !errors.Is(err, ballotbox.ErrInvalidBallot) {
+		if err := fx.Claim(ctx, testVoteName, secretPoll(), 20, "an", blinded); !errors.Is(err, ballotbox.ErrInvalidBallot) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
@@ -175,17 +175,17 @@ func TestClaimsRefused(t *testing.T) {
 // signedTokens signs n ballots directly with the vote's key. Blind signing gives equivalent signatures but is slower.
 func signedTokens(t testing.TB, fx *fixture, n int) []ballotbox.Ballot {
 	t.Helper()
-	key(t, fx, vote)
-	b, err := fx.store.Find(context.Background(), vote)
+	voteKey(t, fx, testVoteName)
+	b, err := fx.store.Find(context.Background(), testVoteName)
 	if err != nil {
 		t.Fatal(err)
 	}
-	k, err := x509.ParsePKCS8PrivateKey(b.Private)
+	k, err := x509.ParsePKCS8PrivateKey(b.PrivateKey)
 	if err != nil {
 		t.Fatal(err)
 	}
 	private := k.(*rsa.PrivateKey)
-	if err := fx.Claim(context.Background(), vote, secretPoll(), n, "first", make([]byte, private.Size())); err != nil {
+	if err := fx.Claim(context.Background(), testVoteName, secretPoll(), n, "first", make([]byte, private.Size())); err != nil {
 		t.Fatal(err)
 	}
 	out := make([]ballotbox.Ballot, n)
@@ -193,10 +193,10 @@ func signedTokens(t testing.TB, fx *fixture, n int) []ballotbox.Ballot {
 	for w := range runtime.GOMAXPROCS(0) {
 		wg.Go(func() {
 			for i := w; i < n; i += runtime.GOMAXPROCS(0) {
-				x := ballotbox.Ballot{Vote: vote, Marks: []int{i % 3}}
+				x := ballotbox.Ballot{Vote: testVoteName, Marks: []int{i % 3}}
 				_, _ = rand.Read(x.Token[:])
 				h := crypto.SHA384.New()
-				_, _ = fmt.Fprintf(h, "phonghop ballot 1\n%s\n%s", vote, x.Token[:])
+				_, _ = fmt.Fprintf(h, "phonghop ballot 1\n%s\n%s", testVoteName, x.Token[:])
 				signature, err := rsa.SignPSS(rand.Reader, private, crypto.SHA384, h.Sum(nil), &rsa.PSSOptions{SaltLength: 48})
 				if err != nil {
 					t.Error(err)
@@ -211,7 +211,7 @@ func signedTokens(t testing.TB, fx *fixture, n int) []ballotbox.Ballot {
 }
 
 // Thousands of ballots are cast at once, each twice. Each counts exactly once, and writes are batched.
-func TestBurst(t *testing.T) {
+func TestBurstOfBallots(t *testing.T) {
 	n := 5000
 	if testing.Short() {
 		n = 500
@@ -238,7 +238,7 @@ func TestBurst(t *testing.T) {
 	if fresh.Load() != int64(n) || duplicate.Load() != int64(n) {
 		t.Errorf("%d new and %d known of %d", fresh.Load(), duplicate.Load(), n)
 	}
-	list, err := fx.Seal(context.Background(), vote)
+	list, err := fx.Seal(context.Background(), testVoteName)
 	if err != nil || len(list) != n {
 		t.Fatalf("%d in the list, %v", len(list), err)
 	}
@@ -256,8 +256,8 @@ func TestBurst(t *testing.T) {
 
 const childDirEnv = "PHONGHOP_TEST_BALLOTS"
 
-// TestCastingChild is the process that TestKilledWhileCasting kills.
-func TestCastingChild(t *testing.T) {
+// TestCastInChildProcess is the process that TestKilledWhileCasting kills.
+func TestCastInChildProcess(t *testing.T) {
 	dir := os.Getenv(childDirEnv)
 	if dir == "" {
 		t.Skip("only as a child")
@@ -279,7 +279,7 @@ func TestKilledWhileCasting(t *testing.T) {
 		t.Skip("starts a process")
 	}
 	dir := t.TempDir()
-	child := exec.Command(os.Args[0], "-test.run", "^TestCastingChild$") //nolint:gosec // the test binary
+	child := exec.Command(os.Args[0], "-test.run", "^TestCastInChildProcess$") //nolint:gosec // the test binary
 	child.Env = append(os.Environ(), childDirEnv+"="+dir)
 	out, err := child.StdoutPipe()
 	if err != nil {
@@ -303,9 +303,9 @@ func TestKilledWhileCasting(t *testing.T) {
 	}
 	fx := openAt(t, dir)
 	defer fx.close(t)
-	more := credential(t, fx, vote, "an", 1)
+	more := obtainSignedBallot(t, fx, testVoteName, "an", 1)
 	castAndCheck(t, fx, withMarks(more, 1), false, nil)
-	list, err := fx.Seal(context.Background(), vote)
+	list, err := fx.Seal(context.Background(), testVoteName)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -326,10 +326,10 @@ func TestKilledWhileCasting(t *testing.T) {
 func BenchmarkCredential(b *testing.B) {
 	fx := openAt(b, b.TempDir())
 	defer fx.close(b)
-	pub := key(b, fx, vote)
+	pub := voteKey(b, fx, testVoteName)
 	var requests []*ballot.Request
 	for i := range 64 {
-		r, err := ballot.NewRequest(vote, pub, append(make([]byte, ballot.SeedSize-1), byte(i)))
+		r, err := ballot.NewRequest(testVoteName, pub, append(make([]byte, ballot.SeedSize-1), byte(i)))
 		if err != nil {
 			b.Fatal(err)
 		}
@@ -340,10 +340,10 @@ func BenchmarkCredential(b *testing.B) {
 	for b.Loop() {
 		who, r := fmt.Sprint("voter-", n), requests[n%len(requests)]
 		n++
-		if err := fx.Claim(ctx, vote, secretPoll(), 1000, who, r.Blinded()); err != nil {
+		if err := fx.Claim(ctx, testVoteName, secretPoll(), 1000, who, r.Blinded()); err != nil {
 			b.Fatal(err)
 		}
-		if _, err := fx.Sign(ctx, vote, who, r.Blinded()); err != nil {
+		if _, err := fx.Sign(ctx, testVoteName, who, r.Blinded()); err != nil {
 			b.Fatal(err)
 		}
 	}

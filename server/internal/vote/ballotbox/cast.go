@@ -67,14 +67,14 @@ func (s *Service) verifierFor(ctx context.Context, vote string) (*ballotVerifier
 	if err != nil {
 		return nil, err
 	}
-	if len(b.Poll) == 0 {
+	if len(b.PollJSON) == 0 {
 		return nil, ErrNoVote // no token has been claimed yet
 	}
 	verifier = &ballotVerifier{}
-	if err := json.Unmarshal(b.Poll, &verifier.poll); err != nil {
+	if err := json.Unmarshal(b.PollJSON, &verifier.poll); err != nil {
 		return nil, fmt.Errorf("parse poll of %s: %w", vote, err)
 	}
-	if verifier.signatures, err = ballot.NewVerifier(vote, b.Public); err != nil {
+	if verifier.signatures, err = ballot.NewVerifier(vote, b.PublicKey); err != nil {
 		return nil, err
 	}
 	if b.Sealed {

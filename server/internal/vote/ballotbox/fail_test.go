@@ -17,7 +17,7 @@ func (fullDiskStore) Add(context.Context, []ballotbox.Ballot) ([]error, error) {
 
 func TestDiskIsFull(t *testing.T) {
 	fx := openAt(t, t.TempDir())
-	b := withMarks(credential(t, fx, vote, "an", 1), 0)
+	b := withMarks(obtainSignedBallot(t, fx, testVoteName, "an", 1), 0)
 	s := ballotbox.Open(fullDiskStore{fx.store})
 	if _, err := s.Cast(context.Background(), b); !errors.Is(err, errFull) {
 		t.Errorf("%v", err)
@@ -33,7 +33,7 @@ func TestDiskIsFull(t *testing.T) {
 func TestCancelledContext(t *testing.T) {
 	fx := openAt(t, t.TempDir())
 	defer fx.close(t)
-	b := withMarks(credential(t, fx, vote, "an", 1), 0)
+	b := withMarks(obtainSignedBallot(t, fx, testVoteName, "an", 1), 0)
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
 	if _, err := fx.Cast(ctx, b); err != nil && !errors.Is(err, context.Canceled) {

@@ -20,13 +20,13 @@ import (
 
 // Node identifies a cluster node to the others.
 type Node struct {
-	ID     string // changes on every start
-	Public []byte // HPKE public key for sending keys to the node
+	ID        string // changes on every start
+	PublicKey []byte // HPKE public key for sending keys to the node
 }
 
 // KeyCopy is a key addressed to one node.
 type KeyCopy struct {
-	Key        string // name of the key
+	KeyName    string // name of the key
 	NodeID     string // the recipient
 	Ciphertext []byte // emptied once the recipient has the key
 }
@@ -73,12 +73,12 @@ var (
 
 // keyEntry is a key held by this node.
 type keyEntry struct {
-	key         Key
-	addedAt     time.Time
-	referenced  bool // a vote in the room's database has referred to it
-	createdHere bool
-	replicated  chan struct{} // closed once every live node has the key
-	once        sync.Once
+	key              Key
+	addedAt          time.Time
+	referencedByVote bool // a vote in the room's database has referred to it
+	createdHere      bool
+	replicated       chan struct{} // closed once every live node has the key
+	once             sync.Once
 }
 
 // Ring holds the keys of one node. It is safe for concurrent use.
@@ -90,7 +90,7 @@ type Ring struct {
 	wake     chan struct{}
 
 	// Only Run uses these.
-	private     hpke.PrivateKey
+	privateKey  hpke.PrivateKey
 	expectPeers bool      // other nodes were there recently
 	aloneSince  time.Time // zero: not known to be alone
 
@@ -110,7 +110,7 @@ func Open(path string, exchange Exchange, log *slog.Logger) (*Ring, error) {
 		return nil, fmt.Errorf("load the keys of secret votes: %w", err)
 	}
 	for name, k := range found {
-		r.keys[name] = &keyEntry{key: k, addedAt: time.Now(), referenced: true, replicated: make(chan struct{})}
+		r.keys[name] = &keyEntry{key: k, addedAt: time.Now(), referencedByVote: true, replicated: make(chan struct{})}
 	}
 	return r, nil
 }
@@ -209,6 +209,6 @@ func (r *Ring) snapshot() map[string]*keyEntry {
 // rotateKeyPair generates a new key pair for receiving keys. Anything encrypted to the previous pair can no longer be
 // decrypted.
 func (r *Ring) rotateKeyPair() (err error) {
-	r.private, err = hpke.MLKEM768X25519().GenerateKey()
+	r.privateKey, err = hpke.MLKEM768X25519().GenerateKey()
 	return err
 }

@@ -21,13 +21,13 @@ const room = "room_a"
 
 // fakeExchange is an in-memory keyring.Exchange.
 type fakeExchange struct {
-	mu      sync.Mutex
-	nodes   map[string]keyring.Node
-	copies  map[[2]string]keyring.KeyCopy
-	inUse   []string
-	outage  error
-	written []byte // everything ever written to it
-	changed chan struct{}
+	mu        sync.Mutex
+	nodes     map[string]keyring.Node
+	copies    map[[2]string]keyring.KeyCopy
+	inUse     []string
+	outageErr error
+	written   []byte // everything ever written to it
+	changed   chan struct{}
 }
 
 func newFakeExchange() *fakeExchange {
@@ -39,10 +39,10 @@ func newFakeExchange() *fakeExchange {
 func (exchange *fakeExchange) do(f func()) error {
 	exchange.mu.Lock()
 	defer exchange.mu.Unlock()
-	if exchange.outage == nil {
+	if exchange.outageErr == nil {
 		f()
 	}
-	return exchange.outage
+	return exchange.outageErr
 }
 
 func (exchange *fakeExchange) empty() {
@@ -57,9 +57,9 @@ func (exchange *fakeExchange) change(f func()) error {
 	})
 }
 
-func (exchange *fakeExchange) Announce(_ context.Context, me keyring.Node) (nodes []keyring.Node, copies []keyring.KeyCopy, err error) {
+func (exchange *fakeExchange) Announce(_ context.Context, self keyring.Node) (nodes []keyring.Node, copies []keyring.KeyCopy, err error) {
 	err = exchange.do(func() {
-		exchange.nodes[me.ID] = me
+		exchange.nodes[self.ID] = self
 		nodes, copies = slices.Collect(maps.Values(exchange.nodes)), slices.Collect(maps.Values(exchange.copies))
 	})
 	return nodes, copies, err
@@ -69,7 +69,7 @@ func (exchange *fakeExchange) Put(_ context.Context, all []keyring.KeyCopy) erro
 	return exchange.change(func() {
 		for _, c := range all {
 			if _, ok := exchange.nodes[c.NodeID]; ok {
-				exchange.copies[[2]string{c.Key, c.NodeID}] = c
+				exchange.copies[[2]string{c.KeyName, c.NodeID}] = c
 				exchange.written = append(exchange.written, c.Ciphertext...)
 			}
 		}
@@ -79,7 +79,7 @@ func (exchange *fakeExchange) Put(_ context.Context, all []keyring.KeyCopy) erro
 func (exchange *fakeExchange) Delete(_ context.Context, all []keyring.KeyCopy) error {
 	return exchange.change(func() {
 		for _, c := range all {
-			delete(exchange.copies, [2]string{c.Key, c.NodeID})
+			delete(exchange.copies, [2]string{c.KeyName, c.NodeID})
 		}
 	})
 }
@@ -270,10 +270,10 @@ func TestUnreferencedKeySurvivesOutage(t *testing.T) {
 		exchange := newFakeExchange()
 		s := start(t, exchange, t.TempDir())
 		name, k := newKey(t, s)
-		_ = exchange.do(func() { exchange.outage = errors.New("away") })
+		_ = exchange.do(func() { exchange.outageErr = errors.New("away") })
 		time.Sleep(time.Hour)
 		exchange.mu.Lock()
-		exchange.outage = nil
+		exchange.outageErr = nil
 		exchange.mu.Unlock()
 		time.Sleep(settleTime)
 		s.wantKey(t, name, k)
@@ -307,7 +307,7 @@ func TestExchangeUnavailable(t *testing.T) {
 		exchange.setInUse(name)
 		time.Sleep(settleTime)
 		exchange.mu.Lock()
-		exchange.outage = errors.New("away")
+		exchange.outageErr = errors.New("away")
 		exchange.mu.Unlock()
 		if _, _, err := s.NewKey(t.Context(), room); !errors.Is(err, keyring.ErrNotReplicated) {
 			t.Errorf("NewKey() error = %v, want ErrNotReplicated", err)
@@ -315,7 +315,7 @@ func TestExchangeUnavailable(t *testing.T) {
 		time.Sleep(time.Hour)
 		s.wantKey(t, name, k)
 		exchange.mu.Lock()
-		exchange.outage = nil
+		exchange.outageErr = nil
 		exchange.mu.Unlock()
 		newKey(t, s)
 		s.wantKey(t, name, k)

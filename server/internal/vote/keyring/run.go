@@ -37,8 +37,8 @@ func (r *Ring) restartTimers() {
 }
 
 // enoughNodes reports whether there are enough live nodes to hold a new key.
-func (r *Ring) enoughNodes(ctx context.Context, nodes int) (bool, error) {
-	if nodes > 1 {
+func (r *Ring) enoughNodes(ctx context.Context, nodeCount int) (bool, error) {
+	if nodeCount > 1 {
 		r.expectPeers, r.aloneSince = true, time.Time{}
 		return true, nil
 	}
@@ -79,7 +79,7 @@ func (r *Ring) waitForWork(ctx context.Context, unavailable bool) {
 func (r *Ring) syncOnce(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, exchangeTimeout)
 	defer cancel()
-	nodes, copies, err := r.exchange.Announce(ctx, Node{r.id, r.private.PublicKey().Bytes()})
+	nodes, copies, err := r.exchange.Announce(ctx, Node{r.id, r.privateKey.PublicKey().Bytes()})
 	if err != nil {
 		return err
 	}
@@ -118,27 +118,27 @@ func (r *Ring) receiveKeys(copies []KeyCopy) (toStore, toDelete []KeyCopy, err e
 		if c.NodeID != r.id {
 			continue
 		}
-		_, lookupErr := r.Key(c.Key)
+		_, lookupErr := r.Key(c.KeyName)
 		if len(c.Ciphertext) == 0 {
 			if lookupErr != nil { // destroyed since
 				toDelete = append(toDelete, c)
 			}
 			continue
 		}
-		content, err := hpke.Open(r.private, hpke.HKDFSHA256(), hpke.AES256GCM(), []byte(c.Key), c.Ciphertext)
+		content, err := hpke.Open(r.privateKey, hpke.HKDFSHA256(), hpke.AES256GCM(), []byte(c.KeyName), c.Ciphertext)
 		var k Key
-		if err != nil || copy(k[:], content) != len(k) || roomOf(c.Key) == "" {
+		if err != nil || copy(k[:], content) != len(k) || roomOf(c.KeyName) == "" {
 			toDelete = append(toDelete, c) // encrypted to an old key pair; it will be sent again
 			continue
 		}
 		received = true
 		if lookupErr != nil {
-			if err := r.dir.save(c.Key, k); err != nil {
+			if err := r.dir.save(c.KeyName, k); err != nil {
 				r.log.Error("cannot save a vote key to disk; the vote survives a node failure, but is lost after a power cut of all nodes", "err", err)
 			}
-			r.add(c.Key, k, false)
+			r.add(c.KeyName, k, false)
 		}
-		toStore = append(toStore, KeyCopy{Key: c.Key, NodeID: r.id})
+		toStore = append(toStore, KeyCopy{KeyName: c.KeyName, NodeID: r.id})
 	}
 	if received {
 		err = r.rotateKeyPair()
@@ -166,8 +166,8 @@ func (r *Ring) destroyUnusedKeys(ctx context.Context) error {
 			entry := entries[name]
 			switch {
 			case inUse[name]:
-				entry.referenced = true
-			case entry.referenced, time.Since(entry.addedAt) > unusedKeyTTL:
+				entry.referencedByVote = true
+			case entry.referencedByVote, time.Since(entry.addedAt) > unusedKeyTTL:
 				if err := r.Destroy(name); err != nil {
 					r.log.Error("cannot destroy the key of an ended secret vote", "file", name, "err", err)
 				}
@@ -179,11 +179,11 @@ func (r *Ring) destroyUnusedKeys(ctx context.Context) error {
 
 // distributeKeys encrypts this node's keys for the nodes that lack them. If there are enough nodes, it releases the
 // callers of NewKey whose key all of them have.
-func (r *Ring) distributeKeys(nodes []Node, copies []KeyCopy, enough bool) (toStore []KeyCopy, err error) {
+func (r *Ring) distributeKeys(nodes []Node, copies []KeyCopy, hasEnoughNodes bool) (toStore []KeyCopy, err error) {
 	type copyID struct{ key, node string }
 	existing := map[copyID]KeyCopy{}
 	for _, c := range copies {
-		existing[copyID{c.Key, c.NodeID}] = c
+		existing[copyID{c.KeyName, c.NodeID}] = c
 	}
 	for name, entry := range r.snapshot() {
 		allHaveIt := true
@@ -192,13 +192,13 @@ func (r *Ring) distributeKeys(nodes []Node, copies []KeyCopy, enough bool) (toSt
 			switch {
 			case node.ID == r.id:
 				if !sent {
-					toStore = append(toStore, KeyCopy{Key: name, NodeID: r.id})
+					toStore = append(toStore, KeyCopy{KeyName: name, NodeID: r.id})
 				}
 				continue
 			case sent:
 				allHaveIt = allHaveIt && len(c.Ciphertext) == 0
 				continue
-			case !entry.referenced && !entry.createdHere: // the vote may have ended, and the other nodes may have destroyed the key
+			case !entry.referencedByVote && !entry.createdHere: // the vote may have ended, and the other nodes may have destroyed the key
 				continue
 			}
 			allHaveIt = false
@@ -208,7 +208,7 @@ func (r *Ring) distributeKeys(nodes []Node, copies []KeyCopy, enough bool) (toSt
 			}
 			toStore = append(toStore, KeyCopy{name, node.ID, ciphertext})
 		}
-		if allHaveIt && enough {
+		if allHaveIt && hasEnoughNodes {
 			entry.once.Do(func() { close(entry.replicated) })
 		}
 	}
@@ -216,7 +216,7 @@ func (r *Ring) distributeKeys(nodes []Node, copies []KeyCopy, enough bool) (toSt
 }
 
 func encryptFor(node Node, name string, k Key) ([]byte, error) {
-	public, err := hpke.MLKEM768X25519().NewPublicKey(node.Public)
+	public, err := hpke.MLKEM768X25519().NewPublicKey(node.PublicKey)
 	if err != nil {
 		return nil, fmt.Errorf("node %s has an invalid public key: %w", node.ID, err)
 	}

@@ -25,7 +25,7 @@ func (h *PeopleHandler) listPersonDevices(_ http.ResponseWriter, r *http.Request
 	}
 	out := protocol.Devices{Devices: []protocol.SignedInDevice{}}
 	for _, session := range sessions {
-		if session.Wipe == "" && !h.Now().Before(session.Expires) {
+		if session.PendingWipe == "" && !h.Now().Before(session.ExpiresAt) {
 			continue
 		}
 		out.Devices = append(out.Devices, signedInDevice(session, caller))
@@ -34,7 +34,7 @@ func (h *PeopleHandler) listPersonDevices(_ http.ResponseWriter, r *http.Request
 }
 
 func signedInDevice(session account.Session, caller httpx.Caller) protocol.SignedInDevice {
-	return protocol.SignedInDevice{ID: session.ID, Device: session.Device, Since: session.Started, Current: session.ID == caller.Session.ID, Wipe: session.Wipe}
+	return protocol.SignedInDevice{ID: session.ID, Device: session.Device, Since: session.StartedAt, Current: session.ID == caller.Session.ID, Wipe: session.PendingWipe}
 }
 
 // personInPath returns the person named in the path. The caller must be an administrator.
@@ -62,21 +62,21 @@ func (h *PeopleHandler) reportLostDevice(_ http.ResponseWriter, r *http.Request,
 	if errors.Is(err, account.ErrNoSession) {
 		return 0, nil, httpx.ErrNotFound
 	}
-	if err != nil || session.Wipe == protocol.WipeAll {
+	if err != nil || session.PendingWipe == protocol.WipeAll {
 		return http.StatusNoContent, nil, err
 	}
 	record := protocol.SignInRecord{What: protocol.DeviceLost, Person: string(p.ID), Name: p.Name, Device: session.Device, By: caller.Person.Name}
-	return http.StatusNoContent, nil, h.SignInLog.Record(r.Context(), record, r.RemoteAddr)
+	return http.StatusNoContent, nil, h.AuditLog.Record(r.Context(), record, r.RemoteAddr)
 }
 
 // logWiped logs that a lost device has confirmed its wipe.
 func (h *PeopleHandler) logWiped(r *http.Request, lost account.Session) error {
-	if lost.Wipe != protocol.WipeAll {
+	if lost.PendingWipe != protocol.WipeAll {
 		return nil
 	}
 	record := protocol.SignInRecord{What: protocol.DeviceWiped, Person: string(lost.Person), Device: lost.Device, Unencrypted: httpx.IsPlainHTTP(r)}
 	record.Name = h.Registry.Roster().State().People[lost.Person].Name
-	return h.SignInLog.Record(r.Context(), record, r.RemoteAddr)
+	return h.AuditLog.Record(r.Context(), record, r.RemoteAddr)
 }
 
 // listAllDevices lists all signed-in devices for administrators: connected ones first, then by last contact.
@@ -86,20 +86,20 @@ func (h *PeopleHandler) listAllDevices(_ http.ResponseWriter, r *http.Request, c
 		return 0, nil, err
 	}
 	online := h.Hub.Sessions()
-	out := protocol.AllDevices{Program: h.Program, Devices: []protocol.DeviceState{}}
+	out := protocol.AllDevices{Program: h.ProgramVersion, Devices: []protocol.DeviceState{}}
 	for id := range h.Registry.Roster().State().People {
 		sessions, err := h.Accounts.Sessions(r.Context(), id)
 		if err != nil {
 			return 0, nil, err
 		}
 		for _, session := range sessions {
-			if session.Wipe == "" && !h.Now().Before(session.Expires) {
+			if session.PendingWipe == "" && !h.Now().Before(session.ExpiresAt) {
 				continue
 			}
 			record := records[session.ID]
 			out.Devices = append(out.Devices, protocol.DeviceState{
 				SignedInDevice: signedInDevice(session, caller), Person: string(id), Online: online[session.ID],
-				Seen: record.Seen, Program: record.Program, System: record.System, Browser: record.Browser, DeviceReport: record.Report,
+				Seen: record.LastSeen, Program: record.ProgramVersion, System: record.OperatingSystem, Browser: record.IsBrowser, DeviceReport: record.Report,
 			})
 		}
 	}
@@ -145,7 +145,7 @@ func (h *PeopleHandler) signOutDevice(_ http.ResponseWriter, r *http.Request, ca
 		return 0, nil, err
 	}
 	record := protocol.SignInRecord{What: protocol.SignedOut, Person: string(p.ID), Name: p.Name, Device: session.Device, By: caller.Person.Name}
-	return http.StatusNoContent, nil, h.SignInLog.Record(r.Context(), record, r.RemoteAddr)
+	return http.StatusNoContent, nil, h.AuditLog.Record(r.Context(), record, r.RemoteAddr)
 }
 
 // saveDeviceReport records a device's report of its downloaded documents.

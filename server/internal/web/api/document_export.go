@@ -93,14 +93,14 @@ func (h *DocumentHandler) exportAnnotated(w http.ResponseWriter, r *http.Request
 		}
 		header := w.Header()
 		header.Set("Content-Type", "application/pdf")
-		header.Set("Content-Disposition", "attachment; filename*=UTF-8''"+url.PathEscape(copyName(name, "kèm ghi chú")))
+		header.Set("Content-Disposition", "attachment; filename*=UTF-8''"+url.PathEscape(exportFileName(name, "kèm ghi chú")))
 		http.ServeContent(&idleTimeoutWriter{ResponseWriter: w, controller: http.NewResponseController(w)}, r, "", time.Time{}, result)
 		return nil
 	})
 }
 
-// copyName returns a file name that marks the file as a copy and says how it was changed.
-func copyName(name, change string) string {
+// exportFileName returns a file name that marks the file as a copy and says how it was changed.
+func exportFileName(name, change string) string {
 	const copyMarker = " (bản sao "
 	name, _, _ = strings.Cut(strings.TrimSuffix(name, filepath.Ext(name)), copyMarker)
 	return name + copyMarker + change + ").pdf"
@@ -134,13 +134,13 @@ func (h *DocumentHandler) exportStrokes(r *http.Request, caller httpx.Caller, ha
 		if !shared {
 			strokes = privateNotes.Layer(meeting.LayerID{Item: meeting.ItemID(item), Document: documentID}).Page(0)
 		}
-		placed, err := h.reanchorStrokes(r.Context(), strokes, annotations.Files[documentID], annotations.Versions[documentID])
+		placed, err := h.reanchorStrokes(r.Context(), strokes, annotations.HashesByVersion[documentID], annotations.Versions[documentID])
 		if err != nil {
 			return nil, err
 		}
 		for _, stroke := range placed {
-			if stroke.Name = caller.Person.Name; shared {
-				stroke.Name = annotations.Names[stroke.Author]
+			if stroke.AuthorName = caller.Person.Name; shared {
+				stroke.AuthorName = annotations.ParticipantNames[stroke.Author]
 			}
 			out = append(out, stroke)
 		}
@@ -240,7 +240,7 @@ func (h *DocumentHandler) rotatePages(w http.ResponseWriter, r *http.Request, ca
 			return err
 		}
 		if signed { // the signature covers only the original
-			name = copyName(name, "đã xoay trang")
+			name = exportFileName(name, "đã xoay trang")
 		}
 		if _, err := result.Seek(0, io.SeekStart); err != nil {
 			return err
@@ -253,5 +253,5 @@ func (h *DocumentHandler) rotatePages(w http.ResponseWriter, r *http.Request, ca
 	if err != nil {
 		return 0, nil, err
 	}
-	return http.StatusCreated, protocol.UploadResponse{Hash: d.Hash, Name: d.Name, Pages: d.Info.Pages(), Bytes: d.Bytes}, nil
+	return http.StatusCreated, protocol.UploadResponse{Hash: d.Hash, Name: d.Name, Pages: d.Info.Pages(), Bytes: d.SizeBytes}, nil
 }

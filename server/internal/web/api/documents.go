@@ -113,8 +113,8 @@ func (h *DocumentHandler) documentInfo(w http.ResponseWriter, r *http.Request, c
 		return 0, nil, err
 	}
 	out := protocol.DocumentInfo{Hash: hash, Pages: record.Info.Pages(), Sizes: make([][2]float64, 0, record.Info.Pages()), NoCopy: record.Info.NoCopy,
-		Signatures: signatures(record.Info)}
-	for _, size := range record.Info.Sizes {
+		Signatures: toProtocolSignatures(record.Info)}
+	for _, size := range record.Info.PageSizes {
 		out.Sizes = append(out.Sizes, [2]float64{roundPoints(size.W), roundPoints(size.H)})
 	}
 	for _, o := range record.Info.Outline {
@@ -124,10 +124,10 @@ func (h *DocumentHandler) documentInfo(w http.ResponseWriter, r *http.Request, c
 	return http.StatusOK, out, nil
 }
 
-func signatures(info document.Info) []protocol.Signature {
+func toProtocolSignatures(info document.Info) []protocol.Signature {
 	var out []protocol.Signature
 	for _, s := range info.Signatures {
-		out = append(out, protocol.Signature{State: string(s.State), Name: s.Name, Unit: s.Unit, Issuer: s.Issuer, At: s.At, Trusted: s.Trusted, Expired: s.Expired})
+		out = append(out, protocol.Signature{State: string(s.State), Name: s.SignerName, Unit: s.SignerUnit, Issuer: s.Issuer, At: s.SignedAt, Trusted: s.Trusted, Expired: s.Expired})
 	}
 	return out
 }

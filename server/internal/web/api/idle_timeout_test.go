@@ -10,18 +10,18 @@ import (
 	"time"
 )
 
-// deadlines is a response writer that records the read deadline.
-type deadlines struct {
+// deadlineRecorder is a response writer that records the read deadline.
+type deadlineRecorder struct {
 	http.ResponseWriter
 	read time.Time
 }
 
-func (d *deadlines) SetReadDeadline(at time.Time) error { d.read = at; return nil }
+func (d *deadlineRecorder) SetReadDeadline(at time.Time) error { d.read = at; return nil }
 
-func (d *deadlines) SetWriteDeadline(at time.Time) error { return nil }
+func (d *deadlineRecorder) SetWriteDeadline(at time.Time) error { return nil }
 
 func TestInterruptedReaderFailsImmediately(t *testing.T) {
-	w := &deadlines{ResponseWriter: httptest.NewRecorder()}
+	w := &deadlineRecorder{ResponseWriter: httptest.NewRecorder()}
 	p := &idleTimeoutReader{body: strings.NewReader("0123456789"), controller: http.NewResponseController(w)}
 	b := make([]byte, 4)
 	if n, err := p.Read(b); n != 4 || err != nil || !w.read.After(time.Now()) {

@@ -105,7 +105,7 @@ func (h *ReportHandler) sendInvitations(w http.ResponseWriter, r *http.Request, 
 		return 0, nil, httpx.NewError(http.StatusConflict, string(meeting.BadState), string(phase))
 	case !text.ValidID(body.ID):
 		return 0, nil, httpx.Invalid("id")
-	case slices.ContainsFunc(inv.emails, func(email mailqueue.Delivery) bool { return email.Mailing == body.ID }):
+	case slices.ContainsFunc(inv.emails, func(email mailqueue.Delivery) bool { return email.MailingID == body.ID }):
 		return http.StatusOK, h.invitationStatus(inv), nil // a retry of the same request
 	}
 	if body.Withdraw {

@@ -26,7 +26,7 @@ type MeetingHandler struct {
 
 // withGuessingAlerts adds the current PIN guessing alerts to alerts, which may be nil.
 func (h *MeetingHandler) withGuessingAlerts(alerts *protocol.MaintenanceAlerts) *protocol.MaintenanceAlerts {
-	targets := h.Accounts.Guessing()
+	targets := h.Accounts.AccountsUnderAttack()
 	if len(targets) == 0 {
 		return alerts
 	}
@@ -84,7 +84,7 @@ func (h *MeetingHandler) executeCommand(w http.ResponseWriter, r *http.Request, 
 	ctx, cancel := context.WithTimeout(r.Context(), httpx.CommandTimeout)
 	defer cancel()
 	res, err := h.submit(ctx, r.PathValue("meeting"), engine.Command{
-		Key:     engine.CommandKey{Person: caller.ID(), Client: body.Client, Command: body.Command},
+		Key:     engine.CommandKey{PersonID: caller.ID(), ClientID: body.Client, CommandID: body.Command},
 		Actor:   meeting.Actor{Person: caller.Person.ID},
 		Payload: cmd,
 	})

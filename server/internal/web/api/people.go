@@ -19,18 +19,18 @@ import (
 
 // PeopleHandler serves the roster, PINs, sessions, devices and the sign-in log.
 type PeopleHandler struct {
-	Auth       *httpx.Authenticator
-	Registry   *engine.Registry
-	Accounts   *account.Service
-	SignInLog  *audit.Log
-	Mail       *mailqueue.Service
-	Directory  Directory // nil on a single server
-	Hub        *ws.Hub
-	Devices    *ws.DeviceTracker
-	Translator *httpx.Translator
-	Program    string
-	Now        func() time.Time
-	Log        *slog.Logger
+	Auth           *httpx.Authenticator
+	Registry       *engine.Registry
+	Accounts       *account.Service
+	AuditLog       *audit.Log
+	Mail           *mailqueue.Service
+	Directory      Directory // nil on a single server
+	Hub            *ws.Hub
+	Devices        *ws.DeviceTracker
+	Translator     *httpx.Translator
+	ProgramVersion string
+	Now            func() time.Time
+	Log            *slog.Logger
 }
 
 // addPerson stores the PIN before the person, so that a crash in between never leaves a person without a PIN.
@@ -165,7 +165,7 @@ func (h *PeopleHandler) changeOwnPIN(r *http.Request, caller httpx.Caller, body 
 func (h *PeopleHandler) logDetached(r *http.Request, record protocol.SignInRecord) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), httpx.CommandTimeout)
 	defer cancel()
-	return h.SignInLog.Record(ctx, record, r.RemoteAddr)
+	return h.AuditLog.Record(ctx, record, r.RemoteAddr)
 }
 
 // listContacts returns everyone's contact details to administrators.

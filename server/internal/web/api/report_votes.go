@@ -86,7 +86,7 @@ func (h *ReportHandler) opinionData(voteReport engine.VoteReport) report.Opinion
 	if voteReport.Result == nil {
 		voteReport.Result = &poll.Result{}
 	}
-	return report.Opinion{Vote: h.voteData(voteReport), Document: voteReport.About, Times: voteReport.Times}
+	return report.Opinion{Vote: h.voteData(voteReport), Document: voteReport.About, Times: voteReport.BallotTimes}
 }
 
 // opinionReport sends the summary of all opinions to those who may see the result, or all completed forms to the

@@ -16,14 +16,14 @@ import (
 
 // RoomHandler serves the room's details, settings and health.
 type RoomHandler struct {
-	Auth                       *httpx.Authenticator
-	Registry                   *engine.Registry
-	Translator                 *httpx.Translator
-	Room, Program, Fingerprint string
-	Health                     func(ctx context.Context, language string) (protocol.HealthReport, error) // may be nil
-	RecentLogs                 func() []protocol.LogEntry                                                // may be nil
-	Started                    time.Time                                                                 // when the server started
-	Now                        func() time.Time
+	Auth                                *httpx.Authenticator
+	Registry                            *engine.Registry
+	Translator                          *httpx.Translator
+	RoomID, ProgramVersion, Fingerprint string
+	CheckHealth                         func(ctx context.Context, language string) (protocol.HealthReport, error) // may be nil
+	RecentLogs                          func() []protocol.LogEntry                                                // may be nil
+	StartedAt                           time.Time                                                                 // when the server started
+	Now                                 func() time.Time
 
 	people peopleCache
 }
@@ -40,14 +40,14 @@ func (h *RoomHandler) healthReport(_ http.ResponseWriter, r *http.Request) (int,
 			return 0, nil, httpx.ErrNotAllowed
 		}
 	}
-	if h.Health == nil {
+	if h.CheckHealth == nil {
 		return 0, nil, httpx.ErrNotFound
 	}
 	language := r.URL.Query().Get("lang")
 	if language == "" {
 		language = r.Header.Get("Accept-Language")
 	}
-	report, err := h.Health(r.Context(), h.Translator.Language(language))
+	report, err := h.CheckHealth(r.Context(), h.Translator.Language(language))
 	return http.StatusOK, report, err
 }
 
@@ -97,7 +97,7 @@ func (h *RoomHandler) removeDaysOff(_ http.ResponseWriter, r *http.Request, call
 
 func (h *RoomHandler) health(http.ResponseWriter, *http.Request) (int, any, error) {
 	return http.StatusOK, protocol.Health{
-		Status: "ok", Room: h.Room, Name: h.Registry.Roster().State().Name, Program: h.Program, Protocol: protocol.Version,
+		Status: "ok", Room: h.RoomID, Name: h.Registry.Roster().State().Name, Program: h.ProgramVersion, Protocol: protocol.Version,
 	}, nil
 }
 
@@ -121,7 +121,7 @@ func (h *RoomHandler) setList(w http.ResponseWriter, r *http.Request, caller htt
 
 // serverLog returns recent warnings and errors to administrators.
 func (h *RoomHandler) serverLog(_ http.ResponseWriter, _ *http.Request, _ httpx.Caller) (int, any, error) {
-	out := protocol.ServerLog{Since: h.Started, Lines: []protocol.LogEntry{}}
+	out := protocol.ServerLog{Since: h.StartedAt, Lines: []protocol.LogEntry{}}
 	if h.RecentLogs != nil {
 		out.Lines = append(out.Lines, h.RecentLogs()...)
 	}

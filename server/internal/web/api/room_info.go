@@ -73,7 +73,7 @@ type peopleCache struct {
 	mu    sync.Mutex
 	state *roster.State
 	compressedSuffix
-	builds int // for tests
+	buildCount int // for tests
 }
 
 func (p *peopleCache) get(state *roster.State) (compressedSuffix, error) {
@@ -90,7 +90,7 @@ func (p *peopleCache) get(state *roster.State) (compressedSuffix, error) {
 		return compressedSuffix{}, err
 	}
 	p.state = state
-	p.builds++
+	p.buildCount++
 	return p.compressedSuffix, nil
 }
 
@@ -102,7 +102,7 @@ func (h *RoomHandler) roomInfo(w http.ResponseWriter, r *http.Request) (int, any
 		return 0, nil, err
 	}
 	head, err := json.Marshal(protocol.RoomInfo{
-		Room: h.Room, Name: state.Name, Protocol: protocol.Version, Program: h.Program, Fingerprint: h.Fingerprint, Now: h.Now(),
+		Room: h.RoomID, Name: state.Name, Protocol: protocol.Version, Program: h.ProgramVersion, Fingerprint: h.Fingerprint, Now: h.Now(),
 	})
 	if err != nil {
 		return 0, nil, err

@@ -67,7 +67,7 @@ func TestPeopleListIsCompressedOnce(t *testing.T) {
 	if err := json.Unmarshal(bytes.TrimSuffix(got.uncompressed, []byte("}")), &list); err != nil || !reflect.DeepEqual(list, session.Sorted()) {
 		t.Errorf("%d people, %v", len(list), err)
 	}
-	if _, other := p.get(two); p.builds != 2 || err != nil || other != nil {
-		t.Errorf("made %d times, %v, %v", p.builds, err, other)
+	if _, other := p.get(two); p.buildCount != 2 || err != nil || other != nil {
+		t.Errorf("made %d times, %v, %v", p.buildCount, err, other)
 	}
 }

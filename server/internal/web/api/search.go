@@ -82,9 +82,9 @@ func (h *DocumentHandler) unsearchedDocuments(r *http.Request, files []engine.Re
 	}
 	for _, file := range files {
 		c, ok := coverage[file.Hash]
-		if ok && (c.Blank > 0 || c.Extracted < c.Pages) {
+		if ok && (c.BlankPages > 0 || c.ExtractedPages < c.TotalPages) {
 			out = append(out, protocol.UnsearchedDocument{Item: string(file.Item), Document: string(file.Document), Hash: file.Hash,
-				Pages: c.Pages, Scanned: c.Blank, Unread: max(c.Pages-c.Extracted, 0)})
+				Pages: c.TotalPages, Scanned: c.BlankPages, Unread: max(c.TotalPages-c.ExtractedPages, 0)})
 		}
 	}
 	return out, nil

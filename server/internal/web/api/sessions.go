@@ -27,20 +27,20 @@ func (h *PeopleHandler) signIn(w http.ResponseWriter, r *http.Request) (int, any
 	if err != nil {
 		return 0, nil, err
 	}
-	resets, err := h.Accounts.Resets(r.Context(), caller.Person.ID)
+	resets, err := h.Accounts.PINResets(r.Context(), caller.Person.ID)
 	if err != nil {
 		return 0, nil, err
 	}
 	token, session := caller.Token, caller.Session
 	if r.Header.Get(httpx.CookieRequestHeader) != "" {
-		expires := session.Expires
+		expires := session.ExpiresAt
 		if body.Device.Shared {
 			expires = time.Time{} // expires when the browser closes
 		}
 		httpx.SetSessionCookie(w, r, token, expires)
 		token = "" // keep the token away from scripts
 	}
-	return http.StatusCreated, protocol.Session{Token: token, Person: caller.Person, Expires: session.Expires, PINResets: resets}, nil
+	return http.StatusCreated, protocol.Session{Token: token, Person: caller.Person, Expires: session.ExpiresAt, PINResets: resets}, nil
 }
 
 // signOut ends a session. For a device that was ordered to wipe, it confirms the wipe.
@@ -79,18 +79,18 @@ func (h *PeopleHandler) listSignIns(w http.ResponseWriter, r *http.Request, _ ht
 	}
 	format := r.URL.Query().Get("form")
 	if format == "csv" {
-		q.Before, q.Limit = 0, maxExportedSignIns+1
+		q.BeforeID, q.Limit = 0, maxExportedSignIns+1
 	} else if format != "" && format != "json" {
 		return 0, nil, httpx.Invalid("form")
 	}
-	records, err := h.SignInLog.Find(r.Context(), q)
+	records, err := h.AuditLog.Find(r.Context(), q)
 	if err != nil {
 		return 0, nil, err
 	}
 	if len(records) > maxExportedSignIns {
 		return 0, nil, httpx.NewError(http.StatusUnprocessableEntity, protocol.CodeTooMany, "lines: choose fewer days or one person")
 	}
-	chainHead, err := h.SignInLog.Head(r.Context())
+	chainHead, err := h.AuditLog.Head(r.Context())
 	if err != nil {
 		return 0, nil, err
 	}
@@ -112,9 +112,9 @@ func (h *PeopleHandler) listSignIns(w http.ResponseWriter, r *http.Request, _ ht
 
 // parseSignInQuery parses the filter. Days are in the room's time zone, and the last day is inclusive.
 func parseSignInQuery(query url.Values) (q audit.Query, err error) {
-	q = audit.Query{Person: query.Get("person"), Refused: query.Get("refused") == "1", Limit: signInsPageSize}
+	q = audit.Query{PersonID: query.Get("person"), OnlyRefused: query.Get("refused") == "1", Limit: signInsPageSize}
 	if before := query.Get("before"); before != "" {
-		if q.Before, err = strconv.ParseInt(before, 10, 64); err != nil || q.Before <= 0 {
+		if q.BeforeID, err = strconv.ParseInt(before, 10, 64); err != nil || q.BeforeID <= 0 {
 			return q, httpx.Invalid("before")
 		}
 	}
@@ -148,7 +148,7 @@ func (h *PeopleHandler) ReportGuessing(person roster.PersonID) {
 	} else {
 		h.Log.Warn("many wrong PINs for one account; somebody may be guessing, see the sign-in log", "person", name)
 	}
-	if err := h.SignInLog.Record(ctx, protocol.SignInRecord{What: protocol.GuessingSeen, Person: string(person), Name: name}, ""); err != nil {
+	if err := h.AuditLog.Record(ctx, protocol.SignInRecord{What: protocol.GuessingSeen, Person: string(person), Name: name}, ""); err != nil {
 		h.Log.Error("cannot write a guessing alert to the sign-in log", "err", err)
 	}
 	h.Registry.NotifyListChanged()
@@ -164,7 +164,7 @@ func (h *PeopleHandler) issueAdmissionCode(_ http.ResponseWriter, r *http.Reques
 	if h.Directory != nil && h.Directory.HasIDConflict(p.ID) {
 		return 0, nil, httpx.ErrNotFound
 	}
-	admission, err := h.Accounts.Admit(r.Context(), p.ID)
+	admission, err := h.Accounts.IssueAdmissionCode(r.Context(), p.ID)
 	if errors.Is(err, account.ErrNoSecret) {
 		return 0, nil, httpx.ErrNotFound
 	}
@@ -172,5 +172,5 @@ func (h *PeopleHandler) issueAdmissionCode(_ http.ResponseWriter, r *http.Reques
 		return 0, nil, err
 	}
 	record := protocol.SignInRecord{What: protocol.AdmissionIssued, Person: string(p.ID), Name: p.Name, By: caller.Person.Name}
-	return http.StatusCreated, admission, h.SignInLog.Record(r.Context(), record, r.RemoteAddr)
+	return http.StatusCreated, admission, h.AuditLog.Record(r.Context(), record, r.RemoteAddr)
 }

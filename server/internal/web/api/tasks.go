@@ -30,7 +30,7 @@ type TaskHandler struct {
 // parseTaskQuery reads the task query from the URL.
 func parseTaskQuery(r *http.Request) engine.TaskQuery {
 	q := r.URL.Query()
-	return engine.TaskQuery{Meeting: q.Get("meeting"), IncludeFinished: q.Has("over"), Review: q.Has("review"), Kind: q.Get("kind")}
+	return engine.TaskQuery{MeetingID: q.Get("meeting"), IncludeFinished: q.Has("over"), ForPublicReview: q.Has("review"), MeetingKind: q.Get("kind")}
 }
 
 // taskStats returns task counts for charts.

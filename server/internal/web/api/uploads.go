@@ -40,7 +40,7 @@ func (h *DocumentHandler) upload(w http.ResponseWriter, r *http.Request, caller 
 	if err := h.Documents.RecordUploader(r.Context(), d.Hash, caller.ID()); err != nil {
 		return 0, nil, err
 	}
-	return http.StatusCreated, protocol.UploadResponse{Hash: d.Hash, Name: d.Name, Pages: d.Info.Pages(), Bytes: d.Bytes, MissingGlyphs: d.Info.MissingGlyphs, SubstitutedFonts: d.Info.ReplacedFonts}, nil
+	return http.StatusCreated, protocol.UploadResponse{Hash: d.Hash, Name: d.Name, Pages: d.Info.Pages(), Bytes: d.SizeBytes, MissingGlyphs: d.Info.MissingGlyphs, SubstitutedFonts: d.Info.ReplacedFonts}, nil
 }
 
 // receiveUpload stores an upload, either whole or, given an upload ID, resuming at an offset.
@@ -74,7 +74,7 @@ func (h *DocumentHandler) uploadProgress(_ http.ResponseWriter, r *http.Request,
 		return 0, nil, httpx.ErrNotFound
 	}
 	progress, err := h.Documents.UploadProgress(r.Context(), uploadKey(caller, id))
-	return http.StatusOK, protocol.UploadProgress{Bytes: progress.Bytes, Hash: progress.Hash}, err
+	return http.StatusOK, protocol.UploadProgress{Bytes: progress.ReceivedBytes, Hash: progress.Hash}, err
 }
 
 // cancelUpload discards a partial upload.

@@ -46,7 +46,7 @@ func (h *MeetingHandler) voteView(_ http.ResponseWriter, r *http.Request, caller
 	v := view.Voting
 	out := protocol.VoteView{
 		State: string(v.State), MayVote: view.MayVote && v.State == meeting.Polling,
-		Mine: view.OwnBallot, Connected: view.Connected, Result: view.Result, Digest: view.Digest,
+		Mine: view.OwnBallot, Connected: view.ConnectedPeople, Result: view.Result, Digest: view.Digest,
 	}
 	if view.CanManage && v.Plan.InAdvance && v.State == meeting.Tallied {
 		out.Choices = v.Choices.Map()
@@ -109,7 +109,7 @@ func (h *MeetingHandler) recordParticipation(r *http.Request, caller httpx.Calle
 	cmd := meeting.TakeBallot{Item: meeting.ItemID(r.PathValue("item")), Vote: meeting.VoteID(r.PathValue("vote"))}
 	_, err := h.submit(ctx, r.PathValue("meeting"), engine.Command{
 		// Each attempt has its own key; a repeated TakeBallot is a no-op.
-		Key:   engine.CommandKey{Person: caller.ID(), Client: "ballot", Command: rand.Text()},
+		Key:   engine.CommandKey{PersonID: caller.ID(), ClientID: "ballot", CommandID: rand.Text()},
 		Actor: meeting.Actor{Person: caller.Person.ID}, Payload: cmd,
 	})
 	return err

@@ -21,7 +21,7 @@ type Authenticator struct {
 	*Responder
 	Registry  *engine.Registry
 	Accounts  *account.Service
-	SignInLog *audit.Log
+	AuditLog  *audit.Log
 	Directory interface{ HasIDConflict(roster.PersonID) bool } // nil on a single server
 }
 
@@ -64,7 +64,7 @@ func SessionToken(r *http.Request) string {
 func (a *Authenticator) Authenticate(r *http.Request) (Caller, error) {
 	token := SessionToken(r)
 	if token == "" {
-		return Caller{}, errSignIn
+		return Caller{}, errSignInRequired
 	}
 	session, err := a.Accounts.Authenticate(r.Context(), token)
 	var revoked *account.SessionRevokedError
@@ -74,7 +74,7 @@ func (a *Authenticator) Authenticate(r *http.Request) (Caller, error) {
 		return Caller{}, err
 	}
 	if personID := r.Header.Get(personHeader); personID != "" && personID != string(session.Person) {
-		return Caller{}, errSignIn // a wipe order applies only to the session's owner
+		return Caller{}, errSignInRequired // a wipe order applies only to the session's owner
 	}
 	if err != nil {
 		return Caller{}, err
@@ -96,10 +96,10 @@ func (a *Authenticator) AuthenticateToken(ctx context.Context, token string) (Ca
 func (a *Authenticator) callerFor(token string, session account.Session) (Caller, error) {
 	p, ok := a.Registry.Roster().State().People[session.Person]
 	if !ok {
-		return Caller{}, errRemoved
+		return Caller{}, errPersonRemoved
 	}
 	if a.Directory != nil && a.Directory.HasIDConflict(session.Person) {
-		return Caller{}, errSignIn
+		return Caller{}, errSignInRequired
 	}
 	return Caller{Token: token, Session: session, Person: p}, nil
 }
@@ -118,7 +118,7 @@ func (a *Authenticator) LogSignOut(r *http.Request, caller Caller) {
 		return // a wiped device: its session had already ended
 	}
 	record := protocol.SignInRecord{What: protocol.SignedOut, Person: caller.ID(), Name: caller.Person.Name, Device: caller.Session.Device, Unencrypted: IsPlainHTTP(r)}
-	if err := a.SignInLog.Record(r.Context(), record, r.RemoteAddr); err != nil {
+	if err := a.AuditLog.Record(r.Context(), record, r.RemoteAddr); err != nil {
 		a.Log.Error("cannot write a sign-out to the sign-in log", "err", err)
 	}
 }
@@ -137,7 +137,7 @@ func (a *Authenticator) SignIn(r *http.Request, req protocol.SignInRequest) (Cal
 		return Caller{}, err
 	}
 	record := protocol.SignInRecord{What: protocol.SignedIn, Person: req.Person, Name: caller.Person.Name, Device: session.Device, Unencrypted: IsPlainHTTP(r)}
-	if err := a.SignInLog.Record(r.Context(), record, r.RemoteAddr); err != nil {
+	if err := a.AuditLog.Record(r.Context(), record, r.RemoteAddr); err != nil {
 		return Caller{}, errors.Join(err, a.Accounts.SignOut(context.WithoutCancel(r.Context()), token))
 	}
 	return caller, nil
@@ -147,7 +147,7 @@ func (a *Authenticator) SignIn(r *http.Request, req protocol.SignInRequest) (Cal
 // other errors. An unknown person id is left out: people type their PIN there too.
 func (a *Authenticator) LogRefusal(r *http.Request, person string, device protocol.Device, err error) {
 	record := protocol.SignInRecord{Device: device, Unencrypted: IsPlainHTTP(r)}
-	record.Device.Name, _ = text.CleanLine(device.Name, 0, account.MaxDeviceName)
+	record.Device.Name, _ = text.CleanLine(device.Name, 0, account.MaxDeviceNameRunes)
 	if p, ok := a.Registry.Roster().State().People[roster.PersonID(person)]; ok {
 		record.Person, record.Name = person, p.Name
 	}
@@ -158,10 +158,10 @@ func (a *Authenticator) LogRefusal(r *http.Request, person string, device protoc
 	switch {
 	case errors.Is(err, account.ErrAdmitted):
 		record.What = protocol.DeviceAdmitted
-		err = a.SignInLog.Record(ctx, record, r.RemoteAddr)
+		err = a.AuditLog.Record(ctx, record, r.RemoteAddr)
 	case errors.Is(err, account.ErrInvalidCredentials), errors.As(err, &rateLimited):
 		record.Code = a.Classify(r, err).Code
-		err = a.SignInLog.RecordRefusal(ctx, record, r.RemoteAddr)
+		err = a.AuditLog.RecordRefusal(ctx, record, r.RemoteAddr)
 	default:
 		return
 	}

@@ -36,28 +36,28 @@ type Error struct {
 func (p *Error) Error() string { return p.Code + ": " + p.What }
 
 // NewError returns an Error with an HTTP status, a protocol error code and a detail, which may be empty.
-func NewError(status int, code, what string) *Error {
-	return &Error{status, protocol.Problem{Code: code, What: what}}
+func NewError(status int, code, detail string) *Error {
+	return &Error{status, protocol.Problem{Code: code, What: detail}}
 }
 
 // Common replies. They are shared, so copy one before changing it.
 var (
-	ErrNoRoute     = NewError(http.StatusNotFound, protocol.CodeNotFound, "route")
-	ErrNotFound    = NewError(http.StatusNotFound, protocol.CodeNotFound, "")
-	ErrNotAllowed  = NewError(http.StatusForbidden, protocol.CodeNotAllowed, "")
-	ErrCrossOrigin = NewError(http.StatusForbidden, protocol.CodeNotAllowed, "cross-origin request")
-	errSignIn      = NewError(http.StatusUnauthorized, protocol.CodeSignIn, "")
-	// errRemoved tells the device of a removed person to wipe the room's data.
-	errRemoved = &Error{http.StatusUnauthorized, protocol.Problem{Code: protocol.CodeSignIn, What: protocol.RemovedFromRoom, Wipe: protocol.WipeSynced}}
-	// ErrTicket does not imply that the session is invalid: the server may have stalled or restarted since it issued
-	// the ticket.
-	ErrTicket   = NewError(http.StatusServiceUnavailable, protocol.CodeUnavailable, "ticket")
-	ErrInternal = NewError(http.StatusInternalServerError, protocol.CodeUnavailable, "")
+	ErrNoRoute        = NewError(http.StatusNotFound, protocol.CodeNotFound, "route")
+	ErrNotFound       = NewError(http.StatusNotFound, protocol.CodeNotFound, "")
+	ErrNotAllowed     = NewError(http.StatusForbidden, protocol.CodeNotAllowed, "")
+	ErrCrossOrigin    = NewError(http.StatusForbidden, protocol.CodeNotAllowed, "cross-origin request")
+	errSignInRequired = NewError(http.StatusUnauthorized, protocol.CodeSignIn, "")
+	// errPersonRemoved tells the device of a removed person to wipe the room's data.
+	errPersonRemoved = &Error{http.StatusUnauthorized, protocol.Problem{Code: protocol.CodeSignIn, What: protocol.RemovedFromRoom, Wipe: protocol.WipeSynced}}
+	// ErrTicketUnavailable does not imply that the session is invalid: the server may have stalled or restarted since
+	// it issued the ticket.
+	ErrTicketUnavailable = NewError(http.StatusServiceUnavailable, protocol.CodeUnavailable, "ticket")
+	ErrInternal          = NewError(http.StatusInternalServerError, protocol.CodeUnavailable, "")
 )
 
-// Invalid returns a 400 error. what names the invalid field or parameter.
-func Invalid(what string) *Error {
-	return NewError(http.StatusBadRequest, protocol.CodeInvalid, what)
+// Invalid returns a 400 error. detail names the invalid field or parameter.
+func Invalid(detail string) *Error {
+	return NewError(http.StatusBadRequest, protocol.CodeInvalid, detail)
 }
 
 // respond writes a handler's result.
@@ -167,7 +167,7 @@ func accountError(err error) *Error {
 	switch {
 	case errors.As(err, &rateLimited):
 		p := NewError(http.StatusTooManyRequests, protocol.CodeSlowDown, "")
-		if p.RetryAfter = WholeSeconds(rateLimited.RetryAfter); rateLimited.Blocked {
+		if p.RetryAfter = WholeSeconds(rateLimited.RetryAfter); rateLimited.SharedLimitReached {
 			p.What = protocol.Blocked
 		}
 		return p
@@ -178,11 +178,11 @@ func accountError(err error) *Error {
 	case errors.Is(err, account.ErrInvalidCredentials):
 		return NewError(http.StatusUnauthorized, protocol.CodeWrongPIN, "")
 	case errors.As(err, &revoked):
-		p := *errSignIn
-		p.Wipe = revoked.Session.Wipe
+		p := *errSignInRequired
+		p.Wipe = revoked.Session.PendingWipe
 		return &p
 	case errors.Is(err, account.ErrNoSession):
-		return errSignIn
+		return errSignInRequired
 	case errors.Is(err, account.ErrInvalidDevice):
 		return Invalid("device")
 	case errors.Is(err, account.ErrInvalidPersonID):

@@ -58,7 +58,7 @@ func escapeXML(s string) (string, error) {
 
 // appleProfile serves the room's CA to iPads, iPhones and Macs.
 func (h *Handler) appleProfile(w http.ResponseWriter, r *http.Request) {
-	block, _ := pem.Decode(h.Authority)
+	block, _ := pem.Decode(h.CACertPEM)
 	if block == nil {
 		h.WriteError(w, r, httpx.ErrNotFound)
 		return

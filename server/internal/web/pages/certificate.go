@@ -21,7 +21,7 @@ import (
 // CertificateStore holds the institution's TLS certificate, which browsers trust without installing anything.
 type CertificateStore interface {
 	Institution() *x509.Certificate // nil if there is none
-	InstallInstitution(g *pki.Bundle) error
+	InstallInstitution(bundle *pki.Bundle) error
 	RemoveInstitution() error
 	// Renews reports whether the certificate is renewed automatically and cannot be uploaded.
 	Renews() bool

@@ -94,7 +94,7 @@ func (h *Handler) showHelp(w http.ResponseWriter, r *http.Request) {
 	if r.TLS == nil && !data.Unencrypted && httpx.HostPortPattern.MatchString(r.Host) {
 		data.RoomURL = "https://" + r.Host + "/"
 	}
-	if h.Authority != nil {
+	if h.CACertPEM != nil {
 		detected := guessSystems(r.UserAgent())
 		for _, system := range detected {
 			data.Detected = append(data.Detected, helpSteps{data.pageBase, system})

@@ -17,16 +17,16 @@ type WebClient interface {
 // frontPage serves the browser client at the room's root URL, or redirects to /join if there is none.
 func (h *Handler) frontPage(w http.ResponseWriter, r *http.Request) {
 	httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
-	if h.Browser == nil {
+	if h.WebClient == nil {
 		http.Redirect(w, r, "/join", http.StatusFound)
 		return
 	}
-	h.Browser.Page(w, r, h.Registry.Roster().State().Name, h.Translator.Table(r.Header.Get("Accept-Language")))
+	h.WebClient.Page(w, r, h.Registry.Roster().State().Name, h.Translator.Table(r.Header.Get("Accept-Language")))
 }
 
 func (h *Handler) clientFile(w http.ResponseWriter, r *http.Request) {
 	httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
-	if h.Browser == nil || !h.Browser.File(w, r) {
+	if h.WebClient == nil || !h.WebClient.File(w, r) {
 		h.WriteError(w, r, httpx.ErrNotFound)
 	}
 }
@@ -50,23 +50,23 @@ type joinData struct {
 
 func (h *Handler) showJoin(w http.ResponseWriter, r *http.Request) {
 	httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
-	if query := httpx.CheckInQuery(r.URL.Query()); query != "" && h.Browser != nil {
+	if query := httpx.CheckInQuery(r.URL.Query()); query != "" && h.WebClient != nil {
 		http.Redirect(w, r, "/?"+query, http.StatusFound) // check-in links skip the choice of client
 		return
 	}
 	h.renderPage(w, r, http.StatusOK, joinPage, joinData{
-		pageBase: h.pageBaseFor(r), Host: r.Host, Code: h.Code, HasCA: h.Authority != nil, HasWebClient: h.Browser != nil,
+		pageBase: h.pageBaseFor(r), Host: r.Host, Code: h.Code, HasCA: h.CACertPEM != nil, HasWebClient: h.WebClient != nil,
 	})
 }
 
 // caCertificate serves the room's CA certificate for devices to install.
 func (h *Handler) caCertificate(w http.ResponseWriter, r *http.Request) {
-	if h.Authority == nil {
+	if h.CACertPEM == nil {
 		h.WriteError(w, r, httpx.ErrNotFound)
 		return
 	}
 	httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
 	w.Header().Set("Content-Type", "application/x-x509-ca-cert")
 	w.Header().Set("Content-Disposition", `attachment; filename="phonghop.crt"`)
-	_, _ = w.Write(h.Authority)
+	_, _ = w.Write(h.CACertPEM)
 }

@@ -13,7 +13,7 @@ type fakeWebClient struct{ WebClient }
 
 // A check-in link redirects to the client with only the meeting and the person.
 func TestCheckInLinkRedirectsToMeeting(t *testing.T) { // [J5]
-	s := &Handler{Browser: fakeWebClient{}}
+	s := &Handler{WebClient: fakeWebClient{}}
 	for from, want := range map[string]string{
 		"fp=x&id=y&here=m1":         "/?here=m1",
 		"here=m1&as=p-an&pin=48021": "/?as=p-an&here=m1",

@@ -31,8 +31,8 @@ details{margin:1.5rem 0}summary{padding:.9rem 1rem;border-radius:10px;background
 @media screen and (prefers-color-scheme:dark){body{background:#10161c;color:#eef2f5}main{background:#1b242d}a{color:#8ecbff}.plain,li a,summary{background:#2b3742;color:#cfe6ff}pre{background:#10161c}input,select{background:#10161c;color:#eef2f5;border-color:#8fa0af}.bar .off{color:#a9b6c2}.wrong{background:#4a1a14;color:#ffd9d2}.done{background:#173d20;color:#d3f3da}.open{background:#4a3a08;color:#ffeab0}}
 `
 
-// pagePolicy allows only this style, same-origin images and same-origin forms.
-var pagePolicy = func() string {
+// contentSecurityPolicy allows only this style, same-origin images and same-origin forms.
+var contentSecurityPolicy = func() string {
 	sum := sha256.Sum256([]byte(pageStyle))
 	return "default-src 'none'; style-src 'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) +
 		"'; img-src 'self'; form-action 'self'; frame-ancestors 'none'; base-uri 'none'"
@@ -72,7 +72,7 @@ func (h *Handler) renderPage(w http.ResponseWriter, r *http.Request, status int,
 	}
 	header := w.Header()
 	header.Set("Content-Type", "text/html; charset=utf-8")
-	header.Set("Content-Security-Policy", pagePolicy)
+	header.Set("Content-Security-Policy", contentSecurityPolicy)
 	header.Set("Vary", "Accept-Language, Cookie")
 	w.WriteHeader(status)
 	_, _ = w.Write(out.Bytes()) // the browser may have disconnected

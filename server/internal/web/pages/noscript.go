@@ -159,7 +159,7 @@ type meetingRow struct {
 
 func (h *Handler) noScriptMeetings(w http.ResponseWriter, r *http.Request, caller httpx.Caller) error {
 	data := meetingsPageData{pageBase: h.pageBaseFor(r), Person: caller.Person.Name}
-	resets, err := h.Accounts.Resets(r.Context(), caller.Person.ID)
+	resets, err := h.Accounts.PINResets(r.Context(), caller.Person.ID)
 	if err != nil {
 		return err
 	}

@@ -17,10 +17,10 @@ type Handler struct {
 	Auth              *httpx.Authenticator
 	Registry          *engine.Registry
 	Accounts          *account.Service
-	Browser           WebClient        // may be nil
+	WebClient         WebClient        // may be nil
 	Certificates      CertificateStore // may be nil
 	Recovery          Recovery         // may be nil
-	Authority         []byte
+	CACertPEM         []byte
 	Fingerprint, Code string
 	AdvertisedAddress httpx.AddressFunc
 	Now               func() time.Time

@@ -24,10 +24,10 @@ type Setup struct {
 	// Recovery provides the recovery sheet that is shown once, after the room is created. It may be nil.
 	Recovery Recovery
 
-	pages *Handler
-	mu    sync.Mutex // held while a request is handled
-	room  string     // the room's name, once created
-	done  chan struct{}
+	pages    *Handler
+	mu       sync.Mutex // held while a request is handled
+	roomName string     // the room's name, once created
+	done     chan struct{}
 }
 
 // Done returns a channel that is closed once the room exists.
@@ -71,9 +71,9 @@ type setupData struct {
 func (setupData) MaxNameLength() int { return roster.MaxName }
 
 func (s *Setup) pageData(r *http.Request) setupData {
-	data := setupData{pageBase: pageBase{texts: s.pages.Translator.Table(r.Header.Get("Accept-Language"))}, Room: s.room, Code: s.Code, Addresses: s.Addresses}
-	if data.Title = data.T("first.title"); s.room != "" {
-		data.Title = s.room
+	data := setupData{pageBase: pageBase{texts: s.pages.Translator.Table(r.Header.Get("Accept-Language"))}, Room: s.roomName, Code: s.Code, Addresses: s.Addresses}
+	if data.Title = data.T("first.title"); s.roomName != "" {
+		data.Title = s.roomName
 	}
 	return data
 }
@@ -95,7 +95,7 @@ func (s *Setup) handlePost(w http.ResponseWriter, r *http.Request) {
 	pin := r.PostFormValue("pin")
 	status := http.StatusOK
 	switch {
-	case s.room != "": // duplicate submission
+	case s.roomName != "": // duplicate submission
 	case pin != r.PostFormValue("again"):
 		data.ErrorText, status = data.T("first.differ"), http.StatusUnprocessableEntity
 	default:
@@ -104,7 +104,7 @@ func (s *Setup) handlePost(w http.ResponseWriter, r *http.Request) {
 			data.ErrorText, status = s.pages.Translator.RefusalText(r.Header.Get("Accept-Language"), p.Code), p.Status
 			break
 		}
-		s.room = data.Form.Room
+		s.roomName = data.Form.Room
 		data = s.pageData(r)
 		if s.Recovery != nil {
 			data.Sheet, _ = s.Recovery.Sheet() // the room exists now, and doctor reports a key that cannot be read

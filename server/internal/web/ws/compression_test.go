@@ -21,12 +21,12 @@ import (
 // countingConn counts the bytes read from a connection.
 type countingConn struct {
 	net.Conn
-	n *atomic.Int64
+	bytesRead *atomic.Int64
 }
 
 func (c countingConn) Read(p []byte) (int, error) {
 	n, err := c.Conn.Read(p)
-	c.n.Add(int64(n))
+	c.bytesRead.Add(int64(n))
 	return n, err
 }
 
@@ -34,14 +34,14 @@ func (c countingConn) Read(p []byte) (int, error) {
 func TestLongMessagesAreCompressedForApps(t *testing.T) { // [M1]
 	long := []byte(`{"type":"stream","people":[` + strings.Repeat(`{"name":"Nguyễn Văn An","position":"Phó Giám đốc Sở"},`, 500) + `0]}`)
 	short := []byte(`{"type":"event"}`)
-	frames := []*engine.Frame{engine.NewFrame(long, Prepare(long)), engine.NewFrame(short, Prepare(short)), engine.NewFrame(long, nil)}
+	frames := []*engine.Frame{engine.NewFrame(long, PrepareMessage(long)), engine.NewFrame(short, PrepareMessage(short)), engine.NewFrame(long, nil)}
 	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		ws, err := upgrade(w, r)
 		if err != nil {
 			t.Error(err)
 			return
 		}
-		c := newConn(ws, httpx.Caller{Session: account.Session{Expires: time.Now().Add(time.Hour)}}, time.Now)
+		c := newConn(ws, httpx.Caller{Session: account.Session{ExpiresAt: time.Now().Add(time.Hour)}}, time.Now)
 		for _, f := range frames {
 			if err := c.send(f); err != nil {
 				t.Error(err)

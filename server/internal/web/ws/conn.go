@@ -52,15 +52,15 @@ const maxProgramRunes = 80
 type conn struct {
 	ws                *websocket.Conn
 	netConn           *coalescingConn // the underlying connection
-	person            string
-	session           string
-	expires           time.Time
+	personID          string
+	sessionID         string
+	sessionExpiresAt  time.Time
 	now               func() time.Time
 	clientID          string // set by the hello; guarded by the hub
 	userAgent         string
 	advertisedAddress string // for join links, see httpx.AddressFunc
 	isBrowser         bool
-	revision          int           // protocol revision, set by the hello message
+	protocolRevision  int           // protocol revision, set by the hello message
 	readDone          chan struct{} // closed when reading has ended
 	released          chan struct{} // closed when the hub has released the connection
 	quota             *personQuota  // the person's; set by hub.join
@@ -69,12 +69,12 @@ type conn struct {
 
 	queuedBytes atomic.Int64 // size of the queued frames that are not shared with other connections
 
-	mu        sync.Mutex
-	queue     fifo[*engine.Frame]
-	pingDue   bool
-	scheduled bool // a sender has been scheduled
-	writing   bool // a sender is writing; there is only one at a time
-	closeCode int  // non-zero once the connection is closing
+	mu             sync.Mutex
+	queue          fifo[*engine.Frame]
+	pingDue        bool
+	writeScheduled bool // a sender has been scheduled
+	writing        bool // a sender is writing; there is only one at a time
+	closeCode      int  // non-zero once the connection is closing
 
 	ctx       context.Context // cancelled when the connection starts closing
 	stop      context.CancelFunc
@@ -83,7 +83,7 @@ type conn struct {
 
 func newConn(ws *websocket.Conn, caller httpx.Caller, now func() time.Time) *conn {
 	c := &conn{
-		ws: ws, person: caller.ID(), session: caller.Session.ID, expires: caller.Session.Expires, now: now,
+		ws: ws, personID: caller.ID(), sessionID: caller.Session.ID, sessionExpiresAt: caller.Session.ExpiresAt, now: now,
 		writeDone: make(chan struct{}), released: make(chan struct{}), readDone: make(chan struct{}),
 	}
 	c.ctx, c.stop = context.WithCancel(context.Background())
@@ -99,17 +99,17 @@ func (c *conn) recordClientInfo(record *DeviceRecord, program string) {
 	if !ok {
 		program = ""
 	}
-	record.Browser = c.isBrowser
-	if record.Program, record.System = parseProgram(program); c.isBrowser {
-		record.System = systemOf(c.userAgent)
+	record.IsBrowser = c.isBrowser
+	if record.ProgramVersion, record.OperatingSystem = parseProgram(program); c.isBrowser {
+		record.OperatingSystem = systemOf(c.userAgent)
 	}
 }
 
 // Person implements engine.Subscriber.
-func (c *conn) Person() string { return c.person }
+func (c *conn) Person() string { return c.personID }
 
 // Revision implements engine.Subscriber.
-func (c *conn) Revision() int { return c.revision }
+func (c *conn) Revision() int { return c.protocolRevision }
 
 // Deliver implements engine.Subscriber. If the queue is full or the person's quota is exceeded, it closes the
 // connection; the client then reconnects and resumes. A frame of any size is accepted into an empty queue.
@@ -134,8 +134,8 @@ func (c *conn) deliver(f *engine.Frame, urgent bool) {
 
 // scheduleWrite asks the sender pool to flush the connection. The caller must hold c.mu.
 func (c *conn) scheduleWrite(urgent bool) {
-	if !c.writing && (!c.scheduled || urgent) {
-		c.scheduled = true
+	if !c.writing && (!c.writeScheduled || urgent) {
+		c.writeScheduled = true
 		c.senders.add(c.flush, urgent)
 	}
 }
@@ -188,7 +188,7 @@ func (c *conn) startPings() {
 	defer c.mu.Unlock()
 	var timer *time.Timer
 	timer = time.AfterFunc(protocol.PingInterval, func() {
-		if c.now().After(c.expires) {
+		if c.now().After(c.sessionExpiresAt) {
 			c.closeWith(protocol.CloseSignIn)
 		}
 		c.mu.Lock()
@@ -238,9 +238,9 @@ func (c *conn) write() {
 func (c *conn) beginWrite() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	first := c.scheduled
+	first := c.writeScheduled
 	if first {
-		c.scheduled, c.writing = false, true
+		c.writeScheduled, c.writing = false, true
 	}
 	return first
 }
@@ -295,8 +295,8 @@ func (c *conn) sendClose() {
 	}
 }
 
-// Prepare encodes a WebSocket frame once for all connections. Use it as engine.Options.Prepare.
-func Prepare(data []byte) any {
+// PrepareMessage encodes a WebSocket frame once for all connections. Use it as engine.Options.PrepareFrame.
+func PrepareMessage(data []byte) any {
 	p, err := websocket.NewPreparedMessage(websocket.TextMessage, data)
 	if err != nil {
 		return nil // the data is then sent unprepared

@@ -25,20 +25,20 @@ import (
 // pipeConn is a hub socket over an unbuffered pipe: a write blocks until the peer reads.
 type pipeConn struct {
 	*conn
-	peer   *websocket.Conn
-	writes *atomic.Int64 // writes to the connection since the upgrade
+	peer       *websocket.Conn
+	writeCount *atomic.Int64 // writes to the connection since the upgrade
 }
 
 // hijackableWriter is a response writer that supports Hijack.
 type hijackableWriter struct {
 	http.ResponseWriter
 	net.Conn
-	reader *bufio.Reader
-	writes *atomic.Int64
+	reader     *bufio.Reader
+	writeCount *atomic.Int64
 }
 
 func (w hijackableWriter) Write(p []byte) (int, error) {
-	w.writes.Add(1)
+	w.writeCount.Add(1)
 	return w.Conn.Write(p)
 }
 
@@ -46,11 +46,11 @@ func (w hijackableWriter) Hijack() (net.Conn, *bufio.ReadWriter, error) {
 	return w, bufio.NewReadWriter(w.reader, bufio.NewWriter(w)), nil
 }
 
-// pipe connects a person whose session lasts one hour.
-func pipe(t *testing.T, h *Hub, person string) pipeConn {
+// newPipeConn connects a person whose session lasts one hour.
+func newPipeConn(t *testing.T, h *Hub, person string) pipeConn {
 	t.Helper()
 	serverEnd, clientEnd := net.Pipe()
-	p, dialed := pipeConn{writes: new(atomic.Int64)}, make(chan error)
+	p, dialed := pipeConn{writeCount: new(atomic.Int64)}, make(chan error)
 	go func() {
 		d := websocket.Dialer{NetDial: func(_, _ string) (net.Conn, error) { return clientEnd, nil }}
 		peer, resp, err := d.Dial("ws://room/", nil)
@@ -64,12 +64,12 @@ func pipe(t *testing.T, h *Hub, person string) pipeConn {
 	if err != nil {
 		t.Fatal(err)
 	}
-	ws, err := upgrade(hijackableWriter{httptest.NewRecorder(), serverEnd, in, p.writes}, r)
+	ws, err := upgrade(hijackableWriter{httptest.NewRecorder(), serverEnd, in, p.writeCount}, r)
 	if err = errors.Join(err, <-dialed); err != nil {
 		t.Fatal(err)
 	}
-	p.writes.Store(0)
-	p.conn = newConn(ws, httpx.Caller{Person: roster.Person{ID: roster.PersonID(person)}, Session: account.Session{Expires: time.Now().Add(time.Hour)}}, time.Now)
+	p.writeCount.Store(0)
+	p.conn = newConn(ws, httpx.Caller{Person: roster.Person{ID: roster.PersonID(person)}, Session: account.Session{ExpiresAt: time.Now().Add(time.Hour)}}, time.Now)
 	if code := h.join(p.conn); code != 0 {
 		t.Fatal(code)
 	}
@@ -83,7 +83,7 @@ func pipe(t *testing.T, h *Hub, person string) pipeConn {
 // stalledConn returns a hub socket whose queue is never drained.
 func stalledConn(t *testing.T, h *Hub, person string) *conn {
 	t.Helper()
-	c := pipe(t, h, person).conn
+	c := newPipeConn(t, h, person).conn
 	c.writing = true
 	return c
 }
@@ -122,7 +122,7 @@ func TestBlockedConnectionsDoNotDelayOthers(t *testing.T) { // [R7]
 		h := NewHub(1000)
 		var all []pipeConn
 		for i := range 200 {
-			all = append(all, pipe(t, h, strconv.Itoa(i)))
+			all = append(all, newPipeConn(t, h, strconv.Itoa(i)))
 		}
 		start := time.Now()
 		for _, p := range all {
@@ -147,7 +147,7 @@ func TestBlockedConnectionsDoNotDelayOthers(t *testing.T) { // [R7]
 
 func TestSlowEncodingDoesNotLoseCloseCode(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		p := pipe(t, NewHub(1), "one")
+		p := newPipeConn(t, NewHub(1), "one")
 		p.writing = true // a sender holds the frame and waits for it to be encoded
 		p.closeWith(protocol.CloseRestart)
 		time.Sleep(2 * closeTimeout)
@@ -164,45 +164,45 @@ func TestSlowEncodingDoesNotLoseCloseCode(t *testing.T) {
 func TestCommandResultHasPriority(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		h := NewHub(2)
-		other, voter := pipe(t, h, "other"), pipe(t, h, "voter")
-		h.senders.starting = true // keeps the pool from starting a sender
+		other, voter := newPipeConn(t, h, "other"), newPipeConn(t, h, "voter")
+		h.senders.senderStarting = true // keeps the pool from starting a sender
 		other.deliverRange(0, 1)
 		voter.deliverRange(0, 1)
 		voter.Send(protocol.Message{Type: protocol.TypeDone})
 		go h.senders.next().pop()()
 		voter.expectRange(t, 0, 1)
-		if _, got, err := voter.peer.ReadMessage(); err != nil || !bytes.Contains(got, []byte(protocol.TypeDone)) || other.writes.Load() > 0 {
-			t.Errorf("%s, %v, after %d writes to the other", got, err, other.writes.Load())
+		if _, got, err := voter.peer.ReadMessage(); err != nil || !bytes.Contains(got, []byte(protocol.TypeDone)) || other.writeCount.Load() > 0 {
+			t.Errorf("%s, %v, after %d writes to the other", got, err, other.writeCount.Load())
 		}
 		go h.senders.run()
 		other.expectRange(t, 0, 1)
-		if synctest.Wait(); voter.writes.Load() != 1 {
-			t.Errorf("%d writes to the voter", voter.writes.Load())
+		if synctest.Wait(); voter.writeCount.Load() != 1 {
+			t.Errorf("%d writes to the voter", voter.writeCount.Load())
 		}
 	})
 }
 
 func TestQueuedMessagesAreCoalesced(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		p := pipe(t, NewHub(1), "one")
+		p := newPipeConn(t, NewHub(1), "one")
 		p.deliverRange(0, 1)
 		synctest.Wait() // this one is being written
 		p.deliverRange(1, 100)
-		if p.expectRange(t, 0, 100); p.writes.Load() != 2 {
-			t.Errorf("%d writes", p.writes.Load())
+		if p.expectRange(t, 0, 100); p.writeCount.Load() != 2 {
+			t.Errorf("%d writes", p.writeCount.Load())
 		}
 	})
 }
 
 func TestLongMessagesKeepOrder(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		p := pipe(t, NewHub(1), "one")
+		p := newPipeConn(t, NewHub(1), "one")
 		p.deliverRange(0, 1)
 		synctest.Wait()
 		long := bytes.Repeat([]byte("họp "), maxCoalescedBytes)
 		p.deliverRange(1, 5)
 		p.Deliver(engine.NewFrame(long, nil))
-		p.Deliver(engine.NewFrame(long, Prepare(long)))
+		p.Deliver(engine.NewFrame(long, PrepareMessage(long)))
 		p.deliverRange(5, 9)
 		p.expectRange(t, 0, 5)
 		for range 2 {
@@ -216,7 +216,7 @@ func TestLongMessagesKeepOrder(t *testing.T) {
 
 func TestASocketIsPingedUntilItsSessionEnds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		p, pings, start := pipe(t, NewHub(1), "one"), 0, time.Now()
+		p, pings, start := newPipeConn(t, NewHub(1), "one"), 0, time.Now()
 		p.peer.SetPingHandler(func(string) error { pings++; return nil })
 		p.startPings()
 		_, _, err := p.peer.ReadMessage()
@@ -274,7 +274,7 @@ func TestQueuedBytesAreBounded(t *testing.T) {
 // Repeated subscriptions are rate-limited.
 func TestSubscriptionsAreRateLimited(t *testing.T) { // [L2]
 	synctest.Test(t, func(t *testing.T) {
-		p := pipe(t, NewHub(1), "one")
+		p := newPipeConn(t, NewHub(1), "one")
 		answered, all := 0, make(chan struct{})
 		go func() {
 			defer close(all)

@@ -22,11 +22,11 @@ const (
 
 // DeviceRecord holds what a device reported about itself, and when it was last seen.
 type DeviceRecord struct {
-	Seen    time.Time             `json:"seen"`
-	Program string                `json:"program,omitempty"`
-	System  string                `json:"system,omitempty"`
-	Browser bool                  `json:"browser,omitempty"`
-	Report  protocol.DeviceReport `json:"report,omitzero"`
+	LastSeen        time.Time             `json:"seen"`
+	ProgramVersion  string                `json:"program,omitempty"`
+	OperatingSystem string                `json:"system,omitempty"`
+	IsBrowser       bool                  `json:"browser,omitempty"`
+	Report          protocol.DeviceReport `json:"report,omitzero"`
 }
 
 // DeviceTracker tracks devices by session ID. The data is diagnostic only and may be lost.
@@ -56,7 +56,7 @@ func (t *DeviceTracker) Touch(sessionID string, change func(*DeviceRecord)) {
 	if !ok && len(t.bySession) >= maxTrackedDevices {
 		t.evictOldest()
 	}
-	record.Seen = t.now().UTC().Truncate(time.Second)
+	record.LastSeen = t.now().UTC().Truncate(time.Second)
 	if change != nil {
 		change(&record)
 	}
@@ -65,7 +65,7 @@ func (t *DeviceTracker) Touch(sessionID string, change func(*DeviceRecord)) {
 
 // evictOldest removes the least recently seen tenth of the devices. The caller must hold t.mu.
 func (t *DeviceTracker) evictOldest() {
-	ids := slices.SortedFunc(maps.Keys(t.bySession), func(a, b string) int { return t.bySession[a].Seen.Compare(t.bySession[b].Seen) })
+	ids := slices.SortedFunc(maps.Keys(t.bySession), func(a, b string) int { return t.bySession[a].LastSeen.Compare(t.bySession[b].LastSeen) })
 	for _, sessionID := range ids[:maxTrackedDevices/10] {
 		delete(t.bySession, sessionID)
 	}

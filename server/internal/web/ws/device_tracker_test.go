@@ -41,8 +41,8 @@ func TestProgramsAndSystems(t *testing.T) { // [H37]
 func TestALongProgramIsNotRemembered(t *testing.T) { // [H37]
 	var to DeviceRecord
 	for _, n := range []int{maxProgramRunes + 1, 16 * maxProgramRunes} {
-		if (&conn{}).recordClientInfo(&to, strings.Repeat("x", n)); to.Program != "" {
-			t.Errorf("stored %d characters of a program name of %d, want none", len(to.Program), n)
+		if (&conn{}).recordClientInfo(&to, strings.Repeat("x", n)); to.ProgramVersion != "" {
+			t.Errorf("stored %d characters of a program name of %d, want none", len(to.ProgramVersion), n)
 		}
 	}
 }
@@ -84,7 +84,7 @@ func TestDevicesAreRemembered(t *testing.T) {
 	if err := h.save(t.Context(), false); err != nil || !written() {
 		t.Error("not written", err)
 	}
-	h.Touch("late", func(c *DeviceRecord) { c.System = protocol.SystemLinux })
+	h.Touch("late", func(c *DeviceRecord) { c.OperatingSystem = protocol.SystemLinux })
 	now = now.Add(time.Second)
 	if err := h.save(t.Context(), false); err != nil || written() {
 		t.Error("written again at once", err)
@@ -95,7 +95,7 @@ func TestDevicesAreRemembered(t *testing.T) {
 	next := NewDeviceTracker(store, clock)
 	next.Touch("s9", nil)
 	all, err := next.All(t.Context())
-	if err != nil || all["late"].System != protocol.SystemLinux || !all["s9"].Seen.Equal(now) {
+	if err != nil || all["late"].OperatingSystem != protocol.SystemLinux || !all["s9"].LastSeen.Equal(now) {
 		t.Errorf("%d, %+v, %v", len(all), all["late"], err)
 	}
 }

@@ -30,9 +30,9 @@ type Config struct {
 	Now      func() time.Time
 
 	// The rest is sent in the welcome message; see web.Config.
-	Room, Program     string
-	AdvertisedAddress httpx.AddressFunc // may be nil
-	Fallback          func() string     // may be nil
+	RoomID, ProgramVersion string
+	AdvertisedAddress      httpx.AddressFunc // may be nil
+	FallbackAddr           func() string     // may be nil
 }
 
 // Handler serves the WebSocket endpoint. It is safe for concurrent use.
@@ -57,10 +57,10 @@ func (h *Handler) Close(ctx context.Context) error {
 }
 
 func (h *Handler) fallback() string {
-	if h.Fallback == nil {
+	if h.FallbackAddr == nil {
 		return ""
 	}
-	return h.Fallback()
+	return h.FallbackAddr()
 }
 
 // warnSocketRefused logs why a WebSocket upgrade failed, if a proxy is the likely cause.
@@ -151,7 +151,7 @@ func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 // recordDisconnect updates the device's last-seen time.
 func (h *Handler) recordDisconnect(c *conn) {
 	if c.clientID != "" {
-		h.Devices.Touch(c.session, nil)
+		h.Devices.Touch(c.sessionID, nil)
 		h.saveDevices(false)
 	}
 }
@@ -166,7 +166,7 @@ func (h *Handler) socketCaller(r *http.Request) (httpx.Caller, error) {
 	if ticketID := r.URL.Query().Get("ticket"); ticketID != "" {
 		token, ok := h.tickets.redeem(ticketID)
 		if !ok {
-			return httpx.Caller{}, httpx.ErrTicket
+			return httpx.Caller{}, httpx.ErrTicketUnavailable
 		}
 		return h.Auth.AuthenticateToken(r.Context(), token)
 	}

@@ -17,7 +17,7 @@ const (
 
 // personQuota tracks one person's resource use.
 type personQuota struct {
-	sockets     int // guarded by the hub
+	socketCount int // guarded by the hub
 	queuedBytes atomic.Int64
 }
 
@@ -46,18 +46,18 @@ func NewHub(maxConns int) *Hub {
 func (h *Hub) join(c *conn) (code int) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	quota := h.byPerson[c.person]
+	quota := h.byPerson[c.personID]
 	switch {
 	case h.closed:
 		return protocol.CloseRestart
-	case len(h.conns) >= h.maxConns || quota != nil && quota.sockets >= maxSocketsPerPerson:
+	case len(h.conns) >= h.maxConns || quota != nil && quota.socketCount >= maxSocketsPerPerson:
 		return protocol.CloseBusy
 	case quota == nil:
 		quota = &personQuota{}
-		h.byPerson[c.person] = quota
+		h.byPerson[c.personID] = quota
 	}
 	h.conns[c] = struct{}{}
-	quota.sockets++
+	quota.socketCount++
 	c.quota, c.senders = quota, &h.senders
 	h.wg.Add(1)
 	return 0
@@ -68,10 +68,10 @@ func (h *Hub) leave(c *conn) {
 	h.mu.Lock()
 	delete(h.conns, c)
 	c.quota.queuedBytes.Add(-c.queuedBytes.Swap(0))
-	if c.quota.sockets--; c.quota.sockets == 0 {
-		delete(h.byPerson, c.person)
+	if c.quota.socketCount--; c.quota.socketCount == 0 {
+		delete(h.byPerson, c.personID)
 	}
-	if k := (clientKey{c.person, c.clientID}); h.byClient[k] == c {
+	if k := (clientKey{c.personID, c.clientID}); h.byClient[k] == c {
 		delete(h.byClient, k)
 	}
 	h.mu.Unlock()
@@ -83,7 +83,7 @@ func (h *Hub) leave(c *conn) {
 // for it to end, which keeps the client's commands in order.
 func (h *Hub) registerClient(ctx context.Context, c *conn, client string) error {
 	h.mu.Lock()
-	k := clientKey{c.person, client}
+	k := clientKey{c.personID, client}
 	older := h.byClient[k]
 	c.clientID, h.byClient[k] = client, c
 	h.mu.Unlock()
@@ -105,7 +105,7 @@ func (h *Hub) Sessions() map[string]bool {
 	defer h.mu.Unlock()
 	out := make(map[string]bool, len(h.conns))
 	for c := range h.conns {
-		out[c.session] = true
+		out[c.sessionID] = true
 	}
 	return out
 }
@@ -122,7 +122,7 @@ func (h *Hub) DisconnectSession(session string) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	for c := range h.conns {
-		if c.session == session {
+		if c.sessionID == session {
 			c.closeWith(protocol.CloseSignIn)
 		}
 	}
@@ -133,7 +133,7 @@ func (h *Hub) DisconnectPerson(person string) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	for c := range h.conns {
-		if c.person == person {
+		if c.personID == person {
 			c.closeWith(protocol.CloseSignIn)
 		}
 	}

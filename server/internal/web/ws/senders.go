@@ -6,10 +6,10 @@ import "sync"
 // saves memory and wake-ups. A blocked connection delays no other: while work is queued, a spare goroutine is always
 // starting.
 type senderPool struct {
-	mu       sync.Mutex
-	urgent   fifo[func()] // served first
-	normal   fifo[func()]
-	starting bool // a goroutine was started and has not taken work yet
+	mu             sync.Mutex
+	urgentQueue    fifo[func()] // served first
+	normalQueue    fifo[func()]
+	senderStarting bool // a goroutine was started and has not taken work yet
 }
 
 // add schedules send. It never blocks.
@@ -17,9 +17,9 @@ func (s *senderPool) add(send func(), urgent bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if urgent {
-		s.urgent.push(send)
+		s.urgentQueue.push(send)
 	} else {
-		s.normal.push(send)
+		s.normalQueue.push(send)
 	}
 	s.spawnIfNeeded()
 }
@@ -27,25 +27,25 @@ func (s *senderPool) add(send func(), urgent bool) {
 // next returns the queue to serve next, or nil if both are empty. The caller must hold s.mu.
 func (s *senderPool) next() *fifo[func()] {
 	switch {
-	case s.urgent.len() > 0:
-		return &s.urgent
-	case s.normal.len() > 0:
-		return &s.normal
+	case s.urgentQueue.len() > 0:
+		return &s.urgentQueue
+	case s.normalQueue.len() > 0:
+		return &s.normalQueue
 	}
 	return nil
 }
 
 // spawnIfNeeded starts a goroutine if work is queued and none is starting. The caller must hold s.mu.
 func (s *senderPool) spawnIfNeeded() {
-	if !s.starting && s.next() != nil {
-		s.starting = true
+	if !s.senderStarting && s.next() != nil {
+		s.senderStarting = true
 		go s.run()
 	}
 }
 
 func (s *senderPool) run() {
 	s.mu.Lock()
-	s.starting = false
+	s.senderStarting = false
 	for q := s.next(); q != nil; q = s.next() {
 		send := q.pop()
 		s.spawnIfNeeded()

@@ -77,13 +77,13 @@ func (s *socketSession) handleHello(ctx context.Context, m protocol.Message) err
 		return err
 	}
 	s.helloReceived, s.clientID = true, m.Client
-	s.handler.Devices.Touch(s.conn.session, func(c *DeviceRecord) { s.conn.recordClientInfo(c, m.Program) })
-	s.conn.revision = max(0, min(m.Revision, protocol.Revision))
+	s.handler.Devices.Touch(s.conn.sessionID, func(c *DeviceRecord) { s.conn.recordClientInfo(c, m.Program) })
+	s.conn.protocolRevision = max(0, min(m.Revision, protocol.Revision))
 	if err := s.conn.extendReadDeadline(); err != nil {
 		return err
 	}
-	s.send(protocol.Message{Type: protocol.TypeWelcome, Version: protocol.Version, Revision: s.conn.revision, Now: s.handler.Registry.Now(),
-		Person: s.conn.person, Room: s.handler.Room, Program: s.handler.Program, Address: s.conn.advertisedAddress,
+	s.send(protocol.Message{Type: protocol.TypeWelcome, Version: protocol.Version, Revision: s.conn.protocolRevision, Now: s.handler.Registry.Now(),
+		Person: s.conn.personID, Room: s.handler.RoomID, Program: s.handler.ProgramVersion, Address: s.conn.advertisedAddress,
 		Standby: s.handler.fallback(), RenderVersion: document.RendererVersion})
 	return s.subscribe(ctx, m.Streams)
 }
@@ -142,9 +142,9 @@ func (s *socketSession) handleCommand(ctx context.Context, m protocol.Message) e
 		return s.handleNoteCommand(ctx, m, name.Meeting, cmd, refuse)
 	}
 	err = s.handler.Registry.Submit(ctx, name.Meeting, engine.Command{
-		Key:     engine.CommandKey{Person: s.conn.person, Client: s.clientID, Command: m.Command},
-		Actor:   meeting.Actor{Person: meeting.PersonID(s.conn.person)},
-		Payload: cmd, After: m.After,
+		Key:     engine.CommandKey{PersonID: s.conn.personID, ClientID: s.clientID, CommandID: m.Command},
+		Actor:   meeting.Actor{Person: meeting.PersonID(s.conn.personID)},
+		Payload: cmd, AfterCommandID: m.After,
 		OnResult: func(res engine.Result) {
 			if res.Code != "" {
 				refuse(res.Code, res.What)
@@ -164,7 +164,7 @@ func (s *socketSession) handleCommand(ctx context.Context, m protocol.Message) e
 // handleNoteCommand executes a command on the user's private notes.
 func (s *socketSession) handleNoteCommand(ctx context.Context, m protocol.Message, meetingID string, cmd meeting.Command, refuse func(code, what string)) error {
 	positions, err := s.handler.Notes.Submit(ctx, privatenotes.Command{
-		BookID: privatenotes.BookID{Person: s.conn.person, Meeting: meetingID}, Client: s.clientID, Command: m.Command, Payload: cmd, After: m.After,
+		NotebookID: privatenotes.NotebookID{Person: s.conn.personID, Meeting: meetingID}, Client: s.clientID, Command: m.Command, Payload: cmd, AfterCommandID: m.After,
 	})
 	var refused *meeting.Refusal
 	switch {
@@ -190,7 +190,7 @@ func (s *socketSession) send(m protocol.Message) { s.conn.Send(m) }
 
 // handleTaskCommand executes a task command, which must be sent on the user's own task stream.
 func (s *socketSession) handleTaskCommand(ctx context.Context, m protocol.Message, refuse func(code, what string)) error {
-	if m.Stream != protocol.TasksStream(s.conn.person) {
+	if m.Stream != protocol.TasksStream(s.conn.personID) {
 		refuse(protocol.CodeNotFound, "stream")
 		return nil
 	}
@@ -205,7 +205,7 @@ func (s *socketSession) handleTaskCommand(ctx context.Context, m protocol.Messag
 		return nil
 	}
 	result, err := s.handler.Registry.Tasks().Do(ctx, engine.TaskCommand{
-		Key: engine.CommandKey{Person: s.conn.person, Client: s.clientID, Command: m.Command}, Payload: cmd, After: m.After,
+		Key: engine.CommandKey{PersonID: s.conn.personID, ClientID: s.clientID, CommandID: m.Command}, Payload: cmd, AfterCommandID: m.After,
 	})
 	switch {
 	case errors.Is(err, engine.ErrClosed), ctx.Err() != nil:

@@ -20,9 +20,9 @@ const (
 
 // pdfImage is the data of a PDF image object.
 type pdfImage struct {
-	width, height int
-	dict          string // extra dictionary entries
-	data          []byte
+	width, height    int
+	extraDictEntries string // extra dictionary entries
+	data             []byte
 }
 
 // encodeImage compresses an image while keeping it readable: losslessly for text and drawings with few colours, as

@@ -30,8 +30,8 @@ func TestEncodeImage(t *testing.T) {
 		"small JPEG":             {image.NewYCbCr(image.Rect(0, 0, 2000, 10), image.YCbCrSubsampleRatio420), []byte("as it is"), 2000, 8, "/ColorSpace /DeviceRGB /BitsPerComponent 8 /Filter /DCTDecode"},
 	} {
 		p, err := encodeImage(sourceImage{image: c.image, jpegData: c.source})
-		if err != nil || p.width != c.width || len(p.data) > c.maxBytes || p.dict != c.dict {
-			t.Errorf("%s: %d wide, %d bytes, %s, %v", name, p.width, len(p.data), p.dict, err)
+		if err != nil || p.width != c.width || len(p.data) > c.maxBytes || p.extraDictEntries != c.dict {
+			t.Errorf("%s: %d wide, %d bytes, %s, %v", name, p.width, len(p.data), p.extraDictEntries, err)
 		}
 	}
 }

@@ -36,14 +36,14 @@ const (
 
 var errCorruptDirectory = errors.New("corrupt TIFF directory")
 
-// directory is a TIFF image file directory (IFD). EXIF uses the same structure.
-type directory struct {
-	values map[int][]int
-	raw    map[int][]byte // values of byte tags
-	next   int64          // offset of the next directory; 0 if none
+// tiffDirectory is a TIFF image file directory (IFD). EXIF uses the same structure.
+type tiffDirectory struct {
+	values     map[int][]int
+	byteValues map[int][]byte // values of byte tags
+	nextOffset int64          // offset of the next directory; 0 if none
 }
 
-func (dir directory) get(tag, fallback int) int {
+func (dir tiffDirectory) get(tag, fallback int) int {
 	if v := dir.values[tag]; len(v) > 0 {
 		return v[0]
 	}
@@ -64,8 +64,8 @@ func readHeader(file io.ReaderAt) (binary.ByteOrder, int64, error) {
 }
 
 // readDirectory reads the directory at the given offset.
-func readDirectory(file io.ReaderAt, order binary.ByteOrder, offset int64) (directory, error) {
-	dir := directory{values: map[int][]int{}, raw: map[int][]byte{}}
+func readDirectory(file io.ReaderAt, order binary.ByteOrder, offset int64) (tiffDirectory, error) {
+	dir := tiffDirectory{values: map[int][]int{}, byteValues: map[int][]byte{}}
 	count := make([]byte, 2)
 	if _, err := file.ReadAt(count, offset); err != nil {
 		return dir, errCorruptDirectory
@@ -82,12 +82,12 @@ func readDirectory(file io.ReaderAt, order binary.ByteOrder, offset int64) (dire
 		e := entries[12*i:]
 		dir.readEntry(file, order, int(order.Uint16(e)), order.Uint16(e[2:]), int64(order.Uint32(e[4:])), e[8:12])
 	}
-	dir.next = int64(order.Uint32(entries[12*n:]))
+	dir.nextOffset = int64(order.Uint32(entries[12*n:]))
 	return dir, nil
 }
 
 // readEntry reads the values of a tag, stored inline or at an offset. Rationals are converted to thousandths.
-func (dir directory) readEntry(file io.ReaderAt, order binary.ByteOrder, tag int, valueType uint16, count int64, value []byte) {
+func (dir tiffDirectory) readEntry(file io.ReaderAt, order binary.ByteOrder, tag int, valueType uint16, count int64, value []byte) {
 	size := map[uint16]int64{1: 1, 3: 2, 4: 4, 5: 8, 7: 1}[valueType]
 	if size == 0 || count > maxValues {
 		return // unused type or too many values
@@ -102,7 +102,7 @@ func (dir directory) readEntry(file io.ReaderAt, order binary.ByteOrder, tag int
 	value = value[:size*count]
 	switch valueType {
 	case 1, 7:
-		dir.raw[tag] = value
+		dir.byteValues[tag] = value
 	case 3:
 		for ; len(value) > 0; value = value[2:] {
 			dir.values[tag] = append(dir.values[tag], int(order.Uint16(value)))

@@ -50,7 +50,7 @@ func forEachPage(file io.ReaderAt, size int64, maxPages int, use func(sourceImag
 				return err
 			}
 		}
-		at = dir.next
+		at = dir.nextOffset
 	}
 	if pages == 0 {
 		return document.Refuse(document.CodeBroken, "no page")
@@ -58,7 +58,7 @@ func forEachPage(file io.ReaderAt, size int64, maxPages int, use func(sourceImag
 	return nil
 }
 
-func readPage(file io.ReaderAt, size int64, order binary.ByteOrder, at int64, dir directory) (s sourceImage, err error) {
+func readPage(file io.ReaderAt, size int64, order binary.ByteOrder, at int64, dir tiffDirectory) (s sourceImage, err error) {
 	if err := checkDimensions(dir.get(tagWidth, 0), dir.get(tagHeight, 0)); err != nil {
 		return s, err
 	}
@@ -99,7 +99,7 @@ func (f pageReader) ReadAt(p []byte, at int64) (int, error) {
 var errCorruptTiles = errors.New("corrupt TIFF strips or tiles")
 
 // readTiles assembles a page from JPEG-compressed strips or tiles.
-func readTiles(file io.ReaderAt, dir directory) (image.Image, error) {
+func readTiles(file io.ReaderAt, dir tiffDirectory) (image.Image, error) {
 	width, height := dir.get(tagWidth, 0), dir.get(tagHeight, 0)
 	offsets, lengths := dir.values[tagStrips], dir.values[tagStripBytes]
 	w, h := width, min(dir.get(tagRowsPerStrip, height), height)
@@ -127,7 +127,7 @@ func readTiles(file io.ReaderAt, dir directory) (image.Image, error) {
 }
 
 // readJPEG decodes one JPEG strip or tile, adding the shared tables that TIFF stores separately.
-func readJPEG(file io.ReaderAt, dir directory, at, length int) (image.Image, error) {
+func readJPEG(file io.ReaderAt, dir tiffDirectory, at, length int) (image.Image, error) {
 	if length < 4 || length > 1<<28 {
 		return nil, errCorruptTiles
 	}
@@ -139,7 +139,7 @@ func readJPEG(file io.ReaderAt, dir directory, at, length int) (image.Image, err
 	if dir.get(tagPhotometric, 0) == 2 { // plain RGB, signalled by an Adobe marker
 		stream = append(stream, "\xff\xee\x00\x0eAdobe\x00\x64\x00\x00\x00\x00\x00"...)
 	}
-	if tables := dir.raw[tagJPEGTables]; len(tables) > 4 {
+	if tables := dir.byteValues[tagJPEGTables]; len(tables) > 4 {
 		stream = append(stream, tables[2:len(tables)-2]...)
 	}
 	stream = append(stream, data[2:]...)

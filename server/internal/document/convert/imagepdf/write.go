@@ -50,7 +50,7 @@ func (w *pdfWriter) addPage(s sourceImage) error {
 		return err
 	}
 	imageObject := w.beginObject()
-	w.print("<</Type /XObject /Subtype /Image /Width %d /Height %d %s /Length %d>>\nstream\n%s\nendstream\nendobj\n", p.width, p.height, p.dict, len(p.data), p.data)
+	w.print("<</Type /XObject /Subtype /Image /Width %d /Height %d %s /Length %d>>\nstream\n%s\nendstream\nendobj\n", p.width, p.height, p.extraDictEntries, len(p.data), p.data)
 	page, matrix := layoutPage(s)
 	content := fmt.Sprintf("q %s cm /P Do Q", matrix)
 	contentObject := w.beginObject()

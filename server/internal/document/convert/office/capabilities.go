@@ -8,24 +8,24 @@ import (
 
 // Capabilities reports which external conversion tools are available.
 type Capabilities struct {
-	LibreOffice bool
-	HEIC        bool // libheif's decoder
-	Sandbox     bool // bubblewrap: no network and no access to tenant files
-	Faketime    bool // date fields show the file's save date
-	Fonts       bool // Carlito, the substitute for Calibri
+	LibreOffice    bool
+	HasHEICDecoder bool // libheif's decoder
+	HasSandbox     bool // bubblewrap: no network and no access to tenant files
+	HasFaketime    bool // date fields show the file's save date
+	HasCarlitoFont bool // Carlito, the substitute for Calibri
 }
 
 // Capabilities returns the tools that the converter found when it was opened.
 func (c *Converter) Capabilities() Capabilities {
 	return Capabilities{
-		LibreOffice: c.program != "", HEIC: c.heic != "", Sandbox: c.sandbox.bwrap != nil, Faketime: c.sandbox.faketime != "",
-		Fonts: c.fonts == nil || c.fonts["carlito"],
+		LibreOffice: c.libreOfficePath != "", HasHEICDecoder: c.heicDecoderPath != "", HasSandbox: c.sandbox.bwrap != nil, HasFaketime: c.sandbox.faketime != "",
+		HasCarlitoFont: c.installedFonts == nil || c.installedFonts["carlito"],
 	}
 }
 
 // DetectCapabilities returns the tools that a converter would find on this machine.
 func DetectCapabilities() Capabilities {
-	c := &Converter{program: findLibreOffice(), heic: findHEICDecoder(), sandbox: newSandbox(os.TempDir(), slog.New(slog.DiscardHandler))}
-	c.fonts = listFontFamilies(exec.Command("fc-list", ":", "family")) //nolint:noctx // exits immediately
+	c := &Converter{libreOfficePath: findLibreOffice(), heicDecoderPath: findHEICDecoder(), sandbox: newSandbox(os.TempDir(), slog.New(slog.DiscardHandler))}
+	c.installedFonts = listFontFamilies(exec.Command("fc-list", ":", "family")) //nolint:noctx // exits immediately
 	return c.Capabilities()
 }

@@ -33,7 +33,7 @@ func (c *Converter) heicToJPEG(ctx context.Context, file, work string) (string, 
 		return "", err
 	}
 	jpegPath := filepath.Join(work, "photo.jpg")
-	command := append(append(append([]string{}, c.sandbox.bwrap...), c.sandbox.prlimit...), c.heic, "-q", "88", r.file(), jpegPath)
+	command := append(append(append([]string{}, c.sandbox.bwrap...), c.sandbox.prlimit...), c.heicDecoderPath, "-q", "88", r.file(), jpegPath)
 	cmd, err := c.sandbox.process(ctx, work, command)
 	if err != nil {
 		return "", err

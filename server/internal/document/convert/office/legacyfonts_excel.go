@@ -10,7 +10,7 @@ import (
 // cellFonts records the fonts of a workbook's texts. A cell refers to a format, and the format to a font. Shared
 // strings are stored apart from their cells (ECMA-376, Part 1, 18.8 and 18.4).
 type cellFonts struct {
-	formats       []string       // font by format index
+	fontByFormat  []string       // font by format index
 	sharedStrings map[int]string // font by shared string index
 	hasLegacy     bool           // some format uses a legacy font
 }
@@ -26,7 +26,7 @@ func (r *conversion) scanCellFonts() *cellFonts {
 	data, _ := readPart(&z.Reader, "xl/styles.xml")
 	c := &cellFonts{sharedStrings: map[int]string{}}
 	c.parseStyles(data)
-	if !c.hasLegacy && !slices.ContainsFunc(c.formats, r.c.isFontMissing) {
+	if !c.hasLegacy && !slices.ContainsFunc(c.fontByFormat, r.converter.isFontMissing) {
 		return nil
 	}
 	for _, f := range z.File {
@@ -45,10 +45,10 @@ func (r *conversion) scanCellFonts() *cellFonts {
 				font, shared = c.font(e), e.attr("t") == "s"
 			case e.start != nil:
 				inValue = e.start.Name.Local == "v" || e.start.Name.Local == "t"
-			case e.end != "":
+			case e.endTagName != "":
 				inValue = false
 			case inValue:
-				r.fonts[font] = true
+				r.usedFonts[font] = true
 				if n, err := strconv.Atoi(string(e.text)); err == nil && shared {
 					c.sharedStrings[n] = font
 				}
@@ -87,7 +87,7 @@ func (c *cellFonts) parseStyles(data []byte) {
 				if n >= 0 && n < len(fonts) {
 					font = fonts[n]
 				}
-				c.formats = append(c.formats, font)
+				c.fontByFormat = append(c.fontByFormat, font)
 			}
 		}
 	})
@@ -95,10 +95,10 @@ func (c *cellFonts) parseStyles(data []byte) {
 
 func (c *cellFonts) font(cellFont xmlToken) string {
 	n, _ := strconv.Atoi(cellFont.attr("s")) // defaults to 0
-	if n < 0 || n >= len(c.formats) {
+	if n < 0 || n >= len(c.fontByFormat) {
 		return ""
 	}
-	return c.formats[n]
+	return c.fontByFormat[n]
 }
 
 // wrapEditors adds legacy font conversion after the edits selected by before.
@@ -141,7 +141,7 @@ func (c *cellFonts) transcode(data []byte) []byte {
 					editor.replace(e.from, e.to, "<"+editor.prefix(e)+element+` val="`+font.replacement+`"/>`)
 				}
 			}
-		case e.end != "":
+		case e.endTagName != "":
 			element = ""
 		case element == "t" || element == "v" && isFormulaString:
 			name := runFont

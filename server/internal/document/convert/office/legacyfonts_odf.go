@@ -8,14 +8,14 @@ import (
 // odfStyles holds the fonts that an OpenDocument file's styles give to text (OpenDocument 1.3, part 3, 16.2 and
 // 20.277).
 type odfStyles struct {
-	declared map[string]string // font family by font-face name
-	fonts    map[string]string // by "family/name" of a style, or by family for default styles
-	parents  map[string]string
+	familyByFontFace map[string]string // font family by font-face name
+	fonts            map[string]string // by "family/name" of a style, or by family for default styles
+	parents          map[string]string
 }
 
 // readODFStyles reads the styles from styles.xml and content.xml.
 func readODFStyles(file string) odfStyles {
-	f := odfStyles{declared: map[string]string{}, fonts: map[string]string{}, parents: map[string]string{}}
+	f := odfStyles{familyByFontFace: map[string]string{}, fonts: map[string]string{}, parents: map[string]string{}}
 	z, err := zip.OpenReader(file)
 	if err != nil {
 		return f
@@ -32,7 +32,7 @@ func (f odfStyles) read(data []byte) {
 	editor := &xmlEditor{data: data}
 	style, inListStyle := "", false
 	editor.walk(func(e xmlToken) {
-		if e.end == "list-style" {
+		if e.endTagName == "list-style" {
 			inListStyle = false
 		}
 		if e.start == nil {
@@ -42,7 +42,7 @@ func (f odfStyles) read(data []byte) {
 		case "list-style":
 			inListStyle = true
 		case "font-face":
-			f.declared[e.attr("name")] = unquoteFamily(e.attr("font-family"))
+			f.familyByFontFace[e.attr("name")] = unquoteFamily(e.attr("font-family"))
 		case "default-style":
 			style = e.attr("family")
 		case "style":
@@ -53,7 +53,7 @@ func (f odfStyles) read(data []byte) {
 		case "text-properties":
 			font := unquoteFamily(e.attr("font-family"))
 			if name := e.attr("font-name"); name != "" {
-				font = f.declared[name]
+				font = f.familyByFontFace[name]
 			}
 			if font != "" && style != "" && !inListStyle {
 				f.fonts[style] = font
@@ -80,15 +80,15 @@ func (f odfStyles) fontOfStyle(family, style string) string {
 }
 
 // fontOfElement returns the font of an element, or "" if it inherits from its parent.
-func (f odfStyles) fontOfElement(e xmlToken) string {
+func (f odfStyles) fontOfElement(token xmlToken) string {
 	families := []string{"graphic", "presentation", "table-cell"}
-	switch e.start.Name.Local {
+	switch token.start.Name.Local {
 	case "p", "h":
 		families = []string{"paragraph"}
 	case "span", "a":
 		families = []string{"text"}
 	}
-	for _, a := range e.start.Attr {
+	for _, a := range token.start.Attr {
 		if a.Name.Local != "style-name" {
 			continue
 		}
@@ -102,7 +102,7 @@ func (f odfStyles) fontOfElement(e xmlToken) string {
 }
 
 // transcode converts legacy text and fonts in a part to Unicode and records the fonts in use.
-func (f odfStyles) transcode(data []byte, used map[string]bool) []byte {
+func (f odfStyles) transcode(data []byte, usedFonts map[string]bool) []byte {
 	editor := &xmlEditor{data: data}
 	defaultFont := f.fonts["paragraph"]
 	if defaultFont == "" {
@@ -125,11 +125,11 @@ func (f odfStyles) transcode(data []byte, used map[string]bool) []byte {
 					editor.replace(e.from, e.to, before+"font-family="+strings.Replace(family, unquoteFamily(a.Value), legacy.replacement, 1))
 				}
 			}
-		case e.end != "":
+		case e.endTagName != "":
 			fontStack = fontStack[:max(1, len(fontStack)-1)]
 		case inBody && strings.TrimSpace(string(e.text)) != "":
 			font := fontStack[len(fontStack)-1]
-			used[font] = true
+			usedFonts[font] = true
 			if legacy, isLegacy := lookupLegacyFont(font); isLegacy {
 				editor.replace(e.from, e.to, escapeXML(legacy.toUnicode(string(e.text))))
 			}

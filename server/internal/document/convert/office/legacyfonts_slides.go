@@ -107,7 +107,7 @@ func (t slideFonts) resolve(named, placeholder string) string {
 
 // transcodeSlide converts legacy text and fonts in a slide to Unicode (ECMA-376, Part 1, 21.1.2.3.7) and records the
 // fonts in use.
-func transcodeSlide(data []byte, t slideFonts, used map[string]bool) []byte {
+func transcodeSlide(data []byte, t slideFonts, usedFonts map[string]bool) []byte {
 	editor := &xmlEditor{data: data}
 	inRun, inText, name, placeholder := false, false, "", ""
 	ok := editor.walk(func(e xmlToken) {
@@ -134,13 +134,13 @@ func transcodeSlide(data []byte, t slideFonts, used map[string]bool) []byte {
 					editor.replace(e.from, e.to, strings.Replace(string(data[e.from:e.to]), `"`+escapeXML(face)+`"`, `"`+font.replacement+`"`, 1))
 				}
 			}
-		case e.end != "":
+		case e.endTagName != "":
 			inText = false
-			inRun = inRun && e.end != "r"
+			inRun = inRun && e.endTagName != "r"
 		case inText:
 			face := t.resolve(name, placeholder)
 			if strings.TrimSpace(string(e.text)) != "" {
-				used[face] = true
+				usedFonts[face] = true
 			}
 			if font, isLegacy := lookupLegacyFont(face); isLegacy {
 				editor.replace(e.from, e.to, escapeXML(font.toUnicode(string(e.text))))

@@ -41,7 +41,7 @@ func TestLegacyFontsInWord(t *testing.T) {
 		`<w:style w:type="paragraph" w:styleId="Moi"><w:name w:val="Moi"/><w:rPr><w:rFonts w:ascii="Arial" w:hAnsi="Arial"/></w:rPr></w:style>` +
 		`<w:style w:type="character" w:styleId="Goc"><w:name w:val="Goc"/><w:rPr><w:rFonts w:ascii="VNI-Times" w:hAnsi="VNI-Times"/></w:rPr></w:style><w:style w:type="character" w:styleId="Vni"><w:name w:val="Vni"/><w:basedOn w:val="Goc"/></w:style></w:styles>`
 	c := newTestConverter(t)
-	c.fonts = map[string]bool{"arial": true}
+	c.installedFonts = map[string]bool{"arial": true}
 	text, _ := convertToText(t, c, writeArchive(t, "x.docx", parts))
 	assertText(t, text, []string{"UỶ BAN NHÂN DÂN phường trưường", "Giữ nguyên é à hội nghị", "Đã mới µ", "Kính mời", "lacks .VnAristote"})
 }

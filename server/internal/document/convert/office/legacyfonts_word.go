@@ -29,14 +29,14 @@ func (s wordStyles) fontOf(style string) string {
 
 // highANSIFont returns the font that an rFonts element sets for characters above 127. It returns "-" for a theme font,
 // which is never a legacy font.
-func highANSIFont(e xmlToken) string {
-	if e.attr("hAnsiTheme") != "" {
+func highANSIFont(token xmlToken) string {
+	if token.attr("hAnsiTheme") != "" {
 		return "-"
 	}
-	if font := e.attr("hAnsi"); font != "" {
+	if font := token.attr("hAnsi"); font != "" {
 		return font
 	}
-	return e.attr("ascii")
+	return token.attr("ascii")
 }
 
 // readWordStyles reads the styles of a DOCX file.
@@ -80,16 +80,16 @@ type textRun struct {
 // wordTranscoder converts legacy text and fonts in a Word part to Unicode.
 type wordTranscoder struct {
 	xmlEditor
-	styles wordStyles
-	used   map[string]bool
-	runs   []textRun // a stack, because text boxes nest inside runs
-	inText bool
+	styles    wordStyles
+	usedFonts map[string]bool
+	runs      []textRun // a stack, because text boxes nest inside runs
+	inText    bool
 }
 
 // transcodeWord returns an edit that converts legacy text in a Word part to Unicode and records the fonts in use.
-func transcodeWord(s wordStyles, used map[string]bool) func([]byte) []byte {
+func transcodeWord(s wordStyles, usedFonts map[string]bool) func([]byte) []byte {
 	return func(data []byte) []byte {
-		t := &wordTranscoder{xmlEditor: xmlEditor{data: data}, styles: s, used: used, runs: []textRun{{}}}
+		t := &wordTranscoder{xmlEditor: xmlEditor{data: data}, styles: s, usedFonts: usedFonts, runs: []textRun{{}}}
 		if !t.walk(t.visit) {
 			return data
 		}
@@ -97,46 +97,46 @@ func transcodeWord(s wordStyles, used map[string]bool) func([]byte) []byte {
 	}
 }
 
-func (t *wordTranscoder) visit(e xmlToken) {
+func (t *wordTranscoder) visit(token xmlToken) {
 	current := &t.runs[len(t.runs)-1]
 	switch {
-	case e.start != nil:
-		t.onStart(e, current)
-	case e.end == "p" && len(t.runs) > 1:
+	case token.start != nil:
+		t.onStart(token, current)
+	case token.endTagName == "p" && len(t.runs) > 1:
 		t.runs = t.runs[:len(t.runs)-1]
-	case e.end == "r":
+	case token.endTagName == "r":
 		current.inRun = false
-	case e.end != "":
+	case token.endTagName != "":
 		t.inText = false
-	case t.inText && len(e.text) > 0:
+	case t.inText && len(token.text) > 0:
 		name := t.font(*current)
-		t.used[name] = true
+		t.usedFonts[name] = true
 		if font, isLegacy := lookupLegacyFont(name); isLegacy {
-			t.replace(e.from, e.to, escapeXML(font.toUnicode(string(e.text))))
+			t.replace(token.from, token.to, escapeXML(font.toUnicode(string(token.text))))
 		}
 	}
 }
 
-func (t *wordTranscoder) onStart(e xmlToken, current *textRun) {
-	switch e.start.Name.Local {
+func (t *wordTranscoder) onStart(token xmlToken, current *textRun) {
+	switch token.start.Name.Local {
 	case "p":
 		t.runs = append(t.runs, textRun{paragraph: t.styles.defaultParagraph})
 	case "pStyle":
-		current.paragraph = e.attr("val")
+		current.paragraph = token.attr("val")
 	case "r":
 		current.inRun, current.style, current.font = true, "", ""
 	case "rStyle":
-		current.style = e.attr("val")
+		current.style = token.attr("val")
 	case "rFonts":
 		if current.inRun && current.font == "" {
-			current.font = highANSIFont(e)
+			current.font = highANSIFont(token)
 		}
-		t.replaceLegacyFontNames(e)
+		t.replaceLegacyFontNames(token)
 	case "t":
 		t.inText = true
 	case "softHyphen": // TCVN3 encodes ư as the soft hyphen
 		if font, isLegacy := lookupLegacyFont(t.font(*current)); isLegacy && font.toUnicode("\u00ad") != "\u00ad" {
-			t.replace(e.from, e.to, "<"+t.prefix(e)+"t>"+font.toUnicode("\u00ad")+"</"+t.prefix(e)+"t>")
+			t.replace(token.from, token.to, "<"+t.prefix(token)+"t>"+font.toUnicode("\u00ad")+"</"+t.prefix(token)+"t>")
 		}
 	}
 }
@@ -151,21 +151,21 @@ func (t *wordTranscoder) font(r textRun) string {
 }
 
 // replaceLegacyFontNames replaces legacy font names in a start tag.
-func (t *wordTranscoder) replaceLegacyFontNames(e xmlToken) {
-	tag := string(t.data[e.from:e.to])
-	for _, a := range e.start.Attr {
+func (t *wordTranscoder) replaceLegacyFontNames(token xmlToken) {
+	tag := string(t.data[token.from:token.to])
+	for _, a := range token.start.Attr {
 		if font, isLegacy := lookupLegacyFont(a.Value); isLegacy {
 			tag = strings.ReplaceAll(tag, `"`+escapeXML(a.Value)+`"`, `"`+font.replacement+`"`)
 		}
 	}
-	if tag != string(t.data[e.from:e.to]) {
-		t.replace(e.from, e.to, tag)
+	if tag != string(t.data[token.from:token.to]) {
+		t.replace(token.from, token.to, tag)
 	}
 }
 
 // wordEditors applies editWord and then the legacy font conversion.
-func wordEditors(s wordStyles, used map[string]bool) func(name string) func([]byte) []byte {
-	translate := transcodeWord(s, used)
+func wordEditors(s wordStyles, usedFonts map[string]bool) func(name string) func([]byte) []byte {
+	translate := transcodeWord(s, usedFonts)
 	return func(name string) func([]byte) []byte {
 		edit := editWord(name)
 		if path.Dir(name) != "word" || path.Ext(name) != ".xml" || edit == nil {

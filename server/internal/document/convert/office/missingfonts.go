@@ -36,8 +36,8 @@ const maxMissingFonts = 10
 var substitutableFontPrefixes = []string{"symbol", "opensymbol", "starsymbol", "wingdings", "webdings", ".vntime", ".vnarial", "vni-times", "vni-helve"}
 
 // missingFonts returns the used fonts that were substituted, sorted.
-func (c *Converter) missingFonts(used map[string]bool) (out []string) {
-	for name := range used {
+func (c *Converter) missingFonts(usedFonts map[string]bool) (out []string) {
+	for name := range usedFonts {
 		if c.isFontMissing(name) {
 			out = append(out, name)
 		}
@@ -48,6 +48,6 @@ func (c *Converter) missingFonts(used map[string]bool) (out []string) {
 
 func (c *Converter) isFontMissing(font string) bool {
 	lower := strings.ToLower(font)
-	known := font == "" || font == "-" || len(font) > 64 || c.fonts[lower] || slices.ContainsFunc(substitutableFontPrefixes, func(a string) bool { return strings.HasPrefix(lower, a) })
-	return c.fonts != nil && !known
+	known := font == "" || font == "-" || len(font) > 64 || c.installedFonts[lower] || slices.ContainsFunc(substitutableFontPrefixes, func(a string) bool { return strings.HasPrefix(lower, a) })
+	return c.installedFonts != nil && !known
 }

@@ -3,12 +3,12 @@ package office
 import "strings"
 
 // editODF returns edits that keep the dates, times and text of an OpenDocument file as its author saw them.
-func editODF(f odfStyles, used map[string]bool) func(name string) func([]byte) []byte {
+func editODF(f odfStyles, usedFonts map[string]bool) func(name string) func([]byte) []byte {
 	return func(name string) func([]byte) []byte {
 		if name != "content.xml" && name != "styles.xml" {
 			return nil
 		}
-		return func(data []byte) []byte { return f.transcode(freezeODF(data), used) }
+		return func(data []byte) []byte { return f.transcode(freezeODF(data), usedFonts) }
 	}
 }
 
@@ -19,7 +19,7 @@ func freezeODF(data []byte) []byte {
 	changesStart := 0
 	ok := editor.walk(func(e xmlToken) {
 		switch {
-		case e.end == "tracked-changes":
+		case e.endTagName == "tracked-changes":
 			editor.replace(changesStart, e.to, "")
 		case e.start == nil || e.start.Name.Space != "text":
 		case e.start.Name.Local == "tracked-changes":

@@ -24,14 +24,14 @@ var vietnamZone = time.FixedZone("+07", 7*60*60)
 
 // Converter converts files to PDF. It is safe for concurrent use.
 type Converter struct {
-	program   string // path of LibreOffice; "" if not installed
-	heic      string // path of the HEIC decoder; "" if not installed
-	sandbox   sandbox
-	fonts     map[string]bool // installed families in lower case; nil if unknown
-	dir       string
-	photos    ImageConverter
-	prewarmer prewarmer
-	log       *slog.Logger
+	libreOfficePath string // path of LibreOffice; "" if not installed
+	heicDecoderPath string // path of the HEIC decoder; "" if not installed
+	sandbox         sandbox
+	installedFonts  map[string]bool // installed families in lower case; nil if unknown
+	dir             string
+	imageConverter  ImageConverter
+	prewarmer       prewarmer
+	log             *slog.Logger
 }
 
 // ImageConverter converts photos and scans to PDF without LibreOffice. It returns a *document.Refusal if the file is
@@ -42,24 +42,24 @@ type ImageConverter interface {
 
 // Open creates a Converter that works in dir. It deletes any previous contents of dir.
 func Open(dir string, photos ImageConverter, log *slog.Logger) (*Converter, error) {
-	c := &Converter{program: findLibreOffice(), heic: findHEICDecoder(), dir: dir, photos: photos, log: log}
-	c.prewarmer.c = c
+	c := &Converter{libreOfficePath: findLibreOffice(), heicDecoderPath: findHEICDecoder(), dir: dir, imageConverter: photos, log: log}
+	c.prewarmer.converter = c
 	if err := removeAllWithRetry(dir); err != nil {
 		return nil, err
 	}
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, err
 	}
-	if c.heic == "" {
+	if c.heicDecoderPath == "" {
 		log.Warn("HEIC photos will be refused because libheif's heif-convert is not installed; on Debian: apt install libheif-examples")
 	}
-	if c.program == "" {
+	if c.libreOfficePath == "" {
 		log.Warn("LibreOffice is not installed: Word, Excel and PowerPoint files are rejected; PDF files still work. On Debian: " + InstallCommand)
 	}
-	if c.program != "" || c.heic != "" {
+	if c.libreOfficePath != "" || c.heicDecoderPath != "" {
 		c.sandbox = newSandbox(dir, log)
 	}
-	if c.program == "" {
+	if c.libreOfficePath == "" {
 		return c, nil
 	}
 	if err := writeFonts(filepath.Join(dir, "fonts")); err != nil {
@@ -68,7 +68,7 @@ func Open(dir string, photos ImageConverter, log *slog.Logger) (*Converter, erro
 	if err := writeProfile(filepath.Join(dir, "profile")); err != nil {
 		return nil, fmt.Errorf("prepare LibreOffice: %w", err)
 	}
-	c.fonts = c.sandbox.fonts()
+	c.installedFonts = c.sandbox.fonts()
 	return c, nil
 }
 
@@ -97,9 +97,9 @@ func (c *Converter) Convert(ctx context.Context, file string, use func(pdf strin
 		return document.Refuse(document.CodeNotPDF, "unknown format")
 	case format == encrypted:
 		return document.Refuse(document.CodeEncrypted, "an office file")
-	case format == heic && c.heic == "":
+	case format == heic && c.heicDecoderPath == "":
 		return document.Refuse(document.CodeHEIC, "heif-convert is not installed")
-	case format != photo && format != heic && c.program == "":
+	case format != photo && format != heic && c.libreOfficePath == "":
 		return document.Refuse(document.CodeNoOffice, "LibreOffice is not installed")
 	}
 	work, err := os.MkdirTemp(c.dir, "run-")
@@ -114,12 +114,12 @@ func (c *Converter) Convert(ctx context.Context, file string, use func(pdf strin
 	}
 	if format == photo || format == heic {
 		output := filepath.Join(work, "photo.pdf")
-		if err := c.photos.FromImage(ctx, file, output); err != nil {
+		if err := c.imageConverter.FromImage(ctx, file, output); err != nil {
 			return err
 		}
 		return use(output, nil)
 	}
-	r := conversion{fonts: map[string]bool{}, usesCurrentDate: true, c: c, dir: work, format: format, savedAt: lastSaveTime(file, format)}
+	r := conversion{usedFonts: map[string]bool{}, usesCurrentDate: true, converter: c, dir: work, format: format, savedAt: lastSaveTime(file, format)}
 	if err := r.copyIn(file); err != nil {
 		return err
 	}
@@ -130,19 +130,19 @@ func (c *Converter) Convert(ctx context.Context, file string, use func(pdf strin
 	if err := makeDeterministic(r.file()); err != nil {
 		return err
 	}
-	return use(r.file(), c.missingFonts(r.fonts))
+	return use(r.file(), c.missingFonts(r.usedFonts))
 }
 
 // conversion is the state of one multi-step conversion. The current file is DIR/STEP/document.FORMAT.
 type conversion struct {
-	c               *Converter
+	converter       *Converter
 	dir             string
 	format          fileFormat
 	step            int
 	savedAt         time.Time       // from the file's metadata; zero if unknown
 	usesCurrentDate bool            // the file may show the current date
 	usedWarmProcess bool            // in the last step
-	fonts           map[string]bool // fonts known to be used by text
+	usedFonts       map[string]bool // fonts known to be used by text
 }
 
 func (r *conversion) file() string { return r.pathFor(r.step, r.format) }
@@ -227,13 +227,13 @@ func (r *conversion) prepare() error {
 func (r *conversion) partEditors() func(part string) func([]byte) []byte {
 	switch r.format {
 	case docx:
-		return wordEditors(readWordStyles(r.file()), r.fonts)
+		return wordEditors(readWordStyles(r.file()), r.usedFonts)
 	case xlsx:
 		return r.scanCellFonts().wrapEditors(editSheets(r.savedAt))
 	case pptx:
-		return editSlides(readSlideFonts(r.file()), r.fonts)
+		return editSlides(readSlideFonts(r.file()), r.usedFonts)
 	case odt, odp:
-		return editODF(readODFStyles(r.file()), r.fonts)
+		return editODF(readODFStyles(r.file()), r.usedFonts)
 	}
 	return nil
 }
@@ -249,7 +249,7 @@ func (r *conversion) convert(ctx context.Context, to fileFormat, filter string) 
 	if r.format == html {
 		args = append([]string{"--infilter=HTML (StarWriter)"}, args...)
 	}
-	output, err := r.c.sandbox.run(ctx, r, args)
+	output, err := r.converter.sandbox.run(ctx, r, args)
 	if errors.Is(err, errTimeout) {
 		return document.Refuse(document.CodeTimeout, "%v", err)
 	}
@@ -261,7 +261,7 @@ func (r *conversion) convert(ctx context.Context, to fileFormat, filter string) 
 			r.usesCurrentDate = true
 			return r.convert(ctx, to, filter)
 		}
-		r.c.log.Info("LibreOffice produced no output", "kind", r.format, "error", err, "output", output)
+		r.converter.log.Info("LibreOffice produced no output", "kind", r.format, "error", err, "output", output)
 		return document.Refuse(document.CodeBroken, "LibreOffice cannot read it")
 	}
 	r.advance(to)

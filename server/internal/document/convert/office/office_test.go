@@ -349,7 +349,7 @@ func TestUnconvertibleFilesAreRefused(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	c.program = ""
+	c.libreOfficePath = ""
 	if err := c.Convert(t.Context(), ok, expectNoPDF(t)); !errors.Is(err, &document.Refusal{Code: document.CodeNoOffice}) {
 		t.Errorf("without LibreOffice: %v", err)
 	}

@@ -15,19 +15,19 @@ import (
 	"phonghop/test/prereq"
 )
 
-// sample is an input file and its expected output.
-type sample struct {
-	name     string
-	file     string
-	saveAs   fileFormat // format that LibreOffice first saves it in; "" for none
-	pages    int
-	wants    []string // "lacks X" means that font X was substituted
-	unwanted []string
+// officeSample is an input file and its expected output.
+type officeSample struct {
+	name          string
+	file          string
+	saveAs        fileFormat // format that LibreOffice first saves it in; "" for none
+	wantPages     int
+	wantTexts     []string // "lacks X" means that font X was substituted
+	unwantedTexts []string
 }
 
 // convertBatch runs one step for many files in a single LibreOffice process, because startup dominates the time. All
 // other steps are the normal ones.
-func convertBatch(t *testing.T, c *Converter, to fileFormat, how string, runs []*conversion, at time.Time) {
+func convertBatch(t *testing.T, c *Converter, to fileFormat, filter string, runs []*conversion, at time.Time) {
 	t.Helper()
 	if len(runs) == 0 {
 		return
@@ -36,7 +36,7 @@ func convertBatch(t *testing.T, c *Converter, to fileFormat, how string, runs []
 	if err != nil {
 		t.Fatal(err)
 	}
-	args := []string{"--convert-to", how, "--outdir", filepath.Join(dir, "out")}
+	args := []string{"--convert-to", filter, "--outdir", filepath.Join(dir, "out")}
 	for n, r := range runs {
 		from := filepath.Join(dir, fmt.Sprintf("%02d.%s", n, r.format))
 		if err := os.Rename(r.file(), from); err != nil {
@@ -46,7 +46,7 @@ func convertBatch(t *testing.T, c *Converter, to fileFormat, how string, runs []
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), runTimeout)
 	defer cancel()
-	cmd, err := c.sandbox.command(ctx, c.program, dir, c.sandbox.bwrap, at, args)
+	cmd, err := c.sandbox.command(ctx, c.libreOfficePath, dir, c.sandbox.bwrap, at, args)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -81,7 +81,7 @@ func TestFilesFromDifferentProducers(t *testing.T) {
 		if err != nil || format == unknown {
 			t.Fatalf("%s: %q, %v", s.name, format, err)
 		}
-		runs[n] = &conversion{c: c, dir: filepath.Join(c.dir, fmt.Sprintf("run-%d", n)), format: format, fonts: map[string]bool{}}
+		runs[n] = &conversion{converter: c, dir: filepath.Join(c.dir, fmt.Sprintf("run-%d", n)), format: format, usedFonts: map[string]bool{}}
 		if err := runs[n].copyIn(s.file); err != nil {
 			t.Fatal(err)
 		}
@@ -92,7 +92,7 @@ func TestFilesFromDifferentProducers(t *testing.T) {
 	for to, batch := range saved {
 		convertBatch(t, c, to, string(to), batch, sampleSaveTime)
 	}
-	checkPasswordDetection(t, runs[slices.IndexFunc(samples, func(s sample) bool { return s.saveAs == doc })].file())
+	checkPasswordDetection(t, runs[slices.IndexFunc(samples, func(s officeSample) bool { return s.saveAs == doc })].file())
 	old := map[fileFormat][]*conversion{}
 	for n, r := range runs {
 		if format, err := detectFormat(r.file()); err != nil || format != r.format {
@@ -122,12 +122,12 @@ func TestFilesFromDifferentProducers(t *testing.T) {
 				t.Fatal(err)
 			}
 			text := strings.Join(strings.FieldsFunc(string(data), func(r rune) bool { return r == ' ' || r == '\n' }), " ")
-			for _, font := range c.missingFonts(runs[n].fonts) {
+			for _, font := range c.missingFonts(runs[n].usedFonts) {
 				text += " lacks " + font
 			}
-			assertText(t, text, s.wants, s.unwanted...)
-			if pages := strings.Count(text, "\f"); pages != s.pages {
-				t.Errorf("got %d pages, want %d: %s", pages, s.pages, text)
+			assertText(t, text, s.wantTexts, s.unwantedTexts...)
+			if pages := strings.Count(text, "\f"); pages != s.wantPages {
+				t.Errorf("got %d pages, want %d: %s", pages, s.wantPages, text)
 			}
 		})
 	}

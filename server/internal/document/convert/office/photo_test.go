@@ -39,7 +39,7 @@ func TestPhotosNeedNoOffice(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	c.program = ""
+	c.libreOfficePath = ""
 	for n, head := range []string{"\xff\xd8\xff\xe1 and more of it", "\x89PNG\r\n\x1a\n and more", "II*\x00 and more of it", "MM\x00* and more of it"} {
 		taken := false
 		err := c.Convert(t.Context(), writeTempFile(t, "x.docx", []byte(head)), func(pdf string, _ []string) error {
@@ -66,7 +66,7 @@ func TestHEICIsRotatedExactlyOnce(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	c.program = "" // it needs no LibreOffice
+	c.libreOfficePath = "" // it needs no LibreOffice
 	from := writeTempFile(t, "IMG_0001.HEIC", portraitHEIC)
 	for _, bwrap := range availableSandboxes(c) {
 		c.sandbox.bwrap = bwrap
@@ -90,7 +90,7 @@ func TestHEICIsRotatedExactlyOnce(t *testing.T) {
 	if !errors.Is(err, &document.Refusal{Code: document.CodeBroken}) {
 		t.Errorf("cut off: %v", err)
 	}
-	c.heic = ""
+	c.heicDecoderPath = ""
 	if err := c.Convert(t.Context(), from, expectNoPDF(t)); !errors.Is(err, &document.Refusal{Code: document.CodeHEIC}) {
 		t.Errorf("without a decoder: %v", err)
 	}

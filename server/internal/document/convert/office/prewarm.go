@@ -19,7 +19,7 @@ import (
 type warmProcess struct {
 	dir       string
 	startedAt time.Time
-	idle      *time.Timer // kills the process if it stays unused
+	idleTimer *time.Timer // kills the process if it stays unused
 	cancel    context.CancelFunc
 	exited    chan struct{}
 }
@@ -27,7 +27,7 @@ type warmProcess struct {
 // prewarmer keeps one LibreOffice process ready while files keep arriving, because startup takes most of the time for
 // a short document.
 type prewarmer struct {
-	c *Converter
+	converter *Converter
 
 	mu      sync.Mutex
 	waiting *warmProcess
@@ -52,22 +52,22 @@ const (
 func (s *prewarmer) start() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.closed || s.waiting != nil || len(s.c.sandbox.bwrap) == 0 {
+	if s.closed || s.waiting != nil || len(s.converter.sandbox.bwrap) == 0 {
 		return
 	}
-	dir, err := os.MkdirTemp(s.c.dir, "run-")
+	dir, err := os.MkdirTemp(s.converter.dir, "run-")
 	if err != nil {
 		return // the next conversion is only slower
 	}
 	ctx, cancel := context.WithCancel(context.Background())
-	w := &warmProcess{dir: dir, startedAt: time.Now(), idle: time.AfterFunc(warmIdleTimeout, cancel), cancel: cancel, exited: make(chan struct{})}
-	bwrap, tmpDir := slices.Clone(s.c.sandbox.bwrap), filepath.Join(dir, "tmp")
+	w := &warmProcess{dir: dir, startedAt: time.Now(), idleTimer: time.AfterFunc(warmIdleTimeout, cancel), cancel: cancel, exited: make(chan struct{})}
+	bwrap, tmpDir := slices.Clone(s.converter.sandbox.bwrap), filepath.Join(dir, "tmp")
 	at := slices.Index(bwrap, "--tmpfs") // replace the tmpfs with a directory that the server can see
 	bwrap = slices.Replace(bwrap, at, at+2, "--bind", tmpDir, "/tmp")
 	err = os.Mkdir(tmpDir, 0o700)
 	var cmd *exec.Cmd
 	if err == nil {
-		cmd, err = s.c.sandbox.command(ctx, s.c.program, dir, bwrap, time.Time{}, nil)
+		cmd, err = s.converter.sandbox.command(ctx, s.converter.libreOfficePath, dir, bwrap, time.Time{}, nil)
 	}
 	if err == nil {
 		cmd.Stdout = io.Discard // uses a pipe, so Wait waits for all child processes, not only bubblewrap
@@ -99,7 +99,7 @@ func (s *prewarmer) take() *warmProcess {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	w := s.waiting
-	if w == nil || time.Since(w.startedAt) < minStartupTime || w.socketName() == "" || !w.idle.Stop() {
+	if w == nil || time.Since(w.startedAt) < minStartupTime || w.socketName() == "" || !w.idleTimer.Stop() {
 		return nil
 	}
 	s.waiting = nil

@@ -70,7 +70,7 @@ func TestWarmProcessConvertsNextFile(t *testing.T) {
 	if c.prewarmer.waiting == nil || c.prewarmer.waiting.dir != first {
 		t.Error("a conversion with a date used the prewarmed process that has none")
 	}
-	c.program = "/nowhere" // no new process can start
+	c.libreOfficePath = "/nowhere" // no new process can start
 	text, _ := convertToText(t, c, writeDocx(t, paragraph(plainRun("Tờ trình"))))
 	assertText(t, text, []string{"Tờ trình"})
 	if _, err := os.Stat(first); !os.IsNotExist(err) {
@@ -99,7 +99,7 @@ func BenchmarkConvertWord(b *testing.B) {
 	var bare, first, second time.Duration
 	for b.Loop() {
 		bare += timed(func() error {
-			return exec.CommandContext(b.Context(), c.program, "-env:UserInstallation=file://"+b.TempDir(), "--headless", "--convert-to", "pdf", "--outdir", b.TempDir(), from).Run() //nolint:gosec // LibreOffice
+			return exec.CommandContext(b.Context(), c.libreOfficePath, "-env:UserInstallation=file://"+b.TempDir(), "--headless", "--convert-to", "pdf", "--outdir", b.TempDir(), from).Run() //nolint:gosec // LibreOffice
 		})
 		first += timed(ours)
 		if len(c.sandbox.bwrap) > 0 {

@@ -43,7 +43,7 @@ func inFont(font, text string) string {
 }
 
 // wordSamples returns files as written by Word and compatible programs.
-func wordSamples(t *testing.T) []sample {
+func wordSamples(t *testing.T) []officeSample {
 	t.Helper()
 	root := func(name, body string) string { return "<w:" + name + wordNames + ">" + body + "</w:" + name + ">" }
 	grid := func(width int, cells ...string) string {
@@ -83,47 +83,47 @@ func wordSamples(t *testing.T) []sample {
 	remarks := docxPart{"comments", root("comments", `<w:comment w:id="0" w:author="A">`+paragraph(plainRun("ý kiến riêng"))+`</w:comment>`)}
 	changes := []string{"Điều 1 mới thêm và chỗ mới"}
 	hidden := []string{"đã xóa", "chỗ cũ", "ý kiến riêng"}
-	return []sample{
-		{name: "Word: header, footer and another first page", pages: 2, wants: []string{"mở đầu 1 \fHỘI ĐỒNG NHÂN DÂN TỈNH phần sau Trang 2"},
+	return []officeSample{
+		{name: "Word: header, footer and another first page", wantPages: 2, wantTexts: []string{"mở đầu 1 \fHỘI ĐỒNG NHÂN DÂN TỈNH phần sau Trang 2"},
 			file: writeDocxWithParts(t, paragraph(plainRun("mở đầu")+pageBreak)+paragraph(plainRun("phần sau"))+`<w:sectPr><w:headerReference w:type="default" r:id="x0"/><w:footerReference w:type="default" r:id="x1"/><w:footerReference w:type="first" r:id="x2"/><w:pgSz w:w="11906" w:h="16838"/><w:titlePg/></w:sectPr>`,
 				docxPart{"header1", root("hdr", paragraph(plainRun("HỘI ĐỒNG NHÂN DÂN TỈNH")))}, docxPart{"footer1", root("ftr", paragraph(plainRun("Trang ")+complexField("PAGE", "9")))}, docxPart{"footer2", root("ftr", paragraph(complexField("PAGE", "9")))})},
-		{name: "Word: tracked changes and comments", pages: 1, wants: append([]string{"Điều 2"}, changes...), unwanted: hidden,
+		{name: "Word: tracked changes and comments", wantPages: 1, wantTexts: append([]string{"Điều 2"}, changes...), unwantedTexts: hidden,
 			file: writeDocxWithParts(t, changed, remarks)},
-		{name: "Word: a table in a table", pages: 1, wants: []string{"Thu 1.200 Chi 950"},
+		{name: "Word: a table in a table", wantPages: 1, wantTexts: []string{"Thu 1.200 Chi 950"},
 			file: writeDocxWithParts(t, grid(4000, paragraph(plainRun("Thu")), grid(1800, paragraph(plainRun("1.200")), paragraph(plainRun("Chi 950")))+"<w:p/>")+"<w:p/>")},
-		{name: "Word: a box of text", pages: 1, wants: []string{"trước CÔNG VĂN ĐẾN số 15 sau"}, file: writeDocxWithParts(t, paragraph(plainRun("trước"))+paragraph(shape)+paragraph(plainRun("sau")))},
-		{name: "Word: numbered articles", pages: 1, wants: []string{"Điều 1. Phạm vi a) xã b) phường Điều 2. Hiệu lực"},
+		{name: "Word: a box of text", wantPages: 1, wantTexts: []string{"trước CÔNG VĂN ĐẾN số 15 sau"}, file: writeDocxWithParts(t, paragraph(plainRun("trước"))+paragraph(shape)+paragraph(plainRun("sau")))},
+		{name: "Word: numbered articles", wantPages: 1, wantTexts: []string{"Điều 1. Phạm vi a) xã b) phường Điều 2. Hiệu lực"},
 			file: writeDocxWithParts(t, article(0, "Phạm vi")+article(1, "xã")+article(1, "phường")+article(0, "Hiệu lực"),
 				docxPart{"numbering", root("numbering", `<w:abstractNum w:abstractNumId="0">`+level(0, "decimal", "Điều %1.")+level(1, "lowerLetter", "%2)")+`</w:abstractNum><w:num w:numId="1"><w:abstractNumId w:val="0"/></w:num>`)})},
-		{name: "Word: footnotes", pages: 1, wants: []string{"Dự toán1 năm 2027", "1 Đã trừ phần bổ sung"},
+		{name: "Word: footnotes", wantPages: 1, wantTexts: []string{"Dự toán1 năm 2027", "1 Đã trừ phần bổ sung"},
 			file: writeDocxWithParts(t, paragraph(plainRun("Dự toán")+`<w:r><w:rPr><w:vertAlign w:val="superscript"/></w:rPr><w:footnoteReference w:id="2"/></w:r>`+plainRun(" năm 2027")),
 				docxPart{"footnotes", root("footnotes", note("0", ` w:type="separator"`, "<w:r><w:separator/></w:r>")+note("1", ` w:type="continuationSeparator"`, "<w:r><w:continuationSeparator/></w:r>")+note("2", "", `<w:r><w:footnoteRef/></w:r>`+plainRun(" Đã trừ phần bổ sung")))})},
-		{name: "Word: document property and mail merge fields", pages: 1, unwanted: []string{"Error"},
-			wants: []string{"Kính gửi ông Nguyễn Văn A: Tờ trình số 12, xem Phụ lục 2 trang 7, mục lục trang 1"},
+		{name: "Word: document property and mail merge fields", wantPages: 1, unwantedTexts: []string{"Error"},
+			wantTexts: []string{"Kính gửi ông Nguyễn Văn A: Tờ trình số 12, xem Phụ lục 2 trang 7, mục lục trang 1"},
 			file: writeDocxWithParts(t, paragraph(plainRun("Kính gửi ")+complexField(`IF "Nam" = "Nam" "ông" "bà"`, "ông")+plainRun(" ")+complexField("MERGEFIELD Ten", "Nguyễn Văn A")+plainRun(": ")+complexField("TITLE", "Tờ trình")+plainRun(" số ")+
 				complexField("DOCPROPERTY So", "12")+plainRun(", xem ")+complexField(`REF _Ref1 \h`, "Phụ lục 2")+plainRun(" trang ")+complexField(`PAGEREF _Ref1 \h`, "7")+plainRun(", mục lục trang ")+complexField(`PAGEREF _Toc1 \h`, "3"))+paragraph(`<w:bookmarkStart w:id="7" w:name="_Toc1"/>`+plainRun("Điều 1")+`<w:bookmarkEnd w:id="7"/>`))},
-		{name: "Word: forms to fill in", pages: 1, wants: []string{"Hà Nội, ngày 9 tháng 5 năm 2026", "Độ mật: Thường"},
+		{name: "Word: forms to fill in", wantPages: 1, wantTexts: []string{"Hà Nội, ngày 9 tháng 5 năm 2026", "Độ mật: Thường"},
 			file: writeDocxWithParts(t, paragraph(plainRun("Hà Nội, ")+`<w:sdt><w:sdtPr><w:date w:fullDate="2026-05-09T00:00:00Z"><w:dateFormat w:val="dd/MM/yyyy"/><w:lid w:val="vi-VN"/></w:date></w:sdtPr><w:sdtContent>`+plainRun("ngày 9 tháng 5 năm 2026")+`</w:sdtContent></w:sdt>`)+
 				paragraph(plainRun("Độ mật: ")+`<w:sdt><w:sdtPr><w:dropDownList><w:listItem w:displayText="Mật" w:value="1"/><w:listItem w:displayText="Thường" w:value="2"/></w:dropDownList></w:sdtPr><w:sdtContent>`+plainRun("Thường")+`</w:sdtContent></w:sdt>`))},
-		{name: "Google Docs", pages: 1, wants: []string{"Kế hoạch chuyển đổi số", "Cổng dịch vụ công", "lacks Montserrat"},
+		{name: "Google Docs", wantPages: 1, wantTexts: []string{"Kế hoạch chuyển đổi số", "Cổng dịch vụ công", "lacks Montserrat"},
 			file: writeDocxWithParts(t, paragraph(`<w:pPr><w:rPr/></w:pPr><w:r w:rsidDel="00000000" w:rsidR="00000000" w:rsidRPr="00000000"><w:rPr><w:rFonts w:ascii="Montserrat" w:cs="Montserrat" w:eastAsia="Montserrat" w:hAnsi="Montserrat"/><w:rtl w:val="0"/></w:rPr><w:t xml:space="preserve">Kế hoạch chuyển đổi số</w:t></w:r>`)+
 				paragraph(`<w:hyperlink w:anchor="a">`+plainRun("Cổng dịch vụ công")+`</w:hyperlink>`)+`<w:sectPr><w:pgSz w:h="16834" w:w="11909" w:orient="portrait"/><w:pgNumType w:start="1"/></w:sectPr>`)},
-		{name: "WPS Office", pages: 1, wants: []string{"Thông báo kết luận của Chủ tịch Ủy ban"}, unwanted: []string{"lacks"},
+		{name: "WPS Office", wantPages: 1, wantTexts: []string{"Thông báo kết luận của Chủ tịch Ủy ban"}, unwantedTexts: []string{"lacks"},
 			file: writeDocxWithParts(t, paragraph(`<w:r><w:rPr><w:rFonts w:hint="default" w:ascii="Times New Roman" w:hAnsi="Times New Roman" w:eastAsia="SimSun" w:cs="Times New Roman"/><w:lang w:val="vi-VN" w:eastAsia="zh-CN"/></w:rPr><w:t>Thông báo kết luận của Chủ tịch Ủy ban</w:t></w:r>`)+
 				`<w:sectPr><w:pgSz w:w="11906" w:h="16838"/><w:cols w:space="720" w:num="1"/><w:docGrid w:type="lines" w:linePitch="312" w:charSpace="0"/></w:sectPr>`)},
-		{name: "macro-enabled file with custom namespace prefixes", pages: 1, wants: []string{"Tờ trình về 12"}, file: writeArchive(t, "x.docm", macros)},
-		{name: "Word: strict Open XML", pages: 1, wants: append([]string{"Quyết định số 12"}, changes...), unwanted: hidden, file: writeArchive(t, "x.docx", strict)},
-		{name: "Word 97, in TCVN3", saveAs: doc, pages: 1, wants: append([]string{"UỶ BAN NHÂN DÂN phường", "lacks UTM Avo", "Hà Nội, 08/05/2026"}, changes...), unwanted: hidden,
+		{name: "macro-enabled file with custom namespace prefixes", wantPages: 1, wantTexts: []string{"Tờ trình về 12"}, file: writeArchive(t, "x.docm", macros)},
+		{name: "Word: strict Open XML", wantPages: 1, wantTexts: append([]string{"Quyết định số 12"}, changes...), unwantedTexts: hidden, file: writeArchive(t, "x.docx", strict)},
+		{name: "Word 97, in TCVN3", saveAs: doc, wantPages: 1, wantTexts: append([]string{"UỶ BAN NHÂN DÂN phường", "lacks UTM Avo", "Hà Nội, 08/05/2026"}, changes...), unwantedTexts: hidden,
 			file: writeDocxWithParts(t, changed+paragraph(plainRun("Hà Nội, ")+complexField(`DATE \@ "dd/MM/yyyy"`, "9/5/2026"))+paragraph(inFont(".VnTimeH", "Uû ban nh©n d©n ")+inFont(".VnTime", "ph\u00adêng")+inFont("UTM Avo", " số 5")), remarks)},
-		{name: "rich text in two fonts", pages: 1, wants: []string{"Tờ trình Uỷ ban", "lacks UVN Bay Buom"},
+		{name: "rich text in two fonts", wantPages: 1, wantTexts: []string{"Tờ trình Uỷ ban", "lacks UVN Bay Buom"},
 			file: writeTempFile(t, "x.doc", []byte(`{\rtf1\ansi\ansicpg1252\uc1{\fonttbl{\f0\froman\fcharset0 Times New Roman;}{\f1\fnil\fcharset0 .VnTime;}{\f2\fnil\fcharset0 UVN Bay Buom;}}\f0 T\u7901? tr\'ecnh \f1 U\'fb ban \f2 x}`))},
-		{name: "LibreOffice Writer", saveAs: odt, pages: 1, wants: append([]string{"lacks UTM Avo", "UỶ BAN", "Hà Nội, 08/05/2026"}, changes...), unwanted: hidden,
+		{name: "LibreOffice Writer", saveAs: odt, wantPages: 1, wantTexts: append([]string{"lacks UTM Avo", "UỶ BAN", "Hà Nội, 08/05/2026"}, changes...), unwantedTexts: hidden,
 			file: writeDocxWithParts(t, changed+paragraph(plainRun("Hà Nội, ")+complexField(`DATE \@ "dd/MM/yyyy"`, "9/5/2026"))+paragraph(inFont("UTM Avo", "số 5 ")+inFont(".VnTimeH", "Uû ban")), remarks)},
 	}
 }
 
 // excelSamples returns files as written by Excel and compatible programs.
-func excelSamples(t *testing.T) []sample {
+func excelSamples(t *testing.T) []officeSample {
 	t.Helper()
 	text := func(cell, text string) string {
 		return `<c r="` + cell + `" t="inlineStr"><is><t>` + text + `</t></is></c>`
@@ -145,19 +145,19 @@ func excelSamples(t *testing.T) []sample {
 		long += fmt.Sprintf(`<row r="%d"><c r="A%d"><v>%d</v></c></row>`, n, n, n)
 	}
 	rare := singleCellWorkbook(t, "UTM Avo", "Tờ trình về dự toán")
-	return []sample{
-		{name: "Excel: an area to print, hidden rows and columns", pages: 1, wants: []string{"trong vùng"}, unwanted: []string{"ngoài vùng", "dòng ẩn", "cột ẩn", "số nháp"},
+	return []officeSample{
+		{name: "Excel: an area to print, hidden rows and columns", wantPages: 1, wantTexts: []string{"trong vùng"}, unwantedTexts: []string{"ngoài vùng", "dòng ẩn", "cột ẩn", "số nháp"},
 			file: book(`<row r="1">`+text("A1", "trong vùng")+text("C1", "cột ẩn")+text("F1", "ngoài vùng")+`</row><row r="2" hidden="1">`+text("A2", "dòng ẩn")+`</row>`, func(p map[string]string) {
 				named("Print_Area", "$A$1:$D$3")(p)
 				p["xl/worksheets/sheet1.xml"] = strings.Replace(p["xl/worksheets/sheet1.xml"], "</cols>", `<col min="3" max="3" width="12" hidden="1"/></cols>`, 1)
 			})},
-		{name: "Excel: titles on each page", pages: 2, wants: []string{"STT 2 3", "STT 58"}, file: book(long, named("Print_Titles", "$1:$1"))},
-		{name: "Excel: a sum in a column as wide as it is in Calibri", pages: 1, wants: []string{"1.234.567.890,50"}, unwanted: []string{"#"}, file: singleCellWorkbook(t, "Calibri", 1234567890.5)},
-		{name: "Excel: a font that is not there", pages: 1, wants: []string{"Tờ trình", "lacks UTM Avo"}, file: rare},
-		{name: "workbook written by a library", pages: 1, wants: []string{"Quý 1 ", "Quý 30"}, file: workbook(t)},
-		{name: "Excel 97", saveAs: xls, pages: 1, wants: []string{"Tờ trình về dự toán", "dự toán 08/05/2026", "Ngày in 08/05/2026"}, unwanted: []string{"số nháp", "19/03/2026"},
+		{name: "Excel: titles on each page", wantPages: 2, wantTexts: []string{"STT 2 3", "STT 58"}, file: book(long, named("Print_Titles", "$1:$1"))},
+		{name: "Excel: a sum in a column as wide as it is in Calibri", wantPages: 1, wantTexts: []string{"1.234.567.890,50"}, unwantedTexts: []string{"#"}, file: singleCellWorkbook(t, "Calibri", 1234567890.5)},
+		{name: "Excel: a font that is not there", wantPages: 1, wantTexts: []string{"Tờ trình", "lacks UTM Avo"}, file: rare},
+		{name: "workbook written by a library", wantPages: 1, wantTexts: []string{"Quý 1 ", "Quý 30"}, file: workbook(t)},
+		{name: "Excel 97", saveAs: xls, wantPages: 1, wantTexts: []string{"Tờ trình về dự toán", "dự toán 08/05/2026", "Ngày in 08/05/2026"}, unwantedTexts: []string{"số nháp", "19/03/2026"},
 			file: book(`<row r="1">`+text("A1", "Tờ trình về dự toán")+`</row><row r="2"><c r="B2" s="2"><f>TODAY()</f><v>46100</v></c></row>`, nil)},
-		{name: "LibreOffice Calc", saveAs: ods, pages: 1, wants: []string{"Tờ trình về dự toán", "lacks UTM Avo"}, file: rare},
+		{name: "LibreOffice Calc", saveAs: ods, wantPages: 1, wantTexts: []string{"Tờ trình về dự toán", "lacks UTM Avo"}, file: rare},
 	}
 }
 

@@ -98,13 +98,13 @@ func (c sandbox) run(ctx context.Context, r *conversion, args []string) (output 
 	ctx, cancel := context.WithTimeoutCause(ctx, runTimeout, errTimeout)
 	defer cancel()
 	if !r.usesCurrentDate {
-		if s := r.c.prewarmer.take(); s != nil {
+		if s := r.converter.prewarmer.take(); s != nil {
 			defer s.kill()
 			r.usedWarmProcess = true
 			return "", s.execute(ctx, args)
 		}
 	}
-	cmd, err := c.command(ctx, r.c.program, r.dir, c.bwrap, r.savedAt, args)
+	cmd, err := c.command(ctx, r.converter.libreOfficePath, r.dir, c.bwrap, r.savedAt, args)
 	if err != nil {
 		return "", err
 	}
@@ -117,9 +117,9 @@ func (c sandbox) run(ctx context.Context, r *conversion, args []string) (output 
 	return strings.TrimSpace(out.String()), err
 }
 
-// command builds a sandboxed LibreOffice command with a fresh profile in dir. If saved is not zero, LibreOffice sees
+// command builds a sandboxed LibreOffice command with a fresh profile in dir. If savedAt is not zero, LibreOffice sees
 // it as the current time.
-func (c sandbox) command(ctx context.Context, program, dir string, bwrap []string, saved time.Time, args []string) (*exec.Cmd, error) {
+func (c sandbox) command(ctx context.Context, program, dir string, bwrap []string, savedAt time.Time, args []string) (*exec.Cmd, error) {
 	profile := filepath.Join(dir, "profile")
 	if err := os.RemoveAll(profile); err != nil {
 		return nil, err
@@ -128,8 +128,8 @@ func (c sandbox) command(ctx context.Context, program, dir string, bwrap []strin
 		return nil, err
 	}
 	command := append(append([]string{}, bwrap...), c.prlimit...)
-	if c.faketime != "" && !saved.IsZero() {
-		command = append(command, c.faketime, "-f", saved.In(vietnamZone).Format("@2006-01-02 15:04:05"))
+	if c.faketime != "" && !savedAt.IsZero() {
+		command = append(command, c.faketime, "-f", savedAt.In(vietnamZone).Format("@2006-01-02 15:04:05"))
 	}
 	command = append(command, program, "-env:UserInstallation="+fileURL(profile), "--headless", "--norestore", "--nologo", "--nolockcheck")
 	command = append(command, args...)

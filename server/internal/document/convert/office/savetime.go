@@ -39,7 +39,7 @@ func saveTimeFromXML(data []byte) (at time.Time) {
 		switch {
 		case e.start != nil:
 			element = e.start.Name.Local
-		case e.end != "":
+		case e.endTagName != "":
 			element = ""
 		case element == "modified" || element == "date":
 			for _, layout := range []string{time.RFC3339, "2006-01-02T15:04:05.999999999"} {

@@ -10,15 +10,15 @@ import (
 	"github.com/xuri/excelize/v2"
 )
 
-// editSheets returns edits that keep sheets as their author saw them and fit each to one page wide. saved replaces the
+// editSheets returns edits that keep sheets as their author saw them and fit each to one page wide. savedAt replaces the
 // current date in headers and footers.
-func editSheets(saved time.Time) func(name string) func([]byte) []byte {
+func editSheets(savedAt time.Time) func(name string) func([]byte) []byte {
 	return func(name string) func([]byte) []byte {
 		if path.Dir(name) != "xl/worksheets" || path.Ext(name) != ".xml" {
 			return nil
 		}
 		return func(data []byte) []byte {
-			s := &sheetEditor{xmlEditor: xmlEditor{data: data}, saved: saved}
+			s := &sheetEditor{xmlEditor: xmlEditor{data: data}, saved: savedAt}
 			if !s.walk(s.visit) {
 				return data
 			}
@@ -56,76 +56,76 @@ type sheetEditor struct {
 	hasColumnBreaks              bool // manual page breaks between columns
 }
 
-func (s *sheetEditor) visit(e xmlToken) {
+func (s *sheetEditor) visit(token xmlToken) {
 	switch {
-	case e.start != nil:
-		s.path = append(s.path, e.start.Name.Local)
-		s.onStart(e)
-	case e.end != "":
-		s.onEnd(e)
+	case token.start != nil:
+		s.path = append(s.path, token.start.Name.Local)
+		s.onStart(token)
+	case token.endTagName != "":
+		s.onEnd(token)
 		s.path = s.path[:max(0, len(s.path)-1)]
 	case len(s.path) > 1 && s.path[len(s.path)-2] == "headerFooter":
 		if day := s.saved.In(vietnamZone); !s.saved.IsZero() { // && is a literal ampersand
 			codes := strings.NewReplacer("&amp;&amp;", "&amp;&amp;", "&amp;D", day.Format("02/01/2006"), "&amp;T", day.Format("15:04"))
-			s.replace(e.from, e.to, codes.Replace(string(s.data[e.from:e.to])))
+			s.replace(token.from, token.to, codes.Replace(string(s.data[token.from:token.to])))
 		}
-	case len(s.path) > 1 && s.path[len(s.path)-1] == "v" && len(e.text) > 0:
+	case len(s.path) > 1 && s.path[len(s.path)-1] == "v" && len(token.text) > 0:
 		s.hasValue = true
 	}
 }
 
-func (s *sheetEditor) onStart(e xmlToken) {
-	name := e.start.Name.Local
+func (s *sheetEditor) onStart(token xmlToken) {
+	name := token.start.Name.Local
 	switch name {
 	case "worksheet":
-		s.root = e
+		s.root = token
 	case "sheetPr":
-		s.props = e
+		s.props = token
 	case "pageSetUpPr":
-		s.fitProps = e
+		s.fitProps = token
 	case "pageSetup":
-		s.setup = e
+		s.setup = token
 	case "colBreaks":
 		s.hasColumnBreaks = true
 	case "c":
 		s.formula, s.hasValue = textEdit{}, false
-		if column, _, err := excelize.CellNameToCoordinates(e.attr("r")); err == nil {
+		if column, _, err := excelize.CellNameToCoordinates(token.attr("r")); err == nil {
 			s.columns = max(s.columns, column)
 		}
 	case "f":
-		s.formula.from = e.from
+		s.formula.from = token.from
 	case "col":
-		s.recordColumnWidth(e)
+		s.recordColumnWidth(token)
 	}
 	if len(s.path) == 2 && !s.hasSetupOffset && slices.Contains(elementsAfterPageSetup, name) {
-		s.setupOffset, s.hasSetupOffset = e.from, true
+		s.setupOffset, s.hasSetupOffset = token.from, true
 	}
 }
 
-func (s *sheetEditor) onEnd(e xmlToken) {
-	switch e.end {
+func (s *sheetEditor) onEnd(token xmlToken) {
+	switch token.endTagName {
 	case "f":
-		s.formula.to = e.to
+		s.formula.to = token.to
 	case "c": // drop the formula and keep its cached value, so that TODAY() does not change
 		if s.hasValue && s.formula.to > 0 {
 			s.replace(s.formula.from, s.formula.to, "")
 		}
 	case "worksheet":
 		if !s.hasSetupOffset {
-			s.setupOffset, s.hasSetupOffset = e.from, true
+			s.setupOffset, s.hasSetupOffset = token.from, true
 		}
 	}
 }
 
 // recordColumnWidth records the width of a column range. Hidden columns have width 0.
-func (s *sheetEditor) recordColumnWidth(e xmlToken) {
-	first, err := strconv.Atoi(e.attr("min"))
-	last, lastErr := strconv.Atoi(e.attr("max"))
-	width, widthErr := strconv.ParseFloat(e.attr("width"), 64)
+func (s *sheetEditor) recordColumnWidth(token xmlToken) {
+	first, err := strconv.Atoi(token.attr("min"))
+	last, lastErr := strconv.Atoi(token.attr("max"))
+	width, widthErr := strconv.ParseFloat(token.attr("width"), 64)
 	if err != nil || lastErr != nil || widthErr != nil || first < 1 {
 		return
 	}
-	if hidden := e.attr("hidden"); hidden == "1" || hidden == "true" {
+	if hidden := token.attr("hidden"); hidden == "1" || hidden == "true" {
 		width = 0
 	}
 	if s.widths == nil {
@@ -183,14 +183,14 @@ func (s *sheetEditor) fitToPageWidth() {
 }
 
 // setAttrs sets attributes on a start tag.
-func (s *sheetEditor) setAttrs(e xmlToken, to map[string]string) {
-	tag := string(s.data[e.from:e.to])
+func (s *sheetEditor) setAttrs(token xmlToken, to map[string]string) {
+	tag := string(s.data[token.from:token.to])
 	end := ">"
 	if strings.HasSuffix(tag, "/>") {
 		end = "/>"
 	}
-	out := "<" + s.prefix(e) + e.start.Name.Local
-	for _, a := range e.start.Attr {
+	out := "<" + s.prefix(token) + token.start.Name.Local
+	for _, a := range token.start.Attr {
 		if _, replaced := to[a.Name.Local]; !replaced {
 			name := a.Name.Local
 			if a.Name.Space != "" {
@@ -204,7 +204,7 @@ func (s *sheetEditor) setAttrs(e xmlToken, to map[string]string) {
 			out += " " + name + `="` + v + `"`
 		}
 	}
-	s.replace(e.from, e.to, out+end)
+	s.replace(token.from, token.to, out+end)
 }
 
 func escapeXML(text string) string {

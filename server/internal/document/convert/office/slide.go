@@ -7,13 +7,13 @@ import (
 
 // editSlides returns edits that keep the dates and text of a presentation as its author saw them, and records the
 // fonts in use.
-func editSlides(t slideFontMap, used map[string]bool) func(name string) func([]byte) []byte {
+func editSlides(t slideFontMap, usedFonts map[string]bool) func(name string) func([]byte) []byte {
 	return func(name string) func([]byte) []byte {
 		switch folder := path.Dir(name); {
 		case path.Ext(name) != ".xml" || !strings.HasPrefix(folder, "ppt/slide"):
 			return nil
 		case folder == "ppt/slides":
-			return func(data []byte) []byte { return transcodeSlide(freezeDates(data), t[name], used) }
+			return func(data []byte) []byte { return transcodeSlide(freezeDates(data), t[name], usedFonts) }
 		}
 		return func(data []byte) []byte { return transcodeSlide(freezeDates(data), slideFonts{}, map[string]bool{}) } // layouts and masters hold only placeholder text
 	}
@@ -30,10 +30,10 @@ func freezeDates(data []byte) []byte {
 			editor.replace(e.from, e.to, "<"+editor.prefix(e)+"r>")
 		case inDateField && e.start != nil && e.start.Name.Local == "pPr":
 			paragraph = e.from // allowed in a field but not in a run
-		case inDateField && e.end == "pPr" && paragraph >= 0:
+		case inDateField && e.endTagName == "pPr" && paragraph >= 0:
 			editor.replace(paragraph, e.to, "")
 			paragraph = -1
-		case inDateField && e.end == "fld":
+		case inDateField && e.endTagName == "fld":
 			inDateField = false
 			tag := string(data[e.from:e.to])
 			editor.replace(e.from, e.to, strings.Replace(tag, "fld", "r", 1))

@@ -78,17 +78,17 @@ func writePptx(t *testing.T, slides ...string) string {
 }
 
 // powerPointSamples returns files as written by PowerPoint and compatible programs.
-func powerPointSamples(t *testing.T) []sample {
+func powerPointSamples(t *testing.T) []officeSample {
 	t.Helper()
 	dated := textShape(1, slideRun("Báo cáo kinh tế, ngày ")+`<a:fld id="{5BCAD085-E8A6-8845-BD4E-CB4CCA059FC4}" type="datetime1"><a:rPr lang="vi-VN"/><a:pPr/><a:t>9/5/2026</a:t></a:fld>`) +
 		textShape(2, `<a:r><a:rPr lang="en-US"><a:latin typeface=".VnTimeH" pitchFamily="34"/></a:rPr><a:t>Uû ban nh©n d©n</a:t></a:r>`)
 	titled := textShape(0, slideRun("Tình hình quý III"))
 	unwanted := []string{"trang ẩn", "lời dặn", "mẫu"}
 	shown := []string{"ngày 9/5/2026", "UỶ BAN NHÂN DÂN"}
-	return []sample{
-		{name: "PowerPoint: dates, notes and a hidden slide", pages: 2, wants: append([]string{"sau"}, shown...), unwanted: append([]string{"lacks"}, unwanted...), file: writePptx(t, dated, textShape(1, slideRun("sau")), textShape(1, slideRun("trang ẩn")))},
-		{name: "PowerPoint: a theme's font that is not there", pages: 1, wants: []string{"Tình hình quý III", "lacks UTM Avo"}, unwanted: unwanted, file: writePptx(t, titled)},
-		{name: "PowerPoint 97", saveAs: ppt, pages: 1, wants: append([]string{"Tình hình quý III", "lacks UTM Avo", "ngày 08/05/2026"}, shown[1:]...), unwanted: unwanted, file: writePptx(t, titled+dated, textShape(1, slideRun("trang ẩn")))},
-		{name: "LibreOffice Impress", saveAs: odp, pages: 1, wants: append([]string{"Tình hình quý III", "lacks UTM Avo", "ngày 08/05/2026"}, shown[1:]...), unwanted: unwanted, file: writePptx(t, titled+dated, textShape(1, slideRun("trang ẩn")))},
+	return []officeSample{
+		{name: "PowerPoint: dates, notes and a hidden slide", wantPages: 2, wantTexts: append([]string{"sau"}, shown...), unwantedTexts: append([]string{"lacks"}, unwanted...), file: writePptx(t, dated, textShape(1, slideRun("sau")), textShape(1, slideRun("trang ẩn")))},
+		{name: "PowerPoint: a theme's font that is not there", wantPages: 1, wantTexts: []string{"Tình hình quý III", "lacks UTM Avo"}, unwantedTexts: unwanted, file: writePptx(t, titled)},
+		{name: "PowerPoint 97", saveAs: ppt, wantPages: 1, wantTexts: append([]string{"Tình hình quý III", "lacks UTM Avo", "ngày 08/05/2026"}, shown[1:]...), unwantedTexts: unwanted, file: writePptx(t, titled+dated, textShape(1, slideRun("trang ẩn")))},
+		{name: "LibreOffice Impress", saveAs: odp, wantPages: 1, wantTexts: append([]string{"Tình hình quý III", "lacks UTM Avo", "ngày 08/05/2026"}, shown[1:]...), unwantedTexts: unwanted, file: writePptx(t, titled+dated, textShape(1, slideRun("trang ẩn")))},
 	}
 }

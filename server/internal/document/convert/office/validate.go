@@ -80,7 +80,7 @@ func isBalancedXML(data []byte) bool {
 		switch {
 		case e.start != nil:
 			depth, hasElement = depth+1, true
-		case e.end != "":
+		case e.endTagName != "":
 			depth--
 		}
 	})

@@ -27,19 +27,19 @@ func editWord(name string) func([]byte) []byte {
 	return nil
 }
 
-// field is a complex or simple Word field (ECMA-376, Part 1, 17.16). Freezing removes its markers and keeps its
+// wordField is a complex or simple Word field (ECMA-376, Part 1, 17.16). Freezing removes its markers and keeps its
 // result.
-type field struct {
-	instruction strings.Builder
-	marks       []textEdit
-	simple      bool
-	inResult    bool
-	hasText     bool // the result is not empty
+type wordField struct {
+	instruction   strings.Builder
+	marks         []textEdit
+	isSimpleField bool
+	inResult      bool
+	hasText       bool // the result is not empty
 }
 
 // shouldFreeze reports whether the field must keep its text. A page reference is recomputed if its bookmark still
 // exists.
-func (f *field) shouldFreeze(part []byte) bool {
+func (f *wordField) shouldFreeze(part []byte) bool {
 	words := strings.Fields(f.instruction.String())
 	if !f.hasText || len(words) == 0 {
 		return false
@@ -52,9 +52,9 @@ func (f *field) shouldFreeze(part []byte) bool {
 // fieldFreezer tracks the nested fields of a part.
 type fieldFreezer struct {
 	xmlEditor
-	open []*field
-	mark int    // start offset of the current marker or instruction
-	kind string // type of the current marker
+	openFields   []*wordField
+	markerOffset int    // start offset of the current marker or instruction
+	markerKind   string // type of the current marker
 }
 
 func freezeFields(data []byte) []byte {
@@ -65,66 +65,66 @@ func freezeFields(data []byte) []byte {
 	return f.bytes()
 }
 
-func (f *fieldFreezer) visit(e xmlToken) {
+func (f *fieldFreezer) visit(token xmlToken) {
 	switch {
-	case e.start != nil:
-		f.onStart(e)
-	case e.end != "":
-		f.onEnd(e)
-	case len(f.open) > 0 && f.kind == "instrText":
-		f.open[len(f.open)-1].instruction.Write(e.text)
-	case f.kind == "t":
-		for _, o := range f.open {
+	case token.start != nil:
+		f.onStart(token)
+	case token.endTagName != "":
+		f.onEnd(token)
+	case len(f.openFields) > 0 && f.markerKind == "instrText":
+		f.openFields[len(f.openFields)-1].instruction.Write(token.text)
+	case f.markerKind == "t":
+		for _, o := range f.openFields {
 			o.hasText = o.hasText || o.inResult
 		}
 	}
 }
 
-func (f *fieldFreezer) onStart(e xmlToken) {
-	switch name := e.start.Name.Local; name {
+func (f *fieldFreezer) onStart(token xmlToken) {
+	switch name := token.start.Name.Local; name {
 	case "fldSimple":
-		s := &field{simple: true, inResult: true, marks: []textEdit{{from: e.from, to: e.to}}}
-		s.instruction.WriteString(e.attr("instr"))
-		f.open = append(f.open, s)
+		s := &wordField{isSimpleField: true, inResult: true, marks: []textEdit{{from: token.from, to: token.to}}}
+		s.instruction.WriteString(token.attr("instr"))
+		f.openFields = append(f.openFields, s)
 	case "fldChar":
-		f.mark, f.kind = e.from, e.attr("fldCharType")
-		if f.kind == "begin" {
-			f.open = append(f.open, &field{})
+		f.markerOffset, f.markerKind = token.from, token.attr("fldCharType")
+		if f.markerKind == "begin" {
+			f.openFields = append(f.openFields, &wordField{})
 		}
 	case "instrText":
-		f.mark, f.kind = e.from, name
+		f.markerOffset, f.markerKind = token.from, name
 	case "t":
-		f.kind = name
+		f.markerKind = name
 	}
 }
 
-func (f *fieldFreezer) onEnd(e xmlToken) {
-	if len(f.open) == 0 {
-		f.kind = ""
+func (f *fieldFreezer) onEnd(token xmlToken) {
+	if len(f.openFields) == 0 {
+		f.markerKind = ""
 		return
 	}
-	top := f.open[len(f.open)-1]
-	switch e.end {
+	top := f.openFields[len(f.openFields)-1]
+	switch token.endTagName {
 	case "fldSimple":
-		if top.simple {
-			f.close(top, e.from, e.to)
+		if top.isSimpleField {
+			f.close(top, token.from, token.to)
 		}
 	case "fldChar":
-		if f.kind == "end" {
-			f.close(top, f.mark, e.to)
+		if f.markerKind == "end" {
+			f.close(top, f.markerOffset, token.to)
 			break
 		}
-		top.inResult = f.kind == "separate"
-		top.marks = append(top.marks, textEdit{from: f.mark, to: e.to})
+		top.inResult = f.markerKind == "separate"
+		top.marks = append(top.marks, textEdit{from: f.markerOffset, to: token.to})
 	case "instrText":
-		top.marks = append(top.marks, textEdit{from: f.mark, to: e.to})
+		top.marks = append(top.marks, textEdit{from: f.markerOffset, to: token.to})
 	}
-	f.kind = ""
+	f.markerKind = ""
 }
 
 // close ends the innermost field, given the range of its last marker.
-func (f *fieldFreezer) close(top *field, from, to int) {
-	f.open = f.open[:len(f.open)-1]
+func (f *fieldFreezer) close(top *wordField, from, to int) {
+	f.openFields = f.openFields[:len(f.openFields)-1]
 	if top.shouldFreeze(f.data) {
 		f.edits = append(append(f.edits, top.marks...), textEdit{from: from, to: to})
 	}
@@ -140,7 +140,7 @@ func hideDeleted(data []byte) []byte {
 			m.prependChild(e, "<"+m.prefix(e)+`revisionView `+m.prefix(e)+`insDel="0"/>`)
 		case e.start != nil && e.start.Name.Local == "revisionView":
 			from = e.from
-		case e.end == "revisionView" && from >= 0:
+		case e.endTagName == "revisionView" && from >= 0:
 			m.replace(from, e.to, "")
 		}
 	})

@@ -43,20 +43,20 @@ func (editor *xmlEditor) bytes() []byte {
 }
 
 // prependChild inserts text after a start tag, expanding a self-closing tag if needed.
-func (editor *xmlEditor) prependChild(e xmlToken, text string) {
-	if editor.data[e.to-2] == '/' {
-		editor.replace(e.to-2, e.to, ">"+text+"</"+editor.prefix(e)+e.start.Name.Local+">")
+func (editor *xmlEditor) prependChild(token xmlToken, text string) {
+	if editor.data[token.to-2] == '/' {
+		editor.replace(token.to-2, token.to, ">"+text+"</"+editor.prefix(token)+token.start.Name.Local+">")
 		return
 	}
-	editor.replace(e.to, e.to, text)
+	editor.replace(token.to, token.to, text)
 }
 
 // xmlToken is a start tag, end tag or text, with its byte range.
 type xmlToken struct {
-	start    *xml.StartElement
-	end      string // name of the end tag
-	text     []byte
-	from, to int
+	start      *xml.StartElement
+	endTagName string // name of the end tag
+	text       []byte
+	from, to   int
 }
 
 // attr returns the value of an attribute, or "" if it is absent.
@@ -85,7 +85,7 @@ func (editor *xmlEditor) walk(visit func(xmlToken)) bool {
 		case xml.StartElement:
 			e.start = &t
 		case xml.EndElement:
-			e.end = t.Name.Local
+			e.endTagName = t.Name.Local
 		case xml.CharData:
 			e.text = t
 		default:
@@ -96,8 +96,8 @@ func (editor *xmlEditor) walk(visit func(xmlToken)) bool {
 }
 
 // prefix returns the namespace prefix of a tag, such as "w:".
-func (editor *xmlEditor) prefix(e xmlToken) string {
-	tag, _, _ := strings.Cut(strings.TrimLeft(string(editor.data[e.from:e.to]), "<"), " ")
+func (editor *xmlEditor) prefix(token xmlToken) string {
+	tag, _, _ := strings.Cut(strings.TrimLeft(string(editor.data[token.from:token.to]), "<"), " ")
 	if space, _, ok := strings.Cut(tag, ":"); ok {
 		return space + ":"
 	}

@@ -73,7 +73,7 @@ func (c *client) objectName(hash string) string { return path.Join(c.prefix, has
 
 // Put implements blob.Remote. The store verifies the content against its hash.
 func (c *client) Put(ctx context.Context, f *os.File, info blob.Info) error {
-	_, err := c.PutObject(ctx, c.bucket, c.objectName(info.Hash), f, info.Bytes, "", info.Hash,
+	_, err := c.PutObject(ctx, c.bucket, c.objectName(info.Hash), f, info.SizeBytes, "", info.Hash,
 		minio.PutObjectOptions{ContentType: "application/octet-stream", DisableContentSha256: true}) // disables only per-chunk signing
 	return mapError(err)
 }

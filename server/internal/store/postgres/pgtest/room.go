@@ -16,7 +16,7 @@ func AcquireRoom(t testing.TB, url, name string) *cluster.Room {
 		t.Fatal(err)
 	}
 	defer registry.Close()
-	node := cluster.Member{Address: "test", Run: "test", Heartbeats: 1}
+	node := cluster.Member{Address: "test", RunID: "test", HeartbeatCount: 1}
 	find := func() (r cluster.Room, rooms int) {
 		v, err := registry.Heartbeat(t.Context(), node)
 		if err != nil {
@@ -40,6 +40,6 @@ func AcquireRoom(t testing.TB, url, name string) *cluster.Room {
 	if acquired, err := registry.Acquire(t.Context(), r, node, node); err != nil || !acquired {
 		t.Fatalf("cannot acquire the room: %v", err)
 	}
-	r.Owner, r.Term = node.ID(), r.Term+1
+	r.OwnerID, r.OwnershipTerm = node.ID(), r.OwnershipTerm+1
 	return &r
 }

@@ -189,7 +189,7 @@ func wrapDiskFull(err error) error {
 func (s *Store) Create(ctx context.Context, b ballotbox.Box) (out ballotbox.Box, err error) {
 	err = s.update(ctx, func(c *txn) error {
 		c.exec(`INSERT INTO box (vote, private, public, poll, size, room, slots, sealed) VALUES (?, ?, ?, x'', 0, 0, 0, 0)
-			ON CONFLICT (vote) DO NOTHING`, b.Vote, b.Private, b.Public)
+			ON CONFLICT (vote) DO NOTHING`, b.Vote, b.PrivateKey, b.PublicKey)
 		if c.err != nil {
 			return c.err
 		}
@@ -220,7 +220,7 @@ type querier interface {
 func findBox(ctx context.Context, q querier, vote string) (b box, err error) {
 	b.Vote = vote
 	err = q.QueryRowContext(ctx, `SELECT private, public, poll, size, room, slots, sealed FROM box WHERE vote = ?`, vote).
-		Scan(&b.Private, &b.Public, &b.Poll, &b.BallotBlock, &b.capacity, &b.slots, &b.Sealed)
+		Scan(&b.PrivateKey, &b.PublicKey, &b.PollJSON, &b.BallotBlock, &b.ballotsPerSlot, &b.slotCount, &b.Sealed)
 	if errors.Is(err, sql.ErrNoRows) {
 		return b, fmt.Errorf("%s: %w", vote, ballotbox.ErrNoVote)
 	}
@@ -231,13 +231,13 @@ func findBox(ctx context.Context, q querier, vote string) (b box, err error) {
 func (s *Store) Allocate(ctx context.Context, vote string, poll []byte, marks, voters int) error {
 	return s.update(ctx, func(c *txn) error {
 		b, err := findBox(c.ctx, c.tx, vote)
-		if err != nil || len(b.Poll) > 0 || b.Sealed {
+		if err != nil || len(b.PollJSON) > 0 || b.Sealed {
 			return err
 		}
 		l := layoutFor(marks, voters)
-		c.exec(`UPDATE box SET poll = ?, size = ?, room = ?, slots = ? WHERE vote = ?`, poll, int(l.BallotBlock), l.capacity, l.slots, vote)
-		empty := make([]byte, int(l.BallotBlock)*l.capacity)
-		for n := range l.slots {
+		c.exec(`UPDATE box SET poll = ?, size = ?, room = ?, slots = ? WHERE vote = ?`, poll, int(l.BallotBlock), l.ballotsPerSlot, l.slotCount, vote)
+		empty := make([]byte, int(l.BallotBlock)*l.ballotsPerSlot)
+		for n := range l.slotCount {
 			c.exec(`INSERT INTO slot (vote, number, ballots) VALUES (?, ?, ?)`, vote, n, empty)
 		}
 		return c.err
@@ -271,7 +271,7 @@ func (s *Store) Claim(ctx context.Context, vote, person string, blinded []byte) 
 func (s *Store) Add(ctx context.Context, ballots []ballotbox.Ballot) ([]error, error) {
 	results := make([]error, len(ballots))
 	err := s.update(ctx, func(c *txn) error {
-		w := batchWriter{c: c, boxes: map[string]*box{}, slots: map[slotKey]*slot{}}
+		w := batchWriter{txn: c, boxes: map[string]*box{}, slots: map[slotKey]*slot{}}
 		for i, b := range ballots {
 			var err error
 			if results[i], err = w.add(b); err != nil {
@@ -367,7 +367,7 @@ type slot struct {
 
 // batchWriter adds one batch of ballots within a transaction.
 type batchWriter struct {
-	c     *txn
+	txn   *txn
 	boxes map[string]*box
 	slots map[slotKey]*slot
 	order []slotKey
@@ -376,11 +376,11 @@ type batchWriter struct {
 func (w *batchWriter) box(vote string) (*box, error) {
 	b, ok := w.boxes[vote]
 	if !ok {
-		found, err := findBox(w.c.ctx, w.c.tx, vote)
+		found, err := findBox(w.txn.ctx, w.txn.tx, vote)
 		if err != nil && !errors.Is(err, ballotbox.ErrNoVote) {
 			return nil, err
 		}
-		if err == nil && found.slots > 0 {
+		if err == nil && found.slotCount > 0 {
 			b = &found
 		}
 		w.boxes[vote] = b
@@ -404,7 +404,7 @@ func (w *batchWriter) add(ballot ballotbox.Ballot) (rejection, err error) {
 	s, ok := w.slots[key]
 	if !ok {
 		s = &slot{}
-		err := w.c.tx.QueryRowContext(w.c.ctx, `SELECT ballots FROM slot WHERE vote = ? AND number = ?`, key.vote, key.number).Scan(&s.data)
+		err := w.txn.tx.QueryRowContext(w.txn.ctx, `SELECT ballots FROM slot WHERE vote = ? AND number = ?`, key.vote, key.number).Scan(&s.data)
 		if err != nil {
 			return nil, fmt.Errorf("slot %d of %s: %w", key.number, key.vote, err)
 		}
@@ -417,15 +417,15 @@ func (w *batchWriter) add(ballot ballotbox.Ballot) (rejection, err error) {
 	if b.Sealed {
 		return ballotbox.ErrSealed, nil
 	}
-	s.data, s.changed = b.Insert(s.data, record, b.capacity), true
+	s.data, s.changed = b.Insert(s.data, record, b.ballotsPerSlot), true
 	return nil, nil
 }
 
 func (w *batchWriter) flush() error {
 	for _, key := range w.order {
 		if s := w.slots[key]; s.changed {
-			w.c.exec(`UPDATE slot SET ballots = ? WHERE vote = ? AND number = ?`, s.data, key.vote, key.number)
+			w.txn.exec(`UPDATE slot SET ballots = ? WHERE vote = ? AND number = ?`, s.data, key.vote, key.number)
 		}
 	}
-	return w.c.err
+	return w.txn.err
 }

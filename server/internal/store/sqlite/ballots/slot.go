@@ -19,15 +19,15 @@ const (
 // layout describes the slots of a box: their number and their capacity in ballots.
 type layout struct {
 	codec.BallotBlock
-	capacity, slots int
+	ballotsPerSlot, slotCount int
 }
 
 // layoutFor sizes the slots so that they are a quarter full on average when everyone votes, which makes overflow rare.
 func layoutFor(marks, voters int) layout {
-	l := layout{BallotBlock: codec.BallotBlockFor(marks), slots: 1}
-	l.capacity = max(4, slotBytes/int(l.BallotBlock))
-	for l.slots*l.capacity < 4*voters && l.slots < maxSlots {
-		l.slots *= 2
+	l := layout{BallotBlock: codec.BallotBlockFor(marks), slotCount: 1}
+	l.ballotsPerSlot = max(4, slotBytes/int(l.BallotBlock))
+	for l.slotCount*l.ballotsPerSlot < 4*voters && l.slotCount < maxSlots {
+		l.slotCount *= 2
 	}
 	return l
 }
@@ -36,7 +36,7 @@ func layoutFor(marks, voters int) layout {
 // uniformly random.
 func (l layout) slotOf(token [poll.TokenSize]byte) int {
 	h := sha256.Sum256(token[:])
-	return int(binary.BigEndian.Uint32(h[:4])) % l.slots
+	return int(binary.BigEndian.Uint32(h[:4])) % l.slotCount
 }
 
 func sortByToken(all []ballotbox.Ballot) {

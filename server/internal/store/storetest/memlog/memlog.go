@@ -20,15 +20,15 @@ import (
 
 // Log implements engine.Log in memory. It is safe for concurrent use. Create one with New.
 type Log struct {
-	mu            sync.Mutex
-	epoch         string
-	previousEpoch string
-	inherited     map[string]uint64 // stream positions at the end of previousEpoch
-	owners        map[string]*owner
-	summaries     map[string]engine.Summary
-	tasks         map[string]engine.TaskRow
-	failures      []error
-	appends       int
+	mu                sync.Mutex
+	epoch             string
+	previousEpoch     string
+	previousEpochSeqs map[string]uint64 // stream positions at the end of previousEpoch
+	owners            map[string]*owner
+	summaries         map[string]engine.Summary
+	tasks             map[string]engine.TaskRow
+	failures          []error
+	appendCount       int
 }
 
 type owner struct {
@@ -41,7 +41,7 @@ type owner struct {
 
 type snapshot struct {
 	engine.Snapshot
-	reducer int
+	reducerVersion int
 }
 
 // New returns an empty log with an epoch.
@@ -60,7 +60,7 @@ func (l *Log) FailNext(err error) {
 func (l *Log) Appends() int {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.appends
+	return l.appendCount
 }
 
 // Append implements engine.Log.
@@ -75,7 +75,7 @@ func (l *Log) Append(ctx context.Context, b engine.Batch) error {
 		l.failures = l.failures[1:]
 		return fmt.Errorf("append to %s: %w", b.Owner, err)
 	}
-	all := append([]engine.Batch{b}, b.With...)
+	all := append([]engine.Batch{b}, b.OtherOwners...)
 	for _, b := range all {
 		if err := l.owners[b.Owner].check(b); err != nil {
 			return fmt.Errorf("append to %s: %w", b.Owner, err)
@@ -84,7 +84,7 @@ func (l *Log) Append(ctx context.Context, b engine.Batch) error {
 	for _, b := range all {
 		l.write(b)
 	}
-	l.appends++
+	l.appendCount++
 	return nil
 }
 
@@ -107,11 +107,11 @@ func (l *Log) write(b engine.Batch) {
 		o.receipts[r.CommandKey] = r
 	}
 	if s := b.Summary; s != nil {
-		l.summaries[s.Meeting] = engine.Summary{Meeting: s.Meeting, Changed: storedTime(s.Changed), Body: bytes.Clone(s.Body)}
+		l.summaries[s.MeetingID] = engine.Summary{MeetingID: s.MeetingID, ChangedAt: storedTime(s.ChangedAt), Body: bytes.Clone(s.Body)}
 	}
 	for _, t := range b.Tasks {
-		t.Changed, t.Body, t.People = storedTime(t.Changed), bytes.Clone(t.Body), slices.Clone(t.People)
-		l.tasks[t.Task] = t
+		t.ChangedAt, t.Body, t.People = storedTime(t.ChangedAt), bytes.Clone(t.Body), slices.Clone(t.People)
+		l.tasks[t.TaskID] = t
 	}
 }
 
@@ -126,7 +126,7 @@ func (l *Log) Tasks(ctx context.Context, filter engine.TaskFilter) ([]engine.Tas
 	var out []engine.TaskRow
 	for _, id := range slices.Sorted(maps.Keys(l.tasks)) {
 		t := l.tasks[id]
-		if matches(filter.Task, t.Task) && matches(filter.Assigner, t.Assigner) && matches(filter.Meeting, t.Meeting) && (!filter.Open || !t.Finished) &&
+		if matches(filter.Task, t.TaskID) && matches(filter.Assigner, t.AssignerID) && matches(filter.Meeting, t.MeetingID) && (!filter.OnlyOpen || !t.Finished) &&
 			(filter.Person == "" || slices.Contains(t.People, filter.Person)) {
 			t.Body, t.People = bytes.Clone(t.Body), slices.Clone(t.People)
 			out = append(out, t)
@@ -159,7 +159,7 @@ func (o *owner) check(b engine.Batch) error {
 			_, known = o.receipts[r.CommandKey]
 		}
 		if known || seen[r.CommandKey] {
-			return fmt.Errorf("%w: duplicate command %s", engine.ErrConflict, r.Command)
+			return fmt.Errorf("%w: duplicate command %s", engine.ErrConflict, r.CommandID)
 		}
 		seen[r.CommandKey] = true
 	}
@@ -173,7 +173,7 @@ func (o *owner) addStream(stream string) {
 }
 
 // Load implements engine.Log.
-func (l *Log) Load(ctx context.Context, name string, reducer int) (engine.LoadResult, error) {
+func (l *Log) Load(ctx context.Context, name string, reducerVersion int) (engine.LoadResult, error) {
 	if err := ctx.Err(); err != nil {
 		return engine.LoadResult{}, err
 	}
@@ -186,15 +186,15 @@ func (l *Log) Load(ctx context.Context, name string, reducer int) (engine.LoadRe
 	}
 	snapshotSeq := map[string]uint64{}
 	for _, stream := range o.streams {
-		if s, ok := o.snapshots[stream]; ok && s.reducer == reducer {
+		if s, ok := o.snapshots[stream]; ok && s.reducerVersion == reducerVersion {
 			snapshotSeq[stream] = s.Seq
 			s.State = bytes.Clone(s.State)
 			out.Snapshots = append(out.Snapshots, s.Snapshot)
 		}
 	}
 	for _, e := range o.entries {
-		if e.At.After(out.Last) {
-			out.Last = e.At
+		if e.At.After(out.LastEntryAt) {
+			out.LastEntryAt = e.At
 		}
 		if e.Seq > snapshotSeq[e.Stream] {
 			e.Body = bytes.Clone(e.Body)
@@ -250,7 +250,7 @@ func attachesFile(body []byte, hash string) bool {
 }
 
 // SaveSnapshots implements engine.Log.
-func (l *Log) SaveSnapshots(ctx context.Context, ownerID string, reducer int, snapshots []engine.Snapshot) error {
+func (l *Log) SaveSnapshots(ctx context.Context, ownerID string, reducerVersion int, snapshots []engine.Snapshot) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
@@ -268,7 +268,7 @@ func (l *Log) SaveSnapshots(ctx context.Context, ownerID string, reducer int, sn
 	for _, s := range snapshots {
 		s.State = bytes.Clone(s.State)
 		o.addStream(s.Stream)
-		o.snapshots[s.Stream] = snapshot{s, reducer}
+		o.snapshots[s.Stream] = snapshot{s, reducerVersion}
 	}
 	l.owners[ownerID] = o
 	return nil
@@ -286,7 +286,7 @@ func (l *Log) Summaries(ctx context.Context) ([]engine.Summary, error) {
 		s.Body = bytes.Clone(s.Body)
 		out = append(out, s)
 	}
-	slices.SortFunc(out, func(a, b engine.Summary) int { return cmp.Compare(a.Meeting, b.Meeting) })
+	slices.SortFunc(out, func(a, b engine.Summary) int { return cmp.Compare(a.MeetingID, b.MeetingID) })
 	return out, nil
 }
 
@@ -304,9 +304,9 @@ func (l *Log) RenewEpoch(ctx context.Context) (string, error) {
 	if err := ctx.Err(); err != nil {
 		return "", err
 	}
-	l.previousEpoch, l.inherited = l.epoch, map[string]uint64{}
+	l.previousEpoch, l.previousEpochSeqs = l.epoch, map[string]uint64{}
 	for _, o := range l.owners {
-		maps.Copy(l.inherited, o.heads)
+		maps.Copy(l.previousEpochSeqs, o.heads)
 	}
 	l.epoch = rand.Text()
 	return l.epoch, nil
@@ -316,7 +316,7 @@ func (l *Log) RenewEpoch(ctx context.Context) (string, error) {
 func (l *Log) PreviousEpoch(ctx context.Context, _, stream string) (protocol.Position, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return protocol.Position{Stream: stream, Epoch: l.previousEpoch, Seq: l.inherited[stream]}, ctx.Err()
+	return protocol.Position{Stream: stream, Epoch: l.previousEpoch, Seq: l.previousEpochSeqs[stream]}, ctx.Err()
 }
 
 // storedTime truncates t to the precision of a real log.

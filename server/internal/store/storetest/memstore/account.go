@@ -59,7 +59,7 @@ func (m *Accounts) SetSecret(_ context.Context, person roster.PersonID, secret s
 func (m *Accounts) replace(person roster.PersonID, secret string) {
 	a, exists := m.accounts[person]
 	if exists {
-		a.Generation++
+		a.SecretGeneration++
 	}
 	m.secrets[person], m.accounts[person] = secret, a
 }
@@ -83,19 +83,19 @@ func (m *Accounts) SwapState(_ context.Context, person roster.PersonID, old, sta
 	if !ok || a.State != old {
 		return account.ErrConflict
 	}
-	m.accounts[person] = account.Account{Generation: a.Generation, State: state}
+	m.accounts[person] = account.Account{SecretGeneration: a.SecretGeneration, State: state}
 	return nil
 }
 
 // ChangeSecret implements account.Store.
-func (m *Accounts) ChangeSecret(_ context.Context, person roster.PersonID, old, secret string, keep account.Hash) ([]account.Record, error) {
+func (m *Accounts) ChangeSecret(_ context.Context, person roster.PersonID, old, secret string, keepToken account.Hash) ([]account.Record, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if !m.secretEquals(person, old) {
 		return nil, account.ErrConflict
 	}
 	m.replace(person, secret)
-	return m.revokeSessions(person, keep), nil
+	return m.revokeSessions(person, keepToken), nil
 }
 
 // RehashSecret implements account.Store.
@@ -129,21 +129,21 @@ func (m *Accounts) AddSession(_ context.Context, r account.Record, secret string
 	if !m.secretEquals(r.Person, secret) {
 		return nil, account.ErrConflict
 	}
-	if slices.ContainsFunc(m.sessions, func(s account.Record) bool { return s.Hash == r.Hash }) {
+	if slices.ContainsFunc(m.sessions, func(s account.Record) bool { return s.TokenHash == r.TokenHash }) {
 		return nil, errDuplicateToken
 	}
 	m.sessions = slices.DeleteFunc(m.sessions, func(s account.Record) bool {
-		return !s.Expires.After(r.Started) && (s.Wipe == "" || !s.Expires.Add(account.WipeRetention).After(r.Started))
+		return !s.ExpiresAt.After(r.StartedAt) && (s.PendingWipe == "" || !s.ExpiresAt.Add(account.WipeRetention).After(r.StartedAt))
 	})
 	m.sessions = append(m.sessions, r)
 	ended := -limit
 	for _, s := range m.sessions {
-		if s.Person == r.Person && s.Wipe == "" {
+		if s.Person == r.Person && s.PendingWipe == "" {
 			ended++
 		}
 	}
 	return m.deleteSessions(func(s account.Record) bool {
-		if s.Person != r.Person || s.Wipe != "" || ended <= 0 {
+		if s.Person != r.Person || s.PendingWipe != "" || ended <= 0 {
 			return false
 		}
 		ended--
@@ -156,7 +156,7 @@ func (m *Accounts) Session(_ context.Context, token account.Hash) (account.Recor
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for _, s := range m.sessions {
-		if s.Hash == token {
+		if s.TokenHash == token {
 			return s, nil
 		}
 	}
@@ -179,7 +179,7 @@ func (m *Accounts) Sessions(_ context.Context, person roster.PersonID) (out []ac
 func (m *Accounts) EndSession(_ context.Context, token account.Hash) (account.Record, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	ended := m.deleteSessions(func(s account.Record) bool { return s.Hash == token })
+	ended := m.deleteSessions(func(s account.Record) bool { return s.TokenHash == token })
 	if len(ended) == 0 {
 		return account.Record{}, account.ErrNoSession
 	}
@@ -192,7 +192,7 @@ func (m *Accounts) WipeSession(_ context.Context, person roster.PersonID, id str
 	defer m.mu.Unlock()
 	for i, s := range m.sessions {
 		if s.Person == person && s.ID == id {
-			m.sessions[i].Wipe = protocol.WipeAll
+			m.sessions[i].PendingWipe = protocol.WipeAll
 			return s, nil
 		}
 	}
@@ -204,12 +204,12 @@ func (m *Accounts) secretEquals(person roster.PersonID, secret string) bool {
 	return ok && current == secret
 }
 
-// revokeSessions marks all of a person's sessions except keep with protocol.WipeSynced.
-func (m *Accounts) revokeSessions(person roster.PersonID, keep account.Hash) (ended []account.Record) {
+// revokeSessions marks all of a person's sessions except keepToken with protocol.WipeSynced.
+func (m *Accounts) revokeSessions(person roster.PersonID, keepToken account.Hash) (ended []account.Record) {
 	for i, s := range m.sessions {
-		if s.Person == person && s.Hash != keep && s.Wipe == "" {
+		if s.Person == person && s.TokenHash != keepToken && s.PendingWipe == "" {
 			ended = append(ended, s)
-			m.sessions[i].Wipe = protocol.WipeSynced
+			m.sessions[i].PendingWipe = protocol.WipeSynced
 		}
 	}
 	return ended

@@ -42,7 +42,7 @@ func (m *AuditLog) Find(_ context.Context, q audit.Query) ([]protocol.SignInReco
 	defer m.mu.Unlock()
 	var out []protocol.SignInRecord
 	for _, entry := range slices.Backward(m.entries) {
-		if len(out) < q.Limit && (q.Before == 0 || entry.ID < q.Before) && matchesQuery(q, entry) {
+		if len(out) < q.Limit && (q.BeforeID == 0 || entry.ID < q.BeforeID) && matchesQuery(q, entry) {
 			out = append(out, entry)
 		}
 	}
@@ -50,7 +50,7 @@ func (m *AuditLog) Find(_ context.Context, q audit.Query) ([]protocol.SignInReco
 }
 
 func matchesQuery(q audit.Query, entry protocol.SignInRecord) bool {
-	return (q.Person == "" || entry.Person == q.Person) && (!q.Refused || entry.What == protocol.SignInRefused) &&
+	return (q.PersonID == "" || entry.Person == q.PersonID) && (!q.OnlyRefused || entry.What == protocol.SignInRefused) &&
 		(q.From.IsZero() || !entry.At.Before(q.From)) && (q.Until.IsZero() || entry.At.Before(q.Until))
 }
 

@@ -210,19 +210,19 @@ func (m *Documents) SearchAll(_ context.Context, q text.Query) (map[string]int, 
 }
 
 // Coverage implements document.Store.
-func (m *Documents) Coverage(_ context.Context, hashes []string) (map[string]document.Coverage, error) {
+func (m *Documents) Coverage(_ context.Context, hashes []string) (map[string]document.TextCoverage, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	out := map[string]document.Coverage{}
+	out := map[string]document.TextCoverage{}
 	for _, hash := range hashes {
 		r, ok := m.records[hash]
 		if !ok {
 			continue
 		}
-		c := document.Coverage{Pages: r.Info.Pages(), Extracted: len(m.texts[hash])}
+		c := document.TextCoverage{TotalPages: r.Info.Pages(), ExtractedPages: len(m.texts[hash])}
 		for _, t := range m.texts[hash] {
 			if len(t.Lines) == 0 {
-				c.Blank++
+				c.BlankPages++
 			}
 		}
 		out[hash] = c

@@ -33,11 +33,11 @@ func (s *MailQueue) Add(_ context.Context, m mailqueue.Mailing) error {
 	}
 	for _, email := range m.Emails {
 		for i := range s.mailings {
-			if old := s.mailings[i]; old.Meeting == m.Meeting {
-				s.saveOutcome(mailqueue.Delivery{Mailing: old.ID, Person: email.Person, State: mailqueue.Replaced, At: m.At})
+			if old := s.mailings[i]; old.MeetingID == m.MeetingID {
+				s.saveOutcome(mailqueue.Delivery{MailingID: old.ID, Person: email.Person, State: mailqueue.Replaced, At: m.QueuedAt})
 			}
 		}
-		s.deliveries[m.Meeting] = append(s.deliveries[m.Meeting], mailqueue.Delivery{Mailing: m.ID, Person: email.Person, Address: email.To.Address, State: mailqueue.Pending, At: m.At, Metadata: email.Metadata})
+		s.deliveries[m.MeetingID] = append(s.deliveries[m.MeetingID], mailqueue.Delivery{MailingID: m.ID, Person: email.Person, Address: email.To.Address, State: mailqueue.Pending, At: m.QueuedAt, Metadata: email.Metadata})
 	}
 	m.Emails = slices.Clone(m.Emails)
 	s.mailings = append(s.mailings, m)
@@ -77,15 +77,15 @@ func (s *MailQueue) SaveOutcome(_ context.Context, r mailqueue.Delivery) error {
 func (s *MailQueue) saveOutcome(r mailqueue.Delivery) {
 	for i := range s.mailings {
 		m := &s.mailings[i]
-		if m.ID != r.Mailing {
+		if m.ID != r.MailingID {
 			continue
 		}
 		m.Emails = slices.DeleteFunc(slices.Clone(m.Emails), func(email mailqueue.Email) bool { return email.Person == r.Person })
-		for j, old := range s.deliveries[m.Meeting] {
+		for j, old := range s.deliveries[m.MeetingID] {
 			updatable := old.State == mailqueue.Pending || old.State == mailqueue.Replaced && r.State == mailqueue.Sent
-			if updatable && old.Mailing == r.Mailing && old.Person == r.Person {
+			if updatable && old.MailingID == r.MailingID && old.Person == r.Person {
 				r.Address, r.Metadata = old.Address, old.Metadata
-				s.deliveries[m.Meeting][j] = r
+				s.deliveries[m.MeetingID][j] = r
 			}
 		}
 	}
@@ -98,13 +98,13 @@ func (s *MailQueue) Deliveries(_ context.Context, meeting string) ([]mailqueue.D
 	out := slices.Clone(s.deliveries[meeting])
 	first := map[string]int{}
 	for i, r := range out {
-		if _, seen := first[r.Mailing]; !seen {
-			first[r.Mailing] = i
+		if _, seen := first[r.MailingID]; !seen {
+			first[r.MailingID] = i
 		}
 	}
 	slices.SortStableFunc(out, func(a, b mailqueue.Delivery) int {
-		if a.Mailing != b.Mailing {
-			return first[a.Mailing] - first[b.Mailing]
+		if a.MailingID != b.MailingID {
+			return first[a.MailingID] - first[b.MailingID]
 		}
 		return strings.Compare(string(a.Person), string(b.Person))
 	})

@@ -11,20 +11,20 @@ import (
 
 // Notes is an in-memory privatenotes.Store.
 type Notes struct {
-	mu       sync.Mutex
-	books    map[privatenotes.BookID]*memoryBook
-	nextErrs []error
+	mu        sync.Mutex
+	notebooks map[privatenotes.NotebookID]*notebook
+	nextErrs  []error
 }
 
-type memoryBook struct {
-	entries  []privatenotes.Entry
-	results  []privatenotes.Result
-	snapshot *privatenotes.Snapshot
-	reducer  int
+type notebook struct {
+	entries        []privatenotes.Entry
+	results        []privatenotes.Result
+	snapshot       *privatenotes.Snapshot
+	reducerVersion int
 }
 
 // NewNotes returns an empty store.
-func NewNotes() *Notes { return &Notes{books: map[privatenotes.BookID]*memoryBook{}} }
+func NewNotes() *Notes { return &Notes{notebooks: map[privatenotes.NotebookID]*notebook{}} }
 
 // FailNext makes the next Append fail with an error that wraps err, storing nothing.
 func (m *Notes) FailNext(err error) {
@@ -34,29 +34,29 @@ func (m *Notes) FailNext(err error) {
 }
 
 // Load implements privatenotes.Store.
-func (m *Notes) Load(ctx context.Context, b privatenotes.BookID, reducer int) (privatenotes.Saved, error) {
+func (m *Notes) Load(ctx context.Context, id privatenotes.NotebookID, reducerVersion int) (privatenotes.LoadResult, error) {
 	if err := ctx.Err(); err != nil {
-		return privatenotes.Saved{}, err
+		return privatenotes.LoadResult{}, err
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	book, ok := m.books[b]
+	book, ok := m.notebooks[id]
 	if !ok {
-		return privatenotes.Saved{}, nil
+		return privatenotes.LoadResult{}, nil
 	}
-	if book.snapshot == nil || book.reducer != reducer {
-		return privatenotes.Saved{Entries: slices.Clone(book.entries)}, nil
+	if book.snapshot == nil || book.reducerVersion != reducerVersion {
+		return privatenotes.LoadResult{Entries: slices.Clone(book.entries)}, nil
 	}
 	s := *book.snapshot
 	after := slices.IndexFunc(book.entries, func(e privatenotes.Entry) bool { return e.Seq > s.Seq })
 	if after < 0 {
-		return privatenotes.Saved{Snapshot: &s}, nil
+		return privatenotes.LoadResult{Snapshot: &s}, nil
 	}
-	return privatenotes.Saved{Snapshot: &s, Entries: slices.Clone(book.entries[after:])}, nil
+	return privatenotes.LoadResult{Snapshot: &s, Entries: slices.Clone(book.entries[after:])}, nil
 }
 
 // Append implements privatenotes.Store.
-func (m *Notes) Append(ctx context.Context, b privatenotes.BookID, e privatenotes.Entry, results ...privatenotes.Result) error {
+func (m *Notes) Append(ctx context.Context, id privatenotes.NotebookID, e privatenotes.Entry, results ...privatenotes.Result) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
@@ -67,9 +67,9 @@ func (m *Notes) Append(ctx context.Context, b privatenotes.BookID, e privatenote
 		m.nextErrs = m.nextErrs[1:]
 		return fmt.Errorf("append: %w", err)
 	}
-	book := m.books[b]
+	book := m.notebooks[id]
 	if book == nil {
-		book = &memoryBook{}
+		book = &notebook{}
 	}
 	same := func(o privatenotes.Entry) bool { return o.Client == e.Client && o.Command == e.Command }
 	if e.Seq != book.lastSeq()+1 || slices.ContainsFunc(book.entries, same) {
@@ -80,30 +80,30 @@ func (m *Notes) Append(ctx context.Context, b privatenotes.BookID, e privatenote
 		return privatenotes.ErrConflict
 	}
 	book.entries = append(book.entries, e)
-	m.books[b] = book
+	m.notebooks[id] = book
 	return nil
 }
 
 // SaveResults implements privatenotes.Store.
-func (m *Notes) SaveResults(ctx context.Context, b privatenotes.BookID, results ...privatenotes.Result) error {
+func (m *Notes) SaveResults(ctx context.Context, id privatenotes.NotebookID, results ...privatenotes.Result) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	book := m.books[b]
+	book := m.notebooks[id]
 	if book == nil {
-		book = &memoryBook{}
+		book = &notebook{}
 	}
 	if !book.addResults(results) {
 		return privatenotes.ErrConflict
 	}
-	m.books[b] = book
+	m.notebooks[id] = book
 	return nil
 }
 
 // addResults adds all results, or none if a command already has one.
-func (book *memoryBook) addResults(results []privatenotes.Result) bool {
+func (book *notebook) addResults(results []privatenotes.Result) bool {
 	for _, result := range results {
 		if slices.ContainsFunc(book.results, func(o privatenotes.Result) bool { return o.Client == result.Client && o.Command == result.Command }) {
 			return false
@@ -114,13 +114,13 @@ func (book *memoryBook) addResults(results []privatenotes.Result) bool {
 }
 
 // Find implements privatenotes.Store.
-func (m *Notes) Find(ctx context.Context, b privatenotes.BookID, client, command string) (privatenotes.Result, bool, error) {
+func (m *Notes) Find(ctx context.Context, id privatenotes.NotebookID, client, command string) (privatenotes.Result, bool, error) {
 	if err := ctx.Err(); err != nil {
 		return privatenotes.Result{}, false, err
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if book, ok := m.books[b]; ok {
+	if book, ok := m.notebooks[id]; ok {
 		for _, e := range book.entries {
 			if e.Client == client && e.Command == command {
 				return privatenotes.Result{Client: client, Command: command, Seq: e.Seq}, true, nil
@@ -136,23 +136,23 @@ func (m *Notes) Find(ctx context.Context, b privatenotes.BookID, client, command
 }
 
 // SaveSnapshot implements privatenotes.Store.
-func (m *Notes) SaveSnapshot(ctx context.Context, b privatenotes.BookID, reducer int, s privatenotes.Snapshot) error {
+func (m *Notes) SaveSnapshot(ctx context.Context, id privatenotes.NotebookID, reducerVersion int, s privatenotes.Snapshot) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	book, ok := m.books[b]
+	book, ok := m.notebooks[id]
 	if !ok || s.Seq > book.lastSeq() {
 		return fmt.Errorf("snapshot is ahead of the log")
 	}
 	s.State = slices.Clone(s.State)
-	book.snapshot, book.reducer = &s, reducer
+	book.snapshot, book.reducerVersion = &s, reducerVersion
 	return nil
 }
 
 // lastSeq returns the sequence number of the newest entry, or 0.
-func (book *memoryBook) lastSeq() uint64 {
+func (book *notebook) lastSeq() uint64 {
 	if len(book.entries) == 0 {
 		return 0
 	}
@@ -160,13 +160,13 @@ func (book *memoryBook) lastSeq() uint64 {
 }
 
 // Compact implements privatenotes.Store.
-func (m *Notes) Compact(ctx context.Context, b privatenotes.BookID, seqs []uint64) error {
+func (m *Notes) Compact(ctx context.Context, id privatenotes.NotebookID, seqs []uint64) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if book, ok := m.books[b]; ok {
+	if book, ok := m.notebooks[id]; ok {
 		last := book.lastSeq()
 		book.entries = slices.DeleteFunc(book.entries, func(e privatenotes.Entry) bool {
 			if e.Seq == last || !slices.Contains(seqs, e.Seq) {
