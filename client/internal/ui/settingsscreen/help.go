@@ -43,11 +43,12 @@ var helpLines = map[string][]string{
 	"role.projector": {"help.projector_start", "help.projector_alone"},
 }
 
-// helpShortcuts lists the keyboard shortcuts with the translation keys of their descriptions.
+// helpShortcuts lists the keyboard shortcuts with the translation keys of their descriptions. No space may follow an
+// arrow: Fyne draws it in the font of the arrow, and in the browser that font has no space.
 var helpShortcuts = [][2]string{
-	{"← →", "help.key_turn"}, {"PgUp PgDn", "help.key_leaf"}, {"↑ ↓", "help.key_move"}, {"Home End", "help.key_ends"},
-	{"+ − 0", "help.key_zoom"}, {"W", "help.key_fit"}, {"Ctrl+F /", "help.key_search"}, {"F3", "help.key_hit"},
-	{"Alt+← Alt+→", "help.key_back"}, {"B", "help.key_bookmark"}, {"T", "help.key_text"}, {"G", "help.key_pages"}, {"Esc", "help.key_escape"}, {"F1 ?", "help.key_help"},
+	{"←/→", "help.key_turn"}, {"PgUp PgDn", "help.key_leaf"}, {"↑/↓", "help.key_move"}, {"Home End", "help.key_ends"},
+	{"+ - 0", "help.key_zoom"}, {"W", "help.key_fit"}, {"Ctrl+F /", "help.key_search"}, {"F3", "help.key_hit"},
+	{"Alt+←/→", "help.key_back"}, {"B", "help.key_bookmark"}, {"T", "help.key_text"}, {"G", "help.key_pages"}, {"Esc", "help.key_escape"}, {"F1 ?", "help.key_help"},
 }
 
 type helpModel struct {
