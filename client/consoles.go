@@ -36,19 +36,19 @@ func newConsoles(ctrl *controller.Controller) shell.Consoles {
 		Chair: func(id string, on fyne.Window, nav shell.Navigation) shell.Console {
 			services := chairscreen.Services{Chair: ctrl.Chair, Reader: ctrl.Reader, Conclusions: ctrl.Conclusions,
 				RollCall: ctrl.RollCall, Drafts: ctrl.Annotations}
-			return chairscreen.New(services, id, chairscreen.Options{OnLeave: nav.Leave, OnRead: func(item meeting.ItemID) { nav.Read(id, item, "") },
-				OnAttendance: func() { nav.Attendance(id) },
-				OnConclusion: func(item meeting.ItemID) { nav.Conclusion(id, item) },
-				Votes:        newVotePanel(id, on), Floor: floorscreen.NewSection(ctrl.Speakers, id)})
+			return chairscreen.New(services, id, chairscreen.Options{OnLeave: nav.Leave, OnOpenDocuments: func(item meeting.ItemID) { nav.OpenDocument(id, item, "") },
+				OnOpenAttendance: func() { nav.OpenAttendance(id) },
+				OnOpenConclusion: func(item meeting.ItemID) { nav.OpenConclusion(id, item) },
+				Votes:            newVotePanel(id, on), Floor: floorscreen.NewSection(ctrl.Speakers, id)})
 		},
-		Desk: func(id string, on fyne.Window, nav shell.Navigation) shell.Console {
-			desk := deskscreen.New(deskServices(ctrl), id, filepicker.Dialogs{Window: on}, deskscreen.Callbacks{OnLeave: nav.Leave, OnRead: nav.Read,
+		Secretary: func(id string, on fyne.Window, nav shell.Navigation) shell.Console {
+			desk := deskscreen.New(deskServices(ctrl), id, filepicker.Dialogs{Window: on}, deskscreen.Callbacks{OnLeave: nav.Leave, OnRead: nav.OpenDocument,
 				Votes: votescreen.NewDesk(ctrl.Votes, newVotePanel("", on), ctrl.RoomAdmin.Rules), Save: votescreen.NewPrintSaver(on)})
 			target := &dropTarget{Screen: desk}
 			on.SetOnDropped(func(_ fyne.Position, files []fyne.URI) { target.drop(files) })
 			return target
 		},
-		Machine: func(on fyne.Window, nav shell.Navigation) shell.Console {
+		ServerStatus: func(on fyne.Window, nav shell.Navigation) shell.Console {
 			return serverstatus.New(ctrl.RoomAdmin, nav.Leave, votescreen.NewPrintSaver(on))
 		},
 	}

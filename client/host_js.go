@@ -32,9 +32,9 @@ func loadSettings() (settings, error) {
 		}
 		return ""
 	}
-	s.arrival = shell.Arrival{Meeting: id("here"), Person: meeting.PersonID(id("as"))}
+	s.arrival = shell.QRCodeTarget{MeetingID: id("here"), Person: meeting.PersonID(id("as"))}
 	if chosen := id("open"); chosen != "" {
-		s.arrival = shell.Arrival{Meeting: chosen, Chosen: true}
+		s.arrival = shell.QRCodeTarget{MeetingID: chosen, OpenEvenIfEnded: true}
 	}
 	s.shared = query.Call("has", "shared").Bool()
 	if look := query.Call("get", "look"); look.Type() == js.TypeString {

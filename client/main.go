@@ -87,7 +87,7 @@ func run(settings settings) {
 		Projector:        settings.Projector,
 		SingleRoom:       settings.homeURL() != "",
 		Routes:           routeStore(),
-		Arrival:          settings.arrival,
+		QRCodeTarget:     settings.arrival,
 		Unencrypted:      strings.HasPrefix(settings.homeURL(), "http://"),
 		ToggleFullScreen: fullScreenToggler(),
 		SystemNotify:     newNotifier(a, func() bool { return !inBackground.Load() }),
@@ -111,7 +111,7 @@ func run(settings settings) {
 			window.SetFullScreen(true)
 		}
 	})
-	go ui.Tick()
+	go ui.RunClockUpdates()
 	defer startWatchdog(settings, ctrl, ui)()
 	window.ShowAndRun()
 }
@@ -137,7 +137,7 @@ func subscribeShell(ctrl *controller.Controller, ui *shell.Shell, settings setti
 	changed := ctrl.Device.Subscribe(func() {
 		reloadOnVersionMismatch(ctrl)
 		auto.step(ctrl.Device)
-		ui.Changed()
+		ui.ScheduleUpdate()
 	})
 	noticed := ctrl.Device.OnNotice(func(n device.Notice) { ui.Notify(device.NewError(n.Code)) })
 	auto.step(ctrl.Device)

@@ -33,7 +33,7 @@ type settings struct {
 
 	size fyne.Size
 	// arrival holds the parameters of the QR code that opened the page.
-	arrival shell.Arrival
+	arrival shell.QRCodeTarget
 	// shared means that the referring page marked the device as shared.
 	shared bool
 	// initialPrefs applies until the user chooses their own preferences.

@@ -24,10 +24,10 @@ import (
 type Page struct {
 	shell.BaseView
 	*Area
-	MeetingID string
-	data      agenda.MeetingView
-	scroll    *widget.Scroll
-	side      *widget.Scroll
+	MeetingID     string
+	view          agenda.MeetingView
+	scroll        *widget.Scroll
+	sidebarScroll *widget.Scroll
 	// editingAnswer is true while the user is changing their reply to the invitation.
 	editingAnswer bool
 	floorControls display.FloorControls
@@ -42,9 +42,9 @@ type agendaCard struct {
 	card fyne.CanvasObject
 }
 
-func newPage(a *Area, id string) *Page {
-	a.Device.OpenMeeting(id)
-	return &Page{Area: a, MeetingID: id, scroll: pane.NewScroll(), side: pane.NewScroll(), floorControls: a.NewFloorControls(id)}
+func newPage(a *Area, meetingID string) *Page {
+	a.Device.OpenMeeting(meetingID)
+	return &Page{Area: a, MeetingID: meetingID, scroll: pane.NewScroll(), sidebarScroll: pane.NewScroll(), floorControls: a.NewFloorControls(meetingID)}
 }
 
 // Close implements shell.View.
@@ -58,11 +58,11 @@ func (v *Page) Model() any {
 	if v.Shell.IsFullRedraw() {
 		v.cards = nil // the language, scale or theme may have changed
 	}
-	v.data = v.Agenda.Meeting(v.MeetingID)
-	m := v.data
+	v.view = v.Agenda.Meeting(v.MeetingID)
+	m := v.view
 	m.Now = m.Now.Truncate(time.Minute)
-	m.Items = make([]agenda.ItemRow, len(v.data.Items))
-	for i, row := range v.data.Items {
+	m.Items = make([]agenda.ItemRow, len(v.view.Items))
+	for i, row := range v.view.Items {
 		m.Items[i] = quantizeItem(row)
 	}
 	return agendaModel{m, v.editingAnswer, v.floorControls.Model(), v.Speakers.Questions(v.MeetingID).CanAsk, v.Requests.AssistanceRequests(v.MeetingID), v.Requests.Announcements(v.MeetingID)}
@@ -76,31 +76,31 @@ func quantizeItem(i agenda.ItemRow) agenda.ItemRow {
 }
 
 type agendaModel struct {
-	Meeting       agenda.MeetingView
-	Answering     bool
-	Speaking      any
-	CanAsk        bool
-	Calls         requests.View
-	Announcements []requests.Announcement
+	Meeting         agenda.MeetingView
+	EditingAnswer   bool
+	FloorState      any
+	CanAskQuestion  bool
+	ServiceRequests requests.View
+	Announcements   []requests.Announcement
 }
 
 // Title implements shell.View.
-func (v *Page) Title() string { return display.JoinWithDots(v.roleLabel(), v.data.Title) }
+func (v *Page) Title() string { return display.JoinWithDots(v.roleLabel(), v.view.Title) }
 
 // roleLabel returns the label of the user's highest role in the meeting.
 func (v *Page) roleLabel() string {
 	switch {
-	case !v.data.Exists:
+	case !v.view.Exists:
 		return ""
-	case v.data.Me.Has(meeting.Projector):
+	case v.view.Me.Has(meeting.Projector):
 		return i18n.T("role.projector")
-	case v.data.Me.Has(meeting.Chair):
+	case v.view.Me.Has(meeting.Chair):
 		return i18n.T("role.chair")
-	case v.data.Me.Has(meeting.Secretary):
+	case v.view.Me.Has(meeting.Secretary):
 		return i18n.T("role.secretary")
-	case v.data.Me.Has(meeting.Guest):
+	case v.view.Me.Has(meeting.Guest):
 		return i18n.T("role.guest")
-	case v.data.Me.Member:
+	case v.view.Me.Member:
 		return i18n.T("role.member")
 	}
 	return i18n.T("role.delegate")
@@ -109,7 +109,7 @@ func (v *Page) roleLabel() string {
 // Draw implements shell.View.
 func (v *Page) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("meetings.title"), v.Shell.Pop, "", v.topBarButtons()...)
-	if !v.data.Exists {
+	if !v.view.Exists {
 		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, v.placeholder()...), nil)
 	}
 	return widget.Frame(top, pane.NewResponsive(func(wide bool) fyne.CanvasObject {
@@ -125,7 +125,7 @@ func (v *Page) Draw() fyne.CanvasObject {
 			}
 		}
 		if v.Shell.IsTinyWidth() {
-			// A footer would leave no space for the list.
+			// Scroll the buttons with the list, because a fixed footer would leave no space for the list.
 			return pane.ScrollBody(v.scroll, 1200, append(append(foot, v.banners()...), list...)...)
 		}
 		return widget.Frame(nil, widget.WithNotices(pane.ScrollBody(v.scroll, 1200, list...), pane.BannerStack(v.banners())), pane.ButtonFooter(foot))
@@ -135,7 +135,7 @@ func (v *Page) Draw() fyne.CanvasObject {
 // topBarButtons returns the search button, if the meeting has documents, and the user button.
 func (v *Page) topBarButtons() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	if v.data.Status.Documents > 0 {
+	if v.view.Status.Documents > 0 {
 		word := i18n.T("common.search")
 		if v.Shell.IsTinyWidth() {
 			word = ""
@@ -153,18 +153,18 @@ func (v *Page) StartSearch() {
 // statusChips returns chips for the meeting phase, download progress and connection state.
 func (v *Page) statusChips() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	st := v.data.Status
-	if v.data.Exists {
+	st := v.view.Status
+	if v.view.Exists {
 		kind := widget.ChipNeutral
-		switch v.data.Phase {
+		switch v.view.Phase {
 		case meeting.Open:
 			kind = widget.ChipLive
 		case meeting.Draft, meeting.Paused, meeting.Adjourned:
 			kind = widget.ChipNotice
 		}
-		word := i18n.T(v.data.PhaseKey)
-		if !v.data.Resumes.IsZero() {
-			word = i18n.T("meetings.paused_until", i18n.Clock(v.data.Resumes.Local()))
+		word := i18n.T(v.view.PhaseKey)
+		if !v.view.Resumes.IsZero() {
+			word = i18n.T("meetings.paused_until", i18n.Clock(v.view.Resumes.Local()))
 		}
 		out = append(out, widget.NewChip(word, kind))
 	}
@@ -182,12 +182,12 @@ func (v *Page) statusChips() []fyne.CanvasObject {
 
 // placeholder returns the content shown while the meeting is loading or unavailable.
 func (v *Page) placeholder() []fyne.CanvasObject {
-	out := v.Shell.StatusBanners(v.data.Status)
+	out := v.Shell.StatusBanners(v.view.Status)
 	switch {
-	case v.data.UnavailableCode != "":
+	case v.view.UnavailableCode != "":
 		leave := widget.NewButton(i18n.T("meetings.title"), widget.Outlined, v.Shell.Pop)
-		return append(out, widget.EmptyState(icons.Calendar, i18n.T("agenda.gone"), i18n.Refusal(v.data.UnavailableCode), leave))
-	case v.data.Status.ConnState == session.Offline:
+		return append(out, widget.EmptyState(icons.Calendar, i18n.T("agenda.gone"), i18n.Refusal(v.view.UnavailableCode), leave))
+	case v.view.Status.ConnState == session.Offline:
 		return append(out, widget.EmptyState(icons.CloudOff, i18n.T("state.offline_short"), i18n.T("meetings.offline_help"), nil))
 	}
 	return append(out, widget.EmptyState(icons.Calendar, i18n.T("common.loading"), "", nil))
@@ -195,7 +195,7 @@ func (v *Page) placeholder() []fyne.CanvasObject {
 
 // buildList returns the meeting header and the item cards. The documents of the current item are indented below it.
 func (v *Page) buildList(indent float32) []fyne.CanvasObject {
-	m := v.data
+	m := v.view
 	chairText := ""
 	if m.Presiding != "" {
 		chairText = i18n.T("meetings.chair", m.Presiding)
@@ -244,14 +244,14 @@ func (v *Page) buildList(indent float32) []fyne.CanvasObject {
 // banners returns the banners for the connection, the user's speaking turn, announcements, and a running item that the
 // user may not see.
 func (v *Page) banners() []fyne.CanvasObject {
-	out := v.Shell.StatusBanners(v.data.Status)
+	out := v.Shell.StatusBanners(v.view.Status)
 	if mine := v.floorControls.Banner(); mine != nil {
 		out = append(out, mine)
 	}
 	if n := v.AnnouncementBanner(v.MeetingID); n != nil {
 		out = append(out, n)
 	}
-	if v.data.RestrictedNow {
+	if v.view.RestrictedNow {
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("state.restricted_now"), "", nil))
 	}
 	return out
@@ -273,10 +273,10 @@ func (v *Page) openDocument(d agenda.DocumentRow) { v.OpenDocument(v.MeetingID, 
 
 // presenterPanels returns the panel that shows who is presenting what, if any.
 func (v *Page) presenterPanels() []fyne.CanvasObject {
-	p := v.data.Presenting
+	p := v.view.Presenting
 	var objects []fyne.CanvasObject
 	switch {
-	case v.data.RestrictedNow:
+	case v.view.RestrictedNow:
 		return nil
 	case p.Presenter != "" || p.Document != "":
 		objects = append(objects, widget.NewText(i18n.T("agenda.presenting_now"), widget.StyleSecondary.Colored(theme.Secondary)))
@@ -286,9 +286,9 @@ func (v *Page) presenterPanels() []fyne.CanvasObject {
 		if p.Document != "" {
 			objects = append(objects, widget.NewText(i18n.T("agenda.presenting_what", p.Document, p.Position.Place.Page, p.Pages), widget.StyleSecondary))
 		}
-	case v.data.Phase == meeting.Open:
+	case v.view.Phase == meeting.Open:
 		objects = append(objects, widget.NewText(i18n.T("presenter.nobody"), widget.StyleSecondary.Colored(theme.Secondary)))
-	case v.data.Phase == meeting.Published:
+	case v.view.Phase == meeting.Published:
 		objects = append(objects, widget.NewText(i18n.T("projector.waiting"), widget.StyleSecondary.Colored(theme.Secondary)))
 	}
 	if len(objects) == 0 {
@@ -299,7 +299,7 @@ func (v *Page) presenterPanels() []fyne.CanvasObject {
 
 // presentedPageButton returns the button that opens the presented page, if there is one.
 func (v *Page) presentedPageButton() []fyne.CanvasObject {
-	if v.data.Presenting.Position.IsZero() || v.data.RestrictedNow {
+	if v.view.Presenting.Position.IsZero() || v.view.RestrictedNow {
 		return nil
 	}
 	b := widget.NewButton(i18n.T("agenda.enter_presented"), widget.Filled, func() { v.OpenPresentedPage(v.MeetingID) }).WithHeight(widget.HeightLarge)
@@ -325,13 +325,13 @@ func (v *Page) participationButtons() []fyne.CanvasObject {
 // opens there is no presented page: the secretary prepares the sitting and the chair opens it.
 func (v *Page) primaryConsole() meeting.Role {
 	switch {
-	case v.data.Phase != meeting.Draft && v.data.Phase != meeting.Published && v.data.Phase != meeting.Adjourned:
+	case v.view.Phase != meeting.Draft && v.view.Phase != meeting.Published && v.view.Phase != meeting.Adjourned:
 		return ""
-	case v.data.IsSecretary && v.OpenSecretaryConsole != nil && v.data.Phase == meeting.Draft:
+	case v.view.IsSecretary && v.OpenSecretaryConsole != nil && v.view.Phase == meeting.Draft:
 		return meeting.Secretary
-	case v.data.IsChair && v.OpenChairConsole != nil:
+	case v.view.IsChair && v.OpenChairConsole != nil:
 		return meeting.Chair
-	case v.data.IsSecretary && v.OpenSecretaryConsole != nil && v.data.Phase == meeting.Published:
+	case v.view.IsSecretary && v.OpenSecretaryConsole != nil && v.view.Phase == meeting.Published:
 		return meeting.Secretary
 	}
 	return ""
@@ -347,10 +347,10 @@ func (v *Page) consoleButtons() []*widget.Button {
 		}
 		return widget.Outlined
 	}
-	if v.data.IsChair && v.OpenChairConsole != nil {
+	if v.view.IsChair && v.OpenChairConsole != nil {
 		out = append(out, widget.NewButton(i18n.T("chair.title"), kind(meeting.Chair), func() { v.OpenChairConsole(v.MeetingID) }).WithHeight(widget.HeightLarge).WithIcon(icons.LayoutGrid))
 	}
-	if v.data.IsSecretary && v.OpenSecretaryConsole != nil {
+	if v.view.IsSecretary && v.OpenSecretaryConsole != nil {
 		out = append(out, widget.NewButton(i18n.T("desk.title"), kind(meeting.Secretary), func() { v.OpenSecretaryConsole(v.MeetingID) }).WithHeight(widget.HeightLarge).WithIcon(icons.Pencil))
 	}
 	return out
@@ -361,6 +361,6 @@ func (v *Page) sidebar() fyne.CanvasObject {
 	for _, b := range v.consoleButtons() {
 		buttons = append(buttons, b)
 	}
-	pane.SetScrollContent(v.side, widget.Inset(16, 20, widget.Column(theme.Gap, append(v.presenterPanels(), v.serviceCards()...)...)))
-	return widget.Frame(nil, v.side, pane.ButtonFooter(buttons))
+	pane.SetScrollContent(v.sidebarScroll, widget.Inset(16, 20, widget.Column(theme.Gap, append(v.presenterPanels(), v.serviceCards()...)...)))
+	return widget.Frame(nil, v.sidebarScroll, pane.ButtonFooter(buttons))
 }

@@ -19,13 +19,13 @@ import (
 // Only the changed item is rebuilt, but a language change rebuilds all.
 func TestAgendaRebuildsOnlyChangedItem(t *testing.T) {
 	f := screentest.SignedInFake()
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
-	v := newPage(area(s), "m")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	v := newPage(areaOf(s), "m")
 	s.Push(v)
 	cards := func() (out []*widget.Card) {
 		for _, i := range f.MeetingView.Items {
 			card, ok := v.cards[i.ID].card.(*widget.Card)
-			if !ok || !slices.Contains(screentest.LaidOut[*widget.Card](s), card) {
+			if !ok || !slices.Contains(screentest.FindAll[*widget.Card](s), card) {
 				t.Fatalf("the card of %s is not in the window", i.ID)
 			}
 			out = append(out, card)
@@ -47,7 +47,7 @@ func TestAgendaRebuildsOnlyChangedItem(t *testing.T) {
 	}
 	caption := after[0].Data().Subtitle
 	i18n.SetLanguage(i18n.English)
-	s.Drain()
+	s.RunQueuedWork()
 	if got := cards()[0].Data().Subtitle; got == caption {
 		t.Errorf("the subtitle is still %q after a language change", got)
 	}
@@ -55,7 +55,7 @@ func TestAgendaRebuildsOnlyChangedItem(t *testing.T) {
 
 func TestCheckInWithOneTap(t *testing.T) {
 	f := screentest.FakeWithAttendance(false)
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	s.OpenAgenda("m")
 	f.Commands = nil
 	s.Tap(i18n.T("attendance.i_am_here"))
@@ -72,7 +72,7 @@ func TestCheckInWithOneTap(t *testing.T) {
 
 func TestConsoleIsPrimaryButtonBeforeSitting(t *testing.T) {
 	kind := func(s *screentest.Harness, label string) (widget.ButtonKind, bool) {
-		for _, b := range screentest.LaidOut[*widget.Button](s) {
+		for _, b := range screentest.FindAll[*widget.Button](s) {
 			if b.Label() == label {
 				return b.Kind(), true
 			}
@@ -82,7 +82,7 @@ func TestConsoleIsPrimaryButtonBeforeSitting(t *testing.T) {
 	for _, size := range []fyne.Size{screentest.Tablet, screentest.Phone} {
 		f := screentest.SignedInFake()
 		f.MeetingView.Phase, f.MeetingView.PhaseKey, f.MeetingView.Presenting, f.MeetingView.Current = meeting.Published, "meetings.published", agenda.PresentingView{}, ""
-		s := screentest.New(t, f, screentest.ViOptions(1), size)
+		s := screentest.New(t, f, screentest.VietnameseOptions(1), size)
 		s.OpenAgenda("m")
 		if k, ok := kind(s, i18n.T("chair.title")); !ok || k != widget.Filled {
 			t.Errorf("chair's button: kind %v, found %t", k, ok)
@@ -95,15 +95,15 @@ func TestConsoleIsPrimaryButtonBeforeSitting(t *testing.T) {
 	}
 }
 
-func TestTheAgendaSaysWhenTheBreakEnds(t *testing.T) {
+func TestAgendaShowsBreakEndTime(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.MeetingView.Phase, f.MeetingView.PhaseKey = meeting.Paused, "meetings.paused"
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	s.OpenAgenda("m")
 	if !s.Shows(i18n.T("meetings.paused")) {
 		t.Error("a break without an end time is not shown")
 	}
-	f.MeetingView.Resumes = screentest.Monday.Add(15 * time.Minute)
+	f.MeetingView.Resumes = screentest.SampleMeetingTime.Add(15 * time.Minute)
 	s.Update()
 	if want := i18n.T("meetings.paused_until", i18n.Clock(f.MeetingView.Resumes.Local())); !s.Shows(want) {
 		t.Errorf("the screen does not show %s", want)
@@ -112,26 +112,26 @@ func TestTheAgendaSaysWhenTheBreakEnds(t *testing.T) {
 
 func TestUnchangedModelsDrawNothing(t *testing.T) {
 	f := screentest.SignedInFake()
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	s.OpenAgenda("m")
-	before := s.Drawn()
+	before := s.DrawnObject()
 	f.MeetingView.Now = f.MeetingView.Now.Add(time.Second)
 	f.MeetingView.Items[1].Used += time.Second
 	s.Update()
-	if s.Drawn() != before {
+	if s.DrawnObject() != before {
 		t.Error("an invisible change of one second caused a redraw")
 	}
 	f.MeetingView.Items[1].Used += time.Minute
 	s.Update()
-	if s.Drawn() == before {
+	if s.DrawnObject() == before {
 		t.Error("a change of one minute caused no redraw")
 	}
 }
 
 func TestRedrawKeepsScrollOffset(t *testing.T) {
 	f := screentest.SignedInFake()
-	s := screentest.New(t, f, screentest.ViOptions(2), screentest.Tablet)
-	a := newPage(area(s), "m")
+	s := screentest.New(t, f, screentest.VietnameseOptions(2), screentest.Tablet)
+	a := newPage(areaOf(s), "m")
 	s.Push(a)
 	a.scroll.Offset = fyne.NewPos(0, 200)
 	a.scroll.Refresh()
@@ -144,18 +144,18 @@ func TestRedrawKeepsScrollOffset(t *testing.T) {
 
 func TestPerPageProgressDoesNotRedraw(t *testing.T) {
 	f := screentest.SignedInFake()
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	s.OpenAgenda("m")
 	drawn := 0
-	before := s.Drawn()
+	before := s.DrawnObject()
 	for page := range 101 {
 		d := screentest.SampleDocuments("i3")
 		d[1].Progress = session.DownloadProgress{Ready: page, Pages: 100}
 		f.MeetingView.Items[2].Documents = d
 		s.Update()
-		if s.Drawn() != before {
+		if s.DrawnObject() != before {
 			drawn++
-			before = s.Drawn()
+			before = s.DrawnObject()
 		}
 	}
 	if drawn < 1 || drawn > 5 {

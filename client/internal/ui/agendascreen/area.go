@@ -16,34 +16,34 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Area opens the screens of this package and holds what they depend on. Each screen embeds it.
+// Area opens the screens of this package and holds their dependencies. Each screen embeds the Area.
 type Area struct {
 	Shell *shell.Shell
 	Services
 
-	// Links to other areas, set by package app.
-	OpenDocument         func(id string, d agenda.DocumentRow)
-	OpenPresentedPage    func(id string)
-	OpenSearch           func(id string)
-	OpenAttendance       func(id string)
-	OpenQuestions        func(id string)
-	OpenMinutes          func(id string)
-	OpenReports          func(id string)
-	OpenChairConsole     func(id string) // nil if that console is not available
-	OpenSecretaryConsole func(id string) // nil if that console is not available
+	// These callbacks lead to the screens of other packages. Package app sets them.
+	OpenDocument         func(meetingID string, d agenda.DocumentRow)
+	OpenPresentedPage    func(meetingID string)
+	OpenSearch           func(meetingID string)
+	OpenAttendance       func(meetingID string)
+	OpenQuestions        func(meetingID string)
+	OpenMinutes          func(meetingID string)
+	OpenReports          func(meetingID string)
+	OpenChairConsole     func(meetingID string) // nil if that console is not available
+	OpenSecretaryConsole func(meetingID string) // nil if that console is not available
 	UserButton           func() fyne.CanvasObject
-	ConclusionCard       func(id string, i agenda.ItemRow) fyne.CanvasObject
-	CallCard             func(id string) fyne.CanvasObject
-	AnnouncementBanner   func(id string) fyne.CanvasObject
-	NewFloorControls     func(id string) display.FloorControls
+	ConclusionCard       func(meetingID string, i agenda.ItemRow) fyne.CanvasObject
+	ServiceCallCard      func(meetingID string) fyne.CanvasObject
+	AnnouncementBanner   func(meetingID string) fyne.CanvasObject
+	NewFloorControls     func(meetingID string) display.FloorControls
 }
 
 // Open shows the agenda of a meeting.
-func (a *Area) Open(id string) { a.Shell.Push(newPage(a, id)) }
+func (a *Area) Open(meetingID string) { a.Shell.Push(newPage(a, meetingID)) }
 
 // OpenItem shows one agenda item with its documents.
-func (a *Area) OpenItem(id string, item meeting.ItemID) {
-	a.Shell.Push(&itemPage{Area: a, meeting: id, id: item, scroll: pane.NewScroll()})
+func (a *Area) OpenItem(meetingID string, item meeting.ItemID) {
+	a.Shell.Push(&itemPage{Area: a, meetingID: meetingID, itemID: item, scroll: pane.NewScroll()})
 }
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.
@@ -58,16 +58,16 @@ type Services struct {
 
 // DeviceService is the part of device.Device that this package uses.
 type DeviceService interface {
-	OpenMeeting(id string)
-	LeaveMeeting(id string)
+	OpenMeeting(meetingID string)
+	LeaveMeeting(meetingID string)
 }
 
 // AgendaService is the part of agenda.Service that this package uses.
 type AgendaService interface {
 	Meetings() agenda.MeetingsView
-	Meeting(id string) agenda.MeetingView
-	AnswerInvitation(id string, a meeting.GiveRSVP) error
-	MarkMeetingSeen(id string)
+	Meeting(meetingID string) agenda.MeetingView
+	AnswerInvitation(meetingID string, reply meeting.GiveRSVP) error
+	MarkMeetingSeen(meetingID string)
 }
 
 // ChairService is the part of chair.Service that this package uses.
@@ -78,17 +78,17 @@ type ChairService interface {
 
 // SpeakerService is the part of speakers.Service that this package uses.
 type SpeakerService interface {
-	Questions(id string) speakers.QuestionsView
+	Questions(meetingID string) speakers.QuestionsView
 }
 
 // RollCallService is the part of rollcall.Service that this package uses.
 type RollCallService interface {
-	Attendance(id string) rollcall.AttendanceView
-	CheckIn(id string) error
+	Attendance(meetingID string) rollcall.AttendanceView
+	CheckIn(meetingID string) error
 }
 
 // RequestService is the part of requests.Service that this package uses.
 type RequestService interface {
-	AssistanceRequests(id string) requests.View
-	Announcements(id string) []requests.Announcement
+	AssistanceRequests(meetingID string) requests.View
+	Announcements(meetingID string) []requests.Announcement
 }

@@ -33,7 +33,7 @@ func BenchmarkAgenda(b *testing.B) {
 	w := test.NewWindow(nil)
 	w.Resize(screentest.Tablet)
 	f := fakeWithLongAgenda()
-	s := screentest.Attach(f, w, screentest.ViOptions(1))
+	s := screentest.Attach(f, w, screentest.VietnameseOptions(1))
 	b.Cleanup(s.Close)
 	s.OpenAgenda("m")
 	b.Run("changed", func(b *testing.B) {
@@ -50,8 +50,8 @@ func BenchmarkAgenda(b *testing.B) {
 }
 
 func TestLongAgendaScrolls(t *testing.T) {
-	s := screentest.New(t, fakeWithLongAgenda(), screentest.ViOptions(1), screentest.Tablet)
-	a := newPage(area(s), "m")
+	s := screentest.New(t, fakeWithLongAgenda(), screentest.VietnameseOptions(1), screentest.Tablet)
+	a := newPage(areaOf(s), "m")
 	s.Push(a)
 	if h := a.scroll.Content.MinSize().Height; h < 40*72 {
 		t.Errorf("40 items are only %.0f high, so some are clipped", h)

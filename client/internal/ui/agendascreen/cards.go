@@ -24,7 +24,7 @@ func (v *Page) itemCard(i agenda.ItemRow) fyne.CanvasObject {
 	}
 	return widget.NewCard(widget.CardData{
 		Badge: widget.Badge{Text: i.Number, Done: i.State == meeting.Done, Current: i.Current}, Title: display.ItemTitle(i), Subtitle: itemSubtitle(i),
-		Chips: itemChips(i), Selected: i.Current, Chevron: tap != nil}, tap)
+		Chips: itemChips(i), Selected: i.Current, ShowChevron: tap != nil}, tap)
 }
 
 // itemSubtitle returns the unit, reporter, duration and document count of an item on one line.
@@ -80,8 +80,8 @@ func itemChips(i agenda.ItemRow) []*widget.Chip {
 }
 
 // documentCard builds the card of a document, including its download progress.
-func documentCard(d agenda.DocumentRow, tap func()) fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: display.JoinWithDots(d.Kind, i18n.N("agenda.pages", d.Pages), progressText(d)), Chevron: true}
+func documentCard(d agenda.DocumentRow, onTap func()) fyne.CanvasObject {
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: display.JoinWithDots(d.Kind, i18n.N("agenda.pages", d.Pages), progressText(d)), ShowChevron: true}
 	data.Chips = display.ProgressChips(d, false)
 	if d.PresentedPage > 0 {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("reader.presenter_on", d.PresentedPage), widget.ChipAccent))
@@ -96,12 +96,12 @@ func documentCard(d agenda.DocumentRow, tap func()) fyne.CanvasObject {
 	case d.Progress.Ready > 0:
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.loading_pages", strconv.Itoa(d.Progress.Ready), strconv.Itoa(d.Progress.Pages)), widget.ChipNeutral).WithIcon(icons.Download))
 	}
-	return widget.NewCard(data, tap)
+	return widget.NewCard(data, onTap)
 }
 
 // checkInPanel asks the user to check in, or confirms the check-in. It returns nil if neither applies.
 func (v *Page) checkInPanel() fyne.CanvasObject {
-	in := v.data.CheckIn
+	in := v.view.CheckIn
 	if in.IsPending() {
 		kind := widget.Filled
 		if len(v.presentedPageButton()) > 0 || v.primaryConsole() != "" {
@@ -124,24 +124,24 @@ func (v *Page) checkInPanel() fyne.CanvasObject {
 
 // attendanceCard returns the card that opens the attendance list, or nil unless the user is the chair or a secretary.
 func (v *Page) attendanceCard() fyne.CanvasObject {
-	if !v.data.IsSecretary && !v.data.IsChair || v.data.Phase == meeting.Draft {
+	if !v.view.IsSecretary && !v.view.IsChair || v.view.Phase == meeting.Draft {
 		return nil
 	}
 	a := v.RollCall.Attendance(v.MeetingID)
-	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: i18n.T("attendance.title"), Subtitle: i18n.Quorum(a.Quorum.Present, a.Quorum.Members, a.Quorum.Needed), Chevron: true},
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: i18n.T("attendance.title"), Subtitle: i18n.Quorum(a.Quorum.Present, a.Quorum.Members, a.Quorum.Needed), ShowChevron: true},
 		func() { v.OpenAttendance(v.MeetingID) })
 }
 
 // serviceCards returns the cards beside the agenda for service calls and, for a secretary, the minutes.
 func (v *Page) serviceCards() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	if card := v.CallCard(v.MeetingID); card != nil {
+	if card := v.ServiceCallCard(v.MeetingID); card != nil {
 		out = append(out, card)
 	}
-	if !v.data.IsSecretary || v.data.Phase == meeting.Draft {
+	if !v.view.IsSecretary || v.view.Phase == meeting.Draft {
 		return out
 	}
-	return append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Pencil}, Title: i18n.T("noting.title"), Subtitle: i18n.T("noting.lead"), Chevron: true, Compact: true},
+	return append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Pencil}, Title: i18n.T("noting.title"), Subtitle: i18n.T("noting.lead"), ShowChevron: true, Compact: true},
 		func() { v.OpenMinutes(v.MeetingID) }))
 }
 
@@ -159,10 +159,10 @@ func progressText(d agenda.DocumentRow) string {
 // reportsCard returns the card that opens the generated documents. The chair and secretaries see it while the meeting
 // is paused, adjourned or closed.
 func (v *Page) reportsCard() fyne.CanvasObject {
-	held := v.data.Phase == meeting.Paused || v.data.Phase == meeting.Adjourned || v.data.Phase == meeting.Closed
-	if !held || !v.data.IsSecretary && !v.data.IsChair || v.Shell.Options.SaveFile == nil {
+	held := v.view.Phase == meeting.Paused || v.view.Phase == meeting.Adjourned || v.view.Phase == meeting.Closed
+	if !held || !v.view.IsSecretary && !v.view.IsChair || v.Shell.Options.SaveFile == nil {
 		return nil
 	}
-	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("papers.title"), Subtitle: i18n.T("papers.which"), Chevron: true},
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("papers.title"), Subtitle: i18n.T("papers.which"), ShowChevron: true},
 		func() { v.OpenReports(v.MeetingID) })
 }

@@ -18,12 +18,12 @@ import (
 type itemPage struct {
 	shell.BaseView
 	*Area
-	meeting string
-	id      meeting.ItemID
-	data    agenda.MeetingView
-	row     agenda.ItemRow
-	exists  bool
-	scroll  *widget.Scroll
+	meetingID  string
+	itemID     meeting.ItemID
+	view       agenda.MeetingView
+	row        agenda.ItemRow
+	itemExists bool
+	scroll     *widget.Scroll
 }
 
 type itemModel struct {
@@ -33,29 +33,29 @@ type itemModel struct {
 }
 
 func (v *itemPage) Model() any {
-	v.data = v.Agenda.Meeting(v.meeting)
-	v.row, v.exists = agenda.ItemRow{}, false
-	for _, i := range v.data.Items {
-		if i.ID == v.id {
-			v.row, v.exists = i, true
+	v.view = v.Agenda.Meeting(v.meetingID)
+	v.row, v.itemExists = agenda.ItemRow{}, false
+	for _, i := range v.view.Items {
+		if i.ID == v.itemID {
+			v.row, v.itemExists = i, true
 		}
 	}
 	row := v.row
 	row.Used, row.Documents = 0, display.QuantizeProgress(row.Documents)
-	return itemModel{v.data.Status, row, v.exists}
+	return itemModel{v.view.Status, row, v.itemExists}
 }
 
 func (v *itemPage) Title() string { return i18n.T("agenda.item", v.row.Number) }
 
 func (v *itemPage) Draw() fyne.CanvasObject {
 	var trailing []fyne.CanvasObject
-	if chip := display.ConnectionChip(v.data.Status); chip != nil {
+	if chip := display.ConnectionChip(v.view.Status); chip != nil {
 		trailing = append(trailing, chip)
 	}
 	top := widget.NewTopBar(i18n.T("agenda.title"), v.Shell.Pop, i18n.T("agenda.item", v.row.Number), trailing...)
 	var objects []fyne.CanvasObject
-	foot := pane.BannerStack(v.Shell.StatusBanners(v.data.Status))
-	if !v.exists || !v.row.Readable {
+	foot := pane.BannerStack(v.Shell.StatusBanners(v.view.Status))
+	if !v.itemExists || !v.row.Readable {
 		objects = append(objects, widget.EmptyState(icons.Lock, i18n.T("agenda.gone"), i18n.Refusal("not_found"), nil))
 		return widget.Frame(top, widget.WithNotices(pane.ScrollBody(v.scroll, pane.ListWidth, objects...), foot), nil)
 	}
@@ -66,21 +66,21 @@ func (v *itemPage) Draw() fyne.CanvasObject {
 	for _, vote := range v.row.Votes {
 		objects = append(objects, voteCard(vote, func() { v.Shell.OpenVote(vote.VoteRef) }))
 	}
-	if line := v.ConclusionCard(v.meeting, v.row); line != nil {
+	if line := v.ConclusionCard(v.meetingID, v.row); line != nil {
 		objects = append(objects, line)
 	}
 	if len(v.row.Documents) == 0 {
 		objects = append(objects, widget.EmptyState(icons.FileText, i18n.T("agenda.no_documents"), "", nil))
 	}
 	for _, d := range v.row.Documents {
-		objects = append(objects, documentCard(d, func() { v.OpenDocument(v.meeting, d) }))
+		objects = append(objects, documentCard(d, func() { v.OpenDocument(v.meetingID, d) }))
 	}
 	return widget.Frame(top, widget.WithNotices(pane.ScrollBody(v.scroll, pane.ListWidth, objects...), foot), nil)
 }
 
 // voteCard builds the card for a vote below its item. It shows the result, or that an opinion is requested.
-func voteCard(v agenda.ItemVote, tap func()) fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Vote, Done: v.Announced && !v.Verdict.NotAdopted() || v.Answered}, Title: display.PreviewText(v.Question), Compact: true, Chevron: true}
+func voteCard(v agenda.ItemVote, onTap func()) fyne.CanvasObject {
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Vote, Done: v.Announced && !v.Verdict.NotAdopted() || v.Answered}, Title: display.PreviewText(v.Question), Compact: true, ShowChevron: true}
 	switch {
 	case v.Announced:
 		data.Subtitle = v.Sentence.Render(i18n.T)
@@ -93,5 +93,5 @@ func voteCard(v agenda.ItemVote, tap func()) fyne.CanvasObject {
 		end := v.Deadline.Local()
 		data.Subtitle = i18n.T("vote.ahead.until", i18n.Clock(end)+", "+i18n.Date(end))
 	}
-	return widget.NewCard(data, tap)
+	return widget.NewCard(data, onTap)
 }

@@ -17,13 +17,13 @@ import (
 // answerPanel asks whether the user will attend, or shows the reply already given. It returns nil before the
 // invitation is sent and once the sitting has started.
 func (v *Page) answerPanel() fyne.CanvasObject {
-	i := v.data.Invitation
-	if v.data.Phase != meeting.Published && v.data.Phase != meeting.Adjourned || !i.CanAnswer || v.data.CheckIn.Presence != "" {
+	i := v.view.Invitation
+	if v.view.Phase != meeting.Published && v.view.Phase != meeting.Adjourned || !i.CanAnswer || v.view.CheckIn.Presence != "" {
 		return nil
 	}
 	if i.NeedsAnswer() || v.editingAnswer {
 		kind := widget.Outlined
-		if v.primaryConsole() == "" && !v.data.CheckIn.IsPending() { // check-in has priority for a user who is in the room
+		if v.primaryConsole() == "" && !v.view.CheckIn.IsPending() { // check-in has priority for a user who is in the room
 			kind = widget.Filled
 		}
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("answer.title"), widget.StyleHeading)}
@@ -48,23 +48,23 @@ func (v *Page) answerPanel() fyne.CanvasObject {
 
 // AnswerButtons returns the three reply buttons: attend, decline and send a stand-in. onAnswered, if not nil, runs
 // after a reply is accepted.
-func (a *Area) AnswerButtons(id string, coming widget.ButtonKind, onAnswered func()) fyne.CanvasObject {
+func (a *Area) AnswerButtons(meetingID string, attendKind widget.ButtonKind, onAnswered func()) fyne.CanvasObject {
 	button := func(r meeting.RSVPReply, kind widget.ButtonKind, do func()) fyne.CanvasObject {
 		word, icon := display.ReplyLabel(r)
 		return widget.NewButton(word, kind, do).WithIcon(icon).WithHeight(widget.HeightLarge)
 	}
 	form := func(r meeting.RSVPReply) func() {
-		return func() { a.Shell.Push(newAnswerForm(a, id, r, onAnswered)) }
+		return func() { a.Shell.Push(newAnswerForm(a, meetingID, r, onAnswered)) }
 	}
 	return widget.Flow(theme.Gap,
-		button(meeting.Coming, coming, func() { a.submitAnswer(id, meeting.GiveRSVP{Reply: meeting.Coming}, onAnswered) }),
+		button(meeting.Coming, attendKind, func() { a.submitAnswer(meetingID, meeting.GiveRSVP{Reply: meeting.Coming}, onAnswered) }),
 		button(meeting.Absent, widget.Outlined, form(meeting.Absent)),
 		button(meeting.StandsIn, widget.Outlined, form(meeting.StandsIn)))
 }
 
 // submitAnswer sends a reply to an invitation, shows the outcome, and reports whether it was accepted.
-func (a *Area) submitAnswer(id string, reply meeting.GiveRSVP, onAnswered func()) bool {
-	err := a.Agenda.AnswerInvitation(id, reply)
+func (a *Area) submitAnswer(meetingID string, reply meeting.GiveRSVP, onAnswered func()) bool {
+	err := a.Agenda.AnswerInvitation(meetingID, reply)
 	if err != nil {
 		a.Shell.ShowResult(err)
 		return false
@@ -81,17 +81,17 @@ func (a *Area) submitAnswer(id string, reply meeting.GiveRSVP, onAnswered func()
 type answerForm struct {
 	shell.BaseView
 	*Area
-	id                                    string
+	meetingID                             string
 	reply                                 meeting.RSVPReply
 	onAnswered                            func()
 	scroll                                *widget.Scroll
 	nameField, positionField, reasonField *input.TextField
-	language                              i18n.Language // language in which the fields were built
+	language                              i18n.Language // the UI language when the fields were built
 	draft                                 *pane.Draft
 }
 
-func newAnswerForm(a *Area, id string, reply meeting.RSVPReply, onAnswered func()) *answerForm {
-	return &answerForm{Area: a, id: id, reply: reply, onAnswered: onAnswered, scroll: pane.NewScroll()}
+func newAnswerForm(a *Area, meetingID string, reply meeting.RSVPReply, onAnswered func()) *answerForm {
+	return &answerForm{Area: a, meetingID: meetingID, reply: reply, onAnswered: onAnswered, scroll: pane.NewScroll()}
 }
 
 type answerFormModel struct {
@@ -102,7 +102,7 @@ type answerFormModel struct {
 func (v *answerForm) Model() any { return answerFormModel{v.meetingTitle(), i18n.Current()} }
 
 func (v *answerForm) meetingTitle() string {
-	if m := v.Agenda.Meeting(v.id); m.Exists {
+	if m := v.Agenda.Meeting(v.meetingID); m.Exists {
 		return m.Title
 	}
 	return ""
@@ -132,7 +132,7 @@ func (v *answerForm) ensureFields() {
 		reason = i18n.T("answer.reason_if_any")
 	}
 	v.reasonField = field(reason)
-	v.draft = pane.NewDraft(v.Shell.Drafts, "answer/"+v.id+"/"+string(v.reply), v.nameField, v.positionField, v.reasonField)
+	v.draft = pane.NewDraft(v.Shell.Drafts, "answer/"+v.meetingID+"/"+string(v.reply), v.nameField, v.positionField, v.reasonField)
 }
 
 func (v *answerForm) Draw() fyne.CanvasObject {
@@ -167,7 +167,7 @@ func (v *answerForm) send() {
 		v.reasonField.SetError(i18n.Refusal(string(meeting.NeedsReason)))
 	default:
 		a := meeting.GiveRSVP{Reply: v.reply, Reason: v.reasonField.Text(), Name: v.nameField.Text(), Position: v.positionField.Text()}
-		if v.submitAnswer(v.id, a, v.onAnswered) {
+		if v.submitAnswer(v.meetingID, a, v.onAnswered) {
 			v.draft.Discard()
 			v.Shell.Pop()
 		}

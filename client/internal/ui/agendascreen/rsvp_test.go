@@ -11,8 +11,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// fakeInvited returns a fake whose user is invited to a published meeting.
-func fakeInvited(i agenda.Invitation) *screentest.Fake {
+// fakeWithInvitation returns a fake whose user is invited to a published meeting.
+func fakeWithInvitation(i agenda.Invitation) *screentest.Fake {
 	f := screentest.SignedInFake()
 	f.MeetingsView.Running, f.MeetingsView.AutoOpen = nil, ""
 	f.MeetingsView.Coming[0].Invitation = i
@@ -21,7 +21,7 @@ func fakeInvited(i agenda.Invitation) *screentest.Fake {
 }
 
 func TestAcceptInvitationFromListAndAgenda(t *testing.T) {
-	s := screentest.New(t, fakeInvited(agenda.Invitation{CanAnswer: true}), screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, fakeWithInvitation(agenda.Invitation{CanAnswer: true}), screentest.VietnameseOptions(1), screentest.Tablet)
 	s.Tap(i18n.T("answer.coming"))
 	s.ExpectCommands("answer n coming|||")
 	s.OpenAgenda("m")
@@ -32,7 +32,7 @@ func TestAcceptInvitationFromListAndAgenda(t *testing.T) {
 
 // Nothing is sent without the required field, and a refusal keeps the typed text.
 func TestAnswerFormRequiresReasonOrStandIn(t *testing.T) {
-	s := screentest.New(t, fakeInvited(agenda.Invitation{CanAnswer: true}), screentest.ViOptions(1), screentest.Phone)
+	s := screentest.New(t, fakeWithInvitation(agenda.Invitation{CanAnswer: true}), screentest.VietnameseOptions(1), screentest.Phone)
 	s.Tap(i18n.T("answer.absent"))
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands()
@@ -63,9 +63,9 @@ func TestAnswerFormRequiresReasonOrStandIn(t *testing.T) {
 }
 
 // The agenda shows the reply and lets the user change it, unless no reply is requested or the sitting has started.
-func TestAnswerOnTheAgenda(t *testing.T) {
-	f := fakeInvited(agenda.Invitation{CanAnswer: true, Answer: meeting.RSVP{Reply: meeting.Absent, Reason: "Đi công tác"}})
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+func TestAgendaShowsInvitationReply(t *testing.T) {
+	f := fakeWithInvitation(agenda.Invitation{CanAnswer: true, Answer: meeting.RSVP{Reply: meeting.Absent, Reason: "Đi công tác"}})
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	if s.Shows(i18n.T("answer.coming")) {
 		t.Error("the list asks again after a reply")
 	}
@@ -90,11 +90,11 @@ func TestAnswerOnTheAgenda(t *testing.T) {
 }
 
 func TestAnswerDraftSurvivesRestart(t *testing.T) {
-	f := fakeInvited(agenda.Invitation{CanAnswer: true})
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	f := fakeWithInvitation(agenda.Invitation{CanAnswer: true})
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	s.Tap(i18n.T("answer.stand_in"))
 	s.Top().(*answerForm).nameField.SetText("Nguyễn Thị Ưỡn")
-	s = screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s = screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	s.Tap(i18n.T("answer.absent"))
 	if got := s.Top().(*answerForm).reasonField.Text(); got != "" {
 		t.Errorf("the form of another reply contains %q", got)

@@ -14,8 +14,8 @@ import (
 func TestUnattendedMeetingPrompt(t *testing.T) {
 	f := screentest.SignedInFake()
 	a := chair.Absence{Meeting: "m", Chair: "Nguyễn Văn Minh", Since: time.Date(2026, 11, 24, 9, 41, 0, 0, time.Local)}
-	f.Absence = a
-	o := screentest.ViOptions(1)
+	f.ChairAbsenceResult = a
+	o := screentest.VietnameseOptions(1)
 	o.Consoles, o.PickFiles = shell.Consoles{}, nil
 	s := screentest.New(t, f, o, screentest.Tablet)
 	s.AssertScreenshot("alone-tablet")
@@ -25,14 +25,14 @@ func TestUnattendedMeetingPrompt(t *testing.T) {
 		t.Error("the prompt remains after being postponed")
 	}
 	a.Since = a.Since.Add(time.Hour)
-	f.Absence = a
+	f.ChairAbsenceResult = a
 	s.Update()
 	s.Tap("Điều hành thay")
 	if !slices.Contains(f.Commands, "go on m") || s.Shows("mất kết nối từ") {
 		t.Errorf("commands after the tap: %q", f.Commands)
 	}
 	a.CanPreside = true
-	f.Absence = a
+	f.ChairAbsenceResult = a
 	s.Update()
 	if !s.Shows("Nhận điều hành") {
 		t.Error("a deputy is not offered the chair")

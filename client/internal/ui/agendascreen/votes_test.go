@@ -32,15 +32,15 @@ func fakeWithVotes() *screentest.Fake {
 	f.MeetingView.Items = slices.Clone(f.MeetingView.Items)
 	f.MeetingView.Items[0].Votes = []agenda.ItemVote{{VoteRef: at("past"), Question: "Thông qua báo cáo tình hình kinh tế - xã hội", Announced: true, Verdict: poll.Passed, Sentence: result.Sentence(p)}}
 	f.MeetingView.Items[2].Votes = []agenda.ItemVote{
-		{VoteRef: at("asked"), Question: "Cho ý kiến dự thảo Nghị quyết", NeedsOpinion: true, Deadline: screentest.Monday.AddDate(0, 0, 3)},
-		{VoteRef: at("answered"), Question: strings.Repeat("Cho ý kiến dự thảo Quyết định ", 20), Answered: true, Deadline: screentest.Monday.AddDate(0, 0, 3)},
+		{VoteRef: at("asked"), Question: "Cho ý kiến dự thảo Nghị quyết", NeedsOpinion: true, Deadline: screentest.SampleMeetingTime.AddDate(0, 0, 3)},
+		{VoteRef: at("answered"), Question: strings.Repeat("Cho ý kiến dự thảo Quyết định ", 20), Answered: true, Deadline: screentest.SampleMeetingTime.AddDate(0, 0, 3)},
 	}
 	return f
 }
 
 // tapCards taps all cards whose title has the given prefix and returns their number.
 func tapCards(s *screentest.Harness, title string) (n int) {
-	for _, c := range screentest.LaidOut[*widget.Card](s) {
+	for _, c := range screentest.FindAll[*widget.Card](s) {
 		if strings.HasPrefix(c.Data().Title, title) && c.OnTapped != nil {
 			c.OnTapped()
 			n++
@@ -49,7 +49,7 @@ func tapCards(s *screentest.Harness, title string) (n int) {
 	return n
 }
 
-func TestVotesOnTheAgendaAreOpened(t *testing.T) {
+func TestTapOnVoteCardOpensVote(t *testing.T) {
 	over := &screentest.FakeBallotOverlay{}
 	s := screentest.New(t, fakeWithVotes(), shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 1}, Consoles: shell.Consoles{Ballot: over.Factory}}, screentest.Tablet)
 	s.OpenAgenda("m")
@@ -58,12 +58,12 @@ func TestVotesOnTheAgendaAreOpened(t *testing.T) {
 			t.Errorf("%q: %d cards", title, n)
 		}
 	}
-	if !slices.Equal(over.Opened, []string{"past", "asked", "answered"}) {
-		t.Errorf("opened %q", over.Opened)
+	if !slices.Equal(over.OpenedVotes, []string{"past", "asked", "answered"}) {
+		t.Errorf("opened %q", over.OpenedVotes)
 	}
 }
 
-func TestVotesOnTheAgendaWithoutABallot(t *testing.T) {
+func TestVoteCardsWorkWithoutBallotOverlay(t *testing.T) {
 	s := screentest.New(t, fakeWithVotes(), shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 1}}, screentest.Tablet)
 	s.OpenAgenda("m")
 	tapCards(s, "Thông qua báo cáo") // must not panic without a ballot overlay

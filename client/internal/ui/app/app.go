@@ -45,12 +45,12 @@ type App struct {
 	agenda AgendaService
 	reader ReaderService
 
-	autoOpened     string        // ID of the meeting that was opened automatically
-	pendingTarget  *searchTarget // search hit waiting for its data, or nil
-	pendingRoute   *shell.Route  // route saved by the previous run, until it has been restored
-	routeLoaded    bool
-	restoredAgenda bool // restoreRoute has already opened the agenda
-	savedRoute     shell.Route
+	autoOpenedMeetingID string        // ID of the meeting that was opened automatically
+	pendingTarget       *searchTarget // search hit waiting for its data, or nil
+	pendingRoute        *shell.Route  // route saved by the previous run, until it has been restored
+	routeLoaded         bool
+	restoredAgenda      bool // restoreRoute has already opened the agenda
+	savedRoute          shell.Route
 }
 
 // New builds the user interface in a window and shows the first screen. Call Shell.Close to release it.
@@ -79,15 +79,15 @@ func (a *App) connectAreas(services Services) {
 	a.Agenda = agendascreen.Area{Shell: s, Services: services.Agenda,
 		OpenDocument: a.Reader.OpenDocument, OpenPresentedPage: a.Reader.OpenPresentedPage, OpenSearch: a.Reader.OpenSearch,
 		OpenAttendance: a.Attendance.Open, OpenQuestions: a.Speak.OpenQuestions, OpenMinutes: a.Minutes.OpenMinutes, OpenReports: a.Reports.Open,
-		UserButton: a.Settings.UserButton, ConclusionCard: a.Minutes.ConclusionCard, CallCard: a.Requests.CallCard,
+		UserButton: a.Settings.UserButton, ConclusionCard: a.Minutes.ConclusionCard, ServiceCallCard: a.Requests.ServiceCallCard,
 		AnnouncementBanner: a.Requests.AnnouncementBanner, NewFloorControls: a.Speak.NewFloorControls}
 	a.Attendance = attendancescreen.Area{Shell: s, Services: services.Attendance}
 	a.Speak = speakscreen.Area{Shell: s, Services: services.Speak}
 	a.Requests = requestscreen.Area{Shell: s, Services: services.Requests}
-	a.Minutes = minutesscreen.Area{Shell: s, Services: services.Minutes, CallCard: a.Requests.CallCard, TaskSection: a.Tasks.ConclusionSection}
+	a.Minutes = minutesscreen.Area{Shell: s, Services: services.Minutes, ServiceCallCard: a.Requests.ServiceCallCard, TaskSection: a.Tasks.ConclusionSection}
 	a.Reports = reportscreen.Area{Shell: s, Services: services.Reports}
 	a.Reader = readerscreen.Area{Shell: s, Services: services.Reader,
-		OpenCompare: a.Compare.Open, OpenCalls: a.Requests.Open, OpenHelp: a.OpenHelp,
+		OpenCompare: a.Compare.Open, OpenServiceCalls: a.Requests.Open, OpenHelp: a.OpenHelp,
 		AnnouncementBanner: a.Requests.AnnouncementBanner, NewFloorControls: a.Speak.NewFloorControls}
 	a.Compare = comparescreen.Area{Shell: s, Services: services.Compare}
 	a.Projector = projectorscreen.Area{Shell: s, Services: services.Projector}
@@ -96,7 +96,7 @@ func (a *App) connectAreas(services Services) {
 
 // FirstView implements shell.Router.
 func (a *App) FirstView(stage device.Stage) shell.View {
-	a.autoOpened = ""
+	a.autoOpenedMeetingID = ""
 	if stage != device.StageSignedIn {
 		a.Reader.CloseTabs() // the next user has other documents
 	}

@@ -39,15 +39,15 @@ func fakeWithHugeData() *screentest.Fake {
 	return f
 }
 
-// BenchmarkHuge measures how long a delegate's screens block with unrealistically large data, in 60 Hz frames and
-// against the 50 ms limit. Painting is not included.
-func BenchmarkHuge(b *testing.B) {
+// BenchmarkScreensWithHugeData measures how long a delegate's screens block with unrealistically large data, in 60 Hz
+// frames and against the 50 ms limit. Painting is not included.
+func BenchmarkScreensWithHugeData(b *testing.B) {
 	b.Cleanup(test.NewApp().Quit)
 	b.Cleanup(mainthread.Replace(func(f func()) { f() }))
 	w := test.NewWindow(nil)
 	w.Resize(screentest.Tablet)
 	f := fakeWithHugeData()
-	s := screentest.Attach(f, w, screentest.ViOptions(1))
+	s := screentest.Attach(f, w, screentest.VietnameseOptions(1))
 	b.Cleanup(s.Close)
 	measure := func(name string, step func(n int)) {
 		b.Run(name, func(b *testing.B) {
@@ -63,7 +63,7 @@ func BenchmarkHuge(b *testing.B) {
 			b.ReportMetric(middle/float64(noticeableDelay), "of-limit")
 		})
 	}
-	measure("my meetings", func(int) { s.Push(area(s).Home.NewPage()); s.Pop() })
+	measure("my meetings", func(int) { s.Push(appOf(s).Home.NewPage()); s.Pop() })
 	measure("agenda", func(int) { s.OpenAgenda("m"); s.Pop() })
 	s.OpenAgenda("m")
 	measure("another's title", func(n int) {

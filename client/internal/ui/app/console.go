@@ -13,11 +13,11 @@ import (
 // connectConsoles sets the links to the consoles that are available. The others stay nil, which hides their buttons.
 func (a *App) connectConsoles() {
 	consoles, window := a.Shell.Options.Consoles, a.Shell.Window
-	links := shell.Navigation{Leave: a.Shell.Pop, Read: a.openFromConsole, Attendance: a.Attendance.Open, Conclusion: a.Minutes.OpenConclusion}
+	links := shell.Navigation{Leave: a.Shell.Pop, OpenDocument: a.openFromConsole, OpenAttendance: a.Attendance.Open, OpenConclusion: a.Minutes.OpenConclusion}
 	if consoles.Chair != nil {
 		open := func(id string) {
 			if !isChairConsole(a.Shell.Top()) {
-				a.Shell.Push(&consoleView{console: consoles.Chair(id, window, links), title: chairTitleKey})
+				a.Shell.Push(&consoleView{console: consoles.Chair(id, window, links), titleKey: chairTitleKey})
 			}
 		}
 		a.Agenda.OpenChairConsole = open
@@ -29,15 +29,15 @@ func (a *App) connectConsoles() {
 			open(id)
 		}
 	}
-	if consoles.Desk != nil {
+	if consoles.Secretary != nil {
 		open := func(id string) {
-			a.Shell.Push(&consoleView{console: consoles.Desk(id, window, links), title: "role.secretary"})
+			a.Shell.Push(&consoleView{console: consoles.Secretary(id, window, links), titleKey: "role.secretary"})
 		}
 		a.Home.OpenSecretaryConsole, a.Agenda.OpenSecretaryConsole = open, open
 	}
-	if consoles.Machine != nil {
+	if consoles.ServerStatus != nil {
 		a.Settings.OpenServerConsole = func() {
-			a.Shell.Push(&consoleView{console: consoles.Machine(window, links), title: "machine.title"})
+			a.Shell.Push(&consoleView{console: consoles.ServerStatus(window, links), titleKey: "machine.title"})
 		}
 	}
 }
@@ -57,20 +57,20 @@ func (a *App) openVotePage(v votes.BallotView) {
 
 // openFromConsole implements Navigation.Read. Without a document it opens the presented page if the item has no other
 // document, otherwise the item's document list.
-func (a *App) openFromConsole(id string, item meeting.ItemID, doc meeting.DocumentID) {
-	a.device.OpenMeeting(id)
-	at := a.agenda.Meeting(id).Presenting.Position
+func (a *App) openFromConsole(meetingID string, item meeting.ItemID, doc meeting.DocumentID) {
+	a.device.OpenMeeting(meetingID)
+	at := a.agenda.Meeting(meetingID).Presenting.Position
 	switch {
 	case doc != "":
-		if err := a.reader.OpenDocument(id, item, doc, 0, 1); err != nil {
+		if err := a.reader.OpenDocument(meetingID, item, doc, 0, 1); err != nil {
 			a.Shell.ShowResult(err)
 			return
 		}
-		a.Reader.Open(id)
-	case at.Item == item && !at.IsZero() && len(a.findItem(id, item).Documents) < 2:
-		a.Reader.OpenPresentedPage(id)
+		a.Reader.Open(meetingID)
+	case at.Item == item && !at.IsZero() && len(a.findItem(meetingID, item).Documents) < 2:
+		a.Reader.OpenPresentedPage(meetingID)
 	default:
-		a.Agenda.OpenItem(id, item)
+		a.Agenda.OpenItem(meetingID, item)
 	}
 }
 
@@ -80,14 +80,14 @@ const chairTitleKey = "role.chair"
 // consoleView adapts a Console to the view stack. The console redraws itself, so the model of this view never changes.
 type consoleView struct {
 	shell.BaseView
-	console shell.Console
-	title   string // translation key
-	content fyne.CanvasObject
+	console  shell.Console
+	titleKey string // translation key
+	content  fyne.CanvasObject
 }
 
 func (v *consoleView) Model() any {
 	v.console.Refresh()
-	return v.title
+	return v.titleKey
 }
 
 func (v *consoleView) Draw() fyne.CanvasObject {
@@ -97,7 +97,7 @@ func (v *consoleView) Draw() fyne.CanvasObject {
 	return v.content
 }
 
-func (v *consoleView) Title() string { return i18n.T(v.title) }
+func (v *consoleView) Title() string { return i18n.T(v.titleKey) }
 
 func (v *consoleView) Back() bool { return v.console.Back() }
 
@@ -105,7 +105,7 @@ func (v *consoleView) Close() { v.console.Close() }
 
 func isChairConsole(v shell.View) bool {
 	c, ok := v.(*consoleView)
-	return ok && c.title == chairTitleKey
+	return ok && c.titleKey == chairTitleKey
 }
 
 // Undo implements shell.Undoer for consoles that support it.

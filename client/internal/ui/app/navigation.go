@@ -18,15 +18,15 @@ func (a *App) autoOpenMeeting() {
 	if _, list := a.Shell.Top().(*homescreen.Page); !list {
 		return
 	}
-	if id := a.autoOpenMeetingID(); id != "" && id != a.autoOpened {
-		a.autoOpened = id
+	if id := a.autoOpenMeetingID(); id != "" && id != a.autoOpenedMeetingID {
+		a.autoOpenedMeetingID = id
 		a.Agenda.Open(id)
 	}
 }
 
 // findItem returns an agenda item as the user sees it, or the zero value if there is none.
-func (a *App) findItem(id string, item meeting.ItemID) agenda.ItemRow {
-	for _, i := range a.agenda.Meeting(id).Items {
+func (a *App) findItem(meetingID string, item meeting.ItemID) agenda.ItemRow {
+	for _, i := range a.agenda.Meeting(meetingID).Items {
 		if i.ID == item {
 			return i
 		}
@@ -53,10 +53,10 @@ func (a *App) openTaskOrigin(o tasks.Origin) {
 }
 
 // openAllHits opens the agenda and then the list of all hits for a phrase in the meeting's documents.
-func (a *App) openAllHits(id, phrase string) {
-	a.Agenda.Open(id)
-	_ = a.reader.Search(id, reader.SearchScope{}, phrase) // the meeting search has accepted this phrase
-	a.Reader.OpenSearchResults(id)
+func (a *App) openAllHits(meetingID, phrase string) {
+	a.Agenda.Open(meetingID)
+	_ = a.reader.Search(meetingID, reader.SearchScope{}, phrase) // cannot fail: the search across meetings has accepted this phrase
+	a.Reader.OpenSearchResults(meetingID)
 }
 
 // searchTargetTimeout is how long to wait for the data of a selected search hit.
@@ -64,16 +64,16 @@ const searchTargetTimeout = 15 * time.Second
 
 // searchTarget is a selected search hit whose meeting may still be loading.
 type searchTarget struct {
-	meeting  string
-	hit      protocol.MeetingHit
-	deadline time.Time
+	meetingID string
+	hit       protocol.MeetingHit
+	deadline  time.Time
 }
 
 // openSearchHit opens the agenda and then the search hit on top of it, with the phrase highlighted.
-func (a *App) openSearchHit(id string, hit protocol.MeetingHit, phrase string) {
-	a.pendingTarget = &searchTarget{id, hit, time.Now().Add(searchTargetTimeout)}
-	_ = a.reader.Search(id, reader.SearchScope{}, phrase) // the meeting search has accepted this phrase
-	a.Agenda.Open(id)
+func (a *App) openSearchHit(meetingID string, hit protocol.MeetingHit, phrase string) {
+	a.pendingTarget = &searchTarget{meetingID, hit, time.Now().Add(searchTargetTimeout)}
+	_ = a.reader.Search(meetingID, reader.SearchScope{}, phrase) // cannot fail: the search across meetings has accepted this phrase
+	a.Agenda.Open(meetingID)
 	a.openPendingTarget()
 }
 
@@ -87,27 +87,27 @@ func (a *App) openPendingTarget() {
 	top, onAgenda := a.Shell.Top().(*agendascreen.Page)
 	item, doc := meeting.ItemID(t.hit.Item), meeting.DocumentID(t.hit.Document)
 	switch {
-	case !onAgenda || top.MeetingID != t.meeting || time.Now().After(t.deadline):
+	case !onAgenda || top.MeetingID != t.meetingID || time.Now().After(t.deadline):
 		a.pendingTarget = nil
-	case doc != "" && a.reader.OpenDocument(t.meeting, item, doc, t.hit.Version, t.hit.Page) == nil:
+	case doc != "" && a.reader.OpenDocument(t.meetingID, item, doc, t.hit.Version, t.hit.Page) == nil:
 		a.pendingTarget = nil
-		a.Reader.Open(t.meeting)
-	case doc == "" && a.findItem(t.meeting, item).Readable:
+		a.Reader.Open(t.meetingID)
+	case doc == "" && a.findItem(t.meetingID, item).Readable:
 		a.pendingTarget = nil
-		a.Agenda.OpenItem(t.meeting, item)
+		a.Agenda.OpenItem(t.meetingID, item)
 	}
 }
 
 // autoOpenMeetingID returns the meeting to open automatically. A meeting whose QR code was scanned has priority, if
 // the user can access it.
 func (a *App) autoOpenMeetingID() string {
-	v, to := a.agenda.Meetings(), a.Shell.Options.Arrival
+	v, to := a.agenda.Meetings(), a.Shell.Options.QRCodeTarget
 	among := slices.Concat(v.Running, v.Coming)
-	if to.Chosen {
+	if to.OpenEvenIfEnded {
 		among = append(among, v.Past...)
 	}
-	if to.Meeting != "" && slices.ContainsFunc(among, func(m agenda.MeetingRow) bool { return m.ID == to.Meeting && m.IsInCurrentRoom() }) {
-		return to.Meeting
+	if to.MeetingID != "" && slices.ContainsFunc(among, func(m agenda.MeetingRow) bool { return m.ID == to.MeetingID && m.IsInCurrentRoom() }) {
+		return to.MeetingID
 	}
 	return v.AutoOpen
 }

@@ -17,22 +17,22 @@ import (
 )
 
 // The console lists the documents if there are several, and opens a single presented one directly.
-func TestTheConsoleLeadsToEveryDocument(t *testing.T) {
+func TestConsoleCanOpenEveryDocument(t *testing.T) {
 	f := screentest.SignedInFake()
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	at := f.MeetingView.Presenting.Position.Item
 	i := slices.IndexFunc(f.MeetingView.Items, func(r agenda.ItemRow) bool { return r.ID == at })
 	if i < 0 || len(f.MeetingView.Items[i].Documents) < 2 {
 		t.Fatal("the sample has no item with several documents that is presented")
 	}
-	area(s).openFromConsole("m", at, "")
+	appOf(s).openFromConsole("m", at, "")
 	if s.TopType() != "*agendascreen.itemPage" {
 		t.Errorf("top view = %T", s.Top())
 	}
 	s.Pop()
 	f.MeetingView.Items = slices.Clone(f.MeetingView.Items)
 	f.MeetingView.Items[i].Documents = f.MeetingView.Items[i].Documents[:1]
-	area(s).openFromConsole("m", at, "")
+	appOf(s).openFromConsole("m", at, "")
 	if _, ok := s.Top().(*readerscreen.Page); !ok {
 		t.Errorf("top view = %T", s.Top())
 	}
@@ -41,9 +41,9 @@ func TestTheConsoleLeadsToEveryDocument(t *testing.T) {
 // A tap opens the page even if the meeting has yet to load.
 func TestSearchHitOpensPage(t *testing.T) {
 	f := screentest.FakeWithSearchResults()
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	f.Err = device.NewError("not_found") // the meeting has not loaded yet
-	rows := screentest.LaidOut[*widget.Excerpt](s)
+	rows := screentest.FindAll[*widget.Excerpt](s)
 	if len(rows) != 4 {
 		t.Fatalf("%d hits are shown", len(rows))
 	}
@@ -53,12 +53,12 @@ func TestSearchHitOpensPage(t *testing.T) {
 	}
 	f.Err = nil
 	s.Update()
-	if _, ok := s.Top().(*readerscreen.Page); !ok || !s.HasCommand("document i2 d1 1 6") || area(s).pendingTarget != nil {
+	if _, ok := s.Top().(*readerscreen.Page); !ok || !s.HasCommand("document i2 d1 1 6") || appOf(s).pendingTarget != nil {
 		t.Fatalf("top view = %T, commands: %v", s.Top(), f.Commands)
 	}
 	s.Pop()
 	s.Pop()
-	screentest.LaidOut[*widget.Excerpt](s)[0].Tapped(nil)
+	screentest.FindAll[*widget.Excerpt](s)[0].Tapped(nil)
 	if s.TopType() != "*agendascreen.itemPage" || s.Top().Title() != i18n.T("agenda.item", "2") {
 		t.Fatalf("a hit in a conclusion opens %T", s.Top())
 	}
@@ -66,11 +66,11 @@ func TestSearchHitOpensPage(t *testing.T) {
 	s.Pop()
 	// Navigating elsewhere cancels the pending hit.
 	f.Err = device.NewError("not_found")
-	screentest.LaidOut[*widget.Excerpt](s)[1].Tapped(nil)
+	screentest.FindAll[*widget.Excerpt](s)[1].Tapped(nil)
 	s.Pop()
 	f.Err = nil
 	s.Update()
-	if _, ok := s.Top().(*homescreen.Page); !ok || area(s).pendingTarget != nil {
+	if _, ok := s.Top().(*homescreen.Page); !ok || appOf(s).pendingTarget != nil {
 		t.Errorf("top view = %T", s.Top())
 	}
 	s.Tap(i18n.N("finding.pages", 14))
@@ -85,9 +85,9 @@ func TestSearchHitOpensPage(t *testing.T) {
 	}
 }
 
-func TestStagesLeadToTheirScreens(t *testing.T) {
+func TestEachSignInStageShowsItsScreen(t *testing.T) {
 	f := &screentest.Fake{CurrentStage: device.StageRooms, RoomsView: screentest.SampleRooms(), SignInView: screentest.SampleSignIn()}
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	s.Tap("Hội trường Thống Nhất")
 	s.ExpectCommands("choose b")
 	f.CurrentStage = device.StageSignIn

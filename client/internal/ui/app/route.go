@@ -21,20 +21,20 @@ func (a *App) saveRoute() {
 }
 
 // currentRoute returns the user's location. It records only the agenda and the reader, not other screens.
-func (a *App) currentRoute() (at shell.Route) {
-	at.Person = a.agenda.Meetings().Me.ID
+func (a *App) currentRoute() (route shell.Route) {
+	route.Person = a.agenda.Meetings().Me.ID
 	for _, v := range a.Shell.Views() {
 		switch v := v.(type) {
 		case *agendascreen.Page:
-			at.Meeting = v.MeetingID
+			route.Meeting = v.MeetingID
 		case *readerscreen.Page:
-			at.Meeting, at.Reading = v.MeetingID(), true
+			route.Meeting, route.ReaderOpen = v.MeetingID(), true
 			if own := v.OwnPosition(); !own.IsZero() {
-				at.Apart, at.At = true, own
+				route.ReadingAlone, route.Position = true, own
 			}
 		}
 	}
-	return at
+	return route
 }
 
 // loadRoute reads the route saved by the previous run, once.
@@ -45,7 +45,7 @@ func (a *App) loadRoute() {
 	a.routeLoaded = true
 	if at, ok := a.Shell.Options.Routes.Load(); ok && at.Meeting != "" && at.Person == a.agenda.Meetings().Me.ID {
 		a.pendingRoute = &at
-		a.autoOpened = at.Meeting // prevents autoOpenMeeting from opening it too
+		a.autoOpenedMeetingID = at.Meeting // prevents autoOpenMeeting from opening it too
 	}
 }
 
@@ -66,13 +66,13 @@ func (a *App) restoreRoute() {
 		a.Agenda.Open(at.Meeting)
 	}
 	v, ok := a.Shell.Top().(*agendascreen.Page)
-	if !ok || v.MeetingID != at.Meeting || !at.Reading {
+	if !ok || v.MeetingID != at.Meeting || !at.ReaderOpen {
 		a.pendingRoute = nil
 		return
 	}
 	var exists bool
-	if at.Apart {
-		exists = a.reader.OpenDocument(at.Meeting, at.At.Item, at.At.Place.Document, at.At.Place.Version, at.At.Place.Page) == nil
+	if at.ReadingAlone {
+		exists = a.reader.OpenDocument(at.Meeting, at.Position.Item, at.Position.Place.Document, at.Position.Place.Version, at.Position.Place.Page) == nil
 	} else {
 		exists = !a.reader.View(at.Meeting).Position.IsZero()
 	}

@@ -14,21 +14,21 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// area returns the App that the harness runs.
-func area(s *screentest.Harness) *App { return screentest.AreaOf[*App](s) }
+// appOf returns the App that the harness runs.
+func appOf(s *screentest.Harness) *App { return screentest.AreaOf[*App](s) }
 
 // fakeRouteStore is an in-memory route store.
 type fakeRouteStore struct {
-	at    shell.Route
-	saves int
+	route     shell.Route
+	saveCount int
 }
 
-func (s *fakeRouteStore) Load() (shell.Route, bool) { return s.at, s.saves > 0 }
+func (s *fakeRouteStore) Load() (shell.Route, bool) { return s.route, s.saveCount > 0 }
 
-func (s *fakeRouteStore) Save(at shell.Route) { s.at, s.saves = at, s.saves+1 }
+func (s *fakeRouteStore) Save(route shell.Route) { s.route, s.saveCount = route, s.saveCount+1 }
 
 func withRouteStore(s shell.RouteStore) shell.Options {
-	o := screentest.ViOptions(1)
+	o := screentest.VietnameseOptions(1)
 	o.Routes = s
 	return o
 }
@@ -48,17 +48,17 @@ func TestReopenedWindowRestoresRoute(t *testing.T) {
 	s.OpenAgenda("m1")
 	s.OpenReader("m1")
 	s.Update()
-	if want := (shell.Route{Person: f.MeetingsView.Me.ID, Meeting: "m1", Reading: true}); at.at != want {
-		t.Errorf("saved route = %+v, want %+v", at.at, want)
+	if want := (shell.Route{Person: f.MeetingsView.Me.ID, Meeting: "m1", ReaderOpen: true}); at.route != want {
+		t.Errorf("saved route = %+v, want %+v", at.route, want)
 	}
 	f.ReaderView.Following = false
 	s.Update()
-	if !at.at.Apart || at.at.At != f.ReaderView.Position {
-		t.Errorf("saved route while reading alone = %+v", at.at)
+	if !at.route.ReadingAlone || at.route.Position != f.ReaderView.Position {
+		t.Errorf("saved route while reading alone = %+v", at.route)
 	}
-	saved := at.saves
+	saved := at.saveCount
 	s.Update()
-	if at.saves != saved {
+	if at.saveCount != saved {
 		t.Error("an unchanged route is saved again")
 	}
 
@@ -67,12 +67,16 @@ func TestReopenedWindowRestoresRoute(t *testing.T) {
 		depth  int // screens on the stack
 		reads  bool
 	}{
-		"apart":                {func(*screentest.Fake, *shell.Route) {}, 3, true},
-		"following":            {func(_ *screentest.Fake, at *shell.Route) { at.Apart = false }, 3, true},
-		"another person":       {func(_ *screentest.Fake, at *shell.Route) { at.Person = "other" }, 1, false},
-		"the list":             {func(_ *screentest.Fake, at *shell.Route) { at.Meeting, at.Reading, at.Apart = "", false, false }, 1, false},
-		"the agenda":           {func(_ *screentest.Fake, at *shell.Route) { at.Reading, at.Apart = false, false }, 2, false},
-		"nothing is shown":     {func(f *screentest.Fake, at *shell.Route) { f.ReaderView.Position, at.Apart = agenda.Position{}, false }, 2, false},
+		"apart":          {func(*screentest.Fake, *shell.Route) {}, 3, true},
+		"following":      {func(_ *screentest.Fake, at *shell.Route) { at.ReadingAlone = false }, 3, true},
+		"another person": {func(_ *screentest.Fake, at *shell.Route) { at.Person = "other" }, 1, false},
+		"the list": {func(_ *screentest.Fake, at *shell.Route) {
+			at.Meeting, at.ReaderOpen, at.ReadingAlone = "", false, false
+		}, 1, false},
+		"the agenda": {func(_ *screentest.Fake, at *shell.Route) { at.ReaderOpen, at.ReadingAlone = false, false }, 2, false},
+		"nothing is shown": {func(f *screentest.Fake, at *shell.Route) {
+			f.ReaderView.Position, at.ReadingAlone = agenda.Position{}, false
+		}, 2, false},
 		"the document is gone": {func(f *screentest.Fake, _ *shell.Route) { f.Err = device.NewError("not_found") }, 2, false},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -80,7 +84,7 @@ func TestReopenedWindowRestoresRoute(t *testing.T) {
 			f.MeetingView.Status.ConnState = session.Live
 			f.ReaderView.Following, f.ReaderView.Position = true, agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}
 			was := *at
-			c.change(f, &was.at)
+			c.change(f, &was.route)
 			s := screentest.New(t, f, withRouteStore(&was), fyne.NewSize(800, 1200))
 			if _, reads := s.Top().(*readerscreen.Page); len(s.Views()) != c.depth || reads != c.reads {
 				t.Errorf("%d views, reader on top = %v", len(s.Views()), reads)
@@ -94,16 +98,16 @@ func TestNavigationCancelsRouteRestore(t *testing.T) {
 	f := fakeWithoutAutoOpen()
 	f.MeetingView.Status.ConnState = session.Connecting
 	f.ReaderView.Position = agenda.Position{}
-	at := &fakeRouteStore{at: shell.Route{Person: f.MeetingsView.Me.ID, Meeting: "m1", Reading: true}, saves: 1}
+	at := &fakeRouteStore{route: shell.Route{Person: f.MeetingsView.Me.ID, Meeting: "m1", ReaderOpen: true}, saveCount: 1}
 	s := screentest.New(t, f, withRouteStore(at), fyne.NewSize(800, 1200))
-	if len(s.Views()) != 2 || area(s).pendingRoute == nil {
+	if len(s.Views()) != 2 || appOf(s).pendingRoute == nil {
 		t.Fatalf("%d views while connecting", len(s.Views()))
 	}
 	s.Pop()
 	s.Update()
 	f.ReaderView.Position, f.MeetingView.Status.ConnState = agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}, session.Live
 	s.Update()
-	if _, reads := s.Top().(*readerscreen.Page); reads || at.at.Meeting != "" {
-		t.Errorf("the route was restored after navigation; saved route = %+v", at.at)
+	if _, reads := s.Top().(*readerscreen.Page); reads || at.route.Meeting != "" {
+		t.Errorf("the route was restored after navigation; saved route = %+v", at.route)
 	}
 }

@@ -47,23 +47,23 @@ type Services struct {
 
 // DeviceService is the part of device.Device that navigation uses.
 type DeviceService interface {
-	OpenMeeting(id string)
+	OpenMeeting(meetingID string)
 }
 
 // AgendaService is the part of agenda.Service that navigation uses.
 type AgendaService interface {
 	Meetings() agenda.MeetingsView
-	Meeting(id string) agenda.MeetingView
+	Meeting(meetingID string) agenda.MeetingView
 }
 
 // ReaderService is the part of reader.Service that navigation uses.
 type ReaderService interface {
-	View(id string) reader.View
-	OpenDocument(id string, item meeting.ItemID, doc meeting.DocumentID, version, page int) error
-	Search(id string, in reader.SearchScope, typed string) error
+	View(meetingID string) reader.View
+	OpenDocument(meetingID string, item meeting.ItemID, doc meeting.DocumentID, version, page int) error
+	Search(meetingID string, scope reader.SearchScope, query string) error
 }
 
-// ServicesOf hands out the feature services of a controller.
+// ServicesOf returns the feature services of a controller.
 func ServicesOf(c *controller.Controller) Services {
 	loadDocument := func(id string, item meeting.ItemID, hash string) (display.Document, error) {
 		return asDocument(c.Reader.Document(id, item, hash))

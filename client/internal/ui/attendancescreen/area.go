@@ -9,7 +9,7 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Area opens the screens of this package and holds what they depend on. Each screen embeds it.
+// Area opens the screens of this package and holds their dependencies. Each screen embeds the Area.
 type Area struct {
 	Shell *shell.Shell
 	Services
@@ -23,13 +23,13 @@ type Services struct {
 // RollCallService is the part of rollcall.Service that this package uses.
 type RollCallService interface {
 	PendingGuestCall() rollcall.GuestCall
-	AcceptGuestCall(to rollcall.GuestCall) error
-	Attendance(id string) rollcall.AttendanceView
-	AttendanceReport(id, form string, done func(data []byte, err error))
-	RecordPresence(id string, who meeting.PersonID, as attendance.Presence) error
-	MarkAllPresent(id string) error
-	Seats(id string) rollcall.SeatsView
-	SeatCards(id string, done func(data []byte, err error))
-	ArrangeSeats(id string, a meeting.ArrangeSeats) error
-	AssignSeat(id string, g meeting.AssignSeat) error
+	AcceptGuestCall(call rollcall.GuestCall) error
+	Attendance(meetingID string) rollcall.AttendanceView
+	AttendanceReport(meetingID, format string, done func(data []byte, err error))
+	RecordPresence(meetingID string, person meeting.PersonID, presence attendance.Presence) error
+	MarkAllPresent(meetingID string) error
+	Seats(meetingID string) rollcall.SeatsView
+	SeatCards(meetingID string, done func(data []byte, err error))
+	ArrangeSeats(meetingID string, layout meeting.ArrangeSeats) error
+	AssignSeat(meetingID string, seat meeting.AssignSeat) error
 }

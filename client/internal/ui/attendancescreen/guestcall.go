@@ -16,16 +16,16 @@ func (a *Area) AddGuestCallPrompt() {
 	shell.AddPrompt(a.Shell, a.RollCall.PendingGuestCall, a.guestCallPanel)
 }
 
-func (a *Area) guestCallPanel(to rollcall.GuestCall, postpone func()) fyne.CanvasObject {
+func (a *Area) guestCallPanel(call rollcall.GuestCall, postpone func()) fyne.CanvasObject {
 	title := "guests.called"
-	if to.Address == meeting.SirMadam {
+	if call.Address == meeting.SirMadam {
 		title = "guests.called_sir"
 	}
 	return widget.NewPanel(widget.Column(10,
-		widget.NewText(i18n.T(title, to.Number), widget.StyleStrong),
-		widget.NewText(i18n.T("guests.called_at", i18n.Clock(to.Since.Local())), widget.StyleSecondary),
+		widget.NewText(i18n.T(title, call.Number), widget.StyleStrong),
+		widget.NewText(i18n.T("guests.called_at", i18n.Clock(call.Since.Local())), widget.StyleSecondary),
 		widget.Flow(theme.Gap,
-			widget.NewButton(i18n.T("guests.i_am_in"), widget.Filled, func() { a.Shell.ShowResult(a.RollCall.AcceptGuestCall(to)) }),
+			widget.NewButton(i18n.T("guests.i_am_in"), widget.Filled, func() { a.Shell.ShowResult(a.RollCall.AcceptGuestCall(call)) }),
 			widget.NewButton(i18n.T("alone.later"), widget.Outlined, postpone),
 		))).Colored(theme.Surface, theme.Accent)
 }

@@ -15,7 +15,7 @@ func TestGuestCallPrompt(t *testing.T) {
 	f := screentest.SignedInFake()
 	to := rollcall.GuestCall{Meeting: "m", Item: "i3", Number: "3", Address: meeting.SirMadam, Since: time.Date(2026, 11, 24, 9, 41, 0, 0, time.Local)}
 	f.GuestCall = to
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	s.AssertScreenshot("called-tablet")
 	if !s.Shows("Mời ông, bà vào phòng họp: nội dung 3") {
 		t.Error("the prompt does not use the meeting's form of address (ông, bà)")
@@ -35,6 +35,6 @@ func TestGuestCallPrompt(t *testing.T) {
 		t.Errorf("commands after the tap: %q", f.Commands)
 	}
 	f.GuestCall = to
-	phoned := screentest.New(t, f, screentest.ViOptions(2), screentest.Phone)
+	phoned := screentest.New(t, f, screentest.VietnameseOptions(2), screentest.Phone)
 	phoned.AssertScreenshot("called-phone-200")
 }

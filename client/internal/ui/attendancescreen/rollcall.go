@@ -18,17 +18,17 @@ import (
 )
 
 // Open shows the attendance list of a meeting.
-func (a *Area) Open(id string) {
-	a.Shell.Push(&rollCallPage{Area: a, id: id, scroll: pane.NewScroll()})
+func (a *Area) Open(meetingID string) {
+	a.Shell.Push(&rollCallPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll()})
 }
 
 // rollCallPage is the attendance list. A secretary records presence with a tap; for the chair it is read-only.
 type rollCallPage struct {
 	shell.BaseView
 	*Area
-	id     string
-	scroll *widget.Scroll
-	data   rollcall.AttendanceView
+	meetingID string
+	scroll    *widget.Scroll
+	data      rollcall.AttendanceView
 }
 
 type rollCallModel struct {
@@ -37,7 +37,7 @@ type rollCallModel struct {
 }
 
 func (v *rollCallPage) Model() any {
-	v.data = v.RollCall.Attendance(v.id)
+	v.data = v.RollCall.Attendance(v.meetingID)
 	return rollCallModel{v.data, i18n.Current()}
 }
 
@@ -49,12 +49,12 @@ func (v *rollCallPage) Draw() fyne.CanvasObject {
 	if !a.Exists {
 		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.Calendar, i18n.T("agenda.gone"), "", nil)), nil)
 	}
-	objects := append(v.Shell.StatusBanners(a.Status), v.quorumPanel(), v.seatsCard(v.id))
+	objects := append(v.Shell.StatusBanners(a.Status), v.quorumPanel(), v.seatsCard(v.meetingID))
 	if a.CanRecord {
 		objects = append(objects, widget.NewText(i18n.T("attendance.tap"), widget.StyleSecondary))
 	}
 	for _, r := range a.Rows {
-		objects = append(objects, v.row(r))
+		objects = append(objects, v.attendeeRow(r))
 	}
 	if a.HasSitting && v.Shell.Options.SaveFile != nil {
 		get := func(key, format string) fyne.CanvasObject {
@@ -64,7 +64,7 @@ func (v *rollCallPage) Draw() fyne.CanvasObject {
 	}
 	var foot fyne.CanvasObject
 	if a.CanRecord && v.countUnrecorded() > 0 {
-		foot = pane.ButtonFooter([]fyne.CanvasObject{widget.NewButton(i18n.T("attendance.all"), widget.Filled, func() { v.Shell.ShowResult(v.RollCall.MarkAllPresent(v.id)) }).
+		foot = pane.ButtonFooter([]fyne.CanvasObject{widget.NewButton(i18n.T("attendance.all"), widget.Filled, func() { v.Shell.ShowResult(v.RollCall.MarkAllPresent(v.meetingID)) }).
 			WithHeight(widget.HeightLarge).WithIcon(icons.Users)})
 	}
 	return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, objects...), foot)
@@ -104,7 +104,7 @@ func (v *rollCallPage) countUnrecorded() (n int) {
 	return n
 }
 
-func (v *rollCallPage) row(r rollcall.Attendee) fyne.CanvasObject {
+func (v *rollCallPage) attendeeRow(r rollcall.Attendee) fyne.CanvasObject {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.User, Done: r.Presence == attendance.Present}, Title: r.Name, Subtitle: r.Position, Chips: presenceChips(r)}
 	if r.StandInFor != "" {
 		data.Subtitle = display.JoinWithDots(r.Position, i18n.T("answer.account_for", r.StandInFor))
@@ -117,7 +117,7 @@ func (v *rollCallPage) row(r rollcall.Attendee) fyne.CanvasObject {
 	}
 	return widget.NewCard(data, func() {
 		if r.Presence == "" {
-			v.Shell.ShowResult(v.RollCall.RecordPresence(v.id, r.ID, attendance.Present))
+			v.Shell.ShowResult(v.RollCall.RecordPresence(v.meetingID, r.ID, attendance.Present))
 			return
 		}
 		v.showPresenceDialog(r)
@@ -168,7 +168,7 @@ func (v *rollCallPage) showPresenceDialog(r rollcall.Attendee) {
 		}
 		objects = append(objects, widget.NewButton(i18n.T(p.key), kind, func() {
 			popup.Hide()
-			v.Shell.ShowResult(v.RollCall.RecordPresence(v.id, r.ID, p.as))
+			v.Shell.ShowResult(v.RollCall.RecordPresence(v.meetingID, r.ID, p.as))
 		}).WithHeight(widget.HeightLarge))
 	}
 	popup = widget.NewDialog(widget.Column(theme.Gap, objects...), 420)
@@ -177,5 +177,5 @@ func (v *rollCallPage) showPresenceDialog(r rollcall.Attendee) {
 
 // export fetches the attendance list as a file and lets the user save it.
 func (v *rollCallPage) export(format string) {
-	v.Shell.SaveGeneratedFile("diem-danh."+format, func(done func([]byte, error)) { v.RollCall.AttendanceReport(v.id, format, done) })
+	v.Shell.SaveGeneratedFile("diem-danh."+format, func(done func([]byte, error)) { v.RollCall.AttendanceReport(v.meetingID, format, done) })
 }

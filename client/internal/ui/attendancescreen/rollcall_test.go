@@ -12,7 +12,7 @@ import (
 // The secretary records one person with one tap, corrects with two, and records all the rest with one.
 func TestRollCall(t *testing.T) {
 	f := screentest.FakeWithAttendance(true)
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	s.OpenAgenda("m")
 	s.Tap(i18n.T("attendance.title"))
 	f.Commands = nil
@@ -32,7 +32,7 @@ func TestRollCall(t *testing.T) {
 	}
 	s.Update()
 	s.Tap(i18n.T("attendance.table"))
-	s.Drain()
+	s.RunQueuedWork()
 	s.ExpectCommands("attendance of m as xlsx")
 	if saved != "diem-danh.xlsx xlsx" {
 		t.Errorf("saved file: %q", saved)

@@ -24,39 +24,40 @@ import (
 type seatingPage struct {
 	shell.BaseView
 	*Area
-	id     string
-	scroll *widget.Scroll
-	data   rollcall.SeatsView
-	// chosen is the person being reseated. zoomSeat is the seat on which the plan is zoomed, or 0 for the whole room.
-	chosen         device.PersonRow
-	zoomSeat       int
+	meetingID string
+	scroll    *widget.Scroll
+	data      rollcall.SeatsView
+	// selectedPerson is the person being reseated. zoomedSeat is the seat on which the plan is zoomed, or 0 for the
+	// whole room.
+	selectedPerson device.PersonRow
+	zoomedSeat     int
 	choosingLayout bool
 }
 
 type seatingModel struct {
 	View           rollcall.SeatsView
-	Chosen         meeting.PersonID
-	ZoomSeat       int
+	SelectedPerson meeting.PersonID
+	ZoomedSeat     int
 	ChoosingLayout bool
 	Width          float32
 	Language       i18n.Language
 }
 
-func (a *Area) openSeats(id string) {
-	a.Shell.Push(&seatingPage{Area: a, id: id, scroll: pane.NewScroll()})
+func (a *Area) openSeats(meetingID string) {
+	a.Shell.Push(&seatingPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll()})
 }
 
 // seatsCard returns the card that opens the seating plan.
-func (a *Area) seatsCard(id string) fyne.CanvasObject {
-	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.LayoutGrid}, Title: i18n.T("seats.title"), Chevron: true}, func() { a.openSeats(id) })
+func (a *Area) seatsCard(meetingID string) fyne.CanvasObject {
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.LayoutGrid}, Title: i18n.T("seats.title"), ShowChevron: true}, func() { a.openSeats(meetingID) })
 }
 
 func (v *seatingPage) Model() any {
-	v.data = v.RollCall.Seats(v.id)
-	if v.zoomSeat > len(v.data.Seats) {
-		v.zoomSeat = 0
+	v.data = v.RollCall.Seats(v.meetingID)
+	if v.zoomedSeat > len(v.data.Seats) {
+		v.zoomedSeat = 0
 	}
-	return seatingModel{v.data, v.chosen.ID, v.zoomSeat, v.choosingLayout, v.Shell.Window.Canvas().Size().Width, i18n.Current()}
+	return seatingModel{v.data, v.selectedPerson.ID, v.zoomedSeat, v.choosingLayout, v.Shell.Window.Canvas().Size().Width, i18n.Current()}
 }
 
 func (v *seatingPage) Title() string { return i18n.T("seats.title") }
@@ -64,12 +65,12 @@ func (v *seatingPage) Title() string { return i18n.T("seats.title") }
 // Back clears the selection, closes the layout choices or zooms out, in that order. It returns false if none applies.
 func (v *seatingPage) Back() bool {
 	switch {
-	case v.chosen.ID != "":
-		v.chosen = device.PersonRow{}
+	case v.selectedPerson.ID != "":
+		v.selectedPerson = device.PersonRow{}
 	case v.choosingLayout:
 		v.choosingLayout = false
-	case v.zoomSeat > 0:
-		v.zoomSeat = 0
+	case v.zoomedSeat > 0:
+		v.zoomedSeat = 0
 	default:
 		return false
 	}
@@ -93,17 +94,17 @@ func (v *seatingPage) Draw() fyne.CanvasObject {
 		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, v.layoutChoices()...), nil)
 	}
 	objects := append(v.Shell.StatusBanners(s.Status), v.legend(), v.buildPlan())
-	if s.CanAssignSeats && v.chosen.ID == "" {
-		objects = append(objects, v.tools())
+	if s.CanAssignSeats && v.selectedPerson.ID == "" {
+		objects = append(objects, v.planButtons())
 	}
 	if len(s.Unseated) > 0 {
 		objects = append(objects, widget.NewText(i18n.N("seats.without", len(s.Unseated)), widget.StyleHeading))
 		for _, p := range s.Unseated {
 			var choose func()
 			if s.CanAssignSeats {
-				choose = func() { v.choose(p) }
+				choose = func() { v.selectPerson(p) }
 			}
-			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.Position, Selected: p.ID == v.chosen.ID}, choose))
+			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.Position, Selected: p.ID == v.selectedPerson.ID}, choose))
 		}
 	}
 	return widget.Frame(top, pane.ScrollBody(v.scroll, chart.SeatMapMaxWidth, objects...), v.footer())
@@ -124,8 +125,8 @@ func (v *seatingPage) layoutChoices() []fyne.CanvasObject {
 	for _, shape := range seating.Shapes() {
 		data := widget.CardData{Badge: widget.Badge{Icon: icons.LayoutGrid}, Title: i18n.T(layoutLabelKeys[shape]), Subtitle: i18n.T("seats.most", i18n.Number(shape.Capacity())), Selected: shape == v.data.Shape}
 		objects = append(objects, widget.NewCard(data, func() {
-			v.choosingLayout, v.zoomSeat = false, 0
-			v.Shell.ShowResult(v.RollCall.ArrangeSeats(v.id, meeting.ArrangeSeats{Shape: shape, ByPrecedence: first}))
+			v.choosingLayout, v.zoomedSeat = false, 0
+			v.Shell.ShowResult(v.RollCall.ArrangeSeats(v.meetingID, meeting.ArrangeSeats{Shape: shape, ByPrecedence: first}))
 		}))
 	}
 	return append(objects, widget.Flow(theme.Gap, v.qrCardsButton()...)) // the door has a QR code even without a seating plan
@@ -179,66 +180,66 @@ func (v *seatingPage) buildPlan() fyne.CanvasObject {
 			continue
 		}
 		seats = append(seats, chart.Seat{X: float32(x), Y: float32(y), Number: s.Number, Name: s.Person.Name, State: display.SeatState(s),
-			Selected: v.chosen.ID != "" && s.Person.ID == v.chosen.ID})
+			Selected: v.selectedPerson.ID != "" && s.Person.ID == v.selectedPerson.ID})
 	}
-	return chart.NewSeatMap(float32(across), float32(down), seats, v.tapped)
+	return chart.NewSeatMap(float32(across), float32(down), seats, v.onSeatTapped)
 }
 
 // visibleRegion returns the visible region of the plan, in seat units.
-func (v *seatingPage) visibleRegion() (left, top, across, down float64) {
-	across, down = v.data.Width, v.data.Height
-	if v.zoomSeat == 0 {
-		return 0, 0, across, down
+func (v *seatingPage) visibleRegion() (left, top, width, height float64) {
+	width, height = v.data.Width, v.data.Height
+	if v.zoomedSeat == 0 {
+		return 0, 0, width, height
 	}
 	wide := min(v.Shell.Window.Canvas().Size().Width, theme.Scaled(chart.SeatMapMaxWidth)) - theme.Scaled(32)
-	at := v.data.Seats[v.zoomSeat-1].At
+	at := v.data.Seats[v.zoomedSeat-1].At
 	part := func(middle, all, limit float64) (from, size float64) {
 		size = min(all, limit)
 		return min(max(middle-size/2, 0), all-size), size
 	}
-	left, across = part(at.X, across, max(2, float64(int(wide/theme.Scaled(chart.SeatFullNameWidth)))))
-	top, down = part(at.Y, down, 7)
-	return left, top, across, down
+	left, width = part(at.X, width, max(2, float64(int(wide/theme.Scaled(chart.SeatFullNameWidth)))))
+	top, height = part(at.Y, height, 7)
+	return left, top, width, height
 }
 
-func (v *seatingPage) tapped(number int, small bool) {
-	seat := v.data.Seats[number-1]
+func (v *seatingPage) onSeatTapped(seatNumber int, tooSmall bool) {
+	seat := v.data.Seats[seatNumber-1]
 	switch {
-	case small:
-		v.zoomSeat = number
+	case tooSmall:
+		v.zoomedSeat = seatNumber
 		v.Shell.Update()
-	case v.chosen.ID != "" && seat.Person.ID == v.chosen.ID:
-		v.choose(device.PersonRow{})
-	case v.chosen.ID != "":
-		who := v.chosen.ID
-		v.chosen = device.PersonRow{}
-		v.Shell.ShowResult(v.RollCall.AssignSeat(v.id, meeting.AssignSeat{Person: who, Seat: number, ExpectedOccupant: seat.Person.ID}))
+	case v.selectedPerson.ID != "" && seat.Person.ID == v.selectedPerson.ID:
+		v.selectPerson(device.PersonRow{})
+	case v.selectedPerson.ID != "":
+		who := v.selectedPerson.ID
+		v.selectedPerson = device.PersonRow{}
+		v.Shell.ShowResult(v.RollCall.AssignSeat(v.meetingID, meeting.AssignSeat{Person: who, Seat: seatNumber, ExpectedOccupant: seat.Person.ID}))
 	case seat.Person.ID == "":
 	case v.data.CanAssignSeats:
-		v.choose(seat.Person)
+		v.selectPerson(seat.Person)
 	default:
 		widget.NewDialog(widget.Column(8, widget.NewText(seat.Person.Name, widget.StyleHeading), widget.NewText(seat.Person.Position, widget.StyleBody)), 420).ShowOn(v.Shell.Window.Canvas())
 	}
 }
 
-func (v *seatingPage) choose(p device.PersonRow) {
-	v.chosen = p
+func (v *seatingPage) selectPerson(p device.PersonRow) {
+	v.selectedPerson = p
 	v.Shell.Update()
 }
 
-// tools returns the buttons that change the whole plan. Reseating everybody asks for confirmation, because it discards
-// manual changes.
-func (v *seatingPage) tools() fyne.CanvasObject {
+// planButtons returns the buttons that change the whole plan. Reseating everybody asks for confirmation, because it
+// discards manual changes.
+func (v *seatingPage) planButtons() fyne.CanvasObject {
 	button := func(key string, icon icons.Name, do func()) fyne.CanvasObject {
 		return widget.NewButton(i18n.T(key), widget.Outlined, do).WithIcon(icon)
 	}
 	return widget.Flow(theme.Gap, append(v.qrCardsButton(),
 		button("seats.more", icons.Plus, func() {
-			v.Shell.ShowResult(v.RollCall.ArrangeSeats(v.id, meeting.ArrangeSeats{Shape: v.data.Shape, Seats: len(v.data.Seats) + max(1, len(v.data.Unseated))}))
+			v.Shell.ShowResult(v.RollCall.ArrangeSeats(v.meetingID, meeting.ArrangeSeats{Shape: v.data.Shape, Seats: len(v.data.Seats) + max(1, len(v.data.Unseated))}))
 		}),
 		button("seats.by_precedence", icons.Users, func() {
-			v.Shell.Confirm(widget.Confirmation{Title: i18n.T("seats.by_precedence_ask"), Yes: i18n.T("seats.by_precedence"), No: i18n.T("common.cancel")}, func() {
-				v.Shell.ShowResult(v.RollCall.ArrangeSeats(v.id, meeting.ArrangeSeats{Shape: v.data.Shape, ByPrecedence: true}))
+			v.Shell.Confirm(widget.Confirmation{Title: i18n.T("seats.by_precedence_ask"), YesLabel: i18n.T("seats.by_precedence"), NoLabel: i18n.T("common.cancel")}, func() {
+				v.Shell.ShowResult(v.RollCall.ArrangeSeats(v.meetingID, meeting.ArrangeSeats{Shape: v.data.Shape, ByPrecedence: true}))
 			})
 		}),
 		button("seats.other", icons.LayoutGrid, func() { v.choosingLayout = true; v.Shell.Update() }))...)
@@ -250,7 +251,7 @@ func (v *seatingPage) qrCardsButton() []fyne.CanvasObject {
 		return nil
 	}
 	return []fyne.CanvasObject{widget.NewButton(i18n.T("seats.cards"), widget.Outlined, func() {
-		v.Shell.SaveGeneratedFile("ma-qr-bao-co-mat.pdf", func(done func([]byte, error)) { v.RollCall.SeatCards(v.id, done) })
+		v.Shell.SaveGeneratedFile("ma-qr-bao-co-mat.pdf", func(done func([]byte, error)) { v.RollCall.SeatCards(v.meetingID, done) })
 	}).WithIcon(icons.QRCode)}
 }
 
@@ -260,10 +261,10 @@ func (v *seatingPage) footer() fyne.CanvasObject {
 	add := func(key string, icon icons.Name, do func()) {
 		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.Outlined, do).WithIcon(icon))
 	}
-	if v.zoomSeat > 0 {
-		add("seats.whole", icons.ZoomOut, func() { v.zoomSeat = 0; v.Shell.Update() })
+	if v.zoomedSeat > 0 {
+		add("seats.whole", icons.ZoomOut, func() { v.zoomedSeat = 0; v.Shell.Update() })
 	}
-	who := v.chosen.ID
+	who := v.selectedPerson.ID
 	if who == "" {
 		if len(buttons) == 0 {
 			return nil
@@ -272,10 +273,10 @@ func (v *seatingPage) footer() fyne.CanvasObject {
 	}
 	if slices.ContainsFunc(v.data.Seats, func(s rollcall.SeatRow) bool { return s.Person.ID == who }) {
 		add("seats.take_away", icons.X, func() {
-			v.chosen = device.PersonRow{}
-			v.Shell.ShowResult(v.RollCall.AssignSeat(v.id, meeting.AssignSeat{Person: who}))
+			v.selectedPerson = device.PersonRow{}
+			v.Shell.ShowResult(v.RollCall.AssignSeat(v.meetingID, meeting.AssignSeat{Person: who}))
 		})
 	}
-	add("common.cancel", icons.CornerUpLeft, func() { v.choose(device.PersonRow{}) })
-	return widget.Inset(16, 12, widget.Column(10, widget.NewText(i18n.T("seats.where", v.chosen.Name), widget.StyleHeading), widget.Flow(theme.Gap, buttons...)))
+	add("common.cancel", icons.CornerUpLeft, func() { v.selectPerson(device.PersonRow{}) })
+	return widget.Inset(16, 12, widget.Column(10, widget.NewText(i18n.T("seats.where", v.selectedPerson.Name), widget.StyleHeading), widget.Flow(theme.Gap, buttons...)))
 }

@@ -45,10 +45,10 @@ func fakeWithSeating(shape seating.Shape, seats int, canSeat bool) func() *scree
 	}
 }
 
-func seatStates() []screentest.Case {
+func seatingCases() []screentest.Case {
 	open := func(s *screentest.Harness) {
 		s.Options.SaveFile = func(fyne.Window, string, []byte, func(error)) {}
-		area(s).openSeats("m")
+		areaOf(s).openSeats("m")
 	}
 	chosen := func(s *screentest.Harness) {
 		open(s)
@@ -66,26 +66,26 @@ func seatStates() []screentest.Case {
 	onWall := func(shape seating.Shape, seats int) func() *screentest.Fake {
 		return func() *screentest.Fake {
 			f := fakeWithSeating(shape, seats, false)()
-			f.ProjectorView = chair.ProjectorView{Meeting: "m", Title: f.MeetingView.Title, Phase: meeting.Open, Mode: meeting.ProjectorSeats, Seats: f.SeatsView, Speaker: seatedNames[5], Now: screentest.Monday}
+			f.ProjectorView = chair.ProjectorView{Meeting: "m", Title: f.MeetingView.Title, Phase: meeting.Open, Mode: meeting.ProjectorSeats, Seats: f.SeatsView, Speaker: seatedNames[5], Now: screentest.SampleMeetingTime}
 			return f
 		}
 	}
-	wall := screentest.ViOptions(1)
+	wall := screentest.VietnameseOptions(1)
 	wall.Projector = true
 	upright := fyne.NewSize(800, 1280)
 	return []screentest.Case{
 		{"projector-seats-vi", onWall(seating.U, 19), wall, screentest.ProjectorSize, nil},
 		{"projector-seats-hall-vi", onWall(seating.Hall, 600), wall, screentest.ProjectorSize, nil},
-		{"seats-none-vi", none, screentest.ViOptions(1), screentest.Tablet, open},
-		{"seats-vi", fakeWithSeating(seating.U, 19, true), screentest.ViOptions(1), screentest.Tablet, open},
-		{"seats-chosen-vi", fakeWithSeating(seating.U, 19, true), screentest.ViOptions(1), screentest.Tablet, chosen},
-		{"seats-chair-en-dark", fakeWithSeating(seating.Round, 19, false), screentest.EnOptions(theme.Dark), screentest.Tablet, open},
-		{"seats-rows-vi-upright", fakeWithSeating(seating.Rows, 45, true), screentest.ViOptions(1), upright, open},
-		{"seats-vi-phone", fakeWithSeating(seating.U, 19, true), screentest.ViOptions(1), screentest.Phone, open},
-		{"seats-near-vi-phone", fakeWithSeating(seating.U, 19, true), screentest.ViOptions(1), screentest.Phone, near},
-		{"seats-vi-200", fakeWithSeating(seating.U, 19, true), screentest.ViOptions(2), screentest.Tablet, open},
-		{"seats-hall-vi", fakeWithSeating(seating.Hall, 2000, true), screentest.ViOptions(1), screentest.Tablet, open},
-		{"seats-hall-near-vi", fakeWithSeating(seating.Hall, 2000, true), screentest.ViOptions(1), screentest.Tablet, near},
+		{"seats-none-vi", none, screentest.VietnameseOptions(1), screentest.Tablet, open},
+		{"seats-vi", fakeWithSeating(seating.U, 19, true), screentest.VietnameseOptions(1), screentest.Tablet, open},
+		{"seats-chosen-vi", fakeWithSeating(seating.U, 19, true), screentest.VietnameseOptions(1), screentest.Tablet, chosen},
+		{"seats-chair-en-dark", fakeWithSeating(seating.Round, 19, false), screentest.EnglishOptions(theme.Dark), screentest.Tablet, open},
+		{"seats-rows-vi-upright", fakeWithSeating(seating.Rows, 45, true), screentest.VietnameseOptions(1), upright, open},
+		{"seats-vi-phone", fakeWithSeating(seating.U, 19, true), screentest.VietnameseOptions(1), screentest.Phone, open},
+		{"seats-near-vi-phone", fakeWithSeating(seating.U, 19, true), screentest.VietnameseOptions(1), screentest.Phone, near},
+		{"seats-vi-200", fakeWithSeating(seating.U, 19, true), screentest.VietnameseOptions(2), screentest.Tablet, open},
+		{"seats-hall-vi", fakeWithSeating(seating.Hall, 2000, true), screentest.VietnameseOptions(1), screentest.Tablet, open},
+		{"seats-hall-near-vi", fakeWithSeating(seating.Hall, 2000, true), screentest.VietnameseOptions(1), screentest.Tablet, near},
 	}
 }
 
@@ -111,10 +111,10 @@ func TestAssignSeats(t *testing.T) { synctest.Test(t, testAssignSeats) }
 func testAssignSeats(t *testing.T) {
 	f := screentest.FakeWithAttendance(true)
 	f.SeatsView = rollcall.SeatsView{Exists: true, CanAssignSeats: true}
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	var saved string
 	s.Options.SaveFile = func(_ fyne.Window, name string, data []byte, _ func(error)) { saved = name + " " + string(data) }
-	area(s).Open("m")
+	areaOf(s).Open("m")
 	s.Tap(i18n.T("seats.title"))
 	f.Commands = nil
 	s.Tap(i18n.T("seats.u"))
@@ -137,11 +137,11 @@ func testAssignSeats(t *testing.T) {
 	s.ExpectCommands()
 	s.Tap(i18n.T("seats.more"))
 	s.Tap(i18n.T("seats.by_precedence"))
-	time.Sleep(2 * widget.PressGuardDelay) // synctest's fake clock
+	time.Sleep(2 * widget.PressGuardDelay) // advances synctest's fake clock
 	s.Tap(i18n.T("seats.by_precedence"))   // asks for confirmation first
 	s.ExpectCommands("seats of m u 20 false", "seats of m u 0 true")
 	s.Tap(i18n.T("seats.cards"))
-	s.Drain()
+	s.RunQueuedWork()
 	if s.ExpectCommands("seat cards of m"); saved != "ma-qr-bao-co-mat.pdf cards" {
 		t.Errorf("saved file: %q", saved)
 	}
@@ -153,8 +153,8 @@ func testAssignSeats(t *testing.T) {
 // In a large hall the seats are too small to tap, so the first tap zooms in. A read-only user sees who sits there.
 func TestLargeHallZoomsOnTap(t *testing.T) {
 	f := fakeWithSeating(seating.Hall, 2000, false)()
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
-	area(s).openSeats("m")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	areaOf(s).openSeats("m")
 	if s.Shows("Minh") {
 		t.Error("a large hall shows names before zooming in")
 	}

@@ -7,8 +7,8 @@ import (
 	"phonghop/client/internal/ui/screentest"
 )
 
-// area returns the Area that the harness runs.
-func area(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+// areaOf returns the Area that the harness runs.
+func areaOf(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
 
 func TestScreenshots(t *testing.T) { screentest.AssertScreenshots(t, screenCases()) }
 
@@ -16,8 +16,8 @@ func TestNoScreenIsClipped(t *testing.T) { screentest.AssertNotClipped(t, screen
 
 // screenCases returns the states that have golden files.
 func screenCases() []screentest.Case {
-	return append(seatStates(), []screentest.Case{
-		{"attendance-vi", func() *screentest.Fake { return screentest.FakeWithAttendance(true) }, screentest.ViOptions(1), screentest.Tablet, func(s *screentest.Harness) { area(s).Open("m") }},
-		{"attendance-phone-en-dark", func() *screentest.Fake { return screentest.FakeWithAttendance(true) }, screentest.EnOptions(theme.Dark), screentest.Phone, func(s *screentest.Harness) { area(s).Open("m") }},
+	return append(seatingCases(), []screentest.Case{
+		{"attendance-vi", func() *screentest.Fake { return screentest.FakeWithAttendance(true) }, screentest.VietnameseOptions(1), screentest.Tablet, func(s *screentest.Harness) { areaOf(s).Open("m") }},
+		{"attendance-phone-en-dark", func() *screentest.Fake { return screentest.FakeWithAttendance(true) }, screentest.EnglishOptions(theme.Dark), screentest.Phone, func(s *screentest.Harness) { areaOf(s).Open("m") }},
 	}...)
 }

@@ -17,14 +17,14 @@ type agendaRow struct {
 	Number     string
 	Title      string
 	Subtitle   string
-	Current    bool
-	Done       bool
+	IsCurrent  bool
+	IsDone     bool
 	Restricted bool
-	Sub        bool // true for a sub-item
+	IsSubItem  bool // true for a sub-item
 }
 
 func newAgendaRow(i agenda.ItemRow) agendaRow {
-	r := agendaRow{ID: i.ID, Number: i.Number, Title: itemTitle(i), Current: i.Current, Done: i.State == meeting.Done, Restricted: i.Restricted, Sub: i.Parent != ""}
+	r := agendaRow{ID: i.ID, Number: i.Number, Title: itemTitle(i), IsCurrent: i.Current, IsDone: i.State == meeting.Done, Restricted: i.Restricted, IsSubItem: i.Parent != ""}
 	used, planned := wholeMinutes(i.Used), wholeMinutes(i.Planned)
 	switch {
 	case used > 0 && planned > 0:
@@ -74,16 +74,16 @@ func (s *Screen) buildAgenda() fyne.CanvasObject {
 	}
 	for _, i := range v.Items {
 		r := newAgendaRow(i)
-		data := widget.CardData{Badge: widget.Badge{Text: r.Number, Current: r.Current, Done: r.Done}, Title: r.Title, Subtitle: r.Subtitle,
-			Selected: r.Current, Compact: true}
+		data := widget.CardData{Badge: widget.Badge{Text: r.Number, Current: r.IsCurrent, Done: r.IsDone}, Title: r.Title, Subtitle: r.Subtitle,
+			Selected: r.IsCurrent, Compact: true}
 		if r.Restricted && i.Title != "" {
 			data.Chips = []*widget.Chip{widget.NewChip(i18n.T("state.restricted"), widget.ChipNotice).WithIcon(icons.Lock)}
 		}
 		var card fyne.CanvasObject = widget.NewCard(data, func() { s.openItem(r.ID) })
-		if r.Sub {
+		if r.IsSubItem {
 			card = widget.Indent(20, card)
 		}
-		if r.Current {
+		if r.IsCurrent {
 			s.currentCard = card
 		}
 		objects = append(objects, card)
@@ -93,9 +93,9 @@ func (s *Screen) buildAgenda() fyne.CanvasObject {
 
 // scrollToCurrentItem scrolls the agenda to the running item, once per item.
 func (s *Screen) scrollToCurrentItem() {
-	if s.scrolledTo == s.view.Current || s.currentCard == nil || s.content.Size().IsZero() {
+	if s.scrolledToItem == s.view.Current || s.currentCard == nil || s.content.Size().IsZero() {
 		return
 	}
-	s.scrolledTo = s.view.Current
-	s.board.Reveal(0, s.currentCard.Position().Y)
+	s.scrolledToItem = s.view.Current
+	s.columns.Reveal(0, s.currentCard.Position().Y)
 }

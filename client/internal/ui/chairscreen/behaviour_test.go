@@ -60,10 +60,10 @@ func findButton(t *testing.T, c fyne.Canvas, label string) *widget.Button {
 	return nil
 }
 
-// press waits until a guarded button accepts taps, and taps it.
-func press(t *testing.T, c fyne.Canvas, label string) {
+// pressButton waits until a guarded button accepts taps, and taps it.
+func pressButton(t *testing.T, c fyne.Canvas, label string) {
 	t.Helper()
-	time.Sleep(2 * widget.PressGuardDelay) // synctest's fake clock
+	time.Sleep(2 * widget.PressGuardDelay) // advances synctest's fake clock
 	test.Tap(findButton(t, c, label))
 }
 
@@ -78,8 +78,8 @@ func openCard(t *testing.T, c fyne.Canvas, title string) {
 	t.Fatalf("no row %q", title)
 }
 
-// withConsole runs f with a console on a test canvas, inside a synctest bubble.
-func withConsole(t *testing.T, view chair.ConsoleView, f func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas)) {
+// withConsole calls run with a console on a test canvas, inside a synctest bubble.
+func withConsole(t *testing.T, view chair.ConsoleView, run func(t *testing.T, actions *fakeActions, s *Screen, c fyne.Canvas)) {
 	synctest.Test(t, func(t *testing.T) {
 		uitest.App(theme.Options{Mode: theme.Light})
 		r := &fakeActions{view: view}
@@ -89,7 +89,7 @@ func withConsole(t *testing.T, view chair.ConsoleView, f func(t *testing.T, r *f
 		defer w.Close()
 		w.SetPadded(false)
 		w.Resize(fyne.NewSize(1280, 800))
-		f(t, r, s, w.Canvas())
+		run(t, r, s, w.Canvas())
 	})
 }
 
@@ -101,78 +101,78 @@ func TestButtonsSendTheirCommands(t *testing.T) {
 		do   func(t *testing.T, c fyne.Canvas)
 		want string
 	}{
-		{"next", sittingView(), func(t *testing.T, c fyne.Canvas) { press(t, c, i18n.T("chair.next_item", 3)) }, "do next i3"},
-		{"open", publishedView(), func(t *testing.T, c fyne.Canvas) { press(t, c, i18n.T("chair.open_meeting")) }, "do open "},
+		{"next", sittingView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.next_item", 3)) }, "do next i3"},
+		{"open", publishedView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.open_meeting")) }, "do open "},
 		{"open with few", noQuorumView(), func(t *testing.T, c fyne.Canvas) {
-			press(t, c, i18n.T("chair.open_meeting"))
-			press(t, c, i18n.T("attendance.open_anyway"))
+			pressButton(t, c, i18n.T("chair.open_meeting"))
+			pressButton(t, c, i18n.T("attendance.open_anyway"))
 		}, "do open "},
-		{"undo opening", justOpenedView(), func(t *testing.T, c fyne.Canvas) { press(t, c, i18n.T("chair.undo")) }, "undo opening"},
-		{"undo", justLeftItemView(), func(t *testing.T, c fyne.Canvas) { press(t, c, i18n.T("chair.undo")) }, "go back"},
-		{"take the chair", deputyView(), func(t *testing.T, c fyne.Canvas) { press(t, c, i18n.T("alone.preside")) }, "pass chair to tuan"},
-		{"recall", sittingView(), func(t *testing.T, c fyne.Canvas) { press(t, c, i18n.T("presenter.bring_back")) }, "recall"},
-		{"take", sittingView(), func(t *testing.T, c fyne.Canvas) { press(t, c, i18n.T("presenter.take")) }, "give minh"},
-		{"wish", sittingView(), func(t *testing.T, c fyne.Canvas) { press(t, c, i18n.T("chair.invite")) }, "give bao"},
-		{"decline", sittingView(), func(t *testing.T, c fyne.Canvas) { press(t, c, i18n.T("chair.decline")) }, "decline bao"},
+		{"undo opening", justOpenedView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.undo")) }, "undo opening"},
+		{"undo", justLeftItemView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.undo")) }, "go back"},
+		{"take the chair", deputyView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("alone.preside")) }, "pass chair to tuan"},
+		{"recall", sittingView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("presenter.bring_back")) }, "recall"},
+		{"take", sittingView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("presenter.take")) }, "give minh"},
+		{"wish", sittingView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.invite")) }, "give bao"},
+		{"decline", sittingView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.decline")) }, "decline bao"},
 		{"give", sittingView(), func(t *testing.T, c fyne.Canvas) {
-			press(t, c, i18n.T("presenter.give"))
+			pressButton(t, c, i18n.T("presenter.give"))
 			openCard(t, c, "Nguyễn Quốc Bảo")
 		}, "give bao"},
-		{"turn", actingSecretaryView(), func(t *testing.T, c fyne.Canvas) { press(t, c, i18n.T("reader.next")) }, "show d1 page 5"},
-		{"turn back", actingSecretaryView(), func(t *testing.T, c fyne.Canvas) { press(t, c, i18n.T("reader.previous")) }, "show d1 page 3"},
-		{"stop acting", actingSecretaryView(), func(t *testing.T, c fyne.Canvas) { press(t, c, i18n.T("chair.stop_acting")) }, "allow lan false"},
+		{"turn", actingSecretaryView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("reader.next")) }, "show d1 page 5"},
+		{"turn back", actingSecretaryView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("reader.previous")) }, "show d1 page 3"},
+		{"stop acting", actingSecretaryView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.stop_acting")) }, "allow lan false"},
 		{"pause", sittingView(), func(t *testing.T, c fyne.Canvas) {
-			press(t, c, i18n.T("chair.pause"))
+			pressButton(t, c, i18n.T("chair.pause"))
 			openCard(t, c, i18n.T("chair.pause_open"))
 		}, "pause"},
 		{"pause until", sittingView(), func(t *testing.T, c fyne.Canvas) {
-			press(t, c, i18n.T("chair.pause"))
+			pressButton(t, c, i18n.T("chair.pause"))
 			openCard(t, c, i18n.T("chair.pause_minutes", 15, i18n.Clock(breakEnd(sittingView().Now, 15).Local())))
 		}, "pause until " + breakEnd(sittingView().Now, 15).Format("15:04")},
 		{"prolong", breakView(), func(t *testing.T, c fyne.Canvas) {
-			press(t, c, i18n.T("chair.prolong_short"))
+			pressButton(t, c, i18n.T("chair.prolong_short"))
 			openCard(t, c, i18n.T("chair.prolong_until", i18n.Clock(breakEnd(sittingView().Now, 15).Local())))
 		}, "pause until " + breakEnd(sittingView().Now, 15).Format("15:04")},
 		{"wall", sittingView(), func(t *testing.T, c fyne.Canvas) {
-			press(t, c, i18n.T("common.more"))
-			press(t, c, i18n.T("chair.wall_choose"))
+			pressButton(t, c, i18n.T("common.more"))
+			pressButton(t, c, i18n.T("chair.wall_choose"))
 			openCard(t, c, i18n.T("chair.wall_agenda"))
 		}, "wall agenda"},
-		{"seats on the wall", withSeats(), func(t *testing.T, c fyne.Canvas) {
-			press(t, c, i18n.T("common.more"))
-			press(t, c, i18n.T("chair.wall_choose"))
+		{"seats on the wall", viewWithSeats(), func(t *testing.T, c fyne.Canvas) {
+			pressButton(t, c, i18n.T("common.more"))
+			pressButton(t, c, i18n.T("chair.wall_choose"))
 			openCard(t, c, i18n.T("chair.wall_seats"))
 		}, "wall seats"},
 		{"jump", sittingView(), func(t *testing.T, c fyne.Canvas) {
 			openCard(t, c, third)
-			press(t, c, i18n.T("chair.start_item", 3))
+			pressButton(t, c, i18n.T("chair.start_item", 3))
 		}, "start i3"},
 		{"suspend", sittingView(), func(t *testing.T, c fyne.Canvas) {
 			openCard(t, c, sittingView().Items[1].Title)
-			press(t, c, i18n.T("chair.suspend_item"))
+			pressButton(t, c, i18n.T("chair.suspend_item"))
 		}, "suspend i2"},
 		{"end item", sittingView(), func(t *testing.T, c fyne.Canvas) {
 			openCard(t, c, sittingView().Items[1].Title)
-			press(t, c, i18n.T("chair.end_item", 2))
+			pressButton(t, c, i18n.T("chair.end_item", 2))
 		}, "end i2"},
 		{"end sitting", sittingView(), func(t *testing.T, c fyne.Canvas) {
-			press(t, c, i18n.T("common.more"))
-			press(t, c, i18n.T("chair.end_sitting"))
-			press(t, c, i18n.T("chair.end_sitting"))
+			pressButton(t, c, i18n.T("common.more"))
+			pressButton(t, c, i18n.T("chair.end_sitting"))
+			pressButton(t, c, i18n.T("chair.end_sitting"))
 		}, "end sitting"},
 		{"close", sittingView(), func(t *testing.T, c fyne.Canvas) {
-			press(t, c, i18n.T("common.more"))
-			press(t, c, i18n.T("chair.close_meeting"))
-			press(t, c, i18n.T("chair.close_meeting"))
+			pressButton(t, c, i18n.T("common.more"))
+			pressButton(t, c, i18n.T("chair.close_meeting"))
+			pressButton(t, c, i18n.T("chair.close_meeting"))
 		}, "close"},
 		{"pass chair", sittingView(), func(t *testing.T, c fyne.Canvas) {
-			press(t, c, i18n.T("common.more"))
-			press(t, c, i18n.T("chair.hand_over"))
+			pressButton(t, c, i18n.T("common.more"))
+			pressButton(t, c, i18n.T("chair.hand_over"))
 			openCard(t, c, "Trần Anh Tuấn")
-			press(t, c, i18n.T("chair.hand_over"))
+			pressButton(t, c, i18n.T("chair.hand_over"))
 		}, "pass chair to tuan"},
 		{"allow", sittingView(), func(t *testing.T, c fyne.Canvas) {
-			press(t, c, i18n.T("common.more"))
+			pressButton(t, c, i18n.T("common.more"))
 			findAll[*input.Choice](c)[0].OnSelected(1)
 		}, "allow lan true"},
 	} {
@@ -191,15 +191,15 @@ func TestButtonsSendTheirCommands(t *testing.T) {
 func TestReasonIsKeptWhenRefused(t *testing.T) {
 	withConsole(t, sittingView(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
 		openCard(t, c, longTitle)
-		press(t, c, i18n.T("chair.withdraw"))
-		press(t, c, i18n.T("chair.withdraw"))
+		pressButton(t, c, i18n.T("chair.withdraw"))
+		pressButton(t, c, i18n.T("chair.withdraw"))
 		if len(r.commands) != 0 || s.stack.Depth() != 2 {
 			t.Fatalf("withdrew without a reason: %q", r.commands)
 		}
 		r.err = device.NewError("bad_state")
 		field := findAll[*input.TextField](c)[0]
 		field.SetText("cơ quan trình xin rút")
-		press(t, c, i18n.T("chair.withdraw"))
+		pressButton(t, c, i18n.T("chair.withdraw"))
 		if field.Text() != "cơ quan trình xin rút" || s.stack.Depth() != 2 {
 			t.Error("what was typed is gone after a refusal")
 		}
@@ -215,14 +215,14 @@ func TestReasonIsKeptWhenRefused(t *testing.T) {
 // A tap meant for the old label must not trigger the new action.
 func TestPrimaryButtonIgnoresTapAfterLabelChange(t *testing.T) {
 	withConsole(t, sittingView(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
-		press(t, c, i18n.T("chair.next_item", 3))
+		pressButton(t, c, i18n.T("chair.next_item", 3))
 		r.view.Next.Args, r.view.Next.Item = []string{"4"}, "i4"
 		s.Refresh()
 		test.Tap(findButton(t, c, i18n.T("chair.next_item", 4)))
 		if len(r.commands) != 1 {
 			t.Errorf("a press right after the change was taken: %q", r.commands)
 		}
-		press(t, c, i18n.T("chair.next_item", 4))
+		pressButton(t, c, i18n.T("chair.next_item", 4))
 		if len(r.commands) != 2 {
 			t.Errorf("the button stayed dead: %q", r.commands)
 		}
@@ -233,13 +233,13 @@ func TestCloseMeetingNeedsConfirmation(t *testing.T) {
 	v := sittingView()
 	v.Next = chair.Step{Kind: chair.StepClose, Key: "chair.close_meeting", Confirm: true, Enabled: true}
 	withConsole(t, v, func(t *testing.T, r *fakeActions, _ *Screen, c fyne.Canvas) {
-		press(t, c, i18n.T("chair.close_meeting"))
-		press(t, c, i18n.T("common.cancel"))
+		pressButton(t, c, i18n.T("chair.close_meeting"))
+		pressButton(t, c, i18n.T("common.cancel"))
 		if len(r.commands) != 0 {
 			t.Fatalf("asked for %q", r.commands)
 		}
-		press(t, c, i18n.T("chair.close_meeting"))
-		press(t, c, i18n.T("chair.close_meeting"))
+		pressButton(t, c, i18n.T("chair.close_meeting"))
+		pressButton(t, c, i18n.T("chair.close_meeting"))
 		if !slices.Equal(r.commands, []string{"do close "}) {
 			t.Errorf("asked for %q", r.commands)
 		}
@@ -249,11 +249,11 @@ func TestCloseMeetingNeedsConfirmation(t *testing.T) {
 func TestRefusalIsShown(t *testing.T) {
 	withConsole(t, sittingView(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
 		r.err = device.NewError("conflict")
-		press(t, c, i18n.T("presenter.bring_back"))
+		pressButton(t, c, i18n.T("presenter.bring_back"))
 		if n := len(findAll[*widget.Banner](c)); n != 1 {
 			t.Errorf("%d banners", n)
 		}
-		press(t, c, i18n.T("common.close"))
+		pressButton(t, c, i18n.T("common.close"))
 		if n := len(findAll[*widget.Banner](c)); n != 0 {
 			t.Error("the refusal stays after it was closed")
 		}
@@ -261,7 +261,7 @@ func TestRefusalIsShown(t *testing.T) {
 }
 
 // Transient banners appear and disappear while the console is open.
-func TestBannersFollowView(t *testing.T) {
+func TestBannersUpdateWithView(t *testing.T) {
 	withConsole(t, sittingView(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
 		for name, now := range map[string]chair.ConsoleView{"opened": justOpenedView(), "left": justLeftItemView()} {
 			for _, v := range []chair.ConsoleView{now, sittingView()} {
@@ -277,7 +277,7 @@ func TestBannersFollowView(t *testing.T) {
 }
 
 // A page closes on Back, or when its item is removed.
-func TestPagesClose(t *testing.T) {
+func TestPageClosesOnBackOrItemRemoval(t *testing.T) {
 	withConsole(t, sittingView(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
 		openCard(t, c, longTitle)
 		if !s.Back() || s.Back() {
@@ -295,7 +295,7 @@ func TestPagesClose(t *testing.T) {
 func TestNavigationCallbacks(t *testing.T) {
 	uitest.App(theme.Options{})
 	left, read := 0, meeting.ItemID("")
-	s := New(fakeServices(&fakeActions{view: sittingView()}), "m", Options{OnLeave: func() { left++ }, OnRead: func(i meeting.ItemID) { read = i }})
+	s := New(fakeServices(&fakeActions{view: sittingView()}), "m", Options{OnLeave: func() { left++ }, OnOpenDocuments: func(i meeting.ItemID) { read = i }})
 	defer s.Close()
 	w := test.NewTempWindow(t, s.Object())
 	w.Resize(fyne.NewSize(1280, 800))
@@ -306,7 +306,7 @@ func TestNavigationCallbacks(t *testing.T) {
 	}
 }
 
-func TestRefreshAdvancesTimes(t *testing.T) {
+func TestRefreshUpdatesElapsedTimes(t *testing.T) {
 	withConsole(t, sittingView(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
 		r.view.Items[1].Used += 7 * time.Minute
 		s.Refresh()

@@ -37,17 +37,17 @@ func (s *Screen) buildConclusion() fyne.CanvasObject {
 	}
 	var buttons []fyne.CanvasObject
 	if s.view.CanApprove {
-		buttons = append(buttons, widget.NewButton(i18n.T("conclusion.approve"), widget.Outlined, func() { s.handleResult(s.services.Conclusions.ApproveConclusion(s.id, item, is.Number)) }).WithIcon(icons.Check))
+		buttons = append(buttons, widget.NewButton(i18n.T("conclusion.approve"), widget.Outlined, func() { s.handleResult(s.services.Conclusions.ApproveConclusion(s.meetingID, item, is.Number)) }).WithIcon(icons.Check))
 	}
 	if s.view.CanSetProjectorMode {
 		key, show := "conclusion.show", meeting.ProjectorConclusion
 		if s.view.ProjectorMode == show {
 			key, show = "conclusion.hide", meeting.ProjectorAuto
 		}
-		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.Outlined, func() { s.handleResult(s.services.Chair.SetProjectorMode(s.id, show)) }).WithIcon(icons.Presentation))
+		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.Outlined, func() { s.handleResult(s.services.Chair.SetProjectorMode(s.meetingID, show)) }).WithIcon(icons.Presentation))
 	}
-	if s.options.OnConclusion != nil {
-		buttons = append(buttons, widget.NewButton(i18n.T("conclusion.read"), widget.Plain, func() { s.options.OnConclusion(item) }))
+	if s.options.OnOpenConclusion != nil {
+		buttons = append(buttons, widget.NewButton(i18n.T("conclusion.read"), widget.Plain, func() { s.options.OnOpenConclusion(item) }))
 	}
 	return widget.NewPanel(widget.Column(theme.Gap, widget.Flow(theme.Gap, widget.NewText(i18n.T("conclusion.title"), widget.StyleStrong.Colored(theme.Secondary)), state),
 		widget.NewText(text, widget.StyleBody), widget.Flow(theme.Gap, buttons...)))

@@ -14,8 +14,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// withConclusion returns a sitting whose running item has a conclusion that awaits approval.
-func withConclusion() chair.ConsoleView {
+// viewWithConclusion returns a sitting whose running item has a conclusion that awaits approval.
+func viewWithConclusion() chair.ConsoleView {
 	v := sittingView()
 	v.CanApprove = true
 	v.Items[1].Conclusion = agenda.Conclusion{Number: 3, By: "Đỗ Thị Lan", At: time.Date(2026, 11, 23, 9, 10, 0, 0, time.Local),
@@ -25,19 +25,19 @@ func withConclusion() chair.ConsoleView {
 
 // Approval applies to exactly the revision that is shown.
 func TestProjectAndApproveConclusion(t *testing.T) {
-	r := &fakeActions{view: withConclusion()}
+	r := &fakeActions{view: viewWithConclusion()}
 	read := meeting.ItemID("")
-	s, c := showConsole(t, r, Options{OnConclusion: func(i meeting.ItemID) { read = i }}, theme.Options{Mode: theme.Light}, fyne.NewSize(1280, 800))
-	press(t, c, i18n.T("conclusion.show"))
-	press(t, c, i18n.T("conclusion.approve"))
-	press(t, c, i18n.T("conclusion.read"))
+	s, c := showConsole(t, r, Options{OnOpenConclusion: func(i meeting.ItemID) { read = i }}, theme.Options{Mode: theme.Light}, fyne.NewSize(1280, 800))
+	pressButton(t, c, i18n.T("conclusion.show"))
+	pressButton(t, c, i18n.T("conclusion.approve"))
+	pressButton(t, c, i18n.T("conclusion.read"))
 	if want := []string{"wall conclusion", "approve 3 of i2"}; !slices.Equal(r.commands, want) || read != "i2" {
 		t.Errorf("%q, read %q", r.commands, read)
 	}
 	r.view.ProjectorMode = meeting.ProjectorConclusion
 	s.Refresh()
 	r.commands = nil
-	press(t, c, i18n.T("conclusion.hide"))
+	pressButton(t, c, i18n.T("conclusion.hide"))
 	if want := []string{"wall "}; !slices.Equal(r.commands, want) {
 		t.Errorf("%q", r.commands)
 	}

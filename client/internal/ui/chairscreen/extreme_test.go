@@ -54,7 +54,7 @@ func TestExtremeDataIsNotClipped(t *testing.T) {
 		{"refused", 9, func(s *Screen) { s.handleResult(device.NewError("conflict")) }},
 		{"item", 9, func(s *Screen) { s.openItem("i3") }},
 		{"reason", 9, func(s *Screen) { i, _ := s.findItem("i3"); s.askReason(i, i18n.T("chair.postpone"), nil) }},
-		{"more", 9, (*Screen).openMore},
+		{"more", 9, (*Screen).openMoreActions},
 		{"presenter", 9, (*Screen).pickPresenter},
 		{"close", 9, (*Screen).confirmClose},
 	} {

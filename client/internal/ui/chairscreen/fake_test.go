@@ -20,82 +20,86 @@ type fakeActions struct {
 	view     chair.ConsoleView
 	commands []string
 	err      error
-	// upright is true if the projector shows only a part of the page.
-	upright bool
+	// pageIsPortrait is true if the projector shows only a part of the page.
+	pageIsPortrait bool
 }
 
 func fakeServices(r *fakeActions) Services {
 	return Services{Chair: r, Reader: r, Conclusions: r, RollCall: r, Drafts: r}
 }
 
-func (r *fakeActions) record(format string, args ...any) error {
-	r.commands = append(r.commands, fmt.Sprintf(format, args...))
-	return r.err
+func (f *fakeActions) record(format string, args ...any) error {
+	f.commands = append(f.commands, fmt.Sprintf(format, args...))
+	return f.err
 }
 
-func (r *fakeActions) Console(string) chair.ConsoleView { return r.view }
-func (r *fakeActions) PerformStep(_ string, st chair.Step) error {
-	return r.record("do %s %s", st.Kind, st.Item)
+func (f *fakeActions) Console(string) chair.ConsoleView { return f.view }
+func (f *fakeActions) PerformStep(_ string, step chair.Step) error {
+	return f.record("do %s %s", step.Kind, step.Item)
 }
-func (r *fakeActions) Pause(_ string, until time.Time) error {
+func (f *fakeActions) Pause(_ string, until time.Time) error {
 	if until.IsZero() {
-		return r.record("pause")
+		return f.record("pause")
 	}
-	return r.record("pause until %s", until.Format("15:04"))
+	return f.record("pause until %s", until.Format("15:04"))
 }
-func (r *fakeActions) ApproveConclusion(_ string, item meeting.ItemID, number int) error {
-	return r.record("approve %d of %s", number, item)
+func (f *fakeActions) ApproveConclusion(_ string, item meeting.ItemID, revision int) error {
+	return f.record("approve %d of %s", revision, item)
 }
-func (r *fakeActions) SetProjectorMode(_ string, show meeting.ProjectorView) error {
-	return r.record("wall %s", show)
+func (f *fakeActions) SetProjectorMode(_ string, mode meeting.ProjectorView) error {
+	return f.record("wall %s", mode)
 }
-func (r *fakeActions) EndSitting(string) error   { return r.record("end sitting") }
-func (r *fakeActions) UndoOpening(string) error  { return r.record("undo opening") }
-func (r *fakeActions) CloseMeeting(string) error { return r.record("close") }
-func (r *fakeActions) PassChair(_ string, to meeting.PersonID) error {
-	return r.record("pass chair to %s", to)
+func (f *fakeActions) EndSitting(string) error   { return f.record("end sitting") }
+func (f *fakeActions) UndoOpening(string) error  { return f.record("undo opening") }
+func (f *fakeActions) CloseMeeting(string) error { return f.record("close") }
+func (f *fakeActions) PassChair(_ string, newChair meeting.PersonID) error {
+	return f.record("pass chair to %s", newChair)
 }
-func (r *fakeActions) AllowActing(_ string, who meeting.PersonID, on bool) error {
-	return r.record("allow %s %t", who, on)
+func (f *fakeActions) AllowActing(_ string, person meeting.PersonID, enabled bool) error {
+	return f.record("allow %s %t", person, enabled)
 }
-func (r *fakeActions) StartItem(_ string, i meeting.ItemID) error { return r.record("start %s", i) }
-func (r *fakeActions) EndItem(_ string, i meeting.ItemID) error   { return r.record("end %s", i) }
-func (r *fakeActions) SuspendItem(_ string, i meeting.ItemID) error {
-	return r.record("suspend %s", i)
+func (f *fakeActions) StartItem(_ string, i meeting.ItemID) error { return f.record("start %s", i) }
+func (f *fakeActions) EndItem(_ string, i meeting.ItemID) error   { return f.record("end %s", i) }
+func (f *fakeActions) SuspendItem(_ string, i meeting.ItemID) error {
+	return f.record("suspend %s", i)
 }
-func (r *fakeActions) PostponeItem(_ string, i meeting.ItemID, why string) error {
-	return r.record("postpone %s: %s", i, why)
+func (f *fakeActions) PostponeItem(_ string, i meeting.ItemID, reason string) error {
+	return f.record("postpone %s: %s", i, reason)
 }
-func (r *fakeActions) ReinstateItem(_ string, i meeting.ItemID) error { return r.record("hold %s", i) }
-func (r *fakeActions) ReturnToItem(string) error                      { return r.record("go back") }
-func (r *fakeActions) WithdrawItem(_ string, i meeting.ItemID, why string) error {
-	return r.record("withdraw %s: %s", i, why)
+func (f *fakeActions) ReinstateItem(_ string, i meeting.ItemID) error { return f.record("hold %s", i) }
+func (f *fakeActions) ReturnToItem(string) error                      { return f.record("go back") }
+func (f *fakeActions) WithdrawItem(_ string, i meeting.ItemID, reason string) error {
+	return f.record("withdraw %s: %s", i, reason)
 }
-func (r *fakeActions) PresentPosition(_ string, at agenda.Position) error {
-	return r.record("show %s page %d", at.Place.Document, at.Place.Page)
+func (f *fakeActions) PresentPosition(_ string, position agenda.Position) error {
+	return f.record("show %s page %d", position.Place.Document, position.Place.Page)
 }
-func (r *fakeActions) IsPresentedPagePortrait(string) bool   { return r.upright }
-func (r *fakeActions) ScrollProjector(_ string, top float64) { r.record("wall from %.2f", top) }
-func (r *fakeActions) GivePresenter(_ string, to meeting.PersonID) error {
-	return r.record("give %s", to)
+func (f *fakeActions) IsPresentedPagePortrait(string) bool { return f.pageIsPortrait }
+func (f *fakeActions) ScrollProjector(_ string, offsetFraction float64) {
+	f.record("wall from %.2f", offsetFraction)
 }
-func (r *fakeActions) DeclinePresenterRequest(_ string, who meeting.PersonID) error {
-	return r.record("decline %s", who)
+func (f *fakeActions) GivePresenter(_ string, presenter meeting.PersonID) error {
+	return f.record("give %s", presenter)
 }
-func (r *fakeActions) HoldFollowers(_ string, on bool) error { return r.record("together %t", on) }
-func (r *fakeActions) SetGuestPresence(_ string, i meeting.ItemID, as attendance.Presence, who ...meeting.PersonID) error {
-	return r.record("guests %s %s %v", i, as, who)
+func (f *fakeActions) DeclinePresenterRequest(_ string, person meeting.PersonID) error {
+	return f.record("decline %s", person)
 }
-func (r *fakeActions) Recall(string) error { return r.record("recall") }
+func (f *fakeActions) HoldFollowers(_ string, enabled bool) error {
+	return f.record("together %t", enabled)
+}
+func (f *fakeActions) SetGuestPresence(_ string, i meeting.ItemID, presence attendance.Presence, people ...meeting.PersonID) error {
+	return f.record("guests %s %s %v", i, presence, people)
+}
+func (f *fakeActions) Recall(string) error { return f.record("recall") }
 
 const longTitle = "Tờ trình về việc ban hành Nghị quyết quy định mức chi hỗ trợ chuyển đổi số cho các đơn vị sự nghiệp công lập trên địa bàn giai đoạn 2027 - 2030"
 
 var stateKeys = map[meeting.ItemState]string{meeting.Waiting: "agenda.planned", meeting.Running: "agenda.running", meeting.Suspended: "agenda.paused",
 	meeting.Done: "agenda.done", meeting.Postponed: "agenda.postponed", meeting.Withdrawn: "agenda.withdrawn"}
 
-func newItemRow(id, number, title string, state meeting.ItemState, used, planned int) agenda.ItemRow {
-	return agenda.ItemRow{ID: meeting.ItemID(id), Number: number, Title: title, State: state, StateKey: stateKeys[state], Current: state == meeting.Running,
-		Used: time.Duration(used) * time.Minute, Planned: time.Duration(planned) * time.Minute, Readable: true,
+func newItemRow(itemID, number, title string, state meeting.ItemState, usedMinutes, plannedMinutes int) agenda.ItemRow {
+	return agenda.ItemRow{ID: meeting.ItemID(itemID), Number: number, Title: title, State: state, StateKey: stateKeys[state], Current: state == meeting.Running,
+		Used: time.Duration(usedMinutes) * time.Minute, Planned: time.Duration(plannedMinutes) * time.Minute, Readable: true,
 		Documents: []agenda.DocumentRow{{ID: "d1", Title: "Tờ trình"}}}
 }
 
@@ -209,8 +213,8 @@ func actingSecretaryView() chair.ConsoleView {
 	return v
 }
 
-// withSeats returns a sitting that has a seating plan.
-func withSeats() chair.ConsoleView {
+// viewWithSeats returns a sitting that has a seating plan.
+func viewWithSeats() chair.ConsoleView {
 	v := sittingView()
 	v.HasSeats = true
 	return v

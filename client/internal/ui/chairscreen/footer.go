@@ -17,56 +17,57 @@ import (
 // footer is the bottom bar of the console: the primary button for the next step, and the break and "more" buttons.
 type footer struct {
 	fynewidget.BaseWidget
-	screen     *Screen
-	step       chair.Step
-	next       *widget.Button
-	pause      *widget.Button
-	more       *widget.Button
-	hint       *widget.Text
-	background *canvas.Rectangle
-	line       *canvas.Line
+	screen         *Screen
+	step           chair.Step
+	nextStepButton *widget.Button
+	breakButton    *widget.Button
+	moreButton     *widget.Button
+	hint           *widget.Text
+	background     *canvas.Rectangle
+	separator      *canvas.Line
 }
 
 func newFooter(s *Screen) *footer {
-	f := &footer{screen: s, hint: widget.NewText("", widget.StyleSecondary), background: canvas.NewRectangle(nil), line: canvas.NewLine(nil)}
-	f.next = widget.NewButton("", widget.Filled, f.runNextStep).WithHeight(widget.HeightExtraLarge).WithPressGuard()
-	f.pause = widget.NewButton("", widget.Outlined, s.pickBreak).WithIcon(icons.Pause)
-	f.more = widget.NewButton("", widget.Outlined, s.openMore).WithIcon(icons.Ellipsis)
+	f := &footer{screen: s, hint: widget.NewText("", widget.StyleSecondary), background: canvas.NewRectangle(nil), separator: canvas.NewLine(nil)}
+	f.nextStepButton = widget.NewButton("", widget.Filled, f.runNextStep).WithHeight(widget.HeightExtraLarge).WithPressGuard()
+	f.breakButton = widget.NewButton("", widget.Outlined, s.pickBreakLength).WithIcon(icons.Pause)
+	f.moreButton = widget.NewButton("", widget.Outlined, s.openMoreActions).WithIcon(icons.Ellipsis)
 	f.ExtendBaseWidget(f)
 	return f
 }
 
-// update applies the view. It reuses the primary button, which ignores taps briefly after its label changes.
+// update shows the given console state in the footer. It reuses the primary button, which ignores taps briefly after
+// its label changes.
 func (f *footer) update(v chair.ConsoleView) {
 	f.step = v.Next
-	f.next.Hidden = v.Next.Kind == ""
-	if !f.next.Hidden {
-		f.next.SetLabel(stepLabel(v.Next))
+	f.nextStepButton.Hidden = v.Next.Kind == ""
+	if !f.nextStepButton.Hidden {
+		f.nextStepButton.SetLabel(stepLabel(v.Next))
 	}
-	f.next.SetEnabled(v.Next.Enabled)
+	f.nextStepButton.SetEnabled(v.Next.Enabled)
 	icon, label := icons.Pause, i18n.T("chair.pause")
 	if v.CanExtendBreak {
 		icon, label = icons.Clock, i18n.T("chair.prolong_short")
 	}
-	f.pause.SetIcon(icon)
-	f.pause.SetLabel(label)
-	f.more.SetLabel(i18n.T("common.more"))
-	f.pause.Hidden = !v.CanPause && !v.CanExtendBreak
-	f.more.Hidden = !hasMoreActions(v)
+	f.breakButton.SetIcon(icon)
+	f.breakButton.SetLabel(label)
+	f.moreButton.SetLabel(i18n.T("common.more"))
+	f.breakButton.Hidden = !v.CanPause && !v.CanExtendBreak
+	f.moreButton.Hidden = !hasMoreActions(v)
 	f.hint.SetText(stepHint(v))
 	f.Refresh()
 }
 
 // stepLabel returns the label of the primary button for a step. It does not include the item title.
-func stepLabel(st chair.Step) string {
-	if st.Pending {
+func stepLabel(step chair.Step) string {
+	if step.Pending {
 		return i18n.T("chair.under_way")
 	}
-	args := make([]any, len(st.Args))
-	for i, a := range st.Args {
+	args := make([]any, len(step.Args))
+	for i, a := range step.Args {
 		args[i] = a
 	}
-	return i18n.T(st.Key, args...)
+	return i18n.T(step.Key, args...)
 }
 
 // stepHint returns the text beside the primary button: the title of the next item, or why the button is disabled.
@@ -90,13 +91,13 @@ func stepHint(v chair.ConsoleView) string {
 
 func (f *footer) runNextStep() {
 	s, st := f.screen, f.step
-	do := func() { s.handleResult(s.services.Chair.PerformStep(s.id, st)) }
+	do := func() { s.handleResult(s.services.Chair.PerformStep(s.meetingID, st)) }
 	if st.Kind == chair.StepOpen && !s.view.Quorum.Met() {
-		s.confirm(noQuorumQuestion(s.view.Quorum), do)
+		s.confirm(noQuorumConfirmation(s.view.Quorum), do)
 		return
 	}
 	if confirmer, ok := s.options.Votes.(VoteConfirmer); ok && st.Vote != "" {
-		if q, asks := confirmer.Question(st.Vote); asks {
+		if q, asks := confirmer.StepConfirmation(st.Vote); asks {
 			s.confirm(q, do)
 			return
 		}
@@ -108,70 +109,70 @@ func (f *footer) runNextStep() {
 	s.confirm(stepConfirmation(st), do)
 }
 
-// noQuorumQuestion asks for confirmation before a sitting is opened without a quorum. The members may be present but
-// not yet recorded.
-func noQuorumQuestion(q rollcall.Quorum) widget.Confirmation {
+// noQuorumConfirmation asks for confirmation before a sitting is opened without a quorum. The members may be present
+// but not yet recorded.
+func noQuorumConfirmation(q rollcall.Quorum) widget.Confirmation {
 	rule := i18n.T("attendance.no_rule")
 	if q.Source != "" {
 		rule = i18n.T("attendance.rule", q.Source)
 	}
-	return widget.Confirmation{Title: i18n.T("attendance.few", q.Present, q.Members), Help: i18n.T("attendance.needed", q.Needed) + ". " + rule + ".",
-		Yes: i18n.T("attendance.open_anyway"), No: i18n.T("attendance.wait")}
+	return widget.Confirmation{Title: i18n.T("attendance.few", q.Present, q.Members), HelpText: i18n.T("attendance.needed", q.Needed) + ". " + rule + ".",
+		YesLabel: i18n.T("attendance.open_anyway"), NoLabel: i18n.T("attendance.wait")}
 }
 
-func stepConfirmation(st chair.Step) widget.Confirmation {
-	q := widget.Confirmation{Title: stepLabel(st) + "?", Yes: stepLabel(st), No: i18n.T("common.cancel")}
-	switch st.Kind {
+func stepConfirmation(step chair.Step) widget.Confirmation {
+	q := widget.Confirmation{Title: stepLabel(step) + "?", YesLabel: stepLabel(step), NoLabel: i18n.T("common.cancel")}
+	switch step.Kind {
 	case chair.StepClose:
-		return closeQuestion()
+		return closeMeetingConfirmation()
 	case chair.StepPublish:
 		q.Title = i18n.T("desk.publish_ask")
 	}
 	return q
 }
 
-func closeQuestion() widget.Confirmation {
-	return widget.Confirmation{Title: i18n.T("chair.close_ask"), Help: i18n.T("chair.close_help"), Yes: i18n.T("chair.close_meeting"),
-		No: i18n.T("common.cancel"), Destructive: true}
+func closeMeetingConfirmation() widget.Confirmation {
+	return widget.Confirmation{Title: i18n.T("chair.close_ask"), HelpText: i18n.T("chair.close_help"), YesLabel: i18n.T("chair.close_meeting"),
+		NoLabel: i18n.T("common.cancel"), Destructive: true}
 }
 
 // footerLayout holds the computed sizes of the footer. Wide screens use one row; narrow screens stack the hint, the
 // primary button and the other buttons.
 type footerLayout struct {
-	wide          bool
-	nextW, nextH  float32
-	hintW, hintH  float32
-	smallH        float32
-	pad, gap      float32
-	width, height float32
+	singleRow                         bool
+	nextButtonWidth, nextButtonHeight float32
+	hintWidth, hintHeight             float32
+	smallButtonHeight                 float32
+	padding, gap                      float32
+	width, height                     float32
 }
 
 func (f *footer) computeLayout(width float32) footerLayout {
-	p := footerLayout{pad: theme.Scaled(16), gap: theme.Scaled(theme.Gap), width: width}
-	p.wide = width >= theme.Scaled(760)
-	inner := width - 2*p.pad
-	if !f.pause.Hidden || !f.more.Hidden {
-		p.smallH = theme.Scaled(theme.MinTouchTarget)
+	p := footerLayout{padding: theme.Scaled(16), gap: theme.Scaled(theme.Gap), width: width}
+	p.singleRow = width >= theme.Scaled(760)
+	inner := width - 2*p.padding
+	if !f.breakButton.Hidden || !f.moreButton.Hidden {
+		p.smallButtonHeight = theme.Scaled(theme.MinTouchTarget)
 	}
-	if f.next.Hidden {
-		p.height = p.smallH
-	} else if p.wide {
-		p.nextW = min(max(f.next.NaturalWidth(), theme.Scaled(280)), inner*0.45)
-		p.hintW = min(inner-p.nextW-f.secondaryButtonsWidth(p)-2*p.gap, theme.Scaled(360))
-		p.nextH, p.hintH = f.next.HeightFor(p.nextW), f.hint.HeightFor(p.hintW)
-		if f.step.Enabled && p.hintH > p.nextH {
-			p.hintH = 0 // hide the hint to save space; the agenda also shows the title
+	if f.nextStepButton.Hidden {
+		p.height = p.smallButtonHeight
+	} else if p.singleRow {
+		p.nextButtonWidth = min(max(f.nextStepButton.NaturalWidth(), theme.Scaled(280)), inner*0.45)
+		p.hintWidth = min(inner-p.nextButtonWidth-f.secondaryButtonsWidth(p)-2*p.gap, theme.Scaled(360))
+		p.nextButtonHeight, p.hintHeight = f.nextStepButton.HeightFor(p.nextButtonWidth), f.hint.HeightFor(p.hintWidth)
+		if f.step.Enabled && p.hintHeight > p.nextButtonHeight {
+			p.hintHeight = 0 // hide the hint to save space; the agenda also shows the title
 		}
-		p.height = max(p.nextH, p.hintH, p.smallH)
+		p.height = max(p.nextButtonHeight, p.hintHeight, p.smallButtonHeight)
 	} else {
-		p.nextW, p.hintW = inner, inner
-		p.nextH = f.next.HeightFor(p.nextW)
+		p.nextButtonWidth, p.hintWidth = inner, inner
+		p.nextButtonHeight = f.nextStepButton.HeightFor(p.nextButtonWidth)
 		if !f.step.Enabled && !f.step.Pending {
-			p.hintH = f.hint.HeightFor(p.hintW) + theme.Scaled(6)
+			p.hintHeight = f.hint.HeightFor(p.hintWidth) + theme.Scaled(6)
 		}
-		p.height = p.nextH + p.hintH
-		if p.smallH > 0 {
-			p.height += p.gap + p.smallH
+		p.height = p.nextButtonHeight + p.hintHeight
+		if p.smallButtonHeight > 0 {
+			p.height += p.gap + p.smallButtonHeight
 		}
 	}
 	if p.height > 0 {
@@ -182,7 +183,7 @@ func (f *footer) computeLayout(width float32) footerLayout {
 
 func (f *footer) secondaryButtonsWidth(p footerLayout) float32 {
 	w := float32(0)
-	for _, b := range []*widget.Button{f.pause, f.more} {
+	for _, b := range []*widget.Button{f.breakButton, f.moreButton} {
 		if b.Visible() {
 			w += b.NaturalWidth() + p.gap
 		}
@@ -190,10 +191,8 @@ func (f *footer) secondaryButtonsWidth(p footerLayout) float32 {
 	return w
 }
 
-// HeightFor implements widget.Wrapping.
 func (f *footer) HeightFor(width float32) float32 { return f.computeLayout(width).height }
 
-// CreateRenderer implements fyne.Widget.
 func (f *footer) CreateRenderer() fyne.WidgetRenderer { return footerRenderer{f} }
 
 type footerRenderer struct{ *footer }
@@ -203,7 +202,7 @@ func (r footerRenderer) MinSize() fyne.Size {
 	return fyne.NewSize(280, r.HeightFor(max(r.Size().Width, 280)))
 }
 func (r footerRenderer) Objects() []fyne.CanvasObject {
-	return []fyne.CanvasObject{r.background, r.line, r.pause, r.more, r.hint, r.next}
+	return []fyne.CanvasObject{r.background, r.separator, r.breakButton, r.moreButton, r.hint, r.nextStepButton}
 }
 
 func (r footerRenderer) Refresh() {
@@ -217,37 +216,37 @@ func (r footerRenderer) Layout(size fyne.Size) {
 	p := r.computeLayout(size.Width)
 	r.background.FillColor = theme.Color(theme.Surface)
 	setBounds(r.background, 0, 0, size.Width, size.Height)
-	r.line.StrokeColor, r.line.StrokeWidth = theme.Color(theme.Separator), 1
-	r.line.Position1, r.line.Position2 = fyne.NewPos(0, 0.5), fyne.NewPos(size.Width, 0.5)
-	r.line.Hidden = p.height == 0
-	small := size.Height/2 - p.smallH/2
-	r.hint.Hidden = p.hintH == 0
-	if p.wide {
-		setBounds(r.next, size.Width-p.pad-p.nextW, (size.Height-p.nextH)/2, p.nextW, p.nextH)
-		setBounds(r.hint, size.Width-p.pad-p.nextW-p.gap-p.hintW, (size.Height-p.hintH)/2, p.hintW, p.hintH)
+	r.separator.StrokeColor, r.separator.StrokeWidth = theme.Color(theme.Separator), 1
+	r.separator.Position1, r.separator.Position2 = fyne.NewPos(0, 0.5), fyne.NewPos(size.Width, 0.5)
+	r.separator.Hidden = p.height == 0
+	small := size.Height/2 - p.smallButtonHeight/2
+	r.hint.Hidden = p.hintHeight == 0
+	if p.singleRow {
+		setBounds(r.nextStepButton, size.Width-p.padding-p.nextButtonWidth, (size.Height-p.nextButtonHeight)/2, p.nextButtonWidth, p.nextButtonHeight)
+		setBounds(r.hint, size.Width-p.padding-p.nextButtonWidth-p.gap-p.hintWidth, (size.Height-p.hintHeight)/2, p.hintWidth, p.hintHeight)
 		r.hint.SetStyle(widget.Style{Size: theme.SubText, Color: theme.Secondary, Align: fyne.TextAlignTrailing})
 	} else {
 		y := theme.Scaled(12)
-		setBounds(r.hint, p.pad, y, p.hintW, p.hintH)
-		setBounds(r.next, p.pad, y+p.hintH, p.nextW, p.nextH)
+		setBounds(r.hint, p.padding, y, p.hintWidth, p.hintHeight)
+		setBounds(r.nextStepButton, p.padding, y+p.hintHeight, p.nextButtonWidth, p.nextButtonHeight)
 		r.hint.SetStyle(widget.StyleSecondary)
-		small = size.Height - theme.Scaled(12) - p.smallH
+		small = size.Height - theme.Scaled(12) - p.smallButtonHeight
 	}
-	x := p.pad
-	for _, b := range []*widget.Button{r.pause, r.more} {
+	x := p.padding
+	for _, b := range []*widget.Button{r.breakButton, r.moreButton} {
 		if b.Visible() {
 			w := b.NaturalWidth()
-			if !p.wide {
-				w += (p.width - 2*p.pad + p.gap - r.secondaryButtonsWidth(p)) / r.secondaryButtonCount()
+			if !p.singleRow {
+				w += (p.width - 2*p.padding + p.gap - r.secondaryButtonsWidth(p)) / r.secondaryButtonCount()
 			}
-			setBounds(b, x, small, w, p.smallH)
+			setBounds(b, x, small, w, p.smallButtonHeight)
 			x += w + p.gap
 		}
 	}
 }
 
 func (f *footer) secondaryButtonCount() float32 {
-	if f.pause.Visible() && f.more.Visible() {
+	if f.breakButton.Visible() && f.moreButton.Visible() {
 		return 2
 	}
 	return 1

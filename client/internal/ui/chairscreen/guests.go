@@ -21,10 +21,10 @@ const maxGuestNames = 8
 
 // guestStep describes the next action for a group of guests.
 type guestStep struct {
-	namesKey  string // translation key of the text before the names
-	buttonKey string // translation key of the button label
-	to        attendance.Presence
-	icon      icons.Name
+	namesKey     string // translation key of the text before the names
+	buttonKey    string // translation key of the button label
+	nextPresence attendance.Presence
+	icon         icons.Name
 }
 
 var guestSteps = map[attendance.Presence]guestStep{
@@ -66,23 +66,25 @@ func (s *Screen) buildGuests() fyne.CanvasObject {
 }
 
 // guestButton returns the button that advances the given guests to the next state.
-func (s *Screen) guestButton(step guestStep, in ...rollcall.GuestRow) fyne.CanvasObject {
-	who := make([]meeting.PersonID, len(in))
-	for i, g := range in {
+func (s *Screen) guestButton(step guestStep, guests ...rollcall.GuestRow) fyne.CanvasObject {
+	who := make([]meeting.PersonID, len(guests))
+	for i, g := range guests {
 		who[i] = g.ID
 	}
 	item := s.view.Guests.Item
-	button := widget.NewButton(i18n.T(step.buttonKey), widget.Outlined, func() { s.handleResult(s.services.RollCall.SetGuestPresence(s.id, item, step.to, who...)) }).WithIcon(step.icon)
+	button := widget.NewButton(i18n.T(step.buttonKey), widget.Outlined, func() {
+		s.handleResult(s.services.RollCall.SetGuestPresence(s.meetingID, item, step.nextPresence, who...))
+	}).WithIcon(step.icon)
 	return widget.Flow(theme.Gap, button)
 }
 
-func guestNames(in []rollcall.GuestRow) string {
+func guestNames(guests []rollcall.GuestRow) string {
 	var names []string
-	for _, g := range in[:min(len(in), maxGuestNames)] {
+	for _, g := range guests[:min(len(guests), maxGuestNames)] {
 		names = append(names, g.Name)
 	}
 	out := strings.Join(names, ", ")
-	if n := len(in) - len(names); n > 0 {
+	if n := len(guests) - len(names); n > 0 {
 		out = i18n.T("guests.and_more", out, n)
 	}
 	return out
@@ -90,13 +92,13 @@ func guestNames(in []rollcall.GuestRow) string {
 
 // openGuests opens a page that lists each guest with their own button.
 func (s *Screen) openGuests() {
-	s.push(func() (any, bool) { return s.view.Guests, len(s.view.Guests.Rows) > 0 && s.view.Guests.CanCall }, func() fyne.CanvasObject {
+	s.pushPage(func() (any, bool) { return s.view.Guests, len(s.view.Guests.Rows) > 0 && s.view.Guests.CanCall }, func() fyne.CanvasObject {
 		v := s.view.Guests
 		var objects []fyne.CanvasObject
 		for _, g := range v.Rows {
 			objects = append(objects, widget.Column(6, widget.NewText(g.Name, widget.StyleStrong), widget.NewText(joinWithDot(g.Position, g.Unit), widget.StyleSecondary),
 				s.guestButton(guestSteps[guestGroup(g)], g)), widget.Divider())
 		}
-		return pane.FormLayout(i18n.T("guests.title", v.Number), s.back, nil, objects...)
+		return pane.FormLayout(i18n.T("guests.title", v.Number), s.closeTopPage, nil, objects...)
 	})
 }

@@ -16,12 +16,12 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-func guestRow(id, name, position string, as attendance.Presence) rollcall.GuestRow {
-	return rollcall.GuestRow{PersonRow: device.PersonRow{ID: meeting.PersonID(id), Name: name, Position: position}, Presence: as}
+func guestRow(personID, name, position string, presence attendance.Presence) rollcall.GuestRow {
+	return rollcall.GuestRow{PersonRow: device.PersonRow{ID: meeting.PersonID(personID), Name: name, Position: position}, Presence: presence}
 }
 
-// withGuests returns a sitting with two guests outside, one called and one in the room.
-func withGuests() chair.ConsoleView {
+// viewWithGuests returns a sitting with two guests outside, one called and one in the room.
+func viewWithGuests() chair.ConsoleView {
 	v := sittingView()
 	v.Guests = rollcall.GuestsView{Item: "i2", Number: "2", CanCall: true, Rows: []rollcall.GuestRow{
 		guestRow("moi", "Vũ Thị Mời", "Chủ tịch Ủy ban nhân dân phường Lam Sơn", ""),
@@ -33,9 +33,9 @@ func withGuests() chair.ConsoleView {
 }
 
 func TestGuestsAreCalledInAndDismissedByOneTap(t *testing.T) {
-	withConsole(t, withGuests(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
+	withConsole(t, viewWithGuests(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
 		for _, label := range []string{"Mời vào", "Đã vào", "Mời ra"} {
-			press(t, c, label)
+			pressButton(t, c, label)
 		}
 		if want := []string{"guests i2 called [moi cho]", "guests i2 present [den]", "guests i2 left [trong]"}; !slices.Equal(r.commands, want) {
 			t.Errorf("asked for %q, want %q", r.commands, want)

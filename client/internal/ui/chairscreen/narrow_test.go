@@ -21,8 +21,8 @@ func TestNothingIsWiderThanASmallPhone(t *testing.T) {
 					i18n.SetLanguage(language)
 					defer i18n.SetLanguage(i18n.Vietnamese)
 					s, c := showConsole(t, &fakeActions{view: p.view()}, Options{}, theme.Options{Mode: theme.Light, Scale: scale}, fyne.NewSize(360, 640))
-					if p.then != nil {
-						p.then(s)
+					if p.open != nil {
+						p.open(s)
 					}
 					for _, what := range uitest.HorizontalOverflows(c) {
 						t.Errorf("at %.0f %%, %s: %s", 100*scale, language, what)
@@ -35,7 +35,7 @@ func TestNothingIsWiderThanASmallPhone(t *testing.T) {
 
 type narrowPage struct {
 	view func() chair.ConsoleView
-	then func(*Screen)
+	open func(*Screen)
 }
 
 func narrowPages() map[string]narrowPage {
@@ -48,9 +48,9 @@ func narrowPages() map[string]narrowPage {
 		"sitting": {sittingView, nil}, "before": {publishedView, nil}, "overfull": {longAgendaView, nil}, "behalf": {actingSecretaryView, nil}, "hidden": {hidden, nil},
 		"item":      {sittingView, func(s *Screen) { s.openItem("i3") }},
 		"reason":    {sittingView, func(s *Screen) { i, _ := s.findItem("i3"); s.askReason(i, i18n.T("chair.postpone"), nil) }},
-		"more":      {sittingView, (*Screen).openMore},
+		"more":      {sittingView, (*Screen).openMoreActions},
 		"presenter": {sittingView, (*Screen).pickPresenter},
 		"close":     {sittingView, (*Screen).confirmClose},
-		"guests":    {withGuests, nil}, "each guest": {withGuests, (*Screen).openGuests},
+		"guests":    {viewWithGuests, nil}, "each guest": {viewWithGuests, (*Screen).openGuests},
 	}
 }

@@ -18,12 +18,12 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// push opens a page on top of the others. See pane.Stack.PushModel.
-func (s *Screen) push(model func() (any, bool), build func() fyne.CanvasObject) {
+// pushPage opens a page on top of the open pages. See pane.Stack.PushModel.
+func (s *Screen) pushPage(model func() (any, bool), build func() fyne.CanvasObject) {
 	s.stack.PushModel(model, build)
 }
 
-func (s *Screen) back() { s.stack.Back() }
+func (s *Screen) closeTopPage() { s.stack.Back() }
 
 // closePagesWithResult closes all pages and shows the result of a command on the console.
 func (s *Screen) closePagesWithResult(err error) {
@@ -41,7 +41,7 @@ func (s *Screen) findItem(id meeting.ItemID) (agenda.ItemRow, bool) {
 
 // openItem opens the page with the actions for an agenda item.
 func (s *Screen) openItem(id meeting.ItemID) {
-	s.push(func() (any, bool) {
+	s.pushPage(func() (any, bool) {
 		i, ok := s.findItem(id)
 		return []any{newAgendaRow(i), i.State, i.Readable, i.Reporter, i.Unit, s.view.Phase, s.view.Current, len(i.Documents), s.canRunMeeting()}, ok
 	}, func() fyne.CanvasObject {
@@ -51,13 +51,13 @@ func (s *Screen) openItem(id meeting.ItemID) {
 		if i.Restricted && i.Title != "" {
 			objects = append(objects, widget.Flow(8, widget.NewChip(i18n.T("state.restricted"), widget.ChipNotice).WithIcon(icons.Lock)))
 		}
-		for _, line := range []string{reportedBy(i), r.Subtitle} {
+		for _, line := range []string{reporterText(i), r.Subtitle} {
 			if line != "" {
 				objects = append(objects, widget.NewText(line, widget.StyleSecondary))
 			}
 		}
 		objects = append(objects, s.itemButtons(i)...)
-		return pane.FormLayout(i18n.T("agenda.item", i.Number), s.back, nil, objects...)
+		return pane.FormLayout(i18n.T("agenda.item", i.Number), s.closeTopPage, nil, objects...)
 	})
 }
 
@@ -82,17 +82,17 @@ func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 	}
 	inSitting := v.Phase == meeting.Open
 	if inSitting && !i.Current {
-		start := widget.NewButton(i18n.T("chair.start_item", i.Number), widget.Filled, func() { s.closePagesWithResult(s.services.Chair.StartItem(s.id, i.ID)) }).WithHeight(widget.HeightLarge)
+		start := widget.NewButton(i18n.T("chair.start_item", i.Number), widget.Filled, func() { s.closePagesWithResult(s.services.Chair.StartItem(s.meetingID, i.ID)) }).WithHeight(widget.HeightLarge)
 		out = slices.Insert(out, 0, fyne.CanvasObject(start))
 	}
 	if inSitting && i.Current {
-		add(i18n.T("chair.suspend_item"), widget.Outlined, icons.Pause, func() { s.closePagesWithResult(s.services.Chair.SuspendItem(s.id, i.ID)) })
+		add(i18n.T("chair.suspend_item"), widget.Outlined, icons.Pause, func() { s.closePagesWithResult(s.services.Chair.SuspendItem(s.meetingID, i.ID)) })
 	}
 	if i.State == meeting.Running || i.State == meeting.Suspended {
-		add(i18n.T("chair.end_item", i.Number), widget.Outlined, icons.Check, func() { s.closePagesWithResult(s.services.Chair.EndItem(s.id, i.ID)) })
+		add(i18n.T("chair.end_item", i.Number), widget.Outlined, icons.Check, func() { s.closePagesWithResult(s.services.Chair.EndItem(s.meetingID, i.ID)) })
 	}
 	if i.State == meeting.Postponed || i.State == meeting.Withdrawn {
-		add(i18n.T("chair.hold_after_all"), widget.Outlined, icons.CornerUpLeft, func() { s.closePagesWithResult(s.services.Chair.ReinstateItem(s.id, i.ID)) })
+		add(i18n.T("chair.hold_after_all"), widget.Outlined, icons.CornerUpLeft, func() { s.closePagesWithResult(s.services.Chair.ReinstateItem(s.meetingID, i.ID)) })
 	}
 	if v.Phase != meeting.Closed && i.State != meeting.Done {
 		if i.State != meeting.Postponed {
@@ -106,9 +106,9 @@ func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 }
 
 // askReason asks for the reason required to postpone or withdraw an item. The text is kept if the command is refused.
-func (s *Screen) askReason(i agenda.ItemRow, word string, drop func(string, meeting.ItemID, string) error) {
+func (s *Screen) askReason(i agenda.ItemRow, labelKey string, sendCommand func(string, meeting.ItemID, string) error) {
 	field := input.NewTextField(i18n.T("chair.reason"), i18n.T("chair.reason_hint"))
-	typed := pane.NewDraft(s.services.Drafts, "reason/"+s.id+"/"+string(i.ID), field)
+	typed := pane.NewDraft(s.services.Drafts, "reason/"+s.meetingID+"/"+string(i.ID), field)
 	submit := func() {
 		reason := strings.TrimSpace(field.Text())
 		if reason == "" {
@@ -119,7 +119,7 @@ func (s *Screen) askReason(i agenda.ItemRow, word string, drop func(string, meet
 			field.SetError(i18n.Refusal("too_long"))
 			return
 		}
-		if err := drop(s.id, i.ID, reason); err != nil {
+		if err := sendCommand(s.meetingID, i.ID, reason); err != nil {
 			field.SetError(i18n.ErrorMessage(err))
 			return
 		}
@@ -127,8 +127,8 @@ func (s *Screen) askReason(i agenda.ItemRow, word string, drop func(string, meet
 		s.closePagesWithResult(nil)
 	}
 	field.OnSubmitted = func(string) { submit() }
-	foot := widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, func() { typed.Discard(); s.back() }), widget.NewButton(word, widget.Filled, submit))
-	page := pane.FormLayout(word, s.back, foot, widget.NewText(i18n.T("agenda.item", i.Number)+". "+itemTitle(i), widget.StyleHeading),
+	foot := widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, func() { typed.Discard(); s.closeTopPage() }), widget.NewButton(labelKey, widget.Filled, submit))
+	page := pane.FormLayout(labelKey, s.closeTopPage, foot, widget.NewText(i18n.T("agenda.item", i.Number)+". "+itemTitle(i), widget.StyleHeading),
 		widget.NewText(i18n.T("chair.drop_help"), widget.StyleSecondary), field)
 	s.stack.Push(pane.Page{Object: page, Focus: field.Focusable()})
 }
@@ -142,9 +142,9 @@ func canDelegate(v chair.ConsoleView) bool {
 	return v.IsChair && v.OnBehalf == "" && len(v.Secretaries) > 0 && v.Phase != meeting.Closed
 }
 
-// openMore opens the page with the rarely used actions.
-func (s *Screen) openMore() {
-	s.push(func() (any, bool) {
+// openMoreActions opens the page with the rarely used actions.
+func (s *Screen) openMoreActions() {
+	s.pushPage(func() (any, bool) {
 		v := s.view
 		return []any{v.CanPassChair, v.CanSetProjectorMode, v.CanEndSitting, v.CanClose, v.Secretaries, v.Acting, v.OnBehalf, v.Phase, v.Presiding}, hasMoreActions(v)
 	}, func() fyne.CanvasObject {
@@ -171,7 +171,7 @@ func (s *Screen) openMore() {
 		if v.CanEndSitting && v.CanClose {
 			objects = append(objects, widget.NewText(i18n.T("chair.end_or_close"), widget.StyleSecondary))
 		}
-		return pane.FormLayout(i18n.T("chair.title"), s.back, nil, objects...)
+		return pane.FormLayout(i18n.T("chair.title"), s.closeTopPage, nil, objects...)
 	})
 }
 
@@ -182,7 +182,7 @@ func (s *Screen) buildDelegation() fyne.CanvasObject {
 	for _, p := range s.view.Secretaries {
 		on := slices.Contains(s.view.Acting, p.ID)
 		choice := input.NewChoice([]string{i18n.T("chair.acting_off"), i18n.T("chair.acting_on")}, map[bool]int{true: 1}[on], func(i int) {
-			s.handleResult(s.services.Chair.AllowActing(s.id, p.ID, i == 1))
+			s.handleResult(s.services.Chair.AllowActing(s.meetingID, p.ID, i == 1))
 		})
 		objects = append(objects, widget.Divider(), widget.Flow(theme.Gap,
 			widget.NewText(joinWithDot(p.Name, p.Position), widget.StyleBody), choice))
@@ -191,12 +191,12 @@ func (s *Screen) buildDelegation() fyne.CanvasObject {
 }
 
 func (s *Screen) confirmEndSitting() {
-	s.confirm(widget.Confirmation{Title: i18n.T("chair.end_sitting_ask"), Help: i18n.T("chair.end_sitting_help"), Yes: i18n.T("chair.end_sitting"), No: i18n.T("common.cancel")},
-		func() { s.closePagesWithResult(s.services.Chair.EndSitting(s.id)) })
+	s.confirm(widget.Confirmation{Title: i18n.T("chair.end_sitting_ask"), HelpText: i18n.T("chair.end_sitting_help"), YesLabel: i18n.T("chair.end_sitting"), NoLabel: i18n.T("common.cancel")},
+		func() { s.closePagesWithResult(s.services.Chair.EndSitting(s.meetingID)) })
 }
 
 func (s *Screen) confirmClose() {
-	s.confirm(closeQuestion(), func() { s.closePagesWithResult(s.services.Chair.CloseMeeting(s.id)) })
+	s.confirm(closeMeetingConfirmation(), func() { s.closePagesWithResult(s.services.Chair.CloseMeeting(s.meetingID)) })
 }
 
 func (s *Screen) pickPresenter() {
@@ -205,7 +205,7 @@ func (s *Screen) pickPresenter() {
 		reporter = i.ReporterID
 	}
 	s.pickPerson(i18n.T("presenter.give"), reporter, func() []device.PersonRow { return s.view.Presenters },
-		func(id meeting.PersonID) { s.closePagesWithResult(s.services.Chair.GivePresenter(s.id, id)) })
+		func(id meeting.PersonID) { s.closePagesWithResult(s.services.Chair.GivePresenter(s.meetingID, id)) })
 }
 
 func (s *Screen) pickChair() {
@@ -214,22 +214,22 @@ func (s *Screen) pickChair() {
 		if at < 0 {
 			return
 		}
-		s.confirm(widget.Confirmation{Title: i18n.T("chair.hand_over_ask", s.view.Chairs[at].Name), Yes: i18n.T("chair.hand_over"), No: i18n.T("common.cancel")},
-			func() { s.closePagesWithResult(s.services.Chair.PassChair(s.id, id)) })
+		s.confirm(widget.Confirmation{Title: i18n.T("chair.hand_over_ask", s.view.Chairs[at].Name), YesLabel: i18n.T("chair.hand_over"), NoLabel: i18n.T("common.cancel")},
+			func() { s.closePagesWithResult(s.services.Chair.PassChair(s.meetingID, id)) })
 	})
 }
 
 // pickPerson opens a page for choosing a person. reporter is highlighted as the item's reporter; it may be "".
-func (s *Screen) pickPerson(title string, reporter meeting.PersonID, people func() []device.PersonRow, picked func(meeting.PersonID)) {
-	s.push(func() (any, bool) { return people(), len(people()) > 0 }, func() fyne.CanvasObject {
+func (s *Screen) pickPerson(title string, reporter meeting.PersonID, people func() []device.PersonRow, onPicked func(meeting.PersonID)) {
+	s.pushPage(func() (any, bool) { return people(), len(people()) > 0 }, func() fyne.CanvasObject {
 		var objects []fyne.CanvasObject
 		for _, p := range people() {
-			data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: joinWithDot(p.Position, p.Unit), Chevron: true}
+			data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: joinWithDot(p.Position, p.Unit), ShowChevron: true}
 			if p.ID == reporter {
 				data.Chips = []*widget.Chip{widget.NewChip(i18n.T("desk.item_presenter"), widget.ChipAccent)}
 			}
-			objects = append(objects, widget.NewCard(data, func() { picked(p.ID) }))
+			objects = append(objects, widget.NewCard(data, func() { onPicked(p.ID) }))
 		}
-		return pane.FormLayout(title, s.back, nil, objects...)
+		return pane.FormLayout(title, s.closeTopPage, nil, objects...)
 	})
 }

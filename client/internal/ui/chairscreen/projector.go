@@ -27,9 +27,9 @@ var projectorChoices = []struct {
 }
 
 // projectorModeLabel returns the label of the chair's projector mode, or "" for the automatic and the page mode.
-func projectorModeLabel(w meeting.ProjectorView) string {
+func projectorModeLabel(mode meeting.ProjectorView) string {
 	for _, c := range projectorChoices {
-		if c.show == w && w != meeting.ProjectorAuto && w != meeting.ProjectorPage {
+		if c.show == mode && mode != meeting.ProjectorAuto && mode != meeting.ProjectorPage {
 			return i18n.T(c.key)
 		}
 	}
@@ -38,7 +38,7 @@ func projectorModeLabel(w meeting.ProjectorView) string {
 
 // pickProjectorMode opens a page for choosing what the projector shows.
 func (s *Screen) pickProjectorMode() {
-	s.push(func() (any, bool) {
+	s.pushPage(func() (any, bool) {
 		return []any{s.view.ProjectorMode, s.view.HasSeats, s.currentConclusion().Number > 0}, s.view.CanSetProjectorMode
 	}, func() fyne.CanvasObject {
 		var objects []fyne.CanvasObject
@@ -50,28 +50,28 @@ func (s *Screen) pickProjectorMode() {
 			if c.show == s.view.ProjectorMode {
 				data.Badge.Icon = icons.Check
 			}
-			objects = append(objects, widget.NewCard(data, func() { s.closePagesWithResult(s.services.Chair.SetProjectorMode(s.id, c.show)) }))
+			objects = append(objects, widget.NewCard(data, func() { s.closePagesWithResult(s.services.Chair.SetProjectorMode(s.meetingID, c.show)) }))
 		}
-		return pane.FormLayout(i18n.T("chair.wall_choose"), s.back, nil, append(objects, widget.NewText(i18n.T("chair.wall_choose_help"), widget.StyleSecondary))...)
+		return pane.FormLayout(i18n.T("chair.wall_choose"), s.closeTopPage, nil, append(objects, widget.NewText(i18n.T("chair.wall_choose_help"), widget.StyleSecondary))...)
 	})
 }
 
 // breakMinutes lists the break lengths offered.
 var breakMinutes = []int{10, 15, 30, 60}
 
-// pickBreak opens a page for choosing the length of a break. During a break it changes the end time.
-func (s *Screen) pickBreak() {
+// pickBreakLength opens a page for choosing the length of a break. During a break it changes the end time.
+func (s *Screen) pickBreakLength() {
 	prolong := s.view.CanExtendBreak
 	title := i18n.T("chair.pause_ask")
 	if prolong {
 		title = i18n.T("chair.prolong")
 	}
-	s.push(func() (any, bool) {
+	s.pushPage(func() (any, bool) {
 		return s.view.Now.Truncate(time.Minute), s.view.CanExtendBreak == prolong && (prolong || s.view.CanPause)
 	}, func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("chair.pause_help"), widget.StyleSecondary)}
 		offer := func(icon icons.Name, title string, until time.Time) {
-			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title}, func() { s.closePagesWithResult(s.services.Chair.Pause(s.id, until)) }))
+			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title}, func() { s.closePagesWithResult(s.services.Chair.Pause(s.meetingID, until)) }))
 		}
 		for _, n := range breakMinutes {
 			until := breakEnd(s.view.Now, n)
@@ -84,7 +84,7 @@ func (s *Screen) pickBreak() {
 		if !prolong {
 			offer(icons.Pause, i18n.T("chair.pause_open"), time.Time{})
 		}
-		return pane.FormLayout(title, s.back, nil, objects...)
+		return pane.FormLayout(title, s.closeTopPage, nil, objects...)
 	})
 }
 

@@ -22,18 +22,18 @@ import (
 // VoteConfirmer is optionally implemented by the votes Section. It supplies the confirmation, with the current counts,
 // for the next step of a vote.
 type VoteConfirmer interface {
-	Question(vote meeting.VoteID) (q widget.Confirmation, ok bool)
+	StepConfirmation(vote meeting.VoteID) (confirmation widget.Confirmation, ok bool)
 }
 
-// Options holds the navigation callbacks and the optional sections of the console. OnRead receives the item whose
-// documents should be opened.
+// Options holds the navigation callbacks and the optional sections of the console. OnOpenDocuments receives the item
+// whose documents should be opened.
 type Options struct {
-	OnLeave func()
-	OnRead  func(item meeting.ItemID)
-	// OnAttendance opens the attendance list.
-	OnAttendance func()
-	// OnConclusion opens the full conclusion of an item. It may be nil.
-	OnConclusion func(item meeting.ItemID)
+	OnLeave         func()
+	OnOpenDocuments func(item meeting.ItemID)
+	// OnOpenAttendance opens the attendance list.
+	OnOpenAttendance func()
+	// OnOpenConclusion opens the full conclusion of an item. It may be nil.
+	OnOpenConclusion func(item meeting.ItemID)
 	// Votes is the section for the votes of the running item. It may be nil.
 	Votes Section
 	// Floor is the section for the speaker queue. It may be nil.
@@ -52,20 +52,20 @@ type Section interface {
 
 // Screen is the chair's console for one meeting. All methods must be called on the main goroutine.
 type Screen struct {
-	services Services
-	id       string
-	options  Options
-	view     chair.ConsoleView
-	lastErr  error // of the last command
-	// scrolledTo is the item to which the agenda was last scrolled automatically. After that, the user controls the
-	// scrolling.
-	scrolledTo      meeting.ItemID
+	services  Services
+	meetingID string
+	options   Options
+	view      chair.ConsoleView
+	lastErr   error // error of the last command
+	// scrolledToItem is the item to which the agenda was last scrolled automatically. After that, the user controls
+	// the scrolling.
+	scrolledToItem  meeting.ItemID
 	projectorScroll projectorScroll
 	currentCard     fyne.CanvasObject
 
 	stack             *pane.Stack
-	board             *pane.Columns
-	top               *pane.Component
+	columns           *pane.Columns
+	header            *pane.Component
 	notices           *pane.Component
 	currentPanel      *pane.Component
 	attendance        *pane.Component
@@ -79,27 +79,27 @@ type Screen struct {
 }
 
 // New creates the console for a meeting to which the controller is subscribed.
-func New(services Services, id string, leads Options) *Screen {
-	s := &Screen{services: services, id: id, options: leads, top: pane.NewComponent(), notices: pane.NewComponent(), currentPanel: pane.NewComponent(), attendance: pane.NewComponent(), guests: pane.NewComponent(), conclusion: pane.NewComponent(),
+func New(services Services, meetingID string, options Options) *Screen {
+	s := &Screen{services: services, meetingID: meetingID, options: options, header: pane.NewComponent(), notices: pane.NewComponent(), currentPanel: pane.NewComponent(), attendance: pane.NewComponent(), guests: pane.NewComponent(), conclusion: pane.NewComponent(),
 		presentation: pane.NewComponent(), presenterRequests: pane.NewComponent(), agenda: pane.NewComponent()}
 	now, shows, wishes, agenda := s.currentPanel.Object(), s.presentation.Object(), s.presenterRequests.Object(), s.agenda.Object()
 	there, guests := s.attendance.Object(), s.guests.Object()
 	middle := []fyne.CanvasObject{now, s.conclusion.Object(), shows}
-	if leads.Votes != nil {
-		middle = []fyne.CanvasObject{now, leads.Votes.Object(), s.conclusion.Object(), shows}
+	if options.Votes != nil {
+		middle = []fyne.CanvasObject{now, options.Votes.Object(), s.conclusion.Object(), shows}
 	}
 	side := []fyne.CanvasObject{there, wishes}
-	if leads.Floor != nil {
-		side = []fyne.CanvasObject{leads.Floor.Object(), there, wishes}
+	if options.Floor != nil {
+		side = []fyne.CanvasObject{options.Floor.Object(), there, wishes}
 	}
 	narrow := append(slices.Insert(slices.Clone(middle), 1, guests), side...) // guests are called in when the item starts
-	s.board = pane.NewColumns(
+	s.columns = pane.NewColumns(
 		pane.Breakpoint{MinWidth: 1120, Columns: [][]fyne.CanvasObject{{agenda}, middle, slices.Insert(side, 0, guests)}, Widths: []float32{320, 0, 360}},
 		pane.Breakpoint{MinWidth: 760, Columns: [][]fyne.CanvasObject{{agenda}, narrow}, Widths: []float32{330, 0}},
 		pane.Breakpoint{Columns: [][]fyne.CanvasObject{append(slices.Clip(narrow), agenda)}, Widths: []float32{0}},
 	)
 	s.footer = newFooter(s)
-	s.content = widget.Frame(s.top.Object(), widget.WithNotices(s.board, s.notices.Object()), s.footer)
+	s.content = widget.Frame(s.header.Object(), widget.WithNotices(s.columns, s.notices.Object()), s.footer)
 	s.stack = pane.NewStack(s.content)
 	for _, part := range s.sections() {
 		part.Attach(s.stack)
@@ -135,9 +135,9 @@ func (s *Screen) Back() bool { return s.stack.Escape() }
 // Refresh updates the console from the controller and rebuilds only what has changed. Call it after every change of
 // the models, language or theme, and every few seconds to advance the times.
 func (s *Screen) Refresh() {
-	s.view = s.services.Chair.Console(s.id)
+	s.view = s.services.Chair.Console(s.meetingID)
 	v := s.view
-	changed := s.top.Show(s.topModel(), s.buildTop)
+	changed := s.header.Show(s.headerModel(), s.buildHeader)
 	changed = s.notices.Show([]any{v.Status.ConnState, device.ErrorCode(s.lastErr), v.Undo, v.CanUndoOpening}, s.buildNotices) || changed
 	changed = s.currentPanel.Show(s.currentItemModel(), s.buildCurrentItem) || changed
 	changed = s.attendance.Show([]any{v.Exists, v.Phase, v.Quorum}, s.buildAttendance) || changed
@@ -163,45 +163,45 @@ func (s *Screen) handleResult(err error) {
 	s.Refresh()
 }
 
-// confirm shows a confirmation dialog and calls yes if the user agrees.
-func (s *Screen) confirm(q widget.Confirmation, yes func()) {
+// confirm shows a confirmation dialog and calls onConfirm if the user agrees.
+func (s *Screen) confirm(confirmation widget.Confirmation, onConfirm func()) {
 	if c := pane.Canvas(s.stack.Object()); c != nil {
-		widget.NewConfirmDialog(q, yes).ShowOn(c)
+		widget.NewConfirmDialog(confirmation, onConfirm).ShowOn(c)
 	}
 }
 
-// topModel returns the data of the header. Times are in minutes, so that it is not rebuilt every second.
-func (s *Screen) topModel() any {
+// headerModel returns the data of the header. Times are in minutes, so that it is not rebuilt every second.
+func (s *Screen) headerModel() any {
 	v := s.view
-	return []any{v.Title, v.Exists, v.UnavailableCode, v.Phase, wholeMinutes(sinceOpened(v)), v.OnBehalf, v.IsCovering, v.CoveringSecretary, v.CanTakeChair, v.Presiding}
+	return []any{v.Title, v.Exists, v.UnavailableCode, v.Phase, wholeMinutes(timeSinceOpened(v)), v.OnBehalf, v.IsCovering, v.CoveringSecretary, v.CanTakeChair, v.Presiding}
 }
 
-func (s *Screen) buildTop() fyne.CanvasObject {
+func (s *Screen) buildHeader() fyne.CanvasObject {
 	v := s.view
 	var chips []fyne.CanvasObject
 	if v.Exists {
 		chips = append(chips, phaseChip(v))
 	}
-	objects := []fyne.CanvasObject{widget.NewTopBar(i18n.T("common.back"), s.leave, v.Title, chips...)}
+	objects := []fyne.CanvasObject{widget.NewTopBar(i18n.T("common.back"), s.leaveConsole, v.Title, chips...)}
 	if v.OnBehalf != "" {
 		how := i18n.T("chair.acting_for", v.OnBehalf)
 		if v.IsCovering {
 			how = i18n.T("chair.covers", v.OnBehalf)
 		}
-		objects = append(objects, widget.Inset(16, 6, widget.NewBanner(widget.BannerNotice, how, i18n.T("chair.stop_acting"), s.stopActing)))
+		objects = append(objects, widget.Inset(16, 6, widget.NewBanner(widget.BannerNotice, how, i18n.T("chair.stop_acting"), s.stopActingForChair)))
 	}
 	if by := v.CoveringSecretary; by.ID != "" {
 		objects = append(objects, widget.Inset(16, 6, widget.NewBanner(widget.BannerNotice, i18n.T("chair.covered_by", by.Name), i18n.T("chair.stop_cover"),
-			func() { s.handleResult(s.services.Chair.AllowActing(s.id, by.ID, false)) })))
+			func() { s.handleResult(s.services.Chair.AllowActing(s.meetingID, by.ID, false)) })))
 	}
 	if v.CanTakeChair {
 		objects = append(objects, widget.Inset(16, 6, widget.NewBanner(widget.BannerNotice, i18n.T("meetings.chair", v.Presiding), i18n.T("alone.preside"),
-			func() { s.handleResult(s.services.Chair.PassChair(s.id, s.view.Me.Person)) })))
+			func() { s.handleResult(s.services.Chair.PassChair(s.meetingID, s.view.Me.Person)) })))
 	}
 	return widget.Column(0, objects...)
 }
 
-// buildNotices builds the transient banners. They appear above the primary button, where they move nothing.
+// buildNotices builds the transient banners. They appear above the primary button, so that no control moves.
 func (s *Screen) buildNotices() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	if s.view.Status.ConnState == session.Offline {
@@ -211,10 +211,10 @@ func (s *Screen) buildNotices() fyne.CanvasObject {
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(s.lastErr), i18n.T("common.close"), func() { s.handleResult(nil) }))
 	}
 	if back := s.view.Undo; back.ID != "" {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("chair.left_item", back.Number), i18n.T("chair.undo"), func() { s.handleResult(s.services.Chair.ReturnToItem(s.id)) }))
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("chair.left_item", back.Number), i18n.T("chair.undo"), func() { s.handleResult(s.services.Chair.ReturnToItem(s.meetingID)) }))
 	}
 	if s.view.CanUndoOpening {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("chair.opened"), i18n.T("chair.undo"), func() { s.handleResult(s.services.Chair.UndoOpening(s.id)) }))
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("chair.opened"), i18n.T("chair.undo"), func() { s.handleResult(s.services.Chair.UndoOpening(s.meetingID)) }))
 	}
 	if len(objects) == 0 {
 		return nil
@@ -222,26 +222,26 @@ func (s *Screen) buildNotices() fyne.CanvasObject {
 	return widget.Inset(16, 8, widget.Column(8, objects...))
 }
 
-func (s *Screen) leave() {
+func (s *Screen) leaveConsole() {
 	if s.options.OnLeave != nil {
 		s.options.OnLeave()
 	}
 }
 
 func (s *Screen) openDocuments(item meeting.ItemID) {
-	if s.options.OnRead != nil {
-		s.options.OnRead(item)
+	if s.options.OnOpenDocuments != nil {
+		s.options.OnOpenDocuments(item)
 	}
 }
 
-func (s *Screen) stopActing() {
-	s.handleResult(s.services.Chair.AllowActing(s.id, s.view.Me.Person, false))
+func (s *Screen) stopActingForChair() {
+	s.handleResult(s.services.Chair.AllowActing(s.meetingID, s.view.Me.Person, false))
 }
 
 func phaseChip(v chair.ConsoleView) *widget.Chip {
 	switch v.Phase {
 	case meeting.Open:
-		return widget.NewChip(i18n.T("state.live_for", formatHoursMinutes(sinceOpened(v))), widget.ChipLive)
+		return widget.NewChip(i18n.T("state.live_for", formatHoursMinutes(timeSinceOpened(v))), widget.ChipLive)
 	case meeting.Paused:
 		word := i18n.T(v.PhaseKey)
 		if !v.Resumes.IsZero() {
@@ -252,14 +252,13 @@ func phaseChip(v chair.ConsoleView) *widget.Chip {
 	return widget.NewChip(i18n.T(v.PhaseKey), widget.ChipNeutral)
 }
 
-func sinceOpened(v chair.ConsoleView) time.Duration {
+func timeSinceOpened(v chair.ConsoleView) time.Duration {
 	if v.OpenedAt.IsZero() {
 		return 0
 	}
 	return max(v.Now.Sub(v.OpenedAt), 0)
 }
 
-// wholeMinutes returns d in minutes, rounded down.
 func wholeMinutes(d time.Duration) int { return int(d / time.Minute) }
 
 // formatHoursMinutes formats a duration as hours and minutes, such as "1:12".

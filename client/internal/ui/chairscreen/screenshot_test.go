@@ -13,10 +13,10 @@ import (
 	"phonghop/client/internal/ui/uitest"
 )
 
-func showConsole(t *testing.T, r *fakeActions, leads Options, o theme.Options, size fyne.Size) (*Screen, fyne.Canvas) {
+func showConsole(t *testing.T, r *fakeActions, options Options, o theme.Options, size fyne.Size) (*Screen, fyne.Canvas) {
 	t.Helper()
 	uitest.App(o)
-	s := New(fakeServices(r), "m", leads)
+	s := New(fakeServices(r), "m", options)
 	t.Cleanup(s.Close)
 	w := test.NewTempWindow(t, s.Object())
 	w.SetPadded(false)
@@ -52,30 +52,30 @@ func TestScreenshots(t *testing.T) {
 		{"item", sittingView, tablet, i18n.Vietnamese, light, func(s *Screen) { s.openItem("i3") }},
 		{"item-phone-en", sittingView, phone, i18n.English, light, func(s *Screen) { s.openItem("i2") }},
 		{"reason-phone", sittingView, phone, i18n.Vietnamese, light, func(s *Screen) { i, _ := s.findItem("i3"); s.askReason(i, i18n.T("chair.postpone"), nil) }},
-		{"more", sittingView, tablet, i18n.Vietnamese, light, (*Screen).openMore},
-		{"more-phone", sittingView, phone, i18n.Vietnamese, light, (*Screen).openMore},
-		{"guests", withGuests, tablet, i18n.Vietnamese, light, nil},
-		{"guests-phone-en-dark", withGuests, phone, i18n.English, theme.Options{Mode: theme.Dark}, nil},
-		{"guests-each-200", withGuests, tablet, i18n.Vietnamese, theme.Options{Mode: theme.Light, Scale: 2}, (*Screen).openGuests},
-		{"guests-each-phone", withGuests, phone, i18n.Vietnamese, light, (*Screen).openGuests},
+		{"more", sittingView, tablet, i18n.Vietnamese, light, (*Screen).openMoreActions},
+		{"more-phone", sittingView, phone, i18n.Vietnamese, light, (*Screen).openMoreActions},
+		{"guests", viewWithGuests, tablet, i18n.Vietnamese, light, nil},
+		{"guests-phone-en-dark", viewWithGuests, phone, i18n.English, theme.Options{Mode: theme.Dark}, nil},
+		{"guests-each-200", viewWithGuests, tablet, i18n.Vietnamese, theme.Options{Mode: theme.Light, Scale: 2}, (*Screen).openGuests},
+		{"guests-each-phone", viewWithGuests, phone, i18n.Vietnamese, light, (*Screen).openGuests},
 		{"left", justLeftItemView, tablet, i18n.Vietnamese, light, nil},
 		{"left-phone-en", justLeftItemView, phone, i18n.English, light, nil},
 		{"deputy", deputyView, tablet, i18n.Vietnamese, light, nil},
 		{"item-postponed", sittingView, tablet, i18n.Vietnamese, light, func(s *Screen) { s.openItem("i4") }},
-		{"conclusion", withConclusion, tablet, i18n.Vietnamese, light, nil},
-		{"conclusion-phone-en-dark", withConclusion, phone, i18n.English, theme.Options{Mode: theme.Dark}, nil},
+		{"conclusion", viewWithConclusion, tablet, i18n.Vietnamese, light, nil},
+		{"conclusion-phone-en-dark", viewWithConclusion, phone, i18n.English, theme.Options{Mode: theme.Dark}, nil},
 		{"wall", sittingView, tablet, i18n.Vietnamese, light, (*Screen).pickProjectorMode},
-		{"break", sittingView, tablet, i18n.Vietnamese, light, (*Screen).pickBreak},
-		{"break-phone-en", sittingView, phone, i18n.English, light, (*Screen).pickBreak},
+		{"break", sittingView, tablet, i18n.Vietnamese, light, (*Screen).pickBreakLength},
+		{"break-phone-en", sittingView, phone, i18n.English, light, (*Screen).pickBreakLength},
 		{"in-break", breakView, tablet, i18n.Vietnamese, light, nil},
 		{"in-break-phone", breakView, phone, i18n.Vietnamese, light, nil},
-		{"prolong-phone", breakView, phone, i18n.Vietnamese, light, (*Screen).pickBreak},
+		{"prolong-phone", breakView, phone, i18n.Vietnamese, light, (*Screen).pickBreakLength},
 		{"presenter", sittingView, upright, i18n.Vietnamese, light, (*Screen).pickPresenter},
 		{"refused", sittingView, tablet, i18n.Vietnamese, light, func(s *Screen) { s.handleResult(device.NewError("conflict")) }},
 		{"close", sittingView, tablet, i18n.Vietnamese, light, (*Screen).confirmClose},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-			s, c := showConsole(t, &fakeActions{view: p.view()}, Options{OnAttendance: func() {}}, o, size)
+			s, c := showConsole(t, &fakeActions{view: p.view()}, Options{OnOpenAttendance: func() {}}, o, size)
 			if p.then != nil {
 				p.then(s)
 			}

@@ -21,47 +21,48 @@ type Services struct {
 
 // ChairService runs the sitting and its agenda.
 type ChairService interface {
-	Console(meeting string) chair.ConsoleView
-	PerformStep(meeting string, step chair.Step) error
+	Console(meetingID string) chair.ConsoleView
+	PerformStep(meetingID string, step chair.Step) error
 	// Pause starts a break that lasts until the given server time. A zero time means that the end is unknown.
-	Pause(meeting string, until time.Time) error
-	SetProjectorMode(meeting string, show meeting.ProjectorView) error
-	EndSitting(meeting string) error
+	Pause(meetingID string, until time.Time) error
+	SetProjectorMode(meetingID string, mode meeting.ProjectorView) error
+	EndSitting(meetingID string) error
 	// UndoOpening reverts the opening of the sitting.
-	UndoOpening(meeting string) error
-	CloseMeeting(meeting string) error
-	PassChair(meeting string, to meeting.PersonID) error
-	AllowActing(meeting string, who meeting.PersonID, on bool) error
-	StartItem(meeting string, item meeting.ItemID) error
-	EndItem(meeting string, item meeting.ItemID) error
-	SuspendItem(meeting string, item meeting.ItemID) error
-	PostponeItem(meeting string, item meeting.ItemID, reason string) error
-	ReinstateItem(meeting string, item meeting.ItemID) error
-	// ReturnToItem returns the meeting to the item that was just left from this device.
-	ReturnToItem(meeting string) error
-	WithdrawItem(meeting string, item meeting.ItemID, reason string) error
-	GivePresenter(meeting string, to meeting.PersonID) error
-	DeclinePresenterRequest(meeting string, who meeting.PersonID) error
-	Recall(meeting string) error
-	HoldFollowers(meeting string, on bool) error
+	UndoOpening(meetingID string) error
+	CloseMeeting(meetingID string) error
+	PassChair(meetingID string, newChair meeting.PersonID) error
+	AllowActing(meetingID string, person meeting.PersonID, enabled bool) error
+	StartItem(meetingID string, item meeting.ItemID) error
+	EndItem(meetingID string, item meeting.ItemID) error
+	SuspendItem(meetingID string, item meeting.ItemID) error
+	PostponeItem(meetingID string, item meeting.ItemID, reason string) error
+	ReinstateItem(meetingID string, item meeting.ItemID) error
+	// ReturnToItem goes back to the previous agenda item, after this device has moved the meeting to the next one.
+	ReturnToItem(meetingID string) error
+	WithdrawItem(meetingID string, item meeting.ItemID, reason string) error
+	GivePresenter(meetingID string, presenter meeting.PersonID) error
+	DeclinePresenterRequest(meetingID string, person meeting.PersonID) error
+	Recall(meetingID string) error
+	HoldFollowers(meetingID string, enabled bool) error
 }
 
 // ReaderService controls the presented page.
 type ReaderService interface {
-	PresentPosition(meeting string, at agenda.Position) error
+	PresentPosition(meetingID string, position agenda.Position) error
 	// IsPresentedPagePortrait reports whether the projector shows only a part of the presented page. ScrollProjector
 	// sets where that part starts.
-	IsPresentedPagePortrait(meeting string) bool
-	ScrollProjector(meeting string, top float64)
+	IsPresentedPagePortrait(meetingID string) bool
+	ScrollProjector(meetingID string, offsetFraction float64)
 }
 
 // ConclusionService approves conclusions.
 type ConclusionService interface {
-	ApproveConclusion(meeting string, item meeting.ItemID, number int) error
+	ApproveConclusion(meetingID string, item meeting.ItemID, revision int) error
 }
 
 // RollCallService records attendance.
 type RollCallService interface {
-	// SetGuestPresence records the presence of an item's guests. If who is empty, it applies to all of them.
-	SetGuestPresence(meeting string, item meeting.ItemID, as attendance.Presence, who ...meeting.PersonID) error
+	// SetGuestPresence records the presence of an item's guests. If people is empty, it applies to all guests of the
+	// item.
+	SetGuestPresence(meetingID string, item meeting.ItemID, presence attendance.Presence, people ...meeting.PersonID) error
 }

@@ -35,7 +35,7 @@ func TestPendingStepIsNotRepeated(t *testing.T) {
 	v := sittingView()
 	v.Next.Pending, v.Next.Enabled = true, false
 	withConsole(t, v, func(t *testing.T, r *fakeActions, _ *Screen, c fyne.Canvas) {
-		press(t, c, i18n.T("chair.under_way"))
+		pressButton(t, c, i18n.T("chair.under_way"))
 		if len(r.commands) > 0 {
 			t.Errorf("taken again: %q", r.commands)
 		}
@@ -46,18 +46,18 @@ func TestFormerPresenterTakesRoleBack(t *testing.T) {
 	v := sittingView()
 	v.HasPresented = true
 	withConsole(t, v, func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
-		press(t, c, i18n.T("presenter.take_back"))
+		pressButton(t, c, i18n.T("presenter.take_back"))
 		if !slices.Equal(r.commands, []string{"give minh"}) {
 			t.Errorf("asked for %q", r.commands)
 		}
 	})
 }
 
-func TestTheReporterIsMarkedAmongThePresenters(t *testing.T) {
+func TestPresenterListMarksReporter(t *testing.T) {
 	v := sittingView()
 	v.Items[1].ReporterID = "bao"
 	withConsole(t, v, func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
-		press(t, c, i18n.T("presenter.give"))
+		pressButton(t, c, i18n.T("presenter.give"))
 		for _, card := range findAll[*widget.Card](c) {
 			if marked := len(card.Data().Chips) == 1; marked != (card.Data().Title == "Nguyễn Quốc Bảo") {
 				t.Errorf("%s: marked %t", card.Data().Title, marked)
@@ -68,7 +68,7 @@ func TestTheReporterIsMarkedAmongThePresenters(t *testing.T) {
 
 func TestEndSittingAndCloseAreExplained(t *testing.T) {
 	withConsole(t, sittingView(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
-		press(t, c, i18n.T("common.more"))
+		pressButton(t, c, i18n.T("common.more"))
 		if !containsText(c, i18n.T("chair.end_or_close")) {
 			t.Error("the difference is not told")
 		}
@@ -80,15 +80,15 @@ func TestConsoleScrollsProjector(t *testing.T) {
 	v := sittingView()
 	v.Presenting.IsMe = true
 	withConsole(t, v, func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
-		r.upright = true
+		r.pageIsPortrait = true
 		s.Refresh()
 		for _, key := range []string{"chair.wall_down", "chair.wall_down", "chair.wall_down", "chair.wall_top"} {
-			press(t, c, i18n.T(key))
+			pressButton(t, c, i18n.T(key))
 		}
 		if want := []string{"wall from 0.30", "wall from 0.60", "wall from 0.65", "wall from 0.00"}; !slices.Equal(r.commands, want) {
 			t.Errorf("%q, want %q", r.commands, want)
 		}
-		r.upright = false // slides fit without scrolling
+		r.pageIsPortrait = false // slides fit without scrolling
 		s.Refresh()
 		for _, b := range findAll[*widget.Button](c) {
 			if b.Label() == i18n.T("chair.wall_down") {

@@ -16,8 +16,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-func hasExactText(c fyne.Canvas, words string) bool {
-	return slices.ContainsFunc(findAll[*widget.Text](c), func(x *widget.Text) bool { return x.Text() == words })
+func hasExactText(c fyne.Canvas, text string) bool {
+	return slices.ContainsFunc(findAll[*widget.Text](c), func(x *widget.Text) bool { return x.Text() == text })
 }
 
 // After the last item the primary button closes the meeting, and no text may suggest starting an item.
@@ -44,8 +44,8 @@ func (a confirmingSection) Object() fyne.CanvasObject { return a.object }
 func (confirmingSection) Attach(*pane.Stack)          {}
 func (confirmingSection) Refresh() bool               { return false }
 func (confirmingSection) Close()                      {}
-func (confirmingSection) Question(vote meeting.VoteID) (widget.Confirmation, bool) {
-	return widget.Confirmation{Title: "?", Help: "2/4 " + string(vote), Yes: "yes", No: "no"}, vote != ""
+func (confirmingSection) StepConfirmation(vote meeting.VoteID) (widget.Confirmation, bool) {
+	return widget.Confirmation{Title: "?", HelpText: "2/4 " + string(vote), YesLabel: "yes", NoLabel: "no"}, vote != ""
 }
 
 func TestVoteStepConfirmationShowsCounts(t *testing.T) {
@@ -58,7 +58,7 @@ func TestVoteStepConfirmationShowsCounts(t *testing.T) {
 		if at := i18n.T("agenda.presenting_what", page.Document, page.Position.Place.Page, page.Pages); page.Document == "" || hasExactText(c, at) || !hasExactText(c, i18n.T("vote.chair.votes")) {
 			t.Errorf("the big screen shows the vote, and the console says %q", at)
 		}
-		press(t, c, i18n.T("vote.chair.close"))
+		pressButton(t, c, i18n.T("vote.chair.close"))
 		if !hasExactText(c, "2/4 v7") {
 			t.Error("the chair ends a vote without its figures")
 		}

@@ -10,14 +10,16 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Area opens the screens of this package and holds what they depend on. Each screen embeds it.
+// Area opens the screens of this package and holds their dependencies. Each screen embeds the Area.
 type Area struct {
 	Shell *shell.Shell
 	Services
 }
 
 // Open compares the version at the given position with its predecessor, starting at that page.
-func (a *Area) Open(id string, at agenda.Position) { a.Shell.Push(newComparePage(a, id, at)) }
+func (a *Area) Open(meetingID string, position agenda.Position) {
+	a.Shell.Push(newComparePage(a, meetingID, position))
+}
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.
 type Services struct {
@@ -29,18 +31,18 @@ type Services struct {
 
 // AgendaService is the part of agenda.Service that this package uses.
 type AgendaService interface {
-	Meeting(id string) agenda.MeetingView
+	Meeting(meetingID string) agenda.MeetingView
 }
 
 // ReaderService is the part of reader.Service that this package uses.
 type ReaderService interface {
-	Versions(id string, item meeting.ItemID, doc meeting.DocumentID) (title string, all []reader.VersionRow)
+	Versions(meetingID string, item meeting.ItemID, doc meeting.DocumentID) (title string, versions []reader.VersionRow)
 	// PageMapping maps each page of an older version to the page of the newer version with the same text, or to 0 if
 	// there is none.
-	PageMapping(id string, item meeting.ItemID, doc meeting.DocumentID, old, now int) (pages []int, known bool)
+	PageMapping(meetingID string, item meeting.ItemID, doc meeting.DocumentID, oldVersion, newVersion int) (pages []int, known bool)
 }
 
 // InkService is the part of annotations.Service that this package uses.
 type InkService interface {
-	InkAt(id string, at agenda.Position) annotations.InkView
+	InkAt(meetingID string, position agenda.Position) annotations.InkView
 }

@@ -25,56 +25,56 @@ import (
 // by number plus the shift.
 type comparePage struct {
 	*Area
-	id   string
-	item meeting.ItemID
-	doc  meeting.DocumentID
+	meetingID string
+	item      meeting.ItemID
+	doc       meeting.DocumentID
 
-	title        string
-	versions     []reader.VersionRow
-	status       agenda.Status
-	older, newer *compareSide
-	rows         []pagePair
-	rowIndex     int // index into rows
-	shift        int
-	manual       bool // pair pages by shift, not by text
-	showOld      bool // narrow screens: show the older version
-	adjusting    bool // tiny screens: show the alignment controls instead of the page
-	scroll       *widget.Scroll
+	title             string
+	versions          []reader.VersionRow
+	status            agenda.Status
+	older, newer      *compareSide
+	rows              []pagePair
+	rowIndex          int // index into rows
+	pageOffset        int
+	manualPairing     bool // pair pages by pageOffset, not by text
+	showOlder         bool // narrow screens: show the older version
+	showAlignControls bool // tiny screens: show the alignment controls instead of the page
+	scroll            *widget.Scroll
 	// adjustScroll holds the alignment controls on tiny screens.
 	adjustScroll *widget.Scroll
 }
 
 // compareSide is one of the two compared versions.
 type compareSide struct {
-	page    *pageview.PageView
-	ink     *inkview.View
-	version reader.VersionRow
-	doc     display.Document
-	shown   display.Document
-	err     error
+	pageView *pageview.PageView
+	inkView  *inkview.View
+	version  reader.VersionRow
+	doc      display.Document
+	shownDoc display.Document
+	err      error
 }
 
 func newCompareSide(a *Area) *compareSide {
-	c := &compareSide{page: pageview.NewPageView()}
-	c.ink = inkview.New(c.page, inkview.Callbacks{})
-	c.page.SetColorMode(a.Shell.Preferences().Paper)
+	c := &compareSide{pageView: pageview.NewPageView()}
+	c.inkView = inkview.New(c.pageView, inkview.Callbacks{})
+	c.pageView.SetColorMode(a.Shell.Preferences().Paper)
 	return c
 }
 
 // newComparePage compares the version at the given position with its predecessor, starting at that page.
-func newComparePage(a *Area, id string, at agenda.Position) *comparePage {
-	c := &comparePage{Area: a, id: id, item: at.Item, doc: at.Place.Document, rows: []pagePair{{0, max(at.Place.Page, 1)}}, older: newCompareSide(a), newer: newCompareSide(a), scroll: pane.NewScroll(), adjustScroll: pane.NewScroll()}
-	_, all := a.Reader.Versions(id, c.item, c.doc)
+func newComparePage(a *Area, meetingID string, position agenda.Position) *comparePage {
+	c := &comparePage{Area: a, meetingID: meetingID, item: position.Item, doc: position.Place.Document, rows: []pagePair{{0, max(position.Place.Page, 1)}}, older: newCompareSide(a), newer: newCompareSide(a), scroll: pane.NewScroll(), adjustScroll: pane.NewScroll()}
+	_, all := a.Reader.Versions(meetingID, c.item, c.doc)
 	for i, v := range all {
-		if i > 0 && (i == len(all)-1 || v.Number == at.Place.Version) {
+		if i > 0 && (i == len(all)-1 || v.Number == position.Place.Version) {
 			c.older.version, c.newer.version = all[i-1], v
 			break
 		}
 	}
-	c.older.page.OnTurn = func(page int) { c.turnTo(c.rowOf(pagePair{older: page})) }
-	c.newer.page.OnTurn = func(page int) { c.turnTo(c.rowOf(pagePair{newer: page})) }
-	c.older.page.OnMoved = func(part pageview.PageRect) { c.newer.page.ShowRect(part) }
-	c.newer.page.OnMoved = func(part pageview.PageRect) { c.older.page.ShowRect(part) }
+	c.older.pageView.OnTurn = func(page int) { c.showRow(c.rowOf(pagePair{olderPage: page})) }
+	c.newer.pageView.OnTurn = func(page int) { c.showRow(c.rowOf(pagePair{newerPage: page})) }
+	c.older.pageView.OnMoved = func(part pageview.PageRect) { c.newer.pageView.ShowRect(part) }
+	c.newer.pageView.OnMoved = func(part pageview.PageRect) { c.older.pageView.ShowRect(part) }
 	return c
 }
 
@@ -82,37 +82,37 @@ func newComparePage(a *Area, id string, at agenda.Position) *comparePage {
 func hasMultipleVersions(versions []reader.VersionRow) bool { return len(versions) > 1 }
 
 type compareModel struct {
-	Title        string
-	Versions     []reader.VersionRow
-	Link         session.ConnState
-	Pages        pagePair
-	Row, Last    int
-	Older, Newer compareSideModel
-	ShowOld      bool
-	Adjusting    bool
+	Title                  string
+	Versions               []reader.VersionRow
+	ConnState              session.ConnState
+	Pages                  pagePair
+	RowIndex, LastRowIndex int
+	Older, Newer           compareSideModel
+	ShowOlder              bool
+	ShowAlignControls      bool
 }
 
 type compareSideModel struct {
-	Number int
-	Hash   string
-	Code   string
+	VersionNumber int
+	Hash          string
+	ErrorCode     string
 }
 
 func (c *comparePage) Model() any {
-	c.title, c.versions = c.Reader.Versions(c.id, c.item, c.doc)
-	c.status = c.Agenda.Meeting(c.id).Status
+	c.title, c.versions = c.Reader.Versions(c.meetingID, c.item, c.doc)
+	c.status = c.Agenda.Meeting(c.meetingID).Status
 	for _, s := range []*compareSide{c.older, c.newer} {
 		c.loadDocument(s)
 	}
 	c.alignPages()
 	p := c.currentPair()
-	c.showInk(c.older, p.older)
-	c.showInk(c.newer, p.newer)
-	return compareModel{c.title, c.versions, c.status.ConnState, p, c.rowIndex, len(c.rows) - 1, c.older.snapshot(), c.newer.snapshot(), c.showOld, c.adjusting}
+	c.showInk(c.older, p.olderPage)
+	c.showInk(c.newer, p.newerPage)
+	return compareModel{c.title, c.versions, c.status.ConnState, p, c.rowIndex, len(c.rows) - 1, c.older.snapshot(), c.newer.snapshot(), c.showOlder, c.showAlignControls}
 }
 
 func (s *compareSide) snapshot() compareSideModel {
-	out := compareSideModel{Number: s.version.Number, Code: device.ErrorCode(s.err)}
+	out := compareSideModel{VersionNumber: s.version.Number, ErrorCode: device.ErrorCode(s.err)}
 	if s.doc != nil {
 		out.Hash = s.doc.Hash()
 	}
@@ -124,11 +124,11 @@ func (c *comparePage) loadDocument(s *compareSide) {
 	if s.version.Hash == "" || s.err != nil || s.doc != nil && s.doc.Hash() == s.version.Hash {
 		return
 	}
-	s.doc, s.err = c.LoadDocument(c.id, c.item, s.version.Hash)
+	s.doc, s.err = c.LoadDocument(c.meetingID, c.item, s.version.Hash)
 }
 
 func (c *comparePage) showInk(s *compareSide, page int) {
-	s.ink.Show(c.Ink.InkAt(c.id, agenda.Position{Item: c.item, Place: meeting.PageRef{Document: c.doc, Version: s.version.Number, Page: page}}))
+	s.inkView.Show(c.Ink.InkAt(c.meetingID, agenda.Position{Item: c.item, Place: meeting.PageRef{Document: c.doc, Version: s.version.Number, Page: page}}))
 }
 
 func (c *comparePage) retry() {
@@ -140,28 +140,28 @@ func (c *comparePage) Title() string { return i18n.T("compare.title") }
 
 func (c *comparePage) Close() {
 	for _, s := range []*compareSide{c.older, c.newer} {
-		s.ink.Close()
-		s.page.Close()
+		s.inkView.Close()
+		s.pageView.Close()
 	}
 }
 
 func (c *comparePage) Back() bool {
-	was := c.adjusting
-	c.adjusting = false
+	was := c.showAlignControls
+	c.showAlignControls = false
 	return was
 }
 
 func (c *comparePage) TypedKey(e *fyne.KeyEvent) {
 	switch e.Name {
 	case fyne.KeyRight, fyne.KeyPageDown:
-		c.turn(1)
+		c.turnPages(1)
 	case fyne.KeyLeft, fyne.KeyPageUp:
-		c.turn(-1)
+		c.turnPages(-1)
 	}
 }
 
 func (c *comparePage) TypedRune(r rune) {
-	c.newer.page.TypedRune(r)
+	c.newer.pageView.TypedRune(r)
 }
 
 func (c *comparePage) Draw() fyne.CanvasObject {
@@ -170,7 +170,7 @@ func (c *comparePage) Draw() fyne.CanvasObject {
 		trailing = append(trailing, chip)
 	}
 	if c.Shell.IsTinyWidth() {
-		return c.drawTiny()
+		return c.drawForTinyScreen()
 	}
 	top := widget.NewTopBar(i18n.T("common.back"), c.Shell.Pop, display.JoinWithDots(i18n.T("compare.title"), c.title), trailing...)
 	if !hasMultipleVersions(c.versions) || c.newer.version.Hash == "" {
@@ -181,22 +181,22 @@ func (c *comparePage) Draw() fyne.CanvasObject {
 		return widget.Frame(top, pane.ScrollBody(c.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.ErrorMessage(err), again)), nil)
 	}
 	p := c.currentPair()
-	c.showPage(c.older, p.older)
-	c.showPage(c.newer, p.newer)
+	c.showPage(c.older, p.olderPage)
+	c.showPage(c.newer, p.newerPage)
 	middle := pane.NewResponsive(func(wide bool) fyne.CanvasObject {
 		if wide {
-			return widget.Halves(c.buildSide(c.older, p.older), c.buildSide(c.newer, p.newer))
+			return widget.EqualHalves(c.buildSide(c.older, p.olderPage), c.buildSide(c.newer, p.newerPage))
 		}
-		s, page := c.newer, p.newer
-		if c.showOld {
-			s, page = c.older, p.older
+		s, page := c.newer, p.newerPage
+		if c.showOlder {
+			s, page = c.older, p.olderPage
 		}
 		chosen := 1
-		if c.showOld {
+		if c.showOlder {
 			chosen = 0
 		}
 		choice := input.NewChoice([]string{i18n.T("compare.old"), i18n.T("compare.new")}, chosen, func(i int) {
-			c.showOld = i == 0
+			c.showOlder = i == 0
 			c.Shell.Redraw()
 		})
 		return widget.Frame(widget.Inset(12, 4, choice), c.buildSide(s, page), nil)
@@ -209,12 +209,12 @@ func (c *comparePage) showPage(s *compareSide, page int) {
 	if s.doc == nil || page < 1 || page > s.doc.Pages() {
 		return
 	}
-	if s.shown != s.doc {
-		s.shown = s.doc
-		s.page.SetSource(s.doc, page)
+	if s.shownDoc != s.doc {
+		s.shownDoc = s.doc
+		s.pageView.SetSource(s.doc, page)
 		return
 	}
-	s.page.SetPage(page)
+	s.pageView.SetPage(page)
 }
 
 // buildSide builds the view of one version under its caption.
@@ -228,45 +228,45 @@ func (c *comparePage) buildSide(s *compareSide, page int) fyne.CanvasObject {
 		head = widget.Inset(16, 6, widget.NewText(i18n.T("compare.version_short", s.version.Number, i18n.ShortDate(s.version.At.Local())), widget.StyleStrong))
 		return widget.Frame(head, widget.EmptyState(icons.FileText, i18n.T("compare.no_page"), "", nil), nil)
 	}
-	return widget.Frame(head, s.page, nil)
+	return widget.Frame(head, s.pageView, nil)
 }
 
 // toolbar returns the buttons that turn both versions and shift one against the other.
 func (c *comparePage) toolbar() fyne.CanvasObject {
-	back := widget.NewIconButton(icons.ChevronLeft, i18n.T("reader.previous"), func() { c.turn(-1) })
+	back := widget.NewIconButton(icons.ChevronLeft, i18n.T("reader.previous"), func() { c.turnPages(-1) })
 	back.SetEnabled(c.rowIndex > 0)
-	on := widget.NewIconButton(icons.ChevronRight, i18n.T("reader.next"), func() { c.turn(1) })
+	on := widget.NewIconButton(icons.ChevronRight, i18n.T("reader.next"), func() { c.turnPages(1) })
 	on.SetEnabled(c.rowIndex < len(c.rows)-1)
 	out := []fyne.CanvasObject{back, on}
-	for _, w := range c.shiftTools() {
-		b := widget.NewIconButton(w.icon, i18n.T(w.key), w.do)
+	for _, w := range c.alignmentActions() {
+		b := widget.NewIconButton(w.icon, i18n.T(w.labelKey), w.run)
 		b.SetEnabled(w.enabled)
 		out = append(out, b)
 	}
 	return widget.Flow(theme.Gap, out...)
 }
 
-// shiftTool is an action that changes which pages or versions are compared.
-type shiftTool struct {
-	icon    icons.Name
-	key     string
-	enabled bool
-	do      func()
+// alignmentAction is an action that changes which pages or versions are compared.
+type alignmentAction struct {
+	icon     icons.Name
+	labelKey string
+	enabled  bool
+	run      func()
 }
 
-// shiftTools returns the actions that shift the page pairing and, where possible, select another older version.
-func (c *comparePage) shiftTools() []shiftTool {
-	old := c.nearestPair().older
-	out := []shiftTool{
+// alignmentActions returns the actions that shift the page pairing and, where possible, select another older version.
+func (c *comparePage) alignmentActions() []alignmentAction {
+	old := c.nearestPair().olderPage
+	out := []alignmentAction{
 		{icons.Minus, "compare.shift_back", old > 1, func() { c.shiftOlder(-1) }},
 		{icons.Plus, "compare.shift_on", old < c.older.version.Pages, func() { c.shiftOlder(1) }},
 	}
 	i := c.versionIndex(c.older.version.Number)
 	if i > 0 {
-		out = append(out, shiftTool{icons.Undo2, "compare.older", true, func() { c.selectOlderVersion(c.versions[i-1]) }})
+		out = append(out, alignmentAction{icons.Undo2, "compare.older", true, func() { c.selectOlderVersion(c.versions[i-1]) }})
 	}
 	if i >= 0 && i+1 < len(c.versions) && c.versions[i+1].Number < c.newer.version.Number {
-		out = append(out, shiftTool{icons.Redo2, "compare.newer", true, func() { c.selectOlderVersion(c.versions[i+1]) }})
+		out = append(out, alignmentAction{icons.Redo2, "compare.newer", true, func() { c.selectOlderVersion(c.versions[i+1]) }})
 	}
 	return out
 }
@@ -282,6 +282,6 @@ func (c *comparePage) versionIndex(version int) int {
 }
 
 func (c *comparePage) selectOlderVersion(v reader.VersionRow) {
-	c.older.version, c.older.doc, c.older.err, c.shift, c.manual = v, nil, nil, 0, false
+	c.older.version, c.older.doc, c.older.err, c.pageOffset, c.manualPairing = v, nil, nil, 0, false
 	c.Shell.Redraw()
 }

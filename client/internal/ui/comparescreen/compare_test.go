@@ -13,8 +13,8 @@ import (
 	"phonghop/client/internal/ui/uitest"
 )
 
-// area returns the Area that the harness runs.
-func area(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+// areaOf returns the Area that the harness runs.
+func areaOf(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
 
 func newCompareHarness(t *testing.T, o shell.Options, size fyne.Size) (*screentest.Harness, *comparePage) {
 	t.Helper()
@@ -23,17 +23,17 @@ func newCompareHarness(t *testing.T, o shell.Options, size fyne.Size) (*screente
 	s.Fake.UseSeparateDocuments()
 	at := screentest.FollowingView().Position
 	at.Place.Version = 3
-	c := newComparePage(area(s), "m", at)
+	c := newComparePage(areaOf(s), "m", at)
 	s.Push(c)
 	return s, c
 }
 
-func TestVersionsTurnTogether(t *testing.T) {
-	_, c := newCompareHarness(t, screentest.ViOptions(1), screentest.Tablet)
+func TestPageTurnMovesBothVersions(t *testing.T) {
+	_, c := newCompareHarness(t, screentest.VietnameseOptions(1), screentest.Tablet)
 	want := func(what string, old, now int) {
 		t.Helper()
-		if c.older.page.Page() != old || c.newer.page.Page() != now {
-			t.Errorf("%s: pages %d and %d, want %d and %d", what, c.older.page.Page(), c.newer.page.Page(), old, now)
+		if c.older.pageView.Page() != old || c.newer.pageView.Page() != now {
+			t.Errorf("%s: pages %d and %d, want %d and %d", what, c.older.pageView.Page(), c.newer.pageView.Page(), old, now)
 		}
 	}
 	if c.older.version.Number != 2 || c.newer.version.Number != 3 {
@@ -44,38 +44,38 @@ func TestVersionsTurnTogether(t *testing.T) {
 	want("turned", 7, 7)
 	c.shiftOlder(-2)
 	want("the old one moved", 5, 7)
-	c.newer.page.OnTurn(8)
+	c.newer.pageView.OnTurn(8)
 	want("turned by the new one", 6, 8)
-	c.older.page.OnTurn(2)
+	c.older.pageView.OnTurn(2)
 	want("turned by the old one", 2, 4)
-	c.turnTo(c.rowOf(pagePair{newer: 1}))
+	c.showRow(c.rowOf(pagePair{newerPage: 1}))
 	if c.currentPair() != (pagePair{0, 1}) {
 		t.Error("the first row should have no older page")
 	}
 	c.shiftOlder(-1)
-	if c.shift != -2 {
-		t.Errorf("shifted to a page that does not exist: %d", c.shift)
+	if c.pageOffset != -2 {
+		t.Errorf("shifted to a page that does not exist: %d", c.pageOffset)
 	}
-	c.turnTo(99)
+	c.showRow(99)
 	if c.currentPair() != (pagePair{12, 0}) {
 		t.Errorf("last pair = %v", c.currentPair())
 	}
-	c.turnTo(c.rowOf(pagePair{newer: 6}))
+	c.showRow(c.rowOf(pagePair{newerPage: 6}))
 	c.selectOlderVersion(c.versions[0])
-	if c.older.version.Number != 1 || c.shift != 0 {
-		t.Errorf("compares with version %d, shifted by %d", c.older.version.Number, c.shift)
+	if c.older.version.Number != 1 || c.pageOffset != 0 {
+		t.Errorf("compares with version %d, shifted by %d", c.older.version.Number, c.pageOffset)
 	}
 	want("with the first version", 6, 6)
-	c.older.page.ZoomBy(2)
-	c.older.page.OnMoved(c.older.page.VisibleRect())
-	if a, b := c.older.page.Zoom(), c.newer.page.Zoom(); a/b > 1.02 || b/a > 1.02 {
+	c.older.pageView.ZoomBy(2)
+	c.older.pageView.OnMoved(c.older.pageView.VisibleRect())
+	if a, b := c.older.pageView.Zoom(), c.newer.pageView.Zoom(); a/b > 1.02 || b/a > 1.02 {
 		t.Errorf("zoom levels differ: %v and %v", a, b)
 	}
 }
 
 // Pages stay paired by text when a cover page is inserted.
 func TestComparePairsPagesByText(t *testing.T) {
-	s, c := newCompareHarness(t, screentest.ViOptions(1), screentest.Tablet)
+	s, c := newCompareHarness(t, screentest.VietnameseOptions(1), screentest.Tablet)
 	if c.currentPair() != (pagePair{6, 6}) {
 		t.Fatalf("pair before the mapping is known = %v", c.currentPair())
 	}
@@ -83,24 +83,24 @@ func TestComparePairsPagesByText(t *testing.T) {
 	s.Redraw()
 	want := func(what string, p pagePair) {
 		t.Helper()
-		if c.currentPair() != p || p.older > 0 && c.older.page.Page() != p.older || p.newer > 0 && c.newer.page.Page() != p.newer {
-			t.Errorf("%s: %v, pages %d and %d, want %v", what, c.currentPair(), c.older.page.Page(), c.newer.page.Page(), p)
+		if c.currentPair() != p || p.olderPage > 0 && c.older.pageView.Page() != p.olderPage || p.newerPage > 0 && c.newer.pageView.Page() != p.newerPage {
+			t.Errorf("%s: %v, pages %d and %d, want %v", what, c.currentPair(), c.older.pageView.Page(), c.newer.pageView.Page(), p)
 		}
 	}
 	want("with the words", pagePair{5, 6})
-	c.turn(1)
+	c.turnPages(1)
 	want("on", pagePair{6, 7})
-	c.turn(1)
+	c.turnPages(1)
 	want("what is gone", pagePair{7, 0})
-	c.turn(1)
+	c.turnPages(1)
 	want("behind it", pagePair{8, 8})
-	c.older.page.OnTurn(1)
+	c.older.pageView.OnTurn(1)
 	want("turned by the old one", pagePair{1, 2})
-	c.turn(-1)
+	c.turnPages(-1)
 	want("the cover", pagePair{0, 1})
 	c.shiftOlder(1)
 	want("by hand", pagePair{1, 1})
-	c.turn(4)
+	c.turnPages(4)
 	want("by hand, on", pagePair{5, 5})
 	s.Fake.MappedPages = s.Fake.MappedPages[:10]
 	c.selectOlderVersion(c.versions[0])
@@ -114,10 +114,10 @@ func TestEveryPageCanBeCompared(t *testing.T) {
 		pages := rapid.SliceOfN(rapid.IntRange(0, now), 1, 9).Draw(t, "pages")
 		old, seen := map[int]int{}, map[int]bool{}
 		for _, p := range pairByContent(pages, now) {
-			if old[p.older]++; p.older > 0 && (old[p.older] > 1 || pages[p.older-1] != p.newer && pages[p.older-1] > 0) {
+			if old[p.olderPage]++; p.olderPage > 0 && (old[p.olderPage] > 1 || pages[p.olderPage-1] != p.newerPage && pages[p.olderPage-1] > 0) {
 				t.Fatalf("%v of %v", p, pages)
 			}
-			seen[p.newer] = true
+			seen[p.newerPage] = true
 		}
 		for n := 1; n <= now; n++ {
 			if !seen[n] {
@@ -148,11 +148,11 @@ func TestRemovedPageIsPairedWithReplacement(t *testing.T) {
 }
 
 func TestCompareWithOneVersionDoesNotPanic(t *testing.T) {
-	s := screentest.New(t, screentest.SignedInFake(), screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.Tablet)
 	s.Fake.VersionRows = screentest.SampleVersions()[:1]
-	c := newComparePage(area(s), "m", screentest.FollowingView().Position)
+	c := newComparePage(areaOf(s), "m", screentest.FollowingView().Position)
 	s.Push(c)
-	c.turnTo(3)
+	c.showRow(3)
 	c.retry()
 	s.Pop()
 }
@@ -165,14 +165,14 @@ func TestCompareScreenshots(t *testing.T) {
 		size    fyne.Size
 		then    func(*comparePage)
 	}{
-		{"compare-vi", screentest.ViOptions(1), screentest.Tablet, func(c *comparePage) { c.shiftOlder(-1) }},
-		{"compare-cover-vi", screentest.ViOptions(1), screentest.Tablet, func(c *comparePage) {
+		{"compare-vi", screentest.VietnameseOptions(1), screentest.Tablet, func(c *comparePage) { c.shiftOlder(-1) }},
+		{"compare-cover-vi", screentest.VietnameseOptions(1), screentest.Tablet, func(c *comparePage) {
 			c.Reader.(*screentest.Fake).MappedPages = []int{2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 0}
 			c.Shell.Redraw()
-			c.turnTo(0)
+			c.showRow(0)
 		}},
-		{"compare-en-dark-phone", screentest.EnOptions(theme.Dark), screentest.Phone, func(c *comparePage) { c.showOld = true; c.Shell.Redraw() }},
-		{"compare-vi-phone-200", screentest.ViOptions(2), screentest.Phone, func(*comparePage) {}},
+		{"compare-en-dark-phone", screentest.EnglishOptions(theme.Dark), screentest.Phone, func(c *comparePage) { c.showOlder = true; c.Shell.Redraw() }},
+		{"compare-vi-phone-200", screentest.VietnameseOptions(2), screentest.Phone, func(*comparePage) {}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s, v := newCompareHarness(t, c.options, c.size)
@@ -186,13 +186,13 @@ func TestExtremeDataIsNotClipped(t *testing.T) {
 	open := func(adjusting bool) func(*screentest.Harness) {
 		return func(s *screentest.Harness) {
 			s.Fake.VersionRows = screentest.SampleVersions()
-			c := newComparePage(area(s), "m", screentest.FollowingView().Position)
+			c := newComparePage(areaOf(s), "m", screentest.FollowingView().Position)
 			s.Push(c)
-			c.adjusting = adjusting
+			c.showAlignControls = adjusting
 		}
 	}
 	screentest.AssertNotClipped(t, []screentest.Case{
-		{"pages", screentest.FakeWithExtremeData, screentest.ViOptions(1), screentest.Tablet, open(false)},
-		{"adjusting", screentest.FakeWithExtremeData, screentest.ViOptions(1), screentest.Tablet, open(true)},
+		{"pages", screentest.FakeWithExtremeData, screentest.VietnameseOptions(1), screentest.Tablet, open(false)},
+		{"adjusting", screentest.FakeWithExtremeData, screentest.VietnameseOptions(1), screentest.Tablet, open(true)},
 	})
 }

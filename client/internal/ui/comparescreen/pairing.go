@@ -6,28 +6,28 @@ import (
 
 // pagePair holds the two page numbers shown side by side in a comparison. 0 means that the version has no matching
 // page.
-type pagePair struct{ older, newer int }
+type pagePair struct{ olderPage, newerPage int }
 
-// pairByContent pairs the pages that have the same text. pages maps each page of the older version to a page of the
-// newer one, or to 0 if it was removed; now is the newer version's page count. Removed pages are paired with their
-// replacements. Every page of both versions appears in the result.
-func pairByContent(pages []int, now int) []pagePair {
-	first := make([]int, now+1) // indexed by newer page
-	for i, to := range slices.Backward(pages) {
-		if to >= 1 && to <= now {
+// pairByContent pairs the pages that have the same text. pageMapping maps each page of the older version to a page of
+// the newer one, or to 0 if it was removed. Removed pages are paired with their replacements. Every page of both
+// versions appears in the result.
+func pairByContent(pageMapping []int, newerPageCount int) []pagePair {
+	first := make([]int, newerPageCount+1) // indexed by newer page
+	for i, to := range slices.Backward(pageMapping) {
+		if to >= 1 && to <= newerPageCount {
 			first[to] = i + 1
 		}
 	}
 	behind, at := map[int][]pagePair{}, 0 // removed and merged pages, keyed by the preceding older page
-	for i, to := range pages {
-		if to >= 1 && to <= now && first[to] == i+1 {
+	for i, to := range pageMapping {
+		if to >= 1 && to <= newerPageCount && first[to] == i+1 {
 			at = i + 1
 			continue
 		}
-		behind[at] = append(behind[at], pagePair{i + 1, min(to, now)})
+		behind[at] = append(behind[at], pagePair{i + 1, min(to, newerPageCount)})
 	}
 	rows := behind[0]
-	for n := 1; n <= now; n++ {
+	for n := 1; n <= newerPageCount; n++ {
 		rows = append(rows, pagePair{first[n], n})
 		if first[n] > 0 {
 			rows = append(rows, behind[first[n]]...)
@@ -40,12 +40,12 @@ func pairByContent(pages []int, now int) []pagePair {
 func pairReplacements(rows []pagePair) (out []pagePair) {
 	free := 0 // index of the first row that still lacks a newer page
 	for _, p := range rows {
-		if p.older == 0 && free < len(out) {
-			out[free].newer = p.newer
+		if p.olderPage == 0 && free < len(out) {
+			out[free].newerPage = p.newerPage
 			free++
 			continue
 		}
-		if out = append(out, p); p.newer > 0 {
+		if out = append(out, p); p.newerPage > 0 {
 			free = len(out)
 		}
 	}
@@ -53,17 +53,17 @@ func pairReplacements(rows []pagePair) (out []pagePair) {
 }
 
 // pairByOffset pairs page n of the newer version with page n+shift of the older one.
-func pairByOffset(old, now, shift int) []pagePair {
+func pairByOffset(olderPageCount, newerPageCount, shift int) []pagePair {
 	out := []pagePair{}
-	for n := min(1, 1-shift); n <= max(now, old-shift); n++ {
+	for n := min(1, 1-shift); n <= max(newerPageCount, olderPageCount-shift); n++ {
 		p := pagePair{n + shift, n}
-		if p.older > old {
-			p.older = 0
+		if p.olderPage > olderPageCount {
+			p.olderPage = 0
 		}
-		if p.newer > now {
-			p.newer = 0
+		if p.newerPage > newerPageCount {
+			p.newerPage = 0
 		}
-		out = append(out, pagePair{max(p.older, 0), max(p.newer, 0)})
+		out = append(out, pagePair{max(p.olderPage, 0), max(p.newerPage, 0)})
 	}
 	return out
 }
@@ -71,9 +71,9 @@ func pairByOffset(old, now, shift int) []pagePair {
 // alignPages recomputes the page pairs and stays on the current pages. A manual shift overrides pairing by text.
 func (c *comparePage) alignPages() {
 	was := c.currentPair()
-	rows := pairByOffset(c.older.version.Pages, c.newer.version.Pages, c.shift)
-	if !c.manual {
-		if pages, known := c.Reader.PageMapping(c.id, c.item, c.doc, c.older.version.Number, c.newer.version.Number); known && len(pages) == c.older.version.Pages {
+	rows := pairByOffset(c.older.version.Pages, c.newer.version.Pages, c.pageOffset)
+	if !c.manualPairing {
+		if pages, known := c.Reader.PageMapping(c.meetingID, c.item, c.doc, c.older.version.Number, c.newer.version.Number); known && len(pages) == c.older.version.Pages {
 			rows = pairByContent(pages, c.newer.version.Pages)
 		}
 	}
@@ -85,9 +85,9 @@ func (c *comparePage) alignPages() {
 
 // rowOf returns the row that has p's newer page or, failing that, its older page. It defaults to row 0.
 func (c *comparePage) rowOf(p pagePair) int {
-	at := slices.IndexFunc(c.rows, func(r pagePair) bool { return r.newer == p.newer && p.newer > 0 })
+	at := slices.IndexFunc(c.rows, func(r pagePair) bool { return r.newerPage == p.newerPage && p.newerPage > 0 })
 	if at < 0 {
-		at = slices.IndexFunc(c.rows, func(r pagePair) bool { return r.older == p.older && p.older > 0 })
+		at = slices.IndexFunc(c.rows, func(r pagePair) bool { return r.olderPage == p.olderPage && p.olderPage > 0 })
 	}
 	return max(at, 0)
 }
@@ -102,35 +102,35 @@ func (c *comparePage) currentPair() pagePair {
 // nearestPair returns the current pair, with a missing page replaced by the closest preceding page of that version.
 func (c *comparePage) nearestPair() pagePair {
 	p := c.currentPair()
-	for i := c.rowIndex; i >= 0 && i < len(c.rows) && (p.older == 0 || p.newer == 0); i-- {
-		if p.older == 0 {
-			p.older = c.rows[i].older
+	for i := c.rowIndex; i >= 0 && i < len(c.rows) && (p.olderPage == 0 || p.newerPage == 0); i-- {
+		if p.olderPage == 0 {
+			p.olderPage = c.rows[i].olderPage
 		}
-		if p.newer == 0 {
-			p.newer = c.rows[i].newer
+		if p.newerPage == 0 {
+			p.newerPage = c.rows[i].newerPage
 		}
 	}
 	return p
 }
 
-// turn moves forward or backward by the given number of pairs.
-func (c *comparePage) turn(by int) { c.turnTo(c.rowIndex + by) }
+// turnPages moves forward or backward by the given number of pairs.
+func (c *comparePage) turnPages(delta int) { c.showRow(c.rowIndex + delta) }
 
-func (c *comparePage) turnTo(at int) {
-	at = max(min(at, len(c.rows)-1), 0)
-	if at != c.rowIndex {
-		c.rowIndex = at
+func (c *comparePage) showRow(rowIndex int) {
+	rowIndex = max(min(rowIndex, len(c.rows)-1), 0)
+	if rowIndex != c.rowIndex {
+		c.rowIndex = rowIndex
 		c.Shell.Redraw()
 	}
 }
 
 // shiftOlder shifts all pages of the older version against the newer one and switches to manual pairing.
-func (c *comparePage) shiftOlder(by int) {
+func (c *comparePage) shiftOlder(delta int) {
 	p := c.nearestPair()
-	if to := p.older + by; to >= 1 && to <= c.older.version.Pages {
-		c.manual, c.shift = true, to-p.newer
+	if to := p.olderPage + delta; to >= 1 && to <= c.older.version.Pages {
+		c.manualPairing, c.pageOffset = true, to-p.newerPage
 		c.alignPages()
-		c.rowIndex = c.rowOf(pagePair{to, p.newer})
+		c.rowIndex = c.rowOf(pagePair{to, p.newerPage})
 		c.Shell.Redraw()
 	}
 }

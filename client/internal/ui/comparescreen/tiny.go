@@ -10,19 +10,19 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// drawTiny draws the screen for tiny displays: one version at a time, with buttons to turn pages and switch versions.
-// The alignment controls replace the page when opened.
-func (c *comparePage) drawTiny() fyne.CanvasObject {
-	if c.adjusting {
+// drawForTinyScreen draws the screen for tiny displays: one version at a time, with buttons to turn pages and switch
+// versions. The alignment controls replace the page when opened.
+func (c *comparePage) drawForTinyScreen() fyne.CanvasObject {
+	if c.showAlignControls {
 		return c.drawAdjustControls()
 	}
 	top := widget.NewTopBar(i18n.T("common.back"), c.Shell.Pop, "")
-	s, page := c.newer, c.currentPair().newer
-	if c.showOld {
-		s, page = c.older, c.currentPair().older
+	s, page := c.newer, c.currentPair().newerPage
+	if c.showOlder {
+		s, page = c.older, c.currentPair().olderPage
 	}
 	c.showPage(s, page)
-	var middle fyne.CanvasObject = s.page
+	var middle fyne.CanvasObject = s.pageView
 	switch {
 	case !hasMultipleVersions(c.versions):
 		middle = pane.ScrollBody(c.scroll, pane.ListWidth, widget.NewText(i18n.T("compare.one_version"), widget.StyleBody))
@@ -32,12 +32,12 @@ func (c *comparePage) drawTiny() fyne.CanvasObject {
 		middle = pane.ScrollBody(c.scroll, pane.ListWidth, widget.NewText(i18n.T("compare.no_page"), widget.StyleBody))
 	}
 	turn := widget.NewIconButton(icons.RefreshCw, "", func() {
-		c.showOld = !c.showOld
+		c.showOlder = !c.showOlder
 		c.Shell.Redraw()
 	})
-	back := widget.NewIconButton(icons.ChevronLeft, "", func() { c.turn(-1) })
+	back := widget.NewIconButton(icons.ChevronLeft, "", func() { c.turnPages(-1) })
 	back.SetEnabled(c.rowIndex > 0)
-	on := widget.NewIconButton(icons.ChevronRight, "", func() { c.turn(1) })
+	on := widget.NewIconButton(icons.ChevronRight, "", func() { c.turnPages(1) })
 	on.SetEnabled(c.rowIndex < len(c.rows)-1)
 	foot := widget.Inset(4, 4, widget.EqualWidths(200, back, turn, on))
 	caption := widget.NewText(shortVersionLabel(s, page), widget.StyleSecondary)
@@ -56,19 +56,19 @@ func shortVersionLabel(s *compareSide, page int) string {
 	return i18n.T("compare.version_tiny", s.version.Number, page, s.version.Pages)
 }
 
-func (c *comparePage) setAdjusting(on bool) {
-	c.adjusting = on
+func (c *comparePage) setAdjusting(enabled bool) {
+	c.showAlignControls = enabled
 	c.Shell.Redraw()
 }
 
 // drawAdjustControls shows which pages are paired and the buttons that change the pairing.
 func (c *comparePage) drawAdjustControls() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{
-		widget.NewText(shortVersionLabel(c.newer, c.currentPair().newer), widget.StyleStrong),
-		widget.NewText(shortVersionLabel(c.older, c.currentPair().older), widget.StyleStrong),
+		widget.NewText(shortVersionLabel(c.newer, c.currentPair().newerPage), widget.StyleStrong),
+		widget.NewText(shortVersionLabel(c.older, c.currentPair().olderPage), widget.StyleStrong),
 	}
-	for _, w := range c.shiftTools() {
-		b := widget.NewButton(i18n.T(w.key), widget.Outlined, w.do).WithIcon(w.icon)
+	for _, w := range c.alignmentActions() {
+		b := widget.NewButton(i18n.T(w.labelKey), widget.Outlined, w.run).WithIcon(w.icon)
 		b.SetEnabled(w.enabled)
 		objects = append(objects, b)
 	}

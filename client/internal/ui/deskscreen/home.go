@@ -17,18 +17,20 @@ import (
 
 // homePage lists the meetings that the user prepares and links to the room's roster and settings.
 type homePage struct {
-	screen *Screen
-	part   *pane.Component
+	screen    *Screen
+	component *pane.Component
 }
 
-func newHomePage(s *Screen) *homePage { return &homePage{screen: s, part: pane.NewFillComponent()} }
+func newHomePage(s *Screen) *homePage {
+	return &homePage{screen: s, component: pane.NewFillComponent()}
+}
 
-func (h *homePage) object() fyne.CanvasObject { return h.part.Object() }
+func (h *homePage) object() fyne.CanvasObject { return h.component.Object() }
 
 func (h *homePage) refresh() {
 	v := h.screen.services.Agenda.Meetings()
 	v.Status = agenda.Status{ConnState: v.Status.ConnState, EndCode: v.Status.EndCode}
-	h.part.Show(v, func() fyne.CanvasObject { return h.build(v) })
+	h.component.Show(v, func() fyne.CanvasObject { return h.build(v) })
 }
 
 // secretaryMeetings returns the meetings of this room in which the user is a secretary.
@@ -86,7 +88,7 @@ func (s *Screen) meetingCard(m agenda.MeetingRow, tapped func()) fyne.CanvasObje
 	if when == "" {
 		when = i18n.T("desk.no_time")
 	}
-	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Title, Subtitle: i18n.Join("\n", when, m.Place), Chevron: true,
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Title, Subtitle: i18n.Join("\n", when, m.Place), ShowChevron: true,
 		Chips: []*widget.Chip{widget.NewChip(i18n.T(m.PhaseKey), kind)}}, tapped)
 }
 

@@ -41,8 +41,8 @@ type Agenda interface{ Meetings() agenda.MeetingsView }
 
 // Device is implemented by device.Device.
 type Device interface {
-	OpenMeeting(meeting string)
-	LeaveMeeting(meeting string)
+	OpenMeeting(meetingID string)
+	LeaveMeeting(meetingID string)
 }
 
 // Callbacks connects the screen to the rest of the app. All fields may be nil.
@@ -50,7 +50,7 @@ type Callbacks struct {
 	// OnLeave is called when the user leaves the screen.
 	OnLeave func()
 	// OnRead opens a document in the reader.
-	OnRead func(meeting string, item meeting.ItemID, doc meeting.DocumentID)
+	OnRead func(meetingID string, item meeting.ItemID, doc meeting.DocumentID)
 	// Save saves a file on the device; see pane.Host.Save.
 	Save func(name string, data []byte, done func(error))
 	// Votes shows the votes of an item.
@@ -73,9 +73,9 @@ type Screen struct {
 	editor *editor.Editor
 }
 
-// New creates the screen for one meeting or, if meeting is "", for the list of meetings that the user prepares. The
+// New creates the screen for one meeting or, if meetingID is "", for the list of meetings that the user prepares. The
 // caller must call Close.
-func New(services Services, meeting string, files filepicker.Files, callbacks Callbacks) *Screen {
+func New(services Services, meetingID string, files filepicker.Files, callbacks Callbacks) *Screen {
 	s := &Screen{services: services, callbacks: callbacks}
 	s.host = pane.NewHost(services.Drafts, s.Refresh)
 	s.host.Save = callbacks.Save
@@ -84,11 +84,11 @@ func New(services Services, meeting string, files filepicker.Files, callbacks Ca
 		s.openEditor(id)
 		s.editor.Meeting.ShowResult(lastErr)
 	})
-	if meeting == "" {
+	if meetingID == "" {
 		s.home = newHomePage(s)
 		s.host.Stack = pane.NewStack(s.home.object())
 	} else {
-		s.rootEditor = s.newEditor(meeting, false, s.leave)
+		s.rootEditor = s.newEditor(meetingID, false, s.leave)
 		s.editor = s.rootEditor
 		s.host.Stack = pane.NewStack(s.editor.Object())
 	}
@@ -158,7 +158,7 @@ func (s *Screen) leave() {
 }
 
 func (s *Screen) newEditor(id string, pushed bool, onLeave func()) *editor.Editor {
-	return editor.New(s.host, id, s.services.Editor, editor.Options{Forms: s.forms, Files: s.files, Votes: s.callbacks.Votes, Pushed: pushed,
+	return editor.New(s.host, id, s.services.Editor, editor.Options{Forms: s.forms, Files: s.files, Votes: s.callbacks.Votes, IsPushedPage: pushed,
 		OnLeave: onLeave, OnOpenRules: s.rules.Open, OnRead: s.callbacks.OnRead})
 }
 

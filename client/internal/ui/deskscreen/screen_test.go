@@ -82,9 +82,9 @@ func TestRoomNameAutosaveAndUndo(t *testing.T) {
 		b.Press(i18n.T("desk.name_room"))
 		b.Field(0).SetText("Phòng họp B")
 		b.Press(i18n.T("common.done"))
-		b.Fake.Pending[0](nil)
+		b.Fake.PendingCallbacks[0](nil)
 		b.UI.Undo()
-		b.Fake.Pending[1](nil)
+		b.Fake.PendingCallbacks[1](nil)
 		b.WantCalls("name room Phòng họp B", "name room "+was)
 	})
 }
@@ -120,7 +120,7 @@ func TestResponseAfterCloseIsIgnored(t *testing.T) {
 		b.Press(i18n.T("common.done"))
 		b.WantCalls("name room Phòng họp B")
 		b.UI.Close()
-		b.Fake.Pending[0](nil)
+		b.Fake.PendingCallbacks[0](nil)
 		if b.Host.Stack.Depth() != 2 {
 			t.Error("a response was handled after Close")
 		}

@@ -15,7 +15,7 @@ func TestScreenshots(t *testing.T) {
 	homeSuite.Screenshot(t, "home-upkeep", desktest.DraftFake, desktest.Wide, i18n.Vietnamese, desktest.Light, showMaintenanceAlerts)
 	homeSuite.Screenshot(t, "home-recovery-phone", desktest.DraftFake, desktest.Phone, i18n.Vietnamese, desktest.Light, showRecoverySheetAlert)
 	homeSuite.Screenshot(t, "home-upkeep-phone-en-dark", desktest.DraftFake, desktest.Phone, i18n.English, desktest.Dark, showMaintenanceAlerts)
-	homeSuite.Screenshot(t, "copy-list-en", desktest.DraftFake, desktest.Upright, i18n.English, desktest.Light, func(b harness) { b.UI.openCopySourceList() })
+	homeSuite.Screenshot(t, "copy-list-en", desktest.DraftFake, desktest.Portrait, i18n.English, desktest.Light, func(b harness) { b.UI.openCopySourceList() })
 }
 
 func TestPagesFitSmallPhone(t *testing.T) {

@@ -15,7 +15,7 @@ type harness = desktest.Harness[*Screen]
 
 var homeSuite, meetingSuite = newSuite(""), newSuite("m")
 
-func newSuite(meeting string) desktest.Suite[*Screen] {
+func newSuite(meetingID string) desktest.Suite[*Screen] {
 	return func(f *desktest.Fake) (*Screen, *pane.Host) {
 		s := New(Services{Agenda: f, Device: f, Drafts: f, Rules: f,
 			Forms: meetingform.Services{Device: f, MeetingAdmin: f, RoomAdmin: f},
@@ -24,7 +24,7 @@ func newSuite(meeting string) desktest.Suite[*Screen] {
 				Documents:    documents.Services{MeetingAdmin: f, Reader: f, RoomAdmin: f},
 				Participants: participants.Services{Agenda: f, MeetingAdmin: f, RoomAdmin: f},
 				Invitations:  invitations.Services{Agenda: f, RollCall: f, RoomAdmin: f}}},
-			meeting, desktest.TwoFiles, Callbacks{})
+			meetingID, desktest.TwoFiles, Callbacks{})
 		return s, s.host
 	}
 }

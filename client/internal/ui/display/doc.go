@@ -39,7 +39,7 @@ type FloorControls interface {
 
 // DocumentLoader returns the pages of a document version. The result is nil while loading, or nil with an error on
 // failure.
-type DocumentLoader func(id string, item meeting.ItemID, hash string) (d Document, err error)
+type DocumentLoader func(meetingID string, item meeting.ItemID, hash string) (d Document, err error)
 
 // SearchDebounce is how long typing must pause before a search runs.
 const SearchDebounce = 450 * time.Millisecond

@@ -36,8 +36,8 @@ func ItemTitle(i agenda.ItemRow) string {
 }
 
 // ConnectionChip returns a chip with the connection state, or nil while connected.
-func ConnectionChip(st agenda.Status) fyne.CanvasObject {
-	switch st.ConnState {
+func ConnectionChip(status agenda.Status) fyne.CanvasObject {
+	switch status.ConnState {
 	case session.Offline, session.Ended:
 		return widget.NewChip(i18n.T("state.offline_short"), widget.ChipOffline)
 	case session.Connecting:
@@ -46,20 +46,20 @@ func ConnectionChip(st agenda.Status) fyne.CanvasObject {
 	return nil
 }
 
-// ProgressChips returns a chip if the document has a newer version than the one read or, with untouched set, if it was
-// never opened.
-func ProgressChips(d agenda.DocumentRow, untouched bool) []*widget.Chip {
+// ProgressChips returns a chip if the document has a newer version than the one read or, with markUnopened set, if it
+// was never opened.
+func ProgressChips(d agenda.DocumentRow, markUnopened bool) []*widget.Chip {
 	switch {
 	case d.HasUnreadVersion():
 		return []*widget.Chip{widget.NewChip(i18n.T("toread.version"), widget.ChipNotice).WithIcon(icons.RefreshCw)}
-	case d.ReadPage == 0 && untouched:
+	case d.ReadPage == 0 && markUnopened:
 		return []*widget.Chip{widget.NewChip(i18n.T("toread.unread"), widget.ChipNeutral)}
 	}
 	return nil
 }
 
 // ReplyLabel returns the label and icon of a reply to an invitation.
-func ReplyLabel(r meeting.RSVPReply) (word string, icon icons.Name) {
+func ReplyLabel(r meeting.RSVPReply) (label string, icon icons.Name) {
 	switch r {
 	case meeting.Coming:
 		return i18n.T("answer.coming"), icons.Check

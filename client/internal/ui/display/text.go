@@ -77,10 +77,10 @@ func Truncate(text string, limit int) string {
 }
 
 // FormatDueDate formats a YYYY-MM-DD date in the current language. An invalid date is returned unchanged.
-func FormatDueDate(due string) string {
-	day, err := time.Parse(time.DateOnly, due)
+func FormatDueDate(dueDate string) string {
+	day, err := time.Parse(time.DateOnly, dueDate)
 	if err != nil {
-		return due
+		return dueDate
 	}
 	return i18n.Date(day)
 }

@@ -28,7 +28,7 @@ func completedUploadSteps(u admin.Upload) int {
 }
 
 // UploadRow shows the progress of an upload. cancel and retry receive its ID; s is updated after each.
-func UploadRow(s *shell.Shell, u admin.Upload, cancel, retry func(upload string)) fyne.CanvasObject {
+func UploadRow(s *shell.Shell, u admin.Upload, cancel, retry func(uploadID string)) fyne.CanvasObject {
 	row := widget.NewProgressRow(icons.FileText, u.Name)
 	row.OnCancel = func() { cancel(u.ID); s.Update() }
 	part := float32(completedUploadSteps(u)) / uploadProgressSteps

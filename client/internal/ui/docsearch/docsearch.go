@@ -21,12 +21,12 @@ import (
 // Service is the part of reader.Service that this package uses.
 type Service interface {
 	// Search starts a search in the documents of a meeting. SearchResults returns the results so far.
-	Search(id string, in reader.SearchScope, typed string) error
-	SearchResults(id string) reader.SearchView
+	Search(meetingID string, scope reader.SearchScope, query string) error
+	SearchResults(meetingID string) reader.SearchView
 }
 
 const (
-	// hitsPageSize is how many hits are listed at first and added by each "more".
+	// hitsPageSize is how many hits are listed initially, and how many the "show more" button adds.
 	hitsPageSize = 40
 	// maxScansListed limits how many scanned documents without text are named.
 	maxScansListed = 6
@@ -37,22 +37,22 @@ const (
 type Finder struct {
 	Field        *input.TextField
 	AllDocuments bool              // search all documents even if there is a current one
-	Limit        int               // number of hits listed
-	Current      int               // index of the current hit, or -1
+	MaxListed    int               // number of hits listed
+	CurrentHit   int               // index of the current hit, or -1
 	View         reader.SearchView // the results that Model last loaded
 
-	shell   *shell.Shell
-	service Service
-	id      string
-	hash    func() string
-	open    func(index int, hit reader.SearchHit)
-	timer   *time.Timer
+	shell       *shell.Shell
+	service     Service
+	meetingID   string
+	currentHash func() string
+	openHit     func(index int, hit reader.SearchHit)
+	timer       *time.Timer
 }
 
 // New returns a Finder for a meeting, continuing its last search. hash returns the hash of the current document,
 // or "" if there is none. open shows a hit and receives its index among all hits.
-func New(s *shell.Shell, service Service, id string, hash func() string, open func(int, reader.SearchHit)) *Finder {
-	f := &Finder{shell: s, service: service, id: id, hash: hash, open: open, Limit: hitsPageSize, Current: -1}
+func New(s *shell.Shell, service Service, meetingID string, hash func() string, open func(int, reader.SearchHit)) *Finder {
+	f := &Finder{shell: s, service: service, meetingID: meetingID, currentHash: hash, openHit: open, MaxListed: hitsPageSize, CurrentHit: -1}
 	f.Field = input.NewTextField("", i18n.T("search.hint"))
 	f.Model()
 	f.AllDocuments = f.View.Scope.Hash == ""
@@ -68,9 +68,9 @@ func New(s *shell.Shell, service Service, id string, hash func() string, open fu
 
 // Model loads and returns the results so far.
 func (f *Finder) Model() reader.SearchView {
-	f.View = f.service.SearchResults(f.id)
-	if f.Current >= f.View.Total {
-		f.Current = -1
+	f.View = f.service.SearchResults(f.meetingID)
+	if f.CurrentHit >= f.View.Total {
+		f.CurrentHit = -1
 	}
 	return f.View
 }
@@ -92,7 +92,7 @@ func (f *Finder) scope() reader.SearchScope {
 	if f.AllDocuments {
 		return reader.SearchScope{}
 	}
-	return reader.SearchScope{Hash: f.hash()}
+	return reader.SearchScope{Hash: f.currentHash()}
 }
 
 // Search runs the search unless the query and scope are unchanged and the last search succeeded.
@@ -102,8 +102,8 @@ func (f *Finder) Search() {
 	if f.Field.Text() == f.View.Phrase && in == f.View.Scope && f.View.Code == "" {
 		return
 	}
-	f.Limit, f.Current = hitsPageSize, -1
-	if f.service.Search(f.id, in, f.Field.Text()) != nil {
+	f.MaxListed, f.CurrentHit = hitsPageSize, -1
+	if f.service.Search(f.meetingID, in, f.Field.Text()) != nil {
 		f.Field.SetError(i18n.T("search.invalid"))
 	}
 	f.shell.Update()
@@ -113,37 +113,37 @@ func (f *Finder) Search() {
 func (f *Finder) Reset() {
 	f.Field.SetText("")
 	f.Close()
-	f.Current = -1
-	_ = f.service.Search(f.id, reader.SearchScope{}, "") // ending a search cannot fail
+	f.CurrentHit = -1
+	_ = f.service.Search(f.meetingID, reader.SearchScope{}, "") // ending a search cannot fail
 	f.shell.Update()
 }
 
 // Focus moves the keyboard focus to the search field.
 func (f *Finder) Focus() { f.shell.Window.Canvas().Focus(f.Field.Focusable()) }
 
-// Step moves to the next or previous hit, wrapping around.
-func (f *Finder) Step(by int) {
+// StepToHit moves to the next or previous hit, wrapping around.
+func (f *Finder) StepToHit(delta int) {
 	hits := f.View.Hits()
 	if len(hits) == 0 {
 		return
 	}
 	n := len(hits)
-	if f.Current < 0 && by < 0 {
-		f.Current = 0
+	if f.CurrentHit < 0 && delta < 0 {
+		f.CurrentHit = 0
 	}
-	f.selectHit(((f.Current+by)%n+n)%n, hits)
+	f.selectHit(((f.CurrentHit+delta)%n+n)%n, hits)
 }
 
 func (f *Finder) selectHit(index int, hits []reader.SearchHit) {
-	f.Current = index
+	f.CurrentHit = index
 	f.shell.Window.Canvas().Unfocus() // keys now go to the page
-	f.open(index, hits[index])
+	f.openHit(index, hits[index])
 }
 
 // Draw returns the search field, the scope choice and the results.
 func (f *Finder) Draw() []fyne.CanvasObject {
 	out := []fyne.CanvasObject{f.Field}
-	if f.hash() != "" {
+	if f.currentHash() != "" {
 		at := map[bool]int{false: 0, true: 1}[f.AllDocuments]
 		out = append(out, input.NewChoice([]string{i18n.T("search.here"), i18n.T("search.all")}, at, func(i int) {
 			f.AllDocuments = i == 1
@@ -162,25 +162,25 @@ func (f *Finder) Results() []fyne.CanvasObject {
 	out := f.statusMessages()
 	hits, index := v.Hits(), 0
 	for _, g := range v.Groups {
-		if index >= f.Limit {
+		if index >= f.MaxListed {
 			break
 		}
 		out = append(out, widget.Inset(0, 4, widget.Column(2, widget.NewText(display.JoinWithDots(i18n.T("agenda.item", g.Number), g.Title), widget.StyleStrong),
 			widget.NewText(i18n.N("search.hits", len(g.Hits)), widget.StyleSecondary))))
 		var rows []fyne.CanvasObject
 		for _, h := range g.Hits {
-			if index >= f.Limit {
+			if index >= f.MaxListed {
 				break
 			}
 			n := index
 			index++
-			rows = append(rows, widget.NewExcerpt(strconv.Itoa(h.Position.Place.Page), h.Before, h.Match, h.After, n == f.Current, func() { f.selectHit(n, hits) }))
+			rows = append(rows, widget.NewExcerpt(strconv.Itoa(h.Position.Place.Page), h.Before, h.Match, h.After, n == f.CurrentHit, func() { f.selectHit(n, hits) }))
 		}
 		out = append(out, widget.Column(0, rows...))
 	}
 	if index < v.Total {
 		out = append(out, widget.NewButton(i18n.T("search.more", v.Total-index), widget.Outlined, func() {
-			f.Limit += hitsPageSize
+			f.MaxListed += hitsPageSize
 			f.shell.Redraw()
 		}))
 	}
@@ -239,8 +239,8 @@ func (f *Finder) NavigationBar(narrow bool) fyne.CanvasObject {
 	if f.View.Total == 0 {
 		return nil
 	}
-	text := i18n.T("search.at", f.Current+1, f.View.Total)
-	if f.Current < 0 {
+	text := i18n.T("search.at", f.CurrentHit+1, f.View.Total)
+	if f.CurrentHit < 0 {
 		text = i18n.N("search.hits", f.View.Total)
 	}
 	if !narrow {
@@ -253,7 +253,7 @@ func (f *Finder) NavigationBar(narrow bool) fyne.CanvasObject {
 		return i18n.T(key)
 	}
 	return widget.Row(4, 1,
-		widget.NewIconButton(icons.ArrowUp, word("search.previous"), func() { f.Step(-1) }).WithLabelBeside(), widget.NewText(text, widget.StyleStrong.Centered()),
-		widget.NewIconButton(icons.ArrowDown, word("search.next"), func() { f.Step(1) }).WithLabelBeside(),
+		widget.NewIconButton(icons.ArrowUp, word("search.previous"), func() { f.StepToHit(-1) }).WithLabelBeside(), widget.NewText(text, widget.StyleStrong.Centered()),
+		widget.NewIconButton(icons.ArrowDown, word("search.next"), func() { f.StepToHit(1) }).WithLabelBeside(),
 		widget.NewIconButton(icons.X, word("search.end"), f.Reset).WithLabelBeside())
 }

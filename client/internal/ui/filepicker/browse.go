@@ -44,19 +44,19 @@ type FileEntry struct {
 
 // browsePage is the built-in file chooser.
 type browsePage struct {
-	picker    *Picker
-	source    FileBrowser
-	multiple  bool
-	selectAll bool // select all files when a folder is opened
-	onChosen  func([]admin.File)
+	picker      *Picker
+	source      FileBrowser
+	multiSelect bool
+	selectAll   bool // select all files when a folder is opened
+	onChosen    func([]admin.File)
 
-	listing   Listing
-	busy      bool
-	failed    bool
-	selected  map[int]bool // by index in listing.Files
-	openSeq   int          // incremented for each folder opened
-	list      *sortable.List
-	addButton *widget.Button
+	listing    Listing
+	loading    bool
+	loadFailed bool
+	selected   map[int]bool // by index in listing.Files
+	openSeq    int          // incremented for each folder opened
+	list       *sortable.List
+	addButton  *widget.Button
 }
 
 func (fp *Picker) browse(x *browsePage) {
@@ -68,14 +68,16 @@ func (fp *Picker) browse(x *browsePage) {
 	if places := x.source.Roots(); folder == "" && len(places) > 0 {
 		folder = places[0].Path
 	}
-	x.busy = true
-	fp.host.Push(func() (any, bool) { return []any{x.openSeq, x.busy, x.failed, pane.CurrentDisplaySettings()}, true }, x.build)
+	x.loading = true
+	fp.host.Push(func() (any, bool) {
+		return []any{x.openSeq, x.loading, x.loadFailed, pane.CurrentDisplaySettings()}, true
+	}, x.build)
 	x.open(folder)
 }
 
 // open lists a folder in the background. Taps on the old listing are ignored until it is done.
 func (x *browsePage) open(folder string) {
-	x.busy, x.failed = true, false
+	x.loading, x.loadFailed = true, false
 	x.openSeq++
 	seq := x.openSeq
 	go func() {
@@ -84,7 +86,7 @@ func (x *browsePage) open(folder string) {
 			if x.openSeq != seq {
 				return // another folder was opened meanwhile
 			}
-			x.busy, x.failed = false, err != nil
+			x.loading, x.loadFailed = false, err != nil
 			if err == nil {
 				x.listing, x.selected = l, map[int]bool{}
 				x.picker.LastFolder = l.Path
@@ -108,9 +110,9 @@ func (x *browsePage) build() fyne.CanvasObject {
 	}
 	objects := []fyne.CanvasObject{widget.Flow(8, places...)}
 	switch {
-	case x.busy:
+	case x.loading:
 		objects = append(objects, widget.NewText(i18n.T("common.loading"), widget.StyleSecondary))
-	case x.failed:
+	case x.loadFailed:
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.T("files.failed"), "", nil))
 		fallthrough
 	default:
@@ -124,7 +126,7 @@ func (x *browsePage) build() fyne.CanvasObject {
 	}
 	fp := x.picker
 	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("common.cancel"), widget.Outlined, fp.host.Back)}
-	if x.multiple {
+	if x.multiSelect {
 		buttons = append(buttons, widget.NewButton(i18n.T("files.all"), widget.Outlined, x.toggleAll), x.addButton)
 	}
 	return pane.FormLayout(i18n.T("files.choose"), fp.host.Back, widget.Flow(theme.Gap, buttons...), objects...)
@@ -138,10 +140,10 @@ func (x *browsePage) refresh() {
 		rows = append(rows, sortable.Row{ID: id, Card: card})
 	}
 	if x.listing.Parent != "" {
-		row("up", widget.CardData{Badge: widget.Badge{Icon: icons.ArrowUp}, Title: i18n.T("files.up"), Chevron: true})
+		row("up", widget.CardData{Badge: widget.Badge{Icon: icons.ArrowUp}, Title: i18n.T("files.up"), ShowChevron: true})
 	}
 	for n, p := range x.listing.Folders {
-		row("d"+strconv.Itoa(n), widget.CardData{Badge: widget.Badge{Icon: icons.FolderOpen}, Title: p.Name, Chevron: true})
+		row("d"+strconv.Itoa(n), widget.CardData{Badge: widget.Badge{Icon: icons.FolderOpen}, Title: p.Name, ShowChevron: true})
 	}
 	for n, f := range x.listing.Files {
 		card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: f.File.Name, Subtitle: i18n.JoinDots(i18n.Bytes(f.File.Size), i18n.ShortDate(f.Modified)), Selected: x.selected[n]}
@@ -159,7 +161,7 @@ func (x *browsePage) refresh() {
 func (x *browsePage) onTap(id string) {
 	n, err := strconv.Atoi(id[1:])
 	switch {
-	case x.busy:
+	case x.loading:
 	case id == "up":
 		x.open(x.listing.Parent)
 	case err != nil:
@@ -167,7 +169,7 @@ func (x *browsePage) onTap(id string) {
 		x.open(x.listing.Folders[n].Path)
 	case id[0] == 'f' && n < len(x.listing.Files):
 		x.selected[n] = !x.selected[n]
-		if !x.multiple {
+		if !x.multiSelect {
 			x.confirm()
 			return
 		}

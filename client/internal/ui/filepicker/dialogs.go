@@ -20,15 +20,15 @@ func (Dialogs) CanPickFolder() bool {
 }
 
 // PickFolder implements Files.
-func (d Dialogs) PickFolder(chosen func([]admin.File)) {
+func (d Dialogs) PickFolder(onChosen func([]admin.File)) {
 	open := dialog.NewFolderOpen(func(folder fyne.ListableURI, err error) {
 		if err != nil || folder == nil {
-			chosen(nil)
+			onChosen(nil)
 			return
 		}
 		uris, err := folder.List()
 		if err != nil {
-			chosen(nil)
+			onChosen(nil)
 			return
 		}
 		var files []admin.File
@@ -37,7 +37,7 @@ func (d Dialogs) PickFolder(chosen func([]admin.File)) {
 				files = append(files, FromURI(u))
 			}
 		}
-		chosen(files)
+		onChosen(files)
 	}, d.Window)
 	open.Resize(d.Window.Canvas().Size())
 	open.Show()

@@ -19,7 +19,7 @@ import (
 const blobChunkSize = 1 << 20
 
 // Pick implements Files with the browser's file dialog, which allows multiple selection.
-func (d Dialogs) Pick(chosen func([]admin.File)) {
+func (d Dialogs) Pick(onChosen func([]admin.File)) {
 	input := js.Global().Get("document").Call("createElement", "input")
 	input.Set("type", "file")
 	input.Set("multiple", true)
@@ -28,7 +28,7 @@ func (d Dialogs) Pick(chosen func([]admin.File)) {
 	end := func(files []admin.File) {
 		change.Release()
 		cancel.Release()
-		mainthread.Do(func() { chosen(files) })
+		mainthread.Do(func() { onChosen(files) })
 	}
 	change = js.FuncOf(func(js.Value, []js.Value) any {
 		list := input.Get("files")
@@ -76,10 +76,10 @@ type blobReader struct {
 var errBlobRead = errors.New("browser cannot read the file")
 
 // ReadAt implements io.ReaderAt, which archives need. It blocks like Read.
-func (r *blobReader) ReadAt(p []byte, at int64) (n int, err error) {
+func (r *blobReader) ReadAt(p []byte, offset int64) (n int, err error) {
 	for n < len(p) {
-		if from := at + int64(n) - r.offset + int64(len(r.chunk)); from < 0 || from >= int64(len(r.chunk)) {
-			if r.offset = at + int64(n); r.offset >= r.size {
+		if from := offset + int64(n) - r.offset + int64(len(r.chunk)); from < 0 || from >= int64(len(r.chunk)) {
+			if r.offset = offset + int64(n); r.offset >= r.size {
 				r.chunk = nil
 				return n, io.EOF
 			}
@@ -87,7 +87,7 @@ func (r *blobReader) ReadAt(p []byte, at int64) (n int, err error) {
 				return n, err
 			}
 		}
-		n += copy(p[n:], r.chunk[at+int64(n)-r.offset+int64(len(r.chunk)):])
+		n += copy(p[n:], r.chunk[offset+int64(n)-r.offset+int64(len(r.chunk)):])
 	}
 	return n, nil
 }
@@ -135,7 +135,6 @@ func (r *blobReader) readChunk() error {
 	return nil
 }
 
-// Close implements io.Closer.
 func (r *blobReader) Close() error {
 	r.closed, r.chunk = true, nil
 	return nil

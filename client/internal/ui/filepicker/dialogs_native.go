@@ -12,15 +12,15 @@ import (
 )
 
 // Pick implements Files. Fyne's dialog can select only one file.
-func (d Dialogs) Pick(chosen func([]admin.File)) {
+func (d Dialogs) Pick(onChosen func([]admin.File)) {
 	open := dialog.NewFileOpen(func(r fyne.URIReadCloser, err error) {
 		if err != nil || r == nil {
-			chosen(nil)
+			onChosen(nil)
 			return
 		}
 		uri := r.URI()
 		_ = r.Close() // the file is reopened for each upload attempt
-		chosen([]admin.File{FromURI(uri)})
+		onChosen([]admin.File{FromURI(uri)})
 	}, d.Window)
 	open.SetFilter(supportedFileFilter{})
 	open.Resize(d.Window.Canvas().Size())
@@ -30,7 +30,6 @@ func (d Dialogs) Pick(chosen func([]admin.File)) {
 // supportedFileFilter limits the file dialog to supported files.
 type supportedFileFilter struct{}
 
-// Matches implements storage.FileFilter.
 func (supportedFileFilter) Matches(u fyne.URI) bool { return IsSupported(u.Name()) }
 
 // fileSize returns the size of a local file in bytes, or -1 if u is not a local file.

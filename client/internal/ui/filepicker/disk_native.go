@@ -33,7 +33,6 @@ func (Dialogs) Browser() FileBrowser {
 // diskBrowser is a FileBrowser for the local file system.
 type diskBrowser struct{ home string }
 
-// Roots implements FileBrowser.
 func (d diskBrowser) Roots() []Folder {
 	var out []Folder
 	add := func(name, path string) {
@@ -50,7 +49,7 @@ func (d diskBrowser) Roots() []Folder {
 		}
 		add(i18n.T("files.home"), d.home)
 	}
-	for _, path := range drives(filepath.Base(d.home)) {
+	for _, path := range driveMountPoints(filepath.Base(d.home)) {
 		name := filepath.Base(path)
 		if runtime.GOOS == "windows" {
 			name = path
@@ -60,8 +59,8 @@ func (d diskBrowser) Roots() []Folder {
 	return out
 }
 
-// drives returns the likely mount points of USB sticks and other drives.
-func drives(user string) []string {
+// driveMountPoints returns the likely mount points of USB sticks and other drives.
+func driveMountPoints(user string) []string {
 	var out []string
 	if runtime.GOOS == "windows" {
 		for c := 'C'; c <= 'Z'; c++ {
@@ -78,7 +77,6 @@ func drives(user string) []string {
 	return out
 }
 
-// List implements FileBrowser.
 func (d diskBrowser) List(folder string) (Listing, error) {
 	l := Listing{Path: folder}
 	if parent := filepath.Dir(folder); parent != folder {

@@ -28,23 +28,23 @@ func New(host *pane.Host, files Files) *Picker { return &Picker{Files: files, ho
 // CanDrop reports whether files can be dropped on the window.
 func CanDrop() bool { return !fyne.CurrentDevice().IsMobile() && !fyne.CurrentDevice().IsBrowser() }
 
-// PickFiles lets the user choose files. chosen is called with the selection, which may be empty, unless the user
+// PickFiles lets the user choose files. onChosen is called with the selection, which may be empty, unless the user
 // leaves the page.
-func (fp *Picker) PickFiles(many bool, chosen func([]admin.File)) {
+func (fp *Picker) PickFiles(multiple bool, onChosen func([]admin.File)) {
 	if b := fp.Files.Browser(); b != nil {
-		fp.browse(&browsePage{source: b, multiple: many, onChosen: chosen})
+		fp.browse(&browsePage{source: b, multiSelect: multiple, onChosen: onChosen})
 		return
 	}
-	fp.Files.Pick(chosen)
+	fp.Files.Pick(onChosen)
 }
 
 // PickFolder is like PickFiles, but selects all files of a folder.
-func (fp *Picker) PickFolder(chosen func([]admin.File)) {
+func (fp *Picker) PickFolder(onChosen func([]admin.File)) {
 	if b := fp.Files.Browser(); b != nil {
-		fp.browse(&browsePage{source: b, multiple: true, selectAll: true, onChosen: chosen})
+		fp.browse(&browsePage{source: b, multiSelect: true, selectAll: true, onChosen: onChosen})
 		return
 	}
-	fp.Files.PickFolder(chosen)
+	fp.Files.PickFolder(onChosen)
 }
 
 // MaxFiles limits the number of files accepted at once. File choosers do not apply it, so that the caller can report
@@ -56,11 +56,11 @@ func IsSupported(name string) bool {
 	return admin.IsZip(name) || strings.EqualFold(filepath.Ext(name), ".pdf") || admin.IsConvertible(name)
 }
 
-// UnpackArchives replaces archives by their contents and calls then with the files and the rejected names, unless the
-// screen was closed meanwhile. The last argument of then names an archive that cannot be opened and the reason.
-func (fp *Picker) UnpackArchives(files []admin.File, rejected []string, then func(files []admin.File, rejected []string, problem string)) {
+// UnpackArchives replaces archives by their contents and calls done with the files and the rejected names, unless the
+// screen was closed meanwhile. errorText names an archive that cannot be opened and the reason.
+func (fp *Picker) UnpackArchives(files []admin.File, rejected []string, done func(files []admin.File, rejected []string, errorText string)) {
 	if !slices.ContainsFunc(files, func(f admin.File) bool { return admin.IsZip(f.Name) }) {
-		then(files, rejected, "")
+		done(files, rejected, "")
 		return
 	}
 	go func() {
@@ -83,17 +83,17 @@ func (fp *Picker) UnpackArchives(files []admin.File, rejected []string, then fun
 				}
 			}
 		}
-		fp.host.Lifecycle.Post(func() { then(out, rejected, problem) })
+		fp.host.Lifecycle.Post(func() { done(out, rejected, problem) })
 	}()
 }
 
-// Files lets the user choose files on the device. chosen is called on the main goroutine, with no files if the user
+// Files lets the user choose files on the device. onChosen is called on the main goroutine, with no files if the user
 // cancels.
 type Files interface {
 	// Pick selects one file, or several if the device's dialog supports that.
-	Pick(chosen func([]admin.File))
+	Pick(onChosen func([]admin.File))
 	// PickFolder selects all supported files of a folder.
-	PickFolder(chosen func([]admin.File))
+	PickFolder(onChosen func([]admin.File))
 	// CanPickFolder reports whether PickFolder is available.
 	CanPickFolder() bool
 	// Browser returns the source for the built-in file chooser, or nil if Pick should be used instead.

@@ -22,7 +22,7 @@ type fileViewer struct {
 	fileName string
 	load     func() (d display.Document, err error)
 	scroll   *widget.Scroll
-	page     *pageview.PageView
+	pageView *pageview.PageView
 	doc      display.Document
 	err      error
 }
@@ -30,19 +30,19 @@ type fileViewer struct {
 // Open shows a file under the given name. load is called on every update until it returns a document or a refusal
 // code.
 func Open(s *shell.Shell, name string, load func() (display.Document, error)) {
-	v := &fileViewer{shell: s, fileName: name, load: load, scroll: pane.NewScroll(), page: pageview.NewPageView()}
-	v.page.SetColorMode(s.Preferences().Paper)
-	v.page.OnTurn = v.turnTo
+	v := &fileViewer{shell: s, fileName: name, load: load, scroll: pane.NewScroll(), pageView: pageview.NewPageView()}
+	v.pageView.SetColorMode(s.Preferences().Paper)
+	v.pageView.OnTurn = v.turnTo
 	s.Push(v)
 }
 
 func (v *fileViewer) Model() any {
 	if v.doc == nil && v.err == nil {
 		if v.doc, v.err = v.load(); v.doc != nil {
-			v.page.SetSource(v.doc, 1)
+			v.pageView.SetSource(v.doc, 1)
 		}
 	}
-	return []any{v.doc != nil, device.ErrorCode(v.err), v.page.Page(), i18n.Current()}
+	return []any{v.doc != nil, device.ErrorCode(v.err), v.pageView.Page(), i18n.Current()}
 }
 
 func (v *fileViewer) Title() string { return v.fileName }
@@ -56,20 +56,20 @@ func (v *fileViewer) Draw() fyne.CanvasObject {
 	case v.doc == nil:
 		return widget.Frame(top, widget.EmptyState(icons.FileText, i18n.T("reader.loading"), "", nil), nil)
 	case v.doc.Pages() < 2:
-		return widget.Frame(top, v.page, nil)
+		return widget.Frame(top, v.pageView, nil)
 	}
-	page, pages := v.page.Page(), v.doc.Pages()
+	page, pages := v.pageView.Page(), v.doc.Pages()
 	back := widget.NewIconButton(icons.ChevronLeft, i18n.T("reader.previous"), func() { v.turnTo(page - 1) })
 	back.SetEnabled(page > 1)
 	on := widget.NewIconButton(icons.ChevronRight, i18n.T("reader.next"), func() { v.turnTo(page + 1) })
 	on.SetEnabled(page < pages)
 	foot := widget.Row(theme.Gap, 1, back, widget.NewText(i18n.T("approving.page", page, pages), widget.StyleStrong.Centered()), on)
-	return widget.Frame(top, v.page, widget.Column(0, widget.Divider(), widget.Inset(12, 4, foot)))
+	return widget.Frame(top, v.pageView, widget.Column(0, widget.Divider(), widget.Inset(12, 4, foot)))
 }
 
 func (v *fileViewer) turnTo(page int) {
 	if v.doc != nil && page >= 1 && page <= v.doc.Pages() {
-		v.page.SetPage(page)
+		v.pageView.SetPage(page)
 		v.shell.Redraw()
 	}
 }
@@ -77,12 +77,12 @@ func (v *fileViewer) turnTo(page int) {
 func (v *fileViewer) TypedKey(e *fyne.KeyEvent) {
 	switch e.Name {
 	case fyne.KeyRight, fyne.KeyPageDown:
-		v.turnTo(v.page.Page() + 1)
+		v.turnTo(v.pageView.Page() + 1)
 	case fyne.KeyLeft, fyne.KeyPageUp:
-		v.turnTo(v.page.Page() - 1)
+		v.turnTo(v.pageView.Page() - 1)
 	}
 }
 
-func (v *fileViewer) TypedRune(r rune) { v.page.TypedRune(r) }
+func (v *fileViewer) TypedRune(r rune) { v.pageView.TypedRune(r) }
 
-func (v *fileViewer) Close() { v.page.Close() }
+func (v *fileViewer) Close() { v.pageView.Close() }

@@ -12,17 +12,17 @@ import (
 func TestSubmittedFileCanBeRead(t *testing.T) {
 	f := screentest.FakeWithSubmissions()
 	f.Doc = &screentest.FakeDocument{PageCount: 3}
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Phone)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Phone)
 	if !s.TapIcon(i18n.T("handin.read")) {
 		t.Fatal("the submitted file has no read button")
 	}
 	v := s.Top().(*fileViewer)
 	s.TapIcon(i18n.T("reader.next"))
-	if v.fileName != "Đề án.docx" || v.page.Page() != 2 || !s.Shows(i18n.T("approving.page", 2, 3)) {
-		t.Errorf("%s, page %d", v.fileName, v.page.Page())
+	if v.fileName != "Đề án.docx" || v.pageView.Page() != 2 || !s.Shows(i18n.T("approving.page", 2, 3)) {
+		t.Errorf("%s, page %d", v.fileName, v.pageView.Page())
 	}
 	v.turnTo(4)
-	if v.page.Page() != 2 {
+	if v.pageView.Page() != 2 {
 		t.Error("the viewer turned past the last page")
 	}
 	s.Pop()

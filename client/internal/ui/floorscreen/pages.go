@@ -16,15 +16,15 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// push opens a page on top of the others. See pane.Stack.PushModel.
-func (c *Section) push(model func() (any, bool), build func() fyne.CanvasObject) {
+// pushPage opens a page on top of the open pages. See pane.Stack.PushModel.
+func (c *Section) pushPage(model func() (any, bool), build func() fyne.CanvasObject) {
 	c.stack.PushModel(model, build)
 }
 
-func (c *Section) back() { c.stack.Back() }
+func (c *Section) closeTopPage() { c.stack.Back() }
 
-func (c *Section) findInQueue(who meeting.PersonID) (speakers.QueueEntry, int) {
-	at := slices.IndexFunc(c.view.Queue, func(w speakers.QueueEntry) bool { return w.ID == who })
+func (c *Section) findInQueue(person meeting.PersonID) (speakers.QueueEntry, int) {
+	at := slices.IndexFunc(c.view.Queue, func(w speakers.QueueEntry) bool { return w.ID == person })
 	if at < 0 {
 		return speakers.QueueEntry{}, at
 	}
@@ -32,36 +32,36 @@ func (c *Section) findInQueue(who meeting.PersonID) (speakers.QueueEntry, int) {
 }
 
 // openQueueEntry opens the page with the actions for a waiting speaker.
-func (c *Section) openQueueEntry(who meeting.PersonID) {
-	c.push(func() (any, bool) {
-		w, at := c.findInQueue(who)
+func (c *Section) openQueueEntry(person meeting.PersonID) {
+	c.pushPage(func() (any, bool) {
+		w, at := c.findInQueue(person)
 		return []any{w, at, c.view.CanGiveFloor}, at >= 0
 	}, func() fyne.CanvasObject {
-		w, at := c.findInQueue(who)
+		w, at := c.findInQueue(person)
 		objects := []fyne.CanvasObject{widget.NewText(w.Name, widget.StyleHeading), widget.NewText(joinLines(w.Position, speakingSummary(w.SpeakingStats)), widget.StyleSecondary)}
 		if c.view.CanGiveFloor {
 			objects = append(objects,
-				widget.NewButton(i18n.T("floor.invite_short"), widget.Filled, func() { c.closePagesWithResult(c.actions.GiveFloor(c.id, who, false)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Hand),
-				widget.NewButton(i18n.T("floor.invite_present"), widget.Outlined, func() { c.closePagesWithResult(c.actions.GiveFloor(c.id, who, true)) }).WithIcon(icons.Presentation))
+				widget.NewButton(i18n.T("floor.invite_short"), widget.Filled, func() { c.closePagesWithResult(c.actions.GiveFloor(c.meetingID, person, false)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Hand),
+				widget.NewButton(i18n.T("floor.invite_present"), widget.Outlined, func() { c.closePagesWithResult(c.actions.GiveFloor(c.meetingID, person, true)) }).WithIcon(icons.Presentation))
 			if at > 0 {
 				first := c.view.Queue[0].ID
-				objects = append(objects, widget.NewButton(i18n.T("floor.first"), widget.Outlined, func() { c.closePagesWithResult(c.actions.MoveInQueue(c.id, who, first)) }).WithIcon(icons.ArrowUp))
+				objects = append(objects, widget.NewButton(i18n.T("floor.first"), widget.Outlined, func() { c.closePagesWithResult(c.actions.MoveInQueue(c.meetingID, person, first)) }).WithIcon(icons.ArrowUp))
 			}
 		}
-		objects = append(objects, widget.NewButton(i18n.T("floor.drop"), widget.Outlined, func() { c.closePagesWithResult(c.actions.WithdrawFloorRequest(c.id, who)) }).WithIcon(icons.X))
-		return pane.FormLayout(i18n.T("floor.title"), c.back, nil, objects...)
+		objects = append(objects, widget.NewButton(i18n.T("floor.drop"), widget.Outlined, func() { c.closePagesWithResult(c.actions.WithdrawFloorRequest(c.meetingID, person)) }).WithIcon(icons.X))
+		return pane.FormLayout(i18n.T("floor.title"), c.closeTopPage, nil, objects...)
 	})
 }
 
 // openAddSpeaker opens a page for adding a person who raised a hand to the queue.
 func (c *Section) openAddSpeaker() {
-	c.push(func() (any, bool) { return c.actions.FloorPeople(c.id), c.view.Item != "" }, func() fyne.CanvasObject {
+	c.pushPage(func() (any, bool) { return c.actions.FloorPeople(c.meetingID), c.view.Item != "" }, func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("floor.enter_help"), widget.StyleSecondary)}
-		for _, p := range c.actions.FloorPeople(c.id) {
+		for _, p := range c.actions.FloorPeople(c.meetingID) {
 			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.Position, Compact: true},
-				func() { c.closePagesWithResult(c.actions.RequestFloor(c.id, p.ID, floor.NewPoint)) }))
+				func() { c.closePagesWithResult(c.actions.RequestFloor(c.meetingID, p.ID, floor.NewPoint)) }))
 		}
-		return pane.FormLayout(i18n.T("floor.enter"), c.back, nil, objects...)
+		return pane.FormLayout(i18n.T("floor.enter"), c.closeTopPage, nil, objects...)
 	})
 }
 
@@ -74,7 +74,7 @@ var (
 // openOptions opens the page that sets the time limit, the queue order, and whether requests and questions are
 // accepted.
 func (c *Section) openOptions() {
-	c.push(func() (any, bool) {
+	c.pushPage(func() (any, bool) {
 		return []any{c.view.SortOrder, c.view.TimeLimit, c.view.Closed, c.questionsView.Enabled}, c.view.CanGiveFloor
 	}, func() fyne.CanvasObject {
 		v := c.view
@@ -85,15 +85,15 @@ func (c *Section) openOptions() {
 		}
 		each[0] = i18n.T("floor.no_limit")
 		list := input.NewChoice([]string{i18n.T("floor.list_open"), i18n.T("floor.list_closed")}, map[bool]int{true: 1}[v.Closed],
-			func(i int) { c.handleResult(c.actions.CloseFloor(c.id, i == 1)) })
-		return pane.FormLayout(i18n.T("floor.title"), c.back, nil,
+			func(i int) { c.handleResult(c.actions.CloseFloor(c.meetingID, i == 1)) })
+		return pane.FormLayout(i18n.T("floor.title"), c.closeTopPage, nil,
 			widget.NewText(i18n.T("floor.each"), widget.StyleStrong),
-			input.NewChoice(each, slices.Index(timeLimits, v.TimeLimit), func(i int) { c.actions.SetSpeechTimeLimit(c.id, timeLimits[i]); c.handleResult(nil) }),
+			input.NewChoice(each, slices.Index(timeLimits, v.TimeLimit), func(i int) { c.actions.SetSpeechTimeLimit(c.meetingID, timeLimits[i]); c.handleResult(nil) }),
 			widget.NewText(i18n.T("floor.order"), widget.StyleStrong),
-			input.NewChoice(orders, slices.Index(queueOrders, v.SortOrder), func(i int) { c.handleResult(c.actions.SortQueue(c.id, queueOrders[i])) }),
+			input.NewChoice(orders, slices.Index(queueOrders, v.SortOrder), func(i int) { c.handleResult(c.actions.SortQueue(c.meetingID, queueOrders[i])) }),
 			widget.NewText(i18n.T("floor.list"), widget.StyleStrong), list,
 			widget.NewText(i18n.T("question.title"), widget.StyleStrong),
 			input.NewChoice([]string{i18n.T("question.off"), i18n.T("question.on")}, map[bool]int{true: 1}[c.questionsView.Enabled],
-				func(i int) { c.handleResult(c.actions.SetQuestionsEnabled(c.id, i == 1)) }))
+				func(i int) { c.handleResult(c.actions.SetQuestionsEnabled(c.meetingID, i == 1)) }))
 	})
 }

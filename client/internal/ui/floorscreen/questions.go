@@ -16,11 +16,11 @@ import (
 
 // QuestionActions is the part of the speaker service that the list of questions uses.
 type QuestionActions interface {
-	Questions(meeting string) speakers.QuestionsView
-	WithdrawQuestion(meeting string, q floor.QuestionID) error
-	CallQuestion(meeting string, q floor.QuestionID) error
-	MarkQuestionAnswered(meeting string, q floor.QuestionID) error
-	SetQuestionsEnabled(meeting string, on bool) error
+	Questions(meetingID string) speakers.QuestionsView
+	WithdrawQuestion(meetingID string, q floor.QuestionID) error
+	CallQuestion(meetingID string, q floor.QuestionID) error
+	MarkQuestionAnswered(meetingID string, q floor.QuestionID) error
+	SetQuestionsEnabled(meetingID string, enabled bool) error
 }
 
 // maxQuestionPreviewRunes limits the question text in the list. The question's page shows the full text.
@@ -40,7 +40,7 @@ func (c *Section) buildQuestions() []fyne.CanvasObject {
 	}
 	out := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("question.waiting", len(c.questionsView.Rows)), widget.StyleStrong.Colored(theme.Secondary))}
 	for _, q := range c.questionsView.Rows {
-		data := widget.CardData{Title: previewText(q.Text), Subtitle: i18n.T("question.from_to", q.Asker.Name, q.To.Name), Chevron: true, Compact: true}
+		data := widget.CardData{Title: previewText(q.Text), Subtitle: i18n.T("question.from_to", q.Asker.Name, q.To.Name), ShowChevron: true, Compact: true}
 		if q.Answering {
 			data.Chips = []*widget.Chip{widget.NewChip(i18n.T("question.answering"), widget.ChipLive)}
 		}
@@ -58,18 +58,18 @@ func (c *Section) openQuestion(id floor.QuestionID) {
 		}
 		return c.questionsView.Rows[at], true
 	}
-	c.push(func() (any, bool) { return find() }, func() fyne.CanvasObject {
+	c.pushPage(func() (any, bool) { return find() }, func() fyne.CanvasObject {
 		q, _ := find()
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("question.from_to", q.Asker.Name, q.To.Name), widget.StyleSecondary), widget.NewText(q.Text, widget.StyleLead)}
 		settle := widget.Outlined
 		if q.Answering {
 			settle = widget.Filled
 		} else if q.CanCall {
-			objects = append(objects, widget.NewButton(i18n.T("question.call", q.To.Name), widget.Filled, func() { c.closePagesWithResult(c.actions.CallQuestion(c.id, id)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Hand))
+			objects = append(objects, widget.NewButton(i18n.T("question.call", q.To.Name), widget.Filled, func() { c.closePagesWithResult(c.actions.CallQuestion(c.meetingID, id)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Hand))
 		}
 		objects = append(objects,
-			widget.NewButton(i18n.T("question.settle"), settle, func() { c.closePagesWithResult(c.actions.MarkQuestionAnswered(c.id, id)) }).WithIcon(icons.Check),
-			widget.NewButton(i18n.T("floor.drop"), widget.Outlined, func() { c.closePagesWithResult(c.actions.WithdrawQuestion(c.id, id)) }).WithIcon(icons.X))
-		return pane.FormLayout(i18n.T("question.title"), c.back, nil, objects...)
+			widget.NewButton(i18n.T("question.settle"), settle, func() { c.closePagesWithResult(c.actions.MarkQuestionAnswered(c.meetingID, id)) }).WithIcon(icons.Check),
+			widget.NewButton(i18n.T("floor.drop"), widget.Outlined, func() { c.closePagesWithResult(c.actions.WithdrawQuestion(c.meetingID, id)) }).WithIcon(icons.X))
+		return pane.FormLayout(i18n.T("question.title"), c.closeTopPage, nil, objects...)
 	})
 }

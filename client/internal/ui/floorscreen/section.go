@@ -20,17 +20,17 @@ import (
 
 // Actions is the part of the speaker service that the speaker queue uses.
 type Actions interface {
-	Floor(meeting string) speakers.FloorView
-	FloorPeople(meeting string) []device.PersonRow
-	RequestFloor(meeting string, who meeting.PersonID, kind floor.Kind) error
-	WithdrawFloorRequest(meeting string, who meeting.PersonID) error
-	GiveFloor(meeting string, who meeting.PersonID, present bool) error
-	ExtendFloor(meeting string, by time.Duration) error
-	EndFloor(meeting string, who meeting.PersonID) error
-	MoveInQueue(meeting string, who, before meeting.PersonID) error
-	SortQueue(meeting string, by floor.Sorting) error
-	CloseFloor(meeting string, on bool) error
-	SetSpeechTimeLimit(meeting string, each time.Duration)
+	Floor(meetingID string) speakers.FloorView
+	FloorPeople(meetingID string) []device.PersonRow
+	RequestFloor(meetingID string, person meeting.PersonID, kind floor.Kind) error
+	WithdrawFloorRequest(meetingID string, person meeting.PersonID) error
+	GiveFloor(meetingID string, person meeting.PersonID, asPresenter bool) error
+	ExtendFloor(meetingID string, extra time.Duration) error
+	EndFloor(meetingID string, person meeting.PersonID) error
+	MoveInQueue(meetingID string, person, before meeting.PersonID) error
+	SortQueue(meetingID string, order floor.Sorting) error
+	CloseFloor(meetingID string, enabled bool) error
+	SetSpeechTimeLimit(meetingID string, limit time.Duration)
 	QuestionActions
 }
 
@@ -43,40 +43,40 @@ const collapsedQueueLength = 5
 // Section is the speaker queue section of the chair's console. All methods must be called on the main goroutine.
 type Section struct {
 	actions       Actions
-	id            string
+	meetingID     string
 	stack         *pane.Stack
-	part          *pane.Component
+	component     *pane.Component
 	view          speakers.FloorView
 	questionsView speakers.QuestionsView
 	lastErr       error
-	expanded      bool // list the whole queue
-	// clock is updated in place, because rebuilding the section every second would cancel a tap in progress.
-	clock *widget.Chip
+	queueExpanded bool // list the whole queue
+	// speakerClockChip is updated in place, because rebuilding the section every second would cancel a tap in
+	// progress.
+	speakerClockChip *widget.Chip
 }
 
 // NewSection creates the speaker queue section for a meeting.
-func NewSection(actions Actions, id string) *Section {
-	return &Section{actions: actions, id: id, part: pane.NewComponent(), clock: widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)}
+func NewSection(actions Actions, meetingID string) *Section {
+	return &Section{actions: actions, meetingID: meetingID, component: pane.NewComponent(), speakerClockChip: widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)}
 }
 
 // Attach sets the stack on which the section opens its pages.
 func (c *Section) Attach(stack *pane.Stack) { c.stack = stack }
 
 // Object returns the content to place in the console.
-func (c *Section) Object() fyne.CanvasObject { return c.part.Object() }
+func (c *Section) Object() fyne.CanvasObject { return c.component.Object() }
 
 // Close does nothing; the section holds no resources.
 func (c *Section) Close() {}
 
 // Refresh updates the section from the controller and reports whether anything was rebuilt.
 func (c *Section) Refresh() bool {
-	c.view, c.questionsView = c.actions.Floor(c.id), c.actions.Questions(c.id)
-	c.clock.Set(speakerClock(c.view.Speaker))
-	return c.part.Show([]any{withoutTimes(c.view), c.questionsView, device.ErrorCode(c.lastErr), c.expanded}, c.build)
+	c.view, c.questionsView = c.actions.Floor(c.meetingID), c.actions.Questions(c.meetingID)
+	c.speakerClockChip.Set(speakerClock(c.view.Speaker))
+	return c.component.Show([]any{withoutSpeakerTimes(c.view), c.questionsView, device.ErrorCode(c.lastErr), c.queueExpanded}, c.build)
 }
 
-// withoutTimes returns v without the speaker's elapsed and remaining time.
-func withoutTimes(v speakers.FloorView) speakers.FloorView {
+func withoutSpeakerTimes(v speakers.FloorView) speakers.FloorView {
 	v.Speaker.Elapsed, v.Speaker.Remaining = 0, 0
 	return v
 }
@@ -133,12 +133,12 @@ func (c *Section) buildSpeaker() []fyne.CanvasObject {
 		return nil
 	}
 	out := []fyne.CanvasObject{
-		widget.Row(8, 0, widget.NewText(i18n.T("floor.speaks"), widget.StyleStrong.Colored(theme.Accent)), c.clock),
+		widget.Row(8, 0, widget.NewText(i18n.T("floor.speaks"), widget.StyleStrong.Colored(theme.Accent)), c.speakerClockChip),
 		widget.Column(0, widget.NewText(s.Name, widget.StyleHeading), widget.NewText(s.Position, widget.StyleSecondary))}
 	if c.view.CanGiveFloor {
-		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("floor.end"), widget.Outlined, func() { c.handleResult(c.actions.EndFloor(c.id, s.ID)) })}
+		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("floor.end"), widget.Outlined, func() { c.handleResult(c.actions.EndFloor(c.meetingID, s.ID)) })}
 		if s.Limited {
-			buttons = append(buttons, widget.NewButton(i18n.T("floor.extend", int(speechExtension/time.Minute)), widget.Outlined, func() { c.handleResult(c.actions.ExtendFloor(c.id, speechExtension)) }))
+			buttons = append(buttons, widget.NewButton(i18n.T("floor.extend", int(speechExtension/time.Minute)), widget.Outlined, func() { c.handleResult(c.actions.ExtendFloor(c.meetingID, speechExtension)) }))
 		}
 		out = append(out, widget.Flow(8, buttons...))
 	}
@@ -156,26 +156,26 @@ func (c *Section) buildQueue() []fyne.CanvasObject {
 		return append(out, widget.NewText(i18n.T("floor.none"), widget.StyleSecondary))
 	}
 	if next := v.Queue[0]; v.CanGiveFloor {
-		out = append(out, widget.NewButton(i18n.T("floor.invite", next.Name), widget.Outlined, func() { c.handleResult(c.actions.GiveFloor(c.id, next.ID, false)) }).
+		out = append(out, widget.NewButton(i18n.T("floor.invite", next.Name), widget.Outlined, func() { c.handleResult(c.actions.GiveFloor(c.meetingID, next.ID, false)) }).
 			WithHeight(widget.HeightLarge).WithIcon(icons.Hand).WithPressGuard())
 	}
 	rows := v.Queue
-	if !c.expanded && len(rows) > collapsedQueueLength+1 {
+	if !c.queueExpanded && len(rows) > collapsedQueueLength+1 {
 		rows = rows[:collapsedQueueLength]
 	}
 	for i, w := range rows {
 		out = append(out, widget.NewCard(queueCardData(i, w), func() { c.openQueueEntry(w.ID) }))
 	}
 	if n := len(v.Queue) - len(rows); n > 0 {
-		out = append(out, widget.NewButton(i18n.T("floor.others", n), widget.Plain, func() { c.expanded = true; c.Refresh() }))
+		out = append(out, widget.NewButton(i18n.T("floor.others", n), widget.Plain, func() { c.queueExpanded = true; c.Refresh() }))
 	}
 	return out
 }
 
-func queueCardData(i int, w speakers.QueueEntry) widget.CardData {
-	data := widget.CardData{Badge: widget.Badge{Text: i18n.Number(i + 1)}, Title: w.Name, Subtitle: joinLines(w.Position, speakingSummary(w.SpeakingStats)), Chevron: true, Compact: true}
-	if w.Kind != floor.NewPoint {
-		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("floor.kind."+string(w.Kind)), widget.ChipAccent)}
+func queueCardData(index int, entry speakers.QueueEntry) widget.CardData {
+	data := widget.CardData{Badge: widget.Badge{Text: i18n.Number(index + 1)}, Title: entry.Name, Subtitle: joinLines(entry.Position, speakingSummary(entry.SpeakingStats)), ShowChevron: true, Compact: true}
+	if entry.Kind != floor.NewPoint {
+		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("floor.kind."+string(entry.Kind)), widget.ChipAccent)}
 	}
 	return data
 }

@@ -17,23 +17,23 @@ import (
 // report its height for a given width.
 type paragraph struct {
 	fynewidget.BaseWidget
-	words [][]run // a word has several runs if its style changes, as before a comma
+	words [][]textRun // a word has several runs if its style changes, as before a comma
 	// runs caches the result of wrap for width and lineHeight.
-	runs              []run
+	runs              []textRun
 	width, lineHeight float32
 }
 
-// run is text in one style on one line.
-type run struct {
+// textRun is text in one style on one line.
+type textRun struct {
 	text  string
 	style widget.Style
 	x, y  float32
 }
 
-func (r run) width() float32 { return r.style.Measure(r.text).Width }
+func (r textRun) width() float32 { return r.style.Measure(r.text).Width }
 
 func newParagraph(spans []guide.Span) *paragraph {
-	p := &paragraph{words: [][]run{nil}}
+	p := &paragraph{words: [][]textRun{nil}}
 	for _, s := range spans {
 		style := widget.Style{Bold: s.Bold}
 		if s.Code {
@@ -44,7 +44,7 @@ func newParagraph(spans []guide.Span) *paragraph {
 				p.words = append(p.words, nil)
 			}
 			if last := len(p.words) - 1; text != "" {
-				p.words[last] = append(p.words[last], run{text: text, style: style})
+				p.words[last] = append(p.words[last], textRun{text: text, style: style})
 			}
 		}
 	}
@@ -53,14 +53,14 @@ func newParagraph(spans []guide.Span) *paragraph {
 }
 
 // wrap positions the text within width. It breaks lines at spaces, and within a word only if that is wider than a line.
-func (p *paragraph) wrap(width float32) []run {
+func (p *paragraph) wrap(width float32) []textRun {
 	lineHeight := widget.StyleBody.Measure("Ặg").Height
 	if width == p.width && lineHeight == p.lineHeight {
 		return p.runs
 	}
 	p.runs, p.width, p.lineHeight = nil, width, lineHeight
 	var x, y float32
-	place := func(parts []run, space string) {
+	place := func(parts []textRun, space string) {
 		gap := widget.StyleBody.Measure(space).Width
 		if x > 0 && x+gap+totalWidth(parts) > width {
 			x, y, gap = 0, y+lineHeight, 0
@@ -74,7 +74,7 @@ func (p *paragraph) wrap(width float32) []run {
 				} else {
 					gap = 0
 				}
-				p.runs = append(p.runs, run{part.text, part.style, x + gap, y})
+				p.runs = append(p.runs, textRun{part.text, part.style, x + gap, y})
 			}
 			x, gap, space = x+gap+part.width(), 0, ""
 		}
@@ -87,7 +87,7 @@ func (p *paragraph) wrap(width float32) []run {
 		space := " "
 		for _, part := range word {
 			for _, r := range part.text {
-				place([]run{{text: string(r), style: part.style}}, space)
+				place([]textRun{{text: string(r), style: part.style}}, space)
 				space = ""
 			}
 		}
@@ -95,14 +95,13 @@ func (p *paragraph) wrap(width float32) []run {
 	return p.runs
 }
 
-func totalWidth(runs []run) (width float32) {
+func totalWidth(runs []textRun) (width float32) {
 	for _, r := range runs {
 		width += r.width()
 	}
 	return width
 }
 
-// HeightFor implements widget.Wrapping.
 func (p *paragraph) HeightFor(width float32) float32 {
 	if runs := p.wrap(width); len(runs) > 0 {
 		return runs[len(runs)-1].y + p.lineHeight
@@ -110,7 +109,6 @@ func (p *paragraph) HeightFor(width float32) float32 {
 	return 0
 }
 
-// CreateRenderer implements fyne.Widget.
 func (p *paragraph) CreateRenderer() fyne.WidgetRenderer {
 	r := &render.Renderer{Size: p.Size, OnRefresh: func() {}}
 	r.OnLayout = func(size fyne.Size) {

@@ -23,7 +23,7 @@ const maxTextWidth = 720
 // View is the scrolling text of one guide.
 type View struct {
 	fynewidget.BaseWidget
-	file          string
+	guideFile     string
 	scroll        *widget.Scroll
 	headings      map[string]fyne.CanvasObject // by anchor
 	pendingAnchor string                       // shown as soon as the view has a size
@@ -32,9 +32,9 @@ type View struct {
 
 // New creates a View that starts at the given position. It follows links within the guide itself, and calls onOpen for
 // links to other guides.
-func New(at guide.Link, onOpen func(guide.Link)) *View {
-	v := &View{file: at.File, headings: map[string]fyne.CanvasObject{}, pendingAnchor: at.Anchor, onOpen: onOpen}
-	g := guide.Find(at.File)
+func New(link guide.Link, onOpen func(guide.Link)) *View {
+	v := &View{guideFile: link.File, headings: map[string]fyne.CanvasObject{}, pendingAnchor: link.Anchor, onOpen: onOpen}
+	g := guide.Find(link.File)
 	objects := []fyne.CanvasObject{widget.NewText(g.Title, widget.StyleHeading)}
 	for _, b := range g.Blocks {
 		objects = append(objects, v.buildBlock(b))
@@ -73,8 +73,8 @@ func (v *View) buildText(spans []guide.Span) fyne.CanvasObject {
 		if s.Link.File != "" {
 			label := []rune(s.Text)
 			label[0] = unicode.ToUpper(label[0])
-			button := widget.NewButton(string(label), widget.Outlined, func() { v.follow(s.Link) })
-			if s.Link.File != v.file {
+			button := widget.NewButton(string(label), widget.Outlined, func() { v.followLink(s.Link) })
+			if s.Link.File != v.guideFile {
 				button.SetIcon(icons.BookOpen)
 			}
 			button.OnFocus(func() { v.scroll.Reveal(button) })
@@ -107,8 +107,8 @@ func trimTrailingLinks(spans []guide.Span) []guide.Span {
 	return spans
 }
 
-func (v *View) follow(to guide.Link) {
-	if to.File != v.file {
+func (v *View) followLink(to guide.Link) {
+	if to.File != v.guideFile {
 		v.onOpen(to)
 		return
 	}
@@ -119,8 +119,8 @@ func (v *View) follow(to guide.Link) {
 	v.scrollBy(v.headings[to.Anchor].Position().Y - v.scroll.Offset.Y)
 }
 
-func (v *View) scrollBy(down float32) {
-	v.scroll.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -down)})
+func (v *View) scrollBy(dy float32) {
+	v.scroll.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -dy)})
 }
 
 // HandleKey scrolls for the up, down, page, Home and End keys.
@@ -133,7 +133,7 @@ func (v *View) HandleKey(e *fyne.KeyEvent) {
 func (v *View) Resize(size fyne.Size) {
 	v.BaseWidget.Resize(size)
 	if v.pendingAnchor != "" && size.Width > 0 && size.Height > 0 {
-		v.follow(guide.Link{File: v.file, Anchor: v.pendingAnchor})
+		v.followLink(guide.Link{File: v.guideFile, Anchor: v.pendingAnchor})
 		v.pendingAnchor = ""
 	}
 }

@@ -20,13 +20,13 @@ var (
 	light  = theme.Options{Mode: theme.Light}
 )
 
-func show(t *testing.T, at guide.Link, o theme.Options, size fyne.Size, onOpen func(guide.Link)) (*View, fyne.Canvas) {
+func showGuide(t *testing.T, link guide.Link, o theme.Options, size fyne.Size, onOpen func(guide.Link)) (*View, fyne.Canvas) {
 	t.Helper()
 	theme.Apply(test.NewTempApp(t), o)
 	w := test.NewTempWindow(t, nil)
 	w.SetPadded(false)
 	w.Resize(size)
-	v := New(at, onOpen)
+	v := New(link, onOpen)
 	w.SetContent(v)
 	return v, w.Canvas()
 }
@@ -45,7 +45,7 @@ func TestEveryGuideIsShownCompletelyWithoutMarkup(t *testing.T) {
 	squeeze := func(s string) string { return strings.ToLower(strings.Join(strings.Fields(s), "")) }
 	for _, g := range guide.All() {
 		t.Run(g.File, func(t *testing.T) {
-			_, c := show(t, guide.Link{File: g.File}, theme.Options{Scale: 2}, fyne.NewSize(320, 100_000), nil)
+			_, c := showGuide(t, guide.Link{File: g.File}, theme.Options{Scale: 2}, fyne.NewSize(320, 100_000), nil)
 			for _, problem := range uitest.LayoutProblems(c) {
 				t.Error(problem)
 			}
@@ -70,7 +70,7 @@ func TestEveryGuideIsShownCompletelyWithoutMarkup(t *testing.T) {
 	}
 }
 
-func tap(t *testing.T, c fyne.Canvas, label string) {
+func tapButton(t *testing.T, c fyne.Canvas, label string) {
 	t.Helper()
 	for _, e := range uitest.VisibleElements(c) {
 		if e.Kind == "widget.Button" && e.Text == label {
@@ -83,24 +83,24 @@ func tap(t *testing.T, c fyne.Canvas, label string) {
 
 func TestLinks(t *testing.T) {
 	var opened []guide.Link
-	_, c := show(t, guide.Link{File: guide.Secretary}, light, phone, func(to guide.Link) { opened = append(opened, to) })
-	tap(t, c, "Hướng dẫn quản trị")
+	_, c := showGuide(t, guide.Link{File: guide.Secretary}, light, phone, func(to guide.Link) { opened = append(opened, to) })
+	tapButton(t, c, "Hướng dẫn quản trị")
 	want := guide.Link{File: "quan-tri.md", Anchor: "cán-bộ-và-mã-pin"}
-	tap(t, c, "Biểu quyết")
+	tapButton(t, c, "Biểu quyết")
 	if !slices.Equal(opened, []guide.Link{want}) {
 		t.Errorf("opened %v, want only %v", opened, want)
 	}
 	if top := visibleLines(c)[:2]; !slices.Contains(top, "Chuẩn bị biểu quyết") {
 		t.Errorf("a link within the guide scrolled to %q", top)
 	}
-	_, c = show(t, want, light, phone, nil)
+	_, c = showGuide(t, want, light, phone, nil)
 	if top := visibleLines(c)[:2]; !slices.Contains(top, "Cán bộ và mã PIN") {
 		t.Errorf("the other guide starts at %q", top)
 	}
 }
 
 func TestKeysScroll(t *testing.T) {
-	v, _ := show(t, guide.Link{File: guide.Chair}, light, phone, nil)
+	v, _ := showGuide(t, guide.Link{File: guide.Chair}, light, phone, nil)
 	for _, step := range []struct {
 		key  fyne.KeyName
 		want float32
@@ -125,7 +125,7 @@ func TestScreenshots(t *testing.T) {
 		{"secretary-tablet", guide.Link{File: guide.Secretary}, light, tablet},
 	} {
 		uitest.AssertScreenshot(t, s.name, i18n.Vietnamese, s.options, s.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-			_, c := show(t, s.at, o, size, nil)
+			_, c := showGuide(t, s.at, o, size, nil)
 			return c
 		})
 	}

@@ -16,27 +16,27 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Area opens the screens of this package and holds what they depend on. Each screen embeds it.
+// Area opens the screens of this package and holds their dependencies. Each screen embeds the Area.
 type Area struct {
 	Shell *shell.Shell
 	Services
 
-	// Links to other areas, set by package app.
-	OpenAgenda           func(id string)
-	OpenSearchHit        func(id string, hit protocol.MeetingHit, phrase string)
-	OpenAllHits          func(id, phrase string)
+	// These callbacks lead to the screens of other packages. Package app sets them.
+	OpenAgenda           func(meetingID string)
+	OpenSearchHit        func(meetingID string, hit protocol.MeetingHit, phrase string)
+	OpenAllHits          func(meetingID, phrase string)
 	OpenToReadEntry      func(e agenda.ToReadEntry)
-	OpenSecretaryConsole func(id string) // nil if that console is not available
+	OpenSecretaryConsole func(meetingID string) // nil if that console is not available
 	UserButton           func() fyne.CanvasObject
-	AnswerButtons        func(id string, coming widget.ButtonKind, onAnswered func()) fyne.CanvasObject
+	AnswerButtons        func(meetingID string, attendKind widget.ButtonKind, onAnswered func()) fyne.CanvasObject
 	TaskSection          func() display.Section
 
-	switchingTo string // ID of the meeting being opened in another room
+	openingMeetingID string // ID of the meeting being opened in another room
 }
 
 // NewPage returns the home screen.
 func (a *Area) NewPage() *Page {
-	return &Page{Area: a, scroll: pane.NewScroll(), finder: newMeetingSearch(a)}
+	return &Page{Area: a, scroll: pane.NewScroll(), meetingSearch: newMeetingSearch(a)}
 }
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.
@@ -50,20 +50,20 @@ type Services struct {
 
 // DeviceService is the part of device.Device that this package uses.
 type DeviceService interface {
-	SwitchRoom(to protocol.OtherRoom, meeting string, done func(error))
+	SwitchRoom(room protocol.OtherRoom, meetingID string, done func(error))
 }
 
 // AgendaService is the part of agenda.Service that this package uses.
 type AgendaService interface {
 	Meetings() agenda.MeetingsView
-	Meeting(id string) agenda.MeetingView
+	Meeting(meetingID string) agenda.MeetingView
 	ToRead() agenda.ToReadView
 }
 
 // SearchService is the part of reader.Service that searches text.
 type SearchService interface {
 	Units() []string
-	FindMeetings(in reader.MeetingFilter, typed string) error
+	FindMeetings(filter reader.MeetingFilter, query string) error
 	FindMoreMeetings()
 	MeetingSearchResults() reader.MeetingSearchView
 }
@@ -71,10 +71,10 @@ type SearchService interface {
 // AdminService is the part of admin.MeetingService that this package uses.
 type AdminService interface {
 	SubmissionsDue() []admin.SubmissionDueRow
-	SubmitDocument(id string, item meeting.ItemID, f admin.File)
-	WithdrawSubmission(id, item, paper string, done func(error))
+	SubmitDocument(meetingID string, item meeting.ItemID, f admin.File)
+	WithdrawSubmission(meetingID, item, submissionID string, done func(error))
 	TakeoverCandidates() []admin.TakeoverCandidate
-	TakeOverMeeting(id string, done func(error))
-	CancelUpload(upload string)
-	RetryUpload(upload string)
+	TakeOverMeeting(meetingID string, done func(error))
+	CancelUpload(uploadID string)
+	RetryUpload(uploadID string)
 }

@@ -30,7 +30,7 @@ type Page struct {
 	tasks         display.Section
 	takeoverCount int
 	scroll        *widget.Scroll
-	finder        *meetingSearch
+	meetingSearch *meetingSearch
 }
 
 // Model implements shell.View.
@@ -38,7 +38,7 @@ func (v *Page) Model() any {
 	v.data, v.toRead, v.submissions = v.Agenda.Meetings(), v.Agenda.ToRead(), v.submissionRows()
 	v.toRead.Updates, v.toRead.Priority = quantizeToRead(v.toRead.Updates), quantizeToRead(v.toRead.Priority)
 	v.tasks, v.takeoverCount = v.TaskSection(), len(v.Admin.TakeoverCandidates())
-	return meetingsModel{v.data, v.toRead, v.submissions, v.tasks.Model, v.takeoverCount, v.finder.snapshot()}
+	return meetingsModel{v.data, v.toRead, v.submissions, v.tasks.Model, v.takeoverCount, v.meetingSearch.snapshot()}
 }
 
 type meetingsModel struct {
@@ -55,14 +55,14 @@ func (v *Page) Title() string { return i18n.T("meetings.title") }
 
 // Back ends the search and always consumes the key: only the on-screen button leaves the room.
 func (v *Page) Back() bool {
-	if v.finder.data.IsActive() {
-		v.finder.reset()
+	if v.meetingSearch.data.IsActive() {
+		v.meetingSearch.reset()
 	}
 	return true
 }
 
 // Close implements shell.View.
-func (v *Page) Close() { v.finder.stopTimer() }
+func (v *Page) Close() { v.meetingSearch.stopTimer() }
 
 // hasManyMeetings reports whether the list is long enough to need a search field.
 func (v *Page) hasManyMeetings() bool {
@@ -72,7 +72,7 @@ func (v *Page) hasManyMeetings() bool {
 // StartSearch implements shell.Searcher. Only a long list has a search field.
 func (v *Page) StartSearch() {
 	if v.hasManyMeetings() {
-		v.Shell.Window.Canvas().Focus(v.finder.field.Focusable())
+		v.Shell.Window.Canvas().Focus(v.meetingSearch.field.Focusable())
 	}
 }
 
@@ -80,13 +80,13 @@ func (v *Page) StartSearch() {
 func (v *Page) TypedRune(r rune) {
 	if v.hasManyMeetings() {
 		v.StartSearch()
-		v.finder.field.Focusable().TypedRune(r)
+		v.meetingSearch.field.Focusable().TypedRune(r)
 	}
 }
 
 // Draw implements shell.View.
 func (v *Page) Draw() fyne.CanvasObject {
-	if v.hasManyMeetings() && v.finder.data.IsActive() {
+	if v.hasManyMeetings() && v.meetingSearch.data.IsActive() {
 		return v.drawSearchResults()
 	}
 	top := widget.NewTopBar(i18n.T("join.rooms"), v.Shell.LeaveRoomAction(), "", v.UserButton())
@@ -95,7 +95,7 @@ func (v *Page) Draw() fyne.CanvasObject {
 		objects = append(objects, widget.NewText(room, widget.StyleSecondary.Colored(theme.Secondary)))
 	}
 	if v.hasManyMeetings() {
-		objects = append(objects, v.finder.draw())
+		objects = append(objects, v.meetingSearch.draw())
 	}
 	for _, m := range v.data.Running {
 		objects = append(objects, v.runningPanel(m))
@@ -134,9 +134,9 @@ func (v *Page) Draw() fyne.CanvasObject {
 
 // drawSearchResults draws the search results with a back button to the full list.
 func (v *Page) drawSearchResults() fyne.CanvasObject {
-	top := widget.NewTopBar(i18n.T("meetings.title"), v.finder.reset, "", v.UserButton())
-	objects := append([]fyne.CanvasObject{v.finder.draw()}, v.finder.filterControls(v.data.Past)...)
-	return widget.Frame(top, widget.WithNotices(pane.ScrollBody(v.scroll, pane.ListWidth, append(objects, v.finder.results()...)...), pane.BannerStack(v.Shell.StatusBanners(v.data.Status))), nil)
+	top := widget.NewTopBar(i18n.T("meetings.title"), v.meetingSearch.reset, "", v.UserButton())
+	objects := append([]fyne.CanvasObject{v.meetingSearch.draw()}, v.meetingSearch.filterControls(v.data.Past)...)
+	return widget.Frame(top, widget.WithNotices(pane.ScrollBody(v.scroll, pane.ListWidth, append(objects, v.meetingSearch.results()...)...), pane.BannerStack(v.Shell.StatusBanners(v.data.Status))), nil)
 }
 
 func (v *Page) emptyState() fyne.CanvasObject {
@@ -174,11 +174,11 @@ func (v *Page) runningPanel(m agenda.MeetingRow) fyne.CanvasObject {
 	return widget.NewPanel(widget.Column(theme.Gap, append(objects, widget.Flow(theme.Gap, enter))...)).Colored(theme.Surface, theme.Accent)
 }
 
-func (v *Page) section(key string, rows []agenda.MeetingRow) []fyne.CanvasObject {
+func (v *Page) section(titleKey string, rows []agenda.MeetingRow) []fyne.CanvasObject {
 	if len(rows) == 0 {
 		return nil
 	}
-	return append([]fyne.CanvasObject{widget.Inset(0, 6, widget.NewText(i18n.T(key), widget.StyleHeading))}, v.cards(rows, key != "meetings.past")...)
+	return append([]fyne.CanvasObject{widget.Inset(0, 6, widget.NewText(i18n.T(titleKey), widget.StyleHeading))}, v.cards(rows, titleKey != "meetings.past")...)
 }
 
 // pastSection lists the past meetings, latest first. A long list is grouped by month.
@@ -187,15 +187,15 @@ func (v *Page) pastSection() []fyne.CanvasObject {
 		return v.section("meetings.past", v.data.Past)
 	}
 	out := []fyne.CanvasObject{widget.Inset(0, 6, widget.NewText(i18n.T("meetings.past"), widget.StyleHeading))}
-	out = append(out, v.finder.filterControls(v.data.Past)...)
+	out = append(out, v.meetingSearch.filterControls(v.data.Past)...)
 	month, listed := "", 0
 	for i, m := range v.data.Past {
-		if !v.finder.filter.Matches(m.Kind, m.Starts) {
+		if !v.meetingSearch.filter.Matches(m.Kind, m.Starts) {
 			continue
 		}
-		if listed == v.finder.limit {
+		if listed == v.meetingSearch.maxListed {
 			return append(out, widget.Flow(theme.Gap, widget.NewButton(i18n.T("finding.more"), widget.Outlined, func() {
-				v.finder.limit += pastMeetingsPageSize
+				v.meetingSearch.maxListed += pastMeetingsPageSize
 				v.Shell.Redraw()
 			})))
 		}
@@ -220,10 +220,10 @@ func monthLabel(starts time.Time) string {
 	return i18n.T("finding.month", starts.Local().Format("01/2006"))
 }
 
-// cards returns the meeting cards. If answers is true, it adds reply buttons to unanswered invitations.
-func (v *Page) cards(rows []agenda.MeetingRow, answers bool) (out []fyne.CanvasObject) {
+// cards returns the meeting cards. If withReplyButtons is true, it adds reply buttons to unanswered invitations.
+func (v *Page) cards(rows []agenda.MeetingRow, withReplyButtons bool) (out []fyne.CanvasObject) {
 	for _, m := range rows {
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Title, Subtitle: display.JoinWithDots(display.FormatSchedule(m.Starts, m.Ends), m.Place), Chevron: true}
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Title, Subtitle: display.JoinWithDots(display.FormatSchedule(m.Starts, m.Ends), m.Place), ShowChevron: true}
 		if m.Phase == meeting.Draft || m.Phase == meeting.Adjourned || m.Missed {
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T(m.PhaseKey), widget.ChipNotice))
 		}
@@ -235,7 +235,7 @@ func (v *Page) cards(rows []agenda.MeetingRow, answers bool) (out []fyne.CanvasO
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T(roleKey(f)), widget.ChipAccent))
 		}
 		out = append(out, widget.NewCard(data, func() { v.open(m) }))
-		if m.Invitation.NeedsAnswer() && answers {
+		if m.Invitation.NeedsAnswer() && withReplyButtons {
 			out = append(out, v.AnswerButtons(m.ID, widget.Outlined, nil))
 		}
 	}
@@ -252,15 +252,15 @@ func (v *Page) open(m agenda.MeetingRow) {
 
 // openingChips returns a "connecting" chip as feedback for a tap, because another room may be slow to respond.
 func (v *Page) openingChips(m agenda.MeetingRow) []*widget.Chip {
-	if v.switchingTo != m.ID {
+	if v.openingMeetingID != m.ID {
 		return nil
 	}
 	return []*widget.Chip{widget.NewChip(i18n.T("join.connecting"), widget.ChipAccent)}
 }
 
 // roleKey returns the translation key of a meeting role.
-func roleKey(f meeting.Role) string {
-	switch f {
+func roleKey(role meeting.Role) string {
+	switch role {
 	case meeting.Chair:
 		return "role.chair"
 	case meeting.Secretary:

@@ -12,8 +12,8 @@ import (
 // A user who can create meetings is told how to start, not to wait for an invitation.
 func TestEmptyListExplainsHowToCreateMeeting(t *testing.T) {
 	f := screentest.SignedInFake()
-	f.MeetingsView = agenda.MeetingsView{Status: agenda.Status{ConnState: session.Live}, Me: screentest.Hoa, Loaded: true, CanCreate: true}
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	f.MeetingsView = agenda.MeetingsView{Status: agenda.Status{ConnState: session.Live}, Me: screentest.SampleUser, Loaded: true, CanCreate: true}
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	if !s.Shows(i18n.T("meetings.none_prepare")) || s.Shows(i18n.T("meetings.none_help")) {
 		t.Error("a secretary is told to wait for an invitation")
 	}

@@ -8,17 +8,17 @@ import (
 
 // openInOtherRoom opens a meeting of another room as if its QR code had been scanned there.
 func (a *Area) openInOtherRoom(m agenda.MeetingRow) {
-	if a.switchingTo != "" {
+	if a.openingMeetingID != "" {
 		return
 	}
-	before := a.Shell.Options.Arrival
-	a.switchingTo, a.Shell.Options.Arrival = m.ID, shell.Arrival{Meeting: m.ID, Chosen: true}
+	before := a.Shell.Options.QRCodeTarget
+	a.openingMeetingID, a.Shell.Options.QRCodeTarget = m.ID, shell.QRCodeTarget{MeetingID: m.ID, OpenEvenIfEnded: true}
 	a.Shell.Redraw()
 	a.Device.SwitchRoom(m.OtherRoom, m.ID, func(err error) {
 		mainthread.Do(func() {
-			a.switchingTo = ""
+			a.openingMeetingID = ""
 			if err != nil {
-				a.Shell.Options.Arrival = before
+				a.Shell.Options.QRCodeTarget = before
 				a.Shell.Redraw()
 				a.Shell.ShowResult(err)
 				return

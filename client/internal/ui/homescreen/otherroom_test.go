@@ -22,23 +22,23 @@ func fakeWithTwoRooms() *screentest.Fake {
 	f := screentest.SignedInFake()
 	f.MeetingsView.Running, f.MeetingsView.Past, f.MeetingsView.CanCreate = nil, nil, false
 	f.MeetingsView.Coming = []agenda.MeetingRow{
-		{ID: "n", Title: "Phiên họp chuyên đề về chuyển đổi số", Place: "Phòng họp A", Phase: meeting.Published, Starts: screentest.Monday.Add(time.Hour), Ends: screentest.Monday.Add(3 * time.Hour), Today: true},
-		{ID: "w", Title: "Họp giao ban tuần 48", Place: "Hội trường tầng 2, UBND phường Đông Sơn", Phase: meeting.Published, Starts: screentest.Monday.Add(5 * time.Hour), Ends: screentest.Monday.Add(7 * time.Hour), Today: true,
+		{ID: "n", Title: "Phiên họp chuyên đề về chuyển đổi số", Place: "Phòng họp A", Phase: meeting.Published, Starts: screentest.SampleMeetingTime.Add(time.Hour), Ends: screentest.SampleMeetingTime.Add(3 * time.Hour), Today: true},
+		{ID: "w", Title: "Họp giao ban tuần 48", Place: "Hội trường tầng 2, UBND phường Đông Sơn", Phase: meeting.Published, Starts: screentest.SampleMeetingTime.Add(5 * time.Hour), Ends: screentest.SampleMeetingTime.Add(7 * time.Hour), Today: true,
 			Roles: []meeting.Role{meeting.Guest}, OtherRoom: wardRoom},
-		{ID: "x", Title: "Phiên họp thường kỳ tháng 12", Phase: meeting.Published, Starts: screentest.Monday.Add(15 * 24 * time.Hour)},
+		{ID: "x", Title: "Phiên họp thường kỳ tháng 12", Phase: meeting.Published, Starts: screentest.SampleMeetingTime.Add(15 * 24 * time.Hour)},
 	}
 	return f
 }
 
 func TestMultiRoomScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
-	screentest.New(t, fakeWithTwoRooms(), screentest.ViOptions(1), screentest.Tablet).AssertScreenshot("elsewhere-vi")
-	screentest.New(t, fakeWithTwoRooms(), screentest.ViOptions(1), screentest.Phone).AssertScreenshot("elsewhere-vi-phone")
+	screentest.New(t, fakeWithTwoRooms(), screentest.VietnameseOptions(1), screentest.Tablet).AssertScreenshot("elsewhere-vi")
+	screentest.New(t, fakeWithTwoRooms(), screentest.VietnameseOptions(1), screentest.Phone).AssertScreenshot("elsewhere-vi-phone")
 }
 
 func TestTapOpensMeetingInOtherRoom(t *testing.T) {
 	f := fakeWithTwoRooms()
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	s.Tap("Họp giao ban tuần 48")
 	s.ExpectCommands("go to w in UBND phường Đông Sơn")
 	if !s.Shows(i18n.T("join.connecting")) {
@@ -49,8 +49,8 @@ func TestTapOpensMeetingInOtherRoom(t *testing.T) {
 	s.ExpectCommands()
 
 	// The other room is unreachable.
-	f.SwitchDone(device.NewError(session.CodeNetwork))
-	s.Drain()
+	f.OnSwitchResult(device.NewError(session.CodeNetwork))
+	s.RunQueuedWork()
 	if !s.Shows(i18n.Refusal(session.CodeNetwork)) || s.Shows(i18n.T("join.connecting")) {
 		t.Error("the unreachable room is not reported")
 	}
@@ -58,8 +58,8 @@ func TestTapOpensMeetingInOtherRoom(t *testing.T) {
 	// Now it responds: its meeting opens, and the first room's meetings stay in the list.
 	s.Tap("Họp giao ban tuần 48")
 	f.MeetingsView.Coming[0].OtherRoom, f.MeetingsView.Coming[1].OtherRoom = protocol.OtherRoom{Name: "Tỉnh", Port: 9101}, protocol.OtherRoom{}
-	f.SwitchDone(nil)
-	s.Drain()
+	f.OnSwitchResult(nil)
+	s.RunQueuedWork()
 	if at, ok := s.Top().(*agendascreen.Page); !ok || at.MeetingID != "w" || s.Stage() != device.StageSignedIn {
 		t.Fatalf("top view = %+v", s.Top())
 	}

@@ -20,18 +20,18 @@ const maxToReadPreview = 3
 
 // toReadSection returns the first entries of a reading list and a button for the full list, or nil if the list is
 // empty.
-func (a *Area) toReadSection(key string, all func(agenda.ToReadView) []agenda.ToReadEntry, seen agenda.ToReadView) []fyne.CanvasObject {
-	rows := all(seen)
+func (a *Area) toReadSection(titleKey string, entriesOf func(agenda.ToReadView) []agenda.ToReadEntry, view agenda.ToReadView) []fyne.CanvasObject {
+	rows := entriesOf(view)
 	if len(rows) == 0 {
 		return nil
 	}
-	out := []fyne.CanvasObject{widget.Inset(0, 6, widget.NewText(i18n.T(key), widget.StyleHeading))}
+	out := []fyne.CanvasObject{widget.Inset(0, 6, widget.NewText(i18n.T(titleKey), widget.StyleHeading))}
 	for _, e := range rows[:min(len(rows), maxToReadPreview)] {
 		out = append(out, a.toReadCard(e))
 	}
 	if len(rows) > maxToReadPreview {
 		out = append(out, widget.Flow(theme.Gap, widget.NewButton(i18n.N("toread.all", len(rows)), widget.Outlined, func() {
-			a.Shell.Push(&toReadPage{Area: a, scroll: pane.NewScroll(), key: key, all: all})
+			a.Shell.Push(&toReadPage{Area: a, scroll: pane.NewScroll(), titleKey: titleKey, entriesOf: entriesOf})
 		})))
 	}
 	return out
@@ -43,7 +43,7 @@ func (a *Area) toReadCard(e agenda.ToReadEntry) fyne.CanvasObject {
 	if e.Number != "" {
 		at = i18n.T("agenda.item", e.Number)
 	}
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: e.Document.Title, Subtitle: display.JoinWithDots(at, e.Title, display.FormatSchedule(e.Starts, time.Time{})), Chevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: e.Document.Title, Subtitle: display.JoinWithDots(at, e.Title, display.FormatSchedule(e.Starts, time.Time{})), ShowChevron: true}
 	switch e.Kind {
 	case agenda.UpdateSchedule:
 		data.Badge.Icon, data.Title = icons.Clock, e.Title
@@ -69,8 +69,8 @@ func (a *Area) toReadCard(e agenda.ToReadEntry) fyne.CanvasObject {
 }
 
 // venueOf returns the venue of a meeting, or "" if the meeting is unknown.
-func (a *Area) venueOf(id string) string {
-	if m := a.Agenda.Meeting(id); m.Exists {
+func (a *Area) venueOf(meetingID string) string {
+	if m := a.Agenda.Meeting(meetingID); m.Exists {
 		return m.Place
 	}
 	return ""
@@ -80,10 +80,10 @@ func (a *Area) venueOf(id string) string {
 type toReadPage struct {
 	shell.BaseView
 	*Area
-	scroll *widget.Scroll
-	key    string
-	all    func(agenda.ToReadView) []agenda.ToReadEntry
-	rows   []agenda.ToReadEntry
+	scroll    *widget.Scroll
+	titleKey  string
+	entriesOf func(agenda.ToReadView) []agenda.ToReadEntry
+	rows      []agenda.ToReadEntry
 }
 
 type toReadModel struct {
@@ -92,24 +92,24 @@ type toReadModel struct {
 }
 
 func (v *toReadPage) Model() any {
-	v.rows = quantizeToRead(v.all(v.Agenda.ToRead()))
+	v.rows = quantizeToRead(v.entriesOf(v.Agenda.ToRead()))
 	return toReadModel{v.rows, i18n.Current()}
 }
 
 // quantizeToRead rounds the download progress of the entries, so that each loaded page does not cause a redraw.
-func quantizeToRead(all []agenda.ToReadEntry) []agenda.ToReadEntry {
-	out := make([]agenda.ToReadEntry, len(all))
-	copy(out, all)
+func quantizeToRead(entries []agenda.ToReadEntry) []agenda.ToReadEntry {
+	out := make([]agenda.ToReadEntry, len(entries))
+	copy(out, entries)
 	for i := range out {
 		out[i].Document = display.QuantizeProgress([]agenda.DocumentRow{out[i].Document})[0]
 	}
 	return out
 }
 
-func (v *toReadPage) Title() string { return i18n.T(v.key) }
+func (v *toReadPage) Title() string { return i18n.T(v.titleKey) }
 
 func (v *toReadPage) Draw() fyne.CanvasObject {
-	top := widget.NewTopBar(i18n.T("meetings.title"), v.Shell.Pop, i18n.T(v.key))
+	top := widget.NewTopBar(i18n.T("meetings.title"), v.Shell.Pop, i18n.T(v.titleKey))
 	var objects []fyne.CanvasObject
 	for _, e := range v.rows {
 		objects = append(objects, v.toReadCard(e))

@@ -16,7 +16,7 @@ func TestToReadEntriesOpenTheirTargets(t *testing.T) {
 	f.ToReadView = screentest.SampleToRead()
 	f.ToReadView.Priority = nil
 	f.MeetingsView.Running, f.MeetingsView.AutoOpen = nil, ""
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	s.Tap(f.ToReadView.Updates[0].Document.Title)
 	if _, ok := s.Top().(*readerscreen.Page); !ok {
 		t.Fatalf("a document entry opens %T", s.Top())

@@ -26,7 +26,7 @@ import (
 const (
 	// maxMeetingsWithoutSearch is the longest meeting list that has no search field.
 	maxMeetingsWithoutSearch = 8
-	// pastMeetingsPageSize is how many past meetings are listed at first and added by each "more".
+	// pastMeetingsPageSize is how many past meetings are listed initially, and how many the "show more" button adds.
 	pastMeetingsPageSize = 30
 	// maxFilterChoices limits the years and the meeting kinds offered as filters.
 	maxFilterChoices = 4
@@ -35,17 +35,17 @@ const (
 // meetingSearch searches all meetings that the user may read, by text, year, kind and unit.
 type meetingSearch struct {
 	*Area
-	field  *input.TextField
-	timer  *time.Timer
-	filter reader.MeetingFilter
-	limit  int // number of past meetings listed
-	data   reader.MeetingSearchView
+	field     *input.TextField
+	timer     *time.Timer
+	filter    reader.MeetingFilter
+	maxListed int // number of past meetings listed
+	data      reader.MeetingSearchView
 	// language is the language in which the field was built.
 	language i18n.Language
 }
 
 func newMeetingSearch(a *Area) *meetingSearch {
-	f := &meetingSearch{Area: a, limit: pastMeetingsPageSize}
+	f := &meetingSearch{Area: a, maxListed: pastMeetingsPageSize}
 	f.filter = f.snapshot().Filter
 	f.buildField(f.data.Phrase)
 	return f
@@ -99,16 +99,16 @@ func (f *meetingSearch) search() {
 func (f *meetingSearch) reset() {
 	f.field.SetText("")
 	f.stopTimer()
-	f.filter, f.limit = reader.MeetingFilter{}, pastMeetingsPageSize
+	f.filter, f.maxListed = reader.MeetingFilter{}, pastMeetingsPageSize
 	f.Shell.Window.Canvas().Unfocus()
 	_ = f.Search.FindMeetings(f.filter, "") // ending a search cannot fail
 	f.Shell.Redraw()
 }
 
 // setFilter changes the filter and repeats the search.
-func (f *meetingSearch) setFilter(in reader.MeetingFilter) {
-	f.filter, f.limit = in, pastMeetingsPageSize
-	if f.data.IsActive() || in.Unit != "" {
+func (f *meetingSearch) setFilter(filter reader.MeetingFilter) {
+	f.filter, f.maxListed = filter, pastMeetingsPageSize
+	if f.data.IsActive() || filter.Unit != "" {
 		f.search()
 	}
 	f.Shell.Redraw()
@@ -160,7 +160,7 @@ func (f *meetingSearch) results() []fyne.CanvasObject {
 	out := f.statusMessages()
 	for _, m := range v.Meetings {
 		out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Meeting.Title,
-			Subtitle: display.JoinWithDots(display.FormatSchedule(m.Meeting.Starts, m.Meeting.Ends), m.Meeting.Place), Chevron: true}, func() { f.OpenAgenda(m.Meeting.ID) }))
+			Subtitle: display.JoinWithDots(display.FormatSchedule(m.Meeting.Starts, m.Meeting.Ends), m.Meeting.Place), ShowChevron: true}, func() { f.OpenAgenda(m.Meeting.ID) }))
 		var rows []fyne.CanvasObject
 		pages, caption := 0, ""
 		for _, p := range m.Hits {

@@ -15,36 +15,36 @@ import (
 )
 
 func TestMeetingSearch(t *testing.T) {
-	s := screentest.New(t, screentest.SignedInFake(), screentest.ViOptions(1), screentest.Tablet)
-	if len(screentest.LaidOut[*input.Choice](s))+len(screentest.LaidOut[*input.TextField](s)) > 0 {
+	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.Tablet)
+	if len(screentest.FindAll[*input.Choice](s))+len(screentest.FindAll[*input.TextField](s)) > 0 {
 		t.Error("a list of four meetings has search controls")
 	}
-	s = screentest.New(t, screentest.FakeWithManyMeetings(), screentest.ViOptions(1), screentest.Tablet)
+	s = screentest.New(t, screentest.FakeWithManyMeetings(), screentest.VietnameseOptions(1), screentest.Tablet)
 	home := s.Top().(*Page)
-	if n := len(screentest.LaidOut[*widget.Card](s)); n != pastMeetingsPageSize+2 { // two meetings are upcoming
+	if n := len(screentest.FindAll[*widget.Card](s)); n != pastMeetingsPageSize+2 { // two meetings are upcoming
 		t.Errorf("%d cards at first", n)
 	}
-	screentest.LaidOut[*input.Choice](s)[0].OnSelected(2)
-	if home.finder.filter.Year != 2025 || home.finder.limit != pastMeetingsPageSize {
-		t.Errorf("filter = %+v", home.finder.filter)
+	screentest.FindAll[*input.Choice](s)[0].OnSelected(2)
+	if home.meetingSearch.filter.Year != 2025 || home.meetingSearch.maxListed != pastMeetingsPageSize {
+		t.Errorf("filter = %+v", home.meetingSearch.filter)
 	}
-	screentest.LaidOut[*input.Choice](s)[1].OnSelected(2)
-	for _, c := range screentest.LaidOut[*widget.Card](s)[2:] {
+	screentest.FindAll[*input.Choice](s)[1].OnSelected(2)
+	for _, c := range screentest.FindAll[*widget.Card](s)[2:] {
 		if c.Data().Title != "Họp chuyên đề về giải phóng mặt bằng" {
 			t.Errorf("the filtered list shows %s", c.Data().Title)
 		}
 	}
 	s.Window.Canvas().OnTypedRune()('n')
-	if s.Window.Canvas().Focused() != home.finder.field.Focusable() || home.finder.field.Text() != "n" {
+	if s.Window.Canvas().Focused() != home.meetingSearch.field.Focusable() || home.meetingSearch.field.Text() != "n" {
 		t.Fatal("typing does not search")
 	}
-	home.finder.field.SetText("ngân sách")
-	home.finder.field.OnSubmitted("ngân sách")
+	home.meetingSearch.field.SetText("ngân sách")
+	home.meetingSearch.field.OnSubmitted("ngân sách")
 	if !s.HasCommand(`find "ngân sách" in 2025 "Họp chuyên đề"`) {
 		t.Errorf("commands: %v", s.Fake.Commands)
 	}
 	s.PressKey(fyne.KeyEscape)
-	if !s.HasCommand(`find "" in 0 ""`) || home.finder.field.Text() != "" || home.finder.filter != (reader.MeetingFilter{}) {
+	if !s.HasCommand(`find "" in 0 ""`) || home.meetingSearch.field.Text() != "" || home.meetingSearch.filter != (reader.MeetingFilter{}) {
 		t.Errorf("the search was not cleared; commands: %v", s.Fake.Commands)
 	}
 }
@@ -52,7 +52,7 @@ func TestMeetingSearch(t *testing.T) {
 // Filtering by unit needs no search text.
 func TestMeetingSearchByUnit(t *testing.T) {
 	f := screentest.FakeWithManyMeetings()
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	s.Tap(i18n.T("finding.any_unit"))
 	s.Tap("Sở Xây dựng")
 	if !s.HasCommand(`find "" in 0 "Sở Xây dựng"`) || !s.Shows(i18n.T("finding.none")) || s.Shows(i18n.T("meetings.coming")) {
@@ -67,7 +67,7 @@ func TestMeetingSearchByUnit(t *testing.T) {
 
 func TestMonthLabel(t *testing.T) {
 	i18n.SetLanguage(i18n.Vietnamese)
-	if got := []string{monthLabel(time.Time{}), monthLabel(screentest.Monday)}; !slices.Equal(got, []string{"Không ghi ngày", "Tháng 11/2026"}) {
+	if got := []string{monthLabel(time.Time{}), monthLabel(screentest.SampleMeetingTime)}; !slices.Equal(got, []string{"Không ghi ngày", "Tháng 11/2026"}) {
 		t.Error(got)
 	}
 }

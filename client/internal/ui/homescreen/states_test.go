@@ -10,8 +10,8 @@ import (
 	"phonghop/client/internal/ui/screentest"
 )
 
-// area returns the Area that the harness runs.
-func area(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+// areaOf returns the Area that the harness runs.
+func areaOf(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
 
 func TestScreenshots(t *testing.T) { screentest.AssertScreenshots(t, screenCases()) }
 
@@ -27,31 +27,31 @@ func screenCases() []screentest.Case {
 	}
 	unsaid := agenda.Invitation{CanAnswer: true, Reminded: true}
 	return []screentest.Case{
-		{"meetings-vi", screentest.SignedInFake, screentest.ViOptions(1), screentest.Tablet, nil},
-		{"meetings-en-phone", screentest.SignedInFake, screentest.EnOptions(theme.Light), screentest.Phone, nil},
-		{"meetings-many-vi", screentest.FakeWithManyMeetings, screentest.ViOptions(1), screentest.Tablet, nil},
-		{"finding-vi", screentest.FakeWithSearchResults, screentest.ViOptions(1), screentest.Tablet, nil},
-		{"finding-vi-200", screentest.FakeWithSearchResults, screentest.ViOptions(2), screentest.Tablet, nil},
-		{"finding-en-phone-dark", screentest.FakeWithSearchResults, screentest.EnOptions(theme.Dark), screentest.Phone, nil},
-		{"finding-units-vi-phone", screentest.FakeWithManyMeetings, screentest.ViOptions(1), screentest.Phone, func(s *screentest.Harness) { s.Tap(i18n.T("finding.any_unit")) }},
-		{"takeover-vi", fakeWithColleagueMeetings, screentest.ViOptions(1), screentest.Tablet, func(s *screentest.Harness) { s.Tap(i18n.T("takeover.title")) }},
-		{"takeover-ask-en-phone", fakeWithColleagueMeetings, screentest.EnOptions(theme.Light), screentest.Phone, func(s *screentest.Harness) {
+		{"meetings-vi", screentest.SignedInFake, screentest.VietnameseOptions(1), screentest.Tablet, nil},
+		{"meetings-en-phone", screentest.SignedInFake, screentest.EnglishOptions(theme.Light), screentest.Phone, nil},
+		{"meetings-many-vi", screentest.FakeWithManyMeetings, screentest.VietnameseOptions(1), screentest.Tablet, nil},
+		{"finding-vi", screentest.FakeWithSearchResults, screentest.VietnameseOptions(1), screentest.Tablet, nil},
+		{"finding-vi-200", screentest.FakeWithSearchResults, screentest.VietnameseOptions(2), screentest.Tablet, nil},
+		{"finding-en-phone-dark", screentest.FakeWithSearchResults, screentest.EnglishOptions(theme.Dark), screentest.Phone, nil},
+		{"finding-units-vi-phone", screentest.FakeWithManyMeetings, screentest.VietnameseOptions(1), screentest.Phone, func(s *screentest.Harness) { s.Tap(i18n.T("finding.any_unit")) }},
+		{"takeover-vi", fakeWithColleagueMeetings, screentest.VietnameseOptions(1), screentest.Tablet, func(s *screentest.Harness) { s.Tap(i18n.T("takeover.title")) }},
+		{"takeover-ask-en-phone", fakeWithColleagueMeetings, screentest.EnglishOptions(theme.Light), screentest.Phone, func(s *screentest.Harness) {
 			s.Tap(i18n.T("takeover.title"))
 			s.Tap("Giao ban tuần")
 		}},
-		{"handin-vi", screentest.FakeWithSubmissions, screentest.ViOptions(1), screentest.Tablet, nil},
-		{"handin-vi-phone", screentest.FakeWithSubmissions, screentest.ViOptions(1), screentest.Phone, nil},
-		{"handin-vi-200", screentest.FakeWithSubmissions, screentest.ViOptions(2), screentest.Tablet, nil},
-		{"handin-en-phone-dark", fakeWithUpload, screentest.EnOptions(theme.Dark), screentest.Phone, nil},
-		{"meetings-restored-vi", setBack, screentest.ViOptions(1), screentest.Tablet, nil},
-		{"meetings-restored-en-phone", setBack, screentest.EnOptions(theme.Dark), screentest.Phone, nil},
-		{"meetings-news-vi", screentest.FakeWithNews, screentest.ViOptions(1), screentest.Tablet, nil},
-		{"meetings-news-en-phone", screentest.FakeWithNews, screentest.EnOptions(theme.Light), screentest.Phone, nil},
-		{"errands-vi-200", screentest.FakeWithNews, screentest.ViOptions(2), screentest.Tablet, func(s *screentest.Harness) {
-			s.Push(&toReadPage{Area: area(s), scroll: pane.NewScroll(), key: "toread.news", all: func(r agenda.ToReadView) []agenda.ToReadEntry { return r.Updates }})
+		{"handin-vi", screentest.FakeWithSubmissions, screentest.VietnameseOptions(1), screentest.Tablet, nil},
+		{"handin-vi-phone", screentest.FakeWithSubmissions, screentest.VietnameseOptions(1), screentest.Phone, nil},
+		{"handin-vi-200", screentest.FakeWithSubmissions, screentest.VietnameseOptions(2), screentest.Tablet, nil},
+		{"handin-en-phone-dark", fakeWithUpload, screentest.EnglishOptions(theme.Dark), screentest.Phone, nil},
+		{"meetings-restored-vi", setBack, screentest.VietnameseOptions(1), screentest.Tablet, nil},
+		{"meetings-restored-en-phone", setBack, screentest.EnglishOptions(theme.Dark), screentest.Phone, nil},
+		{"meetings-news-vi", screentest.FakeWithNews, screentest.VietnameseOptions(1), screentest.Tablet, nil},
+		{"meetings-news-en-phone", screentest.FakeWithNews, screentest.EnglishOptions(theme.Light), screentest.Phone, nil},
+		{"errands-vi-200", screentest.FakeWithNews, screentest.VietnameseOptions(2), screentest.Tablet, func(s *screentest.Harness) {
+			s.Push(&toReadPage{Area: areaOf(s), scroll: pane.NewScroll(), titleKey: "toread.news", entriesOf: func(r agenda.ToReadView) []agenda.ToReadEntry { return r.Updates }})
 		}},
-		{"meetings-invited-vi", screentest.FakeBeforeMeeting(unsaid), screentest.ViOptions(1), screentest.Tablet, nil},
-		{"meetings-invited-en-phone", screentest.FakeBeforeMeeting(unsaid), screentest.EnOptions(theme.Dark), screentest.Phone, nil},
-		{"handin-read-phone", fakeWithSubmittedPages, screentest.ViOptions(1), screentest.Phone, func(s *screentest.Harness) { s.TapIcon(i18n.T("handin.read")) }},
+		{"meetings-invited-vi", screentest.FakeBeforeMeeting(unsaid), screentest.VietnameseOptions(1), screentest.Tablet, nil},
+		{"meetings-invited-en-phone", screentest.FakeBeforeMeeting(unsaid), screentest.EnglishOptions(theme.Dark), screentest.Phone, nil},
+		{"handin-read-phone", fakeWithSubmittedPages, screentest.VietnameseOptions(1), screentest.Phone, func(s *screentest.Harness) { s.TapIcon(i18n.T("handin.read")) }},
 	}
 }

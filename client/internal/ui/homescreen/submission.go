@@ -27,64 +27,66 @@ func (a *Area) submissionRows() []admin.SubmissionDueRow {
 }
 
 // submissionPanels returns one panel, with an upload button, per requested submission.
-func (a *Area) submissionPanels(all []admin.SubmissionDueRow) []fyne.CanvasObject {
-	if len(all) == 0 || a.Shell.Options.PickFiles == nil {
+func (a *Area) submissionPanels(submissions []admin.SubmissionDueRow) []fyne.CanvasObject {
+	if len(submissions) == 0 || a.Shell.Options.PickFiles == nil {
 		return nil
 	}
 	out := []fyne.CanvasObject{widget.Inset(0, 6, widget.NewText(i18n.T("handin.title"), widget.StyleHeading))}
-	for _, x := range all {
+	for _, x := range submissions {
 		out = append(out, a.submissionPanel(x))
 	}
 	return out
 }
 
-func (a *Area) submissionPanel(x admin.SubmissionDueRow) fyne.CanvasObject {
-	of := x.MeetingTitle
-	if !x.Starts.IsZero() {
-		of = display.JoinWithDots(of, i18n.ShortDate(x.Starts.Local()))
+func (a *Area) submissionPanel(request admin.SubmissionDueRow) fyne.CanvasObject {
+	of := request.MeetingTitle
+	if !request.Starts.IsZero() {
+		of = display.JoinWithDots(of, i18n.ShortDate(request.Starts.Local()))
 	}
-	objects := []fyne.CanvasObject{widget.NewText(x.Title, widget.StyleLead), widget.NewText(of, widget.StyleSecondary)}
-	if x.Late {
-		objects = append(objects, widget.Flow(8, widget.NewChip(i18n.T("handin.late", display.FormatDueDate(x.Due)), widget.ChipNotice).WithIcon(icons.TriangleAlert)))
-	} else if x.Awaited {
-		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.Clock, theme.Secondary, 22), widget.NewText(i18n.T("handin.due", display.FormatDueDate(x.Due)), widget.StyleStrong)))
+	objects := []fyne.CanvasObject{widget.NewText(request.Title, widget.StyleLead), widget.NewText(of, widget.StyleSecondary)}
+	if request.Late {
+		objects = append(objects, widget.Flow(8, widget.NewChip(i18n.T("handin.late", display.FormatDueDate(request.Due)), widget.ChipNotice).WithIcon(icons.TriangleAlert)))
+	} else if request.Awaited {
+		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.Clock, theme.Secondary, 22), widget.NewText(i18n.T("handin.due", display.FormatDueDate(request.Due)), widget.StyleStrong)))
 	}
-	if x.Awaited && !x.Reminded.IsZero() {
+	if request.Awaited && !request.Reminded.IsZero() {
 		objects = append(objects, widget.NewText(i18n.T("handin.reminded"), widget.StyleBody))
 	}
-	for n, p := range x.Submissions {
-		if p.State == string(secretariat.Returned) && n < len(x.Submissions)-1 {
+	for n, p := range request.Submissions {
+		if p.State == string(secretariat.Returned) && n < len(request.Submissions)-1 {
 			continue // a later submission has replaced the returned one
 		}
-		objects = append(objects, a.submittedFileRow(x, p))
+		objects = append(objects, a.submittedFileRow(request, p))
 	}
-	for _, u := range x.Uploads {
+	for _, u := range request.Uploads {
 		objects = append(objects, display.UploadRow(a.Shell, u, a.Admin.CancelUpload, a.Admin.RetryUpload))
 	}
 	kind, word, edge := widget.Outlined, "handin.more", theme.Border
-	if x.Awaited && len(x.Uploads) == 0 {
+	if request.Awaited && len(request.Uploads) == 0 {
 		kind, word, edge = widget.Filled, "handin.do", theme.Accent
 	}
-	give := widget.NewButton(i18n.T(word), kind, func() { a.submitFiles(x.SubmissionRequest) }).WithHeight(widget.HeightLarge).WithIcon(icons.Upload)
+	give := widget.NewButton(i18n.T(word), kind, func() { a.submitFiles(request.SubmissionRequest) }).WithHeight(widget.HeightLarge).WithIcon(icons.Upload)
 	objects = append(objects, widget.Flow(theme.Gap, give))
 	return widget.NewPanel(widget.Column(theme.Gap, objects...)).Colored(theme.Surface, edge)
 }
 
 // submittedFileRow shows a submitted file and its review state. A pending file can be withdrawn.
-func (a *Area) submittedFileRow(x admin.SubmissionDueRow, p protocol.Submission) fyne.CanvasObject {
+func (a *Area) submittedFileRow(request admin.SubmissionDueRow, p protocol.Submission) fyne.CanvasObject {
 	icon, color, caption := icons.Clock, theme.Secondary, i18n.T("handin.waits")
 	switch secretariat.SubmissionState(p.State) {
 	case secretariat.Accepted:
-		icon, color, caption = icons.Check, theme.Yes, i18n.T("handin.accepted")
+		icon, color, caption = icons.Check, theme.Positive, i18n.T("handin.accepted")
 	case secretariat.Returned:
-		icon, color, caption = icons.Undo2, theme.No, i18n.T("handin.returned", p.Text)
+		icon, color, caption = icons.Undo2, theme.Negative, i18n.T("handin.returned", p.Text)
 	}
 	actions := []fyne.CanvasObject{widget.NewIconButton(icons.BookOpen, i18n.T("handin.read"), func() {
-		fileviewer.Open(a.Shell, p.Name, func() (display.Document, error) { return a.LoadDocument(x.Meeting, meeting.ItemID(x.Item), p.Hash) })
+		fileviewer.Open(a.Shell, p.Name, func() (display.Document, error) {
+			return a.LoadDocument(request.Meeting, meeting.ItemID(request.Item), p.Hash)
+		})
 	}).WithLabelBeside()}
 	if p.State == string(secretariat.Submitted) {
 		actions = append(actions, widget.NewIconButton(icons.X, i18n.T("handin.take_back"), func() {
-			a.Admin.WithdrawSubmission(x.Meeting, x.Item, p.ID, a.Shell.Notify)
+			a.Admin.WithdrawSubmission(request.Meeting, request.Item, p.ID, a.Shell.Notify)
 		}).WithLabelBeside())
 	}
 	what := widget.Column(2, widget.NewText(p.Name, widget.StyleStrong), widget.NewText(caption, widget.StyleBody))
@@ -92,10 +94,10 @@ func (a *Area) submittedFileRow(x admin.SubmissionDueRow, p protocol.Submission)
 }
 
 // submitFiles lets the user choose files and uploads them.
-func (a *Area) submitFiles(x protocol.SubmissionRequest) {
+func (a *Area) submitFiles(request protocol.SubmissionRequest) {
 	a.Shell.Options.PickFiles(a.Shell.Window, func(files []admin.File) {
 		for _, f := range files {
-			a.Admin.SubmitDocument(x.Meeting, meeting.ItemID(x.Item), f)
+			a.Admin.SubmitDocument(request.Meeting, meeting.ItemID(request.Item), f)
 		}
 		a.Shell.Update()
 	})

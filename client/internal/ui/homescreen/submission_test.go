@@ -31,7 +31,7 @@ func fakeWithSubmittedPages() *screentest.Fake {
 }
 
 func TestSubmitFilesWithOneTap(t *testing.T) {
-	o := screentest.ViOptions(1)
+	o := screentest.VietnameseOptions(1)
 	o.PickFiles = func(_ fyne.Window, chosen func([]admin.File)) {
 		chosen([]admin.File{{Name: "Đề án.docx"}, {Name: "Phụ lục.pdf"}})
 	}

@@ -21,9 +21,9 @@ import (
 type takeoverPage struct {
 	shell.BaseView
 	*Area
-	rows    []admin.TakeoverCandidate
-	pending bool // a request is in flight
-	scroll  *widget.Scroll
+	rows           []admin.TakeoverCandidate
+	requestPending bool // a request is in flight
+	scroll         *widget.Scroll
 }
 
 type takeoverModel struct {
@@ -33,7 +33,7 @@ type takeoverModel struct {
 
 func (v *takeoverPage) Model() any {
 	v.rows = v.Admin.TakeoverCandidates()
-	return takeoverModel{v.rows, v.pending}
+	return takeoverModel{v.rows, v.requestPending}
 }
 
 func (v *takeoverPage) Title() string { return i18n.T("takeover.title") }
@@ -43,7 +43,7 @@ func (v *takeoverPage) Draw() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("takeover.help"), widget.StyleSecondary)}
 	for _, m := range v.rows {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Title,
-			Subtitle: display.JoinWithDots(display.FormatSchedule(m.Starts, time.Time{}), i18n.T(m.PhaseKey), i18n.T("takeover.kept_by", strings.Join(m.Secretaries, ", "))), Chevron: true},
+			Subtitle: display.JoinWithDots(display.FormatSchedule(m.Starts, time.Time{}), i18n.T(m.PhaseKey), i18n.T("takeover.kept_by", strings.Join(m.Secretaries, ", "))), ShowChevron: true},
 			func() { v.confirmTakeover(m) }))
 	}
 	if len(v.rows) == 0 {
@@ -61,11 +61,11 @@ func takenOverChips(m agenda.MeetingRow) []*widget.Chip {
 }
 
 func (v *takeoverPage) confirmTakeover(m admin.TakeoverCandidate) {
-	if v.pending {
+	if v.requestPending {
 		return
 	}
-	v.Shell.Confirm(widget.Confirmation{Title: i18n.T("takeover.ask", m.Title), Help: i18n.T("takeover.ask_help"), Yes: i18n.T("takeover.yes"), No: i18n.T("common.cancel")}, func() {
-		v.pending = true
+	v.Shell.Confirm(widget.Confirmation{Title: i18n.T("takeover.ask", m.Title), HelpText: i18n.T("takeover.ask_help"), YesLabel: i18n.T("takeover.yes"), NoLabel: i18n.T("common.cancel")}, func() {
+		v.requestPending = true
 		v.Admin.TakeOverMeeting(m.ID, func(err error) {
 			mainthread.Do(func() { v.handleResult(m.ID, err) })
 		})
@@ -73,12 +73,12 @@ func (v *takeoverPage) confirmTakeover(m admin.TakeoverCandidate) {
 }
 
 // handleResult opens the secretary's console after a successful takeover, or shows the refusal.
-func (v *takeoverPage) handleResult(id string, err error) {
-	v.pending = false
+func (v *takeoverPage) handleResult(meetingID string, err error) {
+	v.requestPending = false
 	if err != nil || v.Shell.Top() != shell.View(v) {
 		v.Shell.ShowResult(err)
 		return
 	}
 	v.Shell.Pop()
-	v.OpenSecretaryConsole(id)
+	v.OpenSecretaryConsole(meetingID)
 }

@@ -17,23 +17,23 @@ import (
 func fakeWithColleagueMeetings() *screentest.Fake {
 	f := screentest.SignedInFake()
 	f.TakeoverRows = []admin.TakeoverCandidate{
-		{ID: "x", Title: "Họp chuyên đề về phòng chống thiên tai", PhaseKey: "meetings.draft", Starts: screentest.Monday.AddDate(0, 0, 2), Secretaries: []string{"Vũ Thu Hà"}},
-		{ID: "y", Title: "Giao ban tuần", PhaseKey: "meetings.published", Starts: screentest.Monday.AddDate(0, 0, 7), Secretaries: []string{"Vũ Thu Hà", "Trần Văn Bình"}},
+		{ID: "x", Title: "Họp chuyên đề về phòng chống thiên tai", PhaseKey: "meetings.draft", Starts: screentest.SampleMeetingTime.AddDate(0, 0, 2), Secretaries: []string{"Vũ Thu Hà"}},
+		{ID: "y", Title: "Giao ban tuần", PhaseKey: "meetings.published", Starts: screentest.SampleMeetingTime.AddDate(0, 0, 7), Secretaries: []string{"Vũ Thu Hà", "Trần Văn Bình"}},
 	}
 	return f
 }
 
 func TestTakeoverIsShownToFormerSecretary(t *testing.T) {
 	f := screentest.SignedInFake()
-	f.MeetingsView.Coming[0].TakenOver = agenda.Takeover{Name: "Vũ Thu Hà", At: screentest.Monday}
-	if s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet); !s.Shows(i18n.T("takeover.told", "Vũ Thu Hà", i18n.ShortDate(screentest.Monday))) {
+	f.MeetingsView.Coming[0].TakenOver = agenda.Takeover{Name: "Vũ Thu Hà", At: screentest.SampleMeetingTime}
+	if s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet); !s.Shows(i18n.T("takeover.told", "Vũ Thu Hà", i18n.ShortDate(screentest.SampleMeetingTime))) {
 		t.Error("the takeover is not shown")
 	}
 }
 
-func TestAMeetingIsTakenOver(t *testing.T) {
-	f, o, desk := fakeWithColleagueMeetings(), screentest.ViOptions(1), ""
-	o.Consoles.Desk = func(id string, _ fyne.Window, _ shell.Navigation) shell.Console {
+func TestSecretaryTakesOverMeeting(t *testing.T) {
+	f, o, desk := fakeWithColleagueMeetings(), screentest.VietnameseOptions(1), ""
+	o.Consoles.Secretary = func(id string, _ fyne.Window, _ shell.Navigation) shell.Console {
 		desk = id
 		return screentest.FakeConsole{widget.NewText(id, widget.StyleBody)}
 	}
@@ -43,11 +43,11 @@ func TestAMeetingIsTakenOver(t *testing.T) {
 	f.Commands = nil
 	s.TapDialogButton(i18n.T("takeover.yes"))
 	s.ExpectCommands("take over y")
-	s.Drain()
+	s.RunQueuedWork()
 	if s.TopType() != "*app.consoleView" || desk != "y" {
 		t.Errorf("a takeover opens %T for meeting %q", s.Top(), desk)
 	}
-	s = screentest.New(t, screentest.SignedInFake(), screentest.ViOptions(1), screentest.Tablet)
+	s = screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.Tablet)
 	if s.Shows(i18n.T("takeover.title")) {
 		t.Error("the takeover button is shown without candidates")
 	}

@@ -26,18 +26,18 @@ func threadCPUTime(t testing.TB) time.Duration {
 	return time.Duration(ts.Nano())
 }
 
-// reportPoints reports the CPU time per point: the median, p99, and p99 as a share of a frame.
-func reportPoints(b *testing.B, all []time.Duration) {
-	slices.Sort(all)
-	p50, p99 := all[len(all)/2], all[(len(all)-1)*99/100]
+// reportTimePerPoint reports the CPU time per point: the median, p99, and p99 as a share of a frame.
+func reportTimePerPoint(b *testing.B, durations []time.Duration) {
+	slices.Sort(durations)
+	p50, p99 := durations[len(durations)/2], durations[(len(durations)-1)*99/100]
 	b.ReportMetric(float64(p50)/1e3, "p50-µs/point")
 	b.ReportMetric(float64(p99)/1e3, "p99-µs/point")
 	b.ReportMetric(100*float64(p99)/float64(frameDuration), "p99-%-of-frame")
 }
 
-// BenchmarkPoint5000 measures the time from a pen event to updated canvas objects, on a page with 5,000 strokes. Each
-// stroke has 50 points; the last one draws it onto the tiles.
-func BenchmarkPoint5000(b *testing.B) {
+// BenchmarkPointOnPageWith5000Strokes measures the time from a pen event to updated canvas objects, on a page with
+// 5,000 strokes. Each stroke has 50 points; the last one draws it onto the tiles.
+func BenchmarkPointOnPageWith5000Strokes(b *testing.B) {
 	d := newFixture(b, fyne.NewSize(1180, 760))
 	var all []time.Duration
 	runtime.LockOSThread()
@@ -52,7 +52,7 @@ func BenchmarkPoint5000(b *testing.B) {
 			}
 			d.Show(d.model)
 			d.settle()
-			d.runUntil("tiles", func() bool { return !d.tiles.busy })
+			d.runUntil("tiles", func() bool { return !d.tiles.jobRunning })
 			b.StartTimer()
 		}
 		x, y := 100+float64(i%50)*6, 300+20*math.Sin(float64(i)/6)
@@ -64,11 +64,11 @@ func BenchmarkPoint5000(b *testing.B) {
 			phase = pointer.Up
 		}
 		before := threadCPUTime(b)
-		d.event(pointer.KindPen, phase, x, y)
+		d.sendEvent(pointer.KindPen, phase, x, y)
 		all = append(all, threadCPUTime(b)-before)
 		i++
 	}
-	reportPoints(b, all)
+	reportTimePerPoint(b, all)
 }
 
 // BenchmarkPointAfterTwoHours reports the CPU time per point in the last minute of two hours of drawing by ten people,
@@ -79,17 +79,17 @@ func BenchmarkPointAfterTwoHours(b *testing.B) {
 	var first, last []time.Duration
 	for b.Loop() {
 		d := newFixture(b, fyne.NewSize(1180, 760))
-		d.simulateDrawing(0, longMinutes, func(minute int, feed func()) {
+		d.simulateDrawing(0, longMeetingMinutes, func(minute int, feed func()) {
 			before := threadCPUTime(b)
 			feed()
 			switch took := threadCPUTime(b) - before; minute {
 			case 0:
 				first = append(first, took)
-			case longMinutes - 1:
+			case longMeetingMinutes - 1:
 				last = append(last, took)
 			}
 		})
 	}
 	b.ReportMetric(float64(p99(last))/float64(p99(first)), "last/first")
-	reportPoints(b, last)
+	reportTimePerPoint(b, last)
 }

@@ -18,19 +18,19 @@ func (v *View) eraserRadius() float32 {
 	return theme.Scaled(eraserRadii[min(max(width, 0), ink.Widths-1)])
 }
 
-func (v *View) showEraser(at fyne.Position) {
+func (v *View) showEraser(pos fyne.Position) {
 	v.clearIndicator(eraserIndicator)
-	v.addCircle(eraserIndicator, at, v.eraserRadius(), color.NRGBA{255, 255, 255, 90}, theme.Color(theme.Secondary), 1.5)
+	v.addCircle(eraserIndicator, pos, v.eraserRadius(), color.NRGBA{255, 255, 255, 90}, theme.Color(theme.Secondary), 1.5)
 }
 
-// editableStrokes returns the strokes of the target layer that the user may erase. If whole is set, the chair may
-// erase anyone's strokes.
-func (v *View) editableStrokes(to annotations.InkTarget, whole bool) []ink.Stroke {
-	if !to.Shared {
-		return v.state.Private.Page(to.Page)
+// editableStrokes returns the strokes of the target layer that the user may erase. If wholeStrokes is set, the chair
+// may erase anyone's strokes.
+func (v *View) editableStrokes(target annotations.InkTarget, wholeStrokes bool) []ink.Stroke {
+	if !target.Shared {
+		return v.state.Private.Page(target.Page)
 	}
-	all := v.state.Shared.Page(to.Page)
-	if whole && v.state.CanEraseAny {
+	all := v.state.Shared.Page(target.Page)
+	if wholeStrokes && v.state.CanEraseAny {
 		return all
 	}
 	kept := all[:0]
@@ -45,118 +45,118 @@ func (v *View) editableStrokes(to annotations.InkTarget, whole bool) []ink.Strok
 // eraseGesture is an eraser drag. Erased ink disappears from the screen at once, and from the layer when the pointer
 // lifts.
 type eraseGesture struct {
-	view    *View
-	to      annotations.InkTarget
-	partial bool
-	last    ink.Point
-	index   *ink.Index
-	// current holds the remaining strokes and fragments; roots maps each to its original stroke.
-	current   map[string]ink.Stroke
-	roots     map[string]string
-	originals map[string]ink.Stroke // strokes that were touched
+	view         *View
+	target       annotations.InkTarget
+	partialErase bool
+	lastPoint    ink.Point
+	index        *ink.Index
+	// remaining holds the remaining strokes and fragments; originalIDs maps each to its original stroke.
+	remaining   map[string]ink.Stroke
+	originalIDs map[string]string
+	originals   map[string]ink.Stroke // strokes that were touched
 }
 
-func newEraseGesture(v *View, to annotations.InkTarget, p ink.Point, partly bool) *eraseGesture {
-	r := &eraseGesture{view: v, to: to, partial: partly, last: p, current: map[string]ink.Stroke{}, roots: map[string]string{}, originals: map[string]ink.Stroke{}}
-	all := v.editableStrokes(to, !partly)
+func newEraseGesture(v *View, target annotations.InkTarget, p ink.Point, partialErase bool) *eraseGesture {
+	r := &eraseGesture{view: v, target: target, partialErase: partialErase, lastPoint: p, remaining: map[string]ink.Stroke{}, originalIDs: map[string]string{}, originals: map[string]ink.Stroke{}}
+	all := v.editableStrokes(target, !partialErase)
 	r.index = ink.NewIndex(all)
 	for _, s := range all {
-		r.current[s.ID], r.roots[s.ID] = s, s.ID
+		r.remaining[s.ID], r.originalIDs[s.ID] = s, s.ID
 	}
 	r.move(p)
 	return r
 }
 
-func (r *eraseGesture) move(p ink.Point) {
-	v := r.view
+func (g *eraseGesture) move(p ink.Point) {
+	v := g.view
 	v.showEraser(v.placement.ToView(p.X, p.Y))
 	radius := float64(v.eraserRadius() / v.placement.Zoom)
-	hit := r.index.Hit(r.last.X, r.last.Y, p.X, p.Y, radius)
+	hit := g.index.Hit(g.lastPoint.X, g.lastPoint.Y, p.X, p.Y, radius)
 	changed := false
 	for _, id := range hit {
-		changed = r.erase(id, p, radius) || changed
+		changed = g.erase(id, p, radius) || changed
 	}
-	r.last = p
+	g.lastPoint = p
 	if changed {
-		r.showPreview()
+		g.showPreview()
 	}
 }
 
 // erase removes a stroke or fragment, or only its part on the eraser's path, and reports whether anything changed.
-func (r *eraseGesture) erase(id string, p ink.Point, radius float64) bool {
-	s := r.current[id]
+func (g *eraseGesture) erase(id string, p ink.Point, radius float64) bool {
+	s := g.remaining[id]
 	var left []ink.Stroke
-	if r.partial {
+	if g.partialErase {
 		var touched bool
-		if left, touched = s.Erase(r.last.X, r.last.Y, p.X, p.Y, radius, func(int) string { return annotations.NewStrokeID() }); !touched {
+		if left, touched = s.Erase(g.lastPoint.X, g.lastPoint.Y, p.X, p.Y, radius, func(int) string { return annotations.NewStrokeID() }); !touched {
 			return false
 		}
 	}
-	root := r.roots[id]
+	root := g.originalIDs[id]
 	if root == id {
-		r.originals[id] = s
+		g.originals[id] = s
 	}
-	delete(r.current, id)
-	delete(r.roots, id)
-	r.index.Remove(id)
+	delete(g.remaining, id)
+	delete(g.originalIDs, id)
+	g.index.Remove(id)
 	for _, piece := range left {
-		r.current[piece.ID], r.roots[piece.ID] = piece, root
-		r.index.Add(piece)
+		g.remaining[piece.ID], g.originalIDs[piece.ID] = piece, root
+		g.index.Add(piece)
 	}
 	return true
 }
 
 // showPreview shows the page without the erased strokes and with their remaining fragments.
-func (r *eraseGesture) showPreview() {
-	v := r.view
-	v.erased, v.fragments = map[string]bool{}, nil
-	for id := range r.originals {
-		v.erased[id] = true
+func (g *eraseGesture) showPreview() {
+	v := g.view
+	v.erasedIDs, v.fragments = map[string]bool{}, nil
+	for id := range g.originals {
+		v.erasedIDs[id] = true
 	}
-	for _, all := range r.results() {
+	for _, all := range g.results() {
 		v.fragments = append(v.fragments, all.Remainder...)
 	}
-	v.compose(func() {})
+	v.mergeLayers(func() {})
 	v.scheduleTiles()
 }
 
 // results returns each touched stroke with its remaining fragments.
-func (r *eraseGesture) results() []annotations.EraseResult {
+func (g *eraseGesture) results() []annotations.EraseResult {
 	left := map[string][]ink.Stroke{}
-	for id, root := range r.roots {
+	for id, root := range g.originalIDs {
 		if id != root {
-			left[root] = append(left[root], r.current[id])
+			left[root] = append(left[root], g.remaining[id])
 		}
 	}
-	out := make([]annotations.EraseResult, 0, len(r.originals))
-	for id, s := range r.originals {
+	out := make([]annotations.EraseResult, 0, len(g.originals))
+	for id, s := range g.originals {
 		out = append(out, annotations.EraseResult{Stroke: s, Remainder: sortByID(left[id])})
 	}
 	return out
 }
 
-func (r *eraseGesture) end(p ink.Point) {
-	r.move(p)
-	r.view.clearIndicator(eraserIndicator)
-	all := r.results()
-	if len(all) > 0 && r.view.callbacks.OnErase != nil {
-		r.view.callbacks.OnErase(r.to, all)
+func (g *eraseGesture) end(p ink.Point) {
+	g.move(p)
+	g.view.clearIndicator(eraserIndicator)
+	all := g.results()
+	if len(all) > 0 && g.view.callbacks.OnErase != nil {
+		g.view.callbacks.OnErase(g.target, all)
 	}
-	r.restore()
+	g.restore()
 }
 
-func (r *eraseGesture) cancel() {
-	r.view.clearIndicator(eraserIndicator)
-	r.restore()
+func (g *eraseGesture) cancel() {
+	g.view.clearIndicator(eraserIndicator)
+	g.restore()
 }
 
 // restore ends the preview and shows the layers again.
-func (r *eraseGesture) restore() {
-	v := r.view
-	v.erased, v.fragments = map[string]bool{}, nil
+func (g *eraseGesture) restore() {
+	v := g.view
+	v.erasedIDs, v.fragments = map[string]bool{}, nil
 	v.layers = [2]ink.Layer{v.state.Shared, v.state.Private}
-	v.compose(v.liveStrokeCleanup())
+	v.mergeLayers(v.liveStrokeCleanup())
 	v.scheduleTiles()
 }
 
-func (r *eraseGesture) reposition() {}
+func (g *eraseGesture) reposition() {}

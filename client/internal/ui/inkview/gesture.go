@@ -25,7 +25,7 @@ func (v *View) HandlePointer(e pointer.Event) []pointer.Event {
 	if v.closed {
 		return nil
 	}
-	marks, page := v.writer.Feed(e)
+	marks, page := v.inkRouter.Feed(e)
 	for _, m := range marks {
 		v.handleToolEvent(m)
 	}
@@ -120,9 +120,9 @@ func (v *View) hover(e pointer.Event) {
 	}
 }
 
-func notifyLaser(f func(x, y float64, off bool), x, y float64, off bool) {
+func notifyLaser(f func(x, y float64, hidden bool), x, y float64, hidden bool) {
 	if f != nil {
-		f(x, y, off)
+		f(x, y, hidden)
 	}
 }
 
@@ -137,15 +137,15 @@ func (v *View) newStroke() ink.Stroke {
 // startLiveStroke starts displaying a new stroke.
 func (v *View) startLiveStroke(s ink.Stroke) *liveStroke {
 	w := newLiveStroke(s, v.placement, v.pageView.Repaint)
-	v.liveLayer.Objects = append(v.liveLayer.Objects, w.holder)
+	v.liveLayer.Objects = append(v.liveLayer.Objects, w.container)
 	return w
 }
 
 // commitStroke passes a finished stroke to the owner. The live stroke stays visible until the tiles contain it.
-func (v *View) commitStroke(to annotations.InkTarget, s ink.Stroke, w *liveStroke) {
-	v.liveStrokes[s.ID] = w
+func (v *View) commitStroke(target annotations.InkTarget, s ink.Stroke, stroke *liveStroke) {
+	v.liveStrokes[s.ID] = stroke
 	if v.callbacks.OnStroke != nil {
-		v.callbacks.OnStroke(to, s)
+		v.callbacks.OnStroke(target, s)
 	}
 	if left := v.liveStrokes[s.ID]; left != nil && !v.hasStroke(s.ID) {
 		// The stroke was rejected, or its page is no longer shown.
@@ -157,116 +157,116 @@ func (v *View) commitStroke(to annotations.InkTarget, s ink.Stroke, w *liveStrok
 // freehandGesture draws a stroke with the pen or highlighter.
 type freehandGesture struct {
 	view        *View
-	to          annotations.InkTarget
-	live        *liveStroke
-	raw         []ink.Point
-	filter      ink.OneEuro
-	start       int // ms
-	sent        int // points already sent to other participants
+	target      annotations.InkTarget
+	liveStroke  *liveStroke
+	rawPoints   []ink.Point
+	smoothing   ink.OneEuro
+	startMillis int // milliseconds
+	sentPoints  int // points already sent to other participants
 	hasPressure bool
 }
 
-func newFreehandGesture(v *View, to annotations.InkTarget, p ink.Point) *freehandGesture {
-	w := &freehandGesture{view: v, to: to, live: v.startLiveStroke(v.newStroke()), start: p.Millis, hasPressure: p.Pressure > 0}
+func newFreehandGesture(v *View, target annotations.InkTarget, p ink.Point) *freehandGesture {
+	w := &freehandGesture{view: v, target: target, liveStroke: v.startLiveStroke(v.newStroke()), startMillis: p.Millis, hasPressure: p.Pressure > 0}
 	w.addPoint(p)
 	return w
 }
 
-// At these limits a stroke is ended and continued as a new one.
+// A stroke that reaches one of these limits is ended, and drawing continues in a new stroke.
 const (
 	splitAfterPoints = ink.MaxPoints - 200
 	splitAfterMillis = ink.MaxMillis - 5000
 )
 
-func (w *freehandGesture) addPoint(p ink.Point) {
-	p.Millis = max(p.Millis-w.start, 0)
-	if n := len(w.raw); n > 0 {
-		last := w.raw[n-1]
+func (g *freehandGesture) addPoint(p ink.Point) {
+	p.Millis = max(p.Millis-g.startMillis, 0)
+	if n := len(g.rawPoints); n > 0 {
+		last := g.rawPoints[n-1]
 		p.Millis = max(p.Millis, last.Millis)
 		if p.X == last.X && p.Y == last.Y {
 			return // the pointer did not move
 		}
 	}
-	w.raw = append(w.raw, p)
-	w.live.add(w.filter.Next(p))
-	w.sendLive()
-	if len(w.raw) >= splitAfterPoints || p.Millis >= splitAfterMillis {
-		w.splitStroke()
+	g.rawPoints = append(g.rawPoints, p)
+	g.liveStroke.addPoints(g.smoothing.Next(p))
+	g.sendLive()
+	if len(g.rawPoints) >= splitAfterPoints || p.Millis >= splitAfterMillis {
+		g.splitStroke()
 	}
 }
 
-func (w *freehandGesture) sendLive() {
-	if w.view.callbacks.OnLiveStroke != nil && w.to.Shared {
-		w.view.callbacks.OnLiveStroke(w.to, w.live.stroke, w.sent, w.live.points[w.sent:])
-		w.sent = len(w.live.points)
+func (g *freehandGesture) sendLive() {
+	if g.view.callbacks.OnLiveStroke != nil && g.target.Shared {
+		g.view.callbacks.OnLiveStroke(g.target, g.liveStroke.stroke, g.sentPoints, g.liveStroke.points[g.sentPoints:])
+		g.sentPoints = len(g.liveStroke.points)
 	}
 }
 
 // splitStroke finishes the stroke and starts a new one at its last point.
-func (w *freehandGesture) splitStroke() {
-	last := w.raw[len(w.raw)-1]
-	s := w.live.stroke
-	w.finish()
+func (g *freehandGesture) splitStroke() {
+	last := g.rawPoints[len(g.rawPoints)-1]
+	s := g.liveStroke.stroke
+	g.finish()
 	s.ID = annotations.NewStrokeID()
-	w.live, w.raw, w.filter, w.sent = w.view.startLiveStroke(s), nil, ink.OneEuro{}, 0
-	w.start += last.Millis
-	last.Millis = w.start
-	w.addPoint(last)
+	g.liveStroke, g.rawPoints, g.smoothing, g.sentPoints = g.view.startLiveStroke(s), nil, ink.OneEuro{}, 0
+	g.startMillis += last.Millis
+	last.Millis = g.startMillis
+	g.addPoint(last)
 }
 
-func (w *freehandGesture) move(p ink.Point) { w.addPoint(p) }
+func (g *freehandGesture) move(p ink.Point) { g.addPoint(p) }
 
-func (w *freehandGesture) end(p ink.Point) {
-	w.addPoint(p)
-	w.finish()
+func (g *freehandGesture) end(p ink.Point) {
+	g.addPoint(p)
+	g.finish()
 }
 
-func (w *freehandGesture) finish() {
-	s := w.live.stroke
-	packed, err := ink.Pack(ink.Simplify(ink.Smooth(w.raw), ink.SimplifyTolerance), w.hasPressure)
+func (g *freehandGesture) finish() {
+	s := g.liveStroke.stroke
+	packed, err := ink.Pack(ink.Simplify(ink.Smooth(g.rawPoints), ink.SimplifyTolerance), g.hasPressure)
 	if err != nil {
-		w.cancel()
+		g.cancel()
 		return
 	}
 	s.Ink = packed
-	w.view.commitStroke(w.to, s, w.live)
+	g.view.commitStroke(g.target, s, g.liveStroke)
 }
 
-func (w *freehandGesture) cancel()     { w.view.removeLiveStroke(w.live) }
-func (w *freehandGesture) reposition() { w.live.place(w.view.placement) }
+func (g *freehandGesture) cancel()     { g.view.removeLiveStroke(g.liveStroke) }
+func (g *freehandGesture) reposition() { g.liveStroke.setPlacement(g.view.placement) }
 
 // shapeGesture draws a line, arrow, rectangle, ellipse or text highlight.
 type shapeGesture struct {
-	view *View
-	to   annotations.InkTarget
-	live *liveStroke
-	from ink.Point
+	view       *View
+	target     annotations.InkTarget
+	liveStroke *liveStroke
+	startPoint ink.Point
 }
 
-func newShapeGesture(v *View, to annotations.InkTarget, p ink.Point) *shapeGesture {
+func newShapeGesture(v *View, target annotations.InkTarget, p ink.Point) *shapeGesture {
 	p.Millis, p.Pressure = 0, 0
-	return &shapeGesture{v, to, v.startLiveStroke(v.newStroke()), p}
+	return &shapeGesture{v, target, v.startLiveStroke(v.newStroke()), p}
 }
 
 // points returns the points of the shape from its start to p.
 func (s *shapeGesture) points(p ink.Point) []ink.Point {
 	p.Millis, p.Pressure = 0, 0
-	if s.live.stroke.Tool != ink.TextHighlight {
-		return []ink.Point{s.from, p}
+	if s.liveStroke.stroke.Tool != ink.TextHighlight {
+		return []ink.Point{s.startPoint, p}
 	}
 	if s.view.callbacks.PageText != nil {
 		if words, ok := s.view.callbacks.PageText(); ok {
-			if marked := snapToWords(words, s.from, p); marked != nil {
+			if marked := snapToWords(words, s.startPoint, p); marked != nil {
 				return marked
 			}
 		}
 	}
-	return highlightBar(s.from, p)
+	return highlightBar(s.startPoint, p)
 }
 
 // highlightBar returns a highlight rectangle for a page without text to snap to, such as a scan.
 func highlightBar(a, b ink.Point) []ink.Point {
-	const half = 6.5 // points
+	const half = 6.5 // in points
 	y := (a.Y + b.Y) / 2
 	if math.Abs(a.Y-b.Y) > 2*half {
 		return []ink.Point{{X: min(a.X, b.X), Y: min(a.Y, b.Y)}, {X: max(a.X, b.X), Y: max(a.Y, b.Y)}}
@@ -276,9 +276,9 @@ func highlightBar(a, b ink.Point) []ink.Point {
 
 func (s *shapeGesture) move(p ink.Point) {
 	points := s.points(p)
-	s.live.set(points)
-	if s.view.callbacks.OnLiveStroke != nil && s.to.Shared {
-		s.view.callbacks.OnLiveStroke(s.to, s.live.stroke, 0, points)
+	s.liveStroke.setPoints(points)
+	if s.view.callbacks.OnLiveStroke != nil && s.target.Shared {
+		s.view.callbacks.OnLiveStroke(s.target, s.liveStroke.stroke, 0, points)
 	}
 }
 
@@ -286,25 +286,25 @@ func (s *shapeGesture) move(p ink.Point) {
 const minShapeDistance = 4
 
 func (s *shapeGesture) end(p ink.Point) {
-	far := math.Hypot(p.X-s.from.X, p.Y-s.from.Y) * float64(s.view.placement.Zoom)
-	stroke := s.live.stroke
+	far := math.Hypot(p.X-s.startPoint.X, p.Y-s.startPoint.Y) * float64(s.view.placement.Zoom)
+	stroke := s.liveStroke.stroke
 	var err error
 	if stroke.Ink, err = ink.Pack(s.points(p), false); err != nil || far < minShapeDistance {
 		s.cancel()
 		return
 	}
-	s.live.set(s.points(p))
-	s.view.commitStroke(s.to, stroke, s.live)
+	s.liveStroke.setPoints(s.points(p))
+	s.view.commitStroke(s.target, stroke, s.liveStroke)
 }
 
-func (s *shapeGesture) cancel()     { s.view.removeLiveStroke(s.live) }
-func (s *shapeGesture) reposition() { s.live.place(s.view.placement) }
+func (s *shapeGesture) cancel()     { s.view.removeLiveStroke(s.liveStroke) }
+func (s *shapeGesture) reposition() { s.liveStroke.setPlacement(s.view.placement) }
 
 // noteGesture is a tap that places a text note.
 type noteGesture struct {
-	view *View
-	to   annotations.InkTarget
-	at   ink.Point
+	view   *View
+	target annotations.InkTarget
+	point  ink.Point
 }
 
 func (n *noteGesture) move(ink.Point) {}
@@ -313,7 +313,7 @@ func (n *noteGesture) reposition()    {}
 
 func (n *noteGesture) end(ink.Point) {
 	if n.view.callbacks.OnNote != nil {
-		n.view.callbacks.OnNote(n.to, n.at.X, n.at.Y)
+		n.view.callbacks.OnNote(n.target, n.point.X, n.point.Y)
 	}
 }
 
@@ -326,8 +326,8 @@ func (l *laserGesture) cancel()          { notifyLaser(l.view.callbacks.OnLaser,
 func (l *laserGesture) reposition()      {}
 
 // NewNote returns a text note at (x, y) with the given pen settings. ok is false if the text is empty or too long.
-func NewNote(h annotations.PenSettings, to annotations.InkTarget, x, y float64, text string) (s ink.Stroke, ok bool) {
-	s = ink.Stroke{ID: annotations.NewStrokeID(), Page: to.Page, Version: to.Version, Tool: ink.Note, Colour: h.Colour, Width: h.Width, Text: text}
+func NewNote(settings annotations.PenSettings, target annotations.InkTarget, x, y float64, text string) (s ink.Stroke, ok bool) {
+	s = ink.Stroke{ID: annotations.NewStrokeID(), Page: target.Page, Version: target.Version, Tool: ink.Note, Colour: settings.Colour, Width: settings.Width, Text: text}
 	var err error
 	if s.Ink, err = ink.Pack([]ink.Point{{X: x, Y: y}}, false); err != nil {
 		return s, false

@@ -17,27 +17,27 @@ const (
 	numIndicators
 )
 
-func (v *View) clearIndicator(k indicator) {
-	if len(v.indicators[k].Objects) > 0 {
-		v.indicators[k].Objects = nil
+func (v *View) clearIndicator(kind indicator) {
+	if len(v.indicators[kind].Objects) > 0 {
+		v.indicators[kind].Objects = nil
 		v.pageView.Repaint()
 	}
 }
 
-func (v *View) addCircle(k indicator, at fyne.Position, r float32, fill, edge color.Color, width float32) {
+func (v *View) addCircle(kind indicator, pos fyne.Position, r float32, fill, edge color.Color, width float32) {
 	c := canvas.NewCircle(fill)
 	c.StrokeColor, c.StrokeWidth = edge, width
-	c.Position1, c.Position2 = at.SubtractXY(r, r), at.AddXY(r, r)
-	v.addIndicator(k, c)
+	c.Position1, c.Position2 = pos.SubtractXY(r, r), pos.AddXY(r, r)
+	v.addIndicator(kind, c)
 }
 
-func (v *View) addLine(k indicator, a, b fyne.Position, c color.Color, width float32) {
+func (v *View) addLine(kind indicator, a, b fyne.Position, c color.Color, width float32) {
 	l := canvas.NewLine(c)
 	l.StrokeWidth, l.Position1, l.Position2 = width, a, b
-	v.addIndicator(k, l)
+	v.addIndicator(kind, l)
 }
 
-func (v *View) addIndicator(k indicator, o fyne.CanvasObject) {
-	v.indicators[k].Objects = append(v.indicators[k].Objects, o)
+func (v *View) addIndicator(kind indicator, o fyne.CanvasObject) {
+	v.indicators[kind].Objects = append(v.indicators[kind].Objects, o)
 	v.pageView.Repaint()
 }

@@ -11,32 +11,32 @@ import (
 	"phonghop/shared/domain/ink"
 )
 
-func sortByID(all []ink.Stroke) []ink.Stroke {
-	slices.SortFunc(all, func(a, b ink.Stroke) int { return cmp.Compare(a.ID, b.ID) })
-	return all
+func sortByID(strokes []ink.Stroke) []ink.Stroke {
+	slices.SortFunc(strokes, func(a, b ink.Stroke) int { return cmp.Compare(a.ID, b.ID) })
+	return strokes
 }
 
 // lassoGesture draws the outline around the strokes to select.
 type lassoGesture struct {
-	view *View
-	to   annotations.InkTarget
-	path [][2]float64
+	view   *View
+	target annotations.InkTarget
+	path   [][2]float64
 }
 
 // moveGesture moves the selected strokes.
 type moveGesture struct {
-	view     *View
-	to       annotations.InkTarget
-	from, at ink.Point
+	view                     *View
+	target                   annotations.InkTarget
+	startPoint, currentPoint ink.Point
 }
 
 // beginLasso starts a new selection, or starts moving the existing one if p is inside it.
-func (v *View) beginLasso(to annotations.InkTarget, p ink.Point) gesture {
+func (v *View) beginLasso(target annotations.InkTarget, p ink.Point) gesture {
 	if b := v.selectionBox.Grow(8); len(v.selected) > 0 && p.X >= b.MinX && p.X <= b.MaxX && p.Y >= b.MinY && p.Y <= b.MaxY {
-		return &moveGesture{v, to, p, p}
+		return &moveGesture{v, target, p, p}
 	}
 	v.ClearSelection()
-	return &lassoGesture{view: v, to: to, path: [][2]float64{{p.X, p.Y}}}
+	return &lassoGesture{view: v, target: target, path: [][2]float64{{p.X, p.Y}}}
 }
 
 func (l *lassoGesture) move(p ink.Point) {
@@ -57,7 +57,7 @@ func (l *lassoGesture) end(p ink.Point) {
 	l.move(p)
 	v := l.view
 	v.clearIndicator(lassoIndicator)
-	all := v.editableStrokes(l.to, false)
+	all := v.editableStrokes(l.target, false)
 	inside := ink.NewIndex(all).Inside(l.path)
 	v.selectStrokes(slices.DeleteFunc(all, func(s ink.Stroke) bool { return !slices.Contains(inside, s.ID) }))
 }
@@ -72,9 +72,9 @@ func (l *lassoGesture) reposition() {
 	}
 }
 
-func (v *View) selectStrokes(all []ink.Stroke) {
-	v.selected = all
-	for i, s := range all {
+func (v *View) selectStrokes(strokes []ink.Stroke) {
+	v.selected = strokes
+	for i, s := range strokes {
 		b := boundingBox(s)
 		if i == 0 {
 			v.selectionBox = b
@@ -130,21 +130,21 @@ func (v *View) DeleteSelection() {
 	v.ClearSelection()
 }
 
-func (c *moveGesture) move(p ink.Point) {
-	c.at = p
-	c.reposition()
+func (g *moveGesture) move(p ink.Point) {
+	g.currentPoint = p
+	g.reposition()
 }
 
-func (c *moveGesture) reposition() {
-	c.view.clearIndicator(lassoIndicator)
-	c.view.drawSelectionBoxAt(c.at.X-c.from.X, c.at.Y-c.from.Y)
+func (g *moveGesture) reposition() {
+	g.view.clearIndicator(lassoIndicator)
+	g.view.drawSelectionBoxAt(g.currentPoint.X-g.startPoint.X, g.currentPoint.Y-g.startPoint.Y)
 }
 
-func (c *moveGesture) cancel() { c.view.drawSelectionBox() }
+func (g *moveGesture) cancel() { g.view.drawSelectionBox() }
 
-func (c *moveGesture) end(p ink.Point) {
-	v := c.view
-	dx, dy := p.X-c.from.X, p.Y-c.from.Y
+func (g *moveGesture) end(p ink.Point) {
+	v := g.view
+	dx, dy := p.X-g.startPoint.X, p.Y-g.startPoint.Y
 	var all []annotations.EraseResult
 	var moved []ink.Stroke
 	for _, s := range v.selected {
@@ -157,7 +157,7 @@ func (c *moveGesture) end(p ink.Point) {
 		moved = append(moved, m)
 	}
 	if v.callbacks.OnErase != nil {
-		v.callbacks.OnErase(c.to, all)
+		v.callbacks.OnErase(g.target, all)
 	}
 	v.selectStrokes(moved)
 }

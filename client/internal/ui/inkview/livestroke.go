@@ -18,7 +18,7 @@ import (
 type liveStroke struct {
 	stroke        ink.Stroke // every field except Ink is set
 	points        []ink.Point
-	holder        *fyne.Container
+	container     *fyne.Container
 	placement     pageview.Placement
 	stablePoints  int // points whose lines are final
 	stableObjects int // canvas objects of those points
@@ -27,39 +27,38 @@ type liveStroke struct {
 	repaint func()
 }
 
-func newLiveStroke(s ink.Stroke, at pageview.Placement, repaint func()) *liveStroke {
-	return &liveStroke{stroke: s, holder: container.NewWithoutLayout(), placement: at, brush: brush{colorMode: at.ColorMode}, repaint: repaint}
+func newLiveStroke(s ink.Stroke, placement pageview.Placement, repaint func()) *liveStroke {
+	return &liveStroke{stroke: s, container: container.NewWithoutLayout(), placement: placement, brush: brush{colorMode: placement.ColorMode}, repaint: repaint}
 }
 
 // maxLiveObjects is how many canvas objects a live stroke may have before it is flattened into an image.
 const maxLiveObjects = 400
 
-// place redraws the stroke for a new page placement.
-func (w *liveStroke) place(at pageview.Placement) {
-	w.placement, w.stablePoints, w.stableObjects = at, 0, 0
-	w.brush.colorMode = at.ColorMode
-	w.holder.Objects = nil
+// setPlacement redraws the stroke for a new page placement.
+func (w *liveStroke) setPlacement(placement pageview.Placement) {
+	w.placement, w.stablePoints, w.stableObjects = placement, 0, 0
+	w.brush.colorMode = placement.ColorMode
+	w.container.Objects = nil
 	if len(w.points) > maxLiveObjects/2 {
 		w.flatten()
 	}
 	w.draw()
 }
 
-// add appends points to the stroke.
-func (w *liveStroke) add(points ...ink.Point) {
+func (w *liveStroke) addPoints(points ...ink.Point) {
 	w.points = append(w.points, points...)
-	if len(w.holder.Objects) > maxLiveObjects {
-		w.place(w.placement)
+	if len(w.container.Objects) > maxLiveObjects {
+		w.setPlacement(w.placement)
 		return
 	}
 	w.draw()
 }
 
-// set replaces all points; it is used for shapes.
-func (w *liveStroke) set(points []ink.Point) {
+// setPoints replaces all points; it is used for shapes.
+func (w *liveStroke) setPoints(points []ink.Point) {
 	w.points = points
 	w.stablePoints, w.stableObjects = 0, 0
-	w.holder.Objects = nil
+	w.container.Objects = nil
 	w.draw()
 }
 
@@ -70,7 +69,7 @@ func (w *liveStroke) draw() {
 	switch {
 	case w.stroke.Tool.Multiplied():
 		w.stablePoints, w.stableObjects = 0, 0
-		w.holder.Objects = nil
+		w.container.Objects = nil
 		w.addImage(w.points)
 	case w.stroke.Tool.Curved():
 		w.drawNewSegments()
@@ -85,19 +84,19 @@ func (w *liveStroke) draw() {
 }
 
 func (w *liveStroke) flatnessInPoints() float64 {
-	return flatness / float64(w.placement.Zoom*w.placement.Scale)
+	return curveTolerancePixels / float64(w.placement.Zoom*w.placement.PixelsPerUnit)
 }
 
 // drawNewSegments draws the newly added points. The curve between two points is final once the next point is known.
 func (w *liveStroke) drawNewSegments() {
-	w.holder.Objects = w.holder.Objects[:w.stableObjects]
+	w.container.Objects = w.container.Objects[:w.stableObjects]
 	n := len(w.points)
 	for ; w.stablePoints+2 < n; w.stablePoints++ {
 		i := w.stablePoints
 		part := ink.Curve(w.points[max(i-1, 0):min(i+3, n)], w.flatnessInPoints())
 		w.addLines([]ink.Path{{Vertices: w.vertices(subPath(part, w.points[i], w.points[i+1]))}})
 	}
-	w.stableObjects = len(w.holder.Objects)
+	w.stableObjects = len(w.container.Objects)
 	w.addLines([]ink.Path{{Vertices: w.vertices(w.points[w.stablePoints:])}})
 }
 
@@ -134,7 +133,7 @@ func (w *liveStroke) vertices(line []ink.Point) []ink.Vertex {
 func (w *liveStroke) addLines(paths []ink.Path) {
 	c := w.brush.colour(w.stroke)
 	paint := color.NRGBA{c.R, c.G, c.B, 255}
-	const seen = 2.2 // pixels
+	const seen = 2.2 // in pixels
 	for _, p := range paths {
 		v := p.Vertices
 		if p.Closed {
@@ -142,7 +141,7 @@ func (w *liveStroke) addLines(paths []ink.Path) {
 		}
 		for i := range v {
 			r := float32(v[i].R) * w.placement.Zoom
-			if len(v) == 1 || r*2*w.placement.Scale > seen {
+			if len(v) == 1 || r*2*w.placement.PixelsPerUnit > seen {
 				w.addDot(v[i], r, paint)
 			}
 			if i == 0 {
@@ -151,7 +150,7 @@ func (w *liveStroke) addLines(paths []ink.Path) {
 			l := canvas.NewLine(paint)
 			l.StrokeWidth = float32(v[i-1].R+v[i].R) * w.placement.Zoom
 			l.Position1, l.Position2 = w.viewPos(v[i-1]), w.viewPos(v[i])
-			w.holder.Objects = append(w.holder.Objects, l)
+			w.container.Objects = append(w.container.Objects, l)
 		}
 	}
 }
@@ -160,7 +159,7 @@ func (w *liveStroke) addDot(v ink.Vertex, r float32, paint color.Color) {
 	d := canvas.NewCircle(paint)
 	at := w.viewPos(v)
 	d.Position1, d.Position2 = at.SubtractXY(r, r), at.AddXY(r, r)
-	w.holder.Objects = append(w.holder.Objects, d)
+	w.container.Objects = append(w.container.Objects, d)
 }
 
 func (w *liveStroke) viewPos(v ink.Vertex) fyne.Position {
@@ -171,7 +170,7 @@ func (w *liveStroke) viewPos(v ink.Vertex) fyne.Position {
 func (w *liveStroke) flatten() {
 	n := len(w.points) - 1
 	w.addImage(w.points[:n])
-	w.stablePoints, w.stableObjects = n-1, len(w.holder.Objects)
+	w.stablePoints, w.stableObjects = n-1, len(w.container.Objects)
 }
 
 // addImage draws the visible part of the points into an image and adds it.
@@ -181,7 +180,7 @@ func (w *liveStroke) addImage(points []ink.Point) {
 	if s.Ink, err = ink.Pack(points, points[0].Pressure > 0); err != nil {
 		return
 	}
-	scale := float64(w.placement.Zoom * w.placement.Scale)
+	scale := float64(w.placement.Zoom * w.placement.PixelsPerUnit)
 	area := pixelBounds(s.Bounds(), scale).Intersect(w.placement.VisiblePixels())
 	if area.Empty() {
 		return
@@ -193,12 +192,12 @@ func (w *liveStroke) addImage(points []ink.Point) {
 	at, size := w.placement.ViewRect(area, scale)
 	p.Move(at)
 	p.Resize(size)
-	w.holder.Objects = append(w.holder.Objects, p)
+	w.container.Objects = append(w.container.Objects, p)
 	p.Refresh()
 }
 
 // pagePixels returns the page bounds in pixels.
-func pagePixels(at pageview.Placement) image.Rectangle {
-	s := float64(at.Zoom * at.Scale)
-	return image.Rect(0, 0, int(math.Round(float64(at.W)*s)), int(math.Round(float64(at.H)*s)))
+func pagePixels(placement pageview.Placement) image.Rectangle {
+	s := float64(placement.Zoom * placement.PixelsPerUnit)
+	return image.Rect(0, 0, int(math.Round(float64(placement.W)*s)), int(math.Round(float64(placement.H)*s)))
 }

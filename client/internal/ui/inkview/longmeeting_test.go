@@ -22,56 +22,56 @@ import (
 // Parameters of a long meeting: ten people write on one page for two hours, each adding a 40-point stroke every eight
 // seconds. That makes 9,000 strokes, close to the limit per page.
 const (
-	longMinutes      = 120
-	longWriters      = 10
-	longPoints       = 40
-	strokesPerMinute = 7.5
+	longMeetingMinutes = 120
+	longMeetingWriters = 10
+	pointsPerStroke    = 40
+	strokesPerMinute   = 7.5
 )
 
-// simulateDrawing simulates ten people drawing for a range of minutes: one locally, through point, and the others
+// simulateDrawing simulates ten people drawing for a range of minutes: one locally, through onPoint, and the others
 // remotely.
-func (d *fixture) simulateDrawing(from, to int, point func(minute int, feed func())) {
-	d.model.Target.Shared = true
-	d.Show(d.model)
-	for n := int(float64(from) * strokesPerMinute); n < int(float64(to)*strokesPerMinute); n++ {
+func (f *fixture) simulateDrawing(startMinute, endMinute int, onPoint func(minute int, feed func())) {
+	f.model.Target.Shared = true
+	f.Show(f.model)
+	for n := int(float64(startMinute) * strokesPerMinute); n < int(float64(endMinute)*strokesPerMinute); n++ {
 		minute := int(float64(n) / strokesPerMinute)
 		x, y := 40+float64(n*97%400), 60+float64(n*61%700)
-		for i := range longPoints {
+		for i := range pointsPerStroke {
 			phase := pointer.Move
 			switch i {
 			case 0:
 				phase = pointer.Down
-			case longPoints - 1:
+			case pointsPerStroke - 1:
 				phase = pointer.Up
 			}
 			u := float64(i)
-			point(minute, func() { d.event(pointer.KindPen, phase, x+u*1.4+2*math.Sin(u), y+6*math.Sin(u*0.9)) })
+			onPoint(minute, func() { f.sendEvent(pointer.KindPen, phase, x+u*1.4+2*math.Sin(u), y+6*math.Sin(u*0.9)) })
 		}
-		d.wrote, d.to, d.live = nil, nil, nil
-		for who := 1; who < longWriters; who++ {
-			d.remoteStroke(n, who)
+		f.savedStrokes, f.savedTargets, f.liveUpdates = nil, nil, nil
+		for who := 1; who < longMeetingWriters; who++ {
+			f.remoteStroke(n, who)
 		}
-		d.at += 8 * time.Second
+		f.eventTime += 8 * time.Second
 	}
 }
 
 // remoteStroke simulates another participant's stroke, first in progress and then finished.
-func (d *fixture) remoteStroke(n, who int) {
-	s := ink.Stroke{ID: fmt.Sprintf("%d-%d", n, who), Page: 1, Version: 1, Tool: ink.Pen, Colour: who % ink.Colours, Width: 1}
+func (f *fixture) remoteStroke(n, author int) {
+	s := ink.Stroke{ID: fmt.Sprintf("%d-%d", n, author), Page: 1, Version: 1, Tool: ink.Pen, Colour: author % ink.Colours, Width: 1}
 	var points []ink.Point
-	for i := range longPoints {
+	for i := range pointsPerStroke {
 		u := float64(i)
-		points = append(points, ink.Point{X: 40 + float64((n*89+who*37)%400) + u*1.4, Y: 60 + float64((n*53+who*71)%700) + 6*math.Sin(u*0.8), Millis: i * 12})
+		points = append(points, ink.Point{X: 40 + float64((n*89+author*37)%400) + u*1.4, Y: 60 + float64((n*53+author*71)%700) + 6*math.Sin(u*0.8), Millis: i * 12})
 	}
-	d.model.LiveStrokes = []session.LiveStroke{{Stroke: s, Points: points[:longPoints/2]}}
-	d.Show(d.model)
-	d.model.LiveStrokes = nil
+	f.model.LiveStrokes = []session.LiveStroke{{Stroke: s, Points: points[:pointsPerStroke/2]}}
+	f.Show(f.model)
+	f.model.LiveStrokes = nil
 	var err error
 	if s.Ink, err = ink.Pack(ink.Simplify(points, ink.SimplifyTolerance), false); err != nil {
-		d.t.Fatal(err)
+		f.t.Fatal(err)
 	}
-	d.model.Shared = d.model.Shared.Apply(ink.StrokeAdded{Stroke: s}, fmt.Sprint(who), time.Time{})
-	d.Show(d.model)
+	f.model.Shared = f.model.Shared.Apply(ink.StrokeAdded{Stroke: s}, fmt.Sprint(author), time.Time{})
+	f.Show(f.model)
 }
 
 func p99[T cmp.Ordered](all []T) T {
@@ -81,21 +81,21 @@ func p99[T cmp.Ordered](all []T) T {
 }
 
 // assertBounded checks that nothing but the strokes themselves grows over time.
-func (d *fixture) assertBounded(when string) {
-	d.t.Helper()
-	inView := len(tilesOver(d.View.placement.VisiblePixels().Intersect(pagePixels(d.View.placement))))
-	if n := len(d.tiles.all); n > maxOffscreenTiles+inView {
-		d.t.Errorf("%s: %d tiles, %d in view", when, n, inView)
+func (f *fixture) assertBounded(stage string) {
+	f.t.Helper()
+	inView := len(tilesOverlapping(f.View.placement.VisiblePixels().Intersect(pagePixels(f.View.placement))))
+	if n := len(f.tiles.tiles); n > maxOffscreenTiles+inView {
+		f.t.Errorf("%s: %d tiles, %d in view", stage, n, inView)
 	}
-	if n := len(d.tileLayer.Objects); n > len(d.tiles.all) {
-		d.t.Errorf("%s: %d pictures of %d tiles", when, n, len(d.tiles.all))
+	if n := len(f.tileLayer.Objects); n > len(f.tiles.tiles) {
+		f.t.Errorf("%s: %d pictures of %d tiles", stage, n, len(f.tiles.tiles))
 	}
-	if len(d.liveLayer.Objects)+len(d.liveStrokes)+len(d.tiles.pending) != 0 {
-		d.t.Errorf("%s: %d strokes are wet, %d known, %d drying", when, len(d.liveLayer.Objects), len(d.liveStrokes), len(d.tiles.pending))
+	if len(f.liveLayer.Objects)+len(f.liveStrokes)+len(f.tiles.pendingRemovals) != 0 {
+		f.t.Errorf("%s: %d strokes are wet, %d known, %d drying", stage, len(f.liveLayer.Objects), len(f.liveStrokes), len(f.tiles.pendingRemovals))
 	}
-	strokes := d.model.Shared.Count(1)
-	if len(d.tiles.strokes) != strokes || len(d.tiles.rasterizer.boxes) > strokes {
-		d.t.Errorf("%s: %d strokes and %d boxes of %d", when, len(d.tiles.strokes), len(d.tiles.rasterizer.boxes), strokes)
+	strokes := f.model.Shared.Count(1)
+	if len(f.tiles.strokes) != strokes || len(f.tiles.rasterizer.boundsCache) > strokes {
+		f.t.Errorf("%s: %d strokes and %d boxes of %d", stage, len(f.tiles.strokes), len(f.tiles.rasterizer.boundsCache), strokes)
 	}
 }
 
@@ -110,9 +110,9 @@ func TestCostPerPointIsConstantAfterTwoHours(t *testing.T) {
 	var first, last []uint64
 	var before, after runtime.MemStats
 	var orders []int
-	d.simulateDrawing(0, longMinutes, func(minute int, feed func()) {
-		if minute != 0 && minute != longMinutes-1 {
-			if feed(); minute == longMinutes/2 && len(orders) == 0 {
+	d.simulateDrawing(0, longMeetingMinutes, func(minute int, feed func()) {
+		if minute != 0 && minute != longMeetingMinutes-1 {
+			if feed(); minute == longMeetingMinutes/2 && len(orders) == 0 {
 				d.settle()
 				orders = append(orders, d.tiles.generation)
 			}
@@ -129,7 +129,7 @@ func TestCostPerPointIsConstantAfterTwoHours(t *testing.T) {
 	})
 	d.settle()
 	d.assertBounded("after two hours")
-	if n := d.model.Shared.Count(1); n != longMinutes*strokesPerMinute*longWriters {
+	if n := d.model.Shared.Count(1); n != longMeetingMinutes*strokesPerMinute*longMeetingWriters {
 		t.Fatalf("%d strokes", n)
 	}
 	a, b := p99(first), p99(last)
@@ -157,10 +157,10 @@ func TestTilesOfNewPageAreShownProgressively(t *testing.T) {
 	d.page.SetPage(1)
 	d.Show(d.model)
 	d.runUntil("the first tile", func() bool { return len(d.tileLayer.Objects) > 0 })
-	if !d.tiles.busy || len(d.tileLayer.Objects) != 1 {
-		t.Errorf("%d tiles were seen at once, busy %t", len(d.tileLayer.Objects), d.tiles.busy)
+	if !d.tiles.jobRunning || len(d.tileLayer.Objects) != 1 {
+		t.Errorf("%d tiles were seen at once, busy %t", len(d.tileLayer.Objects), d.tiles.jobRunning)
 	}
-	d.runUntil("all of them", func() bool { return !d.tiles.busy })
+	d.runUntil("all of them", func() bool { return !d.tiles.jobRunning })
 	if n := len(d.tileLayer.Objects); n < 4 {
 		t.Errorf("%d tiles in the end", n)
 	}
@@ -175,17 +175,17 @@ func TestTilesAreBoundedOnAnEnlargedPage(t *testing.T) {
 	d.Show(d.model)
 	page, area := image.Rect(0, 0, 6000, 8000), image.Rect(0, 0, 1500, 1000)
 	view := func(at image.Point) {
-		for range 2 { // once to draw them, once to find them cached
-			d.tiles.request(10, page, area.Add(at))
-			d.runUntil("tiles in view", func() bool { return !d.tiles.busy })
+		for range 2 { // the first pass draws the tiles, the second finds them cached
+			d.tiles.requestTiles(10, page, area.Add(at))
+			d.runUntil("tiles in view", func() bool { return !d.tiles.jobRunning })
 		}
-		inView := tilesOver(area.Add(at).Intersect(page))
-		if n := len(d.tiles.all); n > maxOffscreenTiles+len(inView) {
+		inView := tilesOverlapping(area.Add(at).Intersect(page))
+		if n := len(d.tiles.tiles); n > maxOffscreenTiles+len(inView) {
 			t.Fatalf("%d tiles at %v", n, at)
 		}
 		shown := 0
-		for _, tl := range d.tiles.all {
-			if tl.picture != nil {
+		for _, tl := range d.tiles.tiles {
+			if tl.canvasImage != nil {
 				shown++
 			}
 		}
@@ -193,7 +193,7 @@ func TestTilesAreBoundedOnAnEnlargedPage(t *testing.T) {
 			t.Errorf("%d pictures of %d tiles at %v", len(d.tileLayer.Objects), shown, at)
 		}
 		for _, p := range inView {
-			if d.tiles.all[p] == nil {
+			if d.tiles.tiles[p] == nil {
 				t.Errorf("tile %v is missing at %v", p, at)
 			}
 		}
@@ -203,7 +203,7 @@ func TestTilesAreBoundedOnAnEnlargedPage(t *testing.T) {
 			view(image.Pt(x, y))
 		}
 	}
-	if d.tiles.all[image.Pt(0, 0)] != nil {
+	if d.tiles.tiles[image.Pt(0, 0)] != nil {
 		t.Error("the first corner is still kept")
 	}
 	view(image.Pt(0, 0))

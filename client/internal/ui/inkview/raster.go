@@ -27,8 +27,8 @@ type brush struct {
 	colorMode pageview.ColorMode
 }
 
-// flatness is the maximum distance in pixels between a curve and its line segments.
-const flatness = 0.12
+// curveTolerancePixels is the maximum distance in pixels between a curve and its line segments.
+const curveTolerancePixels = 0.12
 
 // draw draws s onto dst at scale pixels per point. background is the page image at the same scale, or nil.
 // Highlighters multiply it; without it they are drawn translucent.
@@ -38,8 +38,8 @@ func (b *brush) draw(dst *image.RGBA, scale float64, s ink.Stroke, background *i
 		return
 	}
 	var edges []ink.Polygon
-	for _, p := range s.Paths(flatness / scale) {
-		edges = append(edges, p.Outline(flatness/scale)...)
+	for _, p := range s.Paths(curveTolerancePixels / scale) {
+		edges = append(edges, p.Outline(curveTolerancePixels/scale)...)
 	}
 	mask := b.coverageMask(edges, scale, dst.Rect)
 	c := b.colour(s)
@@ -61,11 +61,11 @@ func (b *brush) colour(s ink.Stroke) ink.RGB {
 	return c
 }
 
-// coverageMask returns the coverage of the polygons, clipped to within, or nil if nothing is covered. The mask is
-// valid until the next call.
-func (b *brush) coverageMask(edges []ink.Polygon, scale float64, within image.Rectangle) *image.Alpha {
+// coverageMask returns the coverage of the polygons, limited to clip, or nil if nothing is covered. The mask is valid
+// until the next call.
+func (b *brush) coverageMask(polygons []ink.Polygon, scale float64, clip image.Rectangle) *image.Alpha {
 	minX, minY, maxX, maxY := math.Inf(1), math.Inf(1), math.Inf(-1), math.Inf(-1)
-	for _, e := range edges {
+	for _, e := range polygons {
 		for _, p := range e {
 			minX, minY, maxX, maxY = min(minX, p[0]), min(minY, p[1]), max(maxX, p[0]), max(maxY, p[1])
 		}
@@ -73,7 +73,7 @@ func (b *brush) coverageMask(edges []ink.Polygon, scale float64, within image.Re
 	if minX > maxX {
 		return nil
 	}
-	box := image.Rect(toPixel(minX*scale), toPixel(minY*scale), toPixel(maxX*scale)+1, toPixel(maxY*scale)+1).Intersect(within)
+	box := image.Rect(toPixel(minX*scale), toPixel(minY*scale), toPixel(maxX*scale)+1, toPixel(maxY*scale)+1).Intersect(clip)
 	if box.Empty() {
 		return nil
 	}
@@ -81,7 +81,7 @@ func (b *brush) coverageMask(edges []ink.Polygon, scale float64, within image.Re
 	at := func(p [2]float64) (x, y float32) {
 		return float32(p[0]*scale - float64(box.Min.X)), float32(p[1]*scale - float64(box.Min.Y))
 	}
-	for _, e := range edges {
+	for _, e := range polygons {
 		for i, p := range e {
 			if x, y := at(p); i == 0 {
 				b.raster.MoveTo(x, y)
@@ -113,13 +113,15 @@ func blendOver(dst *image.RGBA, mask *image.Alpha, c ink.RGB) {
 		for x := range mask.Rect.Dx() {
 			if a := uint32(row[x]); a != 0 {
 				p := dst.Pix[at+4*x : at+4*x+4 : at+4*x+4]
-				p[0], p[1], p[2], p[3] = mix(p[0], uint32(c.R), a), mix(p[1], uint32(c.G), a), mix(p[2], uint32(c.B), a), mix(p[3], 255, a)
+				p[0], p[1], p[2], p[3] = blendChannel(p[0], uint32(c.R), a), blendChannel(p[1], uint32(c.G), a), blendChannel(p[2], uint32(c.B), a), blendChannel(p[3], 255, a)
 			}
 		}
 	}
 }
 
-func mix(old uint8, fresh, a uint32) uint8 { return uint8((uint32(old)*(255-a) + fresh*a + 127) / 255) }
+func blendChannel(base uint8, overlay, alpha uint32) uint8 {
+	return uint8((uint32(base)*(255-alpha) + overlay*alpha + 127) / 255)
+}
 
 // highlighterAlpha is a highlighter's opacity where the page image is unknown.
 const highlighterAlpha = 0.45
@@ -140,7 +142,7 @@ func blendMultiply(dst *image.RGBA, mask *image.Alpha, c ink.RGB, background *im
 				place := image.Pt(mask.Rect.Min.X+x, y)
 				if background == nil || !place.In(background.Rect) {
 					a = uint32(float64(a) * highlighterAlpha)
-					p[0], p[1], p[2], p[3] = mix(p[0], uint32(c.R), a), mix(p[1], uint32(c.G), a), mix(p[2], uint32(c.B), a), mix(p[3], 255, a)
+					p[0], p[1], p[2], p[3] = blendChannel(p[0], uint32(c.R), a), blendChannel(p[1], uint32(c.G), a), blendChannel(p[2], uint32(c.B), a), blendChannel(p[3], 255, a)
 					continue
 				}
 				q := background.Pix[background.PixOffset(place.X, place.Y):]
@@ -150,13 +152,13 @@ func blendMultiply(dst *image.RGBA, mask *image.Alpha, c ink.RGB, background *im
 				}
 				p[3] = 255
 			}
-			p[0], p[1], p[2] = shade(p[0], c.R, a), shade(p[1], c.G, a), shade(p[2], c.B, a)
+			p[0], p[1], p[2] = multiplyChannel(p[0], c.R, a), multiplyChannel(p[1], c.G, a), multiplyChannel(p[2], c.B, a)
 		}
 	}
 }
 
-func shade(old, c uint8, a uint32) uint8 {
-	return mix(old, (uint32(old)*uint32(c)+127)/255, a)
+func multiplyChannel(base, c uint8, alpha uint32) uint8 {
+	return blendChannel(base, (uint32(base)*uint32(c)+127)/255, alpha)
 }
 
 // noteFont is the font of notes, the same as in exported files.
@@ -175,7 +177,7 @@ func (b *brush) face(size float64) font.Face {
 	if err != nil {
 		return nil
 	}
-	const limit = 16 // zooming makes many sizes
+	const limit = 16 // bounds the cache, because each zoom level adds a font size
 	if b.faces == nil || len(b.faces) >= limit {
 		b.faces = map[int]font.Face{}
 	}
@@ -213,7 +215,7 @@ func boundingBox(s ink.Stroke) ink.Box {
 		box.MaxX += (box.MaxX - box.MinX) / 2
 		return box
 	}
-	const coarse = 1.0 // points
+	const coarse = 1.0 // in points
 	box := ink.Box{MinX: math.Inf(1), MinY: math.Inf(1), MaxX: math.Inf(-1), MaxY: math.Inf(-1)}
 	for _, p := range s.Paths(coarse) {
 		for _, v := range p.Vertices {

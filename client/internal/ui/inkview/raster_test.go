@@ -12,7 +12,7 @@ import (
 	"phonghop/shared/domain/ink"
 )
 
-func stroke(t testing.TB, tool ink.Tool, colour, width int, points ...ink.Point) ink.Stroke {
+func newTestStroke(t testing.TB, tool ink.Tool, colour, width int, points ...ink.Point) ink.Stroke {
 	t.Helper()
 	packed, err := ink.Pack(points, false)
 	if err != nil {
@@ -21,38 +21,38 @@ func stroke(t testing.TB, tool ink.Tool, colour, width int, points ...ink.Point)
 	return ink.Stroke{ID: randomID(), Page: 1, Version: 1, Tool: tool, Colour: colour, Width: width, Ink: packed}
 }
 
-var ids = rand.New(rand.NewPCG(1, 1))
+var idRand = rand.New(rand.NewPCG(1, 1))
 
 func randomID() string {
 	b := make([]byte, 12)
 	for i := range b {
-		b[i] = byte('a' + ids.IntN(26))
+		b[i] = byte('a' + idRand.IntN(26))
 	}
 	return string(b)
 }
 
 func pt(x, y float64) ink.Point { return ink.Point{X: x, Y: y} }
 
-// handwriting returns a stroke that resembles handwriting.
-func handwriting(t testing.TB, r *rand.Rand, x, y float64) ink.Stroke {
+// handwritingStroke returns a stroke that resembles handwriting.
+func handwritingStroke(t testing.TB, r *rand.Rand, x, y float64) ink.Stroke {
 	t.Helper()
 	var points []ink.Point
 	for i := range 30 {
 		u := float64(i)
 		points = append(points, ink.Point{X: x + u*1.4 + 2*math.Sin(u), Y: y + 6*math.Sin(u*0.9) + r.Float64(), Millis: i * 12})
 	}
-	return stroke(t, ink.Pen, r.IntN(ink.Colours), r.IntN(ink.Widths), ink.Simplify(points, ink.SimplifyTolerance)...)
+	return newTestStroke(t, ink.Pen, r.IntN(ink.Colours), r.IntN(ink.Widths), ink.Simplify(points, ink.SimplifyTolerance)...)
 }
 
 func TestTilesMatchFullRendering(t *testing.T) {
 	r := rand.New(rand.NewPCG(3, 3))
 	var strokes []ink.Stroke
 	for range 40 {
-		strokes = append(strokes, handwriting(t, r, 20+400*r.Float64(), 20+400*r.Float64()))
+		strokes = append(strokes, handwritingStroke(t, r, 20+400*r.Float64(), 20+400*r.Float64()))
 	}
-	note := stroke(t, ink.Note, 1, 1, pt(40, 60))
+	note := newTestStroke(t, ink.Note, 1, 1, pt(40, 60))
 	note.Text = "Đề nghị thẩm định lại số liệu"
-	strokes = append(strokes, stroke(t, ink.Highlighter, 0, 1, pt(30, 100), pt(300, 104)), note)
+	strokes = append(strokes, newTestStroke(t, ink.Highlighter, 0, 1, pt(30, 100), pt(300, 104)), note)
 	const scale = 2.3
 	whole := image.NewRGBA(image.Rect(0, 0, 1100, 1100))
 	background := pageImage(whole.Rect)
@@ -60,7 +60,7 @@ func TestTilesMatchFullRendering(t *testing.T) {
 	for _, s := range strokes {
 		tip.draw(whole, scale, s, background)
 	}
-	for _, at := range tilesOver(whole.Rect) {
+	for _, at := range tilesOverlapping(whole.Rect) {
 		part := image.NewRGBA(tileArea(at).Intersect(whole.Rect))
 		for _, s := range strokes {
 			if pixelBounds(boundingBox(s), scale).Overlaps(part.Rect) {
@@ -99,8 +99,8 @@ func pageImage(r image.Rectangle) *image.RGBA {
 
 // The area covered by small strokes grows with the square of the zoom.
 func TestInkCoverageScalesWithZoom(t *testing.T) {
-	letter := stroke(t, ink.Pen, 2, 0, pt(100, 100), pt(103, 97), pt(105, 100), pt(103, 103), pt(100, 101))
-	dot := stroke(t, ink.Pen, 2, 1, pt(120, 100))
+	letter := newTestStroke(t, ink.Pen, 2, 0, pt(100, 100), pt(103, 97), pt(105, 100), pt(103, 103), pt(100, 101))
+	dot := newTestStroke(t, ink.Pen, 2, 1, pt(120, 100))
 	for name, s := range map[string]ink.Stroke{"a letter of 2 mm": letter, "a dot": dot} {
 		var first float64
 		for _, scale := range []float64{1, 1.5, 2.4, 4, 8} {
@@ -121,9 +121,9 @@ func TestInkCoverageScalesWithZoom(t *testing.T) {
 	}
 }
 
-// White becomes the highlighter's colour and black stays black.
+// Under a highlighter, white pixels take its colour and black pixels stay black.
 func TestHighlighterMultiplies(t *testing.T) {
-	s := stroke(t, ink.Highlighter, 0, 2, pt(50, 115), pt(180, 115))
+	s := newTestStroke(t, ink.Highlighter, 0, 2, pt(50, 115), pt(180, 115))
 	img := image.NewRGBA(image.Rect(0, 0, 420, 300))
 	background := pageImage(img.Rect)
 	new(brush).draw(img, 2, s, background)
@@ -146,7 +146,7 @@ func TestHighlighterMultiplies(t *testing.T) {
 func TestInvalidStrokesAreNotDrawn(t *testing.T) {
 	img := image.NewRGBA(image.Rect(0, 0, 100, 100))
 	var tip brush
-	far := stroke(t, ink.Line, 1, 1, pt(90_000, 90_000), pt(99_000, 99_000))
+	far := newTestStroke(t, ink.Line, 1, 1, pt(90_000, 90_000), pt(99_000, 99_000))
 	for _, s := range []ink.Stroke{{Tool: ink.Pen, Ink: "###"}, {Tool: "chainsaw", Ink: far.Ink}, {Tool: ink.Note, Ink: "?", Text: "x"}, far} {
 		tip.draw(img, 2, s, nil)
 	}
@@ -157,8 +157,8 @@ func TestInvalidStrokesAreNotDrawn(t *testing.T) {
 	}
 }
 
-// BenchmarkOpenPage10000 draws a page with 10,000 strokes; first-ms is the time to the first tile.
-func BenchmarkOpenPage10000(b *testing.B) {
+// BenchmarkOpenPageWith10000Strokes draws a page with 10,000 strokes; first-ms is the time to the first tile.
+func BenchmarkOpenPageWith10000Strokes(b *testing.B) {
 	var first time.Duration
 	strokes := randomStrokes(b, 10_000)
 	const scale = 1.6
@@ -169,11 +169,11 @@ func BenchmarkOpenPage10000(b *testing.B) {
 			if n++; n == 1 {
 				first += time.Since(begun)
 			}
-			if got.last {
+			if got.isLastOfJob {
 				close(done)
 			}
 		})
-		bk.submit(rasterJob{generation: 1, scale: scale, strokes: strokes, page: page, tiles: tilesOver(page)})
+		bk.submit(rasterJob{generation: 1, pixelsPerPoint: scale, strokes: strokes, pageBounds: page, tiles: tilesOverlapping(page)})
 		<-done
 		bk.close()
 	}
@@ -184,7 +184,7 @@ func randomStrokes(t testing.TB, n int) []ink.Stroke {
 	r := rand.New(rand.NewPCG(9, 9))
 	out := make([]ink.Stroke, n)
 	for i := range out {
-		out[i] = handwriting(t, r, 500*r.Float64(), 800*r.Float64())
+		out[i] = handwritingStroke(t, r, 500*r.Float64(), 800*r.Float64())
 	}
 	return out
 }

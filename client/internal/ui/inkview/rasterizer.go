@@ -12,23 +12,23 @@ import (
 // tileSize is the side length of a tile in pixels.
 const tileSize = 512
 
-// rasterJob lists the tiles of a page to draw, at scale pixels per point.
+// rasterJob lists the tiles of a page to draw and their resolution.
 type rasterJob struct {
-	generation int // used to drop the results of outdated jobs
-	scale      float64
-	strokes    []ink.Stroke
-	background *image.RGBA
-	colorMode  pageview.ColorMode
-	page       image.Rectangle // drawing is clipped to the page
-	tiles      []image.Point   // columns and rows, in priority order
+	generation     int // used to drop the results of outdated jobs
+	pixelsPerPoint float64
+	strokes        []ink.Stroke
+	background     *image.RGBA
+	colorMode      pageview.ColorMode
+	pageBounds     image.Rectangle // drawing is clipped to the page
+	tiles          []image.Point   // columns and rows, in priority order
 }
 
 // tileResult is a drawn tile; img is nil if the tile is empty.
 type tileResult struct {
-	generation int
-	at         image.Point
-	img        *image.RGBA
-	last       bool // last tile of its job
+	generation  int
+	tileCoord   image.Point
+	img         *image.RGBA
+	isLastOfJob bool // last tile of its job
 }
 
 // rasterizer draws tiles in the background. It works only on the newest job.
@@ -38,115 +38,115 @@ type rasterizer struct {
 	quit   chan struct{}
 	wg     sync.WaitGroup
 
-	mu    sync.Mutex
-	next  *rasterJob
-	boxes map[string]ink.Box
+	mu          sync.Mutex
+	nextJob     *rasterJob
+	boundsCache map[string]ink.Box
 }
 
-func newRasterizer(done func(tileResult)) *rasterizer {
-	b := &rasterizer{onTile: done, wake: make(chan struct{}, 1), quit: make(chan struct{}), boxes: map[string]ink.Box{}}
+func newRasterizer(onTile func(tileResult)) *rasterizer {
+	b := &rasterizer{onTile: onTile, wake: make(chan struct{}, 1), quit: make(chan struct{}), boundsCache: map[string]ink.Box{}}
 	b.wg.Go(b.run)
 	return b
 }
 
-func (b *rasterizer) close() {
-	close(b.quit)
-	b.wg.Wait()
+func (r *rasterizer) close() {
+	close(r.quit)
+	r.wg.Wait()
 }
 
-func (b *rasterizer) submit(o rasterJob) {
-	b.mu.Lock()
-	b.next = &o
-	b.mu.Unlock()
+func (r *rasterizer) submit(job rasterJob) {
+	r.mu.Lock()
+	r.nextJob = &job
+	r.mu.Unlock()
 	select {
-	case b.wake <- struct{}{}:
+	case r.wake <- struct{}{}:
 	default:
 	}
 }
 
 // strokeBounds returns a stroke's bounding box. Strokes are immutable, so it is cached.
-func (b *rasterizer) strokeBounds(s ink.Stroke) ink.Box {
-	b.mu.Lock()
-	box, ok := b.boxes[s.ID]
-	b.mu.Unlock()
+func (r *rasterizer) strokeBounds(s ink.Stroke) ink.Box {
+	r.mu.Lock()
+	box, ok := r.boundsCache[s.ID]
+	r.mu.Unlock()
 	if ok {
 		return box
 	}
 	box = boundingBox(s)
-	b.mu.Lock()
-	defer b.mu.Unlock()
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	const limit = 40_000 // twice a full page on both layers
-	if len(b.boxes) >= limit {
-		clear(b.boxes)
+	if len(r.boundsCache) >= limit {
+		clear(r.boundsCache)
 	}
-	b.boxes[s.ID] = box
+	r.boundsCache[s.ID] = box
 	return box
 }
 
-func (b *rasterizer) run() {
+func (r *rasterizer) run() {
 	var tip brush
 	for {
 		select {
-		case <-b.quit:
+		case <-r.quit:
 			return
-		case <-b.wake:
+		case <-r.wake:
 		}
-		b.mu.Lock()
-		o := b.next
-		b.next = nil
-		b.mu.Unlock()
+		r.mu.Lock()
+		o := r.nextJob
+		r.nextJob = nil
+		r.mu.Unlock()
 		if o != nil {
-			b.runJob(&tip, o)
+			r.runJob(&tip, o)
 		}
 	}
 }
 
 // superseded reports whether a newer job is waiting or the rasterizer is closed.
-func (b *rasterizer) superseded() bool {
+func (r *rasterizer) superseded() bool {
 	select {
-	case <-b.quit:
+	case <-r.quit:
 		return true
 	default:
 	}
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	return b.next != nil
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.nextJob != nil
 }
 
-func (b *rasterizer) runJob(tip *brush, o *rasterJob) {
-	tip.colorMode = o.colorMode
-	boxes := make([]image.Rectangle, len(o.strokes))
-	for i, s := range o.strokes {
-		if i%256 == 0 && b.superseded() {
+func (r *rasterizer) runJob(b *brush, job *rasterJob) {
+	b.colorMode = job.colorMode
+	boxes := make([]image.Rectangle, len(job.strokes))
+	for i, s := range job.strokes {
+		if i%256 == 0 && r.superseded() {
 			return
 		}
-		boxes[i] = pixelBounds(b.strokeBounds(s), o.scale)
+		boxes[i] = pixelBounds(r.strokeBounds(s), job.pixelsPerPoint)
 	}
-	for n, at := range o.tiles {
-		if b.superseded() {
+	for n, at := range job.tiles {
+		if r.superseded() {
 			return
 		}
-		area := tileArea(at).Intersect(o.page)
+		area := tileArea(at).Intersect(job.pageBounds)
 		var img *image.RGBA
-		for i, s := range o.strokes {
+		for i, s := range job.strokes {
 			if !boxes[i].Overlaps(area) {
 				continue
 			}
 			if img == nil {
 				img = image.NewRGBA(area)
 			}
-			tip.draw(img, o.scale, s, o.background)
+			b.draw(img, job.pixelsPerPoint, s, job.background)
 		}
-		b.onTile(tileResult{o.generation, at, img, n == len(o.tiles)-1})
+		r.onTile(tileResult{job.generation, at, img, n == len(job.tiles)-1})
 	}
 }
 
-func tileArea(at image.Point) image.Rectangle {
-	return image.Rect(at.X*tileSize, at.Y*tileSize, (at.X+1)*tileSize, (at.Y+1)*tileSize)
+func tileArea(tileCoord image.Point) image.Rectangle {
+	return image.Rect(tileCoord.X*tileSize, tileCoord.Y*tileSize, (tileCoord.X+1)*tileSize, (tileCoord.Y+1)*tileSize)
 }
 
-// tilesOver returns the tiles that overlap area, nearest to its centre first.
-func tilesOver(area image.Rectangle) []image.Point {
+// tilesOverlapping returns the tiles that overlap area, nearest to its centre first.
+func tilesOverlapping(area image.Rectangle) []image.Point {
 	if area.Empty() {
 		return nil
 	}

@@ -17,27 +17,27 @@ import (
 type tileCache struct {
 	rasterizer *rasterizer
 	brush      brush
-	holder     *fyne.Container // holds the tile images
-	generation int             // of the latest job
-	busy       bool            // the latest job is not finished
+	container  *fyne.Container // holds the tile images
+	generation int             // generation of the latest job
+	jobRunning bool            // the latest job is not finished
 	scale      float64         // pixels per point of the visible tiles
 	nextScale  float64         // scale of the tiles being drawn
 	nextTiles  map[image.Point]*tile
-	all        map[image.Point]*tile
+	tiles      map[image.Point]*tile
 	timer      *time.Timer
 
-	strokes    []ink.Stroke
-	background *image.RGBA
-	pending    []pendingRemoval
-	onChanged  func()                        // called when the visible content changes
-	rotate     func(*image.RGBA) *image.RGBA // rotates images for display
+	strokes         []ink.Stroke
+	background      *image.RGBA
+	pendingRemovals []pendingRemoval
+	onChanged       func()                        // called when the visible content changes
+	rotate          func(*image.RGBA) *image.RGBA // rotates images for display
 }
 
 // tile is one square of the page; pixels is nil if it is empty.
 type tile struct {
-	pixels  *image.RGBA
-	picture *canvas.Image
-	stale   bool
+	pixels      *image.RGBA
+	canvasImage *canvas.Image
+	stale       bool
 }
 
 // pendingRemoval removes a live stroke once the tiles of the given generation contain it.
@@ -46,8 +46,8 @@ type pendingRemoval struct {
 	remove     func()
 }
 
-func newTileCache(holder *fyne.Container, changed func()) *tileCache {
-	t := &tileCache{holder: holder, all: map[image.Point]*tile{}, onChanged: changed, rotate: func(img *image.RGBA) *image.RGBA { return img }}
+func newTileCache(holder *fyne.Container, onChanged func()) *tileCache {
+	t := &tileCache{container: holder, tiles: map[image.Point]*tile{}, onChanged: onChanged, rotate: func(img *image.RGBA) *image.RGBA { return img }}
 	t.rasterizer = newRasterizer(func(b tileResult) { mainthread.Do(func() { t.onTile(b) }) })
 	return t
 }
@@ -61,89 +61,88 @@ func (t *tileCache) close() {
 	t.strokes = nil
 }
 
-// clear drops all tiles.
 func (t *tileCache) clear() {
-	t.all, t.nextTiles, t.scale, t.nextScale = map[image.Point]*tile{}, nil, 0, 0
-	t.holder.Objects = nil
+	t.tiles, t.nextTiles, t.scale, t.nextScale = map[image.Point]*tile{}, nil, 0, 0
+	t.container.Objects = nil
 	t.generation++
-	t.busy = false
+	t.jobRunning = false
 	t.flushPending(t.generation)
 }
 
 // flushPending removes the live strokes that the tiles now contain.
-func (t *tileCache) flushPending(number int) {
-	left := t.pending[:0]
-	for _, d := range t.pending {
-		if d.generation <= number {
+func (t *tileCache) flushPending(generation int) {
+	left := t.pendingRemovals[:0]
+	for _, d := range t.pendingRemovals {
+		if d.generation <= generation {
 			d.remove()
 		} else {
 			left = append(left, d)
 		}
 	}
-	t.pending = left
+	t.pendingRemovals = left
 }
 
-// setStrokes replaces the page's strokes and calls after once they are drawn.
-func (t *tileCache) setStrokes(strokes []ink.Stroke, after func()) {
+// setStrokes replaces the page's strokes and calls onDrawn once they are drawn.
+func (t *tileCache) setStrokes(strokes []ink.Stroke, onDrawn func()) {
 	old := t.strokes
 	t.strokes = strokes
 	added, touched := diffStrokes(old, strokes)
-	t.applyChanges(added, touched, after)
+	t.applyChanges(added, touched, onDrawn)
 }
 
 // appendStrokes is like setStrokes, but adds strokes on top of the existing ones.
-func (t *tileCache) appendStrokes(added []ink.Stroke, after func()) {
+func (t *tileCache) appendStrokes(added []ink.Stroke, onDrawn func()) {
 	t.strokes = append(t.strokes, added...)
-	t.applyChanges(added, nil, after)
+	t.applyChanges(added, nil, onDrawn)
 }
 
-func (t *tileCache) applyChanges(added, touched []ink.Stroke, after func()) {
-	if !t.busy && touched == nil && t.scale > 0 && len(added) <= 64 {
+func (t *tileCache) applyChanges(added, changed []ink.Stroke, onDrawn func()) {
+	if !t.jobRunning && changed == nil && t.scale > 0 && len(added) <= 64 {
 		for _, s := range added {
 			t.drawOnTop(s)
 		}
-		after()
+		onDrawn()
 		return
 	}
-	for _, s := range append(touched, added...) {
+	for _, s := range append(changed, added...) {
 		t.invalidate(s)
 	}
-	t.pending = append(t.pending, pendingRemoval{t.generation + 1, after})
+	t.pendingRemovals = append(t.pendingRemovals, pendingRemoval{t.generation + 1, onDrawn})
 }
 
 // diffStrokes returns the strokes appended on top or, if anything else changed, all strokes added or removed.
-func diffStrokes(old, fresh []ink.Stroke) (added, touched []ink.Stroke) {
+func diffStrokes(old, current []ink.Stroke) (added, changed []ink.Stroke) {
 	same := 0
-	for same < len(old) && same < len(fresh) && old[same].ID == fresh[same].ID {
+	for same < len(old) && same < len(current) && old[same].ID == current[same].ID {
 		same++
 	}
 	if same == len(old) {
-		return fresh[same:], nil
+		return current[same:], nil
 	}
 	was := make(map[string]bool, len(old)-same)
 	for _, s := range old[same:] {
 		was[s.ID] = true
 	}
-	is := make(map[string]bool, len(fresh)-same)
-	for _, s := range fresh[same:] {
+	is := make(map[string]bool, len(current)-same)
+	for _, s := range current[same:] {
 		is[s.ID] = true
 		if !was[s.ID] {
-			touched = append(touched, s)
+			changed = append(changed, s)
 		}
 	}
 	for _, s := range old[same:] {
 		if !is[s.ID] {
-			touched = append(touched, s)
+			changed = append(changed, s)
 		}
 	}
-	return nil, touched
+	return nil, changed
 }
 
 // drawOnTop draws a stroke directly onto the existing tiles.
 func (t *tileCache) drawOnTop(s ink.Stroke) {
 	box := pixelBounds(t.rasterizer.strokeBounds(s), t.scale)
-	for _, at := range tilesOver(box) {
-		tl := t.all[at]
+	for _, at := range tilesOverlapping(box) {
+		tl := t.tiles[at]
 		if tl == nil {
 			continue
 		}
@@ -159,7 +158,7 @@ func (t *tileCache) drawOnTop(s ink.Stroke) {
 // invalidate marks the tiles under an added or removed stroke for redrawing.
 func (t *tileCache) invalidate(s ink.Stroke) {
 	box := t.rasterizer.strokeBounds(s)
-	for at, tl := range t.all {
+	for at, tl := range t.tiles {
 		if pixelBounds(box, t.scale).Overlaps(tileArea(at)) {
 			tl.stale = true
 		}
@@ -173,20 +172,20 @@ func (t *tileCache) invalidate(s ink.Stroke) {
 
 func (t *tileCache) showTile(tl *tile) {
 	if tl.pixels == nil {
-		if tl.picture != nil {
-			tl.picture.Hide()
+		if tl.canvasImage != nil {
+			tl.canvasImage.Hide()
 		}
 		return
 	}
 	r := tl.pixels.Rect
 	whole := t.rotate(&image.RGBA{Pix: tl.pixels.Pix, Stride: tl.pixels.Stride, Rect: r.Sub(r.Min)})
-	if tl.picture == nil {
-		tl.picture = canvas.NewImageFromImage(whole)
-		tl.picture.ScaleMode = fastScaleMode()
-		t.holder.Objects = append(t.holder.Objects, tl.picture)
+	if tl.canvasImage == nil {
+		tl.canvasImage = canvas.NewImageFromImage(whole)
+		tl.canvasImage.ScaleMode = fastScaleMode()
+		t.container.Objects = append(t.container.Objects, tl.canvasImage)
 	}
-	tl.picture.Image, tl.picture.Hidden = whole, false
-	tl.picture.Refresh()
+	tl.canvasImage.Image, tl.canvasImage.Hidden = whole, false
+	tl.canvasImage.Refresh()
 }
 
 // fastScaleMode returns a scale mode in which the GPU stretches images, where the driver supports it.
@@ -198,40 +197,40 @@ func fastScaleMode() canvas.ImageScale {
 }
 
 // onTile receives a tile from the rasterizer.
-func (t *tileCache) onTile(b tileResult) {
-	if b.generation != t.generation {
+func (t *tileCache) onTile(result tileResult) {
+	if result.generation != t.generation {
 		return
 	}
-	tl := &tile{pixels: b.img}
+	tl := &tile{pixels: result.img}
 	if t.nextTiles != nil {
-		t.nextTiles[b.at] = tl
+		t.nextTiles[result.tileCoord] = tl
 	} else {
-		if old := t.all[b.at]; old != nil {
-			tl.picture = old.picture
+		if old := t.tiles[result.tileCoord]; old != nil {
+			tl.canvasImage = old.canvasImage
 		}
-		t.all[b.at] = tl
+		t.tiles[result.tileCoord] = tl
 		t.showTile(tl)
 	}
-	if b.last {
+	if result.isLastOfJob {
 		t.finish()
 	}
 	t.onChanged()
 }
 
 func (t *tileCache) finish() {
-	t.busy = false
+	t.jobRunning = false
 	if t.nextTiles != nil {
-		t.holder.Objects = nil
-		t.all, t.nextTiles, t.scale = t.nextTiles, nil, t.nextScale
-		for _, tl := range t.all {
+		t.container.Objects = nil
+		t.tiles, t.nextTiles, t.scale = t.nextTiles, nil, t.nextScale
+		for _, tl := range t.tiles {
 			t.showTile(tl)
 		}
 	}
 	t.flushPending(t.generation)
 }
 
-// request requests the missing tiles of the visible area at scale pixels per point.
-func (t *tileCache) request(scale float64, page, seen image.Rectangle) {
+// requestTiles requests the missing tiles of the visible area at scale pixels per point.
+func (t *tileCache) requestTiles(scale float64, pageBounds, visible image.Rectangle) {
 	if t.scale == 0 && t.nextTiles == nil {
 		t.scale, t.nextScale = scale, scale // there are no old tiles to keep showing, so show each new one as it arrives
 	} else if scale != t.scale && scale != t.nextScale {
@@ -239,11 +238,11 @@ func (t *tileCache) request(scale float64, page, seen image.Rectangle) {
 	} else if scale == t.scale && t.nextTiles != nil {
 		t.nextTiles = nil // back to the previous scale
 	}
-	have := t.all
+	have := t.tiles
 	if t.nextTiles != nil {
 		have = t.nextTiles
 	}
-	inView := tilesOver(seen.Intersect(page))
+	inView := tilesOverlapping(visible.Intersect(pageBounds))
 	t.evict(inView)
 	var missing []image.Point
 	for _, at := range inView {
@@ -255,14 +254,14 @@ func (t *tileCache) request(scale float64, page, seen image.Rectangle) {
 		if t.nextTiles != nil {
 			t.finish()
 		}
-		if !t.busy {
+		if !t.jobRunning {
 			t.flushPending(t.generation + 1)
 		}
 		return
 	}
 	t.generation++
-	t.busy = true
-	t.rasterizer.submit(rasterJob{generation: t.generation, scale: scale, strokes: t.strokes, background: t.background, colorMode: t.brush.colorMode, page: page, tiles: missing})
+	t.jobRunning = true
+	t.rasterizer.submit(rasterJob{generation: t.generation, pixelsPerPoint: scale, strokes: t.strokes, background: t.background, colorMode: t.brush.colorMode, pageBounds: pageBounds, tiles: missing})
 }
 
 // maxOffscreenTiles is how many tiles outside the view are cached, at 1 MB each.
@@ -270,7 +269,7 @@ const maxOffscreenTiles = 48
 
 // evict drops the tiles farthest from the view beyond maxOffscreenTiles. A large page at high zoom has hundreds.
 func (t *tileCache) evict(inView []image.Point) {
-	if t.nextTiles != nil || len(inView) == 0 || len(t.all) <= maxOffscreenTiles+len(inView) {
+	if t.nextTiles != nil || len(inView) == 0 || len(t.tiles) <= maxOffscreenTiles+len(inView) {
 		return
 	}
 	middle := inView[0] // the central tile is listed first
@@ -279,17 +278,17 @@ func (t *tileCache) evict(inView []image.Point) {
 		return d.X*d.X + d.Y*d.Y
 	}
 	var out []image.Point
-	for at := range t.all {
+	for at := range t.tiles {
 		if !slices.Contains(inView, at) {
 			out = append(out, at)
 		}
 	}
 	slices.SortFunc(out, func(a, b image.Point) int { return far(b) - far(a) })
 	for _, at := range out[:max(len(out)-maxOffscreenTiles, 0)] {
-		if p := t.all[at].picture; p != nil {
-			t.holder.Objects = slices.DeleteFunc(t.holder.Objects, func(o fyne.CanvasObject) bool { return o == fyne.CanvasObject(p) })
+		if p := t.tiles[at].canvasImage; p != nil {
+			t.container.Objects = slices.DeleteFunc(t.container.Objects, func(o fyne.CanvasObject) bool { return o == fyne.CanvasObject(p) })
 		}
-		delete(t.all, at)
+		delete(t.tiles, at)
 	}
 }
 

@@ -22,7 +22,7 @@ func TestTilesMatchStrokesAfterEdits(t *testing.T) {
 	d.settle()
 	want := append(d.model.Shared.Page(1), d.model.Private.Page(1)...)
 	scale := d.tiles.scale
-	for at, tl := range d.tiles.all {
+	for at, tl := range d.tiles.tiles {
 		img := image.NewRGBA(tileArea(at).Intersect(pagePixels(d.View.placement)))
 		for _, s := range want {
 			new(brush).draw(img, scale, s, d.tiles.background)
@@ -43,8 +43,8 @@ func TestTilesMatchStrokesAfterEdits(t *testing.T) {
 func TestEmptiedTileCanBeDrawnOnAgain(t *testing.T) {
 	d := newFixture(t, fyne.NewSize(700, 560))
 	shown := func(at image.Point) bool {
-		tl := d.tiles.all[at]
-		return tl != nil && tl.picture != nil && tl.picture.Visible()
+		tl := d.tiles.tiles[at]
+		return tl != nil && tl.canvasImage != nil && tl.canvasImage.Visible()
 	}
 	for range 2 {
 		d.draw(pointer.KindMouse, [2]float64{100, 100}, [2]float64{140, 100})

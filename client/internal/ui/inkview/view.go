@@ -24,15 +24,15 @@ import (
 // Callbacks connects a View to its owner. Any field may be nil.
 type Callbacks struct {
 	// OnStroke asks to save a finished stroke in the target layer.
-	OnStroke func(to annotations.InkTarget, s ink.Stroke)
-	// OnLiveStroke reports new points of a stroke in progress; from is the number of earlier points.
-	OnLiveStroke func(to annotations.InkTarget, s ink.Stroke, from int, points []ink.Point)
+	OnStroke func(target annotations.InkTarget, s ink.Stroke)
+	// OnLiveStroke reports new points of a stroke in progress; startIndex is the number of earlier points.
+	OnLiveStroke func(target annotations.InkTarget, s ink.Stroke, startIndex int, points []ink.Point)
 	// OnErase asks to remove or replace strokes.
-	OnErase func(to annotations.InkTarget, all []annotations.EraseResult)
-	// OnLaser reports the laser pointer's position in page points; off hides it.
-	OnLaser func(x, y float64, off bool)
+	OnErase func(target annotations.InkTarget, results []annotations.EraseResult)
+	// OnLaser reports the laser pointer's position in page points; hidden is true when the pointer is turned off.
+	OnLaser func(x, y float64, hidden bool)
 	// OnNote asks for the text of a new note at a page position.
-	OnNote func(to annotations.InkTarget, x, y float64)
+	OnNote func(target annotations.InkTarget, x, y float64)
 	// PageText returns the page's words for text highlighting; ok is false if they are not loaded or there are none.
 	PageText func() (t protocol.PageText, ok bool)
 	// OnSelectionChanged is called when the lasso selection changes.
@@ -43,7 +43,7 @@ type Callbacks struct {
 type View struct {
 	callbacks  Callbacks
 	pageView   *pageview.PageView
-	holder     *fyne.Container
+	container  *fyne.Container
 	tileLayer  *fyne.Container
 	liveLayer  *fyne.Container // strokes in progress
 	indicators [numIndicators]*fyne.Container
@@ -55,11 +55,11 @@ type View struct {
 	layers [2]ink.Layer
 	page   int
 	target annotations.InkTarget // the target that page belongs to
-	// erased holds strokes that the eraser removed but the layers still contain; fragments is what remains of them.
-	erased    map[string]bool
+	// erasedIDs holds strokes that the eraser removed but the layers still contain; fragments is what remains of them.
+	erasedIDs map[string]bool
 	fragments []ink.Stroke
 
-	writer       pointer.InkRouter
+	inkRouter    pointer.InkRouter
 	gesture      gesture
 	pointerKind  pointer.Kind
 	liveStrokes  map[string]*liveStroke
@@ -73,13 +73,13 @@ type View struct {
 }
 
 // New creates the overlay for a page view that has not been drawn yet. Call Close to stop its background work.
-func New(page *pageview.PageView, w Callbacks) *View {
-	v := &View{callbacks: w, pageView: page, tileLayer: container.NewWithoutLayout(), liveLayer: container.NewWithoutLayout(),
-		erased: map[string]bool{}, liveStrokes: map[string]*liveStroke{}, now: time.Now}
-	v.holder = container.NewWithoutLayout(v.tileLayer, v.liveLayer)
+func New(page *pageview.PageView, callbacks Callbacks) *View {
+	v := &View{callbacks: callbacks, pageView: page, tileLayer: container.NewWithoutLayout(), liveLayer: container.NewWithoutLayout(),
+		erasedIDs: map[string]bool{}, liveStrokes: map[string]*liveStroke{}, now: time.Now}
+	v.container = container.NewWithoutLayout(v.tileLayer, v.liveLayer)
 	for i := range v.indicators {
 		v.indicators[i] = container.NewWithoutLayout()
-		v.holder.Add(v.indicators[i])
+		v.container.Add(v.indicators[i])
 	}
 	v.tiles = newTileCache(v.tileLayer, v.onTilesChanged)
 	page.SetOverlay(v)
@@ -102,37 +102,37 @@ func (v *View) Close() {
 }
 
 // SetDrawing sets whether pointer input draws. If not, all input goes to the page view.
-func (v *View) SetDrawing(on bool) {
-	if v.writer.Enabled == on {
+func (v *View) SetDrawing(enabled bool) {
+	if v.inkRouter.Enabled == enabled {
 		return
 	}
-	v.writer.Enabled = on
-	if !on {
+	v.inkRouter.Enabled = enabled
+	if !enabled {
 		v.cancelGesture()
 		v.ClearSelection()
 	}
 }
 
 // Drawing reports whether drawing is enabled.
-func (v *View) Drawing() bool { return v.writer.Enabled }
+func (v *View) Drawing() bool { return v.inkRouter.Enabled }
 
 // StartsStroke reports whether a pointer-down event would start a stroke.
-func (v *View) StartsStroke(e pointer.Event) bool { return !v.closed && v.writer.StartsStroke(e) }
+func (v *View) StartsStroke(e pointer.Event) bool { return !v.closed && v.inkRouter.StartsStroke(e) }
 
 // StylusSeen reports whether a stylus has been used, after which fingers do not draw.
-func (v *View) StylusSeen() bool { return v.writer.PenDetected() }
+func (v *View) StylusSeen() bool { return v.inkRouter.PenDetected() }
 
 // Object implements pageview.Overlay.
-func (v *View) Object() fyne.CanvasObject { return v.holder }
+func (v *View) Object() fyne.CanvasObject { return v.container }
 
 // Show updates the overlay with the current annotation state.
-func (v *View) Show(m annotations.InkView) {
+func (v *View) Show(state annotations.InkView) {
 	if v.closed {
 		return
 	}
 	tool := v.state.Pen.Tool
-	v.state = m
-	if m.Pen.Tool != tool {
+	v.state = state
+	if state.Pen.Tool != tool {
 		v.ClearSelection()
 	}
 	v.update()
@@ -149,7 +149,7 @@ func (v *View) update() {
 	if page != v.page || target != v.target {
 		v.interruptGesture()
 		v.page, v.target = page, target
-		v.erased, v.fragments = map[string]bool{}, nil
+		v.erasedIDs, v.fragments = map[string]bool{}, nil
 		v.ClearSelection()
 		v.tiles.clear()
 		v.tiles.strokes = nil
@@ -160,7 +160,7 @@ func (v *View) update() {
 		was := v.layers
 		v.layers = now
 		if done := v.liveStrokeCleanup(); !v.appendNewStrokes(was, done) {
-			v.compose(done)
+			v.mergeLayers(done)
 		}
 	}
 	v.showRemoteStrokes()
@@ -179,40 +179,40 @@ func (v *View) interruptGesture() {
 	v.cancelGesture()
 }
 
-// compose passes the page's strokes to the tile cache, shared ones below private ones.
-func (v *View) compose(after func()) {
+// mergeLayers passes the page's strokes to the tile cache, shared ones below private ones.
+func (v *View) mergeLayers(onDrawn func()) {
 	if v.page == 0 {
-		after()
+		onDrawn()
 		return
 	}
 	strokes := append(v.layers[0].Page(v.page), v.layers[1].Page(v.page)...)
-	if len(v.erased)+len(v.fragments) > 0 {
+	if len(v.erasedIDs)+len(v.fragments) > 0 {
 		kept := strokes[:0]
 		for _, s := range strokes {
-			if !v.erased[s.ID] {
+			if !v.erasedIDs[s.ID] {
 				kept = append(kept, s)
 			}
 		}
 		strokes = append(kept, v.fragments...)
 	}
-	v.tiles.setStrokes(strokes, after)
+	v.tiles.setStrokes(strokes, onDrawn)
 }
 
 // appendNewStrokes draws newly added strokes on top, at a cost independent of the page's stroke count. If anything
 // else changed, it does nothing and returns false.
-func (v *View) appendNewStrokes(was [2]ink.Layer, after func()) bool {
-	if v.page == 0 || len(v.erased)+len(v.fragments) > 0 {
+func (v *View) appendNewStrokes(previous [2]ink.Layer, onDrawn func()) bool {
+	if v.page == 0 || len(v.erasedIDs)+len(v.fragments) > 0 {
 		return false
 	}
 	var added []ink.Stroke
 	for i, l := range v.layers {
-		came, went, top := l.Changes(was[i], v.page)
-		if len(went) > 0 || !top || i == 0 && len(came) > 0 && was[1].Count(v.page) > 0 {
+		came, went, top := l.Changes(previous[i], v.page)
+		if len(went) > 0 || !top || i == 0 && len(came) > 0 && previous[1].Count(v.page) > 0 {
 			return false
 		}
 		added = append(added, came...)
 	}
-	v.tiles.appendStrokes(added, after)
+	v.tiles.appendStrokes(added, onDrawn)
 	return true
 }
 
@@ -242,9 +242,9 @@ func (v *View) hasStroke(id string) bool {
 	return false
 }
 
-func (v *View) removeLiveStroke(w *liveStroke) {
+func (v *View) removeLiveStroke(stroke *liveStroke) {
 	for i, o := range v.liveLayer.Objects {
-		if o == fyne.CanvasObject(w.holder) {
+		if o == fyne.CanvasObject(stroke.container) {
 			v.liveLayer.Objects = append(v.liveLayer.Objects[:i:i], v.liveLayer.Objects[i+1:]...)
 			v.pageView.Repaint()
 			return
@@ -265,13 +265,13 @@ func (v *View) showRemoteStrokes() {
 		if w == nil {
 			w = newLiveStroke(l.Stroke, v.placement, v.pageView.Repaint)
 			v.liveStrokes[id] = w
-			v.liveLayer.Objects = append(v.liveLayer.Objects, w.holder)
+			v.liveLayer.Objects = append(v.liveLayer.Objects, w.container)
 		}
 		switch {
 		case l.Stroke.Tool.Curved() && len(l.Points) > len(w.points) && isPrefix(w.points, l.Points):
-			w.add(l.Points[len(w.points):]...)
+			w.addPoints(l.Points[len(w.points):]...)
 		case len(l.Points) != len(w.points) || !isPrefix(w.points, l.Points):
-			w.set(append([]ink.Point(nil), l.Points...))
+			w.setPoints(append([]ink.Point(nil), l.Points...))
 		}
 	}
 	for id, w := range v.liveStrokes {
@@ -291,22 +291,22 @@ func isPrefix(short, long []ink.Point) bool {
 }
 
 // SetPlacement implements pageview.Overlay.
-func (v *View) SetPlacement(at pageview.Placement) {
+func (v *View) SetPlacement(placement pageview.Placement) {
 	if v.closed {
 		return
 	}
-	if at.ColorMode != v.placement.ColorMode || at.Rotation != v.placement.Rotation {
-		v.tiles.brush.colorMode, v.tiles.rotate = at.ColorMode, at.Rotate
+	if placement.ColorMode != v.placement.ColorMode || placement.Rotation != v.placement.Rotation {
+		v.tiles.brush.colorMode, v.tiles.rotate = placement.ColorMode, placement.Rotate
 		v.tiles.clear()
 	}
-	moved := at.ColorMode != v.placement.ColorMode || at.Rotation != v.placement.Rotation || at.Page != v.placement.Page || at.X != v.placement.X || at.Y != v.placement.Y || at.Zoom != v.placement.Zoom || at.Scale != v.placement.Scale || at.View != v.placement.View ||
-		!sameImage(at.Image, v.placement.Image)
-	v.placement = at
-	v.tiles.setBackground(at.Image)
+	moved := placement.ColorMode != v.placement.ColorMode || placement.Rotation != v.placement.Rotation || placement.Page != v.placement.Page || placement.X != v.placement.X || placement.Y != v.placement.Y || placement.Zoom != v.placement.Zoom || placement.PixelsPerUnit != v.placement.PixelsPerUnit || placement.ViewSize != v.placement.ViewSize ||
+		!sameImage(placement.Image, v.placement.Image)
+	v.placement = placement
+	v.tiles.setBackground(placement.Image)
 	if moved {
 		v.placeTiles()
 		for _, w := range v.liveStrokes {
-			w.place(at)
+			w.setPlacement(placement)
 		}
 		if v.gesture != nil {
 			v.gesture.reposition()
@@ -323,13 +323,13 @@ func (v *View) placeTiles() {
 	if s == 0 || v.placement.Page == 0 {
 		return
 	}
-	for _, tl := range v.tiles.all {
-		if tl.picture == nil || tl.pixels == nil {
+	for _, tl := range v.tiles.tiles {
+		if tl.canvasImage == nil || tl.pixels == nil {
 			continue
 		}
 		at, size := v.placement.ViewRect(tl.pixels.Rect, s)
-		tl.picture.Move(at)
-		tl.picture.Resize(size)
+		tl.canvasImage.Move(at)
+		tl.canvasImage.Resize(size)
 	}
 }
 
@@ -346,7 +346,7 @@ func (v *View) scheduleTiles() {
 		v.tileLayer.Objects = nil
 		return
 	}
-	scale := float64(v.placement.Zoom * v.placement.Scale)
+	scale := float64(v.placement.Zoom * v.placement.PixelsPerUnit)
 	if v.tiles.scale != 0 && v.tiles.scale != scale && v.tiles.nextScale != scale {
 		const pause = 120 * time.Millisecond
 		if v.redrawTimer != nil {
@@ -362,7 +362,7 @@ func (v *View) requestTiles() {
 	if v.closed || v.page == 0 {
 		return
 	}
-	v.tiles.request(float64(v.placement.Zoom*v.placement.Scale), pagePixels(v.placement), v.placement.VisiblePixels())
+	v.tiles.requestTiles(float64(v.placement.Zoom*v.placement.PixelsPerUnit), pagePixels(v.placement), v.placement.VisiblePixels())
 	v.placeTiles()
 }
 
@@ -408,10 +408,10 @@ func (v *View) placeLaser() {
 	if old < laserHoldDuration {
 		next = max(laserHoldDuration-old, time.Millisecond)
 	}
-	v.fadeTimer = time.AfterFunc(next, func() { mainthread.Do(v.fade) })
+	v.fadeTimer = time.AfterFunc(next, func() { mainthread.Do(v.fadeLaser) })
 }
 
-func (v *View) fade() {
+func (v *View) fadeLaser() {
 	if !v.closed {
 		v.placeLaser()
 	}

@@ -55,31 +55,31 @@ func renderLinedPage(width int, part image.Rectangle) *image.RGBA {
 // fixture is an annotated page in a window, with callbacks that accept every change.
 type fixture struct {
 	*View
-	t     testing.TB
-	page  *pageview.PageView
-	w     fyne.Window
-	queue chan func()
-	model annotations.InkView
-	wrote []ink.Stroke
-	to    []annotations.InkTarget
-	live  []string
-	at    time.Duration
-	notes int
-	words protocol.PageText
-	laser []string
+	t            testing.TB
+	page         *pageview.PageView
+	window       fyne.Window
+	mainQueue    chan func()
+	model        annotations.InkView
+	savedStrokes []ink.Stroke
+	savedTargets []annotations.InkTarget
+	liveUpdates  []string
+	eventTime    time.Duration
+	noteCount    int
+	pageText     protocol.PageText
+	laserUpdates []string
 }
 
 func newFixture(t testing.TB, size fyne.Size) *fixture {
 	t.Helper()
 	uitest.App(theme.Options{Mode: theme.Light})
-	d := &fixture{t: t, queue: make(chan func(), 4096), page: pageview.NewPageView()}
-	restore := mainthread.Replace(func(f func()) { d.queue <- f })
+	d := &fixture{t: t, mainQueue: make(chan func(), 4096), page: pageview.NewPageView()}
+	restore := mainthread.Replace(func(f func()) { d.mainQueue <- f })
 	d.model = annotations.InkView{Me: "me", Target: annotations.InkTarget{Sheet: meeting.LayerID{Item: "i", Document: "d"}, Page: 1, Version: 1},
 		Pen: annotations.PenSettings{Tool: annotations.ToolPen, Colour: 0, Width: 1, MarkWidth: 1}}
 	d.View = New(d.page, Callbacks{
 		OnStroke: func(to annotations.InkTarget, s ink.Stroke) {
 			s.Page, s.Version = to.Page, to.Version
-			d.wrote, d.to = append(d.wrote, s), append(d.to, to)
+			d.savedStrokes, d.savedTargets = append(d.savedStrokes, s), append(d.savedTargets, to)
 			layer := &d.model.Private
 			if to.Shared {
 				layer = &d.model.Shared
@@ -94,15 +94,17 @@ func newFixture(t testing.TB, size fyne.Size) *fixture {
 			d.Show(d.model)
 		},
 		OnLiveStroke: func(_ annotations.InkTarget, s ink.Stroke, from int, points []ink.Point) {
-			d.live = append(d.live, fmt.Sprintf("%d+%d", from, len(points)))
+			d.liveUpdates = append(d.liveUpdates, fmt.Sprintf("%d+%d", from, len(points)))
 		},
-		OnNote:   func(annotations.InkTarget, float64, float64) { d.notes++ },
-		PageText: func() (protocol.PageText, bool) { return d.words, len(d.words.Lines) > 0 },
-		OnLaser:  func(x, y float64, off bool) { d.laser = append(d.laser, fmt.Sprintf("%.0f %.0f %t", x, y, off)) },
+		OnNote:   func(annotations.InkTarget, float64, float64) { d.noteCount++ },
+		PageText: func() (protocol.PageText, bool) { return d.pageText, len(d.pageText.Lines) > 0 },
+		OnLaser: func(x, y float64, off bool) {
+			d.laserUpdates = append(d.laserUpdates, fmt.Sprintf("%.0f %.0f %t", x, y, off))
+		},
 	})
-	d.w = test.NewWindow(d.page)
-	d.w.SetPadded(false)
-	d.w.Resize(size)
+	d.window = test.NewWindow(d.page)
+	d.window.SetPadded(false)
+	d.window.Resize(size)
 	d.page.SetSource(linedSource{}, 1)
 	d.SetDrawing(true)
 	d.Show(d.model)
@@ -110,17 +112,17 @@ func newFixture(t testing.TB, size fyne.Size) *fixture {
 	t.Cleanup(func() {
 		d.Close()
 		d.page.Close()
-		d.w.Close()
+		d.window.Close()
 		restore()
 	})
 	return d
 }
 
 // settle runs queued main-goroutine work until none arrives for a while.
-func (d *fixture) settle() {
+func (f *fixture) settle() {
 	for {
 		select {
-		case f := <-d.queue:
+		case f := <-f.mainQueue:
 			f()
 		case <-time.After(250 * time.Millisecond):
 			return
@@ -129,46 +131,46 @@ func (d *fixture) settle() {
 }
 
 // runUntil runs queued main-goroutine work until the condition holds.
-func (d *fixture) runUntil(what string, so func() bool) {
-	d.t.Helper()
+func (f *fixture) runUntil(description string, condition func() bool) {
+	f.t.Helper()
 	limit := time.After(20 * time.Second)
-	for !so() {
+	for !condition() {
 		select {
-		case f := <-d.queue:
+		case f := <-f.mainQueue:
 			f()
 		case <-limit:
-			d.t.Fatalf("never came: %s", what)
+			f.t.Fatalf("never came: %s", description)
 		}
 	}
 }
 
-func (d *fixture) event(kind pointer.Kind, phase pointer.Phase, x, y float64) {
-	d.at += 8 * time.Millisecond
-	at := d.View.placement
+func (f *fixture) sendEvent(kind pointer.Kind, phase pointer.Phase, x, y float64) {
+	f.eventTime += 8 * time.Millisecond
+	at := f.View.placement
 	p := fyne.NewPos(at.X+float32(x)*at.Zoom, at.Y+float32(y)*at.Zoom)
-	d.View.HandlePointer(pointer.Event{ID: 1, Kind: kind, Phase: phase, X: p.X, Y: p.Y, Pressure: pointer.DefaultPressure, At: d.at})
+	f.View.HandlePointer(pointer.Event{ID: 1, Kind: kind, Phase: phase, X: p.X, Y: p.Y, Pressure: pointer.DefaultPressure, At: f.eventTime})
 }
 
 // draw drags the pointer through the given page points.
-func (d *fixture) draw(kind pointer.Kind, points ...[2]float64) {
+func (f *fixture) draw(kind pointer.Kind, points ...[2]float64) {
 	for i, p := range points {
 		phase := pointer.Move
 		if i == 0 {
 			phase = pointer.Down
 		}
-		d.event(kind, phase, p[0], p[1])
+		f.sendEvent(kind, phase, p[0], p[1])
 	}
 	last := points[len(points)-1]
-	d.event(kind, pointer.Up, last[0], last[1])
-	d.at += 500 * time.Millisecond
+	f.sendEvent(kind, pointer.Up, last[0], last[1])
+	f.eventTime += 500 * time.Millisecond
 }
 
-func (d *fixture) selectTool(tool annotations.Tool) {
-	d.model.Pen.Tool = tool
-	d.Show(d.model)
+func (f *fixture) selectTool(tool annotations.Tool) {
+	f.model.Pen.Tool = tool
+	f.Show(f.model)
 }
 
-func wave(x, y, length, height float64) [][2]float64 {
+func wavePoints(x, y, length, height float64) [][2]float64 {
 	var out [][2]float64
 	for i := range 60 {
 		u := float64(i) / 59
@@ -177,11 +179,11 @@ func wave(x, y, length, height float64) [][2]float64 {
 	return out
 }
 
-func (d *fixture) assertGolden(t *testing.T, name string) {
+func (f *fixture) assertGolden(t *testing.T, name string) {
 	t.Helper()
-	uitest.AssertSnapshot(t, name, d.w.Canvas(), func(wait time.Duration) bool {
+	uitest.AssertSnapshot(t, name, f.window.Canvas(), func(wait time.Duration) bool {
 		select {
-		case f := <-d.queue:
+		case f := <-f.mainQueue:
 			f()
 			return true
 		case <-time.After(wait):
@@ -190,33 +192,33 @@ func (d *fixture) assertGolden(t *testing.T, name string) {
 	})
 }
 
-func (d *fixture) drawWithEveryTool() {
-	d.draw(pointer.KindMouse, wave(90, 120, 160, 18)...)
-	d.draw(pointer.KindMouse, [2]float64{270, 120})
-	d.model.Pen.Colour = 1
-	d.selectTool(annotations.ToolArrow)
-	d.draw(pointer.KindMouse, [2]float64{300, 160}, [2]float64{420, 130})
-	d.selectTool(annotations.ToolRect)
-	d.draw(pointer.KindMouse, [2]float64{300, 180}, [2]float64{440, 230})
-	d.selectTool(annotations.ToolEllipse)
-	d.draw(pointer.KindMouse, [2]float64{100, 180}, [2]float64{220, 230})
-	d.selectTool(annotations.ToolLine)
-	d.draw(pointer.KindMouse, [2]float64{90, 250}, [2]float64{450, 262})
-	d.selectTool(annotations.ToolHighlighter)
-	d.draw(pointer.KindMouse, [2]float64{85, 284}, [2]float64{400, 286})
-	d.selectTool(annotations.ToolMark)
-	d.model.Pen.MarkColour = 3
-	d.Show(d.model)
-	d.words = protocol.PageText{Lines: []protocol.TextLine{
+func (f *fixture) drawWithEveryTool() {
+	f.draw(pointer.KindMouse, wavePoints(90, 120, 160, 18)...)
+	f.draw(pointer.KindMouse, [2]float64{270, 120})
+	f.model.Pen.Colour = 1
+	f.selectTool(annotations.ToolArrow)
+	f.draw(pointer.KindMouse, [2]float64{300, 160}, [2]float64{420, 130})
+	f.selectTool(annotations.ToolRect)
+	f.draw(pointer.KindMouse, [2]float64{300, 180}, [2]float64{440, 230})
+	f.selectTool(annotations.ToolEllipse)
+	f.draw(pointer.KindMouse, [2]float64{100, 180}, [2]float64{220, 230})
+	f.selectTool(annotations.ToolLine)
+	f.draw(pointer.KindMouse, [2]float64{90, 250}, [2]float64{450, 262})
+	f.selectTool(annotations.ToolHighlighter)
+	f.draw(pointer.KindMouse, [2]float64{85, 284}, [2]float64{400, 286})
+	f.selectTool(annotations.ToolMark)
+	f.model.Pen.MarkColour = 3
+	f.Show(f.model)
+	f.pageText = protocol.PageText{Lines: []protocol.TextLine{
 		{Words: []protocol.TextWord{{Text: "a", Box: [4]float64{80, 310, 200, 318}}, {Text: "b", Box: [4]float64{210, 310, 500, 318}}}},
 		{Words: []protocol.TextWord{{Text: "c", Box: [4]float64{80, 340, 260, 348}}, {Text: "d", Box: [4]float64{270, 340, 500, 348}}}},
 	}}
-	d.draw(pointer.KindMouse, [2]float64{230, 314}, [2]float64{150, 343})
-	s, ok := NewNote(d.model.Pen, d.model.Target, 100, 370, "Đề nghị thẩm định lại\nsố liệu quý III")
+	f.draw(pointer.KindMouse, [2]float64{230, 314}, [2]float64{150, 343})
+	s, ok := NewNote(f.model.Pen, f.model.Target, 100, 370, "Đề nghị thẩm định lại\nsố liệu quý III")
 	if !ok {
-		d.t.Fatal("no note")
+		f.t.Fatal("no note")
 	}
-	d.callbacks.OnStroke(d.model.Target, s)
+	f.callbacks.OnStroke(f.model.Target, s)
 }
 
 func TestGoldenImages(t *testing.T) {
@@ -225,8 +227,8 @@ func TestGoldenImages(t *testing.T) {
 	d.page.SetFit(pageview.FitWidth)
 	d.settle()
 	d.drawWithEveryTool()
-	if len(d.wrote) != 9 {
-		t.Fatalf("%d strokes", len(d.wrote))
+	if len(d.savedStrokes) != 9 {
+		t.Fatalf("%d strokes", len(d.savedStrokes))
 	}
 	d.assertGolden(t, "everything")
 	d.page.ZoomBy(2.2)
@@ -244,12 +246,12 @@ func TestLiveStrokeIsShown(t *testing.T) {
 	d := newFixture(t, fyne.NewSize(700, 560))
 	d.page.SetFit(pageview.FitWidth)
 	d.settle()
-	for i, p := range wave(90, 150, 300, 30) {
+	for i, p := range wavePoints(90, 150, 300, 30) {
 		phase := pointer.Move
 		if i == 0 {
 			phase = pointer.Down
 		}
-		d.event(pointer.KindMouse, phase, p[0], p[1])
+		d.sendEvent(pointer.KindMouse, phase, p[0], p[1])
 	}
 	d.model.LiveStrokes = []session.LiveStroke{
 		{Stroke: ink.Stroke{ID: "o1", Page: 1, Version: 1, Tool: ink.Pen, Colour: 1, Width: 2}, Points: []ink.Point{pt(100, 300), pt(150, 260), pt(200, 300), pt(250, 280)}},
@@ -266,15 +268,15 @@ func TestLiveStrokeIsShown(t *testing.T) {
 func TestTapDrawsDotAndDragKeepsEndpoints(t *testing.T) {
 	d := newFixture(t, fyne.NewSize(700, 560))
 	d.draw(pointer.KindPen, [2]float64{100, 100})
-	d.draw(pointer.KindPen, [2]float64{50, 300}, [2]float64{400, 310}) // too fast for a point between
-	if len(d.wrote) != 2 {
-		t.Fatalf("%d strokes", len(d.wrote))
+	d.draw(pointer.KindPen, [2]float64{50, 300}, [2]float64{400, 310}) // a fast stroke with no intermediate points
+	if len(d.savedStrokes) != 2 {
+		t.Fatalf("%d strokes", len(d.savedStrokes))
 	}
-	dot, _ := ink.Unpack(d.wrote[0].Ink)
+	dot, _ := ink.Unpack(d.savedStrokes[0].Ink)
 	if len(dot) != 1 || math.Hypot(dot[0].X-100, dot[0].Y-100) > 0.1 {
 		t.Errorf("a tap became %v", dot)
 	}
-	line, _ := ink.Unpack(d.wrote[1].Ink)
+	line, _ := ink.Unpack(d.savedStrokes[1].Ink)
 	if a, b := line[0], line[len(line)-1]; math.Hypot(a.X-50, a.Y-300) > 0.1 || math.Hypot(b.X-400, b.Y-310) > 0.1 {
 		t.Errorf("a fast stroke goes from %v to %v", a, b)
 	}
@@ -284,8 +286,8 @@ func TestTapDrawsDotAndDragKeepsEndpoints(t *testing.T) {
 func TestTwoFingersMoveThePageAndDrawNothing(t *testing.T) {
 	d := newFixture(t, fyne.NewSize(700, 560))
 	send := func(id int, phase pointer.Phase, x, y float32) []pointer.Event {
-		d.at += 20 * time.Millisecond
-		return d.View.HandlePointer(pointer.Event{ID: id, Kind: pointer.KindFinger, Phase: phase, X: x, Y: y, Pressure: pointer.DefaultPressure, At: d.at})
+		d.eventTime += 20 * time.Millisecond
+		return d.View.HandlePointer(pointer.Event{ID: id, Kind: pointer.KindFinger, Phase: phase, X: x, Y: y, Pressure: pointer.DefaultPressure, At: d.eventTime})
 	}
 	send(1, pointer.Down, 100, 100)
 	send(1, pointer.Move, 103, 100)
@@ -298,7 +300,7 @@ func TestTwoFingersMoveThePageAndDrawNothing(t *testing.T) {
 	}
 	send(2, pointer.Up, 220, 220)
 	send(1, pointer.Up, 103, 100)
-	if len(d.wrote) != 0 {
+	if len(d.savedStrokes) != 0 {
 		t.Error("something was drawn")
 	}
 	d.SetDrawing(false)
@@ -307,20 +309,20 @@ func TestTwoFingersMoveThePageAndDrawNothing(t *testing.T) {
 	}
 }
 
-// The stroke is saved on the old page, and the new page gets nothing.
+// If the page turns during a stroke, the stroke is saved on the old page and the new page stays empty.
 func TestPageTurnEndsStroke(t *testing.T) {
 	d := newFixture(t, fyne.NewSize(700, 560))
-	d.event(pointer.KindPen, pointer.Down, 100, 100)
-	d.event(pointer.KindPen, pointer.Move, 150, 120)
+	d.sendEvent(pointer.KindPen, pointer.Down, 100, 100)
+	d.sendEvent(pointer.KindPen, pointer.Move, 150, 120)
 	d.model.Target.Page = 2
 	d.page.SetPage(2)
 	d.Show(d.model)
-	d.event(pointer.KindPen, pointer.Move, 300, 400)
-	d.event(pointer.KindPen, pointer.Up, 300, 400)
-	if len(d.wrote) != 1 || d.to[0].Page != 1 {
-		t.Fatalf("%d strokes, to %v", len(d.wrote), d.to)
+	d.sendEvent(pointer.KindPen, pointer.Move, 300, 400)
+	d.sendEvent(pointer.KindPen, pointer.Up, 300, 400)
+	if len(d.savedStrokes) != 1 || d.savedTargets[0].Page != 1 {
+		t.Fatalf("%d strokes, to %v", len(d.savedStrokes), d.savedTargets)
 	}
-	points, _ := ink.Unpack(d.wrote[0].Ink)
+	points, _ := ink.Unpack(d.savedStrokes[0].Ink)
 	if last := points[len(points)-1]; math.Hypot(last.X-150, last.Y-120) > 0.1 {
 		t.Errorf("it ends at %v", last)
 	}
@@ -336,17 +338,17 @@ func TestLongStrokeIsSplit(t *testing.T) {
 		way = append(way, [2]float64{300 + 100*math.Cos(float64(i)/40), 400 + 100*math.Sin(float64(i)/37)})
 	}
 	d.draw(pointer.KindPen, way...)
-	if len(d.wrote) != 3 {
-		t.Fatalf("%d strokes", len(d.wrote))
+	if len(d.savedStrokes) != 3 {
+		t.Fatalf("%d strokes", len(d.savedStrokes))
 	}
-	for i, s := range d.wrote {
+	for i, s := range d.savedStrokes {
 		if _, err := s.Normalize(); err != nil {
 			t.Errorf("piece %d: %v", i, err)
 		}
 		if i == 0 {
 			continue
 		}
-		before, _ := ink.Unpack(d.wrote[i-1].Ink)
+		before, _ := ink.Unpack(d.savedStrokes[i-1].Ink)
 		now, _ := ink.Unpack(s.Ink)
 		if a, b := before[len(before)-1], now[0]; math.Hypot(a.X-b.X, a.Y-b.Y) > 0.1 {
 			t.Errorf("a gap of %v to %v", a, b)
@@ -388,22 +390,22 @@ func TestErasersAndLasso(t *testing.T) {
 	d.draw(pointer.KindMouse, [2]float64{100, 500})
 	d.selectTool(annotations.ToolLaser)
 	d.draw(pointer.KindMouse, [2]float64{120, 500}, [2]float64{130, 510})
-	if d.notes != 1 || fmt.Sprint(d.laser) != "[120 500 false 130 510 false 130 510 true]" {
-		t.Errorf("notes %d, laser %v", d.notes, d.laser)
+	if d.noteCount != 1 || fmt.Sprint(d.laserUpdates) != "[120 500 false 130 510 false 130 510 true]" {
+		t.Errorf("notes %d, laser %v", d.noteCount, d.laserUpdates)
 	}
 }
 
 func TestOnlySharedStrokesAreSentLive(t *testing.T) {
 	d := newFixture(t, fyne.NewSize(700, 560))
 	d.draw(pointer.KindMouse, [2]float64{100, 100}, [2]float64{120, 100}, [2]float64{140, 100})
-	if len(d.live) != 0 {
-		t.Fatalf("a private stroke was told: %v", d.live)
+	if len(d.liveUpdates) != 0 {
+		t.Fatalf("a private stroke was told: %v", d.liveUpdates)
 	}
 	d.model.Target.Shared = true
 	d.Show(d.model)
 	d.draw(pointer.KindMouse, [2]float64{100, 200}, [2]float64{120, 200}, [2]float64{140, 200})
-	if fmt.Sprint(d.live) != "[0+1 1+1 2+1]" {
-		t.Errorf("told %v", d.live)
+	if fmt.Sprint(d.liveUpdates) != "[0+1 1+1 2+1]" {
+		t.Errorf("told %v", d.liveUpdates)
 	}
 }
 

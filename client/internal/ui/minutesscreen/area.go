@@ -12,14 +12,14 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Area opens the screens of this package and holds what they depend on. Each screen embeds it.
+// Area opens the screens of this package and holds their dependencies. Each screen embeds the Area.
 type Area struct {
 	Shell *shell.Shell
 	Services
 
-	// Links to other areas, set by package app.
-	CallCard    func(id string) fyne.CanvasObject
-	TaskSection func(id string, item meeting.ItemID, revision int) display.Section
+	// These callbacks lead to the screens of other packages. Package app sets them.
+	ServiceCallCard func(meetingID string) fyne.CanvasObject
+	TaskSection     func(meetingID string, item meeting.ItemID, revision int) display.Section
 }
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.
@@ -31,26 +31,26 @@ type Services struct {
 
 // MinutesService is the part of minutes.Service that this package uses.
 type MinutesService interface {
-	// NotesTaken returns the newest notes. Here and in the other methods, of is the selected item; "" means the
+	// NotesTaken returns the newest notes. Here and in the other methods, item is the selected item; "" means the
 	// running item for writing and all notes for reading.
-	NotesTaken(id string, of meeting.ItemID, limit int) minutes.View
-	NoteTargets(id string) []minutes.NoteTarget
-	UpdateNoteDraft(id string, of meeting.ItemID, text string)
-	TakeNote(id string, of meeting.ItemID, text string) error
-	EditNote(id string, r minutes.Row, text string) error
-	RemoveNote(id string, r minutes.Row) error
-	RestoreNote(id string, r minutes.Row) error
+	NotesTaken(meetingID string, item meeting.ItemID, limit int) minutes.View
+	NoteTargets(meetingID string) []minutes.NoteTarget
+	UpdateNoteDraft(meetingID string, item meeting.ItemID, text string)
+	TakeNote(meetingID string, item meeting.ItemID, text string) error
+	EditNote(meetingID string, r minutes.Row, text string) error
+	RemoveNote(meetingID string, r minutes.Row) error
+	RestoreNote(meetingID string, r minutes.Row) error
 }
 
 // ConclusionService is the part of conclusions.Service that this package uses.
 type ConclusionService interface {
-	Conclusion(id string, item meeting.ItemID) conclusions.View
-	RecordConclusion(id string, item meeting.ItemID, text string) error
-	ApproveConclusion(id string, item meeting.ItemID, number int) error
-	ShowConclusion(id string, on bool) error
+	Conclusion(meetingID string, item meeting.ItemID) conclusions.View
+	RecordConclusion(meetingID string, item meeting.ItemID, text string) error
+	ApproveConclusion(meetingID string, item meeting.ItemID, revision int) error
+	ShowConclusion(meetingID string, enabled bool) error
 }
 
 // RequestService is the part of requests.Service that this package uses.
 type RequestService interface {
-	AssistanceRequests(id string) requests.View
+	AssistanceRequests(meetingID string) requests.View
 }

@@ -17,21 +17,21 @@ import (
 
 // ConclusionCard returns the card for an item's conclusion, or nil. While the item runs, users who may write a
 // conclusion get the card even if none exists yet.
-func (a *Area) ConclusionCard(id string, i agenda.ItemRow) fyne.CanvasObject {
+func (a *Area) ConclusionCard(meetingID string, i agenda.ItemRow) fyne.CanvasObject {
 	conclusion := i.Conclusion
-	if conclusion.Number == 0 && !(i.Current && a.Conclusions.Conclusion(id, i.ID).CanWrite) {
+	if conclusion.Number == 0 && !(i.Current && a.Conclusions.Conclusion(meetingID, i.ID).CanWrite) {
 		return nil
 	}
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Pencil}, Title: i18n.T("conclusion.write"), Compact: true, Chevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Pencil}, Title: i18n.T("conclusion.write"), Compact: true, ShowChevron: true}
 	if conclusion.Number > 0 {
-		data = widget.CardData{Badge: widget.Badge{Icon: icons.FileText, Done: !conclusion.Approved.IsZero()}, Title: i18n.T("conclusion.title"), Subtitle: display.PreviewText(conclusion.Text), Compact: true, Chevron: true}
+		data = widget.CardData{Badge: widget.Badge{Icon: icons.FileText, Done: !conclusion.Approved.IsZero()}, Title: i18n.T("conclusion.title"), Subtitle: display.PreviewText(conclusion.Text), Compact: true, ShowChevron: true}
 	}
-	return widget.NewCard(data, func() { a.OpenConclusion(id, i.ID) })
+	return widget.NewCard(data, func() { a.OpenConclusion(meetingID, i.ID) })
 }
 
 // OpenConclusion shows the conclusion of an item. If there is none and the user may write one, it opens the editor.
-func (a *Area) OpenConclusion(id string, item meeting.ItemID) {
-	v := &conclusionPage{Area: a, id: id, item: item, scroll: pane.NewScroll()}
+func (a *Area) OpenConclusion(meetingID string, item meeting.ItemID) {
+	v := &conclusionPage{Area: a, meetingID: meetingID, item: item, scroll: pane.NewScroll()}
 	a.Shell.Push(v)
 	if v.data.CanWrite && v.data.Item.Conclusion.Number == 0 {
 		v.openEditor()
@@ -42,11 +42,11 @@ func (a *Area) OpenConclusion(id string, item meeting.ItemID) {
 type conclusionPage struct {
 	shell.BaseView
 	*Area
-	id     string
-	item   meeting.ItemID
-	data   conclusions.View
-	tasks  display.Section
-	scroll *widget.Scroll
+	meetingID string
+	item      meeting.ItemID
+	data      conclusions.View
+	tasks     display.Section
+	scroll    *widget.Scroll
 }
 
 func (v *conclusionPage) Title() string { return i18n.T("conclusion.title") }
@@ -59,20 +59,20 @@ type conclusionModel struct {
 }
 
 func (v *conclusionPage) Model() any {
-	v.data = v.Conclusions.Conclusion(v.id, v.item)
+	v.data = v.Conclusions.Conclusion(v.meetingID, v.item)
 	m := v.data
 	m.Item.Used, m.Item.Overtime, m.Item.Documents = 0, false, nil
-	v.tasks = v.TaskSection(v.id, v.item, m.Item.Conclusion.Number)
+	v.tasks = v.TaskSection(v.meetingID, v.item, m.Item.Conclusion.Number)
 	return conclusionModel{m, v.tasks.Model, v.hasDraft(), i18n.Current()}
 }
 
 // hasDraft reports whether this device has an unsaved draft of the conclusion.
 func (v *conclusionPage) hasDraft() bool {
-	return v.Shell.Drafts.LoadDraft(conclusionDraftKey(v.id, v.item)) != ""
+	return v.Shell.Drafts.LoadDraft(conclusionDraftKey(v.meetingID, v.item)) != ""
 }
 
-func conclusionDraftKey(id string, item meeting.ItemID) string {
-	return "conclusion/" + id + "/" + string(item)
+func conclusionDraftKey(meetingID string, item meeting.ItemID) string {
+	return "conclusion/" + meetingID + "/" + string(item)
 }
 
 func (v *conclusionPage) Draw() fyne.CanvasObject {
@@ -105,14 +105,14 @@ func (v *conclusionPage) Draw() fyne.CanvasObject {
 }
 
 // conclusionPanel shows one revision of a conclusion with its author and approver. The "not approved" chip appears
-// only if current is true, which marks the current revision.
-func conclusionPanel(conclusion agenda.Conclusion, style widget.Style, current bool) fyne.CanvasObject {
+// only if isCurrent is true, which marks the current revision.
+func conclusionPanel(conclusion agenda.Conclusion, style widget.Style, isCurrent bool) fyne.CanvasObject {
 	var chips, objects []fyne.CanvasObject
 	about := i18n.T("conclusion.by", conclusion.By, display.FormatDateTime(conclusion.At))
 	if !conclusion.Approved.IsZero() {
 		chips = append(chips, widget.NewChip(i18n.T("conclusion.approved"), widget.ChipLive).WithIcon(icons.Check))
 		about = display.JoinWithDots(about, i18n.T("conclusion.approved_by", conclusion.ApprovedBy, display.FormatDateTime(conclusion.Approved)))
-	} else if current {
+	} else if isCurrent {
 		chips = append(chips, widget.NewChip(i18n.T("conclusion.open"), widget.ChipNotice))
 	}
 	if conclusion.Correction {
@@ -136,7 +136,7 @@ func (v *conclusionPage) buttons() fyne.CanvasObject {
 	}
 	number := v.data.Item.Conclusion.Number
 	if v.data.CanApprove {
-		add("conclusion.approve", icons.Check, func() { v.Shell.ShowResult(v.Conclusions.ApproveConclusion(v.id, v.item, number)) })
+		add("conclusion.approve", icons.Check, func() { v.Shell.ShowResult(v.Conclusions.ApproveConclusion(v.meetingID, v.item, number)) })
 	}
 	if v.data.CanWrite {
 		key := "conclusion.write"
@@ -152,7 +152,7 @@ func (v *conclusionPage) buttons() fyne.CanvasObject {
 		if v.data.OnProjector {
 			key = "conclusion.hide"
 		}
-		add(key, icons.Presentation, func() { v.Shell.ShowResult(v.Conclusions.ShowConclusion(v.id, !v.data.OnProjector)) })
+		add(key, icons.Presentation, func() { v.Shell.ShowResult(v.Conclusions.ShowConclusion(v.meetingID, !v.data.OnProjector)) })
 	}
 	if len(out) == 0 {
 		return nil

@@ -15,14 +15,14 @@ import (
 	"phonghop/client/internal/ui/uitest"
 )
 
-// area returns the Area that the harness runs.
-func area(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+// areaOf returns the Area that the harness runs.
+func areaOf(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
 
 // A tap inserts a decision at the cursor. The draft survives a restart and a concurrent edit.
 func TestConclusionEditorInsertsSnippetsAndKeepsDraft(t *testing.T) {
 	f := screentest.FakeWithConclusion("")
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
-	area(s).OpenConclusion("m", "i2")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	areaOf(s).OpenConclusion("m", "i2")
 	page, ok := s.Top().(*conclusionEditor)
 	if !ok || s.Window.Canvas().Focused() != page.Field.Focusable() {
 		t.Fatal("the text field is not focused")
@@ -36,13 +36,13 @@ func TestConclusionEditorInsertsSnippetsAndKeepsDraft(t *testing.T) {
 	if got := page.Field.Text(); got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
-	f.ConclusionView.Item.Conclusion = agenda.Conclusion{Number: 1, Text: "Của người khác", By: "Vũ Thu Hà", At: screentest.Monday}
+	f.ConclusionView.Item.Conclusion = agenda.Conclusion{Number: 1, Text: "Của người khác", By: "Vũ Thu Hà", At: screentest.SampleMeetingTime}
 	s.Update()
-	if !s.Shows(i18n.T("conclusion.newer", "Vũ Thu Hà", i18n.Clock(screentest.Monday.Local()))) || page.Field.Text() != want {
+	if !s.Shows(i18n.T("conclusion.newer", "Vũ Thu Hà", i18n.Clock(screentest.SampleMeetingTime.Local()))) || page.Field.Text() != want {
 		t.Error("a concurrent edit shows no banner or replaces the typed text")
 	}
-	s = screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet) // simulate a restart
-	area(s).OpenConclusion("m", "i2")
+	s = screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet) // simulate a restart
+	areaOf(s).OpenConclusion("m", "i2")
 	s.Tap(i18n.T("conclusion.go_on"))
 	page = s.Top().(*conclusionEditor)
 	if got := page.Field.Text(); got != want {
@@ -61,11 +61,11 @@ func TestConclusionEditorInsertsSnippetsAndKeepsDraft(t *testing.T) {
 	}
 }
 
-func TestTheChairShowsAndApproves(t *testing.T) {
+func TestChairProjectsAndApprovesConclusion(t *testing.T) {
 	f := screentest.FakeWithConclusion(screentest.SampleConclusion)
 	f.ConclusionView.CanWrite, f.ConclusionView.CanApprove, f.ConclusionView.CanShow = false, true, true
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
-	area(s).OpenConclusion("m", "i2")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	areaOf(s).OpenConclusion("m", "i2")
 	s.Tap(i18n.T("conclusion.show"))
 	s.ExpectCommands("show conclusion true")
 	s.Tap(i18n.T("conclusion.approve"))
@@ -81,7 +81,7 @@ func TestDelegatesReadTheConclusion(t *testing.T) {
 	f := screentest.FakeWithConclusion(screentest.SampleConclusion)
 	f.MeetingView.IsSecretary, f.ConclusionView.CanWrite = false, false
 	f.MeetingView.Items[1] = f.ConclusionView.Item
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	s.OpenAgenda("m")
 	s.Tap(i18n.T("conclusion.title"))
 	if !s.Shows("Giao Sở Tài chính chủ trì, phối hợp các sở, ngành tiếp thu ý kiến") && !s.Shows(screentest.SampleConclusion) {
@@ -94,9 +94,9 @@ func TestConclusionScreenshots(t *testing.T) {
 	dark := shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Dark, Scale: 1}, PickFiles: screentest.StubPickFiles, Consoles: screentest.StubConsoles}
 	approved := func(f *screentest.Fake) {
 		is := &f.ConclusionView.Item.Conclusion
-		is.Approved, is.ApprovedBy, is.Correction = screentest.Monday.Add(4*time.Minute), "Nguyễn Văn Minh", true
+		is.Approved, is.ApprovedBy, is.Correction = screentest.SampleMeetingTime.Add(4*time.Minute), "Nguyễn Văn Minh", true
 		f.ConclusionView.CanWrite = false
-		f.ConclusionView.Earlier = []agenda.Conclusion{{Number: 1, Text: "Thống nhất nội dung Tờ trình 112.", By: "Đỗ Thị Lan", At: screentest.Monday.Add(-time.Hour)}}
+		f.ConclusionView.Earlier = []agenda.Conclusion{{Number: 1, Text: "Thống nhất nội dung Tờ trình 112.", By: "Đỗ Thị Lan", At: screentest.SampleMeetingTime.Add(-time.Hour)}}
 	}
 	chairs := func(f *screentest.Fake) { f.ConclusionView.CanApprove, f.ConclusionView.CanShow = true, true }
 	for name, c := range map[string]struct {
@@ -105,14 +105,14 @@ func TestConclusionScreenshots(t *testing.T) {
 		write bool
 		is    func(*screentest.Fake)
 	}{
-		"conclusion":             {screentest.Tablet, screentest.ViOptions(1), false, chairs},
-		"conclusion-approved":    {fyne.NewSize(800, 1280), screentest.ViOptions(1), false, approved},
+		"conclusion":             {screentest.Tablet, screentest.VietnameseOptions(1), false, chairs},
+		"conclusion-approved":    {fyne.NewSize(800, 1280), screentest.VietnameseOptions(1), false, approved},
 		"conclusion-dark":        {screentest.Tablet, dark, false, chairs},
-		"conclusion-phone":       {screentest.Phone, screentest.ViOptions(1), false, chairs},
-		"conclusion-200":         {screentest.Phone, screentest.ViOptions(2), false, chairs},
-		"conclusion-write":       {screentest.Tablet, screentest.ViOptions(1), true, nil},
-		"conclusion-write-phone": {screentest.Phone, screentest.ViOptions(1), true, nil},
-		"conclusion-write-200":   {screentest.Phone, screentest.ViOptions(2), true, nil},
+		"conclusion-phone":       {screentest.Phone, screentest.VietnameseOptions(1), false, chairs},
+		"conclusion-200":         {screentest.Phone, screentest.VietnameseOptions(2), false, chairs},
+		"conclusion-write":       {screentest.Tablet, screentest.VietnameseOptions(1), true, nil},
+		"conclusion-write-phone": {screentest.Phone, screentest.VietnameseOptions(1), true, nil},
+		"conclusion-write-200":   {screentest.Phone, screentest.VietnameseOptions(2), true, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := screentest.FakeWithConclusion(screentest.SampleConclusion)
@@ -120,7 +120,7 @@ func TestConclusionScreenshots(t *testing.T) {
 				c.is(f)
 			}
 			s := screentest.New(t, f, c.look, c.size)
-			area(s).OpenConclusion("m", "i2")
+			areaOf(s).OpenConclusion("m", "i2")
 			if c.write {
 				s.Top().(*conclusionPage).openEditor()
 				s.Window.Canvas().Unfocus() // a blinking cursor would change the screenshot

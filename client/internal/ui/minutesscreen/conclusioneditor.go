@@ -41,7 +41,7 @@ func (v *conclusionEditor) Title() string { return i18n.T("conclusion.write") }
 
 // Model omits everything that changes during typing; those parts update themselves.
 func (v *conclusionEditor) Model() any {
-	v.data = v.Conclusions.Conclusion(v.page.id, v.page.item)
+	v.data = v.Conclusions.Conclusion(v.page.meetingID, v.page.item)
 	if v.snippets != nil && v.Language == i18n.Current() {
 		v.refreshParts()
 	}
@@ -56,7 +56,7 @@ func (v *conclusionEditor) refreshParts() {
 		}
 		return widget.NewBanner(widget.BannerNotice, i18n.T("conclusion.newer", conclusion.By, i18n.Clock(conclusion.At.Local())), "", nil)
 	})
-	notes := v.Minutes.NotesTaken(v.page.id, v.page.item, maxSnippetNotes).Rows
+	notes := v.Minutes.NotesTaken(v.page.meetingID, v.page.item, maxSnippetNotes).Rows
 	if v.snippets.Show([]any{v.data.Item.Votes, v.data.Speakers, notes}, func() fyne.CanvasObject { return v.buildSnippets(notes) }) || changed {
 		v.scroll.Refresh()
 	}
@@ -68,7 +68,7 @@ func (v *conclusionEditor) Draw() fyne.CanvasObject {
 		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.Refusal(string(meeting.NotAllowed)), "", nil)), nil)
 	}
 	before := v.Field
-	v.EnsureField(v.Shell, conclusionDraftKey(v.page.id, v.page.item), func() *input.TextField {
+	v.EnsureField(v.Shell, conclusionDraftKey(v.page.meetingID, v.page.item), func() *input.TextField {
 		lines := conclusionFieldLines
 		if v.Shell.IsTinyWidth() {
 			lines = 4
@@ -138,7 +138,7 @@ func (v *conclusionEditor) insert(sentence string) {
 }
 
 func (v *conclusionEditor) save() {
-	if !v.SubmitText(meeting.MaxConclusion, func(text string) error { return v.Conclusions.RecordConclusion(v.page.id, v.page.item, text) }) {
+	if !v.SubmitText(meeting.MaxConclusion, func(text string) error { return v.Conclusions.RecordConclusion(v.page.meetingID, v.page.item, text) }) {
 		v.scroll.Refresh()
 		return
 	}

@@ -16,15 +16,15 @@ import (
 	"phonghop/shared/domain/secretariat"
 )
 
-// notesPageSize is how many notes are listed at first and added by each "more".
+// notesPageSize is how many notes are listed initially, and how many the "show more" button adds.
 const notesPageSize = 60
 
 // minutesWidth is the column width of the minutes screen, enough for a long line.
 const minutesWidth = 960
 
 // OpenMinutes shows the screen for taking notes in a meeting.
-func (a *Area) OpenMinutes(id string) {
-	v := &minutesPage{Area: a, id: id, scroll: pane.NewScroll(), limit: notesPageSize}
+func (a *Area) OpenMinutes(meetingID string) {
+	v := &minutesPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll(), maxListed: notesPageSize}
 	a.Shell.Push(v)
 	v.focus()
 }
@@ -34,25 +34,25 @@ func (a *Area) OpenMinutes(id string) {
 type minutesPage struct {
 	shell.BaseView
 	*Area
-	id           string
-	selectedItem meeting.ItemID // "" means the running item, and lists all notes
-	limit        int
-	removed      *minutes.Row // the last deleted note, for undo
-	data         minutes.View
-	scroll       *widget.Scroll
-	field        *input.TextField
-	language     i18n.Language // language in which the field was built
-	draft        *pane.Draft
-	head         *pane.Component
-	notes        *pane.Component
+	meetingID       string
+	selectedItem    meeting.ItemID // "" means the running item, and lists all notes
+	maxListed       int
+	lastRemovedNote *minutes.Row // the last deleted note, for undo
+	data            minutes.View
+	scroll          *widget.Scroll
+	field           *input.TextField
+	language        i18n.Language // the UI language when the field was built
+	draft           *pane.Draft
+	header          *pane.Component
+	notes           *pane.Component
 }
 
 func (v *minutesPage) Title() string { return i18n.T("noting.title") }
 
 // Model omits everything that changes during typing; those parts update themselves.
 func (v *minutesPage) Model() any {
-	v.data = v.Minutes.NotesTaken(v.id, v.selectedItem, v.limit)
-	if v.head != nil && v.language == i18n.Current() {
+	v.data = v.Minutes.NotesTaken(v.meetingID, v.selectedItem, v.maxListed)
+	if v.header != nil && v.language == i18n.Current() {
 		v.refreshParts()
 	}
 	return []any{i18n.Current(), theme.Scale(), v.data.CanTake}
@@ -61,8 +61,8 @@ func (v *minutesPage) Model() any {
 func (v *minutesPage) refreshParts() {
 	on := v.data
 	on.Rows, on.Total, on.Target.Notes = nil, 0, 0
-	changed := v.head.Show(on, v.buildHeader)
-	if v.notes.Show([]any{v.data.Target.ID, v.data.Rows, v.data.Total, v.removed, v.Requests.AssistanceRequests(v.id).Waiting}, v.buildList) || changed {
+	changed := v.header.Show(on, v.buildHeader)
+	if v.notes.Show([]any{v.data.Target.ID, v.data.Rows, v.data.Total, v.lastRemovedNote, v.Requests.AssistanceRequests(v.meetingID).Waiting}, v.buildList) || changed {
 		v.scroll.Refresh()
 	}
 }
@@ -75,16 +75,16 @@ func (v *minutesPage) Draw() fyne.CanvasObject {
 	if v.field == nil || v.language != i18n.Current() {
 		v.language = i18n.Current()
 		v.field = input.NewTextField("", i18n.T("noting.hint"))
-		v.draft = pane.NewDraft(v.Shell.Drafts, "noting/"+v.id, v.field)
-		v.field.OnChanged = func(text string) { v.Minutes.UpdateNoteDraft(v.id, v.selectedItem, text) }
+		v.draft = pane.NewDraft(v.Shell.Drafts, "noting/"+v.meetingID, v.field)
+		v.field.OnChanged = func(text string) { v.Minutes.UpdateNoteDraft(v.meetingID, v.selectedItem, text) }
 		v.field.OnSubmitted = func(string) { v.addNote() }
 		v.field.OnCancelled = v.Shell.Pop
-		v.Minutes.UpdateNoteDraft(v.id, v.selectedItem, v.field.Text())
+		v.Minutes.UpdateNoteDraft(v.meetingID, v.selectedItem, v.field.Text())
 	}
-	v.head, v.notes = pane.NewComponent(), pane.NewComponent()
-	b := pane.ScrollBody(v.scroll, minutesWidth, v.head.Object(), widget.Row(theme.Gap, 0, v.field,
+	v.header, v.notes = pane.NewComponent(), pane.NewComponent()
+	b := pane.ScrollBody(v.scroll, minutesWidth, v.header.Object(), widget.Row(theme.Gap, 0, v.field,
 		widget.NewButton(i18n.T("noting.take"), widget.Filled, v.addNote)), v.notes.Object())
-	v.data = v.Minutes.NotesTaken(v.id, v.selectedItem, v.limit)
+	v.data = v.Minutes.NotesTaken(v.meetingID, v.selectedItem, v.maxListed)
 	v.refreshParts()
 	return widget.Frame(top, b, nil)
 }
@@ -123,7 +123,7 @@ func (v *minutesPage) addNote() {
 	case len([]rune(text)) > secretariat.MaxNoteText:
 		v.field.SetError(i18n.Refusal("too_long"))
 	default:
-		if err := v.Minutes.TakeNote(v.id, v.selectedItem, text); err != nil {
+		if err := v.Minutes.TakeNote(v.meetingID, v.selectedItem, text); err != nil {
 			v.field.SetError(i18n.ErrorMessage(err))
 			break
 		}
@@ -142,16 +142,16 @@ func (v *minutesPage) buildList() fyne.CanvasObject {
 	}
 	actions := []fyne.CanvasObject{widget.NewButton(which, widget.Outlined, v.openItemPicker).WithIcon(icons.List)}
 	if on := v.data.Target; on.ID != "" {
-		actions = append(actions, widget.NewButton(i18n.T("conclusion.of", on.Number), widget.Outlined, func() { v.OpenConclusion(v.id, on.ID) }).WithIcon(icons.FileText))
+		actions = append(actions, widget.NewButton(i18n.T("conclusion.of", on.Number), widget.Outlined, func() { v.OpenConclusion(v.meetingID, on.ID) }).WithIcon(icons.FileText))
 	}
 	objects := []fyne.CanvasObject{widget.Inset(0, 6, widget.Flow(theme.Gap, actions...))}
-	if len(v.Requests.AssistanceRequests(v.id).Waiting) > 0 { // the secretary must see pending service calls while typing
-		objects = append(objects, v.CallCard(v.id))
+	if len(v.Requests.AssistanceRequests(v.meetingID).Waiting) > 0 { // the secretary must see pending service calls while typing
+		objects = append(objects, v.ServiceCallCard(v.meetingID))
 	}
-	if r := v.removed; r != nil {
+	if r := v.lastRemovedNote; r != nil {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("noting.removed", i18n.Clock(r.At.Local())), i18n.T("noting.restore"), func() {
-			v.Shell.ShowResult(v.Minutes.RestoreNote(v.id, *r))
-			v.removed = nil
+			v.Shell.ShowResult(v.Minutes.RestoreNote(v.meetingID, *r))
+			v.lastRemovedNote = nil
 			v.Shell.Update()
 		}))
 	}
@@ -159,18 +159,18 @@ func (v *minutesPage) buildList() fyne.CanvasObject {
 		objects = append(objects, widget.NewText(i18n.T("noting.none"), widget.StyleSecondary))
 	}
 	for _, r := range v.data.Rows {
-		objects = append(objects, v.row(r))
+		objects = append(objects, v.noteRow(r))
 	}
 	if more := v.data.Total - len(v.data.Rows); more > 0 {
 		objects = append(objects, widget.NewButton(i18n.T("noting.more", more), widget.Outlined, func() {
-			v.limit += notesPageSize
+			v.maxListed += notesPageSize
 			v.Shell.Update()
 		}))
 	}
 	return widget.Column(4, objects...)
 }
 
-func (v *minutesPage) row(r minutes.Row) fyne.CanvasObject {
+func (v *minutesPage) noteRow(r minutes.Row) fyne.CanvasObject {
 	number, by, edited := "", "", ""
 	if r.Number != "" && v.selectedItem == "" {
 		number = i18n.T("agenda.item", r.Number)
@@ -206,7 +206,7 @@ type noteItemPicker struct {
 func (v *noteItemPicker) Title() string { return i18n.T("noting.which") }
 
 func (v *noteItemPicker) Model() any {
-	v.items = v.Minutes.NoteTargets(v.page.id)
+	v.items = v.Minutes.NoteTargets(v.page.meetingID)
 	return []any{v.items, i18n.Current()}
 }
 
@@ -214,7 +214,7 @@ func (v *noteItemPicker) Draw() fyne.CanvasObject {
 	card := func(of meeting.ItemID, data widget.CardData) fyne.CanvasObject {
 		data.Compact, data.Selected = true, v.page.selectedItem == of
 		return widget.NewCard(data, func() {
-			v.page.selectedItem, v.page.limit = of, notesPageSize
+			v.page.selectedItem, v.page.maxListed = of, notesPageSize
 			v.Shell.Pop()
 			v.page.focus()
 		})
@@ -245,7 +245,7 @@ func (v *noteEditor) Title() string { return i18n.T("noting.mend") }
 func (v *noteEditor) Model() any { return i18n.Current() }
 
 func (v *noteEditor) Draw() fyne.CanvasObject {
-	v.EnsureField(v.Shell, "noting/"+v.page.id+"/"+string(v.row.ID), func() *input.TextField {
+	v.EnsureField(v.Shell, "noting/"+v.page.meetingID+"/"+string(v.row.ID), func() *input.TextField {
 		text := input.NewTextArea(i18n.T("noting.mend"), "", 5)
 		text.SetText(v.row.Text)
 		text.OnSubmitted = func(string) { v.save() }
@@ -258,7 +258,7 @@ func (v *noteEditor) Draw() fyne.CanvasObject {
 }
 
 func (v *noteEditor) save() {
-	if !v.SubmitText(secretariat.MaxNoteText, func(text string) error { return v.Minutes.EditNote(v.page.id, v.row, text) }) {
+	if !v.SubmitText(secretariat.MaxNoteText, func(text string) error { return v.Minutes.EditNote(v.page.meetingID, v.row, text) }) {
 		v.scroll.Refresh()
 		return
 	}
@@ -266,11 +266,11 @@ func (v *noteEditor) save() {
 }
 
 func (v *noteEditor) remove() {
-	if err := v.Minutes.RemoveNote(v.page.id, v.row); err != nil {
+	if err := v.Minutes.RemoveNote(v.page.meetingID, v.row); err != nil {
 		v.Shell.ShowResult(err)
 		return
 	}
-	v.page.removed = &v.row
+	v.page.lastRemovedNote = &v.row
 	v.leave()
 }
 

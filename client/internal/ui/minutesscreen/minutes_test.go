@@ -18,7 +18,7 @@ import (
 // The line being typed survives all updates of the screen.
 func TestMinutesAreWrittenLineByLine(t *testing.T) {
 	f := screentest.FakeTakingMinutes()
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	s.OpenAgenda("m")
 	s.Tap(i18n.T("noting.title"))
 	page := s.Top().(*minutesPage)
@@ -45,7 +45,7 @@ func TestMinutesAreWrittenLineByLine(t *testing.T) {
 	if !slices.Contains(f.Commands, `take "" Đồng ý`) || page.field.Text() != "" || !s.Shows("Đồng ý") {
 		t.Errorf("%v, in the field %q", f.Commands, page.field.Text())
 	}
-	f.RequestsView = screentest.FakeWithCalls(true).RequestsView // somebody needs something meanwhile
+	f.RequestsView = screentest.FakeWithServiceCalls(true).RequestsView // somebody needs something meanwhile
 	s.Update()
 	if !s.Shows(i18n.N("call.waiting", 2)) {
 		t.Error("pending service calls are not shown while taking notes")
@@ -61,8 +61,8 @@ func TestMinutesAreWrittenLineByLine(t *testing.T) {
 
 func TestEditAndRestoreNote(t *testing.T) {
 	f := screentest.FakeTakingMinutes()
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
-	area(s).OpenMinutes("m")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	areaOf(s).OpenMinutes("m")
 	f.Commands = nil
 	s.Tap("Thống nhất tổng mức đầu tư")
 	mending := s.Top().(*noteEditor)
@@ -85,16 +85,16 @@ func TestMinutesScreenshots(t *testing.T) {
 		look  shell.Options
 		write string
 	}{
-		"noting":         {screentest.Tablet, screentest.ViOptions(1), ""},
-		"noting-writing": {fyne.NewSize(800, 1280), screentest.ViOptions(1), "Đồng ý chủ trương, giao Sở Tài chính"},
+		"noting":         {screentest.Tablet, screentest.VietnameseOptions(1), ""},
+		"noting-writing": {fyne.NewSize(800, 1280), screentest.VietnameseOptions(1), "Đồng ý chủ trương, giao Sở Tài chính"},
 		"noting-dark":    {screentest.Tablet, english, ""},
-		"noting-phone":   {screentest.Phone, screentest.ViOptions(1), ""},
-		"noting-200":     {screentest.Phone, screentest.ViOptions(2), ""},
+		"noting-phone":   {screentest.Phone, screentest.VietnameseOptions(1), ""},
+		"noting-200":     {screentest.Phone, screentest.VietnameseOptions(2), ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := screentest.FakeTakingMinutes()
 			s := screentest.New(t, f, c.look, c.size)
-			area(s).OpenMinutes("m")
+			areaOf(s).OpenMinutes("m")
 			if c.write != "" {
 				f.MinutesView.TypingSince = time.Date(2026, 11, 23, 9, 41, 0, 0, time.Local)
 				s.Top().(*minutesPage).field.SetTextAndMoveToEnd(c.write)

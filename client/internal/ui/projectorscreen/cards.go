@@ -21,28 +21,28 @@ import (
 // This file builds the projector screens that have no document page: welcome, agenda, recess and conclusion. Each uses
 // the largest text size that fits.
 
-// cardSizes is the number of text sizes to try for a card. Size 0 is the largest.
-const cardSizes = 5
+// cardSizeCount is the number of text sizes to try for a card. Size 0 is the largest.
+const cardSizeCount = 5
 
 // headlineStyle returns the style of a card's main text for a size index.
-func headlineStyle(size int) widget.Style {
-	return []widget.Style{widget.StyleFigure, widget.StyleFigure.Scaled(0.8), widget.StyleTitle, widget.StyleHeading, widget.StyleLead}[min(size, cardSizes-1)]
+func headlineStyle(sizeIndex int) widget.Style {
+	return []widget.Style{widget.StyleLargeNumber, widget.StyleLargeNumber.Scaled(0.8), widget.StyleTitle, widget.StyleHeading, widget.StyleLead}[min(sizeIndex, cardSizeCount-1)]
 }
 
 // cardFrame places a card between the meeting title and the clock.
-func (p *Page) cardFrame(title string, build func(size int) fyne.CanvasObject) fyne.CanvasObject {
+func (p *Page) cardFrame(title string, build func(sizeIndex int) fyne.CanvasObject) fyne.CanvasObject {
 	var top fyne.CanvasObject
 	if title != "" {
 		top = widget.Inset(40, 16, widget.NewText(title, projectorTitleStyle(title).Colored(theme.Secondary)))
 	}
-	return widget.Frame(top, votescreen.FitToProjector(p.slideIndex(), cardSizes, func(size int) fyne.CanvasObject { return widget.Inset(40, 12, build(size)) }), p.footer())
+	return widget.Frame(top, votescreen.FitToProjector(p.slideIndex(), cardSizeCount, func(size int) fyne.CanvasObject { return widget.Inset(40, 12, build(size)) }), p.footer())
 }
 
 // messageCard shows a single centered message.
-func (p *Page) messageCard(title, what, help string) fyne.CanvasObject {
+func (p *Page) messageCard(title, headline, help string) fyne.CanvasObject {
 	return p.cardFrame(title, func(size int) fyne.CanvasObject {
 		// Limit the width, so that a single word is not left alone on the second line.
-		objects := []fyne.CanvasObject{widget.MaxWidth(760, widget.NewText(what, headlineStyle(size).Centered()))}
+		objects := []fyne.CanvasObject{widget.MaxWidth(760, widget.NewText(headline, headlineStyle(size).Centered()))}
 		if help != "" {
 			objects = append(objects, widget.NewText(help, widget.StyleTitle.Centered().Colored(theme.Secondary)))
 		}
@@ -62,7 +62,7 @@ func (p *Page) recessCard() fyne.CanvasObject {
 	return p.cardFrame(v.Title, func(size int) fyne.CanvasObject {
 		return widget.Column(4, widget.NewText(i18n.T("projector.break"), widget.StyleTitle.Centered().Colored(theme.Accent)),
 			widget.NewText(i18n.T("projector.resumes"), widget.StyleTitle.Centered()),
-			widget.NewText(i18n.Clock(v.Resumes.Local()), widget.StyleFigure.Scaled(4-0.7*float32(size)).Centered()))
+			widget.NewText(i18n.Clock(v.Resumes.Local()), widget.StyleLargeNumber.Scaled(4-0.7*float32(size)).Centered()))
 	})
 }
 
@@ -82,7 +82,7 @@ func (p *Page) agendaCard() fyne.CanvasObject {
 		if first.Unit != "" {
 			objects = append(objects, widget.NewText(first.Unit, widget.StyleHeading.Colored(theme.Secondary)))
 		}
-		if limit := cardSizes - 1 - size; len(rest) > 0 && limit > 0 {
+		if limit := cardSizeCount - 1 - size; len(rest) > 0 && limit > 0 {
 			shown := rest[:min(limit, len(rest))]
 			objects = append(objects, widget.Divider(), widget.NewText(i18n.T("projector.then"), widget.StyleHeading.Colored(theme.Secondary)))
 			for _, i := range shown {
@@ -185,14 +185,14 @@ func (p *Page) qrCode() fyne.CanvasObject {
 	if link == "" {
 		return nil
 	}
-	if link != p.link {
+	if link != p.joinURL {
 		img, err := discovery.QRImage(link, 8)
 		if err != nil {
 			return nil
 		}
-		p.link, p.qr = link, img
+		p.joinURL, p.qrImage = link, img
 	}
-	picture := canvas.NewImageFromImage(p.qr)
+	picture := canvas.NewImageFromImage(p.qrImage)
 	picture.ScaleMode = canvas.ImageScalePixels
 	picture.FillMode = canvas.ImageFillContain
 	picture.SetMinSize(fyne.NewSquareSize(theme.Scaled(qrSide)))
@@ -200,8 +200,8 @@ func (p *Page) qrCode() fyne.CanvasObject {
 }
 
 // stripItemDetails returns a copy of the items without the fields that the projector does not show.
-func stripItemDetails(all []agenda.ItemRow) []agenda.ItemRow {
-	out := slices.Clone(all)
+func stripItemDetails(items []agenda.ItemRow) []agenda.ItemRow {
+	out := slices.Clone(items)
 	for i := range out {
 		out[i].Used, out[i].Overtime, out[i].Documents, out[i].Votes = 0, false, nil, nil
 	}

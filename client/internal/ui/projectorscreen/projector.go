@@ -30,28 +30,28 @@ const projectorBaseSize = 560
 // see.
 type Page struct {
 	*Area
-	data        chair.ProjectorView
-	page        *pageview.PageView
-	ink         *inkview.View
-	doc         display.Document
-	shown       display.Document
-	hash        string
-	lastFailure time.Time
-	link        string
-	qr          image.Image
-	viewport    session.Viewport
-	// resultVote is the vote whose result was shown last. resultSpot is the position presented at that time;
+	data         chair.ProjectorView
+	pageView     *pageview.PageView
+	inkView      *inkview.View
+	doc          display.Document
+	shownDoc     display.Document
+	documentHash string
+	lastFailure  time.Time
+	joinURL      string
+	qrImage      image.Image
+	viewport     session.Viewport
+	// resultVote is the vote whose result was shown last. resultPosition is the position presented at that time;
 	// presenting another page hides the result.
-	resultVote agenda.VoteRef
-	resultSpot agenda.Position
+	resultVote     agenda.VoteRef
+	resultPosition agenda.Position
 }
 
 // NewPage returns the projector view.
 func (a *Area) NewPage() *Page {
-	p := &Page{Area: a, page: pageview.NewPageView()}
-	p.ink = inkview.New(p.page, inkview.Callbacks{})
-	p.page.SetMargin(4)
-	p.page.SetFit(pageview.FitText)
+	p := &Page{Area: a, pageView: pageview.NewPageView()}
+	p.inkView = inkview.New(p.pageView, inkview.Callbacks{})
+	p.pageView.SetMargin(4)
+	p.pageView.SetFit(pageview.FitText)
 	return p
 }
 
@@ -106,7 +106,7 @@ func (p *Page) Model() any {
 	m.Items = stripItemDetails(m.Items)
 	m.Document.Progress = session.DownloadProgress{}
 	m.Status = agenda.Status{ConnState: m.Status.ConnState}
-	return projectorModel{m, p.hash, scale, p.slideIndex()}
+	return projectorModel{m, p.documentHash, scale, p.slideIndex()}
 }
 
 // loadDocument loads the presented document and retries a few seconds after a failure. The old page stays until the
@@ -115,15 +115,15 @@ func (p *Page) loadDocument() {
 	const again = 3 * time.Second
 	want := p.data.Hash
 	if want == "" {
-		p.doc, p.hash = nil, ""
+		p.doc, p.documentHash = nil, ""
 		return
 	}
-	if want == p.hash || p.data.Now.Sub(p.lastFailure) < again && p.data.Now.After(p.lastFailure) {
+	if want == p.documentHash || p.data.Now.Sub(p.lastFailure) < again && p.data.Now.After(p.lastFailure) {
 		return
 	}
 	doc, err := p.LoadDocument(p.data.Meeting, p.data.Position.Item, want)
 	if doc != nil {
-		p.doc, p.hash = doc, want
+		p.doc, p.documentHash = doc, want
 	} else if err != nil {
 		p.lastFailure = p.data.Now
 	}
@@ -141,24 +141,24 @@ func (p *Page) followViewport() {
 	}
 	p.viewport = part
 	if part.Height > 0.97 {
-		p.page.SetFit(pageview.FitPage)
+		p.pageView.SetFit(pageview.FitPage)
 		return
 	}
 	_, h := p.doc.PageSize(p.data.Page)
-	p.page.SetFit(pageview.FitText)
-	p.page.ScrollTo(float32(part.Top) * h)
+	p.pageView.SetFit(pageview.FitText)
+	p.pageView.ScrollTo(float32(part.Top) * h)
 }
 
 // showInk shows the shared annotation layer of the page and the presenter's laser pointer.
 func (p *Page) showInk() {
 	v := annotations.InkView{}
-	if p.doc != nil && p.hash == p.data.Hash {
+	if p.doc != nil && p.documentHash == p.data.Hash {
 		v = p.Chair.ProjectorInk()
 	}
 	if at := v.Laser; at != nil { // keep the pointer in view
-		p.page.Reveal(pageview.PageRect{X: float32(at.X), Y: float32(at.Y), W: 1, H: 1})
+		p.pageView.Reveal(pageview.PageRect{X: float32(at.X), Y: float32(at.Y), W: 1, H: 1})
 	}
-	p.ink.Show(v)
+	p.inkView.Show(v)
 }
 
 // Title implements shell.View.
@@ -166,8 +166,8 @@ func (p *Page) Title() string { return i18n.T("role.projector") }
 
 // Close implements shell.View.
 func (p *Page) Close() {
-	p.ink.Close()
-	p.page.Close()
+	p.inkView.Close()
+	p.pageView.Close()
 	p.Shell.ApplyTheme(0)
 }
 
@@ -191,8 +191,8 @@ func (p *Page) Back() bool {
 func (p *Page) Draw() fyne.CanvasObject {
 	v := p.data
 	if !p.showsCurrentItem() || p.doc == nil || v.Page == 0 {
-		p.shown = nil
-		p.page.SetSource(nil, 1)
+		p.shownDoc = nil
+		p.pageView.SetSource(nil, 1)
 	}
 	switch {
 	case v.Meeting == "" || v.AwaitingSitting || v.Phase == meeting.Published || v.Phase == meeting.Draft:
@@ -222,7 +222,7 @@ func (p *Page) Draw() fyne.CanvasObject {
 		return p.messageCard(v.Title, numberedTitle(v.Item), i18n.T("reader.loading"))
 	}
 	p.showPage()
-	return widget.Frame(p.header(), p.page, nil)
+	return widget.Frame(p.header(), p.pageView, nil)
 }
 
 // hideStaleResult hides an announced vote result once another page is presented.
@@ -232,19 +232,19 @@ func (p *Page) hideStaleResult() {
 		return
 	}
 	if v.VoteRef != p.resultVote {
-		p.resultVote, p.resultSpot = v.VoteRef, p.data.Position
+		p.resultVote, p.resultPosition = v.VoteRef, p.data.Position
 	}
-	if p.resultSpot != p.data.Position {
+	if p.resultPosition != p.data.Position {
 		p.data.Vote = nil
 	}
 }
 
 func (p *Page) showPage() {
-	if p.shown != p.doc {
-		p.shown = p.doc
-		p.page.SetSource(p.doc, p.data.Page)
-	} else if p.page.Page() != p.data.Page {
-		p.page.SetPage(p.data.Page)
+	if p.shownDoc != p.doc {
+		p.shownDoc = p.doc
+		p.pageView.SetSource(p.doc, p.data.Page)
+	} else if p.pageView.Page() != p.data.Page {
+		p.pageView.SetPage(p.data.Page)
 	} else {
 		return
 	}
@@ -252,7 +252,6 @@ func (p *Page) showPage() {
 	p.followViewport()
 }
 
-// numberedTitle returns the number and title of an item.
 func numberedTitle(i agenda.ItemRow) string { return i.Number + ". " + display.ItemTitle(i) }
 
 // maxOneLineTitleRunes is the combined length of the meeting and item titles that fits on one line above the page.

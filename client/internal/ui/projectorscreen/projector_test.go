@@ -29,7 +29,7 @@ func TestProjectorShowsFullConclusion(t *testing.T) {
 	f.ProjectorView.Mode, f.ProjectorView.Item.Conclusion = meeting.ProjectorConclusion, agenda.Conclusion{Number: 1, Text: screentest.SampleConclusion}
 	see := func(change func(*chair.ProjectorView)) string {
 		change(&f.ProjectorView)
-		s := screentest.New(t, f, shell.Options{Preferences: screentest.ViOptions(1).Preferences, Projector: true}, projectorSizes[0])
+		s := screentest.New(t, f, shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, Projector: true}, projectorSizes[0])
 		var out []string
 		for _, x := range uitest.VisibleElements(s.Window.Canvas()) {
 			out = append(out, x.Text)
@@ -39,7 +39,7 @@ func TestProjectorShowsFullConclusion(t *testing.T) {
 	if got := see(func(*chair.ProjectorView) {}); !strings.Contains(got, "10/12/2026") || !strings.Contains(got, i18n.T("conclusion.open")) {
 		t.Errorf("%s", got)
 	}
-	if got := see(func(v *chair.ProjectorView) { v.Item.Conclusion.Approved = screentest.Monday }); !strings.Contains(got, i18n.T("conclusion.approved")) {
+	if got := see(func(v *chair.ProjectorView) { v.Item.Conclusion.Approved = screentest.SampleMeetingTime }); !strings.Contains(got, i18n.T("conclusion.approved")) {
 		t.Errorf("approved: %s", got)
 	}
 	if got := see(func(v *chair.ProjectorView) { v.RestrictedNow = true }); strings.Contains(got, "10/12/2026") {
@@ -61,7 +61,7 @@ func TestExtremeDataFitsProjector(t *testing.T) {
 				f.ProjectorView = screentest.SampleProjector()
 				f.ProjectorView.Title, f.ProjectorView.Item, f.ProjectorView.Document.Title, f.ProjectorView.Presenter, f.ProjectorView.Room = screentest.LongWords, f.MeetingView.Items[0], screentest.LongWords, screentest.LongName, screentest.LongName
 				change(&f.ProjectorView)
-				s := screentest.New(t, f, shell.Options{Preferences: screentest.ViOptions(1).Preferences, Projector: true}, size)
+				s := screentest.New(t, f, shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, Projector: true}, size)
 				s.Update()
 				for _, what := range uitest.LayoutProblems(s.Window.Canvas()) {
 					t.Error(what)
@@ -99,7 +99,7 @@ func projectorStates() []struct {
 	}{
 		{"room", func(v *chair.ProjectorView) { v.Meeting, v.Title, v.Phase = "", "", "" }},
 		{"welcome", func(v *chair.ProjectorView) {
-			v.Phase, v.AwaitingSitting, v.Starts, v.Place, v.Expected, v.Guests = meeting.Published, true, screentest.Monday.Add(30*time.Minute), "Phòng họp A", comes, 12
+			v.Phase, v.AwaitingSitting, v.Starts, v.Place, v.Expected, v.Guests = meeting.Published, true, screentest.SampleMeetingTime.Add(30*time.Minute), "Phòng họp A", comes, 12
 		}},
 		{"agenda", func(v *chair.ProjectorView) {
 			v.Item, v.Page, v.Items = agenda.ItemRow{}, 0, screentest.SampleMeeting().Items[1:]
@@ -131,9 +131,9 @@ func projectorStates() []struct {
 			v.RestrictedNow, v.Item, v.Page, v.Document, v.Presenter = true, agenda.ItemRow{}, 0, agenda.DocumentRow{}, ""
 		}},
 		{"break", func(v *chair.ProjectorView) {
-			v.Phase, v.Resumes = meeting.Paused, screentest.Monday.Add(15*time.Minute)
+			v.Phase, v.Resumes = meeting.Paused, screentest.SampleMeetingTime.Add(15*time.Minute)
 		}},
-		{"come-in", func(v *chair.ProjectorView) { v.Phase, v.Resumes = meeting.Paused, screentest.Monday }},
+		{"come-in", func(v *chair.ProjectorView) { v.Phase, v.Resumes = meeting.Paused, screentest.SampleMeetingTime }},
 		{"thanks", func(v *chair.ProjectorView) { v.Phase = meeting.Closed }},
 	}
 }
@@ -149,7 +149,7 @@ func TestProjectorScreenshots(t *testing.T) {
 			t.Run(name, func(t *testing.T) {
 				f := screentest.SignedInFake()
 				w.change(&f.ProjectorView)
-				s := screentest.New(t, f, shell.Options{Preferences: screentest.ViOptions(1).Preferences, Projector: true}, size)
+				s := screentest.New(t, f, shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, Projector: true}, size)
 				s.AssertScreenshot(name)
 			})
 		}
@@ -193,7 +193,7 @@ func TestProjectorShowsChairSelection(t *testing.T) {
 		}
 	}
 	f.ProjectorView.Items = screentest.SampleMeeting().Items[1:]
-	s := screentest.New(t, f, shell.Options{Preferences: screentest.ViOptions(1).Preferences, Projector: true}, screentest.ProjectorSize)
+	s := screentest.New(t, f, shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, Projector: true}, screentest.ProjectorSize)
 	question := f.ProjectorView.Vote.Question[:20]
 	see := func(w meeting.ProjectorView) string {
 		f.ProjectorView.Mode = w
@@ -237,10 +237,10 @@ func TestProjectorFollowsPresenterViewport(t *testing.T) {
 		f.ProjectorView.Page, f.ProjectorView.Position.Place.Page = page, page
 		f.ProjectorView.Viewport = &session.Viewport{Place: meeting.PageRef{Document: f.ProjectorView.Position.Place.Document, Page: page}, Top: top, Height: height}
 		s.Update()
-		return p.page.VisibleRect()
+		return p.pageView.VisibleRect()
 	}
 	_, h := f.Doc.PageSize(1)
-	if v := p.page.VisibleRect(); p.page.Fit() != pageview.FitText || v.Y > 1 || v.H > 0.6*h {
+	if v := p.pageView.VisibleRect(); p.pageView.Fit() != pageview.FitText || v.Y > 1 || v.H > 0.6*h {
 		t.Errorf("initial region = %+v, page height %v", v, h)
 	}
 	if v := place(5, 0.5, reader.ProjectorViewportHeight); v.Y < 0.49*h || v.Y > 0.51*h {
@@ -252,14 +252,14 @@ func TestProjectorFollowsPresenterViewport(t *testing.T) {
 	place(5, 0, reader.ProjectorViewportHeight)
 	f.InkView.Laser = &session.Laser{X: 300, Y: 700, UpdatedAt: time.Now().Add(time.Hour)}
 	s.Update()
-	if v := p.page.VisibleRect(); v.Y > 700 || v.Y+v.H < 700 {
+	if v := p.pageView.VisibleRect(); v.Y > 700 || v.Y+v.H < 700 {
 		t.Errorf("the laser is at 700, outside the region %+v", v)
 	}
 }
 
 func TestProjectorHidesRestrictedItem(t *testing.T) {
 	f := screentest.SignedInFake()
-	s := screentest.New(t, f, shell.Options{Preferences: screentest.ViOptions(1).Preferences, Projector: true}, screentest.ProjectorSize)
+	s := screentest.New(t, f, shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, Projector: true}, screentest.ProjectorSize)
 	if !s.Shows("2. Dự toán ngân sách nhà nước năm 2027") {
 		t.Fatal("the running item is not named")
 	}
@@ -277,7 +277,7 @@ func TestProjectorHidesRestrictedItem(t *testing.T) {
 func TestProjectorAccountOpensProjectorView(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.MeetingsView.Me = device.PersonRow{ID: "big", Name: "Màn hình chung", IsProjector: true}
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.ProjectorSize)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.ProjectorSize)
 	if _, ok := s.Top().(*Page); !ok {
 		t.Errorf("a projector account sees %T", s.Top())
 	}

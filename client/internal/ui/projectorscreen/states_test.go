@@ -21,6 +21,6 @@ func screenCases() []screentest.Case {
 			f.ProjectorView.Item = f.MeetingView.Items[2]
 			f.ProjectorView.Status.ConnState = session.Offline
 			return f
-		}, shell.Options{Preferences: screentest.EnOptions(theme.Dark).Preferences, Projector: true}, screentest.ProjectorSize, nil},
+		}, shell.Options{Preferences: screentest.EnglishOptions(theme.Dark).Preferences, Projector: true}, screentest.ProjectorSize, nil},
 	}
 }

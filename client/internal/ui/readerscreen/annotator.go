@@ -32,12 +32,12 @@ type annotator struct {
 	data             annotations.InkView
 	draftCheckedHash string // hash of the document last checked for a note draft
 
-	textCache   map[pageKey]protocol.PageText
-	textLoading map[pageKey]bool
-	scroll      *widget.Scroll
-	export      *annotations.DownloadProgress // progress of the running export, or nil
-	cancel      context.CancelFunc
-	ctx         context.Context
+	textCache      map[pageKey]protocol.PageText
+	textLoading    map[pageKey]bool
+	scroll         *widget.Scroll
+	exportProgress *annotations.DownloadProgress // progress of the running export, or nil
+	cancel         context.CancelFunc
+	ctx            context.Context
 }
 
 // pageKey identifies a page by document hash and page number.
@@ -52,8 +52,8 @@ const maxCachedPageTexts = 20
 func newAnnotator(r *Page) *annotator {
 	p := &annotator{reader: r, textCache: map[pageKey]protocol.PageText{}, textLoading: map[pageKey]bool{}, scroll: pane.NewScroll()}
 	p.ctx, p.cancel = context.WithCancel(context.Background())
-	a, id := r.Area, r.id
-	p.view = inkview.New(r.page, inkview.Callbacks{
+	a, id := r.Area, r.meetingID
+	p.view = inkview.New(r.pageView, inkview.Callbacks{
 		OnStroke: func(to annotations.InkTarget, s ink.Stroke) { p.handleResult(a.Ink.AddStroke(id, to, s)) },
 		OnErase: func(to annotations.InkTarget, all []annotations.EraseResult) {
 			p.handleResult(a.Ink.EraseStrokes(id, to, all))
@@ -81,16 +81,16 @@ func (p *annotator) handleResult(err error) { p.reader.Shell.ShowResult(err) }
 type annotatorState struct {
 	Drawing                                  bool
 	Pen                                      annotations.PenSettings
-	Shared, MayShare                         bool
+	OnSharedLayer, MayShare                  bool
 	ShareDeniedKey                           string
-	CanUndo, CanRedo, CanPoint               bool
+	CanUndo, CanRedo, CanUseLaser            bool
 	OpenToAll, Locked, Hidden                bool
 	CanOpenToAll, CanLock, CanHide, CanClear bool
-	OldVersion, Selected                     int
+	OldVersion, SelectedStrokes              int
 	AnnotatedPages                           string
 	Authors                                  string
-	Stylus                                   bool
-	Orphaned                                 agenda.Position // where the strokes are that could not be moved to this version
+	StylusSeen                               bool
+	OrphanedPosition                         agenda.Position // where the strokes are that could not be moved to this version
 }
 
 // model loads and shows the current annotations, and returns the visible state.
@@ -98,7 +98,7 @@ func (p *annotator) model() annotatorState {
 	r := p.reader
 	p.data = annotations.InkView{}
 	if r.doc != nil && r.hash == r.data.Hash {
-		p.data = r.Ink.Ink(r.id)
+		p.data = r.Ink.Ink(r.meetingID)
 	}
 	p.view.Show(p.data)
 	p.restoreNoteDraft()
@@ -112,42 +112,42 @@ func (p *annotator) model() annotatorState {
 		people = append(people, i18n.T("ink.writer", w.Name, w.Strokes))
 	}
 	return annotatorState{p.view.Drawing(), v.Pen, v.Target.Shared, v.MayShare, v.ShareDeniedKey, v.CanUndo, v.CanRedo, v.CanPoint, v.OpenToAll, v.Locked, v.Hidden,
-		v.CanOpenToAll, v.CanLock, v.CanHide, v.CanClear, v.OldVersion, p.view.SelectedCount(), strings.Join(pages, ", "), strings.Join(people, "\n"), p.view.StylusSeen(), p.orphanedSpot()}
+		v.CanOpenToAll, v.CanLock, v.CanHide, v.CanClear, v.OldVersion, p.view.SelectedCount(), strings.Join(pages, ", "), strings.Join(people, "\n"), p.view.StylusSeen(), p.orphanedPosition()}
 }
 
-// toggle switches between reading and annotating.
-func (p *annotator) toggle() {
+// toggleDrawing switches between reading and annotating.
+func (p *annotator) toggleDrawing() {
 	p.setEnabled(!p.view.Drawing())
 }
 
-func (p *annotator) setEnabled(on bool) {
+func (p *annotator) setEnabled(enabled bool) {
 	r := p.reader
-	p.view.SetDrawing(on)
+	p.view.SetDrawing(enabled)
 	r.barsHidden = false
-	if on {
-		r.reflow.on = false
+	if enabled {
+		r.reflow.enabled = false
 		r.panel = noPanel
 		r.Shell.Window.Canvas().Unfocus()
 	} else if p.data.Target.Shared {
-		_ = r.Ink.ShareInk(r.id, false) // only turning it on can fail
+		_ = r.Ink.ShareInk(r.meetingID, false) // only turning it on can fail
 	}
 	r.Shell.Redraw()
 }
 
 // setShared selects the shared or the private layer.
-func (p *annotator) setShared(on bool) {
+func (p *annotator) setShared(enabled bool) {
 	r := p.reader
-	if on && !p.data.MayShare {
+	if enabled && !p.data.MayShare {
 		r.Shell.Toast(i18n.T(p.data.ShareDeniedKey))
 		r.Shell.Redraw()
 		return
 	}
-	p.handleResult(r.Ink.ShareInk(r.id, on))
+	p.handleResult(r.Ink.ShareInk(r.meetingID, enabled))
 	r.Shell.Redraw()
 }
 
-func (p *annotator) applySettings(h annotations.PenSettings) {
-	p.reader.Ink.SetPenSettings(h)
+func (p *annotator) applySettings(settings annotations.PenSettings) {
+	p.reader.Ink.SetPenSettings(settings)
 	if p.reader.panel == inkPanel && p.reader.isNarrowReader() {
 		p.reader.panel = noPanel
 	}
@@ -183,18 +183,18 @@ func (p *annotator) pageText() (protocol.PageText, bool) {
 }
 
 // noteRunesPerLine estimates how many runes of a text note fit in a width given in points.
-func noteRunesPerLine(h annotations.PenSettings, points float64) int {
-	size := ink.Stroke{Tool: ink.Note, Width: h.Width}.Thickness()
-	return max(int(points/(size*0.58)), 8)
+func noteRunesPerLine(settings annotations.PenSettings, widthPoints float64) int {
+	size := ink.Stroke{Tool: ink.Note, Width: settings.Width}.Thickness()
+	return max(int(widthPoints/(size*0.58)), 8)
 }
 
 // wrapText wraps text at word boundaries to lines of the given number of runes.
-func wrapText(text string, letters int) string {
+func wrapText(text string, maxRunes int) string {
 	var lines []string
 	for written := range strings.Lines(text) {
 		line := ""
 		for _, word := range strings.Fields(written) {
-			if line != "" && len([]rune(line))+1+len([]rune(word)) > letters {
+			if line != "" && len([]rune(line))+1+len([]rune(word)) > maxRunes {
 				lines, line = append(lines, line), ""
 			}
 			if line != "" {
@@ -213,7 +213,7 @@ func (p *annotator) withLayerBorder(page fyne.CanvasObject) fyne.CanvasObject {
 		return page
 	}
 	edge := canvas.NewRectangle(color.Transparent)
-	edge.StrokeColor, edge.StrokeWidth = theme.Color(theme.Shared), theme.Scaled(5)
+	edge.StrokeColor, edge.StrokeWidth = theme.Color(theme.SharedInk), theme.Scaled(5)
 	return container.NewStack(page, edge)
 }
 
@@ -230,10 +230,10 @@ func (p *annotator) layerChip() fyne.CanvasObject {
 
 // exportPDF saves the current document as a PDF. An annotated copy is named as a copy, because signatures apply only
 // to the original.
-func (p *annotator) exportPDF(which session.DownloadVariant) {
+func (p *annotator) exportPDF(variant session.DownloadVariant) {
 	r := p.reader
 	if fyne.CurrentDevice().IsBrowser() {
-		if u, err := url.Parse(r.Ink.DownloadURL(r.id, which)); err == nil {
+		if u, err := url.Parse(r.Ink.DownloadURL(r.meetingID, variant)); err == nil {
 			_ = fyne.CurrentApp().OpenURL(u) // the browser reports the outcome
 		}
 		return
@@ -246,7 +246,7 @@ func (p *annotator) exportPDF(which session.DownloadVariant) {
 		if to == nil {
 			return // cancelled
 		}
-		r.Ink.Download(r.id, which, to, func(err error) {
+		r.Ink.Download(r.meetingID, variant, to, func(err error) {
 			mainthread.Do(func() {
 				if err != nil {
 					r.Shell.ShowResult(err)
@@ -256,21 +256,21 @@ func (p *annotator) exportPDF(which session.DownloadVariant) {
 			})
 		})
 	}, r.Shell.Window)
-	save.SetFileName(exportFileName(r.data.Document.Title, which))
+	save.SetFileName(exportFileName(r.data.Document.Title, variant))
 	save.Show()
 }
 
-func exportFileName(title string, which session.DownloadVariant) string {
+func exportFileName(title string, variant session.DownloadVariant) string {
 	name := annotations.SanitizeFileName(title)
-	if which != session.Original {
+	if variant != session.Original {
 		name = i18n.T("ink.copy_name", name)
 	}
 	return name + ".pdf"
 }
 
-// orphanedSpot returns the matching page of an earlier version that has annotations which could not be moved to this
-// version, or the zero value.
-func (p *annotator) orphanedSpot() agenda.Position {
+// orphanedPosition returns the matching page of an earlier version that has annotations which could not be moved to
+// this version, or the zero value.
+func (p *annotator) orphanedPosition() agenda.Position {
 	if len(p.data.Unanchored) == 0 {
 		return agenda.Position{}
 	}
@@ -279,12 +279,12 @@ func (p *annotator) orphanedSpot() agenda.Position {
 
 // orphanedNotesButton returns the button that opens annotations left on an earlier version, or nil if there are none.
 func (p *annotator) orphanedNotesButton() fyne.CanvasObject {
-	at, r := p.orphanedSpot(), p.reader
+	at, r := p.orphanedPosition(), p.reader
 	if at.IsZero() {
 		return nil
 	}
 	return widget.NewIconButton(icons.Pencil, i18n.T("ink.left_on", at.Place.Version), func() {
-		r.Shell.ShowResult(r.Reader.OpenDocument(r.id, at.Item, at.Place.Document, at.Place.Version, at.Place.Page))
+		r.Shell.ShowResult(r.Reader.OpenDocument(r.meetingID, at.Item, at.Place.Document, at.Place.Version, at.Place.Page))
 		r.Shell.Redraw()
 	}).WithLabelBeside()
 }

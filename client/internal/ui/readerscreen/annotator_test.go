@@ -22,13 +22,13 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-func newStroke(t *testing.T, id string, colour int, points ...ink.Point) ink.Stroke {
+func newStroke(t *testing.T, strokeID string, colour int, points ...ink.Point) ink.Stroke {
 	t.Helper()
 	packed, err := ink.Pack(points, false)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return ink.Stroke{ID: id, Page: 6, Version: 1, Tool: ink.Pen, Colour: colour, Width: 1, Ink: packed}
+	return ink.Stroke{ID: strokeID, Page: 6, Version: 1, Tool: ink.Pen, Colour: colour, Width: 1, Ink: packed}
 }
 
 // fakeWithAnnotations returns a fake whose user presents a page with private and shared annotations.
@@ -43,10 +43,10 @@ func fakeWithAnnotations(t *testing.T) *screentest.Fake {
 		a := float64(i) / 6
 		loop = append(loop, ink.Point{X: 300 + 60*math.Cos(a), Y: 250 + 24*math.Sin(a), Millis: 8 * i})
 	}
-	f.InkView.Private = f.InkView.Private.Apply(ink.StrokeAdded{Stroke: newStroke(t, "mine", 1, loop...)}, "", screentest.Monday)
+	f.InkView.Private = f.InkView.Private.Apply(ink.StrokeAdded{Stroke: newStroke(t, "mine", 1, loop...)}, "", screentest.SampleMeetingTime)
 	mark := newStroke(t, "ours", 0, ink.Point{X: 85, Y: 167}, ink.Point{X: 400, Y: 170})
 	mark.Tool = ink.Highlighter
-	f.InkView.Shared = f.InkView.Shared.Apply(ink.StrokeAdded{Stroke: mark}, "ha", screentest.Monday)
+	f.InkView.Shared = f.InkView.Shared.Apply(ink.StrokeAdded{Stroke: mark}, "ha", screentest.SampleMeetingTime)
 	f.NoteRows = []annotations.NoteRow{
 		{Position: f.ReaderView.Position, Number: "2", Document: "Tờ trình về dự toán ngân sách năm 2027", Strokes: 12, Text: "Hỏi lại số liệu thu nội địa"},
 		{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d2", Version: 1, Page: 3}}, Number: "2", Document: "Phụ lục 1: Biểu thu, chi ngân sách", Strokes: 1, OnOldVersion: true},
@@ -63,7 +63,7 @@ func withOrphanedNotes(f *screentest.Fake) *screentest.Fake {
 // Annotations left on an earlier version are one tap away, and so is the way back.
 func TestNotesOfAnEarlierVersion(t *testing.T) {
 	s := screentest.New(t, withOrphanedNotes(fakeWithAnnotations(t)), screentest.LeftHandOptions(), fyne.NewSize(1280, 800))
-	r := newPage(area(s), "m")
+	r := newPage(areaOf(s), "m")
 	s.Push(r)
 	if !s.TapIcon(i18n.T("ink.left_on", 1)) || !s.HasCommand("document i2 d1 1 5") {
 		t.Errorf("commands: %q", s.Fake.Commands)
@@ -79,7 +79,7 @@ func TestNotesOfAnEarlierVersion(t *testing.T) {
 func TestAnnotationScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	write := func(s *screentest.Harness) *Page {
-		r := newPage(area(s), "m")
+		r := newPage(areaOf(s), "m")
 		s.Push(r)
 		r.annotator.setEnabled(true)
 		return r
@@ -92,7 +92,7 @@ func TestAnnotationScreenshots(t *testing.T) {
 	}
 	tablet, phone := fyne.NewSize(1280, 800), fyne.NewSize(360, 740)
 	pages := func(s *screentest.Harness) {
-		r := newPage(area(s), "m")
+		r := newPage(areaOf(s), "m")
 		s.Push(r)
 		r.togglePanel(pagesPanel)
 	}
@@ -116,7 +116,7 @@ func TestAnnotationScreenshots(t *testing.T) {
 		{"pen-tools-en-phone", func() *screentest.Fake { return fakeWithAnnotations(t) }, en(theme.Light), phone, func(s *screentest.Harness) { write(s).togglePanel(inkPanel) }},
 		{"pen-more-vi", func() *screentest.Fake { return fakeWithAnnotations(t) }, vi(1), tablet, func(s *screentest.Harness) { write(s).togglePanel(inkPanel) }},
 		{"notes-vi", func() *screentest.Fake { return fakeWithAnnotations(t) }, vi(1), tablet, func(s *screentest.Harness) {
-			r := newPage(area(s), "m")
+			r := newPage(areaOf(s), "m")
 			s.Push(r)
 			r.togglePanel(notesPanel)
 		}},
@@ -152,12 +152,12 @@ func TestAnnotationScreenshots(t *testing.T) {
 func TestPenDrawsAndLayerSelectorStays(t *testing.T) {
 	f := fakeWithAnnotations(t)
 	s := screentest.New(t, f, shell.Options{}, fyne.NewSize(1280, 800))
-	r := newPage(area(s), "m")
+	r := newPage(areaOf(s), "m")
 	s.Push(r)
 	for s.RunPending(200 * time.Millisecond) {
 	}
 	touch := func(phase pointer.Phase, x, y float32, ms int) {
-		at := r.page.ViewPoint(x, y)
+		at := r.pageView.ViewPoint(x, y)
 		r.annotator.view.HandlePointer(pointer.Event{ID: 1, Kind: pointer.KindMouse, Phase: phase, X: at.X, Y: at.Y, At: time.Duration(ms) * time.Millisecond})
 	}
 	line := func() {
@@ -205,8 +205,8 @@ func TestWrapText(t *testing.T) {
 
 func TestEnterAddsLineToNote(t *testing.T) {
 	f := fakeWithAnnotations(t)
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
-	r := newPage(area(s), "m")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	r := newPage(areaOf(s), "m")
 	s.Push(r)
 	r.annotator.setEnabled(true)
 	before := f.InkView.PrivateCount()

@@ -19,34 +19,34 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Area opens the screens of this package and holds what they depend on. Each screen embeds it.
+// Area opens the screens of this package and holds their dependencies. Each screen embeds the Area.
 type Area struct {
 	Shell *shell.Shell
 	Services
 
-	// Links to other areas, set by package app.
-	OpenCompare        func(id string, at agenda.Position)
-	OpenCalls          func(id string)
+	// These callbacks lead to the screens of other packages. Package app sets them.
+	OpenCompare        func(meetingID string, position agenda.Position)
+	OpenServiceCalls   func(meetingID string)
 	OpenHelp           func()
-	ShowChairConsole   func(id string) // opens the chair's console or returns to it; nil if it is not available
-	AnnouncementBanner func(id string) fyne.CanvasObject
-	NewFloorControls   func(id string) display.FloorControls
+	ShowChairConsole   func(meetingID string) // opens the chair's console or returns to it; nil if it is not available
+	AnnouncementBanner func(meetingID string) fyne.CanvasObject
+	NewFloorControls   func(meetingID string) display.FloorControls
 
 	tabsByMeeting map[string]*openTabs
 }
 
 // Open shows the reader at the user's current position in a meeting.
-func (a *Area) Open(id string) { a.Shell.Push(newPage(a, id)) }
+func (a *Area) Open(meetingID string) { a.Shell.Push(newPage(a, meetingID)) }
 
 // OpenSearch shows the search in all documents of a meeting and focuses its field.
-func (a *Area) OpenSearch(id string) {
-	v := newSearchScreen(a, id)
+func (a *Area) OpenSearch(meetingID string) {
+	v := newSearchScreen(a, meetingID)
 	a.Shell.Push(v)
 	v.finder.Focus()
 }
 
 // OpenSearchResults is like OpenSearch for a search that has already started. It does not focus the field.
-func (a *Area) OpenSearchResults(id string) { a.Shell.Push(newSearchScreen(a, id)) }
+func (a *Area) OpenSearchResults(meetingID string) { a.Shell.Push(newSearchScreen(a, meetingID)) }
 
 // CloseTabs forgets the open documents of all meetings.
 func (a *Area) CloseTabs() { a.tabsByMeeting = nil }
@@ -64,64 +64,64 @@ type Services struct {
 
 // AgendaService is the part of agenda.Service that this package uses.
 type AgendaService interface {
-	Meeting(id string) agenda.MeetingView
+	Meeting(meetingID string) agenda.MeetingView
 }
 
 // ReaderService is the part of reader.Service that this package uses.
 type ReaderService interface {
-	View(id string) reader.View
-	TurnPage(id string, delta int) error
-	ShowPage(id string, page int) error
-	OpenDocument(id string, item meeting.ItemID, doc meeting.DocumentID, version, page int) error
-	BackToPresenter(id string)
-	PresentThis(id string) error
-	PresentNewest(id string) error
-	ShareViewport(id string, top, height float64)
-	Versions(id string, item meeting.ItemID, doc meeting.DocumentID) (title string, all []reader.VersionRow)
+	View(meetingID string) reader.View
+	TurnPage(meetingID string, delta int) error
+	ShowPage(meetingID string, page int) error
+	OpenDocument(meetingID string, item meeting.ItemID, doc meeting.DocumentID, version, page int) error
+	BackToPresenter(meetingID string)
+	PresentThis(meetingID string) error
+	PresentNewest(meetingID string) error
+	ShareViewport(meetingID string, top, height float64)
+	Versions(meetingID string, item meeting.ItemID, doc meeting.DocumentID) (title string, versions []reader.VersionRow)
 	DocumentRotation(hash string) int
 	RotateDocument(hash string)
-	LeaveReader(id string)
-	LastPage(id string, item meeting.ItemID, doc meeting.DocumentID) int
-	OpenNewest(id string) error
-	GoBack(id string) error
-	GoForward(id string) error
-	ToggleBookmark(id string) error
-	Bookmarks(id string) []reader.Bookmark
+	LeaveReader(meetingID string)
+	LastPage(meetingID string, item meeting.ItemID, doc meeting.DocumentID) int
+	OpenNewest(meetingID string) error
+	GoBack(meetingID string) error
+	GoForward(meetingID string) error
+	ToggleBookmark(meetingID string) error
+	Bookmarks(meetingID string) []reader.Bookmark
 }
 
 // ChairService is the part of chair.Service that this package uses.
 type ChairService interface {
-	RequestPresenter(id string) error
-	WithdrawPresenterRequest(id string) error
-	TakePresenter(id string) error
-	Recall(id string) error
-	HoldFollowers(id string, on bool) error
+	RequestPresenter(meetingID string) error
+	WithdrawPresenterRequest(meetingID string) error
+	TakePresenter(meetingID string) error
+	Recall(meetingID string) error
+	HoldFollowers(meetingID string, enabled bool) error
 }
 
 // InkService is the part of annotations.Service that this package uses.
 type InkService interface {
-	Ink(id string) annotations.InkView
-	SetPenSettings(h annotations.PenSettings)
-	ShareInk(id string, on bool) error
-	SendLiveStroke(id string, to annotations.InkTarget, s ink.Stroke, from int, points []ink.Point)
-	MoveLaser(id string, x, y float64, off bool)
-	SetInkOpenToAll(id string, on bool) error
-	LockInk(id string, on bool) error
-	HideInk(id string, on bool) error
-	ClearInk(id string) error
-	MyNotes(id string) []annotations.NoteRow
-	DownloadAll(id string, to annotations.Folder, told func(annotations.DownloadProgress))
-	AddStroke(id string, to annotations.InkTarget, s ink.Stroke) error
-	EraseStrokes(id string, to annotations.InkTarget, all []annotations.EraseResult) error
-	UndoInk(id string) error
-	RedoInk(id string) error
-	CopyInk(id string, toShared bool) error
-	Download(id string, which session.DownloadVariant, to io.WriteCloser, done func(error))
-	DownloadURL(id string, which session.DownloadVariant) string
+	Ink(meetingID string) annotations.InkView
+	SetPenSettings(settings annotations.PenSettings)
+	ShareInk(meetingID string, enabled bool) error
+	SendLiveStroke(meetingID string, target annotations.InkTarget, s ink.Stroke, startIndex int, points []ink.Point)
+	MoveLaser(meetingID string, x, y float64, hidden bool)
+	SetInkOpenToAll(meetingID string, enabled bool) error
+	LockInk(meetingID string, enabled bool) error
+	HideInk(meetingID string, enabled bool) error
+	ClearInk(meetingID string) error
+	MyNotes(meetingID string) []annotations.NoteRow
+	DownloadAll(meetingID string, folder annotations.Folder, onProgress func(annotations.DownloadProgress))
+	AddStroke(meetingID string, target annotations.InkTarget, s ink.Stroke) error
+	EraseStrokes(meetingID string, target annotations.InkTarget, results []annotations.EraseResult) error
+	UndoInk(meetingID string) error
+	RedoInk(meetingID string) error
+	CopyInk(meetingID string, toShared bool) error
+	Download(meetingID string, variant session.DownloadVariant, out io.WriteCloser, done func(error))
+	DownloadURL(meetingID string, variant session.DownloadVariant) string
 }
 
 // RequestService is the part of requests.Service that this package uses.
 type RequestService interface {
-	AssistanceRequests(id string) requests.View
-	Announcements(id string) []requests.Announcement
+	AssistanceRequests(meetingID string) requests.View
+	Announcements(meetingID string) []requests.Announcement
 }

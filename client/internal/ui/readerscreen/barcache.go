@@ -13,10 +13,10 @@ import (
 // number. Rebuilding the bars would take longer than drawing the page, and Fyne retains discarded objects for a
 // minute.
 type barCache struct {
-	model       readerModel
-	digits      int // length of the page number text, which affects the row width
-	top, bottom fyne.CanvasObject
-	pagers      []pager
+	model            readerModel
+	pageNumberLength int // length of the page number text, which affects the row width
+	top, bottom      fyne.CanvasObject
+	pagers           []pager
 }
 
 // pager holds the page buttons of one toolbar variant. number is nil if it does not fit.
@@ -37,13 +37,13 @@ func (t pager) update(r *Page) {
 // changed.
 func (r *Page) drawBars() (top, bottom fyne.CanvasObject) {
 	m, digits := barModel(r.lastModel), len(r.pageNumberLabel())
-	if r.panel == noPanel && digits == r.bars.digits && len(r.bars.pagers) > 0 && reflect.DeepEqual(m, r.bars.model) {
+	if r.panel == noPanel && digits == r.bars.pageNumberLength && len(r.bars.pagers) > 0 && reflect.DeepEqual(m, r.bars.model) {
 		for _, t := range r.bars.pagers {
 			t.update(r)
 		}
 		return r.bars.top, r.bars.bottom
 	}
-	r.bars = barCache{model: m, digits: digits}
+	r.bars = barCache{model: m, pageNumberLength: digits}
 	if !r.barsHidden {
 		r.bars.top = r.topBar()
 		if strip := r.tabs.strip(); strip != nil && r.hasInlineTabs() {
@@ -68,7 +68,7 @@ func barModel(m readerModel) readerModel {
 	m.Tabs = slices.Clone(m.Tabs)
 	for i := range m.Tabs {
 		if m.Tabs[i].Current {
-			m.Tabs[i].Spot.Place.Page = 1
+			m.Tabs[i].Position.Place.Page = 1
 		}
 	}
 	return m

@@ -18,8 +18,8 @@ func TestBarsAreReusedOnPageTurn(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView = screentest.FollowingView()
 	f.ReaderView.Hash, f.ReaderView.Pages = "", 27 // the page content is irrelevant
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
-	r := newPage(area(s), "m")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	r := newPage(areaOf(s), "m")
 	s.Push(r)
 	leaf := func(page int) {
 		f.ReaderView.Page, f.ReaderView.Position.Place.Page = page, page
@@ -80,8 +80,8 @@ func TestTitleAdaptsToWidth(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView = screentest.FollowingView()
 	f.ReaderView.Hash = ""
-	s := screentest.New(t, f, screentest.ViOptions(1), fyne.NewSize(360, 740))
-	r := newPage(area(s), "m")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), fyne.NewSize(360, 740))
+	r := newPage(areaOf(s), "m")
 	s.Push(r)
 	whole := func() bool {
 		return slices.ContainsFunc(uitest.VisibleElements(s.Window.Canvas()), func(x uitest.Element) bool { return strings.Contains(x.Text, r.barTitle()) })

@@ -38,7 +38,7 @@ func (r *Page) topBar() fyne.CanvasObject {
 	if r.annotator.usesCompactToolbar() {
 		return widget.NewTopBar(i18n.T("agenda.title"), r.leave, "", r.annotator.layerChip())
 	}
-	if r.low && r.tiny {
+	if r.isShortWindow && r.isTinyWindow {
 		return widget.NewTopBar(i18n.T("agenda.title"), r.leave, "")
 	}
 	switch {
@@ -121,7 +121,7 @@ func (r *Page) presentingChip() *widget.Chip {
 // newVersionBanner announces a newer version of the document. The presenter decides when everybody switches to it.
 func (r *Page) newVersionBanner() fyne.CanvasObject {
 	if r.data.CanTurnForAll {
-		return widget.NewBanner(widget.BannerNotice, i18n.T("presenter.replaced"), i18n.T("presenter.present_new"), func() { r.Shell.ShowResult(r.Reader.PresentNewest(r.id)) })
+		return widget.NewBanner(widget.BannerNotice, i18n.T("presenter.replaced"), i18n.T("presenter.present_new"), func() { r.Shell.ShowResult(r.Reader.PresentNewest(r.meetingID)) })
 	}
 	return widget.NewBanner(widget.BannerNotice, i18n.T("reader.replaced"), i18n.T("reader.open_new"), r.openNewestVersion)
 }
@@ -151,14 +151,14 @@ func (r *Page) footer() fyne.CanvasObject {
 func (r *Page) footerLine() fyne.CanvasObject {
 	window := r.Shell.Window.Canvas().Size()
 	over := r.panelCoversPage() // messages about the page are hidden while a panel covers it
-	low := r.tiny || window.Height < theme.Scaled(lowPanelThreshold)
+	low := r.isTinyWindow || window.Height < theme.Scaled(lowPanelThreshold)
 	notice := func(key, action string, do func()) fyne.CanvasObject {
 		return widget.Inset(12, 4, widget.NewBanner(widget.BannerNotice, key, action, do))
 	}
 	if mine := r.floorControls.Banner(); mine != nil {
 		return widget.Inset(12, 4, mine)
 	}
-	if n := r.AnnouncementBanner(r.id); n != nil && !r.annotator.view.Drawing() { // the layout must not shift while the user annotates
+	if n := r.AnnouncementBanner(r.meetingID); n != nil && !r.annotator.view.Drawing() { // the layout must not shift while the user annotates
 		return widget.Inset(12, 4, n)
 	}
 	if bar := r.finder.NavigationBar(window.Width < theme.Scaled(minWideReaderWidth)); bar != nil {
@@ -181,7 +181,7 @@ func (r *Page) footerLine() fyne.CanvasObject {
 
 func (r *Page) backButton() fyne.CanvasObject {
 	back := widget.NewButton(r.backButtonLabel(), widget.Filled, r.backToPresenter).WithHeight(backButtonHeight)
-	if !r.tiny {
+	if !r.isTinyWindow {
 		back.SetIcon(icons.CornerUpLeft)
 	}
 	return widget.Inset(12, 6, widget.MaxWidth(560, back))
@@ -189,7 +189,7 @@ func (r *Page) backButton() fyne.CanvasObject {
 
 func (r *Page) backButtonLabel() string {
 	at := r.data.Presenting
-	if r.tiny {
+	if r.isTinyWindow {
 		return i18n.T("reader.back_short", at.Position.Place.Page)
 	}
 	if r.data.SameDocument {
@@ -199,9 +199,9 @@ func (r *Page) backButtonLabel() string {
 }
 
 // presentedTitle returns the title of the presented document, marked as old if a newer version exists.
-func presentedTitle(at agenda.PresentingView) string {
-	title := display.Truncate(at.Document, maxBarTitleRunes)
-	if at.Outdated {
+func presentedTitle(presenting agenda.PresentingView) string {
+	title := display.Truncate(presenting.Document, maxBarTitleRunes)
+	if presenting.Outdated {
 		return i18n.T("presenter.old_version", title)
 	}
 	return title
@@ -222,14 +222,14 @@ func presenterStatusText(v reader.View) string {
 }
 
 func (r *Page) openNewestVersion() {
-	r.Shell.ShowResult(r.Reader.OpenNewest(r.id))
+	r.Shell.ShowResult(r.Reader.OpenNewest(r.meetingID))
 }
 
 // toolbar builds the bottom toolbar with as many tools as fit.
 func (r *Page) toolbar() fyne.CanvasObject {
-	if r.tiny { // only three buttons fit; the pen is in the tools panel
+	if r.isTinyWindow { // only three buttons fit; the pen is in the tools panel
 		row := func() fyne.CanvasObject {
-			return pane.HandedRow(r.buildPager(false, false), r.moreTool().WithoutLabel())
+			return pane.RowForDominantHand(r.buildPager(false, false), r.moreTool().WithoutLabel())
 		}
 		return pane.NewFirstFit(withWideMargins(row()), withNarrowMargins(row()))
 	}
@@ -252,15 +252,15 @@ const fullToolbarVariants = 2
 func (r *Page) toolbarVariants() []fyne.CanvasObject {
 	whole := func() fyne.CanvasObject { return widget.Row(8, -1, append(r.wideTools(), r.moreTool())...) }
 	few := func() fyne.CanvasObject {
-		return pane.HandedRow(r.buildPager(false, true), r.annotator.modeButton(), r.moreTool())
+		return pane.RowForDominantHand(r.buildPager(false, true), r.annotator.modeButton(), r.moreTool())
 	}
 	speak := func() fyne.CanvasObject {
-		return pane.HandedRow(r.buildPager(false, true), r.annotator.modeButton(), r.floorControls.ToolbarButton(), r.moreTool())
+		return pane.RowForDominantHand(r.buildPager(false, true), r.annotator.modeButton(), r.floorControls.ToolbarButton(), r.moreTool())
 	}
 	plain := func(withNumber bool) fyne.CanvasObject {
-		return pane.HandedRow(r.buildPager(false, withNumber), r.annotator.modeButton().WithoutLabel(), r.moreTool().WithoutLabel())
+		return pane.RowForDominantHand(r.buildPager(false, withNumber), r.annotator.modeButton().WithoutLabel(), r.moreTool().WithoutLabel())
 	}
-	rows := []fyne.CanvasObject{withWideMargins(pane.HandedRow(r.buildPager(true, true), whole())), withWideMargins(pane.HandedRow(r.buildPager(false, true), whole()))}
+	rows := []fyne.CanvasObject{withWideMargins(pane.RowForDominantHand(r.buildPager(true, true), whole())), withWideMargins(pane.RowForDominantHand(r.buildPager(false, true), whole()))}
 	if r.floorControls.HasButton() {
 		rows = append(rows, withWideMargins(speak()), withNarrowMargins(speak()))
 	}
@@ -278,18 +278,18 @@ func (r *Page) hasToolOverflow() bool {
 }
 
 func (r *Page) moreTool() *widget.IconButton {
-	return r.tool(icons.Ellipsis, "reader.tools", morePanel)
+	return r.panelButton(icons.Ellipsis, "reader.tools", morePanel)
 }
 
 func (r *Page) wideTools() []fyne.CanvasObject {
-	out := []fyne.CanvasObject{r.annotator.modeButton(), r.tool(icons.LayoutGrid, "reader.pages", pagesPanel), r.findTool(), r.fitTool(), r.tool(icons.Presentation, "reader.presenting", presentPanel)}
+	out := []fyne.CanvasObject{r.annotator.modeButton(), r.panelButton(icons.LayoutGrid, "reader.pages", pagesPanel), r.findTool(), r.fitTool(), r.panelButton(icons.Presentation, "reader.presenting", presentPanel)}
 	if speak := r.floorControls.ToolbarButton(); speak != nil {
 		out = append(out, speak)
 	}
 	return out
 }
 
-func (r *Page) tool(icon icons.Name, key string, p panel) *widget.IconButton {
+func (r *Page) panelButton(icon icons.Name, key string, p panel) *widget.IconButton {
 	b := widget.NewIconButton(icon, i18n.T(key), func() { r.togglePanel(p) })
 	b.SetSelected(r.panel == p)
 	return b
@@ -308,14 +308,14 @@ func (r *Page) findTool() *widget.IconButton {
 }
 
 func (r *Page) fitTool() *widget.IconButton {
-	if r.page.Fit() == pageview.FitWidth {
-		return widget.NewIconButton(icons.Minimize, i18n.T("reader.fit_page"), func() { r.fit(pageview.FitPage) })
+	if r.pageView.Fit() == pageview.FitWidth {
+		return widget.NewIconButton(icons.Minimize, i18n.T("reader.fit_page"), func() { r.setFit(pageview.FitPage) })
 	}
-	return widget.NewIconButton(icons.MoveHorizontal, i18n.T("reader.fit_width"), func() { r.fit(pageview.FitWidth) })
+	return widget.NewIconButton(icons.MoveHorizontal, i18n.T("reader.fit_width"), func() { r.setFit(pageview.FitWidth) })
 }
 
-func (r *Page) fit(mode pageview.FitMode) {
-	r.page.SetFit(mode)
+func (r *Page) setFit(mode pageview.FitMode) {
+	r.pageView.SetFit(mode)
 	r.sendViewport()
 	r.Shell.Redraw()
 }
@@ -326,7 +326,7 @@ func (r *Page) buildPager(withLabels, withNumber bool) fyne.CanvasObject {
 	if withLabels {
 		previous, next = i18n.T("reader.previous"), i18n.T("reader.next")
 	}
-	t := pager{previous: widget.NewIconButton(icons.ChevronLeft, previous, func() { r.turn(-1) }), next: widget.NewIconButton(icons.ChevronRight, next, func() { r.turn(1) })}
+	t := pager{previous: widget.NewIconButton(icons.ChevronLeft, previous, func() { r.turnPages(-1) }), next: widget.NewIconButton(icons.ChevronRight, next, func() { r.turnPages(1) })}
 	row := []fyne.CanvasObject{t.previous, t.next}
 	if withNumber && r.data.Pages > 0 {
 		t.number = widget.NewButton("", widget.Outlined, func() { r.togglePanel(pagesPanel) })
@@ -350,7 +350,7 @@ func (r *Page) withPanel(page fyne.CanvasObject) fyne.CanvasObject {
 
 func (r *Page) panelHeader() fyne.CanvasObject {
 	key := map[panel]string{pagesPanel: "reader.pages", presentPanel: "reader.presenting", morePanel: "reader.tools", searchPanel: "reader.search", inkPanel: "ink.write", notesPanel: "ink.my_notes", signaturesPanel: "signed.title"}[r.panel]
-	if r.tiny {
+	if r.isTinyWindow {
 		return widget.Inset(12, 6, widget.NewButton(i18n.T("common.close"), widget.Outlined, func() { r.togglePanel(noPanel) }))
 	}
 	closeButton := widget.NewIconButton(icons.X, i18n.T("common.close"), func() { r.togglePanel(noPanel) }).WithLabelBeside()
@@ -381,7 +381,7 @@ func (r *Page) panelBody() fyne.CanvasObject {
 
 // presenterPanelContent shows who is presenting and the presenter actions available to the user.
 func (r *Page) presenterPanelContent() []fyne.CanvasObject {
-	v, a, id := r.data, r.Area, r.id
+	v, a, id := r.data, r.Area, r.meetingID
 	var out []fyne.CanvasObject
 	switch {
 	case v.Presenting.IsMe:

@@ -19,14 +19,14 @@ func TestToolbarIsNotClipped(t *testing.T) {
 	const step = 20
 	for _, language := range []i18n.Language{i18n.Vietnamese, i18n.English} {
 		for _, scale := range []float32{1, 1.25, 1.5, 2} {
-			o := screentest.EnOptions(theme.Light)
+			o := screentest.EnglishOptions(theme.Light)
 			o.Preferences.Language, o.Preferences.Scale = language, scale
 			f := screentest.SignedInFake()
 			f.ReaderView.Hash = "" // the page content is irrelevant
 			s := screentest.New(t, f, o, screentest.Tablet)
-			r := newPage(area(s), "m")
+			r := newPage(areaOf(s), "m")
 			s.Push(r)
-			r.fit(pageview.FitPage) // this mode has the longest button label
+			r.setFit(pageview.FitPage) // this mode has the longest button label
 			for _, at := range [][2]int{{1, 9}, {11, 77}, {100, 1000}} {
 				f.ReaderView.Page, f.ReaderView.Position.Place.Page, f.ReaderView.Pages = at[0], at[0], at[1]
 				for width := float32(320); width <= 1400; width += step {
@@ -36,7 +36,7 @@ func TestToolbarIsNotClipped(t *testing.T) {
 					for _, what := range uitest.HorizontalOverflows(s.Window.Canvas()) {
 						t.Errorf("%s: %s", where, what)
 					}
-					if whole := s.HasIconButton(i18n.T("reader.pages")); !r.tiny && whole == r.hasToolOverflow() {
+					if whole := s.HasIconButton(i18n.T("reader.pages")); !r.isTinyWindow && whole == r.hasToolOverflow() {
 						t.Errorf("%s: all tools in the row %t, in the panel %t", where, whole, r.hasToolOverflow())
 					}
 				}
@@ -48,10 +48,10 @@ func TestToolbarIsNotClipped(t *testing.T) {
 func TestToolbarDropsArrowLabelsFirst(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView.Page, f.ReaderView.Position.Place.Page, f.ReaderView.Pages = 11, 11, 77
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
-	r := newPage(area(s), "m")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	r := newPage(areaOf(s), "m")
 	s.Push(r)
-	r.fit(pageview.FitPage)
+	r.setFit(pageview.FitPage)
 	for _, x := range []struct {
 		width         float32
 		arrows, tools bool

@@ -22,11 +22,11 @@ func (p *annotator) exportAllButton() fyne.CanvasObject {
 		return nil
 	}
 	label := i18n.T("ink.take_all")
-	if t := p.export; t != nil {
+	if t := p.exportProgress; t != nil {
 		label = i18n.T("ink.taking_all", min(t.Done+1, max(t.Total, 1)), max(t.Total, 1))
 	}
 	b := widget.NewButton(label, widget.Outlined, p.chooseFolder).WithIcon(icons.Download)
-	b.SetEnabled(p.export == nil)
+	b.SetEnabled(p.exportProgress == nil)
 	return b
 }
 
@@ -43,18 +43,18 @@ func (p *annotator) chooseFolder() {
 
 // exportAll exports the annotated documents to a folder. It continues after the reader closes and reports the result
 // in a toast.
-func (p *annotator) exportAll(to annotations.Folder) {
-	if p.export != nil {
+func (p *annotator) exportAll(folder annotations.Folder) {
+	if p.exportProgress != nil {
 		return
 	}
 	a := p.reader.Area
-	p.export = &annotations.DownloadProgress{}
+	p.exportProgress = &annotations.DownloadProgress{}
 	a.Shell.Redraw()
-	a.Ink.DownloadAll(p.reader.id, to, func(t annotations.DownloadProgress) {
+	a.Ink.DownloadAll(p.reader.meetingID, folder, func(t annotations.DownloadProgress) {
 		mainthread.Do(func() {
-			p.export = &t
+			p.exportProgress = &t
 			if t.Finished {
-				p.export = nil
+				p.exportProgress = nil
 				a.Shell.Toast(exportSummary(t))
 			}
 			a.Shell.Redraw()
@@ -63,19 +63,19 @@ func (p *annotator) exportAll(to annotations.Folder) {
 }
 
 // exportSummary returns the message for a finished export.
-func exportSummary(t annotations.DownloadProgress) string {
+func exportSummary(progress annotations.DownloadProgress) string {
 	switch {
-	case t.Code == "":
-		return i18n.T("ink.taken_all", t.Done)
-	case t.Total == 0:
-		return i18n.Refusal(t.Code)
+	case progress.Code == "":
+		return i18n.T("ink.taken_all", progress.Done)
+	case progress.Total == 0:
+		return i18n.Refusal(progress.Code)
 	}
 	const limit = 3
-	failed := t.Failed
+	failed := progress.Failed
 	if len(failed) > limit {
 		failed = append(failed[:limit:limit], "…")
 	}
-	return i18n.T("ink.taken_some", t.Saved(), t.Total, strings.Join(failed, "; "), i18n.Refusal(t.Code))
+	return i18n.T("ink.taken_some", progress.Saved(), progress.Total, strings.Join(failed, "; "), i18n.Refusal(progress.Code))
 }
 
 // exportFolder is a local folder that receives exported files.
@@ -115,7 +115,6 @@ type exportFile struct {
 	uri fyne.URI
 }
 
-// Discard implements annotations.OutputFile.
 func (f exportFile) Discard() {
 	_ = f.Close()             // the file is discarded anyway
 	_ = storage.Delete(f.uri) // best effort; the user is told that the export failed

@@ -20,8 +20,8 @@ import (
 func TestExportAll(t *testing.T) {
 	uitest.RequireDesktop(t)
 	f := fakeWithAnnotations(t)
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
-	r := newPage(area(s), "m")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	r := newPage(areaOf(s), "m")
 	s.Push(r)
 	r.togglePanel(notesPanel)
 	if !s.Shows(i18n.T("ink.take_all")) {
@@ -38,26 +38,26 @@ func TestExportAll(t *testing.T) {
 		t.Fatalf("the export started %d times", n)
 	}
 	f.ExportProgress(annotations.DownloadProgress{Total: 3, Done: 1})
-	s.Drain()
+	s.RunQueuedWork()
 	if !s.Shows(i18n.T("ink.taking_all", 2, 3)) {
 		t.Errorf("the screen does not show %q", i18n.T("ink.taking_all", 2, 3))
 	}
 	f.ExportProgress(annotations.DownloadProgress{Total: 3, Done: 3, Failed: []string{"Phụ lục 1"}, Code: "network", Finished: true})
-	s.Drain()
+	s.RunQueuedWork()
 	if !s.Shows(i18n.T("ink.take_all")) {
 		t.Errorf("the screen does not show %q", i18n.T("ink.take_all"))
 	}
 	if !s.Shows(i18n.T("ink.taken_some", 2, 3, "Phụ lục 1", i18n.Refusal("network"))) {
 		t.Errorf("the screen does not show %q", i18n.T("ink.taken_some", 2, 3, "Phụ lục 1", i18n.Refusal("network")))
 	}
-	if r.annotator.export != nil {
+	if r.annotator.exportProgress != nil {
 		t.Error("the export is still marked as running")
 	}
 	s.RunPending(time.Millisecond)
 }
 
 func TestExportNeverOverwrites(t *testing.T) {
-	screentest.New(t, screentest.SignedInFake(), screentest.ViOptions(1), fyne.NewSize(360, 640))
+	screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), fyne.NewSize(360, 640))
 	dir := t.TempDir()
 	list, err := storage.ListerForURI(storage.NewFileURI(dir))
 	if err != nil {
@@ -92,7 +92,7 @@ func TestExportNeverOverwrites(t *testing.T) {
 }
 
 func TestExportSummary(t *testing.T) {
-	screentest.New(t, screentest.SignedInFake(), screentest.ViOptions(1), fyne.NewSize(360, 640))
+	screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), fyne.NewSize(360, 640))
 	if got := exportSummary(annotations.DownloadProgress{Total: 2, Done: 2, Finished: true}); got != i18n.T("ink.taken_all", 2) {
 		t.Error(got)
 	}

@@ -29,9 +29,9 @@ func (r *Page) applyLayout() {
 	if l != pageview.Continuous && !r.fitsTwoPages() {
 		l = pageview.OnePage
 	}
-	r.page.SetLastPage(r.data.MaxPage)
-	r.page.SetRotation(r.Reader.DocumentRotation(r.hash))
-	r.page.SetLayout(l)
+	r.pageView.SetLastPage(r.data.MaxPage)
+	r.pageView.SetRotation(r.Reader.DocumentRotation(r.hash))
+	r.pageView.SetLayout(l)
 }
 
 // fitsTwoPages reports whether the window is large enough for two readable pages side by side.
@@ -43,8 +43,8 @@ func (r *Page) fitsTwoPages() bool {
 // initAdjacentPages sets up annotations and highlights for the pages next to the current one.
 func (r *Page) initAdjacentPages() {
 	r.adjacentInk = adjacentInkViews{}
-	r.page.OnNewSubview = func(l *pageview.PageView) { r.adjacentInk[l] = inkview.New(l, inkview.Callbacks{}) }
-	r.page.OnSubviewsChanged = func() {
+	r.pageView.OnNewSubview = func(l *pageview.PageView) { r.adjacentInk[l] = inkview.New(l, inkview.Callbacks{}) }
+	r.pageView.OnSubviewsChanged = func() {
 		r.updateHighlights()
 		r.showAdjacentInk()
 	}
@@ -52,7 +52,7 @@ func (r *Page) initAdjacentPages() {
 
 // showAdjacentInk shows the annotations of the pages next to the current one.
 func (r *Page) showAdjacentInk() {
-	for _, l := range r.page.Subviews() {
+	for _, l := range r.pageView.Subviews() {
 		m := r.annotator.data
 		m.Target.Page, m.LiveStrokes, m.Laser = l.Page(), nil, nil
 		r.adjacentInk[l].Show(m)
@@ -84,7 +84,7 @@ func (r *Page) layoutSelector() fyne.CanvasObject {
 		r.Shell.SetPreferences(p)
 		r.applyLayout()
 		if p.Layout == pageview.TwoPages {
-			r.page.SetFit(pageview.FitPage)
+			r.pageView.SetFit(pageview.FitPage)
 		}
 		r.Shell.Redraw()
 	})
@@ -107,20 +107,20 @@ func (r *Page) layoutSelector() fyne.CanvasObject {
 
 // pageNumberLabel returns the current page or page range, with the page count.
 func (r *Page) pageNumberLabel() string {
-	first, last := r.page.Spread()
+	first, last := r.pageView.Spread()
 	if first < last && r.doc != nil {
 		return i18n.T("reader.pages_short", first, last, r.data.Pages)
 	}
 	return i18n.T("reader.page_short", r.data.Page, r.data.Pages)
 }
 
-// turn moves by delta pages. Pages shown side by side turn together.
-func (r *Page) turn(delta int) {
-	if first, last := r.page.Spread(); r.doc != nil && first < last {
-		r.Shell.ShowResult(r.Reader.ShowPage(r.id, r.page.PageAfter(delta)))
+// turnPages moves by delta pages. Pages shown side by side turn together.
+func (r *Page) turnPages(delta int) {
+	if first, last := r.pageView.Spread(); r.doc != nil && first < last {
+		r.Shell.ShowResult(r.Reader.ShowPage(r.meetingID, r.pageView.PageAfter(delta)))
 		return
 	}
-	r.Shell.ShowResult(r.Reader.TurnPage(r.id, delta))
+	r.Shell.ShowResult(r.Reader.TurnPage(r.meetingID, delta))
 }
 
 // rotateButton returns the button that rotates the document by 90 degrees on this device only.
@@ -140,7 +140,7 @@ func (r *Page) isPresenterViewportVisible() bool {
 		return true
 	}
 	_, h := r.doc.PageSize(r.data.Page)
-	seen := r.page.VisibleRect()
+	seen := r.pageView.VisibleRect()
 	top := float32(p.Top) * h
 	return top >= seen.Y-0.05*h && top+min(float32(p.Height), 0.2)*h <= seen.Y+seen.H+0.05*h
 }
@@ -165,7 +165,7 @@ func (r *Page) jumpToPresenterViewport() {
 	r.viewport = session.Viewport{}
 	if p := r.data.Viewport; p != nil && r.doc != nil {
 		_, h := r.doc.PageSize(r.data.Page)
-		r.page.ScrollTo(float32(p.Top) * h)
+		r.pageView.ScrollTo(float32(p.Top) * h)
 		r.viewport = *p
 	}
 	r.Shell.Refresh()
@@ -188,7 +188,7 @@ func (r *Page) shareViewportButton() fyne.CanvasObject {
 	}
 	return widget.NewButton(i18n.T(key), widget.Outlined, func() {
 		if !r.viewportPrivate {
-			r.Reader.ShareViewport(r.id, 0, 1) // the whole page
+			r.Reader.ShareViewport(r.meetingID, 0, 1) // the whole page
 		}
 		r.viewportPrivate = !r.viewportPrivate
 		r.sendViewport()
@@ -204,12 +204,12 @@ func (r *Page) followViewport() {
 		return
 	}
 	r.viewport = *p
-	if r.movedByUser || r.page.Fit() == pageview.FitFree {
+	if r.movedByUser || r.pageView.Fit() == pageview.FitFree {
 		r.viewportOffered = !r.isPresenterViewportVisible()
 		return
 	}
-	if r.page.Fit() == pageview.FitWidth {
+	if r.pageView.Fit() == pageview.FitWidth {
 		_, h := r.doc.PageSize(r.data.Page)
-		r.page.ScrollTo(float32(p.Top) * h)
+		r.pageView.ScrollTo(float32(p.Top) * h)
 	}
 }

@@ -13,7 +13,7 @@ import (
 // withPanel returns a setup that opens the reader with a panel, unless that is noPanel.
 func withPanel(p panel) func(*screentest.Harness) {
 	return func(s *screentest.Harness) {
-		r := newPage(area(s), "m")
+		r := newPage(areaOf(s), "m")
 		s.Push(r)
 		if p != noPanel {
 			r.togglePanel(p)
@@ -24,7 +24,7 @@ func withPanel(p panel) func(*screentest.Harness) {
 func TestExtremeDataIsNotClippedInPanels(t *testing.T) {
 	var cases []screentest.Case
 	for name, p := range map[string]panel{"pages": pagesPanel, "presenting": presentPanel, "tools": morePanel, "search": searchPanel, "ink": inkPanel} {
-		cases = append(cases, screentest.Case{Name: name, Fake: screentest.FakeWithExtremeData, Options: screentest.ViOptions(1), Setup: withPanel(p)})
+		cases = append(cases, screentest.Case{Name: name, Fake: screentest.FakeWithExtremeData, Options: screentest.VietnameseOptions(1), Setup: withPanel(p)})
 	}
 	screentest.AssertNotClipped(t, cases)
 }

@@ -18,7 +18,7 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// outlinePageSize is how many outline entries are listed at first and added by each "more".
+// outlinePageSize is how many outline entries are listed initially, and how many the "show more" button adds.
 const outlinePageSize = 200
 
 // pageTab identifies a tab of the page navigation panel.
@@ -35,7 +35,7 @@ const (
 // item's other documents.
 type pageList struct {
 	reader       *Page
-	shown        display.Document // current source of the page view
+	shownDoc     display.Document // current source of the page view
 	tab          pageTab
 	outlineLimit int // number of outline entries listed
 	grid         *thumbgrid.Grid
@@ -68,7 +68,7 @@ func (l *pageList) draw() fyne.CanvasObject {
 		top = append(top, l.reader.bookmarkButton())
 	}
 	// On tiny screens the whole panel scrolls and has no thumbnails.
-	if l.reader.tiny {
+	if l.reader.isTinyWindow {
 		l.close()
 		return l.inScroll(append(top, l.tabContent()...))
 	}
@@ -136,7 +136,7 @@ func (l *pageList) goTo(page int) {
 		r.panel = noPanel
 		l.close()
 	}
-	r.Shell.ShowResult(r.Reader.ShowPage(r.id, page))
+	r.Shell.ShowResult(r.Reader.ShowPage(r.meetingID, page))
 	r.Shell.Redraw()
 }
 
@@ -202,19 +202,18 @@ func (l *pageList) outline() []fyne.CanvasObject {
 	return out
 }
 
-// indented indents an object by the given width.
-func indented(by float32, o fyne.CanvasObject) fyne.CanvasObject {
-	if by == 0 {
+func indented(indent float32, o fyne.CanvasObject) fyne.CanvasObject {
+	if indent == 0 {
 		return o
 	}
-	return widget.Row(0, 1, widget.NewIcon("", theme.Foreground, by), o)
+	return widget.Row(0, 1, widget.NewIcon("", theme.Foreground, indent), o)
 }
 
 // bookmarks lists the user's bookmarks in the meeting.
 func (l *pageList) bookmarks() []fyne.CanvasObject {
 	r := l.reader
 	out := []fyne.CanvasObject{r.bookmarkButton()}
-	all := r.Reader.Bookmarks(r.id)
+	all := r.Reader.Bookmarks(r.meetingID)
 	if len(all) == 0 {
 		return append(out, widget.NewText(i18n.T("reader.no_bookmarks"), widget.StyleSecondary))
 	}
@@ -226,7 +225,7 @@ func (l *pageList) bookmarks() []fyne.CanvasObject {
 			if l.coversPage() {
 				r.panel = noPanel
 			}
-			r.Shell.ShowResult(r.Reader.OpenDocument(r.id, b.Position.Item, at.Document, at.Version, at.Page))
+			r.Shell.ShowResult(r.Reader.OpenDocument(r.meetingID, b.Position.Item, at.Document, at.Version, at.Page))
 			r.Shell.Redraw()
 		}))
 	}
@@ -268,10 +267,10 @@ func (l *pageList) openDocument(id meeting.DocumentID) {
 		}
 		r.panel = noPanel
 		if d.PresentedPage > 0 {
-			r.Reader.BackToPresenter(r.id)
+			r.Reader.BackToPresenter(r.meetingID)
 			r.Shell.Update()
 			return
 		}
-		r.Shell.ShowResult(r.Reader.OpenDocument(r.id, d.Item, d.ID, 0, r.Reader.LastPage(r.id, d.Item, d.ID)))
+		r.Shell.ShowResult(r.Reader.OpenDocument(r.meetingID, d.Item, d.ID, 0, r.Reader.LastPage(r.meetingID, d.Item, d.ID)))
 	}
 }

@@ -22,9 +22,9 @@ const paletteWidth = 250
 
 // penTool describes a tool button in the palette.
 type penTool struct {
-	tool annotations.Tool
-	icon icons.Name
-	key  string
+	tool     annotations.Tool
+	icon     icons.Name
+	labelKey string
 }
 
 var penTools = []penTool{
@@ -51,11 +51,11 @@ var penWidths = [ink.Widths]string{"ink.thin", "ink.medium", "ink.thick"}
 // modeButton returns the button that toggles between reading and annotating.
 func (p *annotator) modeButton() *widget.IconButton {
 	if p.view.Drawing() {
-		b := widget.NewIconButton(icons.BookOpen, i18n.T("ink.read"), p.toggle)
+		b := widget.NewIconButton(icons.BookOpen, i18n.T("ink.read"), p.toggleDrawing)
 		b.SetSelected(true)
 		return b
 	}
-	return widget.NewIconButton(icons.Pencil, i18n.T("ink.write"), p.toggle)
+	return widget.NewIconButton(icons.Pencil, i18n.T("ink.write"), p.toggleDrawing)
 }
 
 // layerSelector returns the always-visible choice between the private and the shared layer.
@@ -71,7 +71,7 @@ func (p *annotator) layerSelector() fyne.CanvasObject {
 func (p *annotator) layerHint() fyne.CanvasObject {
 	switch {
 	case p.data.Target.Shared:
-		return widget.NewText(i18n.T("reader.shared_note"), widget.StyleSecondary.Colored(theme.Shared))
+		return widget.NewText(i18n.T("reader.shared_note"), widget.StyleSecondary.Colored(theme.SharedInk))
 	case p.data.ShareDeniedKey != "" && p.data.ShareDeniedKey != "ink.why_not_running" && p.data.ShareDeniedKey != "ink.why_not_presenter":
 		return widget.NewText(i18n.T(p.data.ShareDeniedKey), widget.StyleSecondary)
 	}
@@ -105,7 +105,7 @@ func (p *annotator) toolButtons() fyne.CanvasObject {
 		if t.tool == annotations.ToolLaser && !p.data.CanPoint {
 			continue
 		}
-		b := widget.NewIconButton(t.icon, i18n.T(t.key), func() {
+		b := widget.NewIconButton(t.icon, i18n.T(t.labelKey), func() {
 			h := p.data.Pen
 			h.Tool = t.tool
 			p.applySettings(h)
@@ -155,7 +155,7 @@ func (p *annotator) styleControls() []fyne.CanvasObject {
 }
 
 func (p *annotator) undoButtons() fyne.CanvasObject {
-	a, id := p.reader.Area, p.reader.id
+	a, id := p.reader.Area, p.reader.meetingID
 	back := widget.NewIconButton(icons.Undo2, i18n.T("ink.undo"), func() { p.handleResult(a.Ink.UndoInk(id)) })
 	if p.data.Target.Shared {
 		back.Set(icons.Undo2, i18n.T("ink.withdraw"))
@@ -178,19 +178,19 @@ func (p *annotator) compactToolbar() fyne.CanvasObject {
 			tool = t
 		}
 	}
-	now := widget.NewIconButton(tool.icon, i18n.T(tool.key), func() { p.reader.togglePanel(inkPanel) })
+	now := widget.NewIconButton(tool.icon, i18n.T(tool.labelKey), func() { p.reader.togglePanel(inkPanel) })
 	now.SetSelected(true)
-	back := widget.NewIconButton(icons.Undo2, "", func() { p.handleResult(p.reader.Ink.UndoInk(p.reader.id)) })
+	back := widget.NewIconButton(icons.Undo2, "", func() { p.handleResult(p.reader.Ink.UndoInk(p.reader.meetingID)) })
 	back.SetEnabled(p.data.CanUndo)
 	row := []fyne.CanvasObject{p.modeButton(), now, widget.Column(0), back, p.pageButton(icons.ChevronLeft, -1, p.reader.data.CanPrevious), p.pageButton(icons.ChevronRight, 1, p.reader.data.CanNext)}
-	if p.reader.tiny {
+	if p.reader.isTinyWindow {
 		row = row[:3]
 	}
 	return widget.Inset(12, 4, widget.Column(6, p.layerSelector(), widget.Row(4, 2, row...)))
 }
 
-func (p *annotator) pageButton(icon icons.Name, by int, enabled bool) fyne.CanvasObject {
-	b := widget.NewIconButton(icon, "", func() { p.reader.turn(by) })
+func (p *annotator) pageButton(icon icons.Name, delta int, enabled bool) fyne.CanvasObject {
+	b := widget.NewIconButton(icon, "", func() { p.reader.turnPages(delta) })
 	b.SetEnabled(enabled)
 	return b
 }
@@ -210,7 +210,7 @@ func (p *annotator) panelContent() []fyne.CanvasObject {
 		out = append(out, p.toolControls()...)
 		out = append(out, widget.Divider())
 	}
-	a, id, v := p.reader.Area, p.reader.id, p.data
+	a, id, v := p.reader.Area, p.reader.meetingID, p.data
 	add := func(enabled bool, key string, icon icons.Name, do func() error) {
 		if enabled {
 			out = append(out, widget.NewButton(i18n.T(key), widget.Outlined, func() {
@@ -237,10 +237,10 @@ func (p *annotator) panelContent() []fyne.CanvasObject {
 
 func (p *annotator) confirmClear() {
 	r := p.reader
-	r.Shell.Confirm(widget.Confirmation{Title: i18n.T("ink.clear_ask"), Help: i18n.T("ink.clear_help"), Yes: i18n.T("ink.clear"), No: i18n.T("common.cancel"), Destructive: true},
+	r.Shell.Confirm(widget.Confirmation{Title: i18n.T("ink.clear_ask"), HelpText: i18n.T("ink.clear_help"), YesLabel: i18n.T("ink.clear"), NoLabel: i18n.T("common.cancel"), Destructive: true},
 		func() {
 			r.panel = noPanel
-			p.handleResult(r.Ink.ClearInk(r.id))
+			p.handleResult(r.Ink.ClearInk(r.meetingID))
 			r.Shell.Redraw()
 		})
 }
@@ -275,7 +275,7 @@ func (p *annotator) infoRows() []fyne.CanvasObject {
 // annotatedPages lists the pages of the meeting that have the user's annotations, with the export buttons.
 func (p *annotator) annotatedPages() []fyne.CanvasObject {
 	r := p.reader
-	rows := r.Ink.MyNotes(r.id)
+	rows := r.Ink.MyNotes(r.meetingID)
 	out := []fyne.CanvasObject{}
 	if r.doc != nil {
 		out = append(out, widget.NewButton(i18n.T("ink.take_mine"), widget.Outlined, func() { p.exportPDF(session.WithPrivateNotes) }).WithIcon(icons.Download),
@@ -302,7 +302,7 @@ func (p *annotator) annotatedPages() []fyne.CanvasObject {
 			if r.isNarrowReader() {
 				r.panel = noPanel
 			}
-			r.Shell.ShowResult(r.Reader.OpenDocument(r.id, n.Position.Item, at.Document, at.Version, at.Page))
+			r.Shell.ShowResult(r.Reader.OpenDocument(r.meetingID, n.Position.Item, at.Document, at.Version, at.Page))
 			r.Shell.Redraw()
 		}))
 	}

@@ -17,7 +17,7 @@ import (
 
 func TestChairSeesPresenterRequestsInReader(t *testing.T) {
 	opened := ""
-	o := screentest.ViOptions(1)
+	o := screentest.VietnameseOptions(1)
 	o.Consoles.Chair = func(id string, _ fyne.Window, _ shell.Navigation) shell.Console {
 		opened = id
 		return screentest.FakeConsole{widget.Column(0)}
@@ -37,8 +37,8 @@ func TestChairSeesPresenterRequestsInReader(t *testing.T) {
 
 func TestPendingPresenterRequestIsShown(t *testing.T) {
 	f := screentest.SignedInFake()
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
-	r := newPage(area(s), "m")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	r := newPage(areaOf(s), "m")
 	s.Push(r)
 	r.togglePanel(presentPanel)
 	s.Tap(i18n.T("presenter.ask"))
@@ -55,7 +55,7 @@ func TestPendingPresenterRequestIsShown(t *testing.T) {
 func TestRecallToastNamesPage(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView.Recalls = 3
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	s.OpenReader("m")
 	reported := i18n.T("presenter.recalled", 6)
 	if s.Shows(reported) {
@@ -77,7 +77,7 @@ func TestRecallToastNamesPage(t *testing.T) {
 func TestReaderShowsMeetingEnd(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView.Phase = meeting.Open
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	s.OpenReader("m")
 	f.ReaderView.Phase, f.ReaderView.Presenting = meeting.Closed, agenda.PresentingView{}
 	s.Update()
@@ -105,8 +105,8 @@ func TestPresenterStatusText(t *testing.T) {
 	}{
 		{"with them", reader.View{Presenting: at, CanTurnForAll: true}, i18n.T("presenter.you")},
 		{"apart", reader.View{Presenting: at}, i18n.T("presenter.you_apart", "Tờ trình", 3)},
-		{"in the new version", reader.View{Presenting: modified(at, func(p *agenda.PresentingView) { p.Outdated = true })}, i18n.T("presenter.you_apart", i18n.T("presenter.old_version", "Tờ trình"), 3)},
-		{"without the server", reader.View{Presenting: modified(at, func(p *agenda.PresentingView) { p.Unsent = true }), CanTurnForAll: true}, i18n.T("presenter.unsent")},
+		{"in the new version", reader.View{Presenting: modifiedCopy(at, func(p *agenda.PresentingView) { p.Outdated = true })}, i18n.T("presenter.you_apart", i18n.T("presenter.old_version", "Tờ trình"), 3)},
+		{"without the server", reader.View{Presenting: modifiedCopy(at, func(p *agenda.PresentingView) { p.Unsent = true }), CanTurnForAll: true}, i18n.T("presenter.unsent")},
 		{"nothing yet", reader.View{Presenting: agenda.PresentingView{IsMe: true}}, i18n.T("projector.no_page")},
 	} {
 		if got := presenterStatusText(c.view); got != c.want {
@@ -115,7 +115,7 @@ func TestPresenterStatusText(t *testing.T) {
 	}
 }
 
-func modified(p agenda.PresentingView, change func(*agenda.PresentingView)) agenda.PresentingView {
+func modifiedCopy(p agenda.PresentingView, change func(*agenda.PresentingView)) agenda.PresentingView {
 	change(&p)
 	return p
 }
@@ -124,8 +124,8 @@ func modified(p agenda.PresentingView, change func(*agenda.PresentingView)) agen
 func TestPresenterTapMovesProjectorViewport(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView = presenterView()
-	s := screentest.New(t, f, screentest.ViOptions(1), fyne.NewSize(800, 1280))
-	r := newPage(area(s), "m")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), fyne.NewSize(800, 1280))
+	r := newPage(areaOf(s), "m")
 	s.Push(r)
 	s.Update()
 	_, h := f.Doc.PageSize(1)

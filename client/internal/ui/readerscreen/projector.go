@@ -14,9 +14,9 @@ func (r *Page) sendViewport() {
 		return
 	}
 	top, height := r.projectorViewport()
-	r.Reader.ShareViewport(r.id, top, height)
+	r.Reader.ShareViewport(r.meetingID, top, height)
 	r.updateHighlights()
-	if height == projectedFraction && !r.projectorHintShown && !r.tiny { // on tiny screens only the panel shows the hint
+	if height == projectedFraction && !r.projectorHintShown && !r.isTinyWindow { // on tiny screens only the panel shows the hint
 		r.projectorHintShown = true
 		r.Shell.Toast(i18n.T("presenter.wall_help"))
 	}
@@ -31,7 +31,7 @@ func (r *Page) controlsProjector() bool {
 // the presenter's reading position and stays within the presenter's own view.
 func (r *Page) projectorViewport() (top, height float64) {
 	w, h := r.doc.PageSize(r.data.Page)
-	part := r.page.VisibleRect()
+	part := r.pageView.VisibleRect()
 	from, to := float64(min(max(part.Y/h, 0), 1)), float64(min(max((part.Y+part.H)/h, 0), 1))
 	if w >= h || to-from <= projectedFraction {
 		return from, to - from

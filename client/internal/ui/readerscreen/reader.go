@@ -22,23 +22,23 @@ import (
 )
 
 // OpenDocument opens a document at the presented page if it is being presented, otherwise at the last page read.
-func (a *Area) OpenDocument(id string, d agenda.DocumentRow) {
+func (a *Area) OpenDocument(meetingID string, d agenda.DocumentRow) {
 	if d.PresentedPage > 0 {
-		a.Reader.BackToPresenter(id)
-	} else if err := a.Reader.OpenDocument(id, d.Item, d.ID, 0, a.Reader.LastPage(id, d.Item, d.ID)); err != nil {
+		a.Reader.BackToPresenter(meetingID)
+	} else if err := a.Reader.OpenDocument(meetingID, d.Item, d.ID, 0, a.Reader.LastPage(meetingID, d.Item, d.ID)); err != nil {
 		a.Shell.ShowResult(err)
 		return
 	}
-	a.Shell.Push(newPage(a, id))
+	a.Shell.Push(newPage(a, meetingID))
 	if d.HasUnreadVersion() {
 		a.Shell.Toast(i18n.T("toread.opened_new", d.ReadPage))
 	}
 }
 
 // OpenPresentedPage opens the reader at the page being presented.
-func (a *Area) OpenPresentedPage(id string) {
-	a.Reader.BackToPresenter(id)
-	a.Shell.Push(newPage(a, id))
+func (a *Area) OpenPresentedPage(meetingID string) {
+	a.Reader.BackToPresenter(meetingID)
+	a.Shell.Push(newPage(a, meetingID))
 }
 
 // panel identifies the side panel of the reader. On narrow screens the panel replaces the page.
@@ -61,30 +61,30 @@ const lowHeightThreshold = 480
 // Page is the document reader. A tap on the page hides or shows the toolbars.
 type Page struct {
 	*Area
-	id        string
+	meetingID string
 	data      reader.View
-	page      *pageview.PageView
+	pageView  *pageview.PageView
 	annotator *annotator
 	reflow    *reflowView
 	textLayer *textLayer
 	tabs      *tabStrip
 
-	doc        display.Document
-	hash       string // hash of doc
-	loadErr    error  // set if the document failed to load
-	failedHash string // hash of the document that failed to load
-	viewport   session.Viewport
-	sharedSpot agenda.Position // the presented position for which the viewport was last sent
-	tracker    meetingTracker
+	doc            display.Document
+	hash           string // hash of doc
+	loadErr        error  // set if the document failed to load
+	failedHash     string // hash of the document that failed to load
+	viewport       session.Viewport
+	sharedPosition agenda.Position // the presented position for which the viewport was last sent
+	tracker        meetingTracker
 
-	barsHidden  bool
-	low         bool // the window is short, so the bars are compact
-	tiny        bool // the window is very narrow, as on a phone at 200 % scale
-	panel       panel
-	pages       *pageList
-	finder      *docsearch.Finder
-	fitChosen   bool // the initial fit mode has been chosen
-	adjacentInk adjacentInkViews
+	barsHidden    bool
+	isShortWindow bool // the window is short, so the bars are compact
+	isTinyWindow  bool // the window is very narrow, as on a phone at 200 % scale
+	panel         panel
+	pages         *pageList
+	finder        *docsearch.Finder
+	fitChosen     bool // the initial fit mode has been chosen
+	adjacentInk   adjacentInkViews
 	// State of following the presenter's viewport: whether the user has scrolled the page, whether a jump to that
 	// viewport is offered, and whether the user, as presenter, keeps their viewport private.
 	movedByUser, viewportOffered, viewportPrivate bool
@@ -96,51 +96,51 @@ type Page struct {
 	bars                                          barCache
 }
 
-func newPage(a *Area, id string) *Page {
-	r := &Page{Area: a, id: id, page: pageview.NewPageView(), scroll: pane.NewScroll(), floorControls: a.NewFloorControls(id)}
+func newPage(a *Area, meetingID string) *Page {
+	r := &Page{Area: a, meetingID: meetingID, pageView: pageview.NewPageView(), scroll: pane.NewScroll(), floorControls: a.NewFloorControls(meetingID)}
 	r.pages = newPageList(r)
-	r.finder = docsearch.New(a.Shell, a.Search, id, func() string { return r.data.Hash }, r.openHit)
+	r.finder = docsearch.New(a.Shell, a.Search, meetingID, func() string { return r.data.Hash }, r.openHit)
 	r.annotator = newAnnotator(r)
 	r.reflow, r.textLayer = newReflowView(r), newTextLayer(r)
 	r.tabs = newTabStrip(r)
-	r.page.OnTappedAt = r.tappedAt
-	r.page.SetColorMode(a.Shell.Preferences().Paper)
+	r.pageView.OnTappedAt = r.tappedAt
+	r.pageView.SetColorMode(a.Shell.Preferences().Paper)
 	r.initAdjacentPages()
-	r.page.OnTurn = func(page int) { a.Shell.ShowResult(a.Reader.ShowPage(id, page)) }
-	r.page.OnTapped = func() {
+	r.pageView.OnTurn = func(page int) { a.Shell.ShowResult(a.Reader.ShowPage(meetingID, page)) }
+	r.pageView.OnTapped = func() {
 		a.Shell.Window.Canvas().Unfocus()
 		r.barsHidden = !r.barsHidden
 		a.Shell.Refresh()
 	}
-	r.page.OnMoved = func(pageview.PageRect) { r.onUserMoved() }
+	r.pageView.OnMoved = func(pageview.PageRect) { r.onUserMoved() }
 	return r
 }
 
 // readerModel is the visible state of the reader.
 type readerModel struct {
-	View            reader.View
-	Documents       int
-	FailureCode     string
-	Hash            string
-	BarsHidden      bool
-	Panel           panel
-	Fit             pageview.FitMode
-	ViewportOffered bool
-	Bookmarks       []reader.Bookmark
-	Low, Tiny       bool
-	Narrow          bool // see isNarrowReader
-	Phone           bool
-	Covered         bool
-	Search          reader.SearchView
-	Hit, HitLimit   int
-	Pen             annotatorState
-	Reflow          reflowState
-	TextLayer       textLayerState
-	Tabs            []tabState
-	Speaking        any
-	Announcements   []requests.Announcement
-	ToolsOverflow   bool // the tools panel is open and some tools do not fit in the toolbar
-	Signed          bool // the signature line is shown below the page
+	View                        reader.View
+	DocumentCount               int
+	FailureCode                 string
+	Hash                        string
+	BarsHidden                  bool
+	Panel                       panel
+	Fit                         pageview.FitMode
+	ViewportOffered             bool
+	Bookmarks                   []reader.Bookmark
+	IsShortWindow, IsTinyWindow bool
+	IsNarrow                    bool // see isNarrowReader
+	IsPhone                     bool
+	PageCovered                 bool
+	Search                      reader.SearchView
+	CurrentHit, HitLimit        int
+	Pen                         annotatorState
+	Reflow                      reflowState
+	TextLayer                   textLayerState
+	Tabs                        []tabState
+	FloorState                  any
+	Announcements               []requests.Announcement
+	ToolsOverflow               bool // the tools panel is open and some tools do not fit in the toolbar
+	ShowsSignature              bool // the signature line is shown below the page
 }
 
 // Model implements shell.View.
@@ -148,8 +148,8 @@ func (r *Page) Model() any {
 	if r.Shell.IsFullRedraw() {
 		r.bars = barCache{} // the language, scale or theme may have changed
 	}
-	r.data = r.Reader.View(r.id)
-	r.low, r.tiny = r.Shell.Window.Canvas().Size().Height < theme.Scaled(lowHeightThreshold), r.Shell.IsTinyWidth()
+	r.data = r.Reader.View(r.meetingID)
+	r.isShortWindow, r.isTinyWindow = r.Shell.Window.Canvas().Size().Height < theme.Scaled(lowHeightThreshold), r.Shell.IsTinyWidth()
 	r.tracker.observe(r)
 	r.loadDocument()
 	m := r.data
@@ -162,7 +162,7 @@ func (r *Page) Model() any {
 	m.ItemRow.Documents = display.QuantizeProgress(m.ItemRow.Documents)
 	m.Document.Progress = session.DownloadProgress{}
 	r.followViewport()
-	r.lastModel = readerModel{m, len(r.data.ItemRow.Documents), device.ErrorCode(r.loadErr), r.hash, r.barsHidden, r.panel, r.page.Fit(), r.viewportOffered, r.bookmarks(), r.low, r.tiny, r.isNarrowReader(), r.Shell.IsPhoneWidth(), r.panelCoversPage(), r.finder.Model(), r.finder.Current, r.finder.Limit, r.annotator.model(), r.reflow.snapshot(), r.textLayer.snapshot(), r.tabs.snapshot(), r.floorControls.Model(), r.Requests.Announcements(r.id), false, r.showsSignatureLine()}
+	r.lastModel = readerModel{m, len(r.data.ItemRow.Documents), device.ErrorCode(r.loadErr), r.hash, r.barsHidden, r.panel, r.pageView.Fit(), r.viewportOffered, r.bookmarks(), r.isShortWindow, r.isTinyWindow, r.isNarrowReader(), r.Shell.IsPhoneWidth(), r.panelCoversPage(), r.finder.Model(), r.finder.CurrentHit, r.finder.MaxListed, r.annotator.model(), r.reflow.snapshot(), r.textLayer.snapshot(), r.tabs.snapshot(), r.floorControls.Model(), r.Requests.Announcements(r.meetingID), false, r.showsSignatureLine()}
 	r.lastModel.ToolsOverflow = r.panel == morePanel && r.hasToolOverflow()
 	return r.lastModel
 }
@@ -178,7 +178,7 @@ func (r *Page) loadDocument() {
 		return
 	}
 	r.doc, r.loadErr = nil, nil
-	doc, err := r.LoadDocument(r.id, r.data.Position.Item, want)
+	doc, err := r.LoadDocument(r.meetingID, r.data.Position.Item, want)
 	switch {
 	case doc != nil:
 		r.doc, r.hash, r.failedHash = doc, want, ""
@@ -199,7 +199,7 @@ func (r *Page) Title() string { return r.data.Document.Title }
 
 // Close implements shell.View.
 func (r *Page) Close() {
-	r.Reader.LeaveReader(r.id)
+	r.Reader.LeaveReader(r.meetingID)
 	r.pages.close()
 	r.finder.Close()
 	r.tabs.saveViewState()
@@ -207,17 +207,17 @@ func (r *Page) Close() {
 	r.textLayer.close()
 	r.annotator.close()
 	r.closeAdjacentPages()
-	r.page.Close()
+	r.pageView.Close()
 }
 
 // TypedKey implements shell.View.
 func (r *Page) TypedKey(e *fyne.KeyEvent) {
 	if e.Name == fyne.KeyF3 {
-		r.finder.Step(1)
+		r.finder.StepToHit(1)
 		return
 	}
 	if !r.reflow.typedKey(e) {
-		r.page.TypedKey(e)
+		r.pageView.TypedKey(e)
 	}
 }
 
@@ -226,7 +226,7 @@ func (r *Page) bookmarks() []reader.Bookmark {
 	if r.panel != pagesPanel {
 		return nil
 	}
-	return r.Reader.Bookmarks(r.id)
+	return r.Reader.Bookmarks(r.meetingID)
 }
 
 // TypedRune implements shell.View.
@@ -235,7 +235,7 @@ func (r *Page) TypedRune(k rune) {
 	case '/':
 		r.StartSearch()
 	case 'p':
-		r.annotator.toggle()
+		r.annotator.toggleDrawing()
 	case 't':
 		r.reflow.toggle()
 	case 'b':
@@ -243,22 +243,22 @@ func (r *Page) TypedRune(k rune) {
 	case 'g':
 		r.togglePanel(pagesPanel)
 	case 'w':
-		if r.page.Fit() == pageview.FitWidth {
-			r.fit(pageview.FitPage)
+		if r.pageView.Fit() == pageview.FitWidth {
+			r.setFit(pageview.FitPage)
 		} else {
-			r.fit(pageview.FitWidth)
+			r.setFit(pageview.FitWidth)
 		}
 	default:
-		r.page.TypedRune(k)
+		r.pageView.TypedRune(k)
 	}
 }
 
 // Back undoes one of these, in order: text selection, open panel, hidden bars, annotation mode, reflow mode. It
 // returns false if none applies.
 func (r *Page) Back() bool {
-	switch _, _, chosen := r.page.Selection(); {
+	switch _, _, chosen := r.pageView.Selection(); {
 	case chosen:
-		r.page.ClearSelection()
+		r.pageView.ClearSelection()
 	case r.panel != noPanel:
 		r.togglePanel(noPanel)
 	case r.barsHidden:
@@ -266,7 +266,7 @@ func (r *Page) Back() bool {
 		r.Shell.Refresh()
 	case r.annotator.view.Drawing():
 		r.annotator.setEnabled(false)
-	case r.reflow.on:
+	case r.reflow.enabled:
 		r.reflow.leave()
 	default:
 		return false
@@ -291,7 +291,7 @@ func (r *Page) togglePanel(p panel) {
 // Draw implements shell.View.
 func (r *Page) Draw() fyne.CanvasObject {
 	r.showPage()
-	middle := r.textLayer.withActionBar(r.annotator.withLayerBorder(r.page))
+	middle := r.textLayer.withActionBar(r.annotator.withLayerBorder(r.pageView))
 	switch {
 	case r.data.Position.IsZero():
 		middle = r.emptyState()
@@ -300,7 +300,7 @@ func (r *Page) Draw() fyne.CanvasObject {
 		middle = pane.ScrollBody(r.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.ErrorMessage(r.loadErr), again))
 	case r.doc == nil:
 		middle = pane.ScrollBody(r.scroll, pane.ListWidth, widget.EmptyState(icons.FileText, i18n.T("reader.loading"), "", nil))
-	case r.reflow.on:
+	case r.reflow.enabled:
 		middle = r.reflow.draw(middle)
 	}
 	if r.panel != noPanel {
@@ -317,23 +317,23 @@ func (r *Page) Draw() fyne.CanvasObject {
 // showPage updates the page view to the current document and page.
 func (r *Page) showPage() {
 	if r.doc == nil {
-		r.page.SetSource(nil, 1)
-		r.pages.shown = nil
+		r.pageView.SetSource(nil, 1)
+		r.pages.shownDoc = nil
 		return
 	}
 	r.applyLayout()
 	switch {
-	case r.pages.shown != r.doc:
+	case r.pages.shownDoc != r.doc:
 		r.tabs.saveViewState()
-		r.pages.shown = r.doc
+		r.pages.shownDoc = r.doc
 		r.chooseFit()
-		r.page.SetSource(r.doc, r.data.Page)
+		r.pageView.SetSource(r.doc, r.data.Page)
 		r.tabs.restoreViewState()
-		if hits := r.finder.View.Hits(); r.finder.Current >= 0 && r.finder.Current < len(hits) {
-			r.scrollToHit(hits[r.finder.Current])
+		if hits := r.finder.View.Hits(); r.finder.CurrentHit >= 0 && r.finder.CurrentHit < len(hits) {
+			r.scrollToHit(hits[r.finder.CurrentHit])
 		}
-	case r.page.Page() != r.data.Page:
-		r.page.SetPage(r.data.Page)
+	case r.pageView.Page() != r.data.Page:
+		r.pageView.SetPage(r.data.Page)
 		r.movedByUser, r.viewportOffered, r.readingOffset = false, false, 0
 	}
 	r.sendViewportIfMoved()
@@ -350,7 +350,7 @@ func (r *Page) chooseFit() {
 	r.fitChosen = true
 	w, h := r.doc.PageSize(r.data.Page)
 	if window := r.Shell.Window.Canvas().Size(); window.Width > window.Height && h > w {
-		r.page.SetFit(pageview.FitWidth)
+		r.pageView.SetFit(pageview.FitWidth)
 	}
 }
 
@@ -409,14 +409,14 @@ func (r *Page) sendViewportIfMoved() {
 	if r.data.CanTurnForAll {
 		at = r.data.Position
 	}
-	if r.sharedSpot != at {
-		r.sharedSpot = at
+	if r.sharedPosition != at {
+		r.sharedPosition = at
 		r.sendViewport()
 	}
 }
 
 // MeetingID returns the meeting whose documents the reader shows.
-func (r *Page) MeetingID() string { return r.id }
+func (r *Page) MeetingID() string { return r.meetingID }
 
 // OwnPosition returns the page that the user reads alone. It is zero while they follow the presenter.
 func (r *Page) OwnPosition() agenda.Position {

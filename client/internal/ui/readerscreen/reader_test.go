@@ -22,8 +22,8 @@ func TestReaderCommands(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView = screentest.ReadingAloneView()
 	f.ReaderView.CanTakePresenter, f.ReaderView.CanRecall, f.ReaderView.CanPresentThis, f.ReaderView.HasNewerVersion = true, true, true, true
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
-	r := newPage(area(s), "m")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	r := newPage(areaOf(s), "m")
 	s.Push(r)
 	s.Tap(i18n.T("reader.back_to_presenter", 6))
 	s.Fake.ReaderView.OffPresentedPage = false // only one line is shown, and the back button has priority
@@ -32,7 +32,7 @@ func TestReaderCommands(t *testing.T) {
 	s.ExpectCommands("back to presenter", "newest")
 	s.PressKey(fyne.KeyRight)
 	s.PressKey(fyne.KeyHome)
-	r.turn(-1)
+	r.turnPages(-1)
 	s.ExpectCommands("page 5", "page 1", "turn -1")
 	for key, did := range map[string]string{"presenter.present_page": "present this", "presenter.take": "take", "presenter.bring_back": "recall", "presenter.ask": "ask"} {
 		r.togglePanel(presentPanel)
@@ -40,7 +40,7 @@ func TestReaderCommands(t *testing.T) {
 		s.ExpectCommands(did)
 	}
 	f.Err = device.NewError("not_allowed")
-	r.turn(1)
+	r.turnPages(1)
 	if !s.Shows(i18n.Refusal("not_allowed")) {
 		t.Error("a refusal is not shown")
 	}
@@ -49,10 +49,10 @@ func TestReaderCommands(t *testing.T) {
 func TestTapTogglesBars(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView = screentest.ReadingAloneView()
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
-	r := newPage(area(s), "m")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	r := newPage(areaOf(s), "m")
 	s.Push(r)
-	r.page.OnTapped()
+	r.pageView.OnTapped()
 	if s.Shows(i18n.T("reader.page_short", 4, 27)) || !s.Shows(i18n.T("reader.back_to_presenter", 6)) {
 		t.Error("a tap must hide the bars but keep the back-to-presenter button")
 	}
@@ -69,7 +69,7 @@ func TestTapTogglesBars(t *testing.T) {
 func TestUnavailableDocument(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.Doc, f.DocErr = nil, device.NewError("network")
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	s.OpenReader("m")
 	if !s.Shows(i18n.Refusal("network")) {
 		t.Fatal("the load error is not shown")
@@ -85,29 +85,29 @@ func TestUnavailableDocument(t *testing.T) {
 func TestPresenterSendsViewport(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView = presenterView()
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
-	r := newPage(area(s), "m")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	r := newPage(areaOf(s), "m")
 	s.Push(r)
-	r.fit(pageview.FitWidth)
+	r.setFit(pageview.FitWidth)
 	if len(f.Commands) == 0 || !strings.HasPrefix(f.Commands[len(f.Commands)-1], "part 0.00 0.") {
 		t.Errorf("commands: %q", f.Commands)
 	}
 	f.Commands = nil
 	f.ReaderView = screentest.FollowingView()
 	s.Update()
-	r.fit(pageview.FitPage)
+	r.setFit(pageview.FitPage)
 	s.ExpectCommands()
 }
 
 func TestFollowersScrollWithPresenter(t *testing.T) {
 	f := screentest.SignedInFake()
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
-	r := newPage(area(s), "m")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	r := newPage(areaOf(s), "m")
 	s.Push(r)
-	r.fit(pageview.FitWidth)
+	r.setFit(pageview.FitWidth)
 	f.ReaderView.Viewport = &session.Viewport{Place: f.ReaderView.Position.Place, Top: 0.4, Height: 0.3}
 	s.Update()
-	if y := r.page.VisibleRect().Y; y < 300 || y > 370 {
+	if y := r.pageView.VisibleRect().Y; y < 300 || y > 370 {
 		t.Errorf("the page begins at %.0f of 842 points, want about 337", y)
 	}
 }
@@ -116,7 +116,7 @@ func TestFollowersScrollWithPresenter(t *testing.T) {
 // resumes following.
 func TestPresenterViewportIsOfferedAfterManualScroll(t *testing.T) {
 	s := screentest.New(t, screentest.SignedInFake(), shell.Options{}, fyne.NewSize(1280, 800))
-	r := newPage(area(s), "m")
+	r := newPage(areaOf(s), "m")
 	s.Push(r)
 	for s.RunPending(100 * time.Millisecond) {
 	}
@@ -125,20 +125,20 @@ func TestPresenterViewportIsOfferedAfterManualScroll(t *testing.T) {
 		s.Update()
 	}
 	part(0.3)
-	if y := r.page.VisibleRect().Y; y < 200 {
+	if y := r.pageView.VisibleRect().Y; y < 200 {
 		t.Fatalf("the reader does not follow the presenter's viewport: y = %v", y)
 	}
-	r.page.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, 2000)})
-	was := r.page.VisibleRect()
+	r.pageView.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, 2000)})
+	was := r.pageView.VisibleRect()
 	part(0.7)
-	if now := r.page.VisibleRect(); now != was || r.presenterViewportButton() == nil {
+	if now := r.pageView.VisibleRect(); now != was || r.presenterViewportButton() == nil {
 		t.Errorf("moved from %v to %v, offered %t", was, now, r.presenterViewportButton() != nil)
 	}
-	r.page.ZoomBy(1.5)
-	zoom := r.page.Zoom()
+	r.pageView.ZoomBy(1.5)
+	zoom := r.pageView.Zoom()
 	r.jumpToPresenterViewport()
-	if r.page.Zoom() != zoom || r.page.VisibleRect().Y < 400 || r.presenterViewportButton() != nil {
-		t.Errorf("at %v, zoom %v", r.page.VisibleRect(), r.page.Zoom())
+	if r.pageView.Zoom() != zoom || r.pageView.VisibleRect().Y < 400 || r.presenterViewportButton() != nil {
+		t.Errorf("at %v, zoom %v", r.pageView.VisibleRect(), r.pageView.Zoom())
 	}
 	r.movedByUser, r.viewportOffered = true, true
 	s.Fake.ReaderView.Page, s.Fake.ReaderView.Position.Place.Page, s.Fake.ReaderView.Viewport = 7, 7, nil
@@ -152,10 +152,10 @@ func TestReaderBookmarksAndHistory(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView.CanGoBack, f.ReaderView.CanGoForward = true, true
 	f.BookmarkRows = []reader.Bookmark{{Position: agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d7", Version: 2, Page: 9}}, Number: "1", Title: "Báo cáo"}}
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	s.OpenAgenda("m")
 	f.LastPageRead = 12
-	area(s).OpenDocument("m", agenda.DocumentRow{Item: "i2", ID: "d2"})
+	areaOf(s).OpenDocument("m", agenda.DocumentRow{Item: "i2", ID: "d2"})
 	if !s.HasCommand("document i2 d2 0 12") {
 		t.Errorf("the document did not open at the last page read; commands: %v", f.Commands)
 	}
@@ -184,17 +184,17 @@ func TestReaderBookmarksAndHistory(t *testing.T) {
 	if r.panel != noPanel {
 		t.Error("with an empty history, Alt+Left does not go back")
 	}
-	before := r.page.Fit()
+	before := r.pageView.Fit()
 	r.TypedRune('w')
-	if r.page.Fit() == before {
+	if r.pageView.Fit() == before {
 		t.Error("the key does not change the fit")
 	}
 }
 
 func TestOneVersionIsNotCompared(t *testing.T) {
-	s := screentest.New(t, screentest.SignedInFake(), screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.Tablet)
 	s.Fake.VersionRows = screentest.SampleVersions()[:1]
-	r := newPage(area(s), "m")
+	r := newPage(areaOf(s), "m")
 	s.Push(r)
 	if r.compareButton() != nil {
 		t.Error("a document with one version has a compare button")
@@ -206,8 +206,8 @@ func TestOneVersionIsNotCompared(t *testing.T) {
 }
 
 func TestClosingPagesPanelReleasesThumbnails(t *testing.T) {
-	s := screentest.New(t, screentest.SignedInFake(), screentest.ViOptions(1), screentest.Tablet)
-	r := newPage(area(s), "m")
+	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.Tablet)
+	r := newPage(areaOf(s), "m")
 	s.Push(r)
 	if r.togglePanel(pagesPanel); r.pages.grid == nil {
 		t.Fatal("the pages panel has no thumbnails")

@@ -27,17 +27,17 @@ const defaultTextSize = 1
 // reflowView shows the text of a page reflowed in large type, for screens on which the page is too small to read.
 // Tables and figures are shown as image clips, and one tap returns to the page.
 type reflowView struct {
-	reader *Page
-	on     bool
-	size   int // index into textSizes
-	scroll *widget.Scroll
+	reader    *Page
+	enabled   bool
+	sizeIndex int // index into textSizes
+	scroll    *widget.Scroll
 
-	at        pageKey            // the page that is loaded or loading
-	colorMode pageview.ColorMode // colour mode of the image clips
-	page      *reflowedPage      // nil while loading
-	stop      func()             // cancels loading
-	shown     pageKey            // the page whose text is in scroll
-	content   []fyne.CanvasObject
+	loadedPage pageKey            // the page that is loaded or loading
+	colorMode  pageview.ColorMode // colour mode of the image clips
+	page       *reflowedPage      // nil while loading
+	cancelLoad func()             // cancels loading
+	shownPage  pageKey            // the page whose text is in scroll
+	content    []fyne.CanvasObject
 }
 
 // reflowedPage is the reflowed content of a page.
@@ -58,48 +58,48 @@ func (p *reflowedPage) isBlank() bool {
 }
 
 func newReflowView(r *Page) *reflowView {
-	return &reflowView{reader: r, size: defaultTextSize, scroll: pane.NewScroll(), stop: func() {}}
+	return &reflowView{reader: r, sizeIndex: defaultTextSize, scroll: pane.NewScroll(), cancelLoad: func() {}}
 }
 
-func (v *reflowView) close() { v.stop() }
+func (v *reflowView) close() { v.cancelLoad() }
 
 // reflowState is the visible state of the reflow view.
 type reflowState struct {
-	On, Loaded bool
-	Size       int
-	Code       string
+	Enabled, Loaded bool
+	SizeIndex       int
+	ErrorCode       string
 }
 
 func (v *reflowView) snapshot() reflowState {
-	if !v.on {
+	if !v.enabled {
 		v.reset()
-		return reflowState{Size: v.size}
+		return reflowState{SizeIndex: v.sizeIndex}
 	}
-	l := reflowState{On: true, Size: v.size}
+	l := reflowState{Enabled: true, SizeIndex: v.sizeIndex}
 	v.load()
 	if v.page != nil {
-		l.Loaded, l.Code = true, device.ErrorCode(v.page.err)
+		l.Loaded, l.ErrorCode = true, device.ErrorCode(v.page.err)
 	}
 	return l
 }
 
 // reset cancels loading and releases the content of the page.
 func (v *reflowView) reset() {
-	v.stop()
-	v.at, v.page, v.content, v.shown = pageKey{}, nil, nil, pageKey{}
+	v.cancelLoad()
+	v.loadedPage, v.page, v.content, v.shownPage = pageKey{}, nil, nil, pageKey{}
 }
 
 // isShowing reports whether the reflowed text is shown instead of the page.
 func (v *reflowView) isShowing() bool {
-	return v.on && v.reader.doc != nil && v.reader.loadErr == nil && (v.page == nil || v.page.err == nil && !v.page.isBlank())
+	return v.enabled && v.reader.doc != nil && v.reader.loadErr == nil && (v.page == nil || v.page.err == nil && !v.page.isBlank())
 }
 
 // toggle switches between the page and its reflowed text. Reflow mode ends annotation mode.
 func (v *reflowView) toggle() {
 	r := v.reader
-	v.on = !v.on
+	v.enabled = !v.enabled
 	r.barsHidden = false
-	if v.on && r.annotator.view.Drawing() {
+	if v.enabled && r.annotator.view.Drawing() {
 		r.annotator.setEnabled(false)
 	}
 	if r.panel != noPanel {
@@ -111,13 +111,13 @@ func (v *reflowView) toggle() {
 
 // leave switches back to the page.
 func (v *reflowView) leave() {
-	if v.on {
+	if v.enabled {
 		v.toggle()
 	}
 }
 
-func (v *reflowView) changeSize(by int) {
-	v.size = min(max(v.size+by, 0), len(textSizes)-1)
+func (v *reflowView) changeSize(delta int) {
+	v.sizeIndex = min(max(v.sizeIndex+delta, 0), len(textSizes)-1)
 	v.content = nil
 	v.reader.Shell.Redraw()
 }
@@ -126,18 +126,18 @@ func (v *reflowView) changeSize(by int) {
 func (v *reflowView) load() {
 	r := v.reader
 	want := pageKey{r.hash, r.data.Page}
-	if r.doc == nil || want == v.at && v.colorMode == r.Shell.Preferences().Paper {
+	if r.doc == nil || want == v.loadedPage && v.colorMode == r.Shell.Preferences().Paper {
 		return
 	}
-	v.stop()
+	v.cancelLoad()
 	ctx, cancel := context.WithCancel(r.annotator.ctx)
-	v.at, v.colorMode, v.page, v.stop, v.content = want, r.Shell.Preferences().Paper, nil, cancel, nil
+	v.loadedPage, v.colorMode, v.page, v.cancelLoad, v.content = want, r.Shell.Preferences().Paper, nil, cancel, nil
 	doc, colorMode := r.doc, v.colorMode
 	go func() {
 		defer cancel()
 		got := loadReflowedPage(ctx, doc, want.page, colorMode)
 		mainthread.Do(func() {
-			if got != nil && v.at == want && v.colorMode == colorMode {
+			if got != nil && v.loadedPage == want && v.colorMode == colorMode {
 				v.page = got
 				r.Shell.Refresh()
 			}
@@ -195,11 +195,11 @@ func (v *reflowView) draw(page fyne.CanvasObject) fyne.CanvasObject {
 	}
 	column := widget.MaxWidth(pane.ListWidth, widget.Inset(16, 16, widget.Column(theme.Gap, v.content...)))
 	strip := v.header(i18n.T("reader.text_notice"), v.sizeButtons()...)
-	if v.reader.tiny { // scroll the header with the text to save space
+	if v.reader.isTinyWindow { // scroll the header with the text to save space
 		column, strip = widget.Column(0, strip, column), nil
 	}
-	if v.shown != v.at {
-		v.shown = v.at
+	if v.shownPage != v.loadedPage {
+		v.shownPage = v.loadedPage
 		v.scroll.SetColumn(column)
 	} else {
 		pane.SetScrollContent(v.scroll, column)
@@ -211,7 +211,7 @@ func (v *reflowView) draw(page fyne.CanvasObject) fyne.CanvasObject {
 func (v *reflowView) header(caption string, more ...fyne.CanvasObject) fyne.CanvasObject {
 	text := widget.NewText(caption, widget.StyleSecondary)
 	var line fyne.CanvasObject
-	if v.reader.tiny {
+	if v.reader.isTinyWindow {
 		line = widget.Row(4, 0, text, widget.NewIconButton(icons.FileText, "", v.leave))
 	} else {
 		page := widget.NewIconButton(icons.FileText, i18n.T("reader.original_page"), v.leave).WithLabelBeside()
@@ -230,61 +230,61 @@ func (v *reflowView) retryButton() fyne.CanvasObject {
 // sizeButtons returns the buttons that decrease and increase the font size.
 func (v *reflowView) sizeButtons() []fyne.CanvasObject {
 	smaller := widget.NewIconButton(icons.ZoomOut, "", func() { v.changeSize(-1) })
-	smaller.SetEnabled(v.size > 0)
+	smaller.SetEnabled(v.sizeIndex > 0)
 	larger := widget.NewIconButton(icons.ZoomIn, "", func() { v.changeSize(1) })
-	larger.SetEnabled(v.size < len(textSizes)-1)
+	larger.SetEnabled(v.sizeIndex < len(textSizes)-1)
 	return []fyne.CanvasObject{smaller, larger}
 }
 
 // blocks builds the widgets for the blocks of the page.
 func (v *reflowView) blocks() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	by := textSizes[v.size]
+	by := textSizes[v.sizeIndex]
 	for i, b := range v.page.blocks {
 		if o := v.block(i, b, by); o != nil {
 			out = append(out, o)
 		}
 	}
 	r := v.reader
-	if r.tiny {
+	if r.isTinyWindow {
 		out = append(out, widget.Flow(4, v.sizeButtons()...))
 	}
 	if r.data.Page < r.data.Pages {
-		out = append(out, widget.Inset(0, 12, widget.NewButton(i18n.T("reader.next"), widget.Outlined, func() { r.turn(1) }).WithIcon(icons.ChevronRight)))
+		out = append(out, widget.Inset(0, 12, widget.NewButton(i18n.T("reader.next"), widget.Outlined, func() { r.turnPages(1) }).WithIcon(icons.ChevronRight)))
 	}
 	return out
 }
 
-func (v *reflowView) block(i int, b reflow.Block, by float32) fyne.CanvasObject {
+func (v *reflowView) block(i int, b reflow.Block, scale float32) fyne.CanvasObject {
 	switch b.Kind {
 	case reflow.Heading:
 		style := widget.StyleLead
 		if b.Level == 1 {
 			style = widget.StyleHeading
 		}
-		return widget.Inset(0, 4, widget.NewText(b.Text, style.Scaled(by)))
+		return widget.Inset(0, 4, widget.NewText(b.Text, style.Scaled(scale)))
 	case reflow.ListItem:
-		return indented(float32(b.Level)*16, widget.HangingIndent(8, listMarker(b.Marker, by), widget.NewText(b.Text, widget.StyleBody.Scaled(by))))
+		return indented(float32(b.Level)*16, widget.HangingIndent(8, listMarker(b.Marker, scale), widget.NewText(b.Text, widget.StyleBody.Scaled(scale))))
 	case reflow.Margin:
 		return widget.NewText(b.Text, widget.StyleSecondary)
 	case reflow.ImageRegion:
 		const zoom = 1.2 // scales 11-point table text to about the size of small UI text
 		if p := v.page.clips[i]; p != nil {
-			return pageview.NewCropView(p, zoom*max(by/textSizes[defaultTextSize], 1), v.scroll, v.leave)
+			return pageview.NewCropView(p, zoom*max(scale/textSizes[defaultTextSize], 1), v.scroll, v.leave)
 		}
 		return nil
 	}
-	return widget.NewText(b.Text, widget.StyleBody.Scaled(by))
+	return widget.NewText(b.Text, widget.StyleBody.Scaled(scale))
 }
 
 // listMarker builds the bullet or number of a list item.
-func listMarker(mark string, by float32) fyne.CanvasObject {
+func listMarker(mark string, scale float32) fyne.CanvasObject {
 	for _, r := range mark {
 		if r >= 0xE000 && r <= 0xF8FF {
 			mark = "•" // symbol fonts put their bullets in the Private Use Area
 		}
 	}
-	return widget.NewText(mark, widget.StyleStrong.Scaled(by))
+	return widget.NewText(mark, widget.StyleStrong.Scaled(scale))
 }
 
 // typedKey handles navigation keys while the text is shown and reports whether it consumed the key.
@@ -295,9 +295,9 @@ func (v *reflowView) typedKey(e *fyne.KeyEvent) bool {
 	step := v.scroll.Size().Height
 	switch e.Name {
 	case fyne.KeyRight:
-		v.reader.turn(1)
+		v.reader.turnPages(1)
 	case fyne.KeyLeft:
-		v.reader.turn(-1)
+		v.reader.turnPages(-1)
 	case fyne.KeyDown:
 		v.scroll.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -step*0.2)})
 	case fyne.KeyUp:
@@ -313,17 +313,17 @@ func (v *reflowView) typedKey(e *fyne.KeyEvent) bool {
 }
 
 // scrollOrTurn scrolls the text, or turns the page if it cannot scroll further.
-func (v *reflowView) scrollOrTurn(by float32, turn int) {
+func (v *reflowView) scrollOrTurn(dy float32, pageDelta int) {
 	before := v.scroll.Offset
-	v.scroll.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, by)})
+	v.scroll.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, dy)})
 	if v.scroll.Offset == before {
-		v.reader.turn(turn)
+		v.reader.turnPages(pageDelta)
 	}
 }
 
 // toggleButton returns the button that switches between the page and its text.
 func (v *reflowView) toggleButton() fyne.CanvasObject {
-	if v.on {
+	if v.enabled {
 		return widget.NewButton(i18n.T("reader.original_page"), widget.Outlined, v.toggle).WithIcon(icons.FileText)
 	}
 	b := widget.NewButton(i18n.T("reader.text"), widget.Outlined, v.toggle).WithIcon(icons.ScanText)
@@ -333,7 +333,7 @@ func (v *reflowView) toggleButton() fyne.CanvasObject {
 
 // topBarButton returns the reflow button for the top bar of narrow screens, where it is needed most, or nil.
 func (v *reflowView) topBarButton() fyne.CanvasObject {
-	if v.on || v.reader.doc == nil || v.reader.panel != noPanel || v.reader.tiny || !v.reader.isNarrowReader() || v.reader.annotator.view.Drawing() {
+	if v.enabled || v.reader.doc == nil || v.reader.panel != noPanel || v.reader.isTinyWindow || !v.reader.isNarrowReader() || v.reader.annotator.view.Drawing() {
 		return nil
 	}
 	return widget.NewIconButton(icons.ScanText, i18n.T("reader.text_short"), v.toggle).WithLabelBeside()

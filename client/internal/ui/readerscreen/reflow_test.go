@@ -77,14 +77,14 @@ func sampleTextDocument() *fakeTextDocument {
 	}}}}
 }
 
-func newReflowHarness(t *testing.T, paper *fakeTextDocument, o shell.Options, size fyne.Size) (*screentest.Harness, *Page) {
+func newReflowHarness(t *testing.T, doc *fakeTextDocument, o shell.Options, size fyne.Size) (*screentest.Harness, *Page) {
 	t.Helper()
 	s := screentest.New(t, screentest.SignedInFake(), o, size)
 	s.Fake.Documents = func(hash string) display.Document {
-		paper.ContentHash = hash
-		return paper
+		doc.ContentHash = hash
+		return doc
 	}
-	r := newPage(area(s), "m")
+	r := newPage(areaOf(s), "m")
 	s.Push(r)
 	return s, r
 }
@@ -105,7 +105,7 @@ func TestReflowScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	none := sampleTextDocument()
 	none.PageText.Lines = nil
-	tinted := screentest.ViOptions(1)
+	tinted := screentest.VietnameseOptions(1)
 	tinted.Preferences.Paper = pageview.ColorModeNight
 	for _, c := range []struct {
 		name    string
@@ -114,12 +114,12 @@ func TestReflowScreenshots(t *testing.T) {
 		size    fyne.Size
 		then    func(*Page)
 	}{
-		{"text-vi-phone", sampleTextDocument(), screentest.ViOptions(1), screentest.Phone, nil},
-		{"text-table-vi-phone", sampleTextDocument(), screentest.ViOptions(1), screentest.Phone, func(r *Page) { r.reflow.scroll.Scrolled(scrollDown(420)) }},
-		{"text-en-dark-phone", sampleTextDocument(), screentest.EnOptions(theme.Dark), screentest.Phone, nil},
-		{"text-vi-phone-200", sampleTextDocument(), screentest.ViOptions(2), screentest.Phone, nil},
+		{"text-vi-phone", sampleTextDocument(), screentest.VietnameseOptions(1), screentest.Phone, nil},
+		{"text-table-vi-phone", sampleTextDocument(), screentest.VietnameseOptions(1), screentest.Phone, func(r *Page) { r.reflow.scroll.Scrolled(scrollDown(420)) }},
+		{"text-en-dark-phone", sampleTextDocument(), screentest.EnglishOptions(theme.Dark), screentest.Phone, nil},
+		{"text-vi-phone-200", sampleTextDocument(), screentest.VietnameseOptions(2), screentest.Phone, nil},
 		{"text-night-vi", sampleTextDocument(), tinted, screentest.Tablet, func(r *Page) { r.reflow.changeSize(2) }},
-		{"text-none-vi-phone", none, screentest.ViOptions(1), screentest.Phone, nil},
+		{"text-none-vi-phone", none, screentest.VietnameseOptions(1), screentest.Phone, nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s, r := newReflowHarness(t, c.paper, c.options, c.size)
@@ -139,9 +139,9 @@ func scrollDown(by float32) *fyne.ScrollEvent {
 
 // Keys scroll and turn the reflowed text. The pen, a search hit and going back return to the page.
 func TestReflowFollowsPage(t *testing.T) {
-	s, r := newReflowHarness(t, sampleTextDocument(), screentest.ViOptions(1), screentest.Phone)
+	s, r := newReflowHarness(t, sampleTextDocument(), screentest.VietnameseOptions(1), screentest.Phone)
 	s.Window.Canvas().OnTypedRune()('t')
-	if !r.reflow.on {
+	if !r.reflow.enabled {
 		t.Fatal("the key does not enable reflow")
 	}
 	r.reflow.toggle()
@@ -152,11 +152,11 @@ func TestReflowFollowsPage(t *testing.T) {
 	r.reflow.scroll.Scrolled(scrollDown(100))
 	s.Fake.ReaderView.Page, s.Fake.ReaderView.Position.Place.Page = 7, 7
 	s.Update()
-	for i := 0; i < 100 && (r.reflow.page == nil || r.reflow.at.page != 7); i++ {
+	for i := 0; i < 100 && (r.reflow.page == nil || r.reflow.loadedPage.page != 7); i++ {
 		s.RunPending(50 * time.Millisecond)
 	}
-	if r.reflow.at.page != 7 || r.reflow.scroll.Offset.Y != 0 {
-		t.Errorf("shows page %d from %v", r.reflow.at.page, r.reflow.scroll.Offset)
+	if r.reflow.loadedPage.page != 7 || r.reflow.scroll.Offset.Y != 0 {
+		t.Errorf("shows page %d from %v", r.reflow.loadedPage.page, r.reflow.scroll.Offset)
 	}
 	for _, k := range []fyne.KeyName{fyne.KeyRight, fyne.KeyLeft} {
 		r.TypedKey(&fyne.KeyEvent{Name: k})
@@ -171,12 +171,12 @@ func TestReflowFollowsPage(t *testing.T) {
 	if !s.HasCommand("turn +1") {
 		t.Error("Page Down at the end of the text does not turn the page")
 	}
-	if !r.Back() || r.reflow.on {
+	if !r.Back() || r.reflow.enabled {
 		t.Error("Back does not return to the page")
 	}
 	r.reflow.toggle()
 	r.annotator.setEnabled(true)
-	if r.reflow.on {
+	if r.reflow.enabled {
 		t.Error("annotation mode does not end reflow")
 	}
 	r.reflow.toggle()
@@ -184,7 +184,7 @@ func TestReflowFollowsPage(t *testing.T) {
 		t.Error("reflow does not end annotation mode")
 	}
 	r.openHit(0, screentest.SampleSearchResults().Hits()[0])
-	if r.reflow.on {
+	if r.reflow.enabled {
 		t.Error("opening a hit does not end reflow")
 	}
 }
@@ -193,7 +193,7 @@ func TestReflowFollowsPage(t *testing.T) {
 func TestReflowLoadFailure(t *testing.T) {
 	paper := sampleTextDocument()
 	paper.err = &session.Error{Code: session.CodeNetwork}
-	s, r := newReflowHarness(t, paper, screentest.ViOptions(1), screentest.Phone)
+	s, r := newReflowHarness(t, paper, screentest.VietnameseOptions(1), screentest.Phone)
 	enableReflow(s, r)
 	if r.reflow.page.err == nil || r.reflow.isShowing() {
 		t.Fatalf("%+v", r.reflow.page)

@@ -21,16 +21,16 @@ type searchScreen struct {
 	scroll *widget.Scroll
 }
 
-func newSearchScreen(a *Area, id string) *searchScreen {
+func newSearchScreen(a *Area, meetingID string) *searchScreen {
 	v := &searchScreen{Area: a, scroll: pane.NewScroll()}
-	v.finder = docsearch.New(a.Shell, a.Search, id, func() string { return "" }, func(index int, h reader.SearchHit) {
+	v.finder = docsearch.New(a.Shell, a.Search, meetingID, func() string { return "" }, func(index int, h reader.SearchHit) {
 		at := h.Position.Place
-		if err := a.Reader.OpenDocument(id, h.Position.Item, at.Document, at.Version, at.Page); err != nil {
+		if err := a.Reader.OpenDocument(meetingID, h.Position.Item, at.Document, at.Version, at.Page); err != nil {
 			a.Shell.ShowResult(err)
 			return
 		}
-		r := newPage(a, id)
-		r.finder.Current = index
+		r := newPage(a, meetingID)
+		r.finder.CurrentHit = index
 		a.Shell.Push(r)
 	})
 	v.finder.AllDocuments = true
@@ -43,7 +43,7 @@ type searchModel struct {
 }
 
 func (v *searchScreen) Model() any {
-	return searchModel{v.finder.Model(), v.finder.Current, v.finder.Limit}
+	return searchModel{v.finder.Model(), v.finder.CurrentHit, v.finder.MaxListed}
 }
 
 func (v *searchScreen) Title() string { return i18n.T("search.title") }
@@ -74,14 +74,14 @@ func (r *Page) openHit(_ int, h reader.SearchHit) {
 	if r.panel == searchPanel && a.Shell.Window.Canvas().Size().Width < theme.Scaled(pane.MinWideWidth) {
 		r.panel = noPanel
 	}
-	r.reflow.on = false // hits are highlighted only on the page image
+	r.reflow.enabled = false // hits are highlighted only on the page image
 	at := h.Position.Place
 	var err error
 	switch {
 	case h.Hash != r.data.Hash:
-		err = a.Reader.OpenDocument(r.id, h.Position.Item, at.Document, at.Version, at.Page)
+		err = a.Reader.OpenDocument(r.meetingID, h.Position.Item, at.Document, at.Version, at.Page)
 	case at.Page != r.data.Page:
-		err = a.Reader.ShowPage(r.id, at.Page)
+		err = a.Reader.ShowPage(r.meetingID, at.Page)
 	}
 	a.Shell.ShowResult(err)
 	a.Shell.Redraw()
@@ -90,8 +90,8 @@ func (r *Page) openHit(_ int, h reader.SearchHit) {
 
 // updateHighlights highlights the search hits on the visible pages.
 func (r *Page) updateHighlights() {
-	r.page.SetHighlights(r.data.Page, r.highlightsOn(r.data.Page))
-	for _, l := range r.page.Subviews() {
+	r.pageView.SetHighlights(r.data.Page, r.highlightsOn(r.data.Page))
+	for _, l := range r.pageView.Subviews() {
 		l.SetHighlights(l.Page(), r.highlightsOn(l.Page()))
 	}
 }
@@ -104,7 +104,7 @@ func (r *Page) highlightsOn(page int) []pageview.Highlight {
 			continue
 		}
 		for _, b := range h.Boxes {
-			marks = append(marks, pageview.Highlight{Rect: boxToRect(b), Current: i == r.finder.Current})
+			marks = append(marks, pageview.Highlight{Rect: boxToRect(b), IsCurrent: i == r.finder.CurrentHit})
 		}
 	}
 	return marks
@@ -112,8 +112,8 @@ func (r *Page) highlightsOn(page int) []pageview.Highlight {
 
 // scrollToHit scrolls a hit into view if its page is shown.
 func (r *Page) scrollToHit(h reader.SearchHit) {
-	if h.Hash == r.hash && h.Position.Place.Page == r.page.Page() && len(h.Boxes) > 0 {
-		r.page.Reveal(boxToRect(h.Boxes[0]))
+	if h.Hash == r.hash && h.Position.Place.Page == r.pageView.Page() && len(h.Boxes) > 0 {
+		r.pageView.Reveal(boxToRect(h.Boxes[0]))
 	}
 }
 

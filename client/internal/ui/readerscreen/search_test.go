@@ -20,8 +20,8 @@ func offlineSearchResults() reader.SearchView {
 }
 
 func TestSearchInTheReader(t *testing.T) {
-	s := screentest.New(t, screentest.SignedInFake(), screentest.ViOptions(1), screentest.Tablet)
-	r := newPage(area(s), "m")
+	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.Tablet)
+	r := newPage(areaOf(s), "m")
 	s.Push(r)
 	s.Window.Canvas().OnTypedRune()('/')
 	if r.panel != searchPanel || s.Window.Canvas().Focused() != r.finder.Field.Focusable() {
@@ -36,29 +36,29 @@ func TestSearchInTheReader(t *testing.T) {
 	s.Fake.SearchView = screentest.SampleSearchResults()
 	s.Fake.SearchView.Scope.Hash = "h1"
 	s.Update()
-	r.finder.Step(1)
+	r.finder.StepToHit(1)
 	if s.Window.Canvas().Focused() != nil {
 		t.Error("keys still go to the search after a hit was opened")
 	}
-	if r.finder.Current != 0 || s.HasCommand("page 6") {
-		t.Errorf("the first hit is on the current page, but got hit %d and commands %v", r.finder.Current, s.Fake.Commands)
+	if r.finder.CurrentHit != 0 || s.HasCommand("page 6") {
+		t.Errorf("the first hit is on the current page, but got hit %d and commands %v", r.finder.CurrentHit, s.Fake.Commands)
 	}
-	r.finder.Step(1)
+	r.finder.StepToHit(1)
 	r.TypedKey(&fyne.KeyEvent{Name: fyne.KeyF3})
-	if r.finder.Current != 2 || !s.HasCommand("page 11") {
-		t.Errorf("hit %d, commands: %v", r.finder.Current, s.Fake.Commands)
+	if r.finder.CurrentHit != 2 || !s.HasCommand("page 11") {
+		t.Errorf("hit %d, commands: %v", r.finder.CurrentHit, s.Fake.Commands)
 	}
-	r.finder.Step(1)
+	r.finder.StepToHit(1)
 	if !s.HasCommand("document i2 d2 1 3") {
 		t.Errorf("commands for a hit in another document: %v", s.Fake.Commands)
 	}
-	r.finder.Step(1)
-	if r.finder.Current != 0 {
-		t.Errorf("the hit after the last is %d", r.finder.Current)
+	r.finder.StepToHit(1)
+	if r.finder.CurrentHit != 0 {
+		t.Errorf("the hit after the last is %d", r.finder.CurrentHit)
 	}
-	r.finder.Step(-1)
-	if r.finder.Current != 3 {
-		t.Errorf("the hit before the first is %d", r.finder.Current)
+	r.finder.StepToHit(-1)
+	if r.finder.CurrentHit != 3 {
+		t.Errorf("the hit before the first is %d", r.finder.CurrentHit)
 	}
 	r.finder.Reset()
 	if !s.HasCommand(`search "" in ""`) || r.finder.Field.Text() != "" {
@@ -68,8 +68,8 @@ func TestSearchInTheReader(t *testing.T) {
 
 // Text typed after Escape must not start a search.
 func TestEscapeLeavesTheSearch(t *testing.T) {
-	s := screentest.New(t, screentest.SignedInFake(), screentest.ViOptions(1), screentest.Tablet)
-	r := newPage(area(s), "m")
+	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.Tablet)
+	r := newPage(areaOf(s), "m")
 	s.Push(r)
 	r.StartSearch()
 	r.finder.Field.Focusable().TypedKey(&fyne.KeyEvent{Name: fyne.KeyEscape})
@@ -83,10 +83,10 @@ func TestEscapeLeavesTheSearch(t *testing.T) {
 	}
 }
 
-func TestSearchOfTheMeeting(t *testing.T) {
+func TestSearchAllMeetingDocuments(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.SearchView = screentest.SampleSearchResults()
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Phone)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Phone)
 	s.OpenAgenda("m")
 	s.PressShortcut(fyne.KeyF, fyne.KeyModifierShortcutDefault)
 	v, ok := s.Top().(*searchScreen)
@@ -113,7 +113,7 @@ func TestSearchOfTheMeeting(t *testing.T) {
 	}
 	rows[2].Tapped(nil)
 	r, ok := s.Top().(*Page)
-	if !ok || !s.HasCommand("document i2 d1 1 11") || r.finder.Current != 2 {
+	if !ok || !s.HasCommand("document i2 d1 1 11") || r.finder.CurrentHit != 2 {
 		t.Errorf("top view = %T, commands: %v", s.Top(), s.Fake.Commands)
 	}
 	f.Err = device.NewError("not_found")
@@ -127,8 +127,8 @@ func TestSearchOfTheMeeting(t *testing.T) {
 func TestSearchShowsErrors(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.Err = device.NewError("invalid")
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
-	v := newSearchScreen(area(s), "m")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	v := newSearchScreen(areaOf(s), "m")
 	s.Push(v)
 	v.finder.Field.SetText("…")
 	v.finder.Search()

@@ -18,7 +18,7 @@ func fakeWithSignedDocument() *screentest.Fake {
 	f := screentest.SignedInFake()
 	f.ReaderView.Page, f.ReaderView.Position.Place.Page, f.ReaderView.CanPrevious = 1, 1, false
 	at := time.Date(2026, 11, 20, 9, 30, 0, 0, time.Local)
-	f.Doc.Signed = []protocol.Signature{
+	f.Doc.SignatureList = []protocol.Signature{
 		{State: protocol.SignatureIntact, Name: "Nguyễn Văn Minh", Unit: "Ủy ban nhân dân tỉnh", Issuer: "CA phục vụ các cơ quan nhà nước G2", At: at, Trusted: true},
 		{State: protocol.SignatureIntact, Name: "Ủy ban nhân dân tỉnh", Issuer: "CA phục vụ các cơ quan nhà nước G2", At: at.Add(25 * time.Minute), Trusted: true},
 	}
@@ -33,17 +33,17 @@ func TestSignatureScreenshots(t *testing.T) {
 		size    fyne.Size
 		open    bool
 	}{
-		{"signed-vi", screentest.ViOptions(1), screentest.Tablet, false},
-		{"signed-phone-vi-200", screentest.ViOptions(2), screentest.Phone, true},
-		{"signed-told-en", screentest.EnOptions(theme.Dark), screentest.Tablet, true},
+		{"signed-vi", screentest.VietnameseOptions(1), screentest.Tablet, false},
+		{"signed-phone-vi-200", screentest.VietnameseOptions(2), screentest.Phone, true},
+		{"signed-told-en", screentest.EnglishOptions(theme.Dark), screentest.Tablet, true},
 	} {
 		t.Run(p.name, func(t *testing.T) {
 			f := fakeWithSignedDocument()
 			if p.open {
-				f.Doc.Signed[0].State, f.Doc.Signed[0].Trusted, f.Doc.Signed[0].Expired = protocol.SignatureChanged, false, true
+				f.Doc.SignatureList[0].State, f.Doc.SignatureList[0].Trusted, f.Doc.SignatureList[0].Expired = protocol.SignatureChanged, false, true
 			}
 			s := screentest.New(t, f, p.options, p.size)
-			r := newPage(area(s), "m")
+			r := newPage(areaOf(s), "m")
 			s.Push(r)
 			if p.open {
 				r.togglePanel(signaturesPanel)
@@ -55,8 +55,8 @@ func TestSignatureScreenshots(t *testing.T) {
 
 func TestSignersShownOnFirstPageOnly(t *testing.T) {
 	f := fakeWithSignedDocument()
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
-	r := newPage(area(s), "m")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	r := newPage(areaOf(s), "m")
 	s.Push(r)
 	const line = "Đã ký số: Nguyễn Văn Minh, Ủy ban nhân dân tỉnh · 20/11/2026 09:55 · còn nguyên vẹn"
 	if !s.Shows(line) {

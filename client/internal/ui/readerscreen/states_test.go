@@ -15,8 +15,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// area returns the Area that the harness runs.
-func area(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+// areaOf returns the Area that the harness runs.
+func areaOf(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
 
 func TestScreenshots(t *testing.T) { screentest.AssertScreenshots(t, screenCases(t)) }
 
@@ -41,7 +41,7 @@ func screenCases(t *testing.T) []screentest.Case {
 	}
 	onTab := func(tab pageTab) func(*screentest.Harness) {
 		return func(s *screentest.Harness) {
-			r := newPage(area(s), "m")
+			r := newPage(areaOf(s), "m")
 			s.Push(r)
 			r.pages.tab = tab
 			r.togglePanel(pagesPanel)
@@ -57,12 +57,12 @@ func screenCases(t *testing.T) []screentest.Case {
 		return f
 	}
 	paper := func(p pageview.ColorMode) shell.Options {
-		o := screentest.ViOptions(1)
+		o := screentest.VietnameseOptions(1)
 		o.Preferences.Paper = p
 		return o
 	}
 	layout := func(l pageview.PageLayout) shell.Options {
-		o := screentest.ViOptions(1)
+		o := screentest.VietnameseOptions(1)
 		o.Preferences.Layout = l
 		return o
 	}
@@ -73,60 +73,60 @@ func screenCases(t *testing.T) []screentest.Case {
 	}
 	return []screentest.Case{
 		{"reader-left-hand-vi", with(screentest.ReadingAloneView()), screentest.LeftHandOptions(), screentest.Tablet, withPanel(pagesPanel)},
-		{"reader-vi", screentest.SignedInFake, screentest.ViOptions(1), screentest.Tablet, toReader},
-		{"reader-apart-en", with(screentest.ReadingAloneView()), screentest.EnOptions(theme.Light), screentest.Tablet, toReader},
-		{"reader-pages-vi", with(screentest.ReadingAloneView()), screentest.ViOptions(1), screentest.Tablet, withPanel(pagesPanel)},
-		{"reader-presenting-en", with(presenterView()), screentest.EnOptions(theme.Dark), screentest.Tablet, withPanel(presentPanel)},
-		{"search-vi", looked(screentest.SampleSearchResults()), screentest.ViOptions(1), screentest.Tablet, func(s *screentest.Harness) { s.Push(newSearchScreen(area(s), "m")) }},
-		{"search-offline-en-phone", looked(offlineSearchResults()), screentest.EnOptions(theme.Dark), screentest.Phone, func(s *screentest.Harness) { s.Push(newSearchScreen(area(s), "m")) }},
-		{"search-none-vi", looked(reader.SearchView{Phrase: "đâu tư", Exact: true}), screentest.ViOptions(1), screentest.Tablet, func(s *screentest.Harness) { s.Push(newSearchScreen(area(s), "m")) }},
-		{"reader-search-vi", looked(screentest.SampleSearchResults()), screentest.ViOptions(1), screentest.Tablet, func(s *screentest.Harness) {
-			r := newPage(area(s), "m")
+		{"reader-vi", screentest.SignedInFake, screentest.VietnameseOptions(1), screentest.Tablet, toReader},
+		{"reader-apart-en", with(screentest.ReadingAloneView()), screentest.EnglishOptions(theme.Light), screentest.Tablet, toReader},
+		{"reader-pages-vi", with(screentest.ReadingAloneView()), screentest.VietnameseOptions(1), screentest.Tablet, withPanel(pagesPanel)},
+		{"reader-presenting-en", with(presenterView()), screentest.EnglishOptions(theme.Dark), screentest.Tablet, withPanel(presentPanel)},
+		{"search-vi", looked(screentest.SampleSearchResults()), screentest.VietnameseOptions(1), screentest.Tablet, func(s *screentest.Harness) { s.Push(newSearchScreen(areaOf(s), "m")) }},
+		{"search-offline-en-phone", looked(offlineSearchResults()), screentest.EnglishOptions(theme.Dark), screentest.Phone, func(s *screentest.Harness) { s.Push(newSearchScreen(areaOf(s), "m")) }},
+		{"search-none-vi", looked(reader.SearchView{Phrase: "đâu tư", Exact: true}), screentest.VietnameseOptions(1), screentest.Tablet, func(s *screentest.Harness) { s.Push(newSearchScreen(areaOf(s), "m")) }},
+		{"reader-search-vi", looked(screentest.SampleSearchResults()), screentest.VietnameseOptions(1), screentest.Tablet, func(s *screentest.Harness) {
+			r := newPage(areaOf(s), "m")
 			s.Push(r)
 			r.togglePanel(searchPanel)
-			r.finder.Step(1)
+			r.finder.StepToHit(1)
 		}},
-		{"reader-hit-vi-phone", looked(screentest.SampleSearchResults()), screentest.ViOptions(1), screentest.Phone, func(s *screentest.Harness) {
-			r := newPage(area(s), "m")
+		{"reader-hit-vi-phone", looked(screentest.SampleSearchResults()), screentest.VietnameseOptions(1), screentest.Phone, func(s *screentest.Harness) {
+			r := newPage(areaOf(s), "m")
 			s.Push(r)
-			r.finder.Step(1)
+			r.finder.StepToHit(1)
 		}},
-		{"reader-outline-en", screentest.SignedInFake, screentest.EnOptions(theme.Light), screentest.Tablet, onTab(outlineTab)},
-		{"reader-marks-vi", marked, screentest.ViOptions(1), screentest.Tablet, onTab(bookmarksTab)},
+		{"reader-outline-en", screentest.SignedInFake, screentest.EnglishOptions(theme.Light), screentest.Tablet, onTab(outlineTab)},
+		{"reader-marks-vi", marked, screentest.VietnameseOptions(1), screentest.Tablet, onTab(bookmarksTab)},
 		{"reader-tools-cream-vi", with(wandered()), paper(pageview.ColorModeSepia), screentest.Tablet, withPanel(morePanel)},
 		{"reader-night-vi", with(screentest.ReadingAloneView()), paper(pageview.ColorModeNight), screentest.Tablet, toReader},
-		{"reader-vi-200", with(screentest.ReadingAloneView()), screentest.ViOptions(2), screentest.Tablet, toReader},
-		{"reader-phone-vi", with(screentest.ReadingAloneView()), screentest.ViOptions(1), screentest.Phone, toReader},
-		{"reader-phone-tools-en", with(screentest.ReadingAloneView()), screentest.EnOptions(theme.Light), screentest.Phone, withPanel(morePanel)},
-		{"reader-bare-vi-phone", screentest.SignedInFake, screentest.ViOptions(1), screentest.Phone, func(s *screentest.Harness) {
+		{"reader-vi-200", with(screentest.ReadingAloneView()), screentest.VietnameseOptions(2), screentest.Tablet, toReader},
+		{"reader-phone-vi", with(screentest.ReadingAloneView()), screentest.VietnameseOptions(1), screentest.Phone, toReader},
+		{"reader-phone-tools-en", with(screentest.ReadingAloneView()), screentest.EnglishOptions(theme.Light), screentest.Phone, withPanel(morePanel)},
+		{"reader-bare-vi-phone", screentest.SignedInFake, screentest.VietnameseOptions(1), screentest.Phone, func(s *screentest.Harness) {
 			toReader(s)
-			s.Top().(*Page).page.OnTapped()
+			s.Top().(*Page).pageView.OnTapped()
 		}},
-		{"reader-phone-vi-200", with(screentest.ReadingAloneView()), screentest.ViOptions(2), screentest.Phone, toReader},
-		{"pages-phone-vi-200", with(screentest.ReadingAloneView()), screentest.ViOptions(2), screentest.Phone, withPanel(pagesPanel)},
-		{"reader-ended-vi", with(reader.View{Phase: meeting.Closed}), screentest.ViOptions(1), screentest.Tablet, toReader},
+		{"reader-phone-vi-200", with(screentest.ReadingAloneView()), screentest.VietnameseOptions(2), screentest.Phone, toReader},
+		{"pages-phone-vi-200", with(screentest.ReadingAloneView()), screentest.VietnameseOptions(2), screentest.Phone, withPanel(pagesPanel)},
+		{"reader-ended-vi", with(reader.View{Phase: meeting.Closed}), screentest.VietnameseOptions(1), screentest.Tablet, toReader},
 		{"reader-wishes-vi-phone", func() *screentest.Fake {
 			f := screentest.SignedInFake()
 			f.ReaderView.PresenterRequests, f.ReaderView.CanWithdrawRequest = 2, true
 			return f
-		}, screentest.ViOptions(1), screentest.Phone, toReader},
+		}, screentest.VietnameseOptions(1), screentest.Phone, toReader},
 		{"reader-two-vi", func() *screentest.Fake {
 			f := fakeWithAnnotations(t) // on page 6, which is not the current page
 			f.ReaderView.Page, f.ReaderView.Position.Place.Page, f.InkView.Target.Page = 5, 5, 5
 			return f
 		}, layout(pageview.TwoPages), fyne.NewSize(1280, 800), func(s *screentest.Harness) {
-			r := newPage(area(s), "m")
+			r := newPage(areaOf(s), "m")
 			r.projectorHintShown = true // the toast would disappear after a while
 			s.Push(r)
-			r.fit(pageview.FitPage)
+			r.setFit(pageview.FitPage)
 		}},
 		{"reader-turned-vi", func() *screentest.Fake {
 			f := fakeWithAnnotations(t)
 			f.Rotation = 1
 			return f
-		}, screentest.ViOptions(1), fyne.NewSize(1280, 800), withPanel(presentPanel)},
-		{"reader-part-vi", with(screentest.FollowingView()), screentest.ViOptions(1), screentest.Tablet, func(s *screentest.Harness) {
-			r := newPage(area(s), "m")
+		}, screentest.VietnameseOptions(1), fyne.NewSize(1280, 800), withPanel(presentPanel)},
+		{"reader-part-vi", with(screentest.FollowingView()), screentest.VietnameseOptions(1), screentest.Tablet, func(s *screentest.Harness) {
+			r := newPage(areaOf(s), "m")
 			s.Push(r)
 			for s.RunPending(100 * time.Millisecond) {
 			}
@@ -135,29 +135,29 @@ func screenCases(t *testing.T) []screentest.Case {
 			s.Refresh()
 		}},
 		{"reader-rolling-vi", with(screentest.FollowingView()), layout(pageview.Continuous), fyne.NewSize(1280, 800), func(s *screentest.Harness) {
-			r := newPage(area(s), "m")
+			r := newPage(areaOf(s), "m")
 			s.Push(r)
 			for s.RunPending(100 * time.Millisecond) {
 			}
-			r.page.ScrollTo(700)
+			r.pageView.ScrollTo(700)
 		}},
 		{"reader-tools-two-vi", with(screentest.FollowingView()), layout(pageview.TwoPages), fyne.NewSize(1280, 800), withPanel(morePanel)},
 		{"reader-together-vi", func() *screentest.Fake {
 			f := screentest.SignedInFake()
 			f.ReaderView.FollowersHeld, f.ReaderView.MaxPage = true, 6
 			return f
-		}, screentest.ViOptions(1), screentest.Tablet, toReader},
+		}, screentest.VietnameseOptions(1), screentest.Tablet, toReader},
 		{"reader-together-en-phone", func() *screentest.Fake {
 			f := screentest.SignedInFake()
 			f.ReaderView = screentest.ReadingAloneView()
 			f.ReaderView.FollowersHeld, f.ReaderView.MaxPage = true, 6
 			return f
-		}, screentest.EnOptions(theme.Dark), screentest.Phone, toReader},
+		}, screentest.EnglishOptions(theme.Dark), screentest.Phone, toReader},
 		{"reader-hold-vi", func() *screentest.Fake {
 			f := screentest.SignedInFake()
 			f.ReaderView = presenterView()
 			f.ReaderView.CanHoldFollowers = true
 			return f
-		}, screentest.ViOptions(1), screentest.Tablet, withPanel(presentPanel)},
+		}, screentest.VietnameseOptions(1), screentest.Tablet, withPanel(presentPanel)},
 	}
 }

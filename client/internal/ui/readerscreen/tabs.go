@@ -17,36 +17,36 @@ const maxTabs = 6
 
 // openTab is an open document with its reading position and zoom. Its pages are in memory only while it is shown.
 type openTab struct {
-	spot      agenda.Position
+	position  agenda.Position
 	viewState pageview.ViewportState
 	lastUsed  int // value of the visit counter at the last visit
 }
 
-func (t openTab) isFor(spot agenda.Position) bool {
-	return t.spot.Item == spot.Item && t.spot.Place.Document == spot.Place.Document
+func (t openTab) isFor(position agenda.Position) bool {
+	return t.position.Item == position.Item && t.position.Place.Document == position.Place.Document
 }
 
 // openTabs holds the open documents of one meeting in opening order. It outlives the reader screen.
 type openTabs struct {
-	all   []openTab
-	count int
+	tabs       []openTab
+	visitCount int
 }
 
 // visit records the reading position, adding a tab and evicting the least recently used one if needed.
-func (t *openTabs) visit(spot agenda.Position) {
-	if spot.IsZero() {
+func (t *openTabs) visit(position agenda.Position) {
+	if position.IsZero() {
 		return
 	}
-	t.count++
-	if at := t.find(spot); at >= 0 {
-		t.all[at].spot, t.all[at].lastUsed = spot, t.count
+	t.visitCount++
+	if at := t.find(position); at >= 0 {
+		t.tabs[at].position, t.tabs[at].lastUsed = position, t.visitCount
 		return
 	}
-	t.all = append(t.all, openTab{spot: spot, lastUsed: t.count})
-	if len(t.all) > maxTabs {
+	t.tabs = append(t.tabs, openTab{position: position, lastUsed: t.visitCount})
+	if len(t.tabs) > maxTabs {
 		oldest := 0
-		for i, o := range t.all {
-			if o.lastUsed < t.all[oldest].lastUsed {
+		for i, o := range t.tabs {
+			if o.lastUsed < t.tabs[oldest].lastUsed {
 				oldest = i
 			}
 		}
@@ -55,51 +55,51 @@ func (t *openTabs) visit(spot agenda.Position) {
 }
 
 // find returns the index of a document's tab, or -1 if it is not open.
-func (t *openTabs) find(spot agenda.Position) int {
-	for i, o := range t.all {
-		if o.isFor(spot) {
+func (t *openTabs) find(position agenda.Position) int {
+	for i, o := range t.tabs {
+		if o.isFor(position) {
 			return i
 		}
 	}
 	return -1
 }
 
-func (t *openTabs) remove(at int) { t.all = append(t.all[:at:at], t.all[at+1:]...) }
+func (t *openTabs) remove(index int) { t.tabs = append(t.tabs[:index:index], t.tabs[index+1:]...) }
 
-// retain closes the tabs for which has returns false.
-func (t *openTabs) retain(has func(agenda.Position) bool) {
-	out := t.all[:0:0]
-	for _, o := range t.all {
-		if has(o.spot) {
+// retain closes the tabs for which keep returns false.
+func (t *openTabs) retain(keep func(agenda.Position) bool) {
+	out := t.tabs[:0:0]
+	for _, o := range t.tabs {
+		if keep(o.position) {
 			out = append(out, o)
 		}
 	}
-	t.all = out
+	t.tabs = out
 }
 
 // saveViewState stores the zoom and scroll state of a document's tab.
-func (t *openTabs) saveViewState(spot agenda.Position, viewState pageview.ViewportState) {
-	if at := t.find(spot); at >= 0 {
-		t.all[at].viewState = viewState
+func (t *openTabs) saveViewState(position agenda.Position, viewState pageview.ViewportState) {
+	if at := t.find(position); at >= 0 {
+		t.tabs[at].viewState = viewState
 	}
 }
 
 // tabsOf returns the user's open documents in a meeting.
-func (a *Area) tabsOf(id string) *openTabs {
+func (a *Area) tabsOf(meetingID string) *openTabs {
 	if a.tabsByMeeting == nil {
 		a.tabsByMeeting = map[string]*openTabs{}
 	}
-	t := a.tabsByMeeting[id]
+	t := a.tabsByMeeting[meetingID]
 	if t == nil {
 		t = &openTabs{}
-		a.tabsByMeeting[id] = t
+		a.tabsByMeeting[meetingID] = t
 	}
 	return t
 }
 
 // tabState is the visible state of a tab.
 type tabState struct {
-	Spot      agenda.Position
+	Position  agenda.Position
 	Title     string
 	Current   bool
 	Presented bool
@@ -107,27 +107,27 @@ type tabState struct {
 
 // tabStrip shows the open documents of a reader as tabs.
 type tabStrip struct {
-	reader  *Page
-	open    *openTabs
-	current agenda.Position // position of the document in the page view
-	closed  agenda.Position // position of the closed document, until another one is shown
-	shown   []tabState
+	reader         *Page
+	openTabs       *openTabs
+	current        agenda.Position // position of the document in the page view
+	closedPosition agenda.Position // position of the closed document, until another one is shown
+	shownTabs      []tabState
 }
 
-func newTabStrip(r *Page) *tabStrip { return &tabStrip{reader: r, open: r.tabsOf(r.id)} }
+func newTabStrip(r *Page) *tabStrip { return &tabStrip{reader: r, openTabs: r.tabsOf(r.meetingID)} }
 
 // snapshot records the reading position and returns the open tabs, or nil if there are fewer than two.
 func (t *tabStrip) snapshot() []tabState {
 	r := t.reader
-	if was := (openTab{spot: t.closed}); t.closed.IsZero() || !was.isFor(r.data.Position) {
-		t.closed = agenda.Position{}
-		t.open.visit(r.data.Position)
+	if was := (openTab{position: t.closedPosition}); t.closedPosition.IsZero() || !was.isFor(r.data.Position) {
+		t.closedPosition = agenda.Position{}
+		t.openTabs.visit(r.data.Position)
 	}
-	if t.shown = nil; len(t.open.all) < 2 {
+	if t.shownTabs = nil; len(t.openTabs.tabs) < 2 {
 		return nil
 	}
 	titles := map[agenda.Position]string{}
-	for _, item := range r.Agenda.Meeting(r.id).Items {
+	for _, item := range r.Agenda.Meeting(r.meetingID).Items {
 		for _, d := range item.Documents {
 			titles[agenda.Position{Item: item.ID, Place: meeting.PageRef{Document: d.ID}}] = d.Title
 		}
@@ -136,43 +136,43 @@ func (t *tabStrip) snapshot() []tabState {
 		title, ok := titles[agenda.Position{Item: s.Item, Place: meeting.PageRef{Document: s.Place.Document}}]
 		return title, ok
 	}
-	t.open.retain(func(s agenda.Position) bool { _, ok := name(s); return ok })
-	for _, o := range t.open.all {
-		title, _ := name(o.spot)
-		t.shown = append(t.shown, tabState{o.spot, title, o.isFor(r.data.Position), o.isFor(r.data.Presenting.Position)})
+	t.openTabs.retain(func(s agenda.Position) bool { _, ok := name(s); return ok })
+	for _, o := range t.openTabs.tabs {
+		title, _ := name(o.position)
+		t.shownTabs = append(t.shownTabs, tabState{o.position, title, o.isFor(r.data.Position), o.isFor(r.data.Presenting.Position)})
 	}
-	if len(t.shown) < 2 {
-		t.shown = nil
+	if len(t.shownTabs) < 2 {
+		t.shownTabs = nil
 	}
-	return t.shown
+	return t.shownTabs
 }
 
 // saveViewState stores the zoom and scroll state of the current document.
 func (t *tabStrip) saveViewState() {
 	if !t.current.IsZero() {
-		t.open.saveViewState(t.current, t.reader.page.Viewport())
+		t.openTabs.saveViewState(t.current, t.reader.pageView.Viewport())
 	}
 }
 
 // restoreViewState restores the saved zoom and scroll state of the newly shown document.
 func (t *tabStrip) restoreViewState() {
 	t.current = t.reader.data.Position
-	if i := t.open.find(t.current); i >= 0 {
-		t.reader.page.RestoreViewport(t.open.all[i].viewState)
+	if i := t.openTabs.find(t.current); i >= 0 {
+		t.reader.pageView.RestoreViewport(t.openTabs.tabs[i].viewState)
 	}
 }
 
 // selectTab switches to an open document at its last page. Selecting the presented document resumes following the
 // presenter.
-func (t *tabStrip) selectTab(l tabState) {
+func (t *tabStrip) selectTab(tab tabState) {
 	r := t.reader
 	r.panel = noPanel
-	switch at := l.Spot.Place; {
-	case l.Current:
-	case l.Presented:
-		r.Reader.BackToPresenter(r.id)
+	switch at := tab.Position.Place; {
+	case tab.Current:
+	case tab.Presented:
+		r.Reader.BackToPresenter(r.meetingID)
 	default:
-		if err := r.Reader.OpenDocument(r.id, l.Spot.Item, at.Document, at.Version, at.Page); err != nil {
+		if err := r.Reader.OpenDocument(r.meetingID, tab.Position.Item, at.Document, at.Version, at.Page); err != nil {
 			r.Shell.ShowResult(err)
 		}
 	}
@@ -180,21 +180,21 @@ func (t *tabStrip) selectTab(l tabState) {
 }
 
 // closeTab closes a tab. If it is the current one, the most recently used tab is shown.
-func (t *tabStrip) closeTab(l tabState) {
+func (t *tabStrip) closeTab(tab tabState) {
 	r := t.reader
-	if at := t.open.find(l.Spot); at >= 0 {
-		t.open.remove(at)
+	if at := t.openTabs.find(tab.Position); at >= 0 {
+		t.openTabs.remove(at)
 	}
-	if l.Current {
+	if tab.Current {
 		var next *tabState
-		for i := range t.shown {
-			o := &t.shown[i]
-			if !o.Current && (next == nil || t.lastUsed(o.Spot) > t.lastUsed(next.Spot)) {
+		for i := range t.shownTabs {
+			o := &t.shownTabs[i]
+			if !o.Current && (next == nil || t.lastUsed(o.Position) > t.lastUsed(next.Position)) {
 				next = o
 			}
 		}
 		if next != nil {
-			t.current, t.closed = agenda.Position{}, l.Spot
+			t.current, t.closedPosition = agenda.Position{}, tab.Position
 			t.selectTab(*next)
 			return
 		}
@@ -203,8 +203,8 @@ func (t *tabStrip) closeTab(l tabState) {
 }
 
 func (t *tabStrip) lastUsed(s agenda.Position) int {
-	if i := t.open.find(s); i >= 0 {
-		return t.open.all[i].lastUsed
+	if i := t.openTabs.find(s); i >= 0 {
+		return t.openTabs.tabs[i].lastUsed
 	}
 	return 0
 }
@@ -212,7 +212,7 @@ func (t *tabStrip) lastUsed(s agenda.Position) int {
 // rows returns one row per open document, with a close button.
 func (t *tabStrip) rows() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	for _, l := range t.shown {
+	for _, l := range t.shownTabs {
 		mark, subtitle := widget.Badge{Icon: icons.FileText}, ""
 		if l.Presented {
 			mark, subtitle = widget.Badge{Icon: icons.Presentation}, i18n.T("reader.tab_presented")
@@ -225,7 +225,7 @@ func (t *tabStrip) rows() []fyne.CanvasObject {
 
 // strip lays out the tabs horizontally. It returns nil on narrow screens or with fewer than two tabs.
 func (t *tabStrip) strip() fyne.CanvasObject {
-	if len(t.shown) < 2 || t.reader.isNarrowReader() {
+	if len(t.shownTabs) < 2 || t.reader.isNarrowReader() {
 		return nil
 	}
 	return widget.EqualWidths(420, t.rows()...)
@@ -233,7 +233,7 @@ func (t *tabStrip) strip() fyne.CanvasObject {
 
 // list returns the tabs as a list for the tools panel of narrow screens.
 func (t *tabStrip) list() []fyne.CanvasObject {
-	if len(t.shown) < 2 || !t.reader.isNarrowReader() {
+	if len(t.shownTabs) < 2 || !t.reader.isNarrowReader() {
 		return nil
 	}
 	return append([]fyne.CanvasObject{widget.NewText(i18n.T("reader.open_documents"), widget.StyleStrong)}, t.rows()...)

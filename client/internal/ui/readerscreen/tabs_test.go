@@ -25,55 +25,55 @@ func secondDocumentView() reader.View {
 	return v
 }
 
-func TestTabsStayAndAreClosed(t *testing.T) {
-	s := screentest.New(t, screentest.SignedInFake(), screentest.ViOptions(1), screentest.Tablet)
+func TestTabsPersistUntilClosed(t *testing.T) {
+	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.Tablet)
 	s.Fake.UseSeparateDocuments()
-	r := newPage(area(s), "m")
+	r := newPage(areaOf(s), "m")
 	s.Push(r)
 	if r.tabs.strip() != nil {
 		t.Error("a single document has a tab strip")
 	}
 	s.Fake.ReaderView = secondDocumentView()
 	s.Update()
-	r.page.ZoomBy(2)
-	zoom := r.page.Zoom()
-	if len(r.tabs.shown) != 2 || !r.tabs.shown[1].Current || !r.tabs.shown[0].Presented || r.tabs.strip() == nil {
-		t.Fatalf("tabs %+v", r.tabs.shown)
+	r.pageView.ZoomBy(2)
+	zoom := r.pageView.Zoom()
+	if len(r.tabs.shownTabs) != 2 || !r.tabs.shownTabs[1].Current || !r.tabs.shownTabs[0].Presented || r.tabs.strip() == nil {
+		t.Fatalf("tabs %+v", r.tabs.shownTabs)
 	}
-	r.tabs.selectTab(r.tabs.shown[0])
+	r.tabs.selectTab(r.tabs.shownTabs[0])
 	if !s.HasCommand("back to presenter") {
 		t.Errorf("commands after selecting the presented tab: %v", s.Fake.Commands)
 	}
 	s.Fake.ReaderView = screentest.FollowingView()
 	s.Update()
 	s.Pop()
-	r = newPage(area(s), "m")
+	r = newPage(areaOf(s), "m")
 	s.Push(r)
-	if len(r.tabs.shown) != 2 {
-		t.Fatalf("after leaving the reader: %+v", r.tabs.shown)
+	if len(r.tabs.shownTabs) != 2 {
+		t.Fatalf("after leaving the reader: %+v", r.tabs.shownTabs)
 	}
-	r.tabs.selectTab(r.tabs.shown[1])
+	r.tabs.selectTab(r.tabs.shownTabs[1])
 	if !s.HasCommand("document i2 d2 1 3") {
 		t.Errorf("commands: %v", s.Fake.Commands)
 	}
 	s.Fake.ReaderView = secondDocumentView()
 	s.Update()
-	if got := r.page.Zoom(); got < zoom*0.99 || got > zoom*1.01 {
+	if got := r.pageView.Zoom(); got < zoom*0.99 || got > zoom*1.01 {
 		t.Errorf("restored zoom = %v, want %v", got, zoom)
 	}
 	s.Fake.Commands = nil
-	r.tabs.closeTab(r.tabs.shown[1])
+	r.tabs.closeTab(r.tabs.shownTabs[1])
 	if !s.HasCommand("back to presenter") {
 		t.Errorf("commands after closing the current tab: %v", s.Fake.Commands)
 	}
 	s.Fake.ReaderView = screentest.FollowingView()
 	s.Update()
-	if len(r.tabs.shown) != 0 || r.tabs.open.find(secondDocumentView().Position) >= 0 {
-		t.Errorf("the closed tab remains: %+v", r.tabs.open.all)
+	if len(r.tabs.shownTabs) != 0 || r.tabs.openTabs.find(secondDocumentView().Position) >= 0 {
+		t.Errorf("the closed tab remains: %+v", r.tabs.openTabs.tabs)
 	}
 	s.Fake.CurrentStage = device.StageSignIn
 	s.Update()
-	if area(s).tabsByMeeting != nil {
+	if areaOf(s).tabsByMeeting != nil {
 		t.Error("the tabs survive a sign-out")
 	}
 }
@@ -89,12 +89,12 @@ func TestTabsAreBounded(t *testing.T) {
 	tabs.visit(agenda.Position{})
 	tabs.visit(at(0))
 	tabs.visit(at(99))
-	if len(tabs.all) != maxTabs || tabs.find(at(0)) < 0 || tabs.find(at(1)) >= 0 {
-		t.Errorf("open tabs: %+v", tabs.all)
+	if len(tabs.tabs) != maxTabs || tabs.find(at(0)) < 0 || tabs.find(at(1)) >= 0 {
+		t.Errorf("open tabs: %+v", tabs.tabs)
 	}
 	tabs.retain(func(s agenda.Position) bool { return s != at(99) })
-	if tabs.find(at(99)) >= 0 || len(tabs.all) != maxTabs-1 {
-		t.Errorf("a removed document keeps its tab: %+v", tabs.all)
+	if tabs.find(at(99)) >= 0 || len(tabs.tabs) != maxTabs-1 {
+		t.Errorf("a removed document keeps its tab: %+v", tabs.tabs)
 	}
 	tabs.saveViewState(at(0), pageview.ViewportState{})
 	tabs.saveViewState(at(77), pageview.ViewportState{})
@@ -108,12 +108,12 @@ func TestTabScreenshots(t *testing.T) {
 		size    fyne.Size
 		panel   panel
 	}{
-		{"tabs-vi", screentest.ViOptions(1), screentest.Tablet, noPanel},
-		{"tabs-en-dark-phone", screentest.EnOptions(theme.Dark), screentest.Phone, morePanel},
+		{"tabs-vi", screentest.VietnameseOptions(1), screentest.Tablet, noPanel},
+		{"tabs-en-dark-phone", screentest.EnglishOptions(theme.Dark), screentest.Phone, morePanel},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := screentest.New(t, screentest.SignedInFake(), c.options, c.size)
-			r := newPage(area(s), "m")
+			r := newPage(areaOf(s), "m")
 			s.Push(r)
 			s.Fake.ReaderView = secondDocumentView()
 			s.Update()

@@ -21,30 +21,30 @@ import (
 
 // textLayer holds the words and links of the current page, for text selection, copying and link navigation.
 type textLayer struct {
-	reader *Page
-	at     pageKey
-	loaded bool
-	text   protocol.PageText
-	words  []pageview.PageWord
-	stop   context.CancelFunc
+	reader      *Page
+	loadedPage  pageKey
+	loaded      bool
+	text        protocol.PageText
+	words       []pageview.PageWord
+	cancelFetch context.CancelFunc
 
-	link     string // URL of the tapped link, or "" if none is shown
-	from, to int    // source and target pages of the followed link, or 0
+	tappedURL                      string // URL of the tapped link, or "" if none is shown
+	linkSourcePage, linkTargetPage int    // source and target pages of the followed link, or 0
 }
 
 func newTextLayer(r *Page) *textLayer {
-	w := &textLayer{reader: r, stop: func() {}}
-	r.page.OnSelectionChanged, r.page.OnTappedAt = r.Shell.Refresh, w.tapped
+	w := &textLayer{reader: r, cancelFetch: func() {}}
+	r.pageView.OnSelectionChanged, r.pageView.OnTappedAt = r.Shell.Refresh, w.tapped
 	return w
 }
 
-func (w *textLayer) close() { w.stop() }
+func (w *textLayer) close() { w.cancelFetch() }
 
 // textLayerState is the visible state of the text layer.
 type textLayerState struct {
-	Loaded, Selected bool
-	Link             string
-	From             int
+	Loaded, HasSelection bool
+	Link                 string
+	LinkSourcePage       int
 }
 
 // snapshot starts fetching the text of the current page and returns the visible state. A failed fetch is not retried
@@ -55,30 +55,30 @@ func (w *textLayer) snapshot() textLayerState {
 	if r.doc == nil {
 		want = pageKey{}
 	}
-	if want != w.at {
-		w.stop()
-		w.at, w.loaded, w.text, w.words, w.link, w.stop = want, false, protocol.PageText{}, nil, "", func() {}
+	if want != w.loadedPage {
+		w.cancelFetch()
+		w.loadedPage, w.loaded, w.text, w.words, w.tappedURL, w.cancelFetch = want, false, protocol.PageText{}, nil, "", func() {}
 		if r.doc != nil {
 			w.fetch(want)
 		}
 	}
-	if p := r.data.Page; p != w.to && p != w.from {
-		w.from, w.to = 0, 0
+	if p := r.data.Page; p != w.linkTargetPage && p != w.linkSourcePage {
+		w.linkSourcePage, w.linkTargetPage = 0, 0
 	}
-	_, _, chosen := r.page.Selection()
-	return textLayerState{w.loaded, chosen, w.link, w.from}
+	_, _, chosen := r.pageView.Selection()
+	return textLayerState{w.loaded, chosen, w.tappedURL, w.linkSourcePage}
 }
 
 func (w *textLayer) fetch(want pageKey) {
 	r := w.reader
 	ctx, cancel := context.WithCancel(r.annotator.ctx)
-	w.stop = cancel
+	w.cancelFetch = cancel
 	doc := r.doc
 	go func() {
 		defer cancel()
 		t, err := doc.Text(ctx, want.page)
 		mainthread.Do(func() {
-			if err == nil && w.at == want {
+			if err == nil && w.loadedPage == want {
 				w.setText(t)
 				r.Shell.Refresh()
 			}
@@ -109,50 +109,50 @@ func (w *textLayer) setText(t protocol.PageText) {
 func (w *textLayer) show() {
 	r := w.reader
 	var links []pageview.PageRect
-	if w.at.page == r.page.Page() {
+	if w.loadedPage.page == r.pageView.Page() {
 		for _, l := range w.text.Links {
 			links = append(links, boxToRect(l.Box))
 		}
 	}
-	r.page.SetLinks(r.page.Page(), links)
-	if r.annotator.view.Drawing() || w.at.page != r.page.Page() {
-		r.page.SetWords(r.page.Page(), nil)
+	r.pageView.SetLinks(r.pageView.Page(), links)
+	if r.annotator.view.Drawing() || w.loadedPage.page != r.pageView.Page() {
+		r.pageView.SetWords(r.pageView.Page(), nil)
 		return
 	}
-	r.page.SetWords(w.at.page, w.words)
+	r.pageView.SetWords(w.loadedPage.page, w.words)
 }
 
 // copy copies the selected words to the clipboard if the document allows copying.
 func (w *textLayer) copy() {
 	r := w.reader
-	first, last, ok := r.page.Selection()
+	first, last, ok := r.pageView.Selection()
 	if !ok || r.doc == nil || !r.doc.MayCopy() {
 		return
 	}
-	width, height := r.doc.PageSize(w.at.page)
+	width, height := r.doc.PageSize(w.loadedPage.page)
 	input.CopyText(reflow.SelectedText(w.text, float64(width), float64(height), first, last))
-	r.page.ClearSelection()
+	r.pageView.ClearSelection()
 	r.Shell.Toast(i18n.T("reader.copied"))
 }
 
 // actionBar returns the actions for the selection or the tapped link, or nil if there are none.
 func (w *textLayer) actionBar() fyne.CanvasObject {
 	r := w.reader
-	if w.link != "" {
+	if w.tappedURL != "" {
 		return w.linkBar()
 	}
-	if w.from > 0 && w.to == r.data.Page {
+	if w.linkSourcePage > 0 && w.linkTargetPage == r.data.Page {
 		return w.backButton()
 	}
-	if _, _, ok := r.page.Selection(); !ok || r.reflow.isShowing() || r.doc == nil {
+	if _, _, ok := r.pageView.Selection(); !ok || r.reflow.isShowing() || r.doc == nil {
 		return nil
 	}
-	closeButton := widget.NewIconButton(icons.X, i18n.T("reader.unchoose"), r.page.ClearSelection).WithLabelBeside()
+	closeButton := widget.NewIconButton(icons.X, i18n.T("reader.unchoose"), r.pageView.ClearSelection).WithLabelBeside()
 	if !r.doc.MayCopy() {
 		return widget.Flow(8, widget.NewText(i18n.T("reader.no_copy"), widget.StyleBody), closeButton)
 	}
 	take := widget.NewButton(i18n.T("reader.copy"), widget.Filled, w.copy)
-	if !r.tiny {
+	if !r.isTinyWindow {
 		take.SetIcon(icons.Copy)
 	}
 	return widget.Flow(8, take, closeButton)
@@ -162,13 +162,13 @@ func (w *textLayer) actionBar() fyne.CanvasObject {
 // accidental tap must not leave the meeting.
 func (w *textLayer) linkBar() fyne.CanvasObject {
 	closeButton := func() {
-		w.link = ""
+		w.tappedURL = ""
 		w.reader.Shell.Redraw()
 	}
-	address := w.link
+	address := w.tappedURL
 	copying := widget.NewButton(i18n.T("reader.copy_link"), widget.Filled, func() {
 		input.CopyText(address)
-		w.link = ""
+		w.tappedURL = ""
 		w.reader.Shell.Toast(i18n.T("reader.copied"))
 		w.reader.Shell.Redraw()
 	}).WithIcon(icons.Copy)
@@ -193,20 +193,20 @@ func (w *textLayer) followLink(page int) {
 	if page == from {
 		return
 	}
-	if err := r.Reader.ShowPage(r.id, page); err != nil {
+	if err := r.Reader.ShowPage(r.meetingID, page); err != nil {
 		r.Shell.ShowResult(err)
 		return
 	}
-	w.from, w.to = from, page
+	w.linkSourcePage, w.linkTargetPage = from, page
 	r.Shell.Update()
 }
 
 // backButton returns the button that goes back to the page with the followed link.
 func (w *textLayer) backButton() fyne.CanvasObject {
-	r, from := w.reader, w.from
+	r, from := w.reader, w.linkSourcePage
 	back := widget.NewButton(i18n.T("reader.back_from_link", from), widget.Outlined, func() {
-		w.from, w.to = 0, 0
-		r.Shell.ShowResult(r.Reader.ShowPage(r.id, from))
+		w.linkSourcePage, w.linkTargetPage = 0, 0
+		r.Shell.ShowResult(r.Reader.ShowPage(r.meetingID, from))
 	}).WithIcon(icons.Undo2)
 	return back
 }
@@ -247,7 +247,7 @@ func (bottomOverlayLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 // tapped handles a tap on a link and reports whether there was one.
 func (w *textLayer) tapped(x, y float32) bool {
 	r := w.reader
-	if w.at.page != r.page.Page() || r.annotator.view.Drawing() {
+	if w.loadedPage.page != r.pageView.Page() || r.annotator.view.Drawing() {
 		return false
 	}
 	const around = 3 // tolerance in points
@@ -259,7 +259,7 @@ func (w *textLayer) tapped(x, y float32) bool {
 			w.followLink(l.Page)
 			return true
 		}
-		w.link = l.URI
+		w.tappedURL = l.URI
 		r.Shell.Redraw()
 		return true
 	}

@@ -31,57 +31,57 @@ func waitForTextLayer(s *screentest.Harness, r *Page) {
 func selectWords(s *screentest.Harness, r *Page, from, to int) {
 	place := func(n int) fyne.Position {
 		p := r.textLayer.words[n].Rect
-		return r.page.ViewPoint(p.X+p.W/2, p.Y+p.H/2)
+		return r.pageView.ViewPoint(p.X+p.W/2, p.Y+p.H/2)
 	}
 	a, b := place(from), place(to)
 	move := func(p fyne.Position) {
-		r.page.MouseMoved(&desktop.MouseEvent{PointEvent: fyne.PointEvent{Position: p}})
+		r.pageView.MouseMoved(&desktop.MouseEvent{PointEvent: fyne.PointEvent{Position: p}})
 	}
 	for i := range 5 {
 		move(a.SubtractXY(float32(4-i), 0))
 	}
-	r.page.MouseDown(&desktop.MouseEvent{PointEvent: fyne.PointEvent{Position: a}, Button: desktop.MouseButtonPrimary})
+	r.pageView.MouseDown(&desktop.MouseEvent{PointEvent: fyne.PointEvent{Position: a}, Button: desktop.MouseButtonPrimary})
 	for i := range 8 {
 		f := float32(i+1) / 8
-		r.page.Dragged(&fyne.DragEvent{PointEvent: fyne.PointEvent{Position: fyne.NewPos(a.X+(b.X-a.X)*f, a.Y+(b.Y-a.Y)*f)}})
+		r.pageView.Dragged(&fyne.DragEvent{PointEvent: fyne.PointEvent{Position: fyne.NewPos(a.X+(b.X-a.X)*f, a.Y+(b.Y-a.Y)*f)}})
 	}
-	r.page.MouseUp(&desktop.MouseEvent{PointEvent: fyne.PointEvent{Position: b}, Button: desktop.MouseButtonPrimary})
+	r.pageView.MouseUp(&desktop.MouseEvent{PointEvent: fyne.PointEvent{Position: b}, Button: desktop.MouseButtonPrimary})
 }
 
 func TestCopyFromThePage(t *testing.T) {
 	uitest.RequireDesktop(t)
-	s, r := newReflowHarness(t, sampleTextDocument(), screentest.ViOptions(1), screentest.Tablet)
+	s, r := newReflowHarness(t, sampleTextDocument(), screentest.VietnameseOptions(1), screentest.Tablet)
 	waitForTextLayer(s, r)
 	selectWords(s, r, 9, 12)
-	if first, last, ok := r.page.Selection(); !ok || first != 9 || last != 12 {
+	if first, last, ok := r.pageView.Selection(); !ok || first != 9 || last != 12 {
 		t.Fatalf("selection = %d to %d, %t", first, last, ok)
 	}
 	s.Window.Canvas().(fyne.Shortcutable).TypedShortcut(&fyne.ShortcutCopy{})
 	if got := fyne.CurrentApp().Clipboard().Content(); got != "Tổng thu ngân sách" && !strings.Contains(got, "thu ngân sách") {
 		t.Errorf("copied %q", got)
 	}
-	if _, _, ok := r.page.Selection(); ok {
+	if _, _, ok := r.pageView.Selection(); ok {
 		t.Error("the selection remains after copying")
 	}
 	selectWords(s, r, 9, 12)
 	if !r.Back() || s.Top() != shell.View(r) {
 		t.Error("Back does not handle the selection")
 	}
-	if _, _, ok := r.page.Selection(); ok {
+	if _, _, ok := r.pageView.Selection(); ok {
 		t.Error("the selection remains after Back")
 	}
 	r.annotator.setEnabled(true)
 	s.Redraw()
 	selectWords(s, r, 9, 12)
-	if _, _, ok := r.page.Selection(); ok {
+	if _, _, ok := r.pageView.Selection(); ok {
 		t.Error("words can be selected in annotation mode")
 	}
 }
 
 func TestNothingIsCopiedFromALockedDocument(t *testing.T) {
 	paper := sampleTextDocument()
-	paper.NoCopy = true
-	s, r := newReflowHarness(t, paper, screentest.ViOptions(1), screentest.Tablet)
+	paper.CopyForbidden = true
+	s, r := newReflowHarness(t, paper, screentest.VietnameseOptions(1), screentest.Tablet)
 	waitForTextLayer(s, r)
 	fyne.CurrentApp().Clipboard().SetContent("before")
 	selectWords(s, r, 9, 12)
@@ -99,7 +99,7 @@ func documentWithLinks() *fakeTextDocument {
 }
 
 func TestLinks(t *testing.T) {
-	s, r := newReflowHarness(t, documentWithLinks(), screentest.ViOptions(1), screentest.Tablet)
+	s, r := newReflowHarness(t, documentWithLinks(), screentest.VietnameseOptions(1), screentest.Tablet)
 	waitForTextLayer(s, r)
 	if r.textLayer.tapped(130, 600) {
 		t.Error("a tap outside any link is handled as a link")
@@ -109,17 +109,17 @@ func TestLinks(t *testing.T) {
 	}
 	s.Fake.ReaderView.Page, s.Fake.ReaderView.Position.Place.Page = 14, 14
 	s.Update()
-	if r.textLayer.actionBar() == nil || r.textLayer.from != 6 {
-		t.Errorf("no back button after following a link; source page %d", r.textLayer.from)
+	if r.textLayer.actionBar() == nil || r.textLayer.linkSourcePage != 6 {
+		t.Errorf("no back button after following a link; source page %d", r.textLayer.linkSourcePage)
 	}
 	s.Fake.ReaderView.Page, s.Fake.ReaderView.Position.Place.Page = 15, 15
 	s.Update()
-	if r.textLayer.from != 0 {
+	if r.textLayer.linkSourcePage != 0 {
 		t.Error("the back button remains after a page turn")
 	}
 	s.Fake.ReaderView.Page, s.Fake.ReaderView.Position.Place.Page = 6, 6
 	waitForTextLayer(s, r)
-	if !r.textLayer.tapped(130, 240) || r.textLayer.link == "" || r.textLayer.actionBar() == nil {
+	if !r.textLayer.tapped(130, 240) || r.textLayer.tappedURL == "" || r.textLayer.actionBar() == nil {
 		t.Errorf("the address is not shown")
 	}
 	r.annotator.setEnabled(true)
@@ -141,7 +141,7 @@ func TestTruncateURL(t *testing.T) {
 func TestTextSelectionScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	locked := sampleTextDocument()
-	locked.NoCopy = true
+	locked.CopyForbidden = true
 	for _, c := range []struct {
 		name    string
 		paper   *fakeTextDocument
@@ -149,11 +149,11 @@ func TestTextSelectionScreenshots(t *testing.T) {
 		size    fyne.Size
 		then    func(*screentest.Harness, *Page)
 	}{
-		{"choose-vi-phone", sampleTextDocument(), screentest.ViOptions(1), screentest.Phone, func(s *screentest.Harness, r *Page) { selectWords(s, r, 9, 30) }},
-		{"choose-locked-en-dark", locked, screentest.EnOptions(theme.Dark), screentest.Phone, func(s *screentest.Harness, r *Page) { selectWords(s, r, 9, 30) }},
-		{"choose-vi-phone-200", sampleTextDocument(), screentest.ViOptions(2), screentest.Phone, func(s *screentest.Harness, r *Page) { selectWords(s, r, 9, 30) }},
-		{"link-vi", documentWithLinks(), screentest.ViOptions(1), screentest.Tablet, func(_ *screentest.Harness, r *Page) { r.textLayer.tapped(130, 240) }},
-		{"link-followed-vi-phone", documentWithLinks(), screentest.ViOptions(1), screentest.Phone, func(s *screentest.Harness, r *Page) {
+		{"choose-vi-phone", sampleTextDocument(), screentest.VietnameseOptions(1), screentest.Phone, func(s *screentest.Harness, r *Page) { selectWords(s, r, 9, 30) }},
+		{"choose-locked-en-dark", locked, screentest.EnglishOptions(theme.Dark), screentest.Phone, func(s *screentest.Harness, r *Page) { selectWords(s, r, 9, 30) }},
+		{"choose-vi-phone-200", sampleTextDocument(), screentest.VietnameseOptions(2), screentest.Phone, func(s *screentest.Harness, r *Page) { selectWords(s, r, 9, 30) }},
+		{"link-vi", documentWithLinks(), screentest.VietnameseOptions(1), screentest.Tablet, func(_ *screentest.Harness, r *Page) { r.textLayer.tapped(130, 240) }},
+		{"link-followed-vi-phone", documentWithLinks(), screentest.VietnameseOptions(1), screentest.Phone, func(s *screentest.Harness, r *Page) {
 			r.textLayer.tapped(130, 215)
 			s.Fake.ReaderView.Page, s.Fake.ReaderView.Position.Place.Page = 14, 14
 			s.Update()

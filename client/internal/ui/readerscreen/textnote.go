@@ -27,7 +27,7 @@ type noteDraft struct {
 }
 
 // noteDraftKey returns the storage key of the note draft. There is one draft per meeting.
-func (p *annotator) noteDraftKey() string { return "note/" + p.reader.id }
+func (p *annotator) noteDraftKey() string { return "note/" + p.reader.meetingID }
 
 // saveNoteDraft stores the note as a draft, or clears the draft if the note is blank.
 func (p *annotator) saveNoteDraft(n noteDraft) {
@@ -58,8 +58,8 @@ func (p *annotator) restoreNoteDraft() {
 }
 
 // startNote opens the editor for a new text note at the given position.
-func (p *annotator) startNote(to annotations.InkTarget, x, y float64) {
-	p.editNote(noteDraft{To: to, X: x, Y: y})
+func (p *annotator) startNote(target annotations.InkTarget, x, y float64) {
+	p.editNote(noteDraft{To: target, X: x, Y: y})
 }
 
 // editNote opens the dialog for writing or continuing a text note.
@@ -90,7 +90,7 @@ func (p *annotator) editNote(n noteDraft) {
 			field.SetError(i18n.T("ink.note_long"))
 			return
 		}
-		if err := r.Ink.AddStroke(r.id, n.To, s); err != nil {
+		if err := r.Ink.AddStroke(r.meetingID, n.To, s); err != nil {
 			field.SetError(i18n.ErrorMessage(err))
 			return
 		}
@@ -104,7 +104,7 @@ func (p *annotator) editNote(n noteDraft) {
 			return
 		}
 		r.Shell.Confirm(widget.Confirmation{
-			Title: i18n.T("ink.note_drop_ask"), Yes: i18n.T("ink.note_drop"), No: i18n.T("ink.note_go_on"), Destructive: true,
+			Title: i18n.T("ink.note_drop_ask"), YesLabel: i18n.T("ink.note_drop"), NoLabel: i18n.T("ink.note_go_on"), Destructive: true,
 		}, drop)
 	}
 	no := widget.NewButton(i18n.T("common.cancel"), widget.Outlined, drop)

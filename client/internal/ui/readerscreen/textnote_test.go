@@ -18,9 +18,9 @@ func TestNoteDraftSurvivesRestart(t *testing.T) {
 	before := f.InkView.PrivateCount()
 	s.TypeText("Hỏi lại ngu")
 	again := func() *screentest.Harness {
-		s := screentest.New(t, f, screentest.ViOptions(1), screentest.Phone)
+		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Phone)
 		s.OpenReader("m")
-		s.Drain()
+		s.RunQueuedWork()
 		return s
 	}
 	exists := f.InkView.Target.Sheet
@@ -56,8 +56,8 @@ func TestNoteDraftSurvivesRestart(t *testing.T) {
 func openNoteDialog(t *testing.T) (s *screentest.Harness, f *screentest.Fake) {
 	t.Helper()
 	f = fakeWithAnnotations(t)
-	s = screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
-	r := newPage(area(s), "m")
+	s = screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	r := newPage(areaOf(s), "m")
 	s.Push(r)
 	r.annotator.setEnabled(true)
 	r.annotator.startNote(f.InkView.Target, 100, 300)
@@ -69,7 +69,7 @@ func TestNoteDialogKeepsFocus(t *testing.T) {
 	s, f := openNoteDialog(t)
 	before := f.InkView.PrivateCount()
 	s.Window.Canvas().Unfocus()
-	s.Drain()
+	s.RunQueuedWork()
 	if s.Window.Canvas().Focused() == nil {
 		t.Error("the click that placed the note removed the field's focus")
 	}

@@ -18,12 +18,12 @@ func (r *Page) compareButton() fyne.CanvasObject {
 	if r.data.Position.IsZero() {
 		return nil
 	}
-	if _, all := r.Reader.Versions(r.id, r.data.Position.Item, r.data.Position.Place.Document); len(all) < 2 {
+	if _, all := r.Reader.Versions(r.meetingID, r.data.Position.Item, r.data.Position.Place.Document); len(all) < 2 {
 		return nil
 	}
 	return widget.NewButton(i18n.T("compare.open"), widget.Outlined, func() {
 		r.panel = noPanel
-		r.OpenCompare(r.id, r.data.Position)
+		r.OpenCompare(r.meetingID, r.data.Position)
 	}).WithIcon(icons.PanelLeft)
 }
 
@@ -34,8 +34,8 @@ func (r *Page) showsSignatureLine() bool {
 }
 
 // signatureFooter returns the signature line for the footer, or nil if there is none or no space for it.
-func (r *Page) signatureFooter(full bool) fyne.CanvasObject {
-	if !r.lastModel.Signed || r.barsHidden || full {
+func (r *Page) signatureFooter(noSpace bool) fyne.CanvasObject {
+	if !r.lastModel.ShowsSignature || r.barsHidden || noSpace {
 		return nil
 	}
 	return widget.Inset(12, 0, r.signatureButton())
@@ -65,7 +65,7 @@ func (r *Page) toolsPanelContent() []fyne.CanvasObject {
 	if title := r.barTitle(); r.Shell.IsPhoneWidth() && title != "" {
 		out = append(out, widget.NewText(title, widget.StyleStrong))
 	}
-	if r.tiny {
+	if r.isTinyWindow {
 		out = append(out, widget.Flow(8, r.annotator.modeButton().WithLabelBeside()))
 	}
 	if speak := r.floorControls.Button(); speak != nil && r.hasToolOverflow() {
@@ -86,8 +86,8 @@ func (r *Page) toolsPanelContent() []fyne.CanvasObject {
 			widget.NewButton(i18n.T("reader.search"), widget.Outlined, r.StartSearch).WithIcon(icons.Search),
 			r.fitButton())
 	}
-	if r.Requests.AssistanceRequests(r.id).CanRequest {
-		out = append(out, widget.NewButton(i18n.T("call.title"), widget.Outlined, func() { r.OpenCalls(r.id) }).WithIcon(icons.Bell))
+	if r.Requests.AssistanceRequests(r.meetingID).CanRequest {
+		out = append(out, widget.NewButton(i18n.T("call.title"), widget.Outlined, func() { r.OpenServiceCalls(r.meetingID) }).WithIcon(icons.Bell))
 	}
 	out = append(out, r.bookmarkButton(), widget.NewButton(i18n.T("ink.my_notes"), widget.Outlined, func() { r.togglePanel(notesPanel) }).WithIcon(icons.List))
 	out = append(out, r.historyButtons()...)
@@ -102,12 +102,12 @@ func (r *Page) toolsPanelContent() []fyne.CanvasObject {
 
 func (r *Page) fitButton() fyne.CanvasObject {
 	fit, key, mode := icons.MoveHorizontal, "reader.fit_width", pageview.FitWidth
-	if r.page.Fit() == pageview.FitWidth {
+	if r.pageView.Fit() == pageview.FitWidth {
 		fit, key, mode = icons.Minimize, "reader.fit_page", pageview.FitPage
 	}
 	return widget.NewButton(i18n.T(key), widget.Outlined, func() {
 		r.panel = noPanel
-		r.fit(mode)
+		r.setFit(mode)
 	}).WithIcon(fit)
 }
 
@@ -123,7 +123,7 @@ func (r *Page) bookmarkButton() fyne.CanvasObject {
 }
 
 func (r *Page) toggleBookmark() {
-	r.Shell.ShowResult(r.Reader.ToggleBookmark(r.id))
+	r.Shell.ShowResult(r.Reader.ToggleBookmark(r.meetingID))
 	r.Shell.Redraw()
 }
 
@@ -139,17 +139,17 @@ func (r *Page) historyButtons() []fyne.CanvasObject {
 	return []fyne.CanvasObject{widget.Flow(8, back, on)}
 }
 
-func (r *Page) goBack() { r.Shell.ShowResult(r.Reader.GoBack(r.id)) }
+func (r *Page) goBack() { r.Shell.ShowResult(r.Reader.GoBack(r.meetingID)) }
 
-func (r *Page) goForward() { r.Shell.ShowResult(r.Reader.GoForward(r.id)) }
+func (r *Page) goForward() { r.Shell.ShowResult(r.Reader.GoForward(r.meetingID)) }
 
 // colourModeSelector builds the choice of page colour mode, which applies to all documents on this device.
 func (r *Page) colourModeSelector() fyne.CanvasObject {
 	names := []string{i18n.T("reader.paper_white"), i18n.T("reader.paper_cream"), i18n.T("reader.paper_night")}
-	return input.NewChoice(names, int(r.page.ColorMode()), func(i int) {
+	return input.NewChoice(names, int(r.pageView.ColorMode()), func(i int) {
 		p := r.Shell.Preferences()
 		p.Paper = pageview.ColorMode(i)
-		r.page.SetColorMode(p.Paper)
+		r.pageView.SetColorMode(p.Paper)
 		r.Shell.SetPreferences(p)
 	})
 }

@@ -14,9 +14,9 @@ type meetingTracker struct {
 	initialized bool
 	wasOpen     bool // the meeting was in progress while the reader was open
 	item        meeting.ItemID
-	recalls     int
-	// together is true if the chair had locked this reader to the presenter at the last update.
-	held bool
+	recallCount int
+	// lockedToPresenter is true if the chair had locked this reader to the presenter at the last update.
+	lockedToPresenter bool
 }
 
 // observe records the current state. It shows a toast when the user has just been recalled or locked to the presented
@@ -24,22 +24,22 @@ type meetingTracker struct {
 func (c *meetingTracker) observe(r *Page) {
 	v := r.data
 	item := v.Presenting.Position.Item
-	if c.initialized && item == c.item && v.Recalls > c.recalls && item != "" && !v.Presenting.IsMe && !v.CanRecall {
+	if c.initialized && item == c.item && v.Recalls > c.recallCount && item != "" && !v.Presenting.IsMe && !v.CanRecall {
 		r.Shell.Toast(i18n.T("presenter.recalled", v.Presenting.Position.Place.Page))
 	}
-	if v.MaxPage > 0 && !c.held && !r.canShowLockBanner() {
+	if v.MaxPage > 0 && !c.lockedToPresenter && !r.canShowLockBanner() {
 		r.Shell.Toast(i18n.T("presenter.together"))
 	}
-	c.held = v.MaxPage > 0
-	c.initialized, c.item, c.recalls = true, item, v.Recalls
+	c.lockedToPresenter = v.MaxPage > 0
+	c.initialized, c.item, c.recallCount = true, item, v.Recalls
 	c.wasOpen = c.wasOpen || v.Phase == meeting.Open || v.Phase == meeting.Paused
 }
 
 // canShowLockBanner reports whether the bars have space for the banner that says everybody is locked to the presenter.
-func (r *Page) canShowLockBanner() bool { return !(r.barsHidden || r.low || r.tiny) }
+func (r *Page) canShowLockBanner() bool { return !(r.barsHidden || r.isShortWindow || r.isTinyWindow) }
 
 // ended reports whether the meeting ended while the reader was open.
-func (c *meetingTracker) ended(now meeting.Phase) bool { return c.wasOpen && endedLabel(now) != "" }
+func (c *meetingTracker) ended(phase meeting.Phase) bool { return c.wasOpen && endedLabel(phase) != "" }
 
 // endedLabel returns the message for a closed or adjourned meeting, or "" for other phases.
 func endedLabel(p meeting.Phase) string {
@@ -66,5 +66,5 @@ func (r *Page) presenterRequestsButton() fyne.CanvasObject {
 // goToChairConsole opens the chair's console, or returns to it if the reader was opened from there.
 func (r *Page) goToChairConsole() {
 	r.panel = noPanel
-	r.ShowChairConsole(r.id)
+	r.ShowChairConsole(r.meetingID)
 }

@@ -35,14 +35,14 @@ func (r *Page) toolbarVariantsWithBack() []fyne.CanvasObject {
 			label = i18n.T("reader.back_to_presenter", r.data.Presenting.Position.Place.Page)
 		}
 		back := widget.NewButton(label, widget.Filled, r.backToPresenter).WithIcon(icons.CornerUpLeft)
-		return withWideMargins(pane.HandedRow(widget.Row(16, -1, back, r.buildPager(withLabels, true)), widget.Row(8, -1, append(r.wideTools(), r.moreTool())...)))
+		return withWideMargins(pane.RowForDominantHand(widget.Row(16, -1, back, r.buildPager(withLabels, true)), widget.Row(8, -1, append(r.wideTools(), r.moreTool())...)))
 	}
 	return []fyne.CanvasObject{row(true), row(false)}
 }
 
 // backFitsInToolbar reports whether the back-to-presenter button is needed and fits in the toolbar.
 func (r *Page) backFitsInToolbar() bool {
-	if !r.data.OffPresentedPage || r.barsHidden || r.tiny || r.isNarrowReader() {
+	if !r.data.OffPresentedPage || r.barsHidden || r.isTinyWindow || r.isNarrowReader() {
 		return false
 	}
 	rows := pane.MinSizes(r.toolbarVariantsWithBack())
@@ -50,6 +50,6 @@ func (r *Page) backFitsInToolbar() bool {
 }
 
 func (r *Page) backToPresenter() {
-	r.Reader.BackToPresenter(r.id)
+	r.Reader.BackToPresenter(r.meetingID)
 	r.Shell.Update()
 }

@@ -12,15 +12,15 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Area opens the screens of this package and holds what they depend on. Each screen embeds it.
+// Area opens the screens of this package and holds their dependencies. Each screen embeds the Area.
 type Area struct {
 	Shell *shell.Shell
 	Services
 }
 
 // Open shows the generated documents of a meeting.
-func (a *Area) Open(id string) {
-	v := &reportsPage{Area: a, id: id, scroll: pane.NewScroll()}
+func (a *Area) Open(meetingID string) {
+	v := &reportsPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll()}
 	v.loadTemplates()
 	a.Shell.Push(v)
 }
@@ -34,15 +34,15 @@ type Services struct {
 // AgendaService is the part of agenda.Service that this package uses.
 type AgendaService interface {
 	Meetings() agenda.MeetingsView
-	Meeting(id string) agenda.MeetingView
+	Meeting(meetingID string) agenda.MeetingView
 }
 
 // ReportService is the part of rollcall.Service that generates documents and stores their templates.
 type ReportService interface {
-	GeneratedDocument(id, paper, form string, item meeting.ItemID, done func(data []byte, err error))
-	GeneratedText(id, paper string, item meeting.ItemID, done func(t protocol.ReportText, err error))
-	EditGeneratedText(id, paper string, item meeting.ItemID, c protocol.PassageChange, done func(t protocol.ReportText, err error))
-	Templates(id string, done func(forms []protocol.ReportTemplate, err error))
-	SaveTemplate(paper, name string, open func() (io.ReadCloser, error), done func(error))
-	DeleteTemplate(paper string, done func(error))
+	GeneratedDocument(meetingID, kind, format string, item meeting.ItemID, done func(data []byte, err error))
+	GeneratedText(meetingID, kind string, item meeting.ItemID, done func(t protocol.ReportText, err error))
+	EditGeneratedText(meetingID, kind string, item meeting.ItemID, c protocol.PassageChange, done func(t protocol.ReportText, err error))
+	Templates(meetingID string, done func(templates []protocol.ReportTemplate, err error))
+	SaveTemplate(kind, name string, open func() (io.ReadCloser, error), done func(error))
+	DeleteTemplate(kind string, done func(error))
 }

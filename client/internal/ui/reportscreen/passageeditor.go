@@ -30,8 +30,8 @@ type passageEditor struct {
 	busy         bool
 }
 
-func newPassageEditor(of *reportPreview, p protocol.Passage) *passageEditor {
-	return &passageEditor{preview: of, passage: p, originalText: p.Text, scroll: pane.NewScroll()}
+func newPassageEditor(preview *reportPreview, p protocol.Passage) *passageEditor {
+	return &passageEditor{preview: preview, passage: p, originalText: p.Text, scroll: pane.NewScroll()}
 }
 
 func (v *passageEditor) Title() string { return i18n.T("papers.passage") }
@@ -48,7 +48,7 @@ func (v *passageEditor) Draw() fyne.CanvasObject {
 	if fixed {
 		objects = append(objects, widget.NewText(i18n.T("papers.table"), widget.StyleBody))
 	} else {
-		v.EnsureField(a.Shell, "paper/"+v.preview.list.id+"/"+v.preview.kind+"/"+string(v.preview.item)+"/"+v.passage.ID, func() *input.TextField {
+		v.EnsureField(a.Shell, "paper/"+v.preview.list.meetingID+"/"+v.preview.kind+"/"+string(v.preview.item)+"/"+v.passage.ID, func() *input.TextField {
 			lines := passageFieldLines
 			if a.Shell.IsTinyWidth() {
 				lines = 4
@@ -100,9 +100,9 @@ func (v *passageEditor) addAfter() {
 }
 
 // findPassage returns the current state of the passage with the given ID.
-func (v *passageEditor) findPassage(id string) (protocol.Passage, bool) {
+func (v *passageEditor) findPassage(passageID string) (protocol.Passage, bool) {
 	all := v.preview.text.Passages
-	at := slices.IndexFunc(all, func(p protocol.Passage) bool { return p.ID == id })
+	at := slices.IndexFunc(all, func(p protocol.Passage) bool { return p.ID == passageID })
 	if at < 0 {
 		return protocol.Passage{}, false
 	}

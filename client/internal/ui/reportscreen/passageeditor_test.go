@@ -18,29 +18,29 @@ func fakeWithMinutesText() *screentest.Fake {
 	all := []protocol.Passage{
 		{ID: "issuer", Style: "issuer", Text: "ỦY BAN NHÂN DÂN\nTHÀNH PHỐ HẢI LAM"}, {ID: "number", Style: "number", Text: "……/BB-UBND"}, {ID: "when", Style: "when", Text: "Hải Lam, ngày 24 tháng 11 năm 2026"},
 		{ID: "kind", Style: "title", Text: "BIÊN BẢN"}, {ID: "about", Style: "title", Text: "Phiên họp thường kỳ tháng 11 năm 2026"},
-		{ID: "place", Style: "text", Text: "Địa điểm: Phòng khánh tiết.", By: "Trần Thu Vân", At: screentest.Monday, Source: "Địa điểm: Phòng họp số 2, trụ sở Ủy ban nhân dân thành phố.", SourceChanged: true, CanAppend: true},
+		{ID: "place", Style: "text", Text: "Địa điểm: Phòng khánh tiết.", By: "Trần Thu Vân", At: screentest.SampleMeetingTime, Source: "Địa điểm: Phòng họp số 2, trụ sở Ủy ban nhân dân thành phố.", SourceChanged: true, CanAppend: true},
 		{ID: "chair", Style: "text", Text: "Chủ tọa: Nguyễn Văn Minh, Chủ tịch.", CanAppend: true}, {ID: "h", Style: "heading", Text: "III. NỘI DUNG", CanAppend: true}, {ID: "i", Style: "subheading", Text: "Nội dung 1. Báo cáo tình hình kinh tế - xã hội", CanAppend: true},
 		{ID: "said", Style: "text", Text: "- Lưu Thị Hoài Ngân, Phó Chủ tịch (08 giờ 42 đến 08 giờ 47): Đề nghị bổ sung số liệu thu tiền sử dụng đất.", CanAppend: true},
-		{ID: "dropped", Style: "text", By: "Trần Thu Vân", At: screentest.Monday, Source: "- Đỗ Khắc Tường, Chủ tịch (08 giờ 50) phát biểu.", CanAppend: true},
+		{ID: "dropped", Style: "text", By: "Trần Thu Vân", At: screentest.SampleMeetingTime, Source: "- Đỗ Khắc Tường, Chủ tịch (08 giờ 50) phát biểu.", CanAppend: true},
 		{ID: "blank", Style: "blank", CanAppend: true}, {ID: "left", Style: "signed", Text: "THƯ KÝ"}, {ID: "left name", Style: "signed", Text: "Trần Thu Vân"}, {ID: "to", Style: "recipients", Text: "Như thành phần tham dự\nLưu: VT"},
 	}
 	for i := range all {
 		all[i].ETag = "m-" + all[i].ID
 	}
-	f.ReportText = protocol.ReportText{Passages: all, Orphaned: []protocol.Passage{{ID: "lost", Style: "blank", Text: "Thống nhất chủ trương.", By: "Trần Thu Vân", At: screentest.Monday}}, MayChange: true}
+	f.ReportText = protocol.ReportText{Passages: all, Orphaned: []protocol.Passage{{ID: "lost", Style: "blank", Text: "Thống nhất chủ trương.", By: "Trần Thu Vân", At: screentest.SampleMeetingTime}}, MayChange: true}
 	return f
 }
 
 func openReportPreview(s *screentest.Harness) {
 	openReports(s)
 	s.Tap(i18n.T("papers.open"))
-	s.Drain()
+	s.RunQueuedWork()
 }
 
 // tapPassage taps the paragraph with the given text.
 func tapPassage(s *screentest.Harness, text string) {
 	s.T.Helper()
-	all := screentest.LaidOut[*widget.Passage](s)
+	all := screentest.FindAll[*widget.Passage](s)
 	at := slices.IndexFunc(all, func(p *widget.Passage) bool { return p.Text() == text })
 	if at < 0 {
 		s.T.Fatalf("no paragraph %q", text)
@@ -55,13 +55,13 @@ func openPassageEditor(s *screentest.Harness) {
 
 func TestEditPassageInPlace(t *testing.T) {
 	f := fakeWithMinutesText()
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	openPassageEditor(s)
 	f.Commands = nil
 	settle := func() {
-		s.Drain()
+		s.RunQueuedWork()
 	}
-	field := func() *input.TextField { return screentest.LaidOut[*input.TextField](s)[0] }
+	field := func() *input.TextField { return screentest.FindAll[*input.TextField](s)[0] }
 	if field().Text() != "Địa điểm: Phòng khánh tiết." {
 		t.Fatalf("field text = %q", field().Text())
 	}
@@ -100,7 +100,7 @@ func TestLongReadOnlyReportIsPaginated(t *testing.T) {
 		f.ReportText.Passages = append(f.ReportText.Passages, protocol.Passage{ID: "x", Style: "text", Text: "Một đoạn"})
 	}
 	f.ReportText.Passages = append(f.ReportText.Passages, protocol.Passage{ID: "end", Style: "text", Text: "Hết./."})
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	openReportPreview(s)
 	tapPassage(s, "BIÊN BẢN")
 	if s.Shows(i18n.T("papers.passage")) || s.Shows("Hết./.") {

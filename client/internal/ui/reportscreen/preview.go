@@ -24,35 +24,35 @@ import (
 type reportPreview struct {
 	shell.BaseView
 	*Area
-	list       *reportsPage
-	kind       string
-	item       meeting.ItemID
-	title      string
-	scroll     *widget.Scroll
-	text       protocol.ReportText
-	revision   int // number of responses received; 0 while loading
-	err        error
-	firstShown int // index of the first passage shown
+	list          *reportsPage
+	kind          string
+	item          meeting.ItemID
+	title         string
+	scroll        *widget.Scroll
+	text          protocol.ReportText
+	responseCount int // number of responses received; 0 while loading
+	err           error
+	firstShown    int // index of the first passage shown
 }
 
 // passagesPerPage is how many passages are shown at once. Longer documents are paginated.
 const passagesPerPage = 150
 
-func newReportPreview(list *reportsPage, report string, item meeting.ItemID, title string) *reportPreview {
-	v := &reportPreview{Area: list.Area, list: list, kind: report, item: item, title: title, scroll: pane.NewScroll()}
+func newReportPreview(list *reportsPage, kind string, item meeting.ItemID, title string) *reportPreview {
+	v := &reportPreview{Area: list.Area, list: list, kind: kind, item: item, title: title, scroll: pane.NewScroll()}
 	v.load()
 	return v
 }
 
 func (v *reportPreview) load() { v.reload(func() {}) }
 
-// reload fetches the text again and calls then after success or failure.
-func (v *reportPreview) reload(then func()) {
+// reload fetches the text again and calls done after success or failure.
+func (v *reportPreview) reload(done func()) {
 	v.err = nil
-	v.Reports.GeneratedText(v.list.id, v.kind, v.item, func(t protocol.ReportText, err error) {
+	v.Reports.GeneratedText(v.list.meetingID, v.kind, v.item, func(t protocol.ReportText, err error) {
 		mainthread.Do(func() {
 			v.handleText(t, err)
-			then()
+			done()
 		})
 	})
 }
@@ -61,13 +61,13 @@ func (v *reportPreview) reload(then func()) {
 func (v *reportPreview) handleText(t protocol.ReportText, err error) {
 	if v.err = err; err == nil {
 		v.text = t
-		v.revision++
+		v.responseCount++
 	}
 	v.Shell.Update()
 }
 
 func (v *reportPreview) Model() any {
-	return []any{v.revision, device.ErrorCode(v.err), v.firstShown, v.list.templates, i18n.Current()}
+	return []any{v.responseCount, device.ErrorCode(v.err), v.firstShown, v.list.templates, i18n.Current()}
 }
 
 func (v *reportPreview) Title() string { return v.title }
@@ -78,7 +78,7 @@ func (v *reportPreview) Draw() fyne.CanvasObject {
 	case v.err != nil:
 		again := widget.NewButton(i18n.T("common.retry"), widget.Outlined, func() { v.load(); v.Shell.Redraw() }).WithIcon(icons.RefreshCw)
 		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("papers.text_failed"), i18n.ErrorMessage(v.err), again)), nil)
-	case v.revision == 0:
+	case v.responseCount == 0:
 		return widget.Frame(top, widget.EmptyState(icons.FileText, i18n.T("common.loading"), "", nil), nil)
 	}
 	var objects []fyne.CanvasObject
@@ -103,7 +103,7 @@ func (v *reportPreview) Draw() fyne.CanvasObject {
 }
 
 // pager returns the pagination controls of a long document.
-func (v *reportPreview) pager(to int) fyne.CanvasObject {
+func (v *reportPreview) pager(endIndex int) fyne.CanvasObject {
 	turn := func(key string, icon icons.Name, from int) fyne.CanvasObject {
 		b := widget.NewButton(i18n.T(key), widget.Outlined, func() {
 			v.firstShown = from
@@ -113,13 +113,13 @@ func (v *reportPreview) pager(to int) fyne.CanvasObject {
 		b.SetEnabled(from >= 0 && from < len(v.text.Passages))
 		return b
 	}
-	return widget.Flow(theme.Gap, widget.NewText(i18n.T("list.part", v.firstShown+1, to, len(v.text.Passages)), widget.StyleStrong),
+	return widget.Flow(theme.Gap, widget.NewText(i18n.T("list.part", v.firstShown+1, endIndex, len(v.text.Passages)), widget.StyleStrong),
 		turn("list.before", icons.ChevronLeft, v.firstShown-passagesPerPage), turn("list.next", icons.ChevronRight, v.firstShown+passagesPerPage))
 }
 
 // passageStyle returns the text style for a kind of passage.
-func passageStyle(as string) widget.Style {
-	switch as {
+func passageStyle(kind string) widget.Style {
+	switch kind {
 	case "title", "issuer", "signed":
 		return widget.StyleStrong.Centered()
 	case "number", "when", "centered":
@@ -179,7 +179,7 @@ func (v *reportPreview) orphanedPassages() (out []fyne.CanvasObject) {
 
 // change sends an edit. done receives the result on the main goroutine, after the text has been updated.
 func (v *reportPreview) change(c protocol.PassageChange, done func(error)) {
-	v.Reports.EditGeneratedText(v.list.id, v.kind, v.item, c, func(t protocol.ReportText, err error) {
+	v.Reports.EditGeneratedText(v.list.meetingID, v.kind, v.item, c, func(t protocol.ReportText, err error) {
 		mainthread.Do(func() {
 			if err == nil {
 				v.handleText(t, nil)

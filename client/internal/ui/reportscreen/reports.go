@@ -28,9 +28,9 @@ var reportFileNames = map[string]string{
 type reportsPage struct {
 	shell.BaseView
 	*Area
-	id        string
+	meetingID string
 	scroll    *widget.Scroll
-	data      agenda.MeetingView
+	view      agenda.MeetingView
 	templates []protocol.ReportTemplate
 }
 
@@ -43,27 +43,27 @@ type reportsModel struct {
 }
 
 func (v *reportsPage) Model() any {
-	v.data = v.Agenda.Meeting(v.id)
-	return reportsModel{v.data.Title, v.data.Items, v.data.Status, v.templates, i18n.Current()}
+	v.view = v.Agenda.Meeting(v.meetingID)
+	return reportsModel{v.view.Title, v.view.Items, v.view.Status, v.templates, i18n.Current()}
 }
 
 func (v *reportsPage) Title() string { return i18n.T("papers.title") }
 
 func (v *reportsPage) Draw() fyne.CanvasObject {
-	objects := append(v.Shell.StatusBanners(v.data.Status), widget.NewText(v.data.Title, widget.StyleHeading), widget.NewText(i18n.T("papers.help"), widget.StyleSecondary))
+	objects := append(v.Shell.StatusBanners(v.view.Status), widget.NewText(v.view.Title, widget.StyleHeading), widget.NewText(i18n.T("papers.help"), widget.StyleSecondary))
 	for _, report := range protocol.ReportKinds() {
 		objects = append(objects, v.row(i18n.T("papers.kind."+report), report, ""))
 		if report != protocol.ReportMinutes {
 			continue
 		}
-		for _, i := range v.data.Items { // a restricted item has separate minutes
+		for _, i := range v.view.Items { // a restricted item has separate minutes
 			if i.Restricted && i.Readable {
 				objects = append(objects, v.row(i18n.T("papers.apart", i.Number, i.Title), report, i.ID))
 			}
 		}
 	}
 	if v.Agenda.Meetings().CanCreate && v.Shell.Options.PickFiles != nil {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("papers.own"), Subtitle: i18n.T("papers.own_what"), Chevron: true},
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("papers.own"), Subtitle: i18n.T("papers.own_what"), ShowChevron: true},
 			func() { v.Shell.Push(&templatesPage{Area: v.Area, reports: v, scroll: pane.NewScroll()}) }))
 	}
 	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, pane.ListWidth, objects...), nil)
@@ -71,7 +71,7 @@ func (v *reportsPage) Draw() fyne.CanvasObject {
 
 // loadTemplates fetches the custom templates. If the request fails, only the default templates are offered.
 func (v *reportsPage) loadTemplates() {
-	v.Reports.Templates(v.id, func(templates []protocol.ReportTemplate, _ error) {
+	v.Reports.Templates(v.meetingID, func(templates []protocol.ReportTemplate, _ error) {
 		mainthread.Do(func() {
 			v.templates = templates
 			v.Shell.Update()
@@ -80,25 +80,25 @@ func (v *reportsPage) loadTemplates() {
 }
 
 // customTemplate returns the custom template for a kind of document, if there is one.
-func (v *reportsPage) customTemplate(report string) (protocol.ReportTemplate, bool) {
-	at := slices.IndexFunc(v.templates, func(f protocol.ReportTemplate) bool { return f.Report == report })
+func (v *reportsPage) customTemplate(kind string) (protocol.ReportTemplate, bool) {
+	at := slices.IndexFunc(v.templates, func(f protocol.ReportTemplate) bool { return f.Report == kind })
 	if at < 0 {
 		return protocol.ReportTemplate{}, false
 	}
 	return v.templates[at], true
 }
 
-func (v *reportsPage) row(title, report string, item meeting.ItemID) fyne.CanvasObject {
+func (v *reportsPage) row(title, kind string, item meeting.ItemID) fyne.CanvasObject {
 	get := func(key, format string) fyne.CanvasObject {
-		return widget.NewButton(i18n.T(key), widget.Outlined, func() { v.export(report, format, item) }).WithIcon(icons.Download)
+		return widget.NewButton(i18n.T(key), widget.Outlined, func() { v.export(kind, format, item) }).WithIcon(icons.Download)
 	}
 	openKey := "approving.look"
-	if v.data.IsSecretary {
+	if v.view.IsSecretary {
 		openKey = "papers.open"
 	}
-	read := widget.NewButton(i18n.T(openKey), widget.Outlined, func() { v.Shell.Push(newReportPreview(v, report, item, title)) }).WithIcon(icons.Pencil)
+	read := widget.NewButton(i18n.T(openKey), widget.Outlined, func() { v.Shell.Push(newReportPreview(v, kind, item, title)) }).WithIcon(icons.Pencil)
 	actions := []fyne.CanvasObject{read, get("papers.pdf", "pdf"), get("papers.word", "docx")}
-	if _, own := v.customTemplate(report); own {
+	if _, own := v.customTemplate(kind); own {
 		actions = append(actions, get("papers.word_own", session.FormatCustomTemplate))
 	}
 	return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(title, widget.StyleHeading), widget.Flow(theme.Gap, actions...)))
@@ -109,5 +109,5 @@ func (v *reportsPage) export(report, format string, item meeting.ItemID) {
 	if format == session.FormatCustomTemplate {
 		kind = "docx"
 	}
-	v.Shell.SaveGeneratedFile(reportFileNames[report]+"."+kind, func(done func([]byte, error)) { v.Reports.GeneratedDocument(v.id, report, format, item, done) })
+	v.Shell.SaveGeneratedFile(reportFileNames[report]+"."+kind, func(done func([]byte, error)) { v.Reports.GeneratedDocument(v.meetingID, report, format, item, done) })
 }

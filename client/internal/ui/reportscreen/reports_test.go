@@ -13,8 +13,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// area returns the Area that the harness runs.
-func area(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+// areaOf returns the Area that the harness runs.
+func areaOf(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
 
 // fakeClosedMeeting returns a fake whose user is the secretary of a closed meeting.
 func fakeClosedMeeting() *screentest.Fake {
@@ -23,15 +23,15 @@ func fakeClosedMeeting() *screentest.Fake {
 	f.MeetingView.Items = slices.Clone(f.MeetingView.Items)
 	f.MeetingView.Items[1].Restricted, f.MeetingView.Items[1].Readable = true, true
 	f.MeetingsView.CanCreate = true
-	f.TemplateRows = []protocol.ReportTemplate{{Report: protocol.ReportMinutes, Name: "Mẫu biên bản 2026.docx", At: screentest.Monday, By: "Trần Thu Vân"}}
+	f.TemplateRows = []protocol.ReportTemplate{{Report: protocol.ReportMinutes, Name: "Mẫu biên bản 2026.docx", At: screentest.SampleMeetingTime, By: "Trần Thu Vân"}}
 	return f
 }
 
 func openReports(s *screentest.Harness) {
 	s.Options.SaveFile = func(fyne.Window, string, []byte, func(error)) {}
 	s.Options.PickFiles = func(fyne.Window, func([]admin.File)) {}
-	area(s).Open("m")
-	s.Drain()
+	areaOf(s).Open("m")
+	s.RunQueuedWork()
 }
 
 // openTemplates navigates to the custom templates screen.
@@ -43,7 +43,7 @@ func openTemplates(s *screentest.Harness) {
 // The secretary can download each document with two taps from the agenda.
 func TestExportGeneratedDocuments(t *testing.T) {
 	f := fakeClosedMeeting()
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	var saved []string
 	s.Options.SaveFile = func(_ fyne.Window, name string, data []byte, done func(error)) {
 		saved = append(saved, name+" "+string(data))
@@ -58,7 +58,7 @@ func TestExportGeneratedDocuments(t *testing.T) {
 	}
 	f.Commands = nil
 	s.Tap(i18n.T("papers.word"))
-	s.Drain()
+	s.RunQueuedWork()
 	s.ExpectCommands("minutes of m as docx")
 	if len(saved) != 1 || saved[0] != "bien-ban.docx docx" {
 		t.Errorf("saved file: %q", saved)
@@ -68,7 +68,7 @@ func TestExportGeneratedDocuments(t *testing.T) {
 	}
 	f.Commands = nil
 	s.Tap(i18n.T("papers.word_own"))
-	s.Drain()
+	s.RunQueuedWork()
 	s.ExpectCommands("minutes of m as own")
 	s.Pop()
 	f.MeetingView.IsSecretary, f.MeetingView.IsChair = false, false
@@ -81,7 +81,7 @@ func TestExportGeneratedDocuments(t *testing.T) {
 // A secretary can upload, replace and delete a template.
 func TestManageCustomTemplates(t *testing.T) {
 	f := fakeClosedMeeting()
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	openTemplates(s)
 	s.Options.PickFiles = func(_ fyne.Window, chosen func([]admin.File)) { chosen([]admin.File{{Name: "Mẫu.docx"}}) }
 	f.Commands = nil
@@ -89,7 +89,7 @@ func TestManageCustomTemplates(t *testing.T) {
 	s.Tap(i18n.T("papers.own_choose"))
 	f.TemplateRows = nil
 	s.Tap(i18n.T("papers.own_drop"))
-	s.Drain()
+	s.RunQueuedWork()
 	s.ExpectCommands("keep Mẫu.docx for minutes", "keep Mẫu.docx for notice", "drop the form of minutes")
 	if s.Shows(i18n.T("papers.own_drop")) {
 		t.Error("the deleted template is still listed")

@@ -18,11 +18,11 @@ func TestNoScreenIsClipped(t *testing.T) { screentest.AssertNotClipped(t, screen
 // screenCases returns the states that have golden files.
 func screenCases() []screentest.Case {
 	return []screentest.Case{
-		{"papers-vi", fakeClosedMeeting, screentest.ViOptions(1), fyne.NewSize(800, 1280), openReports},
-		{"papers-en-phone", fakeClosedMeeting, screentest.EnOptions(theme.Dark), screentest.Phone, openReports},
-		{"papers-text", fakeWithMinutesText, screentest.ViOptions(1), fyne.NewSize(800, 1280), openReportPreview},
+		{"papers-vi", fakeClosedMeeting, screentest.VietnameseOptions(1), fyne.NewSize(800, 1280), openReports},
+		{"papers-en-phone", fakeClosedMeeting, screentest.EnglishOptions(theme.Dark), screentest.Phone, openReports},
+		{"papers-text", fakeWithMinutesText, screentest.VietnameseOptions(1), fyne.NewSize(800, 1280), openReportPreview},
 		{"papers-text-en-phone-200", fakeWithMinutesText, shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 2}}, screentest.Phone, openReportPreview},
-		{"papers-passage-phone", fakeWithMinutesText, screentest.ViOptions(1), screentest.Phone, openPassageEditor},
-		{"papers-forms", fakeClosedMeeting, screentest.ViOptions(1), fyne.NewSize(800, 1280), openTemplates},
+		{"papers-passage-phone", fakeWithMinutesText, screentest.VietnameseOptions(1), screentest.Phone, openPassageEditor},
+		{"papers-forms", fakeClosedMeeting, screentest.VietnameseOptions(1), fyne.NewSize(800, 1280), openTemplates},
 	}
 }

@@ -39,22 +39,22 @@ func (v *templatesPage) Draw() fyne.CanvasObject {
 	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, pane.ListWidth, objects...), nil)
 }
 
-func (v *templatesPage) row(report string) fyne.CanvasObject {
-	f, own := v.reports.customTemplate(report)
+func (v *templatesPage) row(kind string) fyne.CanvasObject {
+	f, own := v.reports.customTemplate(kind)
 	caption, word, actions := i18n.T("papers.own_usual"), "papers.own_choose", []fyne.CanvasObject{}
 	if own {
 		caption, word = display.JoinWithDots(f.Name, f.By, i18n.ShortDate(f.At.Local())), "papers.own_replace"
-		actions = append(actions, widget.NewButton(i18n.T("papers.own_drop"), widget.Outlined, func() { v.Reports.DeleteTemplate(report, v.handleResult) }).WithIcon(icons.Trash2))
+		actions = append(actions, widget.NewButton(i18n.T("papers.own_drop"), widget.Outlined, func() { v.Reports.DeleteTemplate(kind, v.handleResult) }).WithIcon(icons.Trash2))
 	}
-	choose := widget.NewButton(i18n.T(word), widget.Outlined, func() { v.choose(report) }).WithIcon(icons.Upload)
-	return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(i18n.T("papers.kind."+report), widget.StyleHeading), widget.NewText(caption, widget.StyleBody),
+	choose := widget.NewButton(i18n.T(word), widget.Outlined, func() { v.choose(kind) }).WithIcon(icons.Upload)
+	return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(i18n.T("papers.kind."+kind), widget.StyleHeading), widget.NewText(caption, widget.StyleBody),
 		widget.Flow(theme.Gap, append([]fyne.CanvasObject{choose}, actions...)...)))
 }
 
-func (v *templatesPage) choose(report string) {
+func (v *templatesPage) choose(kind string) {
 	v.Shell.Options.PickFiles(v.Shell.Window, func(files []admin.File) {
 		if len(files) > 0 {
-			v.Reports.SaveTemplate(report, files[0].Name, files[0].Open, v.handleResult)
+			v.Reports.SaveTemplate(kind, files[0].Name, files[0].Open, v.handleResult)
 		}
 	})
 }

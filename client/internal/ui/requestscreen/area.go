@@ -11,14 +11,16 @@ import (
 	"phonghop/shared/domain/secretariat"
 )
 
-// Area opens the screens of this package and holds what they depend on. Each screen embeds it.
+// Area opens the screens of this package and holds their dependencies. Each screen embeds the Area.
 type Area struct {
 	Shell *shell.Shell
 	Services
 }
 
 // Open shows the service calls of a meeting.
-func (a *Area) Open(id string) { a.Shell.Push(&callPage{Area: a, id: id, scroll: pane.NewScroll()}) }
+func (a *Area) Open(meetingID string) {
+	a.Shell.Push(&serviceCallPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll()})
+}
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.
 type Services struct {
@@ -28,16 +30,16 @@ type Services struct {
 
 // AgendaService is the part of agenda.Service that this package uses.
 type AgendaService interface {
-	Meeting(id string) agenda.MeetingView
+	Meeting(meetingID string) agenda.MeetingView
 }
 
 // RequestService is the part of requests.Service that this package uses.
 type RequestService interface {
-	AssistanceRequests(id string) requests.View
-	AnnouncementRecipients(id string) []device.PersonRow
-	RequestAssistance(id string, kind secretariat.ServiceKind, text string) error
-	SetRequestState(id string, call secretariat.ServiceRequestID, to secretariat.ServiceState) error
-	SendAnnouncement(id string, item meeting.ItemID, to meeting.PersonID, text string) error
-	Announcements(id string) []requests.Announcement
-	DismissAnnouncement(id string, n secretariat.AnnouncementID)
+	AssistanceRequests(meetingID string) requests.View
+	AnnouncementRecipients(meetingID string) []device.PersonRow
+	RequestAssistance(meetingID string, kind secretariat.ServiceKind, text string) error
+	SetRequestState(meetingID string, call secretariat.ServiceRequestID, state secretariat.ServiceState) error
+	SendAnnouncement(meetingID string, item meeting.ItemID, to meeting.PersonID, text string) error
+	Announcements(meetingID string) []requests.Announcement
+	DismissAnnouncement(meetingID string, n secretariat.AnnouncementID)
 }

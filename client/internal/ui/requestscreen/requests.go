@@ -17,10 +17,11 @@ import (
 	"phonghop/shared/domain/secretariat"
 )
 
-// CallCard returns the card that opens the service call screen, or nil if the user can neither make nor serve calls.
-func (a *Area) CallCard(id string) fyne.CanvasObject {
-	v := a.Requests.AssistanceRequests(id)
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Bell}, Title: i18n.T("call.title"), Subtitle: i18n.T("call.lead"), Chevron: true, Compact: true}
+// ServiceCallCard returns the card that opens the service call screen, or nil if the user can neither make nor serve
+// calls.
+func (a *Area) ServiceCallCard(meetingID string) fyne.CanvasObject {
+	v := a.Requests.AssistanceRequests(meetingID)
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Bell}, Title: i18n.T("call.title"), Subtitle: i18n.T("call.lead"), ShowChevron: true, Compact: true}
 	switch {
 	case v.CanHandle && len(v.Waiting) > 0:
 		data.Subtitle = i18n.N("call.waiting", len(v.Waiting))
@@ -32,7 +33,7 @@ func (a *Area) CallCard(id string) fyne.CanvasObject {
 		last := v.Mine[len(v.Mine)-1]
 		data.Subtitle = display.JoinWithDots(callKindLabel(last.Kind), callStateLabel(last))
 	}
-	return widget.NewCard(data, func() { a.Shell.Push(&callPage{Area: a, id: id, scroll: pane.NewScroll()}) })
+	return widget.NewCard(data, func() { a.Shell.Push(&serviceCallPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll()}) })
 }
 
 func callKindLabel(kind secretariat.ServiceKind) string { return i18n.T("call.kind." + string(kind)) }
@@ -45,43 +46,43 @@ func callStateLabel(c secretariat.ServiceRequest) string {
 }
 
 // AnnouncementBanner returns a banner for the oldest announcement that is not dismissed, or nil.
-func (a *Area) AnnouncementBanner(id string) fyne.CanvasObject {
-	all := a.Requests.Announcements(id)
+func (a *Area) AnnouncementBanner(meetingID string) fyne.CanvasObject {
+	all := a.Requests.Announcements(meetingID)
 	if len(all) == 0 {
 		return nil
 	}
 	n := all[0]
 	return widget.NewBanner(widget.BannerNotice, i18n.T("notice.from", n.From, n.Text), i18n.T("notice.read"), func() {
-		a.Requests.DismissAnnouncement(id, n.ID)
+		a.Requests.DismissAnnouncement(meetingID, n.ID)
 		a.Shell.Update()
 	})
 }
 
-// callPage is the service call screen, with one button per kind of request. Secretaries also see the pending calls
-// above the buttons.
-type callPage struct {
+// serviceCallPage is the service call screen, with one button per kind of request. Secretaries also see the pending
+// calls above the buttons.
+type serviceCallPage struct {
 	shell.BaseView
 	shell.DraftField // a question to the secretary
 	*Area
-	id     string
-	data   requests.View
-	scroll *widget.Scroll
+	meetingID string
+	data      requests.View
+	scroll    *widget.Scroll
 }
 
-func (v *callPage) Title() string { return i18n.T("call.title") }
+func (v *serviceCallPage) Title() string { return i18n.T("call.title") }
 
-func (v *callPage) Model() any {
-	v.data = v.Requests.AssistanceRequests(v.id)
+func (v *serviceCallPage) Model() any {
+	v.data = v.Requests.AssistanceRequests(v.meetingID)
 	return []any{v.data, i18n.Current()}
 }
 
-func (v *callPage) Draw() fyne.CanvasObject {
+func (v *serviceCallPage) Draw() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	if v.data.CanAnnounce { // placed first because the list of calls may be long
 		objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("notice.title"), widget.Outlined, func() {
-			v.Shell.Push(&announcementForm{Area: v.Area, id: v.id, item: v.data.Item, scroll: pane.NewScroll()})
+			v.Shell.Push(&announcementForm{Area: v.Area, meetingID: v.meetingID, item: v.data.Item, scroll: pane.NewScroll()})
 		}).WithIcon(icons.Send), widget.NewButton(i18n.T("notice.alone"), widget.Outlined, func() {
-			v.Shell.Push(&recipientPicker{Area: v.Area, id: v.id, scroll: pane.NewScroll()})
+			v.Shell.Push(&recipientPicker{Area: v.Area, meetingID: v.meetingID, scroll: pane.NewScroll()})
 		}).WithIcon(icons.User)))
 	}
 	if v.data.CanHandle && len(v.data.Waiting) == 0 {
@@ -97,9 +98,9 @@ func (v *callPage) Draw() fyne.CanvasObject {
 }
 
 // pendingCallPanel shows a pending call with the buttons to handle it.
-func (v *callPage) pendingCallPanel(c requests.Request) fyne.CanvasObject {
+func (v *serviceCallPage) pendingCallPanel(c requests.Request) fyne.CanvasObject {
 	mark := func(key string, kind widget.ButtonKind, to secretariat.ServiceState) fyne.CanvasObject {
-		return widget.NewButton(i18n.T(key), kind, func() { v.Shell.ShowResult(v.Requests.SetRequestState(v.id, c.ID, to)) }).WithHeight(widget.HeightLarge)
+		return widget.NewButton(i18n.T(key), kind, func() { v.Shell.ShowResult(v.Requests.SetRequestState(v.meetingID, c.ID, to)) }).WithHeight(widget.HeightLarge)
 	}
 	seat := ""
 	if c.Seat > 0 {
@@ -117,7 +118,7 @@ func (v *callPage) pendingCallPanel(c requests.Request) fyne.CanvasObject {
 	buttons := []fyne.CanvasObject{mark("call.done", widget.Outlined, secretariat.Served)}
 	if c.Kind == secretariat.Question && !c.Removed {
 		buttons = append(buttons, widget.NewButton(i18n.T("call.answer"), widget.Outlined, func() {
-			v.Shell.Push(&announcementForm{Area: v.Area, id: v.id, to: c.Who, replyTo: c.ID, scroll: pane.NewScroll()})
+			v.Shell.Push(&announcementForm{Area: v.Area, meetingID: v.meetingID, recipient: c.Who, replyTo: c.ID, scroll: pane.NewScroll()})
 		}).WithHeight(widget.HeightLarge))
 	}
 	if c.State == secretariat.Requested {
@@ -127,7 +128,7 @@ func (v *callPage) pendingCallPanel(c requests.Request) fyne.CanvasObject {
 }
 
 // ownCallsSection returns the status of the user's own calls and the controls to make a new one.
-func (v *callPage) ownCallsSection() []fyne.CanvasObject {
+func (v *serviceCallPage) ownCallsSection() []fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("call.need"), widget.StyleHeading)}
 	for _, c := range v.data.Mine {
 		caption := widget.NewText(display.JoinWithDots(callKindLabel(c.Kind), callStateLabel(c)), widget.StyleBody)
@@ -135,15 +136,15 @@ func (v *callPage) ownCallsSection() []fyne.CanvasObject {
 			objects = append(objects, caption)
 			continue
 		}
-		objects = append(objects, widget.Row(theme.Gap, 0, caption, widget.NewButton(i18n.T("call.withdraw"), widget.Outlined, func() { v.Shell.ShowResult(v.Requests.SetRequestState(v.id, c.ID, secretariat.Withdrawn)) })))
+		objects = append(objects, widget.Row(theme.Gap, 0, caption, widget.NewButton(i18n.T("call.withdraw"), widget.Outlined, func() { v.Shell.ShowResult(v.Requests.SetRequestState(v.meetingID, c.ID, secretariat.Withdrawn)) })))
 	}
 	var buttons []fyne.CanvasObject
 	for _, kind := range secretariat.ServiceKinds {
 		if kind != secretariat.Question {
-			buttons = append(buttons, widget.NewButton(callKindLabel(kind), widget.Outlined, func() { v.Shell.ShowResult(v.Requests.RequestAssistance(v.id, kind, "")) }).WithHeight(widget.HeightLarge))
+			buttons = append(buttons, widget.NewButton(callKindLabel(kind), widget.Outlined, func() { v.Shell.ShowResult(v.Requests.RequestAssistance(v.meetingID, kind, "")) }).WithHeight(widget.HeightLarge))
 		}
 	}
-	v.EnsureField(v.Shell, "call/"+v.id, func() *input.TextField {
+	v.EnsureField(v.Shell, "call/"+v.meetingID, func() *input.TextField {
 		text := input.NewTextField(i18n.T("call.ask"), "")
 		text.OnSubmitted = func(string) { v.sendQuestion() }
 		return text
@@ -151,11 +152,11 @@ func (v *callPage) ownCallsSection() []fyne.CanvasObject {
 	return append(objects, widget.Flow(theme.Gap, buttons...), v.Field, widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.send"), widget.Outlined, v.sendQuestion).WithIcon(icons.Send)))
 }
 
-func (v *callPage) sendQuestion() {
+func (v *serviceCallPage) sendQuestion() {
 	if v.Field.Text() == "" {
 		return // an empty question is an accidental tap
 	}
-	if !v.SubmitText(secretariat.MaxServiceText, func(text string) error { return v.Requests.RequestAssistance(v.id, secretariat.Question, text) }) {
+	if !v.SubmitText(secretariat.MaxServiceText, func(text string) error { return v.Requests.RequestAssistance(v.meetingID, secretariat.Question, text) }) {
 		v.scroll.Refresh()
 		return
 	}
@@ -169,10 +170,10 @@ type announcementForm struct {
 	shell.BaseView
 	shell.DraftField
 	*Area
-	id     string
-	item   meeting.ItemID // the running item, or "" if there is none
-	onItem bool
-	to     device.PersonRow // the only recipient; an empty ID means everybody
+	meetingID        string
+	item             meeting.ItemID // the running item, or "" if there is none
+	aboutCurrentItem bool
+	recipient        device.PersonRow // the only recipient; an empty ID means everybody
 	// replyTo is the service call that the announcement answers, or "".
 	replyTo secretariat.ServiceRequestID
 	scroll  *widget.Scroll
@@ -183,14 +184,14 @@ func (v *announcementForm) Title() string { return i18n.T("notice.title") }
 func (v *announcementForm) Model() any { return i18n.Current() }
 
 func (v *announcementForm) Draw() fyne.CanvasObject {
-	v.EnsureField(v.Shell, "notice/"+v.id+"/"+string(v.to.ID), func() *input.TextField { return input.NewTextArea(i18n.T("notice.text"), "", 3) })
+	v.EnsureField(v.Shell, "notice/"+v.meetingID+"/"+string(v.recipient.ID), func() *input.TextField { return input.NewTextArea(i18n.T("notice.text"), "", 3) })
 	objects := []fyne.CanvasObject{v.Field}
-	if v.to.ID != "" {
-		objects = []fyne.CanvasObject{widget.NewText(i18n.T("notice.to", v.to.Name), widget.StyleHeading), v.Field}
+	if v.recipient.ID != "" {
+		objects = []fyne.CanvasObject{widget.NewText(i18n.T("notice.to", v.recipient.Name), widget.StyleHeading), v.Field}
 	}
 	if v.item != "" {
-		at := map[bool]int{true: 1}[v.onItem]
-		objects = append(objects, input.NewChoice([]string{i18n.T("notice.all"), i18n.T("notice.item")}, at, func(i int) { v.onItem = i == 1 }))
+		at := map[bool]int{true: 1}[v.aboutCurrentItem]
+		objects = append(objects, input.NewChoice([]string{i18n.T("notice.all"), i18n.T("notice.item")}, at, func(i int) { v.aboutCurrentItem = i == 1 }))
 	}
 	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, 640,
 		append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.send"), widget.Filled, v.send).WithHeight(widget.HeightLarge).WithIcon(icons.Send)))...), nil)
@@ -198,34 +199,34 @@ func (v *announcementForm) Draw() fyne.CanvasObject {
 
 func (v *announcementForm) send() {
 	item := meeting.ItemID("")
-	if v.onItem {
+	if v.aboutCurrentItem {
 		item = v.item
 	}
-	if !v.SubmitText(secretariat.MaxAnnouncementText, func(text string) error { return v.Requests.SendAnnouncement(v.id, item, v.to.ID, text) }) {
+	if !v.SubmitText(secretariat.MaxAnnouncementText, func(text string) error { return v.Requests.SendAnnouncement(v.meetingID, item, v.recipient.ID, text) }) {
 		v.scroll.Refresh()
 		return
 	}
 	if v.replyTo != "" {
-		_ = v.Requests.SetRequestState(v.id, v.replyTo, secretariat.Served) // fails only if someone else has already served the call
+		_ = v.Requests.SetRequestState(v.meetingID, v.replyTo, secretariat.Served) // fails only if someone else has already served the call
 	}
 	v.Draft.Discard()
 	v.Shell.Pop()
-	v.Shell.Toast(i18n.T(v.Agenda.Meeting(v.id).Status.ConfirmationKey("notice.sent")))
+	v.Shell.Toast(i18n.T(v.Agenda.Meeting(v.meetingID).Status.ConfirmationKey("notice.sent")))
 }
 
 // recipientPicker is the screen for choosing the recipient of a private announcement.
 type recipientPicker struct {
 	shell.BaseView
 	*Area
-	id     string
-	data   []device.PersonRow
-	scroll *widget.Scroll
+	meetingID string
+	data      []device.PersonRow
+	scroll    *widget.Scroll
 }
 
 func (v *recipientPicker) Title() string { return i18n.T("notice.alone") }
 
 func (v *recipientPicker) Model() any {
-	v.data = v.Requests.AnnouncementRecipients(v.id)
+	v.data = v.Requests.AnnouncementRecipients(v.meetingID)
 	return []any{v.data, i18n.Current()}
 }
 
@@ -234,7 +235,7 @@ func (v *recipientPicker) Draw() fyne.CanvasObject {
 	for _, p := range v.data {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: display.JoinWithDots(p.Position, p.Unit), Compact: true}, func() {
 			v.Shell.Pop()
-			v.Shell.Push(&announcementForm{Area: v.Area, id: v.id, to: p, scroll: pane.NewScroll()})
+			v.Shell.Push(&announcementForm{Area: v.Area, meetingID: v.meetingID, recipient: p, scroll: pane.NewScroll()})
 		}))
 	}
 	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, 680, objects...), nil)

@@ -14,11 +14,11 @@ import (
 	"phonghop/client/internal/ui/uitest"
 )
 
-// area returns the Area that the harness runs.
-func area(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+// areaOf returns the Area that the harness runs.
+func areaOf(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
 
 func TestServiceCallsTakeOneTap(t *testing.T) {
-	s := screentest.New(t, screentest.FakeWithCalls(false), screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, screentest.FakeWithServiceCalls(false), screentest.VietnameseOptions(1), screentest.Tablet)
 	s.OpenAgenda("m")
 	s.Tap(i18n.T("call.title"))
 	s.Fake.Commands = nil
@@ -26,7 +26,7 @@ func TestServiceCallsTakeOneTap(t *testing.T) {
 	s.Tap(i18n.T("call.withdraw"))
 	s.ExpectCommands("call pen ", "mark c0 withdrawn")
 
-	s = screentest.New(t, screentest.FakeWithCalls(true), screentest.ViOptions(1), screentest.Tablet)
+	s = screentest.New(t, screentest.FakeWithServiceCalls(true), screentest.VietnameseOptions(1), screentest.Tablet)
 	s.OpenAgenda("m")
 	s.Tap(i18n.T("call.title"))
 	s.Fake.Commands = nil
@@ -39,10 +39,10 @@ func TestServiceCallsTakeOneTap(t *testing.T) {
 
 // A private announcement needs no prior question. A person who has left the meeting cannot be answered.
 func TestPrivateAnnouncement(t *testing.T) {
-	f := screentest.FakeWithCalls(true)
+	f := screentest.FakeWithServiceCalls(true)
 	f.RequestsView.Waiting = f.RequestsView.Waiting[1:]
 	f.RequestsView.Waiting[0].Removed = true
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	s.OpenAgenda("m")
 	s.Tap(i18n.T("call.title"))
 	if s.Shows(i18n.T("call.answer")) {
@@ -57,9 +57,9 @@ func TestPrivateAnnouncement(t *testing.T) {
 }
 
 func TestAnnouncementStaysUntilDismissed(t *testing.T) {
-	f := screentest.FakeWithCalls(false)
+	f := screentest.FakeWithServiceCalls(false)
 	f.AnnouncementRows = []requests.Announcement{{ID: "w", From: "Vũ Thu Hà", Text: "Nghỉ giải lao 15 phút"}}
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	s.OpenAgenda("m")
 	s.Fake.Commands = nil
 	s.Tap(i18n.T("notice.read"))
@@ -77,12 +77,12 @@ func TestServiceCallScreenshots(t *testing.T) {
 		size  fyne.Size
 		look  shell.Options
 	}{
-		"calls": {false, screentest.Tablet, screentest.ViOptions(1)}, "calls-phone": {false, screentest.Phone, screentest.ViOptions(1)}, "calls-200": {false, screentest.Phone, screentest.ViOptions(2)},
-		"calls-served": {true, screentest.Tablet, screentest.ViOptions(1)}, "calls-served-dark": {true, fyne.NewSize(800, 1280), english},
+		"calls": {false, screentest.Tablet, screentest.VietnameseOptions(1)}, "calls-phone": {false, screentest.Phone, screentest.VietnameseOptions(1)}, "calls-200": {false, screentest.Phone, screentest.VietnameseOptions(2)},
+		"calls-served": {true, screentest.Tablet, screentest.VietnameseOptions(1)}, "calls-served-dark": {true, fyne.NewSize(800, 1280), english},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := screentest.New(t, screentest.FakeWithCalls(c.serve), c.look, c.size)
-			s.Push(&callPage{Area: area(s), id: "m", scroll: pane.NewScroll()})
+			s := screentest.New(t, screentest.FakeWithServiceCalls(c.serve), c.look, c.size)
+			s.Push(&serviceCallPage{Area: areaOf(s), meetingID: "m", scroll: pane.NewScroll()})
 			s.AssertScreenshot(name)
 		})
 	}

@@ -57,7 +57,7 @@ func AssertNotClipped(t *testing.T, cases []Case) {
 func AssertFitsSmallPhone(t *testing.T, name string, fake func() *Fake, setup func(*Harness)) {
 	for _, scale := range []float32{1, 2} {
 		t.Run(name, func(t *testing.T) {
-			s := start(t, Case{name, fake, ViOptions(scale), Phone, setup})
+			s := start(t, Case{name, fake, VietnameseOptions(scale), Phone, setup})
 			for _, problem := range uitest.HorizontalOverflows(s.Window.Canvas()) {
 				t.Errorf("at %.0f %%: %s", 100*scale, problem)
 			}

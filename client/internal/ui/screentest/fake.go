@@ -34,64 +34,64 @@ type Fake struct {
 	SearchedMeeting string // the meeting whose search results were read last
 	PINResets       []protocol.PINReset
 	uitest.FakeDraftStore
-	UnsentCounts      votes.UnsentCounts
-	Rotation          int
-	ExportProgress    func(annotations.DownloadProgress)
-	Folder            annotations.Folder
-	PINChanges        []string // requested PIN changes: person, old PIN, new PIN
-	PINDone           func(error)
-	SwitchDone        func(err error) // completes a switch to another room
-	CurrentStage      device.Stage
-	RoomsView         device.RoomsView
-	SignInView        device.SignInView
-	MeetingsView      agenda.MeetingsView
-	MeetingView       agenda.MeetingView
-	AttendanceView    rollcall.AttendanceView
-	SeatsView         rollcall.SeatsView
-	ProjectorView     chair.ProjectorView
-	ReaderView        reader.View
-	SearchView        reader.SearchView
-	MeetingSearchView reader.MeetingSearchView
-	BookmarkRows      []reader.Bookmark
-	LastPageRead      int
-	Doc               *FakeDocument
-	DocErr            error
-	Err               error // returned by commands
-	InkView           annotations.InkView
-	NoteRows          []annotations.NoteRow
-	VersionRows       []reader.VersionRow
-	MappedPages       []int // result of PageMapping
-	Commands          []string
-	ToReadView        agenda.ToReadView
-	Submissions       []admin.SubmissionDueRow
-	TakeoverRows      []admin.TakeoverCandidate
-	TemplateRows      []protocol.ReportTemplate
-	ReportText        protocol.ReportText
-	UnitNames         []string
-	Absence           chair.Absence
-	GuestCall         rollcall.GuestCall
-	FloorView         speakers.FloorView
-	QuestionsView     speakers.QuestionsView
-	MinutesView       minutes.View
-	ConclusionView    conclusions.View
-	RequestsView      requests.View
-	AnnouncementRows  []requests.Announcement
+	UnsentCounts       votes.UnsentCounts
+	Rotation           int
+	ExportProgress     func(annotations.DownloadProgress)
+	ExportFolder       annotations.Folder
+	PINChanges         []string // requested PIN changes: person, old PIN, new PIN
+	OnPINResult        func(error)
+	OnSwitchResult     func(err error) // completes a switch to another room
+	CurrentStage       device.Stage
+	RoomsView          device.RoomsView
+	SignInView         device.SignInView
+	MeetingsView       agenda.MeetingsView
+	MeetingView        agenda.MeetingView
+	AttendanceView     rollcall.AttendanceView
+	SeatsView          rollcall.SeatsView
+	ProjectorView      chair.ProjectorView
+	ReaderView         reader.View
+	SearchView         reader.SearchView
+	MeetingSearchView  reader.MeetingSearchView
+	BookmarkRows       []reader.Bookmark
+	LastPageRead       int
+	Doc                *FakeDocument
+	DocErr             error
+	Err                error // returned by commands
+	InkView            annotations.InkView
+	NoteRows           []annotations.NoteRow
+	VersionRows        []reader.VersionRow
+	MappedPages        []int // result of PageMapping
+	Commands           []string
+	ToReadView         agenda.ToReadView
+	Submissions        []admin.SubmissionDueRow
+	TakeoverRows       []admin.TakeoverCandidate
+	TemplateRows       []protocol.ReportTemplate
+	ReportText         protocol.ReportText
+	UnitNames          []string
+	ChairAbsenceResult chair.Absence
+	GuestCall          rollcall.GuestCall
+	FloorView          speakers.FloorView
+	QuestionsView      speakers.QuestionsView
+	MinutesView        minutes.View
+	ConclusionView     conclusions.View
+	RequestsView       requests.View
+	AnnouncementRows   []requests.Announcement
 	FakeTasks
 }
 
-func (f *Fake) ChairAbsence() chair.Absence { return f.Absence }
+func (f *Fake) ChairAbsence() chair.Absence { return f.ChairAbsenceResult }
 
 func (f *Fake) ContinueWithoutChair(a chair.Absence) error {
 	f.Commands = append(f.Commands, "go on "+a.Meeting)
-	f.Absence = chair.Absence{}
+	f.ChairAbsenceResult = chair.Absence{}
 	return f.Err
 }
 
 func (f *Fake) PendingGuestCall() rollcall.GuestCall { return f.GuestCall }
 
-func (f *Fake) AcceptGuestCall(to rollcall.GuestCall) error {
+func (f *Fake) AcceptGuestCall(call rollcall.GuestCall) error {
 	f.GuestCall = rollcall.GuestCall{}
-	return f.recordCommand("come in to %s of %s", to.Item, to.Meeting)
+	return f.recordCommand("come in to %s of %s", call.Item, call.Meeting)
 }
 
 func (f *Fake) record(format string, args ...any) {
@@ -129,13 +129,13 @@ func (f *Fake) DismissRestoreReport() { f.record("understood") }
 
 func (f *Fake) Meetings() agenda.MeetingsView { return f.MeetingsView }
 
-func (f *Fake) SetPIN(person meeting.PersonID, old, pin string, done func(error)) {
-	f.PINChanges, f.PINDone = append(f.PINChanges, string(person)+" "+old+" "+pin), done
+func (f *Fake) SetPIN(person meeting.PersonID, oldPIN, pin string, done func(error)) {
+	f.PINChanges, f.OnPINResult = append(f.PINChanges, string(person)+" "+oldPIN+" "+pin), done
 }
 
-func (f *Fake) SwitchRoom(to protocol.OtherRoom, id string, done func(error)) {
-	f.record("go to %s in %s", id, to.Name)
-	f.SwitchDone = done
+func (f *Fake) SwitchRoom(room protocol.OtherRoom, id string, done func(error)) {
+	f.record("go to %s in %s", id, room.Name)
+	f.OnSwitchResult = done
 }
 
 func (f *Fake) OpenMeeting(id string) { f.record("open %s", id) }
@@ -150,12 +150,12 @@ func (f *Fake) SubmissionsDue() []admin.SubmissionDueRow {
 	return slices.Clone(f.Submissions)
 }
 
-func (f *Fake) SubmitDocument(id string, item meeting.ItemID, x admin.File) {
-	f.record("hand in %s for %s of %s", x.Name, item, id)
+func (f *Fake) SubmitDocument(id string, item meeting.ItemID, file admin.File) {
+	f.record("hand in %s for %s of %s", file.Name, item, id)
 }
 
-func (f *Fake) WithdrawSubmission(id, item, paper string, done func(error)) {
-	done(f.recordCommand("take back %s of %s of %s", paper, item, id))
+func (f *Fake) WithdrawSubmission(id, item, submissionID string, done func(error)) {
+	done(f.recordCommand("take back %s of %s of %s", submissionID, item, id))
 }
 
 func (f *Fake) TakeoverCandidates() []admin.TakeoverCandidate {
@@ -172,24 +172,24 @@ func (f *Fake) RetryUpload(id string) { f.record("retry %s", id) }
 
 func (f *Fake) MarkMeetingSeen(id string) { f.record("saw %s", id) }
 
-func (f *Fake) AnswerInvitation(id string, a meeting.GiveRSVP) error {
-	return f.recordCommand("answer %s %s|%s|%s|%s", id, a.Reply, a.Reason, a.Name, a.Position)
+func (f *Fake) AnswerInvitation(id string, reply meeting.GiveRSVP) error {
+	return f.recordCommand("answer %s %s|%s|%s|%s", id, reply.Reply, reply.Reason, reply.Name, reply.Position)
 }
 
-func (f *Fake) AttendanceReport(id, form string, done func([]byte, error)) {
-	done([]byte(form), f.recordCommand("attendance of %s as %s", id, form))
+func (f *Fake) AttendanceReport(id, format string, done func([]byte, error)) {
+	done([]byte(format), f.recordCommand("attendance of %s as %s", id, format))
 }
 
-func (f *Fake) GeneratedDocument(id, paper, form string, item meeting.ItemID, done func([]byte, error)) {
-	done([]byte(form), f.recordCommand("%s of %s%s as %s", paper, id, item, form))
+func (f *Fake) GeneratedDocument(id, kind, format string, item meeting.ItemID, done func([]byte, error)) {
+	done([]byte(format), f.recordCommand("%s of %s%s as %s", kind, id, item, format))
 }
 
 func (f *Fake) GeneratedText(_, _ string, _ meeting.ItemID, done func(protocol.ReportText, error)) {
 	done(f.ReportText, nil)
 }
 
-func (f *Fake) EditGeneratedText(id, paper string, _ meeting.ItemID, c protocol.PassageChange, done func(protocol.ReportText, error)) {
-	err := f.recordCommand("%s of %s: %s %s %q %t", paper, id, c.ID, c.ETag, c.Text, c.Undo)
+func (f *Fake) EditGeneratedText(id, kind string, _ meeting.ItemID, c protocol.PassageChange, done func(protocol.ReportText, error)) {
+	err := f.recordCommand("%s of %s: %s %s %q %t", kind, id, c.ID, c.ETag, c.Text, c.Undo)
 	done(f.ReportText, err)
 }
 
@@ -197,12 +197,12 @@ func (f *Fake) Templates(_ string, done func([]protocol.ReportTemplate, error)) 
 	done(f.TemplateRows, nil)
 }
 
-func (f *Fake) SaveTemplate(paper, name string, _ func() (io.ReadCloser, error), done func(error)) {
-	done(f.recordCommand("keep %s for %s", name, paper))
+func (f *Fake) SaveTemplate(kind, name string, _ func() (io.ReadCloser, error), done func(error)) {
+	done(f.recordCommand("keep %s for %s", name, kind))
 }
 
-func (f *Fake) DeleteTemplate(paper string, done func(error)) {
-	done(f.recordCommand("drop the form of %s", paper))
+func (f *Fake) DeleteTemplate(kind string, done func(error)) {
+	done(f.recordCommand("drop the form of %s", kind))
 }
 
 func (f *Fake) SeatCards(id string, done func([]byte, error)) {
@@ -211,12 +211,12 @@ func (f *Fake) SeatCards(id string, done func([]byte, error)) {
 
 func (f *Fake) Seats(string) rollcall.SeatsView { return f.SeatsView }
 
-func (f *Fake) ArrangeSeats(id string, a meeting.ArrangeSeats) error {
-	return f.recordCommand("seats of %s %s %d %t", id, a.Shape, a.Seats, a.ByPrecedence)
+func (f *Fake) ArrangeSeats(id string, layout meeting.ArrangeSeats) error {
+	return f.recordCommand("seats of %s %s %d %t", id, layout.Shape, layout.Seats, layout.ByPrecedence)
 }
 
-func (f *Fake) AssignSeat(id string, g meeting.AssignSeat) error {
-	return f.recordCommand("seat %d of %s to %s for %s", g.Seat, id, g.Person, g.ExpectedOccupant)
+func (f *Fake) AssignSeat(id string, seat meeting.AssignSeat) error {
+	return f.recordCommand("seat %d of %s to %s for %s", seat.Seat, id, seat.Person, seat.ExpectedOccupant)
 }
 
 func (f *Fake) Attendance(string) rollcall.AttendanceView { return f.AttendanceView }
@@ -225,8 +225,8 @@ func (f *Fake) CheckIn(id string) error { return f.recordCommand("here %s", id) 
 
 func (f *Fake) MarkAllPresent(id string) error { return f.recordCommand("all present %s", id) }
 
-func (f *Fake) RecordPresence(id string, who meeting.PersonID, as attendance.Presence) error {
-	return f.recordCommand("note %s %s %s", id, who, as)
+func (f *Fake) RecordPresence(id string, person meeting.PersonID, presence attendance.Presence) error {
+	return f.recordCommand("note %s %s %s", id, person, presence)
 }
 
 func (f *Fake) Projector() chair.ProjectorView { return f.ProjectorView }
@@ -249,8 +249,8 @@ func (f *Fake) WithdrawPresenterRequest(string) error { return f.recordCommand("
 
 func (f *Fake) TakePresenter(string) error { return f.recordCommand("take") }
 
-func (f *Fake) HoldFollowers(_ string, on bool) error {
-	return f.recordCommand("together %t", on)
+func (f *Fake) HoldFollowers(_ string, enabled bool) error {
+	return f.recordCommand("together %t", enabled)
 }
 
 func (f *Fake) Recall(string) error { return f.recordCommand("recall") }
@@ -264,8 +264,8 @@ func (f *Fake) TakePINResets() (out []protocol.PINReset) {
 	return out
 }
 
-func (f *Fake) SignInAs(p meeting.PersonID, pin string, shared bool) {
-	f.record("sign in %s %s %t", p, pin, shared)
+func (f *Fake) SignInAs(p meeting.PersonID, pin string, sharedDevice bool) {
+	f.record("sign in %s %s %t", p, pin, sharedDevice)
 }
 
 func (f *Fake) LastPage(string, meeting.ItemID, meeting.DocumentID) int {
@@ -297,13 +297,13 @@ func (f *Fake) Units() []string { return f.UnitNames }
 
 func (f *Fake) FindMoreMeetings() { f.record("find more") }
 
-func (f *Fake) FindMeetings(in reader.MeetingFilter, typed string) error {
-	f.MeetingSearchView.Phrase, f.MeetingSearchView.Filter = typed, in
-	return f.recordCommand("find %q in %d %q", typed, in.Year, in.Kind+in.Unit)
+func (f *Fake) FindMeetings(filter reader.MeetingFilter, query string) error {
+	f.MeetingSearchView.Phrase, f.MeetingSearchView.Filter = query, filter
+	return f.recordCommand("find %q in %d %q", query, filter.Year, filter.Kind+filter.Unit)
 }
 
-func (f *Fake) Search(_ string, in reader.SearchScope, typed string) error {
-	return f.recordCommand("search %q in %q", typed, in.Hash)
+func (f *Fake) Search(_ string, scope reader.SearchScope, query string) error {
+	return f.recordCommand("search %q in %q", query, scope.Hash)
 }
 
 func (f *Fake) OpenDocument(_ string, item meeting.ItemID, doc meeting.DocumentID, version, page int) error {
@@ -339,57 +339,57 @@ func (f *Fake) PageMapping(string, meeting.ItemID, meeting.DocumentID, int, int)
 
 func (f *Fake) ProjectorInk() annotations.InkView { return f.InkView }
 
-func (f *Fake) SetPenSettings(h annotations.PenSettings) { f.InkView.Pen = h }
+func (f *Fake) SetPenSettings(settings annotations.PenSettings) { f.InkView.Pen = settings }
 
 func (f *Fake) UndoInk(string) error { return f.recordCommand("undo") }
 
 func (f *Fake) RedoInk(string) error { return f.recordCommand("redo") }
 
-func (f *Fake) SetInkOpenToAll(_ string, on bool) error {
-	return f.recordCommand("common %t", on)
+func (f *Fake) SetInkOpenToAll(_ string, enabled bool) error {
+	return f.recordCommand("common %t", enabled)
 }
 
-func (f *Fake) LockInk(_ string, on bool) error { return f.recordCommand("lock %t", on) }
+func (f *Fake) LockInk(_ string, enabled bool) error { return f.recordCommand("lock %t", enabled) }
 
-func (f *Fake) HideInk(_ string, on bool) error { return f.recordCommand("hide %t", on) }
+func (f *Fake) HideInk(_ string, enabled bool) error { return f.recordCommand("hide %t", enabled) }
 
 func (f *Fake) ClearInk(string) error { return f.recordCommand("clear") }
 
-func (f *Fake) CopyInk(_ string, shared bool) error {
-	return f.recordCommand("copy %t", shared)
+func (f *Fake) CopyInk(_ string, toShared bool) error {
+	return f.recordCommand("copy %t", toShared)
 }
 
 func (f *Fake) MyNotes(string) []annotations.NoteRow { return f.NoteRows }
 
-func (f *Fake) MoveLaser(_ string, x, y float64, off bool) {
-	f.record("point %.0f %.0f %t", x, y, off)
+func (f *Fake) MoveLaser(_ string, x, y float64, hidden bool) {
+	f.record("point %.0f %.0f %t", x, y, hidden)
 }
 
-func (f *Fake) Download(_ string, which session.DownloadVariant, to io.WriteCloser, done func(error)) {
-	_ = to.Close()
-	done(f.recordCommand("take home %s", which))
+func (f *Fake) Download(_ string, variant session.DownloadVariant, out io.WriteCloser, done func(error)) {
+	_ = out.Close()
+	done(f.recordCommand("take home %s", variant))
 }
 
-func (f *Fake) DownloadAll(_ string, to annotations.Folder, reported func(annotations.DownloadProgress)) {
+func (f *Fake) DownloadAll(_ string, folder annotations.Folder, onProgress func(annotations.DownloadProgress)) {
 	f.Commands = append(f.Commands, "take all home")
-	f.ExportProgress, f.Folder = reported, to
+	f.ExportProgress, f.ExportFolder = onProgress, folder
 }
 
 func (f *Fake) DownloadURL(string, session.DownloadVariant) string { return "" }
 
-func (f *Fake) ShareInk(_ string, on bool) error {
-	f.InkView.Target.Shared = on
-	return f.recordCommand("share %t", on)
+func (f *Fake) ShareInk(_ string, enabled bool) error {
+	f.InkView.Target.Shared = enabled
+	return f.recordCommand("share %t", enabled)
 }
 
-func (f *Fake) AddStroke(_ string, to annotations.InkTarget, s ink.Stroke) error {
-	s.Page, s.Version = to.Page, to.Version
+func (f *Fake) AddStroke(_ string, target annotations.InkTarget, s ink.Stroke) error {
+	s.Page, s.Version = target.Page, target.Version
 	layer := &f.InkView.Private
-	if to.Shared {
+	if target.Shared {
 		layer = &f.InkView.Shared
 	}
 	if f.Err == nil {
-		*layer = layer.Apply(ink.StrokeAdded{Stroke: s}, string(f.InkView.Me), Monday)
+		*layer = layer.Apply(ink.StrokeAdded{Stroke: s}, string(f.InkView.Me), SampleMeetingTime)
 	}
 	return f.recordCommand("write %s", s.Tool)
 }
@@ -398,11 +398,11 @@ func (f *Fake) SendLiveStroke(_ string, _ annotations.InkTarget, s ink.Stroke, f
 	f.record("live %s %d+%d", s.Tool, from, len(points))
 }
 
-func (f *Fake) EraseStrokes(_ string, to annotations.InkTarget, all []annotations.EraseResult) error {
-	for _, r := range all {
-		f.InkView.Private = f.InkView.Private.Apply(ink.StrokesReplaced{IDs: []string{r.Stroke.ID}, Strokes: r.Remainder}, "", Monday)
+func (f *Fake) EraseStrokes(_ string, target annotations.InkTarget, results []annotations.EraseResult) error {
+	for _, r := range results {
+		f.InkView.Private = f.InkView.Private.Apply(ink.StrokesReplaced{IDs: []string{r.Stroke.ID}, Strokes: r.Remainder}, "", SampleMeetingTime)
 	}
-	return f.recordCommand("rub %d on page %d", len(all), to.Page)
+	return f.recordCommand("rub %d on page %d", len(results), target.Page)
 }
 
 // UseSeparateDocuments makes the fake return a separate document of 12 pages for each hash.

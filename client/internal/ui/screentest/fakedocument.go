@@ -17,10 +17,10 @@ type FakeDocument struct {
 	ContentHash    string
 	PageCount      int
 	OutlineEntries []protocol.OutlineEntry
-	Broken         bool
-	NoCopy         bool // copying is forbidden
+	FailRendering  bool
+	CopyForbidden  bool // copying is forbidden
 	PageText       protocol.PageText
-	Signed         []protocol.Signature
+	SignatureList  []protocol.Signature
 	mu             sync.Mutex
 }
 
@@ -34,14 +34,14 @@ func (p *FakeDocument) PageSize(int) (width, height float32) { return 595, 842 }
 
 func (p *FakeDocument) Outline() []protocol.OutlineEntry { return p.OutlineEntries }
 
-func (p *FakeDocument) MayCopy() bool { return !p.NoCopy }
+func (p *FakeDocument) MayCopy() bool { return !p.CopyForbidden }
 
-func (p *FakeDocument) Signatures() []protocol.Signature { return p.Signed }
+func (p *FakeDocument) Signatures() []protocol.Signature { return p.SignatureList }
 
 func (p *FakeDocument) PageImage(ctx context.Context, page, width int) (*image.RGBA, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.Broken {
+	if p.FailRendering {
 		return nil, errors.New("no network")
 	}
 	return p.render(page, width, image.Rect(0, 0, width, width*842/595)), ctx.Err()

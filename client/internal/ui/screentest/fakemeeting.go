@@ -20,7 +20,7 @@ func (f *Fake) Conclusion(string, meeting.ItemID) conclusions.View { return f.Co
 func (f *Fake) RecordConclusion(_ string, item meeting.ItemID, text string) error {
 	if f.Err == nil {
 		is := &f.ConclusionView.Item.Conclusion
-		*is = agenda.Conclusion{Number: is.Number + 1, Text: text, By: "Đỗ Thị Lan", At: Monday}
+		*is = agenda.Conclusion{Number: is.Number + 1, Text: text, By: "Đỗ Thị Lan", At: SampleMeetingTime}
 	}
 	return f.recordCommand("conclude %s: %s", item, text)
 }
@@ -29,16 +29,16 @@ func (f *Fake) ApproveConclusion(_ string, item meeting.ItemID, number int) erro
 	return f.recordCommand("approve %d of %s", number, item)
 }
 
-func (f *Fake) ShowConclusion(_ string, on bool) error {
-	return f.recordCommand("show conclusion %t", on)
+func (f *Fake) ShowConclusion(_ string, enabled bool) error {
+	return f.recordCommand("show conclusion %t", enabled)
 }
 
 func (f *Fake) Floor(string) speakers.FloorView { return f.FloorView }
 
 func (f *Fake) FloorPeople(string) []device.PersonRow { return SamplePeople()[:4] }
 
-func (f *Fake) RequestFloor(_ string, who meeting.PersonID, kind floor.Kind) error {
-	return f.recordCommand("speak %s%s", who, kind)
+func (f *Fake) RequestFloor(_ string, person meeting.PersonID, kind floor.Kind) error {
+	return f.recordCommand("speak %s%s", person, kind)
 }
 
 func (f *Fake) WithdrawFloorRequest(string, meeting.PersonID) error {
@@ -59,11 +59,11 @@ func (f *Fake) WithdrawQuestion(_ string, q floor.QuestionID) error {
 	return f.recordCommand("withdraw question %s", q)
 }
 
-func (f *Fake) NotesTaken(_ string, of meeting.ItemID, limit int) minutes.View {
+func (f *Fake) NotesTaken(_ string, item meeting.ItemID, limit int) minutes.View {
 	out := f.MinutesView
 	out.Total = len(out.Rows)
 	out.Rows = slices.Clone(out.Rows[:min(limit, len(out.Rows))])
-	if of != "" {
+	if item != "" {
 		out.Target = f.NoteTargets("")[0]
 	}
 	return out
@@ -73,15 +73,15 @@ func (f *Fake) NoteTargets(string) []minutes.NoteTarget {
 	return []minutes.NoteTarget{{ID: "i1", Number: "1", Title: "Báo cáo tình hình kinh tế - xã hội tháng 11", Notes: 2}, {ID: "i2", Number: "2", Title: "Kế hoạch đầu tư công năm 2027", Running: true, Notes: 14}}
 }
 
-func (f *Fake) UpdateNoteDraft(_ string, of meeting.ItemID, text string) {
-	f.record("writing %q %s", of, text)
+func (f *Fake) UpdateNoteDraft(_ string, item meeting.ItemID, text string) {
+	f.record("writing %q %s", item, text)
 }
 
-func (f *Fake) TakeNote(_ string, of meeting.ItemID, text string) error {
+func (f *Fake) TakeNote(_ string, item meeting.ItemID, text string) error {
 	if f.Err == nil {
 		f.MinutesView.Rows = slices.Insert(f.MinutesView.Rows, 0, minutes.Row{ID: "new", Item: "i2", Number: "2", Text: text, At: time.Date(2026, 11, 23, 9, 41, 0, 0, time.Local)})
 	}
-	return f.recordCommand("take %q %s", of, text)
+	return f.recordCommand("take %q %s", item, text)
 }
 
 func (f *Fake) EditNote(_ string, r minutes.Row, text string) error {
@@ -102,8 +102,8 @@ func (f *Fake) RequestAssistance(_ string, kind secretariat.ServiceKind, text st
 	return f.recordCommand("call %s %s", kind, text)
 }
 
-func (f *Fake) SetRequestState(_ string, call secretariat.ServiceRequestID, to secretariat.ServiceState) error {
-	return f.recordCommand("mark %s %s", call, to)
+func (f *Fake) SetRequestState(_ string, call secretariat.ServiceRequestID, state secretariat.ServiceState) error {
+	return f.recordCommand("mark %s %s", call, state)
 }
 
 func (f *Fake) SendAnnouncement(_ string, item meeting.ItemID, to meeting.PersonID, text string) error {

@@ -21,17 +21,17 @@ func (f *Fake) Subtasks(id task.ID) []tasks.Row {
 
 // SubtaskAssignOptions excludes the assigner and the user.
 func (f *Fake) SubtaskAssignOptions(task.ID) tasks.AssignOptions {
-	no := func(p device.PersonRow) bool { return p.ID == "khoi" || p.ID == Hoa.ID || p.IsProjector }
+	no := func(p device.PersonRow) bool { return p.ID == "khoi" || p.ID == SampleUser.ID || p.IsProjector }
 	return tasks.AssignOptions{CanAssign: true, InOwnName: true, People: slices.DeleteFunc(SamplePeople(), no), Recent: SamplePeople()[2:3]}
 }
 
-func (f *Fake) NewSubtask(whole task.ID) tasks.Draft {
-	r, _ := f.Task(whole)
-	return tasks.Draft{Parent: whole, Due: r.Due}
+func (f *Fake) NewSubtask(parent task.ID) tasks.Draft {
+	r, _ := f.Task(parent)
+	return tasks.Draft{Parent: parent, Due: r.Due}
 }
 
-func (f *Fake) AmendTask(id task.ID, what string, helpers []meeting.PersonID) error {
-	return f.recordCommand("amend %s: %s, %s", id, what, helpers)
+func (f *Fake) AmendTask(id task.ID, description string, helpers []meeting.PersonID) error {
+	return f.recordCommand("amend %s: %s, %s", id, description, helpers)
 }
 
 func (f *Fake) SetTaskReminders(id task.ID, rules *task.ReminderRules) error {
@@ -44,9 +44,9 @@ func (f *Fake) SetTaskReminders(id task.ID, rules *task.ReminderRules) error {
 	return err
 }
 
-func (f *Fake) TaskReport(form string, look session.TaskFilter, done func([]byte, error)) {
-	f.record("tasks as %s, over: %t", form, look.IncludeFinished)
-	done([]byte(form), f.Err)
+func (f *Fake) TaskReport(format string, filter session.TaskFilter, done func([]byte, error)) {
+	f.record("tasks as %s, over: %t", format, filter.IncludeFinished)
+	done([]byte(format), f.Err)
 }
 
 func (f *Fake) TaskStatistics(_ session.TaskFilter, done func([]task.Stats, error)) {
@@ -59,8 +59,8 @@ func (f *Fake) TaskStatistics(_ session.TaskFilter, done func([]task.Stats, erro
 
 func (f *Fake) TaskCalendar(renew bool, done func(address string, err error)) {
 	if renew && f.Err == nil {
-		f.renewed++
-		f.CalendarURL = fmt.Sprintf("https://192.168.1.10:8443/v1/calendars/0193a5c2-7d1e-7c3a-9b54-3f1f6a2f0c11/%d7QXN2K4MZP5RTVW6YABCDEFGH", f.renewed)
+		f.renewCount++
+		f.CalendarURL = fmt.Sprintf("https://192.168.1.10:8443/v1/calendars/0193a5c2-7d1e-7c3a-9b54-3f1f6a2f0c11/%d7QXN2K4MZP5RTVW6YABCDEFGH", f.renewCount)
 	}
 	done(f.CalendarURL, f.Err)
 }
@@ -74,19 +74,19 @@ func (f *Fake) RevokeTaskCalendar(done func(error)) {
 
 // FakeTasks holds the task data of a fake.
 type FakeTasks struct {
-	TaskBoard      tasks.Board
-	MayAssign      bool
-	Suggested      []tasks.Draft // parsed from the conclusion
-	AssignedDrafts []tasks.Draft
-	History        []tasks.HistoryEntry
-	Attachments    tasks.Attachments
-	Alerts         tasks.Alerts
-	Query          tasks.Query
-	QueuedSend     func([]task.File) error // the step that waits for its uploads
-	Origin         tasks.Origin
-	// calendar is the feed URL; renewed counts how often it was replaced.
+	TaskBoard       tasks.Board
+	MayAssign       bool
+	SuggestedDrafts []tasks.Draft // parsed from the conclusion
+	AssignedDrafts  []tasks.Draft
+	History         []tasks.HistoryEntry
+	Attachments     tasks.Attachments
+	Alerts          tasks.Alerts
+	Query           tasks.Query
+	QueuedSend      func([]task.File) error // the step that waits for its uploads
+	Origin          tasks.Origin
+	// CalendarURL is the feed URL; renewCount counts how often it was replaced.
 	CalendarURL string
-	renewed     int
+	renewCount  int
 }
 
 func (f *Fake) Board() tasks.Board { return f.TaskBoard }
@@ -97,9 +97,9 @@ func (f *Fake) TakeTaskAlerts() tasks.Alerts {
 	return w
 }
 
-func (f *Fake) AssignedTasks(in tasks.Query) []tasks.Group {
-	f.Query = in
-	if in.GroupBy == tasks.ByUnit {
+func (f *Fake) AssignedTasks(query tasks.Query) []tasks.Group {
+	f.Query = query
+	if query.GroupBy == tasks.ByUnit {
 		return []tasks.Group{{Name: "Sở Tài chính", Rows: f.TaskBoard.Assigned, Late: 1}}
 	}
 	return []tasks.Group{{Rows: f.TaskBoard.Assigned}}
@@ -138,43 +138,43 @@ func (f *Fake) TaskAssignOptions() tasks.AssignOptions {
 }
 
 func (f *Fake) TaskMonthCalendar(month time.Time) tasks.MonthCalendar {
-	d := tasks.MonthCalendar{Today: Monday.Format(time.DateOnly)}
+	d := tasks.MonthCalendar{Today: SampleMeetingTime.Format(time.DateOnly)}
 	for day := month; !month.IsZero() && day.Month() == month.Month(); day = day.AddDate(0, 0, 1) {
 		d.DaysOff = append(d.DaysOff, day.Weekday() == time.Saturday || day.Weekday() == time.Sunday)
 	}
 	return d
 }
 
-func (f *Fake) AssignTask(w tasks.Draft) (task.ID, error) {
-	f.AssignedDrafts = append(f.AssignedDrafts, w)
+func (f *Fake) AssignTask(draft tasks.Draft) (task.ID, error) {
+	f.AssignedDrafts = append(f.AssignedDrafts, draft)
 	return "t", f.Err
 }
 
 // ParseTaskSentence recognizes one name and one date.
-func (f *Fake) ParseTaskSentence(sentence string, _ task.Source) (lead meeting.PersonID, helpers []meeting.PersonID, due string) {
+func (f *Fake) ParseTaskSentence(sentence string, _ task.Source) (assignee meeting.PersonID, helpers []meeting.PersonID, dueDate string) {
 	if strings.Contains(sentence, "Sở Tài chính") {
-		lead = "ha"
+		assignee = "ha"
 	}
 	if strings.Contains(sentence, "15/12") {
-		due = "2026-12-15"
+		dueDate = "2026-12-15"
 	}
-	return lead, nil, due
+	return assignee, nil, dueDate
 }
 
 func (f *Fake) SuggestConclusionTasks(string, meeting.ItemID) []tasks.Draft {
-	return f.Suggested
+	return f.SuggestedDrafts
 }
 
 func (f *Fake) NewConclusionTask(id string, item meeting.ItemID) tasks.Draft {
 	return tasks.Draft{Assigner: "khoi", Source: task.Source{Meeting: id, Item: item, Conclusion: 2}}
 }
 
-func (f *Fake) AttachToStep(_ string, x admin.File) {
-	f.Attachments.Files = append(f.Attachments.Files, admin.Upload{ID: x.Name, Name: x.Name, Bytes: 4_000_000, Sent: 2_000_000, Stage: admin.UploadSending})
+func (f *Fake) AttachToStep(_ string, file admin.File) {
+	f.Attachments.Files = append(f.Attachments.Files, admin.Upload{ID: file.Name, Name: file.Name, Bytes: 4_000_000, Sent: 2_000_000, Stage: admin.UploadSending})
 }
 
-func (f *Fake) DetachFromStep(_, upload string) {
-	f.Attachments.Files = slices.DeleteFunc(f.Attachments.Files, func(u admin.Upload) bool { return u.ID == upload })
+func (f *Fake) DetachFromStep(_, uploadID string) {
+	f.Attachments.Files = slices.DeleteFunc(f.Attachments.Files, func(u admin.Upload) bool { return u.ID == uploadID })
 }
 
 func (f *Fake) StepAttachments(string) tasks.Attachments {
@@ -203,16 +203,16 @@ func (f *Fake) AnswerOnTask(id task.ID, text string) error {
 	return f.recordCommand("answer on %s: %s", id, text)
 }
 
-func (f *Fake) SetTaskDue(id task.ID, due, text string) error {
-	return f.recordCommand("due of %s: %s, %s", id, due, text)
+func (f *Fake) SetTaskDue(id task.ID, dueDate, text string) error {
+	return f.recordCommand("due of %s: %s, %s", id, dueDate, text)
 }
 
 func (f *Fake) ReassignTask(id task.ID, to meeting.PersonID, text string) error {
 	return f.recordCommand("pass %s on to %s: %s", id, to, text)
 }
 
-func (f *Fake) DeclineTaskRequest(id task.ID, wish task.StepID, text string) error {
-	return f.recordCommand("decline %s of %s: %s", wish, id, text)
+func (f *Fake) DeclineTaskRequest(id task.ID, request task.StepID, text string) error {
+	return f.recordCommand("decline %s of %s: %s", request, id, text)
 }
 
 func (f *Fake) SubmitTaskResult(id task.ID, text string, files ...task.File) error {

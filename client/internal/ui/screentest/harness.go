@@ -36,10 +36,10 @@ type Harness struct {
 	// Areas holds a pointer to the App and to each of its areas; see AreaOf.
 	Areas []any
 	// Shortcuts to the screens from which many tests start.
-	OpenAgenda, OpenReader func(meeting string)
+	OpenAgenda, OpenReader func(meetingID string)
 	OpenSettings           func()
 
-	queue chan func()
+	mainQueue chan func()
 }
 
 // New starts the application in a window of the given size and closes it when the test ends.
@@ -52,7 +52,7 @@ func New(t *testing.T, f *Fake, o shell.Options, size fyne.Size) *Harness {
 	w.SetPadded(false)
 	w.Resize(size)
 	s := Attach(f, w, o)
-	s.T, s.queue = t, queue
+	s.T, s.mainQueue = t, queue
 	t.Cleanup(func() {
 		s.Close()
 		restore()
@@ -90,8 +90,8 @@ func (s *Harness) AssertScreenshot(name string) {
 // TopType returns the type of the top view, such as "*agendascreen.itemPage", for tests outside its package.
 func (s *Harness) TopType() string { return fmt.Sprintf("%T", s.Top()) }
 
-// Drawn returns the object that the top view drew last.
-func (s *Harness) Drawn() fyne.CanvasObject {
+// DrawnObject returns the object that the top view drew last.
+func (s *Harness) DrawnObject() fyne.CanvasObject {
 	o := s.Window.Content()
 	for range 3 { // the layers, the ballot layout, the content
 		o = o.(*fyne.Container).Objects[0]
@@ -118,10 +118,10 @@ func (s *Harness) TypeText(text string) {
 }
 
 // TapIcon taps the icon button with the given label and reports whether it exists.
-func (s *Harness) TapIcon(word string) bool {
-	for _, b := range LaidOut[*widget.IconButton](s) {
+func (s *Harness) TapIcon(label string) bool {
+	for _, b := range FindAll[*widget.IconButton](s) {
 		for _, o := range test.WidgetRenderer(b).Objects() {
-			if text, ok := o.(*widget.Text); ok && text.Text() == word {
+			if text, ok := o.(*widget.Text); ok && text.Text() == label {
 				b.Tapped(nil)
 				return true
 			}
@@ -130,8 +130,8 @@ func (s *Harness) TapIcon(word string) bool {
 	return false
 }
 
-// LaidOut returns all objects of type T in the window.
-func LaidOut[T fyne.CanvasObject](s *Harness) []T {
+// FindAll returns all objects of type T in the window.
+func FindAll[T fyne.CanvasObject](s *Harness) []T {
 	var out []T
 	for _, o := range test.LaidOutObjects(s.Window.Canvas().Content()) {
 		if x, ok := o.(T); ok {
@@ -142,9 +142,9 @@ func LaidOut[T fyne.CanvasObject](s *Harness) []T {
 }
 
 // HasIconButton reports whether an icon button with the given label is visible.
-func (s *Harness) HasIconButton(word string) bool {
+func (s *Harness) HasIconButton(label string) bool {
 	return slices.ContainsFunc(uitest.VisibleElements(s.Window.Canvas()), func(t uitest.Element) bool {
-		return t.Kind == "widget.IconButton" && t.Text == word
+		return t.Kind == "widget.IconButton" && t.Text == label
 	})
 }
 
@@ -152,13 +152,13 @@ func (s *Harness) HasIconButton(word string) bool {
 // one.
 func (s *Harness) RunPending(wait time.Duration) bool {
 	select {
-	case f := <-s.queue:
+	case f := <-s.mainQueue:
 		f()
 		return true
 	default:
 	}
 	select {
-	case f := <-s.queue:
+	case f := <-s.mainQueue:
 		f()
 		return true
 	case <-time.After(wait):
@@ -166,7 +166,7 @@ func (s *Harness) RunPending(wait time.Duration) bool {
 	}
 }
 
-func (s *Harness) HasCommand(what string) bool { return slices.Contains(s.Fake.Commands, what) }
+func (s *Harness) HasCommand(command string) bool { return slices.Contains(s.Fake.Commands, command) }
 
 // Tap taps the button or card with the given label.
 func (s *Harness) Tap(label string) {
@@ -213,16 +213,16 @@ func (s *Harness) PressKey(name fyne.KeyName) {
 	s.Window.Canvas().OnTypedKey()(&fyne.KeyEvent{Name: name})
 }
 
-func (s *Harness) ExpectCommands(did ...string) {
+func (s *Harness) ExpectCommands(want ...string) {
 	s.T.Helper()
-	if !slices.Equal(s.Fake.Commands, did) {
-		s.T.Errorf("commands = %q, want %q", s.Fake.Commands, did)
+	if !slices.Equal(s.Fake.Commands, want) {
+		s.T.Errorf("commands = %q, want %q", s.Fake.Commands, want)
 	}
 	s.Fake.Commands = nil
 }
 
-// Drain runs all queued main-goroutine work, so that server responses are shown.
-func (s *Harness) Drain() {
+// RunQueuedWork runs all queued main-goroutine work, so that server responses are shown.
+func (s *Harness) RunQueuedWork() {
 	for s.RunPending(0) {
 	}
 }

@@ -14,20 +14,22 @@ import (
 
 // LeftHandOptions returns options with left-handed mode enabled.
 func LeftHandOptions() shell.Options {
-	o := ViOptions(1)
+	o := VietnameseOptions(1)
 	o.Preferences.LeftHand = true
 	return o
 }
 
 // FakeBallotOverlay is a ballot overlay that records the votes opened.
 type FakeBallotOverlay struct {
-	Opened []string
-	Unsent bool
+	OpenedVotes []string
+	HasUnsent   bool
 }
 
 func (*FakeBallotOverlay) Object() fyne.CanvasObject { return widget.Column(0) }
 
-func (o *FakeBallotOverlay) Open(at agenda.VoteRef) { o.Opened = append(o.Opened, string(at.Vote)) }
+func (o *FakeBallotOverlay) Open(vote agenda.VoteRef) {
+	o.OpenedVotes = append(o.OpenedVotes, string(vote.Vote))
+}
 
 func (*FakeBallotOverlay) Refresh() {}
 
@@ -37,7 +39,7 @@ func (*FakeBallotOverlay) IsModal() bool { return false }
 
 func (*FakeBallotOverlay) Back() bool { return false }
 
-func (o *FakeBallotOverlay) HasUnsentInput() bool { return o.Unsent }
+func (o *FakeBallotOverlay) HasUnsentInput() bool { return o.HasUnsent }
 
 func (*FakeBallotOverlay) Close() {}
 
@@ -63,11 +65,11 @@ var (
 	ProjectorSize = fyne.NewSize(1280, 720)
 )
 
-func ViOptions(scale float32) shell.Options {
+func VietnameseOptions(scale float32) shell.Options {
 	return shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: scale}, PickFiles: StubPickFiles, Consoles: StubConsoles}
 }
 
-func EnOptions(mode theme.Mode) shell.Options {
+func EnglishOptions(mode theme.Mode) shell.Options {
 	return shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: mode, Scale: 1}, PickFiles: StubPickFiles, Consoles: StubConsoles}
 }
 
@@ -76,6 +78,6 @@ func StubPickFiles(fyne.Window, func([]admin.File)) {}
 
 // StubConsoles makes the consoles available. Their content is tested in their own packages.
 var StubConsoles = shell.Consoles{
-	Chair: func(string, fyne.Window, shell.Navigation) shell.Console { return nil },
-	Desk:  func(string, fyne.Window, shell.Navigation) shell.Console { return nil },
+	Chair:     func(string, fyne.Window, shell.Navigation) shell.Console { return nil },
+	Secretary: func(string, fyne.Window, shell.Navigation) shell.Console { return nil },
 }

@@ -14,15 +14,15 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Monday is the time of the sample meeting.
-var Monday = time.Date(2026, 11, 23, 8, 30, 0, 0, time.Local)
+// SampleMeetingTime is the time of the sample meeting.
+var SampleMeetingTime = time.Date(2026, 11, 23, 8, 30, 0, 0, time.Local)
 
-// Hoa is the signed-in user of SignedInFake.
-var Hoa = device.PersonRow{ID: "hoa", Name: "Đặng Thị Hòa", Position: "Phó Chủ tịch UBND tỉnh", Unit: "Ủy ban nhân dân tỉnh"}
+// SampleUser is the signed-in user of SignedInFake.
+var SampleUser = device.PersonRow{ID: "hoa", Name: "Đặng Thị Hòa", Position: "Phó Chủ tịch UBND tỉnh", Unit: "Ủy ban nhân dân tỉnh"}
 
 func SamplePeople() []device.PersonRow {
 	return []device.PersonRow{
-		{ID: "khoi", Name: "Trần Minh Khôi", Position: "Chủ tịch UBND tỉnh"}, Hoa,
+		{ID: "khoi", Name: "Trần Minh Khôi", Position: "Chủ tịch UBND tỉnh"}, SampleUser,
 		{ID: "ha", Name: "Lê Thu Hà", Position: "Giám đốc Sở Tài chính", Unit: "Sở Tài chính"},
 		{ID: "nam", Name: "Nguyễn Hoài Nam", Position: "Chánh Văn phòng", Unit: "Văn phòng UBND tỉnh", IsAdmin: true},
 		{ID: "big", Name: "Màn hình chung", IsProjector: true},
@@ -42,13 +42,13 @@ func SampleSignIn() device.SignInView {
 }
 
 func SampleMeetings() agenda.MeetingsView {
-	return agenda.MeetingsView{Status: agenda.Status{ConnState: session.Live}, Me: Hoa, Loaded: true, CanCreate: true,
+	return agenda.MeetingsView{Status: agenda.Status{ConnState: session.Live}, Me: SampleUser, Loaded: true, CanCreate: true,
 		Running: []agenda.MeetingRow{{ID: "m", Title: "Phiên họp thường kỳ tháng 11 năm 2026", Place: "Phòng họp A", Phase: meeting.Open, PhaseKey: "meetings.open",
-			Starts: Monday.Add(-30 * time.Minute), Ends: Monday.Add(3 * time.Hour), Roles: []meeting.Role{meeting.Chair}}},
+			Starts: SampleMeetingTime.Add(-30 * time.Minute), Ends: SampleMeetingTime.Add(3 * time.Hour), Roles: []meeting.Role{meeting.Chair}}},
 		Coming: []agenda.MeetingRow{
-			{ID: "n", Title: "Phiên họp chuyên đề về chuyển đổi số và cải cách thủ tục hành chính", Phase: meeting.Published, PhaseKey: "meetings.published", Starts: Monday.Add(48 * time.Hour), Ends: Monday.Add(51 * time.Hour)},
+			{ID: "n", Title: "Phiên họp chuyên đề về chuyển đổi số và cải cách thủ tục hành chính", Phase: meeting.Published, PhaseKey: "meetings.published", Starts: SampleMeetingTime.Add(48 * time.Hour), Ends: SampleMeetingTime.Add(51 * time.Hour)},
 			{ID: "d", Title: "Phiên họp thường kỳ tháng 12", Phase: meeting.Draft, PhaseKey: "meetings.draft", Roles: []meeting.Role{meeting.Secretary}}},
-		Past: []agenda.MeetingRow{{ID: "o", Title: "Phiên họp thường kỳ tháng 10 năm 2026", Phase: meeting.Closed, PhaseKey: "meetings.closed", Starts: Monday.Add(-28 * 24 * time.Hour)}},
+		Past: []agenda.MeetingRow{{ID: "o", Title: "Phiên họp thường kỳ tháng 10 năm 2026", Phase: meeting.Closed, PhaseKey: "meetings.closed", Starts: SampleMeetingTime.Add(-28 * 24 * time.Hour)}},
 	}
 }
 
@@ -68,8 +68,8 @@ func SampleMeeting() agenda.MeetingView {
 	readable := func(r agenda.ItemRow) agenda.ItemRow { r.Readable = true; return r }
 	return agenda.MeetingView{Status: agenda.Status{ConnState: session.Live, Documents: 5, Ready: 3}, ID: "m", Exists: true,
 		Title: "Phiên họp thường kỳ tháng 11 năm 2026", Place: "Phòng họp A", Phase: meeting.Open, PhaseKey: "meetings.open",
-		Starts: Monday.Add(-30 * time.Minute), Ends: Monday.Add(3 * time.Hour), Presiding: "Trần Minh Khôi", Current: "i2", Now: Monday, IsChair: true, IsSecretary: true,
-		Me: meeting.Participant{Person: "hoa", Name: Hoa.Name, Roles: []meeting.Role{meeting.Chair}},
+		Starts: SampleMeetingTime.Add(-30 * time.Minute), Ends: SampleMeetingTime.Add(3 * time.Hour), Presiding: "Trần Minh Khôi", Current: "i2", Now: SampleMeetingTime, IsChair: true, IsSecretary: true,
+		Me: meeting.Participant{Person: "hoa", Name: SampleUser.Name, Roles: []meeting.Role{meeting.Chair}},
 		Items: []agenda.ItemRow{
 			readable(agenda.ItemRow{ID: "i1", Number: "1", Title: "Báo cáo tình hình kinh tế - xã hội tháng 11", Unit: "Sở Tài chính", State: meeting.Done, StateKey: "agenda.done", Planned: 40 * time.Minute, Used: 42 * time.Minute, Documents: SampleDocuments("i1")[:1]}),
 			readable(agenda.ItemRow{ID: "i2", Number: "2", Title: "Dự toán ngân sách nhà nước năm 2027", Unit: "Sở Tài chính", Reporter: "Lê Thu Hà", State: meeting.Running, StateKey: "agenda.running", Current: true, Planned: 30 * time.Minute, Used: 34 * time.Minute, Overtime: true, Documents: SampleDocuments("i2")}),
@@ -96,7 +96,7 @@ func SampleProjector() chair.ProjectorView {
 	item := SampleMeeting().Items[1]
 	return chair.ProjectorView{Status: agenda.Status{ConnState: session.Live}, Room: "Phòng họp A - Trụ sở Ủy ban nhân dân", KeyCode: "KH7Q-2M4T-XW9P", JoinURL: "https://192.168.1.10:8443",
 		JoinLink: "https://192.168.1.10:8443/join?k=KH7Q2M4TXW9P", Meeting: "m", Title: "Phiên họp thường kỳ tháng 11 năm 2026", Phase: meeting.Open, PhaseKey: "meetings.open",
-		Item: item, Position: SamplePresenting().Position, Document: item.Documents[0], Hash: "h1", Page: 6, Pages: 27, Presenter: "Lê Thu Hà", Now: Monday}
+		Item: item, Position: SamplePresenting().Position, Document: item.Documents[0], Hash: "h1", Page: 6, Pages: 27, Presenter: "Lê Thu Hà", Now: SampleMeetingTime}
 }
 
 func SignedInFake() *Fake {

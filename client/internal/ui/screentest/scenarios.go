@@ -23,15 +23,15 @@ import (
 )
 
 // FakeWithAttendance returns a fake in which some people have checked in.
-func FakeWithAttendance(note bool) *Fake {
+func FakeWithAttendance(asSecretary bool) *Fake {
 	f := SignedInFake()
 	at := func(h, m int) time.Time { return time.Date(2026, 11, 23, h, m, 0, 0, time.Local) }
 	row := func(id, name, position string, as attendance.Presence, since time.Time) rollcall.Attendee {
 		return rollcall.Attendee{PersonRow: device.PersonRow{ID: meeting.PersonID(id), Name: name, Position: position}, Member: true, Presence: as, Since: since}
 	}
-	f.MeetingView.Phase, f.MeetingView.IsSecretary, f.MeetingView.IsChair = meeting.Published, note, false
+	f.MeetingView.Phase, f.MeetingView.IsSecretary, f.MeetingView.IsChair = meeting.Published, asSecretary, false
 	f.MeetingView.CheckIn = agenda.CheckIn{CanCheckIn: true}
-	f.AttendanceView = rollcall.AttendanceView{Exists: true, Title: f.MeetingView.Title, CanRecord: note, StandIns: 1, Others: 4,
+	f.AttendanceView = rollcall.AttendanceView{Exists: true, Title: f.MeetingView.Title, CanRecord: asSecretary, StandIns: 1, Others: 4,
 		Quorum: rollcall.Quorum{Quorum: attendance.Quorum{Members: 19, Present: 11, Needed: 13}, Source: "Quy chế làm việc (Quyết định số 12/2026/QĐ-UBND)"},
 		Rows: []rollcall.Attendee{
 			row("minh", "Nguyễn Văn Minh", "Chủ tịch Ủy ban nhân dân", attendance.Present, at(7, 52)),
@@ -47,8 +47,8 @@ func FakeWithAttendance(note bool) *Fake {
 }
 
 func SampleVersions() []reader.VersionRow {
-	return []reader.VersionRow{{Number: 1, Hash: "v1", Pages: 10, At: Monday.AddDate(0, 0, -9)}, {Number: 2, Hash: "v2", Pages: 12, At: Monday.AddDate(0, 0, -4)},
-		{Number: 3, Hash: "v3", Pages: 12, At: Monday}}
+	return []reader.VersionRow{{Number: 1, Hash: "v1", Pages: 10, At: SampleMeetingTime.AddDate(0, 0, -9)}, {Number: 2, Hash: "v2", Pages: 12, At: SampleMeetingTime.AddDate(0, 0, -4)},
+		{Number: 3, Hash: "v3", Pages: 12, At: SampleMeetingTime}}
 }
 
 const SampleConclusion = "Ủy ban nhân dân thống nhất nội dung Tờ trình 112 về kế hoạch đầu tư công năm 2027, với tổng mức 1.250 tỷ đồng.\n" +
@@ -61,7 +61,7 @@ func FakeWithConclusion(text string) *Fake {
 	row.Votes = []agenda.ItemVote{{VoteRef: agenda.VoteRef{Meeting: "m", Item: row.ID, Vote: "v"}, Announced: true,
 		Question: "Thông qua nội dung trình Hội đồng nhân dân về kế hoạch đầu tư công", Sentence: poll.Literal("Có 17/19 thành viên tán thành, đạt quá nửa tổng số thành viên Ủy ban nhân dân")}}
 	if text != "" {
-		row.Conclusion = agenda.Conclusion{Number: 2, Text: text, By: "Đỗ Thị Lan", At: Monday}
+		row.Conclusion = agenda.Conclusion{Number: 2, Text: text, By: "Đỗ Thị Lan", At: SampleMeetingTime}
 	}
 	f.ConclusionView = conclusions.View{Visible: true, CanWrite: true, Item: row, Speakers: []device.PersonRow{
 		{ID: "an", Name: "Trần Thị An", Position: "Giám đốc Sở Tài chính"}, {ID: "binh", Name: "Lê Quốc Bình", Position: "Giám đốc Sở Xây dựng"}}}
@@ -127,7 +127,7 @@ func FakeWithManyMeetings() *Fake {
 	f.UnitNames = []string{"Sở Tài chính", "Sở Xây dựng", "Văn phòng Ủy ban nhân dân"}
 	for i := range 50 {
 		m := agenda.MeetingRow{ID: fmt.Sprint("o", i), Title: fmt.Sprintf("Phiên họp thường kỳ lần thứ %d", 50-i), Kind: "Phiên họp thường kỳ", Place: "Phòng họp A",
-			Phase: meeting.Closed, PhaseKey: "meetings.closed", Starts: Monday.AddDate(0, 0, -14*(i+1))}
+			Phase: meeting.Closed, PhaseKey: "meetings.closed", Starts: SampleMeetingTime.AddDate(0, 0, -14*(i+1))}
 		if i%5 == 2 {
 			m.Title, m.Kind = "Họp chuyên đề về giải phóng mặt bằng", "Họp chuyên đề"
 		}
@@ -169,13 +169,13 @@ func FakeTakingMinutes() *Fake {
 	return f
 }
 
-// FakeWithCalls returns a fake with two service calls. If serve is true, the user is a secretary.
-func FakeWithCalls(serve bool) *Fake {
+// FakeWithServiceCalls returns a fake with two service calls. If asSecretary is true, the user is a secretary.
+func FakeWithServiceCalls(asSecretary bool) *Fake {
 	f := SignedInFake()
-	f.MeetingView.IsChair, f.MeetingView.IsSecretary = false, serve
+	f.MeetingView.IsChair, f.MeetingView.IsSecretary = false, asSecretary
 	at := func(m int) time.Time { return time.Date(2026, 11, 23, 9, m, 0, 0, time.Local) }
 	f.RequestsView = requests.View{CanRequest: true, Mine: []secretariat.ServiceRequest{{ID: "c0", Kind: secretariat.Water, Since: at(40), State: secretariat.Seen}}}
-	if serve {
+	if asSecretary {
 		f.RequestsView = requests.View{CanRequest: true, CanHandle: true, CanAnnounce: true, Item: "i2", Waiting: []requests.Request{
 			{ServiceRequest: secretariat.ServiceRequest{ID: "c1", Kind: secretariat.Water, Since: at(40)}, Who: device.PersonRow{ID: "an", Name: "Trần Thị An", Position: "Phó Chủ tịch Ủy ban nhân dân"}, Seat: 2},
 			{ServiceRequest: secretariat.ServiceRequest{ID: "c2", Kind: secretariat.Question, Since: at(41), State: secretariat.Seen, Text: "Phụ lục 3 của nội dung 5 ở đâu?"}, Who: device.PersonRow{ID: "binh", Name: "Lê Quốc Bình", Position: "Giám đốc Sở Tài chính"}, Seat: 7},
@@ -232,17 +232,17 @@ func FakeWithNews() *Fake {
 func FakeWithSubmissions() *Fake {
 	f := SignedInFake()
 	f.MeetingsView.Running, f.MeetingsView.Coming, f.MeetingsView.CanCreate = nil, f.MeetingsView.Coming[:1], false
-	starts := Monday.AddDate(0, 0, 28)
+	starts := SampleMeetingTime.AddDate(0, 0, 28)
 	f.Submissions = []admin.SubmissionDueRow{
 		{Late: true, SubmissionRequest: protocol.SubmissionRequest{Meeting: "x", Item: "i4", Title: "Đề án chuyển đổi số giai đoạn 2027 - 2030", MeetingTitle: "Phiên họp thường kỳ tháng 12", Starts: starts,
-			Due: "2026-12-16", Awaited: true, Reminded: Monday, Submissions: []protocol.Submission{{ID: "h1", Name: "Đề án.docx", Pages: 31, At: Monday, State: "returned", Text: "Thiếu phụ lục 2"}}}},
+			Due: "2026-12-16", Awaited: true, Reminded: SampleMeetingTime, Submissions: []protocol.Submission{{ID: "h1", Name: "Đề án.docx", Pages: 31, At: SampleMeetingTime, State: "returned", Text: "Thiếu phụ lục 2"}}}},
 		{SubmissionRequest: protocol.SubmissionRequest{Meeting: "x", Item: "i5", Title: "Kế hoạch đầu tư công năm 2027", MeetingTitle: "Phiên họp thường kỳ tháng 12", Starts: starts,
-			Due: "2026-12-17", Submissions: []protocol.Submission{{ID: "h2", Name: "Tờ trình 112.docx", Pages: 12, At: Monday}, {ID: "h3", Name: "Phụ lục 1.xlsx", Pages: 4, At: Monday, State: "accepted"}}}},
+			Due: "2026-12-17", Submissions: []protocol.Submission{{ID: "h2", Name: "Tờ trình 112.docx", Pages: 12, At: SampleMeetingTime}, {ID: "h3", Name: "Phụ lục 1.xlsx", Pages: 4, At: SampleMeetingTime, State: "accepted"}}}},
 	}
 	return f
 }
 
-// SampleTaskStats covers two years.
+// SampleTaskStats holds task statistics for two years.
 var SampleTaskStats = []task.Stats{
 	{Unit: "", Month: "2026-11", Open: 1},
 	{Unit: "Sở Nông nghiệp và Môi trường", Month: "2025-12", InTime: 9, Late: 1},
@@ -267,7 +267,7 @@ func SampleToRead() agenda.ToReadView {
 		e.Kind, e.Document, e.Duty = k, d, duty
 		return e
 	}
-	now, later := e("m", title, "2", Monday), e("n", next, "1", Monday.Add(48*time.Hour))
+	now, later := e("m", title, "2", SampleMeetingTime), e("n", next, "1", SampleMeetingTime.Add(48*time.Hour))
 	moved := of(later, agenda.UpdateSchedule, agenda.DocumentRow{}, "")
 	moved.Item, moved.Number = "", ""
 	return agenda.ToReadView{

@@ -11,12 +11,12 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Area opens the screens of this package and holds what they depend on. Each screen embeds it.
+// Area opens the screens of this package and holds their dependencies. Each screen embeds the Area.
 type Area struct {
 	Shell *shell.Shell
 	Services
 
-	// Links to other areas, set by package app.
+	// These callbacks lead to the screens of other packages. Package app sets them.
 	OpenServerConsole func() // nil if that console is not available
 }
 
@@ -45,7 +45,7 @@ type AgendaService interface {
 
 // AccountService is the part of admin.RoomService that this package uses.
 type AccountService interface {
-	SetPIN(person meeting.PersonID, old, pin string, done func(error))
+	SetPIN(person meeting.PersonID, oldPIN, pin string, done func(error))
 }
 
 // VoteService is the part of votes.Service that this package uses.

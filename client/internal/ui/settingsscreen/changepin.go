@@ -20,22 +20,22 @@ import (
 type changePINPage struct {
 	shell.BaseView
 	*Area
-	me                device.PersonRow
-	scroll            *widget.Scroll
-	old, pin, confirm *input.TextField
-	language          i18n.Language // language in which the fields were built
-	busy              bool
-	err               error // of the last attempt
+	currentUser                            device.PersonRow
+	scroll                                 *widget.Scroll
+	oldPINField, newPINField, confirmField *input.TextField
+	language                               i18n.Language // the UI language when the fields were built
+	busy                                   bool
+	err                                    error // error of the last attempt
 }
 
 func newChangePINPage(a *Area) *changePINPage {
-	return &changePINPage{Area: a, scroll: pane.NewScroll(), me: a.Agenda.Meetings().Me}
+	return &changePINPage{Area: a, scroll: pane.NewScroll(), currentUser: a.Agenda.Meetings().Me}
 }
 
 type changePINModel struct {
-	Busy     bool
-	Code     string
-	Language i18n.Language
+	Busy      bool
+	ErrorCode string
+	Language  i18n.Language
 }
 
 func (v *changePINPage) Model() any {
@@ -46,7 +46,7 @@ func (v *changePINPage) Title() string { return i18n.T("signin.change_pin") }
 
 // ensureFields builds the fields once per language, so that a redraw keeps the typed text.
 func (v *changePINPage) ensureFields() {
-	if v.old != nil && v.language == i18n.Current() {
+	if v.oldPINField != nil && v.language == i18n.Current() {
 		return
 	}
 	v.language = i18n.Current()
@@ -59,21 +59,21 @@ func (v *changePINPage) ensureFields() {
 		f.OnCancelled = v.Shell.Pop
 		return f
 	}
-	v.old = field(i18n.T("signin.old_pin"), "", v.old)
-	v.pin = field(i18n.T("signin.new_pin"), i18n.T("signin.pin_hint"), v.pin)
-	v.confirm = field(i18n.T("signin.new_pin_again"), "", v.confirm)
+	v.oldPINField = field(i18n.T("signin.old_pin"), "", v.oldPINField)
+	v.newPINField = field(i18n.T("signin.new_pin"), i18n.T("signin.pin_hint"), v.newPINField)
+	v.confirmField = field(i18n.T("signin.new_pin_again"), "", v.confirmField)
 }
 
 func (v *changePINPage) Draw() fyne.CanvasObject {
 	v.ensureFields()
 	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
-	objects := []fyne.CanvasObject{widget.NewText(v.me.Name, widget.StyleHeading)}
+	objects := []fyne.CanvasObject{widget.NewText(v.currentUser.Name, widget.StyleHeading)}
 	if v.err != nil {
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(v.err), "", nil))
 	}
 	save := widget.NewButton(i18n.T("common.save"), widget.Filled, v.submit)
 	save.SetEnabled(!v.busy)
-	objects = append(objects, v.old, v.pin, v.confirm,
+	objects = append(objects, v.oldPINField, v.newPINField, v.confirmField,
 		widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, v.Shell.Pop), save))
 	return widget.Frame(top, pane.ScrollBody(v.scroll, 640, objects...), nil)
 }
@@ -83,19 +83,19 @@ func (v *changePINPage) submit() {
 	if v.busy {
 		return
 	}
-	v.old.SetError("")
-	v.pin.SetError("")
-	v.confirm.SetError("")
+	v.oldPINField.SetError("")
+	v.newPINField.SetError("")
+	v.confirmField.SetError("")
 	switch {
-	case v.old.Text() == "":
-		v.old.SetError(i18n.T("desk.needed"))
-	case len(v.pin.Text()) < input.MinPIN:
-		v.pin.SetError(i18n.T("signin.pin_hint"))
-	case v.confirm.Text() != v.pin.Text():
-		v.confirm.SetError(i18n.T("signin.pins_differ"))
+	case v.oldPINField.Text() == "":
+		v.oldPINField.SetError(i18n.T("desk.needed"))
+	case len(v.newPINField.Text()) < input.MinPIN:
+		v.newPINField.SetError(i18n.T("signin.pin_hint"))
+	case v.confirmField.Text() != v.newPINField.Text():
+		v.confirmField.SetError(i18n.T("signin.pins_differ"))
 	default:
 		v.busy, v.err = true, nil
-		v.Accounts.SetPIN(v.me.ID, v.old.Text(), v.pin.Text(), func(err error) {
+		v.Accounts.SetPIN(v.currentUser.ID, v.oldPINField.Text(), v.newPINField.Text(), func(err error) {
 			mainthread.Do(func() { v.handleResult(err) })
 		})
 	}
@@ -131,7 +131,7 @@ func (a *Area) ShowPINResets() {
 		lines = append(lines, i18n.T("signin.reset_by", r.Name, i18n.Clock(at), i18n.Date(at)))
 	}
 	help := strings.Join(append(lines, i18n.T("signin.reset_help")), "\n")
-	popup := widget.NewConfirmDialog(widget.Confirmation{Title: i18n.T("signin.reset_title"), Help: help, Yes: i18n.T("signin.change_pin"), No: i18n.T("signin.reset_seen")}, func() {
+	popup := widget.NewConfirmDialog(widget.Confirmation{Title: i18n.T("signin.reset_title"), HelpText: help, YesLabel: i18n.T("signin.change_pin"), NoLabel: i18n.T("signin.reset_seen")}, func() {
 		if a.Shell.Stage() == device.StageSignedIn {
 			a.Shell.Push(newChangePINPage(a))
 		}

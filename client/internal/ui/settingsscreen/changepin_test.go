@@ -13,39 +13,39 @@ import (
 
 // Invalid input is not sent. A refusal is shown and keeps the input. Success closes the screen with a confirmation.
 func TestChangeOwnPIN(t *testing.T) {
-	s := screentest.New(t, screentest.SignedInFake(), screentest.ViOptions(1), screentest.Phone)
+	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.Phone)
 	s.OpenSettings()
-	s.Push(newChangePINPage(area(s)))
+	s.Push(newChangePINPage(areaOf(s)))
 	v := s.Top().(*changePINPage)
 	for _, c := range [][3]string{{"", "482913", "482913"}, {"111222", "4829", "4829"}, {"111222", "482913", "482914"}} {
-		v.old.SetText(c[0])
-		v.pin.SetText(c[1])
-		v.confirm.SetText(c[2])
+		v.oldPINField.SetText(c[0])
+		v.newPINField.SetText(c[1])
+		v.confirmField.SetText(c[2])
 		v.submit()
 	}
 	if len(s.Fake.PINChanges) > 0 {
 		t.Fatalf("PIN changes = %q", s.Fake.PINChanges)
 	}
-	v.confirm.SetText("482913")
+	v.confirmField.SetText("482913")
 	v.submit()
 	v.submit() // the response is still pending
 	me := string(s.Fake.MeetingsView.Me.ID)
 	if len(s.Fake.PINChanges) != 1 || s.Fake.PINChanges[0] != me+" 111222 482913" {
 		t.Fatalf("PIN changes = %q", s.Fake.PINChanges)
 	}
-	s.Fake.PINDone(device.NewError("wrong_pin"))
+	s.Fake.OnPINResult(device.NewError("wrong_pin"))
 	for s.RunPending(50 * time.Millisecond) {
 	}
-	if device.ErrorCode(v.err) != "wrong_pin" || v.busy || v.pin.Text() != "482913" || s.Top() != shell.View(v) {
-		t.Fatalf("after a refusal: %q, busy %t, %q", v.err, v.busy, v.pin.Text())
+	if device.ErrorCode(v.err) != "wrong_pin" || v.busy || v.newPINField.Text() != "482913" || s.Top() != shell.View(v) {
+		t.Fatalf("after a refusal: %q, busy %t, %q", v.err, v.busy, v.newPINField.Text())
 	}
 	i18n.SetLanguage(i18n.English)
 	s.Update()
-	if v.pin.Text() != "482913" {
+	if v.newPINField.Text() != "482913" {
 		t.Error("the typed text is lost after a language change")
 	}
 	v.submit()
-	s.Fake.PINDone(nil)
+	s.Fake.OnPINResult(nil)
 	for s.RunPending(50 * time.Millisecond) {
 	}
 	if _, ok := s.Top().(*settingsPage); !ok || !s.Shows(i18n.T("signin.pin_changed")) {
@@ -53,14 +53,14 @@ func TestChangeOwnPIN(t *testing.T) {
 	}
 }
 
-func afterReset() *screentest.Fake {
+func fakeAfterPINReset() *screentest.Fake {
 	f := screentest.SignedInFake()
 	f.PINResets = []protocol.PINReset{{At: time.Date(2026, 12, 18, 1, 5, 0, 0, time.UTC), Name: "Trần Thu Vân"}}
 	return f
 }
 
 func TestPINResetIsShownOnce(t *testing.T) {
-	s := screentest.New(t, afterReset(), screentest.ViOptions(1), screentest.Phone)
+	s := screentest.New(t, fakeAfterPINReset(), screentest.VietnameseOptions(1), screentest.Phone)
 	s.Update()
 	if n := len(s.Window.Canvas().Overlays().List()); n != 1 {
 		t.Errorf("%d notices are shown", n)

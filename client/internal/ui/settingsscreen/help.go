@@ -106,7 +106,7 @@ func (v *helpPage) guideSection() []fyne.CanvasObject {
 		first = append(first, guide.Secretary)
 	}
 	for _, g := range guide.All(append(first, guide.Delegate, guide.SignIn)...) {
-		card := widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.BookOpen}, Title: g.Title, Chevron: true}, func() { v.openGuide(guide.Link{File: g.File}) })
+		card := widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.BookOpen}, Title: g.Title, ShowChevron: true}, func() { v.openGuide(guide.Link{File: g.File}) })
 		card.OnFocus(func() { v.scroll.Reveal(card) })
 		out = append(out, card)
 	}
@@ -139,8 +139,8 @@ type guidePage struct {
 	view *guideview.View
 }
 
-func (a *Area) openGuide(at guide.Link) {
-	a.Shell.Push(&guidePage{Area: a, view: guideview.New(at, a.openGuide)})
+func (a *Area) openGuide(link guide.Link) {
+	a.Shell.Push(&guidePage{Area: a, view: guideview.New(link, a.openGuide)})
 }
 
 func (v *guidePage) Model() any { return i18n.Current() }

@@ -21,9 +21,9 @@ import (
 type settingsPage struct {
 	shell.BaseView
 	*Area
-	scroll *widget.Scroll
-	me     device.PersonRow
-	room   string
+	scroll      *widget.Scroll
+	currentUser device.PersonRow
+	roomName    string
 }
 
 type settingsModel struct {
@@ -33,14 +33,14 @@ type settingsModel struct {
 }
 
 func (v *settingsPage) Model() any {
-	v.me, v.room = device.PersonRow{}, ""
+	v.currentUser, v.roomName = device.PersonRow{}, ""
 	switch v.Shell.Stage() {
 	case device.StageSignedIn:
-		v.me, v.room = v.Agenda.Meetings().Me, v.Shell.RoomName()
+		v.currentUser, v.roomName = v.Agenda.Meetings().Me, v.Shell.RoomName()
 	case device.StageSignIn:
-		v.room = v.Device.SignIn().Room
+		v.roomName = v.Device.SignIn().Room
 	}
-	return settingsModel{v.me, v.room, v.Shell.Preferences()}
+	return settingsModel{v.currentUser, v.roomName, v.Shell.Preferences()}
 }
 
 func (v *settingsPage) Title() string { return i18n.T("common.settings") }
@@ -48,10 +48,10 @@ func (v *settingsPage) Title() string { return i18n.T("common.settings") }
 func (v *settingsPage) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, i18n.T("common.settings"))
 	var objects []fyne.CanvasObject
-	if v.me.ID != "" {
-		objects = append(objects, widget.NewText(v.me.Name, widget.StyleHeading),
-			widget.NewText(display.JoinWithDots(v.me.Position, v.me.Unit, v.room), widget.StyleSecondary.Colored(theme.Secondary)))
-		if v.me.IsAdmin && v.OpenServerConsole != nil {
+	if v.currentUser.ID != "" {
+		objects = append(objects, widget.NewText(v.currentUser.Name, widget.StyleHeading),
+			widget.NewText(display.JoinWithDots(v.currentUser.Position, v.currentUser.Unit, v.roomName), widget.StyleSecondary.Colored(theme.Secondary)))
+		if v.currentUser.IsAdmin && v.OpenServerConsole != nil {
 			objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("machine.title"), widget.Outlined, v.OpenServerConsole).WithIcon(icons.Monitor)))
 		}
 	}
@@ -66,7 +66,7 @@ func (v *settingsPage) Draw() fyne.CanvasObject {
 		objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("settings.full_screen"), widget.Outlined, v.Shell.Options.ToggleFullScreen).WithIcon(icons.Maximize)))
 	}
 	help := widget.NewButton(i18n.T("help.inside"), widget.Outlined, v.OpenHelp).WithIcon(icons.Info)
-	if v.me.ID == "" {
+	if v.currentUser.ID == "" {
 		objects = append(objects, widget.Flow(theme.Gap, help))
 	} else {
 		objects = append(objects, widget.Flow(theme.Gap, help,
@@ -77,13 +77,13 @@ func (v *settingsPage) Draw() fyne.CanvasObject {
 	return widget.Frame(top, pane.ScrollBody(v.scroll, 640, objects...), nil)
 }
 
-// boolChoice builds a two-option choice for a boolean preference. off and on are translation keys.
-func (v *settingsPage) boolChoice(off, on string, chosen bool, set func(*shell.Preferences, bool)) fyne.CanvasObject {
+// boolChoice builds a two-option choice for a boolean preference. offKey and onKey are translation keys.
+func (v *settingsPage) boolChoice(offKey, onKey string, value bool, set func(*shell.Preferences, bool)) fyne.CanvasObject {
 	at := 0
-	if chosen {
+	if value {
 		at = 1
 	}
-	return input.NewChoice([]string{i18n.T(off), i18n.T(on)}, at, func(i int) {
+	return input.NewChoice([]string{i18n.T(offKey), i18n.T(onKey)}, at, func(i int) {
 		p := v.Shell.Preferences()
 		set(&p, i == 1)
 		v.Shell.SetPreferences(p)
@@ -131,11 +131,11 @@ func (v *settingsPage) themeChoice() fyne.CanvasObject {
 }
 
 func (v *settingsPage) confirmSignOut() {
-	q := widget.Confirmation{Title: i18n.T("signin.sign_out_ask"), Help: i18n.T("signin.sign_out_help"),
-		Yes: i18n.T("signin.sign_out"), No: i18n.T("common.cancel"), Destructive: true}
+	q := widget.Confirmation{Title: i18n.T("signin.sign_out_ask"), HelpText: i18n.T("signin.sign_out_help"),
+		YesLabel: i18n.T("signin.sign_out"), NoLabel: i18n.T("common.cancel"), Destructive: true}
 	if lines := v.unsentWarnings(); len(lines) > 0 {
-		q.Title, q.Help = i18n.T("signin.unsent_ask"), strings.Join(lines, "\n")
-		q.Yes, q.No = i18n.T("signin.unsent_out"), i18n.T("signin.unsent_stay")
+		q.Title, q.HelpText = i18n.T("signin.unsent_ask"), strings.Join(lines, "\n")
+		q.YesLabel, q.NoLabel = i18n.T("signin.unsent_out"), i18n.T("signin.unsent_stay")
 	}
 	v.Shell.Confirm(q, func() {
 		v.Device.SignOut()

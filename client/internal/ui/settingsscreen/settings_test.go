@@ -15,9 +15,9 @@ import (
 
 func TestServerConsoleIsForSecretariesOnly(t *testing.T) {
 	for _, desk := range []bool{false, true} {
-		f, o := screentest.SignedInFake(), screentest.ViOptions(1)
+		f, o := screentest.SignedInFake(), screentest.VietnameseOptions(1)
 		f.MeetingsView.Me.IsAdmin = desk
-		o.Consoles.Machine = func(fyne.Window, shell.Navigation) shell.Console { return nil }
+		o.Consoles.ServerStatus = func(fyne.Window, shell.Navigation) shell.Console { return nil }
 		s := screentest.New(t, f, o, screentest.Tablet)
 		s.OpenSettings()
 		if s.Shows(i18n.T("machine.title")) != desk {
@@ -44,8 +44,8 @@ func TestSignOutWarnsOfUnsentData(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			f := screentest.SignedInFake()
 			f.UnsentCounts = c.unsent
-			over := &screentest.FakeBallotOverlay{Unsent: c.draft}
-			o := screentest.ViOptions(1)
+			over := &screentest.FakeBallotOverlay{HasUnsent: c.draft}
+			o := screentest.VietnameseOptions(1)
 			o.Consoles.Ballot = over.Factory
 			s := screentest.New(t, f, o, screentest.Tablet)
 			s.OpenSettings()
@@ -74,7 +74,7 @@ func TestUnsentWarningScreenshots(t *testing.T) {
 		options shell.Options
 		size    fyne.Size
 	}{
-		{"settings-unsent-vi", screentest.SignedInFake, screentest.ViOptions(1), screentest.Tablet},
+		{"settings-unsent-vi", screentest.SignedInFake, screentest.VietnameseOptions(1), screentest.Tablet},
 		{"settings-unsent-en-200-phone", screentest.SignedInFake, shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 2}}, screentest.Phone},
 	} {
 		t.Run(p.name, func(t *testing.T) {

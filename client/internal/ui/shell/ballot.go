@@ -16,7 +16,7 @@ type BallotOverlay interface {
 	// hidden.
 	Object() fyne.CanvasObject
 	// Open shows a vote that the user selected: a request for an opinion, or a result.
-	Open(at agenda.VoteRef)
+	Open(vote agenda.VoteRef)
 	// Refresh is called when the models, the language or the theme may have changed.
 	Refresh()
 	// BannerHeight returns the height that the collapsed overlay takes at the bottom edge. It is valid after layout.
@@ -78,7 +78,6 @@ func (a *ballotBarLayout) relayout() {
 
 func (s *Shell) isBallotOpen() bool { return s.ballot != nil && s.ballot.IsModal() }
 
-// refreshBallot updates the ballot overlay.
 func (s *Shell) refreshBallot() {
 	if s.ballot == nil || s.stage != device.StageSignedIn {
 		return
@@ -92,11 +91,11 @@ func (s *Shell) refreshBallot() {
 }
 
 // OpenVote opens a vote in the ballot overlay, if there is an overlay.
-func (s *Shell) OpenVote(at agenda.VoteRef) {
+func (s *Shell) OpenVote(vote agenda.VoteRef) {
 	if s.ballot == nil {
 		return
 	}
-	s.ballot.Open(at)
+	s.ballot.Open(vote)
 	s.ballotLayout.relayout()
 	if s.isBallotOpen() {
 		s.Window.Canvas().Unfocus()

@@ -31,62 +31,62 @@ func (s *Shell) translateInsecureBanner() {
 
 // StatusBanners returns banners for connection problems, a server restore and storage failures. The result is empty if
 // all is well.
-func (s *Shell) StatusBanners(st agenda.Status) []fyne.CanvasObject {
+func (s *Shell) StatusBanners(status agenda.Status) []fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	switch st.ConnState {
+	switch status.ConnState {
 	case session.Offline:
 		if s.IsPhoneWidth() {
-			out = append(out, offlineLine(st.Pending))
+			out = append(out, offlineLine(status.Pending))
 			break
 		}
 		text := i18n.T("state.offline_reading")
-		if st.Pending > 0 {
-			text += " " + i18n.N("state.pending", st.Pending)
+		if status.Pending > 0 {
+			text += " " + i18n.N("state.pending", status.Pending)
 		}
 		out = append(out, widget.NewBanner(widget.BannerOffline, text, "", nil))
 	case session.Ended:
-		out = append(out, s.endedBanner(st.EndCode))
+		out = append(out, s.endedBanner(status.EndCode))
 	}
-	if st.ResentNotes > 0 || st.LostTitles != "" {
+	if status.ResentNotes > 0 || status.LostTitles != "" {
 		text := []string{i18n.T("restored.server")}
-		if st.ResentNotes > 0 {
-			text = append(text, i18n.N("restored.notes", st.ResentNotes))
+		if status.ResentNotes > 0 {
+			text = append(text, i18n.N("restored.notes", status.ResentNotes))
 		}
-		if st.LostTitles != "" {
-			text = append(text, i18n.T("restored.lacks", st.LostTitles))
+		if status.LostTitles != "" {
+			text = append(text, i18n.T("restored.lacks", status.LostTitles))
 		}
-		if st.MoreLost > 0 {
-			text = append(text, i18n.N("restored.more", st.MoreLost))
+		if status.MoreLost > 0 {
+			text = append(text, i18n.N("restored.more", status.MoreLost))
 		}
 		out = append(out, widget.NewBanner(widget.BannerNotice, strings.Join(text, " "), i18n.T("restored.understood"), s.services.Agenda.DismissRestoreReport))
 	}
-	if st.CacheFailing {
+	if status.CacheFailing {
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("state.unkept"), "", nil))
 	}
 	return out
 }
 
 // offlineLine returns a one-line offline indicator, which saves space on a phone.
-func offlineLine(pending int) fyne.CanvasObject {
+func offlineLine(pendingCount int) fyne.CanvasObject {
 	text := i18n.T("state.offline_line")
-	if pending > 0 {
-		text = i18n.T("state.offline_waits", pending)
+	if pendingCount > 0 {
+		text = i18n.T("state.offline_waits", pendingCount)
 	}
 	return widget.Row(8, 1, widget.NewIcon(icons.CloudOff, theme.Secondary, 20), widget.NewText(text, widget.StyleSecondary))
 }
 
 // endedBanner explains why the session has ended. After a server key change it does not offer sign-in, so that the
 // user never sends a PIN to an untrusted server; it leads to the room list instead.
-func (s *Shell) endedBanner(why string) fyne.CanvasObject {
-	if session.IsVersionMismatch(why) { // signing in again would not help, and could lose pending commands
-		return widget.NewBanner(widget.BannerError, i18n.Refusal(why), i18n.T("common.retry"), s.services.Device.Wake)
+func (s *Shell) endedBanner(reason string) fyne.CanvasObject {
+	if session.IsVersionMismatch(reason) { // signing in again would not help, and could lose pending commands
+		return widget.NewBanner(widget.BannerError, i18n.Refusal(reason), i18n.T("common.retry"), s.services.Device.Wake)
 	}
-	if why != session.CodeKeyChanged {
-		return widget.NewBanner(widget.BannerError, i18n.Refusal(why), i18n.T("signin.title"), s.services.Device.SignOut)
+	if reason != session.CodeKeyChanged {
+		return widget.NewBanner(widget.BannerError, i18n.Refusal(reason), i18n.T("signin.title"), s.services.Device.SignOut)
 	}
 	leave := s.LeaveRoomAction()
 	if leave == nil {
-		return widget.NewBanner(widget.BannerError, i18n.Refusal(why), "", nil)
+		return widget.NewBanner(widget.BannerError, i18n.Refusal(reason), "", nil)
 	}
-	return widget.NewBanner(widget.BannerError, i18n.Refusal(why), i18n.T("join.other_room"), leave)
+	return widget.NewBanner(widget.BannerError, i18n.Refusal(reason), i18n.T("join.other_room"), leave)
 }

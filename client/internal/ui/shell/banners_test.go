@@ -13,7 +13,7 @@ import (
 
 // The warning follows the current language. The settings offer the browser's full-screen mode.
 func TestUnencryptedWarningOnEveryScreen(t *testing.T) {
-	o, asked := screentest.ViOptions(1), 0
+	o, asked := screentest.VietnameseOptions(1), 0
 	o.Unencrypted, o.ToggleFullScreen = true, func() { asked++ }
 	s := screentest.New(t, screentest.SignedInFake(), o, screentest.Phone)
 	if !s.Shows("Kết nối không mã hóa") {
@@ -32,7 +32,7 @@ func TestUnencryptedWarningOnEveryScreen(t *testing.T) {
 	if !s.Shows("Connection not encrypted") {
 		t.Error("the warning is not translated to English")
 	}
-	if plain := screentest.New(t, screentest.SignedInFake(), screentest.ViOptions(1), screentest.Phone); plain.Shows("Kết nối không mã hóa") {
+	if plain := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.Phone); plain.Shows("Kết nối không mã hóa") {
 		t.Error("an encrypted connection shows the warning")
 	}
 }
@@ -41,7 +41,7 @@ func TestUnencryptedWarningOnEveryScreen(t *testing.T) {
 func TestChangedKeyOffersNoSignIn(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.MeetingsView.Status = agenda.Status{ConnState: session.Ended, EndCode: session.CodeKeyChanged}
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	if s.Shows(i18n.T("signin.title")) {
 		t.Fatal("a sign-in is offered")
 	}
@@ -61,7 +61,7 @@ func TestVersionMismatchExplainsFix(t *testing.T) {
 	for _, why := range []string{protocol.CodeVersion, session.CodeClientTooOld, session.CodeServerTooOld} {
 		f := screentest.SignedInFake()
 		f.MeetingsView.Status = agenda.Status{ConnState: session.Ended, EndCode: why}
-		s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 		if !s.Shows(i18n.Refusal(why)) || i18n.Refusal(why) == i18n.Refusal("other") || s.Shows(i18n.T("signin.title")) {
 			t.Errorf("%s: message %q", why, i18n.Refusal(why))
 		}

@@ -10,29 +10,29 @@ import (
 // language changes.
 type DraftField struct {
 	Field    *input.TextField
-	Language i18n.Language // language in which the field was built
+	Language i18n.Language // the UI language when the field was built
 	Draft    *pane.Draft
 }
 
-// EnsureField calls build unless a field exists for the current language. name is the storage key of the draft.
-func (c *DraftField) EnsureField(s *Shell, name string, build func() *input.TextField) {
+// EnsureField calls build unless a field exists for the current language. draftKey is the storage key of the draft.
+func (c *DraftField) EnsureField(s *Shell, draftKey string, build func() *input.TextField) {
 	if c.Field != nil && c.Language == i18n.Current() {
 		return
 	}
 	c.Language, c.Field = i18n.Current(), build()
 	c.Field.OnCancelled = s.Pop
-	c.Draft = pane.NewDraft(s.Drafts, name, c.Field)
+	c.Draft = pane.NewDraft(s.Drafts, draftKey, c.Field)
 }
 
-// SubmitText validates the text against a length limit in runes, passes it to do, and reports whether it was accepted.
-// Errors appear under the field.
-func (c *DraftField) SubmitText(limit int, do func(text string) error) bool {
+// SubmitText validates the text against a length limit in runes, passes it to submit, and reports whether it was
+// accepted. Errors appear under the field.
+func (c *DraftField) SubmitText(maxRunes int, submit func(text string) error) bool {
 	text, why := c.Field.Text(), ""
 	if text == "" {
 		why = i18n.T("desk.needed")
-	} else if len([]rune(text)) > limit {
+	} else if len([]rune(text)) > maxRunes {
 		why = i18n.Refusal("too_long")
-	} else if err := do(text); err != nil {
+	} else if err := submit(text); err != nil {
 		why = i18n.ErrorMessage(err)
 	}
 	if why != "" {

@@ -20,8 +20,8 @@ type Options struct {
 	SingleRoom bool
 	// Routes persists the user's location. If nil, every start begins at the meeting list.
 	Routes RouteStore
-	// Arrival is the content of the QR code that opened the app, if any.
-	Arrival Arrival
+	// QRCodeTarget is the content of the QR code that opened the app, if any.
+	QRCodeTarget QRCodeTarget
 	// Unencrypted is true if the connection uses plain HTTP. Every screen then shows a warning.
 	Unencrypted bool
 	// ToggleFullScreen toggles the browser's full-screen mode. It is nil where that is not supported.
@@ -30,20 +30,21 @@ type Options struct {
 	SystemNotify func(title, text string)
 	// SaveFile lets the user save a file. done receives the error, or nil on success. It is nil where that is not
 	// supported.
-	SaveFile func(on fyne.Window, name string, data []byte, done func(error))
+	SaveFile func(window fyne.Window, name string, data []byte, done func(error))
 	// PickFiles lets the user choose local files; the list is empty if none was chosen. It is nil where there is no
 	// file picker.
-	PickFiles func(on fyne.Window, chosen func([]admin.File))
+	PickFiles func(window fyne.Window, onChosen func([]admin.File))
 	Consoles  Consoles
 }
 
-// Arrival is the content of a QR code on a door or a seat: the meeting and, for a seat, its occupant. It only
+// QRCodeTarget is the content of a QR code on a door or a seat: the meeting and, for a seat, its occupant. It only
 // preselects them; the user must still sign in and check in.
-type Arrival struct {
-	Meeting string
-	Person  meeting.PersonID // "" for the code on a door
-	// Chosen is true if the meeting was tapped in the list of another room. It then opens even if it has ended.
-	Chosen bool
+type QRCodeTarget struct {
+	MeetingID string
+	Person    meeting.PersonID // "" for the code on a door
+	// OpenEvenIfEnded is true if the meeting was tapped in the list of another room. It then opens even if it has
+	// ended.
+	OpenEvenIfEnded bool
 }
 
 // Console is a self-contained screen for the people who run or prepare a meeting.
@@ -62,25 +63,25 @@ type Console interface {
 type Navigation struct {
 	// Leave returns to the screen that opened the console.
 	Leave func()
-	// Read opens a document of an agenda item. If doc is "", it opens the presented document or the item's document
-	// list.
-	Read func(meeting string, item meeting.ItemID, doc meeting.DocumentID)
-	// Attendance opens the attendance list of a meeting.
-	Attendance func(meeting string)
-	// Conclusion opens the conclusion of an agenda item.
-	Conclusion func(meeting string, item meeting.ItemID)
+	// OpenDocument opens a document of an agenda item. If doc is "", it opens the presented document or the item's
+	// document list.
+	OpenDocument func(meetingID string, item meeting.ItemID, doc meeting.DocumentID)
+	// OpenAttendance opens the attendance list of a meeting.
+	OpenAttendance func(meetingID string)
+	// OpenConclusion opens the conclusion of an agenda item.
+	OpenConclusion func(meetingID string, item meeting.ItemID)
 }
 
 // Consoles holds the console constructors. A nil function means that the console is not available.
 type Consoles struct {
-	Chair func(meeting string, on fyne.Window, nav Navigation) Console
-	// Desk creates the secretary's console. meeting is "" if none is selected yet.
-	Desk func(meeting string, on fyne.Window, nav Navigation) Console
-	// Machine creates the administration page for the server and the devices.
-	Machine func(on fyne.Window, nav Navigation) Console
+	Chair func(meetingID string, window fyne.Window, nav Navigation) Console
+	// Secretary creates the secretary's console. meetingID is "" if none is selected yet.
+	Secretary func(meetingID string, window fyne.Window, nav Navigation) Console
+	// ServerStatus creates the administration page for the server and the devices.
+	ServerStatus func(window fyne.Window, nav Navigation) Console
 	// Ballot creates the overlay that covers all screens while the user is asked to vote. onViewDocument opens the
 	// page that the vote refers to.
-	Ballot func(on fyne.Window, onViewDocument func(votes.BallotView)) BallotOverlay
+	Ballot func(window fyne.Window, onViewDocument func(votes.BallotView)) BallotOverlay
 }
 
 // Route is the user's location in the UI, saved so that a reopened window can return to it.
@@ -89,11 +90,11 @@ type Route struct {
 	Person meeting.PersonID `json:"person"`
 	// Meeting is the open meeting, or "" for the meeting list.
 	Meeting string `json:"meeting,omitempty"`
-	// Reading is true if the reader is open. Apart is true if it shows a page other than the presented one; At is then
-	// that page.
-	Reading bool            `json:"reading,omitempty"`
-	Apart   bool            `json:"apart,omitempty"`
-	At      agenda.Position `json:"at,omitzero"`
+	// ReaderOpen is true if the reader is open. ReadingAlone is true if it shows a page other than the presented one;
+	// Position is then that page.
+	ReaderOpen   bool            `json:"reading,omitempty"`
+	ReadingAlone bool            `json:"apart,omitempty"`
+	Position     agenda.Position `json:"at,omitzero"`
 }
 
 // RouteStore persists the user's location for a window that may be restarted at any time, such as a browser tab.

@@ -14,17 +14,17 @@ import (
 )
 
 // The sidebar and page buttons switch sides without a restart, and the preference is saved.
-func TestLeftHand(t *testing.T) {
+func TestLeftHandedModeMirrorsLayout(t *testing.T) {
 	var saved shell.Preferences
-	s := screentest.New(t, screentest.SignedInFake(), shell.Options{Preferences: screentest.ViOptions(1).Preferences, SavePreferences: func(p shell.Preferences) { saved = p }}, screentest.Tablet)
+	s := screentest.New(t, screentest.SignedInFake(), shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, SavePreferences: func(p shell.Preferences) { saved = p }}, screentest.Tablet)
 	main, side := canvas.NewRectangle(nil), canvas.NewRectangle(nil)
 	pair := pane.WithSidebar(main, side, 300)
-	row := pane.HandedRow(main, side)
+	row := pane.RowForDominantHand(main, side)
 	place := func() (columns, turns float32) {
 		pair.Resize(fyne.NewSize(1000, 500))
 		pair.Refresh()
 		columns = side.Position().X - main.Position().X
-		row = pane.HandedRow(main, side)
+		row = pane.RowForDominantHand(main, side)
 		row.Resize(fyne.NewSize(1000, 48))
 		return columns, main.Position().X - side.Position().X
 	}
@@ -49,7 +49,7 @@ func TestLeftHand(t *testing.T) {
 
 func TestPreferencesAreAppliedAndSaved(t *testing.T) {
 	var saved []shell.Preferences
-	o := screentest.ViOptions(1)
+	o := screentest.VietnameseOptions(1)
 	o.SavePreferences = func(p shell.Preferences) { saved = append(saved, p) }
 	s := screentest.New(t, screentest.SignedInFake(), o, screentest.Tablet)
 	s.OpenSettings()

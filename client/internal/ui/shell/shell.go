@@ -56,7 +56,7 @@ type Shell struct {
 
 	ctx                 context.Context
 	cancel              context.CancelFunc
-	changed             atomic.Bool
+	updateScheduled     atomic.Bool
 	afterUpdate         chan func() // callback to run after the next Update
 	unsubscribeLanguage func()
 	appliedTheme        theme.Options
@@ -116,7 +116,7 @@ func (s *Shell) Notify(err error) {
 
 // Update redraws whatever has changed.
 func (s *Shell) Update() {
-	s.changed.Store(false)
+	s.updateScheduled.Store(false)
 	if s.IsClosed() {
 		return
 	}
@@ -169,9 +169,9 @@ func (s *Shell) SaveGeneratedFile(name string, fetch func(done func(data []byte,
 	})
 }
 
-// Changed schedules an Update because the models may have changed. It is safe to call from any goroutine.
-func (s *Shell) Changed() {
-	if s.changed.CompareAndSwap(false, true) {
+// ScheduleUpdate schedules an Update because the models may have changed. It is safe to call from any goroutine.
+func (s *Shell) ScheduleUpdate() {
+	if s.updateScheduled.CompareAndSwap(false, true) {
 		mainthread.Do(s.Update)
 	}
 }
@@ -185,8 +185,9 @@ func (s *Shell) AfterUpdate(f func()) {
 	}
 }
 
-// Tick triggers an update every second until the Shell is closed, to keep clocks current. Run it in its own goroutine.
-func (s *Shell) Tick() {
+// RunClockUpdates triggers an update every second until the Shell is closed, to keep clocks current. Run it in its own
+// goroutine.
+func (s *Shell) RunClockUpdates() {
 	tick := time.NewTicker(time.Second)
 	defer tick.Stop()
 	for {
@@ -194,7 +195,7 @@ func (s *Shell) Tick() {
 		case <-s.ctx.Done():
 			return
 		case <-tick.C:
-			s.Changed()
+			s.ScheduleUpdate()
 		}
 	}
 }
@@ -218,7 +219,7 @@ func (s *Shell) LeaveRoomAction() func() {
 	}
 }
 
-// Confirm asks a question in a dialog and calls yes if the user agrees.
-func (s *Shell) Confirm(q widget.Confirmation, yes func()) {
-	widget.NewConfirmDialog(q, yes).ShowOn(s.Window.Canvas())
+// Confirm asks a question in a dialog and calls onConfirm if the user agrees.
+func (s *Shell) Confirm(confirmation widget.Confirmation, onConfirm func()) {
+	widget.NewConfirmDialog(confirmation, onConfirm).ShowOn(s.Window.Canvas())
 }

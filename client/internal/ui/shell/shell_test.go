@@ -8,21 +8,21 @@ import (
 	"phonghop/client/internal/ui/screentest"
 )
 
-func TestWindowTitleNamesRoomPartAndPerson(t *testing.T) {
-	s := screentest.New(t, screentest.SignedInFake(), screentest.ViOptions(1), screentest.Tablet)
+func TestWindowTitleNamesRoomScreenAndUser(t *testing.T) {
+	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.Tablet)
 	s.OpenAgenda("m")
-	for _, part := range []string{i18n.T("role.chair"), screentest.Hoa.Name, "Phòng họp A"} {
+	for _, part := range []string{i18n.T("role.chair"), screentest.SampleUser.Name, "Phòng họp A"} {
 		if !strings.Contains(s.Window.Title(), part) {
 			t.Errorf("title %q lacks %q", s.Window.Title(), part)
 		}
 	}
 }
 
-func TestTickEndsWithTheShell(t *testing.T) {
-	s := screentest.New(t, screentest.SignedInFake(), screentest.ViOptions(1), screentest.Tablet)
+func TestClockUpdatesStopOnClose(t *testing.T) {
+	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.Tablet)
 	ended := make(chan struct{})
 	go func() {
-		s.Tick()
+		s.RunClockUpdates()
 		close(ended)
 	}()
 	s.Close()
@@ -31,9 +31,9 @@ func TestTickEndsWithTheShell(t *testing.T) {
 
 func TestChangedCallsAreCoalesced(t *testing.T) {
 	f := screentest.SignedInFake()
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	for range 100 {
-		s.Changed()
+		s.ScheduleUpdate()
 	}
 	n := 0
 	for s.RunPending(0) {
@@ -42,7 +42,7 @@ func TestChangedCallsAreCoalesced(t *testing.T) {
 	if n != 1 {
 		t.Errorf("100 changes at once updated the screens %d times", n)
 	}
-	s.Changed()
+	s.ScheduleUpdate()
 	if !s.RunPending(0) {
 		t.Error("a later change is not shown")
 	}

@@ -11,12 +11,12 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Area opens the screens of this package and holds what they depend on. Each screen embeds it.
+// Area opens the screens of this package and holds their dependencies. Each screen embeds the Area.
 type Area struct {
 	Shell *shell.Shell
 	Services
 
-	// Links to other areas, set by package app.
+	// These callbacks lead to the screens of other packages. Package app sets them.
 	SettingsButton func() fyne.CanvasObject
 }
 
@@ -25,7 +25,7 @@ func (a *Area) NewJoinPage() shell.View { return &joinPage{Area: a, scroll: pane
 
 // NewSignInPage returns the screen for choosing a name and entering the PIN.
 func (a *Area) NewSignInPage() shell.View {
-	return &signInPage{Area: a, scroll: pane.NewScroll(), names: pane.NewScroll(), shared: true}
+	return &signInPage{Area: a, scroll: pane.NewScroll(), namesScroll: pane.NewScroll(), sharedDevice: true}
 }
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.
@@ -41,5 +41,5 @@ type DeviceService interface {
 	ForgetRoom(key string)
 	SignIn() device.SignInView
 	ConfirmKeyCode()
-	SignInAs(person meeting.PersonID, pin string, shared bool)
+	SignInAs(person meeting.PersonID, pin string, sharedDevice bool)
 }

@@ -16,10 +16,10 @@ import (
 func TestSeatQRCodePreselectsPersonAndMeeting(t *testing.T) {
 	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
 	f.SignInView.LastPerson = "ha"
-	o := screentest.ViOptions(1)
-	o.Arrival = shell.Arrival{Meeting: "n", Person: "hoa"}
+	o := screentest.VietnameseOptions(1)
+	o.QRCodeTarget = shell.QRCodeTarget{MeetingID: "n", Person: "hoa"}
 	s := screentest.New(t, f, o, screentest.Phone)
-	if in, ok := s.Top().(*signInPage); !ok || in.chosen != "hoa" || !in.shared {
+	if in, ok := s.Top().(*signInPage); !ok || in.selectedID != "hoa" || !in.sharedDevice {
 		t.Errorf("wrong person preselected: %+v", s.Top())
 	}
 	exists := screentest.FakeWithAttendance(false)
@@ -42,10 +42,10 @@ func TestSeatQRCodePreselectsPersonAndMeeting(t *testing.T) {
 // An unknown meeting or person in the QR code falls back to the normal navigation.
 func TestStaleQRCodeIsIgnored(t *testing.T) {
 	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
-	o := screentest.ViOptions(1)
-	o.Arrival = shell.Arrival{Meeting: "gone", Person: "gone"}
+	o := screentest.VietnameseOptions(1)
+	o.QRCodeTarget = shell.QRCodeTarget{MeetingID: "gone", Person: "gone"}
 	s := screentest.New(t, f, o, screentest.Phone)
-	if in, ok := s.Top().(*signInPage); !ok || in.chosen != "" {
+	if in, ok := s.Top().(*signInPage); !ok || in.selectedID != "" {
 		t.Errorf("wrong person preselected: %+v", s.Top())
 	}
 	f.CurrentStage, f.MeetingsView, f.MeetingView = device.StageSignedIn, agenda.MeetingsView{AutoOpen: "m"}, screentest.FakeWithAttendance(false).MeetingView

@@ -24,22 +24,22 @@ type joinPage struct {
 	scroll     *widget.Scroll
 	address    *input.TextField
 	language   i18n.Language
-	// dismissed is true once the user has left the key-changed warning.
-	dismissed bool
+	// keyWarningDismissed is true once the user has left the key-changed warning.
+	keyWarningDismissed bool
 }
 
 type joinModel struct {
-	Rooms      device.RoomsView
-	LastChosen string
-	Dismissed  bool
+	Rooms               device.RoomsView
+	LastChosen          string
+	KeyWarningDismissed bool
 }
 
 func (j *joinPage) Model() any {
 	j.data = j.Device.Rooms()
 	if j.data.Code == "" {
-		j.dismissed = false
+		j.keyWarningDismissed = false
 	}
-	return joinModel{j.data, j.lastChosen, j.dismissed}
+	return joinModel{j.data, j.lastChosen, j.keyWarningDismissed}
 }
 
 func (j *joinPage) Title() string { return i18n.T("join.title") }
@@ -47,7 +47,7 @@ func (j *joinPage) Title() string { return i18n.T("join.title") }
 // Back dismisses the key-changed warning.
 func (j *joinPage) Back() bool {
 	if j.showsKeyWarning() {
-		j.dismissed = true
+		j.keyWarningDismissed = true
 		j.Shell.Redraw()
 		return true
 	}
@@ -55,7 +55,7 @@ func (j *joinPage) Back() bool {
 }
 
 func (j *joinPage) showsKeyWarning() bool {
-	return j.data.Code == session.CodeKeyChanged && !j.dismissed
+	return j.data.Code == session.CodeKeyChanged && !j.keyWarningDismissed
 }
 
 func (j *joinPage) Draw() fyne.CanvasObject {
@@ -111,8 +111,8 @@ func (j *joinPage) drawRooms() []fyne.CanvasObject {
 	return out
 }
 
-func (j *joinPage) roomCard(r device.RoomRow, twin bool) fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: r.Name, Selected: r.Key == j.data.Joining, Chevron: true}
+func (j *joinPage) roomCard(r device.RoomRow, hasDuplicateName bool) fyne.CanvasObject {
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: r.Name, Selected: r.Key == j.data.Joining, ShowChevron: true}
 	var last, address, place string
 	if r.LastPerson != "" {
 		last = i18n.T("join.last_person", r.LastPerson)
@@ -120,7 +120,7 @@ func (j *joinPage) roomCard(r device.RoomRow, twin bool) fyne.CanvasObject {
 	if !r.OnNetwork {
 		place = i18n.T("join.remembered")
 	}
-	if twin && r.Address != r.Name {
+	if hasDuplicateName && r.Address != r.Name {
 		address = r.Address
 	}
 	data.Subtitle = display.JoinWithDots(last, place, address)
@@ -135,14 +135,14 @@ func (j *joinPage) roomCard(r device.RoomRow, twin bool) fyne.CanvasObject {
 		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("join.silent"), widget.ChipOffline)}
 	}
 	return widget.NewCard(data, func() {
-		j.lastChosen, j.dismissed = r.Key, false
+		j.lastChosen, j.keyWarningDismissed = r.Key, false
 		j.Device.ChooseRoom(r.Key)
 		j.Shell.Update()
 	})
 }
 
 func (j *joinPage) submitAddress(text string) {
-	j.dismissed = false
+	j.keyWarningDismissed = false
 	if err := j.Device.EnterAddress(text); err != nil {
 		j.address.SetError(i18n.T("join.address_bad"))
 		j.Shell.Redraw() // the error text under the field changes the layout
@@ -178,10 +178,10 @@ func (j *joinPage) refusedRoomKey() string {
 }
 
 func (j *joinPage) confirmForget(key string) {
-	j.Shell.Confirm(widget.Confirmation{Title: i18n.T("join.forget_ask"), Help: i18n.T("join.forget_help"),
-		Yes: i18n.T("join.forget"), No: i18n.T("common.cancel"), Destructive: true}, func() {
+	j.Shell.Confirm(widget.Confirmation{Title: i18n.T("join.forget_ask"), HelpText: i18n.T("join.forget_help"),
+		YesLabel: i18n.T("join.forget"), NoLabel: i18n.T("common.cancel"), Destructive: true}, func() {
 		j.Device.ForgetRoom(key)
-		j.dismissed = true
+		j.keyWarningDismissed = true
 		j.Shell.Update()
 		j.Shell.Redraw()
 	})

@@ -15,7 +15,7 @@ func TestRoomWithChangedKeyIsNotReady(t *testing.T) {
 	f := &screentest.Fake{CurrentStage: device.StageRooms, RoomsView: screentest.SampleRooms()}
 	f.RoomsView.Rooms = f.RoomsView.Rooms[:1]
 	f.RoomsView.Rooms[0].KeyMismatch = true
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	if !s.Shows(i18n.T("join.was_other_key")) || s.Shows(i18n.T("join.answers")) {
 		t.Error("the changed key is not shown")
 	}
@@ -23,7 +23,7 @@ func TestRoomWithChangedKeyIsNotReady(t *testing.T) {
 
 func TestManualAddressEntry(t *testing.T) {
 	f := &screentest.Fake{CurrentStage: device.StageRooms, Err: device.NewError("address")}
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	j := s.Top().(*joinPage)
 	j.address.SetText("khong phai")
 	s.Tap(i18n.T("join.enter"))
@@ -43,7 +43,7 @@ func TestManualAddressEntry(t *testing.T) {
 
 func TestChangedKeyShowsWarning(t *testing.T) {
 	f := &screentest.Fake{CurrentStage: device.StageRooms, RoomsView: screentest.SampleRooms()}
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	s.Tap("Phòng họp A - Trụ sở Ủy ban nhân dân")
 	f.RoomsView.Code = session.CodeKeyChanged
 	s.Update()

@@ -27,26 +27,26 @@ const maxNamesListed = 80
 // device, it first asks to verify the key fingerprint.
 type signInPage struct {
 	*Area
-	data        device.SignInView
-	chosen      meeting.PersonID
-	preselected bool // the last user has been preselected
-	shared      bool
-	query       string // text in the name search field
-	scroll      *widget.Scroll
-	names       *widget.Scroll
-	search      *input.TextField
-	pad         *input.PINPad
-	language    i18n.Language
-	// cleared is true once the digits of a failed attempt have been cleared.
-	cleared bool
+	data         device.SignInView
+	selectedID   meeting.PersonID
+	preselected  bool // the last user has been preselected
+	sharedDevice bool
+	query        string // text in the name search field
+	scroll       *widget.Scroll
+	namesScroll  *widget.Scroll
+	search       *input.TextField
+	pinPad       *input.PINPad
+	language     i18n.Language
+	// pinCleared is true once the digits of a failed attempt have been cleared.
+	pinCleared bool
 }
 
 type signInModel struct {
-	View   device.SignInView
-	Chosen meeting.PersonID
-	Query  string
-	Wait   string // remaining lockout time, formatted
-	Shared bool
+	View         device.SignInView
+	SelectedID   meeting.PersonID
+	Query        string
+	WaitText     string // remaining lockout time, formatted
+	SharedDevice bool
 }
 
 func (v *signInPage) Model() any {
@@ -54,16 +54,16 @@ func (v *signInPage) Model() any {
 	if !v.preselected && len(v.data.People) > 0 {
 		v.preselected = true
 		if v.data.LastPerson != "" {
-			v.chosen, v.shared = v.data.LastPerson, false
+			v.selectedID, v.sharedDevice = v.data.LastPerson, false
 		}
-		if who := v.Shell.Options.Arrival.Person; who != "" && who != v.chosen {
-			v.chosen, v.shared = who, true
+		if who := v.Shell.Options.QRCodeTarget.Person; who != "" && who != v.selectedID {
+			v.selectedID, v.sharedDevice = who, true
 		}
 	}
 	if _, ok := v.selectedPerson(); !ok && len(v.data.People) > 0 {
-		v.chosen = ""
+		v.selectedID = ""
 	}
-	return signInModel{v.data, v.chosen, v.query, v.waitTimeText(), v.shared}
+	return signInModel{v.data, v.selectedID, v.query, v.waitTimeText(), v.sharedDevice}
 }
 
 // waitTimeText formats the time until the next attempt is allowed. It returns "" if there is no wait.
@@ -84,7 +84,7 @@ func (v *signInPage) Close() {}
 
 func (v *signInPage) selectedPerson() (device.PersonRow, bool) {
 	for _, p := range v.data.People {
-		if p.ID == v.chosen {
+		if p.ID == v.selectedID {
 			return p, true
 		}
 	}
@@ -92,7 +92,7 @@ func (v *signInPage) selectedPerson() (device.PersonRow, bool) {
 }
 
 func (v *signInPage) Back() bool {
-	if v.chosen != "" && !v.data.FirstTime {
+	if v.selectedID != "" && !v.data.FirstTime {
 		v.choose("")
 		return true
 	}
@@ -104,10 +104,10 @@ func (v *signInPage) Back() bool {
 
 // choose selects a person and shows the PIN pad. The device counts as shared by default, except for the last user and
 // for projector accounts, which stay signed in across restarts.
-func (v *signInPage) choose(who meeting.PersonID) {
-	v.chosen, v.pad = who, nil
+func (v *signInPage) choose(person meeting.PersonID) {
+	v.selectedID, v.pinPad = person, nil
 	if p, ok := v.selectedPerson(); ok {
-		v.shared = !p.IsProjector && who != v.data.LastPerson
+		v.sharedDevice = !p.IsProjector && person != v.data.LastPerson
 	}
 	v.Shell.Window.Canvas().Unfocus()
 	v.Shell.Redraw()
@@ -115,16 +115,16 @@ func (v *signInPage) choose(who meeting.PersonID) {
 
 // TypedKey forwards keys to the PIN pad without giving it the focus, so that the back keys still work.
 func (v *signInPage) TypedKey(e *fyne.KeyEvent) {
-	if v.pad != nil {
-		v.pad.TypedKey(e)
+	if v.pinPad != nil {
+		v.pinPad.TypedKey(e)
 	}
 }
 
 // TypedRune forwards digits to the PIN pad, or starts a search in the name list.
 func (v *signInPage) TypedRune(r rune) {
 	switch {
-	case v.pad != nil:
-		v.pad.TypedRune(r)
+	case v.pinPad != nil:
+		v.pinPad.TypedRune(r)
 	case v.search != nil && !v.data.FirstTime:
 		v.Shell.Window.Canvas().Focus(v.search.Focusable())
 		v.search.Focusable().TypedRune(r)
@@ -141,7 +141,7 @@ func (v *signInPage) Draw() fyne.CanvasObject {
 		top := widget.NewTopBar(i18n.T("signin.not_me"), func() { v.choose("") }, "", settings)
 		return widget.Frame(top, v.drawPIN(p), nil)
 	}
-	v.pad = nil
+	v.pinPad = nil
 	top := widget.NewTopBar(i18n.T("join.rooms"), v.Shell.LeaveRoomAction(), "", settings)
 	return widget.Frame(top, v.drawNames(), nil)
 }
@@ -171,15 +171,15 @@ func (v *signInPage) drawNames() fyne.CanvasObject {
 		}
 		v.search.OnChanged = func(text string) {
 			v.query = text
-			v.names.Offset = fyne.NewPos(0, 0)
+			v.namesScroll.Offset = fyne.NewPos(0, 0)
 			v.Shell.Refresh()
 		}
 	}
 	head := []fyne.CanvasObject{widget.NewText(i18n.T("signin.choose_name"), widget.StyleTitle), widget.NewText(v.data.Room, widget.StyleSecondary.Colored(theme.Secondary))}
 	head = append(head, v.errorBanner()...)
 	head = append(head, v.search)
-	pane.SetScrollContent(v.names, widget.MaxWidth(pane.ListWidth, widget.Inset(16, 12, widget.Column(theme.Gap, v.nameCards()...))))
-	return widget.Frame(widget.MaxWidth(pane.ListWidth, widget.Inset(16, 16, widget.Column(theme.Gap, head...))), v.names, nil)
+	pane.SetScrollContent(v.namesScroll, widget.MaxWidth(pane.ListWidth, widget.Inset(16, 12, widget.Column(theme.Gap, v.nameCards()...))))
+	return widget.Frame(widget.MaxWidth(pane.ListWidth, widget.Inset(16, 16, widget.Column(theme.Gap, head...))), v.namesScroll, nil)
 }
 
 // errorBanner shows why the last attempt failed, unless the error is about the PIN.
@@ -205,7 +205,7 @@ func (v *signInPage) nameCards() []fyne.CanvasObject {
 		if p.IsProjector {
 			mark = widget.Badge{Icon: icons.Tv}
 		}
-		card := widget.NewCard(widget.CardData{Badge: mark, Title: p.Name, Subtitle: display.JoinWithDots(p.Position, p.Unit), Chevron: true}, func() { v.choose(p.ID) })
+		card := widget.NewCard(widget.CardData{Badge: mark, Title: p.Name, Subtitle: display.JoinWithDots(p.Position, p.Unit), ShowChevron: true}, func() { v.choose(p.ID) })
 		if p.IsProjector {
 			screens = append(screens, card)
 		} else {
@@ -227,11 +227,11 @@ func (v *signInPage) nameCards() []fyne.CanvasObject {
 }
 
 func (v *signInPage) drawPIN(p device.PersonRow) fyne.CanvasObject {
-	if v.pad == nil || v.language != i18n.Current() {
+	if v.pinPad == nil || v.language != i18n.Current() {
 		v.language = i18n.Current()
-		v.pad = input.NewPINPad(func(pin string) {
-			v.cleared = false
-			v.Device.SignInAs(v.chosen, pin, v.shared)
+		v.pinPad = input.NewPINPad(func(pin string) {
+			v.pinCleared = false
+			v.Device.SignInAs(v.selectedID, pin, v.sharedDevice)
 			v.Shell.Update()
 		})
 		v.search = nil
@@ -242,7 +242,7 @@ func (v *signInPage) drawPIN(p device.PersonRow) fyne.CanvasObject {
 		objects = append(objects, widget.NewText(sub, widget.StyleSecondary.Centered().Colored(theme.Secondary)))
 	}
 	objects = append(objects, v.errorBanner()...)
-	objects = append(objects, widget.MaxWidth(340, v.pad), v.drawShared())
+	objects = append(objects, widget.MaxWidth(340, v.pinPad), v.drawSharedDeviceChoice())
 	return pane.ScrollBody(v.scroll, formWidth, objects...)
 }
 
@@ -252,35 +252,35 @@ func (v *signInPage) updatePINMessage() {
 	// Clear the error once the lockout has ended.
 	over := left == "" && !v.data.WaitUntil.IsZero()
 	wrong := (v.data.Code == "wrong_pin" || v.data.Code == "slow_down") && !over
-	if !v.data.Busy && v.data.Code != "" && !v.cleared {
-		v.cleared = true
-		v.pad.Clear()
+	if !v.data.Busy && v.data.Code != "" && !v.pinCleared {
+		v.pinCleared = true
+		v.pinPad.Clear()
 	}
-	v.pad.SetBusy(v.data.Busy || left != "")
+	v.pinPad.SetBusy(v.data.Busy || left != "")
 	switch {
 	case v.data.Busy:
-		v.pad.SetMessage(i18n.T("signin.checking"), false)
+		v.pinPad.SetMessage(i18n.T("signin.checking"), false)
 	case v.data.Code == "slow_down" && left != "":
-		v.pad.SetMessage(i18n.T("signin.too_often", left), true)
+		v.pinPad.SetMessage(i18n.T("signin.too_often", left), true)
 	case wrong && left != "":
-		v.pad.SetMessage(i18n.Refusal(v.data.Code)+" "+i18n.T("signin.wait", left), true)
+		v.pinPad.SetMessage(i18n.Refusal(v.data.Code)+" "+i18n.T("signin.wait", left), true)
 	case left != "":
-		v.pad.SetMessage(i18n.T("signin.wait", left), true)
+		v.pinPad.SetMessage(i18n.T("signin.wait", left), true)
 	case wrong:
-		v.pad.SetMessage(i18n.Refusal(v.data.Code), true)
+		v.pinPad.SetMessage(i18n.Refusal(v.data.Code), true)
 	default:
-		v.pad.SetMessage(i18n.T("signin.pin_hint"), false)
+		v.pinPad.SetMessage(i18n.T("signin.pin_hint"), false)
 	}
 }
 
-// drawShared asks whether the device is personal or shared. A shared device keeps nothing after sign-out.
-func (v *signInPage) drawShared() fyne.CanvasObject {
+// drawSharedDeviceChoice asks whether the device is personal or shared. A shared device keeps nothing after sign-out.
+func (v *signInPage) drawSharedDeviceChoice() fyne.CanvasObject {
 	at, help := 0, "signin.own_help"
-	if v.shared {
+	if v.sharedDevice {
 		at, help = 1, "signin.shared_help"
 	}
 	choice := input.NewChoice([]string{i18n.T("signin.own"), i18n.T("signin.shared")}, at, func(i int) {
-		v.shared = i == 1
+		v.sharedDevice = i == 1
 		v.Shell.Refresh()
 	})
 	return widget.Column(8, choice, widget.NewText(i18n.T(help), widget.StyleSecondary.Centered().Colored(theme.Secondary)))

@@ -15,14 +15,14 @@ import (
 // A projector account stays signed in across restarts. For people the device is shared by default.
 func TestProjectorAccountStaysSignedIn(t *testing.T) {
 	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	in := s.Top().(*signInPage)
 	for _, p := range []struct {
 		who    meeting.PersonID
 		shared bool
 	}{{"hoa", true}, {"big", false}, {"hoa", true}} {
-		if in.choose(p.who); in.shared != p.shared {
-			t.Errorf("%s: shared %v", p.who, in.shared)
+		if in.choose(p.who); in.sharedDevice != p.shared {
+			t.Errorf("%s: shared %v", p.who, in.sharedDevice)
 		}
 	}
 }
@@ -30,7 +30,7 @@ func TestProjectorAccountStaysSignedIn(t *testing.T) {
 func TestLockoutMessageClearsAfterWait(t *testing.T) {
 	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
 	f.SignInView.LastPerson, f.SignInView.Code, f.SignInView.WaitUntil = "hoa", "slow_down", time.Now().Add(40*time.Second)
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	if !s.Shows("Nhập sai mã PIN nhiều lần. Chờ ") || s.Shows(i18n.Refusal("slow_down")) {
 		t.Error("the lockout is not explained")
 	}
@@ -44,7 +44,7 @@ func TestLockoutMessageClearsAfterWait(t *testing.T) {
 func TestFirstSignInVerifiesFingerprint(t *testing.T) {
 	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
 	f.SignInView.FirstTime, f.SignInView.KeyCode = true, "KH7Q-2M4T-XW9P"
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	if !s.Shows("KH7Q-2M4T-XW9P") || s.Shows(i18n.T("signin.choose_name")) {
 		t.Fatal("names are shown before the fingerprint is verified")
 	}
@@ -56,7 +56,7 @@ func TestFirstSignInVerifiesFingerprint(t *testing.T) {
 
 func TestSignInNameSearch(t *testing.T) {
 	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	v := s.Top().(*signInPage)
 	for _, c := range []struct {
 		typed string
@@ -66,15 +66,15 @@ func TestSignInNameSearch(t *testing.T) {
 		{"hoa", true}, {"hỏa", false},
 	} {
 		v.search.SetText(c.typed)
-		if s.Shows(screentest.Hoa.Name) != c.found {
-			t.Errorf("%q finds %s: %t, want %t", c.typed, screentest.Hoa.Name, !c.found, c.found)
+		if s.Shows(screentest.SampleUser.Name) != c.found {
+			t.Errorf("%q finds %s: %t, want %t", c.typed, screentest.SampleUser.Name, !c.found, c.found)
 		}
 	}
 }
 
 func TestPINByKeyboard(t *testing.T) {
 	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	s.Tap("Đặng Thị Hòa")
 	typePIN := func() {
 		for _, r := range "204060" {
@@ -109,7 +109,7 @@ func TestSignInListIsBounded(t *testing.T) {
 	for i := range 5000 {
 		f.SignInView.People = append(f.SignInView.People, device.PersonRow{ID: meeting.PersonID(rune('a' + i%26)), Name: "Nguyễn Văn An"})
 	}
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	if !s.Shows(i18n.N("signin.more_names", 5000-maxNamesListed)) {
 		t.Error("the number of unlisted names is not shown")
 	}

@@ -13,20 +13,20 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Area opens the screens of this package and holds what they depend on. Each screen embeds it.
+// Area opens the screens of this package and holds their dependencies. Each screen embeds the Area.
 type Area struct {
 	Shell *shell.Shell
 	Services
 }
 
 // NewFloorControls returns the floor controls that the agenda and the reader show for a meeting.
-func (a *Area) NewFloorControls(id string) display.FloorControls {
-	return &floorControls{Area: a, id: id}
+func (a *Area) NewFloorControls(meetingID string) display.FloorControls {
+	return &floorControls{Area: a, meetingID: meetingID}
 }
 
 // OpenQuestions shows the user's questions and the people whom they can ask.
-func (a *Area) OpenQuestions(id string) {
-	a.Shell.Push(&questionsPage{Area: a, id: id, scroll: pane.NewScroll()})
+func (a *Area) OpenQuestions(meetingID string) {
+	a.Shell.Push(&questionsPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll()})
 }
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.
@@ -37,18 +37,18 @@ type Services struct {
 
 // AgendaService is the part of agenda.Service that this package uses.
 type AgendaService interface {
-	Meeting(id string) agenda.MeetingView
+	Meeting(meetingID string) agenda.MeetingView
 }
 
 // SpeakerService is the part of speakers.Service that this package uses.
 type SpeakerService interface {
-	Floor(id string) speakers.FloorView
-	FloorPeople(id string) []device.PersonRow
-	RequestFloor(id string, who meeting.PersonID, kind floor.Kind) error
-	WithdrawFloorRequest(id string, who meeting.PersonID) error
-	EndFloor(id string, who meeting.PersonID) error
-	Questions(id string) speakers.QuestionsView
-	QuestionPeople(id string) []device.PersonRow
-	AskQuestion(id string, to meeting.PersonID, text string) error
-	WithdrawQuestion(id string, q floor.QuestionID) error
+	Floor(meetingID string) speakers.FloorView
+	FloorPeople(meetingID string) []device.PersonRow
+	RequestFloor(meetingID string, person meeting.PersonID, kind floor.Kind) error
+	WithdrawFloorRequest(meetingID string, person meeting.PersonID) error
+	EndFloor(meetingID string, person meeting.PersonID) error
+	Questions(meetingID string) speakers.QuestionsView
+	QuestionPeople(meetingID string) []device.PersonRow
+	AskQuestion(meetingID string, to meeting.PersonID, text string) error
+	WithdrawQuestion(meetingID string, q floor.QuestionID) error
 }

@@ -17,8 +17,8 @@ import (
 // the user is speaking.
 type floorControls struct {
 	*Area
-	id   string
-	view speakers.FloorView
+	meetingID string
+	view      speakers.FloorView
 }
 
 // floorState is the visible state of the floor controls. Remaining time is in minutes, so that the speaker is not
@@ -32,7 +32,7 @@ type floorState struct {
 }
 
 func (s *floorControls) Model() any {
-	s.view = s.Speakers.Floor(s.id)
+	s.view = s.Speakers.Floor(s.meetingID)
 	return floorState{HasButton: s.HasButton(), EntersRaisedHands: s.entersRaisedHands(), LastMinute: s.view.Speaker.InLastMinute(), QueuePosition: s.view.QueuePosition, Kind: s.view.Kind, TurnText: s.turnText()}
 }
 
@@ -68,13 +68,13 @@ func (s *floorControls) Banner() fyne.CanvasObject {
 	if mine == "" {
 		return nil
 	}
-	return widget.NewBanner(widget.BannerNotice, mine, i18n.T("floor.done"), func() { s.Shell.ShowResult(s.Speakers.EndFloor(s.id, "")) })
+	return widget.NewBanner(widget.BannerNotice, mine, i18n.T("floor.done"), func() { s.Shell.ShowResult(s.Speakers.EndFloor(s.meetingID, "")) })
 }
 
 // Button returns the button that requests the floor or shows the queue position, or nil if no request is possible.
 func (s *floorControls) Button() fyne.CanvasObject {
 	if s.entersRaisedHands() && s.view.QueuePosition == 0 { // that list includes the user
-		return widget.NewButton(i18n.T("floor.enter"), widget.Outlined, func() { s.Shell.Push(newRaisedHandsPage(s.Area, s.id)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Hand)
+		return widget.NewButton(i18n.T("floor.enter"), widget.Outlined, func() { s.Shell.Push(newRaisedHandsPage(s.Area, s.meetingID)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Hand)
 	}
 	if !s.HasButton() {
 		return nil
@@ -86,7 +86,7 @@ func (s *floorControls) Button() fyne.CanvasObject {
 	return widget.NewButton(word, widget.Outlined, s.onTapped).WithHeight(widget.HeightLarge).WithIcon(icons.Hand)
 }
 
-// ToolbarButton is the toolbar variant of button.
+// ToolbarButton is the toolbar variant of Button.
 func (s *floorControls) ToolbarButton() *widget.IconButton {
 	if !s.HasButton() {
 		return nil
@@ -110,10 +110,10 @@ func (s *floorControls) onTapped() {
 }
 
 func (s *floorControls) request(kind floor.Kind) {
-	err := s.Speakers.RequestFloor(s.id, "", kind)
+	err := s.Speakers.RequestFloor(s.meetingID, "", kind)
 	s.Shell.ShowResult(err)
 	if err == nil {
-		s.Shell.Toast(i18n.T(s.Agenda.Meeting(s.id).Status.ConfirmationKey("floor.asked")))
+		s.Shell.Toast(i18n.T(s.Agenda.Meeting(s.meetingID).Status.ConfirmationKey("floor.asked")))
 	}
 }
 
@@ -140,7 +140,7 @@ func (s *floorControls) showOptions() {
 		}
 	}
 	if s.view.CanWithdraw {
-		add("floor.withdraw", icons.X, func() { s.Shell.ShowResult(s.Speakers.WithdrawFloorRequest(s.id, "")) })
+		add("floor.withdraw", icons.X, func() { s.Shell.ShowResult(s.Speakers.WithdrawFloorRequest(s.meetingID, "")) })
 	}
 	objects = append(objects, widget.NewButton(i18n.T("common.close"), widget.Plain, func() { popup.Hide() }))
 	popup = widget.NewDialog(widget.Column(theme.Gap, objects...), 460)

@@ -20,9 +20,9 @@ import (
 type questionsPage struct {
 	shell.BaseView
 	*Area
-	id     string
-	data   questionsModel
-	scroll *widget.Scroll
+	meetingID string
+	data      questionsModel
+	scroll    *widget.Scroll
 }
 
 type questionsModel struct {
@@ -31,9 +31,9 @@ type questionsModel struct {
 }
 
 func (v *questionsPage) Model() any {
-	v.data = questionsModel{View: v.Speakers.Questions(v.id)}
+	v.data = questionsModel{View: v.Speakers.Questions(v.meetingID)}
 	if v.data.View.CanAsk {
-		v.data.People = v.Speakers.QuestionPeople(v.id)
+		v.data.People = v.Speakers.QuestionPeople(v.meetingID)
 	}
 	return v.data
 }
@@ -53,8 +53,8 @@ func (v *questionsPage) Draw() fyne.CanvasObject {
 		objects = append(objects, widget.NewText(i18n.T("question.whom"), widget.StyleHeading))
 	}
 	for _, p := range v.data.People {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: display.JoinWithDots(p.Position, p.Unit), Chevron: true, Compact: true},
-			func() { v.Shell.Push(newQuestionForm(v.Area, v.id, p)) }))
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: display.JoinWithDots(p.Position, p.Unit), ShowChevron: true, Compact: true},
+			func() { v.Shell.Push(newQuestionForm(v.Area, v.meetingID, p)) }))
 	}
 	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, 680, objects...), nil)
 }
@@ -67,7 +67,7 @@ func (v *questionsPage) ownQuestionPanel(q speakers.QuestionRow) fyne.CanvasObje
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T(state, q.To.Name), widget.StyleSecondary), widget.NewText(q.Text, widget.StyleStrong)}
 	if q.CanWithdraw {
-		objects = append(objects, widget.Flow(8, widget.NewButton(i18n.T("question.withdraw"), widget.Outlined, func() { v.Shell.ShowResult(v.Speakers.WithdrawQuestion(v.id, q.ID)) })))
+		objects = append(objects, widget.Flow(8, widget.NewButton(i18n.T("question.withdraw"), widget.Outlined, func() { v.Shell.ShowResult(v.Speakers.WithdrawQuestion(v.meetingID, q.ID)) })))
 	}
 	return widget.NewPanel(widget.Column(8, objects...))
 }
@@ -77,13 +77,13 @@ type questionForm struct {
 	shell.BaseView
 	shell.DraftField
 	*Area
-	id     string
-	to     device.PersonRow
-	scroll *widget.Scroll
+	meetingID string
+	recipient device.PersonRow
+	scroll    *widget.Scroll
 }
 
-func newQuestionForm(a *Area, id string, to device.PersonRow) *questionForm {
-	return &questionForm{Area: a, id: id, to: to, scroll: pane.NewScroll()}
+func newQuestionForm(a *Area, meetingID string, recipient device.PersonRow) *questionForm {
+	return &questionForm{Area: a, meetingID: meetingID, recipient: recipient, scroll: pane.NewScroll()}
 }
 
 func (v *questionForm) Model() any { return i18n.Current() }
@@ -91,19 +91,19 @@ func (v *questionForm) Model() any { return i18n.Current() }
 func (v *questionForm) Title() string { return i18n.T("question.title") }
 
 func (v *questionForm) Draw() fyne.CanvasObject {
-	v.EnsureField(v.Shell, "question/"+v.id+"/"+string(v.to.ID), func() *input.TextField { return input.NewTextArea(i18n.T("question.text"), "", 5) })
+	v.EnsureField(v.Shell, "question/"+v.meetingID+"/"+string(v.recipient.ID), func() *input.TextField { return input.NewTextArea(i18n.T("question.text"), "", 5) })
 	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, 640,
-		widget.NewText(i18n.T("question.to", v.to.Name), widget.StyleHeading), widget.NewText(display.JoinWithDots(v.to.Position, v.to.Unit), widget.StyleSecondary), v.Field,
+		widget.NewText(i18n.T("question.to", v.recipient.Name), widget.StyleHeading), widget.NewText(display.JoinWithDots(v.recipient.Position, v.recipient.Unit), widget.StyleSecondary), v.Field,
 		widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, v.Shell.Pop).WithHeight(widget.HeightLarge),
 			widget.NewButton(i18n.T("common.send"), widget.Filled, v.send).WithHeight(widget.HeightLarge).WithIcon(icons.Send))), nil)
 }
 
 func (v *questionForm) send() {
-	if !v.SubmitText(floor.MaxQuestionText, func(text string) error { return v.Speakers.AskQuestion(v.id, v.to.ID, text) }) {
+	if !v.SubmitText(floor.MaxQuestionText, func(text string) error { return v.Speakers.AskQuestion(v.meetingID, v.recipient.ID, text) }) {
 		v.scroll.Refresh() // the error text under the field changes the layout
 		return
 	}
 	v.Draft.Discard()
 	v.Shell.Pop()
-	v.Shell.Toast(i18n.T(v.Agenda.Meeting(v.id).Status.ConfirmationKey("question.thanks")))
+	v.Shell.Toast(i18n.T(v.Agenda.Meeting(v.meetingID).Status.ConfirmationKey("question.thanks")))
 }

@@ -17,24 +17,24 @@ import (
 type raisedHandsPage struct {
 	shell.BaseView
 	*Area
-	id     string
-	data   raisedHandsModel
-	scroll *widget.Scroll
+	meetingID string
+	data      raisedHandsModel
+	scroll    *widget.Scroll
 }
 
 type raisedHandsModel struct {
-	Waiting int
-	People  []device.PersonRow
+	WaitingCount int
+	People       []device.PersonRow
 }
 
-func newRaisedHandsPage(a *Area, id string) *raisedHandsPage {
-	return &raisedHandsPage{Area: a, id: id, scroll: pane.NewScroll()}
+func newRaisedHandsPage(a *Area, meetingID string) *raisedHandsPage {
+	return &raisedHandsPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll()}
 }
 
 func (v *raisedHandsPage) Model() any {
-	v.data = raisedHandsModel{Waiting: v.Speakers.Floor(v.id).Waiting}
-	if v.Speakers.Floor(v.id).CanAddSpeakers {
-		v.data.People = v.Speakers.FloorPeople(v.id)
+	v.data = raisedHandsModel{WaitingCount: v.Speakers.Floor(v.meetingID).Waiting}
+	if v.Speakers.Floor(v.meetingID).CanAddSpeakers {
+		v.data.People = v.Speakers.FloorPeople(v.meetingID)
 	}
 	return v.data
 }
@@ -42,7 +42,7 @@ func (v *raisedHandsPage) Model() any {
 func (v *raisedHandsPage) Title() string { return i18n.T("floor.enter") }
 
 func (v *raisedHandsPage) Draw() fyne.CanvasObject {
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("floor.waiting", v.data.Waiting), widget.StyleHeading), widget.NewText(i18n.T("floor.enter_help"), widget.StyleSecondary)}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("floor.waiting", v.data.WaitingCount), widget.StyleHeading), widget.NewText(i18n.T("floor.enter_help"), widget.StyleSecondary)}
 	for _, p := range v.data.People {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Hand}, Title: p.Name, Subtitle: display.JoinWithDots(p.Position, p.Unit), Compact: true}, func() { v.requestFloorFor(p) }))
 	}
@@ -50,7 +50,7 @@ func (v *raisedHandsPage) Draw() fyne.CanvasObject {
 }
 
 func (v *raisedHandsPage) requestFloorFor(p device.PersonRow) {
-	err := v.Speakers.RequestFloor(v.id, p.ID, floor.NewPoint)
+	err := v.Speakers.RequestFloor(v.meetingID, p.ID, floor.NewPoint)
 	v.Shell.ShowResult(err)
 	if err == nil {
 		v.Shell.Toast(i18n.T("floor.entered", p.Name))

@@ -13,16 +13,16 @@ import (
 	"phonghop/shared/domain/floor"
 )
 
-// area returns the Area that the harness runs.
-func area(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+// areaOf returns the Area that the harness runs.
+func areaOf(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
 
 var (
 	floorAvailable = speakers.FloorView{Item: "i2", CanAsk: true, CanRaisePointOfOrder: true}
 	floorQueued    = speakers.FloorView{Item: "i2", QueuePosition: 3, Waiting: 5, Kind: floor.NewPoint, CanWithdraw: true, CanRaisePointOfOrder: true}
 )
 
-// floorHeld returns the view of a user who has the floor with the given time left.
-func floorHeld(left time.Duration) speakers.FloorView {
+// viewWithFloor returns the view of a user who has the floor with the given time left.
+func viewWithFloor(left time.Duration) speakers.FloorView {
 	return speakers.FloorView{Item: "i2", IsSpeaking: true, Speaker: speakers.Speaker{Remaining: left, Limited: true}}
 }
 
@@ -38,14 +38,14 @@ func TestFloorScreenshots(t *testing.T) {
 	toMeeting := func(s *screentest.Harness) { s.Pop(); s.OpenAgenda("m") }
 	toReader := func(s *screentest.Harness) { s.OpenReader("m") }
 	for _, p := range []screentest.Case{
-		{"speak-agenda-vi", func() *screentest.Fake { return fakeDelegate(floorAvailable) }, screentest.ViOptions(1), screentest.Tablet, toMeeting},
-		{"speak-agenda-waits-vi-phone", func() *screentest.Fake { return fakeDelegate(floorQueued) }, screentest.ViOptions(1), screentest.Phone, toMeeting},
-		{"speak-reader-vi", func() *screentest.Fake { return fakeDelegate(floorAvailable) }, screentest.ViOptions(1), screentest.Tablet, toReader},
-		{"speak-reader-vi-phone", func() *screentest.Fake { return fakeDelegate(floorAvailable) }, screentest.ViOptions(1), screentest.Phone, toReader},
-		{"speak-reader-waits-en", func() *screentest.Fake { return fakeDelegate(floorQueued) }, screentest.EnOptions(theme.Dark), screentest.Tablet, toReader},
-		{"speak-reader-floor-vi", func() *screentest.Fake { return fakeDelegate(floorHeld(4 * time.Minute)) }, screentest.ViOptions(1), screentest.Tablet, toReader},
-		{"speak-reader-last-vi-phone", func() *screentest.Fake { return fakeDelegate(floorHeld(40 * time.Second)) }, screentest.ViOptions(1), screentest.Phone, toReader},
-		{"speak-sheet-vi", func() *screentest.Fake { return fakeDelegate(floorQueued) }, screentest.ViOptions(1), screentest.Tablet, func(s *screentest.Harness) {
+		{"speak-agenda-vi", func() *screentest.Fake { return fakeDelegate(floorAvailable) }, screentest.VietnameseOptions(1), screentest.Tablet, toMeeting},
+		{"speak-agenda-waits-vi-phone", func() *screentest.Fake { return fakeDelegate(floorQueued) }, screentest.VietnameseOptions(1), screentest.Phone, toMeeting},
+		{"speak-reader-vi", func() *screentest.Fake { return fakeDelegate(floorAvailable) }, screentest.VietnameseOptions(1), screentest.Tablet, toReader},
+		{"speak-reader-vi-phone", func() *screentest.Fake { return fakeDelegate(floorAvailable) }, screentest.VietnameseOptions(1), screentest.Phone, toReader},
+		{"speak-reader-waits-en", func() *screentest.Fake { return fakeDelegate(floorQueued) }, screentest.EnglishOptions(theme.Dark), screentest.Tablet, toReader},
+		{"speak-reader-floor-vi", func() *screentest.Fake { return fakeDelegate(viewWithFloor(4 * time.Minute)) }, screentest.VietnameseOptions(1), screentest.Tablet, toReader},
+		{"speak-reader-last-vi-phone", func() *screentest.Fake { return fakeDelegate(viewWithFloor(40 * time.Second)) }, screentest.VietnameseOptions(1), screentest.Phone, toReader},
+		{"speak-sheet-vi", func() *screentest.Fake { return fakeDelegate(floorQueued) }, screentest.VietnameseOptions(1), screentest.Tablet, func(s *screentest.Harness) {
 			toMeeting(s)
 			s.Tap(i18n.T("floor.turn", 3))
 		}},
@@ -61,7 +61,7 @@ func TestFloorScreenshots(t *testing.T) {
 // A user who is already queued gets a dialog, so that a tap cannot lose their position.
 func TestRequestFloorWithOneTap(t *testing.T) {
 	f := fakeDelegate(floorAvailable)
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	s.Pop()
 	s.OpenAgenda("m")
 	s.Tap(i18n.T("floor.ask"))
@@ -78,7 +78,7 @@ func TestRequestFloorWithOneTap(t *testing.T) {
 	if !s.HasCommand("drop speak") {
 		t.Errorf("commands after withdrawing: %q", f.Commands)
 	}
-	f.FloorView = floorHeld(90 * time.Second)
+	f.FloorView = viewWithFloor(90 * time.Second)
 	s.Update()
 	if !s.Shows(i18n.T("floor.yours_left", 2)) {
 		t.Error("the speaker's banner is missing")
@@ -98,13 +98,13 @@ func fakeWithQuestion() *screentest.Fake {
 
 func TestQuestionScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
-	whom := func(s *screentest.Harness) { area(s).OpenQuestions("m") }
-	form := func(s *screentest.Harness) { s.Push(newQuestionForm(area(s), "m", screentest.SamplePeople()[0])) }
+	whom := func(s *screentest.Harness) { areaOf(s).OpenQuestions("m") }
+	form := func(s *screentest.Harness) { s.Push(newQuestionForm(areaOf(s), "m", screentest.SamplePeople()[0])) }
 	for _, p := range []screentest.Case{
-		{"question-agenda-vi", fakeWithQuestion, screentest.ViOptions(1), screentest.Tablet, func(s *screentest.Harness) { s.Pop(); s.OpenAgenda("m") }},
-		{"question-whom-vi", fakeWithQuestion, screentest.ViOptions(1), screentest.Tablet, whom},
-		{"question-whom-en-phone", fakeWithQuestion, screentest.EnOptions(theme.Dark), screentest.Phone, whom},
-		{"question-form-vi-phone", fakeWithQuestion, screentest.ViOptions(1), screentest.Phone, form},
+		{"question-agenda-vi", fakeWithQuestion, screentest.VietnameseOptions(1), screentest.Tablet, func(s *screentest.Harness) { s.Pop(); s.OpenAgenda("m") }},
+		{"question-whom-vi", fakeWithQuestion, screentest.VietnameseOptions(1), screentest.Tablet, whom},
+		{"question-whom-en-phone", fakeWithQuestion, screentest.EnglishOptions(theme.Dark), screentest.Phone, whom},
+		{"question-form-vi-phone", fakeWithQuestion, screentest.VietnameseOptions(1), screentest.Phone, form},
 	} {
 		t.Run(p.Name, func(t *testing.T) {
 			s := screentest.New(t, p.Fake(), p.Options, p.Size)
@@ -114,10 +114,10 @@ func TestQuestionScreenshots(t *testing.T) {
 	}
 }
 
-func TestAQuestionIsSentToSomebody(t *testing.T) {
+func TestQuestionIsSentToSelectedPerson(t *testing.T) {
 	f := fakeWithQuestion()
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
-	area(s).OpenQuestions("m")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	areaOf(s).OpenQuestions("m")
 	s.Tap(i18n.T("question.withdraw"))
 	if !s.HasCommand("withdraw question q1") {
 		t.Errorf("commands after withdrawing: %q", f.Commands)
@@ -140,7 +140,7 @@ func TestAQuestionIsSentToSomebody(t *testing.T) {
 
 func TestASecretaryEntersRaisedHands(t *testing.T) {
 	f := fakeDelegate(speakers.FloorView{Item: "i2", CanAsk: true, CanAddSpeakers: true, Waiting: 2})
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	s.Pop()
 	s.OpenAgenda("m")
 	s.Tap(i18n.T("floor.enter"))

@@ -24,23 +24,23 @@ func fakeWithHelper() *screentest.Fake {
 func taskEditScreens() map[string]taskScreen {
 	upright := fyne.NewSize(800, 1280)
 	amend := func(s *screentest.Harness) {
-		area(s).openTask("theirs")
+		areaOf(s).openTask("theirs")
 		s.Top().(*taskPage).amend()
 	}
 	remind := func(s *screentest.Harness) {
-		area(s).openTask("theirs")
+		areaOf(s).openTask("theirs")
 		s.Top().(*taskPage).openReminders()
 	}
 	more := func(s *screentest.Harness) {
-		area(s).openTask("theirs")
+		areaOf(s).openTask("theirs")
 		s.Tap(i18n.T("common.more"))
 	}
 	return map[string]taskScreen{
-		"task-amend":        {upright, screentest.ViOptions(1), fakeWithHelper, amend},
-		"task-amend-phone":  {screentest.Phone, screentest.ViOptions(1), fakeWithHelper, amend},
-		"task-remind":       {upright, screentest.ViOptions(1), fakeWithHelper, remind},
-		"task-remind-phone": {screentest.Phone, screentest.ViOptions(1), fakeWithHelper, remind},
-		"task-more-phone":   {screentest.Phone, screentest.ViOptions(1), fakeWithHelper, more},
+		"task-amend":        {upright, screentest.VietnameseOptions(1), fakeWithHelper, amend},
+		"task-amend-phone":  {screentest.Phone, screentest.VietnameseOptions(1), fakeWithHelper, amend},
+		"task-remind":       {upright, screentest.VietnameseOptions(1), fakeWithHelper, remind},
+		"task-remind-phone": {screentest.Phone, screentest.VietnameseOptions(1), fakeWithHelper, remind},
+		"task-more-phone":   {screentest.Phone, screentest.VietnameseOptions(1), fakeWithHelper, more},
 	}
 }
 
@@ -51,8 +51,8 @@ func TestTaskEditScreensAreNotClipped(t *testing.T) { assertNotClipped(t, taskEd
 // The assigner edits the description and the helpers.
 func TestEditAssignedTask(t *testing.T) {
 	f := fakeWithHelper()
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
-	area(s).openTask("theirs")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	areaOf(s).openTask("theirs")
 	f.Commands = nil
 	s.Tap(i18n.T("common.more"))
 	s.Tap(i18n.T("task.do.amend"))
@@ -80,9 +80,9 @@ func TestEditAssignedTask(t *testing.T) {
 }
 
 // One tap selects a schedule. The task shows it unless it is the default.
-func TestRemindersAreChosen(t *testing.T) {
-	s := screentest.New(t, fakeWithHelper(), screentest.ViOptions(1), screentest.Tablet)
-	area(s).openTask("theirs")
+func TestSelectReminderSchedule(t *testing.T) {
+	s := screentest.New(t, fakeWithHelper(), screentest.VietnameseOptions(1), screentest.Tablet)
+	areaOf(s).openTask("theirs")
 	for _, r := range append(reminderPresets[1:], reminderPresets[0]) {
 		s.Tap(i18n.T("common.more"))
 		s.Tap(i18n.T("task.remind"))
@@ -98,7 +98,7 @@ func TestRemindersAreChosen(t *testing.T) {
 
 func TestReminderPresetsMatchDescriptions(t *testing.T) {
 	due := time.Date(2026, 10, 16, 8, 0, 0, 0, workday.Zone) // a Friday
-	x := task.Task{ID: "t", Due: due.Format(time.DateOnly), State: task.Accepted, AssignedAt: due.AddDate(0, -1, 0), Assigner: me, Assignee: ha}
+	x := task.Task{ID: "t", Due: due.Format(time.DateOnly), State: task.Accepted, AssignedAt: due.AddDate(0, -1, 0), Assigner: currentUser, Assignee: directorHa}
 	mornings := task.NewSchedule(workday.Calendar{}, 7*time.Hour, due)
 	for _, r := range reminderPresets {
 		x.Rules = r.rules
@@ -107,7 +107,7 @@ func TestReminderPresetsMatchDescriptions(t *testing.T) {
 			now := due.AddDate(0, 0, day)
 			caption := "."
 			for _, one := range task.Reminders(x, task.DefaultReminderRules, mornings, now.AddDate(0, 0, -1), now) {
-				if one.To == ha.Person {
+				if one.To == directorHa.Person {
 					caption = "x"
 				}
 			}

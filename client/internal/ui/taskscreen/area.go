@@ -16,12 +16,12 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-// Area opens the screens of this package and holds what they depend on. Each screen embeds it.
+// Area opens the screens of this package and holds their dependencies. Each screen embeds the Area.
 type Area struct {
 	Shell *shell.Shell
 	Services
 
-	// Links to other areas, set by package app.
+	// These callbacks lead to the screens of other packages. Package app sets them.
 	OpenOrigin func(o tasks.Origin)
 }
 
@@ -33,8 +33,8 @@ func (a *Area) HomeSection() display.Section {
 
 // ConclusionSection returns the suggested and assigned tasks of an item's conclusion. revision is 0 if there is no
 // conclusion yet.
-func (a *Area) ConclusionSection(id string, item meeting.ItemID, revision int) display.Section {
-	set := a.loadConclusionTasks(id, item, revision)
+func (a *Area) ConclusionSection(meetingID string, item meeting.ItemID, revision int) display.Section {
+	set := a.loadConclusionTasks(meetingID, item, revision)
 	return display.Section{Model: set, Draw: func() []fyne.CanvasObject { return a.conclusionTaskCards(set) }}
 }
 
@@ -57,7 +57,7 @@ type AgendaService interface {
 
 // AdminService is the part of admin.MeetingService that this package uses.
 type AdminService interface {
-	RetryUpload(upload string)
+	RetryUpload(uploadID string)
 }
 
 // TaskService is the part of tasks.Service that lists tasks and their history.
@@ -67,7 +67,7 @@ type TaskService interface {
 	MarkTaskSeen(id task.ID)
 	// TakeTaskAlerts returns the pending task notifications. Each is returned only once.
 	TakeTaskAlerts() tasks.Alerts
-	AssignedTasks(in tasks.Query) []tasks.Group
+	AssignedTasks(query tasks.Query) []tasks.Group
 	TaskHistory(id task.ID) []tasks.HistoryEntry
 	TaskOrigin(id task.ID) tasks.Origin
 	Subtasks(id task.ID) []tasks.Row
@@ -80,33 +80,33 @@ type AssignService interface {
 	TaskAssignOptions() tasks.AssignOptions
 	// ParseTaskSentence parses the assignee, helpers and due date from a sentence. It considers only people who may
 	// see the source of the task.
-	ParseTaskSentence(sentence string, of task.Source) (lead meeting.PersonID, helpers []meeting.PersonID, due string)
-	NewConclusionTask(id string, item meeting.ItemID) tasks.Draft
-	SuggestConclusionTasks(id string, item meeting.ItemID) []tasks.Draft
-	AssignTask(w tasks.Draft) (id task.ID, err error)
-	SubtaskAssignOptions(whole task.ID) tasks.AssignOptions
-	NewSubtask(whole task.ID) tasks.Draft
+	ParseTaskSentence(sentence string, source task.Source) (assignee meeting.PersonID, helpers []meeting.PersonID, dueDate string)
+	NewConclusionTask(meetingID string, item meeting.ItemID) tasks.Draft
+	SuggestConclusionTasks(meetingID string, item meeting.ItemID) []tasks.Draft
+	AssignTask(draft tasks.Draft) (id task.ID, err error)
+	SubtaskAssignOptions(parent task.ID) tasks.AssignOptions
+	NewSubtask(parent task.ID) tasks.Draft
 }
 
 // StepService is the part of tasks.Service that changes a task and uploads the files of a step.
 type StepService interface {
-	AttachToStep(step string, f admin.File)
-	StepAttachments(step string) tasks.Attachments
-	DetachFromStep(step, upload string)
-	SendStep(step string, send func(files []task.File) error) (waits bool, err error)
-	CancelSendStep(step string)
+	AttachToStep(stepKey string, f admin.File)
+	StepAttachments(stepKey string) tasks.Attachments
+	DetachFromStep(stepKey, uploadID string)
+	SendStep(stepKey string, send func(files []task.File) error) (queued bool, err error)
+	CancelSendStep(stepKey string)
 	AcceptTask(id task.ID) error
 	ReportOnTask(id task.ID, text string, files ...task.File) error
 	AskOnTask(id task.ID, text string) error
 	AnswerOnTask(id task.ID, text string) error
-	SetTaskDue(id task.ID, due, text string) error
+	SetTaskDue(id task.ID, dueDate, text string) error
 	ReassignTask(id task.ID, to meeting.PersonID, text string) error
-	DeclineTaskRequest(id task.ID, wish task.StepID, text string) error
+	DeclineTaskRequest(id task.ID, request task.StepID, text string) error
 	SubmitTaskResult(id task.ID, text string, files ...task.File) error
 	ConfirmTask(r tasks.Row) error
 	ReturnTask(r tasks.Row, text string) error
 	WithdrawTask(id task.ID, text string) error
-	AmendTask(id task.ID, what string, helpers []meeting.PersonID) error
+	AmendTask(id task.ID, description string, helpers []meeting.PersonID) error
 	// SetTaskReminders sets the reminder schedule of a task. nil selects the room's default.
 	SetTaskReminders(id task.ID, rules *task.ReminderRules) error
 	TakeOverTask(id task.ID) error
@@ -114,8 +114,8 @@ type StepService interface {
 
 // ExportService is the part of tasks.Service that fetches statistics, files and the calendar feed.
 type ExportService interface {
-	TaskReport(form string, look session.TaskFilter, done func(data []byte, err error))
-	TaskStatistics(look session.TaskFilter, done func(all []task.Stats, err error))
+	TaskReport(format string, filter session.TaskFilter, done func(data []byte, err error))
+	TaskStatistics(filter session.TaskFilter, done func(stats []task.Stats, err error))
 	// TaskCalendar fetches the URL of the user's calendar feed, or "" if there is none. If renew is true, the server
 	// creates a new URL.
 	TaskCalendar(renew bool, done func(address string, err error))

@@ -26,16 +26,16 @@ func (a *Area) newTaskButton() fyne.CanvasObject {
 	return widget.Flow(theme.Gap, widget.NewButton(i18n.T("task.give"), widget.Outlined, func() { a.openAssignForm(tasks.Draft{}) }).WithIcon(icons.Plus))
 }
 
-// openAssignForm opens the form for assigning a task, prefilled from w. The assignee and due date are parsed from the
-// description as the user types.
-func (a *Area) openAssignForm(w tasks.Draft) {
-	v := &assignForm{Area: a, initial: w, taskDraft: w, scroll: pane.NewScroll()}
-	if g := v.loadCandidates(); w.Assigner == "" && !g.InOwnName && len(g.OnBehalfOf) > 0 {
+// openAssignForm opens the form for assigning a task, prefilled from draft. The assignee and due date are parsed from
+// the description as the user types.
+func (a *Area) openAssignForm(draft tasks.Draft) {
+	v := &assignForm{Area: a, initial: draft, taskDraft: draft, scroll: pane.NewScroll()}
+	if g := v.loadCandidates(); draft.Assigner == "" && !g.InOwnName && len(g.OnBehalfOf) > 0 {
 		v.taskDraft.Assigner = g.OnBehalfOf[0].ID
 	}
-	v.manual.lead, v.manual.due = w.Assignee != "", w.Due != "" && w.Parent == "" // a date in a subtask's text overrides the inherited one
+	v.setByUser.lead, v.setByUser.due = draft.Assignee != "", draft.Due != "" && draft.Parent == "" // a date in a subtask's text overrides the inherited one
 	a.Shell.Push(v)
-	if w.Description == "" {
+	if draft.Description == "" {
 		a.Shell.Window.Canvas().Focus(v.Field.Focusable())
 	}
 }
@@ -48,7 +48,7 @@ type assignForm struct {
 	*Area
 	initial    tasks.Draft // the values with which the form was opened
 	taskDraft  tasks.Draft
-	manual     struct{ lead, due bool } // chosen by the user, so no longer parsed from the text
+	setByUser  struct{ lead, due bool } // chosen by the user, so no longer parsed from the text
 	candidates tasks.AssignOptions
 	scroll     *widget.Scroll
 	details    *pane.Component
@@ -124,12 +124,12 @@ func (v *assignForm) Draw() fyne.CanvasObject {
 // parseDescription fills in the assignee, helpers and due date from the text, unless the user has chosen them.
 func (v *assignForm) parseDescription() {
 	lead, helpers, due := v.Assign.ParseTaskSentence(v.Field.Text(), v.initial.Source)
-	if !v.manual.lead {
+	if !v.setByUser.lead {
 		if v.taskDraft.Assignee, v.taskDraft.Helpers = lead, helpers; !v.canAssignTo(lead) {
 			v.taskDraft.Assignee = ""
 		}
 	}
-	if !v.manual.due {
+	if !v.setByUser.due {
 		v.taskDraft.Due = cmp.Or(due, v.initial.Due)
 	}
 	if v.details != nil {
@@ -148,11 +148,11 @@ func (v *assignForm) canAssignTo(id meeting.PersonID) bool {
 }
 
 // pick opens a picker with the possible assignees.
-func (v *assignForm) pick(key string, then func(device.PersonRow)) {
-	v.pickFrom(key, func() (all, recent []device.PersonRow) {
+func (v *assignForm) pick(labelKey string, onPicked func(device.PersonRow)) {
+	v.pickFrom(labelKey, func() (all, recent []device.PersonRow) {
 		g := v.loadCandidates()
 		return g.People, g.Recent
-	}, then)
+	}, onPicked)
 }
 
 // person returns the candidate with the given ID, or a row with only the ID.
@@ -172,7 +172,7 @@ func (v *assignForm) buildDetails() fyne.CanvasObject {
 		lead = v.person(v.taskDraft.Assignee)
 	}
 	choose := func(p device.PersonRow) {
-		v.taskDraft.Assignee, v.manual.lead = p.ID, true
+		v.taskDraft.Assignee, v.setByUser.lead = p.ID, true
 		v.taskDraft.Helpers = slices.DeleteFunc(slices.Clone(v.taskDraft.Helpers), func(h meeting.PersonID) bool { return h == p.ID })
 		v.Shell.Redraw()
 	}
@@ -185,7 +185,7 @@ func (v *assignForm) buildDetails() fyne.CanvasObject {
 		objects = append(objects, widget.Flow(theme.Gap, recent...))
 	}
 	objects = append(objects, v.dueDateCard(v.taskDraft.Due, func(due string) {
-		v.taskDraft.Due, v.manual.due = due, true
+		v.taskDraft.Due, v.setByUser.due = due, true
 		v.Shell.Redraw()
 	}), v.helpers())
 	if len(v.candidates.OnBehalfOf) > 0 {
@@ -197,7 +197,7 @@ func (v *assignForm) buildDetails() fyne.CanvasObject {
 func (v *assignForm) helpers() fyne.CanvasObject {
 	add := func(then func(device.PersonRow)) { v.pick("task.helpers", then) }
 	return helperButtons(v.taskDraft.Helpers, v.taskDraft.Assignee, func(id meeting.PersonID) string { return v.person(id).Name }, add, func(to []meeting.PersonID) {
-		v.taskDraft.Helpers, v.manual.lead = to, true
+		v.taskDraft.Helpers, v.setByUser.lead = to, true
 		v.Shell.Redraw()
 	})
 }

@@ -15,9 +15,9 @@ import (
 )
 
 // assignedTasksCard returns the card that opens the tasks assigned by the user.
-func (a *Area) assignedTasksCard(given []tasks.Row) fyne.CanvasObject {
+func (a *Area) assignedTasksCard(assigned []tasks.Row) fyne.CanvasObject {
 	open, late := 0, 0
-	for _, r := range given {
+	for _, r := range assigned {
 		if !r.IsFinished() {
 			open++
 		}
@@ -25,7 +25,7 @@ func (a *Area) assignedTasksCard(given []tasks.Row) fyne.CanvasObject {
 			late++
 		}
 	}
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: i18n.T("task.given"), Subtitle: i18n.N("task.given_count", open), Chevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: i18n.T("task.given"), Subtitle: i18n.N("task.given_count", open), ShowChevron: true}
 	if late > 0 {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.N("task.late_count", late), widget.ChipNotice).WithIcon(icons.TriangleAlert))
 	}
@@ -39,14 +39,14 @@ type taskBoard struct {
 	query           tasks.Query
 	scroll          *widget.Scroll
 	searchField     *input.TextField
-	language        i18n.Language // language in which the field was built
+	language        i18n.Language // the UI language when the field was built
 	list            *pane.Component
 	status          agenda.Status
-	limit           int  // number of tasks listed
+	maxListed       int  // number of tasks listed
 	filtersExpanded bool // applies to phones only
 }
 
-// tasksPageSize is how many tasks are listed at first and added by each "more".
+// tasksPageSize is how many tasks are listed initially, and how many the "show more" button adds.
 const tasksPageSize = 50
 
 func (v *taskBoard) Title() string { return i18n.T("task.given") }
@@ -100,7 +100,7 @@ func (v *taskBoard) collapseFilters(collapsed bool) {
 
 func (v *taskBoard) updateQuery(change func(*tasks.Query)) {
 	change(&v.query)
-	v.limit = 0
+	v.maxListed = 0
 	v.refreshList()
 }
 
@@ -108,16 +108,16 @@ func (v *taskBoard) refreshList() {
 	if v.list == nil {
 		return
 	}
-	v.limit = max(v.limit, tasksPageSize)
+	v.maxListed = max(v.maxListed, tasksPageSize)
 	groups := v.Tasks.AssignedTasks(v.query)
-	if v.list.Show([]any{groups, v.limit}, func() fyne.CanvasObject { return v.groups(groups) }) {
+	if v.list.Show([]any{groups, v.maxListed}, func() fyne.CanvasObject { return v.groups(groups) }) {
 		v.scroll.Refresh()
 	}
 }
 
 func (v *taskBoard) groups(groups []tasks.Group) fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	left := v.limit
+	left := v.maxListed
 	for _, g := range groups {
 		if v.query.GroupBy != tasks.ByDeadline {
 			name := g.Name
@@ -135,7 +135,7 @@ func (v *taskBoard) groups(groups []tasks.Group) fyne.CanvasObject {
 		}
 		if left -= len(g.Rows); left < 0 {
 			return widget.Column(12, append(out, widget.NewButton(i18n.T("finding.more"), widget.Outlined, func() {
-				v.limit += tasksPageSize
+				v.maxListed += tasksPageSize
 				v.refreshList()
 			}))...)
 		}

@@ -16,18 +16,18 @@ import (
 type taskAction struct {
 	labelKey string
 	icon     icons.Name
-	do       func()
+	run      func()
 }
 
-// taskButtons lays out the actions as buttons. If filled is true, the first is the primary button.
-func taskButtons(filled bool, actions ...taskAction) fyne.CanvasObject {
+// taskButtons lays out the actions as buttons. If firstIsPrimary is true, the first is the primary button.
+func taskButtons(firstIsPrimary bool, actions ...taskAction) fyne.CanvasObject {
 	out := make([]fyne.CanvasObject, len(actions))
 	for i, w := range actions {
 		kind := widget.Outlined
-		if filled && i == 0 {
+		if firstIsPrimary && i == 0 {
 			kind = widget.Filled
 		}
-		out[i] = widget.NewButton(i18n.T(w.labelKey), kind, w.do).WithHeight(widget.HeightLarge).WithIcon(w.icon)
+		out[i] = widget.NewButton(i18n.T(w.labelKey), kind, w.run).WithHeight(widget.HeightLarge).WithIcon(w.icon)
 	}
 	return widget.Flow(theme.Gap, out...)
 }
@@ -64,7 +64,7 @@ func (v *taskPage) pendingDecisions() (out []fyne.CanvasObject) {
 	}
 	no := func(w taskRequest) taskAction {
 		return taskAction{"task.decline", icons.X, func() {
-			v.openForm(taskStep{labelKey: "task.decline", optional: true, send: func(f *taskForm) error { return a.Steps.DeclineTaskRequest(v.id, w.ID, f.comment()) }})
+			v.openForm(taskStep{labelKey: "task.decline", commentOptional: true, send: func(f *taskForm) error { return a.Steps.DeclineTaskRequest(v.id, w.ID, f.comment()) }})
 		}}
 	}
 	for _, w := range pendingRequests(r) {
@@ -98,7 +98,7 @@ func (v *taskPage) authorName(who task.PersonID) string {
 }
 
 // buttons returns the buttons for the user's next steps, or nil if there are none.
-func (v *taskPage) buttons(first bool) fyne.CanvasObject {
+func (v *taskPage) buttons(isPrimary bool) fyne.CanvasObject {
 	actions, more := v.availableActions()
 	if len(more) > 0 {
 		actions = append(actions, taskAction{"common.more", icons.Ellipsis, func() { v.showMoreActions(more) }})
@@ -106,7 +106,7 @@ func (v *taskPage) buttons(first bool) fyne.CanvasObject {
 	if len(actions) == 0 {
 		return nil
 	}
-	return taskButtons(first, actions...)
+	return taskButtons(isPrimary, actions...)
 }
 
 // availableActions returns the main actions for the task's state, and the rarely used ones for the "more" menu.
@@ -150,7 +150,7 @@ func (v *taskPage) showMoreActions(actions []taskAction) {
 	for _, w := range actions {
 		objects = append(objects, widget.NewButton(i18n.T(w.labelKey), widget.Outlined, func() {
 			popup.Hide()
-			w.do()
+			w.run()
 		}).WithIcon(w.icon))
 	}
 	objects = append(objects, widget.NewButton(i18n.T("common.close"), widget.Plain, func() { popup.Hide() }))
@@ -166,14 +166,14 @@ func (v *taskPage) handleResult(err error) {
 	}
 }
 
-// takeoverPanel prompts a secretary to replace an assigner who has left the roster. If first is true, its button is
-// the primary one.
-func (v *taskPage) takeoverPanel(first bool) []fyne.CanvasObject {
+// takeoverPanel prompts a secretary to replace an assigner who has left the roster. If isPrimary is true, its button
+// is the primary one.
+func (v *taskPage) takeoverPanel(isPrimary bool) []fyne.CanvasObject {
 	r := v.data.Row
 	if !r.CanTakeOver {
 		return nil
 	}
 	way := taskAction{"task.do.take_over", icons.UserCheck, func() { v.handleResult(v.Steps.TakeOverTask(v.id)) }}
 	return []fyne.CanvasObject{widget.NewPanel(widget.Column(theme.Gap, widget.NewText(i18n.T("task.giverless", r.Assigner.Name), widget.StyleStrong),
-		taskButtons(first, way))).Colored(theme.Surface, theme.Accent)}
+		taskButtons(isPrimary, way))).Colored(theme.Surface, theme.Accent)}
 }

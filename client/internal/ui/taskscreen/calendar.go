@@ -19,12 +19,12 @@ import (
 type taskCalendar struct {
 	shell.BaseView
 	*Area
-	scroll  *widget.Scroll
-	status  agenda.Status
-	address string // "" if there is no feed
-	loaded  bool
-	pending bool // a request is in flight
-	err     error
+	scroll         *widget.Scroll
+	status         agenda.Status
+	feedURL        string // "" if there is no feed
+	loaded         bool
+	requestPending bool // a request is in flight
+	err            error
 }
 
 // calendarButton returns the button that opens the calendar feed screen.
@@ -40,14 +40,14 @@ func newTaskCalendar(a *Area) *taskCalendar {
 
 // fetchAddress fetches the feed URL. If renew is true, the server creates a new one.
 func (v *taskCalendar) fetchAddress(renew bool) {
-	v.pending, v.err = true, nil
+	v.requestPending, v.err = true, nil
 	v.Export.TaskCalendar(renew, func(address string, err error) {
 		mainthread.Do(func() { v.handleResult(address, err) })
 	})
 }
 
 func (v *taskCalendar) revoke() {
-	v.pending, v.err = true, nil
+	v.requestPending, v.err = true, nil
 	v.Export.RevokeTaskCalendar(func(err error) {
 		mainthread.Do(func() { v.handleResult("", err) })
 	})
@@ -56,9 +56,9 @@ func (v *taskCalendar) revoke() {
 
 // handleResult stores the new URL. After a refusal it keeps the old one.
 func (v *taskCalendar) handleResult(address string, err error) {
-	v.pending, v.err = false, err
+	v.requestPending, v.err = false, err
 	if err == nil {
-		v.address, v.loaded = address, true
+		v.feedURL, v.loaded = address, true
 	} else if v.loaded {
 		v.Shell.Toast(i18n.ErrorMessage(err))
 	}
@@ -69,7 +69,7 @@ func (v *taskCalendar) Title() string { return i18n.T("task.calendar") }
 
 func (v *taskCalendar) Model() any {
 	v.status = v.Agenda.Meetings().Status
-	return []any{v.status, v.address, v.loaded, v.pending, device.ErrorCode(v.err), i18n.Current()}
+	return []any{v.status, v.feedURL, v.loaded, v.requestPending, device.ErrorCode(v.err), i18n.Current()}
 }
 
 func (v *taskCalendar) Draw() fyne.CanvasObject {
@@ -80,7 +80,7 @@ func (v *taskCalendar) Draw() fyne.CanvasObject {
 func (v *taskCalendar) objects() []fyne.CanvasObject {
 	button := func(key string, kind widget.ButtonKind, icon icons.Name, do func()) *widget.Button {
 		b := widget.NewButton(i18n.T(key), kind, do).WithIcon(icon)
-		b.SetEnabled(!v.pending)
+		b.SetEnabled(!v.requestPending)
 		return b
 	}
 	renew := func() {
@@ -95,19 +95,19 @@ func (v *taskCalendar) objects() []fyne.CanvasObject {
 		}))}
 	case !v.loaded:
 		return []fyne.CanvasObject{widget.EmptyState(icons.Calendar, i18n.T("common.loading"), "", nil)}
-	case v.address == "":
+	case v.feedURL == "":
 		return []fyne.CanvasObject{widget.NewText(i18n.T("task.calendar_what"), widget.StyleBody),
 			widget.Flow(theme.Gap, button("task.calendar_make", widget.Filled, icons.Plus, renew).WithHeight(widget.HeightLarge))}
 	}
 	sure := func(key string, do func()) func() {
 		return func() {
-			v.Shell.Confirm(widget.Confirmation{Title: i18n.T(key) + "?", Help: i18n.T("task.calendar_old"), Yes: i18n.T(key), No: i18n.T("common.cancel"), Destructive: true}, do)
+			v.Shell.Confirm(widget.Confirmation{Title: i18n.T(key) + "?", HelpText: i18n.T("task.calendar_old"), YesLabel: i18n.T(key), NoLabel: i18n.T("common.cancel"), Destructive: true}, do)
 		}
 	}
 	return []fyne.CanvasObject{widget.NewText(i18n.T("task.calendar_how"), widget.StyleBody),
-		widget.NewPanel(widget.NewText(v.address, widget.StyleBody)),
+		widget.NewPanel(widget.NewText(v.feedURL, widget.StyleBody)),
 		widget.Flow(theme.Gap, button("task.calendar_copy", widget.Filled, icons.Copy, func() {
-			input.CopyText(v.address)
+			input.CopyText(v.feedURL)
 			v.Shell.Toast(i18n.T("desk.copied"))
 		}).WithHeight(widget.HeightLarge)),
 		widget.NewText(i18n.T("task.calendar_who"), widget.StyleSecondary),

@@ -17,52 +17,52 @@ import (
 
 // conclusionTaskSet holds the suggested and the assigned tasks that come from the conclusion of an item.
 type conclusionTaskSet struct {
-	Blank     tasks.Draft   // template for a task that is not in the text
-	Suggested []tasks.Draft // tasks parsed from the text
-	Assigned  []tasks.Row
-	People    []device.PersonRow
-	CanAssign bool
+	BlankDraft tasks.Draft   // template for a task that is not in the text
+	Suggested  []tasks.Draft // tasks parsed from the text
+	Assigned   []tasks.Row
+	People     []device.PersonRow
+	CanAssign  bool
 }
 
-func (a *Area) loadConclusionTasks(id string, item meeting.ItemID, number int) (f conclusionTaskSet) {
-	if number == 0 {
-		return f
+func (a *Area) loadConclusionTasks(meetingID string, item meeting.ItemID, revision int) (set conclusionTaskSet) {
+	if revision == 0 {
+		return set
 	}
 	b := a.Tasks.Board()
 	for _, r := range slices.Concat(b.Assigned, b.Mine) {
-		if r.Source.Meeting == id && r.Source.Item == item {
-			f.Assigned = append(f.Assigned, r)
+		if r.Source.Meeting == meetingID && r.Source.Item == item {
+			set.Assigned = append(set.Assigned, r)
 		}
 	}
 	if g := a.Assign.TaskAssignOptions(); g.CanAssign {
-		f.CanAssign, f.People, f.Suggested = true, g.People, a.Assign.SuggestConclusionTasks(id, item)
-		f.Blank = a.Assign.NewConclusionTask(id, item)
+		set.CanAssign, set.People, set.Suggested = true, g.People, a.Assign.SuggestConclusionTasks(meetingID, item)
+		set.BlankDraft = a.Assign.NewConclusionTask(meetingID, item)
 	}
-	return f
+	return set
 }
 
 // conclusionTaskCards returns cards for the tasks that a conclusion suggests and for those already assigned.
-func (a *Area) conclusionTaskCards(f conclusionTaskSet) (out []fyne.CanvasObject) {
-	if !f.CanAssign && len(f.Assigned) == 0 {
+func (a *Area) conclusionTaskCards(set conclusionTaskSet) (out []fyne.CanvasObject) {
+	if !set.CanAssign && len(set.Assigned) == 0 {
 		return nil
 	}
 	out = append(out, widget.Inset(0, 8, widget.NewText(i18n.T("task.from_conclusion"), widget.StyleHeading)))
-	for _, w := range f.Suggested {
+	for _, w := range set.Suggested {
 		lead, due := "", i18n.T("task.no_due")
-		if at := slices.IndexFunc(f.People, func(p device.PersonRow) bool { return p.ID == w.Assignee }); at >= 0 {
-			lead = f.People[at].Name
+		if at := slices.IndexFunc(set.People, func(p device.PersonRow) bool { return p.ID == w.Assignee }); at >= 0 {
+			lead = set.People[at].Name
 		}
 		if w.Due != "" {
 			due = i18n.T("task.due", display.FormatDueDate(w.Due))
 		}
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.Plus}, Title: display.Truncate(w.Description, maxTaskTitleRunes), Subtitle: display.JoinWithDots(lead, due), Chevron: true}
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.Plus}, Title: display.Truncate(w.Description, maxTaskTitleRunes), Subtitle: display.JoinWithDots(lead, due), ShowChevron: true}
 		out = append(out, widget.NewCard(data, func() { a.openAssignForm(w) }))
 	}
-	for _, r := range f.Assigned {
+	for _, r := range set.Assigned {
 		out = append(out, a.taskCard(r))
 	}
-	if f.CanAssign {
-		out = append(out, widget.Flow(theme.Gap, widget.NewButton(i18n.T("task.give_other"), widget.Outlined, func() { a.openAssignForm(f.Blank) }).WithIcon(icons.Plus)))
+	if set.CanAssign {
+		out = append(out, widget.Flow(theme.Gap, widget.NewButton(i18n.T("task.give_other"), widget.Outlined, func() { a.openAssignForm(set.BlankDraft) }).WithIcon(icons.Plus)))
 	}
 	return out
 }

@@ -15,10 +15,10 @@ import (
 )
 
 // taskReportButtons returns the statistics and export buttons of the task board.
-func (a *Area) taskReportButtons(finished bool) (actions []fyne.CanvasObject) {
+func (a *Area) taskReportButtons(includeClosed bool) (actions []fyne.CanvasObject) {
 	actions = append(actions, widget.NewIconButton(icons.ChartColumn, i18n.T("task.figures"), func() { a.Shell.Push(newTaskStatsPage(a)) }))
 	if a.Shell.Options.SaveFile != nil {
-		actions = append(actions, widget.NewIconButton(icons.Download, i18n.T("common.save"), func() { a.Shell.Push(&taskExportPage{Area: a, scroll: pane.NewScroll(), includeClosed: finished}) }))
+		actions = append(actions, widget.NewIconButton(icons.Download, i18n.T("common.save"), func() { a.Shell.Push(&taskExportPage{Area: a, scroll: pane.NewScroll(), includeClosed: includeClosed}) }))
 	}
 	return actions
 }
@@ -53,7 +53,7 @@ func (v *taskExportPage) Draw() fyne.CanvasObject {
 	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), widget.WithNotices(b, pane.BannerStack(v.Shell.StatusBanners(v.status))), nil)
 }
 
-func (v *taskExportPage) save(form string) {
+func (v *taskExportPage) save(format string) {
 	filter := session.TaskFilter{IncludeFinished: v.includeClosed}
-	v.Shell.SaveGeneratedFile("danh-sach-viec."+form, func(done func([]byte, error)) { v.Export.TaskReport(form, filter, done) })
+	v.Shell.SaveGeneratedFile("danh-sach-viec."+format, func(done func([]byte, error)) { v.Export.TaskReport(format, filter, done) })
 }

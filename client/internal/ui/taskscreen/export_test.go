@@ -25,11 +25,11 @@ func taskReportScreens() map[string]struct {
 	look shell.Options
 	then func(*screentest.Harness)
 } {
-	dark := screentest.EnOptions(theme.Dark)
-	board := func(s *screentest.Harness) { s.Push(&taskBoard{Area: area(s), scroll: pane.NewScroll()}) }
-	save := func(s *screentest.Harness) { s.Push(&taskExportPage{Area: area(s), scroll: pane.NewScroll()}) }
-	figures := func(s *screentest.Harness) { s.Push(newTaskStatsPage(area(s))) }
-	calendar := func(s *screentest.Harness) { s.Push(newTaskCalendar(area(s))) }
+	dark := screentest.EnglishOptions(theme.Dark)
+	board := func(s *screentest.Harness) { s.Push(&taskBoard{Area: areaOf(s), scroll: pane.NewScroll()}) }
+	save := func(s *screentest.Harness) { s.Push(&taskExportPage{Area: areaOf(s), scroll: pane.NewScroll()}) }
+	figures := func(s *screentest.Harness) { s.Push(newTaskStatsPage(areaOf(s))) }
+	calendar := func(s *screentest.Harness) { s.Push(newTaskCalendar(areaOf(s))) }
 	withAddress := func(s *screentest.Harness) {
 		s.Fake.TaskCalendar(true, func(string, error) {})
 		calendar(s)
@@ -39,18 +39,18 @@ func taskReportScreens() map[string]struct {
 		look shell.Options
 		then func(*screentest.Harness)
 	}{
-		"tasks-office-phone":   {screentest.Phone, screentest.ViOptions(1), board},
-		"tasks-save":           {screentest.Tablet, screentest.ViOptions(1), save},
+		"tasks-office-phone":   {screentest.Phone, screentest.VietnameseOptions(1), board},
+		"tasks-save":           {screentest.Tablet, screentest.VietnameseOptions(1), save},
 		"tasks-save-phone":     {screentest.Phone, dark, save},
-		"tasks-calendar-none":  {screentest.Phone, screentest.ViOptions(1), calendar},
-		"tasks-calendar":       {screentest.Tablet, screentest.ViOptions(1), withAddress},
+		"tasks-calendar-none":  {screentest.Phone, screentest.VietnameseOptions(1), calendar},
+		"tasks-calendar":       {screentest.Tablet, screentest.VietnameseOptions(1), withAddress},
 		"tasks-calendar-phone": {screentest.Phone, dark, withAddress},
-		"tasks-figures":        {fyne.NewSize(800, 1280), screentest.ViOptions(1), figures},
+		"tasks-figures":        {fyne.NewSize(800, 1280), screentest.VietnameseOptions(1), figures},
 		"tasks-figures-phone":  {screentest.Phone, dark, figures},
-		"tasks-figures-200":    {screentest.Tablet, screentest.ViOptions(2), figures},
-		"tasks-figures-months": {fyne.NewSize(800, 1280), screentest.EnOptions(theme.Dark), func(s *screentest.Harness) {
+		"tasks-figures-200":    {screentest.Tablet, screentest.VietnameseOptions(2), figures},
+		"tasks-figures-months": {fyne.NewSize(800, 1280), screentest.EnglishOptions(theme.Dark), func(s *screentest.Harness) {
 			figures(s)
-			s.Drain()
+			s.RunQueuedWork()
 			v := s.Top().(*taskStatsPage)
 			v.byMonth, v.year = true, "2026"
 			s.Redraw()
@@ -65,22 +65,22 @@ func withSaveDialog(o shell.Options) shell.Options {
 
 // Each format takes two taps, and a refusal is shown.
 func TestExportTaskList(t *testing.T) {
-	f, o := fakeWithTasks(), screentest.ViOptions(1)
+	f, o := fakeWithTasks(), screentest.VietnameseOptions(1)
 	var saved []string
 	o.SaveFile = func(_ fyne.Window, name string, data []byte, done func(error)) {
 		saved = append(saved, name+" "+string(data))
 		done(nil)
 	}
 	s := screentest.New(t, f, o, screentest.Tablet)
-	s.Push(&taskBoard{Area: area(s), scroll: pane.NewScroll()})
+	s.Push(&taskBoard{Area: areaOf(s), scroll: pane.NewScroll()})
 	if !s.TapIcon(i18n.T("common.save")) {
 		t.Fatal("the board has no export button")
 	}
 	f.Commands = nil
 	s.Tap(i18n.T("papers.excel"))
-	s.Drain()
+	s.RunQueuedWork()
 	s.Tap(i18n.T("papers.word"))
-	s.Drain()
+	s.RunQueuedWork()
 	s.ExpectCommands("tasks as xlsx, over: false", "tasks as docx, over: false")
 	if want := []string{"danh-sach-viec.xlsx xlsx", "danh-sach-viec.docx docx"}; !slices.Equal(saved, want) || !s.Shows(i18n.T("vote.chair.saved")) {
 		t.Errorf("saved files: %q", saved)
@@ -88,7 +88,7 @@ func TestExportTaskList(t *testing.T) {
 	s.Top().(*taskExportPage).includeClosed = true
 	f.Err = device.NewError("network")
 	s.Tap(i18n.T("papers.pdf"))
-	s.Drain()
+	s.RunQueuedWork()
 	s.ExpectCommands("tasks as pdf, over: true")
 	if len(saved) != 2 || !s.Shows(i18n.Refusal("network")) {
 		t.Errorf("the refusal is not shown, or a file was saved: %q", saved)
@@ -99,16 +99,16 @@ func TestExportTaskList(t *testing.T) {
 func TestTaskStatistics(t *testing.T) {
 	f := fakeWithTasks()
 	f.Err = device.NewError("network")
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
-	s.Push(&taskBoard{Area: area(s), scroll: pane.NewScroll()})
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s.Push(&taskBoard{Area: areaOf(s), scroll: pane.NewScroll()})
 	s.TapIcon(i18n.T("task.figures"))
-	s.Drain()
+	s.RunQueuedWork()
 	if !s.Shows(i18n.Refusal("network")) {
 		t.Fatal("the load error is not shown")
 	}
 	f.Err = nil
 	s.Tap(i18n.T("common.retry"))
-	s.Drain()
+	s.RunQueuedWork()
 	v := s.Top().(*taskStatsPage)
 	for _, want := range []string{i18n.N("task.given_count", 82), i18n.T("task.in_time") + " 48", i18n.T("task.late") + " 7", "Sở Xây dựng", i18n.T("task.no_unit")} {
 		if !s.Shows(want) {
@@ -127,12 +127,12 @@ func TestCalendarFeedURL(t *testing.T) { synctest.Test(t, testCalendarFeedURL) }
 
 func testCalendarFeedURL(t *testing.T) {
 	f := fakeWithTasks()
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
-	s.Push(newTasksPage(area(s)))
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s.Push(newTasksPage(areaOf(s)))
 	press := func(keys ...string) {
 		for _, key := range keys {
 			s.Tap(i18n.T(key))
-			s.Drain()
+			s.RunQueuedWork()
 		}
 	}
 	press("task.calendar", "task.calendar_make", "task.calendar_copy")
@@ -145,7 +145,7 @@ func testCalendarFeedURL(t *testing.T) {
 		t.Error("the URL was renewed without confirmation")
 	}
 	sure := func(key string) {
-		time.Sleep(2 * widget.PressGuardDelay) // synctest's fake clock
+		time.Sleep(2 * widget.PressGuardDelay) // advances synctest's fake clock
 		press(key)
 	}
 	if sure("task.calendar_renew"); f.CalendarURL == first || !s.Shows(f.CalendarURL) {
@@ -169,7 +169,7 @@ func TestTaskReportScreenshots(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := screentest.New(t, fakeWithTasks(), withSaveDialog(c.look), c.size)
 			c.then(s)
-			s.Drain()
+			s.RunQueuedWork()
 			s.AssertScreenshot(name)
 		})
 	}
@@ -184,7 +184,7 @@ func TestTaskReportScreensAreNotClipped(t *testing.T) {
 				o.Preferences.Language, o.Preferences.Scale = d.Language, d.Scale
 				s := screentest.New(t, fakeWithTasks(), o, d.Sizes[0])
 				c.then(s)
-				s.Drain()
+				s.RunQueuedWork()
 				d.CheckLayout(t, s.Window.Canvas(), s.Update)
 			})
 		}

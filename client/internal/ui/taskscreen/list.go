@@ -24,8 +24,8 @@ const dueSoonDays = 5
 
 // taskSummary holds the task counts shown above the meeting list.
 type taskSummary struct {
-	Any, CanAssign     bool
-	Waiting, Late, New int
+	HasTasks, CanAssign                  bool
+	WaitingCount, OverdueCount, NewCount int
 }
 
 func (a *Area) taskSummary() taskSummary {
@@ -35,22 +35,22 @@ func (a *Area) taskSummary() taskSummary {
 
 // tasksCard returns the card that opens the user's tasks and shows what needs attention. It returns nil if the user
 // has no tasks and cannot assign any.
-func (a *Area) tasksCard(l taskSummary) []fyne.CanvasObject {
-	if !l.Any && !l.CanAssign {
+func (a *Area) tasksCard(summary taskSummary) []fyne.CanvasObject {
+	if !summary.HasTasks && !summary.CanAssign {
 		return nil
 	}
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: i18n.T("task.mine"), Chevron: true}
-	if l.Late > 0 {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.N("task.late_count", l.Late), widget.ChipNotice).WithIcon(icons.TriangleAlert))
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: i18n.T("task.mine"), ShowChevron: true}
+	if summary.OverdueCount > 0 {
+		data.Chips = append(data.Chips, widget.NewChip(i18n.N("task.late_count", summary.OverdueCount), widget.ChipNotice).WithIcon(icons.TriangleAlert))
 	}
-	if l.Waiting > 0 {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.N("task.waiting_count", l.Waiting), widget.ChipAccent))
+	if summary.WaitingCount > 0 {
+		data.Chips = append(data.Chips, widget.NewChip(i18n.N("task.waiting_count", summary.WaitingCount), widget.ChipAccent))
 	}
-	if l.New > 0 && l.Waiting == 0 {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.N("task.new_count", l.New), widget.ChipAccent))
+	if summary.NewCount > 0 && summary.WaitingCount == 0 {
+		data.Chips = append(data.Chips, widget.NewChip(i18n.N("task.new_count", summary.NewCount), widget.ChipAccent))
 	}
 	out := []fyne.CanvasObject{widget.NewCard(data, func() { a.Shell.Push(newTasksPage(a)) })}
-	if l.CanAssign {
+	if summary.CanAssign {
 		out = append(out, a.newTaskButton())
 	}
 	return out
@@ -168,7 +168,7 @@ func (a *Area) taskCard(r tasks.Row) fyne.CanvasObject {
 	if r.IsApprover && !r.IsAssignee {
 		who = i18n.T("task.by", r.Assignee.Name)
 	}
-	data := widget.CardData{Badge: taskIcon(r), Title: taskTitle(r.Task), Subtitle: display.JoinWithDots(who, dueLabel(r)), Chips: taskChips(r), Chevron: true}
+	data := widget.CardData{Badge: taskIcon(r), Title: taskTitle(r.Task), Subtitle: display.JoinWithDots(who, dueLabel(r)), Chips: taskChips(r), ShowChevron: true}
 	return widget.NewCard(data, func() { a.openTask(r.ID) })
 }
 

@@ -23,43 +23,43 @@ import (
 )
 
 // personCard shows the selected person and opens the person picker.
-func (a *Area) personCard(key string, chosen device.PersonRow, then func(device.PersonRow)) fyne.CanvasObject {
-	return a.selectedPersonCard(key, chosen, func() { a.pickPerson(key, then) })
+func (a *Area) personCard(labelKey string, chosen device.PersonRow, onPicked func(device.PersonRow)) fyne.CanvasObject {
+	return a.selectedPersonCard(labelKey, chosen, func() { a.pickPerson(labelKey, onPicked) })
 }
 
-func (a *Area) selectedPersonCard(key string, chosen device.PersonRow, change func()) fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: i18n.T("task.choose_person"), Subtitle: i18n.T(key), Chevron: true}
+func (a *Area) selectedPersonCard(labelKey string, chosen device.PersonRow, change func()) fyne.CanvasObject {
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: i18n.T("task.choose_person"), Subtitle: i18n.T(labelKey), ShowChevron: true}
 	if chosen.ID != "" {
-		data.Title, data.Subtitle, data.Badge = chosen.Name, display.JoinWithDots(i18n.T(key), chosen.Position, chosen.Unit), widget.Badge{Text: display.Initials(chosen.Name)}
+		data.Title, data.Subtitle, data.Badge = chosen.Name, display.JoinWithDots(i18n.T(labelKey), chosen.Position, chosen.Unit), widget.Badge{Text: display.Initials(chosen.Name)}
 	}
 	return widget.NewCard(data, change)
 }
 
-func (a *Area) pickPerson(key string, then func(device.PersonRow)) {
-	a.pickFrom(key, func() (all, recent []device.PersonRow) {
+func (a *Area) pickPerson(labelKey string, onPicked func(device.PersonRow)) {
+	a.pickFrom(labelKey, func() (all, recent []device.PersonRow) {
 		g := a.Assign.TaskAssignOptions()
 		return g.People, g.Recent
-	}, then)
+	}, onPicked)
 }
 
 // helperButtons returns a remove button for each helper and a button to add one. The assignee cannot be a helper.
-func helperButtons(all []meeting.PersonID, lead meeting.PersonID, called func(meeting.PersonID) string, pick func(then func(device.PersonRow)), set func(to []meeting.PersonID)) fyne.CanvasObject {
+func helperButtons(helpers []meeting.PersonID, assignee meeting.PersonID, nameOf func(meeting.PersonID) string, pick func(onPicked func(device.PersonRow)), set func(to []meeting.PersonID)) fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	for i, id := range all {
-		out = append(out, widget.NewButton(called(id), widget.Outlined, func() { set(slices.Delete(slices.Clone(all), i, i+1)) }).WithIcon(icons.X))
+	for i, id := range helpers {
+		out = append(out, widget.NewButton(nameOf(id), widget.Outlined, func() { set(slices.Delete(slices.Clone(helpers), i, i+1)) }).WithIcon(icons.X))
 	}
 	add := widget.NewButton(i18n.T("task.add_helper"), widget.Outlined, func() {
 		pick(func(p device.PersonRow) {
-			if p.ID != lead && !slices.Contains(all, p.ID) {
-				set(append(slices.Clip(all), p.ID))
+			if p.ID != assignee && !slices.Contains(helpers, p.ID) {
+				set(append(slices.Clip(helpers), p.ID))
 			}
 		})
 	}).WithIcon(icons.Plus)
 	return widget.Flow(theme.Gap, append(out, add)...)
 }
 
-func (a *Area) pickFrom(key string, people func() (all, recent []device.PersonRow), then func(device.PersonRow)) {
-	v := &personPicker{Area: a, key: key, people: people, onPicked: then, scroll: pane.NewScroll()}
+func (a *Area) pickFrom(labelKey string, people func() (all, recent []device.PersonRow), onPicked func(device.PersonRow)) {
+	v := &personPicker{Area: a, labelKey: labelKey, people: people, onPicked: onPicked, scroll: pane.NewScroll()}
 	a.Shell.Push(v)
 	if !fyne.CurrentDevice().IsMobile() { // do not open the on-screen keyboard automatically
 		a.Shell.Window.Canvas().Focus(v.searchField.Focusable())
@@ -70,12 +70,12 @@ func (a *Area) pickFrom(key string, people func() (all, recent []device.PersonRo
 type personPicker struct {
 	shell.BaseView
 	*Area
-	key         string
-	people      func() (all, usual []device.PersonRow)
+	labelKey    string
+	people      func() (all, recent []device.PersonRow)
 	onPicked    func(device.PersonRow)
 	scroll      *widget.Scroll
 	searchField *input.TextField
-	language    i18n.Language // language in which the field was built
+	language    i18n.Language // the UI language when the field was built
 	data        personPickerModel
 }
 
@@ -87,7 +87,7 @@ type personPickerModel struct {
 // maxPeopleListed limits the people in the picker. The others are found by searching.
 const maxPeopleListed = 60
 
-func (v *personPicker) Title() string { return i18n.T(v.key) }
+func (v *personPicker) Title() string { return i18n.T(v.labelKey) }
 
 func (v *personPicker) Model() any {
 	all, recent := v.people()
@@ -143,19 +143,19 @@ func (v *personPicker) pick(p device.PersonRow) {
 }
 
 // dueDateCard shows the due date and opens the date picker.
-func (a *Area) dueDateCard(due string, then func(due string)) fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: i18n.T("task.no_due"), Subtitle: i18n.T("task.due_label"), Chevron: true}
-	if due != "" {
-		data.Title = display.FormatDueDate(due)
+func (a *Area) dueDateCard(dueDate string, then func(dueDate string)) fyne.CanvasObject {
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: i18n.T("task.no_due"), Subtitle: i18n.T("task.due_label"), ShowChevron: true}
+	if dueDate != "" {
+		data.Title = display.FormatDueDate(dueDate)
 	}
-	return widget.NewCard(data, func() { a.Shell.Push(newDatePicker(a, due, then)) })
+	return widget.NewCard(data, func() { a.Shell.Push(newDatePicker(a, dueDate, then)) })
 }
 
 // datePicker is the calendar screen for choosing a due date.
 type datePicker struct {
 	shell.BaseView
 	*Area
-	due      string
+	dueDate  string
 	onPicked func(string)
 	month    time.Time // first day of the month shown
 	scroll   *widget.Scroll
@@ -168,9 +168,9 @@ type datePickerModel struct {
 	Language i18n.Language
 }
 
-func newDatePicker(a *Area, due string, then func(string)) *datePicker {
-	v := &datePicker{Area: a, due: due, onPicked: then, scroll: pane.NewScroll()}
-	from := due
+func newDatePicker(a *Area, dueDate string, then func(string)) *datePicker {
+	v := &datePicker{Area: a, dueDate: dueDate, onPicked: then, scroll: pane.NewScroll()}
+	from := dueDate
 	if today := a.Tasks.TaskMonthCalendar(time.Time{}).Today; from < today {
 		from = today
 	}
@@ -191,7 +191,7 @@ func (v *datePicker) Draw() fyne.CanvasObject {
 	dayAt := func(n int) string { return v.month.AddDate(0, 0, n-1).Format(time.DateOnly) }
 	for i, off := range v.data.Calendar.DaysOff {
 		at := dayAt(i + 1)
-		days[i] = input.Day{Off: off, Today: at == v.data.Calendar.Today, Selected: at == v.due, Disabled: at < v.data.Calendar.Today}
+		days[i] = input.Day{IsDayOff: off, IsToday: at == v.data.Calendar.Today, Selected: at == v.dueDate, Disabled: at < v.data.Calendar.Today}
 	}
 	grid := input.NewMonth(strings.Fields(i18n.T("date.week")), (int(v.month.Weekday())+6)%7, days, func(n int) { v.pick(dayAt(n)) })
 	before := widget.NewIconButton(icons.ChevronLeft, i18n.T("task.month_before"), func() { v.changeMonth(-1) })
@@ -207,7 +207,7 @@ func (v *datePicker) changeMonth(months int) {
 	v.Shell.Redraw()
 }
 
-func (v *datePicker) pick(due string) {
+func (v *datePicker) pick(dueDate string) {
 	v.Shell.Pop()
-	v.onPicked(due)
+	v.onPicked(dueDate)
 }

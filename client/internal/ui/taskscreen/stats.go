@@ -29,7 +29,7 @@ type taskStatsPage struct {
 	scroll  *widget.Scroll
 	status  agenda.Status
 	list    *pane.Component
-	all     []task.Stats
+	stats   []task.Stats
 	loaded  bool
 	err     error  // set if loading failed
 	byMonth bool   // group by month instead of unit
@@ -49,7 +49,7 @@ func (v *taskStatsPage) load() {
 	v.err = nil
 	v.Export.TaskStatistics(session.TaskFilter{IncludeFinished: true}, func(all []task.Stats, err error) {
 		mainthread.Do(func() {
-			v.all, v.err, v.loaded = all, err, err == nil
+			v.stats, v.err, v.loaded = all, err, err == nil
 			v.Shell.Update()
 		})
 	})
@@ -59,7 +59,7 @@ func (v *taskStatsPage) Title() string { return i18n.T("task.figures") }
 
 func (v *taskStatsPage) Model() any {
 	v.status = v.Agenda.Meetings().Status
-	return []any{v.status, v.all, v.loaded, device.ErrorCode(v.err), i18n.Current()}
+	return []any{v.status, v.stats, v.loaded, device.ErrorCode(v.err), i18n.Current()}
 }
 
 func (v *taskStatsPage) Draw() fyne.CanvasObject {
@@ -73,7 +73,7 @@ func (v *taskStatsPage) Draw() fyne.CanvasObject {
 		})))
 	case !v.loaded:
 		objects = append(objects, widget.EmptyState(icons.ChartColumn, i18n.T("common.loading"), "", nil))
-	case len(v.all) == 0:
+	case len(v.stats) == 0:
 		objects = append(objects, widget.EmptyState(icons.Check, i18n.T("task.none"), "", nil))
 	default:
 		objects = append(v.filterControls(), v.list.Object())
@@ -106,7 +106,7 @@ func (v *taskStatsPage) filterControls() []fyne.CanvasObject {
 // years returns the most recent years in which tasks were assigned.
 func (v *taskStatsPage) years() []string {
 	seen := map[string]bool{}
-	for _, f := range v.all {
+	for _, f := range v.stats {
 		seen[yearOf(f)] = true
 	}
 	out := slices.Sorted(maps.Keys(seen))
@@ -114,7 +114,7 @@ func (v *taskStatsPage) years() []string {
 	return out[:min(len(out), maxYearChoices)]
 }
 
-func yearOf(f task.Stats) string { return f.Month[:min(4, len(f.Month))] }
+func yearOf(stats task.Stats) string { return stats.Month[:min(4, len(stats.Month))] }
 
 func (v *taskStatsPage) refreshChart() {
 	if v.list.Show([]any{v.byMonth, v.year}, v.buildChart) {
@@ -125,7 +125,7 @@ func (v *taskStatsPage) refreshChart() {
 // buildChart draws a bar for the total, then one per unit (most overdue first) or per month (latest first).
 func (v *taskStatsPage) buildChart() fyne.CanvasObject {
 	by, total := map[string]task.Stats{}, task.Stats{}
-	for _, f := range v.all {
+	for _, f := range v.stats {
 		if v.year != "" && yearOf(f) != v.year {
 			continue
 		}
@@ -170,18 +170,18 @@ func addStats(a, b task.Stats) task.Stats {
 	return task.Stats{InTime: a.InTime + b.InTime, Late: a.Late + b.Late, Open: a.Open + b.Open, Overdue: a.Overdue + b.Overdue}
 }
 
-func totalTasks(f task.Stats) int { return f.InTime + f.Late + f.Open + f.Overdue }
+func totalTasks(stats task.Stats) int { return stats.InTime + stats.Late + stats.Open + stats.Overdue }
 
-// statsRow draws a name, a stacked bar and its legend. width is the count that a full bar represents.
-func statsRow(name string, style widget.Style, f task.Stats, width int) fyne.CanvasObject {
+// statsRow draws a name, a stacked bar and its legend. fullBarCount is the count that a full bar represents.
+func statsRow(name string, style widget.Style, stats task.Stats, fullBarCount int) fyne.CanvasObject {
 	parts := []struct {
 		chart.BarSegment
 		word string
 	}{
-		{chart.BarSegment{Count: f.InTime, Color: theme.Yes}, "task.in_time"},
-		{chart.BarSegment{Count: f.Late, Color: theme.Yes, Soft: theme.YesSoft}, "task.done_late"},
-		{chart.BarSegment{Count: f.Overdue, Color: theme.No}, "task.late"},
-		{chart.BarSegment{Count: f.Open, Color: theme.Accent, Soft: theme.AccentSoft}, "task.going"},
+		{chart.BarSegment{Count: stats.InTime, Color: theme.Positive}, "task.in_time"},
+		{chart.BarSegment{Count: stats.Late, Color: theme.Positive, PaleFill: theme.PositiveSoft}, "task.done_late"},
+		{chart.BarSegment{Count: stats.Overdue, Color: theme.Negative}, "task.late"},
+		{chart.BarSegment{Count: stats.Open, Color: theme.Accent, PaleFill: theme.AccentSoft}, "task.going"},
 	}
 	var shares []chart.BarSegment
 	var figures []fyne.CanvasObject
@@ -190,5 +190,5 @@ func statsRow(name string, style widget.Style, f task.Stats, width int) fyne.Can
 			figures = append(figures, widget.Row(8, -1, chart.NewLegendKey(p.BarSegment), widget.NewText(i18n.T(p.word)+" "+i18n.Number(p.Count), widget.StyleBody)))
 		}
 	}
-	return widget.Column(8, widget.NewText(name, style), chart.NewStackedBar(width, shares...), widget.Flow(18, figures...))
+	return widget.Column(8, widget.NewText(name, style), chart.NewStackedBar(fullBarCount, shares...), widget.Flow(18, figures...))
 }

@@ -22,11 +22,11 @@ import (
 
 // taskStep describes a task action that needs a form for a comment, a date or a person.
 type taskStep struct {
-	labelKey    string
-	optional    bool // the comment may be empty
-	needsDate   bool
-	needsPerson bool
-	send        func(f *taskForm) error
+	labelKey        string
+	commentOptional bool // the comment may be empty
+	needsDate       bool
+	needsPerson     bool
+	send            func(f *taskForm) error
 	// sendWithFiles is used instead of send for steps that accept attachments.
 	sendWithFiles func(text string, files []task.File) error
 }
@@ -39,7 +39,7 @@ func reportStep(v *taskPage) taskStep {
 }
 
 func submitStep(v *taskPage) taskStep {
-	return taskStep{labelKey: "task.do.hand_in", optional: true, sendWithFiles: func(text string, files []task.File) error {
+	return taskStep{labelKey: "task.do.hand_in", commentOptional: true, sendWithFiles: func(text string, files []task.File) error {
 		return v.Steps.SubmitTaskResult(v.id, text, files...)
 	}}
 }
@@ -66,9 +66,9 @@ func withdrawStep(v *taskPage) taskStep {
 }
 
 func dueDateStep(v *taskPage) taskStep {
-	s := taskStep{labelKey: "task.do.more_time", needsDate: true, send: func(f *taskForm) error { return v.Steps.SetTaskDue(v.id, f.due, f.comment()) }}
+	s := taskStep{labelKey: "task.do.more_time", needsDate: true, send: func(f *taskForm) error { return v.Steps.SetTaskDue(v.id, f.dueDate, f.comment()) }}
 	if v.data.Row.IsApprover {
-		s.labelKey, s.optional = "task.do.set_due", true
+		s.labelKey, s.commentOptional = "task.do.set_due", true
 	}
 	return s
 }
@@ -76,16 +76,16 @@ func dueDateStep(v *taskPage) taskStep {
 func reassignStep(v *taskPage) taskStep {
 	s := taskStep{labelKey: "task.do.pass", needsPerson: true, send: func(f *taskForm) error { return v.Steps.ReassignTask(v.id, f.person.ID, f.comment()) }}
 	if v.data.Row.IsApprover {
-		s.labelKey, s.optional = "task.do.change_lead", true
+		s.labelKey, s.commentOptional = "task.do.change_lead", true
 	}
 	return s
 }
 
 // formOpener returns a button handler that opens the form of a step.
-func (v *taskPage) formOpener(of stepBuilder) func() { return func() { v.openForm(of(v)) } }
+func (v *taskPage) formOpener(build stepBuilder) func() { return func() { v.openForm(build(v)) } }
 
 func (v *taskPage) openForm(s taskStep) {
-	f := &taskForm{Area: v.Area, page: v, step: s, scroll: pane.NewScroll(), due: v.data.Row.Due}
+	f := &taskForm{Area: v.Area, page: v, step: s, scroll: pane.NewScroll(), dueDate: v.data.Row.Due}
 	v.Shell.Push(f)
 	if !s.needsDate && !s.needsPerson && !fyne.CurrentDevice().IsMobile() {
 		v.Shell.Window.Canvas().Focus(f.Field.Focusable())
@@ -100,7 +100,7 @@ type taskForm struct {
 	page              *taskPage
 	step              taskStep
 	scroll            *widget.Scroll
-	due               string
+	dueDate           string
 	person            device.PersonRow
 	attachments       *pane.Component
 	waitingForUploads bool // the step is sent automatically when its uploads finish
@@ -116,20 +116,20 @@ func (f *taskForm) Model() any {
 	if f.attachments != nil && f.Language == i18n.Current() {
 		f.showFiles()
 	}
-	return []any{i18n.Current(), theme.Scale(), f.person, f.due}
+	return []any{i18n.Current(), theme.Scale(), f.person, f.dueDate}
 }
 
 // draftKey returns the storage key of the step's draft and attachments.
 func (f *taskForm) draftKey() string { return stepDraftKey(f.page.id, f.step.labelKey) }
 
-func stepDraftKey(id task.ID, word string) string { return "task/" + string(id) + "/" + word }
+func stepDraftKey(id task.ID, labelKey string) string { return "task/" + string(id) + "/" + labelKey }
 
 func (f *taskForm) comment() string { return strings.TrimSpace(f.Field.Text()) }
 
 func (f *taskForm) Draw() fyne.CanvasObject {
 	f.EnsureField(f.Shell, f.draftKey(), func() *input.TextField {
 		label := i18n.T("task.words")
-		if f.step.optional {
+		if f.step.commentOptional {
 			label = i18n.T("task.words_if_any")
 		}
 		text := input.NewTextArea(label, "", stepFieldLines)
@@ -148,8 +148,8 @@ func (f *taskForm) Draw() fyne.CanvasObject {
 		}))
 	}
 	if f.step.needsDate {
-		objects = append(objects, f.dueDateCard(f.due, func(due string) {
-			f.due = due
+		objects = append(objects, f.dueDateCard(f.dueDate, func(due string) {
+			f.dueDate = due
 			f.Shell.Redraw()
 		}))
 	}
@@ -176,21 +176,21 @@ func (f *taskForm) showFiles() {
 	}
 }
 
-func (f *taskForm) files(with tasks.Attachments) fyne.CanvasObject {
+func (f *taskForm) files(attachments tasks.Attachments) fyne.CanvasObject {
 	var objects []fyne.CanvasObject
-	for _, u := range with.Files {
+	for _, u := range attachments.Files {
 		detach := func(upload string) { f.Steps.DetachFromStep(f.draftKey(), upload) }
 		if u.Stage != admin.UploadDone {
 			objects = append(objects, display.UploadRow(f.Shell, u, detach, f.Admin.RetryUpload))
 			continue
 		}
 		remove := widget.NewIconButton(icons.X, i18n.T("common.remove"), func() { detach(u.ID); f.Shell.Update() }).WithLabelBeside()
-		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.FileText, theme.Yes, 24), widget.NewText(u.Name, widget.StyleStrong), remove))
+		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.FileText, theme.Positive, 24), widget.NewText(u.Name, widget.StyleStrong), remove))
 	}
-	if with.SendPending {
+	if attachments.SendPending {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("task.waits_for_files"), "", nil))
 	}
-	if len(with.Files) < task.MaxFiles {
+	if len(attachments.Files) < task.MaxFiles {
 		objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("task.add_file"), widget.Outlined, func() {
 			f.Shell.Options.PickFiles(f.Shell.Window, func(files []admin.File) {
 				for _, file := range files {
@@ -210,10 +210,10 @@ func (f *taskForm) send() {
 	case f.step.needsPerson && f.person.ID == "":
 		f.Shell.Toast(i18n.T("task.choose_person"))
 		return
-	case f.step.needsDate && f.due == f.page.data.Row.Due:
+	case f.step.needsDate && f.dueDate == f.page.data.Row.Due:
 		f.Shell.Toast(i18n.T("task.choose_day"))
 		return
-	case f.comment() == "" && !f.step.optional && len(with.Files) == 0:
+	case f.comment() == "" && !f.step.commentOptional && len(with.Files) == 0:
 		why = i18n.T("desk.needed")
 	case len([]rune(f.comment())) > task.MaxText:
 		why = i18n.Refusal("too_long")
@@ -259,7 +259,7 @@ func refusalText(err error) string {
 }
 
 // sendWithFiles sends the step once its uploads have finished. The draft stays on the device until then.
-func (f *taskForm) sendWithFiles() (waits bool, err error) {
+func (f *taskForm) sendWithFiles() (queued bool, err error) {
 	a, text, name := f.Area, f.comment(), f.draftKey()
 	return a.Steps.SendStep(name, func(files []task.File) error {
 		err := f.step.sendWithFiles(text, files)

@@ -18,15 +18,15 @@ func fakeWithSubtasks() *screentest.Fake {
 	going := &f.TaskBoard.Mine[3]
 	going.CanDivide = true
 	part := func(id, what, due string, lead task.Party, state task.State) tasks.Row {
-		return tasks.Row{IsApprover: true, Days: 12, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: me, Assignee: lead, State: state, Parent: going.ID, AssignedAt: screentest.Monday, UpdatedAt: screentest.Monday}}
+		return tasks.Row{IsApprover: true, Days: 12, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: currentUser, Assignee: lead, State: state, Parent: going.ID, AssignedAt: screentest.SampleMeetingTime, UpdatedAt: screentest.SampleMeetingTime}}
 	}
 	nam := task.Party{Person: "nam", Name: "Nguyễn Hoài Nam", Position: "Chánh Văn phòng"}
-	late := part("p2", "Lập dự toán kinh phí chuyển đổi số", "2026-11-19", ha, task.Accepted)
+	late := part("p2", "Lập dự toán kinh phí chuyển đổi số", "2026-11-19", directorHa, task.Accepted)
 	late.Late, late.Days = true, 2
 	f.TaskBoard.Assigned = append(f.TaskBoard.Assigned, late,
 		part("p1", "Tổng hợp hiện trạng hạ tầng số của các xã, phường", "2026-12-10", nam, task.Accepted),
 		part("p3", "Lấy ý kiến các sở về dự thảo kế hoạch", "2026-12-18", nam, task.Open),
-		part("p4", "Mời chuyên gia góp ý", "", ha, task.Confirmed))
+		part("p4", "Mời chuyên gia góp ý", "", directorHa, task.Confirmed))
 	f.History = f.History[2:]
 	return f
 }
@@ -34,20 +34,20 @@ func fakeWithSubtasks() *screentest.Fake {
 func subtaskScreens() map[string]taskScreen {
 	upright := fyne.NewSize(800, 1280)
 	give := func(s *screentest.Harness) {
-		area(s).openTask("going")
+		areaOf(s).openTask("going")
 		s.Top().(*taskPage).assignSubtask()
 		s.Window.Canvas().Unfocus()
 	}
 	return map[string]taskScreen{
-		"task-parts": {upright, screentest.ViOptions(1), fakeWithSubtasks, taskOpener("going")},
-		"task-parts-phone": {screentest.Phone, screentest.ViOptions(1), fakeWithSubtasks, func(s *screentest.Harness) {
-			area(s).openTask("going")
+		"task-parts": {upright, screentest.VietnameseOptions(1), fakeWithSubtasks, taskOpener("going")},
+		"task-parts-phone": {screentest.Phone, screentest.VietnameseOptions(1), fakeWithSubtasks, func(s *screentest.Harness) {
+			areaOf(s).openTask("going")
 			scroll := s.Top().(*taskPage).scroll
 			scroll.Offset = fyne.NewPos(0, 580)
 			scroll.Refresh()
 		}},
-		"task-give-part":       {upright, screentest.ViOptions(1), fakeWithSubtasks, give},
-		"task-give-part-phone": {screentest.Phone, screentest.ViOptions(1), fakeWithSubtasks, give},
+		"task-give-part":       {upright, screentest.VietnameseOptions(1), fakeWithSubtasks, give},
+		"task-give-part-phone": {screentest.Phone, screentest.VietnameseOptions(1), fakeWithSubtasks, give},
 	}
 }
 
@@ -58,8 +58,8 @@ func TestSubtaskScreensAreNotClipped(t *testing.T) { assertNotClipped(t, subtask
 // An assignee can create a subtask even without the general right to assign tasks.
 func TestAssignSubtask(t *testing.T) {
 	f := fakeWithSubtasks()
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
-	area(s).openTask("going")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	areaOf(s).openTask("going")
 	if !s.Shows(i18n.T("task.parts_done", "1", "4")) {
 		t.Error("the progress of the subtasks is not shown")
 	}
@@ -84,11 +84,11 @@ func TestAssignSubtask(t *testing.T) {
 // parent's.
 func TestSubtaskCannotGoToAssigner(t *testing.T) {
 	f := fakeWithSubtasks()
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
-	area(s).openTask("going")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	areaOf(s).openTask("going")
 	s.Top().(*taskPage).assignSubtask()
 	v := s.Top().(*assignForm)
-	if v.canAssignTo("khoi") || v.canAssignTo(screentest.Hoa.ID) || !v.canAssignTo("nam") {
+	if v.canAssignTo("khoi") || v.canAssignTo(screentest.SampleUser.ID) || !v.canAssignTo("nam") {
 		t.Errorf("candidates = %+v", v.candidates.People)
 	}
 	s.TypeText("Góp ý trước ngày 15/12")

@@ -14,18 +14,18 @@ import (
 // fakeWithOrphanedTask returns a fake with a task that the user entered for a chair who has since left.
 func fakeWithOrphanedTask() *screentest.Fake {
 	f := fakeWithTasks()
-	gone := khoi
-	gone.RemovedAt = screentest.Monday
+	gone := chairKhoi
+	gone.RemovedAt = screentest.SampleMeetingTime
 	f.TaskBoard.Assigned = append([]tasks.Row{{CanTakeOver: true, NeedsAction: true, IsApprover: true, Days: 9, Task: task.Task{ID: "left", Description: "Rà soát quy hoạch sử dụng đất của các xã sau sắp xếp", Due: "2026-12-04",
-		Assigner: gone, Clerk: screentest.Hoa.ID, Assignee: ha, State: task.Accepted, AssignedAt: screentest.Monday.AddDate(0, 0, -9), UpdatedAt: screentest.Monday}}}, f.TaskBoard.Assigned...)
+		Assigner: gone, Clerk: screentest.SampleUser.ID, Assignee: directorHa, State: task.Accepted, AssignedAt: screentest.SampleMeetingTime.AddDate(0, 0, -9), UpdatedAt: screentest.SampleMeetingTime}}}, f.TaskBoard.Assigned...)
 	f.History = f.History[3:]
 	return f
 }
 
 func orphanedTaskScreens() map[string]taskScreen {
 	return map[string]taskScreen{
-		"task-left":       {fyne.NewSize(800, 1280), screentest.ViOptions(1), fakeWithOrphanedTask, taskOpener("left")},
-		"task-left-phone": {screentest.Phone, screentest.ViOptions(1), fakeWithOrphanedTask, taskOpener("left")},
+		"task-left":       {fyne.NewSize(800, 1280), screentest.VietnameseOptions(1), fakeWithOrphanedTask, taskOpener("left")},
+		"task-left-phone": {screentest.Phone, screentest.VietnameseOptions(1), fakeWithOrphanedTask, taskOpener("left")},
 	}
 }
 
@@ -34,9 +34,9 @@ func TestOrphanedTaskScreenshots(t *testing.T) { assertScreenshots(t, orphanedTa
 func TestOrphanedTaskScreensAreNotClipped(t *testing.T) { assertNotClipped(t, orphanedTaskScreens()) }
 
 // A task whose assigner has left appears among a secretary's pending tasks, and one tap takes it over.
-func TestATaskIsTakenOver(t *testing.T) {
+func TestSecretaryTakesOverTask(t *testing.T) {
 	f := fakeWithOrphanedTask()
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	openTaskList(s)
 	f.Commands = nil
 	if !s.Shows(i18n.T("task.no_giver")) {

@@ -29,7 +29,7 @@ type taskModel struct {
 	Row      tasks.Row
 	Exists   bool
 	History  []tasks.HistoryEntry
-	Family   taskFamily
+	Related  relatedTasks
 	Origin   tasks.Origin
 	Status   agenda.Status
 	Language i18n.Language
@@ -48,7 +48,7 @@ func (v *taskPage) Model() any {
 		a.Tasks.MarkTaskSeen(v.id)
 	}
 	row.New = false
-	v.data = taskModel{row, exists, a.Tasks.TaskHistory(v.id), v.family(row), a.Tasks.TaskOrigin(v.id), a.Agenda.Meetings().Status, i18n.Current()}
+	v.data = taskModel{row, exists, a.Tasks.TaskHistory(v.id), v.relatedTasks(row), a.Tasks.TaskOrigin(v.id), a.Agenda.Meetings().Status, i18n.Current()}
 	return v.data
 }
 
@@ -79,11 +79,11 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 		foot = taskFooter(buttons)
 	}
 	objects = append(objects, v.subtaskSection()...)
-	if w := v.data.Family.Parent; w.ID != "" {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: i18n.T("task.whole"), Subtitle: taskTitle(w.Task), Chevron: true}, func() { v.openTask(w.ID) }))
+	if w := v.data.Related.Parent; w.ID != "" {
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: i18n.T("task.whole"), Subtitle: taskTitle(w.Task), ShowChevron: true}, func() { v.openTask(w.ID) }))
 	}
 	if o := v.data.Origin; o.Meeting != "" {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("task.origin"), Subtitle: o.Title, Chevron: true}, func() {
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("task.origin"), Subtitle: o.Title, ShowChevron: true}, func() {
 			v.OpenOrigin(o)
 		}))
 	}
@@ -196,19 +196,19 @@ func (v *taskPage) fileCard(f task.File) fyne.CanvasObject {
 	if f.Pages > 0 {
 		size = i18n.N("task.pages", f.Pages)
 	}
-	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: f.Name, Subtitle: size, Compact: true, Chevron: true}, func() {
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: f.Name, Subtitle: size, Compact: true, ShowChevron: true}, func() {
 		fileviewer.Open(v.Shell, f.Name, func() (display.Document, error) { return v.LoadDocument(v.id, f.Hash) })
 	})
 }
 
-// taskFamily holds the parent and the subtasks of a task, as far as the user is involved in them.
-type taskFamily struct {
+// relatedTasks holds the parent and the subtasks of a task, as far as the user is involved in them.
+type relatedTasks struct {
 	Parent   tasks.Row
 	Subtasks []tasks.Row
 }
 
-func (v *taskPage) family(r tasks.Row) taskFamily {
-	f := taskFamily{Subtasks: v.Tasks.Subtasks(v.id)}
+func (v *taskPage) relatedTasks(r tasks.Row) relatedTasks {
+	f := relatedTasks{Subtasks: v.Tasks.Subtasks(v.id)}
 	if r.Parent != "" {
 		f.Parent, _ = v.Tasks.Task(r.Parent)
 	}
@@ -220,7 +220,7 @@ func (v *taskPage) assignSubtask() { v.openAssignForm(v.Assign.NewSubtask(v.id))
 
 // subtaskSection lists the subtasks with their assignees and progress.
 func (v *taskPage) subtaskSection() (out []fyne.CanvasObject) {
-	parts, done, all := v.data.Family.Subtasks, 0, 0
+	parts, done, all := v.data.Related.Subtasks, 0, 0
 	if len(parts) == 0 {
 		return nil
 	}
@@ -245,7 +245,7 @@ func (v *taskPage) subtaskSection() (out []fyne.CanvasObject) {
 
 // subtaskCard builds the card of a subtask, which always shows a status.
 func (a *Area) subtaskCard(r tasks.Row) fyne.CanvasObject {
-	data := widget.CardData{Badge: taskIcon(r), Title: taskTitle(r.Task), Subtitle: display.JoinWithDots(r.Assignee.Name, dueLabel(r)), Chips: taskChips(r), Chevron: true}
+	data := widget.CardData{Badge: taskIcon(r), Title: taskTitle(r.Task), Subtitle: display.JoinWithDots(r.Assignee.Name, dueLabel(r)), Chips: taskChips(r), ShowChevron: true}
 	if len(data.Chips) == 0 {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("task.going"), widget.ChipNeutral))
 	}

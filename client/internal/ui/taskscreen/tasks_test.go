@@ -22,31 +22,31 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-// area returns the Area that the harness runs.
-func area(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+// areaOf returns the Area that the harness runs.
+func areaOf(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
 
 var (
-	khoi = task.Party{Person: "khoi", Name: "Trần Minh Khôi", Position: "Chủ tịch UBND tỉnh"}
-	ha   = task.Party{Person: "ha", Name: "Lê Thu Hà", Position: "Giám đốc", Unit: "Sở Tài chính"}
-	me   = task.Party{Person: screentest.Hoa.ID, Name: screentest.Hoa.Name, Position: screentest.Hoa.Position}
+	chairKhoi   = task.Party{Person: "khoi", Name: "Trần Minh Khôi", Position: "Chủ tịch UBND tỉnh"}
+	directorHa  = task.Party{Person: "ha", Name: "Lê Thu Hà", Position: "Giám đốc", Unit: "Sở Tài chính"}
+	currentUser = task.Party{Person: screentest.SampleUser.ID, Name: screentest.SampleUser.Name, Position: screentest.SampleUser.Position}
 )
 
 // fakeWithTasks returns a fake of a deputy chair who has tasks from the chair and has assigned others.
 func fakeWithTasks() *screentest.Fake {
 	f := screentest.SignedInFake()
 	mine := func(id, what, due string, state task.State, days int, late bool) tasks.Row {
-		return tasks.Row{IsAssignee: true, Late: late, Days: days, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: khoi, Assignee: me, State: state, AssignedAt: screentest.Monday.AddDate(0, 0, -20), UpdatedAt: screentest.Monday}}
+		return tasks.Row{IsAssignee: true, Late: late, Days: days, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: chairKhoi, Assignee: currentUser, State: state, AssignedAt: screentest.SampleMeetingTime.AddDate(0, 0, -20), UpdatedAt: screentest.SampleMeetingTime}}
 	}
 	fresh := mine("new", "Chủ trì rà soát phương án sắp xếp, xử lý trụ sở dôi dư sau khi sắp xếp đơn vị hành chính, báo cáo Ủy ban nhân dân tỉnh", "2026-12-11", task.Open, 14, false)
 	fresh.NeedsAction, fresh.New = true, true
 	given := func(id, what, due string, state task.State) tasks.Row {
-		return tasks.Row{IsApprover: true, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: me, Assignee: ha, State: state, AssignedAt: screentest.Monday.AddDate(0, 0, -9), UpdatedAt: screentest.Monday}}
+		return tasks.Row{IsApprover: true, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: currentUser, Assignee: directorHa, State: state, AssignedAt: screentest.SampleMeetingTime.AddDate(0, 0, -9), UpdatedAt: screentest.SampleMeetingTime}}
 	}
 	judge := given("judge", "Hoàn thiện dự toán ngân sách năm 2027 theo ý kiến tại phiên họp", "2026-11-24", task.Submitted)
-	judge.NeedsAction, judge.Result = true, task.Step{Files: []task.File{{Hash: "h", Name: "Tờ trình 131.pdf", Pages: 27}}, ID: "h1", Kind: task.TaskSubmitted{}.Kind(), By: "ha", At: screentest.Monday, Text: "Đã tiếp thu đủ ý kiến của các thành viên, trình tại Tờ trình số 131/TTr-STC."}
+	judge.NeedsAction, judge.Result = true, task.Step{Files: []task.File{{Hash: "h", Name: "Tờ trình 131.pdf", Pages: 27}}, ID: "h1", Kind: task.TaskSubmitted{}.Kind(), By: "ha", At: screentest.SampleMeetingTime, Text: "Đã tiếp thu đủ ý kiến của các thành viên, trình tại Tờ trình số 131/TTr-STC."}
 	asks := given("asks", "Báo cáo tình hình giải ngân vốn đầu tư công của các xã, phường", "2026-11-27", task.Accepted)
 	asks.NeedsAction, asks.Days = true, 4
-	asks.Extension = task.Request{ID: "w1", By: "ha", At: screentest.Monday, Due: "2026-12-04", Text: "Còn 12 xã chưa gửi số liệu."}
+	asks.Extension = task.Request{ID: "w1", By: "ha", At: screentest.SampleMeetingTime, Due: "2026-12-04", Text: "Còn 12 xã chưa gửi số liệu."}
 	theirs := given("theirs", "Lập danh mục dự án trọng điểm", "2026-12-18", task.Accepted)
 	theirs.Days = 19
 	f.TaskBoard = tasks.Board{Loaded: true, Waiting: 3, Late: 1, New: 1,
@@ -57,24 +57,24 @@ func fakeWithTasks() *screentest.Fake {
 			mine("done", "Dự lễ khởi công trường trung học phổ thông Tân Mai", "2026-11-10", task.Confirmed, 0, false)},
 		Assigned: []tasks.Row{judge, asks, theirs}}
 	f.History = []tasks.HistoryEntry{
-		{Step: task.Step{Kind: task.Reported{}.Kind(), By: screentest.Hoa.ID, At: screentest.Monday, Text: "Đã họp với các sở, đang tổng hợp ý kiến."}, By: screentest.Hoa.Name},
-		{Step: task.Step{Kind: task.TaskSubmitted{}.Kind(), By: "ha", At: screentest.Monday.Add(-time.Hour), Text: "Đã tiếp thu đủ ý kiến của các thành viên."}, By: ha.Name},
-		{Step: task.Step{Kind: task.TaskAccepted{}.Kind(), By: screentest.Hoa.ID, At: screentest.Monday.AddDate(0, 0, -2)}, By: screentest.Hoa.Name},
-		{Step: task.Step{Kind: task.Assigned{}.Kind(), By: "lan", For: "khoi", At: screentest.Monday.AddDate(0, 0, -3), To: me}, By: "Đỗ Thị Lan", For: khoi.Name}}
+		{Step: task.Step{Kind: task.Reported{}.Kind(), By: screentest.SampleUser.ID, At: screentest.SampleMeetingTime, Text: "Đã họp với các sở, đang tổng hợp ý kiến."}, By: screentest.SampleUser.Name},
+		{Step: task.Step{Kind: task.TaskSubmitted{}.Kind(), By: "ha", At: screentest.SampleMeetingTime.Add(-time.Hour), Text: "Đã tiếp thu đủ ý kiến của các thành viên."}, By: directorHa.Name},
+		{Step: task.Step{Kind: task.TaskAccepted{}.Kind(), By: screentest.SampleUser.ID, At: screentest.SampleMeetingTime.AddDate(0, 0, -2)}, By: screentest.SampleUser.Name},
+		{Step: task.Step{Kind: task.Assigned{}.Kind(), By: "lan", For: "khoi", At: screentest.SampleMeetingTime.AddDate(0, 0, -3), To: currentUser}, By: "Đỗ Thị Lan", For: chairKhoi.Name}}
 	f.Origin = tasks.Origin{Title: "Phiên họp thường kỳ tháng 11 năm 2026", Meeting: "m", Item: "i2"}
 	return f
 }
 
-func openTaskList(s *screentest.Harness) { s.Push(newTasksPage(area(s))) }
+func openTaskList(s *screentest.Harness) { s.Push(newTasksPage(areaOf(s))) }
 
 func taskOpener(id task.ID) func(*screentest.Harness) {
-	return func(s *screentest.Harness) { area(s).openTask(id) }
+	return func(s *screentest.Harness) { areaOf(s).openTask(id) }
 }
 
-func stepFormOpener(id task.ID, of stepBuilder) func(*screentest.Harness) {
+func stepFormOpener(id task.ID, build stepBuilder) func(*screentest.Harness) {
 	return func(s *screentest.Harness) {
-		area(s).openTask(id)
-		s.Top().(*taskPage).openForm(of(s.Top().(*taskPage)))
+		areaOf(s).openTask(id)
+		s.Top().(*taskPage).openForm(build(s.Top().(*taskPage)))
 		s.Window.Canvas().Unfocus() // a blinking cursor would change the screenshot
 	}
 }
@@ -107,40 +107,40 @@ func taskScreens() map[string]taskScreen {
 		return f
 	}
 	return map[string]taskScreen{
-		"tasks-home-phone":     {screentest.Phone, screentest.ViOptions(1), gives, func(*screentest.Harness) {}},
-		"tasks":                {upright, screentest.ViOptions(1), fakeWithTasks, openTaskList},
-		"tasks-phone":          {screentest.Phone, screentest.ViOptions(1), fakeWithTasks, openTaskList},
+		"tasks-home-phone":     {screentest.Phone, screentest.VietnameseOptions(1), gives, func(*screentest.Harness) {}},
+		"tasks":                {upright, screentest.VietnameseOptions(1), fakeWithTasks, openTaskList},
+		"tasks-phone":          {screentest.Phone, screentest.VietnameseOptions(1), fakeWithTasks, openTaskList},
 		"tasks-dark":           {screentest.Tablet, dark, fakeWithTasks, openTaskList},
-		"tasks-200":            {screentest.Phone, screentest.ViOptions(2), fakeWithTasks, openTaskList},
-		"tasks-none":           {screentest.Tablet, screentest.EnOptions(theme.Light), nobody, openTaskList},
-		"task-new":             {screentest.Phone, screentest.ViOptions(1), fakeWithTasks, taskOpener("new")},
-		"task-going-away":      {screentest.Tablet, screentest.ViOptions(1), away, taskOpener("new")},
-		"task-judge":           {upright, screentest.ViOptions(1), fakeWithTasks, taskOpener("judge")},
-		"task-more-time-phone": {screentest.Phone, screentest.ViOptions(1), fakeWithTasks, taskOpener("asks")},
-		"task-200":             {screentest.Phone, screentest.ViOptions(2), fakeWithTasks, taskOpener("late")},
-		"task-give":            {upright, screentest.ViOptions(1), gives, func(s *screentest.Harness) { area(s).openAssignForm(tasks.Draft{}); s.Window.Canvas().Unfocus() }},
-		"task-give-phone": {screentest.Phone, screentest.ViOptions(1), gives, func(s *screentest.Harness) {
-			area(s).openAssignForm(tasks.Draft{Description: "Sở Tài chính báo cáo phương án trước ngày 15/12"})
+		"tasks-200":            {screentest.Phone, screentest.VietnameseOptions(2), fakeWithTasks, openTaskList},
+		"tasks-none":           {screentest.Tablet, screentest.EnglishOptions(theme.Light), nobody, openTaskList},
+		"task-new":             {screentest.Phone, screentest.VietnameseOptions(1), fakeWithTasks, taskOpener("new")},
+		"task-going-away":      {screentest.Tablet, screentest.VietnameseOptions(1), away, taskOpener("new")},
+		"task-judge":           {upright, screentest.VietnameseOptions(1), fakeWithTasks, taskOpener("judge")},
+		"task-more-time-phone": {screentest.Phone, screentest.VietnameseOptions(1), fakeWithTasks, taskOpener("asks")},
+		"task-200":             {screentest.Phone, screentest.VietnameseOptions(2), fakeWithTasks, taskOpener("late")},
+		"task-give":            {upright, screentest.VietnameseOptions(1), gives, func(s *screentest.Harness) { areaOf(s).openAssignForm(tasks.Draft{}); s.Window.Canvas().Unfocus() }},
+		"task-give-phone": {screentest.Phone, screentest.VietnameseOptions(1), gives, func(s *screentest.Harness) {
+			areaOf(s).openAssignForm(tasks.Draft{Description: "Sở Tài chính báo cáo phương án trước ngày 15/12"})
 		}},
-		"task-conclusion": {upright, screentest.ViOptions(1), func() *screentest.Fake {
+		"task-conclusion": {upright, screentest.VietnameseOptions(1), func() *screentest.Fake {
 			f := screentest.FakeWithConclusion(screentest.SampleConclusion)
-			f.MayAssign, f.Suggested = true, []tasks.Draft{{Description: "Giao Sở Tài chính chủ trì, phối hợp các sở, ngành tiếp thu ý kiến tại phiên họp, hoàn thiện hồ sơ trình Hội đồng nhân dân trước ngày 10/12/2026.", Assignee: "ha", Due: "2026-12-10", Assigner: "khoi"}}
+			f.MayAssign, f.SuggestedDrafts = true, []tasks.Draft{{Description: "Giao Sở Tài chính chủ trì, phối hợp các sở, ngành tiếp thu ý kiến tại phiên họp, hoàn thiện hồ sơ trình Hội đồng nhân dân trước ngày 10/12/2026.", Assignee: "ha", Due: "2026-12-10", Assigner: "khoi"}}
 			return f
 		}, func(s *screentest.Harness) { screentest.AreaOf[*minutesscreen.Area](s).OpenConclusion("m", "i2") }},
-		"task-write-phone": {screentest.Phone, screentest.ViOptions(1), fakeWithTasks, stepFormOpener("late", dueDateStep)},
-		"task-files": {screentest.Phone, screentest.ViOptions(1), func() *screentest.Fake {
+		"task-write-phone": {screentest.Phone, screentest.VietnameseOptions(1), fakeWithTasks, stepFormOpener("late", dueDateStep)},
+		"task-files": {screentest.Phone, screentest.VietnameseOptions(1), func() *screentest.Fake {
 			f := fakeWithTasks()
 			f.Attachments = tasks.Attachments{SendPending: true, Files: []admin.Upload{{ID: "a", Name: "Báo cáo tiến độ khu đô thị.docx", Stage: admin.UploadDone},
 				{ID: "b", Name: "Ảnh hiện trường.jpg", Sent: 2_000_000, Bytes: 4_000_000, Stage: admin.UploadSending}}}
 			return f
 		}, stepFormOpener("late", reportStep)},
-		"tasks-given": {upright, screentest.ViOptions(1), fakeWithTasks, func(s *screentest.Harness) {
-			s.Push(&taskBoard{Area: area(s), scroll: pane.NewScroll(), query: tasks.Query{GroupBy: tasks.ByUnit}})
+		"tasks-given": {upright, screentest.VietnameseOptions(1), fakeWithTasks, func(s *screentest.Harness) {
+			s.Push(&taskBoard{Area: areaOf(s), scroll: pane.NewScroll(), query: tasks.Query{GroupBy: tasks.ByUnit}})
 		}},
-		"tasks-given-phone": {screentest.Phone, screentest.ViOptions(1), fakeWithTasks, func(s *screentest.Harness) { s.Push(&taskBoard{Area: area(s), scroll: pane.NewScroll()}) }},
-		"task-day":          {screentest.Phone, screentest.ViOptions(1), fakeWithTasks, func(s *screentest.Harness) { s.Push(newDatePicker(area(s), "2026-11-27", func(string) {})) }},
-		"task-person": {screentest.Tablet, screentest.ViOptions(1), fakeWithTasks, func(s *screentest.Harness) {
-			area(s).pickPerson("task.lead", func(device.PersonRow) {})
+		"tasks-given-phone": {screentest.Phone, screentest.VietnameseOptions(1), fakeWithTasks, func(s *screentest.Harness) { s.Push(&taskBoard{Area: areaOf(s), scroll: pane.NewScroll()}) }},
+		"task-day":          {screentest.Phone, screentest.VietnameseOptions(1), fakeWithTasks, func(s *screentest.Harness) { s.Push(newDatePicker(areaOf(s), "2026-11-27", func(string) {})) }},
+		"task-person": {screentest.Tablet, screentest.VietnameseOptions(1), fakeWithTasks, func(s *screentest.Harness) {
+			areaOf(s).pickPerson("task.lead", func(device.PersonRow) {})
 			s.Window.Canvas().Unfocus()
 		}},
 	}
@@ -150,7 +150,7 @@ func taskScreens() map[string]taskScreen {
 func TestAssignTaskParsesAssigneeAndDate(t *testing.T) {
 	f := fakeWithTasks()
 	f.MayAssign = true
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Phone)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Phone)
 	s.Tap(i18n.T("task.give"))
 	s.TypeText("Sở Tài chính báo cáo phương án trước ngày 15/12")
 	s.Tap(i18n.T("task.give_now"))
@@ -173,7 +173,7 @@ func TestAssignTaskParsesAssigneeAndDate(t *testing.T) {
 	if len(f.Texts) == 0 || len(s.Views()) != 2 {
 		t.Error("the input is lost after a refusal")
 	}
-	s = screentest.New(t, f, screentest.ViOptions(1), screentest.Phone) // simulate a restart
+	s = screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Phone) // simulate a restart
 	s.Tap(i18n.T("task.give"))
 	if got := s.Top().(*assignForm).Field.Text(); !strings.HasPrefix(got, "Chuẩn bị hội nghị") {
 		t.Errorf("text after a restart = %q", got)
@@ -181,14 +181,14 @@ func TestAssignTaskParsesAssigneeAndDate(t *testing.T) {
 }
 
 // A task suggested by a conclusion is prefilled, and one more tap assigns it on behalf of the chair.
-func TestAConclusionBecomesATask(t *testing.T) {
+func TestAssignTaskFromConclusion(t *testing.T) {
 	f := screentest.FakeWithConclusion(screentest.SampleConclusion)
-	f.MayAssign, f.Suggested = true, []tasks.Draft{{Description: "Giao Sở Tài chính hoàn thiện hồ sơ.", Assignee: "ha", Due: "2026-12-10", Assigner: "khoi"}}
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	f.MayAssign, f.SuggestedDrafts = true, []tasks.Draft{{Description: "Giao Sở Tài chính hoàn thiện hồ sơ.", Assignee: "ha", Due: "2026-12-10", Assigner: "khoi"}}
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	screentest.AreaOf[*minutesscreen.Area](s).OpenConclusion("m", "i2")
-	s.Tap(f.Suggested[0].Description)
+	s.Tap(f.SuggestedDrafts[0].Description)
 	s.Tap(i18n.T("task.give_now"))
-	if len(f.AssignedDrafts) != 1 || !reflect.DeepEqual(f.AssignedDrafts[0], f.Suggested[0]) {
+	if len(f.AssignedDrafts) != 1 || !reflect.DeepEqual(f.AssignedDrafts[0], f.SuggestedDrafts[0]) {
 		t.Errorf("%+v", f.AssignedDrafts)
 	}
 	f.MayAssign = false
@@ -204,10 +204,10 @@ func typeComment(s *screentest.Harness, text string) {
 	s.TypeText(text)
 }
 
-// Covers every step of a task, as the assignee and as the assigner.
+// The test covers every step of a task, as the assignee and as the assigner.
 func TestTaskLifecycle(t *testing.T) {
 	f := fakeWithTasks()
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	f.Commands = nil
 	s.Tap(i18n.T("task.mine"))
 	s.Tap(taskTitle(f.TaskBoard.Mine[0].Task))
@@ -220,26 +220,26 @@ func TestTaskLifecycle(t *testing.T) {
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands("ask on new: Có gồm trụ sở cấp xã không?")
 	s.Pop()
-	area(s).openTask("late")
+	areaOf(s).openTask("late")
 	s.Tap(i18n.T("common.more"))
 	s.Tap(i18n.T("task.do.more_time"))
 	typeComment(s, "Chờ số liệu")
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands() // the due date must change
-	s.Top().(*taskForm).due = "2026-12-01"
+	s.Top().(*taskForm).dueDate = "2026-12-01"
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands("due of late: 2026-12-01, Chờ số liệu")
 	s.Tap(i18n.T("task.do.hand_in"))
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands("hand in late: , 0 files")
 	s.Pop()
-	area(s).openTask("judge")
+	areaOf(s).openTask("judge")
 	s.Tap(i18n.T("task.return"))
 	typeComment(s, "Thiếu phụ lục")
 	s.Tap(i18n.T("common.send"))
 	s.Tap(i18n.T("task.confirm"))
 	s.ExpectCommands("return h1 of judge: Thiếu phụ lục", "confirm h1 of judge")
-	area(s).openTask("asks")
+	areaOf(s).openTask("asks")
 	s.Tap(i18n.T("task.grant"))
 	s.ExpectCommands("due of asks: 2026-12-04, ")
 	s.Tap(i18n.T("task.decline"))
@@ -253,12 +253,12 @@ func TestTaskLifecycle(t *testing.T) {
 }
 
 // A step is sent automatically when its uploads finish. Its draft stays on the device until then.
-func TestAStepWaitsForItsFiles(t *testing.T) {
+func TestTaskStepWaitsForUploads(t *testing.T) {
 	f := fakeWithTasks()
-	o := screentest.ViOptions(1)
+	o := screentest.VietnameseOptions(1)
 	o.PickFiles = func(_ fyne.Window, chosen func([]admin.File)) { chosen([]admin.File{{Name: "Báo cáo.docx"}}) }
 	s := screentest.New(t, f, o, screentest.Tablet)
-	area(s).openTask("late")
+	areaOf(s).openTask("late")
 	s.Tap(i18n.T("task.do.report"))
 	typeComment(s, "Đã làm việc")
 	s.Tap(i18n.T("task.add_file"))
@@ -273,7 +273,7 @@ func TestAStepWaitsForItsFiles(t *testing.T) {
 	s.Tap(i18n.T("common.send"))
 	f.Attachments.Files[0].Stage = admin.UploadDone
 	f.QueuedSend(make([]task.File, 1))
-	s.Drain()
+	s.RunQueuedWork()
 	s.ExpectCommands("report on late: Đã làm việc mới, 1 files")
 	if _, on := s.Top().(*taskPage); !on || len(f.Texts) != 0 {
 		t.Error("the form or its draft remains after sending")
@@ -282,7 +282,7 @@ func TestAStepWaitsForItsFiles(t *testing.T) {
 
 // An update produces one toast and one system notification, delayed while a ballot is open.
 func TestTaskUpdatesAreNotifiedOnce(t *testing.T) {
-	f, o, reported := fakeWithTasks(), screentest.ViOptions(1), []string(nil)
+	f, o, reported := fakeWithTasks(), screentest.VietnameseOptions(1), []string(nil)
 	o.SystemNotify = func(_, text string) { reported = append(reported, text) }
 	s := screentest.New(t, f, o, screentest.Tablet)
 	f.Alerts.New = f.TaskBoard.Mine[:1]
@@ -300,8 +300,8 @@ func TestTaskUpdatesAreNotifiedOnce(t *testing.T) {
 
 // Assigned tasks can be found by text, status and unit.
 func TestTaskBoardFilters(t *testing.T) {
-	s := screentest.New(t, fakeWithTasks(), screentest.ViOptions(1), screentest.Tablet)
-	s.Push(newTasksPage(area(s)))
+	s := screentest.New(t, fakeWithTasks(), screentest.VietnameseOptions(1), screentest.Tablet)
+	s.Push(newTasksPage(areaOf(s)))
 	s.Tap(i18n.T("task.given"))
 	v := s.Top().(*taskBoard)
 	v.searchField.SetText("ngân sách")

@@ -41,7 +41,7 @@ func BenchmarkThumbsScroll(b *testing.B) {
 			w.Resize(screentest.Tablet)
 			f := screentest.SignedInFake()
 			f.Doc.PageCount, f.ReaderView.Pages = pages, pages
-			s := screentest.Attach(f, w, screentest.ViOptions(1))
+			s := screentest.Attach(f, w, screentest.VietnameseOptions(1))
 			b.Cleanup(s.Close)
 			g := openGrid(b, s)
 			var all []time.Duration

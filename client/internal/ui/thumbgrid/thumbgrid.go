@@ -34,31 +34,31 @@ const (
 // first.
 type Grid struct {
 	*fynewidget.GridWrap
-	Document   display.Document
-	current    int
-	annotated  []int // pages with the user's annotations, sorted
-	bookmarked []int // bookmarked pages, sorted
-	goTo       func(page int)
-	ratio      float32 // height of a cell divided by its width
+	Document        display.Document
+	currentPage     int
+	annotatedPages  []int // pages with the user's annotations, sorted
+	bookmarkedPages []int // bookmarked pages, sorted
+	goToPage        func(page int)
+	heightToWidth   float32 // height of a cell divided by its width
 
 	// These fields are accessed only on the main goroutine.
-	bound  map[int]*thumb // keyed by page
-	cache  map[int]*image.RGBA
-	recent []int // cached pages, most recently used last
+	cellsByPage map[int]*thumb // keyed by page
+	cache       map[int]*image.RGBA
+	recentPages []int // cached pages, most recently used last
 
-	cancel context.CancelFunc
-	work   sync.WaitGroup
-	wake   chan struct{}
-	mu     sync.Mutex
-	queue  []int // pages to fetch, most urgent last
+	cancel     context.CancelFunc
+	workers    sync.WaitGroup
+	wake       chan struct{}
+	mu         sync.Mutex
+	fetchQueue []int // pages to fetch, most urgent last
 }
 
-// New returns a grid of the pages of doc and starts fetching them. goTo receives the tapped page. Call Close to
+// New returns a grid of the pages of doc and starts fetching them. goToPage receives the tapped page. Call Close to
 // release it.
 func New(doc display.Document, current int, goTo func(int)) *Grid {
-	g := &Grid{Document: doc, current: current, goTo: goTo, bound: map[int]*thumb{}, cache: map[int]*image.RGBA{}, wake: make(chan struct{}, 1)}
+	g := &Grid{Document: doc, currentPage: current, goToPage: goTo, cellsByPage: map[int]*thumb{}, cache: map[int]*image.RGBA{}, wake: make(chan struct{}, 1)}
 	w, h := doc.PageSize(1)
-	g.ratio = min(max(h/w, 0.6), 1.42)
+	g.heightToWidth = min(max(h/w, 0.6), 1.42)
 	g.GridWrap = fynewidget.NewGridWrap(doc.Pages, func() fyne.CanvasObject { return newThumb(g) }, func(i int, o fyne.CanvasObject) {
 		if t, ok := o.(*thumb); ok {
 			g.bind(t, i+1)
@@ -67,7 +67,7 @@ func New(doc display.Document, current int, goTo func(int)) *Grid {
 	var ctx context.Context
 	ctx, g.cancel = context.WithCancel(context.Background())
 	for range 2 {
-		g.work.Go(func() { g.fetchLoop(ctx) })
+		g.workers.Go(func() { g.fetchLoop(ctx) })
 	}
 	return g
 }
@@ -75,30 +75,30 @@ func New(doc display.Document, current int, goTo func(int)) *Grid {
 // Close stops the fetch goroutines and waits for them.
 func (g *Grid) Close() {
 	g.cancel()
-	g.work.Wait()
+	g.workers.Wait()
 }
 
 // SetBadges sets the annotated and the bookmarked pages. Both lists must be sorted.
-func (g *Grid) SetBadges(written, marked []int) {
-	if slices.Equal(written, g.annotated) && slices.Equal(marked, g.bookmarked) {
+func (g *Grid) SetBadges(annotated, bookmarked []int) {
+	if slices.Equal(annotated, g.annotatedPages) && slices.Equal(bookmarked, g.bookmarkedPages) {
 		return
 	}
-	g.annotated, g.bookmarked = slices.Clone(written), slices.Clone(marked)
-	for page, t := range g.bound {
+	g.annotatedPages, g.bookmarkedPages = slices.Clone(annotated), slices.Clone(bookmarked)
+	for page, t := range g.cellsByPage {
 		if t.page == page {
-			t.paint(page == g.current)
+			t.paint(page == g.currentPage)
 		}
 	}
 }
 
 // SetCurrent highlights the current page and, if it has changed, scrolls to it.
 func (g *Grid) SetCurrent(page int) {
-	changed := page != g.current
-	if before := g.bound[g.current]; before != nil && before.page == g.current {
+	changed := page != g.currentPage
+	if before := g.cellsByPage[g.currentPage]; before != nil && before.page == g.currentPage {
 		before.paint(false)
 	}
-	g.current = page
-	if now := g.bound[page]; now != nil && now.page == page {
+	g.currentPage = page
+	if now := g.cellsByPage[page]; now != nil && now.page == page {
 		now.paint(true)
 	}
 	if changed {
@@ -108,39 +108,39 @@ func (g *Grid) SetCurrent(page int) {
 
 // bind shows a page in a grid cell.
 func (g *Grid) bind(t *thumb, page int) {
-	if g.bound[t.page] == t {
-		delete(g.bound, t.page)
+	if g.cellsByPage[t.page] == t {
+		delete(g.cellsByPage, t.page)
 	}
 	t.page = page
-	g.bound[page] = t
-	if len(g.bound) > maxBoundCells {
+	g.cellsByPage[page] = t
+	if len(g.cellsByPage) > maxBoundCells {
 		// Fyne may have discarded cells that were scrolled out of view.
-		for far := range g.bound {
+		for far := range g.cellsByPage {
 			if far < page-maxBoundCells/3 || far > page+maxBoundCells/3 {
-				delete(g.bound, far)
+				delete(g.cellsByPage, far)
 			}
 		}
 	}
 	t.setImage(g.imageFor(page))
-	t.paint(page == g.current)
+	t.paint(page == g.currentPage)
 }
 
 // imageFor returns the cached thumbnail of a page, or queues a fetch and returns nil.
 func (g *Grid) imageFor(page int) *image.RGBA {
 	img := g.cache[page]
 	if img != nil {
-		g.touch(page)
+		g.markUsed(page)
 		return img
 	}
 	g.mu.Lock()
-	for i, p := range g.queue {
+	for i, p := range g.fetchQueue {
 		if p == page {
-			g.queue = append(g.queue[:i], g.queue[i+1:]...)
+			g.fetchQueue = append(g.fetchQueue[:i], g.fetchQueue[i+1:]...)
 			break
 		}
 	}
-	g.queue = append(g.queue, page)
-	g.queue = g.queue[max(len(g.queue)-maxQueuedThumbs, 0):]
+	g.fetchQueue = append(g.fetchQueue, page)
+	g.fetchQueue = g.fetchQueue[max(len(g.fetchQueue)-maxQueuedThumbs, 0):]
 	g.mu.Unlock()
 	g.wakeWorker()
 	return nil
@@ -153,26 +153,26 @@ func (g *Grid) wakeWorker() {
 	}
 }
 
-// touch marks a thumbnail as most recently used.
-func (g *Grid) touch(page int) {
-	for i, p := range g.recent {
+// markUsed marks a thumbnail as most recently used.
+func (g *Grid) markUsed(page int) {
+	for i, p := range g.recentPages {
 		if p == page {
-			g.recent = append(g.recent[:i], g.recent[i+1:]...)
+			g.recentPages = append(g.recentPages[:i], g.recentPages[i+1:]...)
 			break
 		}
 	}
-	g.recent = append(g.recent, page)
+	g.recentPages = append(g.recentPages, page)
 }
 
 // store caches and shows a fetched thumbnail. It runs on the main goroutine.
 func (g *Grid) store(page int, img *image.RGBA) {
 	g.cache[page] = img
-	g.touch(page)
-	for len(g.recent) > maxCachedThumbs {
-		delete(g.cache, g.recent[0])
-		g.recent = g.recent[1:]
+	g.markUsed(page)
+	for len(g.recentPages) > maxCachedThumbs {
+		delete(g.cache, g.recentPages[0])
+		g.recentPages = g.recentPages[1:]
 	}
-	if t := g.bound[page]; t != nil && t.page == page {
+	if t := g.cellsByPage[page]; t != nil && t.page == page {
 		t.setImage(img)
 	}
 }
@@ -180,12 +180,12 @@ func (g *Grid) store(page int, img *image.RGBA) {
 func (g *Grid) dequeue() (page int, more bool) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	last := len(g.queue) - 1
+	last := len(g.fetchQueue) - 1
 	if last < 0 {
 		return 0, false
 	}
-	page = g.queue[last]
-	g.queue = g.queue[:last]
+	page = g.fetchQueue[last]
+	g.fetchQueue = g.fetchQueue[:last]
 	return page, true
 }
 
@@ -260,10 +260,10 @@ func (t *thumb) paint(current bool) {
 	t.frame.FillColor, t.frame.StrokeColor, t.frame.StrokeWidth = theme.Color(theme.PageBackground), theme.Color(edge), stroke
 	t.number.Text, t.number.Color, t.number.TextSize = strconv.Itoa(t.page), theme.Color(ink), theme.Size(theme.SubText)
 	t.number.TextStyle.Bold = current
-	_, wrote := slices.BinarySearch(t.grid.annotated, t.page)
+	_, wrote := slices.BinarySearch(t.grid.annotatedPages, t.page)
 	t.pencilBackground.Hidden, t.pencil.Hidden = !wrote, !wrote
 	t.pencilBackground.FillColor = theme.Color(theme.Accent)
-	_, marked := slices.BinarySearch(t.grid.bookmarked, t.page)
+	_, marked := slices.BinarySearch(t.grid.bookmarkedPages, t.page)
 	t.ribbonBackground.Hidden, t.ribbon.Hidden = !marked, !marked
 	t.ribbonBackground.FillColor = theme.Color(theme.Accent)
 	t.ribbonBackground.Refresh()
@@ -274,8 +274,7 @@ func (t *thumb) paint(current bool) {
 	t.pencil.Refresh()
 }
 
-// Tapped implements fyne.Tappable.
-func (t *thumb) Tapped(*fyne.PointEvent) { t.grid.goTo(t.page) }
+func (t *thumb) Tapped(*fyne.PointEvent) { t.grid.goToPage(t.page) }
 
 // Dragged implements fyne.Draggable, so that touch and mouse can scroll the grid on every platform.
 func (t *thumb) Dragged(e *fyne.DragEvent) { t.grid.drag(e.Dragged.DY) }
@@ -284,19 +283,17 @@ func (t *thumb) Dragged(e *fyne.DragEvent) { t.grid.drag(e.Dragged.DY) }
 func (t *thumb) DragEnd() { widget.Fling(t.grid, t.grid.drag) }
 
 // drag scrolls the grid and reports whether the offset changed.
-func (g *Grid) drag(by float32) (moved bool) {
+func (g *Grid) drag(dy float32) (moved bool) {
 	before := g.GetScrollOffset()
-	g.ScrollToOffset(max(before-by, 0))
+	g.ScrollToOffset(max(before-dy, 0))
 	return g.GetScrollOffset() != before
 }
 
-// MinSize implements fyne.CanvasObject.
 func (t *thumb) MinSize() fyne.Size {
 	w := theme.Scaled(thumbWidth)
-	return fyne.NewSize(w, w*t.grid.ratio+theme.Scaled(30))
+	return fyne.NewSize(w, w*t.grid.heightToWidth+theme.Scaled(30))
 }
 
-// CreateRenderer implements fyne.Widget.
 func (t *thumb) CreateRenderer() fyne.WidgetRenderer { return &thumbRenderer{t} }
 
 type thumbRenderer struct{ *thumb }
@@ -310,7 +307,7 @@ func (r *thumbRenderer) Objects() []fyne.CanvasObject {
 }
 
 func (r *thumbRenderer) Layout(size fyne.Size) {
-	h := size.Width * r.grid.ratio
+	h := size.Width * r.grid.heightToWidth
 	const edge = 3 // width of the frame around the current page
 	r.frame.Move(fyne.NewPos(edge, edge))
 	r.frame.Resize(fyne.NewSize(size.Width-2*edge, h-2*edge))

@@ -15,7 +15,7 @@ import (
 func longReader(t *testing.T, pages int) (*screentest.Harness, *Grid) {
 	f := screentest.SignedInFake()
 	f.Doc.PageCount, f.ReaderView.Pages, f.ReaderView.Page, f.ReaderView.Position.Place.Page = pages, pages, 500, 500
-	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	return s, openGrid(t, s)
 }
 
@@ -23,7 +23,7 @@ func longReader(t *testing.T, pages int) (*screentest.Harness, *Grid) {
 func openGrid(t testing.TB, s *screentest.Harness) *Grid {
 	s.OpenReader("m")
 	s.TypeText("g")
-	cells := screentest.LaidOut[*thumb](s)
+	cells := screentest.FindAll[*thumb](s)
 	if len(cells) == 0 {
 		t.Fatal("the pages panel has no thumbnails")
 	}
@@ -33,15 +33,15 @@ func openGrid(t testing.TB, s *screentest.Harness) *Grid {
 // Only visible cells exist, and memory stays bounded while scrolling through a long document.
 func TestThumbsOfAThousandPages(t *testing.T) {
 	s, g := longReader(t, 1000)
-	if g.bound[500] == nil {
+	if g.cellsByPage[500] == nil {
 		g.ScrollTo(499)
 	}
 	limit := 0
 	for offset := float32(0); offset < 60_000; offset += 400 {
 		g.ScrollToOffset(offset)
-		limit = max(limit, len(g.bound))
-		s.Drain()
-		if len(g.cache) > maxCachedThumbs || len(g.recent) > maxCachedThumbs {
+		limit = max(limit, len(g.cellsByPage))
+		s.RunQueuedWork()
+		if len(g.cache) > maxCachedThumbs || len(g.recentPages) > maxCachedThumbs {
 			t.Fatalf("%d thumbnails are cached", len(g.cache))
 		}
 	}
@@ -49,20 +49,20 @@ func TestThumbsOfAThousandPages(t *testing.T) {
 		t.Errorf("%d cells are bound", limit)
 	}
 	g.mu.Lock()
-	waiting := len(g.queue)
+	waiting := len(g.fetchQueue)
 	g.mu.Unlock()
 	if waiting > maxQueuedThumbs {
 		t.Errorf("%d thumbnails are queued", waiting)
 	}
 	// Once scrolling stops, the visible thumbnails load. Cells out of view keep their old page.
-	clear(g.bound)
+	clear(g.cellsByPage)
 	g.Refresh()
-	if len(g.bound) < 6 {
-		t.Fatalf("%d cells are in view", len(g.bound))
+	if len(g.cellsByPage) < 6 {
+		t.Fatalf("%d cells are in view", len(g.cellsByPage))
 	}
 	for deadline := time.Now().Add(20 * time.Second); ; {
 		missing := 0
-		for page, place := range g.bound {
+		for page, place := range g.cellsByPage {
 			if place.page == page && g.cache[page] == nil {
 				missing++
 			}
@@ -77,10 +77,10 @@ func TestThumbsOfAThousandPages(t *testing.T) {
 	}
 }
 
-func TestThumbsLeadToPages(t *testing.T) {
+func TestTapOnThumbnailOpensPage(t *testing.T) {
 	s, g := longReader(t, 1000)
 	g.ScrollTo(41)
-	place := g.bound[42]
+	place := g.cellsByPage[42]
 	if place == nil {
 		t.Fatal("page 42 is not in view")
 	}
@@ -89,15 +89,15 @@ func TestThumbsLeadToPages(t *testing.T) {
 	if got := g.GetScrollOffset(); got != before+120 {
 		t.Errorf("dragged from %v to %v", before, got)
 	}
-	place = g.bound[45]
+	place = g.cellsByPage[45]
 	place.Tapped(nil)
 	if !s.HasCommand("page 45") {
 		t.Errorf("commands: %v", s.Fake.Commands)
 	}
 	s.Fake.ReaderView.Page = 900
 	s.Update()
-	if g.current != 900 || g.bound[900] == nil {
-		t.Errorf("the current page is %d, or is not in view", g.current)
+	if g.currentPage != 900 || g.cellsByPage[900] == nil {
+		t.Errorf("the current page is %d, or is not in view", g.currentPage)
 	}
 }
 
@@ -110,7 +110,7 @@ func TestThumbsMarkAnnotatedPages(t *testing.T) {
 		s.Fake.InkView.AnnotatedPages = written
 		s.Update()
 		seen := 0
-		for page, place := range g.bound {
+		for page, place := range g.cellsByPage {
 			if place.page != page {
 				continue
 			}
@@ -151,5 +151,5 @@ func BenchmarkThumbs(b *testing.B) {
 		}
 		g.ScrollToOffset(offset)
 	}
-	b.ReportMetric(float64(len(g.bound)), "places")
+	b.ReportMetric(float64(len(g.cellsByPage)), "places")
 }

@@ -49,13 +49,13 @@ func (s *settings) Theme() fyne.Theme {
 }
 
 // SetTheme notifies Fyne only if a window has content to redraw or its cached icons need other colours.
-func (s *settings) SetTheme(look fyne.Theme) {
+func (s *settings) SetTheme(newTheme fyne.Theme) {
 	s.mu.Lock()
 	before := s.current
-	s.current = look
+	s.current = newTheme
 	s.mu.Unlock()
-	if s.hasContent() || !sameColours(before, look) {
-		s.Settings.SetTheme(look)
+	if s.hasContent() || !sameColours(before, newTheme) {
+		s.Settings.SetTheme(newTheme)
 	}
 }
 

@@ -34,7 +34,7 @@ func LayoutProblems(c fyne.Canvas) []string {
 	if top := c.Overlays().Top(); top != nil {
 		root = top
 	}
-	l := &layoutChecker{window: rect{to: fyne.NewPos(c.Size().Width, c.Size().Height)}}
+	l := &layoutChecker{window: rect{bottomRight: fyne.NewPos(c.Size().Width, c.Size().Height)}}
 	if m := root.MinSize(); m.Width > c.Size().Width+0.5 {
 		l.report("the screen asks for a width of %.0f", m.Width)
 	}
@@ -45,19 +45,19 @@ func LayoutProblems(c fyne.Canvas) []string {
 
 // layoutChecker holds the state of one LayoutProblems run.
 type layoutChecker struct {
-	window   rect
-	problems []string
-	texts    []paintedItem // visible lines of text, in paint order
-	controls []paintedItem // visible pressable controls
-	covers   []paintedItem // opaque backgrounds
-	order    int
+	window            rect
+	problems          []string
+	texts             []paintedItem // visible lines of text, in paint order
+	controls          []paintedItem // visible pressable controls
+	opaqueBackgrounds []paintedItem // opaque backgrounds
+	paintOrder        int
 }
 
 // paintedItem is a visible object with its paint order.
 type paintedItem struct {
 	name           string
 	bounds         rect
-	order          int
+	paintOrder     int
 	lastChildOrder int // paint order of its last descendant
 }
 
@@ -73,43 +73,43 @@ func (l *layoutChecker) report(format string, args ...any) {
 	l.problems = append(l.problems, fmt.Sprintf(format, args...))
 }
 
-func rectOf(at fyne.Position, size fyne.Size) rect {
-	return rect{from: at, to: at.AddXY(size.Width, size.Height)}
+func rectOf(pos fyne.Position, size fyne.Size) rect {
+	return rect{topLeft: pos, bottomRight: pos.AddXY(size.Width, size.Height)}
 }
 
 func (r rect) String() string {
-	return fmt.Sprintf("(%.0f,%.0f)-(%.0f,%.0f)", r.from.X, r.from.Y, r.to.X, r.to.Y)
+	return fmt.Sprintf("(%.0f,%.0f)-(%.0f,%.0f)", r.topLeft.X, r.topLeft.Y, r.bottomRight.X, r.bottomRight.Y)
 }
 
 func (r rect) intersect(o rect) rect {
-	return r.clipTo(o.from, fyne.NewSize(o.to.X-o.from.X, o.to.Y-o.from.Y))
+	return r.clipTo(o.topLeft, fyne.NewSize(o.bottomRight.X-o.topLeft.X, o.bottomRight.Y-o.topLeft.Y))
 }
 
-// contains reports whether o lies inside r, within a tolerance of slack.
-func (r rect) contains(o rect, slack float32) bool {
-	return o.from.X >= r.from.X-slack && o.from.Y >= r.from.Y-slack && o.to.X <= r.to.X+slack && o.to.Y <= r.to.Y+slack
+// contains reports whether o lies inside r, within the given tolerance.
+func (r rect) contains(o rect, tolerance float32) bool {
+	return o.topLeft.X >= r.topLeft.X-tolerance && o.topLeft.Y >= r.topLeft.Y-tolerance && o.bottomRight.X <= r.bottomRight.X+tolerance && o.bottomRight.Y <= r.bottomRight.Y+tolerance
 }
 
-func (l *layoutChecker) walk(o fyne.CanvasObject, at fyne.Position, in walkContext) {
+func (l *layoutChecker) walk(o fyne.CanvasObject, pos fyne.Position, parent walkContext) {
 	if o == nil || !o.Visible() {
 		return
 	}
-	at = at.Add(o.Position())
-	box := rectOf(at, o.Size())
-	l.order++
+	pos = pos.Add(o.Position())
+	box := rectOf(pos, o.Size())
+	l.paintOrder++
 	switch o := o.(type) {
 	case *canvas.Text:
-		l.checkText(o, box, in)
+		l.checkText(o, box, parent)
 	case *canvas.Rectangle:
 		if isOpaque(o.FillColor) {
-			l.covers = append(l.covers, paintedItem{bounds: box.intersect(in.clip), order: l.order})
+			l.opaqueBackgrounds = append(l.opaqueBackgrounds, paintedItem{bounds: box.intersect(parent.clip), paintOrder: l.paintOrder})
 		}
 	case *fyne.Container:
 		for _, child := range o.Objects {
-			l.walk(child, at, in)
+			l.walk(child, pos, parent)
 		}
 	case fyne.Widget:
-		l.checkWidget(o, at, box, in)
+		l.checkWidget(o, pos, box, parent)
 	}
 }
 
@@ -121,35 +121,35 @@ func isOpaque(c color.Color) bool {
 	return a == 0xffff
 }
 
-func (l *layoutChecker) checkWidget(o fyne.Widget, at fyne.Position, box rect, in walkContext) {
+func (l *layoutChecker) checkWidget(o fyne.Widget, pos fyne.Position, box rect, parent walkContext) {
 	switch o := o.(type) {
 	case *pageview.PageView: // a page can be panned, and covers what is below it
-		l.covers = append(l.covers, paintedItem{bounds: box.intersect(in.clip), order: l.order})
+		l.opaqueBackgrounds = append(l.opaqueBackgrounds, paintedItem{bounds: box.intersect(parent.clip), paintOrder: l.paintOrder})
 		return
 	case *widget.Scroll:
-		l.checkScroll(&o.Scroll, box, &in)
+		l.checkScroll(&o.Scroll, box, &parent)
 	case *container.Scroll:
-		l.checkScroll(o, box, &in)
+		l.checkScroll(o, box, &parent)
 	case *container.Clip: // clipping is intentional
-		in.clip, in.scrollsX, in.scrollsY = in.clip.intersect(box), true, true
+		parent.clip, parent.scrollsX, parent.scrollsY = parent.clip.intersect(box), true, true
 	case *fynewidget.Entry:
-		in.inEntry = true
+		parent.inEntry = true
 	default:
 		if strings.HasSuffix(fmt.Sprintf("%T", o), ".textEntry") {
-			in.inEntry = true
+			parent.inEntry = true
 		}
 	}
 	var pressed *paintedItem
-	if _, ok := o.(fyne.Tappable); ok && !l.isExempt(o) && !in.inEntry {
-		pressed = l.checkControl(o, box, in)
-		in.button = pressed
+	if _, ok := o.(fyne.Tappable); ok && !l.isExempt(o) && !parent.inEntry {
+		pressed = l.checkControl(o, box, parent)
+		parent.button = pressed
 	}
 	for _, child := range test.WidgetRenderer(o).Objects() {
-		l.walk(child, at, in)
+		l.walk(child, pos, parent)
 	}
-	if pressed != nil && !pressed.bounds.intersect(in.clip).empty() {
+	if pressed != nil && !pressed.bounds.intersect(parent.clip).empty() {
 		seen := *pressed
-		seen.bounds, seen.lastChildOrder = seen.bounds.intersect(in.clip), l.order
+		seen.bounds, seen.lastChildOrder = seen.bounds.intersect(parent.clip), l.paintOrder
 		l.controls = append(l.controls, seen)
 	}
 }
@@ -162,67 +162,67 @@ func (l *layoutChecker) isExempt(o fyne.Widget) bool {
 	return strings.HasPrefix(fmt.Sprintf("%T", o), "*internal") || strings.HasPrefix(fmt.Sprintf("%T", o), "*widget.scroll")
 }
 
-func (l *layoutChecker) checkScroll(s *container.Scroll, box rect, in *walkContext) {
+func (l *layoutChecker) checkScroll(s *container.Scroll, box rect, parent *walkContext) {
 	if s.Content == nil {
 		return
 	}
-	hidden := s.Content.MinSize().Height > box.to.Y-box.from.Y+0.5
-	if seen := box.intersect(l.window); !in.scrollsY && hidden && s.Direction != container.ScrollHorizontalOnly && seen.to.Y-seen.from.Y < minViewportHeight {
-		l.report("a scrolled column of %.0f has %.0f to be seen in", s.Content.MinSize().Height, seen.to.Y-seen.from.Y)
+	hidden := s.Content.MinSize().Height > box.bottomRight.Y-box.topLeft.Y+0.5
+	if seen := box.intersect(l.window); !parent.scrollsY && hidden && s.Direction != container.ScrollHorizontalOnly && seen.bottomRight.Y-seen.topLeft.Y < minViewportHeight {
+		l.report("a scrolled column of %.0f has %.0f to be seen in", s.Content.MinSize().Height, seen.bottomRight.Y-seen.topLeft.Y)
 	}
-	if !in.scrollsY && box.to.Y > l.window.to.Y+0.5 && hidden {
-		l.report("a scrolled column ends at %.0f, below the window's %.0f", box.to.Y, l.window.to.Y)
+	if !parent.scrollsY && box.bottomRight.Y > l.window.bottomRight.Y+0.5 && hidden {
+		l.report("a scrolled column ends at %.0f, below the window's %.0f", box.bottomRight.Y, l.window.bottomRight.Y)
 	}
-	in.clip = in.clip.intersect(box)
-	in.scrollsX = in.scrollsX || s.Direction == container.ScrollHorizontalOnly || s.Direction == container.ScrollBoth
-	in.scrollsY = in.scrollsY || s.Direction != container.ScrollHorizontalOnly
+	parent.clip = parent.clip.intersect(box)
+	parent.scrollsX = parent.scrollsX || s.Direction == container.ScrollHorizontalOnly || s.Direction == container.ScrollBoth
+	parent.scrollsY = parent.scrollsY || s.Direction != container.ScrollHorizontalOnly
 }
 
-func (l *layoutChecker) checkText(t *canvas.Text, box rect, in walkContext) {
-	if strings.TrimSpace(t.Text) == "" || in.inEntry {
+func (l *layoutChecker) checkText(t *canvas.Text, box rect, parent walkContext) {
+	if strings.TrimSpace(t.Text) == "" || parent.inEntry {
 		return
 	}
 	wide := t.MinSize().Width
 	what := fmt.Sprintf("%q", t.Text)
 	ink := box
-	switch spare := box.to.X - box.from.X - wide; t.Alignment {
+	switch spare := box.bottomRight.X - box.topLeft.X - wide; t.Alignment {
 	case fyne.TextAlignCenter:
-		ink.from.X, ink.to.X = box.from.X+spare/2, box.to.X-spare/2
+		ink.topLeft.X, ink.bottomRight.X = box.topLeft.X+spare/2, box.bottomRight.X-spare/2
 	case fyne.TextAlignTrailing:
-		ink.from.X = box.from.X + spare
+		ink.topLeft.X = box.topLeft.X + spare
 	default:
-		ink.to.X = box.to.X - spare
+		ink.bottomRight.X = box.bottomRight.X - spare
 	}
-	if box.to.X-box.from.X+1 < wide {
-		l.report("%s needs %.0f and has %.0f", what, wide, box.to.X-box.from.X)
+	if box.bottomRight.X-box.topLeft.X+1 < wide {
+		l.report("%s needs %.0f and has %.0f", what, wide, box.bottomRight.X-box.topLeft.X)
 	}
 	// A line's box has empty space above and below the glyphs.
-	rim := (box.to.Y - box.from.Y) * 0.2
-	letters := rect{from: ink.from.AddXY(0, rim), to: ink.to.AddXY(0, -rim)}
+	rim := (box.bottomRight.Y - box.topLeft.Y) * 0.2
+	letters := rect{topLeft: ink.topLeft.AddXY(0, rim), bottomRight: ink.bottomRight.AddXY(0, -rim)}
 	switch {
-	case in.button != nil && !in.button.bounds.contains(letters, 1):
-		l.report("%s at %v is not within %s at %v", what, letters, in.button.name, in.button.bounds)
-	case !in.scrollsX && (letters.from.X < -0.5 || letters.to.X > l.window.to.X+0.5):
-		l.report("%s at %v is out of the window's %.0f", what, letters, l.window.to.X)
-	case !in.scrollsY && (letters.from.Y < -0.5 || letters.to.Y > l.window.to.Y+0.5):
-		l.report("%s at %v is out of the window's height %.0f", what, letters, l.window.to.Y)
+	case parent.button != nil && !parent.button.bounds.contains(letters, 1):
+		l.report("%s at %v is not within %s at %v", what, letters, parent.button.name, parent.button.bounds)
+	case !parent.scrollsX && (letters.topLeft.X < -0.5 || letters.bottomRight.X > l.window.bottomRight.X+0.5):
+		l.report("%s at %v is out of the window's %.0f", what, letters, l.window.bottomRight.X)
+	case !parent.scrollsY && (letters.topLeft.Y < -0.5 || letters.bottomRight.Y > l.window.bottomRight.Y+0.5):
+		l.report("%s at %v is out of the window's height %.0f", what, letters, l.window.bottomRight.Y)
 	}
-	if seen := letters.intersect(in.clip); !seen.empty() {
-		l.texts = append(l.texts, paintedItem{name: what, bounds: seen, order: l.order})
+	if seen := letters.intersect(parent.clip); !seen.empty() {
+		l.texts = append(l.texts, paintedItem{name: what, bounds: seen, paintOrder: l.paintOrder})
 	}
 }
 
 // checkControl checks the size and position of a pressable widget.
-func (l *layoutChecker) checkControl(o fyne.Widget, box rect, in walkContext) *paintedItem {
-	p := &paintedItem{name: describeControl(o), bounds: box, order: l.order}
-	w, h := box.to.X-box.from.X, box.to.Y-box.from.Y
+func (l *layoutChecker) checkControl(o fyne.Widget, box rect, parent walkContext) *paintedItem {
+	p := &paintedItem{name: describeControl(o), bounds: box, paintOrder: l.paintOrder}
+	w, h := box.bottomRight.X-box.topLeft.X, box.bottomRight.Y-box.topLeft.Y
 	switch {
 	case w < minTouchTarget-0.5 || h < minTouchTarget-0.5:
 		l.report("%s is only %.0f x %.0f at %v", p.name, w, h, box)
-	case !in.scrollsX && (box.from.X < -0.5 || box.to.X > l.window.to.X+0.5):
-		l.report("%s at %v is out of the window's %.0f", p.name, box, l.window.to.X)
-	case !in.scrollsY && (box.from.Y < -0.5 || box.to.Y > l.window.to.Y+0.5):
-		l.report("%s at %v is out of the window's height %.0f", p.name, box, l.window.to.Y)
+	case !parent.scrollsX && (box.topLeft.X < -0.5 || box.bottomRight.X > l.window.bottomRight.X+0.5):
+		l.report("%s at %v is out of the window's %.0f", p.name, box, l.window.bottomRight.X)
+	case !parent.scrollsY && (box.topLeft.Y < -0.5 || box.bottomRight.Y > l.window.bottomRight.Y+0.5):
+		l.report("%s at %v is out of the window's height %.0f", p.name, box, l.window.bottomRight.Y)
 	}
 	return p
 }
@@ -256,27 +256,27 @@ func describeControl(o fyne.Widget) string {
 // checkOverlaps reports overlapping text and overlapping controls.
 func (l *layoutChecker) checkOverlaps() {
 	forEachOverlap(l.texts, 2, func(a, b paintedItem, both rect) {
-		if !l.isCovered(a, b.order, both) {
+		if !l.isCovered(a, b.paintOrder, both) {
 			l.report("%s lies over %s at %v", b.name, a.name, both)
 		}
 	})
 	forEachOverlap(l.controls, 4, func(a, b paintedItem, both rect) {
-		if b.order > a.lastChildOrder && !l.isCovered(a, b.order, both) || a.order < b.order && b.order <= a.lastChildOrder && !a.bounds.contains(both, 1) {
+		if b.paintOrder > a.lastChildOrder && !l.isCovered(a, b.paintOrder, both) || a.paintOrder < b.paintOrder && b.paintOrder <= a.lastChildOrder && !a.bounds.contains(both, 1) {
 			l.report("%s lies over %s at %v", b.name, a.name, both)
 		}
 	})
 }
 
-// forEachOverlap calls f for each pair that overlaps by more than slack, in paint order.
-func forEachOverlap(all []paintedItem, slack float32, f func(a, b paintedItem, both rect)) {
-	for i, a := range all {
-		for _, b := range all[i+1:] {
+// forEachOverlap calls f for each pair that overlaps by more than tolerance, in paint order.
+func forEachOverlap(items []paintedItem, tolerance float32, f func(a, b paintedItem, overlap rect)) {
+	for i, a := range items {
+		for _, b := range items[i+1:] {
 			first, second := a, b
-			if second.order < first.order {
+			if second.paintOrder < first.paintOrder {
 				first, second = second, first
 			}
 			both := first.bounds.intersect(second.bounds)
-			if both.to.X-both.from.X > slack && both.to.Y-both.from.Y > slack {
+			if both.bottomRight.X-both.topLeft.X > tolerance && both.bottomRight.Y-both.topLeft.Y > tolerance {
 				f(first, second, both)
 			}
 		}
@@ -285,8 +285,8 @@ func forEachOverlap(all []paintedItem, slack float32, f func(a, b paintedItem, b
 
 // isCovered reports whether an opaque background painted after a, and before the given order, hides that part of a.
 func (l *layoutChecker) isCovered(a paintedItem, before int, part rect) bool {
-	for _, c := range l.covers {
-		if c.order > max(a.order, a.lastChildOrder) && c.order < before && c.bounds.contains(part, 1) {
+	for _, c := range l.opaqueBackgrounds {
+		if c.paintOrder > max(a.paintOrder, a.lastChildOrder) && c.paintOrder < before && c.bounds.contains(part, 1) {
 			return true
 		}
 	}

@@ -15,8 +15,8 @@ import (
 	"phonghop/client/internal/ui/uitest"
 )
 
-// at sets an object's position and size directly.
-func at(o fyne.CanvasObject, x, y, w, h float32) fyne.CanvasObject {
+// placed sets an object's position and size directly.
+func placed(o fyne.CanvasObject, x, y, w, h float32) fyne.CanvasObject {
 	o.Move(fyne.NewPos(x, y))
 	o.Resize(fyne.NewSize(w, h))
 	return o
@@ -36,17 +36,17 @@ func TestLayoutProblems(t *testing.T) {
 		objects []fyne.CanvasObject
 		want    string // prefix of the only expected problem
 	}{
-		{"all is well", []fyne.CanvasObject{at(words("Chương trình"), 10, 10, 200, 20), at(button(), 10, 60, 100, 48), at(rows(), 0, 150, 300, 200)}, ""},
-		{"words without room", []fyne.CanvasObject{at(words("Chương trình họp"), 10, 10, 30, 20)}, `"Chương trình họp" needs`},
-		{"words out of the window", []fyne.CanvasObject{at(words("Chương trình"), 280, 10, 200, 20)}, `"Chương trình" at (280,`},
-		{"words below the window", []fyne.CanvasObject{at(words("Chương trình"), 10, 395, 200, 20)}, `"Chương trình" at (10,`},
-		{"words over words", []fyne.CanvasObject{at(words("Chương trình"), 10, 10, 200, 20), at(words("Tài liệu"), 40, 12, 200, 20)}, `"Tài liệu" lies over "Chương trình"`},
-		{"words below a ground", []fyne.CanvasObject{at(words("Chương trình"), 10, 10, 200, 20), at(ground(), 0, 0, 300, 100), at(words("Tài liệu"), 40, 12, 200, 20)}, ""},
-		{"a small button", []fyne.CanvasObject{at(button(), 10, 60, 100, 30)}, `widget.Button "Gửi" is only 100 x 30`},
-		{"a button out of the window", []fyne.CanvasObject{at(button(), 250, 60, 100, 48)}, `widget.Button "Gửi" at (250,`},
-		{"a button over another", []fyne.CanvasObject{at(button(), 10, 60, 100, 48), at(ground(), 0, 0, 1, 1), at(button(), 70, 60, 100, 48)}, `widget.Button "Gửi" lies over widget.Button "Gửi"`},
-		{"a column that is hardly seen", []fyne.CanvasObject{at(rows(), 0, 150, 300, 50)}, "a scrolled column of"},
-		{"a column that ends below", []fyne.CanvasObject{at(rows(), 0, 150, 300, 300)}, "a scrolled column ends at 450"},
+		{"all is well", []fyne.CanvasObject{placed(words("Chương trình"), 10, 10, 200, 20), placed(button(), 10, 60, 100, 48), placed(rows(), 0, 150, 300, 200)}, ""},
+		{"words without room", []fyne.CanvasObject{placed(words("Chương trình họp"), 10, 10, 30, 20)}, `"Chương trình họp" needs`},
+		{"words out of the window", []fyne.CanvasObject{placed(words("Chương trình"), 280, 10, 200, 20)}, `"Chương trình" at (280,`},
+		{"words below the window", []fyne.CanvasObject{placed(words("Chương trình"), 10, 395, 200, 20)}, `"Chương trình" at (10,`},
+		{"words over words", []fyne.CanvasObject{placed(words("Chương trình"), 10, 10, 200, 20), placed(words("Tài liệu"), 40, 12, 200, 20)}, `"Tài liệu" lies over "Chương trình"`},
+		{"words below a ground", []fyne.CanvasObject{placed(words("Chương trình"), 10, 10, 200, 20), placed(ground(), 0, 0, 300, 100), placed(words("Tài liệu"), 40, 12, 200, 20)}, ""},
+		{"a small button", []fyne.CanvasObject{placed(button(), 10, 60, 100, 30)}, `widget.Button "Gửi" is only 100 x 30`},
+		{"a button out of the window", []fyne.CanvasObject{placed(button(), 250, 60, 100, 48)}, `widget.Button "Gửi" at (250,`},
+		{"a button over another", []fyne.CanvasObject{placed(button(), 10, 60, 100, 48), placed(ground(), 0, 0, 1, 1), placed(button(), 70, 60, 100, 48)}, `widget.Button "Gửi" lies over widget.Button "Gửi"`},
+		{"a column that is hardly seen", []fyne.CanvasObject{placed(rows(), 0, 150, 300, 50)}, "a scrolled column of"},
+		{"a column that ends below", []fyne.CanvasObject{placed(rows(), 0, 150, 300, 300)}, "a scrolled column ends at 450"},
 	} {
 		t.Run(c.what, func(t *testing.T) {
 			test.NewTempApp(t)

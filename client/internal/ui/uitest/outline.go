@@ -48,12 +48,12 @@ type outlineContext struct {
 	inPage bool
 }
 
-func (w *outlineWriter) walk(o fyne.CanvasObject, in outlineContext) {
+func (w *outlineWriter) walk(o fyne.CanvasObject, parent outlineContext) {
 	if o == nil || !o.Visible() {
 		return
 	}
-	in.origin = in.origin.Add(o.Position())
-	seen := in.clip.clipTo(in.origin, o.Size())
+	parent.origin = parent.origin.Add(o.Position())
+	seen := parent.clip.clipTo(parent.origin, o.Size())
 	var label, style string
 	var children []fyne.CanvasObject
 	switch o := o.(type) {
@@ -65,30 +65,30 @@ func (w *outlineWriter) walk(o fyne.CanvasObject, in outlineContext) {
 	case *canvas.Image:
 		if o.Resource != nil {
 			label = "icon " + o.Resource.Name()
-		} else if !in.inPage { // page and ink tiles arrive in the background, in varying numbers
+		} else if !parent.inPage { // page and ink tiles arrive in the background, in varying numbers
 			label = "image"
 		}
 	case *canvas.Line: // a horizontal or vertical line has no area
 		label, style = describeShape(o)
-		seen = in.clip.clipTo(in.origin, o.Size().AddWidthHeight(1, 1))
+		seen = parent.clip.clipTo(parent.origin, o.Size().AddWidthHeight(1, 1))
 	default:
 		if !seen.empty() {
 			label, style = describeShape(o)
 		}
 	}
 	if label != "" && !seen.empty() {
-		line := fmt.Sprintf("%s %d,%d %dx%d %s", label, round(in.origin.X), round(in.origin.Y), round(o.Size().Width), round(o.Size().Height), style)
-		w.WriteString(strings.Repeat("  ", in.depth) + strings.TrimSpace(line) + "\n")
-		in.depth++
+		line := fmt.Sprintf("%s %d,%d %dx%d %s", label, round(parent.origin.X), round(parent.origin.Y), round(o.Size().Width), round(o.Size().Height), style)
+		w.WriteString(strings.Repeat("  ", parent.depth) + strings.TrimSpace(line) + "\n")
+		parent.depth++
 	}
 	switch o.(type) {
 	case *container.Scroll, *widget.Scroll, *container.Clip:
-		in.clip = seen
+		parent.clip = seen
 	case *pageview.PageView:
-		in.inPage = true
+		parent.inPage = true
 	}
 	for _, child := range children {
-		w.walk(child, in)
+		w.walk(child, parent)
 	}
 }
 

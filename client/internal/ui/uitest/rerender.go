@@ -91,15 +91,15 @@ func describePrimitives(c fyne.Canvas) (out []string) {
 	return out
 }
 
-// walkVisible visits every visible object of c. own is false for the parts of Fyne's widgets.
-func walkVisible(c fyne.Canvas, each func(o fyne.CanvasObject, at fyne.Position, own bool)) {
+// walkVisible visits every visible object of c. isProjectObject is false for the parts of Fyne's widgets.
+func walkVisible(c fyne.Canvas, visit func(o fyne.CanvasObject, pos fyne.Position, isProjectObject bool)) {
 	var walk func(o fyne.CanvasObject, at fyne.Position, own bool)
 	walk = func(o fyne.CanvasObject, at fyne.Position, own bool) {
 		if o == nil || !o.Visible() {
 			return
 		}
 		at = at.Add(o.Position())
-		each(o, at, own)
+		visit(o, at, own)
 		switch o := o.(type) {
 		case *fyne.Container:
 			for _, child := range o.Objects {

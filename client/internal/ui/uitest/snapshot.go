@@ -35,15 +35,16 @@ const (
 	maxWait       = 2 * time.Minute        // for a screen that never becomes idle
 )
 
-// Pump runs one function queued for the UI goroutine, waiting up to wait for it, and reports whether there was one.
-type Pump func(wait time.Duration) bool
+// RunQueuedFunc runs one function queued for the UI goroutine, waiting up to wait for it, and reports whether there
+// was one.
+type RunQueuedFunc func(wait time.Duration) bool
 
 // AssertSnapshot compares c with the text snapshot testdata/NAME.snap. It also compares the pixels if testdata/NAME.png
 // exists or the snapshot's first line names an image. A mismatch prints a diff and saves testdata/failed/NAME.png.
 //
 // For a screen that loads in the background, pump must run its queued work; otherwise it is nil. If screenshots are not
 // compared in this run, AssertSnapshot only drains that queue. Call it on the UI goroutine.
-func AssertSnapshot(t testing.TB, name string, c fyne.Canvas, pump Pump) {
+func AssertSnapshot(t testing.TB, name string, c fyne.Canvas, pump RunQueuedFunc) {
 	t.Helper()
 	if !ComparesScreenshots {
 		for pump != nil && pump(30*time.Millisecond) {
@@ -53,7 +54,7 @@ func AssertSnapshot(t testing.TB, name string, c fyne.Canvas, pump Pump) {
 	g := readGolden(name)
 	update, renderDir := os.Getenv(updateEnv) != "", os.Getenv(renderEnv)
 	if update || renderDir != "" {
-		settle(pump)
+		waitUntilIdle(pump)
 	}
 	var err error
 	if renderDir != "" {
@@ -110,7 +111,7 @@ func (g golden) diff(c fyne.Canvas) string {
 }
 
 // await runs background work until c matches g, and returns the remaining difference if it never does.
-func (g golden) await(c fyne.Canvas, pump Pump) string {
+func (g golden) await(c fyne.Canvas, pump RunQueuedFunc) string {
 	if pump == nil {
 		return g.diff(c)
 	}
@@ -123,7 +124,7 @@ func (g golden) await(c fyne.Canvas, pump Pump) string {
 			return diff
 		}
 		for idle < mismatchAfter && time.Now().Before(deadline) && !pump(pollInterval) {
-			if !othersRunning() {
+			if !otherGoroutinesRunning() {
 				idle += pollInterval
 			}
 		}
@@ -142,19 +143,19 @@ func (g golden) update(c fyne.Canvas) error {
 	return os.Chtimes(g.imagePath, time.Now(), time.Now())
 }
 
-// settle runs background work until there has been none for settleTime.
-func settle(pump Pump) {
+// waitUntilIdle runs background work until there has been none for settleTime.
+func waitUntilIdle(pump RunQueuedFunc) {
 	var idle time.Duration
 	for deadline := time.Now().Add(maxWait); pump != nil && idle < settleTime && time.Now().Before(deadline); {
-		if idle += pollInterval; pump(pollInterval) || othersRunning() {
+		if idle += pollInterval; pump(pollInterval) || otherGoroutinesRunning() {
 			idle = 0
 		}
 	}
 }
 
-// othersRunning reports whether any goroutine but the caller has work to do. Dumping the stacks stops the others, which
-// then show as runnable.
-func othersRunning() bool {
+// otherGoroutinesRunning reports whether any goroutine but the caller has work to do. Dumping the stacks stops the
+// others, which then show as runnable.
+func otherGoroutinesRunning() bool {
 	stacks := make([]byte, 1<<18)
 	stacks = stacks[:runtime.Stack(stacks, true)]
 	return bytes.Contains(stacks, []byte(" [runnable")) || bytes.Contains(stacks, []byte(" [GC assist"))

@@ -33,7 +33,7 @@ func VisibleElements(c fyne.Canvas) []Element {
 	if top := c.Overlays().Top(); top != nil {
 		root = top
 	}
-	s.walk(root, fyne.Position{}, rect{to: fyne.NewPos(c.Size().Width, c.Size().Height)})
+	s.walk(root, fyne.Position{}, rect{bottomRight: fyne.NewPos(c.Size().Width, c.Size().Height)})
 	return s.elements
 }
 
@@ -45,24 +45,24 @@ type elementCollector struct {
 }
 
 // rect is a rectangle on the canvas.
-type rect struct{ from, to fyne.Position }
+type rect struct{ topLeft, bottomRight fyne.Position }
 
-func (r rect) clipTo(at fyne.Position, size fyne.Size) rect {
+func (r rect) clipTo(pos fyne.Position, size fyne.Size) rect {
 	return rect{
-		from: fyne.NewPos(max(r.from.X, at.X), max(r.from.Y, at.Y)),
-		to:   fyne.NewPos(min(r.to.X, at.X+size.Width), min(r.to.Y, at.Y+size.Height)),
+		topLeft:     fyne.NewPos(max(r.topLeft.X, pos.X), max(r.topLeft.Y, pos.Y)),
+		bottomRight: fyne.NewPos(min(r.bottomRight.X, pos.X+size.Width), min(r.bottomRight.Y, pos.Y+size.Height)),
 	}
 }
 
-func (r rect) empty() bool { return r.to.X-r.from.X < 1 || r.to.Y-r.from.Y < 1 }
+func (r rect) empty() bool { return r.bottomRight.X-r.topLeft.X < 1 || r.bottomRight.Y-r.topLeft.Y < 1 }
 
 // walk collects o and its descendants, and returns their text.
-func (s *elementCollector) walk(o fyne.CanvasObject, at fyne.Position, clip rect) string {
+func (s *elementCollector) walk(o fyne.CanvasObject, pos fyne.Position, clip rect) string {
 	if o == nil || !o.Visible() {
 		return ""
 	}
-	at = at.Add(o.Position())
-	seen := clip.clipTo(at, o.Size())
+	pos = pos.Add(o.Position())
+	seen := clip.clipTo(pos, o.Size())
 	switch o := o.(type) {
 	case *canvas.Text:
 		if seen.empty() || strings.TrimSpace(o.Text) == "" {
@@ -71,7 +71,7 @@ func (s *elementCollector) walk(o fyne.CanvasObject, at fyne.Position, clip rect
 		s.add("line", o.Text, seen)
 		return o.Text
 	case *fyne.Container:
-		return s.walkAll(o.Objects, at, clip)
+		return s.walkAll(o.Objects, pos, clip)
 	case fyne.Widget:
 		switch o.(type) {
 		case *container.Scroll, *widget.Scroll:
@@ -82,7 +82,7 @@ func (s *elementCollector) walk(o fyne.CanvasObject, at fyne.Position, clip rect
 		before := s.focusFound
 		keyboard, _ := s.focused.(fyne.CanvasObject)
 		s.focusFound = keyboard != nil && fyne.CanvasObject(o) == keyboard
-		words := s.walkAll(test.WidgetRenderer(o).Objects(), at, clip)
+		words := s.walkAll(test.WidgetRenderer(o).Objects(), pos, clip)
 		held := s.focusFound && !seen.empty() // focus on an invisible object does not count
 		s.focusFound = before || held
 		if seen.empty() {
@@ -96,24 +96,24 @@ func (s *elementCollector) walk(o fyne.CanvasObject, at fyne.Position, clip rect
 	return ""
 }
 
-func (s *elementCollector) walkAll(objects []fyne.CanvasObject, at fyne.Position, clip rect) string {
+func (s *elementCollector) walkAll(objects []fyne.CanvasObject, pos fyne.Position, clip rect) string {
 	var words []string
 	for _, o := range objects {
-		if w := s.walk(o, at, clip); w != "" {
+		if w := s.walk(o, pos, clip); w != "" {
 			words = append(words, w)
 		}
 	}
 	return strings.Join(words, " ")
 }
 
-func (s *elementCollector) add(kind, text string, seen rect) {
-	s.elements = append(s.elements, s.newElement(kind, text, seen))
+func (s *elementCollector) add(kind, text string, visible rect) {
+	s.elements = append(s.elements, s.newElement(kind, text, visible))
 }
 
-func (s *elementCollector) newElement(kind, text string, seen rect) Element {
+func (s *elementCollector) newElement(kind, text string, visible rect) Element {
 	px := func(v float32) int { return int(v * s.scale) }
 	return Element{
 		Kind: kind, Text: strings.Join(strings.Fields(text), " "),
-		X: px(seen.from.X), Y: px(seen.from.Y), W: px(seen.to.X - seen.from.X), H: px(seen.to.Y - seen.from.Y),
+		X: px(visible.topLeft.X), Y: px(visible.topLeft.Y), W: px(visible.bottomRight.X - visible.topLeft.X), H: px(visible.bottomRight.Y - visible.topLeft.Y),
 	}
 }

@@ -13,33 +13,33 @@ import (
 // paged automatically, because nobody can scroll a projector.
 type autoFit struct {
 	fynewidget.BaseWidget
-	build      func(size int) fyne.CanvasObject
-	sizes      int
-	tick       int // increases over time
-	scroll     *widget.Scroll
-	fittedSize fyne.Size // area for which the size was chosen
-	height     float32   // of the content
+	build         func(sizeIndex int) fyne.CanvasObject
+	sizeCount     int
+	slideIndex    int // increases over time to show the next part
+	scroll        *widget.Scroll
+	fittedSize    fyne.Size // area for which the size was chosen
+	contentHeight float32   // height of the content
 }
 
-// FitToProjector shows content on the projector as large as fits. build is called with a size from 0 (largest) to
-// sizes-1. turn must increase over time; each step shows the next part of content that does not fit.
-func FitToProjector(turn, sizes int, build func(size int) fyne.CanvasObject) fyne.CanvasObject {
-	m := &autoFit{build: build, sizes: sizes, tick: turn, scroll: widget.NewScroll(widget.Column(0))}
+// FitToProjector shows content on the projector as large as fits. build is called with a size index from 0 (largest)
+// to sizeCount-1. slideIndex must increase over time; each step shows the next part of content that does not fit.
+func FitToProjector(slideIndex, sizeCount int, build func(sizeIndex int) fyne.CanvasObject) fyne.CanvasObject {
+	m := &autoFit{build: build, sizeCount: sizeCount, slideIndex: slideIndex, scroll: widget.NewScroll(widget.Column(0))}
 	m.ExtendBaseWidget(m)
 	return m
 }
 
 // fit builds the largest content that fits the given area.
-func (m *autoFit) fit(place fyne.Size) {
-	if m.fittedSize == place {
+func (m *autoFit) fit(available fyne.Size) {
+	if m.fittedSize == available {
 		return
 	}
-	m.fittedSize = place
-	for size := range m.sizes {
+	m.fittedSize = available
+	for size := range m.sizeCount {
 		content := m.build(size)
-		content.Resize(place) // the first pass sets the width
-		m.height = content.MinSize().Height
-		if m.height <= place.Height || size == m.sizes-1 {
+		content.Resize(available) // the first pass sets the width
+		m.contentHeight = content.MinSize().Height
+		if m.contentHeight <= available.Height || size == m.sizeCount-1 {
 			m.scroll.SetColumn(content)
 			return
 		}
@@ -47,17 +47,16 @@ func (m *autoFit) fit(place fyne.Size) {
 }
 
 // scrollOffset returns the offset of the current part. Parts overlap, so that every line is whole in at least one.
-func (m *autoFit) scrollOffset(view float32) float32 {
-	over := m.height - view
-	if over <= 0 || view <= 0 {
+func (m *autoFit) scrollOffset(viewHeight float32) float32 {
+	over := m.contentHeight - viewHeight
+	if over <= 0 || viewHeight <= 0 {
 		return 0
 	}
-	step := view * 0.8
+	step := viewHeight * 0.8
 	parts := int(math.Ceil(float64(over/step))) + 1
-	return min(float32(m.tick%parts)*step, over)
+	return min(float32(m.slideIndex%parts)*step, over)
 }
 
-// CreateRenderer implements fyne.Widget.
 func (m *autoFit) CreateRenderer() fyne.WidgetRenderer { return &autoFitRenderer{m} }
 
 type autoFitRenderer struct{ *autoFit }
@@ -69,7 +68,7 @@ func (r *autoFitRenderer) Refresh()                     { r.scroll.Refresh() }
 
 func (r *autoFitRenderer) Layout(size fyne.Size) {
 	r.fit(size)
-	h := min(r.height, size.Height)
+	h := min(r.contentHeight, size.Height)
 	setBounds(r.scroll, 0, (size.Height-h)/2, size.Width, h)
 	if at := r.scrollOffset(size.Height); at != r.scroll.Offset.Y {
 		r.scroll.Offset.Y = at

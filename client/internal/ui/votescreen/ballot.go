@@ -26,11 +26,11 @@ type BallotActions interface {
 	// ActiveBallots returns the votes that currently need this user's attention.
 	ActiveBallots() []votes.BallotView
 	// Ballot returns the view of one current or earlier vote.
-	Ballot(at agenda.VoteRef) (votes.BallotView, bool)
+	Ballot(vote agenda.VoteRef) (votes.BallotView, bool)
 	// CastBallot casts a ballot.
-	CastBallot(at agenda.VoteRef, b poll.Ballot) error
-	// OpinionForm downloads the form of a written opinion. An empty who means the current user.
-	OpinionForm(at agenda.VoteRef, who meeting.PersonID, done func(data []byte, err error))
+	CastBallot(vote agenda.VoteRef, b poll.Ballot) error
+	// OpinionForm downloads the form of a written opinion. An empty person means the current user.
+	OpinionForm(vote agenda.VoteRef, person meeting.PersonID, done func(data []byte, err error))
 }
 
 // ballotStep is the user's progress in casting a ballot.
@@ -48,34 +48,34 @@ type Ballot struct {
 	actions    BallotActions
 	draftStore pane.DraftStore
 	// OnViewDocument is called to open the document that the vote is about, after the ballot has been minimised.
-	OnViewDocument func(at votes.BallotView)
+	OnViewDocument func(ballot votes.BallotView)
 	// Save lets the user save the form of their written opinion. It is nil if saving is not supported.
 	Save Saver
 
 	lifecycle *pane.Lifecycle
 	overlay   *overlay
 	view      votes.BallotView
-	active    bool // a vote is shown
+	isShown   bool // a vote is shown
 	minimized bool // shown only as a banner at the bottom
 	step      ballotStep
-	marks     []int
-	// remark is reused across rebuilds, so that it keeps its text.
-	remark  *input.TextField
-	lastErr error // of the last attempt
-	// dismissed holds the votes that the user has closed, with their state at that time.
-	dismissed map[agenda.VoteRef]meeting.VoteState
-	updates   voteUpdates
-	// snoozed holds the postponed written opinions, with their reminder count at that time.
-	snoozed     map[agenda.VoteRef]int
-	drafts      drafts
-	storedDraft string // draft of the shown opinion as stored on the device
-	reminded    int
-	voterList   *nameList // voters in the shown result
-	formSaved   bool      // the user's opinion form was saved
+	selection []int
+	// remarkField is reused across rebuilds, so that it keeps its text.
+	remarkField *input.TextField
+	lastErr     error // error of the last attempt
+	// dismissedVotes holds the votes that the user has closed, with their state at that time.
+	dismissedVotes map[agenda.VoteRef]meeting.VoteState
+	updates        voteUpdates
+	// snoozedOpinions holds the postponed written opinions, with their reminder count at that time.
+	snoozedOpinions map[agenda.VoteRef]int
+	drafts          ballotDrafts
+	storedDraft     string // draft of the shown opinion as stored on the device
+	reminderCount   int
+	voterList       *nameList // voters in the shown result
+	formSaved       bool      // the user's opinion form was saved
 
 	shownModel     any
 	timeLeftChip   *widget.Chip
-	turnout        *widget.Text
+	turnoutText    *widget.Text
 	choiceButtons  []*widget.BallotButton
 	continueButton *widget.Button
 	countLabel     *widget.Text
@@ -83,8 +83,8 @@ type Ballot struct {
 
 // NewBallot creates the overlay. It stays empty until Refresh finds a vote.
 func NewBallot(actions BallotActions, store pane.DraftStore) *Ballot {
-	b := &Ballot{actions: actions, draftStore: store, dismissed: map[agenda.VoteRef]meeting.VoteState{}, snoozed: map[agenda.VoteRef]int{},
-		drafts: drafts{}, lifecycle: pane.NewLifecycle(), voterList: newNameList(8)}
+	b := &Ballot{actions: actions, draftStore: store, dismissedVotes: map[agenda.VoteRef]meeting.VoteState{}, snoozedOpinions: map[agenda.VoteRef]int{},
+		drafts: ballotDrafts{}, lifecycle: pane.NewLifecycle(), voterList: newNameList(8)}
 	b.overlay = newOverlay()
 	return b
 }
@@ -93,7 +93,7 @@ func NewBallot(actions BallotActions, store pane.DraftStore) *Ballot {
 func (b *Ballot) Object() fyne.CanvasObject { return b.overlay }
 
 // IsModal reports whether a ballot covers the screens and receives the keyboard input.
-func (b *Ballot) IsModal() bool { return b.active && !b.minimized }
+func (b *Ballot) IsModal() bool { return b.isShown && !b.minimized }
 
 // BannerHeight returns the height of the minimised banner at the bottom. The screens must end above it.
 func (b *Ballot) BannerHeight() float32 { return b.overlay.bannerHeight }
@@ -117,9 +117,9 @@ func (b *Ballot) Back() bool {
 
 // Close hides the ballot and clears its state, for example when the user leaves the room.
 func (b *Ballot) Close() {
-	b.active = false
-	b.dismissed, b.updates = map[agenda.VoteRef]meeting.VoteState{}, voteUpdates{}
-	b.snoozed, b.drafts = map[agenda.VoteRef]int{}, drafts{}
+	b.isShown = false
+	b.dismissedVotes, b.updates = map[agenda.VoteRef]meeting.VoteState{}, voteUpdates{}
+	b.snoozedOpinions, b.drafts = map[agenda.VoteRef]int{}, ballotDrafts{}
 	b.overlay.show(nil, false)
 }
 
@@ -133,38 +133,38 @@ func (b *Ballot) minimize() {
 
 // dismiss closes the shown vote. It reappears when its state changes.
 func (b *Ballot) dismiss() {
-	b.dismissed[b.view.VoteRef] = b.view.State
+	b.dismissedVotes[b.view.VoteRef] = b.view.State
 	b.updates.markSeen(b.view.VoteRef)
 	delete(b.drafts, b.view.VoteRef)
-	b.active, b.step, b.marks, b.remark, b.lastErr, b.minimized, b.formSaved = false, stepChoosing, nil, nil, nil, false, false
+	b.isShown, b.step, b.selection, b.remarkField, b.lastErr, b.minimized, b.formSaved = false, stepChoosing, nil, nil, nil, false, false
 	b.Refresh()
 }
 
 // Refresh shows the controller's current state. It rebuilds the page only if something changed.
 func (b *Ballot) Refresh() {
-	if b.active {
+	if b.isShown {
 		v, ok := b.actions.Ballot(b.view.VoteRef)
-		if b.active = ok; ok {
+		if b.isShown = ok; ok {
 			b.setView(v)
 		}
 	}
 	b.updates.update(b.actions)
-	if b.active && b.shouldYield() {
+	if b.isShown && b.shouldYield() {
 		b.stashDraft()
 		b.updates.markSeen(b.view.VoteRef)
-		b.active, b.minimized = false, false
+		b.isShown, b.minimized = false, false
 	}
-	if !b.active {
+	if !b.isShown {
 		b.showNextVote()
 	}
-	if !b.active {
+	if !b.isShown {
 		b.shownModel = nil
 		b.overlay.show(nil, false)
 		return
 	}
 	if m := b.model(); !reflect.DeepEqual(m, b.shownModel) {
 		b.shownModel = m
-		b.timeLeftChip, b.turnout, b.choiceButtons, b.continueButton, b.countLabel = nil, nil, nil, nil, nil
+		b.timeLeftChip, b.turnoutText, b.choiceButtons, b.continueButton, b.countLabel = nil, nil, nil, nil, nil
 		b.overlay.show(b.build(), b.minimized)
 	}
 	b.updateCounters()
@@ -174,19 +174,19 @@ func (b *Ballot) Refresh() {
 // showNextVote shows the first vote that needs the user's ballot or has an update for them.
 func (b *Ballot) showNextVote() {
 	for _, v := range b.ballotsByPriority() {
-		if state, over := b.dismissed[v.VoteRef]; over && state == v.State && !v.MayVote {
+		if state, over := b.dismissedVotes[v.VoteRef]; over && state == v.State && !v.MayVote {
 			continue
 		}
 		if b.isSnoozed(v) {
 			continue
 		}
-		b.active, b.minimized, b.reminded = true, v.IsWrittenOpinion, v.Reminded
+		b.isShown, b.minimized, b.reminderCount = true, v.IsWrittenOpinion, v.Reminded
 		b.resumeDraft(v)
 		b.setView(v)
 		return
 	}
-	if v, ok := b.actions.Ballot(b.updates.pending); ok && b.updates.hasPending() {
-		b.active, b.step, b.minimized, b.storedDraft = true, stepSent, true, "" // show the result as a banner, so that it does not interrupt
+	if v, ok := b.actions.Ballot(b.updates.pendingVote); ok && b.updates.hasPending() {
+		b.isShown, b.step, b.minimized, b.storedDraft = true, stepSent, true, "" // show the result as a banner, so that it does not interrupt
 		b.setView(v)
 	}
 }
@@ -199,10 +199,10 @@ func (b *Ballot) setView(v votes.BallotView) {
 	if v.Ballot != votes.BallotNone && b.step != stepSent && before.Ballot != v.Ballot {
 		b.step = stepSent
 	}
-	if v.Reminded > b.reminded && v.MayVote {
-		b.reminded, b.minimized = v.Reminded, b.minimized && v.IsWrittenOpinion
+	if v.Reminded > b.reminderCount && v.MayVote {
+		b.reminderCount, b.minimized = v.Reminded, b.minimized && v.IsWrittenOpinion
 	}
-	b.reminded = v.Reminded
+	b.reminderCount = v.Reminded
 }
 
 // model returns everything that the page depends on, except the time and turnout, which are updated in place.
@@ -221,25 +221,25 @@ func (b *Ballot) updateCounters() {
 	if b.timeLeftChip != nil {
 		b.timeLeftChip.Set(timeLeftText(b.view.Remaining), widget.ChipNeutral)
 	}
-	if b.turnout != nil {
-		b.turnout.SetText(i18n.T("vote.turnout", b.view.Turnout, b.view.Voters))
+	if b.turnoutText != nil {
+		b.turnoutText.SetText(i18n.T("vote.turnout", b.view.Turnout, b.view.Voters))
 	}
 }
 
 // choose records the selection and asks the user to confirm it.
-func (b *Ballot) choose(marks []int) {
-	b.marks, b.step, b.lastErr = marks, stepConfirming, nil
+func (b *Ballot) choose(selection []int) {
+	b.selection, b.step, b.lastErr = selection, stepConfirming, nil
 	b.Refresh()
 }
 
-// cast validates the remark and sends the confirmed ballot.
-func (b *Ballot) cast() {
-	ballot := poll.Ballot{Marks: b.marks}
+// castBallot validates the remark and sends the confirmed ballot.
+func (b *Ballot) castBallot() {
+	ballot := poll.Ballot{Marks: b.selection}
 	if ballot.Marks == nil {
 		ballot.Marks = []int{}
 	}
-	if b.remark != nil && b.acceptsRemark() {
-		ballot.Remark = strings.TrimSpace(b.remark.Text())
+	if b.remarkField != nil && b.acceptsRemark() {
+		ballot.Remark = strings.TrimSpace(b.remarkField.Text())
 	}
 	wrong := ""
 	switch {
@@ -249,7 +249,7 @@ func (b *Ballot) cast() {
 		wrong = i18n.T("vote.remark_long", poll.MaxRemark, utf8.RuneCountInString(ballot.Remark))
 	}
 	if wrong != "" {
-		b.remark.SetError(wrong)
+		b.remarkField.SetError(wrong)
 		b.overlay.Refresh()
 		return
 	}
@@ -264,7 +264,7 @@ func (b *Ballot) cast() {
 
 // changeBallot returns to the choice, for votes that allow changing a ballot.
 func (b *Ballot) changeBallot() {
-	b.step, b.marks, b.remark = stepChoosing, nil, nil
+	b.step, b.selection, b.remarkField = stepChoosing, nil, nil
 	b.Refresh()
 }
 

@@ -14,12 +14,12 @@ import (
 
 func TestOfflineBallotShowsWaiting(t *testing.T) {
 	d := &fakeBallotActions{views: []votes.BallotView{openBallot()}}
-	b, canvas := showBallot(t, d, light, tablet)
+	b, canvas := showBallot(t, d, lightTheme, tablet)
 	switchToView(votedBallot(votes.BallotWaiting, poll.NamedLive))(b)
 	if !showsText(canvas, i18n.T("vote.waiting")) {
 		t.Error("not told that it waits")
 	}
-	switchToView(modified(votedBallot(votes.BallotLate, poll.NamedLive), func(v *votes.BallotView) { v.State = meeting.PollClosed }))(b)
+	switchToView(modifiedCopy(votedBallot(votes.BallotLate, poll.NamedLive), func(v *votes.BallotView) { v.State = meeting.PollClosed }))(b)
 	if !showsText(canvas, i18n.T("vote.late")) {
 		t.Error("not told that it came too late")
 	}
@@ -27,9 +27,9 @@ func TestOfflineBallotShowsWaiting(t *testing.T) {
 
 func TestLocalRefusalKeepsChoice(t *testing.T) {
 	d := &fakeBallotActions{views: []votes.BallotView{openBallot()}, err: device.NewError("bad_state")}
-	b, canvas := showBallot(t, d, light, tablet)
+	b, canvas := showBallot(t, d, lightTheme, tablet)
 	b.choose([]int{0})
-	b.cast()
+	b.castBallot()
 	if !showsText(canvas, i18n.T("vote.your_choice")) || b.lastErr == nil {
 		t.Error("the choice is gone, or nothing says why")
 	}
@@ -43,7 +43,7 @@ func TestFiveHundredOptionsAndALongQuestion(t *testing.T) {
 	}
 	v.Question = strings.Repeat("Thông qua nội dung. ", 500)
 	d := &fakeBallotActions{views: []votes.BallotView{v}}
-	b, _ := showBallot(t, d, light, phone)
+	b, _ := showBallot(t, d, lightTheme, phone)
 	b.toggle(499)
 	if !b.choiceButtons[499].Selected() {
 		t.Error("the last option cannot be chosen")

@@ -91,10 +91,10 @@ func (b *Ballot) header() []fyne.CanvasObject {
 	return []fyne.CanvasObject{widget.Flow(10, chips...), widget.NewText(v.Question, style)}
 }
 
-// isNarrowerThan reports whether the window is narrower than limit, given at 100 % scale.
-func (b *Ballot) isNarrowerThan(limit float32) bool {
+// isNarrowerThan reports whether the window is narrower than width, given at 100 % scale.
+func (b *Ballot) isNarrowerThan(width float32) bool {
 	w := b.overlay.Size().Width
-	return w > 0 && w < theme.Scaled(limit)
+	return w > 0 && w < theme.Scaled(width)
 }
 
 // isShort reports whether the window is so short for the text size that the choices must come before the details.
@@ -191,13 +191,13 @@ func (b *Ballot) multiChoiceButtons() []fyne.CanvasObject {
 	lines := make([]fyne.CanvasObject, len(v.Choices))
 	for i, c := range v.Choices {
 		button := widget.NewBallotButton(widget.TonePlain, phraseText(c.Label), nil).AsRow(c.Position)
-		button.SetSelected(hasMark(b.marks, i))
+		button.SetSelected(isSelected(b.selection, i))
 		button.OnTapped = func() { b.toggle(i) }
 		lines[i] = button
 		b.choiceButtons = append(b.choiceButtons, button)
 	}
 	b.countLabel = widget.NewText("", widget.StyleStrong)
-	b.continueButton = widget.NewButton(i18n.T("vote.go_on"), widget.Filled, func() { b.choose(b.marks) }).WithHeight(widget.HeightLarge)
+	b.continueButton = widget.NewButton(i18n.T("vote.go_on"), widget.Filled, func() { b.choose(b.selection) }).WithHeight(widget.HeightLarge)
 	b.updateSelectionCount()
 	return []fyne.CanvasObject{widget.NewText(i18n.T("vote.pick_up_to", v.MaxMarks), widget.StyleStrong), widget.Column(8, lines...)}
 }
@@ -205,24 +205,24 @@ func (b *Ballot) multiChoiceButtons() []fyne.CanvasObject {
 func (b *Ballot) toggle(i int) {
 	var next []int
 	for j := range b.view.Choices {
-		if hasMark(b.marks, j) != (j == i) {
+		if isSelected(b.selection, j) != (j == i) {
 			next = append(next, j)
 		}
 	}
 	if len(next) > b.view.MaxMarks {
-		return // the limit shown above is reached
+		return // the maximum number of choices is already selected
 	}
-	b.marks = next
-	b.choiceButtons[i].SetSelected(hasMark(b.marks, i))
+	b.selection = next
+	b.choiceButtons[i].SetSelected(isSelected(b.selection, i))
 	b.updateSelectionCount()
 }
 
 func (b *Ballot) updateSelectionCount() {
-	b.countLabel.SetText(i18n.T("vote.picked", len(b.marks), b.view.MaxMarks))
+	b.countLabel.SetText(i18n.T("vote.picked", len(b.selection), b.view.MaxMarks))
 }
 
-func hasMark(marks []int, i int) bool {
-	for _, m := range marks {
+func isSelected(selection []int, i int) bool {
+	for _, m := range selection {
 		if m == i {
 			return true
 		}
@@ -233,14 +233,14 @@ func hasMark(marks []int, i int) bool {
 // gradeButtons returns a row of grade buttons for each choice.
 func (b *Ballot) gradeButtons() []fyne.CanvasObject {
 	v := b.view
-	if len(b.marks) != len(v.Choices) {
-		b.marks = make([]int, len(v.Choices))
-		for i := range b.marks {
-			b.marks[i] = -1
+	if len(b.selection) != len(v.Choices) {
+		b.selection = make([]int, len(v.Choices))
+		for i := range b.selection {
+			b.selection[i] = -1
 		}
 	}
 	b.countLabel = widget.NewText("", widget.StyleStrong)
-	b.continueButton = widget.NewButton(i18n.T("vote.go_on"), widget.Filled, func() { b.choose(b.marks) }).WithHeight(widget.HeightLarge)
+	b.continueButton = widget.NewButton(i18n.T("vote.go_on"), widget.Filled, func() { b.choose(b.selection) }).WithHeight(widget.HeightLarge)
 	var out []fyne.CanvasObject
 	for i, c := range v.Choices {
 		name := []fyne.CanvasObject{widget.NewText(phraseText(c.Label), widget.StyleLead)}
@@ -251,9 +251,9 @@ func (b *Ballot) gradeButtons() []fyne.CanvasObject {
 		objects := make([]fyne.CanvasObject, len(v.Grades))
 		for g, grade := range v.Grades {
 			row[g] = widget.NewBallotButton(widget.TonePlain, phraseText(grade.Label), nil).AsRow("")
-			row[g].SetSelected(b.marks[i] == g)
+			row[g].SetSelected(b.selection[i] == g)
 			row[g].OnTapped = func() {
-				b.marks[i] = g
+				b.selection[i] = g
 				for other, button := range row {
 					button.SetSelected(other == g)
 				}
@@ -269,7 +269,7 @@ func (b *Ballot) gradeButtons() []fyne.CanvasObject {
 
 func (b *Ballot) updateMissingGrades() {
 	missing := 0
-	for _, m := range b.marks {
+	for _, m := range b.selection {
 		if m < 0 {
 			missing++
 		}
@@ -283,7 +283,7 @@ func (b *Ballot) updateMissingGrades() {
 }
 
 // selectionPanels shows the selected choices, one per line.
-func (b *Ballot) selectionPanels(marks []int) []fyne.CanvasObject {
+func (b *Ballot) selectionPanels(selection []int) []fyne.CanvasObject {
 	v := b.view
 	var out []fyne.CanvasObject
 	line := func(tone widget.Tone, text string) {
@@ -291,7 +291,7 @@ func (b *Ballot) selectionPanels(marks []int) []fyne.CanvasObject {
 		row := widget.Row(14, 1, widget.NewIcon(tone.Icon(), strong, 32), widget.NewText(text, widget.StyleHeading.Colored(strong)))
 		out = append(out, widget.NewPanel(row).Colored(soft, strong))
 	}
-	for i, m := range marks {
+	for i, m := range selection {
 		switch {
 		case v.Method == poll.Grade && i < len(v.Choices) && m >= 0 && m < len(v.Grades):
 			line(widget.TonePlain, fmt.Sprintf("%s: %s", phraseText(v.Choices[i].Label), phraseText(v.Grades[m].Label)))
@@ -309,13 +309,13 @@ func (b *Ballot) selectionPanels(marks []int) []fyne.CanvasObject {
 func (b *Ballot) confirmPage() *overlayPage {
 	v := b.view
 	objects := append(b.header(), widget.NewText(i18n.T("vote.your_choice"), widget.StyleStrong.Colored(theme.Secondary)))
-	objects = append(objects, widget.Column(8, b.selectionPanels(b.marks)...))
+	objects = append(objects, widget.Column(8, b.selectionPanels(b.selection)...))
 	if b.acceptsRemark() {
-		if b.remark == nil {
+		if b.remarkField == nil {
 			b.createRemarkField("")
 		}
-		b.remark.SetLabel(b.remarkLabel()) // the text is kept when another answer is chosen
-		objects = append(objects, b.remark)
+		b.remarkField.SetLabel(b.remarkLabel()) // the text is kept when another answer is chosen
+		objects = append(objects, b.remarkField)
 	}
 	help := i18n.T("vote.may_change")
 	switch {
@@ -326,7 +326,7 @@ func (b *Ballot) confirmPage() *overlayPage {
 	}
 	objects = append(objects, widget.NewText(help, widget.StyleSecondary.Colored(theme.Secondary)))
 	objects = append(objects, b.refusalBanner()...)
-	send := widget.NewButton("", widget.Filled, b.cast).WithHeight(widget.HeightExtraLarge).WithIcon(icons.Send).WithPressGuard()
+	send := widget.NewButton("", widget.Filled, b.castBallot).WithHeight(widget.HeightExtraLarge).WithIcon(icons.Send).WithPressGuard()
 	send.SetLabel(i18n.T("vote.send"))
 	again := widget.NewButton(i18n.T("vote.choose_again"), widget.Outlined, func() { b.Back() }).WithHeight(widget.HeightExtraLarge)
 	return &overlayPage{widget.Column(16, objects...), widget.EqualOrStacked(12, 130, again, send), narrowPageWidth}
@@ -334,11 +334,11 @@ func (b *Ballot) confirmPage() *overlayPage {
 
 func (b *Ballot) acceptsRemark() bool {
 	v := b.view
-	if v.Mode == poll.Secret || len(b.marks) == 0 {
+	if v.Mode == poll.Secret || len(b.selection) == 0 {
 		return false
 	}
-	one := (v.Method == poll.Approve || v.Method == poll.ChooseOne) && b.marks[0] < len(v.Choices)
-	return v.Remarks || one && v.Choices[b.marks[0]].Remark
+	one := (v.Method == poll.Approve || v.Method == poll.ChooseOne) && b.selection[0] < len(v.Choices)
+	return v.Remarks || one && v.Choices[b.selection[0]].Remark
 }
 
 // statusPage shows the delivery status of the ballot, so that the user knows whether it was counted.
@@ -355,11 +355,11 @@ func (b *Ballot) statusPage() *overlayPage {
 		if !v.At.IsZero() {
 			help = i18n.T("vote.counted_at", i18n.Clock(v.At.Local()))
 		}
-		return b.messagePage(icons.Check, theme.Yes, title, help)
+		return b.messagePage(icons.Check, theme.Positive, title, help)
 	case votes.BallotLate:
-		return b.messagePage(icons.Clock, theme.No, i18n.T("vote.late"), i18n.T("vote.late_help"))
+		return b.messagePage(icons.Clock, theme.Negative, i18n.T("vote.late"), i18n.T("vote.late_help"))
 	case votes.BallotRefused:
-		return b.messagePage(icons.TriangleAlert, theme.No, i18n.T("vote.refused"), i18n.Refusal(v.Code))
+		return b.messagePage(icons.TriangleAlert, theme.Negative, i18n.T("vote.refused"), i18n.Refusal(v.Code))
 	case votes.BallotOnOtherDevice:
 		return b.messagePage(icons.Info, theme.Notice, i18n.T("vote.away"), i18n.T("vote.away_help"))
 	case votes.BallotNone:
@@ -367,7 +367,7 @@ func (b *Ballot) statusPage() *overlayPage {
 	return b.messagePage(icons.Clock, theme.Secondary, i18n.T("vote.ended"), i18n.T("vote.ended_none"))
 }
 
-var backgroundColors = map[fyne.ThemeColorName]fyne.ThemeColorName{theme.Yes: theme.YesSoft, theme.No: theme.NoSoft, theme.Accent: theme.AccentSoft, theme.Notice: theme.NoticeSoft,
+var backgroundColors = map[fyne.ThemeColorName]fyne.ThemeColorName{theme.Positive: theme.PositiveSoft, theme.Negative: theme.NegativeSoft, theme.Accent: theme.AccentSoft, theme.Notice: theme.NoticeSoft,
 	theme.Secondary: theme.GreySoft}
 
 // messagePage shows a large icon, a title, a help text and the next actions.
@@ -382,8 +382,8 @@ func (b *Ballot) messagePage(icon icons.Name, color fyne.ThemeColorName, title, 
 		objects = append(objects, widget.NewText(i18n.T("vote.yours", b.selectionText(v.Mine.Marks)), widget.StyleStrong.Centered()))
 	}
 	if v.State == meeting.Polling && v.Voters > 0 && v.Ballot != votes.BallotWaiting { // while offline, the turnout is only this device's prediction
-		b.turnout = widget.NewText(i18n.T("vote.turnout", v.Turnout, v.Voters), widget.StyleSecondary.Centered().Colored(theme.Secondary))
-		objects = append(objects, b.turnout)
+		b.turnoutText = widget.NewText(i18n.T("vote.turnout", v.Turnout, v.Voters), widget.StyleSecondary.Centered().Colored(theme.Secondary))
+		objects = append(objects, b.turnoutText)
 	}
 	objects = append(objects, b.ownFormButton()...)
 	back := widget.NewButton(i18n.T("vote.to_document"), widget.Filled, b.dismiss).WithHeight(widget.HeightLarge)
@@ -395,10 +395,10 @@ func (b *Ballot) messagePage(icon icons.Name, color fyne.ThemeColorName, title, 
 }
 
 // selectionText returns the selected choices in one line. Callers must not leave a secret choice on the screen.
-func (b *Ballot) selectionText(marks []int) string {
+func (b *Ballot) selectionText(selection []int) string {
 	v := b.view
 	var parts []string
-	for i, m := range marks {
+	for i, m := range selection {
 		switch {
 		case v.Method == poll.Grade && i < len(v.Choices) && m >= 0 && m < len(v.Grades):
 			parts = append(parts, phraseText(v.Choices[i].Label)+": "+phraseText(v.Grades[m].Label))
@@ -426,7 +426,7 @@ func (b *Ballot) resultPage() *overlayPage {
 	objects = append(objects, b.ownFormButton()...)
 	switch v.Check {
 	case votes.ListFound:
-		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.ShieldCheck, theme.Yes, 24), widget.NewText(i18n.T("vote.check.found"), widget.StyleSecondary.Colored(theme.Yes))))
+		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.ShieldCheck, theme.Positive, 24), widget.NewText(i18n.T("vote.check.found"), widget.StyleSecondary.Colored(theme.Positive))))
 	case votes.ListMissing, votes.ListInvalid:
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.T("vote.check."+string(v.Check)), "", nil))
 	case votes.ListUnchecked:

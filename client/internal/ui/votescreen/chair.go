@@ -23,30 +23,31 @@ import (
 
 // ChairActions is the part of the vote service needed to run votes.
 type ChairActions interface {
-	List(meeting string) votes.ListView
+	List(meetingID string) votes.ListView
 	// RefreshVoteStatus asks the server which voters are ready. It is called repeatedly while that is shown.
-	RefreshVoteStatus(at agenda.VoteRef)
-	MarkAbsent(at agenda.VoteRef, who meeting.PersonID, absent bool)
-	PoseVote(at agenda.VoteRef) error
-	OpenVote(at agenda.VoteRef) error
-	RemindVoters(at agenda.VoteRef) error
-	ExtendVote(at agenda.VoteRef, by time.Duration) error
-	CloseVote(at agenda.VoteRef) error
-	CancelVote(at agenda.VoteRef, reason string) error
+	RefreshVoteStatus(vote agenda.VoteRef)
+	MarkAbsent(vote agenda.VoteRef, person meeting.PersonID, absent bool)
+	PoseVote(vote agenda.VoteRef) error
+	OpenVote(vote agenda.VoteRef) error
+	RemindVoters(vote agenda.VoteRef) error
+	ExtendVote(vote agenda.VoteRef, extra time.Duration) error
+	CloseVote(vote agenda.VoteRef) error
+	CancelVote(vote agenda.VoteRef, reason string) error
 	// RepeatVote prepares a copy of the vote and returns the new vote.
-	RepeatVote(at agenda.VoteRef, asOpenVote bool) (again agenda.VoteRef, err error)
-	AnnounceVote(at agenda.VoteRef) error
+	RepeatVote(vote agenda.VoteRef, asOpenVote bool) (newVote agenda.VoteRef, err error)
+	AnnounceVote(vote agenda.VoteRef) error
 	// ManualTally returns the manual tally form. ok is false if this user has none.
-	ManualTally(at agenda.VoteRef) (f votes.ManualTallyView, ok bool)
-	EnterManualTally(at agenda.VoteRef, f poll.ManualTally) error
-	CorrectManualTally(at agenda.VoteRef, f poll.ManualTally, reason string) error
+	ManualTally(vote agenda.VoteRef) (tally votes.ManualTallyView, ok bool)
+	EnterManualTally(vote agenda.VoteRef, tally poll.ManualTally) error
+	CorrectManualTally(vote agenda.VoteRef, tally poll.ManualTally, reason string) error
 	// CastBallotFor enters a ballot on behalf of someone who votes orally.
-	CastBallotFor(at agenda.VoteRef, who meeting.PersonID, b poll.Ballot) error
-	VoteReport(at agenda.VoteRef, form string, done func(data []byte, err error))
-	// These download the documents of written opinions: the summary table, all forms and one person's form.
-	OpinionSummary(at agenda.VoteRef, done func(data []byte, err error))
-	OpinionForms(at agenda.VoteRef, done func(data []byte, err error))
-	OpinionForm(at agenda.VoteRef, who meeting.PersonID, done func(data []byte, err error))
+	CastBallotFor(vote agenda.VoteRef, person meeting.PersonID, b poll.Ballot) error
+	VoteReport(vote agenda.VoteRef, format string, done func(data []byte, err error))
+	// The following methods download the documents of written opinions: the summary table, all forms and one person's
+	// form.
+	OpinionSummary(vote agenda.VoteRef, done func(data []byte, err error))
+	OpinionForms(vote agenda.VoteRef, done func(data []byte, err error))
+	OpinionForm(vote agenda.VoteRef, person meeting.PersonID, done func(data []byte, err error))
 }
 
 // voteExtension is the time that one tap adds to a vote.
@@ -60,12 +61,12 @@ type Chair struct {
 	save       Saver // nil if saving is not supported
 	lifecycle  *pane.Lifecycle
 	stack      *pane.Stack
-	part       *pane.Component
+	component  *pane.Component
 	view       votes.ListView
 	lastErr    error
 	noticeKey  string // i18n key of the last success message
-	// The lists on the open vote page: ballots cast, eligible voters, and voters who have not voted yet.
-	voterList, electorList, waitingList *nameList
+	// These are the name lists of the vote page: ballots cast, eligible voters, and voters who have not voted yet.
+	voterList, eligibleList, notVotedList *nameList
 	// nextButton and timeLeftChip are reused when the vote page is rebuilt.
 	nextButton   *widget.Button
 	timeLeftChip *widget.Chip
@@ -74,16 +75,16 @@ type Chair struct {
 }
 
 // NewChair creates the panel for the meeting with the given ID. save may be nil.
-func NewChair(actions ChairActions, drafts pane.DraftStore, id string, save Saver) *Chair {
-	return &Chair{actions: actions, draftStore: drafts, meetingID: id, save: save, lifecycle: pane.NewLifecycle(), part: pane.NewComponent(),
-		voterList: newNameList(8), electorList: newNameList(4), waitingList: newNameList(4)}
+func NewChair(actions ChairActions, drafts pane.DraftStore, meetingID string, save Saver) *Chair {
+	return &Chair{actions: actions, draftStore: drafts, meetingID: meetingID, save: save, lifecycle: pane.NewLifecycle(), component: pane.NewComponent(),
+		voterList: newNameList(8), eligibleList: newNameList(4), notVotedList: newNameList(4)}
 }
 
 // Attach sets the stack on which the panel opens its pages.
 func (c *Chair) Attach(stack *pane.Stack) { c.stack = stack }
 
 // Object returns the panel, for use in the chair's console.
-func (c *Chair) Object() fyne.CanvasObject { return c.part.Object() }
+func (c *Chair) Object() fyne.CanvasObject { return c.component.Object() }
 
 // Close releases the panel. Later responses are discarded.
 func (c *Chair) Close() { c.lifecycle.End() }
@@ -106,15 +107,15 @@ func (c *Chair) Refresh() bool {
 	for i, r := range rows {
 		still[i] = truncateTimeLeft(r)
 	}
-	return c.part.Show([]any{still, len(c.view.Votes), device.ErrorCode(c.lastErr)}, func() fyne.CanvasObject { return c.build(rows) })
+	return c.component.Show([]any{still, len(c.view.Votes), device.ErrorCode(c.lastErr)}, func() fyne.CanvasObject { return c.build(rows) })
 }
 
 // truncateTimeLeft reduces the remaining time to the precision that a list row shows.
-func truncateTimeLeft(r votes.VoteRow) votes.VoteRow {
-	if r.Remaining = r.Remaining.Truncate(time.Second); r.IsWrittenOpinion {
-		r.Remaining = 0 // the row shows the deadline instead
+func truncateTimeLeft(vote votes.VoteRow) votes.VoteRow {
+	if vote.Remaining = vote.Remaining.Truncate(time.Second); vote.IsWrittenOpinion {
+		vote.Remaining = 0 // the row shows the deadline instead
 	}
-	return r
+	return vote
 }
 
 func (c *Chair) showResult(err error) {
@@ -123,9 +124,9 @@ func (c *Chair) showResult(err error) {
 	c.stack.Refresh()
 }
 
-func (c *Chair) confirm(q widget.Confirmation, yes func()) {
+func (c *Chair) confirm(confirmation widget.Confirmation, onConfirm func()) {
 	if on := pane.Canvas(c.stack.Object()); on != nil {
-		widget.NewConfirmDialog(q, yes).ShowOn(on)
+		widget.NewConfirmDialog(confirmation, onConfirm).ShowOn(on)
 	}
 }
 
@@ -143,7 +144,8 @@ func (c *Chair) build(rows []votes.VoteRow) fyne.CanvasObject {
 	return widget.Column(theme.Gap, append(objects, c.statusBanners()...)...)
 }
 
-// statusBanners returns the result of the last command. It is placed where it does not shift any button.
+// statusBanners returns banners with the result of the last command. They are placed where they do not shift any
+// button.
 func (c *Chair) statusBanners() (out []fyne.CanvasObject) {
 	if c.lastErr != nil {
 		out = append(out, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(c.lastErr), i18n.T("common.close"), func() { c.showResult(nil) }))
@@ -155,43 +157,43 @@ func (c *Chair) statusBanners() (out []fyne.CanvasObject) {
 }
 
 // voteSummary returns the status of a vote in one line.
-func voteSummary(r votes.VoteRow) string {
-	parts := []string{i18n.T("vote.mode." + string(r.Mode))}
+func voteSummary(vote votes.VoteRow) string {
+	parts := []string{i18n.T("vote.mode." + string(vote.Mode))}
 	switch {
-	case r.State == meeting.Prepared || r.State == meeting.Posed:
-		if n, known := countReady(r); known && !r.IsWrittenOpinion {
-			parts = append(parts, i18n.T("vote.chair.ready", n, len(r.Electors)))
+	case vote.State == meeting.Prepared || vote.State == meeting.Posed:
+		if n, known := countReady(vote); known && !vote.IsWrittenOpinion {
+			parts = append(parts, i18n.T("vote.chair.ready", n, len(vote.Electors)))
 		}
-	case r.State == meeting.Polling:
-		parts = append(parts, i18n.T("vote.turnout", r.Turnout, r.Voters))
+	case vote.State == meeting.Polling:
+		parts = append(parts, i18n.T("vote.turnout", vote.Turnout, vote.Voters))
 		switch {
-		case r.IsWrittenOpinion && !r.Until.IsZero():
-			parts = append(parts, i18n.T("vote.ahead.until", formatDeadline(r.Until)))
-		case r.Timed:
-			parts = append(parts, timeLeftText(r.Remaining))
+		case vote.IsWrittenOpinion && !vote.Until.IsZero():
+			parts = append(parts, i18n.T("vote.ahead.until", formatDeadline(vote.Until)))
+		case vote.Timed:
+			parts = append(parts, timeLeftText(vote.Remaining))
 		}
-	case r.State == meeting.Cancelled:
-		parts = append(parts, r.Reason)
-	case r.Result != nil:
-		parts = append(parts, phraseText(r.Result.Sentence))
+	case vote.State == meeting.Cancelled:
+		parts = append(parts, vote.Reason)
+	case vote.Result != nil:
+		parts = append(parts, phraseText(vote.Result.Sentence))
 	}
 	return strings.Join(parts, " · ")
 }
 
-func rowChips(r votes.VoteRow) []*widget.Chip {
+func rowChips(vote votes.VoteRow) []*widget.Chip {
 	kind := widget.ChipNeutral
-	switch r.State {
+	switch vote.State {
 	case meeting.Polling:
 		kind = widget.ChipLive
 	case meeting.Posed, meeting.PollClosed, meeting.Tallied:
 		kind = widget.ChipNotice
 	}
-	return []*widget.Chip{widget.NewChip(i18n.T("vote.state."+string(r.State)), kind)}
+	return []*widget.Chip{widget.NewChip(i18n.T("vote.state."+string(vote.State)), kind)}
 }
 
 // countReady counts the voters with a connected device. known reports whether that information is available.
-func countReady(r votes.VoteRow) (n int, known bool) {
-	for _, e := range r.Electors {
+func countReady(vote votes.VoteRow) (n int, known bool) {
+	for _, e := range vote.Electors {
 		known = known || e.ConnectionKnown
 		if e.Connected {
 			n++
@@ -200,8 +202,8 @@ func countReady(r votes.VoteRow) (n int, known bool) {
 	return n, known
 }
 
-func (c *Chair) findVote(at agenda.VoteRef) (votes.VoteRow, bool) {
-	i := slices.IndexFunc(c.view.Votes, func(r votes.VoteRow) bool { return r.VoteRef == at })
+func (c *Chair) findVote(vote agenda.VoteRef) (votes.VoteRow, bool) {
+	i := slices.IndexFunc(c.view.Votes, func(r votes.VoteRow) bool { return r.VoteRef == vote })
 	if i < 0 {
 		return votes.VoteRow{}, false
 	}
@@ -209,11 +211,11 @@ func (c *Chair) findVote(at agenda.VoteRef) (votes.VoteRow, bool) {
 }
 
 // openVotePage opens the page of one vote on top of the console.
-func (c *Chair) openVotePage(at agenda.VoteRef) {
+func (c *Chair) openVotePage(vote agenda.VoteRef) {
 	part := pane.NewFillComponent()
 	refresh := func() bool {
-		c.actions.RefreshVoteStatus(at)
-		r, ok := c.findVote(at)
+		c.actions.RefreshVoteStatus(vote)
+		r, ok := c.findVote(vote)
 		if ok {
 			c.timeLeftChip.Set(timeLeftText(r.Remaining), widget.ChipNeutral)
 			r.Remaining = 0 // do not rebuild every second, which would cancel a press in progress
@@ -224,109 +226,109 @@ func (c *Chair) openVotePage(at agenda.VoteRef) {
 	c.lastErr, c.noticeKey = nil, ""
 	c.nextButton = widget.NewButton("", widget.Filled, nil).WithHeight(widget.HeightExtraLarge).WithPressGuard()
 	c.timeLeftChip = widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)
-	c.voterList, c.electorList, c.waitingList = newNameList(8), newNameList(4), newNameList(4)
+	c.voterList, c.eligibleList, c.notVotedList = newNameList(8), newNameList(4), newNameList(4)
 	if refresh() {
 		c.stack.Push(pane.Page{Object: part.Object(), Refresh: refresh})
 	}
 }
 
-func (c *Chair) buildVotePage(r votes.VoteRow) fyne.CanvasObject {
-	chips := []fyne.CanvasObject{rowChips(r)[0], modeChip(r.Mode)}
-	if r.Timed && !r.IsWrittenOpinion {
+func (c *Chair) buildVotePage(vote votes.VoteRow) fyne.CanvasObject {
+	chips := []fyne.CanvasObject{rowChips(vote)[0], modeChip(vote.Mode)}
+	if vote.Timed && !vote.IsWrittenOpinion {
 		chips = append(chips, c.timeLeftChip)
 	}
-	if r.Corrections > 0 {
+	if vote.Corrections > 0 {
 		chips = append(chips, widget.NewChip(upperFirst(i18n.T("vote.corrected")), widget.ChipNotice))
 	}
-	objects := []fyne.CanvasObject{widget.Flow(8, chips...), widget.NewText(r.Question, widget.StyleHeading), widget.NewText(phraseText(r.Threshold), widget.StyleSecondary)}
-	objects = append(objects, deadlineLine(r.IsWrittenOpinion, r.Until)...)
-	if r.DeadlineUncertain {
+	objects := []fyne.CanvasObject{widget.Flow(8, chips...), widget.NewText(vote.Question, widget.StyleHeading), widget.NewText(phraseText(vote.Threshold), widget.StyleSecondary)}
+	objects = append(objects, deadlineLine(vote.IsWrittenOpinion, vote.Until)...)
+	if vote.DeadlineUncertain {
 		objects = append(objects, widget.NewText(i18n.T("vote.ahead.deadline_lunar"), widget.StyleSecondary))
 	}
-	if r.State == meeting.Polling || r.State == meeting.Prepared || r.State == meeting.Posed {
-		objects = append(objects, c.secondaryButtons(r)) // above the list, which may be long
-		objects = append(objects, c.buildStateSection(r)...)
+	if vote.State == meeting.Polling || vote.State == meeting.Prepared || vote.State == meeting.Posed {
+		objects = append(objects, c.secondaryButtons(vote)) // above the list, which may be long
+		objects = append(objects, c.buildStateSection(vote)...)
 	} else {
-		objects = append(objects, c.buildStateSection(r)...)
-		objects = append(objects, c.secondaryButtons(r))
+		objects = append(objects, c.buildStateSection(vote)...)
+		objects = append(objects, c.secondaryButtons(vote))
 	}
-	return pane.FormLayout(i18n.T("vote.title"), func() { c.stack.Back() }, pane.Footer(c.nextStepButton(r), c.statusBanners()...), objects...)
+	return pane.FormLayout(i18n.T("vote.title"), func() { c.stack.Back() }, pane.Footer(c.nextStepButton(vote), c.statusBanners()...), objects...)
 }
 
-// buildStateSection shows what matters in the vote's state: readiness, turnout or the result.
-func (c *Chair) buildStateSection(r votes.VoteRow) []fyne.CanvasObject {
-	switch r.State {
+// buildStateSection shows the voters' readiness, the turnout or the result, depending on the vote's state.
+func (c *Chair) buildStateSection(vote votes.VoteRow) []fyne.CanvasObject {
+	switch vote.State {
 	case meeting.Prepared, meeting.Posed:
-		return c.buildReadiness(r)
+		return c.buildReadiness(vote)
 	case meeting.Polling:
-		return c.buildTurnout(r)
+		return c.buildTurnout(vote)
 	case meeting.PollClosed:
 		out := []fyne.CanvasObject{widget.NewText(i18n.T("vote.chair.counting"), widget.StyleLead)}
-		if n := r.Turnout - r.BallotsReceived; r.Mode == poll.Secret && n > 0 {
+		if n := vote.Turnout - vote.BallotsReceived; vote.Mode == poll.Secret && n > 0 {
 			out = append(out, widget.NewText(i18n.T("vote.chair.on_their_way", n), widget.StyleBody))
 		}
 		return out
 	case meeting.Cancelled:
-		return []fyne.CanvasObject{widget.NewText(i18n.T("chair.reason")+": "+r.Reason, widget.StyleBody)}
+		return []fyne.CanvasObject{widget.NewText(i18n.T("chair.reason")+": "+vote.Reason, widget.StyleBody)}
 	}
-	if r.Result == nil {
+	if vote.Result == nil {
 		key := "vote.chair.wait_result"
-		if !r.IsRunByUser {
+		if !vote.IsRunByUser {
 			key = "vote.wait_announce"
 		}
 		return []fyne.CanvasObject{widget.NewText(i18n.T(key), widget.StyleLead)}
 	}
 	var out []fyne.CanvasObject
-	if !r.Public {
+	if !vote.Public {
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.only_you"), "", nil))
 	}
-	out = append(out, resultObjects(*r.Result, false, false)...)
-	return append(out, namedBallots(c.voterList, *r.Result, c.formDownloader(r))...)
+	out = append(out, resultObjects(*vote.Result, false, false)...)
+	return append(out, namedBallots(c.voterList, *vote.Result, c.formDownloader(vote))...)
 }
 
 // buildReadiness lists the voters and their devices. A tap toggles a voter between present and absent.
-func (c *Chair) buildReadiness(r votes.VoteRow) []fyne.CanvasObject {
-	if r.IsWrittenOpinion {
-		return addressees(c.electorList, r)
+func (c *Chair) buildReadiness(vote votes.VoteRow) []fyne.CanvasObject {
+	if vote.IsWrittenOpinion {
+		return opinionRecipients(c.eligibleList, vote)
 	}
-	n, known := countReady(r)
+	n, known := countReady(vote)
 	title := i18n.T("vote.chair.ready_title")
 	if known {
-		title = i18n.T("vote.chair.ready", n, len(r.Electors))
+		title = i18n.T("vote.chair.ready", n, len(vote.Electors))
 	}
 	out := []fyne.CanvasObject{widget.NewText(title, widget.StyleLead)}
-	if !r.Shortfall.Empty() {
-		out = append([]fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.hopeless", phraseText(r.Shortfall)), "", nil)}, out...)
+	if !vote.Shortfall.Empty() {
+		out = append([]fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.hopeless", phraseText(vote.Shortfall)), "", nil)}, out...)
 	}
-	if r.CanOpen || r.CanPose {
+	if vote.CanOpen || vote.CanPose {
 		out = append(out, widget.NewText(i18n.T("vote.chair.tap_absent"), widget.StyleSecondary))
 	}
-	rows := make([]nameRow, len(r.Electors))
-	for i, e := range r.Electors {
+	rows := make([]nameRow, len(vote.Electors))
+	for i, e := range vote.Electors {
 		rows[i] = nameRow{e.Name, func() []fyne.CanvasObject {
-			return []fyne.CanvasObject{widget.NewCard(c.electorCardData(e), func() {
-				c.actions.MarkAbsent(r.VoteRef, e.ID, !e.Absent)
+			return []fyne.CanvasObject{widget.NewCard(c.voterCardData(e), func() {
+				c.actions.MarkAbsent(vote.VoteRef, e.ID, !e.Absent)
 				c.showResult(nil)
 			})}
 		}}
 	}
-	out = append(out, c.electorList.object(rows))
-	if len(r.StandIns) > 0 {
-		out = append(out, standInsText(r.StandIns))
+	out = append(out, c.eligibleList.object(rows))
+	if len(vote.StandIns) > 0 {
+		out = append(out, standInsText(vote.StandIns))
 	}
 	return out
 }
 
-func (c *Chair) electorCardData(e votes.VoterRow) widget.CardData {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.User, Done: !e.Absent}, Title: e.Name, Subtitle: e.Position, Compact: true}
+func (c *Chair) voterCardData(voter votes.VoterRow) widget.CardData {
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.User, Done: !voter.Absent}, Title: voter.Name, Subtitle: voter.Position, Compact: true}
 	presence := widget.NewChip(i18n.T("vote.chair.present"), widget.ChipLive)
-	if e.Absent {
+	if voter.Absent {
 		presence = widget.NewChip(i18n.T("vote.chair.absent"), widget.ChipNeutral)
 	}
 	data.Chips = []*widget.Chip{presence}
-	if e.ConnectionKnown {
+	if voter.ConnectionKnown {
 		device := widget.NewChip(i18n.T("vote.chair.here"), widget.ChipNeutral).WithIcon(icons.Wifi)
-		if !e.Connected {
+		if !voter.Connected {
 			device = widget.NewChip(i18n.T("vote.chair.not_here"), widget.ChipOffline)
 		}
 		data.Chips = append(data.Chips, device)
@@ -335,113 +337,113 @@ func (c *Chair) electorCardData(e votes.VoterRow) widget.CardData {
 }
 
 // buildTurnout shows how many have voted and who has not, but never their choices.
-func (c *Chair) buildTurnout(r votes.VoteRow) []fyne.CanvasObject {
-	bar := chart.NewResultBar(44, chart.Segment{Count: r.Turnout, Tone: widget.TonePlain}, chart.Segment{Count: max(r.Voters-r.Turnout, 0), Empty: true})
-	out := []fyne.CanvasObject{widget.NewText(i18n.T("vote.turnout", r.Turnout, r.Voters), widget.StyleTitle), bar}
-	if r.Mode == poll.Secret {
-		out = append(out, widget.NewText(i18n.T("vote.chair.in_box", r.BallotsReceived), widget.StyleSecondary))
+func (c *Chair) buildTurnout(vote votes.VoteRow) []fyne.CanvasObject {
+	bar := chart.NewResultBar(44, chart.Segment{Count: vote.Turnout, Tone: widget.TonePlain}, chart.Segment{Count: max(vote.Voters-vote.Turnout, 0), IsNonVoters: true})
+	out := []fyne.CanvasObject{widget.NewText(i18n.T("vote.turnout", vote.Turnout, vote.Voters), widget.StyleTitle), bar}
+	if vote.Mode == poll.Secret {
+		out = append(out, widget.NewText(i18n.T("vote.chair.in_box", vote.BallotsReceived), widget.StyleSecondary))
 	}
-	if len(r.Disconnected) > 0 {
-		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.held", strings.Join(r.Disconnected, ", ")), i18n.T("vote.chair.extend"), func() { c.extend(r) }))
+	if len(vote.Disconnected) > 0 {
+		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.held", strings.Join(vote.Disconnected, ", ")), i18n.T("vote.chair.extend"), func() { c.extendVote(vote) }))
 	}
-	if len(r.Waiting) == 0 {
+	if len(vote.Waiting) == 0 {
 		return append(out, widget.Flow(8, widget.NewChip(i18n.T("vote.chair.all_voted"), widget.ChipLive).WithIcon(icons.Check)))
 	}
-	out = append(out, widget.NewText(i18n.T("vote.chair.not_yet", len(r.Waiting)), widget.StyleLead))
-	if r.CanVoteFor {
+	out = append(out, widget.NewText(i18n.T("vote.chair.not_yet", len(vote.Waiting)), widget.StyleLead))
+	if vote.CanVoteFor {
 		out = append(out, widget.NewText(i18n.T("vote.for.tap"), widget.StyleSecondary))
 	}
-	rows := make([]nameRow, len(r.Waiting))
-	for i, e := range r.Waiting {
+	rows := make([]nameRow, len(vote.Waiting))
+	for i, e := range vote.Waiting {
 		rows[i] = nameRow{e.Name, func() []fyne.CanvasObject {
 			data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: e.Name, Subtitle: e.Position, Compact: true}
 			if e.ConnectionKnown && !e.Connected {
 				data.Chips = []*widget.Chip{widget.NewChip(i18n.T("vote.chair.not_here"), widget.ChipOffline)}
 			}
-			if r.CanVoteFor {
-				data.Chevron = true
-				return []fyne.CanvasObject{widget.NewCard(data, func() { c.openVoteOnBehalf(r, e) })}
+			if vote.CanVoteFor {
+				data.ShowChevron = true
+				return []fyne.CanvasObject{widget.NewCard(data, func() { c.openVoteOnBehalf(vote, e) })}
 			}
 			return []fyne.CanvasObject{widget.NewCard(data, nil)}
 		}}
 	}
-	return append(out, c.waitingList.object(rows))
+	return append(out, c.notVotedList.object(rows))
 }
 
-func (c *Chair) extend(r votes.VoteRow) {
+func (c *Chair) extendVote(vote votes.VoteRow) {
 	by := voteExtension
-	if r.IsWrittenOpinion {
+	if vote.IsWrittenOpinion {
 		by = opinionExtension
 	}
-	c.showResult(c.actions.ExtendVote(r.VoteRef, by))
+	c.showResult(c.actions.ExtendVote(vote.VoteRef, by))
 }
 
 // nextStepButton returns the large button for the vote's next step, or nil. The button is reused: a new guarded button
 // ignores presses for a moment, so recreating it for every incoming ballot would block it while people vote.
-func (c *Chair) nextStepButton(r votes.VoteRow) fyne.CanvasObject {
+func (c *Chair) nextStepButton(vote votes.VoteRow) fyne.CanvasObject {
 	step := func(key string, icon icons.Name, do func()) fyne.CanvasObject {
 		c.nextButton.OnTapped = do
 		c.nextButton.SetIcon(icon)
-		if r.Pending { // waiting for the server's response
+		if vote.Pending { // waiting for the server's response
 			key = "chair.under_way"
 		}
 		c.nextButton.SetLabel(i18n.T(key))
-		c.nextButton.SetEnabled(!r.Pending)
+		c.nextButton.SetEnabled(!vote.Pending)
 		return c.nextButton
 	}
 	switch {
-	case r.CanPose:
-		return step("vote.chair.pose", icons.Presentation, func() { c.showResult(c.actions.PoseVote(r.VoteRef)) })
-	case r.CanOpen && r.IsWrittenOpinion:
-		return step("vote.ahead.send", icons.Send, func() { c.showResult(c.actions.OpenVote(r.VoteRef)) })
-	case r.CanOpen:
-		return step("vote.chair.open", icons.Play, func() { c.confirmOpen(r) })
-	case r.CanClose && !r.IsWrittenOpinion:
-		return step("vote.chair.close", icons.Check, func() { c.confirmClose(r) })
-	case r.CanAnnounce && r.Result != nil:
-		return step("vote.chair.announce", icons.Tv, func() { c.showResult(c.actions.AnnounceVote(r.VoteRef)) })
+	case vote.CanPose:
+		return step("vote.chair.pose", icons.Presentation, func() { c.showResult(c.actions.PoseVote(vote.VoteRef)) })
+	case vote.CanOpen && vote.IsWrittenOpinion:
+		return step("vote.ahead.send", icons.Send, func() { c.showResult(c.actions.OpenVote(vote.VoteRef)) })
+	case vote.CanOpen:
+		return step("vote.chair.open", icons.Play, func() { c.confirmOpen(vote) })
+	case vote.CanClose && !vote.IsWrittenOpinion:
+		return step("vote.chair.close", icons.Check, func() { c.confirmClose(vote) })
+	case vote.CanAnnounce && vote.Result != nil:
+		return step("vote.chair.announce", icons.Tv, func() { c.showResult(c.actions.AnnounceVote(vote.VoteRef)) })
 	}
 	return nil
 }
 
 // confirmOpen opens the vote. It asks the chair first if the vote could not reach a decision.
-func (c *Chair) confirmOpen(r votes.VoteRow) {
-	open := func() { c.showResult(c.actions.OpenVote(r.VoteRef)) }
-	if r.Shortfall.Empty() {
+func (c *Chair) confirmOpen(vote votes.VoteRow) {
+	open := func() { c.showResult(c.actions.OpenVote(vote.VoteRef)) }
+	if vote.Shortfall.Empty() {
 		open()
 		return
 	}
-	c.confirm(openQuestion(r), open)
+	c.confirm(openVoteConfirmation(vote), open)
 }
 
-func (c *Chair) confirmClose(r votes.VoteRow) {
-	c.confirm(closeQuestion(r), func() { c.showResult(c.actions.CloseVote(r.VoteRef)) })
+func (c *Chair) confirmClose(vote votes.VoteRow) {
+	c.confirm(closeVoteConfirmation(vote), func() { c.showResult(c.actions.CloseVote(vote.VoteRef)) })
 }
 
 // secondaryButtons returns the buttons for the other actions on a vote.
-func (c *Chair) secondaryButtons(r votes.VoteRow) fyne.CanvasObject {
+func (c *Chair) secondaryButtons(vote votes.VoteRow) fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	add := func(can bool, key string, kind widget.ButtonKind, icon icons.Name, do func()) {
 		if can {
 			out = append(out, widget.NewButton(i18n.T(key), kind, do).WithIcon(icon))
 		}
 	}
-	add(r.CanRemind, "vote.chair.remind", widget.Outlined, icons.Bell, func() { c.showResult(c.actions.RemindVoters(r.VoteRef)) })
-	add(r.CanClose && r.IsWrittenOpinion, "vote.ahead.close", widget.Outlined, icons.Check, func() { c.confirmClose(r) })
-	add(r.CanExtend && r.IsWrittenOpinion, "vote.ahead.extend", widget.Outlined, icons.Clock, func() { c.extend(r) })
-	add(r.CanExtend && !r.IsWrittenOpinion, "vote.chair.extend", widget.Outlined, icons.Clock, func() { c.extend(r) })
-	add(r.CanEnter, "vote.figures.enter", widget.Outlined, icons.Pencil, func() { c.openTallyForm(r.VoteRef) })
-	add(r.CanCorrect, "vote.figures.correct", widget.Outlined, icons.Pencil, func() { c.openTallyForm(r.VoteRef) })
-	add(r.CanRepeat, "vote.chair.repeat", widget.Outlined, icons.RefreshCw, func() { c.repeat(r.VoteRef, false) })
-	add(r.CanRepeat && r.Result != nil && r.Result.Repeatable, "vote.chair.repeat_openly", widget.Outlined, icons.Users, func() { c.repeat(r.VoteRef, true) })
-	c.addDownloadButtons(r, add)
-	add(r.CanCancel, "vote.chair.cancel", widget.Danger, icons.X, func() { c.openCancelForm(r) })
+	add(vote.CanRemind, "vote.chair.remind", widget.Outlined, icons.Bell, func() { c.showResult(c.actions.RemindVoters(vote.VoteRef)) })
+	add(vote.CanClose && vote.IsWrittenOpinion, "vote.ahead.close", widget.Outlined, icons.Check, func() { c.confirmClose(vote) })
+	add(vote.CanExtend && vote.IsWrittenOpinion, "vote.ahead.extend", widget.Outlined, icons.Clock, func() { c.extendVote(vote) })
+	add(vote.CanExtend && !vote.IsWrittenOpinion, "vote.chair.extend", widget.Outlined, icons.Clock, func() { c.extendVote(vote) })
+	add(vote.CanEnter, "vote.figures.enter", widget.Outlined, icons.Pencil, func() { c.openTallyForm(vote.VoteRef) })
+	add(vote.CanCorrect, "vote.figures.correct", widget.Outlined, icons.Pencil, func() { c.openTallyForm(vote.VoteRef) })
+	add(vote.CanRepeat, "vote.chair.repeat", widget.Outlined, icons.RefreshCw, func() { c.repeatVote(vote.VoteRef, false) })
+	add(vote.CanRepeat && vote.Result != nil && vote.Result.Repeatable, "vote.chair.repeat_openly", widget.Outlined, icons.Users, func() { c.repeatVote(vote.VoteRef, true) })
+	c.addDownloadButtons(vote, add)
+	add(vote.CanCancel, "vote.chair.cancel", widget.Danger, icons.X, func() { c.openCancelForm(vote) })
 	return widget.Flow(10, out...)
 }
 
-// repeat prepares the vote again and replaces the old vote's page with the new one.
-func (c *Chair) repeat(at agenda.VoteRef, asOpenVote bool) {
-	again, err := c.actions.RepeatVote(at, asOpenVote)
+// repeatVote prepares the vote again and replaces the old vote's page with the new one.
+func (c *Chair) repeatVote(vote agenda.VoteRef, asOpenVote bool) {
+	again, err := c.actions.RepeatVote(vote, asOpenVote)
 	if err != nil {
 		c.showResult(err)
 		return
@@ -453,9 +455,9 @@ func (c *Chair) repeat(at agenda.VoteRef, asOpenVote bool) {
 }
 
 // openCancelForm asks for the required reason and cancels the vote.
-func (c *Chair) openCancelForm(r votes.VoteRow) {
+func (c *Chair) openCancelForm(vote votes.VoteRow) {
 	field := input.NewTextArea(i18n.T("vote.chair.cancel_reason"), i18n.T("chair.reason_hint"), 3)
-	typed := pane.NewDraft(c.draftStore, "reason/cancel/"+draftKey(r.VoteRef), field)
+	typed := pane.NewDraft(c.draftStore, "reason/cancel/"+draftKey(vote.VoteRef), field)
 	leave := func() { c.stack.Back() }
 	submit := func() {
 		reason := strings.TrimSpace(field.Text())
@@ -463,7 +465,7 @@ func (c *Chair) openCancelForm(r votes.VoteRow) {
 			field.SetError(i18n.T("chair.reason_needed"))
 			return
 		}
-		if err := c.actions.CancelVote(r.VoteRef, reason); err != nil {
+		if err := c.actions.CancelVote(vote.VoteRef, reason); err != nil {
 			field.SetError(i18n.ErrorMessage(err))
 			return
 		}
@@ -474,6 +476,6 @@ func (c *Chair) openCancelForm(r votes.VoteRow) {
 	field.OnSubmitted = func(string) { submit() }
 	field.OnCancelled = leave
 	buttons := widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, func() { typed.Discard(); leave() }), widget.NewButton(i18n.T("vote.chair.cancel"), widget.Danger, submit))
-	sheet := pane.FormLayout(i18n.T("vote.chair.cancel"), leave, buttons, widget.NewText(r.Question, widget.StyleLead), field)
+	sheet := pane.FormLayout(i18n.T("vote.chair.cancel"), leave, buttons, widget.NewText(vote.Question, widget.StyleLead), field)
 	c.stack.Push(pane.Page{Object: sheet, Focus: field.Focusable()})
 }

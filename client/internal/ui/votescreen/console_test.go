@@ -31,12 +31,12 @@ type fakeDeskActions struct {
 	view  votes.ListView
 	form  votes.VoteForm
 	rules admin.RulesView
-	// figures is the manual tally form. It is unavailable if nobody is present.
-	figures votes.ManualTallyView
-	until   time.Time // deadline of the last saved form
-	forms   []votes.VoteForm
-	calls   []string
-	err     error
+	// manualTally is the manual tally form. It is unavailable if nobody is present.
+	manualTally   votes.ManualTallyView
+	savedDeadline time.Time // deadline of the last saved form
+	savedForms    []votes.VoteForm
+	calls         []string
+	err           error
 }
 
 var (
@@ -45,90 +45,94 @@ var (
 	_ BallotActions = (*votes.Service)(nil)
 )
 
-func (o *fakeDeskActions) record(format string, args ...any) error {
-	o.calls = append(o.calls, fmt.Sprintf(format, args...))
-	return o.err
+func (a *fakeDeskActions) record(format string, args ...any) error {
+	a.calls = append(a.calls, fmt.Sprintf(format, args...))
+	return a.err
 }
 
-func (o *fakeDeskActions) List(string) votes.ListView       { return o.view }
-func (o *fakeDeskActions) RefreshVoteStatus(agenda.VoteRef) {}
-func (o *fakeDeskActions) MarkAbsent(_ agenda.VoteRef, who meeting.PersonID, absent bool) {
-	o.record("absent %s %t", who, absent)
+func (a *fakeDeskActions) List(string) votes.ListView       { return a.view }
+func (a *fakeDeskActions) RefreshVoteStatus(agenda.VoteRef) {}
+func (a *fakeDeskActions) MarkAbsent(_ agenda.VoteRef, person meeting.PersonID, absent bool) {
+	a.record("absent %s %t", person, absent)
 }
-func (o *fakeDeskActions) PoseVote(at agenda.VoteRef) error { return o.record("pose %s", at.Vote) }
-func (o *fakeDeskActions) OpenVote(at agenda.VoteRef) error { return o.record("open %s", at.Vote) }
-func (o *fakeDeskActions) RemindVoters(at agenda.VoteRef) error {
-	return o.record("remind %s", at.Vote)
+func (a *fakeDeskActions) PoseVote(vote agenda.VoteRef) error { return a.record("pose %s", vote.Vote) }
+func (a *fakeDeskActions) OpenVote(vote agenda.VoteRef) error { return a.record("open %s", vote.Vote) }
+func (a *fakeDeskActions) RemindVoters(vote agenda.VoteRef) error {
+	return a.record("remind %s", vote.Vote)
 }
-func (o *fakeDeskActions) ExtendVote(at agenda.VoteRef, by time.Duration) error {
-	return o.record("extend %s %s", at.Vote, by)
+func (a *fakeDeskActions) ExtendVote(vote agenda.VoteRef, extra time.Duration) error {
+	return a.record("extend %s %s", vote.Vote, extra)
 }
-func (o *fakeDeskActions) CloseVote(at agenda.VoteRef) error { return o.record("close %s", at.Vote) }
-func (o *fakeDeskActions) CancelVote(at agenda.VoteRef, reason string) error {
-	return o.record("cancel %s: %s", at.Vote, reason)
+func (a *fakeDeskActions) CloseVote(vote agenda.VoteRef) error {
+	return a.record("close %s", vote.Vote)
 }
-func (o *fakeDeskActions) RepeatVote(at agenda.VoteRef, asOpenVote bool) (agenda.VoteRef, error) {
-	err := o.record("repeat %s %t", at.Vote, asOpenVote)
+func (a *fakeDeskActions) CancelVote(vote agenda.VoteRef, reason string) error {
+	return a.record("cancel %s: %s", vote.Vote, reason)
+}
+func (a *fakeDeskActions) RepeatVote(vote agenda.VoteRef, asOpenVote bool) (agenda.VoteRef, error) {
+	err := a.record("repeat %s %t", vote.Vote, asOpenVote)
 	again := preparedRow()
 	again.Vote, again.Repeated = "v2", true
 	if err == nil {
-		o.view.Votes = append(o.view.Votes, again)
+		a.view.Votes = append(a.view.Votes, again)
 	}
 	return again.VoteRef, err
 }
-func (o *fakeDeskActions) AnnounceVote(at agenda.VoteRef) error {
-	return o.record("announce %s", at.Vote)
+func (a *fakeDeskActions) AnnounceVote(vote agenda.VoteRef) error {
+	return a.record("announce %s", vote.Vote)
 }
-func (o *fakeDeskActions) VoteReport(_ agenda.VoteRef, form string, done func([]byte, error)) {
-	o.record("paper %s", form)
-	done([]byte("data"), o.err)
+func (a *fakeDeskActions) VoteReport(_ agenda.VoteRef, format string, done func([]byte, error)) {
+	a.record("paper %s", format)
+	done([]byte("data"), a.err)
 }
-func (o *fakeDeskActions) OpinionSummary(_ agenda.VoteRef, done func([]byte, error)) {
-	o.record("summary")
-	done([]byte("data"), o.err)
+func (a *fakeDeskActions) OpinionSummary(_ agenda.VoteRef, done func([]byte, error)) {
+	a.record("summary")
+	done([]byte("data"), a.err)
 }
-func (o *fakeDeskActions) OpinionForms(_ agenda.VoteRef, done func([]byte, error)) {
-	o.record("forms")
-	done([]byte("data"), o.err)
+func (a *fakeDeskActions) OpinionForms(_ agenda.VoteRef, done func([]byte, error)) {
+	a.record("forms")
+	done([]byte("data"), a.err)
 }
-func (o *fakeDeskActions) OpinionForm(_ agenda.VoteRef, who meeting.PersonID, done func([]byte, error)) {
-	o.record("form %s", who)
-	done([]byte("data"), o.err)
+func (a *fakeDeskActions) OpinionForm(_ agenda.VoteRef, person meeting.PersonID, done func([]byte, error)) {
+	a.record("form %s", person)
+	done([]byte("data"), a.err)
 }
-func (o *fakeDeskActions) PrepareVote(_ string, item meeting.ItemID, vote meeting.VoteID, f votes.VoteForm) error {
-	o.until, o.forms = f.Until, append(o.forms, f)
-	return o.record("prepare %s %s %s %s %q %v %d %d", item, vote, f.Template, f.Mode, f.Question, f.Options, f.Seats, f.Seconds)
+func (a *fakeDeskActions) PrepareVote(_ string, item meeting.ItemID, vote meeting.VoteID, f votes.VoteForm) error {
+	a.savedDeadline, a.savedForms = f.Until, append(a.savedForms, f)
+	return a.record("prepare %s %s %s %s %q %v %d %d", item, vote, f.Template, f.Mode, f.Question, f.Options, f.Seats, f.Seconds)
 }
-func (o *fakeDeskActions) Rules() admin.RulesView                         { return o.rules }
-func (o *fakeDeskActions) VoteForm(agenda.VoteRef) (votes.VoteForm, bool) { return o.form, true }
-func (o *fakeDeskActions) EligibleVoters(string, meeting.ItemID) votes.EligibleVoters {
-	return electablePeople()
+func (a *fakeDeskActions) Rules() admin.RulesView                         { return a.rules }
+func (a *fakeDeskActions) VoteForm(agenda.VoteRef) (votes.VoteForm, bool) { return a.form, true }
+func (a *fakeDeskActions) EligibleVoters(string, meeting.ItemID) votes.EligibleVoters {
+	return testEligibleVoters()
 }
-func (o *fakeDeskActions) RemoveVote(at agenda.VoteRef) error { return o.record("remove %s", at.Vote) }
+func (a *fakeDeskActions) RemoveVote(vote agenda.VoteRef) error {
+	return a.record("remove %s", vote.Vote)
+}
 
-func testElectors(voted, away int) (out []votes.VoterRow) {
-	for i, n := range append(slices.Clone(names), "Hoàng Thị Lan Chi", "Vũ Đức Thành", "Bùi Thanh Hà") {
-		out = append(out, votes.VoterRow{ID: meeting.PersonID(fmt.Sprint("p", i)), Name: n, Position: "Giám đốc Sở", ConnectionKnown: true, Connected: i >= away, Absent: i < away, Voted: i < voted})
+func testVoters(votedCount, offlineCount int) (out []votes.VoterRow) {
+	for i, n := range append(slices.Clone(sampleNames), "Hoàng Thị Lan Chi", "Vũ Đức Thành", "Bùi Thanh Hà") {
+		out = append(out, votes.VoterRow{ID: meeting.PersonID(fmt.Sprint("p", i)), Name: n, Position: "Giám đốc Sở", ConnectionKnown: true, Connected: i >= offlineCount, Absent: i < offlineCount, Voted: i < votedCount})
 	}
 	return out
 }
 
 func preparedRow() votes.VoteRow {
-	return votes.VoteRow{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, ItemNumber: "2", Question: question, Mode: poll.NamedLive, State: meeting.Prepared,
-		Threshold: committeePoll(poll.NamedLive).Requirement(testRoll(19, 2)), Electors: testElectors(0, 2), Voters: 8, CanPose: true, CanEdit: true, CanRemove: true, CanCancel: true}
+	return votes.VoteRow{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, ItemNumber: "2", Question: sampleQuestion, Mode: poll.NamedLive, State: meeting.Prepared,
+		Threshold: committeePoll(poll.NamedLive).Requirement(testRoll(19, 2)), Electors: testVoters(0, 2), Voters: 8, CanPose: true, CanEdit: true, CanRemove: true, CanCancel: true}
 }
 
-func voteRow(f func(*votes.VoteRow)) votes.VoteRow {
+func voteRow(modify func(*votes.VoteRow)) votes.VoteRow {
 	r := preparedRow()
 	r.CanPose, r.CanEdit, r.CanRemove = false, false, false
-	f(&r)
+	modify(&r)
 	return r
 }
 
 func pollingRow() votes.VoteRow {
 	return voteRow(func(r *votes.VoteRow) {
 		r.State, r.Timed, r.Remaining, r.Turnout = meeting.Polling, true, 85*time.Second, 5
-		r.Waiting = testElectors(0, 1)[:3]
+		r.Waiting = testVoters(0, 1)[:3]
 		r.CanRemind, r.CanExtend, r.CanClose = true, true, true
 	})
 }
@@ -150,7 +154,7 @@ func talliedRow() votes.VoteRow {
 func announcedRow() votes.VoteRow {
 	return voteRow(func(r *votes.VoteRow) {
 		r.State, r.Result, r.Public, r.CanRepeat, r.CanCancel = meeting.Announced, approvalResult(12, 3, 2), true, true, false
-		for i, n := range names {
+		for i, n := range sampleNames {
 			r.Result.Voted = append(r.Result.Voted, votes.Voter{Name: n, Choice: []poll.Phrase{statutoryChoices()[i%3].Label}})
 		}
 		r.Result.Voted[1].Remark = "Đề nghị làm rõ nguồn vốn bố trí cho công trình chuyển tiếp."
@@ -161,10 +165,10 @@ func votesView(rows ...votes.VoteRow) votes.ListView {
 	return votes.ListView{Current: "i2", Votes: rows, CanPrepare: true}
 }
 
-func showChair(t *testing.T, o *fakeDeskActions, opt theme.Options, size fyne.Size, save Saver) (*Chair, fyne.Canvas) {
+func showChair(t *testing.T, actions *fakeDeskActions, opt theme.Options, size fyne.Size, save Saver) (*Chair, fyne.Canvas) {
 	t.Helper()
 	uitest.App(opt)
-	c := NewChair(o, o, "m", save)
+	c := NewChair(actions, actions, "m", save)
 	t.Cleanup(c.Close)
 	w := chairWindow(t, c, size)
 	return c, w.Canvas()
@@ -181,10 +185,10 @@ func chairWindow(t testing.TB, c *Chair, size fyne.Size) fyne.Window {
 	return w
 }
 
-func showDesk(t *testing.T, o *fakeDeskActions, opt theme.Options, size fyne.Size) (*Desk, fyne.Canvas) {
+func showDesk(t *testing.T, actions *fakeDeskActions, opt theme.Options, size fyne.Size) (*Desk, fyne.Canvas) {
 	t.Helper()
 	uitest.App(opt)
-	d := NewDesk(o, NewChair(o, o, "", nil), o.Rules)
+	d := NewDesk(actions, NewChair(actions, actions, "", nil), actions.Rules)
 	t.Cleanup(d.Close)
 	stack := pane.NewStack(widget.NewScroll(widget.Inset(16, 16, widget.Column(12, d.Object()))))
 	d.Attach(stack)
@@ -207,18 +211,18 @@ func TestConsoleScreenshots(t *testing.T) {
 		options  theme.Options
 		then     func(*Chair)
 	}{
-		{"chair-list", []votes.VoteRow{preparedRow(), pollingRow(), talliedRow(), announcedRow()}, portrait, i18n.Vietnamese, light, nil},
-		{"chair-list-phone-en", []votes.VoteRow{preparedRow(), pollingRow(), talliedRow(), announcedRow()}, phone, i18n.English, light, nil},
-		{"chair-ready", []votes.VoteRow{preparedRow()}, tablet, i18n.Vietnamese, light, open},
-		{"chair-ready-phone-200", []votes.VoteRow{preparedRow()}, phone, i18n.Vietnamese, large, open},
-		{"chair-polling", []votes.VoteRow{pollingRow()}, tablet, i18n.Vietnamese, light, open},
-		{"chair-polling-en-dark", []votes.VoteRow{pollingRow()}, tablet, i18n.English, dark, open},
-		{"chair-counting", []votes.VoteRow{countingRow()}, tablet, i18n.Vietnamese, light, open},
-		{"chair-counting-phone-en", []votes.VoteRow{countingRow()}, phone, i18n.English, light, open},
-		{"chair-tallied", []votes.VoteRow{talliedRow()}, tablet, i18n.Vietnamese, light, open},
-		{"chair-tallied-phone", []votes.VoteRow{talliedRow()}, phone, i18n.Vietnamese, light, open},
-		{"chair-public", []votes.VoteRow{announcedRow()}, portrait, i18n.Vietnamese, light, open},
-		{"chair-cancel", []votes.VoteRow{pollingRow()}, tablet, i18n.Vietnamese, light, func(c *Chair) { c.openCancelForm(pollingRow()) }},
+		{"chair-list", []votes.VoteRow{preparedRow(), pollingRow(), talliedRow(), announcedRow()}, portrait, i18n.Vietnamese, lightTheme, nil},
+		{"chair-list-phone-en", []votes.VoteRow{preparedRow(), pollingRow(), talliedRow(), announcedRow()}, phone, i18n.English, lightTheme, nil},
+		{"chair-ready", []votes.VoteRow{preparedRow()}, tablet, i18n.Vietnamese, lightTheme, open},
+		{"chair-ready-phone-200", []votes.VoteRow{preparedRow()}, phone, i18n.Vietnamese, largeText, open},
+		{"chair-polling", []votes.VoteRow{pollingRow()}, tablet, i18n.Vietnamese, lightTheme, open},
+		{"chair-polling-en-dark", []votes.VoteRow{pollingRow()}, tablet, i18n.English, darkTheme, open},
+		{"chair-counting", []votes.VoteRow{countingRow()}, tablet, i18n.Vietnamese, lightTheme, open},
+		{"chair-counting-phone-en", []votes.VoteRow{countingRow()}, phone, i18n.English, lightTheme, open},
+		{"chair-tallied", []votes.VoteRow{talliedRow()}, tablet, i18n.Vietnamese, lightTheme, open},
+		{"chair-tallied-phone", []votes.VoteRow{talliedRow()}, phone, i18n.Vietnamese, lightTheme, open},
+		{"chair-public", []votes.VoteRow{announcedRow()}, portrait, i18n.Vietnamese, lightTheme, open},
+		{"chair-cancel", []votes.VoteRow{pollingRow()}, tablet, i18n.Vietnamese, lightTheme, func(c *Chair) { c.openCancelForm(pollingRow()) }},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			c, canvas := showChair(t, &fakeDeskActions{view: votesView(p.rows...)}, o, size, func(string, []byte, func(error)) {})
@@ -228,7 +232,7 @@ func TestConsoleScreenshots(t *testing.T) {
 			return canvas
 		})
 	}
-	election := votes.VoteForm{Question: "Bầu đại biểu dự Hội nghị", Template: meeting.TemplateElection, Mode: poll.Secret, Options: names[:3], Seats: 2, Seconds: 180}
+	election := votes.VoteForm{Question: "Bầu đại biểu dự Hội nghị", Template: meeting.TemplateElection, Mode: poll.Secret, Options: sampleNames[:3], Seats: 2, Seconds: 180}
 	for _, p := range []struct {
 		name     string
 		size     fyne.Size
@@ -236,13 +240,13 @@ func TestConsoleScreenshots(t *testing.T) {
 		options  theme.Options
 		then     func(*Desk)
 	}{
-		{"desk", fyne.NewSize(420, 800), i18n.Vietnamese, light, nil},
-		{"desk-form", tablet, i18n.Vietnamese, light, func(d *Desk) {
+		{"desk", fyne.NewSize(420, 800), i18n.Vietnamese, lightTheme, nil},
+		{"desk-form", tablet, i18n.Vietnamese, lightTheme, func(d *Desk) {
 			d.openForm("", votes.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 		}},
-		{"desk-form-election", portrait, i18n.Vietnamese, light, func(d *Desk) { d.openForm("v1", election) }},
-		{"desk-form-phone-en", phone, i18n.English, light, func(d *Desk) { d.openForm("v1", election) }},
-		{"desk-form-200", tablet, i18n.Vietnamese, large, func(d *Desk) { d.openForm("v1", election) }},
+		{"desk-form-election", portrait, i18n.Vietnamese, lightTheme, func(d *Desk) { d.openForm("v1", election) }},
+		{"desk-form-phone-en", phone, i18n.English, lightTheme, func(d *Desk) { d.openForm("v1", election) }},
+		{"desk-form-200", tablet, i18n.Vietnamese, largeText, func(d *Desk) { d.openForm("v1", election) }},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			d, canvas := showDesk(t, &fakeDeskActions{view: votesView(preparedRow(), announcedRow())}, o, size)
@@ -284,8 +288,8 @@ func findAll[T fyne.CanvasObject](c fyne.Canvas) []T {
 	return out
 }
 
-// tap taps the button whose label has the given i18n key.
-func tap(t *testing.T, c fyne.Canvas, key string) {
+// tapButton taps the button whose label has the given i18n key.
+func tapButton(t *testing.T, c fyne.Canvas, key string) {
 	t.Helper()
 	for _, b := range findAll[*widget.Button](c) {
 		if b.Label() == i18n.T(key) {
@@ -294,7 +298,7 @@ func tap(t *testing.T, c fyne.Canvas, key string) {
 		}
 	}
 	for _, b := range findAll[*widget.BallotButton](c) {
-		if b.Word() == i18n.T(key) {
+		if b.LabelText() == i18n.T(key) {
 			b.Tapped(nil)
 			return
 		}
@@ -316,15 +320,15 @@ func wantCalls(t *testing.T, got []string, want ...string) {
 func TestChairRunsAVote(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		o := &fakeDeskActions{view: votesView(preparedRow())}
-		c, canvas := showChair(t, o, light, tablet, nil)
+		c, canvas := showChair(t, o, lightTheme, tablet, nil)
 		c.openVotePage(preparedRow().VoteRef)
 		step := func(key string, next votes.VoteRow) {
 			t.Helper()
 			time.Sleep(widget.PressGuardDelay)
-			tap(t, canvas, key)
+			tapButton(t, canvas, key)
 			if top := canvas.Overlays().Top(); top != nil {
 				time.Sleep(widget.PressGuardDelay)
-				tap(t, canvas, key)
+				tapButton(t, canvas, key)
 			}
 			o.view = votesView(next)
 			c.Refresh()
@@ -336,11 +340,11 @@ func TestChairRunsAVote(t *testing.T) {
 		if showsText(canvas, i18n.T("vote.option.approve")) {
 			t.Error("what was voted is told while it runs")
 		}
-		if !showsText(canvas, names[0]) {
+		if !showsText(canvas, sampleNames[0]) {
 			t.Error("who has not voted is not told")
 		}
-		tap(t, canvas, "vote.chair.remind")
-		tap(t, canvas, "vote.chair.extend")
+		tapButton(t, canvas, "vote.chair.remind")
+		tapButton(t, canvas, "vote.chair.extend")
 		step("vote.chair.close", talliedRow())
 		if !showsText(canvas, i18n.T("vote.chair.only_you")) {
 			t.Error("nothing says that only the chair sees the result")
@@ -352,67 +356,67 @@ func TestChairRunsAVote(t *testing.T) {
 
 func TestChairCancelsWithAReason(t *testing.T) {
 	o := &fakeDeskActions{view: votesView(pollingRow())}
-	c, canvas := showChair(t, o, light, tablet, nil)
+	c, canvas := showChair(t, o, lightTheme, tablet, nil)
 	c.openVotePage(pollingRow().VoteRef)
-	tap(t, canvas, "vote.chair.cancel")
-	tap(t, canvas, "vote.chair.cancel")
+	tapButton(t, canvas, "vote.chair.cancel")
+	tapButton(t, canvas, "vote.chair.cancel")
 	wantCalls(t, o.calls)
 	findAll[*input.TextField](canvas)[0].SetText(" Nhầm nội dung ")
-	tap(t, canvas, "vote.chair.cancel")
+	tapButton(t, canvas, "vote.chair.cancel")
 	wantCalls(t, o.calls, "cancel v1: Nhầm nội dung")
 }
 
 func TestChairDownloadsVoteRecord(t *testing.T) {
 	o := &fakeDeskActions{view: votesView(announcedRow())}
 	var saved []string
-	c, canvas := showChair(t, o, light, tablet, func(name string, data []byte, done func(error)) {
+	c, canvas := showChair(t, o, lightTheme, tablet, func(name string, data []byte, done func(error)) {
 		saved = append(saved, name+" "+string(data))
 		done(nil)
 	})
 	c.openVotePage(announcedRow().VoteRef)
-	tap(t, canvas, "vote.chair.paper")
-	tap(t, canvas, "vote.chair.word")
+	tapButton(t, canvas, "vote.chair.paper")
+	tapButton(t, canvas, "vote.chair.word")
 	wantCalls(t, saved, "bieu-quyet-2.pdf data", "bieu-quyet-2.docx data")
 	if !slices.ContainsFunc(findAll[*widget.Chip](canvas), func(*widget.Chip) bool { return true }) {
 		t.Error("nothing tells that it was saved")
 	}
 	o.err = device.NewError("network")
-	tap(t, canvas, "vote.chair.table")
+	tapButton(t, canvas, "vote.chair.table")
 	wantCalls(t, saved, "bieu-quyet-2.pdf data", "bieu-quyet-2.docx data")
 }
 
 func TestDeskPreparesAVote(t *testing.T) {
 	o := &fakeDeskActions{view: votesView()}
-	_, canvas := showDesk(t, o, light, tablet)
-	tap(t, canvas, "vote.desk.add")
-	tap(t, canvas, "common.save")
-	wantCalls(t, o.calls) // without a question
+	_, canvas := showDesk(t, o, lightTheme, tablet)
+	tapButton(t, canvas, "vote.desk.add")
+	tapButton(t, canvas, "common.save")
+	wantCalls(t, o.calls) // nothing is sent without a question
 	fields := findAll[*input.TextField](canvas)
 	fields[0].SetText("Bầu đại biểu")
-	pick(t, canvas, "vote.template.resolution", "vote.template.election")
-	tap(t, canvas, "common.save")
-	wantCalls(t, o.calls) // without people
+	pickFromList(t, canvas, "vote.template.resolution", "vote.template.election")
+	tapButton(t, canvas, "common.save")
+	wantCalls(t, o.calls) // nothing is sent without candidates
 	fields = findAll[*input.TextField](canvas)
 	fields[1].SetText("An")
 	fields[2].SetText("Bình")
 	fields[3].SetText("3")
-	tap(t, canvas, "common.save")
-	wantCalls(t, o.calls) // more seats than people
+	tapButton(t, canvas, "common.save")
+	wantCalls(t, o.calls) // nothing is sent if there are more seats than candidates
 	findAll[*input.TextField](canvas)[3].SetText("1")
-	tap(t, canvas, "common.save")
+	tapButton(t, canvas, "common.save")
 	wantCalls(t, o.calls, `prepare i2  election secret "Bầu đại biểu" [An Bình] 1 0`)
 }
 
 func TestBallotIsConfirmedAndCounted(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d := &fakeBallotActions{views: []votes.BallotView{openBallot()}}
-		b, canvas := showBallot(t, d, light, tablet)
-		tap(t, canvas, "vote.option.disapprove")
+		b, canvas := showBallot(t, d, lightTheme, tablet)
+		tapButton(t, canvas, "vote.option.disapprove")
 		wantCalls(t, d.calls)
-		tap(t, canvas, "vote.send")
+		tapButton(t, canvas, "vote.send")
 		wantCalls(t, d.calls) // the guarded button ignores early presses
 		time.Sleep(widget.PressGuardDelay)
-		tap(t, canvas, "vote.send")
+		tapButton(t, canvas, "vote.send")
 		wantCalls(t, d.calls, `cast v1 [1] ""`)
 		switchToView(votedBallot(votes.BallotSending, poll.NamedLive))(b)
 		if !showsText(canvas, i18n.T("vote.sending")) {
@@ -422,21 +426,21 @@ func TestBallotIsConfirmedAndCounted(t *testing.T) {
 		if !showsText(canvas, i18n.T("vote.counted")) {
 			t.Error("nothing says that it was counted")
 		}
-		tap(t, canvas, "vote.to_document")
+		tapButton(t, canvas, "vote.to_document")
 		if b.IsModal() {
 			t.Error("it stays in the way")
 		}
 		b.Refresh()
-		if b.active {
+		if b.isShown {
 			t.Error("it comes back by itself")
 		}
 		switchToView(announcedBallot(approvalResult(12, 3, 2), votes.ListFound))(b)
-		if !b.active || b.IsModal() {
+		if !b.isShown || b.IsModal() {
 			t.Error("the result is not told in a line")
 		}
-		tap(t, canvas, "common.close")
+		tapButton(t, canvas, "common.close")
 		b.Refresh()
-		if b.active {
+		if b.isShown {
 			t.Error("the result comes back")
 		}
 	})
@@ -444,29 +448,29 @@ func TestBallotIsConfirmedAndCounted(t *testing.T) {
 
 func TestOtherVotesDoNotRebuildBallot(t *testing.T) {
 	d := &fakeBallotActions{views: []votes.BallotView{electionBallot()}}
-	b, _ := showBallot(t, d, light, tablet)
+	b, _ := showBallot(t, d, lightTheme, tablet)
 	b.toggle(1)
 	shown := b.overlay.content
-	other := modified(openBallot(), func(v *votes.BallotView) { v.Vote = "other" })
+	other := modifiedCopy(openBallot(), func(v *votes.BallotView) { v.Vote = "other" })
 	d.views = append(d.views, other)
 	d.views[0].Remaining -= time.Second
 	d.views[0].Turnout++
 	b.Refresh()
-	if b.overlay.content != shown || b.view.Vote != "v1" || !hasMark(b.marks, 1) {
+	if b.overlay.content != shown || b.view.Vote != "v1" || !isSelected(b.selection, 1) {
 		t.Error("what was filled in is gone")
 	}
-	if b.toggle(0); len(b.marks) != 2 {
-		t.Errorf("marks %v", b.marks)
+	if b.toggle(0); len(b.selection) != 2 {
+		t.Errorf("marks %v", b.selection)
 	}
 	b.toggle(2)
-	if b.toggle(3); len(b.marks) != 3 {
-		t.Errorf("more than allowed: %v", b.marks)
+	if b.toggle(3); len(b.selection) != 3 {
+		t.Errorf("more than allowed: %v", b.selection)
 	}
 }
 
 func TestBallotMinimizesAndReturnsOnReminder(t *testing.T) {
 	d := &fakeBallotActions{views: []votes.BallotView{openBallot()}}
-	b, canvas := showBallot(t, d, light, tablet)
+	b, canvas := showBallot(t, d, lightTheme, tablet)
 	seen := ""
 	b.OnViewDocument = func(v votes.BallotView) { seen = string(v.Subject.Place.Document) }
 	b.viewDocument()
@@ -481,17 +485,17 @@ func TestBallotMinimizesAndReturnsOnReminder(t *testing.T) {
 	if !b.Back() || b.IsModal() {
 		t.Error("Escape does not make it small")
 	}
-	tap(t, canvas, "vote.return")
+	tapButton(t, canvas, "vote.return")
 	if !b.IsModal() {
 		t.Error("the line does not lead back")
 	}
 }
 
-// The first press closes the vote, because the button is reused when the page is rebuilt.
+// The first press on the close button closes the vote, because the button is reused when the page is rebuilt.
 func TestCloseButtonWorksWhileBallotsArrive(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		o := &fakeDeskActions{view: votesView(pollingRow())}
-		c, canvas := showChair(t, o, light, tablet, nil)
+		c, canvas := showChair(t, o, lightTheme, tablet, nil)
 		c.openVotePage(pollingRow().VoteRef)
 		for range 10 {
 			time.Sleep(widget.PressGuardDelay / 4)
@@ -506,7 +510,7 @@ func TestCloseButtonWorksWhileBallotsArrive(t *testing.T) {
 		if !showsText(canvas, timeLeftText(75*time.Second)) || !showsText(canvas, i18n.T("vote.turnout", 15, 8)) {
 			t.Error("time and turnout are not brought up to date")
 		}
-		tap(t, canvas, "vote.chair.close")
+		tapButton(t, canvas, "vote.chair.close")
 		if canvas.Overlays().Top() == nil {
 			t.Error("the press is ignored")
 		}

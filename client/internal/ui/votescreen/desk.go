@@ -20,11 +20,11 @@ import (
 
 // DeskActions is the part of the vote service that prepares votes.
 type DeskActions interface {
-	PrepareVote(meeting string, item meeting.ItemID, vote meeting.VoteID, f votes.VoteForm) error
-	VoteForm(at agenda.VoteRef) (votes.VoteForm, bool)
-	RemoveVote(at agenda.VoteRef) error
+	PrepareVote(meetingID string, item meeting.ItemID, vote meeting.VoteID, f votes.VoteForm) error
+	VoteForm(vote agenda.VoteRef) (votes.VoteForm, bool)
+	RemoveVote(vote agenda.VoteRef) error
 	// EligibleVoters lists the people who can be given a vote on an item.
-	EligibleVoters(meeting string, item meeting.ItemID) votes.EligibleVoters
+	EligibleVoters(meetingID string, item meeting.ItemID) votes.EligibleVoters
 }
 
 // Desk is the panel with an item's votes on the secretary's desk. All methods must be called on the main goroutine.
@@ -32,7 +32,7 @@ type Desk struct {
 	actions        DeskActions
 	committeeRules func() admin.RulesView
 	chair          *Chair // provides the vote pages
-	part           *pane.Component
+	component      *pane.Component
 	stack          *pane.Stack
 	meetingID      string
 	item           agenda.ItemRow
@@ -40,9 +40,10 @@ type Desk struct {
 	lastErr        error
 }
 
-// NewDesk creates the panel. It takes over chair, whose meeting ID it sets. rules returns the committee's voting rules.
+// NewDesk creates the panel. It takes ownership of chair and sets its meeting ID. rules returns the committee's voting
+// rules.
 func NewDesk(actions DeskActions, chair *Chair, rules func() admin.RulesView) *Desk {
-	return &Desk{actions: actions, chair: chair, committeeRules: rules, part: pane.NewComponent()}
+	return &Desk{actions: actions, chair: chair, committeeRules: rules, component: pane.NewComponent()}
 }
 
 // Attach sets the stack on which the panel opens its pages.
@@ -52,23 +53,23 @@ func (d *Desk) Attach(stack *pane.Stack) {
 }
 
 // Object returns the panel, for display below the item.
-func (d *Desk) Object() fyne.CanvasObject { return d.part.Object() }
+func (d *Desk) Object() fyne.CanvasObject { return d.component.Object() }
 
 // Close releases the panel. Later responses are discarded.
 func (d *Desk) Close() { d.chair.Close() }
 
 // Refresh shows the votes of an item and reports whether anything was rebuilt.
-func (d *Desk) Refresh(id string, item agenda.ItemRow) bool {
-	d.meetingID, d.item = id, item
-	d.chair.meetingID = id
-	d.view = d.chair.actions.List(id)
+func (d *Desk) Refresh(meetingID string, item agenda.ItemRow) bool {
+	d.meetingID, d.item = meetingID, item
+	d.chair.meetingID = meetingID
+	d.view = d.chair.actions.List(meetingID)
 	d.chair.view = d.view
 	rows := slices.DeleteFunc(slices.Clone(d.view.Votes), func(r votes.VoteRow) bool { return r.Item != item.ID })
 	model := make([]any, 0, 5*len(rows)+5)
 	for _, r := range rows {
 		model = append(model, voteSummary(r), r.Question, r.State, r.CanEdit, r.CanRemove)
 	}
-	return d.part.Show(append(model, len(d.view.Votes), item.ID, item.Readable, d.view.CanPrepare, device.ErrorCode(d.lastErr)), func() fyne.CanvasObject { return d.build(rows) })
+	return d.component.Show(append(model, len(d.view.Votes), item.ID, item.Readable, d.view.CanPrepare, device.ErrorCode(d.lastErr)), func() fyne.CanvasObject { return d.build(rows) })
 }
 
 func (d *Desk) showResult(err error) {
@@ -85,7 +86,7 @@ func (d *Desk) build(rows []votes.VoteRow) fyne.CanvasObject {
 		objects = append(objects, widget.NewText(i18n.T("vote.desk.none"), widget.StyleSecondary))
 	}
 	for _, r := range rows {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote}, Title: r.Question, Subtitle: voteSummary(r), Chips: rowChips(r), Chevron: true},
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote}, Title: r.Question, Subtitle: voteSummary(r), Chips: rowChips(r), ShowChevron: true},
 			func() { d.open(r) }))
 		var buttons []fyne.CanvasObject
 		if r.CanEdit {
@@ -112,16 +113,16 @@ func (d *Desk) build(rows []votes.VoteRow) fyne.CanvasObject {
 	return widget.Column(10, objects...)
 }
 
-func (d *Desk) open(r votes.VoteRow) { d.chair.openVotePage(r.VoteRef) }
+func (d *Desk) open(vote votes.VoteRow) { d.chair.openVotePage(vote.VoteRef) }
 
-func (d *Desk) confirmRemove(r votes.VoteRow) {
-	d.chair.confirm(widget.Confirmation{Title: i18n.T("vote.desk.remove_ask"), Help: r.Question, Yes: i18n.T("common.delete"), No: i18n.T("common.cancel"), Destructive: true},
-		func() { d.showResult(d.actions.RemoveVote(r.VoteRef)) })
+func (d *Desk) confirmRemove(vote votes.VoteRow) {
+	d.chair.confirm(widget.Confirmation{Title: i18n.T("vote.desk.remove_ask"), HelpText: vote.Question, YesLabel: i18n.T("common.delete"), NoLabel: i18n.T("common.cancel"), Destructive: true},
+		func() { d.showResult(d.actions.RemoveVote(vote.VoteRef)) })
 }
 
-func (d *Desk) edit(at agenda.VoteRef) {
-	if f, ok := d.actions.VoteForm(at); ok {
-		d.openForm(at.Vote, f)
+func (d *Desk) edit(vote agenda.VoteRef) {
+	if f, ok := d.actions.VoteForm(vote); ok {
+		d.openForm(vote.Vote, f)
 	}
 }
 

@@ -40,19 +40,19 @@ func (c *Chair) download(name string, fetch fetchFunc) {
 }
 
 // addDownloadButtons adds the buttons that download the documents of a result.
-func (c *Chair) addDownloadButtons(r votes.VoteRow, add func(can bool, key string, kind widget.ButtonKind, icon icons.Name, do func())) {
-	saves := r.Result != nil && c.save != nil
+func (c *Chair) addDownloadButtons(vote votes.VoteRow, add func(enabled bool, key string, kind widget.ButtonKind, icon icons.Name, action func())) {
+	saves := vote.Result != nil && c.save != nil
 	get := func(name string, fetch fetchFunc) func() { return func() { c.download(name, fetch) } }
 	protocolOf := func(form string) fetchFunc {
-		return func(done func([]byte, error)) { c.actions.VoteReport(r.VoteRef, form, done) }
+		return func(done func([]byte, error)) { c.actions.VoteReport(vote.VoteRef, form, done) }
 	}
-	add(saves && r.IsWrittenOpinion, "vote.ahead.summary", widget.Outlined, icons.Download, get("tong-hop-y-kien-"+sanitizeFileName(r.ItemNumber)+".pdf",
-		func(done func([]byte, error)) { c.actions.OpinionSummary(r.VoteRef, done) }))
-	add(saves && r.IsWrittenOpinion && r.IsRunByUser && len(r.Result.Voted) > 0, "vote.ahead.forms", widget.Outlined, icons.Download, get("phieu-lay-y-kien-"+sanitizeFileName(r.ItemNumber)+".pdf",
-		func(done func([]byte, error)) { c.actions.OpinionForms(r.VoteRef, done) }))
-	add(saves && !r.IsWrittenOpinion, "vote.chair.paper", widget.Outlined, icons.Download, get(fileName(r, "pdf"), protocolOf("pdf")))
-	add(saves && !r.IsWrittenOpinion, "vote.chair.word", widget.Outlined, icons.Download, get(fileName(r, "docx"), protocolOf("docx")))
-	add(saves, "vote.chair.table", widget.Outlined, icons.Download, get(fileName(r, "csv"), protocolOf("csv")))
+	add(saves && vote.IsWrittenOpinion, "vote.ahead.summary", widget.Outlined, icons.Download, get("tong-hop-y-kien-"+sanitizeFileName(vote.ItemNumber)+".pdf",
+		func(done func([]byte, error)) { c.actions.OpinionSummary(vote.VoteRef, done) }))
+	add(saves && vote.IsWrittenOpinion && vote.IsRunByUser && len(vote.Result.Voted) > 0, "vote.ahead.forms", widget.Outlined, icons.Download, get("phieu-lay-y-kien-"+sanitizeFileName(vote.ItemNumber)+".pdf",
+		func(done func([]byte, error)) { c.actions.OpinionForms(vote.VoteRef, done) }))
+	add(saves && !vote.IsWrittenOpinion, "vote.chair.paper", widget.Outlined, icons.Download, get(fileName(vote, "pdf"), protocolOf("pdf")))
+	add(saves && !vote.IsWrittenOpinion, "vote.chair.word", widget.Outlined, icons.Download, get(fileName(vote, "docx"), protocolOf("docx")))
+	add(saves, "vote.chair.table", widget.Outlined, icons.Download, get(fileName(vote, "csv"), protocolOf("csv")))
 }
 
 // sanitizeFileName keeps only digits and lower-case ASCII letters, which every file system accepts.
@@ -65,40 +65,40 @@ func sanitizeFileName(text string) string {
 	}, text)
 }
 
-func fileName(r votes.VoteRow, form string) string {
-	return "bieu-quyet-" + sanitizeFileName(r.ItemNumber) + "." + form
+func fileName(vote votes.VoteRow, format string) string {
+	return "bieu-quyet-" + sanitizeFileName(vote.ItemNumber) + "." + format
 }
 
-// namedBallots lists the ballots of an open vote by name. If form is not nil, a tap calls it to download that person's
-// opinion form.
-func namedBallots(list *nameList, r votes.VoteResult, form func(votes.Voter)) []fyne.CanvasObject {
-	if len(r.Voted) == 0 {
+// namedBallots lists the ballots of an open vote by name. If downloadForm is not nil, a tap calls it to download that
+// person's opinion form.
+func namedBallots(list *nameList, result votes.VoteResult, downloadForm func(votes.Voter)) []fyne.CanvasObject {
+	if len(result.Voted) == 0 {
 		return nil
 	}
-	rows := make([]nameRow, len(r.Voted))
-	for i, v := range r.Voted {
-		rows[i] = nameRow{v.Name, func() []fyne.CanvasObject { return voterLines(v, form) }}
+	rows := make([]nameRow, len(result.Voted))
+	for i, v := range result.Voted {
+		rows[i] = nameRow{v.Name, func() []fyne.CanvasObject { return voterLines(v, downloadForm) }}
 	}
 	head := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("vote.names"), widget.StyleStrong.Colored(theme.Secondary))}
-	if form != nil {
+	if downloadForm != nil {
 		head = append(head, widget.NewText(i18n.T("vote.ahead.tap_form"), widget.StyleSecondary))
 	}
 	return append(head, list.object(rows))
 }
 
 // voterLines shows one person's ballot, as a line or as a card that downloads their form.
-func voterLines(v votes.Voter, form func(votes.Voter)) []fyne.CanvasObject {
+func voterLines(v votes.Voter, downloadForm func(votes.Voter)) []fyne.CanvasObject {
 	parts := make([]string, len(v.Choice))
 	for i, p := range v.Choice {
 		parts[i] = phraseText(p)
 	}
 	choice := strings.Join(parts, "; ")
-	if form != nil {
+	if downloadForm != nil {
 		below := choice
 		if v.Remark != "" {
 			below += "\n" + v.Remark
 		}
-		return []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Download}, Title: v.Name, Subtitle: below, Compact: true}, func() { form(v) })}
+		return []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Download}, Title: v.Name, Subtitle: below, Compact: true}, func() { downloadForm(v) })}
 	}
 	lines := []fyne.CanvasObject{widget.Row(12, 0, widget.NewText(v.Name, widget.StyleBody), widget.NewText(choice, widget.StyleStrong))}
 	if v.Remark != "" {
@@ -108,12 +108,12 @@ func voterLines(v votes.Voter, form func(votes.Voter)) []fyne.CanvasObject {
 }
 
 // formDownloader returns a function that downloads one person's opinion form, or nil if this user may not do that.
-func (c *Chair) formDownloader(r votes.VoteRow) func(votes.Voter) {
-	if !r.IsWrittenOpinion || !r.IsRunByUser || c.save == nil {
+func (c *Chair) formDownloader(vote votes.VoteRow) func(votes.Voter) {
+	if !vote.IsWrittenOpinion || !vote.IsRunByUser || c.save == nil {
 		return nil
 	}
 	return func(v votes.Voter) {
-		c.download("phieu-lay-y-kien-"+sanitizeFileName(r.ItemNumber)+"-"+sanitizeFileName(string(v.ID))+".pdf", func(done func([]byte, error)) { c.actions.OpinionForm(r.VoteRef, v.ID, done) })
+		c.download("phieu-lay-y-kien-"+sanitizeFileName(vote.ItemNumber)+"-"+sanitizeFileName(string(v.ID))+".pdf", func(done func([]byte, error)) { c.actions.OpinionForm(vote.VoteRef, v.ID, done) })
 	}
 }
 

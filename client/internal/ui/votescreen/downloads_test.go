@@ -32,7 +32,7 @@ func talliedOpinionRow() votes.VoteRow {
 	}
 	r.Result = tallyResult(p, testRoll(19, 0), poll.Votes{Named: all})
 	r.Result.IsWrittenOpinion = true
-	for i, name := range names {
+	for i, name := range sampleNames {
 		b := all[poll.PersonID(fmt.Sprintf("p%02d", i))]
 		r.Result.Voted = append(r.Result.Voted, votes.Voter{ID: meeting.PersonID(fmt.Sprintf("p%02d", i)), Name: name, Choice: p.DescribeBallot(b), Remark: b.Remark})
 	}
@@ -49,12 +49,12 @@ func (s *fakeSaver) save(name string, data []byte, done func(error)) {
 
 func TestDownloadOpinionDocuments(t *testing.T) {
 	o, stored := &fakeDeskActions{view: votesView(talliedOpinionRow())}, &fakeSaver{}
-	c, canvas := showChair(t, o, light, tablet, stored.save)
+	c, canvas := showChair(t, o, lightTheme, tablet, stored.save)
 	c.openVotePage(talliedOpinionRow().VoteRef)
-	tap(t, canvas, "vote.ahead.summary")
-	tap(t, canvas, "vote.ahead.forms")
+	tapButton(t, canvas, "vote.ahead.summary")
+	tapButton(t, canvas, "vote.ahead.forms")
 	for _, card := range findAll[*widget.Card](canvas) {
-		if card.Data().Title == names[1] {
+		if card.Data().Title == sampleNames[1] {
 			card.OnTapped()
 		}
 	}
@@ -67,16 +67,16 @@ func TestDownloadOpinionDocuments(t *testing.T) {
 		t.Error("an opinion has the protocol of a vote")
 	}
 	o.err = device.NewError("not_found")
-	tap(t, canvas, "vote.ahead.forms")
+	tapButton(t, canvas, "vote.ahead.forms")
 	if !showsText(canvas, i18n.Refusal("not_found")) || len(*stored) != 3 {
 		t.Error("the refusal is not told")
 	}
 }
 
-func TestOthersFormsRequireRunningTheVote(t *testing.T) {
+func TestOnlyVoteOrganizerDownloadsOthersForms(t *testing.T) {
 	r := talliedOpinionRow()
 	r.IsRunByUser, r.Public, r.State = false, true, meeting.Announced
-	c, canvas := showChair(t, &fakeDeskActions{view: votesView(r)}, light, tablet, (&fakeSaver{}).save)
+	c, canvas := showChair(t, &fakeDeskActions{view: votesView(r)}, lightTheme, tablet, (&fakeSaver{}).save)
 	c.openVotePage(r.VoteRef)
 	if hasButton(canvas, "vote.ahead.forms") || showsText(canvas, i18n.T("vote.ahead.tap_form")) {
 		t.Error("forms of others are offered")
@@ -85,7 +85,7 @@ func TestOthersFormsRequireRunningTheVote(t *testing.T) {
 
 // answeredOpinion returns a written opinion that was submitted.
 func answeredOpinion() votes.BallotView {
-	return modified(opinionBallot(), func(v *votes.BallotView) {
+	return modifiedCopy(opinionBallot(), func(v *votes.BallotView) {
 		v.Ballot, v.MayVote, v.MayChange, v.Mine, v.At = votes.BallotCounted, false, true, &poll.Ballot{Marks: []int{1}, Remark: "Chưa rõ"}, countedAt
 		v.Item.Number = "3"
 	})
@@ -93,7 +93,7 @@ func answeredOpinion() votes.BallotView {
 
 func TestDownloadOwnOpinionForm(t *testing.T) {
 	d, stored := &fakeBallotActions{views: []votes.BallotView{answeredOpinion()}}, &fakeSaver{}
-	b, canvas := showBallot(t, d, light, tablet)
+	b, canvas := showBallot(t, d, lightTheme, tablet)
 	b.Open(answeredOpinion().VoteRef)
 	if hasButton(canvas, "vote.ahead.form") {
 		t.Error("it is offered where nothing can be saved")
@@ -102,13 +102,13 @@ func TestDownloadOwnOpinionForm(t *testing.T) {
 	b.Open(answeredOpinion().VoteRef)
 	b.shownModel = nil
 	b.Refresh()
-	tap(t, canvas, "vote.ahead.form")
+	tapButton(t, canvas, "vote.ahead.form")
 	wantCalls(t, d.calls, `form o1 ""`)
 	if len(*stored) != 1 || (*stored)[0] != "phieu-lay-y-kien-3.pdf (4)" || !showsText(canvas, i18n.T("vote.chair.saved")) {
 		t.Errorf("kept %q", *stored)
 	}
 	d.err = device.NewError("bad_state")
-	tap(t, canvas, "vote.ahead.form")
+	tapButton(t, canvas, "vote.ahead.form")
 	if !showsText(canvas, i18n.Refusal("bad_state")) || showsText(canvas, i18n.T("vote.chair.saved")) {
 		t.Error("the refusal is not told")
 	}
@@ -130,13 +130,13 @@ func largeResultRow(n int) votes.VoteRow {
 	}
 	r.Result = tallyResult(p, roll, poll.Votes{Named: all})
 	for i := range n {
-		r.Result.Voted = append(r.Result.Voted, votes.Voter{ID: roll.Voters[i], Name: fmt.Sprintf("%s %d", names[i%len(names)], i+1), Choice: p.DescribeBallot(all[roll.Voters[i]])})
+		r.Result.Voted = append(r.Result.Voted, votes.Voter{ID: roll.Voters[i], Name: fmt.Sprintf("%s %d", sampleNames[i%len(sampleNames)], i+1), Choice: p.DescribeBallot(all[roll.Voters[i]])})
 	}
 	return r
 }
 
 func TestLongNameListIsPaged(t *testing.T) {
-	c, canvas := showChair(t, &fakeDeskActions{view: votesView(largeResultRow(1000))}, light, tablet, nil)
+	c, canvas := showChair(t, &fakeDeskActions{view: votesView(largeResultRow(1000))}, lightTheme, tablet, nil)
 	c.openVotePage(largeResultRow(1).VoteRef)
 	shows := func(want, not string) {
 		t.Helper()
@@ -144,11 +144,11 @@ func TestLongNameListIsPaged(t *testing.T) {
 			t.Errorf("%q is not shown, or %q is", want, not)
 		}
 	}
-	first, later, last := names[0]+" 1", names[0]+" 51", names[4]+" 1000"
+	first, later, last := sampleNames[0]+" 1", sampleNames[0]+" 51", sampleNames[4]+" 1000"
 	shows(first, later)
-	tap(t, canvas, "list.next")
+	tapButton(t, canvas, "list.next")
 	shows(later, first)
-	tap(t, canvas, "list.before")
+	tapButton(t, canvas, "list.before")
 	shows(first, later)
 	findAll[*input.TextField](canvas)[0].SetText("do van hung 1000")
 	shows(last, first)
@@ -175,10 +175,10 @@ func TestDownloadScreenshots(t *testing.T) {
 		options  theme.Options
 		down     float32
 	}{
-		{"opinions-in", talliedOpinionRow(), portrait, i18n.Vietnamese, light, 420},
-		{"opinions-in-phone-en", talliedOpinionRow(), phone, i18n.English, dark, 420},
-		{"names-thousand", largeResultRow(1000), tablet, i18n.Vietnamese, light, 480},
-		{"names-thousand-phone-200", largeResultRow(1000), phone, i18n.Vietnamese, large, 2350},
+		{"opinions-in", talliedOpinionRow(), portrait, i18n.Vietnamese, lightTheme, 420},
+		{"opinions-in-phone-en", talliedOpinionRow(), phone, i18n.English, darkTheme, 420},
+		{"names-thousand", largeResultRow(1000), tablet, i18n.Vietnamese, lightTheme, 480},
+		{"names-thousand-phone-200", largeResultRow(1000), phone, i18n.Vietnamese, largeText, 2350},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			c, canvas := showChair(t, &fakeDeskActions{view: votesView(p.row)}, o, size, (&fakeSaver{}).save)
@@ -188,7 +188,7 @@ func TestDownloadScreenshots(t *testing.T) {
 		})
 	}
 	t.Run("opinion-own-form", func(t *testing.T) {
-		b, canvas := showBallot(t, &fakeBallotActions{views: []votes.BallotView{answeredOpinion()}}, light, phone)
+		b, canvas := showBallot(t, &fakeBallotActions{views: []votes.BallotView{answeredOpinion()}}, lightTheme, phone)
 		b.Save = (&fakeSaver{}).save
 		b.Open(answeredOpinion().VoteRef)
 		uitest.AssertSnapshot(t, "opinion-own-form", canvas, nil)
@@ -206,7 +206,7 @@ func scrollDown(canvas fyne.Canvas, by float32) {
 // "turn/limit" the medians relative to the limit.
 func BenchmarkThousandNames(b *testing.B) {
 	row := largeResultRow(1000)
-	uitest.App(light)
+	uitest.App(lightTheme)
 	var show, turn []time.Duration
 	for b.Loop() {
 		fake := &fakeDeskActions{view: votesView(row)}

@@ -9,27 +9,27 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// draft is a partly filled ballot that is not currently shown.
-type draft struct {
-	step   ballotStep
-	marks  []int
-	remark *input.TextField
+// ballotDraft is a partly filled ballot that is not currently shown.
+type ballotDraft struct {
+	step        ballotStep
+	selection   []int
+	remarkField *input.TextField
 }
 
-// drafts holds the ballots that were put aside for another vote or for reading.
-type drafts map[agenda.VoteRef]draft
+// ballotDrafts holds the ballots that were put aside for another vote or for reading.
+type ballotDrafts map[agenda.VoteRef]ballotDraft
 
 // stashDraft keeps the input of the shown vote in memory until it is shown again.
 func (b *Ballot) stashDraft() {
-	if b.step != stepSent && hasSelection(b.marks) {
-		b.drafts[b.view.VoteRef] = draft{b.step, b.marks, b.remark}
+	if b.step != stepSent && hasSelection(b.selection) {
+		b.drafts[b.view.VoteRef] = ballotDraft{b.step, b.selection, b.remarkField}
 	}
 }
 
 // resumeDraft restores the input of a vote, or starts with an empty ballot.
 func (b *Ballot) resumeDraft(v votes.BallotView) {
 	d, here := b.drafts[v.VoteRef]
-	b.step, b.marks, b.remark, b.storedDraft = d.step, d.marks, d.remark, ""
+	b.step, b.selection, b.remarkField, b.storedDraft = d.step, d.selection, d.remarkField, ""
 	if !here && isStorable(v) {
 		b.restoreDraft(v)
 	}
@@ -45,27 +45,27 @@ type storedOpinion struct {
 func isStorable(v votes.BallotView) bool { return v.IsWrittenOpinion && v.Mode != poll.Secret }
 
 // draftKey returns the key under which an opinion's draft is stored.
-func draftKey(at agenda.VoteRef) string {
-	return "opinion/" + at.Meeting + "/" + string(at.Item) + "/" + string(at.Vote)
+func draftKey(vote agenda.VoteRef) string {
+	return "opinion/" + vote.Meeting + "/" + string(vote.Item) + "/" + string(vote.Vote)
 }
 
 // createRemarkField creates the remark field, which stores the draft on every change.
 func (b *Ballot) createRemarkField(text string) {
-	b.remark = input.NewTextArea(b.remarkLabel(), "", remarkLines)
-	b.remark.SetText(text)
-	b.remark.OnChanged = func(string) { b.storeDraft() }
+	b.remarkField = input.NewTextArea(b.remarkLabel(), "", remarkLines)
+	b.remarkField.SetText(text)
+	b.remarkField.OnChanged = func(string) { b.storeDraft() }
 }
 
 // storeDraft saves the input on the device. It deletes the draft once the ballot was sent or can no longer be sent.
 func (b *Ballot) storeDraft() {
-	if !b.active || !isStorable(b.view) {
+	if !b.isShown || !isStorable(b.view) {
 		return
 	}
 	text := ""
-	if b.step != stepSent && b.view.MayVote && hasSelection(b.marks) {
-		o := storedOpinion{Marks: b.marks}
-		if b.remark != nil {
-			o.Remark = b.remark.Text()
+	if b.step != stepSent && b.view.MayVote && hasSelection(b.selection) {
+		o := storedOpinion{Marks: b.selection}
+		if b.remarkField != nil {
+			o.Remark = b.remarkField.Text()
 		}
 		if data, err := json.Marshal(o); err == nil {
 			text = string(data)
@@ -89,7 +89,7 @@ func (b *Ballot) restoreDraft(v votes.BallotView) {
 			return // the draft belongs to a different question
 		}
 	}
-	b.view, b.marks = v, o.Marks
+	b.view, b.selection = v, o.Marks
 	if o.Remark != "" {
 		b.createRemarkField(o.Remark)
 	}
@@ -97,12 +97,11 @@ func (b *Ballot) restoreDraft(v votes.BallotView) {
 
 // HasUnsentInput reports whether there is unsent input that would be lost if the screen closed.
 func (b *Ballot) HasUnsentInput() bool {
-	return len(b.drafts) > 0 || b.active && b.step != stepSent && hasSelection(b.marks)
+	return len(b.drafts) > 0 || b.isShown && b.step != stepSent && hasSelection(b.selection)
 }
 
-// hasSelection reports whether marks has at least one selection.
-func hasSelection(marks []int) bool {
-	for _, m := range marks {
+func hasSelection(selection []int) bool {
+	for _, m := range selection {
 		if m >= 0 {
 			return true
 		}

@@ -18,10 +18,10 @@ import (
 )
 
 // simulateMeetingEvents causes all kinds of meeting events while a ballot is being filled in.
-func simulateMeetingEvents(b *Ballot, d *fakeBallotActions) {
-	other := modified(openBallot(), func(v *votes.BallotView) { v.Vote, v.VoteRef.Item = "other", "i9" })
+func simulateMeetingEvents(b *Ballot, actions *fakeBallotActions) {
+	other := modifiedCopy(openBallot(), func(v *votes.BallotView) { v.Vote, v.VoteRef.Item = "other", "i9" })
 	change := func(f func(v *votes.BallotView)) {
-		f(&d.views[0])
+		f(&actions.views[0])
 		b.Refresh()
 	}
 	change(func(v *votes.BallotView) { v.Turnout++; v.Remaining -= time.Second })
@@ -29,17 +29,17 @@ func simulateMeetingEvents(b *Ballot, d *fakeBallotActions) {
 	change(func(v *votes.BallotView) { v.Status = agenda.Status{ConnState: session.Live, Pending: 3} })
 	change(func(v *votes.BallotView) { v.Reminded++ })
 	change(func(v *votes.BallotView) { v.Remaining += 2 * time.Minute; v.Voters++ })
-	d.views = slices.Insert(d.views, 0, other)
+	actions.views = slices.Insert(actions.views, 0, other)
 	b.Refresh()
-	d.views[0].State, d.views[0].MayVote = meeting.PollClosed, false
+	actions.views[0].State, actions.views[0].MayVote = meeting.PollClosed, false
 	b.Refresh()
-	d.views[0].State, d.views[0].Result = meeting.Announced, approvalResult(12, 3, 2)
+	actions.views[0].State, actions.views[0].Result = meeting.Announced, approvalResult(12, 3, 2)
 	b.Refresh()
 	i18n.SetLanguage(i18n.English)
 	b.Refresh()
 	i18n.SetLanguage(i18n.Vietnamese)
 	b.Refresh()
-	d.views = d.views[1:]
+	actions.views = actions.views[1:]
 	b.Refresh()
 }
 
@@ -52,18 +52,18 @@ func TestBallotInputSurvivesEvents(t *testing.T) {
 		"some of several": {electionBallot(), func(b *Ballot) { b.toggle(0); b.toggle(2) }, `cast v1 [0 2] ""`},
 		"grades": {confidenceBallot(), func(b *Ballot) {
 			for i := range 3 {
-				b.marks[i] = 2 - i
+				b.selection[i] = 2 - i
 			}
 		}, `cast v1 [2 1 0] ""`},
 		"an answer before it is confirmed": {openBallot(), func(b *Ballot) { b.choose([]int{1}) }, `cast v1 [1] ""`},
-		"words": {modified(openBallot(), func(v *votes.BallotView) { v.Remarks = true }), func(b *Ballot) {
+		"words": {modifiedCopy(openBallot(), func(v *votes.BallotView) { v.Remarks = true }), func(b *Ballot) {
 			b.choose([]int{2})
-			b.remark.SetText("Đề nghị làm rõ\nnguồn vốn")
+			b.remarkField.SetText("Đề nghị làm rõ\nnguồn vốn")
 		}, `cast v1 [2] "Đề nghị làm rõ\nnguồn vốn"`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := &fakeBallotActions{views: []votes.BallotView{c.view}}
-			b, _ := showBallot(t, d, light, tablet)
+			b, _ := showBallot(t, d, lightTheme, tablet)
 			c.fill(b)
 			simulateMeetingEvents(b, d)
 			if b.view.Vote != "v1" || !b.IsModal() {
@@ -73,7 +73,7 @@ func TestBallotInputSurvivesEvents(t *testing.T) {
 			simulateMeetingEvents(b, d)
 			b.minimized = false
 			b.Refresh()
-			b.cast()
+			b.castBallot()
 			wantCalls(t, d.calls, c.want)
 		})
 	}
@@ -81,10 +81,10 @@ func TestBallotInputSurvivesEvents(t *testing.T) {
 
 func TestOpinionDraftSurvivesLiveVote(t *testing.T) {
 	d := &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}
-	b, canvas := showBallot(t, d, light, tablet)
+	b, canvas := showBallot(t, d, lightTheme, tablet)
 	b.Open(opinionBallot().VoteRef)
 	b.choose([]int{1})
-	b.remark.SetText("Chưa rõ nguồn vốn")
+	b.remarkField.SetText("Chưa rõ nguồn vốn")
 	b.viewDocument()
 	d.views = append(d.views, openBallot())
 	b.Refresh()
@@ -92,21 +92,21 @@ func TestOpinionDraftSurvivesLiveVote(t *testing.T) {
 		t.Fatal("the room's vote waits for an opinion")
 	}
 	b.choose([]int{0})
-	b.cast()
+	b.castBallot()
 	d.views[1] = votedBallot(votes.BallotCounted, poll.NamedLive)
 	b.Refresh()
 	b.dismiss()
-	tap(t, canvas, "vote.ahead.answer")
-	if b.view.Vote != "o1" || b.step != stepConfirming || b.remark == nil || b.remark.Text() != "Chưa rõ nguồn vốn" {
+	tapButton(t, canvas, "vote.ahead.answer")
+	if b.view.Vote != "o1" || b.step != stepConfirming || b.remarkField == nil || b.remarkField.Text() != "Chưa rõ nguồn vốn" {
 		t.Errorf("what was written is gone: %s, step %d", b.view.Vote, b.step)
 	}
 	b.minimize()
-	tap(t, canvas, "vote.ahead.later")
+	tapButton(t, canvas, "vote.ahead.later")
 	b.Open(opinionBallot().VoteRef) // from the agenda
-	if b.remark == nil || b.remark.Text() != "Chưa rõ nguồn vốn" {
+	if b.remarkField == nil || b.remarkField.Text() != "Chưa rõ nguồn vốn" {
 		t.Error("what was written is gone when it was put off")
 	}
-	b.cast()
+	b.castBallot()
 	wantCalls(t, d.calls, `cast v1 [0] ""`, `cast o1 [1] "Chưa rõ nguồn vốn"`)
 	if b.HasUnsentInput() {
 		t.Error("it counts as unsent when it was sent")
@@ -115,58 +115,58 @@ func TestOpinionDraftSurvivesLiveVote(t *testing.T) {
 
 func TestRemarkIsSentOnlyIfChoiceAcceptsIt(t *testing.T) {
 	d := &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}
-	b, canvas := showBallot(t, d, light, tablet)
+	b, canvas := showBallot(t, d, lightTheme, tablet)
 	b.Open(opinionBallot().VoteRef)
 	b.choose([]int{1})
-	b.remark.SetText("Chưa rõ nguồn vốn")
+	b.remarkField.SetText("Chưa rõ nguồn vốn")
 	b.Back()
 	b.choose([]int{2})
-	if b.remark.Label() != i18n.T("vote.remark_of") || b.remark.Text() != "Chưa rõ nguồn vốn" {
-		t.Errorf("%q has %q", b.remark.Label(), b.remark.Text())
+	if b.remarkField.Label() != i18n.T("vote.remark_of") || b.remarkField.Text() != "Chưa rõ nguồn vốn" {
+		t.Errorf("%q has %q", b.remarkField.Label(), b.remarkField.Text())
 	}
-	b.remark.SetText(strings.Repeat("dài ", poll.MaxRemark))
-	b.cast()
+	b.remarkField.SetText(strings.Repeat("dài ", poll.MaxRemark))
+	b.castBallot()
 	wantCalls(t, d.calls)
 	if !showsText(canvas, i18n.T("vote.remark_long", poll.MaxRemark, 4*poll.MaxRemark-1)) {
 		t.Error("nothing says that it is too long")
 	}
 	b.Back()
 	b.choose([]int{0})
-	b.cast()
+	b.castBallot()
 	wantCalls(t, d.calls, `cast o1 [0] ""`)
 }
 
 // Enter starts a new line and does not send the ballot.
 func TestRemarkIsMultiline(t *testing.T) {
 	d := &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}
-	b, canvas := showBallot(t, d, light, tablet)
+	b, canvas := showBallot(t, d, lightTheme, tablet)
 	b.Open(opinionBallot().VoteRef)
 	b.choose([]int{1})
-	canvas.Focus(b.remark.Focusable())
+	canvas.Focus(b.remarkField.Focusable())
 	for _, line := range []string{"Một", "Hai"} {
 		for _, r := range line {
 			canvas.Focused().TypedRune(r)
 		}
 		canvas.Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
 	}
-	if b.remark.Text() != "Một\nHai\n" {
-		t.Errorf("written %q", b.remark.Text())
+	if b.remarkField.Text() != "Một\nHai\n" {
+		t.Errorf("written %q", b.remarkField.Text())
 	}
 	wantCalls(t, d.calls)
-	if h := b.remark.Size().Height; h < 3*widget.HeightNormal {
+	if h := b.remarkField.Size().Height; h < 3*widget.HeightNormal {
 		t.Errorf("%v high", h)
 	}
-	b.cast()
+	b.castBallot()
 	wantCalls(t, d.calls, `cast o1 [1] "Một\nHai"`)
 }
 
-// Only the newest result is shown, once. Older ones do not return after it or after a vote that replaced them.
+// Only the newest result is shown, once. Older results never reappear.
 func TestOlderResultsDoNotReappear(t *testing.T) {
 	vote := func(id meeting.VoteID) votes.BallotView {
-		return modified(openBallot(), func(v *votes.BallotView) { v.Vote = id })
+		return modifiedCopy(openBallot(), func(v *votes.BallotView) { v.Vote = id })
 	}
 	d := &fakeBallotActions{}
-	b, _ := showBallot(t, d, light, tablet)
+	b, _ := showBallot(t, d, lightTheme, tablet)
 	announce := func(i int) {
 		d.views[i].State, d.views[i].MayVote, d.views[i].Result = meeting.Announced, false, approvalResult(12, 3, 2)
 		b.Refresh()
@@ -178,10 +178,10 @@ func TestOlderResultsDoNotReappear(t *testing.T) {
 			t.Fatalf("%s does not ask: %s is shown", id, b.view.Vote)
 		}
 		b.choose([]int{0})
-		b.cast()
+		b.castBallot()
 		d.views[i].Ballot, d.views[i].MayVote = votes.BallotCounted, false
 		b.Refresh()
-		if b.dismiss(); b.active {
+		if b.dismiss(); b.isShown {
 			t.Fatalf("after %s there is %s", id, b.view.Vote)
 		}
 		if id == "a" {
@@ -193,7 +193,7 @@ func TestOlderResultsDoNotReappear(t *testing.T) {
 	if b.view.Vote != "c" || b.IsModal() {
 		t.Errorf("%s is told, over everything: %t", b.view.Vote, b.IsModal())
 	}
-	if b.dismiss(); b.active {
+	if b.dismiss(); b.isShown {
 		t.Errorf("%s came back", b.view.Vote)
 	}
 }

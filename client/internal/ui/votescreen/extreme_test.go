@@ -28,9 +28,9 @@ func TestExtremeContentIsNotClipped(t *testing.T) {
 		}
 		return out
 	}
-	elect := modified(electionBallot(), func(v *votes.BallotView) { v.Question, v.Choices = longWord, choicesOf(many()) })
-	grade := modified(confidenceBallot(), func(v *votes.BallotView) { v.Question, v.Choices = longQuestion, choicesOf(many()) })
-	asked := modified(openBallot(), func(v *votes.BallotView) { v.Question, v.Mode, v.Remarks = longQuestion, poll.Secret, true })
+	elect := modifiedCopy(electionBallot(), func(v *votes.BallotView) { v.Question, v.Choices = longWord, choicesOf(many()) })
+	grade := modifiedCopy(confidenceBallot(), func(v *votes.BallotView) { v.Question, v.Choices = longQuestion, choicesOf(many()) })
+	asked := modifiedCopy(openBallot(), func(v *votes.BallotView) { v.Question, v.Mode, v.Remarks = longQuestion, poll.Secret, true })
 	over := voteRow(func(r *votes.VoteRow) { *r = announcedRow(); r.Question = longWord })
 	for i := range over.Result.Voted {
 		over.Result.Voted[i].Name, over.Result.Voted[i].Remark = longName, longWord
@@ -48,7 +48,7 @@ func TestExtremeContentIsNotClipped(t *testing.T) {
 		"line":      ballot(asked, (*Ballot).minimize),
 		"election":  ballot(elect, func(b *Ballot) { b.toggle(1) }),
 		"grades":    ballot(grade, func(*Ballot) {}),
-		"result":    ballot(openBallot(), switchToView(modified(announcedBallot(approvalResult(12, 3, 2), votes.ListMissing), func(v *votes.BallotView) { v.Question = longWord }))),
+		"result":    ballot(openBallot(), switchToView(modifiedCopy(announcedBallot(approvalResult(12, 3, 2), votes.ListMissing), func(v *votes.BallotView) { v.Question = longWord }))),
 		"of the chair": func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			c, canvas := showChair(t, &fakeDeskActions{view: votesView(over)}, o, size, nil)
 			c.openVotePage(over.VoteRef)

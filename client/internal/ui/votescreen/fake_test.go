@@ -22,33 +22,33 @@ type fakeBallotActions struct {
 	uitest.FakeDraftStore
 }
 
-func (d *fakeBallotActions) ActiveBallots() []votes.BallotView {
-	return slices.DeleteFunc(slices.Clone(d.views), func(v votes.BallotView) bool {
+func (a *fakeBallotActions) ActiveBallots() []votes.BallotView {
+	return slices.DeleteFunc(slices.Clone(a.views), func(v votes.BallotView) bool {
 		return !v.MayVote && v.Ballot != votes.BallotWaiting && v.Ballot != votes.BallotSending
 	})
 }
 
-func (d *fakeBallotActions) Ballot(at agenda.VoteRef) (votes.BallotView, bool) {
-	i := slices.IndexFunc(d.views, func(v votes.BallotView) bool { return v.VoteRef == at })
+func (a *fakeBallotActions) Ballot(vote agenda.VoteRef) (votes.BallotView, bool) {
+	i := slices.IndexFunc(a.views, func(v votes.BallotView) bool { return v.VoteRef == vote })
 	if i < 0 {
 		return votes.BallotView{}, false
 	}
-	return d.views[i], true
+	return a.views[i], true
 }
 
-func (d *fakeBallotActions) CastBallot(at agenda.VoteRef, b poll.Ballot) error {
-	d.calls = append(d.calls, fmt.Sprintf("cast %s %v %q", at.Vote, b.Marks, b.Remark))
-	return d.err
+func (a *fakeBallotActions) CastBallot(vote agenda.VoteRef, b poll.Ballot) error {
+	a.calls = append(a.calls, fmt.Sprintf("cast %s %v %q", vote.Vote, b.Marks, b.Remark))
+	return a.err
 }
 
-func (d *fakeBallotActions) OpinionForm(at agenda.VoteRef, who meeting.PersonID, done func([]byte, error)) {
-	d.calls = append(d.calls, fmt.Sprintf("form %s %q", at.Vote, who))
-	done([]byte("form"), d.err)
+func (a *fakeBallotActions) OpinionForm(vote agenda.VoteRef, person meeting.PersonID, done func([]byte, error)) {
+	a.calls = append(a.calls, fmt.Sprintf("form %s %q", vote.Vote, person))
+	done([]byte("form"), a.err)
 }
 
 var countedAt = time.Date(2026, 11, 25, 9, 41, 0, 0, time.Local)
 
-const question = "Thông qua nội dung trình Hội đồng nhân dân thành phố về dự toán ngân sách địa phương và phương án phân bổ ngân sách cấp thành phố năm 2027"
+const sampleQuestion = "Thông qua nội dung trình Hội đồng nhân dân thành phố về dự toán ngân sách địa phương và phương án phân bổ ngân sách cấp thành phố năm 2027"
 
 func statutoryChoices() []votes.Choice {
 	var out []votes.Choice
@@ -78,18 +78,18 @@ func committeePoll(mode poll.Mode) poll.Poll {
 
 // openBallot returns a vote that has just been opened.
 func openBallot() votes.BallotView {
-	return votes.BallotView{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, Status: agenda.Status{ConnState: session.Live}, Question: question,
+	return votes.BallotView{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, Status: agenda.Status{ConnState: session.Live}, Question: sampleQuestion,
 		Subject: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Page: 4}}, Method: poll.Approve, Mode: poll.NamedLive, Choices: statutoryChoices(),
 		Threshold: committeePoll(poll.NamedLive).Requirement(testRoll(19, 2)), State: meeting.Polling, Timed: true, Remaining: 85 * time.Second, Turnout: 3, Voters: 19, MayVote: true, AllowsChanges: true}
 }
 
-func modified(v votes.BallotView, change func(*votes.BallotView)) votes.BallotView {
+func modifiedCopy(v votes.BallotView, change func(*votes.BallotView)) votes.BallotView {
 	change(&v)
 	return v
 }
 
 func votedBallot(state votes.BallotState, mode poll.Mode) votes.BallotView {
-	return modified(openBallot(), func(v *votes.BallotView) {
+	return modifiedCopy(openBallot(), func(v *votes.BallotView) {
 		v.Mode, v.Ballot, v.MayVote, v.Turnout = mode, state, false, 14
 		v.MayChange = mode != poll.Secret
 		v.Mine = &poll.Ballot{Marks: []int{0}}
@@ -131,10 +131,10 @@ func approvalResult(yes, no, abstain int) *votes.VoteResult {
 	return r
 }
 
-var names = []string{"Nguyễn Thị Minh Phương", "Trần Quốc Bảo", "Lê Hoàng Anh Tuấn", "Phạm Thị Ngọc Ánh", "Đỗ Văn Hưng"}
+var sampleNames = []string{"Nguyễn Thị Minh Phương", "Trần Quốc Bảo", "Lê Hoàng Anh Tuấn", "Phạm Thị Ngọc Ánh", "Đỗ Văn Hưng"}
 
 func candidateOptions() (out []poll.Option) {
-	for _, n := range names {
+	for _, n := range sampleNames {
 		out = append(out, poll.Option{Label: n})
 	}
 	return out
@@ -148,7 +148,7 @@ func choicesOf(options []poll.Option) (out []votes.Choice) {
 }
 
 func electionBallot() votes.BallotView {
-	return modified(openBallot(), func(v *votes.BallotView) {
+	return modifiedCopy(openBallot(), func(v *votes.BallotView) {
 		v.Method, v.Mode, v.MaxMarks, v.Choices = poll.ChooseMany, poll.Secret, 3, choicesOf(candidateOptions())
 		v.Question = "Bầu 3 đại biểu dự Hội nghị toàn quốc"
 		v.Threshold = poll.Poll{Method: poll.ChooseMany, Rule: poll.Rule{Base: poll.OfMembers, Need: poll.Share{Num: 1, Den: 2, More: true}, Plurality: true}}.Requirement(poll.Roll{})
@@ -156,7 +156,7 @@ func electionBallot() votes.BallotView {
 }
 
 func confidenceBallot() votes.BallotView {
-	return modified(openBallot(), func(v *votes.BallotView) {
+	return modifiedCopy(openBallot(), func(v *votes.BallotView) {
 		v.Method, v.Mode, v.Choices = poll.Grade, poll.Secret, choicesOf(candidateOptions())[:3]
 		v.Grades = nil
 		for _, g := range poll.ConfidenceGrades() {

@@ -33,15 +33,15 @@ func (v *voteForm) documentSection() []fyne.CanvasObject {
 	if len(v.desk.item.Documents) == 0 {
 		return nil
 	}
-	card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("vote.desk.no_document"), Chevron: true}
+	card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("vote.desk.no_document"), ShowChevron: true}
 	d, ok := v.document()
 	if ok {
 		card.Title, card.Subtitle = d.Title, i18n.N("agenda.pages", d.Pages)
 	}
 	out := []fyne.CanvasObject{widget.Column(4, widget.NewText(i18n.T("vote.desk.about"), widget.StyleStrong), widget.NewCard(card, v.pickDocument))}
 	if ok {
-		v.pageNumber.SetHelp(i18n.T("vote.desk.page_help", d.Pages))
-		out = append(out, v.pageNumber)
+		v.pageNumberField.SetHelp(i18n.T("vote.desk.page_help", d.Pages))
+		out = append(out, v.pageNumberField)
 	}
 	return out
 }
@@ -54,7 +54,7 @@ func (v *voteForm) pickDocument() {
 			leave()
 			if id != v.form.Document {
 				v.form.Document = id
-				v.pageNumber.SetText("")
+				v.pageNumberField.SetText("")
 			}
 			v.rebuild()
 		}
@@ -69,31 +69,31 @@ func (v *voteForm) pickDocument() {
 
 // advancedSection shows the advanced settings: a one-line summary, or all controls once expanded.
 func (v *voteForm) advancedSection() []fyne.CanvasObject {
-	if !v.expanded {
-		open := widget.NewButton(i18n.T("vote.desk.more"), widget.Outlined, func() { v.expanded = true; v.rebuild() }).WithIcon(icons.ChevronDown)
+	if !v.showAdvanced {
+		open := widget.NewButton(i18n.T("vote.desk.more"), widget.Outlined, func() { v.showAdvanced = true; v.rebuild() }).WithIcon(icons.ChevronDown)
 		return []fyne.CanvasObject{widget.NewText(v.summary(), widget.StyleSecondary), widget.Flow(8, open)}
 	}
 	out := []fyne.CanvasObject{widget.Divider()}
 	if v.form.Choices.Answers != "" {
 		out = append(out, v.answerSetChoice())
 	}
-	out = append(out, v.electorSection()...)
+	out = append(out, v.voterSection()...)
 	return append(out, v.switches())
 }
 
 // summary describes the voters and the enabled settings in one line.
 func (v *voteForm) summary() string {
 	c := v.form.Choices
-	parts := []string{i18n.T("vote.electors."+string(c.Electors)) + " (" + strconv.Itoa(v.electable().Count(*c)) + ")"}
+	parts := []string{i18n.T("vote.electors."+string(c.Electors)) + " (" + strconv.Itoa(v.eligibleVoters().Count(*c)) + ")"}
 	for _, s := range v.allSwitches() {
-		if *s.on && s.applies {
-			parts = append(parts, i18n.T(s.key))
+		if *s.value && s.isSupported {
+			parts = append(parts, i18n.T(s.labelKey))
 		}
 	}
 	return strings.Join(parts, " · ")
 }
 
-func (v *voteForm) electable() votes.EligibleVoters {
+func (v *voteForm) eligibleVoters() votes.EligibleVoters {
 	return v.desk.actions.EligibleVoters(v.desk.meetingID, v.desk.item.ID)
 }
 
@@ -114,9 +114,9 @@ func (v *voteForm) answerSetChoice() fyne.CanvasObject {
 	})
 }
 
-// electorSection selects who may vote, and shows whether stand-ins have a vote.
-func (v *voteForm) electorSection() []fyne.CanvasObject {
-	c, people := v.form.Choices, v.electable()
+// voterSection selects who may vote, and shows whether stand-ins have a vote.
+func (v *voteForm) voterSection() []fyne.CanvasObject {
+	c, people := v.form.Choices, v.eligibleVoters()
 	kinds := []meeting.Electors{meeting.Members, meeting.Everybody, meeting.Named}
 	labels := make([]string, len(kinds))
 	for i, k := range kinds {
@@ -129,15 +129,15 @@ func (v *voteForm) electorSection() []fyne.CanvasObject {
 	if c.Electors == meeting.Named {
 		cards := make([]fyne.CanvasObject, len(people.People))
 		for i, p := range people.People {
-			cards[i] = v.electorCard(p)
+			cards[i] = v.voterCard(p)
 		}
 		out = append(out, widget.Column(4, cards...))
 	}
 	return append(out, widget.NewText(i18n.T("vote.desk.electors_count", people.Count(*c)), widget.StyleSecondary), v.standInsNote(people.StandIns))
 }
 
-// electorCard returns the card of a possible voter. A tap adds or removes them.
-func (v *voteForm) electorCard(p votes.EligibleVoter) fyne.CanvasObject {
+// voterCard returns the card of a possible voter. A tap adds or removes them.
+func (v *voteForm) voterCard(p votes.EligibleVoter) fyne.CanvasObject {
 	c := v.form.Choices
 	has := slices.Contains(c.Named, p.ID)
 	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User, Done: has}, Title: p.Name, Subtitle: p.Position, Compact: true, Selected: has}, func() {
@@ -151,22 +151,22 @@ func (v *voteForm) electorCard(p votes.EligibleVoter) fyne.CanvasObject {
 }
 
 // standInsText lists the stand-ins who have no vote.
-func standInsText(all []votes.StandIn) fyne.CanvasObject {
-	if len(all) == 0 {
+func standInsText(standIns []votes.StandIn) fyne.CanvasObject {
+	if len(standIns) == 0 {
 		return widget.NewText(i18n.T("vote.no_stand_ins"), widget.StyleSecondary)
 	}
-	names := make([]string, len(all))
-	for i, s := range all {
+	names := make([]string, len(standIns))
+	for i, s := range standIns {
 		names[i] = i18n.T("vote.stand_in", s.Name, s.For)
 	}
 	return widget.NewText(i18n.T("vote.stand_ins", strings.Join(names, "; ")), widget.StyleSecondary)
 }
 
-// formSwitch is an on/off setting. applies is set if this kind of vote supports it.
+// formSwitch is an on/off setting. isSupported is set if this kind of vote supports it.
 type formSwitch struct {
-	key     string
-	on      *bool
-	applies bool
+	labelKey    string
+	value       *bool
+	isSupported bool
 }
 
 func (v *voteForm) allSwitches() []formSwitch {
@@ -183,15 +183,15 @@ func (v *voteForm) allSwitches() []formSwitch {
 func (v *voteForm) switches() fyne.CanvasObject {
 	var buttons []fyne.CanvasObject
 	for _, s := range v.allSwitches() {
-		if !s.applies {
+		if !s.isSupported {
 			continue
 		}
 		icon := icons.Square
-		if *s.on {
+		if *s.value {
 			icon = icons.Check
 		}
-		buttons = append(buttons, widget.NewButton(i18n.T(s.key), widget.Outlined, func() {
-			*s.on = !*s.on
+		buttons = append(buttons, widget.NewButton(i18n.T(s.labelKey), widget.Outlined, func() {
+			*s.value = !*s.value
 			v.rebuild()
 		}).WithIcon(icon))
 	}
@@ -204,16 +204,16 @@ func (v *voteForm) readAdvanced(f *votes.VoteForm) bool {
 	d, ok := v.document()
 	if !ok {
 		f.Document, f.Page = "", 0
-	} else if page, fits := parsePageNumber(v.pageNumber.Text(), d.Pages); fits {
+	} else if page, fits := parsePageNumber(v.pageNumberField.Text(), d.Pages); fits {
 		f.Page = page
 	} else {
-		v.pageNumber.SetError(i18n.T("vote.desk.page_range", d.Pages))
-		pane.Focus(v.pageNumber, v.pageNumber.Focusable())
+		v.pageNumberField.SetError(i18n.T("vote.desk.page_range", d.Pages))
+		pane.Focus(v.pageNumberField, v.pageNumberField.Focusable())
 		v.page.Refresh()
 		return false
 	}
-	if c := f.Choices; c.Electors == meeting.Named && v.electable().Count(*c) == 0 {
-		v.expanded = true
+	if c := f.Choices; c.Electors == meeting.Named && v.eligibleVoters().Count(*c) == 0 {
+		v.showAdvanced = true
 		v.rebuild()
 		v.showError(i18n.T("vote.desk.need_elector"))
 		return false
@@ -232,6 +232,6 @@ func parsePageNumber(text string, pages int) (page int, ok bool) {
 
 // showError shows an error above the buttons.
 func (v *voteForm) showError(text string) {
-	v.failure.Show(text, func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, text, "", nil) })
+	v.errorBanner.Show(text, func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, text, "", nil) })
 	v.page.Refresh()
 }

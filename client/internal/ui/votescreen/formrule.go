@@ -21,7 +21,7 @@ func (v *voteForm) ruleSection() []fyne.CanvasObject {
 		return nil
 	}
 	card := v.ruleCard(v.form.Rule)
-	card.Chevron = true
+	card.ShowChevron = true
 	return []fyne.CanvasObject{widget.Column(4, widget.NewText(i18n.T("vote.desk.rule"), widget.StyleStrong), widget.NewCard(card, v.pickRule))}
 }
 
@@ -50,7 +50,7 @@ func (v *voteForm) ruleCard(id roster.RuleID) widget.CardData {
 }
 
 // standInsNote explains whether stand-ins vote, which depends on the rule.
-func (v *voteForm) standInsNote(all []votes.StandIn) fyne.CanvasObject {
+func (v *voteForm) standInsNote(standIns []votes.StandIn) fyne.CanvasObject {
 	voteData := v.form.Frozen.StandIns && v.form.Rule == roster.RuleID(v.form.Frozen.Set)
 	for _, r := range v.desk.committeeRules().Custom {
 		if r.Rule.ID == v.form.Rule {
@@ -60,7 +60,7 @@ func (v *voteForm) standInsNote(all []votes.StandIn) fyne.CanvasObject {
 	if voteData && v.form.Rule != "" && v.form.Template.AllowsCustomRule() {
 		return widget.NewText(i18n.T("rules.stand_ins"), widget.StyleSecondary)
 	}
-	return standInsText(all)
+	return standInsText(standIns)
 }
 
 // joinLines joins the non-empty texts with newlines.

@@ -21,31 +21,31 @@ import (
 // tallyForm is the form for a manual count of hands or paper ballots. It checks the counts against the attendance
 // before sending them.
 type tallyForm struct {
-	chair        *Chair
-	view         votes.ManualTallyView
-	counts       []*input.TextField
-	grades       []gradeRow       // replaces counts for the method Grade
-	cast         *input.TextField // nil if every hand counts for one of the options
-	reason       *input.TextField // nil unless this is a correction
-	sum          *widget.Text
-	tieBreak     *pane.Component
-	failure      *pane.Component
-	chairman     int // option that the Chairman voted for, or -1 if not given
-	asksChairman bool
-	page         fyne.CanvasObject
-	draft        *pane.Draft
+	chair             *Chair
+	view              votes.ManualTallyView
+	countFields       []*input.TextField
+	grades            []gradeRow       // replaces counts for the method Grade
+	ballotsCastField  *input.TextField // nil if every hand counts for one of the options
+	reasonField       *input.TextField // nil unless this is a correction
+	sumText           *widget.Text
+	tieBreak          *pane.Component
+	errorBanner       *pane.Component
+	chairmanOption    int // option that the Chairman voted for, or -1 if not given
+	needsChairmanVote bool
+	page              fyne.CanvasObject
+	draft             *pane.Draft
 }
 
 // openTallyForm opens the manual tally form of a vote.
-func (c *Chair) openTallyForm(at agenda.VoteRef) {
-	view, ok := c.actions.ManualTally(at)
+func (c *Chair) openTallyForm(vote agenda.VoteRef) {
+	view, ok := c.actions.ManualTally(vote)
 	if !ok {
 		c.showResult(device.NewError("bad_state"))
 		return
 	}
-	f := &tallyForm{chair: c, view: view, tieBreak: pane.NewComponent(), failure: pane.NewComponent(), chairman: -1, sum: widget.NewText("", widget.StyleStrong)}
+	f := &tallyForm{chair: c, view: view, tieBreak: pane.NewComponent(), errorBanner: pane.NewComponent(), chairmanOption: -1, sumText: widget.NewText("", widget.StyleStrong)}
 	if view.Current != nil {
-		f.chairman = view.Current.Chairman
+		f.chairmanOption = view.Current.Chairman
 	}
 	f.createFields()
 	title, yes := "vote.figures.enter", "common.save"
@@ -54,26 +54,26 @@ func (c *Chair) openTallyForm(at agenda.VoteRef) {
 	}
 	objects := []fyne.CanvasObject{widget.NewText(view.Question, widget.StyleLead), widget.NewText(i18n.T("vote.figures.there", view.Present), widget.StyleSecondary)}
 	if view.Method == poll.Grade {
-		objects = append(append(objects, f.cast), f.gradeObjects()...)
+		objects = append(append(objects, f.ballotsCastField), f.gradeObjects()...)
 	} else {
-		counts := make([]fyne.CanvasObject, len(f.counts))
-		for i, field := range f.counts {
+		counts := make([]fyne.CanvasObject, len(f.countFields))
+		for i, field := range f.countFields {
 			counts[i] = field
 		}
 		objects = append(objects, widget.EqualOrStacked(theme.Gap, 180, counts...))
-		if f.cast != nil {
-			objects = append(objects, f.cast)
+		if f.ballotsCastField != nil {
+			objects = append(objects, f.ballotsCastField)
 		} else {
-			objects = append(objects, f.sum)
+			objects = append(objects, f.sumText)
 		}
 	}
 	objects = append(objects, f.tieBreak.Object())
-	if f.reason != nil {
-		objects = append(objects, f.reason)
+	if f.reasonField != nil {
+		objects = append(objects, f.reasonField)
 	}
 	buttons := widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, func() { f.draft.Discard(); f.leave() }), widget.NewButton(i18n.T(yes), widget.Filled, f.save))
-	f.page = pane.FormLayout(i18n.T(title), f.leave, widget.Column(theme.Gap, f.failure.Object(), buttons), objects...)
-	f.draft = pane.NewDraft(c.draftStore, "figures/"+draftKey(at), f.allFields()...)
+	f.page = pane.FormLayout(i18n.T(title), f.leave, widget.Column(theme.Gap, f.errorBanner.Object(), buttons), objects...)
+	f.draft = pane.NewDraft(c.draftStore, "figures/"+draftKey(vote), f.allFields()...)
 	f.onChanged()
 	page := pane.Page{Object: f.page, OnBack: f.leave}
 	if !fyne.CurrentDevice().IsMobile() {
@@ -83,11 +83,11 @@ func (c *Chair) openTallyForm(at agenda.VoteRef) {
 }
 
 func (f *tallyForm) allFields() (out []*input.TextField) {
-	out = append(out, f.counts...)
+	out = append(out, f.countFields...)
 	for _, row := range f.grades {
 		out = append(out, row.fields...)
 	}
-	for _, field := range []*input.TextField{f.cast, f.reason} {
+	for _, field := range []*input.TextField{f.ballotsCastField, f.reasonField} {
 		if field != nil {
 			out = append(out, field)
 		}
@@ -98,9 +98,9 @@ func (f *tallyForm) allFields() (out []*input.TextField) {
 // firstField returns the field that gets the initial focus.
 func (f *tallyForm) firstField() *input.TextField {
 	if f.view.Method == poll.Grade {
-		return f.cast
+		return f.ballotsCastField
 	}
-	return f.counts[0]
+	return f.countFields[0]
 }
 
 // newCountField creates a count field, prefilled if there is an earlier tally.
@@ -126,17 +126,17 @@ func (f *tallyForm) createFields() {
 		f.createGradeFields(before)
 	} else {
 		for i, choice := range f.view.Choices {
-			f.counts = append(f.counts, f.newCountField(phraseText(choice.Label), before.Counts[i]))
+			f.countFields = append(f.countFields, f.newCountField(phraseText(choice.Label), before.Counts[i]))
 		}
 	}
 	if f.view.Method != poll.Approve || f.view.Mode == poll.Secret {
-		f.cast = f.newCountField(i18n.T("vote.paper.cast"), before.Cast)
-		f.cast.SetHelp(i18n.T("vote.figures.cast_help"))
+		f.ballotsCastField = f.newCountField(i18n.T("vote.paper.cast"), before.Cast)
+		f.ballotsCastField.SetHelp(i18n.T("vote.figures.cast_help"))
 	}
 	if f.view.Correcting {
-		f.reason = input.NewTextArea(i18n.T("vote.figures.reason"), i18n.T("vote.figures.reason_hint"), 2)
-		f.reason.OnSubmitted = func(string) { f.save() }
-		f.reason.OnCancelled = f.leave
+		f.reasonField = input.NewTextArea(i18n.T("vote.figures.reason"), i18n.T("vote.figures.reason_hint"), 2)
+		f.reasonField.OnSubmitted = func(string) { f.save() }
+		f.reasonField.OnCancelled = f.leave
 	}
 }
 
@@ -151,20 +151,20 @@ func parseCount(field *input.TextField) (n int, ok bool) {
 
 // onChanged updates the sum, and asks for the Chairman's vote if it breaks a tie.
 func (f *tallyForm) onChanged() {
-	if f.cast != nil {
+	if f.ballotsCastField != nil {
 		f.updateGradeSums()
 	}
 	sum, sides := 0, map[poll.Side]int{}
-	for i, field := range f.counts {
+	for i, field := range f.countFields {
 		if n, ok := parseCount(field); ok && n <= poll.MaxMembers {
 			sum += n
 			sides[f.view.Choices[i].Side] += n
 		}
 	}
-	f.sum.SetText(i18n.T("vote.figures.sum", sum, f.view.Present))
+	f.sumText.SetText(i18n.T("vote.figures.sum", sum, f.view.Present))
 	asks := f.view.AsksChairman && sides[poll.For] == sides[poll.Against] && sides[poll.For] > 0
-	f.asksChairman = asks
-	f.tieBreak.Show([]any{asks, f.chairman}, func() fyne.CanvasObject {
+	f.needsChairmanVote = asks
+	f.tieBreak.Show([]any{asks, f.chairmanOption}, func() fyne.CanvasObject {
 		if !asks {
 			return nil
 		}
@@ -182,41 +182,41 @@ func (f *tallyForm) chairmanChoice() fyne.CanvasObject {
 		labels = append(labels, phraseText(choice.Label))
 	}
 	labels = append(labels, i18n.T("vote.figures.chairman_unknown"))
-	chosen := f.chairman
+	chosen := f.chairmanOption
 	if chosen < 0 {
 		chosen = len(labels) - 1
 	}
 	return radioGroup(i18n.T("vote.figures.chairman"), labels, chosen, func(i int) {
-		f.chairman = i
+		f.chairmanOption = i
 		if i == len(f.view.Choices) {
-			f.chairman = -1
+			f.chairmanOption = -1
 		}
 		f.onChanged()
 	})
 }
 
 // read returns the counts, or the first invalid field with its error message set.
-func (f *tallyForm) read() (out poll.ManualTally, wrong *input.TextField) {
+func (f *tallyForm) read() (out poll.ManualTally, invalidField *input.TextField) {
 	out = poll.ManualTally{Counts: []int{}, Chairman: -1}
-	if f.asksChairman { // the choice is remembered, but sent only if it breaks a tie
-		out.Chairman = f.chairman
+	if f.needsChairmanVote { // the choice is remembered, but sent only if it breaks a tie
+		out.Chairman = f.chairmanOption
 	}
 	refuse := func(field *input.TextField, key string, values ...any) (poll.ManualTally, *input.TextField) {
 		field.SetError(i18n.T(key, values...))
 		return out, field
 	}
 	sum, there := 0, f.view.Present
-	if f.cast != nil {
-		n, ok := parseCount(f.cast)
+	if f.ballotsCastField != nil {
+		n, ok := parseCount(f.ballotsCastField)
 		if !ok || n > there {
-			return refuse(f.cast, "vote.figures.range", there)
+			return refuse(f.ballotsCastField, "vote.figures.range", there)
 		}
 		out.Cast = n
 	}
 	if f.view.Method == poll.Grade {
 		return f.readGrades(out)
 	}
-	for _, field := range f.counts {
+	for _, field := range f.countFields {
 		n, ok := parseCount(field)
 		if !ok || n > there {
 			return refuse(field, "vote.figures.range", there)
@@ -224,21 +224,21 @@ func (f *tallyForm) read() (out poll.ManualTally, wrong *input.TextField) {
 		out.Counts = append(out.Counts, n)
 		sum += n
 	}
-	if f.cast == nil {
+	if f.ballotsCastField == nil {
 		if sum > there {
-			return refuse(f.counts[len(f.counts)-1], "vote.figures.more_than_there", sum, there)
+			return refuse(f.countFields[len(f.countFields)-1], "vote.figures.more_than_there", sum, there)
 		}
 		out.Cast = sum
 	} else {
 		if at := slices.IndexFunc(out.Counts, func(count int) bool { return count > out.Cast }); at >= 0 {
-			return refuse(f.counts[at], "vote.figures.more_than_cast", out.Cast)
+			return refuse(f.countFields[at], "vote.figures.more_than_cast", out.Cast)
 		}
 		if sum > f.view.MaxMarks*out.Cast {
-			return refuse(f.cast, "vote.figures.too_many_marks", sum, f.view.MaxMarks*out.Cast)
+			return refuse(f.ballotsCastField, "vote.figures.too_many_marks", sum, f.view.MaxMarks*out.Cast)
 		}
 	}
 	if out.Chairman >= 0 && out.Counts[out.Chairman] == 0 {
-		return refuse(f.counts[out.Chairman], "vote.figures.chairman_lacks")
+		return refuse(f.countFields[out.Chairman], "vote.figures.chairman_lacks")
 	}
 	return out, nil
 }
@@ -247,10 +247,10 @@ func (f *tallyForm) read() (out poll.ManualTally, wrong *input.TextField) {
 func (f *tallyForm) save() {
 	figures, wrong := f.read()
 	reason := ""
-	if wrong == nil && f.reason != nil {
-		if reason = strings.TrimSpace(f.reason.Text()); reason == "" {
-			f.reason.SetError(i18n.T("chair.reason_needed"))
-			wrong = f.reason
+	if wrong == nil && f.reasonField != nil {
+		if reason = strings.TrimSpace(f.reasonField.Text()); reason == "" {
+			f.reasonField.SetError(i18n.T("chair.reason_needed"))
+			wrong = f.reasonField
 		}
 	}
 	if wrong != nil {
@@ -265,7 +265,7 @@ func (f *tallyForm) save() {
 		err = f.chair.actions.EnterManualTally(f.view.VoteRef, figures)
 	}
 	if err != nil {
-		f.failure.Show(device.ErrorCode(err), func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), "", nil) })
+		f.errorBanner.Show(device.ErrorCode(err), func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), "", nil) })
 		f.page.Refresh()
 		return
 	}

@@ -17,32 +17,32 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-func (o *fakeDeskActions) ManualTally(agenda.VoteRef) (votes.ManualTallyView, bool) {
-	return o.figures, o.figures.Present > 0
+func (a *fakeDeskActions) ManualTally(agenda.VoteRef) (votes.ManualTallyView, bool) {
+	return a.manualTally, a.manualTally.Present > 0
 }
 
-func (o *fakeDeskActions) EnterManualTally(at agenda.VoteRef, f poll.ManualTally) error {
-	return o.record("figures %s %v of %d, chairman %d", at.Vote, countsOrGrades(f), f.Cast, f.Chairman)
+func (a *fakeDeskActions) EnterManualTally(vote agenda.VoteRef, tally poll.ManualTally) error {
+	return a.record("figures %s %v of %d, chairman %d", vote.Vote, countsOrGrades(tally), tally.Cast, tally.Chairman)
 }
 
-func (o *fakeDeskActions) CorrectManualTally(at agenda.VoteRef, f poll.ManualTally, reason string) error {
-	return o.record("correct %s %v of %d: %s", at.Vote, countsOrGrades(f), f.Cast, reason)
+func (a *fakeDeskActions) CorrectManualTally(vote agenda.VoteRef, tally poll.ManualTally, reason string) error {
+	return a.record("correct %s %v of %d: %s", vote.Vote, countsOrGrades(tally), tally.Cast, reason)
 }
 
-func (o *fakeDeskActions) CastBallotFor(at agenda.VoteRef, who meeting.PersonID, b poll.Ballot) error {
-	return o.record("for %s on %s %v %q", who, at.Vote, b.Marks, b.Remark)
+func (a *fakeDeskActions) CastBallotFor(vote agenda.VoteRef, person meeting.PersonID, b poll.Ballot) error {
+	return a.record("for %s on %s %v %q", person, vote.Vote, b.Marks, b.Remark)
 }
 
-func countsOrGrades(f poll.ManualTally) any {
-	if len(f.Grades) > 0 {
-		return f.Grades
+func countsOrGrades(tally poll.ManualTally) any {
+	if len(tally.Grades) > 0 {
+		return tally.Grades
 	}
-	return f.Counts
+	return tally.Counts
 }
 
 // showOfHandsTally returns the form for a show of hands by 17 people.
 func showOfHandsTally() votes.ManualTallyView {
-	return votes.ManualTallyView{VoteRef: preparedRow().VoteRef, Question: question, Method: poll.Approve, Mode: poll.NamedLive, Choices: statutoryChoices(), Present: 17, MaxMarks: 1, AsksChairman: true}
+	return votes.ManualTallyView{VoteRef: preparedRow().VoteRef, Question: sampleQuestion, Method: poll.Approve, Mode: poll.NamedLive, Choices: statutoryChoices(), Present: 17, MaxMarks: 1, AsksChairman: true}
 }
 
 // paperElectionTally returns the form for an election with paper ballots.
@@ -112,12 +112,12 @@ func TestManualTallyValidation(t *testing.T) {
 		{"more ballots than people", paperElectionTally(), []string{"1", "1", "1", "1", "0", "18"}, i18n.T("vote.figures.range", 17)},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			o := &fakeDeskActions{view: votesView(manualTallyRow()), figures: c.view}
-			chair, canvas := showChair(t, o, light, tablet, nil)
+			o := &fakeDeskActions{view: votesView(manualTallyRow()), manualTally: c.view}
+			chair, canvas := showChair(t, o, lightTheme, tablet, nil)
 			chair.openVotePage(manualTallyRow().VoteRef)
-			tap(t, canvas, "vote.figures.enter")
+			tapButton(t, canvas, "vote.figures.enter")
 			fillFields(canvas, c.texts...)
-			tap(t, canvas, "common.save")
+			tapButton(t, canvas, "common.save")
 			if len(o.calls) == 1 && o.calls[0] == c.want {
 				return
 			}
@@ -129,71 +129,71 @@ func TestManualTallyValidation(t *testing.T) {
 }
 
 func TestManualTallyAsksForChairmanOnTie(t *testing.T) {
-	o := &fakeDeskActions{view: votesView(manualTallyRow()), figures: showOfHandsTally()}
-	chair, canvas := showChair(t, o, light, tablet, nil)
+	o := &fakeDeskActions{view: votesView(manualTallyRow()), manualTally: showOfHandsTally()}
+	chair, canvas := showChair(t, o, lightTheme, tablet, nil)
 	chair.openVotePage(manualTallyRow().VoteRef)
-	tap(t, canvas, "vote.figures.enter")
+	tapButton(t, canvas, "vote.figures.enter")
 	fillFields(canvas, "9", "8", "0")
 	if showsText(canvas, i18n.T("vote.figures.chairman")) {
 		t.Error("it asks for what decides nothing")
 	}
 	fillFields(canvas, "8", "8", "1")
-	tap(t, canvas, "vote.option.disapprove")
-	tap(t, canvas, "common.save")
+	tapButton(t, canvas, "vote.option.disapprove")
+	tapButton(t, canvas, "common.save")
 	wantCalls(t, o.calls, "figures v1 [8 8 1] of 17, chairman 1")
 }
 
 func TestManualTallyOmitsChairmanWithoutTie(t *testing.T) {
-	o := &fakeDeskActions{view: votesView(manualTallyRow()), figures: showOfHandsTally()}
-	chair, canvas := showChair(t, o, light, tablet, nil)
+	o := &fakeDeskActions{view: votesView(manualTallyRow()), manualTally: showOfHandsTally()}
+	chair, canvas := showChair(t, o, lightTheme, tablet, nil)
 	chair.openTallyForm(manualTallyRow().VoteRef)
 	fillFields(canvas, "8", "8", "1")
-	tap(t, canvas, "vote.option.approve")
+	tapButton(t, canvas, "vote.option.approve")
 	fillFields(canvas, "9", "7")
-	tap(t, canvas, "common.save")
+	tapButton(t, canvas, "common.save")
 	wantCalls(t, o.calls, "figures v1 [9 7 1] of 17, chairman -1")
 }
 
 func TestManualTallyRemembersChairmanVote(t *testing.T) {
 	view := showOfHandsTally()
 	view.Current = &poll.ManualTally{Counts: []int{8, 8, 1}, Cast: 17, Chairman: 1}
-	o := &fakeDeskActions{view: votesView(manualTallyRow()), figures: view}
-	chair, canvas := showChair(t, o, light, tablet, nil)
+	o := &fakeDeskActions{view: votesView(manualTallyRow()), manualTally: view}
+	chair, canvas := showChair(t, o, lightTheme, tablet, nil)
 	chair.openTallyForm(manualTallyRow().VoteRef)
 	fillFields(canvas, "9", "7", "1")
 	fillFields(canvas, "7", "7", "3")
-	tap(t, canvas, "common.save")
+	tapButton(t, canvas, "common.save")
 	wantCalls(t, o.calls, "figures v1 [7 7 3] of 17, chairman 1")
 }
 
 func TestCorrectionNeedsAReason(t *testing.T) {
 	view := showOfHandsTally()
 	view.Correcting, view.Current = true, &poll.ManualTally{Counts: []int{12, 3, 2}, Cast: 17, Chairman: -1}
-	o := &fakeDeskActions{view: votesView(correctedTallyRow()), figures: view}
-	chair, canvas := showChair(t, o, light, tablet, nil)
+	o := &fakeDeskActions{view: votesView(correctedTallyRow()), manualTally: view}
+	chair, canvas := showChair(t, o, lightTheme, tablet, nil)
 	chair.openVotePage(correctedTallyRow().VoteRef)
 	if chips := findAll[*widget.Chip](canvas); len(chips) != 3 {
 		t.Errorf("%d chips: nothing says that it was corrected", len(chips))
 	}
-	tap(t, canvas, "vote.figures.correct")
+	tapButton(t, canvas, "vote.figures.correct")
 	fillFields(canvas, "11", "4")
-	tap(t, canvas, "vote.figures.correct")
+	tapButton(t, canvas, "vote.figures.correct")
 	wantCalls(t, o.calls)
 	findAll[*input.TextField](canvas)[3].SetText(" Đếm lại ")
-	tap(t, canvas, "vote.figures.correct")
+	tapButton(t, canvas, "vote.figures.correct")
 	wantCalls(t, o.calls, "correct v1 [11 4 2] of 17: Đếm lại")
 }
 
 func TestRefusedTallyKeepsInput(t *testing.T) {
-	o := &fakeDeskActions{view: votesView(manualTallyRow()), figures: showOfHandsTally(), err: device.NewError("in_use")}
-	chair, canvas := showChair(t, o, light, tablet, nil)
+	o := &fakeDeskActions{view: votesView(manualTallyRow()), manualTally: showOfHandsTally(), err: device.NewError("in_use")}
+	chair, canvas := showChair(t, o, lightTheme, tablet, nil)
 	chair.openTallyForm(manualTallyRow().VoteRef)
 	fillFields(canvas, "12", "3", "2")
-	tap(t, canvas, "common.save")
+	tapButton(t, canvas, "common.save")
 	if findAll[*input.TextField](canvas)[0].Text() != "12" {
 		t.Error("what was filled in is gone")
 	}
-	o.figures = votes.ManualTallyView{} // the vote has been opened in the meantime
+	o.manualTally = votes.ManualTallyView{} // the vote has been opened in the meantime
 	chair.openTallyForm(manualTallyRow().VoteRef)
 	if chair.lastErr == nil {
 		t.Error("nothing says why there is no form")
@@ -213,23 +213,23 @@ func TestManualTallyScreenshots(t *testing.T) {
 		texts    []string
 		then     string
 	}{
-		{"figures", showOfHandsTally(), tablet, i18n.Vietnamese, light, []string{"12", "3", "2"}, ""},
-		{"figures-wrong", showOfHandsTally(), tablet, i18n.Vietnamese, light, []string{"12", "3", "5"}, "common.save"},
-		{"figures-equal-upright", showOfHandsTally(), portrait, i18n.Vietnamese, light, []string{"8", "8", "1"}, ""},
-		{"figures-paper-en-dark", paperElectionTally(), tablet, i18n.English, dark, []string{"15", "10", "9", "4", "0", "16"}, ""},
-		{"figures-confidence", paperConfidenceTally(), tablet, i18n.Vietnamese, light, []string{"16", "10", "5", "1", "0", "0", "16", "9", "4", "2"}, ""},
-		{"figures-confidence-wrong-phone", paperConfidenceTally(), fyne.NewSize(360, 1500), i18n.Vietnamese, light, []string{"16", "10", "5", "2", "0", "0", "16", "9", "4", "2"}, "common.save"},
+		{"figures", showOfHandsTally(), tablet, i18n.Vietnamese, lightTheme, []string{"12", "3", "2"}, ""},
+		{"figures-wrong", showOfHandsTally(), tablet, i18n.Vietnamese, lightTheme, []string{"12", "3", "5"}, "common.save"},
+		{"figures-equal-upright", showOfHandsTally(), portrait, i18n.Vietnamese, lightTheme, []string{"8", "8", "1"}, ""},
+		{"figures-paper-en-dark", paperElectionTally(), tablet, i18n.English, darkTheme, []string{"15", "10", "9", "4", "0", "16"}, ""},
+		{"figures-confidence", paperConfidenceTally(), tablet, i18n.Vietnamese, lightTheme, []string{"16", "10", "5", "1", "0", "0", "16", "9", "4", "2"}, ""},
+		{"figures-confidence-wrong-phone", paperConfidenceTally(), fyne.NewSize(360, 1500), i18n.Vietnamese, lightTheme, []string{"16", "10", "5", "2", "0", "0", "16", "9", "4", "2"}, "common.save"},
 		{"figures-confidence-200-en-dark", paperConfidenceTally(), tablet, i18n.English, theme.Options{Mode: theme.Dark, Scale: 2}, nil, ""},
-		{"figures-correct", again, tablet, i18n.Vietnamese, light, nil, "vote.figures.correct"},
-		{"figures-phone", showOfHandsTally(), phone, i18n.Vietnamese, light, []string{"12", "3", "2"}, ""},
-		{"figures-phone-200-en", showOfHandsTally(), phone, i18n.English, large, nil, ""},
+		{"figures-correct", again, tablet, i18n.Vietnamese, lightTheme, nil, "vote.figures.correct"},
+		{"figures-phone", showOfHandsTally(), phone, i18n.Vietnamese, lightTheme, []string{"12", "3", "2"}, ""},
+		{"figures-phone-200-en", showOfHandsTally(), phone, i18n.English, largeText, nil, ""},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-			chair, canvas := showChair(t, &fakeDeskActions{view: votesView(manualTallyRow()), figures: p.view}, o, size, nil)
+			chair, canvas := showChair(t, &fakeDeskActions{view: votesView(manualTallyRow()), manualTally: p.view}, o, size, nil)
 			chair.openTallyForm(manualTallyRow().VoteRef)
 			fillFields(canvas, p.texts...)
 			if p.then != "" {
-				tap(t, canvas, p.then)
+				tapButton(t, canvas, p.then)
 			}
 			return canvas
 		})

@@ -12,18 +12,18 @@ import (
 
 // gradeRow holds the count of each grade for one person or proposal, and their sum.
 type gradeRow struct {
-	fields []*input.TextField
-	sum    *widget.Text
+	fields  []*input.TextField
+	sumText *widget.Text
 }
 
 // createGradeFields creates the fields of a graded vote.
-func (f *tallyForm) createGradeFields(before poll.ManualTally) {
+func (f *tallyForm) createGradeFields(previous poll.ManualTally) {
 	for i := range f.view.Choices {
-		row := gradeRow{sum: widget.NewText("", widget.StyleSecondary)}
+		row := gradeRow{sumText: widget.NewText("", widget.StyleSecondary)}
 		for g, grade := range f.view.Grades {
 			n := 0
-			if i < len(before.Grades) && g < len(before.Grades[i]) {
-				n = before.Grades[i][g]
+			if i < len(previous.Grades) && g < len(previous.Grades[i]) {
+				n = previous.Grades[i][g]
 			}
 			row.fields = append(row.fields, f.newCountField(phraseText(grade.Label), n))
 		}
@@ -42,14 +42,14 @@ func (f *tallyForm) gradeObjects() (out []fyne.CanvasObject) {
 		for g, field := range f.grades[i].fields {
 			fields[g] = field
 		}
-		out = append(out, widget.Divider(), widget.Column(8, widget.Column(0, head...), widget.EqualOrStacked(theme.Gap, 150, fields...), f.grades[i].sum))
+		out = append(out, widget.Divider(), widget.Column(8, widget.Column(0, head...), widget.EqualOrStacked(theme.Gap, 150, fields...), f.grades[i].sumText))
 	}
 	return out
 }
 
 // updateGradeSums updates the sum of each person's grades.
 func (f *tallyForm) updateGradeSums() {
-	cast, ok := parseCount(f.cast)
+	cast, ok := parseCount(f.ballotsCastField)
 	if !ok || cast > poll.MaxMembers {
 		cast = 0
 	}
@@ -60,7 +60,7 @@ func (f *tallyForm) updateGradeSums() {
 				sum += n
 			}
 		}
-		row.sum.SetText(i18n.T("vote.figures.grade_sum", sum, cast))
+		row.sumText.SetText(i18n.T("vote.figures.grade_sum", sum, cast))
 	}
 }
 

@@ -27,7 +27,7 @@ type nameRow struct {
 type nameList struct {
 	rows        []nameRow
 	searchField *input.TextField
-	part        *pane.Component
+	component   *pane.Component
 	gap         float32
 	offset      int
 	buildSeq    int
@@ -36,18 +36,18 @@ type nameList struct {
 func newNameList(gap float32) *nameList { return &nameList{gap: gap} }
 
 // object returns the list with the given rows. A short list has no search field or pager.
-func (p *nameList) object(rows []nameRow) fyne.CanvasObject {
+func (l *nameList) object(rows []nameRow) fyne.CanvasObject {
 	if len(rows) <= namesPerPage {
-		p.searchField, p.offset = nil, 0
-		return widget.Column(p.gap, rowObjects(rows)...)
+		l.searchField, l.offset = nil, 0
+		return widget.Column(l.gap, rowObjects(rows)...)
 	}
-	p.rows = rows
-	if p.searchField == nil {
-		p.searchField, p.part = input.NewTextField("", i18n.T("desk.find_name")), pane.NewComponent()
-		p.searchField.OnChanged = func(string) { p.offset = 0; p.show() }
+	l.rows = rows
+	if l.searchField == nil {
+		l.searchField, l.component = input.NewTextField("", i18n.T("desk.find_name")), pane.NewComponent()
+		l.searchField.OnChanged = func(string) { l.offset = 0; l.show() }
 	}
-	p.show()
-	return widget.Column(theme.Gap, p.searchField, p.part.Object())
+	l.show()
+	return widget.Column(theme.Gap, l.searchField, l.component.Object())
 }
 
 func rowObjects(rows []nameRow) (out []fyne.CanvasObject) {
@@ -58,39 +58,39 @@ func rowObjects(rows []nameRow) (out []fyne.CanvasObject) {
 }
 
 // matches returns the rows that match the query.
-func (p *nameList) matches() []nameRow {
-	return text.FilterByName(p.rows, p.searchField.Text(), func(r nameRow) string { return r.name })
+func (l *nameList) matches() []nameRow {
+	return text.FilterByName(l.rows, l.searchField.Text(), func(r nameRow) string { return r.name })
 }
 
 // show builds the current page.
-func (p *nameList) show() {
-	found := p.matches()
-	if p.offset >= len(found) {
-		p.offset = 0
+func (l *nameList) show() {
+	found := l.matches()
+	if l.offset >= len(found) {
+		l.offset = 0
 	}
-	p.buildSeq++
-	p.part.Show(p.buildSeq, func() fyne.CanvasObject {
+	l.buildSeq++
+	l.component.Show(l.buildSeq, func() fyne.CanvasObject {
 		if len(found) == 0 {
 			return widget.NewText(i18n.T("signin.no_name"), widget.StyleSecondary)
 		}
-		to := min(p.offset+namesPerPage, len(found))
-		objects := []fyne.CanvasObject{widget.Column(p.gap, rowObjects(found[p.offset:to])...)}
+		to := min(l.offset+namesPerPage, len(found))
+		objects := []fyne.CanvasObject{widget.Column(l.gap, rowObjects(found[l.offset:to])...)}
 		if len(found) > namesPerPage {
-			objects = append([]fyne.CanvasObject{p.pager(to, len(found))}, append(objects, p.pager(to, len(found)))...)
+			objects = append([]fyne.CanvasObject{l.pager(to, len(found))}, append(objects, l.pager(to, len(found)))...)
 		}
 		return widget.Column(theme.Gap, objects...)
 	})
-	if c := pane.Canvas(p.part.Object()); c != nil {
+	if c := pane.Canvas(l.component.Object()); c != nil {
 		c.Content().Refresh() // the content below shifts
 	}
 }
 
 // pager returns the page indicator and the previous and next buttons.
-func (p *nameList) pager(to, all int) fyne.CanvasObject {
-	turn := func(from int) func() { return func() { p.offset = from; p.show() } }
-	before := widget.NewButton(i18n.T("list.before"), widget.Outlined, turn(max(0, p.offset-namesPerPage))).WithIcon(icons.ChevronLeft)
-	before.SetEnabled(p.offset > 0)
-	next := widget.NewButton(i18n.T("list.next"), widget.Outlined, turn(to)).WithIcon(icons.ChevronRight)
-	next.SetEnabled(to < all)
-	return widget.Flow(8, widget.NewText(i18n.T("list.part", i18n.Number(p.offset+1), i18n.Number(to), i18n.Number(all)), widget.StyleStrong), before, next)
+func (l *nameList) pager(endIndex, total int) fyne.CanvasObject {
+	turn := func(from int) func() { return func() { l.offset = from; l.show() } }
+	before := widget.NewButton(i18n.T("list.before"), widget.Outlined, turn(max(0, l.offset-namesPerPage))).WithIcon(icons.ChevronLeft)
+	before.SetEnabled(l.offset > 0)
+	next := widget.NewButton(i18n.T("list.next"), widget.Outlined, turn(endIndex)).WithIcon(icons.ChevronRight)
+	next.SetEnabled(endIndex < total)
+	return widget.Flow(8, widget.NewText(i18n.T("list.part", i18n.Number(l.offset+1), i18n.Number(endIndex), i18n.Number(total)), widget.StyleStrong), before, next)
 }

@@ -28,15 +28,15 @@ const workdayEndHour = 17
 const opinionExtension = 24 * time.Hour
 
 // deadlineOptions returns the deadlines to offer, including the one already set.
-func deadlineOptions(off workday.Calendar, now, set time.Time) []time.Time {
+func deadlineOptions(calendar workday.Calendar, now, current time.Time) []time.Time {
 	now = now.In(workday.Zone)
 	end := time.Date(now.Year(), now.Month(), now.Day(), workdayEndHour, 0, 0, 0, workday.Zone)
 	var out []time.Time
 	for _, n := range deadlineDays {
-		out = append(out, off.Add(end, n))
+		out = append(out, calendar.Add(end, n))
 	}
-	if !set.IsZero() && !slices.ContainsFunc(out, set.Equal) {
-		out = append([]time.Time{set.In(workday.Zone)}, out...)
+	if !current.IsZero() && !slices.ContainsFunc(out, current.Equal) {
+		out = append([]time.Time{current.In(workday.Zone)}, out...)
 	}
 	return out
 }
@@ -69,41 +69,41 @@ func (v *voteForm) deadlineSection() fyne.CanvasObject {
 	return widget.Column(4, choice, widget.NewText(i18n.T(help), widget.StyleSecondary))
 }
 
-// addressees lists the people who are asked for a written opinion. They need not be present.
-func addressees(list *nameList, r votes.VoteRow) []fyne.CanvasObject {
-	rows := make([]nameRow, len(r.Electors))
-	for i, e := range r.Electors {
+// opinionRecipients lists the people who are asked for a written opinion. They need not be present.
+func opinionRecipients(list *nameList, vote votes.VoteRow) []fyne.CanvasObject {
+	rows := make([]nameRow, len(vote.Electors))
+	for i, e := range vote.Electors {
 		rows[i] = nameRow{e.Name, func() []fyne.CanvasObject {
 			return []fyne.CanvasObject{widget.NewCard(widget.CardData{Title: e.Name, Subtitle: e.Position, Compact: true}, nil)}
 		}}
 	}
-	return []fyne.CanvasObject{widget.NewText(i18n.T("vote.ahead.to", len(r.Electors)), widget.StyleLead), list.object(rows)}
+	return []fyne.CanvasObject{widget.NewText(i18n.T("vote.ahead.to", len(vote.Electors)), widget.StyleLead), list.object(rows)}
 }
 
 // deadlineLine shows the deadline of a written opinion. It returns nil for other votes or without a deadline.
-func deadlineLine(ahead bool, end time.Time) []fyne.CanvasObject {
-	if !ahead || end.IsZero() {
+func deadlineLine(isWrittenOpinion bool, deadline time.Time) []fyne.CanvasObject {
+	if !isWrittenOpinion || deadline.IsZero() {
 		return nil
 	}
-	return []fyne.CanvasObject{widget.NewText(i18n.T("vote.ahead.until", formatDeadline(end)), widget.StyleStrong.Colored(theme.Accent))}
+	return []fyne.CanvasObject{widget.NewText(i18n.T("vote.ahead.until", formatDeadline(deadline)), widget.StyleStrong.Colored(theme.Accent))}
 }
 
 // Open shows a vote at the user's request: a written opinion to give or change, or a result.
-func (b *Ballot) Open(at agenda.VoteRef) {
-	v, ok := b.actions.Ballot(at)
-	if !ok || b.IsModal() && b.canStillVote() && b.view.VoteRef != at {
+func (b *Ballot) Open(vote agenda.VoteRef) {
+	v, ok := b.actions.Ballot(vote)
+	if !ok || b.IsModal() && b.canStillVote() && b.view.VoteRef != vote {
 		return // do not replace a ballot that is being filled in
 	}
-	if b.active {
+	if b.isShown {
 		b.stashDraft()
 	}
-	b.active, b.minimized, b.lastErr = true, false, nil
+	b.isShown, b.minimized, b.lastErr = true, false, nil
 	b.resumeDraft(v)
 	b.formSaved, b.voterList = false, newNameList(8)
 	if !v.MayVote {
 		b.step = stepSent
 	}
-	b.reminded = v.Reminded
+	b.reminderCount = v.Reminded
 	b.setView(v)
 	b.Refresh()
 }
@@ -111,13 +111,13 @@ func (b *Ballot) Open(at agenda.VoteRef) {
 // isSnoozed reports whether the user postponed a written opinion after its last reminder. It is then reachable only
 // from the agenda.
 func (b *Ballot) isSnoozed(v votes.BallotView) bool {
-	seen, ok := b.snoozed[v.VoteRef]
+	seen, ok := b.snoozedOpinions[v.VoteRef]
 	return v.IsWrittenOpinion && ok && v.Reminded <= seen
 }
 
 // snooze postpones a written opinion until the next reminder.
 func (b *Ballot) snooze() {
-	b.snoozed[b.view.VoteRef] = b.view.Reminded
+	b.snoozedOpinions[b.view.VoteRef] = b.view.Reminded
 	b.stashDraft()
 	stored, ok := b.drafts[b.view.VoteRef]
 	b.dismiss()
@@ -130,19 +130,18 @@ func (b *Ballot) snooze() {
 // opinion.
 func (b *Ballot) lacksReason() bool {
 	v := b.view
-	if !v.IsWrittenOpinion || b.remark == nil || len(b.marks) != 1 || b.marks[0] >= len(v.Choices) || !v.Choices[b.marks[0]].Remark {
+	if !v.IsWrittenOpinion || b.remarkField == nil || len(b.selection) != 1 || b.selection[0] >= len(v.Choices) || !v.Choices[b.selection[0]].Remark {
 		return false
 	}
-	return strings.TrimSpace(b.remark.Text()) == ""
+	return strings.TrimSpace(b.remarkField.Text()) == ""
 }
 
-// remarkLabel returns the label of the remark field.
 func (b *Ballot) remarkLabel() string {
 	v := b.view
-	if !v.IsWrittenOpinion || len(b.marks) != 1 || b.marks[0] >= len(v.Choices) {
+	if !v.IsWrittenOpinion || len(b.selection) != 1 || b.selection[0] >= len(v.Choices) {
 		return i18n.T("vote.remark")
 	}
-	if v.Choices[b.marks[0]].Side == poll.Against {
+	if v.Choices[b.selection[0]].Side == poll.Against {
 		return i18n.T("vote.ahead.reason")
 	}
 	return i18n.T("vote.remark_of")
@@ -167,7 +166,7 @@ func (b *Ballot) ballotsByPriority() []votes.BallotView {
 // result.
 func (b *Ballot) shouldYield() bool {
 	over := b.view.State == meeting.Announced || b.view.State == meeting.Cancelled
-	if over && b.minimized && b.updates.hasPending() && b.updates.pending != b.view.VoteRef {
+	if over && b.minimized && b.updates.hasPending() && b.updates.pendingVote != b.view.VoteRef {
 		return true // there is a newer result
 	}
 	if !over && !(b.view.IsWrittenOpinion && b.minimized) {

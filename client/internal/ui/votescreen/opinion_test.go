@@ -20,12 +20,12 @@ import (
 	"phonghop/shared/domain/workday"
 )
 
-var due = time.Date(2026, 11, 30, 17, 0, 0, 0, workday.Zone)
+var opinionDeadline = time.Date(2026, 11, 30, 17, 0, 0, 0, workday.Zone)
 
 // opinionBallot returns a request for a written opinion.
 func opinionBallot() votes.BallotView {
-	return modified(openBallot(), func(v *votes.BallotView) {
-		v.Vote, v.IsWrittenOpinion, v.Until, v.Timed, v.Remaining, v.Mode = "o1", true, due, true, 72*time.Hour, poll.NamedAfterResult
+	return modifiedCopy(openBallot(), func(v *votes.BallotView) {
+		v.Vote, v.IsWrittenOpinion, v.Until, v.Timed, v.Remaining, v.Mode = "o1", true, opinionDeadline, true, 72*time.Hour, poll.NamedAfterResult
 		v.Question, v.Choices = "Cho ý kiến dự thảo Quyết định ban hành Quy chế làm việc", nil
 		for _, o := range poll.Answers(poll.AnswersOpinion, true) {
 			v.Choices = append(v.Choices, votes.Choice{Label: o.Phrase(), Side: o.Side, Remark: o.Remark})
@@ -35,24 +35,24 @@ func opinionBallot() votes.BallotView {
 
 func sentOpinionRow() votes.VoteRow {
 	r := pollingRow()
-	r.IsWrittenOpinion, r.Until, r.Mode, r.CanCancel = true, due, poll.NamedAfterResult, true
+	r.IsWrittenOpinion, r.Until, r.Mode, r.CanCancel = true, opinionDeadline, poll.NamedAfterResult, true
 	return r
 }
 
 func TestOpinionStartsMinimized(t *testing.T) {
 	d := &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}
-	b, canvas := showBallot(t, d, light, tablet)
+	b, canvas := showBallot(t, d, lightTheme, tablet)
 	if b.IsModal() || !showsText(canvas, i18n.T("vote.ahead.asked")) {
 		t.Error("it is in the way, or not told at all")
 	}
-	tap(t, canvas, "vote.ahead.later")
+	tapButton(t, canvas, "vote.ahead.later")
 	b.Refresh()
-	if b.active {
+	if b.isShown {
 		t.Error("it comes back by itself")
 	}
 	d.views[0].Reminded = 1
 	b.Refresh()
-	if !b.active || b.IsModal() {
+	if !b.isShown || b.IsModal() {
 		t.Error("the reminder is not told in a line")
 	}
 	d.views = append(d.views, openBallot())
@@ -66,31 +66,31 @@ func TestOpinionStartsMinimized(t *testing.T) {
 func TestOpinionDraftSurvivesRestart(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d := &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}
-		_, canvas := showBallot(t, d, light, tablet)
-		tap(t, canvas, "vote.ahead.answer")
-		tap(t, canvas, "vote.option.disagree")
+		_, canvas := showBallot(t, d, lightTheme, tablet)
+		tapButton(t, canvas, "vote.ahead.answer")
+		tapButton(t, canvas, "vote.option.disagree")
 		time.Sleep(widget.PressGuardDelay)
-		b, canvas := showBallot(t, d, light, tablet) // before any remark was typed
-		tap(t, canvas, "vote.ahead.answer")
-		tap(t, canvas, "vote.option.disagree")
+		b, canvas := showBallot(t, d, lightTheme, tablet) // before any remark was typed
+		tapButton(t, canvas, "vote.ahead.answer")
+		tapButton(t, canvas, "vote.option.disagree")
 		time.Sleep(widget.PressGuardDelay)
-		b.remark.SetText("Chưa rõ nguồn vốn, đề ng")
-		b, canvas = showBallot(t, d, light, tablet)
-		tap(t, canvas, "vote.ahead.answer")
-		if b.remark == nil || b.remark.Text() != "Chưa rõ nguồn vốn, đề ng" {
+		b.remarkField.SetText("Chưa rõ nguồn vốn, đề ng")
+		b, canvas = showBallot(t, d, lightTheme, tablet)
+		tapButton(t, canvas, "vote.ahead.answer")
+		if b.remarkField == nil || b.remarkField.Text() != "Chưa rõ nguồn vốn, đề ng" {
 			t.Fatal("what was written is gone")
 		}
-		tap(t, canvas, "vote.option.disagree")
+		tapButton(t, canvas, "vote.option.disagree")
 		time.Sleep(widget.PressGuardDelay)
-		b.remark.SetText("Chưa rõ nguồn vốn, đề nghị bổ sung")
-		tap(t, canvas, "vote.send")
+		b.remarkField.SetText("Chưa rõ nguồn vốn, đề nghị bổ sung")
+		tapButton(t, canvas, "vote.send")
 		wantCalls(t, d.calls, `cast o1 [1] "Chưa rõ nguồn vốn, đề nghị bổ sung"`)
 		if len(d.Texts) != 0 {
 			t.Errorf("it was sent, and the device keeps %v", d.Texts)
 		}
-		secret := modified(opinionBallot(), func(v *votes.BallotView) { v.Mode, v.Vote = poll.Secret, "o2" })
+		secret := modifiedCopy(opinionBallot(), func(v *votes.BallotView) { v.Mode, v.Vote = poll.Secret, "o2" })
 		d.views = []votes.BallotView{secret}
-		b, _ = showBallot(t, d, light, tablet)
+		b, _ = showBallot(t, d, lightTheme, tablet)
 		b.choose([]int{1})
 		if len(d.Texts) != 0 {
 			t.Errorf("a secret choice is on the device: %v", d.Texts)
@@ -101,41 +101,41 @@ func TestOpinionDraftSurvivesRestart(t *testing.T) {
 func TestDisagreeingRequiresReason(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d := &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}
-		b, canvas := showBallot(t, d, light, tablet)
-		tap(t, canvas, "vote.ahead.answer")
-		tap(t, canvas, "vote.option.disagree")
+		b, canvas := showBallot(t, d, lightTheme, tablet)
+		tapButton(t, canvas, "vote.ahead.answer")
+		tapButton(t, canvas, "vote.option.disagree")
 		time.Sleep(widget.PressGuardDelay)
-		tap(t, canvas, "vote.send")
+		tapButton(t, canvas, "vote.send")
 		wantCalls(t, d.calls)
 		if !showsText(canvas, i18n.T("vote.ahead.words_needed")) {
 			t.Error("nothing says what lacks")
 		}
-		b.remark.SetText(" Chưa rõ nguồn vốn ")
-		tap(t, canvas, "vote.send")
+		b.remarkField.SetText(" Chưa rõ nguồn vốn ")
+		tapButton(t, canvas, "vote.send")
 		wantCalls(t, d.calls, `cast o1 [1] "Chưa rõ nguồn vốn"`)
 	})
 }
 
 func TestAgreeingNeedsNoRemark(t *testing.T) {
 	d := &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}
-	b, _ := showBallot(t, d, light, tablet)
+	b, _ := showBallot(t, d, lightTheme, tablet)
 	b.Open(opinionBallot().VoteRef)
 	b.choose([]int{0})
-	b.cast()
+	b.castBallot()
 	wantCalls(t, d.calls, `cast o1 [0] ""`)
 }
 
-func TestOpenedResultYieldsToLiveVote(t *testing.T) {
+func TestLiveVoteReplacesOpenResult(t *testing.T) {
 	past := announcedBallot(approvalResult(12, 3, 2), votes.ListUnchecked)
-	past.Vote, past.Result.Voted = "past", []votes.Voter{{Name: names[0], Choice: []poll.Phrase{statutoryChoices()[0].Label}}}
+	past.Vote, past.Result.Voted = "past", []votes.Voter{{Name: sampleNames[0], Choice: []poll.Phrase{statutoryChoices()[0].Label}}}
 	d := &fakeBallotActions{views: []votes.BallotView{past}}
-	b, canvas := showBallot(t, d, light, tablet)
+	b, canvas := showBallot(t, d, lightTheme, tablet)
 	b.Open(agenda.VoteRef{Vote: "none"})
-	if b.active {
+	if b.isShown {
 		t.Error("a vote that is not there was opened")
 	}
 	b.Open(past.VoteRef)
-	if !b.IsModal() || !showsText(canvas, names[0]) {
+	if !b.IsModal() || !showsText(canvas, sampleNames[0]) {
 		t.Error("the figures are not shown")
 	}
 	d.views = append(d.views, openBallot())
@@ -151,22 +151,22 @@ func TestOpenedResultYieldsToLiveVote(t *testing.T) {
 
 func TestSendOpinionRequestAndExtendByADay(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		before := voteRow(func(r *votes.VoteRow) { r.IsWrittenOpinion, r.Until, r.CanOpen = true, due, true })
+		before := voteRow(func(r *votes.VoteRow) { r.IsWrittenOpinion, r.Until, r.CanOpen = true, opinionDeadline, true })
 		o := &fakeDeskActions{view: votesView(before)}
-		c, canvas := showChair(t, o, light, tablet, nil)
+		c, canvas := showChair(t, o, lightTheme, tablet, nil)
 		c.openVotePage(before.VoteRef)
 		if showsText(canvas, i18n.T("vote.chair.tap_absent")) {
 			t.Error("it asks who is there")
 		}
 		time.Sleep(widget.PressGuardDelay)
-		tap(t, canvas, "vote.ahead.send")
+		tapButton(t, canvas, "vote.ahead.send")
 		o.view = votesView(sentOpinionRow())
 		c.Refresh()
 		c.stack.Refresh()
-		tap(t, canvas, "vote.ahead.extend")
-		tap(t, canvas, "vote.ahead.close")
+		tapButton(t, canvas, "vote.ahead.extend")
+		tapButton(t, canvas, "vote.ahead.close")
 		time.Sleep(widget.PressGuardDelay)
-		tap(t, canvas, "vote.ahead.close")
+		tapButton(t, canvas, "vote.ahead.close")
 		wantCalls(t, o.calls, "open v1", "extend v1 24h0m0s", "close v1")
 	})
 }
@@ -180,7 +180,7 @@ func TestDeadlinesAreEndsOfWorkingDays(t *testing.T) {
 	if want := time.Date(2027, 1, 4, 17, 0, 0, 0, workday.Zone); !all[1].Equal(want) {
 		t.Errorf("after a holiday and a weekend: %s", all[1])
 	}
-	if with := deadlineOptions(nil, now, due); len(with) != len(all)+1 || !with[0].Equal(due) {
+	if with := deadlineOptions(nil, now, opinionDeadline); len(with) != len(all)+1 || !with[0].Equal(opinionDeadline) {
 		t.Errorf("the one that was set is gone: %v", with)
 	}
 	if with := deadlineOptions(nil, now, all[3]); !slices.Equal(with, all) {
@@ -188,20 +188,20 @@ func TestDeadlinesAreEndsOfWorkingDays(t *testing.T) {
 	}
 }
 
-func TestDeskPreparesAnOpinion(t *testing.T) {
+func TestDeskPreparesOpinionRequest(t *testing.T) {
 	o := &fakeDeskActions{view: votesView()}
 	o.view.Now = time.Date(2026, 11, 25, 9, 0, 0, 0, workday.Zone)
-	_, canvas := showDesk(t, o, light, tablet)
-	tap(t, canvas, "vote.desk.add")
+	_, canvas := showDesk(t, o, lightTheme, tablet)
+	tapButton(t, canvas, "vote.desk.add")
 	findAll[*input.TextField](canvas)[0].SetText("Cho ý kiến")
-	pick(t, canvas, "vote.template.resolution", "vote.template.opinion")
+	pickFromList(t, canvas, "vote.template.resolution", "vote.template.opinion")
 	if showsText(canvas, i18n.T("vote.desk.mode")) || showsText(canvas, i18n.T("vote.desk.limit")) {
 		t.Error("it asks for what an opinion does not have")
 	}
-	tap(t, canvas, "common.save")
+	tapButton(t, canvas, "common.save")
 	wantCalls(t, o.calls, `prepare i2  opinion after "Cho ý kiến" [] 0 0`)
-	if !o.until.Equal(due) {
-		t.Errorf("due %s", o.until)
+	if !o.savedDeadline.Equal(opinionDeadline) {
+		t.Errorf("due %s", o.savedDeadline)
 	}
 }
 
@@ -214,10 +214,10 @@ func TestOpinionScreenshots(t *testing.T) {
 		options  theme.Options
 		then     func(*Ballot)
 	}{
-		{"opinion-line", tablet, i18n.Vietnamese, light, nil},
-		{"opinion-phone", phone, i18n.Vietnamese, light, func(b *Ballot) { b.Open(opinionBallot().VoteRef) }},
-		{"opinion-reason", tablet, i18n.Vietnamese, light, func(b *Ballot) { b.Open(opinionBallot().VoteRef); b.choose([]int{1}) }},
-		{"opinion-other-en-dark", tablet, i18n.English, dark, func(b *Ballot) { b.Open(opinionBallot().VoteRef); b.choose([]int{2}) }},
+		{"opinion-line", tablet, i18n.Vietnamese, lightTheme, nil},
+		{"opinion-phone", phone, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.Open(opinionBallot().VoteRef) }},
+		{"opinion-reason", tablet, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.Open(opinionBallot().VoteRef); b.choose([]int{1}) }},
+		{"opinion-other-en-dark", tablet, i18n.English, darkTheme, func(b *Ballot) { b.Open(opinionBallot().VoteRef); b.choose([]int{2}) }},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			b, canvas := showBallot(t, &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}, o, size)
@@ -228,14 +228,14 @@ func TestOpinionScreenshots(t *testing.T) {
 		})
 	}
 	t.Run("opinion-sent-out", func(t *testing.T) {
-		c, canvas := showChair(t, &fakeDeskActions{view: votesView(sentOpinionRow())}, light, tablet, nil)
+		c, canvas := showChair(t, &fakeDeskActions{view: votesView(sentOpinionRow())}, lightTheme, tablet, nil)
 		c.openVotePage(sentOpinionRow().VoteRef)
 		uitest.AssertSnapshot(t, "opinion-sent-out", canvas, nil)
 	})
 	t.Run("opinion-form", func(t *testing.T) {
 		o := &fakeDeskActions{view: votesView()}
 		o.view.Now = time.Date(2026, 11, 25, 9, 0, 0, 0, workday.Zone)
-		d, canvas := showDesk(t, o, light, tablet)
+		d, canvas := showDesk(t, o, lightTheme, tablet)
 		d.openForm("", votes.VoteForm{Question: opinionBallot().Question, Template: meeting.TemplateOpinion, Mode: poll.NamedAfterResult})
 		canvas.Unfocus()
 		uitest.AssertSnapshot(t, "opinion-form", canvas, nil)

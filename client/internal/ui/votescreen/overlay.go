@@ -50,7 +50,7 @@ type overlayPage struct {
 const focusRingMargin = 5
 
 // show displays a page; nil empties the overlay.
-func (l *overlay) show(p *overlayPage, small bool) {
+func (l *overlay) show(p *overlayPage, minimized bool) {
 	if p == nil {
 		if l.content == nil {
 			return // avoid a needless repaint
@@ -64,12 +64,11 @@ func (l *overlay) show(p *overlayPage, small bool) {
 	if p.footer != nil {
 		l.footer.Objects = []fyne.CanvasObject{p.footer}
 	}
-	l.content, l.width, l.minimized = widget.Inset(focusRingMargin, focusRingMargin, p.content), p.width, small
+	l.content, l.width, l.minimized = widget.Inset(focusRingMargin, focusRingMargin, p.content), p.width, minimized
 	l.scroll.SetColumn(l.content)
 	l.Refresh()
 }
 
-// CreateRenderer implements fyne.Widget.
 func (l *overlay) CreateRenderer() fyne.WidgetRenderer { return &overlayRenderer{l} }
 
 type overlayRenderer struct{ *overlay }
@@ -155,16 +154,12 @@ func newScrim() *scrim {
 // Tapped implements fyne.Tappable. A tap outside the panel does nothing.
 func (*scrim) Tapped(*fyne.PointEvent) {}
 
-// Scrolled implements fyne.Scrollable.
 func (*scrim) Scrolled(*fyne.ScrollEvent) {}
 
-// Dragged implements fyne.Draggable.
 func (*scrim) Dragged(*fyne.DragEvent) {}
 
-// DragEnd implements fyne.Draggable.
 func (*scrim) DragEnd() {}
 
-// CreateRenderer implements fyne.Widget.
 func (v *scrim) CreateRenderer() fyne.WidgetRenderer {
 	return &scrimRenderer{v.background, fynewidget.NewSimpleRenderer(v.background)}
 }

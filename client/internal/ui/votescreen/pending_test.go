@@ -15,10 +15,10 @@ func TestPendingStepIgnoresSecondPress(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			r.Pending = true
 			o := &fakeDeskActions{view: votesView(r)}
-			c, canvas := showChair(t, o, light, tablet, nil)
+			c, canvas := showChair(t, o, lightTheme, tablet, nil)
 			c.openVotePage(r.VoteRef)
 			time.Sleep(widget.PressGuardDelay)
-			tap(t, canvas, "chair.under_way")
+			tapButton(t, canvas, "chair.under_way")
 			wantCalls(t, o.calls)
 			if canvas.Overlays().Top() != nil {
 				t.Errorf("%s: it asks", name)

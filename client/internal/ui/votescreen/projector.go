@@ -17,43 +17,43 @@ import (
 )
 
 // ProjectorView shows a vote on the projector: first the question, then the time and turnout, and the result once it
-// is announced. The content is as large as fits; what still overflows is paged as turn increases.
-func ProjectorView(v votes.ProjectedVote, turn int) fyne.CanvasObject {
-	return FitToProjector(turn, projectorSizes, func(size int) fyne.CanvasObject {
-		return widget.Inset(40, 12, widget.Column(20-4*float32(size), projectorContent(v, size, turn)...))
+// is announced. The content is as large as fits; what still overflows is paged as slideIndex increases.
+func ProjectorView(v votes.ProjectedVote, slideIndex int) fyne.CanvasObject {
+	return FitToProjector(slideIndex, projectorSizeCount, func(size int) fyne.CanvasObject {
+		return widget.Inset(40, 12, widget.Column(20-4*float32(size), projectorContent(v, size, slideIndex)...))
 	})
 }
 
-// Paginate splits all into pages of about equal length, at most limit each, and returns the page for turn (wrapping
-// around) and its start index.
-func Paginate[T any](all []T, limit, turn int) (part []T, from int) {
-	parts := max((len(all)+limit-1)/limit, 1)
-	n := turn % parts
-	from = n * len(all) / parts
-	return all[from : (n+1)*len(all)/parts], from
+// Paginate splits items into pages of about equal length, at most maxPerPage each, and returns the page for slideIndex
+// (wrapping around) and its start index.
+func Paginate[T any](items []T, maxPerPage, slideIndex int) (page []T, startIndex int) {
+	parts := max((len(items)+maxPerPage-1)/maxPerPage, 1)
+	n := slideIndex % parts
+	startIndex = n * len(items) / parts
+	return items[startIndex : (n+1)*len(items)/parts], startIndex
 }
 
 // PageIndicator returns a label for the visible range of a list, or nil if the whole list is shown.
-func PageIndicator(from, shown, all int) []fyne.CanvasObject {
-	if shown == all {
+func PageIndicator(startIndex, shownCount, total int) []fyne.CanvasObject {
+	if shownCount == total {
 		return nil
 	}
-	return []fyne.CanvasObject{widget.NewText(i18n.T("vote.wall_part", from+1, from+shown, all), widget.StyleLead.Colored(theme.Accent))}
+	return []fyne.CanvasObject{widget.NewText(i18n.T("vote.wall_part", startIndex+1, startIndex+shownCount, total), widget.StyleLead.Colored(theme.Accent))}
 }
 
-// projectorSizes is the number of content sizes; size 0 is the largest.
-const projectorSizes = 4
+// projectorSizeCount is the number of content sizes; size 0 is the largest.
+const projectorSizeCount = 4
 
 // questionStyle returns the text style of a question for a content size.
-func questionStyle(question string, size int) widget.Style {
-	styles := []widget.Style{widget.StyleFigure, widget.StyleTitle, widget.StyleHeading, widget.StyleLead, widget.StyleBody}
+func questionStyle(question string, sizeIndex int) widget.Style {
+	styles := []widget.Style{widget.StyleLargeNumber, widget.StyleTitle, widget.StyleHeading, widget.StyleLead, widget.StyleBody}
 	if len([]rune(question)) > 70 {
-		size++
+		sizeIndex++
 	}
-	return styles[min(size, len(styles)-1)]
+	return styles[min(sizeIndex, len(styles)-1)]
 }
 
-func projectorContent(v votes.ProjectedVote, size, turn int) []fyne.CanvasObject {
+func projectorContent(v votes.ProjectedVote, sizeIndex, slideIndex int) []fyne.CanvasObject {
 	title := i18n.T("vote.question_posed")
 	switch {
 	case v.Result != nil:
@@ -62,15 +62,15 @@ func projectorContent(v votes.ProjectedVote, size, turn int) []fyne.CanvasObject
 		title = i18n.T("vote.title")
 	}
 	chips := []fyne.CanvasObject{widget.NewText(title, widget.StyleHeading.Colored(theme.Accent)), modeChip(v.Mode)}
-	objects := []fyne.CanvasObject{widget.Flow(14, chips...), widget.NewText(v.Question, questionStyle(v.Question, size))}
+	objects := []fyne.CanvasObject{widget.Flow(14, chips...), widget.NewText(v.Question, questionStyle(v.Question, sizeIndex))}
 	switch {
 	case v.Result != nil:
-		objects = append(objects, projectorResult(*v.Result, size, turn)...)
+		objects = append(objects, projectorResult(*v.Result, sizeIndex, slideIndex)...)
 		if v.Result.Digest != "" {
 			objects = append(objects, widget.NewText(i18n.T("vote.digest", shortDigest(v.Result.Digest)), widget.StyleSecondary.Colored(theme.Secondary)))
 		}
 	case v.State == meeting.Posed:
-		objects = append(objects, projectorChoices(v, turn)...)
+		objects = append(objects, projectorChoices(v, slideIndex)...)
 	case v.State == meeting.Polling:
 		objects = append(objects, projectorTurnout(v)...)
 	case v.State == meeting.PollClosed && v.Mode == poll.Secret:
@@ -89,12 +89,12 @@ const (
 )
 
 // projectorResult builds a result. Many options are paged, with the winners first and then by vote count.
-func projectorResult(r votes.VoteResult, size, turn int) []fyne.CanvasObject {
-	limit, big := maxProjectorOptions, size < 2
-	if len(r.Grades) > 0 {
+func projectorResult(result votes.VoteResult, sizeIndex, slideIndex int) []fyne.CanvasObject {
+	limit, big := maxProjectorOptions, sizeIndex < 2
+	if len(result.Grades) > 0 {
 		limit = maxProjectorGradedOptions
 	}
-	all := slices.Clone(r.Outcomes)
+	all := slices.Clone(result.Outcomes)
 	if len(all) > limit {
 		slices.SortStableFunc(all, func(a, b votes.Outcome) int {
 			if a.Won != b.Won {
@@ -103,16 +103,16 @@ func projectorResult(r votes.VoteResult, size, turn int) []fyne.CanvasObject {
 			return b.Count - a.Count
 		})
 	}
-	part, from := Paginate(all, limit, turn)
-	r.Outcomes = part
-	return append(PageIndicator(from, len(part), len(all)), resultObjects(r, big, true)...)
+	part, from := Paginate(all, limit, slideIndex)
+	result.Outcomes = part
+	return append(PageIndicator(from, len(part), len(all)), resultObjects(result, big, true)...)
 }
 
 // projectorChoices shows the choices and the required majority.
-func projectorChoices(v votes.ProjectedVote, turn int) []fyne.CanvasObject {
+func projectorChoices(v votes.ProjectedVote, slideIndex int) []fyne.CanvasObject {
 	out := []fyne.CanvasObject{widget.NewText(phraseText(v.Threshold), widget.StyleHeading.Colored(theme.Secondary))}
 	var lines []fyne.CanvasObject
-	part, from := Paginate(v.Choices, maxProjectorChoices, turn)
+	part, from := Paginate(v.Choices, maxProjectorChoices, slideIndex)
 	for _, c := range part {
 		tone := toneOf(c.Side)
 		strong, _ := tone.Colors()
@@ -130,19 +130,19 @@ func projectorTurnout(v votes.ProjectedVote) []fyne.CanvasObject {
 		figures = append(figures, statPanel(i18n.Duration(v.Remaining), i18n.T("vote.time_left"), color, icons.Clock))
 	}
 	figures = append(figures, statPanel(strconv.Itoa(v.Turnout)+" / "+strconv.Itoa(v.Voters), i18n.T("vote.have_voted"), theme.Accent, icons.Vote))
-	bar := chart.NewResultBar(40, chart.Segment{Count: v.Turnout, Tone: widget.TonePlain}, chart.Segment{Count: max(v.Voters-v.Turnout, 0), Empty: true})
+	bar := chart.NewResultBar(40, chart.Segment{Count: v.Turnout, Tone: widget.TonePlain}, chart.Segment{Count: max(v.Voters-v.Turnout, 0), IsNonVoters: true})
 	return []fyne.CanvasObject{widget.EqualOrStacked(24, 300, figures...), bar, widget.NewText(phraseText(v.Threshold), widget.StyleHeading.Colored(theme.Secondary))}
 }
 
-func statPanel(number, word string, color fyne.ThemeColorName, icon icons.Name) fyne.CanvasObject {
-	return widget.NewPanel(widget.Column(4, widget.Row(16, 1, widget.NewIcon(icon, color, 44), widget.NewText(number, widget.StyleFigure.Colored(color))),
-		widget.NewText(word, widget.StyleHeading.Colored(theme.Secondary))))
+func statPanel(number, label string, color fyne.ThemeColorName, icon icons.Name) fyne.CanvasObject {
+	return widget.NewPanel(widget.Column(4, widget.Row(16, 1, widget.NewIcon(icon, color, 44), widget.NewText(number, widget.StyleLargeNumber.Colored(color))),
+		widget.NewText(label, widget.StyleHeading.Colored(theme.Secondary))))
 }
 
 // shortDigest shortens a digest so that it can be compared by eye.
-func shortDigest(d string) string {
-	if len(d) < 8 {
-		return d
+func shortDigest(digest string) string {
+	if len(digest) < 8 {
+		return digest
 	}
-	return d[:4] + "-" + d[4:8]
+	return digest[:4] + "-" + digest[4:8]
 }

@@ -14,12 +14,12 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// wordsOnProjector returns all words that the projector shows over the given number of turns.
-func wordsOnProjector(t *testing.T, v votes.ProjectedVote, turns int) map[string]bool {
+// wordsOnProjector returns all words that the projector shows over the given number of slides.
+func wordsOnProjector(t *testing.T, v votes.ProjectedVote, slideCount int) map[string]bool {
 	t.Helper()
-	uitest.App(light)
+	uitest.App(lightTheme)
 	seen := map[string]bool{}
-	for turn := range turns {
+	for turn := range slideCount {
 		w := test.NewTempWindow(t, ProjectorView(v, turn))
 		w.SetPadded(false)
 		w.Resize(fyne.NewSize(1138, 560))
@@ -63,9 +63,9 @@ func TestProjectorShowsAllContent(t *testing.T) {
 		want  string
 		n     int
 	}{
-		"15 elected":         {votes.ProjectedVote{Question: question, Mode: poll.Secret, State: meeting.Announced, Result: result(elected)}, 2, "Người%02d", 15},
-		"40 options":         {votes.ProjectedVote{Question: question, Mode: poll.Secret, State: meeting.Announced, Result: result(many)}, 5, "Dòng%02d", 40},
-		"30 choices":         {votes.ProjectedVote{Question: question, Mode: poll.Secret, State: meeting.Posed, Choices: choices}, 3, "Chọn%02d", 30},
+		"15 elected":         {votes.ProjectedVote{Question: sampleQuestion, Mode: poll.Secret, State: meeting.Announced, Result: result(elected)}, 2, "Người%02d", 15},
+		"40 options":         {votes.ProjectedVote{Question: sampleQuestion, Mode: poll.Secret, State: meeting.Announced, Result: result(many)}, 5, "Dòng%02d", 40},
+		"30 choices":         {votes.ProjectedVote{Question: sampleQuestion, Mode: poll.Secret, State: meeting.Posed, Choices: choices}, 3, "Chọn%02d", 30},
 		"a very long motion": {votes.ProjectedVote{Question: strings.Join(long, " "), Mode: poll.NamedLive, State: meeting.Posed, Choices: statutoryChoices()}, 6, "chữ%03d", 300},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -23,4 +23,4 @@ func NewSaver(fyne.Window) Saver {
 }
 
 // NewPrintSaver is the same as NewSaver, because the browser offers to open a download itself.
-func NewPrintSaver(on fyne.Window) Saver { return NewSaver(on) }
+func NewPrintSaver(window fyne.Window) Saver { return NewSaver(window) }

@@ -11,13 +11,13 @@ import (
 )
 
 // NewSaver returns a Saver that asks for the location in Fyne's file dialog.
-func NewSaver(on fyne.Window) Saver { return newDialogSaver(on, func(fyne.URI) {}) }
+func NewSaver(window fyne.Window) Saver { return newDialogSaver(window, func(fyne.URI) {}) }
 
 // NewPrintSaver is like NewSaver, for documents to be printed: on a desktop it also opens the saved file in the system
 // viewer.
-func NewPrintSaver(on fyne.Window) Saver { return newDialogSaver(on, openInViewer) }
+func NewPrintSaver(window fyne.Window) Saver { return newDialogSaver(window, openInViewer) }
 
-func newDialogSaver(on fyne.Window, then func(fyne.URI)) Saver {
+func newDialogSaver(window fyne.Window, onSaved func(fyne.URI)) Saver {
 	return func(name string, data []byte, done func(error)) {
 		save := dialog.NewFileSave(func(w fyne.URIWriteCloser, err error) {
 			if err != nil {
@@ -27,22 +27,22 @@ func newDialogSaver(on fyne.Window, then func(fyne.URI)) Saver {
 			if w == nil {
 				return // cancelled
 			}
-			done(writeAndClose(w, data, then))
-		}, on)
+			done(writeAndClose(w, data, onSaved))
+		}, window)
 		save.SetFileName(name)
-		save.Resize(on.Canvas().Size())
+		save.Resize(window.Canvas().Size())
 		save.Show()
 	}
 }
 
-// writeAndClose writes a file and calls then if that succeeded.
-func writeAndClose(w fyne.URIWriteCloser, data []byte, then func(fyne.URI)) error {
+// writeAndClose writes a file and calls onSaved if that succeeded.
+func writeAndClose(w fyne.URIWriteCloser, data []byte, onSaved func(fyne.URI)) error {
 	_, err := w.Write(data)
 	if closed := w.Close(); err == nil {
 		err = closed
 	}
 	if err == nil {
-		then(w.URI())
+		onSaved(w.URI())
 	}
 	return err
 }

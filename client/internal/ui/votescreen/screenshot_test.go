@@ -20,19 +20,19 @@ import (
 )
 
 var (
-	tablet   = fyne.NewSize(1280, 800)
-	portrait = fyne.NewSize(800, 1280)
-	phone    = fyne.NewSize(360, 780)
-	light    = theme.Options{Mode: theme.Light}
-	dark     = theme.Options{Mode: theme.Dark}
-	large    = theme.Options{Mode: theme.Light, Scale: 2}
+	tablet     = fyne.NewSize(1280, 800)
+	portrait   = fyne.NewSize(800, 1280)
+	phone      = fyne.NewSize(360, 780)
+	lightTheme = theme.Options{Mode: theme.Light}
+	darkTheme  = theme.Options{Mode: theme.Dark}
+	largeText  = theme.Options{Mode: theme.Light, Scale: 2}
 )
 
 // showBallot shows a ballot over a page of text.
-func showBallot(t *testing.T, d *fakeBallotActions, o theme.Options, size fyne.Size) (*Ballot, fyne.Canvas) {
+func showBallot(t *testing.T, actions *fakeBallotActions, o theme.Options, size fyne.Size) (*Ballot, fyne.Canvas) {
 	t.Helper()
 	uitest.App(o)
-	b := NewBallot(d, d)
+	b := NewBallot(actions, actions)
 	page := widget.Inset(24, 24, widget.NewText(strings.Repeat("Trang tài liệu đang đọc. ", 60), widget.StyleBody))
 	w := test.NewTempWindow(t, container.NewStack(container.NewClip(page), b.Object()))
 	w.SetPadded(false)
@@ -45,7 +45,7 @@ func showBallot(t *testing.T, d *fakeBallotActions, o theme.Options, size fyne.S
 func TestBallotScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	one := func(v votes.BallotView) *fakeBallotActions { return &fakeBallotActions{views: []votes.BallotView{v}} }
-	change := func(f func(*votes.BallotView)) *fakeBallotActions { return one(modified(openBallot(), f)) }
+	change := func(f func(*votes.BallotView)) *fakeBallotActions { return one(modifiedCopy(openBallot(), f)) }
 	for _, p := range []struct {
 		name     string
 		device   *fakeBallotActions
@@ -54,32 +54,32 @@ func TestBallotScreenshots(t *testing.T) {
 		options  theme.Options
 		then     func(*Ballot)
 	}{
-		{"open", one(openBallot()), tablet, i18n.Vietnamese, light, nil},
-		{"open-en-dark", one(openBallot()), tablet, i18n.English, dark, nil},
-		{"open-upright", one(openBallot()), portrait, i18n.Vietnamese, light, nil},
-		{"open-phone", one(openBallot()), phone, i18n.Vietnamese, light, nil},
-		{"open-200", one(openBallot()), tablet, i18n.Vietnamese, large, nil},
-		{"open-phone-200-en", one(openBallot()), phone, i18n.English, large, nil},
-		{"secret-reminded", change(func(v *votes.BallotView) { v.Mode, v.Reminded = poll.Secret, 1 }), tablet, i18n.Vietnamese, light, nil},
-		{"confirm", one(openBallot()), tablet, i18n.Vietnamese, light, func(b *Ballot) { b.choose([]int{0}) }},
-		{"confirm-secret-phone", change(func(v *votes.BallotView) { v.Mode = poll.Secret }), phone, i18n.Vietnamese, light, func(b *Ballot) { b.choose([]int{1}) }},
-		{"confirm-remark-en", change(func(v *votes.BallotView) { v.Remarks = true }), tablet, i18n.English, light, func(b *Ballot) { b.choose([]int{2}) }},
-		{"counted", one(votedBallot(votes.BallotSending, poll.NamedLive)), tablet, i18n.Vietnamese, light, switchToView(votedBallot(votes.BallotCounted, poll.NamedLive))},
-		{"counted-secret-phone-en", one(votedBallot(votes.BallotSending, poll.Secret)), phone, i18n.English, light, switchToView(votedBallot(votes.BallotCounted, poll.Secret))},
-		{"counted-200", one(votedBallot(votes.BallotSending, poll.NamedLive)), tablet, i18n.Vietnamese, large, switchToView(votedBallot(votes.BallotCounted, poll.NamedLive))},
-		{"waiting", one(modified(votedBallot(votes.BallotWaiting, poll.NamedLive), func(v *votes.BallotView) { v.Status.ConnState = session.Offline })), tablet, i18n.Vietnamese, light, nil},
-		{"waiting-phone-200", one(modified(votedBallot(votes.BallotWaiting, poll.Secret), func(v *votes.BallotView) { v.Status.ConnState = session.Offline })), phone, i18n.Vietnamese, large, nil},
-		{"late", one(votedBallot(votes.BallotSending, poll.NamedLive)), tablet, i18n.Vietnamese, light, switchToView(modified(votedBallot(votes.BallotLate, poll.NamedLive), func(v *votes.BallotView) { v.State, v.MayChange = meeting.PollClosed, false }))},
-		{"away-en", one(openBallot()), tablet, i18n.English, light, switchToView(modified(votedBallot(votes.BallotOnOtherDevice, poll.Secret), func(v *votes.BallotView) { v.Mine = nil }))},
-		{"ended", one(openBallot()), tablet, i18n.Vietnamese, light, switchToView(modified(openBallot(), func(v *votes.BallotView) { v.State, v.MayVote = meeting.PollClosed, false }))},
-		{"election", one(electionBallot()), tablet, i18n.Vietnamese, light, func(b *Ballot) { b.toggle(0); b.toggle(2) }},
-		{"election-phone-200", one(electionBallot()), phone, i18n.Vietnamese, large, nil},
-		{"confidence", one(confidenceBallot()), portrait, i18n.Vietnamese, light, nil},
-		{"confidence-phone-en", one(confidenceBallot()), phone, i18n.English, light, nil},
-		{"line", one(openBallot()), tablet, i18n.Vietnamese, light, (*Ballot).minimize},
-		{"line-phone-200", one(openBallot()), phone, i18n.Vietnamese, large, (*Ballot).minimize},
-		{"result-secret", one(openBallot()), tablet, i18n.Vietnamese, light, switchToView(announcedBallot(approvalResult(12, 3, 2), votes.ListFound))},
-		{"result-phone-en", one(openBallot()), phone, i18n.English, light, switchToView(announcedBallot(approvalResult(9, 6, 2), votes.ListMissing))},
+		{"open", one(openBallot()), tablet, i18n.Vietnamese, lightTheme, nil},
+		{"open-en-dark", one(openBallot()), tablet, i18n.English, darkTheme, nil},
+		{"open-upright", one(openBallot()), portrait, i18n.Vietnamese, lightTheme, nil},
+		{"open-phone", one(openBallot()), phone, i18n.Vietnamese, lightTheme, nil},
+		{"open-200", one(openBallot()), tablet, i18n.Vietnamese, largeText, nil},
+		{"open-phone-200-en", one(openBallot()), phone, i18n.English, largeText, nil},
+		{"secret-reminded", change(func(v *votes.BallotView) { v.Mode, v.Reminded = poll.Secret, 1 }), tablet, i18n.Vietnamese, lightTheme, nil},
+		{"confirm", one(openBallot()), tablet, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.choose([]int{0}) }},
+		{"confirm-secret-phone", change(func(v *votes.BallotView) { v.Mode = poll.Secret }), phone, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.choose([]int{1}) }},
+		{"confirm-remark-en", change(func(v *votes.BallotView) { v.Remarks = true }), tablet, i18n.English, lightTheme, func(b *Ballot) { b.choose([]int{2}) }},
+		{"counted", one(votedBallot(votes.BallotSending, poll.NamedLive)), tablet, i18n.Vietnamese, lightTheme, switchToView(votedBallot(votes.BallotCounted, poll.NamedLive))},
+		{"counted-secret-phone-en", one(votedBallot(votes.BallotSending, poll.Secret)), phone, i18n.English, lightTheme, switchToView(votedBallot(votes.BallotCounted, poll.Secret))},
+		{"counted-200", one(votedBallot(votes.BallotSending, poll.NamedLive)), tablet, i18n.Vietnamese, largeText, switchToView(votedBallot(votes.BallotCounted, poll.NamedLive))},
+		{"waiting", one(modifiedCopy(votedBallot(votes.BallotWaiting, poll.NamedLive), func(v *votes.BallotView) { v.Status.ConnState = session.Offline })), tablet, i18n.Vietnamese, lightTheme, nil},
+		{"waiting-phone-200", one(modifiedCopy(votedBallot(votes.BallotWaiting, poll.Secret), func(v *votes.BallotView) { v.Status.ConnState = session.Offline })), phone, i18n.Vietnamese, largeText, nil},
+		{"late", one(votedBallot(votes.BallotSending, poll.NamedLive)), tablet, i18n.Vietnamese, lightTheme, switchToView(modifiedCopy(votedBallot(votes.BallotLate, poll.NamedLive), func(v *votes.BallotView) { v.State, v.MayChange = meeting.PollClosed, false }))},
+		{"away-en", one(openBallot()), tablet, i18n.English, lightTheme, switchToView(modifiedCopy(votedBallot(votes.BallotOnOtherDevice, poll.Secret), func(v *votes.BallotView) { v.Mine = nil }))},
+		{"ended", one(openBallot()), tablet, i18n.Vietnamese, lightTheme, switchToView(modifiedCopy(openBallot(), func(v *votes.BallotView) { v.State, v.MayVote = meeting.PollClosed, false }))},
+		{"election", one(electionBallot()), tablet, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.toggle(0); b.toggle(2) }},
+		{"election-phone-200", one(electionBallot()), phone, i18n.Vietnamese, largeText, nil},
+		{"confidence", one(confidenceBallot()), portrait, i18n.Vietnamese, lightTheme, nil},
+		{"confidence-phone-en", one(confidenceBallot()), phone, i18n.English, lightTheme, nil},
+		{"line", one(openBallot()), tablet, i18n.Vietnamese, lightTheme, (*Ballot).minimize},
+		{"line-phone-200", one(openBallot()), phone, i18n.Vietnamese, largeText, (*Ballot).minimize},
+		{"result-secret", one(openBallot()), tablet, i18n.Vietnamese, lightTheme, switchToView(announcedBallot(approvalResult(12, 3, 2), votes.ListFound))},
+		{"result-phone-en", one(openBallot()), phone, i18n.English, lightTheme, switchToView(announcedBallot(approvalResult(9, 6, 2), votes.ListMissing))},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			d := *p.device
@@ -93,7 +93,7 @@ func TestBallotScreenshots(t *testing.T) {
 }
 
 func announcedBallot(r *votes.VoteResult, check votes.ListCheck) votes.BallotView {
-	return modified(votedBallot(votes.BallotCounted, poll.Secret), func(v *votes.BallotView) { v.State, v.Result, v.Check = meeting.Announced, r, check })
+	return modifiedCopy(votedBallot(votes.BallotCounted, poll.Secret), func(v *votes.BallotView) { v.State, v.Result, v.Check = meeting.Announced, r, check })
 }
 
 // switchToView returns a function that replaces the vote's view and refreshes the ballot.
@@ -108,7 +108,7 @@ func TestProjectorScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	hall := fyne.NewSize(1920, 1080)
 	shown := func(f func(*votes.ProjectedVote)) votes.ProjectedVote {
-		v := votes.ProjectedVote{Question: question, Mode: poll.NamedLive, State: meeting.Polling, Choices: statutoryChoices(), Threshold: committeePoll(poll.NamedLive).Requirement(testRoll(19, 2)),
+		v := votes.ProjectedVote{Question: sampleQuestion, Mode: poll.NamedLive, State: meeting.Polling, Choices: statutoryChoices(), Threshold: committeePoll(poll.NamedLive).Requirement(testRoll(19, 2)),
 			Timed: true, Remaining: 85 * time.Second, Turnout: 14, Voters: 19}
 		f(&v)
 		return v

@@ -9,8 +9,8 @@ import (
 // voteUpdates tracks the latest outcome of the votes shown to the user. Only one is pending at a time: older results
 // are on the agenda and never reappear by themselves.
 type voteUpdates struct {
-	pending agenda.VoteRef
-	tracked map[agenda.VoteRef]trackedVote
+	pendingVote agenda.VoteRef
+	tracked     map[agenda.VoteRef]trackedVote
 }
 
 // trackedVote holds the order in which a vote was first shown, and its last known state.
@@ -20,39 +20,39 @@ type trackedVote struct {
 	check votes.ListCheck
 }
 
-func (n *voteUpdates) hasPending() bool { return n.pending != agenda.VoteRef{} }
+func (u *voteUpdates) hasPending() bool { return u.pendingVote != agenda.VoteRef{} }
 
 // track starts tracking a vote when it is first shown.
-func (n *voteUpdates) track(v votes.BallotView) {
-	if n.tracked == nil {
-		n.tracked = map[agenda.VoteRef]trackedVote{}
+func (u *voteUpdates) track(v votes.BallotView) {
+	if u.tracked == nil {
+		u.tracked = map[agenda.VoteRef]trackedVote{}
 	}
-	if _, ok := n.tracked[v.VoteRef]; !ok {
-		n.tracked[v.VoteRef] = trackedVote{len(n.tracked), v.State, v.Check}
+	if _, ok := u.tracked[v.VoteRef]; !ok {
+		u.tracked[v.VoteRef] = trackedVote{len(u.tracked), v.State, v.Check}
 	}
 }
 
 // update detects what changed in the tracked votes since the last call. If several have an outcome, the latest vote
 // becomes pending.
-func (n *voteUpdates) update(actions BallotActions) {
+func (u *voteUpdates) update(actions BallotActions) {
 	newest := -1
-	for at, p := range n.tracked {
+	for at, p := range u.tracked {
 		v, ok := actions.Ballot(at)
 		if !ok || v.State == p.state && v.Check == p.check {
 			continue
 		}
 		ended := v.State != p.state && (v.State == meeting.Announced || v.State == meeting.Cancelled)
 		wrong := v.Check != p.check && (v.Check == votes.ListMissing || v.Check == votes.ListInvalid)
-		n.tracked[at] = trackedVote{p.order, v.State, v.Check}
+		u.tracked[at] = trackedVote{p.order, v.State, v.Check}
 		if (ended || wrong) && p.order > newest {
-			newest, n.pending = p.order, at
+			newest, u.pendingVote = p.order, at
 		}
 	}
 }
 
 // markSeen clears the pending update of a vote.
-func (n *voteUpdates) markSeen(at agenda.VoteRef) {
-	if n.pending == at {
-		n.pending = agenda.VoteRef{}
+func (u *voteUpdates) markSeen(vote agenda.VoteRef) {
+	if u.pendingVote == vote {
+		u.pendingVote = agenda.VoteRef{}
 	}
 }

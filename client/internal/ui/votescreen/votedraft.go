@@ -46,9 +46,9 @@ func (v *voteForm) storeDraft() {
 	if v.page == nil {
 		return // the form is still being built
 	}
-	now := voteDraft{Before: v.before, Form: v.form, Seats: v.seats.Text(), Page: v.pageNumber.Text()}
-	now.Form.Question, now.Form.Options = v.question.Text(), nil
-	for _, o := range v.options {
+	now := voteDraft{Before: v.originalJSON, Form: v.form, Seats: v.seatCountField.Text(), Page: v.pageNumberField.Text()}
+	now.Form.Question, now.Form.Options = v.questionField.Text(), nil
+	for _, o := range v.optionFields {
 		now.Form.Options = append(now.Form.Options, o.Text())
 	}
 	if data, err := json.Marshal(now); err == nil {

@@ -25,7 +25,7 @@ func oralVoteRow() votes.VoteRow {
 func TestSecretaryEntersOralVote(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		o := &fakeDeskActions{view: votesView(oralVoteRow())}
-		c, canvas := showChair(t, o, light, tablet, nil)
+		c, canvas := showChair(t, o, lightTheme, tablet, nil)
 		c.openVotePage(o.view.Votes[0].VoteRef)
 		who := o.view.Votes[0].Waiting[0]
 		tapCard(t, canvas, who.Name)
@@ -34,7 +34,7 @@ func TestSecretaryEntersOralVote(t *testing.T) {
 			t.Fatalf("did %q without a question", o.calls)
 		}
 		time.Sleep(widget.PressGuardDelay)
-		tap(t, canvas, "vote.for.yes")
+		tapButton(t, canvas, "vote.for.yes")
 		wantCalls(t, o.calls, "for "+string(who.ID)+" on v1 [1] \"\"")
 		if showsText(canvas, i18n.T("vote.for.title")) {
 			t.Error("the page stays")
@@ -50,7 +50,7 @@ func TestSecretaryEntersOralVote(t *testing.T) {
 
 func TestOralVoteScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
-	uitest.AssertScreenshot(t, "vote-for-phone", i18n.Vietnamese, light, phone, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
+	uitest.AssertScreenshot(t, "vote-for-phone", i18n.Vietnamese, lightTheme, phone, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 		r := oralVoteRow()
 		r.Choices = opinionBallot().Choices
 		c, canvas := showChair(t, &fakeDeskActions{view: votesView(r)}, o, size, nil)

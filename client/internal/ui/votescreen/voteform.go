@@ -20,24 +20,24 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// timeLimits lists the time limits offered, in seconds.
-var timeLimits = []int{0, 60, 180, 300, 600}
+// timeLimitSeconds lists the time limits offered, in seconds.
+var timeLimitSeconds = []int{0, 60, 180, 300, 600}
 
 // voteForm is the form that creates or edits a vote.
 type voteForm struct {
-	desk       *Desk
-	vote       meeting.VoteID
-	form       votes.VoteForm
-	question   *input.TextField
-	options    []*input.TextField
-	seats      *input.TextField
-	pageNumber *input.TextField // page of the document
-	expanded   bool             // the advanced settings are shown
-	body       *pane.Component
-	failure    *pane.Component
-	page       fyne.CanvasObject
-	buildSeq   int             // incremented to force a rebuild of body
-	before     json.RawMessage // the vote before editing
+	desk            *Desk
+	vote            meeting.VoteID
+	form            votes.VoteForm
+	questionField   *input.TextField
+	optionFields    []*input.TextField
+	seatCountField  *input.TextField
+	pageNumberField *input.TextField // page of the document
+	showAdvanced    bool             // the advanced settings are shown
+	body            *pane.Component
+	errorBanner     *pane.Component
+	page            fyne.CanvasObject
+	buildSeq        int             // incremented to force a rebuild of body
+	originalJSON    json.RawMessage // the vote before editing
 }
 
 func (d *Desk) openForm(vote meeting.VoteID, f votes.VoteForm) {
@@ -47,34 +47,34 @@ func (d *Desk) openForm(vote meeting.VoteID, f votes.VoteForm) {
 	}
 	stored := d.loadDraft(vote, f)
 	f = stored.Form
-	v := &voteForm{desk: d, vote: vote, form: f, before: stored.Before, body: pane.NewComponent(), failure: pane.NewComponent()}
-	v.question = input.NewTextArea(i18n.T("vote.desk.question"), i18n.T("vote.desk.question_hint"), 3)
-	v.question.SetText(f.Question)
-	v.question.OnCancelled = v.leave
-	v.seats = input.NewTextField(i18n.T("vote.desk.seats"), "")
-	v.seats.SetText(strconv.Itoa(max(1, f.Seats)))
-	v.pageNumber = input.NewTextField(i18n.T("vote.desk.page"), "")
+	v := &voteForm{desk: d, vote: vote, form: f, originalJSON: stored.Before, body: pane.NewComponent(), errorBanner: pane.NewComponent()}
+	v.questionField = input.NewTextArea(i18n.T("vote.desk.question"), i18n.T("vote.desk.question_hint"), 3)
+	v.questionField.SetText(f.Question)
+	v.questionField.OnCancelled = v.leave
+	v.seatCountField = input.NewTextField(i18n.T("vote.desk.seats"), "")
+	v.seatCountField.SetText(strconv.Itoa(max(1, f.Seats)))
+	v.pageNumberField = input.NewTextField(i18n.T("vote.desk.page"), "")
 	if f.Page > 0 {
-		v.pageNumber.SetText(strconv.Itoa(f.Page))
+		v.pageNumberField.SetText(strconv.Itoa(f.Page))
 	}
 	if stored.Seats != "" || stored.Page != "" {
-		v.seats.SetText(stored.Seats)
-		v.pageNumber.SetText(stored.Page)
+		v.seatCountField.SetText(stored.Seats)
+		v.pageNumberField.SetText(stored.Page)
 	}
 	for _, o := range f.Options {
 		v.addOption(o)
 	}
-	v.trackFields(v.question, v.seats, v.pageNumber)
+	v.trackFields(v.questionField, v.seatCountField, v.pageNumberField)
 	v.rebuild()
 	buttons := widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, func() { v.deleteDraft(); v.leave() }), widget.NewButton(i18n.T("common.save"), widget.Filled, v.save))
 	title := i18n.T("vote.desk.add")
 	if vote != "" {
 		title = i18n.T("vote.desk.edit")
 	}
-	v.page = pane.FormLayout(title, v.leave, widget.Column(theme.Gap, v.failure.Object(), buttons), v.question, v.body.Object())
+	v.page = pane.FormLayout(title, v.leave, widget.Column(theme.Gap, v.errorBanner.Object(), buttons), v.questionField, v.body.Object())
 	page := pane.Page{Object: v.page, OnBack: v.leave}
 	if !fyne.CurrentDevice().IsMobile() {
-		page.Focus = v.question.Focusable()
+		page.Focus = v.questionField.Focusable()
 	}
 	d.stack.Push(page)
 }
@@ -82,10 +82,10 @@ func (d *Desk) openForm(vote meeting.VoteID, f votes.VoteForm) {
 func (v *voteForm) leave() { v.desk.stack.Back() }
 
 func (v *voteForm) addOption(text string) {
-	f := input.NewTextField(v.optionLabel(len(v.options)), "")
+	f := input.NewTextField(v.optionLabel(len(v.optionFields)), "")
 	f.SetText(text)
 	v.trackFields(f)
-	v.options = append(v.options, f)
+	v.optionFields = append(v.optionFields, f)
 }
 
 func (v *voteForm) optionLabel(i int) string {
@@ -98,20 +98,20 @@ func (v *voteForm) optionLabel(i int) string {
 // rebuild builds the fields below the question for the selected template.
 func (v *voteForm) rebuild() {
 	v.buildSeq++
-	for v.form.Template.NeedsOptions() && len(v.options) < 2 {
+	for v.form.Template.NeedsOptions() && len(v.optionFields) < 2 {
 		v.addOption("")
 	}
 	v.body.Show(v.buildSeq, func() fyne.CanvasObject {
 		objects := append([]fyne.CanvasObject{v.templateSection()}, v.ruleSection()...)
 		if v.form.Template.NeedsOptions() {
 			objects = append(objects, widget.NewText(i18n.T("vote.desk.options"), widget.StyleStrong))
-			for _, o := range v.options {
+			for _, o := range v.optionFields {
 				objects = append(objects, o)
 			}
 			objects = append(objects, widget.Flow(8, widget.NewButton(i18n.T("vote.desk.more_options"), widget.Outlined, func() { v.addOption(""); v.rebuild() }).WithIcon(icons.Plus)))
 		}
 		if v.form.Template.IsElection() {
-			objects = append(objects, v.seats)
+			objects = append(objects, v.seatCountField)
 		}
 		if v.form.Template.IsWrittenOpinion() {
 			objects = append(objects, v.deadlineSection())
@@ -146,7 +146,7 @@ func radioGroup(label string, labels []string, chosen int, pick func(i int)) fyn
 func (v *voteForm) templateSection() fyne.CanvasObject {
 	t := v.form.Template
 	return widget.Column(4, widget.NewText(i18n.T("vote.desk.template"), widget.StyleStrong),
-		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote}, Title: i18n.T("vote.template." + string(t)), Subtitle: phraseText(t.Threshold()), Chevron: true}, v.pickTemplate))
+		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote}, Title: i18n.T("vote.template." + string(t)), Subtitle: phraseText(t.Threshold()), ShowChevron: true}, v.pickTemplate))
 }
 
 func (v *voteForm) pickTemplate() {
@@ -173,7 +173,7 @@ func (v *voteForm) setTemplate(t votes.Template) {
 		choices.Electors, choices.Named = meeting.Named, v.form.Choices.Named
 	}
 	v.form.Template, v.form.Mode, v.form.Choices = t, t.DefaultMode(), &choices
-	for i, o := range v.options {
+	for i, o := range v.optionFields {
 		o.SetLabel(v.optionLabel(i))
 	}
 	v.rebuild()
@@ -195,7 +195,7 @@ func (v *voteForm) modeSection() fyne.CanvasObject {
 
 // timeLimitSection offers the standard time limits, plus the current one if it differs.
 func (v *voteForm) timeLimitSection() fyne.CanvasObject {
-	all := timeLimits
+	all := timeLimitSeconds
 	if !slices.Contains(all, v.form.Seconds) {
 		all = append(slices.Clone(all), v.form.Seconds)
 	}
@@ -216,30 +216,30 @@ func (v *voteForm) timeLimitSection() fyne.CanvasObject {
 // save validates the form and prepares the vote.
 func (v *voteForm) save() {
 	f := v.form
-	f.Question = strings.TrimSpace(v.question.Text())
+	f.Question = strings.TrimSpace(v.questionField.Text())
 	if f.Question == "" {
-		v.question.SetError(i18n.T("desk.needed"))
-		pane.Focus(v.question, v.question.Focusable())
+		v.questionField.SetError(i18n.T("desk.needed"))
+		pane.Focus(v.questionField, v.questionField.Focusable())
 		v.page.Refresh()
 		return
 	}
 	f.Options = nil
 	if f.Template.NeedsOptions() {
-		for _, o := range v.options {
+		for _, o := range v.optionFields {
 			if text := strings.TrimSpace(o.Text()); text != "" {
 				f.Options = append(f.Options, text)
 			}
 		}
 		if what := missingOptionsText(f); what != "" {
-			v.options[0].SetError(what)
+			v.optionFields[0].SetError(what)
 			v.page.Refresh()
 			return
 		}
 	}
 	if f.Template.IsElection() {
-		n, err := strconv.Atoi(strings.TrimSpace(v.seats.Text()))
+		n, err := strconv.Atoi(strings.TrimSpace(v.seatCountField.Text()))
 		if err != nil || n < 1 || n > len(f.Options) {
-			v.seats.SetError(i18n.T("vote.desk.seats_range"))
+			v.seatCountField.SetError(i18n.T("vote.desk.seats_range"))
 			v.page.Refresh()
 			return
 		}

@@ -25,20 +25,20 @@ func testItem() agenda.ItemRow {
 		{Item: "i2", ID: "d2", Title: "Dự thảo Nghị quyết", Version: 1, Pages: 4}}}
 }
 
-// electablePeople returns the possible voters, including a guest, and one stand-in without a vote.
-func electablePeople() (e votes.EligibleVoters) {
-	for i, n := range names {
+// testEligibleVoters returns the possible voters, including a guest, and one stand-in without a vote.
+func testEligibleVoters() (e votes.EligibleVoters) {
+	for i, n := range sampleNames {
 		e.People = append(e.People, votes.EligibleVoter{ID: meeting.PersonID(fmt.Sprint("p", i)), Name: n, Position: "Giám đốc Sở", Member: i != 4, Guest: i == 4})
 	}
 	e.StandIns = []votes.StandIn{{Name: "Hoàng Thị Lan Chi", For: "Vũ Đức Thành"}}
 	return e
 }
 
-// pick taps a card to open its picker and then taps a card in the picker.
-func pick(t *testing.T, c fyne.Canvas, from, to string) {
+// pickFromList taps a card to open its picker and then taps a card in the picker.
+func pickFromList(t *testing.T, c fyne.Canvas, openerTitle, optionTitle string) {
 	t.Helper()
-	tapCard(t, c, i18n.T(from))
-	tapCard(t, c, i18n.T(to))
+	tapCard(t, c, i18n.T(openerTitle))
+	tapCard(t, c, i18n.T(optionTitle))
 }
 
 func tapCard(t *testing.T, c fyne.Canvas, title string) {
@@ -52,22 +52,22 @@ func tapCard(t *testing.T, c fyne.Canvas, title string) {
 	t.Fatalf("no card %q", title)
 }
 
-// submitForm fills in the form with do, saves it and returns what was sent.
-func submitForm(t *testing.T, f votes.VoteForm, do func(c fyne.Canvas)) (sent []votes.VoteForm, o *fakeDeskActions, c fyne.Canvas) {
+// submitForm fills in the form with fill, saves it and returns what was sent.
+func submitForm(t *testing.T, f votes.VoteForm, fill func(c fyne.Canvas)) (sent []votes.VoteForm, actions *fakeDeskActions, c fyne.Canvas) {
 	t.Helper()
-	o = &fakeDeskActions{view: votesView()}
-	d, canvas := showDesk(t, o, light, tablet)
+	actions = &fakeDeskActions{view: votesView()}
+	d, canvas := showDesk(t, actions, lightTheme, tablet)
 	d.openForm("v1", f)
-	do(canvas)
-	tap(t, canvas, "common.save")
-	return o.forms, o, canvas
+	fill(canvas)
+	tapButton(t, canvas, "common.save")
+	return actions.savedForms, actions, canvas
 }
 
 func resolutionForm() votes.VoteForm {
-	return votes.VoteForm{Question: question, Template: meeting.TemplateResolution, Mode: poll.NamedLive}
+	return votes.VoteForm{Question: sampleQuestion, Template: meeting.TemplateResolution, Mode: poll.NamedLive}
 }
 
-func TestTheFormHasEveryChoice(t *testing.T) {
+func TestVoteFormOffersEverySetting(t *testing.T) {
 	usual := votes.Template(meeting.TemplateResolution).DefaultSettings(poll.NamedLive)
 	for _, c := range []struct {
 		name string
@@ -77,47 +77,47 @@ func TestTheFormHasEveryChoice(t *testing.T) {
 	}{
 		{"as proposed", resolutionForm(), func(fyne.Canvas) {}, func(*votes.VoteForm) {}},
 		{"about a page", resolutionForm(), func(c fyne.Canvas) {
-			pick(t, c, "vote.desk.no_document", "Dự thảo Nghị quyết")
+			pickFromList(t, c, "vote.desk.no_document", "Dự thảo Nghị quyết")
 			fieldOf(t, c, "vote.desk.page").SetText(" 3 ")
 		}, func(f *votes.VoteForm) { f.Document, f.Page = "d2", 3 }},
-		{"about a document", resolutionForm(), func(c fyne.Canvas) { pick(t, c, "vote.desk.no_document", "Dự thảo Nghị quyết") },
+		{"about a document", resolutionForm(), func(c fyne.Canvas) { pickFromList(t, c, "vote.desk.no_document", "Dự thảo Nghị quyết") },
 			func(f *votes.VoteForm) { f.Document = "d2" }},
 		{"other answers", resolutionForm(), func(c fyne.Canvas) {
-			tap(t, c, "vote.desk.more")
+			tapButton(t, c, "vote.desk.more")
 			tapLabel(t, c, "Đồng ý / Không đồng ý / Phiếu trắng")
 		}, func(f *votes.VoteForm) { f.Choices.Answers = poll.AnswersCouncil }},
 		{"named people", resolutionForm(), func(c fyne.Canvas) {
-			tap(t, c, "vote.desk.more")
-			tap(t, c, "vote.electors.named")
-			tapCard(t, c, names[0])
-			tapCard(t, c, names[3])
-			tapCard(t, c, names[0])
-			tapCard(t, c, names[4])
+			tapButton(t, c, "vote.desk.more")
+			tapButton(t, c, "vote.electors.named")
+			tapCard(t, c, sampleNames[0])
+			tapCard(t, c, sampleNames[3])
+			tapCard(t, c, sampleNames[0])
+			tapCard(t, c, sampleNames[4])
 		}, func(f *votes.VoteForm) {
 			f.Choices.Electors, f.Choices.Named = meeting.Named, []meeting.PersonID{"p3", "p4"}
 		}},
 		{"switches", resolutionForm(), func(c fyne.Canvas) {
-			tap(t, c, "vote.desk.more")
+			tapButton(t, c, "vote.desk.more")
 			for _, key := range []string{"vote.desk.changes", "vote.desk.remarks", "vote.desk.late", "vote.desk.auto_close"} {
-				tap(t, c, key)
+				tapButton(t, c, key)
 			}
 		}, func(f *votes.VoteForm) {
 			f.Choices.Changes, f.Choices.Remarks, f.Choices.Late, f.Choices.AutoClose = false, true, false, true
 		}},
 		{"time, without waiting", resolutionForm(), func(c fyne.Canvas) {
-			tap(t, c, "vote.desk.more")
+			tapButton(t, c, "vote.desk.more")
 			tapLabel(t, c, i18n.T("vote.desk.minutes", 3))
-			tap(t, c, "vote.desk.hold")
+			tapButton(t, c, "vote.desk.hold")
 		}, func(f *votes.VoteForm) { f.Seconds, f.Choices.Hold = 180, false }},
-		{"in secret", resolutionForm(), func(c fyne.Canvas) { tap(t, c, "vote.mode.secret") },
+		{"in secret", resolutionForm(), func(c fyne.Canvas) { tapButton(t, c, "vote.mode.secret") },
 			func(f *votes.VoteForm) { f.Mode, f.Choices.Changes = poll.Secret, false }},
-		{"in secret and back", resolutionForm(), func(c fyne.Canvas) { tap(t, c, "vote.mode.secret"); tap(t, c, "vote.mode.after") },
+		{"in secret and back", resolutionForm(), func(c fyne.Canvas) { tapButton(t, c, "vote.mode.secret"); tapButton(t, c, "vote.mode.after") },
 			func(f *votes.VoteForm) { f.Mode = poll.NamedAfterResult }},
 		{"another kind keeps the people", resolutionForm(), func(c fyne.Canvas) {
-			tap(t, c, "vote.desk.more")
-			tap(t, c, "vote.electors.named")
-			tapCard(t, c, names[1])
-			pick(t, c, "vote.template.resolution", "vote.template.straw")
+			tapButton(t, c, "vote.desk.more")
+			tapButton(t, c, "vote.electors.named")
+			tapCard(t, c, sampleNames[1])
+			pickFromList(t, c, "vote.template.resolution", "vote.template.straw")
 		}, func(f *votes.VoteForm) {
 			f.Template, f.Mode = meeting.TemplateStraw, poll.NamedAfterResult
 			f.Choices.Electors, f.Choices.Named = meeting.Named, []meeting.PersonID{"p1"}
@@ -142,16 +142,16 @@ func TestVoteFormValidation(t *testing.T) {
 		do         func(c fyne.Canvas)
 	}{
 		{"a page beyond the document", i18n.T("vote.desk.page_range", 4), func(c fyne.Canvas) {
-			pick(t, c, "vote.desk.no_document", "Dự thảo Nghị quyết")
+			pickFromList(t, c, "vote.desk.no_document", "Dự thảo Nghị quyết")
 			fieldOf(t, c, "vote.desk.page").SetText("5")
 		}},
 		{"no number of a page", i18n.T("vote.desk.page_range", 4), func(c fyne.Canvas) {
-			pick(t, c, "vote.desk.no_document", "Dự thảo Nghị quyết")
+			pickFromList(t, c, "vote.desk.no_document", "Dự thảo Nghị quyết")
 			fieldOf(t, c, "vote.desk.page").SetText("ba")
 		}},
 		{"nobody who votes", i18n.T("vote.desk.need_elector"), func(c fyne.Canvas) {
-			tap(t, c, "vote.desk.more")
-			tap(t, c, "vote.electors.named")
+			tapButton(t, c, "vote.desk.more")
+			tapButton(t, c, "vote.electors.named")
 		}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -164,10 +164,10 @@ func TestVoteFormValidation(t *testing.T) {
 }
 
 // A secret vote offers no setting that could reveal who voted how.
-func TestSecretFormHasNoOpenChoices(t *testing.T) {
+func TestSecretVoteFormHidesRevealingSettings(t *testing.T) {
 	_, _, canvas := submitForm(t, resolutionForm(), func(c fyne.Canvas) {
-		tap(t, c, "vote.mode.secret")
-		tap(t, c, "vote.desk.more")
+		tapButton(t, c, "vote.mode.secret")
+		tapButton(t, c, "vote.desk.more")
 		for _, key := range []string{"vote.desk.changes", "vote.desk.remarks", "vote.desk.hold"} {
 			for _, b := range findAll[*widget.Button](c) {
 				if b.Label() == i18n.T(key) {
@@ -229,13 +229,13 @@ func TestVoteFormScreenshots(t *testing.T) {
 		options  theme.Options
 		then     func(c fyne.Canvas)
 	}{
-		{"form-about", about, tablet, i18n.Vietnamese, light, nil},
-		{"form-about-phone-en", about, phone, i18n.English, dark, nil},
-		{"form-more", chosen, portrait, i18n.Vietnamese, light, func(c fyne.Canvas) { tap(t, c, "vote.desk.more") }},
-		{"form-more-phone", chosen, fyne.NewSize(360, 2400), i18n.Vietnamese, light, func(c fyne.Canvas) { tap(t, c, "vote.desk.more") }},
-		{"form-more-200-dark", chosen, fyne.NewSize(1280, 2600), i18n.Vietnamese, theme.Options{Mode: theme.Dark, Scale: 2}, func(c fyne.Canvas) { tap(t, c, "vote.desk.more") }},
-		{"form-kinds", about, portrait, i18n.Vietnamese, light, func(c fyne.Canvas) { tapCard(t, c, i18n.T("vote.template.resolution")) }},
-		{"form-documents-phone", about, phone, i18n.Vietnamese, light, func(c fyne.Canvas) { tapCard(t, c, testItem().Documents[0].Title) }},
+		{"form-about", about, tablet, i18n.Vietnamese, lightTheme, nil},
+		{"form-about-phone-en", about, phone, i18n.English, darkTheme, nil},
+		{"form-more", chosen, portrait, i18n.Vietnamese, lightTheme, func(c fyne.Canvas) { tapButton(t, c, "vote.desk.more") }},
+		{"form-more-phone", chosen, fyne.NewSize(360, 2400), i18n.Vietnamese, lightTheme, func(c fyne.Canvas) { tapButton(t, c, "vote.desk.more") }},
+		{"form-more-200-dark", chosen, fyne.NewSize(1280, 2600), i18n.Vietnamese, theme.Options{Mode: theme.Dark, Scale: 2}, func(c fyne.Canvas) { tapButton(t, c, "vote.desk.more") }},
+		{"form-kinds", about, portrait, i18n.Vietnamese, lightTheme, func(c fyne.Canvas) { tapCard(t, c, i18n.T("vote.template.resolution")) }},
+		{"form-documents-phone", about, phone, i18n.Vietnamese, lightTheme, func(c fyne.Canvas) { tapCard(t, c, testItem().Documents[0].Title) }},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			d, canvas := showDesk(t, &fakeDeskActions{view: votesView()}, o, size)

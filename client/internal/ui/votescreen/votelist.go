@@ -48,7 +48,9 @@ func (c *Chair) openAllVotes() {
 }
 
 // canStart reports whether this user can pose or open a live vote now.
-func canStart(r votes.VoteRow) bool { return (r.CanPose || r.CanOpen) && !r.IsWrittenOpinion }
+func canStart(vote votes.VoteRow) bool {
+	return (vote.CanPose || vote.CanOpen) && !vote.IsWrittenOpinion
+}
 
 // buildVoteList shows the votes in agenda order, grouped by item.
 func (c *Chair) buildVoteList(rows []votes.VoteRow) fyne.CanvasObject {
@@ -68,68 +70,68 @@ func (c *Chair) buildVoteList(rows []votes.VoteRow) fyne.CanvasObject {
 }
 
 // itemHeader returns the heading of an item's votes and marks the current item.
-func itemHeader(r votes.VoteRow, runs bool) fyne.CanvasObject {
-	head := []fyne.CanvasObject{widget.NewText(i18n.T("agenda.item", r.ItemNumber), widget.StyleStrong.Colored(theme.Accent))}
-	if runs {
+func itemHeader(vote votes.VoteRow, isCurrent bool) fyne.CanvasObject {
+	head := []fyne.CanvasObject{widget.NewText(i18n.T("agenda.item", vote.ItemNumber), widget.StyleStrong.Colored(theme.Accent))}
+	if isCurrent {
 		head = append(head, widget.NewChip(i18n.T("agenda.running"), widget.ChipLive))
 	}
-	return widget.Inset(0, 6, widget.Column(2, widget.Flow(8, head...), widget.NewText(r.ItemTitle, widget.StyleSecondary)))
+	return widget.Inset(0, 6, widget.Column(2, widget.Flow(8, head...), widget.NewText(vote.ItemTitle, widget.StyleSecondary)))
 }
 
 // voteListEntry builds one entry of the list. A vote that can be started also names the voters without a device and
 // has buttons to start it.
-func (c *Chair) voteListEntry(r votes.VoteRow) fyne.CanvasObject {
-	card := voteCard(r, func() { c.openVotePage(r.VoteRef) })
-	if !canStart(r) {
+func (c *Chair) voteListEntry(vote votes.VoteRow) fyne.CanvasObject {
+	card := voteCard(vote, func() { c.openVotePage(vote.VoteRef) })
+	if !canStart(vote) {
 		return card
 	}
 	objects := []fyne.CanvasObject{card}
-	if away := disconnectedVotersText(r); away != "" {
+	if away := disconnectedVotersText(vote); away != "" {
 		objects = append(objects, widget.NewText(away, widget.StyleSecondary.Colored(theme.Notice)))
 	}
 	var buttons []fyne.CanvasObject
 	add := func(key string, kind widget.ButtonKind, icon icons.Name, do func()) {
-		b := c.listButton(listButtonKey{r.VoteRef, key, kind}, icon, do)
-		b.SetEnabled(!r.Pending)
+		b := c.listButton(listButtonKey{vote.VoteRef, key, kind}, icon, do)
+		b.SetEnabled(!vote.Pending)
 		buttons = append(buttons, b)
 	}
-	if r.CanPose {
-		add("vote.chair.pose", widget.Outlined, icons.Presentation, func() { c.showResult(c.actions.PoseVote(r.VoteRef)) })
+	if vote.CanPose {
+		add("vote.chair.pose", widget.Outlined, icons.Presentation, func() { c.showResult(c.actions.PoseVote(vote.VoteRef)) })
 	}
-	if r.CanOpen {
+	if vote.CanOpen {
 		kind := widget.Outlined
-		if r.State == meeting.Posed {
+		if vote.State == meeting.Posed {
 			kind = widget.Filled // the question is already posed, so this is the next step
 		}
-		add("vote.chair.open", kind, icons.Play, func() { c.confirmOpen(r) })
+		add("vote.chair.open", kind, icons.Play, func() { c.confirmOpen(vote) })
 	}
 	return widget.Column(8, append(objects, widget.Flow(8, buttons...))...)
 }
 
 // listButtonKey identifies a button of the list by its vote, action and style.
 type listButtonKey struct {
-	vote agenda.VoteRef
-	key  string
-	kind widget.ButtonKind
+	vote     agenda.VoteRef
+	labelKey string
+	kind     widget.ButtonKind
 }
 
 // listButton returns a guarded button that is reused whenever the list is rebuilt.
-func (c *Chair) listButton(at listButtonKey, icon icons.Name, do func()) *widget.Button {
-	b, ok := c.listButtons[at]
+func (c *Chair) listButton(key listButtonKey, icon icons.Name, action func()) *widget.Button {
+	b, ok := c.listButtons[key]
 	if !ok {
-		b = widget.NewButton("", at.kind, nil).WithIcon(icon).WithPressGuard()
-		c.listButtons[at] = b
+		b = widget.NewButton("", key.kind, nil).WithIcon(icon).WithPressGuard()
+		c.listButtons[key] = b
 	}
-	b.OnTapped = do
-	b.SetLabel(i18n.T(at.key))
+	b.OnTapped = action
+	b.SetLabel(i18n.T(key.labelKey))
 	return b
 }
 
 // disconnectedVotersText names the voters without a connected device. It returns "" if there are none or that is
 // unknown.
-func disconnectedVotersText(r votes.VoteRow) string {
+func disconnectedVotersText(vote votes.VoteRow) string {
 	var names []string
-	for _, e := range r.Electors {
+	for _, e := range vote.Electors {
 		if e.ConnectionKnown && !e.Connected {
 			names = append(names, e.Name)
 		}
@@ -144,10 +146,12 @@ func disconnectedVotersText(r votes.VoteRow) string {
 }
 
 // didNotPass reports whether the result is known and is not an approval.
-func didNotPass(r votes.VoteRow) bool { return r.Result != nil && r.Result.Verdict.NotAdopted() }
+func didNotPass(vote votes.VoteRow) bool {
+	return vote.Result != nil && vote.Result.Verdict.NotAdopted()
+}
 
 // voteCard returns the list card of a vote with its status.
-func voteCard(r votes.VoteRow, open func()) *widget.Card {
-	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote, Done: r.State == meeting.Announced && !didNotPass(r)}, Title: r.Question,
-		Subtitle: voteSummary(r), Chips: rowChips(r), Selected: r.State == meeting.Polling || r.State == meeting.Tallied, Chevron: true}, open)
+func voteCard(vote votes.VoteRow, open func()) *widget.Card {
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote, Done: vote.State == meeting.Announced && !didNotPass(vote)}, Title: vote.Question,
+		Subtitle: voteSummary(vote), Chips: rowChips(vote), Selected: vote.State == meeting.Polling || vote.State == meeting.Tallied, ShowChevron: true}, open)
 }

@@ -18,8 +18,8 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// inItem returns r as a vote of another item.
-func inItem(r votes.VoteRow, item meeting.ItemID, number, title string, vote meeting.VoteID) votes.VoteRow {
+// movedToItem returns a copy of r as a vote of another item.
+func movedToItem(r votes.VoteRow, item meeting.ItemID, number, title string, vote meeting.VoteID) votes.VoteRow {
 	r.Item, r.ItemNumber, r.ItemTitle, r.Vote = item, number, title, vote
 	return r
 }
@@ -33,14 +33,14 @@ func meetingVotes() []votes.VoteRow {
 	other := preparedRow()
 	other.CanOpen, other.Question = true, "Thông qua kế hoạch năm 2027"
 	later := voteRow(func(r *votes.VoteRow) { r.Question, r.CanEdit = "Giới thiệu nhân sự bổ nhiệm", true })
-	return []votes.VoteRow{inItem(announcedRow(), "i1", "1", "Báo cáo tình hình kinh tế - xã hội tháng 11", "v0"), inItem(posed, "i2", "2", budget, "v1"), inItem(other, "i2", "2", budget, "v2"),
-		inItem(later, "i7", "7a", people, "v3")}
+	return []votes.VoteRow{movedToItem(announcedRow(), "i1", "1", "Báo cáo tình hình kinh tế - xã hội tháng 11", "v0"), movedToItem(posed, "i2", "2", budget, "v1"), movedToItem(other, "i2", "2", budget, "v2"),
+		movedToItem(later, "i7", "7a", people, "v3")}
 }
 
-func TestAllVotesAreOneTapAway(t *testing.T) {
+func TestVoteListOpensWithOneTap(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		o := &fakeDeskActions{view: votesView(meetingVotes()...)}
-		c, canvas := showChair(t, o, light, tablet, nil)
+		c, canvas := showChair(t, o, lightTheme, tablet, nil)
 		if showsText(canvas, "Giới thiệu nhân sự bổ nhiệm") {
 			t.Error("another item's vote stands among those of the running one")
 		}
@@ -50,18 +50,18 @@ func TestAllVotesAreOneTapAway(t *testing.T) {
 				t.Errorf("%s is not in the list", r.Question)
 			}
 		}
-		if !showsText(canvas, i18n.T("vote.chair.away", names[0]+", "+names[1])) {
+		if !showsText(canvas, i18n.T("vote.chair.away", sampleNames[0]+", "+sampleNames[1])) {
 			t.Error("who is not ready is not told")
 		}
-		tap(t, canvas, "vote.chair.open")
+		tapButton(t, canvas, "vote.chair.open")
 		wantCalls(t, o.calls) // a press meant for the previous page is ignored
 		time.Sleep(widget.PressGuardDelay)
-		tap(t, canvas, "vote.chair.open")
-		tap(t, canvas, "vote.chair.pose")
+		tapButton(t, canvas, "vote.chair.open")
+		tapButton(t, canvas, "vote.chair.pose")
 		wantCalls(t, o.calls, "open v1", "pose v2")
 		o.err = device.NewError("in_use")
 		time.Sleep(widget.PressGuardDelay)
-		tap(t, canvas, "vote.chair.open")
+		tapButton(t, canvas, "vote.chair.open")
 		if !showsText(canvas, i18n.Refusal("in_use")) && c.lastErr == nil {
 			t.Error("nothing says why it was not opened")
 		}
@@ -73,40 +73,40 @@ func TestAllVotesAreOneTapAway(t *testing.T) {
 	})
 }
 
-func TestListAsksBeforeOpeningAVoteThatCannotDecide(t *testing.T) {
+func TestVoteListConfirmsOpeningUndecidableVote(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		o := &fakeDeskActions{view: votesView(voteRow(func(r *votes.VoteRow) {
 			r.State, r.CanOpen, r.Shortfall = meeting.Posed, true, poll.Literal("too few")
 		}))}
-		c, canvas := showChair(t, o, light, tablet, nil)
+		c, canvas := showChair(t, o, lightTheme, tablet, nil)
 		c.openAllVotes()
 		time.Sleep(widget.PressGuardDelay)
-		tap(t, canvas, "vote.chair.open")
+		tapButton(t, canvas, "vote.chair.open")
 		if len(o.calls) > 0 || !showsText(canvas, i18n.T("vote.chair.open_anyway")) {
 			t.Fatalf("no confirmation was shown; calls: %q", o.calls)
 		}
 		time.Sleep(widget.PressGuardDelay)
-		tap(t, canvas, "vote.chair.open")
+		tapButton(t, canvas, "vote.chair.open")
 		wantCalls(t, o.calls, "open v1")
 	})
 }
 
 // The list is also available between items and on the secretary's desk.
-func TestTheListIsReachedFromEverywhere(t *testing.T) {
+func TestVoteListOpensBetweenItemsAndFromDesk(t *testing.T) {
 	o := &fakeDeskActions{view: votesView(meetingVotes()...)}
 	o.view.Current = ""
-	c, canvas := showChair(t, o, light, tablet, nil)
+	c, canvas := showChair(t, o, lightTheme, tablet, nil)
 	tapLabel(t, canvas, i18n.T("vote.chair.all", 4))
 	if c.stack.Depth() != 1 {
 		t.Error("the chair does not reach it")
 	}
-	d, canvas := showDesk(t, o, light, tablet)
+	d, canvas := showDesk(t, o, lightTheme, tablet)
 	tapLabel(t, canvas, i18n.T("vote.chair.all", 4))
 	if d.stack.Depth() != 1 {
 		t.Error("the secretary does not reach it")
 	}
 	o.view = votesView()
-	_, canvas = showChair(t, o, light, tablet, nil)
+	_, canvas = showChair(t, o, lightTheme, tablet, nil)
 	if len(findAll[*widget.Button](canvas)) != 0 {
 		t.Error("a list of nothing is offered")
 	}
@@ -120,10 +120,10 @@ func TestVoteListScreenshots(t *testing.T) {
 		language i18n.Language
 		options  theme.Options
 	}{
-		{"list-all", tablet, i18n.Vietnamese, light},
-		{"list-all-upright-en-dark", portrait, i18n.English, dark},
-		{"list-all-phone", fyne.NewSize(360, 1400), i18n.Vietnamese, light},
-		{"list-all-phone-200", phone, i18n.Vietnamese, large},
+		{"list-all", tablet, i18n.Vietnamese, lightTheme},
+		{"list-all-upright-en-dark", portrait, i18n.English, darkTheme},
+		{"list-all-phone", fyne.NewSize(360, 1400), i18n.Vietnamese, lightTheme},
+		{"list-all-phone-200", phone, i18n.Vietnamese, largeText},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			c, canvas := showChair(t, &fakeDeskActions{view: votesView(meetingVotes()...)}, o, size, nil)
@@ -139,7 +139,7 @@ func TestListButtonsWorkWhileBallotsArrive(t *testing.T) {
 		running := pollingRow()
 		running.Vote = "v0"
 		o := &fakeDeskActions{view: votesView(running, preparedRow())}
-		c, canvas := showChair(t, o, light, tablet, nil)
+		c, canvas := showChair(t, o, lightTheme, tablet, nil)
 		c.openAllVotes()
 		for range 10 {
 			time.Sleep(widget.PressGuardDelay / 4)
@@ -148,17 +148,17 @@ func TestListButtonsWorkWhileBallotsArrive(t *testing.T) {
 			c.Refresh()
 			c.stack.Refresh()
 		}
-		tap(t, canvas, "vote.chair.pose")
+		tapButton(t, canvas, "vote.chair.pose")
 		wantCalls(t, o.calls, "pose v1")
 	})
 }
 
-// The new vote is shown, so that nobody taps again for lack of feedback.
-func TestRepeatingLeadsToTheNewVote(t *testing.T) {
+// After repeating a vote, the new vote is shown, so that the chair does not tap again.
+func TestRepeatVoteShowsNewVote(t *testing.T) {
 	o := &fakeDeskActions{view: votesView(announcedRow())}
-	c, canvas := showChair(t, o, light, tablet, nil)
+	c, canvas := showChair(t, o, lightTheme, tablet, nil)
 	c.openVotePage(announcedRow().VoteRef)
-	tap(t, canvas, "vote.chair.repeat")
+	tapButton(t, canvas, "vote.chair.repeat")
 	wantCalls(t, o.calls, "repeat v1 false")
 	if c.stack.Depth() != 1 || !showsText(canvas, i18n.T("vote.chair.pose")) || showsText(canvas, i18n.T("vote.chair.repeat")) {
 		t.Error("the new vote is not before the chair")
@@ -166,7 +166,7 @@ func TestRepeatingLeadsToTheNewVote(t *testing.T) {
 	o.err = device.NewError("bad_state")
 	o.view = votesView(announcedRow())
 	c.openVotePage(announcedRow().VoteRef)
-	tap(t, canvas, "vote.chair.repeat")
+	tapButton(t, canvas, "vote.chair.repeat")
 	if !showsText(canvas, i18n.Refusal("bad_state")) {
 		t.Error("a refusal is not told")
 	}

@@ -26,11 +26,11 @@ import (
 
 // Main runs the tests of a package that uses screentest.New. Call it from TestMain in an external test file.
 func Main(m *testing.M) {
-	screentest.Build = build
+	screentest.Build = buildApp
 	m.Run()
 }
 
-func build(h *screentest.Harness, w fyne.Window, o shell.Options) {
+func buildApp(h *screentest.Harness, w fyne.Window, o shell.Options) {
 	a := app.New(servicesOf(h.Fake), w, o)
 	h.Shell, h.OpenAgenda, h.OpenReader, h.OpenSettings = a.Shell, a.Agenda.Open, a.Reader.Open, a.Settings.Open
 	h.Areas = []any{a, &a.SignIn, &a.Settings, &a.Home, &a.Agenda, &a.Attendance, &a.Speak,

@@ -45,11 +45,11 @@ func runOrQueue(f func()) {
 	f()
 }
 
-func setSleeping(on bool) (queued []func()) {
+func setSleeping(enabled bool) (queued []func()) {
 	mainQueue.Lock()
 	defer mainQueue.Unlock()
 	queued = mainQueue.queued
-	mainQueue.sleeping, mainQueue.queued = on, nil
+	mainQueue.sleeping, mainQueue.queued = enabled, nil
 	return queued
 }
 
@@ -67,34 +67,34 @@ func AdvanceTime(d time.Duration) {
 }
 
 // Press taps the button with the given label after its guard delay.
-func (b Driver) Press(label string) {
-	b.T.Helper()
+func (d Driver) Press(label string) {
+	d.T.Helper()
 	AdvanceTime(2 * widget.PressGuardDelay)
-	for _, x := range FindAll[*widget.Button](b.Canvas) {
+	for _, x := range FindAll[*widget.Button](d.Canvas) {
 		if x.Label() == label {
 			test.Tap(x)
 			return
 		}
 	}
-	b.T.Fatalf("no button %q among %q", label, ButtonLabels(b.Canvas))
+	d.T.Fatalf("no button %q among %q", label, ButtonLabels(d.Canvas))
 }
 
 // TapCard taps the card with the given title.
-func (b Driver) TapCard(title string) {
-	b.T.Helper()
-	for _, x := range FindAll[*widget.Card](b.Canvas) {
+func (d Driver) TapCard(title string) {
+	d.T.Helper()
+	for _, x := range FindAll[*widget.Card](d.Canvas) {
 		if x.Data().Title == title {
 			test.Tap(x)
 			return
 		}
 	}
-	b.T.Fatalf("no card %q", title)
+	d.T.Fatalf("no card %q", title)
 }
 
 // TapIconButton taps the icon button with the given label.
-func (b Driver) TapIconButton(label string) {
-	b.T.Helper()
-	for _, x := range FindAll[*widget.IconButton](b.Canvas) {
+func (d Driver) TapIconButton(label string) {
+	d.T.Helper()
+	for _, x := range FindAll[*widget.IconButton](d.Canvas) {
 		for _, o := range test.WidgetRenderer(x).Objects() {
 			if text, ok := o.(*widget.Text); ok && text.Text() == label {
 				test.Tap(x)
@@ -102,50 +102,50 @@ func (b Driver) TapIconButton(label string) {
 			}
 		}
 	}
-	b.T.Fatalf("no icon button %q", label)
+	d.T.Fatalf("no icon button %q", label)
 }
 
-// Field returns the visible text field with index n.
-func (b Driver) Field(n int) *input.TextField {
-	b.T.Helper()
-	fields := FindAll[*input.TextField](b.Canvas)
-	if n >= len(fields) {
-		b.T.Fatalf("%d fields", len(fields))
+// Field returns the visible text field with the given index.
+func (d Driver) Field(index int) *input.TextField {
+	d.T.Helper()
+	fields := FindAll[*input.TextField](d.Canvas)
+	if index >= len(fields) {
+		d.T.Fatalf("%d fields", len(fields))
 	}
-	return fields[n]
+	return fields[index]
 }
 
 // FocusedInput returns the focused widget. On a tablet nothing has the focus initially, so it focuses the first field.
-func (b Driver) FocusedInput() fyne.Focusable {
-	if uitest.OnTablet && b.Canvas.Focused() == nil {
-		b.Canvas.Focus(b.Field(0).Focusable())
+func (d Driver) FocusedInput() fyne.Focusable {
+	if uitest.OnTablet && d.Canvas.Focused() == nil {
+		d.Canvas.Focus(d.Field(0).Focusable())
 	}
-	return b.Canvas.Focused()
+	return d.Canvas.Focused()
 }
 
 // WantCalls checks all calls that the fake has recorded.
-func (b Driver) WantCalls(want ...string) {
-	b.T.Helper()
-	if !slices.Equal(b.Fake.Calls, want) {
-		b.T.Errorf("calls = %q, want %q", b.Fake.Calls, want)
+func (d Driver) WantCalls(want ...string) {
+	d.T.Helper()
+	if !slices.Equal(d.Fake.Calls, want) {
+		d.T.Errorf("calls = %q, want %q", d.Fake.Calls, want)
 	}
 }
 
 // ShowsText reports whether a visible text contains text.
-func (b Driver) ShowsText(text string) bool {
-	return slices.ContainsFunc(FindAll[*widget.Text](b.Canvas), func(x *widget.Text) bool { return strings.Contains(x.Text(), text) })
+func (d Driver) ShowsText(text string) bool {
+	return slices.ContainsFunc(FindAll[*widget.Text](d.Canvas), func(x *widget.Text) bool { return strings.Contains(x.Text(), text) })
 }
 
-// Drag drags a grip through the given canvas positions as Fyne's drivers do: events have a position relative to the
-// grip's start and, except on tablets, an absolute position.
-func Drag(g *widget.DragHandle, over ...fyne.Position) {
-	from := fyne.CurrentApp().Driver().AbsolutePositionForObject(g)
-	for _, at := range over {
+// Drag drags a handle through the given canvas positions as Fyne's drivers do: events have a position relative to the
+// handle's start and, except on tablets, an absolute position.
+func Drag(handle *widget.DragHandle, path ...fyne.Position) {
+	from := fyne.CurrentApp().Driver().AbsolutePositionForObject(handle)
+	for _, at := range path {
 		e := &fyne.DragEvent{PointEvent: fyne.PointEvent{Position: at.Subtract(from)}}
 		if !uitest.OnTablet {
 			e.AbsolutePosition = at
 		}
-		g.Dragged(e)
+		handle.Dragged(e)
 	}
 }
 
@@ -200,30 +200,30 @@ func WidgetTexts(w fyne.Widget) []string {
 }
 
 // FocusCard focuses the card with the given title.
-func (b Driver) FocusCard(title string) {
-	b.T.Helper()
-	for _, x := range FindAll[*widget.Card](b.Canvas) {
+func (d Driver) FocusCard(title string) {
+	d.T.Helper()
+	for _, x := range FindAll[*widget.Card](d.Canvas) {
 		if x.Data().Title == title {
-			b.Canvas.Focus(x)
+			d.Canvas.Focus(x)
 			return
 		}
 	}
-	b.T.Fatalf("no card %q", title)
+	d.T.Fatalf("no card %q", title)
 }
 
 // PressEnter sends the Enter key to the focused widget.
-func (b Driver) PressEnter() {
-	b.T.Helper()
-	f := b.Canvas.Focused()
+func (d Driver) PressEnter() {
+	d.T.Helper()
+	f := d.Canvas.Focused()
 	if f == nil {
-		b.T.Fatal("nothing has the focus")
+		d.T.Fatal("nothing has the focus")
 	}
 	f.TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
 }
 
 // FocusedTitle returns the title of the focused card, or "".
-func (b Driver) FocusedTitle() string {
-	if c, ok := b.Canvas.Focused().(*widget.Card); ok {
+func (d Driver) FocusedTitle() string {
+	if c, ok := d.Canvas.Focused().(*widget.Card); ok {
 		return c.Data().Title
 	}
 	return ""
@@ -235,8 +235,8 @@ func RowCard(l *sortable.List, id string) *widget.Card {
 	return card
 }
 
-// RowGrip returns the drag handle of a list's row, or nil if the row is not rendered.
-func RowGrip(l *sortable.List, id string) *widget.DragHandle {
+// RowDragHandle returns the drag handle of a list's row, or nil if the row is not rendered.
+func RowDragHandle(l *sortable.List, id string) *widget.DragHandle {
 	_, grip := l.Widgets(id)
 	return grip
 }

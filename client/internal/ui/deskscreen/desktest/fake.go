@@ -22,36 +22,36 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Fake stands in for all feature services. It returns fixed views, records calls and responds with Code.
+// Fake stands in for all feature services. It returns fixed views, records calls and responds with Err.
 type Fake struct {
 	uitest.FakeDraftStore
-	MeetingList   agenda.MeetingsView
-	View          admin.EditorView
-	Roster        admin.PeopleView
-	Tasks         []task.Stats
-	RoomRules     admin.RulesView
-	SignInLog     protocol.SignInLog
-	PersonDevices []protocol.SignedInDevice
-	RoomDevices   protocol.AllDevices
-	Log           protocol.ServerLog
-	Health        protocol.HealthReport
-	PageImage     []byte // page image of a submission
-	Emails        protocol.Invitations
+	MeetingList      agenda.MeetingsView
+	View             admin.EditorView
+	Roster           admin.PeopleView
+	Tasks            []task.Stats
+	RoomRules        admin.RulesView
+	SignInLog        protocol.SignInLog
+	PersonDevices    []protocol.SignedInDevice
+	RoomDevices      protocol.AllDevices
+	ServerLogResult  protocol.ServerLog
+	Health           protocol.HealthReport
+	PageImage        []byte // page image of a submission
+	InvitationEmails protocol.Invitations
 	// Directory holds the people of other rooms, or nil if there are none. Searches records the queries.
-	Directory   []protocol.DirectoryPerson
-	Searches    []string
-	ContactList map[meeting.PersonID]roster.Contact
-	// SignatureList and SignaturesCode are returned for every document.
+	Directory     []protocol.DirectoryPerson
+	SearchQueries []string
+	ContactList   map[meeting.PersonID]roster.Contact
+	// SignatureList and SignaturesErr are returned for every document.
 	SignatureList  []protocol.Signature
 	SignaturesErr  error
 	SignatureCalls int
 	Calls          []string
 	Err            error
-	// uploads counts the uploaded files.
-	uploads int
-	// Pending holds the callbacks of requests that await the server's response.
-	Pending       []func(error)
-	OnPINProgress func(admin.PINBatch)
+	// uploadCount counts the uploaded files.
+	uploadCount int
+	// PendingCallbacks holds the callbacks of requests that await the server's response.
+	PendingCallbacks []func(error)
+	OnPINProgress    func(admin.PINBatch)
 }
 
 func (r *Fake) record(format string, args ...any) {
@@ -65,7 +65,7 @@ func (r *Fake) recordCommand(format string, args ...any) error {
 
 func (r *Fake) recordAsync(done func(error), format string, args ...any) {
 	r.record(format, args...)
-	r.Pending = append(r.Pending, done)
+	r.PendingCallbacks = append(r.PendingCallbacks, done)
 }
 
 func (r *Fake) Meetings() agenda.MeetingsView { return r.MeetingList }
@@ -78,8 +78,8 @@ func (r *Fake) OpenMeeting(id string) { r.record("open %s", id) }
 
 func (r *Fake) People() admin.PeopleView { return r.Roster }
 
-func (r *Fake) FindPeople(typed string, done func([]protocol.DirectoryPerson, error)) {
-	r.Searches = append(r.Searches, typed)
+func (r *Fake) FindPeople(query string, done func([]protocol.DirectoryPerson, error)) {
+	r.SearchQueries = append(r.SearchQueries, query)
 	if r.Directory == nil {
 		done(nil, device.NewError(protocol.CodeNotFound))
 		return
@@ -95,9 +95,9 @@ func (r *Fake) DiscardMeeting(_, reason string, done func(error)) {
 	r.recordAsync(done, "discard: %s", reason)
 }
 
-func (r *Fake) CancelUpload(u string) { r.record("cancel %s", u) }
+func (r *Fake) CancelUpload(uploadID string) { r.record("cancel %s", uploadID) }
 
-func (r *Fake) RetryUpload(u string) { r.record("retry %s", u) }
+func (r *Fake) RetryUpload(uploadID string) { r.record("retry %s", uploadID) }
 
 func (r *Fake) CreateMeeting(f admin.MeetingForm) (id string, err error) {
 	return "new", r.recordCommand("create %s %s", f.Title, i18n.TimeRange(f.Starts, f.Ends))
@@ -107,8 +107,8 @@ func (r *Fake) PreviewCopy(string) (admin.CopySummary, bool) {
 	return admin.CopySummary{People: 6, Items: 5, Documents: 4, Skipped: 1}, r.View.Exists
 }
 
-func (r *Fake) CopyMeeting(from string, f admin.MeetingForm, documents bool) (id string, err error) {
-	return "new", r.recordCommand("copy %s as %s|%s|%s|%t", from, f.Title, f.Kind, i18n.TimeRange(f.Starts, f.Ends), documents)
+func (r *Fake) CopyMeeting(sourceID string, f admin.MeetingForm, withDocuments bool) (id string, err error) {
+	return "new", r.recordCommand("copy %s as %s|%s|%s|%t", sourceID, f.Title, f.Kind, i18n.TimeRange(f.Starts, f.Ends), withDocuments)
 }
 
 func (r *Fake) SetMeeting(_ string, f admin.MeetingForm) error {
@@ -184,8 +184,8 @@ func (r *Fake) UseVersion(_ string, i meeting.ItemID, d meeting.DocumentID, v me
 }
 
 func (r *Fake) nextUploadID() string {
-	r.uploads++
-	return fmt.Sprint("up", r.uploads)
+	r.uploadCount++
+	return fmt.Sprint("up", r.uploadCount)
 }
 
 // parentSuffix formats the parent for a recorded call, or returns "" if there is none.
@@ -198,9 +198,11 @@ func parentSuffix(parent meeting.ItemID) string {
 
 func (r *Fake) RemoveItem(_ string, i meeting.ItemID) error { return r.recordCommand("remove %s", i) }
 
-func (r *Fake) SetAudience(_ string, i meeting.ItemID, restricted bool, who []meeting.PersonID, wider bool) error {
-	r.UpdateItem(i, func(x *agenda.ItemRow) { x.Restricted, x.Audience, x.WiderThanParent = restricted, who, wider })
-	return r.recordCommand("audience %s: %t %v%s", i, restricted, who, map[bool]string{true: " wider"}[wider])
+func (r *Fake) SetAudience(_ string, i meeting.ItemID, restricted bool, people []meeting.PersonID, widerThanParent bool) error {
+	r.UpdateItem(i, func(x *agenda.ItemRow) {
+		x.Restricted, x.Audience, x.WiderThanParent = restricted, people, widerThanParent
+	})
+	return r.recordCommand("audience %s: %t %v%s", i, restricted, people, map[bool]string{true: " wider"}[widerThanParent])
 }
 
 func (r *Fake) SetParticipant(_ string, p meeting.Participant) error {
@@ -213,18 +215,18 @@ func (r *Fake) SetParticipant(_ string, p meeting.Participant) error {
 	return r.recordCommand("participant %s %v %t %s", p.Person, p.Roles, p.Member, p.StandInFor)
 }
 
-func (r *Fake) RemoveParticipant(_ string, who meeting.PersonID) error {
-	return r.recordCommand("remove participant %s", who)
+func (r *Fake) RemoveParticipant(_ string, person meeting.PersonID) error {
+	return r.recordCommand("remove participant %s", person)
 }
 
-func (r *Fake) AnswerInvitation(_ string, a meeting.GiveRSVP) error {
-	return r.recordCommand("answer %s: %s|%s|%s|%s", a.Person, a.Reply, a.Reason, a.Name, a.Position)
+func (r *Fake) AnswerInvitation(_ string, reply meeting.GiveRSVP) error {
+	return r.recordCommand("answer %s: %s|%s|%s|%s", reply.Person, reply.Reply, reply.Reason, reply.Name, reply.Position)
 }
 
 func (r *Fake) RemindInvited(string) error { return r.recordCommand("remind") }
 
-func (r *Fake) AddStandIn(_ string, of meeting.PersonID, account roster.Person) error {
-	return r.recordCommand("%s (%s) stands in for %s", account.ID, account.Name, of)
+func (r *Fake) AddStandIn(_ string, principal meeting.PersonID, account roster.Person) error {
+	return r.recordCommand("%s (%s) stands in for %s", account.ID, account.Name, principal)
 }
 
 func (r *Fake) AttachFile(_ string, i meeting.ItemID, f admin.File) string {
@@ -237,8 +239,8 @@ func (r *Fake) ReplaceFile(_ string, i meeting.ItemID, d meeting.DocumentID, f a
 	return r.nextUploadID()
 }
 
-func (r *Fake) RequestSubmission(_ string, i meeting.ItemID, from meeting.PersonID, due string) error {
-	return r.recordCommand("submission for %s from %s until %s", i, from, due)
+func (r *Fake) RequestSubmission(_ string, i meeting.ItemID, from meeting.PersonID, dueDate string) error {
+	return r.recordCommand("submission for %s from %s until %s", i, from, dueDate)
 }
 
 func (r *Fake) RemindSubmitter(_ string, i meeting.ItemID) error {
@@ -278,8 +280,8 @@ func (r *Fake) MoveDocument(_ string, i meeting.ItemID, d, before meeting.Docume
 	return r.recordCommand("move %s of %s before %q", d, i, before)
 }
 
-func (r *Fake) AddPerson(p roster.Person, pin string, to roster.Contact, done func(error)) meeting.PersonID {
-	r.recordAsync(done, "add person %s|%s|%s|%d|%t|%s PIN %d digits%s", p.Name, p.Position, p.Unit, p.Order, p.Admin, p.Kind, len(pin), to.Mail+to.Phone)
+func (r *Fake) AddPerson(p roster.Person, pin string, contact roster.Contact, done func(error)) meeting.PersonID {
+	r.recordAsync(done, "add person %s|%s|%s|%d|%t|%s PIN %d digits%s", p.Name, p.Position, p.Unit, p.Order, p.Admin, p.Kind, len(pin), contact.Mail+contact.Phone)
 	return "new"
 }
 
@@ -299,8 +301,8 @@ func (r *Fake) RemovePerson(id meeting.PersonID, done func(error)) {
 	r.recordAsync(done, "remove person %s", id)
 }
 
-func (r *Fake) SetPIN(id meeting.PersonID, old, pin string, done func(error)) {
-	r.recordAsync(done, "pin %s %q %s", id, old, pin)
+func (r *Fake) SetPIN(id meeting.PersonID, oldPIN, pin string, done func(error)) {
+	r.recordAsync(done, "pin %s %q %s", id, oldPIN, pin)
 }
 
 func (r *Fake) SetList(list roster.ListName, entries []string, done func(error)) {
@@ -345,29 +347,29 @@ func (r *Fake) HealthReport(_ string, done func(protocol.HealthReport, error)) {
 	done(r.Health, r.Err)
 }
 
-func (r *Fake) ServerLog(done func(protocol.ServerLog, error)) { done(r.Log, r.Err) }
+func (r *Fake) ServerLog(done func(protocol.ServerLog, error)) { done(r.ServerLogResult, r.Err) }
 
 func (r *Fake) SignOutDevice(person meeting.PersonID, device string, done func(error)) {
 	r.recordAsync(done, "sign out %s %s", person, device)
 }
 
 func (r *Fake) Invitations(_ string, done func(protocol.Invitations, error)) {
-	done(r.Emails, r.Err)
+	done(r.InvitationEmails, r.Err)
 }
 
-func (r *Fake) SendInvitations(id string, which protocol.SendInvitations, done func(protocol.Invitations, error)) {
-	r.record("e-mails of %s%s", id, strings.TrimSuffix(fmt.Sprintf(" to %v%s", which.People, map[bool]string{true: " withdrawn"}[which.Withdraw]), " to []"))
-	r.Emails.Due, r.Emails.Withdrawn = 0, which.Withdraw
-	r.Emails.People = slices.Clone(r.Emails.People)
-	for i, p := range r.Emails.People {
+func (r *Fake) SendInvitations(id string, request protocol.SendInvitations, done func(protocol.Invitations, error)) {
+	r.record("e-mails of %s%s", id, strings.TrimSuffix(fmt.Sprintf(" to %v%s", request.People, map[bool]string{true: " withdrawn"}[request.Withdraw]), " to []"))
+	r.InvitationEmails.Due, r.InvitationEmails.Withdrawn = 0, request.Withdraw
+	r.InvitationEmails.People = slices.Clone(r.InvitationEmails.People)
+	for i, p := range r.InvitationEmails.People {
 		switch {
-		case which.Withdraw && p.State == protocol.EmailSent:
-			r.Emails.People[i].State, r.Emails.People[i].Outdated = protocol.EmailWithdrawn, false
-		case !which.Withdraw && (p.Mail != "" && (p.State == "" || p.State == protocol.EmailSent && p.Outdated) || slices.Contains(which.People, p.Person)):
-			r.Emails.People[i] = protocol.Invitee{Person: p.Person, Name: p.Name, Mail: p.Mail, Phone: p.Phone, State: protocol.EmailSent, At: MeetingStart.AddDate(0, 0, -4)}
+		case request.Withdraw && p.State == protocol.EmailSent:
+			r.InvitationEmails.People[i].State, r.InvitationEmails.People[i].Outdated = protocol.EmailWithdrawn, false
+		case !request.Withdraw && (p.Mail != "" && (p.State == "" || p.State == protocol.EmailSent && p.Outdated) || slices.Contains(request.People, p.Person)):
+			r.InvitationEmails.People[i] = protocol.Invitee{Person: p.Person, Name: p.Name, Mail: p.Mail, Phone: p.Phone, State: protocol.EmailSent, At: MeetingStart.AddDate(0, 0, -4)}
 		}
 	}
-	done(r.Emails, r.Err)
+	done(r.InvitationEmails, r.Err)
 }
 
 func (r *Fake) PhoneList(id string, done func([]byte, error)) {
@@ -382,8 +384,8 @@ func (r *Fake) Contacts(done func(map[meeting.PersonID]roster.Contact, error)) {
 	done(r.ContactList, r.Err)
 }
 
-func (r *Fake) SetContact(person meeting.PersonID, to roster.Contact, done func(error)) {
-	r.recordAsync(done, "contact %s %s|%s", person, to.Mail, to.Phone)
+func (r *Fake) SetContact(person meeting.PersonID, contact roster.Contact, done func(error)) {
+	r.recordAsync(done, "contact %s %s|%s", person, contact.Mail, contact.Phone)
 }
 
 func (r *Fake) Admit(person meeting.PersonID, done func(protocol.Admission, error)) {
@@ -403,8 +405,8 @@ func (r *Fake) RemoveRule(id roster.RuleID, done func(error)) {
 	r.recordAsync(done, "remove rule %s", id)
 }
 
-func (r *Fake) SetDaysOff(year int, n workday.Schedule, done func(error)) {
-	r.recordAsync(done, "days off %d %s %v %v", year, n.Source, n.Off, n.Worked)
+func (r *Fake) SetDaysOff(year int, schedule workday.Schedule, done func(error)) {
+	r.recordAsync(done, "days off %d %s %v %v", year, schedule.Source, schedule.Off, schedule.Worked)
 }
 
 func (r *Fake) RemoveDaysOff(year int, done func(error)) {
@@ -424,11 +426,11 @@ func (r *Fake) SetRoomName(name string, done func(error)) {
 	r.recordAsync(onSuccess(done, func() { r.Roster.Room = name }), "name room %s", name)
 }
 
-// onSuccess wraps done so that happens runs first if the request succeeded.
-func onSuccess(done func(error), happens func()) func(error) {
+// onSuccess wraps done so that apply runs first if the request succeeded.
+func onSuccess(done func(error), apply func()) func(error) {
 	return func(err error) {
 		if err == nil {
-			happens()
+			apply()
 		}
 		done(err)
 	}
@@ -452,7 +454,7 @@ func (r *Fake) TaskStatistics(filter session.TaskFilter, done func([]task.Stats,
 func (r *Fake) AddTaskReviewItem(id string, done func(meeting.ItemID, error)) {
 	r.recordAsync(onSuccess(func(err error) { done("review", err) }, func() {
 		if r.View.Items[0].ID != "review" {
-			r.View.Items = slices.Concat([]agenda.ItemRow{Item("review", "1", task.ReviewTitle, "", 0)}, r.View.Items)
+			r.View.Items = slices.Concat([]agenda.ItemRow{SampleItem("review", "1", task.ReviewTitle, "", 0)}, r.View.Items)
 		}
 	}), "review tasks in %s", id)
 }

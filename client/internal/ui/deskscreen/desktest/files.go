@@ -48,13 +48,13 @@ type FilesWithBrowser struct{ Files }
 func (FilesWithBrowser) Browser() filepicker.FileBrowser { return Browser{} }
 
 // Files is a file dialog that always returns the same files.
-type Files struct{ Chosen []admin.File }
+type Files struct{ Selection []admin.File }
 
 // Pick implements filepicker.Files.
-func (s Files) Pick(chosen func([]admin.File)) { chosen(s.Chosen) }
+func (s Files) Pick(onChosen func([]admin.File)) { onChosen(s.Selection) }
 
 // PickFolder implements filepicker.Files.
-func (s Files) PickFolder(chosen func([]admin.File)) { chosen(s.Chosen) }
+func (s Files) PickFolder(onChosen func([]admin.File)) { onChosen(s.Selection) }
 
 // CanPickFolder implements filepicker.Files.
 func (Files) CanPickFolder() bool { return true }

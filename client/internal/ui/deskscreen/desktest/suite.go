@@ -23,8 +23,8 @@ import (
 
 // Window sizes and themes of the tests.
 var (
-	Wide, Upright, Phone = fyne.NewSize(1280, 800), fyne.NewSize(800, 1280), fyne.NewSize(360, 640)
-	Light, Dark, Large   = theme.Options{Mode: theme.Light}, theme.Options{Mode: theme.Dark}, theme.Options{Mode: theme.Light, Scale: 2}
+	Wide, Portrait, Phone  = fyne.NewSize(1280, 800), fyne.NewSize(800, 1280), fyne.NewSize(360, 640)
+	Light, Dark, LargeText = theme.Options{Mode: theme.Light}, theme.Options{Mode: theme.Dark}, theme.Options{Mode: theme.Light, Scale: 2}
 )
 
 // Suite builds the UI under test, of type U, and returns it with its host.

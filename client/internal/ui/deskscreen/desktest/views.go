@@ -43,8 +43,8 @@ const LongTitle = "Tờ trình về việc ban hành Nghị quyết quy định 
 // MeetingStart is when the sample meeting starts. The UI's clock is one day later.
 var MeetingStart = time.Date(2026, 11, 23, 8, 0, 0, 0, time.Local)
 
-// Item returns a planned discussion item.
-func Item(id, number, title, unit string, minutes int, docs ...agenda.DocumentRow) agenda.ItemRow {
+// SampleItem returns a planned discussion item.
+func SampleItem(id, number, title, unit string, minutes int, docs ...agenda.DocumentRow) agenda.ItemRow {
 	return agenda.ItemRow{ID: meeting.ItemID(id), Number: number, Title: title, Unit: unit, Planned: time.Duration(minutes) * time.Minute, Readable: true,
 		Kind: meeting.ItemDiscussion, State: meeting.Waiting, StateKey: "agenda.planned", Documents: docs}
 }
@@ -53,8 +53,8 @@ func document(id, title, kind string, pages int, size int64) agenda.DocumentRow 
 	return agenda.DocumentRow{ID: meeting.DocumentID(id), Title: title, Kind: kind, Name: title + ".pdf", Pages: pages, Bytes: size, Version: 1}
 }
 
-func participant(id, name, position, unit string, member bool, fns ...meeting.Role) admin.ParticipantRow {
-	return admin.ParticipantRow{Participant: meeting.Participant{Person: meeting.PersonID(id), Name: name, Position: position, Unit: unit, Member: member, Roles: fns}, InRoster: true}
+func participant(id, name, position, unit string, member bool, roles ...meeting.Role) admin.ParticipantRow {
+	return admin.ParticipantRow{Participant: meeting.Participant{Person: meeting.PersonID(id), Name: name, Position: position, Unit: unit, Member: member, Roles: roles}, InRoster: true}
 }
 
 // DraftView returns a half-prepared meeting: two items without documents, one active upload and one failed upload.
@@ -63,13 +63,13 @@ func DraftView() admin.EditorView {
 		IsSecretary: true, Status: agenda.Status{ConnState: session.Live}}, CanEdit: true, CanAttach: true}
 	v.Form = admin.MeetingForm{Title: v.Title, Kind: "Phiên họp thường kỳ", Place: "Phòng họp A, Trụ sở Ủy ban nhân dân thành phố", Starts: MeetingStart, Ends: MeetingStart.Add(210 * time.Minute), Address: meeting.SirMadam}
 	v.Items = []agenda.ItemRow{
-		Item("i1", "1", "Báo cáo tình hình kinh tế - xã hội tháng 11", "Sở Tài chính", 40, document("a", "Báo cáo kinh tế - xã hội", "Báo cáo", 64, 4_200_000)),
-		Item("i2", "2", "Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027", "Sở Tài chính", 30,
+		SampleItem("i1", "1", "Báo cáo tình hình kinh tế - xã hội tháng 11", "Sở Tài chính", 40, document("a", "Báo cáo kinh tế - xã hội", "Báo cáo", 64, 4_200_000)),
+		SampleItem("i2", "2", "Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027", "Sở Tài chính", 30,
 			document("b", "Tờ trình 12/TTr-STC", "Tờ trình", 27, 1_200_000), document("c", "Phụ lục 1 Thu ngân sách", "Phụ lục", 9, 640_000)),
-		Item("i3", "3", "Quy hoạch khu đô thị ven sông", "Sở Xây dựng", 40, document("d", "Tờ trình quy hoạch", "Tờ trình", 41, 18_400_000)),
-		Item("i4", "4", "Đề án chuyển đổi số", "Sở Khoa học và Công nghệ", 25),
-		Item("i5", "5", "Công tác nhân sự", "Sở Nội vụ", 30),
-		Item("i6", "6", "Kết luận phiên họp", "", 10),
+		SampleItem("i3", "3", "Quy hoạch khu đô thị ven sông", "Sở Xây dựng", 40, document("d", "Tờ trình quy hoạch", "Tờ trình", 41, 18_400_000)),
+		SampleItem("i4", "4", "Đề án chuyển đổi số", "Sở Khoa học và Công nghệ", 25),
+		SampleItem("i5", "5", "Công tác nhân sự", "Sở Nội vụ", 30),
+		SampleItem("i6", "6", "Kết luận phiên họp", "", 10),
 	}
 	v.Items[1].Reporter, v.Items[1].ReporterID = "Lê Thu Hà", "ha"
 	v.Items[4].Restricted, v.Items[4].Audience = true, []meeting.PersonID{"lan"}
@@ -117,7 +117,7 @@ func CrowdedView() admin.EditorView {
 	v := DraftView()
 	v.Title = LongTitle
 	for n := 7; n <= 40; n++ {
-		v.Items = append(v.Items, Item(fmt.Sprintf("i%d", n), fmt.Sprint(n), LongTitle, "Sở Nông nghiệp và Môi trường thành phố", 15))
+		v.Items = append(v.Items, SampleItem(fmt.Sprintf("i%d", n), fmt.Sprint(n), LongTitle, "Sở Nông nghiệp và Môi trường thành phố", 15))
 	}
 	for n := range 60 {
 		v.People = append(v.People, participant(fmt.Sprint("p", n), "Nguyễn Hoàng Phương Thảo", "Phó Giám đốc", "Sở Nông nghiệp và Môi trường thành phố", false, meeting.Guest))
@@ -129,7 +129,7 @@ func CrowdedView() admin.EditorView {
 func NestedView() admin.EditorView {
 	v := DraftView()
 	sub := func(id, number, parent, title string) agenda.ItemRow {
-		i := Item(id, number, title, "Sở Tài chính", 10)
+		i := SampleItem(id, number, title, "Sở Tài chính", 10)
 		i.Parent = meeting.ItemID(parent)
 		return i
 	}
@@ -200,7 +200,7 @@ func HugeView() admin.EditorView {
 	v.Items = nil
 	for n := range 200 {
 		title := fmt.Sprintf("%d %s", n, strings.Repeat(LongTitle+" ", 4))
-		i := Item(fmt.Sprint("i", n), fmt.Sprint(n+1), string([]rune(title)[:min(len([]rune(title)), meeting.MaxTitle)]), "Sở Nông nghiệp và Môi trường thành phố", 15)
+		i := SampleItem(fmt.Sprint("i", n), fmt.Sprint(n+1), string([]rune(title)[:min(len([]rune(title)), meeting.MaxTitle)]), "Sở Nông nghiệp và Môi trường thành phố", 15)
 		if n%10 == 3 {
 			i.Parent = meeting.ItemID(fmt.Sprint("i", n-1))
 		}
@@ -269,5 +269,7 @@ func QueuedInvitations() protocol.Invitations {
 // DraftFake returns a fake with DraftView.
 func DraftFake() *Fake { return NewFake(DraftView()) }
 
-// With returns a function that creates a fake with the given meeting.
-func With(view func() admin.EditorView) func() *Fake { return func() *Fake { return NewFake(view()) } }
+// FakeWith returns a function that creates a fake with the given meeting.
+func FakeWith(view func() admin.EditorView) func() *Fake {
+	return func() *Fake { return NewFake(view()) }
+}

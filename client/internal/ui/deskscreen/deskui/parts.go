@@ -19,12 +19,12 @@ import (
 )
 
 // ConnectionBanners returns the banners for an abnormal connection state, or nil if the connection is live.
-func ConnectionBanners(st agenda.Status) []fyne.CanvasObject {
-	switch st.ConnState {
+func ConnectionBanners(status agenda.Status) []fyne.CanvasObject {
+	switch status.ConnState {
 	case session.Offline:
 		return []fyne.CanvasObject{widget.NewBanner(widget.BannerOffline, i18n.T("desk.offline"), "", nil)}
 	case session.Ended:
-		return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.Refusal(st.EndCode), "", nil)}
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.Refusal(status.EndCode), "", nil)}
 	case session.Connecting:
 		return []fyne.CanvasObject{widget.Flow(8, widget.NewChip(i18n.T("state.connecting"), widget.ChipNeutral))}
 	}
@@ -54,12 +54,12 @@ func AddContactInputs(f *form.Form, c roster.Contact) (mail, phone *form.Input) 
 }
 
 // RankByUsage returns the values that people on the roster have in a field, most frequent first, followed by the
-// unused entries of usual.
-func RankByUsage(people []device.PersonRow, of func(device.PersonRow) string, usual []string) []string {
+// unused entries of defaults.
+func RankByUsage(people []device.PersonRow, field func(device.PersonRow) string, defaults []string) []string {
 	count := map[string]int{}
 	var out []string
 	for _, p := range people {
-		if s := of(p); s != "" {
+		if s := field(p); s != "" {
 			if count[s] == 0 {
 				out = append(out, s)
 			}
@@ -67,7 +67,7 @@ func RankByUsage(people []device.PersonRow, of func(device.PersonRow) string, us
 		}
 	}
 	slices.SortStableFunc(out, func(a, b string) int { return count[b] - count[a] })
-	for _, s := range usual {
+	for _, s := range defaults {
 		if count[s] == 0 {
 			out = append(out, s)
 		}

@@ -21,8 +21,8 @@ const MaxListRows = 150
 
 // PersonPicker is a searchable list for selecting one or several people.
 type PersonPicker struct {
-	people   []device.PersonRow
-	Multiple bool
+	people      []device.PersonRow
+	MultiSelect bool
 	// OnPick is called with the tapped person in single-selection mode.
 	OnPick func(meeting.PersonID)
 	// OnChange is called after a multiple selection changes. It may be nil.
@@ -30,17 +30,17 @@ type PersonPicker struct {
 	// Header is shown above the search field. It may be nil.
 	Header fyne.CanvasObject
 
-	Chosen map[meeting.PersonID]bool
-	search *input.TextField
-	list   *pane.Component
-	body   fyne.CanvasObject
+	Selected map[meeting.PersonID]bool
+	search   *input.TextField
+	list     *pane.Component
+	body     fyne.CanvasObject
 }
 
 // NewPersonPicker creates a picker in which the people in chosen are selected.
 func NewPersonPicker(people []device.PersonRow, chosen []meeting.PersonID) *PersonPicker {
-	p := &PersonPicker{people: people, Chosen: map[meeting.PersonID]bool{}, list: pane.NewComponent()}
+	p := &PersonPicker{people: people, Selected: map[meeting.PersonID]bool{}, list: pane.NewComponent()}
 	for _, id := range chosen {
-		p.Chosen[id] = true
+		p.Selected[id] = true
 	}
 	return p
 }
@@ -49,24 +49,24 @@ func NewPersonPicker(people []device.PersonRow, chosen []meeting.PersonID) *Pers
 func (p *PersonPicker) SelectedIDs() []meeting.PersonID {
 	var out []meeting.PersonID
 	for _, r := range p.people {
-		if p.Chosen[r.ID] {
+		if p.Selected[r.ID] {
 			out = append(out, r.ID)
 		}
 	}
 	return out
 }
 
-// Page returns the picker as a page, with footer as its button. The text empty is shown if there are no people.
-func (p *PersonPicker) Page(title string, leave func(), footer fyne.CanvasObject, empty string) pane.Page {
+// Page returns the picker as a page, with footer as its button. emptyText is shown if there are no people.
+func (p *PersonPicker) Page(title string, onLeave func(), footer fyne.CanvasObject, emptyText string) pane.Page {
 	p.search = input.NewTextField("", i18n.T("desk.find_name"))
-	p.search.OnChanged = func(string) { p.refreshList(empty) }
-	p.search.OnCancelled = leave
+	p.search.OnChanged = func(string) { p.refreshList(emptyText) }
+	p.search.OnCancelled = onLeave
 	objects := []fyne.CanvasObject{p.search, p.list.Object()}
 	if p.Header != nil {
 		objects = slices.Insert(objects, 0, p.Header)
 	}
-	p.refreshList(empty)
-	p.body = pane.FormLayout(title, leave, widget.Flow(theme.Gap, footer), objects...)
+	p.refreshList(emptyText)
+	p.body = pane.FormLayout(title, onLeave, widget.Flow(theme.Gap, footer), objects...)
 	page := pane.Page{Object: p.body}
 	if !fyne.CurrentDevice().IsMobile() {
 		page.Focus = p.search.Focusable()
@@ -74,7 +74,7 @@ func (p *PersonPicker) Page(title string, leave func(), footer fyne.CanvasObject
 	return page
 }
 
-func (p *PersonPicker) refreshList(empty string) {
+func (p *PersonPicker) refreshList(emptyText string) {
 	built := p.list.Show(p.search.Text(), func() fyne.CanvasObject {
 		found := SearchPeople(p.people, p.search.Text())
 		var objects []fyne.CanvasObject
@@ -83,7 +83,7 @@ func (p *PersonPicker) refreshList(empty string) {
 		}
 		switch {
 		case len(p.people) == 0:
-			objects = append(objects, widget.EmptyState(icons.Users, empty, "", nil))
+			objects = append(objects, widget.EmptyState(icons.Users, emptyText, "", nil))
 		case len(found) == 0:
 			objects = append(objects, widget.NewText(i18n.T("signin.no_name"), widget.StyleSecondary))
 		case len(found) > MaxListRows:
@@ -97,9 +97,9 @@ func (p *PersonPicker) refreshList(empty string) {
 }
 
 func (p *PersonPicker) cardData(r device.PersonRow) widget.CardData {
-	on := p.Chosen[r.ID]
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: r.Name, Subtitle: i18n.JoinDots(r.Position, r.Unit), Selected: on, Chevron: !p.Multiple}
-	if p.Multiple {
+	on := p.Selected[r.ID]
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: r.Name, Subtitle: i18n.JoinDots(r.Position, r.Unit), Selected: on, ShowChevron: !p.MultiSelect}
+	if p.MultiSelect {
 		data.Badge = widget.Badge{Icon: icons.Plus}
 	}
 	if on {
@@ -111,11 +111,11 @@ func (p *PersonPicker) cardData(r device.PersonRow) widget.CardData {
 func (p *PersonPicker) card(r device.PersonRow) *widget.Card {
 	card := widget.NewCard(p.cardData(r), nil)
 	card.OnTapped = func() {
-		if !p.Multiple {
+		if !p.MultiSelect {
 			p.OnPick(r.ID)
 			return
 		}
-		p.Chosen[r.ID] = !p.Chosen[r.ID]
+		p.Selected[r.ID] = !p.Selected[r.ID]
 		card.Set(p.cardData(r))
 		if p.OnChange != nil {
 			p.OnChange(len(p.SelectedIDs()))
@@ -129,13 +129,13 @@ func SearchPeople(people []device.PersonRow, query string) []device.PersonRow {
 	return text.FilterByName(people, query, func(p device.PersonRow) string { return p.Name + " " + p.Position + " " + p.Unit })
 }
 
-// ToggleAll selects everybody, or nobody if everybody is selected. empty is as for Page.
-func (p *PersonPicker) ToggleAll(empty string) {
+// ToggleAll selects everybody, or nobody if everybody is selected. emptyText is shown if there are no people.
+func (p *PersonPicker) ToggleAll(emptyText string) {
 	on := len(p.SelectedIDs()) < len(p.people)
 	for _, r := range p.people {
-		p.Chosen[r.ID] = on
+		p.Selected[r.ID] = on
 	}
 	p.list.Show(nil, func() fyne.CanvasObject { return nil }) // force a rebuild: the query is the same but the selection changed
-	p.refreshList(empty)
+	p.refreshList(emptyText)
 	p.OnChange(len(p.SelectedIDs()))
 }

@@ -27,12 +27,12 @@ import (
 type fileAssignment struct {
 	file admin.File
 	item meeting.ItemID // "" if the file is not uploaded
-	// replaces is the document of which this file is a new version, or "".
-	replaces meeting.DocumentID
+	// replacedDocument is the document of which this file is a new version, or "".
+	replacedDocument meeting.DocumentID
 	// unmatched is set if neither the number nor the name identified an item.
 	unmatched bool
-	// duplicate is set if an earlier file has the same name.
-	duplicate bool
+	// isDuplicate is set if an earlier file has the same name.
+	isDuplicate bool
 	// confirmed is set once the user has chosen the item.
 	confirmed bool
 }
@@ -42,18 +42,18 @@ type fileAssignment struct {
 const maxFilesWithoutFilter = 5
 
 // needsReview reports whether the user should check the assignment before uploading.
-func (p fileAssignment) needsReview() bool { return !p.confirmed && (p.unmatched || p.duplicate) }
+func (p fileAssignment) needsReview() bool { return !p.confirmed && (p.unmatched || p.isDuplicate) }
 
 // assignPage lists files before upload, each with its item, which the user can change. Only visible rows are rendered.
 type assignPage struct {
-	section   *Section
-	files     []fileAssignment
-	rejected  []string // names of unsupported files
-	overLimit int      // number of files beyond MaxFiles
+	section        *Section
+	files          []fileAssignment
+	rejectedNames  []string // names of unsupported files
+	filesOverLimit int      // number of files beyond MaxFiles
 
 	list          *sortable.List
 	onlyUncertain bool // list only the files that need review
-	changes       int  // counts manual changes
+	changeCount   int  // counts manual changes
 	header        *pane.Component
 	footer        *pane.Component
 	shownModel    []any
@@ -62,11 +62,11 @@ type assignPage struct {
 	itemsByID     map[meeting.ItemID]agenda.ItemRow
 }
 
-// openAssignPage shows the item of each file before uploading. Unmatched files go to the item other or, if that is "",
-// stay unassigned. rejected holds the names of unsupported files.
-func (d *Section) openAssignPage(files []admin.File, other meeting.ItemID, rejected []string) {
-	x := &assignPage{section: d, rejected: rejected, overLimit: max(len(files)-filepicker.MaxFiles, 0), header: pane.NewComponent(), footer: pane.NewComponent()}
-	x.matchFiles(files[:min(len(files), filepicker.MaxFiles)], other)
+// openAssignPage shows the item of each file before uploading. Unmatched files go to fallbackItem or, if that is "",
+// stay unassigned. rejectedNames holds the names of unsupported files.
+func (d *Section) openAssignPage(files []admin.File, fallbackItem meeting.ItemID, rejectedNames []string) {
+	x := &assignPage{section: d, rejectedNames: rejectedNames, filesOverLimit: max(len(files)-filepicker.MaxFiles, 0), header: pane.NewComponent(), footer: pane.NewComponent()}
+	x.matchFiles(files[:min(len(files), filepicker.MaxFiles)], fallbackItem)
 	x.list = sortable.NewList(d.host.Lifecycle, nil)
 	x.list.OnTap = func(id string) {
 		if n, err := strconv.Atoi(id); err == nil && n < len(x.files) {
@@ -80,16 +80,16 @@ func (d *Section) openAssignPage(files []admin.File, other meeting.ItemID, rejec
 
 // matchFiles finds the item for each file. A file with the same name and size as an earlier one is not uploaded unless
 // the user assigns it.
-func (x *assignPage) matchFiles(files []admin.File, other meeting.ItemID) {
+func (x *assignPage) matchFiles(files []admin.File, fallbackItem meeting.ItemID) {
 	find := newFileMatcher(x.section.meeting.View.Items, x.section.services.RoomAdmin.People().Entries(roster.ListDocuments))
 	sizes := map[string][]int64{}
 	for _, f := range files {
 		p := fileAssignment{file: f, item: find.itemForFile(f)}
 		if p.item == "" {
-			p.item, p.unmatched = other, true
+			p.item, p.unmatched = fallbackItem, true
 		}
 		name := strings.ToLower(f.Name)
-		p.duplicate = len(sizes[name]) > 0
+		p.isDuplicate = len(sizes[name]) > 0
 		if f.Size >= 0 && slices.Contains(sizes[name], f.Size) {
 			p.item, p.unmatched = "", false
 		}
@@ -106,22 +106,22 @@ func (x *assignPage) findItem(id meeting.ItemID) (agenda.ItemRow, bool) {
 }
 
 // counts returns how many files would be uploaded and how many need review.
-func (x *assignPage) counts() (sent, uncertain int) {
+func (x *assignPage) counts() (uploadCount, reviewCount int) {
 	for _, f := range x.files {
 		if _, ok := x.findItem(f.item); ok {
-			sent++
+			uploadCount++
 		}
 		if f.needsReview() {
-			uncertain++
+			reviewCount++
 		}
 	}
-	return sent, uncertain
+	return uploadCount, reviewCount
 }
 
 // refresh updates the page and reports whether it should stay open.
 func (x *assignPage) refresh() bool {
 	d := x.section
-	model := []any{x.changes, x.onlyUncertain, itemSummaries(d.meeting.View), pane.CurrentDisplaySettings()}
+	model := []any{x.changeCount, x.onlyUncertain, itemSummaries(d.meeting.View), pane.CurrentDisplaySettings()}
 	if reflect.DeepEqual(x.shownModel, model) {
 		return d.meeting.View.CanEdit
 	}
@@ -147,17 +147,17 @@ func (x *assignPage) refresh() bool {
 	return d.meeting.View.CanEdit
 }
 
-func (x *assignPage) buildHeader(uncertain int) fyne.CanvasObject {
+func (x *assignPage) buildHeader(reviewCount int) fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("desk.files_help"), widget.StyleSecondary)}
-	if len(x.rejected) > 0 {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, unsupportedFilesText(x.rejected), "", nil))
+	if len(x.rejectedNames) > 0 {
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, unsupportedFilesText(x.rejectedNames), "", nil))
 	}
-	if x.overLimit > 0 {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("desk.files_over", i18n.Number(filepicker.MaxFiles), i18n.Number(x.overLimit)), "", nil))
+	if x.filesOverLimit > 0 {
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("desk.files_over", i18n.Number(filepicker.MaxFiles), i18n.Number(x.filesOverLimit)), "", nil))
 	}
-	if uncertain > 0 && uncertain < len(x.files) && len(x.files) > maxFilesWithoutFilter {
+	if reviewCount > 0 && reviewCount < len(x.files) && len(x.files) > maxFilesWithoutFilter {
 		at := map[bool]int{true: 1}[x.onlyUncertain]
-		objects = append(objects, input.NewChoice([]string{i18n.T("desk.files_all", i18n.Number(len(x.files))), i18n.T("desk.files_odd", i18n.Number(uncertain))}, at, func(n int) {
+		objects = append(objects, input.NewChoice([]string{i18n.T("desk.files_all", i18n.Number(len(x.files))), i18n.T("desk.files_odd", i18n.Number(reviewCount))}, at, func(n int) {
 			x.onlyUncertain = n == 1
 			x.section.host.Refresh()
 		}))
@@ -165,15 +165,15 @@ func (x *assignPage) buildHeader(uncertain int) fyne.CanvasObject {
 	return widget.Column(theme.Gap, objects...)
 }
 
-func (x *assignPage) buildFooter(sent int) fyne.CanvasObject {
+func (x *assignPage) buildFooter(uploadCount int) fyne.CanvasObject {
 	x.uploadButton = widget.NewButton("", widget.Filled, x.upload).WithIcon(icons.Upload).WithPressGuard() // the key press that opened the page must not start the upload
-	x.uploadButton.SetLabel(i18n.N("desk.files_send", sent))
-	x.uploadButton.SetEnabled(sent > 0)
+	x.uploadButton.SetLabel(i18n.N("desk.files_send", uploadCount))
+	x.uploadButton.SetEnabled(uploadCount > 0)
 	return widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, x.section.host.Back), x.uploadButton)
 }
 
 func (x *assignPage) card(f fileAssignment) widget.CardData {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.X}, Title: f.file.Name, Subtitle: i18n.T("desk.file_none"), Chevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.X}, Title: f.file.Name, Subtitle: i18n.T("desk.file_none"), ShowChevron: true}
 	if f.unmatched {
 		data.Badge.Icon, data.Subtitle = icons.Info, i18n.T("desk.file_unknown")
 	}
@@ -194,7 +194,7 @@ func (x *assignPage) card(f fileAssignment) widget.CardData {
 			chip("desk.file_new_version", widget.ChipAccent)
 		}
 	}
-	if f.duplicate {
+	if f.isDuplicate {
 		chip("desk.file_twice", widget.ChipNotice)
 	}
 	return data
@@ -225,29 +225,29 @@ func documentWithFileName(i agenda.ItemRow, name string) meeting.DocumentID {
 	return i.Documents[at].ID
 }
 
-// pickItem lets the user select the item for file n.
-func (x *assignPage) pickItem(n int) {
+// pickItem lets the user select the item for one file.
+func (x *assignPage) pickItem(fileIndex int) {
 	d, h := x.section, x.section.host
 	take := func(item meeting.ItemID) {
-		x.files[n].item, x.files[n].unmatched, x.files[n].confirmed = item, false, true
-		x.changes++
+		x.files[fileIndex].item, x.files[fileIndex].unmatched, x.files[fileIndex].confirmed = item, false, true
+		x.changeCount++
 		h.Back()
 		h.Refresh()
 	}
 	list := sortable.NewList(h.Lifecycle, nil)
 	list.OnTap = func(id string) { take(meeting.ItemID(strings.TrimPrefix(id, "-"))) }
 	show := func() {
-		rows := []sortable.Row{{ID: "-", Card: widget.CardData{Badge: widget.Badge{Icon: icons.X}, Title: i18n.T("desk.file_none"), Selected: x.files[n].item == "", Compact: true}}}
+		rows := []sortable.Row{{ID: "-", Card: widget.CardData{Badge: widget.Badge{Icon: icons.X}, Title: i18n.T("desk.file_none"), Selected: x.files[fileIndex].item == "", Compact: true}}}
 		for _, i := range d.meeting.View.Items {
 			if i.Readable {
-				rows = append(rows, sortable.Row{ID: string(i.ID), Card: widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: meetingedit.ItemTitle(i), Selected: i.ID == x.files[n].item, Compact: true}})
+				rows = append(rows, sortable.Row{ID: string(i.ID), Card: widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: meetingedit.ItemTitle(i), Selected: i.ID == x.files[fileIndex].item, Compact: true}})
 			}
 		}
 		list.SetRows(rows, false, false)
 	}
 	shown := itemSummaries(d.meeting.View)
 	show()
-	page := pane.FormLayout(i18n.T("desk.files_to"), h.Back, nil, widget.NewText(x.files[n].file.Name, widget.StyleHeading), list)
+	page := pane.FormLayout(i18n.T("desk.files_to"), h.Back, nil, widget.NewText(x.files[fileIndex].file.Name, widget.StyleHeading), list)
 	h.Stack.Push(pane.Page{Object: page, Refresh: func() bool {
 		if now := itemSummaries(d.meeting.View); !slices.Equal(now, shown) {
 			shown = now
@@ -262,7 +262,7 @@ type itemSummary struct {
 	id            meeting.ItemID
 	number, title string
 	readable      bool
-	documents     int
+	documentCount int
 }
 
 func itemSummaries(v admin.EditorView) []itemSummary {
@@ -279,7 +279,7 @@ func (x *assignPage) upload() {
 	files := slices.Clone(x.files)
 	for n, f := range files {
 		if i, ok := x.findItem(f.item); ok {
-			files[n].replaces = documentWithFileName(i, f.file.Name)
+			files[n].replacedDocument = documentWithFileName(i, f.file.Name)
 		}
 	}
 	d.host.Back()

@@ -71,10 +71,10 @@ func (d *Section) openDocument(item meeting.ItemID, id meeting.DocumentID) {
 }
 
 // openSignatures shows the signatures of a document.
-func (d *Section) openSignatures(title string, all []protocol.Signature) {
+func (d *Section) openSignatures(title string, signatures []protocol.Signature) {
 	h := d.host
 	h.Push(func() (any, bool) { return nil, true }, func() fyne.CanvasObject {
-		return pane.FormLayout(title, h.Back, nil, append([]fyne.CanvasObject{widget.NewText(i18n.T("signed.title"), widget.StyleHeading)}, pane.SignatureDetails(all)...)...)
+		return pane.FormLayout(title, h.Back, nil, append([]fyne.CanvasObject{widget.NewText(i18n.T("signed.title"), widget.StyleHeading)}, pane.SignatureDetails(signatures)...)...)
 	})
 }
 
@@ -97,7 +97,7 @@ func (d *Section) documentButtons(i agenda.ItemRow, doc agenda.DocumentRow) []fy
 		d.contentButtons(i, doc, add)
 	}
 	add(i18n.T("common.remove"), widget.Danger, icons.Trash2, true, func() {
-		h.Confirm(widget.Confirmation{Title: i18n.T("desk.remove_document_ask", doc.Title), Yes: i18n.T("common.remove"), No: i18n.T("common.cancel"), Destructive: true},
+		h.Confirm(widget.Confirmation{Title: i18n.T("desk.remove_document_ask", doc.Title), YesLabel: i18n.T("common.remove"), NoLabel: i18n.T("common.cancel"), Destructive: true},
 			func() {
 				h.Back()
 				d.removeDocument(i.ID, doc)
@@ -107,7 +107,7 @@ func (d *Section) documentButtons(i agenda.ItemRow, doc agenda.DocumentRow) []fy
 }
 
 // contentButtons adds the buttons that change a document's content or position.
-func (d *Section) contentButtons(i agenda.ItemRow, doc agenda.DocumentRow, add func(label string, kind widget.ButtonKind, icon icons.Name, on bool, do func())) {
+func (d *Section) contentButtons(i agenda.ItemRow, doc agenda.DocumentRow, add func(label string, kind widget.ButtonKind, icon icons.Name, enabled bool, action func())) {
 	h := d.host
 	add(i18n.T("desk.replace"), widget.Outlined, icons.Upload, true, func() {
 		d.options.Files.PickFiles(false, func(files []admin.File) {
@@ -153,7 +153,7 @@ func (d *Section) renameDocument(item meeting.ItemID, doc agenda.DocumentRow) {
 	title := f.AddInput(i18n.T("desk.document_title"), "", doc.Title, true, meeting.MaxTitle)
 	kind := f.AddInput(i18n.T("desk.document_kind"), i18n.T("desk.document_kind_hint"), doc.Kind, false, meeting.MaxKind)
 	f.Suggest(kind, d.services.RoomAdmin.People().Entries(roster.ListDocuments))
-	e := &meetingedit.FormEdit[documentName]{Session: d.meeting, Base: documentName{doc.Title, doc.Kind}, Merge: mergeDocumentName, Equal: sameDocumentName,
+	e := &meetingedit.FormEdit[documentName]{Session: d.meeting, BaseValue: documentName{doc.Title, doc.Kind}, Merge: mergeDocumentName, Equal: sameDocumentName,
 		Current: func() (documentName, bool) {
 			_, now, ok := d.findDocument(item, doc.ID)
 			return documentName{now.Title, now.Kind}, ok
@@ -162,12 +162,14 @@ func (d *Section) renameDocument(item meeting.ItemID, doc agenda.DocumentRow) {
 			return d.services.MeetingAdmin.RenameDocument(d.meeting.ID, item, doc.ID, want.title, want.kind)
 		},
 		Describe: func() string { return i18n.T("desk.did_rename", title.Value()) }}
-	f.Autosave = func() error { return e.Save(documentName{title.ValueOr(e.Base.title), kind.ValueOr(e.Base.kind)}) }
+	f.Autosave = func() error {
+		return e.Save(documentName{title.ValueOr(e.BaseValue.title), kind.ValueOr(e.BaseValue.kind)})
+	}
 	f.OnModelChange = func() {
 		if now, ok := e.Current(); ok {
-			title.ApplyRemote(e.Base.title, now.title)
-			kind.ApplyRemote(e.Base.kind, now.kind)
-			e.Base = now
+			title.ApplyRemote(e.BaseValue.title, now.title)
+			kind.ApplyRemote(e.BaseValue.kind, now.kind)
+			e.BaseValue = now
 		}
 	}
 	f.Open(i18n.T("desk.rename"), i18n.T("common.done"), title.Field, kind.Object())
@@ -178,8 +180,8 @@ type documentName struct{ title, kind string }
 
 func sameDocumentName(a, b documentName) bool { return a == b }
 
-func mergeDocumentName(now, from, to documentName, ifUnchanged bool) documentName {
-	form.MergeField(&now.title, from.title, to.title, ifUnchanged)
-	form.MergeField(&now.kind, from.kind, to.kind, ifUnchanged)
-	return now
+func mergeDocumentName(current, from, to documentName, ifUnchanged bool) documentName {
+	form.MergeField(&current.title, from.title, to.title, ifUnchanged)
+	form.MergeField(&current.kind, from.kind, to.kind, ifUnchanged)
+	return current
 }

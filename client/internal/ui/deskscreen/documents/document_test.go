@@ -38,12 +38,12 @@ func TestRotatePages(t *testing.T) {
 		b.Field(0).SetText("2-3")
 		b.TapIconButton(i18n.T("desk.turn_over"))
 		b.Press(i18n.T("desk.turn_do"))
-		b.Fake.Pending[0](device.NewError("document_no_export"))
+		b.Fake.PendingCallbacks[0](device.NewError("document_no_export"))
 		if b.Host.Stack.Depth() != 2 || !b.ShowsText(i18n.Refusal("document_no_export")) {
 			t.Error("the refusal is not shown on the form")
 		}
 		b.Press(i18n.T("desk.turn_do"))
-		b.Fake.Pending[1](nil)
+		b.Fake.PendingCallbacks[1](nil)
 		b.Host.Back()
 		b.UI.meeting.Undo()
 		b.WantCalls("rotate [2 3] of b of i2 by 180", "rotate [2 3] of b of i2 by 180", "version 1 of b of i2")
@@ -74,14 +74,14 @@ func TestDownloadOriginalFile(t *testing.T) {
 	})
 }
 
-func signers() []protocol.Signature {
+func sampleSignatures() []protocol.Signature {
 	return []protocol.Signature{{State: protocol.SignatureIntact, Name: "Nguyễn Văn Minh", Unit: "Ủy ban nhân dân tỉnh", Issuer: "CA phục vụ các cơ quan nhà nước G2",
 		At: time.Date(2026, 11, 20, 9, 30, 0, 0, time.Local)}}
 }
 
 func TestDocumentShowsSignatures(t *testing.T) {
 	suite.Run(t, desktest.DraftView(), func(b harness) {
-		b.Fake.SignatureList = signers()
+		b.Fake.SignatureList = sampleSignatures()
 		b.UI.openDocument("i2", "b")
 		b.Press("Chữ ký số mang tên Nguyễn Văn Minh · 20/11/2026 09:30 · còn nguyên vẹn")
 		if !b.ShowsText(i18n.T("signed.says_whole")) || !b.ShowsText(i18n.T("signed.offline")) {

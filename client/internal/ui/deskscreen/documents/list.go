@@ -39,7 +39,7 @@ func (d *Section) RefreshList() bool {
 	d.shownDocuments = now
 	rows := make([]sortable.Row, len(now.rows))
 	for n, r := range now.rows {
-		rows[n] = sortable.Row{ID: string(r.id), Card: widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: r.title, Subtitle: r.subtitle, Chevron: true}}
+		rows[n] = sortable.Row{ID: string(r.id), Card: widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: r.title, Subtitle: r.subtitle, ShowChevron: true}}
 	}
 	d.List.SetRows(rows, now.sortable, true)
 	return true
@@ -54,7 +54,7 @@ func documentNodes(docs []agenda.DocumentRow) []sortable.Node {
 }
 
 // moveDocument moves a document within its item and records an undo step.
-func (d *Section) moveDocument(item meeting.ItemID, id meeting.DocumentID, to sortable.Target) {
+func (d *Section) moveDocument(item meeting.ItemID, id meeting.DocumentID, target sortable.Target) {
 	i, doc, ok := d.findDocument(item, id)
 	if !ok {
 		return
@@ -62,12 +62,12 @@ func (d *Section) moveDocument(item meeting.ItemID, id meeting.DocumentID, to so
 	from := sortable.PositionOf(documentNodes(i.Documents), string(id))
 	move := func(target sortable.Target) func() error {
 		return func() error {
-			return d.services.MeetingAdmin.MoveDocument(d.meeting.ID, item, id, meeting.DocumentID(target.Before))
+			return d.services.MeetingAdmin.MoveDocument(d.meeting.ID, item, id, meeting.DocumentID(target.BeforeID))
 		}
 	}
-	err := move(to)()
+	err := move(target)()
 	if err == nil {
-		d.meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_document_move", doc.Title), Undo: move(from), Redo: move(to)})
+		d.meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_document_move", doc.Title), Undo: move(from), Redo: move(target)})
 	}
 	d.meeting.ShowResult(err)
 }
@@ -76,7 +76,7 @@ func (d *Section) moveDocument(item meeting.ItemID, id meeting.DocumentID, to so
 func (d *Section) removeDocument(item meeting.ItemID, doc agenda.DocumentRow) {
 	svc := d.services.MeetingAdmin
 	i, _ := d.meeting.FindItem(item)
-	before := meeting.DocumentID(sortable.PositionOf(documentNodes(i.Documents), string(doc.ID)).Before)
+	before := meeting.DocumentID(sortable.PositionOf(documentNodes(i.Documents), string(doc.ID)).BeforeID)
 	whole, known := svc.DocumentOf(d.meeting.ID, item, doc.ID)
 	remove := func() error { return svc.RemoveDocument(d.meeting.ID, item, doc.ID) }
 	err := remove()

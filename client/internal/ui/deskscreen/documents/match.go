@@ -64,10 +64,10 @@ type fileMatcher struct {
 	kinds        []documentKind
 }
 
-type bigramPosting struct{ item, count int }
+type bigramPosting struct{ itemIndex, count int }
 
 // documentKind is a document kind as the room names it and as it would appear in a folded file name.
-type documentKind struct{ name, folded string }
+type documentKind struct{ name, foldedName string }
 
 func newFileMatcher(items []agenda.ItemRow, kinds []string) *fileMatcher {
 	f := &fileMatcher{items: items, bigramCounts: make([]int, len(items)), bigrams: map[string][]bigramPosting{}}
@@ -135,7 +135,7 @@ func (f *fileMatcher) mostSimilarItem(name string) meeting.ItemID {
 	common := map[int]int{}
 	for p, count := range own {
 		for _, t := range f.bigrams[p] {
-			common[t.item] += min(count, t.count)
+			common[t.itemIndex] += min(count, t.count)
 		}
 	}
 	best, second := 0.0, 0.0
@@ -179,7 +179,7 @@ func (f *fileMatcher) guessKind(name string) string {
 	all := " " + strings.Join(words, " ") + " "
 	kind, at := "", len(all)
 	for _, k := range f.kinds {
-		i := strings.Index(all, k.folded)
+		i := strings.Index(all, k.foldedName)
 		if i >= 0 && (i < at || i == at && len(k.name) > len(kind)) {
 			kind, at = k.name, i
 		}

@@ -30,7 +30,7 @@ func TestMatchFileNamesToItems(t *testing.T) {
 		"scan0001.pdf":                               "",
 		"2026-11-23.pdf":                             "",
 		"12-TTr-STC.pdf":                             "",
-		"3 TTr UBND Quy định khác.pdf":               "", // the document's own number
+		"3 TTr UBND Quy định khác.pdf":               "", // 3 is the document's reference number, not an item number
 		"9. Nội dung không có.pdf":                   "",
 		".pdf":                                       "",
 		"":                                           "",
@@ -45,7 +45,7 @@ func TestMatchFileNamesToItems(t *testing.T) {
 	}
 }
 
-func TestKindAndTitle(t *testing.T) {
+func TestGuessKindAndTitleFromFileName(t *testing.T) {
 	for name, want := range map[string][2]string{
 		"3. Báo cáo quy hoạch.pdf":              {"Báo cáo", "Báo cáo quy hoạch"},
 		"02_to trinh cua So Tai chinh.pdf":      {"Tờ trình", "to trinh cua So Tai chinh"},
@@ -87,7 +87,7 @@ func FuzzFileNames(f *testing.F) {
 	})
 }
 
-func TestLeadingNumbers(t *testing.T) {
+func TestSplitLeadingItemNumber(t *testing.T) {
 	for name, want := range map[string]string{"3. bao cao.pdf": "3", "03_x.pdf": "3", "7a - y.pdf": "7a", "12.pdf": "12", "ttr-12.pdf": "", "2026 kế hoạch.pdf": "", "3bao.pdf": ""} {
 		got := ""
 		if m := itemNumberPattern().FindStringSubmatch(name); m != nil {

@@ -27,11 +27,11 @@ type previewState struct {
 }
 
 // previewSubmission shows a submission, with buttons to accept or return it.
-func (d *Section) previewSubmission(item meeting.ItemID, p admin.SubmissionRow) {
+func (d *Section) previewSubmission(item meeting.ItemID, submission admin.SubmissionRow) {
 	h, x := d.host, &previewState{}
 	turn := func(page int) {
 		*x = previewState{page: page}
-		d.services.MeetingAdmin.SubmissionPageImage(d.meeting.ID, item, p.Hash, page, func(data []byte, err error) {
+		d.services.MeetingAdmin.SubmissionPageImage(d.meeting.ID, item, submission.Hash, page, func(data []byte, err error) {
 			var picture image.Image
 			if err == nil {
 				picture, _, err = image.Decode(bytes.NewReader(data))
@@ -48,17 +48,17 @@ func (d *Section) previewSubmission(item meeting.ItemID, p admin.SubmissionRow) 
 	h.Push(func() (any, bool) {
 		waits := false
 		for _, now := range d.submissionsOf(item).Waiting {
-			waits = waits || now.ID == p.ID
+			waits = waits || now.ID == submission.ID
 		}
 		return []any{x.page, device.ErrorCode(x.err), x.image != nil, pane.CurrentDisplaySettings()}, waits // another secretary may have handled it already
 	}, func() fyne.CanvasObject {
 		to := func(icon icons.Name, key string, page int) fyne.CanvasObject {
 			b := widget.NewIconButton(icon, i18n.T(key), func() { turn(page) })
-			b.SetEnabled(page >= 1 && page <= p.Pages)
+			b.SetEnabled(page >= 1 && page <= submission.Pages)
 			return b
 		}
 		objects := []fyne.CanvasObject{widget.Row(theme.Gap, 1, to(icons.ChevronLeft, "reader.previous", x.page-1),
-			widget.NewText(i18n.T("approving.page", x.page, p.Pages), widget.StyleStrong.Centered()), to(icons.ChevronRight, "reader.next", x.page+1))}
+			widget.NewText(i18n.T("approving.page", x.page, submission.Pages), widget.StyleStrong.Centered()), to(icons.ChevronRight, "reader.next", x.page+1))}
 		switch {
 		case x.err != nil:
 			objects = append(objects, widget.NewText(i18n.ErrorMessage(x.err), widget.StyleBody))
@@ -67,9 +67,9 @@ func (d *Section) previewSubmission(item meeting.ItemID, p admin.SubmissionRow) 
 		default:
 			objects = append(objects, newPageImage(x.image))
 		}
-		footer := widget.Flow(theme.Gap, widget.NewButton(i18n.T("approving.return"), widget.Outlined, func() { h.Back(); d.openReturnForm(item, p.ID) }).WithIcon(icons.Undo2),
-			widget.NewButton(i18n.T("approving.accept"), widget.Filled, func() { h.Back(); d.acceptSubmission(item, p) }).WithIcon(icons.Check))
-		return pane.FormLayout(p.File, h.Back, footer, objects...)
+		footer := widget.Flow(theme.Gap, widget.NewButton(i18n.T("approving.return"), widget.Outlined, func() { h.Back(); d.openReturnForm(item, submission.ID) }).WithIcon(icons.Undo2),
+			widget.NewButton(i18n.T("approving.accept"), widget.Filled, func() { h.Back(); d.acceptSubmission(item, submission) }).WithIcon(icons.Check))
+		return pane.FormLayout(submission.File, h.Back, footer, objects...)
 	})
 	turn(1)
 }
@@ -77,21 +77,19 @@ func (d *Section) previewSubmission(item meeting.ItemID, p admin.SubmissionRow) 
 // pageImage shows a page image scaled to the available width.
 type pageImage struct {
 	fynewidget.BaseWidget
-	image *canvas.Image
-	ratio float32 // height / width
+	image         *canvas.Image
+	heightToWidth float32 // height / width
 }
 
 func newPageImage(img image.Image) *pageImage {
-	p := &pageImage{image: canvas.NewImageFromImage(img), ratio: float32(img.Bounds().Dy()) / float32(max(img.Bounds().Dx(), 1))}
+	p := &pageImage{image: canvas.NewImageFromImage(img), heightToWidth: float32(img.Bounds().Dy()) / float32(max(img.Bounds().Dx(), 1))}
 	p.image.FillMode = canvas.ImageFillContain
 	p.ExtendBaseWidget(p)
 	return p
 }
 
-// CreateRenderer implements fyne.Widget.
 func (p *pageImage) CreateRenderer() fyne.WidgetRenderer {
 	return fynewidget.NewSimpleRenderer(p.image)
 }
 
-// HeightFor implements widget.Wrapping.
-func (p *pageImage) HeightFor(width float32) float32 { return width * p.ratio }
+func (p *pageImage) HeightFor(width float32) float32 { return width * p.heightToWidth }

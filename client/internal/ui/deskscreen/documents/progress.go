@@ -20,31 +20,31 @@ import (
 type uploadTracker struct {
 	host     *pane.Host
 	service  MeetingAdmin
-	list     []admin.Upload
+	uploads  []admin.Upload
 	rowsByID map[string]*widget.ProgressRow
-	// batch holds the known sizes, in bytes, of all files queued since the list was last empty. totalRow shows their
-	// combined progress.
-	batch    map[string]int64
-	totalRow *widget.ProgressRow
+	// batchSizes holds the known sizes, in bytes, of all files queued since the list was last empty. totalRow shows
+	// their combined progress.
+	batchSizes map[string]int64
+	totalRow   *widget.ProgressRow
 }
 
 // uploadModel holds the fields of an upload that require the item's rows to be rebuilt.
 type uploadModel struct {
-	ID       string
-	Finished bool
-	Code     string
+	ID        string
+	Finished  bool
+	ErrorCode string
 }
 
 // update applies the current upload states. Completed uploads appear as documents instead, so they are dropped unless
 // they have a warning.
 func (u *uploadTracker) update(list []admin.Upload) {
-	u.list = slices.DeleteFunc(slices.Clone(list), func(x admin.Upload) bool { return x.Stage == admin.UploadDone && !x.HasWarnings() })
-	under := make(map[string]bool, len(u.list))
-	for _, x := range u.list {
+	u.uploads = slices.DeleteFunc(slices.Clone(list), func(x admin.Upload) bool { return x.Stage == admin.UploadDone && !x.HasWarnings() })
+	under := make(map[string]bool, len(u.uploads))
+	for _, x := range u.uploads {
 		under[x.ID] = true
 	}
 	maps.DeleteFunc(u.rowsByID, func(id string, _ *widget.ProgressRow) bool { return !under[id] })
-	for _, x := range u.list {
+	for _, x := range u.uploads {
 		if row, ok := u.rowsByID[x.ID]; ok {
 			u.updateRow(row, x)
 		}
@@ -52,28 +52,28 @@ func (u *uploadTracker) update(list []admin.Upload) {
 	u.updateTotal()
 }
 
-func (u *uploadTracker) updateRow(row *widget.ProgressRow, x admin.Upload) {
+func (u *uploadTracker) updateRow(row *widget.ProgressRow, upload admin.Upload) {
 	svc := u.service
-	row.OnCancel = func() { u.cancel(x.ID) }
+	row.OnCancel = func() { u.cancel(upload.ID) }
 	row.OnRetry = nil
 	fraction := float32(0)
-	if x.Bytes > 0 {
-		fraction = float32(x.Sent) / float32(x.Bytes)
+	if upload.Bytes > 0 {
+		fraction = float32(upload.Sent) / float32(upload.Bytes)
 	}
-	switch x.Stage {
+	switch upload.Stage {
 	case admin.UploadFailed:
-		if isRetryable(x.Code) {
-			row.OnRetry = func() { svc.RetryUpload(x.ID); u.host.Refresh() }
+		if isRetryable(upload.Code) {
+			row.OnRetry = func() { svc.RetryUpload(upload.ID); u.host.Refresh() }
 		}
-		row.Set(widget.Failed, fraction, i18n.Refusal(x.Code))
+		row.Set(widget.Failed, fraction, i18n.Refusal(upload.Code))
 	case admin.UploadDone:
 		text := i18n.T("desk.lacks_letters")
-		if !x.MissingGlyphs {
-			text = i18n.T("desk.fonts_replaced", i18n.Number(x.Pages), strings.Join(x.SubstitutedFonts, ", "))
+		if !upload.MissingGlyphs {
+			text = i18n.T("desk.fonts_replaced", i18n.Number(upload.Pages), strings.Join(upload.SubstitutedFonts, ", "))
 		}
 		row.Set(widget.Done, 1, text)
 	case admin.UploadSending:
-		row.Set(widget.Running, fraction, i18n.T("desk.sent_of", i18n.Bytes(x.Sent), i18n.Bytes(max(x.Bytes, x.Sent))))
+		row.Set(widget.Running, fraction, i18n.T("desk.sent_of", i18n.Bytes(upload.Sent), i18n.Bytes(max(upload.Bytes, upload.Sent))))
 	case admin.UploadProcessing:
 		row.Set(widget.Running, 1, i18n.T("desk.reading_file"))
 	default:
@@ -83,7 +83,7 @@ func (u *uploadTracker) updateRow(row *widget.ProgressRow, x admin.Upload) {
 
 // cancel cancels an upload and removes it from the list.
 func (u *uploadTracker) cancel(id string) {
-	delete(u.batch, id)
+	delete(u.batchSizes, id)
 	u.service.CancelUpload(id)
 	u.host.Refresh()
 }
@@ -92,46 +92,46 @@ func (u *uploadTracker) cancel(id string) {
 func (u *uploadTracker) updateTotal() {
 	left := u.remaining()
 	if len(left) == 0 {
-		clear(u.batch)
+		clear(u.batchSizes)
 		return
 	}
 	failed, missing, whole := 0, int64(0), int64(0)
 	for _, x := range left {
-		u.batch[x.ID] = max(x.Bytes, x.Sent, 1)
-		missing += u.batch[x.ID]
+		u.batchSizes[x.ID] = max(x.Bytes, x.Sent, 1)
+		missing += u.batchSizes[x.ID]
 		if x.Stage == admin.UploadFailed {
 			failed++
 		} else {
 			missing -= x.Sent
 		}
 	}
-	for _, size := range u.batch {
+	for _, size := range u.batchSizes {
 		whole += size
 	}
 	fraction := float32(whole-missing) / float32(whole)
 	u.totalRow.OnCancel, u.totalRow.OnRetry = nil, nil
-	done := len(u.batch) - len(left)
+	done := len(u.batchSizes) - len(left)
 	if failed < len(left) {
 		u.totalRow.OnCancel = u.cancelAll
-		u.totalRow.Set(widget.Running, fraction, i18n.T("desk.all_files", done, len(u.batch)))
+		u.totalRow.Set(widget.Running, fraction, i18n.T("desk.all_files", done, len(u.batchSizes)))
 		return
 	}
 	if slices.ContainsFunc(left, func(x admin.Upload) bool { return isRetryable(x.Code) }) {
 		u.totalRow.OnRetry = u.retryAll
 	}
-	u.totalRow.Set(widget.Failed, fraction, i18n.T("desk.all_files_failed", done, len(u.batch), failed))
+	u.totalRow.Set(widget.Failed, fraction, i18n.T("desk.all_files_failed", done, len(u.batchSizes), failed))
 }
 
 // remaining returns the uploads that have not succeeded yet.
 func (u *uploadTracker) remaining() []admin.Upload {
-	return slices.DeleteFunc(slices.Clone(u.list), func(x admin.Upload) bool { return x.Stage == admin.UploadDone })
+	return slices.DeleteFunc(slices.Clone(u.uploads), func(x admin.Upload) bool { return x.Stage == admin.UploadDone })
 }
 
 // showsTotal reports whether the batch is large enough to show the combined progress row.
-func (u *uploadTracker) showsTotal() bool { return len(u.batch) > 3 && len(u.remaining()) > 0 }
+func (u *uploadTracker) showsTotal() bool { return len(u.batchSizes) > 3 && len(u.remaining()) > 0 }
 
 func (u *uploadTracker) cancelAll() {
-	u.host.Confirm(widget.Confirmation{Title: i18n.T("desk.cancel_all_ask"), Yes: i18n.T("desk.cancel_all"), No: i18n.T("common.no"), Destructive: true}, func() {
+	u.host.Confirm(widget.Confirmation{Title: i18n.T("desk.cancel_all_ask"), YesLabel: i18n.T("desk.cancel_all"), NoLabel: i18n.T("common.no"), Destructive: true}, func() {
 		for _, x := range u.remaining() {
 			if x.Stage != admin.UploadFailed {
 				u.cancel(x.ID)
@@ -141,7 +141,7 @@ func (u *uploadTracker) cancelAll() {
 }
 
 func (u *uploadTracker) retryAll() {
-	for _, x := range u.list {
+	for _, x := range u.uploads {
 		if x.Stage == admin.UploadFailed && isRetryable(x.Code) {
 			u.service.RetryUpload(x.ID)
 		}
@@ -156,8 +156,8 @@ func isRetryable(code string) bool { return !strings.HasPrefix(code, "pdf_") || 
 const maxUploadRows = 20
 
 // visibleUploads returns the uploads to list for an item and the number of omitted ones.
-func (u *uploadTracker) visibleUploads(item meeting.ItemID) (out []admin.Upload, more int) {
-	for _, x := range u.list {
+func (u *uploadTracker) visibleUploads(item meeting.ItemID) (out []admin.Upload, omitted int) {
+	for _, x := range u.uploads {
 		if x.Item == item {
 			out = append(out, x)
 		}
@@ -170,8 +170,8 @@ func (u *uploadTracker) visibleUploads(item meeting.ItemID) (out []admin.Upload,
 }
 
 // displayRank orders uploads for display: 0 for errors and warnings, 1 for active and 2 for queued uploads.
-func displayRank(x admin.Upload) int {
-	switch x.Stage {
+func displayRank(upload admin.Upload) int {
+	switch upload.Stage {
 	case admin.UploadFailed, admin.UploadDone:
 		return 0
 	case admin.UploadSending, admin.UploadProcessing:
@@ -194,8 +194,8 @@ func (u *uploadTracker) model(item meeting.ItemID) []uploadModel {
 }
 
 // isFinished reports whether an upload has failed or completed. Its row stays until it is dismissed.
-func isFinished(x admin.Upload) bool {
-	return x.Stage == admin.UploadFailed || x.Stage == admin.UploadDone
+func isFinished(upload admin.Upload) bool {
+	return upload.Stage == admin.UploadFailed || upload.Stage == admin.UploadDone
 }
 
 // rows returns the progress rows of an item, with a dismiss button below each finished one.

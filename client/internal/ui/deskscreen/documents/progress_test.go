@@ -58,7 +58,7 @@ func TestMissingGlyphsWarning(t *testing.T) {
 		if !b.ShowsText(i18n.T("desk.lacks_letters")) {
 			t.Error("the warning is not shown")
 		}
-		if b.UI.uploads.showsTotal() || len(b.UI.uploads.batch) != 0 {
+		if b.UI.uploads.showsTotal() || len(b.UI.uploads.batchSizes) != 0 {
 			t.Error("the finished upload counts as active")
 		}
 		b.Fake.View.Uploads[0].MissingGlyphs, b.Fake.View.Uploads[0].Pages, b.Fake.View.Uploads[0].SubstitutedFonts = false, 12, []string{"Tahoma", ".VnAristote"}

@@ -25,10 +25,10 @@ func (d *Section) openRotateForm(item meeting.ItemID, doc agenda.DocumentRow) {
 	}
 	ways := []int{270, 90, 180}
 	way := form.NewOptionGroup(false, []string{i18n.T("desk.turn_left"), i18n.T("desk.turn_right"), i18n.T("desk.turn_over")}, 1)
-	f.ExtraState = func() any { return way.Index() }
+	f.ExtraState = func() any { return way.SelectedIndex() }
 	f.Save = func() error {
 		list, _ := parsePageList(pages.Value(), doc.Pages)
-		d.rotatePages(f, item, doc, list, ways[max(way.Index(), 0)])
+		d.rotatePages(f, item, doc, list, ways[max(way.SelectedIndex(), 0)])
 		return nil
 	}
 	f.Open(i18n.T("desk.turn"), i18n.T("desk.turn_do"), widget.NewText(doc.Title, widget.StyleHeading), way.Object(i18n.T("desk.turn_way")), pages.Field,
@@ -51,16 +51,16 @@ func (d *Section) rotatePages(f *form.Form, item meeting.ItemID, doc agenda.Docu
 			return func() error { return svc.UseVersion(d.meeting.ID, item, doc.ID, v) }
 		}
 		d.meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_turn", doc.Title), Undo: use(before.Latest()), Redo: use(now.Latest())})
-		if !f.Closed {
+		if !f.IsClosed {
 			f.Close()
 		}
 		d.meeting.ShowResult(nil)
 	}))
 }
 
-// parsePageList parses a list such as "1, 3-5" into sorted, distinct page numbers from 1 to last. An empty text
+// parsePageList parses a list such as "1, 3-5" into sorted, distinct page numbers from 1 to lastPage. An empty text
 // returns no pages, which means all. ok is false for invalid input.
-func parsePageList(s string, last int) (pages []int, ok bool) {
+func parsePageList(s string, lastPage int) (pages []int, ok bool) {
 	for _, part := range strings.FieldsFunc(s, func(r rune) bool { return r == ',' || r == ';' || r == ' ' }) {
 		from, to, isSpan := strings.Cut(strings.ReplaceAll(part, "–", "-"), "-")
 		a, err := strconv.Atoi(from)
@@ -68,7 +68,7 @@ func parsePageList(s string, last int) (pages []int, ok bool) {
 		if err == nil && isSpan {
 			b, err = strconv.Atoi(to)
 		}
-		if err != nil || a < 1 || b < a || b > last {
+		if err != nil || a < 1 || b < a || b > lastPage {
 			return nil, false
 		}
 		for n := a; n <= b; n++ {

@@ -31,28 +31,28 @@ type Services struct {
 
 // MeetingAdmin is implemented by admin.MeetingService.
 type MeetingAdmin interface {
-	AttachFile(meeting string, item meeting.ItemID, f admin.File) (upload string)
-	ReplaceFile(meeting string, item meeting.ItemID, doc meeting.DocumentID, f admin.File) (upload string)
-	CancelUpload(upload string)
-	RetryUpload(upload string)
-	RequestSubmission(meeting string, item meeting.ItemID, from meeting.PersonID, due string) error
-	RemindSubmitter(meeting string, item meeting.ItemID) error
-	AcceptSubmission(meeting string, item meeting.ItemID, submission desks.SubmissionID, title, kind string) error
-	ReturnSubmission(meeting string, item meeting.ItemID, submission desks.SubmissionID, comment string) error
-	SubmissionPageImage(meeting string, item meeting.ItemID, hash string, page int, done func(picture []byte, err error))
-	RemoveDocument(meeting string, item meeting.ItemID, doc meeting.DocumentID) error
-	DocumentOf(meeting string, item meeting.ItemID, doc meeting.DocumentID) (meeting.Document, bool)
-	RestoreDocument(meeting string, item meeting.ItemID, doc meeting.Document, before meeting.DocumentID) error
-	OriginalFile(meeting string, item meeting.ItemID, doc meeting.DocumentID, done func(data []byte, err error))
-	RotatePages(meeting string, item meeting.ItemID, doc meeting.DocumentID, pages []int, degrees int, done func(error))
-	UseVersion(meeting string, item meeting.ItemID, doc meeting.DocumentID, v meeting.Version) error
-	RenameDocument(meeting string, item meeting.ItemID, doc meeting.DocumentID, title, kind string) error
-	MoveDocument(meeting string, item meeting.ItemID, doc, before meeting.DocumentID) error
+	AttachFile(meetingID string, item meeting.ItemID, f admin.File) (uploadID string)
+	ReplaceFile(meetingID string, item meeting.ItemID, doc meeting.DocumentID, f admin.File) (uploadID string)
+	CancelUpload(uploadID string)
+	RetryUpload(uploadID string)
+	RequestSubmission(meetingID string, item meeting.ItemID, from meeting.PersonID, dueDate string) error
+	RemindSubmitter(meetingID string, item meeting.ItemID) error
+	AcceptSubmission(meetingID string, item meeting.ItemID, submission desks.SubmissionID, title, kind string) error
+	ReturnSubmission(meetingID string, item meeting.ItemID, submission desks.SubmissionID, comment string) error
+	SubmissionPageImage(meetingID string, item meeting.ItemID, hash string, page int, done func(picture []byte, err error))
+	RemoveDocument(meetingID string, item meeting.ItemID, doc meeting.DocumentID) error
+	DocumentOf(meetingID string, item meeting.ItemID, doc meeting.DocumentID) (meeting.Document, bool)
+	RestoreDocument(meetingID string, item meeting.ItemID, doc meeting.Document, before meeting.DocumentID) error
+	OriginalFile(meetingID string, item meeting.ItemID, doc meeting.DocumentID, done func(data []byte, err error))
+	RotatePages(meetingID string, item meeting.ItemID, doc meeting.DocumentID, pages []int, degrees int, done func(error))
+	UseVersion(meetingID string, item meeting.ItemID, doc meeting.DocumentID, v meeting.Version) error
+	RenameDocument(meetingID string, item meeting.ItemID, doc meeting.DocumentID, title, kind string) error
+	MoveDocument(meetingID string, item meeting.ItemID, doc, before meeting.DocumentID) error
 }
 
 // Reader is implemented by reader.Service.
 type Reader interface {
-	Signatures(meeting string, item meeting.ItemID, hash string) (all []protocol.Signature, err error)
+	Signatures(meetingID string, item meeting.ItemID, hash string) (signatures []protocol.Signature, err error)
 }
 
 // RoomAdmin is implemented by admin.RoomService.
@@ -66,7 +66,7 @@ type Options struct {
 	// OnSelect is called to show an item.
 	OnSelect func(meeting.ItemID)
 	// OnRead opens a document in the reader. It may be nil.
-	OnRead func(meeting string, item meeting.ItemID, doc meeting.DocumentID)
+	OnRead func(meetingID string, item meeting.ItemID, doc meeting.DocumentID)
 }
 
 // Section shows the documents of a meeting's selected item. Use it only on the main goroutine.
@@ -87,7 +87,7 @@ type Section struct {
 // New creates the section for a meeting.
 func New(m *meetingedit.Session, services Services, options Options) *Section {
 	d := &Section{host: m.Host, meeting: m, services: services, options: options}
-	d.uploads = &uploadTracker{host: m.Host, service: services.MeetingAdmin, rowsByID: map[string]*widget.ProgressRow{}, batch: map[string]int64{},
+	d.uploads = &uploadTracker{host: m.Host, service: services.MeetingAdmin, rowsByID: map[string]*widget.ProgressRow{}, batchSizes: map[string]int64{},
 		totalRow: widget.NewProgressRow(icons.Upload, i18n.T("desk.all_title"))}
 	d.List = sortable.NewList(m.Host.Lifecycle, options.Scroll)
 	d.List.OnTap = func(id string) { d.openDocument(m.Selected, meeting.DocumentID(id)) }

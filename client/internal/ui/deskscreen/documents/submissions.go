@@ -49,12 +49,12 @@ func (d *Section) UrgentCards() []fyne.CanvasObject {
 	for _, r := range UrgentSubmissions(d.meeting.View) {
 		title := i18n.Join(". ", r.Number, r.Title)
 		if n := len(r.Waiting); n > 0 {
-			out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: title, Subtitle: i18n.N("approving.wait", n), Chevron: true},
+			out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: title, Subtitle: i18n.N("approving.wait", n), ShowChevron: true},
 				func() { d.options.OnSelect(r.Item) }))
 			continue
 		}
 		out = append(out, widget.NewPanel(widget.Column(8, widget.NewText(title, widget.StyleStrong), deskui.IconLine(icons.TriangleAlert, i18n.T("approving.late", r.Name, dueDayText(r.Due))),
-			d.remindButton(r))).Colored(theme.Surface, theme.No))
+			d.remindButton(r))).Colored(theme.Surface, theme.Negative))
 	}
 	return out
 }
@@ -69,10 +69,10 @@ func (d *Section) remindButton(r admin.ItemSubmissionsRow) fyne.CanvasObject {
 	return widget.Flow(theme.Gap, objects...)
 }
 
-func dueDayText(due string) string {
-	day, err := time.Parse(time.DateOnly, due)
+func dueDayText(dueDate string) string {
+	day, err := time.Parse(time.DateOnly, dueDate)
 	if err != nil {
-		return due
+		return dueDate
 	}
 	return i18n.ShortDate(day)
 }
@@ -91,25 +91,25 @@ func (d *Section) assigneeLines(item meeting.ItemID) []fyne.CanvasObject {
 }
 
 // submissionPanel shows a submission that awaits approval, with buttons to accept, preview or return it.
-func (d *Section) submissionPanel(item meeting.ItemID, p admin.SubmissionRow) fyne.CanvasObject {
-	at := p.At.Local()
-	objects := []fyne.CanvasObject{widget.Flow(8, widget.NewChip(i18n.T("approving.waits"), widget.ChipNotice)), widget.NewText(p.File, widget.StyleStrong),
-		widget.NewText(i18n.JoinDots(p.Name, i18n.Clock(at)+" "+i18n.ShortDate(at), i18n.T("desk.pages_size", i18n.Number(p.Pages), i18n.Bytes(p.Bytes))), widget.StyleSecondary)}
-	if p.ReplacesTitle != "" {
-		objects = append(objects, widget.NewText(i18n.T("approving.next", p.ReplacesTitle), widget.StyleSecondary))
+func (d *Section) submissionPanel(item meeting.ItemID, submission admin.SubmissionRow) fyne.CanvasObject {
+	at := submission.At.Local()
+	objects := []fyne.CanvasObject{widget.Flow(8, widget.NewChip(i18n.T("approving.waits"), widget.ChipNotice)), widget.NewText(submission.File, widget.StyleStrong),
+		widget.NewText(i18n.JoinDots(submission.Name, i18n.Clock(at)+" "+i18n.ShortDate(at), i18n.T("desk.pages_size", i18n.Number(submission.Pages), i18n.Bytes(submission.Bytes))), widget.StyleSecondary)}
+	if submission.ReplacesTitle != "" {
+		objects = append(objects, widget.NewText(i18n.T("approving.next", submission.ReplacesTitle), widget.StyleSecondary))
 	}
 	if d.meeting.View.CanEdit {
 		objects = append(objects, widget.Flow(theme.Gap,
-			widget.NewButton(i18n.T("approving.accept"), widget.Filled, func() { d.acceptSubmission(item, p) }).WithIcon(icons.Check),
-			widget.NewButton(i18n.T("approving.look"), widget.Outlined, func() { d.previewSubmission(item, p) }).WithIcon(icons.BookOpen),
-			widget.NewButton(i18n.T("approving.return"), widget.Outlined, func() { d.openReturnForm(item, p.ID) }).WithIcon(icons.Undo2)))
+			widget.NewButton(i18n.T("approving.accept"), widget.Filled, func() { d.acceptSubmission(item, submission) }).WithIcon(icons.Check),
+			widget.NewButton(i18n.T("approving.look"), widget.Outlined, func() { d.previewSubmission(item, submission) }).WithIcon(icons.BookOpen),
+			widget.NewButton(i18n.T("approving.return"), widget.Outlined, func() { d.openReturnForm(item, submission.ID) }).WithIcon(icons.Undo2)))
 	}
 	return widget.NewPanel(widget.Column(8, objects...)).Colored(theme.Surface, theme.Accent)
 }
 
-func (d *Section) acceptSubmission(item meeting.ItemID, p admin.SubmissionRow) {
-	kind := newFileMatcher(nil, d.services.RoomAdmin.People().Entries(roster.ListDocuments)).guessKind(p.File)
-	d.meeting.ShowResult(d.services.MeetingAdmin.AcceptSubmission(d.meeting.ID, item, p.ID, titleFromFileName(p.File), kind))
+func (d *Section) acceptSubmission(item meeting.ItemID, submission admin.SubmissionRow) {
+	kind := newFileMatcher(nil, d.services.RoomAdmin.People().Entries(roster.ListDocuments)).guessKind(submission.File)
+	d.meeting.ShowResult(d.services.MeetingAdmin.AcceptSubmission(d.meeting.ID, item, submission.ID, titleFromFileName(submission.File), kind))
 }
 
 // openReturnForm asks for a comment and returns the submission to its author.
@@ -144,7 +144,7 @@ func (d *Section) openDocumentRequestForm(i agenda.ItemRow) {
 		if p, ok := d.meeting.Participant(from); ok {
 			name, sub = p.Name, i18n.JoinDots(p.Position, p.Unit)
 		}
-		card.Set(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: name, Subtitle: sub, Chevron: true})
+		card.Set(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: name, Subtitle: sub, ShowChevron: true})
 	}
 	card.OnTapped = func() {
 		p := deskui.NewPersonPicker(d.meeting.Candidates(false), []meeting.PersonID{from})

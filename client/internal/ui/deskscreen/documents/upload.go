@@ -24,7 +24,7 @@ func (d *Section) replaceDocument(item meeting.ItemID, doc agenda.DocumentRow, f
 }
 
 // startReplace uploads a new version of a document and returns the undo step.
-func (d *Section) startReplace(item meeting.ItemID, id meeting.DocumentID, description string, send func() (upload string)) *meetingedit.Step {
+func (d *Section) startReplace(item meeting.ItemID, id meeting.DocumentID, description string, send func() (uploadID string)) *meetingedit.Step {
 	svc := d.services.MeetingAdmin
 	before, known := svc.DocumentOf(d.meeting.ID, item, id)
 	upload := send()
@@ -52,8 +52,8 @@ func (d *Section) startReplace(item meeting.ItemID, id meeting.DocumentID, descr
 	return s
 }
 
-// uploadFiles uploads files in agenda order, so that the documents needed first arrive first. A file with replaces set
-// becomes a new version of that document.
+// uploadFiles uploads files in agenda order, so that the documents needed first arrive first. A file with
+// replacedDocument set becomes a new version of that document.
 func (d *Section) uploadFiles(files []fileAssignment) {
 	turn := make(map[meeting.ItemID]int, len(d.meeting.View.Items))
 	for n, i := range d.meeting.View.Items {
@@ -67,7 +67,7 @@ func (d *Section) uploadFiles(files []fileAssignment) {
 		if !ok {
 			continue
 		}
-		if doc := f.replaces; doc != "" {
+		if doc := f.replacedDocument; doc != "" {
 			sent = append(sent, d.startReplace(i.ID, doc, "", func() string { return d.services.MeetingAdmin.ReplaceFile(d.meeting.ID, i.ID, doc, f.file) }))
 			continue
 		}
@@ -105,12 +105,12 @@ func (d *Section) startAttach(item meeting.ItemID, f admin.File) *meetingedit.St
 	}}
 }
 
-// runAll runs the undo or redo function (selected by side) of every step, even after a refusal, and returns the first
-// error.
-func runAll(all []*meetingedit.Step, side func(*meetingedit.Step) func() error) error {
+// runAll runs the undo or redo function (selected by pickFunc) of every step, even after a refusal, and returns the
+// first error.
+func runAll(steps []*meetingedit.Step, pickFunc func(*meetingedit.Step) func() error) error {
 	var first error
-	for _, s := range all {
-		if do := side(s); do != nil {
+	for _, s := range steps {
+		if do := pickFunc(s); do != nil {
 			first = cmp.Or(first, do())
 		}
 	}
@@ -141,19 +141,19 @@ func (d *Section) HandleDrop(uris []fyne.URI, selectedIsVisible bool) {
 
 // acceptFiles unpacks archives and uploads the files. For several files it first opens the page that assigns them to
 // items.
-func (d *Section) acceptFiles(files []admin.File, rejected []string, other meeting.ItemID) {
-	d.options.Files.UnpackArchives(files, rejected, func(files []admin.File, rejected []string, problem string) {
+func (d *Section) acceptFiles(files []admin.File, rejectedNames []string, fallbackItem meeting.ItemID) {
+	d.options.Files.UnpackArchives(files, rejectedNames, func(files []admin.File, rejected []string, problem string) {
 		d.meeting.Notice = problem
 		if len(rejected) > 0 {
 			d.meeting.Notice = strings.TrimPrefix(problem+"\n"+unsupportedFilesText(rejected), "\n")
 		}
 		d.host.Refresh()
 		switch {
-		case len(files) == 0 || len(d.meeting.View.Items) == 0 || !d.meeting.View.CanEdit && other == "":
-		case (len(files) == 1 || !d.meeting.View.CanEdit) && other != "":
-			d.attach(other, files)
+		case len(files) == 0 || len(d.meeting.View.Items) == 0 || !d.meeting.View.CanEdit && fallbackItem == "":
+		case (len(files) == 1 || !d.meeting.View.CanEdit) && fallbackItem != "":
+			d.attach(fallbackItem, files)
 		default:
-			d.openAssignPage(files, other, rejected)
+			d.openAssignPage(files, fallbackItem, rejected)
 		}
 	})
 }

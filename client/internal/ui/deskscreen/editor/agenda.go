@@ -19,17 +19,17 @@ import (
 
 // agendaRow holds the data shown in one row of the agenda.
 type agendaRow struct {
-	ID         meeting.ItemID
-	Parent     meeting.ItemID
-	Number     string
-	Title      string
-	Subtitle   string
-	Documents  int
-	Uploads    int
-	Failed     int
-	Restricted bool
-	Readable   bool
-	StateKey   string
+	ID            meeting.ItemID
+	Parent        meeting.ItemID
+	Number        string
+	Title         string
+	Subtitle      string
+	DocumentCount int
+	UploadCount   int
+	FailedUploads int
+	Restricted    bool
+	Readable      bool
+	StateKey      string
 }
 
 func agendaRows(v admin.EditorView) []agendaRow {
@@ -45,8 +45,8 @@ func agendaRows(v admin.EditorView) []agendaRow {
 	}
 	rows := make([]agendaRow, 0, len(v.Items))
 	for _, i := range v.Items {
-		r := agendaRow{ID: i.ID, Parent: i.Parent, Number: i.Number, Title: meetingedit.ItemTitle(i), Documents: len(i.Documents), Restricted: i.Restricted, Readable: i.Readable,
-			Uploads: uploads[i.ID], Failed: failed[i.ID]}
+		r := agendaRow{ID: i.ID, Parent: i.Parent, Number: i.Number, Title: meetingedit.ItemTitle(i), DocumentCount: len(i.Documents), Restricted: i.Restricted, Readable: i.Readable,
+			UploadCount: uploads[i.ID], FailedUploads: failed[i.ID]}
 		minutes := ""
 		if m := admin.ItemFormOf(i).Minutes; m > 0 {
 			minutes = i18n.T("agenda.minutes", m)
@@ -79,7 +79,7 @@ func (ed *Editor) buildAgenda() fyne.CanvasObject {
 
 func (ed *Editor) newAgendaList() *sortable.List {
 	t := sortable.NewList(ed.host.Lifecycle, func() *widget.Scroll { return ed.columns.ScrollFor(ed.agenda.Object()) })
-	t.Nested = true
+	t.AllowNesting = true
 	t.OnTap = func(id string) { ed.selectItem(meeting.ItemID(id)) }
 	t.OnMove = func(id string, to sortable.Target) { ed.moveItem(meeting.ItemID(id), to) }
 	return t
@@ -105,7 +105,7 @@ func (ed *Editor) refreshAgendaList() bool {
 	rows := make([]sortable.Row, len(now.rows))
 	for n, r := range now.rows {
 		rows[n] = sortable.Row{ID: string(r.ID), Card: widget.CardData{Badge: widget.Badge{Text: r.Number}, Title: r.Title, Subtitle: r.Subtitle,
-			Selected: r.ID == ed.Meeting.Selected && now.wide, Chips: r.chips(), Chevron: !now.wide}}
+			Selected: r.ID == ed.Meeting.Selected && now.wide, Chips: r.chips(), ShowChevron: !now.wide}}
 		if r.Parent != "" {
 			rows[n].Level = 1
 		}
@@ -115,7 +115,7 @@ func (ed *Editor) refreshAgendaList() bool {
 }
 
 // moveItem moves an item to the given position and records an undo step.
-func (ed *Editor) moveItem(id meeting.ItemID, to sortable.Target) {
+func (ed *Editor) moveItem(id meeting.ItemID, target sortable.Target) {
 	i, ok := ed.Meeting.FindItem(id)
 	if !ok || !ed.Meeting.View.CanEdit {
 		return
@@ -123,12 +123,12 @@ func (ed *Editor) moveItem(id meeting.ItemID, to sortable.Target) {
 	from := sortable.PositionOf(ed.agendaList.Nodes(), string(id))
 	move := func(target sortable.Target) func() error {
 		return func() error {
-			return ed.services.MeetingAdmin.MoveItem(ed.Meeting.ID, id, meeting.ItemID(target.Parent), meeting.ItemID(target.Before))
+			return ed.services.MeetingAdmin.MoveItem(ed.Meeting.ID, id, meeting.ItemID(target.ParentID), meeting.ItemID(target.BeforeID))
 		}
 	}
-	err := move(to)()
+	err := move(target)()
 	if err == nil {
-		ed.Meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_move", i.Number), Undo: move(from), Redo: move(to)})
+		ed.Meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_move", i.Number), Undo: move(from), Redo: move(target)})
 	}
 	ed.Meeting.ShowResult(err)
 }
@@ -160,7 +160,7 @@ func (ed *Editor) removeItem(i agenda.ItemRow) {
 	err := remove()
 	if err == nil {
 		ed.Meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_remove", i.Number), Redo: remove, Undo: func() error {
-			if err := svc.RestoreItem(ed.Meeting.ID, i.ID, meeting.ItemID(place.Parent), meeting.ItemID(place.Before)); err != nil {
+			if err := svc.RestoreItem(ed.Meeting.ID, i.ID, meeting.ItemID(place.ParentID), meeting.ItemID(place.BeforeID)); err != nil {
 				return err
 			}
 			for _, id := range children {
@@ -186,17 +186,17 @@ func (r agendaRow) chips() []*widget.Chip {
 		add(i18n.T("state.restricted"), widget.ChipNotice, icons.Lock)
 	}
 	switch {
-	case r.Failed > 0:
-		add(i18n.T("desk.failed_short", r.Failed), widget.ChipNotice, icons.TriangleAlert)
-	case r.Uploads > 0:
-		add(i18n.T("desk.sending_short", r.Uploads), widget.ChipAccent, icons.Upload)
+	case r.FailedUploads > 0:
+		add(i18n.T("desk.failed_short", r.FailedUploads), widget.ChipNotice, icons.TriangleAlert)
+	case r.UploadCount > 0:
+		add(i18n.T("desk.sending_short", r.UploadCount), widget.ChipAccent, icons.Upload)
 	}
 	if r.Readable {
 		kind := widget.ChipNeutral
-		if r.Documents == 0 {
+		if r.DocumentCount == 0 {
 			kind = widget.ChipNotice
 		}
-		add(i18n.Number(r.Documents), kind, icons.FileText)
+		add(i18n.Number(r.DocumentCount), kind, icons.FileText)
 	}
 	return chips
 }

@@ -22,11 +22,11 @@ func isDropIndicatorVisible(l *sortable.List) bool {
 }
 
 // An item is dragged by its grip to the drop indicator. Escape cancels the drag.
-func TestDragAnItem(t *testing.T) {
+func TestDragMovesItem(t *testing.T) {
 	suite.Run(t, desktest.DraftView(), func(b harness) {
 		list := b.UI.agendaList
 		dragTo := func(id string, dx float32, to string, fraction float32) {
-			g := desktest.RowGrip(list, id)
+			g := desktest.RowDragHandle(list, id)
 			d := fyne.CurrentApp().Driver()
 			from := d.AbsolutePositionForObject(g).AddXY(10, 10)
 			card := desktest.RowCard(list, to)
@@ -37,9 +37,9 @@ func TestDragAnItem(t *testing.T) {
 		if !isDropIndicatorVisible(list) || dropIndicator(list).Position().Y > 10 {
 			t.Errorf("no drop indicator above the first item: %v", dropIndicator(list).Position())
 		}
-		desktest.RowGrip(list, "i3").DragEnd()
+		desktest.RowDragHandle(list, "i3").DragEnd()
 		dragTo("i4", 60, "i2", 0.9)
-		desktest.RowGrip(list, "i4").DragEnd()
+		desktest.RowDragHandle(list, "i4").DragEnd()
 		if dragTo("i5", 0, "i1", 0.1); !uitest.OnTablet { // tablets have no Escape key
 			b.Canvas.Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyEscape})
 			if isDropIndicatorVisible(list) {
@@ -48,9 +48,9 @@ func TestDragAnItem(t *testing.T) {
 		} else {
 			dragTo("i5", 0, "i4", 0.9)
 		}
-		desktest.RowGrip(list, "i5").DragEnd()
+		desktest.RowDragHandle(list, "i5").DragEnd()
 		dragTo("i5", 0, "i4", 0.9) // dropped at its current position
-		desktest.RowGrip(list, "i5").DragEnd()
+		desktest.RowDragHandle(list, "i5").DragEnd()
 		b.WantCalls(`move i3 before "i1"`, `move i4 in i2 before ""`)
 	})
 }
@@ -59,7 +59,7 @@ func TestDragAnItem(t *testing.T) {
 func TestDragScrollsAtTheEdge(t *testing.T) {
 	suite.Run(t, desktest.CrowdedView(), func(b harness) {
 		list := b.UI.agendaList
-		g := desktest.RowGrip(list, "i2")
+		g := desktest.RowDragHandle(list, "i2")
 		from := fyne.CurrentApp().Driver().AbsolutePositionForObject(g)
 		desktest.Drag(g, from, fyne.NewPos(from.X, 795))
 		desktest.AdvanceTime(time.Second)
@@ -110,7 +110,7 @@ func TestScrollHeightMatchesContent(t *testing.T) {
 	})
 }
 
-func TestEscapeLeavesAnUntouchedForm(t *testing.T) {
+func TestEscapeClosesUnchangedForm(t *testing.T) {
 	suite.Run(t, desktest.DraftView(), func(b harness) {
 		b.Press(i18n.T("desk.add_item"))
 		b.FocusedInput().TypedKey(&fyne.KeyEvent{Name: fyne.KeyEscape})
@@ -190,7 +190,7 @@ func TestAudienceIsVisibleWithoutScrolling(t *testing.T) {
 
 // startDrag drags an item's row to below another, without dropping it.
 func startDrag(b harness, id, below string) {
-	g, card := desktest.RowGrip(b.UI.agendaList, id), desktest.RowCard(b.UI.agendaList, below)
+	g, card := desktest.RowDragHandle(b.UI.agendaList, id), desktest.RowCard(b.UI.agendaList, below)
 	if g == nil || card == nil {
 		return // not visible on this device
 	}

@@ -17,8 +17,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// openFix navigates to the place where a failed check can be fixed. It always causes a visible change.
-func (ed *Editor) openFix(c admin.PublishCheck) {
+// openFixForCheck navigates to the place where a failed check can be fixed. It always causes a visible change.
+func (ed *Editor) openFixForCheck(c admin.PublishCheck) {
 	switch {
 	case c.Key == "desk.lacking_audience" && len(c.Items) > 0:
 		ed.chooseAudience(c.Items[0])
@@ -104,7 +104,7 @@ func (ed *Editor) checkCards(list []admin.PublishCheck) []fyne.CanvasObject {
 		if c.Blocks {
 			sub = i18n.T("desk.check_blocks")
 		}
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.TriangleAlert}, Title: checkText(c), Subtitle: sub, Chevron: true, Compact: true}, func() { ed.openFix(c) }))
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.TriangleAlert}, Title: checkText(c), Subtitle: sub, ShowChevron: true, Compact: true}, func() { ed.openFixForCheck(c) }))
 	}
 	return objects
 }

@@ -27,7 +27,7 @@ func TestDiscardAndRestoreDraft(t *testing.T) {
 		desktest.FindAll[*form.Suggestion](b.Canvas)[0].Tapped(&fyne.PointEvent{})
 		b.Press(i18n.T("discard.title"))
 		b.WantCalls("discard: " + i18n.T("discard.twice"))
-		b.Fake.Pending[0](nil)
+		b.Fake.PendingCallbacks[0](nil)
 		b.Fake.View = desktest.DiscardedView()
 		b.Host.Refresh()
 		if !b.ShowsText("Lập trùng với phiên họp tháng 11") {

@@ -85,7 +85,7 @@ func TestRetryUpload(t *testing.T) {
 }
 
 // The row is updated in place, so its button can be pressed during the upload.
-func TestProgressKeepsItsRow(t *testing.T) {
+func TestUploadProgressReusesRow(t *testing.T) {
 	suite.Run(t, desktest.DraftView(), func(b harness) {
 		b.TapCard("Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027")
 		before := desktest.FindAll[*widget.ProgressRow](b.Canvas)[0]

@@ -7,14 +7,14 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 )
 
-// restart returns a new editor for the same device, as after an app restart.
-func restart(b harness) harness { return suite.Show(b.T, b.Fake, desktest.Light, desktest.Wide) }
+// restartEditor returns a new editor for the same device, as after an app restart.
+func restartEditor(b harness) harness { return suite.Show(b.T, b.Fake, desktest.Light, desktest.Wide) }
 
 func TestNewItemDraftSurvivesRestart(t *testing.T) {
 	suite.Run(t, desktest.DraftView(), func(b harness) {
 		b.UI.addItem()
 		b.Field(0).SetText("Phương án sắp x")
-		b = restart(b)
+		b = restartEditor(b)
 		b.UI.addSubItem(b.Fake.View.Items[0])
 		if got := b.Field(0).Text(); got != "" {
 			t.Errorf("the draft %q appears in another form", got)
@@ -38,7 +38,7 @@ func TestUnsavedInputSurvivesRestart(t *testing.T) {
 		b.UI.editItem(b.Fake.View.Items[0])
 		b.Field(0).SetText("Báo cáo quý")
 		b.Field(2).SetText("một giờ")
-		b = restart(b)
+		b = restartEditor(b)
 		b.Fake.View.Items[0].Title = "Báo cáo của người khác"
 		b.Host.Refresh()
 		b.UI.editItem(b.UI.Meeting.View.Items[0])

@@ -28,12 +28,12 @@ type Options struct {
 	Files *filepicker.Picker
 	// Votes shows the votes of the selected item. It may be nil.
 	Votes VotesPanel
-	// Pushed is set if the editor is a page on the host's stack rather than its base.
-	Pushed bool
+	// IsPushedPage is set if the editor is a page on the host's stack rather than its base.
+	IsPushedPage bool
 	// OnLeave is called when the user leaves the editor, and OnOpenRules to show the room's voting rules.
 	OnLeave, OnOpenRules func()
 	// OnRead opens a document in the reader. It may be nil.
-	OnRead func(meeting string, item meeting.ItemID, doc meeting.DocumentID)
+	OnRead func(meetingID string, item meeting.ItemID, doc meeting.DocumentID)
 }
 
 // Editor shows one meeting in up to three columns. Use it only on the main goroutine.
@@ -213,7 +213,7 @@ type VotesPanel interface {
 	Attach(stack *pane.Stack)
 	Object() fyne.CanvasObject
 	// Refresh shows the votes of an item and reports whether anything was rebuilt.
-	Refresh(meeting string, item agenda.ItemRow) bool
+	Refresh(meetingID string, item agenda.ItemRow) bool
 	Close()
 }
 
@@ -246,7 +246,7 @@ func (ed *Editor) Redo() {
 // the item on a narrow screen.
 func (ed *Editor) isCovered() bool {
 	own := 0
-	if ed.options.Pushed {
+	if ed.options.IsPushedPage {
 		own++
 	}
 	if !ed.isWide() {

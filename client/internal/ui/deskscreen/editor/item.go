@@ -101,7 +101,7 @@ func (ed *Editor) itemButtons(i agenda.ItemRow) fyne.CanvasObject {
 	}
 	if ed.Meeting.View.Phase == meeting.Draft && i.Readable {
 		buttons = append(buttons, widget.NewIconButton(icons.Trash2, i18n.T("common.delete"), func() {
-			h.Confirm(widget.Confirmation{Title: i18n.T("desk.delete_item_ask", i.Number), Help: meetingedit.ItemTitle(i), Yes: i18n.T("desk.delete_item"), No: i18n.T("common.cancel"), Destructive: true},
+			h.Confirm(widget.Confirmation{Title: i18n.T("desk.delete_item_ask", i.Number), HelpText: meetingedit.ItemTitle(i), YesLabel: i18n.T("desk.delete_item"), NoLabel: i18n.T("common.cancel"), Destructive: true},
 				func() { ed.removeItem(i) })
 		}))
 	}

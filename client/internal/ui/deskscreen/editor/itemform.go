@@ -29,43 +29,43 @@ type itemFields struct {
 	presenterCard        *widget.Card
 	audience             []meeting.PersonID
 	audienceCard         *widget.Card
-	// parent is the restricted parent item, or nil. wider allows this item a wider audience than its parent.
-	parent *agenda.ItemRow
-	wider  *form.OptionGroup
+	// parent is the restricted parent item, or nil. widerAudience allows this item a wider audience than its parent.
+	parent        *agenda.ItemRow
+	widerAudience *form.OptionGroup
 	// edit holds the values last loaded into the fields or saved.
 	edit meetingedit.FormEdit[admin.ItemForm]
 }
 
-// newItemFields creates the fields for the item with ID about, or for a new item if about is "".
-func newItemFields(ed *Editor, about meeting.ItemID, i admin.ItemForm) *itemFields {
-	f := form.New(ed.host, "item", ed.Meeting.ID, string(about), string(i.Parent))
-	minutes := minutesText(i.Minutes)
-	x := &itemFields{editor: ed, form: f, presenter: i.Reporter, audience: slices.Clone(i.Audience),
-		title:   f.AddInput(i18n.T("desk.item_title"), i18n.T("desk.item_title_hint"), i.Title, true, meeting.MaxTitle),
-		unit:    f.AddInput(i18n.T("desk.item_unit"), i18n.T("desk.item_unit_hint"), i.Unit, false, roster.MaxUnit),
+// newItemFields creates the fields for an item, or for a new item if itemID is "".
+func newItemFields(ed *Editor, itemID meeting.ItemID, values admin.ItemForm) *itemFields {
+	f := form.New(ed.host, "item", ed.Meeting.ID, string(itemID), string(values.Parent))
+	minutes := minutesText(values.Minutes)
+	x := &itemFields{editor: ed, form: f, presenter: values.Reporter, audience: slices.Clone(values.Audience),
+		title:   f.AddInput(i18n.T("desk.item_title"), i18n.T("desk.item_title_hint"), values.Title, true, meeting.MaxTitle),
+		unit:    f.AddInput(i18n.T("desk.item_unit"), i18n.T("desk.item_unit_hint"), values.Unit, false, roster.MaxUnit),
 		minutes: f.AddInput(i18n.T("desk.item_minutes"), i18n.T("desk.item_minutes_hint"), minutes, false, 10),
 	}
-	x.edit.Base = i
-	if p, ok := ed.Meeting.FindItem(i.Parent); ok && p.Restricted {
+	x.edit.BaseValue = values
+	if p, ok := ed.Meeting.FindItem(values.Parent); ok && p.Restricted {
 		x.parent = &p
 	}
 	x.minutes.Validate = validateMinutes
 	f.Suggest(x.unit, deskui.RankByUsage(ed.services.RoomAdmin.People().People, deskui.UnitOf, slices.Concat(ed.services.RoomAdmin.People().Entries(roster.ListUnits), ed.services.RoomAdmin.People().Entries(roster.ListIssuers))))
-	x.kind = form.NewOptionGroup(false, itemKindLabels(), max(slices.Index(itemKinds, i.Kind), 0))
+	x.kind = form.NewOptionGroup(false, itemKindLabels(), max(slices.Index(itemKinds, values.Kind), 0))
 	restricted := []int{}
-	if i.Restricted {
+	if values.Restricted {
 		restricted = append(restricted, 0)
 	}
 	x.restricted = form.NewOptionGroup(true, []string{i18n.T("desk.restrict")}, restricted...)
-	x.wider = form.NewOptionGroup(true, []string{i18n.T("desk.wider")}, map[bool]int{true: 0, false: -1}[i.Wider])
+	x.widerAudience = form.NewOptionGroup(true, []string{i18n.T("desk.wider")}, map[bool]int{true: 0, false: -1}[values.Wider])
 	x.restricted.OnChange = x.onSelectionChanged
-	x.wider.OnChange = x.onSelectionChanged
+	x.widerAudience.OnChange = x.onSelectionChanged
 	x.kind.OnChange = f.ScheduleAutosave
 	x.presenterCard = widget.NewCard(widget.CardData{}, x.pickPresenter)
 	x.audienceCard = widget.NewCard(widget.CardData{}, x.pickAudience)
 	x.updateCards()
 	f.ExtraState = func() any {
-		return []any{x.kind.Index(), x.restricted.Index(), x.wider.Index(), x.presenter, slices.Clone(x.audience)}
+		return []any{x.kind.SelectedIndex(), x.restricted.SelectedIndex(), x.widerAudience.SelectedIndex(), x.presenter, slices.Clone(x.audience)}
 	}
 	return x
 }
@@ -97,12 +97,12 @@ func (x *itemFields) updateCards() {
 	if p, ok := x.editor.Meeting.Participant(x.presenter); ok {
 		name, sub = p.Name, i18n.JoinDots(p.Position, p.Unit)
 	}
-	x.presenterCard.Set(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: name, Subtitle: sub, Chevron: true})
+	x.presenterCard.Set(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: name, Subtitle: sub, ShowChevron: true})
 	who, help := i18n.T("desk.audience"), i18n.N("desk.audience_count", len(x.audience))
-	if x.restricted.Index() < 0 {
+	if x.restricted.SelectedIndex() < 0 {
 		who, help = i18n.T("desk.invited"), i18n.N("desk.invited_count", len(x.audience))
 	}
-	x.audienceCard.Set(widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: who, Subtitle: help, Chevron: true})
+	x.audienceCard.Set(widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: who, Subtitle: help, ShowChevron: true})
 }
 
 func (x *itemFields) objects() []fyne.CanvasObject {
@@ -110,7 +110,7 @@ func (x *itemFields) objects() []fyne.CanvasObject {
 	who := []fyne.CanvasObject{x.restricted.Object(i18n.T("desk.who_sees")), x.audienceCard,
 		widget.NewText(i18n.T("desk.guests_help")+" "+i18n.T("desk.restrict_help"), widget.StyleSecondary)}
 	if x.parent != nil {
-		who = append(who, x.wider.Object(i18n.T("desk.below_restricted", x.parent.Number)))
+		who = append(who, x.widerAudience.Object(i18n.T("desk.below_restricted", x.parent.Number)))
 	}
 	return []fyne.CanvasObject{x.title.Field, x.unit.Object(), widget.Column(4, form.Label(i18n.T("desk.item_presenter")), x.presenterCard),
 		widget.Column(8, who...), x.minutes.Field, x.kind.Object(i18n.T("desk.item_kind"))}
@@ -118,13 +118,13 @@ func (x *itemFields) objects() []fyne.CanvasObject {
 
 func (x *itemFields) read() admin.ItemForm {
 	minutes, _ := strconv.Atoi(x.minutes.Value())
-	return admin.ItemForm{Title: x.title.Value(), Unit: x.unit.Value(), Reporter: x.presenter, Kind: itemKinds[max(x.kind.Index(), 0)], Minutes: minutes,
-		Restricted: x.restricted.Index() >= 0, Audience: x.audience, Wider: x.wider.Index() >= 0, Parent: x.edit.Base.Parent}
+	return admin.ItemForm{Title: x.title.Value(), Unit: x.unit.Value(), Reporter: x.presenter, Kind: itemKinds[max(x.kind.SelectedIndex(), 0)], Minutes: minutes,
+		Restricted: x.restricted.SelectedIndex() >= 0, Audience: x.audience, Wider: x.widerAudience.SelectedIndex() >= 0, Parent: x.edit.BaseValue.Parent}
 }
 
 // save saves the valid changes.
 func (x *itemFields) save() error {
-	edited, base := x.read(), x.edit.Base
+	edited, base := x.read(), x.edit.BaseValue
 	edited.Title, edited.Unit = x.title.ValueOr(base.Title), x.unit.ValueOr(base.Unit)
 	if x.minutes.ErrorText() != "" {
 		edited.Minutes = base.Minutes
@@ -138,7 +138,7 @@ func (x *itemFields) applyRemote() {
 	if !ok {
 		return
 	}
-	edited, base := x.read(), x.edit.Base
+	edited, base := x.read(), x.edit.BaseValue
 	x.title.ApplyRemote(base.Title, now.Title)
 	x.unit.ApplyRemote(base.Unit, now.Unit)
 	x.minutes.ApplyRemote(minutesText(base.Minutes), minutesText(now.Minutes))
@@ -146,8 +146,8 @@ func (x *itemFields) applyRemote() {
 	x.presenter, x.audience = shown.Reporter, slices.Clone(shown.Audience)
 	x.kind.Set(max(slices.Index(itemKinds, shown.Kind), 0), true)
 	x.restricted.Set(0, shown.Restricted)
-	x.wider.Set(0, shown.Wider)
-	x.edit.Base = now // the user's edits now count as changes to the current value
+	x.widerAudience.Set(0, shown.Wider)
+	x.edit.BaseValue = now // the user's edits now count as changes to the current value
 	x.updateCards()
 }
 
@@ -165,9 +165,9 @@ func (x *itemFields) pickPresenter() {
 
 func (x *itemFields) pickAudience() {
 	h := x.editor.host
-	restricted := x.restricted.Index() >= 0
+	restricted := x.restricted.SelectedIndex() >= 0
 	p := deskui.NewPersonPicker(x.editor.Meeting.Candidates(!restricted), x.audience)
-	p.Multiple = true
+	p.MultiSelect = true
 	title := i18n.T("desk.invited")
 	if restricted {
 		title = i18n.T("desk.audience")
@@ -215,7 +215,7 @@ func (ed *Editor) openNewItem(f admin.ItemForm, title string) {
 // editItem opens the autosaving form of an item.
 func (ed *Editor) editItem(i agenda.ItemRow) {
 	x := newItemFields(ed, i.ID, admin.ItemFormOf(i))
-	x.edit = meetingedit.FormEdit[admin.ItemForm]{Session: ed.Meeting, Base: admin.ItemFormOf(i), Merge: mergeItem, Equal: sameItem,
+	x.edit = meetingedit.FormEdit[admin.ItemForm]{Session: ed.Meeting, BaseValue: admin.ItemFormOf(i), Merge: mergeItem, Equal: sameItem,
 		Current:  func() (admin.ItemForm, bool) { now, ok := ed.Meeting.FindItem(i.ID); return admin.ItemFormOf(now), ok },
 		Set:      func(now, want admin.ItemForm) error { return ed.setItem(i.ID, now, want) },
 		Describe: func() string { now, _ := ed.Meeting.FindItem(i.ID); return i18n.T("desk.did_item", now.Number) }}
@@ -228,18 +228,18 @@ func sameItem(a, b admin.ItemForm) bool {
 		a.Restricted == b.Restricted && a.Wider == b.Wider && slices.Equal(a.Audience, b.Audience)
 }
 
-func mergeItem(now, from, to admin.ItemForm, ifUnchanged bool) admin.ItemForm {
-	form.MergeField(&now.Title, from.Title, to.Title, ifUnchanged)
-	form.MergeField(&now.Unit, from.Unit, to.Unit, ifUnchanged)
-	form.MergeField(&now.Reporter, from.Reporter, to.Reporter, ifUnchanged)
-	form.MergeField(&now.Kind, from.Kind, to.Kind, ifUnchanged)
-	form.MergeField(&now.Minutes, from.Minutes, to.Minutes, ifUnchanged)
-	form.MergeField(&now.Restricted, from.Restricted, to.Restricted, ifUnchanged)
-	form.MergeField(&now.Wider, from.Wider, to.Wider, ifUnchanged)
-	if !slices.Equal(from.Audience, to.Audience) && (!ifUnchanged || slices.Equal(now.Audience, from.Audience)) {
-		now.Audience = to.Audience
+func mergeItem(current, from, to admin.ItemForm, ifUnchanged bool) admin.ItemForm {
+	form.MergeField(&current.Title, from.Title, to.Title, ifUnchanged)
+	form.MergeField(&current.Unit, from.Unit, to.Unit, ifUnchanged)
+	form.MergeField(&current.Reporter, from.Reporter, to.Reporter, ifUnchanged)
+	form.MergeField(&current.Kind, from.Kind, to.Kind, ifUnchanged)
+	form.MergeField(&current.Minutes, from.Minutes, to.Minutes, ifUnchanged)
+	form.MergeField(&current.Restricted, from.Restricted, to.Restricted, ifUnchanged)
+	form.MergeField(&current.Wider, from.Wider, to.Wider, ifUnchanged)
+	if !slices.Equal(from.Audience, to.Audience) && (!ifUnchanged || slices.Equal(current.Audience, from.Audience)) {
+		current.Audience = to.Audience
 	}
-	return now
+	return current
 }
 
 // runUntilRefused runs commands in order and returns the first error, skipping the rest.
@@ -252,15 +252,15 @@ func runUntilRefused(commands ...func() error) error {
 	return nil
 }
 
-// setItem sends commands for the parts of an item that differ between now and want.
-func (ed *Editor) setItem(id meeting.ItemID, now, want admin.ItemForm) error {
+// setItem sends commands for the parts of an item that differ between current and want.
+func (ed *Editor) setItem(id meeting.ItemID, current, want admin.ItemForm) error {
 	svc := ed.services.MeetingAdmin
-	brief, audience := now, now
+	brief, audience := current, current
 	brief.Title, brief.Unit, brief.Reporter, brief.Kind, brief.Minutes = want.Title, want.Unit, want.Reporter, want.Kind, want.Minutes
 	audience.Restricted, audience.Audience, audience.Wider = want.Restricted, want.Audience, want.Wider
-	same := sameItem(now, audience)
+	same := sameItem(current, audience)
 	return runUntilRefused(func() error {
-		if sameItem(now, brief) {
+		if sameItem(current, brief) {
 			return nil
 		}
 		return svc.SetItem(ed.Meeting.ID, id, brief)

@@ -41,7 +41,7 @@ func TestFocusMovesToNextItemAfterDelete(t *testing.T) {
 	suite.Run(t, desktest.DraftView(), func(b harness) {
 		b.UI.selectItem("i4")
 		for _, x := range desktest.FindAll[*widget.IconButton](b.Canvas) {
-			if x.Word() == i18n.T("common.delete") {
+			if x.LabelText() == i18n.T("common.delete") {
 				b.Canvas.Focus(x)
 			}
 		}
@@ -49,7 +49,7 @@ func TestFocusMovesToNextItemAfterDelete(t *testing.T) {
 		b.Press(i18n.T("desk.delete_item"))
 		b.Fake.View.Items = append(b.Fake.View.Items[:3:3], b.Fake.View.Items[4:]...)
 		b.Host.Refresh()
-		if x, ok := b.Canvas.Focused().(*widget.IconButton); !ok || x.Word() != i18n.T("common.delete") {
+		if x, ok := b.Canvas.Focused().(*widget.IconButton); !ok || x.LabelText() != i18n.T("common.delete") {
 			t.Errorf("the focus is on %T", b.Canvas.Focused())
 		}
 		b.WantCalls("remove i4")

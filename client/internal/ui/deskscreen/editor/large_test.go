@@ -84,7 +84,7 @@ func BenchmarkHugeMeeting(b *testing.B) {
 		host.Refresh()
 	})
 	desktest.BenchmarkStall(b, "remote new item", desktest.MaxStall, func(n int) {
-		r.View.Items = slices.Insert(slices.Clone(r.View.Items), 3, desktest.Item(fmt.Sprint("new", n), "3a", desktest.LongTitle, "", 15))
+		r.View.Items = slices.Insert(slices.Clone(r.View.Items), 3, desktest.SampleItem(fmt.Sprint("new", n), "3a", desktest.LongTitle, "", 15))
 		host.Refresh()
 		r.View.Items = slices.Delete(r.View.Items, 3, 4)
 	})

@@ -46,25 +46,25 @@ func (ed *Editor) buildOverview() fyne.CanvasObject {
 		objects = append(objects, ed.details.DiscardedPanel())
 	}
 	objects = append(objects, widget.NewPanel(widget.Column(10, facts...)),
-		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: i18n.T("desk.people"), Subtitle: ed.Meeting.ParticipantSummary(), Chevron: true}, ed.participants.OpenList))
+		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: i18n.T("desk.people"), Subtitle: ed.Meeting.ParticipantSummary(), ShowChevron: true}, ed.participants.OpenList))
 	if v.Phase != meeting.Draft && v.Answers.Total() > 0 {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: i18n.T("answer.list"), Subtitle: participants.AnswersText(v.Answers), Chevron: true}, ed.participants.OpenAnswers))
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: i18n.T("answer.list"), Subtitle: participants.AnswersText(v.Answers), ShowChevron: true}, ed.participants.OpenAnswers))
 	}
 	if v.CanEdit && v.Phase != meeting.Draft {
 		objects = append(objects, ed.invitations.EmailCard()...)
 	}
 	draft := v.Phase == meeting.Draft && v.Discarded.At.IsZero()
 	if draft && !v.Due.IsZero() {
-		objects = append(objects, dueLine(v))
+		objects = append(objects, documentDeadlineLine(v))
 	}
 	if draft {
 		objects = append(objects, ed.checkCards(v.Checks)...)
 	}
 	row := func(title string, icon icons.Name, open func()) {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title, Chevron: true, Compact: true}, open))
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title, ShowChevron: true, Compact: true}, open))
 	}
 	if v.CanEdit {
-		row(i18n.T("desk.invitation"), icons.Send, ed.invitations.OpenText)
+		row(i18n.T("desk.invitation"), icons.Send, ed.invitations.OpenInvitationText)
 	}
 	if ed.services.Agenda.Meetings().CanCreate {
 		row(i18n.T("desk.copy_this"), icons.Copy, ed.copyMeeting)
@@ -72,8 +72,8 @@ func (ed *Editor) buildOverview() fyne.CanvasObject {
 	return widget.Column(theme.Gap, objects...)
 }
 
-// dueLine shows the deadline for documents, with a warning if the days off of that year are unknown.
-func dueLine(v admin.EditorView) fyne.CanvasObject {
+// documentDeadlineLine shows the deadline for documents, with a warning if the days off of that year are unknown.
+func documentDeadlineLine(v admin.EditorView) fyne.CanvasObject {
 	text := i18n.T("desk.due", i18n.ShortDate(v.Due), v.DueDays)
 	if v.Overdue {
 		text = i18n.T("desk.overdue", i18n.ShortDate(v.Due), v.DueDays)

@@ -13,7 +13,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func TestAnswersAreCountedAndReminded(t *testing.T) {
+func TestRepliesAreCountedAndRemindersSent(t *testing.T) {
 	suite.Run(t, desktest.RepliedView(), func(b harness) {
 		if !b.ShowsText(participants.AnswersText(b.Fake.View.Answers)) {
 			t.Error("the overview does not count the replies")
@@ -39,7 +39,7 @@ func TestSendInvitations(t *testing.T) {
 		if b.ShowsText(i18n.T("letters.title")) {
 			t.Error("e-mails are offered without a mail server")
 		}
-		b.Fake.Emails = desktest.SampleInvitations()
+		b.Fake.InvitationEmails = desktest.SampleInvitations()
 		b.Fake.View.Form.Place = "Phòng họp B" // a change that concerns the invitees reloads the status
 		b.Host.Refresh()
 		if !b.ShowsText(i18n.N("letters.due", 2)) {
@@ -77,11 +77,11 @@ func TestSendInvitations(t *testing.T) {
 // Polling continues from the overview. An abandoned e-mail is not described as being retried.
 func TestQueuedEmailsArePolled(t *testing.T) {
 	suite.Run(t, desktest.RepliedView(), func(b harness) {
-		b.Fake.Emails = desktest.QueuedInvitations()
+		b.Fake.InvitationEmails = desktest.QueuedInvitations()
 		b.UI.invitations.OpenEmails()
 		b.Host.Stack.Escape()
 		gone := protocol.Invitee{Person: "ha", Name: "Lê Thu Hà", Mail: "ha@hailam.gov.vn", State: protocol.EmailRefused, Code: protocol.MailNoServer}
-		b.Fake.Emails = protocol.Invitations{Mail: true, People: []protocol.Invitee{gone}}
+		b.Fake.InvitationEmails = protocol.Invitations{Mail: true, People: []protocol.Invitee{gone}}
 		desktest.AdvanceTime(invitations.BackgroundPollInterval + time.Second)
 		if !b.ShowsText(i18n.T("letters.kind.refused")) {
 			t.Error("the overview does not show the abandoned e-mail")

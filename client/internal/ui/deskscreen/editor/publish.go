@@ -94,10 +94,10 @@ func (ed *Editor) guestAccessCards() []fyne.CanvasObject {
 }
 
 // invitedItemNumbers returns the numbers of the items that a guest is invited to.
-func (ed *Editor) invitedItemNumbers(who meeting.PersonID) []string {
+func (ed *Editor) invitedItemNumbers(person meeting.PersonID) []string {
 	var out []string
 	for _, i := range ed.Meeting.View.Items {
-		if slices.Contains(i.Audience, who) {
+		if slices.Contains(i.Audience, person) {
 			out = append(out, i.Number)
 		}
 	}
@@ -117,7 +117,7 @@ func (ed *Editor) openGuestInvitations() {
 		var objects []fyne.CanvasObject
 		for _, i := range ed.Meeting.View.Items {
 			if i.Readable {
-				objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: meetingedit.ItemTitle(i), Subtitle: audienceText(i), Chevron: true},
+				objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: meetingedit.ItemTitle(i), Subtitle: audienceText(i), ShowChevron: true},
 					func() { ed.chooseAudience(i.ID) }))
 			}
 		}
@@ -134,7 +134,7 @@ func (ed *Editor) chooseAudience(id meeting.ItemID) {
 	}
 	h := ed.host
 	p := deskui.NewPersonPicker(ed.Meeting.Candidates(!i.Restricted), i.Audience)
-	p.Multiple = true
+	p.MultiSelect = true
 	title := i18n.T("desk.invited")
 	if i.Restricted {
 		title = i18n.T("desk.audience")

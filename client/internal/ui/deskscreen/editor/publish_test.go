@@ -31,7 +31,7 @@ func TestPublishPreviewListsGuestAccess(t *testing.T) {
 	})
 }
 
-func TestChecksOpenTheChooser(t *testing.T) {
+func TestPublishChecksOpenPersonPicker(t *testing.T) {
 	view := desktest.DraftView()
 	view.Checks = append(view.Checks, admin.PublishCheck{Key: "desk.lacking_invitation", Count: 1})
 	suite.Run(t, view, func(b harness) {
@@ -63,7 +63,7 @@ func TestPublish(t *testing.T) {
 	})
 }
 
-func TestChecksOpenTheirFix(t *testing.T) {
+func TestPublishChecksOpenPageToFixThem(t *testing.T) {
 	suite.Run(t, desktest.DraftView(), func(b harness) {
 		b.TapCard(i18n.N("desk.lacking", 3))
 		if b.UI.Meeting.Selected != "i4" {
@@ -78,7 +78,7 @@ func TestChecksOpenTheirFix(t *testing.T) {
 	})
 }
 
-// This also holds if the item is already shown beside the agenda, and from the publish preview.
+// Tapping a failed check changes the screen even if its item is already shown, and also in the publish preview.
 func TestEveryCheckTapHasVisibleEffect(t *testing.T) {
 	suite.Run(t, desktest.DraftView(), func(b harness) {
 		b.TapCard(i18n.N("desk.lacking_reporter", 4))

@@ -28,19 +28,19 @@ type Services struct {
 type Agenda interface{ Meetings() agenda.MeetingsView }
 
 // Chair is implemented by chair.Service.
-type Chair interface{ Publish(meeting string) error }
+type Chair interface{ Publish(meetingID string) error }
 
 // MeetingAdmin is implemented by admin.MeetingService.
 type MeetingAdmin interface {
-	MeetingEditor(meeting string) admin.EditorView
-	AddItem(meeting string, f admin.ItemForm, before meeting.ItemID) (meeting.ItemID, error)
-	SetItem(meeting string, item meeting.ItemID, f admin.ItemForm) error
-	MoveItem(meeting string, item, parent, before meeting.ItemID) error
-	RestoreItem(meeting string, item, parent, before meeting.ItemID) error
-	RemoveItem(meeting string, item meeting.ItemID) error
-	SetAudience(meeting string, item meeting.ItemID, restricted bool, audience []meeting.PersonID, wider bool) error
+	MeetingEditor(meetingID string) admin.EditorView
+	AddItem(meetingID string, f admin.ItemForm, before meeting.ItemID) (meeting.ItemID, error)
+	SetItem(meetingID string, item meeting.ItemID, f admin.ItemForm) error
+	MoveItem(meetingID string, item, parent, before meeting.ItemID) error
+	RestoreItem(meetingID string, item, parent, before meeting.ItemID) error
+	RemoveItem(meetingID string, item meeting.ItemID) error
+	SetAudience(meetingID string, item meeting.ItemID, restricted bool, audience []meeting.PersonID, widerThanParent bool) error
 	// AddTaskReviewItem puts the open tasks on the agenda, or updates their list if it is already there.
-	AddTaskReviewItem(meeting string, done func(item meeting.ItemID, err error))
+	AddTaskReviewItem(meetingID string, done func(item meeting.ItemID, err error))
 }
 
 // RoomAdmin is implemented by admin.RoomService.
@@ -48,5 +48,5 @@ type RoomAdmin interface{ People() admin.PeopleView }
 
 // Tasks is implemented by tasks.Service.
 type Tasks interface {
-	TaskStatistics(filter session.TaskFilter, done func(all []task.Stats, err error))
+	TaskStatistics(filter session.TaskFilter, done func(stats []task.Stats, err error))
 }

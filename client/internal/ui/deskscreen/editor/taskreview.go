@@ -18,11 +18,11 @@ import (
 // taskReview adds an agenda item that reviews the tasks from earlier conclusions. It is hidden if the room has no open
 // tasks.
 type taskReview struct {
-	editor    *Editor
-	fetched   bool   // during the current connection
-	kind      string // meeting kind of the last request; a meeting reviews the tasks of its own kind
-	openTasks int
-	pending   bool // the list is being fetched
+	editor         *Editor
+	fetched        bool   // the tasks were fetched during the current connection
+	kind           string // meeting kind of the last request; a meeting reviews the tasks of its own kind
+	openTasks      int
+	requestPending bool // the list is being fetched
 }
 
 // fetchIfNeeded fetches the number of open tasks, once per connection and meeting kind.
@@ -59,7 +59,7 @@ func (r *taskReview) isOnAgenda() bool {
 }
 
 func (r *taskReview) model() any {
-	return []any{r.isAvailable(), r.openTasks, r.pending, r.isOnAgenda(), r.editor.Meeting.View.Status.ConnState == session.Live}
+	return []any{r.isAvailable(), r.openTasks, r.requestPending, r.isOnAgenda(), r.editor.Meeting.View.Status.ConnState == session.Live}
 }
 
 // button returns the button that adds the review item or updates its task list.
@@ -73,20 +73,20 @@ func (r *taskReview) button() []fyne.CanvasObject {
 		label, icon = i18n.T("desk.review_again"), icons.RefreshCw
 	}
 	b := widget.NewButton(label, widget.Outlined, r.addToAgenda).WithIcon(icon)
-	b.SetEnabled(!r.pending && r.editor.Meeting.View.Status.ConnState == session.Live)
+	b.SetEnabled(!r.requestPending && r.editor.Meeting.View.Status.ConnState == session.Live)
 	return []fyne.CanvasObject{widget.Flow(8, b)}
 }
 
 func (r *taskReview) addToAgenda() {
 	ed := r.editor
-	if r.pending {
+	if r.requestPending {
 		return
 	}
 	exists := r.isOnAgenda()
-	r.pending = true
+	r.requestPending = true
 	r.editor.services.MeetingAdmin.AddTaskReviewItem(ed.Meeting.ID, func(item meeting.ItemID, err error) {
 		ed.host.Lifecycle.Post(func() {
-			r.pending = false
+			r.requestPending = false
 			if err == nil {
 				r.recordStep(item, exists)
 			}

@@ -27,7 +27,7 @@ func TestAddTaskReviewToAgenda(t *testing.T) {
 		b.Press(label)
 		b.Press(label) // the list is still being fetched
 		b.WantCalls("review tasks in m")
-		b.Fake.Pending[0](nil)
+		b.Fake.PendingCallbacks[0](nil)
 		if b.UI.Meeting.Selected != "review" || !b.ShowsText(i18n.T("desk.did_add", task.ReviewTitle)) {
 			t.Errorf("%s is selected, or the undo notice is missing", b.UI.Meeting.Selected)
 		}
@@ -35,7 +35,7 @@ func TestAddTaskReviewToAgenda(t *testing.T) {
 		b.Press(i18n.T("common.redo"))
 		b.Press(i18n.T("desk.review_again"))
 		b.WantCalls("review tasks in m", "remove review", `restore review before "i1"`, "review tasks in m")
-		b.Fake.Pending[1](nil)
+		b.Fake.PendingCallbacks[1](nil)
 		if !b.ShowsText(i18n.T("desk.did_replace", task.ReviewTitle)) {
 			t.Error("no notice about the updated list")
 		}
@@ -46,7 +46,7 @@ func TestRefusedTaskReviewCanBeRetried(t *testing.T) {
 	suite.Run(t, desktest.EmptyView(), func(b harness) {
 		offerTaskReview(b)
 		b.Press(i18n.N("desk.review", 7))
-		b.Fake.Pending[0](device.NewError("network"))
+		b.Fake.PendingCallbacks[0](device.NewError("network"))
 		if !b.ShowsText(i18n.Refusal("network")) {
 			t.Error("the refusal is not shown")
 		}

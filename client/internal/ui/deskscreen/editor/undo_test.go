@@ -12,7 +12,7 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Every kind of step can be undone and redone.
+// Every kind of edit can be undone and redone.
 func TestUndo(t *testing.T) {
 	assertUndoable := suite.UndoCheck(func(b harness) { b.TapIconButton(i18n.T("common.undo")) }, func(b harness) { b.TapIconButton(i18n.T("common.redo")) })
 	details := func(place string) string {

@@ -20,17 +20,17 @@ import (
 )
 
 // send sends invitation e-mails. The list then shows their delivery status.
-func (inv *Pages) send(which protocol.SendInvitations) {
+func (inv *Pages) send(request protocol.SendInvitations) {
 	inv.notice = ""
-	inv.request(func(id string, done func(protocol.Invitations, error)) {
-		inv.services.RoomAdmin.SendInvitations(id, which, done)
+	inv.updateStatus(func(id string, done func(protocol.Invitations, error)) {
+		inv.services.RoomAdmin.SendInvitations(id, request, done)
 	})
 	inv.host.Refresh()
 }
 
 // withdraw withdraws all invitations after a confirmation.
 func (inv *Pages) withdraw() {
-	inv.host.Confirm(widget.Confirmation{Title: i18n.T("letters.withdraw_ask"), Help: i18n.T("letters.withdraw_help"), Yes: i18n.T("letters.withdraw"), No: i18n.T("common.cancel"), Destructive: true},
+	inv.host.Confirm(widget.Confirmation{Title: i18n.T("letters.withdraw_ask"), HelpText: i18n.T("letters.withdraw_help"), YesLabel: i18n.T("letters.withdraw"), NoLabel: i18n.T("common.cancel"), Destructive: true},
 		func() { inv.send(protocol.SendInvitations{Withdraw: true}) })
 }
 
@@ -60,7 +60,10 @@ func (inv *Pages) openPerson(id meeting.PersonID) {
 		}
 		return inv.emails.People[n], true
 	}
-	h.Push(func() (any, bool) { p, ok := find(); return []any{p, inv.pending, device.ErrorCode(inv.lastErr)}, ok }, func() fyne.CanvasObject {
+	h.Push(func() (any, bool) {
+		p, ok := find()
+		return []any{p, inv.requestPending, device.ErrorCode(inv.lastErr)}, ok
+	}, func() fyne.CanvasObject {
 		p, _ := find()
 		objects := []fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.JoinDots(p.Mail, p.Phone), widget.StyleBody),
 			widget.NewText(i18n.Join(". ", i18n.T("letters.kind."+deliveryState(p)), deliveryDetails(p)), widget.StyleBody)}
@@ -75,7 +78,7 @@ func (inv *Pages) openPerson(id meeting.PersonID) {
 			key = "letters.send_again"
 		}
 		again := widget.NewButton(i18n.T(key), widget.Filled, func() { h.Back(); inv.send(which) }).WithIcon(icons.Send)
-		again.SetEnabled(!inv.pending)
+		again.SetEnabled(!inv.requestPending)
 		buttons := []fyne.CanvasObject{again}
 		if inv.services.Agenda.Meetings().CanCreate { // room administrators only
 			buttons = append([]fyne.CanvasObject{widget.NewButton(i18n.T("letters.contact"), widget.Outlined, func() { inv.editContact(p) }).WithIcon(icons.Pencil)}, buttons...)
@@ -89,18 +92,18 @@ func (inv *Pages) openPerson(id meeting.PersonID) {
 }
 
 // deliveryDetails returns the error or the send time of an invitation e-mail, or "" if there is nothing to add.
-func deliveryDetails(p protocol.Invitee) string {
+func deliveryDetails(invitee protocol.Invitee) string {
 	switch {
-	case p.State == protocol.EmailRefused && (isMailServerError(p.Code) || p.Code == protocol.MailLater):
+	case invitee.State == protocol.EmailRefused && (isMailServerError(invitee.Code) || invitee.Code == protocol.MailLater):
 		return i18n.T("letters.late") // it was retried until it was too late
-	case p.Code != "" && i18n.Has("letters.why."+p.Code):
-		return i18n.T("letters.why." + p.Code)
-	case p.Code != "":
-		return p.ServerReply
-	case p.Outdated:
+	case invitee.Code != "" && i18n.Has("letters.why."+invitee.Code):
+		return i18n.T("letters.why." + invitee.Code)
+	case invitee.Code != "":
+		return invitee.ServerReply
+	case invitee.Outdated:
 		return i18n.T("letters.old")
-	case p.State == protocol.EmailSent:
-		at := p.At.In(workday.Zone)
+	case invitee.State == protocol.EmailSent:
+		at := invitee.At.In(workday.Zone)
 		return i18n.T("letters.at", i18n.Clock(at), i18n.ShortDate(at))
 	}
 	return ""
@@ -113,7 +116,7 @@ func isMailServerError(code string) bool {
 
 // editContact fetches a person's current contact details and then opens the form for them. The list itself may show
 // the outdated address of an earlier e-mail.
-func (inv *Pages) editContact(p protocol.Invitee) {
+func (inv *Pages) editContact(invitee protocol.Invitee) {
 	inv.editSeq++
 	seq := inv.editSeq
 	inv.services.RoomAdmin.Contacts(func(found map[meeting.PersonID]roster.Contact, err error) {
@@ -122,20 +125,20 @@ func (inv *Pages) editContact(p protocol.Invitee) {
 				return
 			}
 			if inv.lastErr = err; err == nil {
-				inv.openContact(p, found[p.Person])
+				inv.openContact(invitee, found[invitee.Person])
 			}
 			inv.host.Refresh()
 		})
 	})
 }
 
-func (inv *Pages) openContact(p protocol.Invitee, had roster.Contact) {
+func (inv *Pages) openContact(invitee protocol.Invitee, current roster.Contact) {
 	h := inv.host
-	f := form.New(h, "contact", string(p.Person))
-	mail, phone := deskui.AddContactInputs(f, had)
+	f := form.New(h, "contact", string(invitee.Person))
+	mail, phone := deskui.AddContactInputs(f, current)
 	f.Save = func() error {
-		inv.services.RoomAdmin.SetContact(p.Person, roster.Contact{Mail: mail.Value(), Phone: phone.Value()}, f.Callback(func() { inv.request(inv.services.RoomAdmin.Invitations) }))
+		inv.services.RoomAdmin.SetContact(invitee.Person, roster.Contact{Mail: mail.Value(), Phone: phone.Value()}, f.RequestCallback(func() { inv.updateStatus(inv.services.RoomAdmin.Invitations) }))
 		return nil
 	}
-	f.Open(i18n.T("letters.contact"), i18n.T("common.save"), widget.NewText(p.Name, widget.StyleHeading), mail.Field, phone.Field)
+	f.Open(i18n.T("letters.contact"), i18n.T("common.save"), widget.NewText(invitee.Name, widget.StyleHeading), mail.Field, phone.Field)
 }

@@ -31,24 +31,24 @@ func (inv *Pages) ReloadEmailsIfChanged() {
 		return
 	}
 	about := fmt.Sprint(v.Form.Title, v.Form.Starts, v.Form.Ends, v.Form.Place, len(v.People), v.Status.ConnState)
-	if about != inv.meetingKey {
-		inv.meetingKey = about
-		inv.request(inv.services.RoomAdmin.Invitations)
+	if about != inv.meetingFingerprint {
+		inv.meetingFingerprint = about
+		inv.updateStatus(inv.services.RoomAdmin.Invitations)
 	}
 }
 
-// request updates the status by calling by, which either fetches or sends the invitations.
-func (inv *Pages) request(by func(meeting string, done func(protocol.Invitations, error))) {
+// updateStatus updates the status with call, which either fetches or sends the invitations.
+func (inv *Pages) updateStatus(call func(meetingID string, done func(protocol.Invitations, error))) {
 	h := inv.host
 	inv.requestSeq++
 	seq := inv.requestSeq
-	inv.pending, inv.lastErr = true, nil
-	by(inv.meeting.ID, func(found protocol.Invitations, err error) {
+	inv.requestPending, inv.lastErr = true, nil
+	call(inv.meeting.ID, func(found protocol.Invitations, err error) {
 		h.Lifecycle.Post(func() {
 			if seq != inv.requestSeq {
 				return
 			}
-			inv.pending, inv.lastErr = false, err
+			inv.requestPending, inv.lastErr = false, err
 			if err == nil {
 				inv.emails = found
 				inv.schedulePoll(seq)
@@ -70,7 +70,7 @@ func (inv *Pages) schedulePoll(seq int) {
 	time.AfterFunc(after, func() {
 		inv.host.Lifecycle.Post(func() {
 			if seq == inv.requestSeq && !inv.meeting.Inactive {
-				inv.request(inv.services.RoomAdmin.Invitations)
+				inv.updateStatus(inv.services.RoomAdmin.Invitations)
 			}
 		})
 	})
@@ -82,16 +82,16 @@ var deliveryStates = []struct {
 	icon icons.Name
 }{{"refused", icons.TriangleAlert}, {"missing", icons.TriangleAlert}, {"due", icons.Send}, {"waiting", icons.Clock}, {"sent", icons.Check}, {"withdrawn", icons.X}}
 
-func deliveryState(p protocol.Invitee) string {
+func deliveryState(invitee protocol.Invitee) string {
 	switch {
-	case p.State == protocol.EmailRefused, p.State == protocol.EmailQueued, p.State == protocol.EmailWithdrawn:
-		return p.State
-	case p.Mail == "" && (p.State == "" || p.Outdated):
+	case invitee.State == protocol.EmailRefused, invitee.State == protocol.EmailQueued, invitee.State == protocol.EmailWithdrawn:
+		return invitee.State
+	case invitee.Mail == "" && (invitee.State == "" || invitee.Outdated):
 		return "missing"
-	case p.State == "", p.Outdated:
+	case invitee.State == "", invitee.Outdated:
 		return "due"
 	}
-	return p.State
+	return invitee.State
 }
 
 func (inv *Pages) countEmails(kind string) (n int) {
@@ -125,7 +125,7 @@ func (inv *Pages) EmailCard() []fyne.CanvasObject {
 	if !inv.emails.Mail {
 		return nil
 	}
-	return []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Send}, Title: i18n.T("letters.title"), Subtitle: inv.emailSummary(), Chevron: true}, inv.OpenEmails)}
+	return []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Send}, Title: i18n.T("letters.title"), Subtitle: inv.emailSummary(), ShowChevron: true}, inv.OpenEmails)}
 }
 
 // EmailCardModel returns the data that the card depends on.
@@ -137,10 +137,10 @@ func (inv *Pages) EmailCardModel() any {
 func (inv *Pages) OpenEmails() {
 	h := inv.host
 	inv.pageOpen = true
-	inv.request(inv.services.RoomAdmin.Invitations)
+	inv.updateStatus(inv.services.RoomAdmin.Invitations)
 	part := pane.NewFillComponent()
 	refresh := func() bool {
-		part.Show([]any{inv.emails, inv.pending, device.ErrorCode(inv.lastErr), inv.notice, i18n.Current()}, inv.buildEmailPage)
+		part.Show([]any{inv.emails, inv.requestPending, device.ErrorCode(inv.lastErr), inv.notice, i18n.Current()}, inv.buildEmailPage)
 		return inv.meeting.View.Exists
 	}
 	refresh()
@@ -173,7 +173,7 @@ func (inv *Pages) buildEmailPage() fyne.CanvasObject {
 	case inv.notice != "":
 		notices = append(notices, widget.NewBanner(widget.BannerNotice, inv.notice, "", nil))
 	case inv.lastErr != nil:
-		notices = append(notices, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(inv.lastErr), i18n.T("common.retry"), func() { inv.request(inv.services.RoomAdmin.Invitations); inv.host.Refresh() }))
+		notices = append(notices, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(inv.lastErr), i18n.T("common.retry"), func() { inv.updateStatus(inv.services.RoomAdmin.Invitations); inv.host.Refresh() }))
 	case mailError != "":
 		notices = append(notices, widget.NewBanner(widget.BannerOffline, i18n.T("letters.why."+mailError), "", nil))
 	}
@@ -184,7 +184,7 @@ func (inv *Pages) buildEmailPage() fyne.CanvasObject {
 			kind = widget.Outlined
 		}
 		send := widget.NewButton(i18n.N("letters.send", inv.emails.Due), kind, func() { inv.send(protocol.SendInvitations{}) }).WithIcon(icons.Send)
-		send.SetEnabled(!inv.pending)
+		send.SetEnabled(!inv.requestPending)
 		buttons = append(buttons, send)
 	}
 	return pane.FormLayout(i18n.T("letters.title"), inv.leaveEmailPage, pane.Footer(widget.Flow(theme.Gap, buttons...), notices...), append(objects, inv.secondaryButtons()...)...)
@@ -200,7 +200,7 @@ func (inv *Pages) secondaryButtons() []fyne.CanvasObject {
 		return p.State == protocol.EmailSent || p.State == protocol.EmailQueued
 	}) {
 		withdraw := widget.NewButton(i18n.T("letters.withdraw"), widget.Danger, inv.withdraw).WithIcon(icons.X)
-		withdraw.SetEnabled(!inv.pending)
+		withdraw.SetEnabled(!inv.requestPending)
 		buttons = append(buttons, withdraw)
 	}
 	if len(buttons) == 0 {
@@ -220,19 +220,19 @@ func (inv *Pages) mailServerError() string {
 }
 
 // emailRow builds the card of one person. It omits mailError, which the page already shows once.
-func (inv *Pages) emailRow(p protocol.Invitee, icon icons.Name, mailError string) fyne.CanvasObject {
-	why := deliveryDetails(p)
-	if p.State == protocol.EmailQueued && p.Code == mailError {
+func (inv *Pages) emailRow(invitee protocol.Invitee, icon icons.Name, mailError string) fyne.CanvasObject {
+	why := deliveryDetails(invitee)
+	if invitee.State == protocol.EmailQueued && invitee.Code == mailError {
 		why = ""
 	}
-	data := widget.CardData{Badge: widget.Badge{Icon: icon}, Title: p.Name, Subtitle: i18n.Join("\n", i18n.JoinDots(p.Mail, p.Phone), why), Compact: true}
-	open := func() { inv.openPerson(p.Person) }
-	if p.Mail == "" {
+	data := widget.CardData{Badge: widget.Badge{Icon: icon}, Title: invitee.Name, Subtitle: i18n.Join("\n", i18n.JoinDots(invitee.Mail, invitee.Phone), why), Compact: true}
+	open := func() { inv.openPerson(invitee.Person) }
+	if invitee.Mail == "" {
 		if !inv.services.Agenda.Meetings().CanCreate {
 			return widget.NewCard(data, nil)
 		}
-		open = func() { inv.editContact(p) }
+		open = func() { inv.editContact(invitee) }
 	}
-	data.Chevron = true
+	data.ShowChevron = true
 	return widget.NewCard(data, open)
 }

@@ -14,14 +14,14 @@ import (
 )
 
 func showEmailPage(b harness) {
-	b.Fake.Emails = desktest.SampleInvitations()
+	b.Fake.InvitationEmails = desktest.SampleInvitations()
 	b.Host.Save = func(string, []byte, func(error)) {}
 	b.UI.OpenEmails()
 }
 
 // showMailServerDown shows e-mails queued because the office's mail server is unreachable.
 func showMailServerDown(b harness) {
-	b.Fake.Emails = desktest.QueuedInvitations()
+	b.Fake.InvitationEmails = desktest.QueuedInvitations()
 	b.UI.OpenEmails()
 }
 
@@ -40,7 +40,7 @@ func TestResendWithdrawAndPhoneList(t *testing.T) {
 		b.TapCard("Lê Thu Hà")
 		b.Press(i18n.T("letters.send_again"))
 		b.Press(i18n.T("letters.withdraw"))
-		b.Press(i18n.T("letters.withdraw")) // confirm
+		b.Press(i18n.T("letters.withdraw")) // press again in the confirmation dialog
 		if !b.ShowsText(i18n.T("letters.kind.withdrawn")) || slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("letters.withdraw")) {
 			t.Error("the withdrawal is not shown, or is still offered")
 		}

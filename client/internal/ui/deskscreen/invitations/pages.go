@@ -24,17 +24,17 @@ type Agenda interface{ Meetings() agenda.MeetingsView }
 
 // RollCall is implemented by rollcall.Service.
 type RollCall interface {
-	GeneratedDocument(meeting, kind, format string, item meeting.ItemID, done func(data []byte, err error))
+	GeneratedDocument(meetingID, kind, format string, item meeting.ItemID, done func(data []byte, err error))
 }
 
 // RoomAdmin is implemented by admin.RoomService.
 type RoomAdmin interface {
-	Invitations(meeting string, done func(found protocol.Invitations, err error))
-	SendInvitations(meeting string, request protocol.SendInvitations, done func(found protocol.Invitations, err error))
-	PhoneList(meeting string, done func(data []byte, err error))
-	CalendarEntry(meeting string, done func(data []byte, err error))
+	Invitations(meetingID string, done func(found protocol.Invitations, err error))
+	SendInvitations(meetingID string, request protocol.SendInvitations, done func(found protocol.Invitations, err error))
+	PhoneList(meetingID string, done func(data []byte, err error))
+	CalendarEntry(meetingID string, done func(data []byte, err error))
 	Contacts(done func(found map[meeting.PersonID]roster.Contact, err error))
-	SetContact(person meeting.PersonID, to roster.Contact, done func(error))
+	SetContact(person meeting.PersonID, contact roster.Contact, done func(error))
 	People() admin.PeopleView
 }
 
@@ -45,14 +45,14 @@ type Pages struct {
 	meeting  *meetingedit.Session
 	services Services
 
-	emails     protocol.Invitations
-	meetingKey string // the meeting's details at the last request
-	requestSeq int    // used to ignore stale responses
-	editSeq    int    // counts editContact calls; only the latest opens a form
-	pending    bool
-	lastErr    error
-	pageOpen   bool
-	notice     string // result of the last action
+	emails             protocol.Invitations
+	meetingFingerprint string // the meeting's details at the last request
+	requestSeq         int    // used to ignore stale responses
+	editSeq            int    // counts editContact calls; only the latest opens a form
+	requestPending     bool
+	lastErr            error
+	pageOpen           bool
+	notice             string // result of the last action
 }
 
 // New creates the pages for a meeting.

@@ -106,8 +106,8 @@ func agendaText(v admin.EditorView) string {
 	return b.String()
 }
 
-// OpenText shows the invitation, with buttons to copy it or to download it as a document or calendar entry.
-func (inv *Pages) OpenText() {
+// OpenInvitationText shows the invitation, with buttons to copy it or to download it as a document or calendar entry.
+func (inv *Pages) OpenInvitationText() {
 	h := inv.host
 	done := ""
 	people := inv.services.RoomAdmin.People()
@@ -155,7 +155,7 @@ func (inv *Pages) saveInvitation(format string, notify func(text string)) {
 }
 
 // downloadFile fetches a file of the meeting and saves it on the device.
-func (inv *Pages) downloadFile(name string, fetch func(meeting string, done func(data []byte, err error)), notify func(text string)) {
+func (inv *Pages) downloadFile(name string, fetch func(meetingID string, done func(data []byte, err error)), notify func(text string)) {
 	h := inv.host
 	onResult := h.Lifecycle.Callback(func(err error) {
 		if err != nil {

@@ -46,7 +46,7 @@ func TestInvitationIsCopiedAndSaved(t *testing.T) {
 			saved = name + " " + string(data)
 			done(nil)
 		}
-		b.UI.OpenText()
+		b.UI.OpenInvitationText()
 		b.Press(i18n.T("desk.invitation_copy"))
 		if got := fyne.CurrentApp().Clipboard().Content(); got != invitationText(b.Fake.View, b.Fake.Roster) || !b.ShowsText(i18n.T("desk.copied")) {
 			t.Errorf("copied: %q", got)

@@ -20,9 +20,9 @@ type FormEdit[F any] struct {
 	// Describe returns the description of the undo step.
 	Describe func() string
 
-	Base   F // the value last loaded into the fields or saved
-	change *form.Change[F]
-	step   *Step
+	BaseValue F // the value last loaded into the fields or saved
+	change    *form.Change[F]
+	step      *Step
 }
 
 // Save saves the user's changes and returns the error. Other users' changes to other fields are preserved.
@@ -32,18 +32,18 @@ func (e *FormEdit[F]) Save(edited F) error {
 	if !ok {
 		return device.NewError(meeting.NotFound)
 	}
-	want := e.Merge(now, e.Base, edited, false)
+	want := e.Merge(now, e.BaseValue, edited, false)
 	if !e.Equal(now, want) {
 		if err := e.Set(now, want); err != nil {
 			return err
 		}
 		if e.Session.History.isLast(e.step) {
-			e.change.Extend(now, e.Base, edited, e.Merge)
+			e.change.Extend(now, e.BaseValue, edited, e.Merge)
 		} else {
 			e.beginStep(now, want)
 		}
 	}
-	e.Base = edited
+	e.BaseValue = edited
 	return nil
 }
 

@@ -20,21 +20,21 @@ type Session struct {
 	// View is the meeting as of the last Reload.
 	View        admin.EditorView
 	Selected    meeting.ItemID
-	RefusalCode string // of the last command that has no form of its own
+	RefusalCode string // error code of the last command that has no form of its own
 	Notice      string // message about the last file drop
 	History     History
 	// Inactive is set after the user has left the meeting, and while another meeting is open on top of it.
 	Inactive bool
-	load     func(meeting string) admin.EditorView
+	loadView func(meetingID string) admin.EditorView
 }
 
 // New creates the session of a meeting whose view is returned by load. Call Reload before using View.
-func New(host *pane.Host, id string, load func(meeting string) admin.EditorView) *Session {
-	return &Session{Host: host, ID: id, load: load}
+func New(host *pane.Host, id string, load func(meetingID string) admin.EditorView) *Session {
+	return &Session{Host: host, ID: id, loadView: load}
 }
 
 // Reload updates View without redrawing.
-func (m *Session) Reload() { m.View = m.load(m.ID) }
+func (m *Session) Reload() { m.View = m.loadView(m.ID) }
 
 // ItemTitle returns the title of an item, or the translated placeholder if the user may not read it.
 func ItemTitle(i agenda.ItemRow) string {
@@ -80,12 +80,12 @@ func (m *Session) Participant(id meeting.PersonID) (admin.ParticipantRow, bool) 
 	return m.View.People[at], true
 }
 
-// Candidates returns the participants who can present an item or be in its audience. If guests is set, it returns only
-// guests.
-func (m *Session) Candidates(guests bool) []device.PersonRow {
+// Candidates returns the participants who can present an item or be in its audience. If onlyGuests is set, it returns
+// only guests.
+func (m *Session) Candidates(onlyGuests bool) []device.PersonRow {
 	var out []device.PersonRow
 	for _, p := range m.View.People {
-		if p.Has(meeting.Projector) || guests && !p.Has(meeting.Guest) {
+		if p.Has(meeting.Projector) || onlyGuests && !p.Has(meeting.Guest) {
 			continue
 		}
 		out = append(out, device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit})

@@ -10,7 +10,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// Step is a change to a meeting that can be undone and redone. Both functions return the error.
+// Step is a change to a meeting that can be undone and redone. Undo and Redo return the error of their command.
 type Step struct {
 	// Description is shown to the user, for example "Đã xóa nội dung 3".
 	Description string
@@ -19,7 +19,7 @@ type Step struct {
 
 // History holds the steps of one meeting, oldest first.
 type History struct {
-	done, undone []*Step
+	doneSteps, undoneSteps []*Step
 	// Notice is the text in the editor's footer. noticeSeq stops an old timer from clearing a newer notice.
 	Notice    string
 	noticeSeq int
@@ -28,9 +28,9 @@ type History struct {
 // RecordStep adds a step to the history and shows its description.
 func (m *Session) RecordStep(s Step) *Step {
 	h := &m.History
-	h.done = append(h.done, &s)
-	h.done = h.done[max(0, len(h.done)-pane.MaxUndoSteps):]
-	h.undone = nil
+	h.doneSteps = append(h.doneSteps, &s)
+	h.doneSteps = h.doneSteps[max(0, len(h.doneSteps)-pane.MaxUndoSteps):]
+	h.undoneSteps = nil
 	m.ShowUndoNotice(s.Description)
 	return &s
 }
@@ -52,28 +52,28 @@ func (m *Session) ShowUndoNotice(message string) {
 }
 
 // CanUndo reports whether the history has a step, even an irreversible one.
-func (h *History) CanUndo() bool { return len(h.done) > 0 }
+func (h *History) CanUndo() bool { return len(h.doneSteps) > 0 }
 
 // CanRedo reports whether a step has been undone and can be repeated.
-func (h *History) CanRedo() bool { return len(h.undone) > 0 }
+func (h *History) CanRedo() bool { return len(h.undoneSteps) > 0 }
 
 // Undo reverts the last step, or shows a notice if it is irreversible. A step whose undo is refused is dropped.
 func (m *Session) Undo() {
 	h := &m.History
-	n := len(h.done)
+	n := len(h.doneSteps)
 	if n == 0 || !m.View.CanEdit {
 		return
 	}
-	s := h.done[n-1]
+	s := h.doneSteps[n-1]
 	if s.Undo == nil {
 		m.ShowUndoNotice(i18n.T("desk.undo_not", s.Description))
 		m.Host.Refresh()
 		return
 	}
-	h.done = h.done[:n-1]
+	h.doneSteps = h.doneSteps[:n-1]
 	err := s.Undo()
 	if err == nil {
-		h.undone = append(h.undone, s)
+		h.undoneSteps = append(h.undoneSteps, s)
 		m.ShowUndoNotice(i18n.T("desk.undone", s.Description))
 	} else {
 		m.ShowUndoNotice(i18n.T("desk.undo_not", s.Description))
@@ -84,15 +84,15 @@ func (m *Session) Undo() {
 // Redo repeats the last undone step.
 func (m *Session) Redo() {
 	h := &m.History
-	n := len(h.undone)
+	n := len(h.undoneSteps)
 	if n == 0 || !m.View.CanEdit {
 		return
 	}
-	s := h.undone[n-1]
-	h.undone = h.undone[:n-1]
+	s := h.undoneSteps[n-1]
+	h.undoneSteps = h.undoneSteps[:n-1]
 	err := s.Redo()
 	if err == nil {
-		h.done = append(h.done, s)
+		h.doneSteps = append(h.doneSteps, s)
 		m.ShowUndoNotice(s.Description)
 	}
 	m.ShowResult(err)
@@ -105,9 +105,9 @@ func (m *Session) UndoBanner() fyne.CanvasObject {
 		return nil
 	}
 	action, do := "", func() {}
-	if n := len(h.done); n > 0 && h.Notice == h.done[n-1].Description && h.done[n-1].Undo != nil {
+	if n := len(h.doneSteps); n > 0 && h.Notice == h.doneSteps[n-1].Description && h.doneSteps[n-1].Undo != nil {
 		action, do = i18n.T("common.undo"), m.Undo
-	} else if n := len(h.undone); n > 0 && h.Notice == i18n.T("desk.undone", h.undone[n-1].Description) {
+	} else if n := len(h.undoneSteps); n > 0 && h.Notice == i18n.T("desk.undone", h.undoneSteps[n-1].Description) {
 		action, do = i18n.T("common.redo"), m.Redo
 	}
 	return widget.NewBanner(widget.BannerNotice, h.Notice, action, do)
@@ -115,5 +115,5 @@ func (m *Session) UndoBanner() fyne.CanvasObject {
 
 // isLast reports whether s is the next step to undo.
 func (h *History) isLast(s *Step) bool {
-	return s != nil && len(h.done) > 0 && h.done[len(h.done)-1] == s
+	return s != nil && len(h.doneSteps) > 0 && h.doneSteps[len(h.doneSteps)-1] == s
 }

@@ -21,18 +21,18 @@ import (
 )
 
 // OpenCopy opens the form for a copy of a meeting, prefilled with its details and the likely date of its next
-// occurrence. isOpen tells that the source is open in an editor, so it must stay loaded after the form closes.
-func (mf *Forms) OpenCopy(from agenda.MeetingRow, isOpen bool) {
-	mf.services.Device.OpenMeeting(from.ID)
-	m := admin.MeetingForm{Kind: from.Kind, Place: from.Place, Address: mf.services.MeetingAdmin.MeetingEditor(from.ID).Form.Address}
-	m.Title, m.Starts = nextOccurrence(from.Title, from.Starts, mf.host.Now())
-	if !from.Ends.IsZero() {
-		m.Ends = from.Ends.AddDate(0, 0, daysBetween(from.Starts, m.Starts))
+// occurrence. If sourceIsOpen is set, the source is open in an editor and must stay loaded after the form closes.
+func (mf *Forms) OpenCopy(source agenda.MeetingRow, sourceIsOpen bool) {
+	mf.services.Device.OpenMeeting(source.ID)
+	m := admin.MeetingForm{Kind: source.Kind, Place: source.Place, Address: mf.services.MeetingAdmin.MeetingEditor(source.ID).Form.Address}
+	m.Title, m.Starts = nextOccurrence(source.Title, source.Starts, mf.host.Now())
+	if !source.Ends.IsZero() {
+		m.Ends = source.Ends.AddDate(0, 0, daysBetween(source.Starts, m.Starts))
 	}
-	x := newMeetingFields(mf, "from "+from.ID, m)
-	what := newCopySummary(mf, from.ID)
-	if !isOpen {
-		x.form.OnClosed = func() { mf.services.Device.LeaveMeeting(from.ID) }
+	x := newMeetingFields(mf, "from "+source.ID, m)
+	what := newCopySummary(mf, source.ID)
+	if !sourceIsOpen {
+		x.form.OnClosed = func() { mf.services.Device.LeaveMeeting(source.ID) }
 	}
 	ready, _ := what.refresh()
 	x.form.OnModelChange = func() {
@@ -47,7 +47,7 @@ func (mf *Forms) OpenCopy(from agenda.MeetingRow, isOpen bool) {
 		if !ok {
 			return nil
 		}
-		id, err := mf.services.MeetingAdmin.CopyMeeting(from.ID, m, what.documents.Index() >= 0)
+		id, err := mf.services.MeetingAdmin.CopyMeeting(source.ID, m, what.copyDocuments.SelectedIndex() >= 0)
 		if id == "" {
 			return err
 		}
@@ -55,28 +55,28 @@ func (mf *Forms) OpenCopy(from agenda.MeetingRow, isOpen bool) {
 		mf.onCreated(id, err)
 		return nil
 	}
-	head := []fyne.CanvasObject{deskui.IconLine(icons.Copy, i18n.T("desk.copy_of", from.Title)), what.part.Object()}
+	head := []fyne.CanvasObject{deskui.IconLine(icons.Copy, i18n.T("desk.copy_of", source.Title)), what.component.Object()}
 	x.form.Open(i18n.T("desk.new_meeting"), i18n.T("desk.create"), append(head, x.objects()...)...)
 	x.form.SubmitButton.SetEnabled(ready)
 }
 
 // copySummary shows what will be copied, once the source meeting has loaded.
 type copySummary struct {
-	forms     *Forms
-	sourceID  string
-	documents *form.OptionGroup
-	part      *pane.Component
+	forms         *Forms
+	sourceID      string
+	copyDocuments *form.OptionGroup
+	component     *pane.Component
 }
 
-func newCopySummary(mf *Forms, from string) *copySummary {
-	return &copySummary{forms: mf, sourceID: from, documents: form.NewOptionGroup(true, []string{""}), part: pane.NewComponent()}
+func newCopySummary(mf *Forms, sourceID string) *copySummary {
+	return &copySummary{forms: mf, sourceID: sourceID, copyDocuments: form.NewOptionGroup(true, []string{""}), component: pane.NewComponent()}
 }
 
 // refresh reports whether the meeting can be copied now and whether the summary was rebuilt.
-func (x *copySummary) refresh() (ready, built bool) {
+func (x *copySummary) refresh() (ready, rebuilt bool) {
 	n, ok := x.forms.services.MeetingAdmin.PreviewCopy(x.sourceID)
 	gone := x.forms.services.MeetingAdmin.MeetingEditor(x.sourceID).UnavailableCode
-	built = x.part.Show([]any{n, ok, gone}, func() fyne.CanvasObject {
+	rebuilt = x.component.Show([]any{n, ok, gone}, func() fyne.CanvasObject {
 		switch {
 		case gone != "":
 			return widget.NewBanner(widget.BannerError, i18n.Refusal(gone), "", nil)
@@ -85,15 +85,15 @@ func (x *copySummary) refresh() (ready, built bool) {
 		}
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("desk.copy_count", n.People, n.Items), widget.StyleBody)}
 		if n.Documents > 0 {
-			x.documents.SetLabel(0, i18n.N("desk.copy_documents", n.Documents))
-			objects = append(objects, widget.Flow(6, x.documents.Buttons[0]))
+			x.copyDocuments.SetLabel(0, i18n.N("desk.copy_documents", n.Documents))
+			objects = append(objects, widget.Flow(6, x.copyDocuments.Buttons[0]))
 		}
 		if n.Skipped > 0 {
 			objects = append(objects, widget.NewText(i18n.N("desk.copy_left", n.Skipped), widget.StyleSecondary))
 		}
 		return widget.NewPanel(widget.Column(theme.Gap, objects...))
 	})
-	return ok && gone == "", built
+	return ok && gone == "", rebuilt
 }
 
 var (

@@ -28,7 +28,7 @@ func (d *Details) openDiscardForm() {
 	reason := f.AddInput(i18n.T("discard.reason"), i18n.T("discard.reason_hint"), "", true, meeting.MaxReason)
 	f.Suggest(reason, []string{i18n.T("discard.twice"), i18n.T("discard.not_held"), i18n.T("discard.mistake")})
 	f.Save = func() error {
-		d.forms.services.MeetingAdmin.DiscardMeeting(d.meeting.ID, reason.Value(), f.Callback(func() { d.meeting.RefusalCode = "" }))
+		d.forms.services.MeetingAdmin.DiscardMeeting(d.meeting.ID, reason.Value(), f.RequestCallback(func() { d.meeting.RefusalCode = "" }))
 		return nil
 	}
 	f.Open(i18n.T("discard.title"), i18n.T("discard.title"), widget.NewText(d.meeting.View.Title, widget.StyleHeading),
@@ -41,44 +41,44 @@ func (d *Details) DiscardedPanel() fyne.CanvasObject {
 	at := v.At.Local()
 	return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(i18n.T("discard.done"), widget.StyleHeading),
 		widget.NewText(v.Reason, widget.StyleBody), widget.NewText(i18n.JoinDots(v.By, i18n.Clock(at)+" "+i18n.ShortDate(at)), widget.StyleSecondary),
-		widget.Flow(theme.Gap, widget.NewButton(i18n.T("discard.undo"), widget.Filled, func() { d.meeting.ShowResult(d.forms.services.MeetingAdmin.RestoreMeeting(d.meeting.ID)) }).WithIcon(icons.Undo2)))).Colored(theme.Surface, theme.No)
+		widget.Flow(theme.Gap, widget.NewButton(i18n.T("discard.undo"), widget.Filled, func() { d.meeting.ShowResult(d.forms.services.MeetingAdmin.RestoreMeeting(d.meeting.ID)) }).WithIcon(icons.Undo2)))).Colored(theme.Surface, theme.Negative)
 }
 
 func sameMeeting(a, b admin.MeetingForm) bool {
 	return a.Title == b.Title && a.Kind == b.Kind && a.Place == b.Place && a.Address == b.Address && a.Starts.Equal(b.Starts) && a.Ends.Equal(b.Ends)
 }
 
-func mergeMeeting(now, from, to admin.MeetingForm, ifUnchanged bool) admin.MeetingForm {
-	form.MergeField(&now.Title, from.Title, to.Title, ifUnchanged)
-	form.MergeField(&now.Kind, from.Kind, to.Kind, ifUnchanged)
-	form.MergeField(&now.Place, from.Place, to.Place, ifUnchanged)
-	form.MergeField(&now.Address, from.Address, to.Address, ifUnchanged)
+func mergeMeeting(current, from, to admin.MeetingForm, ifUnchanged bool) admin.MeetingForm {
+	form.MergeField(&current.Title, from.Title, to.Title, ifUnchanged)
+	form.MergeField(&current.Kind, from.Kind, to.Kind, ifUnchanged)
+	form.MergeField(&current.Place, from.Place, to.Place, ifUnchanged)
+	form.MergeField(&current.Address, from.Address, to.Address, ifUnchanged)
 	// Start and end are merged as one value.
 	times := !from.Starts.Equal(to.Starts) || !from.Ends.Equal(to.Ends)
-	if times && (!ifUnchanged || now.Starts.Equal(from.Starts) && now.Ends.Equal(from.Ends)) {
-		now.Starts, now.Ends = to.Starts, to.Ends
+	if times && (!ifUnchanged || current.Starts.Equal(from.Starts) && current.Ends.Equal(from.Ends)) {
+		current.Starts, current.Ends = to.Starts, to.Ends
 	}
-	return now
+	return current
 }
 
 // Open opens the autosaving form with the meeting's details.
 func (d *Details) Open() {
 	x := newMeetingFields(d.forms, d.meeting.ID, d.meeting.View.Form)
-	e := &meetingedit.FormEdit[admin.MeetingForm]{Session: d.meeting, Base: d.meeting.View.Form, Merge: mergeMeeting, Equal: sameMeeting,
+	e := &meetingedit.FormEdit[admin.MeetingForm]{Session: d.meeting, BaseValue: d.meeting.View.Form, Merge: mergeMeeting, Equal: sameMeeting,
 		Current: func() (admin.MeetingForm, bool) { return d.meeting.View.Form, d.meeting.View.Exists },
 		Set: func(_, want admin.MeetingForm) error {
 			return d.forms.services.MeetingAdmin.SetMeeting(d.meeting.ID, want)
 		},
 		Describe: func() string { return i18n.T("desk.did_details") }}
-	x.form.Autosave = func() error { return e.Save(x.validValues(e.Base)) }
-	x.address.OnChange = x.form.ScheduleAutosave
-	x.form.CrossCheck = func() bool {
+	x.form.Autosave = func() error { return e.Save(x.validValues(e.BaseValue)) }
+	x.formOfAddress.OnChange = x.form.ScheduleAutosave
+	x.form.ValidateTogether = func() bool {
 		_, ok := x.read()
 		return ok
 	}
 	x.form.OnModelChange = func() {
-		x.applyRemote(e.Base, d.meeting.View.Form)
-		e.Base = d.meeting.View.Form
+		x.applyRemote(e.BaseValue, d.meeting.View.Form)
+		e.BaseValue = d.meeting.View.Form
 	}
 	objects := x.objects()
 	if d.meeting.View.CanDiscard {

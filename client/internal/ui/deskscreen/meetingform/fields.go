@@ -21,45 +21,45 @@ func addressFormLabels() []string {
 
 // meetingFields holds the fields of the meeting form.
 type meetingFields struct {
-	form               *form.Form
-	title, kind, place *form.Input
-	day, from          *form.Input
-	lastDay, to        *form.Input
-	address            *form.OptionGroup
+	form                *form.Form
+	title, kind, place  *form.Input
+	firstDay, startTime *form.Input
+	lastDay, endTime    *form.Input
+	formOfAddress       *form.OptionGroup
 }
 
-// newMeetingFields creates the fields. about identifies the draft: the meeting, or the source of a new one.
-func newMeetingFields(mf *Forms, about string, m admin.MeetingForm) *meetingFields {
-	f := form.New(mf.host, "meeting", about)
+// newMeetingFields creates the fields. draftID identifies the draft: the meeting, or the source of a new one.
+func newMeetingFields(mf *Forms, draftID string, m admin.MeetingForm) *meetingFields {
+	f := form.New(mf.host, "meeting", draftID)
 	x := &meetingFields{form: f,
-		title: f.AddInput(i18n.T("desk.meeting_title"), i18n.T("desk.meeting_title_hint"), m.Title, true, meeting.MaxTitle),
-		kind:  f.AddInput(i18n.T("desk.kind"), i18n.T("desk.kind_hint"), m.Kind, false, meeting.MaxKind),
-		place: f.AddInput(i18n.T("desk.place"), i18n.T("desk.place_hint"), m.Place, false, meeting.MaxPlace),
-		day:   f.AddInput(i18n.T("desk.date"), i18n.T("desk.date_hint"), form.FormatDate(m.Starts), false, 20),
-		from:  f.AddInput(i18n.T("desk.from"), i18n.T("desk.time_hint"), form.FormatClock(m.Starts), false, 20),
-		to:    f.AddInput(i18n.T("desk.to"), i18n.T("desk.time_hint"), form.FormatClock(m.Ends), false, 20),
+		title:     f.AddInput(i18n.T("desk.meeting_title"), i18n.T("desk.meeting_title_hint"), m.Title, true, meeting.MaxTitle),
+		kind:      f.AddInput(i18n.T("desk.kind"), i18n.T("desk.kind_hint"), m.Kind, false, meeting.MaxKind),
+		place:     f.AddInput(i18n.T("desk.place"), i18n.T("desk.place_hint"), m.Place, false, meeting.MaxPlace),
+		firstDay:  f.AddInput(i18n.T("desk.date"), i18n.T("desk.date_hint"), form.FormatDate(m.Starts), false, 20),
+		startTime: f.AddInput(i18n.T("desk.from"), i18n.T("desk.time_hint"), form.FormatClock(m.Starts), false, 20),
+		endTime:   f.AddInput(i18n.T("desk.to"), i18n.T("desk.time_hint"), form.FormatClock(m.Ends), false, 20),
 	}
 	x.lastDay = f.AddInput(i18n.T("desk.last_day"), i18n.T("desk.last_day_hint"), lastDayText(m), false, 20)
 	f.Suggest(x.kind, mf.services.RoomAdmin.People().Entries(roster.ListMeetings))
 	f.Suggest(x.place, mf.services.RoomAdmin.People().Entries(roster.ListPlaces))
-	f.AcceptDate(x.day)
+	f.AcceptDate(x.firstDay)
 	f.AcceptDate(x.lastDay)
-	x.from.Validate, x.to.Validate = form.ValidateClock, form.ValidateClock
-	x.address = form.NewOptionGroup(false, addressFormLabels(), max(slices.Index(addressForms, m.Address), 0))
-	f.ExtraState = func() any { return x.address.Index() }
+	x.startTime.Validate, x.endTime.Validate = form.ValidateClock, form.ValidateClock
+	x.formOfAddress = form.NewOptionGroup(false, addressFormLabels(), max(slices.Index(addressForms, m.Address), 0))
+	f.ExtraState = func() any { return x.formOfAddress.SelectedIndex() }
 	return x
 }
 
 func (x *meetingFields) objects() []fyne.CanvasObject {
-	return []fyne.CanvasObject{x.title.Field, x.kind.Object(), x.place.Object(), form.NewFieldPair(x.day.Field, x.from.Field), form.NewFieldPair(x.lastDay.Field, x.to.Field), x.address.Object(i18n.T("desk.address"))}
+	return []fyne.CanvasObject{x.title.Field, x.kind.Object(), x.place.Object(), form.NewFieldPair(x.firstDay.Field, x.startTime.Field), form.NewFieldPair(x.lastDay.Field, x.endTime.Field), x.formOfAddress.Object(i18n.T("desk.address"))}
 }
 
 // read returns the form's values. If the times are inconsistent, it shows an error under the field and returns false.
 func (x *meetingFields) read() (admin.MeetingForm, bool) {
-	m := admin.MeetingForm{Title: x.title.Value(), Kind: x.kind.Value(), Place: x.place.Value(), Address: addressForms[max(x.address.Index(), 0)]}
-	from, to, field, message := parseTimeRange(x.form.Now(), x.day.Value(), x.from.Value(), x.lastDay.Value(), x.to.Value())
+	m := admin.MeetingForm{Title: x.title.Value(), Kind: x.kind.Value(), Place: x.place.Value(), Address: addressForms[max(x.formOfAddress.SelectedIndex(), 0)]}
+	from, to, field, message := parseTimeRange(x.form.Now(), x.firstDay.Value(), x.startTime.Value(), x.lastDay.Value(), x.endTime.Value())
 	if message != "" {
-		x.form.ShowFieldError(map[string]*form.Input{"day": x.day, "from": x.from, "to": x.to}[field], message)
+		x.form.ShowFieldError(map[string]*form.Input{"day": x.firstDay, "from": x.startTime, "to": x.endTime}[field], message)
 		return m, false
 	}
 	m.Starts, m.Ends = from, to
@@ -67,7 +67,7 @@ func (x *meetingFields) read() (admin.MeetingForm, bool) {
 }
 
 // parseTimeRange combines four texts, each valid or empty, into a start and an end. lastDay defaults to firstDay. On
-// error, field names the wrong field and what is the message.
+// error, field names the invalid field and message describes the error.
 func parseTimeRange(now time.Time, firstDay, fromClock, lastDay, toClock string) (from, to time.Time, field, message string) {
 	first, dated := form.ParseDate(firstDay, now)
 	start, timed := form.ParseClock(fromClock)
@@ -100,30 +100,30 @@ func parseTimeRange(now time.Time, firstDay, fromClock, lastDay, toClock string)
 // validValues returns the values of the valid fields, and the values from base for the others. Inconsistent times are
 // reported only when the form is closed.
 func (x *meetingFields) validValues(base admin.MeetingForm) admin.MeetingForm {
-	m := admin.MeetingForm{Title: x.title.ValueOr(base.Title), Kind: x.kind.ValueOr(base.Kind), Place: x.place.ValueOr(base.Place), Address: addressForms[max(x.address.Index(), 0)],
+	m := admin.MeetingForm{Title: x.title.ValueOr(base.Title), Kind: x.kind.ValueOr(base.Kind), Place: x.place.ValueOr(base.Place), Address: addressForms[max(x.formOfAddress.SelectedIndex(), 0)],
 		Starts: base.Starts, Ends: base.Ends}
-	for _, in := range []*form.Input{x.day, x.from, x.lastDay, x.to} {
+	for _, in := range []*form.Input{x.firstDay, x.startTime, x.lastDay, x.endTime} {
 		if in.ErrorText() != "" {
 			return m
 		}
 	}
-	if from, to, _, message := parseTimeRange(x.form.Now(), x.day.Value(), x.from.Value(), x.lastDay.Value(), x.to.Value()); message == "" {
+	if from, to, _, message := parseTimeRange(x.form.Now(), x.firstDay.Value(), x.startTime.Value(), x.lastDay.Value(), x.endTime.Value()); message == "" {
 		m.Starts, m.Ends = from, to
 	}
 	return m
 }
 
 // applyRemote shows other users' changes in the fields that this user has not edited.
-func (x *meetingFields) applyRemote(base, now admin.MeetingForm) {
-	x.title.ApplyRemote(base.Title, now.Title)
-	x.kind.ApplyRemote(base.Kind, now.Kind)
-	x.place.ApplyRemote(base.Place, now.Place)
-	x.day.ApplyRemote(form.FormatDate(base.Starts), form.FormatDate(now.Starts))
-	x.from.ApplyRemote(form.FormatClock(base.Starts), form.FormatClock(now.Starts))
-	x.lastDay.ApplyRemote(lastDayText(base), lastDayText(now))
-	x.to.ApplyRemote(form.FormatClock(base.Ends), form.FormatClock(now.Ends))
-	if addressForms[max(x.address.Index(), 0)] == base.Address {
-		x.address.Set(max(slices.Index(addressForms, now.Address), 0), true)
+func (x *meetingFields) applyRemote(base, current admin.MeetingForm) {
+	x.title.ApplyRemote(base.Title, current.Title)
+	x.kind.ApplyRemote(base.Kind, current.Kind)
+	x.place.ApplyRemote(base.Place, current.Place)
+	x.firstDay.ApplyRemote(form.FormatDate(base.Starts), form.FormatDate(current.Starts))
+	x.startTime.ApplyRemote(form.FormatClock(base.Starts), form.FormatClock(current.Starts))
+	x.lastDay.ApplyRemote(lastDayText(base), lastDayText(current))
+	x.endTime.ApplyRemote(form.FormatClock(base.Ends), form.FormatClock(current.Ends))
+	if addressForms[max(x.formOfAddress.SelectedIndex(), 0)] == base.Address {
+		x.formOfAddress.Set(max(slices.Index(addressForms, current.Address), 0), true)
 	}
 }
 

@@ -17,19 +17,19 @@ type Services struct {
 
 // Device is implemented by device.Device.
 type Device interface {
-	OpenMeeting(meeting string)
-	LeaveMeeting(meeting string)
+	OpenMeeting(meetingID string)
+	LeaveMeeting(meetingID string)
 }
 
 // MeetingAdmin is implemented by admin.MeetingService.
 type MeetingAdmin interface {
-	MeetingEditor(meeting string) admin.EditorView
-	PreviewCopy(meeting string) (n admin.CopySummary, ok bool)
-	CopyMeeting(meeting string, f admin.MeetingForm, documents bool) (id string, err error)
+	MeetingEditor(meetingID string) admin.EditorView
+	PreviewCopy(meetingID string) (summary admin.CopySummary, ok bool)
+	CopyMeeting(meetingID string, f admin.MeetingForm, withDocuments bool) (id string, err error)
 	CreateMeeting(admin.MeetingForm) (id string, err error)
-	SetMeeting(meeting string, f admin.MeetingForm) error
-	DiscardMeeting(meeting, reason string, done func(error))
-	RestoreMeeting(meeting string) error
+	SetMeeting(meetingID string, f admin.MeetingForm) error
+	DiscardMeeting(meetingID, reason string, done func(error))
+	RestoreMeeting(meetingID string) error
 }
 
 // RoomAdmin is implemented by admin.RoomService.
@@ -42,7 +42,7 @@ type Forms struct {
 	onCreated func(id string, lastErr error)
 }
 
-// New creates the forms. onCreated is called with each new meeting; refusalCode is not "" if a copy is incomplete.
+// New creates the forms. onCreated is called with each new meeting; lastErr is not nil if a copy is incomplete.
 func New(host *pane.Host, services Services, onCreated func(id string, lastErr error)) *Forms {
 	return &Forms{host: host, services: services, onCreated: onCreated}
 }

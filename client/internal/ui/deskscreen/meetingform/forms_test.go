@@ -101,7 +101,7 @@ func submitInvalidMeeting(b harness) {
 	fields[0].OnSubmitted("")
 }
 
-func suggestions(b harness) []string {
+func visibleSuggestions(b harness) []string {
 	var out []string
 	for _, x := range desktest.FindAll[*form.Suggestion](b.Canvas) {
 		out = append(out, desktest.WidgetTexts(x.Chip)...)
@@ -113,30 +113,30 @@ func suggestions(b harness) []string {
 func TestSuggestions(t *testing.T) {
 	suite.Run(t, desktest.DraftView(), func(b harness) {
 		b.UI.forms.OpenNew()
-		if got := suggestions(b); got != nil {
+		if got := visibleSuggestions(b); got != nil {
 			t.Fatalf("suggestions while the title has the focus: %q", got)
 		}
 		next := func() { b.Canvas.(interface{ FocusNext() }).FocusNext() }
 		b.FocusedInput()
 		next()
 		test.Type(b.Canvas.Focused(), "chuyen")
-		if got := suggestions(b); !slices.Equal(got, []string{"Phiên họp chuyên đề"}) {
+		if got := visibleSuggestions(b); !slices.Equal(got, []string{"Phiên họp chuyên đề"}) {
 			t.Fatalf("offered: %q", got)
 		}
 		test.Tap(desktest.FindAll[*form.Suggestion](b.Canvas)[0])
-		if got := b.Field(1).Text(); got != "Phiên họp chuyên đề" || b.Canvas.Focused() != b.Field(1).Focusable() || suggestions(b) != nil {
-			t.Errorf("taken: %q, still offered %q", got, suggestions(b))
+		if got := b.Field(1).Text(); got != "Phiên họp chuyên đề" || b.Canvas.Focused() != b.Field(1).Focusable() || visibleSuggestions(b) != nil {
+			t.Errorf("taken: %q, still offered %q", got, visibleSuggestions(b))
 		}
 		if test.Type(b.Canvas.Focused(), " 2"); b.Field(1).Text() != "Phiên họp chuyên đề 2" {
 			t.Errorf("typing after a suggestion gives %q", b.Field(1).Text())
 		}
 		b.Field(1).SetText("")
-		if len(suggestions(b)) != form.MaxSuggestions {
-			t.Errorf("the empty field offers %q", suggestions(b))
+		if len(visibleSuggestions(b)) != form.MaxSuggestions {
+			t.Errorf("the empty field offers %q", visibleSuggestions(b))
 		}
 		next()
-		if b.Canvas.Focused() != b.Field(2).Focusable() || slices.ContainsFunc(suggestions(b), func(s string) bool { return strings.Contains(s, "Phiên họp") }) {
-			t.Errorf("Tab does not skip the suggestions: %q", suggestions(b))
+		if b.Canvas.Focused() != b.Field(2).Focusable() || slices.ContainsFunc(visibleSuggestions(b), func(s string) bool { return strings.Contains(s, "Phiên họp") }) {
+			t.Errorf("Tab does not skip the suggestions: %q", visibleSuggestions(b))
 		}
 	})
 }

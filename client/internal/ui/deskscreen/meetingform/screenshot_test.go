@@ -12,13 +12,13 @@ import (
 func TestScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	suite.Screenshot(t, "new-meeting", desktest.DraftFake, desktest.Wide, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.forms.OpenNew() })
-	suite.Screenshot(t, "suggestions", desktest.DraftFake, desktest.Upright, i18n.Vietnamese, desktest.Light, func(b harness) {
+	suite.Screenshot(t, "suggestions", desktest.DraftFake, desktest.Portrait, i18n.Vietnamese, desktest.Light, func(b harness) {
 		b.UI.forms.OpenNew()
 		c := b.Canvas
 		desktest.FindAll[*input.TextField](c)[1].Focusable().FocusGained()
 		desktest.FindAll[*input.TextField](c)[1].SetText("phien")
 	})
-	suite.Screenshot(t, "new-meeting-wrong-en", desktest.DraftFake, desktest.Upright, i18n.English, desktest.Light, func(b harness) { b.UI.forms.OpenNew(); submitInvalidMeeting(b) })
+	suite.Screenshot(t, "new-meeting-wrong-en", desktest.DraftFake, desktest.Portrait, i18n.English, desktest.Light, func(b harness) { b.UI.forms.OpenNew(); submitInvalidMeeting(b) })
 	suite.Screenshot(t, "discard-phone", desktest.DraftFake, desktest.Phone, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.openDiscardForm() })
 }
 

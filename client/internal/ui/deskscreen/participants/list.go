@@ -33,7 +33,7 @@ func rolePresetLabels() []string {
 	return []string{i18n.T("role.member"), i18n.T("role.delegate"), i18n.T("role.guest"), i18n.T("role.chair"), i18n.T("role.secretary"), i18n.T("role.projector")}
 }
 
-// participantAs returns a participant with the preset at index part of rolePresetLabels.
+// participantAs returns a participant with the preset at that index of rolePresetLabels.
 func participantAs(id meeting.PersonID, preset int) meeting.Participant {
 	p := meeting.Participant{Person: id}
 	switch preset {
@@ -118,7 +118,7 @@ func (pp *Pages) OpenList() {
 			if v.CanEdit {
 				open = func() { pp.editParticipant(p) }
 			}
-			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: participantIcon(p)}, Title: p.Name, Subtitle: pp.participantDetails(p), Chips: roleChips(p), Chevron: v.CanEdit}, open))
+			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: participantIcon(p)}, Title: p.Name, Subtitle: pp.participantDetails(p), Chips: roleChips(p), ShowChevron: v.CanEdit}, open))
 		}
 		return pane.FormLayout(i18n.T("desk.people"), h.Back, nil, objects...)
 	})
@@ -172,21 +172,21 @@ func roleChips(p admin.ParticipantRow) []*widget.Chip {
 func (pp *Pages) addPeople() {
 	h := pp.host
 	p := deskui.NewPersonPicker(pp.meeting.View.NonParticipants, nil)
-	p.Multiple = true
+	p.MultiSelect = true
 	part := form.NewOptionGroup(false, rolePresetLabels(), 0)
 	p.Header = part.Object(i18n.T("desk.add_as"))
 	failure := pane.NewComponent()
 	var page pane.Page
 	var added []meeting.PersonID
 	add := widget.NewButton(i18n.T("desk.add_person"), widget.Filled, func() {
-		as := part.Index()
+		as := part.SelectedIndex()
 		for _, id := range p.SelectedIDs() {
 			if err := pp.services.MeetingAdmin.SetParticipant(pp.meeting.ID, pp.participantAs(id, as)); err != nil {
 				failure.Show(device.ErrorCode(err), func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), "", nil) })
 				page.Object.Refresh()
 				return
 			}
-			delete(p.Chosen, id)
+			delete(p.Selected, id)
 			added = append(added, id)
 		}
 		if len(added) > 0 {

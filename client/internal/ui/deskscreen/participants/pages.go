@@ -21,22 +21,22 @@ type Services struct {
 // Agenda is implemented by agenda.Service.
 type Agenda interface {
 	Meetings() agenda.MeetingsView
-	AnswerInvitation(meeting string, a meeting.GiveRSVP) error
+	AnswerInvitation(meetingID string, reply meeting.GiveRSVP) error
 }
 
 // MeetingAdmin is implemented by admin.MeetingService.
 type MeetingAdmin interface {
-	SetAudience(meeting string, item meeting.ItemID, restricted bool, audience []meeting.PersonID, wider bool) error
-	SetParticipant(meeting string, p meeting.Participant) error
-	RemoveParticipant(meeting string, who meeting.PersonID) error
-	RemindInvited(meeting string) error
-	AddStandIn(meeting string, of meeting.PersonID, account roster.Person) error
+	SetAudience(meetingID string, item meeting.ItemID, restricted bool, audience []meeting.PersonID, widerThanParent bool) error
+	SetParticipant(meetingID string, p meeting.Participant) error
+	RemoveParticipant(meetingID string, person meeting.PersonID) error
+	RemindInvited(meetingID string) error
+	AddStandIn(meetingID string, principal meeting.PersonID, account roster.Person) error
 }
 
 // RoomAdmin is implemented by admin.RoomService.
 type RoomAdmin interface {
 	People() admin.PeopleView
-	AddPerson(p roster.Person, pin string, to roster.Contact, done func(error)) meeting.PersonID
+	AddPerson(p roster.Person, pin string, contact roster.Contact, done func(error)) meeting.PersonID
 }
 
 // Pages opens the participant pages of one meeting. Use it only on the main goroutine.

@@ -24,23 +24,23 @@ func sameParticipant(a, b meeting.Participant) bool {
 
 // mergeParticipant merges each role separately, because two secretaries may give one person different roles at the
 // same time.
-func mergeParticipant(now, from, to meeting.Participant, ifUnchanged bool) meeting.Participant {
-	form.MergeField(&now.Member, from.Member, to.Member, ifUnchanged)
-	form.MergeField(&now.Chairman, from.Chairman, to.Chairman, ifUnchanged)
-	form.MergeField(&now.StandInFor, from.StandInFor, to.StandInFor, ifUnchanged)
-	now.Roles = slices.Clone(now.Roles)
+func mergeParticipant(current, from, to meeting.Participant, ifUnchanged bool) meeting.Participant {
+	form.MergeField(&current.Member, from.Member, to.Member, ifUnchanged)
+	form.MergeField(&current.Chairman, from.Chairman, to.Chairman, ifUnchanged)
+	form.MergeField(&current.StandInFor, from.StandInFor, to.StandInFor, ifUnchanged)
+	current.Roles = slices.Clone(current.Roles)
 	for _, f := range assignableRoles {
-		on := now.Has(f)
-		if form.MergeField(&on, from.Has(f), to.Has(f), ifUnchanged); on == now.Has(f) {
+		on := current.Has(f)
+		if form.MergeField(&on, from.Has(f), to.Has(f), ifUnchanged); on == current.Has(f) {
 			continue
 		}
 		if on {
-			now.Roles = append(now.Roles, f)
+			current.Roles = append(current.Roles, f)
 		} else {
-			now.Roles = slices.DeleteFunc(now.Roles, func(x meeting.Role) bool { return x == f })
+			current.Roles = slices.DeleteFunc(current.Roles, func(x meeting.Role) bool { return x == f })
 		}
 	}
-	return now
+	return current
 }
 
 // participantFields holds the fields for a participant's roles.
@@ -56,7 +56,7 @@ type participantFields struct {
 func (pp *Pages) editParticipant(p admin.ParticipantRow) {
 	h := pp.host
 	x := &participantFields{form: form.New(h, "part", pp.meeting.ID, string(p.Person)), roles: form.NewOptionGroup(true, roleLabels()), member: form.NewOptionGroup(true, []string{i18n.T("desk.is_member"), i18n.T("desk.is_chairman")}), standIn: pp.newStandInField(p)}
-	x.edit = meetingedit.FormEdit[meeting.Participant]{Session: pp.meeting, Base: p.Participant, Merge: mergeParticipant, Equal: sameParticipant,
+	x.edit = meetingedit.FormEdit[meeting.Participant]{Session: pp.meeting, BaseValue: p.Participant, Merge: mergeParticipant, Equal: sameParticipant,
 		Current: func() (meeting.Participant, bool) {
 			now, ok := pp.meeting.Participant(p.Person)
 			return now.Participant, ok
@@ -66,12 +66,12 @@ func (pp *Pages) editParticipant(p admin.ParticipantRow) {
 	x.fill(p.Participant)
 	x.roles.OnChange, x.member.OnChange, x.standIn.onChange = x.form.ScheduleAutosave, x.form.ScheduleAutosave, x.form.ScheduleAutosave
 	x.form.ExtraState = func() any {
-		return []any{slices.Clone(x.roles.Chosen), slices.Clone(x.member.Chosen), x.standIn.principal}
+		return []any{slices.Clone(x.roles.Selected), slices.Clone(x.member.Selected), x.standIn.representedMember}
 	}
 	x.form.Autosave = func() error { return x.edit.Save(x.read()) }
 	x.form.OnModelChange = x.applyRemote
 	remove := widget.NewButton(i18n.T("desk.remove_participant"), widget.Danger, func() {
-		h.Confirm(widget.Confirmation{Title: i18n.T("desk.remove_participant_ask", p.Name), Yes: i18n.T("common.remove"), No: i18n.T("common.cancel"), Destructive: true},
+		h.Confirm(widget.Confirmation{Title: i18n.T("desk.remove_participant_ask", p.Name), YesLabel: i18n.T("common.remove"), NoLabel: i18n.T("common.cancel"), Destructive: true},
 			func() {
 				x.form.Flush()
 				now, _ := pp.meeting.Participant(p.Person)
@@ -116,51 +116,51 @@ func (x *participantFields) fill(p meeting.Participant) {
 	}
 	x.member.Set(0, p.Member)
 	x.member.Set(1, p.Chairman)
-	x.standIn.principal = p.StandInFor
+	x.standIn.representedMember = p.StandInFor
 	x.standIn.updateCard()
 }
 
 // read returns the participant with the values of the fields applied.
 func (x *participantFields) read() meeting.Participant {
-	chosen := meeting.Participant{Member: x.member.Chosen[0] || x.member.Chosen[1], Chairman: x.member.Chosen[1], StandInFor: x.standIn.principal}
+	chosen := meeting.Participant{Member: x.member.Selected[0] || x.member.Selected[1], Chairman: x.member.Selected[1], StandInFor: x.standIn.representedMember}
 	for i, fn := range assignableRoles {
-		if x.roles.Chosen[i] {
+		if x.roles.Selected[i] {
 			chosen.Roles = append(chosen.Roles, fn)
 		}
 	}
 	if chosen.Member {
 		chosen.StandInFor = "" // a member cannot be a stand-in
 	}
-	return mergeParticipant(x.edit.Base, x.edit.Base, chosen, false)
+	return mergeParticipant(x.edit.BaseValue, x.edit.BaseValue, chosen, false)
 }
 
 // applyRemote shows changes made by other users.
 func (x *participantFields) applyRemote() {
 	if now, ok := x.edit.Current(); ok {
-		x.fill(mergeParticipant(x.read(), x.edit.Base, now, true))
-		x.edit.Base = now
+		x.fill(mergeParticipant(x.read(), x.edit.BaseValue, now, true))
+		x.edit.BaseValue = now
 	}
 }
 
 // standInField selects the absent member for whom a person stands in.
 type standInField struct {
-	pages     *Pages
-	person    meeting.PersonID
-	principal meeting.PersonID
-	card      *widget.Card
-	onChange  func()
+	pages             *Pages
+	person            meeting.PersonID
+	representedMember meeting.PersonID
+	card              *widget.Card
+	onChange          func()
 }
 
 func (pp *Pages) newStandInField(p admin.ParticipantRow) *standInField {
-	s := &standInField{pages: pp, person: p.Person, principal: p.StandInFor}
+	s := &standInField{pages: pp, person: p.Person, representedMember: p.StandInFor}
 	s.card = widget.NewCard(widget.CardData{}, s.pick)
 	s.updateCard()
 	return s
 }
 
 func (s *standInField) updateCard() {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: i18n.T("desk.no_stand_in"), Chevron: true}
-	if p, ok := s.pages.meeting.Participant(s.principal); ok {
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: i18n.T("desk.no_stand_in"), ShowChevron: true}
+	if p, ok := s.pages.meeting.Participant(s.representedMember); ok {
 		data.Title, data.Subtitle = p.Name, i18n.JoinDots(p.Position, p.Unit)
 	}
 	s.card.Set(data)
@@ -175,9 +175,9 @@ func (s *standInField) pick() {
 			members = append(members, device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit})
 		}
 	}
-	list := deskui.NewPersonPicker(members, []meeting.PersonID{s.principal})
+	list := deskui.NewPersonPicker(members, []meeting.PersonID{s.representedMember})
 	list.OnPick = func(id meeting.PersonID) {
-		s.principal = id
+		s.representedMember = id
 		s.updateCard()
 		h.Back()
 		s.onChange()

@@ -92,7 +92,7 @@ func (pp *Pages) answerCards(v admin.AnswersView, r meeting.RSVPReply) []fyne.Ca
 		if v.CanRecord {
 			open = func() { pp.openAnswer(row.ID) }
 		}
-		out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: row.Name, Subtitle: answerDetails(row), Chips: answerChips(row), Chevron: v.CanRecord, Compact: true}, open))
+		out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: row.Name, Subtitle: answerDetails(row), Chips: answerChips(row), ShowChevron: v.CanRecord, Compact: true}, open))
 	}
 	if len(out) == 0 {
 		return nil
@@ -177,15 +177,15 @@ func (pp *Pages) openAnswer(id meeting.PersonID) {
 }
 
 // recordAnswer records a reply on behalf of a person. Undo restores their earlier reply, if any.
-func (pp *Pages) recordAnswer(row admin.AnswerRow, a meeting.GiveRSVP) error {
-	a.Person = row.ID
-	err := pp.services.Agenda.AnswerInvitation(pp.meeting.ID, a)
+func (pp *Pages) recordAnswer(row admin.AnswerRow, reply meeting.GiveRSVP) error {
+	reply.Person = row.ID
+	err := pp.services.Agenda.AnswerInvitation(pp.meeting.ID, reply)
 	if err == nil && row.Answer.Reply != "" {
 		before := meeting.GiveRSVP{Person: row.ID, Reply: row.Answer.Reply, Reason: row.Answer.Reason, Name: row.Answer.Name, Position: row.Answer.Position}
 		give := func(a meeting.GiveRSVP) func() error {
 			return func() error { return pp.services.Agenda.AnswerInvitation(pp.meeting.ID, a) }
 		}
-		pp.meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_answer", row.Name), Undo: give(before), Redo: give(a)})
+		pp.meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_answer", row.Name), Undo: give(before), Redo: give(reply)})
 	}
 	pp.meeting.ShowResult(err)
 	return err
@@ -229,7 +229,7 @@ func (pp *Pages) openStandInForm(row admin.AnswerRow) {
 	pin := deskui.GeneratePIN()
 	f.Save = func() error {
 		p := roster.Person{Kind: roster.KindPerson, Name: name.Value(), Position: position.Value(), Unit: row.Unit, Order: row.Order}
-		p.ID = pp.services.RoomAdmin.AddPerson(p, pin, roster.Contact{}, f.Callback(func() {
+		p.ID = pp.services.RoomAdmin.AddPerson(p, pin, roster.Contact{}, f.RequestCallback(func() {
 			pp.meeting.ShowResult(pp.services.MeetingAdmin.AddStandIn(pp.meeting.ID, row.ID, p))
 			deskui.ShowPIN(h, p.Name, pin)
 		}))

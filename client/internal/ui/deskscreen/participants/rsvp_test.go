@@ -30,7 +30,7 @@ func TestCreateStandInAccount(t *testing.T) {
 			t.Errorf("the fields are not prefilled: %q, %q", b.Field(0).Text(), b.Field(1).Text())
 		}
 		b.Press(i18n.T("common.add"))
-		b.Fake.Pending[0](nil)
+		b.Fake.PendingCallbacks[0](nil)
 		b.WantCalls("add person Phạm Thị Chi|Phó Chánh Văn phòng|Ủy ban nhân dân thành phố|0|false|person PIN 6 digits", "new (Phạm Thị Chi) stands in for tuan")
 		if !b.ShowsText(i18n.T("signin.pin_of", "Phạm Thị Chi")) {
 			t.Error("the PIN is not shown")

@@ -10,13 +10,13 @@ import (
 
 func TestScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
-	suite.Screenshot(t, "answers", desktest.With(desktest.RepliedView), desktest.Wide, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.OpenAnswers() })
-	suite.Screenshot(t, "answers-phone-en", desktest.With(desktest.RepliedView), desktest.Phone, i18n.English, desktest.Dark, func(b harness) { b.UI.OpenAnswers() })
-	suite.Screenshot(t, "answer", desktest.With(desktest.RepliedView), desktest.Upright, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.openAnswer("tuan") })
-	suite.Screenshot(t, "answer-account", desktest.With(desktest.RepliedView), desktest.Upright, i18n.Vietnamese, desktest.Light, func(b harness) { row, _ := b.UI.answerRow("tuan"); b.UI.openStandInForm(row) })
+	suite.Screenshot(t, "answers", desktest.FakeWith(desktest.RepliedView), desktest.Wide, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.OpenAnswers() })
+	suite.Screenshot(t, "answers-phone-en", desktest.FakeWith(desktest.RepliedView), desktest.Phone, i18n.English, desktest.Dark, func(b harness) { b.UI.OpenAnswers() })
+	suite.Screenshot(t, "answer", desktest.FakeWith(desktest.RepliedView), desktest.Portrait, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.openAnswer("tuan") })
+	suite.Screenshot(t, "answer-account", desktest.FakeWith(desktest.RepliedView), desktest.Portrait, i18n.Vietnamese, desktest.Light, func(b harness) { row, _ := b.UI.answerRow("tuan"); b.UI.openStandInForm(row) })
 	suite.Screenshot(t, "people", desktest.DraftFake, desktest.Wide, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.OpenList() })
-	suite.Screenshot(t, "participant-en", desktest.DraftFake, desktest.Upright, i18n.English, desktest.Light, func(b harness) { b.UI.editParticipant(b.UI.meeting.View.People[0]) })
-	suite.Screenshot(t, "add-people", desktest.DraftFake, desktest.Upright, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.addPeople() })
+	suite.Screenshot(t, "participant-en", desktest.DraftFake, desktest.Portrait, i18n.English, desktest.Light, func(b harness) { b.UI.editParticipant(b.UI.meeting.View.People[0]) })
+	suite.Screenshot(t, "add-people", desktest.DraftFake, desktest.Portrait, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.addPeople() })
 }
 
 func TestPagesFitSmallPhone(t *testing.T) {

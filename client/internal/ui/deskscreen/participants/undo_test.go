@@ -7,7 +7,7 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Every kind of step can be undone and redone.
+// Every kind of edit can be undone and redone.
 func TestUndo(t *testing.T) {
 	assertUndoable := suite.UndoCheck(func(b harness) { b.UI.meeting.Undo() }, func(b harness) { b.UI.meeting.Redo() })
 	assertUndoable(t, "roles", func(b harness) {

@@ -10,18 +10,18 @@ import (
 	"phonghop/client/internal/core/device"
 )
 
-// alphabet is the Vietnamese alphabet plus the letters of foreign names. tones lists the tone marks in dictionary
-// order.
+// alphabet is the Vietnamese alphabet plus the letters of foreign names. toneMarkOrder lists the tone marks in
+// dictionary order.
 const (
-	alphabet = "aăâbcdđeêfghijklmnoôơpqrstuưvwxyz"
-	tones    = "\u0300\u0309\u0303\u0301\u0323" // the Vietnamese tone marks: huyền, hỏi, ngã, sắc, nặng
+	alphabet      = "aăâbcdđeêfghijklmnoôơpqrstuưvwxyz"
+	toneMarkOrder = "\u0300\u0309\u0303\u0301\u0323" // the Vietnamese tone marks: huyền, hỏi, ngã, sắc, nặng
 )
 
 // collationKey returns the keys that sort s in Vietnamese order: first by letters, then by tone marks.
-func collationKey(s string) (letters, marks string) {
+func collationKey(s string) (letters, toneMarks string) {
 	var l, m strings.Builder
 	for _, r := range norm.NFD.String(strings.ToLower(s)) {
-		if i := strings.IndexRune(tones, r); i >= 0 {
+		if i := strings.IndexRune(toneMarkOrder, r); i >= 0 {
 			m.WriteByte(byte('1' + i/2))
 			continue
 		}

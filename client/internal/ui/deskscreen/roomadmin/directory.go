@@ -22,11 +22,11 @@ const minSearchLen = 2
 // directorySearch suggests people from the installation's other rooms while a new person's name is typed. A tapped
 // person is added with the details from their own room and keeps their PIN.
 type directorySearch struct {
-	pages     *Pages
-	fields    *personFields
-	found     []protocol.DirectoryPerson
-	lastQuery string
-	pending   bool // a request is in flight
+	pages          *Pages
+	fields         *personFields
+	results        []protocol.DirectoryPerson
+	lastQuery      string
+	requestPending bool // a request is in flight
 }
 
 func (rp *Pages) suggestDirectoryPeople(x *personFields) {
@@ -41,12 +41,12 @@ func (rp *Pages) suggestDirectoryPeople(x *personFields) {
 // update searches for the current text, one request at a time, and shows the results.
 func (d *directorySearch) update() {
 	rp, typed := d.pages, strings.TrimSpace(d.fields.name.Field.Text())
-	writing := d.fields.form.Focused == d.fields.name && len([]rune(typed)) >= minSearchLen
-	if writing && !rp.singleRoom && !d.pending && typed != d.lastQuery {
-		d.pending, d.lastQuery = true, typed
+	writing := d.fields.form.FocusedInput == d.fields.name && len([]rune(typed)) >= minSearchLen
+	if writing && !rp.singleRoom && !d.requestPending && typed != d.lastQuery {
+		d.requestPending, d.lastQuery = true, typed
 		rp.services.RoomAdmin.FindPeople(typed, func(found []protocol.DirectoryPerson, err error) {
 			rp.host.Lifecycle.Post(func() {
-				d.pending, d.found = false, found
+				d.requestPending, d.results = false, found
 				rp.singleRoom = device.ErrorCode(err) == protocol.CodeNotFound
 				d.update()
 			})
@@ -55,7 +55,7 @@ func (d *directorySearch) update() {
 	var offered []protocol.DirectoryPerson
 	if writing {
 		people := rp.roster().People
-		offered = slices.DeleteFunc(slices.Clone(d.found), func(p protocol.DirectoryPerson) bool {
+		offered = slices.DeleteFunc(slices.Clone(d.results), func(p protocol.DirectoryPerson) bool {
 			return slices.ContainsFunc(people, func(here device.PersonRow) bool { return here.ID == p.Person.ID })
 		})
 		offered = offered[:min(len(offered), form.MaxSuggestions)]
@@ -81,5 +81,5 @@ func (d *directorySearch) cards(people []protocol.DirectoryPerson) fyne.CanvasOb
 func (d *directorySearch) add(p roster.Person) {
 	here := d.fields.read(p.ID)
 	p.Order, p.Admin = here.Order, here.Admin
-	d.pages.services.RoomAdmin.AddPerson(p, "", roster.Contact{}, d.fields.form.Callback(nil))
+	d.pages.services.RoomAdmin.AddPerson(p, "", roster.Contact{}, d.fields.form.RequestCallback(nil))
 }

@@ -33,8 +33,8 @@ func TestPeopleOfOtherRoomsAreOffered(t *testing.T) {
 	suite.Run(t, desktest.DraftView(), func(b harness) {
 		b.Fake.Directory = directoryPeople()
 		typeNewPersonName(b, "N")
-		if len(b.Fake.Searches) != 0 {
-			t.Errorf("searched for a single letter: %q", b.Fake.Searches)
+		if len(b.Fake.SearchQueries) != 0 {
+			t.Errorf("searched for a single letter: %q", b.Fake.SearchQueries)
 		}
 		b.Field(0).SetText("Ng")
 		if !b.ShowsText("Nguyễn Văn Lâm") || !b.ShowsText("Nguyễn Thị Nga") || b.ShowsText("Đỗ Văn Hưng") {
@@ -43,7 +43,7 @@ func TestPeopleOfOtherRoomsAreOffered(t *testing.T) {
 		b.Field(3).SetText("70")
 		b.TapCard("Nguyễn Văn Lâm")
 		b.WantCalls("add person Nguyễn Văn Lâm|Chủ tịch UBND xã||70|false|person PIN 0 digits")
-		b.Fake.Pending[0](nil)
+		b.Fake.PendingCallbacks[0](nil)
 		if b.Host.Stack.Depth() != 0 {
 			t.Error("the form is still open")
 		}
@@ -54,8 +54,8 @@ func TestSingleRoomSearchesDirectoryOnce(t *testing.T) {
 	suite.Run(t, desktest.DraftView(), func(b harness) {
 		typeNewPersonName(b, "Ng")
 		b.Field(0).SetText("Nguyễn")
-		if !slices.Equal(b.Fake.Searches, []string{"Ng"}) || b.ShowsText(i18n.T("desk.other_rooms")) {
-			t.Errorf("searches = %q", b.Fake.Searches)
+		if !slices.Equal(b.Fake.SearchQueries, []string{"Ng"}) || b.ShowsText(i18n.T("desk.other_rooms")) {
+			t.Errorf("searches = %q", b.Fake.SearchQueries)
 		}
 	})
 }

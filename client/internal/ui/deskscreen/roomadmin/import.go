@@ -93,29 +93,29 @@ func buildImportPreview(rows []importRow) fyne.CanvasObject {
 // importEntry is a person being imported, with a generated PIN. The PIN is not used for people already on the roster.
 type importEntry struct {
 	importRow
-	pin      string
-	existing bool
+	pin             string
+	alreadyOnRoster bool
 }
 
 // rosterImport adds people one at a time and shows their PINs until they are handed out, because PINs cannot be read
 // later.
 type rosterImport struct {
-	pages   *Pages
-	people  []importEntry
-	done    int
-	lastErr error // for people[done]
-	copied  bool
+	pages         *Pages
+	people        []importEntry
+	importedCount int
+	lastErr       error // error of importing people[importedCount]
+	pinsCopied    bool
 }
 
 // importPeople adds people with generated PINs and shows the PINs.
 func (rp *Pages) importPeople(rows []importRow) {
 	x := &rosterImport{pages: rp}
 	for _, r := range rows {
-		x.people = append(x.people, importEntry{importRow: r, pin: deskui.GeneratePIN(), existing: r.person.ID != ""})
+		x.people = append(x.people, importEntry{importRow: r, pin: deskui.GeneratePIN(), alreadyOnRoster: r.person.ID != ""})
 	}
 	part := pane.NewFillComponent()
 	refresh := func() bool {
-		part.Show([]any{x.done, device.ErrorCode(x.lastErr), x.copied}, x.build)
+		part.Show([]any{x.importedCount, device.ErrorCode(x.lastErr), x.pinsCopied}, x.build)
 		return true
 	}
 	refresh()
@@ -125,8 +125,8 @@ func (rp *Pages) importPeople(rows []importRow) {
 
 func (x *rosterImport) importNext() {
 	rp := x.pages
-	if x.done == len(x.people) {
-		if len(x.added()) == 0 { // there are no PINs to hand out
+	if x.importedCount == len(x.people) {
+		if len(x.addedPeople()) == 0 { // there are no PINs to hand out
 			rp.host.Back()
 			rp.history.setNotice(i18n.N("desk.paste_reached", len(x.people)), nil)
 		}
@@ -136,14 +136,14 @@ func (x *rosterImport) importNext() {
 	onResult := rp.host.Lifecycle.Callback(func(err error) {
 		x.lastErr = err
 		if err == nil {
-			x.done++
+			x.importedCount++
 			x.importNext()
 		}
 		rp.host.Refresh()
 	})
-	p := &x.people[x.done]
+	p := &x.people[x.importedCount]
 	switch {
-	case !p.existing: // a retry reuses the ID, because the response may have been lost
+	case !p.alreadyOnRoster: // a retry reuses the ID, because the response may have been lost
 		p.person.ID = rp.services.RoomAdmin.AddPerson(p.person, p.pin, p.contact, onResult)
 	case rp.contacts == nil:
 		rp.fetchContacts(func(err error) {
@@ -157,38 +157,38 @@ func (x *rosterImport) importNext() {
 	}
 }
 
-// added returns the new people added so far.
-func (x *rosterImport) added() []importEntry {
-	return slices.DeleteFunc(slices.Clone(x.people[:x.done]), func(p importEntry) bool { return p.existing })
+// addedPeople returns the new people added so far.
+func (x *rosterImport) addedPeople() []importEntry {
+	return slices.DeleteFunc(slices.Clone(x.people[:x.importedCount]), func(p importEntry) bool { return p.alreadyOnRoster })
 }
 
 // isBusy reports whether the import is still running.
-func (x *rosterImport) isBusy() bool { return x.lastErr == nil && x.done < len(x.people) }
+func (x *rosterImport) isBusy() bool { return x.lastErr == nil && x.importedCount < len(x.people) }
 
 func (x *rosterImport) build() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	switch {
 	case x.lastErr != nil:
-		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.T("desk.paste_stopped", x.people[x.done].person.Name, i18n.ErrorMessage(x.lastErr)), i18n.T("desk.paste_go_on"), func() {
+		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.T("desk.paste_stopped", x.people[x.importedCount].person.Name, i18n.ErrorMessage(x.lastErr)), i18n.T("desk.paste_go_on"), func() {
 			x.lastErr = nil
 			x.importNext()
 			x.pages.host.Refresh()
 		}))
 	case x.isBusy():
-		objects = append(objects, widget.NewText(i18n.T("desk.paste_adding", x.done, len(x.people)), widget.StyleSecondary))
-	case x.copied:
+		objects = append(objects, widget.NewText(i18n.T("desk.paste_adding", x.importedCount, len(x.people)), widget.StyleSecondary))
+	case x.pinsCopied:
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("desk.copied"), "", nil))
 	}
 	objects = append(objects, widget.NewText(i18n.T("desk.pin_once"), widget.StyleSecondary))
-	for _, p := range x.added() {
+	for _, p := range x.addedPeople() {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.KeyRound}, Title: i18n.JoinDots(p.person.Name, deskui.FormatPIN(p.pin)), Subtitle: i18n.JoinDots(p.person.Position, p.person.Unit), Compact: true}, nil))
 	}
 	list := widget.NewButton(i18n.T("desk.copy_list"), widget.Outlined, func() {
 		fyne.CurrentApp().Clipboard().SetContent(x.text())
-		x.copied = true
+		x.pinsCopied = true
 		x.pages.host.Refresh()
 	}).WithIcon(icons.Copy)
-	list.SetEnabled(len(x.added()) > 0)
+	list.SetEnabled(len(x.addedPeople()) > 0)
 	done := widget.NewButton(i18n.T("common.done"), widget.Filled, x.leave)
 	done.SetEnabled(!x.isBusy())
 	return pane.FormLayout(i18n.T("desk.paste_pins"), x.leave, widget.Flow(theme.Gap, list, done), objects...)
@@ -197,7 +197,7 @@ func (x *rosterImport) build() fyne.CanvasObject {
 // text returns the list as tab-separated text. The space in each PIN stops spreadsheets from dropping leading zeros.
 func (x *rosterImport) text() string {
 	var b strings.Builder
-	for _, p := range x.added() {
+	for _, p := range x.addedPeople() {
 		b.WriteString(strings.Join([]string{p.person.Name, p.person.Position, p.person.Unit, deskui.FormatPIN(p.pin)}, "\t") + "\n")
 	}
 	return b.String()
@@ -207,9 +207,9 @@ func (x *rosterImport) text() string {
 func (x *rosterImport) leave() {
 	switch {
 	case x.isBusy():
-	case x.copied || len(x.added()) == 0:
+	case x.pinsCopied || len(x.addedPeople()) == 0:
 		x.pages.host.Back()
 	default:
-		x.pages.host.Confirm(widget.Confirmation{Title: i18n.T("desk.paste_leave_ask"), Help: i18n.T("desk.pin_once"), Yes: i18n.T("common.yes"), No: i18n.T("common.no")}, func() { x.pages.host.Back() })
+		x.pages.host.Confirm(widget.Confirmation{Title: i18n.T("desk.paste_leave_ask"), HelpText: i18n.T("desk.pin_once"), YesLabel: i18n.T("common.yes"), NoLabel: i18n.T("common.no")}, func() { x.pages.host.Back() })
 	}
 }

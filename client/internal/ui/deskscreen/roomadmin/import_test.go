@@ -108,13 +108,13 @@ func TestPastePeople(t *testing.T) {
 		b.Press(i18n.N("desk.paste_add", 2))
 		b.WantCalls("add person Vũ Thị Mai|Trưởng phòng|Sở Y tế|1|false|person PIN 6 digits")
 		b.Host.Stack.Escape() // ignored while a request is pending
-		b.Fake.Pending[0](nil)
-		b.Fake.Pending[1](device.NewError("network"))
+		b.Fake.PendingCallbacks[0](nil)
+		b.Fake.PendingCallbacks[1](device.NewError("network"))
 		if !b.ShowsText(i18n.Refusal("network")) {
 			t.Fatal("the refusal is not shown")
 		}
 		b.Press(i18n.T("desk.paste_go_on"))
-		b.Fake.Pending[2](nil)
+		b.Fake.PendingCallbacks[2](nil)
 		if len(b.Fake.Calls) != 3 || b.Fake.Calls[1] != b.Fake.Calls[2] {
 			t.Errorf("calls = %q", b.Fake.Calls)
 		}
@@ -142,7 +142,7 @@ func TestImportUpdatesContacts(t *testing.T) {
 		pasteEntry(b).SetText("Họ và tên\tChức vụ\tĐơn vị\tEmail\nLê Thu Hà\tGiám đốc\tSở Tài chính\tha@hailam.vn\n")
 		b.Press(i18n.N("desk.paste_reach", 1))
 		b.WantCalls("contact ha ha@hailam.vn|0912345678")
-		b.Fake.Pending[0](nil)
+		b.Fake.PendingCallbacks[0](nil)
 		if b.Host.Stack.Depth() != 1 || !b.ShowsText(i18n.N("desk.paste_reached", 1)) {
 			t.Errorf("%d pages, or the result is not shown", b.Host.Stack.Depth())
 		}

@@ -52,8 +52,8 @@ func phoneColumn(c *columnIndexes) *int { return &c.phone }
 
 // parseTable parses people from tab-separated text copied from a spreadsheet. The first line may be a header. Without
 // one, the columns are name, position, unit, order, e-mail and phone; if the first cell is a number, order comes first
-// instead. People without an order are placed after the known ones, in table order.
-func parseTable(pasted string, known []device.PersonRow) []importRow {
+// instead. People without an order are placed after the existing ones, in table order.
+func parseTable(pasted string, existing []device.PersonRow) []importRow {
 	rows := splitCells(pasted)
 	if len(rows) == 0 {
 		return nil
@@ -68,7 +68,7 @@ func parseTable(pasted string, known []device.PersonRow) []importRow {
 		}
 	}
 	last := 0
-	for _, p := range known {
+	for _, p := range existing {
 		if !p.IsProjector {
 			last = max(last, p.Order)
 		}
@@ -83,7 +83,7 @@ func parseTable(pasted string, known []device.PersonRow) []importRow {
 				x.person.Order = min(last+10*(len(out)+1), roster.MaxOrder)
 			}
 			if x.errorKey == "" {
-				x.matchExisting(known, out)
+				x.matchExisting(existing, out)
 			}
 			out = append(out, x)
 		}
@@ -127,7 +127,7 @@ func parseHeader(row []string) (columnIndexes, bool) {
 
 // parseRow parses one row and returns false if it has no name. In a table without a header, invalid contact details
 // are ignored, because the column may hold something else.
-func parseRow(row []string, at columnIndexes, named bool) (importRow, bool) {
+func parseRow(row []string, columns columnIndexes, hasHeader bool) (importRow, bool) {
 	x := importRow{person: roster.Person{Kind: roster.KindPerson}}
 	valid := true
 	take := func(n, limit int) string {
@@ -138,12 +138,12 @@ func parseRow(row []string, at columnIndexes, named bool) (importRow, bool) {
 		}
 		return line
 	}
-	x.person.Name, x.person.Position, x.person.Unit = take(at.name, roster.MaxName), take(at.position, roster.MaxPosition), take(at.unit, roster.MaxUnit)
-	if n, err := strconv.Atoi(cellAt(row, at.order)); err == nil && n > 0 && n <= roster.MaxOrder {
+	x.person.Name, x.person.Position, x.person.Unit = take(columns.name, roster.MaxName), take(columns.position, roster.MaxPosition), take(columns.unit, roster.MaxUnit)
+	if n, err := strconv.Atoi(cellAt(row, columns.order)); err == nil && n > 0 && n <= roster.MaxOrder {
 		x.person.Order = n
 	}
 	var err error
-	if x.contact, err = (roster.Contact{Mail: cellAt(row, at.mail), Phone: cellAt(row, at.phone)}).Normalize(); err != nil && named {
+	if x.contact, err = (roster.Contact{Mail: cellAt(row, columns.mail), Phone: cellAt(row, columns.phone)}).Normalize(); err != nil && hasHeader {
 		x.errorKey = "desk.paste_contact"
 	}
 	if !valid {
@@ -154,14 +154,14 @@ func parseRow(row []string, at columnIndexes, named bool) (importRow, bool) {
 
 // matchExisting checks whether a person with the same name, position and unit is on the roster or earlier in the
 // table. Such a person is not added again, but a person on the roster gets the row's contact details.
-func (x *importRow) matchExisting(known []device.PersonRow, before []importRow) {
+func (x *importRow) matchExisting(existing []device.PersonRow, earlierRows []importRow) {
 	key := func(parts ...string) string { return text.Fold(strings.Join(parts, "\t")) }
 	me := key(x.person.Name, x.person.Position, x.person.Unit)
-	n := slices.IndexFunc(known, func(q device.PersonRow) bool { return key(q.Name, q.Position, q.Unit) == me })
-	twice := slices.ContainsFunc(before, func(q importRow) bool { return key(q.person.Name, q.person.Position, q.person.Unit) == me })
+	n := slices.IndexFunc(existing, func(q device.PersonRow) bool { return key(q.Name, q.Position, q.Unit) == me })
+	twice := slices.ContainsFunc(earlierRows, func(q importRow) bool { return key(q.person.Name, q.person.Position, q.person.Unit) == me })
 	switch {
 	case n >= 0 && !twice && x.contact != roster.Contact{}:
-		x.person.ID, x.person.Order = known[n].ID, known[n].Order
+		x.person.ID, x.person.Order = existing[n].ID, existing[n].Order
 	case n >= 0 || twice:
 		x.errorKey = "desk.paste_known"
 	}

@@ -40,7 +40,7 @@ func (rp *Pages) OpenLists() {
 		v := rp.roster()
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("lists.help"), widget.StyleSecondary)}
 		for _, list := range roster.ListNames() {
-			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: listTitle(list), Subtitle: listSummary(v, list), Chevron: true},
+			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: listTitle(list), Subtitle: listSummary(v, list), ShowChevron: true},
 				func() { rp.openList(list) }))
 		}
 		return pane.FormLayout(i18n.T("lists.title"), rp.host.Back, nil, objects...)
@@ -52,13 +52,13 @@ func (rp *Pages) OpenLists() {
 func (rp *Pages) openList(list roster.ListName) {
 	rows := sortable.NewList(rp.host.Lifecycle, nil)
 	rows.OnTap = func(entry string) { rp.editEntry(list, entry) }
-	rows.OnMove = func(entry string, to sortable.Target) { rp.moveEntry(list, entry, to.Before, rp.history.showRefusal) }
+	rows.OnMove = func(entry string, to sortable.Target) { rp.moveEntry(list, entry, to.BeforeID, rp.history.showRefusal) }
 	rp.pushModel(func() (any, bool) {
 		v := rp.roster()
 		entries, own := v.Entries(list), isCustomised(v, list)
 		cards := make([]sortable.Row, len(entries))
 		for n, e := range entries {
-			cards[n] = sortable.Row{ID: e, Card: widget.CardData{Badge: widget.Badge{Text: i18n.Number(n + 1)}, Title: e, Chevron: v.CanEdit, Compact: true}}
+			cards[n] = sortable.Row{ID: e, Card: widget.CardData{Badge: widget.Badge{Text: i18n.Number(n + 1)}, Title: e, ShowChevron: v.CanEdit, Compact: true}}
 		}
 		rows.SetRows(cards, v.CanEdit && len(entries) > 1, true)
 		return []any{len(entries), own, v.CanEdit, rp.history.state()}, true
@@ -82,7 +82,7 @@ func (rp *Pages) openList(list roster.ListName) {
 
 // resetList restores the default entries after a confirmation. It can be undone.
 func (rp *Pages) resetList(list roster.ListName) {
-	rp.host.Confirm(widget.Confirmation{Title: i18n.T("lists.back_ask", listTitle(list)), Help: i18n.T("lists.back_help"), Yes: i18n.T("lists.back"), No: i18n.T("common.cancel"), Destructive: true}, func() {
+	rp.host.Confirm(widget.Confirmation{Title: i18n.T("lists.back_ask", listTitle(list)), HelpText: i18n.T("lists.back_help"), YesLabel: i18n.T("lists.back"), NoLabel: i18n.T("common.cancel"), Destructive: true}, func() {
 		before := slices.Clone(rp.roster().Entries(list))
 		reset := func(done func(error)) { rp.services.RoomAdmin.ResetList(list, done) }
 		rp.runStep(&undoStep{description: i18n.T("lists.did_back", listTitle(list)), redo: reset,
@@ -103,13 +103,13 @@ func (rp *Pages) runStep(step *undoStep, onResult func(error)) {
 
 // changeList runs an undoable step that transforms a list. Both transforms apply to the current entries, so other
 // users' changes are preserved.
-func (rp *Pages) changeList(list roster.ListName, description string, there, back func(entries []string) []string, onResult func(error)) {
+func (rp *Pages) changeList(list roster.ListName, description string, apply, revert func(entries []string) []string, onResult func(error)) {
 	set := func(change func([]string) []string) func(func(error)) {
 		return func(done func(error)) {
 			rp.services.RoomAdmin.SetList(list, change(slices.Clone(rp.roster().Entries(list))), done)
 		}
 	}
-	rp.runStep(&undoStep{description: description, redo: set(there), undo: set(back)}, onResult)
+	rp.runStep(&undoStep{description: description, redo: set(apply), undo: set(revert)}, onResult)
 }
 
 // addEntries opens the form that adds entries to a list, one per line. Semicolons also separate entries, for
@@ -185,11 +185,11 @@ func (rp *Pages) editEntry(list roster.ListName, entry string) {
 }
 
 // entryButtons returns the buttons that move or remove an entry. They take effect immediately.
-func (rp *Pages) entryButtons(list roster.ListName, f *form.Form, have func() string) fyne.CanvasObject {
+func (rp *Pages) entryButtons(list roster.ListName, f *form.Form, savedText func() string) fyne.CanvasObject {
 	move := func(to func(at, last int) int) func() {
 		return func() {
 			rest := slices.Clone(rp.roster().Entries(list))
-			at := slices.Index(rest, have())
+			at := slices.Index(rest, savedText())
 			if at < 0 {
 				f.Close() // someone else removed it
 				return
@@ -199,11 +199,11 @@ func (rp *Pages) entryButtons(list roster.ListName, f *form.Form, have func() st
 			if n := min(max(to(at, len(rest)), 0), len(rest)); n < len(rest) {
 				before = rest[n]
 			}
-			rp.moveEntry(list, have(), before, f.ShowRefusal)
+			rp.moveEntry(list, savedText(), before, f.ShowRefusal)
 		}
 	}
 	remove := func() {
-		entry := have()
+		entry := savedText()
 		at := slices.Index(rp.roster().Entries(list), entry)
 		if at < 0 {
 			f.Close()

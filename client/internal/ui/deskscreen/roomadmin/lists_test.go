@@ -21,10 +21,10 @@ func TestEditSuggestionList(t *testing.T) {
 		steps := 0
 		took := func() {
 			t.Helper()
-			if steps >= len(b.Fake.Pending) {
+			if steps >= len(b.Fake.PendingCallbacks) {
 				t.Fatalf("no request is pending after %q", b.Fake.Calls)
 			}
-			b.Fake.Pending[steps](nil)
+			b.Fake.PendingCallbacks[steps](nil)
 			steps++
 		}
 		b.UI.OpenLists()
@@ -78,7 +78,7 @@ func TestMoveEntryWithKeyboard(t *testing.T) {
 		list := desktest.FindAll[*sortable.List](b.Canvas)[0]
 		desktest.RowCard(list, "Phòng A").TypedShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyDown, Modifier: fyne.KeyModifierAlt})
 		b.WantCalls("list places Phòng B|Phòng A|Hội trường")
-		b.Fake.Pending[0](device.NewError("forbidden"))
+		b.Fake.PendingCallbacks[0](device.NewError("forbidden"))
 		if !b.ShowsText(i18n.Refusal("forbidden")) {
 			t.Error("the refusal is not shown")
 		}
@@ -101,12 +101,12 @@ func TestConcurrentListEdits(t *testing.T) {
 		b.WantCalls("list places Phòng 0|Phòng A|Phòng BB")
 		b.Field(0).SetText("Phòng BBB") // before the response
 		desktest.AdvanceTime(2 * form.AutosaveDelay)
-		b.Fake.Pending[0](nil)
+		b.Fake.PendingCallbacks[0](nil)
 		b.WantCalls("list places Phòng 0|Phòng A|Phòng BB", "list places Phòng 0|Phòng A|Phòng BBB")
-		b.Fake.Pending[1](nil)
+		b.Fake.PendingCallbacks[1](nil)
 		b.Host.Stack.Escape()
 		b.Host.Stack.Top().Undo()
-		b.Fake.Pending[2](nil)
+		b.Fake.PendingCallbacks[2](nil)
 		b.WantCalls("list places Phòng 0|Phòng A|Phòng BB", "list places Phòng 0|Phòng A|Phòng BBB", "list places Phòng 0|Phòng A|Phòng B")
 	})
 }
@@ -118,7 +118,7 @@ func TestListRefused(t *testing.T) {
 		b.Press(i18n.T("lists.add"))
 		b.Field(0).SetText("Sở Công Thương")
 		b.Press(i18n.T("common.add"))
-		b.Fake.Pending[0](device.NewError("too_many"))
+		b.Fake.PendingCallbacks[0](device.NewError("too_many"))
 		if b.Field(0).Text() != "Sở Công Thương" || !b.ShowsText(i18n.Refusal("too_many")) {
 			t.Error("the input was lost, or the refusal is not shown")
 		}
@@ -131,5 +131,5 @@ func showReorderedList(b harness) {
 	b.UI.openList(roster.ListPlaces)
 	entries := b.Fake.Roster.Entries(roster.ListPlaces)
 	b.UI.moveEntry(roster.ListPlaces, entries[2], entries[0], b.UI.history.showRefusal)
-	r.Pending[len(r.Pending)-1](nil)
+	r.PendingCallbacks[len(r.PendingCallbacks)-1](nil)
 }

@@ -15,29 +15,29 @@ import (
 
 // lostDevicePage lets the secretary report one of a person's devices as lost.
 type lostDevicePage struct {
-	pages  *Pages
-	person meeting.PersonID
-	part   *pane.Component
+	pages     *Pages
+	person    meeting.PersonID
+	component *pane.Component
 
-	devices       []protocol.SignedInDevice
-	responseCount int
-	pending       bool
-	lastErr       error
+	devices        []protocol.SignedInDevice
+	responseCount  int
+	requestPending bool
+	lastErr        error
 }
 
-func (rp *Pages) openLostDevice(who meeting.PersonID) {
-	l := &lostDevicePage{pages: rp, person: who, part: pane.NewFillComponent()}
+func (rp *Pages) openLostDevice(person meeting.PersonID) {
+	l := &lostDevicePage{pages: rp, person: person, component: pane.NewFillComponent()}
 	l.fetch()
 	l.refresh()
-	rp.host.Stack.Push(pane.Page{Object: l.part.Object(), Refresh: l.refresh})
+	rp.host.Stack.Push(pane.Page{Object: l.component.Object(), Refresh: l.refresh})
 }
 
 // fetch loads the devices on which the person is signed in.
 func (l *lostDevicePage) fetch() {
-	l.pending, l.lastErr = true, nil
+	l.requestPending, l.lastErr = true, nil
 	l.pages.services.RoomAdmin.Devices(l.person, func(found []protocol.SignedInDevice, err error) {
 		l.pages.host.Lifecycle.Post(func() {
-			l.pending, l.lastErr = false, err
+			l.requestPending, l.lastErr = false, err
 			l.responseCount++
 			if err == nil {
 				l.devices = found
@@ -50,7 +50,7 @@ func (l *lostDevicePage) fetch() {
 func (l *lostDevicePage) refresh() bool {
 	p, exists := l.pages.roster().Person(l.person)
 	if exists {
-		l.part.Show([]any{p.Name, l.responseCount, l.pending, device.ErrorCode(l.lastErr), i18n.Current()}, func() fyne.CanvasObject {
+		l.component.Show([]any{p.Name, l.responseCount, l.requestPending, device.ErrorCode(l.lastErr), i18n.Current()}, func() fyne.CanvasObject {
 			objects := []fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.T("lost.help"), widget.StyleSecondary)}
 			return pane.FormLayout(i18n.T("lost.title"), l.pages.host.Back, nil, append(objects, l.rows(p.Name)...)...)
 		})
@@ -65,7 +65,7 @@ func (l *lostDevicePage) rows(name string) (out []fyne.CanvasObject) {
 	switch {
 	case l.lastErr != nil:
 		out = append(out, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(l.lastErr), i18n.T("common.retry"), func() { l.fetch(); l.refresh() }))
-	case l.pending:
+	case l.requestPending:
 		out = append(out, widget.NewText(i18n.T("common.loading"), widget.StyleSecondary))
 	case len(l.devices) == 0:
 		out = append(out, widget.NewText(i18n.T("lost.none"), widget.StyleSecondary))
@@ -91,22 +91,22 @@ func (l *lostDevicePage) row(name string, d protocol.SignedInDevice) fyne.Canvas
 	case d.Wipe != "":
 		data.Subtitle = i18n.Join("\n", data.Subtitle, i18n.T("lost.signed_out"))
 	}
-	data.Chevron = true
+	data.ShowChevron = true
 	return widget.NewCard(data, func() {
-		l.pages.host.Confirm(widget.Confirmation{Title: i18n.T("lost.ask", title), Help: i18n.T("lost.ask_help", name), Yes: i18n.T("lost.report"), No: i18n.T("common.cancel"), Destructive: true},
+		l.pages.host.Confirm(widget.Confirmation{Title: i18n.T("lost.ask", title), HelpText: i18n.T("lost.ask_help", name), YesLabel: i18n.T("lost.report"), NoLabel: i18n.T("common.cancel"), Destructive: true},
 			func() { l.reportLost(d.ID) })
 	})
 }
 
 func (l *lostDevicePage) reportLost(signIn string) {
-	l.pending = true
+	l.requestPending = true
 	l.refresh()
 	l.pages.services.RoomAdmin.ReportDeviceLost(l.person, signIn, func(err error) {
 		l.pages.host.Lifecycle.Post(func() {
 			if err == nil || device.ErrorCode(err) == protocol.CodeNotFound { // not found: the device has signed out meanwhile
 				l.fetch()
 			} else {
-				l.pending, l.lastErr = false, err
+				l.requestPending, l.lastErr = false, err
 			}
 			l.pages.host.Stack.Refresh()
 		})

@@ -28,7 +28,7 @@ func TestLostDeviceIsReported(t *testing.T) {
 		}
 		b.Press(i18n.T("lost.report"))
 		b.Fake.PersonDevices[1].Wipe = protocol.WipeAll
-		b.Fake.Pending[0](nil)
+		b.Fake.PendingCallbacks[0](nil)
 		b.WantCalls("devices of ha", "lost ha c", "devices of ha")
 		b.TapCard("Máy tính bảng 12")
 		if b.ShowsText(i18n.T("lost.ask", "Máy tính bảng 12")) {
@@ -41,7 +41,7 @@ func TestAdmissionCodeIsShown(t *testing.T) {
 	suite.Run(t, desktest.DraftView(), func(b harness) {
 		b.UI.openPerson("ha")
 		b.Press(i18n.T("desk.admit"))
-		b.Fake.Pending[len(b.Fake.Pending)-1](nil)
+		b.Fake.PendingCallbacks[len(b.Fake.PendingCallbacks)-1](nil)
 		synctest.Wait()
 		if !b.ShowsText(deskui.FormatPIN("480263917")) {
 			t.Error("the code is not shown")

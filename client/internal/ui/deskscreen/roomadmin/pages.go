@@ -25,13 +25,13 @@ type Agenda interface{ Meetings() agenda.MeetingsView }
 type RoomAdmin interface {
 	signins.Service
 	Contacts(done func(found map[meeting.PersonID]roster.Contact, err error))
-	SetContact(person meeting.PersonID, to roster.Contact, done func(error))
-	AddPerson(p roster.Person, pin string, to roster.Contact, done func(error)) meeting.PersonID
+	SetContact(person meeting.PersonID, contact roster.Contact, done func(error))
+	AddPerson(p roster.Person, pin string, contact roster.Contact, done func(error)) meeting.PersonID
 	// FindPeople searches the people of all rooms. The code protocol.CodeNotFound means that there are no other rooms.
 	FindPeople(query string, done func(found []protocol.DirectoryPerson, err error))
 	SetPerson(p roster.Person, done func(error))
 	RemovePerson(id meeting.PersonID, done func(error))
-	SetPIN(id meeting.PersonID, old, pin string, done func(error))
+	SetPIN(id meeting.PersonID, oldPIN, pin string, done func(error))
 	SetRoomName(name string, done func(error))
 	SetPINs(people []meeting.PersonID, newPIN func() string, onProgress func(admin.PINBatch))
 	PrintPINs(p admin.PINBatch, onProgress func(admin.PINBatch))

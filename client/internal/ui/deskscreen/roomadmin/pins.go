@@ -24,12 +24,12 @@ func (rp *Pages) openPINReset() {
 		}
 	}
 	p := deskui.NewPersonPicker(people, nil)
-	p.Multiple = true
+	p.MultiSelect = true
 	give := widget.NewButton(i18n.T("pins.choose"), widget.Filled, nil)
 	give.SetEnabled(false)
 	give.OnTapped = func() {
 		who := p.SelectedIDs()
-		rp.host.Confirm(widget.Confirmation{Title: i18n.N("pins.ask", len(who)), Help: i18n.T("pins.ask_help"), Yes: i18n.T("pins.give"), No: i18n.T("common.cancel"), Destructive: true},
+		rp.host.Confirm(widget.Confirmation{Title: i18n.N("pins.ask", len(who)), HelpText: i18n.T("pins.ask_help"), YesLabel: i18n.T("pins.give"), NoLabel: i18n.T("common.cancel"), Destructive: true},
 			func() {
 				rp.host.Back()
 				rp.resetPINs(who)
@@ -48,8 +48,8 @@ func (rp *Pages) openPINReset() {
 }
 
 // resetPINs sets new PINs and shows the progress. It warns if the user leaves before saving the handouts.
-func (rp *Pages) resetPINs(who []meeting.PersonID) {
-	at := admin.PINBatch{Total: len(who)}
+func (rp *Pages) resetPINs(people []meeting.PersonID) {
+	at := admin.PINBatch{Total: len(people)}
 	saved, failed := false, error(nil)
 	var save func()
 	onProgress := func(p admin.PINBatch) {
@@ -68,7 +68,7 @@ func (rp *Pages) resetPINs(who []meeting.PersonID) {
 			rp.host.Back()
 			return
 		}
-		rp.host.Confirm(widget.Confirmation{Title: i18n.T("pins.leave_ask"), Help: i18n.T("pins.leave_help"), Yes: i18n.T("desk.leave"), No: i18n.T("desk.stay"), Destructive: true}, rp.host.Back)
+		rp.host.Confirm(widget.Confirmation{Title: i18n.T("pins.leave_ask"), HelpText: i18n.T("pins.leave_help"), YesLabel: i18n.T("desk.leave"), NoLabel: i18n.T("desk.stay"), Destructive: true}, rp.host.Back)
 	}
 	save = func() {
 		rp.host.Save(i18n.T("pins.file"), at.HandoutPDF, rp.host.Lifecycle.Callback(func(err error) {
@@ -106,13 +106,13 @@ func (rp *Pages) resetPINs(who []meeting.PersonID) {
 	}
 	refresh()
 	rp.host.Stack.Push(pane.Page{Object: part.Object(), OnBack: leave, Refresh: refresh})
-	rp.services.RoomAdmin.SetPINs(who, deskui.GeneratePIN, onProgress)
+	rp.services.RoomAdmin.SetPINs(people, deskui.GeneratePIN, onProgress)
 }
 
 // joinNames returns the names of the given people, separated by commas.
-func (rp *Pages) joinNames(who []meeting.PersonID) string {
+func (rp *Pages) joinNames(people []meeting.PersonID) string {
 	out := ""
-	for _, id := range who {
+	for _, id := range people {
 		if p, ok := rp.roster().Person(id); ok {
 			out = i18n.Join(", ", out, p.Name)
 		}

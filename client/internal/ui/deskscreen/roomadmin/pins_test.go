@@ -88,13 +88,13 @@ func TestResetPIN(t *testing.T) {
 		if _, err := fmt.Sscanf(b.Fake.Calls[0], `pin ha "" %s`, &pin); err != nil || len(pin) != input.MinPIN {
 			t.Fatalf("calls = %q", b.Fake.Calls)
 		}
-		b.Fake.Pending[0](nil)
+		b.Fake.PendingCallbacks[0](nil)
 		if !b.ShowsText(deskui.FormatPIN(pin)) {
 			t.Error("the PIN is not shown")
 		}
 		b.Press(i18n.T("common.done"))
 		b.Press(i18n.T("desk.new_pin"))
-		b.Fake.Pending[1](device.NewError("forbidden"))
+		b.Fake.PendingCallbacks[1](device.NewError("forbidden"))
 		if !b.ShowsText(i18n.Refusal("forbidden")) {
 			t.Error("the refusal is not shown")
 		}

@@ -16,22 +16,22 @@ type profile struct {
 	contact roster.Contact
 }
 
-func mergeProfile(now, from, to profile, ifUnchanged bool) profile {
-	now.person = mergePerson(now.person, from.person, to.person, ifUnchanged)
-	form.MergeField(&now.contact.Mail, from.contact.Mail, to.contact.Mail, ifUnchanged)
-	form.MergeField(&now.contact.Phone, from.contact.Phone, to.contact.Phone, ifUnchanged)
-	return now
+func mergeProfile(current, from, to profile, ifUnchanged bool) profile {
+	current.person = mergePerson(current.person, from.person, to.person, ifUnchanged)
+	form.MergeField(&current.contact.Mail, from.contact.Mail, to.contact.Mail, ifUnchanged)
+	form.MergeField(&current.contact.Phone, from.contact.Phone, to.contact.Phone, ifUnchanged)
+	return current
 }
 
-// fetchContacts loads the contact details of the roster and calls then with the error.
-func (rp *Pages) fetchContacts(then func(error)) {
+// fetchContacts loads the contact details of the roster and calls done with the error.
+func (rp *Pages) fetchContacts(done func(error)) {
 	rp.services.RoomAdmin.Contacts(func(found map[meeting.PersonID]roster.Contact, err error) {
 		rp.host.Lifecycle.Post(func() {
 			if err == nil {
 				rp.contacts = map[meeting.PersonID]roster.Contact{} // non-nil even if nobody has contact details
 				maps.Copy(rp.contacts, found)
 			}
-			then(err)
+			done(err)
 			rp.host.Refresh()
 		})
 	})
@@ -55,10 +55,10 @@ func (rp *Pages) saveProfile(want profile, done func(error)) {
 }
 
 // setContact saves a person's contact details on the server.
-func (rp *Pages) setContact(id meeting.PersonID, to roster.Contact, done func(error)) {
-	rp.services.RoomAdmin.SetContact(id, to, rp.host.Lifecycle.Callback(func(err error) {
+func (rp *Pages) setContact(id meeting.PersonID, contact roster.Contact, done func(error)) {
+	rp.services.RoomAdmin.SetContact(id, contact, rp.host.Lifecycle.Callback(func(err error) {
 		if err == nil && rp.contacts != nil {
-			rp.contacts[id] = to
+			rp.contacts[id] = contact
 		}
 		done(err)
 	}))
@@ -91,18 +91,18 @@ func (x *personFields) validValues(base profile) profile {
 }
 
 // applyRemote shows other users' changes in the fields that this user has not edited.
-func (x *personFields) applyRemote(base, now profile, known bool) {
+func (x *personFields) applyRemote(base, current profile, contactsLoaded bool) {
 	edited := x.read(base.person.ID)
-	x.name.ApplyRemote(base.person.Name, now.person.Name)
-	x.position.ApplyRemote(base.person.Position, now.person.Position)
-	x.unit.ApplyRemote(base.person.Unit, now.person.Unit)
-	x.order.ApplyRemote(orderText(base.person.Order), orderText(now.person.Order))
-	x.mail.ApplyRemote(base.contact.Mail, now.contact.Mail)
-	x.phone.ApplyRemote(base.contact.Phone, now.contact.Phone)
-	shown := mergePerson(edited, base.person, now.person, true)
+	x.name.ApplyRemote(base.person.Name, current.person.Name)
+	x.position.ApplyRemote(base.person.Position, current.person.Position)
+	x.unit.ApplyRemote(base.person.Unit, current.person.Unit)
+	x.order.ApplyRemote(orderText(base.person.Order), orderText(current.person.Order))
+	x.mail.ApplyRemote(base.contact.Mail, current.contact.Mail)
+	x.phone.ApplyRemote(base.contact.Phone, current.contact.Phone)
+	shown := mergePerson(edited, base.person, current.person, true)
 	x.kind.Set(map[bool]int{true: 1}[shown.Kind == roster.KindProjector], true)
 	x.adminRight.Set(0, shown.Admin)
-	if x.updateVisibility(known) {
+	if x.updateVisibility(contactsLoaded) {
 		x.form.Refresh()
 	}
 }
@@ -124,12 +124,12 @@ func (rp *Pages) editPerson(p device.PersonRow) {
 	x.form.Open(i18n.T("common.edit"), i18n.T("common.done"), x.objects()...)
 }
 
-func mergePerson(now, from, to roster.Person, ifUnchanged bool) roster.Person {
-	form.MergeField(&now.Name, from.Name, to.Name, ifUnchanged)
-	form.MergeField(&now.Position, from.Position, to.Position, ifUnchanged)
-	form.MergeField(&now.Unit, from.Unit, to.Unit, ifUnchanged)
-	form.MergeField(&now.Order, from.Order, to.Order, ifUnchanged)
-	form.MergeField(&now.Kind, from.Kind, to.Kind, ifUnchanged)
-	form.MergeField(&now.Admin, from.Admin, to.Admin, ifUnchanged)
-	return now
+func mergePerson(current, from, to roster.Person, ifUnchanged bool) roster.Person {
+	form.MergeField(&current.Name, from.Name, to.Name, ifUnchanged)
+	form.MergeField(&current.Position, from.Position, to.Position, ifUnchanged)
+	form.MergeField(&current.Unit, from.Unit, to.Unit, ifUnchanged)
+	form.MergeField(&current.Order, from.Order, to.Order, ifUnchanged)
+	form.MergeField(&current.Kind, from.Kind, to.Kind, ifUnchanged)
+	form.MergeField(&current.Admin, from.Admin, to.Admin, ifUnchanged)
+	return current
 }

@@ -67,7 +67,7 @@ func (rp *Pages) buildRosterList(v admin.PeopleView, query string) fyne.CanvasOb
 	found := deskui.SearchPeople(v.People, query)
 	var objects []fyne.CanvasObject
 	for _, p := range found[:min(len(found), deskui.MaxListRows)] {
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: i18n.JoinDots(p.Position, p.Unit), Chevron: v.CanEdit}
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: i18n.JoinDots(p.Position, p.Unit), ShowChevron: v.CanEdit}
 		if p.IsProjector {
 			data.Badge.Icon = icons.Monitor
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T("role.projector"), widget.ChipNeutral))
@@ -129,7 +129,7 @@ func (rp *Pages) openPerson(id meeting.PersonID) {
 			widget.NewButton(i18n.T("desk.admit"), widget.Outlined, admit).WithIcon(icons.UserCheck), widget.NewText(i18n.T("desk.admit_help"), widget.StyleSecondary),
 			widget.NewButton(i18n.T("lost.title"), widget.Outlined, func() { rp.openLostDevice(p.ID) }).WithIcon(icons.Lock),
 			widget.NewButton(i18n.T("desk.remove_person"), widget.Danger, func() {
-				rp.host.Confirm(widget.Confirmation{Title: i18n.T("desk.remove_person_ask", p.Name), Help: i18n.T("desk.remove_person_help"), Yes: i18n.T("common.remove"), No: i18n.T("common.cancel"), Destructive: true}, remove)
+				rp.host.Confirm(widget.Confirmation{Title: i18n.T("desk.remove_person_ask", p.Name), HelpText: i18n.T("desk.remove_person_help"), YesLabel: i18n.T("common.remove"), NoLabel: i18n.T("common.cancel"), Destructive: true}, remove)
 			}).WithIcon(icons.Trash2))
 	})
 }
@@ -173,16 +173,16 @@ func newPersonFields(rp *Pages, p device.PersonRow) *personFields {
 		f.ScheduleAutosave()
 	}
 	x.adminRight.OnChange = f.ScheduleAutosave
-	f.ExtraState = func() any { return []any{x.kind.Index(), x.adminRight.Index()} }
+	f.ExtraState = func() any { return []any{x.kind.SelectedIndex(), x.adminRight.SelectedIndex()} }
 	return x
 }
 
 // updateVisibility hides the rights and contact fields for a projector account, and the contact fields while they are
 // not loaded. It reports whether anything changed.
-func (x *personFields) updateVisibility(known bool) (changed bool) {
-	screen := x.kind.Index() == 1
-	changed = x.rightsSection.Hidden != screen || x.contactSection.Hidden != (screen || !known)
-	x.rightsSection.Hidden, x.contactSection.Hidden = screen, screen || !known
+func (x *personFields) updateVisibility(contactsLoaded bool) (changed bool) {
+	screen := x.kind.SelectedIndex() == 1
+	changed = x.rightsSection.Hidden != screen || x.contactSection.Hidden != (screen || !contactsLoaded)
+	x.rightsSection.Hidden, x.contactSection.Hidden = screen, screen || !contactsLoaded
 	return changed
 }
 
@@ -192,8 +192,8 @@ func (x *personFields) objects() []fyne.CanvasObject {
 
 func (x *personFields) read(id meeting.PersonID) roster.Person {
 	order, _ := strconv.Atoi(x.order.Value())
-	p := roster.Person{ID: id, Kind: roster.KindPerson, Name: x.name.Value(), Position: x.position.Value(), Unit: x.unit.Value(), Order: order, Admin: x.adminRight.Index() >= 0}
-	if x.kind.Index() == 1 {
+	p := roster.Person{ID: id, Kind: roster.KindPerson, Name: x.name.Value(), Position: x.position.Value(), Unit: x.unit.Value(), Order: order, Admin: x.adminRight.SelectedIndex() >= 0}
+	if x.kind.SelectedIndex() == 1 {
 		p.Kind, p.Admin = roster.KindProjector, false
 	}
 	return p
@@ -221,7 +221,7 @@ func (rp *Pages) addToRoster() {
 	pin := x.form.AddPINInput(deskui.GeneratePIN())
 	x.form.Save = func() error {
 		p, code := x.read(""), pin.Value()
-		rp.services.RoomAdmin.AddPerson(p, code, x.contact(), x.form.Callback(func() { deskui.ShowPIN(rp.host, p.Name, code) }))
+		rp.services.RoomAdmin.AddPerson(p, code, x.contact(), x.form.RequestCallback(func() { deskui.ShowPIN(rp.host, p.Name, code) }))
 		return nil
 	}
 	x.form.Open(i18n.T("desk.add_person"), i18n.T("common.add"), append(x.objects(), pin.Field)...)
@@ -232,7 +232,7 @@ func (rp *Pages) openPINForm(p device.PersonRow) {
 	pin := f.AddPINInput(deskui.GeneratePIN())
 	f.Save = func() error {
 		code := pin.Value()
-		rp.services.RoomAdmin.SetPIN(p.ID, "", code, f.Callback(func() { deskui.ShowPIN(rp.host, p.Name, code) }))
+		rp.services.RoomAdmin.SetPIN(p.ID, "", code, f.RequestCallback(func() { deskui.ShowPIN(rp.host, p.Name, code) }))
 		return nil
 	}
 	f.Open(i18n.T("desk.new_pin"), i18n.T("common.save"), widget.NewText(p.Name, widget.StyleHeading), pin.Field, widget.NewText(i18n.T("desk.new_pin_help"), widget.StyleSecondary))

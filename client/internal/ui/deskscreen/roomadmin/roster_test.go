@@ -27,9 +27,9 @@ func TestPersonFormEditsContactDetails(t *testing.T) {
 		b.Press(i18n.T("common.edit"))
 		b.Field(5).SetText("0987 654 321")
 		b.Press(i18n.T("common.done"))
-		b.Fake.Pending[0](nil)
+		b.Fake.PendingCallbacks[0](nil)
 		b.Host.Stack.Top().Undo()
-		b.Fake.Pending[1](nil)
+		b.Fake.PendingCallbacks[1](nil)
 		b.WantCalls("contact hung hung@hailam.vn|0987654321", "contact hung hung@hailam.vn|0912345678")
 	})
 }
@@ -45,7 +45,7 @@ func TestUnloadedContactIsNotOverwritten(t *testing.T) {
 		}
 		b.Field(1).SetText("Phó Giám đốc")
 		b.Press(i18n.T("common.done"))
-		b.Fake.Pending[0](nil)
+		b.Fake.PendingCallbacks[0](nil)
 		b.WantCalls("set person hung Đỗ Văn Hưng|Phó Giám đốc|60|false")
 	})
 }
@@ -63,24 +63,24 @@ func TestRosterFormAutosaves(t *testing.T) {
 		desktest.AdvanceTime(2 * form.AutosaveDelay)
 		b.WantCalls("set person hung Đỗ Văn Hưng|Phó Giám đốc|60|false")
 		b.Press(i18n.T("common.done"))
-		b.Fake.Pending[0](nil)
+		b.Fake.PendingCallbacks[0](nil)
 		b.WantCalls("set person hung Đỗ Văn Hưng|Phó Giám đốc|60|false", "set person hung Đỗ Văn Hưng|Quyền Giám đốc|60|false")
 		if b.Host.Stack.Depth() != 3 {
 			t.Fatal("the form closed before it was saved")
 		}
-		b.Fake.Pending[1](nil)
+		b.Fake.PendingCallbacks[1](nil)
 		if b.Host.Stack.Depth() != 2 {
 			t.Fatal("the form is still open")
 		}
 		b.Press(i18n.T("common.undo")) // the button in the footer notice
-		b.Fake.Pending[2](nil)
+		b.Fake.PendingCallbacks[2](nil)
 		if p, _ := b.Fake.Roster.Person("hung"); p.Position != "Giám đốc" {
 			t.Errorf("undo restored %q", p.Position)
 		}
 	})
 }
 
-// Also checks that a lost connection does not discard input without confirmation.
+// This test also checks that a lost connection does not discard input without confirmation.
 func TestConcurrentRosterEdits(t *testing.T) {
 	suite.Run(t, desktest.DraftView(), func(b harness) {
 		b.UI.openPerson("hung")
@@ -97,12 +97,12 @@ func TestConcurrentRosterEdits(t *testing.T) {
 			t.Errorf("the remote change is not shown: %q", got)
 		}
 		b.Press(i18n.T("common.done"))
-		b.Fake.Pending[0](device.NewError("network"))
+		b.Fake.PendingCallbacks[0](device.NewError("network"))
 		if b.Host.Stack.Depth() != 2 || !b.ShowsText(i18n.Refusal("network")) {
 			t.Fatal("the failed save is not shown")
 		}
 		b.Host.Stack.Escape()
-		b.Fake.Pending[1](device.NewError("network"))
+		b.Fake.PendingCallbacks[1](device.NewError("network"))
 		if b.Canvas.Overlays().Top() == nil {
 			t.Error("unsaved input was discarded without confirmation")
 		}
@@ -127,12 +127,12 @@ func TestRoster(t *testing.T) {
 		if len(b.Fake.Calls) != 1 {
 			t.Fatal("sent twice")
 		}
-		b.Fake.Pending[0](device.NewError("weak_pin"))
+		b.Fake.PendingCallbacks[0](device.NewError("weak_pin"))
 		if b.Field(0).Text() != "Vũ Thị Mai" || !b.ShowsText(i18n.Refusal("weak_pin")) {
 			t.Fatal("the refusal is not shown, or the input was lost")
 		}
 		b.Press(i18n.T("common.add"))
-		b.Fake.Pending[1](nil)
+		b.Fake.PendingCallbacks[1](nil)
 		if !b.ShowsText("482 913") {
 			t.Error("the new PIN is not shown")
 		}
@@ -150,17 +150,17 @@ func TestEditRosterPerson(t *testing.T) {
 		b.Press(i18n.T("common.edit"))
 		b.Field(1).SetText("Phó Giám đốc")
 		b.Press(i18n.T("common.done"))
-		b.Fake.Pending[0](nil)
+		b.Fake.PendingCallbacks[0](nil)
 		b.Press(i18n.T("desk.choose_pin"))
 		b.Field(0).SetText("730 281")
 		b.Press(i18n.T("common.save"))
 		b.Field(0).SetText("730281")
 		b.Press(i18n.T("common.save"))
-		b.Fake.Pending[1](nil)
+		b.Fake.PendingCallbacks[1](nil)
 		b.Press(i18n.T("common.done"))
 		b.Press(i18n.T("desk.remove_person"))
 		b.Press(i18n.T("common.remove"))
-		b.Fake.Pending[2](device.NewError("last_secretary"))
+		b.Fake.PendingCallbacks[2](device.NewError("last_secretary"))
 		if !b.ShowsText(i18n.Refusal("last_secretary")) {
 			t.Error("the refusal is not shown")
 		}
@@ -174,7 +174,7 @@ func TestWeakPINErrorIsVisibleAtField(t *testing.T) {
 		b.Press(i18n.T("desk.add_person"))
 		b.Field(0).SetText("Vũ Thị Mai")
 		b.Press(i18n.T("common.add"))
-		b.Fake.Pending[0](device.NewError("weak_pin"))
+		b.Fake.PendingCallbacks[0](device.NewError("weak_pin"))
 		f := b.Field(4)
 		at := fyne.CurrentApp().Driver().AbsolutePositionForObject(f)
 		if at.Y < 64 || at.Y+f.Size().Height > 800-72 {

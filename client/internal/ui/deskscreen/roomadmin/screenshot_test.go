@@ -21,7 +21,7 @@ func TestScreenshots(t *testing.T) {
 	})
 	suite.Screenshot(t, "roster", desktest.DraftFake, desktest.Wide, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.OpenRoster() })
 	suite.Screenshot(t, "roster-phone-en", desktest.DraftFake, desktest.Phone, i18n.English, desktest.Light, func(b harness) { b.UI.OpenRoster() })
-	suite.Screenshot(t, "roster-by-name", desktest.DraftFake, desktest.Upright, i18n.Vietnamese, desktest.Light, func(b harness) {
+	suite.Screenshot(t, "roster-by-name", desktest.DraftFake, desktest.Portrait, i18n.Vietnamese, desktest.Light, func(b harness) {
 		b.UI.OpenRoster()
 		c := desktest.FindAll[*input.Choice](b.Canvas)[0]
 		c.SetSelected(1)
@@ -35,21 +35,21 @@ func TestScreenshots(t *testing.T) {
 	})
 	suite.Screenshot(t, "lists", desktest.DraftFake, desktest.Wide, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.OpenLists() })
 	suite.Screenshot(t, "list-phone-en", desktest.DraftFake, desktest.Phone, i18n.English, desktest.Dark, func(b harness) { b.UI.openList(roster.ListPositions) })
-	suite.Screenshot(t, "list-changed-200", desktest.DraftFake, desktest.Wide, i18n.Vietnamese, desktest.Large, func(b harness) { showReorderedList(b) })
+	suite.Screenshot(t, "list-changed-200", desktest.DraftFake, desktest.Wide, i18n.Vietnamese, desktest.LargeText, func(b harness) { showReorderedList(b) })
 	suite.Screenshot(t, "roster-changed-phone-en", desktest.DraftFake, desktest.Phone, i18n.English, desktest.Dark, func(b harness) {
 		b.UI.OpenRoster()
 		b.UI.history.record(&undoStep{description: i18n.T("desk.did_room_person", "Đỗ Văn Hưng")})
 		b.Host.Refresh()
 	})
-	suite.Screenshot(t, "list-entry", desktest.DraftFake, desktest.Upright, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.editEntry(roster.ListPlaces, "Phòng họp số 2") })
+	suite.Screenshot(t, "list-entry", desktest.DraftFake, desktest.Portrait, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.editEntry(roster.ListPlaces, "Phòng họp số 2") })
 	suite.Screenshot(t, "paste", desktest.DraftFake, desktest.Wide, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.openPastePeople(); pasteEntry(b).SetText(tableWithContacts) })
 	suite.Screenshot(t, "paste-phone-en", desktest.DraftFake, desktest.Phone, i18n.English, desktest.Light, func(b harness) { b.UI.openPastePeople(); pasteEntry(b).SetText(tableWithContacts) })
-	suite.Screenshot(t, "person", desktest.DraftFake, desktest.Upright, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.openPerson("ha") })
-	suite.Screenshot(t, "lost", desktest.DraftFake, desktest.Upright, i18n.Vietnamese, desktest.Light, showDevices)
+	suite.Screenshot(t, "person", desktest.DraftFake, desktest.Portrait, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.openPerson("ha") })
+	suite.Screenshot(t, "lost", desktest.DraftFake, desktest.Portrait, i18n.Vietnamese, desktest.Light, showDevices)
 	suite.Screenshot(t, "lost-phone-en", desktest.DraftFake, desktest.Phone, i18n.English, desktest.Dark, showDevices)
-	suite.Screenshot(t, "lost-200", desktest.DraftFake, desktest.Wide, i18n.Vietnamese, desktest.Large, showDevices)
-	suite.Screenshot(t, "person-form", desktest.DraftFake, desktest.Upright, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.openPerson("ha"); p, _ := b.Fake.Roster.Person("ha"); b.UI.editPerson(p) })
-	suite.Screenshot(t, "pin", desktest.DraftFake, desktest.Upright, i18n.Vietnamese, desktest.Light, func(b harness) { deskui.ShowPIN(b.Host, "Lê Thu Hà", "480217") })
+	suite.Screenshot(t, "lost-200", desktest.DraftFake, desktest.Wide, i18n.Vietnamese, desktest.LargeText, showDevices)
+	suite.Screenshot(t, "person-form", desktest.DraftFake, desktest.Portrait, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.openPerson("ha"); p, _ := b.Fake.Roster.Person("ha"); b.UI.editPerson(p) })
+	suite.Screenshot(t, "pin", desktest.DraftFake, desktest.Portrait, i18n.Vietnamese, desktest.Light, func(b harness) { deskui.ShowPIN(b.Host, "Lê Thu Hà", "480217") })
 }
 
 func TestPagesFitSmallPhone(t *testing.T) {

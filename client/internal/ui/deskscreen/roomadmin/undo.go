@@ -22,30 +22,30 @@ type undoStep struct {
 
 // undoHistory is the undo history of room changes since the screen was opened, oldest first.
 type undoHistory struct {
-	host         *pane.Host
-	done, undone []*undoStep
-	pending      bool   // an undo or redo is in flight; further ones are ignored
-	notice       string // shown in the footer of room pages
-	lastErr      error  // of the last failed action
-	noticeSeq    int    // stops an old timer from clearing a newer notice
+	host                   *pane.Host
+	doneSteps, undoneSteps []*undoStep
+	requestPending         bool   // an undo or redo is in flight; further ones are ignored
+	notice                 string // shown in the footer of room pages
+	lastErr                error  // error of the last failed action
+	noticeSeq              int    // stops an old timer from clearing a newer notice
 }
 
 // record adds a step to the history and shows its description.
 func (r *undoHistory) record(s *undoStep) *undoStep {
-	r.done = append(r.done, s)
-	r.done = r.done[max(0, len(r.done)-pane.MaxUndoSteps):]
-	r.undone = nil
+	r.doneSteps = append(r.doneSteps, s)
+	r.doneSteps = r.doneSteps[max(0, len(r.doneSteps)-pane.MaxUndoSteps):]
+	r.undoneSteps = nil
 	r.setNotice(s.description, nil)
 	return s
 }
 
 // isLast reports whether s is the next step to undo.
 func (r *undoHistory) isLast(s *undoStep) bool {
-	return s != nil && len(r.done) > 0 && r.done[len(r.done)-1] == s
+	return s != nil && len(r.doneSteps) > 0 && r.doneSteps[len(r.doneSteps)-1] == s
 }
 
-func (r *undoHistory) setNotice(message string, failed error) {
-	r.notice, r.lastErr = message, failed
+func (r *undoHistory) setNotice(message string, err error) {
+	r.notice, r.lastErr = message, err
 	r.noticeSeq++
 	seq := r.noticeSeq
 	time.AfterFunc(pane.NoticeDuration, func() {
@@ -58,46 +58,44 @@ func (r *undoHistory) setNotice(message string, failed error) {
 	})
 }
 
-// undo reverts the last step.
 func (r *undoHistory) undo() {
-	n := len(r.done)
-	if n == 0 || r.pending {
+	n := len(r.doneSteps)
+	if n == 0 || r.requestPending {
 		return
 	}
-	s := r.done[n-1]
+	s := r.doneSteps[n-1]
 	r.run(s.undo, func(err error) {
 		if err != nil {
 			r.setNotice(i18n.T("desk.undo_not", s.description), err)
 			return
 		}
-		r.done = r.done[:n-1]
-		r.undone = append(r.undone, s)
+		r.doneSteps = r.doneSteps[:n-1]
+		r.undoneSteps = append(r.undoneSteps, s)
 		r.setNotice(i18n.T("desk.undone", s.description), nil)
 	})
 }
 
-// redo repeats the last undone step.
 func (r *undoHistory) redo() {
-	n := len(r.undone)
-	if n == 0 || r.pending {
+	n := len(r.undoneSteps)
+	if n == 0 || r.requestPending {
 		return
 	}
-	s := r.undone[n-1]
+	s := r.undoneSteps[n-1]
 	r.run(s.redo, func(err error) {
 		if err != nil {
 			r.setNotice("", err)
 			return
 		}
-		r.undone = r.undone[:n-1]
-		r.done = append(r.done, s)
+		r.undoneSteps = r.undoneSteps[:n-1]
+		r.doneSteps = append(r.doneSteps, s)
 		r.setNotice(s.description, nil)
 	})
 }
 
 func (r *undoHistory) run(do func(done func(error)), then func(error)) {
-	r.pending = true
+	r.requestPending = true
 	do(r.host.Lifecycle.Callback(func(err error) {
-		r.pending = false
+		r.requestPending = false
 		then(err)
 		r.host.Refresh()
 	}))
@@ -113,7 +111,7 @@ func (r *undoHistory) showRefusal(err error) {
 // model returns the data that buildFooter depends on; state does the same for buttons.
 func (r *undoHistory) model() any { return []any{r.notice, device.ErrorCode(r.lastErr), r.state()} }
 
-func (r *undoHistory) state() any { return []any{len(r.done) > 0, len(r.undone) > 0} }
+func (r *undoHistory) state() any { return []any{len(r.doneSteps) > 0, len(r.undoneSteps) > 0} }
 
 // buildFooter builds the footer of a room page, or returns nil if there is nothing to show.
 func (r *undoHistory) buildFooter() fyne.CanvasObject {
@@ -125,10 +123,10 @@ func (r *undoHistory) buildFooter() fyne.CanvasObject {
 
 // buttons returns the undo and redo buttons that currently apply.
 func (r *undoHistory) buttons() (out []fyne.CanvasObject) {
-	if len(r.done) > 0 {
+	if len(r.doneSteps) > 0 {
 		out = append(out, widget.NewIconButton(icons.Undo2, i18n.T("common.undo"), r.undo))
 	}
-	if len(r.undone) > 0 {
+	if len(r.undoneSteps) > 0 {
 		out = append(out, widget.NewIconButton(icons.Redo2, i18n.T("common.redo"), r.redo))
 	}
 	return out
@@ -143,15 +141,15 @@ func (r *undoHistory) banners() (out []fyne.CanvasObject) {
 		return out
 	}
 	action, do := "", func() {}
-	if n := len(r.done); n > 0 && r.notice == r.done[n-1].description {
+	if n := len(r.doneSteps); n > 0 && r.notice == r.doneSteps[n-1].description {
 		action, do = i18n.T("common.undo"), r.undo
-	} else if n := len(r.undone); n > 0 && r.notice == i18n.T("desk.undone", r.undone[n-1].description) {
+	} else if n := len(r.undoneSteps); n > 0 && r.notice == i18n.T("desk.undone", r.undoneSteps[n-1].description) {
 		action, do = i18n.T("common.redo"), r.redo
 	}
 	return append(out, widget.NewBanner(widget.BannerNotice, r.notice, action, do))
 }
 
-// pushModel is like push, but adds the footer of the room's undo history.
+// pushModel is like pane.Host.Push, but adds the footer of the room's undo history.
 func (rp *Pages) pushModel(model func() (any, bool), build func() fyne.CanvasObject) {
 	part := pane.NewFillComponent()
 	rp.pushPage(part.Object(), func() bool {

@@ -41,7 +41,7 @@ func (rp *Pages) yearCards(v admin.RulesView) []fyne.CanvasObject {
 		if len(y.Worked) > 0 {
 			lines = i18n.Join("\n", lines, i18n.T("days_off.worked_are", formatDays(y.Worked)))
 		}
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: mark}, Title: i18n.T("days_off.year", strconv.Itoa(y.Year)), Subtitle: lines, Chevron: v.CanEdit}, open))
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: mark}, Title: i18n.T("days_off.year", strconv.Itoa(y.Year)), Subtitle: lines, ShowChevron: v.CanEdit}, open))
 	}
 	return objects
 }
@@ -78,14 +78,14 @@ func (rp *Pages) editDaysOff(y admin.YearRow) {
 	}
 	tell("")
 	f.Save = func() error {
-		rp.service.SetDaysOff(y.Year, read(), f.Callback(nil))
+		rp.service.SetDaysOff(y.Year, read(), f.RequestCallback(nil))
 		return nil
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("days_off.help"), widget.StyleSecondary), source.Field, off.Field, worked.Field, widget.NewPanel(counted)}
 	if y.Entered {
 		objects = append(objects, widget.NewButton(i18n.T("days_off.remove"), widget.Danger, func() {
-			rp.host.Confirm(widget.Confirmation{Title: i18n.T("days_off.remove_ask", strconv.Itoa(y.Year)), Help: i18n.T("days_off.remove_help"), Yes: i18n.T("common.remove"), No: i18n.T("common.cancel"), Destructive: true},
-				func() { rp.service.RemoveDaysOff(y.Year, f.Callback(nil)) })
+			rp.host.Confirm(widget.Confirmation{Title: i18n.T("days_off.remove_ask", strconv.Itoa(y.Year)), HelpText: i18n.T("days_off.remove_help"), YesLabel: i18n.T("common.remove"), NoLabel: i18n.T("common.cancel"), Destructive: true},
+				func() { rp.service.RemoveDaysOff(y.Year, f.RequestCallback(nil)) })
 		}).WithIcon(icons.Trash2))
 	}
 	f.Open(i18n.T("days_off.year", strconv.Itoa(y.Year)), i18n.T("common.save"), objects...)
@@ -93,14 +93,14 @@ func (rp *Pages) editDaysOff(y admin.YearRow) {
 
 // countWorkingDays returns the number of working days in a year, so that the user can check that the decree was parsed
 // correctly.
-func countWorkingDays(year int, n workday.Schedule) (all int) {
-	c := workday.Calendar{year: n}
+func countWorkingDays(year int, schedule workday.Schedule) (count int) {
+	c := workday.Calendar{year: schedule}
 	for t := time.Date(year, time.January, 1, 12, 0, 0, 0, workday.Zone); t.Year() == year; t = t.AddDate(0, 0, 1) {
 		if c.Is(t) {
-			all++
+			count++
 		}
 	}
-	return all
+	return count
 }
 
 // formatDays formats days of one year and joins consecutive days into ranges: 01/01, 04/02 - 10/02.
@@ -157,10 +157,10 @@ func parseDays(s string, year int) (days []string, ok bool) {
 
 // parseDayInYear converts numeric day, month and optional year strings to a date. It reports false if that is not a
 // day of the given year.
-func parseDayInYear(year int, figures []string) (time.Time, bool) {
-	d, _ := strconv.Atoi(figures[0])
-	m, _ := strconv.Atoi(figures[1])
-	if figures[2] != "" && figures[2] != strconv.Itoa(year) {
+func parseDayInYear(year int, parts []string) (time.Time, bool) {
+	d, _ := strconv.Atoi(parts[0])
+	m, _ := strconv.Atoi(parts[1])
+	if parts[2] != "" && parts[2] != strconv.Itoa(year) {
 		return time.Time{}, false
 	}
 	_, ok := form.ValidDate(year, time.Month(m), d)

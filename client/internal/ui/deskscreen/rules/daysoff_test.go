@@ -30,7 +30,7 @@ func TestDaysOffFormatRoundTrip(t *testing.T) {
 
 func TestEnterHolidayDecree(t *testing.T) {
 	r := desktest.NewFake(desktest.DraftView())
-	r.RoomRules = ownRules()
+	r.RoomRules = sampleRules()
 	b := suite.Show(t, r, desktest.Light, desktest.Wide)
 	b.UI.Open()
 	b.UI.editDaysOff(r.RoomRules.Years[2])

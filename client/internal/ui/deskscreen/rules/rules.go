@@ -29,7 +29,7 @@ type Service interface {
 	Rules() admin.RulesView
 	SetRule(r roster.Rule, done func(error))
 	RemoveRule(id roster.RuleID, done func(error))
-	SetDaysOff(year int, n workday.Schedule, done func(error))
+	SetDaysOff(year int, schedule workday.Schedule, done func(error))
 	RemoveDaysOff(year int, done func(error))
 }
 
@@ -75,8 +75,8 @@ func (rp *Pages) Open() {
 	})
 }
 
-func ruleCard(r admin.RuleRow, opens bool) widget.CardData {
-	return widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: upperFirst(phraseText(r.Name)), Subtitle: i18n.Join("\n", phraseText(r.Source), upperFirst(phraseText(r.Threshold)), ruleExamplesText(r)), Chevron: opens}
+func ruleCard(r admin.RuleRow, tappable bool) widget.CardData {
+	return widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: upperFirst(phraseText(r.Name)), Subtitle: i18n.Join("\n", phraseText(r.Source), upperFirst(phraseText(r.Threshold)), ruleExamplesText(r)), ShowChevron: tappable}
 }
 
 // ruleExamplesText returns numeric examples of what a rule requires.
@@ -129,7 +129,7 @@ func (rp *Pages) openRule(id roster.RuleID) {
 		lines = append(lines, widget.NewText(i18n.T("rules.version", r.Rule.Version), widget.StyleSecondary), failure.Object(),
 			widget.NewButton(i18n.T("common.edit"), widget.Outlined, func() { rp.editRule(r.Rule) }).WithIcon(icons.Pencil),
 			widget.NewButton(i18n.T("rules.remove"), widget.Danger, func() {
-				rp.host.Confirm(widget.Confirmation{Title: i18n.T("rules.remove_ask", r.Rule.Name), Help: i18n.T("rules.remove_help"), Yes: i18n.T("common.remove"), No: i18n.T("common.cancel"), Destructive: true},
+				rp.host.Confirm(widget.Confirmation{Title: i18n.T("rules.remove_ask", r.Rule.Name), HelpText: i18n.T("rules.remove_help"), YesLabel: i18n.T("common.remove"), NoLabel: i18n.T("common.cancel"), Destructive: true},
 					func() { rp.service.RemoveRule(id, onResult) })
 			}).WithIcon(icons.Trash2))
 		return pane.FormLayout(i18n.T("rules.own"), rp.host.Back, nil, lines...)
@@ -153,32 +153,32 @@ func tieKey(tie string) string {
 
 // shareField lets the user select a common share or enter a fraction.
 type shareField struct {
-	form          *form.Form
-	label         string
-	presets       []roster.Share
-	choice        *form.OptionGroup
-	num, den      *form.Input
-	strictness    *form.OptionGroup
-	customSection *fyne.Container
+	form                   *form.Form
+	label                  string
+	presets                []roster.Share
+	choice                 *form.OptionGroup
+	numerator, denominator *form.Input
+	strictness             *form.OptionGroup
+	customSection          *fyne.Container
 }
 
-func addShareField(f *form.Form, label string, offered []roster.Share, names []string, value roster.Share, changed func()) *shareField {
-	x := &shareField{form: f, label: label, presets: offered}
-	at := slices.Index(offered, value)
+func addShareField(f *form.Form, label string, presets []roster.Share, names []string, value roster.Share, onChanged func()) *shareField {
+	x := &shareField{form: f, label: label, presets: presets}
+	at := slices.Index(presets, value)
 	num, den := "", ""
 	if at < 0 {
-		at, num, den = len(offered), strconv.Itoa(value.Num), strconv.Itoa(value.Den)
+		at, num, den = len(presets), strconv.Itoa(value.Num), strconv.Itoa(value.Den)
 	}
 	x.choice = form.NewOptionGroup(false, append(names, i18n.T("rules.other_share")), at)
-	x.num, x.den = f.AddInput(i18n.T("rules.num"), "1", num, false, 4), f.AddInput(i18n.T("rules.den"), "2", den, false, 4)
+	x.numerator, x.denominator = f.AddInput(i18n.T("rules.num"), "1", num, false, 4), f.AddInput(i18n.T("rules.den"), "2", den, false, 4)
 	x.strictness = form.NewOptionGroup(false, []string{i18n.T("rules.more"), i18n.T("rules.least")}, map[bool]int{true: 0, false: 1}[value.More])
-	x.customSection = widget.Column(theme.Gap, form.NewFieldPair(x.num.Field, x.den.Field), x.strictness.Object(i18n.T("rules.strict")))
-	x.customSection.Hidden = at < len(offered)
-	x.num.Field.OnChanged, x.den.Field.OnChanged = func(string) { changed() }, func(string) { changed() }
-	x.strictness.OnChange = changed
+	x.customSection = widget.Column(theme.Gap, form.NewFieldPair(x.numerator.Field, x.denominator.Field), x.strictness.Object(i18n.T("rules.strict")))
+	x.customSection.Hidden = at < len(presets)
+	x.numerator.Field.OnChanged, x.denominator.Field.OnChanged = func(string) { onChanged() }, func(string) { onChanged() }
+	x.strictness.OnChange = onChanged
 	x.choice.OnChange = func() {
-		x.customSection.Hidden = x.choice.Index() < len(offered)
-		changed()
+		x.customSection.Hidden = x.choice.SelectedIndex() < len(presets)
+		onChanged()
 	}
 	return x
 }
@@ -189,30 +189,30 @@ func (x *shareField) object() fyne.CanvasObject {
 
 // read returns the share. ok is false unless the fraction is in (0, 1].
 func (x *shareField) read() (s roster.Share, ok bool) {
-	if at := x.choice.Index(); at >= 0 && at < len(x.presets) {
+	if at := x.choice.SelectedIndex(); at >= 0 && at < len(x.presets) {
 		return x.presets[at], true
 	}
-	num, problem := strconv.Atoi(x.num.Value())
-	den, bad := strconv.Atoi(x.den.Value())
-	s = roster.Share{Num: num, Den: den, More: x.strictness.Index() == 0}
+	num, problem := strconv.Atoi(x.numerator.Value())
+	den, bad := strconv.Atoi(x.denominator.Value())
+	s = roster.Share{Num: num, Den: den, More: x.strictness.SelectedIndex() == 0}
 	return s, problem == nil && bad == nil && num > 0 && num <= den && den <= 1000 && (!s.More || num < den)
 }
 
 // ruleFields holds the fields of the rule form.
 type ruleFields struct {
-	form                *form.Form
-	name, source, date  *form.Input
-	base, tie, standIns *form.OptionGroup
-	need, quorum        *shareField
-	example             *widget.Text
+	form                               *form.Form
+	name, legalSource, date            *form.Input
+	countingBase, tieRule, standInRule *form.OptionGroup
+	requiredShare, quorum              *shareField
+	example                            *widget.Text
 }
 
 func newRuleFields(rp *Pages, r roster.Rule) *ruleFields {
 	f := form.New(rp.host, "rule", string(r.ID))
 	x := &ruleFields{form: f, example: widget.NewText("", widget.StyleStrong.Colored(theme.Accent)),
-		name:   f.AddInput(i18n.T("rules.name"), i18n.T("rules.name_hint"), r.Name, true, roster.MaxRuleName),
-		source: f.AddInput(i18n.T("rules.source"), i18n.T("rules.source_hint"), r.Source, true, roster.MaxRuleSource),
-		date:   f.AddInput(i18n.T("rules.date"), i18n.T("desk.date_hint"), formatRuleDate(r.Date), false, 20),
+		name:        f.AddInput(i18n.T("rules.name"), i18n.T("rules.name_hint"), r.Name, true, roster.MaxRuleName),
+		legalSource: f.AddInput(i18n.T("rules.source"), i18n.T("rules.source_hint"), r.Source, true, roster.MaxRuleSource),
+		date:        f.AddInput(i18n.T("rules.date"), i18n.T("desk.date_hint"), formatRuleDate(r.Date), false, 20),
 	}
 	f.AcceptDate(x.date)
 	labels := func(prefix string, keys []string) (out []string) {
@@ -221,14 +221,14 @@ func newRuleFields(rp *Pages, r roster.Rule) *ruleFields {
 		}
 		return out
 	}
-	x.base = form.NewOptionGroup(false, []string{i18n.T("rules.base.members"), i18n.T("rules.base.present"), i18n.T("rules.base.cast")}, slices.Index(ruleBases, r.Base))
-	x.need = addShareField(f, i18n.T("rules.need"), commonShares, labels("rules.share.", []string{"half", "thirds", "quarters"}), r.Need, x.updateExample)
+	x.countingBase = form.NewOptionGroup(false, []string{i18n.T("rules.base.members"), i18n.T("rules.base.present"), i18n.T("rules.base.cast")}, slices.Index(ruleBases, r.Base))
+	x.requiredShare = addShareField(f, i18n.T("rules.need"), commonShares, labels("rules.share.", []string{"half", "thirds", "quarters"}), r.Need, x.updateExample)
 	x.quorum = addShareField(f, i18n.T("rules.quorum"), append([]roster.Share{noShare}, commonShares...), labels("rules.share.", []string{"none", "half", "thirds", "quarters"}), r.Quorum, x.updateExample)
-	x.tie = form.NewOptionGroup(false, []string{i18n.T("rules.tie.chairman"), i18n.T("rules.tie.lost"), i18n.T("rules.tie.open")}, slices.Index(tieRules, r.Tie))
-	x.standIns = form.NewOptionGroup(true, []string{i18n.T("rules.stand_ins")}, map[bool]int{true: 0, false: -1}[r.StandIns])
-	x.base.OnChange = x.updateExample
+	x.tieRule = form.NewOptionGroup(false, []string{i18n.T("rules.tie.chairman"), i18n.T("rules.tie.lost"), i18n.T("rules.tie.open")}, slices.Index(tieRules, r.Tie))
+	x.standInRule = form.NewOptionGroup(true, []string{i18n.T("rules.stand_ins")}, map[bool]int{true: 0, false: -1}[r.StandIns])
+	x.countingBase.OnChange = x.updateExample
 	f.ExtraState = func() any {
-		return []any{x.base.Index(), x.tie.Index(), x.standIns.Index(), x.need.choice.Index(), x.need.strictness.Index(), x.quorum.choice.Index(), x.quorum.strictness.Index()}
+		return []any{x.countingBase.SelectedIndex(), x.tieRule.SelectedIndex(), x.standInRule.SelectedIndex(), x.requiredShare.choice.SelectedIndex(), x.requiredShare.strictness.SelectedIndex(), x.quorum.choice.SelectedIndex(), x.quorum.strictness.SelectedIndex()}
 	}
 	x.updateExample()
 	return x
@@ -236,7 +236,7 @@ func newRuleFields(rp *Pages, r roster.Rule) *ruleFields {
 
 // updateExample shows a numeric example of the rule while it is edited.
 func (x *ruleFields) updateExample() {
-	if x.need == nil || x.quorum == nil {
+	if x.requiredShare == nil || x.quorum == nil {
 		return
 	}
 	r, _, message := x.read(roster.Rule{})
@@ -249,24 +249,24 @@ func (x *ruleFields) updateExample() {
 }
 
 func (x *ruleFields) objects() []fyne.CanvasObject {
-	return []fyne.CanvasObject{x.name.Field, x.source.Field, x.date.Field, x.base.Object(i18n.T("rules.base")), x.need.object(), x.quorum.object(),
-		widget.NewPanel(x.example), x.tie.Object(i18n.T("rules.tie")), x.standIns.Object(i18n.T("rules.stand_ins_title")), widget.NewText(i18n.T("rules.stand_ins_help"), widget.StyleSecondary)}
+	return []fyne.CanvasObject{x.name.Field, x.legalSource.Field, x.date.Field, x.countingBase.Object(i18n.T("rules.base")), x.requiredShare.object(), x.quorum.object(),
+		widget.NewPanel(x.example), x.tieRule.Object(i18n.T("rules.tie")), x.standInRule.Object(i18n.T("rules.stand_ins_title")), widget.NewText(i18n.T("rules.stand_ins_help"), widget.StyleSecondary)}
 }
 
 // read returns the form's values, or the invalid field and its error message.
-func (x *ruleFields) read(old roster.Rule) (r roster.Rule, problem *form.Input, message string) {
+func (x *ruleFields) read(old roster.Rule) (r roster.Rule, invalidField *form.Input, message string) {
 	r = old
-	r.Name, r.Source, r.Date = x.name.Value(), x.source.Value(), ""
+	r.Name, r.Source, r.Date = x.name.Value(), x.legalSource.Value(), ""
 	if day, ok := form.ParseDate(x.date.Value(), x.form.Now()); ok {
 		r.Date = day.At(0).Format(time.DateOnly)
 	}
-	r.Base, r.Tie, r.StandIns = ruleBases[max(0, x.base.Index())], tieRules[max(0, x.tie.Index())], x.standIns.Index() >= 0
+	r.Base, r.Tie, r.StandIns = ruleBases[max(0, x.countingBase.SelectedIndex())], tieRules[max(0, x.tieRule.SelectedIndex())], x.standInRule.SelectedIndex() >= 0
 	var ok bool
-	if r.Need, ok = x.need.read(); !ok {
-		return r, x.need.num, i18n.T("rules.share_bad")
+	if r.Need, ok = x.requiredShare.read(); !ok {
+		return r, x.requiredShare.numerator, i18n.T("rules.share_bad")
 	}
 	if r.Quorum, ok = x.quorum.read(); !ok {
-		return r, x.quorum.num, i18n.T("rules.share_bad")
+		return r, x.quorum.numerator, i18n.T("rules.share_bad")
 	}
 	return r, nil, ""
 }
@@ -280,7 +280,7 @@ func (rp *Pages) editRule(r roster.Rule) {
 			x.form.ShowFieldError(problem, message)
 			return nil
 		}
-		rp.service.SetRule(next, x.form.Callback(nil))
+		rp.service.SetRule(next, x.form.RequestCallback(nil))
 		return nil
 	}
 	title := "rules.add"

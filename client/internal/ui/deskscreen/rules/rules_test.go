@@ -11,8 +11,8 @@ import (
 	"phonghop/shared/domain/workday"
 )
 
-// ownRules returns one committee rule and the built-in rules.
-func ownRules() admin.RulesView {
+// sampleRules returns one committee rule and the built-in rules.
+func sampleRules() admin.RulesView {
 	r := defaultRule()
 	r.ID, r.Version, r.Name, r.Source, r.Date, r.StandIns = "r-1", 2, "Quy chế làm việc của Ủy ban nhân dân thành phố Hải Lam", "Quyết định số 12/2026/QĐ-UBND", "2026-09-05", true
 	off := workday.Calendar{2028: {Source: "Thông báo số 12/TB-BNV", Off: []string{"2028-01-25", "2028-01-26", "2028-01-27", "2028-04-04"}, Worked: []string{"2028-02-05"}}}
@@ -37,22 +37,22 @@ func TestRuleExampleUpdatesWhileEditing(t *testing.T) {
 		}
 	}
 	wantExample("Ví dụ: 19 thành viên: cần ít nhất 10; 20 thành viên: cần ít nhất 11; 19 thành viên: phiên họp cần ít nhất 13 người có mặt")
-	x.need.choice.Tap(1)
-	x.base.Tap(1)
+	x.requiredShare.choice.Tap(1)
+	x.countingBase.Tap(1)
 	x.quorum.choice.Tap(0)
 	wantExample("Ví dụ: 19 thành viên có mặt: cần ít nhất 13; 20 thành viên có mặt: cần ít nhất 14")
-	x.need.choice.Tap(3)
-	x.need.num.Field.SetText("5")
-	x.need.den.Field.SetText("4")
+	x.requiredShare.choice.Tap(3)
+	x.requiredShare.numerator.Field.SetText("5")
+	x.requiredShare.denominator.Field.SetText("4")
 	wantExample(i18n.T("rules.share_bad"))
-	x.need.den.Field.SetText("7")
-	x.need.strictness.Tap(1)
+	x.requiredShare.denominator.Field.SetText("7")
+	x.requiredShare.strictness.Tap(1)
 	wantExample("Ví dụ: 19 thành viên có mặt: cần ít nhất 14; 20 thành viên có mặt: cần ít nhất 15")
 }
 
 func TestAddAndEditRule(t *testing.T) {
 	r := desktest.NewFake(desktest.DraftView())
-	r.RoomRules = ownRules()
+	r.RoomRules = sampleRules()
 	b := suite.Show(t, r, desktest.Light, desktest.Wide)
 	b.UI.Open()
 	b.UI.editRule(defaultRule())
@@ -63,11 +63,11 @@ func TestAddAndEditRule(t *testing.T) {
 	}
 	x.name.Field.SetText("Quy chế mới")
 	x.date.Field.SetText("1/10/2026")
-	x.tie.Tap(1)
-	x.standIns.Tap(0)
+	x.tieRule.Tap(1)
+	x.standInRule.Tap(0)
 	x.form.Save = func() error {
 		next, _, _ := x.read(r.RoomRules.Custom[0].Rule)
-		b.Fake.SetRule(next, x.form.Callback(nil))
+		b.Fake.SetRule(next, x.form.RequestCallback(nil))
 		return nil
 	}
 	x.form.Open("", "save", x.objects()...)

@@ -14,6 +14,6 @@ var suite = desktest.Suite[*Pages](func(f *desktest.Fake) (*Pages, *pane.Host) {
 
 func fakeWithRules() *desktest.Fake {
 	f := desktest.DraftFake()
-	f.RoomRules = ownRules()
+	f.RoomRules = sampleRules()
 	return f
 }

@@ -29,7 +29,7 @@ var problemAdvice = map[string]string{problemMissingDocuments: "machine.behind_d
 
 // deviceProblems returns the problems of a device: documents missing while it is online, full storage, or an app
 // version that differs from the server's. A browser always runs the server's version.
-func deviceProblems(server string, d protocol.DeviceState) (out []string) {
+func deviceProblems(serverVersion string, d protocol.DeviceState) (out []string) {
 	if d.Wipe != "" {
 		return nil
 	}
@@ -38,28 +38,28 @@ func deviceProblems(server string, d protocol.DeviceState) (out []string) {
 	} else if d.Online && d.Ready < d.Documents {
 		out = append(out, problemMissingDocuments)
 	}
-	if !d.Browser && d.Program != "" && versionOf(d.Program) != versionOf(server) {
+	if !d.Browser && d.Program != "" && versionOf(d.Program) != versionOf(serverVersion) {
 		out = append(out, problemVersionMismatch)
 	}
 	return out
 }
 
-func hasProblems(server string, d protocol.DeviceState) bool {
-	return len(deviceProblems(server, d)) > 0
+func hasProblems(serverVersion string, d protocol.DeviceState) bool {
+	return len(deviceProblems(serverVersion, d)) > 0
 }
 
 // devicesPage lists the devices of the room.
 type devicesPage struct {
-	status      *Screen
+	screen      *Screen
 	searchField *input.TextField
 	filter      *input.Choice
 	rows        *sortable.List
-	part        *pane.Component
+	component   *pane.Component
 	footer      *pane.Component
-	limit       int // maximum rows listed, because measuring all texts is slow
+	maxListed   int // maximum rows listed, because measuring all texts is slow
 }
 
-// devicesPageSize is the number of devices listed initially and added by each "more".
+// devicesPageSize is the number of devices listed initially and added by the "show more" button.
 const devicesPageSize = 200
 
 // Filters of the device list.
@@ -71,22 +71,22 @@ const (
 
 func (s *Screen) openDevices() {
 	h := s.host
-	p := &devicesPage{status: s, limit: devicesPageSize, part: pane.NewFillComponent(), footer: pane.NewComponent(), rows: sortable.NewList(h.Lifecycle, nil)}
+	p := &devicesPage{screen: s, maxListed: devicesPageSize, component: pane.NewFillComponent(), footer: pane.NewComponent(), rows: sortable.NewList(h.Lifecycle, nil)}
 	p.searchField = input.NewTextField("", i18n.T("machine.find"))
 	p.searchField.OnCancelled = h.Back
-	reload := func() { p.limit = devicesPageSize; p.refresh() }
+	reload := func() { p.maxListed = devicesPageSize; p.refresh() }
 	p.searchField.OnChanged = func(string) { reload() }
 	p.filter = input.NewChoice([]string{i18n.T("machine.all"), i18n.T("machine.online"), i18n.T("machine.wanting")}, filterAll, func(int) { reload() })
 	p.rows.OnTap = s.openDevice
 	p.refresh()
-	h.Stack.Push(pane.Page{Object: p.part.Object(), Refresh: p.refresh})
+	h.Stack.Push(pane.Page{Object: p.component.Object(), Refresh: p.refresh})
 }
 
 func (p *devicesPage) refresh() bool {
-	s := p.status
+	s := p.screen
 	names := s.namesByID()
 	found := p.filteredDevices(names)
-	rows := make([]sortable.Row, min(len(found), p.limit))
+	rows := make([]sortable.Row, min(len(found), p.maxListed))
 	for i, d := range found[:len(rows)] {
 		rows[i] = sortable.Row{ID: d.ID, Card: s.deviceCard(d, names[meeting.PersonID(d.Person)])}
 	}
@@ -97,7 +97,7 @@ func (p *devicesPage) refresh() bool {
 			rest = append(rest, widget.NewText(i18n.T("machine.none"), widget.StyleSecondary))
 		}
 		if len(rows) < len(found) {
-			rest = append(rest, widget.NewButton(i18n.T("sign_ins.more"), widget.Outlined, func() { p.limit += devicesPageSize; p.refresh() }))
+			rest = append(rest, widget.NewButton(i18n.T("sign_ins.more"), widget.Outlined, func() { p.maxListed += devicesPageSize; p.refresh() }))
 		} else if more := s.devices.value.More; more > 0 {
 			rest = append(rest, widget.NewText(i18n.T("machine.more", i18n.Number(more)), widget.StyleSecondary))
 		}
@@ -106,17 +106,17 @@ func (p *devicesPage) refresh() bool {
 		}
 		return widget.Column(8, rest...)
 	})
-	if !p.part.Show(i18n.Current(), func() fyne.CanvasObject {
+	if !p.component.Show(i18n.Current(), func() fyne.CanvasObject {
 		return pane.FormLayout(i18n.T("machine.devices"), s.host.Back, nil, p.searchField, p.filter, p.rows, p.footer.Object())
 	}) {
-		p.part.Object().Refresh()
+		p.component.Object().Refresh()
 	}
 	return true
 }
 
 // filteredDevices returns the devices that match the filter and whose own or user's name matches the search text.
 func (p *devicesPage) filteredDevices(names map[meeting.PersonID]string) []protocol.DeviceState {
-	all := p.status.devices.value
+	all := p.screen.devices.value
 	chosen := slices.DeleteFunc(slices.Clone(all.Devices), func(d protocol.DeviceState) bool {
 		return p.filter.Selected() == filterOnline && !d.Online || p.filter.Selected() == filterProblems && !hasProblems(all.Program, d)
 	})
@@ -141,7 +141,7 @@ func deviceName(d protocol.DeviceState) string {
 
 // deviceCard returns the list row of a device: its user and when it was last seen.
 func (s *Screen) deviceCard(d protocol.DeviceState, person string) widget.CardData {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: deviceName(d), Subtitle: i18n.Join("\n", person, lastSeenText(d)), Chevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: deviceName(d), Subtitle: i18n.Join("\n", person, lastSeenText(d)), ShowChevron: true}
 	if d.Online {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("machine.online"), widget.ChipLive))
 	}
@@ -238,12 +238,12 @@ func (s *Screen) deviceButtons(d protocol.DeviceState, name string) []fyne.Canva
 	var out []fyne.CanvasObject
 	if d.Wipe == "" {
 		out = append(out, widget.NewButton(i18n.T("machine.sign_out"), widget.Outlined, func() {
-			h.Confirm(widget.Confirmation{Title: i18n.T("machine.sign_out_ask", title), Help: i18n.T("machine.sign_out_help", name), Yes: i18n.T("signin.sign_out"), No: i18n.T("common.cancel")},
+			h.Confirm(widget.Confirmation{Title: i18n.T("machine.sign_out_ask", title), HelpText: i18n.T("machine.sign_out_help", name), YesLabel: i18n.T("signin.sign_out"), NoLabel: i18n.T("common.cancel")},
 				func() { s.service.SignOutDevice(person, d.ID, s.afterDeviceAction()) })
 		}).WithIcon(icons.LogOut), widget.NewText(i18n.T("machine.sign_out_help", name), widget.StyleSecondary))
 	}
 	return append(out, widget.NewButton(i18n.T("machine.lose"), widget.Danger, func() {
-		h.Confirm(widget.Confirmation{Title: i18n.T("lost.ask", title), Help: i18n.T("lost.ask_help", name), Yes: i18n.T("lost.report"), No: i18n.T("common.cancel"), Destructive: true},
+		h.Confirm(widget.Confirmation{Title: i18n.T("lost.ask", title), HelpText: i18n.T("lost.ask_help", name), YesLabel: i18n.T("lost.report"), NoLabel: i18n.T("common.cancel"), Destructive: true},
 			func() { s.service.ReportDeviceLost(person, d.ID, s.afterDeviceAction()) })
 	}).WithIcon(icons.Trash2), widget.NewText(i18n.T("lost.ask_help", name), widget.StyleSecondary))
 }

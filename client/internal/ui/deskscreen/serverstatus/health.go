@@ -45,11 +45,11 @@ func (s *Screen) buildHealth() []fyne.CanvasObject {
 	if len(unknown) > 0 {
 		counts = append(counts, i18n.N("machine.unknown", len(unknown)))
 	}
-	out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.ShieldCheck}, Title: i18n.JoinDots(counts...), Chevron: !s.expanded, Compact: true}, func() {
-		s.expanded = !s.expanded
+	out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.ShieldCheck}, Title: i18n.JoinDots(counts...), ShowChevron: !s.showPassedChecks, Compact: true}, func() {
+		s.showPassedChecks = !s.showPassedChecks
 		s.host.Refresh()
 	}))
-	if s.expanded {
+	if s.showPassedChecks {
 		for _, c := range unknown {
 			out = append(out, healthCheckCard(c, widget.Badge{Icon: icons.Info}))
 		}
@@ -61,6 +61,6 @@ func (s *Screen) buildHealth() []fyne.CanvasObject {
 }
 
 // healthCheckCard returns the card of a check that needs no action.
-func healthCheckCard(c protocol.HealthCheck, mark widget.Badge) fyne.CanvasObject {
-	return widget.NewCard(widget.CardData{Badge: mark, Title: c.Summary, Subtitle: c.Advice, Compact: true}, nil)
+func healthCheckCard(c protocol.HealthCheck, badge widget.Badge) fyne.CanvasObject {
+	return widget.NewCard(widget.CardData{Badge: badge, Title: c.Summary, Subtitle: c.Advice, Compact: true}, nil)
 }

@@ -55,9 +55,9 @@ func (s *Screen) openLog() {
 	h.Stack.Push(pane.Page{Object: part.Object(), Refresh: refresh})
 }
 
-func (s *Screen) logLines(errors bool) (out []protocol.LogEntry) {
+func (s *Screen) logLines(onlyErrors bool) (out []protocol.LogEntry) {
 	for _, l := range s.log.value.Lines {
-		if l.Error || !errors {
+		if l.Error || !onlyErrors {
 			out = append(out, l)
 		}
 	}

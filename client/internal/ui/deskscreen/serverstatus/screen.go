@@ -33,23 +33,23 @@ type Service interface {
 
 // asyncResult holds the result and the progress of a request to the server.
 type asyncResult[T any] struct {
-	value      T
-	loaded     bool
-	pending    bool
-	lastErr    error
-	requestSeq int // used to ignore stale responses
+	value          T
+	loaded         bool
+	requestPending bool
+	lastErr        error
+	requestSeq     int // used to ignore stale responses
 }
 
-func (a *asyncResult[T]) fetch(h *pane.Host, of func(done func(found T, err error))) {
+func (a *asyncResult[T]) fetch(h *pane.Host, request func(done func(found T, err error))) {
 	a.requestSeq++
 	seq := a.requestSeq
-	a.pending, a.lastErr = true, nil
-	of(func(found T, err error) {
+	a.requestPending, a.lastErr = true, nil
+	request(func(found T, err error) {
 		h.Lifecycle.Post(func() {
 			if seq != a.requestSeq {
 				return
 			}
-			a.pending, a.lastErr = false, err
+			a.requestPending, a.lastErr = false, err
 			if err == nil {
 				a.value, a.loaded = found, true
 			}
@@ -60,15 +60,15 @@ func (a *asyncResult[T]) fetch(h *pane.Host, of func(done func(found T, err erro
 
 // state returns a value that changes with every request and response.
 func (a *asyncResult[T]) state() any {
-	return []any{a.requestSeq, a.pending, device.ErrorCode(a.lastErr)}
+	return []any{a.requestSeq, a.requestPending, device.ErrorCode(a.lastErr)}
 }
 
 // placeholder returns an error banner with a retry button, or a loading message. It returns nil once the result has
 // loaded.
-func (a *asyncResult[T]) placeholder(again func()) []fyne.CanvasObject {
+func (a *asyncResult[T]) placeholder(retry func()) []fyne.CanvasObject {
 	switch {
 	case a.lastErr != nil:
-		return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.ErrorMessage(a.lastErr), i18n.T("common.retry"), again)}
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.ErrorMessage(a.lastErr), i18n.T("common.retry"), retry)}
 	case !a.loaded:
 		return []fyne.CanvasObject{widget.NewText(i18n.T("common.loading"), widget.StyleSecondary)}
 	}
@@ -78,23 +78,23 @@ func (a *asyncResult[T]) placeholder(again func()) []fyne.CanvasObject {
 // Screen shows the server's health and log and the room's devices. It is meant for occasional use by an
 // administrator.
 type Screen struct {
-	host           *pane.Host
-	service        Service
-	onLeave        func()
-	part           *pane.Component
-	health         asyncResult[protocol.HealthReport]
-	healthLanguage i18n.Language // language of the health report
-	expanded       bool          // passed checks are listed too
-	devices        asyncResult[protocol.AllDevices]
-	log            asyncResult[protocol.ServerLog]
+	host             *pane.Host
+	service          Service
+	onLeave          func()
+	component        *pane.Component
+	health           asyncResult[protocol.HealthReport]
+	healthLanguage   i18n.Language // language of the health report
+	showPassedChecks bool          // passed checks are listed too
+	devices          asyncResult[protocol.AllDevices]
+	log              asyncResult[protocol.ServerLog]
 }
 
 // New creates the screen. onLeave is called when the user leaves; save is as for pane.Host.Save. The caller must call
 // Close, and must call all methods on the main goroutine.
 func New(service Service, onLeave func(), save func(name string, data []byte, done func(error))) *Screen {
-	s := &Screen{service: service, onLeave: onLeave, part: pane.NewFillComponent()}
+	s := &Screen{service: service, onLeave: onLeave, component: pane.NewFillComponent()}
 	s.host = pane.NewHost(nil, s.Refresh)
-	s.host.Stack, s.host.Save = pane.NewStack(s.part.Object()), save
+	s.host.Stack, s.host.Save = pane.NewStack(s.component.Object()), save
 	s.fetchAll()
 	s.Refresh()
 	return s
@@ -131,7 +131,7 @@ func (s *Screen) Refresh() {
 	if s.healthLanguage != i18n.Current() {
 		s.fetchHealth()
 	}
-	s.part.Show([]any{s.health.state(), s.expanded, s.devices.state(), s.log.state()}, s.build)
+	s.component.Show([]any{s.health.state(), s.showPassedChecks, s.devices.state(), s.log.state()}, s.build)
 	s.host.Stack.Refresh()
 }
 
@@ -139,14 +139,14 @@ func (s *Screen) build() fyne.CanvasObject {
 	h := s.host
 	again := func() { s.fetchAll(); h.Refresh() }
 	objects := slices.Concat(s.placeholder(again), s.buildHealth(), []fyne.CanvasObject{widget.Divider()}, s.devicesCard(), []fyne.CanvasObject{
-		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.LogIn}, Title: i18n.T("sign_ins.title"), Subtitle: i18n.T("machine.sign_ins_help"), Chevron: true},
+		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.LogIn}, Title: i18n.T("sign_ins.title"), Subtitle: i18n.T("machine.sign_ins_help"), ShowChevron: true},
 			func() { signins.Open(h, s.service) }),
 	}, s.logCard())
 	if s.devices.loaded {
 		objects = append(objects, widget.NewText(i18n.T("machine.version", versionOf(s.devices.value.Program)), widget.StyleSecondary))
 	}
 	check := widget.NewButton(i18n.T("machine.check_again"), widget.Outlined, again).WithIcon(icons.RefreshCw)
-	if s.health.pending {
+	if s.health.requestPending {
 		check = widget.NewButton(i18n.T("machine.checking"), widget.Outlined, func() {}).WithIcon(icons.RefreshCw)
 		check.Disable()
 	}
@@ -155,9 +155,9 @@ func (s *Screen) build() fyne.CanvasObject {
 
 // placeholder returns at most one placeholder, because all three requests fail together when the server is
 // unreachable.
-func (s *Screen) placeholder(again func()) []fyne.CanvasObject {
+func (s *Screen) placeholder(retry func()) []fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	for _, rest := range [][]fyne.CanvasObject{s.log.placeholder(again), s.devices.placeholder(again), s.health.placeholder(again)} {
+	for _, rest := range [][]fyne.CanvasObject{s.log.placeholder(retry), s.devices.placeholder(retry), s.health.placeholder(retry)} {
 		if len(rest) > 0 {
 			out = rest
 		}
@@ -183,7 +183,7 @@ func (s *Screen) devicesCard() []fyne.CanvasObject {
 			needAttention++
 		}
 	}
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: i18n.T("machine.devices"), Chevron: true,
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: i18n.T("machine.devices"), ShowChevron: true,
 		Subtitle: i18n.T("machine.devices_now", i18n.Number(online), i18n.Number(signedIn))}
 	if needAttention > 0 {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("machine.to_see", i18n.Number(needAttention)), widget.ChipNotice))
@@ -196,11 +196,11 @@ func (s *Screen) logCard() []fyne.CanvasObject {
 	if !s.log.loaded {
 		return nil
 	}
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("machine.log"), Chevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("machine.log"), ShowChevron: true}
 	if lines := s.log.value.Lines; len(lines) == 0 {
 		data.Badge = widget.Badge{Done: true}
 		data.Subtitle = i18n.T("machine.log_none", formatDateTime(s.log.value.Since))
-		data.Chevron = false
+		data.ShowChevron = false
 		return []fyne.CanvasObject{widget.NewCard(data, nil)}
 	}
 	data.Subtitle = i18n.T("machine.log_last", formatDateTime(s.log.value.Lines[0].At))

@@ -30,7 +30,7 @@ func fakeWithProblems() *desktest.Fake {
 		device("e", "hung", "", protocol.DeviceState{Seen: at.Add(-19 * 24 * time.Hour), Program: "phonghop 1.2", System: protocol.SystemLinux, DeviceReport: protocol.DeviceReport{Documents: 9, Ready: 4, Full: true}}),
 		device("a", "ha", "Máy tính bảng 3", protocol.DeviceState{SignedInDevice: protocol.SignedInDevice{Wipe: protocol.WipeAll}}),
 	}}
-	r.Log = protocol.ServerLog{Since: at.Add(-30 * time.Hour), Lines: []protocol.LogEntry{
+	r.ServerLogResult = protocol.ServerLog{Since: at.Add(-30 * time.Hour), Lines: []protocol.LogEntry{
 		{At: at.Add(-time.Hour), Error: true, Message: "backup failed", Details: "folder: /media/backup · fix: reconnect the disk or share, or create the folder; the server retries every few minutes", Count: 3},
 		{At: at.Add(-30 * time.Hour), Message: "LibreOffice is not installed: Word, Excel and PowerPoint files are rejected; PDF files still work", Count: 1},
 	}}
@@ -55,7 +55,7 @@ func healthyFake() *desktest.Fake {
 		return c.State == protocol.CheckBad || c.State == protocol.CheckWarning
 	})
 	r.RoomDevices.Devices = []protocol.DeviceState{r.RoomDevices.Devices[0], r.RoomDevices.Devices[2]}
-	r.Log.Lines = nil
+	r.ServerLogResult.Lines = nil
 	return r
 }
 
@@ -89,7 +89,7 @@ func TestSignOutDevice(t *testing.T) {
 		}
 		b.Press(i18n.T("signin.sign_out"))
 		r.RoomDevices.Devices = slices.DeleteFunc(slices.Clone(r.RoomDevices.Devices), func(d protocol.DeviceState) bool { return d.ID == "c" })
-		r.Pending[0](nil)
+		r.PendingCallbacks[0](nil)
 		b.WantCalls("all devices", "sign out ha c", "all devices")
 		if b.ShowsText("Máy tính bảng 12") {
 			t.Error("the signed-out device is still listed")
@@ -97,7 +97,7 @@ func TestSignOutDevice(t *testing.T) {
 		b.TapCard(i18n.T("lost.unnamed"))
 		b.Press(i18n.T("machine.lose"))
 		b.Press(i18n.T("lost.report"))
-		r.Pending[1](device.NewError("storage_full"))
+		r.PendingCallbacks[1](device.NewError("storage_full"))
 		if b.WantCalls("all devices", "sign out ha c", "all devices", "lost hung e"); !b.ShowsText(i18n.Refusal("storage_full")) {
 			t.Error("the refusal is not shown")
 		}

@@ -30,43 +30,43 @@ type Service interface {
 	SignInsCSV(q admin.SignInQuery, done func(data []byte, err error))
 }
 
-// signInDays lists the selectable periods, in days up to today; 0 means all.
-var signInDays = []int{1, 7, 30, 0}
+// periodDays lists the selectable periods, in days up to today; 0 means all.
+var periodDays = []int{1, 7, 30, 0}
 
 // signInLogPage shows the audit log of successful and refused sign-ins, with times and devices.
 type signInLogPage struct {
-	host        *pane.Host
-	service     Service
-	person      meeting.PersonID
-	days        *form.OptionGroup
-	refusedOnly *form.OptionGroup
-	rows        *sortable.List
-	header      *pane.Component // shows the result of the export
-	footer      *pane.Component
-	part        *pane.Component
+	host          *pane.Host
+	service       Service
+	person        meeting.PersonID
+	periodOptions *form.OptionGroup
+	refusedOnly   *form.OptionGroup
+	rows          *sortable.List
+	header        *pane.Component // shows the result of the export
+	footer        *pane.Component
+	component     *pane.Component
 
-	records    []protocol.SignInRecord
-	cursor     int64
-	requestSeq int // used to ignore stale responses
-	pending    bool
-	lastErr    error
-	saved      bool
+	records        []protocol.SignInRecord
+	cursor         int64
+	requestSeq     int // used to ignore stale responses
+	requestPending bool
+	lastErr        error
+	exported       bool
 }
 
 // Open shows the sign-in log, initially for the last seven days.
 func Open(h *pane.Host, service Service) {
-	l := &signInLogPage{host: h, service: service, header: pane.NewComponent(), footer: pane.NewComponent(), part: pane.NewFillComponent(), rows: sortable.NewList(h.Lifecycle, nil)}
-	l.days = form.NewOptionGroup(false, []string{i18n.T("sign_ins.today"), i18n.T("sign_ins.week"), i18n.T("sign_ins.month"), i18n.T("sign_ins.all")}, 1)
+	l := &signInLogPage{host: h, service: service, header: pane.NewComponent(), footer: pane.NewComponent(), component: pane.NewFillComponent(), rows: sortable.NewList(h.Lifecycle, nil)}
+	l.periodOptions = form.NewOptionGroup(false, []string{i18n.T("sign_ins.today"), i18n.T("sign_ins.week"), i18n.T("sign_ins.month"), i18n.T("sign_ins.all")}, 1)
 	l.refusedOnly = form.NewOptionGroup(true, []string{i18n.T("sign_ins.only_refused")})
-	l.days.OnChange, l.refusedOnly.OnChange = l.reload, l.reload
+	l.periodOptions.OnChange, l.refusedOnly.OnChange = l.reload, l.reload
 	l.fetchNext()
 	l.refresh()
-	h.Stack.Push(pane.Page{Object: l.part.Object(), Refresh: l.refresh})
+	h.Stack.Push(pane.Page{Object: l.component.Object(), Refresh: l.refresh})
 }
 
 func (l *signInLogPage) query() admin.SignInQuery {
-	q := admin.SignInQuery{Person: string(l.person), Refused: l.refusedOnly.Chosen[0], Before: l.cursor}
-	if days := signInDays[l.days.Index()]; days > 0 {
+	q := admin.SignInQuery{Person: string(l.person), Refused: l.refusedOnly.Selected[0], Before: l.cursor}
+	if days := periodDays[l.periodOptions.SelectedIndex()]; days > 0 {
 		q.From = l.host.Now().In(workday.Zone).AddDate(0, 0, 1-days).Format(time.DateOnly)
 	}
 	return q
@@ -74,7 +74,7 @@ func (l *signInLogPage) query() admin.SignInQuery {
 
 // reload fetches the log again, starting from the newest record.
 func (l *signInLogPage) reload() {
-	l.records, l.cursor, l.saved = nil, 0, false
+	l.records, l.cursor, l.exported = nil, 0, false
 	l.fetchNext()
 	l.refresh()
 }
@@ -83,13 +83,13 @@ func (l *signInLogPage) reload() {
 func (l *signInLogPage) fetchNext() {
 	l.requestSeq++
 	seq := l.requestSeq
-	l.pending, l.lastErr = true, nil
+	l.requestPending, l.lastErr = true, nil
 	l.service.SignIns(l.query(), func(found protocol.SignInLog, err error) {
 		l.host.Lifecycle.Post(func() {
 			if seq != l.requestSeq {
 				return
 			}
-			l.pending, l.lastErr = false, err
+			l.requestPending, l.lastErr = false, err
 			if err == nil {
 				l.records, l.cursor = append(slices.Clip(l.records), found.SignIns...), found.Next
 			}
@@ -104,9 +104,9 @@ func (l *signInLogPage) refresh() bool {
 		cards[i] = sortable.Row{ID: strconv.FormatInt(r.ID, 10), Card: signInRow(r)}
 	}
 	l.rows.SetRows(cards, false, true)
-	l.header.Show(l.saved, l.buildHeader)
-	l.footer.Show([]any{len(l.records), l.requestSeq, l.pending, device.ErrorCode(l.lastErr)}, l.buildFooter)
-	whole := l.part.Show([]any{l.person, i18n.Current()}, func() fyne.CanvasObject {
+	l.header.Show(l.exported, l.buildHeader)
+	l.footer.Show([]any{len(l.records), l.requestSeq, l.requestPending, device.ErrorCode(l.lastErr)}, l.buildFooter)
+	whole := l.component.Show([]any{l.person, i18n.Current()}, func() fyne.CanvasObject {
 		of := i18n.T("sign_ins.everybody")
 		if p, ok := l.service.People().Person(l.person); ok {
 			of = p.Name
@@ -116,10 +116,10 @@ func (l *signInLogPage) refresh() bool {
 			footer = widget.Flow(theme.Gap, widget.NewButton(i18n.T("sign_ins.save"), widget.Outlined, l.export).WithIcon(icons.Download))
 		}
 		return pane.FormLayout(i18n.T("sign_ins.title"), l.host.Back, footer, widget.NewText(i18n.T("sign_ins.help"), widget.StyleSecondary),
-			widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: of, Chevron: true}, l.pickPerson), l.days.Object(i18n.T("sign_ins.days")), l.refusedOnly.Object(""), l.header.Object(), l.rows, l.footer.Object())
+			widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: of, ShowChevron: true}, l.pickPerson), l.periodOptions.Object(i18n.T("sign_ins.days")), l.refusedOnly.Object(""), l.header.Object(), l.rows, l.footer.Object())
 	})
 	if !whole {
-		l.part.Object().Refresh()
+		l.component.Object().Refresh()
 	}
 	return true
 }
@@ -138,7 +138,7 @@ func (l *signInLogPage) pickPerson() {
 }
 
 func (l *signInLogPage) buildHeader() fyne.CanvasObject {
-	if !l.saved {
+	if !l.exported {
 		return nil
 	}
 	return widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.saved"), "", nil)
@@ -149,7 +149,7 @@ func (l *signInLogPage) buildFooter() fyne.CanvasObject {
 	switch {
 	case l.lastErr != nil:
 		return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(l.lastErr), i18n.T("common.retry"), func() { l.fetchNext(); l.refresh() })
-	case l.pending:
+	case l.requestPending:
 		return widget.NewText(i18n.T("common.loading"), widget.StyleSecondary)
 	case len(l.records) == 0:
 		return widget.NewText(i18n.T("sign_ins.none"), widget.StyleSecondary)
@@ -219,7 +219,7 @@ func (l *signInLogPage) export() {
 				return
 			}
 			l.host.Save(i18n.T("sign_ins.file"), data, l.host.Lifecycle.Callback(func(err error) {
-				l.saved, l.lastErr = err == nil, err
+				l.exported, l.lastErr = err == nil, err
 				l.host.Stack.Refresh()
 			}))
 		})

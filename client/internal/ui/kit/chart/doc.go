@@ -1,3 +1,3 @@
 // Package chart provides ResultBar and StackedBar, which compare counts, and SeatMap, which shows who sits where. The
-// rules of package widget apply.
+// conventions in the documentation of package widget apply here too.
 package chart

@@ -15,8 +15,8 @@ import (
 type Segment struct {
 	Count int
 	Tone  widget.Tone
-	// Empty marks the segment for members who did not vote: a neutral background and no icon.
-	Empty bool
+	// IsNonVoters marks the segment for members who did not vote: a neutral background and no icon.
+	IsNonVoters bool
 }
 
 // ResultBar is a stacked bar of vote counts, each segment with an icon and a number. A narrow segment omits the icon
@@ -68,7 +68,7 @@ func (b *ResultBar) CreateRenderer() fyne.WidgetRenderer {
 		for i, s := range b.segments {
 			strong, _ := s.Tone.Colors()
 			ink := theme.OnAccent
-			if s.Empty {
+			if s.IsNonVoters {
 				strong, ink = theme.Muted, theme.Secondary
 			}
 			render.StyleRect(boxes[i], strong, "", 0, theme.RadiusSmall)
@@ -80,27 +80,27 @@ func (b *ResultBar) CreateRenderer() fyne.WidgetRenderer {
 	return render.NewRenderer(b, layout, minimum, refresh, objects...)
 }
 
-func (b *ResultBar) countStyle(ink fyne.ThemeColorName) widget.Style {
-	s := widget.Style{Size: theme.Heading, Bold: true, Color: ink}
+func (b *ResultBar) countStyle(foreground fyne.ThemeColorName) widget.Style {
+	s := widget.Style{Size: theme.Heading, Bold: true, Color: foreground}
 	if b.height >= 80 {
-		s.Size = theme.Figure
+		s.Size = theme.LargeNumber
 	}
 	return s
 }
 
-func (b *ResultBar) placeSegment(s Segment, x, w, height float32, box *canvas.Rectangle, mark render.IconRaster, figure *widget.Text) {
+func (b *ResultBar) placeSegment(s Segment, x, w, height float32, box *canvas.Rectangle, icon render.IconRaster, countText *widget.Text) {
 	render.Place(box, x, 0, w, height)
 	box.Hidden = s.Count <= 0
 	side, gap := height*0.34, height*0.12
-	fw := figure.NaturalWidth()
-	fh := figure.HeightFor(fw + 1)
-	figure.Hidden = s.Count <= 0 || w < fw+gap
-	mark.Hidden = s.Count <= 0 || s.Empty || w < fw+side+3*gap
+	fw := countText.NaturalWidth()
+	fh := countText.HeightFor(fw + 1)
+	countText.Hidden = s.Count <= 0 || w < fw+gap
+	icon.Hidden = s.Count <= 0 || s.IsNonVoters || w < fw+side+3*gap
 	left := x + (w-fw)/2
-	if !mark.Hidden {
+	if !icon.Hidden {
 		left = x + (w-fw-side-gap)/2
-		render.Place(mark, left, (height-side)/2, side, side)
+		render.Place(icon, left, (height-side)/2, side, side)
 		left += side + gap
 	}
-	render.Place(figure, left, (height-fh)/2, fw+1, fh)
+	render.Place(countText, left, (height-fh)/2, fw+1, fh)
 }

@@ -18,10 +18,10 @@ type SeatState int
 
 // Seat states.
 const (
-	SeatFree     SeatState = iota // thin border
-	SeatExpected                  // border; assigned, attendance unknown
-	SeatPresent                   // check mark
-	SeatAbsent                    // a cross
+	SeatFree     SeatState = iota // drawn with a thin border
+	SeatExpected                  // assigned, attendance unknown; drawn with a border
+	SeatPresent                   // drawn with a check mark
+	SeatAbsent                    // drawn with a cross
 	SeatSpeaking                  // raised hand on the accent colour
 )
 
@@ -32,7 +32,7 @@ var seatStyles = map[SeatState]struct {
 }{
 	SeatFree:     {"", theme.Separator, theme.Secondary, ""},
 	SeatExpected: {theme.Surface, theme.Border, theme.Foreground, ""},
-	SeatPresent:  {theme.YesSoft, theme.Yes, theme.Yes, icons.Check},
+	SeatPresent:  {theme.PositiveSoft, theme.Positive, theme.Positive, icons.Check},
 	SeatAbsent:   {theme.GreySoft, theme.Abstain, theme.Abstain, icons.X},
 	SeatSpeaking: {theme.Accent, theme.Accent, theme.OnAccent, icons.Hand},
 }
@@ -54,9 +54,9 @@ type Seat struct {
 // should zoom in on that area.
 type SeatMap struct {
 	widget.Pressable
-	// OnSeat is called with the number of the pressed seat and whether it was too small to show a name. If nil, seats
-	// cannot be pressed.
-	OnSeat func(number int, small bool)
+	// OnSeatPressed is called with the number of the pressed seat and whether it was too small to show a name. If nil,
+	// seats cannot be pressed.
+	OnSeatPressed func(seatNumber int, tooSmall bool)
 
 	columns, rows float32
 	seats         []Seat
@@ -72,8 +72,8 @@ const (
 )
 
 // NewSeatMap creates a map with the given width and height in seat units.
-func NewSeatMap(across, down float32, seats []Seat, onSeat func(number int, small bool)) *SeatMap {
-	m := &SeatMap{columns: max(across, 1), rows: max(down, 1), seats: seats, OnSeat: onSeat}
+func NewSeatMap(columns, rows float32, seats []Seat, onSeat func(seatNumber int, tooSmall bool)) *SeatMap {
+	m := &SeatMap{columns: max(columns, 1), rows: max(rows, 1), seats: seats, OnSeatPressed: onSeat}
 	if onSeat != nil {
 		m.OnPress = func() { m.Press(m.focusedSeat) }
 	}
@@ -84,10 +84,10 @@ func NewSeatMap(across, down float32, seats []Seat, onSeat func(number int, smal
 // Seats returns the seats on the map.
 func (m *SeatMap) Seats() []Seat { return m.seats }
 
-// Press simulates a press on the seat with zero-based index n.
-func (m *SeatMap) Press(n int) {
-	if m.OnSeat != nil && n >= 0 && n < len(m.seats) {
-		m.OnSeat(m.seats[n].Number, m.cells(m.Size()).small)
+// Press simulates a press on the seat with the given zero-based index.
+func (m *SeatMap) Press(index int) {
+	if m.OnSeatPressed != nil && index >= 0 && index < len(m.seats) {
+		m.OnSeatPressed(m.seats[index].Number, m.cells(m.Size()).hideNames)
 	}
 }
 
@@ -99,7 +99,7 @@ func (m *SeatMap) Tapped(e *fyne.PointEvent) {
 	}
 	c := m.cells(m.Size())
 	for n, s := range m.seats {
-		if x, y := (e.Position.X-c.left)/c.w-s.X, (e.Position.Y-c.top)/c.h-s.Y; max(x, -x, y, -y) <= 0.5 {
+		if x, y := (e.Position.X-c.left)/c.seatWidth-s.X, (e.Position.Y-c.top)/c.seatHeight-s.Y; max(x, -x, y, -y) <= 0.5 {
 			m.focusedSeat = n
 			m.Press(n)
 			return
@@ -130,30 +130,30 @@ func (m *SeatMap) FitHeight() *SeatMap {
 
 // seatCells is the grid of a map: the seat size and the origin. Small seats show no names.
 type seatCells struct {
-	w, h, left, top float32
-	small           bool
+	seatWidth, seatHeight, left, top float32
+	hideNames                        bool
 }
 
 // cells computes the grid for a map size. The height is used only with FitHeight.
 func (m *SeatMap) cells(size fyne.Size) seatCells {
-	c := seatCells{w: min(size.Width/m.columns, theme.Scaled(seatMaxWidth))}
-	c.small = c.w < theme.Scaled(seatShortNameWidth)
+	c := seatCells{seatWidth: min(size.Width/m.columns, theme.Scaled(seatMaxWidth))}
+	c.hideNames = c.seatWidth < theme.Scaled(seatShortNameWidth)
 	if m.fitHeight {
-		c.h = min(size.Height/m.rows, c.w)
-		c.small = c.small || c.h < m.headerHeight()+widget.NewText("A", m.nameStyle()).HeightFor(c.w)
-		c.top = max(size.Height-c.h*m.rows, 0) / 2
-	} else if !c.small {
-		c.h = theme.Scaled(theme.MinTouchTarget)
+		c.seatHeight = min(size.Height/m.rows, c.seatWidth)
+		c.hideNames = c.hideNames || c.seatHeight < m.headerHeight()+widget.NewText("A", m.nameStyle()).HeightFor(c.seatWidth)
+		c.top = max(size.Height-c.seatHeight*m.rows, 0) / 2
+	} else if !c.hideNames {
+		c.seatHeight = theme.Scaled(theme.MinTouchTarget)
 		for _, s := range m.seats {
-			c.h = max(c.h, m.headerHeight()+m.nameText(s, c).HeightFor(c.w-m.namePadding())+theme.Scaled(10))
+			c.seatHeight = max(c.seatHeight, m.headerHeight()+m.nameText(s, c).HeightFor(c.seatWidth-m.namePadding())+theme.Scaled(10))
 		}
 	}
-	if c.small && !m.fitHeight {
-		c.h = c.w
-	} else if c.small {
-		c.w = c.h
+	if c.hideNames && !m.fitHeight {
+		c.seatHeight = c.seatWidth
+	} else if c.hideNames {
+		c.seatWidth = c.seatHeight
 	}
-	c.left = (size.Width - c.w*m.columns) / 2
+	c.left = (size.Width - c.seatWidth*m.columns) / 2
 	return c
 }
 
@@ -180,8 +180,10 @@ func (m *SeatMap) nameText(s Seat, c seatCells) *widget.Text {
 	style := m.nameStyle().Colored(seatStyles[s.State].ink)
 	whole := widget.NewText(s.Name, style)
 	words := strings.Fields(s.Name)
-	fits := func() bool { return !m.fitHeight || m.headerHeight()+whole.HeightFor(c.w-m.namePadding()) <= c.h }
-	if len(words) == 0 || c.w >= theme.Scaled(SeatFullNameWidth) && len([]rune(s.Name)) <= maxFullNameRunes {
+	fits := func() bool {
+		return !m.fitHeight || m.headerHeight()+whole.HeightFor(c.seatWidth-m.namePadding()) <= c.seatHeight
+	}
+	if len(words) == 0 || c.seatWidth >= theme.Scaled(SeatFullNameWidth) && len([]rune(s.Name)) <= maxFullNameRunes {
 		if !fits() { // prefer a smaller font to shortening the name
 			smaller := style
 			smaller.Size = theme.Small
@@ -194,12 +196,12 @@ func (m *SeatMap) nameText(s Seat, c seatCells) *widget.Text {
 	return widget.NewText(words[len(words)-1], style)
 }
 
-// HeightFor implements Wrapping.
+// HeightFor implements widget.Wrapping.
 func (m *SeatMap) HeightFor(width float32) float32 {
 	if m.fitHeight {
 		return theme.Scaled(theme.MinTouchTarget)
 	}
-	return m.cells(fyne.NewSize(width, 0)).h * m.rows
+	return m.cells(fyne.NewSize(width, 0)).seatHeight * m.rows
 }
 
 // CreateRenderer implements fyne.Widget.
@@ -220,21 +222,21 @@ func (m *SeatMap) CreateRenderer() fyne.WidgetRenderer {
 }
 
 // buildSeat returns the canvas objects of one seat.
-func (m *SeatMap) buildSeat(s Seat, n int, c seatCells) []fyne.CanvasObject {
-	x, y, w, h := c.left+(s.X-0.5)*c.w, c.top+(s.Y-0.5)*c.h, c.w, c.h
+func (m *SeatMap) buildSeat(s Seat, index int, c seatCells) []fyne.CanvasObject {
+	x, y, w, h := c.left+(s.X-0.5)*c.seatWidth, c.top+(s.Y-0.5)*c.seatHeight, c.seatWidth, c.seatHeight
 	look, box := seatStyles[s.State], render.NewRect()
-	small, few := c.small, len(m.seats) <= maxSeatsWithIcons
+	small, few := c.hideNames, len(m.seats) <= maxSeatsWithIcons
 	gap := min(theme.Scaled(4), w*0.1)
 	switch {
 	case small && s.State == SeatAbsent && !few, small && s.State == SeatFree: // distinguish them by size too
 		gap = w * 0.3
 	case small && s.State == SeatPresent:
-		look.fill = theme.Yes
+		look.fill = theme.Positive
 	case small && s.State == SeatSpeaking:
 		gap = 0
 	}
 	border := float32(1.5)
-	if s.Selected || m.HasFocus && n == m.focusedSeat {
+	if s.Selected || m.HasFocus && index == m.focusedSeat {
 		look.border, border = theme.Accent, 4
 	}
 	render.StyleRect(box, look.fill, look.border, border, min(theme.RadiusSmall, w/6))

@@ -9,15 +9,15 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 )
 
-// BarSegment is one segment of a StackedBar. Soft is an optional pale fill; without it the segment is solid.
+// BarSegment is one segment of a StackedBar. PaleFill is an optional pale fill; without it the segment is solid.
 // Alternating the two makes segments distinguishable without colour.
 type BarSegment struct {
-	Count int
-	Color fyne.ThemeColorName
-	Soft  fyne.ThemeColorName
+	Count    int
+	Color    fyne.ThemeColorName
+	PaleFill fyne.ThemeColorName
 }
 
-// StackedBar is a bar, 20 high, with segments proportional to their counts. The numbers belong in a legend; see
+// StackedBar is a bar, 20 units high, with segments proportional to their counts. The numbers belong in a legend; see
 // NewLegendKey.
 type StackedBar struct {
 	fynewidget.BaseWidget
@@ -29,18 +29,18 @@ type StackedBar struct {
 // minSegmentWidth keeps even a count of one in a thousand visible.
 const minSegmentWidth = 6
 
-// NewStackedBar creates a bar whose full width represents the count of. Pass the largest total in a list to make its
-// bars comparable.
-func NewStackedBar(of int, parts ...BarSegment) *StackedBar {
-	s := &StackedBar{segments: parts, total: of, minSize: fyne.NewSize(120, 20)}
+// NewStackedBar creates a bar whose full width represents total. Pass the largest total in a list to make its bars
+// comparable.
+func NewStackedBar(total int, segments ...BarSegment) *StackedBar {
+	s := &StackedBar{segments: segments, total: total, minSize: fyne.NewSize(120, 20)}
 	s.ExtendBaseWidget(s)
 	return s
 }
 
 // NewLegendKey creates the small colour box for a segment's legend entry.
-func NewLegendKey(of BarSegment) *StackedBar {
-	of.Count = 1
-	s := &StackedBar{segments: []BarSegment{of}, total: 1, minSize: fyne.NewSize(18, 18)}
+func NewLegendKey(segment BarSegment) *StackedBar {
+	segment.Count = 1
+	s := &StackedBar{segments: []BarSegment{segment}, total: 1, minSize: fyne.NewSize(18, 18)}
 	s.ExtendBaseWidget(s)
 	return s
 }
@@ -81,7 +81,7 @@ func (s *StackedBar) CreateRenderer() fyne.WidgetRenderer {
 	}
 	refresh := func() {
 		for i, p := range s.segments {
-			fill := p.Soft
+			fill := p.PaleFill
 			if fill == "" {
 				fill = p.Color
 			}

@@ -24,14 +24,13 @@ func NewFieldPair(first, second widget.Wrapping) *fieldPair {
 // Parts returns the two fields.
 func (p *fieldPair) Parts() []fyne.CanvasObject { return []fyne.CanvasObject{p.first, p.second} }
 
-func (p *fieldPair) columnWidth(width float32) (half float32, beside bool) {
+func (p *fieldPair) columnWidth(width float32) (each float32, sideBySide bool) {
 	if width < theme.Scaled(440) {
 		return width, false
 	}
 	return (width - theme.Scaled(theme.Gap)) / 2, true
 }
 
-// HeightFor implements widget.Wrapping.
 func (p *fieldPair) HeightFor(width float32) float32 {
 	half, beside := p.columnWidth(width)
 	if beside {
@@ -40,7 +39,6 @@ func (p *fieldPair) HeightFor(width float32) float32 {
 	return p.first.HeightFor(half) + theme.Scaled(theme.Gap) + p.second.HeightFor(half)
 }
 
-// CreateRenderer implements fyne.Widget.
 func (p *fieldPair) CreateRenderer() fyne.WidgetRenderer { return fieldPairRenderer{p} }
 
 type fieldPairRenderer struct{ *fieldPair }

@@ -24,9 +24,9 @@ import (
 
 // Form is a page of input fields. It preserves the input until it is saved or deliberately discarded.
 type Form struct {
-	host    *pane.Host
-	inputs  []*Input
-	failure *pane.Component
+	host        *pane.Host
+	inputs      []*Input
+	errorBanner *pane.Component
 	// ExtraState returns the values of the non-text controls, for change detection. It may be nil.
 	ExtraState func() any
 	// Save is called when all fields are valid and returns the error of its command.
@@ -35,8 +35,8 @@ type Form struct {
 	SubmitButton *widget.Button
 	// pinInput is the PIN field, or nil.
 	pinInput *Input
-	// Focused is the field that has, or last had, the focus.
-	Focused *Input
+	// FocusedInput is the field that has, or last had, the focus.
+	FocusedInput *Input
 	// OnModelChange is called after the models change, and OnClosed after the form is closed. Both may be nil.
 	OnModelChange, OnClosed func()
 	// Refresh lays out the page again, for example when an error appears or disappears.
@@ -46,16 +46,16 @@ type Form struct {
 	// AutosaveAsync replaces Autosave if the server must confirm. It reports whether there was anything to save; if so,
 	// it later calls done with the error on the main goroutine.
 	AutosaveAsync func(done func(error)) bool
-	// pending is set while an AutosaveAsync request is in flight; dirty, if there are newer changes to send after it.
-	// onSaved is called when saving has finished.
-	pending, dirty bool
-	onSaved        func(saved bool)
-	// CrossCheck reports whether the individually valid fields are consistent, and shows an error under a field if
-	// not. It may be nil.
-	CrossCheck func() bool
+	// requestPending is set while an AutosaveAsync request is in flight; dirty, if there are newer changes to send
+	// after it. onSaved is called when saving has finished.
+	requestPending, dirty bool
+	onSaved               func(saved bool)
+	// ValidateTogether reports whether the individually valid fields are consistent, and shows an error under a field
+	// if not. It may be nil.
+	ValidateTogether func() bool
 	// changeSeq counts changes, so that only the timer of the latest change saves.
 	changeSeq int
-	Closed    bool
+	IsClosed  bool
 	// draftKey is the key under which draft stores unsaved input on the device.
 	draftKey string
 	draft    *pane.Draft
@@ -66,9 +66,9 @@ type Form struct {
 // AutosaveDelay is how long typing must pause before a form autosaves.
 const AutosaveDelay = 800 * time.Millisecond
 
-// New creates a form. The about arguments form its draft key, which must be unique.
-func New(h *pane.Host, about ...string) *Form {
-	return &Form{host: h, failure: pane.NewComponent(), Refresh: func() {}, draftKey: "form/" + strings.Join(about, "/")}
+// New creates a form. draftKeyParts are joined into its draft key, which must be unique.
+func New(h *pane.Host, draftKeyParts ...string) *Form {
+	return &Form{host: h, errorBanner: pane.NewComponent(), Refresh: func() {}, draftKey: "form/" + strings.Join(draftKeyParts, "/")}
 }
 
 // trackDraft stores unsaved input on the device, except for a PIN.
@@ -134,7 +134,7 @@ func (f *Form) ScheduleAutosave() {
 	seq := f.changeSeq
 	time.AfterFunc(AutosaveDelay, func() {
 		f.host.Lifecycle.Post(func() {
-			if f.changeSeq == seq && !f.Closed {
+			if f.changeSeq == seq && !f.IsClosed {
 				f.Flush()
 			}
 		})
@@ -144,7 +144,7 @@ func (f *Form) ScheduleAutosave() {
 // Flush saves an autosaving form now and shows any refusal. It returns false only if a synchronous save was refused.
 func (f *Form) Flush() bool {
 	if f.AutosaveAsync != nil {
-		f.sendNow()
+		f.sendChanges()
 		return true
 	}
 	if f.Autosave == nil {
@@ -165,29 +165,29 @@ func (f *Form) clearDraftIfSaved(err error) {
 	}
 }
 
-// sendNow sends the changes to the server, one request at a time.
-func (f *Form) sendNow() {
+// sendChanges sends the changes to the server, one request at a time.
+func (f *Form) sendChanges() {
 	f.changeSeq++
-	if f.pending {
+	if f.requestPending {
 		f.dirty = true
 		return
 	}
-	f.pending, f.dirty = true, false
+	f.requestPending, f.dirty = true, false
 	if !f.AutosaveAsync(f.handleResponse) {
-		f.pending = false
+		f.requestPending = false
 		f.finishSave(true)
 	}
 }
 
 // handleResponse handles the server's response to an autosave.
 func (f *Form) handleResponse(err error) {
-	f.pending = false
-	if f.Closed {
+	f.requestPending = false
+	if f.IsClosed {
 		return
 	}
 	f.ShowRefusal(err)
 	if err == nil && f.dirty {
-		f.sendNow()
+		f.sendChanges()
 		return
 	}
 	f.clearDraftIfSaved(err)
@@ -205,21 +205,21 @@ func (f *Form) finishSave(saved bool) {
 	}
 }
 
-// whenSaved sends the changes and calls then with the outcome.
-func (f *Form) whenSaved(then func(saved bool)) {
-	f.onSaved = then
+// whenSaved sends the changes and calls done with the outcome.
+func (f *Form) whenSaved(done func(saved bool)) {
+	f.onSaved = done
 	f.SubmitButton.SetEnabled(false)
-	f.sendNow()
+	f.sendChanges()
 }
 
 // isValid reports whether all fields can be saved.
 func (f *Form) isValid() bool {
-	return !slices.ContainsFunc(f.inputs, func(in *Input) bool { return in.ErrorText() != "" }) && (f.CrossCheck == nil || f.CrossCheck())
+	return !slices.ContainsFunc(f.inputs, func(in *Input) bool { return in.ErrorText() != "" }) && (f.ValidateTogether == nil || f.ValidateTogether())
 }
 
 // saveAndClose closes an autosaving form once everything is saved.
 func (f *Form) saveAndClose() {
-	if !f.validate() || f.CrossCheck != nil && !f.CrossCheck() {
+	if !f.validate() || f.ValidateTogether != nil && !f.ValidateTogether() {
 		return
 	}
 	if f.AutosaveAsync != nil {
@@ -250,7 +250,7 @@ func (f *Form) Submit() {
 
 // ShowRefusal shows an error above the buttons; nil clears it.
 func (f *Form) ShowRefusal(err error) {
-	built := f.failure.Show(device.ErrorCode(err), func() fyne.CanvasObject {
+	built := f.errorBanner.Show(device.ErrorCode(err), func() fyne.CanvasObject {
 		if err == nil {
 			return nil
 		}
@@ -262,7 +262,7 @@ func (f *Form) ShowRefusal(err error) {
 }
 
 // SetBusy disables the submit button while a request is in flight, to prevent a double submit.
-func (f *Form) SetBusy(on bool) { f.SubmitButton.SetEnabled(!on) }
+func (f *Form) SetBusy(busy bool) { f.SubmitButton.SetEnabled(!busy) }
 
 // Leave closes the form, asking first if input would be lost.
 func (f *Form) Leave() {
@@ -282,13 +282,13 @@ func (f *Form) closeOrConfirm(saved bool) {
 		f.Close()
 		return
 	}
-	f.host.Confirm(widget.Confirmation{Title: i18n.T("desk.leave_ask"), Help: i18n.T("desk.leave_help"), Yes: i18n.T("desk.leave"), No: i18n.T("desk.stay"), Destructive: true},
+	f.host.Confirm(widget.Confirmation{Title: i18n.T("desk.leave_ask"), HelpText: i18n.T("desk.leave_help"), YesLabel: i18n.T("desk.leave"), NoLabel: i18n.T("desk.stay"), Destructive: true},
 		f.Close)
 }
 
 // Close removes the form from the screen and deletes its draft.
 func (f *Form) Close() {
-	f.Closed = true
+	f.IsClosed = true
 	f.draft.Discard()
 	if f.host.OpenForm == f {
 		f.host.OpenForm = nil
@@ -312,7 +312,7 @@ func (f *Form) Open(title, saveLabel string, objects ...fyne.CanvasObject) {
 		buttons = widget.Flow(theme.Gap, f.SubmitButton, widget.NewText(i18n.T("desk.saves_itself"), widget.StyleSecondary))
 	}
 	page := pane.Page{OnBack: f.Leave}
-	page.Object = pane.FormLayout(title, f.Leave, widget.Column(theme.Gap, f.failure.Object(), buttons), objects...)
+	page.Object = pane.FormLayout(title, f.Leave, widget.Column(theme.Gap, f.errorBanner.Object(), buttons), objects...)
 	f.Refresh = page.Object.Refresh
 	if f.OnModelChange != nil {
 		page.Refresh = func() bool { f.OnModelChange(); return true }
@@ -327,9 +327,9 @@ func (f *Form) Open(title, saveLabel string, objects ...fyne.CanvasObject) {
 	f.trackDraft()
 }
 
-// Callback marks a form busy and returns the callback for its request. On success the callback closes the form and
-// calls then; a refusal is shown on the form.
-func (f *Form) Callback(then func()) func(err error) {
+// RequestCallback marks a form busy and returns the callback for its request. On success the callback closes the form
+// and calls onSuccess; a refusal is shown on the form.
+func (f *Form) RequestCallback(onSuccess func()) func(err error) {
 	f.SetBusy(true)
 	return f.host.Lifecycle.Callback(func(err error) {
 		f.SetBusy(false)
@@ -342,8 +342,8 @@ func (f *Form) Callback(then func()) func(err error) {
 			return
 		}
 		f.Close()
-		if then != nil {
-			then()
+		if onSuccess != nil {
+			onSuccess()
 		}
 		f.host.Refresh()
 	})

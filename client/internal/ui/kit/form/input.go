@@ -26,9 +26,9 @@ type Input struct {
 	UpdateSuggestions func()
 }
 
-// AddInput adds a field of at most limit characters. A required field must not be empty.
-func (f *Form) AddInput(label, hint, value string, required bool, limit int) *Input {
-	in := &Input{Field: input.NewTextField(label, hint), maxLen: limit}
+// AddInput adds a field of at most maxRunes characters. A required field must not be empty.
+func (f *Form) AddInput(label, hint, value string, required bool, maxRunes int) *Input {
+	in := &Input{Field: input.NewTextField(label, hint), maxLen: maxRunes}
 	if required {
 		in.minLen = 1
 	}
@@ -41,18 +41,18 @@ func (f *Form) AddInput(label, hint, value string, required bool, limit int) *In
 	return in
 }
 
-// ValueOr returns the field's value if it is valid, and before otherwise.
-func (in *Input) ValueOr(before string) string {
+// ValueOr returns the field's value if it is valid, and fallback otherwise.
+func (in *Input) ValueOr(fallback string) string {
 	if in.ErrorText() != "" {
-		return before
+		return fallback
 	}
 	return in.Value()
 }
 
 // ApplyRemote shows another user's change to the field, unless this user has edited it.
-func (in *Input) ApplyRemote(base, now string) {
-	if now != base && in.Value() == base {
-		in.Field.SetText(now)
+func (in *Input) ApplyRemote(previous, current string) {
+	if current != previous && in.Value() == previous {
+		in.Field.SetText(current)
 	}
 }
 

@@ -11,23 +11,23 @@ import (
 // OptionGroup is a group of radio buttons or check boxes. Each has a 48-unit touch target and shows its state by an
 // icon as well as by colour.
 type OptionGroup struct {
-	Buttons  []*widget.IconButton
-	labels   []string
-	Chosen   []bool
-	multiple bool
+	Buttons     []*widget.IconButton
+	labels      []string
+	Selected    []bool
+	multiSelect bool
 	// OnChange is called after the user changes the selection. It may be nil.
 	OnChange func()
 }
 
-// NewOptionGroup creates check boxes if many is set, else radio buttons. chosen holds the selected indexes.
-func NewOptionGroup(many bool, labels []string, chosen ...int) *OptionGroup {
-	o := &OptionGroup{labels: labels, Chosen: make([]bool, len(labels)), multiple: many}
+// NewOptionGroup creates check boxes if multiple is set, else radio buttons. selected holds the indexes to select.
+func NewOptionGroup(multiple bool, labels []string, selected ...int) *OptionGroup {
+	o := &OptionGroup{labels: labels, Selected: make([]bool, len(labels)), multiSelect: multiple}
 	for i, label := range labels {
 		o.Buttons = append(o.Buttons, widget.NewIconButton(icons.Circle, label, func() { o.Tap(i) }).WithLabelBeside())
 	}
-	for _, i := range chosen {
+	for _, i := range selected {
 		if i >= 0 && i < len(labels) {
-			o.Chosen[i] = true
+			o.Selected[i] = true
 		}
 	}
 	o.redraw()
@@ -36,11 +36,11 @@ func NewOptionGroup(many bool, labels []string, chosen ...int) *OptionGroup {
 
 // Tap handles a tap on option i and calls OnChange.
 func (o *OptionGroup) Tap(i int) {
-	if o.multiple {
-		o.Chosen[i] = !o.Chosen[i]
+	if o.multiSelect {
+		o.Selected[i] = !o.Selected[i]
 	} else {
-		clear(o.Chosen)
-		o.Chosen[i] = true
+		clear(o.Selected)
+		o.Selected[i] = true
 	}
 	o.redraw()
 	if o.OnChange != nil {
@@ -49,31 +49,31 @@ func (o *OptionGroup) Tap(i int) {
 }
 
 // Set selects or deselects option i without calling OnChange.
-func (o *OptionGroup) Set(i int, on bool) {
-	if o.Chosen[i] == on {
+func (o *OptionGroup) Set(i int, selected bool) {
+	if o.Selected[i] == selected {
 		return
 	}
-	if !o.multiple {
-		clear(o.Chosen)
+	if !o.multiSelect {
+		clear(o.Selected)
 	}
-	o.Chosen[i] = on
+	o.Selected[i] = selected
 	o.redraw()
 }
 
 func (o *OptionGroup) redraw() {
 	off, on := icons.Circle, icons.CircleCheck
-	if o.multiple {
+	if o.multiSelect {
 		off, on = icons.Square, icons.Check
 	}
 	for i, b := range o.Buttons {
-		b.Set(map[bool]icons.Name{false: off, true: on}[o.Chosen[i]], o.labels[i])
-		b.SetSelected(o.Chosen[i])
+		b.Set(map[bool]icons.Name{false: off, true: on}[o.Selected[i]], o.labels[i])
+		b.SetSelected(o.Selected[i])
 	}
 }
 
-// Index returns the index of the first selected option, or -1.
-func (o *OptionGroup) Index() int {
-	for i, on := range o.Chosen {
+// SelectedIndex returns the index of the first selected option, or -1.
+func (o *OptionGroup) SelectedIndex() int {
+	for i, on := range o.Selected {
 		if on {
 			return i
 		}

@@ -24,8 +24,8 @@ type Suggestion struct {
 	onTap func()
 }
 
-func newSuggestion(text string, take func()) *Suggestion {
-	s := &Suggestion{Chip: widget.NewChip(text, widget.ChipNeutral), onTap: take}
+func newSuggestion(text string, onTap func()) *Suggestion {
+	s := &Suggestion{Chip: widget.NewChip(text, widget.ChipNeutral), onTap: onTap}
 	s.ExtendBaseWidget(s)
 	return s
 }
@@ -67,7 +67,7 @@ func (f *Form) Suggest(in *Input, list []string) {
 	in.Suggestions = pane.NewComponent()
 	show := func() {
 		var found []string
-		if f.Focused == in {
+		if f.FocusedInput == in {
 			found = matchSuggestions(list, in.Field.Text())
 		}
 		built := in.Suggestions.Show(found, func() fyne.CanvasObject {
@@ -97,8 +97,8 @@ func (f *Form) Suggest(in *Input, list []string) {
 // onFocus records the focused field, which is the only one that shows suggestions. On a focus change it normalises the
 // previous field and autosaves.
 func (f *Form) onFocus(in *Input) {
-	before := f.Focused
-	f.Focused = in
+	before := f.FocusedInput
+	f.FocusedInput = in
 	if before != in {
 		if before != nil && before.Normalize != nil && before.Value() != "" && before.ErrorText() == "" {
 			before.Field.SetText(before.Normalize(before.Value()))
@@ -114,14 +114,14 @@ func (f *Form) onFocus(in *Input) {
 
 // matchSuggestions returns the first few entries that match the typed text by word prefixes. Entries that start with
 // the whole text come first. It returns nil if the text equals an entry.
-func matchSuggestions(list []string, typed string) []string {
-	typed = strings.TrimSpace(typed)
-	if slices.Contains(list, typed) {
+func matchSuggestions(list []string, typedText string) []string {
+	typedText = strings.TrimSpace(typedText)
+	if slices.Contains(list, typedText) {
 		return nil
 	}
 	var begins, holds []string
-	for _, s := range text.FilterByName(list, typed, func(s string) string { return s }) {
-		if strings.HasPrefix(text.Fold(s), text.Fold(typed)) {
+	for _, s := range text.FilterByName(list, typedText, func(s string) string { return s }) {
+		if strings.HasPrefix(text.Fold(s), text.Fold(typedText)) {
 			begins = append(begins, s)
 		} else {
 			holds = append(holds, s)

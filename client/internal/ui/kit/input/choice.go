@@ -9,8 +9,8 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// Choice is a segmented control, 48 high, for selecting one of a few options such as a language, layer or theme. The
-// options are stacked if they do not fit side by side.
+// Choice is a segmented control, 48 units high, for selecting one of a few options such as a language, layer or theme.
+// The options are stacked if they do not fit side by side.
 type Choice struct {
 	fynewidget.BaseWidget
 	// OnSelected is called with the index when the user selects a different option.
@@ -22,9 +22,9 @@ type Choice struct {
 }
 
 // NewChoice creates a Choice with the option at the given index selected.
-func NewChoice(words []string, selected int, onSelected func(index int)) *Choice {
-	c := &Choice{labels: words, selected: selected, OnSelected: onSelected}
-	for i, w := range words {
+func NewChoice(labels []string, selected int, onSelected func(index int)) *Choice {
+	c := &Choice{labels: labels, selected: selected, OnSelected: onSelected}
+	for i, w := range labels {
 		c.segments = append(c.segments, newChoiceSegment(w, i == selected, func() { c.pick(i) }))
 	}
 	c.ExtendBaseWidget(c)
@@ -88,7 +88,7 @@ func (c *Choice) NaturalWidth() float32 {
 	return widest * float32(len(c.segments))
 }
 
-// HeightFor implements Wrapping.
+// HeightFor implements widget.Wrapping.
 func (c *Choice) HeightFor(width float32) float32 {
 	if c.widths(width) != nil {
 		return theme.Scaled(theme.MinTouchTarget)
@@ -136,9 +136,9 @@ type choiceSegment struct {
 	selected bool
 }
 
-func newChoiceSegment(word string, selected bool, press func()) *choiceSegment {
-	p := &choiceSegment{label: word, selected: selected}
-	p.OnPress = press
+func newChoiceSegment(label string, selected bool, onPress func()) *choiceSegment {
+	p := &choiceSegment{label: label, selected: selected}
+	p.OnPress = onPress
 	p.ExtendBaseWidget(p)
 	return p
 }
@@ -156,12 +156,10 @@ func (p *choiceSegment) NaturalWidth() float32 {
 	return p.style().Measure(p.label).Width + theme.Scaled(36)
 }
 
-// HeightFor implements Wrapping.
 func (p *choiceSegment) HeightFor(width float32) float32 {
 	return max(theme.Scaled(theme.MinTouchTarget), widget.NewText(p.label, p.style()).HeightFor(width)+theme.Scaled(12))
 }
 
-// CreateRenderer implements fyne.Widget.
 func (p *choiceSegment) CreateRenderer() fyne.WidgetRenderer {
 	background, ring, word := render.NewRect(), render.NewRect(), widget.NewText(p.label, p.style())
 	layout := func(size fyne.Size) {

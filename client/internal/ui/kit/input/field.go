@@ -10,7 +10,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// TextField is a text input, 56 high, with a label above it and help or an error message below it.
+// TextField is a text input, 56 units high, with a label above it and help or an error message below it.
 type TextField struct {
 	fynewidget.BaseWidget
 	// OnChanged is called on every change, OnSubmitted on Enter and OnCancelled on Escape.
@@ -39,14 +39,12 @@ func newWheelCatcher() *wheelCatcher {
 	return w
 }
 
-// Scrolled implements fyne.Scrollable.
 func (w *wheelCatcher) Scrolled(e *fyne.ScrollEvent) {
 	if w.scroll != nil {
 		w.scroll(e)
 	}
 }
 
-// CreateRenderer implements fyne.Widget.
 func (w *wheelCatcher) CreateRenderer() fyne.WidgetRenderer {
 	return render.NewRenderer(w, func(fyne.Size) {}, func() fyne.Size { return fyne.Size{} }, func() {})
 }
@@ -55,34 +53,31 @@ func (w *wheelCatcher) CreateRenderer() fyne.WidgetRenderer {
 // uitest matches this type by name.
 type textEntry struct {
 	fynewidget.Entry
-	onEscape func()
-	onFocus  func()
-	caret    int // runes before the cursor; used in browsers
+	onEscape    func()
+	onFocus     func()
+	caretOffset int // runes before the cursor; used in browsers
 	// stopKeyboard releases the resources that the browser input holds for this entry.
 	stopKeyboard func() //nolint:unused // used only in browsers
 }
 
-func newLine() *textEntry {
+func newTextEntry() *textEntry {
 	l := &textEntry{}
 	l.Wrapping = fyne.TextWrapOff
 	l.ExtendBaseWidget(l)
 	return l
 }
 
-// FocusGained implements fyne.Focusable.
 func (l *textEntry) FocusGained() {
 	l.Entry.FocusGained()
 	render.CallIfSet(l.onFocus)
 	l.OpenKeyboard()
 }
 
-// FocusLost implements fyne.Focusable.
 func (l *textEntry) FocusLost() {
 	l.CloseKeyboard()
 	l.Entry.FocusLost()
 }
 
-// TypedKey implements fyne.Focusable.
 func (l *textEntry) TypedKey(e *fyne.KeyEvent) {
 	switch {
 	case e.Name == fyne.KeyEscape:
@@ -103,13 +98,13 @@ func isFunctionKey(name fyne.KeyName) bool {
 
 // NewTextField creates a single-line field. hint is the placeholder; label may be empty.
 func NewTextField(label, hint string) *TextField {
-	return newField(newLine(), label, hint)
+	return newField(newTextEntry(), label, hint)
 }
 
 // NewTextArea creates a multi-line field with the given number of visible lines. Enter starts a new line; Shift+Enter
 // submits.
 func NewTextArea(label, hint string, lines int) *TextField {
-	l := newLine()
+	l := newTextEntry()
 	f := newField(l, label, hint)
 	l.MultiLine, l.Wrapping, l.Scroll = true, fyne.TextWrapWord, fyne.ScrollVerticalOnly
 	l.SetMinRowsVisible(lines)
@@ -119,7 +114,7 @@ func NewTextArea(label, hint string, lines int) *TextField {
 
 // NewPasswordField creates a masked field with a button that reveals the text.
 func NewPasswordField(label, hint string) *TextField {
-	l := newLine()
+	l := newTextEntry()
 	l.Password = true
 	return newField(l, label, hint)
 }
@@ -180,8 +175,8 @@ func (f *TextField) SetError(text string) {
 }
 
 // SetEnabled enables or disables editing.
-func (f *TextField) SetEnabled(on bool) {
-	if on {
+func (f *TextField) SetEnabled(enabled bool) {
+	if enabled {
 		f.entry.Enable()
 	} else {
 		f.entry.Disable()
@@ -191,7 +186,7 @@ func (f *TextField) SetEnabled(on bool) {
 // SetTextAndMoveToEnd replaces the content and moves the cursor to the end.
 func (f *TextField) SetTextAndMoveToEnd(text string) {
 	f.entry.SetText(text)
-	f.entry.caret = len([]rune(text))
+	f.entry.caretOffset = len([]rune(text))
 	if f.entry.MultiLine {
 		f.entry.Entry.TypedKey(&fyne.KeyEvent{Name: fyne.KeyPageDown}) // the end of the last line
 		return
@@ -239,7 +234,7 @@ func (f *TextField) fieldHeight() float32 {
 	return max(theme.Scaled(theme.FieldHeight), f.entry.MinSize().Height)
 }
 
-// HeightFor implements Wrapping.
+// HeightFor implements widget.Wrapping.
 func (f *TextField) HeightFor(width float32) float32 {
 	h := f.fieldHeight()
 	if f.label.Text() != "" {
@@ -298,10 +293,10 @@ func (f *TextField) CreateRenderer() fyne.WidgetRenderer {
 		render.Place(f.message, 0, y+f.fieldHeight()+theme.Scaled(4), size.Width, f.message.HeightFor(size.Width))
 	}
 	refresh := func() {
-		render.StyleRect(border, "", theme.No, 2.5, 10)
+		render.StyleRect(border, "", theme.Negative, 2.5, 10)
 		border.Hidden = !f.invalid
 		if f.invalid {
-			f.message.SetStyle(widget.StyleSecondary.Colored(theme.No))
+			f.message.SetStyle(widget.StyleSecondary.Colored(theme.Negative))
 			return
 		}
 		f.message.SetStyle(widget.StyleSecondary)

@@ -31,24 +31,24 @@ const inputSyncIntervalMs = 80
 
 // htmlInput is an HTML input element and the entry it currently serves.
 type htmlInput struct {
-	element        js.Value
-	entry          *textEntry
-	timer          js.Value
-	composing      bool
-	pendingChanges int // changes not yet applied to the entry
-	appliedStyle   string
-	refocusing     bool // blur and focus are being called within one touch
-	missedLookups  int  // consecutive lookups that did not find the entry
-	touched        bool // the keyboard was already requested within a touch for this entry
+	element           js.Value
+	entry             *textEntry
+	timer             js.Value
+	imeComposing      bool
+	pendingChanges    int // changes not yet applied to the entry
+	appliedStyle      string
+	refocusing        bool // blur and focus are being called within one touch
+	missedLookups     int  // consecutive lookups that did not find the entry
+	keyboardRequested bool // the keyboard was already requested within a touch for this entry
 }
 
 // htmlInputs holds one input per element ID, created on first use.
 var htmlInputs = map[string]*htmlInput{}
 
 // htmlInputFor returns the HTML input for an entry, or nil if the page has none.
-func htmlInputFor(l *textEntry) *htmlInput {
+func htmlInputFor(entry *textEntry) *htmlInput {
 	id := inputElementID
-	if l.MultiLine {
+	if entry.MultiLine {
 		id = textAreaElementID
 	}
 	if k := htmlInputs[id]; k != nil {
@@ -59,16 +59,16 @@ func htmlInputFor(l *textEntry) *htmlInput {
 		return nil
 	}
 	k := &htmlInput{element: input}
-	k.on("input", func(js.Value) { k.onInput() })
-	k.on("compositionstart", func(js.Value) { k.composing = true })
-	k.on("compositionend", func(js.Value) {
-		k.composing = false
+	k.addListener("input", func(js.Value) { k.onInput() })
+	k.addListener("compositionstart", func(js.Value) { k.imeComposing = true })
+	k.addListener("compositionend", func(js.Value) {
+		k.imeComposing = false
 		k.onInput()
 	})
-	k.on("keydown", k.onKeyDown)
-	k.on("blur", func(js.Value) { k.onBlur() })
+	k.addListener("keydown", k.onKeyDown)
+	k.addListener("blur", func(js.Value) { k.onBlur() })
 	for _, name := range []string{"keyup", "keypress", "mousedown", "mouseup", "mousemove", "click", "wheel", "contextmenu", "paste", "copy", "cut"} {
-		k.on(name, func(e js.Value) { e.Call("stopPropagation") }) // Fyne would otherwise consume them
+		k.addListener(name, func(e js.Value) { e.Call("stopPropagation") }) // Fyne would otherwise consume them
 	}
 	js.Global().Get("document").Call("addEventListener", "touchend", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		k.onTouchEnd(args[0])
@@ -81,26 +81,26 @@ func htmlInputFor(l *textEntry) *htmlInput {
 // onTouchEnd refocuses the input at the end of the touch that focused the entry. Fyne sees the touch a frame later,
 // and an iPad opens its keyboard only for a focus call made within the touch event.
 func (k *htmlInput) onTouchEnd(touch js.Value) {
-	if k.entry == nil || k.touched || touch.Get("target").Equal(k.element) {
+	if k.entry == nil || k.keyboardRequested || touch.Get("target").Equal(k.element) {
 		return
 	}
 	fingers := touch.Get("changedTouches")
 	if fingers.Length() != 1 || !k.containsTouch(fingers.Index(0)) {
 		return
 	}
-	k.touched, k.refocusing = true, true
+	k.keyboardRequested, k.refocusing = true, true
 	k.element.Call("blur")
 	k.element.Call("focus", map[string]any{"preventScroll": true})
 	k.refocusing = false
 }
 
 // containsTouch reports whether a touch is over the input.
-func (k *htmlInput) containsTouch(finger js.Value) bool {
-	at, x, y := k.element.Call("getBoundingClientRect"), finger.Get("clientX").Float(), finger.Get("clientY").Float()
+func (k *htmlInput) containsTouch(touch js.Value) bool {
+	at, x, y := k.element.Call("getBoundingClientRect"), touch.Get("clientX").Float(), touch.Get("clientY").Float()
 	return x >= at.Get("left").Float() && x <= at.Get("right").Float() && y >= at.Get("top").Float() && y <= at.Get("bottom").Float()
 }
 
-func (k *htmlInput) on(name string, f func(event js.Value)) {
+func (k *htmlInput) addListener(name string, f func(event js.Value)) {
 	k.element.Call("addEventListener", name, js.FuncOf(func(_ js.Value, args []js.Value) any {
 		f(args[0])
 		return nil
@@ -114,7 +114,7 @@ func (l *textEntry) OpenKeyboard() {
 		return
 	}
 	k.stop()
-	k.entry, k.composing, k.pendingChanges, k.missedLookups, k.touched = l, false, 0, 0, false
+	k.entry, k.imeComposing, k.pendingChanges, k.missedLookups, k.keyboardRequested = l, false, 0, 0, false
 	if !l.MultiLine {
 		kind := "text"
 		if l.Password {
@@ -184,11 +184,11 @@ func normalizeInput(text string) string {
 // onKeyDown forwards Enter and Escape to the entry and leaves other keys to the HTML input.
 func (k *htmlInput) onKeyDown(e js.Value) {
 	key := e.Get("key").String()
-	if key == "Tab" && !k.composing {
+	if key == "Tab" && !k.imeComposing {
 		return // Tab moves the focus as usual
 	}
 	e.Call("stopPropagation")
-	if k.composing || e.Get("isComposing").Truthy() || k.entry == nil {
+	if k.imeComposing || e.Get("isComposing").Truthy() || k.entry == nil {
 		return
 	}
 	name := map[string]fyne.KeyName{"Enter": fyne.KeyReturn, "Escape": fyne.KeyEscape}[key]
@@ -205,25 +205,25 @@ func (k *htmlInput) onKeyDown(e js.Value) {
 }
 
 // caretOf returns the number of runes before the cursor.
-func caretOf(l *textEntry) int {
+func caretOf(entry *textEntry) int {
 	for _, k := range htmlInputs {
-		if k.entry == l {
+		if k.entry == entry {
 			k.saveCaret()
 		}
 	}
-	return l.caret
+	return entry.caretOffset
 }
 
 func (k *htmlInput) saveCaret() {
 	written := utf16.Encode([]rune(k.element.Get("value").String()))
-	k.entry.caret = len(utf16.Decode(written[:min(k.element.Get("selectionStart").Int(), len(written))]))
+	k.entry.caretOffset = len(utf16.Decode(written[:min(k.element.Get("selectionStart").Int(), len(written))]))
 }
 
 // insertInto inserts text after the given number of runes.
-func insertInto(l *textEntry, at int, text string) {
-	all := []rune(l.Text)
-	l.caret = at + len([]rune(text))
-	l.SetText(string(all[:at]) + text + string(all[at:]))
+func insertInto(entry *textEntry, runeOffset int, text string) {
+	all := []rune(entry.Text)
+	entry.caretOffset = runeOffset + len([]rune(text))
+	entry.SetText(string(all[:runeOffset]) + text + string(all[runeOffset:]))
 }
 
 // onBlur unfocuses the entry when the user dismisses the keyboard, but not when another window comes to the front.
@@ -243,32 +243,32 @@ func (k *htmlInput) onBlur() {
 }
 
 // sync keeps the HTML input over its entry and copies programmatic text changes to it.
-func (k *htmlInput) sync(l *textEntry) {
-	if k.entry != l {
+func (k *htmlInput) sync(entry *textEntry) {
+	if k.entry != entry {
 		return
 	}
-	if fyne.CurrentApp().Driver().AbsolutePositionForObject(l).IsZero() { // it is no longer on the screen
+	if fyne.CurrentApp().Driver().AbsolutePositionForObject(entry).IsZero() { // it is no longer on the screen
 		k.missedLookups++
 		if k.missedLookups > 1 {
-			k.detach(l)
+			k.detach(entry)
 		}
 		return
 	}
 	k.missedLookups = 0
-	if k.pendingChanges == 0 && !k.composing && k.element.Get("value").String() != l.Text {
-		k.element.Set("value", l.Text)
+	if k.pendingChanges == 0 && !k.imeComposing && k.element.Get("value").String() != entry.Text {
+		k.element.Set("value", entry.Text)
 	}
 	k.place()
 }
 
 // detach releases an entry that disappeared without losing focus, because its screen was rebuilt or its overlay
 // closed.
-func (k *htmlInput) detach(l *textEntry) {
-	if c := fyne.CurrentApp().Driver().CanvasForObject(l); c != nil && c.Focused() == fyne.Focusable(l) {
+func (k *htmlInput) detach(entry *textEntry) {
+	if c := fyne.CurrentApp().Driver().CanvasForObject(entry); c != nil && c.Focused() == fyne.Focusable(entry) {
 		c.Unfocus()
 		return
 	}
-	l.CloseKeyboard()
+	entry.CloseKeyboard()
 }
 
 // place positions the HTML input over the entry, inside its border and beside its button.

@@ -9,11 +9,11 @@ func (*textEntry) OpenKeyboard()  {}
 func (*textEntry) CloseKeyboard() {}
 
 // caretOf returns the number of runes before the cursor.
-func caretOf(l *textEntry) int { return l.CursorTextOffset() }
+func caretOf(entry *textEntry) int { return entry.CursorTextOffset() }
 
 // insertInto inserts text at the cursor and moves the cursor after it.
-func insertInto(l *textEntry, _ int, text string) {
-	l.Entry.TypedShortcut(&fyne.ShortcutPaste{Clipboard: fixedClipboard(text)})
+func insertInto(entry *textEntry, _ int, text string) {
+	entry.Entry.TypedShortcut(&fyne.ShortcutPaste{Clipboard: fixedClipboard(text)})
 }
 
 // fixedClipboard is a read-only clipboard with constant content.

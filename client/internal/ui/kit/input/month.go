@@ -13,8 +13,8 @@ import (
 
 // Day is the state of one day in a Month.
 type Day struct {
-	Off      bool // non-working day, shown dimmed
-	Today    bool
+	IsDayOff bool // non-working day, shown dimmed
+	IsToday  bool
 	Selected bool
 	Disabled bool // cannot be selected
 }
@@ -28,11 +28,11 @@ type Month struct {
 	days         []*dayCell
 }
 
-// NewMonth creates a calendar grid. names lists the weekdays in order, and before is the 0-based weekday of the first
-// day.
-func NewMonth(names []string, before int, days []Day, onPicked func(day int)) *Month {
-	m := &Month{firstWeekday: before}
-	for _, n := range names {
+// NewMonth creates a calendar grid. weekdayNames lists the weekdays in order, and firstWeekday is the 0-based weekday
+// of the first day.
+func NewMonth(weekdayNames []string, firstWeekday int, days []Day, onPicked func(day int)) *Month {
+	m := &Month{firstWeekday: firstWeekday}
+	for _, n := range weekdayNames {
 		m.weekdayNames = append(m.weekdayNames, widget.NewText(n, widget.StyleSmall.Centered()))
 	}
 	for i, d := range days {
@@ -62,7 +62,7 @@ func (m *Month) rowHeight() float32 {
 }
 
 // arrange positions the weekday names and day cells and returns the total height.
-func (m *Month) arrange(width float32, put func(o fyne.CanvasObject, x, y, w, h float32)) float32 {
+func (m *Month) arrange(width float32, place func(o fyne.CanvasObject, x, y, w, h float32)) float32 {
 	columns, y, first := m.columns(width), float32(0), 0
 	// Limit the width so that the month can be read at a glance.
 	w, h := min(width, theme.Scaled(560))/float32(columns), m.rowHeight()
@@ -74,16 +74,16 @@ func (m *Month) arrange(width float32, put func(o fyne.CanvasObject, x, y, w, h 
 	}
 	for i, n := range m.weekdayNames {
 		n.Hidden = columns != len(m.weekdayNames)
-		put(n, float32(i)*w, 0, w, y)
+		place(n, float32(i)*w, 0, w, y)
 	}
 	for i, d := range m.days {
 		at := first + i
-		put(d, float32(at%columns)*w, y+float32(at/columns)*h, w, h)
+		place(d, float32(at%columns)*w, y+float32(at/columns)*h, w, h)
 	}
 	return y + float32((first+len(m.days)+columns-1)/columns)*h
 }
 
-// HeightFor implements Wrapping.
+// HeightFor implements widget.Wrapping.
 func (m *Month) HeightFor(width float32) float32 {
 	return m.arrange(width, func(fyne.CanvasObject, float32, float32, float32, float32) {})
 }
@@ -115,14 +115,13 @@ func (c *dayCell) style() widget.Style {
 	switch {
 	case c.day.Selected:
 		return s.Colored(theme.OnAccent)
-	case c.day.Off, c.day.Disabled:
+	case c.day.IsDayOff, c.day.Disabled:
 		s.Bold = false
 		return s.Colored(theme.Secondary)
 	}
 	return s
 }
 
-// CreateRenderer implements fyne.Widget.
 func (c *dayCell) CreateRenderer() fyne.WidgetRenderer {
 	background, ring, word := render.NewRect(), render.NewRect(), widget.NewText(c.number, c.style())
 	layout := func(size fyne.Size) {
@@ -137,7 +136,7 @@ func (c *dayCell) CreateRenderer() fyne.WidgetRenderer {
 			render.StyleRect(background, theme.Accent, "", 0, theme.RadiusSmall)
 		case c.day.Disabled:
 			render.StyleRect(background, "", "", 0, theme.RadiusSmall)
-		case c.day.Today:
+		case c.day.IsToday:
 			render.StyleRect(background, theme.Surface, theme.Accent, 2, theme.RadiusSmall)
 		default:
 			render.StyleRect(background, theme.Surface, theme.Separator, 1, theme.RadiusSmall)

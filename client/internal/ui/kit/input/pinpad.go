@@ -19,23 +19,23 @@ const (
 	MaxPIN = 12
 )
 
-// PINPad is a PIN input: a masked field above twelve keys, each 72 high. While focused it also accepts digits,
+// PINPad is a PIN input: a masked field above twelve keys, each 72 units high. While focused it also accepts digits,
 // Backspace and Enter from a keyboard. The submit key is enabled from MinPIN digits.
 type PINPad struct {
 	fynewidget.BaseWidget
 	// OnSubmit is called with the submitted PIN. The pad keeps the digits until Clear.
 	OnSubmit func(pin string)
 
-	digits   string
-	revealed bool
-	busy     bool
-	focused  bool
+	digits        string
+	digitsVisible bool
+	busy          bool
+	focused       bool
 
-	field        *widget.Text
+	digitsText   *widget.Text
 	message      *widget.Text
 	revealButton *widget.IconButton
-	keys         []*widget.Button
-	enter        *widget.Button
+	keyButtons   []*widget.Button
+	submitButton *widget.Button
 }
 
 var _ fyne.Focusable = (*PINPad)(nil)
@@ -43,25 +43,25 @@ var _ fyne.Focusable = (*PINPad)(nil)
 // NewPINPad creates an empty pad. Focus it with canvas.Focus when its screen appears, so that keyboard input works.
 func NewPINPad(onSubmit func(pin string)) *PINPad {
 	p := &PINPad{OnSubmit: onSubmit}
-	p.field = widget.NewText("", widget.Style{Size: theme.Title, Bold: true, Align: fyne.TextAlignCenter})
+	p.digitsText = widget.NewText("", widget.Style{Size: theme.Title, Bold: true, Align: fyne.TextAlignCenter})
 	p.message = widget.NewText("", widget.StyleSecondary.Centered())
-	p.revealButton = widget.NewIconButton(icons.Eye, i18n.T("pin.show"), p.toggle)
+	p.revealButton = widget.NewIconButton(icons.Eye, i18n.T("pin.show"), p.toggleDigitsVisible)
 	for _, d := range "123456789" {
-		p.keys = append(p.keys, p.key(string(d)))
+		p.keyButtons = append(p.keyButtons, p.newKeyButton(string(d)))
 	}
 	del := widget.NewButton("", widget.Outlined, p.backspace).WithIcon(icons.Delete).WithHeight(widget.HeightExtraLarge)
-	p.enter = widget.NewButton(i18n.T("pin.enter"), widget.Filled, p.submit).WithHeight(widget.HeightExtraLarge)
-	p.keys = append(p.keys, del, p.key("0"), p.enter)
+	p.submitButton = widget.NewButton(i18n.T("pin.enter"), widget.Filled, p.submit).WithHeight(widget.HeightExtraLarge)
+	p.keyButtons = append(p.keyButtons, del, p.newKeyButton("0"), p.submitButton)
 	p.ExtendBaseWidget(p)
 	p.update()
 	return p
 }
 
-func (p *PINPad) key(digit string) *widget.Button {
-	return widget.NewButton(digit, widget.Outlined, func() { p.add(digit) }).WithHeight(widget.HeightExtraLarge)
+func (p *PINPad) newKeyButton(digit string) *widget.Button {
+	return widget.NewButton(digit, widget.Outlined, func() { p.addDigit(digit) }).WithHeight(widget.HeightExtraLarge)
 }
 
-func (p *PINPad) add(digit string) {
+func (p *PINPad) addDigit(digit string) {
 	if !p.busy && len(p.digits) < MaxPIN {
 		p.digits += digit
 		p.update()
@@ -81,8 +81,8 @@ func (p *PINPad) submit() {
 	}
 }
 
-func (p *PINPad) toggle() {
-	p.revealed = !p.revealed
+func (p *PINPad) toggleDigitsVisible() {
+	p.digitsVisible = !p.digitsVisible
 	p.update()
 }
 
@@ -93,10 +93,10 @@ func (p *PINPad) Clear() {
 }
 
 // SetMessage shows help, or an error in red, below the field. Empty text clears it.
-func (p *PINPad) SetMessage(text string, wrong bool) {
+func (p *PINPad) SetMessage(text string, isError bool) {
 	s := widget.StyleSecondary.Centered()
-	if wrong {
-		s = s.Colored(theme.No)
+	if isError {
+		s = s.Colored(theme.Negative)
 	}
 	p.message.SetStyle(s)
 	p.message.SetText(text)
@@ -112,15 +112,15 @@ func (p *PINPad) SetBusy(busy bool) {
 func (p *PINPad) update() {
 	dots := strings.Repeat("•", len(p.digits))
 	icon, word := icons.Eye, i18n.T("pin.show")
-	if p.revealed {
+	if p.digitsVisible {
 		dots, icon, word = p.digits, icons.EyeOff, i18n.T("pin.hide")
 	}
-	p.field.SetText(dots)
+	p.digitsText.SetText(dots)
 	p.revealButton.Set(icon, word)
-	for _, k := range p.keys {
+	for _, k := range p.keyButtons {
 		k.SetEnabled(!p.busy)
 	}
-	p.enter.SetEnabled(!p.busy && len(p.digits) >= MinPIN)
+	p.submitButton.SetEnabled(!p.busy && len(p.digits) >= MinPIN)
 	p.Refresh()
 }
 
@@ -133,7 +133,7 @@ func (p *PINPad) FocusLost() { p.focused = false; p.Refresh() }
 // TypedRune implements fyne.Focusable.
 func (p *PINPad) TypedRune(r rune) {
 	if r >= '0' && r <= '9' {
-		p.add(string(r))
+		p.addDigit(string(r))
 	}
 }
 
@@ -152,7 +152,7 @@ const pinKeyGap = 10
 // NaturalWidth returns the keypad's preferred width.
 func (p *PINPad) NaturalWidth() float32 { return theme.Scaled(300) }
 
-// HeightFor implements Wrapping.
+// HeightFor implements widget.Wrapping.
 func (p *PINPad) HeightFor(width float32) float32 {
 	h := theme.Scaled(72) + p.messageHeight(width) + 4*theme.Scaled(widget.HeightExtraLarge) + 3*theme.Scaled(pinKeyGap) + theme.Scaled(12)
 	return h
@@ -166,16 +166,16 @@ func (p *PINPad) messageHeight(width float32) float32 {
 // CreateRenderer implements fyne.Widget.
 func (p *PINPad) CreateRenderer() fyne.WidgetRenderer {
 	box := render.NewRect()
-	objects := []fyne.CanvasObject{box, p.field, p.revealButton, p.message}
-	for _, k := range p.keys {
+	objects := []fyne.CanvasObject{box, p.digitsText, p.revealButton, p.message}
+	for _, k := range p.keyButtons {
 		objects = append(objects, k)
 	}
 	layout := func(size fyne.Size) {
 		h, showW := theme.Scaled(64), p.revealButton.MinSize().Width
 		render.Place(box, 0, 0, size.Width, h)
 		inner := size.Width - showW - theme.Scaled(8+6)
-		fh := p.field.HeightFor(inner)
-		render.Place(p.field, theme.Scaled(8), (h-fh)/2, inner, fh)
+		fh := p.digitsText.HeightFor(inner)
+		render.Place(p.digitsText, theme.Scaled(8), (h-fh)/2, inner, fh)
 		render.Place(p.revealButton, size.Width-showW-theme.Scaled(2), (h-p.revealButton.MinSize().Height)/2, showW, p.revealButton.MinSize().Height)
 		mh := p.messageHeight(size.Width)
 		render.Place(p.message, 0, h+theme.Scaled(8), size.Width, mh)
@@ -203,9 +203,9 @@ func (p *PINPad) placeKeys(width, top float32) {
 	if widget.NewButton(label, widget.Filled, nil).WithHeight(widget.HeightExtraLarge).NaturalWidth() > w {
 		label, icon = "", icons.Check
 	}
-	p.enter.SetLabel(label)
-	p.enter.SetIcon(icon)
-	for i, k := range p.keys {
+	p.submitButton.SetLabel(label)
+	p.submitButton.SetIcon(icon)
+	for i, k := range p.keyButtons {
 		render.Place(k, float32(i%3)*(w+gap), top+float32(i/3)*(h+gap), w, h)
 	}
 }

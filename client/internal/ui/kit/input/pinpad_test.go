@@ -9,7 +9,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 )
 
-func TestPINPadByKeyboardAndFinger(t *testing.T) {
+func TestPINPadAcceptsKeyboardAndTouch(t *testing.T) {
 	theme.Apply(test.NewTempApp(t), theme.Options{})
 	var entered []string
 	p := NewPINPad(func(pin string) { entered = append(entered, pin) })
@@ -24,16 +24,16 @@ func TestPINPadByKeyboardAndFinger(t *testing.T) {
 	}
 	key := func(n fyne.KeyName) { p.TypedKey(&fyne.KeyEvent{Name: n}) }
 	type_("12a34 5")
-	key(fyne.KeyReturn) // five digits are too few
-	test.Tap(p.keys[5]) // 6
+	key(fyne.KeyReturn)       // five digits are too few
+	test.Tap(p.keyButtons[5]) // 6
 	key(fyne.KeyReturn)
 	p.SetBusy(true)
 	type_("7")
 	key(fyne.KeyReturn)
 	p.SetBusy(false)
 	key(fyne.KeyBackspace)
-	test.Tap(p.keys[10]) // 0
-	test.Tap(p.enter)
+	test.Tap(p.keyButtons[10]) // 0
+	test.Tap(p.submitButton)
 	p.Clear()
 	type_("12345678901234567890")
 	key(fyne.KeyEnter)

@@ -20,8 +20,8 @@ type Swatch struct {
 }
 
 // NewSwatch creates a swatch with the given dot radius at 100 % scale, at most 14.
-func NewSwatch(paint color.Color, radius float32, selected bool, onTapped func()) *Swatch {
-	s := &Swatch{color: paint, radius: min(radius, 14), selected: selected}
+func NewSwatch(fill color.Color, radius float32, selected bool, onTapped func()) *Swatch {
+	s := &Swatch{color: fill, radius: min(radius, 14), selected: selected}
 	s.OnPress = onTapped
 	s.ExtendBaseWidget(s)
 	return s

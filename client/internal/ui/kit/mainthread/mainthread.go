@@ -16,20 +16,20 @@ import (
 type Runner func(f func())
 
 var (
-	current atomic.Pointer[Runner]
-	owner   atomic.Pointer[string] // nil if no goroutine has claimed the UI
+	currentRunner atomic.Pointer[Runner]
+	uiGoroutineID atomic.Pointer[string] // nil if no goroutine has claimed the UI
 )
 
 // Do schedules f on the UI goroutine and returns without waiting. It may be called from any goroutine, including the
 // main one. Work submitted after Fyne has shut down is dropped.
 func Do(f func()) {
 	run := fyne.Do
-	if r := current.Load(); r != nil {
+	if r := currentRunner.Load(); r != nil {
 		run = *r
 	}
 	run(func() {
 		// After shutdown Fyne runs f directly on the calling goroutine, where it would find its windows destroyed.
-		if o := owner.Load(); o == nil || *o == goroutineID() {
+		if o := uiGoroutineID.Load(); o == nil || *o == goroutineID() {
 			f()
 		}
 	})
@@ -38,8 +38,8 @@ func Do(f func()) {
 // Claim marks the calling goroutine as the UI goroutine until release is called.
 func Claim() (release func()) {
 	id := goroutineID()
-	owner.Store(&id)
-	return func() { owner.Store(nil) }
+	uiGoroutineID.Store(&id)
+	return func() { uiGoroutineID.Store(nil) }
 }
 
 // goroutineID returns an identifier of the calling goroutine.
@@ -51,6 +51,6 @@ func goroutineID() string {
 
 // Replace installs r and returns a function that restores the previous runner. It is for tests.
 func Replace(r Runner) (restore func()) {
-	previous := current.Swap(&r)
-	return func() { current.Store(previous) }
+	previous := currentRunner.Swap(&r)
+	return func() { currentRunner.Store(previous) }
 }

@@ -32,24 +32,24 @@ func heapMiB() float64 {
 }
 
 // readPages turns or scrolls through pages and waits until each is sharp.
-func (d *viewFixture) readPages(from, to int) {
+func (f *viewFixture) readPages(from, to int) {
 	for page := from; page <= to; page++ {
-		if d.layout == Continuous {
-			for d.page < page {
-				d.geo.pan(0, -200)
-				d.onUserMove()
+		if f.layout == Continuous {
+			for f.page < page {
+				f.geometry.pan(0, -200)
+				f.onUserMove()
 			}
 		} else {
-			d.SetPage(page)
+			f.SetPage(page)
 		}
-		d.geometryChanged(true)
-		d.runUntil("it is sharp", d.isSharp)
+		f.geometryChanged(true)
+		f.runUntil("it is sharp", f.isSharp)
 	}
 }
 
-// BenchmarkReading compares memory use after 300 pages with that after the first 60; a ratio near 1 means no growth.
-// It also reports the image cache limit.
-func BenchmarkReading(b *testing.B) {
+// BenchmarkMemoryWhileReading compares memory use after 300 pages with that after the first 60; a ratio near 1 means
+// no growth. It also reports the image cache limit.
+func BenchmarkMemoryWhileReading(b *testing.B) {
 	for name, layout := range map[string]PageLayout{"page": OnePage, "pairs": TwoPages, "rolling": Continuous} {
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
@@ -77,8 +77,8 @@ func TestCachedPagesStayBounded(t *testing.T) {
 		d.OnTurn = func(page int) { d.SetPage(page) }
 		d.SetLayout(layout)
 		d.readPages(1, 9)
-		if len(d.subviews) > maxSubviews || len(d.prefetched) > 3 || len(d.previews) > 3 || len(d.handover) > 0 {
-			t.Errorf("layout %d: %d views, %d ready, %d small, %d handed on", layout, len(d.subviews), len(d.prefetched), len(d.previews), len(d.handover))
+		if len(d.subviews) > maxSubviews || len(d.prefetched) > 3 || len(d.previews) > 3 || len(d.reusableRenders) > 0 {
+			t.Errorf("layout %d: %d views, %d ready, %d small, %d handed on", layout, len(d.subviews), len(d.prefetched), len(d.previews), len(d.reusableRenders))
 		}
 		leaves := d.subviews
 		d.Close()

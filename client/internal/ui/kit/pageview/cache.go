@@ -12,17 +12,17 @@ type imageKey struct {
 
 // imageCache is a size-limited LRU cache of page images and tiles. The zero value is ready to use.
 type imageCache struct {
-	entries  map[imageKey]*cacheEntry
-	bytes    int
-	maxBytes int // 0 means the default limit
-	clock    int
+	entries    map[imageKey]*cacheEntry
+	usedBytes  int
+	maxBytes   int // 0 means the default limit
+	useCounter int
 }
 
 type cacheEntry struct {
-	img      *image.RGBA
-	tile     *pageTile
-	bytes    int
-	lastUsed int
+	img       *image.RGBA
+	tile      *pageTile
+	sizeBytes int
+	lastUsed  int
 }
 
 // cacheBudget returns the default cache limit in bytes: about six large pages, or half that in a browser.
@@ -43,8 +43,8 @@ func (c *imageCache) get(k imageKey) (*image.RGBA, bool) {
 	if !ok {
 		return nil, false
 	}
-	c.clock++
-	e.lastUsed = c.clock
+	c.useCounter++
+	e.lastUsed = c.useCounter
 	return e.img, true
 }
 
@@ -56,36 +56,36 @@ func (c *imageCache) getTile(k imageKey) (*pageTile, bool) {
 }
 
 func (c *imageCache) put(k imageKey, img *image.RGBA) {
-	c.store(k, &cacheEntry{img: img, bytes: len(img.Pix)})
+	c.store(k, &cacheEntry{img: img, sizeBytes: len(img.Pix)})
 }
 
 func (c *imageCache) putTile(k imageKey, t *pageTile) {
-	c.store(k, &cacheEntry{tile: t, bytes: t.bytes()})
+	c.store(k, &cacheEntry{tile: t, sizeBytes: t.sizeBytes()})
 }
 
-func (c *imageCache) store(k imageKey, fresh *cacheEntry) {
+func (c *imageCache) store(k imageKey, entry *cacheEntry) {
 	if c.entries == nil {
 		c.entries = map[imageKey]*cacheEntry{}
 	}
 	if old, ok := c.entries[k]; ok {
-		c.bytes -= old.bytes
+		c.usedBytes -= old.sizeBytes
 	}
-	c.clock++
-	fresh.lastUsed = c.clock
-	c.entries[k] = fresh
-	c.bytes += fresh.bytes
+	c.useCounter++
+	entry.lastUsed = c.useCounter
+	c.entries[k] = entry
+	c.usedBytes += entry.sizeBytes
 	limit := c.maxBytes
 	if limit == 0 {
 		limit = cacheBudget()
 	}
-	for c.bytes > limit && len(c.entries) > 1 {
+	for c.usedBytes > limit && len(c.entries) > 1 {
 		oldest := k
 		for key, e := range c.entries {
 			if e.lastUsed < c.entries[oldest].lastUsed {
 				oldest = key
 			}
 		}
-		c.bytes -= c.entries[oldest].bytes
+		c.usedBytes -= c.entries[oldest].sizeBytes
 		delete(c.entries, oldest)
 	}
 }

@@ -9,14 +9,14 @@ import (
 )
 
 // claimPointer routes the browser's events for the pointer that just went down directly to the view.
-func claimPointer(v *PageView, at fyne.Position) bool {
-	return widget.BrowserPointers().Claim(at.X, at.Y, func(e pointer.Event) {
+func claimPointer(v *PageView, pos fyne.Position) bool {
+	return widget.BrowserPointers().Claim(pos.X, pos.Y, func(e pointer.Event) {
 		mainthread.Do(func() {
 			e = v.toViewCoords(e)
 			if e.Phase == pointer.Down {
 				v.input.startTime = v.input.startTime.Add(v.input.now() - e.At)
 			}
-			v.input.feed([]pointer.Event{e})
+			v.input.handleEvents([]pointer.Event{e})
 		})
 	})
 }

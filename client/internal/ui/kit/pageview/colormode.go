@@ -21,46 +21,46 @@ const (
 // Page background colours of the sepia and night modes.
 var (
 	sepiaBackground = color.NRGBA{R: 0xF9, G: 0xF1, B: 0xDE, A: 0xFF}
-	nightBackground = color.NRGBA{R: nightLow, G: nightLow, B: nightLow, A: 0xFF}
+	nightBackground = color.NRGBA{R: nightBlackLevel, G: nightBlackLevel, B: nightBlackLevel, A: 0xFF}
 )
 
 // Night mode avoids pure black and pure white.
-const nightLow, nightHigh = 24, 226
+const nightBlackLevel, nightWhiteLevel = 24, 226
 
 // SetColorMode changes the colour mode. The document is not modified.
-func (v *PageView) SetColorMode(p ColorMode) {
-	if v.colorMode == p || v.closed {
+func (v *PageView) SetColorMode(mode ColorMode) {
+	if v.colorMode == mode || v.closed {
 		return
 	}
-	v.colorMode = p
+	v.colorMode = mode
 	for _, l := range v.subviews {
-		l.colorMode = p
+		l.colorMode = mode
 	}
 	if v.source == nil {
 		return
 	}
-	at := v.geo
+	at := v.geometry
 	v.SetSource(v.source, v.page)
-	v.geo = at
+	v.geometry = at
 	v.geometryChanged(true)
 }
 
 // ColorMode returns the colour mode.
 func (v *PageView) ColorMode() ColorMode { return v.colorMode }
 
-// colorBackground colours the blank page for the current colour mode.
-func (v *PageView) colorBackground() {
+// updateBackgroundColor colours the blank page for the current colour mode.
+func (v *PageView) updateBackgroundColor() {
 	switch v.colorMode {
 	case ColorModeSepia:
-		v.parts.background.FillColor = sepiaBackground
+		v.objects.background.FillColor = sepiaBackground
 	case ColorModeNight:
-		v.parts.background.FillColor = nightBackground
+		v.objects.background.FillColor = nightBackground
 	}
 	ink := theme.OnPage
 	if v.colorMode == ColorModeNight {
 		ink = theme.PageBackground
 	}
-	v.parts.loadingText.SetStyle(widget.StyleSecondary.Centered().Colored(ink))
+	v.objects.loadingText.SetStyle(widget.StyleSecondary.Centered().Colored(ink))
 }
 
 // apply returns img in this colour mode: img itself in normal mode, otherwise a copy. Night mode inverts lightness and
@@ -70,8 +70,8 @@ func (p ColorMode) apply(img *image.RGBA) *image.RGBA {
 	return out
 }
 
-// applyCancellable is like apply, but calls proceed after each line and returns false if cancelled.
-func (p ColorMode) applyCancellable(img *image.RGBA, proceed func() bool) (*image.RGBA, bool) {
+// applyCancellable is like apply, but calls shouldContinue after each line and returns false if cancelled.
+func (p ColorMode) applyCancellable(img *image.RGBA, shouldContinue func() bool) (*image.RGBA, bool) {
 	if p == ColorModeNormal || img == nil {
 		return img, true
 	}
@@ -83,7 +83,7 @@ func (p ColorMode) applyCancellable(img *image.RGBA, proceed func() bool) (*imag
 			to[i], to[i+1], to[i+2] = p.mapColor(from[i], from[i+1], from[i+2])
 			to[i+3] = from[i+3]
 		}
-		if !proceed() {
+		if !shouldContinue() {
 			return nil, false
 		}
 	}
@@ -108,4 +108,6 @@ func (p ColorMode) mapColor(r, g, b uint8) (uint8, uint8, uint8) {
 
 func multiply8(v, by uint8) uint8 { return uint8((int(v)*int(by) + 127) / 255) } //nolint:gosec // at most 255
 
-func toNightRange(v int) uint8 { return uint8(nightLow + v*(nightHigh-nightLow)/255) } //nolint:gosec // within 0 to 255
+func toNightRange(v int) uint8 {
+	return uint8(nightBlackLevel + v*(nightWhiteLevel-nightBlackLevel)/255)
+} //nolint:gosec // within 0 to 255

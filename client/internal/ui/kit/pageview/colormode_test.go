@@ -23,7 +23,7 @@ func TestColorModes(t *testing.T) {
 	if dark.Bounds() != img.Bounds() || warm.Bounds() != img.Bounds() {
 		t.Fatalf("bounds %v %v", dark.Bounds(), warm.Bounds())
 	}
-	if w := dark.RGBAAt(5, 5); w != (color.RGBA{nightLow, nightLow, nightLow, 255}) {
+	if w := dark.RGBAAt(5, 5); w != (color.RGBA{nightBlackLevel, nightBlackLevel, nightBlackLevel, 255}) {
 		t.Errorf("white at night is %v", w)
 	}
 	if b := dark.RGBAAt(6, 5); b.R < 200 || b.R != b.G || b.G != b.B {
@@ -61,9 +61,9 @@ func TestColorModeKeepsViewport(t *testing.T) {
 func TestHighlightPositions(t *testing.T) {
 	d := newViewFixture(t, &gradientSource{pages: 3, w: 600, h: 800}, fyne.NewSize(600, 400))
 	part := PageRect{X: 100, Y: 700, W: 50, H: 12}
-	d.SetHighlights(2, []Highlight{{Rect: PageRect{X: 1, Y: 1, W: 1, H: 1}}, {Rect: part, Current: true}})
+	d.SetHighlights(2, []Highlight{{Rect: PageRect{X: 1, Y: 1, W: 1, H: 1}}, {Rect: part, IsCurrent: true}})
 	shown := func() (n int, last *canvas.Rectangle) {
-		for _, o := range d.parts.highlights.Objects {
+		for _, o := range d.objects.highlights.Objects {
 			if box, ok := o.(*canvas.Rectangle); ok && !box.Hidden {
 				n, last = n+1, box
 			}

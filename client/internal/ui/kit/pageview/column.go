@@ -4,9 +4,9 @@ import "image"
 
 // Thresholds for detecting text columns, as fractions of the page size.
 const (
-	columnBand         = 0.12  // of the height; scanned above and below the given point
-	columnGutter       = 0.022 // of the width; narrower gaps are spaces between words
-	columnMinWidth     = 0.12  // of the width
+	columnScanHeight   = 0.12  // fraction of the page height that is scanned above and below the given point
+	minColumnGutter    = 0.022 // fraction of the page width; narrower gaps are spaces between words
+	columnMinWidth     = 0.12  // fraction of the page width
 	columnInkThreshold = 30    // minimum difference from the background colour
 )
 
@@ -18,9 +18,9 @@ func columnAt(img *image.RGBA, x, y float32) (left, right float32, ok bool) {
 	}
 	b := img.Bounds()
 	w, h := b.Dx(), b.Dy()
-	ink := inkedColumns(img, max(int((y-columnBand)*float32(h)), 0), min(int((y+columnBand)*float32(h)), h))
+	ink := inkedColumns(img, max(int((y-columnScanHeight)*float32(h)), 0), min(int((y+columnScanHeight)*float32(h)), h))
 	at := min(max(int(x*float32(w)), 0), w-1)
-	gap := max(int(columnGutter*float32(w)), 2)
+	gap := max(int(minColumnGutter*float32(w)), 2)
 	from, to := findColumnEdge(ink, at, -1, gap), findColumnEdge(ink, at, 1, gap)
 	left, right = float32(from)/float32(w), float32(to+1)/float32(w)
 	return left, right, right-left >= columnMinWidth
@@ -44,10 +44,10 @@ func inkedColumns(img *image.RGBA, top, bottom int) []bool {
 
 // findColumnEdge scans in the direction step until it meets gap blank pixel columns, and returns the last column with
 // ink.
-func findColumnEdge(ink []bool, at, step, gap int) int {
-	last, white := at, 0
-	for x := at; x >= 0 && x < len(ink) && white < gap; x += step {
-		if white++; ink[x] {
+func findColumnEdge(hasInk []bool, start, step, gap int) int {
+	last, white := start, 0
+	for x := start; x >= 0 && x < len(hasInk) && white < gap; x += step {
+		if white++; hasInk[x] {
 			last, white = x, 0
 		}
 	}
@@ -58,18 +58,18 @@ func findColumnEdge(ink []bool, at, step, gap int) int {
 // returns false if there is no column or the zoom would barely change.
 func (v *PageView) zoomToColumn(x, y float32) bool {
 	const margin, minimum = 0.012, 1.15 // fraction of the page width; minimum zoom gain
-	g := &v.geo
-	px, py := (x+g.x)/g.zoom, (y+g.y)/g.zoom
-	left, right, ok := columnAt(v.previews[v.page], px/g.pageW, py/g.pageH)
+	g := &v.geometry
+	px, py := (x+g.offsetX)/g.zoom, (y+g.offsetY)/g.zoom
+	left, right, ok := columnAt(v.previews[v.page], px/g.pageWidth, py/g.pageHeight)
 	if !ok {
 		return false
 	}
 	left, right = max(left-margin, 0), min(right+margin, 1)
-	zoom := min(g.viewW/((right-left)*g.pageW), maxZoom)
+	zoom := min(g.viewWidth/((right-left)*g.pageWidth), maxZoom)
 	if zoom < g.zoom*minimum {
 		return false
 	}
 	g.fit, g.zoom = FitFree, zoom
-	g.x, g.y = left*g.pageW*zoom-(g.viewW-(right-left)*g.pageW*zoom)/2, py*zoom-y
+	g.offsetX, g.offsetY = left*g.pageWidth*zoom-(g.viewWidth-(right-left)*g.pageWidth*zoom)/2, py*zoom-y
 	return true
 }

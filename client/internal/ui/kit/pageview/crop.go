@@ -19,15 +19,15 @@ type CroppedImage struct {
 	W, H float32 // size of the region, in points
 }
 
-// NewCroppedImage crops a region from a page image; pageW and pageH are the page size in points. It returns nil for an
-// empty region and may be called from any goroutine.
-func NewCroppedImage(page *image.RGBA, part PageRect, pageW, pageH float32, colorMode ColorMode) *CroppedImage {
-	if page == nil || pageW <= 0 || pageH <= 0 {
+// NewCroppedImage crops a region from a page image; pageWidth and pageHeight are the page size in points. It returns
+// nil for an empty region and may be called from any goroutine.
+func NewCroppedImage(page *image.RGBA, region PageRect, pageWidth, pageHeight float32, colorMode ColorMode) *CroppedImage {
+	if page == nil || pageWidth <= 0 || pageHeight <= 0 {
 		return nil
 	}
 	b := page.Bounds()
-	sx, sy := float32(b.Dx())/pageW, float32(b.Dy())/pageH
-	area := image.Rect(floor(part.X*sx), floor(part.Y*sy), ceil((part.X+part.W)*sx), ceil((part.Y+part.H)*sy)).Add(b.Min).Intersect(b)
+	sx, sy := float32(b.Dx())/pageWidth, float32(b.Dy())/pageHeight
+	area := image.Rect(floor(region.X*sx), floor(region.Y*sy), ceil((region.X+region.W)*sx), ceil((region.Y+region.H)*sy)).Add(b.Min).Intersect(b)
 	if area.Empty() {
 		return nil
 	}
@@ -41,12 +41,12 @@ func NewCroppedImage(page *image.RGBA, part PageRect, pageW, pageH float32, colo
 // outside that Scroll's bounds.
 type CropView struct {
 	fynewidget.BaseWidget
-	crop     *CroppedImage
-	column   *widget.Scroll
-	onTapped func()
-	zoom     float32 // canvas units per point at 100 % scale
-	offsetX  float32 // horizontal scroll offset
-	parts    cropObjects
+	crop         *CroppedImage
+	parentScroll *widget.Scroll
+	onTapped     func()
+	zoom         float32 // canvas units per point at 100 % scale
+	offsetX      float32 // horizontal scroll offset
+	objects      cropObjects
 }
 
 type cropObjects struct {
@@ -62,9 +62,9 @@ var (
 	_ fyne.Tappable  = (*CropView)(nil)
 )
 
-// NewCropView creates a CropView inside column; zoom is canvas units per page point at 100 % scale.
-func NewCropView(p *CroppedImage, zoom float32, column *widget.Scroll, onTapped func()) *CropView {
-	c := &CropView{crop: p, column: column, onTapped: onTapped, zoom: zoom}
+// NewCropView creates a CropView inside parentScroll; zoom is canvas units per page point at 100 % scale.
+func NewCropView(crop *CroppedImage, zoom float32, parentScroll *widget.Scroll, onTapped func()) *CropView {
+	c := &CropView{crop: crop, parentScroll: parentScroll, onTapped: onTapped, zoom: zoom}
 	c.ExtendBaseWidget(c)
 	return c
 }
@@ -81,7 +81,7 @@ func (c *CropView) size(width float32) (w, h float32) {
 	return c.crop.W * z, c.crop.H * z
 }
 
-// HeightFor implements Wrapping.
+// HeightFor implements widget.Wrapping.
 func (c *CropView) HeightFor(width float32) float32 {
 	w, h := c.size(width)
 	if w > width+0.5 {
@@ -91,26 +91,26 @@ func (c *CropView) HeightFor(width float32) float32 {
 }
 
 // pan scrolls horizontally within the image bounds.
-func (c *CropView) pan(by float32) {
+func (c *CropView) pan(dx float32) {
 	w, _ := c.size(c.Size().Width)
-	c.offsetX = min(max(c.offsetX+by, 0), max(w-c.Size().Width, 0))
+	c.offsetX = min(max(c.offsetX+dx, 0), max(w-c.Size().Width, 0))
 	c.Refresh()
 }
 
 // Dragged implements fyne.Draggable.
 func (c *CropView) Dragged(e *fyne.DragEvent) {
 	c.pan(-e.Dragged.DX)
-	if c.column != nil && e.Dragged.DY != 0 {
+	if c.parentScroll != nil && e.Dragged.DY != 0 {
 		on := *e
 		on.Dragged.DX = 0
-		c.column.Dragged(&on)
+		c.parentScroll.Dragged(&on)
 	}
 }
 
 // DragEnd implements fyne.Draggable.
 func (c *CropView) DragEnd() {
-	if c.column != nil {
-		c.column.DragEnd()
+	if c.parentScroll != nil {
+		c.parentScroll.DragEnd()
 	}
 }
 
@@ -119,7 +119,7 @@ func (c *CropView) Tapped(*fyne.PointEvent) { render.CallIfSet(c.onTapped) }
 
 // CreateRenderer implements fyne.Widget.
 func (c *CropView) CreateRenderer() fyne.WidgetRenderer {
-	p := &c.parts
+	p := &c.objects
 	p.image = &canvas.Image{FillMode: canvas.ImageFillStretch}
 	p.border, p.track, p.thumb = render.NewRect(), render.NewRect(), render.NewRect()
 	return c.paint(p)
@@ -158,11 +158,11 @@ func (c *CropView) showVisiblePart(w, width float32) {
 	all := c.crop.img.Rect
 	from := floor(c.offsetX / max(w, 1) * float32(all.Dx()))
 	to := min(ceil((c.offsetX+width)/max(w, 1)*float32(all.Dx())), all.Dx())
-	if img, ok := c.parts.image.Image.(*image.RGBA); ok && c.parts.firstColumn == from && img.Rect.Dx() == to-from {
+	if img, ok := c.objects.image.Image.(*image.RGBA); ok && c.objects.firstColumn == from && img.Rect.Dx() == to-from {
 		return
 	}
 	out := image.NewRGBA(image.Rect(0, 0, max(to-from, 1), all.Dy()))
 	pixels.Draw(out, out.Rect, c.crop.img, image.Pt(from, 0), pixels.Src)
-	c.parts.firstColumn, c.parts.image.Image = from, out
-	c.parts.image.Refresh()
+	c.objects.firstColumn, c.objects.image.Image = from, out
+	c.objects.image.Refresh()
 }

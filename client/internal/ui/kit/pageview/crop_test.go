@@ -28,7 +28,7 @@ func TestCropViewPansHorizontallyOnly(t *testing.T) {
 		if c.offsetX < step.want-1 || c.offsetX > step.want+1 {
 			t.Errorf("after %v it is at %v, want %v", step.by, c.offsetX, step.want)
 		}
-		if img := c.parts.image.Image.(*image.RGBA); img.Rect.Dx() < 495 || img.Rect.Dx() > 505 {
+		if img := c.objects.image.Image.(*image.RGBA); img.Rect.Dx() < 495 || img.Rect.Dx() > 505 {
 			t.Errorf("%d columns are drawn", img.Rect.Dx())
 		}
 	}

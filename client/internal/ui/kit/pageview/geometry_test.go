@@ -11,7 +11,7 @@ import (
 func TestGeometryStaysInBounds(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		size := rapid.Float32Range(10, 3000)
-		g := pageGeometry{viewW: size.Draw(t, "vw"), viewH: size.Draw(t, "vh"), pageW: size.Draw(t, "pw"), pageH: size.Draw(t, "ph"),
+		g := pageGeometry{viewWidth: size.Draw(t, "vw"), viewHeight: size.Draw(t, "vh"), pageWidth: size.Draw(t, "pw"), pageHeight: size.Draw(t, "ph"),
 			margin: rapid.Float32Range(0, 24).Draw(t, "margin")}
 		g.clamp()
 		for range rapid.IntRange(1, 20).Draw(t, "n") {
@@ -25,21 +25,21 @@ func TestGeometryStaysInBounds(t *testing.T) {
 				g.fit = FitMode(rapid.IntRange(0, 2).Draw(t, "fit"))
 				g.clamp()
 			case 3:
-				g.viewW, g.viewH = size.Draw(t, "vw"), size.Draw(t, "vh")
+				g.viewWidth, g.viewHeight = size.Draw(t, "vw"), size.Draw(t, "vh")
 				g.clamp()
 			case 4:
 				g.showRect(PageRect{d.Draw(t, "x"), d.Draw(t, "y"), d.Draw(t, "w"), d.Draw(t, "h")})
 			default:
-				g.pageW, g.pageH = size.Draw(t, "pw"), size.Draw(t, "ph")
+				g.pageWidth, g.pageHeight = size.Draw(t, "pw"), size.Draw(t, "ph")
 				g.scrollToTop()
 			}
 			v := g.visible()
 			const e = 1
-			if v.X < -e || v.Y < -e || v.X+v.W > g.pageW+e || v.Y+v.H > g.pageH+e || v.W <= 0 || v.H <= 0 {
-				t.Fatalf("visible %v of %v x %v", v, g.pageW, g.pageH)
+			if v.X < -e || v.Y < -e || v.X+v.W > g.pageWidth+e || v.Y+v.H > g.pageHeight+e || v.W <= 0 || v.H <= 0 {
+				t.Fatalf("visible %v of %v x %v", v, g.pageWidth, g.pageHeight)
 			}
 			p := g.plan(1, 1.5)
-			if !g.visiblePixels(1.5).In(p.region) || !p.region.In(image.Rect(0, 0, p.w, p.h)) {
+			if !g.visiblePixels(1.5).In(p.region) || !p.region.In(image.Rect(0, 0, p.pageWidth, p.pageHeight)) {
 				t.Fatalf("plan %v does not cover %v", p, g.visiblePixels(1.5))
 			}
 		}

@@ -26,9 +26,9 @@ func (v *PageView) handleGesture(g pointer.Gesture) {
 		}
 		render.CallIfSet(v.OnTapped)
 	case pointer.DoubleTap:
-		v.doubleTapped(g.X, g.Y)
+		v.onDoubleTap(g.X, g.Y)
 	case pointer.Pan:
-		x, y := v.geo.pan(g.DX, g.DY)
+		x, y := v.geometry.pan(g.DX, g.DY)
 		v.trackOverscroll(g.DY, y)
 		if x != 0 || y != 0 {
 			v.onUserMove()
@@ -36,8 +36,8 @@ func (v *PageView) handleGesture(g pointer.Gesture) {
 	case pointer.PanEnd:
 		v.endPan(g)
 	case pointer.Pinch:
-		v.geo.zoomAt(g.Scale, g.X, g.Y)
-		v.geo.pan(g.DX, g.DY)
+		v.geometry.zoomAt(g.Scale, g.X, g.Y)
+		v.geometry.pan(g.DX, g.DY)
 		v.onUserMove()
 	case pointer.PinchEnd:
 		v.geometryChanged(true)
@@ -52,14 +52,14 @@ func (v *PageView) onUserMove() {
 	}
 }
 
-// doubleTapped zooms to the tapped text column, or into the tapped point if there is none. If already zoomed, it
+// onDoubleTap zooms to the tapped text column, or into the tapped point if there is none. If already zoomed, it
 // returns to the whole page.
-func (v *PageView) doubleTapped(x, y float32) {
-	if v.geo.fit == FitFree {
-		v.geo.fit = FitPage
-		v.geo.clamp()
+func (v *PageView) onDoubleTap(x, y float32) {
+	if v.geometry.fit == FitFree {
+		v.geometry.fit = FitPage
+		v.geometry.clamp()
 	} else if !v.zoomToColumn(x, y) {
-		v.geo.zoomAt(max(2*v.geo.fitZoom(FitWidth)/v.geo.zoom, 1.2), x, y)
+		v.geometry.zoomAt(max(2*v.geometry.fitZoom(FitWidth)/v.geometry.zoom, 1.2), x, y)
 	}
 	v.onUserMove()
 	v.geometryChanged(true)
@@ -69,12 +69,12 @@ func (v *PageView) doubleTapped(x, y float32) {
 const overscrollTurnDistance = 48
 
 // trackOverscroll accumulates the distance dragged past the page's edge.
-func (v *PageView) trackOverscroll(by, moved float32) {
-	if moved != 0 || v.dragOverscroll*by < 0 {
+func (v *PageView) trackOverscroll(dragged, moved float32) {
+	if moved != 0 || v.dragOverscroll*dragged < 0 {
 		v.dragOverscroll = 0
 	}
 	if moved == 0 {
-		v.dragOverscroll += by
+		v.dragOverscroll += dragged
 	}
 }
 
@@ -83,7 +83,7 @@ func (v *PageView) trackOverscroll(by, moved float32) {
 func (v *PageView) endPan(g pointer.Gesture) {
 	pulled := v.dragOverscroll
 	v.dragOverscroll = 0
-	if g.Swipe != pointer.NoSwipe && v.geo.spreadWidth()+2*v.geo.marginFor(v.geo.viewW) <= v.geo.viewW+1 {
+	if g.Swipe != pointer.NoSwipe && v.geometry.spreadWidth()+2*v.geometry.marginFor(v.geometry.viewWidth) <= v.geometry.viewWidth+1 {
 		step := 1
 		if g.Swipe == pointer.Right {
 			step = -1

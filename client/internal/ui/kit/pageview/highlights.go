@@ -13,7 +13,7 @@ import (
 // line beside the text.
 type Highlight struct {
 	Rect       PageRect
-	Current    bool
+	IsCurrent  bool
 	MarginLine bool
 }
 
@@ -28,34 +28,34 @@ var (
 )
 
 // SetHighlights replaces the highlights. They are visible while page is shown.
-func (v *PageView) SetHighlights(page int, marks []Highlight) {
-	v.highlightPage, v.highlights = page, marks[:min(len(marks), maxHighlights)]
+func (v *PageView) SetHighlights(page int, highlights []Highlight) {
+	v.highlightPage, v.highlights = page, highlights[:min(len(highlights), maxHighlights)]
 	v.placeObjects()
 }
 
-// Reveal scrolls, without zooming, until part is visible. It does not move a part that is already visible.
-func (v *PageView) Reveal(part PageRect) {
-	g := &v.geo
+// Reveal scrolls, without zooming, until area is visible. It does nothing if area is already visible.
+func (v *PageView) Reveal(area PageRect) {
+	g := &v.geometry
 	if !g.valid() || g.zoom <= 0 {
-		v.pendingReveal = &part
+		v.pendingReveal = &area
 		return
 	}
-	part = v.rotateRect(part)
+	area = v.rotateRect(area)
 	seen := g.visible()
-	if part.X < seen.X || part.X+part.W > seen.X+seen.W {
-		g.x = (part.X+part.W/2)*g.zoom - g.viewW/2
+	if area.X < seen.X || area.X+area.W > seen.X+seen.W {
+		g.offsetX = (area.X+area.W/2)*g.zoom - g.viewWidth/2
 	}
-	if part.Y < seen.Y || part.Y+part.H > seen.Y+seen.H {
-		g.y = (part.Y+part.H/2)*g.zoom - g.viewH/3
+	if area.Y < seen.Y || area.Y+area.H > seen.Y+seen.H {
+		g.offsetY = (area.Y+area.H/2)*g.zoom - g.viewHeight/3
 	}
 	v.geometryChanged(true)
 }
 
 // placeHighlights positions the highlights on the page.
-func (v *PageView) placeHighlights(shown bool) {
-	layer := v.parts.highlights
+func (v *PageView) placeHighlights(pageShown bool) {
+	layer := v.objects.highlights
 	var marks []Highlight
-	if shown && v.highlightPage == v.page {
+	if pageShown && v.highlightPage == v.page {
 		marks = v.highlights
 	}
 	for len(layer.Objects) < len(marks) {
@@ -67,10 +67,10 @@ func (v *PageView) placeHighlights(shown bool) {
 			continue
 		}
 		styleHighlight(box, marks[i])
-		const around = 1.5 // points
+		const around = 1.5 // in points
 		p := v.rotateRect(marks[i].Rect)
-		box.Move(fyne.NewPos((p.X-around)*v.geo.zoom-v.geo.x, (p.Y-around)*v.geo.zoom-v.geo.y))
-		box.Resize(fyne.NewSize((p.W+2*around)*v.geo.zoom, (p.H+2*around)*v.geo.zoom))
+		box.Move(fyne.NewPos((p.X-around)*v.geometry.zoom-v.geometry.offsetX, (p.Y-around)*v.geometry.zoom-v.geometry.offsetY))
+		box.Resize(fyne.NewSize((p.W+2*around)*v.geometry.zoom, (p.H+2*around)*v.geometry.zoom))
 		canvas.Refresh(box)
 	}
 }
@@ -80,7 +80,7 @@ func styleHighlight(box *canvas.Rectangle, m Highlight) {
 	switch {
 	case m.MarginLine:
 		box.FillColor = currentHighlightBorder
-	case m.Current:
+	case m.IsCurrent:
 		box.FillColor, box.StrokeColor, box.StrokeWidth = currentHighlightColor, currentHighlightBorder, 2
 	}
 	box.CornerRadius = theme.Scaled(3)

@@ -16,15 +16,15 @@ import (
 // pageInput merges Fyne's mouse and touch events into one pointer stream, recognises gestures, and runs the timer for
 // time-based gestures.
 type pageInput struct {
-	view           *PageView
-	startTime      time.Time
-	mouse          pointer.Mouse
-	touches        pointer.Touches
-	recognizer     pointer.Recognizer
-	timer          *time.Timer
-	graceUsed      bool // the grace period after a stall has been granted
-	flingAnimation *fyne.Animation
-	onOtherPage    map[pointerKey]bool // pointers that went down on another page, and those that joined them
+	view            *PageView
+	startTime       time.Time
+	mouse           pointer.Mouse
+	touches         pointer.Touches
+	recognizer      pointer.Recognizer
+	timer           *time.Timer
+	gracePeriodUsed bool // the grace period after a stall has been granted
+	flingAnimation  *fyne.Animation
+	onOtherPage     map[pointerKey]bool // pointers that went down on another page, and those that joined them
 }
 
 func (in *pageInput) init(v *PageView) {
@@ -41,8 +41,8 @@ func (in *pageInput) release() {
 	in.stopFling()
 }
 
-// feed processes events given in view coordinates.
-func (in *pageInput) feed(events []pointer.Event) {
+// handleEvents processes events given in view coordinates.
+func (in *pageInput) handleEvents(events []pointer.Event) {
 	for _, e := range events {
 		if e.Phase == pointer.Down {
 			in.stopFling()
@@ -110,7 +110,7 @@ func (in *pageInput) dispatch(gestures []pointer.Gesture) {
 	if in.timer != nil {
 		in.timer.Stop()
 	}
-	in.graceUsed = false
+	in.gracePeriodUsed = false
 	if at, ok := in.recognizer.NextDeadline(); ok {
 		in.timer = time.AfterFunc(max(at-in.now(), 0), func() { mainthread.Do(in.tick) })
 	}
@@ -129,8 +129,8 @@ func (in *pageInput) tick() {
 	if !ok {
 		return
 	}
-	if !in.graceUsed && in.now()-at > stallThreshold {
-		in.graceUsed = true
+	if !in.gracePeriodUsed && in.now()-at > stallThreshold {
+		in.gracePeriodUsed = true
 		in.timer = time.AfterFunc(stallGracePeriod, func() { mainthread.Do(in.tick) })
 		return
 	}
@@ -153,7 +153,7 @@ func (in *pageInput) fling(vx, vy float32) {
 	in.flingAnimation = fyne.NewAnimation(time.Duration(float64(seconds)*float64(time.Second)), func(at float32) {
 		step := at - gone
 		gone = at
-		in.view.geo.pan(dx*step, dy*step)
+		in.view.geometry.pan(dx*step, dy*step)
 		in.view.onUserMove()
 	})
 	in.flingAnimation.Curve = fyne.AnimationEaseOut
@@ -174,13 +174,13 @@ func (v *PageView) MouseDown(e *desktop.MouseEvent) {
 	if e.Button != desktop.MouseButtonPrimary || claimPointer(v, e.AbsolutePosition) {
 		return
 	}
-	v.input.feed(v.input.mouse.Press(e.Position.X, e.Position.Y, v.input.now()))
+	v.input.handleEvents(v.input.mouse.Press(e.Position.X, e.Position.Y, v.input.now()))
 }
 
 // MouseUp implements desktop.Mouseable.
 func (v *PageView) MouseUp(e *desktop.MouseEvent) {
 	if e.Button == desktop.MouseButtonPrimary {
-		v.input.feed(v.input.mouse.Release(e.Position.X, e.Position.Y, v.input.now()))
+		v.input.handleEvents(v.input.mouse.Release(e.Position.X, e.Position.Y, v.input.now()))
 	}
 }
 
@@ -189,7 +189,7 @@ func (v *PageView) MouseIn(e *desktop.MouseEvent) { v.MouseMoved(e) }
 
 // MouseMoved implements desktop.Hoverable.
 func (v *PageView) MouseMoved(e *desktop.MouseEvent) {
-	v.input.feed(v.input.mouse.Motion(e.Position.X, e.Position.Y, v.input.now()))
+	v.input.handleEvents(v.input.mouse.Motion(e.Position.X, e.Position.Y, v.input.now()))
 }
 
 // MouseOut implements desktop.Hoverable.
@@ -199,35 +199,35 @@ func (v *PageView) MouseOut() {}
 func (v *PageView) Dragged(e *fyne.DragEvent) {
 	in := &v.input
 	if render.IsMobileDriver() {
-		in.feed(in.touches.Drag(e.Position.X, e.Position.Y, e.Dragged.DX, e.Dragged.DY, in.now()))
+		in.handleEvents(in.touches.Drag(e.Position.X, e.Position.Y, e.Dragged.DX, e.Dragged.DY, in.now()))
 		return
 	}
-	in.feed(in.mouse.Motion(e.Position.X, e.Position.Y, in.now()))
+	in.handleEvents(in.mouse.Motion(e.Position.X, e.Position.Y, in.now()))
 }
 
 // DragEnd implements fyne.Draggable.
 func (v *PageView) DragEnd() {
 	in := &v.input
 	if render.IsMobileDriver() {
-		in.feed(in.touches.DragEnd(in.now()))
+		in.handleEvents(in.touches.DragEnd(in.now()))
 		return
 	}
-	in.feed(in.mouse.ReleaseHere(in.now()))
+	in.handleEvents(in.mouse.ReleaseHere(in.now()))
 }
 
 // TouchDown implements mobile.Touchable.
 func (v *PageView) TouchDown(e *mobile.TouchEvent) {
-	v.input.feed(v.input.touches.Down(e.Position.X, e.Position.Y, v.input.now()))
+	v.input.handleEvents(v.input.touches.Down(e.Position.X, e.Position.Y, v.input.now()))
 }
 
 // TouchUp implements mobile.Touchable.
 func (v *PageView) TouchUp(e *mobile.TouchEvent) {
-	v.input.feed(v.input.touches.Up(e.Position.X, e.Position.Y, v.input.now()))
+	v.input.handleEvents(v.input.touches.Up(e.Position.X, e.Position.Y, v.input.now()))
 }
 
 // TouchCancel implements mobile.Touchable.
 func (v *PageView) TouchCancel(e *mobile.TouchEvent) {
-	v.input.feed(v.input.touches.Cancel(e.Position.X, e.Position.Y, v.input.now()))
+	v.input.handleEvents(v.input.touches.Cancel(e.Position.X, e.Position.Y, v.input.now()))
 }
 
 // Scrolled implements fyne.Scrollable. With the Control key it zooms around the cursor.
@@ -251,11 +251,11 @@ func (v *PageView) handleWheel(w pointer.Wheel) {
 		return
 	}
 	if w.Zoom {
-		v.geo.zoomAt(1+min(max(w.DY, -60), 60)/250, w.X, w.Y)
+		v.geometry.zoomAt(1+min(max(w.DY, -60), 60)/250, w.X, w.Y)
 		v.onUserMove()
 		return
 	}
-	x, y := v.geo.pan(w.DX, w.DY)
+	x, y := v.geometry.pan(w.DX, w.DY)
 	if x != 0 || y != 0 {
 		v.wheelOverscroll = 0
 		v.onUserMove()
@@ -300,7 +300,7 @@ func (v *PageView) TypedRune(r rune) {
 
 // scrollOrTurn scrolls by about one screen, or turns the page if it is already at the edge.
 func (v *PageView) scrollOrTurn(step int) {
-	if _, moved := v.geo.pan(0, -float32(step)*v.geo.viewH*0.85); moved != 0 {
+	if _, moved := v.geometry.pan(0, -float32(step)*v.geometry.viewHeight*0.85); moved != 0 {
 		v.onUserMove()
 		return
 	}
@@ -311,7 +311,7 @@ func (v *PageView) scrollOrTurn(step int) {
 // Down scroll, and Home and End go to the first and last page. The owner may forward keys that reach the canvas while
 // nothing has focus.
 func (v *PageView) TypedKey(e *fyne.KeyEvent) {
-	step := v.geo.viewH * 0.2
+	step := v.geometry.viewHeight * 0.2
 	switch e.Name {
 	case fyne.KeyRight:
 		v.requestPage(v.pageAfter(1))
@@ -326,10 +326,10 @@ func (v *PageView) TypedKey(e *fyne.KeyEvent) {
 	case fyne.KeyEnd:
 		v.requestPage(v.Pages())
 	case fyne.KeyDown:
-		v.geo.pan(0, -step)
+		v.geometry.pan(0, -step)
 		v.onUserMove()
 	case fyne.KeyUp:
-		v.geo.pan(0, step)
+		v.geometry.pan(0, step)
 		v.onUserMove()
 	}
 }

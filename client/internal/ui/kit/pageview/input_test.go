@@ -18,7 +18,7 @@ func TestDoubleTapAfterStall(t *testing.T) {
 		tapped := 0
 		d.OnTapped = func() { tapped++ }
 		touch := func(phase pointer.Phase, at time.Duration) {
-			in.feed([]pointer.Event{{ID: 1, Kind: pointer.KindFinger, Phase: phase, X: 200, Y: 150, At: at}})
+			in.handleEvents([]pointer.Event{{ID: 1, Kind: pointer.KindFinger, Phase: phase, X: 200, Y: 150, At: at}})
 		}
 		from := in.now()
 		touch(pointer.Down, from)
@@ -32,8 +32,8 @@ func TestDoubleTapAfterStall(t *testing.T) {
 		if second {
 			touch(pointer.Down, from+80*time.Millisecond)
 			touch(pointer.Up, from+120*time.Millisecond)
-			if tapped != 0 || d.geo.fit != FitFree {
-				t.Errorf("%d taps, fit %v", tapped, d.geo.fit)
+			if tapped != 0 || d.geometry.fit != FitFree {
+				t.Errorf("%d taps, fit %v", tapped, d.geometry.fit)
 			}
 			continue
 		}
@@ -42,10 +42,10 @@ func TestDoubleTapAfterStall(t *testing.T) {
 }
 
 // A tap focuses the page, except on tablets, where that would open the on-screen keyboard.
-func TestTapOnThePageRaisesNoKeyboard(t *testing.T) {
+func TestTapOnPageDoesNotOpenKeyboard(t *testing.T) {
 	d := newViewFixture(t, &gradientSource{pages: 3, w: 600, h: 800}, fyne.NewSize(800, 800))
 	d.handleGesture(pointer.Gesture{Kind: pointer.Tap, X: 400, Y: 400})
-	if focused := d.w.Canvas().Focused() != nil; focused == render.IsMobileDriver() {
+	if focused := d.window.Canvas().Focused() != nil; focused == render.IsMobileDriver() {
 		t.Errorf("on a tablet %t, the keyboard %t", render.IsMobileDriver(), focused)
 	}
 }

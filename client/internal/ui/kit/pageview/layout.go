@@ -34,7 +34,7 @@ const (
 
 // Subviews returns the views of the other pages shown next to the current one. They receive no input.
 func (v *PageView) Subviews() []*PageView {
-	return slices.DeleteFunc(slices.Clone(v.subviews), func(l *PageView) bool { return l.parts.clip.Hidden })
+	return slices.DeleteFunc(slices.Clone(v.subviews), func(l *PageView) bool { return l.objects.clip.Hidden })
 }
 
 // SetLayout changes the page layout and keeps the current page.
@@ -44,12 +44,12 @@ func (v *PageView) SetLayout(l PageLayout) {
 	}
 	v.layout = l
 	v.closeSubviews() // the new layout needs different subviews, or none
-	v.geo.continuous = l == Continuous
-	if v.geo.continuous && v.geo.fit == FitPage {
-		v.geo.fit = FitWidth
+	v.geometry.continuous = l == Continuous
+	if v.geometry.continuous && v.geometry.fit == FitPage {
+		v.geometry.fit = FitWidth
 	}
 	if v.source != nil {
-		v.geo = v.geometryFor(v.page)
+		v.geometry = v.geometryFor(v.page)
 	}
 	v.geometryChanged(true)
 }
@@ -59,12 +59,12 @@ func (v *PageView) Layout() PageLayout { return v.layout }
 
 // SetLastPage sets the last page that can be shown next to the current one or scrolled to. 0 means no limit.
 func (v *PageView) SetLastPage(page int) {
-	if v.last == page {
+	if v.lastPageLimit == page {
 		return
 	}
-	v.last = page
+	v.lastPageLimit = page
 	if v.source != nil {
-		v.geo = v.withPageSize(v.geo, v.page)
+		v.geometry = v.withPageSize(v.geometry, v.page)
 		v.geometryChanged(true)
 	}
 }
@@ -72,14 +72,14 @@ func (v *PageView) SetLastPage(page int) {
 // lastPage returns the last page that may be shown.
 func (v *PageView) lastPage() int {
 	n := v.source.Pages()
-	if v.last > 0 && v.last < n {
-		return max(v.last, v.page)
+	if v.lastPageLimit > 0 && v.lastPageLimit < n {
+		return max(v.lastPageLimit, v.page)
 	}
 	return n
 }
 
-// pair returns the two-page spread that contains page; right is 0 for a page shown alone.
-func (v *PageView) pair(page int) (left, right int) {
+// spreadOf returns the two-page spread that contains page; right is 0 for a page shown alone.
+func (v *PageView) spreadOf(page int) (left, right int) {
 	left = page
 	switch {
 	case v.layout == TwoPages && page%2 == 0, v.layout == TwoPagesCover && page%2 == 1 && page > 1:
@@ -93,12 +93,12 @@ func (v *PageView) pair(page int) (left, right int) {
 	return left, left + 1
 }
 
-// partner returns the other page of the spread, or 0.
-func (v *PageView) partner(page int) int {
+// facingPage returns the other page of the spread, or 0.
+func (v *PageView) facingPage(page int) int {
 	if !v.layout.isTwoPage() {
 		return 0
 	}
-	left, right := v.pair(page)
+	left, right := v.spreadOf(page)
 	if page == left {
 		return right
 	}
@@ -110,9 +110,9 @@ func (v *PageView) pageAfter(step int) int {
 	if v.source == nil || !v.layout.isTwoPage() {
 		return v.page + step
 	}
-	left, right := v.pair(v.page)
+	left, right := v.spreadOf(v.page)
 	if step < 0 {
-		before, _ := v.pair(max(left-1, 1))
+		before, _ := v.spreadOf(max(left-1, 1))
 		if left == 1 {
 			return left
 		}
@@ -129,41 +129,41 @@ func (v *PageView) Spread() (first, last int) {
 	if v.source == nil || !v.layout.isTwoPage() {
 		return v.page, v.page
 	}
-	first, last = v.pair(v.page)
+	first, last = v.spreadOf(v.page)
 	return first, max(first, last)
 }
 
 // geometryFor returns the geometry after turning to page: scrolled to the top, at the current zoom.
 func (v *PageView) geometryFor(page int) pageGeometry {
-	g := v.withPageSize(v.geo, page)
+	g := v.withPageSize(v.geometry, page)
 	g.scrollToTop()
 	return g
 }
 
 // withPageSize returns g with the size of page and the extent of its adjacent pages.
 func (v *PageView) withPageSize(g pageGeometry, page int) pageGeometry {
-	g.pageW, g.pageH = v.pageSize(page)
-	g.left, g.right, g.above, g.below = 0, 0, 0, 0
-	g.text = v.spans.of(g.pageW, g.pageH)
+	g.pageWidth, g.pageHeight = v.pageSize(page)
+	g.extentLeft, g.extentRight, g.extentAbove, g.extentBelow = 0, 0, 0, 0
+	g.textExtent = v.textSpans.forPageSize(g.pageWidth, g.pageHeight)
 	switch {
 	case v.layout == Continuous:
 		c := v.pageOffsets()
-		g.above = g.pageW * float32(c[page-1])
-		g.below = g.pageW * float32(c[max(v.lastPage(), page)]-c[page])
+		g.extentAbove = g.pageWidth * float32(c[page-1])
+		g.extentBelow = g.pageWidth * float32(c[max(v.lastPage(), page)]-c[page])
 	case v.layout.isTwoPage():
-		other := v.partner(page)
+		other := v.facingPage(page)
 		if other == 0 {
 			break
 		}
 		w, h := v.pageSize(other)
-		gap := pageGap * g.pageW
+		gap := pageGap * g.pageWidth
 		if other > page {
-			g.right = gap + w
+			g.extentRight = gap + w
 		} else {
 			gap = pageGap * w
-			g.left = gap + w
+			g.extentLeft = gap + w
 		}
-		g.below = max(h-g.pageH, 0)
+		g.extentBelow = max(h-g.pageHeight, 0)
 	}
 	return g
 }
@@ -171,15 +171,15 @@ func (v *PageView) withPageSize(g pageGeometry, page int) pageGeometry {
 // pageOffsets returns the vertical page offsets in the continuous layout, for a page width of 1. Page n lies between
 // entries n-1 and n.
 func (v *PageView) pageOffsets() []float64 {
-	if len(v.offsets) == v.source.Pages()+1 {
-		return v.offsets
+	if len(v.cachedPageOffsets) == v.source.Pages()+1 {
+		return v.cachedPageOffsets
 	}
-	v.offsets = make([]float64, v.source.Pages()+1)
-	for n := 1; n < len(v.offsets); n++ {
+	v.cachedPageOffsets = make([]float64, v.source.Pages()+1)
+	for n := 1; n < len(v.cachedPageOffsets); n++ {
 		w, h := v.pageSize(n)
-		v.offsets[n] = v.offsets[n-1] + float64(h/w) + pageGap
+		v.cachedPageOffsets[n] = v.cachedPageOffsets[n-1] + float64(h/w) + pageGap
 	}
-	return v.offsets
+	return v.cachedPageOffsets
 }
 
 // pageSize returns a page's size in points after rotation.
@@ -195,19 +195,19 @@ func (v *PageView) pageSize(page int) (w, h float32) {
 // is not laid out together with the current page.
 func (v *PageView) adjacentGeometry(page int) (g pageGeometry, ok bool) {
 	switch {
-	case !v.geo.valid() || v.geo.zoom <= 0:
+	case !v.geometry.valid() || v.geometry.zoom <= 0:
 		return g, false
 	case v.layout == Continuous:
-		g = v.withPageSize(v.geo, page)
-		g.zoom = v.geo.width() / g.pageW
-		g.y -= v.geo.width() * float32(v.pageOffsets()[page-1]-v.pageOffsets()[v.page-1])
+		g = v.withPageSize(v.geometry, page)
+		g.zoom = v.geometry.width() / g.pageWidth
+		g.offsetY -= v.geometry.width() * float32(v.pageOffsets()[page-1]-v.pageOffsets()[v.page-1])
 		return g, true
-	case v.partner(v.page) == page && page > 0:
-		g = v.withPageSize(v.geo, page)
+	case v.facingPage(v.page) == page && page > 0:
+		g = v.withPageSize(v.geometry, page)
 		if page > v.page {
-			g.x -= (v.geo.pageW * (1 + pageGap)) * g.zoom
+			g.offsetX -= (v.geometry.pageWidth * (1 + pageGap)) * g.zoom
 		} else {
-			g.x += v.geo.left * g.zoom
+			g.offsetX += v.geometry.extentLeft * g.zoom
 		}
 		return g, true
 	}
@@ -217,10 +217,10 @@ func (v *PageView) adjacentGeometry(page int) (g pageGeometry, ok bool) {
 // subviewPages returns the pages to show next to the current one: the visible ones first, then those about to become
 // visible.
 func (v *PageView) subviewPages() []int {
-	if v.source == nil || !v.geo.valid() || v.geo.zoom <= 0 {
+	if v.source == nil || !v.geometry.valid() || v.geometry.zoom <= 0 {
 		return nil
 	}
-	if other := v.partner(v.page); other > 0 {
+	if other := v.facingPage(v.page); other > 0 {
 		return []int{other}
 	}
 	if v.layout != Continuous {
@@ -228,11 +228,11 @@ func (v *PageView) subviewPages() []int {
 	}
 	var out []int
 	c, last := v.pageOffsets(), v.lastPage()
-	top := func(n int) float32 { return v.geo.width()*float32(c[n-1]-c[v.page-1]) - v.geo.y }
+	top := func(n int) float32 { return v.geometry.width()*float32(c[n-1]-c[v.page-1]) - v.geometry.offsetY }
 	down, up := v.page+1, v.page-1
 	for before := -1; len(out) != before && len(out) < maxSubviews; { // alternate between the sides, so that neither stays blank
 		before = len(out)
-		if down <= last && top(down) < v.geo.viewH {
+		if down <= last && top(down) < v.geometry.viewHeight {
 			out, down = append(out, down), down+1
 		}
 		if up >= 1 && top(up+1) > 0 {
@@ -250,7 +250,7 @@ func (v *PageView) subviewPages() []int {
 
 // placeSubviews assigns and positions the subviews for the other pages.
 func (v *PageView) placeSubviews() {
-	if v.host != nil || !v.parts.built {
+	if v.parent != nil || !v.objects.built {
 		return
 	}
 	pages := v.subviewPages()
@@ -258,7 +258,7 @@ func (v *PageView) placeSubviews() {
 	var free []*PageView
 	at := map[int]*PageView{}
 	for _, l := range v.subviews {
-		if slices.Contains(pages, l.page) && !l.parts.clip.Hidden {
+		if slices.Contains(pages, l.page) && !l.objects.clip.Hidden {
 			at[l.page] = l
 		} else {
 			free = append(free, l)
@@ -276,17 +276,17 @@ func (v *PageView) placeSubviews() {
 		v.placeSubview(l, page)
 	}
 	for _, l := range free {
-		if !l.parts.clip.Hidden {
+		if !l.objects.clip.Hidden {
 			changed = true
-			l.parts.clip.Hide()
+			l.objects.clip.Hide()
 			l.page = 0
 			l.placeObjects()
 		}
 	}
-	if changed && v.OnSubviewsChanged != nil && !v.notifying {
-		v.notifying = true
+	if changed && v.OnSubviewsChanged != nil && !v.inCallback {
+		v.inCallback = true
 		v.OnSubviewsChanged()
-		v.notifying = false
+		v.inCallback = false
 	}
 }
 
@@ -294,37 +294,37 @@ func (v *PageView) placeSubviews() {
 // widget, so that the host receives all events.
 func (v *PageView) newSubview() *PageView {
 	l := NewPageView()
-	l.host, l.colorMode, l.rotation, l.source = v, v.colorMode, v.rotation, v.source
+	l.parent, l.colorMode, l.rotation, l.source = v, v.colorMode, v.rotation, v.source
 	l.page = 0
 	if v.OnNewSubview != nil {
 		v.OnNewSubview(l)
 	}
 	l.buildObjects()
-	l.parts.clip.Hide()
+	l.objects.clip.Hide()
 	v.subviews = append(v.subviews, l)
-	v.parts.subviews.Add(l.parts.clip)
+	v.objects.subviews.Add(l.objects.clip)
 	return l
 }
 
-func (v *PageView) placeSubview(l *PageView, page int) {
-	fresh := l.page != page || l.parts.clip.Hidden
-	if l.renderer == nil {
-		l.source = v.source
-		l.startRenderer()
+func (v *PageView) placeSubview(subview *PageView, page int) {
+	fresh := subview.page != page || subview.objects.clip.Hidden
+	if subview.renderer == nil {
+		subview.source = v.source
+		subview.startRenderer()
 	}
 	if fresh {
-		l.page, l.failed, l.sharp = page, nil, v.cachedRender(page)
-		l.prefetched, l.previews = map[int]renderedPage{}, map[int]*image.RGBA{}
+		subview.page, subview.loadErr, subview.sharpRender = page, nil, v.cachedRender(page)
+		subview.prefetched, subview.previews = map[int]renderedPage{}, map[int]*image.RGBA{}
 		if small := v.previews[page]; small != nil {
-			l.previews[page] = small
+			subview.previews[page] = small
 		}
 	}
-	l.geo, _ = v.adjacentGeometry(page)
-	render.Place(l.parts.clip, 0, 0, v.geo.viewW, v.geo.viewH)
-	l.parts.clip.Hidden = false
-	l.placeObjects()
-	if l.needsRender() {
-		l.scheduleRender(fresh || l.sharp.page != page)
+	subview.geometry, _ = v.adjacentGeometry(page)
+	render.Place(subview.objects.clip, 0, 0, v.geometry.viewWidth, v.geometry.viewHeight)
+	subview.objects.clip.Hidden = false
+	subview.placeObjects()
+	if subview.needsRender() {
+		subview.scheduleRender(fresh || subview.sharpRender.page != page)
 	}
 }
 
@@ -333,15 +333,15 @@ func (v *PageView) cachedRender(page int) renderedPage {
 	if p, ok := v.prefetched[page]; ok {
 		return p
 	}
-	return v.handover[page]
+	return v.reusableRenders[page]
 }
 
-// saveHandover saves the renderings of the visible pages for reuse when the current page changes.
-func (v *PageView) saveHandover() {
-	v.handover = map[int]renderedPage{}
+// saveReusableRenders saves the renderings of the visible pages for reuse when the current page changes.
+func (v *PageView) saveReusableRenders() {
+	v.reusableRenders = map[int]renderedPage{}
 	for _, l := range append(v.Subviews(), v) {
-		if l.sharp.img != nil && l.sharp.page == l.page {
-			v.handover[l.page] = l.sharp
+		if l.sharpRender.img != nil && l.sharpRender.page == l.page {
+			v.reusableRenders[l.page] = l.sharpRender
 		}
 		if s := l.previews[l.page]; s != nil {
 			v.previews[l.page] = s
@@ -351,12 +351,12 @@ func (v *PageView) saveHandover() {
 
 // needsRender reports whether part of the visible area is not yet rendered at full quality.
 func (v *PageView) needsRender() bool {
-	return v.source != nil && !(v.sharp.covers(v.geo.plan(v.page, v.scale()), v.geo.visiblePixels(v.scale())) && v.sharp.final)
+	return v.source != nil && !(v.sharpRender.covers(v.geometry.plan(v.page, v.scale()), v.geometry.visiblePixels(v.scale())) && v.sharpRender.isBestQuality)
 }
 
 // scheduleRender requests rendering immediately, or once the user pauses.
-func (v *PageView) scheduleRender(now bool) {
-	if now {
+func (v *PageView) scheduleRender(immediate bool) {
+	if immediate {
 		v.requestRender()
 		return
 	}
@@ -369,11 +369,11 @@ func (v *PageView) scheduleRender(now bool) {
 
 // trackScrolledPage requests the page at the reading position while the user scrolls the continuous layout.
 func (v *PageView) trackScrolledPage() {
-	if v.layout != Continuous || v.source == nil || !v.geo.valid() || v.OnTurn == nil {
+	if v.layout != Continuous || v.source == nil || !v.geometry.valid() || v.OnTurn == nil {
 		return
 	}
 	c, last := v.pageOffsets(), v.lastPage()
-	line := float64(v.geo.y+0.4*v.geo.viewH)/float64(v.geo.width()) + c[v.page-1]
+	line := float64(v.geometry.offsetY+0.4*v.geometry.viewHeight)/float64(v.geometry.width()) + c[v.page-1]
 	page := v.page
 	for page < last && c[page] <= line {
 		page++
@@ -388,15 +388,15 @@ func (v *PageView) trackScrolledPage() {
 }
 
 // subviewPageAt returns the page of the subview at a view position, or 0.
-func (v *PageView) subviewPageAt(at fyne.Position) int {
+func (v *PageView) subviewPageAt(pos fyne.Position) int {
 	within := func(g pageGeometry) bool {
-		return at.X >= -g.x && at.Y >= -g.y && at.X < -g.x+g.width() && at.Y < -g.y+g.height()
+		return pos.X >= -g.offsetX && pos.Y >= -g.offsetY && pos.X < -g.offsetX+g.width() && pos.Y < -g.offsetY+g.height()
 	}
-	if v.source == nil || within(v.geo) {
+	if v.source == nil || within(v.geometry) {
 		return 0
 	}
 	for _, l := range v.Subviews() {
-		if within(l.geo) {
+		if within(l.geometry) {
 			return l.page
 		}
 	}
@@ -407,8 +407,8 @@ func (v *PageView) subviewPageAt(at fyne.Position) int {
 func (v *PageView) closeSubviews() {
 	for _, l := range v.subviews {
 		l.release()
-		l.source, l.sharp, l.page, l.prefetched, l.previews = nil, renderedPage{}, 0, nil, nil
-		l.parts.clip.Hide()
+		l.source, l.sharpRender, l.page, l.prefetched, l.previews = nil, renderedPage{}, 0, nil, nil
+		l.objects.clip.Hide()
 		l.placeObjects()
 	}
 }

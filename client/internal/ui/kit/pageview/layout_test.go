@@ -46,17 +46,17 @@ func (*blockingMixedSource) PageImage(ctx context.Context, _, _ int) (*image.RGB
 // pagePositions returns the screen rectangle of each page shown.
 func pagePositions(v *PageView) map[int]string {
 	at := func(g pageGeometry) string {
-		return fmt.Sprintf("%.0f %.0f %.0fx%.0f", -g.x, -g.y, g.width(), g.height())
+		return fmt.Sprintf("%.0f %.0f %.0fx%.0f", -g.offsetX, -g.offsetY, g.width(), g.height())
 	}
-	out := map[int]string{v.page: at(v.geo)}
+	out := map[int]string{v.page: at(v.geometry)}
 	for _, l := range v.Subviews() {
-		out[l.page] = at(l.geo)
+		out[l.page] = at(l.geometry)
 	}
 	return out
 }
 
-// positionsWithin reports whether two positions differ by at most limit pixels, to allow for rounding.
-func positionsWithin(a, b string, limit float64) bool {
+// positionsWithin reports whether two positions differ by at most tolerance pixels, to allow for rounding.
+func positionsWithin(a, b string, tolerance float64) bool {
 	var p, q [4]float64
 	for i, of := range []string{a, b} {
 		to := []*[4]float64{&p, &q}[i]
@@ -65,14 +65,14 @@ func positionsWithin(a, b string, limit float64) bool {
 		}
 	}
 	for i := range p {
-		if math.Abs(p[i]-q[i]) > limit {
+		if math.Abs(p[i]-q[i]) > tolerance {
 			return false
 		}
 	}
 	return true
 }
 
-// Covers layouts with and without a cover page, and even and odd page counts.
+// The test covers layouts with and without a cover page, and even and odd page counts.
 func TestTwoPageLayoutsTurnBySpread(t *testing.T) {
 	d := newViewFixture(t, &gradientSource{pages: 6, w: 600, h: 800}, fyne.NewSize(1200, 700))
 	turned := 0
@@ -118,13 +118,13 @@ func TestSwitchingPageWithinSpreadMovesNothing(t *testing.T) {
 		for _, zoom := range []float32{1, 1.7, 2.5} {
 			d.SetFit(FitPage)
 			d.ZoomBy(zoom)
-			d.geo.pan(-90, -120)
+			d.geometry.pan(-90, -120)
 			d.geometryChanged(true)
 			before := pagePositions(d.PageView)
 			if len(before) != 2 {
 				t.Fatalf("shown: %v", before)
 			}
-			other := d.partner(d.page)
+			other := d.facingPage(d.page)
 			d.SetPage(other)
 			if after := pagePositions(d.PageView); d.page != other || fmt.Sprint(after) != fmt.Sprint(before) {
 				t.Errorf("from %v to %v", before, after)
@@ -153,7 +153,7 @@ func TestContinuousLayoutInvariants(t *testing.T) {
 		v.buildObjects()
 		defer v.Close()
 		pages := rapid.IntRange(1, 40).Draw(rt, "pages")
-		v.geo.viewW, v.geo.viewH = 900, 700
+		v.geometry.viewWidth, v.geometry.viewHeight = 900, 700
 		v.SetLayout(Continuous)
 		v.SetSource(&blockingMixedSource{mixedSizeSource{gradientSource: gradientSource{pages: pages}, sizes: sizes}}, 1)
 		var wish int
@@ -165,19 +165,19 @@ func TestContinuousLayoutInvariants(t *testing.T) {
 			case 1:
 				v.SetPage(rapid.IntRange(1, pages).Draw(rt, "page"))
 			default:
-				v.geo.pan(0, rapid.Float32Range(-1500, 1500).Draw(rt, "dy"))
+				v.geometry.pan(0, rapid.Float32Range(-1500, 1500).Draw(rt, "dy"))
 				wish = 0
 				v.onUserMove()
 				if wish == 0 {
 					break
 				}
 				before := pagePositions(v)
-				at, zoom := before[wish], v.geo.width()
+				at, zoom := before[wish], v.geometry.width()
 				v.SetPage(wish)
 				if v.page != wish {
 					rt.Fatalf("at %d, wished for %d", v.page, wish)
 				}
-				if after := pagePositions(v); at != "" && !positionsWithin(at, after[wish], 1) && math.Abs(float64(v.geo.width()-zoom)) < 0.01 {
+				if after := pagePositions(v); at != "" && !positionsWithin(at, after[wish], 1) && math.Abs(float64(v.geometry.width()-zoom)) < 0.01 {
 					rt.Fatalf("page %d moved from %s to %s", wish, at, after[wish])
 				}
 			}
@@ -193,8 +193,8 @@ func checkColumn(t *rapid.T, v *PageView) {
 		t.Fatalf("%d pages are shown", len(all))
 	}
 	for i := 1; i < len(all); i++ {
-		a, b := all[i-1].geo, all[i].geo
-		if gap := (-b.y) - (-a.y + a.height()); b.pageW > 0 && all[i].page == all[i-1].page+1 && (gap < 0 || gap > 0.05*a.width()+1) {
+		a, b := all[i-1].geometry, all[i].geometry
+		if gap := (-b.offsetY) - (-a.offsetY + a.height()); b.pageWidth > 0 && all[i].page == all[i-1].page+1 && (gap < 0 || gap > 0.05*a.width()+1) {
 			t.Fatalf("between page %d and %d are %.1f", all[i-1].page, all[i].page, gap)
 		}
 	}
@@ -206,7 +206,7 @@ func TestContinuousLayoutStopsAtLastPage(t *testing.T) {
 	d.SetLayout(Continuous)
 	d.SetLastPage(3)
 	for range 60 {
-		d.geo.pan(0, -300)
+		d.geometry.pan(0, -300)
 		d.onUserMove()
 		for _, l := range d.Subviews() {
 			if l.page > 3 {
@@ -219,7 +219,7 @@ func TestContinuousLayoutStopsAtLastPage(t *testing.T) {
 	}
 	d.SetLastPage(0)
 	for range 200 {
-		d.geo.pan(0, -300)
+		d.geometry.pan(0, -300)
 		d.onUserMove()
 	}
 	if d.Page() != 30 {
@@ -235,7 +235,7 @@ func TestContinuousLayoutShowsAllVisiblePages(t *testing.T) {
 	d.SetPage(12)
 	d.ZoomBy(0.1)
 	for range 40 {
-		d.geo.pan(0, -29)
+		d.geometry.pan(0, -29)
 		d.onUserMove()
 		shown := []int{d.page}
 		for _, l := range d.Subviews() {
@@ -243,8 +243,8 @@ func TestContinuousLayoutShowsAllVisiblePages(t *testing.T) {
 		}
 		c := d.pageOffsets()
 		for n := 1; n <= 30; n++ {
-			top := d.geo.width()*float32(c[n-1]-c[d.page-1]) - d.geo.y
-			if top < 520 && top+d.geo.height() > 0 && !slices.Contains(shown, n) {
+			top := d.geometry.width()*float32(c[n-1]-c[d.page-1]) - d.geometry.offsetY
+			if top < 520 && top+d.geometry.height() > 0 && !slices.Contains(shown, n) {
 				t.Fatalf("page %d is in view and not among %v", n, shown)
 			}
 		}
@@ -261,15 +261,15 @@ func TestLayoutChangeReleasesSubviews(t *testing.T) {
 	}
 	d.SetLayout(OnePage)
 	for _, l := range d.subviews {
-		if l.renderer != nil || l.sharp.img != nil || len(l.prefetched) > 0 || len(l.previews) > 0 {
+		if l.renderer != nil || l.sharpRender.img != nil || len(l.prefetched) > 0 || len(l.previews) > 0 {
 			t.Errorf("the view of page %d keeps what it had", l.page)
 		}
 	}
 	d.SetLayout(Continuous)
-	d.geo.pan(0, 100)
+	d.geometry.pan(0, 100)
 	d.geometryChanged(true)
 	d.runUntil("the page before is seen again", func() bool {
-		return slices.ContainsFunc(d.Subviews(), func(l *PageView) bool { return l.page == d.page-1 && l.sharp.img != nil })
+		return slices.ContainsFunc(d.Subviews(), func(l *PageView) bool { return l.page == d.page-1 && l.sharpRender.img != nil })
 	})
 }
 
@@ -322,7 +322,7 @@ func TestDrawingOnAdjacentPageTurnsFirst(t *testing.T) {
 			d.SetLayout(TwoPages)
 			var turns []int
 			d.OnTurn = func(page int) { turns = append(turns, page); d.SetPage(page) }
-			d.input.feed(c.events)
+			d.input.handleEvents(c.events)
 			if !slices.Equal(turns, c.turns) || p.strokes != c.strokes || p.IsWriting() && len(c.events) != 3 {
 				t.Errorf("turned to %v, %d strokes, one under way %t", turns, p.strokes, p.IsWriting())
 			}

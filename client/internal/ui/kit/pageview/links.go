@@ -15,20 +15,20 @@ type pageLinks struct {
 }
 
 // SetLinks replaces the link areas of a page. OnTappedAt is responsible for handling taps on them.
-func (v *PageView) SetLinks(page int, parts []PageRect) {
+func (v *PageView) SetLinks(page int, areas []PageRect) {
 	l := &v.links
-	if l.page == page && len(l.rects) == 0 && len(parts) == 0 {
+	if l.page == page && len(l.rects) == 0 && len(areas) == 0 {
 		return
 	}
-	l.page, l.rects = page, parts
+	l.page, l.rects = page, areas
 	v.placeObjects()
 }
 
 // placeLinks positions the link underlines on the page.
-func (v *PageView) placeLinks(shown bool) {
-	l, layer := &v.links, v.parts.links
+func (v *PageView) placeLinks(pageShown bool) {
+	l, layer := &v.links, v.objects.links
 	var parts []PageRect
-	if shown && l.page == v.page {
+	if pageShown && l.page == v.page {
 		parts = l.rects
 	}
 	for len(l.underlines) < len(parts) {
@@ -42,7 +42,7 @@ func (v *PageView) placeLinks(shown bool) {
 		}
 		p, thick := parts[i], theme.Scaled(1.5)
 		render.StyleRect(line, theme.Accent, "", 0, 0)
-		high := thick / max(v.geo.zoom, 1e-6)
+		high := thick / max(v.geometry.zoom, 1e-6)
 		at, size := v.viewRect(PageRect{p.X, p.Y + p.H - high, p.W, high})
 		line.Move(at)
 		line.Resize(size)

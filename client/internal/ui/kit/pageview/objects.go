@@ -12,23 +12,22 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// buildObjects creates the view's canvas objects.
 func (v *PageView) buildObjects() {
-	p := &v.parts
-	p.background, p.preview, p.sharp = render.NewRect(), &canvas.Image{}, &canvas.Image{}
+	p := &v.objects
+	p.background, p.preview, p.sharpImage = render.NewRect(), &canvas.Image{}, &canvas.Image{}
 	p.preview.ScaleMode = previewScaleMode()
 	p.loadingText = widget.NewText(i18n.T("reader.loading"), widget.StyleSecondary.Centered().Colored(theme.OnPage))
 	retry := widget.NewButton(i18n.T("common.retry"), widget.Outlined, v.Retry).WithIcon(icons.RefreshCw)
-	p.failure = container.NewStack(widget.NewPanel(widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.T("reader.failed_help"), retry)))
+	p.errorPanel = container.NewStack(widget.NewPanel(widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.T("reader.failed_help"), retry)))
 	p.highlights = container.NewWithoutLayout()
 	p.subviews = newSubviewLayer()
 	p.selection, p.links = container.NewWithoutLayout(), container.NewWithoutLayout()
-	p.holder = container.NewWithoutLayout(p.subviews, p.background, p.loadingText, p.preview, p.sharp, p.links, p.highlights, p.selection)
+	p.container = container.NewWithoutLayout(p.subviews, p.background, p.loadingText, p.preview, p.sharpImage, p.links, p.highlights, p.selection)
 	if v.overlay != nil {
-		p.holder.Add(v.overlay.Object())
+		p.container.Add(v.overlay.Object())
 	}
-	p.holder.Add(p.failure)
-	p.clip = container.NewClip(p.holder)
+	p.container.Add(p.errorPanel)
+	p.clip = container.NewClip(p.container)
 	p.built = true
 }
 

@@ -19,9 +19,9 @@ type Placement struct {
 	// for it.
 	W, H     float32
 	Rotation int
-	// View is the view's size in canvas units. Scale is pixels per canvas unit.
-	View  fyne.Size
-	Scale float32
+	// ViewSize is the view's size in canvas units. PixelsPerUnit is pixels per canvas unit.
+	ViewSize      fyne.Size
+	PixelsPerUnit float32
 	// Image is the rendered, unrotated page, with bounds in whole-page pixels. It is nil until rendered at this size
 	// and must not be modified.
 	Image *image.RGBA
@@ -34,7 +34,7 @@ type Overlay interface {
 	// Object returns the overlay's canvas object, always the same one.
 	Object() fyne.CanvasObject
 	// SetPlacement is called whenever the page's placement changes.
-	SetPlacement(at Placement)
+	SetPlacement(placement Placement)
 	// HandlePointer receives every pointer event first and returns the events left for the view.
 	HandlePointer(e pointer.Event) []pointer.Event
 }
@@ -45,21 +45,21 @@ func (v *PageView) SetOverlay(o Overlay) { v.overlay = o }
 // Repaint shows the overlay's changes. It is needed because Fyne cannot find the window of objects it has not painted
 // yet.
 func (v *PageView) Repaint() {
-	if v.parts.built {
-		render.Repaint(v.parts.background)
+	if v.objects.built {
+		render.Repaint(v.objects.background)
 	}
 }
 
-func (v *PageView) placement(shown bool, x, y, scale float32) Placement {
-	if !shown {
-		return Placement{View: fyne.NewSize(v.geo.viewW, v.geo.viewH), Scale: scale}
+func (v *PageView) placement(pageShown bool, x, y, scale float32) Placement {
+	if !pageShown {
+		return Placement{ViewSize: fyne.NewSize(v.geometry.viewWidth, v.geometry.viewHeight), PixelsPerUnit: scale}
 	}
 	w, h := v.unrotatedSize()
-	p := Placement{ColorMode: v.colorMode, Page: v.page, X: x, Y: y, Zoom: v.geo.zoom, W: w, H: h, Rotation: int(v.rotation), View: fyne.NewSize(v.geo.viewW, v.geo.viewH), Scale: scale}
-	if !v.parts.sharp.Hidden && v.sharp.img != nil {
-		img, region := v.sharp.img, v.sharp.region
-		if v.sharp.unrotated != nil {
-			img, region = v.sharp.unrotated, v.sharp.unrotatedRegion
+	p := Placement{ColorMode: v.colorMode, Page: v.page, X: x, Y: y, Zoom: v.geometry.zoom, W: w, H: h, Rotation: int(v.rotation), ViewSize: fyne.NewSize(v.geometry.viewWidth, v.geometry.viewHeight), PixelsPerUnit: scale}
+	if !v.objects.sharpImage.Hidden && v.sharpRender.img != nil {
+		img, region := v.sharpRender.img, v.sharpRender.region
+		if v.sharpRender.unrotated != nil {
+			img, region = v.sharpRender.unrotated, v.sharpRender.unrotatedRegion
 		}
 		p.Image = &image.RGBA{Pix: img.Pix, Stride: img.Stride, Rect: img.Rect.Sub(img.Rect.Min).Add(region.Min)}
 	}

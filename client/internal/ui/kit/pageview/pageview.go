@@ -44,13 +44,13 @@ type PageView struct {
 	renderer *pageRenderer
 	closed   bool
 	page     int
-	geo      pageGeometry
+	geometry pageGeometry
 
-	sharp      renderedPage         // rendering of the current page; img is nil until it is ready
-	prefetched map[int]renderedPage // neighbouring pages, best quality only
-	previews   map[int]*image.RGBA  // small images of the current page and its neighbours
-	spans      textSpans
-	failed     error
+	sharpRender renderedPage         // rendering of the current page; img is nil until it is ready
+	prefetched  map[int]renderedPage // neighbouring pages, best quality only
+	previews    map[int]*image.RGBA  // small images of the current page and its neighbours
+	textSpans   textSpans
+	loadErr     error
 
 	colorMode     ColorMode
 	rotation      rotation
@@ -68,20 +68,20 @@ type PageView struct {
 	dragOverscroll  float32     // drag distance past the page's edge
 
 	overlay Overlay
-	parts   pageObjects
+	objects pageObjects
 
 	// OnNewSubview is called with each subview before it is first drawn. OnSubviewsChanged is called when the subviews
 	// show different pages.
 	OnNewSubview      func(*PageView)
 	OnSubviewsChanged func()
 	layout            PageLayout
-	last              int         // last page to show, 0 for no limit
-	host              *PageView   // set in subviews
+	lastPageLimit     int         // last page to show, 0 for no limit
+	parent            *PageView   // set in subviews
 	subviews          []*PageView // views of the other pages
-	handover          map[int]renderedPage
-	offsets           []float64
+	reusableRenders   map[int]renderedPage
+	cachedPageOffsets []float64
 	scrolledPage      int // page requested by scrolling
-	notifying         bool
+	inCallback        bool
 }
 
 // pageObjects holds the view's canvas objects, from bottom to top: page background, loading text, stretched preview,
@@ -91,12 +91,12 @@ type pageObjects struct {
 	background  *canvas.Rectangle
 	loadingText *widget.Text
 	preview     *canvas.Image
-	sharp       *canvas.Image
+	sharpImage  *canvas.Image
 	highlights  *fyne.Container
 	selection   *fyne.Container
 	links       *fyne.Container
-	failure     *fyne.Container
-	holder      *fyne.Container
+	errorPanel  *fyne.Container
+	container   *fyne.Container
 	clip        *container.Clip
 	subviews    *fyne.Container // the subviews' clips
 }
@@ -104,7 +104,7 @@ type pageObjects struct {
 // NewPageView creates an empty view that fits whole pages with a margin of 12.
 func NewPageView() *PageView {
 	v := &PageView{page: 1, prefetched: map[int]renderedPage{}, previews: map[int]*image.RGBA{}}
-	v.geo = pageGeometry{margin: theme.Scaled(theme.Gap), fit: FitPage}
+	v.geometry = pageGeometry{margin: theme.Scaled(theme.Gap), fit: FitPage}
 	v.selection.clear()
 	v.input.init(v)
 	v.ExtendBaseWidget(v)
@@ -118,8 +118,8 @@ func (v *PageView) SetSource(source Source, page int) {
 		return
 	}
 	v.release()
-	v.source, v.failed, v.sharp, v.pendingReveal = source, nil, renderedPage{}, nil
-	v.offsets, v.handover, v.scrolledPage, v.spans = nil, nil, 0, nil
+	v.source, v.loadErr, v.sharpRender, v.pendingReveal = source, nil, renderedPage{}, nil
+	v.cachedPageOffsets, v.reusableRenders, v.scrolledPage, v.textSpans = nil, nil, 0, nil
 	v.prefetched, v.previews = map[int]renderedPage{}, map[int]*image.RGBA{}
 	if source == nil {
 		v.Refresh()
@@ -127,7 +127,7 @@ func (v *PageView) SetSource(source Source, page int) {
 	}
 	v.startRenderer()
 	v.page = v.clampPage(page)
-	v.geo = v.geometryFor(v.page)
+	v.geometry = v.geometryFor(v.page)
 	v.requestRender()
 	v.Refresh()
 }
@@ -139,7 +139,7 @@ func (v *PageView) startRenderer() {
 	p = newPageRenderer(v.source, v.colorMode, v.rotation,
 		func(done renderedPage) { mainthread.Do(func() { v.onRendered(p, done) }) },
 		func(page int, err error) { mainthread.Do(func() { v.onRenderFailed(p, page, err) }) })
-	if v.host != nil {
+	if v.parent != nil {
 		p.setCacheLimit(subviewCacheBytes)
 	}
 	v.renderer = p
@@ -163,7 +163,7 @@ func (v *PageView) Close() {
 		return
 	}
 	v.release()
-	v.closed, v.source, v.sharp = true, nil, renderedPage{}
+	v.closed, v.source, v.sharpRender = true, nil, renderedPage{}
 	v.Refresh()
 }
 
@@ -189,22 +189,22 @@ func (v *PageView) SetPage(page int) {
 	if page == v.page {
 		return
 	}
-	if v.sharp.final && v.sharp.page == v.page {
-		v.prefetched[v.page] = v.sharp
+	if v.sharpRender.isBestQuality && v.sharpRender.page == v.page {
+		v.prefetched[v.page] = v.sharpRender
 	}
-	v.saveHandover()
+	v.saveReusableRenders()
 	g, stays := v.adjacentGeometry(page)
 	if v.layout == Continuous && page != v.scrolledPage || !stays {
 		g = v.geometryFor(page)
 	}
-	v.page, v.failed, v.wheelOverscroll, v.scrolledPage = page, nil, 0, 0
-	v.geo = g
-	v.geo.clamp()
-	v.sharp = v.cachedRender(page)
+	v.page, v.loadErr, v.wheelOverscroll, v.scrolledPage = page, nil, 0, 0
+	v.geometry = g
+	v.geometry.clamp()
+	v.sharpRender = v.cachedRender(page)
 	v.evictDistantPages()
 	v.requestRender()
 	v.placeObjects()
-	v.handover = nil
+	v.reusableRenders = nil
 }
 
 // evictDistantPages drops the images of pages that are not adjacent to the current one.
@@ -223,34 +223,34 @@ func (v *PageView) evictDistantPages() {
 
 // Retry fetches the page again after a failure.
 func (v *PageView) Retry() {
-	v.failed = nil
+	v.loadErr = nil
 	v.requestRender()
 	v.placeObjects()
 }
 
 // Fit returns the fit mode.
-func (v *PageView) Fit() FitMode { return v.geo.fit }
+func (v *PageView) Fit() FitMode { return v.geometry.fit }
 
 // SetFit sets the fit mode; FitFree keeps the current zoom. Switching to FitWidth or FitText scrolls to the top.
 func (v *PageView) SetFit(mode FitMode) {
-	changed := v.geo.fit != mode
-	v.geo.fit = mode
+	changed := v.geometry.fit != mode
+	v.geometry.fit = mode
 	if changed && (mode == FitWidth || mode == FitText) {
-		v.geo.y = -v.geo.margin
+		v.geometry.offsetY = -v.geometry.margin
 	}
 	v.geometryChanged(true)
 }
 
 // SetMargin sets the margin around the page, at 100 % scale. The projector view uses 0.
 func (v *PageView) SetMargin(margin float32) {
-	v.geo.margin = theme.Scaled(margin)
+	v.geometry.margin = theme.Scaled(margin)
 	v.geometryChanged(true)
 }
 
 // geometryChanged moves the existing image at once and renders what is missing, immediately or once the user pauses.
 func (v *PageView) geometryChanged(immediate bool) {
-	v.geo.clamp()
-	if part := v.pendingReveal; part != nil && v.geo.valid() {
+	v.geometry.clamp()
+	if part := v.pendingReveal; part != nil && v.geometry.valid() {
 		v.pendingReveal = nil
 		v.Reveal(*part)
 		return
@@ -265,17 +265,17 @@ func (v *PageView) requestRenderAsync() { mainthread.Do(v.requestRender) }
 
 // requestRender asks the renderer for the current page and its neighbours.
 func (v *PageView) requestRender() {
-	if v.renderer == nil || !v.geo.valid() {
+	if v.renderer == nil || !v.geometry.valid() {
 		return
 	}
 	scale := v.scale()
 	v.requestedScale = scale
-	o := renderRequest{current: v.geo.plan(v.page, scale)}
+	o := renderRequest{current: v.geometry.plan(v.page, scale)}
 	if o.current.region.Empty() {
 		return
 	}
 	for _, n := range []int{v.page + 1, v.page - 1} {
-		if n < 1 || n > v.source.Pages() || v.host != nil || v.layout != OnePage {
+		if n < 1 || n > v.source.Pages() || v.parent != nil || v.layout != OnePage {
 			continue
 		}
 		g := v.geometryFor(n)
@@ -289,8 +289,8 @@ func (v *PageView) requestRender() {
 
 // scale returns pixels per canvas unit.
 func (v *PageView) scale() float32 {
-	if v.host != nil {
-		return v.host.scale()
+	if v.parent != nil {
+		return v.parent.scale()
 	}
 	c := fyne.CurrentApp().Driver().CanvasForObject(v)
 	if c == nil {
@@ -302,43 +302,43 @@ func (v *PageView) scale() float32 {
 }
 
 // onRendered receives a result from a renderer.
-func (v *PageView) onRendered(from *pageRenderer, done renderedPage) {
-	if from != v.renderer || v.closed {
+func (v *PageView) onRendered(renderer *pageRenderer, result renderedPage) {
+	if renderer != v.renderer || v.closed {
 		return
 	}
-	if done.page < v.page-1 || done.page > v.page+1 {
+	if result.page < v.page-1 || result.page > v.page+1 {
 		return
 	}
-	if done.preview != nil {
-		v.previews[done.page] = done.preview
-		v.updateTextSpan(done.page)
+	if result.preview != nil {
+		v.previews[result.page] = result.preview
+		v.updateTextSpan(result.page)
 	}
-	if done.page != v.page {
-		if done.final || done.sourceWidth == ImageWidthLarge {
-			v.prefetched[done.page] = done
+	if result.page != v.page {
+		if result.isBestQuality || result.sourceWidth == ImageWidthLarge {
+			v.prefetched[result.page] = result
 		}
 		return
 	}
-	if done.img == nil {
-		v.failed = nil
+	if result.img == nil {
+		v.loadErr = nil
 		v.placeObjects()
 		return
 	}
-	plan := v.geo.plan(v.page, v.scale())
-	if done.w != plan.w || done.h != plan.h {
+	plan := v.geometry.plan(v.page, v.scale())
+	if result.pageWidth != plan.pageWidth || result.pageHeight != plan.pageHeight {
 		v.placeObjects()
 		return
 	}
-	v.sharp, v.failed = done, nil
+	v.sharpRender, v.loadErr = result, nil
 	v.placeObjects()
 }
 
-func (v *PageView) onRenderFailed(from *pageRenderer, page int, err error) {
-	if from != v.renderer || page != v.page || errors.Is(err, context.Canceled) {
+func (v *PageView) onRenderFailed(renderer *pageRenderer, page int, err error) {
+	if renderer != v.renderer || page != v.page || errors.Is(err, context.Canceled) {
 		return
 	}
-	if v.sharp.page != page && v.previews[page] == nil {
-		v.failed = err
+	if v.sharpRender.page != page && v.previews[page] == nil {
+		v.loadErr = err
 		v.placeObjects()
 		if v.OnFailed != nil {
 			v.OnFailed(page, err)
@@ -353,20 +353,20 @@ func (v *PageView) MinSize() fyne.Size { return fyne.NewSize(120, 120) }
 func (v *PageView) CreateRenderer() fyne.WidgetRenderer {
 	v.buildObjects()
 	layout := func(size fyne.Size) {
-		render.Place(v.parts.clip, 0, 0, size.Width, size.Height)
-		if v.geo.viewW == size.Width && v.geo.viewH == size.Height {
+		render.Place(v.objects.clip, 0, 0, size.Width, size.Height)
+		if v.geometry.viewWidth == size.Width && v.geometry.viewHeight == size.Height {
 			v.placeObjects()
 			return
 		}
-		v.geo.viewW, v.geo.viewH = size.Width, size.Height
+		v.geometry.viewWidth, v.geometry.viewHeight = size.Width, size.Height
 		v.geometryChanged(true)
 	}
-	return render.NewRenderer(v, layout, v.MinSize, v.placeObjects, v.parts.clip)
+	return render.NewRenderer(v, layout, v.MinSize, v.placeObjects, v.objects.clip)
 }
 
 // placeObjects positions all canvas objects according to the geometry.
 func (v *PageView) placeObjects() {
-	p := &v.parts
+	p := &v.objects
 	if !p.built {
 		return
 	}
@@ -374,64 +374,64 @@ func (v *PageView) placeObjects() {
 	if v.requestedScale != 0 && v.requestedScale != scale {
 		v.requestRender() // the window appeared, or moved to a screen with another scale
 	}
-	shown := v.source != nil && v.geo.valid() && v.page > 0
-	x, y := snapToPixel(-v.geo.x, scale), snapToPixel(-v.geo.y, scale)
-	plan := v.geo.plan(v.page, scale)
-	w, h := float32(plan.w)/scale, float32(plan.h)/scale
+	shown := v.source != nil && v.geometry.valid() && v.page > 0
+	x, y := snapToPixel(-v.geometry.offsetX, scale), snapToPixel(-v.geometry.offsetY, scale)
+	plan := v.geometry.plan(v.page, scale)
+	w, h := float32(plan.pageWidth)/scale, float32(plan.pageHeight)/scale
 	// Make the background transparent instead of hiding it: Fyne forgets the canvas of a hidden object, and repaints
 	// are requested through this one.
 	render.StyleRect(p.background, "", "", 0, 0)
-	if shown && v.failed == nil {
+	if shown && v.loadErr == nil {
 		render.StyleRect(p.background, theme.PageBackground, theme.Separator, 1, 0)
-		v.colorBackground()
+		v.updateBackgroundColor()
 	}
 	render.Place(p.background, x-1, y-1, w+2, h+2)
-	fits := shown && v.sharp.page == v.page && v.sharp.img != nil && v.sharp.w == plan.w && v.sharp.h == plan.h
-	v.placeSharp(fits, x, y, scale)
-	v.placePreview(shown && !(fits && v.sharp.covers(plan, v.geo.visiblePixels(scale))), x, y, w, h)
-	v.placeHighlights(shown && v.failed == nil)
-	v.placeSelection(shown && v.failed == nil)
-	v.placeLinks(shown && v.failed == nil)
+	fits := shown && v.sharpRender.page == v.page && v.sharpRender.img != nil && v.sharpRender.pageWidth == plan.pageWidth && v.sharpRender.pageHeight == plan.pageHeight
+	v.placeSharpImage(fits, x, y, scale)
+	v.placePreview(shown && !(fits && v.sharpRender.covers(plan, v.geometry.visiblePixels(scale))), x, y, w, h)
+	v.placeHighlights(shown && v.loadErr == nil)
+	v.placeSelection(shown && v.loadErr == nil)
+	v.placeLinks(shown && v.loadErr == nil)
 	v.placeStatus(shown, x, y, w, h)
 	if v.overlay != nil {
-		v.overlay.SetPlacement(v.placement(shown && v.failed == nil, x, y, scale))
+		v.overlay.SetPlacement(v.placement(shown && v.loadErr == nil, x, y, scale))
 	}
 	render.Repaint(p.background)
 	v.placeSubviews()
 }
 
 // placeStatus shows the loading text or the error panel.
-func (v *PageView) placeStatus(shown bool, x, y, w, h float32) {
-	p := &v.parts
-	p.loadingText.Hidden = !shown || !p.preview.Hidden || !p.sharp.Hidden || v.failed != nil
+func (v *PageView) placeStatus(pageShown bool, x, y, w, h float32) {
+	p := &v.objects
+	p.loadingText.Hidden = !pageShown || !p.preview.Hidden || !p.sharpImage.Hidden || v.loadErr != nil
 	if !p.loadingText.Hidden {
 		p.loadingText.SetText(i18n.T("reader.loading"))
-		ww := min(w, v.geo.viewW)
+		ww := min(w, v.geometry.viewWidth)
 		wh := p.loadingText.HeightFor(ww)
-		render.Place(p.loadingText, max(x, 0), max(y, 0)+(min(h, v.geo.viewH)-wh)/2, ww, wh)
+		render.Place(p.loadingText, max(x, 0), max(y, 0)+(min(h, v.geometry.viewHeight)-wh)/2, ww, wh)
 	}
-	p.failure.Hidden = v.failed == nil || v.source == nil
-	if !p.failure.Hidden {
-		fw := min(v.geo.viewW-24, theme.Scaled(560))
-		fh := widget.HeightFor(p.failure.Objects[0], fw)
-		render.Place(p.failure, (v.geo.viewW-fw)/2, max((v.geo.viewH-fh)/2, 0), fw, fh)
+	p.errorPanel.Hidden = v.loadErr == nil || v.source == nil
+	if !p.errorPanel.Hidden {
+		fw := min(v.geometry.viewWidth-24, theme.Scaled(560))
+		fh := widget.HeightFor(p.errorPanel.Objects[0], fw)
+		render.Place(p.errorPanel, (v.geometry.viewWidth-fw)/2, max((v.geometry.viewHeight-fh)/2, 0), fw, fh)
 	}
 }
 
-func snapToPixel(at, scale float32) float32 { return float32(round(at*scale)) / scale }
+func snapToPixel(coordinate, scale float32) float32 { return float32(round(coordinate*scale)) / scale }
 
-func (v *PageView) placeSharp(fits bool, x, y, scale float32) {
-	img := v.parts.sharp
+func (v *PageView) placeSharpImage(fits bool, x, y, scale float32) {
+	img := v.objects.sharpImage
 	img.Hidden = !fits
 	if !fits {
 		img.Image = nil
 		return
 	}
-	r := v.sharp.region
+	r := v.sharpRender.region
 	at := fyne.NewPos(x+float32(r.Min.X)/scale, y+float32(r.Min.Y)/scale)
 	size := fyne.NewSize(float32(r.Dx())/scale, float32(r.Dy())/scale)
-	fresh := img.Image != image.Image(v.sharp.img)
-	img.Image = v.sharp.img
+	fresh := img.Image != image.Image(v.sharpRender.img)
+	img.Image = v.sharpRender.img
 	img.Move(at)
 	img.Resize(size)
 	if fresh {
@@ -442,11 +442,11 @@ func (v *PageView) placeSharp(fits bool, x, y, scale float32) {
 // placePreview stretches the small image over the page or, if there is none, a whole-page rendering made for another
 // zoom.
 func (v *PageView) placePreview(wanted bool, x, y, w, h float32) {
-	img := v.parts.preview
+	img := v.objects.preview
 	var picture *image.RGBA
 	if wanted {
 		picture = v.previews[v.page]
-		if s := v.sharp; picture == nil && s.page == v.page && s.img != nil && s.region == image.Rect(0, 0, s.w, s.h) {
+		if s := v.sharpRender; picture == nil && s.page == v.page && s.img != nil && s.region == image.Rect(0, 0, s.pageWidth, s.pageHeight) {
 			picture = s.img
 		}
 	}

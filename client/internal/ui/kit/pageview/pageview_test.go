@@ -21,13 +21,13 @@ import (
 
 // gradientSource is a Source whose pixel colours encode the page number and position.
 type gradientSource struct {
-	pages  int
-	w, h   float32
-	broken atomic.Bool
-	gate   chan struct{} // if not nil, each fetch blocks until it can receive or its context ends
+	pages        int
+	w, h         float32
+	failRequests atomic.Bool
+	fetchGate    chan struct{} // if not nil, each fetch blocks until it can receive or its context ends
 
-	mu       sync.Mutex
-	requests map[imageKey]int
+	mu            sync.Mutex
+	requestCounts map[imageKey]int
 }
 
 func (s *gradientSource) Pages() int                           { return s.pages }
@@ -35,17 +35,17 @@ func (s *gradientSource) PageSize(int) (width, height float32) { return s.w, s.h
 
 func (s *gradientSource) wait(ctx context.Context, k imageKey) error {
 	s.mu.Lock()
-	if s.requests == nil {
-		s.requests = map[imageKey]int{}
+	if s.requestCounts == nil {
+		s.requestCounts = map[imageKey]int{}
 	}
-	s.requests[k]++
+	s.requestCounts[k]++
 	s.mu.Unlock()
-	if s.broken.Load() {
+	if s.failRequests.Load() {
 		return errors.New("no network")
 	}
-	if s.gate != nil {
+	if s.fetchGate != nil {
 		select {
-		case <-s.gate:
+		case <-s.fetchGate:
 		case <-ctx.Done():
 			return ctx.Err()
 		}
@@ -74,44 +74,44 @@ func (s *gradientSource) render(page, width int, r image.Rectangle) *image.RGBA 
 	img := image.NewRGBA(image.Rect(0, 0, r.Dx(), r.Dy()))
 	for y := range r.Dy() {
 		for x := range r.Dx() {
-			img.SetRGBA(x, y, s.at(page, float64(r.Min.X+x)/float64(width), float64(r.Min.Y+y)/float64(s.height(width))))
+			img.SetRGBA(x, y, s.colorAt(page, float64(r.Min.X+x)/float64(width), float64(r.Min.Y+y)/float64(s.height(width))))
 		}
 	}
 	return img
 }
 
-// at returns the colour at a position given as fractions of the page size.
-func (s *gradientSource) at(page int, fx, fy float64) color.RGBA {
+// colorAt returns the colour at a position given as fractions of the page size.
+func (s *gradientSource) colorAt(page int, fx, fy float64) color.RGBA {
 	return color.RGBA{R: uint8(fx * 250), G: uint8(fy * 250), B: uint8(page * 40), A: 255}
 }
 
 func (s *gradientSource) requestCount(k imageKey) int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.requests[k]
+	return s.requestCounts[k]
 }
 
 // viewFixture is a PageView in a window. The test's goroutine acts as the main goroutine.
 type viewFixture struct {
 	*PageView
-	t     testing.TB
-	queue chan func()
-	w     fyne.Window
+	t         testing.TB
+	mainQueue chan func()
+	window    fyne.Window
 }
 
 func newViewFixture(t testing.TB, source Source, size fyne.Size) *viewFixture {
 	t.Helper()
 	app := test.NewApp()
 	theme.Apply(app, theme.Options{Mode: theme.Light})
-	d := &viewFixture{t: t, queue: make(chan func(), 1024)}
-	restore := mainthread.Replace(func(f func()) { d.queue <- f })
+	d := &viewFixture{t: t, mainQueue: make(chan func(), 1024)}
+	restore := mainthread.Replace(func(f func()) { d.mainQueue <- f })
 	d.PageView = NewPageView()
-	d.w = test.NewWindow(d.PageView)
-	d.w.SetPadded(false)
-	d.w.Resize(size)
+	d.window = test.NewWindow(d.PageView)
+	d.window.SetPadded(false)
+	d.window.Resize(size)
 	t.Cleanup(func() {
 		d.Close()
-		d.w.Close()
+		d.window.Close()
 		restore()
 		app.Quit()
 	})
@@ -120,30 +120,30 @@ func newViewFixture(t testing.TB, source Source, size fyne.Size) *viewFixture {
 }
 
 // runUntil runs queued main-goroutine work until done returns true.
-func (d *viewFixture) runUntil(what string, done func() bool) {
-	d.t.Helper()
+func (f *viewFixture) runUntil(description string, done func() bool) {
+	f.t.Helper()
 	deadline := time.After(20 * time.Second)
 	for !done() {
 		select {
-		case f := <-d.queue:
+		case f := <-f.mainQueue:
 			f()
 		case <-deadline:
-			d.t.Fatalf("waited in vain until %s", what)
+			f.t.Fatalf("waited in vain until %s", description)
 		}
 	}
 }
 
-func (d *viewFixture) isSharp() bool {
-	s := d.PageView.sharp
-	return s.final && s.covers(d.geo.plan(d.page, d.scale()), d.geo.visiblePixels(d.scale())) && !d.parts.sharp.Hidden
+func (f *viewFixture) isSharp() bool {
+	s := f.PageView.sharpRender
+	return s.isBestQuality && s.covers(f.geometry.plan(f.page, f.scale()), f.geometry.visiblePixels(f.scale())) && !f.objects.sharpImage.Hidden
 }
 
-func (d *viewFixture) neighboursReady() bool {
+func (f *viewFixture) neighboursReady() bool {
 	want := 0
-	for _, n := range []int{d.page - 1, d.page + 1} {
-		if n >= 1 && n <= d.Pages() {
+	for _, n := range []int{f.page - 1, f.page + 1} {
+		if n >= 1 && n <= f.Pages() {
 			want++
-			if d.prefetched[n].img == nil {
+			if f.prefetched[n].img == nil {
 				return false
 			}
 		}
@@ -152,15 +152,15 @@ func (d *viewFixture) neighboursReady() bool {
 }
 
 // assertPixel checks that the canvas shows the page's colour at a view position.
-func (d *viewFixture) assertPixel(at fyne.Position) {
-	d.t.Helper()
-	x, y := d.PagePoint(at)
-	s, _ := d.source.(*gradientSource)
-	want := s.at(d.page, float64(x/s.w), float64(y/s.h))
-	r, g, b, _ := d.w.Canvas().Capture().At(int(at.X), int(at.Y)).RGBA()
+func (f *viewFixture) assertPixel(pos fyne.Position) {
+	f.t.Helper()
+	x, y := f.PagePoint(pos)
+	s, _ := f.source.(*gradientSource)
+	want := s.colorAt(f.page, float64(x/s.w), float64(y/s.h))
+	r, g, b, _ := f.window.Canvas().Capture().At(int(pos.X), int(pos.Y)).RGBA()
 	near := func(a uint32, b uint8) bool { d := int(a>>8) - int(b); return d >= -4 && d <= 4 }
 	if !near(r, want.R) || !near(g, want.G) || !near(b, want.B) {
-		d.t.Errorf("at %v of page %d: %d %d %d, want %v", at, d.page, r>>8, g>>8, b>>8, want)
+		f.t.Errorf("at %v of page %d: %d %d %d, want %v", pos, f.page, r>>8, g>>8, b>>8, want)
 	}
 }
 
@@ -178,14 +178,14 @@ func TestPageIsSharpAtEveryZoom(t *testing.T) {
 	for _, zoom := range []float32{2, 3, 5} {
 		d.ZoomBy(zoom / d.Zoom())
 		d.runUntil("the zoomed page is sharp", d.isSharp)
-		if got := d.PageView.sharp.img.Bounds().Size(); got != d.PageView.sharp.region.Size() {
-			t.Errorf("picture of %v for %v", got, d.PageView.sharp.region)
+		if got := d.PageView.sharpRender.img.Bounds().Size(); got != d.PageView.sharpRender.region.Size() {
+			t.Errorf("picture of %v for %v", got, d.PageView.sharpRender.region)
 		}
 		d.assertPixel(fyne.NewPos(350, 250))
 		d.assertPixel(fyne.NewPos(30, 30))
 	}
-	if d.PageView.sharp.sourceWidth != TiledWidthLargest {
-		t.Errorf("at 500 %% painted from %d", d.PageView.sharp.sourceWidth)
+	if d.PageView.sharpRender.sourceWidth != TiledWidthLargest {
+		t.Errorf("at 500 %% painted from %d", d.PageView.sharpRender.sourceWidth)
 	}
 	if part := d.VisibleRect(); part.W > 110 || part.W < 100 {
 		t.Errorf("visible %v", part)
@@ -197,23 +197,23 @@ func TestPageIsSharpAtEveryZoom(t *testing.T) {
 }
 
 func TestPreviewIsShownFirst(t *testing.T) {
-	s := &gradientSource{pages: 1, w: 595, h: 842, gate: make(chan struct{})}
+	s := &gradientSource{pages: 1, w: 595, h: 842, fetchGate: make(chan struct{})}
 	d := newViewFixture(t, s, fyne.NewSize(1400, 900))
 	d.SetFit(FitWidth)
-	if d.parts.loadingText.Hidden || !d.parts.sharp.Hidden {
+	if d.objects.loadingText.Hidden || !d.objects.sharpImage.Hidden {
 		t.Error("an empty sheet has to say that it is loading")
 	}
-	s.gate <- struct{}{}
-	d.runUntil("something is shown", func() bool { return d.parts.loadingText.Hidden && d.PageView.sharp.img != nil })
-	if d.isSharp() || d.PageView.sharp.sourceWidth != ImageWidthSmall {
-		t.Errorf("first came %d", d.PageView.sharp.sourceWidth)
+	s.fetchGate <- struct{}{}
+	d.runUntil("something is shown", func() bool { return d.objects.loadingText.Hidden && d.PageView.sharpRender.img != nil })
+	if d.isSharp() || d.PageView.sharpRender.sourceWidth != ImageWidthSmall {
+		t.Errorf("first came %d", d.PageView.sharpRender.sourceWidth)
 	}
-	s.gate <- struct{}{}
+	s.fetchGate <- struct{}{}
 	d.runUntil("the page is sharp", d.isSharp)
 	d.assertPixel(fyne.NewPos(700, 450))
 }
 
-func TestTurnShowsNeighbourAtOnce(t *testing.T) {
+func TestPageTurnShowsPrefetchedPageAtOnce(t *testing.T) {
 	s := &gradientSource{pages: 5, w: 595, h: 842}
 	d := newViewFixture(t, s, fyne.NewSize(900, 700))
 	d.runUntil("the neighbours are ready", func() bool { return d.isSharp() && d.neighboursReady() })
@@ -236,7 +236,7 @@ func TestTurnShowsNeighbourAtOnce(t *testing.T) {
 
 func TestFailureIsReportedAndRetried(t *testing.T) {
 	s := &gradientSource{pages: 2, w: 595, h: 842}
-	s.broken.Store(true)
+	s.failRequests.Store(true)
 	d := newViewFixture(t, s, fyne.NewSize(700, 500))
 	failed := 0
 	d.OnFailed = func(page int, err error) {
@@ -245,23 +245,23 @@ func TestFailureIsReportedAndRetried(t *testing.T) {
 		}
 		failed++
 	}
-	d.runUntil("the failure is shown", func() bool { return !d.parts.failure.Hidden })
+	d.runUntil("the failure is shown", func() bool { return !d.objects.errorPanel.Hidden })
 	if failed != 1 {
 		t.Errorf("told %d times", failed)
 	}
-	if sheet := d.parts.background; !sheet.Visible() || sheet.FillColor != color.Transparent || sheet.StrokeWidth != 0 {
+	if sheet := d.objects.background; !sheet.Visible() || sheet.FillColor != color.Transparent || sheet.StrokeWidth != 0 {
 		t.Error("the sheet is seen, or hidden so that the window forgets it and is not told when the page comes")
 	}
-	s.broken.Store(false)
+	s.failRequests.Store(false)
 	d.Retry()
 	d.runUntil("the page is sharp", d.isSharp)
-	if !d.parts.failure.Hidden {
+	if !d.objects.errorPanel.Hidden {
 		t.Error("the failure is still shown")
 	}
 }
 
 func TestCloseStopsRenderer(t *testing.T) {
-	s := &gradientSource{pages: 2, w: 595, h: 842, gate: make(chan struct{})}
+	s := &gradientSource{pages: 2, w: 595, h: 842, fetchGate: make(chan struct{})}
 	d := newViewFixture(t, s, fyne.NewSize(700, 500))
 	painter := d.renderer
 	ended := make(chan struct{})
@@ -286,7 +286,7 @@ func TestOverscrollTurnsPage(t *testing.T) {
 	}
 	swipe(-200) // the whole page is in view
 	swipe(200)
-	swipe(-20) // hardly moved
+	swipe(-20) // too short to turn the page
 	d.SetFit(FitWidth)
 	swipe(-100) // more of the page follows
 	if want := []int{2, 1}; !slices.Equal(requested, want) {
@@ -340,7 +340,7 @@ func TestGesturesAndKeysNavigate(t *testing.T) {
 	}
 }
 
-func TestWheelMovesThenTurns(t *testing.T) {
+func TestWheelScrollsThenTurnsPage(t *testing.T) {
 	d := newViewFixture(t, &gradientSource{pages: 3, w: 595, h: 842}, fyne.NewSize(700, 500))
 	var requested []int
 	d.OnTurn = func(page int) { requested = append(requested, page); d.SetPage(page) }
@@ -391,21 +391,21 @@ func abs32(v float32) float32 { return max(v, -v) }
 func TestRerendersOnScaleChange(t *testing.T) {
 	d := newViewFixture(t, &gradientSource{pages: 1, w: 595, h: 842}, fyne.NewSize(700, 500))
 	d.runUntil("the page is sharp", d.isSharp)
-	before := d.PageView.sharp.w
-	canvas, ok := d.w.Canvas().(test.WindowlessCanvas)
+	before := d.PageView.sharpRender.pageWidth
+	canvas, ok := d.window.Canvas().(test.WindowlessCanvas)
 	if !ok {
 		t.Skip("this canvas has one scale only")
 	}
 	canvas.SetScale(2)
 	d.Refresh()
 	d.runUntil("the page is sharp again", d.isSharp)
-	if got := d.PageView.sharp.w; got < 2*before-1 || got > 2*before+1 {
+	if got := d.PageView.sharpRender.pageWidth; got < 2*before-1 || got > 2*before+1 {
 		t.Errorf("%d pixels wide after %d", got, before)
 	}
 }
 
-// Measures the time from requesting a cached next page until its image is on the canvas, and until a frame is painted
-// in software (slower than a GPU). The target is 50 ms.
+// BenchmarkNextPage measures the time from requesting a cached next page until its image is on the canvas, and until a
+// frame is painted in software (slower than a GPU). The target is 50 ms.
 func BenchmarkNextPage(b *testing.B) {
 	for name, paint := range map[string]bool{"canvas": false, "frame": true} {
 		b.Run(name, func(b *testing.B) {
@@ -423,7 +423,7 @@ func BenchmarkNextPage(b *testing.B) {
 					b.Fatal("the next page is not in the canvas")
 				}
 				if paint {
-					d.w.Canvas().Capture()
+					d.window.Canvas().Capture()
 				}
 			}
 		})

@@ -18,19 +18,19 @@ import (
 // renderedPage is a page region rendered at exactly its screen resolution. Its image is immutable.
 type renderedPage struct {
 	renderPlan
-	sourceWidth int // width of the source image or tile grid
-	final       bool
-	img         *image.RGBA
-	preview     *image.RGBA // small whole-page image shown while moving; may be nil
+	sourceWidth   int // width of the source image or tile grid
+	isBestQuality bool
+	img           *image.RGBA
+	preview       *image.RGBA // small whole-page image shown while moving; may be nil
 	// unrotated is img before rotation, and unrotatedRegion is its region of the page. It is nil if the page is not
 	// rotated.
 	unrotated       *image.RGBA
 	unrotatedRegion image.Rectangle
 }
 
-// covers reports whether p contains all of need, for the plan's page and size.
-func (p renderedPage) covers(plan renderPlan, need image.Rectangle) bool {
-	return p.img != nil && p.page == plan.page && p.w == plan.w && p.h == plan.h && need.In(p.region)
+// covers reports whether p contains all of region, for the plan's page and size.
+func (p renderedPage) covers(plan renderPlan, region image.Rectangle) bool {
+	return p.img != nil && p.page == plan.page && p.pageWidth == plan.pageWidth && p.pageHeight == plan.pageHeight && region.In(p.region)
 }
 
 // renderRequest lists what the view wants rendered: the current page, then its neighbours.
@@ -46,27 +46,27 @@ type pageRenderer struct {
 	colorMode  ColorMode
 	rotation   rotation
 	onRendered func(renderedPage)      // called on the renderer's goroutine
-	onFailed   func(page int, e error) // likewise
+	onFailed   func(page int, e error) // called on the renderer's goroutine
 
-	ctx   context.Context
-	stop  context.CancelFunc
-	ended chan struct{}
-	wake  chan struct{}
-	// Used only by the renderer's goroutine:
-	images imageCache
-	last   renderedPage // last unrotated tile rendering; the next one usually overlaps it
+	ctx  context.Context
+	stop context.CancelFunc
+	done chan struct{}
+	wake chan struct{}
+	// The following fields are used only by the renderer's goroutine.
+	images     imageCache
+	lastRender renderedPage // last unrotated tile rendering; the next one usually overlaps it
 
-	mu           sync.Mutex
-	pending      *renderRequest
-	activePage   int // page of the request being served
-	fetchingPage int // page being fetched, 0 for none
-	cancel       context.CancelFunc
+	mu             sync.Mutex
+	pendingRequest *renderRequest
+	activePage     int // page of the request being served
+	fetchingPage   int // page being fetched, 0 for none
+	cancel         context.CancelFunc
 }
 
-func newPageRenderer(source Source, colorMode ColorMode, turn rotation, done func(renderedPage), failed func(int, error)) *pageRenderer {
+func newPageRenderer(source Source, colorMode ColorMode, rotation rotation, onRendered func(renderedPage), onFailed func(int, error)) *pageRenderer {
 	ctx, stop := context.WithCancel(context.Background())
-	p := &pageRenderer{source: source, colorMode: colorMode, rotation: turn, onRendered: func(p renderedPage) { done(turn.rotateResult(p)) }, onFailed: failed, ctx: ctx, stop: stop,
-		ended: make(chan struct{}), wake: make(chan struct{}, 1)}
+	p := &pageRenderer{source: source, colorMode: colorMode, rotation: rotation, onRendered: func(p renderedPage) { onRendered(rotation.rotateResult(p)) }, onFailed: onFailed, ctx: ctx, stop: stop,
+		done: make(chan struct{}), wake: make(chan struct{}, 1)}
 	go p.run()
 	return p
 }
@@ -75,10 +75,10 @@ func newPageRenderer(source Source, colorMode ColorMode, turn rotation, done fun
 func (p *pageRenderer) setCacheLimit(bytes int) { p.images.maxBytes = bytes }
 
 // submit replaces the pending request and cancels a running fetch for any other page.
-func (p *pageRenderer) submit(o renderRequest) {
+func (p *pageRenderer) submit(request renderRequest) {
 	p.mu.Lock()
-	p.pending = &o
-	if p.fetchingPage != 0 && p.fetchingPage != o.current.page {
+	p.pendingRequest = &request
+	if p.fetchingPage != 0 && p.fetchingPage != request.current.page {
 		p.cancel()
 	}
 	p.mu.Unlock()
@@ -91,11 +91,11 @@ func (p *pageRenderer) submit(o renderRequest) {
 // close stops the goroutine and waits for it.
 func (p *pageRenderer) close() {
 	p.stop()
-	<-p.ended
+	<-p.done
 }
 
 func (p *pageRenderer) run() {
-	defer close(p.ended)
+	defer close(p.done)
 	for {
 		select {
 		case <-p.ctx.Done():
@@ -104,8 +104,8 @@ func (p *pageRenderer) run() {
 		}
 		for {
 			p.mu.Lock()
-			o := p.pending
-			p.pending = nil
+			o := p.pendingRequest
+			p.pendingRequest = nil
 			if o != nil {
 				p.activePage = o.current.page
 			}
@@ -121,7 +121,7 @@ func (p *pageRenderer) run() {
 func (p *pageRenderer) superseded() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.pending != nil || p.ctx.Err() != nil
+	return p.pendingRequest != nil || p.ctx.Err() != nil
 }
 
 // yieldInterval is how long rendering may block the browser's thread: half a frame.
@@ -139,20 +139,20 @@ func (p *pageRenderer) continueFunc(page int) func() bool {
 		from = time.Now()
 		p.mu.Lock()
 		defer p.mu.Unlock()
-		return p.ctx.Err() == nil && (p.pending == nil || p.pending.current.page == page || p.pending.current.page == p.activePage)
+		return p.ctx.Err() == nil && (p.pendingRequest == nil || p.pendingRequest.current.page == page || p.pendingRequest.current.page == p.activePage)
 	}
 }
 
-func (p *pageRenderer) serve(o renderRequest) {
-	o.current = p.rotation.unrotatePlan(o.current)
-	for i := range o.prefetch {
-		o.prefetch[i] = p.rotation.unrotatePlan(o.prefetch[i])
+func (p *pageRenderer) serve(request renderRequest) {
+	request.current = p.rotation.unrotatePlan(request.current)
+	for i := range request.prefetch {
+		request.prefetch[i] = p.rotation.unrotatePlan(request.prefetch[i])
 	}
-	if err := p.render(o.current); err != nil && !p.superseded() {
-		p.onFailed(o.current.page, err)
+	if err := p.render(request.current); err != nil && !p.superseded() {
+		p.onFailed(request.current.page, err)
 		return
 	}
-	for _, plan := range o.prefetch {
+	for _, plan := range request.prefetch {
 		if p.superseded() {
 			return
 		}
@@ -171,18 +171,19 @@ func (p *pageRenderer) serve(o renderRequest) {
 
 // bestImageWidth returns the width of the whole-page image that suits plan best.
 func (p *pageRenderer) bestImageWidth(plan renderPlan) int {
-	if isWideEnough(plan.w, ImageWidthSmall) {
+	if isWideEnough(plan.pageWidth, ImageWidthSmall) {
 		return ImageWidthSmall
 	}
 	return ImageWidthLarge
 }
 
-// isWideEnough reports whether have pixels can serve for want. Upscaling by 5 % is not noticeable.
-func isWideEnough(want, have int) bool { return want <= have+have/20 }
+// isWideEnough reports whether an image of haveWidth pixels is sharp enough for wantWidth. Upscaling by 5 % is not
+// noticeable.
+func isWideEnough(wantWidth, haveWidth int) bool { return wantWidth <= haveWidth+haveWidth/20 }
 
 // isDeepZoom reports whether the zoom is so high that rendering from a whole-page image is pointless. That image is
 // just stretched while tiles load.
-func isDeepZoom(plan renderPlan) bool { return !isWideEnough(plan.w, TiledWidthLarge) }
+func isDeepZoom(plan renderPlan) bool { return !isWideEnough(plan.pageWidth, TiledWidthLarge) }
 
 // preview returns a result that holds only the cached small image, for the view to stretch.
 func (p *pageRenderer) preview(plan renderPlan) renderedPage {
@@ -211,9 +212,9 @@ func (p *pageRenderer) renderDeepZoom(plan renderPlan) error {
 func (p *pageRenderer) render(plan renderPlan) error {
 	best := p.bestImageWidth(plan)
 	switch {
-	case isWideEnough(plan.w, ImageWidthLarge):
-		p.last = renderedPage{}
-	case p.last.matches(plan):
+	case isWideEnough(plan.pageWidth, ImageWidthLarge):
+		p.lastRender = renderedPage{}
+	case p.lastRender.matches(plan):
 		return p.renderFromTiles(plan)
 	case isDeepZoom(plan):
 		return p.renderDeepZoom(plan)
@@ -233,7 +234,7 @@ func (p *pageRenderer) render(plan renderPlan) error {
 		return err
 	}
 	p.onRendered(ready)
-	if isWideEnough(plan.w, ImageWidthLarge) || p.superseded() {
+	if isWideEnough(plan.pageWidth, ImageWidthLarge) || p.superseded() {
 		return nil
 	}
 	return p.renderFromTiles(plan)
@@ -249,7 +250,7 @@ func (p *pageRenderer) renderFromImage(plan renderPlan, width int) (renderedPage
 	if !ok {
 		return renderedPage{}, context.Canceled
 	}
-	out := renderedPage{renderPlan: plan, sourceWidth: width, final: isWideEnough(plan.w, width), img: scaled}
+	out := renderedPage{renderPlan: plan, sourceWidth: width, isBestQuality: isWideEnough(plan.pageWidth, width), img: scaled}
 	if small, ok := p.images.get(imageKey{page: plan.page, width: ImageWidthSmall}); ok {
 		out.preview = small
 	}
@@ -284,18 +285,17 @@ func (p *pageRenderer) loadImage(k imageKey) (*image.RGBA, error) {
 	return img, nil
 }
 
-// scaleRegion renders the plan's region from a whole-page image. It returns false if cancelled through proceed (see
-// Region).
-func scaleRegion(src *image.RGBA, plan renderPlan, proceed func() func() bool) (*image.RGBA, bool) {
+// scaleRegion renders the plan's region from a whole-page image. It returns false if cancelled (see resample.Region).
+func scaleRegion(src *image.RGBA, plan renderPlan, newContinueCheck func() func() bool) (*image.RGBA, bool) {
 	region, origin := plan.region, src.Rect.Min
 	dst := image.NewRGBA(image.Rect(0, 0, region.Dx(), region.Dy()))
-	kx, ky := float64(src.Rect.Dx())/float64(plan.w), float64(src.Rect.Dy())/float64(plan.h)
+	kx, ky := float64(src.Rect.Dx())/float64(plan.pageWidth), float64(src.Rect.Dy())/float64(plan.pageHeight)
 	switch {
 	case kx == 1 && ky == 1:
 		imagedraw.Draw(dst, dst.Bounds(), src, region.Min.Add(origin), imagedraw.Src)
 		return dst, true
 	case runtime.GOOS != "js":
-		return dst, resample.Region(resample.ImageRows{Image: src}, plan.size(), region, dst, region.Min, proceed)
+		return dst, resample.Region(resample.ImageRows{Image: src}, plan.size(), region, dst, region.Min, newContinueCheck)
 	}
 	// Map whole source pixels to whole pixels of dst. This stretches the region by at most half a pixel.
 	from := image.Rect(int(float64(region.Min.X)*kx), int(float64(region.Min.Y)*ky),
@@ -303,7 +303,7 @@ func scaleRegion(src *image.RGBA, plan renderPlan, proceed func() func() bool) (
 	local := from.Sub(origin)
 	to := image.Rect(nearestInt(float64(local.Min.X)/kx), nearestInt(float64(local.Min.Y)/ky),
 		nearestInt(float64(local.Max.X)/kx), nearestInt(float64(local.Max.Y)/ky)).Sub(region.Min)
-	return dst, resample.Linear(dst, to, src, from, proceed())
+	return dst, resample.Linear(dst, to, src, from, newContinueCheck())
 }
 
 func nearestInt(v float64) int { return int(math.Round(v)) }

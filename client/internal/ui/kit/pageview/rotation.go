@@ -11,11 +11,11 @@ import (
 type rotation int
 
 // swapsAxes reports whether the rotation swaps width and height.
-func (q rotation) swapsAxes() bool { return q%2 == 1 }
+func (rot rotation) swapsAxes() bool { return rot%2 == 1 }
 
 // rotatePoint maps a point on a page of size w x h to the rotated page.
-func (q rotation) rotatePoint(x, y, w, h float32) (u, v float32) {
-	switch q {
+func (rot rotation) rotatePoint(x, y, w, h float32) (u, v float32) {
+	switch rot {
 	case 1:
 		return h - y, x
 	case 2:
@@ -27,8 +27,8 @@ func (q rotation) rotatePoint(x, y, w, h float32) (u, v float32) {
 }
 
 // unrotatePoint is the inverse of rotatePoint; w x h is the unrotated page size.
-func (q rotation) unrotatePoint(u, v, w, h float32) (x, y float32) {
-	switch q {
+func (rot rotation) unrotatePoint(u, v, w, h float32) (x, y float32) {
+	switch rot {
 	case 1:
 		return v, h - u
 	case 2:
@@ -40,31 +40,31 @@ func (q rotation) unrotatePoint(u, v, w, h float32) (x, y float32) {
 }
 
 // rotateRect is rotatePoint for a rectangle.
-func (q rotation) rotateRect(p PageRect, w, h float32) PageRect {
-	x1, y1 := q.rotatePoint(p.X, p.Y, w, h)
-	x2, y2 := q.rotatePoint(p.X+p.W, p.Y+p.H, w, h)
+func (rot rotation) rotateRect(p PageRect, w, h float32) PageRect {
+	x1, y1 := rot.rotatePoint(p.X, p.Y, w, h)
+	x2, y2 := rot.rotatePoint(p.X+p.W, p.Y+p.H, w, h)
 	return PageRect{min(x1, x2), min(y1, y2), max(x1, x2) - min(x1, x2), max(y1, y2) - min(y1, y2)}
 }
 
 // unrotateRect is the inverse of rotateRect.
-func (q rotation) unrotateRect(p PageRect, w, h float32) PageRect {
-	x1, y1 := q.unrotatePoint(p.X, p.Y, w, h)
-	x2, y2 := q.unrotatePoint(p.X+p.W, p.Y+p.H, w, h)
+func (rot rotation) unrotateRect(p PageRect, w, h float32) PageRect {
+	x1, y1 := rot.unrotatePoint(p.X, p.Y, w, h)
+	x2, y2 := rot.unrotatePoint(p.X+p.W, p.Y+p.H, w, h)
 	return PageRect{min(x1, x2), min(y1, y2), max(x1, x2) - min(x1, x2), max(y1, y2) - min(y1, y2)}
 }
 
 // unrotatePlan converts a plan for the rotated page to the matching plan for the unrotated page.
-func (q rotation) unrotatePlan(p renderPlan) renderPlan {
-	p.region, p.visible = q.unrotatePixels(p.region, p.w, p.h), q.unrotatePixels(p.visible, p.w, p.h)
-	if q.swapsAxes() {
-		p.w, p.h = p.h, p.w
+func (rot rotation) unrotatePlan(p renderPlan) renderPlan {
+	p.region, p.visible = rot.unrotatePixels(p.region, p.pageWidth, p.pageHeight), rot.unrotatePixels(p.visible, p.pageWidth, p.pageHeight)
+	if rot.swapsAxes() {
+		p.pageWidth, p.pageHeight = p.pageHeight, p.pageWidth
 	}
 	return p
 }
 
 // unrotatePixels maps a rectangle on a rotated page of w x h pixels to the unrotated page.
-func (q rotation) unrotatePixels(r image.Rectangle, w, h int) image.Rectangle {
-	switch q {
+func (rot rotation) unrotatePixels(r image.Rectangle, w, h int) image.Rectangle {
+	switch rot {
 	case 1:
 		return image.Rect(r.Min.Y, w-r.Max.X, r.Max.Y, w-r.Min.X)
 	case 2:
@@ -76,26 +76,26 @@ func (q rotation) unrotatePixels(r image.Rectangle, w, h int) image.Rectangle {
 }
 
 // rotatePlan is the inverse of unrotatePlan.
-func (q rotation) rotatePlan(p renderPlan) renderPlan { return (4 - q).normalize().unrotatePlan(p) }
+func (rot rotation) rotatePlan(p renderPlan) renderPlan { return (4 - rot).normalize().unrotatePlan(p) }
 
-func (q rotation) normalize() rotation { return ((q % 4) + 4) % 4 }
+func (rot rotation) normalize() rotation { return ((rot % 4) + 4) % 4 }
 
 // rotateImage returns a rotated copy of img with its origin at (0, 0), or img itself if there is no rotation.
-func (q rotation) rotateImage(img *image.RGBA) *image.RGBA {
-	if q == 0 || img == nil {
+func (rot rotation) rotateImage(img *image.RGBA) *image.RGBA {
+	if rot == 0 || img == nil {
 		return img
 	}
 	b := img.Bounds()
 	w, h := b.Dx(), b.Dy()
 	out := image.NewRGBA(image.Rect(0, 0, w, h))
-	if q.swapsAxes() {
+	if rot.swapsAxes() {
 		out = image.NewRGBA(image.Rect(0, 0, h, w))
 	}
 	for y := range h {
 		row := img.Pix[y*img.Stride : y*img.Stride+4*w]
 		for x := range w {
 			u, v := x, y
-			switch q {
+			switch rot {
 			case 1:
 				u, v = h-1-y, x
 			case 2:
@@ -111,20 +111,20 @@ func (q rotation) rotateImage(img *image.RGBA) *image.RGBA {
 
 // rotateResult rotates a rendering for display and keeps the unrotated image for overlays that draw in page
 // coordinates.
-func (q rotation) rotateResult(p renderedPage) renderedPage {
-	if q == 0 {
+func (rot rotation) rotateResult(p renderedPage) renderedPage {
+	if rot == 0 {
 		return p
 	}
 	p.unrotated, p.unrotatedRegion = p.img, p.region
-	p.renderPlan = q.rotatePlan(p.renderPlan)
-	p.img, p.preview = q.rotateImage(p.img), q.rotateImage(p.preview)
+	p.renderPlan = rot.rotatePlan(p.renderPlan)
+	p.img, p.preview = rot.rotateImage(p.img), rot.rotateImage(p.preview)
 	return p
 }
 
 // SetRotation rotates all pages for display, in clockwise quarter turns. The document is not modified, and page
 // coordinates in the API stay unrotated.
-func (v *PageView) SetRotation(quarters int) {
-	q := rotation(quarters).normalize()
+func (v *PageView) SetRotation(quarterTurns int) {
+	q := rotation(quarterTurns).normalize()
 	if v.rotation == q || v.closed {
 		return
 	}
@@ -143,9 +143,9 @@ func (v *PageView) Rotation() int { return int(v.rotation) }
 // unrotatedSize returns the current page's size before rotation.
 func (v *PageView) unrotatedSize() (w, h float32) {
 	if v.rotation.swapsAxes() {
-		return v.geo.pageH, v.geo.pageW
+		return v.geometry.pageHeight, v.geometry.pageWidth
 	}
-	return v.geo.pageW, v.geo.pageH
+	return v.geometry.pageWidth, v.geometry.pageHeight
 }
 
 // rotateRect maps a rectangle of the current page to the rotated page; unrotateRect is the inverse.
@@ -157,7 +157,7 @@ func (v *PageView) rotateRect(p PageRect) PageRect {
 // viewRect maps a rectangle of the current page to the view.
 func (v *PageView) viewRect(p PageRect) (fyne.Position, fyne.Size) {
 	p = v.rotateRect(p)
-	return fyne.NewPos(p.X*v.geo.zoom-v.geo.x, p.Y*v.geo.zoom-v.geo.y), fyne.NewSize(p.W*v.geo.zoom, p.H*v.geo.zoom)
+	return fyne.NewPos(p.X*v.geometry.zoom-v.geometry.offsetX, p.Y*v.geometry.zoom-v.geometry.offsetY), fyne.NewSize(p.W*v.geometry.zoom, p.H*v.geometry.zoom)
 }
 
 func (v *PageView) unrotateRect(p PageRect) PageRect {
@@ -172,8 +172,8 @@ func (p Placement) ToView(x, y float64) fyne.Position {
 }
 
 // ToPage converts a view position to page coordinates, in points.
-func (p Placement) ToPage(at fyne.Position) (x, y float64) {
-	a, b := rotation(p.Rotation).unrotatePoint((at.X-p.X)/p.Zoom, (at.Y-p.Y)/p.Zoom, p.W, p.H)
+func (p Placement) ToPage(pos fyne.Position) (x, y float64) {
+	a, b := rotation(p.Rotation).unrotatePoint((pos.X-p.X)/p.Zoom, (pos.Y-p.Y)/p.Zoom, p.W, p.H)
 	return float64(a), float64(b)
 }
 
@@ -189,9 +189,9 @@ func (p Placement) ViewRect(r image.Rectangle, scale float64) (fyne.Position, fy
 
 // VisiblePixels returns the visible area in pixels of the unrotated page.
 func (p Placement) VisiblePixels() image.Rectangle {
-	s := float64(p.Zoom * p.Scale)
+	s := float64(p.Zoom * p.PixelsPerUnit)
 	x1, y1 := p.ToPage(fyne.NewPos(0, 0))
-	x2, y2 := p.ToPage(fyne.NewPos(p.View.Width, p.View.Height))
+	x2, y2 := p.ToPage(fyne.NewPos(p.ViewSize.Width, p.ViewSize.Height))
 	return image.Rect(int(math.Floor(min(x1, x2)*s)), int(math.Floor(min(y1, y2)*s)), int(math.Ceil(max(x1, x2)*s)), int(math.Ceil(max(y1, y2)*s)))
 }
 

@@ -54,13 +54,13 @@ func TestTiledRenderMatchesWholeRender(t *testing.T) {
 	page := noiseImage(700, 620)
 	tiles := splitIntoTiles(page)
 	rapid.Check(t, func(t *rapid.T) {
-		plan := renderPlan{page: 1, w: rapid.IntRange(330, 900).Draw(t, "w")}
-		plan.h = max(plan.w*620/700, 1)
-		plan.region = image.Rect(0, 0, plan.w, plan.h)
+		plan := renderPlan{page: 1, pageWidth: rapid.IntRange(330, 900).Draw(t, "w")}
+		plan.pageHeight = max(plan.pageWidth*620/700, 1)
+		plan.region = image.Rect(0, 0, plan.pageWidth, plan.pageHeight)
 		whole := image.NewRGBA(plan.region)
 		resample.Region(resample.ImageRows{Image: page}, plan.size(), plan.region, whole, image.Point{}, neverCancel)
-		x, y := rapid.IntRange(0, plan.w-1).Draw(t, "x"), rapid.IntRange(0, plan.h-1).Draw(t, "y")
-		part := image.Rect(x, y, rapid.IntRange(x+1, plan.w).Draw(t, "right"), rapid.IntRange(y+1, plan.h).Draw(t, "bottom"))
+		x, y := rapid.IntRange(0, plan.pageWidth-1).Draw(t, "x"), rapid.IntRange(0, plan.pageHeight-1).Draw(t, "y")
+		part := image.Rect(x, y, rapid.IntRange(x+1, plan.pageWidth).Draw(t, "right"), rapid.IntRange(y+1, plan.pageHeight).Draw(t, "bottom"))
 		need := tileRows{w: tiles.w, h: tiles.h, tiles: map[image.Point]*pageTile{}}
 		g := need.tilesFor(plan, part)
 		for at, tile := range tiles.tiles {
@@ -73,13 +73,13 @@ func TestTiledRenderMatchesWholeRender(t *testing.T) {
 		for y := range part.Dy() {
 			at := whole.PixOffset(part.Min.X, part.Min.Y+y)
 			if !bytes.Equal(got.Pix[y*got.Stride:][:4*part.Dx()], whole.Pix[at:][:4*part.Dx()]) {
-				t.Fatalf("%v of %dx%d differs in row %d", part, plan.w, plan.h, y)
+				t.Fatalf("%v of %dx%d differs in row %d", part, plan.pageWidth, plan.pageHeight, y)
 			}
 		}
 	})
 	for _, w := range []int{400, 700, 1100} {
-		plan := renderPlan{w: w, h: w * 620 / 700}
-		plan.region = image.Rect(0, 0, plan.w, plan.h)
+		plan := renderPlan{pageWidth: w, pageHeight: w * 620 / 700}
+		plan.region = image.Rect(0, 0, plan.pageWidth, plan.pageHeight)
 		got, want := image.NewRGBA(plan.region), image.NewRGBA(plan.region)
 		resample.Region(tiles, plan.size(), plan.region, got, image.Point{}, neverCancel)
 		ximage.CatmullRom.Scale(want, want.Rect, page, page.Rect, ximage.Src, nil)
@@ -87,7 +87,7 @@ func TestTiledRenderMatchesWholeRender(t *testing.T) {
 		for i := range got.Pix {
 			d := max(int(got.Pix[i])-int(want.Pix[i]), int(want.Pix[i])-int(got.Pix[i]))
 			sum += d
-			if d > 60 { // both clamp the overshoot, one of them twice
+			if d > 60 { // the results may differ, because one scaler clamps the overshoot twice
 				t.Fatalf("%d wide: %d, want %d, at byte %d", w, got.Pix[i], want.Pix[i], i)
 			}
 		}
@@ -111,8 +111,8 @@ func TestTilesTakeLittleMemory(t *testing.T) {
 		most int
 	}{{white, 100}, {writing, len(white.Pix)/4 + 100}, {stamp, len(white.Pix)}} {
 		tile := newPageTile(c.img)
-		if tile.bytes() > c.most {
-			t.Errorf("%d bytes, at most %d", tile.bytes(), c.most)
+		if tile.sizeBytes() > c.most {
+			t.Errorf("%d bytes, at most %d", tile.sizeBytes(), c.most)
 		}
 		row := make([]uint32, 20)
 		tile.row(8, 0, row)
@@ -129,7 +129,7 @@ func neverCancel() func() bool { return func() bool { return true } }
 
 func TestRenderRegionStopsWhenCancelled(t *testing.T) {
 	src := image.NewRGBA(image.Rect(0, 0, 40, 400))
-	plan := renderPlan{page: 1, w: 40, h: 400, region: image.Rect(0, 0, 40, 400)}
+	plan := renderPlan{page: 1, pageWidth: 40, pageHeight: 400, region: image.Rect(0, 0, 40, 400)}
 	var asked atomic.Int32
 	some := func() func() bool { return func() bool { return asked.Add(1) < 10 } }
 	if resample.Region(resample.ImageRows{Image: src}, plan.size(), plan.region, image.NewRGBA(plan.region), image.Point{}, some) {
@@ -150,7 +150,7 @@ func TestRenderRegionStopsWhenCancelled(t *testing.T) {
 // BenchmarkWholePage compares native scaling on a page turn with x/image/draw.
 func BenchmarkWholePage(b *testing.B) {
 	src := noiseImage(1600, 2263)
-	plan := renderPlan{page: 1, w: 1100, h: 1556, region: image.Rect(0, 0, 1100, 1556)}
+	plan := renderPlan{page: 1, pageWidth: 1100, pageHeight: 1556, region: image.Rect(0, 0, 1100, 1556)}
 	var library float64
 	b.Run("library", func(b *testing.B) {
 		for b.Loop() {

@@ -18,14 +18,14 @@ type PageWord struct {
 }
 
 // textSelection is the word selection on a page. It is made by a long press, a mouse drag from a word or a double
-// click, and adjusted with handles. Words are in reading order; first to last are selected.
+// click, and adjusted with handles. Words are in reading order; firstWord to lastWord are selected.
 type textSelection struct {
-	page        int
-	words       []PageWord
-	first, last int // both -1 if nothing is selected
-	anchor      int // the word where the selection started
-	drag        selectionDrag
-	pointerID   int // the pointer that drags a handle or continues after a long press
+	page                int
+	words               []PageWord
+	firstWord, lastWord int // both -1 if nothing is selected
+	anchorWord          int // the word where the selection started
+	drag                selectionDrag
+	pointerID           int // the pointer that drags a handle or continues after a long press
 
 	hover   mouseDetector
 	boxes   []*canvas.Rectangle
@@ -44,10 +44,10 @@ const (
 // mouseDetector distinguishes a real mouse from a touch that the system reports as one: a mouse approaches in small
 // hover steps, while a finger appears at once.
 type mouseDetector struct {
-	steps   int
-	x, y    float32
-	placed  bool
-	clicked bool // a mouse clicked and has not moved since
+	hoverSteps  int
+	x, y        float32
+	hasPosition bool
+	clicked     bool // a mouse clicked and has not moved since
 }
 
 const minMouseHoverSteps = 3
@@ -59,22 +59,22 @@ func (h *mouseDetector) observe(e pointer.Event) {
 		const nearby = 80
 		dx, dy := e.X-h.x, e.Y-h.y
 		switch {
-		case !h.placed || dx*dx+dy*dy > nearby*nearby:
-			h.steps = 1
+		case !h.hasPosition || dx*dx+dy*dy > nearby*nearby:
+			h.hoverSteps = 1
 		case dx != 0 || dy != 0:
-			h.steps++
+			h.hoverSteps++
 		}
 		if dx != 0 || dy != 0 {
 			h.clicked = false
 		}
-		h.x, h.y, h.placed = e.X, e.Y, true
+		h.x, h.y, h.hasPosition = e.X, e.Y, true
 	case pointer.Up, pointer.Cancel:
 		h.clicked = h.isMouse()
-		h.steps = 0
+		h.hoverSteps = 0
 	}
 }
 
-func (h *mouseDetector) isMouse() bool { return h.steps >= minMouseHoverSteps }
+func (h *mouseDetector) isMouse() bool { return h.hoverSteps >= minMouseHoverSteps }
 
 // SetWords replaces the selectable words of a page, in reading order. nil means none.
 func (v *PageView) SetWords(page int, words []PageWord) {
@@ -93,7 +93,7 @@ func (v *PageView) SetWords(page int, words []PageWord) {
 
 // Selection returns the indexes of the first and last selected word; ok is false if nothing is selected.
 func (v *PageView) Selection() (first, last int, ok bool) {
-	return v.selection.first, v.selection.last, v.selection.active()
+	return v.selection.firstWord, v.selection.lastWord, v.selection.active()
 }
 
 // ClearSelection deselects all words.
@@ -105,11 +105,11 @@ func (v *PageView) ClearSelection() {
 }
 
 func (c *textSelection) active() bool {
-	return c.first >= 0 && c.last < len(c.words) && len(c.words) > 0
+	return c.firstWord >= 0 && c.lastWord < len(c.words) && len(c.words) > 0
 }
 
 func (c *textSelection) clear() {
-	c.first, c.last, c.anchor, c.drag, c.pointerID = -1, -1, -1, dragNone, noPointer
+	c.firstWord, c.lastWord, c.anchorWord, c.drag, c.pointerID = -1, -1, -1, dragNone, noPointer
 }
 
 func (v *PageView) selectionChanged() {
@@ -121,16 +121,16 @@ func (v *PageView) selectionChanged() {
 // canSelect reports whether the current page has selectable words.
 func (v *PageView) canSelect() bool { return v.selection.page == v.page && len(v.selection.words) > 0 }
 
-// wordAt returns the word nearest to a view position, or -1 if none is within reach canvas units. A negative reach
-// means no limit.
-func (v *PageView) wordAt(x, y, reach float32) int {
+// wordAt returns the word nearest to a view position, or -1 if none is within maxDistance canvas units. A negative
+// maxDistance means no limit.
+func (v *PageView) wordAt(x, y, maxDistance float32) int {
 	px, py := v.PagePoint(fyne.NewPos(x, y))
 	best, at := float32(-1), -1
 	for i, w := range v.selection.words {
 		dx := max(w.Rect.X-px, px-w.Rect.X-w.Rect.W, 0)
 		dy := max(w.Rect.Y-py, py-w.Rect.Y-w.Rect.H, 0)
 		d := dx*dx + 16*dy*dy // prefer the same line over a closer word on another line
-		if reach >= 0 && max(dx, dy)*v.geo.zoom > reach {
+		if maxDistance >= 0 && max(dx, dy)*v.geometry.zoom > maxDistance {
 			continue
 		}
 		if at < 0 || d < best {
@@ -141,22 +141,22 @@ func (v *PageView) wordAt(x, y, reach float32) int {
 }
 
 // extendSelection selects the words between the anchor and the given word.
-func (v *PageView) extendSelection(to int) {
+func (v *PageView) extendSelection(wordIndex int) {
 	c := &v.selection
-	if to < 0 || c.anchor < 0 {
+	if wordIndex < 0 || c.anchorWord < 0 {
 		return
 	}
-	first, last := min(c.anchor, to), max(c.anchor, to)
-	if first == c.first && last == c.last {
+	first, last := min(c.anchorWord, wordIndex), max(c.anchorWord, wordIndex)
+	if first == c.firstWord && last == c.lastWord {
 		return
 	}
-	c.first, c.last = first, last
+	c.firstWord, c.lastWord = first, last
 	v.selectionChanged()
 }
 
-func (v *PageView) startSelection(at int) {
-	v.selection.anchor, v.selection.first, v.selection.last = at, -1, -1
-	v.extendSelection(at)
+func (v *PageView) startSelection(wordIndex int) {
+	v.selection.anchorWord, v.selection.firstWord, v.selection.lastWord = wordIndex, -1, -1
+	v.extendSelection(wordIndex)
 }
 
 // wordHitSlop is how far from a word a press still hits it, in canvas units.
@@ -261,7 +261,7 @@ func (c *textSelection) handleOffset(e pointer.Event, v *PageView) float32 {
 	if c.pointerID != e.ID || len(c.words) == 0 {
 		return 0
 	}
-	return theme.Scaled(handleSize)/2 + c.words[c.first].Rect.H*v.geo.zoom/2
+	return theme.Scaled(handleSize)/2 + c.words[c.firstWord].Rect.H*v.geometry.zoom/2
 }
 
 const handleSize = 20 // at 100 % scale
@@ -273,9 +273,9 @@ func (v *PageView) grabHandle(x, y float32) bool {
 	ends := v.handlePositions()
 	for i, end := range ends {
 		if dx, dy := x-end.X, y-end.Y; dx*dx+dy*dy <= reach*reach {
-			c.anchor = c.last
+			c.anchorWord = c.lastWord
 			if i == 1 {
-				c.anchor = c.first
+				c.anchorWord = c.firstWord
 			}
 			return true
 		}
@@ -287,7 +287,7 @@ func (v *PageView) grabHandle(x, y float32) bool {
 // last.
 func (v *PageView) handlePositions() [2]fyne.Position {
 	c := &v.selection
-	a, b := c.words[c.first].Rect, c.words[c.last].Rect
+	a, b := c.words[c.firstWord].Rect, c.words[c.lastWord].Rect
 	half := theme.Scaled(handleSize) / 2
 	from, to := v.ViewPoint(a.X, a.Y+a.H), v.ViewPoint(b.X+b.W, b.Y+b.H)
 	return [2]fyne.Position{fyne.NewPos(from.X-half/2, from.Y+half), fyne.NewPos(to.X+half/2, to.Y+half)}
@@ -299,7 +299,7 @@ func (c *textSelection) selectedRects() (out []PageRect) {
 		return nil
 	}
 	line := -1
-	for _, w := range c.words[c.first : c.last+1] {
+	for _, w := range c.words[c.firstWord : c.lastWord+1] {
 		if w.Line != line {
 			out, line = append(out, w.Rect), w.Line
 			continue
@@ -315,10 +315,10 @@ func (c *textSelection) selectedRects() (out []PageRect) {
 var selectionColor = color.NRGBA{R: 0x2B, G: 0x7A, B: 0xD1, A: 0x50}
 
 // placeSelection positions the selection and its handles on the page.
-func (v *PageView) placeSelection(shown bool) {
-	c, layer := &v.selection, v.parts.selection
+func (v *PageView) placeSelection(pageShown bool) {
+	c, layer := &v.selection, v.objects.selection
 	var parts []PageRect
-	if shown && c.page == v.page {
+	if pageShown && c.page == v.page {
 		parts = c.selectedRects()
 	}
 	for len(c.boxes) < len(parts) {

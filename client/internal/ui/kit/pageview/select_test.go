@@ -12,7 +12,7 @@ import (
 // selectionFixture sends pointer events, in page points, to a page with three lines of four words.
 type selectionFixture struct {
 	*viewFixture
-	at time.Duration
+	eventTime time.Duration
 }
 
 func newSelectionFixture(t *testing.T) *selectionFixture {
@@ -28,46 +28,46 @@ func newSelectionFixture(t *testing.T) *selectionFixture {
 	return h
 }
 
-func (h *selectionFixture) event(kind pointer.Kind, phase pointer.Phase, x, y float32) {
-	h.at += 20 * time.Millisecond
-	p := h.ViewPoint(x, y)
-	h.input.feed([]pointer.Event{{ID: 1, Kind: kind, Phase: phase, X: p.X, Y: p.Y, At: h.at}})
+func (f *selectionFixture) event(kind pointer.Kind, phase pointer.Phase, x, y float32) {
+	f.eventTime += 20 * time.Millisecond
+	p := f.ViewPoint(x, y)
+	f.input.handleEvents([]pointer.Event{{ID: 1, Kind: kind, Phase: phase, X: p.X, Y: p.Y, At: f.eventTime}})
 }
 
 // hoverTo approaches a point in small steps, like a real mouse.
-func (h *selectionFixture) hoverTo(x, y float32) {
+func (f *selectionFixture) hoverTo(x, y float32) {
 	for i := range 5 {
-		h.event(pointer.KindMouse, pointer.Hover, x-float32(4-i), y)
+		f.event(pointer.KindMouse, pointer.Hover, x-float32(4-i), y)
 	}
 }
 
-func (h *selectionFixture) drag(kind pointer.Kind, x0, y0, x1, y1 float32) {
-	h.event(kind, pointer.Down, x0, y0)
+func (f *selectionFixture) drag(kind pointer.Kind, x0, y0, x1, y1 float32) {
+	f.event(kind, pointer.Down, x0, y0)
 	for i := range 10 {
-		h.event(kind, pointer.Move, x0+(x1-x0)*float32(i+1)/10, y0+(y1-y0)*float32(i+1)/10)
+		f.event(kind, pointer.Move, x0+(x1-x0)*float32(i+1)/10, y0+(y1-y0)*float32(i+1)/10)
 	}
-	h.event(kind, pointer.Up, x1, y1)
+	f.event(kind, pointer.Up, x1, y1)
 }
 
-func (h *selectionFixture) longPress(kind pointer.Kind, x, y float32) {
-	h.event(kind, pointer.Down, x, y)
-	h.at += time.Second
-	for _, g := range h.input.recognizer.Tick(h.at) {
-		h.handleGesture(g)
+func (f *selectionFixture) longPress(kind pointer.Kind, x, y float32) {
+	f.event(kind, pointer.Down, x, y)
+	f.eventTime += time.Second
+	for _, g := range f.input.recognizer.Tick(f.eventTime) {
+		f.handleGesture(g)
 	}
 }
 
-func (h *selectionFixture) assertSelection(what string, first, last int) {
-	h.t.Helper()
-	a, b, ok := h.Selection()
+func (f *selectionFixture) assertSelection(description string, first, last int) {
+	f.t.Helper()
+	a, b, ok := f.Selection()
 	if first < 0 {
 		if ok {
-			h.t.Errorf("%s: words %d to %d are chosen", what, a, b)
+			f.t.Errorf("%s: words %d to %d are chosen", description, a, b)
 		}
 		return
 	}
 	if !ok || a != first || b != last {
-		h.t.Errorf("%s: words %d to %d (%t), want %d to %d", what, a, b, ok, first, last)
+		f.t.Errorf("%s: words %d to %d (%t), want %d to %d", description, a, b, ok, first, last)
 	}
 }
 
@@ -81,18 +81,18 @@ func TestSelectWithMouse(t *testing.T) {
 	if told == 0 {
 		t.Error("nobody is told")
 	}
-	before := h.geo
+	before := h.geometry
 	h.hoverTo(510, 340)
 	h.drag(pointer.KindMouse, 440, 310, 210, 110)
 	h.assertSelection("dragged backwards", 1, 11)
-	if h.geo.x != before.x || h.geo.y != before.y {
+	if h.geometry.offsetX != before.offsetX || h.geometry.offsetY != before.offsetY {
 		t.Error("the page has moved")
 	}
 	h.hoverTo(300, 500)
 	h.event(pointer.KindMouse, pointer.Down, 300, 500)
 	h.event(pointer.KindMouse, pointer.Up, 300, 500)
-	h.at += time.Second
-	for _, g := range h.input.recognizer.Tick(h.at) {
+	h.eventTime += time.Second
+	for _, g := range h.input.recognizer.Tick(h.eventTime) {
 		h.handleGesture(g)
 	}
 	h.assertSelection("after a tap beside", -1, -1)
@@ -126,7 +126,7 @@ func TestFingerDragDoesNotSelect(t *testing.T) {
 		}
 	}
 	zoom := h.Zoom()
-	h.at += time.Second
+	h.eventTime += time.Second
 	for range 2 {
 		h.event(pointer.KindFinger, pointer.Down, 120, 110)
 		h.event(pointer.KindFinger, pointer.Up, 120, 110)
@@ -167,7 +167,7 @@ func TestSelectWithFinger(t *testing.T) {
 }
 
 // A cancelled press on a handle, or removing the words during a selection, ends the drag.
-func TestSelectionDragIsReleased(t *testing.T) {
+func TestSelectionDragEndsOnCancel(t *testing.T) {
 	h := newSelectionFixture(t)
 	h.longPress(pointer.KindFinger, 210, 110)
 	h.SetWords(1, nil)

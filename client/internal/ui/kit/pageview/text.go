@@ -2,8 +2,8 @@ package pageview
 
 import "image"
 
-// span is a horizontal range of a page, in points.
-type span struct{ from, to float32 }
+// horizontalRange is a horizontal range of a page, in points.
+type horizontalRange struct{ from, to float32 }
 
 // For FitText: the margin on each side of the text, as a fraction of the page width, and the maximum ratio of text
 // width to view height, which keeps about a dozen lines visible.
@@ -13,52 +13,52 @@ const (
 )
 
 // textSpan returns the horizontal extent of the text plus a small margin, or the whole width if that is unknown.
-func (g pageGeometry) textSpan() span {
-	if g.text.to <= g.text.from {
-		return span{0, g.pageW}
+func (g pageGeometry) textSpan() horizontalRange {
+	if g.textExtent.to <= g.textExtent.from {
+		return horizontalRange{0, g.pageWidth}
 	}
-	free := textSideMargin * g.pageW
-	return span{max(g.text.from-free, 0), min(g.text.to+free, g.pageW)}
+	free := textSideMargin * g.pageWidth
+	return horizontalRange{max(g.textExtent.from-free, 0), min(g.textExtent.to+free, g.pageWidth)}
 }
 
 // textFitZoom returns the zoom at which the text fills the view's width, or 0 for a landscape page, which is meant to
 // be seen whole.
 func (g pageGeometry) textFitZoom() float32 {
-	if g.pageW >= g.pageH {
+	if g.pageWidth >= g.pageHeight {
 		return 0
 	}
 	t := g.textSpan()
-	return min(g.viewW, maxTextWidthRatio*g.viewH) / (t.to - t.from)
+	return min(g.viewWidth, maxTextWidthRatio*g.viewHeight) / (t.to - t.from)
 }
 
 // textSpans maps a page size to the text extent of all such pages seen so far, so that the text size stays constant
 // across pages.
-type textSpans map[[2]float32]span
+type textSpans map[[2]float32]horizontalRange
 
-func (t textSpans) of(w, h float32) span { return t[[2]float32{w, h}] }
+func (t textSpans) forPageSize(w, h float32) horizontalRange { return t[[2]float32{w, h}] }
 
 // updateTextSpan measures the text extent of a page from its small image.
 func (v *PageView) updateTextSpan(page int) {
-	if v.geo.fit != FitText || v.source == nil || page < 1 || page > v.source.Pages() {
+	if v.geometry.fit != FitText || v.source == nil || page < 1 || page > v.source.Pages() {
 		return
 	}
 	w, h := v.pageSize(page)
 	found := findInkSpan(v.previews[page], w)
-	before := v.spans.of(w, h)
+	before := v.textSpans.forPageSize(w, h)
 	if found.to <= found.from || found.from >= before.from && found.to <= before.to {
 		return
 	}
 	if before.to > before.from {
-		found = span{min(found.from, before.from), max(found.to, before.to)}
+		found = horizontalRange{min(found.from, before.from), max(found.to, before.to)}
 	}
-	if v.spans == nil {
-		v.spans = textSpans{}
+	if v.textSpans == nil {
+		v.textSpans = textSpans{}
 	}
-	v.spans[[2]float32{w, h}] = found
-	top := v.geo.y / max(v.geo.zoom, 0.01)
-	v.geo = v.withPageSize(v.geo, v.page)
-	v.geo.zoom = v.geo.fitZoom(FitText)
-	v.geo.y = top * v.geo.zoom
+	v.textSpans[[2]float32{w, h}] = found
+	top := v.geometry.offsetY / max(v.geometry.zoom, 0.01)
+	v.geometry = v.withPageSize(v.geometry, v.page)
+	v.geometry.zoom = v.geometry.fitZoom(FitText)
+	v.geometry.offsetY = top * v.geometry.zoom
 	v.geometryChanged(true)
 }
 
@@ -66,9 +66,9 @@ func (v *PageView) updateTextSpan(page int) {
 const blankThreshold = 0xE0
 
 // findInkSpan returns the horizontal range of the page that is not blank.
-func findInkSpan(img *image.RGBA, width float32) span {
+func findInkSpan(img *image.RGBA, width float32) horizontalRange {
 	if img == nil || img.Rect.Empty() {
-		return span{}
+		return horizontalRange{}
 	}
 	w, h := img.Rect.Dx(), img.Rect.Dy()
 	first, last := w, -1
@@ -84,7 +84,7 @@ func findInkSpan(img *image.RGBA, width float32) span {
 		}
 	}
 	if last < first {
-		return span{}
+		return horizontalRange{}
 	}
-	return span{float32(first) * width / float32(w), float32(last+1) * width / float32(w)}
+	return horizontalRange{float32(first) * width / float32(w), float32(last+1) * width / float32(w)}
 }

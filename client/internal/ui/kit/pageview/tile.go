@@ -10,19 +10,19 @@ import (
 // pageTile is a compactly stored tile. Most tiles are a single colour or greyscale, and need almost no memory or a
 // quarter of RGBA.
 type pageTile struct {
-	w, h  int
-	solid uint32      // colour of the whole tile (R, G, B, A from the lowest byte) if gray and img are nil
-	gray  []byte      // one byte per pixel
-	img   *image.RGBA // set for colour tiles
+	w, h       int
+	solidColor uint32      // colour of the whole tile (R, G, B, A from the lowest byte) if grayPixels and img are nil
+	grayPixels []byte      // one byte per pixel
+	img        *image.RGBA // set for colour tiles
 }
 
-// newPageTile may retain img, which must not be modified afterwards.
+// newPageTile creates a compact tile from img. It may retain img, which must not be modified afterwards.
 func newPageTile(img *image.RGBA) *pageTile {
 	b := img.Bounds()
 	t := &pageTile{w: b.Dx(), h: b.Dy()}
 	gray := make([]byte, 0, t.w*t.h)
 	flat := true
-	t.solid = binary.LittleEndian.Uint32(img.Pix)
+	t.solidColor = binary.LittleEndian.Uint32(img.Pix)
 	for y := range t.h {
 		line := img.Pix[y*img.Stride : y*img.Stride+4*t.w]
 		for i := 0; i < len(line); i += 4 {
@@ -31,22 +31,22 @@ func newPageTile(img *image.RGBA) *pageTile {
 				t.img = img
 				return t
 			}
-			flat = flat && c == t.solid
+			flat = flat && c == t.solidColor
 			gray = append(gray, byte(c)) //nolint:gosec // the lowest byte
 		}
 	}
 	if !flat {
-		t.gray = gray
+		t.grayPixels = gray
 	}
 	return t
 }
 
-// bytes returns the tile's memory use.
-func (t *pageTile) bytes() int {
+// sizeBytes returns the tile's memory use.
+func (t *pageTile) sizeBytes() int {
 	if t.img != nil {
 		return len(t.img.Pix)
 	}
-	return cap(t.gray) + 64
+	return cap(t.grayPixels) + 64
 }
 
 // row fills row with the pixels of row y from column x.
@@ -57,13 +57,13 @@ func (t *pageTile) row(y, x int, row []uint32) {
 		for i := range row {
 			row[i] = binary.LittleEndian.Uint32(pix[4*i:])
 		}
-	case t.gray != nil:
-		for i, v := range t.gray[y*t.w+x : y*t.w+x+len(row)] {
+	case t.grayPixels != nil:
+		for i, v := range t.grayPixels[y*t.w+x : y*t.w+x+len(row)] {
 			row[i] = uint32(v)*0x010101 | 0xff<<24
 		}
 	default:
 		for i := range row {
-			row[i] = t.solid
+			row[i] = t.solidColor
 		}
 	}
 }
@@ -92,7 +92,7 @@ func (s tileRows) Row(y, x int, row []uint32) {
 	}
 }
 
-// rawRow is like row, without the colour mode.
+// rawRow is like Row, without the colour mode.
 func (s tileRows) rawRow(y, x int, row []uint32) {
 	for len(row) > 0 {
 		n := min(TileSize-x%TileSize, len(row))
@@ -108,18 +108,18 @@ func (s tileRows) rawRow(y, x int, row []uint32) {
 	}
 }
 
-// tilesFor returns the range of tile columns and rows needed to render part.
-func (s tileRows) tilesFor(plan renderPlan, part image.Rectangle) image.Rectangle {
-	if part.Empty() {
+// tilesFor returns the range of tile columns and rows needed to render region.
+func (s tileRows) tilesFor(plan renderPlan, region image.Rectangle) image.Rectangle {
+	if region.Empty() {
 		return image.Rectangle{}
 	}
-	r := resample.SourceBounds(image.Pt(s.w, s.h), plan.size(), part)
+	r := resample.SourceBounds(image.Pt(s.w, s.h), plan.size(), region)
 	return image.Rect(r.Min.X/TileSize, r.Min.Y/TileSize, (r.Max.X-1)/TileSize+1, (r.Max.Y-1)/TileSize+1)
 }
 
 // tileBounds returns the plan pixels that a tile covers.
-func (s tileRows) tileBounds(plan renderPlan, at image.Point) image.Rectangle {
-	kx, ky := float64(plan.w)/float64(s.w), float64(plan.h)/float64(s.h)
-	return image.Rect(int(float64(at.X*TileSize)*kx), int(float64(at.Y*TileSize)*ky),
-		int(float64((at.X+1)*TileSize)*kx)+1, int(float64((at.Y+1)*TileSize)*ky)+1)
+func (s tileRows) tileBounds(plan renderPlan, tileCoord image.Point) image.Rectangle {
+	kx, ky := float64(plan.pageWidth)/float64(s.w), float64(plan.pageHeight)/float64(s.h)
+	return image.Rect(int(float64(tileCoord.X*TileSize)*kx), int(float64(tileCoord.Y*TileSize)*ky),
+		int(float64((tileCoord.X+1)*TileSize)*kx)+1, int(float64((tileCoord.Y+1)*TileSize)*ky)+1)
 }

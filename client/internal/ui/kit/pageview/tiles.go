@@ -26,7 +26,7 @@ const (
 
 // matches reports whether p has the same page and size as plan.
 func (p renderedPage) matches(plan renderPlan) bool {
-	return p.img != nil && p.page == plan.page && p.w == plan.w && p.h == plan.h
+	return p.img != nil && p.page == plan.page && p.pageWidth == plan.pageWidth && p.pageHeight == plan.pageHeight
 }
 
 // tileWidth returns the smallest tiled width that is sharp enough for plan, or the largest available.
@@ -35,7 +35,7 @@ func (p *pageRenderer) tileWidth(plan renderPlan) int {
 	if f, ok := p.source.(HighResSource); ok {
 		finest = max(f.MaxTileWidth(plan.page), TiledWidthLargest)
 	}
-	for !isWideEnough(plan.w, width) && width*2 <= finest {
+	for !isWideEnough(plan.pageWidth, width) && width*2 <= finest {
 		width *= 2
 	}
 	return width
@@ -55,24 +55,24 @@ func (p *pageRenderer) renderFromTiles(plan renderPlan) error {
 
 // tileJob renders one plan from tiles.
 type tileJob struct {
-	p               *pageRenderer
+	renderer        *pageRenderer
 	plan            renderPlan
 	source          tileRows
-	parts           []image.Rectangle // regions of the plan still to render
+	pendingRegions  []image.Rectangle // regions of the plan still to render
 	dst             *image.RGBA
 	dstFilled       bool          // all parts of dst have been filled at least once
-	missing         []image.Point // tiles to fetch, visible ones first
+	missingTiles    []image.Point // tiles to fetch, visible ones first
 	hasPlaceholders bool
 }
 
 func (p *pageRenderer) newTileJob(plan renderPlan, width int) *tileJob {
 	pw, ph := p.source.PageSize(plan.page)
-	j := &tileJob{p: p, plan: plan, source: tileRows{w: width, h: max(round(float32(width)*ph/pw), 1), colorMode: p.colorMode, tiles: map[image.Point]*pageTile{}}}
+	j := &tileJob{renderer: p, plan: plan, source: tileRows{w: width, h: max(round(float32(width)*ph/pw), 1), colorMode: p.colorMode, tiles: map[image.Point]*pageTile{}}}
 	if g := j.source.tilesFor(plan, plan.region); g.Dx()*g.Dy() > maxTiles && !plan.visible.Empty() {
 		j.plan.region = plan.visible
 	}
-	j.reuse()
-	for _, part := range j.parts {
+	j.reusePreviousRender()
+	for _, part := range j.pendingRegions {
 		g := j.source.tilesFor(plan, part)
 		for y := g.Min.Y; y < g.Max.Y; y++ {
 			for x := g.Min.X; x < g.Max.X; x++ {
@@ -86,21 +86,21 @@ func (p *pageRenderer) newTileJob(plan renderPlan, width int) *tileJob {
 		d := r.Min.Add(r.Max).Div(2).Sub(middle)
 		return d.X*d.X + d.Y*d.Y
 	}
-	slices.SortFunc(j.missing, func(a, b image.Point) int { return cmp.Compare(far(a), far(b)) })
+	slices.SortFunc(j.missingTiles, func(a, b image.Point) int { return cmp.Compare(far(a), far(b)) })
 	return j
 }
 
-// reuse copies the overlap with the previous rendering and lists the remaining regions.
-func (j *tileJob) reuse() {
+// reusePreviousRender copies the overlap with the previous rendering and lists the remaining regions.
+func (j *tileJob) reusePreviousRender() {
 	r := j.plan.region
 	j.dst = image.NewRGBA(image.Rect(0, 0, r.Dx(), r.Dy()))
-	last := j.p.last
+	last := j.renderer.lastRender
 	same := image.Rectangle{}
 	if last.matches(j.plan) && last.sourceWidth == j.source.w {
 		same = last.region.Intersect(r)
 	}
 	if same.Empty() {
-		j.parts = []image.Rectangle{r}
+		j.pendingRegions = []image.Rectangle{r}
 		return
 	}
 	ximage.Draw(j.dst, same.Sub(r.Min), last.img, same.Min.Sub(last.region.Min), ximage.Src)
@@ -109,81 +109,81 @@ func (j *tileJob) reuse() {
 		image.Rect(r.Min.X, same.Min.Y, same.Min.X, same.Max.Y), image.Rect(same.Max.X, same.Min.Y, r.Max.X, same.Max.Y),
 	} {
 		if !part.Empty() {
-			j.parts = append(j.parts, part)
+			j.pendingRegions = append(j.pendingRegions, part)
 		}
 	}
 }
 
-func (j *tileJob) key(at image.Point) imageKey {
-	return imageKey{page: j.plan.page, width: j.source.w, x: at.X, y: at.Y}
+func (j *tileJob) key(tileCoord image.Point) imageKey {
+	return imageKey{page: j.plan.page, width: j.source.w, x: tileCoord.X, y: tileCoord.Y}
 }
 
 // requireTile takes a tile from the cache or queues it for fetching.
-func (j *tileJob) requireTile(at image.Point) {
-	if j.source.tiles[at] != nil || slices.Contains(j.missing, at) {
+func (j *tileJob) requireTile(tileCoord image.Point) {
+	if j.source.tiles[tileCoord] != nil || slices.Contains(j.missingTiles, tileCoord) {
 		return
 	}
-	if t, ok := j.p.images.getTile(j.key(at)); ok {
-		j.source.tiles[at] = t
+	if t, ok := j.renderer.images.getTile(j.key(tileCoord)); ok {
+		j.source.tiles[tileCoord] = t
 		return
 	}
-	j.missing = append(j.missing, at)
+	j.missingTiles = append(j.missingTiles, tileCoord)
 }
 
 func (j *tileJob) run() error {
-	if err := j.fetch(); err != nil || j.p.superseded() {
+	if err := j.fetch(); err != nil || j.renderer.superseded() {
 		return err
 	}
-	for _, part := range j.parts {
+	for _, part := range j.pendingRegions {
 		if !resample.Region(j.source, j.plan.size(), part, j.dst, j.plan.region.Min, j.continueFunc) {
 			return nil
 		}
 	}
 	out := j.result(j.dst)
-	out.final = !j.hasPlaceholders
-	j.p.last = renderedPage{}
-	if out.final {
-		j.p.last = out
+	out.isBestQuality = !j.hasPlaceholders
+	j.renderer.lastRender = renderedPage{}
+	if out.isBestQuality {
+		j.renderer.lastRender = out
 	}
-	j.p.onRendered(out)
+	j.renderer.onRendered(out)
 	return nil
 }
 
 func (j *tileJob) result(img *image.RGBA) renderedPage {
-	out := j.p.preview(j.plan)
+	out := j.renderer.preview(j.plan)
 	out.sourceWidth, out.img = j.source.w, img
 	return out
 }
 
 // tileResult is the result of fetching one tile.
 type tileResult struct {
-	at  image.Point
-	img *image.RGBA
-	err error
+	tileCoord image.Point
+	img       *image.RGBA
+	err       error
 }
 
 // fetch fetches the missing tiles concurrently and shows partial results. It stops early if the request is superseded.
 func (j *tileJob) fetch() error {
-	if len(j.missing) == 0 {
+	if len(j.missingTiles) == 0 {
 		return nil
 	}
-	ctx, cancel := context.WithCancel(j.p.ctx)
+	ctx, cancel := context.WithCancel(j.renderer.ctx)
 	defer cancel()
-	if !j.p.beginFetch(j.plan.page, cancel) {
+	if !j.renderer.beginFetch(j.plan.page, cancel) {
 		return context.Canceled
 	}
-	defer j.p.endFetch()
-	todo, results := make(chan image.Point), make(chan tileResult, len(j.missing))
+	defer j.renderer.endFetch()
+	todo, results := make(chan image.Point), make(chan tileResult, len(j.missingTiles))
 	var all sync.WaitGroup
-	for range min(maxTileFetches, len(j.missing)) {
+	for range min(maxTileFetches, len(j.missingTiles)) {
 		all.Go(func() {
 			for at := range todo {
-				img, err := j.p.source.Tile(ctx, j.plan.page, j.source.w, at.X, at.Y)
+				img, err := j.renderer.source.Tile(ctx, j.plan.page, j.source.w, at.X, at.Y)
 				results <- tileResult{at, img, err}
 			}
 		})
 	}
-	err := j.gather(todo, results)
+	err := j.collectResults(todo, results)
 	if err != nil {
 		cancel()
 	}
@@ -196,16 +196,16 @@ func (j *tileJob) fetch() error {
 	return err
 }
 
-// gather dispatches fetches and collects results until all have arrived or the request is superseded.
-func (j *tileJob) gather(todo chan<- image.Point, results <-chan tileResult) error {
+// collectResults dispatches fetches and collects results until all have arrived or the request is superseded.
+func (j *tileJob) collectResults(todo chan<- image.Point, results <-chan tileResult) error {
 	show := time.NewTimer(firstProgressDelay)
 	defer show.Stop()
 	var fresh []image.Point
-	for next, missing := 0, len(j.missing); missing > 0 && !j.p.superseded(); {
+	for next, missing := 0, len(j.missingTiles); missing > 0 && !j.renderer.superseded(); {
 		var give chan<- image.Point
 		var at image.Point
-		if next < len(j.missing) {
-			give, at = todo, j.missing[next]
+		if next < len(j.missingTiles) {
+			give, at = todo, j.missingTiles[next]
 		}
 		select {
 		case give <- at:
@@ -215,7 +215,7 @@ func (j *tileJob) gather(todo chan<- image.Point, results <-chan tileResult) err
 			if err := j.addTile(a); err != nil {
 				return err
 			}
-			fresh = append(fresh, a.at)
+			fresh = append(fresh, a.tileCoord)
 		case <-show.C:
 			if len(fresh) > 0 && missing > 0 {
 				j.showProgress(fresh)
@@ -227,67 +227,67 @@ func (j *tileJob) gather(todo chan<- image.Point, results <-chan tileResult) err
 	return nil
 }
 
-func (j *tileJob) addTile(a tileResult) error {
-	if a.img == nil || a.img.Bounds().Empty() {
-		if a.err == nil {
-			a.err = errNoImage
+func (j *tileJob) addTile(result tileResult) error {
+	if result.img == nil || result.img.Bounds().Empty() {
+		if result.err == nil {
+			result.err = errNoImage
 		}
-		return fmt.Errorf("page %d at %d: %w", j.plan.page, j.source.w, a.err)
+		return fmt.Errorf("page %d at %d: %w", j.plan.page, j.source.w, result.err)
 	}
-	t := newPageTile(a.img)
-	j.source.tiles[a.at] = t
-	j.hasPlaceholders = j.hasPlaceholders || a.err != nil
-	if a.err == nil {
-		j.p.images.putTile(j.key(a.at), t)
+	t := newPageTile(result.img)
+	j.source.tiles[result.tileCoord] = t
+	j.hasPlaceholders = j.hasPlaceholders || result.err != nil
+	if result.err == nil {
+		j.renderer.images.putTile(j.key(result.tileCoord), t)
 	}
 	return nil
 }
 
 // showProgress shows the tiles received so far and fills the gaps from the whole-page image.
-func (j *tileJob) showProgress(fresh []image.Point) {
-	base, ok := j.p.images.get(imageKey{page: j.plan.page, width: ImageWidthLarge})
+func (j *tileJob) showProgress(newTiles []image.Point) {
+	base, ok := j.renderer.images.get(imageKey{page: j.plan.page, width: ImageWidthLarge})
 	if !ok {
-		base, ok = j.p.images.get(imageKey{page: j.plan.page, width: ImageWidthSmall})
+		base, ok = j.renderer.images.get(imageKey{page: j.plan.page, width: ImageWidthSmall})
 	}
 	if !ok {
 		return
 	}
 	if !j.dstFilled {
 		j.dstFilled = true
-		fresh = slices.Collect(maps.Keys(j.source.tiles))
-		for _, at := range j.missing {
+		newTiles = slices.Collect(maps.Keys(j.source.tiles))
+		for _, at := range j.missingTiles {
 			if j.source.tiles[at] == nil && !j.renderTile(resample.ImageRows{Image: base}, at) {
 				return
 			}
 		}
 	}
-	for _, at := range fresh {
+	for _, at := range newTiles {
 		if !j.renderTile(j.source, at) {
 			return
 		}
 	}
 	now := image.NewRGBA(j.dst.Rect)
 	copy(now.Pix, j.dst.Pix)
-	j.p.onRendered(j.result(now))
+	j.renderer.onRendered(j.result(now))
 }
 
 // renderTile renders the area of one tile. It returns false if another page has been requested.
-func (j *tileJob) renderTile(from resample.Source, at image.Point) bool {
-	for _, part := range j.parts {
-		if !resample.Region(from, j.plan.size(), j.source.tileBounds(j.plan, at).Intersect(part), j.dst, j.plan.region.Min, j.continueFunc) {
+func (j *tileJob) renderTile(source resample.Source, tileCoord image.Point) bool {
+	for _, part := range j.pendingRegions {
+		if !resample.Region(source, j.plan.size(), j.source.tileBounds(j.plan, tileCoord).Intersect(part), j.dst, j.plan.region.Min, j.continueFunc) {
 			return false
 		}
 	}
 	return true
 }
 
-func (j *tileJob) continueFunc() func() bool { return j.p.continueFunc(j.plan.page) }
+func (j *tileJob) continueFunc() func() bool { return j.renderer.continueFunc(j.plan.page) }
 
 // beginFetch records that page is being fetched. It returns false if another page has already been requested.
 func (p *pageRenderer) beginFetch(page int, cancel context.CancelFunc) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.pending != nil && p.pending.current.page != page {
+	if p.pendingRequest != nil && p.pendingRequest.current.page != page {
 		return false
 	}
 	p.fetchingPage, p.cancel = page, cancel

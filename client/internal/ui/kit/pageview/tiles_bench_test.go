@@ -63,10 +63,10 @@ func (d *pngTileSource) Tile(context.Context, int, int, int, int) (*image.RGBA, 
 }
 
 // drainQueue runs the work queued for the main goroutine.
-func (d *viewFixture) drainQueue() {
+func (f *viewFixture) drainQueue() {
 	for {
 		select {
-		case f := <-d.queue:
+		case f := <-f.mainQueue:
 			f()
 		default:
 			return
@@ -75,13 +75,13 @@ func (d *viewFixture) drainQueue() {
 }
 
 // averageFrameTime returns the average main-goroutine time per pan step.
-func (d *viewFixture) averageFrameTime(steps int, dx float32, order int) time.Duration {
+func (f *viewFixture) averageFrameTime(steps int, dx float32, renderEvery int) time.Duration {
 	var spent time.Duration
 	for n := range steps {
 		began := time.Now()
-		d.geo.pan(dx, dx/3)
-		d.geometryChanged(n%order == 0)
-		d.drainQueue()
+		f.geometry.pan(dx, dx/3)
+		f.geometryChanged(n%renderEvery == 0)
+		f.drainQueue()
 		spent += time.Since(began)
 	}
 	return spent / time.Duration(steps)
@@ -101,11 +101,11 @@ func panDrawing(b *testing.B, zoom float32) {
 	before := heapMiB()
 	d := newViewFixture(b, newPNGTileSource(b), fyne.NewSize(1180, 820))
 	d.setScale(2)
-	d.geo.fit, d.geo.zoom = FitFree, zoom
+	d.geometry.fit, d.geometry.zoom = FitFree, zoom
 	d.geometryChanged(true)
 	d.runUntil("it is sharp", d.isSharp)
 	crisp := func(dx, dy float32) time.Duration {
-		d.geo.pan(dx, dy)
+		d.geometry.pan(dx, dy)
 		began := time.Now()
 		d.geometryChanged(true)
 		d.runUntil("it is sharp", d.isSharp)
@@ -128,7 +128,7 @@ func panDrawing(b *testing.B, zoom float32) {
 		}
 		crisp(9000, 9000)
 	}
-	picture := float64(len(d.PageView.sharp.img.Pix))
+	picture := float64(len(d.PageView.sharpRender.img.Pix))
 	b.ReportMetric(float64(device.Milliseconds())/float64(rests), "ms-crisp-from-device")
 	b.ReportMetric(float64(memory.Milliseconds())/float64(rests), "ms-crisp-from-memory")
 	began := time.Now()

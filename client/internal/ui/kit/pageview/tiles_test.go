@@ -19,77 +19,77 @@ import (
 
 // stripedSource is a Source whose tiles have one-pixel stripes, so that tests can detect scaling.
 type stripedSource struct {
-	w, h       float32
-	finest     atomic.Int32                          // maximum tiled width; 0 means protocol.MaxTileWidth
-	available  atomic.Bool                           // if false, placeholders are returned
-	beforeTile func(context.Context, imageKey) error // blocks a tile until it returns
+	w, h           float32
+	maxTileWidth   atomic.Int32                          // maximum tiled width; 0 means protocol.MaxTileWidth
+	tilesAvailable atomic.Bool                           // if false, placeholders are returned
+	beforeTile     func(context.Context, imageKey) error // blocks a tile until it returns
 
-	mu       sync.Mutex
-	requests map[imageKey]int
+	mu            sync.Mutex
+	requestCounts map[imageKey]int
 }
 
 func newStripedSource(w, h float32) *stripedSource {
-	l := &stripedSource{w: w, h: h, requests: map[imageKey]int{}}
-	l.available.Store(true)
+	l := &stripedSource{w: w, h: h, requestCounts: map[imageKey]int{}}
+	l.tilesAvailable.Store(true)
 	return l
 }
 
-func (l *stripedSource) Pages() int                           { return 1 }
-func (l *stripedSource) PageSize(int) (width, height float32) { return l.w, l.h }
-func (l *stripedSource) height(width int) int                 { return max(round(float32(width)*l.h/l.w), 1) }
-func (l *stripedSource) PageImage(_ context.Context, _, width int) (*image.RGBA, error) {
-	return image.NewRGBA(image.Rect(0, 0, width, l.height(width))), nil
+func (s *stripedSource) Pages() int                           { return 1 }
+func (s *stripedSource) PageSize(int) (width, height float32) { return s.w, s.h }
+func (s *stripedSource) height(width int) int                 { return max(round(float32(width)*s.h/s.w), 1) }
+func (s *stripedSource) PageImage(_ context.Context, _, width int) (*image.RGBA, error) {
+	return image.NewRGBA(image.Rect(0, 0, width, s.height(width))), nil
 }
 
-func (l *stripedSource) MaxTileWidth(int) int {
-	finest := protocol.MaxTileWidth(float64(l.w), float64(l.h))
-	if known := int(l.finest.Load()); known > 0 && known < finest && l.refusedOnce() {
+func (s *stripedSource) MaxTileWidth(int) int {
+	finest := protocol.MaxTileWidth(float64(s.w), float64(s.h))
+	if known := int(s.maxTileWidth.Load()); known > 0 && known < finest && s.refusedOnce() {
 		return known
 	}
 	return finest
 }
 
 // refusedOnce reports whether a too-fine tile was requested. Until then a client does not know the limit.
-func (l *stripedSource) refusedOnce() bool {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	for k := range l.requests {
-		if k.width > int(l.finest.Load()) {
+func (s *stripedSource) refusedOnce() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for k := range s.requestCounts {
+		if k.width > int(s.maxTileWidth.Load()) {
 			return true
 		}
 	}
 	return false
 }
 
-var errNotNow = errors.New("not now")
+var errTileUnavailable = errors.New("not now")
 
-func (l *stripedSource) Tile(ctx context.Context, page, width, x, y int) (*image.RGBA, error) {
-	if l.beforeTile != nil {
-		if err := l.beforeTile(ctx, imageKey{page, width, x, y}); err != nil {
+func (s *stripedSource) Tile(ctx context.Context, page, width, x, y int) (*image.RGBA, error) {
+	if s.beforeTile != nil {
+		if err := s.beforeTile(ctx, imageKey{page, width, x, y}); err != nil {
 			return nil, err
 		}
 	}
-	l.mu.Lock()
-	l.requests[imageKey{page, width, x, y}]++
-	l.mu.Unlock()
-	if known := int(l.finest.Load()); known > 0 && width > known {
+	s.mu.Lock()
+	s.requestCounts[imageKey{page, width, x, y}]++
+	s.mu.Unlock()
+	if known := int(s.maxTileWidth.Load()); known > 0 && width > known {
 		return nil, errors.New("too fine")
 	}
-	r := image.Rect(x*TileSize, y*TileSize, (x+1)*TileSize, (y+1)*TileSize).Intersect(image.Rect(0, 0, width, l.height(width)))
+	r := image.Rect(x*TileSize, y*TileSize, (x+1)*TileSize, (y+1)*TileSize).Intersect(image.Rect(0, 0, width, s.height(width)))
 	img := image.NewRGBA(image.Rect(0, 0, r.Dx(), r.Dy()))
-	if !l.available.Load() {
-		return img, errNotNow
+	if !s.tilesAvailable.Load() {
+		return img, errTileUnavailable
 	}
 	for y := range r.Dy() {
 		for x := range r.Dx() {
-			img.SetRGBA(x, y, stripe(r.Min.X+x, r.Min.Y+y))
+			img.SetRGBA(x, y, stripeColor(r.Min.X+x, r.Min.Y+y))
 		}
 	}
 	return img, nil
 }
 
-// stripe returns black for every second column and for some rows.
-func stripe(x, y int) color.RGBA {
+// stripeColor returns black for every second column and for some rows.
+func stripeColor(x, y int) color.RGBA {
 	v := uint8(255)
 	if x%2 == 0 || y%64 == 5 {
 		v = 0
@@ -98,20 +98,20 @@ func stripe(x, y int) color.RGBA {
 }
 
 // maxRequestCount returns the highest request count of any tile.
-func (l *stripedSource) maxRequestCount() (limit int) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	for _, n := range l.requests {
-		limit = max(limit, n)
+func (s *stripedSource) maxRequestCount() (count int) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, n := range s.requestCounts {
+		count = max(count, n)
 	}
-	return limit
+	return count
 }
 
-func (d *viewFixture) setScale(scale float32) {
-	if c, ok := d.w.Canvas().(test.WindowlessCanvas); ok {
+func (f *viewFixture) setScale(scale float32) {
+	if c, ok := f.window.Canvas().(test.WindowlessCanvas); ok {
 		c.SetScale(scale)
 	}
-	d.Refresh()
+	f.Refresh()
 }
 
 // For any page, view, density and zoom up to 600 %, the tiles match the screen resolution within 5 %, up to the finest
@@ -120,25 +120,25 @@ func TestTileResolutionMatchesScreen(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		side := rapid.Float32Range(28, 14400)
 		l := &stripedSource{w: side.Draw(t, "w"), h: side.Draw(t, "h")}
-		g := pageGeometry{viewW: rapid.Float32Range(200, 2600).Draw(t, "vw"), viewH: rapid.Float32Range(200, 1600).Draw(t, "vh"), pageW: l.w, pageH: l.h,
+		g := pageGeometry{viewWidth: rapid.Float32Range(200, 2600).Draw(t, "vw"), viewHeight: rapid.Float32Range(200, 1600).Draw(t, "vh"), pageWidth: l.w, pageHeight: l.h,
 			fit: FitFree, zoom: maxZoom * rapid.Float32Range(0, 1).Draw(t, "zoom")}
 		g.clamp()
 		density := rapid.Float32Range(1, 3).Draw(t, "density")
 		plan := g.plan(1, density)
 		p := &pageRenderer{source: l}
-		if plan.w <= ImageWidthLarge {
-			return // whole pages
+		if plan.pageWidth <= ImageWidthLarge {
+			return // whole-page images are used instead of tiles
 		}
 		got, finest := p.tileWidth(plan), l.MaxTileWidth(1)
-		if float64(got) < float64(plan.w)/1.05-1 && got < finest {
-			t.Fatalf("tiles of %d for %d pixels; there are some of %d", got, plan.w, finest)
+		if float64(got) < float64(plan.pageWidth)/1.05-1 && got < finest {
+			t.Fatalf("tiles of %d for %d pixels; there are some of %d", got, plan.pageWidth, finest)
 		}
-		if got > TiledWidthLarge && isWideEnough(plan.w, got/2) {
-			t.Fatalf("tiles of %d for %d pixels", got, plan.w)
+		if got > TiledWidthLarge && isWideEnough(plan.pageWidth, got/2) {
+			t.Fatalf("tiles of %d for %d pixels", got, plan.pageWidth)
 		}
-		if float64(plan.w)/float64(l.w) <= protocol.TileDensity && finest < protocol.TileWidthFinest && got < plan.w*100/106 &&
+		if float64(plan.pageWidth)/float64(l.w) <= protocol.TileDensity && finest < protocol.TileWidthFinest && got < plan.pageWidth*100/106 &&
 			float64(finest*2)*float64(l.h)/float64(l.w) <= protocol.MaxTiledSide {
-			t.Fatalf("a page of %v x %v has tiles up to %d and is %d wide", l.w, l.h, finest, plan.w)
+			t.Fatalf("a page of %v x %v has tiles up to %d and is %d wide", l.w, l.h, finest, plan.pageWidth)
 		}
 	})
 }
@@ -151,18 +151,18 @@ func TestLargeDrawingStaysSharpWhilePanning(t *testing.T) {
 	d := newViewFixture(t, l, fyne.NewSize(400, 300))
 	d.setScale(2)
 	d.SetMargin(0)
-	d.geo.fit, d.geo.zoom, d.geo.x, d.geo.y = FitFree, maxZoom, 1000, 900
+	d.geometry.fit, d.geometry.zoom, d.geometry.offsetX, d.geometry.offsetY = FitFree, maxZoom, 1000, 900
 	d.geometryChanged(true)
 	d.runUntil("it is sharp", d.isSharp)
 	check := func() {
 		t.Helper()
-		s := d.PageView.sharp
-		if s.sourceWidth != protocol.TileWidthFine || s.w != protocol.TileWidthFine {
-			t.Fatalf("%d pixels made of tiles of %d", s.w, s.sourceWidth)
+		s := d.PageView.sharpRender
+		if s.sourceWidth != protocol.TileWidthFine || s.pageWidth != protocol.TileWidthFine {
+			t.Fatalf("%d pixels made of tiles of %d", s.pageWidth, s.sourceWidth)
 		}
 		for y := range s.region.Dy() {
 			for x := range s.region.Dx() {
-				if got, want := s.img.RGBAAt(x, y), stripe(s.region.Min.X+x, s.region.Min.Y+y); got != want {
+				if got, want := s.img.RGBAAt(x, y), stripeColor(s.region.Min.X+x, s.region.Min.Y+y); got != want {
 					t.Fatalf("at %d,%d of %v: %v, want %v", x, y, s.region, got, want)
 				}
 			}
@@ -170,7 +170,7 @@ func TestLargeDrawingStaysSharpWhilePanning(t *testing.T) {
 	}
 	check()
 	for range 6 {
-		d.geo.pan(-140, 90)
+		d.geometry.pan(-140, 90)
 		d.geometryChanged(true)
 		d.runUntil("it is sharp again", d.isSharp)
 		check()
@@ -183,14 +183,14 @@ func TestLargeDrawingStaysSharpWhilePanning(t *testing.T) {
 // With an older server that lacks finer tiles, the page is rendered from coarser ones without an error.
 func TestServerWithoutFinerTiles(t *testing.T) {
 	l := newStripedSource(800, 600)
-	l.finest.Store(TiledWidthLargest)
+	l.maxTileWidth.Store(TiledWidthLargest)
 	d := newViewFixture(t, l, fyne.NewSize(400, 300))
 	d.setScale(2)
 	d.OnFailed = func(_ int, err error) { t.Errorf("failed: %v", err) }
-	d.geo.fit, d.geo.zoom, d.geo.x, d.geo.y = FitFree, maxZoom, 1000, 900
+	d.geometry.fit, d.geometry.zoom, d.geometry.offsetX, d.geometry.offsetY = FitFree, maxZoom, 1000, 900
 	d.geometryChanged(true)
 	d.runUntil("it is as sharp as it can be", d.isSharp)
-	if got := d.PageView.sharp.sourceWidth; got != TiledWidthLargest {
+	if got := d.PageView.sharpRender.sourceWidth; got != TiledWidthLargest {
 		t.Errorf("painted from %d", got)
 	}
 }
@@ -198,20 +198,20 @@ func TestServerWithoutFinerTiles(t *testing.T) {
 // A placeholder is shown and then replaced once the real tile is available.
 func TestPlaceholderTilesAreNotCached(t *testing.T) {
 	l := newStripedSource(800, 600)
-	l.available.Store(false)
+	l.tilesAvailable.Store(false)
 	d := newViewFixture(t, l, fyne.NewSize(400, 300))
 	d.setScale(2)
-	d.geo.fit, d.geo.zoom, d.geo.x, d.geo.y = FitFree, maxZoom, 1000, 900
+	d.geometry.fit, d.geometry.zoom, d.geometry.offsetX, d.geometry.offsetY = FitFree, maxZoom, 1000, 900
 	d.geometryChanged(true)
-	d.runUntil("something stands in", func() bool { return d.PageView.sharp.sourceWidth == protocol.TileWidthFine })
-	if d.PageView.sharp.final || d.failed != nil {
-		t.Errorf("taken for the best; failure %v", d.failed)
+	d.runUntil("something stands in", func() bool { return d.PageView.sharpRender.sourceWidth == protocol.TileWidthFine })
+	if d.PageView.sharpRender.isBestQuality || d.loadErr != nil {
+		t.Errorf("taken for the best; failure %v", d.loadErr)
 	}
-	l.available.Store(true)
-	d.geo.pan(1, 1)
+	l.tilesAvailable.Store(true)
+	d.geometry.pan(1, 1)
 	d.geometryChanged(true)
 	d.runUntil("the tiles are there", d.isSharp)
-	if s := d.PageView.sharp; s.img.RGBAAt(0, 0) != stripe(s.region.Min.X, s.region.Min.Y) {
+	if s := d.PageView.sharpRender; s.img.RGBAAt(0, 0) != stripeColor(s.region.Min.X, s.region.Min.Y) {
 		t.Error("not the page's own pixels")
 	}
 }
@@ -221,8 +221,8 @@ func TestTilesAreShownProgressively(t *testing.T) {
 	l := newStripedSource(800, 600)
 	d := newViewFixture(t, l, fyne.NewSize(400, 300))
 	d.setScale(2)
-	d.geo.fit, d.geo.zoom, d.geo.x, d.geo.y = FitFree, maxZoom, 1000, 900
-	seen := d.geo.plan(1, d.scale()).visible
+	d.geometry.fit, d.geometry.zoom, d.geometry.offsetX, d.geometry.offsetY = FitFree, maxZoom, 1000, 900
+	seen := d.geometry.plan(1, d.scale()).visible
 	middle := seen.Min.Add(seen.Max).Div(2)
 	first := imageKey{page: 1, width: protocol.TileWidthFine, x: middle.X / TileSize, y: middle.Y / TileSize}
 	rest, asked := make(chan struct{}), make(chan imageKey, maxTiles)
@@ -239,13 +239,16 @@ func TestTilesAreShownProgressively(t *testing.T) {
 		}
 	}
 	d.geometryChanged(true)
-	d.runUntil("a part is shown", func() bool { s := d.PageView.sharp; return s.img != nil && s.sourceWidth == protocol.TileWidthFine })
-	s := d.PageView.sharp
-	if s.final {
+	d.runUntil("a part is shown", func() bool {
+		s := d.PageView.sharpRender
+		return s.img != nil && s.sourceWidth == protocol.TileWidthFine
+	})
+	s := d.PageView.sharpRender
+	if s.isBestQuality {
 		t.Error("taken for all")
 	}
 	at := middle.Sub(s.region.Min)
-	if got, want := s.img.RGBAAt(at.X, at.Y), stripe(middle.X, middle.Y); got != want {
+	if got, want := s.img.RGBAAt(at.X, at.Y), stripeColor(middle.X, middle.Y); got != want {
 		t.Errorf("in the middle %v, want %v", got, want)
 	}
 	early := []imageKey{<-asked, <-asked, <-asked, <-asked}

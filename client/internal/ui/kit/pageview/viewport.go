@@ -9,10 +9,10 @@ type ViewportState struct {
 
 // Viewport returns the current state, for use with RestoreViewport.
 func (v *PageView) Viewport() ViewportState {
-	if v.source == nil || !v.geo.valid() {
+	if v.source == nil || !v.geometry.valid() {
 		return ViewportState{}
 	}
-	return ViewportState{v.page, v.geo.fit, v.geo.zoom, v.geo.x, v.geo.y}
+	return ViewportState{v.page, v.geometry.fit, v.geometry.zoom, v.geometry.offsetX, v.geometry.offsetY}
 }
 
 // RestoreViewport restores a saved state. If the current page is a different one, it applies only the fit or zoom and
@@ -21,11 +21,11 @@ func (v *PageView) RestoreViewport(s ViewportState) {
 	if s.page == 0 || v.source == nil {
 		return
 	}
-	v.geo.fit, v.geo.zoom = s.fit, s.zoom
+	v.geometry.fit, v.geometry.zoom = s.fit, s.zoom
 	if s.page == v.page {
-		v.geo.x, v.geo.y = s.x, s.y
+		v.geometry.offsetX, v.geometry.offsetY = s.x, s.y
 	} else {
-		v.geo.scrollToTop()
+		v.geometry.scrollToTop()
 	}
 	v.geometryChanged(true)
 }

@@ -20,10 +20,10 @@ type Columns struct {
 	// OnScrolled is called after a column has scrolled. It may be nil.
 	OnScrolled func()
 
-	breakpoints []Breakpoint
-	scrolls     []*widget.Scroll
-	separators  []*canvas.Line
-	active      int // index of the active breakpoint, -1 before the first layout
+	breakpoints      []Breakpoint
+	scrolls          []*widget.Scroll
+	separators       []*canvas.Line
+	activeBreakpoint int // index of the active breakpoint, -1 before the first layout
 }
 
 // Breakpoint is the column arrangement used from a minimum width upwards.
@@ -38,7 +38,7 @@ type Breakpoint struct {
 
 // NewColumns creates a Columns widget. Order the breakpoints from wide to narrow; the last must have MinWidth 0.
 func NewColumns(breakpoints ...Breakpoint) *Columns {
-	c := &Columns{breakpoints: breakpoints, active: -1}
+	c := &Columns{breakpoints: breakpoints, activeBreakpoint: -1}
 	c.ExtendBaseWidget(c)
 	return c
 }
@@ -52,16 +52,16 @@ func (c *Columns) breakpointFor(width float32) int {
 	return len(c.breakpoints) - 1
 }
 
-func (c *Columns) arrange(plan int) {
-	c.active = plan
+func (c *Columns) arrange(breakpoint int) {
+	c.activeBreakpoint = breakpoint
 	// Detach the objects from the old columns before adding them to the new ones.
 	for _, s := range c.scrolls {
 		s.SetColumn(widget.Column(0))
 	}
 	c.scrolls, c.separators = nil, nil
-	for i, parts := range c.breakpoints[plan].Columns {
+	for i, parts := range c.breakpoints[breakpoint].Columns {
 		s := widget.NewScroll(widget.Inset(16, 16, widget.Column(16, parts...)))
-		s.OnScrolled = func(fyne.Position) { c.scrolled() }
+		s.OnScrolled = func(fyne.Position) { c.notifyScrolled() }
 		c.scrolls = append(c.scrolls, s)
 		if i > 0 {
 			c.separators = append(c.separators, canvas.NewLine(nil))
@@ -69,19 +69,19 @@ func (c *Columns) arrange(plan int) {
 	}
 }
 
-func (c *Columns) scrolled() {
+func (c *Columns) notifyScrolled() {
 	if c.OnScrolled != nil {
 		c.OnScrolled()
 	}
 }
 
-// ScrollFor returns the scroll container that currently holds part, or nil.
-func (c *Columns) ScrollFor(part fyne.CanvasObject) *widget.Scroll {
-	if c.active < 0 {
+// ScrollFor returns the scroll container that currently holds object, or nil.
+func (c *Columns) ScrollFor(object fyne.CanvasObject) *widget.Scroll {
+	if c.activeBreakpoint < 0 {
 		return nil
 	}
-	for i, parts := range c.breakpoints[c.active].Columns {
-		if slices.Contains(parts, part) {
+	for i, parts := range c.breakpoints[c.activeBreakpoint].Columns {
+		if slices.Contains(parts, object) {
 			return c.scrolls[i]
 		}
 	}
@@ -89,23 +89,23 @@ func (c *Columns) ScrollFor(part fyne.CanvasObject) *widget.Scroll {
 }
 
 // IsNarrowest reports whether the last, single-column breakpoint is active. It is false before the first layout.
-func (c *Columns) IsNarrowest() bool { return c.active == len(c.breakpoints)-1 }
+func (c *Columns) IsNarrowest() bool { return c.activeBreakpoint == len(c.breakpoints)-1 }
 
 // hasContent reports whether a column has a visible object. Empty columns take no space.
 func (c *Columns) hasContent(column int) bool {
-	return slices.ContainsFunc(c.breakpoints[c.active].Columns[column], fyne.CanvasObject.Visible)
+	return slices.ContainsFunc(c.breakpoints[c.activeBreakpoint].Columns[column], fyne.CanvasObject.Visible)
 }
 
 // Reveal scrolls a column so that offset y is near the top. It does nothing in the single-column layout.
 func (c *Columns) Reveal(column int, y float32) {
-	if c.active < 0 || c.IsNarrowest() {
+	if c.activeBreakpoint < 0 || c.IsNarrowest() {
 		return
 	}
 	s := c.scrolls[column]
 	most := max(s.Content.MinSize().Height-s.Size().Height, 0)
 	s.Offset.Y = min(max(y-s.Size().Height/4, 0), most)
 	s.Refresh()
-	c.scrolled()
+	c.notifyScrolled()
 }
 
 // Parts returns the columns.
@@ -144,14 +144,14 @@ func (r *columnsRenderer) Layout(size fyne.Size) {
 	if size.Width <= 0 {
 		return
 	}
-	if plan := r.breakpointFor(size.Width); plan != r.active {
+	if plan := r.breakpointFor(size.Width); plan != r.activeBreakpoint {
 		r.arrange(plan)
 		if r.OnBreakpointChanged != nil {
 			r.OnBreakpointChanged()
 			size = r.Size() // the callback may have changed the available size
 		}
 	}
-	widths := r.breakpoints[r.active].Widths
+	widths := r.breakpoints[r.activeBreakpoint].Widths
 	rest := size.Width
 	for i, w := range widths {
 		if r.hasContent(i) {

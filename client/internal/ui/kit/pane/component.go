@@ -21,8 +21,8 @@ type Component struct {
 	// nil if there is none, or if the parent handles this.
 	ParentScroll func() *widget.Scroll
 
-	box  *fyne.Container
-	last renderKey
+	container *fyne.Container
+	lastKey   renderKey
 }
 
 type renderKey struct {
@@ -32,37 +32,37 @@ type renderKey struct {
 }
 
 // NewComponent creates an empty component.
-func NewComponent() *Component { return &Component{box: widget.Column(0)} }
+func NewComponent() *Component { return &Component{container: widget.Column(0)} }
 
 // NewFillComponent creates an empty component that fills the space it is given, such as a whole page, instead of
 // taking its natural height.
-func NewFillComponent() *Component { return &Component{box: container.New(FillLayout{})} }
+func NewFillComponent() *Component { return &Component{container: container.New(FillLayout{})} }
 
 // Object returns the component's canvas object, which needs to be added to the screen only once.
-func (p *Component) Object() fyne.CanvasObject { return p.box }
+func (p *Component) Object() fyne.CanvasObject { return p.container }
 
 // Show rebuilds the component if the model, language or text scale has changed, and reports whether it did. The model
 // must contain everything that build uses. If build returns nil, the component is hidden.
 func (p *Component) Show(model any, build func() fyne.CanvasObject) bool {
 	now := renderKey{model, i18n.Current(), theme.Scale()}
-	if reflect.DeepEqual(p.last, now) {
+	if reflect.DeepEqual(p.lastKey, now) {
 		return false
 	}
-	p.last = now
-	at, keyboard := saveFocus(p.box)
-	p.box.Objects = nil
+	p.lastKey = now
+	at, keyboard := saveFocus(p.container)
+	p.container.Objects = nil
 	o := build()
-	p.box.Hidden = o == nil
+	p.container.Hidden = o == nil
 	if o != nil {
-		p.box.Objects = []fyne.CanvasObject{o}
+		p.container.Objects = []fyne.CanvasObject{o}
 		if p.ParentScroll != nil {
-			bindToScrollFunc(p.ParentScroll, func(interface{ InScroll(*widget.Scroll) }) {}, p.box.Objects)
+			bindToScrollFunc(p.ParentScroll, func(interface{ SetParentScroll(*widget.Scroll) }) {}, p.container.Objects)
 		}
 	}
-	p.box.Refresh()
-	render.Repaint(p.box)
+	p.container.Refresh()
+	render.Repaint(p.container)
 	if keyboard {
-		at.restore(p.box)
+		at.restore(p.container)
 	}
 	return true
 }

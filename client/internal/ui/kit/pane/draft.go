@@ -15,12 +15,12 @@ type DraftStore interface {
 // Draft saves the text of form fields on the device as the user types, until it is sent or discarded. The text
 // survives a reload, a closed tab or an empty battery.
 type Draft struct {
-	store   DraftStore
-	name    string
-	fields  []*input.TextField
-	initial []string
-	prefill string
-	closed  bool
+	store        DraftStore
+	key          string
+	fields       []*input.TextField
+	initialTexts []string
+	prefill      string
+	closed       bool
 }
 
 // draftField is the saved state of one field: its original text and the edited text.
@@ -31,17 +31,17 @@ type draftField struct {
 
 // NewDraft starts saving the fields under name. It restores a draft from an earlier run, except in fields whose
 // original text has changed since.
-func NewDraft(k DraftStore, name string, fields ...*input.TextField) *Draft {
-	t := &Draft{store: k, name: name, fields: fields}
+func NewDraft(store DraftStore, name string, fields ...*input.TextField) *Draft {
+	t := &Draft{store: store, key: name, fields: fields}
 	for _, f := range fields {
-		t.initial = append(t.initial, f.Text())
+		t.initialTexts = append(t.initialTexts, f.Text())
 	}
 	var saved []draftField
-	if json.Unmarshal([]byte(k.LoadDraft(name)), &saved) != nil || len(saved) != len(fields) {
+	if json.Unmarshal([]byte(store.LoadDraft(name)), &saved) != nil || len(saved) != len(fields) {
 		saved = nil
 	}
 	for i, was := range saved {
-		if was.Before == t.initial[i] {
+		if was.Before == t.initialTexts[i] {
 			fields[i].SetText(was.Text)
 		}
 	}
@@ -68,7 +68,7 @@ func (t *Draft) save() {
 	}
 	changed, now := false, make([]draftField, len(t.fields))
 	for i, f := range t.fields {
-		now[i] = draftField{t.initial[i], f.Text()}
+		now[i] = draftField{t.initialTexts[i], f.Text()}
 		changed = changed || now[i].Before != now[i].Text && now[i].Text != t.prefill
 	}
 	text := ""
@@ -76,7 +76,7 @@ func (t *Draft) save() {
 		data, _ := json.Marshal(now) // cannot fail for strings
 		text = string(data)
 	}
-	t.store.SaveDraft(t.name, text)
+	t.store.SaveDraft(t.key, text)
 }
 
 // MarkSaved deletes the draft because the current text is stored elsewhere. Later edits are saved again.
@@ -85,15 +85,15 @@ func (t *Draft) MarkSaved() {
 		return
 	}
 	for i, f := range t.fields {
-		t.initial[i] = f.Text()
+		t.initialTexts[i] = f.Text()
 	}
-	t.store.SaveDraft(t.name, "")
+	t.store.SaveDraft(t.key, "")
 }
 
 // Discard deletes the draft and stops saving, after the text was sent or abandoned.
 func (t *Draft) Discard() {
 	if t != nil {
 		t.closed = true
-		t.store.SaveDraft(t.name, "")
+		t.store.SaveDraft(t.key, "")
 	}
 }

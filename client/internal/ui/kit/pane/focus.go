@@ -47,8 +47,8 @@ func labelOf(o any) string {
 		return o.Data().Title
 	case interface{ Label() string }:
 		return o.Label()
-	case interface{ Word() string }:
-		return o.Word()
+	case interface{ LabelText() string }:
+		return o.LabelText()
 	}
 	return ""
 }
@@ -56,23 +56,23 @@ func labelOf(o any) string {
 // focusState records which control has focus without referring to the object, so that focus survives rebuilding or
 // returning to a page.
 type focusState struct {
-	kind  reflect.Type
-	label string
-	index int
+	widgetType reflect.Type
+	label      string
+	index      int
 }
 
 // saveFocus returns the focus position inside o; ok is false if the focus is elsewhere.
-func saveFocus(o fyne.CanvasObject) (h focusState, ok bool) {
+func saveFocus(o fyne.CanvasObject) (state focusState, ok bool) {
 	c := Canvas(o)
 	if c == nil || c.Focused() == nil {
-		return h, false
+		return state, false
 	}
 	for n, s := range tabStops(o) {
 		if s.target == c.Focused() {
 			return focusState{reflect.TypeOf(s.target), s.label, n}, true
 		}
 	}
-	return h, false
+	return state, false
 }
 
 // restore focuses the nearest control with the same type and label, or else the one at the same index.
@@ -80,7 +80,7 @@ func (h focusState) restore(o fyne.CanvasObject) {
 	all := tabStops(o)
 	best, far := -1, 0
 	for n, s := range all {
-		if d := max(n-h.index, h.index-n); s.label == h.label && reflect.TypeOf(s.target) == h.kind && (best < 0 || d < far) {
+		if d := max(n-h.index, h.index-n); s.label == h.label && reflect.TypeOf(s.target) == h.widgetType && (best < 0 || d < far) {
 			best, far = n, d
 		}
 	}

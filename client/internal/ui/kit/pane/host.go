@@ -48,10 +48,10 @@ func (h *Host) Push(model func() (any, bool), build func() fyne.CanvasObject) {
 // Back closes the top page.
 func (h *Host) Back() { h.Stack.Back() }
 
-// Confirm shows a confirmation dialog and calls yes if the user agrees.
-func (h *Host) Confirm(q widget.Confirmation, yes func()) {
+// Confirm shows a confirmation dialog and calls onConfirm if the user agrees.
+func (h *Host) Confirm(confirmation widget.Confirmation, onConfirm func()) {
 	if c := Canvas(h.Stack.Object()); c != nil {
-		widget.NewConfirmDialog(q, yes).ShowOn(c)
+		widget.NewConfirmDialog(confirmation, onConfirm).ShowOn(c)
 	}
 }
 

@@ -29,8 +29,8 @@ func ButtonFooter(buttons []fyne.CanvasObject) fyne.CanvasObject {
 }
 
 // Labelled places the text of a translation key above o.
-func Labelled(key string, o fyne.CanvasObject) fyne.CanvasObject {
-	return widget.Inset(0, 6, widget.Column(8, widget.NewText(i18n.T(key), widget.StyleStrong), o))
+func Labelled(labelKey string, o fyne.CanvasObject) fyne.CanvasObject {
+	return widget.Inset(0, 6, widget.Column(8, widget.NewText(i18n.T(labelKey), widget.StyleStrong), o))
 }
 
 // Paragraphs lays out each non-empty line of text as a paragraph.
@@ -70,46 +70,44 @@ func BannerStack(banners []fyne.CanvasObject) fyne.CanvasObject {
 	return widget.Inset(16, 8, widget.Column(8, banners...))
 }
 
-// responsive is a widget that rebuilds its content when its width crosses the wide/narrow breakpoint.
-type responsive struct {
+// responsiveWidget is a widget that rebuilds its content when its width crosses the wide/narrow breakpoint.
+type responsiveWidget struct {
 	fynewidget.BaseWidget
-	build  func(wide bool) fyne.CanvasObject
-	holder *fyne.Container
-	wide   bool
+	build     func(wide bool) fyne.CanvasObject
+	container *fyne.Container
+	wide      bool
 }
 
 // NewResponsive returns an object that calls build whenever its width crosses MinWideWidth.
 func NewResponsive(build func(wide bool) fyne.CanvasObject) fyne.CanvasObject {
-	a := &responsive{build: build, holder: container.NewStack()}
+	a := &responsiveWidget{build: build, container: container.NewStack()}
 	a.ExtendBaseWidget(a)
 	return a
 }
 
-// Resize implements fyne.CanvasObject.
-func (a *responsive) Resize(size fyne.Size) {
+func (a *responsiveWidget) Resize(size fyne.Size) {
 	wide := size.Width >= theme.Scaled(MinWideWidth)
-	if len(a.holder.Objects) == 0 || wide != a.wide {
+	if len(a.container.Objects) == 0 || wide != a.wide {
 		a.wide = wide
-		a.holder.Objects = []fyne.CanvasObject{a.build(wide)}
-		a.holder.Refresh()
+		a.container.Objects = []fyne.CanvasObject{a.build(wide)}
+		a.container.Refresh()
 	}
 	a.BaseWidget.Resize(size)
 }
 
 // MinSize implements fyne.CanvasObject. The minimum is fixed; the widget fills the space it is given.
-func (a *responsive) MinSize() fyne.Size { return fyne.NewSize(280, 120) }
+func (a *responsiveWidget) MinSize() fyne.Size { return fyne.NewSize(280, 120) }
 
-// CreateRenderer implements fyne.Widget.
-func (a *responsive) CreateRenderer() fyne.WidgetRenderer {
-	return fynewidget.NewSimpleRenderer(a.holder)
+func (a *responsiveWidget) CreateRenderer() fyne.WidgetRenderer {
+	return fynewidget.NewSimpleRenderer(a.container)
 }
 
-// HandedRow builds a toolbar row with the page buttons on the side of the user's dominant hand.
-func HandedRow(turn fyne.CanvasObject, tools ...fyne.CanvasObject) fyne.CanvasObject {
+// RowForDominantHand builds a toolbar row with the page buttons on the side of the user's dominant hand.
+func RowForDominantHand(pageButtons fyne.CanvasObject, tools ...fyne.CanvasObject) fyne.CanvasObject {
 	if theme.LeftHanded() {
-		return widget.Row(4, 1, append([]fyne.CanvasObject{turn, widget.Column(0)}, tools...)...)
+		return widget.Row(4, 1, append([]fyne.CanvasObject{pageButtons, widget.Column(0)}, tools...)...)
 	}
-	return widget.Row(4, len(tools), append(append([]fyne.CanvasObject{}, tools...), widget.Column(0), turn)...)
+	return widget.Row(4, len(tools), append(append([]fyne.CanvasObject{}, tools...), widget.Column(0), pageButtons)...)
 }
 
 // WithSidebar places a fixed-width sidebar to the right of main, or to the left in left-handed mode.

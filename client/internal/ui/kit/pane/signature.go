@@ -14,12 +14,12 @@ import (
 
 // SignatureSummary returns one line with who signed a document, when, and whether it is unchanged; "" if it is
 // unsigned. A name is stated as fact only if the room trusts the certificate's issuer.
-func SignatureSummary(all []protocol.Signature) string {
-	if len(all) == 0 {
+func SignatureSummary(signatures []protocol.Signature) string {
+	if len(signatures) == 0 {
 		return ""
 	}
-	last, named, known := all[len(all)-1], []string{}, true
-	for _, s := range all {
+	last, named, known := signatures[len(signatures)-1], []string{}, true
+	for _, s := range signatures {
 		if s.Name != "" {
 			named = append(named, s.Name)
 		}
@@ -36,27 +36,27 @@ func SignatureSummary(all []protocol.Signature) string {
 	if who == "" {
 		by = i18n.T("signed.somebody")
 	}
-	return i18n.JoinDots(by, formatSigningTime(last.At), i18n.T(verdictKey(all)))
+	return i18n.JoinDots(by, formatSigningTime(last.At), i18n.T(verdictKey(signatures)))
 }
 
-func formatSigningTime(at time.Time) string {
-	if at.IsZero() {
+func formatSigningTime(signedAt time.Time) string {
+	if signedAt.IsZero() {
 		return ""
 	}
-	at = at.Local()
-	return i18n.ShortDate(at) + " " + i18n.Clock(at)
+	signedAt = signedAt.Local()
+	return i18n.ShortDate(signedAt) + " " + i18n.Clock(signedAt)
 }
 
 // verdictKey returns the translation key of the overall result. The last signature covers everything before it.
-func verdictKey(all []protocol.Signature) string {
+func verdictKey(signatures []protocol.Signature) string {
 	has := map[string]bool{}
-	for _, s := range all {
+	for _, s := range signatures {
 		has[knownState(s)] = true
 	}
 	switch {
 	case has[protocol.SignatureInvalid]:
 		return "signed.invalid"
-	case all[len(all)-1].State == protocol.SignatureChanged:
+	case signatures[len(signatures)-1].State == protocol.SignatureChanged:
 		return "signed.changed"
 	case has[protocol.SignatureUnchecked]:
 		return "signed.unchecked"
@@ -67,8 +67,8 @@ func verdictKey(all []protocol.Signature) string {
 }
 
 // SignatureIcon returns the icon for SignatureSummary: a warning if the document is invalid or changed after signing.
-func SignatureIcon(all []protocol.Signature) icons.Name {
-	switch verdictKey(all) {
+func SignatureIcon(signatures []protocol.Signature) icons.Name {
+	switch verdictKey(signatures) {
 	case "signed.invalid", "signed.changed":
 		return icons.TriangleAlert
 	case "signed.unchecked":
@@ -78,9 +78,9 @@ func SignatureIcon(all []protocol.Signature) icons.Name {
 }
 
 // SignatureDetails returns the check results for each signature, and a note on what cannot be verified offline.
-func SignatureDetails(all []protocol.Signature) []fyne.CanvasObject {
+func SignatureDetails(signatures []protocol.Signature) []fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	for _, s := range all {
+	for _, s := range signatures {
 		name := s.Name
 		if name == "" {
 			name = i18n.T("signed.somebody")

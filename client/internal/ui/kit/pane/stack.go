@@ -30,18 +30,18 @@ type Page struct {
 
 // Stack is a navigation stack of pages over a base screen. Only the top page is visible.
 type Stack struct {
-	box   *fyne.Container
-	base  Page
-	pages []Page
+	container *fyne.Container
+	base      Page
+	pages     []Page
 }
 
 // NewStack creates a stack that shows base.
 func NewStack(base fyne.CanvasObject) *Stack {
-	return &Stack{box: container.New(FillLayout{}, base), base: Page{Object: base}}
+	return &Stack{container: container.New(FillLayout{}, base), base: Page{Object: base}}
 }
 
 // Object returns the stack's canvas object.
-func (s *Stack) Object() fyne.CanvasObject { return s.box }
+func (s *Stack) Object() fyne.CanvasObject { return s.container }
 
 // Depth returns the number of pages over the base screen.
 func (s *Stack) Depth() int { return len(s.pages) }
@@ -136,18 +136,18 @@ func (FillLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 
 // show displays the top page and restores its saved or initial focus. Focus never stays on a hidden page.
 func (s *Stack) show() {
-	c := Canvas(s.box)
-	if _, inside := saveFocus(s.box); inside {
+	c := Canvas(s.container)
+	if _, inside := saveFocus(s.container); inside {
 		c.Unfocus()
 	}
 	top := s.top()
-	s.box.Objects = []fyne.CanvasObject{top.Object}
-	s.box.Refresh()
+	s.container.Objects = []fyne.CanvasObject{top.Object}
+	s.container.Refresh()
 	switch {
 	case top.hadFocus && !fyne.CurrentDevice().IsMobile(): // do not open the on-screen keyboard unasked
-		top.savedFocus.restore(s.box)
+		top.savedFocus.restore(s.container)
 	case top.Focus != nil:
-		Focus(s.box, top.Focus)
+		Focus(s.container, top.Focus)
 	}
 	top.hadFocus = false
 }
@@ -155,15 +155,15 @@ func (s *Stack) show() {
 // bindToScroll makes s keep the focused control visible and receive wheel events over text fields. It also gives s to
 // virtualised lists, which need it to know their visible rows.
 func bindToScroll(s *widget.Scroll, objects []fyne.CanvasObject) {
-	bindToScrollFunc(func() *widget.Scroll { return s }, func(o interface{ InScroll(*widget.Scroll) }) { o.InScroll(s) }, objects)
+	bindToScrollFunc(func() *widget.Scroll { return s }, func(o interface{ SetParentScroll(*widget.Scroll) }) { o.SetParentScroll(s) }, objects)
 }
 
 // bindToScrollFunc is like bindToScroll, but looks up the scroll container on each event and passes virtualised lists
-// to list.
-func bindToScrollFunc(parentScroll func() *widget.Scroll, list func(interface{ InScroll(*widget.Scroll) }), objects []fyne.CanvasObject) {
+// to onList.
+func bindToScrollFunc(parentScroll func() *widget.Scroll, onList func(interface{ SetParentScroll(*widget.Scroll) }), objects []fyne.CanvasObject) {
 	for _, o := range objects {
-		if l, ok := o.(interface{ InScroll(*widget.Scroll) }); ok {
-			list(l) // the list keeps its own rows visible
+		if l, ok := o.(interface{ SetParentScroll(*widget.Scroll) }); ok {
+			onList(l) // the list keeps its own rows visible
 			continue
 		}
 		if f, ok := o.(interface{ OnFocus(func()) }); ok {
@@ -184,9 +184,9 @@ func bindToScrollFunc(parentScroll func() *widget.Scroll, list func(interface{ I
 		}
 		switch o := o.(type) {
 		case *fyne.Container:
-			bindToScrollFunc(parentScroll, list, o.Objects)
+			bindToScrollFunc(parentScroll, onList, o.Objects)
 		case interface{ Parts() []fyne.CanvasObject }:
-			bindToScrollFunc(parentScroll, list, o.Parts())
+			bindToScrollFunc(parentScroll, onList, o.Parts())
 		}
 	}
 }
@@ -203,23 +203,23 @@ func Focus(o fyne.CanvasObject, f fyne.Focusable) {
 
 // Footer stacks notices above a page's footer; either may be absent. Transient notices belong here, so that they do
 // not move controls the user is about to press.
-func Footer(foot fyne.CanvasObject, notices ...fyne.CanvasObject) fyne.CanvasObject {
+func Footer(footer fyne.CanvasObject, notices ...fyne.CanvasObject) fyne.CanvasObject {
 	if len(notices) == 0 {
-		return foot
+		return footer
 	}
-	if foot != nil {
-		notices = append(notices, foot)
+	if footer != nil {
+		notices = append(notices, footer)
 	}
 	return widget.Column(8, notices...)
 }
 
-// FormLayout stacks objects in a scrollable column, at most 680 wide, under a top bar with a back button. foot stays
+// FormLayout stacks objects in a scrollable column, at most 680 wide, under a top bar with a back button. footer stays
 // at the bottom and may be nil.
-func FormLayout(title string, onBack func(), foot fyne.CanvasObject, objects ...fyne.CanvasObject) fyne.CanvasObject {
+func FormLayout(title string, onBack func(), footer fyne.CanvasObject, objects ...fyne.CanvasObject) fyne.CanvasObject {
 	body := widget.NewScroll(widget.Inset(16, 16, widget.MaxWidth(680, widget.Column(theme.Gap, objects...))))
 	bindToScroll(body, objects)
-	if foot != nil {
-		foot = widget.Column(0, widget.Divider(), widget.Inset(16, 12, widget.MaxWidth(680, foot)))
+	if footer != nil {
+		footer = widget.Column(0, widget.Divider(), widget.Inset(16, 12, widget.MaxWidth(680, footer)))
 	}
-	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), onBack, title), body, foot)
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), onBack, title), body, footer)
 }

@@ -91,13 +91,13 @@ func (g IconRaster) Set(name icons.Name, c fyne.ThemeColorName) {
 }
 
 // StyleRect sets a rectangle's theme colours and corner radius. An empty colour name means transparent.
-func StyleRect(r *canvas.Rectangle, fill, border fyne.ThemeColorName, stroke, radius float32) {
+func StyleRect(r *canvas.Rectangle, fill, border fyne.ThemeColorName, strokeWidth, radius float32) {
 	r.FillColor, r.StrokeColor, r.StrokeWidth = color.Transparent, color.Transparent, 0
 	if fill != "" {
 		r.FillColor = theme.Color(fill)
 	}
 	if border != "" {
-		r.StrokeColor, r.StrokeWidth = theme.Color(border), stroke
+		r.StrokeColor, r.StrokeWidth = theme.Color(border), strokeWidth
 	}
 	r.CornerRadius = theme.Scaled(radius)
 }

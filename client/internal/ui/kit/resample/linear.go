@@ -11,27 +11,27 @@ import (
 
 // Four channels are packed into a uint64 with 16 bits each, so they can be multiplied by up to 256 without a carry.
 const (
-	laneMask     = 0x00FF00FF00FF00FF
-	laneRounding = 0x0080008000800080 // half of 256 per channel, to round the next division
-	channelBits  = 8
-	weightSum    = 1 << channelBits // sum of the weights of one output pixel
+	channelMask     = 0x00FF00FF00FF00FF
+	channelRounding = 0x0080008000800080 // half of 256 per channel, to round the next division
+	channelBits     = 8
+	weightSum       = 1 << channelBits // sum of the weights of one output pixel
 )
 
 // filterTaps lists the source pixels of one output pixel: the first index and the weights, which sum to 256.
 type filterTaps struct {
-	first   int
-	weights []uint64
+	firstSourcePixel int
+	weights          []uint64
 }
 
-// linearTaps returns the taps for output pixels [from, until) when scaling n pixels to m. The linear filter is widened
-// when downscaling.
-func linearTaps(n, m, from, until int) []filterTaps {
-	scale := float64(n) / float64(m)
+// linearTaps returns the taps for output pixels [from, until) when scaling srcLen pixels to dstLen. The linear filter
+// is widened when downscaling.
+func linearTaps(srcLen, dstLen, from, until int) []filterTaps {
+	scale := float64(srcLen) / float64(dstLen)
 	reach := max(scale, 1)
 	out := make([]filterTaps, 0, until-from)
 	for x := from; x < until; x++ {
 		middle := (float64(x)+0.5)*scale - 0.5
-		first, last := max(int(math.Floor(middle-reach)), 0), min(int(math.Ceil(middle+reach)), n-1)
+		first, last := max(int(math.Floor(middle-reach)), 0), min(int(math.Ceil(middle+reach)), srcLen-1)
 		sum := 0.0
 		parts := make([]float64, last-first+1)
 		for i := range parts {
@@ -46,7 +46,7 @@ func linearTaps(n, m, from, until int) []filterTaps {
 			t.weights[i], given = upTo-given, upTo
 		}
 		for len(t.weights) > 1 && t.weights[0] == 0 {
-			t.first, t.weights = t.first+1, t.weights[1:]
+			t.firstSourcePixel, t.weights = t.firstSourcePixel+1, t.weights[1:]
 		}
 		for len(t.weights) > 1 && t.weights[len(t.weights)-1] == 0 {
 			t.weights = t.weights[:len(t.weights)-1]
@@ -56,30 +56,30 @@ func linearTaps(n, m, from, until int) []filterTaps {
 	return out
 }
 
-// Linear scales the rectangle from of src onto the rectangle to of dst. It calls proceed after each line and, if that
-// returns false, returns false and leaves dst incomplete.
-func Linear(dst *image.RGBA, to image.Rectangle, src *image.RGBA, from image.Rectangle, proceed func() bool) bool {
-	seen := to.Intersect(dst.Bounds())
-	if seen.Empty() || from.Empty() || !from.In(src.Bounds()) {
+// Linear scales srcRect of src onto dstRect of dst. It calls shouldContinue after each line and, if that returns
+// false, returns false and leaves dst incomplete.
+func Linear(dst *image.RGBA, dstRect image.Rectangle, src *image.RGBA, srcRect image.Rectangle, shouldContinue func() bool) bool {
+	seen := dstRect.Intersect(dst.Bounds())
+	if seen.Empty() || srcRect.Empty() || !srcRect.In(src.Bounds()) {
 		return true
 	}
-	across := linearTaps(from.Dx(), to.Dx(), seen.Min.X-to.Min.X, seen.Max.X-to.Min.X)
-	down := linearTaps(from.Dy(), to.Dy(), seen.Min.Y-to.Min.Y, seen.Max.Y-to.Min.Y)
-	left, right := across[0].first, 0
+	across := linearTaps(srcRect.Dx(), dstRect.Dx(), seen.Min.X-dstRect.Min.X, seen.Max.X-dstRect.Min.X)
+	down := linearTaps(srcRect.Dy(), dstRect.Dy(), seen.Min.Y-dstRect.Min.Y, seen.Max.Y-dstRect.Min.Y)
+	left, right := across[0].firstSourcePixel, 0
 	for _, t := range across {
-		right = max(right, t.first+len(t.weights))
+		right = max(right, t.firstSourcePixel+len(t.weights))
 	}
 	line := make([]uint64, (right-left+1)/2*2)
 	for y, t := range down {
 		clear(line)
 		for i, w := range t.weights {
-			at := src.PixOffset(from.Min.X+left, from.Min.Y+t.first+i)
+			at := src.PixOffset(srcRect.Min.X+left, srcRect.Min.Y+t.firstSourcePixel+i)
 			accumulateLine(line, src.Pix[at:at+4*(right-left)], w)
 		}
 		unpackSums(line)
 		at := dst.PixOffset(seen.Min.X, seen.Min.Y+y)
 		resampleLine(dst.Pix[at:at+4*len(across)], line, across, left)
-		if !proceed() {
+		if !shouldContinue() {
 			return false
 		}
 	}
@@ -91,36 +91,36 @@ func Linear(dst *image.RGBA, to image.Rectangle, src *image.RGBA, from image.Rec
 func accumulateLine(sums []uint64, pixels []byte, weight uint64) {
 	for len(sums) >= 2 && len(pixels) >= 8 {
 		two := binary.LittleEndian.Uint64(pixels)
-		sums[0] += two & laneMask * weight
-		sums[1] += two >> channelBits & laneMask * weight
+		sums[0] += two & channelMask * weight
+		sums[1] += two >> channelBits & channelMask * weight
 		sums, pixels = sums[2:], pixels[8:]
 	}
 	if len(sums) >= 2 && len(pixels) >= 4 {
 		one := uint64(binary.LittleEndian.Uint32(pixels))
-		sums[0] += one & laneMask * weight
-		sums[1] += one >> channelBits & laneMask * weight
+		sums[0] += one & channelMask * weight
+		sums[1] += one >> channelBits & channelMask * weight
 	}
 }
 
 // unpackSums converts the sums to one element per pixel, with 8-bit channel values.
 func unpackSums(sums []uint64) {
 	for len(sums) >= 2 {
-		even, odd := (sums[0]+laneRounding)>>channelBits&laneMask, (sums[1]+laneRounding)>>channelBits&laneMask
+		even, odd := (sums[0]+channelRounding)>>channelBits&channelMask, (sums[1]+channelRounding)>>channelBits&channelMask
 		sums[0], sums[1] = even&0xFFFFFFFF|odd<<32, even>>32|odd>>32<<32
 		sums = sums[2:]
 	}
 }
 
-// resampleLine scales line, whose first pixel is column left, horizontally into pixels.
-func resampleLine(pixels []byte, line []uint64, across []filterTaps, left int) {
-	for x, t := range across {
-		sum := uint64(laneRounding)
-		part := line[t.first-left:]
+// resampleLine scales line, whose first pixel is at firstColumn, horizontally into pixels.
+func resampleLine(pixels []byte, line []uint64, taps []filterTaps, firstColumn int) {
+	for x, t := range taps {
+		sum := uint64(channelRounding)
+		part := line[t.firstSourcePixel-firstColumn:]
 		part = part[:len(t.weights)]
 		for i, w := range t.weights {
 			sum += part[i] * w
 		}
-		sum = sum >> channelBits & laneMask
+		sum = sum >> channelBits & channelMask
 		binary.LittleEndian.PutUint32(pixels[4*x:4*x+4], uint32(sum)|uint32(sum>>24)&0xFF00FF00) //nolint:gosec // truncation is intended
 	}
 }

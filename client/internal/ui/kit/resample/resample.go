@@ -10,51 +10,51 @@ import (
 	"sync/atomic"
 )
 
-// weightOne is 1.0 in fixed point: the filter weights of a pixel add up to it.
-const weightOne = 1 << 14
+// fixedPointOne is 1.0 in fixed point: the filter weights of a pixel add up to it.
+const fixedPointOne = 1 << 14
 
 // axisFilter holds, for one axis, the source pixels and weights of each output pixel.
 type axisFilter struct {
-	taps    int
-	first   []int   // first source pixel of each output pixel
-	weights []int32 // taps weights per output pixel
+	tapsPerPixel     int
+	firstSourcePixel []int   // first source pixel of each output pixel
+	weights          []int32 // tapsPerPixel weights per output pixel
 }
 
-// newAxisFilter computes the weights for output pixels from..to when a source of length of is scaled to length page.
-// Weights depend only on the position on the page, so separately rendered regions join seamlessly.
-func newAxisFilter(page, of, from, to int) axisFilter {
-	step := float64(of) / float64(page)
+// newAxisFilter computes the weights for output pixels from..to when srcLen pixels are scaled to dstLen. Weights
+// depend only on the position on the page, so separately rendered regions join seamlessly.
+func newAxisFilter(dstLen, srcLen, from, to int) axisFilter {
+	step := float64(srcLen) / float64(dstLen)
 	stretch := max(step, 1) // upscaling needs only the neighbours; downscaling needs every covered pixel
 	reach := kernelRadius() * stretch
-	a := axisFilter{taps: min(int(math.Ceil(2*reach))+1, of), first: make([]int, to-from)}
-	a.weights = make([]int32, a.taps*(to-from))
-	for i := range a.first {
+	a := axisFilter{tapsPerPixel: min(int(math.Ceil(2*reach))+1, srcLen), firstSourcePixel: make([]int, to-from)}
+	a.weights = make([]int32, a.tapsPerPixel*(to-from))
+	for i := range a.firstSourcePixel {
 		centre := (float64(from+i)+0.5)*step - 0.5
-		a.first[i] = min(max(int(math.Ceil(centre-reach)), 0), of-a.taps)
-		a.fillWeights(a.weights[i*a.taps:(i+1)*a.taps], float64(a.first[i])-centre, stretch)
+		a.firstSourcePixel[i] = min(max(int(math.Ceil(centre-reach)), 0), srcLen-a.tapsPerPixel)
+		a.fillWeights(a.weights[i*a.tapsPerPixel:(i+1)*a.tapsPerPixel], float64(a.firstSourcePixel[i])-centre, stretch)
 	}
 	return a
 }
 
-// fillWeights computes the weights of one output pixel whose first source pixel is at offset at. They always sum to
-// weightOne, so white stays white.
-func (a axisFilter) fillWeights(w []int32, at, stretch float64) {
+// fillWeights computes the weights of one output pixel whose first source pixel is at the given offset. They always
+// sum to fixedPointOne, so white stays white.
+func (a axisFilter) fillWeights(weights []int32, offset, stretch float64) {
 	sum := 0.0
 	all := make([]float64, 0, 16)
-	for k := range w {
-		v := kernelAt(math.Abs(at+float64(k)) / stretch)
+	for k := range weights {
+		v := kernelAt(math.Abs(offset+float64(k)) / stretch)
 		all = append(all, v)
 		sum += v
 	}
-	left, limit := int32(weightOne), 0
+	left, limit := int32(fixedPointOne), 0
 	for k, v := range all {
-		w[k] = int32(math.Round(v / sum * weightOne))
-		left -= w[k]
-		if w[k] > w[limit] {
+		weights[k] = int32(math.Round(v / sum * fixedPointOne))
+		left -= weights[k]
+		if weights[k] > weights[limit] {
 			limit = k
 		}
 	}
-	w[limit] += left
+	weights[limit] += left
 }
 
 // kernelRadius returns the filter radius in pixels. It is 1 in the browser, which has only one thread.
@@ -85,25 +85,25 @@ type Source interface {
 	Row(y, x int, row []uint32)
 }
 
-// Region scales src to size and writes part of the result into dst, whose corner is at origin in the scaled image.
-// Each worker goroutine gets its own check from proceed and calls it after each line. It returns false if any worker
-// was cancelled.
-func Region(src Source, size image.Point, part image.Rectangle, dst *image.RGBA, origin image.Point, proceed func() func() bool) bool {
-	if part.Empty() {
+// Region scales src to size and writes the given region of the result into dst, whose corner is at origin in the
+// scaled image. Each worker goroutine gets its own check from newContinueCheck and calls it after each line. It
+// returns false if any worker was cancelled.
+func Region(src Source, size image.Point, region image.Rectangle, dst *image.RGBA, origin image.Point, newContinueCheck func() func() bool) bool {
+	if region.Empty() {
 		return true
 	}
 	w, h := src.Size()
-	across, down := newAxisFilter(size.X, w, part.Min.X, part.Max.X), newAxisFilter(size.Y, h, part.Min.Y, part.Max.Y)
-	bands := min(runtime.GOMAXPROCS(0), 4, (part.Dy()+63)/64)
+	across, down := newAxisFilter(size.X, w, region.Min.X, region.Max.X), newAxisFilter(size.Y, h, region.Min.Y, region.Max.Y)
+	bands := min(runtime.GOMAXPROCS(0), 4, (region.Dy()+63)/64)
 	var wait sync.WaitGroup
 	var ended atomic.Bool
 	for b := range bands {
-		from, to := part.Dy()*b/bands, part.Dy()*(b+1)/bands
+		from, to := region.Dy()*b/bands, region.Dy()*(b+1)/bands
 		wait.Go(func() {
-			p, on := newBandScaler(src, across, down), proceed()
+			p, on := newBandScaler(src, across, down), newContinueCheck()
 			for y := from; y < to; y++ {
-				at := dst.PixOffset(part.Min.X-origin.X+dst.Rect.Min.X, part.Min.Y+y-origin.Y+dst.Rect.Min.Y)
-				p.renderLine(y, dst.Pix[at:at+4*part.Dx()])
+				at := dst.PixOffset(region.Min.X-origin.X+dst.Rect.Min.X, region.Min.Y+y-origin.Y+dst.Rect.Min.Y)
+				p.renderLine(y, dst.Pix[at:at+4*region.Dx()])
 				if !on() {
 					ended.Store(true)
 					return
@@ -115,21 +115,21 @@ func Region(src Source, size image.Point, part image.Rectangle, dst *image.RGBA,
 	return !ended.Load()
 }
 
-// SourceBounds returns the pixels of a source of size src that Region reads to render part, which must not be empty.
-func SourceBounds(src, size image.Point, part image.Rectangle) image.Rectangle {
-	x, y := newAxisFilter(size.X, src.X, part.Min.X, part.Max.X), newAxisFilter(size.Y, src.Y, part.Min.Y, part.Max.Y)
-	return image.Rect(x.first[0], y.first[0], x.first[len(x.first)-1]+x.taps, y.first[len(y.first)-1]+y.taps)
+// SourceBounds returns the pixels of a source of size src that Region reads to render region, which must not be empty.
+func SourceBounds(src, size image.Point, region image.Rectangle) image.Rectangle {
+	x, y := newAxisFilter(size.X, src.X, region.Min.X, region.Max.X), newAxisFilter(size.Y, src.Y, region.Min.Y, region.Max.Y)
+	return image.Rect(x.firstSourcePixel[0], y.firstSourcePixel[0], x.firstSourcePixel[len(x.firstSourcePixel)-1]+x.tapsPerPixel, y.firstSourcePixel[len(y.firstSourcePixel)-1]+y.tapsPerPixel)
 }
 
 // bandScaler renders consecutive lines and caches the source rows that the next line also needs.
 type bandScaler struct {
-	src           Source
-	across, down  axisFilter
-	left          int // first source column
-	raw, previous []uint32
-	previousY     int
-	rows          []scaledRow // ring buffer indexed by row number
-	tapRows       [][]uint32  // rows used by the current line
+	src                              Source
+	horizontalFilter, verticalFilter axisFilter
+	firstColumn                      int // first source column
+	sourceRow, previousRow           []uint32
+	previousY                        int
+	rows                             []scaledRow // ring buffer indexed by row number
+	tapRows                          [][]uint32  // rows used by the current line
 }
 
 // scaledRow is a source row scaled to the output width. Identical rows have the same contentID.
@@ -138,20 +138,20 @@ type scaledRow struct {
 	pix          []uint32
 }
 
-func newBandScaler(src Source, across, down axisFilter) *bandScaler {
-	left, right := across.first[0], slices.Max(across.first)+across.taps
-	p := &bandScaler{src: src, across: across, down: down, left: left, previousY: -1}
-	p.raw, p.previous = make([]uint32, right-left), make([]uint32, right-left)
-	p.rows, p.tapRows = make([]scaledRow, down.taps+1), make([][]uint32, down.taps)
+func newBandScaler(src Source, horizontal, vertical axisFilter) *bandScaler {
+	left, right := horizontal.firstSourcePixel[0], slices.Max(horizontal.firstSourcePixel)+horizontal.tapsPerPixel
+	p := &bandScaler{src: src, horizontalFilter: horizontal, verticalFilter: vertical, firstColumn: left, previousY: -1}
+	p.sourceRow, p.previousRow = make([]uint32, right-left), make([]uint32, right-left)
+	p.rows, p.tapRows = make([]scaledRow, vertical.tapsPerPixel+1), make([][]uint32, vertical.tapsPerPixel)
 	for i := range p.rows {
-		p.rows[i] = scaledRow{y: -1, pix: make([]uint32, len(across.first))}
+		p.rows[i] = scaledRow{y: -1, pix: make([]uint32, len(horizontal.firstSourcePixel))}
 	}
 	return p
 }
 
 func (p *bandScaler) renderLine(y int, out []byte) {
-	n := p.down.taps
-	rows, first := p.tapRows, p.down.first[y]
+	n := p.verticalFilter.tapsPerPixel
+	rows, first := p.tapRows, p.verticalFilter.firstSourcePixel[y]
 	kind, same := 0, true
 	for k := range n {
 		r := p.scaledRowAt(first + k)
@@ -167,7 +167,7 @@ func (p *bandScaler) renderLine(y int, out []byte) {
 		}
 		return
 	}
-	blendRows(rows, p.down.weights[y*n:(y+1)*n], out)
+	blendRows(rows, p.verticalFilter.weights[y*n:(y+1)*n], out)
 }
 
 // blendRows computes the weighted sum of rows. The race detector is disabled because it is too slow here; no other
@@ -204,7 +204,7 @@ func packPixel(r, g, b int32) uint32 {
 }
 
 // clampToByte rounds a weighted sum to a byte, clamping the kernel's overshoot.
-func clampToByte(v int32) uint32 { return uint32(min(max((v+weightOne/2)>>14, 0), 255)) } //nolint:gosec // 0 to 255
+func clampToByte(v int32) uint32 { return uint32(min(max((v+fixedPointOne/2)>>14, 0), 255)) } //nolint:gosec // 0 to 255
 
 // scaledRowAt returns source row y scaled to the output width.
 func (p *bandScaler) scaledRowAt(y int) scaledRow {
@@ -212,8 +212,8 @@ func (p *bandScaler) scaledRowAt(y int) scaledRow {
 	if r.y == y {
 		return *r
 	}
-	p.src.Row(y, p.left, p.raw)
-	if before := &p.rows[max(p.previousY, 0)%len(p.rows)]; p.previousY >= 0 && before != r && before.y == p.previousY && slices.Equal(p.raw, p.previous) {
+	p.src.Row(y, p.firstColumn, p.sourceRow)
+	if before := &p.rows[max(p.previousY, 0)%len(p.rows)]; p.previousY >= 0 && before != r && before.y == p.previousY && slices.Equal(p.sourceRow, p.previousRow) {
 		copy(r.pix, before.pix)
 		r.contentID = before.contentID
 	} else {
@@ -221,7 +221,7 @@ func (p *bandScaler) scaledRowAt(y int) scaledRow {
 		r.contentID = y + 1
 	}
 	r.y = y
-	p.raw, p.previous, p.previousY = p.previous, p.raw, y
+	p.sourceRow, p.previousRow, p.previousY = p.previousRow, p.sourceRow, y
 	return *r
 }
 
@@ -230,10 +230,10 @@ func (p *bandScaler) scaledRowAt(y int) scaledRow {
 //go:norace
 //go:nocheckptr
 func (p *bandScaler) scaleRow(out []uint32) {
-	n := p.across.taps
+	n := p.horizontalFilter.tapsPerPixel
 	for x := range out {
-		from := p.across.first[x] - p.left
-		taps := p.raw[from : from+n]
+		from := p.horizontalFilter.firstSourcePixel[x] - p.firstColumn
+		taps := p.sourceRow[from : from+n]
 		c, flat := taps[0], true
 		for _, other := range taps[1:] {
 			if other != c {
@@ -246,7 +246,7 @@ func (p *bandScaler) scaleRow(out []uint32) {
 			continue
 		}
 		var r, g, b int32
-		for k, w := range p.across.weights[x*n : (x+1)*n] {
+		for k, w := range p.horizontalFilter.weights[x*n : (x+1)*n] {
 			c := taps[k]
 			r += int32(c&0xff) * w
 			g += int32(c>>8&0xff) * w

@@ -8,7 +8,7 @@ func (l *List) Rows() []Row { return l.rows }
 // Widgets returns the widgets of a row, or nil if the row is not rendered.
 func (l *List) Widgets(id string) (*widget.Card, *widget.DragHandle) {
 	if w, ok := l.rendered[id]; ok {
-		return w.card, w.grip
+		return w.card, w.handle
 	}
 	return nil, nil
 }

@@ -24,8 +24,8 @@ type Row struct {
 	Card  widget.CardData
 }
 
-// List is a list of one or two levels that the user can reorder by dragging a grip or with Alt and the arrow
-// keys. It is virtualised: only rows in or near the viewport have widgets.
+// List is a list of one or two levels that the user can reorder by dragging a handle or with Alt and the arrow keys.
+// It is virtualised: only rows in or near the viewport have widgets.
 type List struct {
 	fynewidget.BaseWidget
 	// OnTap is called with the ID of a tapped row and may be nil. OnMove is called with the new position of a row.
@@ -36,9 +36,9 @@ type List struct {
 	pageScroll *widget.Scroll
 	findScroll func() *widget.Scroll
 	lifecycle  *pane.Lifecycle
-	// reorderable allows moving rows, Nested allows two levels, and KeepParent stops rows from changing level or
+	// reorderable allows moving rows, AllowNesting allows two levels, and KeepParent stops rows from changing level or
 	// parent.
-	reorderable, Nested, KeepParent bool
+	reorderable, AllowNesting, KeepParent bool
 
 	rows          []Row
 	heights       map[string]rowHeight // cache of measured rows
@@ -60,25 +60,25 @@ type rowHeight struct {
 
 // rowWidgets holds the widgets of a rendered row.
 type rowWidgets struct {
-	grip *widget.DragHandle
-	card *widget.Card
-	row  Row
+	handle *widget.DragHandle
+	card   *widget.Card
+	row    Row
 }
 
 // dragState describes the drag in progress.
 type dragState struct {
-	id            string
-	start         fyne.Position // initial pointer position on the canvas
-	pointer       fyne.Position
+	rowID         string
+	startPos      fyne.Position // initial pointer position on the canvas
+	pointerPos    fyne.Position
 	target        Target
-	ok            bool
+	hasTarget     bool
 	autoScrolling bool
 }
 
 const (
 	rowGap           = 10 // at 100 % scale
 	levelIndent      = 32 // at 100 % scale
-	gripWidth        = 40
+	dragHandleWidth  = 40
 	autoScrollMargin = 56 // a drag this close to the viewport's edge scrolls the list
 )
 
@@ -89,8 +89,8 @@ func NewList(lifecycle *pane.Lifecycle, findScroll func() *widget.Scroll) *List 
 	return l
 }
 
-// InScroll is called by the page to pass in the enclosing scroll container.
-func (l *List) InScroll(s *widget.Scroll) {
+// SetParentScroll is called by the page to pass in the enclosing scroll container.
+func (l *List) SetParentScroll(s *widget.Scroll) {
 	l.pageScroll = s
 	s.OnScrolled = func(fyne.Position) { l.UpdateVisibleRows() }
 }
@@ -106,7 +106,7 @@ func (l *List) Scroll() *widget.Scroll {
 // SetRows replaces the rows. Rows that remain keep their focus and any press in progress.
 func (l *List) SetRows(rows []Row, reorderable, keepParent bool) {
 	l.rows, l.reorderable, l.KeepParent, l.offsets = rows, reorderable, keepParent, nil
-	if l.drag != nil && !l.hasRow(l.drag.id) {
+	if l.drag != nil && !l.hasRow(l.drag.rowID) {
 		l.cancelDrag()
 	}
 	l.Refresh()
@@ -134,7 +134,7 @@ func (l *List) Nodes() []Node {
 func (l *List) cardX(r Row) float32 {
 	x := theme.Scaled(levelIndent) * float32(r.Level)
 	if l.reorderable {
-		x += theme.Scaled(gripWidth)
+		x += theme.Scaled(dragHandleWidth)
 	}
 	return x
 }
@@ -188,7 +188,7 @@ func (l *List) UpdateVisibleRows() {
 	room := (to - from) / 2
 	keep := map[string]bool{}
 	for i, r := range l.rows {
-		held := l.drag != nil && l.drag.id == r.ID // keep the dragged row, because its grip delivers the drag events
+		held := l.drag != nil && l.drag.rowID == r.ID // keep the dragged row, because its handle delivers the drag events
 		if !held && (l.offsets[i+1] < from-room || l.offsets[i] > to+room) {
 			continue
 		}
@@ -205,7 +205,7 @@ func (l *List) UpdateVisibleRows() {
 // hasFocus reports whether a row has the keyboard focus. Such a row is not released.
 func (l *List) hasFocus(w *rowWidgets) bool {
 	c := pane.Canvas(l)
-	return c != nil && l.hasRow(w.row.ID) && (c.Focused() == fyne.Focusable(w.card) || c.Focused() == fyne.Focusable(w.grip))
+	return c != nil && l.hasRow(w.row.ID) && (c.Focused() == fyne.Focusable(w.card) || c.Focused() == fyne.Focusable(w.handle))
 }
 
 func (l *List) layoutRow(i int, r Row) {
@@ -221,23 +221,23 @@ func (l *List) layoutRow(i int, r Row) {
 	h := l.heights[r.ID].height
 	w.card.Move(fyne.NewPos(x, l.offsets[i]))
 	w.card.Resize(fyne.NewSize(l.width-x, h))
-	w.grip.Hidden = !l.reorderable
-	w.grip.Move(fyne.NewPos(x-theme.Scaled(gripWidth), l.offsets[i]))
-	w.grip.Resize(fyne.NewSize(theme.Scaled(gripWidth), h))
+	w.handle.Hidden = !l.reorderable
+	w.handle.Move(fyne.NewPos(x-theme.Scaled(dragHandleWidth), l.offsets[i]))
+	w.handle.Resize(fyne.NewSize(theme.Scaled(dragHandleWidth), h))
 }
 
 func (l *List) newRowWidgets(r Row) *rowWidgets {
-	w := &rowWidgets{grip: widget.NewDragHandle(), card: widget.NewCard(r.Card, nil)}
+	w := &rowWidgets{handle: widget.NewDragHandle(), card: widget.NewCard(r.Card, nil)}
 	if l.OnTap != nil {
 		w.card.OnTapped = func() { l.OnTap(r.ID) }
 	}
 	keys := func(s fyne.Shortcut) bool { return l.handleShortcut(r.ID, s) }
-	w.card.OnShortcut, w.grip.OnShortcut = keys, keys
+	w.card.OnShortcut, w.handle.OnShortcut = keys, keys
 	w.card.OnFocus(func() { l.reveal(w.card) })
-	w.grip.OnFocus(func() { l.reveal(w.grip) })
-	w.grip.OnDrag = func(at fyne.Position) { l.dragTo(r.ID, at) }
-	w.grip.OnDrop = l.drop
-	w.grip.OnCancel = l.cancelDrag
+	w.handle.OnFocus(func() { l.reveal(w.handle) })
+	w.handle.OnDrag = func(at fyne.Position) { l.dragTo(r.ID, at) }
+	w.handle.OnDrop = l.drop
+	w.handle.OnCancel = l.cancelDrag
 	return w
 }
 
@@ -254,12 +254,12 @@ func sameAppearance(a, b Row) bool {
 
 // sameLayout reports whether two rows need the same space.
 func sameLayout(a, b Row) bool {
-	if a.Card.Title != b.Card.Title || a.Card.Subtitle != b.Card.Subtitle || a.Card.Compact != b.Card.Compact || a.Card.Chevron != b.Card.Chevron ||
+	if a.Card.Title != b.Card.Title || a.Card.Subtitle != b.Card.Subtitle || a.Card.Compact != b.Card.Compact || a.Card.ShowChevron != b.Card.ShowChevron ||
 		(a.Card.Badge == widget.Badge{}) != (b.Card.Badge == widget.Badge{}) || len(a.Card.Chips) != len(b.Card.Chips) {
 		return false
 	}
 	for i, c := range a.Card.Chips {
-		if !c.Same(b.Card.Chips[i]) {
+		if !c.LooksLike(b.Card.Chips[i]) {
 			return false
 		}
 	}
@@ -273,7 +273,7 @@ func (l *List) handleShortcut(id string, s fyne.Shortcut) bool {
 		return false
 	}
 	dir, ok := map[fyne.KeyName]Direction{fyne.KeyUp: Up, fyne.KeyDown: Down, fyne.KeyRight: Indent, fyne.KeyLeft: Outdent}[key.KeyName]
-	if !ok || !l.Nested && (dir == Indent || dir == Outdent) {
+	if !ok || !l.AllowNesting && (dir == Indent || dir == Outdent) {
 		return false
 	}
 	if to, ok := StepTarget(l.Nodes(), id, dir, l.KeepParent); ok {
@@ -283,11 +283,11 @@ func (l *List) handleShortcut(id string, s fyne.Shortcut) bool {
 }
 
 // dragTo handles a pointer move: it updates the drop target and starts auto-scrolling if needed.
-func (l *List) dragTo(id string, at fyne.Position) {
+func (l *List) dragTo(id string, pos fyne.Position) {
 	if l.drag == nil {
-		l.drag = &dragState{id: id, start: at}
+		l.drag = &dragState{rowID: id, startPos: pos}
 	}
-	l.drag.pointer = at
+	l.drag.pointerPos = pos
 	l.updateDropTarget()
 	if step := l.autoScrollStep(); step != 0 && !l.drag.autoScrolling {
 		l.drag.autoScrolling = true
@@ -298,8 +298,8 @@ func (l *List) dragTo(id string, at fyne.Position) {
 // updateDropTarget computes where the dragged row would be dropped and marks that position.
 func (l *List) updateDropTarget() {
 	rows := l.Nodes()
-	block, rest := splitSubtree(rows, l.drag.id)
-	y := l.drag.pointer.Y - fyne.CurrentApp().Driver().AbsolutePositionForObject(l).Y
+	block, rest := splitSubtree(rows, l.drag.rowID)
+	y := l.drag.pointerPos.Y - fyne.CurrentApp().Driver().AbsolutePositionForObject(l).Y
 	at, index := 0, 0
 	moving := map[string]bool{}
 	for _, b := range block {
@@ -315,33 +315,33 @@ func (l *List) updateDropTarget() {
 		index++
 	}
 	level := block[0].Level
-	if l.Nested {
-		switch across := l.drag.pointer.X - l.drag.start.X; {
+	if l.AllowNesting {
+		switch across := l.drag.pointerPos.X - l.drag.startPos.X; {
 		case across > theme.Scaled(levelIndent):
 			level = 1
 		case across < -theme.Scaled(levelIndent):
 			level = 0
 		}
 	}
-	l.drag.target, l.drag.ok = findDropTarget(rows, l.drag.id, at, level, l.KeepParent)
+	l.drag.target, l.drag.hasTarget = findDropTarget(rows, l.drag.rowID, at, level, l.KeepParent)
 	l.drawDropIndicator(rest)
 }
 
 // drawDropIndicator draws a line at the drop target.
-func (l *List) drawDropIndicator(rest []Node) {
+func (l *List) drawDropIndicator(otherRows []Node) {
 	to := l.drag.target
 	y := l.offsets[len(l.rows)]
-	if to.index < len(rest) {
+	if to.index < len(otherRows) {
 		for i, r := range l.rows {
-			if r.ID == rest[to.index].ID {
+			if r.ID == otherRows[to.index].ID {
 				y = l.offsets[i]
 			}
 		}
 	}
-	x := theme.Scaled(gripWidth) + theme.Scaled(levelIndent)*float32(to.level)
+	x := theme.Scaled(dragHandleWidth) + theme.Scaled(levelIndent)*float32(to.level)
 	thick := theme.Scaled(4)
 	l.dropIndicator.FillColor, l.dropIndicator.CornerRadius = color.Transparent, thick/2
-	if l.drag.ok {
+	if l.drag.hasTarget {
 		l.dropIndicator.FillColor = theme.Color(theme.Accent)
 	}
 	l.dropIndicator.Move(fyne.NewPos(x, max(y-theme.Scaled(rowGap)/2-thick/2, 0)))
@@ -357,7 +357,7 @@ func (l *List) autoScrollStep() float32 {
 	}
 	top := fyne.CurrentApp().Driver().AbsolutePositionForObject(s).Y
 	zone := theme.Scaled(autoScrollMargin)
-	y := l.drag.pointer.Y - top
+	y := l.drag.pointerPos.Y - top
 	switch {
 	case y < zone:
 		return -max(zone-y, 4) / 4
@@ -395,9 +395,9 @@ func (l *List) autoScroll(d *dragState) {
 func (l *List) drop() {
 	d := l.drag
 	l.cancelDrag()
-	if d != nil && d.ok {
-		if now := PositionOf(l.Nodes(), d.id); now.Parent != d.target.Parent || now.Before != d.target.Before {
-			l.OnMove(d.id, d.target)
+	if d != nil && d.hasTarget {
+		if now := PositionOf(l.Nodes(), d.rowID); now.ParentID != d.target.ParentID || now.BeforeID != d.target.BeforeID {
+			l.OnMove(d.rowID, d.target)
 		}
 	}
 }
@@ -418,16 +418,16 @@ func (l *List) Move(p fyne.Position) {
 // CreateRenderer implements fyne.Widget.
 func (l *List) CreateRenderer() fyne.WidgetRenderer { return &listRenderer{l} }
 
-type listRenderer struct{ l *List }
+type listRenderer struct{ list *List }
 
 func (r *listRenderer) Destroy() {}
 
 func (r *listRenderer) MinSize() fyne.Size {
-	w := r.l.Size().Width
+	w := r.list.Size().Width
 	if w <= 0 {
 		return fyne.NewSize(200, 0) // the parent asks for the height once the width is known
 	}
-	return fyne.NewSize(200, r.l.HeightFor(w))
+	return fyne.NewSize(200, r.list.HeightFor(w))
 }
 
 // Parts returns the rendered rows in list order, which is the Tab order.
@@ -435,24 +435,24 @@ func (l *List) Parts() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	for _, row := range l.rows {
 		if w, ok := l.rendered[row.ID]; ok {
-			out = append(out, w.grip, w.card)
+			out = append(out, w.handle, w.card)
 		}
 	}
 	return out
 }
 
 func (r *listRenderer) Objects() []fyne.CanvasObject {
-	return append(r.l.Parts(), r.l.dropIndicator)
+	return append(r.list.Parts(), r.list.dropIndicator)
 }
 
 func (r *listRenderer) Layout(size fyne.Size) {
-	r.l.measure(size.Width)
-	r.l.UpdateVisibleRows()
+	r.list.measure(size.Width)
+	r.list.UpdateVisibleRows()
 }
 
 func (r *listRenderer) Refresh() {
-	if w := r.l.Size().Width; w > 0 {
-		r.Layout(r.l.Size())
+	if w := r.list.Size().Width; w > 0 {
+		r.Layout(r.list.Size())
 	}
-	canvas.Refresh(r.l)
+	canvas.Refresh(r.list)
 }

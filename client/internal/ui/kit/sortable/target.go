@@ -6,85 +6,85 @@ type Node struct {
 	Level int
 }
 
-// Target is the destination of a moved row: under Parent ("" for the top level) and before the sibling Before (""
+// Target is the destination of a moved row: under ParentID ("" for the top level) and before the sibling BeforeID (""
 // for the end). index is the position among the remaining rows, and level is the row's new level.
 type Target struct {
-	Parent, Before string
-	index, level   int
+	ParentID, BeforeID string
+	index, level       int
 }
 
-// findDropTarget returns where a row and its children go when dropped above index at of the remaining rows. The
-// requested level is used if the position allows it. If keepParent is set, the row keeps its parent. ok is false if there
-// is no such row.
-func findDropTarget(rows []Node, id string, at, level int, keepParent bool) (target Target, ok bool) {
+// findDropTarget returns where a row and its children go when dropped above the given index of the remaining rows. The
+// requested level is used if the position allows it. If keepParent is set, the row keeps its parent. ok is false if
+// there is no such row.
+func findDropTarget(rows []Node, id string, index, level int, keepParent bool) (target Target, ok bool) {
 	block, rest := splitSubtree(rows, id)
 	if len(block) == 0 {
 		return target, false
 	}
-	at = min(max(at, 0), len(rest))
+	index = min(max(index, 0), len(rest))
 	if keepParent {
-		return findSiblingDropTarget(rows, rest, block, at)
+		return findSiblingDropTarget(rows, rest, block, index)
 	}
-	inside := at < len(rest) && rest[at].Level == 1 // between a parent and its last child
-	if len(block) > 1 || at == 0 {
+	inside := index < len(rest) && rest[index].Level == 1 // between a parent and its last child
+	if len(block) > 1 || index == 0 {
 		level = 0
 	} else if inside && level == 0 {
 		level = 1 // a top-level row cannot go between a parent and its children
 	}
 	if level == 0 {
-		for at < len(rest) && rest[at].Level == 1 {
-			at++
+		for index < len(rest) && rest[index].Level == 1 {
+			index++
 		}
-		return Target{Before: idAt(rest, at), index: at}, true
+		return Target{BeforeID: idAt(rest, index), index: index}, true
 	}
-	target = Target{Parent: parentAt(rest, at), index: at, level: 1}
+	target = Target{ParentID: parentAt(rest, index), index: index, level: 1}
 	if inside {
-		target.Before = rest[at].ID
+		target.BeforeID = rest[index].ID
 	}
 	return target, true
 }
 
 // findSiblingDropTarget is findDropTarget for a row that must keep its parent.
-func findSiblingDropTarget(rows, rest, block []Node, at int) (Target, bool) {
-	if block[0].Level == 0 {
-		for at < len(rest) && rest[at].Level == 1 {
-			at++
+func findSiblingDropTarget(rows, otherRows, subtree []Node, index int) (Target, bool) {
+	if subtree[0].Level == 0 {
+		for index < len(otherRows) && otherRows[index].Level == 1 {
+			index++
 		}
-		return Target{Before: idAt(rest, at), index: at}, true
+		return Target{BeforeID: idAt(otherRows, index), index: index}, true
 	}
-	parent := parentOf(rows, block[0].ID)
+	parent := parentOf(rows, subtree[0].ID)
 	first := 0
-	for first < len(rest) && rest[first].ID != parent {
+	for first < len(otherRows) && otherRows[first].ID != parent {
 		first++
 	}
 	first++
 	last := first
-	for last < len(rest) && rest[last].Level == 1 {
+	for last < len(otherRows) && otherRows[last].Level == 1 {
 		last++
 	}
-	at = min(max(at, first), last)
-	target := Target{Parent: parent, index: at, level: 1}
-	if at < last {
-		target.Before = rest[at].ID
+	index = min(max(index, first), last)
+	target := Target{ParentID: parent, index: index, level: 1}
+	if index < last {
+		target.BeforeID = otherRows[index].ID
 	}
 	return target, true
 }
 
-// splitSubtree separates a row and its children (block) from the other rows (rest).
-func splitSubtree(rows []Node, id string) (block, rest []Node) {
+// splitSubtree separates a row and its children from the other rows.
+func splitSubtree(rows []Node, id string) (subtree, otherRows []Node) {
 	for _, r := range rows {
-		if r.ID == id || len(block) > 0 && isChildOfBlock(block, r, rows) {
-			block = append(block, r)
+		if r.ID == id || len(subtree) > 0 && isChildInSubtree(subtree, r, rows) {
+			subtree = append(subtree, r)
 		} else {
-			rest = append(rest, r)
+			otherRows = append(otherRows, r)
 		}
 	}
-	return block, rest
+	return subtree, otherRows
 }
 
-// isChildOfBlock reports whether r is a child of the first row of block.
-func isChildOfBlock(block []Node, r Node, rows []Node) bool {
-	return block[0].Level == 0 && r.Level == 1 && parentOf(rows, r.ID) == block[0].ID
+// isChildInSubtree reports whether r is a child of the first row of subtree.
+func isChildInSubtree(subtree []Node, r Node, rows []Node) bool {
+	return subtree[0].Level == 0 && r.Level == 1 && parentOf(rows, r.ID) == subtree[0].ID
 }
 
 // parentOf returns the ID of a row's parent, or "" for a top-level row.
@@ -103,19 +103,19 @@ func parentOf(rows []Node, id string) string {
 	return ""
 }
 
-// parentAt returns the parent that a level-1 row would have if inserted at index at.
-func parentAt(rest []Node, at int) string {
-	for i := at - 1; i >= 0; i-- {
-		if rest[i].Level == 0 {
-			return rest[i].ID
+// parentAt returns the parent that a level-1 row would have if inserted at the given index.
+func parentAt(otherRows []Node, index int) string {
+	for i := index - 1; i >= 0; i-- {
+		if otherRows[i].Level == 0 {
+			return otherRows[i].ID
 		}
 	}
 	return ""
 }
 
-func idAt(rows []Node, at int) string {
-	if at < len(rows) {
-		return rows[at].ID
+func idAt(rows []Node, index int) string {
+	if index < len(rows) {
+		return rows[index].ID
 	}
 	return ""
 }
@@ -156,33 +156,33 @@ func StepTarget(rows []Node, id string, dir Direction, keepParent bool) (target 
 		if at == 0 {
 			return target, false
 		}
-		return Target{Parent: parent, Before: siblings[at-1], level: level}, true
+		return Target{ParentID: parent, BeforeID: siblings[at-1], level: level}, true
 	case Down:
 		if at == len(siblings)-1 {
 			return target, false
 		}
-		target = Target{Parent: parent, level: level}
+		target = Target{ParentID: parent, level: level}
 		if at+2 < len(siblings) {
-			target.Before = siblings[at+2]
+			target.BeforeID = siblings[at+2]
 		}
 		return target, true
 	case Indent:
 		if keepParent || level == 1 || len(block) > 1 || at == 0 {
 			return target, false
 		}
-		return Target{Parent: siblings[at-1], level: 1}, true
+		return Target{ParentID: siblings[at-1], level: 1}, true
 	default:
 		if keepParent || level == 0 {
 			return target, false
 		}
-		return Target{Before: idAfter(rest, parent)}, true
+		return Target{BeforeID: idAfter(rest, parent)}, true
 	}
 }
 
 // idAfter returns the ID of the next top-level row after id, or "".
-func idAfter(rest []Node, id string) string {
+func idAfter(otherRows []Node, id string) string {
 	seen := false
-	for _, r := range rest {
+	for _, r := range otherRows {
 		if r.Level == 0 && seen {
 			return r.ID
 		}
@@ -197,11 +197,11 @@ func PositionOf(rows []Node, id string) (target Target) {
 	seen := false
 	for _, r := range rows {
 		if r.ID == id {
-			target = Target{Parent: parent, level: r.Level}
+			target = Target{ParentID: parent, level: r.Level}
 			seen = true
 		} else if seen && r.Level <= target.level {
 			if r.Level == target.level {
-				target.Before = r.ID
+				target.BeforeID = r.ID
 			}
 			return target
 		}

@@ -23,7 +23,7 @@ func parseNodes(s string) []Node {
 }
 
 func (target Target) String() string {
-	return fmt.Sprintf("in %q before %q", target.Parent, target.Before)
+	return fmt.Sprintf("in %q before %q", target.ParentID, target.BeforeID)
 }
 
 func TestFindDropTarget(t *testing.T) {
@@ -93,13 +93,13 @@ func TestPositionOf(t *testing.T) {
 func applyDrop(rows []Node, id string, target Target) []Node {
 	block, rest := splitSubtree(rows, id)
 	at := len(rest)
-	if target.Parent != "" {
-		at = slices.IndexFunc(rest, func(b Node) bool { return b.ID == target.Parent }) + 1
-		for at < len(rest) && rest[at].Level == 1 && rest[at].ID != target.Before {
+	if target.ParentID != "" {
+		at = slices.IndexFunc(rest, func(b Node) bool { return b.ID == target.ParentID }) + 1
+		for at < len(rest) && rest[at].Level == 1 && rest[at].ID != target.BeforeID {
 			at++
 		}
-	} else if target.Before != "" {
-		at = slices.IndexFunc(rest, func(b Node) bool { return b.ID == target.Before })
+	} else if target.BeforeID != "" {
+		at = slices.IndexFunc(rest, func(b Node) bool { return b.ID == target.BeforeID })
 	}
 	block = slices.Clone(block)
 	block[0].Level = target.level
@@ -124,7 +124,7 @@ func TestDropPreservesTree(t *testing.T) {
 			rt.Fatal("no drop target")
 		}
 		after := applyDrop(rows, id, target)
-		if got := PositionOf(after, id); got.Parent != target.Parent || got.Before != target.Before {
+		if got := PositionOf(after, id); got.ParentID != target.ParentID || got.BeforeID != target.BeforeID {
 			rt.Fatalf("%v: %s was dropped %s but is %s", rows, id, target, got)
 		}
 		if back := applyDrop(after, id, was); !slices.Equal(back, rows) {

@@ -44,9 +44,9 @@ func DrawIcon(name icons.Name, c color.Color, width, height int) *image.RGBA {
 func premultiplied(v uint8, a float64) uint8 { return uint8(float64(v)*a/255 + 0.5) }
 
 // updateDistances lowers the distance field around the segment from (x1, y1) to (x2, y2).
-func updateDistances(distances []float64, width, height int, reach, x1, y1, x2, y2 float64) {
-	fromX, toX := max(int(min(x1, x2)-reach), 0), min(int(max(x1, x2)+reach)+1, width)
-	fromY, toY := max(int(min(y1, y2)-reach), 0), min(int(max(y1, y2)+reach)+1, height)
+func updateDistances(distances []float64, width, height int, maxDistance, x1, y1, x2, y2 float64) {
+	fromX, toX := max(int(min(x1, x2)-maxDistance), 0), min(int(max(x1, x2)+maxDistance)+1, width)
+	fromY, toY := max(int(min(y1, y2)-maxDistance), 0), min(int(max(y1, y2)+maxDistance)+1, height)
 	dx, dy := x2-x1, y2-y1
 	length := dx*dx + dy*dy
 	for y := fromY; y < toY; y++ {

@@ -9,11 +9,11 @@ import (
 const (
 	Title         = fynetheme.SizeNameHeadingText    // 28: screen title
 	Heading       = fynetheme.SizeNameSubHeadingText // 22: section heading, dialog question
-	Lead          = fyne.ThemeSizeName("lead")       // 19: card title, button of height 64 or more
+	LeadText      = fyne.ThemeSizeName("lead")       // 19: card title, button of height 64 or more
 	Body          = fynetheme.SizeNameText           // 17: body text, labels, buttons
 	SubText       = fyne.ThemeSizeName("subText")    // 16: secondary text
 	Small         = fynetheme.SizeNameCaptionText    // 14: label under an icon
-	Figure        = fyne.ThemeSizeName("figure")     // 44: number read from a distance
+	LargeNumber   = fyne.ThemeSizeName("figure")     // 44: number read from a distance
 	scaleSizeName = fyne.ThemeSizeName("scale")
 )
 
@@ -23,13 +23,13 @@ const (
 	FieldHeight    = 56 // height of a text field
 	Radius         = 12 // corners of cards and buttons
 	RadiusSmall    = 8  // corners of small elements inside them
-	Gap            = 12 // between related elements
-	Margin         = 24 // around a screen's content
+	Gap            = 12 // space between related elements
+	Margin         = 24 // space around a screen's content
 	IconSize       = 24
 )
 
 var scaledSizes = map[fyne.ThemeSizeName]float32{
-	Title: 28, Heading: 22, Lead: 19, Body: 17, SubText: 16, Small: 14, Figure: 44,
+	Title: 28, Heading: 22, LeadText: 19, Body: 17, SubText: 16, Small: 14, LargeNumber: 44,
 	fynetheme.SizeNameInlineIcon:           24,
 	fynetheme.SizeNameInnerPadding:         14,
 	fynetheme.SizeNamePadding:              6,

@@ -71,9 +71,9 @@ func (t *Theme) Options() Options { return t.options }
 
 // Color implements fyne.Theme. Unknown names get Fyne's default colour.
 func (t *Theme) Color(name fyne.ThemeColorName, variant fyne.ThemeVariant) color.Color {
-	p := light
+	p := lightPalette
 	if t.options.Mode == Dark || t.options.Mode == System && variant == fynetheme.VariantDark {
-		p = dark
+		p = darkPalette
 		if t.options.HighContrast {
 			p = darkHighContrast
 		}
@@ -85,7 +85,7 @@ func (t *Theme) Color(name fyne.ThemeColorName, variant fyne.ThemeVariant) color
 	}
 	if ours, ok := fyneColors[name]; ok {
 		c := p[ours]
-		if a, ok := translucent[name]; ok {
+		if a, ok := translucentAlphas[name]; ok {
 			c.A = a
 		}
 		return c
@@ -95,8 +95,8 @@ func (t *Theme) Color(name fyne.ThemeColorName, variant fyne.ThemeVariant) color
 
 // Each font has a single resource, because Fyne caches parsed fonts by resource.
 var (
-	regular = fyne.NewStaticResource("NotoSans-Regular.ttf", fonts.NotoSansRegular)
-	bold    = fyne.NewStaticResource("NotoSans-Bold.ttf", fonts.NotoSansBold)
+	regularFont = fyne.NewStaticResource("NotoSans-Regular.ttf", fonts.NotoSansRegular)
+	boldFont    = fyne.NewStaticResource("NotoSans-Bold.ttf", fonts.NotoSansBold)
 )
 
 // Font implements fyne.Theme. Text uses Noto Sans, without italics (no screen uses them); symbols use Fyne's font. The
@@ -106,9 +106,9 @@ func (t *Theme) Font(style fyne.TextStyle) fyne.Resource {
 	case style.Symbol:
 		return fynetheme.DefaultTheme().Font(style)
 	case style.Bold:
-		return bold
+		return boldFont
 	default:
-		return regular
+		return regularFont
 	}
 }
 

@@ -33,8 +33,8 @@ func contrast(a, b color.NRGBA) float64 {
 }
 
 func TestContrast(t *testing.T) {
-	grounds := []fyne.ThemeColorName{Background, Surface, AccentSoft, Muted, YesSoft, NoSoft, GreySoft, NoticeSoft, SharedSoft}
-	for mode, p := range map[string]palette{"light": light, "dark": dark} {
+	grounds := []fyne.ThemeColorName{Background, Surface, AccentSoft, Muted, PositiveSoft, NegativeSoft, GreySoft, NoticeSoft, SharedInkSoft}
+	for mode, p := range map[string]palette{"light": lightPalette, "dark": darkPalette} {
 		atLeast := func(text, ground fyne.ThemeColorName, want float64) {
 			t.Helper()
 			if got := contrast(p[text], p[ground]); got < want {
@@ -42,11 +42,11 @@ func TestContrast(t *testing.T) {
 			}
 		}
 		for _, g := range grounds {
-			for _, text := range []fyne.ThemeColorName{Foreground, Secondary, Accent, Yes, No, Abstain, Notice, Shared} {
+			for _, text := range []fyne.ThemeColorName{Foreground, Secondary, Accent, Positive, Negative, Abstain, Notice, SharedInk} {
 				atLeast(text, g, 7)
 			}
 		}
-		for _, filled := range []fyne.ThemeColorName{Accent, Yes, No, Abstain, Notice, Shared} {
+		for _, filled := range []fyne.ThemeColorName{Accent, Positive, Negative, Abstain, Notice, SharedInk} {
 			atLeast(OnAccent, filled, 7)
 		}
 		atLeast(OnPage, PageBackground, 7)
@@ -57,7 +57,7 @@ func TestContrast(t *testing.T) {
 }
 
 func TestHighContrast(t *testing.T) {
-	grounds := []fyne.ThemeColorName{Background, Surface, AccentSoft, Muted, YesSoft, NoSoft, GreySoft, NoticeSoft, SharedSoft}
+	grounds := []fyne.ThemeColorName{Background, Surface, AccentSoft, Muted, PositiveSoft, NegativeSoft, GreySoft, NoticeSoft, SharedInkSoft}
 	for mode, p := range map[string]palette{"light": lightHighContrast, "dark": darkHighContrast} {
 		atLeast := func(text, ground fyne.ThemeColorName, want float64) {
 			t.Helper()
@@ -66,11 +66,11 @@ func TestHighContrast(t *testing.T) {
 			}
 		}
 		for _, g := range grounds {
-			for _, text := range []fyne.ThemeColorName{Foreground, Secondary, Accent, Yes, No, Abstain, Notice, Shared} {
+			for _, text := range []fyne.ThemeColorName{Foreground, Secondary, Accent, Positive, Negative, Abstain, Notice, SharedInk} {
 				atLeast(text, g, 10)
 			}
 		}
-		for _, filled := range []fyne.ThemeColorName{Accent, Yes, No, Abstain, Notice, Shared} {
+		for _, filled := range []fyne.ThemeColorName{Accent, Positive, Negative, Abstain, Notice, SharedInk} {
 			atLeast(OnAccent, filled, 10)
 		}
 		for _, g := range []fyne.ThemeColorName{Background, Surface} {
@@ -86,20 +86,20 @@ func TestHighContrast(t *testing.T) {
 	}
 }
 
-// Otherwise Fyne's dialogs would appear in the wrong colours.
+// A Fyne colour without a mapping would make Fyne's dialogs appear in the wrong colours.
 func TestEveryFyneColorMapsToPalette(t *testing.T) {
 	for from, to := range fyneColors {
-		if _, ok := light[to]; !ok {
+		if _, ok := lightPalette[to]; !ok {
 			t.Errorf("%s leads to %s, which light does not have", from, to)
 		}
 	}
-	for name := range translucent {
+	for name := range translucentAlphas {
 		if _, ok := fyneColors[name]; !ok {
 			t.Errorf("%s is translucent but no toolkit colour of ours", name)
 		}
 	}
-	for name := range light {
-		if _, ok := dark[name]; !ok {
+	for name := range lightPalette {
+		if _, ok := darkPalette[name]; !ok {
 			t.Errorf("dark lacks %s", name)
 		}
 	}
@@ -112,11 +112,11 @@ func TestModeAndScale(t *testing.T) {
 		paper   color.NRGBA
 		target  float32
 	}{
-		{Options{}, fynetheme.VariantLight, light[Background], 17},
-		{Options{}, fynetheme.VariantDark, dark[Background], 17},
-		{Options{Mode: Light, Scale: 1.5}, fynetheme.VariantDark, light[Background], 25.5},
-		{Options{Mode: Dark, Scale: 9}, fynetheme.VariantLight, dark[Background], 34},
-		{Options{Mode: Dark, Scale: -1}, fynetheme.VariantLight, dark[Background], 17},
+		{Options{}, fynetheme.VariantLight, lightPalette[Background], 17},
+		{Options{}, fynetheme.VariantDark, darkPalette[Background], 17},
+		{Options{Mode: Light, Scale: 1.5}, fynetheme.VariantDark, lightPalette[Background], 25.5},
+		{Options{Mode: Dark, Scale: 9}, fynetheme.VariantLight, darkPalette[Background], 34},
+		{Options{Mode: Dark, Scale: -1}, fynetheme.VariantLight, darkPalette[Background], 17},
 	} {
 		th := New(c.o)
 		if got := th.Color(Background, c.variant); got != c.paper {
@@ -128,7 +128,7 @@ func TestModeAndScale(t *testing.T) {
 	}
 }
 
-func TestScaledFollowsTheApplication(t *testing.T) {
+func TestScaledUsesCurrentAppTheme(t *testing.T) {
 	app := test.NewTempApp(t)
 	Apply(app, Options{Scale: 1.5})
 	if got := Scaled(MinTouchTarget); got != 72 {

@@ -15,8 +15,8 @@ type Tone int
 // Ballot answer tones.
 const (
 	TonePlain   Tone = iota // one of several choices
-	ToneFor                 // for
-	ToneAgainst             // against
+	ToneFor                 // a vote for the proposal
+	ToneAgainst             // a vote against the proposal
 	ToneNeutral             // neither for nor against
 )
 
@@ -26,12 +26,12 @@ func (t Tone) Icon() icons.Name {
 }
 
 // Colors returns the tone's foreground colour and its pale background colour.
-func (t Tone) Colors() (strong, soft fyne.ThemeColorName) {
+func (t Tone) Colors() (foreground, background fyne.ThemeColorName) {
 	switch t {
 	case ToneFor:
-		return theme.Yes, theme.YesSoft
+		return theme.Positive, theme.PositiveSoft
 	case ToneAgainst:
-		return theme.No, theme.NoSoft
+		return theme.Negative, theme.NegativeSoft
 	case ToneNeutral:
 		return theme.Abstain, theme.GreySoft
 	case TonePlain:
@@ -46,43 +46,43 @@ type BallotButton struct {
 	// OnTapped is called on a press.
 	OnTapped func()
 
-	tone       Tone
-	icon       icons.Name
-	label      string
-	subtitle   string
-	selected   bool
-	row        bool
-	iconBeside bool
+	tone            Tone
+	icon            icons.Name
+	label           string
+	subtitle        string
+	selected        bool
+	asListRow       bool
+	iconBesideLabel bool
 }
 
 // NewBallotButton creates an answer button with the icon of its tone.
-func NewBallotButton(tone Tone, word string, onTapped func()) *BallotButton {
-	b := &BallotButton{tone: tone, icon: tone.Icon(), label: word, OnTapped: onTapped}
+func NewBallotButton(tone Tone, label string, onTapped func()) *BallotButton {
+	b := &BallotButton{tone: tone, icon: tone.Icon(), label: label, OnTapped: onTapped}
 	b.OnPress = func() { render.CallIfSet(b.OnTapped) }
 	b.ExtendBaseWidget(b)
 	return b
 }
 
-// AsRow styles the button as a list row, at least 72 high, with a smaller second line and a circle that is checked
-// when selected.
-func (b *BallotButton) AsRow(below string) *BallotButton {
-	b.row, b.subtitle, b.icon = true, below, icons.Circle
+// AsRow styles the button as a list row, at least 72 units high, with a smaller second line and a circle that is
+// checked when selected.
+func (b *BallotButton) AsRow(subtitle string) *BallotButton {
+	b.asListRow, b.subtitle, b.icon = true, subtitle, icons.Circle
 	b.Refresh()
 	return b
 }
 
 // WithIconBeside puts the icon beside the label at any width. The minimum height becomes 88.
 func (b *BallotButton) WithIconBeside() *BallotButton {
-	b.iconBeside = true
+	b.iconBesideLabel = true
 	b.Refresh()
 	return b
 }
 
 // SetSelected sets whether the answer is selected.
-func (b *BallotButton) SetSelected(on bool) {
-	b.selected = on
-	if b.row {
-		b.icon = map[bool]icons.Name{true: icons.CircleCheck, false: icons.Circle}[on]
+func (b *BallotButton) SetSelected(selected bool) {
+	b.selected = selected
+	if b.asListRow {
+		b.icon = map[bool]icons.Name{true: icons.CircleCheck, false: icons.Circle}[selected]
 	}
 	b.Refresh()
 }
@@ -90,60 +90,60 @@ func (b *BallotButton) SetSelected(on bool) {
 // Selected reports whether the answer is selected.
 func (b *BallotButton) Selected() bool { return b.selected }
 
-// Word returns the answer's label.
-func (b *BallotButton) Word() string { return b.label }
+// LabelText returns the answer's label.
+func (b *BallotButton) LabelText() string { return b.label }
 
 const ballotStackedMinWidth = 220 // from this width the icon is above the label
 
 type ballotMetrics struct {
-	iconBeside        bool
-	pad, icon         float32
-	textX, textW      float32
-	labelH, subtitleH float32
-	height, textTotal float32
+	iconBesideLabel             bool
+	padding, iconSize           float32
+	textX, textWidth            float32
+	labelHeight, subtitleHeight float32
+	height, textHeight          float32
 }
 
-func (b *BallotButton) styles() (word, below Style) {
+func (b *BallotButton) styles() (label, subtitle Style) {
 	strong, _ := b.tone.Colors()
-	word = Style{Size: theme.Heading, Bold: true, Color: strong, Align: fyne.TextAlignCenter}
-	if b.row {
-		word.Size = theme.Lead
+	label = Style{Size: theme.Heading, Bold: true, Color: strong, Align: fyne.TextAlignCenter}
+	if b.asListRow {
+		label.Size = theme.LeadText
 		if !b.selected {
-			word.Color = theme.Foreground
+			label.Color = theme.Foreground
 		}
 	}
-	return word, StyleSecondary.Colored(theme.Secondary)
+	return label, StyleSecondary.Colored(theme.Secondary)
 }
 
-func (b *BallotButton) measure(width float32, word, below *Text) ballotMetrics {
-	p := ballotMetrics{iconBeside: b.row || b.iconBeside || width < theme.Scaled(ballotStackedMinWidth), pad: theme.Scaled(16), icon: theme.Scaled(52)}
+func (b *BallotButton) measure(width float32, label, subtitle *Text) ballotMetrics {
+	p := ballotMetrics{iconBesideLabel: b.asListRow || b.iconBesideLabel || width < theme.Scaled(ballotStackedMinWidth), padding: theme.Scaled(16), iconSize: theme.Scaled(52)}
 	minimum := float32(150)
 	switch {
-	case b.row:
-		p.icon, minimum = theme.Scaled(28), 72
-	case p.iconBeside:
-		p.icon, minimum = theme.Scaled(36), 88
+	case b.asListRow:
+		p.iconSize, minimum = theme.Scaled(28), 72
+	case p.iconBesideLabel:
+		p.iconSize, minimum = theme.Scaled(36), 88
 	}
-	p.textX, p.textW = p.pad, width-2*p.pad
-	if p.iconBeside {
-		p.textX += p.icon + p.pad
-		p.textW -= p.icon + p.pad
+	p.textX, p.textWidth = p.padding, width-2*p.padding
+	if p.iconBesideLabel {
+		p.textX += p.iconSize + p.padding
+		p.textWidth -= p.iconSize + p.padding
 	}
-	p.textW = max(p.textW, 1)
-	p.labelH = word.HeightFor(p.textW)
+	p.textWidth = max(p.textWidth, 1)
+	p.labelHeight = label.HeightFor(p.textWidth)
 	if b.subtitle != "" {
-		p.subtitleH = below.HeightFor(p.textW)
+		p.subtitleHeight = subtitle.HeightFor(p.textWidth)
 	}
-	p.textTotal = p.labelH + p.subtitleH
-	content := p.textTotal
-	if !p.iconBeside {
-		content += p.icon + theme.Scaled(12)
+	p.textHeight = p.labelHeight + p.subtitleHeight
+	content := p.textHeight
+	if !p.iconBesideLabel {
+		content += p.iconSize + theme.Scaled(12)
 	}
 	p.height = max(theme.Scaled(minimum), content+theme.Scaled(28))
 	return p
 }
 
-func (b *BallotButton) texts() (word, below *Text) {
+func (b *BallotButton) texts() (label, subtitle *Text) {
 	ws, bs := b.styles()
 	return NewText(b.label, ws), NewText(b.subtitle, bs)
 }
@@ -163,26 +163,26 @@ func (b *BallotButton) CreateRenderer() fyne.WidgetRenderer {
 		render.Place(background, 0, 0, size.Width, size.Height)
 		PlaceRing(ring, size)
 		align := fyne.TextAlignCenter
-		top := (size.Height - p.textTotal) / 2
-		if p.iconBeside {
+		top := (size.Height - p.textHeight) / 2
+		if p.iconBesideLabel {
 			align = fyne.TextAlignLeading
-			render.Place(icon, p.pad, (size.Height-p.icon)/2, p.icon, p.icon)
+			render.Place(icon, p.padding, (size.Height-p.iconSize)/2, p.iconSize, p.iconSize)
 		} else {
-			total := p.icon + theme.Scaled(12) + p.textTotal
-			render.Place(icon, (size.Width-p.icon)/2, (size.Height-total)/2, p.icon, p.icon)
-			top = (size.Height-total)/2 + p.icon + theme.Scaled(12)
+			total := p.iconSize + theme.Scaled(12) + p.textHeight
+			render.Place(icon, (size.Width-p.iconSize)/2, (size.Height-total)/2, p.iconSize, p.iconSize)
+			top = (size.Height-total)/2 + p.iconSize + theme.Scaled(12)
 		}
 		ws, bs := b.styles()
 		ws.Align, bs.Align = align, align
 		word.SetStyle(ws)
 		below.SetStyle(bs)
-		render.Place(word, p.textX, top, p.textW, p.labelH)
-		render.Place(below, p.textX, top+p.labelH, p.textW, p.subtitleH)
+		render.Place(word, p.textX, top, p.textWidth, p.labelHeight)
+		render.Place(below, p.textX, top+p.labelHeight, p.textWidth, p.subtitleHeight)
 	}
 	refresh := func() {
 		strong, soft := b.tone.Colors()
 		edge, stroke := strong, float32(2)
-		if b.row {
+		if b.asListRow {
 			edge, soft = theme.Border, theme.Surface
 			if b.selected {
 				_, soft = b.tone.Colors()
@@ -204,8 +204,8 @@ func (b *BallotButton) CreateRenderer() fyne.WidgetRenderer {
 
 // EqualOrStacked lays out objects side by side with equal width and height if each gets the minimum width (at 100 %
 // scale), and stacks them otherwise.
-func EqualOrStacked(gap, minimum float32, objects ...fyne.CanvasObject) *fyne.Container {
-	return container.New(&equalOrStackedLayout{gap: gap, minWidth: minimum}, objects...)
+func EqualOrStacked(gap, minWidth float32, objects ...fyne.CanvasObject) *fyne.Container {
+	return container.New(&equalOrStackedLayout{gap: gap, minWidth: minWidth}, objects...)
 }
 
 type equalOrStackedLayout struct {

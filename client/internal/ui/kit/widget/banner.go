@@ -20,8 +20,8 @@ const (
 	BannerError                               // something failed
 )
 
-// Banner is a full-width status message with at most one action button. It is at least 56 high; the text wraps, and
-// the button moves below it if needed.
+// Banner is a full-width status message with at most one action button. It is at least 56 units high; the text wraps,
+// and the button moves below it if needed.
 type Banner struct {
 	fynewidget.BaseWidget
 	kind   BannerKind
@@ -29,11 +29,11 @@ type Banner struct {
 	action *Button
 }
 
-// NewBanner creates a banner. An empty action omits the button.
-func NewBanner(kind BannerKind, text, action string, onAction func()) *Banner {
+// NewBanner creates a banner. An empty actionLabel omits the button.
+func NewBanner(kind BannerKind, text, actionLabel string, onAction func()) *Banner {
 	b := &Banner{kind: kind, text: NewText(text, StyleBody)}
-	if action != "" {
-		b.action = NewButton(action, Outlined, onAction)
+	if actionLabel != "" {
+		b.action = NewButton(actionLabel, Outlined, onAction)
 		if kind == BannerReturnToPresenter {
 			b.action.SetKind(Filled)
 			b.action.SetIcon(icons.CornerUpLeft)
@@ -50,51 +50,51 @@ func (b *Banner) SetText(text string) {
 }
 
 // SetAction changes the button's label.
-func (b *Banner) SetAction(word string) {
+func (b *Banner) SetAction(label string) {
 	if b.action != nil {
-		b.action.SetLabel(word)
+		b.action.SetLabel(label)
 		b.Refresh()
 	}
 }
 
-func (b *Banner) appearance() (fill, ink fyne.ThemeColorName, icon icons.Name) {
+func (b *Banner) appearance() (fill, foreground fyne.ThemeColorName, icon icons.Name) {
 	switch b.kind {
 	case BannerNotice:
 		return theme.NoticeSoft, theme.Notice, icons.Info
 	case BannerReturnToPresenter:
 		return theme.AccentSoft, theme.Accent, icons.BookOpen
 	case BannerError:
-		return theme.NoSoft, theme.No, icons.TriangleAlert
+		return theme.NegativeSoft, theme.Negative, icons.TriangleAlert
 	default:
 		return theme.GreySoft, theme.Abstain, icons.CloudOff
 	}
 }
 
 type bannerMetrics struct {
-	textX, textW, textH float32
-	actionW, actionH    float32
-	actionBelow         bool
-	height              float32
+	textX, textWidth, textHeight float32
+	actionWidth, actionHeight    float32
+	actionBelow                  bool
+	height                       float32
 }
 
 func (b *Banner) measure(width float32) bannerMetrics {
 	pad, gap := theme.Scaled(16), theme.Scaled(theme.Gap)
 	p := bannerMetrics{textX: pad + theme.Scaled(theme.IconSize) + gap}
-	p.textW = width - p.textX - pad
+	p.textWidth = width - p.textX - pad
 	if b.action != nil {
-		p.actionW = min(b.action.NaturalWidth(), p.textW)
-		p.actionH = b.action.HeightFor(p.actionW)
-		p.actionBelow = p.textW-p.actionW-gap < min(b.text.NaturalWidth(), width*0.4)
+		p.actionWidth = min(b.action.NaturalWidth(), p.textWidth)
+		p.actionHeight = b.action.HeightFor(p.actionWidth)
+		p.actionBelow = p.textWidth-p.actionWidth-gap < min(b.text.NaturalWidth(), width*0.4)
 		if !p.actionBelow {
-			p.textW -= p.actionW + gap
+			p.textWidth -= p.actionWidth + gap
 		}
 	}
-	p.textH = b.text.HeightFor(max(p.textW, 1))
-	p.height = p.textH + theme.Scaled(24)
+	p.textHeight = b.text.HeightFor(max(p.textWidth, 1))
+	p.height = p.textHeight + theme.Scaled(24)
 	if p.actionBelow {
-		p.height += p.actionH + theme.Scaled(8)
+		p.height += p.actionHeight + theme.Scaled(8)
 	}
-	p.height = max(p.height, theme.Scaled(56), p.actionH+theme.Scaled(16))
+	p.height = max(p.height, theme.Scaled(56), p.actionHeight+theme.Scaled(16))
 	return p
 }
 
@@ -112,18 +112,18 @@ func (b *Banner) CreateRenderer() fyne.WidgetRenderer {
 		p := b.measure(size.Width)
 		pad, side := theme.Scaled(16), theme.Scaled(theme.IconSize)
 		render.Place(background, 0, 0, size.Width, size.Height)
-		top := (size.Height - p.textH) / 2
+		top := (size.Height - p.textHeight) / 2
 		if p.actionBelow {
 			top = theme.Scaled(12)
 		}
-		render.Place(icon, pad, top+(min(p.textH, theme.Scaled(24))-side)/2, side, side)
-		render.Place(b.text, p.textX, top, p.textW, p.textH)
+		render.Place(icon, pad, top+(min(p.textHeight, theme.Scaled(24))-side)/2, side, side)
+		render.Place(b.text, p.textX, top, p.textWidth, p.textHeight)
 		switch {
 		case b.action == nil:
 		case p.actionBelow:
-			render.Place(b.action, p.textX, top+p.textH+theme.Scaled(8), p.actionW, p.actionH)
+			render.Place(b.action, p.textX, top+p.textHeight+theme.Scaled(8), p.actionWidth, p.actionHeight)
 		default:
-			render.Place(b.action, size.Width-pad-p.actionW, (size.Height-p.actionH)/2, p.actionW, p.actionH)
+			render.Place(b.action, size.Width-pad-p.actionWidth, (size.Height-p.actionHeight)/2, p.actionWidth, p.actionHeight)
 		}
 	}
 	refresh := func() {
@@ -154,18 +154,17 @@ func EmptyState(icon icons.Name, title, help string, action *Button) fyne.Canvas
 // roundIcon is an icon in a tinted circle.
 type roundIcon struct {
 	fynewidget.BaseWidget
-	icon icons.Name
-	fill fyne.ThemeColorName
-	ink  fyne.ThemeColorName
+	icon       icons.Name
+	fill       fyne.ThemeColorName
+	foreground fyne.ThemeColorName
 }
 
 func newRoundIcon(icon icons.Name) *roundIcon {
-	p := &roundIcon{icon: icon, fill: theme.AccentSoft, ink: theme.Accent}
+	p := &roundIcon{icon: icon, fill: theme.AccentSoft, foreground: theme.Accent}
 	p.ExtendBaseWidget(p)
 	return p
 }
 
-// CreateRenderer implements fyne.Widget.
 func (p *roundIcon) CreateRenderer() fyne.WidgetRenderer {
 	background, icon := render.NewRect(), render.NewIconRaster()
 	layout := func(size fyne.Size) {
@@ -175,7 +174,7 @@ func (p *roundIcon) CreateRenderer() fyne.WidgetRenderer {
 	}
 	refresh := func() {
 		render.StyleRect(background, p.fill, "", 0, 40)
-		icon.Set(p.icon, p.ink)
+		icon.Set(p.icon, p.foreground)
 	}
 	minSize := func() fyne.Size { return fyne.NewSquareSize(theme.Scaled(80)) }
 	return render.NewRenderer(p, layout, minSize, refresh, background, icon.Raster)

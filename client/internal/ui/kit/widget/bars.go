@@ -10,8 +10,8 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 )
 
-// TopBar is a screen header, 64 high: a labelled back button, the title and trailing controls. If the title would get
-// less than half the width, it moves to its own line below.
+// TopBar is a screen header, 64 units high: a labelled back button, the title and trailing controls. If the title
+// would get less than half the width, it moves to its own line below.
 type TopBar struct {
 	fynewidget.BaseWidget
 	back     *IconButton
@@ -42,36 +42,36 @@ func (b *TopBar) SetTrailing(objects ...fyne.CanvasObject) {
 }
 
 type topBarMetrics struct {
-	titleX, titleY, titleW, titleH float32
-	trailingX, trailingY           float32
-	trailingW, trailingH           float32
-	backW, backH                   float32
-	rowH, height                   float32
+	titleX, titleY, titleWidth, titleHeight float32
+	trailingX, trailingY                    float32
+	trailingWidth, trailingHeight           float32
+	backWidth, backHeight                   float32
+	rowHeight, height                       float32
 }
 
 func (b *TopBar) measure(width float32) topBarMetrics {
 	pad, gap := theme.Scaled(16), theme.Scaled(theme.Gap)
-	p := topBarMetrics{titleX: pad, rowH: theme.Scaled(64)}
+	p := topBarMetrics{titleX: pad, rowHeight: theme.Scaled(64)}
 	if b.back != nil {
-		p.backW = min(b.back.NaturalWidth(), width-theme.Scaled(16))
-		p.backH = b.back.HeightFor(p.backW)
-		p.rowH = max(p.rowH, p.backH)
-		p.titleX = theme.Scaled(8) + p.backW + gap
+		p.backWidth = min(b.back.NaturalWidth(), width-theme.Scaled(16))
+		p.backHeight = b.back.HeightFor(p.backWidth)
+		p.rowHeight = max(p.rowHeight, p.backHeight)
+		p.titleX = theme.Scaled(8) + p.backWidth + gap
 	}
 	flow := &flowLayout{gap: theme.Gap}
-	p.trailingW = min(naturalFlowWidth(b.trailing, gap), width-2*pad)
-	p.trailingH = flow.heightFor(b.trailing, p.trailingW)
-	p.titleW = width - p.titleX - pad
-	if p.trailingW > 0 {
-		p.titleW -= p.trailingW + gap
+	p.trailingWidth = min(naturalFlowWidth(b.trailing, gap), width-2*pad)
+	p.trailingHeight = flow.heightFor(b.trailing, p.trailingWidth)
+	p.titleWidth = width - p.titleX - pad
+	if p.trailingWidth > 0 {
+		p.titleWidth -= p.trailingWidth + gap
 	}
-	if p.titleW < min(b.title.NaturalWidth(), width*0.45) {
+	if p.titleWidth < min(b.title.NaturalWidth(), width*0.45) {
 		return b.measureNarrow(p, width)
 	}
-	p.titleH = b.title.HeightFor(p.titleW)
-	p.rowH = max(p.rowH, p.titleH+theme.Scaled(16), p.trailingH+theme.Scaled(12))
-	p.titleY, p.trailingX, p.trailingY = (p.rowH-p.titleH)/2, width-pad-p.trailingW, (p.rowH-p.trailingH)/2
-	p.height = p.rowH
+	p.titleHeight = b.title.HeightFor(p.titleWidth)
+	p.rowHeight = max(p.rowHeight, p.titleHeight+theme.Scaled(16), p.trailingHeight+theme.Scaled(12))
+	p.titleY, p.trailingX, p.trailingY = (p.rowHeight-p.titleHeight)/2, width-pad-p.trailingWidth, (p.rowHeight-p.trailingHeight)/2
+	p.height = p.rowHeight
 	return p
 }
 
@@ -79,24 +79,24 @@ func (b *TopBar) measure(width float32) topBarMetrics {
 // both. Absent parts take no space.
 func (b *TopBar) measureNarrow(p topBarMetrics, width float32) topBarMetrics {
 	pad := theme.Scaled(16)
-	p.height = p.rowH
+	p.height = p.rowHeight
 	switch {
-	case b.back == nil && p.trailingW == 0:
+	case b.back == nil && p.trailingWidth == 0:
 		p.height = theme.Scaled(8)
-	case p.titleX+p.trailingW+pad <= width:
-		p.rowH = max(p.rowH, p.trailingH+theme.Scaled(12))
-		p.trailingX, p.trailingY = width-pad-p.trailingW, (p.rowH-p.trailingH)/2
-		p.height = p.rowH
-	case p.trailingW > 0:
+	case p.titleX+p.trailingWidth+pad <= width:
+		p.rowHeight = max(p.rowHeight, p.trailingHeight+theme.Scaled(12))
+		p.trailingX, p.trailingY = width-pad-p.trailingWidth, (p.rowHeight-p.trailingHeight)/2
+		p.height = p.rowHeight
+	case p.trailingWidth > 0:
 		if b.back == nil {
-			p.rowH, p.height = theme.Scaled(8), theme.Scaled(8)
+			p.rowHeight, p.height = theme.Scaled(8), theme.Scaled(8)
 		}
-		p.trailingX, p.trailingY = pad, p.rowH
-		p.height += p.trailingH + theme.Scaled(8)
+		p.trailingX, p.trailingY = pad, p.rowHeight
+		p.height += p.trailingHeight + theme.Scaled(8)
 	}
-	p.titleX, p.titleY, p.titleW = pad, p.height, max(width-2*pad, 1)
-	if p.titleH = b.title.HeightFor(p.titleW); p.titleH > 0 {
-		p.height += p.titleH + theme.Scaled(12)
+	p.titleX, p.titleY, p.titleWidth = pad, p.height, max(width-2*pad, 1)
+	if p.titleHeight = b.title.HeightFor(p.titleWidth); p.titleHeight > 0 {
+		p.height += p.titleHeight + theme.Scaled(12)
 	}
 	return p
 }
@@ -111,11 +111,11 @@ func (b *TopBar) CreateRenderer() fyne.WidgetRenderer {
 	d.OnLayout = func(size fyne.Size) {
 		p := b.measure(size.Width)
 		if b.back != nil {
-			render.Place(b.back, theme.Scaled(8), (p.rowH-p.backH)/2, p.backW, p.backH)
+			render.Place(b.back, theme.Scaled(8), (p.rowHeight-p.backHeight)/2, p.backWidth, p.backHeight)
 		}
-		render.Place(b.title, p.titleX, p.titleY, p.titleW, p.titleH)
+		render.Place(b.title, p.titleX, p.titleY, p.titleWidth, p.titleHeight)
 		flow := &flowLayout{gap: theme.Gap}
-		flow.arrange(b.trailing, p.trailingW+1, func(o fyne.CanvasObject, x, y, w, h float32) {
+		flow.arrange(b.trailing, p.trailingWidth+1, func(o fyne.CanvasObject, x, y, w, h float32) {
 			render.Place(o, p.trailingX+x, p.trailingY+y, w, h)
 		})
 		line.Position1, line.Position2 = fyne.NewPos(0, size.Height-0.5), fyne.NewPos(size.Width, size.Height-0.5)

@@ -39,16 +39,16 @@ type Button struct {
 	// OnTapped is called on a press, unless the button is disabled or within its press guard delay.
 	OnTapped func()
 
-	label       string
-	icon        icons.Name
-	kind        ButtonKind
-	height      float32
-	guarded     bool
-	ignoreUntil time.Time
-	labelText   *Text
+	label              string
+	icon               icons.Name
+	kind               ButtonKind
+	height             float32
+	hasPressGuard      bool
+	ignorePressesUntil time.Time
+	labelText          *Text
 }
 
-// NewButton creates a button that is 48 high.
+// NewButton creates a button that is 48 units high.
 func NewButton(label string, kind ButtonKind, onTapped func()) *Button {
 	b := &Button{label: label, kind: kind, height: HeightNormal, OnTapped: onTapped}
 	b.OnPress = b.tapped
@@ -72,7 +72,7 @@ func (b *Button) WithHeight(height float32) *Button {
 
 // WithPressGuard makes the button ignore presses for PressGuardDelay after each label change, and returns it.
 func (b *Button) WithPressGuard() *Button {
-	b.guarded = true
+	b.hasPressGuard = true
 	return b
 }
 
@@ -82,8 +82,8 @@ func (b *Button) SetLabel(label string) {
 		return
 	}
 	b.label = label
-	if b.guarded {
-		b.ignoreUntil = time.Now().Add(PressGuardDelay)
+	if b.hasPressGuard {
+		b.ignorePressesUntil = time.Now().Add(PressGuardDelay)
 	}
 	b.Refresh()
 }
@@ -111,7 +111,7 @@ func (b *Button) SetKind(kind ButtonKind) {
 func (b *Button) Label() string { return b.label }
 
 func (b *Button) tapped() {
-	if b.OnTapped == nil || time.Now().Before(b.ignoreUntil) {
+	if b.OnTapped == nil || time.Now().Before(b.ignorePressesUntil) {
 		return
 	}
 	b.OnTapped()
@@ -120,21 +120,21 @@ func (b *Button) tapped() {
 func (b *Button) style() Style {
 	s := Style{Bold: true, Align: fyne.TextAlignCenter}
 	if b.height >= HeightLarge {
-		s.Size = theme.Lead
+		s.Size = theme.LeadText
 	}
 	_, _, ink := b.colors()
 	return s.Colored(ink)
 }
 
 // colors returns the background, border and text colours.
-func (b *Button) colors() (fill, border, ink fyne.ThemeColorName) {
+func (b *Button) colors() (fill, border, foreground fyne.ThemeColorName) {
 	switch {
 	case b.disabled:
 		return theme.Muted, "", theme.Secondary
 	case b.kind == Filled:
 		return theme.Accent, "", theme.OnAccent
 	case b.kind == Danger:
-		return theme.Surface, theme.No, theme.No
+		return theme.Surface, theme.Negative, theme.Negative
 	case b.kind == Plain && b.hovered:
 		return theme.Muted, "", theme.Accent
 	case b.kind == Plain:

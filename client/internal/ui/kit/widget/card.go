@@ -12,20 +12,20 @@ import (
 // Badge is the content of the circle at the start of a card: a number ("2", "7a"), a check mark, an icon or initials.
 type Badge struct {
 	Text    string     // number or initials
-	Icon    icons.Name // instead of Text
+	Icon    icons.Name // shown instead of Text
 	Done    bool       // shows a green check mark instead of Text and Icon
 	Current bool       // the circle is filled
 }
 
 // CardData is the content of a Card.
 type CardData struct {
-	Badge    Badge
-	Title    string
-	Subtitle string
-	Chips    []*Chip
-	Selected bool // thicker border in the accent colour
-	Chevron  bool // pressing the card navigates to another screen
-	Compact  bool // no border, for rows in a sidebar
+	Badge       Badge
+	Title       string
+	Subtitle    string
+	Chips       []*Chip
+	Selected    bool // thicker border in the accent colour
+	ShowChevron bool // pressing the card navigates to another screen
+	Compact     bool // no border, for rows in a sidebar
 }
 
 // Card is a list row, such as an agenda item, room, meeting, document or person. The title wraps and is never
@@ -107,15 +107,15 @@ func (d CardData) HeightFor(width float32) float32 {
 
 // cardMetrics holds the positions and sizes of a card's parts at one width.
 type cardMetrics struct {
-	pad, circle, textX, textW float32
-	titleH, subtitleH         float32
-	chipsBelow                bool
-	chipsW, chipsH            float32
-	chevron                   float32
-	// headerH is the height of the badge and chevron, plus the gap, when they are above the text; 0 when they are
+	padding, badgeSize, textX, textWidth float32
+	titleHeight, subtitleHeight          float32
+	chipsBelow                           bool
+	chipsWidth, chipsHeight              float32
+	chevronWidth                         float32
+	// headerHeight is the height of the badge and chevron, plus the gap, when they are above the text; 0 when they are
 	// beside it.
-	headerH float32
-	height  float32
+	headerHeight float32
+	height       float32
 }
 
 // Text widths (not scaled) below which chips move under the text, and the badge and chevron above it, so that words do
@@ -138,46 +138,46 @@ func (c *Card) measure(width float32) cardMetrics {
 }
 
 func (c *Card) computeMetrics(width float32) cardMetrics {
-	p := cardMetrics{pad: theme.Scaled(16)}
+	p := cardMetrics{padding: theme.Scaled(16)}
 	if c.data.Compact {
-		p.pad = theme.Scaled(12)
+		p.padding = theme.Scaled(12)
 	}
-	p.textX = p.pad
+	p.textX = p.padding
 	if c.data.Badge != (Badge{}) {
-		p.circle = theme.Scaled(36)
-		p.textX += p.circle + theme.Scaled(14)
+		p.badgeSize = theme.Scaled(36)
+		p.textX += p.badgeSize + theme.Scaled(14)
 	}
-	if c.data.Chevron {
-		p.chevron = theme.Scaled(theme.IconSize + 8)
+	if c.data.ShowChevron {
+		p.chevronWidth = theme.Scaled(theme.IconSize + 8)
 	}
-	available := width - p.textX - p.pad - p.chevron
-	if available < minTextWidth && (p.circle > 0 || p.chevron > 0) {
-		p.textX, p.headerH = p.pad, max(p.circle, p.chevron)+theme.Scaled(8)
-		available = width - 2*p.pad
+	available := width - p.textX - p.padding - p.chevronWidth
+	if available < minTextWidth && (p.badgeSize > 0 || p.chevronWidth > 0) {
+		p.textX, p.headerHeight = p.padding, max(p.badgeSize, p.chevronWidth)+theme.Scaled(8)
+		available = width - 2*p.padding
 	}
 	available = max(available, 1) // a card may get almost no width during layout
 	chips := theme.Scaled(8)
 	flow := &flowLayout{gap: 8}
 	objects := c.chips()
 	if len(objects) > 0 {
-		p.chipsW = naturalFlowWidth(objects, chips)
-		p.chipsBelow = p.chipsW > available*0.45 || p.headerH > 0 || available-p.chipsW-theme.Scaled(16) < minTextWidthBesideChips
+		p.chipsWidth = naturalFlowWidth(objects, chips)
+		p.chipsBelow = p.chipsWidth > available*0.45 || p.headerHeight > 0 || available-p.chipsWidth-theme.Scaled(16) < minTextWidthBesideChips
 		if p.chipsBelow {
-			p.chipsW = available
+			p.chipsWidth = available
 		}
-		p.chipsH = flow.heightFor(objects, p.chipsW)
+		p.chipsHeight = flow.heightFor(objects, p.chipsWidth)
 	}
-	p.textW = available
-	if p.chipsW > 0 && !p.chipsBelow {
-		p.textW -= p.chipsW + theme.Scaled(16)
+	p.textWidth = available
+	if p.chipsWidth > 0 && !p.chipsBelow {
+		p.textWidth -= p.chipsWidth + theme.Scaled(16)
 	}
-	p.textW = max(p.textW, 1)
-	p.titleH, p.subtitleH = c.title.HeightFor(p.textW), c.subtitle.HeightFor(p.textW)
-	content := p.titleH + p.subtitleH
+	p.textWidth = max(p.textWidth, 1)
+	p.titleHeight, p.subtitleHeight = c.title.HeightFor(p.textWidth), c.subtitle.HeightFor(p.textWidth)
+	content := p.titleHeight + p.subtitleHeight
 	if p.chipsBelow {
-		content += p.chipsH + chips
+		content += p.chipsHeight + chips
 	}
-	p.height = max(c.minHeight(), p.headerH+content+theme.Scaled(24), p.chipsHeightBeside()+theme.Scaled(24))
+	p.height = max(c.minHeight(), p.headerHeight+content+theme.Scaled(24), p.chipsHeightBeside()+theme.Scaled(24))
 	return p
 }
 
@@ -193,7 +193,7 @@ func (p cardMetrics) chipsHeightBeside() float32 {
 	if p.chipsBelow {
 		return 0
 	}
-	return p.chipsH
+	return p.chipsHeight
 }
 
 func (c *Card) chips() []fyne.CanvasObject {
@@ -217,22 +217,22 @@ func (c *Card) CreateRenderer() fyne.WidgetRenderer {
 		render.Place(background, 0, 0, size.Width, size.Height)
 		PlaceRing(ring, size)
 		middle := size.Height / 2
-		if p.headerH > 0 {
-			middle = theme.Scaled(12) + (p.headerH-theme.Scaled(8))/2
+		if p.headerHeight > 0 {
+			middle = theme.Scaled(12) + (p.headerHeight-theme.Scaled(8))/2
 		}
-		render.Place(circle, p.pad, middle-p.circle/2, p.circle, p.circle)
-		render.Place(number, p.pad, middle-p.circle/2, p.circle, p.circle)
+		render.Place(circle, p.padding, middle-p.badgeSize/2, p.badgeSize, p.badgeSize)
+		render.Place(number, p.padding, middle-p.badgeSize/2, p.badgeSize, p.badgeSize)
 		side := theme.Scaled(20)
-		render.Place(icon, p.pad+(p.circle-side)/2, middle-side/2, side, side)
+		render.Place(icon, p.padding+(p.badgeSize-side)/2, middle-side/2, side, side)
 		c.placeText(p, size)
 		arrow := theme.Scaled(theme.IconSize)
-		render.Place(chevron, size.Width-p.pad-arrow, middle-arrow/2, arrow, arrow)
+		render.Place(chevron, size.Width-p.padding-arrow, middle-arrow/2, arrow, arrow)
 	}
 	d.OnRefresh = func() {
 		c.applyData()
 		c.paint(background, ring)
 		paintBadge(c.data.Badge, circle, number, icon)
-		chevron.Set(map[bool]icons.Name{true: icons.ChevronRight}[c.data.Chevron], theme.Secondary)
+		chevron.Set(map[bool]icons.Name{true: icons.ChevronRight}[c.data.ShowChevron], theme.Secondary)
 		d.Children = append([]fyne.CanvasObject{ring, background, circle, number, icon.Raster, c.title, c.subtitle, chevron.Raster}, c.chips()...)
 	}
 	d.OnMinSize = func() fyne.Size {
@@ -245,19 +245,19 @@ func (c *Card) CreateRenderer() fyne.WidgetRenderer {
 }
 
 func (c *Card) placeText(p cardMetrics, size fyne.Size) {
-	content := p.titleH + p.subtitleH
+	content := p.titleHeight + p.subtitleHeight
 	if p.chipsBelow {
-		content += p.chipsH + theme.Scaled(8)
+		content += p.chipsHeight + theme.Scaled(8)
 	}
-	y := (size.Height + p.headerH - content) / 2
-	render.Place(c.title, p.textX, y, p.textW, p.titleH)
-	render.Place(c.subtitle, p.textX, y+p.titleH, p.textW, p.subtitleH)
-	x, top := p.textX, y+p.titleH+p.subtitleH+theme.Scaled(8)
+	y := (size.Height + p.headerHeight - content) / 2
+	render.Place(c.title, p.textX, y, p.textWidth, p.titleHeight)
+	render.Place(c.subtitle, p.textX, y+p.titleHeight, p.textWidth, p.subtitleHeight)
+	x, top := p.textX, y+p.titleHeight+p.subtitleHeight+theme.Scaled(8)
 	if !p.chipsBelow {
-		x, top = size.Width-p.pad-p.chevron-p.chipsW, (size.Height-p.chipsH)/2
+		x, top = size.Width-p.padding-p.chevronWidth-p.chipsWidth, (size.Height-p.chipsHeight)/2
 	}
 	flow := &flowLayout{gap: 8}
-	flow.arrange(c.chips(), p.chipsW+1, func(o fyne.CanvasObject, cx, cy, w, h float32) { render.Place(o, x+cx, top+cy, w, h) })
+	flow.arrange(c.chips(), p.chipsWidth+1, func(o fyne.CanvasObject, cx, cy, w, h float32) { render.Place(o, x+cx, top+cy, w, h) })
 }
 
 func (c *Card) paint(background, ring *canvas.Rectangle) {
@@ -281,23 +281,23 @@ func (c *Card) paint(background, ring *canvas.Rectangle) {
 	c.PaintFocus(ring, theme.Radius+3)
 }
 
-func paintBadge(m Badge, circle *canvas.Circle, number *canvas.Text, icon render.IconRaster) {
+func paintBadge(badge Badge, circle *canvas.Circle, number *canvas.Text, icon render.IconRaster) {
 	fill, border, ink := theme.Surface, theme.Border, theme.Foreground
-	name := m.Icon
+	name := badge.Icon
 	switch {
-	case m.Done:
-		fill, border, ink, name = theme.YesSoft, "", theme.Yes, icons.Check
-	case m.Current:
+	case badge.Done:
+		fill, border, ink, name = theme.PositiveSoft, "", theme.Positive, icons.Check
+	case badge.Current:
 		fill, border, ink = theme.Accent, "", theme.OnAccent
-	case m.Icon != "":
+	case badge.Icon != "":
 		fill, border, ink = theme.AccentSoft, "", theme.Accent
 	}
 	circle.FillColor, circle.StrokeColor, circle.StrokeWidth = theme.Color(fill), nil, 0
 	if border != "" {
 		circle.StrokeColor, circle.StrokeWidth = theme.Color(border), 1
 	}
-	circle.Hidden = m == (Badge{})
+	circle.Hidden = badge == (Badge{})
 	icon.Set(name, ink)
-	SetCanvasText(number, m.Text, Style{Size: theme.SubText, Bold: true, Color: ink, Align: fyne.TextAlignCenter})
-	number.Hidden = name != "" || m.Text == ""
+	SetCanvasText(number, badge.Text, Style{Size: theme.SubText, Bold: true, Color: ink, Align: fyne.TextAlignCenter})
+	number.Hidden = name != "" || badge.Text == ""
 }

@@ -13,7 +13,7 @@ import (
 func TestCardSurvivesTinyWidth(t *testing.T) {
 	test.NewTempApp(t)
 	c := widget.NewCard(widget.CardData{
-		Badge: widget.Badge{Text: "1"}, Title: "Báo cáo", Chevron: true,
+		Badge: widget.Badge{Text: "1"}, Title: "Báo cáo", ShowChevron: true,
 		Chips: []*widget.Chip{widget.NewChip("Đã tải xong", widget.ChipNeutral), widget.NewChip("Đang họp", widget.ChipLive)},
 	}, func() {})
 	w := test.NewTempWindow(t, c)

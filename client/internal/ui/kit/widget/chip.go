@@ -23,7 +23,7 @@ const (
 	ChipShared           // visible to everyone
 )
 
-// Chip is a small rounded status label, 34 high. It cannot be pressed.
+// Chip is a small rounded status label, 34 units high. It cannot be pressed.
 type Chip struct {
 	fynewidget.BaseWidget
 	text string
@@ -53,13 +53,15 @@ func (c *Chip) Set(text string, kind ChipKind) {
 	}
 }
 
-// Same reports whether both chips look the same.
-func (c *Chip) Same(o *Chip) bool { return c.text == o.text && c.kind == o.kind && c.icon == o.icon }
+// LooksLike reports whether both chips look the same.
+func (c *Chip) LooksLike(o *Chip) bool {
+	return c.text == o.text && c.kind == o.kind && c.icon == o.icon
+}
 
-func (c *Chip) colors() (fill, border, ink fyne.ThemeColorName) {
+func (c *Chip) colors() (fill, border, foreground fyne.ThemeColorName) {
 	switch c.kind {
 	case ChipLive:
-		return theme.YesSoft, "", theme.Yes
+		return theme.PositiveSoft, "", theme.Positive
 	case ChipAccent:
 		return theme.AccentSoft, "", theme.Accent
 	case ChipNotice:
@@ -67,7 +69,7 @@ func (c *Chip) colors() (fill, border, ink fyne.ThemeColorName) {
 	case ChipOffline:
 		return theme.GreySoft, "", theme.Abstain
 	case ChipShared:
-		return theme.SharedSoft, "", theme.Shared
+		return theme.SharedInkSoft, "", theme.SharedInk
 	default:
 		return theme.Surface, theme.Separator, theme.Foreground
 	}

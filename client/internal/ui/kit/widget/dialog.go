@@ -23,11 +23,11 @@ type Dialog struct {
 
 	content fyne.CanvasObject
 	// footer holds the confirmation buttons, which stay visible while the text scrolls. It is nil in other dialogs.
-	footer  fyne.CanvasObject
-	buttons []*Button // in the footer
-	width   float32
-	canvas  fyne.Canvas
-	field   fyne.Focusable // receives keyboard input
+	footer     fyne.CanvasObject
+	buttons    []*Button // in the footer
+	width      float32
+	canvas     fyne.Canvas
+	inputField fyne.Focusable // receives keyboard input
 	// previousOnKey and previousOnRune are the canvas's key handlers, restored when the dialog closes.
 	previousOnKey  func(*fyne.KeyEvent)
 	previousOnRune func(rune)
@@ -48,10 +48,10 @@ func NewDialog(content fyne.CanvasObject, width float32) *Dialog {
 
 // Confirmation is the content of a confirmation dialog. If Destructive is set, the Yes button is red.
 type Confirmation struct {
-	Title       string
-	Help        string // one sentence about the consequences; may be empty
-	Yes, No     string // button labels
-	Destructive bool
+	Title             string
+	HelpText          string // one sentence about the consequences; may be empty
+	YesLabel, NoLabel string // button labels
+	Destructive       bool
 }
 
 // NewConfirmDialog creates a confirmation dialog; onYes runs after it closes. The Yes button ignores presses for the
@@ -68,11 +68,11 @@ func NewConfirmDialog(q Confirmation, onYes func()) *Dialog {
 			onYes()
 		}
 	}).WithHeight(HeightLarge).WithPressGuard()
-	yes.SetLabel(q.Yes)
-	no := NewButton(q.No, Outlined, s.dismiss).WithHeight(HeightLarge)
+	yes.SetLabel(q.YesLabel)
+	no := NewButton(q.NoLabel, Outlined, s.dismiss).WithHeight(HeightLarge)
 	objects := []fyne.CanvasObject{NewText(q.Title, StyleHeading)}
-	if q.Help != "" {
-		objects = append(objects, NewText(q.Help, StyleBody.Colored(theme.Secondary)))
+	if q.HelpText != "" {
+		objects = append(objects, NewText(q.HelpText, StyleBody.Colored(theme.Secondary)))
 	}
 	s.buttons = []*Button{no, yes}
 	s.content, s.footer = NewScroll(Column(dialogGap, objects...)), Flow(theme.Gap, no, yes)
@@ -83,8 +83,8 @@ func NewConfirmDialog(q Confirmation, onYes func()) *Dialog {
 // dialogGap is the gap between the texts and above the buttons, at 100 % scale.
 const dialogGap = 18
 
-// pad returns the panel's padding, reduced when large text leaves little space.
-func (s *Dialog) pad(size fyne.Size) float32 {
+// padding returns the panel's padding, reduced when large text leaves little space.
+func (s *Dialog) padding(size fyne.Size) float32 {
 	if size.Width < theme.Scaled(280) {
 		return theme.Scaled(14)
 	}
@@ -110,15 +110,15 @@ func (s *Dialog) Resize(size fyne.Size) {
 }
 
 // contentHeights returns the full, unscrolled height of the content and the height of the footer with its gap.
-func (s *Dialog) contentHeights(width float32) (content, foot float32) {
+func (s *Dialog) contentHeights(width float32) (content, footer float32) {
 	whole := s.content
 	if scroll, ok := whole.(*Scroll); ok {
 		whole = scroll.column
 	}
 	if s.footer != nil {
-		foot = HeightFor(s.footer, width) + theme.Scaled(dialogGap)
+		footer = HeightFor(s.footer, width) + theme.Scaled(dialogGap)
 	}
-	return HeightFor(whole, width), foot
+	return HeightFor(whole, width), footer
 }
 
 // ShowOn shows the dialog as the top overlay of c.
@@ -135,14 +135,14 @@ func (s *Dialog) ShowOn(c fyne.Canvas) {
 	c.Overlays().Add(s)
 	c.SetOnTypedKey(func(e *fyne.KeyEvent) {
 		if s.focusField() {
-			s.field.TypedKey(e)
+			s.inputField.TypedKey(e)
 		} else if e.Name == fyne.KeyEscape || e.Name == mobile.KeyBack {
 			s.dismiss()
 		}
 	})
 	c.SetOnTypedRune(func(r rune) {
 		if s.focusField() {
-			s.field.TypedRune(r)
+			s.inputField.TypedRune(r)
 		}
 	})
 	s.focusField()
@@ -152,18 +152,18 @@ func (s *Dialog) ShowOn(c fyne.Canvas) {
 
 // WithFocus sends all typing to f while the dialog is open, wherever the user last pressed.
 func (s *Dialog) WithFocus(f interface{ Focusable() fyne.Focusable }) *Dialog {
-	s.field = f.Focusable()
+	s.inputField = f.Focusable()
 	return s
 }
 
 // focusField focuses the dialog's field if nothing has focus. It returns false if there is no field or the dialog is
 // not on top.
 func (s *Dialog) focusField() bool {
-	if s.canvas == nil || s.field == nil || s.canvas.Overlays().Top() != fyne.CanvasObject(s) {
+	if s.canvas == nil || s.inputField == nil || s.canvas.Overlays().Top() != fyne.CanvasObject(s) {
 		return false
 	}
 	if s.canvas.Focused() == nil {
-		s.canvas.Focus(s.field)
+		s.canvas.Focus(s.inputField)
 	}
 	return true
 }
@@ -213,7 +213,7 @@ func (s *Dialog) Tapped(e *fyne.PointEvent) {
 
 // panelBounds returns the position and size of the panel.
 func (s *Dialog) panelBounds(size fyne.Size) (x, y, w, h float32) {
-	pad := s.pad(size)
+	pad := s.padding(size)
 	w = min(theme.Scaled(s.width), size.Width-theme.Scaled(24))
 	content, foot := s.contentHeights(w - 2*pad)
 	h = min(content+foot+2*pad, size.Height-theme.Scaled(24))
@@ -227,7 +227,7 @@ func (s *Dialog) CreateRenderer() fyne.WidgetRenderer {
 		render.Place(scrim, 0, 0, size.Width, size.Height)
 		x, y, w, h := s.panelBounds(size)
 		render.Place(panel, x, y, w, h)
-		pad := s.pad(size)
+		pad := s.padding(size)
 		_, foot := s.contentHeights(w - 2*pad)
 		render.Place(s.content, x+pad, y+pad, w-2*pad, h-2*pad-foot)
 		if s.footer != nil {

@@ -8,12 +8,12 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 )
 
-// DragHandle is the handle for dragging a row with the mouse or a finger. It is 40 wide and as high as its row. It
-// takes focus during a drag, so that Escape cancels the drag.
+// DragHandle is the handle for dragging a row with the mouse or a finger. It is 40 units wide and as high as its row.
+// It takes focus during a drag, so that Escape cancels the drag.
 type DragHandle struct {
 	Pressable
 	// OnDrag is called with the pointer's canvas position during a drag. The drag ends with either OnDrop or OnCancel.
-	OnDrag   func(at fyne.Position)
+	OnDrag   func(pos fyne.Position)
 	OnDrop   func()
 	OnCancel func()
 	// OnShortcut receives shortcuts while the handle has focus and reports whether it handled them. It may be nil.

@@ -10,8 +10,8 @@ import (
 
 // EqualWidths lays out objects side by side with equal widths, up to the given limit (at 100 % scale), and the height
 // of the tallest.
-func EqualWidths(limit float32, objects ...fyne.CanvasObject) *fyne.Container {
-	return container.New(&equalLayout{maxWidth: limit}, objects...)
+func EqualWidths(maxWidth float32, objects ...fyne.CanvasObject) *fyne.Container {
+	return container.New(&equalLayout{maxWidth: maxWidth}, objects...)
 }
 
 type equalLayout struct{ maxWidth, width float32 }

@@ -11,16 +11,16 @@ import (
 )
 
 // Excerpt is a pressable row that shows a page number and a line of a document with some words highlighted. It wraps
-// and is at least 56 high.
+// and is at least 56 units high.
 type Excerpt struct {
 	Pressable
-	number                     string
-	before, highlighted, after string
-	selected                   bool
+	pageNumber                             string
+	textBefore, highlightedText, textAfter string
+	selected                               bool
 
-	width float32 // width and font size that lines was wrapped for
-	size  float32
-	lines [][]textRun
+	width    float32 // width and font size that lines was wrapped for
+	fontSize float32
+	lines    [][]textRun
 }
 
 // textRun is a sequence of words on one line in one style.
@@ -31,8 +31,8 @@ type textRun struct {
 }
 
 // NewExcerpt creates an excerpt row; a selected row has a highlighted background.
-func NewExcerpt(number, before, marked, after string, selected bool, onTapped func()) *Excerpt {
-	e := &Excerpt{number: number, before: before, highlighted: marked, after: after, selected: selected}
+func NewExcerpt(pageNumber, before, highlighted, after string, selected bool, onTapped func()) *Excerpt {
+	e := &Excerpt{pageNumber: pageNumber, textBefore: before, highlightedText: highlighted, textAfter: after, selected: selected}
 	e.OnPress = onTapped
 	e.ExtendBaseWidget(e)
 	return e
@@ -40,11 +40,11 @@ func NewExcerpt(number, before, marked, after string, selected bool, onTapped fu
 
 // Text returns the whole line.
 func (e *Excerpt) Text() string {
-	return strings.TrimSpace(e.before + " " + e.highlighted + " " + e.after)
+	return strings.TrimSpace(e.textBefore + " " + e.highlightedText + " " + e.textAfter)
 }
 
-func (e *Excerpt) style(marked bool) Style {
-	if marked {
+func (e *Excerpt) style(highlighted bool) Style {
+	if highlighted {
 		return StyleStrong
 	}
 	return StyleBody
@@ -63,7 +63,7 @@ func (e *Excerpt) textWidth(width float32) float32 {
 
 // wrapLines breaks the text into lines no wider than the given width.
 func (e *Excerpt) wrapLines(available float32) (lines [][]textRun) {
-	if e.lines != nil && e.width == available && e.size == theme.Size(theme.Body) {
+	if e.lines != nil && e.width == available && e.fontSize == theme.Size(theme.Body) {
 		return e.lines
 	}
 	space := StyleBody.Measure(" ").Width
@@ -72,7 +72,7 @@ func (e *Excerpt) wrapLines(available float32) (lines [][]textRun) {
 	for _, part := range []struct {
 		text   string
 		marked bool
-	}{{e.before, false}, {e.highlighted, true}, {e.after, false}} {
+	}{{e.textBefore, false}, {e.highlightedText, true}, {e.textAfter, false}} {
 		style := e.style(part.marked)
 		for _, whole := range strings.Fields(part.text) {
 			for _, word := range breakWord(whole, style, available) {
@@ -89,17 +89,17 @@ func (e *Excerpt) wrapLines(available float32) (lines [][]textRun) {
 
 // appendWord adds a word to a line, extending the last run if it has the same style, and returns the line and its new
 // end position.
-func appendWord(line []textRun, x, w, space float32, word string, marked bool) ([]textRun, float32) {
+func appendWord(line []textRun, x, w, space float32, word string, highlighted bool) ([]textRun, float32) {
 	if n := len(line); n > 0 {
 		x += space
-		if last := &line[n-1]; last.highlighted == marked {
+		if last := &line[n-1]; last.highlighted == highlighted {
 			last.text += " " + word
 			last.w = x + w - last.x
 			return line, x + w
 		}
 		x += theme.Scaled(3) // space for the highlight's border
 	}
-	return append(line, textRun{word, marked, x, w}), x + w
+	return append(line, textRun{word, highlighted, x, w}), x + w
 }
 
 // HeightFor implements Wrapping.
@@ -114,9 +114,9 @@ func (e *Excerpt) CreateRenderer() fyne.WidgetRenderer {
 	d.OnLayout = func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
 		PlaceRing(ring, size)
-		if available := e.textWidth(size.Width); e.lines == nil || available != e.width || e.size != theme.Size(theme.Body) {
+		if available := e.textWidth(size.Width); e.lines == nil || available != e.width || e.fontSize != theme.Size(theme.Body) {
 			e.lines = e.wrapLines(available)
-			e.width, e.size = available, theme.Size(theme.Body)
+			e.width, e.fontSize = available, theme.Size(theme.Body)
 			d.Children = append(d.Children[:3:3], e.buildRuns()...)
 		}
 		top := (size.Height - float32(len(e.lines))*e.lineHeight()) / 2
@@ -133,7 +133,7 @@ func (e *Excerpt) CreateRenderer() fyne.WidgetRenderer {
 		}
 		render.StyleRect(background, fill, "", 0, theme.RadiusSmall)
 		e.PaintFocus(ring, theme.RadiusSmall+3)
-		SetCanvasText(number, e.number, Style{Size: theme.SubText, Bold: true, Color: theme.Accent, Align: fyne.TextAlignTrailing})
+		SetCanvasText(number, e.pageNumber, Style{Size: theme.SubText, Bold: true, Color: theme.Accent, Align: fyne.TextAlignTrailing})
 		d.Children = append([]fyne.CanvasObject{background, ring, number}, e.buildRuns()...)
 	}
 	d.OnMinSize = func() fyne.Size {

@@ -13,7 +13,7 @@ import (
 // flingState is a list in inertial scrolling and its bounds on the canvas.
 type flingState struct {
 	list    fyne.CanvasObject
-	at      fyne.Position
+	origin  fyne.Position
 	size    fyne.Size
 	stopped atomic.Bool
 }
@@ -21,21 +21,21 @@ type flingState struct {
 // activeFling is the one list that is currently in inertial scrolling, or nil.
 var activeFling atomic.Pointer[flingState]
 
-// Fling starts inertial scrolling with the velocity of the finger that just left the list. by scrolls the list
+// Fling starts inertial scrolling with the velocity of the finger that just left the list. scrollBy scrolls the list
 // (positive canvas units move it down) and reports whether it moved; scrolling ends when it did not. A touch on the
 // list stops it without pressing anything.
-func Fling(list fyne.CanvasObject, by func(float32) bool) {
+func Fling(list fyne.CanvasObject, scrollBy func(float32) bool) {
 	_, v := releaseVelocity()
-	startFling(list, v, by)
+	startFling(list, v, scrollBy)
 }
 
 // startFling starts inertial scrolling at speed, in canvas units per second.
-func startFling(list fyne.CanvasObject, speed float32, by func(float32) bool) {
+func startFling(list fyne.CanvasObject, speed float32, scrollBy func(float32) bool) {
 	g, ok := pointer.NewFling(speed)
 	if !ok || theme.ReduceMotion() {
 		return
 	}
-	now := &flingState{list: list, at: fyne.CurrentApp().Driver().AbsolutePositionForObject(list), size: list.Size()}
+	now := &flingState{list: list, origin: fyne.CurrentApp().Driver().AbsolutePositionForObject(list), size: list.Size()}
 	if before := activeFling.Swap(now); before != nil {
 		before.stopped.Store(true)
 	}
@@ -45,7 +45,7 @@ func startFling(list fyne.CanvasObject, speed float32, by func(float32) bool) {
 		way := g.Distance(time.Duration(float64(part) * float64(lasts)))
 		step := way - gone
 		gone = way
-		if now.stopped.Load() || step != 0 && !by(step) || part == 1 {
+		if now.stopped.Load() || step != 0 && !scrollBy(step) || part == 1 {
 			run.Stop()
 			activeFling.CompareAndSwap(now, nil)
 		}
@@ -66,7 +66,7 @@ func stopFling(list fyne.CanvasObject) {
 // any goroutine.
 func stopFlingAt(x, y float32) bool {
 	now := activeFling.Load()
-	if now == nil || x < now.at.X || y < now.at.Y || x >= now.at.X+now.size.Width || y >= now.at.Y+now.size.Height {
+	if now == nil || x < now.origin.X || y < now.origin.Y || x >= now.origin.X+now.size.Width || y >= now.origin.Y+now.size.Height {
 		return false
 	}
 	now.stopped.Store(true)

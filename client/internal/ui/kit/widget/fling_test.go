@@ -24,9 +24,9 @@ func newLongList(t *testing.T, cards int) *Scroll {
 	return s
 }
 
-func (s *Scroll) drag(by float32) bool {
+func (s *Scroll) drag(dy float32) bool {
 	before := s.Offset.Y
-	s.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, by)})
+	s.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, dy)})
 	return s.Offset.Y != before
 }
 
@@ -54,7 +54,7 @@ func TestFlingScrollsList(t *testing.T) {
 func TestTouchStopsFling(t *testing.T) {
 	s := newLongList(t, 20)
 	begin := func() *flingState {
-		g := &flingState{list: s, at: fyne.NewPos(10, 20), size: fyne.NewSize(100, 200)}
+		g := &flingState{list: s, origin: fyne.NewPos(10, 20), size: fyne.NewSize(100, 200)}
 		activeFling.Store(g)
 		t.Cleanup(func() { activeFling.Store(nil) })
 		return g

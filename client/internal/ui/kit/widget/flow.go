@@ -16,8 +16,8 @@ type Wrapping interface {
 	HeightFor(width float32) float32
 }
 
-// naturalWidther is implemented by objects that have a preferred width.
-type naturalWidther interface {
+// naturalWidthProvider is implemented by objects that have a preferred width.
+type naturalWidthProvider interface {
 	NaturalWidth() float32
 }
 
@@ -42,7 +42,7 @@ func HeightFor(o fyne.CanvasObject, width float32) float32 {
 }
 
 func naturalWidth(o fyne.CanvasObject) float32 {
-	if n, ok := o.(naturalWidther); ok {
+	if n, ok := o.(naturalWidthProvider); ok {
 		return n.NaturalWidth()
 	}
 	return o.MinSize().Width
@@ -112,7 +112,7 @@ type flowLayout struct {
 }
 
 // arrange calls put for each visible object and returns the height used.
-func (l *flowLayout) arrange(objects []fyne.CanvasObject, width float32, put func(o fyne.CanvasObject, x, y, w, h float32)) float32 {
+func (l *flowLayout) arrange(objects []fyne.CanvasObject, width float32, place func(o fyne.CanvasObject, x, y, w, h float32)) float32 {
 	gap := theme.Scaled(l.gap)
 	x, y := float32(0), float32(0)
 	var line []flowItem
@@ -122,13 +122,13 @@ func (l *flowLayout) arrange(objects []fyne.CanvasObject, width float32, put fun
 		}
 		w := min(naturalWidth(o), width)
 		if x > 0 && x+w > width+0.5 {
-			y += placeFlowLine(line, y, put) + gap
+			y += placeFlowLine(line, y, place) + gap
 			x, line = 0, line[:0]
 		}
 		line = append(line, flowItem{o, x, w, HeightFor(o, w)})
 		x += w + gap
 	}
-	return y + placeFlowLine(line, y, put)
+	return y + placeFlowLine(line, y, place)
 }
 
 type flowItem struct {
@@ -137,13 +137,13 @@ type flowItem struct {
 }
 
 // placeFlowLine centres a line's objects vertically and returns the line's height.
-func placeFlowLine(line []flowItem, y float32, put func(o fyne.CanvasObject, x, y, w, h float32)) float32 {
+func placeFlowLine(line []flowItem, y float32, place func(o fyne.CanvasObject, x, y, w, h float32)) float32 {
 	height := float32(0)
 	for _, f := range line {
 		height = max(height, f.h)
 	}
 	for _, f := range line {
-		put(f.object, f.x, y+(height-f.h)/2, f.w, f.h)
+		place(f.object, f.x, y+(height-f.h)/2, f.w, f.h)
 	}
 	return height
 }
@@ -183,21 +183,21 @@ func (l *flowLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 
 // Indent adds a left margin (at 100 % scale), for example for nested rows.
 func Indent(left float32, o fyne.CanvasObject) *fyne.Container {
-	return container.New(&indentLayout{left: left}, o)
+	return container.New(&indentLayout{leftMargin: left}, o)
 }
 
-type indentLayout struct{ left float32 }
+type indentLayout struct{ leftMargin float32 }
 
 func (l *indentLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
-	return HeightFor(objects[0], width-theme.Scaled(l.left))
+	return HeightFor(objects[0], width-theme.Scaled(l.leftMargin))
 }
 
 func (l *indentLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
-	return objects[0].MinSize().AddWidthHeight(theme.Scaled(l.left), 0)
+	return objects[0].MinSize().AddWidthHeight(theme.Scaled(l.leftMargin), 0)
 }
 
 func (l *indentLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
-	left := theme.Scaled(l.left)
+	left := theme.Scaled(l.leftMargin)
 	render.Place(objects[0], left, 0, size.Width-left, size.Height)
 }
 
@@ -232,16 +232,16 @@ func (l *insetLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 }
 
 // MaxWidth centres an object and limits its width (at 100 % scale), for forms and lists on wide screens.
-func MaxWidth(limit float32, o fyne.CanvasObject) *fyne.Container {
-	return container.New(&maxWidthLayout{limit: limit}, o)
+func MaxWidth(maxWidth float32, o fyne.CanvasObject) *fyne.Container {
+	return container.New(&maxWidthLayout{maxWidth: maxWidth}, o)
 }
 
-type maxWidthLayout struct{ limit float32 }
+type maxWidthLayout struct{ maxWidth float32 }
 
 func (l *maxWidthLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
 	height := float32(0)
 	for _, o := range objects {
-		height = max(height, HeightFor(o, min(width, theme.Scaled(l.limit))))
+		height = max(height, HeightFor(o, min(width, theme.Scaled(l.maxWidth))))
 	}
 	return height
 }
@@ -255,7 +255,7 @@ func (l *maxWidthLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 }
 
 func (l *maxWidthLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
-	w := min(size.Width, theme.Scaled(l.limit))
+	w := min(size.Width, theme.Scaled(l.maxWidth))
 	for _, o := range objects {
 		render.Place(o, (size.Width-w)/2, 0, w, size.Height)
 	}

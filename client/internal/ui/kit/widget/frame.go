@@ -13,18 +13,18 @@ import (
 // becomes scrollable.
 func Frame(top, middle, bottom fyne.CanvasObject) *fyne.Container {
 	l := &frameLayout{top: &frameEdge{object: top}, middle: middle, bottom: &frameEdge{object: bottom}}
-	l.box = container.New(l)
+	l.container = container.New(l)
 	l.updateObjects()
-	return l.box
+	return l.container
 }
 
 // WithNotices puts notices below a scroll area, so that their appearance does not shift its content. notices may be
 // nil; they shrink like the top of a Frame.
 func WithNotices(middle, notices fyne.CanvasObject) *fyne.Container {
 	l := &frameLayout{top: &frameEdge{}, middle: middle, bottom: &frameEdge{object: notices}, bottomShrinks: true}
-	l.box = container.New(l)
+	l.container = container.New(l)
 	l.updateObjects()
-	return l.box
+	return l.container
 }
 
 // frameEdge is the top or bottom part of a frame.
@@ -51,11 +51,11 @@ func (e *frameEdge) height(width float32) float32 {
 }
 
 // setScrollable wraps the object in a Scroll or unwraps it, and reports whether anything changed.
-func (e *frameEdge) setScrollable(scrolled bool) bool {
-	if scrolled == (e.scroll != nil) {
+func (e *frameEdge) setScrollable(scrollable bool) bool {
+	if scrollable == (e.scroll != nil) {
 		return false
 	}
-	if !scrolled {
+	if !scrollable {
 		e.scroll.SetColumn(Column(0)) // release the object
 		e.scroll = nil
 		return true
@@ -65,7 +65,7 @@ func (e *frameEdge) setScrollable(scrolled bool) bool {
 }
 
 type frameLayout struct {
-	box           *fyne.Container
+	container     *fyne.Container
 	top, bottom   *frameEdge
 	middle        fyne.CanvasObject
 	bottomShrinks bool // the bottom has no buttons that must stay visible
@@ -73,10 +73,10 @@ type frameLayout struct {
 
 // updateObjects rebuilds the container's object list.
 func (l *frameLayout) updateObjects() {
-	l.box.Objects = []fyne.CanvasObject{l.middle}
+	l.container.Objects = []fyne.CanvasObject{l.middle}
 	for _, e := range []*frameEdge{l.top, l.bottom} {
 		if e.object != nil {
-			l.box.Objects = append(l.box.Objects, e.displayed())
+			l.container.Objects = append(l.container.Objects, e.displayed())
 		}
 	}
 }

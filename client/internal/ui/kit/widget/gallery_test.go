@@ -75,14 +75,14 @@ func rowsGallery() fyne.CanvasObject {
 		widget.NewTopBar(i18n.T("agenda.title"), tap, "Phiên họp thường kỳ tháng 11",
 			widget.NewChip(i18n.T("meetings.open"), widget.ChipLive),
 			widget.NewChip(i18n.N("state.loaded", 16), widget.ChipNeutral).WithIcon(icons.Check)),
-		widget.Inset(widget16, widget16, widget.Column(10,
+		widget.Inset(galleryGap, galleryGap, widget.Column(10,
 			widget.NewBanner(widget.BannerOffline, sampleText("Mất kết nối: ghi chú và phiếu được lưu trên máy, sẽ tự gửi khi có mạng", "No connection: notes and votes are kept on this device and sent when the network is back"), "", nil),
 			widget.NewBanner(widget.BannerReturnToPresenter, i18n.T("state.reading_alone"), i18n.T("reader.back_to_presenter", 12), tap),
 			widget.NewBanner(widget.BannerNotice, i18n.N("desk.lacking", 2), "", nil),
-			widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "1", Done: true}, Title: "Báo cáo tình hình kinh tế - xã hội tháng 11", Subtitle: "Sở Tài chính · " + i18n.N("agenda.documents", 3), Chevron: true}, tap),
-			widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "2", Current: true}, Title: "Nội dung trình Hội đồng nhân dân", Subtitle: "Sở Tài chính · " + i18n.N("agenda.documents", 4), Selected: true, Chevron: true,
+			widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "1", Done: true}, Title: "Báo cáo tình hình kinh tế - xã hội tháng 11", Subtitle: "Sở Tài chính · " + i18n.N("agenda.documents", 3), ShowChevron: true}, tap),
+			widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "2", Current: true}, Title: "Nội dung trình Hội đồng nhân dân", Subtitle: "Sở Tài chính · " + i18n.N("agenda.documents", 4), Selected: true, ShowChevron: true,
 				Chips: []*widget.Chip{widget.NewChip(i18n.T("agenda.running"), widget.ChipAccent)}}, tap),
-			widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "7a"}, Title: longTitle, Subtitle: "Sở Khoa học và Công nghệ", Chevron: true,
+			widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "7a"}, Title: longTitle, Subtitle: "Sở Khoa học và Công nghệ", ShowChevron: true,
 				Chips: []*widget.Chip{widget.NewChip(i18n.T("state.restricted"), widget.ChipNotice).WithIcon(icons.Lock), widget.NewChip(i18n.T("agenda.postponed"), widget.ChipNeutral)}}, tap),
 			widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: "Phòng họp B", Subtitle: i18n.T("join.silent"),
 				Chips: []*widget.Chip{widget.NewChip(i18n.T("state.offline_short"), widget.ChipOffline)}}, nil),
@@ -92,7 +92,7 @@ func rowsGallery() fyne.CanvasObject {
 	))
 }
 
-const widget16 = 16
+const galleryGap = 16
 
 func controlsGallery() fyne.CanvasObject {
 	tap := func() {}
@@ -112,7 +112,7 @@ func controlsGallery() fyne.CanvasObject {
 	}
 	pad.SetMessage(i18n.Refusal("wrong_pin"), true)
 	bar := widget.NewProgressBar()
-	bar.Set(0.89, theme.Yes)
+	bar.Set(0.89, theme.Positive)
 	return widget.NewScroll(widget.Inset(20, 20, widget.Column(18,
 		widget.NewText(i18n.T("join.title"), widget.StyleTitle),
 		widget.Flow(12,
@@ -131,8 +131,8 @@ func controlsGallery() fyne.CanvasObject {
 			widget.NewChip(i18n.T("reader.shared_note"), widget.ChipShared)),
 		widget.Row(24, 1, widget.MaxWidth(340, pad), widget.Column(14, wrong, help,
 			widget.NewPanel(widget.Column(8, widget.NewText(i18n.T("vote.chair.present"), widget.StyleSecondary),
-				widget.Row(10, 1, widget.NewText("17", widget.StyleFigure), widget.NewText(sampleText("/ 19 thành viên", "of 19 members"), widget.StyleLead.Colored(theme.Secondary))),
-				bar, widget.NewText(sampleText("Đủ điều kiện tiến hành phiên họp (tối thiểu 13/19 thành viên)", "The meeting may be held (at least 13 of 19 members)"), widget.StyleSecondary.Colored(theme.Yes)))))),
+				widget.Row(10, 1, widget.NewText("17", widget.StyleLargeNumber), widget.NewText(sampleText("/ 19 thành viên", "of 19 members"), widget.StyleLead.Colored(theme.Secondary))),
+				bar, widget.NewText(sampleText("Đủ điều kiện tiến hành phiên họp (tối thiểu 13/19 thành viên)", "The meeting may be held (at least 13 of 19 members)"), widget.StyleSecondary.Colored(theme.Positive)))))),
 		widget.EmptyState(icons.Wifi, i18n.T("join.none"), i18n.T("join.none_help"), widget.NewButton(sampleText("Nhập địa chỉ", "Enter address"), widget.Outlined, tap)),
 	)))
 }
@@ -176,15 +176,15 @@ func (s blockingSource) Tile(ctx context.Context, page, width, _, _ int) (*image
 	return s.PageImage(ctx, page, width)
 }
 
-// Shows the scrim, the panel and the red button of a destructive confirmation.
+// The golden image shows the scrim, the panel and the red button of a destructive confirmation.
 func TestConfirmDialogGolden(t *testing.T) {
 	app := test.NewTempApp(t)
 	theme.Apply(app, theme.Options{Mode: theme.Light})
 	w := test.NewTempWindow(t, rowsGallery())
 	w.SetPadded(false)
 	w.Resize(fyne.NewSize(800, 520))
-	sheet := widget.NewConfirmDialog(widget.Confirmation{Title: i18n.T("chair.close_ask"), Help: i18n.T("chair.close_help"),
-		Yes: i18n.T("chair.close_meeting"), No: i18n.T("common.cancel"), Destructive: true}, nil)
+	sheet := widget.NewConfirmDialog(widget.Confirmation{Title: i18n.T("chair.close_ask"), HelpText: i18n.T("chair.close_help"),
+		YesLabel: i18n.T("chair.close_meeting"), NoLabel: i18n.T("common.cancel"), Destructive: true}, nil)
 	sheet.ShowOn(w.Canvas())
 	uitest.AssertSnapshot(t, "gallery/sheet", w.Canvas(), nil)
 }

@@ -7,8 +7,8 @@ import (
 	"phonghop/client/internal/ui/kit/render"
 )
 
-// Halves lays out two objects side by side, each with half the width.
-func Halves(left, right fyne.CanvasObject) *fyne.Container {
+// EqualHalves lays out two objects side by side, each with half the width.
+func EqualHalves(left, right fyne.CanvasObject) *fyne.Container {
 	return container.New(halvesLayout{}, left, right)
 }
 

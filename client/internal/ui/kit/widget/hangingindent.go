@@ -9,8 +9,8 @@ import (
 )
 
 // HangingIndent puts a marker, such as a list number, beside the first line of an object. gap is at 100 % scale.
-func HangingIndent(gap float32, mark, of fyne.CanvasObject) *fyne.Container {
-	return container.New(&hangingLayout{gap: gap}, mark, of)
+func HangingIndent(gap float32, marker, content fyne.CanvasObject) *fyne.Container {
+	return container.New(&hangingLayout{gap: gap}, marker, content)
 }
 
 type hangingLayout struct {
@@ -18,10 +18,10 @@ type hangingLayout struct {
 	width float32
 }
 
-func (l *hangingLayout) split(objects []fyne.CanvasObject, width float32) (mark, left, rest float32) {
-	mark = min(naturalWidth(objects[0]), width/2)
-	left = mark + theme.Scaled(l.gap)
-	return mark, left, max(width-left, 0)
+func (l *hangingLayout) split(objects []fyne.CanvasObject, width float32) (markerWidth, indent, contentWidth float32) {
+	markerWidth = min(naturalWidth(objects[0]), width/2)
+	indent = markerWidth + theme.Scaled(l.gap)
+	return markerWidth, indent, max(width-indent, 0)
 }
 
 func (l *hangingLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {

@@ -17,8 +17,8 @@ type Icon struct {
 }
 
 // NewIcon creates an icon with the given side length at 100 % scale, usually 24.
-func NewIcon(name icons.Name, c fyne.ThemeColorName, side float32) *Icon {
-	i := &Icon{raster: render.NewIconRaster(), sideLength: side}
+func NewIcon(name icons.Name, c fyne.ThemeColorName, sideLength float32) *Icon {
+	i := &Icon{raster: render.NewIconRaster(), sideLength: sideLength}
 	i.raster.Set(name, c)
 	i.ExtendBaseWidget(i)
 	return i

@@ -22,8 +22,8 @@ type IconButton struct {
 }
 
 // NewIconButton creates a button with the label below the icon. Without a label it is a 48 x 48 square.
-func NewIconButton(icon icons.Name, word string, onTapped func()) *IconButton {
-	b := &IconButton{icon: icon, label: word, OnTapped: onTapped}
+func NewIconButton(icon icons.Name, label string, onTapped func()) *IconButton {
+	b := &IconButton{icon: icon, label: label, OnTapped: onTapped}
 	b.OnPress = func() {
 		if b.OnTapped != nil {
 			b.OnTapped()
@@ -47,9 +47,9 @@ func (b *IconButton) WithoutLabel() *IconButton {
 }
 
 // SetSelected sets whether the button is selected.
-func (b *IconButton) SetSelected(on bool) {
-	if b.selected != on {
-		b.selected = on
+func (b *IconButton) SetSelected(selected bool) {
+	if b.selected != selected {
+		b.selected = selected
 		b.Refresh()
 	}
 }
@@ -58,15 +58,15 @@ func (b *IconButton) SetSelected(on bool) {
 func (b *IconButton) Selected() bool { return b.selected }
 
 // Set changes the icon and label.
-func (b *IconButton) Set(icon icons.Name, word string) {
-	if b.icon != icon || b.label != word {
-		b.icon, b.label = icon, word
+func (b *IconButton) Set(icon icons.Name, label string) {
+	if b.icon != icon || b.label != label {
+		b.icon, b.label = icon, label
 		b.Refresh()
 	}
 }
 
-// Word returns the button's label.
-func (b *IconButton) Word() string { return b.label }
+// LabelText returns the button's label.
+func (b *IconButton) LabelText() string { return b.label }
 
 func (b *IconButton) style() Style {
 	s := Style{Size: theme.Small, Bold: b.selected, Align: fyne.TextAlignCenter}

@@ -24,4 +24,6 @@ func (b *Banner) Parts() []fyne.CanvasObject {
 }
 
 // Parts returns the row's buttons; at most one is visible.
-func (r *ProgressRow) Parts() []fyne.CanvasObject { return []fyne.CanvasObject{r.stop, r.retry} }
+func (r *ProgressRow) Parts() []fyne.CanvasObject {
+	return []fyne.CanvasObject{r.cancelButton, r.retryButton}
+}

@@ -11,13 +11,13 @@ import (
 type Passage struct {
 	Pressable
 	text, note *Text
-	changed    bool
+	isEdited   bool
 }
 
 // NewPassage creates a paragraph, read-only if onTapped is nil. A non-empty note is shown below it and marks it as
 // edited.
 func NewPassage(text string, s Style, note string, onTapped func()) *Passage {
-	p := &Passage{text: NewText(text, s), note: NewText(note, StyleSecondary), changed: note != ""}
+	p := &Passage{text: NewText(text, s), note: NewText(note, StyleSecondary), isEdited: note != ""}
 	p.OnPress = onTapped
 	p.ExtendBaseWidget(p)
 	return p
@@ -36,7 +36,7 @@ const (
 // heights returns the heights of the text and the note.
 func (p *Passage) heights(width float32) (text, note float32) {
 	width = max(width-2*theme.Scaled(passagePadX), 1)
-	if p.changed {
+	if p.isEdited {
 		note = p.note.HeightFor(width)
 	}
 	return p.text.HeightFor(width), note
@@ -68,7 +68,7 @@ func (p *Passage) CreateRenderer() fyne.WidgetRenderer {
 		}
 		render.StyleRect(background, fill, "", 0, theme.Radius)
 		render.StyleRect(bar, theme.Accent, "", 0, 2)
-		bar.Hidden, p.note.Hidden = !p.changed, !p.changed
+		bar.Hidden, p.note.Hidden = !p.isEdited, !p.isEdited
 		p.PaintFocus(ring, theme.Radius+3)
 	}
 	minimum := func() fyne.Size {

@@ -15,7 +15,7 @@ import (
 type Pressable struct {
 	fynewidget.BaseWidget
 	OnPress  func() // if nil, the widget cannot be pressed and has no focus ring
-	HasFocus bool   // read-only
+	HasFocus bool   // set by Pressable; embedding widgets must only read it
 	disabled bool
 	hovered  bool
 	onFocus  func()
@@ -79,17 +79,17 @@ func ForwardKey(focused any, e *fyne.KeyEvent) {
 	}
 }
 
-// forwardShortcut is ForwardKey for shortcuts.
+// forwardShortcut sends a shortcut that the focused widget does not handle to its canvas.
 func forwardShortcut(focused any, s fyne.Shortcut) {
 	if c, ok := canvasOf(focused).(fyne.Shortcutable); ok {
 		c.TypedShortcut(s)
 	}
 }
 
-// canvasOf returns the canvas whose focused widget is or embeds part.
-func canvasOf(part any) fyne.Canvas {
+// canvasOf returns the canvas whose focused widget is or embeds object.
+func canvasOf(object any) fyne.Canvas {
 	for _, w := range fyne.CurrentApp().Driver().AllWindows() {
-		if f, ok := w.Canvas().Focused().(interface{ Holds(any) bool }); ok && f.Holds(part) {
+		if f, ok := w.Canvas().Focused().(interface{ Holds(any) bool }); ok && f.Holds(object) {
 			return w.Canvas()
 		}
 	}
@@ -120,11 +120,11 @@ func (p *Pressable) Cursor() desktop.Cursor {
 }
 
 // SetEnabled enables or disables the widget. A disabled widget has a flat background and grey but readable text.
-func (p *Pressable) SetEnabled(on bool) {
-	if p.disabled == !on {
+func (p *Pressable) SetEnabled(enabled bool) {
+	if p.disabled == !enabled {
 		return
 	}
-	p.disabled = !on
+	p.disabled = !enabled
 	p.Refresh()
 }
 

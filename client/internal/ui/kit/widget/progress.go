@@ -27,7 +27,7 @@ type ProgressBar struct {
 	color    fyne.ThemeColorName
 }
 
-// NewProgressBar creates a bar that is 8 high, in the accent colour.
+// NewProgressBar creates a bar that is 8 units high, in the accent colour.
 func NewProgressBar() *ProgressBar {
 	b := &ProgressBar{color: theme.Accent}
 	b.ExtendBaseWidget(b)
@@ -68,19 +68,19 @@ type ProgressRow struct {
 	OnCancel func()
 	OnRetry  func()
 
-	icon          icons.Name
-	title, detail *Text
-	bar           *ProgressBar
-	state         ProgressState
-	stop, retry   *IconButton
-	visibleButton *IconButton
+	icon                      icons.Name
+	title, detail             *Text
+	bar                       *ProgressBar
+	state                     ProgressState
+	cancelButton, retryButton *IconButton
+	visibleButton             *IconButton
 }
 
 // NewProgressRow creates a row with zero progress.
 func NewProgressRow(icon icons.Name, title string) *ProgressRow {
 	r := &ProgressRow{icon: icon, title: NewText(title, StyleStrong), detail: NewText("", StyleSecondary), bar: NewProgressBar()}
-	r.stop = NewIconButton(icons.X, i18n.T("common.cancel"), func() { render.CallIfSet(r.OnCancel) })
-	r.retry = NewIconButton(icons.RefreshCw, i18n.T("common.retry"), func() { render.CallIfSet(r.OnRetry) })
+	r.cancelButton = NewIconButton(icons.X, i18n.T("common.cancel"), func() { render.CallIfSet(r.OnCancel) })
+	r.retryButton = NewIconButton(icons.RefreshCw, i18n.T("common.retry"), func() { render.CallIfSet(r.OnRetry) })
 	r.ExtendBaseWidget(r)
 	return r
 }
@@ -91,7 +91,7 @@ func (r *ProgressRow) Set(state ProgressState, fraction float32, detail string) 
 	if r.state = state; same && r.button() == r.visibleButton {
 		return
 	}
-	color := map[ProgressState]fyne.ThemeColorName{Running: theme.Accent, Done: theme.Yes, Failed: theme.No}[state]
+	color := map[ProgressState]fyne.ThemeColorName{Running: theme.Accent, Done: theme.Positive, Failed: theme.Negative}[state]
 	r.bar.Set(fraction, color)
 	r.detail.SetText(detail)
 	r.visibleButton = r.button()
@@ -101,9 +101,9 @@ func (r *ProgressRow) Set(state ProgressState, fraction float32, detail string) 
 func (r *ProgressRow) button() *IconButton {
 	switch {
 	case r.state == Running && r.OnCancel != nil:
-		return r.stop
+		return r.cancelButton
 	case r.state == Failed && r.OnRetry != nil:
-		return r.retry
+		return r.retryButton
 	default:
 		return nil
 	}
@@ -111,26 +111,26 @@ func (r *ProgressRow) button() *IconButton {
 
 // progressMetrics holds the text layout of a ProgressRow at one width.
 type progressMetrics struct {
-	x, w           float32
-	titleH, detail float32
-	headerH        float32 // height of the icon and button, plus the gap, when they are above the text; 0 when they are beside it
-	height         float32
+	textX, textWidth          float32
+	titleHeight, detailHeight float32
+	headerHeight              float32 // height of the icon and button, plus the gap, when they are above the text; 0 when they are beside it
+	height                    float32
 }
 
 func (r *ProgressRow) measure(width float32) progressMetrics {
-	p := progressMetrics{x: theme.Scaled(16 + 28 + 14)}
-	p.w = width - p.x - theme.Scaled(16)
+	p := progressMetrics{textX: theme.Scaled(16 + 28 + 14)}
+	p.textWidth = width - p.textX - theme.Scaled(16)
 	high := theme.Scaled(28)
 	if b := r.button(); b != nil {
-		p.w -= b.MinSize().Width
+		p.textWidth -= b.MinSize().Width
 		high = max(high, b.MinSize().Height)
 	}
-	if p.w < minTextWidth {
-		p.x, p.w, p.headerH = theme.Scaled(16), width-2*theme.Scaled(16), high+theme.Scaled(8)
+	if p.textWidth < minTextWidth {
+		p.textX, p.textWidth, p.headerHeight = theme.Scaled(16), width-2*theme.Scaled(16), high+theme.Scaled(8)
 	}
-	p.w = max(p.w, 1)
-	p.titleH, p.detail = r.title.HeightFor(p.w), r.detail.HeightFor(p.w)
-	p.height = p.headerH + p.titleH + p.detail + theme.Scaled(24)
+	p.textWidth = max(p.textWidth, 1)
+	p.titleHeight, p.detailHeight = r.title.HeightFor(p.textWidth), r.detail.HeightFor(p.textWidth)
+	p.height = p.headerHeight + p.titleHeight + p.detailHeight + theme.Scaled(24)
 	if r.state == Running {
 		p.height += theme.Scaled(8 + 8)
 	}
@@ -148,18 +148,18 @@ func (r *ProgressRow) CreateRenderer() fyne.WidgetRenderer {
 		render.Place(background, 0, 0, size.Width, size.Height)
 		p := r.measure(size.Width)
 		side, middle := theme.Scaled(28), size.Height/2
-		y := (size.Height + p.headerH - p.titleH - p.detail) / 2
-		if p.headerH > 0 {
-			middle = theme.Scaled(8) + (p.headerH-theme.Scaled(8))/2
+		y := (size.Height + p.headerHeight - p.titleHeight - p.detailHeight) / 2
+		if p.headerHeight > 0 {
+			middle = theme.Scaled(8) + (p.headerHeight-theme.Scaled(8))/2
 		}
 		if r.state == Running {
 			y -= theme.Scaled(8)
 		}
 		render.Place(icon, theme.Scaled(16), middle-side/2, side, side)
-		render.Place(r.title, p.x, y, p.w, p.titleH)
-		render.Place(r.detail, p.x, y+p.titleH, p.w, p.detail)
-		render.Place(r.bar, p.x, y+p.titleH+p.detail+theme.Scaled(6), p.w, theme.Scaled(8))
-		for _, b := range []*IconButton{r.stop, r.retry} {
+		render.Place(r.title, p.textX, y, p.textWidth, p.titleHeight)
+		render.Place(r.detail, p.textX, y+p.titleHeight, p.textWidth, p.detailHeight)
+		render.Place(r.bar, p.textX, y+p.titleHeight+p.detailHeight+theme.Scaled(6), p.textWidth, theme.Scaled(8))
+		for _, b := range []*IconButton{r.cancelButton, r.retryButton} {
 			m := b.MinSize()
 			render.Place(b, size.Width-m.Width-theme.Scaled(8), middle-m.Height/2, m.Width, m.Height)
 		}
@@ -169,20 +169,20 @@ func (r *ProgressRow) CreateRenderer() fyne.WidgetRenderer {
 		detail := StyleSecondary
 		switch r.state {
 		case Done:
-			ink, name = theme.Yes, icons.CircleCheck
+			ink, name = theme.Positive, icons.CircleCheck
 		case Failed:
-			border, ink, name = theme.No, theme.No, icons.TriangleAlert
-			detail = detail.Colored(theme.No)
+			border, ink, name = theme.Negative, theme.Negative, icons.TriangleAlert
+			detail = detail.Colored(theme.Negative)
 		}
 		render.StyleRect(background, theme.Surface, border, 1.5, theme.Radius)
 		icon.Set(name, ink)
 		r.detail.SetStyle(detail)
 		r.bar.Hidden = r.state != Running
-		r.stop.Hidden, r.retry.Hidden = r.button() != r.stop, r.button() != r.retry
+		r.cancelButton.Hidden, r.retryButton.Hidden = r.button() != r.cancelButton, r.button() != r.retryButton
 	}
 	minSize := func() fyne.Size {
 		w := float32(MinWrapWidth)
 		return fyne.NewSize(w, r.HeightFor(max(w, r.Size().Width)))
 	}
-	return render.NewRenderer(r, layout, minSize, refresh, background, icon.Raster, r.title, r.detail, r.bar, r.stop, r.retry)
+	return render.NewRenderer(r, layout, minSize, refresh, background, icon.Raster, r.title, r.detail, r.bar, r.cancelButton, r.retryButton)
 }

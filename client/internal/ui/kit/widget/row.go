@@ -8,24 +8,24 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 )
 
-// Row lays out objects side by side at their natural widths, centred vertically. The object at index stretch (-1 for
+// Row lays out objects side by side at their natural widths, centred vertically. The object at index stretchAt (-1 for
 // none) takes the remaining width. If it would be too narrow to read, or the others do not fit, the row wraps. gap is
 // at 100 % scale.
-func Row(gap float32, stretch int, objects ...fyne.CanvasObject) *fyne.Container {
-	return container.New(&rowLayout{gap: gap, stretch: stretch}, objects...)
+func Row(gap float32, stretchAt int, objects ...fyne.CanvasObject) *fyne.Container {
+	return container.New(&rowLayout{gap: gap, stretchAt: stretchAt}, objects...)
 }
 
 type rowLayout struct {
-	gap     float32
-	stretch int
-	width   float32
+	gap       float32
+	stretchAt int
+	width     float32
 }
 
 // stretchIndex returns the index of the object that takes the remaining width. If none was given and the row
 // overflows, that is the widest Text.
 func (l *rowLayout) stretchIndex(objects []fyne.CanvasObject, width float32) int {
-	if l.stretch >= 0 && l.stretch < len(objects) && objects[l.stretch].Visible() {
-		return l.stretch
+	if l.stretchAt >= 0 && l.stretchAt < len(objects) && objects[l.stretchAt].Visible() {
+		return l.stretchAt
 	}
 	at, widest := -1, float32(0)
 	if naturalFlowWidth(objects, theme.Scaled(l.gap)) <= width+0.5 {
@@ -76,14 +76,14 @@ func (l *rowLayout) mustWrap(objects []fyne.CanvasObject, width float32) bool {
 const halfMinStretchWidth = 60
 
 // arrangeWrapped puts the stretching object on its own line, and flows the others before and after it.
-func (l *rowLayout) arrangeWrapped(objects []fyne.CanvasObject, width float32, put func(o fyne.CanvasObject, x, y, w, h float32)) float32 {
+func (l *rowLayout) arrangeWrapped(objects []fyne.CanvasObject, width float32, place func(o fyne.CanvasObject, x, y, w, h float32)) float32 {
 	gap, y := theme.Scaled(min(l.gap, 8)), float32(0)
 	below := func(part []fyne.CanvasObject) {
 		if naturalFlowWidth(part, 0) == 0 {
 			return
 		}
 		flow, top := &flowLayout{gap: l.gap}, y
-		y += gap + flow.arrange(part, width, func(o fyne.CanvasObject, x, dy, w, h float32) { put(o, x, top+dy, w, h) })
+		y += gap + flow.arrange(part, width, func(o fyne.CanvasObject, x, dy, w, h float32) { place(o, x, top+dy, w, h) })
 	}
 	stretch := l.stretchIndex(objects, width)
 	if stretch < 0 {
@@ -93,7 +93,7 @@ func (l *rowLayout) arrangeWrapped(objects []fyne.CanvasObject, width float32, p
 	below(objects[:stretch])
 	o := objects[stretch]
 	h := HeightFor(o, width)
-	put(o, 0, y, width, h)
+	place(o, 0, y, width, h)
 	y += h + gap
 	below(objects[stretch+1:])
 	return y - gap
@@ -119,7 +119,7 @@ func (l *rowLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 			continue
 		}
 		w := o.MinSize().Width
-		if i != l.stretch {
+		if i != l.stretchAt {
 			w = naturalWidth(o)
 		}
 		width, height, n = width+w, max(height, o.MinSize().Height), n+1

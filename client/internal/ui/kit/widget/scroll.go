@@ -13,8 +13,8 @@ import (
 type Scroll struct {
 	container.Scroll
 	column fyne.CanvasObject
-	// tracked is kept visible while trackedFocus has focus.
-	tracked      fyne.CanvasObject
+	// keptVisible is kept visible while trackedFocus has focus.
+	keptVisible  fyne.CanvasObject
 	trackedFocus fyne.Focusable
 }
 
@@ -59,7 +59,7 @@ func (s *Scroll) overflow(o fyne.CanvasObject) (above, below float32) {
 // KeepVisible reveals an object that just gained focus and keeps it visible when the viewport shrinks, as it does when
 // the on-screen keyboard opens shortly after a tap.
 func (s *Scroll) KeepVisible(o fyne.CanvasObject) {
-	s.tracked, s.trackedFocus = o, nil
+	s.keptVisible, s.trackedFocus = o, nil
 	if c := fyne.CurrentApp().Driver().CanvasForObject(s); c != nil {
 		s.trackedFocus = c.Focused()
 	}
@@ -75,8 +75,8 @@ func (s *Scroll) isTracking() bool {
 	if c := fyne.CurrentApp().Driver().CanvasForObject(s); c == nil || c.Focused() != s.trackedFocus {
 		return false
 	}
-	above, below := s.overflow(s.tracked)
-	high := s.tracked.Size().Height
+	above, below := s.overflow(s.keptVisible)
+	high := s.keptVisible.Size().Height
 	return above < high && below < high
 }
 
@@ -90,7 +90,7 @@ func (s *Scroll) Resize(size fyne.Size) {
 	}
 	s.Scroll.Resize(size)
 	if reveal {
-		s.Reveal(s.tracked)
+		s.Reveal(s.keptVisible)
 	}
 }
 

@@ -12,25 +12,25 @@ import (
 )
 
 // Sidebar shows main content with a collapsible panel on its leading side, such as the agenda beside a document.
-// Collapsed, the panel is a strip of 72 with the expand button. Below a total width of 900 it starts collapsed and,
-// when expanded, overlaps the main content.
+// Collapsed, the panel is a strip, 72 units wide, with the expand button. Below a total width of 900 it starts
+// collapsed and, when expanded, overlaps the main content.
 type Sidebar struct {
 	fynewidget.BaseWidget
 	// OnCollapsed is called when the user collapses or expands the panel.
 	OnCollapsed func(collapsed bool)
 
-	title      *Text
-	side, main fyne.CanvasObject
-	width      float32
-	collapsed  bool
-	explicit   bool // collapsed was set explicitly
-	toggle     *IconButton
+	title                  *Text
+	side, main             fyne.CanvasObject
+	width                  float32
+	collapsed              bool
+	collapsedSetExplicitly bool // collapsed was set explicitly
+	toggleButton           *IconButton
 }
 
 // NewSidebar creates an expanded sidebar with a title and a panel width at 100 % scale.
 func NewSidebar(title string, side, main fyne.CanvasObject, width float32) *Sidebar {
 	c := &Sidebar{title: NewText(title, StyleStrong), side: side, main: main, width: width}
-	c.toggle = NewIconButton(icons.PanelLeft, i18n.T("common.fold"), func() {
+	c.toggleButton = NewIconButton(icons.PanelLeft, i18n.T("common.fold"), func() {
 		c.SetCollapsed(!c.Collapsed())
 		if c.OnCollapsed != nil {
 			c.OnCollapsed(c.Collapsed())
@@ -42,13 +42,13 @@ func NewSidebar(title string, side, main fyne.CanvasObject, width float32) *Side
 
 // SetCollapsed collapses or expands the panel.
 func (c *Sidebar) SetCollapsed(collapsed bool) {
-	c.collapsed, c.explicit = collapsed, true
+	c.collapsed, c.collapsedSetExplicitly = collapsed, true
 	c.Refresh()
 }
 
 // Collapsed reports whether the panel is collapsed.
 func (c *Sidebar) Collapsed() bool {
-	return c.collapsed || !c.explicit && c.overlapsMain(c.Size().Width)
+	return c.collapsed || !c.collapsedSetExplicitly && c.overlapsMain(c.Size().Width)
 }
 
 // SetSide replaces the panel's content.
@@ -63,7 +63,9 @@ func (c *Sidebar) SetMain(main fyne.CanvasObject) {
 	c.Refresh()
 }
 
-func (c *Sidebar) collapsedWidth() float32 { return max(theme.Scaled(72), c.toggle.MinSize().Width+4) }
+func (c *Sidebar) collapsedWidth() float32 {
+	return max(theme.Scaled(72), c.toggleButton.MinSize().Width+4)
+}
 
 func (c *Sidebar) sideWidth(total float32) float32 {
 	if c.Collapsed() {
@@ -88,13 +90,13 @@ func (c *Sidebar) CreateRenderer() fyne.WidgetRenderer {
 		render.Place(c.main, left, 0, max(size.Width-left, 0), size.Height)
 		render.Place(background, 0, 0, w, size.Height)
 		line.Position1, line.Position2 = fyne.NewPos(w-0.5, 0), fyne.NewPos(w-0.5, size.Height)
-		t := c.toggle.MinSize()
+		t := c.toggleButton.MinSize()
 		head := t.Height + theme.Scaled(8)
 		if c.Collapsed() {
-			render.Place(c.toggle, (w-t.Width)/2, theme.Scaled(4), t.Width, t.Height)
+			render.Place(c.toggleButton, (w-t.Width)/2, theme.Scaled(4), t.Width, t.Height)
 			return
 		}
-		render.Place(c.toggle, w-t.Width-theme.Scaled(4), theme.Scaled(4), t.Width, t.Height)
+		render.Place(c.toggleButton, w-t.Width-theme.Scaled(4), theme.Scaled(4), t.Width, t.Height)
 		tw := w - t.Width - theme.Scaled(16+8)
 		th := c.title.HeightFor(tw)
 		render.Place(c.title, theme.Scaled(16), (head-th)/2, tw, th)
@@ -108,8 +110,8 @@ func (c *Sidebar) CreateRenderer() fyne.WidgetRenderer {
 		if c.Collapsed() {
 			word = i18n.T("common.unfold")
 		}
-		c.toggle.Set(icons.PanelLeft, word)
-		d.Children = []fyne.CanvasObject{c.main, background, line, c.toggle}
+		c.toggleButton.Set(icons.PanelLeft, word)
+		d.Children = []fyne.CanvasObject{c.main, background, line, c.toggleButton}
 		if !c.Collapsed() {
 			d.Children = append(d.Children, c.title, c.side)
 		}

@@ -15,7 +15,7 @@ import (
 // Style is a text style. The zero value is body text in the default colour with leading alignment.
 type Style struct {
 	Size  fyne.ThemeSizeName  // a theme text size; defaults to Body
-	Color fyne.ThemeColorName // a theme text colour; defaults to Ink
+	Color fyne.ThemeColorName // a theme text colour; defaults to theme.Foreground
 	Bold  bool
 	Align fyne.TextAlign
 	Scale float32 // factor applied to Size for user-enlarged text; 0 means none
@@ -23,14 +23,14 @@ type Style struct {
 
 // Standard text styles. Copies may change Color or Align, but not the size.
 var (
-	StyleTitle     = Style{Size: theme.Title, Bold: true}
-	StyleHeading   = Style{Size: theme.Heading, Bold: true}
-	StyleLead      = Style{Size: theme.Lead, Bold: true}
-	StyleBody      = Style{}
-	StyleStrong    = Style{Bold: true}
-	StyleSecondary = Style{Size: theme.SubText, Color: theme.Secondary}
-	StyleSmall     = Style{Size: theme.Small}
-	StyleFigure    = Style{Size: theme.Figure, Bold: true}
+	StyleTitle       = Style{Size: theme.Title, Bold: true}
+	StyleHeading     = Style{Size: theme.Heading, Bold: true}
+	StyleLead        = Style{Size: theme.LeadText, Bold: true}
+	StyleBody        = Style{}
+	StyleStrong      = Style{Bold: true}
+	StyleSecondary   = Style{Size: theme.SubText, Color: theme.Secondary}
+	StyleSmall       = Style{Size: theme.Small}
+	StyleLargeNumber = Style{Size: theme.LargeNumber, Bold: true}
 )
 
 // Centered returns the style with its lines centred.
@@ -60,8 +60,8 @@ func (s Style) color() fyne.ThemeColorName {
 }
 
 // Scaled returns the style with its size multiplied by a factor.
-func (s Style) Scaled(by float32) Style {
-	s.Scale = by
+func (s Style) Scaled(factor float32) Style {
+	s.Scale = factor
 	return s
 }
 

@@ -33,7 +33,7 @@ func (s Style) Measure(text string) fyne.Size {
 	if ok {
 		return size
 	}
-	size = fyne.MeasureText(text, key.font.points, fyne.TextStyle{Bold: s.Bold})
+	size = fyne.MeasureText(text, key.font.size, fyne.TextStyle{Bold: s.Bold})
 	if len(text) > maxCachedTextBytes {
 		return size
 	}

@@ -47,7 +47,7 @@ func TestGuardedButtonIgnoresPressAfterLabelChange(t *testing.T) {
 func TestDialogBlocksInputBehindIt(t *testing.T) {
 	below, yes, gone := 0, 0, 0
 	w := showInWindow(t, NewButton("dưới", Outlined, func() { below++ }), fyne.NewSize(800, 600))
-	s := NewConfirmDialog(Confirmation{Title: "Bế mạc?", Yes: "Bế mạc", No: "Hủy"}, func() { yes++ })
+	s := NewConfirmDialog(Confirmation{Title: "Bế mạc?", YesLabel: "Bế mạc", NoLabel: "Hủy"}, func() { yes++ })
 	s.OnDismissed = func() { gone++ }
 	s.ShowOn(w.Canvas())
 	test.TapCanvas(w.Canvas(), fyne.NewPos(400, 300)) // on the panel
@@ -66,7 +66,7 @@ func TestDialogBlocksInputBehindIt(t *testing.T) {
 }
 
 // Wrapping keeps every character, and no line exceeds the width.
-func TestWrapLosesNothing(t *testing.T) {
+func TestWrapKeepsAllCharacters(t *testing.T) {
 	theme.Apply(test.NewTempApp(t), theme.Options{})
 	const text = "Quyết định số 1234567/QĐ-UBND-rất-dài-không-có-chỗ-ngắt-nào-cả ngày 23 tháng 11"
 	for width := float32(30); width < 600; width += 17 {
@@ -93,7 +93,7 @@ func TestWrapLosesNothing(t *testing.T) {
 	}
 }
 
-func TestScrolledColumnKnowsItsHeight(t *testing.T) {
+func TestScrollContentReportsWrappedHeight(t *testing.T) {
 	long := NewText("một hai ba bốn năm sáu bảy tám chín mười mười một mười hai", StyleBody)
 	s := NewScroll(Column(0, long, NewButton("cuối", Filled, nil)))
 	showInWindow(t, s, fyne.NewSize(120, 100))

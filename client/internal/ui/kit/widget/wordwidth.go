@@ -21,8 +21,8 @@ type wordKey struct {
 // fontSpec is a resolved font size and weight. Asking the theme for the size for each word would cost as much as the
 // cache lookup.
 type fontSpec struct {
-	points float32
-	bold   bool
+	size float32
+	bold bool
 }
 
 func (s Style) font() fontSpec { return fontSpec{s.fontSize(), s.Bold} }
@@ -38,7 +38,7 @@ func (t fontSpec) wordWidth(word string) float32 {
 	if ok {
 		return width
 	}
-	width = fyne.MeasureText(word, t.points, fyne.TextStyle{Bold: t.bold}).Width
+	width = fyne.MeasureText(word, t.size, fyne.TextStyle{Bold: t.bold}).Width
 	wordWidths.Lock()
 	defer wordWidths.Unlock()
 	if len(wordWidths.known) >= maxCachedWords {

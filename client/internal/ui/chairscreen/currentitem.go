@@ -36,14 +36,14 @@ func (s *Screen) currentItemModel() any {
 func (s *Screen) buildCurrentItem() fyne.CanvasObject {
 	item, ok := s.currentItem()
 	if !ok {
-		return s.buildIdle()
+		return s.buildIdlePanel()
 	}
 	head := []fyne.CanvasObject{widget.NewText(i18n.T("agenda.item", item.Number), widget.StyleStrong.Colored(theme.Accent))}
 	if item.Restricted {
 		head = append(head, widget.NewChip(i18n.T("state.restricted"), widget.ChipNotice).WithIcon(icons.Lock))
 	}
 	objects := []fyne.CanvasObject{widget.Flow(theme.Gap, head...), widget.NewText(itemTitle(item), widget.StyleHeading)}
-	if by := reportedBy(item); by != "" {
+	if by := reporterText(item); by != "" {
 		objects = append(objects, widget.NewText(by, widget.StyleSecondary))
 	}
 	return widget.NewPanel(widget.Column(8, append(objects, s.buildItemTime(item)...)...)).Colored(theme.Surface, theme.Accent)
@@ -57,10 +57,10 @@ func (s *Screen) buildItemTime(item agenda.ItemRow) []fyne.CanvasObject {
 		color = theme.Notice
 	}
 	if planned == 0 {
-		return []fyne.CanvasObject{widget.Flow(10, widget.NewText(strconv.Itoa(used), widget.StyleFigure),
+		return []fyne.CanvasObject{widget.Flow(10, widget.NewText(strconv.Itoa(used), widget.StyleLargeNumber),
 			widget.NewText(i18n.T("chair.minutes_no_plan"), widget.StyleLead.Colored(theme.Secondary)))}
 	}
-	line := []fyne.CanvasObject{widget.NewText(strconv.Itoa(used), widget.StyleFigure.Colored(map[bool]fyne.ThemeColorName{true: theme.Notice}[used > planned])),
+	line := []fyne.CanvasObject{widget.NewText(strconv.Itoa(used), widget.StyleLargeNumber.Colored(map[bool]fyne.ThemeColorName{true: theme.Notice}[used > planned])),
 		widget.NewText(i18n.T("chair.of_minutes", planned), widget.StyleLead.Colored(theme.Secondary))}
 	if used > planned {
 		line = append(line, widget.NewChip(i18n.T("chair.over_by", used-planned), widget.ChipNotice).WithIcon(icons.Clock))
@@ -70,8 +70,8 @@ func (s *Screen) buildItemTime(item agenda.ItemRow) []fyne.CanvasObject {
 	return []fyne.CanvasObject{widget.Flow(10, line...), bar}
 }
 
-// buildIdle explains why no item is running.
-func (s *Screen) buildIdle() fyne.CanvasObject {
+// buildIdlePanel explains why no item is running.
+func (s *Screen) buildIdlePanel() fyne.CanvasObject {
 	v := s.view
 	var title, help string
 	icon := icons.Clock
@@ -83,7 +83,7 @@ func (s *Screen) buildIdle() fyne.CanvasObject {
 	case v.Phase == meeting.Draft:
 		title, help, icon = i18n.T("chair.not_published"), i18n.T("chair.not_published_help"), icons.Send
 	case v.Phase == meeting.Published:
-		title, help = i18n.T("chair.not_opened"), s.whenAndWhere()
+		title, help = i18n.T("chair.not_opened"), s.timeAndPlaceText()
 	case v.Phase == meeting.Paused:
 		title, icon = i18n.T("projector.paused"), icons.Pause
 	case v.Phase == meeting.Adjourned:
@@ -103,14 +103,14 @@ func (s *Screen) buildIdle() fyne.CanvasObject {
 // buildAttendance shows how many members are present and opens the attendance list.
 func (s *Screen) buildAttendance() fyne.CanvasObject {
 	v := s.view
-	if !v.Exists || v.Phase == meeting.Draft || v.Phase == meeting.Closed || s.options.OnAttendance == nil {
+	if !v.Exists || v.Phase == meeting.Draft || v.Phase == meeting.Closed || s.options.OnOpenAttendance == nil {
 		return nil
 	}
 	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck, Done: v.Quorum.Needed > 0 && v.Quorum.Met()}, Title: i18n.T("attendance.title"),
-		Subtitle: i18n.Quorum(v.Quorum.Present, v.Quorum.Members, v.Quorum.Needed), Chevron: true}, s.options.OnAttendance)
+		Subtitle: i18n.Quorum(v.Quorum.Present, v.Quorum.Members, v.Quorum.Needed), ShowChevron: true}, s.options.OnOpenAttendance)
 }
 
-func (s *Screen) whenAndWhere() string {
+func (s *Screen) timeAndPlaceText() string {
 	v := s.view
 	out := ""
 	if !v.Starts.IsZero() {
@@ -131,7 +131,7 @@ func itemTitle(i agenda.ItemRow) string {
 	return i.Title
 }
 
-func reportedBy(i agenda.ItemRow) string {
+func reporterText(i agenda.ItemRow) string {
 	if i.Reporter != "" && i.Unit != "" {
 		return i.Reporter + " · " + i.Unit
 	}
@@ -140,7 +140,7 @@ func reportedBy(i agenda.ItemRow) string {
 
 func (s *Screen) presentationModel() any {
 	v := s.view
-	return []any{v.Current, v.Phase, v.RestrictedNow, v.Presenting, v.Followers, v.CanRecall, v.FollowersHeld, v.CanHoldFollowers, v.Presenters, v.Me.Person, v.HiddenFromProjector, v.ProjectorMode, v.HasPresented, s.isVoteOnProjector(), s.projectorOffset(), v.Presenting.IsMe && s.services.Reader.IsPresentedPagePortrait(s.id)}
+	return []any{v.Current, v.Phase, v.RestrictedNow, v.Presenting, v.Followers, v.CanRecall, v.FollowersHeld, v.CanHoldFollowers, v.Presenters, v.Me.Person, v.HiddenFromProjector, v.ProjectorMode, v.HasPresented, s.isVoteOnProjector(), s.projectorOffset(), v.Presenting.IsMe && s.services.Reader.IsPresentedPagePortrait(s.meetingID)}
 }
 
 // buildPresentation shows what is on the projector, who is presenting and how many people follow.
@@ -217,7 +217,7 @@ func (s *Screen) pageButtons() fyne.CanvasObject {
 		return func() {
 			at := p.Position
 			at.Place.Page = to
-			s.handleResult(s.services.Reader.PresentPosition(s.id, at))
+			s.handleResult(s.services.Reader.PresentPosition(s.meetingID, at))
 		}
 	}
 	page := p.Position.Place.Page
@@ -226,7 +226,7 @@ func (s *Screen) pageButtons() fyne.CanvasObject {
 	back.SetEnabled(page > 1)
 	on.SetEnabled(page < p.Pages)
 	objects := []fyne.CanvasObject{back, on}
-	if s.services.Reader.IsPresentedPagePortrait(s.id) {
+	if s.services.Reader.IsPresentedPagePortrait(s.meetingID) {
 		objects = append(objects, s.scrollButton())
 	}
 	return widget.Flow(10, objects...)
@@ -235,16 +235,16 @@ func (s *Screen) pageButtons() fyne.CanvasObject {
 // projectorScroll is the projector's scroll position on the presented page. A user who presents from the console has
 // no viewport for the projector to follow.
 type projectorScroll struct {
-	at  agenda.Position
-	top float64
+	position       agenda.Position
+	offsetFraction float64
 }
 
 // projectorOffset returns the projector's scroll offset as a fraction of the page height. It is 0 after a page turn.
 func (s *Screen) projectorOffset() float64 {
-	if s.projectorScroll.at != s.view.Presenting.Position {
+	if s.projectorScroll.position != s.view.Presenting.Position {
 		return 0
 	}
-	return s.projectorScroll.top
+	return s.projectorScroll.offsetFraction
 }
 
 // scrollButton returns the button that scrolls the projector down the page, or from the end back to the top.
@@ -256,7 +256,7 @@ func (s *Screen) scrollButton() fyne.CanvasObject {
 	}
 	return widget.NewButton(i18n.T(key), widget.Outlined, func() {
 		s.projectorScroll = projectorScroll{s.view.Presenting.Position, to}
-		s.services.Reader.ScrollProjector(s.id, to)
+		s.services.Reader.ScrollProjector(s.meetingID, to)
 		s.Refresh()
 	}).WithIcon(icon)
 }
@@ -266,14 +266,14 @@ func (s *Screen) presentationButtons() fyne.CanvasObject {
 	item := v.Current
 	var buttons []fyne.CanvasObject
 	if v.CanRecall {
-		buttons = append(buttons, widget.NewButton(i18n.T("presenter.bring_back"), widget.Outlined, func() { s.handleResult(s.services.Chair.Recall(s.id)) }).WithIcon(icons.CornerUpLeft))
+		buttons = append(buttons, widget.NewButton(i18n.T("presenter.bring_back"), widget.Outlined, func() { s.handleResult(s.services.Chair.Recall(s.meetingID)) }).WithIcon(icons.CornerUpLeft))
 	}
 	if v.CanHoldFollowers {
 		key := "presenter.hold"
 		if v.FollowersHeld {
 			key = "presenter.let_go"
 		}
-		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.Outlined, func() { s.handleResult(s.services.Chair.HoldFollowers(s.id, !v.FollowersHeld)) }).WithIcon(icons.Users))
+		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.Outlined, func() { s.handleResult(s.services.Chair.HoldFollowers(s.meetingID, !v.FollowersHeld)) }).WithIcon(icons.Users))
 	}
 	if !v.RestrictedNow {
 		buttons = append(buttons, widget.NewButton(i18n.T("chair.read"), widget.Outlined, func() { s.openDocuments(item) }).WithIcon(icons.BookOpen))
@@ -283,7 +283,7 @@ func (s *Screen) presentationButtons() fyne.CanvasObject {
 		if v.HasPresented {
 			take = i18n.T("presenter.take_back")
 		}
-		buttons = append(buttons, widget.NewButton(take, widget.Outlined, func() { s.handleResult(s.services.Chair.GivePresenter(s.id, s.view.Me.Person)) }).WithIcon(icons.Presentation))
+		buttons = append(buttons, widget.NewButton(take, widget.Outlined, func() { s.handleResult(s.services.Chair.GivePresenter(s.meetingID, s.view.Me.Person)) }).WithIcon(icons.Presentation))
 	}
 	if len(v.Presenters) > 0 {
 		buttons = append(buttons, widget.NewButton(i18n.T("presenter.give"), widget.Outlined, s.pickPresenter).WithIcon(icons.Users))
@@ -314,8 +314,8 @@ func (s *Screen) buildPresenterRequests() fyne.CanvasObject {
 		if i > 0 {
 			objects = append(objects, widget.Divider())
 		}
-		give := widget.NewButton(i18n.T("chair.invite"), widget.Outlined, func() { s.handleResult(s.services.Chair.GivePresenter(s.id, w.Person)) })
-		decline := widget.NewButton(i18n.T("chair.decline"), widget.Plain, func() { s.handleResult(s.services.Chair.DeclinePresenterRequest(s.id, w.Person)) })
+		give := widget.NewButton(i18n.T("chair.invite"), widget.Outlined, func() { s.handleResult(s.services.Chair.GivePresenter(s.meetingID, w.Person)) })
+		decline := widget.NewButton(i18n.T("chair.decline"), widget.Plain, func() { s.handleResult(s.services.Chair.DeclinePresenterRequest(s.meetingID, w.Person)) })
 		objects = append(objects, widget.Column(8, widget.Row(theme.Gap, 1, widget.NewIcon(icons.Hand, theme.Accent, 24),
 			widget.Column(0, widget.NewText(w.Name, widget.StyleStrong), widget.NewText(w.Position, widget.StyleSecondary))),
 			widget.Flow(8, give, decline)))

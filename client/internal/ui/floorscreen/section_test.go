@@ -31,47 +31,51 @@ type fakeActions struct {
 
 var _ Actions = (*speakers.Service)(nil)
 
-func (r *fakeActions) record(format string, args ...any) error {
-	r.commands = append(r.commands, fmt.Sprintf(format, args...))
-	return r.err
+func (f *fakeActions) record(format string, args ...any) error {
+	f.commands = append(f.commands, fmt.Sprintf(format, args...))
+	return f.err
 }
 
-func (r *fakeActions) Floor(string) speakers.FloorView { return r.view }
-func (r *fakeActions) FloorPeople(string) []device.PersonRow {
+func (f *fakeActions) Floor(string) speakers.FloorView { return f.view }
+func (f *fakeActions) FloorPeople(string) []device.PersonRow {
 	return []device.PersonRow{{ID: "tuan", Name: "Trần Anh Tuấn", Position: "Phó Chủ tịch Ủy ban nhân dân"}, {ID: "huong", Name: "Vũ Thị Hương", Position: "Giám đốc Sở Nội vụ"}}
 }
-func (r *fakeActions) RequestFloor(_ string, who meeting.PersonID, kind floor.Kind) error {
-	return r.record("ask %s %s", who, kind)
+func (f *fakeActions) RequestFloor(_ string, person meeting.PersonID, kind floor.Kind) error {
+	return f.record("ask %s %s", person, kind)
 }
-func (r *fakeActions) WithdrawFloorRequest(_ string, who meeting.PersonID) error {
-	return r.record("drop %s", who)
+func (f *fakeActions) WithdrawFloorRequest(_ string, person meeting.PersonID) error {
+	return f.record("drop %s", person)
 }
-func (r *fakeActions) GiveFloor(_ string, who meeting.PersonID, present bool) error {
-	return r.record("give %s %t", who, present)
+func (f *fakeActions) GiveFloor(_ string, person meeting.PersonID, asPresenter bool) error {
+	return f.record("give %s %t", person, asPresenter)
 }
-func (r *fakeActions) ExtendFloor(_ string, by time.Duration) error {
-	return r.record("extend %s", by)
+func (f *fakeActions) ExtendFloor(_ string, extra time.Duration) error {
+	return f.record("extend %s", extra)
 }
-func (r *fakeActions) EndFloor(_ string, who meeting.PersonID) error { return r.record("end %s", who) }
-func (r *fakeActions) MoveInQueue(_ string, who, before meeting.PersonID) error {
-	return r.record("move %s before %s", who, before)
+func (f *fakeActions) EndFloor(_ string, person meeting.PersonID) error {
+	return f.record("end %s", person)
 }
-func (r *fakeActions) SortQueue(_ string, by floor.Sorting) error      { return r.record("sort %s", by) }
-func (r *fakeActions) CloseFloor(_ string, on bool) error              { return r.record("close %t", on) }
-func (r *fakeActions) SetSpeechTimeLimit(_ string, each time.Duration) { r.record("each %s", each) }
+func (f *fakeActions) MoveInQueue(_ string, person, before meeting.PersonID) error {
+	return f.record("move %s before %s", person, before)
+}
+func (f *fakeActions) SortQueue(_ string, order floor.Sorting) error {
+	return f.record("sort %s", order)
+}
+func (f *fakeActions) CloseFloor(_ string, enabled bool) error          { return f.record("close %t", enabled) }
+func (f *fakeActions) SetSpeechTimeLimit(_ string, limit time.Duration) { f.record("each %s", limit) }
 
-func (r *fakeActions) Questions(string) speakers.QuestionsView { return r.questions }
-func (r *fakeActions) WithdrawQuestion(_ string, q floor.QuestionID) error {
-	return r.record("withdraw %s", q)
+func (f *fakeActions) Questions(string) speakers.QuestionsView { return f.questions }
+func (f *fakeActions) WithdrawQuestion(_ string, q floor.QuestionID) error {
+	return f.record("withdraw %s", q)
 }
-func (r *fakeActions) CallQuestion(_ string, q floor.QuestionID) error {
-	return r.record("call %s", q)
+func (f *fakeActions) CallQuestion(_ string, q floor.QuestionID) error {
+	return f.record("call %s", q)
 }
-func (r *fakeActions) MarkQuestionAnswered(_ string, q floor.QuestionID) error {
-	return r.record("settle %s", q)
+func (f *fakeActions) MarkQuestionAnswered(_ string, q floor.QuestionID) error {
+	return f.record("settle %s", q)
 }
-func (r *fakeActions) SetQuestionsEnabled(_ string, on bool) error {
-	return r.record("questions %t", on)
+func (f *fakeActions) SetQuestionsEnabled(_ string, enabled bool) error {
+	return f.record("questions %t", enabled)
 }
 
 // pendingQuestionView returns a view with one unanswered question.
@@ -189,11 +193,11 @@ func visibleButtons(o fyne.CanvasObject) (out []*widget.Button) {
 	return out
 }
 
-// press waits until a guarded button accepts taps, and taps it.
-func press(t *testing.T, on fyne.Canvas, label string) {
+// pressButton waits until a guarded button accepts taps, and taps it.
+func pressButton(t *testing.T, c fyne.Canvas, label string) {
 	t.Helper()
-	time.Sleep(2 * widget.PressGuardDelay) // synctest's fake clock
-	for _, b := range visibleButtons(on.Content()) {
+	time.Sleep(2 * widget.PressGuardDelay) // advances synctest's fake clock
+	for _, b := range visibleButtons(c.Content()) {
 		if b.Label() == label {
 			test.Tap(b)
 			return
@@ -206,16 +210,16 @@ func TestOneTapGivesTheFloor(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := &fakeActions{view: discussionView()}
 		_, on := showSection(t, r, theme.Options{}, fyne.NewSize(1280, 1600))
-		press(t, on, i18n.T("floor.invite", "Nguyễn Quốc Bảo"))
-		press(t, on, i18n.T("floor.extend", 2))
-		press(t, on, i18n.T("floor.end"))
+		pressButton(t, on, i18n.T("floor.invite", "Nguyễn Quốc Bảo"))
+		pressButton(t, on, i18n.T("floor.extend", 2))
+		pressButton(t, on, i18n.T("floor.end"))
 		if want := []string{"give bao false", "extend 2m0s", "end ha"}; !slices.Equal(r.commands, want) {
 			t.Errorf("asked %q, want %q", r.commands, want)
 		}
 	})
 }
 
-// A rebuild every second would cancel a tap in progress.
+// Rebuilding the section on every clock tick would cancel a tap in progress.
 func TestClockTickDoesNotRebuild(t *testing.T) {
 	r := &fakeActions{view: discussionView()}
 	c, _ := showSection(t, r, theme.Options{}, fyne.NewSize(360, 800))
@@ -232,16 +236,16 @@ func TestClockTickDoesNotRebuild(t *testing.T) {
 	}
 }
 
-func TestAQuestionIsCalledAndAnswered(t *testing.T) {
+func TestChairCallsQuestionAndMarksItAnswered(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := &fakeActions{view: oneWaitingView(), questions: pendingQuestionView()}
 		c, on := showSection(t, r, theme.Options{}, fyne.NewSize(1280, 1600))
 		c.openQuestion("q1")
-		press(t, on, i18n.T("question.call", "Lê Thu Hà"))
+		pressButton(t, on, i18n.T("question.call", "Lê Thu Hà"))
 		r.questions.Rows[0].Answering = true
 		c.Refresh()
 		c.openQuestion("q1")
-		press(t, on, i18n.T("question.settle"))
+		pressButton(t, on, i18n.T("question.settle"))
 		if want := []string{"call q1", "settle q1"}; !slices.Equal(r.commands, want) {
 			t.Errorf("asked %q, want %q", r.commands, want)
 		}

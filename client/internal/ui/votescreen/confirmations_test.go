@@ -25,12 +25,12 @@ func TestChairConfirmationsShowNumbers(t *testing.T) {
 		"nothing to ask": {sure, ""},
 	} {
 		o := &fakeDeskActions{view: votesView(p.row)}
-		c, _ := showChair(t, o, light, tablet, nil)
-		q, ok := c.Question(p.row.Vote)
-		if q.Help != p.help || ok != (p.help != "") {
+		c, _ := showChair(t, o, lightTheme, tablet, nil)
+		q, ok := c.StepConfirmation(p.row.Vote)
+		if q.HelpText != p.help || ok != (p.help != "") {
 			t.Errorf("%s: asked %v, %+v; want %q", name, ok, q, p.help)
 		}
-		if ok && (q.Yes == "" || !strings.HasSuffix(q.Title, "?")) {
+		if ok && (q.YesLabel == "" || !strings.HasSuffix(q.Title, "?")) {
 			t.Errorf("%s: no question: %+v", name, q)
 		}
 	}

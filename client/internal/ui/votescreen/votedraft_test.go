@@ -14,7 +14,7 @@ import (
 func TestVoteFormDraftSurvivesRestart(t *testing.T) {
 	o := &fakeDeskActions{view: votesView()}
 	open := func(vote meeting.VoteID, f votes.VoteForm) fyne.Canvas {
-		d, canvas := showDesk(t, o, light, tablet)
+		d, canvas := showDesk(t, o, lightTheme, tablet)
 		d.openForm(vote, f)
 		return canvas
 	}
@@ -28,9 +28,9 @@ func TestVoteFormDraftSurvivesRestart(t *testing.T) {
 	if got := fieldOf(t, c, "vote.desk.question").Text(); got != "Thông qua phương án s" {
 		t.Fatalf("%q is left of what was written", got)
 	}
-	tap(t, c, "common.save")
-	if n := len(o.forms); n != 1 || o.forms[0].Mode != poll.Secret {
-		t.Errorf("sent %+v", o.forms)
+	tapButton(t, c, "common.save")
+	if n := len(o.savedForms); n != 1 || o.savedForms[0].Mode != poll.Secret {
+		t.Errorf("sent %+v", o.savedForms)
 	}
 	if len(o.Texts) != 0 {
 		t.Errorf("it is prepared, and the device keeps %v", o.Texts)
@@ -45,9 +45,9 @@ func TestVoteFormDraftSurvivesRestart(t *testing.T) {
 }
 
 func TestReasonAndTallyDraftsSurviveRestart(t *testing.T) {
-	o := &fakeDeskActions{view: votesView(correctedTallyRow()), figures: showOfHandsTally()}
+	o := &fakeDeskActions{view: votesView(correctedTallyRow()), manualTally: showOfHandsTally()}
 	ask := func() fyne.Canvas {
-		ch, c := showChair(t, o, light, tablet, nil)
+		ch, c := showChair(t, o, lightTheme, tablet, nil)
 		ch.openCancelForm(o.view.Votes[0])
 		return c
 	}
@@ -56,13 +56,13 @@ func TestReasonAndTallyDraftsSurviveRestart(t *testing.T) {
 		t.Errorf("%q is left of the reason", got)
 	}
 	count := func() fyne.Canvas {
-		ch, c := showChair(t, o, light, tablet, nil)
+		ch, c := showChair(t, o, lightTheme, tablet, nil)
 		ch.openTallyForm(o.view.Votes[0].VoteRef)
 		return c
 	}
 	fillFields(count(), "11", "4", "2")
 	c := count()
-	tap(t, c, "common.save")
+	tapButton(t, c, "common.save")
 	if n := len(o.calls); n == 0 || len(o.Texts) != 1 {
 		t.Errorf("did %q, the device keeps %v", o.calls, o.Texts)
 	}

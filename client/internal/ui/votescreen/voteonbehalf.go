@@ -14,13 +14,13 @@ import (
 
 // openVoteOnBehalf enters a vote given orally or on paper. It asks for confirmation, because nobody else can check the
 // entry.
-func (c *Chair) openVoteOnBehalf(r votes.VoteRow, e votes.VoterRow) {
+func (c *Chair) openVoteOnBehalf(vote votes.VoteRow, voter votes.VoterRow) {
 	leave := func() { c.stack.Back() }
-	objects := []fyne.CanvasObject{widget.NewText(e.Name, widget.StyleHeading), widget.NewText(r.Question, widget.StyleBody)}
+	objects := []fyne.CanvasObject{widget.NewText(voter.Name, widget.StyleHeading), widget.NewText(vote.Question, widget.StyleBody)}
 	remark := input.NewTextArea(i18n.T("vote.for.remark"), "", 3)
-	typed := pane.NewDraft(c.draftStore, "remark/"+draftKey(r.VoteRef)+"/"+string(e.ID), remark)
+	typed := pane.NewDraft(c.draftStore, "remark/"+draftKey(vote.VoteRef)+"/"+string(voter.ID), remark)
 	remarks := false
-	for i, choice := range r.Choices {
+	for i, choice := range vote.Choices {
 		tone := toneOf(choice.Side)
 		remarks = remarks || choice.Remark
 		send := func() {
@@ -28,7 +28,7 @@ func (c *Chair) openVoteOnBehalf(r votes.VoteRow, e votes.VoterRow) {
 			if choice.Remark {
 				b.Remark = remark.Text()
 			}
-			err := c.actions.CastBallotFor(r.VoteRef, e.ID, b)
+			err := c.actions.CastBallotFor(vote.VoteRef, voter.ID, b)
 			if err == nil {
 				typed.Discard()
 				leave()
@@ -36,8 +36,8 @@ func (c *Chair) openVoteOnBehalf(r votes.VoteRow, e votes.VoterRow) {
 			c.showResult(err)
 		}
 		objects = append(objects, widget.NewButton(phraseText(choice.Label), widget.Outlined, func() {
-			c.confirm(widget.Confirmation{Title: i18n.T("vote.for.ask", e.Name, phraseText(choice.Label)), Help: i18n.T("vote.for.help"),
-				Yes: i18n.T("vote.for.yes"), No: i18n.T("common.cancel")}, send)
+			c.confirm(widget.Confirmation{Title: i18n.T("vote.for.ask", voter.Name, phraseText(choice.Label)), HelpText: i18n.T("vote.for.help"),
+				YesLabel: i18n.T("vote.for.yes"), NoLabel: i18n.T("common.cancel")}, send)
 		}).WithHeight(widget.HeightLarge).WithIcon(tone.Icon()))
 	}
 	if remarks {

@@ -27,9 +27,9 @@ func TestRotationRoundTrips(t *testing.T) {
 		if bx, by := q.unrotatePoint(u, v, float32(w), float32(h)); bx != float32(x)+0.5 || by != float32(y)+0.5 {
 			t.Fatalf("%d: back at %v %v", q, bx, by)
 		}
-		plan := renderPlan{page: 1, w: out.Rect.Dx(), h: out.Rect.Dy(), region: image.Rect(int(u), int(v), int(u)+1, int(v)+1)}
+		plan := renderPlan{page: 1, pageWidth: out.Rect.Dx(), pageHeight: out.Rect.Dy(), region: image.Rect(int(u), int(v), int(u)+1, int(v)+1)}
 		plain := q.unrotatePlan(plan)
-		if plain.w != w || plain.h != h || plain.region != image.Rect(x, y, x+1, y+1) {
+		if plain.pageWidth != w || plain.pageHeight != h || plain.region != image.Rect(x, y, x+1, y+1) {
 			t.Fatalf("%d: %v is of the page %v, want %d %d", q, plan, plain, x, y)
 		}
 		if q.rotatePlan(plain) != plan {
@@ -66,7 +66,7 @@ func TestRotatedPages(t *testing.T) {
 			if seen.X > 470 || seen.X+seen.W < 470 || seen.Y > 105 || seen.Y+seen.H < 105 {
 				t.Errorf("turn %d: in view is %v", turn, seen)
 			}
-			p := over.at
+			p := over.placement
 			if got := p.ToView(470, 105); abs32(got.X-at.X) > 1 || abs32(got.Y-at.Y) > 1 {
 				t.Errorf("turn %d: the overlay has it at %v, the view at %v", turn, got, at)
 			}
@@ -80,28 +80,28 @@ func TestRotatedPages(t *testing.T) {
 
 // recordingOverlay is an overlay that records its last placement.
 type recordingOverlay struct {
-	at Placement
+	placement Placement
 }
 
 func (*recordingOverlay) Object() fyne.CanvasObject                     { return newSubviewLayer() }
-func (p *recordingOverlay) SetPlacement(at Placement)                   { p.at = at }
+func (p *recordingOverlay) SetPlacement(placement Placement)            { p.placement = placement }
 func (*recordingOverlay) HandlePointer(e pointer.Event) []pointer.Event { return []pointer.Event{e} }
 
 // checkPixels compares the rendered pixels with the source.
-func (d *viewFixture) checkPixels(t *testing.T, src *gradientSource, turn int) {
+func (f *viewFixture) checkPixels(t *testing.T, src *gradientSource, quarterTurns int) {
 	t.Helper()
-	s := d.sharp
+	s := f.sharpRender
 	if s.img == nil {
-		t.Fatalf("turn %d: nothing is painted", turn)
+		t.Fatalf("turn %d: nothing is painted", quarterTurns)
 	}
-	img := d.parts.sharp
+	img := f.objects.sharpImage
 	for _, share := range []float32{0.2, 0.5, 0.8} {
 		px, py := int(share*float32(s.img.Rect.Dx())), int(share*float32(s.img.Rect.Dy()))
-		at := img.Position().AddXY((float32(px)+0.5)/d.scale(), (float32(py)+0.5)/d.scale())
-		x, y := d.PagePoint(at)
+		at := img.Position().AddXY((float32(px)+0.5)/f.scale(), (float32(py)+0.5)/f.scale())
+		x, y := f.PagePoint(at)
 		got := s.img.RGBAAt(s.img.Rect.Min.X+px, s.img.Rect.Min.Y+py)
-		if want := src.at(1, float64(x/600), float64(y/800)); !colorsClose(got, want) {
-			t.Errorf("turn %d: at %v %v of the page is %v, want %v", turn, x, y, got, want)
+		if want := src.colorAt(1, float64(x/600), float64(y/800)); !colorsClose(got, want) {
+			t.Errorf("turn %d: at %v %v of the page is %v, want %v", quarterTurns, x, y, got, want)
 		}
 	}
 }
@@ -119,7 +119,7 @@ func TestZoomToColumn(t *testing.T) {
 	}
 	line := func(x0, x1, y int) {
 		for x := x0; x < x1; x++ {
-			if x%40 < 30 { // words
+			if x%40 < 30 { // dark runs that imitate words
 				for dy := range 8 {
 					img.SetRGBA(x, y+dy, color.RGBA{A: 255})
 				}
@@ -162,20 +162,20 @@ func TestExtremePageSizes(t *testing.T) {
 			d.SetLayout(layout)
 			for _, do := range []func(){func() { d.SetFit(FitPage) }, func() { d.SetFit(FitWidth) }, func() { d.ZoomBy(1000) }, func() { d.ZoomBy(0.0001) }, func() { d.ZoomBy(40) }} {
 				do()
-				seen, plan := d.VisibleRect(), d.geo.plan(1, 2)
+				seen, plan := d.VisibleRect(), d.geometry.plan(1, 2)
 				if layout == OnePage && (seen.W <= 0 || seen.H <= 0) {
 					t.Errorf("%s, layout %d: nothing is in view", name, layout)
 				}
 				if px := plan.region.Dx() * plan.region.Dy(); px > 1280*800*4*3 {
 					t.Errorf("%s, layout %d: %d pixels are painted at once", name, layout, px)
 				}
-				if d.geo.fit == FitFree && d.geo.zoom > maxZoom+0.01 {
-					t.Errorf("%s: zoom %v", name, d.geo.zoom)
+				if d.geometry.fit == FitFree && d.geometry.zoom > maxZoom+0.01 {
+					t.Errorf("%s: zoom %v", name, d.geometry.zoom)
 				}
 			}
-			d.geo.pan(-1e9, -1e9) // the offset is clamped
-			if d.geo.x > d.geo.spreadWidth() || d.geo.y > d.geo.height()+d.geo.below*d.geo.zoom {
-				t.Errorf("%s: pushed out to %v %v", name, d.geo.x, d.geo.y)
+			d.geometry.pan(-1e9, -1e9) // the offset is clamped
+			if d.geometry.offsetX > d.geometry.spreadWidth() || d.geometry.offsetY > d.geometry.height()+d.geometry.extentBelow*d.geometry.zoom {
+				t.Errorf("%s: pushed out to %v %v", name, d.geometry.offsetX, d.geometry.offsetY)
 			}
 		}
 	}

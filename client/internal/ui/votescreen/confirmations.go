@@ -1,0 +1,43 @@
+package votescreen
+
+import (
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+)
+
+func openVoteConfirmation(vote votes.VoteRow) widget.Confirmation {
+	return widget.Confirmation{Title: i18n.T("vote.chair.open_anyway"), HelpText: i18n.T("vote.chair.hopeless", phraseText(vote.Shortfall)), YesLabel: i18n.T("vote.chair.open"), NoLabel: i18n.T("common.cancel")}
+}
+
+func closeVoteConfirmation(vote votes.VoteRow) widget.Confirmation {
+	help, key := "", "vote.chair.close"
+	if vote.IsWrittenOpinion {
+		key = "vote.ahead.close"
+	}
+	if n := len(vote.Waiting); n > 0 {
+		help = i18n.T("vote.chair.close_help", n)
+	}
+	return widget.Confirmation{Title: i18n.T(key) + "?", HelpText: help, YesLabel: i18n.T(key), NoLabel: i18n.T("common.cancel")}
+}
+
+// StepConfirmation returns the confirmation to show before a vote's next step, such as how many have not voted or the
+// result to be announced. ok is false if none is needed.
+func (c *Chair) StepConfirmation(id meeting.VoteID) (confirmation widget.Confirmation, ok bool) {
+	c.view = c.actions.List(c.meetingID)
+	for _, r := range c.view.Votes {
+		switch {
+		case r.Vote != id:
+			continue
+		case r.State == meeting.Posed && !r.Shortfall.Empty():
+			return openVoteConfirmation(r), true
+		case r.State == meeting.Polling:
+			return closeVoteConfirmation(r), true
+		case r.State == meeting.Tallied && r.Result != nil:
+			yes := i18n.T("vote.chair.announce")
+			return widget.Confirmation{Title: yes + "?", HelpText: phraseText(r.Result.Sentence), YesLabel: yes, NoLabel: i18n.T("common.cancel")}, true
+		}
+	}
+	return widget.Confirmation{}, false
+}
