@@ -88,7 +88,7 @@ func New(services Services, meetingID string, files filepicker.Files, callbacks 
 		s.home = newHomePage(s)
 		s.host.Stack = pane.NewStack(s.home.object())
 	} else {
-		s.rootEditor = s.newEditor(meetingID, false, s.leave)
+		s.rootEditor = s.newEditor(meetingID, 0, s.leave)
 		s.editor = s.rootEditor
 		s.host.Stack = pane.NewStack(s.editor.Object())
 	}
@@ -157,8 +157,8 @@ func (s *Screen) leave() {
 	}
 }
 
-func (s *Screen) newEditor(id string, pushed bool, onLeave func()) *editor.Editor {
-	return editor.New(s.host, id, s.services.Editor, editor.Options{Forms: s.forms, Files: s.files, Votes: s.callbacks.Votes, IsPushedPage: pushed,
+func (s *Screen) newEditor(id string, depth int, onLeave func()) *editor.Editor {
+	return editor.New(s.host, id, s.services.Editor, editor.Options{Forms: s.forms, Files: s.files, Votes: s.callbacks.Votes, Depth: depth,
 		OnLeave: onLeave, OnOpenRules: s.rules.Open, OnRead: s.callbacks.OnRead})
 }
 
@@ -171,7 +171,7 @@ func (s *Screen) openEditor(id string) {
 		s.host.Back()
 		s.services.Device.LeaveMeeting(id)
 	}
-	ed := s.newEditor(id, true, leave)
+	ed := s.newEditor(id, s.host.Stack.Depth()+1, leave)
 	s.setEditor(ed)
 	ed.Refresh()
 	s.host.Stack.Push(pane.Page{Object: ed.Object(), OnBack: leave, Refresh: func() bool { ed.Refresh(); return true }})

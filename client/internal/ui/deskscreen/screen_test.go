@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/deskscreen/meetingedit"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/uitest"
@@ -51,6 +52,40 @@ func TestCopyThisMeeting(t *testing.T) {
 		b.Host.Stack.Refresh()
 		b.Press(i18n.T("desk.create"))
 		b.WantCalls("open m")
+	})
+}
+
+// The editor of a copy lies over the list and over the source's editor. It must not count them as pages that cover it.
+func TestEditorOverAnotherEditor(t *testing.T) {
+	run := func(name string, check func(*testing.T, harness)) {
+		t.Run(name, func(t *testing.T) {
+			homeSuite.Run(t, desktest.PublishedView(), func(b harness) {
+				b.TapCard("Phiên họp thường kỳ tháng 11")
+				b.TapCard(i18n.T("desk.copy_this"))
+				b.Press(i18n.T("desk.create"))
+				b.Fake.View, b.Fake.Calls = desktest.DraftView(), nil
+				b.UI.Refresh()
+				check(t, b)
+			})
+		})
+	}
+	run("undo", func(t *testing.T, b harness) {
+		undone := 0
+		b.UI.editor.Meeting.RecordStep(meetingedit.Step{Undo: func() error { undone++; return nil }})
+		b.UI.rules.Open()
+		if b.UI.Undo(); undone != 0 {
+			t.Fatal("the shortcut reached a covered editor")
+		}
+		b.UI.Back()
+		if b.UI.Undo(); undone != 1 {
+			t.Error("the shortcut was ignored")
+		}
+	})
+	run("missing documents", func(t *testing.T, b harness) {
+		b.TapCard(i18n.N("desk.lacking", 3))
+		if depth, item := b.Host.Stack.Depth(), b.UI.editor.Meeting.Selected; depth != 2 || item != "i4" {
+			t.Errorf("%d pages with item %s selected, want 2 pages and item i4", depth, item)
+		}
 	})
 }
 

@@ -28,8 +28,8 @@ type Options struct {
 	Files *filepicker.Picker
 	// Votes shows the votes of the selected item. It may be nil.
 	Votes VotesPanel
-	// IsPushedPage is set if the editor is a page on the host's stack rather than its base.
-	IsPushedPage bool
+	// Depth is the depth of the host's stack when the editor is on top: 0 if the editor is the base.
+	Depth int
 	// OnLeave is called when the user leaves the editor, and OnOpenRules to show the room's voting rules.
 	OnLeave, OnOpenRules func()
 	// OnRead opens a document in the reader. It may be nil.
@@ -242,13 +242,9 @@ func (ed *Editor) Redo() {
 	}
 }
 
-// isCovered reports whether the stack has more pages than the editor's own: one if the editor was pushed, and one for
-// the item on a narrow screen.
+// isCovered reports whether a page lies over the editor, not counting one for the item on a narrow screen.
 func (ed *Editor) isCovered() bool {
-	own := 0
-	if ed.options.IsPushedPage {
-		own++
-	}
+	own := ed.options.Depth
 	if !ed.isWide() {
 		own++
 	}
