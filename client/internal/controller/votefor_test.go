@@ -23,7 +23,7 @@ func TestCastBallotFor(t *testing.T) {
 	h.secretary.waitFor("the vote is open", func() bool { return h.row().CanVoteFor })
 	h.secretary.mustSucceed(h.secretary.Votes.CastBallotFor(h.at, servertest.Delegate, agree))
 	h.member.waitFor("his ballot", func() bool { b, _ := h.member.Votes.Ballot(h.at); return !b.MayVote })
-	if err := h.secretary.Votes.CastBallotFor(h.at, servertest.Delegate, poll.Ballot{Marks: []int{1}}); device.ErrorCode(err) != "conflict" {
+	if err := h.secretary.Votes.CastBallotFor(h.at, servertest.Delegate, poll.Ballot{Marks: []int{1}}); device.ErrorCode(err) != "already_voted" {
 		t.Errorf("a second one: %q", err)
 	}
 }

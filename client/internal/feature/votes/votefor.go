@@ -8,6 +8,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
+// codeAlreadyVoted is the error code for a ballot entered for a person who has already voted.
+const codeAlreadyVoted = "already_voted"
+
 // canVoteForOthers reports whether the user may enter ballots that others give orally or on paper.
 func (c meetingContext) canVoteForOthers(v meeting.Voting) bool {
 	one := v.Plan.Poll.Method == poll.Approve || v.Plan.Poll.Method == poll.ChooseOne
@@ -26,7 +29,7 @@ func (svc *Service) CastBallotFor(ref agenda.VoteRef, who meeting.PersonID, b po
 		return device.NewError(meeting.NotAllowed)
 	}
 	if v.Voted.Has(who) {
-		return device.NewError(meeting.Exists)
+		return device.NewError(codeAlreadyVoted)
 	}
 	return svc.device.Submit(ref.Meeting, ref.Item, meeting.CastVote{Item: ref.Item, Vote: ref.Vote, Person: who, Ballot: b})
 }

@@ -7,6 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
@@ -44,6 +45,22 @@ func TestSecretaryEntersOralVote(t *testing.T) {
 		c.stack.Refresh()
 		if showsText(canvas, i18n.T("vote.for.tap")) {
 			t.Error("a chair is told that he may")
+		}
+	})
+}
+
+// The member may vote on their own device while the secretary is entering the vote.
+func TestRefusedOralVoteShowsTheReason(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		o := &fakeDeskActions{view: votesView(oralVoteRow()), err: device.NewError("already_voted")}
+		c, canvas := showChair(t, o, light, tablet, nil)
+		c.openVotePage(o.view.Votes[0].VoteRef)
+		tapCard(t, canvas, o.view.Votes[0].Waiting[0].Name)
+		tapLabel(t, canvas, phraseText(statutoryChoices()[1].Label))
+		time.Sleep(widget.PressGuardDelay)
+		tap(t, canvas, "vote.for.yes")
+		if !showsText(canvas, i18n.T("refusal.already_voted")) {
+			t.Error("the refusal is not shown")
 		}
 	})
 }

@@ -31,8 +31,8 @@ func (c *Chair) openVoteOnBehalf(vote votes.VoteRow, voter votes.VoterRow) {
 			err := c.actions.CastBallotFor(vote.VoteRef, voter.ID, b)
 			if err == nil {
 				typed.Discard()
-				leave()
 			}
+			leave() // errors are shown on the vote's page
 			c.showResult(err)
 		}
 		objects = append(objects, widget.NewButton(phraseText(choice.Label), widget.Outlined, func() {
