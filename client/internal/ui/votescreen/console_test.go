@@ -1,7 +1,6 @@
 package votescreen
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -12,8 +11,6 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
-	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -24,146 +21,6 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 )
-
-// fakeDeskActions is a fake controller for Chair and Desk.
-type fakeDeskActions struct {
-	uitest.FakeDraftStore
-	view  votes.ListView
-	form  votes.VoteForm
-	rules admin.RulesView
-	// manualTally is the manual tally form. It is unavailable if nobody is present.
-	manualTally   votes.ManualTallyView
-	savedDeadline time.Time // deadline of the last saved form
-	savedForms    []votes.VoteForm
-	calls         []string
-	err           error
-}
-
-var (
-	_ DeskActions   = (*fakeDeskActions)(nil)
-	_ DeskActions   = (*votes.Service)(nil)
-	_ BallotActions = (*votes.Service)(nil)
-)
-
-func (a *fakeDeskActions) record(format string, args ...any) error {
-	a.calls = append(a.calls, fmt.Sprintf(format, args...))
-	return a.err
-}
-
-func (a *fakeDeskActions) List(string) votes.ListView       { return a.view }
-func (a *fakeDeskActions) RefreshVoteStatus(agenda.VoteRef) {}
-func (a *fakeDeskActions) MarkAbsent(_ agenda.VoteRef, person meeting.PersonID, absent bool) {
-	a.record("absent %s %t", person, absent)
-}
-func (a *fakeDeskActions) PoseVote(vote agenda.VoteRef) error { return a.record("pose %s", vote.Vote) }
-func (a *fakeDeskActions) OpenVote(vote agenda.VoteRef) error { return a.record("open %s", vote.Vote) }
-func (a *fakeDeskActions) RemindVoters(vote agenda.VoteRef) error {
-	return a.record("remind %s", vote.Vote)
-}
-func (a *fakeDeskActions) ExtendVote(vote agenda.VoteRef, extra time.Duration) error {
-	return a.record("extend %s %s", vote.Vote, extra)
-}
-func (a *fakeDeskActions) CloseVote(vote agenda.VoteRef) error {
-	return a.record("close %s", vote.Vote)
-}
-func (a *fakeDeskActions) CancelVote(vote agenda.VoteRef, reason string) error {
-	return a.record("cancel %s: %s", vote.Vote, reason)
-}
-func (a *fakeDeskActions) RepeatVote(vote agenda.VoteRef, asOpenVote bool) (agenda.VoteRef, error) {
-	err := a.record("repeat %s %t", vote.Vote, asOpenVote)
-	again := preparedRow()
-	again.Vote, again.Repeated = "v2", true
-	if err == nil {
-		a.view.Votes = append(a.view.Votes, again)
-	}
-	return again.VoteRef, err
-}
-func (a *fakeDeskActions) AnnounceVote(vote agenda.VoteRef) error {
-	return a.record("announce %s", vote.Vote)
-}
-func (a *fakeDeskActions) VoteReport(_ agenda.VoteRef, format string, done func([]byte, error)) {
-	a.record("paper %s", format)
-	done([]byte("data"), a.err)
-}
-func (a *fakeDeskActions) OpinionSummary(_ agenda.VoteRef, done func([]byte, error)) {
-	a.record("summary")
-	done([]byte("data"), a.err)
-}
-func (a *fakeDeskActions) OpinionForms(_ agenda.VoteRef, done func([]byte, error)) {
-	a.record("forms")
-	done([]byte("data"), a.err)
-}
-func (a *fakeDeskActions) OpinionForm(_ agenda.VoteRef, person meeting.PersonID, done func([]byte, error)) {
-	a.record("form %s", person)
-	done([]byte("data"), a.err)
-}
-func (a *fakeDeskActions) PrepareVote(_ string, item meeting.ItemID, vote meeting.VoteID, f votes.VoteForm) error {
-	a.savedDeadline, a.savedForms = f.Until, append(a.savedForms, f)
-	return a.record("prepare %s %s %s %s %q %v %d %d", item, vote, f.Template, f.Mode, f.Question, f.Options, f.Seats, f.Seconds)
-}
-func (a *fakeDeskActions) Rules() admin.RulesView                         { return a.rules }
-func (a *fakeDeskActions) VoteForm(agenda.VoteRef) (votes.VoteForm, bool) { return a.form, true }
-func (a *fakeDeskActions) EligibleVoters(string, meeting.ItemID) votes.EligibleVoters {
-	return testEligibleVoters()
-}
-func (a *fakeDeskActions) RemoveVote(vote agenda.VoteRef) error {
-	return a.record("remove %s", vote.Vote)
-}
-
-func testVoters(votedCount, offlineCount int) (out []votes.VoterRow) {
-	for i, n := range append(slices.Clone(sampleNames), "Hoàng Thị Lan Chi", "Vũ Đức Thành", "Bùi Thanh Hà") {
-		out = append(out, votes.VoterRow{ID: meeting.PersonID(fmt.Sprint("p", i)), Name: n, Position: "Giám đốc Sở", ConnectionKnown: true, Connected: i >= offlineCount, Absent: i < offlineCount, Voted: i < votedCount})
-	}
-	return out
-}
-
-func preparedRow() votes.VoteRow {
-	return votes.VoteRow{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, ItemNumber: "2", Question: sampleQuestion, Mode: poll.NamedLive, State: meeting.Prepared,
-		Threshold: committeePoll(poll.NamedLive).Requirement(testRoll(19, 2)), Electors: testVoters(0, 2), Voters: 8, CanPose: true, CanEdit: true, CanRemove: true, CanCancel: true}
-}
-
-func voteRow(modify func(*votes.VoteRow)) votes.VoteRow {
-	r := preparedRow()
-	r.CanPose, r.CanEdit, r.CanRemove = false, false, false
-	modify(&r)
-	return r
-}
-
-func pollingRow() votes.VoteRow {
-	return voteRow(func(r *votes.VoteRow) {
-		r.State, r.Timed, r.Remaining, r.Turnout = meeting.Polling, true, 85*time.Second, 5
-		r.Waiting = testVoters(0, 1)[:3]
-		r.CanRemind, r.CanExtend, r.CanClose = true, true, true
-	})
-}
-
-// countingRow returns a secret vote that was closed with two ballots still in transit.
-func countingRow() votes.VoteRow {
-	return voteRow(func(r *votes.VoteRow) {
-		r.State, r.Mode, r.Turnout, r.BallotsReceived = meeting.PollClosed, poll.Secret, 8, 6
-	})
-}
-
-func talliedRow() votes.VoteRow {
-	return voteRow(func(r *votes.VoteRow) {
-		r.State, r.Mode, r.Result = meeting.Tallied, poll.Secret, approvalResult(8, 8, 1)
-		r.CanAnnounce, r.CanRepeat = true, true
-	})
-}
-
-func announcedRow() votes.VoteRow {
-	return voteRow(func(r *votes.VoteRow) {
-		r.State, r.Result, r.Public, r.CanRepeat, r.CanCancel = meeting.Announced, approvalResult(12, 3, 2), true, true, false
-		for i, n := range sampleNames {
-			r.Result.Voted = append(r.Result.Voted, votes.Voter{Name: n, Choice: []poll.Phrase{statutoryChoices()[i%3].Label}})
-		}
-		r.Result.Voted[1].Remark = "Đề nghị làm rõ nguồn vốn bố trí cho công trình chuyển tiếp."
-	})
-}
-
-func votesView(rows ...votes.VoteRow) votes.ListView {
-	return votes.ListView{Current: "i2", Votes: rows, CanPrepare: true}
-}
 
 func showChair(t *testing.T, actions *fakeDeskActions, opt theme.Options, size fyne.Size, save Saver) (*Chair, fyne.Canvas) {
 	t.Helper()

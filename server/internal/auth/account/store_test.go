@@ -1,0 +1,63 @@
+package account_test
+
+import (
+	"context"
+	"errors"
+	"testing"
+
+	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/store/storetest/memstore"
+)
+
+// failingStore is a store that returns errDisk for session operations.
+type failingStore struct{ account.Store }
+
+var errDisk = errors.New("the disk is gone")
+
+func (failingStore) AddSession(context.Context, account.Record, string, int) ([]account.Record, error) {
+	return nil, errDisk
+}
+
+func (failingStore) Session(context.Context, account.Hash) (account.Record, error) {
+	return account.Record{}, errDisk
+}
+
+func (failingStore) EndSession(context.Context, account.Hash) (account.Record, error) {
+	return account.Record{}, errDisk
+}
+
+func TestStoreErrors(t *testing.T) {
+	fx := newFixture(t, "p1")
+	token, s := fx.signIn("p1")
+	fx.wantSignedIn(token, s)
+	bad := newFixtureWithStore(t, failingStore{fx.store}, fastParams)
+	for range 20 {
+		if _, _, err := bad.SignIn(t.Context(), "p1", goodPIN, tablet, clientAddr); !errors.Is(err, errDisk) {
+			t.Fatalf("SignIn: %v", err)
+		}
+	}
+	if _, err := bad.Authenticate(t.Context(), token); !errors.Is(err, errDisk) {
+		t.Errorf("Authenticate() error = %v, want errDisk", err)
+	}
+	if err := bad.SignOut(t.Context(), token); !errors.Is(err, errDisk) {
+		t.Errorf("SignOut: %v", err)
+	}
+	if len(bad.takeRevoked()) > 0 {
+		t.Error("OnRevoked was called for a session that did not end")
+	}
+}
+
+// noLookupStore fails every session lookup.
+type noLookupStore struct{ account.Store }
+
+func (noLookupStore) Session(context.Context, account.Hash) (account.Record, error) {
+	return account.Record{}, errors.New("the store was asked")
+}
+
+func TestNewSessionIsCached(t *testing.T) {
+	fx := newFixtureWithStore(t, noLookupStore{memstore.NewAccounts()}, fastParams, "an")
+	token, _ := fx.signIn("an")
+	if _, err := fx.Authenticate(t.Context(), token); err != nil {
+		t.Error(err)
+	}
+}
