@@ -17,10 +17,10 @@ import (
 
 // File names of the guides for each role.
 const (
-	Delegate  = "dai-bieu.md"
-	Chair     = "chu-tri.md"
-	Secretary = "thu-ky.md"
-	SignIn    = "dang-nhap.md"
+	Delegate = "dai-bieu.md"
+	Chair    = "chu-tri.md"
+	Desk     = "thu-ky.md" // for secretaries
+	SignIn   = "dang-nhap.md"
 )
 
 // Guide is one parsed file. It is shared and must not be modified.

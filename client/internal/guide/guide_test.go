@@ -37,7 +37,7 @@ func TestAllListsEveryFileWithTheNamedOnesFirst(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	first := []string{Secretary, Chair, Delegate, SignIn}
+	first := []string{Desk, Chair, Delegate, SignIn}
 	want := slices.Clone(first)
 	for _, p := range paths {
 		if name := filepath.Base(p); !slices.Contains(first, name) {
@@ -238,9 +238,9 @@ func TestBoldTextIsARealLabel(t *testing.T) {
 
 func TestGuidesCoverTheMainTopics(t *testing.T) {
 	for file, anchors := range map[string][]string{
-		Delegate:  {"vào-họp-và-điểm-danh", "ghi-chú-bằng-bút", "đăng-ký-phát-biểu", "biểu-quyết", "việc-được-giao"},
-		Chair:     {"mời-phát-biểu", "biểu-quyết", "kết-luận-và-giao-việc"},
-		Secretary: {"điểm-danh", "chuẩn-bị-biểu-quyết", "biên-bản-và-thông-báo-kết-luận", "giao-việc-và-theo-dõi"},
+		Delegate: {"vào-họp-và-điểm-danh", "ghi-chú-bằng-bút", "đăng-ký-phát-biểu", "biểu-quyết", "việc-được-giao"},
+		Chair:    {"mời-phát-biểu", "biểu-quyết", "kết-luận-và-giao-việc"},
+		Desk:     {"điểm-danh", "chuẩn-bị-biểu-quyết", "biên-bản-và-thông-báo-kết-luận", "giao-việc-và-theo-dõi"},
 	} {
 		for _, anchor := range anchors {
 			if !slices.ContainsFunc(Find(file).Blocks, func(b Block) bool { return b.Anchor == anchor }) {

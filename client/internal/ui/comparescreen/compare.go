@@ -2,6 +2,7 @@ package comparescreen
 
 import (
 	"cmp"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"

@@ -4,7 +4,7 @@
 //   - editor: one meeting's overview, agenda and publishing. Its parts are documents, participants and invitations,
 //     which share a meetingedit.Session.
 //   - meetingform: creating and copying a meeting, and editing its details.
-//   - roomadmin, rules and signins: the room's roster and lists, its voting rules and days off, and its sign-in log.
+//   - roomadmin, rules and signinlog: the room's roster and lists, its voting rules and days off, and its sign-in log.
 //   - serverstatus: a separate screen with the server's health and the room's devices.
 //
 // Each package declares the methods that it needs from the feature services. Their done callbacks are called later, on

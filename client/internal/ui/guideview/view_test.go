@@ -83,7 +83,7 @@ func tapButton(t *testing.T, c fyne.Canvas, label string) {
 
 func TestLinks(t *testing.T) {
 	var opened []guide.Link
-	_, c := showGuide(t, guide.Link{File: guide.Secretary}, light, phone, func(to guide.Link) { opened = append(opened, to) })
+	_, c := showGuide(t, guide.Link{File: guide.Desk}, light, phone, func(to guide.Link) { opened = append(opened, to) })
 	tapButton(t, c, "Hướng dẫn quản trị")
 	want := guide.Link{File: "quan-tri.md", Anchor: "cán-bộ-và-mã-pin"}
 	tapButton(t, c, "Biểu quyết")
@@ -122,7 +122,7 @@ func TestScreenshots(t *testing.T) {
 		{"delegate-phone", guide.Link{File: guide.Delegate}, light, phone},
 		{"steps-phone-200", guide.Link{File: guide.Delegate, Anchor: "biểu-quyết"}, theme.Options{Mode: theme.Light, Scale: 2}, phone},
 		{"table-phone-dark", guide.Link{File: "quan-tri.md", Anchor: "cài-đặt"}, theme.Options{Mode: theme.Dark}, phone},
-		{"secretary-tablet", guide.Link{File: guide.Secretary}, light, tablet},
+		{"secretary-tablet", guide.Link{File: guide.Desk}, light, tablet},
 	} {
 		uitest.AssertScreenshot(t, s.name, i18n.Vietnamese, s.options, s.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			_, c := showGuide(t, s.at, o, size, nil)

@@ -35,7 +35,7 @@ func TestSecretaryTakesOverMeeting(t *testing.T) {
 	f, o, desk := fakeWithColleagueMeetings(), screentest.VietnameseOptions(1), ""
 	o.Consoles.Secretary = func(id string, _ fyne.Window, _ shell.Navigation) shell.Console {
 		desk = id
-		return screentest.FakeConsole{widget.NewText(id, widget.StyleBody)}
+		return screentest.FakeConsole{CanvasObject: widget.NewText(id, widget.StyleBody)}
 	}
 	s := screentest.New(t, f, o, screentest.Tablet)
 	s.Tap(i18n.T("takeover.title"))

@@ -20,7 +20,7 @@ func TestChairSeesPresenterRequestsInReader(t *testing.T) {
 	o := screentest.VietnameseOptions(1)
 	o.Consoles.Chair = func(id string, _ fyne.Window, _ shell.Navigation) shell.Console {
 		opened = id
-		return screentest.FakeConsole{widget.Column(0)}
+		return screentest.FakeConsole{CanvasObject: widget.Column(0)}
 	}
 	f := screentest.SignedInFake()
 	s := screentest.New(t, f, o, screentest.Tablet)

@@ -103,7 +103,7 @@ func (v *helpPage) guideSection() []fyne.CanvasObject {
 		first = append(first, guide.Chair)
 	}
 	if slices.Contains(roles, "role.secretary") {
-		first = append(first, guide.Secretary)
+		first = append(first, guide.Desk)
 	}
 	for _, g := range guide.All(append(first, guide.Delegate, guide.SignIn)...) {
 		card := widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.BookOpen}, Title: g.Title, ShowChevron: true}, func() { v.openGuide(guide.Link{File: g.File}) })

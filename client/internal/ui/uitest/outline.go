@@ -25,7 +25,7 @@ import (
 // not change it.
 func outline(c fyne.Canvas) string {
 	w := &outlineWriter{focused: c.Focused()}
-	fmt.Fprintf(w, "window %.0fx%.0f %s\n", c.Size().Width, c.Size().Height, hexColor(theme.Color(fynetheme.ColorNameBackground)))
+	fmt.Fprintf(&w.Builder, "window %.0fx%.0f %s\n", c.Size().Width, c.Size().Height, hexColor(theme.Color(fynetheme.ColorNameBackground)))
 	top := outlineContext{clip: rectOf(fyne.Position{}, c.Size())}
 	w.walk(c.Content(), top)
 	for _, o := range c.Overlays().List() {

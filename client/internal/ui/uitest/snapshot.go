@@ -92,7 +92,7 @@ func readGolden(name string) golden {
 	} else if _, err := os.Stat(sibling); err == nil {
 		g.imagePath = sibling
 	}
-	data, _ = os.ReadFile(g.imagePath)
+	data, _ = os.ReadFile(filepath.Clean(g.imagePath))
 	if img, err := png.Decode(bytes.NewReader(data)); err == nil {
 		g.image = toNRGBA(img)
 	}
@@ -228,6 +228,7 @@ func writePNG(path string, img image.Image) error {
 }
 
 func writeFile(path string, data []byte) error {
+	path = filepath.Clean(path)
 	if err := os.MkdirAll(filepath.Dir(path), 0o750); err != nil {
 		return err
 	}

@@ -49,7 +49,7 @@ func (h *MeetingHandler) Register(r *httpx.Router) {
 	r.SignedIn("GET /v1/meetings/{meeting}/items/{item}/votes/{vote}", h.voteView)
 	r.SignedIn("POST /v1/meetings/{meeting}/items/{item}/votes/{vote}/credential", h.issueCredential)
 	r.SignedIn("GET /v1/meetings/{meeting}/items/{item}/votes/{vote}/ballots", h.ballotList)
-	r.Public("POST /v1/ballots", h.castSecretBallot) // must equal httpx.secretBallotRoute
+	r.Public("POST /v1/ballots", h.castSecretBallot) // must equal httpx.anonymousBallotRoute
 }
 
 // Register initializes h and adds the routes for uploaded documents.

@@ -146,13 +146,13 @@ func (rs *Responder) Classify(r *http.Request, err error) Error {
 	return *p
 }
 
-// secretBallotRoute takes secret ballots. Nothing is logged for it, not even a failure: the time
+// anonymousBallotRoute takes secret ballots. Nothing is logged for it, not even a failure: the time
 // of a log line could link a ballot to its voter. The metrics count its failures.
-const secretBallotRoute = "POST /v1/ballots"
+const anonymousBallotRoute = "POST /v1/ballots"
 
 // LogFailure logs a failed request with cause as the attribute key, unless the request is a secret ballot.
 func (rs *Responder) LogFailure(r *http.Request, key string, cause any) {
-	if r.Pattern != secretBallotRoute {
+	if r.Pattern != anonymousBallotRoute {
 		rs.Log.Error("request failed", "route", r.Pattern, key, cause)
 	}
 }

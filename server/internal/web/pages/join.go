@@ -2,6 +2,7 @@ package pages
 
 import (
 	"net/http"
+	"net/url"
 
 	"phonghop/server/internal/web/httpx"
 )
@@ -51,7 +52,8 @@ type joinData struct {
 func (h *Handler) showJoin(w http.ResponseWriter, r *http.Request) {
 	httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
 	if query := httpx.CheckInQuery(r.URL.Query()); query != "" && h.WebClient != nil {
-		http.Redirect(w, r, "/?"+query, http.StatusFound) // check-in links skip the choice of client
+		target := url.URL{Path: "/", RawQuery: query}
+		http.Redirect(w, r, target.String(), http.StatusFound) // check-in links skip the choice of client
 		return
 	}
 	h.renderPage(w, r, http.StatusOK, joinPage, joinData{

@@ -16,7 +16,7 @@ type Browser struct{}
 
 // Roots implements filepicker.FileBrowser.
 func (Browser) Roots() []filepicker.Folder {
-	return []filepicker.Folder{{i18n.T("files.downloads"), "/tai"}, {i18n.T("files.documents"), "/tai/lieu"}, {"USB", "/usb"}}
+	return []filepicker.Folder{{Name: i18n.T("files.downloads"), Path: "/tai"}, {Name: i18n.T("files.documents"), Path: "/tai/lieu"}, {Name: "USB", Path: "/usb"}}
 }
 
 // List implements filepicker.FileBrowser.
@@ -24,16 +24,16 @@ func (Browser) List(folder string) (filepicker.Listing, error) {
 	l := filepicker.Listing{Path: folder}
 	switch folder {
 	case "/tai":
-		l.Folders = []filepicker.Folder{{"Kỳ họp tháng 11", "/tai/lieu"}}
-		l.Files = []filepicker.FileEntry{{admin.File{Name: "Giấy mời.pdf", Size: 120_000}, MeetingStart}}
+		l.Folders = []filepicker.Folder{{Name: "Kỳ họp tháng 11", Path: "/tai/lieu"}}
+		l.Files = []filepicker.FileEntry{{File: admin.File{Name: "Giấy mời.pdf", Size: 120_000}, Modified: MeetingStart}}
 	case "/tai/lieu":
 		l.Parent = "/tai"
 		for n := range 4 {
-			l.Files = append(l.Files, filepicker.FileEntry{admin.File{Name: fmt.Sprintf("%d. Tờ trình về dự toán ngân sách năm 2027.pdf", n+1), Size: 4_200_000}, MeetingStart.Add(time.Duration(n) * time.Hour)})
+			l.Files = append(l.Files, filepicker.FileEntry{File: admin.File{Name: fmt.Sprintf("%d. Tờ trình về dự toán ngân sách năm 2027.pdf", n+1), Size: 4_200_000}, Modified: MeetingStart.Add(time.Duration(n) * time.Hour)})
 		}
 	case "/many":
 		for n := range filepicker.MaxFiles + 3 {
-			l.Files = append(l.Files, filepicker.FileEntry{admin.File{Name: fmt.Sprintf("%d.pdf", n), Size: 1}, MeetingStart})
+			l.Files = append(l.Files, filepicker.FileEntry{File: admin.File{Name: fmt.Sprintf("%d.pdf", n), Size: 1}, Modified: MeetingStart})
 		}
 	default:
 		return l, os.ErrPermission

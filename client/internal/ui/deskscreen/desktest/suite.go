@@ -23,8 +23,12 @@ import (
 
 // Window sizes and themes of the tests.
 var (
-	Wide, Portrait, Phone  = fyne.NewSize(1280, 800), fyne.NewSize(800, 1280), fyne.NewSize(360, 640)
-	Light, Dark, LargeText = theme.Options{Mode: theme.Light}, theme.Options{Mode: theme.Dark}, theme.Options{Mode: theme.Light, Scale: 2}
+	Wide      = fyne.NewSize(1280, 800)
+	Portrait  = fyne.NewSize(800, 1280)
+	Phone     = fyne.NewSize(360, 640)
+	Light     = theme.Options{Mode: theme.Light}
+	Dark      = theme.Options{Mode: theme.Dark}
+	LargeText = theme.Options{Mode: theme.Light, Scale: 2}
 )
 
 // Suite builds the UI under test, of type U, and returns it with its host.

@@ -49,7 +49,7 @@ func (e *FormEdit[F]) Save(edited F) error {
 
 // beginStep starts a new undo step, separate from earlier changes.
 func (e *FormEdit[F]) beginStep(now, want F) {
-	c := &form.Change[F]{now, want}
+	c := &form.Change[F]{Before: now, After: want}
 	e.change = c
 	e.step = e.Session.RecordStep(Step{Description: e.Describe(), Undo: func() error { return e.apply(c.After, c.Before) }, Redo: func() error { return e.apply(c.Before, c.After) }})
 }

@@ -5,7 +5,7 @@ package roomadmin
 import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
-	"phonghop/client/internal/ui/deskscreen/signins"
+	"phonghop/client/internal/ui/deskscreen/signinlog"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
@@ -23,7 +23,7 @@ type Agenda interface{ Meetings() agenda.MeetingsView }
 
 // RoomAdmin is implemented by admin.RoomService.
 type RoomAdmin interface {
-	signins.Service
+	signinlog.Service
 	Contacts(done func(found map[meeting.PersonID]roster.Contact, err error))
 	SetContact(person meeting.PersonID, contact roster.Contact, done func(error))
 	AddPerson(p roster.Person, pin string, contact roster.Contact, done func(error)) meeting.PersonID

@@ -10,7 +10,7 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/deskui"
-	"phonghop/client/internal/ui/deskscreen/signins"
+	"phonghop/client/internal/ui/deskscreen/signinlog"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -57,7 +57,7 @@ func (rp *Pages) buildRosterHeader(v admin.PeopleView) fyne.CanvasObject {
 			widget.NewButton(i18n.T("desk.paste_people"), widget.Outlined, rp.openPastePeople).WithIcon(icons.Copy),
 			widget.NewButton(i18n.T("pins.title"), widget.Outlined, rp.openPINReset).WithIcon(icons.KeyRound),
 			widget.NewButton(i18n.T("desk.name_room"), widget.Outlined, rp.editRoomName).WithIcon(icons.Pencil),
-			widget.NewButton(i18n.T("sign_ins.title"), widget.Outlined, func() { signins.Open(rp.host, rp.services.RoomAdmin) }).WithIcon(icons.LogIn)}
+			widget.NewButton(i18n.T("sign_ins.title"), widget.Outlined, func() { signinlog.Open(rp.host, rp.services.RoomAdmin) }).WithIcon(icons.LogIn)}
 		objects = append(objects, widget.Flow(theme.Gap, append(buttons, rp.history.buttons()...)...))
 	}
 	return widget.Column(theme.Gap, objects...)

@@ -216,7 +216,7 @@ func (e *formEdit[F]) recordStep(now, want, base, edited F) {
 		e.change.Extend(now, base, edited, e.merge)
 		return
 	}
-	c := &form.Change[F]{now, want}
+	c := &form.Change[F]{Before: now, After: want}
 	e.change = c
 	e.step = e.pages.history.record(&undoStep{description: e.describe(), undo: func(done func(error)) { e.apply(c.After, c.Before, done) }, redo: func(done func(error)) { e.apply(c.Before, c.After, done) }})
 }

@@ -11,7 +11,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/ui/deskscreen/signins"
+	"phonghop/client/internal/ui/deskscreen/signinlog"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -23,7 +23,7 @@ import (
 
 // Service is implemented by admin.RoomService.
 type Service interface {
-	signins.Service
+	signinlog.Service
 	ReportDeviceLost(person meeting.PersonID, device string, done func(error))
 	AllDevices(done func(found protocol.AllDevices, err error))
 	HealthReport(language string, done func(found protocol.HealthReport, err error))
@@ -140,7 +140,7 @@ func (s *Screen) build() fyne.CanvasObject {
 	again := func() { s.fetchAll(); h.Refresh() }
 	objects := slices.Concat(s.placeholder(again), s.buildHealth(), []fyne.CanvasObject{widget.Divider()}, s.devicesCard(), []fyne.CanvasObject{
 		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.LogIn}, Title: i18n.T("sign_ins.title"), Subtitle: i18n.T("machine.sign_ins_help"), ShowChevron: true},
-			func() { signins.Open(h, s.service) }),
+			func() { signinlog.Open(h, s.service) }),
 	}, s.logCard())
 	if s.devices.loaded {
 		objects = append(objects, widget.NewText(i18n.T("machine.version", versionOf(s.devices.value.Program)), widget.StyleSecondary))

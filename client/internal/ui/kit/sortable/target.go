@@ -123,6 +123,7 @@ func idAt(rows []Node, index int) string {
 // Direction is a one-step move of a row by a key or button.
 type Direction int
 
+// The directions in which a row can move.
 const (
 	Up Direction = iota
 	Down

@@ -1,5 +1,5 @@
-// Package signins is the page with a room's sign-in log, which can be filtered and exported. Open shows it.
-package signins
+// Package signinlog is the page with a room's sign-in log, which can be filtered and exported. Open shows it.
+package signinlog
 
 import (
 	"slices"

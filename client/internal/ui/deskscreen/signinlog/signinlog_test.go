@@ -1,4 +1,4 @@
-package signins
+package signinlog
 
 import (
 	"testing"
