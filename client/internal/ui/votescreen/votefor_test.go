@@ -53,12 +53,12 @@ func TestSecretaryEntersOralVote(t *testing.T) {
 func TestRefusedOralVoteShowsTheReason(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		o := &fakeDeskActions{view: votesView(oralVoteRow()), err: device.NewError("already_voted")}
-		c, canvas := showChair(t, o, light, tablet, nil)
+		c, canvas := showChair(t, o, lightTheme, tablet, nil)
 		c.openVotePage(o.view.Votes[0].VoteRef)
 		tapCard(t, canvas, o.view.Votes[0].Waiting[0].Name)
 		tapLabel(t, canvas, phraseText(statutoryChoices()[1].Label))
 		time.Sleep(widget.PressGuardDelay)
-		tap(t, canvas, "vote.for.yes")
+		tapButton(t, canvas, "vote.for.yes")
 		if !showsText(canvas, i18n.T("refusal.already_voted")) {
 			t.Error("the refusal is not shown")
 		}
