@@ -1,0 +1,282 @@
+package replica_test
+
+import (
+	"encoding/json"
+	"errors"
+	"slices"
+	"testing"
+	"time"
+
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/notes"
+	"phonghop/shared/protocol"
+	"phonghop/shared/replica"
+)
+
+// inkServer is a fake server with one meeting, a running item and its document, the shared layer, and one person's
+// notes.
+type inkServer struct {
+	t     *testing.T
+	state meeting.State
+	notes notes.State
+	log   map[string][]protocol.Event
+	done  map[string][]protocol.Position
+}
+
+var (
+	testLayer = meeting.LayerID{Item: "i1", Document: "d1"}
+	midday    = time.Date(2026, 11, 24, 5, 0, 0, 0, time.UTC)
+)
+
+const (
+	layerStream = "ink/m1/i1/d1"
+	noteStream  = "person/m1"
+	epoch       = "e1"
+)
+
+func newInkServer(t *testing.T) *inkServer {
+	d := &inkServer{t: t, log: map[string][]protocol.Event{}, done: map[string][]protocol.Position{}}
+	for i, c := range []meeting.Command{
+		meeting.Create{Description: meeting.Description{Title: "Phiên họp"}, Creator: meeting.Participant{Name: "Thư ký"}},
+		meeting.SetParticipant{Participant: meeting.Participant{Person: "an", Name: "An", Roles: []meeting.Role{meeting.Chair}}},
+		meeting.SetParticipant{Participant: meeting.Participant{Person: "binh", Name: "Bình"}},
+		meeting.AddItem{ID: "i1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Một"}},
+		meeting.AttachDocument{Item: "i1", Document: "d1", Hash: string(slices.Repeat([]byte("a"), 64)), Name: "a.pdf", Pages: 5, Bytes: 9},
+		meeting.Publish{},
+	} {
+		if code := d.execute("desk", string(rune('a'+i)), c); code != "" {
+			t.Fatal(c.Kind(), code)
+		}
+	}
+	for id, c := range map[string]meeting.Command{"open": meeting.OpenSitting{}} {
+		if code := d.execute("an", id, c); code != "" {
+			t.Fatal(c.Kind(), code)
+		}
+	}
+	if code := d.execute("an", "run", meeting.SetItemState{Item: "i1", To: meeting.Running}); code != "" {
+		t.Fatal(code)
+	}
+	return d
+}
+
+func (d *inkServer) appendEvent(stream, by, id string, body []byte) {
+	seq := uint64(len(d.log[stream]) + 1)
+	d.log[stream] = append(d.log[stream], protocol.Event{Seq: seq, Command: id, At: midday, By: by, Body: body})
+	d.done[id] = append(slices.DeleteFunc(d.done[id], func(p protocol.Position) bool { return p.Stream == stream }),
+		protocol.Position{Stream: stream, Epoch: epoch, Seq: seq})
+}
+
+// execute executes a command on the meeting.
+func (d *inkServer) execute(by, id string, c meeting.Command) string {
+	events, err := meeting.Decide(d.state, meeting.Actor{Person: meeting.PersonID(by), Admin: by == "desk"}, c, midday)
+	var r *meeting.Refusal
+	if errors.As(err, &r) {
+		return string(r.Code)
+	}
+	for _, e := range events {
+		body, err := meeting.EncodeBody(e.Body)
+		if err != nil {
+			d.t.Fatal(err)
+		}
+		stream := protocol.StreamName{Meeting: "m1", Item: string(e.Item), Document: string(e.Document)}
+		d.appendEvent(stream.String(), string(e.By), id, body)
+		d.state = meeting.Apply(d.state, e)
+	}
+	return ""
+}
+
+// handle returns the responses to one client message.
+func (d *inkServer) handle(person string, m protocol.Message) (out []protocol.Message) {
+	switch m.Type {
+	case protocol.TypeHello, protocol.TypeSubscribe:
+		if m.Type == protocol.TypeHello {
+			out = append(out, protocol.Message{Type: protocol.TypeWelcome, Person: person, Room: "r", Now: midday})
+		}
+		for _, at := range m.Streams {
+			name, _ := protocol.ParseStream(at.Stream)
+			if name.Document != "" && d.state.Layers[testLayer].Hidden && !d.state.MayChair(meeting.PersonID(person)) {
+				out = append(out, protocol.Message{Type: protocol.TypeStream, Stream: at.Stream, Epoch: "hidden", Snapshot: json.RawMessage(`{"hidden":true}`)})
+				continue
+			}
+			out = append(out, d.streamMessage(at))
+		}
+	case protocol.TypeCommand:
+		if at, ok := d.done[m.Command]; ok {
+			return []protocol.Message{{Type: protocol.TypeDone, Command: m.Command, Positions: at}}
+		}
+		c, err := meeting.DecodeCommand(m.Body)
+		if err != nil {
+			d.t.Fatal(err)
+		}
+		before := map[string]int{}
+		for s, l := range d.log {
+			before[s] = len(l)
+		}
+		var code string
+		if name, _ := protocol.ParseStream(m.Stream); name.Private {
+			code = d.executeNote(person, m.Command, c)
+		} else {
+			code = d.execute(person, m.Command, c)
+		}
+		if code != "" {
+			return []protocol.Message{{Type: protocol.TypeRefused, Command: m.Command, Stream: m.Stream, Code: code}}
+		}
+		for s, l := range d.log {
+			for _, e := range l[before[s]:] {
+				out = append(out, protocol.Message{Type: protocol.TypeEvent, Stream: s, Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, Body: e.Body})
+			}
+		}
+		out = append(out, protocol.Message{Type: protocol.TypeDone, Command: m.Command, Positions: d.done[m.Command]})
+	}
+	return out
+}
+
+func (d *inkServer) executeNote(person, id string, c meeting.Command) string {
+	e, err := notes.Decide(d.notes, c, ink.PageBounds{}, midday)
+	var r *meeting.Refusal
+	if errors.As(err, &r) {
+		return string(r.Code)
+	}
+	if e == nil {
+		return ""
+	}
+	body, err := notes.Encode(*e)
+	if err != nil {
+		d.t.Fatal(err)
+	}
+	d.appendEvent(noteStream, person, id, body)
+	d.notes = notes.Apply(d.notes, *e)
+	return ""
+}
+
+func (d *inkServer) streamMessage(at protocol.Position) protocol.Message {
+	m := protocol.Message{Type: protocol.TypeStream, Stream: at.Stream, Epoch: epoch, Seq: uint64(len(d.log[at.Stream]))}
+	if at.Epoch == epoch && at.Seq > 0 {
+		m.Events = d.log[at.Stream][at.Seq:]
+		return m
+	}
+	name, _ := protocol.ParseStream(at.Stream)
+	var err error
+	switch {
+	case name.Private:
+		m.Snapshot, err = d.notes.Snapshot()
+	case name.Meeting == "":
+		m.Snapshot = json.RawMessage(`{}`)
+	case name.Document != "":
+		m.Snapshot, err = d.state.LayerSnapshot(testLayer)
+	case name.Item != "":
+		m.Snapshot, err = d.state.ItemSnapshot("i1")
+	default:
+		m.Snapshot, err = d.state.Snapshot()
+	}
+	if err != nil {
+		d.t.Fatal(err)
+	}
+	return m
+}
+
+// tablet is a replica connected to an inkServer.
+type tablet struct {
+	*replica.Replica
+	t               *testing.T
+	d               *inkServer
+	person          string
+	online, sending bool
+	out             []protocol.Message
+	done, lost      []string
+	refused         []replica.Refused
+}
+
+func newTablet(t *testing.T, d *inkServer, person string) *tablet {
+	return &tablet{t: t, d: d, person: person, Replica: replica.New(replica.Options{Person: meeting.PersonID(person), Client: "c"})}
+}
+
+func (x *tablet) do(e replica.Effects) {
+	x.t.Helper()
+	x.done = append(x.done, e.Done...)
+	x.refused = append(x.refused, e.Refused...)
+	for _, l := range e.Lost {
+		x.lost = append(x.lost, l.Stream)
+	}
+	if x.online {
+		x.send(e.Send)
+	}
+}
+
+func (x *tablet) send(all []protocol.Message) {
+	x.t.Helper()
+	x.out = append(x.out, all...)
+	if x.sending {
+		return // messages caused by a response are sent after the earlier responses
+	}
+	x.sending = true
+	for len(x.out) > 0 {
+		m := x.out[0]
+		x.out = x.out[1:]
+		for _, answer := range x.d.handle(x.person, m) {
+			x.receive(answer)
+		}
+	}
+	x.sending = false
+}
+
+func (x *tablet) receive(m protocol.Message) {
+	x.t.Helper()
+	e, err := x.Receive(midday, m)
+	if err != nil {
+		x.t.Fatal(err)
+	}
+	x.do(e)
+}
+
+func (x *tablet) connect() {
+	x.t.Helper()
+	x.online = true
+	x.send(x.Connected(midday))
+}
+
+func (x *tablet) disconnect() {
+	x.online = false
+	x.Disconnected()
+}
+
+func (x *tablet) write(stream, id string) {
+	x.t.Helper()
+	packed, err := ink.Pack([]ink.Point{{X: 1, Y: 2}}, false)
+	if err != nil {
+		x.t.Fatal(err)
+	}
+	e, err := x.Submit(midday, "k-"+id, stream, meeting.AddStroke{Item: "i1", Document: "d1",
+		Stroke: ink.Stroke{ID: id, Page: 1, Version: 1, Tool: ink.Pen, Ink: packed}})
+	if err != nil {
+		x.t.Fatal(err)
+	}
+	if !slices.Contains(e.Changed, stream) {
+		x.t.Errorf("%s does not show at once: %v", id, e.Changed)
+	}
+	x.do(e)
+}
+
+func ids(l ink.Layer) (out []string) {
+	for _, s := range l.Page(0) {
+		out = append(out, s.ID)
+	}
+	return out
+}
+
+func (x *tablet) wantLayer(want ...string) {
+	x.t.Helper()
+	l, _ := x.Layer("m1", testLayer)
+	if got := ids(l); !slices.Equal(got, want) {
+		x.t.Errorf("the layer has %v, want %v", got, want)
+	}
+}
+
+func (x *tablet) wantNotes(want ...string) {
+	x.t.Helper()
+	s, _ := x.Notes("m1")
+	if got := ids(s.Layer(testLayer)); !slices.Equal(got, want) {
+		x.t.Errorf("the notes have %v, want %v", got, want)
+	}
+}
