@@ -35,19 +35,12 @@ func newAgendaRow(i agenda.ItemRow) agendaRow {
 		r.Subtitle = i18n.T("agenda.minutes", planned)
 	}
 	if i.State != meeting.Waiting {
-		r.Subtitle = joinWithDot(i18n.T(i.StateKey), r.Subtitle)
+		r.Subtitle = i18n.JoinDots(i18n.T(i.StateKey), r.Subtitle)
 	}
 	if i.Reason != "" {
 		r.Subtitle += "\n" + i18n.T("chair.reason") + ": " + i.Reason
 	}
 	return r
-}
-
-func joinWithDot(a, b string) string {
-	if a == "" || b == "" {
-		return a + b
-	}
-	return a + " · " + b
 }
 
 func (s *Screen) agendaModel() any {
@@ -65,7 +58,7 @@ func (s *Screen) buildAgenda() fyne.CanvasObject {
 	}
 	head := i18n.T("agenda.title")
 	if total := wholeMinutes(v.PlannedTotal); total > 0 {
-		head = joinWithDot(head, i18n.T("agenda.minutes_used", wholeMinutes(v.UsedTotal), total))
+		head = i18n.JoinDots(head, i18n.T("agenda.minutes_used", wholeMinutes(v.UsedTotal), total))
 	}
 	s.currentCard = nil
 	objects := []fyne.CanvasObject{widget.NewText(head, widget.StyleStrong.Colored(theme.Secondary))}

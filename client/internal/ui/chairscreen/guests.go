@@ -96,7 +96,7 @@ func (s *Screen) openGuests() {
 		v := s.view.Guests
 		var objects []fyne.CanvasObject
 		for _, g := range v.Rows {
-			objects = append(objects, widget.Column(6, widget.NewText(g.Name, widget.StyleStrong), widget.NewText(joinWithDot(g.Position, g.Unit), widget.StyleSecondary),
+			objects = append(objects, widget.Column(6, widget.NewText(g.Name, widget.StyleStrong), widget.NewText(i18n.JoinDots(g.Position, g.Unit), widget.StyleSecondary),
 				s.guestButton(guestSteps[guestGroup(g)], g)), widget.Divider())
 		}
 		return pane.FormLayout(i18n.T("guests.title", v.Number), s.closeTopPage, nil, objects...)

@@ -185,7 +185,7 @@ func (s *Screen) buildDelegation() fyne.CanvasObject {
 			s.handleResult(s.services.Chair.AllowActing(s.meetingID, p.ID, i == 1))
 		})
 		objects = append(objects, widget.Divider(), widget.Flow(theme.Gap,
-			widget.NewText(joinWithDot(p.Name, p.Position), widget.StyleBody), choice))
+			widget.NewText(i18n.JoinDots(p.Name, p.Position), widget.StyleBody), choice))
 	}
 	return widget.NewPanel(widget.Column(10, objects...))
 }
@@ -224,7 +224,7 @@ func (s *Screen) pickPerson(title string, reporter meeting.PersonID, people func
 	s.pushPage(func() (any, bool) { return people(), len(people()) > 0 }, func() fyne.CanvasObject {
 		var objects []fyne.CanvasObject
 		for _, p := range people() {
-			data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: joinWithDot(p.Position, p.Unit), ShowChevron: true}
+			data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: i18n.JoinDots(p.Position, p.Unit), ShowChevron: true}
 			if p.ID == reporter {
 				data.Chips = []*widget.Chip{widget.NewChip(i18n.T("desk.item_presenter"), widget.ChipAccent)}
 			}

@@ -30,7 +30,7 @@ func (v *voteForm) ruleSection() []fyne.CanvasObject {
 func (v *voteForm) ruleCard(id roster.RuleID) widget.CardData {
 	card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText, Done: id == v.form.Rule}}
 	if id == "" {
-		card.Title, card.Subtitle = i18n.T("vote.desk.rule_of_kind"), joinLines(phraseText(v.form.Template.Threshold()), phraseText(v.form.Template.Source()))
+		card.Title, card.Subtitle = i18n.T("vote.desk.rule_of_kind"), i18n.Join("\n", phraseText(v.form.Template.Threshold()), phraseText(v.form.Template.Source()))
 		return card
 	}
 	own := v.desk.committeeRules().Custom
@@ -40,12 +40,12 @@ func (v *voteForm) ruleCard(id roster.RuleID) widget.CardData {
 		for i, e := range r.Examples {
 			parts[i] = phraseText(e)
 		}
-		card.Title, card.Subtitle = r.Rule.Name, joinLines(phraseText(r.Source), upperFirst(phraseText(r.Threshold)), upperFirst(strings.Join(parts, "; ")))
+		card.Title, card.Subtitle = r.Rule.Name, i18n.Join("\n", phraseText(r.Source), upperFirst(phraseText(r.Threshold)), upperFirst(strings.Join(parts, "; ")))
 		return card
 	}
 	// The rule was removed from the room, but the vote has its own copy.
 	f := v.form.Frozen
-	card.Title, card.Subtitle = f.Source, joinLines(upperFirst(phraseText(f.Need.Phrase(f.Base))), i18n.T("vote.desk.rule_gone"))
+	card.Title, card.Subtitle = f.Source, i18n.Join("\n", upperFirst(phraseText(f.Need.Phrase(f.Base))), i18n.T("vote.desk.rule_gone"))
 	return card
 }
 
@@ -61,11 +61,6 @@ func (v *voteForm) standInsNote(standIns []votes.StandIn) fyne.CanvasObject {
 		return widget.NewText(i18n.T("rules.stand_ins"), widget.StyleSecondary)
 	}
 	return standInsText(standIns)
-}
-
-// joinLines joins the non-empty texts with newlines.
-func joinLines(texts ...string) string {
-	return strings.Join(slices.DeleteFunc(texts, func(s string) bool { return s == "" }), "\n")
 }
 
 func (v *voteForm) pickRule() {
