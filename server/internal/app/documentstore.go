@@ -37,7 +37,7 @@ func (f *DataDir) openDocuments(ctx context.Context, location Location, log *slo
 	return files, checkStore(ctx, pg.DB, location.storeName(), files)
 }
 
-// documentStoreSetting is the storeName with which the room was last opened.
+// documentStoreSetting is the setting that holds the name of the document store that the room last used.
 const documentStoreSetting = "document_store"
 
 const (
@@ -61,9 +61,8 @@ const (
 	storeCheckTimeout    = 10 * time.Second
 )
 
-// checkStore accepts a store other than the last one only if it has the room's newest
-// documents. A room from a version that recorded no store may have lost some of them,
-// so there one is enough, and an unreachable store is checked at the next start.
+// checkStore refuses a changed document store unless it has the room's newest documents. If an older version recorded
+// no store, one such document is enough, and an unreachable store is checked at the next start.
 func checkStore(ctx context.Context, db *postgres.DB, name string, files document.Blobs) error {
 	last, recorded, err := db.Setting(ctx, documentStoreSetting)
 	if err != nil || last == name {
@@ -104,7 +103,7 @@ func countMissing(ctx context.Context, files document.Blobs, hashes []string) (m
 	return missing, nil
 }
 
-// openDocumentStore opens the document store that location names. db is nil for a room in SQLite.
+// openDocumentStore opens the document store named by location. db is nil for a room in SQLite.
 func openDocumentStore(ctx context.Context, location Location, db *postgres.DB, room string, log *slog.Logger) (document.Blobs, error) {
 	switch {
 	case location.Room.Schema != "" && location.DocumentStoreURL == "":

@@ -156,7 +156,7 @@ func TestUnmountedDocumentShareIsRefused(t *testing.T) {
 	}
 }
 
-// createMeeting makes a meeting.
+// createMeeting creates a test meeting.
 func createMeeting(t *testing.T, dataDir *app.DataDir, creator roster.PersonID) {
 	t.Helper()
 	answer := make(chan engine.Result, 1)

@@ -34,7 +34,7 @@ type Dependencies struct {
 	Mail       mailqueue.Store
 	Blobs      document.Blobs
 	Renderer   document.Renderer
-	// Converter converts other formats to PDF. If it is nil, they are refused.
+	// Converter converts other formats to PDF. If it is nil, only PDF files are accepted.
 	Converter document.Converter
 
 	ImageCacheDir string             // for rendered pages

@@ -62,7 +62,8 @@ func Verify(ctx context.Context, location Location, room string, knownHeads []st
 // settingRoomID is the setting in which both databases keep the room's id.
 const settingRoomID = "room"
 
-// checkFiles finds the documents as openDocumentStore does, but leaves the server's folders alone.
+// checkFiles verifies the document files. It finds them as openDocumentStore does, but writes nothing to the server's
+// folders.
 func checkFiles(ctx context.Context, location Location, room string, settings map[string]string, report *verifylog.Report) (err error) {
 	if room != "" {
 		if location, err = location.ForRoom(room, nil); err != nil {

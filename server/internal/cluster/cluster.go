@@ -34,7 +34,7 @@ type Member struct {
 	Draining       bool          // the node is shutting down and acquires no more rooms
 }
 
-// ID identifies one run of a node.
+// ID returns an identifier that is unique to one start of the node's process.
 func (m Member) ID() string { return m.Address + " " + m.RunID }
 
 // addressOf returns the address part of a Member.ID.

@@ -24,7 +24,7 @@ type failureDetector struct {
 	unfitSince    map[string]time.Duration     // by Member.ID: the uptime when it was marked
 }
 
-// memberObservation is what the detector knows about one run of a node.
+// memberObservation holds what the failure detector has seen of one node process.
 type memberObservation struct {
 	heartbeatCount int64         // 0 if the node owns rooms but has no Member entry
 	leaseDuration  time.Duration // that node's setting, not ours
@@ -34,7 +34,7 @@ type memberObservation struct {
 
 func (o memberObservation) expired() bool { return o.silentFor >= o.leaseDuration }
 
-// orphanedRoom is how long a room has had no live owner in one term.
+// orphanedRoom records how long a room has had no live owner in one ownership term.
 type orphanedRoom struct {
 	term        int64
 	orphanedFor time.Duration

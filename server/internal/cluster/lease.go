@@ -30,8 +30,8 @@ func newLease(expiresAt time.Time) *Lease {
 	return l
 }
 
-// state checks the wall clock too, because the monotonic clock stops while a host is
-// suspended. The wall clock can only shorten a lease.
+// state reports whether the lease is valid or revoked. It also checks the wall clock, because the monotonic clock
+// stops while a host is suspended. The wall clock can only shorten a lease.
 func (l *Lease) state() (valid, revoked bool, changed <-chan struct{}) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -108,7 +108,7 @@ func (s *connSet) add(c net.Conn) *trackedConn {
 	return t
 }
 
-// closeAll does not wait, because closing a TLS connection can block for seconds.
+// closeAll closes all connections without waiting, because closing a TLS connection can block for seconds.
 func (s *connSet) closeAll() {
 	for key := range s.conns.Range {
 		if _, first := s.conns.LoadAndDelete(key); first {

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// Besides its own assertions, every test here relies on sim.checkLeases.
+// Besides its own assertions, every test here relies on simCluster.checkLeases.
 
 func withLongLease(n *simNode) { n.timeouts.Lease = 10 * time.Second }
 

@@ -37,7 +37,7 @@ func TestRouteByHostName(t *testing.T) {
 	})
 }
 
-// Installations from before host names may have a room at the default port of --listen.
+// An installation older than host name routing may have a room at the default port of --listen.
 func TestDedicatedPortEqualsSharedPort(t *testing.T) {
 	simulate(t, 2, func(t *testing.T, s *simCluster) {
 		s.edit(func(v *View) { v.Rooms[0].Port, v.Rooms[1].Host = sharedPort, "b.example" })

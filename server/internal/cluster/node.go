@@ -121,8 +121,8 @@ func (n *Node) Run(ctx context.Context) error {
 	return err
 }
 
-// heartbeatLoop goes on after shutdown until all rooms are released, so that their
-// leases do not expire while they answer their last requests.
+// heartbeatLoop sends heartbeats. It continues after shutdown until all rooms are released, so that their leases do
+// not expire during the last requests.
 func (n *Node) heartbeatLoop(ctx context.Context, shutdown <-chan struct{}) error {
 	tick := time.NewTicker(n.Timeouts.Heartbeat)
 	defer tick.Stop()

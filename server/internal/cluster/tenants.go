@@ -69,7 +69,7 @@ func (n *Node) acquire(ctx context.Context, r Room, lastSeen Member) error {
 	n.mu.Lock()
 	isOpen := n.tenants[r.Name] != nil
 	canOpen := n.listeners[cmp.Or(r.Port, n.SharedPort)] != nil && !n.draining && !time.Now().Before(n.openRetryAt[r.Name])
-	// The other nodes count from the last heartbeat, not from the acquisition.
+	// The other nodes measure the lease from the last heartbeat, not from the acquisition.
 	until := n.Timeouts.leaseExpiry(n.lastHeartbeat)
 	n.mu.Unlock()
 	isOwner := r.OwnerID == n.self.ID()
@@ -151,7 +151,7 @@ func (n *Node) finish(ctx context.Context, r Room, t *tenant, err error) {
 	close(t.released)
 }
 
-// releaseIdleRoom releases at most one idle room, for a node that has fewer.
+// releaseIdleRoom releases at most one idle room, so that a node with fewer rooms can acquire it.
 func (n *Node) releaseIdleRoom() {
 	for _, name := range n.Rooms() {
 		n.mu.Lock()

@@ -91,7 +91,7 @@ func TestUploadRefusals(t *testing.T) {
 			}
 			for _, content := range []string{"nothing", "", "11 pages", "3 pages"} {
 				if _, err := s.blobs.Stat(hashOf(content)); err == nil {
-					t.Errorf("%q was kept", content)
+					t.Errorf("%q was not deleted", content)
 				}
 			}
 		})
@@ -106,7 +106,7 @@ func TestUploadCanBeRetriedAfterTransientFailure(t *testing.T) {
 		t.Fatal("no error")
 	}
 	if _, err := s.blobs.Stat(hashOf("2 pages")); err == nil {
-		t.Error("the file was kept")
+		t.Error("the file was not deleted")
 	}
 	s.fake.mu.Lock()
 	delete(s.fake.errByCall, "inspect")
@@ -274,7 +274,7 @@ func TestClose(t *testing.T) {
 		t.Errorf("upload: %v", err)
 	}
 	if _, err := s.blobs.Stat(hashOf("2 pages")); err == nil {
-		t.Error("the upload was kept")
+		t.Error("the upload was not deleted")
 	}
 }
 
@@ -317,7 +317,7 @@ func TestAcknowledgedUploadKeepsItsFile(t *testing.T) {
 		if err := <-second; err == nil {
 			f, err := s.Open(t.Context(), hash)
 			if err != nil {
-				t.Fatalf("the second was acknowledged, and its file is gone: %v", err)
+				t.Fatalf("the second upload was acknowledged, but its file is missing: %v", err)
 			}
 			_ = f.Close()
 		}

@@ -18,7 +18,7 @@ type committedState struct {
 	state meeting.State
 }
 
-// set must be called before the commit is published.
+// set stores the committed state. Call it before the commit is published.
 func (c *committedState) set(s meeting.State) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -37,8 +37,8 @@ func (a *MeetingActor) setCountdown(enabled bool) {
 	}
 }
 
-// extendVotesAfterStall runs before any decision. After a stall (system sleep, hung disk, restart) it extends open
-// votes so that devices can deliver the ballots cast meanwhile. It reports whether it extended a vote.
+// extendVotesAfterStall extends open votes after a stall (system sleep, hung disk, restart), so that devices can
+// deliver the ballots cast meanwhile. It runs before any decision, and reports whether it extended a vote.
 func (a *MeetingActor) extendVotesAfterStall() (extended bool) {
 	scheduler, now := &a.voteScheduler, a.options.Now()
 	// System sleep may stop either the monotonic or the wall clock.

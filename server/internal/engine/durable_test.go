@@ -238,7 +238,7 @@ func TestExecutedCommandIsNeverRefusedOnRetry(t *testing.T) { // [C4]
 		for key, c := range cmds {
 			assertEqual(t, c.Kind(), <-fx.send(key, meetings[key], c), first[key])
 		}
-		// Nor is it rejected when the write fails for another command in its batch.
+		// The retry is also not rejected when the write fails for another command in its batch.
 		release := fx.log.blockAppends()
 		fx.send(fx.nextCommandKey("desk"), "m1", meeting.MoveItem{ID: "i1"})
 		synctest.Wait()

@@ -125,7 +125,7 @@ func (f *streamFeed) addRecent(e protocol.Event) {
 	f.recentEvents = append(f.recentEvents, e)
 }
 
-// eventsAfter returns the events after at. ok is false if the client needs a snapshot instead.
+// eventsAfter returns the events after the given sequence number. ok is false if the client needs a snapshot.
 func (f *streamFeed) eventsAfter(at uint64) (events []protocol.Event, ok bool) {
 	if at > f.seq || at < f.minResumeSeq {
 		return nil, false

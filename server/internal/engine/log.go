@@ -20,8 +20,8 @@ var (
 // Log is the durable event store. Streams are grouped by owner: all streams of a meeting have the owner "meeting/ID",
 // and the room's stream has the owner "room".
 type Log interface {
-	// Load returns an owner's newest snapshots for this reducerVersion, and the entries after each stream's snapshot
-	// in append order across streams. An unknown owner loads as empty.
+	// Load returns an owner's newest snapshots for reducerVersion, and the entries after each stream's snapshot in
+	// append order across streams. An unknown owner loads as empty.
 	Load(ctx context.Context, owner string, reducerVersion int) (LoadResult, error)
 
 	// Append writes b and b.OtherOwners atomically and durably. On success all of it survives a power cut; on error none of

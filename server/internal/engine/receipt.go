@@ -87,7 +87,7 @@ func (a *MeetingActor) flushReceipts() bool {
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
 	if err := a.options.Log.Append(ctx, Batch{Owner: a.logOwner, Receipts: a.unsavedReceipts}); err != nil {
-		// Losing them is harmless for now: the state is unchanged, so a retry still changes nothing.
+		// Losing the receipts is harmless for now: the state is unchanged, so a retry still changes nothing.
 		slog.Warn("cannot save command receipts", "owner", a.logOwner, "answers", len(a.unsavedReceipts), "err", err)
 		if len(a.unsavedReceipts) > maxUnsavedReceipts {
 			a.unsavedReceipts = nil

@@ -266,8 +266,7 @@ func (reg *Registry) submit(ctx context.Context, actor *MeetingActor, c Command,
 		cmd, err = reg.withVoteKey(ctx, actor, open, person.ID)
 	}
 	if errors.As(err, &c.refusal) {
-		// Queue it anyway: it may have succeeded earlier under different facts, and the actor checks the receipt
-		// first.
+		// Queue the command anyway: it may have succeeded earlier, and the actor checks its receipt first.
 		return actor.send(ctx, &c)
 	}
 	if err == nil {

@@ -83,7 +83,7 @@ func (reg *Registry) isPublicSource(ctx context.Context, source task.Source, kin
 	return err == nil && s.Exists() && s.Kind == kind && (source.Item == "" || exists && !item.Restricted)
 }
 
-// rowsPerGoroutine is how many task rows one goroutine decodes. A whole city has many.
+// rowsPerGoroutine is how many task rows one goroutine decodes.
 const rowsPerGoroutine = 1000
 
 // DecodeTasks decodes task rows and sorts the tasks by time of assignment.

@@ -44,7 +44,7 @@ var contentRoutes = []struct {
 	{"GET /read/{meeting}/now", "", "", [5]int{200, 200, 404, 404, 200}},
 	{"GET /read/{meeting}/{item}/{hash}", "", "", [5]int{200, 404, 404, 404, 200}},
 	{"GET /v1/meetings/{meeting}", "", "", [5]int{200, 200, 404, 404, 401}},
-	// By its hash into an item of one's own.
+	// Attaching the file by its hash to one's own item.
 	{"POST /v1/meetings/{meeting}/commands", "", `{"client":"c","command":"k-{who}","body":{"kind":"document.attach","data":{"item":"mine","document":"d-{who}","hash":"{hash}","name":"a.pdf"}}}`,
 		[5]int{404, 404, 404, 404, 401}},
 }

@@ -163,7 +163,7 @@ func prepareMeeting(t testing.TB, r *servertest.Room) (secretary *device, public
 	return s, publicHash, restrictedHash
 }
 
-// socket is an open socket.
+// socket is a test client's open WebSocket connection.
 type socket struct {
 	t  testing.TB
 	ws *websocket.Conn

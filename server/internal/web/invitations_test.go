@@ -40,7 +40,7 @@ func plannedFor(hour int) meeting.Description {
 
 const invitationsPath = "/v1/meetings/" + testMeetingID + "/invitations"
 
-// waitTimeout only elapses when a test fails.
+// waitTimeout limits the wait for an e-mail. It elapses only when a test fails.
 const waitTimeout = 90 * time.Second
 
 // sendNow requests invitation e-mails and waits until each is sent or rejected.

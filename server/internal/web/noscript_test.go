@@ -78,7 +78,7 @@ func (b *noScriptBrowser) findLink(page, word string) string {
 			return m[1]
 		}
 	}
-	b.t.Fatalf("no link says %q:\n%s", word, page)
+	b.t.Fatalf("no link contains %q:\n%s", word, page)
 	return ""
 }
 

@@ -164,13 +164,13 @@ func TestSocketClosesOnInvalidMessage(t *testing.T) {
 			t.Errorf("%s: closed with %d, want %d", name, code, c.code)
 		}
 	}
-	// A frame that is cut off.
+	// Send a truncated frame.
 	s := d.dial()
 	if _, err := s.ws.NetConn().Write([]byte{0x81, 0xfe, 0x10}); err != nil {
 		t.Fatal(err)
 	}
 	_ = s.ws.NetConn().Close()
-	// The others do not notice.
+	// The other clients are not affected.
 	if m := d.connect(protocol.Position{Stream: "meeting/m1"}).readUntil(protocol.TypeStream); m.Code != "" {
 		t.Errorf("%+v", m)
 	}

@@ -97,7 +97,7 @@ type Record struct {
 	Session
 }
 
-// Account is what is stored beside a person's secret, and removed with it.
+// Account is the data that is stored with a person's secret and deleted with it.
 type Account struct {
 	SecretGeneration int64  // incremented when SetSecret or ChangeSecret replaces the secret
 	State            string // opaque to the store; "" at first
@@ -122,9 +122,10 @@ type Store interface {
 	// sessions.
 	RemoveSecret(ctx context.Context, person roster.PersonID) (ended []Record, err error)
 
-	// Account returns a person's account. The error is ErrNoSecret.
+	// Account returns a person's account, or ErrNoSecret if there is none.
 	Account(ctx context.Context, person roster.PersonID) (Account, error)
-	// SwapState sets Account.State if it is still oldState. The error is ErrConflict, also if there is no such account.
+	// SwapState sets Account.State if it still equals oldState. It returns ErrConflict if the state differs or the
+	// account does not exist.
 	SwapState(ctx context.Context, person roster.PersonID, oldState, state string) error
 
 	// AddSession adds a session if the person's secret still equals secret, and returns ErrConflict otherwise. It

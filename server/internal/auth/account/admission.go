@@ -23,10 +23,10 @@ const (
 	admissionAttempts = 5
 )
 
-// admissionRate keeps a secretary from using admissions to guess a PIN.
+// admissionRate limits how often admission codes are issued, so that a secretary cannot use them to guess a PIN.
 var admissionRate = rate{3, time.Hour}
 
-// admissionGrant gives one device a few attempts outside all other limits.
+// admissionGrant gives one device a few PIN attempts that no other rate limit applies to.
 type admissionGrant struct {
 	CodeDigest   string    `json:"code"` // digest of the code
 	Expires      time.Time `json:"expires"`

@@ -84,7 +84,7 @@ func TestGuessingDeviceDoesNotBlockOthers(t *testing.T) {
 	}
 }
 
-// Accounts of an earlier version have no state yet.
+// Accounts created by an older server version have no stored list of known devices.
 func TestExistingSessionMakesADeviceKnown(t *testing.T) {
 	fx := newFixture(t, "p1")
 	fx.signIn("p1")

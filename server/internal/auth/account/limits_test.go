@@ -40,8 +40,8 @@ func isBlockedError(err error) bool {
 	return errors.As(err, &rateLimited) && rateLimited.SharedLimitReached
 }
 
-// The attacker has a PIN, new devices and addresses, several rooms, restarts,
-// and sends in parallel. The victim's own sign-ins refill nothing either.
+// The guess limit holds although the attacker has a valid account, changes devices, addresses and rooms, and guesses
+// in parallel. Server restarts and the victim's own sign-ins do not reset the limit.
 func TestAccountGuessLimitCannotBeBypassed(t *testing.T) {
 	first := newFixture(t, "victim", "attacker")
 	first.signIn("victim")

@@ -13,9 +13,8 @@ import (
 )
 
 const (
-	// Whoever reset a PIN can sign in with it, and the server cannot tell that
-	// from the owner. So no sign-in clears a notice: it is repeated for this long,
-	// and once more after that.
+	// resetNoticeTTL is how long a PIN reset is reported at each sign-in; it is reported once more after that. A
+	// sign-in does not clear the notice, because the secretary who reset the PIN can sign in too.
 	resetNoticeTTL = 90 * 24 * time.Hour
 	resetRetryTime = time.Minute // a reset by the same person within it is a retry
 	resetTimeout   = time.Minute
@@ -36,7 +35,7 @@ func (st *accountState) addReset(r protocol.PINReset) {
 	st.Resets = append(st.Resets[:min(len(st.Resets), maxResets-1)], pinResetNotice{PINReset: r})
 }
 
-// ageResets runs at each sign-in.
+// ageResets expires old PIN reset notices. It runs at each sign-in.
 func (st *accountState) ageResets(now time.Time) {
 	st.Resets = slices.DeleteFunc(st.Resets, func(r pinResetNotice) bool { return r.FinalNoticeShown })
 	for i, r := range st.Resets {
@@ -44,18 +43,17 @@ func (st *accountState) ageResets(now time.Time) {
 	}
 }
 
-// ResetSecret is SetSecret by a secretary. It also leaves a notice for the
-// person; see PINResets.
+// ResetSecret sets a person's secret on behalf of a secretary, and records a notice for the person; see PINResets.
 func (s *Service) ResetSecret(ctx context.Context, person roster.PersonID, pin string, by roster.Person) error {
 	if err := ValidateSecret(pin); err != nil {
 		return err
 	}
-	// Once begun, a reset is not cut short between its writes.
+	// Ignore cancellation, so that a reset does not stop between its writes.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), resetTimeout)
 	defer cancel()
 	notice := protocol.PINReset{At: s.now().UTC().Truncate(time.Millisecond), By: string(by.ID), Name: by.Name}
 	record := func(st *accountState) error { st.addReset(notice); return nil }
-	// The notice comes first, so that a crash cannot leave a reset without one.
+	// Write the notice first, so that a crash cannot leave a PIN reset without a notice.
 	err := s.updateState(ctx, person, record)
 	hadNone := errors.Is(err, ErrNoSecret)
 	if err != nil && !hadNone {
@@ -91,9 +89,8 @@ func (s *Service) Generation(ctx context.Context, person roster.PersonID) (int64
 	return account.SecretGeneration, nil
 }
 
-// SessionGeneration is Generation for issuing a credential to the holder of a
-// token. It then checks the session in the store, bypassing the cache: a session
-// that a new PIN has just ended gets ErrNoSession, never the new generation.
+// SessionGeneration is like Generation, but also checks the token's session in the store, bypassing the cache. A
+// session that a new PIN has just ended gets ErrNoSession, never the new generation. Use it to issue a credential.
 func (s *Service) SessionGeneration(ctx context.Context, person roster.PersonID, token string) (int64, error) {
 	generation, err := s.Generation(ctx, person)
 	if err != nil {

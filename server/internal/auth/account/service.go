@@ -200,7 +200,7 @@ func (s *Service) deviceOf(ctx context.Context, person roster.PersonID, token st
 	return deviceRef{ID: session.Device.ID}
 }
 
-// SignIn is SignInWithKey for a device without a key.
+// SignIn is like SignInWithKey, for a device that has no device key.
 func (s *Service) SignIn(ctx context.Context, person roster.PersonID, pin string, device protocol.Device, address string) (token string, _ Session, err error) {
 	return s.SignInWithKey(ctx, protocol.SignInRequest{Person: string(person), PIN: pin, Device: device}, address)
 }
@@ -233,7 +233,7 @@ func (s *Service) SignInWithKey(ctx context.Context, req protocol.SignInRequest,
 	return "", Session{}, fmt.Errorf("sign in: %w", ErrConflict)
 }
 
-// validPerson returns "" for an id that nobody can have.
+// validPerson returns person, or "" if it is not a valid person ID.
 func validPerson(person roster.PersonID) roster.PersonID {
 	if !text.ValidID(string(person)) {
 		return ""

@@ -16,7 +16,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// fastParams makes a hash in a millisecond.
+// fastParams are cheap hash parameters for tests: one hash takes about a millisecond.
 var fastParams = account.HashParams{MemoryKiB: 64, Iterations: 1, Threads: 1}
 
 const (

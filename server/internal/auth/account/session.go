@@ -164,7 +164,7 @@ type sessionCache struct {
 
 func newSessionCache() *sessionCache { return &sessionCache{sessions: map[Hash]Session{}} }
 
-// get returns a cached session. Pass evictions to put.
+// get returns a cached session and the eviction count, which the caller passes to put.
 func (c *sessionCache) get(h Hash) (s Session, ok bool, evictions uint64) {
 	c.mu.RLock()
 	defer c.mu.RUnlock()

@@ -19,8 +19,8 @@ import (
 var (
 	accountRate     = rate{15, time.Minute}      // all unknown devices together
 	knownDeviceRate = rate{10, 15 * time.Minute} // each known device
-	// More failures than this raise an alert. It is slower than the budgets, so
-	// that guessing within them is noticed too.
+	// accountAlertRate is the failure rate above which an alert is raised. It is lower than the guess limits, so that
+	// guessing within those limits is noticed too.
 	accountAlertRate = rate{9, time.Hour}
 )
 
@@ -29,7 +29,7 @@ const (
 	minDeviceIDLength = 16 // bytes; a shorter id without a key could be guessed
 )
 
-// budgetKind names what an attempt is charged to.
+// budgetKind identifies the rate limit that a sign-in attempt counts against.
 type budgetKind int
 
 const (
@@ -38,7 +38,7 @@ const (
 	admissionBudget
 )
 
-// accountState is the JSON in Account.State.
+// accountState holds an account's rate limits and known devices. It is stored as JSON in Account.State.
 type accountState struct {
 	GuessBucket     tokenBucket      `json:"guesses,omitempty"`
 	FailureBucket   tokenBucket      `json:"failures,omitempty"`
@@ -62,7 +62,7 @@ type knownDevice struct {
 	GuessBucket    tokenBucket `json:"guesses,omitempty"`
 }
 
-// digest returns a SHA-256 in hexadecimal, and "" for "".
+// digest returns the hexadecimal SHA-256 of secret, or "" if secret is empty.
 func digest(secret string) string {
 	if secret == "" {
 		return ""
@@ -103,7 +103,7 @@ func (st *accountState) forgetDevice(deviceID string) {
 	st.Devices = slices.DeleteFunc(st.Devices, func(k knownDevice) bool { return k.ID == deviceID })
 }
 
-// guessCharge records what was taken for an attempt.
+// guessCharge records which rate limit tokens a sign-in attempt consumed.
 type guessCharge struct {
 	budget      budgetKind
 	raisesAlert bool // state.FailureBucket had no token left
@@ -158,7 +158,7 @@ func (s *Service) loadState(ctx context.Context, person roster.PersonID) (st acc
 	if account.State != "" {
 		return st, account.State, json.Unmarshal([]byte(account.State), &st)
 	}
-	// An account of an earlier version: its sessions show which devices are known.
+	// An older server version stored no state, so derive the known devices from the sessions.
 	sessions, err := s.store.Sessions(ctx, person)
 	for _, r := range slices.Backward(sessions) {
 		if r.PendingWipe != protocol.WipeAll {

@@ -12,7 +12,7 @@ import (
 // failingStore is a store that returns errDisk for session operations.
 type failingStore struct{ account.Store }
 
-var errDisk = errors.New("the disk is gone")
+var errDisk = errors.New("disk failure")
 
 func (failingStore) AddSession(context.Context, account.Record, string, int) ([]account.Record, error) {
 	return nil, errDisk

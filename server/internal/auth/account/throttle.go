@@ -51,14 +51,14 @@ func (b *tokenBucket) takeToken(r rate, now time.Time) bool {
 // refund returns one token that was taken.
 func (b *tokenBucket) refund(r rate) { *b -= tokenBucket(r.interval.Milliseconds()) }
 
-// Limits of a source across all accounts.
+// Rate limits per source (device or network), across all accounts.
 var (
 	// An attacker can change the device ID. This limit only stops a device with a fixed
 	// ID from using up the budget of the address that it shares with others.
 	deviceRate = rate{15, time.Minute}
-	// An IPv4 address or IPv6 /64, which may be a whole room behind one router.
+	// addressRate applies to an IPv4 address or IPv6 /64, which may be a whole room behind one router.
 	addressRate = rate{200, 10 * time.Second}
-	// An IPv6 /48, because one subscriber may own all its /64 networks.
+	// siteRate applies to an IPv6 /48, because one subscriber may own all its /64 networks.
 	siteRate = rate{400, 5 * time.Second}
 )
 

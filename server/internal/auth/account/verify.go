@@ -73,7 +73,7 @@ func (s *Service) compare(ctx context.Context, attempt signInAttempt, budget bud
 	if err := s.throttle.charge(attempt, budget, s.now()); err != nil {
 		return "", err
 	}
-	// Without a secret it takes just as long, and nothing matches.
+	// A person without a secret is compared with a dummy hash, which takes as long and never matches.
 	if secret, ok := normalise(pin); !ok || !want.matches(secret) || stored == "" {
 		return "", ErrInvalidCredentials
 	}
@@ -81,13 +81,13 @@ func (s *Service) compare(ctx context.Context, attempt signInAttempt, budget bud
 	return stored, nil
 }
 
-// roomAlertRate is how many failures at all accounts together raise no alert.
+// roomAlertRate is the rate of failed sign-ins, across all accounts, above which an alert is raised.
 var roomAlertRate = rate{100, time.Minute}
 
 // alertDuration is how long an alert lasts, and how often it is repeated.
 const alertDuration = time.Hour
 
-// guessingAlerts tracks where guessing is under way. The key "" stands for many accounts.
+// guessingAlerts tracks the accounts whose PINs are being guessed. The key "" stands for many accounts.
 type guessingAlerts struct {
 	mu            sync.Mutex
 	failureBucket tokenBucket
@@ -97,7 +97,7 @@ type guessingAlerts struct {
 
 type alert struct{ lastRaisedAt, notifiedAt time.Time }
 
-// recordFailure counts a wrong PIN. targeted is set if the account had too many.
+// recordFailure counts a wrong PIN. targeted is true if the account has had too many failures.
 func (a *guessingAlerts) recordFailure(person roster.PersonID, targeted bool, now time.Time) {
 	a.mu.Lock()
 	manyAccounts := !a.failureBucket.takeToken(roomAlertRate, now)
@@ -133,7 +133,7 @@ func (s *Service) OnGuessing(f func(roster.PersonID)) {
 	s.alerts.notify = f
 }
 
-// AccountsUnderAttack returns the sorted targets of the last hour, as OnGuessing reports them.
+// AccountsUnderAttack returns the sorted person IDs reported to OnGuessing in the last hour.
 func (s *Service) AccountsUnderAttack() []roster.PersonID {
 	now := s.now()
 	s.alerts.mu.Lock()

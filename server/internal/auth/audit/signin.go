@@ -40,8 +40,8 @@ const (
 	aggregationWindow = time.Hour // of aggregation
 	// maxEntriesPerWindow is how many entries of one kind and person are written before aggregation starts.
 	maxEntriesPerWindow = 30
-	// maxGroups is the number of groups above which refusals are no longer
-	// grouped by network, because an attacker can have any number of those.
+	// maxGroups is the number of groups above which refusals are no longer grouped by network, because an attacker can
+	// use any number of networks.
 	maxGroups = 200
 )
 

@@ -120,7 +120,7 @@ func TestExpiresSoon(t *testing.T) {
 	}
 }
 
-// Browsers that do not support its key type get the room's own certificate.
+// Browsers that do not support the institution's key type get the room's own certificate.
 func TestUnsupportedKeyTypeFallsBack(t *testing.T) {
 	a, issuer := openTestAuthority(t, t.TempDir(), today, "192.168.1.10"), newTestCA(t, nil)
 	public, key, err := ed25519.GenerateKey(rand.Reader)

@@ -20,19 +20,19 @@ func RunAccountStoreTests(t *testing.T, setup func(t *testing.T) (open func() ac
 		name string
 		test func(t *testing.T, open func() account.Store)
 	}{
-		{"Secrets", accountSecrets},
-		{"SecretChanged", accountSecretChanged},
-		{"State", accountState},
-		{"Sessions", accountSessions},
-		{"SessionWithOldSecret", accountOldSecret},
-		{"DuplicateToken", accountDuplicateToken},
-		{"SessionLimit", accountSessionLimit},
-		{"Expired", accountExpired},
-		{"EndSession", accountEndSession},
-		{"SecretEndsSessions", accountSecretEndsSessions},
-		{"Wipe", accountWipe},
-		{"CancelledContext", accountCancelled},
-		{"Concurrent", accountConcurrent},
+		{"Secrets", testAccountSecrets},
+		{"SecretChanged", testAccountSecretChanged},
+		{"State", testAccountState},
+		{"Sessions", testAccountSessions},
+		{"SessionWithOldSecret", testAccountOldSecret},
+		{"DuplicateToken", testAccountDuplicateToken},
+		{"SessionLimit", testAccountSessionLimit},
+		{"Expired", testAccountExpired},
+		{"EndSession", testAccountEndSession},
+		{"SecretEndsSessions", testAccountSecretEndsSessions},
+		{"Wipe", testAccountWipe},
+		{"CancelledContext", testAccountCancelled},
+		{"Concurrent", testAccountConcurrent},
 	} {
 		t.Run(c.name, func(t *testing.T) { c.test(t, setup(t)) })
 	}
@@ -98,7 +98,7 @@ func wantNoSessions(t *testing.T, s account.Store, ended ...account.Record) {
 	}
 }
 
-func accountSecrets(t *testing.T, open func() account.Store) {
+func testAccountSecrets(t *testing.T, open func() account.Store) {
 	s := open()
 	wantSecret(t, s, "p1", "")
 	setSecret(t, s, "p1", "$one")
@@ -117,7 +117,7 @@ func accountSecrets(t *testing.T, open func() account.Store) {
 	wantSecret(t, s, "p2", "$two")
 }
 
-func accountState(t *testing.T, open func() account.Store) {
+func testAccountState(t *testing.T, open func() account.Store) {
 	s, ctx := open(), t.Context()
 	want := func(after string, generation int64, state string) {
 		t.Helper()
@@ -148,7 +148,7 @@ func accountState(t *testing.T, open func() account.Store) {
 	}
 }
 
-func accountSecretChanged(t *testing.T, open func() account.Store) {
+func testAccountSecretChanged(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$one")
 	a, b := newSession("p1", 1, 0), newSession("p1", 2, 0)
@@ -176,7 +176,7 @@ func accountSecretChanged(t *testing.T, open func() account.Store) {
 	wantSessions(t, s, a, b)
 }
 
-func accountSessions(t *testing.T, open func() account.Store) {
+func testAccountSessions(t *testing.T, open func() account.Store) {
 	s := open()
 	wantNoSessions(t, s, newSession("p1", 1, 0))
 	setSecret(t, s, "p1", "$one")
@@ -191,7 +191,7 @@ func accountSessions(t *testing.T, open func() account.Store) {
 	wantSessions(t, s, all...)
 }
 
-func accountOldSecret(t *testing.T, open func() account.Store) {
+func testAccountOldSecret(t *testing.T, open func() account.Store) {
 	s := open()
 	r, existing := newSession("p1", 1, 0), newSession("p1", 2, 0)
 	wantRejected := func(secret string) {
@@ -211,7 +211,7 @@ func accountOldSecret(t *testing.T, open func() account.Store) {
 	wantSessions(t, s, existing) // the rejected session evicted nothing
 }
 
-func accountDuplicateToken(t *testing.T, open func() account.Store) {
+func testAccountDuplicateToken(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$one")
 	addSession(t, s, newSession("p1", 1, 0), "$one", 9)
@@ -224,7 +224,7 @@ func accountDuplicateToken(t *testing.T, open func() account.Store) {
 	wantSessions(t, s, newSession("p1", 1, 0), newSession("p2", 2, 0))
 }
 
-func accountSessionLimit(t *testing.T, open func() account.Store) {
+func testAccountSessionLimit(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$one")
 	setSecret(t, s, "p2", "$two")
@@ -250,7 +250,7 @@ func accountSessionLimit(t *testing.T, open func() account.Store) {
 	wantSessions(t, s, last)
 }
 
-func accountExpired(t *testing.T, open func() account.Store) {
+func testAccountExpired(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$one")
 	setSecret(t, s, "p2", "$two")
@@ -265,7 +265,7 @@ func accountExpired(t *testing.T, open func() account.Store) {
 	wantSessions(t, s, fresh, current)
 }
 
-func accountEndSession(t *testing.T, open func() account.Store) {
+func testAccountEndSession(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$one")
 	setSecret(t, s, "p2", "$two")
@@ -299,9 +299,9 @@ func accountEndSession(t *testing.T, open func() account.Store) {
 	wantSecret(t, s, "p1", "$one")
 }
 
-// accountWipe checks that a session with a pending wipe is kept longer, does not count towards the limit, and is not
-// ended twice.
-func accountWipe(t *testing.T, open func() account.Store) {
+// testAccountWipe checks that a session with a pending wipe is kept longer, does not count towards the limit, and is
+// not ended twice.
+func testAccountWipe(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$one")
 	a, b := newSession("p1", 1, 0), newSession("p1", 2, 1)
@@ -321,7 +321,7 @@ func accountWipe(t *testing.T, open func() account.Store) {
 	wantSessions(t, s, b, late)
 }
 
-func accountSecretEndsSessions(t *testing.T, open func() account.Store) {
+func testAccountSecretEndsSessions(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$one")
 	setSecret(t, s, "p2", "$two")
@@ -340,8 +340,8 @@ func accountSecretEndsSessions(t *testing.T, open func() account.Store) {
 	wantSessions(t, s, other)
 }
 
-// accountCancelled checks that a call with a cancelled context either fails without effect or succeeds completely.
-func accountCancelled(t *testing.T, open func() account.Store) {
+// testAccountCancelled checks that a call with a cancelled context either fails without effect or succeeds completely.
+func testAccountCancelled(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$one")
 	ctx, cancel := context.WithCancel(t.Context())
@@ -359,8 +359,8 @@ func accountCancelled(t *testing.T, open func() account.Store) {
 	}
 }
 
-// accountConcurrent checks that no session started with a replaced secret stays active.
-func accountConcurrent(t *testing.T, open func() account.Store) {
+// testAccountConcurrent checks that no session started with a replaced secret stays active.
+func testAccountConcurrent(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$0")
 	var wg sync.WaitGroup

@@ -12,8 +12,8 @@ import (
 
 // RunAuditStoreTests tests an implementation of audit.Store. See storetest.RunEventLogTests for setup.
 func RunAuditStoreTests(t *testing.T, setup func(t *testing.T) (open func() audit.Store)) {
-	t.Run("Find", func(t *testing.T) { auditFind(t, setup(t)) })
-	t.Run("Retention", func(t *testing.T) { auditRetention(t, setup(t)) })
+	t.Run("Find", func(t *testing.T) { testAuditFind(t, setup(t)) })
+	t.Run("Retention", func(t *testing.T) { testAuditRetention(t, setup(t)) })
 }
 
 func signInAt(minutes int, person, kind string) protocol.SignInRecord {
@@ -21,7 +21,7 @@ func signInAt(minutes int, person, kind string) protocol.SignInRecord {
 		Device: protocol.Device{ID: "d1", Name: "Máy tính bảng 12", Shared: true}, From: protocol.FromNetwork, Unencrypted: true, Code: "wrong_pin", Times: 3, By: "Trần Thu Vân"}
 }
 
-func auditFind(t *testing.T, open func() audit.Store) {
+func testAuditFind(t *testing.T, open func() audit.Store) {
 	s := open()
 	if head, err := s.Head(t.Context()); head != "" || err != nil {
 		t.Errorf("Head of an empty log = %q, %v", head, err)
@@ -69,8 +69,8 @@ func auditFind(t *testing.T, open func() audit.Store) {
 	}
 }
 
-// auditRetention checks that entries are deleted by age only, however many newer ones there are.
-func auditRetention(t *testing.T, open func() audit.Store) {
+// testAuditRetention checks that entries are deleted by age only, however many newer ones there are.
+func testAuditRetention(t *testing.T, open func() audit.Store) {
 	s := open()
 	old := signInAt(0, "p1", protocol.SignedIn)
 	late := old

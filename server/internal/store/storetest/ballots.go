@@ -15,7 +15,7 @@ const vote = "m/i/v"
 // RunBallotStoreTests tests an implementation of ballotbox.Store. See storetest.RunEventLogTests for setup.
 func RunBallotStoreTests(t *testing.T, setup func(t *testing.T) (open func() ballotbox.Store)) {
 	for name, test := range map[string]func(*testing.T, func() ballotbox.Store){
-		"persistence": ballotsPersist, "claims": ballotClaims, "keys": boxKeys, "slot overflow": ballotsOverflowSlot, "many marks": ballotWithManyMarks,
+		"persistence": testBallotsPersist, "claims": testBallotClaims, "keys": testBoxKeys, "slot overflow": testBallotsOverflowSlot, "many marks": testBallotWithManyMarks,
 	} {
 		t.Run(name, func(t *testing.T) { test(t, setup(t)) })
 	}
@@ -54,7 +54,7 @@ func AddBallots(t testing.TB, s ballotbox.Store, all ...ballotbox.Ballot) []erro
 	return results
 }
 
-func ballotsPersist(t *testing.T, open func() ballotbox.Store) {
+func testBallotsPersist(t *testing.T, open func() ballotbox.Store) {
 	s := open()
 	ctx := t.Context()
 	CreateBox(t, s, vote, 1, 20)
@@ -99,7 +99,7 @@ func ballotsPersist(t *testing.T, open func() ballotbox.Store) {
 	}
 }
 
-func ballotClaims(t *testing.T, open func() ballotbox.Store) {
+func testBallotClaims(t *testing.T, open func() ballotbox.Store) {
 	s := open()
 	ctx := t.Context()
 	CreateBox(t, s, vote, 1, 20)
@@ -122,8 +122,8 @@ func ballotClaims(t *testing.T, open func() ballotbox.Store) {
 	}
 }
 
-// boxKeys checks that a vote's key never changes until the vote is closed.
-func boxKeys(t *testing.T, open func() ballotbox.Store) {
+// testBoxKeys checks that a vote's key never changes until the vote is closed.
+func testBoxKeys(t *testing.T, open func() ballotbox.Store) {
 	s := open()
 	first := ballotbox.Box{Vote: vote, PrivateKey: []byte("first"), PublicKey: []byte("public 1")}
 	for _, b := range []ballotbox.Box{first, {Vote: vote, PrivateKey: []byte("second"), PublicKey: []byte("public 2")}} {
@@ -154,8 +154,8 @@ func boxKeys(t *testing.T, open func() ballotbox.Store) {
 	}
 }
 
-// ballotsOverflowSlot checks that a full slot grows, so that no ballot is rejected.
-func ballotsOverflowSlot(t *testing.T, open func() ballotbox.Store) {
+// testBallotsOverflowSlot checks that a full slot grows, so that no ballot is rejected.
+func testBallotsOverflowSlot(t *testing.T, open func() ballotbox.Store) {
 	s := open()
 	CreateBox(t, s, vote, 1, 1)
 	var all []ballotbox.Ballot
@@ -172,7 +172,7 @@ func ballotsOverflowSlot(t *testing.T, open func() ballotbox.Store) {
 	}
 }
 
-func ballotWithManyMarks(t *testing.T, open func() ballotbox.Store) {
+func testBallotWithManyMarks(t *testing.T, open func() ballotbox.Store) {
 	s := open()
 	CreateBox(t, s, vote, 100, 50)
 	b := testBallot(1, 0)

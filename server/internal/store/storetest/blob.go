@@ -25,8 +25,8 @@ func RunBlobStoreTests(t *testing.T, setup func(t *testing.T) (open func() docum
 		name string
 		test func(t *testing.T, open func() document.Blobs)
 	}{
-		{"Read", blobsRead}, {"Deduplicate", blobsDeduplicate}, {"Delete", blobsDelete}, {"Failures", blobsFailures}, {"BadHashes", blobsBadHashes},
-		{"ResumeUpload", blobsResumeUpload}, {"UploadLimits", blobsUploadLimits},
+		{"Read", testBlobsRead}, {"Deduplicate", testBlobsDeduplicate}, {"Delete", testBlobsDelete}, {"Failures", testBlobsFailures}, {"BadHashes", testBlobsBadHashes},
+		{"ResumeUpload", testBlobsResumeUpload}, {"UploadLimits", testBlobsUploadLimits},
 	} {
 		t.Run(c.name, func(t *testing.T) { c.test(t, setup(t)) })
 	}
@@ -64,7 +64,7 @@ func wantBlob(t *testing.T, s document.Blobs, data []byte) {
 	}
 }
 
-func blobsRead(t *testing.T, open func() document.Blobs) {
+func testBlobsRead(t *testing.T, open func() document.Blobs) {
 	s := open()
 	all := [][]byte{{}, []byte("tờ trình"), bytes.Repeat([]byte("phòng họp "), 100_000)}
 	for _, data := range all {
@@ -82,7 +82,7 @@ func blobsRead(t *testing.T, open func() document.Blobs) {
 	}
 }
 
-func blobsDeduplicate(t *testing.T, open func() document.Blobs) {
+func testBlobsDeduplicate(t *testing.T, open func() document.Blobs) {
 	s, data := open(), []byte("the same")
 	var wg sync.WaitGroup
 	for range 20 {
@@ -96,7 +96,7 @@ func blobsDeduplicate(t *testing.T, open func() document.Blobs) {
 	wantBlob(t, open(), data)
 }
 
-func blobsDelete(t *testing.T, open func() document.Blobs) {
+func testBlobsDelete(t *testing.T, open func() document.Blobs) {
 	s := open()
 	hash := putBlob(t, s, []byte("content"))
 	putBlob(t, s, []byte("other"))
@@ -126,7 +126,7 @@ func failAfter(data []byte) io.Reader {
 	return io.MultiReader(bytes.NewReader(data), iotest.ErrReader(errConnectionLost))
 }
 
-func blobsFailures(t *testing.T, open func() document.Blobs) {
+func testBlobsFailures(t *testing.T, open func() document.Blobs) {
 	s := open()
 	cancelled, cancel := context.WithCancelCause(t.Context())
 	cancel(errConnectionLost)
@@ -151,7 +151,7 @@ func blobsFailures(t *testing.T, open func() document.Blobs) {
 	}
 }
 
-func blobsBadHashes(t *testing.T, open func() document.Blobs) {
+func testBlobsBadHashes(t *testing.T, open func() document.Blobs) {
 	s := open()
 	for _, hash := range []string{"", "ab", "../../../etc/passwd", strings.Repeat("A", 64), strings.Repeat("g", 64), strings.Repeat("a", 63) + "/", strings.Repeat("a", 65)} {
 		if _, err := s.Open(hash); !errors.Is(err, blob.ErrBadHash) {
@@ -166,8 +166,8 @@ func blobsBadHashes(t *testing.T, open func() document.Blobs) {
 	}
 }
 
-// blobsResumeUpload checks that a file is intact after any number of interruptions and restarts.
-func blobsResumeUpload(t *testing.T, open func() document.Blobs) {
+// testBlobsResumeUpload checks that a file is intact after any number of interruptions and restarts.
+func testBlobsResumeUpload(t *testing.T, open func() document.Blobs) {
 	content := bytes.Repeat([]byte("biên bản "), 5_000)
 	for _, size := range []int64{-1, int64(len(content))} {
 		s, key := open(), fmt.Sprint("of ", size)
@@ -192,7 +192,7 @@ func blobsResumeUpload(t *testing.T, open func() document.Blobs) {
 	}
 }
 
-func blobsUploadLimits(t *testing.T, open func() document.Blobs) {
+func testBlobsUploadLimits(t *testing.T, open func() document.Blobs) {
 	s := open()
 	_, _ = s.ResumeUpload(t.Context(), "a", 0, 10, failAfter([]byte("01234")), 100, nil)
 	for name, c := range map[string]struct {

@@ -16,16 +16,16 @@ func RunDocumentStoreTests(t *testing.T, setup func(t *testing.T) (open func() d
 		name string
 		test func(t *testing.T, open func() document.Store)
 	}{
-		{"Records", documentRecords},
-		{"Texts", documentTexts},
-		{"PendingText", documentPendingText},
-		{"Outdated", documentOutdated},
-		{"Uploaders", documentUploaders},
-		{"Originals", documentOriginals},
-		{"Delete", documentDelete},
-		{"Search", documentSearch},
-		{"SearchAll", documentSearchAll},
-		{"Coverage", documentCoverage},
+		{"Records", testDocumentRecords},
+		{"Texts", testDocumentTexts},
+		{"PendingText", testDocumentPendingText},
+		{"Outdated", testDocumentOutdated},
+		{"Uploaders", testDocumentUploaders},
+		{"Originals", testDocumentOriginals},
+		{"Delete", testDocumentDelete},
+		{"Search", testDocumentSearch},
+		{"SearchAll", testDocumentSearchAll},
+		{"Coverage", testDocumentCoverage},
 	} {
 		t.Run(c.name, func(t *testing.T) { c.test(t, setup(t)) })
 	}
@@ -64,7 +64,7 @@ func putText(t *testing.T, s document.Store, hash string, page int, text documen
 	}
 }
 
-func documentRecords(t *testing.T, open func() document.Store) {
+func testDocumentRecords(t *testing.T, open func() document.Store) {
 	s := open()
 	if _, err := s.Document(t.Context(), fakeHash("0")); !errors.Is(err, document.ErrNotFound) {
 		t.Errorf("Document: %v, want ErrNotFound", err)
@@ -89,7 +89,7 @@ func documentRecords(t *testing.T, open func() document.Store) {
 	}
 }
 
-func documentTexts(t *testing.T, open func() document.Store) {
+func testDocumentTexts(t *testing.T, open func() document.Store) {
 	s := open()
 	if err := s.PutText(t.Context(), fakeHash("a"), 1, pageText("x")); !errors.Is(err, document.ErrNotFound) {
 		t.Errorf("PutText without a document: %v, want ErrNotFound", err)
@@ -129,7 +129,7 @@ func documentTexts(t *testing.T, open func() document.Store) {
 	}
 }
 
-func documentPendingText(t *testing.T, open func() document.Store) {
+func testDocumentPendingText(t *testing.T, open func() document.Store) {
 	s := open()
 	check := func(want ...document.PendingText) {
 		t.Helper()
@@ -156,7 +156,7 @@ func documentPendingText(t *testing.T, open func() document.Store) {
 	check()
 }
 
-func documentOutdated(t *testing.T, open func() document.Store) {
+func testDocumentOutdated(t *testing.T, open func() document.Store) {
 	s := open()
 	for _, digit := range []string{"b", "c", "a"} {
 		putDocument(t, s, newDocument(digit, 3))
@@ -188,7 +188,7 @@ func documentOutdated(t *testing.T, open func() document.Store) {
 	check(3, document.PendingText{Hash: fakeHash("a"), NextPage: 3}, document.PendingText{Hash: fakeHash("b"), NextPage: 2})
 }
 
-func documentOriginals(t *testing.T, open func() document.Store) {
+func testDocumentOriginals(t *testing.T, open func() document.Store) {
 	s := open()
 	first, second := document.Original{Hash: fakeHash("1"), Name: "Tờ trình.docx", SizeBytes: 12}, document.Original{Hash: fakeHash("2"), SizeBytes: 5 << 30}
 	if err := s.PutOriginal(t.Context(), fakeHash("a"), first); !errors.Is(err, document.ErrNotFound) {
@@ -232,7 +232,7 @@ func documentOriginals(t *testing.T, open func() document.Store) {
 	}
 }
 
-func documentUploaders(t *testing.T, open func() document.Store) {
+func testDocumentUploaders(t *testing.T, open func() document.Store) {
 	s := open()
 	if err := s.PutUploader(t.Context(), fakeHash("a"), "p1"); !errors.Is(err, document.ErrNotFound) {
 		t.Errorf("PutUploader without a document: %v, want ErrNotFound", err)
@@ -265,7 +265,7 @@ func documentUploaders(t *testing.T, open func() document.Store) {
 	check("a", "p1", false)
 }
 
-func documentDelete(t *testing.T, open func() document.Store) {
+func testDocumentDelete(t *testing.T, open func() document.Store) {
 	s := open()
 	for _, digit := range []string{"a", "b"} {
 		putDocument(t, s, newDocument(digit, 2))

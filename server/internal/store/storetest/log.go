@@ -22,28 +22,28 @@ func RunEventLogTests(t *testing.T, setup func(t *testing.T) (open func() engine
 		name string
 		test func(t *testing.T, open func() engine.Log)
 	}{
-		{"Empty", logEmpty},
-		{"Order", logOrder},
-		{"Values", logValues},
-		{"Conflict", logConflict},
-		{"Atomic", logAtomic},
-		{"Receipts", logReceipts},
-		{"ReceiptsWithoutEntries", logReceiptsWithoutEntries},
-		{"DuplicateReceipt", logDuplicateReceipt},
-		{"Snapshots", logSnapshots},
-		{"SnapshotOfOtherReducer", logOtherReducer},
-		{"SnapshotsReplaced", logSnapshotsReplaced},
-		{"SnapshotAhead", logSnapshotAhead},
-		{"SnapshotLarge", logSnapshotLarge},
-		{"StreamsWithFile", logStreamsWithFile},
-		{"Summaries", logSummaries},
-		{"MultiOwnerBatch", logMultiOwnerBatch},
-		{"Tasks", logTasks},
-		{"Reopen", logReopen},
-		{"Owners", logOwners},
-		{"Cancelled", logCancelled},
-		{"Concurrent", logConcurrent},
-		{"AgainstModel", logAgainstModel},
+		{"Empty", testLogEmpty},
+		{"Order", testLogOrder},
+		{"Values", testLogValues},
+		{"Conflict", testLogConflict},
+		{"Atomic", testLogAtomic},
+		{"Receipts", testLogReceipts},
+		{"ReceiptsWithoutEntries", testLogReceiptsWithoutEntries},
+		{"DuplicateReceipt", testLogDuplicateReceipt},
+		{"Snapshots", testLogSnapshots},
+		{"SnapshotOfOtherReducer", testLogOtherReducer},
+		{"SnapshotsReplaced", testLogSnapshotsReplaced},
+		{"SnapshotAhead", testLogSnapshotAhead},
+		{"SnapshotLarge", testLogSnapshotLarge},
+		{"StreamsWithFile", testLogStreamsWithFile},
+		{"Summaries", testLogSummaries},
+		{"MultiOwnerBatch", testLogMultiOwnerBatch},
+		{"Tasks", testLogTasks},
+		{"Reopen", testLogReopen},
+		{"Owners", testLogOwners},
+		{"Cancelled", testLogCancelled},
+		{"Concurrent", testLogConcurrent},
+		{"AgainstModel", testLogAgainstModel},
 	} {
 		t.Run(c.name, func(t *testing.T) { c.test(t, setup(t)) })
 	}
@@ -100,7 +100,7 @@ func summarize(all []engine.Entry) (out []string) {
 	return out
 }
 
-func logEmpty(t *testing.T, open func() engine.Log) {
+func testLogEmpty(t *testing.T, open func() engine.Log) {
 	l := open()
 	if saved := loadOwner(t, l, owner, reducer); len(saved.Entries)+len(saved.Snapshots) != 0 {
 		t.Errorf("Load of an unknown owner = %v, want nothing", saved)
@@ -120,7 +120,7 @@ func logEmpty(t *testing.T, open func() engine.Log) {
 	}
 }
 
-func logStreamsWithFile(t *testing.T, open func() engine.Log) {
+func testLogStreamsWithFile(t *testing.T, open func() engine.Log) {
 	l := open()
 	eventEntry := func(stream string, seq uint64, b meeting.Body) engine.Entry {
 		e := entry(stream, seq)
@@ -148,7 +148,7 @@ func logStreamsWithFile(t *testing.T, open func() engine.Log) {
 	}
 }
 
-func logOrder(t *testing.T, open func() engine.Log) {
+func testLogOrder(t *testing.T, open func() engine.Log) {
 	l := open()
 	want := []engine.Entry{entry(stream, 1), entry(item, 1), entry(stream, 2), entry(item, 2), entry(item, 3), entry(stream, 3)}
 	appendOK(t, l, batch(want[:3]...))
@@ -157,7 +157,7 @@ func logOrder(t *testing.T, open func() engine.Log) {
 	wantEntries(t, loadOwner(t, l, owner, reducer), want...)
 }
 
-func logValues(t *testing.T, open func() engine.Log) {
+func testLogValues(t *testing.T, open func() engine.Log) {
 	l := open()
 	e := engine.Entry{
 		Stream: item, Seq: 1, CommandID: "lệnh “một”", At: time.Date(1969, 7, 20, 20, 17, 40, 999_000_000, time.UTC),
@@ -172,7 +172,7 @@ func logValues(t *testing.T, open func() engine.Log) {
 	wantEntries(t, loadOwner(t, l, owner, reducer), e, entry(stream, 1))
 }
 
-func logConflict(t *testing.T, open func() engine.Log) {
+func testLogConflict(t *testing.T, open func() engine.Log) {
 	l := open()
 	appendOK(t, l, batch(entry(stream, 1), entry(stream, 2)))
 	for name, b := range map[string]engine.Batch{
@@ -194,8 +194,8 @@ func logConflict(t *testing.T, open func() engine.Log) {
 	appendOK(t, l, batch(entry(stream, 3)))
 }
 
-// logAtomic checks that a rejected batch stores nothing.
-func logAtomic(t *testing.T, open func() engine.Log) {
+// testLogAtomic checks that a rejected batch stores nothing.
+func testLogAtomic(t *testing.T, open func() engine.Log) {
 	l := open()
 	key := engine.CommandKey{PersonID: "p", ClientID: "c", CommandID: "x"}
 	bad := engine.Batch{
@@ -219,9 +219,9 @@ func logAtomic(t *testing.T, open func() engine.Log) {
 	}
 }
 
-// logCancelled checks that a batch with a cancelled context is not written, and that a later cancellation does not
+// testLogCancelled checks that a batch with a cancelled context is not written, and that a later cancellation does not
 // affect a written batch.
-func logCancelled(t *testing.T, open func() engine.Log) {
+func testLogCancelled(t *testing.T, open func() engine.Log) {
 	l := open()
 	ctx, cancel := context.WithCancel(t.Context())
 	if err := l.Append(ctx, batch(entry(stream, 1))); err != nil {
@@ -237,7 +237,7 @@ func logCancelled(t *testing.T, open func() engine.Log) {
 	wantEntries(t, loadOwner(t, l, owner, reducer), entry(stream, 1))
 }
 
-func logReopen(t *testing.T, open func() engine.Log) {
+func testLogReopen(t *testing.T, open func() engine.Log) {
 	l := open()
 	epoch, err := l.Epoch(t.Context())
 	if err != nil {
@@ -275,7 +275,7 @@ func logReopen(t *testing.T, open func() engine.Log) {
 	appendOK(t, l, batch(entry(stream, 3)))
 }
 
-func logOwners(t *testing.T, open func() engine.Log) {
+func testLogOwners(t *testing.T, open func() engine.Log) {
 	l := open()
 	appendOK(t, l, batch(entry(stream, 1)))
 	appendOK(t, l, engine.Batch{Owner: "room", Entries: []engine.Entry{entry("room", 1), entry("room", 2)}})
@@ -293,8 +293,8 @@ func logOwners(t *testing.T, open func() engine.Log) {
 	}
 }
 
-// logConcurrent checks that readers see only complete batches, without gaps, during concurrent writes.
-func logConcurrent(t *testing.T, open func() engine.Log) {
+// testLogConcurrent checks that readers see only complete batches, without gaps, during concurrent writes.
+func testLogConcurrent(t *testing.T, open func() engine.Log) {
 	const writers, batches, size = 4, 25, 4
 	l := open()
 	ctx := t.Context()

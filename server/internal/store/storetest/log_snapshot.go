@@ -18,7 +18,7 @@ func receipt(command string, positions ...protocol.Position) engine.Receipt {
 	return engine.Receipt{CommandKey: engine.CommandKey{PersonID: "p1", ClientID: "c1", CommandID: command}, Positions: positions}
 }
 
-func logReceipts(t *testing.T, open func() engine.Log) {
+func testLogReceipts(t *testing.T, open func() engine.Log) {
 	l := open()
 	one := receipt("x", protocol.Position{Stream: stream, Seq: 2}, protocol.Position{Stream: item, Seq: 1})
 	two := receipt("y", protocol.Position{Stream: item, Seq: 1})
@@ -46,8 +46,8 @@ func logReceipts(t *testing.T, open func() engine.Log) {
 	}
 }
 
-// logReceiptsWithoutEntries checks that receipts without entries are stored and do not create a meeting.
-func logReceiptsWithoutEntries(t *testing.T, open func() engine.Log) {
+// testLogReceiptsWithoutEntries checks that receipts without entries are stored and do not create a meeting.
+func testLogReceiptsWithoutEntries(t *testing.T, open func() engine.Log) {
 	l := open()
 	b := batch()
 	b.Receipts = []engine.Receipt{receipt("x")}
@@ -59,9 +59,9 @@ func logReceiptsWithoutEntries(t *testing.T, open func() engine.Log) {
 	appendOK(t, l, batch(entry(stream, 1)))
 }
 
-// logDuplicateReceipt checks that a second receipt for a command is rejected. It would mean that another server writes
-// to the same log.
-func logDuplicateReceipt(t *testing.T, open func() engine.Log) {
+// testLogDuplicateReceipt checks that a second receipt for a command is rejected. It would mean that another server
+// writes to the same log.
+func testLogDuplicateReceipt(t *testing.T, open func() engine.Log) {
 	l := open()
 	b := batch(entry(stream, 1))
 	b.Receipts = []engine.Receipt{receipt("x", protocol.Position{Stream: stream, Seq: 1})}
@@ -80,7 +80,7 @@ func logDuplicateReceipt(t *testing.T, open func() engine.Log) {
 	appendOK(t, l, again)
 }
 
-func logSnapshots(t *testing.T, open func() engine.Log) {
+func testLogSnapshots(t *testing.T, open func() engine.Log) {
 	l := open()
 	appendOK(t, l, batch(entry(stream, 1), entry(item, 1), entry(stream, 2), entry(stream, 3), entry(item, 2)))
 	snapshots := []engine.Snapshot{
@@ -121,7 +121,7 @@ func wantSnapshots(t *testing.T, got engine.LoadResult, want ...engine.Snapshot)
 	}
 }
 
-func logOtherReducer(t *testing.T, open func() engine.Log) {
+func testLogOtherReducer(t *testing.T, open func() engine.Log) {
 	l := open()
 	appendOK(t, l, batch(entry(stream, 1), entry(item, 1)))
 	saveSnapshots(t, l, reducer, engine.Snapshot{Stream: stream, Seq: 1, State: []byte("s")})
@@ -139,7 +139,7 @@ func logOtherReducer(t *testing.T, open func() engine.Log) {
 	wantEntries(t, saved, entry(stream, 1))
 }
 
-func logSnapshotsReplaced(t *testing.T, open func() engine.Log) {
+func testLogSnapshotsReplaced(t *testing.T, open func() engine.Log) {
 	l := open()
 	appendOK(t, l, batch(entry(stream, 1), entry(stream, 2)))
 	saveSnapshots(t, l, reducer, engine.Snapshot{Stream: stream, Seq: 2, State: []byte("new")})
@@ -153,8 +153,8 @@ func logSnapshotsReplaced(t *testing.T, open func() engine.Log) {
 	wantEntries(t, saved, entry(stream, 2))
 }
 
-// logSnapshotLarge checks snapshots of several megabytes, as for a layer with thousands of strokes.
-func logSnapshotLarge(t *testing.T, open func() engine.Log) {
+// testLogSnapshotLarge checks snapshots of several megabytes, as for a layer with thousands of strokes.
+func testLogSnapshotLarge(t *testing.T, open func() engine.Log) {
 	l := open()
 	appendOK(t, l, batch(entry(stream, 1), entry(item, 1), entry(stream, 2)))
 	state := make([]byte, 1<<20)
@@ -173,9 +173,9 @@ func logSnapshotLarge(t *testing.T, open func() engine.Log) {
 	}
 }
 
-// logSnapshotAhead checks that a snapshot ahead of its stream is rejected, because it would hide later entries, and
-// that earlier snapshots stay.
-func logSnapshotAhead(t *testing.T, open func() engine.Log) {
+// testLogSnapshotAhead checks that a snapshot ahead of its stream is rejected, because it would hide later entries,
+// and that earlier snapshots stay.
+func testLogSnapshotAhead(t *testing.T, open func() engine.Log) {
 	l := open()
 	appendOK(t, l, batch(entry(stream, 1), entry(stream, 2)))
 	saveSnapshots(t, l, reducer, engine.Snapshot{Stream: stream, Seq: 1, State: []byte("s")})
@@ -189,7 +189,7 @@ func logSnapshotAhead(t *testing.T, open func() engine.Log) {
 	wantEntries(t, saved, entry(stream, 2))
 }
 
-func logSummaries(t *testing.T, open func() engine.Log) {
+func testLogSummaries(t *testing.T, open func() engine.Log) {
 	l := open()
 	for _, s := range []engine.Summary{
 		{MeetingID: "m2", ChangedAt: testTime, Body: []byte("2")},
@@ -216,8 +216,8 @@ func logSummaries(t *testing.T, open func() engine.Log) {
 	}
 }
 
-// logAgainstModel compares the log with an in-memory model over random sequences of operations.
-func logAgainstModel(t *testing.T, open func() engine.Log) {
+// testLogAgainstModel compares the log with an in-memory model over random sequences of operations.
+func testLogAgainstModel(t *testing.T, open func() engine.Log) {
 	run := 0
 	l := open()
 	rapid.Check(t, func(r *rapid.T) {

@@ -10,8 +10,8 @@ import (
 	"phonghop/server/internal/engine"
 )
 
-// logMultiOwnerBatch checks that a batch for several owners is atomic.
-func logMultiOwnerBatch(t *testing.T, open func() engine.Log) {
+// testLogMultiOwnerBatch checks that a batch for several owners is atomic.
+func testLogMultiOwnerBatch(t *testing.T, open func() engine.Log) {
 	l := open()
 	batchFor := func(name string, seq uint64) engine.Batch {
 		return engine.Batch{Owner: name, Entries: []engine.Entry{entry(name, seq)}}
@@ -37,7 +37,7 @@ func logMultiOwnerBatch(t *testing.T, open func() engine.Log) {
 	}
 }
 
-func logTasks(t *testing.T, open func() engine.Log) {
+func testLogTasks(t *testing.T, open func() engine.Log) {
 	l := open()
 	row := func(id, assigner, meeting string, finished bool, people ...string) engine.TaskRow {
 		return engine.TaskRow{TaskID: id, RootTaskID: "t1", AssignerID: assigner, MeetingID: meeting, DueDate: "2026-12-15", People: people, Finished: finished, ChangedAt: testTime, Body: fmt.Appendf(nil, "{%q}", id)}

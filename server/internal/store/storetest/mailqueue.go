@@ -14,11 +14,11 @@ import (
 
 // RunMailQueueStoreTests tests an implementation of mailqueue.Store. See storetest.RunEventLogTests for setup.
 func RunMailQueueStoreTests(t *testing.T, setup func(t *testing.T) (open func() mailqueue.Store)) {
-	t.Run("Emails", func(t *testing.T) { mailQueueEmails(t, setup(t)) })
-	t.Run("Contacts", func(t *testing.T) { mailQueueContacts(t, setup(t)) })
+	t.Run("Emails", func(t *testing.T) { testMailQueueEmails(t, setup(t)) })
+	t.Run("Contacts", func(t *testing.T) { testMailQueueContacts(t, setup(t)) })
 }
 
-func mailQueueEmails(t *testing.T, open func() mailqueue.Store) {
+func testMailQueueEmails(t *testing.T, open func() mailqueue.Store) {
 	at := time.Date(2026, 11, 20, 2, 0, 0, 0, time.UTC)
 	email := func(person roster.PersonID, metadata string) mailqueue.Email {
 		return mailqueue.Email{Person: person, To: mail.Address{Name: "Trần Thị " + string(person), Address: string(person) + "@hailam.gov.vn"},
@@ -96,7 +96,7 @@ func wantPending(t *testing.T, s mailqueue.Store, want ...mailqueue.Mailing) {
 	}
 }
 
-func mailQueueContacts(t *testing.T, open func() mailqueue.Store) {
+func testMailQueueContacts(t *testing.T, open func() mailqueue.Store) {
 	s := open()
 	for _, set := range []struct {
 		person roster.PersonID

@@ -17,8 +17,8 @@ func RunNotesStoreTests(t *testing.T, setup func(t *testing.T) (open func() priv
 		name string
 		test func(t *testing.T, open func() privatenotes.Store)
 	}{
-		{"Order", notesOrder}, {"Conflict", notesConflict}, {"FindCommand", notesFindCommand}, {"ResultsWithoutEntries", notesResultsWithoutEntries}, {"Isolation", notesIsolation},
-		{"Snapshots", notesSnapshots}, {"Reopen", notesReopen}, {"Concurrent", notesConcurrent}, {"Compact", notesCompact},
+		{"Order", testNotesOrder}, {"Conflict", testNotesConflict}, {"FindCommand", testNotesFindCommand}, {"ResultsWithoutEntries", testNotesResultsWithoutEntries}, {"Isolation", testNotesIsolation},
+		{"Snapshots", testNotesSnapshots}, {"Reopen", testNotesReopen}, {"Concurrent", testNotesConcurrent}, {"Compact", testNotesCompact},
 	} {
 		t.Run(c.name, func(t *testing.T) { c.test(t, setup(t)) })
 	}
@@ -53,7 +53,7 @@ func wantNotes(t *testing.T, s privatenotes.Store, notebook privatenotes.Noteboo
 	}
 }
 
-func notesOrder(t *testing.T, open func() privatenotes.Store) {
+func testNotesOrder(t *testing.T, open func() privatenotes.Store) {
 	s := open()
 	wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{})
 	local := note(2)
@@ -62,7 +62,7 @@ func notesOrder(t *testing.T, open func() privatenotes.Store) {
 	wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{Entries: []privatenotes.Entry{note(1), note(2), note(3)}})
 }
 
-func notesConflict(t *testing.T, open func() privatenotes.Store) {
+func testNotesConflict(t *testing.T, open func() privatenotes.Store) {
 	s := open()
 	appendNotes(t, s, testNotebook, note(1), note(2))
 	duplicate := note(3)
@@ -79,7 +79,7 @@ func notesConflict(t *testing.T, open func() privatenotes.Store) {
 	wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{Entries: []privatenotes.Entry{note(1), note(2), note(3)}})
 }
 
-func notesFindCommand(t *testing.T, open func() privatenotes.Store) {
+func testNotesFindCommand(t *testing.T, open func() privatenotes.Store) {
 	s := open()
 	appendNotes(t, s, testNotebook, note(1), note(2))
 	for _, c := range []struct {
@@ -97,9 +97,9 @@ func notesFindCommand(t *testing.T, open func() privatenotes.Store) {
 	}
 }
 
-// notesResultsWithoutEntries checks that the results of commands that changed nothing are stored too, with an entry or
-// alone.
-func notesResultsWithoutEntries(t *testing.T, open func() privatenotes.Store) {
+// testNotesResultsWithoutEntries checks that the results of commands that changed nothing are stored too, with an
+// entry or alone.
+func testNotesResultsWithoutEntries(t *testing.T, open func() privatenotes.Store) {
 	s := open()
 	noChange := privatenotes.Result{Client: "c", Command: "nothing"}
 	refused := privatenotes.Result{Client: "c", Command: "refused", Code: "not_found", What: "document"}
@@ -124,8 +124,8 @@ func notesResultsWithoutEntries(t *testing.T, open func() privatenotes.Store) {
 	wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{Entries: []privatenotes.Entry{note(1)}})
 }
 
-// notesIsolation checks that notebooks are separate, even with similar names.
-func notesIsolation(t *testing.T, open func() privatenotes.Store) {
+// testNotesIsolation checks that notebooks are separate, even with similar names.
+func testNotesIsolation(t *testing.T, open func() privatenotes.Store) {
 	s := open()
 	all := []privatenotes.NotebookID{
 		{Person: "an", Meeting: "m1"}, {Person: "an", Meeting: "m2"}, {Person: "binh", Meeting: "m1"},
@@ -143,7 +143,7 @@ func notesIsolation(t *testing.T, open func() privatenotes.Store) {
 	}
 }
 
-func notesSnapshots(t *testing.T, open func() privatenotes.Store) {
+func testNotesSnapshots(t *testing.T, open func() privatenotes.Store) {
 	s := open()
 	snap := func(seq uint64) privatenotes.Snapshot {
 		return privatenotes.Snapshot{Seq: seq, State: fmt.Append(nil, "state ", seq)}
@@ -165,7 +165,7 @@ func notesSnapshots(t *testing.T, open func() privatenotes.Store) {
 	wantNotes(t, s, testNotebook, 2, privatenotes.LoadResult{Entries: []privatenotes.Entry{note(1), note(2), note(3)}})
 }
 
-func notesReopen(t *testing.T, open func() privatenotes.Store) {
+func testNotesReopen(t *testing.T, open func() privatenotes.Store) {
 	s := open()
 	appendNotes(t, s, testNotebook, note(1), note(2))
 	if err := s.SaveSnapshot(t.Context(), testNotebook, 1, privatenotes.Snapshot{Seq: 1, State: []byte("s")}); err != nil {
@@ -178,7 +178,7 @@ func notesReopen(t *testing.T, open func() privatenotes.Store) {
 	appendNotes(t, s, testNotebook, note(3))
 }
 
-func notesConcurrent(t *testing.T, open func() privatenotes.Store) {
+func testNotesConcurrent(t *testing.T, open func() privatenotes.Store) {
 	s := open()
 	var wg sync.WaitGroup
 	for w := range 4 {
@@ -201,9 +201,9 @@ func notesConcurrent(t *testing.T, open func() privatenotes.Store) {
 	}
 }
 
-// notesCompact checks that deleted entries stay deleted and numbering continues, and that the newest entry, other
+// testNotesCompact checks that deleted entries stay deleted and numbering continues, and that the newest entry, other
 // notebooks and command results remain.
-func notesCompact(t *testing.T, open func() privatenotes.Store) {
+func testNotesCompact(t *testing.T, open func() privatenotes.Store) {
 	s := open()
 	other := privatenotes.NotebookID{Person: "an", Meeting: "m2"}
 	appendNotes(t, s, testNotebook, note(1), note(2), note(3), note(4), note(5))

@@ -46,7 +46,7 @@ func searchPages(t *testing.T, s document.Store, input string, skip, limit int, 
 	return strings.Join(out, " ")
 }
 
-func documentSearch(t *testing.T, open func() document.Store) {
+func testDocumentSearch(t *testing.T, open func() document.Store) {
 	s := open()
 	for digit, pages := range map[string][]document.Text{
 		"a": {textFromLines("Tổng mức Đầu", "tư công năm 2027"), {}, textFromLines("dau tu (khong dau)"), textFromLines("ĐẦU-TƯ CÔNG: 12%", "đầu tư")},
@@ -101,7 +101,7 @@ func documentSearch(t *testing.T, open func() document.Store) {
 	check("", "dau tu", "a")
 }
 
-func documentSearchAll(t *testing.T, open func() document.Store) {
+func testDocumentSearchAll(t *testing.T, open func() document.Store) {
 	s := open()
 	for digit, pages := range map[string][]document.Text{
 		"a": {textFromLines("Tổng mức đầu", "tư công"), {}, textFromLines("dau tu"), textFromLines("ĐẦU-TƯ")},
@@ -132,7 +132,7 @@ func documentSearchAll(t *testing.T, open func() document.Store) {
 	check("dau tu", map[string]int{fakeHash("c"): 1})
 }
 
-func documentCoverage(t *testing.T, open func() document.Store) {
+func testDocumentCoverage(t *testing.T, open func() document.Store) {
 	s := open()
 	putDocument(t, s, newDocument("a", 4))
 	putDocument(t, s, newDocument("b", 2))

@@ -102,7 +102,7 @@ type Service struct {
 	quit             chan struct{}
 	wg               sync.WaitGroup
 
-	// signing limits concurrent signing, to leave CPU for the meeting.
+	// signingSlots limits concurrent signing, to leave CPU for the meeting.
 	signingSlots chan struct{}
 
 	mu          sync.Mutex

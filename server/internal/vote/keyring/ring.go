@@ -89,7 +89,7 @@ type Ring struct {
 	id       string
 	wake     chan struct{}
 
-	// Only Run uses these.
+	// The fields below are used only by the Run goroutine.
 	privateKey  hpke.PrivateKey
 	expectPeers bool      // other nodes were there recently
 	aloneSince  time.Time // zero: not known to be alone

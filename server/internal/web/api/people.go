@@ -33,7 +33,7 @@ type PeopleHandler struct {
 	Log            *slog.Logger
 }
 
-// addPerson stores the PIN before the person, so that a crash in between never leaves a person without a PIN.
+// addPerson creates a person. It stores the PIN first, so that a crash never leaves a person without a PIN.
 func (h *PeopleHandler) addPerson(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	body, err := httpx.ReadJSON[protocol.CreatePersonRequest](w, r)
 	if err != nil {
@@ -161,7 +161,7 @@ func (h *PeopleHandler) changeOwnPIN(r *http.Request, caller httpx.Caller, body 
 	return h.logDetached(r, protocol.SignInRecord{What: protocol.PINChanged, Person: caller.ID(), Name: caller.Person.Name, Device: caller.Session.Device, Unencrypted: httpx.IsPlainHTTP(r)})
 }
 
-// logDetached logs something that has happened, even if the client has hung up since.
+// logDetached writes an audit log entry, even if the client has disconnected.
 func (h *PeopleHandler) logDetached(r *http.Request, record protocol.SignInRecord) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), httpx.CommandTimeout)
 	defer cancel()

@@ -65,7 +65,7 @@ func (h *PeopleHandler) currentPerson(_ http.ResponseWriter, _ *http.Request, ca
 	return http.StatusOK, caller.Person, nil
 }
 
-// Lines of the sign-in log in one JSON page, and in one CSV export.
+// Maximum number of sign-in log entries in one JSON page and in one CSV export.
 const (
 	signInsPageSize    = 200
 	maxExportedSignIns = 200_000
@@ -154,8 +154,8 @@ func (h *PeopleHandler) ReportGuessing(person roster.PersonID) {
 	h.Registry.NotifyListChanged()
 }
 
-// issueAdmissionCode gives a secretary a code for a person who is blocked. The code
-// is returned only after the sign-in log has the line.
+// issueAdmissionCode gives a secretary an admission code for a rate-limited person. The code is returned only after it
+// is recorded in the audit log.
 func (h *PeopleHandler) issueAdmissionCode(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	p, err := h.personInPath(r, caller)
 	if err != nil {

@@ -151,7 +151,7 @@ func (a *Authenticator) LogRefusal(r *http.Request, person string, device protoc
 	if p, ok := a.Registry.Roster().State().People[roster.PersonID(person)]; ok {
 		record.Person, record.Name = person, p.Name
 	}
-	// Hanging up must not keep an attempt out of the log.
+	// Log the attempt even if the client has disconnected.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), CommandTimeout)
 	defer cancel()
 	var rateLimited *account.RateLimitError

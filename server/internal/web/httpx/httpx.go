@@ -65,7 +65,7 @@ func (rt *Router) Admin(pattern string, handle SignedInHandlerFunc) {
 	})
 }
 
-// SetDeadlines allows read for reading the request from now, and a further write for the response. Over HTTP/1.1 the
+// SetDeadlines sets the read deadline to read from now, and the write deadline to write after that. Over HTTP/1.1 the
 // request context ends at the read deadline, even if the body was fully read. Errors occur only with test writers.
 func SetDeadlines(w http.ResponseWriter, read, write time.Duration) {
 	c := http.NewResponseController(w)

@@ -107,7 +107,7 @@ func (p pipeConn) deliverRange(from, to int) {
 	}
 }
 
-// expectRange reads them.
+// expectRange reads the numbered messages sent by deliverRange.
 func (p pipeConn) expectRange(t *testing.T, from, to int) {
 	t.Helper()
 	for i := from; i < to; i++ {

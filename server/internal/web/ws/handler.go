@@ -29,7 +29,7 @@ type Config struct {
 	Notes    *privatenotes.Service
 	Now      func() time.Time
 
-	// The rest is sent in the welcome message; see web.Config.
+	// The fields below are sent in the welcome message; see web.Config.
 	RoomID, ProgramVersion string
 	AdvertisedAddress      httpx.AddressFunc // may be nil
 	FallbackAddr           func() string     // may be nil
