@@ -70,6 +70,28 @@ func (reg *Registry) VisibleState(ctx context.Context, person, id string) (visib
 	return visible, ok, nil
 }
 
+// Events returns a meeting's committed events in log order, without those of annotation layers. It checks no
+// permissions, and includes restricted and sealed streams. An unknown meeting has none.
+func (reg *Registry) Events(ctx context.Context, id string) ([]meeting.Event, error) {
+	const noSnapshots = -1 // no snapshot has this reducer version, so Load returns every entry
+	saved, err := reg.options.Log.Load(ctx, logOwnerOf(id), noSnapshots)
+	if err != nil {
+		return nil, err
+	}
+	events := make([]meeting.Event, 0, len(saved.Entries))
+	for _, e := range saved.Entries {
+		if name, _, _ := parseLogStream(e.Stream); name.Document != "" {
+			continue
+		}
+		event, err := decodeEntry(e)
+		if err != nil {
+			return nil, err
+		}
+		events = append(events, event)
+	}
+	return events, nil
+}
+
 // MayRead reports whether person may read a file, and returns its name. The file must be a document version of an item
 // they may see, or a submission made by or to them.
 func (reg *Registry) MayRead(ctx context.Context, person, id, item, hash string) (name string, ok bool, err error) {

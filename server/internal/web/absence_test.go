@@ -131,9 +131,12 @@ func TestAbsenceReasonOfAnOlderVersionIsPrivateToo(t *testing.T) { // [C17]
 	for range 2 { // from the events, then from the new snapshots
 		r.Start()
 		checkReasonAudience(t, r, before)
-		minutes := servertest.DOCXText(t, newSignedInDevice(t, r, servertest.Secretary).rawGet("/v1/meetings/m1/papers/minutes.docx"))
-		if !strings.Contains(minutes, privateReason) {
-			t.Errorf("the minutes have lost the reason: %s", minutes)
+		reader := newSignedInDevice(t, r, servertest.Secretary)
+		for kind, want := range map[string]bool{"attendance": true, "minutes": false} {
+			text := servertest.DOCXText(t, reader.rawGet("/v1/meetings/m1/papers/"+kind+".docx"))
+			if strings.Contains(text, privateReason) != want {
+				t.Errorf("%s has the reason = %v, want %v: %s", kind, !want, want, text)
+			}
 		}
 		r.Stop()
 	}

@@ -31,7 +31,9 @@ func TestEditsOfRestrictedItemAreHidden(t *testing.T) {
 	d.command(testMeetingID, meeting.Publish{})
 	invitation := newEditor(d, "invitation")
 	invitation.mustWrite("programme/item a/text.0", "1. Xem xét việc của ông Y.")
-	newSignedInDevice(t, r, servertest.Chair).command(testMeetingID, meeting.OpenSitting{})
+	chair := newSignedInDevice(t, r, servertest.Chair)
+	chair.command(testMeetingID, meeting.OpenSitting{})
+	chair.command(testMeetingID, meeting.SetItemState{Item: "a", To: meeting.Running})
 	minutes := newEditor(d, "minutes")
 	minutes.mustWrite("item a/subheading.0", "Nội dung 1. Việc của ông Y")
 	minutes.mustWrite("item a/concluded/blank.0", "Đồng ý với ông Y.")
@@ -73,13 +75,16 @@ func TestEditFollowsMovedParagraph(t *testing.T) {
 	}
 }
 
-func TestChairCannotReadEditedNotes(t *testing.T) {
+func TestChairAndSecretaryReadTheSameMinutes(t *testing.T) {
 	r := servertest.New(t)
 	d, chair := setUpInvitations(t, r), newSignedInDevice(t, r, servertest.Chair)
 	d.command(testMeetingID, meeting.Publish{})
 	chair.command(testMeetingID, meeting.OpenSitting{})
 	d.command(testMeetingID, meeting.TakeNote{Item: "a", Note: "n1", Text: "Hỏi về kinh phí"})
 	e := newEditor(d, "minutes")
+	if newEditor(chair, "minutes").exportedXML() != e.exportedXML() {
+		t.Error("the chair's minutes differ from the secretary's")
+	}
 	for _, p := range e.current.Passages {
 		if strings.Contains(p.Text, "kinh phí") {
 			e.mustWrite(p.ID, "Hỏi về kinh phí năm 2027.")
@@ -88,7 +93,7 @@ func TestChairCannotReadEditedNotes(t *testing.T) {
 	if !strings.Contains(e.exportedXML(), "2027") {
 		t.Fatal("it was not changed")
 	}
-	if otherEditor := newEditor(chair, "minutes"); len(otherEditor.current.Orphaned) > 0 || strings.Contains(otherEditor.exportedXML(), "2027") {
-		t.Errorf("chair can read the edited notes: %v", otherEditor.current.Orphaned)
+	if newEditor(chair, "minutes").exportedXML() != e.exportedXML() {
+		t.Error("after an edit, the chair's minutes differ from the secretary's")
 	}
 }

@@ -71,6 +71,7 @@ func TestEditGeneratedDocument(t *testing.T) {
 	d.command(testMeetingID, meeting.AddItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
 	d.command(testMeetingID, meeting.Publish{})
 	chair.command(testMeetingID, meeting.OpenSitting{})
+	chair.command(testMeetingID, meeting.SetItemState{Item: "a", To: meeting.Running})
 	const place, heading, room, own = "dia diem.0", "item a/subheading.0", "item a/concluded/blank.0", "item a/subheading.0+"
 	first := &reportEditor{device: d, path: "/v1/meetings/" + testMeetingID + "/papers/minutes/text"}
 	second := &reportEditor{device: other, path: first.path}

@@ -90,11 +90,15 @@ func (s Register) Arrived(who roster.PersonID) time.Time {
 	return time.Time{}
 }
 
-// IsLate reports whether the person arrived after the sitting began. It compares whole minutes, so someone who arrives
-// during the opening words is not late.
-func (s Register) IsLate(who roster.PersonID, began time.Time) bool {
-	at := s.Arrived(who)
-	return !at.IsZero() && !began.IsZero() && at.Truncate(time.Minute).After(began)
+// IsLate reports whether an arrival is after the due time; it is false if either is zero. It compares whole minutes,
+// so someone who arrives during the opening words is not late.
+func IsLate(arrived, due time.Time) bool {
+	return !arrived.IsZero() && !due.IsZero() && arrived.Truncate(time.Minute).After(due)
+}
+
+// IsLate reports whether the person first checked in after the due time.
+func (s Register) IsLate(who roster.PersonID, due time.Time) bool {
+	return IsLate(s.Arrived(who), due)
 }
 
 // Quorum compares the members present with the number required.

@@ -63,6 +63,19 @@ func (s State) QuorumOf(sheet attendance.Register, rule poll.Rule) attendance.Qu
 	return q
 }
 
+// DueTime returns when participants had to be at the latest sitting: its opening, but not before the time in the
+// invitation. It is zero if no sitting was opened.
+func (s State) DueTime() time.Time {
+	if len(s.Sittings) == 0 {
+		return time.Time{}
+	}
+	opened := s.Sittings[len(s.Sittings)-1].Started
+	if s.Starts.After(opened) {
+		return s.Starts
+	}
+	return opened
+}
+
 // MayCheckIn reports whether the person can check in now.
 func (s State) MayCheckIn(who PersonID, at time.Time) bool {
 	p, ok := s.People[who]
@@ -153,8 +166,8 @@ func (d *decision) filterPresenceChanges(sheet, there attendance.Register, peopl
 }
 
 // EffectiveAttendance returns the attendance of a sitting (1-based; 0 means the current sitting, or else the next). It
-// adds everyone who voted in the room to the recorded entries, so that nobody whose ballot counts is listed as absent.
-// Such entries have no time. Votes missing from this State add nobody.
+// adds everyone who presided, spoke or voted in the room to the recorded entries, so that none of them is listed as
+// absent. Such entries have no time. Items missing from this State add nobody.
 func (s State) EffectiveAttendance(sitting int) attendance.Register {
 	if sitting == 0 && s.inSitting() {
 		sitting = len(s.Sittings)
@@ -167,6 +180,7 @@ func (s State) EffectiveAttendance(sitting int) attendance.Register {
 	if sat.Ended.IsZero() {
 		sheet = s.Attendance
 	}
+	sheet = sheet.With(attendance.Entry{As: attendance.Present}, s.unrecordedSpeakers(sat, sheet)...)
 	for _, v := range s.votesIn(sat) {
 		var missed []PersonID
 		for who := range v.Voted.All() {
@@ -178,6 +192,29 @@ func (s State) EffectiveAttendance(sitting int) attendance.Register {
 		sheet = sheet.With(attendance.Entry{As: attendance.Present}, missed...)
 	}
 	return sheet
+}
+
+// unrecordedSpeakers returns, sorted, who presided or spoke in a sitting while the register did not have them as
+// attending. Guests are left out, because their presence is recorded per item.
+func (s State) unrecordedSpeakers(sat Sitting, sheet attendance.Register) (out []PersonID) {
+	add := func(who PersonID, at time.Time) {
+		p, listed := s.People[who]
+		inSitting := !at.Before(sat.Started) && (sat.Ended.IsZero() || !at.After(sat.Ended))
+		last := sheet.Latest(who)
+		if listed && !p.Has(Guest) && inSitting && last.As != attendance.Present && last.As != attendance.Phone && last.At.Before(at) {
+			out = append(out, who)
+		}
+	}
+	for _, who := range sat.Presided {
+		add(who, sat.Started)
+	}
+	for _, c := range s.Contents {
+		add(c.Floor.Speech.Person, c.Floor.Speech.Since)
+		for _, speech := range c.Floor.History {
+			add(speech.Person, speech.From)
+		}
+	}
+	return sortedPeople(out)
 }
 
 // votesIn returns the closed in-room votes of a sitting, oldest first.

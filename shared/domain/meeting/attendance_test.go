@@ -145,8 +145,8 @@ func TestDelayedPresenceAppliesToItsSitting(t *testing.T) {
 	}
 	w.now = w.now.Add(20 * time.Hour)
 	w.must(t, chair, meeting.OpenSitting{Rule: rule})
-	if got := w.s.Sittings[1].Quorum.Present; got != 0 || len(w.s.Attendance) != 0 {
-		t.Errorf("%d members are there next morning, before anybody came: %v", got, w.s.Attendance)
+	if got := w.s.Sittings[1].Quorum.Present; got != 1 || len(w.s.Attendance) != 0 {
+		t.Errorf("%d members are present next morning, want only the chair; register = %v", got, w.s.Attendance)
 	}
 }
 
@@ -241,7 +241,7 @@ func TestSecretVotersCountAsPresent(t *testing.T) {
 	w := newMeetingWithOpenVote(t, secret)
 	w.must(t, member, meeting.TakeBallot{Item: "alpha", Vote: secret})
 	w.must(t, chair, meeting.CloseVote{Item: "alpha", Vote: secret})
-	if sheet := w.s.EffectiveAttendance(0); sheet.Latest(member).As != attendance.Present || !sheet.Latest(member).At.IsZero() || len(sheet) != 1 {
-		t.Errorf("the sheet is %v", sheet)
+	if sheet := w.s.EffectiveAttendance(0); sheet.Latest(member).As != attendance.Present || !sheet.Latest(member).At.IsZero() || len(sheet) != 2 {
+		t.Errorf("register = %v, want the voter and the chair", sheet)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/text"
 )
 
@@ -93,7 +94,7 @@ func (d *decision) openSitting(c OpenSitting) error {
 	}
 	e := SittingStarted{Presiding: to, Rule: c.Rule}
 	if c.Rule.Set != "" {
-		e.Quorum = d.s.QuorumOf(d.s.recentAttendance(d.at), c.Rule)
+		e.Quorum = d.s.QuorumOf(d.s.recentAttendance(d.at).With(attendance.Entry{As: attendance.Present}, to), c.Rule)
 	}
 	d.emit("", e)
 	return nil

@@ -7,8 +7,7 @@ import (
 )
 
 // departures returns who leaves the room according to the events so far: guests of the running item and people who
-// leave the sitting. People marked absent are not included, because absences are entered in bulk and a mistake must
-// not cost anyone the floor.
+// leave the sitting or are marked absent. Marking the current speaker absent is taken as a mistake.
 func (d *decision) departures() (out []PersonID) {
 	for _, e := range d.events {
 		switch b := e.Body.(type) {
@@ -19,6 +18,9 @@ func (d *decision) departures() (out []PersonID) {
 		case PresenceRecorded:
 			if b.Sitting == 0 && b.As == attendance.Left {
 				out = append(out, b.People...)
+			}
+			if b.Sitting == 0 && b.As == attendance.Absent {
+				out = append(out, without(b.People, d.s.Contents[d.s.Current].Floor.Speech.Person)...)
 			}
 		}
 	}

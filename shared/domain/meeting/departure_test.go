@@ -44,8 +44,8 @@ func TestLeavingCancelsFloorRequest(t *testing.T) {
 	if wishes := w.s.Contents["alpha"].PresenterRequests; len(wishes) != 0 {
 		t.Errorf("%v ask to present", wishes)
 	}
-	for _, as := range []attendance.Presence{attendance.Phone, attendance.Absent} { // absent may be a mistake in a bulk entry
-		w.must(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{member, delegate}, As: as})
+	for _, as := range []attendance.Presence{attendance.Phone, attendance.Absent} { // the speaker is evidently not absent
+		w.must(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{delegate}, As: as})
 		wantWaiting(t, w, member)
 		if w.s.Contents["alpha"].Floor.Speech.Person != delegate {
 			t.Errorf("who is noted as %s lost the floor", as)
@@ -94,6 +94,23 @@ func TestNextSittingsChairBecomesPresenter(t *testing.T) {
 		w.must(t, vice, meeting.SetItemState{Item: "alpha", To: meeting.Running})
 		if got := w.s.Contents["alpha"].Presenter; got != want {
 			t.Errorf("%q presented in the morning, %q in the afternoon, want %q", presenter, got, want)
+		}
+	}
+}
+
+func TestMarkingAbsentCancelsFloorRequest(t *testing.T) {
+	w := newMeetingWithSpeaker(t) // the member and the guest wait
+	w.must(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{member}, As: attendance.Phone})
+	wantWaiting(t, w, member, invited)
+	w.must(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{member}, As: attendance.Absent})
+	wantWaiting(t, w, invited)
+}
+
+func TestChairAndSpeakerArePresentWithoutCheckIn(t *testing.T) {
+	register := newMeetingWithSpeaker(t).s.EffectiveAttendance(0)
+	for who, want := range map[meeting.PersonID]attendance.Presence{chair: attendance.Present, delegate: attendance.Present, member: ""} {
+		if got := register.Latest(who).As; got != want {
+			t.Errorf("presence of %s = %q, want %q", who, got, want)
 		}
 	}
 }

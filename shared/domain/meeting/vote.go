@@ -115,6 +115,22 @@ type Voting struct {
 // HasResult reports whether the vote has a result, announced or not.
 func (v Voting) HasResult() bool { return v.State == Tallied || v.State == Announced }
 
+// Sentence words r, which is a current or earlier result of this vote. Every screen and document uses it, so that they
+// give the same verdict. The announcement confirms a verdict that was only proposed.
+func (v Voting) Sentence(r poll.Result) poll.Phrase {
+	r.Proposal = r.Proposal && v.State != Announced
+	noChairman := r.Reason == poll.TiedChairmanAbsent && !containsSorted(v.Roll.Absent, v.Roll.Chairman)
+	if noChairman || r.Reason == poll.TiedChairmanDidNotVote && v.Cause == ClosedByManualTally {
+		r.Reason = poll.Tied // the Chairman's vote is unknown, but not because they were absent or did not vote
+	}
+	return r.Sentence(v.Plan.Poll)
+}
+
+// NotPresent returns the sorted people whom the roll has as absent and who did not vote after all.
+func (v Voting) NotPresent() []PersonID {
+	return slices.DeleteFunc(slices.Clone(v.Roll.Absent), v.Voted.Has)
+}
+
 // Correction is an announced result that was later corrected.
 type Correction struct {
 	Result poll.Result `json:"result"`

@@ -153,6 +153,8 @@ func (r Result) approvalSentence(p Poll) Phrase {
 	switch {
 	case r.Verdict == NonBinding:
 		return phrase("vote.result.noted", r.For, p.inlineForLabel(), r.Against, r.Cast)
+	case !r.Proposal && (r.Reason == ChairmanFor || r.Reason == ChairmanAgainst):
+		return phrase("vote.result."+string(r.Reason)+"_confirmed", r.For, r.Against)
 	case r.Reason == ChairmanFor, r.Reason == ChairmanAgainst, r.Reason == Tied && (r.Verdict == Undecided || share.Empty()):
 		return phrase("vote.result."+string(r.Reason), r.For, r.Against)
 	case share.Empty() && r.Verdict == Passed:

@@ -34,7 +34,7 @@ func (c MeetingContext) itemVotes(item meeting.ItemID) (out []ItemVote) {
 		row := ItemVote{VoteRef: c.VoteRef(item, v), Question: v.Plan.Question}
 		switch {
 		case v.State == meeting.Announced && len(v.Result.Options) > 0:
-			row.Announced, row.Verdict, row.Sentence = true, v.Result.Verdict, v.Result.Sentence(v.Plan.Poll)
+			row.Announced, row.Verdict, row.Sentence = true, v.Result.Verdict, v.Sentence(v.Result)
 		case v.State == meeting.Polling && v.Plan.InAdvance && c.State.MayVote(c.Me, item, v):
 			row.Answered = v.Voted.Has(c.Me) || c.HasPendingBallot(item, v.ID)
 			row.NeedsOpinion, row.Deadline = !row.Answered && (v.Deadline.IsZero() || c.Now.Before(v.Deadline)), v.Deadline

@@ -85,15 +85,14 @@ func attendanceView(c agenda.MeetingContext) AttendanceView {
 	out.Title, out.Quorum = c.State.Title, QuorumOf(c)
 	out.HasSitting = len(c.State.Sittings) > 0
 	out.CanRecord = c.State.People[c.Me].Has(meeting.Secretary) && c.State.MayCheckIn(c.Me, c.Now)
-	sheet, began := c.State.EffectiveAttendance(0), time.Time{}
+	sheet, due := c.State.EffectiveAttendance(0), time.Time{}
 	out.Sitting = len(c.State.Sittings) + 1
 	if n := len(c.State.Sittings); n > 0 {
-		last := c.State.Sittings[n-1]
 		switch {
 		case agenda.InSitting(c.State.Phase):
-			out.Sitting, began = n, last.Started
+			out.Sitting, due = n, c.State.DueTime()
 		case c.State.Phase == meeting.Closed || agenda.SittingJustEnded(c.State, c.Now):
-			out.Sitting, began, sheet = n, last.Started, c.State.EffectiveAttendance(n)
+			out.Sitting, due, sheet = n, c.State.DueTime(), c.State.EffectiveAttendance(n)
 			out.Quorum.Quorum = c.State.QuorumOf(sheet, poll.SittingQuorumRule(c.View.Roster.SortedRules()))
 		}
 	}
@@ -107,7 +106,7 @@ func attendanceView(c agenda.MeetingContext) AttendanceView {
 			answer.Reason = ""
 		}
 		row := Attendee{PersonRow: agenda.PersonRowOf(p), Member: p.Member, Guest: p.Has(meeting.Guest), Presence: last.As, Since: last.At,
-			Late: sheet.IsLate(p.Person, began), Answer: answer}
+			Late: !p.Has(meeting.Guest) && sheet.IsLate(p.Person, due), Answer: answer}
 		if p.StandInFor != "" {
 			row.StandInFor = c.Name(p.StandInFor)
 		}

@@ -152,7 +152,7 @@ func (c meetingContext) position(who meeting.PersonID) string {
 // result converts a tally result to its view model.
 func (c meetingContext) result(v meeting.Voting, r poll.Result, digest string) VoteResult {
 	p := v.Plan.Poll
-	out := VoteResult{Grades: c.choices(p.Grades), Verdict: r.Verdict, Reason: r.Reason, Headline: r.Headline(p), Sentence: r.Sentence(p), Source: r.Rule.Phrase(),
+	out := VoteResult{Grades: c.choices(p.Grades), Verdict: r.Verdict, Reason: r.Reason, Headline: r.Headline(p), Sentence: v.Sentence(r), Source: r.Rule.Phrase(),
 		Members: r.Members, Present: r.Present, Voters: r.Voters, Cast: r.Cast, NotVoted: r.Silent, Absent: r.Absent, Digest: digest, IsWrittenOpinion: v.Plan.InAdvance,
 		Repeatable: r.Reason == poll.TiedSecret}
 	for i, o := range c.choices(p.Options) {

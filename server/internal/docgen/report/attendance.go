@@ -10,126 +10,108 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"phonghop/server/internal/docgen/decree30"
-	"phonghop/shared/domain/attendance"
-	"phonghop/shared/domain/meeting"
-	"phonghop/shared/text"
-	"phonghop/shared/typeset"
+	"phonghop/server/internal/docgen/record"
 )
 
-// Attendance holds the data for the attendance list of one sitting.
+// Attendance is the attendance list of one sitting. It includes private reasons for absence, so it is only for
+// secretaries and chairs.
 type Attendance struct {
-	Room    string
-	Meeting meeting.State
-	Sitting meeting.Sitting
-	// Number is the 1-based number of the sitting, or 0 if the meeting had only one.
-	Number int
-	Zone   *time.Location
+	data    MeetingData
+	sitting record.Sitting
+}
+
+// Attendance returns the attendance list of a sitting, which must be one of s.Meeting.Sittings.
+func (s MeetingData) Attendance(sitting record.Sitting) Attendance { return Attendance{s, sitting} }
+
+// AttendanceList returns the attendance list of the last sitting as a document.
+func (s MeetingData) AttendanceList() (decree30.Document, error) {
+	n := len(s.Meeting.Sittings)
+	if n == 0 {
+		return decree30.Document{}, ErrNotHeld
+	}
+	return s.Attendance(s.Meeting.Sittings[n-1]).Document(), nil
 }
 
 // attendanceRow is one row of the attendance list.
 type attendanceRow struct{ name, position, arrived, left, note string }
 
-// rows returns members first, then everyone else, in order of precedence.
-func (a Attendance) rows() []attendanceRow {
-	var all []meeting.Participant
-	for _, from := range []map[meeting.PersonID]meeting.Participant{a.Meeting.People, a.Meeting.Former} {
-		for id, p := range from {
-			if _, noted := a.Sitting.Attendance[id]; !p.Has(meeting.Projector) && (noted || p.Member || p.StandInFor != "" || len(a.visits(id)) > 0) {
-				all = append(all, p)
-			}
+func (a Attendance) rows() (out []attendanceRow) {
+	for _, p := range a.sitting.Attendees {
+		notes := append(a.notes(p), a.data.membershipNotes(p)...)
+		for i := range notes {
+			notes[i] = capitalize(notes[i])
 		}
-	}
-	text.SortPeople(all, func(p meeting.Participant) (int, string, string) {
-		order := p.Order
-		if !p.Member {
-			order += 1 << 30
-		}
-		return order, p.Name, string(p.Person)
-	})
-	out := make([]attendanceRow, len(all))
-	for i, p := range all {
-		out[i] = a.rowFor(p)
+		out = append(out, attendanceRow{p.Name, p.Position, a.formatTime(p.Arrived), a.formatTime(p.Left), strings.Join(notes, "; ")})
 	}
 	return out
 }
 
-func (a Attendance) rowFor(p meeting.Participant) attendanceRow {
-	marks := a.Sitting.Attendance[p.Person]
-	out := attendanceRow{name: p.Name, position: p.Position}
-	var notes []string
-	if p.StandInFor != "" {
-		member, _ := a.Meeting.Person(p.StandInFor)
-		notes = append(notes, "Dự thay "+member.Name)
-	}
-	if at := a.Sitting.Attendance.Arrived(p.Person); !at.IsZero() {
-		out.arrived = a.formatTime(at)
-	}
-	if a.Sitting.Attendance.IsLate(p.Person, a.Sitting.Started) {
-		notes = append(notes, "Đến muộn")
-	}
-	for i, m := range marks {
-		if m.As != attendance.Left || i+1 == len(marks) || marks[i+1].As != attendance.Present {
-			continue
+func (a Attendance) notes(p record.Attendee) (notes []string) {
+	add := func(applies bool, text string) {
+		if applies {
+			notes = append(notes, text)
 		}
-		back := ", sau đó vào lại"
-		if at := marks[i+1].At; !at.IsZero() {
-			back = ", vào " + a.formatTime(at)
-		}
-		notes = append(notes, "Ra "+a.formatTime(m.At)+back)
 	}
-	switch last := a.Sitting.Attendance.Latest(p.Person); last.As {
-	case attendance.Left:
-		out.left = a.formatTime(last.At)
-	case attendance.Absent:
-		notes = append(notes, absenceNote(a.Meeting.AnswerOf(p.Person)))
-	case attendance.Phone:
-		notes = append(notes, "Dự qua điện thoại")
-	case attendance.Present:
-		if out.arrived == "" {
-			notes = append(notes, "Có mặt khi biểu quyết")
-		}
-	default: // nothing was recorded, so state nothing
+	add(p.StandInFor != "", "dự thay "+p.Represents.Name)
+	add(!p.Attended && (len(p.Visits) == 0 || !p.Unrecorded), a.absenceNote(p))
+	add(p.Attended && p.Arrived.IsZero() && !p.ByPhone, "có mặt")
+	add(p.Late, "đến muộn")
+	add(p.ByPhone, phoneNote(p))
+	for _, away := range p.Away {
+		add(away.To.IsZero(), "ra "+a.formatTime(away.From)+", sau đó vào lại")
+		add(!away.To.IsZero(), "ra "+a.formatTime(away.From)+", vào "+a.formatTime(away.To))
 	}
-	out, notes = a.withVisits(out, notes, p.Person)
-	out.note = strings.Join(notes, "; ")
-	return out
+	for _, v := range p.Visits {
+		item := "nội dung " + v.ItemNumber + ": "
+		add(v.Entered.IsZero(), item+"được mời lúc "+a.formatTime(v.Called))
+		add(!v.Entered.IsZero() && v.Left.IsZero(), item+"vào "+a.formatTime(v.Entered))
+		add(!v.Entered.IsZero() && !v.Left.IsZero(), item+"vào "+a.formatTime(v.Entered)+", ra "+a.formatTime(v.Left))
+	}
+	return notes
 }
 
-// absenceNote states whether a reason was given, but never the reason, because the list is circulated.
-func absenceNote(a meeting.RSVP) string {
-	if a.Reason != "" {
-		return "Vắng mặt có lý do"
+func (a Attendance) absenceNote(p record.Attendee) string {
+	switch {
+	case p.AbsenceReason != "":
+		return "vắng có lý do: " + strings.TrimRight(p.AbsenceReason, ". ")
+	case !p.Unrecorded:
+		return "vắng mặt"
+	case a.sitting.Ended.IsZero():
+		return "chưa điểm danh"
 	}
-	return "Vắng mặt"
+	return "vắng mặt (không điểm danh)"
 }
 
-func (a Attendance) formatTime(t time.Time) string { return t.In(a.Zone).Format("15:04") }
+// formatTime formats a time of day for a table cell. The zero time gives "".
+func (a Attendance) formatTime(t time.Time) string {
+	if t.IsZero() {
+		return ""
+	}
+	return t.In(a.data.Zone).Format("15:04")
+}
 
-// introLines returns the time and venue of the sitting, and the quorum at its opening.
+// introLines returns the time and venue of the sitting, and how many members attended.
 func (a Attendance) introLines() []string {
-	from := a.Sitting.Started.In(a.Zone)
-	when := "Khai mạc lúc " + from.Format("15 giờ 04") + ", " + typeset.LongDate(from)
-	if end := a.Sitting.Ended.In(a.Zone); !a.Sitting.Ended.IsZero() {
-		when += "; kết thúc lúc " + end.Format("15 giờ 04")
-		if !sameDay(from, end) {
-			when += ", " + typeset.LongDate(end)
-		}
+	s := a.sitting
+	when := "Khai mạc lúc " + a.data.formatDateTime(s.Started)
+	if !s.Ended.IsZero() {
+		when += "; kết thúc lúc " + a.data.formatEnd(s.Started, s.Ended)
 	}
 	out := []string{when + "."}
-	if a.Meeting.Place != "" {
-		out = append(out, "Địa điểm: "+a.Meeting.Place+".")
+	if s.Place != "" {
+		out = append(out, "Địa điểm: "+s.Place+".")
 	}
-	if q := a.Sitting.Quorum; q.Members > 0 {
-		out = append(out, fmt.Sprintf("Khi khai mạc có %d/%d thành viên có mặt; cần ít nhất %d.", q.Present, q.Members, q.Needed))
+	if s.MemberCount > 0 {
+		out = append(out, strings.TrimSpace(fmt.Sprintf("%s Thành viên dự họp: %d/%d.", openingText(s), s.MembersAttending, s.MemberCount)))
 	}
 	return out
 }
 
 func (a Attendance) subject() string {
-	if a.Number > 0 {
-		return fmt.Sprintf("%s, buổi thứ %d", a.Meeting.Title, a.Number)
+	if len(a.data.Meeting.Sittings) > 1 {
+		return fmt.Sprintf("%s, buổi thứ %d", a.data.Meeting.Title, a.sitting.Number)
 	}
-	return a.Meeting.Title
+	return a.data.Meeting.Title
 }
 
 const attendanceTitle = "DANH SÁCH ĐIỂM DANH"
@@ -138,10 +120,9 @@ var attendanceColumns = []string{"STT", "Họ và tên", "Chức vụ", "Đến"
 
 // Document returns the list in the Decree 30/2020 format, with space for signatures.
 func (a Attendance) Document() decree30.Document {
-	day := a.Sitting.Started.In(a.Zone)
-	who := issuingBody(a.Room, a.Meeting.Place)
-	out := decree30.Document{Title: "Danh sách điểm danh " + a.subject(), Author: a.Room, Created: day, FontSize: 13,
-		Head: decree30.Head{Issuer: issuerLines(who), PlaceAndDate: townName(a.Room, a.Meeting.Place) + ", " + typeset.LongDate(day)}, Kind: attendanceTitle, Subject: []string{a.subject()}}
+	day := a.sitting.Started.In(a.data.Zone)
+	out := decree30.Document{Title: "Danh sách điểm danh " + a.subject(), Author: a.data.Room, Created: day, FontSize: 13,
+		Head: decree30.Head{Issuer: issuerLines(a.data.resolveIssuer()), PlaceAndDate: a.data.placeAndDate(day)}, Kind: attendanceTitle, Subject: []string{a.subject()}}
 	for _, f := range a.introLines() {
 		out.Body = append(out.Body, decree30.Paragraph(f))
 	}
@@ -153,21 +134,12 @@ func (a Attendance) Document() decree30.Document {
 		list.Rows = append(list.Rows, []string{strconv.Itoa(i + 1), l.name, l.position, l.arrived, l.left, l.note, ""})
 	}
 	out.Body = append(out.Body, list)
-	out.Left, out.Right = decree30.Signature{Lines: []string{"THƯ KÝ"}}, decree30.Signature{Lines: []string{"CHỦ TỌA"}, Name: a.chairName()}
+	out.Left, out.Right = decree30.Signature{Lines: []string{"THƯ KÝ"}, Name: a.sitting.Secretary.Name}, decree30.Signature{Lines: []string{"CHỦ TỌA"}, Name: a.sitting.LastChair().Name}
 	return out
 }
 
 // PDF writes the list.
 func (a Attendance) PDF(w io.Writer) error { return a.Document().PDF(w) }
-
-// chairName returns the name of the person presiding when the sitting ended.
-func (a Attendance) chairName() string {
-	if n := len(a.Sitting.Presided); n > 0 {
-		p, _ := a.Meeting.Person(a.Sitting.Presided[n-1])
-		return p.Name
-	}
-	return ""
-}
 
 // XLSX writes the list as a workbook. All cells are text, so none is treated as a formula.
 func (a Attendance) XLSX(w io.Writer) error {
@@ -187,56 +159,10 @@ func (a Attendance) XLSX(w io.Writer) error {
 		out.addRow(0, strconv.Itoa(i+1), l.name, l.position, l.arrived, l.left, l.note)
 	}
 	out.setColumnWidths(6, 28, 40, 8, 8, 40, 20)
-	out.recordErr(out.f.SetDocProps(&excelize.DocProperties{Title: attendanceTitle, Creator: a.Room, LastModifiedBy: a.Room,
-		Created: a.Sitting.Started.UTC().Format(time.RFC3339), Modified: a.Sitting.Started.UTC().Format(time.RFC3339)}))
+	out.recordErr(out.f.SetDocProps(&excelize.DocProperties{Title: attendanceTitle, Creator: a.data.Room, LastModifiedBy: a.data.Room,
+		Created: a.sitting.Started.UTC().Format(time.RFC3339), Modified: a.sitting.Started.UTC().Format(time.RFC3339)}))
 	if out.err != nil {
 		return fmt.Errorf("attendance list: %w", out.err)
 	}
 	return out.f.Write(w)
-}
-
-// workbook appends rows to one sheet and records the first error.
-type workbook struct {
-	f     *excelize.File
-	sheet string
-	rows  int
-	err   error
-}
-
-// newWorkbook creates a workbook with one sheet. bold is the style ID for headings.
-func newWorkbook(sheet string) (out *workbook, bold int, err error) {
-	f := excelize.NewFile()
-	if err := f.SetSheetName("Sheet1", sheet); err != nil {
-		return nil, 0, err
-	}
-	bold, err = f.NewStyle(&excelize.Style{Font: &excelize.Font{Bold: true}, Alignment: &excelize.Alignment{WrapText: true, Vertical: "top"}})
-	return &workbook{f: f, sheet: sheet}, bold, err
-}
-
-// close releases the workbook, which exists only in memory.
-func (b *workbook) close() { _ = b.f.Close() }
-
-func (b *workbook) setColumnWidths(all ...float64) {
-	for i, width := range all {
-		column, _ := excelize.ColumnNumberToName(i + 1) // cannot fail for a positive number
-		b.recordErr(b.f.SetColWidth(b.sheet, column, column, width))
-	}
-}
-
-func (b *workbook) recordErr(err error) {
-	if b.err == nil {
-		b.err = err
-	}
-}
-
-func (b *workbook) addRow(style int, cells ...string) {
-	b.rows++
-	for i, c := range cells {
-		at, err := excelize.CoordinatesToCellName(i+1, b.rows)
-		b.recordErr(err)
-		b.recordErr(b.f.SetCellStr(b.sheet, at, c))
-		if style != 0 {
-			b.recordErr(b.f.SetCellStyle(b.sheet, at, at, style))
-		}
-	}
 }

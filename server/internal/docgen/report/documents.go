@@ -2,10 +2,13 @@ package report
 
 import (
 	"fmt"
+	"regexp"
+	"slices"
 	"strings"
 	"time"
 
 	"phonghop/server/internal/docgen/decree30"
+	"phonghop/server/internal/docgen/record"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/typeset"
@@ -18,53 +21,65 @@ func (s MeetingData) ConclusionNotice() (decree30.Document, error) {
 	if len(m.Sittings) == 0 {
 		return decree30.Document{}, ErrNotHeld
 	}
-	chair, _ := m.Person(s.chairs()[0])
-	day := m.Sittings[0].Started.In(s.Zone)
+	chairs, subject := chairsOf(m.Sittings...), "Kết luận của chủ tọa"
+	if len(chairs) == 1 {
+		subject = "Kết luận của " + s.addressed(m.Sittings[len(m.Sittings)-1].LastChair())
+	}
 	out := decree30.Document{Title: "Thông báo kết luận " + m.Title, Author: s.Room, Created: s.documentTime(),
 		Head: decree30.Head{Superior: issuerLines(s.resolveIssuer()), Issuer: s.officeName(), Number: blank + "/TB-VP", PlaceAndDate: s.placeAndDate(time.Time{})},
-		Kind: "THÔNG BÁO", Subject: []string{"Kết luận của " + orBlank(withPosition(chair.Name, chair.Position)), "tại " + lowerFirst(m.Title)},
-		Right: s.officeSignature()}
+		Kind: "THÔNG BÁO", Subject: []string{subject, "tại " + lowerFirst(m.Title)}, Right: s.officeSignature(), Recipients: s.recipients()}
 	if name, _ := collectiveBody(s.resolveIssuer()); name == "" {
 		out.Head.Superior, out.Head.Issuer, out.Head.Number = nil, issuerLines(s.resolveIssuer()), s.documentNumber("TB")
 	}
-	present, members := 0, 0
-	for _, a := range s.participations() {
-		if a.Member {
-			members++
-			if a.present {
-				present++
-			}
-		}
+	out.Body = append(out.Body, decree30.Paragraph(s.noticeOpening(m.Sittings[0])))
+	for _, sitting := range m.Sittings[1:] {
+		out.Body = append(out.Body, paragraphPart(fmt.Sprint("sitting ", sitting.Number), s.noticeOpening(sitting)))
 	}
-	at := ""
-	if m.Place != "" {
-		at = " tại " + m.Place + ","
-	}
-	opening := fmt.Sprintf("%s,%s %s chủ trì %s.", capitalize(typeset.LongDate(day)), at, orBlank(withPosition(chair.Name, chair.Position)), lowerFirst(m.Title))
-	if members > 0 {
-		opening += fmt.Sprintf(" Có mặt %d/%d thành viên.", present, members)
-	}
-	out.Body = append(out.Body, decree30.Paragraph(opening), decree30.Paragraph("Sau khi nghe báo cáo và ý kiến của các đại biểu dự họp, chủ tọa kết luận như sau:"))
-	n := 0
-	for _, i := range s.publicItems() {
-		if i.State == meeting.Postponed {
-			continue
-		}
-		n++
-		text := append([]decree30.Block{decree30.Heading{Text: fmt.Sprintf("%d. Về nội dung: %s", n, m.ItemDetails(i.ID).Title), Level: 1}}, decree30.Paragraphs(s.conclusion(i.ID))...)
-		for _, v := range m.Contents[i.ID].Votes {
-			if v.State == meeting.Announced {
-				text = append(text, paragraphPart("vote "+string(v.ID), Vote{Voting: v, Result: v.Result, Translate: s.Translate}.verdict()))
-			}
-		}
-		if s.conclusion(i.ID) == "" {
-			text = append(text, decree30.BlankLines(2))
-		}
-		out.Body = append(out.Body, decree30.Part{ID: "item " + string(i.ID), Blocks: text})
+	out.Body = append(out.Body, decree30.Paragraph("Kết luận và kết quả xem xét các nội dung như sau:"))
+	for n, item := range s.publicItems() {
+		heading := decree30.Heading{Text: fmt.Sprintf("%d. Về nội dung: %s", n+1, item.Title), Level: 1}
+		out.Body = append(out.Body, decree30.Part{ID: "item " + string(item.ID), Blocks: append([]decree30.Block{heading}, s.noticeBlocks(item, len(chairs) > 1)...)})
 	}
 	out.Body = append(out.Body, decree30.Paragraph("Thông báo để các cơ quan, đơn vị liên quan biết, thực hiện./."))
-	out.Recipients = s.recipients()
 	return out, nil
+}
+
+// noticeOpening states when and where a sitting was held, who presided and how many members attended.
+func (s MeetingData) noticeOpening(sitting record.Sitting) string {
+	text := capitalize(typeset.LongDate(sitting.Started.In(s.Zone))) + ", "
+	if sitting.Place != "" {
+		text += "tại " + sitting.Place + ", "
+	}
+	text += s.joinPeople(chairsOf(sitting), " và ") + " chủ trì " + lowerFirst(s.Meeting.Title)
+	if len(s.Meeting.Sittings) > 1 {
+		text += fmt.Sprintf(" (buổi %d)", sitting.Number)
+	}
+	if sitting.MemberCount > 0 {
+		text += fmt.Sprintf(". Dự họp có %d/%d thành viên", sitting.MembersAttending, sitting.MemberCount)
+	}
+	return text + "."
+}
+
+// noticeBlocks returns an item's conclusion, the votes that stand, and its outcome. nameChair adds whose conclusion it
+// is.
+func (s MeetingData) noticeBlocks(item record.Item, nameChair bool) (out []decree30.Block) {
+	if c := item.Conclusion; !nameChair && c.Approved != "" && c.Draft == "" && c.ConfirmedBy.Name == "" {
+		out = decree30.Paragraphs(c.Approved)
+	} else {
+		out = s.conclusionBlocks(c)
+	}
+	for _, v := range item.Votes() {
+		if !v.Repeated {
+			out = append(out, paragraphPart("vote "+string(v.ID), voteIntro(v)+" "+s.wording(v).sentence(v.Result)+"."))
+		}
+	}
+	if text := outcomeText(item); text != "" {
+		out = append(out, paragraphPart("outcome", text))
+	}
+	if len(out) == 0 {
+		out = append(out, decree30.BlankLines(2))
+	}
+	return out
 }
 
 // officeName returns the name of the body's office. In a ward, commune or special zone, the office also serves the
@@ -79,7 +94,7 @@ func (s MeetingData) officeName() []string {
 	return []string{"VĂN PHÒNG"}
 }
 
-// Resolution returns a draft resolution with one article per vote that passed.
+// Resolution returns a draft resolution with one article per decision. It omits restricted items.
 func (s MeetingData) Resolution() (decree30.Document, error) {
 	m := s.Meeting
 	if len(m.Sittings) == 0 {
@@ -96,21 +111,15 @@ func (s MeetingData) Resolution() (decree30.Document, error) {
 	if name, _ := collectiveBody(who); name != "" {
 		basis("law", "Căn cứ Luật Tổ chức chính quyền địa phương số 72/2025/QH15;")
 	}
-	var articles []listEntry
-	sources := map[string]bool{}
-	for _, i := range s.publicItems() {
-		for _, v := range m.Contents[i.ID].Votes {
-			if v.State != meeting.Announced || v.Result.Verdict != poll.Passed {
-				continue
-			}
-			if r := v.Result.Rule; r.Confirmed && r.Source != "" && !sources[r.Source] {
-				sources[r.Source] = true
-				basis("source "+r.Source, "Căn cứ "+r.Source+";")
-			}
-			articles = append(articles, listEntry{"vote " + string(v.ID), articleText(v, m.ItemDetails(i.ID).Title)})
-		}
+	articles, sources, inWriting := s.articles()
+	for _, source := range sources {
+		basis("source "+source, "Căn cứ "+source+";")
 	}
-	basis("result", "Căn cứ kết quả biểu quyết tại "+lowerFirst(m.Title)+" "+typeset.LongDate(m.Sittings[0].Started.In(s.Zone))+".")
+	result := "Căn cứ kết quả biểu quyết"
+	if inWriting {
+		result += " và kết quả lấy ý kiến bằng văn bản về các nội dung"
+	}
+	basis("result", result+" tại "+lowerFirst(m.Title)+" "+s.sittingDays()+".")
 	out.Body = append(out.Body, decree30.Text{Center: true, Runs: []decree30.Run{{Text: "QUYẾT NGHỊ:", Bold: true}}})
 	article := func(n int, a listEntry) {
 		out.Body = append(out.Body, decree30.Part{ID: a.id, Blocks: []decree30.Block{decree30.Text{Runs: []decree30.Run{{Text: fmt.Sprintf("Điều %d. ", n), Bold: true}, {Text: a.text}}}}})
@@ -128,42 +137,93 @@ func (s MeetingData) Resolution() (decree30.Document, error) {
 	return out, nil
 }
 
-// articleText turns the question of a vote into the text of an article.
-func articleText(v meeting.Voting, title string) string {
-	text := strings.TrimRight(v.Plan.Question, ".?! ")
-	if low := lowerSameLength(text); !strings.HasPrefix(low, "thông qua") && !strings.HasPrefix(low, "tán thành") && !strings.HasPrefix(low, "phê duyệt") || low == "thông qua" {
-		text = "Thông qua nội dung: " + title
-	}
-	return text + "."
-}
-
-// Invitation returns the invitation to the meeting.
-func (s MeetingData) Invitation() (decree30.Document, error) {
-	m := s.Meeting
-	who := s.resolveIssuer()
-	out := decree30.Document{Title: "Giấy mời " + m.Title, Author: s.Room, Created: s.documentTime(),
-		Head: decree30.Head{Issuer: issuerLines(who), Number: s.documentNumber("GM"), PlaceAndDate: s.placeAndDate(time.Time{})},
-		Kind: "GIẤY MỜI", Subject: []string{"Dự " + lowerFirst(m.Title)}}
-	out.Body = append(out.Body, decree30.Text{Runs: []decree30.Run{{Text: who + " trân trọng kính mời:"}}})
-	var chair string
-	for _, id := range m.Precedence() {
-		p := m.People[id]
-		switch {
-		case chair == "" && p.Has(meeting.Chair):
-			chair = withPosition(p.Name, p.Position)
-		case p.ExpectsRSVP():
-			out.Body = append(out.Body, paragraphPart("person "+string(id), "- "+withPosition(withPosition(p.Name, p.Position), unitUnlessImplied(p))+";"))
+// articles returns one article per vote that decided something and was not repeated, the sources of the committee's
+// own rules among those votes, and whether one of them was held in writing.
+func (s MeetingData) articles() (articles []listEntry, sources []string, inWriting bool) {
+	for _, item := range s.publicItems() {
+		for _, v := range item.Votes() {
+			text := s.articleText(v, item)
+			if v.Repeated || text == "" {
+				continue
+			}
+			if r := v.Result.Rule; r.Confirmed && r.Source != "" && !slices.Contains(sources, r.Source) {
+				sources = append(sources, r.Source)
+			}
+			if v.Plan.InAdvance {
+				text, inWriting = text+" (lấy ý kiến bằng văn bản)", true
+			}
+			if item.Outcome == record.Postponed || item.Outcome == record.Withdrawn {
+				text += ". " + strings.TrimSuffix(outcomeText(item), ".")
+			}
+			articles = append(articles, listEntry{"vote " + string(v.ID), text + "."})
 		}
 	}
-	if len(out.Body) == 1 {
-		out.Body = append(out.Body, decree30.BlankLines(2))
+	return articles, sources, inWriting
+}
+
+// articleText states what a vote decided, or returns "" if it decided nothing. The question is quoted unless it is
+// already worded as a decision, because rewording it could change its meaning.
+func (s MeetingData) articleText(v record.Vote, item record.Item) string {
+	question := trimQuestion(v.Plan.Question)
+	if v.Plan.Poll.Method != poll.Approve {
+		var chosen []string
+		for i, row := range s.wording(v).resultRows() {
+			if i < len(v.Result.Options) && v.Result.Options[i].Won {
+				chosen = append(chosen, row.label)
+			}
+		}
+		if len(chosen) == 0 {
+			return ""
+		}
+		return fmt.Sprintf("Về “%s” (nội dung: %s), chọn: %s", question, item.Title, strings.Join(chosen, "; "))
 	}
-	out.Body = append(out.Body, decree30.LabeledParagraph("Tới dự", m.Title+"."), decree30.LabeledParagraph("Chủ trì", orBlank(chair)+"."),
-		decree30.LabeledParagraph("Thời gian", s.plannedTime()+"."), decree30.LabeledParagraph("Địa điểm", orBlank(m.Place)+"."), decree30.Heading{Text: "Chương trình:", Level: 1})
-	out.Body = append(out.Body, decree30.Part{ID: "programme", Blocks: s.agendaBlocks()})
-	out.Body = append(out.Body, decree30.Paragraph("Đề nghị đại biểu nghiên cứu tài liệu và dự họp đúng thành phần, thời gian./."))
-	out.Right = s.officeSignature()
-	out.Recipients = []string{"Như trên", "Lưu: VT"}
+	switch {
+	case v.Result.Verdict != poll.Passed:
+		return ""
+	case decisionWording.MatchString(question) && !openQuestionWording.MatchString(question) && !strings.Contains(v.Plan.Question, "?"):
+		return question
+	}
+	return fmt.Sprintf("Về nội dung “%s”, tán thành vấn đề đã biểu quyết: “%s”", item.Title, question)
+}
+
+// decisionWording matches "adopt X", "agree to X" and "approve X". openQuestionWording matches "or" and a final "not".
+var (
+	decisionWording     = regexp.MustCompile(`(?i)^(thông qua|tán thành|phê duyệt) \S+ \S+ \S`)
+	openQuestionWording = regexp.MustCompile(`(?i) (hay|hoặc) | (không|chưa)$`)
+)
+
+// sittingDays lists the days on which the meeting sat.
+func (s MeetingData) sittingDays() string {
+	var days []string
+	for _, sitting := range s.Meeting.Sittings {
+		days = append(days, typeset.LongDate(sitting.Started.In(s.Zone)))
+	}
+	return strings.Join(slices.Compact(days), ", ")
+}
+
+// Invitation returns the invitation to the meeting. Time and place come before the lists, which can be long.
+func (s MeetingData) Invitation() (decree30.Document, error) {
+	plan := s.Meeting.Invitation
+	who := s.resolveIssuer()
+	out := decree30.Document{Title: "Giấy mời " + plan.Title, Author: s.Room, Created: plan.Starts.In(s.Zone),
+		Head: decree30.Head{Issuer: issuerLines(who), Number: s.documentNumber("GM"), PlaceAndDate: s.placeAndDate(time.Time{})},
+		Kind: "GIẤY MỜI", Subject: []string{"Dự " + lowerFirst(plan.Title)}, Right: s.officeSignature(), Recipients: []string{"Như thành phần", "Lưu: VT"}}
+	var invitees, agenda []decree30.Block
+	for n, p := range plan.Invitees {
+		invitees = append(invitees, paragraphPart("person "+string(p.Person), "- "+withPosition(s.listed(p), unitUnlessImplied(p))+listPunctuation(n, len(plan.Invitees))))
+	}
+	for _, item := range plan.Agenda {
+		agenda = append(agenda, agendaLine(item))
+	}
+	out.Body = slices.Concat([]decree30.Block{
+		decree30.Paragraph(who + " trân trọng kính mời các đại biểu:"),
+		decree30.LabeledParagraph("Tới dự", plan.Title+"."), decree30.LabeledParagraph("Thời gian", s.plannedTime()+"."),
+		decree30.LabeledParagraph("Địa điểm", orBlank(plan.Place)+"."), decree30.LabeledParagraph("Chủ trì", orBlank(s.listed(plan.Chair))+"."),
+		decree30.Part{ID: "invited", Blocks: []decree30.Block{decree30.Heading{Text: "Thành phần:", Level: 1}}},
+	}, orBlankLines(invitees), []decree30.Block{
+		decree30.Heading{Text: "Chương trình:", Level: 1}, decree30.Part{ID: "programme", Blocks: orBlankLines(agenda)},
+		decree30.Paragraph("Đề nghị đại biểu nghiên cứu tài liệu và dự họp đúng thành phần, thời gian./."),
+	})
 	return out, nil
 }
 
@@ -184,7 +244,7 @@ func unitUnlessImplied(p meeting.Participant) string {
 
 // plannedTime formats the planned start and end of the meeting.
 func (s MeetingData) plannedTime() string {
-	m := s.Meeting
+	m := s.Meeting.Invitation
 	if m.Starts.IsZero() {
 		return blank + " giờ " + blank + ", ngày " + blank + " tháng " + blank + " năm 20" + blank
 	}

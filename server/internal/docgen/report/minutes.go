@@ -5,64 +5,141 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
-	"unicode"
-	"unicode/utf8"
 
 	"phonghop/server/internal/docgen/decree30"
-	"phonghop/shared/domain/floor"
-	"phonghop/shared/domain/meeting"
+	"phonghop/server/internal/docgen/record"
 )
 
 // ErrNotHeld is returned for a document that requires a sitting when none has been held.
 var ErrNotHeld = errors.New("the meeting has not been held yet")
 
-// Minutes returns the minutes of the meeting, following form 1.9 of Decree 30/2020.
+// Minutes returns the minutes of the meeting, or of s.Item, following form 1.9 of Decree 30/2020. The text is the same
+// for every reader and has no private reasons for absence.
 func (s MeetingData) Minutes() (decree30.Document, error) {
-	m := s.Meeting
-	if len(m.Sittings) == 0 {
+	m, sittings := s.Meeting, s.coveredSittings()
+	if len(sittings) == 0 {
 		return decree30.Document{}, ErrNotHeld
 	}
-	first, last := m.Sittings[0], m.Sittings[len(m.Sittings)-1]
+	last := sittings[len(sittings)-1]
 	out := decree30.Document{Title: "Biên bản " + m.Title, Author: s.Room, Created: s.documentTime(), FontSize: 13,
-		Head: decree30.Head{Issuer: issuerLines(s.resolveIssuer()), Number: s.documentNumber("BB"), PlaceAndDate: s.placeAndDate(first.Started)},
-		Kind: "BIÊN BẢN", Subject: []string{m.Title}}
-	out.Body = append(out.Body, s.sittingTimeBlocks()...)
-	out.Body = append(out.Body, decree30.LabeledParagraph("Địa điểm", orBlank(m.Place)+"."))
-	chairs := s.chairs()
-	names := make([]string, len(chairs))
-	for i, id := range chairs {
-		names[i] = s.describePerson(id)
+		Head: decree30.Head{Issuer: issuerLines(s.resolveIssuer()), Number: s.documentNumber("BB"), PlaceAndDate: s.placeAndDate(sittings[0].Started)},
+		Kind: "BIÊN BẢN", Subject: []string{m.Title}, Recipients: []string{"Như thành phần tham dự", "Lưu: VT"},
+		Left:  decree30.Signature{Lines: []string{"THƯ KÝ"}, Name: s.secretaryOf(last).Name},
+		Right: decree30.Signature{Lines: []string{"CHỦ TỌA"}, Name: s.signingChair(last).Name}}
+	out.Body = append(s.headerBlocks(sittings), decree30.Heading{Text: "I. THÀNH PHẦN THAM DỰ", Level: 1})
+	for _, sitting := range sittings {
+		out.Body = append(out.Body, s.attendancePart(sitting))
 	}
-	secretary, _ := m.Person(m.MinuteTaker())
-	out.Body = append(out.Body, decree30.LabeledParagraph("Chủ tọa", orBlank(strings.Join(names, "; sau đó: "))+"."),
-		decree30.LabeledParagraph("Thư ký", orBlank(withPosition(secretary.Name, secretary.Position))+"."),
-		decree30.Heading{Text: "I. THÀNH PHẦN THAM DỰ", Level: 1})
-	out.Body = append(out.Body, decree30.Part{ID: "present", Blocks: s.participantBlocks()})
-	if s.Item != "" {
-		out.Title, out.Subject = "Biên bản "+s.itemTitle(s.Item), append(out.Subject, "Nội dung "+s.itemTitle(s.Item))
-		out.Body = append(append(out.Body, decree30.Heading{Text: "II. NỘI DUNG", Level: 1}), s.itemPart(s.Item))
+	if item, ok := m.Item(s.Item); ok {
+		title := item.Number + ". " + item.Title
+		out.Title, out.Subject = "Biên bản "+title, append(out.Subject, "Nội dung "+title)
+		out.Body = append(out.Body, decree30.Heading{Text: "II. NỘI DUNG", Level: 1}, s.itemPart(item))
 	} else {
-		out.Body = append(append(out.Body, decree30.Heading{Text: "II. CHƯƠNG TRÌNH", Level: 1}), decree30.Part{ID: "programme", Blocks: s.agendaBlocks()})
-		out.Body = append(out.Body, decree30.Heading{Text: "III. NỘI DUNG", Level: 1})
-		for _, id := range m.Agenda {
-			out.Body = append(out.Body, s.itemPart(id))
-		}
-		out.Body = append(out.Body, s.speechBlocks("", nil)...)
+		out.Body = append(out.Body, s.proceedingsBlocks()...)
 	}
-	end := "Phiên họp kết thúc lúc " + blank + " giờ " + blank + ", ngày " + blank + " tháng " + blank + " năm 20" + blank
+	end := blank + " giờ " + blank + ", ngày " + blank + " tháng " + blank + " năm 20" + blank
 	if !last.Ended.IsZero() {
-		end = "Phiên họp kết thúc lúc " + s.formatDateTime(last.Ended)
+		end = s.formatDateTime(last.Ended)
 	}
-	out.Body = append(out.Body, decree30.Paragraph(end+"./."))
-	out.Left = decree30.Signature{Lines: []string{"THƯ KÝ"}, Name: secretary.Name}
-	out.Right = decree30.Signature{Lines: []string{"CHỦ TỌA"}}
-	if len(chairs) > 0 {
-		p, _ := m.Person(last.Presided[len(last.Presided)-1])
-		out.Right.Name = p.Name
+	what := "Phiên họp"
+	if last.Number < len(m.Sittings) {
+		what = fmt.Sprint("Buổi ", last.Number)
 	}
-	out.Recipients = []string{"Như thành phần tham dự", "Lưu: VT"}
+	out.Body = append(out.Body, decree30.Paragraph(what+" kết thúc lúc "+end+"./."))
 	return out, nil
+}
+
+// coveredSittings returns the sittings in which s.Item was opened, or else all sittings.
+func (s MeetingData) coveredSittings() []record.Sitting {
+	item, _ := s.Meeting.Item(s.Item)
+	return slices.DeleteFunc(slices.Clone(s.Meeting.Sittings), func(sitting record.Sitting) bool {
+		return len(item.Sittings) > 0 && !slices.Contains(item.Sittings, sitting.Number)
+	})
+}
+
+// inAudience returns a function that reports whether a person belongs in these minutes. Those of a restricted item
+// name only its audience.
+func (s MeetingData) inAudience() func(record.Person) bool {
+	item, _ := s.Meeting.Item(s.Item)
+	return func(p record.Person) bool { return !item.Restricted || slices.Contains(item.Audience, p.Person) }
+}
+
+func (s MeetingData) secretaryOf(sitting record.Sitting) record.Person {
+	if !s.inAudience()(sitting.Secretary) {
+		return record.Person{}
+	}
+	return sitting.Secretary
+}
+
+// signingChair returns who presided last, over s.Item or over the sitting.
+func (s MeetingData) signingChair(last record.Sitting) record.Person {
+	if item, _ := s.Meeting.Item(s.Item); len(item.Sittings) > 0 {
+		return item.Conclusion.Chair
+	}
+	return last.LastChair()
+}
+
+// headerBlocks returns the time, place, chair and secretary.
+func (s MeetingData) headerBlocks(sittings []record.Sitting) (out []decree30.Block) {
+	if len(s.Meeting.Sittings) == 1 {
+		out = append(out, decree30.LabeledParagraph("Thời gian bắt đầu", s.formatDateTime(sittings[0].Started)+"."))
+	} else {
+		for _, x := range sittings {
+			out = append(out, decree30.LabeledParagraph(fmt.Sprint("Buổi ", x.Number), "từ "+s.formatDateTime(x.Started)+" đến "+s.formatEnd(x.Started, x.Ended)+"."))
+		}
+	}
+	return append(out,
+		perSitting("Địa điểm", sittings, func(x record.Sitting) string { return x.Place }),
+		perSitting("Chủ tọa", sittings, func(x record.Sitting) string { return capitalize(s.joinPeople(x.Chairs, "; sau đó: ")) }),
+		perSitting("Thư ký", sittings, func(x record.Sitting) string { return s.listed(s.secretaryOf(x)) }))
+}
+
+// perSitting returns a labelled paragraph with one value, or with one per sitting if they differ.
+func perSitting(label string, sittings []record.Sitting, valueOf func(record.Sitting) string) decree30.Block {
+	var numbered []string
+	differ := false
+	for _, x := range sittings {
+		numbered = append(numbered, fmt.Sprintf("Buổi %d: %s.", x.Number, orBlank(valueOf(x))))
+		differ = differ || valueOf(x) != valueOf(sittings[0])
+	}
+	if differ {
+		return decree30.LabeledParagraph(label, strings.Join(numbered, " "))
+	}
+	return decree30.LabeledParagraph(label, orBlank(valueOf(sittings[0]))+".")
+}
+
+func (s MeetingData) joinPeople(people []record.Person, separator string) string {
+	names := make([]string, len(people))
+	for i, p := range people {
+		names[i] = s.addressed(p)
+	}
+	return strings.Join(names, separator)
+}
+
+// proceedingsBlocks returns the agenda, the minutes of each item, and the notes that belong to no item.
+func (s MeetingData) proceedingsBlocks() []decree30.Block {
+	var agenda, items []decree30.Block
+	for _, item := range s.Meeting.Items {
+		agenda = append(agenda, agendaLine(record.PlannedItem{ID: item.ID, Number: item.Number, Title: item.Title, Unit: item.Unit, Restricted: item.Restricted}))
+		items = append(items, s.itemPart(item))
+	}
+	if len(s.Meeting.Notes) > 0 { // without a heading they would read as part of the last item
+		items = append(items, decree30.Part{ID: "other notes", Blocks: []decree30.Block{decree30.Heading{Text: "Ghi nhận khác", Level: 2}}})
+		items = append(items, s.entryBlocks(s.Meeting.Notes)...)
+	}
+	return append([]decree30.Block{decree30.Heading{Text: "II. CHƯƠNG TRÌNH", Level: 1}, decree30.Part{ID: "programme", Blocks: orBlankLines(agenda)},
+		decree30.Heading{Text: "III. NỘI DUNG", Level: 1}}, items...)
+}
+
+// agendaLine lists an item with the unit that prepared it. A restricted item has no title.
+func agendaLine(item record.PlannedItem) decree30.Block {
+	text := item.Title
+	if item.Restricted {
+		text = "Nội dung có thành phần hạn chế"
+	} else if item.Unit != "" {
+		text += " (" + item.Unit + " chuẩn bị)"
+	}
+	return paragraphPart("item "+string(item.ID), item.Number+". "+text+".")
 }
 
 // paragraphPart returns a part with the given ID and one paragraph.
@@ -78,188 +155,10 @@ func orBlank(text string) string {
 	return text
 }
 
-// agendaBlocks lists the agenda items with the units that prepared them. Restricted items have no title.
-func (s MeetingData) agendaBlocks() (out []decree30.Block) {
-	for _, id := range s.Meeting.Agenda {
-		i := s.Meeting.Items[id]
-		if i.Restricted {
-			out = append(out, paragraphPart("item "+string(id), s.Meeting.Number(id)+". Nội dung có thành phần hạn chế."))
-			continue
-		}
-		by := s.Meeting.ItemDetails(id).Unit
-		if by != "" {
-			by = " (" + by + " trình)"
-		}
-		out = append(out, paragraphPart("item "+string(id), s.itemTitle(id)+by+"."))
+// orBlankLines returns the blocks, or lines to fill in if there are none.
+func orBlankLines(blocks []decree30.Block) []decree30.Block {
+	if len(blocks) == 0 {
+		return []decree30.Block{decree30.BlankLines(2)}
 	}
-	if len(out) == 0 {
-		out = append(out, decree30.BlankLines(2))
-	}
-	return out
-}
-
-// itemPart returns the minutes of an item as a part named after its ID.
-func (s MeetingData) itemPart(id meeting.ItemID) decree30.Part {
-	return decree30.Part{ID: "item " + string(id), Blocks: s.itemBlocks(id)}
-}
-
-// itemBlocks returns the minutes of an item. A restricted item is detailed only in its own minutes.
-func (s MeetingData) itemBlocks(id meeting.ItemID) []decree30.Block {
-	i, content := s.Meeting.Items[id], s.Meeting.Contents[id]
-	if i.Restricted && s.Item != id {
-		return []decree30.Block{decree30.Heading{Text: "Nội dung " + s.Meeting.Number(id), Level: 2}, decree30.Paragraph("Thành phần hạn chế, ghi biên bản riêng.")}
-	}
-	out := []decree30.Block{decree30.Heading{Text: "Nội dung " + s.itemTitle(id), Level: 2}}
-	reason := ""
-	if content.Reason != "" {
-		reason = " Lý do: " + strings.TrimRight(content.Reason, ". ") + "."
-	}
-	switch i.State {
-	case meeting.Postponed:
-		return append(out, decree30.Paragraph("Hoãn sang phiên sau."+reason))
-	case meeting.Withdrawn:
-		return append(out, decree30.Paragraph("Rút khỏi chương trình."+reason))
-	case meeting.Waiting, meeting.Running, meeting.Suspended, meeting.Done:
-	}
-	if by := s.describePerson(s.Meeting.ItemDetails(id).Reporter); by != "" {
-		out = append(out, decree30.Paragraph("Trình bày: "+by+"."))
-	}
-	out = append(out, s.speechBlocks(id, content.Floor.History)...)
-	out = append(out, s.questionBlocks(content.Floor)...)
-	for _, v := range content.Votes {
-		out = append(out, decree30.Part{ID: "vote " + string(v.ID), Blocks: s.voteBlocks(v)})
-	}
-	return append(out, decree30.Part{ID: "concluded", Blocks: s.conclusionBlocks(id)})
-}
-
-// speech is a speech with the secretaries' notes. who is empty for notes taken while nobody had the floor.
-type speech struct {
-	who      meeting.PersonID
-	from, to time.Time
-	notes    []string
-}
-
-// speechBlocks returns the speeches on an item with their notes, in time order.
-func (s MeetingData) speechBlocks(item meeting.ItemID, speeches []floor.PastSpeech) (out []decree30.Block) {
-	var all []speech
-	for _, x := range speeches {
-		all = append(all, speech{who: x.Person, from: x.From, to: x.To})
-	}
-	for _, n := range s.Meeting.Secretariat[item].Notes {
-		at := slices.IndexFunc(all, func(x speech) bool {
-			return n.Speaker != "" && x.who == n.Speaker && !n.At.Before(x.from) && !n.At.After(x.to)
-		})
-		if at >= 0 {
-			all[at].notes = append(all[at].notes, n.Text)
-		} else {
-			all = append(all, speech{who: n.Speaker, from: n.At, notes: []string{n.Text}})
-		}
-	}
-	slices.SortStableFunc(all, func(a, b speech) int { return a.from.Compare(b.from) })
-	for _, x := range all {
-		id := "said " + x.from.UTC().Format(time.RFC3339Nano)
-		when := s.formatTime(x.from)
-		if end := s.formatTime(x.to); !x.to.IsZero() && end != when {
-			when += " đến " + end
-		}
-		by := when
-		if x.who != "" {
-			by = s.describePerson(x.who) + " (" + when + ")"
-		}
-		text := decree30.Paragraphs(punctuate(strings.Join(x.notes, "\n")))
-		if len(text) == 0 {
-			out = append(out, decree30.Part{ID: id, Blocks: []decree30.Block{decree30.Paragraph("- " + by + " phát biểu.")}})
-			continue
-		}
-		first := text[0].(decree30.Text) // Paragraphs returns only Text
-		first.Runs = append([]decree30.Run{{Text: "- " + by + ": "}}, first.Runs...)
-		text[0] = first
-		out = append(out, decree30.Part{ID: id, Blocks: text})
-	}
-	return out
-}
-
-// punctuate adds a full stop to lines that lack one, because notes are written in haste.
-func punctuate(text string) string {
-	lines := strings.Split(text, "\n")
-	for i, line := range lines {
-		if line = strings.TrimSpace(line); line != "" && !strings.ContainsAny(line[len(line)-1:], ".!?:;,") && !strings.HasSuffix(line, "…") {
-			lines[i] = line + "."
-		}
-	}
-	return strings.Join(lines, "\n")
-}
-
-// questionBlocks returns the questions that were answered in the sitting.
-func (s MeetingData) questionBlocks(f floor.Floor) (out []decree30.Block) {
-	for _, q := range f.Questions {
-		if q.State == floor.Answered {
-			out = append(out, paragraphPart("question "+string(q.ID), fmt.Sprintf("- %s chất vấn %s: “%s”. Nội dung đã được trả lời tại phiên họp.", s.describePerson(q.Asker), s.describePerson(q.To), q.Text)))
-		}
-	}
-	return out
-}
-
-// voteBlocks returns an announced result in digits and words, with its rule.
-func (s MeetingData) voteBlocks(v meeting.Voting) []decree30.Block {
-	if v.State != meeting.Announced {
-		return nil
-	}
-	p := Vote{Voting: v, Result: v.Result, Zone: s.Zone, Translate: s.Translate}
-	out := []decree30.Block{decree30.Paragraph(fmt.Sprintf("Biểu quyết: “%s”. Hình thức: %s. %s.", strings.TrimRight(v.Plan.Question, ". "),
-		lowerFirst(s.Translate("vote.mode."+string(v.Plan.Poll.Mode))), p.translatePhrase(v.Result.Rule.Phrase())))}
-	counts := []string{"tổng số thành viên " + formatCount(v.Result.Members), "có mặt " + formatCount(v.Result.Present)}
-	if len(v.Plan.Poll.Grades) == 0 {
-		for _, l := range p.resultRows() {
-			counts = append(counts, lowerFirst(l.label)+" "+formatCount(l.count))
-		}
-	}
-	if v.Result.Silent > 0 {
-		counts = append(counts, lowerFirst(s.Translate("vote.silent"))+" "+formatCount(v.Result.Silent))
-	}
-	out = append(out, decree30.Paragraph("Kết quả: "+strings.Join(counts, "; ")+"."))
-	if len(v.Plan.Poll.Grades) > 0 {
-		out = append(out, gradesTable(p))
-	}
-	return append(out, decree30.Text{Runs: []decree30.Run{{Text: p.verdict(), Bold: true}}})
-}
-
-// verdict returns the result of an announced vote as a sentence. A proposed result counts as confirmed by then.
-func (v Vote) verdict() string {
-	text := v.translatePhrase(v.Result.Sentence(v.Voting.Plan.Poll)) + "."
-	if confirmed, asked := strings.CutPrefix(text, "Đề nghị xác nhận "); asked {
-		return capitalize(confirmed)
-	}
-	return text
-}
-
-// gradesTable returns the result table of a vote that grades several people or things.
-func gradesTable(v Vote) decree30.Table {
-	out := decree30.Table{Columns: []decree30.Column{{Title: "STT", Width: 12, Center: true}, {Title: "Nội dung", Width: 60}}}
-	for _, g := range v.Voting.Plan.Poll.Grades {
-		out.Columns = append(out.Columns, decree30.Column{Title: v.translatePhrase(g.Phrase()), Width: 28, Center: true})
-	}
-	for i, l := range v.resultRows() {
-		cells := []string{fmt.Sprint(i + 1), l.label}
-		for g := range v.Voting.Plan.Poll.Grades {
-			n := 0
-			if g < len(l.grades) {
-				n = l.grades[g]
-			}
-			cells = append(cells, fmt.Sprint(n))
-		}
-		out.Rows = append(out.Rows, cells)
-	}
-	return out
-}
-
-func formatCount(n int) string { return fmt.Sprintf("%02d (%s)", n, numberInWords(n)) }
-
-// lowerFirst lower-cases the first letter for use inside a sentence, unless the text starts with several capitals.
-func lowerFirst(text string) string {
-	first, size := utf8.DecodeRuneInString(text)
-	if next, _ := utf8.DecodeRuneInString(text[size:]); unicode.IsUpper(next) {
-		return text
-	}
-	return string(unicode.ToLower(first)) + text[size:]
+	return blocks
 }

@@ -200,7 +200,7 @@ func (o Opinion) Summary(w io.Writer) error {
 	o.drawSubject(d)
 	d.Text("Gửi lấy ý kiến: " + o.formatDateTime(o.Voting.Opened) + ". Kết thúc: " + o.formatDateTime(o.Voting.Closed) + ".")
 	d.Text(o.countsSentence())
-	d.Paragraph(sanitize(o.translatePhrase(o.Result.Sentence(o.Voting.Plan.Poll)))+".", typeset.ParagraphStyle{Style: "B", Indent: 12.7})
+	d.Paragraph(sanitize(o.sentence(o.Result))+".", typeset.ParagraphStyle{Style: "B", Indent: 12.7})
 	d.Text(sanitize(o.translatePhrase(o.Result.Rule.Phrase())) + ".")
 	for _, text := range o.corrections() {
 		d.Text(sanitize(text))

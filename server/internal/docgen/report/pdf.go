@@ -43,7 +43,7 @@ func (v Vote) Record() (decree30.Document, error) {
 		Left: decree30.Signature{Lines: []string{"THƯ KÝ"}, Name: v.Secretary.Name}, Right: decree30.Signature{Lines: []string{"CHỦ TỌA"}, Name: v.Presiding.Name}}
 	out.Body = append(v.contextBlocks(), decree30.Heading{Text: "I. THÀNH PHẦN", Level: 1})
 	out.Body = append(append(out.Body, v.attendanceBlocks()...), decree30.Heading{Text: "II. KẾT QUẢ", Level: 1})
-	out.Body = append(append(out.Body, v.resultBlocks()...), decree30.Text{Runs: []decree30.Run{{Text: v.translatePhrase(v.Result.Sentence(v.Voting.Plan.Poll)) + ".", Bold: true}}})
+	out.Body = append(append(out.Body, v.resultBlocks()...), decree30.Text{Runs: []decree30.Run{{Text: v.sentence(v.Result) + ".", Bold: true}}})
 	if v.Result.Proposal && v.Voting.State != meeting.Announced {
 		out.Body = append(out.Body, decree30.Paragraph("Kết quả trên là đề nghị, có hiệu lực khi chủ tọa xác nhận."))
 	}
@@ -105,11 +105,11 @@ func (v Vote) contextBlocks() []decree30.Block {
 		when = fmt.Sprintf("từ %s, %s đến %s, %s", from.Format("15 giờ 04"), typeset.LongDate(from), to.Format("15 giờ 04"), typeset.LongDate(to))
 	}
 	out := []decree30.Block{decree30.Paragraph("Thời gian: " + when + ".")}
-	if v.Place != "" {
+	if v.Place != "" && !x.Plan.InAdvance {
 		out = append(out, decree30.Paragraph("Địa điểm: "+v.Place+"."))
 	}
 	return append(out, decree30.Paragraph("Phiên họp: "+v.Meeting+"."), decree30.Paragraph("Nội dung "+v.Number+": "+v.Item+"."),
-		decree30.Paragraph("Hình thức: "+v.Translate("vote.mode."+string(x.Plan.Poll.Mode))+"."), decree30.Paragraph(v.translatePhrase(v.Result.Rule.Phrase())+"."))
+		decree30.Paragraph("Hình thức: "+capitalize(v.form())+"."), decree30.Paragraph(v.translatePhrase(v.Result.Rule.Phrase())+"."))
 }
 
 func sameDay(a, b time.Time) bool { return a.Format(time.DateOnly) == b.Format(time.DateOnly) }
@@ -117,13 +117,16 @@ func sameDay(a, b time.Time) bool { return a.Format(time.DateOnly) == b.Format(t
 // attendanceBlocks gives the roll counts and names those absent or admitted late.
 func (v Vote) attendanceBlocks() []decree30.Block {
 	r := v.Result
-	out := []decree30.Block{decree30.Paragraph(fmt.Sprintf("Tổng số thành viên: %d. Có mặt khi bắt đầu biểu quyết: %d.", r.Members, r.Present))}
+	if v.Voting.Plan.InAdvance {
+		return []decree30.Block{decree30.Paragraph(fmt.Sprintf("Tổng số thành viên: %d. Số người được lấy ý kiến: %d.", r.Members, r.Voters))}
+	}
+	out := []decree30.Block{decree30.Paragraph(fmt.Sprintf("Tổng số thành viên: %d. Có mặt khi biểu quyết: %d.", r.Members, r.Present))}
 	if r.Quorum > 0 {
 		out = append(out, decree30.Paragraph(fmt.Sprintf("Số thành viên tối thiểu phải có mặt: %d.", r.Quorum)))
 	}
 	out = append(out, decree30.Paragraph(fmt.Sprintf("Số người được biểu quyết: %d.", r.Voters)))
-	if list := v.joinNames(v.Voting.Roll.Absent); list != "" {
-		out = append(out, decree30.Paragraph("Vắng mặt: "+list+"."))
+	if list := v.joinNames(v.Voting.NotPresent()); list != "" {
+		out = append(out, decree30.Paragraph("Không có mặt khi biểu quyết: "+list+"."))
 	}
 	if list := v.joinNames(v.Voting.Roll.Late); list != "" {
 		out = append(out, decree30.Paragraph("Được biểu quyết sau khi bắt đầu, không thay đổi tổng số làm căn cứ: "+list+"."))
@@ -167,12 +170,9 @@ func (v Vote) resultBlocks() []decree30.Block {
 			add(l.label, l.note, l.count)
 		}
 	}
-	if len(grades) == 0 {
-		if v.Result.Silent > 0 {
-			add(v.Translate("vote.silent"), "", v.Result.Silent)
-		}
-		if v.Result.Absent > 0 {
-			add(v.Translate("vote.absent"), "", v.Result.Absent)
+	for _, l := range v.nonVoterRows() {
+		if len(grades) == 0 && l.count > 0 {
+			add(l.label, "", l.count)
 		}
 	}
 	out := []decree30.Block{decree30.Paragraph(fmt.Sprintf("Số phiếu thu được: %d.", v.Result.Cast))}
@@ -198,7 +198,7 @@ func (v Vote) percent(n int) string {
 func (v Vote) corrections() (out []string) {
 	for _, c := range v.Voting.Corrected {
 		out = append(out, fmt.Sprintf("Đã đính chính lúc %s, %s. Kết quả công bố trước đó: %s. Lý do: %s.", c.At.In(v.Zone).Format("15 giờ 04"),
-			typeset.LongDate(c.At.In(v.Zone)), v.translatePhrase(c.Result.Sentence(v.Voting.Plan.Poll)), c.Reason))
+			typeset.LongDate(c.At.In(v.Zone)), v.sentence(c.Result), strings.TrimRight(c.Reason, ". ")))
 	}
 	return out
 }

@@ -13,7 +13,7 @@ import (
 )
 
 func TestContactList(t *testing.T) {
-	m := sampleAttendance().Meeting
+	m := sampleScript(t).state
 	m.RSVPs["chi"] = meeting.RSVP{Reply: meeting.StandsIn, Name: "Hoàng Thay", Position: "Phó Giám đốc"}
 	var file bytes.Buffer
 	err := ContactList{Meeting: m, Contacts: map[meeting.PersonID]roster.Contact{"an": {Phone: "0912345678"}, "chi": {Phone: "+84912345678", Mail: "chi@hailam.gov.vn"}}}.XLSX(&file)
@@ -35,7 +35,7 @@ func TestContactList(t *testing.T) {
 	// Substitutes and the projector are not listed.
 	want := []string{"1|Nguyễn Văn Minh|Chủ tịch", "2|Trần Thị An|Phó Chủ tịch||0912345678", "3|Lê Quốc Bình|Giám đốc Sở Tài chính",
 		"4|Phạm Thị Chi|Giám đốc Sở Nội vụ||+84912345678|chi@hailam.gov.vn|Cử người dự thay: Hoàng Thay, Phó Giám đốc",
-		"5|Vũ Thị Mời|Chủ tịch phường Lam Sơn", "6|Đỗ Văn Chờ|Phó Giám đốc"}
+		"5|Vũ Thị Mời|Chủ tịch phường Lam Sơn", "6|Đỗ Văn Chờ|Phó Giám đốc", "7|Phan Văn Định|Chánh Văn phòng"}
 	if !slices.Equal(got, want) {
 		t.Errorf("%s", strings.Join(got, "\n"))
 	}

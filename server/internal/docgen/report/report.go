@@ -1,6 +1,6 @@
 // Package report generates the documents of a meeting in Vietnamese: minutes, notices, resolutions and invitations
 // ([MeetingData]), vote records ([Vote]), attendance and task lists, seat cards and PIN slips. Official documents
-// follow Decree 30/2020.
+// follow Decree 30/2020. The facts come from package record; this package only words them.
 //
 // The same vote always produces the same bytes.
 package report
@@ -43,6 +43,29 @@ type Vote struct {
 }
 
 func (v Vote) translatePhrase(p poll.Phrase) string { return p.Render(v.Translate) }
+
+// sentence words a current or earlier result of the vote, without a full stop.
+func (v Vote) sentence(r poll.Result) string { return v.translatePhrase(v.Voting.Sentence(r)) }
+
+// form describes how the vote was held, starting in lower case.
+func (v Vote) form() string {
+	mode := v.Voting.Plan.Poll.Mode
+	switch {
+	case v.Voting.Plan.InAdvance && mode == poll.Secret:
+		return "lấy ý kiến bằng văn bản, phiếu kín"
+	case v.Voting.Plan.InAdvance:
+		return "lấy ý kiến bằng văn bản"
+	}
+	return lowerFirst(v.Translate("vote.mode." + string(mode)))
+}
+
+// nonVoterRows counts the voters who cast no ballot.
+func (v Vote) nonVoterRows() []resultRow {
+	if v.Voting.Plan.InAdvance {
+		return []resultRow{{label: "Không gửi ý kiến", count: v.Result.Silent + v.Result.Absent}}
+	}
+	return []resultRow{{label: v.Translate("vote.silent"), count: v.Result.Silent}, {label: v.Translate("vote.absent"), count: v.Result.Absent}}
+}
 
 func (v Vote) name(who meeting.PersonID) string {
 	if p, ok := v.People[who]; ok {
@@ -128,13 +151,16 @@ func (v Vote) CSV(w io.Writer) error {
 	}
 	r := v.Result
 	row(v.Translate("vote.title"), v.Voting.Plan.Question)
-	row(v.Translate("vote.paper.result"), v.translatePhrase(r.Sentence(v.Voting.Plan.Poll)))
+	row(v.Translate("vote.paper.result"), v.sentence(r))
 	row(v.Translate("vote.paper.members"), strconv.Itoa(r.Members))
-	row(v.Translate("vote.paper.present"), strconv.Itoa(r.Present))
+	if !v.Voting.Plan.InAdvance { // nobody is present or absent in a written poll
+		row(v.Translate("vote.paper.present"), strconv.Itoa(r.Present))
+	}
 	row(v.Translate("vote.paper.voters"), strconv.Itoa(r.Voters))
 	row(v.Translate("vote.paper.cast"), strconv.Itoa(r.Cast))
-	row(v.Translate("vote.silent"), strconv.Itoa(r.Silent))
-	row(v.Translate("vote.absent"), strconv.Itoa(r.Absent))
+	for _, l := range v.nonVoterRows() {
+		row(l.label, strconv.Itoa(l.count))
+	}
 	row("")
 	head := []string{v.Translate("vote.paper.choice"), v.Translate("vote.paper.count")}
 	if len(v.Voting.Plan.Poll.Grades) > 0 {
@@ -205,7 +231,7 @@ func (v Vote) JSON(w io.Writer) error {
 	x := v.Voting
 	out := VoteExport{Meeting: v.Meeting, Item: v.Item, Question: x.Plan.Question, Poll: x.Plan.Poll, State: x.State, Opened: x.Opened, Closed: x.Closed,
 		Roll: x.Roll, Names: map[meeting.PersonID]string{}, Taken: x.Voted.List(), Choices: x.Choices.Map(), Result: v.Result,
-		Sentence: v.translatePhrase(v.Result.Sentence(x.Plan.Poll)), Digest: v.Digest, Corrected: x.Corrected}
+		Sentence: v.sentence(v.Result), Digest: v.Digest, Corrected: x.Corrected}
 	for _, list := range [][]meeting.PersonID{x.Roll.Members, x.Roll.Voters, x.Roll.Late} {
 		for _, who := range list {
 			out.Names[who] = v.name(who)

@@ -19,7 +19,7 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-func vietnameseTranslator(t *testing.T) func(string, ...any) string {
+func vietnameseTranslator(t testingT) func(string, ...any) string {
 	t.Helper()
 	table := map[string]string{}
 	if err := json.Unmarshal(translations.Vietnamese, &table); err != nil {

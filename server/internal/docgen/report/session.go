@@ -2,24 +2,24 @@ package report
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
 	"unicode/utf8"
 
 	"phonghop/server/internal/docgen/decree30"
+	"phonghop/server/internal/docgen/record"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/typeset"
 )
 
-// MeetingData holds the data for the documents of a whole meeting, limited to what the reader may see. Missing values
-// are printed as blanks to fill in by hand.
+// MeetingData holds the data for the documents of a whole meeting. A restricted item appears only in its own minutes.
+// Missing values are printed as blanks to fill in by hand.
 type MeetingData struct {
 	Room string
 	// Issuers and Recipients are the tenant's configured lists.
 	Issuers, Recipients []string
-	Meeting             meeting.State
+	Meeting             record.Meeting
 	Zone                *time.Location
 	// Item limits the minutes to one item. Empty means the whole meeting.
 	Item meeting.ItemID
@@ -34,12 +34,7 @@ const blank = "……"
 // chair's unit. A name with a place is preferred to a bare "Ủy ban nhân dân".
 func (s MeetingData) resolveIssuer() string {
 	named := append([]string{issuingBody(s.Room, s.Meeting.Place)}, s.Issuers...)
-	unit := ""
-	for _, id := range s.Meeting.Precedence() {
-		if p := s.Meeting.People[id]; p.Has(meeting.Chair) && unit == "" {
-			unit = p.Unit
-		}
-	}
+	unit := s.Meeting.Invitation.Chair.Unit
 	general := ""
 	for _, n := range append(named, unit) {
 		full := issuingBody(n, "")
@@ -94,10 +89,28 @@ func (s MeetingData) documentTime() time.Time {
 	return s.Meeting.Starts.In(s.Zone)
 }
 
-// describePerson returns a person's name and position, or "" if unknown.
-func (s MeetingData) describePerson(id meeting.PersonID) string {
-	p, _ := s.Meeting.Person(id)
-	return withPosition(p.Name, p.Position)
+// addressed returns a person's form of address, name and position, starting in lower case: "đồng chí Nguyễn Văn Hùng,
+// Chủ tịch UBND xã". It returns "" for an unknown person. Guests are never addressed as comrades, and only members as
+// deputies. "ông (bà)" covers both genders, which the roster does not record.
+func (s MeetingData) addressed(p record.Person) string {
+	title := "ông (bà) "
+	switch form := cmp.Or(s.Meeting.Address, meeting.Comrade); {
+	case p.Name == "":
+		return ""
+	case form == meeting.Comrade && !p.Has(meeting.Guest):
+		title = "đồng chí "
+	case form == meeting.Deputy && p.Member:
+		title = "đại biểu "
+	}
+	return title + withPosition(p.Name, p.Position)
+}
+
+// listed is addressed for the start of a sentence or list entry.
+func (s MeetingData) listed(p record.Person) string {
+	if p.Name == "" {
+		return ""
+	}
+	return capitalize(s.addressed(p))
 }
 
 func withPosition(name, position string) string {
@@ -110,37 +123,32 @@ func withPosition(name, position string) string {
 	return name + ", " + position
 }
 
-// chairs returns everyone who presided, in order and without duplicates.
-func (s MeetingData) chairs() (out []meeting.PersonID) {
-	for _, sat := range s.Meeting.Sittings {
-		for _, who := range sat.Presided {
-			if !slices.Contains(out, who) {
-				out = append(out, who)
+// chairsOf returns everyone who presided at the sittings, in order and without duplicates.
+func chairsOf(sittings ...record.Sitting) (out []record.Person) {
+	for _, sitting := range sittings {
+		for _, chair := range sitting.Chairs {
+			if !slices.ContainsFunc(out, func(p record.Person) bool { return p.Person == chair.Person }) {
+				out = append(out, chair)
 			}
 		}
 	}
 	return out
 }
 
-// chairman returns the participant who heads the body.
-func (s MeetingData) chairman() (meeting.Participant, bool) {
-	for _, id := range s.Meeting.Precedence() {
-		if p := s.Meeting.People[id]; p.Chairman {
-			return p, true
-		}
-	}
-	return meeting.Participant{}, false
-}
-
-// chairSignature returns the signature block of the last person who presided, signing for the body.
+// chairSignature returns the signature block of the last person who presided, or else of the invited chair, signing
+// for the body.
 func (s MeetingData) chairSignature() decree30.Signature {
 	name, _ := collectiveBody(s.resolveIssuer())
-	who, known := s.chairman()
-	if all := s.chairs(); len(all) > 0 {
-		who, known = s.Meeting.Person(all[len(all)-1])
+	who := s.Meeting.Invitation.Chair
+	if n := len(s.Meeting.Sittings); n > 0 {
+		who = s.Meeting.Sittings[n-1].LastChair()
 	}
-	if !known || who.Position == "" {
-		who.Position = map[bool]string{true: "Chủ tọa", false: "Chủ tịch"}[name == ""]
+	switch {
+	case who.Position != "":
+	case name != "" && (who.Chairman || who.Name == ""):
+		who.Position = "Chủ tịch"
+	default:
+		who.Position = "Chủ tọa"
 	}
 	return decree30.Signature{Lines: signingCapacity(name, who.Position), Name: who.Name}
 }
@@ -188,8 +196,8 @@ func (s MeetingData) officeSignature() decree30.Signature {
 		return s.chairSignature()
 	}
 	out := decree30.Signature{Lines: signingCapacity("ỦY BAN NHÂN DÂN", "Chánh Văn phòng")}
-	for _, id := range s.Meeting.Precedence() {
-		if p := s.Meeting.People[id]; strings.HasPrefix(lowerSameLength(p.Position), "chánh văn phòng") {
+	for _, p := range s.Meeting.People {
+		if strings.HasPrefix(lowerSameLength(p.Position), "chánh văn phòng") {
 			out.Name = p.Name
 			break
 		}
@@ -219,17 +227,18 @@ func (s MeetingData) formatDateTime(t time.Time) string {
 	return s.formatTime(t) + ", " + typeset.LongDate(t.In(s.Zone))
 }
 
-// publicItems returns the agenda items that are neither restricted nor withdrawn.
-func (s MeetingData) publicItems() (out []meeting.AgendaItem) {
-	for _, id := range s.Meeting.Agenda {
-		if i := s.Meeting.Items[id]; !i.Restricted && i.State != meeting.Withdrawn {
-			out = append(out, i)
-		}
+// formatEnd formats the end of a period, with its date only if that differs from the start. Zero gives a blank.
+func (s MeetingData) formatEnd(from, to time.Time) string {
+	switch {
+	case to.IsZero():
+		return blank + " giờ " + blank
+	case sameDay(from.In(s.Zone), to.In(s.Zone)):
+		return s.formatTime(to)
 	}
-	return out
+	return s.formatDateTime(to)
 }
 
-// itemTitle returns an item's number and title.
-func (s MeetingData) itemTitle(id meeting.ItemID) string {
-	return fmt.Sprintf("%s. %s", s.Meeting.Number(id), s.Meeting.ItemDetails(id).Title)
+// publicItems returns the agenda items that are not restricted.
+func (s MeetingData) publicItems() []record.Item {
+	return slices.DeleteFunc(slices.Clone(s.Meeting.Items), func(i record.Item) bool { return i.Restricted })
 }

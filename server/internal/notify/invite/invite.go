@@ -37,8 +37,9 @@ func (e Revision) Next(m meeting.Description, cancelled bool) Revision {
 
 // Invitation holds the data for inviting people to a meeting.
 type Invitation struct {
-	// Data is the meeting as a secretary sees it.
-	Data report.MeetingData
+	// Data holds what the invitation says. State, the meeting as a secretary sees it, decides who is invited to what.
+	Data  report.MeetingData
+	State meeting.State
 	// Edits holds manual edits to the invitation, by passage ID.
 	Edits    map[string]string
 	Meeting  string // meeting ID, used in the calendar UID
@@ -80,7 +81,7 @@ func (inv Invitation) Email(from mail.Address, recipient Recipient) (mailqueue.E
 }
 
 func (inv Invitation) isWithdrawnFor(recipient meeting.PersonID) bool {
-	p, isParticipant := inv.Data.Meeting.People[recipient]
+	p, isParticipant := inv.State.People[recipient]
 	return inv.Revision.Cancelled || !isParticipant || !p.ExpectsRSVP()
 }
 
@@ -113,7 +114,7 @@ func (inv Invitation) emailBody(recipient Recipient, withdrawn bool) string {
 		out = append(out, issuer+" trân trọng kính mời đại biểu dự "+m.Title+".")
 	}
 	out = append(append(out, ""), inv.detailLines()...)
-	if items := guestItemLines(m, recipient.Participant); len(items) > 0 {
+	if items := guestItemLines(inv.State, recipient.Participant); len(items) > 0 {
 		out = append(append(out, "", "Nội dung mời đại biểu dự:"), items...)
 	}
 	out = append(out, "", "Giấy mời và chương trình ở tệp PDF kèm theo.")
@@ -150,23 +151,18 @@ func (inv Invitation) detailLines() (out []string) {
 	if s.Meeting.Place != "" {
 		out = append(out, "Địa điểm: "+s.Meeting.Place)
 	}
-	for _, id := range s.Meeting.Precedence() {
-		if p := s.Meeting.People[id]; p.Has(meeting.Chair) {
-			return append(out, "Chủ trì: "+nameWithPosition(p))
-		}
+	if chair := s.Meeting.Invitation.Chair; chair.Name != "" {
+		out = append(out, "Chủ trì: "+nameWithPosition(chair))
 	}
 	return out
 }
 
 // agendaLines lists the public agenda items.
 func (inv Invitation) agendaLines() (out []string) {
-	m := inv.Data.Meeting
-	for _, id := range m.Agenda {
-		i := m.Items[id]
-		if i.Restricted || i.State == meeting.Withdrawn || i.State == meeting.Postponed {
-			continue
+	for _, item := range inv.Data.Meeting.Invitation.Agenda {
+		if !item.Restricted {
+			out = append(out, item.Number+". "+item.Title)
 		}
-		out = append(out, m.Number(id)+". "+m.ItemDetails(id).Title)
 	}
 	if len(out) > 0 {
 		out = append([]string{"Chương trình:"}, out...)

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"slices"
 
+	"phonghop/server/internal/docgen/record"
 	"phonghop/server/internal/docgen/report"
 	"phonghop/server/internal/notify/invite"
 	"phonghop/server/internal/notify/mailqueue"
@@ -39,11 +40,11 @@ func (h *ReportHandler) loadInvitationState(r *http.Request, caller httpx.Caller
 	if inv.contacts, err = h.Mail.Store.Contacts(r.Context()); err != nil {
 		return inv, err
 	}
-	edits, err := h.invitationEdits(r, state, caller)
+	edits, err := h.invitationEdits(r, state)
 	if err != nil {
 		return inv, err
 	}
-	inv.Invitation = invite.Invitation{Data: h.meetingData(state), Edits: edits, Meeting: id, At: h.Now()}
+	inv.Invitation = invite.Invitation{Data: h.meetingData(record.Planned(state)), State: state, Edits: edits, Meeting: id, At: h.Now()}
 	if inv.people, inv.Previous, err = invite.Statuses(state, inv.contacts, inv.emails); err != nil {
 		return inv, err
 	}
@@ -98,7 +99,7 @@ func (h *ReportHandler) sendInvitations(w http.ResponseWriter, r *http.Request, 
 	if err != nil {
 		return 0, nil, err
 	}
-	switch phase := inv.Data.Meeting.Phase; {
+	switch phase := inv.State.Phase; {
 	case !h.Mail.Enabled():
 		return 0, nil, httpx.NewError(http.StatusConflict, string(meeting.BadState), "mail")
 	case phase == meeting.Draft, phase == meeting.Closed:
@@ -109,7 +110,7 @@ func (h *ReportHandler) sendInvitations(w http.ResponseWriter, r *http.Request, 
 		return http.StatusOK, h.invitationStatus(inv), nil // a retry of the same request
 	}
 	if body.Withdraw {
-		inv.Revision = inv.Previous.Next(inv.Data.Meeting.Description, true)
+		inv.Revision = inv.Previous.Next(inv.State.Description, true)
 	}
 	recipients, err := inv.recipients(body.People)
 	if err != nil {
@@ -149,7 +150,7 @@ func (h *ReportHandler) phoneList(w http.ResponseWriter, r *http.Request, caller
 		return 0, nil, err
 	}
 	var out bytes.Buffer
-	if err := (report.ContactList{Meeting: inv.Data.Meeting, Contacts: inv.contacts}).XLSX(&out); err != nil {
+	if err := (report.ContactList{Meeting: inv.State, Contacts: inv.contacts}).XLSX(&out); err != nil {
 		return 0, nil, err
 	}
 	sendDownload(w, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", "Danh bạ đại biểu.xlsx", out.Bytes())
@@ -167,7 +168,7 @@ func (h *ReportHandler) meetingCalendar(w http.ResponseWriter, r *http.Request, 
 	if err != nil {
 		return 0, nil, err
 	}
-	invitation := invite.Invitation{Data: h.meetingData(state), Meeting: id, At: h.Now()}
+	invitation := invite.Invitation{Data: h.meetingData(record.Planned(state)), State: state, Meeting: id, At: h.Now()}
 	if _, invitation.Previous, err = invite.Statuses(state, nil, emails); err != nil {
 		return 0, nil, err
 	}

@@ -5,10 +5,9 @@ import (
 	"net/http"
 	"strconv"
 
-	"phonghop/server/internal/docgen/report"
+	"phonghop/server/internal/docgen/record"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/workday"
 )
 
 // attendanceList sends a sitting's attendance list, as PDF or XLSX, to the meeting's secretaries and chairs. Like all
@@ -18,11 +17,15 @@ func (h *ReportHandler) attendanceList(w http.ResponseWriter, r *http.Request, c
 	if err != nil {
 		return 0, nil, err
 	}
-	list, err := sittingAttendance(state, r.URL.Query().Get("sitting"))
+	data, err := h.recordedData(r)
 	if err != nil {
 		return 0, nil, err
 	}
-	list.Room, list.Zone = h.Registry.Roster().State().Name, workday.Zone
+	sitting, err := requestedSitting(data.Meeting.Sittings, r.URL.Query().Get("sitting"), state.Phase)
+	if err != nil {
+		return 0, nil, err
+	}
+	list := data.Attendance(sitting)
 	var out bytes.Buffer
 	switch format := r.URL.Query().Get("form"); format {
 	case "", "pdf":
@@ -39,27 +42,21 @@ func (h *ReportHandler) attendanceList(w http.ResponseWriter, r *http.Request, c
 	return 0, nil, err
 }
 
-// sittingAttendance returns the attendance of a sitting by its 1-based number, or of the last one if param is "". A
-// sitting in progress shows current attendance.
-func sittingAttendance(s meeting.State, param string) (report.Attendance, error) {
-	number := len(s.Sittings)
+// requestedSitting returns the sitting with the 1-based number in param, or the last one if param is "".
+func requestedSitting(sittings []record.Sitting, param string, phase meeting.Phase) (record.Sitting, error) {
+	number := len(sittings)
 	if param != "" {
 		n, err := strconv.Atoi(param)
 		if err != nil || n < 1 {
-			return report.Attendance{}, httpx.Invalid("sitting")
+			return record.Sitting{}, httpx.Invalid("sitting")
 		}
 		number = n
 	}
-	if len(s.Sittings) == 0 {
-		return report.Attendance{}, httpx.NewError(http.StatusConflict, string(meeting.BadState), string(s.Phase))
+	switch {
+	case len(sittings) == 0:
+		return record.Sitting{}, httpx.NewError(http.StatusConflict, string(meeting.BadState), string(phase))
+	case number > len(sittings):
+		return record.Sitting{}, httpx.ErrNotFound
 	}
-	if number > len(s.Sittings) {
-		return report.Attendance{}, httpx.ErrNotFound
-	}
-	out := report.Attendance{Meeting: s, Sitting: s.Sittings[number-1]}
-	out.Sitting.Attendance = s.EffectiveAttendance(number)
-	if len(s.Sittings) > 1 {
-		out.Number = number
-	}
-	return out, nil
+	return sittings[number-1], nil
 }

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/docgen/decree30"
+	"phonghop/server/internal/docgen/record"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
@@ -63,7 +64,7 @@ func (h *ReportHandler) reportText(_ http.ResponseWriter, r *http.Request, calle
 	if err != nil {
 		return 0, nil, err
 	}
-	edits, _, err := h.editsFor(r, doc, caller)
+	edits, _, err := h.editsFor(r, doc)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -123,7 +124,7 @@ func (h *ReportHandler) editReportText(w http.ResponseWriter, r *http.Request, c
 	if !doc.canEdit(caller) {
 		return 0, nil, httpx.ErrNotAllowed
 	}
-	edits, stored, err := h.editsFor(r, doc, caller)
+	edits, stored, err := h.editsFor(r, doc)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -195,14 +196,14 @@ func findPassage(passages []protocol.Passage, id string) (protocol.Passage, bool
 
 // editsFor splits a document's manual edits into those the caller may see, moved to their passages' current IDs, and
 // the rest.
-func (h *ReportHandler) editsFor(r *http.Request, doc requestedReport, caller httpx.Caller) (visible, hidden passageEdits, err error) {
+func (h *ReportHandler) editsFor(r *http.Request, doc requestedReport) (visible, hidden passageEdits, err error) {
 	edits, err := h.loadEdits(r, doc.kind, doc.item)
 	if err != nil {
 		return nil, nil, err
 	}
 	visible, hidden = passageEdits{}, passageEdits{}
 	for id, edit := range edits {
-		if doc.isVisible(id, caller) {
+		if doc.isVisible(id) {
 			visible[id] = edit
 		} else {
 			hidden[id] = edit
@@ -211,12 +212,9 @@ func (h *ReportHandler) editsFor(r *http.Request, doc requestedReport, caller ht
 	return visible.reanchored(doc.Passages()), hidden, nil
 }
 
-// isVisible reports whether the caller may see the edit of a passage. Text of a restricted item appears only in that
-// item's own documents, and secretaries' notes only to secretaries.
-func (d requestedReport) isVisible(id string, caller httpx.Caller) bool {
-	if strings.Contains(id, "/said ") && !d.canEdit(caller) {
-		return false
-	}
+// isVisible reports whether the edit of a passage belongs in this document. Text of a restricted item appears only in that
+// item's own documents.
+func (d requestedReport) isVisible(id string) bool {
 	if vote, isVote := strings.CutPrefix(id, "vote "); isVote {
 		vote, _, _ = strings.Cut(vote, "/")
 		for item, content := range d.state.Contents {
@@ -282,12 +280,12 @@ func (e passageEdits) withoutOutdated(passages []decree30.Passage) passageEdits 
 
 // invitationEdits returns the manual edits for the invitation attached to emails. Outdated edits are omitted, so that
 // the attachment agrees with the email on time and place.
-func (h *ReportHandler) invitationEdits(r *http.Request, state meeting.State, caller httpx.Caller) (map[string]string, error) {
-	invitation, err := h.meetingData(state).Invitation()
+func (h *ReportHandler) invitationEdits(r *http.Request, state meeting.State) (map[string]string, error) {
+	invitation, err := h.meetingData(record.Planned(state)).Invitation()
 	if err != nil {
 		return nil, err
 	}
 	doc := requestedReport{Document: invitation, state: state, kind: protocol.ReportInvitation}
-	edits, _, err := h.editsFor(r, doc, caller)
+	edits, _, err := h.editsFor(r, doc)
 	return edits.withoutOutdated(invitation.Passages()).texts(), err
 }

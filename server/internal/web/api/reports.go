@@ -13,6 +13,7 @@ import (
 
 	"phonghop/assets/lists"
 	"phonghop/server/internal/docgen/decree30"
+	"phonghop/server/internal/docgen/record"
 	"phonghop/server/internal/docgen/report"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/notify/mailqueue"
@@ -80,7 +81,10 @@ func (h *ReportHandler) buildReport(r *http.Request, caller httpx.Caller, kind s
 	if !known || out.item != "" && (kind != protocol.ReportMinutes || !state.MaySee(meeting.PersonID(caller.ID()), out.item)) {
 		return out, httpx.ErrNotFound
 	}
-	data := h.meetingData(state)
+	data, err := h.recordedData(r)
+	if err != nil {
+		return out, err
+	}
 	data.Item = out.item
 	out.Document, err = generator.build(data)
 	if errors.Is(err, report.ErrNotHeld) {
@@ -109,7 +113,7 @@ func (h *ReportHandler) meetingReport(w http.ResponseWriter, r *http.Request, ca
 	if err != nil {
 		return 0, nil, err
 	}
-	edits, _, err := h.editsFor(r, requested, caller)
+	edits, _, err := h.editsFor(r, requested)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -227,14 +231,21 @@ func sendDownload(w http.ResponseWriter, contentType, name string, data []byte) 
 	_, _ = w.Write(data) //nolint:gosec // the content type is explicit and nosniff is set
 }
 
-// meetingData returns the input for a meeting's generated documents.
-func (h *ReportHandler) meetingData(state meeting.State) report.MeetingData {
+// recordedData returns the input for the documents of the meeting in the path, from its whole event log. The caller
+// must have checked the permission, since the record does not depend on the reader.
+func (h *ReportHandler) recordedData(r *http.Request) (report.MeetingData, error) {
+	events, err := h.Registry.Events(r.Context(), r.PathValue("meeting"))
+	return h.meetingData(record.Build(events)), err
+}
+
+// meetingData combines the record of a meeting with the room's settings.
+func (h *ReportHandler) meetingData(m record.Meeting) report.MeetingData {
 	room := h.Registry.Roster().State()
 	recipients, customized := room.Lists[roster.ListRecipients]
 	if !customized {
 		recipients = lists.Recipients()
 	}
-	return report.MeetingData{Room: room.Name, Issuers: room.Lists[roster.ListIssuers], Recipients: recipients, Meeting: state, Zone: workday.Zone, Translate: h.Translator.FormatVietnamese}
+	return report.MeetingData{Room: room.Name, Issuers: room.Lists[roster.ListIssuers], Recipients: recipients, Meeting: m, Zone: workday.Zone, Translate: h.Translator.FormatVietnamese}
 }
 
 // taskList sends the tasks that the caller may browse, as PDF, DOCX or XLSX.

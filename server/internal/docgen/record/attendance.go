@@ -1,0 +1,175 @@
+package record
+
+import (
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
+)
+
+// mark is an entry in the attendance register, or other evidence that a person attended.
+type mark struct {
+	as attendance.Presence
+	at time.Time
+	// isExact is true if the person arrived or left at that time, and not merely by then.
+	isExact bool
+}
+
+// attendanceTrace is a person's attendance while their marks are applied in time order.
+type attendanceTrace struct {
+	Attendee
+	atOpening    bool // in the room when the sitting opened
+	hasActed     bool
+	onPhone      bool
+	markedAbsent bool
+}
+
+// traceAttendance derives a person's attendance at a sitting from their marks.
+func traceAttendance(s Sitting, marks []mark) (t attendanceTrace) {
+	for _, m := range marks {
+		beforeOpening := !m.at.After(s.Started)
+		switch m.as {
+		case acted, counted:
+			t.hasActed = t.hasActed || m.as == acted
+			if !t.onPhone {
+				t.enter(m, beforeOpening)
+			}
+		case attendance.Present:
+			t.onPhone = false
+			t.enter(m, beforeOpening)
+		case attendance.Phone:
+			t.joinByPhone(m, beforeOpening)
+		case attendance.Left, attendance.Absent:
+			// "Absent" cancels earlier entries as mistakes. For someone who has acted, it can only mean that they left.
+			if beforeOpening || m.as == attendance.Absent && !t.hasActed {
+				t = attendanceTrace{markedAbsent: true}
+				continue
+			}
+			t.leave(m)
+		}
+	}
+	return t
+}
+
+func (t *attendanceTrace) enter(m mark, beforeOpening bool) {
+	var at time.Time
+	if m.isExact {
+		at = m.at
+	}
+	if !t.Left.IsZero() {
+		t.Away, t.Left = append(t.Away, Period{t.Left, at}), time.Time{}
+	} else if !t.InRoom {
+		t.Arrived, t.atOpening = at, beforeOpening
+	}
+	t.Attended, t.InRoom = true, true
+}
+
+func (t *attendanceTrace) leave(m mark) {
+	if !t.Attended { // leaving implies having been there
+		t.Attended, t.InRoom = true, true
+	}
+	if t.Left.IsZero() && m.isExact {
+		t.Left = m.at
+	}
+	t.onPhone = false
+}
+
+func (t *attendanceTrace) joinByPhone(m mark, beforeOpening bool) {
+	switch {
+	case beforeOpening:
+		*t = attendanceTrace{}
+	case !t.Left.IsZero():
+		t.Away, t.Left = append(t.Away, Period{t.Left, m.at}), time.Time{}
+	}
+	t.Attended, t.ByPhone, t.onPhone = true, true, true
+}
+
+// withVisits adds a guest's visits. Without a check-in, arrival and departure are those of the first and last visit.
+func (t attendanceTrace) withVisits(visits []Visit) attendanceTrace {
+	t.Visits = visits
+	checkedIn := !t.Arrived.IsZero()
+	for _, v := range visits {
+		if v.Entered.IsZero() {
+			continue
+		}
+		t.Attended, t.InRoom = true, true
+		if !checkedIn {
+			if t.Arrived.IsZero() {
+				t.Arrived = v.Entered
+			}
+			t.Left = v.Left
+		}
+	}
+	return t
+}
+
+// mistakeWindow is how long a wrongly selected item may run before the chair corrects it. What the selection implies
+// within this time, such as guests entering and leaving, did not really happen.
+const mistakeWindow = time.Minute
+
+func (v Visit) start() time.Time {
+	if v.Called.IsZero() {
+		return v.Entered
+	}
+	return v.Called
+}
+
+func (v Visit) isShort() bool { return !v.Left.IsZero() && v.Left.Sub(v.start()) < mistakeWindow }
+
+// visitsIn returns each guest's visits in a sitting, oldest first. Short visits are dropped if there is a longer one.
+func visitsIn(state meeting.State, s Sitting) map[meeting.PersonID][]Visit {
+	out := map[meeting.PersonID][]Visit{}
+	for _, id := range state.Agenda {
+		for who, entries := range state.Items[id].Guests {
+			out[who] = append(out[who], mergeVisits(itemVisits(state.Number(id), entries, s.Started))...)
+		}
+	}
+	for who, visits := range out {
+		slices.SortStableFunc(visits, func(a, b Visit) int { return a.start().Compare(b.start()) })
+		if slices.ContainsFunc(visits, func(v Visit) bool { return !v.isShort() }) {
+			out[who] = slices.DeleteFunc(visits, Visit.isShort)
+		}
+	}
+	return out
+}
+
+// itemVisits turns a guest's entries for one item into visits, ignoring entries from before since.
+func itemVisits(number string, entries []attendance.Entry, since time.Time) (out []Visit) {
+	visit := Visit{ItemNumber: number}
+	for _, e := range entries {
+		if e.At.Before(since) {
+			continue
+		}
+		switch e.As {
+		case attendance.Called:
+			visit.Called = e.At
+		case attendance.Present:
+			visit.Entered = e.At
+		case attendance.Left:
+			if visit.Left = e.At; !visit.start().IsZero() {
+				out = append(out, visit)
+			}
+			visit = Visit{ItemNumber: number}
+		}
+	}
+	if !visit.start().IsZero() {
+		out = append(out, visit)
+	}
+	return out
+}
+
+// mergeVisits merges visits to one item that are less than mistakeWindow apart.
+func mergeVisits(visits []Visit) (out []Visit) {
+	for _, v := range visits {
+		if n := len(out) - 1; n >= 0 && !out[n].Left.IsZero() && v.start().Sub(out[n].Left) < mistakeWindow {
+			if out[n].Entered.IsZero() {
+				out[n].Entered = v.Entered
+			}
+			out[n].Left = v.Left
+			continue
+		}
+		out = append(out, v)
+	}
+	return out
+}

@@ -1,0 +1,234 @@
+package record
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/text"
+)
+
+// builder replays a log and collects the history that meeting.State does not keep.
+type builder struct {
+	state    meeting.State
+	sittings []*sittingHistory
+	items    map[meeting.ItemID]*itemHistory
+}
+
+// Build returns the record of a meeting from all its events, in log order. Events of annotation layers and inboxes may
+// be left out. It accepts any log that meeting.Apply accepts.
+func Build(events []meeting.Event) Meeting {
+	b := builder{items: map[meeting.ItemID]*itemHistory{}}
+	for _, e := range events {
+		if e.Document != "" || e.To != "" {
+			continue
+		}
+		b.state = meeting.Apply(b.state, e)
+		b.trackSitting(e)
+		b.trackActions(e)
+		b.trackItem(e)
+	}
+	return b.finish()
+}
+
+// current returns the sitting in progress, or nil.
+func (b *builder) current() *sittingHistory {
+	if n := len(b.sittings); n > 0 && !b.sittings[n-1].ended {
+		return b.sittings[n-1]
+	}
+	return nil
+}
+
+// currentNumber returns the number of the sitting in progress, or 0.
+func (b *builder) currentNumber() int {
+	if b.current() == nil {
+		return 0
+	}
+	return len(b.sittings)
+}
+
+// trackSitting follows the start and end of sittings, and membership changes during them.
+func (b *builder) trackSitting(e meeting.Event) {
+	if _, starts := e.Body.(meeting.SittingStarted); starts {
+		b.endSitting()
+		b.sittings = append(b.sittings, newSittingHistory(b.state))
+		return
+	}
+	sitting := b.current()
+	if sitting == nil {
+		return
+	}
+	switch body := e.Body.(type) {
+	case meeting.SittingEnded:
+		if body.Undone {
+			b.sittings = b.sittings[:len(b.sittings)-1]
+			return
+		}
+		b.endSitting()
+	case meeting.MeetingClosed:
+		b.endSitting()
+	case meeting.ParticipantSet:
+		sitting.setParticipant(body.Participant, e.At)
+	case meeting.ParticipantRemoved:
+		sitting.setMembership(body.Person, false, e.At)
+	}
+}
+
+func (b *builder) endSitting() {
+	if sitting := b.current(); sitting != nil {
+		sitting.ended, sitting.atEnd = true, b.state
+	}
+}
+
+// trackActions notes who shows by an event that they are attending.
+func (b *builder) trackActions(e meeting.Event) {
+	sitting := b.current()
+	if sitting == nil {
+		return
+	}
+	var who meeting.PersonID
+	switch body := e.Body.(type) {
+	case meeting.SittingStarted, meeting.ChairPassed:
+		who = b.state.Presiding
+	case meeting.ItemStateSet:
+		if body.State == meeting.Running {
+			who = b.state.Presiding
+		}
+	case meeting.FloorGiven:
+		who = body.Person
+	case meeting.QuestionAsked:
+		who = body.Asker
+	case meeting.QuestionStateSet:
+		who = b.answerer(e.Item, body)
+	case meeting.VoteCast:
+		who = b.roomVoter(e.Item, body.Vote, body.Person)
+	case meeting.VoterParticipated:
+		who = b.roomVoter(e.Item, body.Vote, body.Person)
+	case meeting.NoteTaken:
+		if !body.At.Before(sitting.started()) {
+			who = e.By
+			sitting.notesBy[who]++
+		}
+	}
+	if who != "" {
+		sitting.evidence[who] = append(sitting.evidence[who], mark{as: acted, at: e.At})
+	}
+}
+
+// roomVoter returns who, or "" for a written poll, which says nothing about attendance.
+func (b *builder) roomVoter(item meeting.ItemID, id meeting.VoteID, who meeting.PersonID) meeting.PersonID {
+	if v, _ := b.state.Contents[item].FindVote(id); v.Plan.InAdvance {
+		return ""
+	}
+	return who
+}
+
+func (b *builder) finish() Meeting {
+	s := b.state
+	out := Planned(s)
+	if sitting := b.current(); sitting != nil {
+		sitting.atEnd = s
+	}
+	if n := len(b.sittings); n > 0 && s.Phase == meeting.Closed {
+		out.Invitation = invitationOf(b.sittings[n-1].atStart)
+		b.sittings[n-1].replies = s // a reason entered before the closing can only be about the last sitting
+	}
+	b.addVoteRolls()
+	for i, sitting := range b.sittings[:min(len(b.sittings), len(s.Sittings))] {
+		register := s.Sittings[i].Attendance
+		if !sitting.ended {
+			register = s.Attendance
+		}
+		out.Sittings = append(out.Sittings, sitting.finish(i+1, register))
+	}
+	numbers := s.Numbers()
+	for _, id := range s.Agenda {
+		out.Items = append(out.Items, b.finishItem(id, numbers[id], out.Sittings))
+	}
+	out.Notes = b.withNotes(nil, "", out.Sittings)
+	return out
+}
+
+// addVoteRolls adds the people whom announced votes counted as present, so that the figures of a vote agree with the
+// attendance.
+func (b *builder) addVoteRolls() {
+	for id, item := range b.items {
+		for _, e := range item.entries {
+			v, _ := b.state.Contents[id].FindVote(e.vote)
+			if v.State != meeting.Announced || v.Plan.InAdvance || e.sitting == 0 || e.sitting > len(b.sittings) {
+				continue
+			}
+			sitting := b.sittings[e.sitting-1]
+			for _, who := range v.Roll.Members {
+				sitting.onVoteRoll[who] = true
+			}
+			for _, who := range countedPresent(v, sitting.people) {
+				sitting.evidence[who] = append(sitting.evidence[who], mark{as: counted, at: v.Opened})
+			}
+		}
+	}
+}
+
+// countedPresent returns the people whom a vote counted as present in person.
+func countedPresent(v meeting.Voting, people map[meeting.PersonID]Person) []meeting.PersonID {
+	skip := map[meeting.PersonID]bool{}
+	for _, who := range v.Roll.Absent {
+		skip[who] = true
+	}
+	if v.Plan.Poll.Rule.StandIns { // the roll gives a represented member the presence of the stand-in
+		for _, p := range people {
+			skip[p.StandInFor] = skip[p.StandInFor] || !v.Roll.MayVote(p.StandInFor)
+		}
+	}
+	all := slices.Compact(slices.Sorted(slices.Values(slices.Concat(v.Roll.Members, v.Roll.Voters))))
+	return slices.DeleteFunc(all, func(who meeting.PersonID) bool { return skip[who] })
+}
+
+// personAt returns a person as they were in the sitting with the given number, or as they are now if it is 0.
+func (b *builder) personAt(sitting int, id meeting.PersonID) Person {
+	if sitting > 0 && sitting <= len(b.sittings) {
+		if p, ok := b.sittings[sitting-1].people[id]; ok {
+			return p
+		}
+	}
+	p, _ := b.state.Person(id)
+	return p
+}
+
+// byPrecedence returns the people without projectors: members first, and each group in order of precedence.
+func byPrecedence(people map[meeting.PersonID]Person) []Person {
+	out := make([]Person, 0, len(people))
+	for _, p := range people {
+		if !p.Has(meeting.Projector) {
+			out = append(out, p)
+		}
+	}
+	text.SortPeople(out, func(p Person) (int, string, string) { return p.Order, p.Name, string(p.Person) })
+	slices.SortStableFunc(out, func(a, b Person) int { return cmp.Compare(rank(a), rank(b)) })
+	return out
+}
+
+func rank(p Person) int {
+	if p.Member {
+		return 0
+	}
+	return 1
+}
+
+// sittingAt returns the number of the sitting that was in progress at t, or 0.
+func sittingAt(sittings []Sitting, t time.Time) int {
+	for _, s := range sittings {
+		if !t.Before(s.Started) && (s.Ended.IsZero() || !t.After(s.Ended)) {
+			return s.Number
+		}
+	}
+	return 0
+}
+
+// Evidence of attendance other than an entry in the register.
+const (
+	acted   attendance.Presence = "acted"   // presided, spoke, asked, voted or took notes
+	counted attendance.Presence = "counted" // counted as present in an announced vote
+)

@@ -1,0 +1,114 @@
+package record
+
+import (
+	"slices"
+	"sort"
+
+	"phonghop/shared/domain/floor"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/secretariat"
+)
+
+// withNotes turns an item's history into entries, with the secretaries' notes attached to their speeches. A note that
+// belongs to no speech becomes an entry of its own.
+func (b *builder) withNotes(history []itemEvent, item meeting.ItemID, sittings []Sitting) []Entry {
+	notes := make([][]string, len(history))
+	var loose []Entry
+	for _, n := range b.state.Secretariat[item].Notes {
+		if i := speechOf(history, n); i >= 0 {
+			notes[i] = append(notes[i], n.Text)
+			continue
+		}
+		sitting := sittingAt(sittings, n.At)
+		loose = append(loose, Entry{At: n.At, Sitting: sitting, Speech: &Speech{Speaker: b.personAt(sitting, n.Speaker), Notes: []string{n.Text}}})
+	}
+	var out []Entry
+	for i, e := range history {
+		entry := Entry{At: e.at, Sitting: e.sitting, Change: e.change}
+		switch {
+		case e.speaker != "" && (!e.continues || len(notes[i]) > 0):
+			entry.Speech = &Speech{Speaker: b.personAt(e.sitting, e.speaker), IsAnswer: e.isAnswer, Notes: notes[i]}
+		case e.question != "":
+			entry.Question = b.question(item, e)
+		case e.vote != "":
+			entry.Vote = b.vote(item, e, sittings)
+		}
+		if entry.Speech != nil || entry.Question != nil || entry.Vote != nil || entry.Change != nil {
+			out = append(out, entry)
+		}
+	}
+	out = append(out, loose...)
+	slices.SortStableFunc(out, func(a, b Entry) int { return a.At.Compare(b.At) })
+	return out
+}
+
+// speechOf returns the index of the speech during which a note was taken, or -1.
+func speechOf(history []itemEvent, n secretariat.Note) int {
+	i := sort.Search(len(history), func(i int) bool { return history[i].at.After(n.At) }) - 1
+	for i >= 0 && history[i].speaker == "" {
+		i--
+	}
+	if i < 0 || history[i].speaker != n.Speaker {
+		return -1
+	}
+	return i
+}
+
+// question returns a question as it stood at the end of the entry's sitting, or nil if it was withdrawn by then.
+func (b *builder) question(item meeting.ItemID, e itemEvent) *Question {
+	state := b.state
+	if e.sitting > 0 && e.sitting <= len(b.sittings) {
+		state = b.sittings[e.sitting-1].atEnd
+	}
+	q, ok := state.Contents[item].Floor.Question(e.question)
+	if !ok || q.State == floor.Withdrawn {
+		return nil
+	}
+	return &Question{ID: string(q.ID), Asker: b.personAt(e.sitting, q.Asker), Addressee: b.personAt(e.sitting, q.To), Text: q.Text, Answered: q.State != floor.Asked}
+}
+
+// vote returns a vote, or nil if it has not been announced or cancelled yet.
+func (b *builder) vote(item meeting.ItemID, e itemEvent, sittings []Sitting) *Vote {
+	content := b.state.Contents[item]
+	v, _ := content.FindVote(e.vote)
+	if v.State != meeting.Announced && v.State != meeting.Cancelled {
+		return nil
+	}
+	out := &Vote{Voting: v, Repeated: wasRepeated(content, v)}
+	if v.State != meeting.Announced || v.Plan.InAdvance || e.sitting == 0 || e.sitting > len(sittings) {
+		return out
+	}
+	people := b.sittings[e.sitting-1].people
+	attended := map[meeting.PersonID]bool{}
+	for _, a := range sittings[e.sitting-1].Attendees {
+		attended[a.Person] = a.Attended
+	}
+	for _, who := range slices.Concat(countedPresent(v, people), v.Voted.List()) {
+		out.CountsStandIns = out.CountsStandIns || people[who].StandInFor != ""
+		if !attended[who] {
+			out.FoundAbsent = append(out.FoundAbsent, people[who])
+		}
+	}
+	return out
+}
+
+// wasRepeated reports whether a copy of v, a copy of such a copy, or another copy of the same original was held later
+// and announced.
+func wasRepeated(c meeting.Content, v meeting.Voting) bool {
+	return slices.ContainsFunc(c.Votes, func(other meeting.Voting) bool {
+		return other.State == meeting.Announced && other.Opened.After(v.Opened) &&
+			other.Plan.Question == v.Plan.Question && originalOf(c, other) == originalOf(c, v)
+	})
+}
+
+// originalOf returns the first vote in a chain of repetitions.
+func originalOf(c meeting.Content, v meeting.Voting) meeting.VoteID {
+	for range c.Votes { // bounds the walk if IDs were reused
+		earlier, ok := c.FindVote(v.RepeatOf)
+		if !ok {
+			break
+		}
+		v = earlier
+	}
+	return v.ID
+}

@@ -1,0 +1,52 @@
+package record
+
+import "phonghop/shared/domain/meeting"
+
+// Invitation is the meeting as planned. Once the meeting is closed, it is the plan at the opening of the last sitting.
+type Invitation struct {
+	meeting.Description
+	// Chair is the first person in order of precedence who may preside.
+	Chair Person
+	// Invitees are the other people who are expected to reply, in order of precedence.
+	Invitees []Person
+	// Agenda omits postponed and withdrawn items.
+	Agenda []PlannedItem
+}
+
+// PlannedItem is an agenda item in an invitation. A restricted item has no title and no unit.
+type PlannedItem struct {
+	ID                  meeting.ItemID
+	Number, Title, Unit string
+	Restricted          bool
+}
+
+// Planned returns a record with only the description, the people and the invitation, for which the current state is
+// enough. It uses only what all participants may see.
+func Planned(s meeting.State) Meeting {
+	return Meeting{Description: s.Description, People: byPrecedence(s.People), Invitation: invitationOf(s)}
+}
+
+func invitationOf(s meeting.State) Invitation {
+	out := Invitation{Description: s.Description}
+	for _, p := range byPrecedence(s.People) {
+		switch {
+		case out.Chair.Person == "" && p.Has(meeting.Chair):
+			out.Chair = p
+		case p.ExpectsRSVP():
+			out.Invitees = append(out.Invitees, p)
+		}
+	}
+	numbers := s.Numbers()
+	for _, id := range s.Agenda {
+		item := s.Items[id]
+		if item.State == meeting.Postponed || item.State == meeting.Withdrawn {
+			continue
+		}
+		planned := PlannedItem{ID: id, Number: numbers[id], Restricted: item.Restricted}
+		if !item.Restricted {
+			planned.Title, planned.Unit = s.ItemDetails(id).Title, s.ItemDetails(id).Unit
+		}
+		out.Agenda = append(out.Agenda, planned)
+	}
+	return out
+}

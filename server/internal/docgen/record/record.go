@@ -1,0 +1,222 @@
+// Package record derives what happened in a meeting from its event log: who held which role at which time, who
+// attended, and what was said and decided on each item. Generated documents only put a [Meeting] into words, so they
+// cannot disagree with each other, and they do not depend on who reads them.
+//
+// The package is pure. A Meeting includes restricted items and private reasons for absence; the caller decides who may
+// see a document made from it.
+package record
+
+import (
+	"time"
+
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
+)
+
+// Person is a participant with the name, position and roles that they had at the time in question. The zero value
+// means that the person is unknown.
+type Person = meeting.Participant
+
+// Meeting is the record of one meeting. All times are UTC.
+type Meeting struct {
+	meeting.Description
+	// People are the current participants in order of precedence, without projectors.
+	People     []Person
+	Invitation Invitation
+	// Sittings are in chronological order, without openings that were undone.
+	Sittings []Sitting
+	// Items are in agenda order.
+	Items []Item
+	// Notes are the secretaries' notes that belong to no item, oldest first.
+	Notes []Entry
+}
+
+// Item returns the item with the given ID.
+func (m Meeting) Item(id meeting.ItemID) (Item, bool) {
+	for _, item := range m.Items {
+		if item.ID == id {
+			return item, true
+		}
+	}
+	return Item{}, false
+}
+
+// Sitting is the record of one sitting (buổi). Once it has ended, only a correction of its attendance changes it.
+type Sitting struct {
+	Number int // 1-based
+	Place  string
+	// Ended is zero while the sitting is in progress.
+	Started, Ended time.Time
+	// Chairs are the people who presided, in order; there is at least one. A person who took the chair back is listed
+	// again.
+	Chairs []Person
+	// Secretary took the minutes. It is zero if no secretary can have done so.
+	Secretary Person
+	// Opening counts the members who were known to be present at the opening. OpeningStandIns of them were represented
+	// by a stand-in, which the quorum rule allowed.
+	Opening         attendance.Quorum
+	OpeningStandIns int
+	// OpeningIsLowerBound is true if a member attended whose time of arrival is unknown.
+	OpeningIsLowerBound bool
+	// MemberCount is the number of people who were members during the sitting. MembersAttending of them attended at
+	// least part of it, in the room or by telephone.
+	MemberCount, MembersAttending int
+	// Attendees are all members, and everyone else who attended or was expected. Members come first, and each group is
+	// in order of precedence.
+	Attendees []Attendee
+}
+
+// LastChair returns who presided at the end of the sitting, or presides now.
+func (s Sitting) LastChair() Person { return s.Chairs[len(s.Chairs)-1] }
+
+// Attendee returns a person's attendance. It is zero if they had nothing to do with the sitting.
+func (s Sitting) Attendee(id meeting.PersonID) Attendee {
+	for _, a := range s.Attendees {
+		if a.Person == id {
+			return a
+		}
+	}
+	return Attendee{}
+}
+
+// Attendee is one person's attendance at one sitting.
+type Attendee struct {
+	// Participant has Member set if the person was a member at any time in the sitting.
+	meeting.Participant
+	// MemberFrom and MemberUntil are set if the membership began or ended during the sitting.
+	MemberFrom, MemberUntil time.Time
+	// Represents is the person for whom this one stood in.
+	Represents Person
+
+	// Attended is true if the person checked in, or presided, spoke, asked a question, voted or was counted in a vote.
+	Attended bool
+	// InRoom and ByPhone are true if the person attended in that way for at least part of the sitting.
+	InRoom, ByPhone bool
+	// Arrived is zero if the time is unknown, for example after a roll call of many people at once.
+	Arrived time.Time
+	// Late is true if Arrived is after both the opening and the time in the invitation. Guests are never late.
+	Late bool
+	// Away lists the periods between leaving and returning.
+	Away []Period
+	// Left is when the person left for good, or zero if they stayed.
+	Left time.Time
+	// Visits are the items that a guest was called to or attended.
+	Visits []Visit
+
+	// Unrecorded is true for a person who did not attend, was not marked absent and did not decline the invitation.
+	Unrecorded bool
+	// AbsenceReason is why the person did not attend, or "" if they gave no reason. It is private: only secretaries and
+	// chairs may read it.
+	AbsenceReason string
+	// NamedStandIn is the stand-in whom an absent person named in their reply, if no stand-in was on the participant
+	// list. Only Name and Position are set.
+	NamedStandIn Person
+}
+
+// Period is a span of time. To is zero if the end is unknown.
+type Period struct{ From, To time.Time }
+
+// Visit is one period that a guest spent at an item. Each time is zero if it was not recorded.
+type Visit struct {
+	ItemNumber            string
+	Called, Entered, Left time.Time
+}
+
+// Outcome is how far an item got.
+type Outcome int
+
+// Values of Outcome.
+const (
+	NotOpened  Outcome = iota // the meeting never turned to it
+	Unfinished                // opened, and still running or suspended
+	Finished
+	Postponed
+	Withdrawn
+)
+
+// Item is the record of one agenda item.
+type Item struct {
+	ID                  meeting.ItemID
+	Number, Title, Unit string
+	// Restricted items may appear in other documents only by their number.
+	Restricted bool
+	// Audience lists who could see a restricted item while it was running.
+	Audience []meeting.PersonID
+	// Sittings are the numbers of the sittings in which the item was opened, ascending.
+	Sittings []int
+	// Reporter presented the item. It is zero if the item was not opened, or if the planned reporter did not attend.
+	Reporter Person
+	// Entries is everything that happened to the item, oldest first.
+	Entries    []Entry
+	Conclusion Conclusion
+	Outcome    Outcome
+}
+
+// Votes returns the item's votes that were announced, oldest first.
+func (i Item) Votes() (out []Vote) {
+	for _, e := range i.Entries {
+		if e.Vote != nil && e.Vote.State == meeting.Announced {
+			out = append(out, *e.Vote)
+		}
+	}
+	return out
+}
+
+// Entry is one thing that happened to an item. Exactly one of its pointers is set.
+type Entry struct {
+	At time.Time
+	// Sitting is the number of the sitting in progress at that time, or 0 if there was none.
+	Sitting  int
+	Speech   *Speech
+	Question *Question
+	Vote     *Vote
+	Change   *AgendaChange
+}
+
+// Speech is a speech with the secretaries' notes on it.
+type Speech struct {
+	// Speaker is zero for a note that was taken while nobody had the floor.
+	Speaker Person
+	// IsAnswer is true if the speaker was called to answer a question.
+	IsAnswer bool
+	Notes    []string
+}
+
+// Question is a formal question (chất vấn) that was not withdrawn. Its entry precedes the answer.
+type Question struct {
+	ID               string
+	Asker, Addressee Person
+	Text             string
+	// Answered is true if the chair marked it as answered or the addressee got the floor for it.
+	Answered bool
+}
+
+// Vote is a vote that was announced, or that was opened and then cancelled.
+type Vote struct {
+	meeting.Voting
+	// Repeated is true if a later announced vote replaced this one.
+	Repeated bool
+	// CountsStandIns is true if the number of members present includes stand-ins.
+	CountsStandIns bool
+	// FoundAbsent lists the people whom the vote counted as present, who did not vote and were later marked absent.
+	FoundAbsent []Person
+}
+
+// AgendaChange is the postponement or withdrawal of an item, or its return to the agenda.
+type AgendaChange struct {
+	// To is meeting.Postponed, meeting.Withdrawn or meeting.Waiting.
+	To     meeting.ItemState
+	Reason string
+}
+
+// Conclusion is the chair's conclusion on an item.
+type Conclusion struct {
+	// Approved is the text of the latest approved revision, or "".
+	Approved string
+	// Chair presided when the item last ran. For an item that was never opened, it is who approved the text.
+	Chair Person
+	// ConfirmedBy is the secretary who approved the text while the chair could not be reached. Otherwise it is zero.
+	ConfirmedBy Person
+	// Draft is the text of a newer revision that is not approved, or "".
+	Draft string
+}

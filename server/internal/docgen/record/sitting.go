@@ -1,0 +1,205 @@
+package record
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
+)
+
+// sittingHistory is what the builder collects about one sitting.
+type sittingHistory struct {
+	atStart, atEnd meeting.State
+	ended          bool
+	// replies is the state whose replies to the invitation apply, if that is not atEnd.
+	replies meeting.State
+	// people holds everyone who was a participant during the sitting, with their latest details in it.
+	people map[meeting.PersonID]Person
+	// memberships holds, for everyone who was a member during the sitting, when that began and ended within it.
+	memberships map[meeting.PersonID]Period
+	evidence    map[meeting.PersonID][]mark
+	onVoteRoll  map[meeting.PersonID]bool // members whom an announced vote counted in its total
+	notesBy     map[meeting.PersonID]int
+}
+
+func newSittingHistory(s meeting.State) *sittingHistory {
+	h := &sittingHistory{atStart: s, people: map[meeting.PersonID]Person{}, memberships: map[meeting.PersonID]Period{},
+		evidence: map[meeting.PersonID][]mark{}, onVoteRoll: map[meeting.PersonID]bool{}, notesBy: map[meeting.PersonID]int{}}
+	for id, p := range s.People {
+		h.people[id] = p
+		if p.Member {
+			h.memberships[id] = Period{}
+		}
+	}
+	return h
+}
+
+func (h *sittingHistory) started() time.Time {
+	return h.atStart.Sittings[len(h.atStart.Sittings)-1].Started
+}
+
+func (h *sittingHistory) setParticipant(p Person, at time.Time) {
+	if !p.Has(meeting.Projector) { // a person who is turned into a projector has still attended as a person
+		h.people[p.Person] = p
+	}
+	h.setMembership(p.Person, p.Member, at)
+}
+
+func (h *sittingHistory) setMembership(who meeting.PersonID, isMember bool, at time.Time) {
+	period, wasMember := h.memberships[who]
+	switch {
+	case isMember && !wasMember:
+		h.memberships[who] = Period{From: at}
+	case isMember:
+		h.memberships[who] = Period{From: period.From}
+	case wasMember && period.To.IsZero():
+		h.memberships[who] = Period{From: period.From, To: at}
+	}
+}
+
+// finish returns the record of the sitting. register is its attendance register, including later corrections.
+func (h *sittingHistory) finish(number int, register attendance.Register) Sitting {
+	stored := h.atEnd.Sittings[number-1]
+	out := Sitting{Number: number, Place: h.atEnd.Place, Started: stored.Started, Ended: stored.Ended}
+	for _, who := range stored.Presided {
+		out.Chairs = append(out.Chairs, h.people[who])
+	}
+	people := maps.Clone(h.people)
+	for id, p := range people {
+		_, p.Member = h.memberships[id]
+		people[id] = p
+	}
+	rollCalls, visits := rollCallsIn(register), visitsIn(h.atEnd, out)
+	var atOpening []meeting.PersonID
+	for _, p := range byPrecedence(people) {
+		t := traceAttendance(out, h.marksOf(p.Person, register, rollCalls, out))
+		a := h.attendee(p, t.withVisits(visits[p.Person]))
+		_, stillListed := h.atEnd.People[p.Person]
+		if !a.Member && !a.Attended && (!stillListed || len(register[p.Person])+len(a.Visits) == 0 && p.StandInFor == "") {
+			continue
+		}
+		if t.atOpening {
+			atOpening = append(atOpening, p.Person)
+		}
+		out.add(a, t)
+	}
+	h.countOpening(&out, stored, atOpening)
+	out.Secretary = h.minuteTaker(out)
+	return out
+}
+
+func (s *Sitting) add(a Attendee, t attendanceTrace) {
+	s.Attendees = append(s.Attendees, a)
+	if !a.Member {
+		return
+	}
+	s.MemberCount++
+	if a.Attended {
+		s.MembersAttending++
+		s.OpeningIsLowerBound = s.OpeningIsLowerBound || !t.atOpening && a.Arrived.IsZero() && a.InRoom && a.MemberFrom.IsZero()
+	}
+}
+
+// attendee completes a person's attendance with their membership and their reply to the invitation.
+func (h *sittingHistory) attendee(p Person, t attendanceTrace) Attendee {
+	a := t.Attendee
+	a.Participant, a.Represents = p, h.people[p.StandInFor]
+	if p.StandInFor != "" && a.Represents.Person == "" {
+		a.Represents, _ = h.atEnd.Person(p.StandInFor)
+	}
+	membership := h.memberships[p.Person]
+	a.MemberFrom, a.MemberUntil = membership.From, membership.To
+	if !a.MemberUntil.IsZero() && !a.Attended && !h.onVoteRoll[p.Person] {
+		// The participant list was corrected before anything depended on it.
+		a.Member, a.MemberFrom, a.MemberUntil = false, time.Time{}, time.Time{}
+	}
+	_, wasInvited := h.atStart.People[p.Person]
+	a.Late = wasInvited && !p.Has(meeting.Guest) && attendance.IsLate(a.Arrived, h.atStart.DueTime())
+	if a.Attended {
+		return a
+	}
+	replies := h.atEnd
+	if h.replies.Exists() {
+		replies = h.replies
+	}
+	reply := replies.AnswerOf(p.Person)
+	a.AbsenceReason = reply.Reason
+	a.Unrecorded = !t.markedAbsent && reply.Reply != meeting.Absent && reply.Reply != meeting.StandsIn
+	if _, listed := h.atEnd.StandInOf(p.Person); !listed && reply.Reply == meeting.StandsIn {
+		a.NamedStandIn = Person{Name: reply.Name, Position: reply.Position}
+	}
+	return a
+}
+
+// countOpening counts the quorum again instead of using the stored one, which omits a chair who did not check in and
+// ignores later corrections.
+func (h *sittingHistory) countOpening(out *Sitting, stored meeting.Sitting, present []meeting.PersonID) {
+	opening := meeting.State{People: map[meeting.PersonID]Person{}}
+	for _, a := range out.Attendees {
+		p := h.atStart.People[a.Person]
+		p.Member = a.Member && a.MemberFrom.IsZero()
+		opening.People[a.Person] = p
+	}
+	register := attendance.Register(nil).With(attendance.Entry{As: attendance.Present}, present...)
+	out.Opening = opening.QuorumOf(register, stored.Rule)
+	stored.Rule.StandIns = false
+	out.OpeningStandIns = out.Opening.Present - opening.QuorumOf(register, stored.Rule).Present
+}
+
+// minuteTaker returns the secretary who took the most notes, or else the first one who attended. Secretaries often do
+// not check in, so one who is not a member is assumed to have attended unless they are known to be absent.
+func (h *sittingHistory) minuteTaker(s Sitting) (best Person) {
+	bestScore := 0
+	for _, p := range byPrecedence(h.people) {
+		a := s.Attendee(p.Person)
+		if !p.Has(meeting.Secretary) || p.Person == s.LastChair().Person {
+			continue
+		}
+		score := 0
+		if _, stillListed := h.atEnd.People[p.Person]; a.Attended {
+			score = 2 + h.notesBy[p.Person]
+		} else if a.Person == "" && stillListed {
+			score = 1
+		}
+		if score > bestScore {
+			best, bestScore = p, score
+		}
+	}
+	return best
+}
+
+// rollCall identifies one command that recorded attendance.
+type rollCall struct {
+	by meeting.PersonID
+	at time.Time
+}
+
+// rollCallsIn returns how many people each command marked as present.
+func rollCallsIn(register attendance.Register) map[rollCall]int {
+	out := map[rollCall]int{}
+	for _, entries := range register {
+		for _, e := range entries {
+			if e.As == attendance.Present {
+				out[rollCall{e.By, e.At}]++
+			}
+		}
+	}
+	return out
+}
+
+// marksOf returns a person's register entries and other evidence in time order. At equal times the evidence is last.
+func (h *sittingHistory) marksOf(who meeting.PersonID, register attendance.Register, rollCalls map[rollCall]int, s Sitting) []mark {
+	var out []mark
+	for _, e := range register[who] {
+		m := mark{as: e.As, at: e.At}
+		isCorrection := !s.Ended.IsZero() && !e.At.Before(s.Ended)
+		isRollCall := e.As == attendance.Present && e.At.After(s.Started) && rollCalls[rollCall{e.By, e.At}] > 1
+		m.isExact = !isCorrection && !isRollCall
+		out = append(out, m)
+	}
+	out = append(out, h.evidence[who]...)
+	slices.SortStableFunc(out, func(a, b mark) int { return a.at.Compare(b.at) })
+	return out
+}

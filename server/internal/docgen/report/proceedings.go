@@ -1,0 +1,294 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+	"unicode"
+	"unicode/utf8"
+
+	"phonghop/server/internal/docgen/decree30"
+	"phonghop/server/internal/docgen/record"
+	"phonghop/shared/domain/meeting"
+)
+
+// itemPart returns the minutes of an item as a part named after its ID. A restricted item is detailed only in its own
+// minutes.
+func (s MeetingData) itemPart(item record.Item) decree30.Part {
+	out := decree30.Part{ID: "item " + string(item.ID)}
+	if item.Restricted && s.Item != item.ID {
+		text := "Thành phần hạn chế, ghi biên bản riêng. "
+		if len(item.Sittings)+len(item.Votes()) == 0 {
+			text = "Thành phần hạn chế. "
+		}
+		text = strings.TrimSpace(text + outcomeText(record.Item{Outcome: item.Outcome})) // without the reason
+		out.Blocks = []decree30.Block{decree30.Heading{Text: "Nội dung " + item.Number, Level: 2}, decree30.Paragraph(text)}
+		return out
+	}
+	out.Blocks = []decree30.Block{decree30.Heading{Text: "Nội dung " + item.Number + ". " + item.Title, Level: 2}}
+	if item.Reporter.Name != "" {
+		out.Blocks = append(out.Blocks, decree30.Paragraph("Trình bày: "+s.listed(item.Reporter)+"."))
+	}
+	entries := item.Entries
+	if last := lastChange(item); last >= 0 { // it follows the conclusion
+		entries = slices.Delete(slices.Clone(entries), last, last+1)
+	}
+	out.Blocks = append(out.Blocks, s.entryBlocks(entries)...)
+	conclusion := s.conclusionBlocks(item.Conclusion)
+	if len(conclusion) == 0 && len(item.Sittings) > 0 && (item.Outcome == record.Finished || item.Outcome == record.Unfinished) {
+		conclusion = []decree30.Block{decree30.Text{Runs: []decree30.Run{{Text: "Kết luận của chủ tọa:", Bold: true}}}, decree30.BlankLines(2)}
+	}
+	out.Blocks = append(out.Blocks, decree30.Part{ID: "concluded", Blocks: conclusion})
+	if text := outcomeText(item); text != "" {
+		out.Blocks = append(out.Blocks, paragraphPart("outcome", text))
+	}
+	return out
+}
+
+// lastChange returns the index of the entry that left an item postponed or withdrawn, or -1.
+func lastChange(item record.Item) int {
+	for i, e := range slices.Backward(item.Entries) {
+		if e.Change != nil && (item.Outcome == record.Postponed || item.Outcome == record.Withdrawn) {
+			return i
+		}
+	}
+	return -1
+}
+
+// outcomeText states that an item was not finished, and why. It returns "" for a finished item.
+func outcomeText(item record.Item) string {
+	change := record.AgendaChange{To: meeting.Postponed}
+	switch item.Outcome {
+	case record.Finished:
+		return ""
+	case record.NotOpened:
+		return "Nội dung này chưa được đưa ra xem xét tại phiên họp."
+	case record.Unfinished:
+		return "Nội dung này chưa xem xét xong."
+	case record.Withdrawn:
+		change.To = meeting.Withdrawn
+	case record.Postponed:
+	}
+	if last := lastChange(item); last >= 0 {
+		change = *item.Entries[last].Change
+	}
+	return changeText(change)
+}
+
+func changeText(c record.AgendaChange) string {
+	text := "Nội dung này được đưa trở lại chương trình."
+	switch c.To {
+	case meeting.Postponed:
+		text = "Nội dung này được hoãn sang phiên sau."
+	case meeting.Withdrawn:
+		text = "Nội dung này được rút khỏi chương trình."
+	}
+	return text + reasonText(c.Reason)
+}
+
+// reasonText returns a reason as a sentence with a leading space, or "".
+func reasonText(reason string) string {
+	if reason == "" {
+		return ""
+	}
+	return " Lý do: " + strings.TrimRight(reason, ". ") + "."
+}
+
+// entryBlocks words the entries in order. In a meeting with several sittings, a line introduces each sitting.
+func (s MeetingData) entryBlocks(entries []record.Entry) (out []decree30.Block) {
+	sitting, used := 0, map[string]bool{}
+	add := func(id string, blocks ...decree30.Block) {
+		for used[id] {
+			id += "+"
+		}
+		used[id] = true
+		out = append(out, decree30.Part{ID: id, Blocks: blocks})
+	}
+	for _, e := range entries {
+		if e.Sitting != sitting && e.Sitting > 0 && len(s.Meeting.Sittings) > 1 {
+			sitting = e.Sitting
+			add(fmt.Sprint("sitting ", sitting), decree30.Text{Runs: []decree30.Run{{Text: fmt.Sprintf("Tại buổi %d:", sitting), Italic: true}}})
+		}
+		switch at := e.At.UTC().Format(time.RFC3339Nano); {
+		case e.Speech != nil:
+			add("said "+at, s.speechBlocks(*e.Speech)...)
+		case e.Question != nil:
+			add("question "+e.Question.ID, decree30.Paragraph(s.questionText(*e.Question)))
+		case e.Vote != nil:
+			add("vote "+string(e.Vote.ID), s.voteBlocks(*e.Vote)...)
+		case e.Change != nil:
+			add("change "+at, decree30.Paragraph(changeText(*e.Change)))
+		}
+	}
+	return out
+}
+
+func (s MeetingData) speechBlocks(speech record.Speech) []decree30.Block {
+	intro, verb := "- "+s.listed(speech.Speaker), " phát biểu"
+	if speech.IsAnswer {
+		verb = " trả lời"
+	}
+	text := decree30.Paragraphs(punctuate(strings.Join(speech.Notes, "\n")))
+	if len(text) == 0 {
+		return []decree30.Block{decree30.Paragraph(intro + verb + ".")}
+	}
+	if speech.Speaker.Name != "" {
+		intro += verb + ": "
+	}
+	first := text[0].(decree30.Text) // Paragraphs returns only Text
+	first.Runs = append([]decree30.Run{{Text: intro}}, first.Runs...)
+	text[0] = first
+	return text
+}
+
+// punctuate adds a full stop to lines that lack one, because notes are written in haste.
+func punctuate(text string) string {
+	lines := strings.Split(text, "\n")
+	for i, line := range lines {
+		if line = strings.TrimSpace(line); line != "" && !strings.ContainsAny(line[len(line)-1:], ".!?:;,") && !strings.HasSuffix(line, "…") {
+			lines[i] = line + "."
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+func (s MeetingData) questionText(q record.Question) string {
+	text := fmt.Sprintf("- %s chất vấn %s: “%s”.", s.listed(q.Asker), s.addressed(q.Addressee), q.Text)
+	if q.Answered {
+		return text + " Câu hỏi được trả lời tại buổi họp."
+	}
+	return text + " Câu hỏi chưa được trả lời tại buổi họp."
+}
+
+// conclusionBlocks returns the approved conclusion and any newer draft, each under a line that says which it is.
+func (s MeetingData) conclusionBlocks(c record.Conclusion) (out []decree30.Block) {
+	add := func(id, label, text string) {
+		heading := decree30.Text{Runs: []decree30.Run{{Text: label + ":", Bold: true}}}
+		out = append(append(out, decree30.Part{ID: id, Blocks: []decree30.Block{heading}}), decree30.Paragraphs(text)...)
+	}
+	switch {
+	case c.ConfirmedBy.Name != "":
+		add("label", "Kết luận (do "+s.addressed(c.ConfirmedBy)+" xác nhận khi không liên lạc được với chủ tọa)", c.Approved)
+	case c.Approved != "":
+		add("label", "Kết luận của "+s.addressed(c.Chair), c.Approved)
+	}
+	switch {
+	case c.Draft != "" && c.Approved != "":
+		add("draft label", "Dự thảo sửa đổi kết luận (chủ tọa chưa duyệt)", c.Draft)
+	case c.Draft != "":
+		add("draft label", "Dự thảo kết luận (chủ tọa chưa duyệt)", c.Draft)
+	}
+	return out
+}
+
+// wording returns the helper that words a vote in the same way as its own protocol.
+func (s MeetingData) wording(v record.Vote) Vote {
+	return Vote{Voting: v.Voting, Result: v.Result, Zone: s.Zone, Translate: s.Translate}
+}
+
+func trimQuestion(question string) string {
+	return strings.TrimRight(strings.Join(strings.Fields(question), " "), ".?! ")
+}
+
+// voteIntro quotes the question of a vote and says whether it was held in writing.
+func voteIntro(v record.Vote) string {
+	kind := "Biểu quyết"
+	if v.Plan.InAdvance {
+		kind = "Lấy ý kiến bằng văn bản"
+	}
+	return kind + ": “" + trimQuestion(v.Plan.Question) + "”."
+}
+
+// voteBlocks returns an announced result in digits and words with its rule, or the reason for a cancellation.
+func (s MeetingData) voteBlocks(v record.Vote) []decree30.Block {
+	if v.State == meeting.Cancelled {
+		return []decree30.Block{decree30.Paragraph(voteIntro(v) + " Đã hủy, không có kết quả." + reasonText(v.Reason))}
+	}
+	w := s.wording(v)
+	how := "Hình thức: " + w.form()
+	if v.Plan.InAdvance {
+		how = "Thời gian: từ " + s.formatDateTime(v.Opened) + " đến " + s.formatEnd(v.Opened, v.Closed)
+	}
+	out := []decree30.Block{decree30.Paragraph(voteIntro(v) + " " + how + ". " + w.translatePhrase(v.Result.Rule.Phrase()) + "."),
+		decree30.Paragraph("Kết quả: " + strings.Join(s.voteCounts(v), "; ") + ".")}
+	if len(v.Plan.Poll.Grades) > 0 {
+		out = append(out, gradesTable(w))
+	}
+	out = append(out, decree30.Text{Runs: []decree30.Run{{Text: w.sentence(v.Result) + ".", Bold: true}}})
+	for _, text := range w.corrections() {
+		out = append(out, decree30.Paragraph(text))
+	}
+	if len(v.FoundAbsent) > 0 {
+		out = append(out, decree30.Paragraph("Được tính là có mặt khi biểu quyết, sau đó được ghi nhận là vắng mặt: "+s.joinPeople(v.FoundAbsent, "; ")+"."))
+	}
+	if v.Repeated {
+		out = append(out, decree30.Paragraph("Vấn đề này sau đó được biểu quyết lại."))
+	}
+	return out
+}
+
+func (s MeetingData) voteCounts(v record.Vote) []string {
+	w, r := s.wording(v), v.Result
+	counts := []string{"tổng số thành viên " + formatCount(r.Members)}
+	switch {
+	case v.Plan.InAdvance:
+		counts = append(counts, "số phiếu gửi đi "+formatCount(r.Voters), "số phiếu nhận về "+formatCount(r.Cast))
+	case v.CountsStandIns:
+		counts = append(counts, "có mặt khi biểu quyết, kể cả người dự thay "+formatCount(r.Present))
+	default:
+		counts = append(counts, "có mặt khi biểu quyết "+formatCount(r.Present))
+	}
+	if r.Voters != r.Members && !v.Plan.InAdvance {
+		counts = append(counts, "số người được biểu quyết "+formatCount(r.Voters))
+	}
+	if len(v.Plan.Poll.Grades) == 0 {
+		for i, row := range w.resultRows() {
+			if v.Plan.Poll.Options[i].Label == "" { // an entered label may be a name
+				row.label = lowerFirst(row.label)
+			}
+			counts = append(counts, row.label+" "+formatCount(row.count))
+		}
+	}
+	if silent := w.nonVoterRows()[0]; silent.count > 0 {
+		counts = append(counts, lowerFirst(silent.label)+" "+formatCount(silent.count))
+	}
+	return counts
+}
+
+// gradesTable returns the result table of a vote that grades several people or things.
+func gradesTable(v Vote) decree30.Table {
+	out := decree30.Table{Columns: []decree30.Column{{Title: "STT", Width: 12, Center: true}, {Title: "Nội dung", Width: 60}}}
+	for _, g := range v.Voting.Plan.Poll.Grades {
+		out.Columns = append(out.Columns, decree30.Column{Title: v.translatePhrase(g.Phrase()), Width: 28, Center: true})
+	}
+	for i, l := range v.resultRows() {
+		cells := []string{fmt.Sprint(i + 1), l.label}
+		for g := range v.Voting.Plan.Poll.Grades {
+			n := 0
+			if g < len(l.grades) {
+				n = l.grades[g]
+			}
+			cells = append(cells, fmt.Sprint(n))
+		}
+		out.Rows = append(out.Rows, cells)
+	}
+	return out
+}
+
+// formatCount formats a count in digits and words, as official documents do: "07 (bảy)". Zero is "0".
+func formatCount(n int) string {
+	if n == 0 {
+		return "0"
+	}
+	return fmt.Sprintf("%02d (%s)", n, numberInWords(n))
+}
+
+// lowerFirst lower-cases the first letter for use inside a sentence, unless the text starts with several capitals.
+func lowerFirst(text string) string {
+	first, size := utf8.DecodeRuneInString(text)
+	if next, _ := utf8.DecodeRuneInString(text[size:]); unicode.IsUpper(next) {
+		return text
+	}
+	return string(unicode.ToLower(first)) + text[size:]
+}

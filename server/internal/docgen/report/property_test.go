@@ -1,0 +1,281 @@
+package report
+
+import (
+	"fmt"
+	"io"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"pgregory.net/rapid"
+
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/floor"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/secretariat"
+)
+
+// randomMeeting gives random commands, of which the meeting refuses many. It keeps its own notes of what was accepted,
+// so that the checks do not depend on package record.
+type randomMeeting struct {
+	*meetingScript
+	rt *rapid.T
+	// actors holds, per sitting, the names of those who presided, spoke or voted in it.
+	actors []map[string]bool
+	// endedSittings holds what the documents said about each sitting when it ended.
+	endedSittings []string
+}
+
+func pick[T any](m *randomMeeting, from ...T) T { return rapid.SampledFrom(from).Draw(m.rt, "pick") }
+
+func (m *randomMeeting) anyMember() meeting.Participant {
+	return numberedMember(rapid.IntRange(1, 9).Draw(m.rt, "member"))
+}
+
+// uniqueText returns a text that occurs nowhere else.
+func (m *randomMeeting) uniqueText(kind string) string {
+	return fmt.Sprintf("%s-%d-x", kind, len(m.events))
+}
+
+func (m *randomMeeting) noteActor(who meeting.PersonID) {
+	m.actors[len(m.actors)-1][m.state.People[who].Name] = true
+}
+
+func (m *randomMeeting) step() {
+	m.now = m.now.Add(pick(m, 0, time.Second, 5*time.Minute))
+	chair, item, person := m.state.Presiding, pick[meeting.ItemID](m, "fee", "road", "staff"), m.anyMember()
+	switch pick(m, "item", "speech", "vote", "presence", "people", "chair", "item", "sitting", "question", "vote", "presence", "conclusion") {
+	case "sitting":
+		m.openOrEndSitting()
+	case "presence":
+		people := []meeting.PersonID{person.Person, m.anyMember().Person}[:pick(m, 1, 2)]
+		_ = m.try(secretary, meeting.RecordPresence{People: people, As: pick(m, attendance.Present, attendance.Present, attendance.Left, attendance.Absent, attendance.Phone)})
+	case "people":
+		if person.Order > 2 {
+			person.Member, person.Position = pick(m, true, true, false), pick(m, "Ủy viên", "Trưởng phòng")
+			_ = m.try(secretary, pick[meeting.Command](m, meeting.SetParticipant{Participant: person}, meeting.RemoveParticipant{Person: person.Person},
+				meeting.GiveRSVP{Person: person.Person, Reply: meeting.Absent, Reason: "private-reason"}))
+		}
+	case "chair":
+		if to := pick(m, chairman, deputy); to != chair && m.try(chair, meeting.PassChair{To: to}) == nil {
+			m.noteActor(to)
+		}
+	case "item":
+		_ = m.try(chair, setItem(item, pick(m, meeting.Running, meeting.Running, meeting.Running, meeting.Done, meeting.Postponed, meeting.Withdrawn, meeting.Waiting)))
+	case "speech":
+		if m.state.Contents[m.state.Current].Floor.Speech.Person != person.Person && m.try(chair, meeting.GiveFloor{Item: m.state.Current, To: person.Person}) == nil {
+			m.noteActor(person.Person)
+			m.note(m.uniqueText("note"))
+		}
+	case "question":
+		id := floor.QuestionID(m.uniqueText("question"))
+		_ = m.try(person.Person, meeting.AskQuestion{Item: m.state.Current, Question: id, To: m.anyMember().Person, Text: string(id)})
+		_ = m.try(pick(m, chair, guest), meeting.CallQuestion{Item: m.state.Current, Question: id})
+	case "vote":
+		m.holdVote(pick(m, item, m.state.Current, m.state.Current))
+	case "conclusion":
+		_ = m.try(secretary, meeting.RecordConclusion{Item: item, Text: m.uniqueText("conclusion")})
+		_ = m.try(pick(m, chair, guest), meeting.ApproveConclusion{Item: item, Number: len(m.state.Contents[item].Conclusions)})
+	}
+}
+
+func (m *randomMeeting) openOrEndSitting() {
+	if m.state.Phase == meeting.Open {
+		m.must(m.state.Presiding, meeting.EndSitting{})
+		m.endedSittings = append(m.endedSittings, m.aboutSitting(len(m.state.Sittings)))
+		m.now = m.now.Add(20 * time.Hour)
+		return
+	}
+	m.must(pick(m, chairman, deputy), openSitting())
+	m.actors = append(m.actors, map[string]bool{})
+	m.noteActor(m.state.Presiding)
+}
+
+// holdVote holds a vote from any template, by ballots or by hand, and announces or cancels it.
+func (m *randomMeeting) holdVote(item meeting.ItemID) {
+	plan, id := pick(m, meeting.VoteTemplates()...), meeting.VoteID(m.uniqueText("vote"))
+	var options []string
+	if plan.Poll.Method != poll.Approve {
+		options = []string{"Phương án một", "Phương án hai"}
+	}
+	chair, absent := m.state.Presiding, []meeting.PersonID{m.anyMember().Person, m.anyMember().Person}
+	if m.prepare(item, id, plan.Template, string(id), options...) != nil {
+		return
+	}
+	if plan.Poll.Mode == poll.Secret {
+		figures := poll.ManualTally{Counts: []int{4, 1, 0}[:max(len(options), len(plan.Poll.Options))], Cast: 5, Chairman: -1}
+		if plan.Poll.Method == poll.Grade {
+			figures.Counts, figures.Grades = nil, [][]int{{3, 1, 1}, {0, 1, 4}}
+		}
+		_ = m.try(chair, meeting.EnterManualTally{Item: item, Vote: id, Absent: absent, Figures: figures})
+	} else if m.try(chair, meeting.OpenVote{Item: item, Vote: id, Absent: absent}) == nil {
+		for _, who := range slices.Sorted(maps.Keys(m.state.People)) {
+			ballot := poll.Ballot{Marks: []int{pick(m, 0, 0, 0, 1, -1)}} // -1 is refused, so that person does not vote
+			if m.try(who, meeting.CastVote{Item: item, Vote: id, Ballot: ballot}) == nil && !plan.InAdvance && who != secretary {
+				m.noteActor(who)
+			}
+		}
+		m.must(chair, meeting.CloseVote{Item: item, Vote: id})
+	}
+	_ = m.try(chair, pick[meeting.Command](m, meeting.AnnounceVote{Item: item, Vote: id}, meeting.AnnounceVote{Item: item, Vote: id}, meeting.RemindInvited{}))
+	_ = m.try(chair, meeting.CancelVote{Item: item, Vote: id, Reason: "Nhầm"})
+}
+
+// aboutSitting returns what the minutes, the notice and the attendance list say about a sitting, apart from its number.
+func (m *randomMeeting) aboutSitting(number int) string {
+	data := m.data()
+	sitting := data.Meeting.Sittings[number-1]
+	data.Meeting.Sittings = data.Meeting.Sittings[:1]
+	text := fmt.Sprintln(data.attendancePart(sitting), data.noticeOpening(sitting), plainText(data.Attendance(sitting).Document()))
+	for _, item := range data.Meeting.Items {
+		for _, e := range item.Entries {
+			if e.Sitting == number {
+				text += fmt.Sprintln(data.entryBlocks(append(item.Entries[:0:0], e)))
+			}
+		}
+	}
+	return text
+}
+
+func TestRandomMeetingsHaveTrueDocuments(t *testing.T) {
+	translate := vietnameseTranslator(t)
+	rapid.Check(t, func(rt *rapid.T) {
+		m := &randomMeeting{meetingScript: newCommune(rt), rt: rt}
+		m.translate = func() func(string, ...any) string { return translate }
+		m.must(secretary, meeting.EnableQuestions{On: true}, meeting.AddItem{ID: "staff", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "restricted-title"},
+			Restricted: true, Audience: []meeting.PersonID{secretary, chairman, deputy, "m3"}})
+		m.at(24, 7, 50).checkIn(sevenMembers[pick(m, 0, 1, 4):]...)
+		m.openOrEndSitting()
+		for range pick(m, 60, 20, 100) {
+			m.step()
+		}
+		documents := m.documents()
+		m.checkAttendance(documents)
+		m.checkItems(documents)
+		for i, before := range m.endedSittings {
+			if now := m.aboutSitting(i + 1); now != before {
+				rt.Fatalf("sitting %d changed from\n%s\nto\n%s", i+1, before, now)
+			}
+		}
+	})
+}
+
+var (
+	sittingHeading = regexp.MustCompile(`(?m)^Buổi \d+$`)
+	attendingRatio = regexp.MustCompile(`(?:Thành viên dự họp: |Dự họp có )(\d+)/(\d+)`)
+	listHeading    = regexp.MustCompile(`(?m)^(Thành viên dự họp|Thành viên vắng mặt|Dự thay|Đại biểu mời và đại biểu khác): .*\n((?:\d+\. .*\n)*)`)
+)
+
+// checkAttendance checks that all documents give the same totals, that these match the lists, and that nobody who
+// acted is absent.
+func (m *randomMeeting) checkAttendance(documents map[string]string) {
+	minutes, _, _ := strings.Cut(documents["minutes"], "II. CHƯƠNG TRÌNH")
+	sections := sittingHeading.Split(minutes, -1)
+	sections = sections[len(sections)-len(m.actors):]
+	data, inNotice := m.data(), attendingRatio.FindAllStringSubmatch(documents["notice"], -1)
+	for i, section := range sections {
+		lists := map[string]string{}
+		for _, match := range listHeading.FindAllStringSubmatch(section, -1) {
+			lists[match[1]] = match[2]
+		}
+		present, absent := strings.Count(lists["Thành viên dự họp"], "\n"), strings.Count(lists["Thành viên vắng mặt"], "\n")
+		want := []string{fmt.Sprint(present), fmt.Sprint(present + absent)}
+		list := plainText(data.Attendance(data.Meeting.Sittings[i]).Document())
+		for _, got := range [][]string{attendingRatio.FindStringSubmatch(section), attendingRatio.FindStringSubmatch(list), inNotice[i]} {
+			if !slices.Equal(got[1:], want) {
+				m.t.Fatalf("sitting %d: a document says %q, but the lists give %v:\n%s", i+1, got[0], want, section)
+			}
+		}
+		for name := range m.actors[i] {
+			if strings.Contains(lists["Thành viên vắng mặt"], name) || !strings.Contains(section, name) {
+				m.t.Fatalf("sitting %d: %s acted but is not listed as attending:\n%s", i+1, name, section)
+			}
+		}
+	}
+}
+
+// checkItems checks that every note, announced vote and approved conclusion appears exactly once where it belongs, and
+// nowhere else.
+func (m *randomMeeting) checkItems(documents map[string]string) {
+	data := m.data()
+	data.Item = "staff"
+	own, err := data.Minutes()
+	if err != nil {
+		m.t.Fatal(err)
+	}
+	documents["restricted minutes"] = plainText(own)
+	wantOnceIn := func(text string, kinds ...string) {
+		for _, kind := range []string{"minutes", "notice", "resolution", "restricted minutes", "invitation"} {
+			if got := strings.Count(documents[kind], text); got > 1 || (got == 1) != slices.Contains(kinds, kind) {
+				m.t.Fatalf("%q occurs %d times in the %s, want it in %v:\n%s", text, got, kind, kinds, documents[kind])
+			}
+		}
+	}
+	wantOnceIn("private-reason")
+	for id, content := range m.state.Contents {
+		expect := func(text string, kinds ...string) {
+			if id == "staff" {
+				kinds = []string{"restricted minutes"}
+			}
+			wantOnceIn(text, kinds...)
+		}
+		for _, n := range m.state.Secretariat[id].Notes {
+			expect(n.Text, "minutes")
+		}
+		for _, v := range content.Votes {
+			if v.State == meeting.Announced && v.Result.Verdict == poll.Passed {
+				expect(v.Plan.Question, "minutes", "notice", "resolution")
+			} else if v.State == meeting.Announced {
+				expect(v.Plan.Question, "minutes", "notice")
+			}
+		}
+		for _, c := range slices.Backward(content.Conclusions) {
+			if !c.Approved.IsZero() {
+				expect(c.Text, "minutes", "notice")
+				break
+			}
+		}
+	}
+	if strings.Contains(documents["minutes"]+documents["notice"]+documents["resolution"]+documents["invitation"], "restricted-title") {
+		m.t.Fatal("the title of the restricted item is in a public document")
+	}
+}
+
+// BenchmarkMinutesOfLargeMeeting prints the time for the record and the minutes of 20,000 events, divided by the time for
+// a bare replay of the log plus typesetting the same pages. The target is at most 3.
+func BenchmarkMinutesOfLargeMeeting(b *testing.B) {
+	s := newCommune(b).open(sevenMembers...)
+	for n := 0; len(s.events) < 20_000; n++ {
+		item := meeting.ItemID(fmt.Sprint("item", n))
+		s.must(secretary, meeting.AddItem{ID: item, Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Báo cáo chuyên đề"}})
+		s.must(chairman, setItem(item, meeting.Running))
+		for i := range 50 {
+			who := sevenMembers[i%7]
+			s.must(who, meeting.RequestFloor{Item: item, Type: floor.NewPoint})
+			s.must(chairman, meeting.GiveFloor{Item: item, To: who})
+			s.must(secretary, meeting.TakeNote{Item: item, Note: secretariat.NoteID(fmt.Sprint("n", len(s.events))), Text: "Đề nghị làm rõ nguồn vốn"})
+		}
+		s.vote(item, "v", meeting.TemplateResolution, "Thông qua báo cáo chuyên đề", "0000011")
+	}
+	var full, baseline time.Duration
+	for b.Loop() {
+		start := time.Now()
+		doc, err := s.data().Minutes()
+		if err != nil || doc.PDF(io.Discard) != nil {
+			b.Fatal("cannot make the minutes: ", err)
+		}
+		middle, state := time.Now(), meeting.State{}
+		for _, e := range s.events {
+			state = meeting.Apply(state, e)
+		}
+		if err := doc.PDF(io.Discard); err != nil {
+			b.Fatal(err)
+		}
+		full, baseline = full+middle.Sub(start), baseline+time.Since(middle)
+	}
+	b.ReportMetric(float64(full)/float64(baseline), "x-baseline")
+}

@@ -1,0 +1,283 @@
+package report
+
+import (
+	"fmt"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"phonghop/assets/lists"
+	"phonghop/server/internal/docgen/decree30"
+	"phonghop/server/internal/docgen/record"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/domain/workday"
+)
+
+// testingT is what tests, benchmarks and property tests have in common.
+type testingT interface {
+	Helper()
+	Fatal(args ...any)
+	Fatalf(format string, args ...any)
+	Errorf(format string, args ...any)
+}
+
+// meetingScript holds a meeting by giving real commands, and keeps its event log.
+type meetingScript struct {
+	t         testingT
+	now       time.Time
+	state     meeting.State
+	events    []meeting.Event
+	translate func() func(string, ...any) string
+}
+
+// The people of newCommune. The other members are m3 to m7.
+const (
+	chairman  meeting.PersonID = "m1"
+	deputy    meeting.PersonID = "m2"
+	secretary meeting.PersonID = "lan"
+	guest     meeting.PersonID = "guest"
+)
+
+var sevenMembers = []meeting.PersonID{"m1", "m2", "m3", "m4", "m5", "m6", "m7"}
+
+// newScript creates a draft that is planned for 08:00 on 24 November 2026. Its clock starts the day before.
+func newScript(t testingT) *meetingScript {
+	s := &meetingScript{t: t, translate: sync.OnceValue(func() func(string, ...any) string { return vietnameseTranslator(t) })}
+	s.now = time.Date(2026, 11, 23, 8, 0, 0, 0, workday.Zone).UTC()
+	s.must(secretary, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ tháng 11", Place: "Phòng họp số 1", Starts: s.now.Add(24 * time.Hour)},
+		Creator: meeting.Participant{Name: "Đỗ Thị Lan", Position: "Chuyên viên", Order: 20}})
+	return s
+}
+
+// newCommune publishes a meeting of seven members with the items "fee" and "road", to which one guest is invited.
+func newCommune(t testingT) *meetingScript {
+	s := newScript(t)
+	s.add(meeting.Participant{Person: chairman, Name: "Nguyễn Văn Hùng", Position: "Chủ tịch UBND xã", Order: 1, Member: true, Chairman: true, Roles: []meeting.Role{meeting.Chair}})
+	s.add(meeting.Participant{Person: deputy, Name: "Trần Thị An", Position: "Phó Chủ tịch", Order: 2, Member: true, Roles: []meeting.Role{meeting.Chair}})
+	for n := 3; n <= 7; n++ {
+		s.add(numberedMember(n))
+	}
+	s.add(meeting.Participant{Person: guest, Name: "Vũ Thị Mời", Position: "Trưởng thôn", Order: 30, Roles: []meeting.Role{meeting.Guest}})
+	s.must(secretary, meeting.AddItem{ID: "fee", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Đề án thu phí đỗ xe", Reporter: "m3"}})
+	s.must(secretary, meeting.AddItem{ID: "road", Type: meeting.ItemDiscussion, Details: meeting.ItemDetails{Title: "Đường liên thôn", Reporter: "m4"}, Audience: []meeting.PersonID{guest}})
+	s.must(secretary, meeting.Publish{})
+	return s
+}
+
+func numberedMember(n int) meeting.Participant {
+	return meeting.Participant{Person: meeting.PersonID(fmt.Sprint("m", n)), Name: fmt.Sprintf("Lê Văn %c.", 'A'+n), Position: "Ủy viên", Order: n, Member: true}
+}
+
+// try gives a command one second after the previous one.
+func (s *meetingScript) try(who meeting.PersonID, c meeting.Command) error {
+	s.now = s.now.Add(time.Second)
+	events, err := meeting.Decide(s.state, meeting.Actor{Person: who, Admin: who == secretary, Server: who == ""}, c, s.now)
+	for _, e := range events {
+		s.state = meeting.Apply(s.state, e)
+	}
+	s.events = append(s.events, events...)
+	return err
+}
+
+func (s *meetingScript) must(who meeting.PersonID, commands ...meeting.Command) {
+	s.t.Helper()
+	for _, c := range commands {
+		if err := s.try(who, c); err != nil {
+			s.t.Fatalf("%s gives %+v: %v", who, c, err)
+		}
+	}
+}
+
+// at sets the clock to a local time on a day of November 2026.
+func (s *meetingScript) at(day, hour, minute int) *meetingScript {
+	s.now = time.Date(2026, 11, day, hour, minute, 0, 0, workday.Zone).UTC()
+	return s
+}
+
+func (s *meetingScript) add(p meeting.Participant) {
+	s.must(secretary, meeting.SetParticipant{Participant: p})
+}
+
+func (s *meetingScript) checkIn(people ...meeting.PersonID) {
+	for _, who := range people {
+		s.must(who, meeting.RecordPresence{As: attendance.Present})
+	}
+}
+
+func (s *meetingScript) mark(as attendance.Presence, people ...meeting.PersonID) {
+	s.must(secretary, meeting.RecordPresence{People: people, As: as})
+}
+
+func openSitting() meeting.OpenSitting { return meeting.OpenSitting{Rule: poll.SittingQuorumRule(nil)} }
+
+// open checks the people in before 08:00 on 24 November, opens the sitting and starts the item "fee".
+func (s *meetingScript) open(present ...meeting.PersonID) *meetingScript {
+	s.at(24, 7, 50).checkIn(present...)
+	s.at(24, 8, 0).must(chairman, openSitting(), setItem("fee", meeting.Running))
+	return s
+}
+
+func setItem(id meeting.ItemID, to meeting.ItemState) meeting.SetItemState {
+	return meeting.SetItemState{Item: id, To: to, Reason: "Chờ ý kiến thẩm định"}
+}
+
+func (s *meetingScript) note(text string) {
+	s.must(secretary, meeting.TakeNote{Item: s.state.Current, Note: secretariat.NoteID(fmt.Sprint("n", len(s.events))), Text: text})
+}
+
+func (s *meetingScript) speak(who meeting.PersonID, note string) {
+	s.must(s.state.Presiding, meeting.GiveFloor{Item: s.state.Current, To: who})
+	s.note(note)
+	s.must(who, meeting.EndSpeech{Item: s.state.Current, Person: who})
+}
+
+// prepare adds a vote made from a template, with the given options if the template needs some.
+func (s *meetingScript) prepare(item meeting.ItemID, id meeting.VoteID, template, question string, options ...string) error {
+	plan, _ := meeting.VoteTemplate(template)
+	plan.Question = question
+	for _, label := range options {
+		plan.Poll.Options = append(plan.Poll.Options, poll.Option{Label: label})
+	}
+	if plan.Poll.Method == poll.ChooseMany {
+		plan.Poll.MaxChoices, plan.Poll.Rule.Seats = 1, 1
+	}
+	return s.try(secretary, meeting.PrepareVote{Item: item, Vote: id, Plan: plan})
+}
+
+// vote prepares and holds a named vote; see cast.
+func (s *meetingScript) vote(item meeting.ItemID, id meeting.VoteID, template, question, ballots string, options ...string) {
+	s.t.Helper()
+	if err := s.prepare(item, id, template, question, options...); err != nil {
+		s.t.Fatal(err)
+	}
+	s.cast(item, id, ballots)
+}
+
+// cast opens, closes and announces a vote. ballots has a character for each of m1, m2 and so on: the index of the
+// chosen option, '.' for no ballot, or '-' for absent.
+func (s *meetingScript) cast(item meeting.ItemID, id meeting.VoteID, ballots string) {
+	s.t.Helper()
+	runner, open := s.state.Presiding, meeting.OpenVote{Item: item, Vote: id}
+	if runner == "" {
+		runner = secretary
+	}
+	for i, b := range ballots {
+		if b == '-' {
+			open.Absent = append(open.Absent, numberedMember(i+1).Person)
+		}
+	}
+	s.must(runner, open)
+	for i, b := range ballots {
+		if b >= '0' {
+			s.must(numberedMember(i+1).Person, meeting.CastVote{Item: item, Vote: id, Ballot: poll.Ballot{Marks: []int{int(b - '0')}}})
+		}
+	}
+	s.must(runner, meeting.CloseVote{Item: item, Vote: id}, meeting.AnnounceVote{Item: item, Vote: id})
+}
+
+func (s *meetingScript) conclude(item meeting.ItemID, text string, approve bool) {
+	s.must(secretary, meeting.RecordConclusion{Item: item, Text: text})
+	if approve {
+		s.must(s.state.Presiding, meeting.ApproveConclusion{Item: item, Number: len(s.state.Contents[item].Conclusions)})
+	}
+}
+
+func (s *meetingScript) data() MeetingData {
+	return MeetingData{Room: "Ủy ban nhân dân thành phố Hải Lam", Recipients: lists.Recipients(), Meeting: record.Build(s.events), Zone: workday.Zone, Translate: s.translate()}
+}
+
+// plainText returns all text of a document, one passage per line.
+func plainText(doc decree30.Document) string {
+	var lines []string
+	for _, p := range doc.Passages() {
+		lines = append(lines, p.Text)
+	}
+	return strings.Join(lines, "\n")
+}
+
+// documents returns the text of the meeting's documents by kind. "list" is the attendance list of the last sitting, and
+// "protocols" has the protocols of all announced votes.
+func (s *meetingScript) documents() map[string]string {
+	data, out := s.data(), map[string]string{}
+	for kind, build := range map[string]func() (decree30.Document, error){"minutes": data.Minutes, "notice": data.ConclusionNotice,
+		"resolution": data.Resolution, "invitation": data.Invitation, "list": data.AttendanceList} {
+		doc, err := build()
+		if err != nil {
+			s.t.Fatalf("%s: %v", kind, err)
+		}
+		out[kind] = plainText(doc)
+	}
+	for _, item := range data.Meeting.Items {
+		for _, v := range item.Votes() {
+			protocol := data.wording(v)
+			protocol.People = s.state.People
+			doc, err := protocol.Record()
+			if err != nil {
+				s.t.Fatal(err)
+			}
+			out["protocols"] += plainText(doc) + "\n"
+		}
+	}
+	return out
+}
+
+func sampleMeeting(t *testing.T) MeetingData { return sampleScript(t).data() }
+
+// sampleScript holds a meeting with every kind of attendance and of item.
+func sampleScript(t *testing.T) *meetingScript {
+	s := newScript(t)
+	for i, p := range []meeting.Participant{
+		{Person: "minh", Name: "Nguyễn Văn Minh", Position: "Chủ tịch", Member: true, Roles: []meeting.Role{meeting.Chair}},
+		{Person: "an", Name: "Trần Thị An", Position: "Phó Chủ tịch", Member: true},
+		{Person: "binh", Name: "Lê Quốc Bình", Position: "Giám đốc Sở Tài chính", Member: true},
+		{Person: "chi", Name: "Phạm Thị Chi", Position: "Giám đốc Sở Nội vụ", Member: true},
+		{Person: "thay", Name: "=Hoàng Thay", Position: "Phó Giám đốc", StandInFor: "chi"},
+		{Person: "moi", Name: "Vũ Thị Mời", Position: "Chủ tịch phường Lam Sơn", Roles: []meeting.Role{meeting.Guest}},
+		{Person: "cho", Name: "Đỗ Văn Chờ", Position: "Phó Giám đốc", Roles: []meeting.Role{meeting.Guest}},
+		{Person: "man", Name: "Màn hình", Roles: []meeting.Role{meeting.Projector}},
+		{Person: "dinh", Name: "Phan Văn Định", Position: "Chánh Văn phòng"},
+	} {
+		p.Order = i + 1
+		s.add(p)
+	}
+	item := func(id meeting.ItemID, title string, audience ...meeting.PersonID) meeting.AddItem {
+		return meeting.AddItem{ID: id, Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: title}, Audience: audience, Restricted: id == "c"}
+	}
+	budget := item("a", "Dự toán ngân sách năm 2027", "cho", "moi")
+	budget.Details.Unit, budget.Details.Reporter = "Sở Tài chính", "binh"
+	s.must(secretary, budget, item("b", "Quy hoạch & <phân khu> ven sông", "moi"), item("c", "Công tác nhân sự", "an", secretary, "minh"), item("d", "Bảng giá đất"), meeting.Publish{})
+	s.must("chi", meeting.GiveRSVP{Reply: meeting.StandsIn, Reason: "Đi công tác", Name: "Hoàng Thay"})
+	s.at(24, 7, 52).checkIn("minh")
+	s.at(24, 7, 55).checkIn("thay")
+	s.mark(attendance.Phone, "an")
+	s.at(24, 8, 0).must("minh", openSitting())
+	s.at(24, 8, 17).checkIn("binh")
+	s.at(24, 8, 40).must("minh", setItem("a", meeting.Running), meeting.SetGuestPresence{Item: "a", As: attendance.Called}, meeting.EnableQuestions{On: true})
+	s.at(24, 8, 42).speak("an", "Đề nghị bổ sung số liệu thu tiền sử dụng đất.\nGiao các phường rà soát")
+	s.at(24, 8, 43).must("moi", meeting.SetGuestPresence{Item: "a", People: []meeting.PersonID{"moi"}, As: attendance.Present})
+	s.must("minh", meeting.GiveFloor{Item: "a", To: "moi"}, meeting.EndSpeech{Item: "a", Person: "moi"})
+	s.note("Phòng họp nghe trình chiếu.")
+	s.must("an", meeting.AskQuestion{Item: "a", Question: "q", To: "binh", Text: "Bao giờ hoàn thành?"})
+	s.must("minh", meeting.CallQuestion{Item: "a", Question: "q"})
+	s.note("Trong quý I")
+	s.must("minh", meeting.MarkQuestionAnswered{Item: "a", Question: "q"})
+	if err := s.prepare("a", "v1", meeting.TemplateResolution, "Thông qua dự toán ngân sách năm 2027"); err != nil {
+		t.Fatal(err)
+	}
+	s.must("minh", meeting.EnterManualTally{Item: "a", Vote: "v1", Absent: []meeting.PersonID{"chi"}, Figures: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3, Chairman: -1}},
+		meeting.AnnounceVote{Item: "a", Vote: "v1"})
+	s.at(24, 9, 0).mark(attendance.Left, "binh")
+	s.at(24, 9, 5).must("minh", setItem("b", meeting.Running), meeting.SetGuestPresence{Item: "b", As: attendance.Left})
+	s.at(24, 9, 30).checkIn("binh")
+	s.at(24, 10, 0).must("minh", meeting.SetGuestPresence{Item: "b", As: attendance.Present})
+	s.conclude("b", "Đã bị thay.", false)
+	s.conclude("b", "Thống nhất chủ trương.\nGiao Sở Xây dựng lấy ý kiến các phường trước ngày 15/12/2026.", true)
+	s.at(24, 10, 30).must("minh", setItem("c", meeting.Running), setItem("d", meeting.Postponed))
+	s.at(24, 11, 0).mark(attendance.Left, "binh")
+	s.at(24, 11, 30).must("minh", meeting.Close{})
+	return s
+}
