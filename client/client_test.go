@@ -23,7 +23,7 @@ func TestCommandLine(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if s.Lang != "en" || s.size != fyne.NewSize(360, 740) || s.Data != "" || s.Projector {
+	if s.Lang != "en" || s.windowSize != fyne.NewSize(360, 740) || s.Data != "" || s.Projector {
 		t.Errorf("%+v", s)
 	}
 	for _, bad := range [][]string{
@@ -49,7 +49,7 @@ func TestCheckDisplay(t *testing.T) {
 	}
 }
 
-// They apply until the user chooses different ones in this room.
+// Preferences passed from another room apply until the user chooses different ones in this room.
 func TestPreferencesCarryOverFromAnotherRoom(t *testing.T) {
 	prefs := test.NewTempApp(t).Preferences()
 	var s settings
@@ -108,7 +108,7 @@ func (d *fakeSignInFlow) EnterAddress(text string) error {
 }
 func (d *fakeSignInFlow) ConfirmKeyCode() {
 	d.calls = append(d.calls, "confirm")
-	d.view.FirstTime = false
+	d.view.IsFirstVisit = false
 }
 func (d *fakeSignInFlow) SignInAs(p meeting.PersonID, pin string, _ bool) {
 	d.calls = append(d.calls, "sign in "+string(p)+" "+pin)
@@ -119,11 +119,11 @@ func TestAutoSignInRunsOnce(t *testing.T) {
 	auto := newAutoSignIn(settings{Server: "room", As: "lê thu hà", PIN: "135790"})
 	auto.step(d)
 	auto.step(d)
-	d.stage, d.view = device.StageSignIn, device.SignInView{FirstTime: true}
+	d.stage, d.view = device.StageSignIn, device.SignInView{IsFirstVisit: true}
 	auto.step(d) // nobody is listed yet
 	d.view.People = []device.PersonRow{{ID: "p1", Name: "Trần Minh Khôi"}, {ID: "p2", Name: "Lê Thu Hà"}}
 	auto.step(d)
-	d.view.Code = "wrong_pin"
+	d.view.ErrorCode = "wrong_pin"
 	auto.step(d)
 	d.stage = device.StageRooms // a manual leave must not trigger another sign-in
 	auto.step(d)

@@ -66,12 +66,12 @@ func deskServices(c *controller.Controller) deskscreen.Services {
 			Invitations:  invitations.Services{Agenda: agenda, RollCall: c.RollCall, RoomAdmin: room}}}
 }
 
-func saveFile(on fyne.Window, name string, data []byte, done func(error)) {
-	votescreen.NewSaver(on)(name, data, done)
+func saveFile(window fyne.Window, name string, data []byte, done func(error)) {
+	votescreen.NewSaver(window)(name, data, done)
 }
 
-func pickFiles(on fyne.Window, chosen func([]admin.File)) {
-	filepicker.Dialogs{Window: on}.Pick(chosen)
+func pickFiles(window fyne.Window, onChosen func([]admin.File)) {
+	filepicker.Dialogs{Window: window}.Pick(onChosen)
 }
 
 // dropTarget is a meeting editor that accepts files dropped on its window until it is closed. Close does not

@@ -32,11 +32,11 @@ func loadSettings() (settings, error) {
 		}
 		return ""
 	}
-	s.arrival = shell.QRCodeTarget{MeetingID: id("here"), Person: meeting.PersonID(id("as"))}
+	s.linkTarget = shell.QRCodeTarget{MeetingID: id("here"), Person: meeting.PersonID(id("as"))}
 	if chosen := id("open"); chosen != "" {
-		s.arrival = shell.QRCodeTarget{MeetingID: chosen, OpenEvenIfEnded: true}
+		s.linkTarget = shell.QRCodeTarget{MeetingID: chosen, OpenEvenIfEnded: true}
 	}
-	s.shared = query.Call("has", "shared").Bool()
+	s.sharedDevice = query.Call("has", "shared").Bool()
 	if look := query.Call("get", "look"); look.Type() == js.TypeString {
 		s.parseInitialPrefs(look.String())
 	}
@@ -46,9 +46,9 @@ func loadSettings() (settings, error) {
 // roomPageOpener returns a function that navigates to a meeting on another room's page. The sign-in cookie is shared
 // across ports but browser storage is not, so the URL carries the display preferences and the shared-device flag. On a
 // shared device, this page's data is wiped the next time it opens, as if its tab had been closed.
-func roomPageOpener(look func() shell.Preferences) func(base, meeting string, shared bool) {
+func roomPageOpener(currentPrefs func() shell.Preferences) func(baseURL, meetingID string, shared bool) {
 	return func(base, meeting string, shared bool) {
-		p := look()
+		p := currentPrefs()
 		query := url.Values{"open": {meeting}, "look": {fmt.Sprintf("%s %d %d", p.Language, p.Mode, int(p.Scale*100))}}
 		if shared {
 			query.Set("shared", "")

@@ -40,7 +40,9 @@ func keepAwake() { fyne.CurrentApp().Driver().SetDisableScreenBlanking(true) }
 func fullScreenToggler() func() { return nil }
 
 // roomPageOpener returns nil, because a native client switches rooms in the same window.
-func roomPageOpener(func() shell.Preferences) func(base, meeting string, shared bool) { return nil }
+func roomPageOpener(func() shell.Preferences) func(baseURL, meetingID string, shared bool) {
+	return nil
+}
 
 // limitMemory does nothing outside browsers.
 func limitMemory() {}

@@ -73,13 +73,13 @@ func run(settings settings) {
 		mainthread.Claim() // never released, so that late callbacks do not run after shutdown
 	}
 	widget.ListenToBrowserPointers()
-	ctrl := controller.New(device.Options{Dir: settings.Data, Program: programName(), DeviceName: deviceName(), HomeURL: settings.homeURL(), Resumed: isResumed(), SharedDevice: settings.shared,
+	ctrl := controller.New(device.Options{CacheDir: settings.Data, ClientVersion: programName(), DeviceName: deviceName(), HomeURL: settings.homeURL(), Resumed: isResumed(), SharedDevice: settings.sharedDevice,
 		OpenRoomPage: roomPageOpener(func() shell.Preferences { return settings.preferences(a.Preferences()) })})
 	defer ctrl.Device.Close()
 
 	var inBackground atomic.Bool
 	window := a.NewWindow("phonghop")
-	window.Resize(settings.size)
+	window.Resize(settings.windowSize)
 	window.SetMaster()
 	ui := app.New(app.ServicesOf(ctrl), window, shell.Options{
 		Preferences:      settings.preferences(a.Preferences()),
@@ -87,7 +87,7 @@ func run(settings settings) {
 		Projector:        settings.Projector,
 		SingleRoom:       settings.homeURL() != "",
 		Routes:           routeStore(),
-		QRCodeTarget:     settings.arrival,
+		QRCodeTarget:     settings.linkTarget,
 		Unencrypted:      strings.HasPrefix(settings.homeURL(), "http://"),
 		ToggleFullScreen: fullScreenToggler(),
 		SystemNotify:     newNotifier(a, func() bool { return !inBackground.Load() }),
@@ -139,7 +139,7 @@ func subscribeShell(ctrl *controller.Controller, ui *shell.Shell, settings setti
 		auto.step(ctrl.Device)
 		ui.ScheduleUpdate()
 	})
-	noticed := ctrl.Device.OnNotice(func(n device.Notice) { ui.Notify(device.NewError(n.Code)) })
+	noticed := ctrl.Device.OnNotice(func(n device.Notice) { ui.Notify(device.NewError(n.ErrorCode)) })
 	auto.step(ctrl.Device)
 	return func() {
 		changed()

@@ -5,9 +5,9 @@ package main
 import "fyne.io/fyne/v2"
 
 // newNotifier returns a function that shows a system notification while the app is in the background.
-func newNotifier(a fyne.App, inFront func() bool) func(title, text string) {
+func newNotifier(a fyne.App, isInForeground func() bool) func(title, text string) {
 	return func(title, text string) {
-		if !inFront() {
+		if !isInForeground() {
 			a.SendNotification(fyne.NewNotification(title, text))
 		}
 	}

@@ -28,14 +28,14 @@ type settings struct {
 	Lang      string `help:"User interface language: vi or en." enum:",vi,en" default:"" env:"PHONGHOP_LANG"`
 	Version   bool   `help:"Print the version and exit."`
 
-	// For scripted screenshots only.
+	// Size is a hidden flag, used only for scripted screenshots.
 	Size string `hidden:"" help:"Size of the window, e.g. 1280x800." env:"PHONGHOP_SIZE"`
 
-	size fyne.Size
-	// arrival holds the parameters of the QR code that opened the page.
-	arrival shell.QRCodeTarget
-	// shared means that the referring page marked the device as shared.
-	shared bool
+	windowSize fyne.Size
+	// linkTarget holds the parameters of the QR code that opened the page.
+	linkTarget shell.QRCodeTarget
+	// sharedDevice means that the referring page marked the device as shared.
+	sharedDevice bool
 	// initialPrefs applies until the user chooses their own preferences.
 	initialPrefs shell.Preferences
 }
@@ -60,13 +60,13 @@ func (s *settings) applyDefaults() error {
 	if s.As != "" && (s.Server == "" || s.PIN == "") {
 		return errors.New("--as needs --server and --pin; omit all three to sign in on the screen")
 	}
-	s.size = defaultWindowSize
+	s.windowSize = defaultWindowSize
 	if s.Size != "" {
 		var w, h float32
 		if n, err := fmt.Sscanf(s.Size, "%fx%f", &w, &h); n != 2 || err != nil || w < 280 || h < 280 || w > 10000 || h > 10000 {
 			return fmt.Errorf("--size %s: want two numbers from 280 to 10000, e.g. 1280x800", s.Size)
 		}
-		s.size = fyne.NewSize(w, h)
+		s.windowSize = fyne.NewSize(w, h)
 	}
 	if s.Data == "" {
 		s.Data = defaultDataDir()
@@ -78,8 +78,8 @@ func (s *settings) applyDefaults() error {
 }
 
 // checkDisplay returns an error if no window can be opened, where Fyne would crash with a stack trace.
-func checkDisplay(system string, env func(string) string) error {
-	if system == "linux" && env("DISPLAY") == "" && env("WAYLAND_DISPLAY") == "" {
+func checkDisplay(goos string, getenv func(string) string) error {
+	if goos == "linux" && getenv("DISPLAY") == "" && getenv("WAYLAND_DISPLAY") == "" {
 		return errors.New("no display: neither DISPLAY nor WAYLAND_DISPLAY is set")
 	}
 	return nil
@@ -111,11 +111,11 @@ func deviceName() string {
 // Preference keys.
 const (
 	keyLanguage     = "language"
-	keyMode         = "mode"
-	keyScale        = "scale"
+	keyThemeMode    = "mode"
+	keyFontScale    = "scale"
 	keyPageColour   = "paper"
-	keyLayout       = "layout"
-	keyCover        = "cover"
+	keyPageLayout   = "layout"
+	keyCoverPage    = "cover"
 	keyLeftHanded   = "left hand"
 	keyReduceMotion = "still"
 	keyContrast     = "contrast"
@@ -125,37 +125,37 @@ const (
 // settings such as language and font size.
 type scopedPrefs struct {
 	fyne.Preferences
-	suffix string
+	keySuffix string
 }
 
-func (s *settings) scopedPrefs(all fyne.Preferences) scopedPrefs {
+func (s *settings) scopedPrefs(appPrefs fyne.Preferences) scopedPrefs {
 	if s.Data == "" {
-		return scopedPrefs{Preferences: all}
+		return scopedPrefs{Preferences: appPrefs}
 	}
 	sum := sha256.Sum256([]byte(s.Data))
-	return scopedPrefs{all, "@" + hex.EncodeToString(sum[:6])}
+	return scopedPrefs{appPrefs, "@" + hex.EncodeToString(sum[:6])}
 }
 
 // preferences loads the saved preferences. A language given at startup takes priority.
-func (s *settings) preferences(all fyne.Preferences) shell.Preferences {
-	prefs, first := s.scopedPrefs(all), s.initialPrefs
+func (s *settings) preferences(appPrefs fyne.Preferences) shell.Preferences {
+	prefs, first := s.scopedPrefs(appPrefs), s.initialPrefs
 	if first == (shell.Preferences{}) {
 		first = defaultPrefs
 	}
 	p := shell.Preferences{
-		Language: i18n.Parse(prefs.StringWithFallback(keyLanguage+prefs.suffix, string(first.Language))),
-		Mode:     theme.Mode(prefs.IntWithFallback(keyMode+prefs.suffix, int(first.Mode))),
-		Scale:    float32(prefs.FloatWithFallback(keyScale+prefs.suffix, float64(first.Scale))),
-		Paper:    pageview.ColorMode(prefs.IntWithFallback(keyPageColour+prefs.suffix, int(pageview.ColorModeNormal))),
+		Language: i18n.Parse(prefs.StringWithFallback(keyLanguage+prefs.keySuffix, string(first.Language))),
+		Mode:     theme.Mode(prefs.IntWithFallback(keyThemeMode+prefs.keySuffix, int(first.Mode))),
+		Scale:    float32(prefs.FloatWithFallback(keyFontScale+prefs.keySuffix, float64(first.Scale))),
+		Paper:    pageview.ColorMode(prefs.IntWithFallback(keyPageColour+prefs.keySuffix, int(pageview.ColorModeNormal))),
 	}
-	switch l := pageview.PageLayout(prefs.IntWithFallback(keyLayout+prefs.suffix, int(pageview.OnePage))); l {
+	switch l := pageview.PageLayout(prefs.IntWithFallback(keyPageLayout+prefs.keySuffix, int(pageview.OnePage))); l {
 	case pageview.TwoPages, pageview.Continuous:
 		p.Layout = l
 	}
-	p.Cover = prefs.BoolWithFallback(keyCover+prefs.suffix, false)
-	p.LeftHand = prefs.BoolWithFallback(keyLeftHanded+prefs.suffix, false)
-	p.Still = prefs.BoolWithFallback(keyReduceMotion+prefs.suffix, false)
-	p.Contrast = prefs.BoolWithFallback(keyContrast+prefs.suffix, false)
+	p.Cover = prefs.BoolWithFallback(keyCoverPage+prefs.keySuffix, false)
+	p.LeftHand = prefs.BoolWithFallback(keyLeftHanded+prefs.keySuffix, false)
+	p.Still = prefs.BoolWithFallback(keyReduceMotion+prefs.keySuffix, false)
+	p.Contrast = prefs.BoolWithFallback(keyContrast+prefs.keySuffix, false)
 	if p.Paper < pageview.ColorModeNormal || p.Paper > pageview.ColorModeNight {
 		p.Paper = pageview.ColorModeNormal
 	}
@@ -169,15 +169,15 @@ func (s *settings) preferences(all fyne.Preferences) shell.Preferences {
 	return p
 }
 
-func (s *settings) savePreferences(all fyne.Preferences, p shell.Preferences) {
-	to := s.scopedPrefs(all)
-	to.SetString(keyLanguage+to.suffix, string(p.Language))
-	to.SetInt(keyMode+to.suffix, int(p.Mode))
-	to.SetFloat(keyScale+to.suffix, float64(p.Scale))
-	to.SetInt(keyPageColour+to.suffix, int(p.Paper))
-	to.SetInt(keyLayout+to.suffix, int(p.Layout))
-	to.SetBool(keyCover+to.suffix, p.Cover)
-	to.SetBool(keyLeftHanded+to.suffix, p.LeftHand)
-	to.SetBool(keyReduceMotion+to.suffix, p.Still)
-	to.SetBool(keyContrast+to.suffix, p.Contrast)
+func (s *settings) savePreferences(appPrefs fyne.Preferences, p shell.Preferences) {
+	to := s.scopedPrefs(appPrefs)
+	to.SetString(keyLanguage+to.keySuffix, string(p.Language))
+	to.SetInt(keyThemeMode+to.keySuffix, int(p.Mode))
+	to.SetFloat(keyFontScale+to.keySuffix, float64(p.Scale))
+	to.SetInt(keyPageColour+to.keySuffix, int(p.Paper))
+	to.SetInt(keyPageLayout+to.keySuffix, int(p.Layout))
+	to.SetBool(keyCoverPage+to.keySuffix, p.Cover)
+	to.SetBool(keyLeftHanded+to.keySuffix, p.LeftHand)
+	to.SetBool(keyReduceMotion+to.keySuffix, p.Still)
+	to.SetBool(keyContrast+to.keySuffix, p.Contrast)
 }

@@ -25,61 +25,61 @@ type signInFlow interface {
 // Whoever passes the address and PIN vouches for the room, so its key is trusted on first use. A later key change is
 // rejected as usual.
 type autoSignIn struct {
-	server, as, pin string
+	server, idOrName, pin string
 
-	mu      sync.Mutex
-	entered bool
-	tried   bool
+	mu              sync.Mutex
+	addressEntered  bool
+	signInAttempted bool
 }
 
 func newAutoSignIn(s settings) *autoSignIn {
-	return &autoSignIn{server: s.Server, as: s.As, pin: s.PIN}
+	return &autoSignIn{server: s.Server, idOrName: s.As, pin: s.PIN}
 }
 
 // step performs the next step, if any. It is safe for concurrent use.
-func (o *autoSignIn) step(d signInFlow) {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	if o.server == "" {
+func (a *autoSignIn) step(flow signInFlow) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.server == "" {
 		return
 	}
-	switch d.Stage() {
+	switch flow.Stage() {
 	case device.StageRooms:
-		if !o.entered {
-			o.entered = true
-			_ = d.EnterAddress(o.server) // an invalid address leaves the user on the room list
+		if !a.addressEntered {
+			a.addressEntered = true
+			_ = flow.EnterAddress(a.server) // an invalid address leaves the user on the room list
 		}
 	case device.StageSignIn:
-		o.entered = true
-		o.signIn(d)
+		a.addressEntered = true
+		a.signIn(flow)
 	case device.StageSignedIn:
-		o.entered, o.tried = true, true
+		a.addressEntered, a.signInAttempted = true, true
 	}
 }
 
-func (o *autoSignIn) signIn(d signInFlow) {
-	v := d.SignIn()
-	if o.as == "" || o.tried || v.Busy {
+func (a *autoSignIn) signIn(flow signInFlow) {
+	v := flow.SignIn()
+	if a.idOrName == "" || a.signInAttempted || v.Busy {
 		return
 	}
-	if v.FirstTime {
-		d.ConfirmKeyCode()
-		v = d.SignIn()
+	if v.IsFirstVisit {
+		flow.ConfirmKeyCode()
+		v = flow.SignIn()
 	}
-	if v.FirstTime || len(v.People) == 0 {
+	if v.IsFirstVisit || len(v.People) == 0 {
 		return
 	}
-	o.tried = true
-	if who, ok := findPerson(v.People, o.as); ok {
-		d.SignInAs(who, o.pin, true)
+	a.signInAttempted = true
+	if who, ok := findPerson(v.People, a.idOrName); ok {
+		flow.SignInAs(who, a.pin, true)
 	}
 }
 
 // findPerson finds a person by ID, or by full name if it is unique.
-func findPerson(people []device.PersonRow, as string) (meeting.PersonID, bool) {
+func findPerson(people []device.PersonRow, idOrName string) (meeting.PersonID, bool) {
 	var found meeting.PersonID
 	count := 0
-	want := norm.NFC.String(strings.TrimSpace(as))
+	want := norm.NFC.String(strings.TrimSpace(idOrName))
 	for _, p := range people {
 		if string(p.ID) == want {
 			return p.ID, true

@@ -51,13 +51,13 @@ type tabRouteStore struct{}
 func routeStore() shell.RouteStore { return tabRouteStore{} }
 
 // Load implements shell.RouteStore.
-func (tabRouteStore) Load() (at shell.Route, ok bool) {
-	return at, json.Unmarshal([]byte(getTabItem(tabKeyRoute)), &at) == nil
+func (tabRouteStore) Load() (route shell.Route, ok bool) {
+	return route, json.Unmarshal([]byte(getTabItem(tabKeyRoute)), &route) == nil
 }
 
 // Save implements shell.RouteStore.
-func (tabRouteStore) Save(at shell.Route) {
-	if data, err := json.Marshal(at); err == nil {
+func (tabRouteStore) Save(route shell.Route) {
+	if data, err := json.Marshal(route); err == nil {
 		setTabItem(tabKeyRoute, string(data))
 	}
 }
@@ -67,14 +67,14 @@ const minReloadInterval = time.Minute
 
 // reloadOnVersionMismatch reloads the page if the server has another version, which fetches the matching client.
 // Pending commands are saved and sent after the reload.
-func reloadOnVersionMismatch(on *controller.Controller) {
-	why := on.Device.SignIn().Code
-	if on.Device.Stage() == device.StageSignedIn {
-		st := on.Agenda.Meetings().Status
+func reloadOnVersionMismatch(ctrl *controller.Controller) {
+	why := ctrl.Device.SignIn().ErrorCode
+	if ctrl.Device.Stage() == device.StageSignedIn {
+		st := ctrl.Agenda.Meetings().Status
 		if st.ConnState != session.Ended {
 			return
 		}
-		why = st.EndCode
+		why = st.EndErrorCode
 	}
 	if !session.IsVersionMismatch(why) {
 		return

@@ -10,83 +10,83 @@ import (
 
 // action is a user's command together with its target stream.
 type action struct {
-	stream   string
-	document string // the annotated document; empty for other commands
-	private  bool   // targets the user's private annotations
-	body     json.RawMessage
+	stream    string
+	document  string // the annotated document; empty for other commands
+	isPrivate bool   // targets the user's private annotations
+	body      json.RawMessage
 }
 
 // simUser generates the random actions of one person. No two people change the same value, so the ledger can predict
 // the final state.
 type simUser struct {
 	room      *testRoom
-	me        person
+	user      person
 	random    *rand.Rand
-	strokeIDs []string // shared strokes that it may erase
+	strokeIDs []string // shared strokes that this user may erase
 }
 
-func (p *simUser) nextAction() action {
-	switch p.me {
-	case p.room.secretary():
-		return p.newAction("meeting/"+meetingID, "item.set_audience", object{"id": restrictedItem, "restricted": p.randomBool()})
-	case p.room.chair():
-		if p.randomBool() {
-			return p.inkAction("layer.clear", clearedDocument, false, object{"page": 1 + p.random.IntN(2)})
+func (u *simUser) nextAction() action {
+	switch u.user {
+	case u.room.secretary():
+		return u.newAction("meeting/"+meetingID, "item.set_audience", jsonObject{"id": restrictedItem, "restricted": u.randomBool()})
+	case u.room.chair():
+		if u.randomBool() {
+			return u.inkAction("layer.clear", clearedDocument, false, jsonObject{"page": 1 + u.random.IntN(2)})
 		}
-		return p.strokeAction(clearedDocument, false)
-	case p.room.presenter():
-		if p.random.IntN(4) > 0 {
-			return p.newAction("item/"+meetingID+"/"+runningItem, "page.show", object{"item": runningItem, "document": sharedDocument, "version": 1, "page": p.randomPage()})
+		return u.strokeAction(clearedDocument, false)
+	case u.room.presenter():
+		if u.random.IntN(4) > 0 {
+			return u.newAction("item/"+meetingID+"/"+runningItem, "page.show", jsonObject{"item": runningItem, "document": sharedDocument, "version": 1, "page": u.randomPage()})
 		}
 	}
-	switch n := p.random.IntN(20); {
+	switch n := u.random.IntN(20); {
 	case n < 7:
-		return p.voteAction(runningItem)
+		return u.voteAction(runningItem)
 	case n < 9:
-		return p.voteAction(advanceVoteItem)
+		return u.voteAction(advanceVoteItem)
 	case n < 11:
-		return p.newAction("meeting/"+meetingID, "answer.give", []object{{"reply": "coming"}, {"reply": "absent", "reason": "Đi công tác"}}[p.random.IntN(2)])
+		return u.newAction("meeting/"+meetingID, "answer.give", []jsonObject{{"reply": "coming"}, {"reply": "absent", "reason": "Đi công tác"}}[u.random.IntN(2)])
 	case n < 13:
-		return p.inkAction("page.mark", sharedDocument, true, object{"version": 1, "page": p.randomPage(), "on": p.randomBool()})
-	case n < 15 && len(p.strokeIDs) > 0:
-		id := p.strokeIDs[p.random.IntN(len(p.strokeIDs))]
-		return p.inkAction("strokes.erase", sharedDocument, false, object{"ids": []string{id}})
+		return u.inkAction("page.mark", sharedDocument, true, jsonObject{"version": 1, "page": u.randomPage(), "on": u.randomBool()})
+	case n < 15 && len(u.strokeIDs) > 0:
+		id := u.strokeIDs[u.random.IntN(len(u.strokeIDs))]
+		return u.inkAction("strokes.erase", sharedDocument, false, jsonObject{"ids": []string{id}})
 	}
-	return p.strokeAction(sharedDocument, p.random.IntN(4) == 0)
+	return u.strokeAction(sharedDocument, u.random.IntN(4) == 0)
 }
 
-func (p *simUser) randomBool() bool { return p.random.IntN(2) == 0 }
-func (p *simUser) randomPage() int  { return 1 + p.random.IntN(pageCount) }
+func (u *simUser) randomBool() bool { return u.random.IntN(2) == 0 }
+func (u *simUser) randomPage() int  { return 1 + u.random.IntN(pageCount) }
 
-func (p *simUser) newAction(stream, kind string, data object) action {
-	body, err := json.Marshal(object{"kind": kind, "data": data})
+func (u *simUser) newAction(stream, kind string, data jsonObject) action {
+	body, err := json.Marshal(jsonObject{"kind": kind, "data": data})
 	if err != nil {
 		panic(err) // only strings and numbers: cannot fail
 	}
 	return action{stream: stream, body: body}
 }
 
-func (p *simUser) voteAction(item string) action {
-	return p.newAction("item/"+meetingID+"/"+item, "vote.cast", object{"item": item, "vote": "v-1", "ballot": object{"marks": []int{p.random.IntN(2)}}})
+func (u *simUser) voteAction(item string) action {
+	return u.newAction("item/"+meetingID+"/"+item, "vote.cast", jsonObject{"item": item, "vote": "v-1", "ballot": jsonObject{"marks": []int{u.random.IntN(2)}}})
 }
 
-func (p *simUser) inkAction(kind, document string, private bool, data object) action {
+func (u *simUser) inkAction(kind, document string, private bool, data jsonObject) action {
 	data["item"], data["document"] = runningItem, document
 	stream := fmt.Sprintf("ink/%s/%s/%s", meetingID, runningItem, document)
 	if private {
 		stream = "person/" + meetingID
 	}
-	a := p.newAction(stream, kind, data)
-	a.document, a.private = document, private
+	a := u.newAction(stream, kind, data)
+	a.document, a.isPrivate = document, private
 	return a
 }
 
-func (p *simUser) strokeAction(document string, private bool) action {
+func (u *simUser) strokeAction(document string, private bool) action {
 	id := uuid.NewString()
 	if !private && document == sharedDocument {
-		p.strokeIDs = append(p.strokeIDs, id)
+		u.strokeIDs = append(u.strokeIDs, id)
 	}
-	return p.inkAction("stroke.add", document, private, object{"stroke": object{
-		"id": id, "page": p.randomPage(), "version": 1, "tool": "pen", "colour": 1, "width": 1, "ink": "ECiMSIhgiIgYTjA",
+	return u.inkAction("stroke.add", document, private, jsonObject{"stroke": jsonObject{
+		"id": id, "page": u.randomPage(), "version": 1, "tool": "pen", "colour": 1, "width": 1, "ink": "ECiMSIhgiIgYTjA",
 	}})
 }

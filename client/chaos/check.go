@@ -28,8 +28,8 @@ func allStreams() []string {
 }
 
 // fetchSnapshots connects as a new client and returns, by stream, the raw snapshot messages that p may read.
-func (h *testRoom) fetchSnapshots(p person) (map[string][]byte, error) {
-	ws, err := h.dial(p, "snapshot-reader-"+p.id, "https://"+h.backend.nextAddress(), allStreams()...)
+func (tr *testRoom) fetchSnapshots(p person) (map[string][]byte, error) {
+	ws, err := tr.dial(p, "snapshot-reader-"+p.id, "https://"+tr.backend.nextAddress(), allStreams()...)
 	if err != nil {
 		return nil, err
 	}
@@ -59,10 +59,10 @@ func (h *testRoom) fetchSnapshots(p person) (map[string][]byte, error) {
 }
 
 // fetchState merges the snapshots that all people may read.
-func (h *testRoom) fetchState() (*ledger.State, error) {
+func (tr *testRoom) fetchState() (*ledger.State, error) {
 	s := ledger.NewState()
-	for _, p := range h.people {
-		all, err := h.fetchSnapshots(p)
+	for _, p := range tr.people {
+		all, err := tr.fetchSnapshots(p)
 		if err != nil {
 			return nil, err
 		}
@@ -80,7 +80,7 @@ func (h *testRoom) fetchState() (*ledger.State, error) {
 func (d *device) diffWithServer() ([]string, error) {
 	var out []string
 	for until := time.Now().Add(20 * time.Second); ; { // the last events may still be in flight
-		all, err := d.room.fetchSnapshots(d.me)
+		all, err := d.room.fetchSnapshots(d.user)
 		if err != nil {
 			return nil, err
 		}
@@ -101,7 +101,7 @@ func (d *device) diffWithServer() ([]string, error) {
 				return nil, err
 			}
 			if !reflect.DeepEqual(is.Snapshot, has) {
-				out = append(out, fmt.Sprintf("%s has stream %s as\n      %.2000s\n    but the server has\n      %.2000s", d.client, stream, held[stream], all[stream]))
+				out = append(out, fmt.Sprintf("%s has stream %s as\n      %.2000s\n    but the server has\n      %.2000s", d.clientID, stream, held[stream], all[stream]))
 			}
 		}
 		if len(out) == 0 || time.Now().After(until) {
@@ -113,12 +113,12 @@ func (d *device) diffWithServer() ([]string, error) {
 
 // resendSettled resends the client's commands that have a final answer, and returns their number. The ledger checks
 // that the answers do not change.
-func (h *testRoom) resendSettled(p person, client string, backup time.Time) (int, error) {
-	all := h.ledger.Settled(client, backup)
+func (tr *testRoom) resendSettled(p person, clientID string, backupTime time.Time) (int, error) {
+	all := tr.ledger.SettledCommands(clientID, backupTime)
 	if len(all) == 0 {
 		return 0, nil
 	}
-	ws, err := h.dial(p, client, "https://"+h.backend.nextAddress())
+	ws, err := tr.dial(p, clientID, "https://"+tr.backend.nextAddress())
 	if err != nil {
 		return 0, err
 	}
@@ -126,7 +126,7 @@ func (h *testRoom) resendSettled(p person, client string, backup time.Time) (int
 	written := make(chan error, 1)
 	go func() {
 		for _, id := range all {
-			if err := ws.WriteMessage(websocket.TextMessage, h.ledger.Message(id)); err != nil {
+			if err := ws.WriteMessage(websocket.TextMessage, tr.ledger.Message(id)); err != nil {
 				written <- err
 				return
 			}
@@ -137,9 +137,9 @@ func (h *testRoom) resendSettled(p person, client string, backup time.Time) (int
 		_ = ws.SetReadDeadline(time.Now().Add(15 * time.Second))
 		_, data, err := ws.ReadMessage()
 		if err != nil {
-			return 0, fmt.Errorf("resend commands of %s: %w", client, errors.Join(err, <-written))
+			return 0, fmt.Errorf("resend commands of %s: %w", clientID, errors.Join(err, <-written))
 		}
-		h.ledger.RecordReceived(p.id, data)
+		tr.ledger.RecordReceived(p.id, data)
 		if s := string(data[:min(len(data), 30)]); strings.Contains(s, `"done"`) || strings.Contains(s, `"refused"`) {
 			answered++
 		}

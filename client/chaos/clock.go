@@ -16,7 +16,7 @@ import (
 
 // skewedClock shifts the server's clock without touching the system clock. The server is built with a replacement for
 // time.Now and is otherwise unchanged.
-type skewedClock struct{ file string }
+type skewedClock struct{ offsetFile string }
 
 // clockFileEnv is the environment variable that names the file with the clock offset in seconds.
 const clockFileEnv = "PHONGHOP_CHAOS_CLOCK_FILE"
@@ -43,7 +43,7 @@ func skewed(now func() time.Time) func() time.Time {
 var clockUsePattern = regexp.MustCompile(`(Now: |, )time\.Now(,)`)
 
 // buildServer builds the server from the working directory, with an overlay that adds the skewed clock.
-func buildServer(ctx context.Context, dir string) (program string, c *skewedClock, err error) {
+func buildServer(ctx context.Context, dir string) (binaryPath string, clock *skewedClock, err error) {
 	const from = "server/internal/app"
 	replace := map[string]string{}
 	put := func(name string, data []byte) {
@@ -68,19 +68,19 @@ func buildServer(ctx context.Context, dir string) (program string, c *skewedCloc
 	if err = errors.Join(err, failed, os.WriteFile(list, overlay, 0o600)); err != nil {
 		return "", nil, err
 	}
-	program = filepath.Join(dir, "phonghop-server")
-	build := exec.CommandContext(ctx, "go", "build", "-ldflags=-w", "-overlay", list, "-o", program, "./server") //nolint:gosec // paths in its own temporary directory
+	binaryPath = filepath.Join(dir, "phonghop-server")
+	build := exec.CommandContext(ctx, "go", "build", "-ldflags=-w", "-overlay", list, "-o", binaryPath, "./server") //nolint:gosec // paths in its own temporary directory
 	build.Env = append(os.Environ(), "CGO_ENABLED=0")
 	if out, err := build.CombinedOutput(); err != nil {
 		return "", nil, fmt.Errorf("build the server: %w\n%s", err, out)
 	}
-	return program, &skewedClock{filepath.Join(dir, "clock")}, nil
+	return binaryPath, &skewedClock{filepath.Join(dir, "clock")}, nil
 }
 
 // setOffset sets the offset from the system clock.
-func (c *skewedClock) setOffset(by time.Duration) error {
-	if err := os.WriteFile(c.file+".new", []byte(strconv.Itoa(int(by.Seconds()))), 0o600); err != nil {
+func (c *skewedClock) setOffset(offset time.Duration) error {
+	if err := os.WriteFile(c.offsetFile+".new", []byte(strconv.Itoa(int(offset.Seconds()))), 0o600); err != nil {
 		return err
 	}
-	return os.Rename(c.file+".new", c.file)
+	return os.Rename(c.offsetFile+".new", c.offsetFile)
 }

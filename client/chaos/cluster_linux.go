@@ -20,14 +20,14 @@ type cluster struct {
 	port     int // the room's port, the same on every server
 	servers  []*server
 
-	mu   sync.Mutex
-	up   []bool // by server: running and not paused
-	next int
+	mu         sync.Mutex
+	running    []bool // by server: running and not paused
+	nextServer int
 }
 
 // newCluster starts a database and count servers.
 func newCluster(ctx context.Context, program, dir string, count int) (c *cluster, err error) {
-	c = &cluster{dir: dir, up: make([]bool, count)}
+	c = &cluster{dir: dir, running: make([]bool, count)}
 	var skewClocks bool
 	if program == "" {
 		if program, _, err = buildServer(ctx, dir); err != nil {
@@ -48,24 +48,24 @@ func newCluster(ctx context.Context, program, dir string, count int) (c *cluster
 func (c *cluster) setUp(ctx context.Context, program string, skewClocks bool) error {
 	var clusterPort int
 	var err error
-	if c.port, err = freePort(ctx, len(c.up)); err == nil {
-		clusterPort, err = freePort(ctx, len(c.up))
+	if c.port, err = freePort(ctx, len(c.running)); err == nil {
+		clusterPort, err = freePort(ctx, len(c.running))
 	}
 	files := filepath.Join(c.dir, "documents")
 	if err = errors.Join(err, os.Mkdir(files, 0o700)); err != nil {
 		return err
 	}
 	env := []string{"PHONGHOP_DATABASE=" + c.database.url(), "PHONGHOP_FILES=" + files}
-	for i := range c.up {
-		host, name := hostOf(i), fmt.Sprint("server", i+1)
-		s := &server{program: program, dir: c.dir, name: name, data: filepath.Join(c.dir, name), address: net.JoinHostPort(host, strconv.Itoa(c.port)), env: env}
+	for i := range c.running {
+		host, name := loopbackAddress(i), fmt.Sprint("server", i+1)
+		s := &server{binaryPath: program, dir: c.dir, name: name, dataDir: filepath.Join(c.dir, name), address: net.JoinHostPort(host, strconv.Itoa(c.port)), env: env}
 		s.args = []string{"--cluster", net.JoinHostPort(host, strconv.Itoa(clusterPort)), "--listen", net.JoinHostPort(host, "0")}
 		if skewClocks {
 			s.clock = &skewedClock{filepath.Join(c.dir, name+"-clock")}
 		}
 		c.servers = append(c.servers, s)
 	}
-	if err := c.servers[0].run("add-room", "xa_1", "--port", strconv.Itoa(c.port), "--name", hostOf(0)); err != nil {
+	if err := c.servers[0].run("add-room", "xa_1", "--port", strconv.Itoa(c.port), "--name", loopbackAddress(0)); err != nil {
 		return err
 	}
 	for i := range c.servers {
@@ -76,22 +76,22 @@ func (c *cluster) setUp(ctx context.Context, program string, skewClocks bool) er
 	return nil
 }
 
-func (c *cluster) addresses() (all []string) {
+func (c *cluster) addresses() (hostPorts []string) {
 	for _, s := range c.servers {
-		all = append(all, s.address)
+		hostPorts = append(hostPorts, s.address)
 	}
-	return all
+	return hostPorts
 }
 
-func hostOf(server int) string { return fmt.Sprintf("127.0.0.%d", server+1) }
+func loopbackAddress(serverIndex int) string { return fmt.Sprintf("127.0.0.%d", serverIndex+1) }
 
 // freePort returns a port that is free on the addresses of all servers.
-func freePort(ctx context.Context, servers int) (int, error) {
+func freePort(ctx context.Context, serverCount int) (int, error) {
 	var lc net.ListenConfig
 	for range 100 {
 		port, free := 0, true
-		for i := range servers {
-			l, err := lc.Listen(ctx, "tcp", net.JoinHostPort(hostOf(i), strconv.Itoa(port)))
+		for i := range serverCount {
+			l, err := lc.Listen(ctx, "tcp", net.JoinHostPort(loopbackAddress(i), strconv.Itoa(port)))
 			if err != nil {
 				free = false
 				break
@@ -107,15 +107,15 @@ func freePort(ctx context.Context, servers int) (int, error) {
 }
 
 // start starts a server and waits until it accepts connections.
-func (c *cluster) start(server int) error {
-	s := c.servers[server]
+func (c *cluster) start(serverIndex int) error {
+	s := c.servers[serverIndex]
 	if err := s.start(); err != nil {
 		return err
 	}
 	d := net.Dialer{Timeout: time.Second}
 	for range 1200 {
 		if conn, err := d.DialContext(context.Background(), "tcp", s.address); err == nil {
-			c.markUp(server, true)
+			c.markUp(serverIndex, true)
 			return conn.Close()
 		}
 		if err := s.checkExited(); err != nil {
@@ -126,23 +126,23 @@ func (c *cluster) start(server int) error {
 	return fmt.Errorf("%s does not accept connections:\n%s", s.name, s.logTail())
 }
 
-func (c *cluster) markUp(server int, up bool) {
+func (c *cluster) markUp(serverIndex int, up bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.up[server] = up
+	c.running[serverIndex] = up
 }
 
-func (c *cluster) isUp(server int) bool {
+func (c *cluster) isUp(serverIndex int) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.up[server]
+	return c.running[serverIndex]
 }
 
 // upCount returns the number of running servers.
 func (c *cluster) upCount() (n int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	for _, up := range c.up {
+	for _, up := range c.running {
 		if up {
 			n++
 		}
@@ -154,12 +154,12 @@ func (c *cluster) upCount() (n int) {
 func (c *cluster) nextAddress() string {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	for range c.up {
-		if c.next = (c.next + 1) % len(c.up); c.up[c.next] {
+	for range c.running {
+		if c.nextServer = (c.nextServer + 1) % len(c.running); c.running[c.nextServer] {
 			break
 		}
 	}
-	return c.servers[c.next].address
+	return c.servers[c.nextServer].address
 }
 
 // checkExited implements backend.
@@ -182,7 +182,7 @@ func (c *cluster) logTail() (out string) {
 
 // owner returns the index of the server that owns the room according to the registry (-1 if unknown), and the term,
 // which counts changes of owner.
-func (c *cluster) owner(ctx context.Context) (server int, term string) {
+func (c *cluster) owner(ctx context.Context) (serverIndex int, term string) {
 	output, err := c.database.query(ctx, "city", "SELECT term || ' ' || owner FROM phonghop.room")
 	if err != nil {
 		return -1, ""
@@ -191,43 +191,43 @@ func (c *cluster) owner(ctx context.Context) (server int, term string) {
 	_, _ = fmt.Sscan(output, &term, &address) // a room may have no owner
 	host, _, _ := net.SplitHostPort(address)
 	for i := range c.servers {
-		if hostOf(i) == host {
+		if loopbackAddress(i) == host {
 			return i, term
 		}
 	}
 	return -1, term
 }
 
-func (c *cluster) close(keep bool) error {
+func (c *cluster) close(keepFiles bool) error {
 	for _, s := range c.servers {
 		s.kill()
 	}
 	err := c.database.close()
-	if keep {
+	if keepFiles {
 		return err
 	}
 	return errors.Join(err, os.RemoveAll(c.dir))
 }
 
 // runCluster runs the test on a cluster and reports whether it passed.
-func (p config) runCluster(ctx context.Context, dir string) (passed bool, err error) {
-	c, err := newCluster(ctx, p.program, dir, p.servers)
+func (cfg config) runCluster(ctx context.Context, dir string) (passed bool, err error) {
+	c, err := newCluster(ctx, cfg.serverBinary, dir, cfg.serverCount)
 	if err != nil {
 		return false, errors.Join(err, os.RemoveAll(dir))
 	}
-	defer func() { err = errors.Join(err, c.close(p.keepFiles)) }()
-	fmt.Printf("running a cluster of %d servers on PostgreSQL\n", p.servers)
+	defer func() { err = errors.Join(err, c.close(cfg.keepFiles)) }()
+	fmt.Printf("running a cluster of %d servers on PostgreSQL\n", cfg.serverCount)
 	n, err := newProxy(c.addresses()...)
 	if err != nil {
 		return false, err
 	}
 	defer n.close()
 	h := newTestRoom(c, n)
-	if err := h.setUp(ctx, p.clients); err != nil {
+	if err := h.setUp(ctx, cfg.clientCount); err != nil {
 		return false, err
 	}
-	s := &clusterFaults{faultSchedule: newFaultSchedule(h, p.newRandom(0)), cluster: c}
-	r := &testRun{config: p, room: h, schedule: &s.faultSchedule}
+	s := &clusterFaults{faultSchedule: newFaultSchedule(h, cfg.newRandom(0)), cluster: c}
+	r := &testRun{config: cfg, room: h, schedule: &s.faultSchedule}
 	if err := r.runWithFaults(ctx, s.inject); err != nil {
 		return false, err
 	}

@@ -17,23 +17,23 @@ import (
 // device is the real client without its UI. It is restarted at random and keeps its cache across restarts.
 type device struct {
 	simUser
-	client  string
-	store   *cache.Store
-	session *session.Session
-	steady  bool // never restarts, so that it also receives a very late answer
+	clientID      string
+	store         *cache.Store
+	session       *session.Session
+	neverRestarts bool // never restarts, so that it also receives a very late answer
 }
 
-func newDevice(p simUser) *device {
-	d := &device{simUser: p, client: "device-" + p.me.id, store: cache.NewMemory(8 << 20)}
+func newDevice(user simUser) *device {
+	d := &device{simUser: user, clientID: "device-" + user.user.id, store: cache.NewMemory(8 << 20)}
 	d.start()
 	return d
 }
 
 func (d *device) start() {
 	server := session.NewServer(d.room.proxy.url(), d.room.pin)
-	server.SetToken(d.me.token)
+	server.SetToken(d.user.token)
 	d.session = session.Start(session.Options{
-		Server: server, Me: roster.Person{ID: roster.PersonID(d.me.id)}, Area: d.store.Area(d.me.id), Client: d.client, Program: "faults",
+		Server: server, Me: roster.Person{ID: roster.PersonID(d.user.id)}, Area: d.store.Area(d.user.id), DeviceID: d.clientID, ClientVersion: "faults",
 		Dial: func(ctx context.Context) (session.Socket, error) {
 			s, err := server.Dial(ctx)
 			if err != nil {
@@ -49,7 +49,7 @@ func (d *device) start() {
 
 // viewedLayer returns the annotation layer that the person has open.
 func (d *device) viewedLayer() meeting.LayerID {
-	if d.me == d.room.chair() {
+	if d.user == d.room.chair() {
 		return meeting.LayerID{Item: runningItem, Document: clearedDocument}
 	}
 	return meeting.LayerID{Item: runningItem, Document: sharedDocument}
@@ -65,38 +65,38 @@ type recordingSocket struct {
 }
 
 // Read implements session.Socket.
-func (t *recordingSocket) Read() ([]byte, error) {
-	data, err := t.Socket.Read()
+func (s *recordingSocket) Read() ([]byte, error) {
+	data, err := s.Socket.Read()
 	if err == nil {
-		t.device.room.ledger.RecordReceived(t.device.me.id, data)
+		s.device.room.ledger.RecordReceived(s.device.user.id, data)
 	} else {
-		t.markClosed()
+		s.markClosed()
 	}
 	return data, err
 }
 
 // Close implements session.Socket.
-func (t *recordingSocket) Close() {
-	t.markClosed()
-	t.Socket.Close()
+func (s *recordingSocket) Close() {
+	s.markClosed()
+	s.Socket.Close()
 }
 
-func (t *recordingSocket) markClosed() { t.once.Do(func() { t.device.room.openSockets.Add(-1) }) }
+func (s *recordingSocket) markClosed() { s.once.Do(func() { s.device.room.openSockets.Add(-1) }) }
 
 // Write implements session.Socket.
-func (t *recordingSocket) Write(data []byte) error {
-	t.device.room.ledger.RecordSent(t.device.client, t.device.me.id, data)
-	return t.Socket.Write(data)
+func (s *recordingSocket) Write(data []byte) error {
+	s.device.room.ledger.RecordSent(s.device.clientID, s.device.user.id, data)
+	return s.Socket.Write(data)
 }
 
-func (d *device) generateLoad(ctx context.Context, pace func() time.Duration) {
+func (d *device) generateLoad(ctx context.Context, nextPause func() time.Duration) {
 	for {
 		select {
 		case <-ctx.Done():
 			return
-		case <-time.After(pace()):
+		case <-time.After(nextPause()):
 		}
-		if d.random.IntN(150) == 0 && !d.steady {
+		if d.random.IntN(150) == 0 && !d.neverRestarts {
 			d.close()
 			d.start()
 		}
@@ -108,7 +108,7 @@ func (d *device) generateLoad(ctx context.Context, pace func() time.Duration) {
 		// The client may reject a command that is invalid in its local state, so errors are ignored.
 		switch {
 		case a.document != "":
-			_ = d.session.SubmitInk(meetingID, meeting.LayerID{Item: runningItem, Document: meeting.DocumentID(a.document)}, a.private, c)
+			_ = d.session.SubmitInk(meetingID, meeting.LayerID{Item: runningItem, Document: meeting.DocumentID(a.document)}, a.isPrivate, c)
 		case strings.HasPrefix(a.stream, "item/"):
 			_ = d.session.Submit(meetingID, meeting.ItemID(a.stream[strings.LastIndexByte(a.stream, '/')+1:]), c)
 		default:
@@ -117,14 +117,14 @@ func (d *device) generateLoad(ctx context.Context, pace func() time.Duration) {
 	}
 }
 
-func (d *device) drain(until time.Time) string {
+func (d *device) drain(deadline time.Time) string {
 	d.session.Wake()
 	for {
 		v := d.session.View()
 		if len(v.Outbox) == 0 && v.ConnState == session.Live {
 			return ""
 		}
-		if time.Now().After(until) {
+		if time.Now().After(deadline) {
 			if len(v.Outbox) == 0 {
 				return string(v.ConnState)
 			}

@@ -20,11 +20,11 @@ func newDisk(dir string, s *server) disk {
 }
 
 // tmpfsDisk is a small in-memory file system.
-type tmpfsDisk struct{ dir, filler string }
+type tmpfsDisk struct{ dir, fillerPath string }
 
 // fill uses up all free space.
 func (d *tmpfsDisk) fill() error {
-	f, err := os.Create(d.filler)
+	f, err := os.Create(d.fillerPath)
 	if err != nil {
 		return err
 	}
@@ -38,7 +38,7 @@ func (d *tmpfsDisk) fill() error {
 }
 
 func (d *tmpfsDisk) free() error {
-	if err := os.Remove(d.filler); !errors.Is(err, os.ErrNotExist) {
+	if err := os.Remove(d.fillerPath); !errors.Is(err, os.ErrNotExist) {
 		return err
 	}
 	return nil

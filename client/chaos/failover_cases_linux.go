@@ -16,99 +16,99 @@ import (
 	"phonghop/shared/typeset"
 )
 
-// failoverCase is one fault. inject returns once devices write again; healing follows.
+// failoverCase is one failover scenario. Its inject function causes the fault and returns once devices can write again.
 type failoverCase struct {
-	name, about   string
-	hosts         int
-	roomOnPrimary bool // the room's owner runs on the host of the primary database
-	inject        func(*trial, context.Context) error
+	name, description string
+	hostCount         int
+	roomOnPrimary     bool // the room's owner runs on the host of the primary database
+	inject            func(*failoverRun, context.Context) error
 }
 
 var failoverCases = []failoverCase{
-	{"kill", "all processes of the primary's host are killed", 3, true, (*trial).killPrimary},
-	{"silent", "the primary's host loses power; the room is served by another host", 3, false, (*trial).losePrimary},
-	{"partition", "the primary's host is cut off, with devices on both sides", 3, true, (*trial).partition},
-	{"blocked", "replication is blocked for 45 s, then the primary is lost", 3, false, (*trial).blockReplication},
-	{"stale", "a standby misses writes, and returns just as the primary is lost", 3, false, (*trial).staleStandby},
-	{"slow", "the primary's link is slow, then the primary is lost", 3, true, (*trial).slowLink},
-	{"upload", "a document is uploaded and attached, then the primary is killed at once", 3, true, (*trial).uploadThenKill},
-	{"vote", "secret ballots are cast before, during and after a failover", 3, true, (*trial).secretVote},
-	{"two-standby", "two hosts: the standby is lost, and comes back", 2, true, (*trial).loseOnlyStandby},
-	{"two-primary", "two hosts: the primary is lost, the standby promoted, the old primary comes back", 2, true, (*trial).promoteByHand},
+	{"kill", "all processes of the primary's host are killed", 3, true, (*failoverRun).killPrimary},
+	{"silent", "the primary's host loses power; the room is served by another host", 3, false, (*failoverRun).losePrimary},
+	{"partition", "the primary's host is cut off, with devices on both sides", 3, true, (*failoverRun).partition},
+	{"blocked", "replication is blocked for 45 s, then the primary is lost", 3, false, (*failoverRun).blockReplication},
+	{"stale", "a standby misses writes, and returns just as the primary is lost", 3, false, (*failoverRun).injectStaleStandby},
+	{"slow", "the primary's link is slow, then the primary is lost", 3, true, (*failoverRun).injectSlowLink},
+	{"upload", "a document is uploaded and attached, then the primary is killed at once", 3, true, (*failoverRun).uploadThenKill},
+	{"vote", "secret ballots are cast before, during and after a failover", 3, true, (*failoverRun).failOverDuringSecretVote},
+	{"two-standby", "two hosts: the standby is lost, and comes back", 2, true, (*failoverRun).loseOnlyStandby},
+	{"two-primary", "two hosts: the primary is lost, the standby promoted, the old primary comes back", 2, true, (*failoverRun).promoteManually},
 }
 
 // awaitFailover waits until devices write on a new primary.
-func (t *trial) awaitFailover(ctx context.Context) error {
+func (t *failoverRun) awaitFailover(ctx context.Context) error {
 	primary, err := t.findPrimary(ctx)
 	if err != nil {
 		return err
 	}
-	t.note("%s is the new primary", primary.name)
+	t.logEvent("%s is the new primary", primary.name)
 	return t.awaitWrites(ctx, primary)
 }
 
-func (t *trial) killPrimary(ctx context.Context) error {
+func (t *failoverRun) killPrimary(ctx context.Context) error {
 	t.primary.kill()
-	t.note("%s was killed", t.primary.name)
+	t.logEvent("%s was killed", t.primary.name)
 	return t.awaitFailover(ctx)
 }
 
-func (t *trial) powerOff(ctx context.Context, h *testHost) error {
-	t.note("%s loses power", h.name)
+func (t *failoverRun) powerOff(ctx context.Context, h *testHost) error {
+	t.logEvent("%s loses power", h.name)
 	return h.powerOff(ctx)
 }
 
-func (t *trial) losePrimary(ctx context.Context) error {
+func (t *failoverRun) losePrimary(ctx context.Context) error {
 	if err := t.powerOff(ctx, t.primary); err != nil {
 		return err
 	}
 	return t.awaitFailover(ctx)
 }
 
-// forbidAcks reports every write that was sent since a moment and has been acknowledged, to
-// a client or by a host's database ("": any).
-func (t *trial) forbidAcks(since time.Time, client, host, why string) {
+// forbidAcks reports a violation for each write sent after since that was acknowledged to the client or by the host's
+// database. An empty client or host matches any.
+func (t *failoverRun) forbidAcks(since time.Time, client, host, reason string) {
 	now := time.Now()
-	for _, a := range append(between(t.room.ledger.Acks(), since, now, client), between(t.probe.acks(), since, now, host)...) {
-		t.fail(splitBrain, "%s of %s was acknowledged although %s", a.Command, a.Client, why)
+	for _, a := range append(acksBetween(t.room.ledger.Acks(), since, now, client), acksBetween(t.probe.acks(), since, now, host)...) {
+		t.fail(splitBrain, "%s of %s was acknowledged although %s", a.Command, a.Client, reason)
 	}
 }
 
-func (t *trial) partition(ctx context.Context) error {
+func (t *failoverRun) partition(ctx context.Context) error {
 	if err := t.primary.isolate(ctx); err != nil {
 		return err
 	}
 	since := time.Now()
-	t.note("%s is cut off", t.primary.name)
+	t.logEvent("%s is cut off", t.primary.name)
 	if err := t.awaitFailover(ctx); err != nil {
 		return err
 	}
-	// The device on that side may have stopped sending, so try a new connection as well.
-	isolated := t.via(t.primary.server, nil)
+	// The device connected to the isolated host may have stopped sending, so try a new connection as well.
+	isolated := t.roomVia(t.primary.server, nil)
 	isolated.http = oneShotClient(t.room.pin, 3*time.Second)
-	if isolated.command(isolated.secretary(), "item.add", object{"id": "i-" + rand.Text(), "type": "vote", "brief": object{"title": "Thử"}}) == nil {
+	if isolated.sendCommand(isolated.secretary(), "item.add", jsonObject{"id": "i-" + rand.Text(), "type": "vote", "brief": jsonObject{"title": "Thử"}}) == nil {
 		t.fail(splitBrain, "%s accepted a command while it was cut off", t.primary.name)
 	}
-	t.forbidAcks(since, t.pinned[t.primary].client, t.primary.name, "its host was cut off")
+	t.forbidAcks(since, t.pinnedDevices[t.primary].clientID, t.primary.name, "its host was cut off")
 	return nil
 }
 
-// blockReplication leaves everything else reachable. Patroni then knows of no synchronous
+// blockReplication blocks only the replication traffic. Patroni then knows of no synchronous
 // standby and promotes none, so the case ends with the documented manual step.
-func (t *trial) blockReplication(ctx context.Context) error {
+func (t *failoverRun) blockReplication(ctx context.Context) error {
 	ports, err := t.primary.database.query(ctx, "postgres", "SELECT string_agg(DISTINCT client_port::text, ',') FROM pg_stat_replication")
-	standbys := t.others(t.primary)
+	standbys := t.otherHosts(t.primary)
 	for _, h := range standbys {
-		err = errors.Join(err, h.filter(ctx, "", "oif eth0 meta skuid postgres tcp dport 5432 tcp flags syn drop"))
+		err = errors.Join(err, h.setFirewallRules(ctx, "", "oif eth0 meta skuid postgres tcp dport 5432 tcp flags syn drop"))
 	}
-	if err = errors.Join(err, t.primary.filter(ctx, "", "tcp sport 5432 tcp dport { "+ports+" } drop")); err != nil {
+	if err = errors.Join(err, t.primary.setFirewallRules(ctx, "", "tcp sport 5432 tcp dport { "+ports+" } drop")); err != nil {
 		return err
 	}
 	since := time.Now()
-	t.note("replication is blocked")
+	t.logEvent("replication is blocked")
 	time.Sleep(45 * time.Second)
 	t.forbidAcks(since, "", "", "no standby could have received it")
-	if out, err := standbys[0].recipe(ctx, "three-hosts.sh", "promote"); err == nil || !strings.Contains(out, "is a running primary") {
+	if out, err := standbys[0].runHAScript(ctx, "three-hosts.sh", "promote"); err == nil || !strings.Contains(out, "is a running primary") {
 		return fmt.Errorf("three-hosts.sh promote was not refused while the primary runs: %s", out)
 	}
 	if err := errors.Join(t.powerOff(ctx, t.primary), standbys[0].restoreNetwork(ctx), standbys[1].restoreNetwork(ctx)); err != nil {
@@ -121,14 +121,14 @@ func (t *trial) blockReplication(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	t.note("three-hosts.sh promote")
-	if _, err := standbys[0].recipe(ctx, "three-hosts.sh", "promote"); err != nil {
+	t.logEvent("three-hosts.sh promote")
+	if _, err := standbys[0].runHAScript(ctx, "three-hosts.sh", "promote"); err != nil {
 		return err
 	}
 	return t.awaitFailover(ctx)
 }
 
-func (t *trial) staleStandby(ctx context.Context) error {
+func (t *failoverRun) injectStaleStandby(ctx context.Context) error {
 	roles := t.roles(ctx)
 	stale, current := roles["sync_standby"], roles["replica"]
 	if stale == nil || current == nil {
@@ -143,7 +143,7 @@ func (t *trial) staleStandby(ctx context.Context) error {
 	if err := t.awaitWrites(ctx, t.primary); err != nil {
 		return err
 	}
-	if err := errors.Join(t.powerOff(ctx, t.primary), t.switchOn(ctx, stale)); err != nil {
+	if err := errors.Join(t.powerOff(ctx, t.primary), t.powerOn(ctx, stale)); err != nil {
 		return err
 	}
 	if err := t.awaitFailover(ctx); err != nil {
@@ -155,11 +155,11 @@ func (t *trial) staleStandby(ctx context.Context) error {
 	return nil
 }
 
-func (t *trial) slowLink(ctx context.Context) error {
-	if err := t.primary.slowDown(ctx); err != nil {
+func (t *failoverRun) injectSlowLink(ctx context.Context) error {
+	if err := t.primary.addLatency(ctx); err != nil {
 		return err
 	}
-	t.note("the link of %s is slow", t.primary.name)
+	t.logEvent("the link of %s is slow", t.primary.name)
 	time.Sleep(8 * time.Second)
 	if err := t.awaitWrites(ctx, t.primary); err != nil {
 		return err
@@ -167,7 +167,7 @@ func (t *trial) slowLink(ctx context.Context) error {
 	return t.losePrimary(ctx)
 }
 
-func (t *trial) uploadThenKill(ctx context.Context) error {
+func (t *failoverRun) uploadThenKill(ctx context.Context) error {
 	id := "d-" + rand.Text()
 	var content bytes.Buffer
 	if err := typeset.New(typeset.Options{Title: id}).Write(&content); err != nil {
@@ -181,15 +181,15 @@ func (t *trial) uploadThenKill(ctx context.Context) error {
 	content.Write(trailer)
 	var file struct{ Hash string }
 	secretary := t.room.secretary()
-	uploader := t.via(t.deployment, nil)
+	uploader := t.roomVia(t.deployment, nil)
 	uploader.http = oneShotClient(t.room.pin, 3*time.Minute) // a server compiles pdfium for its first document
 	if err := uploader.call(secretary.token, "POST", "/v1/documents?name=b.pdf", content.Bytes(), &file); err != nil {
 		return err
 	}
-	if err := t.room.command(secretary, "document.attach", object{"item": runningItem, "document": id, "title": id, "hash": file.Hash, "name": "b.pdf"}); err != nil {
+	if err := t.room.sendCommand(secretary, "document.attach", jsonObject{"item": runningItem, "document": id, "title": id, "hash": file.Hash, "name": "b.pdf"}); err != nil {
 		return err
 	}
-	t.after = func(ctx context.Context) error {
+	t.finalCheck = func(ctx context.Context) error {
 		got, err := t.download(ctx, "/v1/meetings/"+meetingID+"/items/"+runningItem+"/documents/"+file.Hash)
 		if !bytes.Equal(got, content.Bytes()) {
 			t.fail(ledger.Lost, "the document of %d bytes came back as %d bytes: %.200q", content.Len(), len(got), got)
@@ -199,10 +199,10 @@ func (t *trial) uploadThenKill(ctx context.Context) error {
 	if err := t.killPrimary(ctx); err != nil {
 		return err
 	}
-	return t.after(ctx) // also before the host that took the upload is back
+	return t.finalCheck(ctx) // also before the host that took the upload is back
 }
 
-func (t *trial) download(ctx context.Context, path string) ([]byte, error) {
+func (t *failoverRun) download(ctx context.Context, path string) ([]byte, error) {
 	r, err := http.NewRequestWithContext(ctx, http.MethodGet, "https://"+t.nextAddress()+path, nil)
 	if err != nil {
 		return nil, err
@@ -216,13 +216,14 @@ func (t *trial) download(ctx context.Context, path string) ([]byte, error) {
 	return io.ReadAll(resp.Body)
 }
 
-// secretVote needs the vote's key on the new owner while the old one is still off.
-func (t *trial) secretVote(ctx context.Context) error {
+// failOverDuringSecretVote checks that the room's new owner has the secret vote's key while the old owner is still
+// off.
+func (t *failoverRun) failOverDuringSecretVote(ctx context.Context) error {
 	key, err := t.room.secretVoteKey()
 	if err != nil {
 		return err
 	}
-	vote := &secretVote{room: t.room, accepted: make([]int, 2)}
+	vote := &secretVote{room: t.room, acceptedByOption: make([]int, 2)}
 	voters := t.room.people[1:] // the secretary is not a member
 	cast := func(voter int) error {
 		seed := make([]byte, ballot.SeedSize)
@@ -230,14 +231,14 @@ func (t *trial) secretVote(ctx context.Context) error {
 		if err := vote.cast(ctx, voters[voter], key, seed, voter%2); err != nil {
 			return fmt.Errorf("the secret ballot of %s: %w", voters[voter].id, err)
 		}
-		vote.accepted[voter%2]++
+		vote.acceptedByOption[voter%2]++
 		return nil
 	}
 	if err := errors.Join(cast(0), cast(1)); err != nil {
 		return err
 	}
 	t.primary.kill()
-	t.note("%s was killed", t.primary.name)
+	t.logEvent("%s was killed", t.primary.name)
 	if err := errors.Join(cast(2), t.awaitFailover(ctx)); err != nil {
 		return err
 	}
@@ -246,12 +247,12 @@ func (t *trial) secretVote(ctx context.Context) error {
 			return err
 		}
 	}
-	t.after = vote.closeAndVerify
+	t.finalCheck = vote.closeAndVerify
 	return nil
 }
 
-func (t *trial) loseOnlyStandby(ctx context.Context) error {
-	standby := t.others(t.primary)[0]
+func (t *failoverRun) loseOnlyStandby(ctx context.Context) error {
+	standby := t.otherHosts(t.primary)[0]
 	if err := t.powerOff(ctx, standby); err != nil {
 		return err
 	}
@@ -261,38 +262,38 @@ func (t *trial) loseOnlyStandby(ctx context.Context) error {
 		return err
 	}
 	t.forbidAcks(since, "", "", "the only standby was off")
-	t.note("two-hosts.sh alone")
-	if err := runSteps(ctx, step{t.primary, "alone", ""}); err != nil {
+	t.logEvent("two-hosts.sh alone")
+	if err := runSteps(ctx, scriptStep{t.primary, "alone", ""}); err != nil {
 		return err
 	}
-	if err := errors.Join(t.awaitWrites(ctx, t.primary), t.expectStatus(ctx, t.primary, "ALONE"), t.switchOn(ctx, standby)); err != nil {
+	if err := errors.Join(t.awaitWrites(ctx, t.primary), t.expectStatus(ctx, t.primary, "ALONE"), t.powerOn(ctx, standby)); err != nil {
 		return err
 	}
-	if err := runSteps(ctx, step{standby, "start", ""}, step{t.primary, "sync", ""}); err != nil {
+	if err := runSteps(ctx, scriptStep{standby, "start", ""}, scriptStep{t.primary, "sync", ""}); err != nil {
 		return err
 	}
 	return t.expectStatus(ctx, t.primary, "primary, synchronous")
 }
 
-func (t *trial) expectStatus(ctx context.Context, h *testHost, want string) error {
+func (t *failoverRun) expectStatus(ctx context.Context, h *testHost, want string) error {
 	return waitFor(ctx, "the status "+want, func() bool {
-		status, err := h.recipe(ctx, "two-hosts.sh", "status")
+		status, err := h.runHAScript(ctx, "two-hosts.sh", "status")
 		return err == nil && strings.Contains(status, want)
 	})
 }
 
-func (t *trial) promoteByHand(ctx context.Context) error {
-	old, standby := t.primary, t.others(t.primary)[0]
-	err := runSteps(ctx, step{standby, "promote --fenced", "still running"}, step{old, "standby", "not a running primary"})
+func (t *failoverRun) promoteManually(ctx context.Context) error {
+	old, standby := t.primary, t.otherHosts(t.primary)[0]
+	err := runSteps(ctx, scriptStep{standby, "promote --fenced", "still running"}, scriptStep{old, "standby", "not a running primary"})
 	if err = errors.Join(err, t.powerOff(ctx, old)); err != nil {
 		return err
 	}
-	t.note("two-hosts.sh promote")
-	if err := runSteps(ctx, step{standby, "promote", "--fenced"}, step{standby, "promote --fenced", ""}); err != nil {
+	t.logEvent("two-hosts.sh promote")
+	if err := runSteps(ctx, scriptStep{standby, "promote", "--fenced"}, scriptStep{standby, "promote --fenced", ""}); err != nil {
 		return err
 	}
-	if err := errors.Join(t.awaitFailover(ctx), t.switchOn(ctx, old)); err != nil {
+	if err := errors.Join(t.awaitFailover(ctx), t.powerOn(ctx, old)); err != nil {
 		return err
 	}
-	return runSteps(ctx, step{old, "start", "is the primary now"}, step{old, "standby", ""}, step{standby, "sync", ""})
+	return runSteps(ctx, scriptStep{old, "start", "is the primary now"}, scriptStep{old, "standby", ""}, scriptStep{standby, "sync", ""})
 }

@@ -18,19 +18,19 @@ import (
 	"phonghop/shared/keypin"
 )
 
-// deployment is a set of hosts on which a recipe of packaging/ha is installed by the steps
-// of docs/admin/high-availability.md.
+// deployment is a set of hosts on which the scripts of packaging/ha are installed as described in
+// docs/admin/high-availability.md.
 type deployment struct {
-	program string
-	hosts   []*testHost
-	patroni *http.Client // with the hosts' certificate; nil with two hosts
-	turn    atomic.Int64
+	serverBinary string
+	hosts        []*testHost
+	patroni      *http.Client // with the hosts' certificate; nil with two hosts
+	nextHost     atomic.Int64
 }
 
-func newDeployment(ctx context.Context, program, logs string, size int) (*deployment, error) {
-	d := &deployment{program: program}
-	for i := 1; i <= size; i++ {
-		h, err := newTestHost(ctx, fmt.Sprintf("host%d%d", size, i), fmt.Sprintf("10.77.0.%d%d", size, i), logs)
+func newDeployment(ctx context.Context, program, logDir string, hostCount int) (*deployment, error) {
+	d := &deployment{serverBinary: program}
+	for i := 1; i <= hostCount; i++ {
+		h, err := newTestHost(ctx, fmt.Sprintf("host%d%d", hostCount, i), fmt.Sprintf("10.77.0.%d%d", hostCount, i), logDir)
 		if err == nil {
 			err = h.boot(ctx, program)
 		}
@@ -45,7 +45,7 @@ func newDeployment(ctx context.Context, program, logs string, size int) (*deploy
 func (d *deployment) close() {
 	for _, h := range d.hosts {
 		h.kill()
-		_ = os.RemoveAll(h.root) //nolint:gosec // the test made it. This frees memory; the folder goes with the sandbox anyway
+		_ = os.RemoveAll(h.rootDir) //nolint:gosec // the test made it. This frees memory; the folder goes with the sandbox anyway
 	}
 }
 
@@ -55,18 +55,18 @@ func (d *deployment) install(ctx context.Context) error {
 	for _, h := range d.hosts {
 		addresses = append(addresses, h.address)
 	}
-	if _, err := first.recipe(ctx, "init.sh", addresses...); err != nil {
+	if _, err := first.runHAScript(ctx, "init.sh", addresses...); err != nil {
 		return err
 	}
 	for _, h := range d.hosts[1:] {
-		if err := shell(ctx, `cp -rp "$1/etc/phonghop-ha" "$2/etc/"`, first.root, h.root); err != nil {
+		if err := runShell(ctx, `cp -rp "$1/etc/phonghop-ha" "$2/etc/"`, first.rootDir, h.rootDir); err != nil {
 			return err
 		}
 	}
 	installDatabase := d.installPatroni
 	if len(d.hosts) == 2 {
 		installDatabase = func(ctx context.Context) error {
-			return runSteps(ctx, step{first, "primary", ""}, step{d.hosts[1], "standby", ""}, step{first, "sync", ""})
+			return runSteps(ctx, scriptStep{first, "primary", ""}, scriptStep{d.hosts[1], "standby", ""}, scriptStep{first, "sync", ""})
 		}
 	}
 	if err := installDatabase(ctx); err != nil {
@@ -92,14 +92,14 @@ func (d *deployment) install(ctx context.Context) error {
 
 func (d *deployment) installPatroni(ctx context.Context) error {
 	for _, h := range d.hosts {
-		if _, err := h.recipe(ctx, "three-hosts.sh", "setup"); err != nil {
+		if _, err := h.runHAScript(ctx, "three-hosts.sh", "setup"); err != nil {
 			return err
 		}
 		if err := h.startPatroni(ctx); err != nil {
 			return err
 		}
 	}
-	folder := filepath.Join(d.hosts[0].root, "etc", "phonghop-ha")
+	folder := filepath.Join(d.hosts[0].rootDir, "etc", "phonghop-ha")
 	certificate, err := tls.LoadX509KeyPair(filepath.Join(folder, "ha.crt"), filepath.Join(folder, "ha.key"))
 	if err != nil {
 		return err
@@ -124,7 +124,7 @@ func (d *deployment) installPatroni(ctx context.Context) error {
 			return fmt.Errorf("%s answers a client without the hosts' certificate", url)
 		}
 	}
-	status, err := d.hosts[0].recipe(ctx, "three-hosts.sh", "status")
+	status, err := d.hosts[0].runHAScript(ctx, "three-hosts.sh", "status")
 	fmt.Println(status)
 	return err
 }
@@ -150,7 +150,7 @@ func getJSON(ctx context.Context, c *http.Client, url string, out any) error {
 func (d *deployment) roles(ctx context.Context) map[string]*testHost {
 	var cluster struct{ Members []struct{ Host, Role string } }
 	roles := map[string]*testHost{}
-	if getJSON(ctx, d.patroni, "https://"+d.anyHost().address+":8008/cluster", &cluster) == nil {
+	if getJSON(ctx, d.patroni, "https://"+d.nextReachableHost().address+":8008/cluster", &cluster) == nil {
 		for _, m := range cluster.Members {
 			roles[m.Role] = d.hostAt(m.Host)
 		}
@@ -165,15 +165,15 @@ func (d *deployment) hostAt(address string) *testHost {
 	return nil
 }
 
-// others returns all hosts but one.
-func (d *deployment) others(h *testHost) []*testHost {
-	return slices.DeleteFunc(slices.Clone(d.hosts), func(o *testHost) bool { return o == h })
+// otherHosts returns all hosts except the given one.
+func (d *deployment) otherHosts(except *testHost) []*testHost {
+	return slices.DeleteFunc(slices.Clone(d.hosts), func(o *testHost) bool { return o == except })
 }
 
-// anyHost returns the reachable hosts in turn.
-func (d *deployment) anyHost() (h *testHost) {
+// nextReachableHost returns the reachable hosts in turn.
+func (d *deployment) nextReachableHost() (h *testHost) {
 	for range d.hosts {
-		if h = d.hosts[int(d.turn.Add(1))%len(d.hosts)]; h.reachable.Load() {
+		if h = d.hosts[int(d.nextHost.Add(1))%len(d.hosts)]; h.reachable.Load() {
 			break
 		}
 	}
@@ -181,7 +181,7 @@ func (d *deployment) anyHost() (h *testHost) {
 }
 
 // nextAddress implements backend.
-func (d *deployment) nextAddress() string { return d.anyHost().server.address }
+func (d *deployment) nextAddress() string { return d.nextReachableHost().server.address }
 
 // checkExited implements backend.
 func (d *deployment) checkExited() (err error) {
@@ -208,7 +208,7 @@ func (h *testHost) queryBool(ctx context.Context, query string) bool {
 // findPrimary waits until a reachable host is a primary.
 func (d *deployment) findPrimary(ctx context.Context) (primary *testHost, err error) {
 	err = waitFor(ctx, "a primary", func() bool {
-		primary = d.anyHost()
+		primary = d.nextReachableHost()
 		return primary.queryBool(ctx, "SELECT NOT pg_is_in_recovery()")
 	})
 	return primary, err
@@ -218,7 +218,7 @@ func (d *deployment) findPrimary(ctx context.Context) (primary *testHost, err er
 func (d *deployment) awaitReplication(ctx context.Context) error {
 	query := fmt.Sprintf("SELECT count(*) = %d AND bool_or(sync_state = 'sync') FROM pg_stat_replication WHERE state = 'streaming'", len(d.hosts)-1)
 	return waitFor(ctx, "all standbys to stream", func() bool {
-		return d.anyHost().queryBool(ctx, query) && (d.patroni == nil || len(d.roles(ctx)) == 3)
+		return d.nextReachableHost().queryBool(ctx, query) && (d.patroni == nil || len(d.roles(ctx)) == 3)
 	})
 }
 
@@ -236,12 +236,12 @@ func (d *deployment) awaitServers(ctx context.Context) error {
 	return nil
 }
 
-// switchOn repairs a host's network and, if it is off, boots it with the services that start by themselves.
-func (d *deployment) switchOn(ctx context.Context, h *testHost) error {
+// powerOn repairs a host's network and, if it is off, boots it with the services that start by themselves.
+func (d *deployment) powerOn(ctx context.Context, h *testHost) error {
 	if err := h.restoreNetwork(ctx); err != nil || h.init != nil {
 		return err
 	}
-	if err := h.boot(ctx, d.program); err != nil {
+	if err := h.boot(ctx, d.serverBinary); err != nil {
 		return err
 	}
 	if d.patroni != nil {
@@ -252,10 +252,10 @@ func (d *deployment) switchOn(ctx context.Context, h *testHost) error {
 	return h.server.start()
 }
 
-// heal undoes all faults, and waits until the deployment could survive the next one.
-func (d *deployment) heal(ctx context.Context) error {
+// undoFaults undoes all faults, and waits until the deployment could survive the next one.
+func (d *deployment) undoFaults(ctx context.Context) error {
 	for _, h := range d.hosts {
-		if err := d.switchOn(ctx, h); err != nil {
+		if err := d.powerOn(ctx, h); err != nil {
 			return err
 		}
 	}
@@ -265,8 +265,8 @@ func (d *deployment) heal(ctx context.Context) error {
 	return d.awaitServers(ctx)
 }
 
-// moveRoom makes the room's owner the primary's server, or another one, by pausing the
-// servers that must not have it.
+// moveRoom moves the room to the server on the primary's host, or away from it if onPrimary is false, by pausing the
+// servers that must not own the room.
 func (d *deployment) moveRoom(ctx context.Context, primary *testHost, onPrimary bool) error {
 	placed := func() bool {
 		owner, err := primary.database.query(ctx, "phonghop", "SELECT owner FROM phonghop.room")
@@ -278,33 +278,33 @@ func (d *deployment) moveRoom(ctx context.Context, primary *testHost, onPrimary 
 	}
 	paused := []*testHost{primary}
 	if onPrimary {
-		paused = d.others(primary)
+		paused = d.otherHosts(primary)
 	}
 	var err error
 	for _, h := range paused {
-		err = errors.Join(err, pause(h.server.process, true))
+		err = errors.Join(err, setSuspended(h.server.process, true))
 	}
 	err = errors.Join(err, waitFor(ctx, "the room to move", placed))
 	for _, h := range paused {
-		err = errors.Join(err, pause(h.server.process, false))
+		err = errors.Join(err, setSuspended(h.server.process, false))
 	}
 	return errors.Join(err, d.awaitServers(ctx))
 }
 
-// step is a command of two-hosts.sh. If refusal is set, the command must fail with that text.
-type step struct {
-	host             *testHost
-	command, refusal string
+// scriptStep is a command of two-hosts.sh. If refusal is set, the command must fail with that text.
+type scriptStep struct {
+	host               *testHost
+	command, wantError string
 }
 
-func runSteps(ctx context.Context, steps ...step) error {
+func runSteps(ctx context.Context, steps ...scriptStep) error {
 	for _, s := range steps {
-		out, err := s.host.recipe(ctx, "two-hosts.sh", strings.Fields(s.command)...)
-		if s.refusal == "" && err != nil {
+		out, err := s.host.runHAScript(ctx, "two-hosts.sh", strings.Fields(s.command)...)
+		if s.wantError == "" && err != nil {
 			return err
 		}
-		if s.refusal != "" && (err == nil || !strings.Contains(out, s.refusal)) {
-			return fmt.Errorf("two-hosts.sh %s on %s was not refused with %q: %s", s.command, s.host.name, s.refusal, out)
+		if s.wantError != "" && (err == nil || !strings.Contains(out, s.wantError)) {
+			return fmt.Errorf("two-hosts.sh %s on %s was not refused with %q: %s", s.command, s.host.name, s.wantError, out)
 		}
 	}
 	return nil

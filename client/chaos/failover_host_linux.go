@@ -16,12 +16,12 @@ import (
 )
 
 const (
-	devicesAddress = "10.77.0.100" // of the test itself, on the bridge that joins the hosts
+	devicesAddress = "10.77.0.100" // the test process's address on the bridge that joins the hosts
 	roomPort       = "9001"
 	hostsFolder    = "/run/hosts" // the hosts' disks, in the sandbox's own /run
 )
 
-// runCommand runs a program to its end; an error includes its output.
+// runCommand runs a program until it exits. The error includes the program's output.
 func runCommand(ctx context.Context, args ...string) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, 3*time.Minute)
 	defer cancel()
@@ -34,22 +34,22 @@ func runCommand(ctx context.Context, args ...string) (string, error) {
 	return strings.TrimSpace(string(out)), nil
 }
 
-// shell runs a script that ends at its first error; args are $1 and so on.
-func shell(ctx context.Context, script string, args ...string) error {
+// runShell runs a script that ends at its first error; args are $1 and so on.
+func runShell(ctx context.Context, script string, args ...string) error {
 	_, err := runCommand(ctx, append([]string{"sh", "-ec", script, "sh"}, args...)...)
 	return err
 }
 
 // prepareSandbox creates the network, which has no route to anywhere else.
-func prepareSandbox(ctx context.Context, logs string) error {
+func prepareSandbox(ctx context.Context, logDir string) error {
 	// The logs may be under /run, which is about to be hidden.
-	if strings.HasPrefix(logs, "/run/") {
+	if strings.HasPrefix(logDir, "/run/") {
 		return errors.New("set TMPDIR to a folder outside /run")
 	}
 	if err := syscall.Mount("proc", "/proc", "proc", 0, ""); err != nil {
 		return fmt.Errorf("mount /proc: %w", err)
 	}
-	return shell(ctx, `mount -t tmpfs -o mode=755,size=8g tmpfs /run
+	return runShell(ctx, `mount -t tmpfs -o mode=755,size=8g tmpfs /run
 		mkdir -m 755 /run/postgresql "$2"
 		ip link set lo up
 		ip link add name lan address 02:00:00:00:00:64 type bridge
@@ -58,30 +58,30 @@ func prepareSandbox(ctx context.Context, logs string) error {
 }
 
 // testHost is a simulated machine. It has its own network, processes, /etc and data folders,
-// so the recipes run unchanged and use their real paths.
+// so the installation scripts run unchanged and use their real paths.
 type testHost struct {
-	name, address string
-	root, logs    string
-	database      *postgres // reached by its Unix socket, whatever happens to the network
-	server        *server
-	reachable     atomic.Bool // it runs, and is not cut off
+	name, address   string
+	rootDir, logDir string
+	database        *postgres // reached by its Unix socket, whatever happens to the network
+	server          *server
+	reachable       atomic.Bool // the host is running and not isolated
 
 	init   *exec.Cmd // nil while the host is off
 	repair func(context.Context) error
 }
 
-func newTestHost(ctx context.Context, name, address, logs string) (*testHost, error) {
-	programs, err := postgresPrograms()
+func newTestHost(ctx context.Context, name, address, logDir string) (*testHost, error) {
+	programs, err := postgresBinDir()
 	if err != nil {
 		return nil, err
 	}
-	h := &testHost{name: name, address: address, root: filepath.Join(hostsFolder, name), logs: logs}
-	h.database = &postgres{programs: programs, dir: filepath.Join(h.root, "run")}
+	h := &testHost{name: name, address: address, rootDir: filepath.Join(hostsFolder, name), logDir: logDir}
+	h.database = &postgres{binDir: programs, dir: filepath.Join(h.rootDir, "run")}
 	h.server = &server{
-		program: filepath.Join(h.root, "phonghop-server"), dir: logs, name: name + "-server",
-		data: filepath.Join(h.root, "phonghop"), address: net.JoinHostPort(address, roomPort),
+		binaryPath: filepath.Join(h.rootDir, "phonghop-server"), dir: logDir, name: name + "-server",
+		dataDir: filepath.Join(h.rootDir, "phonghop"), address: net.JoinHostPort(address, roomPort),
 	}
-	err = shell(ctx, `umask 022; mkdir "$3"; cd "$3"
+	err = runShell(ctx, `umask 022; mkdir "$3"; cd "$3"
 		cp -a /etc etc
 		rm -rf etc/postgresql/* etc/phonghop etc/phonghop-ha etc/patroni/config.yml
 		install -d -o postgres -g postgres postgresql run
@@ -92,7 +92,7 @@ func newTestHost(ctx context.Context, name, address, logs string) (*testHost, er
 		ip link set dev "$1" master lan up
 		ip -n "$1" address add "$2/24" dev eth0
 		ip -n "$1" link set eth0 up
-		ip -n "$1" link set lo up`, name, address, h.root, logs)
+		ip -n "$1" link set lo up`, name, address, h.rootDir, logDir)
 	if err != nil {
 		return nil, err
 	}
@@ -111,7 +111,7 @@ func (h *testHost) boot(ctx context.Context, program string) error {
 		mount --bind "$1/etc" /etc
 		echo ready
 		sleep infinity & wait`
-	cmd := exec.CommandContext(context.WithoutCancel(ctx), "nsenter", "--net=/run/netns/"+h.name, "sh", "-ec", script, "init", h.root, filepath.Join(h.logs, h.name+"-postgresql")) //nolint:gosec // the test's own
+	cmd := exec.CommandContext(context.WithoutCancel(ctx), "nsenter", "--net=/run/netns/"+h.name, "sh", "-ec", script, "init", h.rootDir, filepath.Join(h.logDir, h.name+"-postgresql")) //nolint:gosec // the test's own
 	cmd.SysProcAttr, cmd.Stderr = &syscall.SysProcAttr{Cloneflags: syscall.CLONE_NEWPID | syscall.CLONE_NEWIPC | syscall.CLONE_NEWNS}, os.Stderr
 	out, err := cmd.StdoutPipe()
 	if err != nil {
@@ -129,28 +129,28 @@ func (h *testHost) boot(ctx context.Context, program string) error {
 		exec nsenter -t %d -n -m unshare --mount-proc sh -ec 'set -a; . /etc/phonghop/server.env; exec "$@"' sh '%s' "$@"
 		`, cmd.Process.Pid, program)
 	h.reachable.Store(true)
-	return os.WriteFile(h.server.program, []byte(wrapper), 0o700) //nolint:gosec // a script
+	return os.WriteFile(h.server.binaryPath, []byte(wrapper), 0o700) //nolint:gosec // a script
 }
 
-// inside returns the command line that runs a program on the host.
-func (h *testHost) inside(args ...string) []string {
+// wrapCommand returns the command line that runs a program on the host.
+func (h *testHost) wrapCommand(args ...string) []string {
 	return append([]string{"nsenter", "-t", strconv.Itoa(h.init.Process.Pid), "-n", "-m", "-p", "-i", "env", "-i", "LANG=C.UTF-8", "PATH=/usr/sbin:/usr/bin:/sbin:/bin"}, args...)
 }
 
-// recipe runs a script of packaging/ha on the host.
-func (h *testHost) recipe(ctx context.Context, script string, args ...string) (string, error) {
+// runHAScript runs a script of packaging/ha on the host.
+func (h *testHost) runHAScript(ctx context.Context, script string, args ...string) (string, error) {
 	path, err := filepath.Abs(filepath.Join("packaging", "ha", script))
 	if err != nil {
 		return "", err
 	}
-	return runCommand(ctx, h.inside(append([]string{path}, args...)...)...)
+	return runCommand(ctx, h.wrapCommand(append([]string{path}, args...)...)...)
 }
 
 // startPatroni does what Debian's etcd.service and patroni.service do.
 func (h *testHost) startPatroni(ctx context.Context) error {
 	const script = `(set -a; . /etc/default/etcd; exec setpriv --reuid etcd --regid etcd --init-groups etcd) >>"$1-etcd.log" 2>&1 &
 		HOME=/var/lib/postgresql setpriv --reuid postgres --regid postgres --init-groups patroni /etc/patroni/config.yml >>"$1-patroni.log" 2>&1 &`
-	_, err := runCommand(ctx, h.inside("sh", "-ec", script, "sh", filepath.Join(h.logs, h.name))...)
+	_, err := runCommand(ctx, h.wrapCommand("sh", "-ec", script, "sh", filepath.Join(h.logDir, h.name))...)
 	return err
 }
 
@@ -160,14 +160,14 @@ func (h *testHost) kill() {
 	if h.init != nil {
 		_ = h.init.Process.Kill()
 		h.server.kill()
-		_ = h.init.Wait() // reports the signal
+		_ = h.init.Wait() // the error only reports the kill signal
 		h.init = nil
 	}
 }
 
-// powerOff ends all processes, and nothing tells the other hosts.
+// powerOff simulates a power cut: it ends all processes without notifying the other hosts.
 func (h *testHost) powerOff(ctx context.Context) error {
-	err := h.filter(ctx, "drop", "drop")
+	err := h.setFirewallRules(ctx, "drop", "drop")
 	h.kill()
 	return err
 }
@@ -175,29 +175,29 @@ func (h *testHost) powerOff(ctx context.Context) error {
 // isolate cuts the host off from the other hosts. Devices still reach it.
 func (h *testHost) isolate(ctx context.Context) error {
 	h.reachable.Store(false)
-	return h.filter(ctx, "iif eth0 ip saddr != "+devicesAddress+" drop", "oif eth0 ip daddr != "+devicesAddress+" drop")
+	return h.setFirewallRules(ctx, "iif eth0 ip saddr != "+devicesAddress+" drop", "oif eth0 ip daddr != "+devicesAddress+" drop")
 }
 
-// filter replaces the host's nftables rules for incoming and outgoing packets.
-func (h *testHost) filter(ctx context.Context, in, out string) error {
+// setFirewallRules replaces the host's nftables rules for incoming and outgoing packets.
+func (h *testHost) setFirewallRules(ctx context.Context, inputRules, outputRules string) error {
 	rules := fmt.Sprintf(`flush ruleset
 		table inet faults {
 			chain incoming { type filter hook input priority 0; %s
 			}
 			chain outgoing { type filter hook output priority 0; %s
 			}
-		}`, in, out)
-	return shell(ctx, `echo "$2" | nsenter --net="/run/netns/$1" nft -f -`, h.name, rules)
+		}`, inputRules, outputRules)
+	return runShell(ctx, `echo "$2" | nsenter --net="/run/netns/$1" nft -f -`, h.name, rules)
 }
 
-// slowDown delays each packet from and to the host by 30 to 50 ms. It uses VDE's wirefilter,
-// because not every kernel has netem.
-func (h *testHost) slowDown(ctx context.Context) error {
+// addLatency delays each packet from and to the host by 30 to 50 ms. It uses VDE's wirefilter, because not every
+// kernel has netem.
+func (h *testHost) addLatency(ctx context.Context) error {
 	folder, err := os.MkdirTemp(hostsFolder, "vde")
 	if err != nil {
 		return err
 	}
-	err = shell(ctx, `ip link add name slow type bridge
+	err = runShell(ctx, `ip link add name slow type bridge
 		ip tuntap add dev near mode tap
 		ip tuntap add dev far mode tap
 		ip link set dev near master slow up
@@ -212,7 +212,7 @@ func (h *testHost) slowDown(ctx context.Context) error {
 		return err
 	}
 	h.repair = func(ctx context.Context) error {
-		return shell(ctx, `ip link set dev "$1" master lan
+		return runShell(ctx, `ip link set dev "$1" master lan
 			kill -9 "$(cat "$2/hub.pid")" "-$(cat "$2/wire.pid")"
 			for link in near far slow; do ip link delete dev $link; done`, h.name, folder)
 	}
@@ -227,9 +227,9 @@ func (h *testHost) slowDown(ctx context.Context) error {
 	return errors.Join(err, conn.Close())
 }
 
-// restoreNetwork undoes filter, isolate and slowDown.
+// restoreNetwork undoes filter, isolate and addLatency.
 func (h *testHost) restoreNetwork(ctx context.Context) error {
-	err := h.filter(ctx, "", "")
+	err := h.setFirewallRules(ctx, "", "")
 	if h.repair != nil {
 		err, h.repair = errors.Join(err, h.repair(ctx)), nil
 	}

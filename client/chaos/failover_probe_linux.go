@@ -24,9 +24,9 @@ const probeSchema = `CREATE TABLE probe (id text PRIMARY KEY);
 		RETURN left(pg_walfile_name(pg_current_wal_lsn()), 8);
 	END $$`
 
-// probe tries to commit on every host four times a second, with psql and without any code of
-// the product. It shows when the database itself is back, and whether two hosts confirm commits.
-type probe struct {
+// commitProbe tries to commit on every host four times a second, with psql and without any code of the product. It
+// shows when the database itself is back, and whether two hosts confirm commits.
+type commitProbe struct {
 	attempts atomic.Uint64
 
 	mu        sync.Mutex
@@ -35,16 +35,16 @@ type probe struct {
 
 const probeInterval = 250 * time.Millisecond
 
-func (p *probe) run(ctx context.Context, h *testHost) {
+func (p *commitProbe) run(ctx context.Context, h *testHost) {
 	for ctx.Err() == nil {
-		p.session(ctx, h)
+		p.commitUntilDisconnected(ctx, h)
 		time.Sleep(probeInterval)
 	}
 }
 
-// session writes over one connection until it ends. A commit is never cancelled, because
-// PostgreSQL reports a cancelled wait for the standby as a success.
-func (p *probe) session(ctx context.Context, h *testHost) {
+// commitUntilDisconnected writes over one connection until it ends. A commit is never cancelled, because PostgreSQL
+// reports a cancelled wait for the standby as a success.
+func (p *commitProbe) commitUntilDisconnected(ctx context.Context, h *testHost) {
 	cmd := h.database.command(ctx, "psql", "-XAtq", "-v", "ON_ERROR_STOP=1", "-h", h.database.dir, "-U", "postgres")
 	in, err := cmd.StdinPipe()
 	if err != nil {
@@ -56,7 +56,7 @@ func (p *probe) session(ctx context.Context, h *testHost) {
 	}
 	defer func() { _ = in.Close(); _ = cmd.Wait() }()
 	for answers := bufio.NewScanner(out); ; time.Sleep(probeInterval) {
-		a := ledger.Ack{Client: h.name, Command: rand.Text(), Sent: time.Now()}
+		a := ledger.Ack{Client: h.name, Command: rand.Text(), SentAt: time.Now()}
 		attempt := p.attempts.Add(1)
 		if _, err := fmt.Fprintf(in, "SELECT probe('%s');\n", a.Command); err != nil || !answers.Scan() {
 			return
@@ -65,7 +65,7 @@ func (p *probe) session(ctx context.Context, h *testHost) {
 			// Positions grow unless an old timeline confirms a commit after a newer one has.
 			a.Positions = []ledger.Position{{Stream: "timeline<<32|attempt", Seq: timeline<<32 | attempt}}
 			p.mu.Lock()
-			a.Received = time.Now()
+			a.ReceivedAt = time.Now()
 			p.confirmed = append(p.confirmed, a)
 			p.mu.Unlock()
 		}
@@ -73,14 +73,14 @@ func (p *probe) session(ctx context.Context, h *testHost) {
 }
 
 // acks returns the confirmed commits in order.
-func (p *probe) acks() []ledger.Ack {
+func (p *commitProbe) acks() []ledger.Ack {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return slices.Clone(p.confirmed)
 }
 
-// missing returns the confirmed commits that a host does not have.
-func (p *probe) missing(ctx context.Context, h *testHost) ([]ledger.Ack, error) {
+// missingCommits returns the confirmed commits that a host does not have.
+func (p *commitProbe) missingCommits(ctx context.Context, h *testHost) ([]ledger.Ack, error) {
 	rows, err := h.database.query(ctx, "postgres", "SELECT id FROM probe")
 	return slices.DeleteFunc(p.acks(), func(a ledger.Ack) bool { return strings.Contains(rows, a.Command) }), err
 }

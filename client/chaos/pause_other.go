@@ -4,5 +4,5 @@ package main
 
 import "os"
 
-// pause does nothing on systems that cannot suspend a process.
-func pause(*os.Process, bool) error { return nil }
+// setSuspended does nothing on systems that cannot suspend a process.
+func setSuspended(*os.Process, bool) error { return nil }

@@ -7,9 +7,9 @@ import (
 	"syscall"
 )
 
-// pause suspends (on) or resumes the process, to simulate a suspended machine.
-func pause(p *os.Process, on bool) error {
-	if on {
+// setSuspended suspends or resumes the process, to simulate a suspended machine.
+func setSuspended(p *os.Process, suspend bool) error {
+	if suspend {
 		return p.Signal(syscall.SIGSTOP)
 	}
 	return p.Signal(syscall.SIGCONT)

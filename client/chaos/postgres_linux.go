@@ -18,16 +18,16 @@ import (
 
 // postgres is a private PostgreSQL instance that the test kills and restarts.
 type postgres struct {
-	programs, dir string
-	credential    *syscall.Credential // PostgreSQL refuses to run as root
+	binDir, dir string
+	credential  *syscall.Credential // PostgreSQL refuses to run as root
 
 	mu           sync.Mutex
 	processGroup int
-	ended        chan struct{}
+	exited       chan struct{}
 }
 
-// postgresPrograms returns the folder of the newest PostgreSQL's programs.
-func postgresPrograms() (string, error) {
+// postgresBinDir returns the folder of the newest PostgreSQL's programs.
+func postgresBinDir() (string, error) {
 	found, err := filepath.Glob("/usr/lib/postgresql/*/bin/initdb")
 	if path, missing := exec.LookPath("initdb"); missing == nil {
 		path, err = filepath.EvalSymlinks(path) // the other programs are in the same directory
@@ -42,11 +42,11 @@ func postgresPrograms() (string, error) {
 
 // newPostgres creates and starts a database in a temporary directory. It listens only on a Unix socket.
 func newPostgres(ctx context.Context) (*postgres, error) {
-	programs, err := postgresPrograms()
+	programs, err := postgresBinDir()
 	if err != nil {
 		return nil, err
 	}
-	p := &postgres{programs: programs}
+	p := &postgres{binDir: programs}
 	if p.dir, err = os.MkdirTemp("", "pg"); err != nil { // socket paths must be short
 		return nil, err
 	}
@@ -71,8 +71,8 @@ func newPostgres(ctx context.Context) (*postgres, error) {
 	return p, nil
 }
 
-func (p *postgres) runAs(name string) error {
-	u, err := user.Lookup(name)
+func (p *postgres) runAs(userName string) error {
+	u, err := user.Lookup(userName)
 	if err != nil {
 		return err
 	}
@@ -91,7 +91,7 @@ func (p *postgres) runAs(name string) error {
 func (p *postgres) url() string { return "postgres:///city?user=phonghop&host=" + p.dir }
 
 func (p *postgres) command(ctx context.Context, name string, args ...string) *exec.Cmd {
-	cmd := exec.CommandContext(ctx, filepath.Join(p.programs, name), args...) //nolint:gosec // PostgreSQL's own programs
+	cmd := exec.CommandContext(ctx, filepath.Join(p.binDir, name), args...) //nolint:gosec // PostgreSQL's own programs
 	cmd.SysProcAttr, cmd.Dir = &syscall.SysProcAttr{Setpgid: true, Credential: p.credential}, p.dir
 	return cmd
 }
@@ -104,10 +104,10 @@ func (p *postgres) run(ctx context.Context, name string, args ...string) error {
 }
 
 // query runs a statement as the superuser and returns its output.
-func (p *postgres) query(ctx context.Context, database, text string) (string, error) {
+func (p *postgres) query(ctx context.Context, database, statement string) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
-	out, err := p.command(ctx, "psql", "-X", "-A", "-t", "-q", "-h", p.dir, "-U", "postgres", "-c", text, database).Output()
+	out, err := p.command(ctx, "psql", "-X", "-A", "-t", "-q", "-h", p.dir, "-U", "postgres", "-c", statement, database).Output()
 	return strings.TrimSpace(string(out)), err
 }
 
@@ -128,7 +128,7 @@ func (p *postgres) start(ctx context.Context) error {
 		}
 		ended := make(chan struct{})
 		p.mu.Lock()
-		p.processGroup, p.ended = cmd.Process.Pid, ended
+		p.processGroup, p.exited = cmd.Process.Pid, ended
 		p.mu.Unlock()
 		go func() { _ = cmd.Wait(); close(ended) }()
 		for alive := true; alive && time.Now().Before(until); {
@@ -149,7 +149,7 @@ func (p *postgres) start(ctx context.Context) error {
 // kill sends SIGKILL to the process group and waits for the exit.
 func (p *postgres) kill() {
 	p.mu.Lock()
-	group, ended := p.processGroup, p.ended
+	group, ended := p.processGroup, p.exited
 	p.mu.Unlock()
 	if group != 0 {
 		_ = syscall.Kill(-group, syscall.SIGKILL) // it may have exited already

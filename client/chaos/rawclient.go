@@ -16,10 +16,10 @@ import (
 // commands, drops the connection and resends everything pending [C9].
 type rawClient struct {
 	simUser
-	client string
+	clientID string
 
 	mu      sync.Mutex
-	pending []pendingCommand // commands whose answer it has not seen, in order
+	pending []pendingCommand // unanswered commands, in the order sent
 }
 
 type pendingCommand struct {
@@ -27,28 +27,28 @@ type pendingCommand struct {
 	action
 }
 
-func newRawClient(p simUser) *rawClient {
-	return &rawClient{simUser: p, client: "raw-client-" + p.me.id}
+func newRawClient(user simUser) *rawClient {
+	return &rawClient{simUser: user, clientID: "raw-client-" + user.user.id}
 }
 
-func (s *rawClient) generateLoad(ctx context.Context, pace func() time.Duration) {
+func (rc *rawClient) generateLoad(ctx context.Context, nextPause func() time.Duration) {
 	for ctx.Err() == nil {
-		if ws, err := s.room.dial(s.me, s.client, s.room.proxy.url()); err == nil {
-			s.runConnection(ctx, ws, pace)
+		if ws, err := rc.room.dial(rc.user, rc.clientID, rc.room.proxy.url()); err == nil {
+			rc.runConnection(ctx, ws, nextPause)
 		}
-		time.Sleep(time.Duration(20+s.random.IntN(200)) * time.Millisecond)
+		time.Sleep(time.Duration(20+rc.random.IntN(200)) * time.Millisecond)
 	}
 }
 
 // runConnection sends commands over one connection until it ends.
-func (s *rawClient) runConnection(ctx context.Context, ws *websocket.Conn, pace func() time.Duration) {
+func (rc *rawClient) runConnection(ctx context.Context, ws *websocket.Conn, nextPause func() time.Duration) {
 	ended, welcome := make(chan struct{}), make(chan struct{})
 	ignoreAnswers := make(chan struct{})
-	s.room.openSockets.Add(1)
+	rc.room.openSockets.Add(1)
 	go func() {
 		defer close(ended)
-		defer s.room.openSockets.Add(-1)
-		s.readLoop(ws, welcome, ignoreAnswers)
+		defer rc.room.openSockets.Add(-1)
+		rc.readLoop(ws, welcome, ignoreAnswers)
 	}()
 	defer func() { _ = ws.Close(); <-ended }()
 	select {
@@ -56,68 +56,68 @@ func (s *rawClient) runConnection(ctx context.Context, ws *websocket.Conn, pace 
 	case <-ended:
 		return
 	}
-	if s.resendPending(ws) != nil {
+	if rc.resendPending(ws) != nil {
 		return
 	}
-	left := -1 // commands until it disconnects; -1 while it still reads answers
+	left := -1 // commands to send before disconnecting; -1 while answers are still read
 	for {
 		select {
 		case <-ctx.Done():
 			return
 		case <-ended:
 			return
-		case <-time.After(pace()):
+		case <-time.After(nextPause()):
 		}
 		switch {
-		case left < 0 && s.random.IntN(12) == 0:
+		case left < 0 && rc.random.IntN(12) == 0:
 			close(ignoreAnswers)
-			left = 1 + s.random.IntN(4)
+			left = 1 + rc.random.IntN(4)
 		case left == 0:
 			return
 		case left > 0:
 			left--
 		}
-		if s.send(ws, s.enqueue(s.nextAction())) != nil {
+		if rc.send(ws, rc.enqueue(rc.nextAction())) != nil {
 			return
 		}
 	}
 }
 
 // resendPending resends all pending commands in order.
-func (s *rawClient) resendPending(ws *websocket.Conn) error {
-	s.mu.Lock()
-	again := slices.Clone(s.pending)
-	s.mu.Unlock()
+func (rc *rawClient) resendPending(ws *websocket.Conn) error {
+	rc.mu.Lock()
+	again := slices.Clone(rc.pending)
+	rc.mu.Unlock()
 	for _, w := range again {
-		if err := s.send(ws, s.encode(w)); err != nil {
+		if err := rc.send(ws, rc.encode(w)); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (s *rawClient) enqueue(a action) []byte {
+func (rc *rawClient) enqueue(a action) []byte {
 	w := pendingCommand{uuid.NewString(), a}
-	s.mu.Lock()
-	s.pending = append(s.pending, w)
-	s.mu.Unlock()
-	return s.encode(w)
+	rc.mu.Lock()
+	rc.pending = append(rc.pending, w)
+	rc.mu.Unlock()
+	return rc.encode(w)
 }
 
 // encode returns the message for a command, with "after" set to the previous pending one [C6].
-func (s *rawClient) encode(w pendingCommand) []byte {
-	m := object{"type": "command", "command": w.id, "stream": w.stream, "body": w.body}
+func (rc *rawClient) encode(cmd pendingCommand) []byte {
+	m := jsonObject{"type": "command", "command": cmd.id, "stream": cmd.stream, "body": cmd.body}
 	private := func(o pendingCommand) bool { return strings.HasPrefix(o.stream, "person/") }
-	s.mu.Lock()
-	for _, o := range s.pending {
-		if o.id == w.id {
+	rc.mu.Lock()
+	for _, o := range rc.pending {
+		if o.id == cmd.id {
 			break
 		}
-		if private(o) == private(w) {
+		if private(o) == private(cmd) {
 			m["after"] = o.id
 		}
 	}
-	s.mu.Unlock()
+	rc.mu.Unlock()
 	data, err := json.Marshal(m)
 	if err != nil {
 		panic(err) // only strings and numbers: cannot fail
@@ -125,22 +125,22 @@ func (s *rawClient) encode(w pendingCommand) []byte {
 	return data
 }
 
-func (s *rawClient) send(ws *websocket.Conn, data []byte) error {
-	s.room.ledger.RecordSent(s.client, s.me.id, data)
+func (rc *rawClient) send(ws *websocket.Conn, data []byte) error {
+	rc.room.ledger.RecordSent(rc.clientID, rc.user.id, data)
 	_ = ws.SetWriteDeadline(time.Now().Add(5 * time.Second))
 	return ws.WriteMessage(websocket.TextMessage, data)
 }
 
 // readLoop reads until the connection ends. The ledger gets every message; the client ignores them once ignoreAnswers
 // is closed.
-func (s *rawClient) readLoop(ws *websocket.Conn, welcome, ignoreAnswers chan struct{}) {
+func (rc *rawClient) readLoop(ws *websocket.Conn, welcome, ignoreAnswers chan struct{}) {
 	for {
 		_ = ws.SetReadDeadline(time.Now().Add(12 * time.Second))
 		_, data, err := ws.ReadMessage()
 		if err != nil {
 			return
 		}
-		s.room.ledger.RecordReceived(s.me.id, data)
+		rc.room.ledger.RecordReceived(rc.user.id, data)
 		var m struct{ Type, Command, Code string }
 		if json.Unmarshal(data, &m) != nil {
 			continue
@@ -154,38 +154,38 @@ func (s *rawClient) readLoop(ws *websocket.Conn, welcome, ignoreAnswers chan str
 		default:
 		}
 		if m.Type == "done" || m.Type == "refused" && m.Code != "unavailable" && m.Code != "storage_full" {
-			s.mu.Lock()
-			s.pending = slices.DeleteFunc(s.pending, func(w pendingCommand) bool { return w.id == m.Command })
-			s.mu.Unlock()
+			rc.mu.Lock()
+			rc.pending = slices.DeleteFunc(rc.pending, func(w pendingCommand) bool { return w.id == m.Command })
+			rc.mu.Unlock()
 		}
 	}
 }
 
 // drain resends the pending commands until none is left.
-func (s *rawClient) drain(until time.Time) string {
+func (rc *rawClient) drain(deadline time.Time) string {
 	never := func() time.Duration { return time.Hour }
-	for timeout := time.Second; ; timeout *= 2 { // a slow machine needs longer
-		if first := s.oldestPending(); first == "" || time.Now().After(until) {
+	for timeout := time.Second; ; timeout *= 2 { // a slow machine needs a longer timeout
+		if first := rc.oldestPending(); first == "" || time.Now().After(deadline) {
 			return first
 		}
 		ctx, cancel := context.WithTimeout(context.Background(), timeout)
 		go func() {
-			for s.oldestPending() != "" && ctx.Err() == nil {
+			for rc.oldestPending() != "" && ctx.Err() == nil {
 				time.Sleep(10 * time.Millisecond)
 			}
 			cancel()
 		}()
-		s.generateLoad(ctx, never)
+		rc.generateLoad(ctx, never)
 		cancel()
 	}
 }
 
 // oldestPending returns the ID of the oldest pending command, or "".
-func (s *rawClient) oldestPending() string {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if len(s.pending) == 0 {
+func (rc *rawClient) oldestPending() string {
+	rc.mu.Lock()
+	defer rc.mu.Unlock()
+	if len(rc.pending) == 0 {
 		return ""
 	}
-	return s.pending[0].id
+	return rc.pending[0].id
 }

@@ -39,8 +39,8 @@ type backend interface {
 
 // waitSocketsClosed waits, for at most a minute, until all messages of a killed server have been read. Later ones
 // would be attributed to its successor.
-func (h *testRoom) waitSocketsClosed() {
-	for until := time.Now().Add(time.Minute); h.openSockets.Load() > 0 && time.Now().Before(until); {
+func (tr *testRoom) waitSocketsClosed() {
+	for until := time.Now().Add(time.Minute); tr.openSockets.Load() > 0 && time.Now().Before(until); {
 		time.Sleep(10 * time.Millisecond)
 	}
 }
@@ -55,32 +55,32 @@ const (
 	restrictedItem  = "i-2" // switches between restricted and open
 	advanceVoteItem = "i-3" // is voted on before the sitting
 	secretVoteItem  = "i-4" // has a secret vote
-	sharedDocument  = "d-1" // everybody annotates it
-	clearedDocument = "d-2" // only the chair annotates and clears it
+	sharedDocument  = "d-1" // annotated by all users
+	clearedDocument = "d-2" // annotated and cleared only by the chair
 	pageCount       = 5
 )
 
-func newTestRoom(at backend, n *proxy) *testRoom {
-	h := &testRoom{backend: at, proxy: n, ledger: ledger.New(), pin: keypin.New(keypin.Fingerprint{})}
+func newTestRoom(servers backend, px *proxy) *testRoom {
+	h := &testRoom{backend: servers, proxy: px, ledger: ledger.New(), pin: keypin.New(keypin.Fingerprint{})}
 	h.http = &http.Client{Timeout: 3 * time.Minute, Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(h.pin), MaxIdleConnsPerHost: 2}}
 	return h
 }
 
-type object = map[string]any
+type jsonObject = map[string]any
 
-// call sends one HTTP request. A []byte in is sent as a PDF, anything else as JSON.
-func (h *testRoom) call(token, method, path string, in, out any) error {
+// call sends one HTTP request. A []byte request is sent as a PDF, anything else as JSON.
+func (tr *testRoom) call(token, method, path string, request, response any) error {
 	kind := "application/json"
-	body, isFile := in.([]byte)
+	body, isFile := request.([]byte)
 	if isFile {
 		kind = "application/pdf"
 	} else {
 		var err error
-		if body, err = json.Marshal(in); err != nil {
+		if body, err = json.Marshal(request); err != nil {
 			return err
 		}
 	}
-	r, err := http.NewRequestWithContext(context.Background(), method, "https://"+h.backend.nextAddress()+path, bytes.NewReader(body))
+	r, err := http.NewRequestWithContext(context.Background(), method, "https://"+tr.backend.nextAddress()+path, bytes.NewReader(body))
 	if err != nil {
 		return err
 	}
@@ -88,7 +88,7 @@ func (h *testRoom) call(token, method, path string, in, out any) error {
 	if token != "" {
 		r.Header.Set("Authorization", "Bearer "+token)
 	}
-	resp, err := h.http.Do(r)
+	resp, err := tr.http.Do(r)
 	if err != nil {
 		return err
 	}
@@ -100,90 +100,90 @@ func (h *testRoom) call(token, method, path string, in, out any) error {
 	if resp.StatusCode >= http.StatusMultipleChoices {
 		return fmt.Errorf("%s %s: %s: %s", method, path, resp.Status, answer)
 	}
-	if out == nil {
+	if response == nil {
 		return nil
 	}
-	return json.Unmarshal(answer, out)
+	return json.Unmarshal(answer, response)
 }
 
 // waitHealthy waits until /healthz succeeds.
-func (h *testRoom) waitHealthy() error {
+func (tr *testRoom) waitHealthy() error {
 	var err error
 	for range 600 {
-		if err = h.call("", "GET", "/healthz", nil, nil); err == nil {
+		if err = tr.call("", "GET", "/healthz", nil, nil); err == nil {
 			return nil
 		}
-		if ended := h.backend.checkExited(); ended != nil {
+		if ended := tr.backend.checkExited(); ended != nil {
 			return ended
 		}
 		time.Sleep(50 * time.Millisecond)
 	}
-	return fmt.Errorf("the server does not answer: %w\n%s", err, h.backend.logTail())
+	return fmt.Errorf("the server does not answer: %w\n%s", err, tr.backend.logTail())
 }
 
 // setUp waits for the server, creates the people and prepares the meeting.
-func (h *testRoom) setUp(ctx context.Context, people int) error {
-	if err := h.waitHealthy(); err != nil {
+func (tr *testRoom) setUp(ctx context.Context, peopleCount int) error {
+	if err := tr.waitHealthy(); err != nil {
 		return err
 	}
-	if err := errors.Join(h.createPeople(people), ctx.Err()); err != nil {
+	if err := errors.Join(tr.createPeople(peopleCount), ctx.Err()); err != nil {
 		return err
 	}
-	return h.prepareMeeting()
+	return tr.prepareMeeting()
 }
 
 // createPeople creates people until the room has count of them, and signs them all in.
-func (h *testRoom) createPeople(count int) error {
+func (tr *testRoom) createPeople(count int) error {
 	var room struct {
 		People []struct {
 			ID string `json:"id"`
 		} `json:"people"`
 	}
-	if err := h.call("", "GET", "/v1/room", nil, &room); err != nil {
+	if err := tr.call("", "GET", "/v1/room", nil, &room); err != nil {
 		return err
 	}
-	first, err := h.signIn(room.People[0].ID)
+	first, err := tr.signIn(room.People[0].ID)
 	if err != nil {
 		return err
 	}
-	h.people = []person{first}
+	tr.people = []person{first}
 	for i := 1; i < count; i++ {
 		id := fmt.Sprintf("p-%d", i)
-		in := object{"person": object{"id": id, "kind": "person", "name": fmt.Sprint("Đại biểu ", i), "order": i}, "pin": testPIN}
-		if err := h.call(first.token, "POST", "/v1/people", in, nil); err != nil {
+		in := jsonObject{"person": jsonObject{"id": id, "kind": "person", "name": fmt.Sprint("Đại biểu ", i), "order": i}, "pin": testPIN}
+		if err := tr.call(first.token, "POST", "/v1/people", in, nil); err != nil {
 			return err
 		}
-		p, err := h.signIn(id)
+		p, err := tr.signIn(id)
 		if err != nil {
 			return err
 		}
-		h.people = append(h.people, p)
+		tr.people = append(tr.people, p)
 	}
 	return nil
 }
 
-func (h *testRoom) signIn(id string) (person, error) {
+func (tr *testRoom) signIn(id string) (person, error) {
 	var s struct {
 		Token string `json:"token"`
 	}
-	in := object{"person": id, "pin": testPIN, "device": object{"id": "device-of-the-person-" + id}}
-	err := h.call("", "POST", "/v1/sessions", in, &s)
+	in := jsonObject{"person": id, "pin": testPIN, "device": jsonObject{"id": "device-of-the-person-" + id}}
+	err := tr.call("", "POST", "/v1/sessions", in, &s)
 	return person{id, s.Token}, err
 }
 
 // The first three people have special roles. All others vote, annotate and reply to the invitation.
-func (h *testRoom) secretary() person { return h.people[0] }
-func (h *testRoom) chair() person     { return h.people[1] }
-func (h *testRoom) presenter() person { return h.people[2] }
+func (tr *testRoom) secretary() person { return tr.people[0] }
+func (tr *testRoom) chair() person     { return tr.people[1] }
+func (tr *testRoom) presenter() person { return tr.people[2] }
 
-// command sends a command over HTTP, without recording it in the ledger.
-func (h *testRoom) command(by person, kind string, data object) error {
-	in := object{"client": "test-setup", "command": fmt.Sprintf("c-%d", time.Now().UnixNano()), "body": object{"kind": kind, "data": data}}
-	return h.call(by.token, "POST", "/v1/meetings/"+meetingID+"/commands", in, nil)
+// sendCommand sends a command over HTTP, without recording it in the ledger.
+func (tr *testRoom) sendCommand(sender person, kind string, data jsonObject) error {
+	in := jsonObject{"client": "test-setup", "command": fmt.Sprintf("c-%d", time.Now().UnixNano()), "body": jsonObject{"kind": kind, "data": data}}
+	return tr.call(sender.token, "POST", "/v1/meetings/"+meetingID+"/commands", in, nil)
 }
 
 // prepareMeeting creates and opens the meeting, so that everybody can vote and annotate.
-func (h *testRoom) prepareMeeting() error {
+func (tr *testRoom) prepareMeeting() error {
 	var file struct {
 		Hash string `json:"hash"`
 	}
@@ -191,49 +191,49 @@ func (h *testRoom) prepareMeeting() error {
 	if err != nil {
 		return err
 	}
-	if err := h.call(h.secretary().token, "POST", "/v1/documents?name=a.pdf", content, &file); err != nil {
+	if err := tr.call(tr.secretary().token, "POST", "/v1/documents?name=a.pdf", content, &file); err != nil {
 		return err
 	}
 	type step struct {
 		by   person
 		kind string
-		data object
+		data jsonObject
 	}
-	steps := []step{{h.secretary(), "meeting.create", object{"title": "Phiên họp thử"}}}
-	for i, p := range h.people[1:] {
-		part := object{"person": p.id, "name": "", "member": true}
+	steps := []step{{tr.secretary(), "meeting.create", jsonObject{"title": "Phiên họp thử"}}}
+	for i, p := range tr.people[1:] {
+		part := jsonObject{"person": p.id, "name": "", "member": true}
 		if i == 0 {
 			part["functions"] = []string{"chair"}
 		}
-		steps = append(steps, step{h.secretary(), "participant.set", object{"participant": part}})
+		steps = append(steps, step{tr.secretary(), "participant.set", jsonObject{"participant": part}})
 	}
 	for _, id := range []string{runningItem, restrictedItem, advanceVoteItem, secretVoteItem} {
-		steps = append(steps, step{h.secretary(), "item.add", object{"id": id, "type": "vote", "brief": object{"title": "Nội dung " + id}}})
+		steps = append(steps, step{tr.secretary(), "item.add", jsonObject{"id": id, "type": "vote", "brief": jsonObject{"title": "Nội dung " + id}}})
 	}
 	for _, id := range []string{sharedDocument, clearedDocument} {
-		steps = append(steps, step{h.secretary(), "document.attach", object{"item": runningItem, "document": id, "title": id, "hash": file.Hash, "name": "a.pdf"}})
+		steps = append(steps, step{tr.secretary(), "document.attach", jsonObject{"item": runningItem, "document": id, "title": id, "hash": file.Hash, "name": "a.pdf"}})
 	}
-	plan := func(ahead bool, mode string) object {
-		rule := object{"set": "own", "base": "members", "need": object{"num": 1, "den": 2, "more": true}}
-		options := []object{{"key": "agree", "side": "for"}, {"key": "disagree", "side": "against"}}
-		return object{"question": "Thông qua?", "electors": "members", "ahead": ahead,
-			"poll": object{"method": "approve", "mode": mode, "changes": mode != "secret", "options": options, "rule": rule}}
+	plan := func(ahead bool, mode string) jsonObject {
+		rule := jsonObject{"set": "own", "base": "members", "need": jsonObject{"num": 1, "den": 2, "more": true}}
+		options := []jsonObject{{"key": "agree", "side": "for"}, {"key": "disagree", "side": "against"}}
+		return jsonObject{"question": "Thông qua?", "electors": "members", "ahead": ahead,
+			"poll": jsonObject{"method": "approve", "mode": mode, "changes": mode != "secret", "options": options, "rule": rule}}
 	}
 	steps = append(steps,
-		step{h.secretary(), "vote.prepare", object{"item": runningItem, "vote": "v-1", "plan": plan(false, "live")}},
-		step{h.secretary(), "vote.prepare", object{"item": advanceVoteItem, "vote": "v-1", "plan": plan(true, "live")}},
-		step{h.secretary(), "vote.prepare", object{"item": secretVoteItem, "vote": "v-1", "plan": plan(true, "secret")}},
-		step{h.secretary(), "meeting.publish", nil},
-		step{h.secretary(), "vote.open", object{"item": advanceVoteItem, "vote": "v-1"}},
-		step{h.secretary(), "vote.open", object{"item": secretVoteItem, "vote": "v-1"}},
-		step{h.chair(), "sitting.open", object{}},
-		step{h.chair(), "item.set_state", object{"item": runningItem, "to": "running"}},
-		step{h.chair(), "presenter.give", object{"item": runningItem, "to": h.presenter().id}},
-		step{h.chair(), "ink.open", object{"item": runningItem}},
-		step{h.chair(), "vote.open", object{"item": runningItem, "vote": "v-1"}},
+		step{tr.secretary(), "vote.prepare", jsonObject{"item": runningItem, "vote": "v-1", "plan": plan(false, "live")}},
+		step{tr.secretary(), "vote.prepare", jsonObject{"item": advanceVoteItem, "vote": "v-1", "plan": plan(true, "live")}},
+		step{tr.secretary(), "vote.prepare", jsonObject{"item": secretVoteItem, "vote": "v-1", "plan": plan(true, "secret")}},
+		step{tr.secretary(), "meeting.publish", nil},
+		step{tr.secretary(), "vote.open", jsonObject{"item": advanceVoteItem, "vote": "v-1"}},
+		step{tr.secretary(), "vote.open", jsonObject{"item": secretVoteItem, "vote": "v-1"}},
+		step{tr.chair(), "sitting.open", jsonObject{}},
+		step{tr.chair(), "item.set_state", jsonObject{"item": runningItem, "to": "running"}},
+		step{tr.chair(), "presenter.give", jsonObject{"item": runningItem, "to": tr.presenter().id}},
+		step{tr.chair(), "ink.open", jsonObject{"item": runningItem}},
+		step{tr.chair(), "vote.open", jsonObject{"item": runningItem, "vote": "v-1"}},
 	)
 	for _, s := range steps {
-		if err := h.command(s.by, s.kind, s.data); err != nil {
+		if err := tr.sendCommand(s.by, s.kind, s.data); err != nil {
 			return fmt.Errorf("%s: %w", s.kind, err)
 		}
 	}
@@ -252,18 +252,18 @@ func samplePDF() ([]byte, error) {
 }
 
 // dial opens a WebSocket and sends hello. The first message to read is the welcome.
-func (h *testRoom) dial(p person, client, url string, streams ...string) (*websocket.Conn, error) {
-	d := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(h.pin), HandshakeTimeout: 3 * time.Second}
+func (tr *testRoom) dial(p person, client, url string, streams ...string) (*websocket.Conn, error) {
+	d := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(tr.pin), HandshakeTimeout: 3 * time.Second}
 	ws, resp, err := d.Dial(strings.Replace(url, "https:", "wss:", 1)+"/v1/socket", http.Header{"Authorization": {"Bearer " + p.token}})
 	if err != nil {
 		return nil, err
 	}
 	_ = resp.Body.Close()
-	at := []object{}
+	at := []jsonObject{}
 	for _, s := range streams {
-		at = append(at, object{"stream": s})
+		at = append(at, jsonObject{"stream": s})
 	}
-	if err := ws.WriteJSON(object{"type": "hello", "version": 1, "client": client, "program": "faults", "streams": at}); err != nil {
+	if err := ws.WriteJSON(jsonObject{"type": "hello", "version": 1, "client": client, "program": "faults", "streams": at}); err != nil {
 		return nil, errors.Join(err, ws.Close())
 	}
 	return ws, nil

@@ -16,37 +16,37 @@ import (
 
 // config holds the command-line options.
 type config struct {
-	program   string
-	duration  time.Duration
-	clients   int
-	servers   int
-	seed      uint64
-	keepFiles bool
-	cases     string // of the failover test
+	serverBinary      string
+	duration          time.Duration
+	clientCount       int
+	serverCount       int
+	seed              uint64
+	keepFiles         bool
+	failoverCaseNames string // names of the failover cases to run
 }
 
 // client is one person's simulated client.
 type client interface {
-	// generateLoad sends commands until ctx ends, and waits pace() before each.
-	generateLoad(ctx context.Context, pace func() time.Duration)
+	// generateLoad sends commands until ctx ends, and waits nextPause() before each.
+	generateLoad(ctx context.Context, nextPause func() time.Duration)
 	// drain waits until all commands are answered and returns "". At the deadline it returns what is still pending.
-	drain(until time.Time) string
+	drain(deadline time.Time) string
 }
 
 // execute runs the whole test and reports whether all guarantees held.
-func (p config) execute(ctx context.Context) (passed bool, err error) {
+func (cfg config) execute(ctx context.Context) (passed bool, err error) {
 	dir, err := os.MkdirTemp("", "phonghop-faults-")
 	if err != nil {
 		return false, err
 	}
-	if p.servers > 1 {
-		return p.runCluster(ctx, dir)
+	if cfg.serverCount > 1 {
+		return cfg.runCluster(ctx, dir)
 	}
-	s, err := newServer(ctx, p.program, dir)
+	s, err := newServer(ctx, cfg.serverBinary, dir)
 	if err != nil {
 		return false, errors.Join(err, os.RemoveAll(dir))
 	}
-	defer func() { err = errors.Join(err, s.close(p.keepFiles)) }()
+	defer func() { err = errors.Join(err, s.close(cfg.keepFiles)) }()
 	fmt.Println(s.describeFaults())
 	if err := s.start(); err != nil {
 		return false, err
@@ -57,20 +57,20 @@ func (p config) execute(ctx context.Context) (passed bool, err error) {
 	}
 	defer n.close()
 	h := newTestRoom(s, n)
-	if err := h.setUp(ctx, p.clients); err != nil {
+	if err := h.setUp(ctx, cfg.clientCount); err != nil {
 		return false, err
 	}
-	w := &serverFaults{faultSchedule: newFaultSchedule(h, p.newRandom(0)), server: s}
-	r := &testRun{config: p, room: h, schedule: &w.faultSchedule, server: s}
+	w := &serverFaults{faultSchedule: newFaultSchedule(h, cfg.newRandom(0)), server: s}
+	r := &testRun{config: cfg, room: h, schedule: &w.faultSchedule, server: s}
 	if err := r.runWithFaults(ctx, w.inject); err != nil {
 		return false, err
 	}
 	return r.verify(ctx)
 }
 
-// newRandom returns a separate deterministic random source for each value of who.
-func (p config) newRandom(who int) *rand.Rand {
-	return rand.New(rand.NewPCG(p.seed, uint64(who))) //nolint:gosec // runs must be reproducible
+// newRandom returns a separate deterministic random source for each sourceID.
+func (cfg config) newRandom(sourceID int) *rand.Rand {
+	return rand.New(rand.NewPCG(cfg.seed, uint64(sourceID))) //nolint:gosec // runs must be reproducible
 }
 
 // testRun is the state of one test run.
@@ -83,13 +83,13 @@ type testRun struct {
 	devices    []*device
 	rawClients []*rawClient
 
-	maxPause time.Duration // between two commands of a client; 0: half a second
+	maxPause time.Duration // maximum pause between a client's commands; 0 means 500 ms
 }
 
 // runWithFaults creates the clients and runs them while inject injects faults.
 func (r *testRun) runWithFaults(ctx context.Context, inject func(context.Context, time.Time) error) error {
 	for i, who := range r.room.people {
-		p := simUser{room: r.room, me: who, random: r.newRandom(i + 1)}
+		p := simUser{room: r.room, user: who, random: r.newRandom(i + 1)}
 		if p.random.IntN(3) == 0 {
 			r.rawClients = append(r.rawClients, newRawClient(p))
 			r.clients = append(r.clients, r.rawClients[len(r.rawClients)-1])
@@ -102,7 +102,7 @@ func (r *testRun) runWithFaults(ctx context.Context, inject func(context.Context
 }
 
 // runClients runs all clients until the given function returns, then waits until every command is answered.
-func (r *testRun) runClients(ctx context.Context, while func(context.Context) error) error {
+func (r *testRun) runClients(ctx context.Context, during func(context.Context) error) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	var all sync.WaitGroup
@@ -113,7 +113,7 @@ func (r *testRun) runClients(ctx context.Context, while func(context.Context) er
 			c.generateLoad(ctx, func() time.Duration { return time.Duration(random.IntN(limit)) * time.Millisecond })
 		})
 	}
-	err := while(ctx)
+	err := during(ctx)
 	cancel()
 	all.Wait()
 	if err != nil {
@@ -123,14 +123,14 @@ func (r *testRun) runClients(ctx context.Context, while func(context.Context) er
 	until := time.Now().Add(3 * time.Minute) // generous, for a busy machine
 	for i, c := range r.clients {
 		if pending := c.drain(until); pending != "" {
-			return fmt.Errorf("%s, command %s: %s", r.room.people[i].id, pending, r.room.ledger.Explain(r.room.ledger.Unanswered(pending)))
+			return fmt.Errorf("%s, command %s: %s", r.room.people[i].id, pending, r.room.ledger.Explain(r.room.ledger.UnansweredViolation(pending)))
 		}
 	}
 	return nil
 }
 
-// verdict collects the violations found by all checks.
-type verdict struct {
+// violationSummary collects the violations found by all checks.
+type violationSummary struct {
 	counts  map[ledger.Kind]int
 	reports []string
 }
@@ -141,7 +141,7 @@ const maxReports = 3
 // verify checks that the devices, the server and the ledger agree. If a backup was made, it repeats the checks after
 // restoring it.
 func (r *testRun) verify(ctx context.Context) (bool, error) {
-	v := &verdict{counts: map[ledger.Kind]int{}}
+	v := &violationSummary{counts: map[ledger.Kind]int{}}
 	if err := r.compareReplicas(v); err != nil {
 		return false, err
 	}
@@ -168,7 +168,7 @@ func (r *testRun) verify(ctx context.Context) (bool, error) {
 }
 
 // compareReplicas compares each device's replica with the server, then closes the devices.
-func (r *testRun) compareReplicas(v *verdict) error {
+func (r *testRun) compareReplicas(v *violationSummary) error {
 	for _, d := range r.devices {
 		diffs, err := d.diffWithServer()
 		if err != nil {
@@ -183,7 +183,7 @@ func (r *testRun) compareReplicas(v *verdict) error {
 	return nil
 }
 
-func (r *testRun) audit(v *verdict) error {
+func (r *testRun) audit(v *violationSummary) error {
 	now, err := r.room.fetchState()
 	if err != nil {
 		return err
@@ -195,30 +195,30 @@ func (r *testRun) audit(v *verdict) error {
 	return nil
 }
 
-// resendSettled resends all commands that have a final answer. A non-zero backup time limits them to those in the
+// resendSettled resends all commands that have a final answer. A non-zero backupTime limits them to those in the
 // backup.
-func (r *testRun) resendSettled(backup time.Time) (count int, err error) {
+func (r *testRun) resendSettled(backupTime time.Time) (count int, err error) {
 	each := func(p simUser, client string) {
-		n, failed := r.room.resendSettled(p.me, client, backup)
+		n, failed := r.room.resendSettled(p.user, client, backupTime)
 		count, err = count+n, errors.Join(err, failed)
 	}
 	for _, s := range r.rawClients {
-		each(s.simUser, s.client)
+		each(s.simUser, s.clientID)
 	}
 	for _, d := range r.devices {
-		each(d.simUser, d.client)
+		each(d.simUser, d.clientID)
 	}
 	return count, err
 }
 
 // verifyRestore restores the backup and checks that commands answered before it began get the same answers. The
 // devices, which are ahead of the backup, must converge to the restored state and keep working.
-func (r *testRun) verifyRestore(ctx context.Context, v *verdict) error {
+func (r *testRun) verifyRestore(ctx context.Context, v *violationSummary) error {
 	s := r.server
 	s.kill()
-	key := filepath.Join(s.data, "backup-key", "recovery-key.txt")
-	s.data += "-restored"
-	if err := s.run("restore", "--recovery-key", key, "--data", s.data, s.backupPath()); err != nil {
+	key := filepath.Join(s.dataDir, "backup-key", "recovery-key.txt")
+	s.dataDir += "-restored"
+	if err := s.run("restore", "--recovery-key", key, "--data", s.dataDir, s.backupPath()); err != nil {
 		return err
 	}
 	if err := s.start(); err != nil {
@@ -261,10 +261,10 @@ func (r *testRun) signInAgain() (err error) {
 		byID[p.id] = r.room.people[i]
 	}
 	for _, s := range r.rawClients {
-		s.me = byID[s.me.id]
+		s.user = byID[s.user.id]
 	}
 	for _, d := range r.devices {
-		d.me = byID[d.me.id]
+		d.user = byID[d.user.id]
 	}
 	return nil
 }

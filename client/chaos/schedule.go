@@ -16,28 +16,28 @@ type faultSchedule struct {
 	room   *testRoom
 	random *rand.Rand
 	counts map[string]int
-	kinds  []func() error // one round of faults; repeated entries occur more often
+	faults []func() error // one round of faults; repeated entries occur more often
 	queue  []func() error
 	// backupTime is when the backup began. It contains everything answered before then.
 	backupTime time.Time
 }
 
-func newFaultSchedule(h *testRoom, random *rand.Rand) faultSchedule {
-	return faultSchedule{room: h, random: random, counts: map[string]int{}}
+func newFaultSchedule(room *testRoom, random *rand.Rand) faultSchedule {
+	return faultSchedule{room: room, random: random, counts: map[string]int{}}
 }
 
-// injectUntil injects faults until the deadline, and calls before ahead of each.
-func (w *faultSchedule) injectUntil(ctx context.Context, until time.Time, before func() error) error {
-	for time.Now().Before(until) {
+// injectUntil injects faults until the deadline, and calls beforeEach before each fault.
+func (sched *faultSchedule) injectUntil(ctx context.Context, deadline time.Time, beforeEach func() error) error {
+	for time.Now().Before(deadline) {
 		select {
 		case <-ctx.Done():
 			return ctx.Err()
-		case <-time.After(time.Duration(100+w.random.IntN(900)) * time.Millisecond):
+		case <-time.After(time.Duration(100+sched.random.IntN(900)) * time.Millisecond):
 		}
-		if err := errors.Join(w.room.backend.checkExited(), before()); err != nil {
+		if err := errors.Join(sched.room.backend.checkExited(), beforeEach()); err != nil {
 			return err
 		}
-		if err := w.injectNext(); err != nil {
+		if err := sched.injectNext(); err != nil {
 			return err
 		}
 	}
@@ -45,42 +45,42 @@ func (w *faultSchedule) injectUntil(ctx context.Context, until time.Time, before
 }
 
 // String lists how often each kind of fault was injected.
-func (w *faultSchedule) String() string {
+func (sched *faultSchedule) String() string {
 	var out []string
-	for _, kind := range slices.Sorted(maps.Keys(w.counts)) {
-		out = append(out, fmt.Sprintf("%s %d", kind, w.counts[kind]))
+	for _, kind := range slices.Sorted(maps.Keys(sched.counts)) {
+		out = append(out, fmt.Sprintf("%s %d", kind, sched.counts[kind]))
 	}
 	return strings.Join(out, ", ")
 }
 
-func (w *faultSchedule) record(kind, format string, a ...any) {
-	w.counts[kind]++
-	w.room.ledger.Note(format, a...)
+func (sched *faultSchedule) record(kind, format string, args ...any) {
+	sched.counts[kind]++
+	sched.room.ledger.Note(format, args...)
 }
 
 // injectNext injects the next fault. Each round contains every fault, in shuffled order.
-func (w *faultSchedule) injectNext() error {
-	if len(w.queue) == 0 {
-		w.queue = slices.Clone(w.kinds)
-		w.random.Shuffle(len(w.queue), func(i, j int) { w.queue[i], w.queue[j] = w.queue[j], w.queue[i] })
+func (sched *faultSchedule) injectNext() error {
+	if len(sched.queue) == 0 {
+		sched.queue = slices.Clone(sched.faults)
+		sched.random.Shuffle(len(sched.queue), func(i, j int) { sched.queue[i], sched.queue[j] = sched.queue[j], sched.queue[i] })
 	}
-	next := w.queue[0]
-	w.queue = w.queue[1:]
+	next := sched.queue[0]
+	sched.queue = sched.queue[1:]
 	return next()
 }
 
 // skewClock shifts a server's clock by up to an hour, if it has a skewed clock.
-func (w *faultSchedule) skewClock(s *server) error {
-	by := time.Duration(w.random.IntN(2*3600)-3600) * time.Second
+func (sched *faultSchedule) skewClock(s *server) error {
+	by := time.Duration(sched.random.IntN(2*3600)-3600) * time.Second
 	if s.clock == nil {
 		return nil
 	}
-	w.record("clock jumps", "the clock of %s is now off by %s", s.name, by)
+	sched.record("clock jumps", "the clock of %s is now off by %s", s.name, by)
 	return s.clock.setOffset(by)
 }
 
-func (w *faultSchedule) resetConnections() error {
-	w.counts["connection resets"] += w.room.proxy.scheduleResets(w.random, 0.5)
-	w.room.ledger.Note("connections are reset")
+func (sched *faultSchedule) resetConnections() error {
+	sched.counts["connection resets"] += sched.room.proxy.scheduleResets(sched.random, 0.5)
+	sched.room.ledger.Note("connections are reset")
 	return nil
 }

@@ -22,22 +22,22 @@ type secretVote struct {
 	room *testRoom
 	wg   sync.WaitGroup
 
-	mu       sync.Mutex
-	accepted []int // ballots that the server accepted, by option
-	failed   error
+	mu               sync.Mutex
+	acceptedByOption []int // ballots that the server accepted, by option
+	failure          error
 }
 
 var secretVoteRef = session.VoteRef{Meeting: meetingID, Item: secretVoteItem, Vote: "v-1"}
 
 // startSecretVote makes each member cast a ballot at a random time within the given duration.
-func (h *testRoom) startSecretVote(ctx context.Context, within time.Duration, random *rand.Rand) (*secretVote, error) {
-	v := &secretVote{room: h, accepted: make([]int, 2)}
-	key, err := h.secretVoteKey()
+func (tr *testRoom) startSecretVote(ctx context.Context, period time.Duration, random *rand.Rand) (*secretVote, error) {
+	v := &secretVote{room: tr, acceptedByOption: make([]int, 2)}
+	key, err := tr.secretVoteKey()
 	if err != nil {
 		return nil, err
 	}
-	for _, p := range h.people[1:] { // the secretary is not a member
-		wait, mark, seed := time.Duration(random.Int64N(int64(within))), random.IntN(2), make([]byte, ballot.SeedSize)
+	for _, p := range tr.people[1:] { // the secretary is not a member
+		wait, mark, seed := time.Duration(random.Int64N(int64(period))), random.IntN(2), make([]byte, ballot.SeedSize)
 		for i := range seed {
 			seed[i] = byte(random.Uint32()) //nolint:gosec // any bits
 		}
@@ -47,24 +47,24 @@ func (h *testRoom) startSecretVote(ctx context.Context, within time.Duration, ra
 			v.mu.Lock()
 			defer v.mu.Unlock()
 			if err != nil {
-				v.failed = errors.Join(v.failed, fmt.Errorf("the secret ballot of %s: %w", p.id, err))
+				v.failure = errors.Join(v.failure, fmt.Errorf("the secret ballot of %s: %w", p.id, err))
 				return
 			}
-			v.accepted[mark]++
+			v.acceptedByOption[mark]++
 		})
 	}
 	return v, nil
 }
 
 // secretVoteKey reads the secret vote's public key from its item.
-func (h *testRoom) secretVoteKey() ([]byte, error) {
+func (tr *testRoom) secretVoteKey() ([]byte, error) {
 	var view struct {
 		Streams []struct {
 			Stream   string
 			Snapshot struct{ Votes []struct{ Key string } }
 		}
 	}
-	if err := h.call(h.chair().token, "GET", "/v1/meetings/"+meetingID, nil, &view); err != nil {
+	if err := tr.call(tr.chair().token, "GET", "/v1/meetings/"+meetingID, nil, &view); err != nil {
 		return nil, err
 	}
 	for _, s := range view.Streams {
@@ -76,7 +76,7 @@ func (h *testRoom) secretVoteKey() ([]byte, error) {
 }
 
 // cast casts one ballot and retries after errors.
-func (v *secretVote) cast(ctx context.Context, p person, key, seed []byte, mark int) error {
+func (v *secretVote) cast(ctx context.Context, p person, key, seed []byte, option int) error {
 	server := session.NewServer(v.room.proxy.url(), v.room.pin)
 	server.SetToken(p.token)
 	request, err := ballot.NewRequest(secretVoteRef.Name(), key, seed)
@@ -95,15 +95,15 @@ func (v *secretVote) cast(ctx context.Context, p person, key, seed []byte, mark 
 		return err
 	}
 	token := request.Token()
-	b := protocol.SecretBallot{Vote: secretVoteRef.Name(), Token: hex.EncodeToString(token[:]), Signature: signature, Marks: []int{mark}}
+	b := protocol.SecretBallot{Vote: secretVoteRef.Name(), Token: hex.EncodeToString(token[:]), Signature: signature, Marks: []int{option}}
 	return retry(ctx, func() error { _, err := server.CastSecret(ctx, b); return err })
 }
 
-// retry calls try until it succeeds, for as long as a database failover may take.
-func retry(ctx context.Context, try func() error) error {
+// retry calls attempt until it succeeds, for as long as a database failover may take.
+func retry(ctx context.Context, attempt func() error) error {
 	until := time.Now().Add(2 * time.Minute)
 	for {
-		err := try()
+		err := attempt()
 		if err == nil || ctx.Err() != nil || time.Now().After(until) {
 			return err
 		}
@@ -114,10 +114,10 @@ func retry(ctx context.Context, try func() error) error {
 // closeAndVerify closes the vote and has the ledger check the tally.
 func (v *secretVote) closeAndVerify(ctx context.Context) error {
 	v.wg.Wait()
-	if v.failed != nil {
-		return v.failed
+	if v.failure != nil {
+		return v.failure
 	}
-	if err := v.room.command(v.room.chair(), "vote.close", object{"item": secretVoteItem, "vote": secretVoteRef.Vote}); err != nil {
+	if err := v.room.sendCommand(v.room.chair(), "vote.close", jsonObject{"item": secretVoteItem, "vote": secretVoteRef.Vote}); err != nil {
 		return err
 	}
 	return retry(ctx, func() error {
@@ -132,6 +132,6 @@ func (v *secretVote) closeAndVerify(ctx context.Context) error {
 		if is.State != meeting.Tallied {
 			return fmt.Errorf("the secret vote is %s, want tallied", is.State)
 		}
-		return v.room.ledger.CheckTally(v.accepted, is.Result)
+		return v.room.ledger.CheckTally(v.acceptedByOption, is.Result)
 	})
 }

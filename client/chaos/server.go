@@ -16,14 +16,14 @@ import (
 
 // server is the real server, run as a child process at a fixed address.
 type server struct {
-	program, dir, name, data, address string
-	args, env                         []string     // additional arguments and environment
-	disk                              disk         // nil if a full disk cannot be simulated
-	clock                             *skewedClock // nil if the clock cannot be shifted
+	binaryPath, dir, name, dataDir, address string
+	args, env                               []string     // additional arguments and environment
+	disk                                    disk         // nil if a full disk cannot be simulated
+	clock                                   *skewedClock // nil if the clock cannot be shifted
 
 	mu      sync.Mutex
 	process *os.Process
-	ended   chan struct{}
+	exited  chan struct{}
 	killed  bool
 }
 
@@ -40,13 +40,13 @@ func newServer(ctx context.Context, program, dir string) (*server, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &server{program: program, dir: dir, name: "server", address: l.Addr().String()}
+	s := &server{binaryPath: program, dir: dir, name: "server", address: l.Addr().String()}
 	s.args = []string{"--listen", s.address, "--backups", "-"}
 	if err := l.Close(); err != nil {
 		return nil, err
 	}
 	if program == "" {
-		if s.program, s.clock, err = buildServer(ctx, dir); err != nil {
+		if s.binaryPath, s.clock, err = buildServer(ctx, dir); err != nil {
 			return nil, err
 		}
 	}
@@ -54,7 +54,7 @@ func newServer(ctx context.Context, program, dir string) (*server, error) {
 	if err := os.Mkdir(room, 0o700); err != nil {
 		return nil, err
 	}
-	s.data, s.disk = filepath.Join(room, "data"), newDisk(room, s)
+	s.dataDir, s.disk = filepath.Join(room, "data"), newDisk(room, s)
 	return s, nil
 }
 
@@ -73,16 +73,16 @@ func (s *server) start() error {
 	if err != nil {
 		return err
 	}
-	cmd := exec.CommandContext(context.Background(), s.program, append([]string{"serve", "--data", s.data, "--no-mdns"}, s.args...)...) //nolint:gosec // the program under test
+	cmd := exec.CommandContext(context.Background(), s.binaryPath, append([]string{"serve", "--data", s.dataDir, "--no-mdns"}, s.args...)...) //nolint:gosec // the program under test
 	cmd.Env = s.environment()
 	cmd.Stdout, cmd.Stderr = out, out
 	err = cmd.Start()
 	if err = errors.Join(err, out.Close()); err != nil {
-		return fmt.Errorf("start %s: %w", s.program, err)
+		return fmt.Errorf("start %s: %w", s.binaryPath, err)
 	}
 	ended := make(chan struct{})
 	s.mu.Lock()
-	s.process, s.ended, s.killed = cmd.Process, ended, false
+	s.process, s.exited, s.killed = cmd.Process, ended, false
 	s.mu.Unlock()
 	go func() { _ = cmd.Wait(); close(ended) }()
 	return nil
@@ -91,7 +91,7 @@ func (s *server) start() error {
 func (s *server) environment() []string {
 	env := append(os.Environ(), "PHONGHOP_ROOM="+roomName, "PHONGHOP_SECRETARY="+secretaryName, "PHONGHOP_PIN="+testPIN)
 	if s.clock != nil {
-		env = append(env, clockFileEnv+"="+s.clock.file)
+		env = append(env, clockFileEnv+"="+s.clock.offsetFile)
 	}
 	return append(env, s.env...)
 }
@@ -100,7 +100,7 @@ func (s *server) environment() []string {
 func (s *server) kill() {
 	s.mu.Lock()
 	s.killed = true
-	process, ended := s.process, s.ended
+	process, ended := s.process, s.exited
 	s.mu.Unlock()
 	if process != nil {
 		_ = process.Kill()
@@ -120,13 +120,13 @@ func (s *server) describeFaults() string {
 	return "full-disk faults: " + disk + "; clock faults: " + clock
 }
 
-// close kills the server and, unless keep is set, removes its files.
-func (s *server) close(keep bool) (err error) {
+// close kills the server and, unless keepFiles is set, removes its files.
+func (s *server) close(keepFiles bool) (err error) {
 	s.kill()
-	if s.disk != nil && !keep {
+	if s.disk != nil && !keepFiles {
 		err = s.disk.close()
 	}
-	if keep {
+	if keepFiles {
 		fmt.Println("files kept in", s.dir)
 		return err
 	}
@@ -141,7 +141,7 @@ func (s *server) checkExited() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	select {
-	case <-s.ended:
+	case <-s.exited:
 		if !s.killed {
 			return fmt.Errorf("the server exited unexpectedly:\n%s", s.logTail())
 		}
@@ -169,7 +169,7 @@ func (s *server) logTail() string {
 func (s *server) run(args ...string) error {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
-	cmd := exec.CommandContext(ctx, s.program, args...) //nolint:gosec // the program under test
+	cmd := exec.CommandContext(ctx, s.binaryPath, args...) //nolint:gosec // the program under test
 	cmd.Env = s.environment()
 	out, err := cmd.CombinedOutput()
 	if err != nil {

@@ -14,18 +14,18 @@ import (
 
 // checkStaleReads reads the meeting repeatedly from one server, whether it is up or not. No response may be older than
 // what any client had seen before the request.
-func (h *testRoom) checkStaleReads(ctx context.Context, random *rand.Rand, server string) {
+func (tr *testRoom) checkStaleReads(ctx context.Context, random *rand.Rand, address string) {
 	// Keep the connection open, so that a request is already waiting when a paused server resumes.
-	c := &http.Client{Timeout: 15 * time.Second, Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(h.pin)}}
+	c := &http.Client{Timeout: 15 * time.Second, Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(tr.pin)}}
 	defer c.CloseIdleConnections()
 	for ctx.Err() == nil {
 		time.Sleep(time.Duration(random.IntN(3000)) * time.Millisecond)
-		known := h.ledger.Newest()
-		r, err := http.NewRequestWithContext(ctx, http.MethodGet, "https://"+server+"/v1/meetings/"+meetingID, nil)
+		known := tr.ledger.NewestSeqs()
+		r, err := http.NewRequestWithContext(ctx, http.MethodGet, "https://"+address+"/v1/meetings/"+meetingID, nil)
 		if err != nil {
 			panic(err) // the URL is always valid
 		}
-		r.Header.Set("Authorization", "Bearer "+h.chair().token)
+		r.Header.Set("Authorization", "Bearer "+tr.chair().token)
 		resp, err := c.Do(r)
 		if err != nil {
 			continue
@@ -35,7 +35,7 @@ func (h *testRoom) checkStaleReads(ctx context.Context, random *rand.Rand, serve
 		_, _ = io.Copy(io.Discard, resp.Body) // drain, so that the connection is reused
 		_ = resp.Body.Close()
 		if err == nil && resp.StatusCode == http.StatusOK {
-			h.ledger.CheckRead(server, known, view.Streams)
+			tr.ledger.CheckRead(address, known, view.Streams)
 		}
 	}
 }

@@ -9,39 +9,39 @@ import (
 	"time"
 )
 
-// Audit compares the answers with the observed events and with now, the current state of the streams. It returns the
+// Audit compares the answers with the observed events and with the current state of the streams. It returns the
 // violations, those with the shortest history first.
-func (l *Ledger) Audit(now *State) []Violation {
+func (l *Ledger) Audit(current *State) []Violation {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.checkEvents()
-	l.checkEffects(now)
+	l.checkEffects(current)
 	slices.SortStableFunc(l.violations, func(a, b Violation) int { return cmp.Compare(a.historyLength(), b.historyLength()) })
-	l.audited = len(l.violations)
+	l.auditedCount = len(l.violations)
 	return l.violations
 }
 
 // CheckTally compares the accepted secret ballots, by option, with the vote's JSON result, and records any difference
 // as a violation.
-func (l *Ledger) CheckTally(answered []int, result []byte) error {
+func (l *Ledger) CheckTally(acceptedByOption []int, resultJSON []byte) error {
 	var is struct {
 		Options []struct {
 			Count int `json:"count"`
 		} `json:"options"`
 	}
-	if err := json.Unmarshal(result, &is); err != nil {
+	if err := json.Unmarshal(resultJSON, &is); err != nil {
 		return err
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	for i, n := range answered {
+	for i, n := range acceptedByOption {
 		kind := Lost
 		if i < len(is.Options) && is.Options[i].Count == n {
 			continue
 		} else if i < len(is.Options) && is.Options[i].Count > n {
 			kind = Duplicated
 		}
-		l.violations = append(l.violations, Violation{Kind: kind, Description: fmt.Sprintf("the acknowledged secret ballots %v do not match the result %s", answered, result)})
+		l.violations = append(l.violations, Violation{Kind: kind, Description: fmt.Sprintf("the acknowledged secret ballots %v do not match the result %s", acceptedByOption, resultJSON)})
 	}
 	return nil
 }
@@ -69,7 +69,7 @@ func (l *Ledger) checkEvents() {
 			}
 		}
 	}
-	for _, all := range l.clients {
+	for _, all := range l.commandsByClient {
 		latest := map[string]*command{} // by stream: the command with the latest event so far
 		reached := map[string]uint64{}
 		for _, w := range all {
@@ -91,30 +91,30 @@ func (l *Ledger) checkEvents() {
 }
 
 // checkExactlyOnce checks that a command's events are exactly where its answer placed them.
-func (l *Ledger) checkExactlyOnce(w *command, at []eventPosition) {
+func (l *Ledger) checkExactlyOnce(cmd *command, positions []eventPosition) {
 	add := func(kind Kind, format string, a ...any) {
-		l.violations = append(l.violations, Violation{kind, fmt.Sprintf(format, a...), w, w.order})
+		l.violations = append(l.violations, Violation{kind, fmt.Sprintf(format, a...), cmd, cmd.order})
 	}
-	if !w.answered {
+	if !cmd.answered {
 		return
 	}
-	if len(w.positions) == 0 {
-		if len(at) > 0 {
-			add(Reordered, "acknowledged as a no-op, but executed later at %s %d", at[0].stream, at[0].seq)
+	if len(cmd.positions) == 0 {
+		if len(positions) > 0 {
+			add(Reordered, "acknowledged as a no-op, but executed later at %s %d", positions[0].stream, positions[0].seq)
 		}
 		return
 	}
-	for i, p := range at {
-		told := slices.IndexFunc(w.positions, func(o Position) bool { return qualifyStream(o.Stream, w.person) == p.stream })
+	for i, p := range positions {
+		told := slices.IndexFunc(cmd.positions, func(o Position) bool { return qualifyStream(o.Stream, cmd.person) == p.stream })
 		// An answer lists only streams that its person may read, and few people may read the reasons for absence.
-		unexpected := told < 0 && !strings.HasPrefix(p.stream, "absence/") || told >= 0 && p.seq > w.positions[told].Seq
-		if unexpected || i > 0 && at[i-1].stream == p.stream && at[i-1].seq+1 != p.seq {
+		unexpected := told < 0 && !strings.HasPrefix(p.stream, "absence/") || told >= 0 && p.seq > cmd.positions[told].Seq
+		if unexpected || i > 0 && positions[i-1].stream == p.stream && positions[i-1].seq+1 != p.seq {
 			add(Duplicated, "also executed at %s %d", p.stream, p.seq)
 			return
 		}
 	}
-	for _, p := range w.positions {
-		if e, known := l.events[qualifyStream(p.Stream, w.person)][p.Seq]; known && e.Command != w.id {
+	for _, p := range cmd.positions {
+		if e, known := l.events[qualifyStream(p.Stream, cmd.person)][p.Seq]; known && e.Command != cmd.id {
 			add(Lost, "acknowledged at %s %d, but another event is there: %s", p.Stream, p.Seq, e.Body)
 			return
 		}
@@ -122,7 +122,7 @@ func (l *Ledger) checkExactlyOnce(w *command, at []eventPosition) {
 }
 
 // checkEffects compares the expected effect of each accepted command with the final state.
-func (l *Ledger) checkEffects(now *State) {
+func (l *Ledger) checkEffects(current *State) {
 	want := map[string]string{}
 	by := map[string]*command{}
 	all := make([]*command, 0, len(l.commands))
@@ -131,15 +131,15 @@ func (l *Ledger) checkEffects(now *State) {
 	}
 	slices.SortFunc(all, func(a, b *command) int { return cmp.Compare(a.order, b.order) })
 	for _, w := range all {
-		if w.answered && w.code == "" {
+		if w.answered && w.answerCode == "" {
 			for key, value := range w.expectedEffect(want) {
 				want[key], by[key] = value, w
 			}
 		}
 	}
 	for key, value := range want {
-		is := now.values[key]
-		if is == value || l.alreadyReported(by[key]) || !now.has(key) {
+		is := current.values[key]
+		if is == value || l.alreadyReported(by[key]) || !current.has(key) {
 			continue
 		}
 		f := Violation{Lost, fmt.Sprintf("%s is %q, but the last command set it to %q", key, is, value), by[key], by[key].order}
@@ -153,15 +153,15 @@ func (l *Ledger) checkEffects(now *State) {
 }
 
 // alreadyReported reports whether a violation was already recorded for the command's client.
-func (l *Ledger) alreadyReported(w *command) bool {
-	return slices.ContainsFunc(l.violations, func(f Violation) bool { return f.command != nil && f.command.client == w.client })
+func (l *Ledger) alreadyReported(cmd *command) bool {
+	return slices.ContainsFunc(l.violations, func(f Violation) bool { return f.command != nil && f.command.client == cmd.client })
 }
 
-// Unanswered returns a violation for a command that was never answered.
-func (l *Ledger) Unanswered(id string) Violation {
+// UnansweredViolation returns a violation for a command that was never answered.
+func (l *Ledger) UnansweredViolation(commandID string) Violation {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	f := Violation{Kind: Lost, Description: "never answered", command: l.commands[id]}
+	f := Violation{Kind: Lost, Description: "never answered", command: l.commands[commandID]}
 	if f.command != nil {
 		f.fromOrder = f.command.order
 	}
@@ -169,41 +169,41 @@ func (l *Ledger) Unanswered(id string) Violation {
 }
 
 // Explain formats a violation with its timeline: the client's nearby commands and the faults injected meanwhile.
-func (l *Ledger) Explain(f Violation) string {
+func (l *Ledger) Explain(v Violation) string {
 	const around = 3 // later commands to include
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	out := fmt.Sprintf("%s: %s", f.Kind, f.Description)
-	if f.command == nil {
+	out := fmt.Sprintf("%s: %s", v.Kind, v.Description)
+	if v.command == nil {
 		return out
 	}
-	all := l.clients[f.command.client]
-	i := slices.Index(all, f.command)
+	all := l.commandsByClient[v.command.client]
+	i := slices.Index(all, v.command)
 	from := i
-	for from > 0 && all[from-1].order >= f.fromOrder {
+	for from > 0 && all[from-1].order >= v.fromOrder {
 		from--
 	}
 	var lines []timelineEntry
 	for _, w := range all[from:min(len(all), i+1+around)] {
 		for _, m := range w.timeline {
-			lines = append(lines, timelineEntry{m.at, fmt.Sprintf("%s %s %s: %s", w.client, w.id, w.body, m.text)})
+			lines = append(lines, timelineEntry{m.elapsed, fmt.Sprintf("%s %s %s: %s", w.client, w.id, w.body, m.text)})
 		}
 	}
-	first, last := lines[0].at, lines[0].at
+	first, last := lines[0].elapsed, lines[0].elapsed
 	for _, m := range lines {
-		first, last = min(first, m.at), max(last, m.at)
+		first, last = min(first, m.elapsed), max(last, m.elapsed)
 	}
 	for _, m := range l.timeline {
-		if m.at >= first-time.Second && m.at <= last {
-			lines = append(lines, timelineEntry{m.at, "* " + m.text})
+		if m.elapsed >= first-time.Second && m.elapsed <= last {
+			lines = append(lines, timelineEntry{m.elapsed, "* " + m.text})
 		}
 	}
-	slices.SortStableFunc(lines, func(a, b timelineEntry) int { return cmp.Compare(a.at, b.at) })
+	slices.SortStableFunc(lines, func(a, b timelineEntry) int { return cmp.Compare(a.elapsed, b.elapsed) })
 	if limit := 40; len(lines) > limit {
 		lines = append(lines[:limit/2], lines[len(lines)-limit/2:]...)
 	}
 	for _, m := range lines {
-		out += fmt.Sprintf("\n    %9.3fs  %s", m.at.Seconds(), m.text)
+		out += fmt.Sprintf("\n    %9.3fs  %s", m.elapsed.Seconds(), m.text)
 	}
 	return out
 }

@@ -19,18 +19,18 @@ import (
 type Ledger struct {
 	start time.Time
 
-	mu         sync.Mutex
-	commands   map[string]*command
-	clients    map[string][]*command // each client's commands, in the order sent
-	lastOrder  int
-	events     map[string]map[uint64]event // by stream and sequence number
-	newest     map[string]uint64           // by stream: the highest sequence number that any client has seen
-	timeline   []timelineEntry
-	kills      []time.Duration
-	violations []Violation
-	audited    int // number of violations that Audit has returned
+	mu               sync.Mutex
+	commands         map[string]*command
+	commandsByClient map[string][]*command // each client's commands, in the order sent
+	lastOrder        int
+	events           map[string]map[uint64]event // by stream and sequence number
+	newestSeq        map[string]uint64           // by stream: the highest sequence number that any client has seen
+	timeline         []timelineEntry
+	killTimes        []time.Duration
+	violations       []Violation
+	auditedCount     int // number of violations that Audit has returned
 
-	restarts bool // see ExpectRestarts
+	restartsExpected bool // set by ExpectRestarts
 }
 
 // command is a sent command and everything known about it.
@@ -38,18 +38,18 @@ type command struct {
 	client, person, id string
 	stream, kind       string
 	body               json.RawMessage
-	order              int // its position among all commands
+	order              int // position of this command among all commands sent
 	answered           bool
 	answeredAt         time.Duration // when the answer first arrived
-	code               string
+	answerCode         string
 	positions          []Position
-	timeline           []timelineEntry // its sends and answers
+	timeline           []timelineEntry // the sends and answers of this command
 }
 
 // timelineEntry is one line of a timeline.
 type timelineEntry struct {
-	at   time.Duration
-	text string
+	elapsed time.Duration
+	text    string
 }
 
 // Kind classifies a violation.
@@ -73,14 +73,14 @@ type Violation struct {
 
 // New returns an empty ledger.
 func New() *Ledger {
-	return &Ledger{start: time.Now(), commands: map[string]*command{}, clients: map[string][]*command{}, events: map[string]map[uint64]event{}, newest: map[string]uint64{}}
+	return &Ledger{start: time.Now(), commands: map[string]*command{}, commandsByClient: map[string][]*command{}, events: map[string]map[uint64]event{}, newestSeq: map[string]uint64{}}
 }
 
 // Note adds an entry that concerns the whole room to the timeline.
-func (l *Ledger) Note(format string, a ...any) {
+func (l *Ledger) Note(format string, args ...any) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.timeline = append(l.timeline, l.newEntry(format, a...))
+	l.timeline = append(l.timeline, l.newEntry(format, args...))
 }
 
 // RecordKill records that the server was killed. Call it after all of that server's messages were received.
@@ -88,11 +88,11 @@ func (l *Ledger) RecordKill() {
 	l.Note("the server was killed")
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.kills = append(l.kills, time.Since(l.start))
+	l.killTimes = append(l.killTimes, time.Since(l.start))
 }
 
-func (l *Ledger) newEntry(format string, a ...any) timelineEntry {
-	return timelineEntry{time.Since(l.start), fmt.Sprintf(format, a...)}
+func (l *Ledger) newEntry(format string, args ...any) timelineEntry {
+	return timelineEntry{time.Since(l.start), fmt.Sprintf(format, args...)}
 }
 
 // RecordSent records a message that a client is about to send.
@@ -111,7 +111,7 @@ func (l *Ledger) RecordSent(client, person string, data []byte) {
 		l.commands[m.Command] = w
 		l.lastOrder++
 		w.order = l.lastOrder
-		l.clients[client] = append(l.clients[client], w)
+		l.commandsByClient[client] = append(l.commandsByClient[client], w)
 	}
 	w.timeline = append(w.timeline, l.newEntry("sent"))
 }
@@ -152,8 +152,8 @@ func (l *Ledger) recordAnswer(m message) {
 		summary = fmt.Sprintf("done at %s %d", m.Positions[0].Stream, m.Positions[0].Seq)
 	}
 	w.timeline = append(w.timeline, l.newEntry("%s", summary))
-	if w.answered && isFinal(w.code) && l.isDurable(w, forever) {
-		if isFinal(m.Code) && (w.code != m.Code || !slices.Equal(w.positions, m.Positions)) {
+	if w.answered && isFinal(w.answerCode) && l.isDurable(w, forever) {
+		if isFinal(m.Code) && (w.answerCode != m.Code || !slices.Equal(w.positions, m.Positions)) {
 			kind := Duplicated
 			if len(m.Positions) == 0 {
 				kind = Lost
@@ -162,7 +162,7 @@ func (l *Ledger) recordAnswer(m message) {
 		}
 		return
 	}
-	w.answered, w.answeredAt, w.code, w.positions = true, time.Since(l.start), m.Code, m.Positions
+	w.answered, w.answeredAt, w.answerCode, w.positions = true, time.Since(l.start), m.Code, m.Positions
 }
 
 // recordEvent records an event and checks that all clients received the same one.
@@ -183,21 +183,23 @@ func (l *Ledger) recordEvent(stream string, e event) {
 	}
 }
 
-func (l *Ledger) advance(stream string, seq uint64) { l.newest[stream] = max(l.newest[stream], seq) }
+func (l *Ledger) advance(stream string, seq uint64) {
+	l.newestSeq[stream] = max(l.newestSeq[stream], seq)
+}
 
-// Newest returns, by stream, the highest sequence number that any client has seen.
-func (l *Ledger) Newest() map[string]uint64 {
+// NewestSeqs returns, by stream, the highest sequence number that any client has seen.
+func (l *Ledger) NewestSeqs() map[string]uint64 {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return maps.Clone(l.newest)
+	return maps.Clone(l.newestSeq)
 }
 
 // CheckRead records a violation if a server returned a position older than known, the result of Newest from before the
 // request.
-func (l *Ledger) CheckRead(server string, known map[string]uint64, now []Position) {
+func (l *Ledger) CheckRead(server string, known map[string]uint64, returned []Position) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	for _, p := range now {
+	for _, p := range returned {
 		l.advance(p.Stream, p.Seq)
 		if p.Seq < known[p.Stream] {
 			l.timeline = append(l.timeline, l.newEntry("%s returns %s at %d, but %d was already delivered", server, p.Stream, p.Seq, known[p.Stream]))
@@ -209,50 +211,50 @@ func (l *Ledger) CheckRead(server string, known map[string]uint64, now []Positio
 // forever is a time later than any event.
 const forever = time.Duration(math.MaxInt64)
 
-// Settled returns, in order, the IDs of a client's commands whose answer can never change [C4]. A non-zero backup time
-// limits them to those in a backup begun then.
-func (l *Ledger) Settled(client string, backup time.Time) (out []string) {
+// SettledCommands returns, in order, the IDs of a client's commands whose answer can never change [C4]. A non-zero
+// backupTime limits them to the commands in a backup that began at that time.
+func (l *Ledger) SettledCommands(client string, backupTime time.Time) (commandIDs []string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	until := forever
-	if !backup.IsZero() {
-		until = backup.Sub(l.start)
+	if !backupTime.IsZero() {
+		until = backupTime.Sub(l.start)
 	}
-	for _, w := range l.clients[client] {
-		if w.answered && isFinal(w.code) && w.answeredAt < until && l.isDurable(w, until) {
-			out = append(out, w.id)
+	for _, w := range l.commandsByClient[client] {
+		if w.answered && isFinal(w.answerCode) && w.answeredAt < until && l.isDurable(w, until) {
+			commandIDs = append(commandIDs, w.id)
 		}
 	}
-	return out
+	return commandIDs
 }
 
 // isDurable reports whether an answer was on disk by the given time. An answer that changed nothing is saved only with
 // the next change, so the command is decided again if the server is killed before that.
-func (l *Ledger) isDurable(w *command, until time.Duration) bool {
-	if l.restarts {
-		return len(w.positions) > 0
+func (l *Ledger) isDurable(cmd *command, cutoff time.Duration) bool {
+	if l.restartsExpected {
+		return len(cmd.positions) > 0
 	}
-	for _, kill := range l.kills {
-		if kill > w.answeredAt {
-			until = min(until, kill)
+	for _, kill := range l.killTimes {
+		if kill > cmd.answeredAt {
+			cutoff = min(cutoff, kill)
 		}
 	}
-	if len(w.positions) > 0 || until == forever {
+	if len(cmd.positions) > 0 || cutoff == forever {
 		return true
 	}
-	private := strings.HasPrefix(w.stream, "person/")
-	return slices.ContainsFunc(l.clients[w.client], func(o *command) bool {
-		return len(o.positions) > 0 && strings.HasPrefix(o.stream, "person/") == private && o.answeredAt > w.answeredAt && o.answeredAt < until
+	private := strings.HasPrefix(cmd.stream, "person/")
+	return slices.ContainsFunc(l.commandsByClient[cmd.client], func(o *command) bool {
+		return len(o.positions) > 0 && strings.HasPrefix(o.stream, "person/") == private && o.answeredAt > cmd.answeredAt && o.answeredAt < cutoff
 	})
 }
 
 // Message returns the message of a command, for resending.
-func (l *Ledger) Message(id string) []byte {
+func (l *Ledger) Message(commandID string) []byte {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	w := l.commands[id]
+	w := l.commands[commandID]
 	stream, _, _ := strings.Cut(w.stream, " of ")
-	data, err := json.Marshal(map[string]any{"type": "command", "command": id, "stream": stream, "body": w.body})
+	data, err := json.Marshal(map[string]any{"type": "command", "command": commandID, "stream": stream, "body": w.body})
 	if err != nil {
 		panic(err) // the body was parsed as JSON: cannot fail
 	}
@@ -263,24 +265,24 @@ func (l *Ledger) Message(id string) []byte {
 func (l *Ledger) ViolationsSinceAudit() []Violation {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.violations[l.audited:]
+	return l.violations[l.auditedCount:]
 }
 
 // Counts returns how many commands succeeded, how many of those changed something, and how many were refused.
-func (l *Ledger) Counts() (done, changing, refused int) {
+func (l *Ledger) Counts() (succeeded, changed, refused int) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, w := range l.commands {
 		switch {
 		case !w.answered:
-		case w.code != "":
+		case w.answerCode != "":
 			refused++
 		default:
-			done++
+			succeeded++
 			if len(w.positions) > 0 {
-				changing++
+				changed++
 			}
 		}
 	}
-	return done, changing, refused
+	return succeeded, changed, refused
 }

@@ -25,10 +25,10 @@ func sampleLedger(t *testing.T) *Ledger {
 }
 
 // stateWithBallot returns a server state with one ballot.
-func stateWithBallot(t *testing.T, mark int) *State {
+func stateWithBallot(t *testing.T, option int) *State {
 	t.Helper()
 	s := NewState()
-	if err := s.Read("p", fmt.Appendf(nil, `{"type":"stream","stream":"item/m/i","seq":2,"snapshot":{"votes":[{"id":"v","choices":{"p":{"marks":[%d]}}}]}}`, mark)); err != nil {
+	if err := s.Read("p", fmt.Appendf(nil, `{"type":"stream","stream":"item/m/i","seq":2,"snapshot":{"votes":[{"id":"v","choices":{"p":{"marks":[%d]}}}]}}`, option)); err != nil {
 		t.Fatal(err)
 	}
 	return s
@@ -71,11 +71,11 @@ func TestNoOpAnswerMayChangeAfterKill(t *testing.T) {
 	l := New()
 	l.RecordSent("c", "p", fmt.Appendf(nil, voteCommand, "k0", 1))
 	l.RecordReceived("p", []byte(`{"type":"done","command":"k0"}`))
-	if got := l.Settled("c", time.Time{}); len(got) != 1 {
+	if got := l.SettledCommands("c", time.Time{}); len(got) != 1 {
 		t.Errorf("settled before the kill: %v, want the one command", got)
 	}
 	l.RecordKill()
-	if got := l.Settled("c", time.Time{}); len(got) != 0 {
+	if got := l.SettledCommands("c", time.Time{}); len(got) != 0 {
 		t.Errorf("settled after the kill: %v, want none", got)
 	}
 	l.RecordReceived("p", []byte(`{"type":"event","stream":"item/m/i","seq":1,"command":"k0","body":{"n":1}}`))
@@ -110,7 +110,7 @@ func TestCheckReadFindsStaleReads(t *testing.T) {
 	for seq, want := range map[uint64]int{6: 1, 7: 0, 8: 0} {
 		l := New()
 		l.RecordReceived("p", []byte(`{"type":"events","stream":"item/m/i","events":[{"seq":6,"body":{}},{"seq":7,"body":{}}]}`))
-		known := l.Newest()
+		known := l.NewestSeqs()
 		l.RecordReceived("p", []byte(`{"type":"event","stream":"item/m/i","seq":9,"body":{}}`)) // arrives after the request
 		l.CheckRead("a server", known, []Position{{"item/m/i", seq}, {"meeting/m", 1}})
 		if got := l.Audit(NewState()); len(got) != want || want > 0 && got[0].Kind != Reordered {
@@ -119,7 +119,7 @@ func TestCheckReadFindsStaleReads(t *testing.T) {
 	}
 }
 
-func TestReasonForAbsenceIsNotNamedInTheAnswer(t *testing.T) {
+func TestAnswerMayOmitAbsenceStream(t *testing.T) {
 	const event = `{"type":"event","stream":"absence/m","seq":%d,"command":"k2","body":{}}`
 	l := sampleLedger(t)
 	l.RecordReceived("secretary", fmt.Appendf(nil, event, 1))

@@ -32,7 +32,7 @@ func TestSplitBrain(t *testing.T) {
 			time.Sleep(time.Second)
 			l.RecordSent("c2", "p2", fmt.Appendf(nil, voteCommand, "b", 0))
 			l.RecordReceived("p2", fmt.Appendf(nil, done, "b", c.stream, c.seq))
-			if got := SplitBrain(l.Acks()); len(got) != c.want {
+			if got := FindSplitBrain(l.Acks()); len(got) != c.want {
 				t.Errorf("%s: found %q, want %d conflicts", name, got, c.want)
 			}
 		})
@@ -42,7 +42,7 @@ func TestSplitBrain(t *testing.T) {
 func TestExpectRestartsExcusesOnlyAnswersWithoutChange(t *testing.T) {
 	l := sampleLedger(t)
 	l.ExpectRestarts()
-	if got := fmt.Sprint(l.Settled("c", time.Time{})); got != "[k0 k2]" {
+	if got := fmt.Sprint(l.SettledCommands("c", time.Time{})); got != "[k0 k2]" {
 		t.Errorf("the durable answers are %s, want [k0 k2]", got)
 	}
 }

@@ -8,20 +8,20 @@ import (
 
 // State is the content of a meeting's streams, read from their snapshots.
 type State struct {
-	read   map[string]bool   // streams
-	values map[string]string // keys are "stream|property"
-	seqs   map[string]uint64
+	streamsRead map[string]bool   // names of the streams that were read
+	values      map[string]string // keys are "stream|property"
+	seqs        map[string]uint64
 }
 
 // NewState returns an empty state.
 func NewState() *State {
-	return &State{read: map[string]bool{}, values: map[string]string{}, seqs: map[string]uint64{}}
+	return &State{streamsRead: map[string]bool{}, values: map[string]string{}, seqs: map[string]uint64{}}
 }
 
 // has reports whether the stream of a key was read; not everybody may read every stream.
 func (s *State) has(key string) bool {
 	stream, _, _ := strings.Cut(key, "|")
-	return s.read[stream]
+	return s.streamsRead[stream]
 }
 
 // snapshot holds the fields that the ledger checks, for all kinds of stream.
@@ -69,7 +69,7 @@ func (s *State) Read(person string, data []byte) error {
 		return fmt.Errorf("snapshot of %s: %w", m.Stream, err)
 	}
 	stream := qualifyStream(m.Stream, person)
-	s.read[stream], s.seqs[stream] = true, m.Seq
+	s.streamsRead[stream], s.seqs[stream] = true, m.Seq
 	set := func(value, format string, a ...any) { s.values[stream+"|"+fmt.Sprintf(format, a...)] = value }
 	for who, a := range is.Answers {
 		set(a.Reply, "answer of %s", who)

@@ -53,12 +53,12 @@ type Controller struct {
 func New(opt device.Options) *Controller { return newWithBallotDelay(opt, nil) }
 
 // newWithBallotDelay is New with a custom delay for secret ballots; nil means the default.
-func newWithBallotDelay(opt device.Options, delay func() time.Duration) *Controller {
+func newWithBallotDelay(opt device.Options, ballotDelay func() time.Duration) *Controller {
 	c := &Controller{Device: device.New(opt)}
 	c.Agenda = agenda.New(c.Device)
 	c.Reader = reader.New(c.Device, c.Agenda)
 	c.Annotations = annotations.New(c.Device, c.Agenda, c.Reader)
-	c.Votes = votes.New(c.Device, c.Agenda, delay)
+	c.Votes = votes.New(c.Device, c.Agenda, ballotDelay)
 	c.Chair = chair.New(c.Device, c.Agenda, c.Annotations, c.Votes)
 	c.RollCall = rollcall.New(c.Device)
 	c.Speakers = speakers.New(c.Device)

@@ -38,14 +38,14 @@ type testDevice struct {
 
 func startDevice(t testing.TB, dir string) *testDevice {
 	t.Helper()
-	return startDeviceWith(t, device.Options{Dir: dir, DeviceName: "tablet"}, nil)
+	return startDeviceWith(t, device.Options{CacheDir: dir, DeviceName: "tablet"}, nil)
 }
 
-// startDeviceWith starts a device with discovery disabled. delay is the secret ballot delay.
-func startDeviceWith(t testing.TB, opt device.Options, delay func() time.Duration) *testDevice {
+// startDeviceWith starts a device with discovery disabled. ballotDelay delays its secret ballots.
+func startDeviceWith(t testing.TB, opt device.Options, ballotDelay func() time.Duration) *testDevice {
 	t.Helper()
-	opt.Program, opt.FindRooms = "test", func(discovery.Prober) device.RoomFinder { return nil }
-	c := newWithBallotDelay(opt, delay)
+	opt.ClientVersion, opt.FindRooms = "test", func(discovery.Prober) device.RoomFinder { return nil }
+	c := newWithBallotDelay(opt, ballotDelay)
 	d := &testDevice{Controller: c, t: t, changed: make(chan struct{}, 1)}
 	t.Cleanup(c.Device.Close)
 	c.Device.Subscribe(func() {
@@ -57,25 +57,25 @@ func startDeviceWith(t testing.TB, opt device.Options, delay func() time.Duratio
 	c.Device.OnNotice(func(n device.Notice) {
 		d.mu.Lock()
 		defer d.mu.Unlock()
-		d.noticeCodes = append(d.noticeCodes, n.Code)
+		d.noticeCodes = append(d.noticeCodes, n.ErrorCode)
 		d.Device.MarkChanged()
 	})
 	return d
 }
 
 // waitFor waits until the condition is true. It also polls, because cache files change without a notification.
-func (d *testDevice) waitFor(what string, so func() bool) {
+func (d *testDevice) waitFor(description string, condition func() bool) {
 	d.t.Helper()
 	limit := time.NewTimer(waitTimeout)
 	defer limit.Stop()
 	again := time.NewTicker(50 * time.Millisecond)
 	defer again.Stop()
-	for !so() {
+	for !condition() {
 		select {
 		case <-again.C:
 		case <-d.changed:
 		case <-limit.C:
-			d.t.Fatalf("never came: %s (stage %s, entry %q, view %s %v, told %v)", what, d.Device.Stage(), d.Device.SignIn().Code, d.Device.SessionView().ConnState, d.Device.SessionView().EndErr, d.noticeCodes)
+			d.t.Fatalf("timed out waiting for %s (stage %s, sign-in error %q, view %s %v, notices %v)", description, d.Device.Stage(), d.Device.SignIn().ErrorCode, d.Device.SessionView().ConnState, d.Device.SessionView().EndErr, d.noticeCodes)
 		}
 	}
 }
@@ -92,14 +92,14 @@ func (d *testDevice) gotNotice(code string) bool {
 }
 
 // signIn signs a user in on a device that does not know the room yet.
-func (d *testDevice) signIn(r *servertest.Room, who meeting.PersonID, shared bool) {
+func (d *testDevice) signIn(r *servertest.Room, person meeting.PersonID, sharedDevice bool) {
 	d.t.Helper()
 	if err := d.Device.EnterAddress(r.URL); err != nil {
 		d.t.Fatalf("EnterAddress: %s", err)
 	}
 	d.waitFor("sign-in", func() bool { return d.Device.Stage() == device.StageSignIn })
 	d.Device.ConfirmKeyCode()
-	d.Device.SignInAs(who, servertest.PIN, shared)
+	d.Device.SignInAs(person, servertest.PIN, sharedDevice)
 	d.waitFor("inside", func() bool { return d.Device.Stage() == device.StageSignedIn })
 	d.waitFor("live", func() bool { return d.Agenda.Meetings().Status.ConnState == session.Live && d.Agenda.Meetings().Loaded })
 }
@@ -111,7 +111,7 @@ func (d *testDevice) mustSucceed(err error) {
 	}
 }
 
-func pdf(title string, pages int) admin.File {
+func samplePDF(title string, pages int) admin.File {
 	data := servertest.PDF(title, pages)
 	return admin.File{Name: title + ".pdf", Size: int64(len(data)), Open: func() (io.ReadCloser, error) {
 		return io.NopCloser(bytes.NewReader(data)), nil
@@ -129,14 +129,14 @@ type testMeeting struct {
 // openTestMeeting has the secretary create and open a meeting with a document of the given length.
 func openTestMeeting(d *testDevice, pages int) testMeeting {
 	d.t.Helper()
-	return openTestMeetingWith(d, pdf("Báo cáo", pages))
+	return openTestMeetingWith(d, samplePDF("Báo cáo", pages))
 }
 
 func openTestMeetingWith(d *testDevice, file admin.File) testMeeting {
 	d.t.Helper()
 	id, err := d.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Phiên họp tháng 11", Starts: time.Now()})
 	d.mustSucceed(err)
-	item, err := d.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Báo cáo kinh tế - xã hội", Kind: meeting.ItemReport, Minutes: 20}, "")
+	item, err := d.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Báo cáo kinh tế - xã hội", Kind: meeting.ItemReport, PlannedMinutes: 20}, "")
 	d.mustSucceed(err)
 	for who, functions := range map[meeting.PersonID][]meeting.Role{
 		servertest.Chair: {meeting.Chair}, servertest.Delegate: nil, servertest.Screen: {meeting.Projector},
@@ -147,26 +147,26 @@ func openTestMeetingWith(d *testDevice, file admin.File) testMeeting {
 	d.waitFor("document", func() bool {
 		v := d.MeetingAdmin.MeetingEditor(id)
 		if len(v.Uploads) > 0 && v.Uploads[0].Stage == admin.UploadFailed {
-			d.t.Fatalf("upload: %s", v.Uploads[0].Code)
+			d.t.Fatalf("upload: %s", v.Uploads[0].ErrorCode)
 		}
-		return len(v.Items) == 1 && len(v.Items[0].Documents) == 1 && v.Status.Pending == 0
+		return len(v.Items) == 1 && len(v.Items[0].Documents) == 1 && v.Status.PendingCommands == 0
 	})
 	d.mustSucceed(d.Chair.Publish(id))
 	d.mustSucceed(d.Chair.AllowActing(id, servertest.Secretary, true))
 	d.mustSucceed(d.Chair.OpenSitting(id, ""))
 	d.mustSucceed(d.Chair.StartItem(id, item))
-	d.waitFor("running", func() bool { v := d.Agenda.Meeting(id); return v.Current == item && v.Status.Pending == 0 })
+	d.waitFor("running", func() bool { v := d.Agenda.Meeting(id); return v.CurrentItem == item && v.Status.PendingCommands == 0 })
 	row := d.Agenda.Meeting(id).Items[0].Documents[0]
 	return testMeeting{id, item, row.ID, row.Hash}
 }
 
-func TestMeetingIsPreparedRunAndFollowed(t *testing.T) {
+func TestPrepareRunAndFollowMeeting(t *testing.T) {
 	r := servertest.New(t)
 	secretary, reader := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 6)
 	reader.signIn(r, servertest.Delegate, false)
-	reader.waitFor("the way in", func() bool { return reader.Agenda.Meetings().AutoOpen == m.id })
+	reader.waitFor("the way in", func() bool { return reader.Agenda.Meetings().AutoOpenID == m.id })
 	reader.Device.OpenMeeting(m.id)
 	secretary.mustSucceed(secretary.Chair.TakePresenter(m.id))
 	secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 2}}))
@@ -185,11 +185,11 @@ func TestMeetingIsPreparedRunAndFollowed(t *testing.T) {
 	if v := reader.Reader.View(m.id); v.Page != 5 || v.Following || !v.OffPresentedPage {
 		t.Errorf("reading apart: %+v", v)
 	}
-	secretary.waitFor("the secretary's own device has what it sent", func() bool { return secretary.Agenda.Meeting(m.id).Status.Ready == 1 })
+	secretary.waitFor("the secretary's own device has what it sent", func() bool { return secretary.Agenda.Meeting(m.id).Status.CachedDocuments == 1 })
 	secretary.waitFor("one apart", func() bool { return secretary.Reader.View(m.id).Followers.NotFollowing == 1 })
-	secretary.mustSucceed(secretary.Chair.Recall(m.id))
+	secretary.mustSucceed(secretary.Chair.RecallFollowers(m.id))
 	reader.waitFor("back by recall", func() bool { v := reader.Reader.View(m.id); return v.Following && v.Page == 3 })
-	if err := reader.Chair.Recall(m.id); device.ErrorCode(err) != string(meeting.NotAllowed) {
+	if err := reader.Chair.RecallFollowers(m.id); device.ErrorCode(err) != string(meeting.NotAllowed) {
 		t.Errorf("a delegate recalls everybody: %q", err)
 	}
 }
@@ -201,7 +201,7 @@ func TestKeyIsConfirmedOnlyOnFirstVisit(t *testing.T) {
 	d.mustSucceed(d.Device.EnterAddress(r.URL))
 	d.waitFor("sign-in", func() bool { return d.Device.Stage() == device.StageSignIn })
 	v := d.Device.SignIn()
-	if !v.FirstTime || v.KeyCode != r.Fingerprint.Code() || v.Room != "Phòng họp số 1" || len(v.People) == 0 {
+	if !v.IsFirstVisit || v.KeyCode != r.Fingerprint.Code() || v.RoomName != "Phòng họp số 1" || len(v.People) == 0 {
 		t.Fatalf("first visit: %+v", v)
 	}
 	d.Device.SignInAs(servertest.Delegate, servertest.PIN, false)
@@ -210,7 +210,7 @@ func TestKeyIsConfirmedOnlyOnFirstVisit(t *testing.T) {
 	}
 	d.Device.ConfirmKeyCode()
 	d.Device.SignInAs(servertest.Delegate, "000001", false)
-	d.waitFor("wrong PIN", func() bool { return d.Device.SignIn().Code == "wrong_pin" })
+	d.waitFor("wrong PIN", func() bool { return d.Device.SignIn().ErrorCode == "wrong_pin" })
 	d.Device.SignInAs(servertest.Delegate, servertest.PIN, false)
 	d.waitFor("inside", func() bool { return d.Device.Stage() == device.StageSignedIn })
 	d.Device.Close()
@@ -222,7 +222,7 @@ func TestKeyIsConfirmedOnlyOnFirstVisit(t *testing.T) {
 	again.waitFor("live", func() bool { return again.Agenda.Meetings().Status.ConnState == session.Live })
 	again.Device.SignOut()
 	again.waitFor("sign-in", func() bool { return again.Device.Stage() == device.StageSignIn })
-	if v := again.Device.SignIn(); v.FirstTime || v.LastPerson != servertest.Delegate {
+	if v := again.Device.SignIn(); v.IsFirstVisit || v.LastPerson != servertest.Delegate {
 		t.Errorf("after signing out: %+v", v)
 	}
 }
@@ -231,13 +231,13 @@ func TestKeyMismatchIsRefused(t *testing.T) {
 	first, second := servertest.New(t), servertest.New(t)
 	d := startDevice(t, t.TempDir())
 	d.mustSucceed(d.Device.EnterAddress(first.URL + "/join?fp=" + second.Fingerprint.String()))
-	d.waitFor("key_changed", func() bool { return d.Device.Rooms().Code == session.CodeKeyChanged })
+	d.waitFor("key_changed", func() bool { return d.Device.Rooms().ErrorCode == session.CodeKeyChanged })
 	if d.Device.Stage() != device.StageRooms {
 		t.Errorf("stage %s", d.Device.Stage())
 	}
 	d.mustSucceed(d.Device.EnterAddress(first.URL + "/join?fp=" + first.Fingerprint.String()))
 	d.waitFor("sign-in", func() bool { return d.Device.Stage() == device.StageSignIn })
-	if d.Device.SignIn().FirstTime {
+	if d.Device.SignIn().IsFirstVisit {
 		t.Error("a key from the room's QR code needs confirmation")
 	}
 	if err := d.Device.EnterAddress("http://?"); device.ErrorCode(err) != "address" {
@@ -254,7 +254,10 @@ func TestReadingWorksOfflineAndAfterRestart(t *testing.T) {
 	d := startDevice(t, dir)
 	d.signIn(r, servertest.Delegate, false)
 	d.Device.OpenMeeting(m.id)
-	d.waitFor("all on the device", func() bool { s := d.Agenda.Meeting(m.id).Status; return s.Documents == 1 && s.Ready == 1 })
+	d.waitFor("all on the device", func() bool {
+		s := d.Agenda.Meeting(m.id).Status
+		return s.TotalDocuments == 1 && s.CachedDocuments == 1
+	})
 	d.Device.Close()
 	r.Stop()
 
@@ -298,15 +301,18 @@ func TestPendingCommandsSurviveRestart(t *testing.T) {
 	secretary.waitFor("offline", func() bool { return secretary.Agenda.Meeting(m.id).Status.ConnState == session.Offline })
 	extra, err := secretary.MeetingAdmin.AddItem(m.id, admin.ItemForm{Title: "Nội dung khác", Kind: meeting.ItemOther}, "")
 	secretary.mustSucceed(err)
-	if v := secretary.Agenda.Meeting(m.id); len(v.Items) != 2 || v.Status.Pending != 1 {
-		t.Fatalf("the command is not applied optimistically: %d items, %d pending", len(v.Items), v.Status.Pending)
+	if v := secretary.Agenda.Meeting(m.id); len(v.Items) != 2 || v.Status.PendingCommands != 1 {
+		t.Fatalf("the command is not applied optimistically: %d items, %d pending", len(v.Items), v.Status.PendingCommands)
 	}
 	secretary.Device.Close()
 	r.Start()
 
 	secretary = startDevice(t, dir)
 	secretary.Device.OpenMeeting(m.id)
-	secretary.waitFor("carried out", func() bool { v := secretary.Agenda.Meeting(m.id); return v.Status.Pending == 0 && len(v.Items) == 2 })
+	secretary.waitFor("carried out", func() bool {
+		v := secretary.Agenda.Meeting(m.id)
+		return v.Status.PendingCommands == 0 && len(v.Items) == 2
+	})
 	if secretary.Agenda.Meeting(m.id).Items[1].ID != extra {
 		t.Error("another item")
 	}
@@ -328,7 +334,7 @@ func TestUploadShowsProgressAndFailure(t *testing.T) {
 	secretary.MeetingAdmin.AttachFile(id, item, held)
 	secretary.waitFor("half way", func() bool {
 		u := secretary.MeetingAdmin.MeetingEditor(id).Uploads
-		return len(u) == 1 && u[0].Stage == admin.UploadSending && u[0].Sent == 5
+		return len(u) == 1 && u[0].Stage == admin.UploadSending && u[0].SentBytes == 5
 	})
 	bad := secretary.MeetingAdmin.AttachFile(id, item, admin.File{Name: "x.pdf", Size: 3, Open: func() (io.ReadCloser, error) {
 		return io.NopCloser(strings.NewReader("abc")), nil
@@ -345,8 +351,8 @@ func TestUploadShowsProgressAndFailure(t *testing.T) {
 	if got := v.Items[0].Documents[0]; got.Title != "Tờ trình" || got.Pages != 2 {
 		t.Errorf("document: %+v", got)
 	}
-	if v.Uploads[0].Code != "pdf_not_pdf" {
-		t.Errorf("code %q", v.Uploads[0].Code)
+	if v.Uploads[0].ErrorCode != "pdf_not_pdf" {
+		t.Errorf("code %q", v.Uploads[0].ErrorCode)
 	}
 	secretary.MeetingAdmin.CancelUpload(bad)
 	if u := secretary.MeetingAdmin.MeetingEditor(id).Uploads; len(u) != 0 {
@@ -355,11 +361,11 @@ func TestUploadShowsProgressAndFailure(t *testing.T) {
 	secretary.MeetingAdmin.AttachFile(id, item, admin.File{Name: "gone.pdf", Size: 9, Open: func() (io.ReadCloser, error) { return nil, errors.New("gone") }})
 	secretary.waitFor("a file that cannot be read", func() bool {
 		u := secretary.MeetingAdmin.MeetingEditor(id).Uploads
-		return len(u) == 1 && u[0].Stage == admin.UploadFailed && u[0].Code == session.CodeOther
+		return len(u) == 1 && u[0].Stage == admin.UploadFailed && u[0].ErrorCode == session.CodeOther
 	})
 }
 
-// The document is attached, and the warning stays until it is dismissed.
+// A document with missing glyphs is still attached, and the warning stays until the user dismisses it.
 func TestUploadWarnsOfMissingGlyphs(t *testing.T) {
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
@@ -392,13 +398,13 @@ func TestUploadWarnsOfMissingGlyphs(t *testing.T) {
 
 // gatedReader blocks reads until gate is closed.
 type gatedReader struct {
-	gate <-chan struct{}
-	from io.Reader
+	gate   <-chan struct{}
+	source io.Reader
 }
 
 func (g *gatedReader) Read(p []byte) (int, error) {
 	<-g.gate
-	return g.from.Read(p)
+	return g.source.Read(p)
 }
 
 func TestManageRoster(t *testing.T) {
@@ -407,7 +413,7 @@ func TestManageRoster(t *testing.T) {
 	secretary.signIn(r, servertest.Secretary, false)
 	errs := make(chan error, 1)
 	done := func(err error) { errs <- err }
-	id := secretary.RoomAdmin.AddPerson(person("Hồ Minh"), "731905", roster.Contact{}, done)
+	id := secretary.RoomAdmin.AddPerson(newPerson("Hồ Minh"), "731905", roster.Contact{}, done)
 	if err := <-errs; err != nil {
 		t.Fatalf("add: %s", err)
 	}

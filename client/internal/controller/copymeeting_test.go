@@ -12,7 +12,7 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// A copy has the people, the agenda and optionally the documents, but no results.
+// A copied meeting has the people, the agenda and optionally the documents, but no results.
 func TestCopyMeeting(t *testing.T) {
 	r := servertest.New(t)
 	d := startDevice(t, t.TempDir())
@@ -20,11 +20,11 @@ func TestCopyMeeting(t *testing.T) {
 	m := openTestMeeting(d, 2)
 	gone, err := d.MeetingAdmin.AddItem(m.id, admin.ItemForm{Title: "Nội dung rút", Kind: meeting.ItemDiscussion}, "")
 	d.mustSucceed(err)
-	closed, err := d.MeetingAdmin.AddItem(m.id, admin.ItemForm{Title: "Công tác nhân sự", Kind: meeting.ItemVote, Minutes: 15, Restricted: true, Audience: []meeting.PersonID{servertest.Chair}}, "")
+	closed, err := d.MeetingAdmin.AddItem(m.id, admin.ItemForm{Title: "Công tác nhân sự", Kind: meeting.ItemVote, PlannedMinutes: 15, Restricted: true, Audience: []meeting.PersonID{servertest.Chair}}, "")
 	d.mustSucceed(err)
 	d.mustSucceed(d.Chair.WithdrawItem(m.id, gone, "chưa đủ hồ sơ"))
 	d.waitFor("agenda", func() bool {
-		return len(d.MeetingAdmin.MeetingEditor(m.id).Items) == 3 && d.MeetingAdmin.MeetingEditor(m.id).Status.Pending == 0
+		return len(d.MeetingAdmin.MeetingEditor(m.id).Items) == 3 && d.MeetingAdmin.MeetingEditor(m.id).Status.PendingCommands == 0
 	})
 	if n, ok := d.MeetingAdmin.PreviewCopy(m.id); !ok || n != (admin.CopySummary{People: 4, Items: 2, Documents: 1}) {
 		t.Errorf("copyable: %+v %t", n, ok)
@@ -38,15 +38,15 @@ func TestCopyMeeting(t *testing.T) {
 		d.mustSucceed(err)
 		d.waitFor("the copy", func() bool {
 			v := d.MeetingAdmin.MeetingEditor(id)
-			return v.Exists && v.Status.Pending == 0 && len(v.Items) == 2
+			return v.Exists && v.Status.PendingCommands == 0 && len(v.Items) == 2
 		})
 		v := d.MeetingAdmin.MeetingEditor(id)
 		want := map[bool]int{false: 0, true: 1}[documents]
-		if v.Title != "Phiên họp tháng 12" || !v.Starts.Equal(starts) || v.Phase != meeting.Draft || v.Documents != want {
-			t.Errorf("copy: %q %v %s, %d documents, want %d", v.Title, v.Starts, v.Phase, v.Documents, want)
+		if v.Title != "Phiên họp tháng 12" || !v.Starts.Equal(starts) || v.Phase != meeting.Draft || v.DocumentCount != want {
+			t.Errorf("copy: %q %v %s, %d documents, want %d", v.Title, v.Starts, v.Phase, v.DocumentCount, want)
 		}
 		first, second := v.Items[0], v.Items[1]
-		if first.ID == m.item || first.Title != "Báo cáo kinh tế - xã hội" || first.Kind != meeting.ItemReport || first.State != meeting.Waiting || first.Planned != 20*time.Minute || first.Used != 0 {
+		if first.ID == m.item || first.Title != "Báo cáo kinh tế - xã hội" || first.Kind != meeting.ItemReport || first.State != meeting.Waiting || first.PlannedTime != 20*time.Minute || first.UsedTime != 0 {
 			t.Errorf("first item: %+v", first)
 		}
 		if second.ID == closed || second.Title != "Công tác nhân sự" || !second.Restricted || len(second.Audience) != 2 {

@@ -16,18 +16,18 @@ import (
 // disconnectingReader drops all connections after a given number of bytes is read.
 type disconnectingReader struct {
 	io.Reader
-	left int
-	cut  func()
+	bytesLeft  int
+	disconnect func()
 }
 
 func (c *disconnectingReader) Read(p []byte) (int, error) {
-	if c.left > 0 {
-		p = p[:min(len(p), c.left)]
+	if c.bytesLeft > 0 {
+		p = p[:min(len(p), c.bytesLeft)]
 	}
 	n, err := c.Reader.Read(p)
-	if c.left > 0 {
-		if c.left -= n; c.left <= 0 {
-			c.cut()
+	if c.bytesLeft > 0 {
+		if c.bytesLeft -= n; c.bytesLeft <= 0 {
+			c.disconnect()
 		}
 	}
 	return n, err
@@ -53,7 +53,7 @@ func TestInterruptedUploadResumes(t *testing.T) {
 	}})
 	secretary.waitFor("attached", func() bool {
 		v := secretary.MeetingAdmin.MeetingEditor(id)
-		return len(v.Items[0].Documents) == 1 && len(v.Uploads) == 0 && v.Status.Pending == 0
+		return len(v.Items[0].Documents) == 1 && len(v.Uploads) == 0 && v.Status.PendingCommands == 0
 	})
 	if d := secretary.MeetingAdmin.MeetingEditor(id).Items[0].Documents[0]; d.Pages != 30 || opened < 2 {
 		t.Errorf("%d pages after %d tries", d.Pages, opened)
@@ -71,15 +71,15 @@ func TestRemovedItemsCanBeRestored(t *testing.T) {
 	secretary.mustSucceed(err)
 	child, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Nội dung con", Kind: meeting.ItemReport, Parent: parent}, "")
 	secretary.mustSucceed(err)
-	secretary.MeetingAdmin.AttachFile(id, child, pdf("Tờ trình", 2))
-	secretary.MeetingAdmin.AttachFile(id, child, pdf("Phụ lục", 3))
+	secretary.MeetingAdmin.AttachFile(id, child, samplePDF("Tờ trình", 2))
+	secretary.MeetingAdmin.AttachFile(id, child, samplePDF("Phụ lục", 3))
 	// Wait for confirmation: a new item's optimistic state is hidden while its stream loads.
 	secretary.waitFor("attached", func() bool {
 		v := secretary.MeetingAdmin.MeetingEditor(id)
-		return len(v.Items[1].Documents) == 2 && v.Status.Pending == 0
+		return len(v.Items[1].Documents) == 2 && v.Status.PendingCommands == 0
 	})
 	doc := secretary.MeetingAdmin.MeetingEditor(id).Items[1].Documents[0]
-	secretary.MeetingAdmin.ReplaceFile(id, child, doc.ID, pdf("Tờ trình sửa", 4))
+	secretary.MeetingAdmin.ReplaceFile(id, child, doc.ID, samplePDF("Tờ trình sửa", 4))
 	secretary.waitFor("replaced", func() bool { return secretary.MeetingAdmin.MeetingEditor(id).Items[1].Documents[0].Version == 2 })
 	whole, _ := secretary.MeetingAdmin.DocumentOf(id, child, doc.ID)
 	secretary.mustSucceed(secretary.MeetingAdmin.RemoveDocument(id, child, doc.ID))
@@ -87,7 +87,7 @@ func TestRemovedItemsCanBeRestored(t *testing.T) {
 	secretary.mustSucceed(secretary.MeetingAdmin.RemoveItem(id, parent))
 	secretary.waitFor("removed", func() bool {
 		v := secretary.MeetingAdmin.MeetingEditor(id)
-		return len(v.Items) == 0 && v.Status.Pending == 0
+		return len(v.Items) == 0 && v.Status.PendingCommands == 0
 	})
 	secretary.mustSucceed(secretary.MeetingAdmin.RestoreItem(id, parent, "", ""))
 	secretary.mustSucceed(secretary.MeetingAdmin.RestoreItem(id, child, parent, ""))
@@ -102,7 +102,7 @@ func TestRemovedItemsCanBeRestored(t *testing.T) {
 	}
 }
 
-// The old version can be made the latest again.
+// After pages are rotated, the unrotated version can be made the latest again.
 func TestRotatePagesCreatesVersion(t *testing.T) {
 	r := servertest.New(t)
 	secretary, reader := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())

@@ -11,7 +11,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// The device's cached data is not wiped.
+// A sign-out by a secretary does not wipe the device's cached data.
 func TestSecretarySignsOutDevice(t *testing.T) {
 	r := servertest.New(t)
 	secretary, dir := startDevice(t, t.TempDir()), t.TempDir()
@@ -20,7 +20,7 @@ func TestSecretarySignsOutDevice(t *testing.T) {
 	d := startDevice(t, dir)
 	d.signIn(r, servertest.Delegate, false)
 	d.Device.OpenMeeting(m.id)
-	d.waitFor("on the device", func() bool { return d.Agenda.Meeting(m.id).Status.Ready == 1 })
+	d.waitFor("on the device", func() bool { return d.Agenda.Meeting(m.id).Status.CachedDocuments == 1 })
 
 	type answer struct {
 		found protocol.AllDevices

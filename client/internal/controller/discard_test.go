@@ -19,7 +19,7 @@ func TestDiscardIsNotQueuedOffline(t *testing.T) { // [C36]
 	secretary.mustSucceed(err)
 	secretary.waitFor("the draft", func() bool {
 		v := secretary.MeetingAdmin.MeetingEditor(id)
-		return v.CanDiscard && v.Status.Pending == 0
+		return v.CanDiscard && v.Status.PendingCommands == 0
 	})
 	r.Stop()
 	secretary.waitFor("offline", func() bool { return secretary.Agenda.Meetings().Status.ConnState == session.Offline })
@@ -28,7 +28,7 @@ func TestDiscardIsNotQueuedOffline(t *testing.T) { // [C36]
 	if err := <-told; device.ErrorCode(err) != session.CodeNetwork {
 		t.Errorf("refused with %q", err)
 	}
-	if v := secretary.MeetingAdmin.MeetingEditor(id); v.Status.Pending != 0 || !v.CanDiscard {
-		t.Errorf("%d commands are pending; can still be deleted: %t", v.Status.Pending, v.CanDiscard)
+	if v := secretary.MeetingAdmin.MeetingEditor(id); v.Status.PendingCommands != 0 || !v.CanDiscard {
+		t.Errorf("%d commands are pending; can still be deleted: %t", v.Status.PendingCommands, v.CanDiscard)
 	}
 }

@@ -22,10 +22,10 @@ func (*memFile) Discard() {}
 
 func TestDownloadAll(t *testing.T) {
 	b := newInkFixture(t)
-	b.secretary.MeetingAdmin.AttachFile(b.m.id, b.m.item, pdf("Phụ lục", 2))
+	b.secretary.MeetingAdmin.AttachFile(b.meeting.id, b.meeting.item, samplePDF("Phụ lục", 2))
 	var docs []agenda.DocumentRow
 	b.reader.waitFor("a second document", func() bool {
-		docs = b.reader.Agenda.Meeting(b.m.id).Items[0].Documents
+		docs = b.reader.Agenda.Meeting(b.meeting.id).Items[0].Documents
 		return len(docs) == 2
 	})
 	to := memFolder{}
@@ -38,18 +38,18 @@ func TestDownloadAll(t *testing.T) {
 		}
 		return t
 	}
-	b.reader.Annotations.DownloadAll(b.m.id, to, func(t annotations.DownloadProgress) { told <- t })
-	if got := end(); got.Code != "not_found" || got.Total != 0 {
+	b.reader.Annotations.DownloadAll(b.meeting.id, to, func(t annotations.DownloadProgress) { told <- t })
+	if got := end(); got.ErrorCode != "not_found" || got.Total != 0 {
 		t.Fatalf("without notes: %+v", got)
 	}
 	for _, d := range docs {
 		for page := 1; page <= 2; page++ {
-			b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.m.id, annotations.InkTarget{Sheet: meeting.LayerID{Item: b.m.item, Document: d.ID}, Page: page, Version: 1}, penStroke(t, 10, 10)))
+			b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, annotations.InkTarget{Layer: meeting.LayerID{Item: b.meeting.item, Document: d.ID}, Page: page, Version: 1}, penStroke(t, 10, 10)))
 		}
 	}
-	b.reader.waitFor("taken", func() bool { return b.reader.Annotations.Ink(b.m.id).Pending == 0 })
-	b.reader.Annotations.DownloadAll(b.m.id, to, func(t annotations.DownloadProgress) { told <- t })
-	if got := end(); got.Total != 2 || got.Saved() != 2 || got.Code != "" || len(to) != 2 {
+	b.reader.waitFor("taken", func() bool { return b.reader.Annotations.Ink(b.meeting.id).PendingCommands == 0 })
+	b.reader.Annotations.DownloadAll(b.meeting.id, to, func(t annotations.DownloadProgress) { told <- t })
+	if got := end(); got.Total != 2 || got.Saved() != 2 || got.ErrorCode != "" || len(to) != 2 {
 		t.Fatalf("%+v, files %v", got, to)
 	}
 	for name, f := range to {
@@ -58,7 +58,7 @@ func TestDownloadAll(t *testing.T) {
 		}
 	}
 	b.reader.Annotations.DownloadAll("nowhere", to, func(t annotations.DownloadProgress) { told <- t })
-	if got := end(); got.Code != "not_found" {
+	if got := end(); got.ErrorCode != "not_found" {
 		t.Errorf("unknown meeting: %+v", got)
 	}
 }

@@ -12,7 +12,7 @@ import (
 
 // Without mDNS announcements, clients fail over to the fallback node, including clients that were off during the
 // failover.
-func TestAppsFindTheFallbackNode(t *testing.T) {
+func TestClientsFailOverToStandby(t *testing.T) {
 	t.Parallel()
 	room := servertest.New(t)
 	var lc net.ListenConfig

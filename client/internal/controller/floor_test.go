@@ -18,21 +18,21 @@ func TestOfflineFloorRequestArrivesOnce(t *testing.T) {
 	m := openTestMeeting(secretary, 2)
 	delegate.signIn(r, servertest.Delegate, false)
 	delegate.Device.OpenMeeting(m.id)
-	delegate.waitFor("an item to speak on", func() bool { return delegate.Speakers.Floor(m.id).CanAsk })
+	delegate.waitFor("an item to speak on", func() bool { return delegate.Speakers.Floor(m.id).CanRequestFloor })
 	r.Stop()
 	delegate.waitFor("offline", func() bool { return delegate.Agenda.Meeting(m.id).Status.ConnState == session.Offline })
 	delegate.mustSucceed(delegate.Speakers.RequestFloor(m.id, "", floor.NewPoint))
 	delegate.waitFor("his place, without the server", func() bool {
 		v := delegate.Speakers.Floor(m.id)
-		return v.QueuePosition == 1 && !v.CanAsk && v.CanWithdraw && v.Waiting == 1
+		return v.QueuePosition == 1 && !v.CanRequestFloor && v.CanWithdraw && v.QueueLength == 1
 	})
 	r.Start()
-	secretary.waitFor("the wish", func() bool { return secretary.Speakers.Floor(m.id).Waiting == 1 })
+	secretary.waitFor("the wish", func() bool { return secretary.Speakers.Floor(m.id).QueueLength == 1 })
 	r.DropConnections()
 	secretary.Speakers.SetSpeechTimeLimit(m.id, 5*time.Minute)
 	secretary.mustSucceed(secretary.Speakers.GiveFloor(m.id, servertest.Delegate, false))
 	delegate.waitFor("the floor", func() bool { return delegate.Speakers.Floor(m.id).IsSpeaking })
-	if v := delegate.Speakers.Floor(m.id); v.QueuePosition != 0 || !v.Speaker.Limited || v.Speaker.Remaining > 5*time.Minute || v.Speaker.Remaining < 4*time.Minute {
+	if v := delegate.Speakers.Floor(m.id); v.QueuePosition != 0 || !v.Speaker.HasTimeLimit || v.Speaker.Remaining > 5*time.Minute || v.Speaker.Remaining < 4*time.Minute {
 		t.Errorf("with the floor: %+v", v)
 	}
 	secretary.mustSucceed(secretary.Speakers.ExtendFloor(m.id, 2*time.Minute))
@@ -56,13 +56,13 @@ func TestQuestionIsCalledAndAnswered(t *testing.T) {
 	m := openTestMeeting(secretary, 2)
 	delegate.signIn(r, servertest.Delegate, false)
 	delegate.Device.OpenMeeting(m.id)
-	delegate.waitFor("the floor", func() bool { return delegate.Speakers.Floor(m.id).CanAsk })
+	delegate.waitFor("the floor", func() bool { return delegate.Speakers.Floor(m.id).CanRequestFloor })
 	if delegate.Speakers.Questions(m.id).CanAsk {
 		t.Error("questions are enabled by default")
 	}
 	secretary.mustSucceed(secretary.Speakers.SetQuestionsEnabled(m.id, true))
 	delegate.waitFor("questions", func() bool { return delegate.Speakers.Questions(m.id).CanAsk })
-	to := delegate.Speakers.QuestionPeople(m.id)[0].ID
+	to := delegate.Speakers.QuestionAddressees(m.id)[0].ID
 	r.DropConnections()
 	delegate.mustSucceed(delegate.Speakers.AskQuestion(m.id, to, "Bao giờ hoàn thành?"))
 	secretary.waitFor("the question", func() bool { return len(secretary.Speakers.Questions(m.id).Rows) == 1 })
@@ -70,7 +70,7 @@ func TestQuestionIsCalledAndAnswered(t *testing.T) {
 	secretary.mustSucceed(secretary.Speakers.CallQuestion(m.id, q.ID))
 	delegate.waitFor("the answer", func() bool {
 		rows := delegate.Speakers.Questions(m.id).Rows
-		return len(rows) == 1 && rows[0].Answering && delegate.Speakers.Floor(m.id).Speaker.ID == to
+		return len(rows) == 1 && rows[0].BeingAnswered && delegate.Speakers.Floor(m.id).Speaker.ID == to
 	})
 	secretary.mustSucceed(secretary.Speakers.MarkQuestionAnswered(m.id, q.ID))
 	delegate.waitFor("the end", func() bool {

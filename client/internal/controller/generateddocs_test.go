@@ -15,15 +15,15 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// awaitResult waits for a callback's result and fails the test on an error code.
-func awaitResult[T any](t *testing.T, ask func(done func(T, error))) T {
+// awaitResult waits for a callback's result and fails the test on an error.
+func awaitResult[T any](t *testing.T, request func(done func(T, error))) T {
 	t.Helper()
 	type answer struct {
 		what T
 		err  error
 	}
 	came := make(chan answer, 1)
-	ask(func(what T, err error) { came <- answer{what, err} })
+	request(func(what T, err error) { came <- answer{what, err} })
 	a := <-came
 	if a.err != nil {
 		t.Fatal(a.err)

@@ -13,7 +13,7 @@ import (
 )
 
 // While followers are held, a delegate can go back but not ahead of the presenter. There is no limit offline.
-func TestHoldFollowers(t *testing.T) {
+func TestHeldFollowersCannotPassPresenter(t *testing.T) {
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)

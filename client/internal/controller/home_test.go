@@ -13,15 +13,15 @@ import (
 )
 
 // startWebDevice starts a device like the web client, with one fixed room.
-func startWebDevice(t *testing.T, dir, home string, resumed bool) *testDevice {
+func startWebDevice(t *testing.T, dir, homeURL string, resumed bool) *testDevice {
 	t.Helper()
-	return startDeviceWith(t, device.Options{Dir: dir, HomeURL: home, Resumed: resumed}, nil)
+	return startDeviceWith(t, device.Options{CacheDir: dir, HomeURL: homeURL, Resumed: resumed}, nil)
 }
 
-func (d *testDevice) signInToHomeRoom(shared bool) {
+func (d *testDevice) signInToHomeRoom(sharedDevice bool) {
 	d.t.Helper()
 	d.waitFor("sign-in", func() bool { return d.Device.Stage() == device.StageSignIn && len(d.Device.SignIn().People) > 0 })
-	d.Device.SignInAs(servertest.Delegate, servertest.PIN, shared)
+	d.Device.SignInAs(servertest.Delegate, servertest.PIN, sharedDevice)
 	d.waitFor("live", func() bool { return d.Agenda.Meetings().Status.ConnState == session.Live && d.Agenda.Meetings().Loaded })
 }
 
@@ -57,7 +57,7 @@ func TestSharedWebDeviceResumesOnlySameTab(t *testing.T) {
 	}
 }
 
-// The sign-out survives a restart and reaches the server later.
+// A sign-out made offline survives a restart and reaches the server later.
 func TestWebSignOutWorksOffline(t *testing.T) {
 	t.Parallel()
 	room, dir := servertest.New(t), t.TempDir()
@@ -108,7 +108,7 @@ func TestSignOutInOtherTabKeepsOnlyUnsentData(t *testing.T) {
 	}
 }
 
-// This includes unsent commands.
+// Reporting a device as lost wipes the data of all its tabs, including unsent commands.
 func TestLostDeviceWipesAllTabs(t *testing.T) {
 	room, dir := servertest.New(t), t.TempDir()
 	secretary := startDevice(t, t.TempDir())
@@ -126,7 +126,7 @@ func TestLostDeviceWipesAllTabs(t *testing.T) {
 	secretary.mustSucceed(<-errs)
 	for _, tab := range []*testDevice{one, two} {
 		tab.waitFor("signed out", func() bool { return tab.Device.Stage() == device.StageSignIn && len(tab.Device.SignIn().People) > 0 })
-		if code := tab.Device.SignIn().Code; code != "reported_lost" {
+		if code := tab.Device.SignIn().ErrorCode; code != "reported_lost" {
 			t.Errorf("it says %q", code)
 		}
 	}

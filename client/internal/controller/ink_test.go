@@ -33,39 +33,39 @@ func penStroke(t testing.TB, x, y float64) ink.Stroke {
 type inkFixture struct {
 	room              *servertest.Room
 	secretary, reader *testDevice
-	m                 testMeeting
-	dir               string // the reader's cache directory
+	meeting           testMeeting
+	readerCacheDir    string // the reader's cache directory
 }
 
 func newInkFixture(t *testing.T) *inkFixture { return newInkFixtureIn(t, servertest.New(t)) }
 
 func newInkFixtureIn(t *testing.T, room *servertest.Room) *inkFixture {
 	t.Helper()
-	b := &inkFixture{room: room, dir: t.TempDir()}
-	b.secretary, b.reader = startDevice(t, t.TempDir()), startDevice(t, b.dir)
+	b := &inkFixture{room: room, readerCacheDir: t.TempDir()}
+	b.secretary, b.reader = startDevice(t, t.TempDir()), startDevice(t, b.readerCacheDir)
 	b.secretary.signIn(b.room, servertest.Secretary, false)
-	b.m = openTestMeeting(b.secretary, 5)
+	b.meeting = openTestMeeting(b.secretary, 5)
 	b.reader.signIn(b.room, servertest.Delegate, false)
-	b.reader.Device.OpenMeeting(b.m.id)
-	b.secretary.Device.OpenMeeting(b.m.id)
-	b.secretary.mustSucceed(b.secretary.Chair.TakePresenter(b.m.id))
+	b.reader.Device.OpenMeeting(b.meeting.id)
+	b.secretary.Device.OpenMeeting(b.meeting.id)
+	b.secretary.mustSucceed(b.secretary.Chair.TakePresenter(b.meeting.id))
 	b.presentPage(t, 1)
 	return b
 }
 
-func (b *inkFixture) presentPage(t *testing.T, page int) {
+func (f *inkFixture) presentPage(t *testing.T, page int) {
 	t.Helper()
-	b.secretary.mustSucceed(b.secretary.Reader.PresentPosition(b.m.id, agenda.Position{Item: b.m.item, Place: meeting.PageRef{Document: b.m.doc, Page: page}}))
-	for _, d := range []*testDevice{b.secretary, b.reader} {
-		d.waitFor("the page", func() bool { return d.Reader.View(b.m.id).Page == page })
+	f.secretary.mustSucceed(f.secretary.Reader.PresentPosition(f.meeting.id, agenda.Position{Item: f.meeting.item, Place: meeting.PageRef{Document: f.meeting.doc, Page: page}}))
+	for _, d := range []*testDevice{f.secretary, f.reader} {
+		d.waitFor("the page", func() bool { return d.Reader.View(f.meeting.id).Page == page })
 	}
 }
 
-func (b *inkFixture) selectSharedLayer(t *testing.T) {
+func (f *inkFixture) selectSharedLayer(t *testing.T) {
 	t.Helper()
-	b.secretary.waitFor("may share", func() bool { return b.secretary.Annotations.Ink(b.m.id).MayShare })
-	b.secretary.mustSucceed(b.secretary.Annotations.ShareInk(b.m.id, true))
-	if !b.secretary.Annotations.Ink(b.m.id).Target.Shared {
+	f.secretary.waitFor("may share", func() bool { return f.secretary.Annotations.Ink(f.meeting.id).MayShare })
+	f.secretary.mustSucceed(f.secretary.Annotations.ShareInk(f.meeting.id, true))
+	if !f.secretary.Annotations.Ink(f.meeting.id).Target.IsShared {
 		t.Fatal("not on the shared layer")
 	}
 }
@@ -73,24 +73,24 @@ func (b *inkFixture) selectSharedLayer(t *testing.T) {
 func TestLiveStrokeIsShownThenCommitted(t *testing.T) {
 	b := newInkFixture(t)
 	b.selectSharedLayer(t)
-	to := b.secretary.Annotations.Ink(b.m.id).Target
+	to := b.secretary.Annotations.Ink(b.meeting.id).Target
 	s := penStroke(t, 100, 100)
 	points, _ := ink.Unpack(s.Ink)
 	b.reader.waitFor("the stroke grows", func() bool {
-		b.secretary.Annotations.SendLiveStroke(b.m.id, to, s, 0, points[:2]) // resend, because live segments may be lost
-		v := b.reader.Annotations.Ink(b.m.id)
+		b.secretary.Annotations.SendLiveStroke(b.meeting.id, to, s, 0, points[:2]) // resend, because live segments may be lost
+		v := b.reader.Annotations.Ink(b.meeting.id)
 		return len(v.LiveStrokes) == 1 && len(v.LiveStrokes[0].Points) == 2 && v.LiveStrokes[0].Stroke.ID == s.ID && v.LiveStrokes[0].Stroke.Author == servertest.Secretary
 	})
-	if n := len(b.secretary.Annotations.Ink(b.m.id).LiveStrokes); n != 0 {
+	if n := len(b.secretary.Annotations.Ink(b.meeting.id).LiveStrokes); n != 0 {
 		t.Errorf("the user's own stroke was echoed as a live stroke: %d", n)
 	}
-	b.secretary.mustSucceed(b.secretary.Annotations.AddStroke(b.m.id, to, s))
-	if b.secretary.Annotations.Ink(b.m.id).SharedCount() != 1 {
+	b.secretary.mustSucceed(b.secretary.Annotations.AddStroke(b.meeting.id, to, s))
+	if b.secretary.Annotations.Ink(b.meeting.id).SharedCount() != 1 {
 		t.Error("the user's own ink is not shown until it is sent")
 	}
 	b.reader.waitFor("it is finished", func() bool {
-		v := b.reader.Annotations.Ink(b.m.id)
-		return len(v.LiveStrokes) == 0 && v.SharedCount() == 1 && v.Authors[0].Strokes == 1 && v.Authors[0].Name != ""
+		v := b.reader.Annotations.Ink(b.meeting.id)
+		return len(v.LiveStrokes) == 0 && v.SharedCount() == 1 && v.Authors[0].StrokeCount == 1 && v.Authors[0].Name != ""
 	})
 }
 
@@ -98,18 +98,18 @@ func TestPrivateInkIsNotShared(t *testing.T) {
 	b := newInkFixture(t)
 	other := startDevice(t, t.TempDir()) // the same user's second device
 	other.signIn(b.room, servertest.Delegate, false)
-	other.Device.OpenMeeting(b.m.id)
+	other.Device.OpenMeeting(b.meeting.id)
 	s := penStroke(t, 50, 60)
-	b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.m.id, b.reader.Annotations.Ink(b.m.id).Target, s))
-	other.waitFor("on all devices of its owner", func() bool { return other.Annotations.Ink(b.m.id).PrivateCount() == 1 })
-	b.reader.waitFor("taken", func() bool { return b.reader.Annotations.Ink(b.m.id).Pending == 0 })
+	b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, b.reader.Annotations.Ink(b.meeting.id).Target, s))
+	other.waitFor("on all devices of its owner", func() bool { return other.Annotations.Ink(b.meeting.id).PrivateCount() == 1 })
+	b.reader.waitFor("taken", func() bool { return b.reader.Annotations.Ink(b.meeting.id).PendingCommands == 0 })
 	// Later events reach the others, which shows that the stroke was not merely delayed.
 	b.presentPage(t, 2)
 	b.presentPage(t, 1)
-	if v := b.secretary.Annotations.Ink(b.m.id); v.PrivateCount()+v.SharedCount() != 0 || len(v.AnnotatedPages) != 0 || len(b.secretary.Annotations.MyNotes(b.m.id)) != 0 {
+	if v := b.secretary.Annotations.Ink(b.meeting.id); v.PrivateCount()+v.SharedCount() != 0 || len(v.AnnotatedPages) != 0 || len(b.secretary.Annotations.MyNotes(b.meeting.id)) != 0 {
 		t.Errorf("the others see it: %+v", v)
 	}
-	if rows := b.reader.Annotations.MyNotes(b.m.id); len(rows) != 1 || rows[0].Strokes != 1 || rows[0].Position.Place.Page != 1 || rows[0].Number != "1" {
+	if rows := b.reader.Annotations.MyNotes(b.meeting.id); len(rows) != 1 || rows[0].StrokeCount != 1 || rows[0].Position.Place.Page != 1 || rows[0].ItemNumber != "1" {
 		t.Errorf("my notes: %+v", rows)
 	}
 }
@@ -117,58 +117,58 @@ func TestPrivateInkIsNotShared(t *testing.T) {
 func TestSharedLayerFallsBackToPrivate(t *testing.T) {
 	b := newInkFixture(t)
 	b.selectSharedLayer(t)
-	b.secretary.mustSucceed(b.secretary.Reader.ShowPage(b.m.id, 2))
-	b.secretary.waitFor("page 2", func() bool { return b.secretary.Reader.View(b.m.id).Page == 2 })
-	if b.secretary.Annotations.Ink(b.m.id).Target.Shared {
+	b.secretary.mustSucceed(b.secretary.Reader.ShowPage(b.meeting.id, 2))
+	b.secretary.waitFor("page 2", func() bool { return b.secretary.Reader.View(b.meeting.id).Page == 2 })
+	if b.secretary.Annotations.Ink(b.meeting.id).Target.IsShared {
 		t.Error("still on the shared layer after the page was turned")
 	}
 	b.selectSharedLayer(t)
-	b.secretary.mustSucceed(b.secretary.Chair.GivePresenter(b.m.id, servertest.Delegate))
+	b.secretary.mustSucceed(b.secretary.Chair.GivePresenter(b.meeting.id, servertest.Delegate))
 	b.secretary.waitFor("no presenter any more", func() bool {
-		v := b.secretary.Annotations.Ink(b.m.id)
-		return v.ShareDeniedKey == "ink.why_not_presenter" && !v.Target.Shared
+		v := b.secretary.Annotations.Ink(b.meeting.id)
+		return v.ShareDeniedKey == "ink.why_not_presenter" && !v.Target.IsShared
 	})
-	b.reader.waitFor("the presenter may", func() bool { return b.reader.Annotations.Ink(b.m.id).MayShare })
-	if err := b.secretary.Annotations.ShareInk(b.m.id, true); device.ErrorCode(err) != "not_allowed" {
+	b.reader.waitFor("the presenter may", func() bool { return b.reader.Annotations.Ink(b.meeting.id).MayShare })
+	if err := b.secretary.Annotations.ShareInk(b.meeting.id, true); device.ErrorCode(err) != "not_allowed" {
 		t.Errorf("shared anyway: %q", err)
 	}
 }
 
 func TestChairOpensLocksHidesAndClearsSharedLayer(t *testing.T) {
 	b := newInkFixture(t)
-	if b.reader.Annotations.Ink(b.m.id).MayShare {
+	if b.reader.Annotations.Ink(b.meeting.id).MayShare {
 		t.Fatal("a delegate may write on the shared layer")
 	}
-	if err := b.reader.Annotations.SetInkOpenToAll(b.m.id, true); err == nil {
+	if err := b.reader.Annotations.SetInkOpenToAll(b.meeting.id, true); err == nil {
 		t.Error("a delegate opened the shared layer to all")
 	}
-	b.secretary.mustSucceed(b.secretary.Annotations.SetInkOpenToAll(b.m.id, true))
+	b.secretary.mustSucceed(b.secretary.Annotations.SetInkOpenToAll(b.meeting.id, true))
 	b.reader.waitFor("common", func() bool {
-		return b.reader.Annotations.Ink(b.m.id).MayShare && b.reader.Annotations.Ink(b.m.id).OpenToAll
+		return b.reader.Annotations.Ink(b.meeting.id).MayShare && b.reader.Annotations.Ink(b.meeting.id).OpenToAll
 	})
-	b.reader.mustSucceed(b.reader.Annotations.ShareInk(b.m.id, true))
-	to := b.reader.Annotations.Ink(b.m.id).Target
-	b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.m.id, to, penStroke(t, 10, 10)))
-	b.secretary.waitFor("a stroke", func() bool { return b.secretary.Annotations.Ink(b.m.id).SharedCount() == 1 })
+	b.reader.mustSucceed(b.reader.Annotations.ShareInk(b.meeting.id, true))
+	to := b.reader.Annotations.Ink(b.meeting.id).Target
+	b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, to, penStroke(t, 10, 10)))
+	b.secretary.waitFor("a stroke", func() bool { return b.secretary.Annotations.Ink(b.meeting.id).SharedCount() == 1 })
 
-	b.secretary.mustSucceed(b.secretary.Annotations.LockInk(b.m.id, true))
+	b.secretary.mustSucceed(b.secretary.Annotations.LockInk(b.meeting.id, true))
 	b.reader.waitFor("locked", func() bool {
-		v := b.reader.Annotations.Ink(b.m.id)
-		return v.Locked && v.ShareDeniedKey == "ink.why_locked" && !v.Target.Shared
+		v := b.reader.Annotations.Ink(b.meeting.id)
+		return v.Locked && v.ShareDeniedKey == "ink.why_locked" && !v.Target.IsShared
 	})
 	late := penStroke(t, 30, 30)
-	b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.m.id, to, late))
-	if v := b.reader.Annotations.Ink(b.m.id); v.SharedCount() != 1 || v.PrivateCount() != 1 {
+	b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, to, late))
+	if v := b.reader.Annotations.Ink(b.meeting.id); v.SharedCount() != 1 || v.PrivateCount() != 1 {
 		t.Errorf("a stroke that came too late: %d shared, %d private", v.SharedCount(), v.PrivateCount())
 	}
 	b.reader.waitFor("told", func() bool { return b.reader.gotNotice("ink_private") })
 
-	b.secretary.mustSucceed(b.secretary.Annotations.HideInk(b.m.id, true))
-	b.reader.waitFor("hidden", func() bool { v := b.reader.Annotations.Ink(b.m.id); return v.Hidden && v.SharedCount() == 0 })
-	b.secretary.mustSucceed(b.secretary.Annotations.HideInk(b.m.id, false))
-	b.secretary.mustSucceed(b.secretary.Annotations.ClearInk(b.m.id))
+	b.secretary.mustSucceed(b.secretary.Annotations.HideInk(b.meeting.id, true))
+	b.reader.waitFor("hidden", func() bool { v := b.reader.Annotations.Ink(b.meeting.id); return v.Hidden && v.SharedCount() == 0 })
+	b.secretary.mustSucceed(b.secretary.Annotations.HideInk(b.meeting.id, false))
+	b.secretary.mustSucceed(b.secretary.Annotations.ClearInk(b.meeting.id))
 	b.reader.waitFor("cleared", func() bool {
-		v := b.reader.Annotations.Ink(b.m.id)
+		v := b.reader.Annotations.Ink(b.meeting.id)
 		return !v.Hidden && v.SharedCount() == 0 && v.PrivateCount() == 1
 	})
 }
@@ -176,37 +176,37 @@ func TestChairOpensLocksHidesAndClearsSharedLayer(t *testing.T) {
 func TestOfflineInkIsMergedOnce(t *testing.T) {
 	b := newInkFixture(t)
 	b.selectSharedLayer(t)
-	to := b.secretary.Annotations.Ink(b.m.id).Target
-	mine := b.reader.Annotations.Ink(b.m.id).Target
+	to := b.secretary.Annotations.Ink(b.meeting.id).Target
+	mine := b.reader.Annotations.Ink(b.meeting.id).Target
 	b.room.Stop()
-	b.secretary.waitFor("offline", func() bool { return b.secretary.Agenda.Meeting(b.m.id).Status.ConnState == session.Offline })
-	b.reader.waitFor("offline", func() bool { return b.reader.Agenda.Meeting(b.m.id).Status.ConnState == session.Offline })
+	b.secretary.waitFor("offline", func() bool { return b.secretary.Agenda.Meeting(b.meeting.id).Status.ConnState == session.Offline })
+	b.reader.waitFor("offline", func() bool { return b.reader.Agenda.Meeting(b.meeting.id).Status.ConnState == session.Offline })
 	for i := range 20 {
-		b.secretary.mustSucceed(b.secretary.Annotations.AddStroke(b.m.id, to, penStroke(t, 10, float64(20*i))))
-		b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.m.id, mine, penStroke(t, 90, float64(20*i))))
+		b.secretary.mustSucceed(b.secretary.Annotations.AddStroke(b.meeting.id, to, penStroke(t, 10, float64(20*i))))
+		b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, mine, penStroke(t, 90, float64(20*i))))
 	}
-	if v := b.secretary.Annotations.Ink(b.m.id); v.SharedCount() != 20 || v.Pending < 20 {
-		t.Errorf("offline: %d strokes, %d wait", v.SharedCount(), v.Pending)
+	if v := b.secretary.Annotations.Ink(b.meeting.id); v.SharedCount() != 20 || v.PendingCommands < 20 {
+		t.Errorf("offline: %d strokes, %d wait", v.SharedCount(), v.PendingCommands)
 	}
 	b.room.Start()
 	for range 5 {
 		b.room.DropConnections() // disconnect again while sending
 	}
-	b.secretary.waitFor("all sent", func() bool { return b.secretary.Annotations.Ink(b.m.id).Pending == 0 })
+	b.secretary.waitFor("all sent", func() bool { return b.secretary.Annotations.Ink(b.meeting.id).PendingCommands == 0 })
 	b.reader.waitFor("all there", func() bool {
-		v := b.reader.Annotations.Ink(b.m.id)
-		return v.SharedCount() == 20 && v.PrivateCount() == 20 && v.Pending == 0
+		v := b.reader.Annotations.Ink(b.meeting.id)
+		return v.SharedCount() == 20 && v.PrivateCount() == 20 && v.PendingCommands == 0
 	})
-	if v := b.secretary.Annotations.Ink(b.m.id); v.SharedCount() != 20 || v.PrivateCount() != 0 {
+	if v := b.secretary.Annotations.Ink(b.meeting.id); v.SharedCount() != 20 || v.PrivateCount() != 0 {
 		t.Errorf("after all: %d shared, %d private", v.SharedCount(), v.PrivateCount())
 	}
 }
 
 // copyDir copies a cache directory, as a killed process would leave it.
-func copyDir(t *testing.T, from string) string {
+func copyDir(t *testing.T, source string) string {
 	t.Helper()
 	to := t.TempDir()
-	if err := os.CopyFS(filepath.Join(to, "device"), os.DirFS(from)); err != nil {
+	if err := os.CopyFS(filepath.Join(to, "device"), os.DirFS(source)); err != nil {
 		t.Fatal(err)
 	}
 	return filepath.Join(to, "device")
@@ -214,22 +214,22 @@ func copyDir(t *testing.T, from string) string {
 
 func TestInkOfAKilledDeviceIsNotLost(t *testing.T) {
 	b := newInkFixture(t)
-	b.reader.Annotations.SetPenSettings(annotations.PenSettings{Tool: annotations.ToolHighlighter, Colour: 3, Width: 2, MarkColour: 1, MarkWidth: 0})
-	mine := b.reader.Annotations.Ink(b.m.id).Target
+	b.reader.Annotations.SetPenSettings(annotations.PenSettings{Tool: annotations.ToolHighlighter, Colour: 3, Width: 2, HighlighterColour: 1, HighlighterWidth: 0})
+	mine := b.reader.Annotations.Ink(b.meeting.id).Target
 	b.room.Stop()
-	b.reader.waitFor("offline", func() bool { return b.reader.Agenda.Meeting(b.m.id).Status.ConnState == session.Offline })
+	b.reader.waitFor("offline", func() bool { return b.reader.Agenda.Meeting(b.meeting.id).Status.ConnState == session.Offline })
 	var ids []string
 	for i := range 7 {
 		s := penStroke(t, 30, float64(30*i))
 		ids = append(ids, s.ID)
-		b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.m.id, mine, s))
+		b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, mine, s))
 	}
 	area := b.reader.Device.CurrentLogin().Area
 	b.reader.waitFor("kept on the device", func() bool {
 		found, meeting := 0, false
 		for _, name := range area.Records("") {
 			data, _ := area.Load(name)
-			meeting = meeting || strings.Contains(string(data), string(b.m.item)) && !strings.Contains(string(data), ids[0])
+			meeting = meeting || strings.Contains(string(data), string(b.meeting.item)) && !strings.Contains(string(data), ids[0])
 			for _, id := range ids {
 				if strings.Contains(string(data), id) {
 					found++
@@ -238,50 +238,50 @@ func TestInkOfAKilledDeviceIsNotLost(t *testing.T) {
 		}
 		return found >= len(ids) && meeting
 	})
-	killed := copyDir(t, b.dir)
+	killed := copyDir(t, b.readerCacheDir)
 	b.reader.Device.Close()
 	again := startDevice(t, killed)
-	again.Device.OpenMeeting(b.m.id)
+	again.Device.OpenMeeting(b.meeting.id)
 	again.waitFor("there without the network", func() bool {
-		return len(again.Annotations.MyNotes(b.m.id)) == 1 && again.Annotations.MyNotes(b.m.id)[0].Strokes == 7
+		return len(again.Annotations.MyNotes(b.meeting.id)) == 1 && again.Annotations.MyNotes(b.meeting.id)[0].StrokeCount == 7
 	})
-	if h := again.Annotations.PenSettings(); h.Tool != annotations.ToolHighlighter || h.Colour != 3 || h.MarkColour != 1 || h.MarkWidth != 0 || h.Width != 2 {
+	if h := again.Annotations.PenSettings(); h.Tool != annotations.ToolHighlighter || h.Colour != 3 || h.HighlighterColour != 1 || h.HighlighterWidth != 0 || h.Width != 2 {
 		t.Errorf("the pen settings were lost: %+v", h)
 	}
 	b.room.Start()
 	again.waitFor("sent", func() bool {
-		return again.Agenda.Meetings().Status.ConnState == session.Live && again.Annotations.Ink(b.m.id).Pending == 0
+		return again.Agenda.Meetings().Status.ConnState == session.Live && again.Annotations.Ink(b.meeting.id).PendingCommands == 0
 	})
 	again.Device.Close()
 	// A third device with a copy of the same cache resends the commands; nothing may be duplicated.
-	twin := startDevice(t, copyDir(t, b.dir))
-	twin.Device.OpenMeeting(b.m.id)
+	twin := startDevice(t, copyDir(t, b.readerCacheDir))
+	twin.Device.OpenMeeting(b.meeting.id)
 	twin.waitFor("all there, once", func() bool {
-		rows := twin.Annotations.MyNotes(b.m.id)
-		return twin.Agenda.Meetings().Status.ConnState == session.Live && twin.Annotations.Ink(b.m.id).Pending == 0 && len(rows) == 1 && rows[0].Strokes == 7
+		rows := twin.Annotations.MyNotes(b.meeting.id)
+		return twin.Agenda.Meetings().Status.ConnState == session.Live && twin.Annotations.Ink(b.meeting.id).PendingCommands == 0 && len(rows) == 1 && rows[0].StrokeCount == 7
 	})
 }
 
 func TestStrokeStaysOnItsStartingPage(t *testing.T) {
 	b := newInkFixture(t)
-	to := b.reader.Annotations.Ink(b.m.id).Target
+	to := b.reader.Annotations.Ink(b.meeting.id).Target
 	b.presentPage(t, 3) // while the pen is down
-	b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.m.id, to, penStroke(t, 10, 10)))
-	if v := b.reader.Annotations.Ink(b.m.id); v.PrivateCount() != 0 || fmt.Sprint(v.AnnotatedPages) != "[1]" {
+	b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, to, penStroke(t, 10, 10)))
+	if v := b.reader.Annotations.Ink(b.meeting.id); v.PrivateCount() != 0 || fmt.Sprint(v.AnnotatedPages) != "[1]" {
 		t.Errorf("page 3 has %d strokes; written on %v", v.PrivateCount(), v.AnnotatedPages)
 	}
 	h := b.reader.Annotations.PenSettings()
 	h.Tool, h.Colour = annotations.ToolArrow, 4
 	b.reader.Annotations.SetPenSettings(h)
 	b.presentPage(t, 4)
-	if got := b.reader.Annotations.Ink(b.m.id).Pen; got.Tool != annotations.ToolArrow || got.Colour != 4 {
+	if got := b.reader.Annotations.Ink(b.meeting.id).Pen; got.Tool != annotations.ToolArrow || got.Colour != 4 {
 		t.Errorf("the tool was reset by the page turn: %+v", got)
 	}
 }
 
 func TestUndoRedoAndErase(t *testing.T) {
 	b := newInkFixture(t)
-	d, id := b.reader, b.m.id
+	d, id := b.reader, b.meeting.id
 	to := d.Annotations.Ink(id).Target
 	one, two := penStroke(t, 10, 10), penStroke(t, 10, 60)
 	d.mustSucceed(d.Annotations.AddStroke(id, to, one))
@@ -323,7 +323,7 @@ func TestUndoRedoAndErase(t *testing.T) {
 	if v := d.Annotations.Ink(id); v.CanUndo || !v.CanRedo {
 		t.Errorf("undo %v, redo %v", v.CanUndo, v.CanRedo)
 	}
-	d.waitFor("the server agrees", func() bool { return d.Annotations.Ink(id).Pending == 0 })
+	d.waitFor("the server agrees", func() bool { return d.Annotations.Ink(id).PendingCommands == 0 })
 	has()
 	b.presentPage(t, 2)
 	if v := d.Annotations.Ink(id); v.CanUndo || v.CanRedo {
@@ -333,23 +333,23 @@ func TestUndoRedoAndErase(t *testing.T) {
 
 func TestEraseOnTheSharedLayer(t *testing.T) {
 	b := newInkFixture(t)
-	b.secretary.mustSucceed(b.secretary.Annotations.SetInkOpenToAll(b.m.id, true))
-	b.reader.waitFor("common", func() bool { return b.reader.Annotations.Ink(b.m.id).MayShare })
-	b.reader.mustSucceed(b.reader.Annotations.ShareInk(b.m.id, true))
+	b.secretary.mustSucceed(b.secretary.Annotations.SetInkOpenToAll(b.meeting.id, true))
+	b.reader.waitFor("common", func() bool { return b.reader.Annotations.Ink(b.meeting.id).MayShare })
+	b.reader.mustSucceed(b.reader.Annotations.ShareInk(b.meeting.id, true))
 	b.selectSharedLayer(t)
-	to := b.secretary.Annotations.Ink(b.m.id).Target
+	to := b.secretary.Annotations.Ink(b.meeting.id).Target
 	theirs, mine := penStroke(t, 10, 10), penStroke(t, 40, 40)
-	b.secretary.mustSucceed(b.secretary.Annotations.AddStroke(b.m.id, to, theirs))
-	b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.m.id, b.reader.Annotations.Ink(b.m.id).Target, mine))
-	b.reader.waitFor("both", func() bool { return b.reader.Annotations.Ink(b.m.id).SharedCount() == 2 })
+	b.secretary.mustSucceed(b.secretary.Annotations.AddStroke(b.meeting.id, to, theirs))
+	b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, b.reader.Annotations.Ink(b.meeting.id).Target, mine))
+	b.reader.waitFor("both", func() bool { return b.reader.Annotations.Ink(b.meeting.id).SharedCount() == 2 })
 	theirs.Author = servertest.Secretary
-	if err := b.reader.Annotations.EraseStrokes(b.m.id, to, []annotations.EraseResult{{Stroke: theirs}}); device.ErrorCode(err) != "not_allowed" {
+	if err := b.reader.Annotations.EraseStrokes(b.meeting.id, to, []annotations.EraseResult{{Stroke: theirs}}); device.ErrorCode(err) != "not_allowed" {
 		t.Errorf("somebody else's stroke: %q", err)
 	}
-	b.secretary.waitFor("both", func() bool { return b.secretary.Annotations.Ink(b.m.id).SharedCount() == 2 })
+	b.secretary.waitFor("both", func() bool { return b.secretary.Annotations.Ink(b.meeting.id).SharedCount() == 2 })
 	mine.Author = servertest.Delegate
-	b.secretary.mustSucceed(b.secretary.Annotations.EraseStrokes(b.m.id, to, []annotations.EraseResult{{Stroke: mine}})) // allowed for the chair
-	b.reader.waitFor("gone", func() bool { return b.reader.Annotations.Ink(b.m.id).SharedCount() == 1 })
+	b.secretary.mustSucceed(b.secretary.Annotations.EraseStrokes(b.meeting.id, to, []annotations.EraseResult{{Stroke: mine}})) // allowed for the chair
+	b.reader.waitFor("gone", func() bool { return b.reader.Annotations.Ink(b.meeting.id).SharedCount() == 1 })
 }
 
 func TestLaserIsVisibleButNotStored(t *testing.T) {
@@ -357,43 +357,43 @@ func TestLaserIsVisibleButNotStored(t *testing.T) {
 	screen := startDevice(t, t.TempDir())
 	screen.signIn(b.room, servertest.Screen, false)
 	screen.waitFor("page", func() bool { return screen.Chair.Projector().Page == 1 })
-	if b.reader.Annotations.Ink(b.m.id).CanPoint || !b.secretary.Annotations.Ink(b.m.id).CanPoint {
+	if b.reader.Annotations.Ink(b.meeting.id).CanUseLaser || !b.secretary.Annotations.Ink(b.meeting.id).CanUseLaser {
 		t.Fatal("the wrong person can use the laser pointer")
 	}
 	screen.waitFor("seen on the wall", func() bool {
-		b.secretary.Annotations.MoveLaser(b.m.id, 120, 130, false)
+		b.secretary.Annotations.MoveLaser(b.meeting.id, 120, 130, false)
 		l := screen.Chair.ProjectorInk().Laser
 		return l != nil && l.X == 120 && l.Y == 130
 	})
 	screen.waitFor("taken away", func() bool {
-		b.secretary.Annotations.MoveLaser(b.m.id, 0, 0, true)
+		b.secretary.Annotations.MoveLaser(b.meeting.id, 0, 0, true)
 		return screen.Chair.ProjectorInk().Laser == nil
 	})
 	b.selectSharedLayer(t)
-	b.secretary.mustSucceed(b.secretary.Annotations.AddStroke(b.m.id, b.secretary.Annotations.Ink(b.m.id).Target, penStroke(t, 5, 5)))
+	b.secretary.mustSucceed(b.secretary.Annotations.AddStroke(b.meeting.id, b.secretary.Annotations.Ink(b.meeting.id).Target, penStroke(t, 5, 5)))
 	screen.waitFor("the shared layer is on the wall", func() bool { return screen.Chair.ProjectorInk().SharedCount() == 1 })
 }
 
-func TestCopyToTheSharedLayerAndBack(t *testing.T) {
+func TestCopyInkBetweenLayers(t *testing.T) {
 	b := newInkFixture(t)
 	d := b.secretary
-	d.mustSucceed(d.Annotations.AddStroke(b.m.id, d.Annotations.Ink(b.m.id).Target, penStroke(t, 10, 10)))
-	d.mustSucceed(d.Annotations.CopyInk(b.m.id, true))
-	if v := d.Annotations.Ink(b.m.id); v.PrivateCount() != 1 || v.SharedCount() != 1 {
+	d.mustSucceed(d.Annotations.AddStroke(b.meeting.id, d.Annotations.Ink(b.meeting.id).Target, penStroke(t, 10, 10)))
+	d.mustSucceed(d.Annotations.CopyInk(b.meeting.id, true))
+	if v := d.Annotations.Ink(b.meeting.id); v.PrivateCount() != 1 || v.SharedCount() != 1 {
 		t.Errorf("%d private, %d shared", v.PrivateCount(), v.SharedCount())
 	}
-	d.mustSucceed(d.Annotations.CopyInk(b.m.id, false))
-	if v := d.Annotations.Ink(b.m.id); v.PrivateCount() != 2 || v.SharedCount() != 1 {
+	d.mustSucceed(d.Annotations.CopyInk(b.meeting.id, false))
+	if v := d.Annotations.Ink(b.meeting.id); v.PrivateCount() != 2 || v.SharedCount() != 1 {
 		t.Errorf("and back: %d private, %d shared", v.PrivateCount(), v.SharedCount())
 	}
-	if err := b.reader.Annotations.CopyInk(b.m.id, true); device.ErrorCode(err) != "not_allowed" {
+	if err := b.reader.Annotations.CopyInk(b.meeting.id, true); device.ErrorCode(err) != "not_allowed" {
 		t.Errorf("a delegate copied: %q", err)
 	}
 }
 
 func TestBadStrokesAreRefused(t *testing.T) {
 	b := newInkFixture(t)
-	to := b.reader.Annotations.Ink(b.m.id).Target
+	to := b.reader.Annotations.Ink(b.meeting.id).Target
 	good := penStroke(t, 10, 10)
 	for what, change := range map[string]func(*ink.Stroke, *annotations.InkTarget){
 		"no such page":    func(_ *ink.Stroke, t *annotations.InkTarget) { t.Page = 99 },
@@ -405,7 +405,7 @@ func TestBadStrokesAreRefused(t *testing.T) {
 	} {
 		s, at := good, to
 		change(&s, &at)
-		if err := b.reader.Annotations.AddStroke(b.m.id, at, s); device.ErrorCode(err) != "invalid" {
+		if err := b.reader.Annotations.AddStroke(b.meeting.id, at, s); device.ErrorCode(err) != "invalid" {
 			t.Errorf("%s: %q", what, err)
 		}
 	}
@@ -420,11 +420,11 @@ func TestUnsentInkOnSharedDeviceWaitsForItsAuthor(t *testing.T) {
 	dir := t.TempDir()
 	d := startDevice(t, dir)
 	d.signIn(b.room, servertest.Chair, true)
-	d.Device.OpenMeeting(b.m.id)
-	d.waitFor("the page", func() bool { return d.Reader.View(b.m.id).Page == 1 })
+	d.Device.OpenMeeting(b.meeting.id)
+	d.waitFor("the page", func() bool { return d.Reader.View(b.meeting.id).Page == 1 })
 	b.room.Stop()
-	d.waitFor("offline", func() bool { return d.Agenda.Meeting(b.m.id).Status.ConnState == session.Offline })
-	d.mustSucceed(d.Annotations.AddStroke(b.m.id, d.Annotations.Ink(b.m.id).Target, penStroke(t, 10, 10)))
+	d.waitFor("offline", func() bool { return d.Agenda.Meeting(b.meeting.id).Status.ConnState == session.Offline })
+	d.mustSucceed(d.Annotations.AddStroke(b.meeting.id, d.Annotations.Ink(b.meeting.id).Target, penStroke(t, 10, 10)))
 	d.Device.Close()
 	b.room.Start()
 	d = startDevice(t, dir)
@@ -432,27 +432,29 @@ func TestUnsentInkOnSharedDeviceWaitsForItsAuthor(t *testing.T) {
 		t.Fatalf("stage %s: the sign-in survived a restart", d.Device.Stage())
 	}
 	d.signIn(b.room, servertest.Chair, true)
-	d.Device.OpenMeeting(b.m.id)
-	d.waitFor("sent", func() bool { return len(d.Annotations.MyNotes(b.m.id)) == 1 && d.Annotations.Ink(b.m.id).Pending == 0 })
+	d.Device.OpenMeeting(b.meeting.id)
+	d.waitFor("sent", func() bool {
+		return len(d.Annotations.MyNotes(b.meeting.id)) == 1 && d.Annotations.Ink(b.meeting.id).PendingCommands == 0
+	})
 }
 
 func TestDownload(t *testing.T) {
 	b := newInkFixture(t)
-	b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.m.id, b.reader.Annotations.Ink(b.m.id).Target, penStroke(t, 10, 10)))
-	b.reader.waitFor("taken", func() bool { return b.reader.Annotations.Ink(b.m.id).Pending == 0 })
+	b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, b.reader.Annotations.Ink(b.meeting.id).Target, penStroke(t, 10, 10)))
+	b.reader.waitFor("taken", func() bool { return b.reader.Annotations.Ink(b.meeting.id).PendingCommands == 0 })
 	file, err := &memFile{}, make(chan error, 1)
-	b.reader.Annotations.Download(b.m.id, session.WithPrivateNotes, file, func(c error) { err <- c })
+	b.reader.Annotations.Download(b.meeting.id, session.WithPrivateNotes, file, func(c error) { err <- c })
 	if got := <-err; got != nil || !file.closed || !strings.HasPrefix(file.String(), "%PDF") {
 		t.Errorf("code %q, %d bytes, closed %v", got, file.Len(), file.closed)
 	}
 	original := &memFile{}
-	b.reader.Annotations.Download(b.m.id, session.Original, original, func(c error) { err <- c })
+	b.reader.Annotations.Download(b.meeting.id, session.Original, original, func(c error) { err <- c })
 	if got := <-err; got != nil || !original.closed || !bytes.HasPrefix(file.Bytes(), original.Bytes()) || original.Len() == file.Len() {
 		t.Errorf("the original: code %q, %d bytes, with notes %d", got, original.Len(), file.Len())
 	}
 	b.room.Stop()
-	b.reader.waitFor("offline", func() bool { return b.reader.Agenda.Meeting(b.m.id).Status.ConnState == session.Offline })
-	b.reader.Annotations.Download(b.m.id, session.WithSharedNotes, &memFile{}, func(c error) { err <- c })
+	b.reader.waitFor("offline", func() bool { return b.reader.Agenda.Meeting(b.meeting.id).Status.ConnState == session.Offline })
+	b.reader.Annotations.Download(b.meeting.id, session.WithSharedNotes, &memFile{}, func(c error) { err <- c })
 	if got := <-err; device.ErrorCode(got) != "network" {
 		t.Errorf("without the network: %q", got)
 	}

@@ -11,7 +11,7 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// Lists survive a server restart, and delegates cannot change them.
+// Suggestion lists survive a server restart, and delegates cannot change them.
 func TestSuggestionListsReachEveryDevice(t *testing.T) {
 	r := servertest.New(t)
 	secretary, reader := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
@@ -22,7 +22,7 @@ func TestSuggestionListsReachEveryDevice(t *testing.T) {
 	secretary.RoomAdmin.SetList(roster.ListPlaces, []string{"Hội trường Thống Nhất", "Phòng họp số 1"}, done)
 	secretary.mustSucceed(<-errs)
 	has := func() bool {
-		return slices.Equal(reader.RoomAdmin.People().Lists[roster.ListPlaces], []string{"Hội trường Thống Nhất", "Phòng họp số 1"})
+		return slices.Equal(reader.RoomAdmin.People().SuggestionLists[roster.ListPlaces], []string{"Hội trường Thống Nhất", "Phòng họp số 1"})
 	}
 	reader.waitFor("the list", has)
 	reader.RoomAdmin.SetList(roster.ListPlaces, nil, done)
@@ -37,9 +37,9 @@ func TestSuggestionListsReachEveryDevice(t *testing.T) {
 	r.Start()
 	again := startDevice(t, t.TempDir())
 	again.signIn(r, servertest.Delegate, false)
-	again.waitFor("the list after a restart", func() bool { return len(again.RoomAdmin.People().Lists[roster.ListPlaces]) == 2 })
+	again.waitFor("the list after a restart", func() bool { return len(again.RoomAdmin.People().SuggestionLists[roster.ListPlaces]) == 2 })
 	secretary.waitFor("back", func() bool { return secretary.Agenda.Meetings().Status.ConnState == "live" })
 	secretary.RoomAdmin.ResetList(roster.ListPlaces, done)
 	secretary.mustSucceed(<-errs)
-	again.waitFor("the way back", func() bool { _, own := again.RoomAdmin.People().Lists[roster.ListPlaces]; return !own })
+	again.waitFor("the way back", func() bool { _, own := again.RoomAdmin.People().SuggestionLists[roster.ListPlaces]; return !own })
 }

@@ -15,8 +15,8 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// vietnamese contains every Vietnamese letter with every tone, split into names of valid length.
-var vietnamese = []string{
+// vietnameseNames contains every Vietnamese letter with every tone, split into names of valid length.
+var vietnameseNames = []string{
 	"AÀẢÃÁẠ ĂẰẲẴẮẶ ÂẦẨẪẤẬ BCDĐ EÈẺẼÉẸ ÊỀỂỄẾỆ GHIÌỈĨÍỊ KLMN OÒỎÕÓỌ ÔỒỔỖỐỘ ƠỜỞỠỚỢ PQRST UÙỦŨÚỤ ƯỪỬỮỨỰ VX YỲỶỸÝỴ",
 	"aàảãáạ ăằẳẵắặ âầẩẫấậ bcdđ eèẻẽéẹ êềểễếệ ghiìỉĩíị klmn oòỏõóọ ôồổỗốộ ơờởỡớợ pqrst uùủũúụ ưừửữứự vx yỳỷỹýỵ",
 }
@@ -27,9 +27,9 @@ func TestNamesWithEveryVietnameseLetter(t *testing.T) {
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	id := publishFutureMeeting(secretary)
-	for _, name := range vietnamese {
+	for _, name := range vietnameseNames {
 		errs := make(chan error, 1)
-		p := person(norm.NFD.String(name))
+		p := newPerson(norm.NFD.String(name))
 		p.ID = secretary.RoomAdmin.AddPerson(p, servertest.PIN, roster.Contact{}, func(err error) { errs <- err })
 		secretary.mustSucceed(<-errs)
 		other := startDevice(t, t.TempDir())
@@ -51,7 +51,10 @@ func TestPersonRemovedWhileSignedIn(t *testing.T) {
 	m := openTestMeeting(secretary, 4)
 	reader.signIn(r, servertest.Delegate, false)
 	reader.Device.OpenMeeting(m.id)
-	reader.waitFor("the document", func() bool { v := reader.Agenda.Meeting(m.id); return len(v.Items) == 1 && v.Status.Ready == 1 })
+	reader.waitFor("the document", func() bool {
+		v := reader.Agenda.Meeting(m.id)
+		return len(v.Items) == 1 && v.Status.CachedDocuments == 1
+	})
 	secretary.mustSucceed(secretary.MeetingAdmin.RemoveParticipant(m.id, servertest.Delegate))
 	reader.waitFor("off the meeting", func() bool { v := reader.Agenda.Meeting(m.id); return !v.Exists && v.UnavailableCode != "" })
 	reader.waitFor("off the list", func() bool { return len(reader.Agenda.Meetings().Running) == 0 })
@@ -63,7 +66,7 @@ func TestPersonRemovedWhileSignedIn(t *testing.T) {
 	secretary.mustSucceed(<-errs)
 	reader.waitFor("signed out", func() bool { return reader.Device.Stage() == device.StageSignIn })
 	reader.Device.SignInAs(servertest.Delegate, servertest.PIN, false)
-	reader.waitFor("refused", func() bool { return reader.Device.SignIn().Code != "" && !reader.Device.SignIn().Busy })
+	reader.waitFor("refused", func() bool { return reader.Device.SignIn().ErrorCode != "" && !reader.Device.SignIn().Busy })
 	if reader.Device.Stage() == device.StageSignedIn {
 		t.Error("a removed person can sign in again")
 	}
@@ -86,7 +89,7 @@ func TestAgendaEditedWhilePresented(t *testing.T) {
 	form := admin.ItemFormOf(secretary.Agenda.Meeting(m.id).Items[0])
 	form.Title = "Báo cáo đã sửa tên"
 	secretary.mustSucceed(secretary.MeetingAdmin.SetItem(m.id, m.item, form))
-	secretary.MeetingAdmin.AttachFile(m.id, m.item, pdf("Phụ lục", 2))
+	secretary.MeetingAdmin.AttachFile(m.id, m.item, samplePDF("Phụ lục", 2))
 	if err := secretary.MeetingAdmin.RemoveDocument(m.id, m.item, m.doc); device.ErrorCode(err) != string(meeting.InUse) {
 		t.Errorf("the presented document was taken away: %q", err)
 	}
@@ -94,14 +97,14 @@ func TestAgendaEditedWhilePresented(t *testing.T) {
 		v := reader.Agenda.Meeting(m.id)
 		return len(v.Items) == 2 && v.Items[0].Title == form.Title && len(v.Items[0].Documents) == 2
 	})
-	if v := reader.Reader.View(m.id); v.Page != 3 || !v.Following || reader.Agenda.Meeting(m.id).Current != m.item {
-		t.Errorf("the reader is on page %d, following %t, item %s", v.Page, v.Following, reader.Agenda.Meeting(m.id).Current)
+	if v := reader.Reader.View(m.id); v.Page != 3 || !v.Following || reader.Agenda.Meeting(m.id).CurrentItem != m.item {
+		t.Errorf("the reader is on page %d, following %t, item %s", v.Page, v.Following, reader.Agenda.Meeting(m.id).CurrentItem)
 	}
 	secretary.mustSucceed(secretary.Reader.TurnPage(m.id, 1))
 	reader.waitFor("the next page", func() bool { return reader.Reader.View(m.id).Page == 4 })
 }
 
-// The reader stays on the same page and version until they open the new one.
+// When a document is replaced, a reader stays on the same page and version until they open the new one.
 func TestDocumentReplacedWhileRead(t *testing.T) {
 	r := servertest.New(t)
 	secretary, reader := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
@@ -114,7 +117,7 @@ func TestDocumentReplacedWhileRead(t *testing.T) {
 	})
 	reader.mustSucceed(reader.Reader.OpenDocument(m.id, m.item, m.doc, 0, 5))
 	reader.Reader.LeaveReader(m.id)
-	secretary.MeetingAdmin.ReplaceFile(m.id, m.item, m.doc, pdf("Báo cáo (sửa)", 3))
+	secretary.MeetingAdmin.ReplaceFile(m.id, m.item, m.doc, samplePDF("Báo cáo (sửa)", 3))
 	reader.waitFor("the new version", func() bool { return reader.Reader.View(m.id).HasNewerVersion })
 	if v := reader.Reader.View(m.id); v.Page != 5 || v.Pages != 6 || v.Hash != m.hash || !reader.Agenda.Meeting(m.id).Items[0].Documents[0].HasUnreadVersion() {
 		t.Errorf("the reader is on page %d of %d, %s", v.Page, v.Pages, v.Hash)

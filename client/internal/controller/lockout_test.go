@@ -31,13 +31,13 @@ func TestLockedOutUserIsAdmittedAndNotifiedOfReset(t *testing.T) {
 	}
 	attack()
 	secretary.waitFor("the alert", func() bool {
-		return slices.Equal(secretary.Agenda.Meetings().Maintenance.GuessedNames, []string{"Đỗ Khắc Tường"})
+		return slices.Equal(secretary.Agenda.Meetings().Maintenance.PINGuessingTargets, []string{"Đỗ Khắc Tường"})
 	})
 	enter := func(pin, want string) {
 		t.Helper()
 		attack()
 		d.Device.SignInAs(servertest.Chair, pin, true)
-		d.waitFor(want, func() bool { v := d.Device.SignIn(); return !v.Busy && v.Code == want && v.WaitUntil.IsZero() })
+		d.waitFor(want, func() bool { v := d.Device.SignIn(); return !v.Busy && v.ErrorCode == want && v.WaitUntil.IsZero() })
 	}
 	enter("860214", protocol.Blocked)
 	codes := make(chan string, 1)

@@ -24,7 +24,7 @@ func TestSignOutOfOfflineDevice(t *testing.T) {
 			d := startDevice(t, dir)
 			d.signIn(r, servertest.Delegate, false)
 			d.Device.OpenMeeting(m.id)
-			d.waitFor("on the device", func() bool { return d.Agenda.Meeting(m.id).Status.Ready == 1 })
+			d.waitFor("on the device", func() bool { return d.Agenda.Meeting(m.id).Status.CachedDocuments == 1 })
 			r.Stop()
 			d.waitFor("offline", func() bool { return d.Device.SessionView().ConnState == session.Offline })
 			d.mustSucceed(d.Chair.RequestPresenter(m.id))
@@ -47,8 +47,8 @@ func TestSignOutOfOfflineDevice(t *testing.T) {
 
 			d = startDevice(t, dir)
 			d.waitFor("signed out", func() bool { return d.Device.Stage() == device.StageSignIn && len(d.Device.SignIn().People) > 0 })
-			if want := map[bool]string{true: "reported_lost", false: "signed_out"}[lost]; d.Device.SignIn().Code != want {
-				t.Errorf("it says %q, want %q", d.Device.SignIn().Code, want)
+			if want := map[bool]string{true: "reported_lost", false: "signed_out"}[lost]; d.Device.SignIn().ErrorCode != want {
+				t.Errorf("it says %q, want %q", d.Device.SignIn().ErrorCode, want)
 			}
 			if n := countCachedPages(t, dir); n != 0 {
 				t.Errorf("%d pages stay", n)
@@ -58,7 +58,7 @@ func TestSignOutOfOfflineDevice(t *testing.T) {
 			d.waitFor("inside", func() bool { return d.Device.Stage() == device.StageSignedIn })
 			d.Device.OpenMeeting(m.id)
 			d.waitFor("all there", func() bool {
-				return d.Device.SessionView().ConnState == session.Live && d.Agenda.Meeting(m.id).Status.Ready == 1 && d.Votes.Unsent().Commands == 0
+				return d.Device.SessionView().ConnState == session.Live && d.Agenda.Meeting(m.id).Status.CachedDocuments == 1 && d.Votes.Unsent().Commands == 0
 			})
 			if n := len(d.Device.SessionView().Meetings[m.id].Contents[m.item].PresenterRequests); n != map[bool]int{true: 0, false: 1}[lost] {
 				t.Errorf("%d requests to present", n)

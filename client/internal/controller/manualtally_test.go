@@ -16,48 +16,48 @@ import (
 
 func TestManualTallyAndCorrection(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
-	if _, ok := h.member.Votes.ManualTally(h.at); ok {
+	if _, ok := h.member.Votes.ManualTally(h.voteRef); ok {
 		t.Error("a delegate may enter a manual tally")
 	}
 	h.secretary.waitFor("who is there", func() bool {
-		h.secretary.Votes.RefreshVoteStatus(h.at)
+		h.secretary.Votes.RefreshVoteStatus(h.voteRef)
 		r := h.row()
-		return len(r.Electors) == 2 && r.Electors[0].Connected && r.Electors[1].Connected && r.CanEnter
+		return len(r.Electors) == 2 && r.Electors[0].Connected && r.Electors[1].Connected && r.CanEnterTally
 	})
-	f, ok := h.secretary.Votes.ManualTally(h.at)
-	if !ok || f.Present != 2 || f.MaxMarks != 1 || !f.AsksChairman || f.Correcting || f.Current != nil || len(f.Choices) != 3 {
+	f, ok := h.secretary.Votes.ManualTally(h.voteRef)
+	if !ok || f.PresentCount != 2 || f.MaxMarks != 1 || !f.NeedsChairmanVote || f.IsCorrection || f.Current != nil || len(f.Choices) != 3 {
 		t.Fatalf("the form is %+v, %t", f, ok)
 	}
-	h.secretary.Votes.MarkAbsent(h.at, servertest.Delegate, true)
-	if f, _ = h.secretary.Votes.ManualTally(h.at); f.Present != 1 {
-		t.Errorf("%d present after one was marked absent", f.Present)
+	h.secretary.Votes.MarkAbsent(h.voteRef, servertest.Delegate, true)
+	if f, _ = h.secretary.Votes.ManualTally(h.voteRef); f.PresentCount != 1 {
+		t.Errorf("%d present after one was marked absent", f.PresentCount)
 	}
-	h.secretary.Votes.MarkAbsent(h.at, servertest.Delegate, false)
-	h.secretary.mustSucceed(h.secretary.Votes.EnterManualTally(h.at, poll.ManualTally{Counts: []int{1, 1, 0}, Cast: 2, Chairman: 0}))
+	h.secretary.Votes.MarkAbsent(h.voteRef, servertest.Delegate, false)
+	h.secretary.mustSucceed(h.secretary.Votes.EnterManualTally(h.voteRef, poll.ManualTally{Counts: []int{1, 1, 0}, Cast: 2, Chairman: 0}))
 	h.secretary.waitFor("the result", func() bool { return h.row().Result != nil && h.row().CanAnnounce })
-	if r := h.row(); r.Cause != meeting.ClosedByManualTally || r.Result.Reason != poll.ChairmanFor || !r.CanEnter || r.Public {
+	if r := h.row(); r.Cause != meeting.ClosedByManualTally || r.Result.Reason != poll.ChairmanFor || !r.CanEnterTally || r.ResultIsPublic {
 		t.Errorf("entered: %+v", r)
 	}
-	if f, ok = h.secretary.Votes.ManualTally(h.at); !ok || f.Current == nil || f.Current.Counts[1] != 1 || f.Current.Cast != 2 {
+	if f, ok = h.secretary.Votes.ManualTally(h.voteRef); !ok || f.Current == nil || f.Current.Counts[1] != 1 || f.Current.Cast != 2 {
 		t.Errorf("the reloaded form is %+v, %t", f, ok)
 	}
-	h.secretary.mustSucceed(h.secretary.Votes.AnnounceVote(h.at))
+	h.secretary.mustSucceed(h.secretary.Votes.AnnounceVote(h.voteRef))
 	if got := h.waitForResult(h.member); got.Outcomes[0].Count != 1 || got.Cast != 2 {
 		t.Errorf("the delegate sees %+v", got)
 	}
-	h.secretary.waitFor("it can be corrected", func() bool { return h.row().CanCorrect })
-	if f, ok = h.secretary.Votes.ManualTally(h.at); !ok || !f.Correcting || f.Current == nil || f.Current.Counts[0] != 1 {
+	h.secretary.waitFor("it can be corrected", func() bool { return h.row().CanCorrectTally })
+	if f, ok = h.secretary.Votes.ManualTally(h.voteRef); !ok || !f.IsCorrection || f.Current == nil || f.Current.Counts[0] != 1 {
 		t.Fatalf("the form of a correction is %+v, %t", f, ok)
 	}
-	if err := h.secretary.Votes.CorrectManualTally(h.at, poll.ManualTally{Counts: []int{2, 0, 0}, Cast: 2, Chairman: -1}, " "); device.ErrorCode(err) != string(meeting.NeedsReason) {
+	if err := h.secretary.Votes.CorrectManualTally(h.voteRef, poll.ManualTally{Counts: []int{2, 0, 0}, Cast: 2, Chairman: -1}, " "); device.ErrorCode(err) != string(meeting.NeedsReason) {
 		t.Errorf("without a reason: %q", err)
 	}
-	if err := h.secretary.Votes.CorrectManualTally(h.at, poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3, Chairman: -1}, "Đếm lại"); device.ErrorCode(err) != string(meeting.Invalid) {
+	if err := h.secretary.Votes.CorrectManualTally(h.voteRef, poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3, Chairman: -1}, "Đếm lại"); device.ErrorCode(err) != string(meeting.Invalid) {
 		t.Errorf("more hands than people: %q", err)
 	}
-	h.secretary.mustSucceed(h.secretary.Votes.CorrectManualTally(h.at, poll.ManualTally{Counts: []int{2, 0, 0}, Cast: 2, Chairman: -1}, "Đếm lại"))
-	h.member.waitFor("the correction", func() bool { b, _ := h.member.Votes.Ballot(h.at); return b.Result.Outcomes[0].Count == 2 })
-	h.secretary.waitFor("corrected", func() bool { r := h.row(); return r.Corrections == 1 && r.Result.Verdict == poll.Passed })
+	h.secretary.mustSucceed(h.secretary.Votes.CorrectManualTally(h.voteRef, poll.ManualTally{Counts: []int{2, 0, 0}, Cast: 2, Chairman: -1}, "Đếm lại"))
+	h.member.waitFor("the correction", func() bool { b, _ := h.member.Votes.Ballot(h.voteRef); return b.Result.Outcomes[0].Count == 2 })
+	h.secretary.waitFor("corrected", func() bool { r := h.row(); return r.CorrectionCount == 1 && r.Result.Verdict == poll.Passed })
 }
 
 func TestManualTallyOfUnknownVote(t *testing.T) {
@@ -69,7 +69,7 @@ func TestManualTallyOfUnknownVote(t *testing.T) {
 	if err := h.secretary.Votes.EnterManualTally(none, poll.ManualTally{Chairman: -1}); err == nil {
 		t.Error("a tally for an unknown vote was accepted")
 	}
-	if err := h.secretary.Votes.EnterManualTally(h.at, poll.ManualTally{Counts: []int{1}, Cast: 1, Chairman: -1}); device.ErrorCode(err) != string(meeting.Invalid) {
+	if err := h.secretary.Votes.EnterManualTally(h.voteRef, poll.ManualTally{Counts: []int{1}, Cast: 1, Chairman: -1}); device.ErrorCode(err) != string(meeting.Invalid) {
 		t.Errorf("tally with the wrong number of options: %q", err)
 	}
 }
@@ -95,24 +95,24 @@ func TestManualTallyForEveryMethod(t *testing.T) {
 		at := agenda.VoteRef{Meeting: h.id, Item: h.item, Vote: meeting.VoteID(name)}
 		c.form.Question = "Đếm?"
 		h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, at.Vote, c.form))
-		row := func() votes.VoteRow { return rowOf(t, h.secretary, at) }
+		row := func() votes.VoteRow { return voteRowOf(t, h.secretary, at) }
 		h.secretary.waitFor("both are there", func() bool {
 			h.secretary.Votes.RefreshVoteStatus(at)
 			r := row()
 			return len(r.Electors) == 2 && r.Electors[0].Connected && r.Electors[1].Connected
 		})
-		if f, ok := h.secretary.Votes.ManualTally(at); !ok || !row().CanEnter || f.Present != 2 || f.Current != nil || (f.Method == poll.Grade) != (len(f.Grades) == 3) {
+		if f, ok := h.secretary.Votes.ManualTally(at); !ok || !row().CanEnterTally || f.PresentCount != 2 || f.Current != nil || (f.Method == poll.Grade) != (len(f.Grades) == 3) {
 			t.Errorf("%s: the form is %+v", name, f)
 		}
 		h.secretary.mustSucceed(h.secretary.Votes.EnterManualTally(at, c.first))
 		h.secretary.waitFor("counted", func() bool { return row().Result != nil })
 		h.secretary.mustSucceed(h.secretary.Votes.AnnounceVote(at))
-		h.secretary.waitFor("announced, and it can be corrected", func() bool { return row().CanCorrect })
+		h.secretary.waitFor("announced, and it can be corrected", func() bool { return row().CanCorrectTally })
 		f, ok := h.secretary.Votes.ManualTally(at)
-		if !ok || !f.Correcting || f.Current == nil || !reflect.DeepEqual(*f.Current, c.first) {
+		if !ok || !f.IsCorrection || f.Current == nil || !reflect.DeepEqual(*f.Current, c.first) {
 			t.Errorf("%s: the reloaded form has %+v", name, f.Current)
 		}
 		h.secretary.mustSucceed(h.secretary.Votes.CorrectManualTally(at, c.correct, "Đếm lại"))
-		h.member.waitFor("corrected", func() bool { return rowOf(t, h.member, at).Corrections == 1 })
+		h.member.waitFor("corrected", func() bool { return voteRowOf(t, h.member, at).CorrectionCount == 1 })
 	}
 }

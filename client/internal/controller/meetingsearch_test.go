@@ -16,10 +16,10 @@ import (
 )
 
 // findMeetingsAndWait searches all meetings and returns the final results.
-func (d *testDevice) findMeetingsAndWait(in reader.MeetingFilter, typed string) reader.MeetingSearchView {
+func (d *testDevice) findMeetingsAndWait(filter reader.MeetingFilter, phrase string) reader.MeetingSearchView {
 	d.t.Helper()
-	d.mustSucceed(d.Reader.FindMeetings(in, typed))
-	d.waitFor("the search for "+typed, func() bool { return !d.Reader.MeetingSearchResults().Busy })
+	d.mustSucceed(d.Reader.FindMeetings(filter, phrase))
+	d.waitFor("the search for "+phrase, func() bool { return !d.Reader.MeetingSearchResults().Busy })
 	return d.Reader.MeetingSearchResults()
 }
 
@@ -41,7 +41,7 @@ func TestMeetingSearchMatchesOffline(t *testing.T) { // [H24a]
 	online := map[string][]protocol.MeetingMatch{}
 	for _, typed := range asked {
 		v := d.findMeetingsAndWait(reader.MeetingFilter{}, typed)
-		if v.Offline || v.Code != "" || v.More || v.Phrase != typed {
+		if v.Offline || v.ErrorCode != "" || v.HasMore || v.Phrase != typed {
 			t.Errorf("%q: %+v", typed, v)
 		}
 		online[typed] = v.Meetings
@@ -54,7 +54,7 @@ func TestMeetingSearchMatchesOffline(t *testing.T) { // [H24a]
 	}
 	units := func(when string) {
 		for unit, want := range map[string]int{"Sở Tài chính": 1, "Sở Y tế": 0} {
-			if v := d.findMeetingsAndWait(reader.MeetingFilter{Unit: unit}, ""); len(v.Meetings) != want || !v.IsActive() || v.Code != "" {
+			if v := d.findMeetingsAndWait(reader.MeetingFilter{Unit: unit}, ""); len(v.Meetings) != want || !v.IsActive() || v.ErrorCode != "" {
 				t.Errorf("%s: of %s: %+v", when, unit, v)
 			}
 		}
@@ -70,7 +70,7 @@ func TestMeetingSearchMatchesOffline(t *testing.T) { // [H24a]
 	units("offline")
 	for _, typed := range asked {
 		v := d.findMeetingsAndWait(reader.MeetingFilter{}, typed)
-		if !v.Offline || v.Code != "" || len(v.Meetings) != len(online[typed]) {
+		if !v.Offline || v.ErrorCode != "" || len(v.Meetings) != len(online[typed]) {
 			t.Errorf("%q offline: %+v", typed, v)
 			continue
 		}

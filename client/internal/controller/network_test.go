@@ -32,7 +32,7 @@ func TestDroppedConnectionLosesNothing(t *testing.T) {
 		secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: page}}))
 		reader.waitFor("the page", func() bool { return reader.Reader.View(m.id).Page == page })
 	}
-	secretary.waitFor("all carried out", func() bool { return secretary.Agenda.Meeting(m.id).Status.Pending == 0 })
+	secretary.waitFor("all carried out", func() bool { return secretary.Agenda.Meeting(m.id).Status.PendingCommands == 0 })
 	if len(secretary.noticeCodes) != 0 {
 		t.Errorf("told: %v", secretary.noticeCodes)
 	}
@@ -47,7 +47,7 @@ func TestRestrictedItemIsDeletedFromCache(t *testing.T) {
 	d := startDevice(t, dir)
 	d.signIn(r, servertest.Delegate, false)
 	d.Device.OpenMeeting(m.id)
-	d.waitFor("on the device", func() bool { return d.Agenda.Meeting(m.id).Status.Ready == 1 })
+	d.waitFor("on the device", func() bool { return d.Agenda.Meeting(m.id).Status.CachedDocuments == 1 })
 	d.mustSucceed(d.Reader.OpenDocument(m.id, m.item, m.doc, 0, 1))
 	if countCachedPages(t, dir) == 0 {
 		t.Fatal("no pages in the directory")
@@ -55,7 +55,7 @@ func TestRestrictedItemIsDeletedFromCache(t *testing.T) {
 	secretary.mustSucceed(secretary.MeetingAdmin.SetAudience(m.id, m.item, true, []meeting.PersonID{servertest.Chair}, false))
 	d.waitFor("taken away", func() bool {
 		v := d.Agenda.Meeting(m.id)
-		return v.RestrictedNow && v.Items[0].Title == "" && countCachedPages(t, dir) == 0
+		return v.CurrentItemHidden && v.Items[0].Title == "" && countCachedPages(t, dir) == 0
 	})
 	if v := d.Reader.View(m.id); !v.Position.IsZero() {
 		t.Errorf("still read: %+v", v.Position)
@@ -91,7 +91,7 @@ func TestSharedDeviceKeepsNoUserData(t *testing.T) {
 	d := startDevice(t, dir)
 	d.signIn(r, servertest.Delegate, true)
 	d.Device.OpenMeeting(m.id)
-	d.waitFor("on the device", func() bool { return d.Agenda.Meeting(m.id).Status.Ready == 1 })
+	d.waitFor("on the device", func() bool { return d.Agenda.Meeting(m.id).Status.CachedDocuments == 1 })
 	d.Device.Close()
 	if n := countCachedPages(t, dir); n != 0 {
 		t.Errorf("%d pages stay", n)
@@ -101,18 +101,18 @@ func TestSharedDeviceKeepsNoUserData(t *testing.T) {
 		t.Errorf("stage %s", d.Device.Stage())
 	}
 	rows := d.Device.Rooms().Rooms
-	if len(rows) != 1 || !rows[0].Known || rows[0].LastPerson != "" {
+	if len(rows) != 1 || !rows[0].Remembered || rows[0].LastUserName != "" {
 		t.Errorf("rooms: %+v", rows)
 	}
 	d.waitFor("the room answers", func() bool { return d.Device.Rooms().Rooms[0].Status == device.RoomReachable })
 	d.Device.ChooseRoom(rows[0].Key)
 	d.waitFor("sign-in", func() bool { return d.Device.Stage() == device.StageSignIn })
-	if v := d.Device.SignIn(); v.FirstTime || v.LastPerson != "" {
+	if v := d.Device.SignIn(); v.IsFirstVisit || v.LastPerson != "" {
 		t.Errorf("sign-in: %+v", v)
 	}
 }
 
-func TestSeveralRoomsAreKnownAndForgotten(t *testing.T) {
+func TestRememberAndForgetRooms(t *testing.T) {
 	one, two := servertest.New(t), servertest.New(t)
 	d := startDevice(t, t.TempDir())
 	d.signIn(one, servertest.Delegate, false)
@@ -139,7 +139,7 @@ func TestSeveralRoomsAreKnownAndForgotten(t *testing.T) {
 		t.Error("forgotten, and listed")
 	}
 	d.mustSucceed(d.Device.EnterAddress(one.URL))
-	d.waitFor("like the first time", func() bool { return d.Device.Stage() == device.StageSignIn && d.Device.SignIn().FirstTime })
+	d.waitFor("like the first time", func() bool { return d.Device.Stage() == device.StageSignIn && d.Device.SignIn().IsFirstVisit })
 }
 
 func TestRemovedPersonIsSignedOut(t *testing.T) {
@@ -148,7 +148,9 @@ func TestRemovedPersonIsSignedOut(t *testing.T) {
 	secretary.signIn(r, servertest.Secretary, false)
 	d.signIn(r, servertest.Delegate, false)
 	secretary.RoomAdmin.RemovePerson(servertest.Delegate, nil)
-	d.waitFor("back at the sign-in", func() bool { return d.Device.Stage() == device.StageSignIn && d.Device.SignIn().Code == "signed_out" })
+	d.waitFor("back at the sign-in", func() bool {
+		return d.Device.Stage() == device.StageSignIn && d.Device.SignIn().ErrorCode == "signed_out"
+	})
 }
 
 func TestConflictingCommandIsRolledBack(t *testing.T) {
@@ -158,8 +160,8 @@ func TestConflictingCommandIsRolledBack(t *testing.T) {
 	m := openTestMeeting(secretary, 2)
 	d.signIn(r, servertest.Chair, false)
 	d.Device.OpenMeeting(m.id)
-	d.waitFor("running", func() bool { return d.Agenda.Meeting(m.id).Current == m.item })
-	step := d.Chair.Console(m.id).Next
+	d.waitFor("running", func() bool { return d.Agenda.Meeting(m.id).CurrentItem == m.item })
+	step := d.Chair.Console(m.id).NextStep
 	if step.Kind != chair.StepEnd || !step.Enabled {
 		t.Fatalf("next step: %+v", step)
 	}
@@ -172,12 +174,15 @@ func TestConflictingCommandIsRolledBack(t *testing.T) {
 	r.Start()
 	secretary.waitFor("closed", func() bool {
 		v := secretary.Agenda.Meeting(m.id)
-		return v.Phase == meeting.Closed && v.Status.Pending == 0
+		return v.Phase == meeting.Closed && v.Status.PendingCommands == 0
 	})
 	d.mustSucceed(d.Device.EnterAddress(r.URL))
 	d.waitFor("told", func() bool { return d.gotNotice("bad_state") })
 	d.Device.OpenMeeting(m.id)
-	d.waitFor("what is so", func() bool { v := d.Agenda.Meeting(m.id); return v.Phase == meeting.Closed && v.Status.Pending == 0 })
+	d.waitFor("what is so", func() bool {
+		v := d.Agenda.Meeting(m.id)
+		return v.Phase == meeting.Closed && v.Status.PendingCommands == 0
+	})
 	if err := d.Chair.PerformStep(m.id, step); device.ErrorCode(err) != "bad_state" {
 		t.Errorf("stale step: %q", err)
 	}
@@ -225,11 +230,11 @@ func TestProjectorShowsAnyOpenMeeting(t *testing.T) {
 		secretary.mustSucceed(secretary.MeetingAdmin.SetAudience(m.id, m.item, true, []meeting.PersonID{servertest.Chair, servertest.Secretary}, false))
 		screen.waitFor("neutral words", func() bool {
 			v := screen.Chair.Projector()
-			return v.RestrictedNow && v.Item.ID == "" && v.Page == 0
+			return v.CurrentItemHidden && v.Item.ID == "" && v.Page == 0
 		})
 		until := time.Now().Add(15 * time.Minute).Truncate(time.Minute)
 		secretary.mustSucceed(secretary.Chair.Pause(m.id, until))
-		screen.waitFor("the break", func() bool { return screen.Chair.Projector().Resumes.Equal(until) })
+		screen.waitFor("the break", func() bool { return screen.Chair.Projector().ResumesAt.Equal(until) })
 		secretary.mustSucceed(secretary.Chair.CloseMeeting(m.id))
 		screen.waitFor("the end", func() bool { v := screen.Chair.Projector(); return v.Meeting == m.id && v.Phase == meeting.Closed })
 	}
@@ -263,7 +268,7 @@ func TestProjectorShowsMeetingEnd(t *testing.T) {
 	})
 }
 
-// The list also offers to forget the old room.
+// When a room's key changes, the room list reports it and offers to forget the old room.
 func TestRoomListReportsChangedKey(t *testing.T) {
 	t.Parallel()
 	first, second := servertest.New(t), servertest.New(t)
@@ -279,12 +284,12 @@ func TestRoomListReportsChangedKey(t *testing.T) {
 	refused := func() string {
 		d.waitFor("refused", func() bool {
 			v := d.Agenda.Meetings().Status
-			return v.ConnState == session.Ended && v.EndCode == session.CodeKeyChanged
+			return v.ConnState == session.Ended && v.EndErrorCode == session.CodeKeyChanged
 		})
 		d.Device.LeaveRoom()
 		v := d.Device.Rooms()
-		if v.Code != session.CodeKeyChanged {
-			t.Errorf("after leaving it: code %q", v.Code)
+		if v.ErrorCode != session.CodeKeyChanged {
+			t.Errorf("after leaving it: code %q", v.ErrorCode)
 		}
 		return v.MismatchedRoom
 	}
@@ -317,7 +322,7 @@ func BenchmarkPageTurn(b *testing.B) {
 	page := 1
 	reader.waitFor("page 1", func() bool { return reader.Reader.View(m.id).Page == page })
 	reader.waitFor("all fetched ahead", func() bool {
-		return reader.Agenda.Meeting(m.id).Status.Ready == 1 && secretary.Agenda.Meeting(m.id).Status.Ready == 1
+		return reader.Agenda.Meeting(m.id).Status.CachedDocuments == 1 && secretary.Agenda.Meeting(m.id).Status.CachedDocuments == 1
 	})
 	for b.Loop() {
 		page = page%500 + 1

@@ -13,10 +13,10 @@ import (
 )
 
 // itemVote finds a vote in a device's agenda view.
-func itemVote(d *testDevice, at agenda.VoteRef) (agenda.ItemVote, bool) {
-	for _, i := range d.Agenda.Meeting(at.Meeting).Items {
+func itemVote(d *testDevice, ref agenda.VoteRef) (agenda.ItemVote, bool) {
+	for _, i := range d.Agenda.Meeting(ref.Meeting).Items {
 		for _, v := range i.Votes {
-			if v.VoteRef == at {
+			if v.VoteRef == ref {
 				return v, true
 			}
 		}
@@ -24,11 +24,11 @@ func itemVote(d *testDevice, at agenda.VoteRef) (agenda.ItemVote, bool) {
 	return agenda.ItemVote{}, false
 }
 
-func pendingOpinionsIn(d *testDevice, id string) int {
+func pendingOpinionsIn(d *testDevice, meetingID string) int {
 	all := d.Agenda.Meetings()
-	for _, list := range [][]agenda.MeetingRow{all.Running, all.Coming, all.Past} {
+	for _, list := range [][]agenda.MeetingRow{all.Running, all.Upcoming, all.Past} {
 		for _, m := range list {
-			if m.ID == id {
+			if m.ID == meetingID {
 				return m.PendingOpinions
 			}
 		}
@@ -38,64 +38,67 @@ func pendingOpinionsIn(d *testDevice, id string) int {
 
 func TestWrittenOpinions(t *testing.T) {
 	deadline := time.Now().Add(72 * time.Hour).Truncate(time.Minute)
-	h := newVoteFixture(t, votes.VoteForm{Question: "Cho ý kiến dự thảo?", Template: meeting.TemplateOpinion, Mode: poll.NamedAfterResult, Until: deadline})
-	if f, ok := h.secretary.Votes.VoteForm(h.at); !ok || !f.Until.Equal(deadline) || !f.Template.IsWrittenOpinion() {
+	h := newVoteFixture(t, votes.VoteForm{Question: "Cho ý kiến dự thảo?", Template: meeting.TemplateOpinion, Mode: poll.NamedAfterResult, Deadline: deadline})
+	if f, ok := h.secretary.Votes.VoteForm(h.voteRef); !ok || !f.Deadline.Equal(deadline) || !f.Template.IsWrittenOpinion() {
 		t.Errorf("the form is %+v", f)
 	}
-	if r := h.row(); r.CanPose || !r.CanOpen || !r.IsWrittenOpinion || !r.Until.Equal(deadline) || r.Electors[0].Absent {
+	if r := h.row(); r.CanPose || !r.CanOpen || !r.IsWrittenOpinion || !r.Deadline.Equal(deadline) || r.Electors[0].Absent {
 		t.Errorf("prepared: %+v", r)
 	}
-	if _, ok := itemVote(h.member, h.at); ok {
+	if _, ok := itemVote(h.member, h.voteRef); ok {
 		t.Error("the vote is on the agenda before it was opened")
 	}
-	h.secretary.mustSucceed(h.secretary.Votes.OpenVote(h.at))
-	h.member.waitFor("the agenda asks", func() bool { v, _ := itemVote(h.member, h.at); return v.NeedsOpinion && v.Deadline.Equal(deadline) })
-	h.member.waitFor("the meetings tell", func() bool { return pendingOpinionsIn(h.member, h.id) == 1 })
-	h.secretary.waitFor("all are waited for", func() bool { return len(h.row().Waiting) == 2 })
-	h.secretary.mustSucceed(h.secretary.Votes.RemindVoters(h.at))
-	h.member.waitFor("reminded", func() bool {
-		b, _ := h.member.Votes.Ballot(h.at)
-		return b.Reminded == 1 && b.IsWrittenOpinion && b.MayVote
+	h.secretary.mustSucceed(h.secretary.Votes.OpenVote(h.voteRef))
+	h.member.waitFor("the agenda asks", func() bool {
+		v, _ := itemVote(h.member, h.voteRef)
+		return v.NeedsOpinion && v.Deadline.Equal(deadline)
 	})
-	h.member.mustSucceed(h.member.Votes.CastBallot(h.at, poll.Ballot{Marks: []int{1}, Remark: "Chưa rõ nguồn vốn"}))
+	h.member.waitFor("the meetings tell", func() bool { return pendingOpinionsIn(h.member, h.id) == 1 })
+	h.secretary.waitFor("all are waited for", func() bool { return len(h.row().NotYetVoted) == 2 })
+	h.secretary.mustSucceed(h.secretary.Votes.RemindVoters(h.voteRef))
+	h.member.waitFor("reminded", func() bool {
+		b, _ := h.member.Votes.Ballot(h.voteRef)
+		return b.ReminderCount == 1 && b.IsWrittenOpinion && b.MayVote
+	})
+	h.member.mustSucceed(h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{1}, Remark: "Chưa rõ nguồn vốn"}))
 	h.member.waitFor("answered", func() bool {
-		v, _ := itemVote(h.member, h.at)
+		v, _ := itemVote(h.member, h.voteRef)
 		return v.Answered && !v.NeedsOpinion && pendingOpinionsIn(h.member, h.id) == 0
 	})
-	h.secretary.waitFor("turnout", func() bool { return h.row().Turnout == 1 && len(h.row().Waiting) == 1 })
-	h.secretary.mustSucceed(h.secretary.Votes.CloseVote(h.at))
+	h.secretary.waitFor("turnout", func() bool { return h.row().Turnout == 1 && len(h.row().NotYetVoted) == 1 })
+	h.secretary.mustSucceed(h.secretary.Votes.CloseVote(h.voteRef))
 	h.secretary.waitFor("the count", func() bool { return h.row().Result != nil })
-	if r := h.row().Result; len(r.Voted) != 1 || r.Voted[0].Remark != "Chưa rõ nguồn vốn" || h.row().Public {
+	if r := h.row().Result; len(r.NamedBallots) != 1 || r.NamedBallots[0].Remark != "Chưa rõ nguồn vốn" || h.row().ResultIsPublic {
 		t.Errorf("the secretary's summary is %+v", r)
 	}
-	if b, _ := h.chair.Votes.Ballot(h.at); b.Result != nil {
+	if b, _ := h.chair.Votes.Ballot(h.voteRef); b.Result != nil {
 		t.Errorf("a voter sees %+v before the announcement", b.Result)
 	}
-	h.member.waitFor("it is over", func() bool { _, ok := itemVote(h.member, h.at); return !ok })
-	h.secretary.mustSucceed(h.secretary.Votes.AnnounceVote(h.at))
+	h.member.waitFor("it is over", func() bool { _, ok := itemVote(h.member, h.voteRef); return !ok })
+	h.secretary.mustSucceed(h.secretary.Votes.AnnounceVote(h.voteRef))
 	h.chair.waitFor("the result on the agenda", func() bool {
-		v, _ := itemVote(h.chair, h.at)
-		return v.Announced && v.Verdict == poll.Failed && !v.Sentence.Empty()
+		v, _ := itemVote(h.chair, h.voteRef)
+		return v.Announced && v.Verdict == poll.Failed && !v.ResultText.Empty()
 	})
 	got := h.waitForResult(h.chair)
-	if len(got.Voted) != 1 || got.Voted[0].Remark != "Chưa rõ nguồn vốn" || got.Outcomes[1].Count != 1 {
+	if len(got.NamedBallots) != 1 || got.NamedBallots[0].Remark != "Chưa rõ nguồn vốn" || got.Outcomes[1].Count != 1 {
 		t.Errorf("the summary is %+v", got)
 	}
 }
 
-func TestResultsAreOnTheAgendaFromTheirAnnouncement(t *testing.T) {
+func TestAgendaShowsAnnouncedResults(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	h.open()
 	h.cast(h.member, 0)
 	h.cast(h.chair, 0)
-	h.secretary.mustSucceed(h.secretary.Votes.CloseVote(h.at))
+	h.secretary.mustSucceed(h.secretary.Votes.CloseVote(h.voteRef))
 	h.secretary.waitFor("counted", func() bool { return h.row().Result != nil })
-	h.member.waitFor("closed", func() bool { b, _ := h.member.Votes.Ballot(h.at); return b.State == meeting.Tallied })
-	if _, ok := itemVote(h.member, h.at); ok {
+	h.member.waitFor("closed", func() bool { b, _ := h.member.Votes.Ballot(h.voteRef); return b.State == meeting.Tallied })
+	if _, ok := itemVote(h.member, h.voteRef); ok {
 		t.Error("the result is shown before it was announced")
 	}
-	h.secretary.mustSucceed(h.secretary.Votes.AnnounceVote(h.at))
-	h.member.waitFor("announced", func() bool { v, _ := itemVote(h.member, h.at); return v.Announced && v.Verdict == poll.Passed })
+	h.secretary.mustSucceed(h.secretary.Votes.AnnounceVote(h.voteRef))
+	h.member.waitFor("announced", func() bool { v, _ := itemVote(h.member, h.voteRef); return v.Announced && v.Verdict == poll.Passed })
 	if pendingOpinionsIn(h.member, h.id) != 0 {
 		t.Error("an announced result asks for an opinion")
 	}

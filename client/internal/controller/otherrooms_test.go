@@ -13,10 +13,10 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// switchRoom goes to a meeting in another room and returns the error code.
-func (d *testDevice) switchRoom(to *servertest.Room, id string) error {
+// switchRoom goes to a meeting in another room and returns the resulting error.
+func (d *testDevice) switchRoom(target *servertest.Room, meetingID string) error {
 	err := make(chan error, 1)
-	d.Device.SwitchRoom(protocol.OtherRoom{ID: to.ID, Name: "Phòng kia", Port: to.Port(), Fingerprint: to.Fingerprint.String()}, id, func(c error) { err <- c })
+	d.Device.SwitchRoom(protocol.OtherRoom{ID: target.ID, Name: "Phòng kia", Port: target.Port(), Fingerprint: target.Fingerprint.String()}, meetingID, func(c error) { err <- c })
 	return <-err
 }
 
@@ -62,7 +62,7 @@ func TestSwitchRoom(t *testing.T) {
 			t.Errorf("%s is accessible to other users", r.Name)
 		}
 	}
-	ward.Start() // it ends with the test
+	ward.Start() // stopped when the test ends
 }
 
 func TestRemovalFromOtherRoomKeepsSignIn(t *testing.T) {
@@ -86,7 +86,7 @@ func TestRemovalFromOtherRoomKeepsSignIn(t *testing.T) {
 	t.Errorf("the device is at stage %s", d.Device.Stage())
 }
 
-// This includes rooms that were entered with a different sign-in.
+// A lost device wipes the data of every room, including rooms entered with a different sign-in.
 func TestLostDeviceWipesAllRooms(t *testing.T) {
 	province := servertest.New(t)
 	ward := province.NewSibling()
@@ -122,12 +122,12 @@ func TestSwitchRoomRejectsWrongKey(t *testing.T) {
 	}
 }
 
-// It does not navigate while offline.
+// The web client must not navigate to another room's page while offline.
 func TestWebClientNavigatesToOtherRoom(t *testing.T) {
 	province := servertest.New(t)
 	ward := province.NewSibling()
 	var went []any
-	d := startDeviceWith(t, device.Options{Dir: t.TempDir(), HomeURL: province.URL, OpenRoomPage: func(base, meeting string, shared bool) { went = []any{base, meeting, shared} }}, nil)
+	d := startDeviceWith(t, device.Options{CacheDir: t.TempDir(), HomeURL: province.URL, OpenRoomPage: func(base, meeting string, shared bool) { went = []any{base, meeting, shared} }}, nil)
 	d.signInToHomeRoom(true)
 	d.mustSucceed(d.switchRoom(ward, "w"))
 	if len(went) != 3 || went[0] != ward.URL || went[1] != "w" || went[2] != true {

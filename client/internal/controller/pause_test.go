@@ -33,17 +33,17 @@ func TestStalledServerLosesNoCommands(t *testing.T) { // [C6] [C9]
 					h.room.DropConnections()
 				}
 				choice = (choice + 1) % 3
-				h.member.mustSucceed(h.member.Votes.CastBallot(h.at, poll.Ballot{Marks: []int{choice}}))
+				h.member.mustSucceed(h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{choice}}))
 				h.member.mustSucceed(h.member.Annotations.AddStroke(h.id, h.member.Annotations.Ink(h.id).Target, penStroke(t, 10, 10)))
-				h.secretary.mustSucceed(h.secretary.Votes.RemindVoters(h.at))
+				h.secretary.mustSucceed(h.secretary.Votes.RemindVoters(h.voteRef))
 			}
 			for _, d := range []*testDevice{h.secretary, h.member} {
-				d.waitFor("all is done", func() bool { return d.Agenda.Meeting(h.id).Status.Pending == 0 })
+				d.waitFor("all is done", func() bool { return d.Agenda.Meeting(h.id).Status.PendingCommands == 0 })
 				if len(d.noticeCodes) > 0 {
 					t.Errorf("told %v", d.noticeCodes)
 				}
 			}
-			v, _ := h.secretary.Device.SessionView().Meetings[h.id].Contents[h.item].FindVote(h.at.Vote)
+			v, _ := h.secretary.Device.SessionView().Meetings[h.id].Contents[h.item].FindVote(h.voteRef.Vote)
 			if v.Reminded != calls || h.member.Annotations.Ink(h.id).PrivateCount() != calls {
 				t.Errorf("%d calls and %d strokes of %d", v.Reminded, h.member.Annotations.Ink(h.id).PrivateCount(), calls)
 			}
@@ -59,15 +59,15 @@ func TestStalledServerLosesNoCommands(t *testing.T) { // [C6] [C9]
 func TestCloseWaitsForInFlightBallots(t *testing.T) { // [Q9]
 	h := newVoteFixture(t, votes.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
 	h.member.Device.Close()
-	h.member = startVoter(t, h.dir, time.Second)
+	h.member = startVoter(t, h.memberCacheDir, time.Second)
 	h.member.waitFor("inside", func() bool { return h.member.Device.Stage() == device.StageSignedIn })
 	h.member.Device.OpenMeeting(h.id)
 	h.open()
-	h.member.mustSucceed(h.member.Votes.CastBallot(h.at, poll.Ballot{Marks: []int{1}}))
+	h.member.mustSucceed(h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{1}}))
 	h.secretary.waitFor("he takes part", func() bool { return h.row().Turnout == 1 })
 	h.announce()
 	if r := h.waitForResult(h.member); r.Cast != 1 || r.Outcomes[1].Count != 1 {
 		t.Errorf("result %+v", r)
 	}
-	h.member.waitFor("found in the list", func() bool { b, _ := h.member.Votes.Ballot(h.at); return b.Check == votes.ListFound })
+	h.member.waitFor("found in the list", func() bool { b, _ := h.member.Votes.Ballot(h.voteRef); return b.Check == votes.ListFound })
 }

@@ -6,6 +6,6 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-func person(name string) roster.Person {
+func newPerson(name string) roster.Person {
 	return roster.Person{Kind: roster.KindPerson, Name: name, Position: "Chuyên viên", Order: 9}
 }

@@ -3,7 +3,7 @@
 package controller
 
 import (
-	"context" // pages come as one of these
+	"context"
 	"testing"
 
 	"phonghop/client/internal/feature/reader"
@@ -20,7 +20,7 @@ func BenchmarkNextPage(b *testing.B) {
 			r := servertest.New(b)
 			secretary := startDevice(b, b.TempDir())
 			secretary.signIn(r, servertest.Secretary, false)
-			m := openTestMeetingWith(secretary, pdf(c.title, 1))
+			m := openTestMeetingWith(secretary, samplePDF(c.title, 1))
 			var doc *reader.Document
 			secretary.waitFor("the document", func() bool { doc, _ = secretary.Reader.Document(m.id, m.item, m.hash); return doc != nil })
 			var data []byte

@@ -29,13 +29,13 @@ func TestSetPINsInBulk(t *testing.T) {
 	for !last.Finished {
 		last = <-told
 	}
-	if last.Done != 2 || len(last.Failed) != 1 || last.Failed[0] != "nobody" || last.Code != "not_found" || !bytes.HasPrefix(last.HandoutPDF, []byte("%PDF")) {
-		t.Fatalf("at the end: done %d, failed %v, %q, %d bytes", last.Done, last.Failed, last.Code, len(last.HandoutPDF))
+	if last.Done != 2 || len(last.Failed) != 1 || last.Failed[0] != "nobody" || last.ErrorCode != "not_found" || !bytes.HasPrefix(last.HandoutPDF, []byte("%PDF")) {
+		t.Fatalf("at the end: done %d, failed %v, %q, %d bytes", last.Done, last.Failed, last.ErrorCode, len(last.HandoutPDF))
 	}
 	last.HandoutPDF = nil
 	secretary.RoomAdmin.PrintPINs(last, func(p admin.PINBatch) { told <- p })
 	if again := <-told; len(again.HandoutPDF) == 0 {
-		t.Errorf("printed again: %q", again.Code)
+		t.Errorf("printed again: %q", again.ErrorCode)
 	}
 	d := startDevice(t, t.TempDir())
 	d.mustSucceed(d.Device.EnterAddress(r.URL))
@@ -47,7 +47,7 @@ func TestSetPINsInBulk(t *testing.T) {
 	for last = <-told; !last.Finished; {
 		last = <-told
 	}
-	if last.Done != 0 || last.Code != "not_allowed" || last.HandoutPDF != nil {
+	if last.Done != 0 || last.ErrorCode != "not_allowed" || last.HandoutPDF != nil {
 		t.Errorf("a delegate sets PINs: %+v", last)
 	}
 }

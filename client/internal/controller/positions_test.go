@@ -17,7 +17,7 @@ func TestReadingPositionsAndBookmarks(t *testing.T) {
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 30)
-	attach(secretary, m, "Phụ lục", 9)
+	attachDocument(secretary, m, "Phụ lục", 9)
 	dir := t.TempDir()
 	d := startDevice(t, dir)
 	d.signIn(r, servertest.Delegate, false)
@@ -62,7 +62,7 @@ func TestReadingPositionsAndBookmarks(t *testing.T) {
 	d.mustSucceed(d.Reader.ToggleBookmark(m.id))
 	marks := func() (out string) {
 		for _, b := range d.Reader.Bookmarks(m.id) {
-			out += fmt.Sprintf("%s %s %d;", b.Number, b.Title, b.Position.Place.Page)
+			out += fmt.Sprintf("%s %s %d;", b.ItemNumber, b.Title, b.Position.Place.Page)
 		}
 		return out
 	}
@@ -101,7 +101,7 @@ func TestReadingPositionsAndBookmarks(t *testing.T) {
 	d.mustSucceed(d.Reader.ShowPage(m.id, 24))
 	d.waitFor("the mark taken away", func() bool { return len(d.Reader.Bookmarks(m.id)) == 2 })
 
-	// They survive an offline restart.
+	// Bookmarks and positions survive an offline restart.
 	d.Device.Close()
 	r.Stop()
 	d = startDevice(t, dir)
@@ -117,7 +117,7 @@ func TestReadingPositionsAndBookmarks(t *testing.T) {
 	}
 }
 
-func TestPresenterGoesBackForAll(t *testing.T) {
+func TestPresenterBackNavigationAppliesToFollowers(t *testing.T) {
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
@@ -127,7 +127,7 @@ func TestPresenterGoesBackForAll(t *testing.T) {
 	secretary.mustSucceed(secretary.Reader.ShowPage(m.id, 20))
 	secretary.waitFor("turned", func() bool {
 		v := secretary.Reader.View(m.id)
-		return v.Page == 20 && v.CanGoBack && v.Status.Pending == 0
+		return v.Page == 20 && v.CanGoBack && v.Status.PendingCommands == 0
 	})
 	secretary.mustSucceed(secretary.Reader.GoBack(m.id))
 	if v := secretary.Reader.View(m.id); v.Page != 3 || !v.CanTurnForAll || v.Presenting.Position.Place.Page != 3 {
@@ -141,7 +141,7 @@ func TestOfflinePositionsAreCoalesced(t *testing.T) {
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 30)
-	attach(secretary, m, "Phụ lục", 9)
+	attachDocument(secretary, m, "Phụ lục", 9)
 	d := startDevice(t, t.TempDir())
 	d.signIn(r, servertest.Delegate, false)
 	d.Device.OpenMeeting(m.id)
@@ -155,8 +155,8 @@ func TestOfflinePositionsAreCoalesced(t *testing.T) {
 	}
 	d.mustSucceed(d.Reader.ToggleBookmark(m.id))
 	v := d.Device.SessionView()
-	if v.Pending != 1 || len(v.Outbox) != 3 {
-		t.Errorf("%d commands are reported as pending, %d are queued", v.Pending, len(v.Outbox))
+	if v.PendingCommands != 1 || len(v.Outbox) != 3 {
+		t.Errorf("%d commands are reported as pending, %d are queued", v.PendingCommands, len(v.Outbox))
 	}
 	r.Start()
 	second := startDevice(t, t.TempDir())

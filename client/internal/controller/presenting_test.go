@@ -21,17 +21,17 @@ func TestPresenterSwitchesToNewVersion(t *testing.T) {
 	reader.Device.OpenMeeting(m.id)
 	secretary.mustSucceed(secretary.Chair.TakePresenter(m.id))
 	secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 5}}))
-	secretary.MeetingAdmin.ReplaceFile(m.id, m.item, m.doc, pdf("Báo cáo mới", 4))
+	secretary.MeetingAdmin.ReplaceFile(m.id, m.item, m.doc, samplePDF("Báo cáo mới", 4))
 	reader.waitFor("the old one, which is replaced", func() bool {
 		v := reader.Reader.View(m.id)
-		return v.Page == 5 && v.HasNewerVersion && v.Presenting.Outdated
+		return v.Page == 5 && v.HasNewerVersion && v.Presenting.HasNewerVersion
 	})
 	if err := reader.Reader.PresentNewest(m.id); err == nil {
 		t.Error("a non-presenter presented a page")
 	}
 	secretary.waitFor("replaced", func() bool { return secretary.Reader.View(m.id).HasNewerVersion })
 	secretary.mustSucceed(secretary.Reader.OpenDocument(m.id, m.item, m.doc, 0, 2))
-	if v := secretary.Reader.View(m.id); v.CanTurnForAll || !v.Presenting.Outdated || v.Presenting.Position.Place.Page != 5 {
+	if v := secretary.Reader.View(m.id); v.CanTurnForAll || !v.Presenting.HasNewerVersion || v.Presenting.Position.Place.Page != 5 {
 		t.Errorf("the presenter reads the new version without presenting it: %+v", v.Presenting)
 	}
 	secretary.Reader.BackToPresenter(m.id)
@@ -50,16 +50,16 @@ func TestUnsentPageTurnIsFlagged(t *testing.T) {
 	m := openTestMeeting(secretary, 3)
 	secretary.mustSucceed(secretary.Chair.TakePresenter(m.id))
 	secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 1}}))
-	secretary.waitFor("presented", func() bool { v := secretary.Reader.View(m.id); return v.Status.Pending == 0 && v.Page == 1 })
+	secretary.waitFor("presented", func() bool { v := secretary.Reader.View(m.id); return v.Status.PendingCommands == 0 && v.Page == 1 })
 	r.Stop()
 	secretary.waitFor("offline", func() bool { return secretary.Reader.View(m.id).Status.ConnState == session.Offline })
-	if secretary.Reader.View(m.id).Presenting.Unsent {
+	if secretary.Reader.View(m.id).Presenting.PageTurnUnsent {
 		t.Error("the previous state is still shown")
 	}
 	secretary.mustSucceed(secretary.Reader.TurnPage(m.id, 1))
-	if v := secretary.Reader.View(m.id); v.Page != 2 || !v.Presenting.Unsent {
+	if v := secretary.Reader.View(m.id); v.Page != 2 || !v.Presenting.PageTurnUnsent {
 		t.Errorf("turned without the server: page %d, %+v", v.Page, v.Presenting)
 	}
 	r.Start()
-	secretary.waitFor("sent", func() bool { return !secretary.Reader.View(m.id).Presenting.Unsent })
+	secretary.waitFor("sent", func() bool { return !secretary.Reader.View(m.id).Presenting.PageTurnUnsent })
 }

@@ -22,35 +22,41 @@ import (
 func setupReplacedDocument(t *testing.T) *inkFixture {
 	t.Helper()
 	b := newInkFixture(t)
-	b.secretary.MeetingAdmin.ReplaceFile(b.m.id, b.m.item, b.m.doc, pdf(servertest.TitlePaged+" budget roads schools", 3))
-	b.reader.waitFor("the second version", func() bool { _, all := b.reader.Reader.Versions(b.m.id, b.m.item, b.m.doc); return len(all) == 2 })
+	b.secretary.MeetingAdmin.ReplaceFile(b.meeting.id, b.meeting.item, b.meeting.doc, samplePDF(servertest.TitlePaged+" budget roads schools", 3))
+	b.reader.waitFor("the second version", func() bool {
+		_, all := b.reader.Reader.Versions(b.meeting.id, b.meeting.item, b.meeting.doc)
+		return len(all) == 2
+	})
 	for page := 1; page <= 3; page++ {
-		b.reader.mustSucceed(b.reader.Reader.OpenDocument(b.m.id, b.m.item, b.m.doc, 2, page))
-		b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.m.id, b.reader.Annotations.Ink(b.m.id).Target, penStroke(t, 100, 110)))
-		b.reader.mustSucceed(b.reader.Reader.ToggleBookmark(b.m.id))
+		b.reader.mustSucceed(b.reader.Reader.OpenDocument(b.meeting.id, b.meeting.item, b.meeting.doc, 2, page))
+		b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, b.reader.Annotations.Ink(b.meeting.id).Target, penStroke(t, 100, 110)))
+		b.reader.mustSucceed(b.reader.Reader.ToggleBookmark(b.meeting.id))
 	}
-	b.reader.Reader.LeaveReader(b.m.id)
-	b.reader.waitFor("taken", func() bool { return b.reader.Annotations.Ink(b.m.id).Pending == 0 })
-	b.secretary.MeetingAdmin.ReplaceFile(b.m.id, b.m.item, b.m.doc, pdf(servertest.TitlePaged+" cover budget bridges schools", 4))
-	b.reader.waitFor("the third version", func() bool { _, all := b.reader.Reader.Versions(b.m.id, b.m.item, b.m.doc); return len(all) == 3 })
+	b.reader.Reader.LeaveReader(b.meeting.id)
+	b.reader.waitFor("taken", func() bool { return b.reader.Annotations.Ink(b.meeting.id).PendingCommands == 0 })
+	b.secretary.MeetingAdmin.ReplaceFile(b.meeting.id, b.meeting.item, b.meeting.doc, samplePDF(servertest.TitlePaged+" cover budget bridges schools", 4))
+	b.reader.waitFor("the third version", func() bool {
+		_, all := b.reader.Reader.Versions(b.meeting.id, b.meeting.item, b.meeting.doc)
+		return len(all) == 3
+	})
 	return b
 }
 
 // describeAnnotations summarises a user's strokes, bookmarks and unanchored pages for each page of a version.
-func describeAnnotations(d *testDevice, b *inkFixture, version, pages int) (out string) {
+func describeAnnotations(d *testDevice, fixture *inkFixture, version, pages int) (summary string) {
 	for page := 1; page <= pages; page++ {
-		d.mustSucceed(d.Reader.OpenDocument(b.m.id, b.m.item, b.m.doc, version, page))
-		v := d.Annotations.Ink(b.m.id)
-		out += fmt.Sprint(v.PrivateCount() + v.SharedCount())
-		if d.Reader.View(b.m.id).Bookmarked {
-			out += "!"
+		d.mustSucceed(d.Reader.OpenDocument(fixture.meeting.id, fixture.meeting.item, fixture.meeting.doc, version, page))
+		v := d.Annotations.Ink(fixture.meeting.id)
+		summary += fmt.Sprint(v.PrivateCount() + v.SharedCount())
+		if d.Reader.View(fixture.meeting.id).Bookmarked {
+			summary += "!"
 		}
 		for _, l := range v.Unanchored {
-			out += fmt.Sprintf("(%d on %d of %d)", l.Strokes, l.Position.Place.Page, l.Position.Place.Version)
+			summary += fmt.Sprintf("(%d on %d of %d)", l.StrokeCount, l.Position.Place.Page, l.Position.Place.Version)
 		}
-		out += " "
+		summary += " "
 	}
-	return strings.TrimSpace(out)
+	return strings.TrimSpace(summary)
 }
 
 const (
@@ -62,7 +68,7 @@ const (
 // reported.
 func TestAnnotationsAreReanchored(t *testing.T) {
 	b := setupReplacedDocument(t)
-	d, id := b.reader, b.m.id
+	d, id := b.reader, b.meeting.id
 	d.waitFor("the third version's notes", func() bool { return describeAnnotations(d, b, 3, 4) == wantOnVersion3 })
 	if got := describeAnnotations(d, b, 2, 3); got != wantOnVersion2 {
 		t.Errorf("on the second version: %s", got)
@@ -82,7 +88,7 @@ func TestAnnotationsAreReanchored(t *testing.T) {
 	}
 
 	// A re-anchored bookmark is removed from the version it was set on. Erasing creates a different stroke.
-	d.mustSucceed(d.Reader.OpenDocument(id, b.m.item, b.m.doc, 3, 4))
+	d.mustSucceed(d.Reader.OpenDocument(id, b.meeting.item, b.meeting.doc, 3, 4))
 	d.mustSucceed(d.Reader.ToggleBookmark(id))
 	v := d.Annotations.Ink(id)
 	d.mustSucceed(d.Annotations.EraseStrokes(id, v.Target, []annotations.EraseResult{{Stroke: v.Private.Page(4)[0]}}))
@@ -93,7 +99,7 @@ func TestAnnotationsAreReanchored(t *testing.T) {
 	if v = d.Annotations.Ink(id); v.PrivateCount() != 1 || v.Private.Page(4)[0].Version != 3 {
 		t.Errorf("back again: %+v", v.Private.Page(4))
 	}
-	d.waitFor("the server agrees", func() bool { return d.Annotations.Ink(id).Pending == 0 })
+	d.waitFor("the server agrees", func() bool { return d.Annotations.Ink(id).PendingCommands == 0 })
 	if got := describeAnnotations(d, b, 2, 3); got != "1! 1! 0" {
 		t.Errorf("on the second version: %s", got)
 	}
@@ -101,10 +107,10 @@ func TestAnnotationsAreReanchored(t *testing.T) {
 
 func TestReadingPositionIsReanchored(t *testing.T) {
 	b := setupReplacedDocument(t)
-	d, id := b.reader, b.m.id
-	d.waitFor("the last page read", func() bool { return d.Reader.LastPage(id, b.m.item, b.m.doc) == 4 })
+	d, id := b.reader, b.meeting.id
+	d.waitFor("the last page read", func() bool { return d.Reader.LastPage(id, b.meeting.item, b.meeting.doc) == 4 })
 	for page, want := range map[int]int{1: 2, 2: 2, 3: 4} {
-		d.mustSucceed(d.Reader.OpenDocument(id, b.m.item, b.m.doc, 2, page))
+		d.mustSucceed(d.Reader.OpenDocument(id, b.meeting.item, b.meeting.doc, 2, page))
 		d.mustSucceed(d.Reader.OpenNewest(id))
 		if at := d.Reader.View(id).Position.Place; at.Version != 3 || at.Page != want {
 			t.Errorf("from page %d to %d of version %d, want %d", page, at.Page, at.Version, want)
@@ -114,14 +120,14 @@ func TestReadingPositionIsReanchored(t *testing.T) {
 
 func TestAnnotationsAreReanchoredOffline(t *testing.T) {
 	b := setupReplacedDocument(t)
-	d, id := b.reader, b.m.id
-	at := session.DocumentRef{Meeting: id, Item: b.m.item}
-	_, all := d.Reader.Versions(id, b.m.item, b.m.doc)
+	d, id := b.reader, b.meeting.id
+	at := session.DocumentRef{Meeting: id, Item: b.meeting.item}
+	_, all := d.Reader.Versions(id, b.meeting.item, b.meeting.doc)
 	at.Hash = all[2].Hash
 	d.waitFor("fetched ahead", func() bool { _, ok := d.Device.CurrentLogin().Session.CachedAnchorMap(at, all[1].Hash); return ok })
 	d.Device.Close()
 	b.room.Stop()
-	d = startDevice(t, b.dir)
+	d = startDevice(t, b.readerCacheDir)
 	d.Device.OpenMeeting(id)
 	d.waitFor("offline", func() bool {
 		return d.Agenda.Meeting(id).Status.ConnState == session.Offline && d.Agenda.Meeting(id).Exists
@@ -129,11 +135,11 @@ func TestAnnotationsAreReanchoredOffline(t *testing.T) {
 	if got := describeAnnotations(d, b, 3, 4); got != wantOnVersion3 {
 		t.Errorf("without the server: %s", got)
 	}
-	pages, known := d.Reader.PageMapping(id, b.m.item, b.m.doc, 2, 3)
+	pages, known := d.Reader.PageMapping(id, b.meeting.item, b.meeting.doc, 2, 3)
 	if !known || !slices.Equal(pages, []int{2, 0, 4}) {
 		t.Errorf("pages of the second version are on %v, known %t", pages, known)
 	}
-	if _, known := d.Reader.PageMapping(id, b.m.item, b.m.doc, 2, 9); known {
+	if _, known := d.Reader.PageMapping(id, b.meeting.item, b.meeting.doc, 2, 9); known {
 		t.Error("a missing version is reported as known")
 	}
 }
@@ -142,22 +148,22 @@ func TestAnnotationsAreReanchoredOffline(t *testing.T) {
 func TestClearInkOnNewVersion(t *testing.T) {
 	t.Parallel()
 	b := newInkFixture(t)
-	d, id := b.secretary, b.m.id
-	d.MeetingAdmin.ReplaceFile(id, b.m.item, b.m.doc, pdf(servertest.TitlePaged+" budget roads", 2))
-	d.waitFor("the second version", func() bool { _, all := d.Reader.Versions(id, b.m.item, b.m.doc); return len(all) == 2 })
+	d, id := b.secretary, b.meeting.id
+	d.MeetingAdmin.ReplaceFile(id, b.meeting.item, b.meeting.doc, samplePDF(servertest.TitlePaged+" budget roads", 2))
+	d.waitFor("the second version", func() bool { _, all := d.Reader.Versions(id, b.meeting.item, b.meeting.doc); return len(all) == 2 })
 	for page := 1; page <= 2; page++ {
-		d.mustSucceed(d.Reader.PresentPosition(id, agenda.Position{Item: b.m.item, Place: meeting.PageRef{Document: b.m.doc, Version: 2, Page: page}}))
+		d.mustSucceed(d.Reader.PresentPosition(id, agenda.Position{Item: b.meeting.item, Place: meeting.PageRef{Document: b.meeting.doc, Version: 2, Page: page}}))
 		d.Reader.BackToPresenter(id)
 		d.waitFor("the page", func() bool { return d.Reader.View(id).Page == page && d.Reader.View(id).Position.Place.Version == 2 })
 		b.selectSharedLayer(t)
 		d.mustSucceed(d.Annotations.AddStroke(id, d.Annotations.Ink(id).Target, penStroke(t, 100, 110)))
 	}
-	d.MeetingAdmin.ReplaceFile(id, b.m.item, b.m.doc, pdf(servertest.TitlePaged+" cover budget roads", 3))
-	d.waitFor("the third version", func() bool { _, all := d.Reader.Versions(id, b.m.item, b.m.doc); return len(all) == 3 })
+	d.MeetingAdmin.ReplaceFile(id, b.meeting.item, b.meeting.doc, samplePDF(servertest.TitlePaged+" cover budget roads", 3))
+	d.waitFor("the third version", func() bool { _, all := d.Reader.Versions(id, b.meeting.item, b.meeting.doc); return len(all) == 3 })
 	d.waitFor("the third version's ink", func() bool { return describeAnnotations(d, b, 3, 3) == "0 1 1" })
-	d.mustSucceed(d.Reader.OpenDocument(id, b.m.item, b.m.doc, 3, 2))
-	if v := d.Annotations.Ink(id); !v.CanClear || v.OldVersion != 2 {
-		t.Errorf("can clear %t, old version %d", v.CanClear, v.OldVersion)
+	d.mustSucceed(d.Reader.OpenDocument(id, b.meeting.item, b.meeting.doc, 3, 2))
+	if v := d.Annotations.Ink(id); !v.CanClear || v.OldestSourceVersion != 2 {
+		t.Errorf("can clear %t, old version %d", v.CanClear, v.OldestSourceVersion)
 	}
 	d.mustSucceed(d.Annotations.ClearInk(id))
 	if got := describeAnnotations(d, b, 3, 3); got != "0 0 1" {
@@ -165,24 +171,27 @@ func TestClearInkOnNewVersion(t *testing.T) {
 	}
 }
 
-// This applies when the document is replaced before the vote opens.
+// If a document is replaced before a vote opens, the vote's subject page moves to the new version.
 func TestVoteSubjectIsReanchored(t *testing.T) {
 	t.Parallel()
 	b := newInkFixture(t)
-	d, id := b.secretary, b.m.id
+	d, id := b.secretary, b.meeting.id
 	replace := func(title string, pages, version int) {
-		d.MeetingAdmin.ReplaceFile(id, b.m.item, b.m.doc, pdf(servertest.TitlePaged+title, pages))
-		d.waitFor("the version", func() bool { _, all := d.Reader.Versions(id, b.m.item, b.m.doc); return len(all) == version })
+		d.MeetingAdmin.ReplaceFile(id, b.meeting.item, b.meeting.doc, samplePDF(servertest.TitlePaged+title, pages))
+		d.waitFor("the version", func() bool {
+			_, all := d.Reader.Versions(id, b.meeting.item, b.meeting.doc)
+			return len(all) == version
+		})
 	}
 	replace(" budget roads schools", 3, 2)
-	form := votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: b.m.doc}
+	form := votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: b.meeting.doc}
 	for page, vote := range []meeting.VoteID{"whole", "budget", "roads"} {
 		form.Page = page
-		d.mustSucceed(d.Votes.PrepareVote(id, b.m.item, vote, form))
+		d.mustSucceed(d.Votes.PrepareVote(id, b.meeting.item, vote, form))
 	}
 	replace(" cover budget bridges schools", 4, 3)
 	about := func(vote meeting.VoteID) string {
-		at := agenda.VoteRef{Meeting: id, Item: b.m.item, Vote: vote}
+		at := agenda.VoteRef{Meeting: id, Item: b.meeting.item, Vote: vote}
 		v, _ := d.Votes.Ballot(at)
 		f, _ := d.Votes.VoteForm(at)
 		return fmt.Sprintf("%d of %d, form %d", v.Subject.Place.Page, v.Subject.Place.Version, f.Page)

@@ -18,10 +18,10 @@ import (
 )
 
 // signInAgain waits for the sign-out that follows a restore, and signs in.
-func (d *testDevice) signInAgain(who meeting.PersonID, shared bool) {
+func (d *testDevice) signInAgain(person meeting.PersonID, sharedDevice bool) {
 	d.t.Helper()
 	d.waitFor("signed out", func() bool { return d.Device.Stage() == device.StageSignIn && len(d.Device.SignIn().People) > 0 })
-	d.Device.SignInAs(who, servertest.PIN, shared)
+	d.Device.SignInAs(person, servertest.PIN, sharedDevice)
 	d.waitFor("inside", func() bool { return d.Device.Stage() == device.StageSignedIn })
 }
 
@@ -37,10 +37,10 @@ func TestNotesSurviveTheSignOutAfterARestore(t *testing.T) {
 			d.signIn(room, servertest.Delegate, shared)
 			d.Device.OpenMeeting(m.id)
 			d.waitFor("the meeting", func() bool { return len(d.Agenda.Meeting(m.id).Items) == 1 && d.Device.SessionView().NotesLoaded[m.id] })
-			to := annotations.InkTarget{Sheet: meeting.LayerID{Item: m.item, Document: m.doc}, Page: 1, Version: 1}
+			to := annotations.InkTarget{Layer: meeting.LayerID{Item: m.item, Document: m.doc}, Page: 1, Version: 1}
 			file := room.Backup()
 			d.mustSucceed(d.Annotations.AddStroke(m.id, to, penStroke(t, 50, 50)))
-			d.waitFor("sent", func() bool { return d.Agenda.Meetings().Status.Pending == 0 })
+			d.waitFor("sent", func() bool { return d.Agenda.Meetings().Status.PendingCommands == 0 })
 			room.Stop()
 			d.mustSucceed(d.Annotations.AddStroke(m.id, to, penStroke(t, 90, 90)))
 			room.RestoreBackup(file)
@@ -48,7 +48,7 @@ func TestNotesSurviveTheSignOutAfterARestore(t *testing.T) {
 			d.Device.OpenMeeting(m.id)
 			d.waitFor("both notes on the server", func() bool {
 				held, err := room.Services().Notes.Notes(t.Context(), servertest.Delegate, m.id)
-				return err == nil && held.Layer(to.Sheet).Len() == 2
+				return err == nil && held.Layer(to.Layer).Len() == 2
 			})
 		})
 	}
@@ -56,15 +56,17 @@ func TestNotesSurviveTheSignOutAfterARestore(t *testing.T) {
 
 // After a restore from backup, devices resend newer notes and bookmarks, even if they were off. What was erased before
 // the backup stays erased.
-func TestOwnNotesSurviveARestoredServer(t *testing.T) {
+func TestNotesAreResentAfterServerRestore(t *testing.T) {
 	b := newInkFixtureIn(t, servertest.NewDurable(t))
-	id, sheet := b.m.id, meeting.LayerID{Item: b.m.item, Document: b.m.doc}
-	to := annotations.InkTarget{Sheet: sheet, Page: 1, Version: 1}
+	id, sheet := b.meeting.id, meeting.LayerID{Item: b.meeting.item, Document: b.meeting.doc}
+	to := annotations.InkTarget{Layer: sheet, Page: 1, Version: 1}
 	written := func(d *testDevice) (out int) {
 		v := d.Device.SessionView()
 		return v.Notes[id].Layer(sheet).Len()
 	}
-	sent := func(d *testDevice) { d.waitFor("sent", func() bool { return d.Agenda.Meetings().Status.Pending == 0 }) }
+	sent := func(d *testDevice) {
+		d.waitFor("sent", func() bool { return d.Agenda.Meetings().Status.PendingCommands == 0 })
+	}
 	early, late := penStroke(t, 50, 50), []ink.Stroke{penStroke(t, 90, 90), penStroke(t, 90, 190)}
 	b.reader.mustSucceed(b.reader.Annotations.AddStroke(id, to, early))
 	sent(b.reader)
@@ -73,14 +75,14 @@ func TestOwnNotesSurviveARestoredServer(t *testing.T) {
 		b.reader.mustSucceed(b.reader.Annotations.AddStroke(id, to, s))
 	}
 	sent(b.reader)
-	b.reader.Device.Close() // its cache has the newer state
+	b.reader.Device.Close() // this device's cache is newer than the backup
 	b.room.RestoreBackup(file)
-	b.reader = startDevice(t, b.dir)
+	b.reader = startDevice(t, b.readerCacheDir)
 	b.reader.signInAgain(servertest.Delegate, false)
 	b.reader.Device.OpenMeeting(id)
 	b.reader.waitFor("live", func() bool {
 		v := b.reader.Device.SessionView()
-		return v.ConnState == session.Live && v.Pending == 0 && v.NotesLoaded[id] && v.RestoreReport.Notes == len(late)
+		return v.ConnState == session.Live && v.PendingCommands == 0 && v.NotesLoaded[id] && v.RestoreReport.ResentNotes == len(late)
 	})
 	if n := written(b.reader); n != 3 {
 		t.Errorf("%d strokes on the device, want 3", n)
@@ -94,12 +96,12 @@ func TestOwnNotesSurviveARestoredServer(t *testing.T) {
 // A move to another machine loses nothing, so a device that was off must not bring back erased strokes.
 func TestErasedStrokesStayErasedAfterRestore(t *testing.T) {
 	b := newInkFixtureIn(t, servertest.NewDurable(t))
-	id, dir := b.m.id, t.TempDir()
-	to := annotations.InkTarget{Sheet: meeting.LayerID{Item: b.m.item, Document: b.m.doc}, Page: 1, Version: 1}
+	id, dir := b.meeting.id, t.TempDir()
+	to := annotations.InkTarget{Layer: meeting.LayerID{Item: b.meeting.item, Document: b.meeting.doc}, Page: 1, Version: 1}
 	gone, stays := penStroke(t, 50, 50), penStroke(t, 90, 90)
 	b.reader.mustSucceed(b.reader.Annotations.AddStroke(id, to, gone))
 	b.reader.mustSucceed(b.reader.Annotations.AddStroke(id, to, stays))
-	count := func(d *testDevice) int { return d.Device.SessionView().Notes[id].Layer(to.Sheet).Len() }
+	count := func(d *testDevice) int { return d.Device.SessionView().Notes[id].Layer(to.Layer).Len() }
 	second := startDevice(t, dir)
 	second.signIn(b.room, servertest.Delegate, false)
 	second.Device.OpenMeeting(id)
@@ -107,15 +109,15 @@ func TestErasedStrokesStayErasedAfterRestore(t *testing.T) {
 	second.Device.Close()
 
 	b.reader.mustSucceed(b.reader.Annotations.EraseStrokes(id, to, []annotations.EraseResult{{Stroke: gone}}))
-	b.reader.waitFor("erased", func() bool { return b.reader.Agenda.Meetings().Status.Pending == 0 })
+	b.reader.waitFor("erased", func() bool { return b.reader.Agenda.Meetings().Status.PendingCommands == 0 })
 	b.room.RestoreBackup(b.room.Backup())
 	second = startDevice(t, dir)
 	second.signInAgain(servertest.Delegate, false)
 	second.Device.OpenMeeting(id)
 	second.waitFor("live", func() bool {
-		return second.Device.SessionView().ConnState == session.Live && count(second) == 1 && second.Device.SessionView().Pending == 0
+		return second.Device.SessionView().ConnState == session.Live && count(second) == 1 && second.Device.SessionView().PendingCommands == 0
 	})
-	if n := second.Device.SessionView().RestoreReport.Notes; n != 0 {
+	if n := second.Device.SessionView().RestoreReport.ResentNotes; n != 0 {
 		t.Errorf("%d notes were resent", n)
 	}
 }
@@ -134,7 +136,7 @@ func TestRestoreReportListsLostItems(t *testing.T) {
 	secretary.mustSucceed(err)
 	secretary.waitFor("all of it", func() bool {
 		v := secretary.Agenda.Meetings()
-		return v.Status.Pending == 0 && len(v.Running)+len(v.Coming)+len(v.Past) == 2 && len(secretary.Agenda.Meeting(m.id).Items) == 2
+		return v.Status.PendingCommands == 0 && len(v.Running)+len(v.Upcoming)+len(v.Past) == 2 && len(secretary.Agenda.Meeting(m.id).Items) == 2
 	})
 	room.RestoreBackup(file)
 	secretary.signInAgain(servertest.Secretary, false)
@@ -157,7 +159,7 @@ func TestRestoreReportListsLostItems(t *testing.T) {
 	}
 }
 
-// The user is told whether or not the meeting was open on their device.
+// A lost meeting is reported to the user, whether or not it was open on their device.
 func TestRestoreReportListsLostMeetingWithNotes(t *testing.T) {
 	for name, away := range map[string]bool{"on the screen": false, "off": true} {
 		t.Run(name, func(t *testing.T) {
@@ -169,15 +171,15 @@ func TestRestoreReportListsLostMeetingWithNotes(t *testing.T) {
 			b.reader.waitFor("the meeting", func() bool {
 				return b.reader.Agenda.Meeting(m.id).Exists && len(b.reader.Agenda.Meeting(m.id).Items) == 1
 			})
-			to := annotations.InkTarget{Sheet: meeting.LayerID{Item: m.item, Document: m.doc}, Page: 1, Version: 1}
+			to := annotations.InkTarget{Layer: meeting.LayerID{Item: m.item, Document: m.doc}, Page: 1, Version: 1}
 			b.reader.mustSucceed(b.reader.Annotations.AddStroke(m.id, to, penStroke(t, 50, 50)))
-			b.reader.waitFor("sent", func() bool { return b.reader.Agenda.Meetings().Status.Pending == 0 })
+			b.reader.waitFor("sent", func() bool { return b.reader.Agenda.Meetings().Status.PendingCommands == 0 })
 			if away {
 				b.reader.Device.Close()
 			}
 			room.RestoreBackup(file)
 			if away {
-				b.reader = startDevice(t, b.dir)
+				b.reader = startDevice(t, b.readerCacheDir)
 			}
 			b.reader.signInAgain(servertest.Delegate, false)
 			b.reader.waitFor("told", func() bool { return b.reader.Agenda.Meetings().Status.LostTitles == "Phiên họp tháng 11" })

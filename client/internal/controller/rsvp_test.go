@@ -14,13 +14,13 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-func upcomingRow(d *testDevice, id string) (out agenda.MeetingRow) {
-	for _, m := range d.Agenda.Meetings().Coming {
-		if m.ID == id {
-			out = m
+func upcomingRow(d *testDevice, meetingID string) (row agenda.MeetingRow) {
+	for _, m := range d.Agenda.Meetings().Upcoming {
+		if m.ID == meetingID {
+			row = m
 		}
 	}
-	return out
+	return row
 }
 
 // publishFutureMeeting has the secretary publish a meeting that starts in a few days.
@@ -33,11 +33,11 @@ func publishFutureMeeting(d *testDevice) string {
 	d.mustSucceed(d.MeetingAdmin.SetParticipant(id, meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}, Member: true}))
 	d.mustSucceed(d.MeetingAdmin.SetParticipant(id, meeting.Participant{Person: servertest.Delegate, Member: true}))
 	d.mustSucceed(d.Chair.Publish(id))
-	d.waitFor("sent", func() bool { return d.MeetingAdmin.MeetingEditor(id).Status.Pending == 0 })
+	d.waitFor("sent", func() bool { return d.MeetingAdmin.MeetingEditor(id).Status.PendingCommands == 0 })
 	return id
 }
 
-func TestInvitationIsAnsweredFromTheListAndCounted(t *testing.T) {
+func TestRSVPFromMeetingListIsCounted(t *testing.T) {
 	r := servertest.New(t)
 	secretary, guest := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
@@ -65,14 +65,14 @@ func TestInvitationIsAnsweredFromTheListAndCounted(t *testing.T) {
 
 	// Create the stand-in's account, add it to the meeting and sign in.
 	errs := make(chan error, 1)
-	p := person("Phạm Thị Chi")
+	p := newPerson("Phạm Thị Chi")
 	p.ID = secretary.RoomAdmin.AddPerson(p, servertest.PIN, roster.Contact{}, func(err error) { errs <- err })
 	secretary.mustSucceed(<-errs)
 	secretary.mustSucceed(secretary.MeetingAdmin.AddStandIn(id, servertest.Delegate, p))
 	secretary.waitFor("the stand-in", func() bool {
 		for _, row := range secretary.MeetingAdmin.MeetingEditor(id).Answers.Rows {
 			if row.ID == servertest.Delegate {
-				return row.StandIn == "Phạm Thị Chi" && secretary.MeetingAdmin.MeetingEditor(id).Status.Pending == 0
+				return row.StandInName == "Phạm Thị Chi" && secretary.MeetingAdmin.MeetingEditor(id).Status.PendingCommands == 0
 			}
 		}
 		return false

@@ -24,21 +24,21 @@ func TestCustomRuleAppliesToVote(t *testing.T) {
 	if !h.secretary.RoomAdmin.Rules().CanEdit || h.member.RoomAdmin.Rules().CanEdit || own.Version != 1 {
 		t.Errorf("%+v", h.secretary.RoomAdmin.Rules())
 	}
-	f, _ := h.secretary.Votes.VoteForm(h.at)
+	f, _ := h.secretary.Votes.VoteForm(h.voteRef)
 	f.Rule = own.ID
-	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.at.Item, h.at.Vote, f))
+	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.voteRef.Item, h.voteRef.Vote, f))
 	h.secretary.RoomAdmin.RemoveRule(own.ID, func(err error) { answered <- err })
 	h.secretary.mustSucceed(<-answered)
 	h.secretary.waitFor("the rule is gone", func() bool { return len(h.secretary.RoomAdmin.Rules().Custom) == 0 })
 	h.secretary.waitFor("the vote keeps it", func() bool {
-		f, _ := h.secretary.Votes.VoteForm(h.at)
-		return f.Rule == own.ID && f.Frozen.Version == 1
+		f, _ := h.secretary.Votes.VoteForm(h.voteRef)
+		return f.Rule == own.ID && f.SavedRule.Version == 1
 	})
-	f, _ = h.secretary.Votes.VoteForm(h.at)
+	f, _ = h.secretary.Votes.VoteForm(h.voteRef)
 	f.Question = "Thông qua nội dung?"
-	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.at.Item, h.at.Vote, f))
+	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.voteRef.Item, h.voteRef.Vote, f))
 	h.member.waitFor("also when it is changed", func() bool {
-		v, _ := h.member.Device.SessionView().Meetings[h.id].Contents[h.at.Item].FindVote(h.at.Vote)
+		v, _ := h.member.Device.SessionView().Meetings[h.id].Contents[h.voteRef.Item].FindVote(h.voteRef.Vote)
 		return v.Plan.Question == f.Question && v.Plan.Poll.Rule.Confirmed && v.Plan.Poll.Rule.Set == string(own.ID)
 	})
 }

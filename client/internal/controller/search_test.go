@@ -18,11 +18,11 @@ import (
 )
 
 // searchAndWait runs a search and returns the final results.
-func (d *testDevice) searchAndWait(id string, in reader.SearchScope, typed string) reader.SearchView {
+func (d *testDevice) searchAndWait(meetingID string, scope reader.SearchScope, phrase string) reader.SearchView {
 	d.t.Helper()
-	d.mustSucceed(d.Reader.Search(id, in, typed))
-	d.waitFor("the search for "+typed, func() bool { return !d.Reader.SearchResults(id).Busy })
-	return d.Reader.SearchResults(id)
+	d.mustSucceed(d.Reader.Search(meetingID, scope, phrase))
+	d.waitFor("the search for "+phrase, func() bool { return !d.Reader.SearchResults(meetingID).Busy })
+	return d.Reader.SearchResults(meetingID)
 }
 
 // cachedTextPages counts a document's pages whose text is cached.
@@ -35,12 +35,12 @@ func (d *testDevice) cachedTextPages(m testMeeting, row agenda.DocumentRow) (n i
 	return n
 }
 
-func attach(d *testDevice, m testMeeting, title string, pages int) {
+func attachDocument(d *testDevice, m testMeeting, title string, pages int) {
 	d.t.Helper()
 	before := len(d.Agenda.Meeting(m.id).Items[0].Documents)
-	d.MeetingAdmin.AttachFile(m.id, m.item, pdf(title, pages))
+	d.MeetingAdmin.AttachFile(m.id, m.item, samplePDF(title, pages))
 	d.waitFor(title, func() bool {
-		return len(d.Agenda.Meeting(m.id).Items[0].Documents) == before+1 && d.Agenda.Meeting(m.id).Status.Pending == 0
+		return len(d.Agenda.Meeting(m.id).Items[0].Documents) == before+1 && d.Agenda.Meeting(m.id).Status.PendingCommands == 0
 	})
 }
 
@@ -50,8 +50,8 @@ func TestSearchOnlineAndOffline(t *testing.T) {
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 12)
-	attach(secretary, m, servertest.TitleScan, 3)
-	attach(secretary, m, "Đầu tư công", 70)
+	attachDocument(secretary, m, servertest.TitleScan, 3)
+	attachDocument(secretary, m, "Đầu tư công", 70)
 	dir := t.TempDir()
 	d := startDevice(t, dir)
 	d.signIn(r, servertest.Delegate, false)
@@ -71,16 +71,16 @@ func TestSearchOnlineAndOffline(t *testing.T) {
 	online := map[asked]reader.SearchView{}
 	for _, a := range all {
 		v := d.searchAndWait(m.id, a.in, a.typed)
-		if v.Total != a.total || len(v.Hits()) != a.total || v.Offline || v.Code != "" || v.More {
-			t.Errorf("%+v: %d hits, %+v", a, v.Total, v)
+		if v.HitCount != a.total || len(v.Hits()) != a.total || v.Offline || v.ErrorCode != "" || v.HasMore {
+			t.Errorf("%+v: %d hits, %+v", a, v.HitCount, v)
 		}
 		online[a] = v
 	}
 	v := online[all[0]]
-	if len(v.Groups) != 1 || v.Groups[0].Title != "Đầu tư công" || v.Groups[0].Number != "1" || !v.Exact || v.Groups[0].Hits[69].Position.Place.Page != 70 {
+	if len(v.Groups) != 1 || v.Groups[0].Title != "Đầu tư công" || v.Groups[0].ItemNumber != "1" || !v.MatchDiacritics || v.Groups[0].Hits[69].Position.Place.Page != 70 {
 		t.Errorf("groups: %+v", v.Groups)
 	}
-	if len(v.Unsearchable) != 1 || !v.Unsearchable[0].Whole || v.Unsearchable[0].Title != servertest.TitleScan {
+	if len(v.Unsearchable) != 1 || !v.Unsearchable[0].FullyScanned || v.Unsearchable[0].Title != servertest.TitleScan {
 		t.Errorf("scans: %+v", v.Unsearchable)
 	}
 	d.Device.Close()
@@ -105,10 +105,10 @@ func TestSearchRespectsAccess(t *testing.T) {
 	d.Device.OpenMeeting(m.id)
 	d.waitFor("the document", func() bool { v := d.Agenda.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 1 })
 	// The server extracts text in the background, page by page.
-	d.waitFor("all hits", func() bool { return d.searchAndWait(m.id, reader.SearchScope{}, "báo cáo").Total == 3 })
+	d.waitFor("all hits", func() bool { return d.searchAndWait(m.id, reader.SearchScope{}, "báo cáo").HitCount == 3 })
 	secretary.mustSucceed(secretary.MeetingAdmin.SetAudience(m.id, m.item, true, []meeting.PersonID{servertest.Chair}, false))
-	d.waitFor("hits that are not for him any more go", func() bool { return d.Reader.SearchResults(m.id).Total == 0 })
-	if v := d.searchAndWait(m.id, reader.SearchScope{Item: m.item}, "báo cáo"); v.Code != protocol.CodeNotFound {
+	d.waitFor("hits that are not for him any more go", func() bool { return d.Reader.SearchResults(m.id).HitCount == 0 })
+	if v := d.searchAndWait(m.id, reader.SearchScope{Item: m.item}, "báo cáo"); v.ErrorCode != protocol.CodeNotFound {
 		t.Errorf("in an item that the user may not see: %+v", v)
 	}
 	for _, bad := range []string{"…", "\xff", strings.Repeat("a", 201)} {
@@ -129,7 +129,7 @@ func TestSearchIsBounded(t *testing.T) {
 	// The server extracts text in the background, page by page.
 	secretary.waitFor("all hits", func() bool {
 		v := secretary.searchAndWait(m.id, reader.SearchScope{}, "bao cao")
-		return v.Total == reader.MaxSearchHits && v.More
+		return v.HitCount == reader.MaxSearchHits && v.HasMore
 	})
 	// A replaced search must not leak results into the next one.
 	for i := range 20 {
@@ -137,6 +137,6 @@ func TestSearchIsBounded(t *testing.T) {
 	}
 	secretary.waitFor("the last search", func() bool {
 		v := secretary.Reader.SearchResults(m.id)
-		return !v.Busy && v.Phrase == "bao cao 20" && v.Total == 1
+		return !v.Busy && v.Phrase == "bao cao 20" && v.HitCount == 1
 	})
 }

@@ -13,7 +13,7 @@ import (
 	"phonghop/shared/domain/secretariat"
 )
 
-// Notes keep their original time and speaker.
+// Notes taken offline keep their original time and speaker.
 func TestOfflineNotesAndRequestsArriveOnce(t *testing.T) {
 	r := servertest.New(t)
 	office, delegate := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
@@ -22,7 +22,7 @@ func TestOfflineNotesAndRequestsArriveOnce(t *testing.T) {
 	delegate.signIn(r, servertest.Delegate, false)
 	delegate.Device.OpenMeeting(m.id)
 	delegate.waitFor("an item to speak on", func() bool {
-		return delegate.Speakers.Floor(m.id).CanAsk && delegate.Requests.AssistanceRequests(m.id).CanRequest
+		return delegate.Speakers.Floor(m.id).CanRequestFloor && delegate.Requests.AssistanceRequests(m.id).CanRequest
 	})
 	office.mustSucceed(office.Speakers.GiveFloor(m.id, servertest.Delegate, false))
 	delegate.waitFor("the floor", func() bool { return delegate.Speakers.Floor(m.id).IsSpeaking })
@@ -39,21 +39,21 @@ func TestOfflineNotesAndRequestsArriveOnce(t *testing.T) {
 		t.Errorf("without the server: %+v", rows)
 	}
 	r.Start()
-	office.waitFor("the call", func() bool { return len(office.Requests.AssistanceRequests(m.id).Waiting) == 1 })
-	call := office.Requests.AssistanceRequests(m.id).Waiting[0]
+	office.waitFor("the call", func() bool { return len(office.Requests.AssistanceRequests(m.id).OpenRequests) == 1 })
+	call := office.Requests.AssistanceRequests(m.id).OpenRequests[0]
 	office.mustSucceed(office.Requests.SetRequestState(m.id, call.ID, secretariat.Seen))
 	delegate.waitFor("that it was seen", func() bool {
-		mine := delegate.Requests.AssistanceRequests(m.id).Mine
+		mine := delegate.Requests.AssistanceRequests(m.id).OwnRequests
 		return len(mine) == 1 && mine[0].State == secretariat.Seen
 	})
 	office.mustSucceed(office.Requests.SendAnnouncement(m.id, "", servertest.Delegate, "Trang 14"))
 	delegate.waitFor("the answer", func() bool { return len(delegate.Controller.Requests.Announcements(m.id)) == 1 })
-	office.waitFor("the note on the server", func() bool { return office.Agenda.Meeting(m.id).Status.Pending == 0 })
+	office.waitFor("the note on the server", func() bool { return office.Agenda.Meeting(m.id).Status.PendingCommands == 0 })
 	if rows := office.Minutes.NotesTaken(m.id, "", 9).Rows; len(rows) != 1 || rows[0].Speaker != speaker || time.Since(rows[0].At) > time.Minute {
 		t.Errorf("on the server: %+v", rows)
 	}
 	approveAndClose(office, delegate, m)
-	if v := delegate.Minutes.NotesTaken(m.id, "", 9); v.CanTake || len(v.Rows) != 0 {
+	if v := delegate.Minutes.NotesTaken(m.id, "", 9); v.CanTakeNotes || len(v.Rows) != 0 {
 		t.Errorf("a delegate reads %+v", v)
 	}
 	if len(office.noticeCodes)+len(delegate.noticeCodes) != 0 {
@@ -63,18 +63,18 @@ func TestOfflineNotesAndRequestsArriveOnce(t *testing.T) {
 
 // approveAndClose approves the conclusion, closes the meeting and adds a document, and checks that the delegate sees
 // each step.
-func approveAndClose(office, delegate *testDevice, m testMeeting) {
-	office.t.Helper()
+func approveAndClose(secretary, delegate *testDevice, m testMeeting) {
+	secretary.t.Helper()
 	row := func() agenda.ItemRow { return delegate.Conclusions.Conclusion(m.id, m.item).Item }
 	delegate.waitFor("the conclusion", func() bool { return row().Conclusion.Text == "Thống nhất phương án 1" })
-	office.mustSucceed(office.Conclusions.ApproveConclusion(m.id, m.item, 1))
-	delegate.waitFor("the approval", func() bool { return !row().Conclusion.Approved.IsZero() })
-	office.mustSucceed(office.Chair.CloseMeeting(m.id))
-	office.waitFor("the close", func() bool {
-		return office.Agenda.Meeting(m.id).Phase == meeting.Closed && office.Agenda.Meeting(m.id).Status.Pending == 0
+	secretary.mustSucceed(secretary.Conclusions.ApproveConclusion(m.id, m.item, 1))
+	delegate.waitFor("the approval", func() bool { return !row().Conclusion.ApprovedAt.IsZero() })
+	secretary.mustSucceed(secretary.Chair.CloseMeeting(m.id))
+	secretary.waitFor("the close", func() bool {
+		return secretary.Agenda.Meeting(m.id).Phase == meeting.Closed && secretary.Agenda.Meeting(m.id).Status.PendingCommands == 0
 	})
-	office.MeetingAdmin.AttachFile(m.id, m.item, pdf("Thông báo kết luận", 1))
+	secretary.MeetingAdmin.AttachFile(m.id, m.item, samplePDF("Thông báo kết luận", 1))
 	delegate.waitFor("the paper", func() bool { return len(row().Documents) == 2 && row().Documents[1].AddedAfterClose })
-	office.mustSucceed(office.Conclusions.RecordConclusion(m.id, m.item, "Thống nhất phương án 2"))
-	delegate.waitFor("the correction", func() bool { return row().Conclusion.Correction && row().Conclusion.Number == 2 })
+	secretary.mustSucceed(secretary.Conclusions.RecordConclusion(m.id, m.item, "Thống nhất phương án 2"))
+	delegate.waitFor("the correction", func() bool { return row().Conclusion.IsCorrection && row().Conclusion.Revision == 2 })
 }

@@ -14,97 +14,98 @@ import (
 
 // Parameters of a congested access point: 10 Mbit/s shared in each direction, 20 ms one-way delay and 5% segment loss.
 const (
-	linkRate    = 10e6 / 8 // bytes per second
-	linkDelay   = 20 * time.Millisecond
-	linkLoss    = 0.05
-	linkSegment = 1448 // TCP payload of an Ethernet frame
-	linkWindow  = 64   // segments in flight
-	// linkRTO is the cost of a loss that no later segment reveals: Linux's minimum retransmission timeout.
-	linkRTO = 200 * time.Millisecond
-	// linkFastRetransmitAfter is how many later segments trigger a fast retransmit, which costs one round trip.
-	linkFastRetransmitAfter = 3
+	linkBytesPerSecond = 10e6 / 8 // bytes per second
+	linkDelay          = 20 * time.Millisecond
+	linkLossRate       = 0.05
+	linkSegmentBytes   = 1448 // TCP payload of an Ethernet frame
+	linkWindowSegments = 64   // segments in flight
+	// linkRetransmitTimeout is the delay after a segment loss that does not trigger a fast retransmit: Linux's minimum
+	// retransmission timeout.
+	linkRetransmitTimeout = 200 * time.Millisecond
+	// fastRetransmitSegments is how many later segments trigger a fast retransmit, which costs one round trip.
+	fastRetransmitSegments = 3
 )
 
-// slowLink is a proxy that simulates such a link. It needs no privileges, and its losses are deterministic for a given
-// send order. As in TCP, a loss stalls only its own connection, but retransmissions use shared bandwidth. It has no
-// congestion window; real TCP would be slower for both the client and the baseline.
+// slowLink is a proxy that simulates a slow, lossy Wi-Fi link. It needs no privileges, and its losses are deterministic
+// for a given send order. As in TCP, a loss stalls only its own connection, but retransmissions use shared bandwidth.
+// It has no congestion window; real TCP would be slower for both the client and the baseline.
 type slowLink struct {
 	net.Listener
-	to       string
-	up, down linkDirection
-	wg       sync.WaitGroup
-	mu       sync.Mutex
-	open     map[net.Conn]struct{} // nil after shutdown
+	target    string
+	up, down  linkDirection
+	wg        sync.WaitGroup
+	mu        sync.Mutex
+	openConns map[net.Conn]struct{} // nil after shutdown
 }
 
 // newSlowLink starts a link to an address for the duration of the test.
-func newSlowLink(t testing.TB, to string) *slowLink {
+func newSlowLink(t testing.TB, target string) *slowLink {
 	t.Helper()
 	var lc net.ListenConfig
 	l, err := lc.Listen(t.Context(), "tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
-	k := &slowLink{Listener: l, to: to, open: map[net.Conn]struct{}{}}
+	k := &slowLink{Listener: l, target: target, openConns: map[net.Conn]struct{}{}}
 	k.up.rand, k.down.rand = rand.New(rand.NewPCG(1, 1)), rand.New(rand.NewPCG(2, 2)) //nolint:gosec // deterministic
 	k.wg.Go(k.accept)
 	t.Cleanup(k.shutdown)
 	return k
 }
 
-func (k *slowLink) accept() {
+func (link *slowLink) accept() {
 	for {
-		near, err := k.Accept()
+		near, err := link.Accept()
 		if err != nil {
 			return
 		}
 		var d net.Dialer
-		far, err := d.DialContext(context.Background(), "tcp", k.to)
+		far, err := d.DialContext(context.Background(), "tcp", link.target)
 		if err != nil {
 			_ = near.Close()
 			continue
 		}
-		k.mu.Lock()
-		ended := k.open == nil
+		link.mu.Lock()
+		ended := link.openConns == nil
 		if !ended {
-			k.open[near], k.open[far] = struct{}{}, struct{}{}
+			link.openConns[near], link.openConns[far] = struct{}{}, struct{}{}
 		}
-		k.mu.Unlock()
+		link.mu.Unlock()
 		if ended {
 			_, _ = near.Close(), far.Close()
 			return
 		}
-		k.wg.Go(func() { k.forward(&k.up, near, far) })
-		k.wg.Go(func() { k.forward(&k.down, far, near) })
+		link.wg.Go(func() { link.forward(&link.up, near, far) })
+		link.wg.Go(func() { link.forward(&link.down, far, near) })
 	}
 }
 
 // shutdown closes all connections and waits for the goroutines.
-func (k *slowLink) shutdown() {
-	_ = k.Close()
-	k.mu.Lock()
-	for c := range k.open {
+func (link *slowLink) shutdown() {
+	_ = link.Close()
+	link.mu.Lock()
+	for c := range link.openConns {
 		_ = c.Close()
 	}
-	k.open = nil
-	k.mu.Unlock()
-	k.wg.Wait()
+	link.openConns = nil
+	link.mu.Unlock()
+	link.wg.Wait()
 }
 
 // segment is a chunk of data and its arrival time.
 type segment struct {
-	data []byte
-	at   time.Time
+	data    []byte
+	arrival time.Time
 }
 
 // forward relays one direction of a connection.
-func (k *slowLink) forward(p *linkDirection, from, to net.Conn) {
-	way := make(chan segment, linkWindow)
-	k.wg.Go(func() {
+func (link *slowLink) forward(direction *linkDirection, from, to net.Conn) {
+	way := make(chan segment, linkWindowSegments)
+	link.wg.Go(func() {
 		defer func() { _ = to.Close() }()
 		broken := false
 		for s := range way {
-			time.Sleep(time.Until(s.at))
+			time.Sleep(time.Until(s.arrival))
 			if !broken {
 				_, err := to.Write(s.data)
 				broken = err != nil
@@ -114,13 +115,13 @@ func (k *slowLink) forward(p *linkDirection, from, to net.Conn) {
 	defer close(way)
 	defer func() { _ = from.Close() }()
 	var last time.Time
-	buf := make([]byte, linkWindow*linkSegment)
+	buf := make([]byte, linkWindowSegments*linkSegmentBytes)
 	for {
 		n, err := from.Read(buf)
 		for rest := buf[:n]; len(rest) > 0; {
-			one := rest[:min(linkSegment, len(rest))]
+			one := rest[:min(linkSegmentBytes, len(rest))]
 			rest = rest[len(one):]
-			at := p.send(len(one), (len(rest)+linkSegment-1)/linkSegment)
+			at := direction.send(len(one), (len(rest)+linkSegmentBytes-1)/linkSegmentBytes)
 			if at.Before(last) {
 				at = last // TCP delivers in order
 			}
@@ -133,30 +134,30 @@ func (k *slowLink) forward(p *linkDirection, from, to net.Conn) {
 	}
 }
 
-// linkDirection is one direction of a link, limited to linkRate.
+// linkDirection is one direction of a link, limited to linkBytesPerSecond.
 type linkDirection struct {
-	mu   sync.Mutex
-	rand *rand.Rand
-	free time.Time // when the link becomes idle
+	mu     sync.Mutex
+	rand   *rand.Rand
+	idleAt time.Time // when the link becomes idle
 }
 
 // send returns the arrival time of a segment sent now, given how many segments follow it.
-func (p *linkDirection) send(bytes, behind int) time.Time {
+func (p *linkDirection) send(size, followingSegments int) time.Time {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	takes := time.Duration(float64(bytes) / linkRate * float64(time.Second))
-	if now := time.Now(); p.free.Before(now) {
-		p.free = now
+	takes := time.Duration(float64(size) / linkBytesPerSecond * float64(time.Second))
+	if now := time.Now(); p.idleAt.Before(now) {
+		p.idleAt = now
 	}
-	p.free = p.free.Add(takes)
-	at := p.free.Add(linkDelay)
-	for lost := p.rand.Float64() < linkLoss; lost; lost = p.rand.Float64() < linkLoss {
-		wait := linkRTO
-		if behind >= linkFastRetransmitAfter {
+	p.idleAt = p.idleAt.Add(takes)
+	at := p.idleAt.Add(linkDelay)
+	for lost := p.rand.Float64() < linkLossRate; lost; lost = p.rand.Float64() < linkLossRate {
+		wait := linkRetransmitTimeout
+		if followingSegments >= fastRetransmitSegments {
 			wait = 2 * linkDelay
 		}
-		behind = 0 // a second loss is detected only by timeout
-		p.free = p.free.Add(takes)
+		followingSegments = 0 // a second loss is detected only by timeout
+		p.idleAt = p.idleAt.Add(takes)
 		at = at.Add(wait + takes)
 	}
 	return at
@@ -205,14 +206,14 @@ func newBaselineConn(t testing.TB) baselineConn {
 	return baselineConn{c}
 }
 
-// fetch requests n bytes and returns how long they took.
-func (b baselineConn) fetch(t testing.TB, n int) time.Duration {
+// fetch requests byteCount bytes and returns how long they took.
+func (b baselineConn) fetch(t testing.TB, byteCount int) time.Duration {
 	t.Helper()
 	from := time.Now()
-	if _, err := b.Write([]byte{byte(n >> 24), byte(n >> 16), byte(n >> 8), byte(n)}); err != nil {
+	if _, err := b.Write([]byte{byte(byteCount >> 24), byte(byteCount >> 16), byte(byteCount >> 8), byte(byteCount)}); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := io.CopyN(io.Discard, b, int64(n)); err != nil {
+	if _, err := io.CopyN(io.Discard, b, int64(byteCount)); err != nil {
 		t.Fatal(err)
 	}
 	return time.Since(from)
@@ -220,7 +221,7 @@ func (b baselineConn) fetch(t testing.TB, n int) time.Duration {
 
 func TestSlowLinkLimitsThroughput(t *testing.T) {
 	const n = 100_000
-	if took, least := newBaselineConn(t).fetch(t, n), time.Duration(n/linkRate*float64(time.Second))+2*linkDelay; took < least {
+	if took, least := newBaselineConn(t).fetch(t, n), time.Duration(n/linkBytesPerSecond*float64(time.Second))+2*linkDelay; took < least {
 		t.Errorf("%d bytes in %v, which takes %v at least", n, took, least)
 	}
 }

@@ -12,7 +12,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// The submitter sees nothing of the draft except the request.
+// A person asked to submit documents sees only that request, not the draft meeting.
 func TestSubmissionFromRequestToApproval(t *testing.T) {
 	r := servertest.New(t)
 	secretary, unit := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
@@ -26,15 +26,15 @@ func TestSubmissionFromRequestToApproval(t *testing.T) {
 	secretary.mustSucceed(secretary.MeetingAdmin.RequestSubmission(id, item, servertest.Delegate, "2020-01-02"))
 	unit.waitFor("what he is to do", func() bool {
 		v := unit.MeetingAdmin.SubmissionsDue()
-		return len(v) == 1 && v[0].Title == "Đề án" && v[0].Late
+		return len(v) == 1 && v[0].Title == "Đề án" && v[0].Overdue
 	})
-	if v := secretary.MeetingAdmin.MeetingEditor(id); len(v.Submissions) != 1 || !v.Submissions[0].Late || len(unit.Agenda.Meetings().Coming) != 0 {
-		t.Errorf("the secretary sees %+v, the unit sees %+v", v.Submissions, unit.Agenda.Meetings().Coming)
+	if v := secretary.MeetingAdmin.MeetingEditor(id); len(v.Submissions) != 1 || !v.Submissions[0].Overdue || len(unit.Agenda.Meetings().Upcoming) != 0 {
+		t.Errorf("the secretary sees %+v, the unit sees %+v", v.Submissions, unit.Agenda.Meetings().Upcoming)
 	}
-	unit.MeetingAdmin.SubmitDocument(id, item, pdf("Đề án", 3))
+	unit.MeetingAdmin.SubmitDocument(id, item, samplePDF("Đề án", 3))
 	waits := func() []admin.SubmissionRow {
 		if v := secretary.MeetingAdmin.MeetingEditor(id).Submissions; len(v) == 1 {
-			return v[0].Waiting
+			return v[0].AwaitingReview
 		}
 		return nil
 	}
@@ -61,7 +61,7 @@ func TestSubmissionFromRequestToApproval(t *testing.T) {
 		return len(v) == 1 && len(v[0].Uploads) == 0 && len(v[0].Submissions) == 1 && v[0].Submissions[0].Text == "Thiếu phụ lục" && v[0].Awaited
 	})
 	for pages := 4; pages <= 5; pages++ { // the second submission becomes a new version
-		unit.MeetingAdmin.SubmitDocument(id, item, pdf("Đề án", pages))
+		unit.MeetingAdmin.SubmitDocument(id, item, samplePDF("Đề án", pages))
 		secretary.waitFor("it waits again", func() bool { return len(waits()) == 1 })
 		secretary.mustSucceed(secretary.MeetingAdmin.AcceptSubmission(id, item, waits()[0].ID, "Đề án chuyển đổi số", "Đề án"))
 		secretary.waitFor("approved", func() bool {
@@ -71,6 +71,6 @@ func TestSubmissionFromRequestToApproval(t *testing.T) {
 	}
 	unit.waitFor("all is well", func() bool {
 		v := unit.MeetingAdmin.SubmissionsDue()
-		return len(v) == 1 && !v[0].Awaited && !v[0].Late
+		return len(v) == 1 && !v[0].Awaited && !v[0].Overdue
 	})
 }

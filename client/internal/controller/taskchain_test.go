@@ -20,9 +20,9 @@ import (
 // taskScenario follows a task from a conclusion to the next meeting's agenda.
 type taskScenario struct {
 	*testing.T
-	room         *servertest.Room
-	secretary, d *testDevice
-	id           task.ID
+	room                *servertest.Room
+	secretary, assignee *testDevice
+	id                  task.ID
 }
 
 // advanceToMorning advances to 08:00 on a day in February 2040 and returns a lookup for each person's reminder e-mail
@@ -34,10 +34,10 @@ func (c *taskScenario) advanceToMorning(day int) func(who string) string {
 	return func(who string) string { return letters[who] }
 }
 
-func (c *taskScenario) assertEmail(letter, want string) {
+func (c *taskScenario) assertEmail(email, want string) {
 	c.Helper()
-	if !strings.Contains(letter, want) || want == "" && letter != "" {
-		c.Errorf("the text is %q, want it to contain %q", letter, want)
+	if !strings.Contains(email, want) || want == "" && email != "" {
+		c.Errorf("the text is %q, want it to contain %q", email, want)
 	}
 }
 
@@ -50,11 +50,11 @@ func TestTaskLifecycle(t *testing.T) {
 	if err := r.Services().Registry.Roster().Do(context.Background(), roster.Actor{Owner: true}, roster.SetDaysOff{Year: 2040, Notice: holidays}); err != nil {
 		t.Fatal(err)
 	}
-	c := &taskScenario{T: t, room: r, secretary: startDevice(t, t.TempDir()), d: startDevice(t, t.TempDir())}
+	c := &taskScenario{T: t, room: r, secretary: startDevice(t, t.TempDir()), assignee: startDevice(t, t.TempDir())}
 	c.secretary.signIn(r, servertest.Secretary, false)
-	c.d.signIn(r, servertest.Delegate, false)
+	c.assignee.signIn(r, servertest.Delegate, false)
 	r.SendReminders()
-	c.conclude()
+	c.assignTasksFromConclusion()
 	c.acceptAndReport()
 
 	c.assertEmail(c.advanceToMorning(3)(servertest.Delegate), "còn 5 ngày làm việc")
@@ -68,16 +68,16 @@ func TestTaskLifecycle(t *testing.T) {
 	c.assertEmail(c.advanceToMorning(22)(servertest.Chair), "Lưu Thị Hoài Ngân chưa hoàn thành, đã quá hạn 3 ngày làm việc")
 
 	c.submitAndConfirm()
-	c.review()
+	c.reviewAtNextMeeting()
 }
 
-// conclude creates tasks from the sentences of a conclusion.
-func (c *taskScenario) conclude() {
+// assignTasksFromConclusion creates tasks from the sentences of a conclusion.
+func (c *taskScenario) assignTasksFromConclusion() {
 	c.Helper()
 	m := openTestMeeting(c.secretary, 1)
 	c.secretary.mustSucceed(c.secretary.Conclusions.RecordConclusion(m.id, m.item, "Thống nhất.\nGiao Lưu Thị Hoài Ngân hoàn thiện phương án trước ngày 08/02/2040.\nGiao Châu Bảo Toàn tham mưu văn bản."))
 	all := c.secretary.Tasks.SuggestConclusionTasks(m.id, m.item)
-	if len(all) != 2 || all[0].Assignee != servertest.Delegate || all[0].Due != "2040-02-08" || all[0].Assigner != servertest.Chair {
+	if len(all) != 2 || all[0].Assignee != servertest.Delegate || all[0].DueDate != "2040-02-08" || all[0].Assigner != servertest.Chair {
 		c.Fatalf("the conclusion gives %+v", all)
 	}
 	for i := range all {
@@ -87,44 +87,47 @@ func (c *taskScenario) conclude() {
 			c.id = id
 		}
 	}
-	c.d.waitFor("it is there", func() bool { return len(c.d.Tasks.Board().Mine) == 1 })
+	c.assignee.waitFor("it is there", func() bool { return len(c.assignee.Tasks.Board().AssignedToUser) == 1 })
 }
 
 // acceptAndReport accepts the task offline, reports with a file and gets an extension.
 func (c *taskScenario) acceptAndReport() {
 	c.Helper()
 	c.room.Stop()
-	c.d.waitFor("offline", func() bool { return c.d.Agenda.Meetings().Status.ConnState == session.Offline })
-	c.d.mustSucceed(c.d.Tasks.AcceptTask(c.id))
+	c.assignee.waitFor("offline", func() bool { return c.assignee.Agenda.Meetings().Status.ConnState == session.Offline })
+	c.assignee.mustSucceed(c.assignee.Tasks.AcceptTask(c.id))
 	c.room.Start()
-	c.d.waitFor("accepted", func() bool { row, _ := c.d.Tasks.Task(c.id); return row.State == task.Accepted && !row.Unsent })
+	c.assignee.waitFor("accepted", func() bool { row, _ := c.assignee.Tasks.Task(c.id); return row.State == task.Accepted && !row.Unsent })
 
-	c.d.Tasks.AttachToStep("report", pdf("Tiến độ", 2))
-	_, err := c.d.Tasks.SendStep("report", func(files []task.File) error {
-		return c.d.Tasks.ReportOnTask(c.id, "Đã họp với các sở", files...)
+	c.assignee.Tasks.AttachToStep("report", samplePDF("Tiến độ", 2))
+	_, err := c.assignee.Tasks.SendStep("report", func(files []task.File) error {
+		return c.assignee.Tasks.ReportOnTask(c.id, "Đã họp với các sở", files...)
 	})
-	c.d.mustSucceed(err)
+	c.assignee.mustSucceed(err)
 	c.secretary.waitFor("it is reported, with the file", func() bool { all := c.secretary.Tasks.TaskHistory(c.id); return len(all) > 0 && len(all[0].Files) == 1 })
-	c.d.mustSucceed(c.d.Tasks.SetTaskDue(c.id, "2040-02-15", "Chờ số liệu của các xã"))
+	c.assignee.mustSucceed(c.assignee.Tasks.SetTaskDue(c.id, "2040-02-15", "Chờ số liệu của các xã"))
 	c.secretary.waitFor("it is wished", func() bool { row, _ := c.secretary.Tasks.Task(c.id); return row.Extension.Due == "2040-02-15" })
 	c.secretary.mustSucceed(c.secretary.Tasks.SetTaskDue(c.id, "2040-02-15", ""))
-	c.d.waitFor("it is granted", func() bool { row, _ := c.d.Tasks.Task(c.id); return row.Due == "2040-02-15" && row.Extension.IsZero() })
+	c.assignee.waitFor("it is granted", func() bool {
+		row, _ := c.assignee.Tasks.Task(c.id)
+		return row.Due == "2040-02-15" && row.Extension.IsZero()
+	})
 }
 
 // submitAndConfirm submits the result late and confirms it.
 func (c *taskScenario) submitAndConfirm() {
 	c.Helper()
 	c.room.DropConnections() // reconnect, so that the device learns the server time
-	c.d.waitFor("late", func() bool { row, _ := c.d.Tasks.Task(c.id); return row.Late && row.Days == 3 })
-	c.d.mustSucceed(c.d.Tasks.SubmitTaskResult(c.id, "Đã trình phương án"))
+	c.assignee.waitFor("late", func() bool { row, _ := c.assignee.Tasks.Task(c.id); return row.Overdue && row.DaysFromDeadline == 3 })
+	c.assignee.mustSucceed(c.assignee.Tasks.SubmitTaskResult(c.id, "Đã trình phương án"))
 	c.secretary.waitFor("it was handed in", func() bool { row, _ := c.secretary.Tasks.Task(c.id); return row.State == task.Submitted })
 	row, _ := c.secretary.Tasks.Task(c.id)
 	c.secretary.mustSucceed(c.secretary.Tasks.ConfirmTask(row))
-	c.d.waitFor("confirmed", func() bool { row, _ := c.d.Tasks.Task(c.id); return row.State == task.Confirmed })
+	c.assignee.waitFor("confirmed", func() bool { row, _ := c.assignee.Tasks.Task(c.id); return row.State == task.Confirmed })
 }
 
-// review reviews the task at the next meeting, together with the open ones.
-func (c *taskScenario) review() {
+// reviewAtNextMeeting reviews the task at the next meeting, together with the open ones.
+func (c *taskScenario) reviewAtNextMeeting() {
 	c.Helper()
 	next, err := c.secretary.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Phiên họp tháng 2"})
 	c.secretary.mustSucceed(err)
@@ -136,11 +139,11 @@ func (c *taskScenario) review() {
 		c.secretary.mustSucceed(<-said)
 		c.secretary.waitFor("the list is there", func() bool {
 			v := c.secretary.MeetingAdmin.MeetingEditor(next)
-			return len(v.Items) == 2 && v.Items[0].Title == task.ReviewTitle && len(v.Items[0].Documents) == 1 && len(v.Uploads) == 0 && v.Status.Pending == 0
+			return len(v.Items) == 2 && v.Items[0].Title == task.ReviewTitle && len(v.Items[0].Documents) == 1 && len(v.Uploads) == 0 && v.Status.PendingCommands == 0
 		})
 	}
 	list := make(chan []byte, 1)
-	c.secretary.Tasks.TaskReport("docx", session.TaskFilter{Review: true}, func(data []byte, err error) {
+	c.secretary.Tasks.TaskReport("docx", session.TaskFilter{ForReview: true}, func(data []byte, err error) {
 		if err != nil {
 			c.Errorf("the list: %s", err)
 		}

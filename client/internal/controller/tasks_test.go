@@ -11,7 +11,7 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-// Steps made offline, with a restart in between, each arrive exactly once.
+// Task steps made offline, with a restart in between, each arrive exactly once.
 func TestTaskStepsWorkOffline(t *testing.T) {
 	r := servertest.NewDurable(t)
 	secretary, dir := startDevice(t, t.TempDir()), t.TempDir()
@@ -22,12 +22,12 @@ func TestTaskStepsWorkOffline(t *testing.T) {
 	secretary.mustSucceed(err)
 	d.waitFor("it is there", func() bool {
 		v := d.Tasks.Board()
-		return len(v.Mine) == 1 && v.Mine[0].NeedsAction && v.Mine[0].Assigner.Name != ""
+		return len(v.AssignedToUser) == 1 && v.AssignedToUser[0].NeedsAction && v.AssignedToUser[0].Assigner.Name != ""
 	})
 	r.Stop()
 	d.waitFor("offline", func() bool { return d.Agenda.Meetings().Status.ConnState == session.Offline })
 	d.mustSucceed(d.Tasks.AcceptTask(id))
-	d.mustSucceed(d.Tasks.AskOnTask(id, "Có gồm trụ sở cấp xã không?"))
+	d.mustSucceed(d.Tasks.AskTaskQuestion(id, "Có gồm trụ sở cấp xã không?"))
 	if row, _ := d.Tasks.Task(id); row.State != task.Accepted || !row.Unsent || row.Question.IsZero() {
 		t.Errorf("the immediate view is %+v", row)
 	}
@@ -38,7 +38,7 @@ func TestTaskStepsWorkOffline(t *testing.T) {
 	r.Start()
 	secretary.waitFor("it was handed in", func() bool {
 		v := secretary.Tasks.Board()
-		return len(v.Assigned) == 1 && v.Assigned[0].State == task.Submitted
+		return len(v.AssignedByUser) == 1 && v.AssignedByUser[0].State == task.Submitted
 	})
 	row, _ := secretary.Tasks.Task(id)
 	if len(row.Steps) != 4 || !row.NeedsAction {

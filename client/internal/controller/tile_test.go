@@ -21,11 +21,14 @@ func openDocumentFixture(t *testing.T, title string) (r *servertest.Room, d *tes
 	r = servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
-	m := openTestMeetingWith(secretary, pdf(title, 2))
+	m := openTestMeetingWith(secretary, samplePDF(title, 2))
 	d = startDevice(t, t.TempDir())
 	d.signIn(r, servertest.Delegate, false)
 	d.Device.OpenMeeting(m.id)
-	d.waitFor("all on the device", func() bool { s := d.Agenda.Meeting(m.id).Status; return s.Documents == 1 && s.Ready == 1 })
+	d.waitFor("all on the device", func() bool {
+		s := d.Agenda.Meeting(m.id).Status
+		return s.TotalDocuments == 1 && s.CachedDocuments == 1
+	})
 	d.mustSucceed(d.Reader.OpenDocument(m.id, m.item, m.doc, 0, 1))
 	d.waitFor("the document", func() bool { doc, _ = d.Reader.Document(m.id, m.item, m.hash); return doc != nil })
 	return r, d, doc
@@ -64,11 +67,11 @@ func TestTilesOffline(t *testing.T) {
 	if err != nil || again.Bounds() != fine.Bounds() {
 		t.Errorf("previously read page: %v", err)
 	}
-	finer, err := doc.Tile(context.Background(), 1, 25600, 7, 6) // a quarter of it
+	finer, err := doc.Tile(context.Background(), 1, 25600, 7, 6) // covers a quarter of the coarser tile
 	if device.ErrorCode(err) != session.CodeNetwork || finer == nil || finer.Bounds() != image.Rect(0, 0, 512, 512) {
 		t.Fatalf("fallback: %v", err)
 	}
-	if near(finer.RGBAAt(10, 10), fine.RGBAAt(256+5, 5)) > 130 || doc.MaxTileWidth(1) != protocol.TileWidthFinest {
+	if redDifference(finer.RGBAAt(10, 10), fine.RGBAAt(256+5, 5)) > 130 || doc.MaxTileWidth(1) != protocol.TileWidthFinest {
 		t.Errorf("%v of %v; tiles up to %d", finer.RGBAAt(10, 10), fine.RGBAAt(256+5, 5), doc.MaxTileWidth(1))
 	}
 	if img, err := doc.Tile(context.Background(), 1, 25600, 40, 60); device.ErrorCode(err) != session.CodeNetwork || img == nil {
@@ -76,4 +79,4 @@ func TestTilesOffline(t *testing.T) {
 	}
 }
 
-func near(a, b color.RGBA) int { return max(int(a.R)-int(b.R), int(b.R)-int(a.R)) }
+func redDifference(a, b color.RGBA) int { return max(int(a.R)-int(b.R), int(b.R)-int(a.R)) }

@@ -36,11 +36,11 @@ func (m testMeeting) ref() session.DocumentRef {
 }
 
 // openOnNewDevice starts a device, connects it to an address and opens the document.
-func openOnNewDevice(b *testing.B, at string, m testMeeting) *testDevice {
+func openOnNewDevice(b *testing.B, address string, m testMeeting) *testDevice {
 	d := startDevice(b, b.TempDir())
-	d.signIn(&servertest.Room{URL: at}, servertest.Delegate, false)
+	d.signIn(&servertest.Room{URL: address}, servertest.Delegate, false)
 	d.Device.OpenMeeting(m.id)
-	d.waitFor("the meeting", func() bool { return d.Agenda.Meeting(m.id).Current == m.item })
+	d.waitFor("the meeting", func() bool { return d.Agenda.Meeting(m.id).CurrentItem == m.item })
 	d.waitFor("opened", func() bool { return d.Reader.OpenDocument(m.id, m.item, m.doc, 0, 1) == nil })
 	d.waitFor("the document", func() bool { doc, _ := d.Reader.Document(m.id, m.item, m.hash); return doc != nil })
 	return d
@@ -54,7 +54,7 @@ func BenchmarkTapToPage(b *testing.B) {
 	r := servertest.New(b)
 	secretary := startDevice(b, b.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
-	m := openTestMeetingWith(secretary, pdf(servertest.TitleDense+"Báo cáo", pages))
+	m := openTestMeetingWith(secretary, samplePDF(servertest.TitleDense+"Báo cáo", pages))
 	// Warm the server's render cache first.
 	secretary.waitFor("opened", func() bool { return secretary.Reader.OpenDocument(m.id, m.item, m.doc, 0, 1) == nil })
 	secretary.waitFor("the document", func() bool { doc, _ := secretary.Reader.Document(m.id, m.item, m.hash); return doc != nil })
@@ -86,7 +86,7 @@ func BenchmarkTapToPage(b *testing.B) {
 			}
 			limits = append(limits, time.Since(from))
 		}
-		report(b, taps, limits)
+		reportLatencies(b, taps, limits)
 	})
 	b.Run("link", func(b *testing.B) {
 		at, err := url.Parse(r.URL)
@@ -109,7 +109,7 @@ func BenchmarkTapToPage(b *testing.B) {
 			limits = append(limits, line.fetch(b, len(kept(page))))
 			page--
 		}
-		report(b, taps, limits)
+		reportLatencies(b, taps, limits)
 	})
 }
 
@@ -123,16 +123,16 @@ func (d *testDevice) hasPageCached(m testMeeting, page int) bool {
 type latencies []time.Duration
 
 // percentileMillis returns the given quantile (0 to 1) in milliseconds.
-func (w latencies) percentileMillis(share float64) float64 {
-	slices.Sort(w)
-	return w[int(share*float64(len(w)-1))].Seconds() * 1e3
+func (l latencies) percentileMillis(quantile float64) float64 {
+	slices.Sort(l)
+	return l[int(quantile*float64(len(l)-1))].Seconds() * 1e3
 }
 
-func report(b *testing.B, taps, limits latencies) {
-	b.ReportMetric(taps.percentileMillis(0.5), "p50-ms")
-	b.ReportMetric(taps.percentileMillis(0.99), "p99-ms")
-	b.ReportMetric(limits.percentileMillis(0.5), "limit-p50-ms")
-	b.ReportMetric(limits.percentileMillis(0.99), "limit-p99-ms")
-	b.ReportMetric(taps.percentileMillis(0.5)/limits.percentileMillis(0.5), "p50/limit")
-	b.ReportMetric(taps.percentileMillis(0.99)/limits.percentileMillis(0.99), "p99/limit")
+func reportLatencies(b *testing.B, measured, baseline latencies) {
+	b.ReportMetric(measured.percentileMillis(0.5), "p50-ms")
+	b.ReportMetric(measured.percentileMillis(0.99), "p99-ms")
+	b.ReportMetric(baseline.percentileMillis(0.5), "limit-p50-ms")
+	b.ReportMetric(baseline.percentileMillis(0.99), "limit-p99-ms")
+	b.ReportMetric(measured.percentileMillis(0.5)/baseline.percentileMillis(0.5), "p50/limit")
+	b.ReportMetric(measured.percentileMillis(0.99)/baseline.percentileMillis(0.99), "p99/limit")
 }

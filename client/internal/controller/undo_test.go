@@ -20,13 +20,13 @@ func TestUndoNextItemRestoresSpeakerQueue(t *testing.T) {
 	secretary, other := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 1)
-	_, err := secretary.MeetingAdmin.AddItem(m.id, admin.ItemForm{Title: "Nội dung sau", Kind: meeting.ItemDiscussion, Minutes: 10}, "")
+	_, err := secretary.MeetingAdmin.AddItem(m.id, admin.ItemForm{Title: "Nội dung sau", Kind: meeting.ItemDiscussion, PlannedMinutes: 10}, "")
 	secretary.mustSucceed(err)
 	other.signIn(r, servertest.Delegate, false)
 	other.Device.OpenMeeting(m.id)
-	other.waitFor("the item", func() bool { return other.Agenda.Meeting(m.id).Current == m.item })
+	other.waitFor("the item", func() bool { return other.Agenda.Meeting(m.id).CurrentItem == m.item })
 	other.mustSucceed(other.Speakers.RequestFloor(m.id, "", floor.NewPoint))
-	secretary.waitFor("one waits", func() bool { return secretary.Speakers.Floor(m.id).Waiting == 1 })
+	secretary.waitFor("one waits", func() bool { return secretary.Speakers.Floor(m.id).QueueLength == 1 })
 	reporter := meeting.PersonID(servertest.Guest) // a guest who is present and presenting
 	secretary.mustSucceed(secretary.MeetingAdmin.SetParticipant(m.id, meeting.Participant{Person: reporter, Roles: []meeting.Role{meeting.Guest}}))
 	secretary.mustSucceed(secretary.MeetingAdmin.SetAudience(m.id, m.item, false, []meeting.PersonID{reporter}, false))
@@ -35,15 +35,18 @@ func TestUndoNextItemRestoresSpeakerQueue(t *testing.T) {
 	if secretary.Chair.Console(m.id).Undo.ID != "" {
 		t.Error("undo is offered before any item was left")
 	}
-	secretary.mustSucceed(secretary.Chair.PerformStep(m.id, secretary.Chair.Console(m.id).Next))
-	secretary.waitFor("it has begun", func() bool { v := secretary.Chair.Console(m.id); return v.Status.Pending == 0 && v.Current != m.item })
+	secretary.mustSucceed(secretary.Chair.PerformStep(m.id, secretary.Chair.Console(m.id).NextStep))
+	secretary.waitFor("it has begun", func() bool {
+		v := secretary.Chair.Console(m.id)
+		return v.Status.PendingCommands == 0 && v.CurrentItem != m.item
+	})
 	if back := secretary.Chair.Console(m.id).Undo; back.ID != m.item {
 		t.Fatalf("back to %q", back.ID)
 	}
 	secretary.mustSucceed(secretary.Chair.ReturnToItem(m.id))
 	waits := func(d *testDevice) func() bool {
 		return func() bool {
-			return d.Agenda.Meeting(m.id).Current == m.item && slices.ContainsFunc(d.Speakers.Floor(m.id).Queue, func(w speakers.QueueEntry) bool { return w.ID == servertest.Delegate })
+			return d.Agenda.Meeting(m.id).CurrentItem == m.item && slices.ContainsFunc(d.Speakers.Floor(m.id).Queue, func(w speakers.QueueEntry) bool { return w.ID == servertest.Delegate })
 		}
 	}
 	secretary.waitFor("back, with who waited", waits(secretary))
@@ -51,8 +54,8 @@ func TestUndoNextItemRestoresSpeakerQueue(t *testing.T) {
 		s := other.Device.SessionView().Meetings[m.id]
 		return s.Contents[m.item].Presenter == reporter && s.Items[m.item].Guests.Latest(reporter).As == attendance.Present
 	})
-	other.waitFor("back on the other device", func() bool { return other.Agenda.Meeting(m.id).Current == m.item })
-	if next := secretary.Chair.Console(m.id).Next; next.Kind != chair.StepNext {
+	other.waitFor("back on the other device", func() bool { return other.Agenda.Meeting(m.id).CurrentItem == m.item })
+	if next := secretary.Chair.Console(m.id).NextStep; next.Kind != chair.StepNext {
 		t.Errorf("the item started by mistake is not offered again: %+v", next)
 	}
 	if secretary.Chair.Console(m.id).Undo.ID != "" || secretary.Chair.ReturnToItem(m.id) == nil {

@@ -36,7 +36,7 @@ func TestUnsentBallotSurvivesSignOut(t *testing.T) {
 				}
 				h.room.Stop()
 				shared.waitFor("offline", func() bool { return shared.Device.SessionView().ConnState == session.Offline })
-				shared.mustSucceed(shared.Votes.CastBallot(h.at, poll.Ballot{Marks: []int{1}}))
+				shared.mustSucceed(shared.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{1}}))
 				shared.mustSucceed(shared.Chair.RequestPresenter(h.id))
 				if u := shared.Votes.Unsent(); u != (votes.UnsentCounts{Ballots: 1, Commands: 1}) {
 					t.Errorf("unsent %+v", u)
@@ -58,7 +58,7 @@ func TestUnsentBallotSurvivesSignOut(t *testing.T) {
 				other.waitFor("sent", func() bool { return other.Votes.Unsent() == (votes.UnsentCounts{}) })
 				h.secretary.waitFor("back", func() bool { return h.secretary.Device.SessionView().ConnState == session.Live })
 				if mode == poll.Secret {
-					other.waitFor("counted", func() bool { b, ok := other.Votes.Ballot(h.at); return ok && b.Ballot == votes.BallotCounted })
+					other.waitFor("counted", func() bool { b, ok := other.Votes.Ballot(h.voteRef); return ok && b.Ballot == votes.BallotCounted })
 				}
 				h.announce()
 				if r := h.waitForResult(other); r.Cast != 1 || r.Outcomes[1].Count != 1 {
@@ -83,18 +83,18 @@ func TestCastBallotIsWipedOnSignOut(t *testing.T) {
 // The second tab shows the first tab's ballot and does not overwrite its seed.
 func TestTwoTabsShareOneSecretBallot(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
-	other := startVoter(t, h.dir, 0)
+	other := startVoter(t, h.memberCacheDir, 0)
 	other.waitFor("in by the same sign-in", func() bool {
 		return other.Device.Stage() == device.StageSignedIn && other.Device.SessionView().ConnState == session.Live
 	})
 	h.open()
-	other.waitFor("the vote is open", func() bool { b, ok := other.Votes.Ballot(h.at); return ok && b.MayVote })
+	other.waitFor("the vote is open", func() bool { b, ok := other.Votes.Ballot(h.voteRef); return ok && b.MayVote })
 	h.room.Stop()
 	for _, d := range []*testDevice{h.member, other} {
 		d.waitFor("offline", func() bool { return d.Device.SessionView().ConnState == session.Offline })
 	}
-	h.member.mustSucceed(h.member.Votes.CastBallot(h.at, poll.Ballot{Marks: []int{1}}))
-	if err := other.Votes.CastBallot(h.at, poll.Ballot{Marks: []int{0}}); device.ErrorCode(err) != "conflict" {
+	h.member.mustSucceed(h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{1}}))
+	if err := other.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{0}}); device.ErrorCode(err) != "conflict" {
 		t.Errorf("the second ballot: %q", err)
 	}
 	one, two := h.savedBallot(h.member), h.savedBallot(other)

@@ -13,8 +13,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-func kinds(all []agenda.ToReadEntry) (out []agenda.UpdateKind) {
-	for _, e := range all {
+func updateKinds(entries []agenda.ReadingListEntry) (out []agenda.UpdateKind) {
+	for _, e := range entries {
 		out = append(out, e.Kind)
 	}
 	return out
@@ -29,29 +29,29 @@ func TestUpdatesAreSyncedAcrossDevices(t *testing.T) {
 	secretary.signIn(r, servertest.Secretary, false)
 	id := publishFutureMeeting(secretary)
 	item := secretary.MeetingAdmin.MeetingEditor(id).Items[0].ID
-	secretary.MeetingAdmin.AttachFile(id, item, pdf("Tờ trình", 8))
+	secretary.MeetingAdmin.AttachFile(id, item, samplePDF("Tờ trình", 8))
 	secretary.waitFor("the document", func() bool {
 		v := secretary.MeetingAdmin.MeetingEditor(id)
-		return len(v.Items[0].Documents) == 1 && v.Status.Pending == 0
+		return len(v.Items[0].Documents) == 1 && v.Status.PendingCommands == 0
 	})
 	tablet, phone := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 	for _, d := range []*testDevice{tablet, phone} {
 		d.signIn(r, servertest.Delegate, false)
 		d.waitFor("a meeting never looked at", func() bool {
-			return upcomingRow(d, id).New && len(d.Agenda.Meeting(id).Items) == 1 && len(d.Agenda.Meeting(id).Items[0].Documents) == 1
+			return upcomingRow(d, id).Unseen && len(d.Agenda.Meeting(id).Items) == 1 && len(d.Agenda.Meeting(id).Items[0].Documents) == 1
 		})
-		if v := d.Agenda.ToRead(); len(v.Updates) > 0 {
-			t.Errorf("updates for a meeting that was never viewed: %v", kinds(v.Updates))
+		if v := d.Agenda.ReadingList(); len(v.Updates) > 0 {
+			t.Errorf("updates for a meeting that was never viewed: %v", updateKinds(v.Updates))
 		}
 	}
 	tablet.Agenda.MarkMeetingSeen(id)
-	phone.waitFor("seen on the other device", func() bool { return !upcomingRow(phone, id).New })
+	phone.waitFor("seen on the other device", func() bool { return !upcomingRow(phone, id).Unseen })
 	doc := phone.Agenda.Meeting(id).Items[0].Documents[0].ID
 	phone.mustSucceed(phone.Reader.OpenDocument(id, item, doc, 0, 5))
 	phone.Reader.LeaveReader(id)
 	tablet.waitFor("read to page 5", func() bool {
 		d := tablet.Agenda.Meeting(id).Items[0].Documents[0]
-		return d.ReadPage == 5 && d.HasOpenedLatest()
+		return d.LastReadPage == 5 && d.HasOpenedLatest()
 	})
 
 	// Change the time, and add an item, a document and a version.
@@ -60,15 +60,15 @@ func TestUpdatesAreSyncedAcrossDevices(t *testing.T) {
 	secretary.mustSucceed(secretary.MeetingAdmin.SetMeeting(id, f))
 	added, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Công tác cán bộ", Kind: meeting.ItemDecision}, "")
 	secretary.mustSucceed(err)
-	secretary.MeetingAdmin.ReplaceFile(id, item, doc, pdf("Tờ trình (sửa)", 9))
-	secretary.MeetingAdmin.AttachFile(id, item, pdf("Phụ lục", 3))
+	secretary.MeetingAdmin.ReplaceFile(id, item, doc, samplePDF("Tờ trình (sửa)", 9))
+	secretary.MeetingAdmin.AttachFile(id, item, samplePDF("Phụ lục", 3))
 	want := []agenda.UpdateKind{agenda.UpdateSchedule, agenda.UpdateVersion, agenda.UpdateDocument, agenda.UpdateItem}
 	for _, d := range []*testDevice{tablet, phone} {
-		d.waitFor("the news", func() bool { return slices.Equal(kinds(d.Agenda.ToRead().Updates), want) })
-		if row := d.Agenda.Meeting(id).Items[0].Documents[0]; !row.HasUnreadVersion() || row.ReadPage != 5 {
+		d.waitFor("the news", func() bool { return slices.Equal(updateKinds(d.Agenda.ReadingList().Updates), want) })
+		if row := d.Agenda.Meeting(id).Items[0].Documents[0]; !row.HasUnreadVersion() || row.LastReadPage != 5 {
 			t.Errorf("the replaced document: %+v", row)
 		}
-		if items := d.Agenda.Meeting(id).Items; !items[1].New || !items[1].AddedLate || items[0].New {
+		if items := d.Agenda.Meeting(id).Items; !items[1].Unseen || !items[1].AddedLate || items[0].Unseen {
 			t.Errorf("the new item is not marked")
 		}
 	}
@@ -76,10 +76,10 @@ func TestUpdatesAreSyncedAcrossDevices(t *testing.T) {
 	tablet.mustSucceed(tablet.Reader.OpenDocument(id, item, doc, 0, 5))
 	tablet.Reader.LeaveReader(id)
 	phone.waitFor("opened", func() bool {
-		return slices.Equal(kinds(phone.Agenda.ToRead().Updates), []agenda.UpdateKind{agenda.UpdateSchedule, agenda.UpdateDocument, agenda.UpdateItem})
+		return slices.Equal(updateKinds(phone.Agenda.ReadingList().Updates), []agenda.UpdateKind{agenda.UpdateSchedule, agenda.UpdateDocument, agenda.UpdateItem})
 	})
-	phone.waitFor("looked at again", func() bool { phone.Agenda.MarkMeetingSeen(id); return len(phone.Agenda.ToRead().Updates) == 0 })
-	tablet.waitFor("looked at on the other device", func() bool { return len(tablet.Agenda.ToRead().Updates) == 0 })
+	phone.waitFor("looked at again", func() bool { phone.Agenda.MarkMeetingSeen(id); return len(phone.Agenda.ReadingList().Updates) == 0 })
+	tablet.waitFor("looked at on the other device", func() bool { return len(tablet.Agenda.ReadingList().Updates) == 0 })
 	if !tablet.Agenda.Meeting(id).Items[1].AddedLate || tablet.Agenda.Meeting(id).Items[1].ID != added {
 		t.Error("an item added later is not marked for everyone")
 	}
@@ -99,17 +99,17 @@ func TestReadingListPriority(t *testing.T) {
 		secretary.mustSucceed(err)
 		own, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Báo cáo của tôi", Kind: meeting.ItemOther, Reporter: servertest.Delegate}, "")
 		secretary.mustSucceed(err)
-		secretary.MeetingAdmin.AttachFile(id, secretary.MeetingAdmin.MeetingEditor(id).Items[0].ID, pdf("Không phải của tôi", 2))
-		secretary.MeetingAdmin.AttachFile(id, vote, pdf("Dự thảo", 6))
-		secretary.MeetingAdmin.AttachFile(id, own, pdf("Báo cáo", 6))
-		secretary.waitFor("three documents", func() bool { return secretary.MeetingAdmin.MeetingEditor(id).Documents == 3 })
+		secretary.MeetingAdmin.AttachFile(id, secretary.MeetingAdmin.MeetingEditor(id).Items[0].ID, samplePDF("Không phải của tôi", 2))
+		secretary.MeetingAdmin.AttachFile(id, vote, samplePDF("Dự thảo", 6))
+		secretary.MeetingAdmin.AttachFile(id, own, samplePDF("Báo cáo", 6))
+		secretary.waitFor("three documents", func() bool { return secretary.MeetingAdmin.MeetingEditor(id).DocumentCount == 3 })
 	}
 	d := startDevice(t, t.TempDir())
 	d.signIn(r, servertest.Delegate, false)
 	list := func() (out []string) {
-		for _, e := range d.Agenda.ToRead().Priority {
+		for _, e := range d.Agenda.ReadingList().Priority {
 			where := "far"
-			if e.Meeting == near {
+			if e.MeetingID == near {
 				where = "near"
 			}
 			out = append(out, where+" "+string(e.Duty))
@@ -119,7 +119,7 @@ func TestReadingListPriority(t *testing.T) {
 	d.waitFor("what to read", func() bool {
 		return slices.Equal(list(), []string{"near vote", "near report", "far vote", "far report"})
 	})
-	first := d.Agenda.ToRead().Priority[0].Document
+	first := d.Agenda.ReadingList().Priority[0].Document
 	d.mustSucceed(d.Reader.OpenDocument(near, first.Item, first.ID, 0, 2))
 	d.Reader.LeaveReader(near)
 	d.waitFor("begun comes after what was never opened", func() bool {

@@ -13,31 +13,31 @@ import (
 // Access to a document includes the pages and annotations of its earlier versions.
 func TestEarlierVersionsStayReadable(t *testing.T) {
 	b := newInkFixture(t)
-	id, d := b.m.id, b.reader
+	id, d := b.meeting.id, b.reader
 	d.mustSucceed(d.Annotations.AddStroke(id, d.Annotations.Ink(id).Target, penStroke(t, 10, 10)))
-	d.waitFor("taken", func() bool { return d.Annotations.Ink(id).Pending == 0 })
-	b.secretary.MeetingAdmin.ReplaceFile(id, b.m.item, b.m.doc, pdf("Báo cáo (sửa)", 5))
-	d.waitFor("the new version", func() bool { _, all := d.Reader.Versions(id, b.m.item, b.m.doc); return len(all) == 2 })
-	title, all := d.Reader.Versions(id, b.m.item, b.m.doc)
+	d.waitFor("taken", func() bool { return d.Annotations.Ink(id).PendingCommands == 0 })
+	b.secretary.MeetingAdmin.ReplaceFile(id, b.meeting.item, b.meeting.doc, samplePDF("Báo cáo (sửa)", 5))
+	d.waitFor("the new version", func() bool { _, all := d.Reader.Versions(id, b.meeting.item, b.meeting.doc); return len(all) == 2 })
+	title, all := d.Reader.Versions(id, b.meeting.item, b.meeting.doc)
 	if title == "" || all[0].Number != 1 || all[1].Number != 2 || all[1].Pages != 5 {
 		t.Fatalf("%q: %+v", title, all)
 	}
 	for _, v := range all {
 		var doc *reader.Document
-		d.waitFor("the document", func() bool { doc, _ = d.Reader.Document(id, b.m.item, v.Hash); return doc != nil })
+		d.waitFor("the document", func() bool { doc, _ = d.Reader.Document(id, b.meeting.item, v.Hash); return doc != nil })
 		if _, err := doc.PageImage(t.Context(), 1, 800); err != nil {
 			t.Errorf("version %d: %v", v.Number, err)
 		}
-		at := agenda.Position{Item: b.m.item, Place: meeting.PageRef{Document: b.m.doc, Version: v.Number, Page: 1}}
+		at := agenda.Position{Item: b.meeting.item, Place: meeting.PageRef{Document: b.meeting.doc, Version: v.Number, Page: 1}}
 		d.waitFor("where the places of the first are", func() bool { return d.Annotations.InkAt(id, at).Private.Count(1) > 0 }) // the page looks the same
 		if got := d.Annotations.InkAt(id, at); got.Private.Count(1) != 1 || got.Target.Version != v.Number || got.MayShare {
 			t.Errorf("ink on version %d: %d strokes, %+v", v.Number, got.Private.Count(1), got.Target)
 		}
 	}
-	if _, none := d.Reader.Versions(id, b.m.item, "none"); none != nil {
+	if _, none := d.Reader.Versions(id, b.meeting.item, "none"); none != nil {
 		t.Errorf("versions of an unknown document: %+v", none)
 	}
-	if got := d.Annotations.InkAt(id, agenda.Position{Item: b.m.item, Place: meeting.PageRef{Document: b.m.doc, Version: 9, Page: 1}}); got.Target.Sheet != (meeting.LayerID{}) {
+	if got := d.Annotations.InkAt(id, agenda.Position{Item: b.meeting.item, Place: meeting.PageRef{Document: b.meeting.doc, Version: 9, Page: 1}}); got.Target.Layer != (meeting.LayerID{}) {
 		t.Errorf("ink at an invalid position: %+v", got.Target)
 	}
 }

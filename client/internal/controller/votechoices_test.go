@@ -17,29 +17,29 @@ import (
 func TestVoteSettingsRoundTrip(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	for name, c := range map[string]votes.VoteSettings{
-		"opinion": {Answers: poll.AnswersOpinion, Electors: meeting.Everybody, Changes: true, Remarks: true, Hold: true},
-		"council": {Answers: poll.AnswersCouncil, Electors: meeting.Members, Late: true, AutoClose: true},
-		"named":   {Answers: poll.AnswersLaw, Electors: meeting.Named, Named: []meeting.PersonID{servertest.Delegate}},
+		"opinion": {AnswerSet: poll.AnswersOpinion, Electors: meeting.Everybody, AllowChanges: true, AllowRemarks: true, WaitForDisconnected: true},
+		"council": {AnswerSet: poll.AnswersCouncil, Electors: meeting.Members, AllowLateVoters: true, AutoClose: true},
+		"named":   {AnswerSet: poll.AnswersLaw, Electors: meeting.Named, NamedVoters: []meeting.PersonID{servertest.Delegate}},
 	} {
 		at := agenda.VoteRef{Meeting: h.id, Item: h.item, Vote: meeting.VoteID(name)}
-		f := votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedAfterResult, Seconds: 90, Document: h.doc, Page: 1, Choices: &c}
+		f := votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedAfterResult, TimeLimitSeconds: 90, Document: h.doc, Page: 1, Settings: &c}
 		h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, at.Vote, f))
 		got, ok := h.secretary.Votes.VoteForm(at)
-		if !ok || got.Choices == nil || !reflect.DeepEqual(*got.Choices, c) || got.Document != h.doc || got.Page != 1 || got.Seconds != 90 {
-			t.Errorf("%s came back as %+v with %+v", name, got, got.Choices)
+		if !ok || got.Settings == nil || !reflect.DeepEqual(*got.Settings, c) || got.Document != h.doc || got.Page != 1 || got.TimeLimitSeconds != 90 {
+			t.Errorf("%s came back as %+v with %+v", name, got, got.Settings)
 		}
 	}
 	for _, template := range votes.Templates() {
 		for _, mode := range []poll.Mode{poll.NamedLive, poll.NamedAfterResult, poll.Secret} {
 			f := votes.VoteForm{Question: "?", Template: template, Mode: mode, Options: []string{"A", "B"}, Seats: 1}
-			c := votes.VoteSettings{Answers: poll.AnswersOpinion, Electors: meeting.Members, Changes: true, Remarks: true, Hold: true}
-			f.Choices = &c
+			c := votes.VoteSettings{AnswerSet: poll.AnswersOpinion, Electors: meeting.Members, AllowChanges: true, AllowRemarks: true, WaitForDisconnected: true}
+			f.Settings = &c
 			if err := h.secretary.Votes.PrepareVote(h.id, h.item, "", f); (err != nil) != (template.IsWrittenOpinion() && mode == poll.Secret) {
 				t.Errorf("%s %s: %q", template, mode, err)
 			}
 		}
 	}
-	f := votes.VoteForm{Question: "?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Choices: &votes.VoteSettings{Electors: meeting.Named}}
+	f := votes.VoteForm{Question: "?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Settings: &votes.VoteSettings{Electors: meeting.Named}}
 	if err := h.secretary.Votes.PrepareVote(h.id, h.item, "", f); err == nil {
 		t.Error("a vote without voters was accepted")
 	}
@@ -59,7 +59,7 @@ func TestEligibleVotersAreItemAudience(t *testing.T) {
 	}
 	h.secretary.mustSucceed(h.secretary.MeetingAdmin.SetParticipant(h.id, meeting.Participant{Person: servertest.Delegate, StandInFor: servertest.Chair}))
 	e = h.secretary.Votes.EligibleVoters(h.id, h.item)
-	if has(servertest.Delegate) || len(e.StandIns) != 1 || e.StandIns[0].For == "" {
+	if has(servertest.Delegate) || len(e.StandIns) != 1 || e.StandIns[0].StandsInFor == "" {
 		t.Errorf("with a stand-in: %+v", e)
 	}
 	if got := h.row().StandIns; len(got) != 1 {
@@ -69,38 +69,38 @@ func TestEligibleVotersAreItemAudience(t *testing.T) {
 
 // Only named voters are asked, the vote closes after the last one, and ballots cannot be changed.
 func TestNamedElectorsAndAutoClose(t *testing.T) {
-	choices := votes.VoteSettings{Answers: poll.AnswersCouncil, Electors: meeting.Named, Named: []meeting.PersonID{servertest.Delegate}, AutoClose: true}
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: "", Choices: &choices})
+	choices := votes.VoteSettings{AnswerSet: poll.AnswersCouncil, Electors: meeting.Named, NamedVoters: []meeting.PersonID{servertest.Delegate}, AutoClose: true}
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: "", Settings: &choices})
 	h.secretary.waitFor("he is there", func() bool {
-		h.secretary.Votes.RefreshVoteStatus(h.at)
+		h.secretary.Votes.RefreshVoteStatus(h.voteRef)
 		r := h.row()
 		return len(r.Electors) == 1 && r.Electors[0].Connected
 	})
-	h.secretary.mustSucceed(h.secretary.Votes.OpenVote(h.at))
+	h.secretary.mustSucceed(h.secretary.Votes.OpenVote(h.voteRef))
 	h.member.waitFor("asked", func() bool {
 		return len(h.member.Votes.ActiveBallots()) == 1 && h.member.Votes.ActiveBallots()[0].MayVote
 	})
 	if b := h.member.Votes.ActiveBallots()[0]; b.AllowsChanges || phraseKey(b.Choices[2].Label) != "vote.option.blank" {
 		t.Errorf("asked %+v", b)
 	}
-	h.chair.waitFor("the vote is known", func() bool { b, ok := h.chair.Votes.Ballot(h.at); return ok && b.State == meeting.Polling })
+	h.chair.waitFor("the vote is known", func() bool { b, ok := h.chair.Votes.Ballot(h.voteRef); return ok && b.State == meeting.Polling })
 	if len(h.chair.Votes.ActiveBallots()) != 0 {
 		t.Error("a person who was not named is asked to vote")
 	}
-	h.member.mustSucceed(h.member.Votes.CastBallot(h.at, poll.Ballot{Marks: []int{2}}))
+	h.member.mustSucceed(h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{2}}))
 	h.secretary.waitFor("closed by itself", func() bool { r := h.row(); return r.State == meeting.Tallied && r.Cause == meeting.ClosedAllVoted })
 }
 
-// The subject stays on the version that was the latest when the vote opened.
-func TestVoteIsAboutTheVersionThatWasShown(t *testing.T) {
+// A vote's subject stays on the version that was the latest when the vote opened.
+func TestVoteSubjectKeepsVersionAtOpening(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, "v1", votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: h.doc, Page: 1}))
 	h.open()
-	h.secretary.MeetingAdmin.ReplaceFile(h.id, h.item, h.doc, pdf("Bản mới", 1))
+	h.secretary.MeetingAdmin.ReplaceFile(h.id, h.item, h.doc, samplePDF("Bản mới", 1))
 	newest := func(d *testDevice) int { return d.Agenda.Meeting(h.id).Items[0].Documents[0].Version }
 	for _, d := range []*testDevice{h.member, h.chair} {
 		d.waitFor("the newer version", func() bool { return newest(d) == 2 })
-		b, _ := d.Votes.Ballot(h.at)
+		b, _ := d.Votes.Ballot(h.voteRef)
 		if b.Subject.Item != h.item || b.Subject.Place.Document != h.doc || b.Subject.Place.Page != 1 || b.Subject.Place.Version != 1 || b.SubjectTitle == "" || !b.SubjectOutdated {
 			t.Errorf("about %+v %q", b.Subject, b.SubjectTitle)
 		}

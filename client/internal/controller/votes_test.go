@@ -19,25 +19,25 @@ import (
 )
 
 // startVoter starts a device with a fixed secret ballot delay.
-func startVoter(t *testing.T, dir string, delay time.Duration) *testDevice {
+func startVoter(t *testing.T, dir string, ballotDelay time.Duration) *testDevice {
 	t.Helper()
-	return startDeviceWith(t, device.Options{Dir: dir, DeviceName: "tablet"}, func() time.Duration { return delay })
+	return startDeviceWith(t, device.Options{CacheDir: dir, DeviceName: "tablet"}, func() time.Duration { return ballotDelay })
 }
 
 // voteFixture is a running item with a vote, a secretary acting for the chair, and two members' devices.
 type voteFixture struct {
-	t             *testing.T
-	room          *servertest.Room
-	secretary     *testDevice
-	chair, member *testDevice
-	dir           string // the member's cache directory
+	t              *testing.T
+	room           *servertest.Room
+	secretary      *testDevice
+	chair, member  *testDevice
+	memberCacheDir string // the member's cache directory
 	testMeeting
-	at agenda.VoteRef
+	voteRef agenda.VoteRef
 }
 
-func newVoteFixture(t *testing.T, f votes.VoteForm) *voteFixture {
+func newVoteFixture(t *testing.T, form votes.VoteForm) *voteFixture {
 	t.Helper()
-	h := &voteFixture{t: t, room: servertest.New(t), secretary: startDevice(t, t.TempDir()), dir: t.TempDir()}
+	h := &voteFixture{t: t, room: servertest.New(t), secretary: startDevice(t, t.TempDir()), memberCacheDir: t.TempDir()}
 	h.secretary.signIn(h.room, servertest.Secretary, false)
 	h.testMeeting = openTestMeeting(h.secretary, 1)
 	for _, who := range []meeting.PersonID{servertest.Chair, servertest.Delegate} {
@@ -47,21 +47,21 @@ func newVoteFixture(t *testing.T, f votes.VoteForm) *voteFixture {
 		}
 		h.secretary.mustSucceed(h.secretary.MeetingAdmin.SetParticipant(h.id, p))
 	}
-	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, "v1", f))
-	h.secretary.waitFor("prepared", func() bool { return h.secretary.MeetingAdmin.MeetingEditor(h.id).Status.Pending == 0 })
-	h.at = agenda.VoteRef{Meeting: h.id, Item: h.item, Vote: "v1"}
-	h.chair, h.member = startVoter(t, t.TempDir(), 0), startVoter(t, h.dir, 0)
+	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, "v1", form))
+	h.secretary.waitFor("prepared", func() bool { return h.secretary.MeetingAdmin.MeetingEditor(h.id).Status.PendingCommands == 0 })
+	h.voteRef = agenda.VoteRef{Meeting: h.id, Item: h.item, Vote: "v1"}
+	h.chair, h.member = startVoter(t, t.TempDir(), 0), startVoter(t, h.memberCacheDir, 0)
 	h.chair.signIn(h.room, servertest.Chair, false)
 	h.member.signIn(h.room, servertest.Delegate, false)
 	return h
 }
 
-func (h *voteFixture) row() votes.VoteRow { return rowOf(h.t, h.secretary, h.at) }
+func (fx *voteFixture) row() votes.VoteRow { return voteRowOf(fx.t, fx.secretary, fx.voteRef) }
 
-func rowOf(t *testing.T, d *testDevice, at agenda.VoteRef) votes.VoteRow {
+func voteRowOf(t *testing.T, d *testDevice, ref agenda.VoteRef) votes.VoteRow {
 	t.Helper()
-	for _, r := range d.Votes.List(at.Meeting).Votes {
-		if r.VoteRef == at {
+	for _, r := range d.Votes.List(ref.Meeting).Votes {
+		if r.VoteRef == ref {
 			return r
 		}
 	}
@@ -69,45 +69,48 @@ func rowOf(t *testing.T, d *testDevice, at agenda.VoteRef) votes.VoteRow {
 }
 
 // open poses and opens the vote, and waits until both members see it.
-func (h *voteFixture) open() {
-	h.t.Helper()
-	h.secretary.mustSucceed(h.secretary.Votes.PoseVote(h.at))
-	h.secretary.waitFor("who is ready is known", func() bool {
-		h.secretary.Votes.RefreshVoteStatus(h.at)
-		r := h.row()
+func (fx *voteFixture) open() {
+	fx.t.Helper()
+	fx.secretary.mustSucceed(fx.secretary.Votes.PoseVote(fx.voteRef))
+	fx.secretary.waitFor("who is ready is known", func() bool {
+		fx.secretary.Votes.RefreshVoteStatus(fx.voteRef)
+		r := fx.row()
 		return len(r.Electors) == 2 && r.Electors[0].Connected && r.Electors[1].Connected
 	})
-	h.secretary.mustSucceed(h.secretary.Votes.OpenVote(h.at))
-	h.secretary.waitFor("the vote is open", func() bool {
-		v, _ := h.secretary.Device.SessionView().Meetings[h.id].Contents[h.item].FindVote(h.at.Vote)
+	fx.secretary.mustSucceed(fx.secretary.Votes.OpenVote(fx.voteRef))
+	fx.secretary.waitFor("the vote is open", func() bool {
+		v, _ := fx.secretary.Device.SessionView().Meetings[fx.id].Contents[fx.item].FindVote(fx.voteRef.Vote)
 		return v.State == meeting.Polling
 	})
-	for _, d := range []*testDevice{h.chair, h.member} {
+	for _, d := range []*testDevice{fx.chair, fx.member} {
 		d.waitFor("the vote", func() bool { return len(d.Votes.ActiveBallots()) == 1 && d.Votes.ActiveBallots()[0].MayVote })
 	}
 }
 
-func (h *voteFixture) cast(d *testDevice, option int) {
-	h.t.Helper()
-	d.mustSucceed(d.Votes.CastBallot(h.at, poll.Ballot{Marks: []int{option}}))
-	d.waitFor("counted", func() bool { b, _ := d.Votes.Ballot(h.at); return b.Ballot == votes.BallotCounted && !b.At.IsZero() })
+func (fx *voteFixture) cast(d *testDevice, option int) {
+	fx.t.Helper()
+	d.mustSucceed(d.Votes.CastBallot(fx.voteRef, poll.Ballot{Marks: []int{option}}))
+	d.waitFor("counted", func() bool {
+		b, _ := d.Votes.Ballot(fx.voteRef)
+		return b.Ballot == votes.BallotCounted && !b.CountedAt.IsZero()
+	})
 }
 
 // announce closes the vote, waits for the result and announces it.
-func (h *voteFixture) announce() {
-	h.t.Helper()
-	h.secretary.mustSucceed(h.secretary.Votes.CloseVote(h.at))
-	h.secretary.waitFor("the result, first of all on the chair's side", func() bool { return h.row().Result != nil })
-	if h.row().Public {
-		h.t.Error("the result is public before it was announced")
+func (fx *voteFixture) announce() {
+	fx.t.Helper()
+	fx.secretary.mustSucceed(fx.secretary.Votes.CloseVote(fx.voteRef))
+	fx.secretary.waitFor("the result, first of all on the chair's side", func() bool { return fx.row().Result != nil })
+	if fx.row().ResultIsPublic {
+		fx.t.Error("the result is public before it was announced")
 	}
-	h.secretary.mustSucceed(h.secretary.Votes.AnnounceVote(h.at))
+	fx.secretary.mustSucceed(fx.secretary.Votes.AnnounceVote(fx.voteRef))
 }
 
-func (h *voteFixture) waitForResult(d *testDevice) votes.VoteResult {
-	h.t.Helper()
-	d.waitFor("the result", func() bool { b, ok := d.Votes.Ballot(h.at); return ok && b.Result != nil })
-	b, _ := d.Votes.Ballot(h.at)
+func (fx *voteFixture) waitForResult(d *testDevice) votes.VoteResult {
+	fx.t.Helper()
+	d.waitFor("the result", func() bool { b, ok := d.Votes.Ballot(fx.voteRef); return ok && b.Result != nil })
+	b, _ := d.Votes.Ballot(fx.voteRef)
 	return *b.Result
 }
 
@@ -118,10 +121,10 @@ type ballotRecord struct {
 	Ballot poll.Ballot `json:"ballot"`
 }
 
-func (h *voteFixture) savedBallot(d *testDevice) (b ballotRecord) {
-	data, ok := d.Device.CurrentLogin().Area.Load("ballot/" + h.at.Name())
+func (fx *voteFixture) savedBallot(d *testDevice) (b ballotRecord) {
+	data, ok := d.Device.CurrentLogin().Area.Load("ballot/" + fx.voteRef.Name())
 	if ok && json.Unmarshal(data, &b) != nil {
-		h.t.Errorf("kept: %s", data)
+		fx.t.Errorf("kept: %s", data)
 	}
 	return b
 }
@@ -130,28 +133,28 @@ func phraseKey(p poll.Phrase) string {
 	return p.Render(func(key string, _ ...any) string { return key })
 }
 
-func TestOpenVoteWithNames(t *testing.T) {
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: "", Seconds: 0})
+func TestNamedVote(t *testing.T) {
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: "", TimeLimitSeconds: 0})
 	h.open()
 	h.cast(h.member, 1)
 	h.secretary.waitFor("turnout", func() bool {
 		r := h.row()
-		return r.Turnout == 1 && len(r.Waiting) == 1 && r.Waiting[0].ID == servertest.Chair
+		return r.Turnout == 1 && len(r.NotYetVoted) == 1 && r.NotYetVoted[0].ID == servertest.Chair
 	})
-	h.secretary.mustSucceed(h.secretary.Votes.RemindVoters(h.at))
-	h.chair.waitFor("reminded", func() bool { b, _ := h.chair.Votes.Ballot(h.at); return b.Reminded == 1 })
-	if b, _ := h.member.Votes.Ballot(h.at); !b.MayChange || b.MayVote || b.Mine == nil || b.Mine.Marks[0] != 1 || b.At.IsZero() {
+	h.secretary.mustSucceed(h.secretary.Votes.RemindVoters(h.voteRef))
+	h.chair.waitFor("reminded", func() bool { b, _ := h.chair.Votes.Ballot(h.voteRef); return b.ReminderCount == 1 })
+	if b, _ := h.member.Votes.Ballot(h.voteRef); !b.MayChange || b.MayVote || b.OwnBallot == nil || b.OwnBallot.Marks[0] != 1 || b.CountedAt.IsZero() {
 		t.Errorf("the voter sees %+v", b)
 	}
-	h.member.mustSucceed(h.member.Votes.CastBallot(h.at, poll.Ballot{Marks: []int{0}}))
+	h.member.mustSucceed(h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{0}}))
 	h.member.waitFor("changed", func() bool {
-		b, _ := h.member.Votes.Ballot(h.at)
-		return b.Ballot == votes.BallotCounted && b.Mine.Marks[0] == 0
+		b, _ := h.member.Votes.Ballot(h.voteRef)
+		return b.Ballot == votes.BallotCounted && b.OwnBallot.Marks[0] == 0
 	})
 	h.cast(h.chair, 0)
 	h.announce()
 	r := h.waitForResult(h.member)
-	if r.Verdict != poll.Passed || r.Outcomes[0].Count != 2 || len(r.Voted) != 2 || phraseKey(r.Sentence) != "vote.result.passed" {
+	if r.Verdict != poll.Passed || r.Outcomes[0].Count != 2 || len(r.NamedBallots) != 2 || phraseKey(r.Sentence) != "vote.result.passed" {
 		t.Errorf("result %+v", r)
 	}
 	if len(h.member.Votes.ActiveBallots()) != 0 {
@@ -159,7 +162,7 @@ func TestOpenVoteWithNames(t *testing.T) {
 	}
 }
 
-func TestOpenVoteWithNamesAfterTheClose(t *testing.T) {
+func TestNamedVoteRevealsNamesAfterClose(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedAfterResult})
 	h.open()
 	h.cast(h.member, 2)
@@ -167,42 +170,42 @@ func TestOpenVoteWithNamesAfterTheClose(t *testing.T) {
 	if v, _ := h.chair.Device.SessionView().Meetings[h.id].Contents[h.item].FindVote("v1"); v.Choices.Len() > 0 {
 		t.Error("a choice is visible while the vote is open")
 	}
-	if b, _ := h.member.Votes.Ballot(h.at); b.Mine == nil || b.Mine.Marks[0] != 2 {
-		t.Errorf("the voter does not see their own choice: %+v", b.Mine)
+	if b, _ := h.member.Votes.Ballot(h.voteRef); b.OwnBallot == nil || b.OwnBallot.Marks[0] != 2 {
+		t.Errorf("the voter does not see their own choice: %+v", b.OwnBallot)
 	}
 	h.cast(h.chair, 0)
 	h.announce()
-	if r := h.waitForResult(h.chair); len(r.Voted) != 2 || r.Verdict != poll.Failed {
+	if r := h.waitForResult(h.chair); len(r.NamedBallots) != 2 || r.Verdict != poll.Failed {
 		t.Errorf("result %+v", r)
 	}
 }
 
-func TestSecretVoteIsFoundInTheList(t *testing.T) {
+func TestSecretBallotIsInPublishedList(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
 	h.open()
 	h.cast(h.member, 1)
-	if err := h.member.Votes.CastBallot(h.at, poll.Ballot{Marks: []int{0}}); err == nil {
+	if err := h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{0}}); err == nil {
 		t.Error("a second secret ballot was accepted")
 	}
 	h.cast(h.chair, 0)
 	h.announce()
 	r := h.waitForResult(h.member)
-	if r.Cast != 2 || len(r.Voted) != 0 || r.Reason != poll.TiedSecret || !r.Repeatable || r.Digest == "" {
+	if r.Cast != 2 || len(r.NamedBallots) != 0 || r.Reason != poll.TiedSecret || !r.Repeatable || r.BallotListDigest == "" {
 		t.Errorf("result %+v", r)
 	}
 	for _, d := range []*testDevice{h.member, h.chair} {
-		d.waitFor("found in the list", func() bool { b, _ := d.Votes.Ballot(h.at); return b.Check == votes.ListFound })
-		if b, _ := d.Votes.Ballot(h.at); b.Mine != nil || b.Ballot != votes.BallotCounted {
+		d.waitFor("found in the list", func() bool { b, _ := d.Votes.Ballot(h.voteRef); return b.Check == votes.ListFound })
+		if b, _ := d.Votes.Ballot(h.voteRef); b.OwnBallot != nil || b.Ballot != votes.BallotCounted {
 			t.Errorf("the choice is still on the device: %+v", b)
 		}
 	}
-	again, err := h.secretary.Votes.RepeatVote(h.at, true)
+	again, err := h.secretary.Votes.RepeatVote(h.voteRef, true)
 	h.secretary.mustSucceed(err)
 	if all := h.secretary.Votes.List(h.id).Votes; len(all) != 2 || all[1].Mode != poll.NamedLive || !all[1].Repeated || all[1].VoteRef != again {
 		t.Errorf("repeated openly: %+v", all)
 	}
 	// A second tap on any device must not create a third vote, but an opened repeat can be repeated again.
-	if same, err := h.secretary.Votes.RepeatVote(h.at, true); err != nil || same != again {
+	if same, err := h.secretary.Votes.RepeatVote(h.voteRef, true); err != nil || same != again {
 		t.Errorf("asked again: %+v %q", same, err)
 	}
 	h.secretary.mustSucceed(h.secretary.Votes.OpenVote(again))
@@ -210,7 +213,7 @@ func TestSecretVoteIsFoundInTheList(t *testing.T) {
 		v, _ := h.secretary.Device.SessionView().Meetings[h.id].Contents[h.item].FindVote(again.Vote)
 		return v.State == meeting.Polling
 	})
-	if third, err := h.secretary.Votes.RepeatVote(h.at, true); err != nil || third == again {
+	if third, err := h.secretary.Votes.RepeatVote(h.voteRef, true); err != nil || third == again {
 		t.Errorf("after the first repetition was opened: %+v %q", third, err)
 	}
 }
@@ -222,12 +225,12 @@ func TestWifiLostWhileVoting(t *testing.T) {
 			h.open()
 			h.room.Stop()
 			h.member.waitFor("offline", func() bool { return h.member.Device.SessionView().ConnState == session.Offline })
-			h.member.mustSucceed(h.member.Votes.CastBallot(h.at, poll.Ballot{Marks: []int{0}}))
-			if b, _ := h.member.Votes.Ballot(h.at); b.Ballot != votes.BallotWaiting || len(h.member.Votes.ActiveBallots()) != 1 {
+			h.member.mustSucceed(h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{0}}))
+			if b, _ := h.member.Votes.Ballot(h.voteRef); b.Ballot != votes.BallotWaiting || len(h.member.Votes.ActiveBallots()) != 1 {
 				t.Errorf("without network: %+v", b)
 			}
 			h.room.Start()
-			h.member.waitFor("it goes out by itself", func() bool { b, _ := h.member.Votes.Ballot(h.at); return b.Ballot == votes.BallotCounted })
+			h.member.waitFor("it goes out by itself", func() bool { b, _ := h.member.Votes.Ballot(h.voteRef); return b.Ballot == votes.BallotCounted })
 			h.secretary.waitFor("turnout", func() bool { return h.row().Turnout == 1 })
 		})
 	}
@@ -241,13 +244,13 @@ func TestLateBallotIsNotCounted(t *testing.T) {
 			h.open()
 			h.room.Stop()
 			h.member.waitFor("offline", func() bool { return h.member.Device.SessionView().ConnState == session.Offline })
-			h.member.mustSucceed(h.member.Votes.CastBallot(h.at, poll.Ballot{Marks: []int{0}}))
+			h.member.mustSucceed(h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{0}}))
 			h.member.Device.Close()
 			h.room.Start()
 			h.secretary.waitFor("back", func() bool { return h.secretary.Device.SessionView().ConnState == session.Live })
 			h.announce()
-			back := startVoter(t, h.dir, 0)
-			back.waitFor("too late", func() bool { b, ok := back.Votes.Ballot(h.at); return ok && b.Ballot == votes.BallotLate })
+			back := startVoter(t, h.memberCacheDir, 0)
+			back.waitFor("too late", func() bool { b, ok := back.Votes.Ballot(h.voteRef); return ok && b.Ballot == votes.BallotLate })
 			if r := h.row().Result; r == nil || r.Cast != 0 {
 				t.Errorf("the ballot was counted anyway: %+v", r)
 			}
@@ -258,25 +261,25 @@ func TestLateBallotIsNotCounted(t *testing.T) {
 func TestRestartBetweenCredentialAndCast(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
 	h.member.Device.Close()
-	slow := startVoter(t, h.dir, time.Hour)
+	slow := startVoter(t, h.memberCacheDir, time.Hour)
 	slow.waitFor("live", func() bool { return slow.Device.SessionView().ConnState == session.Live })
 	slow.Device.OpenMeeting(h.id)
 	h.member = slow
 	h.open()
-	slow.mustSucceed(slow.Votes.CastBallot(h.at, poll.Ballot{Marks: []int{1}}))
+	slow.mustSucceed(slow.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{1}}))
 	slow.waitFor("the credential", func() bool { return h.savedBallot(slow).Stage == "signed" })
 	h.secretary.waitFor("he takes part", func() bool { return h.row().Turnout == 1 })
 	slow.Device.Close()
 	h.room.Stop()
 	h.room.Start()
-	back := startVoter(t, h.dir, 0)
-	back.waitFor("counted", func() bool { b, ok := back.Votes.Ballot(h.at); return ok && b.Ballot == votes.BallotCounted })
+	back := startVoter(t, h.memberCacheDir, 0)
+	back.waitFor("counted", func() bool { b, ok := back.Votes.Ballot(h.voteRef); return ok && b.Ballot == votes.BallotCounted })
 	h.secretary.waitFor("back", func() bool { return h.secretary.Device.SessionView().ConnState == session.Live })
 	h.announce()
 	if r := h.waitForResult(back); r.Cast != 1 || r.Outcomes[1].Count != 1 {
 		t.Errorf("result %+v", r)
 	}
-	back.waitFor("found", func() bool { b, _ := back.Votes.Ballot(h.at); return b.Check == votes.ListFound })
+	back.waitFor("found", func() bool { b, _ := back.Votes.Ballot(h.voteRef); return b.Check == votes.ListFound })
 }
 
 // A user signed in on two devices gets only one secret ballot.
@@ -287,22 +290,25 @@ func TestTwoDevicesShareOneSecretBallot(t *testing.T) {
 	h.open()
 	h.cast(h.member, 0)
 	second.waitFor("known on the other device", func() bool {
-		b, _ := second.Votes.Ballot(h.at)
+		b, _ := second.Votes.Ballot(h.voteRef)
 		return b.Ballot == votes.BallotOnOtherDevice && !b.MayVote
 	})
-	if err := second.Votes.CastBallot(h.at, poll.Ballot{Marks: []int{1}}); err == nil {
+	if err := second.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{1}}); err == nil {
 		t.Error("the second device votes too")
 	}
 }
 
 func TestChairStepsThroughVote(t *testing.T) {
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Seconds: 300})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, TimeLimitSeconds: 300})
 	step := func(want chair.StepKind) {
 		t.Helper()
-		h.secretary.waitFor(string(want), func() bool { next := h.secretary.Chair.Console(h.id).Next; return next.Kind == want && next.Enabled })
-		h.secretary.mustSucceed(h.secretary.Chair.PerformStep(h.id, h.secretary.Chair.Console(h.id).Next))
+		h.secretary.waitFor(string(want), func() bool {
+			next := h.secretary.Chair.Console(h.id).NextStep
+			return next.Kind == want && next.Enabled
+		})
+		h.secretary.mustSucceed(h.secretary.Chair.PerformStep(h.id, h.secretary.Chair.Console(h.id).NextStep))
 	}
-	step(chair.StepPose)
+	step(chair.StepPoseVote)
 	h.chair.waitFor("on the big screen", func() bool {
 		v := h.chair.Chair.Projector().Vote
 		return v != nil && v.State == meeting.Posed
@@ -310,10 +316,10 @@ func TestChairStepsThroughVote(t *testing.T) {
 	step(chair.StepOpenVote)
 	h.secretary.waitFor("it runs", func() bool {
 		r := h.row()
-		return r.State == meeting.Polling && r.Timed && r.Remaining > 0 && r.CanExtend
+		return r.State == meeting.Polling && r.HasDeadline && r.Remaining > 0 && r.CanExtend
 	})
 	before := h.row().Remaining
-	h.secretary.mustSucceed(h.secretary.Votes.ExtendVote(h.at, 2*time.Minute))
+	h.secretary.mustSucceed(h.secretary.Votes.ExtendVote(h.voteRef, 2*time.Minute))
 	if got := h.row().Remaining; got <= before {
 		t.Errorf("extended from %s to %s", before, got)
 	}
@@ -322,7 +328,7 @@ func TestChairStepsThroughVote(t *testing.T) {
 	step(chair.StepAnnounce)
 	h.chair.waitFor("on the big screen", func() bool { v := h.chair.Chair.Projector().Vote; return v != nil && v.Result != nil })
 	h.secretary.waitFor("the step after the vote", func() bool {
-		next := h.secretary.Chair.Console(h.id).Next.Kind
+		next := h.secretary.Chair.Console(h.id).NextStep.Kind
 		return next == chair.StepEnd || next == chair.StepClose
 	})
 }
@@ -331,12 +337,12 @@ func TestCancelledVote(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
 	h.open()
 	h.cast(h.member, 0)
-	if err := h.secretary.Votes.CancelVote(h.at, " "); device.ErrorCode(err) != string(meeting.NeedsReason) {
+	if err := h.secretary.Votes.CancelVote(h.voteRef, " "); device.ErrorCode(err) != string(meeting.NeedsReason) {
 		t.Errorf("without reason: %q", err)
 	}
-	h.secretary.mustSucceed(h.secretary.Votes.CancelVote(h.at, "Nhầm nội dung"))
+	h.secretary.mustSucceed(h.secretary.Votes.CancelVote(h.voteRef, "Nhầm nội dung"))
 	h.member.waitFor("cancelled", func() bool {
-		b, _ := h.member.Votes.Ballot(h.at)
+		b, _ := h.member.Votes.Ballot(h.voteRef)
 		return b.State == meeting.Cancelled && b.Reason == "Nhầm nội dung"
 	})
 	h.member.waitFor("the choice is forgotten", func() bool { return h.savedBallot(h.member).Stage == "done" })
@@ -356,10 +362,10 @@ func TestInvalidVoteFormsAreRejected(t *testing.T) {
 			t.Errorf("%s: accepted", name)
 		}
 	}
-	f := votes.VoteForm{Question: "Bầu?", Template: meeting.TemplateElection, Mode: poll.Secret, Options: []string{"A", "B", "C"}, Seats: 2, Seconds: 60}
+	f := votes.VoteForm{Question: "Bầu?", Template: meeting.TemplateElection, Mode: poll.Secret, Options: []string{"A", "B", "C"}, Seats: 2, TimeLimitSeconds: 60}
 	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, "v2", f))
 	got, ok := h.secretary.Votes.VoteForm(agenda.VoteRef{Meeting: h.id, Item: h.item, Vote: "v2"})
-	if !ok || got.Template != f.Template || got.Seats != 2 || strings.Join(got.Options, "") != "ABC" || got.Seconds != 60 || got.Mode != poll.Secret {
+	if !ok || got.Template != f.Template || got.Seats != 2 || strings.Join(got.Options, "") != "ABC" || got.TimeLimitSeconds != 60 || got.Mode != poll.Secret {
 		t.Errorf("the reloaded form is %+v", got)
 	}
 }
@@ -368,7 +374,7 @@ func TestVoteReport(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	fetch := func(d *testDevice, form string) (data string, err error) {
 		got := make(chan struct{})
-		d.Votes.VoteReport(h.at, form, func(b []byte, c error) { data, err = string(b), c; close(got) })
+		d.Votes.VoteReport(h.voteRef, form, func(b []byte, c error) { data, err = string(b), c; close(got) })
 		<-got
 		return data, err
 	}
@@ -399,8 +405,8 @@ func TestUnconfirmedVoteStateIsNotShown(t *testing.T) {
 	}
 	waits := func(state meeting.VoteState) {
 		t.Helper()
-		r, next, shown := h.row(), h.secretary.Chair.Console(h.id).Next, h.secretary.Chair.Projector().Vote
-		if r.State != state || !r.Pending || r.Public || next.Enabled || !next.Pending {
+		r, next, shown := h.row(), h.secretary.Chair.Console(h.id).NextStep, h.secretary.Chair.Projector().Vote
+		if r.State != state || !r.HasPendingCommand || r.ResultIsPublic || next.Enabled || !next.Pending {
 			t.Errorf("%s, with the command pending: %+v, next %+v", state, r, next)
 		}
 		if shown != nil && shown.Result != nil {
@@ -408,16 +414,19 @@ func TestUnconfirmedVoteStateIsNotShown(t *testing.T) {
 		}
 	}
 	away()
-	h.secretary.mustSucceed(h.secretary.Votes.CloseVote(h.at))
+	h.secretary.mustSucceed(h.secretary.Votes.CloseVote(h.voteRef))
 	waits(meeting.Polling)
 	h.room.Start()
-	h.secretary.waitFor("counted", func() bool { r := h.row(); return r.Result != nil && !r.Pending })
+	h.secretary.waitFor("counted", func() bool { r := h.row(); return r.Result != nil && !r.HasPendingCommand })
 	away()
-	h.secretary.mustSucceed(h.secretary.Chair.PerformStep(h.id, h.secretary.Chair.Console(h.id).Next))
+	h.secretary.mustSucceed(h.secretary.Chair.PerformStep(h.id, h.secretary.Chair.Console(h.id).NextStep))
 	waits(meeting.Tallied)
 	if r := h.row().Result; r == nil || r.Verdict != poll.Passed || r.Outcomes[0].Count != 2 {
 		t.Errorf("the chair's undo state was lost: %+v", r)
 	}
 	h.room.Start()
-	h.secretary.waitFor("announced", func() bool { r := h.row(); return r.Public && r.Result.Verdict == poll.Passed && !r.Pending })
+	h.secretary.waitFor("announced", func() bool {
+		r := h.row()
+		return r.ResultIsPublic && r.Result.Verdict == poll.Passed && !r.HasPendingCommand
+	})
 }

@@ -17,14 +17,14 @@ func (d *sessionScenario) verifyAgainstLedger() {
 	d.t.Helper()
 	fresh := startDevice(d.t, d.t.TempDir())
 	fresh.signIn(d.room, servertest.Secretary, false)
-	fresh.Device.OpenMeeting(d.id)
+	fresh.Device.OpenMeeting(d.meetingID)
 	fresh.waitFor("all of it", func() bool {
-		s := fresh.Device.SessionView().Meetings[d.id]
+		s := fresh.Device.SessionView().Meetings[d.meetingID]
 		return len(s.Contents) == len(d.items) && len(s.Secretariat) > len(d.items) // plus one for general notes
 	})
-	s := fresh.Device.SessionView().Meetings[d.id]
-	if len(s.Sittings) != 1 || !slices.Equal(s.Sittings[0].Presided, d.ledger.presided) {
-		d.t.Fatalf("sittings %+v, presided %v", s.Sittings, d.ledger.presided)
+	s := fresh.Device.SessionView().Meetings[d.meetingID]
+	if len(s.Sittings) != 1 || !slices.Equal(s.Sittings[0].Presided, d.ledger.presidingChairs) {
+		d.t.Fatalf("sittings %+v, presided %v", s.Sittings, d.ledger.presidingChairs)
 	}
 	d.compareAttendance(s.Sittings[0])
 	for _, id := range d.items {
@@ -35,7 +35,7 @@ func (d *sessionScenario) verifyAgainstLedger() {
 		d.compareGuests(id, s)
 	}
 	for _, own := range d.devices {
-		own.waitFor("the same on every device", func() bool { return own.Device.SessionView().Meetings[d.id].Phase == meeting.Closed })
+		own.waitFor("the same on every device", func() bool { return own.Device.SessionView().Meetings[d.meetingID].Phase == meeting.Closed })
 	}
 }
 
@@ -52,8 +52,8 @@ func (d *sessionScenario) compareAttendance(s meeting.Sitting) {
 		}
 	}
 	slices.Sort(late)
-	if !maps.EqualFunc(got, d.ledger.attendance, slices.Equal) || !slices.Equal(late, d.ledger.late) {
-		d.t.Errorf("attendance %v, late %v; the ledger has %v, %v", got, late, d.ledger.attendance, d.ledger.late)
+	if !maps.EqualFunc(got, d.ledger.attendance, slices.Equal) || !slices.Equal(late, d.ledger.lateArrivals) {
+		d.t.Errorf("attendance %v, late %v; the ledger has %v, %v", got, late, d.ledger.attendance, d.ledger.lateArrivals)
 	}
 }
 
@@ -72,8 +72,8 @@ func (d *sessionScenario) compareGuests(id meeting.ItemID, s meeting.State) {
 	for _, n := range s.Secretariat[id].Notes {
 		spoke = append(spoke, n.Speaker)
 	}
-	if !slices.Equal(spoke, d.ledger.notes[id]) {
-		d.t.Errorf("item %s: notes on what %v said; the ledger has %v", id, spoke, d.ledger.notes[id])
+	if !slices.Equal(spoke, d.ledger.noteSpeakers[id]) {
+		d.t.Errorf("item %s: notes on what %v said; the ledger has %v", id, spoke, d.ledger.noteSpeakers[id])
 	}
 }
 
@@ -92,15 +92,15 @@ func (d *sessionScenario) compareItem(id meeting.ItemID, c meeting.Content) {
 			answered++
 		}
 	}
-	if answered != d.ledger.answered[id] {
-		d.t.Errorf("item %s: %d questions answered, the ledger has %d", id, answered, d.ledger.answered[id])
+	if answered != d.ledger.answeredQuestions[id] {
+		d.t.Errorf("item %s: %d questions answered, the ledger has %d", id, answered, d.ledger.answeredQuestions[id])
 	}
 	for _, v := range c.Votes {
-		got, want := voteRecord{present: v.Result.Present}, *d.ledger.votes[v.ID]
+		got, want := voteRecord{presentCount: v.Result.Present}, *d.ledger.votes[v.ID]
 		for _, o := range v.Result.Options {
 			got.ballots = append(got.ballots, o.Count)
 		}
-		if got.present != want.present || !slices.Equal(got.ballots, want.ballots) {
+		if got.presentCount != want.presentCount || !slices.Equal(got.ballots, want.ballots) {
 			d.t.Errorf("vote %s: %v; the ledger has %v", v.ID, got, want)
 		}
 	}

@@ -14,13 +14,13 @@ import (
 	"phonghop/shared/protocol"
 )
 
-var update = flag.Bool("update", false, "write the minutes anew: read them before they are kept")
+var updateGolden = flag.Bool("update", false, "write the minutes anew: read them before they are kept")
 
 // verifyMinutes downloads the minutes and compares them with the golden file.
 func (d *sessionScenario) verifyMinutes() {
 	d.t.Helper()
 	got := make(chan []byte, 1)
-	d.secretary.RollCall.GeneratedDocument(d.id, protocol.ReportMinutes, "docx", "", func(data []byte, err error) {
+	d.secretary.RollCall.GeneratedDocument(d.meetingID, protocol.ReportMinutes, "docx", "", func(data []byte, err error) {
 		if err != nil {
 			d.t.Errorf("the minutes: %s", err)
 		}
@@ -28,7 +28,7 @@ func (d *sessionScenario) verifyMinutes() {
 	})
 	text := normalizeMinutes(servertest.DOCXText(d.t, <-got))
 	file := filepath.Join("testdata", "minutes.txt")
-	if *update {
+	if *updateGolden {
 		if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
 			d.t.Fatal(err)
 		}
@@ -42,12 +42,12 @@ func (d *sessionScenario) verifyMinutes() {
 	}
 }
 
-var times = regexp.MustCompile(`\d\d giờ \d\d|ngày \d\d tháng \d+ năm \d{4}`)
+var timeAndDatePattern = regexp.MustCompile(`\d\d giờ \d\d|ngày \d\d tháng \d+ năm \d{4}`)
 
 // normalizeMinutes removes times and dates, which depend on the test run, and sorts adjacent speaker lines, because
 // two people ask at the same moment.
 func normalizeMinutes(text string) string {
-	lines := strings.Split(times.ReplaceAllString(text, "_"), "\n")
+	lines := strings.Split(timeAndDatePattern.ReplaceAllString(text, "_"), "\n")
 	for from := 0; from < len(lines); from++ {
 		to := from
 		for to < len(lines) && strings.HasPrefix(lines[to], "- ") {

@@ -35,34 +35,34 @@ func memberID(n int) meeting.PersonID {
 
 // speech is the ledger's record of one speech.
 type speech struct {
-	who     meeting.PersonID
+	speaker meeting.PersonID
 	kind    floor.Kind
 	minutes int
 }
 
 // voteRecord is the ledger's record of a vote: members present and ballots per answer.
 type voteRecord struct {
-	present int
-	ballots []int
+	presentCount int
+	ballots      []int
 }
 
 // ledger is the test's independent record of what happened in the session.
 type ledger struct {
-	attendance map[meeting.PersonID][]attendance.Presence
-	late       []meeting.PersonID
-	speeches   map[meeting.ItemID][]speech
-	answered   map[meeting.ItemID]int
-	votes      map[meeting.VoteID]*voteRecord
-	guests     map[meeting.ItemID][]attendance.Presence // of the item's only guest
-	notes      map[meeting.ItemID][]meeting.PersonID    // the speaker at the time of each note
-	presided   []meeting.PersonID
+	attendance        map[meeting.PersonID][]attendance.Presence
+	lateArrivals      []meeting.PersonID
+	speeches          map[meeting.ItemID][]speech
+	answeredQuestions map[meeting.ItemID]int
+	votes             map[meeting.VoteID]*voteRecord
+	guests            map[meeting.ItemID][]attendance.Presence // presence history of each item's only guest
+	noteSpeakers      map[meeting.ItemID][]meeting.PersonID    // the speaker at the time of each note
+	presidingChairs   []meeting.PersonID
 }
 
 // sessionScenario is a session of a committee of nineteen, with all their devices.
 type sessionScenario struct {
 	t         *testing.T
 	room      *servertest.Room
-	id        string
+	meetingID string
 	items     []meeting.ItemID
 	secretary *testDevice
 	chair     *testDevice // the presiding chair's device
@@ -70,22 +70,22 @@ type sessionScenario struct {
 	ledger    ledger
 }
 
-// standIn attends for member 17.
-const standIn = "stand-in"
+// standInID is the ID of the person who attends for member 17.
+const standInID = "stand-in"
 
 // A full session with nineteen members: three arrive late, one leaves early, one joins by phone and one sends a
 // stand-in. The chair is handed over, the chair's device fails, and so does the server. The final state must match the
 // ledger.
-func TestAWholeSession(t *testing.T) {
+func TestFullSessionMatchesLedger(t *testing.T) {
 	t.Parallel()
 	d := newSessionScenario(t)
-	d.gatherAndOpen()
-	d.firstItems()
-	d.afterTheBreak()
-	d.mustSucceed(d.chair.Chair.CloseMeeting(d.id))
+	d.checkInAndOpenSitting()
+	d.runFirstItems()
+	d.runItemsAfterBreak()
+	d.mustSucceed(d.chair.Chair.CloseMeeting(d.meetingID))
 	d.chair.waitFor("the end", func() bool {
-		v := d.chair.Agenda.Meeting(d.id)
-		return v.Phase == meeting.Closed && v.Status.Pending == 0
+		v := d.chair.Agenda.Meeting(d.meetingID)
+		return v.Phase == meeting.Closed && v.Status.PendingCommands == 0
 	})
 	d.verifyAgainstLedger()
 	d.verifyMinutes()
@@ -104,40 +104,40 @@ func newSessionScenario(t *testing.T) *sessionScenario {
 	t.Helper()
 	d := &sessionScenario{t: t, room: servertest.NewDurable(t), secretary: startDevice(t, t.TempDir()), devices: map[meeting.PersonID]*testDevice{}, ledger: ledger{
 		attendance: map[meeting.PersonID][]attendance.Presence{}, speeches: map[meeting.ItemID][]speech{},
-		answered: map[meeting.ItemID]int{}, votes: map[meeting.VoteID]*voteRecord{},
-		guests: map[meeting.ItemID][]attendance.Presence{}, notes: map[meeting.ItemID][]meeting.PersonID{},
+		answeredQuestions: map[meeting.ItemID]int{}, votes: map[meeting.VoteID]*voteRecord{},
+		guests: map[meeting.ItemID][]attendance.Presence{}, noteSpeakers: map[meeting.ItemID][]meeting.PersonID{},
 	}}
 	d.addPeople()
 	d.secretary.signIn(d.room, servertest.Secretary, false)
 	var err error
-	d.id, err = d.secretary.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Phiên họp thường kỳ tháng 12", Starts: d.room.Now().Add(30 * time.Minute)})
+	d.meetingID, err = d.secretary.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Phiên họp thường kỳ tháng 12", Starts: d.room.Now().Add(30 * time.Minute)})
 	d.mustSucceed(err)
 	for n := 1; n <= 19; n++ {
 		p := meeting.Participant{Person: memberID(n), Member: true, Chairman: n == 1}
 		if n <= 2 {
 			p.Roles = []meeting.Role{meeting.Chair}
 		}
-		d.mustSucceed(d.secretary.MeetingAdmin.SetParticipant(d.id, p))
+		d.mustSucceed(d.secretary.MeetingAdmin.SetParticipant(d.meetingID, p))
 	}
-	d.mustSucceed(d.secretary.MeetingAdmin.SetParticipant(d.id, meeting.Participant{Person: standIn, StandInFor: memberID(17)}))
+	d.mustSucceed(d.secretary.MeetingAdmin.SetParticipant(d.meetingID, meeting.Participant{Person: standInID, StandInFor: memberID(17)}))
 	for n := range 6 {
 		guest := meeting.PersonID(fmt.Sprintf("guest-%d", n+1))
-		d.mustSucceed(d.secretary.MeetingAdmin.SetParticipant(d.id, meeting.Participant{Person: guest, Roles: []meeting.Role{meeting.Guest}}))
-		item, err := d.secretary.MeetingAdmin.AddItem(d.id, admin.ItemForm{
-			Title: fmt.Sprintf("Nội dung số %d", n+1), Kind: meeting.ItemDiscussion, Minutes: 20, Reporter: guest, Audience: []meeting.PersonID{guest},
+		d.mustSucceed(d.secretary.MeetingAdmin.SetParticipant(d.meetingID, meeting.Participant{Person: guest, Roles: []meeting.Role{meeting.Guest}}))
+		item, err := d.secretary.MeetingAdmin.AddItem(d.meetingID, admin.ItemForm{
+			Title: fmt.Sprintf("Nội dung số %d", n+1), Kind: meeting.ItemDiscussion, PlannedMinutes: 20, Reporter: guest, Audience: []meeting.PersonID{guest},
 		}, "")
 		d.mustSucceed(err)
 		d.items = append(d.items, item)
 	}
-	d.secretary.MeetingAdmin.AttachFile(d.id, d.items[0], pdf("Báo cáo", 5))
+	d.secretary.MeetingAdmin.AttachFile(d.meetingID, d.items[0], samplePDF("Báo cáo", 5))
 	for vote, n := range map[meeting.VoteID]int{"early": 1, "late": 4} {
-		d.mustSucceed(d.secretary.Votes.PrepareVote(d.id, d.items[n], vote, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive}))
+		d.mustSucceed(d.secretary.Votes.PrepareVote(d.meetingID, d.items[n], vote, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive}))
 	}
 	d.secretary.waitFor("all is prepared", func() bool {
-		v := d.secretary.MeetingAdmin.MeetingEditor(d.id)
-		return v.Status.Pending == 0 && len(v.Items) == 6 && len(v.Items[0].Documents) == 1
+		v := d.secretary.MeetingAdmin.MeetingEditor(d.meetingID)
+		return v.Status.PendingCommands == 0 && len(v.Items) == 6 && len(v.Items[0].Documents) == 1
 	})
-	d.mustSucceed(d.secretary.Chair.Publish(d.id))
+	d.mustSucceed(d.secretary.Chair.Publish(d.meetingID))
 	return d
 }
 
@@ -153,7 +153,7 @@ func (d *sessionScenario) addPeople() {
 	for n := 3; n <= 19; n++ {
 		add(memberID(n), fmt.Sprintf("Ủy viên %d", n), 10+n)
 	}
-	add(standIn, "Người dự thay", 40)
+	add(standInID, "Người dự thay", 40)
 	for n := 1; n <= 6; n++ {
 		add(meeting.PersonID(fmt.Sprintf("guest-%d", n)), fmt.Sprintf("Đại biểu mời %d", n), 50+n)
 	}
@@ -164,153 +164,154 @@ func (d *sessionScenario) checkIn(p meeting.PersonID) *testDevice {
 	d.t.Helper()
 	own := startDevice(d.t, d.t.TempDir())
 	own.signIn(d.room, p, false)
-	own.Device.OpenMeeting(d.id)
-	own.waitFor("the meeting", func() bool { return own.Agenda.Meeting(d.id).Exists })
-	d.mustSucceed(own.RollCall.CheckIn(d.id))
-	own.waitFor("he is there", func() bool { return own.Agenda.Meeting(d.id).Status.Pending == 0 })
+	own.Device.OpenMeeting(d.meetingID)
+	own.waitFor("the meeting", func() bool { return own.Agenda.Meeting(d.meetingID).Exists })
+	d.mustSucceed(own.RollCall.CheckIn(d.meetingID))
+	own.waitFor("he is there", func() bool { return own.Agenda.Meeting(d.meetingID).Status.PendingCommands == 0 })
 	d.devices[p] = own
 	d.ledger.attendance[p] = append(d.ledger.attendance[p], attendance.Present)
 	return own
 }
 
-// gatherAndOpen covers arrival and opening: fourteen members are present, one joins by phone and one sends a stand-in.
-func (d *sessionScenario) gatherAndOpen() {
+// checkInAndOpenSitting checks people in and opens the sitting: fourteen members are present, one joins by phone and
+// one sends a stand-in.
+func (d *sessionScenario) checkInAndOpenSitting() {
 	d.t.Helper()
 	for n := 1; n <= 14; n++ {
 		d.checkIn(memberID(n))
 	}
-	d.checkIn(standIn)
+	d.checkIn(standInID)
 	d.recordPresence(memberID(17), attendance.Absent)
 	d.recordPresence(memberID(18), attendance.Phone)
 	d.chair = d.devices[memberID(1)]
 	d.room.AdvanceClock(30 * time.Minute)
 	d.chair.waitFor("enough to open", func() bool {
-		q := d.chair.Chair.Console(d.id).Quorum
+		q := d.chair.Chair.Console(d.meetingID).Quorum
 		return q.Members == 19 && q.Present == 14 && q.Needed == 13 && q.Met()
 	})
-	d.step(chair.StepOpen)
-	d.ledger.presided = append(d.ledger.presided, memberID(1))
-	d.mustSucceed(d.chair.Chair.AllowActing(d.id, servertest.Secretary, true))
+	d.performStep(chair.StepOpen)
+	d.ledger.presidingChairs = append(d.ledger.presidingChairs, memberID(1))
+	d.mustSucceed(d.chair.Chair.AllowActing(d.meetingID, servertest.Secretary, true))
 }
 
 // recordPresence has the secretary record a person's attendance.
-func (d *sessionScenario) recordPresence(p meeting.PersonID, as attendance.Presence) {
+func (d *sessionScenario) recordPresence(p meeting.PersonID, presence attendance.Presence) {
 	d.t.Helper()
-	d.mustSucceed(d.secretary.RollCall.RecordPresence(d.id, p, as))
-	d.ledger.attendance[p] = append(d.ledger.attendance[p], as)
+	d.mustSucceed(d.secretary.RollCall.RecordPresence(d.meetingID, p, presence))
+	d.ledger.attendance[p] = append(d.ledger.attendance[p], presence)
 }
 
-// step performs the chair's next step, which must be of the given kind.
-func (d *sessionScenario) step(kind chair.StepKind) {
+// performStep performs the chair's next step, which must be of the given kind.
+func (d *sessionScenario) performStep(kind chair.StepKind) {
 	d.t.Helper()
-	d.chair.waitFor("the next step is to "+string(kind), func() bool { n := d.chair.Chair.Console(d.id).Next; return n.Kind == kind && n.Enabled })
-	before := d.chair.Agenda.Meeting(d.id).Current
-	d.mustSucceed(d.chair.Chair.PerformStep(d.id, d.chair.Chair.Console(d.id).Next))
+	d.chair.waitFor("the next step is to "+string(kind), func() bool { n := d.chair.Chair.Console(d.meetingID).NextStep; return n.Kind == kind && n.Enabled })
+	before := d.chair.Agenda.Meeting(d.meetingID).CurrentItem
+	d.mustSucceed(d.chair.Chair.PerformStep(d.meetingID, d.chair.Chair.Console(d.meetingID).NextStep))
 	d.chair.waitFor("it is done", func() bool {
-		v := d.chair.Chair.Console(d.id)
-		return v.Status.Pending == 0 && (v.Next.Kind != kind || kind == chair.StepNext && v.Current != before)
+		v := d.chair.Chair.Console(d.meetingID)
+		return v.Status.PendingCommands == 0 && (v.NextStep.Kind != kind || kind == chair.StepNext && v.CurrentItem != before)
 	})
 }
 
 // requestAndSpeak has a person request the floor and speak for some minutes.
 func (d *sessionScenario) requestAndSpeak(p meeting.PersonID, kind floor.Kind, minutes int) {
 	d.t.Helper()
-	now := d.chair.Agenda.Meeting(d.id).Current
+	now := d.chair.Agenda.Meeting(d.meetingID).CurrentItem
 	if own := d.devices[p]; own != nil {
-		own.waitFor("he can ask", func() bool { v := own.Speakers.Floor(d.id); return v.Item == now && v.CanAsk })
-		d.mustSucceed(own.Speakers.RequestFloor(d.id, "", kind))
+		own.waitFor("he can ask", func() bool { v := own.Speakers.Floor(d.meetingID); return v.Item == now && v.CanRequestFloor })
+		d.mustSucceed(own.Speakers.RequestFloor(d.meetingID, "", kind))
 	} else {
-		d.secretary.waitFor("the item", func() bool { return d.secretary.Speakers.Floor(d.id).Item == now })
-		d.mustSucceed(d.secretary.Speakers.RequestFloor(d.id, p, kind)) // a participant on the phone
+		d.secretary.waitFor("the item", func() bool { return d.secretary.Speakers.Floor(d.meetingID).Item == now })
+		d.mustSucceed(d.secretary.Speakers.RequestFloor(d.meetingID, p, kind)) // a participant on the phone
 	}
-	d.chair.waitFor("the wish of "+string(p), func() bool { q := d.chair.Speakers.Floor(d.id).Queue; return len(q) == 1 && q[0].ID == p })
+	d.chair.waitFor("the wish of "+string(p), func() bool { q := d.chair.Speakers.Floor(d.meetingID).Queue; return len(q) == 1 && q[0].ID == p })
 	d.giveFloor(p, kind, minutes)
 }
 
 // giveFloor gives a person the floor. They end the speech, or the chair does if they have no device.
 func (d *sessionScenario) giveFloor(p meeting.PersonID, kind floor.Kind, minutes int) {
 	d.t.Helper()
-	d.mustSucceed(d.chair.Speakers.GiveFloor(d.id, p, false))
+	d.mustSucceed(d.chair.Speakers.GiveFloor(d.meetingID, p, false))
 	ends := d.devices[p]
 	if ends == nil {
 		ends = d.chair
 	}
 	ends.waitFor("the floor", func() bool {
-		return ends.Speakers.Floor(d.id).Speaker.ID == p && ends.Agenda.Meeting(d.id).Status.Pending == 0
+		return ends.Speakers.Floor(d.meetingID).Speaker.ID == p && ends.Agenda.Meeting(d.meetingID).Status.PendingCommands == 0
 	})
 	d.room.AdvanceClock(time.Duration(minutes) * time.Minute)
 	d.room.DropConnections() // devices pick up the server time when they reconnect
 	d.takeNote(p)
-	d.mustSucceed(ends.Speakers.EndFloor(d.id, p))
-	d.chair.waitFor("the end of the speech", func() bool { return d.chair.Speakers.Floor(d.id).Speaker.ID == "" })
-	now := d.chair.Agenda.Meeting(d.id).Current
+	d.mustSucceed(ends.Speakers.EndFloor(d.meetingID, p))
+	d.chair.waitFor("the end of the speech", func() bool { return d.chair.Speakers.Floor(d.meetingID).Speaker.ID == "" })
+	now := d.chair.Agenda.Meeting(d.meetingID).CurrentItem
 	d.ledger.speeches[now] = append(d.ledger.speeches[now], speech{p, kind, minutes})
 }
 
 // takeNote has the secretary take a note. The speaker is filled in automatically.
 func (d *sessionScenario) takeNote(speaker meeting.PersonID) {
 	d.t.Helper()
-	now := d.chair.Agenda.Meeting(d.id).Current
-	d.secretary.waitFor("the server's time", func() bool { return d.room.Now().Sub(d.secretary.Agenda.Meeting(d.id).Now) < time.Minute })
+	now := d.chair.Agenda.Meeting(d.meetingID).CurrentItem
+	d.secretary.waitFor("the server's time", func() bool { return d.room.Now().Sub(d.secretary.Agenda.Meeting(d.meetingID).Now) < time.Minute })
 	d.secretary.waitFor("the speaker", func() bool {
-		return d.secretary.Speakers.Floor(d.id).Speaker.ID == speaker && d.secretary.Minutes.NotesTaken(d.id, "", 10).Target.ID == now
+		return d.secretary.Speakers.Floor(d.meetingID).Speaker.ID == speaker && d.secretary.Minutes.NotesTaken(d.meetingID, "", 10).Target.ID == now
 	})
-	d.mustSucceed(d.secretary.Minutes.TakeNote(d.id, "", "Đề nghị bổ sung số liệu"))
-	d.secretary.waitFor("the note is kept", func() bool { return d.secretary.Agenda.Meeting(d.id).Status.Pending == 0 })
-	d.ledger.notes[now] = append(d.ledger.notes[now], speaker)
+	d.mustSucceed(d.secretary.Minutes.TakeNote(d.meetingID, "", "Đề nghị bổ sung số liệu"))
+	d.secretary.waitFor("the note is kept", func() bool { return d.secretary.Agenda.Meeting(d.meetingID).Status.PendingCommands == 0 })
+	d.ledger.noteSpeakers[now] = append(d.ledger.noteSpeakers[now], speaker)
 }
 
 // nextItem starts the next item and calls in its guest.
 func (d *sessionScenario) nextItem() {
 	d.t.Helper()
-	d.step(chair.StepNext)
+	d.performStep(chair.StepNext)
 	d.callInGuest()
 }
 
 // callInGuest calls in the running item's guest, who leaves when the item ends.
 func (d *sessionScenario) callInGuest() {
 	d.t.Helper()
-	now := d.chair.Agenda.Meeting(d.id).Current
-	d.mustSucceed(d.chair.RollCall.SetGuestPresence(d.id, now, attendance.Called))
-	d.secretary.waitFor("the call", func() bool { return len(d.secretary.Device.SessionView().Meetings[d.id].Items[now].Guests) == 1 })
-	d.mustSucceed(d.secretary.RollCall.SetGuestPresence(d.id, now, attendance.Present))
+	now := d.chair.Agenda.Meeting(d.meetingID).CurrentItem
+	d.mustSucceed(d.chair.RollCall.SetGuestPresence(d.meetingID, now, attendance.Called))
+	d.secretary.waitFor("the call", func() bool { return len(d.secretary.Device.SessionView().Meetings[d.meetingID].Items[now].Guests) == 1 })
+	d.mustSucceed(d.secretary.RollCall.SetGuestPresence(d.meetingID, now, attendance.Present))
 	d.chair.waitFor("the guest", func() bool {
-		for p := range d.chair.Device.SessionView().Meetings[d.id].Items[now].Guests {
-			return d.chair.Device.SessionView().Meetings[d.id].Items[now].Guests.Latest(p).As == attendance.Present
+		for p := range d.chair.Device.SessionView().Meetings[d.meetingID].Items[now].Guests {
+			return d.chair.Device.SessionView().Meetings[d.meetingID].Items[now].Guests.Latest(p).As == attendance.Present
 		}
 		return false
 	})
 	d.ledger.guests[now] = []attendance.Presence{attendance.Called, attendance.Present, attendance.Left}
 }
 
-// askQuestion has p ask a question that to answers on the floor.
-func (d *sessionScenario) askQuestion(p, to meeting.PersonID, minutes int) {
+// askQuestion has asker ask a question, which addressee answers on the floor.
+func (d *sessionScenario) askQuestion(asker, addressee meeting.PersonID, minutes int) {
 	d.t.Helper()
-	own := d.devices[p]
+	own := d.devices[asker]
 	own.waitFor("questions are taken", func() bool {
-		return own.Speakers.Questions(d.id).CanAsk && own.Speakers.Floor(d.id).Item == d.chair.Speakers.Floor(d.id).Item
+		return own.Speakers.Questions(d.meetingID).CanAsk && own.Speakers.Floor(d.meetingID).Item == d.chair.Speakers.Floor(d.meetingID).Item
 	})
-	d.mustSucceed(own.Speakers.AskQuestion(d.id, to, "Bao giờ hoàn thành?"))
-	d.chair.waitFor("the question", func() bool { return len(d.chair.Speakers.Questions(d.id).Rows) == 1 })
-	q := d.chair.Speakers.Questions(d.id).Rows[0].ID
-	d.mustSucceed(d.chair.Speakers.CallQuestion(d.id, q))
+	d.mustSucceed(own.Speakers.AskQuestion(d.meetingID, addressee, "Bao giờ hoàn thành?"))
+	d.chair.waitFor("the question", func() bool { return len(d.chair.Speakers.Questions(d.meetingID).Rows) == 1 })
+	q := d.chair.Speakers.Questions(d.meetingID).Rows[0].ID
+	d.mustSucceed(d.chair.Speakers.CallQuestion(d.meetingID, q))
 	d.chair.waitFor("the answer", func() bool {
-		return d.chair.Speakers.Floor(d.id).Speaker.ID == to && d.chair.Agenda.Meeting(d.id).Status.Pending == 0
+		return d.chair.Speakers.Floor(d.meetingID).Speaker.ID == addressee && d.chair.Agenda.Meeting(d.meetingID).Status.PendingCommands == 0
 	})
 	d.room.AdvanceClock(time.Duration(minutes) * time.Minute)
-	d.mustSucceed(d.chair.Speakers.MarkQuestionAnswered(d.id, q))
+	d.mustSucceed(d.chair.Speakers.MarkQuestionAnswered(d.meetingID, q))
 	d.chair.waitFor("it is answered", func() bool {
-		return d.chair.Speakers.Floor(d.id).Speaker.ID == "" && len(d.chair.Speakers.Questions(d.id).Rows) == 0
+		return d.chair.Speakers.Floor(d.meetingID).Speaker.ID == "" && len(d.chair.Speakers.Questions(d.meetingID).Rows) == 0
 	})
-	now := d.chair.Agenda.Meeting(d.id).Current
-	d.ledger.speeches[now] = append(d.ledger.speeches[now], speech{to, floor.NewPoint, minutes})
-	d.ledger.answered[now]++
+	now := d.chair.Agenda.Meeting(d.meetingID).CurrentItem
+	d.ledger.speeches[now] = append(d.ledger.speeches[now], speech{addressee, floor.NewPoint, minutes})
+	d.ledger.answeredQuestions[now]++
 }
 
 // presentMembers returns how many members are present according to the ledger.
 func (d *sessionScenario) presentMembers() (n int) {
 	for p, marks := range d.ledger.attendance {
-		if p != standIn && marks[len(marks)-1] == attendance.Present {
+		if p != standInID && marks[len(marks)-1] == attendance.Present {
 			n++
 		}
 	}
@@ -320,9 +321,9 @@ func (d *sessionScenario) presentMembers() (n int) {
 // runVote runs the current item's vote. The voters cycle through the three answers.
 func (d *sessionScenario) runVote(id meeting.VoteID, voters []meeting.PersonID) {
 	d.t.Helper()
-	at := agenda.VoteRef{Meeting: d.id, Item: d.chair.Agenda.Meeting(d.id).Current, Vote: id}
-	d.step(chair.StepPose)
-	d.step(chair.StepOpenVote)
+	at := agenda.VoteRef{Meeting: d.meetingID, Item: d.chair.Agenda.Meeting(d.meetingID).CurrentItem, Vote: id}
+	d.performStep(chair.StepPoseVote)
+	d.performStep(chair.StepOpenVote)
 	counted := &voteRecord{d.presentMembers(), make([]int, 3)}
 	d.ledger.votes[id] = counted
 	for n, p := range voters {
@@ -335,61 +336,61 @@ func (d *sessionScenario) runVote(id meeting.VoteID, voters []meeting.PersonID) 
 		own := d.devices[p]
 		own.waitFor("counted", func() bool { b, _ := own.Votes.Ballot(at); return b.Ballot == votes.BallotCounted })
 	}
-	d.step(chair.StepCloseVote)
-	d.step(chair.StepAnnounce)
+	d.performStep(chair.StepCloseVote)
+	d.performStep(chair.StepAnnounce)
 }
 
-// firstItems runs three items, with late arrivals, five speeches, two questions and a vote.
-func (d *sessionScenario) firstItems() {
+// runFirstItems runs three items, with late arrivals, five speeches, two questions and a vote.
+func (d *sessionScenario) runFirstItems() {
 	d.t.Helper()
-	d.step(chair.StepStart)
+	d.performStep(chair.StepStart)
 	d.callInGuest()
-	d.mustSucceed(d.chair.Chair.GivePresenter(d.id, memberID(3)))
+	d.mustSucceed(d.chair.Chair.GivePresenter(d.meetingID, memberID(3)))
 	third := d.devices[memberID(3)]
-	third.waitFor("he presents", func() bool { return third.Reader.View(d.id).CanTurnForAll })
-	d.mustSucceed(third.Reader.PresentPosition(d.id, agenda.Position{Item: d.items[0], Place: meeting.PageRef{Document: d.secretary.Agenda.Meeting(d.id).Items[0].Documents[0].ID, Page: 4}}))
+	third.waitFor("he presents", func() bool { return third.Reader.View(d.meetingID).CanTurnForAll })
+	d.mustSucceed(third.Reader.PresentPosition(d.meetingID, agenda.Position{Item: d.items[0], Place: meeting.PageRef{Document: d.secretary.Agenda.Meeting(d.meetingID).Items[0].Documents[0].ID, Page: 4}}))
 	for _, own := range d.devices {
-		own.waitFor("page 4", func() bool { return own.Reader.View(d.id).Page == 4 })
+		own.waitFor("page 4", func() bool { return own.Reader.View(d.meetingID).Page == 4 })
 	}
 	d.requestAndSpeak(memberID(4), floor.NewPoint, 5)
 	d.requestAndSpeak(memberID(5), floor.NewPoint, 3)
 	d.room.AdvanceClock(2 * time.Minute)
 	for n := 15; n <= 16; n++ {
 		d.checkIn(memberID(n))
-		d.ledger.late = append(d.ledger.late, memberID(n))
+		d.ledger.lateArrivals = append(d.ledger.lateArrivals, memberID(n))
 	}
 	d.nextItem()
 	d.requestAndSpeak(memberID(18), floor.NewPoint, 2)
 	d.requestAndSpeak(memberID(15), floor.Reply, 4)
 	d.runVote("early", d.memberRange(1, 16))
 	d.nextItem()
-	d.secretary.waitFor("he may say so", func() bool { return d.secretary.Speakers.Questions(d.id).CanChange })
-	d.mustSucceed(d.secretary.Speakers.SetQuestionsEnabled(d.id, true))
+	d.secretary.waitFor("he may say so", func() bool { return d.secretary.Speakers.Questions(d.meetingID).CanToggle })
+	d.mustSucceed(d.secretary.Speakers.SetQuestionsEnabled(d.meetingID, true))
 	d.askQuestion(memberID(6), "guest-3", 6)
 	d.askQuestion(memberID(7), memberID(2), 3)
-	d.requestAndSpeak(standIn, floor.NewPoint, 4)
+	d.requestAndSpeak(standInID, floor.NewPoint, 4)
 }
 
-func (d *sessionScenario) memberRange(from, to int) (out []meeting.PersonID) {
-	for n := from; n <= to; n++ {
+func (d *sessionScenario) memberRange(first, last int) (out []meeting.PersonID) {
+	for n := first; n <= last; n++ {
 		out = append(out, memberID(n))
 	}
 	return out
 }
 
-// afterTheBreak runs the rest: the server stops during floor requests, the deputy takes the chair, the deputy's device
-// fails, and the chair returns.
-func (d *sessionScenario) afterTheBreak() {
+// runItemsAfterBreak runs the remaining items: the server stops during floor requests, the deputy takes the chair, the
+// deputy's device fails, and the chair returns.
+func (d *sessionScenario) runItemsAfterBreak() {
 	d.t.Helper()
-	d.mustSucceed(d.chair.Chair.Pause(d.id, d.room.Now().Add(15*time.Minute)))
-	d.secretary.waitFor("the break", func() bool { return d.secretary.Agenda.Meeting(d.id).Phase == meeting.Paused })
+	d.mustSucceed(d.chair.Chair.Pause(d.meetingID, d.room.Now().Add(15*time.Minute)))
+	d.secretary.waitFor("the break", func() bool { return d.secretary.Agenda.Meeting(d.meetingID).Phase == meeting.Paused })
 	d.room.AdvanceClock(16 * time.Minute)
 	d.checkIn(memberID(19))
-	d.ledger.late = append(d.ledger.late, memberID(19))
-	d.step(chair.StepResume)
+	d.ledger.lateArrivals = append(d.ledger.lateArrivals, memberID(19))
+	d.performStep(chair.StepResume)
 	d.nextItem()
 	d.requestFloorOffline()
-	d.mustSucceed(d.chair.Chair.PassChair(d.id, memberID(2)))
+	d.mustSucceed(d.chair.Chair.PassChair(d.meetingID, memberID(2)))
 	deputy := d.devices[memberID(2)]
 	d.chair = deputy
 	d.waitUntilPresiding(memberID(2))
@@ -398,7 +399,7 @@ func (d *sessionScenario) afterTheBreak() {
 	d.requestAndSpeak(memberID(19), floor.NewPoint, 3)
 	d.recordPresence(memberID(13), attendance.Left)
 	d.chair.waitFor("one who went", func() bool {
-		return d.chair.Device.SessionView().Meetings[d.id].Attendance.Latest(memberID(13)).As == attendance.Left
+		return d.chair.Device.SessionView().Meetings[d.meetingID].Attendance.Latest(memberID(13)).As == attendance.Left
 	})
 	d.devices[memberID(13)].Device.Close()
 	delete(d.devices, memberID(13))
@@ -407,7 +408,7 @@ func (d *sessionScenario) afterTheBreak() {
 	d.nextItem()
 	d.requestAndSpeak(memberID(11), floor.NewPoint, 2)
 	d.requestAndSpeak(memberID(1), floor.NewPoint, 2)
-	d.step(chair.StepEnd)
+	d.performStep(chair.StepEnd)
 }
 
 // requestFloorOffline queues two floor requests while the server is down.
@@ -417,12 +418,12 @@ func (d *sessionScenario) requestFloorOffline() {
 	d.room.Stop()
 	for n := 9; n <= 10; n++ {
 		own := d.devices[memberID(n)]
-		own.waitFor("offline", func() bool { return own.Agenda.Meeting(d.id).Status.ConnState == session.Offline })
-		d.mustSucceed(own.Speakers.RequestFloor(d.id, "", floor.NewPoint))
+		own.waitFor("offline", func() bool { return own.Agenda.Meeting(d.meetingID).Status.ConnState == session.Offline })
+		d.mustSucceed(own.Speakers.RequestFloor(d.meetingID, "", floor.NewPoint))
 	}
 	d.room.Start()
-	d.chair.waitFor("both wishes", func() bool { return d.chair.Speakers.Floor(d.id).Waiting == 2 })
-	first, second := d.chair.Speakers.Floor(d.id).Queue[0].ID, d.chair.Speakers.Floor(d.id).Queue[1].ID
+	d.chair.waitFor("both wishes", func() bool { return d.chair.Speakers.Floor(d.meetingID).QueueLength == 2 })
+	first, second := d.chair.Speakers.Floor(d.meetingID).Queue[0].ID, d.chair.Speakers.Floor(d.meetingID).Queue[1].ID
 	d.giveFloor(first, floor.NewPoint, 2)
 	d.giveFloor(second, floor.NewPoint, 2)
 }
@@ -431,21 +432,21 @@ func (d *sessionScenario) requestFloorOffline() {
 func (d *sessionScenario) waitUntilPresiding(p meeting.PersonID) {
 	d.t.Helper()
 	d.chair.waitFor(string(p)+" presides", func() bool {
-		return d.chair.Device.SessionView().Meetings[d.id].Presiding == p && d.chair.Agenda.Meeting(d.id).Status.Pending == 0
+		return d.chair.Device.SessionView().Meetings[d.meetingID].Presiding == p && d.chair.Agenda.Meeting(d.meetingID).Status.PendingCommands == 0
 	})
-	d.ledger.presided = append(d.ledger.presided, p)
+	d.ledger.presidingChairs = append(d.ledger.presidingChairs, p)
 }
 
 // failChairDevice closes the chair's device while nobody may act for them. The other eligible chair is prompted and
 // takes over.
 func (d *sessionScenario) failChairDevice() {
 	d.t.Helper()
-	d.mustSucceed(d.chair.Chair.AllowActing(d.id, servertest.Secretary, false))
-	d.chair.waitFor("the secretary acts no more", func() bool { return d.chair.Agenda.Meeting(d.id).Status.Pending == 0 })
+	d.mustSucceed(d.chair.Chair.AllowActing(d.meetingID, servertest.Secretary, false))
+	d.chair.waitFor("the secretary acts no more", func() bool { return d.chair.Agenda.Meeting(d.meetingID).Status.PendingCommands == 0 })
 	d.chair.Device.Close()
 	delete(d.devices, memberID(2))
 	d.chair = d.devices[memberID(1)]
-	d.chair.waitFor("the meeting is alone", func() bool { a := d.chair.Chair.ChairAbsence(); return a.Meeting == d.id && a.CanPreside })
+	d.chair.waitFor("the meeting is alone", func() bool { a := d.chair.Chair.ChairAbsence(); return a.Meeting == d.meetingID && a.CanPreside })
 	d.mustSucceed(d.chair.Chair.ContinueWithoutChair(d.chair.Chair.ChairAbsence()))
 	d.waitUntilPresiding(memberID(1))
 }

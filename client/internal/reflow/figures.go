@@ -13,31 +13,31 @@ type Image struct {
 	W, H   int // pixels
 }
 
-func (c Image) valid() bool {
-	return c.W > 0 && c.H > 0 && c.Stride >= 4*c.W && len(c.Pix) >= c.Stride*(c.H-1)+4*c.W
+func (img Image) valid() bool {
+	return img.W > 0 && img.H > 0 && img.Stride >= 4*img.W && len(img.Pix) >= img.Stride*(img.H-1)+4*img.W
 }
 
 // Figure detection parameters. Lengths are in points.
 const (
-	cellSize         = 4   // of the ink detection grid
-	minFigureSide    = 12  // of a standalone figure
-	minSymbolSide    = 6   // of an inline symbol, such as a checkbox
-	maxSamplesPerRow = 800 // pixels
-	maxCellsPerSide  = 400
-	inkThreshold     = 40 // difference from the background, out of 255
-	strikeCoverage   = 0.97
+	cellSizePoints    = 4   // side of a cell in the ink detection grid
+	minFigureSide     = 12  // minimum side of a standalone figure
+	minSymbolSide     = 6   // minimum side of an inline symbol, such as a checkbox
+	maxSamplesPerRow  = 800 // pixels
+	maxCellsPerSide   = 400
+	inkThreshold      = 40 // difference from the background, out of 255
+	minStrikeCoverage = 0.97
 
 	maxFigures = 500 // above this, the whole page is one figure
 )
 
 // FindFigures returns the areas of a page with non-text content: images, ruled tables, stamps, boxed words and
 // struck-through words. Single rules are ignored. All boxes lie within the page.
-func FindFigures(c Image, t protocol.PageText, width, height float64) []Box {
-	if !c.valid() || !(width > 0 && height > 0) {
+func FindFigures(img Image, t protocol.PageText, width, height float64) []Box {
+	if !img.valid() || !(width > 0 && height > 0) {
 		return nil
 	}
-	g := newGrid(c, width, height)
-	g.markInk(c)
+	g := newGrid(img, width, height)
+	g.markInk(img)
 	for _, l := range t.Lines {
 		for _, w := range l.Words {
 			g.clearWord(w.Box)
@@ -56,7 +56,7 @@ func FindFigures(c Image, t protocol.PageText, width, height float64) []Box {
 			}
 		}
 	}
-	out = append(out, struckOrHiddenWords(c, g.background, t, width, height)...)
+	out = append(out, struckOrHiddenWords(img, g.background, t, width, height)...)
 	if len(out) > maxFigures {
 		return []Box{{0, 0, width, height}}
 	}
@@ -64,7 +64,7 @@ func FindFigures(c Image, t protocol.PageText, width, height float64) []Box {
 }
 
 // lineWithSymbol returns the box of the text line that a small symbol is on, including the symbol.
-func lineWithSymbol(sign Box, t protocol.PageText) (Box, bool) {
+func lineWithSymbol(symbol Box, t protocol.PageText) (Box, bool) {
 	for _, l := range t.Lines {
 		if len(l.Words) == 0 {
 			continue
@@ -73,8 +73,8 @@ func lineWithSymbol(sign Box, t protocol.PageText) (Box, bool) {
 		for _, w := range l.Words[1:] {
 			box = union(box, w.Box)
 		}
-		if onSameLine(sign, box) {
-			return union(sign, box), true
+		if onSameLine(symbol, box) {
+			return union(symbol, box), true
 		}
 	}
 	return Box{}, false
@@ -83,31 +83,31 @@ func lineWithSymbol(sign Box, t protocol.PageText) (Box, bool) {
 // grid divides a page into cells and records which contain ink.
 type grid struct {
 	w, h          int
-	width, height float64 // of the page, in points
-	inked         []bool
-	extent        []Box // bounds of the ink in each cell, in points
+	width, height float64 // page size in points
+	hasInk        []bool
+	inkBounds     []Box // bounds of the ink in each cell, in points
 	background    [3]uint8
 }
 
-func newGrid(c Image, width, height float64) *grid {
-	g := &grid{width: width, height: height, w: min(int(width/cellSize)+1, maxCellsPerSide), h: min(int(height/cellSize)+1, maxCellsPerSide)}
-	g.inked, g.extent = make([]bool, g.w*g.h), make([]Box, g.w*g.h)
-	g.background = backgroundColour(c)
+func newGrid(img Image, width, height float64) *grid {
+	g := &grid{width: width, height: height, w: min(int(width/cellSizePoints)+1, maxCellsPerSide), h: min(int(height/cellSizePoints)+1, maxCellsPerSide)}
+	g.hasInk, g.inkBounds = make([]bool, g.w*g.h), make([]Box, g.w*g.h)
+	g.background = backgroundColour(img)
 	return g
 }
 
 // sampleStep returns the sampling stride in pixels.
-func (c Image) sampleStep() int { return max(c.W/maxSamplesPerRow, 1) }
+func (img Image) sampleStep() int { return max(img.W/maxSamplesPerRow, 1) }
 
 // backgroundColour returns the most frequent colour.
-func backgroundColour(c Image) [3]uint8 {
+func backgroundColour(img Image) [3]uint8 {
 	const coarse = 4 // low bits to drop
 	var count [1 << 12]int
 	best := 0
 	var out [3]uint8
-	for y := 0; y < c.H; y += 4 {
-		for x := 0; x < c.W; x += 4 {
-			p := c.Pix[y*c.Stride+4*x:]
+	for y := 0; y < img.H; y += 4 {
+		for x := 0; x < img.W; x += 4 {
+			p := img.Pix[y*img.Stride+4*x:]
 			key := int(p[0]>>coarse)<<8 | int(p[1]>>coarse)<<4 | int(p[2]>>coarse)
 			if count[key]++; count[key] > best {
 				best, out = count[key], [3]uint8{p[0], p[1], p[2]}
@@ -117,31 +117,31 @@ func backgroundColour(c Image) [3]uint8 {
 	return out
 }
 
-func isInk(p []uint8, background [3]uint8) bool {
+func isInk(pixel []uint8, background [3]uint8) bool {
 	for i, v := range background {
-		if d := int(p[i]) - int(v); d > inkThreshold || d < -inkThreshold {
+		if d := int(pixel[i]) - int(v); d > inkThreshold || d < -inkThreshold {
 			return true
 		}
 	}
 	return false
 }
 
-func (g *grid) markInk(c Image) {
-	step := c.sampleStep()
-	for y := 0; y < c.H; y += step {
-		py := float64(y) * g.height / float64(c.H)
-		row := min(y*g.h/c.H, g.h-1) * g.w
-		for x := 0; x < c.W; x += step {
-			if !isInk(c.Pix[y*c.Stride+4*x:], g.background) {
+func (g *grid) markInk(img Image) {
+	step := img.sampleStep()
+	for y := 0; y < img.H; y += step {
+		py := float64(y) * g.height / float64(img.H)
+		row := min(y*g.h/img.H, g.h-1) * g.w
+		for x := 0; x < img.W; x += step {
+			if !isInk(img.Pix[y*img.Stride+4*x:], g.background) {
 				continue
 			}
-			px := float64(x) * g.width / float64(c.W)
-			at := row + min(x*g.w/c.W, g.w-1)
-			dot := Box{px, py, px + float64(step)*g.width/float64(c.W), py + float64(step)*g.height/float64(c.H)}
-			if g.inked[at] {
-				dot = union(dot, g.extent[at])
+			px := float64(x) * g.width / float64(img.W)
+			at := row + min(x*g.w/img.W, g.w-1)
+			dot := Box{px, py, px + float64(step)*g.width/float64(img.W), py + float64(step)*g.height/float64(img.H)}
+			if g.hasInk[at] {
+				dot = union(dot, g.inkBounds[at])
 			}
-			g.inked[at], g.extent[at] = true, dot
+			g.hasInk[at], g.inkBounds[at] = true, dot
 		}
 	}
 }
@@ -152,7 +152,7 @@ func (g *grid) clearWord(b Box) {
 	x0, x1 := g.column(b[0]-2), g.column(b[2]+2)
 	for y := g.row(b[1] - up); y <= g.row(b[3]+up/2); y++ {
 		for x := x0; x <= x1; x++ {
-			g.inked[y*g.w+x] = false
+			g.hasInk[y*g.w+x] = false
 		}
 	}
 }
@@ -160,12 +160,12 @@ func (g *grid) clearWord(b Box) {
 func (g *grid) column(x float64) int { return clampIndex(x*float64(g.w)/g.width, g.w) }
 func (g *grid) row(y float64) int    { return clampIndex(y*float64(g.h)/g.height, g.h) }
 
-// clampIndex converts v to an index in [0, n). NaN maps to 0.
-func clampIndex(v float64, n int) int {
+// clampIndex converts v to an index in [0, length). NaN maps to 0.
+func clampIndex(v float64, length int) int {
 	if !(v > 0) {
 		return 0
 	}
-	return int(min(v, float64(n-1)))
+	return int(min(v, float64(length-1)))
 }
 
 // component is a connected area of ink.
@@ -176,21 +176,21 @@ type component struct {
 
 // components finds the connected components, bridging gaps of one cell.
 func (g *grid) components() []component {
-	seen := make([]bool, len(g.inked))
+	seen := make([]bool, len(g.hasInk))
 	var out []component
-	for i, inked := range g.inked {
+	for i, inked := range g.hasInk {
 		if !inked || seen[i] {
 			continue
 		}
-		s := component{box: g.extent[i], cells: []int{i}}
+		s := component{box: g.inkBounds[i], cells: []int{i}}
 		seen[i] = true
 		for n := 0; n < len(s.cells); n++ {
 			at := s.cells[n]
-			s.box = union(s.box, g.extent[at])
+			s.box = union(s.box, g.inkBounds[at])
 			x, y := at%g.w, at/g.w
 			for ny := max(y-2, 0); ny <= min(y+2, g.h-1); ny++ {
 				for nx := max(x-2, 0); nx <= min(x+2, g.w-1); nx++ {
-					if to := ny*g.w + nx; g.inked[to] && !seen[to] {
+					if to := ny*g.w + nx; g.hasInk[to] && !seen[to] {
 						seen[to] = true
 						s.cells = append(s.cells, to)
 					}
@@ -210,20 +210,20 @@ func (g *grid) isPageBorder(s component) bool {
 	inner := Box{s.box[0] + 0.1*g.width, s.box[1] + 0.1*g.height, s.box[2] - 0.1*g.width, s.box[3] - 0.1*g.height}
 	in := 0
 	for _, at := range s.cells {
-		if e := g.extent[at]; e[0] > inner[0] && e[2] < inner[2] && e[1] > inner[1] && e[3] < inner[3] {
+		if e := g.inkBounds[at]; e[0] > inner[0] && e[2] < inner[2] && e[1] > inner[1] && e[3] < inner[3] {
 			in++
 		}
 	}
-	return in*200 < len(g.inked)
+	return in*200 < len(g.hasInk)
 }
 
 // struckOrHiddenWords returns the boxes of words that are struck through or invisible.
-func struckOrHiddenWords(c Image, background [3]uint8, t protocol.PageText, width, height float64) []Box {
+func struckOrHiddenWords(img Image, background [3]uint8, t protocol.PageText, width, height float64) []Box {
 	var out []Box
 	for _, l := range t.Lines {
 		for _, w := range l.Words {
 			n := countAlphanumeric(w.Text)
-			if n >= 3 && isStruckThrough(c, background, w.Box, width, height) || n > 0 && isBlank(c, background, w.Box, width, height) {
+			if n >= 3 && isStruckThrough(img, background, w.Box, width, height) || n > 0 && isBlank(img, background, w.Box, width, height) {
 				out = append(out, w.Box)
 			}
 		}
@@ -232,11 +232,11 @@ func struckOrHiddenWords(c Image, background [3]uint8, t protocol.PageText, widt
 }
 
 // isBlank reports whether a box contains no ink.
-func isBlank(c Image, background [3]uint8, b Box, width, height float64) bool {
-	sx, sy := float64(c.W)/width, float64(c.H)/height
-	for y := clampIndex(b[1]*sy, c.H); y <= clampIndex(b[3]*sy, c.H); y++ {
-		for x := clampIndex(b[0]*sx, c.W); x <= clampIndex(b[2]*sx, c.W); x++ {
-			if isInk(c.Pix[y*c.Stride+4*x:], background) {
+func isBlank(img Image, background [3]uint8, b Box, width, height float64) bool {
+	sx, sy := float64(img.W)/width, float64(img.H)/height
+	for y := clampIndex(b[1]*sy, img.H); y <= clampIndex(b[3]*sy, img.H); y++ {
+		for x := clampIndex(b[0]*sx, img.W); x <= clampIndex(b[2]*sx, img.W); x++ {
+			if isInk(img.Pix[y*img.Stride+4*x:], background) {
 				return false
 			}
 		}
@@ -254,18 +254,18 @@ func countAlphanumeric(s string) (n int) {
 }
 
 // isStruckThrough looks for a horizontal line of ink across the middle of a word.
-func isStruckThrough(c Image, background [3]uint8, b Box, width, height float64) bool {
-	sx, sy := float64(c.W)/width, float64(c.H)/height
-	x0, x1 := clampIndex(b[0]*sx+1, c.W), clampIndex(b[2]*sx-1, c.W)
+func isStruckThrough(img Image, background [3]uint8, b Box, width, height float64) bool {
+	sx, sy := float64(img.W)/width, float64(img.H)/height
+	x0, x1 := clampIndex(b[0]*sx+1, img.W), clampIndex(b[2]*sx-1, img.W)
 	high := b[3] - b[1]
-	for y := clampIndex((b[1]+0.4*high)*sy, c.H); y <= clampIndex((b[1]+0.7*high)*sy, c.H); y++ {
+	for y := clampIndex((b[1]+0.4*high)*sy, img.H); y <= clampIndex((b[1]+0.7*high)*sy, img.H); y++ {
 		inked := 0
 		for x := x0; x < x1; x++ {
-			if isInk(c.Pix[y*c.Stride+4*x:], background) {
+			if isInk(img.Pix[y*img.Stride+4*x:], background) {
 				inked++
 			}
 		}
-		if n := x1 - x0; n > 8 && float64(inked) >= strikeCoverage*float64(n) {
+		if n := x1 - x0; n > 8 && float64(inked) >= minStrikeCoverage*float64(n) {
 			return true
 		}
 	}

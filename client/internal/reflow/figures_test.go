@@ -49,7 +49,7 @@ func (s pageImage) figures(p protocol.PageText) []reflow.Box {
 	return reflow.FindFigures(reflow.Image{Pix: s.Pix, Stride: s.Stride, W: s.Rect.Dx(), H: s.Rect.Dy()}, p, a4W, a4H)
 }
 
-func near(a, b reflow.Box) bool {
+func boxesAlmostEqual(a, b reflow.Box) bool {
 	for i := range a {
 		if math.Abs(a[i]-b[i]) > 3 {
 			return false
@@ -82,7 +82,7 @@ func TestFigures(t *testing.T) {
 			s := newPageImage(color.White)
 			s.write(text, color.Black)
 			c.draw(s)
-			if got := s.figures(text); !slices.EqualFunc(got, c.want, near) {
+			if got := s.figures(text); !slices.EqualFunc(got, c.want, boxesAlmostEqual) {
 				t.Errorf("got %v, want %v", got, c.want)
 			}
 		})
@@ -90,7 +90,7 @@ func TestFigures(t *testing.T) {
 }
 
 // Light text on a dark background is not a figure.
-func TestFiguresOnDarkPaper(t *testing.T) {
+func TestFiguresOnDarkBackground(t *testing.T) {
 	text := protocol.PageText{Lines: []protocol.TextLine{fullLine(85, 100), fullLine(85, 120)}}
 	s := newPageImage(color.RGBA{20, 40, 90, 255})
 	s.write(text, color.White)
@@ -99,7 +99,7 @@ func TestFiguresOnDarkPaper(t *testing.T) {
 	}
 }
 
-func TestFiguresWithoutAPicture(t *testing.T) {
+func TestFiguresWithoutImage(t *testing.T) {
 	s := newPageImage(color.White)
 	good := reflow.Image{Pix: s.Pix, Stride: s.Stride, W: s.Rect.Dx(), H: s.Rect.Dy()}
 	for name, bad := range map[string]reflow.Image{"none": {}, "short": {Pix: s.Pix[:100], Stride: s.Stride, W: good.W, H: good.H}, "narrow": {Pix: s.Pix, Stride: 4, W: good.W, H: 2}} {

@@ -13,7 +13,7 @@ func (p *page) buildBlocks() []Block {
 	for i := range order {
 		order[i] = i
 	}
-	slices.SortStableFunc(order, func(a, b int) int { return byFirst(p.regions[a], p.regions[b]) })
+	slices.SortStableFunc(order, func(a, b int) int { return compareFirstLine(p.regions[a], p.regions[b]) })
 	var out []Block
 	var open *paragraph
 	end := func() {
@@ -23,15 +23,15 @@ func (p *page) buildBlocks() []Block {
 		}
 	}
 	for i, l := range p.lines {
-		for len(order) > 0 && p.regions[order[0]].first <= i {
+		for len(order) > 0 && p.regions[order[0]].firstLine <= i {
 			end()
 			out = append(out, p.regionBlock(order[0]))
 			order = order[1:]
 		}
-		if l.region > 0 {
+		if l.regionNumber > 0 {
 			continue
 		}
-		if open == nil || !p.continues(*open, l) {
+		if open == nil || !p.continuesParagraph(*open, l) {
 			end()
 			open = &paragraph{}
 		}
@@ -44,13 +44,13 @@ func (p *page) buildBlocks() []Block {
 	return out
 }
 
-// regionBlock returns the block for region n, with a small margin.
-func (p *page) regionBlock(n int) Block {
+// regionBlock returns the block for a region, with a small margin.
+func (p *page) regionBlock(regionIndex int) Block {
 	const room = 3 // points
-	r := p.regions[n].box
+	r := p.regions[regionIndex].box
 	b := Block{Kind: ImageRegion}
 	for _, l := range p.lines {
-		if l.region == n+1 {
+		if l.regionNumber == regionIndex+1 {
 			b.Lines = append(b.Lines, l.sourceLines...)
 			r = union(r, l.box)
 		}
@@ -64,23 +64,23 @@ type paragraph struct{ lines []line }
 
 func (g paragraph) last() line { return g.lines[len(g.lines)-1] }
 
-// continues reports whether a line continues a paragraph: it is directly below, has the same style, and its first word
-// would not have fitted on the previous line.
-func (p *page) continues(g paragraph, l line) bool {
-	last := g.last()
+// continuesParagraph reports whether a line continues a paragraph: it is directly below, has the same style, and its
+// first word would not have fitted on the previous line.
+func (p *page) continuesParagraph(para paragraph, l line) bool {
+	last := para.last()
 	d := l.box[1] - last.box[1]
 	most := max(1.35*p.lineSpacing, 1.35) * max(l.height, last.height)
-	if len(g.lines) > 1 { // use the paragraph's own spacing
-		most = max(g.lines[1].box[1]-g.lines[0].box[1], 0.9*l.height) * 1.3
+	if len(para.lines) > 1 { // use the paragraph's own spacing
+		most = max(para.lines[1].box[1]-para.lines[0].box[1], 0.9*l.height) * 1.3
 	}
 	switch {
-	case last.margin || l.margin:
+	case last.inMargin || l.inMargin:
 		return false
 	case l.box[2] < last.box[0]-4*l.height, l.box[0] > last.box[2], d < 0.5*l.height, d > most: // a short line may end left of an indented first line
 		return false
 	case l.bold != last.bold, l.height > 1.15*last.height, last.height > 1.15*l.height:
 		return false
-	case p.nextWordWouldFit(g, l):
+	case p.nextWordWouldFit(para, l):
 		return false
 	}
 	switch classifyMarker(l.words[0]) {
@@ -93,25 +93,25 @@ func (p *page) continues(g paragraph, l line) bool {
 	return l.box[0] <= last.box[0]+1.2*l.height || haveSameCentre(last.box, l.box, l.height)
 }
 
-func haveSameCentre(a, b Box, high float64) bool {
-	return abs(a[0]+a[2]-b[0]-b[2]) < high
+func haveSameCentre(a, b Box, lineHeight float64) bool {
+	return abs(a[0]+a[2]-b[0]-b[2]) < lineHeight
 }
 
 // nextWordWouldFit reports whether the next line's first word would have fitted on the previous line, which indicates
 // a deliberate break.
-func (p *page) nextWordWouldFit(g paragraph, next line) bool {
+func (p *page) nextWordWouldFit(para paragraph, next line) bool {
 	right := next.box[2]
-	for _, l := range g.lines {
+	for _, l := range para.lines {
 		right = max(right, l.box[2])
 	}
 	for _, l := range p.lines { // extend to the right edge of the nearby column
-		if l.region == 0 && !l.margin && l.column && overlapsHorizontally(l.box, g.last().box) && abs(l.box[1]-g.last().box[1]) < 40*p.bodyHeight && l.box[0] < g.last().box[2] {
+		if l.regionNumber == 0 && !l.inMargin && l.inColumn && overlapsHorizontally(l.box, para.last().box) && abs(l.box[1]-para.last().box[1]) < 40*p.bodyHeight && l.box[0] < para.last().box[2] {
 			right = max(right, l.box[2])
 		}
 	}
 	const slack = 1.2 // in line heights
-	last := g.last()
-	return last.box[2]+0.3*last.height+next.widths[0]+slack*last.height < right
+	last := para.last()
+	return last.box[2]+0.3*last.height+next.wordWidths[0]+slack*last.height < right
 }
 
 func abs(v float64) float64 { return max(v, -v) }
@@ -124,7 +124,7 @@ func (g paragraph) block(p *page) Block {
 	for i, l := range g.lines {
 		words := l.words
 		if i == 0 {
-			if m, rest := splitMarker(words); m != "" && !first.margin {
+			if m, rest := splitMarker(words); m != "" && !first.inMargin {
 				out.Kind, out.Marker, out.Level = ListItem, m, p.indentLevel(first)
 				words = strings.Split(rest, " ")
 			}
@@ -138,7 +138,7 @@ func (g paragraph) block(p *page) Block {
 	}
 	out.Text = b.String()
 	switch {
-	case first.margin:
+	case first.inMargin:
 		out.Kind = Margin
 	case p.isHeading(g, out.Text):
 		// A heading keeps its number as part of its text.
@@ -169,7 +169,7 @@ func endsWithHyphen(s string) bool {
 func (p *page) indentLevel(first line) int {
 	left := first.box[0]
 	for _, l := range p.lines {
-		if l.region == 0 && !l.margin && overlapsHorizontally(l.box, first.box) {
+		if l.regionNumber == 0 && !l.inMargin && overlapsHorizontally(l.box, first.box) {
 			left = min(left, l.box[0])
 		}
 	}
@@ -177,14 +177,14 @@ func (p *page) indentLevel(first line) int {
 }
 
 // isHeading reports whether a short paragraph is larger than the body text, bold, or in capitals.
-func (p *page) isHeading(g paragraph, text string) bool {
+func (p *page) isHeading(para paragraph, text string) bool {
 	const longest = 200
 	runes := utf8.RuneCountInString(text)
-	first := g.lines[0]
+	first := para.lines[0]
 	if runes > longest || !strings.ContainsFunc(text, unicode.IsLetter) {
 		return false
 	}
-	return first.height > 1.18*p.bodyHeight && runes > 1 || first.bold && !p.boldBody || len(g.lines) <= 3 && isAllCaps(text)
+	return first.height > 1.18*p.bodyHeight && runes > 1 || first.bold && !p.boldBody || len(para.lines) <= 3 && isAllCaps(text)
 }
 
 func isAllCaps(s string) bool {
@@ -255,10 +255,9 @@ func isDottedNumber(word string) bool {
 
 func isDigit(r rune) bool { return r >= '0' && r <= '9' }
 
-// consistsOf reports whether text is non-empty, has at most the given number of bytes, and has only runes that satisfy
-// of.
-func consistsOf(text string, most int, of func(rune) bool) bool {
-	return text != "" && len(text) <= most && !strings.ContainsFunc(text, func(r rune) bool { return !of(r) })
+// consistsOf reports whether text is non-empty, has at most maxBytes bytes, and has only allowed runes.
+func consistsOf(text string, maxBytes int, allowed func(rune) bool) bool {
+	return text != "" && len(text) <= maxBytes && !strings.ContainsFunc(text, func(r rune) bool { return !allowed(r) })
 }
 
 // splitMarker splits a line into its list marker ("" if none) and the rest.

@@ -22,11 +22,11 @@ func (p *page) measure(t protocol.PageText) {
 	var heights, pitches []float64
 	bold, all := 0, 0
 	for i, l := range p.lines {
-		all += l.runes
+		all += l.runeCount
 		if l.bold {
-			bold += l.runes
+			bold += l.runeCount
 		}
-		for range min(l.runes, 200) / 8 {
+		for range min(l.runeCount, 200) / 8 {
 			heights = append(heights, l.height)
 		}
 		if i > 0 {
@@ -38,18 +38,18 @@ func (p *page) measure(t protocol.PageText) {
 	p.bodyHeight, p.lineSpacing, p.boldBody = median(heights, 14), median(pitches, 1.2), 2*bold > all
 }
 
-func median(of []float64, otherwise float64) float64 {
-	if len(of) == 0 {
-		return otherwise
+func median(values []float64, fallback float64) float64 {
+	if len(values) == 0 {
+		return fallback
 	}
-	slices.Sort(of)
-	return of[len(of)/2]
+	slices.Sort(values)
+	return values[len(values)/2]
 }
 
 // newLine measures a line and returns false if none of its words is on the page. Invalid boxes or words beyond the
 // page edge make the line unreliable, so that only its visible part is shown.
-func newLine(i int, l protocol.TextLine, page Box) (line, bool) {
-	out := line{sourceLines: []int{i}, bold: l.Bold, unreliable: l.CustomEncoding}
+func newLine(index int, l protocol.TextLine, pageBox Box) (line, bool) {
+	out := line{sourceLines: []int{index}, bold: l.Bold, unreliable: l.CustomEncoding}
 	seen := 0
 	var heights []float64
 	for n, w := range l.Words {
@@ -63,13 +63,13 @@ func newLine(i int, l protocol.TextLine, page Box) (line, bool) {
 		if n == 0 {
 			out.box = b
 		}
-		if overlapFraction(b, page) >= 0.5 {
+		if overlapFraction(b, pageBox) >= 0.5 {
 			seen++
 		}
 		out.box = union(out.box, b)
-		out.words, out.widths = append(out.words, w.Text), append(out.widths, b[2]-b[0])
+		out.words, out.wordWidths = append(out.words, w.Text), append(out.wordWidths, b[2]-b[0])
 		heights = append(heights, b[3]-b[1])
-		out.runes += utf8.RuneCountInString(w.Text)
+		out.runeCount += utf8.RuneCountInString(w.Text)
 	}
 	out.height = max(median(heights, 1), 1)
 	out.unreliable = out.unreliable || seen < len(l.Words)
@@ -84,8 +84,8 @@ func (p *page) joinMarkers() {
 		if n := len(out); n > 0 && len(out[n-1].sourceLines) == 1 && len(out[n-1].words) == 1 && classifyMarker(out[n-1].words[0]) == definiteMarker {
 			m := &out[n-1]
 			if gap := l.box[0] - m.box[2]; onSameLine(m.box, l.box) && gap >= 0 && gap < reach*l.height && !m.unreliable && !l.unreliable {
-				m.sourceLines, m.words, m.widths = append(m.sourceLines, l.sourceLines...), append(m.words, l.words...), append(m.widths, l.widths...)
-				m.box, m.height, m.bold, m.runes = union(m.box, l.box), l.height, l.bold, m.runes+l.runes
+				m.sourceLines, m.words, m.wordWidths = append(m.sourceLines, l.sourceLines...), append(m.words, l.words...), append(m.wordWidths, l.wordWidths...)
+				m.box, m.height, m.bold, m.runeCount = union(m.box, l.box), l.height, l.bold, m.runeCount+l.runeCount
 				continue
 			}
 		}
@@ -166,7 +166,7 @@ func (p *page) findMargins() {
 			continue
 		}
 		gap := max(top-l.box[3], l.box[1]-bottom)
-		l.margin = gap > 0.8*l.height || gap > -0.2*l.height && isPageNumber(l.text())
+		l.inMargin = gap > 0.8*l.height || gap > -0.2*l.height && isPageNumber(l.text())
 	}
 }
 
@@ -184,4 +184,4 @@ func isPageNumber(s string) bool {
 	return digits > 0 && digits <= 8
 }
 
-func byFirst(a, b region) int { return cmp.Compare(a.first, b.first) }
+func compareFirstLine(a, b region) int { return cmp.Compare(a.firstLine, b.firstLine) }

@@ -83,27 +83,27 @@ type page struct {
 
 // line is a text line, possibly joined from a list marker and its text.
 type line struct {
-	sourceLines []int // indexes into the page's lines
-	words       []string
-	widths      []float64 // of words
-	box         Box
-	height      float64 // median word height
-	bold        bool
-	runes       int
-	unreliable  bool // must not be shown as text
-	margin      bool
-	column      bool // part of a column of running text
-	table       bool
-	region      int // 1-based region number, or 0 for text
+	sourceLines  []int // indexes into the page's lines
+	words        []string
+	wordWidths   []float64 // width of each word in points
+	box          Box
+	height       float64 // median word height
+	bold         bool
+	runeCount    int
+	unreliable   bool // must not be shown as text
+	inMargin     bool
+	inColumn     bool // part of a column of running text
+	inTable      bool
+	regionNumber int // 1-based region number, or 0 for text
 }
 
 func (l line) text() string { return strings.Join(l.words, " ") }
 
 // region is an area of the page that is shown as an image.
 type region struct {
-	box    Box
-	figure bool
-	first  int // index in page.lines before which it is inserted
+	box       Box
+	isFigure  bool
+	firstLine int // index in page.lines before which the region is inserted
 }
 
 // wholePageBlock returns the whole page as one image region.

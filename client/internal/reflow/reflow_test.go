@@ -20,13 +20,15 @@ const (
 )
 
 // lineAt lays out words in a fixed-width font, starting at (x, y).
-func lineAt(x, y float64, text string) protocol.TextLine { return sized(x, y, lineHeight, text) }
+func lineAt(x, y float64, text string) protocol.TextLine {
+	return lineWithHeight(x, y, lineHeight, text)
+}
 
-func sized(x, y, high float64, text string) (out protocol.TextLine) {
-	wide := letterWidth * high / 16
+func lineWithHeight(x, y, height float64, text string) (out protocol.TextLine) {
+	wide := letterWidth * height / 16
 	for _, w := range strings.Fields(text) {
 		end := x + wide*float64(len([]rune(w)))
-		out.Words = append(out.Words, protocol.TextWord{Text: w, Box: [4]float64{x, y, end, y + high}})
+		out.Words = append(out.Words, protocol.TextWord{Text: w, Box: [4]float64{x, y, end, y + height}})
 		x = end + wide/2
 	}
 	return out
@@ -78,11 +80,11 @@ func TestPage(t *testing.T) {
 			[]string{"p " + some + " hết đoạn.", "p " + some + " " + some}},
 		{"a gap ends a paragraph", []protocol.TextLine{fullLine(85, 100), fullLine(85, 120), fullLine(85, 160), fullLine(85, 180)}, nil,
 			[]string{"p " + some + " " + some, "p " + some + " " + some}},
-		{"a hyphen stays and joins", []protocol.TextLine{fullLine(85, 100), withLast(fullLine(85, 120), "kinh-"), lineAt(85, 140, "tế xã hội")}, nil,
+		{"a hyphen stays and joins", []protocol.TextLine{fullLine(85, 100), withLastWord(fullLine(85, 120), "kinh-"), lineAt(85, 140, "tế xã hội")}, nil,
 			[]string{"p " + some + " " + strings.TrimSpace(strings.Repeat("những ", 12)) + " kinh-tế xã hội"}},
-		{"a dash between words does not", []protocol.TextLine{fullLine(85, 100), withLast(fullLine(85, 120), "-"), lineAt(85, 140, "xã hội")}, nil,
+		{"a dash between words does not", []protocol.TextLine{fullLine(85, 100), withLastWord(fullLine(85, 120), "-"), lineAt(85, 140, "xã hội")}, nil,
 			[]string{"p " + some + " " + strings.TrimSpace(strings.Repeat("những ", 12)) + " - xã hội"}},
-		{"larger is a heading", []protocol.TextLine{sized(85, 100, 26, "Báo cáo"), sized(85, 140, 20, "Phần một"), fullLine(85, 180), fullLine(85, 200), fullLine(85, 220)}, nil,
+		{"larger is a heading", []protocol.TextLine{lineWithHeight(85, 100, 26, "Báo cáo"), lineWithHeight(85, 140, 20, "Phần một"), fullLine(85, 180), fullLine(85, 200), fullLine(85, 220)}, nil,
 			[]string{"h1 Báo cáo", "h2 Phần một", "p " + some + " " + some + " " + some}},
 		{"bold is a heading", []protocol.TextLine{bold(lineAt(85, 100, "1. Tình hình chung")), fullLine(85, 120), fullLine(85, 140)}, nil,
 			[]string{"h2 1. Tình hình chung", "p " + some + " " + some}},
@@ -92,27 +94,27 @@ func TestPage(t *testing.T) {
 			[]string{"h2 TỜ TRÌNH", "p " + some + " " + some}},
 		{"lists", []protocol.TextLine{lineAt(85, 100, "- Một khoản;"), fullLine(85, 120), lineAt(125, 140, "a) Khoản nhỏ;"), lineAt(125, 160, "12. Khoản"), lineAt(85, 180, "\uf0b7 Chấm")}, nil,
 			[]string{"i0 - Một khoản;", "p " + some, "i1 a) Khoản nhỏ;", "i1 12. Khoản", "i0 \uf0b7 Chấm"}},
-		{"an item that wraps", []protocol.TextLine{withFirst(fullLine(85, 100), "-"), lineAt(97, 120, "phần sau"), lineAt(85, 140, "- khoản sau")}, nil,
+		{"an item that wraps", []protocol.TextLine{withFirstWord(fullLine(85, 100), "-"), lineAt(97, 120, "phần sau"), lineAt(85, 140, "- khoản sau")}, nil,
 			[]string{"i0 - " + strings.TrimSpace(strings.Repeat("những ", 13)) + " phần sau", "i0 - khoản sau"}},
 		{"a marker far from its words", []protocol.TextLine{lineAt(85, 100, "1."), lineAt(150, 100, "Nội dung"), fullLine(85, 130), fullLine(85, 150)}, nil,
 			[]string{"i0 1. Nội dung", "p " + some + " " + some}},
-		{"a number at the begin of a line is none", []protocol.TextLine{fullLine(85, 100), withFirst(fullLine(85, 120), "12.5"), lineAt(85, 140, "hết")}, nil,
+		{"a number at the begin of a line is none", []protocol.TextLine{fullLine(85, 100), withFirstWord(fullLine(85, 120), "12.5"), lineAt(85, 140, "hết")}, nil,
 			[]string{"p " + some + " 12.5 " + some + " hết"}},
 		{"a page's number and a running head", []protocol.TextLine{lineAt(300, 20, "3"), lineAt(85, 40, "Báo cáo số 12"), fullLine(85, 100), fullLine(85, 120), lineAt(300, 800, "Trang 3/12")}, nil,
 			[]string{"m 3", "m Báo cáo số 12", "p " + some + " " + some, "m Trang 3/12"}},
-		{"two columns are read one after the other", columns(), nil,
+		{"two columns are read one after the other", twoColumnLines(), nil,
 			[]string{"p " + strings.TrimSpace(strings.Repeat("một hai ba bốn năm sáu bảy ", 6)), "p " + strings.TrimSpace(strings.Repeat("tám chín mười mười một mười hai ", 6))}},
 		{"a table is shown as it is", []protocol.TextLine{fullLine(85, 100), lineAt(85, 140, "Thu"), lineAt(300, 140, "100"), lineAt(400, 140, "120"), lineAt(85, 160, "Chi"), lineAt(300, 160, "90"), lineAt(85, 178, "thường xuyên"), fullLine(85, 240)}, nil,
 			[]string{"p " + some, "cut 6", "p " + some}},
 		{"a figure between paragraphs", []protocol.TextLine{fullLine(85, 100), fullLine(85, 400)}, []reflow.Box{{100, 150, 500, 380}},
 			[]string{"p " + some, "cut 0", "p " + some}},
-		{"a figure with words in it and at it", []protocol.TextLine{fullLine(85, 100), fullLine(85, 120), lineAt(150, 200, "Cột một"), sized(150, 385, 11, "2025"), fullLine(85, 440)}, []reflow.Box{{100, 150, 500, 380}},
+		{"a figure with words in it and at it", []protocol.TextLine{fullLine(85, 100), fullLine(85, 120), lineAt(150, 200, "Cột một"), lineWithHeight(150, 385, 11, "2025"), fullLine(85, 440)}, []reflow.Box{{100, 150, 500, 380}},
 			[]string{"p " + some + " " + some, "cut 2", "p " + some}},
 		{"a figure at the end comes before the foot", []protocol.TextLine{fullLine(85, 100), fullLine(85, 120), lineAt(300, 810, "3")}, []reflow.Box{{100, 300, 500, 380}},
 			[]string{"p " + some + " " + some, "cut 0", "m 3"}},
-		{"what cannot be trusted", []protocol.TextLine{coded(fullLine(85, 100)), fullLine(85, 200), lineAt(85, 300, "\ue001\ue002\ue003 \ue004"), fullLine(85, 400), lineAt(85, 500, "....... = ∑ ∫ ……"), fullLine(85, 600), lineAt(85, 700, "một"), lineAt(86, 702, "hai")}, nil,
+		{"what cannot be trusted", []protocol.TextLine{withCustomEncoding(fullLine(85, 100)), fullLine(85, 200), lineAt(85, 300, "\ue001\ue002\ue003 \ue004"), fullLine(85, 400), lineAt(85, 500, "....... = ∑ ∫ ……"), fullLine(85, 600), lineAt(85, 700, "một"), lineAt(86, 702, "hai")}, nil,
 			[]string{"cut 1", "p " + some, "cut 1", "p " + some, "cut 1", "p " + some, "cut 2"}},
-		{"slanting labels", []protocol.TextLine{fullLine(85, 100), slanting(100, 300, "Tháng", "1/2026"), fullLine(85, 400)}, nil, []string{"p " + some, "cut 1", "p " + some}},
+		{"slanting labels", []protocol.TextLine{fullLine(85, 100), rotatedLine(100, 300, "Tháng", "1/2026"), fullLine(85, 400)}, nil, []string{"p " + some, "cut 1", "p " + some}},
 		{"outside of the page", []protocol.TextLine{fullLine(85, 100), lineAt(85, 900, "ngoài trang")}, nil, []string{"p " + some}},
 		{"over the edge of the page", []protocol.TextLine{fullLine(85, 100), lineAt(480, 300, strings.Repeat("những ", 9))}, nil, []string{"p " + some, "cut 1"}},
 	} {
@@ -125,8 +127,8 @@ func TestPage(t *testing.T) {
 	}
 }
 
-// slanting returns a line rotated by 45 degrees, with axis-aligned word boxes.
-func slanting(x, y float64, words ...string) (out protocol.TextLine) {
+// rotatedLine returns a line rotated by 45 degrees, with axis-aligned word boxes.
+func rotatedLine(x, y float64, words ...string) (out protocol.TextLine) {
 	for _, w := range words {
 		side := (letterWidth*float64(len([]rune(w))) + lineHeight) * math.Sqrt2 / 2
 		out.Words = append(out.Words, protocol.TextWord{Text: w, Box: [4]float64{x, y - side, x + side, y}})
@@ -135,20 +137,20 @@ func slanting(x, y float64, words ...string) (out protocol.TextLine) {
 	return out
 }
 
-func coded(l protocol.TextLine) protocol.TextLine {
+func withCustomEncoding(l protocol.TextLine) protocol.TextLine {
 	l.CustomEncoding = true
 	return l
 }
 
-// withLast replaces a line's last word without changing its box.
-func withLast(l protocol.TextLine, word string) protocol.TextLine {
+// withLastWord replaces a line's last word without changing its box.
+func withLastWord(l protocol.TextLine, word string) protocol.TextLine {
 	l.Words = slices.Clone(l.Words)
 	l.Words[len(l.Words)-1].Text = word
 	return l
 }
 
-// withFirst prepends a word and shifts the line to the right.
-func withFirst(l protocol.TextLine, word string) protocol.TextLine {
+// withFirstWord prepends a word and shifts the line to the right.
+func withFirstWord(l protocol.TextLine, word string) protocol.TextLine {
 	first := l.Words[0].Box
 	out := protocol.TextLine{Words: []protocol.TextWord{{Text: word, Box: [4]float64{first[0], first[1], first[0] + 6, first[3]}}}}
 	for _, w := range l.Words {
@@ -158,7 +160,7 @@ func withFirst(l protocol.TextLine, word string) protocol.TextLine {
 	return out
 }
 
-func columns() (out []protocol.TextLine) {
+func twoColumnLines() (out []protocol.TextLine) {
 	for i := range 6 {
 		out = append(out, lineAt(60, 100+20*float64(i), "một hai ba bốn năm sáu bảy"))
 	}
@@ -169,7 +171,7 @@ func columns() (out []protocol.TextLine) {
 }
 
 // A page with more than MaxLines lines becomes one image region.
-func TestPageOfTooManyLines(t *testing.T) {
+func TestTooManyLinesBecomeOneImageRegion(t *testing.T) {
 	var p protocol.PageText
 	for i := range reflow.MaxLines + 1 {
 		p.Lines = append(p.Lines, lineAt(float64(i%50)*10, float64(i/50)*20, "x"))
@@ -180,7 +182,7 @@ func TestPageOfTooManyLines(t *testing.T) {
 }
 
 func TestCanReflow(t *testing.T) {
-	for want, p := range map[bool]protocol.PageText{false: {Lines: []protocol.TextLine{{}, coded(fullLine(85, 100))}}, true: {Lines: []protocol.TextLine{coded(fullLine(85, 100)), fullLine(85, 200)}}} {
+	for want, p := range map[bool]protocol.PageText{false: {Lines: []protocol.TextLine{{}, withCustomEncoding(fullLine(85, 100))}}, true: {Lines: []protocol.TextLine{withCustomEncoding(fullLine(85, 100)), fullLine(85, 200)}}} {
 		if reflow.CanReflow(p) != want {
 			t.Errorf("Plain is %t", !want)
 		}
@@ -196,7 +198,7 @@ func genPage(t *rapid.T) (protocol.PageText, []reflow.Box) {
 	var p protocol.PageText
 	for range rapid.IntRange(0, 30).Draw(t, "lines") {
 		text := strings.Join(rapid.SliceOfN(word, 0, 12).Draw(t, "words"), " ")
-		l := sized(coordinate(a4W).Draw(t, "x"), coordinate(a4H).Draw(t, "y"), rapid.SampledFrom([]float64{16, 16, 16, 24, 8, 0}).Draw(t, "high"), text)
+		l := lineWithHeight(coordinate(a4W).Draw(t, "x"), coordinate(a4H).Draw(t, "y"), rapid.SampledFrom([]float64{16, 16, 16, 24, 8, 0}).Draw(t, "high"), text)
 		l.Bold, l.CustomEncoding = rapid.Bool().Draw(t, "bold"), rapid.IntRange(0, 9).Draw(t, "coded") == 0
 		p.Lines = append(p.Lines, l)
 	}
@@ -207,10 +209,10 @@ func genPage(t *rapid.T) (protocol.PageText, []reflow.Box) {
 	return p, figures
 }
 
-func squeezed(s string) string { return strings.ReplaceAll(s, " ", "") }
+func removeSpaces(s string) string { return strings.ReplaceAll(s, " ", "") }
 
 // Every character is in exactly one block, in order, or inside an image region.
-func TestNothingIsLost(t *testing.T) {
+func TestReflowKeepsEveryCharacter(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		p, figures := genPage(t)
 		blocks := reflow.Page(p, a4W, a4H, figures)
@@ -239,7 +241,7 @@ func TestNothingIsLost(t *testing.T) {
 				}
 				continue
 			}
-			if squeezed(b.Marker+b.Text) != squeezed(text) {
+			if removeSpaces(b.Marker+b.Text) != removeSpaces(text) {
 				t.Fatalf("block %q %q of lines that say %q", b.Marker, b.Text, text)
 			}
 			if b.Lines[0] <= last {
@@ -248,24 +250,24 @@ func TestNothingIsLost(t *testing.T) {
 			last = b.Lines[len(b.Lines)-1]
 		}
 		for n, l := range p.Lines {
-			if want := visible(l); want >= 0 && seen[n] != want {
+			if want := expectedOccurrences(l); want >= 0 && seen[n] != want {
 				t.Fatalf("line %d is there %d times", n, seen[n])
 			}
 		}
 	})
 }
 
-// onPage reports whether a box lies entirely on the page.
-func onPage(b reflow.Box) bool { return b[0] >= 0 && b[1] >= 0 && b[2] <= a4W && b[3] <= a4H }
+// isOnPage reports whether a box lies entirely on the page.
+func isOnPage(b reflow.Box) bool { return b[0] >= 0 && b[1] >= 0 && b[2] <= a4W && b[3] <= a4H }
 
-// visible returns how often a line must appear: 1 if a word is on the page, 0 if it has no words, and -1 if either is
-// acceptable.
-func visible(l protocol.TextLine) int {
+// expectedOccurrences returns how often a line must appear: 1 if a word is on the page, 0 if it has no words, and -1
+// if either is acceptable.
+func expectedOccurrences(l protocol.TextLine) int {
 	if len(l.Words) == 0 {
 		return 0
 	}
 	for _, w := range l.Words {
-		if onPage(w.Box) {
+		if isOnPage(w.Box) {
 			return 1
 		}
 	}
@@ -275,7 +277,7 @@ func visible(l protocol.TextLine) int {
 // assertInside checks that a line's on-page words lie within box.
 func assertInside(t *rapid.T, box reflow.Box, l protocol.TextLine) {
 	for _, w := range l.Words {
-		if !onPage(w.Box) {
+		if !isOnPage(w.Box) {
 			continue
 		}
 		if w.Box[0] < box[0]-0.01 || w.Box[1] < box[1]-0.01 || w.Box[2] > box[2]+0.01 || w.Box[3] > box[3]+0.01 {

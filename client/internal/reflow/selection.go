@@ -36,15 +36,15 @@ func SelectedText(t protocol.PageText, width, height float64, first, last int) s
 	return norm.NFC.String(b.String())
 }
 
-// separator returns the text to put between a word on line a and the next on line b.
-func separator(t protocol.PageText, text string, a, b int, of map[int]int, cut map[int]bool) string {
+// separator returns the text to put between a word on prevLine and the next word on nextLine.
+func separator(t protocol.PageText, text string, prevLine, nextLine int, blockOfLine map[int]int, inImageRegion map[int]bool) string {
 	switch {
-	case a == b:
+	case prevLine == nextLine:
 		return " "
-	case of[a] == 0 || of[a] != of[b]:
+	case blockOfLine[prevLine] == 0 || blockOfLine[prevLine] != blockOfLine[nextLine]:
 		return "\n"
-	case cut[a]:
-		if onSameLine(t.Lines[a].Words[0].Box, t.Lines[b].Words[0].Box) {
+	case inImageRegion[prevLine]:
+		if onSameLine(t.Lines[prevLine].Words[0].Box, t.Lines[nextLine].Words[0].Box) {
 			return "\t"
 		}
 		return "\n"

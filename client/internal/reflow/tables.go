@@ -8,10 +8,10 @@ func (p *page) findTables() {
 	for i := range p.lines {
 		for k := range i {
 			a, b := &p.lines[i], &p.lines[k]
-			if a.margin || b.margin || !onSameLine(a.box, b.box) || a.column && b.column && !overlapsHorizontally(a.box, b.box) {
+			if a.inMargin || b.inMargin || !onSameLine(a.box, b.box) || a.inColumn && b.inColumn && !overlapsHorizontally(a.box, b.box) {
 				continue
 			}
-			a.table, b.table = true, true
+			a.inTable, b.inTable = true, true
 		}
 	}
 	p.markWrappedCells()
@@ -21,12 +21,12 @@ func (p *page) findTables() {
 func (p *page) markWrappedCells() {
 	for i := range p.lines {
 		l := &p.lines[i]
-		if l.table || l.margin || l.column || l.box[2]-l.box[0] > 0.4*p.width {
+		if l.inTable || l.inMargin || l.inColumn || l.box[2]-l.box[0] > 0.4*p.width {
 			continue
 		}
-		l.table = slices.ContainsFunc(p.lines[:i], func(o line) bool {
+		l.inTable = slices.ContainsFunc(p.lines[:i], func(o line) bool {
 			gap := l.box[1] - o.box[3]
-			return o.table && abs(o.box[0]-l.box[0]) < 0.5*l.height && gap > -0.5*l.height && gap < 0.35*l.height
+			return o.inTable && abs(o.box[0]-l.box[0]) < 0.5*l.height && gap > -0.5*l.height && gap < 0.35*l.height
 		})
 	}
 }
@@ -58,7 +58,7 @@ func (p *page) findColumns() {
 			continue
 		}
 		for i := range run {
-			run[i].column = true
+			run[i].inColumn = true
 		}
 	}
 }
@@ -73,12 +73,12 @@ func isNextInColumn(a, b line) bool {
 func (p *page) buildRegions() {
 	for _, f := range p.figures {
 		if f = intersect(f, Box{0, 0, p.width, p.height}); positiveArea(f) > 0 {
-			p.regions = append(p.regions, region{box: f, first: -1, figure: true})
+			p.regions = append(p.regions, region{box: f, firstLine: -1, isFigure: true})
 		}
 	}
 	for _, l := range p.lines {
-		if l.unreliable || l.table {
-			p.regions = append(p.regions, region{box: l.box, first: -1})
+		if l.unreliable || l.inTable {
+			p.regions = append(p.regions, region{box: l.box, firstLine: -1})
 		}
 	}
 	for changed := true; changed; {
@@ -86,7 +86,7 @@ func (p *page) buildRegions() {
 		changed = p.mergeRegions() || changed
 	}
 	for i := range p.regions {
-		p.regions[i].first = p.insertionLine(i)
+		p.regions[i].firstLine = p.insertionLine(i)
 	}
 }
 
@@ -103,7 +103,7 @@ func (p *page) absorbLines() bool {
 			if u := union(r.box, l.box); u != r.box {
 				r.box, grew = u, true
 			}
-			l.region = n + 1
+			l.regionNumber = n + 1
 			break
 		}
 	}
@@ -112,7 +112,7 @@ func (p *page) absorbLines() bool {
 
 // isFigureLabel reports whether a line is small text close to a figure.
 func (p *page) isFigureLabel(l line, r region) bool {
-	return r.figure && !l.margin && l.height < 0.9*p.bodyHeight && overlapsHorizontally(l.box, r.box) && max(r.box[1]-l.box[3], l.box[1]-r.box[3]) < p.bodyHeight
+	return r.isFigure && !l.inMargin && l.height < 0.9*p.bodyHeight && overlapsHorizontally(l.box, r.box) && max(r.box[1]-l.box[3], l.box[1]-r.box[3]) < p.bodyHeight
 }
 
 // mergeRegions joins overlapping or adjacent regions and reports whether it joined any.
@@ -124,7 +124,7 @@ func (p *page) mergeRegions() bool {
 			if n < 0 {
 				break
 			}
-			r.box, r.figure = union(r.box, out[n].box), r.figure || out[n].figure
+			r.box, r.isFigure = union(r.box, out[n].box), r.isFigure || out[n].isFigure
 			out = slices.Delete(out, n, n+1)
 		}
 		out = append(out, r)
@@ -144,13 +144,13 @@ func (p *page) shouldMerge(a, b Box) bool {
 
 // insertionLine returns the line before which a region is inserted: its own first line, or else the first line below
 // its middle.
-func (p *page) insertionLine(n int) int {
-	box, below := p.regions[n].box, -1
+func (p *page) insertionLine(regionIndex int) int {
+	box, below := p.regions[regionIndex].box, -1
 	for i, l := range p.lines {
-		if l.region == n+1 {
+		if l.regionNumber == regionIndex+1 {
 			return i
 		}
-		if below < 0 && !l.margin && l.box[1] >= (box[1]+box[3])/2 {
+		if below < 0 && !l.inMargin && l.box[1] >= (box[1]+box[3])/2 {
 			below = i
 		}
 	}
@@ -158,8 +158,8 @@ func (p *page) insertionLine(n int) int {
 		return below
 	}
 	last := len(p.lines)
-	for last > 0 && p.lines[last-1].margin && p.lines[last-1].box[1] > box[3] {
-		last-- // place it before the footer
+	for last > 0 && p.lines[last-1].inMargin && p.lines[last-1].box[1] > box[3] {
+		last-- // place the region before the footer
 	}
 	return last
 }

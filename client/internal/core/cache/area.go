@@ -9,8 +9,8 @@ import (
 
 // Area is one owner's namespace in a Store. Areas are isolated from each other.
 type Area struct {
-	s   *Store
-	dir string
+	store *Store
+	dir   string
 }
 
 // Area returns the area identified by the owner strings. Without arguments it returns the device-wide area.
@@ -56,29 +56,29 @@ func (a *Area) pagePath(doc, name string) string {
 
 // Save writes a record durably.
 func (a *Area) Save(name string, data []byte) error {
-	return a.s.put(a.recordPath(name), slices.Concat([]byte(name), []byte{'\n'}, data), true)
+	return a.store.put(a.recordPath(name), slices.Concat([]byte(name), []byte{'\n'}, data), true)
 }
 
 // SaveAsync is like Save, but on a slow backend (IndexedDB) it returns before the record is durable.
 func (a *Area) SaveAsync(name string, data []byte) error {
-	_, slow := a.s.backend.(sharedBackend)
-	return a.s.put(a.recordPath(name), slices.Concat([]byte(name), []byte{'\n'}, data), !slow)
+	_, slow := a.store.backend.(sharedBackend)
+	return a.store.put(a.recordPath(name), slices.Concat([]byte(name), []byte{'\n'}, data), !slow)
 }
 
 // Create is like Save but fails with fs.ErrExist if the record exists, even if another instance wrote it.
 func (a *Area) Create(name string, data []byte) error {
-	return a.s.create(a.recordPath(name), slices.Concat([]byte(name), []byte{'\n'}, data))
+	return a.store.create(a.recordPath(name), slices.Concat([]byte(name), []byte{'\n'}, data))
 }
 
 // IsPersistent reports whether the store's data survives a restart.
-func (a *Area) IsPersistent() bool { return a.s.IsPersistent() }
+func (a *Area) IsPersistent() bool { return a.store.IsPersistent() }
 
 // Refresh calls Store.Refresh.
-func (a *Area) Refresh() { a.s.Refresh() }
+func (a *Area) Refresh() { a.store.Refresh() }
 
 // Load reads a record. ok is false if it is missing or corrupt.
 func (a *Area) Load(name string) (data []byte, ok bool) {
-	raw, ok := a.s.get(a.recordPath(name))
+	raw, ok := a.store.get(a.recordPath(name))
 	if !ok {
 		return nil, false
 	}
@@ -91,21 +91,21 @@ func cutRecordName(raw []byte, name string) ([]byte, bool) {
 }
 
 // Delete removes a record.
-func (a *Area) Delete(name string) error { return a.s.remove(a.recordPath(name)) }
+func (a *Area) Delete(name string) error { return a.store.remove(a.recordPath(name)) }
 
 // Records returns the sorted names of the records that start with prefix.
 func (a *Area) Records(prefix string) []string {
-	a.s.mu.Lock()
+	a.store.mu.Lock()
 	var files []string
-	for name := range a.s.files {
+	for name := range a.store.files {
 		if strings.HasPrefix(name, a.dir+"/"+recordDir+"/") {
 			files = append(files, name)
 		}
 	}
-	a.s.mu.Unlock()
+	a.store.mu.Unlock()
 	var out []string
 	for _, f := range files {
-		raw, ok := a.s.get(f)
+		raw, ok := a.store.get(f)
 		name, _, cut := strings.Cut(string(raw), "\n")
 		if ok && cut && strings.HasPrefix(name, prefix) {
 			out = append(out, name)
@@ -116,7 +116,7 @@ func (a *Area) Records(prefix string) []string {
 }
 
 // Evictions returns Store.Evictions.
-func (a *Area) Evictions() uint64 { return a.s.Evictions() }
+func (a *Area) Evictions() uint64 { return a.store.Evictions() }
 
 // Put caches a part of a document. It returns ErrNotRetained if Retain excluded the document. name must be a valid
 // file name without slashes.
@@ -124,54 +124,56 @@ func (a *Area) Put(doc, name string, data []byte) error {
 	if !a.isRetained(doc) {
 		return ErrNotRetained
 	}
-	if err := a.s.put(a.pagePath(doc, name), data, false); err != nil {
+	if err := a.store.put(a.pagePath(doc, name), data, false); err != nil {
 		return err
 	}
 	if !a.isRetained(doc) { // Retain excluded it during the write
-		return errors.Join(ErrNotRetained, a.s.remove(a.pagePath(doc, name)))
+		return errors.Join(ErrNotRetained, a.store.remove(a.pagePath(doc, name)))
 	}
 	return nil
 }
 
 // Get reads a part of a document. ok is false if it is missing or corrupt.
-func (a *Area) Get(doc, name string) (data []byte, ok bool) { return a.s.get(a.pagePath(doc, name)) }
+func (a *Area) Get(doc, name string) (data []byte, ok bool) {
+	return a.store.get(a.pagePath(doc, name))
+}
 
 // Has reports whether a part of a document is cached, without reading it.
 func (a *Area) Has(doc, name string) bool {
-	a.s.mu.Lock()
-	defer a.s.mu.Unlock()
-	_, ok := a.s.files[a.pagePath(doc, name)]
+	a.store.mu.Lock()
+	defer a.store.mu.Unlock()
+	_, ok := a.store.files[a.pagePath(doc, name)]
 	return ok
 }
 
 // DeletePart removes a part of a document, e.g. one that cannot be decoded.
-func (a *Area) DeletePart(doc, name string) error { return a.s.remove(a.pagePath(doc, name)) }
+func (a *Area) DeletePart(doc, name string) error { return a.store.remove(a.pagePath(doc, name)) }
 
 // Retain limits the area to the given documents. It deletes all others and makes Put reject them.
 func (a *Area) Retain(docs []string) error {
 	wanted := hashedSet(docs)
-	a.s.mu.Lock()
-	before, limited := a.s.retained[a.dir]
+	a.store.mu.Lock()
+	before, limited := a.store.retainedDocs[a.dir]
 	if limited && maps.Equal(before, wanted) {
-		a.s.mu.Unlock()
+		a.store.mu.Unlock()
 		return nil
 	}
-	a.s.retained[a.dir] = wanted
+	a.store.retainedDocs[a.dir] = wanted
 	var victims []string
-	for name := range a.s.files {
+	for name := range a.store.files {
 		if area, doc := splitPage(name); area == a.dir && !wanted[doc] {
 			victims = append(victims, name)
 		}
 	}
-	a.s.mu.Unlock()
+	a.store.mu.Unlock()
 	return a.removeAll(victims)
 }
 
 // Protect sets the documents that are evicted last. Their tiles are not protected.
 func (a *Area) Protect(docs []string) {
-	a.s.mu.Lock()
-	defer a.s.mu.Unlock()
-	a.s.protected[a.dir] = hashedSet(docs)
+	a.store.mu.Lock()
+	defer a.store.mu.Unlock()
+	a.store.protectedDocs[a.dir] = hashedSet(docs)
 }
 
 // Wipe deletes everything in the area except the named records. If files are encrypted, it destroys the key before
@@ -181,18 +183,18 @@ func (a *Area) Wipe(except ...string) error {
 	for _, name := range except {
 		kept[a.recordPath(name)] = true
 	}
-	a.s.mu.Lock()
-	a.s.retained[a.dir] = map[string]bool{}
-	delete(a.s.protected, a.dir)
+	a.store.mu.Lock()
+	a.store.retainedDocs[a.dir] = map[string]bool{}
+	delete(a.store.protectedDocs, a.dir)
 	var victims []string
-	for name := range a.s.files {
+	for name := range a.store.files {
 		if strings.HasPrefix(name, a.dir+"/") && !kept[name] {
 			victims = append(victims, name)
 		}
 	}
-	a.s.mu.Unlock()
+	a.store.mu.Unlock()
 	err := errors.Join(a.destroyKey(except), a.removeAll(victims))
-	if shared, ok := a.s.backend.(sharedBackend); ok {
+	if shared, ok := a.store.backend.(sharedBackend); ok {
 		err = errors.Join(err, shared.removePrefix(a.dir+"/", kept))
 	}
 	return err
@@ -200,7 +202,7 @@ func (a *Area) Wipe(except ...string) error {
 
 // destroyKey destroys the area's key, if any, after re-encrypting the named records with a new one.
 func (a *Area) destroyKey(except []string) error {
-	m, ok := a.s.backend.(sealer)
+	m, ok := a.store.backend.(sealer)
 	if !ok {
 		return nil
 	}
@@ -226,7 +228,7 @@ func (a *Area) destroyKey(except []string) error {
 func (a *Area) removeAll(names []string) error {
 	var errs []error
 	for _, name := range names {
-		if err := a.s.remove(name); err != nil {
+		if err := a.store.remove(name); err != nil {
 			errs = append(errs, err)
 		}
 	}
@@ -234,9 +236,9 @@ func (a *Area) removeAll(names []string) error {
 }
 
 func (a *Area) isRetained(doc string) bool {
-	a.s.mu.Lock()
-	defer a.s.mu.Unlock()
-	wanted, limited := a.s.retained[a.dir]
+	a.store.mu.Lock()
+	defer a.store.mu.Unlock()
+	wanted, limited := a.store.retainedDocs[a.dir]
 	return !limited || wanted[hashName(doc)]
 }
 

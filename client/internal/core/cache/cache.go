@@ -26,7 +26,7 @@ var ErrNotRetained = errors.New("cache: document is not retained")
 // name.
 type backend interface {
 	// list returns all files with their size and last use time.
-	list() ([]entry, error)
+	list() ([]fileInfo, error)
 	read(name string) ([]byte, error)
 	// write replaces a file atomically. If durable is set, the file survives a power cut once write returns.
 	write(name string, data []byte, durable bool) error
@@ -40,7 +40,7 @@ type backend interface {
 // sharedBackend is a backend that other instances, such as browser tabs, write to concurrently.
 type sharedBackend interface {
 	// refresh reloads and returns the current file list.
-	refresh() ([]entry, error)
+	refresh() ([]fileInfo, error)
 	// removePrefix removes all files with the prefix, including those of other instances, except the named ones.
 	removePrefix(prefix string, except map[string]bool) error
 }
@@ -52,9 +52,9 @@ type sealer interface {
 	seal(area, name string, data []byte) ([]byte, error)
 	// unseal decrypts raw and may overwrite it. It fails with errCorrupt if the file is permanently unreadable.
 	unseal(area, name string, raw []byte) ([]byte, error)
-	// rotateKey destroys the area's key. If carry is not nil, it first rewrites the surviving files with a new key; if
-	// it fails, the old key is not destroyed.
-	rotateKey(area string, carry func() error) error
+	// rotateKey destroys the area's key. If reencrypt is not nil, it is first called to rewrite the remaining files
+	// with a new key; if it fails, the old key is not destroyed.
+	rotateKey(area string, reencrypt func() error) error
 }
 
 // Errors returned by a sealer.
@@ -63,10 +63,10 @@ var (
 	errNoKey   = errors.New("cache: cannot store encryption key")
 )
 
-type entry struct {
-	name string
-	size int64
-	used time.Time
+type fileInfo struct {
+	name     string
+	size     int64
+	lastUsed time.Time
 }
 
 // Store is the cache of one device. It is safe for concurrent use.
@@ -74,38 +74,38 @@ type Store struct {
 	backend  backend
 	maxBytes int64
 	now      func() time.Time
-	// volatile means that the device offers no persistent storage.
-	volatile bool
+	// memoryOnly means that the device offers no persistent storage.
+	memoryOnly bool
 
-	mu        sync.Mutex
-	files     map[string]*file
-	bytes     int64 // total size of the pages
-	evicted   uint64
-	protected map[string]map[string]bool
-	retained  map[string]map[string]bool
-	nameLocks [64]sync.Mutex // striped by file name
+	mu            sync.Mutex
+	files         map[string]*indexEntry
+	pageBytes     int64 // total size of the pages
+	evictionCount uint64
+	protectedDocs map[string]map[string]bool
+	retainedDocs  map[string]map[string]bool
+	nameLocks     [64]sync.Mutex // striped by file name
 }
 
-type file struct {
-	size    int64
-	used    time.Time
-	page    bool // evictable
-	touched time.Time
+type indexEntry struct {
+	size            int64
+	lastUsed        time.Time
+	evictable       bool // true for document pages, false for records
+	lastUsedSavedAt time.Time
 }
 
 // newStore indexes the backend's files. If listing fails, the store starts empty.
-func newStore(m backend, limit int64, now func() time.Time) *Store {
-	s := &Store{backend: m, maxBytes: limit, now: now, files: map[string]*file{},
-		protected: map[string]map[string]bool{}, retained: map[string]map[string]bool{}}
-	all, err := m.list()
+func newStore(b backend, maxBytes int64, now func() time.Time) *Store {
+	s := &Store{backend: b, maxBytes: maxBytes, now: now, files: map[string]*indexEntry{},
+		protectedDocs: map[string]map[string]bool{}, retainedDocs: map[string]map[string]bool{}}
+	all, err := b.list()
 	if err != nil {
 		return s
 	}
 	for _, e := range all {
-		f := &file{size: e.size, used: e.used, touched: e.used, page: isPage(e.name)}
+		f := &indexEntry{size: e.size, lastUsed: e.lastUsed, lastUsedSavedAt: e.lastUsed, evictable: isPage(e.name)}
 		s.files[e.name] = f
-		if f.page {
-			s.bytes += f.size
+		if f.evictable {
+			s.pageBytes += f.size
 		}
 	}
 	s.evictTo(s.maxBytes)
@@ -139,22 +139,22 @@ func (s *Store) unseal(name string, raw []byte) ([]byte, error) {
 	return nil, errCorrupt
 }
 
-// magic starts every unencrypted file and includes the format version.
-const magic = "PHC1"
+// plainFileMagic starts every unencrypted file and includes the format version.
+const plainFileMagic = "PHC1"
 
 func addChecksum(data []byte) []byte {
 	sum := sha256.Sum256(data)
-	return slices.Concat([]byte(magic), sum[:], data)
+	return slices.Concat([]byte(plainFileMagic), sum[:], data)
 }
 
 func verifyChecksum(raw []byte) ([]byte, bool) {
-	const head = len(magic) + sha256.Size
-	if len(raw) < head || string(raw[:len(magic)]) != magic {
+	const head = len(plainFileMagic) + sha256.Size
+	if len(raw) < head || string(raw[:len(plainFileMagic)]) != plainFileMagic {
 		return nil, false
 	}
 	data := raw[head:]
 	sum := sha256.Sum256(data)
-	return data, bytes.Equal(sum[:], raw[len(magic):head])
+	return data, bytes.Equal(sum[:], raw[len(plainFileMagic):head])
 }
 
 // get reads a file. ok is false if it is missing or corrupt.
@@ -185,13 +185,13 @@ func (s *Store) get(name string) (data []byte, ok bool) {
 }
 
 // markUsed updates a file's last use time, and writes it to the backend at most once an hour.
-func (s *Store) markUsed(name string, f *file) {
+func (s *Store) markUsed(name string, f *indexEntry) {
 	now := s.now()
 	s.mu.Lock()
-	f.used = now
-	tell := now.Sub(f.touched) > time.Hour
+	f.lastUsed = now
+	tell := now.Sub(f.lastUsedSavedAt) > time.Hour
 	if tell {
-		f.touched = now
+		f.lastUsedSavedAt = now
 	}
 	s.mu.Unlock()
 	if tell {
@@ -200,7 +200,7 @@ func (s *Store) markUsed(name string, f *file) {
 }
 
 // IsPersistent reports whether the store's data survives a restart.
-func (s *Store) IsPersistent() bool { return !s.volatile }
+func (s *Store) IsPersistent() bool { return !s.memoryOnly }
 
 // Refresh picks up records that other instances saved or deleted, if the backend is shared.
 func (s *Store) Refresh() {
@@ -218,11 +218,11 @@ func (s *Store) Refresh() {
 	for _, e := range all {
 		exists[e.name] = true
 		if s.files[e.name] == nil && !isPage(e.name) {
-			s.files[e.name] = &file{size: e.size, used: e.used, touched: e.used}
+			s.files[e.name] = &indexEntry{size: e.size, lastUsed: e.lastUsed, lastUsedSavedAt: e.lastUsed}
 		}
 	}
 	for name, f := range s.files {
-		if !f.page && !exists[name] && f.used.Before(s.now().Add(-time.Minute)) {
+		if !f.evictable && !exists[name] && f.lastUsed.Before(s.now().Add(-time.Minute)) {
 			delete(s.files, name)
 		}
 	}
@@ -271,14 +271,14 @@ func (s *Store) create(name string, data []byte) error {
 	return err
 }
 
-func (s *Store) addToIndex(name string, size int64, page bool) {
+func (s *Store) addToIndex(name string, size int64, isPageFile bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.removeFromIndexLocked(name)
 	now := s.now()
-	s.files[name] = &file{size: size, used: now, touched: now, page: page}
-	if page {
-		s.bytes += size
+	s.files[name] = &indexEntry{size: size, lastUsed: now, lastUsedSavedAt: now, evictable: isPageFile}
+	if isPageFile {
+		s.pageBytes += size
 	}
 }
 
@@ -303,8 +303,8 @@ func (s *Store) removeFromIndex(name string) {
 
 func (s *Store) removeFromIndexLocked(name string) {
 	if f, ok := s.files[name]; ok {
-		if f.page {
-			s.bytes -= f.size
+		if f.evictable {
+			s.pageBytes -= f.size
 		}
 		delete(s.files, name)
 	}
@@ -314,28 +314,28 @@ func (s *Store) removeFromIndexLocked(name string) {
 func (s *Store) Bytes() int64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.bytes
+	return s.pageBytes
 }
 
-// evictTo evicts pages until at most limit bytes remain: least recently used first, protected documents (except their
+// evictTo evicts pages until at most maxBytes remain: least recently used first, protected documents (except their
 // tiles) last. It frees a little extra, so that it does not run for every page.
-func (s *Store) evictTo(limit int64) {
+func (s *Store) evictTo(maxBytes int64) {
 	s.mu.Lock()
-	if s.bytes <= max(limit, 0) {
+	if s.pageBytes <= max(maxBytes, 0) {
 		s.mu.Unlock()
 		return
 	}
-	target := max(limit-s.maxBytes/20, 0)
-	need := s.bytes - target
+	target := max(maxBytes-s.maxBytes/20, 0)
+	need := s.pageBytes - target
 	victims := s.evictionCandidates(need, true)
 	s.mu.Unlock()
 	s.removeAll(victims)
 }
 
-// evictBytes evicts about need bytes of unprotected pages and reports whether it evicted any.
-func (s *Store) evictBytes(need int64) bool {
+// evictBytes evicts about neededBytes of unprotected pages and reports whether it evicted any.
+func (s *Store) evictBytes(neededBytes int64) bool {
 	s.mu.Lock()
-	victims := s.evictionCandidates(need, false)
+	victims := s.evictionCandidates(neededBytes, false)
 	s.mu.Unlock()
 	for _, name := range victims {
 		// The caller may hold a name lock, so do not take one here.
@@ -349,7 +349,7 @@ func (s *Store) evictBytes(need int64) bool {
 func (s *Store) Evictions() uint64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.evicted
+	return s.evictionCount
 }
 
 func (s *Store) removeAll(names []string) {
@@ -358,20 +358,20 @@ func (s *Store) removeAll(names []string) {
 	}
 }
 
-// evictionCandidates selects pages to evict that total at least need bytes, if there are enough.
-func (s *Store) evictionCandidates(need int64, protectedToo bool) []string {
+// evictionCandidates selects pages to evict that total at least neededBytes, if there are enough.
+func (s *Store) evictionCandidates(neededBytes int64, includeProtected bool) []string {
 	type candidate struct {
 		name string
-		*file
+		*indexEntry
 		safe bool
 	}
 	var all []candidate
 	for name, f := range s.files {
-		if !f.page {
+		if !f.evictable {
 			continue
 		}
 		area, doc := splitPage(name)
-		if safe := s.protected[area][doc] && !isTile(name); protectedToo || !safe {
+		if safe := s.protectedDocs[area][doc] && !isTile(name); includeProtected || !safe {
 			all = append(all, candidate{name, f, safe})
 		}
 	}
@@ -382,15 +382,15 @@ func (s *Store) evictionCandidates(need int64, protectedToo bool) []string {
 			}
 			return 1
 		}
-		return a.used.Compare(b.used)
+		return a.lastUsed.Compare(b.lastUsed)
 	})
 	var out []string
 	for _, c := range all {
-		if need <= 0 {
+		if neededBytes <= 0 {
 			break
 		}
-		need -= c.size
-		s.evicted++
+		neededBytes -= c.size
+		s.evictionCount++
 		out = append(out, c.name)
 	}
 	return out

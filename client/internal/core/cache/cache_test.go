@@ -17,10 +17,10 @@ import (
 type storeOpener func(limit int64) *Store
 
 // forEachBackend runs a test on every backend of this platform.
-func forEachBackend(t *testing.T, limit int64, test func(t *testing.T, s *Store)) {
+func forEachBackend(t *testing.T, maxBytes int64, test func(t *testing.T, s *Store)) {
 	t.Helper()
-	forEachPersistentBackend(t, func(t *testing.T, fresh func() storeOpener) { test(t, fresh()(limit)) })
-	t.Run("memory", func(t *testing.T) { test(t, NewMemory(limit)) })
+	forEachPersistentBackend(t, func(t *testing.T, fresh func() storeOpener) { test(t, fresh()(maxBytes)) })
+	t.Run("memory", func(t *testing.T) { test(t, NewMemory(maxBytes)) })
 }
 
 func TestSaveAndLoad(t *testing.T) {
@@ -54,7 +54,7 @@ func TestSaveAndLoad(t *testing.T) {
 
 func TestEvictsLeastRecentlyUsedFirstAndProtectedLast(t *testing.T) {
 	clock := time.Unix(1_000_000, 0)
-	s := newStore(&memory{files: map[string][]byte{}}, 50_000, func() time.Time { clock = clock.Add(time.Second); return clock })
+	s := newStore(&memoryBackend{files: map[string][]byte{}}, 50_000, func() time.Time { clock = clock.Add(time.Second); return clock })
 	a := s.Area("x")
 	a.Protect([]string{"open"})
 	page := make([]byte, 1000)
@@ -124,7 +124,7 @@ func TestEvictsTilesOfProtectedDocument(t *testing.T) {
 	}
 }
 
-func TestRetainRemovesAndRefuses(t *testing.T) {
+func TestRetainDeletesAndRejectsOtherDocuments(t *testing.T) {
 	forEachBackend(t, 1<<20, func(t *testing.T, s *Store) {
 		a, other := s.Area("x"), s.Area("y")
 		for _, doc := range []string{"kept", "secret"} {
@@ -155,7 +155,7 @@ func TestRetainRemovesAndRefuses(t *testing.T) {
 
 // fullBackend rejects writes beyond a total size.
 type fullBackend struct {
-	memory
+	memoryBackend
 	maxBytes int
 }
 
@@ -169,11 +169,11 @@ func (f *fullBackend) write(name string, data []byte, durable bool) error {
 	if used > f.maxBytes {
 		return errors.New("no space left on device")
 	}
-	return f.memory.write(name, data, durable)
+	return f.memoryBackend.write(name, data, durable)
 }
 
 func TestFullDiskEvictsPagesForRecords(t *testing.T) {
-	s := newStore(&fullBackend{memory{files: map[string][]byte{}}, 10_000}, 1<<20, time.Now)
+	s := newStore(&fullBackend{memoryBackend{files: map[string][]byte{}}, 10_000}, 1<<20, time.Now)
 	a := s.Area("x")
 	for n := 0; ; n++ {
 		if err := a.Put("doc", fmt.Sprint(n), make([]byte, 1000)); err != nil {
@@ -334,7 +334,7 @@ func TestCreateDoesNotOverwrite(t *testing.T) {
 }
 
 // noKeySpaceBackend is a sealer that cannot store a key while it holds any page.
-type noKeySpaceBackend struct{ memory }
+type noKeySpaceBackend struct{ memoryBackend }
 
 func (c *noKeySpaceBackend) seal(_, name string, data []byte) ([]byte, error) {
 	c.mu.Lock()
@@ -350,7 +350,7 @@ func (c *noKeySpaceBackend) unseal(string, string, []byte) ([]byte, error) { ret
 func (c *noKeySpaceBackend) rotateKey(string, func() error) error          { return nil }
 
 func TestEvictsPagesToStoreKey(t *testing.T) {
-	s := newStore(&noKeySpaceBackend{memory{files: map[string][]byte{}}}, 1<<20, time.Now)
+	s := newStore(&noKeySpaceBackend{memoryBackend{files: map[string][]byte{}}}, 1<<20, time.Now)
 	if err := errors.Join(s.Area("x").Put("doc", "p1", nil), s.Area("y").Save("outbox", nil)); err != nil {
 		t.Error(err)
 	}

@@ -13,9 +13,9 @@ import (
 // The database has three object stores: small files, which are loaded into memory at start; pages; and each file's
 // size and last use time, so that pages need not be read at start.
 const (
-	storeSmall = "small"
-	storePages = "pages"
-	storeUsed  = "used"
+	smallFileStore = "small"
+	pageStore      = "pages"
+	usageStore     = "used"
 )
 
 const (
@@ -24,30 +24,31 @@ const (
 	maxQueuedBytes = 8 << 20
 )
 
-// isSmall reports whether a file is held in memory: records and document info, which the UI reads while rendering.
-func isSmall(name string) bool {
+// isHeldInMemory reports whether a file is held in memory: records and document info, which the UI reads while
+// rendering.
+func isHeldInMemory(name string) bool {
 	return strings.Contains(name, "/"+recordDir+"/") || strings.HasSuffix(name, "/info")
 }
 
 // database is the IndexedDB backend. Queued writes are committed in batches, in order.
 type database struct {
 	db            js.Value
-	hot           *lruCache
+	pageCache     *lruCache
 	onWriteFailed func(name string) // called when an asynchronous write fails
 	wake          chan struct{}
 
-	mu          sync.Mutex
-	queueShrunk sync.Cond // signalled when queuedBytes decreases
-	smallFiles  map[string][]byte
-	sizes       map[string]int64
-	queue       []*dbOp
-	pending     map[string][]byte // pages not yet written
-	queuedBytes int               // size of the queued pages
-	failing     bool              // the last page write failed
-	// changed maps locally changed small files to their change number. count is the latest change number, and written
-	// the latest committed one.
-	changed        map[string]uint64
-	count, written uint64
+	mu              sync.Mutex
+	queueShrunk     sync.Cond // signalled when queuedBytes decreases
+	smallFiles      map[string][]byte
+	sizes           map[string]int64
+	queue           []*dbOp
+	unwrittenPages  map[string][]byte // pages not yet written
+	queuedBytes     int               // size of the queued pages
+	lastWriteFailed bool              // the last page write failed
+	// changeSeqs maps locally changed small files to the sequence number of their change. lastSeq is the latest
+	// sequence number, and committedSeq the latest committed one.
+	changeSeqs            map[string]uint64
+	lastSeq, committedSeq uint64
 }
 
 // dbOp is one queued change to the database.
@@ -55,7 +56,7 @@ type dbOp struct {
 	name   string
 	kind   opKind
 	data   []byte
-	at     time.Time
+	usedAt time.Time
 	except map[string]bool
 	result chan error // nil if nobody waits
 }
@@ -77,7 +78,7 @@ func openDatabase(name string) (d *database, err error) {
 		return nil, err
 	}
 	upgrade := js.FuncOf(func(js.Value, []js.Value) any {
-		for _, part := range []string{storeSmall, storePages, storeUsed} {
+		for _, part := range []string{smallFileStore, pageStore, usageStore} {
 			request.Get("result").Call("createObjectStore", part)
 		}
 		return nil
@@ -89,23 +90,23 @@ func openDatabase(name string) (d *database, err error) {
 		return nil, err
 	}
 	d = &database{
-		db: db, hot: newLRUCache(hotBytes), wake: make(chan struct{}, 1), onWriteFailed: func(string) {},
-		smallFiles: map[string][]byte{}, sizes: map[string]int64{}, pending: map[string][]byte{},
-		changed: map[string]uint64{},
+		db: db, pageCache: newLRUCache(memoryCacheBytes), wake: make(chan struct{}, 1), onWriteFailed: func(string) {},
+		smallFiles: map[string][]byte{}, sizes: map[string]int64{}, unwrittenPages: map[string][]byte{},
+		changeSeqs: map[string]uint64{},
 	}
 	d.queueShrunk.L = &d.mu
 	return d, nil
 }
 
 // list implements backend. It also loads the small files.
-func (d *database) list() ([]entry, error) {
+func (d *database) list() ([]fileInfo, error) {
 	var names, used, smallNames, smalls js.Value
 	d.mu.Lock()
-	before := d.written
+	before := d.committedSeq
 	d.mu.Unlock()
 	err := d.transact("readonly", false, func(part func(string) js.Value) {
-		names, used = part(storeUsed).Call("getAllKeys"), part(storeUsed).Call("getAll")
-		smallNames, smalls = part(storeSmall).Call("getAllKeys"), part(storeSmall).Call("getAll")
+		names, used = part(usageStore).Call("getAllKeys"), part(usageStore).Call("getAll")
+		smallNames, smalls = part(smallFileStore).Call("getAllKeys"), part(smallFileStore).Call("getAll")
 	})
 	if err != nil {
 		return nil, err
@@ -113,36 +114,36 @@ func (d *database) list() ([]entry, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	names, used, smallNames, smalls = names.Get("result"), used.Get("result"), smallNames.Get("result"), smalls.Get("result")
-	newer := func(name string) bool { return d.changed[name] > before } // changed locally since the read began
+	newer := func(name string) bool { return d.changeSeqs[name] > before } // changed locally since the read began
 	maps.DeleteFunc(d.smallFiles, func(name string, _ []byte) bool { return !newer(name) })
 	for i := range smallNames.Length() {
 		if name := smallNames.Index(i).String(); !newer(name) {
-			d.smallFiles[name] = bytesOf(smalls.Index(i))
+			d.smallFiles[name] = bytesFromJS(smalls.Index(i))
 		}
 	}
-	var all []entry
+	var all []fileInfo
 	for i := range names.Length() {
 		name, of := names.Index(i).String(), used.Index(i)
-		if _, exists := d.smallFiles[name]; isSmall(name) && !exists {
+		if _, exists := d.smallFiles[name]; isHeldInMemory(name) && !exists {
 			continue
 		}
-		e := entry{name, int64(of.Index(0).Float()), time.UnixMilli(int64(of.Index(1).Float()))}
+		e := fileInfo{name, int64(of.Index(0).Float()), time.UnixMilli(int64(of.Index(1).Float()))}
 		d.sizes[name] = e.size
 		all = append(all, e)
 	}
 	return all, nil
 }
 
-// transact runs f in one transaction and waits for it to complete.
-func (d *database) transact(mode string, strict bool, f func(part func(string) js.Value)) error {
+// transact calls run in one transaction and waits for it to complete.
+func (d *database) transact(mode string, strict bool, run func(objectStore func(string) js.Value)) error {
 	var tx js.Value
 	err := catchJS(func() {
 		options := map[string]any{"durability": "relaxed"}
 		if strict {
 			options["durability"] = "strict"
 		}
-		tx = d.db.Call("transaction", []any{storeSmall, storePages, storeUsed}, mode, options)
-		f(func(name string) js.Value { return tx.Call("objectStore", name) })
+		tx = d.db.Call("transaction", []any{smallFileStore, pageStore, usageStore}, mode, options)
+		run(func(name string) js.Value { return tx.Call("objectStore", name) })
 	})
 	if err != nil {
 		if !tx.IsUndefined() {
@@ -154,7 +155,7 @@ func (d *database) transact(mode string, strict bool, f func(part func(string) j
 	return err
 }
 
-func bytesOf(v js.Value) []byte {
+func bytesFromJS(v js.Value) []byte {
 	if !v.Truthy() || v.Get("length").Type() != js.TypeNumber {
 		return nil
 	}
@@ -163,17 +164,17 @@ func bytesOf(v js.Value) []byte {
 	return data
 }
 
-func arrayOf(data []byte) js.Value {
+func bytesToJS(data []byte) js.Value {
 	out := js.Global().Get("Uint8Array").New(len(data))
 	js.CopyBytesToJS(out, data)
 	return out
 }
 
 func objectStoreFor(name string) string {
-	if isSmall(name) {
-		return storeSmall
+	if isHeldInMemory(name) {
+		return smallFileStore
 	}
-	return storePages
+	return pageStore
 }
 
 // read implements backend.
@@ -181,40 +182,40 @@ func (d *database) read(name string) ([]byte, error) {
 	d.mu.Lock()
 	data, ok := d.smallFiles[name]
 	if !ok {
-		data, ok = d.pending[name]
+		data, ok = d.unwrittenPages[name]
 	}
 	d.mu.Unlock()
 	if !ok {
-		data, ok = d.hot.get(name)
+		data, ok = d.pageCache.get(name)
 	}
 	switch {
 	case ok:
 		return data, nil
-	case isSmall(name):
+	case isHeldInMemory(name):
 		return nil, fs.ErrNotExist
 	}
 	var request js.Value
-	err := d.transact("readonly", false, func(part func(string) js.Value) { request = part(storePages).Call("get", name) })
+	err := d.transact("readonly", false, func(part func(string) js.Value) { request = part(pageStore).Call("get", name) })
 	if err != nil {
 		return nil, err
 	}
 	if !request.Get("result").Truthy() {
 		return nil, fs.ErrNotExist
 	}
-	data = bytesOf(request.Get("result"))
-	d.hot.put(name, data)
+	data = bytesFromJS(request.Get("result"))
+	d.pageCache.put(name, data)
 	return data, nil
 }
 
 // write implements backend. Non-durable writes are asynchronous, except after a failure: then they block until one
 // succeeds.
 func (d *database) write(name string, data []byte, durable bool) error {
-	s := &dbOp{name: name, kind: opWrite, data: data, at: time.Now()}
+	s := &dbOp{name: name, kind: opWrite, data: data, usedAt: time.Now()}
 	d.mu.Lock()
 	for !durable && d.queuedBytes > maxQueuedBytes {
 		d.queueShrunk.Wait()
 	}
-	if durable || d.failing {
+	if durable || d.lastWriteFailed {
 		d.mu.Unlock()
 		return d.await(s)
 	}
@@ -225,7 +226,7 @@ func (d *database) write(name string, data []byte, durable bool) error {
 
 // create implements backend. It also detects files written by other tabs.
 func (d *database) create(name string, data []byte) error {
-	err := d.await(&dbOp{name: name, kind: opCreate, data: data, at: time.Now()})
+	err := d.await(&dbOp{name: name, kind: opCreate, data: data, usedAt: time.Now()})
 	if err != nil && strings.Contains(err.Error(), "ConstraintError") {
 		return fs.ErrExist
 	}
@@ -233,18 +234,18 @@ func (d *database) create(name string, data []byte) error {
 }
 
 // refresh implements sharedBackend by reloading the small files.
-func (d *database) refresh() ([]entry, error) { return d.list() }
+func (d *database) refresh() ([]fileInfo, error) { return d.list() }
 
 func (d *database) touch(name string, at time.Time) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.enqueue(&dbOp{name: name, kind: opTouch, at: at})
+	d.enqueue(&dbOp{name: name, kind: opTouch, usedAt: at})
 }
 
 // remove implements backend. It removes small files synchronously and pages asynchronously.
 func (d *database) remove(name string) error {
 	s := &dbOp{name: name, kind: opRemove}
-	if isSmall(name) {
+	if isHeldInMemory(name) {
 		return d.await(s)
 	}
 	d.mu.Lock()
@@ -258,30 +259,30 @@ func (d *database) removePrefix(prefix string, except map[string]bool) error {
 	return d.await(&dbOp{name: prefix, kind: opRemovePrefix, except: except})
 }
 
-func (d *database) await(s *dbOp) error {
-	s.result = make(chan error, 1)
+func (d *database) await(op *dbOp) error {
+	op.result = make(chan error, 1)
 	d.mu.Lock()
-	d.enqueue(s)
+	d.enqueue(op)
 	d.mu.Unlock()
-	return <-s.result
+	return <-op.result
 }
 
 // enqueue queues an operation and makes it visible to reads immediately. The caller holds d.mu.
-func (d *database) enqueue(s *dbOp) {
-	d.queue = append(d.queue, s)
-	if d.count++; isSmall(s.name) {
-		d.changed[s.name] = d.count
+func (d *database) enqueue(op *dbOp) {
+	d.queue = append(d.queue, op)
+	if d.lastSeq++; isHeldInMemory(op.name) {
+		d.changeSeqs[op.name] = d.lastSeq
 	}
 	switch {
-	case s.kind == opWrite && !isSmall(s.name):
-		d.pending[s.name] = s.data
-		d.queuedBytes += len(s.data)
-	case s.kind == opWrite:
-		d.smallFiles[s.name] = s.data
-	case s.kind == opRemove:
-		delete(d.pending, s.name)
-		delete(d.smallFiles, s.name)
-		d.hot.remove(s.name)
+	case op.kind == opWrite && !isHeldInMemory(op.name):
+		d.unwrittenPages[op.name] = op.data
+		d.queuedBytes += len(op.data)
+	case op.kind == opWrite:
+		d.smallFiles[op.name] = op.data
+	case op.kind == opRemove:
+		delete(d.unwrittenPages, op.name)
+		delete(d.smallFiles, op.name)
+		d.pageCache.remove(op.name)
 	}
 	select {
 	case d.wake <- struct{}{}:
@@ -310,7 +311,7 @@ func (d *database) flush() (more bool) {
 		time.Sleep(batchDelay)
 	}
 	d.mu.Lock()
-	batch, last := d.queue, d.count
+	batch, last := d.queue, d.lastSeq
 	d.queue = nil
 	d.mu.Unlock()
 	if len(batch) == 0 {
@@ -325,7 +326,7 @@ func (d *database) flush() (more bool) {
 		}
 	}
 	d.mu.Lock()
-	d.written = last
+	d.committedSeq = last
 	d.mu.Unlock()
 	return true
 }
@@ -343,43 +344,43 @@ func (d *database) commit(batch []*dbOp) error {
 	})
 }
 
-func (d *database) apply(s *dbOp, part func(string) js.Value) {
+func (d *database) apply(op *dbOp, objectStore func(string) js.Value) {
 	used := func(size int64) {
-		part(storeUsed).Call("put", []any{float64(size), float64(s.at.UnixMilli())}, s.name)
+		objectStore(usageStore).Call("put", []any{float64(size), float64(op.usedAt.UnixMilli())}, op.name)
 	}
-	switch s.kind {
+	switch op.kind {
 	case opWrite:
-		part(objectStoreFor(s.name)).Call("put", arrayOf(s.data), s.name)
-		used(int64(len(s.data)))
+		objectStore(objectStoreFor(op.name)).Call("put", bytesToJS(op.data), op.name)
+		used(int64(len(op.data)))
 	case opCreate:
-		part(objectStoreFor(s.name)).Call("add", arrayOf(s.data), s.name)
-		used(int64(len(s.data)))
+		objectStore(objectStoreFor(op.name)).Call("add", bytesToJS(op.data), op.name)
+		used(int64(len(op.data)))
 	case opTouch:
 		d.mu.Lock()
-		size, known := d.sizes[s.name]
+		size, known := d.sizes[op.name]
 		d.mu.Unlock()
 		if known {
 			used(size)
 		}
 	case opRemove:
-		part(objectStoreFor(s.name)).Call("delete", s.name)
-		part(storeUsed).Call("delete", s.name)
+		objectStore(objectStoreFor(op.name)).Call("delete", op.name)
+		objectStore(usageStore).Call("delete", op.name)
 	case opRemovePrefix:
-		d.applyRemovePrefix(s, part)
+		d.applyRemovePrefix(op, objectStore)
 	}
 }
 
 // applyRemovePrefix deletes all keys with the prefix, including other tabs' keys, by deleting the ranges between the
 // few excepted names.
-func (d *database) applyRemovePrefix(s *dbOp, part func(string) js.Value) {
+func (d *database) applyRemovePrefix(op *dbOp, objectStore func(string) js.Value) {
 	bounds := js.Global().Get("IDBKeyRange")
-	for _, p := range []string{storePages, storeSmall, storeUsed} {
-		from := s.name
-		for _, stays := range append(slices.Sorted(maps.Keys(s.except)), s.name+"\uffff") {
-			if !strings.HasPrefix(stays, s.name) {
+	for _, p := range []string{pageStore, smallFileStore, usageStore} {
+		from := op.name
+		for _, stays := range append(slices.Sorted(maps.Keys(op.except)), op.name+"\uffff") {
+			if !strings.HasPrefix(stays, op.name) {
 				continue
 			}
-			part(p).Call("delete", bounds.Call("bound", from, stays, from != s.name, true))
+			objectStore(p).Call("delete", bounds.Call("bound", from, stays, from != op.name, true))
 			from = stays
 		}
 	}
@@ -390,13 +391,13 @@ func (d *database) finishBatch(batch []*dbOp, err error) {
 	var lost []string
 	d.mu.Lock()
 	for _, s := range batch {
-		if s.kind == opWrite && !isSmall(s.name) {
-			d.failing = err != nil
+		if s.kind == opWrite && !isHeldInMemory(s.name) {
+			d.lastWriteFailed = err != nil
 			d.queuedBytes -= len(s.data)
-			if p, ok := d.pending[s.name]; ok && (len(p) == 0 || len(s.data) > 0 && &p[0] == &s.data[0]) {
-				delete(d.pending, s.name)
+			if p, ok := d.unwrittenPages[s.name]; ok && (len(p) == 0 || len(s.data) > 0 && &p[0] == &s.data[0]) {
+				delete(d.unwrittenPages, s.name)
 				if err == nil {
-					d.hot.put(s.name, s.data)
+					d.pageCache.put(s.name, s.data)
 				}
 			}
 		}
@@ -420,22 +421,22 @@ func (d *database) finishBatch(batch []*dbOp, err error) {
 }
 
 // recordCommitted updates the in-memory state after a committed operation. The caller holds d.mu.
-func (d *database) recordCommitted(s *dbOp) {
-	switch s.kind {
+func (d *database) recordCommitted(op *dbOp) {
+	switch op.kind {
 	case opWrite, opCreate:
-		d.sizes[s.name] = int64(len(s.data))
-		if s.kind == opCreate && isSmall(s.name) {
-			d.smallFiles[s.name] = s.data
+		d.sizes[op.name] = int64(len(op.data))
+		if op.kind == opCreate && isHeldInMemory(op.name) {
+			d.smallFiles[op.name] = op.data
 		}
 	case opRemove:
-		delete(d.sizes, s.name)
+		delete(d.sizes, op.name)
 	case opRemovePrefix:
 		for name := range d.sizes {
-			if strings.HasPrefix(name, s.name) && !s.except[name] {
+			if strings.HasPrefix(name, op.name) && !op.except[name] {
 				delete(d.sizes, name)
 				delete(d.smallFiles, name)
-				delete(d.pending, name)
-				d.hot.remove(name)
+				delete(d.unwrittenPages, name)
+				d.pageCache.remove(name)
 			}
 		}
 	}

@@ -9,17 +9,17 @@ import (
 )
 
 // forEachPersistentBackend runs a test on every backend that survives a page reload.
-func forEachPersistentBackend(t *testing.T, test func(t *testing.T, fresh func() storeOpener)) {
+func forEachPersistentBackend(t *testing.T, test func(t *testing.T, newOpener func() storeOpener)) {
 	t.Helper()
 	t.Run("database", func(t *testing.T) { test(t, freshDatabase) })
 }
 
-var databases int
+var databaseCount int
 
 // freshDatabase returns an opener for a new, empty database.
 func freshDatabase() storeOpener {
-	databases++
-	name := fmt.Sprint("test-", databases)
+	databaseCount++
+	name := fmt.Sprint("test-", databaseCount)
 	return func(limit int64) *Store { return openBrowser(name, limit) }
 }
 
@@ -115,14 +115,14 @@ func TestLimitIsFractionOfQuota(t *testing.T) {
 		m.Set("estimate", js.Global().Get("Function").New("quota", "return () => Promise.resolve({quota})").Invoke(quota))
 	}
 	t.Cleanup(func() { m.Delete("estimate") })
-	for quota, want := range map[any]int64{4e9: 500 << 20, 4e6: 1e6, 0: 0, "much": MemoryBytes} {
+	for quota, want := range map[any]int64{4e9: 500 << 20, 4e6: 1e6, 0: 0, "much": DefaultMemoryBytes} {
 		estimate(quota)
 		if got := pageQuota(); got != want {
 			t.Errorf("of %v: %d, want %d", quota, got, want)
 		}
 	}
 	m.Set("estimate", js.Global().Get("Function").New("return Promise.reject(new TypeError('no'))"))
-	if got := pageQuota(); got != MemoryBytes {
+	if got := pageQuota(); got != DefaultMemoryBytes {
 		t.Errorf("refused: %d", got)
 	}
 }
@@ -141,7 +141,7 @@ func TestLRUKeepsRecentFiles(t *testing.T) {
 			t.Errorf("%s: %v", name, ok)
 		}
 	}
-	if r.bytes != 200 || r.order.Len() != 2 {
-		t.Errorf("%d bytes, %d files", r.bytes, r.order.Len())
+	if r.totalBytes != 200 || r.order.Len() != 2 {
+		t.Errorf("%d bytes, %d files", r.totalBytes, r.order.Len())
 	}
 }

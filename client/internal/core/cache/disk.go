@@ -12,22 +12,22 @@ import (
 	"time"
 )
 
-// MemoryBytes is the default page limit of an in-memory store.
-const MemoryBytes = 256 << 20
+// DefaultMemoryBytes is the default page limit of an in-memory store.
+const DefaultMemoryBytes = 256 << 20
 
-// Open opens the store in dir, creating the directory if needed. limit caps the cached pages in bytes; 0 means
+// Open opens the store in dir, creating the directory if needed. maxBytes caps the cached pages in bytes; 0 means
 // DefaultBytes. If dir is empty, the store is in memory. If dir is unusable, only the writes fail.
-func Open(dir string, limit int64) *Store {
+func Open(dir string, maxBytes int64) *Store {
 	if dir == "" {
-		if limit == 0 {
-			limit = MemoryBytes
+		if maxBytes == 0 {
+			maxBytes = DefaultMemoryBytes
 		}
-		return NewMemory(limit)
+		return NewMemory(maxBytes)
 	}
-	if limit == 0 {
-		limit = DefaultBytes
+	if maxBytes == 0 {
+		maxBytes = DefaultBytes
 	}
-	s := newStore(disk{dir, newKeyStore(dir)}, limit, time.Now)
+	s := newStore(disk{dir, newKeyStore(dir)}, maxBytes, time.Now)
 	go s.encryptLegacyFiles()
 	return s
 }
@@ -46,8 +46,8 @@ const tempSuffix = ".new"
 
 func (d disk) path(name string) string { return filepath.Join(d.dir, filepath.FromSlash(name)) }
 
-func (d disk) list() ([]entry, error) {
-	var out []entry
+func (d disk) list() ([]fileInfo, error) {
+	var out []fileInfo
 	err := filepath.WalkDir(d.dir, func(path string, e fs.DirEntry, err error) error {
 		if err != nil || e.IsDir() {
 			if path == filepath.Join(d.dir, keysDir) {
@@ -56,19 +56,19 @@ func (d disk) list() ([]entry, error) {
 			return nil //nolint:nilerr // treat unreadable entries as missing
 		}
 		if strings.HasSuffix(path, tempSuffix) {
-			return ignore(os.Remove(path))
+			return ignoreError(os.Remove(path))
 		}
 		info, err := e.Info()
 		rel, relErr := filepath.Rel(d.dir, path)
 		if err == nil && relErr == nil && info.Mode().IsRegular() {
-			out = append(out, entry{filepath.ToSlash(rel), info.Size(), info.ModTime()})
+			out = append(out, fileInfo{filepath.ToSlash(rel), info.Size(), info.ModTime()})
 		}
 		return nil
 	})
 	return out, err
 }
 
-func ignore(error) error { return nil }
+func ignoreError(error) error { return nil }
 
 func (d disk) read(name string) ([]byte, error) { return os.ReadFile(d.path(name)) }
 
@@ -89,8 +89,8 @@ func (d disk) create(name string, data []byte) error {
 	})
 }
 
-// writeAtomic writes a temporary file and calls into to move it to its final path.
-func (d disk) writeAtomic(name string, data []byte, durable bool, into func(from, to string) error) (err error) {
+// writeAtomic writes a temporary file and calls moveFile to move it to its final path.
+func (d disk) writeAtomic(name string, data []byte, durable bool, moveFile func(from, to string) error) (err error) {
 	path := d.path(name)
 	f, err := createTempIn(filepath.Dir(path))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -112,7 +112,7 @@ func (d disk) writeAtomic(name string, data []byte, durable bool, into func(from
 	if err = errors.Join(err, f.Close()); err != nil {
 		return err
 	}
-	if err = into(f.Name(), path); err != nil {
+	if err = moveFile(f.Name(), path); err != nil {
 		return err
 	}
 	if durable {

@@ -12,7 +12,7 @@ import (
 )
 
 // forEachPersistentBackend runs a test on every backend that survives a restart.
-func forEachPersistentBackend(t *testing.T, test func(t *testing.T, fresh func() storeOpener)) {
+func forEachPersistentBackend(t *testing.T, test func(t *testing.T, newOpener func() storeOpener)) {
 	t.Helper()
 	t.Run("disk", func(t *testing.T) {
 		test(t, func() storeOpener {

@@ -21,8 +21,8 @@ import (
 const (
 	sealedMagic     = "PHC2"
 	keyBytes        = 32
-	idBytes         = 8
-	sealedHeaderLen = len(sealedMagic) + idBytes
+	keyIDBytes      = 8
+	sealedHeaderLen = len(sealedMagic) + keyIDBytes
 )
 
 // keysDir is the directory of the keys, separate from the encrypted files.
@@ -33,18 +33,18 @@ const keysDir = "keys"
 type keyStore struct {
 	disk disk // rooted at keysDir; files are AREA/ID
 
-	mu      sync.Mutex
-	current map[string]*key // by area
-	known   map[string]*key // by file
+	mu        sync.Mutex
+	keyByArea map[string]*key // current key of each area
+	keyByFile map[string]*key // loaded keys, by file name
 }
 
 type key struct {
-	id   [idBytes]byte
+	id   [keyIDBytes]byte
 	aead cipher.AEAD
 }
 
 func newKeyStore(dir string) *keyStore {
-	return &keyStore{disk: disk{dir: filepath.Join(dir, keysDir)}, current: map[string]*key{}, known: map[string]*key{}}
+	return &keyStore{disk: disk{dir: filepath.Join(dir, keysDir)}, keyByArea: map[string]*key{}, keyByFile: map[string]*key{}}
 }
 
 // newKey creates a key from its secret. The ID is a hash of the secret, which detects corruption.
@@ -65,7 +65,7 @@ func keyFile(area string, id []byte) string { return area + "/" + hex.EncodeToSt
 // find loads the key stored in file. It returns fs.ErrNotExist if the key is destroyed or corrupt; other errors may be
 // temporary. The caller holds s.mu.
 func (s *keyStore) find(file string) (*key, error) {
-	if k := s.known[file]; k != nil {
+	if k := s.keyByFile[file]; k != nil {
 		return k, nil
 	}
 	secret, err := s.disk.read(file)
@@ -82,7 +82,7 @@ func (s *keyStore) find(file string) (*key, error) {
 	if hex.EncodeToString(k.id[:]) != filepath.Base(file) {
 		return nil, fs.ErrNotExist
 	}
-	s.known[file] = k
+	s.keyByFile[file] = k
 	return k, nil
 }
 
@@ -90,20 +90,20 @@ func (s *keyStore) find(file string) (*key, error) {
 func (s *keyStore) currentKey(area string) (*key, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if k := s.current[area]; k != nil {
+	if k := s.keyByArea[area]; k != nil {
 		_, err := os.Lstat(s.disk.path(keyFile(area, k.id[:])))
 		if !errors.Is(err, fs.ErrNotExist) { // another instance may have destroyed it
 			return k, nil
 		}
 	}
-	files, err := s.files(area)
+	files, err := s.keyFiles(area)
 	if err != nil {
 		return nil, err
 	}
 	for _, file := range files {
 		k, err := s.find(file)
 		if err == nil {
-			s.current[area] = k
+			s.keyByArea[area] = k
 			return k, nil
 		}
 		if !errors.Is(err, fs.ErrNotExist) {
@@ -127,12 +127,12 @@ func (s *keyStore) add(area string) (*key, error) {
 	if err := s.disk.create(file, secret); err != nil {
 		return nil, errors.Join(errNoKey, err)
 	}
-	s.current[area], s.known[file] = k, k
+	s.keyByArea[area], s.keyByFile[file] = k, k
 	return k, nil
 }
 
-// files lists an area's key files, including leftover temporary ones.
-func (s *keyStore) files(area string) (out []string, err error) {
+// keyFiles lists an area's key files, including leftover temporary ones.
+func (s *keyStore) keyFiles(area string) (out []string, err error) {
 	all, err := os.ReadDir(s.disk.path(area))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
@@ -150,10 +150,10 @@ func (s *keyStore) destroy(files []string) error {
 	defer s.mu.Unlock()
 	var errs []error
 	for _, file := range files {
-		if k := s.known[file]; k != nil {
-			delete(s.known, file)
-			if area := filepath.Dir(file); s.current[area] == k {
-				delete(s.current, area)
+		if k := s.keyByFile[file]; k != nil {
+			delete(s.keyByFile, file)
+			if area := filepath.Dir(file); s.keyByArea[area] == k {
+				delete(s.keyByArea, area)
 			}
 		}
 		errs = append(errs, overwrite(s.disk.path(file)), s.disk.remove(file))
@@ -207,15 +207,15 @@ func (d disk) unseal(area, name string, raw []byte) ([]byte, error) {
 }
 
 // rotateKey implements sealer.
-func (d disk) rotateKey(area string, carry func() error) error {
+func (d disk) rotateKey(area string, reencrypt func() error) error {
 	d.keys.mu.Lock()
-	old, err := d.keys.files(area)
-	if err == nil && carry != nil {
+	old, err := d.keys.keyFiles(area)
+	if err == nil && reencrypt != nil {
 		_, err = d.keys.add(area)
 	}
 	d.keys.mu.Unlock()
-	if err == nil && carry != nil {
-		err = carry()
+	if err == nil && reencrypt != nil {
+		err = reencrypt()
 	}
 	if err != nil {
 		return err

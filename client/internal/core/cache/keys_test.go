@@ -14,7 +14,7 @@ import (
 	"time"
 )
 
-const secret = "tối mật"
+const secretText = "tối mật"
 
 // readTree reads all files under dir, keyed by relative path.
 func readTree(t *testing.T, dir string) map[string][]byte {
@@ -50,13 +50,13 @@ func restoreFiles(t *testing.T, dir string, files map[string][]byte, except stri
 	}
 }
 
-func assertReadable(t *testing.T, a *Area, record, page bool) {
+func assertReadable(t *testing.T, a *Area, wantRecord, wantPage bool) {
 	t.Helper()
-	if got, ok := a.Load("r"); ok != record || ok && string(got) != secret {
-		t.Errorf("the record: %q %v, want it: %v", got, ok, record)
+	if got, ok := a.Load("r"); ok != wantRecord || ok && string(got) != secretText {
+		t.Errorf("the record: %q %v, want it: %v", got, ok, wantRecord)
 	}
-	if got, ok := a.Get("doc", "p1"); ok != page || ok && string(got) != secret {
-		t.Errorf("the page: %q %v, want it: %v", got, ok, page)
+	if got, ok := a.Get("doc", "p1"); ok != wantPage || ok && string(got) != secretText {
+		t.Errorf("the page: %q %v, want it: %v", got, ok, wantPage)
 	}
 }
 
@@ -66,7 +66,7 @@ func TestFilesAreUnreadableWithoutKey(t *testing.T) {
 	s := Open(dir, 1<<20)
 	a, other := s.Area("x"), s.Area("y")
 	for _, a := range []*Area{a, other} {
-		if err := errors.Join(a.Save("r", []byte(secret)), a.Put("doc", "p1", []byte(secret))); err != nil {
+		if err := errors.Join(a.Save("r", []byte(secretText)), a.Put("doc", "p1", []byte(secretText))); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -75,7 +75,7 @@ func TestFilesAreUnreadableWithoutKey(t *testing.T) {
 		t.Errorf("%d files", len(files))
 	}
 	for name, data := range files {
-		if bytes.Contains(data, []byte(secret)) {
+		if bytes.Contains(data, []byte(secretText)) {
 			t.Errorf("%s is not encrypted", name)
 		}
 	}
@@ -95,12 +95,12 @@ func TestFilesAreUnreadableWithoutKey(t *testing.T) {
 	assertReadable(t, s.Area("y"), true, true)
 }
 
-// The old key must be gone for other instances too.
+// After a wipe, other instances must not be able to use the old key either.
 func TestWipeRotatesKeyOfSurvivingRecords(t *testing.T) {
 	dir := t.TempDir()
 	a, window := Open(dir, 1<<20).Area("x"), Open(dir, 1<<20).Area("x")
 	for _, a := range []*Area{a, window} {
-		if err := errors.Join(a.Save("r", []byte(secret)), a.Put("doc", "p1", []byte(secret))); err != nil {
+		if err := errors.Join(a.Save("r", []byte(secretText)), a.Put("doc", "p1", []byte(secretText))); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -124,7 +124,7 @@ func TestWipeRotatesKeyOfSurvivingRecords(t *testing.T) {
 func TestTemporaryKeyErrorKeepsFiles(t *testing.T) {
 	dir := t.TempDir()
 	a := Open(dir, 1<<20).Area("x")
-	if err := errors.Join(a.Save("r", []byte(secret)), a.Put("doc", "p1", []byte(secret))); err != nil {
+	if err := errors.Join(a.Save("r", []byte(secretText)), a.Put("doc", "p1", []byte(secretText))); err != nil {
 		t.Fatal(err)
 	}
 	place := filepath.Join(dir, keysDir, a.dir)
@@ -153,14 +153,14 @@ func TestLegacyFilesAreEncrypted(t *testing.T) {
 	now := newStore(disk{dir, newKeyStore(dir)}, 1<<20, time.Now).Area("x")
 	old := disk{dir: dir}
 	record, page, used := now.recordPath("r"), now.pagePath("doc", "p1"), time.Unix(1_700_000_000, 0)
-	if err := errors.Join(old.write(record, addChecksum([]byte("r\n"+secret)), true), old.write(page, addChecksum([]byte(secret)), true)); err != nil {
+	if err := errors.Join(old.write(record, addChecksum([]byte("r\n"+secretText)), true), old.write(page, addChecksum([]byte(secretText)), true)); err != nil {
 		t.Fatal(err)
 	}
 	old.touch(page, used)
 	s := newStore(disk{dir, newKeyStore(dir)}, 1<<20, time.Now)
 	s.encryptLegacyFiles()
 	for name, data := range readTree(t, dir) {
-		if bytes.Contains(data, []byte(secret)) {
+		if bytes.Contains(data, []byte(secretText)) {
 			t.Errorf("%s is not encrypted", name)
 		}
 	}
@@ -168,7 +168,7 @@ func TestLegacyFilesAreEncrypted(t *testing.T) {
 		t.Errorf("%v, %v", info, err)
 	}
 	assertReadable(t, s.Area("x"), true, true)
-	if err := old.write(page, addChecksum([]byte(secret)), true); err != nil { // later unencrypted files are readable too
+	if err := old.write(page, addChecksum([]byte(secretText)), true); err != nil { // later unencrypted files are readable too
 		t.Fatal(err)
 	}
 	assertReadable(t, s.Area("x"), true, true)

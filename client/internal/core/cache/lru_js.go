@@ -10,10 +10,10 @@ import (
 type lruCache struct {
 	maxBytes int
 
-	mu    sync.Mutex
-	order list.List // of *lruEntry, most recent first
-	files map[string]*list.Element
-	bytes int
+	mu         sync.Mutex
+	order      list.List // of *lruEntry, most recent first
+	files      map[string]*list.Element
+	totalBytes int
 }
 
 type lruEntry struct {
@@ -21,8 +21,8 @@ type lruEntry struct {
 	data []byte
 }
 
-func newLRUCache(limit int) *lruCache {
-	return &lruCache{maxBytes: limit, files: map[string]*list.Element{}}
+func newLRUCache(maxBytes int) *lruCache {
+	return &lruCache{maxBytes: maxBytes, files: map[string]*list.Element{}}
 }
 
 func (r *lruCache) get(name string) ([]byte, bool) {
@@ -46,8 +46,8 @@ func (r *lruCache) put(name string, data []byte) {
 		return
 	}
 	r.files[name] = r.order.PushFront(&lruEntry{name, data})
-	r.bytes += len(data)
-	for r.bytes > r.maxBytes {
+	r.totalBytes += len(data)
+	for r.totalBytes > r.maxBytes {
 		if f, ok := r.order.Back().Value.(*lruEntry); ok {
 			r.removeLocked(f.name)
 		}
@@ -66,7 +66,7 @@ func (r *lruCache) removeLocked(name string) {
 		return
 	}
 	if f, ok := e.Value.(*lruEntry); ok {
-		r.bytes -= len(f.data)
+		r.totalBytes -= len(f.data)
 	}
 	r.order.Remove(e)
 	delete(r.files, name)

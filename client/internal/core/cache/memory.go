@@ -7,20 +7,20 @@ import (
 	"time"
 )
 
-// memory is an in-memory backend.
-type memory struct {
+// memoryBackend is an in-memory backend.
+type memoryBackend struct {
 	mu    sync.Mutex
 	files map[string][]byte
 }
 
-// NewMemory creates an in-memory store that holds up to limit bytes of pages.
-func NewMemory(limit int64) *Store {
-	return newStore(&memory{files: map[string][]byte{}}, limit, time.Now)
+// NewMemory creates an in-memory store that holds up to maxBytes of pages.
+func NewMemory(maxBytes int64) *Store {
+	return newStore(&memoryBackend{files: map[string][]byte{}}, maxBytes, time.Now)
 }
 
-func (m *memory) list() ([]entry, error) { return nil, nil }
+func (m *memoryBackend) list() ([]fileInfo, error) { return nil, nil }
 
-func (m *memory) read(name string) ([]byte, error) {
+func (m *memoryBackend) read(name string) ([]byte, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	data, ok := m.files[name]
@@ -30,14 +30,14 @@ func (m *memory) read(name string) ([]byte, error) {
 	return data, nil
 }
 
-func (m *memory) write(name string, data []byte, _ bool) error {
+func (m *memoryBackend) write(name string, data []byte, _ bool) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.files[name] = slices.Clip(data)
 	return nil
 }
 
-func (m *memory) create(name string, data []byte) error {
+func (m *memoryBackend) create(name string, data []byte) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if _, exists := m.files[name]; exists {
@@ -47,9 +47,9 @@ func (m *memory) create(name string, data []byte) error {
 	return nil
 }
 
-func (m *memory) touch(string, time.Time) {}
+func (m *memoryBackend) touch(string, time.Time) {}
 
-func (m *memory) remove(name string) error {
+func (m *memoryBackend) remove(name string) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	delete(m.files, name)

@@ -13,7 +13,7 @@ func (s *Store) encryptLegacyFiles() {
 	var pages, records []string
 	s.mu.Lock()
 	for name, f := range s.files {
-		if f.page {
+		if f.evictable {
 			pages = append(pages, name)
 		} else {
 			records = append(records, name)
@@ -53,9 +53,9 @@ func (s *Store) encryptFile(name string) error {
 	if raw, err = s.seal(name, data); err != nil {
 		return err
 	}
-	if err := s.backend.write(name, raw, !f.page); err != nil {
+	if err := s.backend.write(name, raw, !f.evictable); err != nil {
 		return err
 	}
-	s.backend.touch(name, f.used)
+	s.backend.touch(name, f.lastUsed)
 	return nil
 }

@@ -27,10 +27,10 @@ func catchJS(f func()) (err error) {
 	return nil
 }
 
-// awaitEvent waits until target fires one of the good (success) or bad (failure) events. A limit of 0 means no
-// timeout. It must not be called from a JavaScript callback, which would block the only thread.
-func awaitEvent(target js.Value, limit time.Duration, good, bad []string) (js.Value, error) {
-	done := make(chan jsResult, len(good)+len(bad))
+// awaitEvent waits until target fires one of successEvents or failureEvents. A timeout of 0 means no limit. It must not
+// be called from a JavaScript callback, which would block the only thread.
+func awaitEvent(target js.Value, timeout time.Duration, successEvents, failureEvents []string) (js.Value, error) {
+	done := make(chan jsResult, len(successEvents)+len(failureEvents))
 	handlers := map[string]js.Func{}
 	hear := func(name string, err bool) {
 		f := js.FuncOf(func(js.Value, []js.Value) any {
@@ -44,10 +44,10 @@ func awaitEvent(target js.Value, limit time.Duration, good, bad []string) (js.Va
 		handlers[name] = f
 		target.Call("addEventListener", name, f)
 	}
-	for _, name := range good {
+	for _, name := range successEvents {
 		hear(name, false)
 	}
-	for _, name := range bad {
+	for _, name := range failureEvents {
 		hear(name, true)
 	}
 	defer func() {
@@ -56,16 +56,16 @@ func awaitEvent(target js.Value, limit time.Duration, good, bad []string) (js.Va
 			f.Release()
 		}
 	}()
-	o := <-withTimeout(done, limit)
+	o := <-withTimeout(done, timeout)
 	if o.err != nil {
 		return js.Undefined(), o.err
 	}
 	return target.Get("result"), nil
 }
 
-// withTimeout forwards the result from done, or errTimeout after limit.
-func withTimeout(done <-chan jsResult, limit time.Duration) <-chan jsResult {
-	if limit == 0 {
+// withTimeout forwards the result from done, or errTimeout after the timeout.
+func withTimeout(done <-chan jsResult, timeout time.Duration) <-chan jsResult {
+	if timeout == 0 {
 		return done
 	}
 	out := make(chan jsResult, 1)
@@ -73,7 +73,7 @@ func withTimeout(done <-chan jsResult, limit time.Duration) <-chan jsResult {
 		select {
 		case o := <-done:
 			out <- o
-		case <-time.After(limit):
+		case <-time.After(timeout):
 			out <- jsResult{err: errTimeout}
 		}
 	}()
@@ -81,8 +81,8 @@ func withTimeout(done <-chan jsResult, limit time.Duration) <-chan jsResult {
 }
 
 // requestError returns the error of a failed request or transaction.
-func requestError(of js.Value) error {
-	e := of.Get("error")
+func requestError(request js.Value) error {
+	e := request.Get("error")
 	if !e.Truthy() {
 		return errors.New("browser rejected the request")
 	}
@@ -90,7 +90,7 @@ func requestError(of js.Value) error {
 }
 
 // awaitPromise is like awaitEvent for a promise.
-func awaitPromise(promise js.Value, limit time.Duration) (js.Value, error) {
+func awaitPromise(promise js.Value, timeout time.Duration) (js.Value, error) {
 	done := make(chan jsResult, 1)
 	say := func(o jsResult) {
 		select {
@@ -115,6 +115,6 @@ func awaitPromise(promise js.Value, limit time.Duration) (js.Value, error) {
 		return nil
 	})
 	promise.Call("then", kept, broken)
-	o := <-withTimeout(done, limit)
+	o := <-withTimeout(done, timeout)
 	return o.value, o.err
 }

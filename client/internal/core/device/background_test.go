@@ -14,7 +14,7 @@ import (
 )
 
 func TestBackgroundMeetings(t *testing.T) {
-	v := session.View{List: []protocol.MeetingSummary{
+	v := session.View{MeetingList: []protocol.MeetingSummary{
 		{ID: "runs", Phase: "open"}, {ID: "tomorrow", Phase: "published", Starts: agendatest.Noon.Add(20 * time.Hour)},
 		{ID: "later", Phase: "published", Starts: agendatest.Noon.Add(15 * 24 * time.Hour)}, {ID: "past", Phase: "published", Starts: agendatest.Noon.Add(-49 * time.Hour)}, {ID: "draft", Phase: "draft", Starts: agendatest.Noon},
 		{ID: "was closed", Phase: "closed"}, {ID: "is closed", Phase: "closed"},
@@ -24,7 +24,7 @@ func TestBackgroundMeetings(t *testing.T) {
 		t.Errorf("followed: %v", got)
 	}
 	for range 50 {
-		v.List = append(v.List, protocol.MeetingSummary{ID: "x", Phase: "open"})
+		v.MeetingList = append(v.MeetingList, protocol.MeetingSummary{ID: "x", Phase: "open"})
 	}
 	if got := backgroundMeetings(v, held, agendatest.Noon); len(got) != maxBackgroundMeetings {
 		t.Errorf("%d meetings are subscribed", len(got))

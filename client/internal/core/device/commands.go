@@ -39,18 +39,18 @@ func (d *Device) SubmitTask(cmd task.Command) error {
 	return login.Session.SubmitTask(cmd)
 }
 
-// RunRequest runs do in a goroutine with the current server client, or calls fail with ErrSignedOut if nobody is signed
-// in. Exactly one of the two is called.
-func (d *Device) RunRequest(do func(context.Context, *session.Server), fail func(error)) {
+// RunRequest runs request in a goroutine with the current server client, or calls onError with ErrSignedOut if nobody
+// is signed in. Exactly one of the two is called.
+func (d *Device) RunRequest(request func(context.Context, *session.Server), onError func(error)) {
 	d.mu.Lock()
 	login := d.login
 	can := login != nil && !d.closed
 	if can {
-		d.wg.Go(func() { do(login.Context, login.Session.Server()) })
+		d.wg.Go(func() { request(login.Context, login.Session.Server()) })
 	}
 	d.mu.Unlock()
 	if !can {
-		fail(ErrSignedOut)
+		onError(ErrSignedOut)
 	}
 }
 

@@ -21,7 +21,7 @@ import (
 // Stage is the device's progress from choosing a room to being signed in.
 type Stage string
 
-// Stages.
+// Stages of a device, from choosing a room to being signed in.
 const (
 	StageRooms    Stage = "rooms"   // show the room list
 	StageSignIn   Stage = "sign_in" // show the sign-in screen
@@ -37,13 +37,12 @@ type RoomFinder interface {
 
 // Options configures a Device.
 type Options struct {
-	// Dir is the cache directory for documents and pending commands. If empty, the cache is in memory (a browser uses
-	// its own database).
-	Dir string
-	// CacheBytes limits the cached pages in Dir. The default is 2 GB.
-	CacheBytes int64
-	// Program is the client's name and version.
-	Program string
+	// CacheDir is the cache directory for documents and pending commands. If empty, the cache is in memory (a browser
+	// uses its own database).
+	CacheDir string
+	// CacheBytes limits the cached pages in CacheDir. The default is 2 GB.
+	CacheBytes    int64
+	ClientVersion string
 	// DeviceName is the name that the server records for this device, e.g. "Tablet 12".
 	DeviceName string
 	// HomeURL is the address of the only room, such as the origin of the web client. If set, StageRooms is skipped.
@@ -55,7 +54,7 @@ type Options struct {
 	SharedDevice bool
 	// OpenRoomPage navigates the web client to a meeting in another room. It is nil in native clients, which switch
 	// rooms in process.
-	OpenRoomPage func(base, meeting string, shared bool)
+	OpenRoomPage func(baseURL, meetingID string, shared bool)
 	// Now is the device's clock; nil means time.Now.
 	Now func() time.Time
 	// FindRooms starts room discovery. If nil, multicast DNS is used where the platform supports it.
@@ -64,8 +63,8 @@ type Options struct {
 
 // Notice is a one-time message for the user about a rejected command or a background failure.
 type Notice struct {
-	// Code is an error code that the UI can translate.
-	Code string
+	// ErrorCode is an error code that the UI can translate.
+	ErrorCode string
 	// Args are the arguments for the translated message.
 	Args []string
 	// Meeting is the ID of the related meeting, or "".
@@ -82,7 +81,7 @@ type Hooks struct {
 	// Reconcile does follow-up work after changes, including reconnections. Calls never overlap.
 	Reconcile func(login *Login, v session.View)
 	// OnRefused is called when the server rejects a command. Returning true suppresses the notice to the user.
-	OnRefused func(r replica.Refused) (taken bool)
+	OnRefused func(r replica.Refused) (handled bool)
 	// OnLeave is called when the user leaves the room, while the session still accepts commands.
 	OnLeave func(login *Login)
 	// UnsentRecords lists cache records that exist only on this device. They survive a wipe on sign-out.
@@ -95,9 +94,9 @@ type Device struct {
 	store           *cache.Store
 	deviceArea      *cache.Area
 	id              string              // random device ID, persisted across restarts
-	key             string              // protocol.SignInRequest.DeviceKey: like id, but secret
-	resets          []protocol.PINReset // of the last sign-in, until they are shown
-	outbox          string              // this instance's outbox name; see session.Options
+	secretKey       string              // protocol.SignInRequest.DeviceKey: like id, but secret
+	pinResets       []protocol.PINReset // PIN resets reported at the last sign-in, until they are shown
+	outboxName      string              // this instance's outbox name; see session.Options
 	warnedNoStorage bool                // the user was told that storage is not persistent
 	finder          RoomFinder
 	hooks           []Hooks // not modified after Start
@@ -105,14 +104,14 @@ type Device struct {
 	cancel          context.CancelFunc
 	wg              sync.WaitGroup
 
-	// dirty signals a possible change, and noticeReady a queued notice.
-	dirty, noticeReady chan struct{}
+	// changeSignal is signalled when the views may have changed, and noticeReady when a notice is queued.
+	changeSignal, noticeReady chan struct{}
 
 	enterMu          sync.Mutex // held while a user enters a room
 	mu               sync.Mutex
 	closed           bool
 	rooms            []knownRoom
-	roomStatus       map[string]RoomStatus // of known rooms, by address
+	roomStatus       map[string]RoomStatus // status of the known rooms, by address
 	signIn           signInState
 	login            *Login
 	switchingRooms   bool
@@ -143,13 +142,13 @@ func New(opt Options) *Device {
 	ctx, cancel := context.WithCancel(context.Background())
 	d := &Device{
 		opt: opt, ctx: ctx, cancel: cancel,
-		dirty: make(chan struct{}, 1), noticeReady: make(chan struct{}, 1),
+		changeSignal: make(chan struct{}, 1), noticeReady: make(chan struct{}, 1),
 		roomStatus: map[string]RoomStatus{}, subscribers: map[int]func(){}, noticeHandlers: map[int]func(Notice){},
 	}
-	d.store = cache.Open(opt.Dir, opt.CacheBytes)
+	d.store = cache.Open(opt.CacheDir, opt.CacheBytes)
 	d.deviceArea = d.store.Area()
-	d.id, d.key = loadOrCreateDeviceID(d.deviceArea, recordDevice), loadOrCreateDeviceID(d.deviceArea, recordKey)
-	d.outbox = instanceOutboxName()
+	d.id, d.secretKey = loadOrCreateDeviceID(d.deviceArea, recordDeviceID), loadOrCreateDeviceID(d.deviceArea, recordDeviceKey)
+	d.outboxName = instanceOutboxName()
 	d.rooms = loadKnownRooms(d.deviceArea)
 	return d
 }
@@ -159,12 +158,12 @@ func (d *Device) AddHooks(hooks Hooks) { d.hooks = append(d.hooks, hooks) }
 
 // Start starts room discovery and re-enters the last room if the user is still signed in.
 func (d *Device) Start() {
-	d.wipeShared()
+	d.wipeSharedDeviceData()
 	d.wg.Go(d.dispatchLoop)
 	d.startDiscovery()
 	switch {
 	case d.opt.HomeURL != "":
-		d.resumeHome()
+		d.resumeHomeRoom()
 	case len(d.rooms) > 0 && d.rooms[0].Token != "":
 		d.startLogin(d.rooms[0], nil)
 	}
@@ -181,8 +180,8 @@ func (d *Device) Close() {
 	login := d.login
 	d.mu.Unlock()
 	d.cancel()
-	d.leave(login)
-	d.wipeShared()
+	d.endLogin(login)
+	d.wipeSharedDeviceData()
 	if d.finder != nil {
 		d.finder.Stop()
 	}
@@ -262,7 +261,7 @@ func (d *Device) DeviceCache() *cache.Area { return d.deviceArea }
 // MarkChanged signals that the view models may have changed.
 func (d *Device) MarkChanged() {
 	select {
-	case d.dirty <- struct{}{}:
+	case d.changeSignal <- struct{}{}:
 	default:
 	}
 }
@@ -284,7 +283,7 @@ func (d *Device) dispatchLoop() {
 		select {
 		case <-d.ctx.Done():
 			return
-		case <-d.dirty:
+		case <-d.changeSignal:
 			d.reconcile()
 			for _, f := range snapshotValues(&d.mu, d.subscribers) {
 				f()

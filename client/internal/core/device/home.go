@@ -13,11 +13,11 @@ import (
 // remembers that the cookie exists, so a reloaded page is signed in immediately, even offline. The server's first
 // response shows whether the sign-in is still valid.
 
-// resumeHome enters the home room directly if the user is still signed in, and starts the sign-in otherwise.
-func (d *Device) resumeHome() {
+// resumeHomeRoom enters the home room directly if the user is still signed in, and starts the sign-in otherwise.
+func (d *Device) resumeHomeRoom() {
 	d.mu.Lock()
 	i := slices.IndexFunc(d.rooms, func(r knownRoom) bool {
-		return r.Address == d.opt.HomeURL && r.Cookie && !r.SignOutPending && r.Person.ID != "" && (!r.Shared || d.opt.Resumed)
+		return r.Address == d.opt.HomeURL && r.UsesCookie && !r.SignOutPending && r.LastUser.ID != "" && (!r.SharedDevice || d.opt.Resumed)
 	})
 	var room knownRoom
 	if i >= 0 {
@@ -33,7 +33,7 @@ func (d *Device) resumeHome() {
 
 // resumeCookieLogin enters the home room if the browser's cookie is valid and reports whether it did. It first
 // completes a sign-out that was made offline.
-func (d *Device) resumeCookieLogin(ctx context.Context, t roomTarget, server *session.Server, info protocol.RoomInfo) (login bool) {
+func (d *Device) resumeCookieLogin(ctx context.Context, target roomTarget, server *session.Server, info protocol.RoomInfo) (resumed bool) {
 	d.mu.Lock()
 	room, _ := d.findKnownRoom(info.Room, server.Fingerprint())
 	d.mu.Unlock()
@@ -49,10 +49,10 @@ func (d *Device) resumeCookieLogin(ctx context.Context, t roomTarget, server *se
 	if err != nil {
 		return false
 	}
-	if me.ID != room.Person.ID {
-		room = knownRoom{Shared: d.opt.SharedDevice}
+	if me.ID != room.LastUser.ID {
+		room = knownRoom{SharedDevice: d.opt.SharedDevice}
 	}
-	room.ID, room.Name, room.Address, room.Person = info.Room, info.Name, t.base, me
+	room.ID, room.Name, room.Address, room.LastUser = info.Room, info.Name, target.baseURL, me
 	d.startLogin(room, server)
 	return true
 }
@@ -61,13 +61,13 @@ func (d *Device) resumeCookieLogin(ctx context.Context, t roomTarget, server *se
 func (d *Device) clearSignIn(room knownRoom) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	room.Token, room.Cookie = "", false
-	d.remember(room)
+	room.Token, room.UsesCookie = "", false
+	d.rememberRoom(room)
 }
 
 // signedOutInOtherTab reports whether another tab signed this user out or signed in someone else, and whether that tab
 // learned that the device is lost. Tabs share the list of known rooms.
-func (d *Device) signedOutInOtherTab(room knownRoom) (left, lost bool) {
+func (d *Device) signedOutInOtherTab(room knownRoom) (signedOut, reportedLost bool) {
 	if d.opt.HomeURL == "" {
 		return false, false
 	}
@@ -78,8 +78,8 @@ func (d *Device) signedOutInOtherTab(room knownRoom) (left, lost bool) {
 		d.rooms = now
 	}
 	r, ok := d.findKnownRoom(room.ID, room.Key)
-	left = ok && (!r.Cookie || r.Person.ID != room.Person.ID)
-	return left, left && r.Lost && r.Person.ID == room.Person.ID
+	signedOut = ok && (!r.UsesCookie || r.LastUser.ID != room.LastUser.ID)
+	return signedOut, signedOut && r.ReportedLost && r.LastUser.ID == room.LastUser.ID
 }
 
 // confirmSignOut records that the server has received the sign-out, unless someone signed in meanwhile.
@@ -88,14 +88,14 @@ func (d *Device) confirmSignOut(room knownRoom) {
 	defer d.mu.Unlock()
 	if r, ok := d.findKnownRoom(room.ID, room.Key); ok && r.SignOutPending {
 		r.SignOutPending = false
-		d.remember(r)
+		d.rememberRoom(r)
 	}
 }
 
 // unsentRecords lists the user's records that exist only on this device: the outboxes of all tabs with unanswered
 // commands, and the records that features name.
 func (d *Device) unsentRecords(r knownRoom) []string {
-	area := d.userArea(r, r.Person.ID)
+	area := d.userArea(r, r.LastUser.ID)
 	area.Refresh()
 	names := slices.DeleteFunc(area.Records(session.RecordOutbox), func(name string) bool {
 		outbox, ok := area.Load(name)

@@ -32,8 +32,8 @@ type Host interface {
 	SubmitInk(meetingID string, layerID meeting.LayerID, private bool, cmd meeting.Command) error
 	// SubmitTask is like Submit for a task command.
 	SubmitTask(cmd task.Command) error
-	// RunRequest runs do in a goroutine, or calls fail if it cannot start.
-	RunRequest(do func(context.Context, *session.Server), fail func(error))
+	// RunRequest runs request in a goroutine, or calls onError if it cannot start.
+	RunRequest(request func(context.Context, *session.Server), onError func(error))
 	// Go runs f in a goroutine that the device waits for on Close.
 	Go(f func())
 	// OpenMeeting subscribes the session to a meeting.

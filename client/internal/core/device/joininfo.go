@@ -9,10 +9,10 @@ import (
 
 // JoinInfo is what other devices need to join the room.
 type JoinInfo struct {
-	Room    string // room name
-	URL     string // the address to type
-	QRLink  string // content of the QR code
-	KeyCode string // short key fingerprint for users to compare
+	RoomName string // room name
+	URL      string // the address to type
+	QRLink   string // content of the QR code
+	KeyCode  string // short key fingerprint for users to compare
 }
 
 // JoinInfo returns the details for joining the current room, or the zero value if nobody is signed in.
@@ -23,7 +23,7 @@ func (d *Device) JoinInfo() (out JoinInfo) {
 	if login == nil {
 		return out
 	}
-	out.Room = login.room.Name
+	out.RoomName = login.room.Name
 	a := parseBaseURL(login.Session.Server().BaseURL())
 	if others, err := discovery.ParseAddress(elsewhere); err == nil {
 		a = others

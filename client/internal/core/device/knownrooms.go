@@ -17,9 +17,9 @@ import (
 
 // Record names in the device-wide cache area.
 const (
-	recordDevice = "device"
-	recordKey    = "device-key"
-	recordRooms  = "rooms"
+	recordDeviceID  = "device"
+	recordDeviceKey = "device-key"
+	recordRooms     = "rooms"
 )
 
 // maxRooms limits the number of remembered rooms.
@@ -27,30 +27,29 @@ const maxRooms = 50
 
 // knownRoom is a room that the device remembers.
 type knownRoom struct {
-	ID      string             `json:"id"` // room ID
-	Name    string             `json:"name"`
-	Address string             `json:"address"` // https://host:port
-	Key     keypin.Fingerprint `json:"key"`
-	Standby string             `json:"spare,omitempty"` // host:port of the standby server
-	// Person is the user who signed in last. Token is their sign-in token, or "".
-	Person roster.Person `json:"person"`
-	Token  string        `json:"token,omitempty"`
-	// Cookie means that the sign-in is a browser cookie. SignOutPending means that the user signed out but the server
-	// has not been told yet.
-	Cookie         bool `json:"cookie,omitempty"`
+	ID             string             `json:"id"` // room ID
+	Name           string             `json:"name"`
+	Address        string             `json:"address"` // https://host:port
+	Key            keypin.Fingerprint `json:"key"`
+	StandbyAddress string             `json:"spare,omitempty"` // host:port of the standby server
+	// LastUser is the user who signed in last. Token is their sign-in token, or "".
+	LastUser roster.Person `json:"person"`
+	Token    string        `json:"token,omitempty"`
+	// UsesCookie means that the sign-in is a browser cookie. SignOutPending means that the user signed out but the
+	// server has not been told yet.
+	UsesCookie     bool `json:"cookie,omitempty"`
 	SignOutPending bool `json:"leave,omitempty"`
-	// Lost means that the user was signed out because the device was reported lost.
-	Lost bool `json:"lost,omitempty"`
-	// Shared means that the device is not the user's own.
-	Shared bool `json:"shared,omitempty"`
-	// People lists everyone who may have data cached on the device.
-	People   []meeting.PersonID `json:"people,omitempty"`
-	LastUsed time.Time          `json:"used"`
+	// ReportedLost means that the user was signed out because the device was reported lost.
+	ReportedLost bool `json:"lost,omitempty"`
+	SharedDevice bool `json:"shared,omitempty"`
+	// CachedUsers lists everyone who may have data cached on the device.
+	CachedUsers []meeting.PersonID `json:"people,omitempty"`
+	LastUsed    time.Time          `json:"used"`
 }
 
 // forStorage returns the room as it is saved: without the token on a shared device.
 func (r knownRoom) forStorage() knownRoom {
-	if r.Shared {
+	if r.SharedDevice {
 		r.Token = ""
 	}
 	return r
@@ -75,13 +74,13 @@ func loadKnownRooms(a *cache.Area) []knownRoom {
 	return slices.DeleteFunc(out, func(r knownRoom) bool { return r.ID == "" || r.Address == "" })
 }
 
-// remember moves a room to the front of the list and saves the list. The caller holds d.mu.
-func (d *Device) remember(r knownRoom) {
+// rememberRoom moves a room to the front of the list and saves the list. The caller holds d.mu.
+func (d *Device) rememberRoom(r knownRoom) {
 	r.LastUsed = d.Now()
 	if old, ok := d.findKnownRoom(r.ID, r.Key); ok {
-		for _, p := range old.People {
-			if !slices.Contains(r.People, p) {
-				r.People = append(r.People, p)
+		for _, p := range old.CachedUsers {
+			if !slices.Contains(r.CachedUsers, p) {
+				r.CachedUsers = append(r.CachedUsers, p)
 			}
 		}
 	}
@@ -95,8 +94,8 @@ func (d *Device) remember(r knownRoom) {
 func (d *Device) saveRoomAddresses(login *Login) {
 	at := login.Session.Server().BaseURL()
 	for i, r := range d.rooms {
-		if isSameRoom(r, login.room.ID, login.room.Key) && d.view.ConnState == session.Live && (r.Address != at || r.Standby != d.view.Standby) {
-			d.rooms[i].Address, d.rooms[i].Standby = at, d.view.Standby
+		if isSameRoom(r, login.room.ID, login.room.Key) && d.view.ConnState == session.Live && (r.Address != at || r.StandbyAddress != d.view.StandbyAddress) {
+			d.rooms[i].Address, d.rooms[i].StandbyAddress = at, d.view.StandbyAddress
 			d.saveRooms()
 		}
 	}
@@ -130,20 +129,20 @@ func (d *Device) findKnownRoom(id string, key keypin.Fingerprint) (knownRoom, bo
 }
 
 // userArea returns the cache area of one user in one room.
-func (d *Device) userArea(r knownRoom, who meeting.PersonID) *cache.Area {
-	return d.store.Area("person", r.ID, r.Key.String(), string(who))
+func (d *Device) userArea(r knownRoom, person meeting.PersonID) *cache.Area {
+	return d.store.Area("person", r.ID, r.Key.String(), string(person))
 }
 
-// wipeShared deletes the data of users who signed in on this device as a shared one. Unsent commands and ballots exist
-// nowhere else, so they stay, hidden from other users, until their owner signs in again. A page reload does not
-// trigger the wipe.
-func (d *Device) wipeShared() {
+// wipeSharedDeviceData deletes the data of users who signed in on this device as a shared one. Unsent commands and
+// ballots exist nowhere else, so they stay, hidden from other users, until their owner signs in again. A page reload
+// does not trigger the wipe.
+func (d *Device) wipeSharedDeviceData() {
 	d.mu.Lock()
 	rooms := slices.Clone(d.rooms)
 	d.mu.Unlock()
 	for _, r := range rooms {
-		if r.Shared && r.Person.ID != "" && !(r.Cookie && d.opt.Resumed) {
-			_ = d.userArea(r, r.Person.ID).Wipe(d.unsentRecords(r)...) // retried at the next start
+		if r.SharedDevice && r.LastUser.ID != "" && !(r.UsesCookie && d.opt.Resumed) {
+			_ = d.userArea(r, r.LastUser.ID).Wipe(d.unsentRecords(r)...) // retried at the next start
 		}
 	}
 }

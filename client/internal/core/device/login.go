@@ -20,12 +20,12 @@ func (d *Device) startLogin(room knownRoom, server *session.Server) {
 		server = session.NewServer(room.Address, keypin.New(room.Key))
 		server.SetToken(room.Token)
 	}
-	server.SetExpectedPerson(string(room.Person.ID))
-	room.Cookie, room.SignOutPending, room.Lost = d.opt.HomeURL != "", false, false
-	if !slices.Contains(room.People, room.Person.ID) {
-		room.People = append(slices.Clone(room.People), room.Person.ID)
+	server.SetExpectedPerson(string(room.LastUser.ID))
+	room.UsesCookie, room.SignOutPending, room.ReportedLost = d.opt.HomeURL != "", false, false
+	if !slices.Contains(room.CachedUsers, room.LastUser.ID) {
+		room.CachedUsers = append(slices.Clone(room.CachedUsers), room.LastUser.ID)
 	}
-	login := &Login{device: d, room: room, Area: d.userArea(room, room.Person.ID), displayed: map[string]bool{}, subscribed: map[string]bool{}}
+	login := &Login{device: d, room: room, Area: d.userArea(room, room.LastUser.ID), displayed: map[string]bool{}, subscribed: map[string]bool{}}
 	login.Context, login.cancel = context.WithCancel(d.ctx)
 	d.enterMu.Lock()
 	defer d.enterMu.Unlock()
@@ -47,18 +47,18 @@ func (d *Device) startLogin(room knownRoom, server *session.Server) {
 	}
 	d.signIn.cancelIfAny()
 	d.signIn = signInState{}
-	d.remember(room)
+	d.rememberRoom(room)
 	d.login = login
 	// Callbacks from the starting session block until d.mu is released.
 	login.Session = session.Start(session.Options{
-		Server: server, Me: room.Person, Area: login.Area, Client: d.id, Program: d.opt.Program, Now: d.Now,
-		Outbox: d.outbox, Claim: claimOutbox,
+		Server: server, Me: room.LastUser, Area: login.Area, DeviceID: d.id, ClientVersion: d.opt.ClientVersion, Now: d.Now,
+		OutboxName: d.outboxName, ClaimOutbox: claimOutbox,
 		OnChange:   func() { d.onSessionChange(login) },
 		OnRefused:  d.onRefused,
 		OnDeferred: d.onDeferred,
 	})
 	d.view = login.Session.View()
-	d.wg.Go(func() { d.requestPersistence(room.Shared) })
+	d.wg.Go(func() { d.requestPersistence(room.SharedDevice) })
 }
 
 // canEnter reports whether the device is open and nobody is signed in.
@@ -70,8 +70,8 @@ func (d *Device) canEnter() bool {
 
 // requestPersistence asks for persistent storage on a personal device, and warns once if the browser cannot store
 // data.
-func (d *Device) requestPersistence(shared bool) {
-	if !shared {
+func (d *Device) requestPersistence(sharedDevice bool) {
+	if !sharedDevice {
 		d.store.RequestPersistence()
 	}
 	d.mu.Lock()
@@ -79,12 +79,12 @@ func (d *Device) requestPersistence(shared bool) {
 	d.warnedNoStorage = d.warnedNoStorage || changed
 	d.mu.Unlock()
 	if changed {
-		d.PostNotice(Notice{Code: "not_kept_here"})
+		d.PostNotice(Notice{ErrorCode: "not_kept_here"})
 	}
 }
 
-// leave ends a login. Cached data is not deleted.
-func (d *Device) leave(login *Login) {
+// endLogin ends a login. Cached data is not deleted.
+func (d *Device) endLogin(login *Login) {
 	if login == nil {
 		return
 	}
@@ -134,7 +134,7 @@ func (d *Device) onRefused(r replica.Refused) {
 			return
 		}
 	}
-	n := Notice{Code: UICode(r.Code)}
+	n := Notice{ErrorCode: UICode(r.Code)}
 	if name, ok := protocol.ParseStream(r.Stream); ok {
 		n.Meeting = name.Meeting
 	}
@@ -145,7 +145,7 @@ func (d *Device) onRefused(r replica.Refused) {
 // are retried silently.
 func (d *Device) onDeferred(code string) {
 	if code == protocol.CodeStorageFull {
-		d.PostNotice(Notice{Code: UICode(code)})
+		d.PostNotice(Notice{ErrorCode: UICode(code)})
 	}
 }
 
@@ -158,7 +158,7 @@ func (d *Device) reconcile() {
 		return
 	}
 	if v.ConnState == session.Ended && v.EndErr != nil && v.EndErr.Code == protocol.CodeSignIn {
-		d.handleSignedOut(login, v.EndErr.Wipe, v.EndErr.Detail == protocol.RemovedFromRoom)
+		d.handleSignedOut(login, v.EndErr.WipeScope, v.EndErr.Detail == protocol.RemovedFromRoom)
 		return
 	}
 	d.updateSubscriptions(login, v)
@@ -170,37 +170,37 @@ func (d *Device) reconcile() {
 }
 
 // handleSignedOut returns to the sign-in screen after the server ended the sign-in, and wipes data as instructed.
-// Unsent commands survive unless the device was reported lost. If here is set, the user was removed from this room
-// only and stays signed in to the others.
-func (d *Device) handleSignedOut(login *Login, wipe string, here bool) {
-	d.leave(login)
+// Unsent commands survive unless the device was reported lost. If thisRoomOnly is set, the user was removed from this
+// room only and stays signed in to the others.
+func (d *Device) handleSignedOut(login *Login, wipeScope string, thisRoomOnly bool) {
+	d.endLogin(login)
 	room := login.room
 	elsewhere, lost := d.signedOutInOtherTab(room)
 	switch {
-	case lost || wipe == protocol.WipeAll:
+	case lost || wipeScope == protocol.WipeAll:
 		_ = errors.Join(d.wipeAll(room), d.wipeSiblingRooms(room, login.Session.Server().Token()))
-		room.Lost = true
-	case here:
+		room.ReportedLost = true
+	case thisRoomOnly:
 		_ = d.wipeSynced(room)
-	case elsewhere || wipe != "": // wipe again, because this tab may have saved data since the other one did
+	case elsewhere || wipeScope != "": // wipe again, because this tab may have saved data since the other one did
 		_ = errors.Join(d.wipeSynced(room), d.signOutOfSiblingRooms(login))
 	}
 	if !elsewhere {
 		d.clearSignIn(room)
 	}
 	code := ErrorCode(ErrSignedOut)
-	if room.Lost {
+	if room.ReportedLost {
 		code = "reported_lost"
 	}
-	if wipe != "" {
+	if wipeScope != "" {
 		d.sendSignOut(login, room)
 	}
 	if d.opt.HomeURL != "" { // the home address may now serve another room or user
-		d.beginSignIn(roomTarget{key: d.opt.HomeURL, base: d.opt.HomeURL, keyTrusted: true}, code)
+		d.beginSignIn(roomTarget{rowKey: d.opt.HomeURL, baseURL: d.opt.HomeURL, keyTrusted: true}, code)
 		return
 	}
 	room.Token = ""
-	d.beginSignIn(roomTarget{key: roomKey(room.ID, room.Key), base: login.Session.Server().BaseURL(), id: room.ID, pin: room.Key, keyTrusted: true, room: room}, code)
+	d.beginSignIn(roomTarget{rowKey: roomKey(room.ID, room.Key), baseURL: login.Session.Server().BaseURL(), id: room.ID, pin: room.Key, keyTrusted: true, room: room}, code)
 }
 
 // maxBackgroundMeetings limits the subscriptions to meetings that no screen shows.
@@ -243,14 +243,14 @@ func (d *Device) updateSubscriptions(login *Login, v session.View) {
 
 // backgroundMeetings lists the meetings to subscribe to even if no screen shows them: those in progress or starting
 // soon, and those with stale cached state, so that revoked content is deleted.
-func backgroundMeetings(v session.View, held map[string]meeting.Phase, now time.Time) []string {
+func backgroundMeetings(v session.View, cachedPhases map[string]meeting.Phase, now time.Time) []string {
 	var run, next, old []string
 	// The list is sorted latest first, but the earliest meeting has priority.
-	for _, m := range slices.Backward(v.List) {
+	for _, m := range slices.Backward(v.MeetingList) {
 		phase := meeting.Phase(m.Phase)
 		begins := m.Starts.Sub(now)
 		near := begins < subscribeBeforeStart && begins > -subscribeAfterStart
-		have, here := held[m.ID]
+		have, here := cachedPhases[m.ID]
 		switch {
 		case phase == meeting.Open || phase == meeting.Paused:
 			run = append(run, m.ID)

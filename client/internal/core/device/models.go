@@ -26,9 +26,10 @@ type RoomRow struct {
 	Name    string // the address if the name is not known yet
 	Address string // host and port
 	Status  RoomStatus
-	// Known means that the device has visited this room. LastPerson is the last user's name, or "" on shared devices.
-	Known      bool
-	LastPerson string
+	// Remembered means that the device has visited this room. LastUserName is the last user's name, or "" on shared
+	// devices.
+	Remembered   bool
+	LastUserName string
 	// OnNetwork means that discovery currently sees the room.
 	OnNetwork bool
 	// KeyMismatch means that the device knows this room or address with a different key, so the server may be an
@@ -39,16 +40,15 @@ type RoomRow struct {
 // RoomsView is the view model of the room list. Discovered rooms come first, then remembered ones, each sorted by
 // name.
 type RoomsView struct {
-	Rooms []RoomRow
-	// Searching is true while discovery is running.
+	Rooms     []RoomRow
 	Searching bool
-	// Joining is the key (or typed address) of the room being contacted, or "".
-	Joining string
-	// Code is why the last attempt to enter a room failed, e.g. network, key_changed (nothing was sent) or
+	// JoiningKey is the key (or typed address) of the room being contacted, or "".
+	JoiningKey string
+	// ErrorCode is why the last attempt to enter a room failed, e.g. network, key_changed (nothing was sent) or
 	// version_old. It is "" if there was no error.
-	Code string
+	ErrorCode string
 	// MismatchedRoom is the key, for ForgetRoom, of the remembered room whose server key changed. It is set only if
-	// Code is key_changed.
+	// ErrorCode is key_changed.
 	MismatchedRoom string
 }
 
@@ -62,29 +62,29 @@ type PersonRow struct {
 	IsProjector bool
 	// IsAdmin is true for an administrator, who may edit the roster and create meetings.
 	IsAdmin bool
-	// Order is the rank in the order of precedence; lower values come first.
-	Order int
+	// Precedence is the rank in the order of precedence; lower values come first.
+	Precedence int
 }
 
 // SignInView is the view model of the sign-in screen.
 type SignInView struct {
-	Room string // room name
-	// FirstTime means that the device does not know the room yet. The user must compare KeyCode with the code on the
-	// room's screen and then call ConfirmKeyCode.
-	FirstTime  bool
-	KeyCode    string
-	People     []PersonRow // by precedence
-	LastPerson meeting.PersonID
+	RoomName string // room name
+	// IsFirstVisit means that the device does not know the room yet. The user must compare KeyCode with the code on
+	// the room's screen and then call ConfirmKeyCode.
+	IsFirstVisit bool
+	KeyCode      string
+	People       []PersonRow // sorted by order of precedence
+	LastPerson   meeting.PersonID
 	// Busy is true while a PIN is being checked.
 	Busy bool
-	// Code is why the last attempt failed, e.g. wrong_pin, slow_down, network or key_changed, or signed_out if the
-	// server ended the sign-in. It is "" if there was no error.
-	Code string
+	// ErrorCode is why the last attempt failed, e.g. wrong_pin, slow_down, network or key_changed, or signed_out if
+	// the server ended the sign-in. It is "" if there was no error.
+	ErrorCode string
 	// WaitUntil is when the next PIN may be tried; zero means now.
 	WaitUntil time.Time
 }
 
 // NewPersonRow converts a roster entry to a PersonRow.
 func NewPersonRow(p roster.Person) PersonRow {
-	return PersonRow{ID: p.ID, Name: p.Name, Position: p.Position, Unit: p.Unit, IsProjector: p.Kind == roster.KindProjector, IsAdmin: p.Admin, Order: p.Order}
+	return PersonRow{ID: p.ID, Name: p.Name, Position: p.Position, Unit: p.Unit, IsProjector: p.Kind == roster.KindProjector, IsAdmin: p.Admin, Precedence: p.Order}
 }

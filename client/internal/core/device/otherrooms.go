@@ -17,22 +17,22 @@ import (
 
 // SwitchRoom goes to a meeting in another room. done is called once, on any goroutine. In a browser it opens the other
 // room's page instead.
-func (d *Device) SwitchRoom(to protocol.OtherRoom, meeting string, done func(error)) {
+func (d *Device) SwitchRoom(target protocol.OtherRoom, meetingID string, done func(error)) {
 	login := d.CurrentLogin()
 	if login == nil {
 		done(ErrSignedOut)
 		return
 	}
-	d.Go(func() { done(d.switchRoom(login, to, meeting)) })
+	d.Go(func() { done(d.switchRoom(login, target, meetingID)) })
 }
 
-func (d *Device) switchRoom(login *Login, to protocol.OtherRoom, meeting string) error {
+func (d *Device) switchRoom(login *Login, target protocol.OtherRoom, meetingID string) error {
 	from := login.Session.Server()
-	base, err := withPort(from.BaseURL(), to.Port)
-	if to.Host != "" {
-		base = "https://" + net.JoinHostPort(to.Host, strconv.Itoa(int(to.HostPort)))
+	base, err := withPort(from.BaseURL(), target.Port)
+	if target.Host != "" {
+		base = "https://" + net.JoinHostPort(target.Host, strconv.Itoa(int(target.HostPort)))
 	}
-	key, bad := keypin.Parse(to.Fingerprint)
+	key, bad := keypin.Parse(target.Fingerprint)
 	if err := errors.Join(err, bad); err != nil {
 		return &session.Error{Code: session.CodeBadResponse, Err: err}
 	}
@@ -40,21 +40,21 @@ func (d *Device) switchRoom(login *Login, to protocol.OtherRoom, meeting string)
 		if d.SessionView().ConnState != session.Live { // the browser would replace the list with its own error page
 			return &session.Error{Code: session.CodeNetwork}
 		}
-		d.opt.OpenRoomPage(base, meeting, login.room.Shared)
+		d.opt.OpenRoomPage(base, meetingID, login.room.SharedDevice)
 		return nil
 	}
 	server := session.NewServer(base, keypin.New(key))
 	server.SetToken(from.Token())
 	d.mu.Lock()
-	room, _ := d.findKnownRoom(to.ID, key)
+	room, _ := d.findKnownRoom(target.ID, key)
 	d.mu.Unlock()
-	room.ID, room.Name, room.Address, room.Key = to.ID, to.Name, base, key
-	room.Token, room.Shared = from.Token(), login.room.Shared
+	room.ID, room.Name, room.Address, room.Key = target.ID, target.Name, base, key
+	room.Token, room.SharedDevice = from.Token(), login.room.SharedDevice
 	// A cached meeting can be opened offline.
-	if me := login.room.Person.ID; room.Person.ID != me || !session.IsMeetingCached(d.userArea(room, me), meeting) {
+	if me := login.room.LastUser.ID; room.LastUser.ID != me || !session.IsMeetingCached(d.userArea(room, me), meetingID) {
 		ctx, cancel := context.WithTimeout(login.Context, probeTimeout)
 		defer cancel()
-		if room.Person, err = server.Me(ctx); err != nil {
+		if room.LastUser, err = server.Me(ctx); err != nil {
 			return err
 		}
 	}
@@ -70,7 +70,7 @@ func (d *Device) replaceLogin(login *Login, room knownRoom, server *session.Serv
 	}
 	d.switchingRooms = true
 	d.mu.Unlock()
-	d.leave(login)
+	d.endLogin(login)
 	d.startLogin(room, server)
 	d.mu.Lock()
 	d.switchingRooms = false
@@ -79,9 +79,9 @@ func (d *Device) replaceLogin(login *Login, room knownRoom, server *session.Serv
 	return nil
 }
 
-// withPort returns base with its port replaced.
-func withPort(base string, port uint16) (string, error) {
-	u, err := url.Parse(base)
+// withPort returns baseURL with its port replaced.
+func withPort(baseURL string, port uint16) (string, error) {
+	u, err := url.Parse(baseURL)
 	if err != nil {
 		return "", err
 	}
@@ -119,7 +119,7 @@ func (d *Device) wipeSiblingRooms(room knownRoom, token string) (err error) {
 		if !near || isSameRoom(r, room.ID, room.Key) {
 			continue
 		}
-		if others = append(others, r); r.Person.ID == room.Person.ID {
+		if others = append(others, r); r.LastUser.ID == room.LastUser.ID {
 			d.rooms[i].Token = ""
 		}
 	}
@@ -128,23 +128,23 @@ func (d *Device) wipeSiblingRooms(room knownRoom, token string) (err error) {
 	}
 	d.mu.Unlock()
 	for _, r := range others {
-		err = errors.Join(err, d.userArea(r, room.Person.ID).Wipe())
+		err = errors.Join(err, d.userArea(r, room.LastUser.ID).Wipe())
 	}
 	return err
 }
 
-// hostOf returns the host of a URL, or base itself if it has none.
-func hostOf(base string) string {
-	if u, err := url.Parse(base); err == nil && u.Hostname() != "" {
+// hostOf returns the host of a URL, or baseURL itself if it has none.
+func hostOf(baseURL string) string {
+	if u, err := url.Parse(baseURL); err == nil && u.Hostname() != "" {
 		return u.Hostname()
 	}
-	return base
+	return baseURL
 }
 
 // wipeSynced deletes the user's cached data of a room, except unsent records.
 func (d *Device) wipeSynced(r knownRoom) error {
-	return d.userArea(r, r.Person.ID).Wipe(d.unsentRecords(r)...)
+	return d.userArea(r, r.LastUser.ID).Wipe(d.unsentRecords(r)...)
 }
 
 // wipeAll deletes the user's cached data of a room, including unsent records.
-func (d *Device) wipeAll(r knownRoom) error { return d.userArea(r, r.Person.ID).Wipe() }
+func (d *Device) wipeAll(r knownRoom) error { return d.userArea(r, r.LastUser.ID).Wipe() }

@@ -11,14 +11,14 @@ import (
 // Rooms of one installation can have different saved hosts (after a failover) and different tokens (after a sign-in
 // ended).
 func TestLostDeviceWipesSiblingRooms(t *testing.T) {
-	c := New(Options{Dir: t.TempDir()})
+	c := New(Options{CacheDir: t.TempDir()})
 	defer c.Close()
 	me := roster.Person{ID: "p-lam"}
 	c.rooms = []knownRoom{
-		{ID: "here", Address: "https://10.0.0.2:9001", Person: me, Token: "now"},
-		{ID: "at-the-dead-server", Address: "https://10.0.0.1:9002", Person: me, Token: "now"},
-		{ID: "of-last-month", Address: "https://10.0.0.2:9003", Person: me, Token: "old"},
-		{ID: "of-another-office", Address: "https://10.9.9.9:8443", Person: me, Token: "other"},
+		{ID: "here", Address: "https://10.0.0.2:9001", LastUser: me, Token: "now"},
+		{ID: "at-the-dead-server", Address: "https://10.0.0.1:9002", LastUser: me, Token: "now"},
+		{ID: "of-last-month", Address: "https://10.0.0.2:9003", LastUser: me, Token: "old"},
+		{ID: "of-another-office", Address: "https://10.9.9.9:8443", LastUser: me, Token: "other"},
 	}
 	for _, r := range c.rooms {
 		if err := c.userArea(r, me.ID).Save("paper", []byte("words")); err != nil {

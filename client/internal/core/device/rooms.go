@@ -28,7 +28,7 @@ func (d *Device) startDiscovery() {
 	}
 	find := d.opt.FindRooms
 	if find == nil {
-		find = browse
+		find = startMDNSBrowser
 	}
 	d.finder = find(probe)
 	if d.finder != nil {
@@ -36,8 +36,8 @@ func (d *Device) startDiscovery() {
 	}
 }
 
-func browse(p discovery.Prober) RoomFinder {
-	return discovery.Browse(context.Background(), discovery.Options{Probe: p})
+func startMDNSBrowser(prober discovery.Prober) RoomFinder {
+	return discovery.Browse(context.Background(), discovery.Options{Probe: prober})
 }
 
 func roomURL(r discovery.Room) string { return strings.TrimSuffix(r.URL(), "/") }
@@ -80,7 +80,7 @@ func (d *Device) tryStandby() {
 	var at string
 	if login != nil {
 		r, _ := d.findKnownRoom(login.room.ID, login.room.Key)
-		at = r.Standby
+		at = r.StandbyAddress
 	}
 	d.mu.Unlock()
 	if login == nil || login.Session == nil || connState == session.Live || at == "" || d.opt.HomeURL != "" {
@@ -102,7 +102,7 @@ func (d *Device) probeLoop() {
 	defer t.Stop()
 	for {
 		d.mu.Lock()
-		lost := d.opt.HomeURL != "" && d.login == nil && !d.signIn.connected && d.signIn.joining == "" && d.signIn.server != nil
+		lost := d.opt.HomeURL != "" && d.login == nil && !d.signIn.connected && d.signIn.joiningKey == "" && d.signIn.server != nil
 		d.mu.Unlock()
 		if lost {
 			d.beginHomeSignIn()
@@ -151,14 +151,14 @@ func (d *Device) Rooms() RoomsView {
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	out := RoomsView{Searching: d.finder != nil, Joining: d.signIn.joining, Code: d.signIn.code, MismatchedRoom: d.signIn.mismatchedRoom}
+	out := RoomsView{Searching: d.finder != nil, JoiningKey: d.signIn.joiningKey, ErrorCode: d.signIn.errorCode, MismatchedRoom: d.signIn.mismatchedRoom}
 	listed := map[string]bool{}
 	for _, r := range found {
 		key := roomKey(r.ID, r.Fingerprint)
 		listed[key] = true
 		row := RoomRow{Key: key, Name: r.Name, Address: r.Addr.String(), Status: discoveryStatuses[r.Status], OnNetwork: true}
 		if k, ok := d.findKnownRoom(r.ID, r.Fingerprint); ok {
-			row.Known, row.LastPerson = true, lastPerson(k)
+			row.Remembered, row.LastUserName = true, lastUserName(k)
 		} else {
 			row.KeyMismatch = slices.ContainsFunc(d.rooms, func(k knownRoom) bool { return k.ID == r.ID || k.Address == roomURL(r) })
 		}
@@ -170,7 +170,7 @@ func (d *Device) Rooms() RoomsView {
 			continue
 		}
 		host := strings.TrimPrefix(r.Address, "https://")
-		out.Rooms = append(out.Rooms, RoomRow{Key: key, Name: cmp.Or(r.Name, host), Address: host, Known: true, LastPerson: lastPerson(r),
+		out.Rooms = append(out.Rooms, RoomRow{Key: key, Name: cmp.Or(r.Name, host), Address: host, Remembered: true, LastUserName: lastUserName(r),
 			Status: cmp.Or(d.roomStatus[r.Address], RoomChecking), KeyMismatch: d.roomStatus[r.Address] == RoomKeyChanged})
 	}
 	slices.SortStableFunc(out.Rooms, func(a, b RoomRow) int {
@@ -189,35 +189,35 @@ var discoveryStatuses = map[discovery.Status]RoomStatus{discovery.Checking: Room
 
 func roomKey(id string, key keypin.Fingerprint) string { return id + " " + key.String() }
 
-func lastPerson(r knownRoom) string {
-	if r.Shared {
+func lastUserName(r knownRoom) string {
+	if r.SharedDevice {
 		return ""
 	}
-	return r.Person.Name
+	return r.LastUser.Name
 }
 
-// ChooseRoom starts entering a listed room. The result appears in Rooms (Joining, Code) and Stage.
-func (d *Device) ChooseRoom(key string) {
-	t := roomTarget{key: key}
+// ChooseRoom starts entering a listed room. The result appears in Rooms (JoiningKey, ErrorCode) and Stage.
+func (d *Device) ChooseRoom(rowKey string) {
+	t := roomTarget{rowKey: rowKey}
 	if d.finder != nil {
 		for _, r := range d.finder.Rooms() {
-			if roomKey(r.ID, r.Fingerprint) == key {
-				t.base, t.id, t.pin = roomURL(r), r.ID, r.Fingerprint
+			if roomKey(r.ID, r.Fingerprint) == rowKey {
+				t.baseURL, t.id, t.pin = roomURL(r), r.ID, r.Fingerprint
 			}
 		}
 	}
 	d.mu.Lock()
 	for _, r := range d.rooms {
-		if roomKey(r.ID, r.Key) == key {
-			if t.base != "" {
-				r.Address = t.base
+		if roomKey(r.ID, r.Key) == rowKey {
+			if t.baseURL != "" {
+				r.Address = t.baseURL
 			}
-			t = roomTarget{key: key, base: r.Address, id: r.ID, pin: r.Key, keyTrusted: true, room: r}
+			t = roomTarget{rowKey: rowKey, baseURL: r.Address, id: r.ID, pin: r.Key, keyTrusted: true, room: r}
 		}
 	}
 	d.mu.Unlock()
-	if t.base != "" {
-		d.enter(t)
+	if t.baseURL != "" {
+		d.enterRoom(t)
 	}
 }
 
@@ -226,36 +226,36 @@ func (d *Device) ChooseRoom(key string) {
 func (d *Device) EnterAddress(text string) error {
 	a, err := discovery.ParseAddress(text)
 	if err != nil {
-		return &session.Error{Code: codeAddress, Err: err}
+		return &session.Error{Code: codeInvalidAddress, Err: err}
 	}
 	// Spaces inside an IP address are a typo, but several words are not a host name.
 	if _, err := netip.ParseAddr(a.Host); err != nil && len(strings.Fields(text)) > 1 {
-		return NewError(codeAddress)
+		return NewError(codeInvalidAddress)
 	}
-	t := roomTarget{key: a.URL(), base: a.URL(), id: a.Room, pin: a.Fingerprint, keyTrusted: !a.Fingerprint.IsZero()}
+	t := roomTarget{rowKey: a.URL(), baseURL: a.URL(), id: a.Room, pin: a.Fingerprint, keyTrusted: !a.Fingerprint.IsZero()}
 	d.mu.Lock()
 	for _, r := range d.rooms {
 		// A remembered address must have the remembered key, so that the user is warned if another server responds
 		// there.
-		if r.Address == t.base && (t.pin.IsZero() || t.pin.Equal(r.Key)) || t.keyTrusted && t.pin.Equal(r.Key) && (t.id == "" || t.id == r.ID) {
-			r.Address = t.base
+		if r.Address == t.baseURL && (t.pin.IsZero() || t.pin.Equal(r.Key)) || t.keyTrusted && t.pin.Equal(r.Key) && (t.id == "" || t.id == r.ID) {
+			r.Address = t.baseURL
 			t.id, t.pin, t.keyTrusted, t.room = r.ID, r.Key, true, r
 			break
 		}
 	}
 	d.mu.Unlock()
-	d.enter(t)
+	d.enterRoom(t)
 	return nil
 }
 
-const codeAddress = "address"
+const codeInvalidAddress = "address"
 
 // ForgetRoom removes a room from the known rooms and deletes all its cached data.
-func (d *Device) ForgetRoom(key string) {
+func (d *Device) ForgetRoom(rowKey string) {
 	d.mu.Lock()
 	var removed []knownRoom
 	d.rooms = slices.DeleteFunc(d.rooms, func(r knownRoom) bool {
-		if roomKey(r.ID, r.Key) == key {
+		if roomKey(r.ID, r.Key) == rowKey {
 			removed = append(removed, r)
 			return true
 		}
@@ -264,9 +264,9 @@ func (d *Device) ForgetRoom(key string) {
 	d.saveRooms()
 	d.mu.Unlock()
 	for _, r := range removed {
-		for _, who := range append(r.People, r.Person.ID) {
+		for _, who := range append(r.CachedUsers, r.LastUser.ID) {
 			if err := d.userArea(r, who).Wipe(); err != nil {
-				d.PostNotice(Notice{Code: session.CodeOther})
+				d.PostNotice(Notice{ErrorCode: session.CodeOther})
 			}
 		}
 	}
@@ -281,16 +281,16 @@ func (d *Device) LeaveRoom() {
 	d.signIn.cancelIfAny()
 	d.signIn = signInState{}
 	if login != nil && d.view.ConnState == session.Ended && d.view.EndErr != nil && d.view.EndErr.Code == session.CodeKeyChanged {
-		d.signIn = signInState{code: session.CodeKeyChanged, mismatchedRoom: roomKey(login.room.ID, login.room.Key)}
+		d.signIn = signInState{errorCode: session.CodeKeyChanged, mismatchedRoom: roomKey(login.room.ID, login.room.Key)}
 	}
 	d.mu.Unlock()
-	d.leave(login)
+	d.endLogin(login)
 	d.MarkChanged()
 }
 
 // parseBaseURL parses a base URL for display and QR codes. It returns the zero value on error.
-func parseBaseURL(base string) discovery.Address {
-	u, err := url.Parse(base)
+func parseBaseURL(baseURL string) discovery.Address {
+	u, err := url.Parse(baseURL)
 	if err != nil {
 		return discovery.Address{}
 	}
@@ -302,7 +302,7 @@ func parseBaseURL(base string) discovery.Address {
 }
 
 // probe checks that a discovered room responds with its announced key.
-func probe(ctx context.Context, r discovery.Room, at netip.AddrPort) error {
-	r.Addr = at
+func probe(ctx context.Context, r discovery.Room, address netip.AddrPort) error {
+	r.Addr = address
 	return session.Probe(ctx, roomURL(r), r.Fingerprint, r.ID)
 }

@@ -14,10 +14,10 @@ import (
 
 // roomTarget is a room to connect to.
 type roomTarget struct {
-	key  string // row key or typed address
-	base string
-	id   string // "" if unknown
-	pin  keypin.Fingerprint
+	rowKey  string // row key or typed address
+	baseURL string
+	id      string // "" if unknown
+	pin     keypin.Fingerprint
 	// keyTrusted means that the key comes from an earlier visit or the room's QR code, not just from an
 	// unauthenticated announcement.
 	keyTrusted bool
@@ -26,7 +26,7 @@ type roomTarget struct {
 
 // signInState is the state of connecting and signing in to a room.
 type signInState struct {
-	joining        string
+	joiningKey     string
 	cancel         context.CancelFunc
 	connected      bool // the room info has been received
 	server         *session.Server
@@ -34,7 +34,7 @@ type signInState struct {
 	room           knownRoom
 	needsKeyCheck  bool // the user must confirm the key code
 	busy           bool
-	code           string
+	errorCode      string
 	mismatchedRoom string // key of the remembered room whose server key changed
 	waitUntil      time.Time
 }
@@ -45,12 +45,12 @@ func (e *signInState) cancelIfAny() {
 	}
 }
 
-// enter enters a room directly, even offline, if the device has a token for it. Otherwise it starts the sign-in.
-func (d *Device) enter(t roomTarget) {
+// enterRoom enters a room directly, even offline, if the device has a token for it. Otherwise it starts the sign-in.
+func (d *Device) enterRoom(t roomTarget) {
 	d.mu.Lock()
 	login := d.login
 	d.mu.Unlock()
-	d.leave(login)
+	d.endLogin(login)
 	if t.room.Token != "" {
 		d.startLogin(t.room, nil)
 		return
@@ -60,13 +60,13 @@ func (d *Device) enter(t roomTarget) {
 
 // beginHomeSignIn starts the sign-in for the room that served the page.
 func (d *Device) beginHomeSignIn() {
-	d.beginSignIn(roomTarget{key: d.opt.HomeURL, base: d.opt.HomeURL, keyTrusted: true}, "")
+	d.beginSignIn(roomTarget{rowKey: d.opt.HomeURL, baseURL: d.opt.HomeURL, keyTrusted: true}, "")
 }
 
 // beginSignIn fetches the room info and shows the sign-in screen with the given error code, if any.
-func (d *Device) beginSignIn(t roomTarget, why string) {
+func (d *Device) beginSignIn(target roomTarget, errorCode string) {
 	ctx, cancel := context.WithCancel(d.ctx)
-	server := session.NewServer(t.base, keypin.New(t.pin))
+	server := session.NewServer(target.baseURL, keypin.New(target.pin))
 	d.mu.Lock()
 	if d.closed {
 		d.mu.Unlock()
@@ -74,10 +74,10 @@ func (d *Device) beginSignIn(t roomTarget, why string) {
 		return
 	}
 	d.signIn.cancelIfAny()
-	d.signIn = signInState{joining: t.key, cancel: cancel, server: server, code: why}
+	d.signIn = signInState{joiningKey: target.rowKey, cancel: cancel, server: server, errorCode: errorCode}
 	d.wg.Go(func() {
 		defer cancel()
-		d.loadRoomInfo(ctx, t, server)
+		d.loadRoomInfo(ctx, target, server)
 		for on := true; on; on = d.refreshPeople(ctx, server) {
 			select {
 			case <-ctx.Done():
@@ -106,10 +106,10 @@ func (d *Device) loadRoomInfo(ctx context.Context, t roomTarget, server *session
 	if ctx.Err() != nil || e.server != server {
 		return
 	}
-	e.joining = ""
+	e.joiningKey = ""
 	if err != nil {
-		e.code = ErrorCode(err)
-		if e.code == session.CodeKeyChanged && t.room.ID != "" {
+		e.errorCode = ErrorCode(err)
+		if e.errorCode == session.CodeKeyChanged && t.room.ID != "" {
 			e.mismatchedRoom = roomKey(t.room.ID, t.room.Key)
 		}
 		return
@@ -119,10 +119,10 @@ func (d *Device) loadRoomInfo(ctx context.Context, t roomTarget, server *session
 	if !known {
 		room = knownRoom{ID: info.Room, Key: key}
 	}
-	room.Name, room.Address = info.Name, t.base
+	room.Name, room.Address = info.Name, t.baseURL
 	e.connected, e.info, e.room, e.needsKeyCheck = true, info, room, !known && !t.keyTrusted
 	if !e.needsKeyCheck {
-		d.remember(room)
+		d.rememberRoom(room)
 	}
 }
 
@@ -151,15 +151,15 @@ func (d *Device) SignIn() SignInView {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	e := d.signIn
-	out := SignInView{Room: e.info.Name, FirstTime: e.needsKeyCheck, Busy: e.busy, Code: e.code, WaitUntil: e.waitUntil}
+	out := SignInView{RoomName: e.info.Name, IsFirstVisit: e.needsKeyCheck, Busy: e.busy, ErrorCode: e.errorCode, WaitUntil: e.waitUntil}
 	if !e.room.Key.IsZero() {
 		out.KeyCode = e.room.Key.Code()
 	}
 	for _, p := range e.info.People {
 		out.People = append(out.People, NewPersonRow(p))
 	}
-	if !e.room.Shared {
-		out.LastPerson = e.room.Person.ID
+	if !e.room.SharedDevice {
+		out.LastPerson = e.room.LastUser.ID
 	}
 	return out
 }
@@ -170,26 +170,26 @@ func (d *Device) ConfirmKeyCode() {
 	d.mu.Lock()
 	if d.signIn.connected && d.signIn.needsKeyCheck {
 		d.signIn.needsKeyCheck = false
-		d.remember(d.signIn.room)
+		d.rememberRoom(d.signIn.room)
 	}
 	d.mu.Unlock()
 	d.MarkChanged()
 }
 
-// SignInAs starts signing a user in with a PIN. The result appears in SignIn (Busy, Code, WaitUntil) and Stage. On a
-// shared device the token is not saved.
-func (d *Device) SignInAs(person meeting.PersonID, code string, shared bool) {
+// SignInAs starts signing a user in with a PIN. The result appears in SignIn (Busy, ErrorCode, WaitUntil) and Stage. On
+// a shared device the token is not saved.
+func (d *Device) SignInAs(person meeting.PersonID, pin string, sharedDevice bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	e := &d.signIn
 	if d.closed || !e.connected || e.needsKeyCheck || e.busy {
 		return
 	}
-	e.busy, e.code, e.waitUntil = true, "", time.Time{}
+	e.busy, e.errorCode, e.waitUntil = true, "", time.Time{}
 	server := e.server
 	ctx, cancel := context.WithCancel(d.ctx)
 	e.cancel = cancel
-	login := protocol.SignInRequest{Person: string(person), PIN: code, Device: protocol.Device{ID: d.id, Name: d.opt.DeviceName, Shared: shared}, DeviceKey: d.key}
+	login := protocol.SignInRequest{Person: string(person), PIN: pin, Device: protocol.Device{ID: d.id, Name: d.opt.DeviceName, Shared: sharedDevice}, DeviceKey: d.secretKey}
 	d.wg.Go(func() {
 		defer cancel()
 		d.performSignIn(ctx, server, login)
@@ -207,10 +207,10 @@ func (d *Device) performSignIn(ctx context.Context, server *session.Server, logi
 	}
 	e.busy = false
 	if err != nil {
-		e.code = ErrorCode(err)
+		e.errorCode = ErrorCode(err)
 		var p *session.Error
 		if errors.As(err, &p) && p.Code == protocol.CodeSlowDown && p.Detail == protocol.Blocked {
-			e.code = protocol.Blocked // no wait: the keypad is needed for an admission code
+			e.errorCode = protocol.Blocked // no wait: the keypad is needed for an admission code
 		} else if p != nil && p.RetryAfter > 0 {
 			e.waitUntil = d.Now().Add(p.RetryAfter)
 		}
@@ -219,8 +219,8 @@ func (d *Device) performSignIn(ctx context.Context, server *session.Server, logi
 		return
 	}
 	room := e.room
-	room.Person, room.Token, room.Shared = got.Person, got.Token, login.Device.Shared
-	d.resets = got.PINResets
+	room.LastUser, room.Token, room.SharedDevice = got.Person, got.Token, login.Device.Shared
+	d.pinResets = got.PINResets
 	d.mu.Unlock()
 	d.startLogin(room, server)
 }
@@ -229,7 +229,7 @@ func (d *Device) performSignIn(ctx context.Context, server *session.Server, logi
 func (d *Device) TakePINResets() (resets []protocol.PINReset) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	resets, d.resets = d.resets, nil
+	resets, d.pinResets = d.pinResets, nil
 	return resets
 }
 
@@ -255,13 +255,13 @@ func (d *Device) SignOut() {
 	if login == nil {
 		return
 	}
-	d.leave(login)
+	d.endLogin(login)
 	if err := errors.Join(d.wipeSynced(login.room), d.signOutOfSiblingRooms(login)); err != nil {
-		d.PostNotice(Notice{Code: session.CodeOther})
+		d.PostNotice(Notice{ErrorCode: session.CodeOther})
 	}
 	room := login.room
 	room.Token, room.SignOutPending = "", d.opt.HomeURL != ""
 	d.clearSignIn(room)
 	d.sendSignOut(login, room)
-	d.beginSignIn(roomTarget{key: roomKey(room.ID, room.Key), base: room.Address, id: room.ID, pin: room.Key, keyTrusted: true, room: room}, "")
+	d.beginSignIn(roomTarget{rowKey: roomKey(room.ID, room.Key), baseURL: room.Address, id: room.ID, pin: room.Key, keyTrusted: true, room: room}, "")
 }

@@ -31,7 +31,7 @@ var heldLocks = struct {
 
 // claimOutbox acquires an outbox's Web Lock. With wait set, it blocks until the owning tab ends. Without Web Locks
 // support it always succeeds; two tabs may then send the same command, which the server executes once.
-func claimOutbox(ctx context.Context, name string, wait bool) (got bool) {
+func claimOutbox(ctx context.Context, name string, wait bool) (acquired bool) {
 	locks := js.Global().Get("navigator").Get("locks")
 	if !locks.Truthy() {
 		return true
@@ -50,7 +50,7 @@ func claimOutbox(ctx context.Context, name string, wait bool) (got bool) {
 	}
 	defer func() {
 		if recover() != nil { // the page may not be allowed to use locks
-			got = true
+			acquired = true
 		}
 	}()
 	options, late := map[string]any{"ifAvailable": true}, time.After(claimTimeout)
@@ -70,8 +70,8 @@ func claimOutbox(ctx context.Context, name string, wait bool) (got bool) {
 	return false
 }
 
-// requestLock requests a Web Lock. got is closed when it is granted, and refused when it is not.
-func requestLock(locks js.Value, name string, options map[string]any, got chan struct{}) (refused chan struct{}) {
+// requestLock requests a Web Lock. It closes the granted channel on success, and the refused channel otherwise.
+func requestLock(locks js.Value, name string, options map[string]any, granted chan struct{}) (refused chan struct{}) {
 	refused = make(chan struct{})
 	var held, broken js.Func
 	release := func() { held.Release(); broken.Release() }
@@ -81,7 +81,7 @@ func requestLock(locks js.Value, name string, options map[string]any, got chan s
 			close(refused)
 			return nil
 		}
-		close(got)
+		close(granted)
 		return js.Global().Get("Promise").New(neverResolve) // hold the lock for the page's lifetime
 	})
 	broken = js.FuncOf(func(js.Value, []js.Value) any { // usually an aborted request

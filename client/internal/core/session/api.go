@@ -33,9 +33,9 @@ func (s *Server) RoomInfo(ctx context.Context) (info protocol.RoomInfo, err erro
 }
 
 // SignIn authenticates a user and uses the returned token for later requests.
-func (s *Server) SignIn(ctx context.Context, in protocol.SignInRequest) (protocol.Session, error) {
+func (s *Server) SignIn(ctx context.Context, request protocol.SignInRequest) (protocol.Session, error) {
 	var out protocol.Session
-	if err := s.call(ctx, http.MethodPost, "/v1/sessions", in, &out); err != nil {
+	if err := s.call(ctx, http.MethodPost, "/v1/sessions", request, &out); err != nil {
 		return out, err
 	}
 	s.SetToken(out.Token)
@@ -57,19 +57,19 @@ func (s *Server) Meetings(ctx context.Context) (out protocol.Meetings, err error
 	return out, s.call(ctx, http.MethodGet, "/v1/meetings", nil, &out)
 }
 
-// Search searches a meeting's documents, optionally limited to one item or document hash. from is 0 or the Next value
+// Search searches a meeting's documents, optionally limited to one item or document hash. offset is 0 or the Next value
 // of the previous page.
-func (s *Server) Search(ctx context.Context, meeting, item, hash, phrase string, from int) (found protocol.SearchResponse, err error) {
+func (s *Server) Search(ctx context.Context, meetingID, item, hash, phrase string, offset int) (found protocol.SearchResponse, err error) {
 	query := url.Values{"q": {phrase}}
 	for name, value := range map[string]string{"item": item, "hash": hash} {
 		if value != "" {
 			query.Set(name, value)
 		}
 	}
-	if from > 0 {
-		query.Set("from", strconv.Itoa(from))
+	if offset > 0 {
+		query.Set("from", strconv.Itoa(offset))
 	}
-	return found, s.call(ctx, http.MethodGet, "/v1/meetings/"+url.PathEscape(meeting)+"/search?"+query.Encode(), nil, &found)
+	return found, s.call(ctx, http.MethodGet, "/v1/meetings/"+url.PathEscape(meetingID)+"/search?"+query.Encode(), nil, &found)
 }
 
 // MeetingQuery is a search across all meetings. Kind, Unit (the unit of an agenda item) and the planned start range
@@ -79,21 +79,21 @@ type MeetingQuery struct {
 	After, Before      time.Time
 }
 
-// FindMeetings searches all meetings. from is 0 or the Next value of the previous page.
-func (s *Server) FindMeetings(ctx context.Context, m MeetingQuery, from int) (found protocol.MeetingSearchResponse, err error) {
+// FindMeetings searches all meetings. offset is 0 or the Next value of the previous page.
+func (s *Server) FindMeetings(ctx context.Context, search MeetingQuery, offset int) (found protocol.MeetingSearchResponse, err error) {
 	query := url.Values{}
-	for name, word := range map[string]string{"q": m.Phrase, "kind": m.Kind, "unit": m.Unit} {
+	for name, word := range map[string]string{"q": search.Phrase, "kind": search.Kind, "unit": search.Unit} {
 		if word != "" {
 			query.Set(name, word)
 		}
 	}
-	for name, at := range map[string]time.Time{"after": m.After, "before": m.Before} {
+	for name, at := range map[string]time.Time{"after": search.After, "before": search.Before} {
 		if !at.IsZero() {
 			query.Set(name, at.UTC().Format(time.RFC3339))
 		}
 	}
-	if from > 0 {
-		query.Set("from", strconv.Itoa(from))
+	if offset > 0 {
+		query.Set("from", strconv.Itoa(offset))
 	}
 	return found, s.call(ctx, http.MethodGet, "/v1/search?"+query.Encode(), nil, &found)
 }
@@ -126,8 +126,8 @@ func (s *Server) RemoveRule(ctx context.Context, id roster.RuleID) error {
 }
 
 // SetDaysOff stores the official list of days off for a year.
-func (s *Server) SetDaysOff(ctx context.Context, year int, n workday.Schedule) error {
-	return s.call(ctx, http.MethodPut, "/v1/days-off/"+strconv.Itoa(year), n, nil)
+func (s *Server) SetDaysOff(ctx context.Context, year int, schedule workday.Schedule) error {
+	return s.call(ctx, http.MethodPut, "/v1/days-off/"+strconv.Itoa(year), schedule, nil)
 }
 
 // RemoveDaysOff deletes the list of days off for a year.
@@ -141,8 +141,8 @@ func (s *Server) RemovePerson(ctx context.Context, id roster.PersonID) error {
 }
 
 // SetPIN sets a person's PIN. The old PIN is required when users change their own.
-func (s *Server) SetPIN(ctx context.Context, id roster.PersonID, old, pin string) error {
-	return s.call(ctx, http.MethodPut, personPath(id)+"/pin", protocol.ChangePINRequest{Old: old, New: pin}, nil)
+func (s *Server) SetPIN(ctx context.Context, id roster.PersonID, oldPIN, newPIN string) error {
+	return s.call(ctx, http.MethodPut, personPath(id)+"/pin", protocol.ChangePINRequest{Old: oldPIN, New: newPIN}, nil)
 }
 
 // SetRoomName renames the room.

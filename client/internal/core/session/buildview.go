@@ -9,9 +9,9 @@ import (
 
 // rebuildView recomputes s.view. The caller holds s.mu.
 func (s *Session) rebuildView() {
-	v := View{ConnState: s.connState, EndErr: s.endErr, Room: s.replica.Room(), Me: s.opt.Me, Address: s.address, Standby: s.standby, Roster: s.replica.Roster(), List: s.list, ListLoaded: s.listLoaded, SubmissionsDue: s.submissionsDue, Reassignable: s.reassignable, OtherRoomMeetings: s.otherRooms, Maintenance: s.maintenance, RestoreReport: s.restoreReport,
-		Meetings: map[string]meeting.State{}, Unavailable: map[string]string{}, Notes: map[string]notes.State{}, NotesLoaded: map[string]bool{}, LiveStrokes: s.pruneLiveStrokes(), Lasers: s.ink.lasers, Followers: s.followers, Viewports: s.viewports,
-		Outbox: s.replica.Pending(), CacheFailing: len(s.persist.failed) > 0, Documents: s.fetches.progress}
+	v := View{ConnState: s.connState, EndErr: s.endErr, RoomID: s.replica.Room(), Me: s.opt.Me, Address: s.address, StandbyAddress: s.standbyAddress, Roster: s.replica.Roster(), MeetingList: s.meetingList, ListLoaded: s.listLoaded, SubmissionsDue: s.submissionsDue, TakeoverCandidates: s.reassignable, OtherRoomMeetings: s.otherRooms, Maintenance: s.maintenance, RestoreReport: s.restoreReport,
+		Meetings: map[string]meeting.State{}, UnavailableMeetings: map[string]string{}, Notes: map[string]notes.State{}, NotesLoaded: map[string]bool{}, LiveStrokes: s.pruneLiveStrokes(), Lasers: s.ink.lasers, Followers: s.followers, Viewports: s.viewports,
+		Outbox: s.replica.Pending(), CacheFailing: len(s.persist.failedSaves) > 0, Documents: s.fetches.progress}
 	for _, p := range v.Outbox {
 		if p.Settled {
 			continue
@@ -19,11 +19,11 @@ func (s *Session) rebuildView() {
 		switch p.Command.(type) {
 		case meeting.SaveReadingPosition, meeting.MarkMeetingSeen: // background commands are not shown as pending
 		default:
-			v.Pending++
+			v.PendingCommands++
 		}
 	}
 	if s.maintenance != nil && s.maintenance.RecoverySheet {
-		v.RecoveryPage = s.opt.Server.BaseURL() + "/recovery"
+		v.RecoverySheetURL = s.opt.Server.BaseURL() + "/recovery"
 	}
 	v.Tasks, v.TasksLoaded = s.replica.Tasks()
 	v.ClockOffset, _ = s.replica.Offset()
@@ -36,7 +36,7 @@ func (s *Session) rebuildView() {
 		}
 		v.Notes[id], v.NotesLoaded[id] = s.replica.Notes(id)
 		if st, code := s.replica.Status(protocol.MeetingStream(id)); st == replica.Denied {
-			v.Unavailable[id] = code
+			v.UnavailableMeetings[id] = code
 		}
 	}
 	if s.connState == Connecting || s.connState == Offline {

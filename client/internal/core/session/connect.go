@@ -23,31 +23,31 @@ const (
 )
 
 // backoff computes the delay before the next connection attempt.
-type backoff struct{ tries int }
+type backoff struct{ attempts int }
 
 // next returns the delay before the next attempt. The first retry is immediate unless the server is busy.
 func (b *backoff) next(retry protocol.Retry) time.Duration {
-	b.tries++
+	b.attempts++
 	limit := maxBackoff
 	if retry == retryBusy {
 		limit = maxBusyBackoff
-	} else if b.tries == 1 {
+	} else if b.attempts == 1 {
 		return 0
 	}
-	wait := min(minBackoff<<min(max(b.tries-2, 0), 10), limit)
+	wait := min(minBackoff<<min(max(b.attempts-2, 0), 10), limit)
 	return wait/2 + rand.N(wait/2+1) //nolint:gosec // jitter, not security-sensitive
 }
 
 // recordConnection adjusts the backoff after a connection ends. A stable connection resets it. A short one mostly
 // resets it if the network dropped it, but not if the server closed it.
-func (b *backoff) recordConnection(welcome bool, lasted time.Duration, err error) {
+func (b *backoff) recordConnection(accepted bool, duration time.Duration, err error) {
 	var closed *CloseError
 	switch {
-	case !welcome:
-	case lasted >= stableConnDuration:
-		b.tries = 0
+	case !accepted:
+	case duration >= stableConnDuration:
+		b.attempts = 0
 	case !errors.As(err, &closed):
-		b.tries = min(b.tries, 1)
+		b.attempts = min(b.attempts, 1)
 	}
 }
 
@@ -197,9 +197,10 @@ func (s *Session) onUnauthorized() {
 	trySignal(s.wakeDial)
 }
 
-// connect opens one connection and serves it until it ends. welcome reports whether the server accepted it.
-func (s *Session) connect() (welcome bool, err error) {
-	if s.opt.Claim != nil {
+// connect opens one connection and serves it until it ends. accepted reports whether the server sent its welcome
+// message.
+func (s *Session) connect() (accepted bool, err error) {
+	if s.opt.ClaimOutbox != nil {
 		s.claimOrphans()
 		s.adoptOrphans()
 	}
@@ -221,7 +222,7 @@ func (s *Session) connect() (welcome bool, err error) {
 	}
 	s.conn = c
 	for _, m := range s.replica.Connected(s.opt.Now()) {
-		c.queue = append(c.queue, outgoing{message: m})
+		c.queue = append(c.queue, queuedMessage{message: m})
 	}
 	s.mu.Unlock()
 	s.wg.Go(func() { s.writeLoop(c) })
@@ -229,15 +230,15 @@ func (s *Session) connect() (welcome bool, err error) {
 		err = s.readOne(c)
 	}
 	s.mu.Lock()
-	welcome = s.replica.Ready()
+	accepted = s.replica.Ready()
 	s.conn = nil
 	s.replica.Disconnected()
 	s.followers = map[string]Followers{}
-	clear(s.ink.unsent)
+	clear(s.ink.unsentSegments)
 	close(c.done)
 	s.mu.Unlock()
 	socket.Close()
-	return welcome, err
+	return accepted, err
 }
 
 // dial opens a socket. Redial cancels the attempt.
@@ -259,7 +260,7 @@ func (s *Session) readOne(c *conn) error {
 	if err != nil {
 		return err
 	}
-	c.received.Add(1)
+	c.receivedCount.Add(1)
 	var m protocol.Message
 	if err := json.Unmarshal(data, &m); err != nil {
 		return fmt.Errorf("%w: %w", replica.ErrProtocol, err)
@@ -269,7 +270,7 @@ func (s *Session) readOne(c *conn) error {
 		got, err = s.replica.Receive(s.opt.Now(), m)
 		e.add(got)
 		if err == nil && m.Type == protocol.TypeWelcome {
-			s.address, s.standby = m.Address, m.Standby
+			s.address, s.standbyAddress = m.Address, m.Standby
 			s.fetches.resetTried() // parts that failed earlier may be available now
 			trySignal(s.wakeList)
 			trySignal(s.wakeFetch)

@@ -17,7 +17,7 @@ const (
 )
 
 // Download writes a document to the writer as a PDF.
-func (s *Server) Download(ctx context.Context, r DocumentRef, variant DownloadVariant, to io.Writer) error {
+func (s *Server) Download(ctx context.Context, r DocumentRef, variant DownloadVariant, w io.Writer) error {
 	req, err := s.newRequest(ctx, http.MethodGet, variant.path(r), nil)
 	if err != nil {
 		return err
@@ -30,7 +30,7 @@ func (s *Server) Download(ctx context.Context, r DocumentRef, variant DownloadVa
 	if resp.StatusCode != http.StatusOK {
 		return errorFromResponse(resp)
 	}
-	n, err := io.Copy(to, resp.Body)
+	n, err := io.Copy(w, resp.Body)
 	if err == nil && resp.ContentLength >= 0 && n != resp.ContentLength {
 		err = io.ErrUnexpectedEOF
 	}

@@ -43,7 +43,7 @@ func (s *Session) updateEdition(m protocol.Message) {
 	err := s.opt.Area.Save(recordEdition, fmt.Appendln(nil, s.editions.current.Load(), s.editions.previous.Load()))
 	s.mu.Lock()
 	s.recordSaveResult(recordEdition, err)
-	clear(s.fetches.pages) // forces a recount
+	clear(s.fetches.cachedPages) // forces a recount
 	s.mu.Unlock()
 	trySignal(s.wakeFetch)
 }

@@ -19,7 +19,7 @@ func TestNewEditionIsRefetched(t *testing.T) {
 		s := startSession(t, f, area, nil)
 		s.SubscribeMeetings(testMeeting)
 		time.Sleep(time.Minute)
-		ref := DocumentRef{Meeting: testMeeting, Item: "item-1", Hash: hash(1)}
+		ref := DocumentRef{Meeting: testMeeting, Item: "item-1", Hash: fakeHash(1)}
 		width := func(s *Session, when string, want int) {
 			t.Helper()
 			data, err := s.PageImage(t.Context(), ref, 1, 800)
@@ -31,14 +31,14 @@ func TestNewEditionIsRefetched(t *testing.T) {
 			}
 		}
 		width(s, "at first", 40)
-		f.configure(func() { f.down, f.edition = true, 2 })
+		f.configure(func() { f.unreachable, f.renderEdition = true, 2 })
 		f.dropConnections(0)
 		width(s, "while the server is changed", 40)
 
-		before := len(f.requested())
-		f.configure(func() { f.down = false })
+		before := len(f.requestedDocumentPaths())
+		f.configure(func() { f.unreachable = false })
 		time.Sleep(time.Minute)
-		fetched := f.requested()[before:]
+		fetched := f.requestedDocumentPaths()[before:]
 		for _, path := range fetched {
 			if !strings.HasSuffix(path, "edition=2") {
 				t.Errorf("asked for %s", path)
@@ -48,15 +48,15 @@ func TestNewEditionIsRefetched(t *testing.T) {
 			t.Errorf("fetched anew: %v", fetched)
 		}
 		width(s, "then", 42)
-		if !s.View().Documents[hash(1)].Complete() {
+		if !s.View().Documents[fakeHash(1)].Complete() {
 			t.Errorf("loading: %v", s.View().Documents)
 		}
-		if area.Has(hash(1), "p1-800") {
+		if area.Has(fakeHash(1), "p1-800") {
 			t.Error("the old image is still cached")
 		}
 
 		s.Close()
-		f.configure(func() { f.down = true })
+		f.configure(func() { f.unreachable = true })
 		width(startSession(t, f, area, nil), "at the next start, without a network", 42)
 	})
 }

@@ -31,11 +31,10 @@ type Error struct {
 	// RetryAfter is the delay before the next attempt, for slow_down, wrong_pin and unavailable. It is 0 if
 	// unspecified.
 	RetryAfter time.Duration
-	// Wipe is what the device must delete when Code is sign_in: protocol.WipeSynced, protocol.WipeAll, or "" for
+	// WipeScope is what the device must delete when Code is sign_in: protocol.WipeSynced, protocol.WipeAll, or "" for
 	// nothing.
-	Wipe string
-	// Err is the underlying error, or nil.
-	Err error
+	WipeScope string
+	Err       error
 }
 
 func (e *Error) Error() string {

@@ -33,9 +33,9 @@ const (
 // fakeServer is an in-memory room server, so that tests can use a fake clock.
 type fakeServer struct {
 	mu             sync.Mutex
-	down           bool // unreachable
+	unreachable    bool // unreachable
 	dialErr        error
-	dials          []time.Time
+	dialTimes      []time.Time
 	sockets        []*fakeSocket
 	state          meeting.State
 	roster         roster.State
@@ -43,36 +43,36 @@ type fakeServer struct {
 	epoch          string
 	room           string
 	helloPositions []protocol.Position
-	paths          []string
+	requestedPaths []string
 	reports        []protocol.DeviceReport
 	received       []protocol.Message // commands, in order
-	silent         bool               // commands are not answered
+	ignoreCommands bool               // commands are not answered
 	refuseCode     string             // rejects every command with this code
-	overrides      map[string][]byte  // response bodies, by path
-	gate           chan struct{}      // page requests block until it is closed
-	wipe           string             // wipe instruction sent on sign-out
-	edition        int                // also added to the width of rendered pages
+	bodyOverrides  map[string][]byte  // response bodies, by path
+	pageGate       chan struct{}      // page requests block until it is closed
+	wipeScope      string             // wipe instruction sent on sign-out
+	renderEdition  int                // also added to the width of rendered pages
 }
 
-func newFakeServer(documents ...int) *fakeServer {
+func newFakeServer(pageCounts ...int) *fakeServer {
 	people := map[roster.PersonID]roster.Person{
 		testUser: {ID: testUser, Kind: roster.KindPerson, Name: "Lưu Thị Hoài Ngân"},
 		"van":    {ID: "van", Kind: roster.KindPerson, Name: "Trần Thu Vân", Admin: true},
 	}
-	f := &fakeServer{epoch: "e1", room: testRoom, seq: map[string]uint64{}, roster: roster.State{Name: "Phòng 1", People: people}, overrides: map[string][]byte{}}
+	f := &fakeServer{epoch: "e1", room: testRoom, seq: map[string]uint64{}, roster: roster.State{Name: "Phòng 1", People: people}, bodyOverrides: map[string][]byte{}}
 	van := meeting.Actor{Person: "van", Admin: true}
 	f.execute(van, meeting.Create{Description: meeting.Description{Title: "Họp"}, Creator: meeting.Participant{Person: "van", Name: "Trần Thu Vân"}})
 	f.execute(van, meeting.SetParticipant{Participant: meeting.Participant{Person: testUser, Name: "Lưu Thị Hoài Ngân", Roles: []meeting.Role{meeting.Chair}}})
-	for i, pages := range documents {
+	for i, pages := range pageCounts {
 		item := meeting.ItemID(fmt.Sprint("item-", i+1))
 		f.execute(van, meeting.AddItem{ID: item, Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Mục"}})
-		f.execute(van, meeting.AttachDocument{Item: item, Document: "doc", Title: "Báo cáo", Hash: hash(i + 1), Name: "a.pdf", Pages: pages, Bytes: 1})
+		f.execute(van, meeting.AttachDocument{Item: item, Document: "doc", Title: "Báo cáo", Hash: fakeHash(i + 1), Name: "a.pdf", Pages: pages, Bytes: 1})
 	}
 	f.execute(van, meeting.Publish{})
 	return f
 }
 
-func hash(n int) string { return fmt.Sprintf("%064x", n) }
+func fakeHash(n int) string { return fmt.Sprintf("%064x", n) }
 
 // execute applies a command without notifying clients.
 func (f *fakeServer) execute(a meeting.Actor, c meeting.Command) []meeting.Event {
@@ -88,52 +88,52 @@ func (f *fakeServer) executeLocked(a meeting.Actor, c meeting.Command) []meeting
 	}
 	for _, e := range events {
 		f.state = meeting.Apply(f.state, e)
-		f.seq[stream(e.Item)]++
+		f.seq[streamOf(e.Item)]++
 	}
 	return events
 }
 
-func stream(item meeting.ItemID) string {
+func streamOf(item meeting.ItemID) string {
 	if item == "" {
 		return protocol.MeetingStream(testMeeting)
 	}
 	return protocol.ItemStream(testMeeting, string(item))
 }
 
-// dial is a Dialer.
+// dial connects a new fakeSocket. It has the type Dialer.
 func (f *fakeServer) dial(context.Context) (Socket, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.dials = append(f.dials, time.Now())
+	f.dialTimes = append(f.dialTimes, time.Now())
 	if f.dialErr != nil {
 		return nil, f.dialErr
 	}
-	if f.down {
+	if f.unreachable {
 		return nil, &Error{Code: CodeNetwork, Err: errors.New("no route")}
 	}
-	s := &fakeSocket{f: f, in: make(chan []byte, 4*replica.MaxPending), done: make(chan struct{})}
+	s := &fakeSocket{server: f, toClient: make(chan []byte, 4*replica.MaxPending), done: make(chan struct{})}
 	f.sockets = append(f.sockets, s)
 	return s, nil
 }
 
-// configure runs step under the lock to change the server's behaviour.
-func (f *fakeServer) configure(step func()) {
+// configure runs change under the lock to change the server's behaviour.
+func (f *fakeServer) configure(change func()) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	step()
+	change()
 }
 
 func (f *fakeServer) dialCount() int {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	return len(f.dials)
+	return len(f.dialTimes)
 }
 
-// requested lists the document paths that were fetched.
-func (f *fakeServer) requested() []string {
+// requestedDocumentPaths lists the document paths that were fetched.
+func (f *fakeServer) requestedDocumentPaths() []string {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	return slices.Clone(f.paths)
+	return slices.Clone(f.requestedPaths)
 }
 
 // deviceReports lists the reports that the device sent.
@@ -162,11 +162,11 @@ func (f *fakeServer) dropConnections(code int) {
 
 // fakeSocket is both ends of an in-memory connection.
 type fakeSocket struct {
-	f    *fakeServer
-	in   chan []byte // to the client
-	once sync.Once
-	done chan struct{}
-	err  error
+	server   *fakeServer
+	toClient chan []byte // messages from the server to the client
+	once     sync.Once
+	done     chan struct{}
+	err      error
 }
 
 func (s *fakeSocket) end(code int) {
@@ -183,16 +183,16 @@ func (s *fakeSocket) Read() ([]byte, error) {
 	select {
 	case <-s.done:
 		return nil, s.err
-	case data := <-s.in:
+	case data := <-s.toClient:
 		return data, nil
 	}
 }
 
 // Probe closes the socket after a delay if the server is silent.
 func (s *fakeSocket) Probe() {
-	s.f.mu.Lock()
-	silent := s.f.silent
-	s.f.mu.Unlock()
+	s.server.mu.Lock()
+	silent := s.server.ignoreCommands
+	s.server.mu.Unlock()
 	if silent {
 		time.AfterFunc(3*time.Second, func() { s.end(0) })
 	}
@@ -209,9 +209,9 @@ func (s *fakeSocket) Write(data []byte) error {
 	if err := json.Unmarshal(data, &m); err != nil {
 		return err
 	}
-	s.f.mu.Lock()
-	defer s.f.mu.Unlock()
-	s.f.receive(s, m)
+	s.server.mu.Lock()
+	defer s.server.mu.Unlock()
+	s.server.receive(s, m)
 	return nil
 }
 
@@ -221,7 +221,7 @@ func (s *fakeSocket) push(m protocol.Message) {
 		panic(err)
 	}
 	select {
-	case s.in <- data:
+	case s.toClient <- data:
 	case <-s.done:
 	}
 }
@@ -230,7 +230,7 @@ func (f *fakeServer) receive(s *fakeSocket, m protocol.Message) {
 	switch m.Type {
 	case protocol.TypeHello:
 		f.helloPositions = m.Streams
-		s.push(protocol.Message{Type: protocol.TypeWelcome, Now: time.Now().Add(time.Hour), Person: string(testUser), Room: f.room, RenderVersion: f.edition})
+		s.push(protocol.Message{Type: protocol.TypeWelcome, Now: time.Now().Add(time.Hour), Person: string(testUser), Room: f.room, RenderVersion: f.renderEdition})
 		f.answerSubscriptions(s, m.Streams)
 	case protocol.TypeSubscribe:
 		f.answerSubscriptions(s, m.Streams)
@@ -241,8 +241,8 @@ func (f *fakeServer) receive(s *fakeSocket, m protocol.Message) {
 }
 
 // answerSubscriptions responds with a snapshot for each stream that is out of date.
-func (f *fakeServer) answerSubscriptions(s *fakeSocket, asks []protocol.Position) {
-	for _, p := range asks {
+func (f *fakeServer) answerSubscriptions(s *fakeSocket, subscriptions []protocol.Position) {
+	for _, p := range subscriptions {
 		out := protocol.Message{Type: protocol.TypeStream, Stream: p.Stream, Epoch: f.epoch, Seq: f.seq[p.Stream]}
 		name, _ := protocol.ParseStream(p.Stream)
 		var err error
@@ -268,7 +268,7 @@ func (f *fakeServer) answerSubscriptions(s *fakeSocket, asks []protocol.Position
 
 func (f *fakeServer) handleCommand(m protocol.Message) {
 	switch {
-	case f.silent:
+	case f.ignoreCommands:
 		return
 	case f.refuseCode != "":
 		f.broadcast(protocol.Message{Type: protocol.TypeRefused, Command: m.Command, Code: f.refuseCode})
@@ -288,26 +288,26 @@ func (f *fakeServer) broadcast(m protocol.Message) {
 	}
 }
 
-func (f *fakeServer) broadcastEvents(events []meeting.Event, by, command string) (at []protocol.Position) {
+func (f *fakeServer) broadcastEvents(events []meeting.Event, actor, commandID string) (positions []protocol.Position) {
 	first := map[string]uint64{}
 	for _, e := range events {
-		name := stream(e.Item)
+		name := streamOf(e.Item)
 		first[name]++
 	}
 	for name, n := range first {
 		first[name] = f.seq[name] - n
 	}
 	for _, e := range events {
-		name := stream(e.Item)
+		name := streamOf(e.Item)
 		first[name]++
 		body, err := meeting.EncodeBody(e.Body)
 		if err != nil {
 			panic(err)
 		}
-		f.broadcast(protocol.Message{Type: protocol.TypeEvent, Stream: name, Seq: first[name], At: e.At, By: by, For: string(e.For), Command: command, Body: body})
-		at = append(at, protocol.Position{Stream: name, Epoch: f.epoch, Seq: first[name]})
+		f.broadcast(protocol.Message{Type: protocol.TypeEvent, Stream: name, Seq: first[name], At: e.At, By: actor, For: string(e.For), Command: commandID, Body: body})
+		positions = append(positions, protocol.Position{Stream: name, Epoch: f.epoch, Seq: first[name]})
 	}
-	return at
+	return positions
 }
 
 // executeAsSecretary applies a command as the secretary and broadcasts its events.
@@ -319,16 +319,16 @@ func (f *fakeServer) executeAsSecretary(c meeting.Command) {
 
 // RoundTrip implements http.RoundTripper.
 func (f *fakeServer) RoundTrip(r *http.Request) (*http.Response, error) {
-	if f.gate != nil && strings.Contains(r.URL.RequestURI(), "width=") {
+	if f.pageGate != nil && strings.Contains(r.URL.RequestURI(), "width=") {
 		select {
-		case <-f.gate:
+		case <-f.pageGate:
 		case <-r.Context().Done():
 			return nil, r.Context().Err()
 		}
 	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if f.down {
+	if f.unreachable {
 		return nil, errors.New("no route")
 	}
 	path := strings.TrimPrefix(r.URL.RequestURI(), "/v1/meetings/"+testMeeting+"/items/")
@@ -338,30 +338,30 @@ func (f *fakeServer) RoundTrip(r *http.Request) (*http.Response, error) {
 	case r.URL.Path == "/v1/meetings":
 		body = must(json.Marshal(protocol.Meetings{Meetings: []protocol.MeetingSummary{{ID: testMeeting, Title: "Họp", Phase: string(f.state.Phase)}}}))
 	case r.URL.Path == "/v1/me":
-		status, body = http.StatusUnauthorized, must(json.Marshal(protocol.Problem{Code: protocol.CodeSignIn, Wipe: f.wipe}))
+		status, body = http.StatusUnauthorized, must(json.Marshal(protocol.Problem{Code: protocol.CodeSignIn, Wipe: f.wipeScope}))
 	case r.URL.Path == "/v1/devices/current":
 		var report protocol.DeviceReport
 		status = http.StatusNoContent
 		if json.NewDecoder(r.Body).Decode(&report) == nil {
 			f.reports = append(f.reports, report)
 		}
-	case f.overrides[path] != nil:
-		f.paths = append(f.paths, path)
-		body = f.overrides[path]
-		delete(f.overrides, path)
+	case f.bodyOverrides[path] != nil:
+		f.requestedPaths = append(f.requestedPaths, path)
+		body = f.bodyOverrides[path]
+		delete(f.bodyOverrides, path)
 	case strings.HasSuffix(r.URL.Path, "/info"):
-		f.paths = append(f.paths, path)
-		body = f.info(path)
+		f.requestedPaths = append(f.requestedPaths, path)
+		body = f.documentInfo(path)
 	case strings.Contains(path, "width="):
-		f.paths = append(f.paths, path)
-		body = pagePNG(40+f.edition, 56)
+		f.requestedPaths = append(f.requestedPaths, path)
+		body = pagePNG(40+f.renderEdition, 56)
 	default:
 		status = http.StatusNotFound
 	}
 	return &http.Response{StatusCode: status, Header: http.Header{}, Body: io.NopCloser(bytes.NewReader(body)), Request: r}, nil
 }
 
-func (f *fakeServer) info(path string) []byte {
+func (f *fakeServer) documentInfo(path string) []byte {
 	for _, c := range f.state.Contents {
 		for _, d := range c.Documents {
 			if v := d.Latest(); strings.Contains(path, v.Hash) {
@@ -392,11 +392,11 @@ func must[T any](v T, err error) T {
 }
 
 // startSession starts a session connected to the fake server.
-func startSession(t *testing.T, f *fakeServer, area *cache.Area, refused func(replica.Refused)) *Session {
+func startSession(t *testing.T, f *fakeServer, area *cache.Area, onRefused func(replica.Refused)) *Session {
 	t.Helper()
 	server := NewServer("https://192.0.2.1:8443", keypin.New(keypin.Fingerprint{}))
 	server.client = &http.Client{Transport: f}
-	s := Start(Options{Server: server, Me: f.roster.People[testUser], Area: area, Client: "device-1", Program: "test", Dial: f.dial, OnRefused: refused})
+	s := Start(Options{Server: server, Me: f.roster.People[testUser], Area: area, DeviceID: "device-1", ClientVersion: "test", Dial: f.dial, OnRefused: onRefused})
 	t.Cleanup(s.Close)
 	return s
 }

@@ -6,7 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"image"
-	_ "image/jpeg" // pages come as one of these
+	_ "image/jpeg" // register the decoders for page images
 	_ "image/png"
 	"net/url"
 	"strconv"
@@ -80,9 +80,9 @@ func textPart(r DocumentRef, page int) docPart {
 	}}
 }
 
-// anchorMapPart is the map from positions in an earlier version (hash from) to positions in this one.
-func anchorMapPart(r DocumentRef, from string) docPart {
-	return docPart{r, "c-" + from, r.path() + "/carried?from=" + url.QueryEscape(from), func(data []byte) error {
+// anchorMapPart is the map from positions in an earlier version (oldHash) to positions in this one.
+func anchorMapPart(r DocumentRef, oldHash string) docPart {
+	return docPart{r, "c-" + oldHash, r.path() + "/carried?from=" + url.QueryEscape(oldHash), func(data []byte) error {
 		return json.Unmarshal(data, new(reanchor.Map))
 	}}
 }
@@ -128,17 +128,17 @@ func (s *Session) CachedText(r DocumentRef, page int) ([]byte, bool) {
 }
 
 // AnchorMap returns the map from positions in an earlier version of a document to positions in this one.
-func (s *Session) AnchorMap(ctx context.Context, r DocumentRef, from string) (m reanchor.Map, err error) {
-	data, err := s.loadPart(ctx, anchorMapPart(r, from))
+func (s *Session) AnchorMap(ctx context.Context, r DocumentRef, oldHash string) (m reanchor.Map, err error) {
+	data, err := s.loadPart(ctx, anchorMapPart(r, oldHash))
 	if err != nil {
 		return m, err
 	}
-	return m, s.decode(anchorMapPart(r, from), data, &m)
+	return m, s.decode(anchorMapPart(r, oldHash), data, &m)
 }
 
 // CachedAnchorMap is like AnchorMap but reads only the cache.
-func (s *Session) CachedAnchorMap(r DocumentRef, from string) (m reanchor.Map, ok bool) {
-	data, ok := s.readCached(anchorMapPart(r, from))
+func (s *Session) CachedAnchorMap(r DocumentRef, oldHash string) (m reanchor.Map, ok bool) {
+	data, ok := s.readCached(anchorMapPart(r, oldHash))
 	return m, ok && json.Unmarshal(data, &m) == nil
 }
 
@@ -211,11 +211,11 @@ func (s *Session) fetchForeground(ctx context.Context, p docPart) ([]byte, error
 		s.mu.Unlock()
 		return nil, &Error{Code: CodeNotCached, Detail: p.name}
 	}
-	s.fetches.foreground++
+	s.fetches.foregroundCount++
 	s.mu.Unlock()
 	defer func() {
 		s.mu.Lock()
-		s.fetches.foreground--
+		s.fetches.foregroundCount--
 		s.mu.Unlock()
 		trySignal(s.wakeFetch)
 	}()
@@ -285,7 +285,7 @@ func (s *Session) runFetch(ctx context.Context, key string, f *inflightFetch, p 
 // onPartStored records a downloaded part and whether caching it succeeded.
 func (s *Session) onPartStored(p docPart, err error) {
 	s.mu.Lock()
-	s.recordSaveResult(savedParts, err)
+	s.recordSaveResult(dataKindParts, err)
 	came := err == nil && s.fetches.countPage(p.ref.Hash, p.name)
 	if came {
 		s.rebuildView()

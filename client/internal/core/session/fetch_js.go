@@ -52,7 +52,7 @@ func (browserFetch) Do(r *http.Request) (resp *http.Response, err error) {
 		resp.ContentLength = n
 	}
 	if stream := answer.Get("body"); stream.Truthy() {
-		resp.Body = &streamBody{ctx: ctx, abort: abort, stop: stop, reader: stream.Call("getReader")}
+		resp.Body = &streamBody{ctx: ctx, abort: abort, stopAbort: stop, reader: stream.Call("getReader")}
 	} else {
 		stop()
 	}
@@ -88,9 +88,9 @@ func fetchOptions(r *http.Request, body []byte, abort js.Value) js.Value {
 	return out
 }
 
-func responseHeader(answer js.Value) http.Header {
+func responseHeader(response js.Value) http.Header {
 	h := http.Header{}
-	all := js.Global().Get("Array").Call("from", answer.Get("headers"))
+	all := js.Global().Get("Array").Call("from", response.Get("headers"))
 	for i := range all.Length() {
 		h.Add(all.Index(i).Index(0).String(), all.Index(i).Index(1).String())
 	}
@@ -107,13 +107,13 @@ func preferContextErr(ctx context.Context, err error) error {
 
 // streamBody is a response body backed by a JavaScript ReadableStream.
 type streamBody struct {
-	ctx    context.Context // the request's context
-	abort  js.Value        // an AbortController
-	stop   func() bool     // detaches abort from ctx
-	reader js.Value        // a ReadableStreamDefaultReader
-	chunk  js.Value        // received but not yet fully read
-	offset int             // bytes of chunk already read
-	err    error
+	ctx       context.Context // the request's context
+	abort     js.Value        // an AbortController
+	stopAbort func() bool     // detaches abort from ctx
+	reader    js.Value        // a ReadableStreamDefaultReader
+	chunk     js.Value        // received but not yet fully read
+	offset    int             // bytes of chunk already read
+	err       error
 }
 
 // Read implements io.Reader.
@@ -143,7 +143,7 @@ func (c *streamBody) readChunk() {
 
 func (c *streamBody) end(err error) {
 	c.err, c.chunk = err, js.Undefined()
-	c.stop()
+	c.stopAbort()
 }
 
 // Close implements io.Closer. It aborts the rest of the download.

@@ -13,16 +13,16 @@ import (
 	"time"
 )
 
-// doFetch sends a request to the test server. These tests run in a browser page.
+// The tests in this file run in a browser page and send their requests to a test server.
 
-func doFetch(t *testing.T, ctx context.Context, method, path string, body io.Reader, change func(*http.Request)) (*http.Response, error) {
+func doFetch(t *testing.T, ctx context.Context, method, path string, body io.Reader, modifyRequest func(*http.Request)) (*http.Response, error) {
 	t.Helper()
 	r, err := http.NewRequestWithContext(ctx, method, js.Global().Get("location").Get("origin").String()+path, body)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if change != nil {
-		change(r)
+	if modifyRequest != nil {
+		modifyRequest(r)
 	}
 	return newHTTPClient(nil, 0).Do(r)
 }
@@ -30,9 +30,9 @@ func doFetch(t *testing.T, ctx context.Context, method, path string, body io.Rea
 // echoedRequest is the request as the server received it.
 type echoedRequest struct{ Method, Header, Cookie, Body string }
 
-func postEcho(t *testing.T, body string, change func(*http.Request)) (out echoedRequest) {
+func postEcho(t *testing.T, body string, modifyRequest func(*http.Request)) (out echoedRequest) {
 	t.Helper()
-	resp, err := doFetch(t, t.Context(), http.MethodPost, "/heard", strings.NewReader(body), change)
+	resp, err := doFetch(t, t.Context(), http.MethodPost, "/heard", strings.NewReader(body), modifyRequest)
 	if err != nil {
 		t.Fatal(err)
 	}

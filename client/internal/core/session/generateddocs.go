@@ -13,8 +13,8 @@ import (
 // FormatCustomTemplate requests a document as a DOCX based on the office's own template.
 const FormatCustomTemplate = "own"
 
-func generatedDocPath(id, kind string) string {
-	return "/v1/meetings/" + url.PathEscape(id) + "/papers/" + url.PathEscape(kind)
+func generatedDocPath(meetingID, kind string) string {
+	return "/v1/meetings/" + url.PathEscape(meetingID) + "/papers/" + url.PathEscape(kind)
 }
 
 // GeneratedDocument fetches one of a meeting's generated documents (see protocol.ReportKinds) as "pdf", "docx" or

@@ -25,18 +25,18 @@ type LiveStroke struct {
 
 // Laser is the presenter's laser pointer position on the presented page, in page points.
 type Laser struct {
-	Place     meeting.PageRef
+	Page      meeting.PageRef
 	X, Y      float64
-	Off       bool
+	Hidden    bool
 	UpdatedAt time.Time // by the device's clock
 }
 
 // StrokeSegment is a piece of a stroke that the local user is drawing on a shared layer.
 type StrokeSegment struct {
 	Stroke ink.Stroke // all fields except Ink
-	// From is the index of Points[0] within the stroke.
-	From   int
-	Points []ink.Point
+	// FirstIndex is the index of Points[0] within the stroke.
+	FirstIndex int
+	Points     []ink.Point
 }
 
 const (
@@ -48,37 +48,37 @@ const (
 
 // inkState is the annotation state that a session holds outside the replica.
 type inkState struct {
-	layers      map[string]meeting.LayerID // subscribed layer, by meeting
-	liveStrokes map[string][]LiveStroke    // by layer stream
-	lasers      map[string]Laser           // by item stream
-	unsent      map[string]*StrokeSegment  // by layer stream
-	ownIDs      []string                   // IDs of the user's recently sent strokes
+	layers         map[string]meeting.LayerID // subscribed layer, by meeting
+	liveStrokes    map[string][]LiveStroke    // by layer stream
+	lasers         map[string]Laser           // by item stream
+	unsentSegments map[string]*StrokeSegment  // by layer stream
+	ownStrokeIDs   []string                   // IDs of the user's recently sent strokes
 }
 
 func newInkState() inkState {
-	return inkState{layers: map[string]meeting.LayerID{}, liveStrokes: map[string][]LiveStroke{}, lasers: map[string]Laser{}, unsent: map[string]*StrokeSegment{}}
+	return inkState{layers: map[string]meeting.LayerID{}, liveStrokes: map[string][]LiveStroke{}, lasers: map[string]Laser{}, unsentSegments: map[string]*StrokeSegment{}}
 }
 
-func inkStream(id string, layerID meeting.LayerID) string {
-	return protocol.InkStream(id, string(layerID.Item), string(layerID.Document))
+func inkStream(meetingID string, layerID meeting.LayerID) string {
+	return protocol.InkStream(meetingID, string(layerID.Item), string(layerID.Document))
 }
 
 // SubscribeLayer subscribes to the shared annotation layer of the displayed document, replacing the previous
 // subscription. A zero layerID only unsubscribes.
-func (s *Session) SubscribeLayer(id string, layerID meeting.LayerID) {
+func (s *Session) SubscribeLayer(meetingID string, layerID meeting.LayerID) {
 	s.update(func(e *effects) {
-		was, ok := s.ink.layers[id]
+		was, ok := s.ink.layers[meetingID]
 		if was == layerID && ok {
 			return
 		}
 		if ok {
-			delete(s.ink.layers, id)
-			delete(s.ink.liveStrokes, inkStream(id, was))
-			e.add(s.replica.CloseLayer(id, was))
+			delete(s.ink.layers, meetingID)
+			delete(s.ink.liveStrokes, inkStream(meetingID, was))
+			e.add(s.replica.CloseLayer(meetingID, was))
 		}
 		if layerID != (meeting.LayerID{}) {
-			s.ink.layers[id] = layerID
-			e.add(s.replica.OpenLayer(id, layerID))
+			s.ink.layers[meetingID] = layerID
+			e.add(s.replica.OpenLayer(meetingID, layerID))
 		}
 	})
 }
@@ -106,16 +106,16 @@ func (s *Session) SubmitInk(meetingID string, layerID meeting.LayerID, private b
 }
 
 // enqueue passes a command to the replica to be saved and sent. The caller holds s.mu.
-func (s *Session) enqueue(e *effects, id, stream string, c meeting.Command) error {
+func (s *Session) enqueue(e *effects, meetingID, stream string, c meeting.Command) error {
 	got, err := s.replica.Submit(s.opt.Now(), uuid.NewString(), stream, c)
 	if err == nil {
-		s.known[id] = true
+		s.knownMeetings[meetingID] = true
 	}
 	return s.afterEnqueue(e, got, err)
 }
 
 // afterEnqueue handles the replica's response to a submitted command. The caller holds s.mu.
-func (s *Session) afterEnqueue(e *effects, got replica.Effects, err error) error {
+func (s *Session) afterEnqueue(e *effects, result replica.Effects, err error) error {
 	switch {
 	case errors.Is(err, replica.ErrFull):
 		return &Error{Code: protocol.CodeTooMany, Detail: "commands that wait"}
@@ -123,43 +123,43 @@ func (s *Session) afterEnqueue(e *effects, got replica.Effects, err error) error
 		return &Error{Code: protocol.CodeInvalid, Err: err}
 	}
 	s.persist.markOutboxDirty()
-	e.add(got)
+	e.add(result)
 	trySignal(s.wakePersist)
 	return nil
 }
 
 // SendStrokeSegment broadcasts part of an in-progress stroke to the layer's other subscribers. It never blocks: on a
 // slow network, segments are merged.
-func (s *Session) SendStrokeSegment(id string, layerID meeting.LayerID, p StrokeSegment) {
+func (s *Session) SendStrokeSegment(meetingID string, layerID meeting.LayerID, segment StrokeSegment) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.conn == nil || !s.replica.Ready() || len(p.Points) == 0 {
+	if s.conn == nil || !s.replica.Ready() || len(segment.Points) == 0 {
 		return
 	}
-	stream := inkStream(id, layerID)
-	if !slices.Contains(s.ink.ownIDs, p.Stroke.ID) {
-		s.ink.ownIDs = append(s.ink.ownIDs[max(0, len(s.ink.ownIDs)-maxOwnStrokeIDs+1):], p.Stroke.ID)
+	stream := inkStream(meetingID, layerID)
+	if !slices.Contains(s.ink.ownStrokeIDs, segment.Stroke.ID) {
+		s.ink.ownStrokeIDs = append(s.ink.ownStrokeIDs[max(0, len(s.ink.ownStrokeIDs)-maxOwnStrokeIDs+1):], segment.Stroke.ID)
 	}
-	out := s.ink.unsent[stream]
-	if out != nil && out.Stroke.ID == p.Stroke.ID && p.From >= out.From && p.From <= out.From+len(out.Points) {
-		out.Points = append(out.Points[:p.From-out.From], p.Points...)
+	out := s.ink.unsentSegments[stream]
+	if out != nil && out.Stroke.ID == segment.Stroke.ID && segment.FirstIndex >= out.FirstIndex && segment.FirstIndex <= out.FirstIndex+len(out.Points) {
+		out.Points = append(out.Points[:segment.FirstIndex-out.FirstIndex], segment.Points...)
 	} else {
-		p.Points = slices.Clone(p.Points)
-		s.ink.unsent[stream] = &p
+		segment.Points = slices.Clone(segment.Points)
+		s.ink.unsentSegments[stream] = &segment
 	}
 	trySignal(s.conn.wake)
 }
 
 // nextStrokeSegment dequeues the next stroke segment to send. The caller holds s.mu.
 func (s *Session) nextStrokeSegment() (stream string, p protocol.Presence, ok bool) {
-	for stream, out := range s.ink.unsent {
+	for stream, out := range s.ink.unsentSegments {
 		n := min(len(out.Points), protocol.MaxLivePoints)
 		packed, err := ink.Pack(out.Points[:n], false)
 		o := out.Stroke
-		part := protocol.LiveStroke{ID: o.ID, Page: o.Page, Version: o.Version, Tool: string(o.Tool), Colour: o.Colour, Width: o.Width, From: out.From, Ink: packed}
-		out.From, out.Points = out.From+n, out.Points[n:]
+		part := protocol.LiveStroke{ID: o.ID, Page: o.Page, Version: o.Version, Tool: string(o.Tool), Colour: o.Colour, Width: o.Width, From: out.FirstIndex, Ink: packed}
+		out.FirstIndex, out.Points = out.FirstIndex+n, out.Points[n:]
 		if len(out.Points) == 0 {
-			delete(s.ink.unsent, stream)
+			delete(s.ink.unsentSegments, stream)
 		}
 		if err != nil {
 			continue // off the page; others see the stroke once it is finished
@@ -169,20 +169,20 @@ func (s *Session) nextStrokeSegment() (stream string, p protocol.Presence, ok bo
 	return "", p, false
 }
 
-// SendLaser broadcasts the presenter's laser pointer to the item's subscribers. l.Off hides the pointer.
-func (s *Session) SendLaser(id string, item meeting.ItemID, l Laser) {
+// SendLaser broadcasts the presenter's laser pointer to the item's subscribers. laser.Hidden hides the pointer.
+func (s *Session) SendLaser(meetingID string, item meeting.ItemID, laser Laser) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.sendPresence(protocol.ItemStream(id, string(item)), protocol.Presence{Kind: protocol.PresenceLaser, Document: string(l.Place.Document),
-		Version: l.Place.Version, Page: l.Place.Page, X: l.X, Y: l.Y, Off: l.Off})
+	s.sendPresence(protocol.ItemStream(meetingID, string(item)), protocol.Presence{Kind: protocol.PresenceLaser, Document: string(laser.Page.Document),
+		Version: laser.Page.Version, Page: laser.Page.Page, X: laser.X, Y: laser.Y, Off: laser.Hidden})
 }
 
 // receiveStrokeSegments merges stroke segments from other users. The caller holds s.mu.
-func (s *Session) receiveStrokeSegments(stream string, parts []protocol.LiveStroke) {
+func (s *Session) receiveStrokeSegments(stream string, segments []protocol.LiveStroke) {
 	all := slices.Clone(s.ink.liveStrokes[stream])
-	for _, p := range parts[:min(len(parts), maxLiveStrokes)] {
+	for _, p := range segments[:min(len(segments), maxLiveStrokes)] {
 		points, err := ink.Unpack(p.Ink)
-		if err != nil || slices.Contains(s.ink.ownIDs, p.ID) || p.From < 0 {
+		if err != nil || slices.Contains(s.ink.ownStrokeIDs, p.ID) || p.From < 0 {
 			continue
 		}
 		i := slices.IndexFunc(all, func(l LiveStroke) bool { return l.Stroke.ID == p.ID })

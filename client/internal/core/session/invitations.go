@@ -9,28 +9,28 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func invitationsPath(meeting string) string {
-	return "/v1/meetings/" + url.PathEscape(meeting) + "/invitations"
+func invitationsPath(meetingID string) string {
+	return "/v1/meetings/" + url.PathEscape(meetingID) + "/invitations"
 }
 
 // Invitations returns who was invited to a meeting by e-mail, and who was not and why.
-func (s *Server) Invitations(ctx context.Context, meeting string) (out protocol.Invitations, err error) {
-	return out, s.call(ctx, http.MethodGet, invitationsPath(meeting), nil, &out)
+func (s *Server) Invitations(ctx context.Context, meetingID string) (out protocol.Invitations, err error) {
+	return out, s.call(ctx, http.MethodGet, invitationsPath(meetingID), nil, &out)
 }
 
 // SendInvitations sends invitation e-mails and returns the same status as Invitations.
-func (s *Server) SendInvitations(ctx context.Context, meeting string, request protocol.SendInvitations) (out protocol.Invitations, err error) {
-	return out, s.call(ctx, http.MethodPost, invitationsPath(meeting), request, &out)
+func (s *Server) SendInvitations(ctx context.Context, meetingID string, request protocol.SendInvitations) (out protocol.Invitations, err error) {
+	return out, s.call(ctx, http.MethodPost, invitationsPath(meetingID), request, &out)
 }
 
 // PhoneList fetches the contact details of a meeting's invitees as a spreadsheet.
-func (s *Server) PhoneList(ctx context.Context, meeting string) ([]byte, error) {
-	return s.fetch(ctx, "/v1/meetings/"+url.PathEscape(meeting)+"/phones", maxReportBytes)
+func (s *Server) PhoneList(ctx context.Context, meetingID string) ([]byte, error) {
+	return s.fetch(ctx, "/v1/meetings/"+url.PathEscape(meetingID)+"/phones", maxReportBytes)
 }
 
 // CalendarEntry fetches a meeting as a calendar file.
-func (s *Server) CalendarEntry(ctx context.Context, meeting string) ([]byte, error) {
-	return s.fetch(ctx, "/v1/meetings/"+url.PathEscape(meeting)+"/calendar", maxReportBytes)
+func (s *Server) CalendarEntry(ctx context.Context, meetingID string) ([]byte, error) {
+	return s.fetch(ctx, "/v1/meetings/"+url.PathEscape(meetingID)+"/calendar", maxReportBytes)
 }
 
 // Contacts returns the contact details of the room's people.

@@ -50,15 +50,15 @@ func (s *Session) fetchList(ctx context.Context) error {
 	}
 	s.update(func(e *effects) {
 		s.recordMissingMeetings(list)
-		s.list, s.listLoaded, s.persist.listDirty, s.maintenance = list.Meetings, true, true, list.Maintenance
+		s.meetingList, s.listLoaded, s.persist.listDirty, s.maintenance = list.Meetings, true, true, list.Maintenance
 		s.submissionsDue, s.reassignable, s.otherRooms = list.SubmissionRequests, list.TakeoverCandidates, list.OtherRooms
 		trySignal(s.wakePersist)
-		for id := range s.known {
+		for id := range s.knownMeetings {
 			// Subscribed meetings are updated by their own streams.
 			if !exists[id] && !s.subscribed[id] {
 				e.add(s.replica.Evict(id))
 				s.persist.markDirty(protocol.MeetingStream(id))
-				s.persist.urgent = true
+				s.persist.saveImmediately = true
 			}
 		}
 	})

@@ -45,13 +45,13 @@ func (s *Session) claimOrphans() (found bool) {
 	s.opt.Area.Refresh()
 	for _, name := range s.opt.Area.Records(RecordOutbox) {
 		s.mu.Lock()
-		known := name == s.opt.Outbox || s.persist.otherOutboxes[name] != 0
+		known := name == s.opt.OutboxName || s.persist.otherOutboxes[name] != 0
 		s.mu.Unlock()
 		if known {
 			continue
 		}
 		now := ownerRunning
-		if s.opt.Claim(s.ctx, name, false) {
+		if s.opt.ClaimOutbox(s.ctx, name, false) {
 			now, found = orphanClaimed, true
 		}
 		s.mu.Lock()
@@ -66,7 +66,7 @@ func (s *Session) claimOrphans() (found bool) {
 
 // awaitOwnerExit waits until an outbox's owner exits, then claims the outbox if it still exists (usually it does not).
 func (s *Session) awaitOwnerExit(name string) {
-	if !s.opt.Claim(s.ctx, name, true) {
+	if !s.opt.ClaimOutbox(s.ctx, name, true) {
 		return
 	}
 	s.opt.Area.Refresh()
@@ -96,7 +96,7 @@ func (s *Session) importOutbox(name string) error {
 	if err == nil {
 		for _, p := range s.replica.Pending() {
 			if name, ok := protocol.ParseStream(p.Stream); ok && !name.IsTasks() {
-				s.known[name.Meeting] = true
+				s.knownMeetings[name.Meeting] = true
 			}
 		}
 	}

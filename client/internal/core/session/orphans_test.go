@@ -20,16 +20,16 @@ import (
 
 // fakeLocks simulates the browser's Web Locks: a tab holds a lock until it closes.
 type fakeLocks struct {
-	mu   sync.Mutex
-	held map[string]chan struct{} // closed on release
+	mu        sync.Mutex
+	heldLocks map[string]chan struct{} // closed on release
 }
 
 func (l *fakeLocks) claim(ctx context.Context, name string, wait bool) bool {
 	for {
 		l.mu.Lock()
-		free, held := l.held[name]
+		free, held := l.heldLocks[name]
 		if !held {
-			l.held[name] = make(chan struct{})
+			l.heldLocks[name] = make(chan struct{})
 		}
 		l.mu.Unlock()
 		if !held || !wait {
@@ -46,8 +46,8 @@ func (l *fakeLocks) claim(ctx context.Context, name string, wait bool) bool {
 func (l *fakeLocks) release(name string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	close(l.held[name])
-	delete(l.held, name)
+	close(l.heldLocks[name])
+	delete(l.heldLocks, name)
 }
 
 // openTab starts a session in a new tab and subscribes to the meeting.
@@ -56,8 +56,8 @@ func (l *fakeLocks) openTab(t *testing.T, f *fakeServer, area *cache.Area, dial 
 	l.claim(t.Context(), "outbox/"+name, false)
 	server := NewServer("https://192.0.2.1:8443", keypin.New(keypin.Fingerprint{}))
 	server.client = &http.Client{Transport: f}
-	s := Start(Options{Server: server, Me: f.roster.People[testUser], Area: area, Client: "device-1", Program: "test",
-		Dial: dial, Outbox: "outbox/" + name, Claim: l.claim})
+	s := Start(Options{Server: server, Me: f.roster.People[testUser], Area: area, DeviceID: "device-1", ClientVersion: "test",
+		Dial: dial, OutboxName: "outbox/" + name, ClaimOutbox: l.claim})
 	t.Cleanup(s.Close)
 	s.SubscribeMeetings(testMeeting)
 	synctest.Wait()
@@ -89,10 +89,10 @@ func TestOrphanedOutboxIsSentOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(2)
 		area := cache.NewMemory(1 << 20).Area("a")
-		l := fakeLocks{held: map[string]chan struct{}{}}
+		l := fakeLocks{heldLocks: map[string]chan struct{}{}}
 		open := func(name string) *Session { return l.openTab(t, f, area, f.dial, name) }
 		dead, alive := open("dead"), open("alive")
-		f.configure(func() { f.down = true })
+		f.configure(func() { f.unreachable = true })
 		f.dropConnections(0)
 		synctest.Wait()
 		for _, s := range []*Session{dead, alive} {
@@ -105,20 +105,20 @@ func TestOrphanedOutboxIsSentOnce(t *testing.T) {
 		l.release("outbox/dead") // as the browser does
 		one, two := open("one"), open("two")
 		synctest.Wait()
-		if n := one.View().Pending + two.View().Pending; n != 1 {
+		if n := one.View().PendingCommands + two.View().PendingCommands; n != 1 {
 			t.Errorf("%d commands were adopted while offline", n)
 		}
 		if got := area.Records(RecordOutbox); len(got) != 2 || slices.Contains(got, "outbox/dead") || !slices.Contains(got, "outbox/alive") {
 			t.Errorf("saved after that: %v", got)
 		}
-		alive.Close() // which must not send the other's commands
-		f.configure(func() { f.down = false })
+		alive.Close() // closing must not send the other tab's commands
+		f.configure(func() { f.unreachable = false })
 		one.Wake()
 		two.Wake()
 		synctest.Wait()
 		time.Sleep(maxBackoff)
 		synctest.Wait()
-		if n := one.View().Pending + two.View().Pending; n != 0 {
+		if n := one.View().PendingCommands + two.View().PendingCommands; n != 0 {
 			t.Errorf("%d commands are still pending", n)
 		}
 		if got := f.commands(); len(got) != 1 {
@@ -134,7 +134,7 @@ func TestWakeAdoptsOrphanedOutbox(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(2)
 		area := cache.NewMemory(1 << 20).Area("a")
-		l := fakeLocks{held: map[string]chan struct{}{}}
+		l := fakeLocks{heldLocks: map[string]chan struct{}{}}
 		s := l.openTab(t, f, area, f.dial, "mine")
 		if err := area.Save("outbox/other", singleCommandOutbox(t)); err != nil {
 			t.Fatal(err)
@@ -149,7 +149,7 @@ func TestFullOutboxDefersAdoption(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(2)
 		area := cache.NewMemory(8 << 20).Area("a")
-		l := fakeLocks{held: map[string]chan struct{}{}}
+		l := fakeLocks{heldLocks: map[string]chan struct{}{}}
 		var ids []string
 		for i := range replica.MaxPending {
 			ids = append(ids, fmt.Sprint("mine-", i))
@@ -162,7 +162,7 @@ func TestFullOutboxDefersAdoption(t *testing.T) {
 		s := l.openTab(t, f, area, f.dial, "mine")
 		time.Sleep(2 * stateSaveDelay)
 		synctest.Wait()
-		if n := s.View().Pending; n != 0 {
+		if n := s.View().PendingCommands; n != 0 {
 			t.Errorf("%d commands are still pending", n)
 		}
 		if got := area.Records(RecordOutbox); !slices.Contains(got, "outbox/other") {
@@ -198,7 +198,7 @@ func TestAdoptsOutboxWhenLockIsReleasedLate(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(2)
 		area := cache.NewMemory(1 << 20).Area("a")
-		l := fakeLocks{held: map[string]chan struct{}{}}
+		l := fakeLocks{heldLocks: map[string]chan struct{}{}}
 		s := l.openTab(t, f, area, f.dial, "mine")
 		l.claim(t.Context(), "outbox/other", false)
 		l.claim(t.Context(), "outbox/idle", false)
@@ -213,7 +213,7 @@ func TestAdoptsOutboxWhenLockIsReleasedLate(t *testing.T) {
 			t.Errorf("%d commands of running tabs were sent", n)
 		}
 		before := f.dialCount()
-		if err := area.Delete("outbox/idle"); err != nil { // it has sent them
+		if err := area.Delete("outbox/idle"); err != nil { // that tab has sent its commands
 			t.Fatal(err)
 		}
 		l.release("outbox/idle")
@@ -231,7 +231,7 @@ func TestAdoptsOutboxOrphanedDuringDial(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(2)
 		area := cache.NewMemory(1 << 20).Area("a")
-		l := fakeLocks{held: map[string]chan struct{}{}}
+		l := fakeLocks{heldLocks: map[string]chan struct{}{}}
 		l.claim(t.Context(), "outbox/other", false)
 		if err := area.Save("outbox/other", singleCommandOutbox(t)); err != nil {
 			t.Fatal(err)
@@ -252,7 +252,7 @@ func TestAdoptsOutboxOrphanedDuringDial(t *testing.T) {
 	})
 }
 
-// After a sleep, no time may be lost on a dead connection.
+// After the device sleeps, Redial must replace the dead connection without waiting for a timeout.
 func TestRedialReplacesConnection(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(2)
@@ -268,11 +268,11 @@ func TestRedialReplacesConnection(t *testing.T) {
 	})
 }
 
-// firstTab opens a tab and waits until its initial state is saved.
-func firstTab(t *testing.T) (*fakeServer, *cache.Area, *fakeLocks, *Session) {
+// openFirstTab opens a tab and waits until its initial state is saved.
+func openFirstTab(t *testing.T) (*fakeServer, *cache.Area, *fakeLocks, *Session) {
 	t.Helper()
 	f, area := newFakeServer(2), cache.NewMemory(1<<20).Area("a")
-	l := &fakeLocks{held: map[string]chan struct{}{}}
+	l := &fakeLocks{heldLocks: map[string]chan struct{}{}}
 	s := l.openTab(t, f, area, f.dial, "mine")
 	time.Sleep(2 * stateSaveDelay)
 	return f, area, l, s
@@ -285,7 +285,7 @@ func submitAckedAndUnacked(t *testing.T, f *fakeServer, s *Session) {
 		t.Fatal(err)
 	}
 	synctest.Wait()
-	f.configure(func() { f.silent = true })
+	f.configure(func() { f.ignoreCommands = true })
 	if err := s.Submit(testMeeting, "item-1", meeting.SetItemState{Item: "item-1", To: meeting.Running}); err != nil {
 		t.Fatal(err)
 	}
@@ -295,16 +295,16 @@ func submitAckedAndUnacked(t *testing.T, f *fakeServer, s *Session) {
 func TestAckedCommandSurvivesOfflineRestart(t *testing.T) {
 	for _, after := range []time.Duration{0, stateSaveDelay / 2, 2 * stateSaveDelay} {
 		synctest.Test(t, func(t *testing.T) {
-			f, area, l, s := firstTab(t)
+			f, area, l, s := openFirstTab(t)
 			if err := s.Submit(testMeeting, "", meeting.OpenSitting{}); err != nil {
 				t.Fatal(err)
 			}
 			synctest.Wait()
-			if n := s.View().Pending; n != 0 {
+			if n := s.View().PendingCommands; n != 0 {
 				t.Fatalf("%d commands are pending", n)
 			}
 			time.Sleep(after)
-			f.configure(func() { f.down = true })
+			f.configure(func() { f.unreachable = true })
 			next := l.openTab(t, f, area, f.dial, "next")
 			l.release("outbox/mine")
 			next.Redial()
@@ -318,12 +318,12 @@ func TestAckedCommandSurvivesOfflineRestart(t *testing.T) {
 
 func TestAckedCommandSurvivesRestartWithPendingCommand(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		f, area, l, s := firstTab(t)
+		f, area, l, s := openFirstTab(t)
 		submitAckedAndUnacked(t, f, s)
-		if n := s.View().Pending; n != 1 {
+		if n := s.View().PendingCommands; n != 1 {
 			t.Fatalf("%d commands are pending", n)
 		}
-		f.configure(func() { f.down = true })
+		f.configure(func() { f.unreachable = true })
 		before, _ := area.Load("outbox/mine")
 		next := l.openTab(t, f, area, f.dial, "next")
 		l.release("outbox/mine")
@@ -333,13 +333,13 @@ func TestAckedCommandSurvivesRestartWithPendingCommand(t *testing.T) {
 		if m := v.Meetings[testMeeting]; m.Phase != meeting.Open {
 			t.Errorf("the acknowledged command is not shown: %q", m.Phase)
 		}
-		if v.Pending != 1 {
-			t.Errorf("%d commands are pending, want only the unanswered one", v.Pending)
+		if v.PendingCommands != 1 {
+			t.Errorf("%d commands are pending, want only the unanswered one", v.PendingCommands)
 		}
-		f.configure(func() { f.down, f.silent = false, false })
+		f.configure(func() { f.unreachable, f.ignoreCommands = false, false })
 		next.Redial()
 		time.Sleep(2 * stateSaveDelay)
-		if n := next.View().Pending; n != 0 {
+		if n := next.View().PendingCommands; n != 0 {
 			t.Errorf("%d commands are pending while online", n)
 		}
 		if got := area.Records(RecordOutbox); len(got) != 0 {
@@ -351,14 +351,15 @@ func TestAckedCommandSurvivesRestartWithPendingCommand(t *testing.T) {
 	})
 }
 
-// It is removed once the states are saved or the session closes, even if other commands are pending.
+// A completed command leaves the outbox once the states are saved or the session closes, even if other commands are
+// pending.
 func TestCompletedCommandIsRemovedFromOutbox(t *testing.T) {
 	for name, after := range map[string]func(s *Session){
 		"in time":    func(*Session) { time.Sleep(stateSaveDelay + stateSaveDelay/2); synctest.Wait() },
 		"at the end": func(s *Session) { s.Close() },
 	} {
 		synctest.Test(t, func(t *testing.T) {
-			f, area, _, s := firstTab(t)
+			f, area, _, s := openFirstTab(t)
 			submitAckedAndUnacked(t, f, s)
 			after(s)
 			data, _ := area.Load("outbox/mine")
@@ -369,10 +370,11 @@ func TestCompletedCommandIsRemovedFromOutbox(t *testing.T) {
 	}
 }
 
-// Otherwise it could be resent and executed by a restarted server after the user was told that it failed.
+// A refused command that stayed in the outbox could be resent and executed by a restarted server after the user was
+// told that it failed.
 func TestRefusedCommandIsRemovedImmediately(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		f, area, l, s := firstTab(t)
+		f, area, l, s := openFirstTab(t)
 		f.configure(func() { f.refuseCode = "bad_state" })
 		if err := s.Submit(testMeeting, "", meeting.OpenSitting{}); err != nil {
 			t.Fatal(err)

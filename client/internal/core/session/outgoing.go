@@ -18,17 +18,17 @@ const replyTimeout = 2 * time.Second
 
 // conn is one connection and its send queues.
 type conn struct {
-	socket   Socket
-	done     chan struct{}
-	wake     chan struct{}
-	received atomic.Int64 // number of messages received
+	socket        Socket
+	done          chan struct{}
+	wake          chan struct{}
+	receivedCount atomic.Int64 // number of messages received
 	// Guarded by Session.mu.
-	queue    []outgoing
+	queue    []queuedMessage
 	presence []protocol.Message // newest message per kind and stream
 }
 
-// outgoing is a queued message. It may be sent once the outbox is saved up to afterSeq.
-type outgoing struct {
+// queuedMessage is a queued message. It may be sent once the outbox is saved up to afterSeq.
+type queuedMessage struct {
 	message  protocol.Message
 	afterSeq uint64
 }
@@ -44,7 +44,7 @@ func (s *Session) send(messages ...protocol.Message) {
 		return
 	}
 	for _, m := range messages {
-		out := outgoing{message: m}
+		out := queuedMessage{message: m}
 		if m.Type == protocol.TypeCommand {
 			out.afterSeq = s.persist.outboxSeq
 		}
@@ -98,23 +98,23 @@ func (s *Session) writeLoop(c *conn) {
 			rest = time.After(presenceInterval)
 		}
 		if m.Type == protocol.TypeCommand {
-			c.expectAnswer()
+			c.startReplyTimer()
 		}
 	}
 }
 
-// expectAnswer probes the connection if no message arrives within replyTimeout.
-func (c *conn) expectAnswer() {
-	heard := c.received.Load()
+// startReplyTimer probes the connection if no message arrives within replyTimeout.
+func (c *conn) startReplyTimer() {
+	heard := c.receivedCount.Load()
 	time.AfterFunc(replyTimeout, func() {
-		if c.received.Load() == heard {
+		if c.receivedCount.Load() == heard {
 			c.socket.Probe()
 		}
 	})
 }
 
 // nextOutgoing dequeues the next message to send.
-func (s *Session) nextOutgoing(c *conn, presenceToo bool) (m protocol.Message, presence, ok bool) {
+func (s *Session) nextOutgoing(c *conn, includePresence bool) (m protocol.Message, isPresence, ok bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if len(c.queue) > 0 && c.queue[0].afterSeq <= s.persist.savedSeq {
@@ -122,7 +122,7 @@ func (s *Session) nextOutgoing(c *conn, presenceToo bool) (m protocol.Message, p
 		c.queue = c.queue[1:]
 		return m, false, true
 	}
-	if presenceToo {
+	if includePresence {
 		if stream, p, ok := s.nextStrokeSegment(); ok {
 			if body, err := json.Marshal(p); err == nil {
 				return protocol.Message{Type: protocol.TypePresence, Stream: stream, Body: body}, true, true
@@ -131,7 +131,7 @@ func (s *Session) nextOutgoing(c *conn, presenceToo bool) (m protocol.Message, p
 	}
 	// Viewport and pointer updates refer to the page set by earlier commands, and the server drops those that arrive
 	// too early.
-	if presenceToo && len(c.presence) > 0 && len(c.queue) == 0 {
+	if includePresence && len(c.presence) > 0 && len(c.queue) == 0 {
 		m = c.presence[0]
 		c.presence = c.presence[1:]
 		return m, true, true

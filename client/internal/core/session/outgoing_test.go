@@ -7,10 +7,10 @@ import (
 )
 
 // A viewport update must follow the command that turned the page, however long saving that command takes.
-func TestPresenceWaitsForTheCommandsBeforeIt(t *testing.T) {
+func TestPresenceIsSentAfterEarlierCommands(t *testing.T) {
 	s := &Session{}
 	c := newConn(nil)
-	c.queue = []outgoing{{protocol.Message{Type: protocol.TypeCommand}, 1}}
+	c.queue = []queuedMessage{{protocol.Message{Type: protocol.TypeCommand}, 1}}
 	c.presence = []protocol.Message{{Type: protocol.TypePresence}}
 	if m, _, ok := s.nextOutgoing(c, true); ok {
 		t.Fatalf("%s was sent before the command was saved", m.Type)

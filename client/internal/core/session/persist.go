@@ -21,7 +21,7 @@ const RecordOutbox = "outbox"
 // Cache record names.
 const (
 	recordRoom           = "room"
-	recordList           = "list"
+	recordMeetingList    = "list"
 	recordSubmissionsDue = "hand-in"
 	recordOtherRooms     = "elsewhere"
 	recordRestoreReport  = "restored"
@@ -29,8 +29,8 @@ const (
 )
 
 // IsMeetingCached reports whether the cache area contains the meeting.
-func IsMeetingCached(a *cache.Area, meeting string) bool {
-	_, ok := a.Load(recordMeeting + meeting)
+func IsMeetingCached(a *cache.Area, meetingID string) bool {
+	_, ok := a.Load(recordMeeting + meetingID)
 	return ok
 }
 
@@ -47,23 +47,23 @@ const stateSaveDelay = time.Second
 type persistState struct {
 	outboxSeq uint64 // sequence number of the last outbox change
 	savedSeq  uint64 // sequence number of the last saved change
-	// hasFinished means that the saved outbox still contains completed or rejected commands. Completed ones are
-	// removed once the states with their effects are saved.
-	hasFinished bool
-	// dirty holds the IDs of changed meetings; "" stands for the room.
-	dirty     map[string]bool
-	listDirty bool // the meeting list needs saving
-	// urgent means that data must be deleted without delay.
-	urgent        bool
-	failed        map[string]bool          // kinds of data whose last save failed
-	otherOutboxes map[string]adoptionState // outboxes of other client instances, by name
+	// hasFinishedCommands means that the saved outbox still contains completed or rejected commands. Completed ones
+	// are removed once the states with their effects are saved.
+	hasFinishedCommands bool
+	// dirtyMeetings holds the IDs of changed meetings; "" stands for the room.
+	dirtyMeetings map[string]bool
+	listDirty     bool // the meeting list needs saving
+	// saveImmediately means that the next save must not be delayed, because cached data has to be deleted.
+	saveImmediately bool
+	failedSaves     map[string]bool          // kinds of data whose last save failed
+	otherOutboxes   map[string]adoptionState // outboxes of other client instances, by name
 	// deferCleanup means that some cached state was unreadable (e.g. written by another version). Documents are not
 	// deleted until the server has sent the state again.
 	deferCleanup bool
 }
 
 func newPersistState() persistState {
-	return persistState{dirty: map[string]bool{}, failed: map[string]bool{}, otherOutboxes: map[string]adoptionState{}}
+	return persistState{dirtyMeetings: map[string]bool{}, failedSaves: map[string]bool{}, otherOutboxes: map[string]adoptionState{}}
 }
 
 // outboxesIn returns the sorted names of the other outboxes that are in the given state.
@@ -82,7 +82,7 @@ func (k *persistState) markOutboxDirty() { k.outboxSeq++ }
 func (k *persistState) markDirty(stream string) {
 	// Shared layers are not cached; the server sends them again.
 	if name, ok := protocol.ParseStream(stream); ok && name.Document == "" {
-		k.dirty[name.Meeting] = true
+		k.dirtyMeetings[name.Meeting] = true
 	}
 }
 
@@ -99,23 +99,23 @@ func (s *Session) loadFromCache() {
 			continue
 		}
 		if id, ok := strings.CutPrefix(name, recordMeeting); ok {
-			s.known[id] = true
+			s.knownMeetings[id] = true
 		}
 	}
-	s.persist.hasFinished = s.importOutbox(s.opt.Outbox) == nil // other instances' outboxes are adopted before the first connection
-	if data, ok := s.opt.Area.Load(recordList); ok {
-		s.listLoaded = json.Unmarshal(data, &s.list) == nil
+	s.persist.hasFinishedCommands = s.importOutbox(s.opt.OutboxName) == nil // other instances' outboxes are adopted before the first connection
+	if data, ok := s.opt.Area.Load(recordMeetingList); ok {
+		s.listLoaded = json.Unmarshal(data, &s.meetingList) == nil
 	}
 	if data, ok := s.opt.Area.Load(recordSubmissionsDue); ok {
-		_ = json.Unmarshal(data, &s.submissionsDue) // the server sends it again
+		_ = json.Unmarshal(data, &s.submissionsDue) // errors are ignored, because the server sends this list again
 	}
 	if data, ok := s.opt.Area.Load(recordOtherRooms); ok {
-		_ = json.Unmarshal(data, &s.otherRooms) // likewise
+		_ = json.Unmarshal(data, &s.otherRooms) // the server sends this list again too
 	}
 	if data, ok := s.opt.Area.Load(recordRestoreReport); ok {
 		var saved restoreRecord
 		if json.Unmarshal(data, &saved) == nil {
-			s.epoch, s.restoreReport = saved.Epoch, saved.RestoreReport
+			s.listEpoch, s.restoreReport = saved.Epoch, saved.RestoreReport
 		}
 	}
 	if data, ok := s.opt.Area.Load(recordEdition); ok {
@@ -145,8 +145,8 @@ func (s *Session) persistLoop() {
 		}
 		s.saveOutbox(false)
 		s.mu.Lock()
-		urgent, dirty := s.persist.urgent, len(s.persist.dirty) > 0 || s.persist.listDirty || s.persist.hasFinished
-		s.persist.urgent = false
+		urgent, dirty := s.persist.saveImmediately, len(s.persist.dirtyMeetings) > 0 || s.persist.listDirty || s.persist.hasFinishedCommands
+		s.persist.saveImmediately = false
 		s.persist.deferCleanup = s.persist.deferCleanup && s.connState != Live
 		hold := s.persist.deferCleanup
 		s.mu.Unlock()
@@ -162,23 +162,23 @@ func (s *Session) persistLoop() {
 	}
 }
 
-// saveOutbox saves the pending commands and releases them for sending, even if the save fails. With done set, it also
-// saves when commands were only removed.
-func (s *Session) saveOutbox(done bool) {
+// saveOutbox saves the pending commands and releases them for sending, even if the save fails. With includeRemovals
+// set, it also saves when commands were only removed.
+func (s *Session) saveOutbox(includeRemovals bool) {
 	s.mu.Lock()
 	n, count := s.persist.outboxSeq, s.replica.PendingCount()+s.replica.SettledCount()
-	if n == s.persist.savedSeq && !(done && s.persist.hasFinished) {
+	if n == s.persist.savedSeq && !(includeRemovals && s.persist.hasFinishedCommands) {
 		s.mu.Unlock()
 		return
 	}
-	s.persist.hasFinished = s.replica.SettledCount() > 0 // removed once the states are saved
+	s.persist.hasFinishedCommands = s.replica.SettledCount() > 0 // removed once the states are saved
 	data, err := s.replica.ExportOutbox()
 	adopted := s.persist.outboxesIn(orphanAdopted)
 	s.mu.Unlock()
 	if count == 0 {
-		err = s.opt.Area.Delete(s.opt.Outbox)
+		err = s.opt.Area.Delete(s.opt.OutboxName)
 	} else if err == nil {
-		err = s.opt.Area.Save(s.opt.Outbox, data)
+		err = s.opt.Area.Save(s.opt.OutboxName, data)
 	}
 	if err == nil {
 		err = s.deleteAdopted(adopted)
@@ -189,10 +189,10 @@ func (s *Session) saveOutbox(done bool) {
 			s.persist.otherOutboxes[name] = orphanDone
 		}
 	} else {
-		s.persist.hasFinished = true // the saved outbox may be stale; retry on the next change
+		s.persist.hasFinishedCommands = true // the saved outbox may be stale; retry on the next change
 	}
 	s.persist.savedSeq = n
-	s.recordSaveResult(savedOutbox, err)
+	s.recordSaveResult(dataKindOutbox, err)
 	if s.conn != nil {
 		trySignal(s.conn.wake)
 	}
@@ -205,21 +205,21 @@ func (s *Session) saveOutbox(done bool) {
 
 // Kinds of data whose save failures are tracked separately.
 const (
-	savedOutbox = "outbox"
-	savedStates = "states"
-	savedParts  = "parts"
+	dataKindOutbox = "outbox"
+	dataKindStates = "states"
+	dataKindParts  = "parts"
 )
 
 // recordSaveResult records whether saving one kind of data succeeded. The caller holds s.mu.
-func (s *Session) recordSaveResult(what string, err error) {
+func (s *Session) recordSaveResult(dataKind string, err error) {
 	failure := err != nil && !errors.Is(err, cache.ErrNotRetained)
-	if failure == s.persist.failed[what] {
+	if failure == s.persist.failedSaves[dataKind] {
 		return
 	}
 	if failure {
-		s.persist.failed[what] = true
+		s.persist.failedSaves[dataKind] = true
 	} else {
-		delete(s.persist.failed, what)
+		delete(s.persist.failedSaves, dataKind)
 	}
 	s.rebuildView()
 	s.wg.Go(s.notifyChanged) // asynchronous, because the caller may hold other locks
@@ -230,26 +230,26 @@ func (s *Session) saveStates() {
 	s.mu.Lock()
 	records := map[string][]byte{}
 	var errs []error
-	dirty, listed, of := s.persist.dirty, s.persist.listDirty, s.replica
+	dirty, listed, of := s.persist.dirtyMeetings, s.persist.listDirty, s.replica
 	for id := range dirty {
 		name, data, err := s.export(id)
 		records[name] = data
 		errs = append(errs, err)
 	}
 	if s.persist.listDirty {
-		data, err := json.Marshal(s.list)
-		records[recordList] = data
+		data, err := json.Marshal(s.meetingList)
+		records[recordMeetingList] = data
 		if records[recordSubmissionsDue] = nil; len(s.submissionsDue) > 0 {
 			records[recordSubmissionsDue], _ = json.Marshal(s.submissionsDue) // only strings and times, so it cannot fail
 		}
 		if records[recordOtherRooms] = nil; len(s.otherRooms) > 0 {
 			records[recordOtherRooms], _ = json.Marshal(s.otherRooms)
 		}
-		before, bad := json.Marshal(restoreRecord{s.epoch, s.restoreReport})
+		before, bad := json.Marshal(restoreRecord{s.listEpoch, s.restoreReport})
 		records[recordRestoreReport] = before
 		errs = append(errs, err, bad)
 	}
-	s.persist.dirty, s.persist.listDirty = map[string]bool{}, false
+	s.persist.dirtyMeetings, s.persist.listDirty = map[string]bool{}, false
 	settled := s.replica.SettledCount()
 	s.mu.Unlock()
 	for name, data := range records {
@@ -266,24 +266,24 @@ func (s *Session) saveStates() {
 			of.DiscardSettled(settled)
 		}
 	} else { // retry on the next change
-		maps.Copy(s.persist.dirty, dirty)
+		maps.Copy(s.persist.dirtyMeetings, dirty)
 		s.persist.listDirty = s.persist.listDirty || listed
 	}
 	if len(records) > 0 {
-		s.recordSaveResult(savedStates, errors.Join(errs...))
+		s.recordSaveResult(dataKindStates, errors.Join(errs...))
 	}
 }
 
-// export returns the cache record of a meeting, or of the room if id is "". data is nil if there is no state.
-func (s *Session) export(id string) (name string, data []byte, err error) {
-	if id == "" {
+// export returns the cache record of a meeting, or of the room if meetingID is "". data is nil if there is no state.
+func (s *Session) export(meetingID string) (name string, data []byte, err error) {
+	if meetingID == "" {
 		data, err = s.replica.ExportRoom()
 		return recordRoom, data, err
 	}
-	if _, ok := s.replica.Confirmed(id); ok {
-		data, err = s.replica.ExportMeeting(id)
+	if _, ok := s.replica.Confirmed(meetingID); ok {
+		data, err = s.replica.ExportMeeting(meetingID)
 	}
-	return recordMeeting + id, data, err
+	return recordMeeting + meetingID, data, err
 }
 
 // resetReplica replaces the replica with an empty one that retains only the pending commands.
@@ -292,7 +292,7 @@ func (s *Session) resetReplica() {
 	defer s.mu.Unlock()
 	s.replica.DiscardSettled(s.replica.SettledCount())
 	outbox, err := s.replica.ExportOutbox()
-	fresh := replica.New(replica.Options{Person: s.opt.Me.ID, Client: s.opt.Client, Program: s.opt.Program})
+	fresh := replica.New(replica.Options{Person: s.opt.Me.ID, Client: s.opt.DeviceID, Program: s.opt.ClientVersion})
 	if err == nil {
 		_, err = fresh.ImportOutbox(outbox)
 	}
@@ -316,7 +316,7 @@ func (s *Session) resetReplica() {
 // wantedDocuments lists the documents that the user may have cached: every version of every document in every known
 // meeting.
 func (s *Session) wantedDocuments() (docs documentHashes) {
-	for id := range s.known {
+	for id := range s.knownMeetings {
 		confirmed, _ := s.replica.Confirmed(id)
 		predicted, _ := s.replica.Meeting(id)
 		for _, m := range []meeting.State{confirmed, predicted} {
@@ -350,7 +350,7 @@ func (s *Session) pruneDocuments() {
 	s.opt.Area.Protect(docs.open)
 	if err != nil {
 		s.mu.Lock()
-		s.persist.urgent = true // retry on the next change
+		s.persist.saveImmediately = true // retry on the next change
 		s.mu.Unlock()
 	}
 }
@@ -364,7 +364,7 @@ func (s *Session) storePart(p docPart, edition int64, data []byte) error {
 		err = s.opt.Area.Put(p.ref.Hash, p.cacheName(edition), data)
 	}
 	if before := s.editions.previous.Load(); err == nil && before != edition {
-		_ = s.opt.Area.DeletePart(p.ref.Hash, p.cacheName(before)) // superseded
+		_ = s.opt.Area.DeletePart(p.ref.Hash, p.cacheName(before)) // the new edition replaces this part
 	}
 	return err
 }

@@ -46,8 +46,8 @@ func TestCompletedCommandStaysUntilStateIsSaved(t *testing.T) {
 		}
 		time.Sleep(2 * stateSaveDelay)
 		synctest.Wait()
-		if data, _ := area.Load(RecordOutbox); !strings.Contains(string(data), "sitting.open") || s.View().Pending != 0 || !s.View().CacheFailing {
-			t.Errorf("%d wait, unkept %v: %s", s.View().Pending, s.View().CacheFailing, data)
+		if data, _ := area.Load(RecordOutbox); !strings.Contains(string(data), "sitting.open") || s.View().PendingCommands != 0 || !s.View().CacheFailing {
+			t.Errorf("%d wait, unkept %v: %s", s.View().PendingCommands, s.View().CacheFailing, data)
 		}
 		if err := os.RemoveAll(state); err != nil {
 			t.Fatal(err)

@@ -14,14 +14,14 @@ import (
 
 // fetchState tracks running downloads and how much of each document is cached.
 type fetchState struct {
-	inflight   map[string]*inflightFetch
-	foreground int // number of downloads that the user is waiting for
-	pages      map[string]map[int]bool
-	progress   map[string]DownloadProgress
-	evictions  uint64
-	// tried holds the parts that this session has prefetched, so that evicted or unavailable parts are not prefetched
-	// twice.
-	tried map[string]bool
+	inflight        map[string]*inflightFetch
+	foregroundCount int // number of downloads that the user is waiting for
+	cachedPages     map[string]map[int]bool
+	progress        map[string]DownloadProgress
+	evictions       uint64
+	// triedParts holds the parts that this session has prefetched, so that evicted or unavailable parts are not
+	// prefetched twice.
+	triedParts map[string]bool
 	// firstUntried is the first untried page per document and width. It avoids rescanning earlier pages.
 	firstUntried map[pageSeries]int
 }
@@ -33,7 +33,7 @@ type pageSeries struct {
 }
 
 func newFetchState() fetchState {
-	return fetchState{inflight: map[string]*inflightFetch{}, pages: map[string]map[int]bool{}, tried: map[string]bool{}, firstUntried: map[pageSeries]int{}}
+	return fetchState{inflight: map[string]*inflightFetch{}, cachedPages: map[string]map[int]bool{}, triedParts: map[string]bool{}, firstUntried: map[pageSeries]int{}}
 }
 
 func (f *fetchState) firstUntriedPage(ref DocumentRef, width int) int {
@@ -41,42 +41,42 @@ func (f *fetchState) firstUntriedPage(ref DocumentRef, width int) int {
 }
 
 // markTried marks a part as tried and reports whether it was untried before.
-func (f *fetchState) markTried(w prefetchItem) bool {
-	if at := (pageSeries{w.ref.Hash, w.width}); w.page > 0 && w.page == f.firstUntriedPage(w.ref, w.width) {
-		f.firstUntried[at] = w.page + 1
+func (f *fetchState) markTried(item prefetchItem) bool {
+	if at := (pageSeries{item.ref.Hash, item.width}); item.page > 0 && item.page == f.firstUntriedPage(item.ref, item.width) {
+		f.firstUntried[at] = item.page + 1
 	}
-	key := w.key()
-	if f.tried[key] {
+	key := item.key()
+	if f.triedParts[key] {
 		return false
 	}
-	f.tried[key] = true
+	f.triedParts[key] = true
 	return true
 }
 
 // unmarkTried makes a part eligible for prefetching again.
-func (f *fetchState) unmarkTried(w prefetchItem) {
-	delete(f.tried, w.key())
-	if w.page < f.firstUntriedPage(w.ref, w.width) {
-		f.firstUntried[pageSeries{w.ref.Hash, w.width}] = w.page
+func (f *fetchState) unmarkTried(item prefetchItem) {
+	delete(f.triedParts, item.key())
+	if item.page < f.firstUntriedPage(item.ref, item.width) {
+		f.firstUntried[pageSeries{item.ref.Hash, item.width}] = item.page
 	}
 }
 
 // resetTried makes all parts eligible for prefetching again.
 func (f *fetchState) resetTried() {
-	clear(f.tried)
+	clear(f.triedParts)
 	clear(f.firstUntried)
 }
 
 // countPage records a newly cached page and reports whether the progress changed.
 func (f *fetchState) countPage(hash, name string) bool {
 	l, ok := f.progress[hash]
-	if !ok || f.pages[hash] == nil { // a recount is pending and will include this page
+	if !ok || f.cachedPages[hash] == nil { // a recount is pending and will include this page
 		return false
 	}
-	for page := range l.Pages {
-		if name == imageName(page+1, protocol.WidthSmall) && !f.pages[hash][page+1] {
-			f.pages[hash][page+1] = true
-			l.Ready++
+	for page := range l.TotalPages {
+		if name == imageName(page+1, protocol.WidthSmall) && !f.cachedPages[hash][page+1] {
+			f.cachedPages[hash][page+1] = true
+			l.CachedPages++
 			f.progress = withEntry(f.progress, hash, l)
 			return true
 		}
@@ -89,15 +89,15 @@ const prefetchRetryDelay = 3 * time.Second
 
 // prefetchItem identifies one part to prefetch.
 type prefetchItem struct {
-	ref   DocumentRef
-	page  int    // 0 means the document info
-	width int    // 0 means the page text
-	from  string // hash of an earlier version, to fetch its anchor map
+	ref     DocumentRef
+	page    int    // 0 means the document info
+	width   int    // 0 means the page text
+	oldHash string // hash of an earlier version, to fetch its anchor map
 }
 
 func (w prefetchItem) part() docPart {
-	if w.from != "" {
-		return anchorMapPart(w.ref, w.from)
+	if w.oldHash != "" {
+		return anchorMapPart(w.ref, w.oldHash)
 	}
 	if w.page == 0 {
 		return infoPart(w.ref)
@@ -137,11 +137,11 @@ func (s *Session) prefetchLoop() {
 
 // shouldSkip reports whether a prefetch failure is permanent. After a temporary network or server error it marks the
 // part for a retry.
-func (s *Session) shouldSkip(w prefetchItem, err error) bool {
+func (s *Session) shouldSkip(item prefetchItem, err error) bool {
 	switch CodeOf(err) {
 	case CodeNetwork, protocol.CodeUnavailable, protocol.CodeSlowDown, protocol.CodeSignIn, "canceled":
 		s.mu.Lock()
-		s.fetches.unmarkTried(w)
+		s.fetches.unmarkTried(item)
 		s.mu.Unlock()
 		return false
 	}
@@ -154,7 +154,7 @@ func (w prefetchItem) key() string { return w.ref.Hash + "/" + w.part().name }
 func (s *Session) nextPrefetch() (prefetchItem, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.ctx.Err() != nil || !s.replica.Ready() || s.fetches.foreground > 0 {
+	if s.ctx.Err() != nil || !s.replica.Ready() || s.fetches.foregroundCount > 0 {
 		return prefetchItem{}, false
 	}
 	for w := range prefetchPlan(s.replica.Confirmed, s.subscribed, s.fetches.firstUntriedPage) {
@@ -171,12 +171,12 @@ func (s *Session) updateProgress() {
 	fresh := map[string]DownloadProgress{}
 	evictions := s.opt.Area.Evictions()
 	if evictions != s.fetches.evictions {
-		clear(s.fetches.pages)
+		clear(s.fetches.cachedPages)
 		s.fetches.evictions = evictions
 	}
 	for w := range documentsByPriority(s.replica.Confirmed, s.subscribed) {
 		hash, pages := w.ref.Hash, w.page
-		have, counted := s.fetches.pages[hash]
+		have, counted := s.fetches.cachedPages[hash]
 		if !counted {
 			have = map[int]bool{}
 			for page := 1; page <= pages; page++ {
@@ -184,11 +184,11 @@ func (s *Session) updateProgress() {
 					have[page] = true
 				}
 			}
-			s.fetches.pages[hash] = have
+			s.fetches.cachedPages[hash] = have
 		}
-		fresh[hash] = DownloadProgress{Ready: len(have), Pages: pages}
+		fresh[hash] = DownloadProgress{CachedPages: len(have), TotalPages: pages}
 	}
-	for hash := range s.fetches.pages {
+	for hash := range s.fetches.cachedPages {
 		if _, ok := fresh[hash]; !ok {
 			s.fetches.removeDocument(hash)
 		}
@@ -206,9 +206,9 @@ func (s *Session) updateProgress() {
 
 // removeDocument discards the counters of a document that is no longer subscribed.
 func (f *fetchState) removeDocument(hash string) {
-	delete(f.pages, hash)
+	delete(f.cachedPages, hash)
 	maps.DeleteFunc(f.firstUntried, func(at pageSeries, _ int) bool { return at.hash == hash })
-	maps.DeleteFunc(f.tried, func(key string, _ bool) bool { return strings.HasPrefix(key, hash+"/") })
+	maps.DeleteFunc(f.triedParts, func(key string, _ bool) bool { return strings.HasPrefix(key, hash+"/") })
 }
 
 // meetingLookup returns a meeting's confirmed state. The server would not serve documents that exist only in pending
@@ -216,21 +216,21 @@ func (f *fetchState) removeDocument(hash string) {
 type meetingLookup func(id string) (meeting.State, bool)
 
 // meetingsByPriority lists the subscribed meetings: those in progress first, then by start time.
-func meetingsByPriority(get meetingLookup, open map[string]bool) []string {
+func meetingsByPriority(lookup meetingLookup, subscribed map[string]bool) []string {
 	running := func(id string) int {
-		m, _ := get(id)
+		m, _ := lookup(id)
 		if m.Phase == meeting.Open || m.Phase == meeting.Paused {
 			return 0
 		}
 		return 1
 	}
-	ids := make([]string, 0, len(open))
-	for id := range open {
+	ids := make([]string, 0, len(subscribed))
+	for id := range subscribed {
 		ids = append(ids, id)
 	}
 	slices.SortFunc(ids, func(a, b string) int {
-		x, _ := get(a)
-		y, _ := get(b)
+		x, _ := lookup(a)
+		y, _ := lookup(b)
 		return cmp.Or(cmp.Compare(running(a), running(b)), x.Starts.Compare(y.Starts), cmp.Compare(a, b))
 	})
 	return ids
@@ -244,10 +244,10 @@ func itemsByPriority(m meeting.State) []meeting.ItemID {
 
 // documentsByPriority yields the presented version and every latest version in the order they will be needed. The page
 // field holds the page count.
-func documentsByPriority(get meetingLookup, open map[string]bool) iter.Seq[prefetchItem] {
+func documentsByPriority(lookup meetingLookup, subscribed map[string]bool) iter.Seq[prefetchItem] {
 	return func(yield func(prefetchItem) bool) {
-		for _, id := range meetingsByPriority(get, open) {
-			m, ok := get(id)
+		for _, id := range meetingsByPriority(lookup, subscribed) {
+			m, ok := lookup(id)
 			if !ok {
 				continue
 			}
@@ -267,14 +267,14 @@ func documentsByPriority(get meetingLookup, open map[string]bool) iter.Seq[prefe
 }
 
 // presentedPage returns the document and page being presented in a meeting.
-func presentedPage(id string, m meeting.State) (ref DocumentRef, page, pages int, ok bool) {
+func presentedPage(meetingID string, m meeting.State) (ref DocumentRef, page, pages int, ok bool) {
 	content := m.Contents[m.Current]
 	d, exists := content.Document(content.Shown.Document)
 	v, known := d.Version(content.Shown.Version)
 	if m.Current == "" || !exists || !known || v.Pages < 1 {
 		return ref, 0, 0, false
 	}
-	return DocumentRef{Meeting: id, Item: m.Current, Hash: v.Hash}, min(max(content.Shown.Page, 1), v.Pages), v.Pages, true
+	return DocumentRef{Meeting: meetingID, Item: m.Current, Hash: v.Hash}, min(max(content.Shown.Page, 1), v.Pages), v.Pages, true
 }
 
 // prefetchPlan yields the parts to prefetch, in this order:
@@ -284,21 +284,21 @@ func presentedPage(id string, m meeting.State) (ref DocumentRef, page, pages int
 //   - page texts, for offline search
 //   - all pages in high resolution
 //
-// first returns the page at which to start each document.
-func prefetchPlan(get meetingLookup, open map[string]bool, first func(ref DocumentRef, width int) int) iter.Seq[prefetchItem] {
+// firstPage returns the page at which to start each document.
+func prefetchPlan(lookup meetingLookup, subscribed map[string]bool, firstPage func(ref DocumentRef, width int) int) iter.Seq[prefetchItem] {
 	return func(yield func(prefetchItem) bool) {
-		for _, id := range meetingsByPriority(get, open) {
-			m, _ := get(id)
+		for _, id := range meetingsByPriority(lookup, subscribed) {
+			m, _ := lookup(id)
 			if !yieldPresented(id, m, yield) {
 				return
 			}
 		}
 		for _, width := range []int{protocol.WidthSmall, 0, protocol.WidthLarge} {
-			if width == 0 && !yieldAnchorMaps(get, open, yield) {
+			if width == 0 && !yieldAnchorMaps(lookup, subscribed, yield) {
 				return
 			}
-			for d := range documentsByPriority(get, open) {
-				if !yieldDocument(d.ref, first(d.ref, width), d.page, width, yield) {
+			for d := range documentsByPriority(lookup, subscribed) {
+				if !yieldDocument(d.ref, firstPage(d.ref, width), d.page, width, yield) {
 					return
 				}
 			}
@@ -310,14 +310,14 @@ func prefetchPlan(get meetingLookup, open map[string]bool, first func(ref Docume
 // on demand.
 const maxPrefetchedAnchorMaps = 5
 
-func yieldAnchorMaps(get meetingLookup, open map[string]bool, yield func(prefetchItem) bool) bool {
-	for _, id := range meetingsByPriority(get, open) {
-		m, _ := get(id)
+func yieldAnchorMaps(lookup meetingLookup, subscribed map[string]bool, yield func(prefetchItem) bool) bool {
+	for _, id := range meetingsByPriority(lookup, subscribed) {
+		m, _ := lookup(id)
 		for _, item := range itemsByPriority(m) {
 			for _, d := range m.Contents[item].Documents {
 				now := d.Latest()
 				for _, v := range d.Versions[max(len(d.Versions)-1-maxPrefetchedAnchorMaps, 0):] {
-					if v.Hash != now.Hash && v.Pages > 0 && now.Pages > 0 && !yield(prefetchItem{ref: DocumentRef{Meeting: id, Item: item, Hash: now.Hash}, from: v.Hash}) {
+					if v.Hash != now.Hash && v.Pages > 0 && now.Pages > 0 && !yield(prefetchItem{ref: DocumentRef{Meeting: id, Item: item, Hash: now.Hash}, oldHash: v.Hash}) {
 						return false
 					}
 				}
@@ -327,8 +327,8 @@ func yieldAnchorMaps(get meetingLookup, open map[string]bool, yield func(prefetc
 	return true
 }
 
-func yieldPresented(id string, m meeting.State, yield func(prefetchItem) bool) bool {
-	ref, page, pages, ok := presentedPage(id, m)
+func yieldPresented(meetingID string, m meeting.State, yield func(prefetchItem) bool) bool {
+	ref, page, pages, ok := presentedPage(meetingID, m)
 	if !ok {
 		return true
 	}
@@ -343,14 +343,14 @@ func yieldPresented(id string, m meeting.State, yield func(prefetchItem) bool) b
 	return true
 }
 
-func yieldDocument(ref DocumentRef, from, pages, width int, yield func(prefetchItem) bool) bool {
-	if from > pages {
+func yieldDocument(ref DocumentRef, firstPage, pages, width int, yield func(prefetchItem) bool) bool {
+	if firstPage > pages {
 		return true
 	}
 	if !yield(prefetchItem{ref: ref}) {
 		return false
 	}
-	for page := from; page <= pages; page++ {
+	for page := firstPage; page <= pages; page++ {
 		if !yield(prefetchItem{ref: ref, page: page, width: width}) {
 			return false
 		}

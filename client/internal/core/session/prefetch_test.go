@@ -29,14 +29,14 @@ func TestPrefetchStartsWithPresentedPage(t *testing.T) {
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
 		s.SubscribeMeetings(testMeeting)
 		time.Sleep(time.Minute)
-		paths := f.requested()
-		at := "item-2/documents/" + hash(2)
+		paths := f.requestedDocumentPaths()
+		at := "item-2/documents/" + fakeHash(2)
 		first := []string{at + "/info", at + "/pages/3?width=800", at + "/pages/3?width=1600", at + "/pages/4?width=1600", at + "/pages/2?width=1600",
 			at + "/pages/1?width=800"}
 		if len(paths) < len(first) || !slices.Equal(paths[:len(first)], first) {
 			t.Errorf("fetched first:\n%v\nwant\n%v", paths[:min(len(paths), 8)], first)
 		}
-		other := slices.IndexFunc(paths, func(p string) bool { return p == "item-1/documents/"+hash(1)+"/pages/1?width=800" })
+		other := slices.IndexFunc(paths, func(p string) bool { return p == "item-1/documents/"+fakeHash(1)+"/pages/1?width=800" })
 		last := slices.Index(paths, at+"/pages/4?width=800")
 		if other < last || last < 0 {
 			t.Errorf("another document at %d before the presented one is complete at %d", other, last)
@@ -45,7 +45,7 @@ func TestPrefetchStartsWithPresentedPage(t *testing.T) {
 			t.Errorf("%d fetches, want %d: each part once", len(paths), want)
 		}
 		v := s.View()
-		if v.Documents[hash(1)] != (DownloadProgress{2, 2}) || v.Documents[hash(2)] != (DownloadProgress{4, 4}) {
+		if v.Documents[fakeHash(1)] != (DownloadProgress{2, 2}) || v.Documents[fakeHash(2)] != (DownloadProgress{4, 4}) {
 			t.Errorf("loading: %v", v.Documents)
 		}
 	})
@@ -54,23 +54,23 @@ func TestPrefetchStartsWithPresentedPage(t *testing.T) {
 func TestPrefetchResumesAfterReconnect(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(3)
-		f.overrides["item-1/documents/"+hash(1)+"/pages/2?width=800"] = []byte("not a picture")
-		f.down = true
+		f.bodyOverrides["item-1/documents/"+fakeHash(1)+"/pages/2?width=800"] = []byte("not a picture")
+		f.unreachable = true
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
 		s.SubscribeMeetings(testMeeting)
 		time.Sleep(time.Minute)
-		if _, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeeting, Item: "item-1", Hash: hash(1)}, 1, 800); CodeOf(err) != CodeNotCached {
+		if _, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeeting, Item: "item-1", Hash: fakeHash(1)}, 1, 800); CodeOf(err) != CodeNotCached {
 			t.Errorf("without a network: %v", err)
 		}
-		f.configure(func() { f.down = false })
+		f.configure(func() { f.unreachable = false })
 		time.Sleep(time.Minute)
-		if got := s.View().Documents[hash(1)]; got != (DownloadProgress{2, 3}) {
+		if got := s.View().Documents[fakeHash(1)]; got != (DownloadProgress{2, 3}) {
 			t.Errorf("with one corrupt page: %v", got)
 		}
-		if data, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeeting, Item: "item-1", Hash: hash(1)}, 2, 800); err != nil || len(data) == 0 {
+		if data, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeeting, Item: "item-1", Hash: fakeHash(1)}, 2, 800); err != nil || len(data) == 0 {
 			t.Errorf("requested again: %v", err)
 		}
-		if got := s.View().Documents[hash(1)]; !got.Complete() {
+		if got := s.View().Documents[fakeHash(1)]; !got.Complete() {
 			t.Errorf("then: %v", got)
 		}
 	})
@@ -84,11 +84,11 @@ func TestOfflineStartCountsCachedPages(t *testing.T) {
 		s.SubscribeMeetings(testMeeting)
 		time.Sleep(time.Minute)
 		s.Close()
-		f.configure(func() { f.down = true })
+		f.configure(func() { f.unreachable = true })
 		s = startSession(t, f, area, nil)
 		s.SubscribeMeetings(testMeeting)
 		time.Sleep(time.Minute)
-		if got := s.View().Documents; got[hash(1)] != (DownloadProgress{2, 2}) || got[hash(2)] != (DownloadProgress{3, 3}) {
+		if got := s.View().Documents; got[fakeHash(1)] != (DownloadProgress{2, 2}) || got[fakeHash(2)] != (DownloadProgress{3, 3}) {
 			t.Errorf("on the device: %v", got)
 		}
 	})
@@ -101,19 +101,19 @@ func TestRevokedDocumentsAreDeleted(t *testing.T) {
 		s := startSession(t, f, area, nil)
 		s.SubscribeMeetings(testMeeting)
 		time.Sleep(time.Minute)
-		if !area.Has(hash(1), imageName(1, 800)) {
+		if !area.Has(fakeHash(1), imageName(1, 800)) {
 			t.Fatal("not prefetched")
 		}
 		f.executeAsSecretary(meeting.SetAudience{ID: "item-1", Restricted: true})
 		synctest.Wait()
-		if area.Has(hash(1), imageName(1, 800)) || area.Has(hash(1), "info") {
+		if area.Has(fakeHash(1), imageName(1, 800)) || area.Has(fakeHash(1), "info") {
 			t.Error("the restricted document is still on the device")
 		}
-		if !area.Has(hash(2), imageName(1, 800)) {
+		if !area.Has(fakeHash(2), imageName(1, 800)) {
 			t.Error("the other one is gone too")
 		}
 		saved, _ := area.Load(recordMeeting + testMeeting)
-		if len(saved) == 0 || strings.Contains(string(saved), hash(1)) {
+		if len(saved) == 0 || strings.Contains(string(saved), fakeHash(1)) {
 			t.Errorf("the cached meeting of %d bytes still names the document", len(saved))
 		}
 		s.Close()
@@ -123,7 +123,7 @@ func TestRevokedDocumentsAreDeleted(t *testing.T) {
 		s = startSession(t, f, area, nil)
 		s.SubscribeMeetings(testMeeting)
 		time.Sleep(time.Second)
-		if area.Has(hash(2), imageName(1, 800)) {
+		if area.Has(fakeHash(2), imageName(1, 800)) {
 			t.Error("a newly restricted item stays on the device")
 		}
 	})
@@ -132,10 +132,10 @@ func TestRevokedDocumentsAreDeleted(t *testing.T) {
 func TestSharedFetchEndsWithLastWaiter(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(1)
-		f.gate = make(chan struct{})
+		f.pageGate = make(chan struct{})
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
 		synctest.Wait()
-		ref := DocumentRef{Meeting: testMeeting, Item: "item-1", Hash: hash(1)}
+		ref := DocumentRef{Meeting: testMeeting, Item: "item-1", Hash: fakeHash(1)}
 		ctx, cancel := context.WithCancel(t.Context())
 		impatient := make(chan error, 1)
 		go func() {
@@ -152,12 +152,12 @@ func TestSharedFetchEndsWithLastWaiter(t *testing.T) {
 		if err := <-impatient; CodeOf(err) != "canceled" {
 			t.Errorf("the cancelled caller got %v", err)
 		}
-		close(f.gate)
+		close(f.pageGate)
 		if err := <-slow; err != nil {
 			t.Errorf("who waited: %v", err)
 		}
-		if len(f.requested()) != 1 {
-			t.Errorf("%d fetches", len(f.requested()))
+		if len(f.requestedDocumentPaths()) != 1 {
+			t.Errorf("%d fetches", len(f.requestedDocumentPaths()))
 		}
 	})
 }
@@ -165,26 +165,26 @@ func TestSharedFetchEndsWithLastWaiter(t *testing.T) {
 func TestPrefetchPausesForForegroundFetch(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(2)
-		f.gate = make(chan struct{})
+		f.pageGate = make(chan struct{})
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
 		synctest.Wait()
 		done := make(chan error, 1)
 		go func() {
-			_, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeeting, Item: "item-1", Hash: hash(1)}, 2, 1600)
+			_, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeeting, Item: "item-1", Hash: fakeHash(1)}, 2, 1600)
 			done <- err
 		}()
 		synctest.Wait()
 		s.SubscribeMeetings(testMeeting)
 		time.Sleep(time.Minute / 4) // less than the request timeout
-		if got := f.requested(); len(got) != 0 {
+		if got := f.requestedDocumentPaths(); len(got) != 0 {
 			t.Errorf("prefetched meanwhile: %v", got)
 		}
-		close(f.gate)
+		close(f.pageGate)
 		if err := <-done; err != nil {
 			t.Fatal(err)
 		}
 		time.Sleep(time.Second)
-		if got := s.View().Documents[hash(1)]; !got.Complete() {
+		if got := s.View().Documents[fakeHash(1)]; !got.Complete() {
 			t.Errorf("afterwards: %v", got)
 		}
 	})
@@ -193,7 +193,7 @@ func TestPrefetchPausesForForegroundFetch(t *testing.T) {
 // Rescanning a long document before each fetch would take longer than downloading it.
 func TestPrefetchVisitsEachPageOnce(t *testing.T) {
 	const pages = 5000
-	f, ref := newFetchState(), DocumentRef{Meeting: "m", Item: "i", Hash: hash(1)}
+	f, ref := newFetchState(), DocumentRef{Meeting: "m", Item: "i", Hash: fakeHash(1)}
 	looked, got := 0, []int{}
 	next := func() (prefetchItem, bool) {
 		var found prefetchItem
@@ -235,12 +235,12 @@ func TestPrefetchVisitsEachPageOnce(t *testing.T) {
 // A page may arrive after an edition change but before the cached pages are recounted.
 func TestPageArrivingBeforeRecount(t *testing.T) {
 	f := newFetchState()
-	f.progress = map[string]DownloadProgress{"a": {Pages: 2}}
+	f.progress = map[string]DownloadProgress{"a": {TotalPages: 2}}
 	if f.countPage("a", imageName(1, protocol.WidthSmall)) {
 		t.Error("it is counted twice")
 	}
-	f.pages["a"] = map[int]bool{}
-	if !f.countPage("a", imageName(1, protocol.WidthSmall)) || f.progress["a"].Ready != 1 {
+	f.cachedPages["a"] = map[int]bool{}
+	if !f.countPage("a", imageName(1, protocol.WidthSmall)) || f.progress["a"].CachedPages != 1 {
 		t.Error("it is not counted")
 	}
 }

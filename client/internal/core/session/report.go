@@ -46,7 +46,7 @@ func (s *Session) buildReport() (r protocol.DeviceReport, live bool) {
 			r.Ready++
 		}
 	}
-	r.Full = len(s.persist.failed) > 0
+	r.Full = len(s.persist.failedSaves) > 0
 	return r, s.replica.Ready()
 }
 

@@ -19,10 +19,10 @@ func TestReportsDownloadProgress(t *testing.T) {
 		if got := f.deviceReports(); len(got) != 1 || got[0] != (protocol.DeviceReport{Documents: 2, Ready: 2}) {
 			t.Errorf("told %+v", got)
 		}
-		f.configure(func() { f.down = true })
+		f.configure(func() { f.unreachable = true })
 		f.dropConnections(protocol.CloseRestart)
 		time.Sleep(time.Minute)
-		f.configure(func() { f.down = false })
+		f.configure(func() { f.unreachable = false })
 		time.Sleep(time.Minute)
 		if got := f.deviceReports(); len(got) != 2 {
 			t.Errorf("after another connection: %+v", got)

@@ -11,9 +11,10 @@ import (
 // RestoreReport describes data that this device had but that the server lost when it was restored from a backup. It is
 // saved until the user dismisses it.
 type RestoreReport struct {
-	Notes int `json:"notes,omitempty"` // number of the user's own notes that were resent
-	// Missing lists the titles of lost items: what a secretary had prepared, and meetings in which the user had notes.
-	Missing []string `json:"lacks,omitempty"`
+	ResentNotes int `json:"notes,omitempty"` // number of the user's own notes that were resent
+	// MissingTitles lists the titles of lost items: what a secretary had prepared, and meetings in which the user had
+	// notes.
+	MissingTitles []string `json:"lacks,omitempty"`
 }
 
 // maxMissingTitles limits the number of titles in a restore report.
@@ -22,35 +23,35 @@ const maxMissingTitles = 100
 // recordMissing adds titles to the restore report. The caller holds s.mu.
 func (s *Session) recordMissing(titles ...string) {
 	for _, t := range titles {
-		if t == "" || slices.Contains(s.restoreReport.Missing, t) || len(s.restoreReport.Missing) >= maxMissingTitles {
+		if t == "" || slices.Contains(s.restoreReport.MissingTitles, t) || len(s.restoreReport.MissingTitles) >= maxMissingTitles {
 			continue
 		}
-		s.restoreReport.Missing = append(slices.Clip(s.restoreReport.Missing), t)
+		s.restoreReport.MissingTitles = append(slices.Clip(s.restoreReport.MissingTitles), t)
 		s.persist.listDirty = true
 		trySignal(s.wakePersist)
 	}
 }
 
 // recordMissingMeetings reports meetings that disappeared when the server's epoch changed. The caller holds s.mu.
-func (s *Session) recordMissingMeetings(now protocol.Meetings) {
-	if s.epoch != "" && now.Epoch != "" && s.epoch != now.Epoch {
+func (s *Session) recordMissingMeetings(current protocol.Meetings) {
+	if s.listEpoch != "" && current.Epoch != "" && s.listEpoch != current.Epoch {
 		exists := map[string]bool{}
-		for _, m := range now.Meetings {
+		for _, m := range current.Meetings {
 			exists[m.ID] = true
 		}
-		for _, m := range s.list {
+		for _, m := range s.meetingList {
 			if !exists[m.ID] && slices.Contains(m.Roles, string(meeting.Secretary)) {
 				s.recordMissing(m.Title)
 			}
 		}
-		for id := range s.known {
+		for id := range s.knownMeetings {
 			written, _ := s.replica.Notes(id)
 			if m, ok := s.replica.Confirmed(id); ok && !exists[id] && len(written.LayerIDs()) > 0 {
 				s.recordMissing(m.Title)
 			}
 		}
 	}
-	s.epoch = now.Epoch
+	s.listEpoch = current.Epoch
 }
 
 // DismissRestoreReport clears the restore report after the user has read it.
@@ -61,13 +62,13 @@ func (s *Session) DismissRestoreReport() {
 	})
 }
 
-// outboxReserve is the number of outbox slots left free for new commands while lost notes are resent.
-const outboxReserve = replica.MaxPending / 2
+// reservedOutboxSlots is the number of outbox slots left free for new commands while lost notes are resent.
+const reservedOutboxSlots = replica.MaxPending / 2
 
 // resendLostNotes resubmits the notes that the server lost in a restore from backup. The caller holds s.mu.
 func (s *Session) resendLostNotes(e *effects) {
 	for id := range s.subscribed {
-		all := s.replica.TakeResubmissions(id, outboxReserve-s.replica.PendingCount())
+		all := s.replica.TakeResubmissions(id, reservedOutboxSlots-s.replica.PendingCount())
 		if len(all) == 0 {
 			continue
 		}
@@ -81,7 +82,7 @@ func (s *Session) resendLostNotes(e *effects) {
 				continue // it was valid before, so only another client version can reject it
 			}
 			if _, place := c.(meeting.SaveReadingPosition); !place {
-				s.restoreReport.Notes++
+				s.restoreReport.ResentNotes++
 				s.persist.listDirty = true
 			}
 		}

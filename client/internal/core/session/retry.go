@@ -15,7 +15,7 @@ const (
 // retryState is the backoff state for commands that the server deferred.
 type retryState struct {
 	scheduled bool
-	tries     int
+	attempts  int
 }
 
 // scheduleRetry schedules resending the deferred commands and reports whether this is the first deferral in a row. The
@@ -24,10 +24,10 @@ func (s *Session) scheduleRetry(code string) (changed bool) {
 	if code == "" || s.retry.scheduled {
 		return false
 	}
-	wait := min(minRetryDelay<<min(s.retry.tries, 10), maxRetryDelay)
+	wait := min(minRetryDelay<<min(s.retry.attempts, 10), maxRetryDelay)
 	wait = wait/2 + rand.N(wait/2+1) //nolint:gosec // jitter, not security-sensitive
 	s.retry.scheduled = true
-	s.retry.tries++
+	s.retry.attempts++
 	s.wg.Go(func() {
 		select {
 		case <-s.ctx.Done():
@@ -39,5 +39,5 @@ func (s *Session) scheduleRetry(code string) (changed bool) {
 			e.add(s.replica.Retry())
 		})
 	})
-	return s.retry.tries == 1
+	return s.retry.attempts == 1
 }

@@ -32,10 +32,10 @@ type Server struct {
 	client         requester
 	transferClient requester // longer timeout, for uploads and downloads
 
-	mu     sync.Mutex
-	base   string
-	token  string
-	person string // expected user, or "" for any
+	mu               sync.Mutex
+	baseURL          string
+	token            string
+	expectedPersonID string // expected user, or "" for any
 }
 
 // requester sends HTTP requests without following redirects. Response bodies may be closed early.
@@ -44,10 +44,10 @@ type requester interface {
 	CloseIdleConnections()
 }
 
-// NewServer creates a client for an address such as "https://192.168.1.10:8443". If p has no key yet, the key of the
+// NewServer creates a client for an address such as "https://192.168.1.10:8443". If pin has no key yet, the key of the
 // first response is pinned.
-func NewServer(base string, p *keypin.Pin) *Server {
-	return &Server{pin: p, base: base, client: newHTTPClient(p, callTimeout), transferClient: newHTTPClient(p, uploadResponseTimeout)}
+func NewServer(baseURL string, pin *keypin.Pin) *Server {
+	return &Server{pin: pin, baseURL: baseURL, client: newHTTPClient(pin, callTimeout), transferClient: newHTTPClient(pin, uploadResponseTimeout)}
 }
 
 // Fingerprint returns the pinned server key, or zero if it is not known yet.
@@ -57,14 +57,14 @@ func (s *Server) Fingerprint() keypin.Fingerprint { return s.pin.Fingerprint() }
 func (s *Server) BaseURL() string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.base
+	return s.baseURL
 }
 
 // SetBaseURL changes the server's address. The pinned key stays the same.
-func (s *Server) SetBaseURL(base string) {
+func (s *Server) SetBaseURL(baseURL string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.base = base
+	s.baseURL = baseURL
 }
 
 // Token returns the sign-in token. It is "" when signed out or when the browser holds the token in a cookie.
@@ -86,21 +86,21 @@ func (s *Server) SetToken(token string) {
 func (s *Server) SetExpectedPerson(id string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.person = id
+	s.expectedPersonID = id
 }
 
 func (s *Server) expectedPerson() string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.person
+	return s.expectedPersonID
 }
 
-// Probe checks that the server at base has the given key and, unless room is "", serves that room.
-func Probe(ctx context.Context, base string, key keypin.Fingerprint, room string) error {
-	s := NewServer(base, keypin.New(key))
+// Probe checks that the server at baseURL has the given key and, unless roomID is "", serves that room.
+func Probe(ctx context.Context, baseURL string, key keypin.Fingerprint, roomID string) error {
+	s := NewServer(baseURL, keypin.New(key))
 	defer s.closeIdleConnections()
 	h, err := s.Health(ctx)
-	if err == nil && room != "" && h.Room != room {
+	if err == nil && roomID != "" && h.Room != roomID {
 		err = &Error{Code: CodeKeyChanged, Detail: "another room"}
 	}
 	return err
@@ -131,12 +131,12 @@ const (
 	maxCallRetryDelay = 2 * time.Second
 )
 
-// call sends in as JSON (no body if nil) and decodes the response into out (unless nil).
-func (s *Server) call(ctx context.Context, method, path string, in, out any) error {
+// call sends request as JSON (no body if nil) and decodes the response into result (unless nil).
+func (s *Server) call(ctx context.Context, method, path string, request, result any) error {
 	reqCtx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	for tries := 0; ; tries++ {
-		err := s.callOnce(ctx, reqCtx, method, path, in, out)
+		err := s.callOnce(ctx, reqCtx, method, path, request, result)
 		var e *Error
 		if tries >= maxCallRetries || !errors.As(err, &e) || e.Code != protocol.CodeUnavailable || e.RetryAfter <= 0 || e.RetryAfter > maxCallRetryDelay {
 			return err
@@ -150,10 +150,10 @@ func (s *Server) call(ctx context.Context, method, path string, in, out any) err
 }
 
 // callOnce makes one attempt under reqCtx. ctx is used only to detect cancellation by the caller.
-func (s *Server) callOnce(ctx, reqCtx context.Context, method, path string, in, out any) error {
+func (s *Server) callOnce(ctx, reqCtx context.Context, method, path string, request, result any) error {
 	var body io.Reader
-	if in != nil {
-		data, err := json.Marshal(in)
+	if request != nil {
+		data, err := json.Marshal(request)
 		if err != nil {
 			return &Error{Code: CodeOther, Err: err}
 		}
@@ -163,7 +163,7 @@ func (s *Server) callOnce(ctx, reqCtx context.Context, method, path string, in, 
 	if err != nil {
 		return err
 	}
-	if in != nil {
+	if request != nil {
 		r.Header.Set("Content-Type", "application/json")
 	}
 	if path == "/v1/sessions" {
@@ -173,11 +173,11 @@ func (s *Server) callOnce(ctx, reqCtx context.Context, method, path string, in, 
 	if err != nil {
 		return wrapTransportError(ctx, err)
 	}
-	return s.decodeResponse(ctx, resp, out)
+	return s.decodeResponse(ctx, resp, result)
 }
 
 // decodeResponse decodes a JSON response and closes its body.
-func (s *Server) decodeResponse(ctx context.Context, resp *http.Response, out any) error {
+func (s *Server) decodeResponse(ctx context.Context, resp *http.Response, result any) error {
 	defer resp.Body.Close()
 	if resp.StatusCode < 200 || resp.StatusCode > 299 {
 		return errorFromResponse(resp)
@@ -188,31 +188,31 @@ func (s *Server) decodeResponse(ctx context.Context, resp *http.Response, out an
 		return wrapTransportError(ctx, err)
 	case len(data) > maxResponseBytes:
 		return &Error{Code: CodeBadResponse, Detail: "too long"}
-	case out == nil:
+	case result == nil:
 		return nil
 	}
-	if err := json.Unmarshal(data, out); err != nil {
+	if err := json.Unmarshal(data, result); err != nil {
 		return &Error{Code: CodeBadResponse, Detail: resp.Request.URL.Path, Err: err}
 	}
 	return nil
 }
 
-// fetch returns the raw body of a GET response of at most limit bytes.
-func (s *Server) fetch(ctx context.Context, path string, limit int64) ([]byte, error) {
+// fetch returns the raw body of a GET response of at most maxBytes.
+func (s *Server) fetch(ctx context.Context, path string, maxBytes int64) ([]byte, error) {
 	reqCtx, cancel := context.WithTimeout(ctx, 2*callTimeout)
 	defer cancel()
 	r, err := s.newRequest(reqCtx, http.MethodGet, path, nil)
 	if err != nil {
 		return nil, err
 	}
-	return s.doAndReadAll(ctx, r, limit)
+	return s.doAndReadAll(ctx, r, maxBytes)
 }
 
-// post sends in as JSON and returns the raw response body of at most limit bytes.
-func (s *Server) post(ctx context.Context, path string, in any, limit int64) ([]byte, error) {
+// post sends request as JSON and returns the raw response body of at most maxBytes.
+func (s *Server) post(ctx context.Context, path string, request any, maxBytes int64) ([]byte, error) {
 	reqCtx, cancel := context.WithTimeout(ctx, 2*callTimeout)
 	defer cancel()
-	data, err := json.Marshal(in)
+	data, err := json.Marshal(request)
 	if err != nil {
 		return nil, &Error{Code: CodeOther, Err: err}
 	}
@@ -221,10 +221,10 @@ func (s *Server) post(ctx context.Context, path string, in any, limit int64) ([]
 		return nil, err
 	}
 	r.Header.Set("Content-Type", "application/json")
-	return s.doAndReadAll(ctx, r, limit)
+	return s.doAndReadAll(ctx, r, maxBytes)
 }
 
-func (s *Server) doAndReadAll(ctx context.Context, r *http.Request, limit int64) ([]byte, error) {
+func (s *Server) doAndReadAll(ctx context.Context, r *http.Request, maxBytes int64) ([]byte, error) {
 	resp, err := s.client.Do(r)
 	if err != nil {
 		return nil, wrapTransportError(ctx, err)
@@ -233,11 +233,11 @@ func (s *Server) doAndReadAll(ctx context.Context, r *http.Request, limit int64)
 	if resp.StatusCode != http.StatusOK {
 		return nil, errorFromResponse(resp)
 	}
-	data, err := io.ReadAll(io.LimitReader(resp.Body, limit+1))
+	data, err := io.ReadAll(io.LimitReader(resp.Body, maxBytes+1))
 	if err != nil {
 		return nil, wrapTransportError(ctx, err)
 	}
-	if int64(len(data)) > limit {
+	if int64(len(data)) > maxBytes {
 		return nil, &Error{Code: CodeBadResponse, Detail: "too long"}
 	}
 	return data, nil
@@ -267,7 +267,7 @@ func errorFromResponse(resp *http.Response) error {
 		seconds = header
 	}
 	wait := min(time.Duration(max(seconds, 0))*time.Second, maxRetryAfter)
-	e := &Error{Code: body.Code, Detail: body.What, RetryAfter: wait, Wipe: body.Wipe}
+	e := &Error{Code: body.Code, Detail: body.What, RetryAfter: wait, WipeScope: body.Wipe}
 	if body.Message != "" {
 		e.Err = errors.New(body.Message)
 	}

@@ -56,7 +56,7 @@ func TestServerErrorCodesArePreserved(t *testing.T) {
 	}
 }
 
-// There is no retry if Retry-After is long or missing.
+// A call is not retried if Retry-After is long or missing.
 func TestCallRetriesWhenBrieflyUnavailable(t *testing.T) { // [F2]
 	for name, c := range map[string]struct {
 		after string

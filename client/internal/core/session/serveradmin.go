@@ -20,8 +20,8 @@ func (s *Server) HealthReport(ctx context.Context, language string) (out protoco
 }
 
 // SignOutDevice ends a person's sign-in on one device without wiping its data.
-func (s *Server) SignOutDevice(ctx context.Context, id roster.PersonID, device string) error {
-	return s.call(ctx, http.MethodDelete, personPath(id)+"/devices/"+url.PathEscape(device)+"/sign-in", nil, nil)
+func (s *Server) SignOutDevice(ctx context.Context, id roster.PersonID, signInID string) error {
+	return s.call(ctx, http.MethodDelete, personPath(id)+"/devices/"+url.PathEscape(signInID)+"/sign-in", nil, nil)
 }
 
 // ServerLog returns the server's recent warnings and errors, newest first.

@@ -22,15 +22,15 @@ type Options struct {
 	Me roster.Person
 	// Area is the user's area of the device cache.
 	Area *cache.Area
-	// Outbox is the name of this instance's outbox record. The default is RecordOutbox.
-	Outbox string
-	// Claim tries to lock the named outbox for the lifetime of this instance, which succeeds if its owner has exited.
-	// With wait set, it blocks until then, or returns false when ctx is done. It is nil if there are no other
+	// OutboxName is the name of this instance's outbox record. The default is RecordOutbox.
+	OutboxName string
+	// ClaimOutbox tries to lock the named outbox for the lifetime of this instance, which succeeds if its owner has
+	// exited. With wait set, it blocks until then, or returns false when ctx is done. It is nil if there are no other
 	// instances.
-	Claim func(ctx context.Context, outbox string, wait bool) bool
-	// Client is the device's random ID. Program is the client's name and version.
-	Client  string
-	Program string
+	ClaimOutbox func(ctx context.Context, outbox string, wait bool) bool
+	// DeviceID is the device's random ID. ClientVersion is the client's name and version.
+	DeviceID      string
+	ClientVersion string
 	// Now is the device's clock; nil means time.Now.
 	Now func() time.Time
 	// Dial opens the socket; nil means Server.Dial.
@@ -62,22 +62,22 @@ type Session struct {
 	cancelDial      context.CancelFunc
 	connState       ConnState
 	address         string // advertised address from the last welcome message
-	standby         string // standby address from the last welcome message
+	standbyAddress  string // standby address from the last welcome message
 	endErr          *Error
 	view            View
-	list            []protocol.MeetingSummary
+	meetingList     []protocol.MeetingSummary
 	submissionsDue  []protocol.SubmissionRequest
 	reassignable    []protocol.TakeoverCandidate
 	otherRooms      []protocol.OtherRoomMeeting
 	listLoaded      bool
 	maintenance     *protocol.MaintenanceAlerts
 	restoreReport   RestoreReport
-	epoch           string          // epoch of the meeting list
-	known           map[string]bool // meetings that the replica may have state for
+	listEpoch       string          // epoch of the meeting list
+	knownMeetings   map[string]bool // meetings that the replica may have state for
 	subscribed      map[string]bool
 	followers       map[string]Followers
 	viewports       map[string]Viewport
-	reading         map[string]bool // last reported follow status, by item stream
+	followStatus    map[string]bool // last reported follow status, by item stream
 	persist         persistState
 	retry           retryState
 	fetches         fetchState
@@ -91,8 +91,8 @@ func Start(o Options) *Session {
 	if o.Now == nil {
 		o.Now = time.Now
 	}
-	if o.Outbox == "" {
-		o.Outbox = RecordOutbox
+	if o.OutboxName == "" {
+		o.OutboxName = RecordOutbox
 	}
 	if o.Dial == nil {
 		o.Dial = o.Server.Dial
@@ -102,9 +102,9 @@ func Start(o Options) *Session {
 	s := &Session{
 		opt: o, ctx: ctx, cancel: cancel, connState: Connecting,
 		wakeDial: signal(), wakePersist: signal(), wakeFetch: signal(), wakeList: signal(), wakeOrphans: signal(),
-		replica: replica.New(replica.Options{Person: o.Me.ID, Client: o.Client, Program: o.Program}),
-		known:   map[string]bool{}, subscribed: map[string]bool{}, followers: map[string]Followers{}, viewports: map[string]Viewport{},
-		reading: map[string]bool{}, persist: newPersistState(), fetches: newFetchState(), ink: newInkState(),
+		replica:       replica.New(replica.Options{Person: o.Me.ID, Client: o.DeviceID, Program: o.ClientVersion}),
+		knownMeetings: map[string]bool{}, subscribed: map[string]bool{}, followers: map[string]Followers{}, viewports: map[string]Viewport{},
+		followStatus: map[string]bool{}, persist: newPersistState(), fetches: newFetchState(), ink: newInkState(),
 	}
 	s.loadFromCache()
 	s.mu.Lock()
@@ -116,7 +116,7 @@ func Start(o Options) *Session {
 	s.wg.Go(s.meetingListLoop)
 	s.wg.Go(s.watchNetwork)
 	s.wg.Go(s.reportLoop)
-	if o.Claim != nil {
+	if o.ClaimOutbox != nil {
 		s.wg.Go(s.orphanLoop)
 	}
 	return s
@@ -171,7 +171,7 @@ func (s *Session) Redial() {
 func (s *Session) SubscribeMeetings(ids ...string) {
 	s.update(func(e *effects) {
 		for _, id := range ids {
-			s.known[id], s.subscribed[id] = true, true
+			s.knownMeetings[id], s.subscribed[id] = true, true
 			e.add(s.replica.Open(id))
 			e.add(s.replica.OpenNotes(id))
 		}
@@ -194,7 +194,7 @@ func (s *Session) CachedMeetingPhases() map[string]meeting.Phase {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	out := map[string]meeting.Phase{}
-	for id := range s.known {
+	for id := range s.knownMeetings {
 		if m, ok := s.replica.Confirmed(id); ok {
 			out[id] = m.Phase
 		}
@@ -229,30 +229,30 @@ func (s *Session) Submit(meetingID string, item meeting.ItemID, c meeting.Comman
 
 // SetFollowing tells the item's subscribers whether the user follows the presenter. The status is resent after each
 // reconnection.
-func (s *Session) SetFollowing(id string, item meeting.ItemID, following bool) {
-	stream := protocol.ItemStream(id, string(item))
+func (s *Session) SetFollowing(meetingID string, item meeting.ItemID, following bool) {
+	stream := protocol.ItemStream(meetingID, string(item))
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if was, reported := s.reading[stream]; reported && was == following {
+	if was, reported := s.followStatus[stream]; reported && was == following {
 		return
 	}
-	clear(s.reading) // a user reads only one item at a time
-	s.reading[stream] = following
+	clear(s.followStatus) // a user reads only one item at a time
+	s.followStatus[stream] = following
 	s.sendFollowing()
 }
 
 func (s *Session) sendFollowing() {
-	for stream, following := range s.reading {
+	for stream, following := range s.followStatus {
 		s.sendPresence(stream, protocol.Presence{Kind: protocol.PresenceReading, Following: following})
 	}
 }
 
 // SendViewport broadcasts the presenter's viewport to the item's subscribers. Only the latest one is sent.
-func (s *Session) SendViewport(id string, item meeting.ItemID, p Viewport) {
+func (s *Session) SendViewport(meetingID string, item meeting.ItemID, viewport Viewport) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.sendPresence(protocol.ItemStream(id, string(item)), protocol.Presence{Kind: protocol.PresenceView, Document: string(p.Place.Document),
-		Version: p.Place.Version, Page: p.Place.Page, Top: p.Top, Height: p.Height})
+	s.sendPresence(protocol.ItemStream(meetingID, string(item)), protocol.Presence{Kind: protocol.PresenceView, Document: string(viewport.Page.Document),
+		Version: viewport.Page.Version, Page: viewport.Page.Page, Top: viewport.Top, Height: viewport.Height})
 }
 
 // effects collects the follow-up actions of a state change.
@@ -274,11 +274,11 @@ func (e *effects) add(o replica.Effects) {
 	e.Presence = append(e.Presence, o.Presence...)
 }
 
-// update runs step under s.mu, applies its effects, and then calls the callbacks without the lock.
-func (s *Session) update(step func(e *effects)) {
+// update runs change under s.mu, applies its effects, and then calls the callbacks without the lock.
+func (s *Session) update(change func(e *effects)) {
 	var e effects
 	s.mu.Lock()
-	step(&e)
+	change(&e)
 	s.resendLostNotes(&e)
 	s.recordMissing(e.Missing...)
 	s.apply(e.Effects)
@@ -308,21 +308,21 @@ func (s *Session) apply(e replica.Effects) {
 	for _, stream := range e.Changed {
 		s.persist.markDirty(stream)
 		if _, held := s.replica.Position(stream); !held {
-			s.persist.urgent = true // the user may have lost access
+			s.persist.saveImmediately = true // the user may have lost access
 		}
 	}
 	for _, l := range e.Lost {
 		s.persist.markDirty(l.Stream)
-		s.persist.urgent = true
+		s.persist.saveImmediately = true
 	}
 	for _, p := range e.Presence {
 		s.receivePresence(p)
 	}
 	if len(e.Done) > 0 {
-		s.retry.tries = 0
+		s.retry.attempts = 0
 	}
 	if len(e.Done)+len(e.Refused) > 0 || s.replica.SettledCount() > 0 {
-		s.persist.hasFinished = true
+		s.persist.hasFinishedCommands = true
 	}
 	if e.SaveOutbox {
 		s.persist.markOutboxDirty()
@@ -340,15 +340,15 @@ func (s *Session) receivePresence(p replica.Presence) {
 	case protocol.PresenceView:
 		top := min(max(p.Top, 0), 1)
 		s.viewports = withEntry(s.viewports, p.Stream, Viewport{
-			Place: meeting.PageRef{Document: meeting.DocumentID(p.Document), Version: p.Version, Page: p.Page},
-			Top:   top, Height: min(max(p.Height, 0), 1-top),
+			Page: meeting.PageRef{Document: meeting.DocumentID(p.Document), Version: p.Version, Page: p.Page},
+			Top:  top, Height: min(max(p.Height, 0), 1-top),
 		})
 	case protocol.PresenceInk:
 		s.receiveStrokeSegments(p.Stream, p.Strokes)
 	case protocol.PresenceLaser:
 		s.ink.lasers = withEntry(s.ink.lasers, p.Stream, Laser{
-			Place: meeting.PageRef{Document: meeting.DocumentID(p.Document), Version: p.Version, Page: p.Page},
-			X:     p.X, Y: p.Y, Off: p.Off, UpdatedAt: s.opt.Now(),
+			Page: meeting.PageRef{Document: meeting.DocumentID(p.Document), Version: p.Version, Page: p.Page},
+			X:    p.X, Y: p.Y, Hidden: p.Off, UpdatedAt: s.opt.Now(),
 		})
 	case protocol.PresenceMeetings:
 		trySignal(s.wakeList)

@@ -37,14 +37,14 @@ func TestResumesStreamsAfterDisconnect(t *testing.T) {
 			}
 		}
 		// The device keeps retrying during an outage and reconnects soon after it.
-		f.configure(func() { f.down = true })
+		f.configure(func() { f.unreachable = true })
 		f.dropConnections(0)
 		time.Sleep(10 * time.Minute)
 		if v := s.View(); v.ConnState != Offline || len(v.Meetings[testMeeting].Agenda) != 1 {
 			t.Fatalf("without a network: %s", v.ConnState)
 		}
 		f.execute(meeting.Actor{Person: "van", Admin: true}, meeting.AddItem{ID: "item-9", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Khác"}})
-		f.configure(func() { f.down = false })
+		f.configure(func() { f.unreachable = false })
 		time.Sleep(maxBackoff)
 		synctest.Wait()
 		if v := s.View(); v.ConnState != Live || len(v.Meetings[testMeeting].Agenda) != 2 {
@@ -64,20 +64,20 @@ func TestCommandDetectsSilentNetworkFailure(t *testing.T) {
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
 		s.SubscribeMeetings(testMeeting)
 		synctest.Wait()
-		f.configure(func() { f.silent, f.down = true, true })
+		f.configure(func() { f.ignoreCommands, f.unreachable = true, true })
 		if err := s.Submit(testMeeting, "", meeting.OpenSitting{}); err != nil {
 			t.Fatal(err)
 		}
 		time.Sleep(replyTimeout + 3*time.Second + time.Millisecond)
 		synctest.Wait()
-		if v := s.View(); v.ConnState != Offline || v.Pending != 1 {
-			t.Errorf("%s, %d commands are pending", v.ConnState, v.Pending)
+		if v := s.View(); v.ConnState != Offline || v.PendingCommands != 1 {
+			t.Errorf("%s, %d commands are pending", v.ConnState, v.PendingCommands)
 		}
-		f.configure(func() { f.silent, f.down = false, false })
+		f.configure(func() { f.ignoreCommands, f.unreachable = false, false })
 		time.Sleep(maxBackoff)
 		synctest.Wait()
-		if v := s.View(); v.ConnState != Live || v.Pending != 0 || v.Meetings[testMeeting].Phase != meeting.Open {
-			t.Errorf("after reconnecting: %s, %d commands are pending", v.ConnState, v.Pending)
+		if v := s.View(); v.ConnState != Live || v.PendingCommands != 0 || v.Meetings[testMeeting].Phase != meeting.Open {
+			t.Errorf("after reconnecting: %s, %d commands are pending", v.ConnState, v.PendingCommands)
 		}
 	})
 }
@@ -103,15 +103,15 @@ func TestSignOutFetchesWipeInstruction(t *testing.T) {
 		f := newFakeServer()
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
 		synctest.Wait()
-		f.configure(func() { f.wipe, f.down = protocol.WipeAll, true })
+		f.configure(func() { f.wipeScope, f.unreachable = protocol.WipeAll, true })
 		f.dropConnections(protocol.CloseSignIn)
 		time.Sleep(time.Minute)
 		if v := s.View(); v.ConnState != Offline {
 			t.Errorf("while the server does not respond: %s %v", v.ConnState, v.EndErr)
 		}
-		f.configure(func() { f.down, f.dialErr = false, &CloseError{protocol.CloseSignIn} })
+		f.configure(func() { f.unreachable, f.dialErr = false, &CloseError{protocol.CloseSignIn} })
 		time.Sleep(time.Minute)
-		if v := s.View(); v.ConnState != Ended || v.EndErr.Code != protocol.CodeSignIn || v.EndErr.Wipe != protocol.WipeAll {
+		if v := s.View(); v.ConnState != Ended || v.EndErr.Code != protocol.CodeSignIn || v.EndErr.WipeScope != protocol.WipeAll {
 			t.Errorf("%s %+v", v.ConnState, v.EndErr)
 		}
 	})
@@ -158,8 +158,8 @@ func TestKeyChangeEndsSession(t *testing.T) {
 		f.dialErr = wrapTransportError(context.Background(), errors.Join(errors.New("tls"), &keypin.KeyChangedError{}))
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
 		time.Sleep(time.Hour)
-		if v := s.View(); v.ConnState != Ended || v.EndErr.Code != CodeKeyChanged || f.dialCount() != 1 || len(f.requested()) != 0 {
-			t.Errorf("%s %v after %d tries, %d requests", v.ConnState, v.EndErr, f.dialCount(), len(f.requested()))
+		if v := s.View(); v.ConnState != Ended || v.EndErr.Code != CodeKeyChanged || f.dialCount() != 1 || len(f.requestedDocumentPaths()) != 0 {
+			t.Errorf("%s %v after %d tries, %d requests", v.ConnState, v.EndErr, f.dialCount(), len(f.requestedDocumentPaths()))
 		}
 	})
 }
@@ -182,7 +182,7 @@ func TestRepeatedClosesBackOff(t *testing.T) {
 func TestCommandsAreSavedBeforeSending(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(1)
-		f.silent = true
+		f.ignoreCommands = true
 		area := cache.NewMemory(1 << 20).Area("a")
 		s := startSession(t, f, area, nil)
 		s.SubscribeMeetings(testMeeting)
@@ -190,8 +190,8 @@ func TestCommandsAreSavedBeforeSending(t *testing.T) {
 		if err := s.Submit(testMeeting, "", meeting.OpenSitting{}); err != nil {
 			t.Fatal(err)
 		}
-		if v := s.View(); v.Pending != 1 || v.Meetings[testMeeting].Phase != meeting.Open {
-			t.Errorf("not shown at once: %d pending, %s", v.Pending, v.Meetings[testMeeting].Phase)
+		if v := s.View(); v.PendingCommands != 1 || v.Meetings[testMeeting].Phase != meeting.Open {
+			t.Errorf("not shown at once: %d pending, %s", v.PendingCommands, v.Meetings[testMeeting].Phase)
 		}
 		synctest.Wait()
 		if len(f.commands()) != 1 {
@@ -202,12 +202,12 @@ func TestCommandsAreSavedBeforeSending(t *testing.T) {
 		}
 		s.Close()
 
-		f.configure(func() { f.silent = false })
+		f.configure(func() { f.ignoreCommands = false })
 		s = startSession(t, f, area, nil)
 		s.SubscribeMeetings(testMeeting)
 		synctest.Wait()
-		if v := s.View(); v.Pending != 0 || v.Meetings[testMeeting].Phase != meeting.Open {
-			t.Errorf("after the restart: %d pending, %s", v.Pending, v.Meetings[testMeeting].Phase)
+		if v := s.View(); v.PendingCommands != 0 || v.Meetings[testMeeting].Phase != meeting.Open {
+			t.Errorf("after the restart: %d pending, %s", v.PendingCommands, v.Meetings[testMeeting].Phase)
 		}
 		if len(f.commands()) != 2 || f.commands()[0].Command != f.commands()[1].Command {
 			t.Errorf("sent again under another id: %v", f.commands())
@@ -235,7 +235,7 @@ func TestRefusalIsReportedAndRolledBack(t *testing.T) {
 		if r := <-reported; r.Code != "bad_state" {
 			t.Errorf("code %s", r.Code)
 		}
-		if v := s.View(); v.Pending != 0 || v.Meetings[testMeeting].Phase != meeting.Published {
+		if v := s.View(); v.PendingCommands != 0 || v.Meetings[testMeeting].Phase != meeting.Published {
 			t.Errorf("still shown: %s", v.Meetings[testMeeting].Phase)
 		}
 		var refused *meeting.Refusal
@@ -268,13 +268,13 @@ func TestDeferredCommandsAreRetried(t *testing.T) { // [C6]
 		s = startSession(t, f, area, refused)
 		s.SubscribeMeetings(testMeeting)
 		time.Sleep(time.Minute)
-		if v := s.View(); v.Pending != 2 || v.Meetings[testMeeting].Phase != meeting.Paused {
-			t.Fatalf("%d pending, %s is shown", v.Pending, v.Meetings[testMeeting].Phase)
+		if v := s.View(); v.PendingCommands != 2 || v.Meetings[testMeeting].Phase != meeting.Paused {
+			t.Fatalf("%d pending, %s is shown", v.PendingCommands, v.Meetings[testMeeting].Phase)
 		}
 		f.configure(func() { f.refuseCode = "" })
 		time.Sleep(maxRetryDelay + time.Second)
-		if v := s.View(); v.Pending != 0 || v.Meetings[testMeeting].Phase != meeting.Paused {
-			t.Errorf("%d wait, %s", v.Pending, v.Meetings[testMeeting].Phase)
+		if v := s.View(); v.PendingCommands != 0 || v.Meetings[testMeeting].Phase != meeting.Paused {
+			t.Errorf("%d wait, %s", v.PendingCommands, v.Meetings[testMeeting].Phase)
 		}
 	})
 }
@@ -290,10 +290,10 @@ func TestCacheFailureIsReportedAndNotFatal(t *testing.T) {
 			t.Fatal(err)
 		}
 		synctest.Wait()
-		if v := s.View(); !v.CacheFailing || v.Pending != 0 || v.Meetings[testMeeting].Phase != meeting.Open {
-			t.Errorf("unkept %v, %d pending, %s", v.CacheFailing, v.Pending, v.Meetings[testMeeting].Phase)
+		if v := s.View(); !v.CacheFailing || v.PendingCommands != 0 || v.Meetings[testMeeting].Phase != meeting.Open {
+			t.Errorf("unkept %v, %d pending, %s", v.CacheFailing, v.PendingCommands, v.Meetings[testMeeting].Phase)
 		}
-		if data, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeeting, Item: "item-1", Hash: hash(1)}, 1, 800); err != nil || len(data) == 0 {
+		if data, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeeting, Item: "item-1", Hash: fakeHash(1)}, 1, 800); err != nil || len(data) == 0 {
 			t.Errorf("a page: %v", err)
 		}
 	})
@@ -324,16 +324,16 @@ func TestPresenceUpdatesView(t *testing.T) {
 		s.SubscribeMeetings(testMeeting)
 		synctest.Wait()
 		f.configure(func() {
-			f.broadcast(protocol.Message{Type: protocol.TypePresence, Stream: stream("item-1"), Body: []byte(`{"kind":"followers","follow":3,"apart":-4}`)})
-			f.broadcast(protocol.Message{Type: protocol.TypePresence, Stream: stream("item-1"), Body: []byte(`{"kind":"view","document":"doc","version":1,"page":2,"top":0.5,"height":7}`)})
+			f.broadcast(protocol.Message{Type: protocol.TypePresence, Stream: streamOf("item-1"), Body: []byte(`{"kind":"followers","follow":3,"apart":-4}`)})
+			f.broadcast(protocol.Message{Type: protocol.TypePresence, Stream: streamOf("item-1"), Body: []byte(`{"kind":"view","document":"doc","version":1,"page":2,"top":0.5,"height":7}`)})
 		})
 		synctest.Wait()
 		v := s.View()
-		if got := v.Followers[stream("item-1")]; got != (Followers{3, 0}) {
+		if got := v.Followers[streamOf("item-1")]; got != (Followers{3, 0}) {
 			t.Errorf("followers %+v", got)
 		}
 		want := Viewport{meeting.PageRef{Document: "doc", Version: 1, Page: 2}, 0.5, 0.5}
-		if got := v.Viewports[stream("item-1")]; got != want {
+		if got := v.Viewports[streamOf("item-1")]; got != want {
 			t.Errorf("part %+v", got)
 		}
 	})

@@ -49,9 +49,9 @@ func (s *Server) Devices(ctx context.Context, id roster.PersonID) (out protocol.
 	return out, s.call(ctx, http.MethodGet, personPath(id)+"/devices", nil, &out)
 }
 
-// ReportDeviceLost reports a device as lost. device is the ID of its sign-in.
-func (s *Server) ReportDeviceLost(ctx context.Context, id roster.PersonID, device string) error {
-	return s.call(ctx, http.MethodDelete, personPath(id)+"/devices/"+url.PathEscape(device), nil, nil)
+// ReportDeviceLost reports the device with the given sign-in as lost.
+func (s *Server) ReportDeviceLost(ctx context.Context, id roster.PersonID, signInID string) error {
+	return s.call(ctx, http.MethodDelete, personPath(id)+"/devices/"+url.PathEscape(signInID), nil, nil)
 }
 
 // Admit requests an admission code that lets a blocked person try the PIN on one device.

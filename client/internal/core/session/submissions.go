@@ -12,13 +12,13 @@ import (
 
 // SendCommand sends a command over HTTP to a meeting that the session is not subscribed to, and waits for the result.
 // It is idempotent for a given command ID.
-func (s *Server) SendCommand(ctx context.Context, meetingID, command string, c meeting.Command) error {
+func (s *Server) SendCommand(ctx context.Context, meetingID, commandID string, c meeting.Command) error {
 	body, err := meeting.EncodeCommand(c)
 	if err != nil {
 		return &Error{Code: CodeOther, Err: err}
 	}
 	return s.call(ctx, http.MethodPost, "/v1/meetings/"+url.PathEscape(meetingID)+"/commands",
-		protocol.CommandRequest{Client: command, Command: command, Body: body}, nil)
+		protocol.CommandRequest{Client: commandID, Command: commandID, Body: body}, nil)
 }
 
 // PageImage fetches the image of a page (1-based) without caching it.

@@ -43,18 +43,18 @@ func (s *Session) SubmitTask(c task.Command) error {
 type TaskFilter struct {
 	Meeting         string // source meeting, or "" for all
 	IncludeFinished bool
-	Review          bool // only tasks that a meeting of this Kind may review openly
-	Kind            string
+	ForReview       bool // only tasks that a meeting of MeetingKind may review openly
+	MeetingKind     string
 }
 
 func (l TaskFilter) query() string {
 	q := url.Values{}
-	for name, value := range map[string]string{"meeting": l.Meeting, "kind": l.Kind} {
+	for name, value := range map[string]string{"meeting": l.Meeting, "kind": l.MeetingKind} {
 		if value != "" {
 			q.Set(name, value)
 		}
 	}
-	for name, set := range map[string]bool{"over": l.IncludeFinished, "review": l.Review} {
+	for name, set := range map[string]bool{"over": l.IncludeFinished, "review": l.ForReview} {
 		if set {
 			q.Set(name, "1")
 		}

@@ -29,7 +29,7 @@ func (s *Server) Dial(ctx context.Context) (Socket, error) {
 	if err != nil {
 		return nil, err
 	}
-	b := &browserSocket{server: s, ready: make(chan struct{}, 1), opened: make(chan struct{}), done: make(chan struct{})}
+	b := &browserSocket{server: s, messageReady: make(chan struct{}, 1), opened: make(chan struct{}), done: make(chan struct{})}
 	url := "ws" + strings.TrimPrefix(s.BaseURL(), "http") + "/v1/socket?ticket=" + ticket
 	if err := b.open(url); err != nil {
 		return nil, wrapTransportError(ctx, err)
@@ -49,16 +49,16 @@ func (s *Server) Dial(ctx context.Context) (Socket, error) {
 
 // browserSocket implements Socket with the browser's WebSocket.
 type browserSocket struct {
-	server   *Server
-	value    js.Value
-	cleanups []func() // remove the event listeners
-	opened   chan struct{}
-	done     chan struct{}
-	ready    chan struct{} // signalled when a message arrives
+	server       *Server
+	jsSocket     js.Value
+	cleanups     []func() // remove the event listeners
+	opened       chan struct{}
+	done         chan struct{}
+	messageReady chan struct{} // signalled when a message arrives
 
 	mu       sync.Mutex
 	messages [][]byte
-	err      error // why it ended
+	err      error // why the connection ended
 }
 
 // open creates the WebSocket. The browser throws an exception if the URL is invalid.
@@ -68,7 +68,7 @@ func (b *browserSocket) open(url string) (err error) {
 			err = errors.New("browser cannot create WebSocket")
 		}
 	}()
-	b.value = js.Global().Get("WebSocket").New(url)
+	b.jsSocket = js.Global().Get("WebSocket").New(url)
 	b.on("open", func(js.Value) { close(b.opened) })
 	b.on("message", func(e js.Value) {
 		data := e.Get("data")
@@ -90,16 +90,16 @@ func (b *browserSocket) on(name string, f func(js.Value)) {
 		f(args[0])
 		return nil
 	})
-	b.value.Call("addEventListener", name, fn)
+	b.jsSocket.Call("addEventListener", name, fn)
 	b.cleanups = append(b.cleanups, func() {
-		b.value.Call("removeEventListener", name, fn) // the close event may fire after Release
+		b.jsSocket.Call("removeEventListener", name, fn) // the close event may fire after Release
 		fn.Release()
 	})
 }
 
 func (b *browserSocket) signalReady() {
 	select {
-	case b.ready <- struct{}{}:
+	case b.messageReady <- struct{}{}:
 	default:
 	}
 }
@@ -132,7 +132,7 @@ func (b *browserSocket) checkAlive() {
 	defer cancel()
 	if _, err := b.server.Health(ctx); err != nil && CodeOf(err) == CodeNetwork {
 		b.end(err)
-		b.value.Call("close")
+		b.jsSocket.Call("close")
 	}
 }
 
@@ -152,7 +152,7 @@ func (b *browserSocket) Read() ([]byte, error) {
 			return nil, err
 		}
 		select {
-		case <-b.ready:
+		case <-b.messageReady:
 		case <-b.done:
 		}
 	}
@@ -166,7 +166,7 @@ func (b *browserSocket) Write(data []byte) error {
 	if err != nil {
 		return err
 	}
-	b.value.Call("send", string(data))
+	b.jsSocket.Call("send", string(data))
 	return nil
 }
 
@@ -176,7 +176,7 @@ func (b *browserSocket) Probe() { go b.checkAlive() }
 // Close implements Socket.
 func (b *browserSocket) Close() {
 	b.end(errors.New("closed"))
-	b.value.Call("close")
+	b.jsSocket.Call("close")
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for _, forget := range b.cleanups {

@@ -36,8 +36,8 @@ func dialTCP(ctx context.Context, network, address string) (net.Conn, error) {
 
 // newHTTPClient creates a client that talks only to the pinned server and does not follow redirects. It uses HTTP/1.1
 // to avoid head-of-line blocking: a lost packet of a prefetch must not delay the page that the user is waiting for.
-// header is the response header timeout.
-func newHTTPClient(p *keypin.Pin, header time.Duration) requester {
+// headerTimeout limits the wait for response headers.
+func newHTTPClient(p *keypin.Pin, headerTimeout time.Duration) requester {
 	return &http.Client{
 		Transport: &http.Transport{
 			DialContext:           dialTCP,
@@ -46,7 +46,7 @@ func newHTTPClient(p *keypin.Pin, header time.Duration) requester {
 			TLSNextProto:          map[string]func(string, *tls.Conn) http.RoundTripper{},
 			MaxIdleConnsPerHost:   4,
 			IdleConnTimeout:       time.Minute,
-			ResponseHeaderTimeout: header,
+			ResponseHeaderTimeout: headerTimeout,
 		},
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}

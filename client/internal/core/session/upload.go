@@ -44,7 +44,7 @@ func (s *Server) Upload(ctx context.Context, f UploadFile) (protocol.UploadRespo
 	defer body.Close()
 	reqCtx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	counted := &progressReader{from: body, size: f.Size, sent: from, progress: f.Progress}
+	counted := &progressReader{source: body, size: f.Size, sentBytes: from, progress: f.Progress}
 	counted.startStallTimer(uploadStallTimeout, cancel)
 	defer counted.stop()
 	r, err := s.newRequest(reqCtx, http.MethodPost, "/v1/documents?"+f.query(from), counted)
@@ -65,11 +65,11 @@ func (s *Server) Upload(ctx context.Context, f UploadFile) (protocol.UploadRespo
 	return out, s.decodeResponse(ctx, resp, &out)
 }
 
-func (f UploadFile) query(from int64) string {
+func (f UploadFile) query(offset int64) string {
 	q := url.Values{"name": {f.Name}}
 	if f.ID != "" {
 		q.Set("upload", f.ID)
-		q.Set("from", strconv.FormatInt(from, 10))
+		q.Set("from", strconv.FormatInt(offset, 10))
 		if f.Size >= 0 {
 			q.Set("size", strconv.FormatInt(f.Size, 10))
 		}
@@ -79,7 +79,7 @@ func (f UploadFile) query(from int64) string {
 
 // openForResume opens the file and skips the bytes that the server already has. If their hash differs (the file
 // changed, or a power cut damaged the partial upload), it starts from the beginning.
-func (s *Server) openForResume(ctx context.Context, f UploadFile) (body io.ReadCloser, from int64, err error) {
+func (s *Server) openForResume(ctx context.Context, f UploadFile) (body io.ReadCloser, offset int64, err error) {
 	var part protocol.UploadProgress
 	if f.ID != "" && f.Resume {
 		if err := s.call(ctx, http.MethodGet, "/v1/uploads/"+url.PathEscape(f.ID), nil, &part); err != nil {
@@ -137,20 +137,20 @@ const rotateTimeout = 5 * time.Minute
 
 // progressReader reports upload progress and cancels the upload when it stalls.
 type progressReader struct {
-	from     io.Reader
+	source   io.Reader
 	size     int64
 	progress func(int64)
 
 	mu           sync.Mutex
-	sent         int64
+	sentBytes    int64
 	err          error // error from reading the file
 	timer        *time.Timer
 	stallTimeout time.Duration
 }
 
-func (c *progressReader) startStallTimer(after time.Duration, giveUp func()) {
-	c.stallTimeout = after
-	c.timer = time.AfterFunc(after, giveUp)
+func (c *progressReader) startStallTimer(timeout time.Duration, onStall func()) {
+	c.stallTimeout = timeout
+	c.timer = time.AfterFunc(timeout, onStall)
 }
 
 // stop stops the stall timer.
@@ -158,10 +158,10 @@ func (c *progressReader) stop() { c.timer.Stop() }
 
 // Read implements io.Reader.
 func (c *progressReader) Read(p []byte) (int, error) {
-	n, err := c.from.Read(p)
+	n, err := c.source.Read(p)
 	c.mu.Lock()
-	c.sent += int64(n)
-	sent := c.sent
+	c.sentBytes += int64(n)
+	sent := c.sentBytes
 	if err != nil && err != io.EOF {
 		c.err = err
 	}

@@ -50,7 +50,7 @@ func TestUploadResumes(t *testing.T) {
 				t.Fatal(err)
 			}
 			if !bytes.Equal(got, whole[c.from:]) || !strings.Contains(query, fmt.Sprintf("from=%d&name=a.pdf&size=10000&upload=u-1", c.from)) || last != 10_000 {
-				t.Errorf("%d bytes, %s, told %d", len(got), query, last)
+				t.Errorf("%d bytes, %s, progress reported %d", len(got), query, last)
 			}
 		})
 	}

@@ -29,49 +29,50 @@ type Followers struct{ Following, NotFollowing int }
 
 // Viewport is the part of the page that the presenter sees. Top and Height are fractions (0 to 1) of the page height.
 type Viewport struct {
-	Place       meeting.PageRef
+	Page        meeting.PageRef
 	Top, Height float64
 }
 
-// DownloadProgress counts a document's pages that are cached in low resolution (Ready) out of all its pages.
-type DownloadProgress struct{ Ready, Pages int }
+// DownloadProgress counts a document's pages that are cached in low resolution (CachedPages) out of all its pages.
+type DownloadProgress struct{ CachedPages, TotalPages int }
 
 // Complete reports whether every page can be read offline.
-func (l DownloadProgress) Complete() bool { return l.Pages > 0 && l.Ready >= l.Pages }
+func (l DownloadProgress) Complete() bool { return l.TotalPages > 0 && l.CachedPages >= l.TotalPages }
 
 // View is an immutable snapshot of a session's state. Nothing that it refers to is ever modified.
 type View struct {
 	ConnState ConnState
 	// EndErr is the reason when ConnState is Ended.
 	EndErr *Error
-	// Room is the room's ID. Me is the signed-in user.
-	Room string
-	Me   roster.Person
+	// RoomID is the room's ID. Me is the signed-in user.
+	RoomID string
+	Me     roster.Person
 	// Address is the host:port at which other devices reach the room, if it differs from the one this device uses.
 	Address string
-	// Standby is the host:port of the server that takes over if the primary fails.
-	Standby string
+	// StandbyAddress is the host:port of the server that takes over if the primary fails.
+	StandbyAddress string
 	// ClockOffset is the server's clock minus the device's.
 	ClockOffset time.Duration
 
 	Roster roster.State
-	// List holds the user's meetings. ListLoaded is false until the list has been loaded from the server or the cache.
-	List       []protocol.MeetingSummary
-	ListLoaded bool
+	// MeetingList holds the user's meetings. ListLoaded is false until the list has been loaded from the server or the
+	// cache.
+	MeetingList []protocol.MeetingSummary
+	ListLoaded  bool
 	// SubmissionsDue lists the agenda items for which the user must submit documents.
 	SubmissionsDue []protocol.SubmissionRequest
-	// Reassignable lists the meetings that a secretary of the room can take over.
-	Reassignable []protocol.TakeoverCandidate
+	// TakeoverCandidates lists the meetings that a secretary of the room can take over.
+	TakeoverCandidates []protocol.TakeoverCandidate
 	// OtherRoomMeetings lists the user's meetings in other rooms of the installation.
 	OtherRoomMeetings []protocol.OtherRoomMeeting
 	// Maintenance holds maintenance alerts for the room's secretaries, or nil if unknown.
 	Maintenance *protocol.MaintenanceAlerts
-	// RecoveryPage is the URL of the recovery sheet while Maintenance asks for it to be stored.
-	RecoveryPage string
+	// RecoverySheetURL is the URL of the recovery sheet while Maintenance asks for it to be stored.
+	RecoverySheetURL string
 	// Meetings holds the subscribed meetings by ID, with this device's pending commands applied optimistically.
 	Meetings map[string]meeting.State
-	// Unavailable maps subscribed meetings that the server denied to the error code.
-	Unavailable map[string]string
+	// UnavailableMeetings maps subscribed meetings that the server denied to the error code.
+	UnavailableMeetings map[string]string
 
 	// Notes holds the user's private notes by meeting ID. NotesLoaded marks those confirmed by the server.
 	Notes       map[string]notes.State
@@ -89,10 +90,10 @@ type View struct {
 
 	// RestoreReport describes what was lost when the server was restored from a backup.
 	RestoreReport RestoreReport
-	// Pending counts the user's commands that the server has not answered. Outbox lists them, along with background
-	// commands such as reading positions.
-	Pending int
-	Outbox  []replica.Pending
+	// PendingCommands counts the user's commands that the server has not answered. Outbox lists them, along with
+	// background commands such as reading positions.
+	PendingCommands int
+	Outbox          []replica.Pending
 	// CacheFailing means that the device cannot save data because its disk is full or broken. Reading still works
 	// while online.
 	CacheFailing bool

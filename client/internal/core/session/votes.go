@@ -81,7 +81,7 @@ func (s *Server) OpinionForm(ctx context.Context, ref VoteRef, person string) ([
 }
 
 // CastSecret casts a secret ballot over a separate connection that carries no credentials.
-func (s *Server) CastSecret(ctx context.Context, b protocol.SecretBallot) (again bool, err error) {
+func (s *Server) CastSecret(ctx context.Context, b protocol.SecretBallot) (duplicate bool, err error) {
 	data, err := json.Marshal(b)
 	if err != nil {
 		return false, &Error{Code: CodeOther, Err: err}

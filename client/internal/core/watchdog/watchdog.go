@@ -23,23 +23,23 @@ type Probe struct {
 const (
 	probeInterval   = time.Second
 	maxMissedRounds = 15 // counted in rounds, so that device sleep does not count
-	maxReports      = 5  // files in the report directory
+	maxReports      = 5  // maximum number of files in the report directory
 	maxReportBytes  = 4 << 20
 )
 
 // probeState is a probe and its progress.
 type probeState struct {
 	Probe
-	answers  chan struct{}
-	rounds   int // since the last ping; 0 means that one is due
-	reported bool
+	answers         chan struct{}
+	roundsSincePing int // 0 means that the next ping is due
+	reported        bool
 }
 
 // Watch probes every second until ctx ends. It calls report once when a component misses maxMissedRounds rounds, and
 // once when it recovers.
-func Watch(ctx context.Context, questions []Probe, report func(part string, stopped bool)) {
-	all := make([]*probeState, len(questions))
-	for i, q := range questions {
+func Watch(ctx context.Context, probes []Probe, report func(component string, hung bool)) {
+	all := make([]*probeState, len(probes))
+	for i, q := range probes {
 		all[i] = &probeState{Probe: q, answers: make(chan struct{}, 1)}
 	}
 	tick := time.NewTicker(probeInterval)
@@ -56,20 +56,20 @@ func Watch(ctx context.Context, questions []Probe, report func(part string, stop
 	}
 }
 
-func (a *probeState) tick(report func(part string, stopped bool)) {
+func (a *probeState) tick(report func(component string, hung bool)) {
 	select {
 	case <-a.answers:
 		if a.reported {
 			report(a.Component, false)
 		}
-		a.rounds, a.reported = 0, false
+		a.roundsSincePing, a.reported = 0, false
 	default:
 	}
-	if a.rounds == 0 {
+	if a.roundsSincePing == 0 {
 		a.Ping(func() { a.answers <- struct{}{} })
 	}
-	a.rounds++
-	if a.rounds > maxMissedRounds && !a.reported {
+	a.roundsSincePing++
+	if a.roundsSincePing > maxMissedRounds && !a.reported {
 		a.reported = true
 		report(a.Component, true)
 	}
@@ -77,14 +77,14 @@ func (a *probeState) tick(report func(part string, stopped bool)) {
 
 // NewReporter returns a callback for Watch that writes goroutine dumps to dir and a line to log. Only the newest few
 // dumps are retained. If dir is "", dumps go to log.
-func NewReporter(dir string, now func() time.Time, log io.Writer) func(part string, stopped bool) {
+func NewReporter(dir string, now func() time.Time, log io.Writer) func(component string, hung bool) {
 	return func(part string, stopped bool) {
 		at := now().Format("2006-01-02T15-04-05")
 		if !stopped {
 			_, _ = fmt.Fprintf(log, "phonghop: %s: %s answers again\n", at, part)
 			return
 		}
-		text := append(fmt.Appendf(nil, "%s: %s does not answer. What the program waits for:\n\n", at, part), stacks()...)
+		text := append(fmt.Appendf(nil, "%s: %s does not answer. What the program waits for:\n\n", at, part), goroutineDump()...)
 		if dir != "" {
 			name := filepath.Join(dir, "stuck-"+at+".txt")
 			if err := os.WriteFile(name, text, 0o600); err == nil {
@@ -109,8 +109,8 @@ func pruneReports(dir string) {
 	}
 }
 
-// stacks returns the stack traces of all goroutines.
-func stacks() []byte {
+// goroutineDump returns the stack traces of all goroutines.
+func goroutineDump() []byte {
 	for size := 64 << 10; ; size *= 4 {
 		text := make([]byte, size)
 		if n := runtime.Stack(text, true); n < size || size >= maxReportBytes {

@@ -59,15 +59,15 @@ func TestHangIsReportedOnce(t *testing.T) {
 	})
 }
 
-func waitsForNothing(begun, stop chan struct{}) {
-	close(begun)
+func blockUntilStopped(started, stop chan struct{}) {
+	close(started)
 	<-stop
 }
 
 func TestReportContainsBlockedGoroutine(t *testing.T) {
 	dir, begun, stop := t.TempDir(), make(chan struct{}), make(chan struct{})
 	defer close(stop)
-	go waitsForNothing(begun, stop)
+	go blockUntilStopped(begun, stop)
 	<-begun
 	at := time.Date(2026, 11, 23, 9, 0, 0, 0, time.UTC)
 	var log bytes.Buffer

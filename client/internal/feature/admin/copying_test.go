@@ -10,14 +10,14 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// A copy is a series of commands: people first, then the remaining items.
+// Copying a meeting submits a series of commands: people first, then the remaining items.
 func TestCopyMeetingSkipsWithdrawnItems(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 3)
 	m.AddItem("2", 0)
-	m.Do("van", meeting.Publish{})
-	m.Do("tuong", meeting.OpenSitting{})
-	m.Do("tuong", meeting.SetItemState{Item: "2", To: meeting.Withdrawn, Reason: "trùng"})
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("tuong", meeting.OpenSitting{})
+	m.MustExecute("tuong", meeting.SetItemState{Item: "2", To: meeting.Withdrawn, Reason: "trùng"})
 	d := devicetest.New(t, m.View("van"), agendatest.Noon)
 	c := NewMeetingService(d)
 	d.Enter()

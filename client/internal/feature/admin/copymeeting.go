@@ -12,53 +12,53 @@ import (
 // CopySummary counts what copying a meeting would include.
 type CopySummary struct {
 	People, Items, Documents int
-	// Skipped counts what cannot be copied: people no longer on the roster and items hidden from the user.
-	Skipped int
+	// SkippedCount counts what cannot be copied: people no longer on the roster and items hidden from the user.
+	SkippedCount int
 }
 
 // PreviewCopy counts what CopyMeeting would copy. ok is false if the meeting is not loaded yet.
-func (svc *MeetingService) PreviewCopy(from string) (n CopySummary, ok bool) {
+func (svc *MeetingService) PreviewCopy(sourceID string) (summary CopySummary, ok bool) {
 	v := svc.device.SessionView()
-	s := v.Meetings[from]
+	s := v.Meetings[sourceID]
 	if !s.Exists() {
-		return n, false
+		return summary, false
 	}
 	for id := range s.People {
 		if _, known := v.Roster.People[id]; known {
-			n.People++
+			summary.People++
 		} else {
-			n.Skipped++
+			summary.SkippedCount++
 		}
 	}
 	for _, id := range s.Agenda {
 		switch _, readable := itemDetails(s, id); {
 		case s.Items[id].State == meeting.Withdrawn:
 		case !readable:
-			n.Skipped++
+			summary.SkippedCount++
 		default:
-			n.Items++
-			n.Documents += len(s.Contents[id].Documents)
+			summary.Items++
+			summary.Documents += len(s.Contents[id].Documents)
 		}
 	}
-	return n, true
+	return summary, true
 }
 
 // CopyMeeting creates a draft with the people, agenda and optionally the documents of an earlier meeting. It does not
 // copy results, votes, used times, stand-ins or withdrawn items. It uses cached state, so it works offline. If a step
 // is rejected, the partial draft remains and its ID is returned with the error.
-func (svc *MeetingService) CopyMeeting(from string, f MeetingForm, documents bool) (id string, err error) {
+func (svc *MeetingService) CopyMeeting(sourceID string, f MeetingForm, withDocuments bool) (id string, err error) {
 	v := svc.device.SessionView()
-	s := v.Meetings[from]
+	s := v.Meetings[sourceID]
 	if !s.Exists() {
 		return "", device.NewError(meeting.NotFound)
 	}
 	if id, err = svc.CreateMeeting(f); err != nil {
 		return "", err
 	}
-	return id, svc.copyContents(id, v, s, documents)
+	return id, svc.copyContents(id, v, s, withDocuments)
 }
 
-func (svc *MeetingService) copyContents(meetingID string, v session.View, s meeting.State, documents bool) error {
+func (svc *MeetingService) copyContents(meetingID string, v session.View, s meeting.State, withDocuments bool) error {
 	included := map[meeting.PersonID]bool{v.Me.ID: true}
 	for _, p := range agenda.ByPrecedence(s) {
 		if _, known := v.Roster.People[p.Person]; !known {
@@ -79,7 +79,7 @@ func (svc *MeetingService) copyContents(meetingID string, v session.View, s meet
 		if !readable || s.Items[old].State == meeting.Withdrawn {
 			continue
 		}
-		item, err := svc.copyItem(meetingID, s, old, copies[s.Items[old].Parent], details, included, documents)
+		item, err := svc.copyItem(meetingID, s, old, copies[s.Items[old].Parent], details, included, withDocuments)
 		if err != nil {
 			return err
 		}
@@ -90,8 +90,8 @@ func (svc *MeetingService) copyContents(meetingID string, v session.View, s meet
 
 // copyItem copies one item, placing it under its parent's copy. Its reporter and audience are limited to participants
 // of the new meeting.
-func (svc *MeetingService) copyItem(meetingID string, s meeting.State, old, parent meeting.ItemID, details meeting.ItemDetails, included map[meeting.PersonID]bool, documents bool) (meeting.ItemID, error) {
-	i := s.Items[old]
+func (svc *MeetingService) copyItem(meetingID string, s meeting.State, original, parent meeting.ItemID, details meeting.ItemDetails, included map[meeting.PersonID]bool, withDocuments bool) (meeting.ItemID, error) {
+	i := s.Items[original]
 	if !included[details.Reporter] {
 		details.Reporter = ""
 	}
@@ -104,10 +104,10 @@ func (svc *MeetingService) copyItem(meetingID string, s meeting.State, old, pare
 	item := meeting.ItemID(uuid.NewString())
 	err := svc.device.Submit(meetingID, "", meeting.AddItem{ID: item, Parent: parent, Type: i.Kind, Details: details, Minutes: i.Minutes,
 		Restricted: i.Restricted, Audience: audience, Wider: i.Wider})
-	if err != nil || !documents {
+	if err != nil || !withDocuments {
 		return item, err
 	}
-	for _, d := range s.Contents[old].Documents {
+	for _, d := range s.Contents[original].Documents {
 		last := d.Latest()
 		err := svc.device.Submit(meetingID, item, meeting.AttachDocument{Item: item, Document: meeting.DocumentID(uuid.NewString()), Title: d.Title, Type: d.Kind,
 			Hash: last.Hash, Name: last.Name, Pages: last.Pages, Bytes: last.Bytes})

@@ -12,17 +12,17 @@ import (
 
 func TestDraftPublishChecks(t *testing.T) {
 	m := agendatest.New(t)
-	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "tuong", Name: "Tường"}})
+	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "tuong", Name: "Tường"}})
 	keys := func(uploads ...Upload) (all []string) {
 		for _, c := range buildEditorView(m.View("van"), "m", uploads, agendatest.Noon).Checks {
-			all = append(all, c.Key)
+			all = append(all, c.MessageKey)
 		}
 		return all
 	}
 	if got, want := keys(), []string{"desk.lacking_chair", "desk.lacking_items", "desk.lacking_chairman", "desk.lacking_rules"}; !slices.Equal(got, want) {
 		t.Errorf("empty: %v, want %v", got, want)
 	}
-	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "tuong", Name: "Tường", Roles: []meeting.Role{meeting.Chair}}})
+	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "tuong", Name: "Tường", Roles: []meeting.Role{meeting.Chair}}})
 	m.AddItem("1", 0)
 	if got, want := keys(), []string{"desk.lacking", "desk.lacking_reporter", "desk.lacking_chairman", "desk.lacking_rules"}; !slices.Equal(got, want) {
 		t.Errorf("an item without documents: %v, want %v", got, want)
@@ -31,7 +31,7 @@ func TestDraftPublishChecks(t *testing.T) {
 		t.Error("missing documents alone block publishing")
 	}
 	busy := Upload{ID: "u", Item: "1", Stage: UploadSending}
-	if v := buildEditorView(m.View("van"), "m", []Upload{busy}, agendatest.Noon); v.CanPublish || v.Checks[0].Key != "desk.lacking_uploads" {
+	if v := buildEditorView(m.View("van"), "m", []Upload{busy}, agendatest.Noon); v.CanPublish || v.Checks[0].MessageKey != "desk.lacking_uploads" {
 		t.Error("sent while a file is still uploading")
 	}
 	if v := buildEditorView(m.View("ngan"), "m", nil, agendatest.Noon); v.CanPublish || v.CanEdit {
@@ -42,13 +42,13 @@ func TestDraftPublishChecks(t *testing.T) {
 func TestCheckWarnsOfGuestsWithoutItems(t *testing.T) {
 	m := agendatest.New(t)
 	for _, id := range []meeting.PersonID{"khach", "moi"} {
-		m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: id, Name: string(id), Roles: []meeting.Role{meeting.Guest}}})
+		m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: id, Name: string(id), Roles: []meeting.Role{meeting.Guest}}})
 	}
 	m.AddItem("1", 3)
 	m.AddItem("2", 3)
 	invited := func() int {
 		for _, c := range buildEditorView(m.View("van"), "m", nil, agendatest.Noon).Checks {
-			if c.Key == "desk.lacking_invitation" && !c.Blocks {
+			if c.MessageKey == "desk.lacking_invitation" && !c.BlocksPublishing {
 				return c.Count
 			}
 		}
@@ -57,11 +57,11 @@ func TestCheckWarnsOfGuestsWithoutItems(t *testing.T) {
 	if n := invited(); n != 2 {
 		t.Errorf("no guest is invited: %d reported", n)
 	}
-	m.Do("van", meeting.SetAudience{ID: "2", Audience: []meeting.PersonID{"moi"}})
+	m.MustExecute("van", meeting.SetAudience{ID: "2", Audience: []meeting.PersonID{"moi"}})
 	if n := invited(); n != 1 {
 		t.Errorf("one guest is invited to an item: %d reported", n)
 	}
-	m.Do("van", meeting.SetAudience{ID: "1", Restricted: true, Audience: []meeting.PersonID{"khach", "tuong"}})
+	m.MustExecute("van", meeting.SetAudience{ID: "1", Restricted: true, Audience: []meeting.PersonID{"khach", "tuong"}})
 	if n := invited(); n != 0 {
 		t.Errorf("both guests see an item: %d reported", n)
 	}
@@ -73,14 +73,14 @@ func TestSecretaryIsNotCountedAsDelegate(t *testing.T) {
 	if v.Members != 1 || v.Delegates != 1 || v.Guests != 0 {
 		t.Errorf("with a member and a non-member chair: %d members, %d delegates, %d guests", v.Members, v.Delegates, v.Guests)
 	}
-	m.Do("van", meeting.RemoveParticipant{Person: "ngan"})
+	m.MustExecute("van", meeting.RemoveParticipant{Person: "ngan"})
 	lacks := func() bool {
-		return slices.ContainsFunc(buildEditorView(m.View("van"), "m", nil, agendatest.Noon).Checks, func(c PublishCheck) bool { return c.Key == "desk.lacking_people" })
+		return slices.ContainsFunc(buildEditorView(m.View("van"), "m", nil, agendatest.Noon).Checks, func(c PublishCheck) bool { return c.MessageKey == "desk.lacking_people" })
 	}
 	if !lacks() {
 		t.Error("no warning for a meeting with only a chair and a secretary")
 	}
-	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "tam", Name: "Tám"}})
+	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "tam", Name: "Tám"}})
 	if lacks() {
 		t.Error("a delegate is not counted")
 	}
@@ -90,7 +90,7 @@ func TestCheckWarnsOfFailedUploads(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 3)
 	v := buildEditorView(m.View("van"), "m", []Upload{{ID: "u", Item: "1", Stage: UploadFailed}}, agendatest.Noon)
-	at := slices.IndexFunc(v.Checks, func(c PublishCheck) bool { return c.Key == "desk.failed_files" })
+	at := slices.IndexFunc(v.Checks, func(c PublishCheck) bool { return c.MessageKey == "desk.failed_files" })
 	if at < 0 || v.Checks[at].Count != 1 || v.Checks[at].Items[0] != "1" || !v.CanPublish {
 		t.Errorf("a failed file: %+v, can be sent: %t", v.Checks, v.CanPublish)
 	}

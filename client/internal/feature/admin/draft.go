@@ -44,8 +44,8 @@ func (svc *MeetingService) RestoreMeeting(meetingID string) error {
 // AddItem inserts an item before another one, or last among its siblings if before is "".
 func (svc *MeetingService) AddItem(meetingID string, f ItemForm, before meeting.ItemID) (item meeting.ItemID, err error) {
 	item = meeting.ItemID(uuid.NewString())
-	err = svc.device.Submit(meetingID, "", meeting.AddItem{ID: item, Parent: f.Parent, Before: before, Type: f.Kind, Details: f.details(), Minutes: f.Minutes,
-		Restricted: f.Restricted, Audience: f.Audience, Wider: f.Wider})
+	err = svc.device.Submit(meetingID, "", meeting.AddItem{ID: item, Parent: f.Parent, Before: before, Type: f.Kind, Details: f.details(), Minutes: f.PlannedMinutes,
+		Restricted: f.Restricted, Audience: f.Audience, Wider: f.WiderThanParent})
 	if err != nil {
 		return "", err
 	}
@@ -54,7 +54,7 @@ func (svc *MeetingService) AddItem(meetingID string, f ItemForm, before meeting.
 
 // SetItem updates an item's details and planned time, but not its audience.
 func (svc *MeetingService) SetItem(meetingID string, item meeting.ItemID, f ItemForm) error {
-	return svc.device.Submit(meetingID, item, meeting.ChangeItem{ID: item, Type: f.Kind, Details: f.details(), Minutes: f.Minutes})
+	return svc.device.Submit(meetingID, item, meeting.ChangeItem{ID: item, Type: f.Kind, Details: f.details(), Minutes: f.PlannedMinutes})
 }
 
 // MoveItem moves an item and its sub-items under parent (top level if "") and before another item (last if "").
@@ -72,9 +72,10 @@ func (svc *MeetingService) RemoveItem(meetingID string, item meeting.ItemID) err
 	return svc.device.Submit(meetingID, item, meeting.RemoveItem{ID: item})
 }
 
-// SetAudience sets who may see an item. wider allows a sub-item's audience to exceed that of its restricted parent.
-func (svc *MeetingService) SetAudience(meetingID string, item meeting.ItemID, restricted bool, audience []meeting.PersonID, wider bool) error {
-	return svc.device.Submit(meetingID, item, meeting.SetAudience{ID: item, Restricted: restricted, Audience: audience, Wider: wider})
+// SetAudience sets who may see an item. widerThanParent allows a sub-item's audience to exceed that of its restricted
+// parent.
+func (svc *MeetingService) SetAudience(meetingID string, item meeting.ItemID, restricted bool, audience []meeting.PersonID, widerThanParent bool) error {
+	return svc.device.Submit(meetingID, item, meeting.SetAudience{ID: item, Restricted: restricted, Audience: audience, Wider: widerThanParent})
 }
 
 // SetParticipant adds a person to the meeting or changes their role. Name, position, unit and precedence come from the
@@ -84,8 +85,8 @@ func (svc *MeetingService) SetParticipant(meetingID string, p meeting.Participan
 }
 
 // RemoveParticipant removes a person from the meeting.
-func (svc *MeetingService) RemoveParticipant(meetingID string, who meeting.PersonID) error {
-	return svc.device.Submit(meetingID, "", meeting.RemoveParticipant{Person: who})
+func (svc *MeetingService) RemoveParticipant(meetingID string, person meeting.PersonID) error {
+	return svc.device.Submit(meetingID, "", meeting.RemoveParticipant{Person: person})
 }
 
 // RemoveDocument removes a document from an item.

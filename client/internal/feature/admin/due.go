@@ -10,24 +10,24 @@ import (
 
 // Working days before a regular or an extraordinary meeting by which its documents are due.
 const (
-	dueDays              = 3
-	dueDaysExtraordinary = 1
+	dueWorkingDays              = 3
+	dueWorkingDaysExtraordinary = 1
 )
 
-// dueDay returns the document deadline for a meeting (midnight in the zone of starts) and how many working days it
-// lies before the start. The day is zero if starts is zero.
-func dueDay(off workday.Calendar, kind string, starts time.Time) (day time.Time, days int) {
+// documentDeadline returns the document deadline for a meeting (midnight in the zone of starts) and how many working
+// days it lies before the start. The day is zero if starts is zero.
+func documentDeadline(calendar workday.Calendar, kind string, starts time.Time) (day time.Time, days int) {
 	if starts.IsZero() {
 		return day, 0
 	}
-	days = dueDays
+	days = dueWorkingDays
 	if k := strings.ToLower(kind); strings.Contains(k, "đột xuất") || strings.Contains(k, "bất thường") {
-		days = dueDaysExtraordinary
+		days = dueWorkingDaysExtraordinary
 	}
 	y, m, d := starts.Date()
 	for n := days; n > 0; {
 		d--
-		if off.Is(time.Date(y, m, d, 12, 0, 0, 0, workday.Zone)) {
+		if calendar.Is(time.Date(y, m, d, 12, 0, 0, 0, workday.Zone)) {
 			n--
 		}
 	}
@@ -41,11 +41,11 @@ func isAfterDay(t, day time.Time) bool {
 
 // checkLateDocuments counts the documents whose latest version arrived after the deadline.
 func (c meetingContext) checkLateDocuments(v EditorView) PublishCheck {
-	out := PublishCheck{Key: "desk.late_documents"}
+	out := PublishCheck{MessageKey: "desk.late_documents"}
 	for _, i := range v.Items {
 		n := 0
 		for _, d := range c.State.Contents[i.ID].Documents {
-			if i.Readable && isAfterDay(d.Latest().At, v.Due) {
+			if i.Readable && isAfterDay(d.Latest().At, v.DocumentDeadline) {
 				n++
 			}
 		}
@@ -60,7 +60,7 @@ func (c meetingContext) checkLateDocuments(v EditorView) PublishCheck {
 // checkMissingReporters counts the waiting items without a reporter. Items of kind Other, such as conclusions, need
 // none.
 func checkMissingReporters(v EditorView) PublishCheck {
-	out := PublishCheck{Key: "desk.lacking_reporter"}
+	out := PublishCheck{MessageKey: "desk.lacking_reporter"}
 	for _, i := range v.Items {
 		if i.Readable && i.ReporterID == "" && i.Kind != meeting.ItemOther && i.State == meeting.Waiting {
 			out.Count++

@@ -11,7 +11,7 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-func TestDueDay(t *testing.T) {
+func TestDocumentDeadline(t *testing.T) {
 	hanoi := time.FixedZone("", 7*3600)
 	at := func(month time.Month, d, h int) time.Time { return time.Date(2026, month, d, h, 0, 0, 0, hanoi) }
 	for _, c := range []struct {
@@ -25,11 +25,11 @@ func TestDueDay(t *testing.T) {
 		{"Kỳ họp bất thường", at(12, 1, 8), at(11, 30, 0)},            // across a month boundary
 		{"", at(1, 2, 0), time.Date(2025, 12, 29, 0, 0, 0, 0, hanoi)}, // across New Year's Day, a holiday
 	} {
-		if got, _ := dueDay(nil, c.kind, c.starts); !got.Equal(c.want) {
+		if got, _ := documentDeadline(nil, c.kind, c.starts); !got.Equal(c.want) {
 			t.Errorf("%s %v: due %v, want %v", c.kind, c.starts, got, c.want)
 		}
 	}
-	if day, _ := dueDay(nil, "", time.Time{}); !day.IsZero() || isAfterDay(time.Now(), day) {
+	if day, _ := documentDeadline(nil, "", time.Time{}); !day.IsZero() || isAfterDay(time.Now(), day) {
 		t.Error("an unscheduled meeting has a document deadline")
 	}
 	if day := at(11, 23, 0); isAfterDay(at(11, 23, 23), day) || !isAfterDay(at(11, 24, 0), day) {
@@ -58,12 +58,12 @@ func TestPublishChecksForDeadlineAndReporters(t *testing.T) {
 	v := session.View{Meetings: map[string]meeting.State{"m": s}}
 	v.Me.ID = "me"
 	got := buildEditorView(v, "m", nil, starts)
-	if !got.Overdue || got.DueDays != 3 || !got.CanPublish {
-		t.Errorf("overdue %t, %d days, can be sent %t", got.Overdue, got.DueDays, got.CanPublish)
+	if !got.Overdue || got.DeadlineWorkingDays != 3 || !got.CanPublish {
+		t.Errorf("overdue %t, %d days, can be sent %t", got.Overdue, got.DeadlineWorkingDays, got.CanPublish)
 	}
-	want := []PublishCheck{{Key: "desk.lacking_reporter", Count: 1, Items: []meeting.ItemID{"2"}}, {Key: "desk.late_documents", Count: 2, Items: []meeting.ItemID{"1", "2"}}}
+	want := []PublishCheck{{MessageKey: "desk.lacking_reporter", Count: 1, Items: []meeting.ItemID{"2"}}, {MessageKey: "desk.late_documents", Count: 2, Items: []meeting.ItemID{"1", "2"}}}
 	if !slices.EqualFunc(got.Checks, want, func(a, b PublishCheck) bool {
-		return a.Key == b.Key && a.Count == b.Count && a.Blocks == b.Blocks && slices.Equal(a.Items, b.Items)
+		return a.MessageKey == b.MessageKey && a.Count == b.Count && a.BlocksPublishing == b.BlocksPublishing && slices.Equal(a.Items, b.Items)
 	}) {
 		t.Errorf("checks %+v, want %+v", got.Checks, want)
 	}

@@ -45,20 +45,20 @@ func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceT
 		}
 	}
 	for _, i := range out.Items {
-		out.Documents += len(i.Documents)
-		out.Minutes += int(i.Planned / time.Minute)
+		out.DocumentCount += len(i.Documents)
+		out.PlannedMinutes += int(i.PlannedTime / time.Minute)
 	}
 	if !s.Starts.IsZero() {
-		out.Due, out.DueDays = dueDay(v.Roster.DaysOff, s.Description.Kind, s.Starts.Local())
-		out.Overdue = isAfterDay(c.Now.Local(), out.Due)
-		out.DueUncertain = !v.Roster.DaysOff.HasSchedule(out.Due) || !v.Roster.DaysOff.HasSchedule(s.Starts)
+		out.DocumentDeadline, out.DeadlineWorkingDays = documentDeadline(v.Roster.DaysOff, s.Description.Kind, s.Starts.Local())
+		out.Overdue = isAfterDay(c.Now.Local(), out.DocumentDeadline)
+		out.DeadlineUncertain = !v.Roster.DaysOff.HasSchedule(out.DocumentDeadline) || !v.Roster.DaysOff.HasSchedule(s.Starts)
 	}
 	out.Answers = c.answers()
 	out.Submissions = c.submissions(out.Items)
 	out.Checks = c.publishChecks(out)
 	out.CanPublish = s.Phase == meeting.Draft && c.Can(meeting.Publish{})
 	for _, k := range out.Checks {
-		out.CanPublish = out.CanPublish && !k.Blocks
+		out.CanPublish = out.CanPublish && !k.BlocksPublishing
 	}
 	return out
 }
@@ -95,10 +95,10 @@ func (c meetingContext) publishChecks(v EditorView) []PublishCheck {
 		}
 	}
 	if chairs == 0 {
-		out = append(out, PublishCheck{Key: "desk.lacking_chair", Blocks: true})
+		out = append(out, PublishCheck{MessageKey: "desk.lacking_chair", BlocksPublishing: true})
 	}
 	if len(v.Items) == 0 {
-		out = append(out, PublishCheck{Key: "desk.lacking_items", Blocks: true})
+		out = append(out, PublishCheck{MessageKey: "desk.lacking_items", BlocksPublishing: true})
 	}
 	busy, failed := checkUploads(v.Uploads)
 	noDocuments, tinyAudience := checkItems(v.Items)
@@ -108,43 +108,43 @@ func (c meetingContext) publishChecks(v EditorView) []PublishCheck {
 		}
 	}
 	if v.Starts.IsZero() {
-		out = append(out, PublishCheck{Key: "desk.lacking_time"})
+		out = append(out, PublishCheck{MessageKey: "desk.lacking_time"})
 	}
 	if v.Members > 0 && !slices.ContainsFunc(v.People, func(p ParticipantRow) bool { return p.Chairman }) {
-		out = append(out, PublishCheck{Key: "desk.lacking_chairman"})
+		out = append(out, PublishCheck{MessageKey: "desk.lacking_chairman"})
 	}
 	if v.Members > 0 && len(c.View.Roster.Rules) == 0 && c.View.Me.Admin {
-		out = append(out, PublishCheck{Key: "desk.lacking_rules"})
+		out = append(out, PublishCheck{MessageKey: "desk.lacking_rules"})
 	}
 	if !c.hasDelegates() {
-		out = append(out, PublishCheck{Key: "desk.lacking_people"})
+		out = append(out, PublishCheck{MessageKey: "desk.lacking_people"})
 	}
 	return out
 }
 
 // checkUploads counts the running and the failed uploads.
-func checkUploads(all []Upload) (busy, failed PublishCheck) {
-	busy = PublishCheck{Key: "desk.lacking_uploads", Blocks: true}
-	failed = PublishCheck{Key: "desk.failed_files"}
-	for _, u := range all {
+func checkUploads(uploads []Upload) (running, failed PublishCheck) {
+	running = PublishCheck{MessageKey: "desk.lacking_uploads", BlocksPublishing: true}
+	failed = PublishCheck{MessageKey: "desk.failed_files"}
+	for _, u := range uploads {
 		switch u.Stage {
 		case UploadDone:
 		case UploadFailed:
 			failed.Count++
 			failed.Items = append(failed.Items, u.Item)
 		default:
-			busy.Count++
-			busy.Items = append(busy.Items, u.Item)
+			running.Count++
+			running.Items = append(running.Items, u.Item)
 		}
 	}
-	return busy, failed
+	return running, failed
 }
 
 // checkItems counts the items without documents and the restricted items with fewer than two people in the audience.
-func checkItems(all []agenda.ItemRow) (noDocuments, tinyAudience PublishCheck) {
-	noDocuments = PublishCheck{Key: "desk.lacking"}
-	tinyAudience = PublishCheck{Key: "desk.lacking_audience"}
-	for _, i := range all {
+func checkItems(items []agenda.ItemRow) (noDocuments, tinyAudience PublishCheck) {
+	noDocuments = PublishCheck{MessageKey: "desk.lacking"}
+	tinyAudience = PublishCheck{MessageKey: "desk.lacking_audience"}
+	for _, i := range items {
 		if i.Readable && len(i.Documents) == 0 {
 			noDocuments.Count++
 			noDocuments.Items = append(noDocuments.Items, i.ID)
@@ -160,7 +160,7 @@ func checkItems(all []agenda.ItemRow) (noDocuments, tinyAudience PublishCheck) {
 // checkGuestsWithoutItems counts the guests who would see no item, since guests see only the items they are invited
 // to.
 func (c meetingContext) checkGuestsWithoutItems(v EditorView) PublishCheck {
-	out := PublishCheck{Key: "desk.lacking_invitation"}
+	out := PublishCheck{MessageKey: "desk.lacking_invitation"}
 	if len(v.Items) == 0 {
 		return out
 	}
@@ -192,8 +192,8 @@ func (f ItemForm) details() meeting.ItemDetails {
 
 // ItemFormOf returns the editable fields of an item.
 func ItemFormOf(i agenda.ItemRow) ItemForm {
-	return ItemForm{Title: i.Title, Unit: i.Unit, Reporter: i.ReporterID, Kind: i.Kind, Minutes: int(i.Planned / time.Minute),
-		Parent: i.Parent, Restricted: i.Restricted, Audience: i.Audience, Wider: i.WiderThanParent}
+	return ItemForm{Title: i.Title, Unit: i.Unit, Reporter: i.ReporterID, Kind: i.Kind, PlannedMinutes: int(i.PlannedTime / time.Minute),
+		Parent: i.Parent, Restricted: i.Restricted, Audience: i.Audience, WiderThanParent: i.WiderThanParent}
 }
 
 // MeetingEditor returns the view model of the secretary's screen for one meeting.

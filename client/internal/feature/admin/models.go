@@ -10,12 +10,12 @@ import (
 
 // PublishCheck is a problem found before a meeting is published.
 type PublishCheck struct {
-	// Key is the translation key and Count its number. Items lists the affected items.
-	Key   string
-	Count int
-	Items []meeting.ItemID
-	// Blocks means that the problem prevents publishing.
-	Blocks bool
+	// MessageKey is the translation key of the message, and Count the number shown in it. Items lists the affected
+	// items.
+	MessageKey       string
+	Count            int
+	Items            []meeting.ItemID
+	BlocksPublishing bool
 }
 
 // ParticipantRow is one participant in the meeting editor.
@@ -30,7 +30,7 @@ type ParticipantRow struct {
 type EditorView struct {
 	agenda.MeetingView
 	Form            MeetingForm
-	People          []ParticipantRow   // by precedence
+	People          []ParticipantRow   // sorted by order of precedence
 	NonParticipants []device.PersonRow // on the roster, not in the meeting
 	Checks          []PublishCheck
 	Uploads         []Upload
@@ -38,22 +38,22 @@ type EditorView struct {
 	CanPublish bool
 	// CanEdit means that the user is a secretary of the meeting and it is neither closed nor deleted.
 	CanEdit bool
-	// CanDiscard means that it is a draft that can be deleted. Discarded.At is non-zero if it was deleted.
+	// CanDiscard means that the meeting is a draft that can be deleted. Discarded.At is non-zero if it was deleted.
 	CanDiscard bool
 	Discarded  Discarded
 	// CanAttach means that the user may add documents, even after the meeting is closed.
 	CanAttach bool
 	// Members, Delegates and Guests count the invitees.
 	Members, Delegates, Guests int
-	Documents                  int
-	Minutes                    int
-	// Due is the document deadline, or zero if the start is unknown. DueDays is the number of working days from it to
-	// the start.
-	Due     time.Time
-	DueDays int
-	// Overdue means that the deadline has passed. DueUncertain means that the year's days off are unknown, so the user
-	// should check the date.
-	Overdue, DueUncertain bool
+	DocumentCount              int
+	PlannedMinutes             int
+	// DocumentDeadline is the document deadline, or zero if the start is unknown. DeadlineWorkingDays is the number of
+	// working days from it to the start.
+	DocumentDeadline    time.Time
+	DeadlineWorkingDays int
+	// Overdue means that the deadline has passed. DeadlineUncertain means that the year's days off are unknown, so the
+	// user should check the date.
+	Overdue, DeadlineUncertain bool
 	// Answers summarises the invitation responses.
 	Answers AnswersView
 	// Submissions lists the items with requested or pending submissions, overdue ones first.
@@ -78,16 +78,16 @@ type MeetingForm struct {
 
 // ItemForm holds the editable fields of an agenda item.
 type ItemForm struct {
-	Title    string
-	Unit     string
-	Reporter meeting.PersonID
-	Kind     meeting.ItemKind
-	Minutes  int
+	Title          string
+	Unit           string
+	Reporter       meeting.PersonID
+	Kind           meeting.ItemKind
+	PlannedMinutes int
 	// Restricted, Audience and Parent apply only when the item is added. Use SetAudience and MoveItem to change them
 	// later.
 	Restricted bool
 	Audience   []meeting.PersonID
-	// Wider allows a larger audience than that of the restricted parent.
-	Wider  bool
-	Parent meeting.ItemID
+	// WiderThanParent allows a larger audience than that of the restricted parent.
+	WiderThanParent bool
+	Parent          meeting.ItemID
 }

@@ -17,19 +17,18 @@ import (
 
 // PeopleView is the view model of the room's roster, for secretaries.
 type PeopleView struct {
-	Status agenda.Status
-	Room   string             // room name
-	People []device.PersonRow // by precedence
-	// Lists holds the suggestion lists that the room has customised.
-	Lists map[roster.ListName][]string
-	// CanEdit means that the user may edit the roster.
-	CanEdit bool
+	Status   agenda.Status
+	RoomName string             // room name
+	People   []device.PersonRow // sorted by order of precedence
+	// SuggestionLists holds the suggestion lists that the room has customised.
+	SuggestionLists map[roster.ListName][]string
+	CanEdit         bool
 }
 
 // People returns the view model of the roster.
 func (svc *RoomService) People() PeopleView {
 	v := svc.device.SessionView()
-	out := PeopleView{Status: agenda.StatusOf(v), Room: v.Roster.Name, Lists: v.Roster.Lists, CanEdit: v.Me.Admin}
+	out := PeopleView{Status: agenda.StatusOf(v), RoomName: v.Roster.Name, SuggestionLists: v.Roster.Lists, CanEdit: v.Me.Admin}
 	for _, p := range v.Roster.Sorted() {
 		out.People = append(out.People, device.NewPersonRow(p))
 	}
@@ -39,12 +38,12 @@ func (svc *RoomService) People() PeopleView {
 // AddPerson adds a person to the roster with an initial PIN and optional contact details. It returns the person's ID,
 // generating one if it is empty. done is called once, on any goroutine. If done is nil, a failure is posted as a
 // notice.
-func (svc *RoomService) AddPerson(p roster.Person, pin string, to roster.Contact, done func(error)) (id meeting.PersonID) {
+func (svc *RoomService) AddPerson(p roster.Person, pin string, contact roster.Contact, done func(error)) (id meeting.PersonID) {
 	if p.ID == "" {
 		p.ID = meeting.PersonID(uuid.NewString())
 	}
 	svc.request(done, func(ctx context.Context, s *session.Server) error {
-		return s.AddPerson(ctx, protocol.CreatePersonRequest{Person: p, PIN: pin, Contact: to})
+		return s.AddPerson(ctx, protocol.CreatePersonRequest{Person: p, PIN: pin, Contact: contact})
 	})
 	return p.ID
 }
@@ -67,9 +66,9 @@ func (svc *RoomService) RemovePerson(id meeting.PersonID, done func(error)) {
 	svc.request(done, func(ctx context.Context, s *session.Server) error { return s.RemovePerson(ctx, id) })
 }
 
-// SetPIN sets a person's PIN. old is the current PIN when users change their own, and "" otherwise.
-func (svc *RoomService) SetPIN(id meeting.PersonID, old, pin string, done func(error)) {
-	svc.request(done, func(ctx context.Context, s *session.Server) error { return s.SetPIN(ctx, id, old, pin) })
+// SetPIN sets a person's PIN. oldPIN is the current PIN when users change their own, and "" otherwise.
+func (svc *RoomService) SetPIN(id meeting.PersonID, oldPIN, newPIN string, done func(error)) {
+	svc.request(done, func(ctx context.Context, s *session.Server) error { return s.SetPIN(ctx, id, oldPIN, newPIN) })
 }
 
 // SetRoomName renames the room.
@@ -96,7 +95,7 @@ func (svc *RoomService) request(done func(error), send func(context.Context, *se
 	if done == nil {
 		done = func(err error) {
 			if err != nil {
-				svc.device.PostNotice(device.Notice{Code: device.ErrorCode(err)})
+				svc.device.PostNotice(device.Notice{ErrorCode: device.ErrorCode(err)})
 			}
 		}
 	}
@@ -114,7 +113,7 @@ func (v PeopleView) Person(id meeting.PersonID) (device.PersonRow, bool) {
 
 // Entries returns the entries of a suggestion list: the room's own, or else the built-in ones.
 func (v PeopleView) Entries(list roster.ListName) []string {
-	if own, ok := v.Lists[list]; ok {
+	if own, ok := v.SuggestionLists[list]; ok {
 		return own
 	}
 	switch list {

@@ -13,10 +13,10 @@ import (
 // PINBatch is the progress of setting new PINs for many people. The PINs exist only in this value and are never saved.
 type PINBatch struct {
 	Done, Total int
-	// Failed lists the people whose PIN could not be set. Code is the last such error, or the error from generating
-	// the handouts.
-	Failed []meeting.PersonID
-	Code   string
+	// Failed lists the people whose PIN could not be set. ErrorCode is the last such error, or the error from
+	// generating the handouts.
+	Failed    []meeting.PersonID
+	ErrorCode string
 	// HandoutPDF has one handout for each person whose PIN was set.
 	HandoutPDF []byte
 	// Finished means that no more updates follow. If Done > 0 but HandoutPDF is nil, PrintPINs can retry.
@@ -42,7 +42,7 @@ func (svc *RoomService) SetPINs(people []meeting.PersonID, newPIN func() string,
 		for _, who := range all {
 			pin, err := setPIN(ctx, s, who, newPIN)
 			if err != nil {
-				p.Failed, p.Code = append(p.Failed, who), device.ErrorCode(err)
+				p.Failed, p.ErrorCode = append(p.Failed, who), device.ErrorCode(err)
 			} else {
 				p.Done++
 				p.handouts = append(p.handouts, protocol.PINHandout{Person: string(who), PIN: pin})
@@ -54,16 +54,16 @@ func (svc *RoomService) SetPINs(people []meeting.PersonID, newPIN func() string,
 		}
 		svc.generateHandouts(ctx, s, p, onProgress)
 	}, func(err error) {
-		onProgress(PINBatch{Total: len(all), Failed: all, Code: device.ErrorCode(err), Finished: true})
+		onProgress(PINBatch{Total: len(all), Failed: all, ErrorCode: device.ErrorCode(err), Finished: true})
 	})
 }
 
 // setPIN sets one PIN, retrying with a new PIN if it is too weak and with the same one (which is idempotent) after a
 // network error.
-func setPIN(ctx context.Context, s *session.Server, who meeting.PersonID, newPIN func() string) (pin string, err error) {
+func setPIN(ctx context.Context, s *session.Server, person meeting.PersonID, newPIN func() string) (pin string, err error) {
 	pin = newPIN()
 	for weak, net := 0, 0; ; {
-		err = s.SetPIN(ctx, who, "", pin)
+		err = s.SetPIN(ctx, person, "", pin)
 		switch code := session.CodeOf(err); {
 		case code == protocol.CodeWeakPIN && weak < maxWeakPINRetries:
 			weak++
@@ -77,23 +77,23 @@ func setPIN(ctx context.Context, s *session.Server, who meeting.PersonID, newPIN
 }
 
 // PrintPINs retries generating the handouts.
-func (svc *RoomService) PrintPINs(p PINBatch, onProgress func(PINBatch)) {
-	svc.device.RunRequest(func(ctx context.Context, s *session.Server) { svc.generateHandouts(ctx, s, p, onProgress) },
+func (svc *RoomService) PrintPINs(batch PINBatch, onProgress func(PINBatch)) {
+	svc.device.RunRequest(func(ctx context.Context, s *session.Server) { svc.generateHandouts(ctx, s, batch, onProgress) },
 		func(err error) {
-			p.Code = device.ErrorCode(err)
-			onProgress(p)
+			batch.ErrorCode = device.ErrorCode(err)
+			onProgress(batch)
 		})
 }
 
-func (svc *RoomService) generateHandouts(ctx context.Context, s *session.Server, p PINBatch, onProgress func(PINBatch)) {
-	p.Finished = true
-	if p.Done > 0 {
-		pdf, err := s.PINHandouts(ctx, protocol.PINHandoutRequest{Address: strings.TrimPrefix(svc.device.JoinInfo().URL, "https://"), Handouts: p.handouts})
+func (svc *RoomService) generateHandouts(ctx context.Context, s *session.Server, batch PINBatch, onProgress func(PINBatch)) {
+	batch.Finished = true
+	if batch.Done > 0 {
+		pdf, err := s.PINHandouts(ctx, protocol.PINHandoutRequest{Address: strings.TrimPrefix(svc.device.JoinInfo().URL, "https://"), Handouts: batch.handouts})
 		if err != nil {
-			p.Code = device.ErrorCode(err)
+			batch.ErrorCode = device.ErrorCode(err)
 		} else {
-			p.HandoutPDF = pdf
+			batch.HandoutPDF = pdf
 		}
 	}
-	onProgress(p)
+	onProgress(batch)
 }

@@ -16,7 +16,7 @@ import (
 func (svc *MeetingService) AddTaskReviewItem(meetingID string, done func(item meeting.ItemID, err error)) {
 	kind := svc.device.SessionView().Meetings[meetingID].Kind
 	svc.device.RunRequest(func(ctx context.Context, s *session.Server) {
-		data, err := s.TaskList(ctx, "pdf", session.TaskFilter{Review: true, Kind: kind})
+		data, err := s.TaskList(ctx, "pdf", session.TaskFilter{ForReview: true, MeetingKind: kind})
 		if err != nil {
 			done("", err)
 			return
@@ -29,12 +29,12 @@ func (svc *MeetingService) AddTaskReviewItem(meetingID string, done func(item me
 }
 
 // attachTaskReview attaches the task list to the review item, creating the item or replacing the old list as needed.
-func (svc *MeetingService) attachTaskReview(meetingID string, list File) (item meeting.ItemID, err error) {
+func (svc *MeetingService) attachTaskReview(meetingID string, taskList File) (item meeting.ItemID, err error) {
 	for _, u := range svc.uploadsOf(meetingID, false) { // check uploads first: a finished one is already in the agenda
 		switch {
-		case u.Name != list.Name:
+		case u.Name != taskList.Name:
 		case u.Stage == UploadSending, u.Stage == UploadProcessing:
-			return u.Item, nil // only seconds old
+			return u.Item, nil // the running upload is recent, so do not start another
 		default:
 			svc.CancelUpload(u.ID)
 		}
@@ -46,11 +46,11 @@ func (svc *MeetingService) attachTaskReview(meetingID string, list File) (item m
 		}
 		for _, doc := range state.Contents[at].Documents {
 			if doc.Title == task.ReviewTitle {
-				svc.ReplaceFile(meetingID, at, doc.ID, list)
+				svc.ReplaceFile(meetingID, at, doc.ID, taskList)
 				return at, nil
 			}
 		}
-		svc.AttachFile(meetingID, at, list)
+		svc.AttachFile(meetingID, at, taskList)
 		return at, nil
 	}
 	first := meeting.ItemID("")
@@ -58,7 +58,7 @@ func (svc *MeetingService) attachTaskReview(meetingID string, list File) (item m
 		first = state.Agenda[0]
 	}
 	if item, err = svc.AddItem(meetingID, ItemForm{Title: task.ReviewTitle, Kind: meeting.ItemReport}, first); err == nil {
-		svc.AttachFile(meetingID, item, list)
+		svc.AttachFile(meetingID, item, taskList)
 	}
 	return item, err
 }

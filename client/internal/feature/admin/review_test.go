@@ -13,7 +13,7 @@ import (
 
 func TestTaskReviewIsUploadedOnce(t *testing.T) {
 	m := agendatest.New(t)
-	m.Do("van", meeting.AddItem{ID: "1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: task.ReviewTitle}})
+	m.MustExecute("van", meeting.AddItem{ID: "1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: task.ReviewTitle}})
 	c := NewMeetingService(devicetest.New(t, m.View("van"), agendatest.Noon))
 	list := File{Name: task.ReviewTitle + ".pdf", Title: task.ReviewTitle}
 	last := ""

@@ -13,12 +13,12 @@ import (
 // AnswerRow is one invitee and their response.
 type AnswerRow struct {
 	device.PersonRow
-	Member bool
-	Answer meeting.RSVP // Reply is "" if there is none yet
+	IsMember bool
+	Answer   meeting.RSVP // Reply is "" if there is none yet
 	// RecordedBy is the name of the secretary who recorded the response, or "" if the invitee gave it.
 	RecordedBy string
-	// StandIn is the name of the participant who stands in, or "" if no account was added for them yet.
-	StandIn string
+	// StandInName is the name of the participant who stands in, or "" if no account was added for them yet.
+	StandInName string
 }
 
 // AnswersView summarises the responses to a meeting's invitation. Rows are sorted by precedence.
@@ -27,8 +27,8 @@ type AnswersView struct {
 	Rows                                 []AnswerRow
 	// CanRecord means that the user may record responses and send reminders.
 	CanRecord bool
-	// Reminded is when the last reminder was sent, or zero.
-	Reminded time.Time
+	// RemindedAt is when the last reminder was sent, or zero.
+	RemindedAt time.Time
 }
 
 // Total returns the number of invitees.
@@ -40,17 +40,17 @@ func (svc *MeetingService) RemindInvited(meetingID string) error {
 }
 
 func (c meetingContext) answers() AnswersView {
-	out := AnswersView{CanRecord: c.State.People[c.Me].Has(meeting.Secretary) && c.State.Phase != meeting.Draft && c.State.Phase != meeting.Closed, Reminded: c.State.Reminded}
+	out := AnswersView{CanRecord: c.State.People[c.Me].Has(meeting.Secretary) && c.State.Phase != meeting.Draft && c.State.Phase != meeting.Closed, RemindedAt: c.State.Reminded}
 	for _, p := range agenda.ByPrecedence(c.State) {
 		if !p.ExpectsRSVP() {
 			continue
 		}
-		row := AnswerRow{PersonRow: agenda.PersonRowOf(p), Member: p.Member, Answer: c.State.AnswerOf(p.Person)}
+		row := AnswerRow{PersonRow: agenda.PersonRowOf(p), IsMember: p.Member, Answer: c.State.AnswerOf(p.Person)}
 		if by := row.Answer.By; by != "" && by != p.Person {
 			row.RecordedBy = c.Name(by)
 		}
 		if s, ok := c.State.StandInOf(p.Person); ok {
-			row.StandIn = s.Name
+			row.StandInName = s.Name
 		}
 		switch row.Answer.Reply {
 		case meeting.Coming:
@@ -70,10 +70,10 @@ func (c meetingContext) answers() AnswersView {
 // AddStandIn adds a room account to the meeting as a stand-in for another person. The stand-in sees that person's
 // unrestricted items and may speak, but cannot vote. Access to restricted items is left to the secretary. The account
 // is passed in full, because a new one may not be in the local roster yet.
-func (svc *MeetingService) AddStandIn(meetingID string, of meeting.PersonID, account roster.Person) (err error) {
+func (svc *MeetingService) AddStandIn(meetingID string, absentee meeting.PersonID, account roster.Person) (err error) {
 	s := svc.device.SessionView().Meetings[meetingID]
-	p := meeting.Participant{Person: account.ID, Name: account.Name, Position: account.Position, Unit: account.Unit, Order: account.Order, StandInFor: of}
-	if s.People[of].Has(meeting.Guest) {
+	p := meeting.Participant{Person: account.ID, Name: account.Name, Position: account.Position, Unit: account.Unit, Order: account.Order, StandInFor: absentee}
+	if s.People[absentee].Has(meeting.Guest) {
 		p.Roles = []meeting.Role{meeting.Guest}
 	}
 	if err = svc.SetParticipant(meetingID, p); err != nil {
@@ -81,7 +81,7 @@ func (svc *MeetingService) AddStandIn(meetingID string, of meeting.PersonID, acc
 	}
 	for _, item := range s.Agenda {
 		i := s.Items[item]
-		if i.Restricted || !slices.Contains(i.Audience, of) {
+		if i.Restricted || !slices.Contains(i.Audience, absentee) {
 			continue
 		}
 		if err = svc.SetAudience(meetingID, item, false, append(slices.Clone(i.Audience), account.ID), i.Wider); err != nil {

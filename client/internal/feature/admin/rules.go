@@ -31,8 +31,7 @@ type RulesView struct {
 	Custom  []RuleRow // sorted by name
 	BuiltIn []RuleRow // with their legal sources
 	// Years holds this year, next year, and later years whose days off were entered.
-	Years []YearRow
-	// CanEdit means that the user may edit the rules.
+	Years   []YearRow
 	CanEdit bool
 }
 
@@ -40,32 +39,32 @@ type RulesView struct {
 type YearRow struct {
 	Year int
 	workday.Schedule
-	// Entered means that the office entered the year's days off. Known means that they are available, whether entered
-	// or built in.
-	Entered, Known bool
+	// DaysOffEntered means that the office entered the year's days off. DaysOffKnown means that they are available,
+	// whether entered or built in.
+	DaysOffEntered, DaysOffKnown bool
 }
 
 // yearRows lists the current and future years of the calendar.
-func yearRows(off workday.Calendar, now time.Time) (out []YearRow) {
+func yearRows(calendar workday.Calendar, now time.Time) (out []YearRow) {
 	this := now.In(workday.Zone).Year()
 	years := []int{this, this + 1}
-	for year := range off {
+	for year := range calendar {
 		if year > this+1 {
 			years = append(years, year)
 		}
 	}
 	slices.Sort(years)
 	for _, year := range years {
-		_, entered := off[year]
+		_, entered := calendar[year]
 		day := time.Date(year, time.January, 1, 0, 0, 0, 0, workday.Zone)
-		out = append(out, YearRow{Year: year, Schedule: off.ScheduleFor(year), Entered: entered, Known: off.HasSchedule(day)})
+		out = append(out, YearRow{Year: year, Schedule: calendar.ScheduleFor(year), DaysOffEntered: entered, DaysOffKnown: calendar.HasSchedule(day)})
 	}
 	return out
 }
 
-// exampleSizes are the committee sizes used in examples. "More than half" works out differently for odd and even
-// sizes.
-var exampleSizes = []int{19, 20}
+// exampleCommitteeSizes are the committee sizes used in examples. "More than half" works out differently for odd and
+// even sizes.
+var exampleCommitteeSizes = []int{19, 20}
 
 // Rules returns the view model of the voting rules and days off.
 func (svc *RoomService) Rules() RulesView {
@@ -77,7 +76,7 @@ func (svc *RoomService) Rules() RulesView {
 	}
 	for _, r := range poll.BuiltinRules() {
 		if r.Need != (poll.Share{}) {
-			out.BuiltIn = append(out.BuiltIn, RuleRow{Name: poll.Phrase{Key: "vote.set." + r.Set}, Source: r.SourceWithStatus(), Threshold: r.Need.Phrase(r.Base), Examples: r.Examples(exampleSizes...)})
+			out.BuiltIn = append(out.BuiltIn, RuleRow{Name: poll.Phrase{Key: "vote.set." + r.Set}, Source: r.SourceWithStatus(), Threshold: r.Need.Phrase(r.Base), Examples: r.Examples(exampleCommitteeSizes...)})
 		}
 	}
 	return out
@@ -86,7 +85,7 @@ func (svc *RoomService) Rules() RulesView {
 // RuleRowOf describes a rule, including one that is still being edited.
 func RuleRowOf(r roster.Rule) RuleRow {
 	p := poll.RuleFromRoster(r)
-	return RuleRow{Rule: r, Name: poll.Literal(r.Name), Source: p.Phrase(), Threshold: p.Need.Phrase(p.Base), Examples: p.Examples(exampleSizes...)}
+	return RuleRow{Rule: r, Name: poll.Literal(r.Name), Source: p.Phrase(), Threshold: p.Need.Phrase(p.Base), Examples: p.Examples(exampleCommitteeSizes...)}
 }
 
 // SetRule creates a rule if its ID is "", and updates it otherwise.
@@ -103,8 +102,8 @@ func (svc *RoomService) RemoveRule(id roster.RuleID, done func(error)) {
 }
 
 // SetDaysOff stores the official list of days off for a year.
-func (svc *RoomService) SetDaysOff(year int, n workday.Schedule, done func(error)) {
-	svc.request(done, func(ctx context.Context, s *session.Server) error { return s.SetDaysOff(ctx, year, n) })
+func (svc *RoomService) SetDaysOff(year int, schedule workday.Schedule, done func(error)) {
+	svc.request(done, func(ctx context.Context, s *session.Server) error { return s.SetDaysOff(ctx, year, schedule) })
 }
 
 // RemoveDaysOff deletes the list of days off for a year.

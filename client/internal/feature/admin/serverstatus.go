@@ -29,6 +29,6 @@ func (svc *RoomService) ServerLog(done func(found protocol.ServerLog, err error)
 }
 
 // SignOutDevice ends a person's sign-in on one device without wiping its data.
-func (svc *RoomService) SignOutDevice(person meeting.PersonID, signIn string, done func(error)) {
-	svc.request(done, func(ctx context.Context, s *session.Server) error { return s.SignOutDevice(ctx, person, signIn) })
+func (svc *RoomService) SignOutDevice(person meeting.PersonID, signInID string, done func(error)) {
+	svc.request(done, func(ctx context.Context, s *session.Server) error { return s.SignOutDevice(ctx, person, signInID) })
 }

@@ -36,9 +36,9 @@ func (svc *RoomService) Devices(person meeting.PersonID, done func(found []proto
 	})
 }
 
-// ReportDeviceLost revokes the sign-in with the ID lost. The device wipes the person's data when it next connects.
-func (svc *RoomService) ReportDeviceLost(person meeting.PersonID, lost string, done func(error)) {
-	svc.request(done, func(ctx context.Context, s *session.Server) error { return s.ReportDeviceLost(ctx, person, lost) })
+// ReportDeviceLost revokes the sign-in of a lost device. The device wipes the person's data when it next connects.
+func (svc *RoomService) ReportDeviceLost(person meeting.PersonID, signInID string, done func(error)) {
+	svc.request(done, func(ctx context.Context, s *session.Server) error { return s.ReportDeviceLost(ctx, person, signInID) })
 }
 
 // Admit fetches an admission code for a blocked person. done is called once, on any goroutine.

@@ -21,9 +21,8 @@ import (
 // SubmissionDueRow is an item for which the user must submit documents.
 type SubmissionDueRow struct {
 	protocol.SubmissionRequest
-	// Late means that a submission is still expected and the deadline has passed.
-	Late bool
-	// Uploads lists the uploads in progress.
+	// Overdue means that a submission is still expected and the deadline has passed.
+	Overdue bool
 	Uploads []Upload
 }
 
@@ -33,7 +32,7 @@ func (svc *MeetingService) SubmissionsDue() []SubmissionDueRow {
 	today := formatDay(v.Now(svc.device.Now()))
 	out := make([]SubmissionDueRow, 0, len(v.SubmissionsDue))
 	for _, x := range v.SubmissionsDue {
-		row := SubmissionDueRow{SubmissionRequest: x, Late: x.Awaited && x.Due < today}
+		row := SubmissionDueRow{SubmissionRequest: x, Overdue: x.Awaited && x.Due < today}
 		for _, u := range svc.uploadsOf(x.Meeting, true) {
 			if string(u.Item) == x.Item {
 				row.Uploads = append(row.Uploads, u)
@@ -65,31 +64,31 @@ func (svc *MeetingService) WithdrawSubmission(meetingID, item, submission string
 
 // registerSubmission registers an uploaded file as a submission. The upload ID is the command ID, which makes retries
 // idempotent.
-func registerSubmission(login *device.Login, u *uploadJob, got protocol.UploadResponse) error {
-	return login.Session.Server().SendCommand(login.Context, u.meeting, u.ID,
-		meeting.Submit{Item: u.Item, Submission: secretariat.SubmissionID(u.ID), Hash: got.Hash, Name: got.Name})
+func registerSubmission(login *device.Login, u *uploadJob, response protocol.UploadResponse) error {
+	return login.Session.Server().SendCommand(login.Context, u.meetingID, u.ID,
+		meeting.Submit{Item: u.Item, Submission: secretariat.SubmissionID(u.ID), Hash: response.Hash, Name: response.Name})
 }
 
 // ItemSubmissionsRow is the submission status of one item, for secretaries.
 type ItemSubmissionsRow struct {
 	Item          meeting.ItemID
 	Number, Title string
-	// Due is the deadline, and From and Name identify the person asked. They are empty if nobody was asked.
-	Due  string
-	From meeting.PersonID
-	Name string
-	// Awaited means that a submission is still expected. Late means that it is overdue.
-	Awaited, Late bool
-	Reminded      time.Time
-	// Waiting lists the submissions that await review.
-	Waiting []SubmissionRow
+	// DueDate is the deadline, and Submitter and SubmitterName identify the person asked. They are empty if nobody was
+	// asked.
+	DueDate       string
+	Submitter     meeting.PersonID
+	SubmitterName string
+	// Awaited means that a submission is still expected. Overdue means that its deadline has passed.
+	Awaited, Overdue bool
+	RemindedAt       time.Time
+	AwaitingReview   []SubmissionRow
 }
 
 // SubmissionRow is a submitted document.
 type SubmissionRow struct {
 	secretariat.Submission
-	Name string // submitter's name
-	File string // file name
+	SubmitterName string // submitter's name
+	FileName      string // file name
 	// Replaces is the document that would get this file as a new version, or "" for a new document. ReplacesTitle is
 	// its title.
 	Replaces      meeting.DocumentID
@@ -106,17 +105,17 @@ func (c meetingContext) submissions(items []agenda.ItemRow) []ItemSubmissionsRow
 			continue
 		}
 		asked, _ := s.Person(d.Request.From)
-		row := ItemSubmissionsRow{Item: i.ID, Number: i.Number, Title: i.Title, From: d.Request.From, Due: d.Request.Due, Name: asked.Name,
-			Reminded: d.Request.Reminded, Awaited: s.AwaitsSubmission(i.ID)}
-		row.Late = row.Awaited && row.Due < today
+		row := ItemSubmissionsRow{Item: i.ID, Number: i.Number, Title: i.Title, Submitter: d.Request.From, DueDate: d.Request.Due, SubmitterName: asked.Name,
+			RemindedAt: d.Request.Reminded, Awaited: s.AwaitsSubmission(i.ID)}
+		row.Overdue = row.Awaited && row.DueDate < today
 		for _, p := range d.Submissions {
 			if p.State == secretariat.Submitted && s.AcceptsSubmissions(i.ID) {
 				by, _ := s.Person(p.By)
 				next := documentByFileName(s.Contents[i.ID], p.Name)
-				row.Waiting = append(row.Waiting, SubmissionRow{Submission: p, File: p.Name, Name: by.Name, Replaces: next.ID, ReplacesTitle: next.Title})
+				row.AwaitingReview = append(row.AwaitingReview, SubmissionRow{Submission: p, FileName: p.Name, SubmitterName: by.Name, Replaces: next.ID, ReplacesTitle: next.Title})
 			}
 		}
-		if row.From != "" || len(row.Waiting) > 0 {
+		if row.Submitter != "" || len(row.AwaitingReview) > 0 {
 			out = append(out, row)
 		}
 	}
@@ -125,7 +124,7 @@ func (c meetingContext) submissions(items []agenda.ItemRow) []ItemSubmissionsRow
 }
 
 func lateRank(r ItemSubmissionsRow) int {
-	if r.Late {
+	if r.Overdue {
 		return 1
 	}
 	return 0
@@ -143,10 +142,10 @@ func documentByFileName(c meeting.Content, name string) meeting.Document {
 	return c.Documents[at]
 }
 
-// RequestSubmission asks a person to submit an item's documents by due (2006-01-02). An empty from cancels the
+// RequestSubmission asks a person to submit an item's documents by dueDate (2006-01-02). An empty submitter cancels the
 // request.
-func (svc *MeetingService) RequestSubmission(meetingID string, item meeting.ItemID, from meeting.PersonID, due string) error {
-	return svc.device.Submit(meetingID, item, meeting.RequestSubmission{Item: item, From: from, Due: due})
+func (svc *MeetingService) RequestSubmission(meetingID string, item meeting.ItemID, submitter meeting.PersonID, dueDate string) error {
+	return svc.device.Submit(meetingID, item, meeting.RequestSubmission{Item: item, From: submitter, Due: dueDate})
 }
 
 // RemindSubmitter reminds the person who was asked for an item's documents.

@@ -25,7 +25,7 @@ type TakeoverCandidate struct {
 // last.
 func (svc *MeetingService) TakeoverCandidates() (out []TakeoverCandidate) {
 	v := svc.device.SessionView()
-	for _, m := range v.Reassignable {
+	for _, m := range v.TakeoverCandidates {
 		row := TakeoverCandidate{ID: m.ID, Title: m.Title, PhaseKey: agenda.PhaseKeys[meeting.Phase(m.Phase)], Starts: m.Starts}
 		for _, id := range m.Secretaries {
 			if p, ok := v.Roster.People[roster.PersonID(id)]; ok {

@@ -39,17 +39,17 @@ type File struct {
 // uploadJob is a queued or running upload.
 type uploadJob struct {
 	Upload
-	meeting      string
+	meetingID    string
 	document     meeting.DocumentID
-	replaces     bool
+	isNewVersion bool
 	isSubmission bool // needs a secretary's approval
 	// onDone receives the result of an upload that does not belong to a meeting.
-	onDone     func(got protocol.UploadResponse) error
-	file       File
-	cancel     context.CancelFunc // non-nil while running
-	backingOff bool               // waiting before the next attempt
-	tries      int                // attempts that failed with a network error
-	started    bool               // the server may have partial data
+	onDone         func(response protocol.UploadResponse) error
+	file           File
+	cancel         context.CancelFunc // non-nil while running
+	backingOff     bool               // waiting before the next attempt
+	failedAttempts int                // attempts that failed with a network error
+	started        bool               // the server may have partial data
 }
 
 // Retry policy for uploads interrupted by the network. No attempts are made while offline.
@@ -61,27 +61,27 @@ const (
 // AttachFile uploads a file and adds it to an item as a new document. It returns the upload's ID, which is also the
 // document's ID. Progress and errors appear in MeetingEditor(id).Uploads until the upload succeeds. It resumes after a
 // network failure.
-func (svc *MeetingService) AttachFile(meetingID string, item meeting.ItemID, f File) (upload string) {
-	upload = uuid.NewString()
-	return svc.uploadDocument(upload, meetingID, item, meeting.DocumentID(upload), false, f)
+func (svc *MeetingService) AttachFile(meetingID string, item meeting.ItemID, f File) (uploadID string) {
+	uploadID = uuid.NewString()
+	return svc.uploadDocument(uploadID, meetingID, item, meeting.DocumentID(uploadID), false, f)
 }
 
 // ReplaceFile uploads a file as a new version of a document.
-func (svc *MeetingService) ReplaceFile(meetingID string, item meeting.ItemID, doc meeting.DocumentID, f File) (upload string) {
+func (svc *MeetingService) ReplaceFile(meetingID string, item meeting.ItemID, doc meeting.DocumentID, f File) (uploadID string) {
 	return svc.uploadDocument(uuid.NewString(), meetingID, item, doc, true, f)
 }
 
-func (svc *MeetingService) uploadDocument(upload, meetingID string, item meeting.ItemID, doc meeting.DocumentID, replaces bool, f File) string {
-	u := newUploadJob(upload, meetingID, item, f)
-	u.document, u.replaces = doc, replaces
+func (svc *MeetingService) uploadDocument(uploadID, meetingID string, item meeting.ItemID, doc meeting.DocumentID, replaces bool, f File) string {
+	u := newUploadJob(uploadID, meetingID, item, f)
+	u.document, u.isNewVersion = doc, replaces
 	svc.enqueue(u)
 	return u.ID
 }
 
 // UploadFile uploads a file that does not belong to a meeting, under a caller-chosen ID. onDone is called on success,
 // on any goroutine. purpose groups uploads for UploadsFor.
-func (svc *MeetingService) UploadFile(upload, purpose string, f File, onDone func(got protocol.UploadResponse) error) {
-	u := newUploadJob(upload, purpose, "", f)
+func (svc *MeetingService) UploadFile(uploadID, purpose string, f File, onDone func(response protocol.UploadResponse) error) {
+	u := newUploadJob(uploadID, purpose, "", f)
 	u.onDone = onDone
 	svc.enqueue(u)
 }
@@ -91,8 +91,8 @@ func (svc *MeetingService) UploadsFor(purpose string) []Upload {
 	return svc.uploadsOf(purpose, false)
 }
 
-func newUploadJob(upload, meetingID string, item meeting.ItemID, f File) *uploadJob {
-	return &uploadJob{Upload: Upload{ID: upload, Item: item, Name: f.Name, Bytes: f.Size, Stage: UploadWaiting}, meeting: meetingID, file: f}
+func newUploadJob(uploadID, meetingID string, item meeting.ItemID, f File) *uploadJob {
+	return &uploadJob{Upload: Upload{ID: uploadID, Item: item, Name: f.Name, TotalBytes: f.Size, Stage: UploadWaiting}, meetingID: meetingID, file: f}
 }
 
 func (svc *MeetingService) enqueue(u *uploadJob) {
@@ -104,12 +104,12 @@ func (svc *MeetingService) enqueue(u *uploadJob) {
 }
 
 // uploadsOf lists either a meeting's document uploads or its submissions, in the order they were queued.
-func (svc *MeetingService) uploadsOf(meetingID string, submissions bool) []Upload {
+func (svc *MeetingService) uploadsOf(meetingID string, wantSubmissions bool) []Upload {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	var out []Upload
 	for _, u := range svc.uploads {
-		if u.meeting == meetingID && u.isSubmission == submissions {
+		if u.meetingID == meetingID && u.isSubmission == wantSubmissions {
 			out = append(out, u.Upload)
 		}
 	}
@@ -117,10 +117,10 @@ func (svc *MeetingService) uploadsOf(meetingID string, submissions bool) []Uploa
 }
 
 // CancelUpload cancels an upload or removes a finished one from the list.
-func (svc *MeetingService) CancelUpload(upload string) {
+func (svc *MeetingService) CancelUpload(uploadID string) {
 	svc.mu.Lock()
 	for i, u := range svc.uploads {
-		if u.ID == upload {
+		if u.ID == uploadID {
 			svc.uploads = slices.Delete(svc.uploads, i, i+1)
 			if u.cancel != nil {
 				u.cancel()
@@ -137,11 +137,11 @@ func (svc *MeetingService) CancelUpload(upload string) {
 }
 
 // RetryUpload retries a failed upload.
-func (svc *MeetingService) RetryUpload(upload string) {
+func (svc *MeetingService) RetryUpload(uploadID string) {
 	svc.mu.Lock()
 	for _, u := range svc.uploads {
-		if u.ID == upload && u.Stage == UploadFailed {
-			u.Stage, u.Code, u.tries = UploadWaiting, "", 0
+		if u.ID == uploadID && u.Stage == UploadFailed {
+			u.Stage, u.ErrorCode, u.failedAttempts = UploadWaiting, "", 0
 		}
 	}
 	svc.startNextUpload()
@@ -181,7 +181,7 @@ func (svc *MeetingService) runUpload(ctx context.Context, login *device.Login, u
 	return login.Session.Server().Upload(ctx, session.UploadFile{ID: u.ID, Name: u.file.Name, Size: u.file.Size, Resume: u.started, Open: u.file.Open,
 		Progress: func(n int64) {
 			svc.mu.Lock()
-			u.Sent, u.started = n, true
+			u.SentBytes, u.started = n, true
 			if n >= u.file.Size && u.file.Size >= 0 {
 				u.Stage = UploadProcessing
 			}
@@ -192,11 +192,11 @@ func (svc *MeetingService) runUpload(ctx context.Context, login *device.Login, u
 
 // finishUpload handles an attempt's result: it attaches the document, schedules a retry, or marks the upload as
 // failed.
-func (svc *MeetingService) finishUpload(login *device.Login, u *uploadJob, got protocol.UploadResponse, err error) {
+func (svc *MeetingService) finishUpload(login *device.Login, u *uploadJob, response protocol.UploadResponse, err error) {
 	svc.mu.Lock()
 	u.cancel = nil
 	i := slices.Index(svc.uploads, u)
-	if i < 0 || svc.device.CurrentLogin() != login { // cancelled
+	if i < 0 || svc.device.CurrentLogin() != login { // the upload was cancelled
 		svc.startNextUpload()
 		svc.mu.Unlock()
 		svc.device.MarkChanged()
@@ -204,22 +204,22 @@ func (svc *MeetingService) finishUpload(login *device.Login, u *uploadJob, got p
 	}
 	svc.mu.Unlock()
 	if err == nil {
-		err = svc.attach(login, u, got)
+		err = svc.attach(login, u, response)
 	}
 	svc.mu.Lock()
 	switch code := device.ErrorCode(err); {
 	case err == nil:
-		u.Stage, u.MissingGlyphs, u.Pages, u.SubstitutedFonts = UploadDone, got.MissingGlyphs, got.Pages, got.SubstitutedFonts
+		u.Stage, u.MissingGlyphs, u.Pages, u.SubstitutedFonts = UploadDone, response.MissingGlyphs, response.Pages, response.SubstitutedFonts
 		if !u.HasWarnings() || u.onDone != nil {
 			svc.uploads = slices.DeleteFunc(svc.uploads, func(o *uploadJob) bool { return o == u })
 		}
-	case (code == session.CodeNetwork || code == protocol.CodeUnavailable) && u.tries < maxUploadRetries:
+	case (code == session.CodeNetwork || code == protocol.CodeUnavailable) && u.failedAttempts < maxUploadRetries:
 		u.Stage, u.backingOff = UploadWaiting, true
-		u.tries++
+		u.failedAttempts++
 		login.Session.Wake() // check whether the socket is still alive
 		svc.device.Go(func() { svc.retryAfterDelay(login, u) })
 	default:
-		u.Stage, u.Code = UploadFailed, code
+		u.Stage, u.ErrorCode = UploadFailed, code
 	}
 	svc.startNextUpload()
 	svc.mu.Unlock()
@@ -241,23 +241,23 @@ func (svc *MeetingService) retryAfterDelay(login *device.Login, u *uploadJob) {
 	svc.mu.Unlock()
 }
 
-func (svc *MeetingService) attach(login *device.Login, u *uploadJob, got protocol.UploadResponse) error {
+func (svc *MeetingService) attach(login *device.Login, u *uploadJob, response protocol.UploadResponse) error {
 	if u.onDone != nil {
-		return u.onDone(got)
+		return u.onDone(response)
 	}
 	if u.isSubmission {
-		return registerSubmission(login, u, got)
+		return registerSubmission(login, u, response)
 	}
-	if u.replaces {
-		return svc.device.Submit(u.meeting, u.Item, meeting.ReplaceDocument{Item: u.Item, Document: u.document, Hash: got.Hash, Name: got.Name,
-			Pages: got.Pages, Bytes: got.Bytes})
+	if u.isNewVersion {
+		return svc.device.Submit(u.meetingID, u.Item, meeting.ReplaceDocument{Item: u.Item, Document: u.document, Hash: response.Hash, Name: response.Name,
+			Pages: response.Pages, Bytes: response.Bytes})
 	}
 	title := u.file.Title
 	if title == "" {
-		title = titleFromFileName(got.Name)
+		title = titleFromFileName(response.Name)
 	}
-	return svc.device.Submit(u.meeting, u.Item, meeting.AttachDocument{Item: u.Item, Document: u.document, Title: title, Type: u.file.Kind, Hash: got.Hash,
-		Name: got.Name, Pages: got.Pages, Bytes: got.Bytes})
+	return svc.device.Submit(u.meetingID, u.Item, meeting.AttachDocument{Item: u.Item, Document: u.document, Title: title, Type: u.file.Kind, Hash: response.Hash,
+		Name: response.Name, Pages: response.Pages, Bytes: response.Bytes})
 }
 
 // titleFromFileName derives a document's default title by removing a known file extension.

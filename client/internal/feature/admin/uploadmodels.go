@@ -6,14 +6,14 @@ import (
 
 // Upload is the status of one file upload.
 type Upload struct {
-	ID    string
-	Item  meeting.ItemID
-	Name  string
-	Sent  int64
-	Bytes int64
-	Stage UploadStage
-	// Code is the error code if Stage is UploadFailed.
-	Code string
+	ID         string
+	Item       meeting.ItemID
+	Name       string
+	SentBytes  int64
+	TotalBytes int64
+	Stage      UploadStage
+	// ErrorCode is the error code if Stage is UploadFailed.
+	ErrorCode string
 	// MissingGlyphs means that the upload succeeded but some characters do not render correctly. The upload stays
 	// listed until CancelUpload.
 	MissingGlyphs bool

@@ -19,11 +19,11 @@ import (
 
 // Limits for ZIP archives. Entries are streamed during upload and never extracted all at once.
 const (
-	maxZipEntries       = 5_000   // files and folders
-	maxUnzippedBytes    = 4 << 30 // total size
+	maxZipEntries       = 5_000   // counts both files and folders
+	maxUnzippedBytes    = 4 << 30 // total size of all entries
 	maxBufferedZipBytes = 256 << 20
-	maxCompressionRatio = 200 // applies above ratioCheckThreshold bytes
-	ratioCheckThreshold = 100 << 20
+	maxCompressionRatio = 200 // applies above ratioCheckMinBytes bytes
+	ratioCheckMinBytes  = 100 << 20
 )
 
 // IsZip reports whether name has the .zip extension.
@@ -41,7 +41,7 @@ func ListZip(archive File) (files []File, err error) {
 	for _, f := range z.File {
 		total, packed = total+f.UncompressedSize64, packed+f.CompressedSize64
 	}
-	if len(z.File) > maxZipEntries || total > maxUnzippedBytes || total > ratioCheckThreshold && total/maxCompressionRatio > packed {
+	if len(z.File) > maxZipEntries || total > maxUnzippedBytes || total > ratioCheckMinBytes && total/maxCompressionRatio > packed {
 		return nil, device.NewError("pdf_too_large")
 	}
 	for n, f := range z.File {
@@ -67,52 +67,52 @@ func isJunkFile(name string) bool {
 
 var errBadArchive = errors.New("archive is unreadable or has changed")
 
-// openZip opens an archive. The caller must call end when done.
-func openZip(f File) (z *zip.Reader, end func(), err error) {
+// openZip opens an archive. The caller must call closeArchive when done.
+func openZip(f File) (z *zip.Reader, closeArchive func(), err error) {
 	r, err := f.Open()
 	if err != nil {
 		return nil, nil, err
 	}
-	end = func() { _ = r.Close() } // read-only
+	closeArchive = func() { _ = r.Close() } // nothing was written, so the error does not matter
 	at, random := r.(io.ReaderAt)
 	size := f.Size
 	if !random || size < 0 { // some platforms offer only sequential reads
 		data, err := io.ReadAll(io.LimitReader(r, maxBufferedZipBytes+1))
 		if err != nil || len(data) > maxBufferedZipBytes {
-			end()
+			closeArchive()
 			return nil, nil, errors.Join(errBadArchive, err)
 		}
 		at, size = bytes.NewReader(data), int64(len(data))
 	}
 	if z, err = zip.NewReader(at, size); err != nil {
-		end()
+		closeArchive()
 		return nil, nil, err
 	}
-	return z, end, nil
+	return z, closeArchive, nil
 }
 
 // zipEntryReader reads one entry and closes the archive with it.
 type zipEntryReader struct {
 	io.ReadCloser
-	end func()
+	closeArchive func()
 }
 
 // Close implements io.Closer.
 func (z zipEntryReader) Close() error {
-	defer z.end()
+	defer z.closeArchive()
 	return z.ReadCloser.Close()
 }
 
-func openZipEntry(archive File, n int) (io.ReadCloser, error) {
+func openZipEntry(archive File, index int) (io.ReadCloser, error) {
 	z, end, err := openZip(archive)
 	if err != nil {
 		return nil, err
 	}
-	if n >= len(z.File) {
+	if index >= len(z.File) {
 		end()
 		return nil, errBadArchive
 	}
-	r, err := z.File[n].Open()
+	r, err := z.File[index].Open()
 	if err != nil {
 		end()
 		return nil, err

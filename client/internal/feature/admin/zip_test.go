@@ -14,14 +14,14 @@ import (
 )
 
 // archiveOf builds a ZIP archive with the given files and directories.
-func archiveOf(t *testing.T, change func(*zip.FileHeader), names ...string) File {
+func archiveOf(t *testing.T, modifyHeader func(*zip.FileHeader), names ...string) File {
 	t.Helper()
 	var out bytes.Buffer
 	z := zip.NewWriter(&out)
 	for _, name := range names {
 		h := &zip.FileHeader{Name: name, Method: zip.Deflate}
-		if change != nil {
-			change(h)
+		if modifyHeader != nil {
+			modifyHeader(h)
 		}
 		w, err := z.CreateHeader(h)
 		if err == nil && !strings.HasSuffix(name, "/") {

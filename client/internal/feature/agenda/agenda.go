@@ -15,10 +15,10 @@ type Service struct {
 	device device.Host
 
 	mu sync.Mutex
-	// presented holds the last item that the user presented, by meeting.
-	presented      map[string]meeting.ItemID
-	anchorMaps     map[[2]string]*anchorMapEntry // keyed by the hashes of the earlier and later version
-	anchorMapCount int                           // number of maps loaded
+	// lastPresentedItem holds the last item that the user presented, by meeting.
+	lastPresentedItem map[string]meeting.ItemID
+	anchorMaps        map[[2]string]*anchorMapEntry // keyed by the hashes of the earlier and later version
+	anchorMapCount    int                           // number of maps loaded
 }
 
 // New creates the service and registers its hooks with d.
@@ -32,7 +32,7 @@ func New(d device.Host) *Service {
 func (svc *Service) onEnter(*device.Login) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
-	svc.presented, svc.anchorMaps, svc.anchorMapCount = map[string]meeting.ItemID{}, map[[2]string]*anchorMapEntry{}, 0
+	svc.lastPresentedItem, svc.anchorMaps, svc.anchorMapCount = map[string]meeting.ItemID{}, map[[2]string]*anchorMapEntry{}, 0
 }
 
 // onChange records the items in which the user is the presenter.
@@ -42,7 +42,7 @@ func (svc *Service) onChange(*device.Login) {
 	v := svc.device.SessionView()
 	for id, m := range v.Meetings {
 		if m.Current != "" && m.Contents[m.Current].Presenter == v.Me.ID {
-			svc.presented[id] = m.Current
+			svc.lastPresentedItem[id] = m.Current
 		}
 	}
 }
@@ -76,5 +76,5 @@ func (svc *Service) HasPresented(meetingID string, item meeting.ItemID) bool {
 	login := svc.device.CurrentLogin()
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
-	return login != nil && item != "" && svc.presented[meetingID] == item
+	return login != nil && item != "" && svc.lastPresentedItem[meetingID] == item
 }

@@ -29,29 +29,29 @@ func TestMeetingListOrder(t *testing.T) {
 		}
 		return out
 	}
-	v := meetingsView(session.View{List: list}, agendatest.Noon)
-	if got := ids(v.Coming); !slices.Equal(got, []string{"draft", "adjourned", "today", "next week"}) {
+	v := meetingsView(session.View{MeetingList: list}, agendatest.Noon)
+	if got := ids(v.Upcoming); !slices.Equal(got, []string{"draft", "adjourned", "today", "next week"}) {
 		t.Errorf("coming: %v", got)
 	}
-	if got := ids(v.Past); !slices.Equal(got, []string{"closed", "old"}) || v.AutoOpen != "today" {
-		t.Errorf("past: %v, direct %q", got, v.AutoOpen)
+	if got := ids(v.Past); !slices.Equal(got, []string{"closed", "old"}) || v.AutoOpenID != "today" {
+		t.Errorf("past: %v, direct %q", got, v.AutoOpenID)
 	}
 	if v.Past[0].Missed || !v.Past[1].Missed || v.Past[1].PhaseKey != "meetings.not_opened" {
 		t.Errorf("unopened: %+v", v.Past)
 	}
 	list = append(list, row("forgotten", meeting.Open, agendatest.Noon.Add(-27*time.Hour)))
-	if v := meetingsView(session.View{List: list}, agendatest.Noon); v.AutoOpen != "today" || len(v.Running) != 1 {
-		t.Errorf("stale sitting: %+v, auto-open %q", v.Running, v.AutoOpen)
+	if v := meetingsView(session.View{MeetingList: list}, agendatest.Noon); v.AutoOpenID != "today" || len(v.Running) != 1 {
+		t.Errorf("stale sitting: %+v, auto-open %q", v.Running, v.AutoOpenID)
 	}
 	list = append(list, row("now", meeting.Paused, agendatest.Noon.Add(-time.Hour)))
-	if v := meetingsView(session.View{List: list}, agendatest.Noon); v.AutoOpen != "now" || len(v.Running) != 2 {
-		t.Errorf("running: %+v, direct %q", v.Running, v.AutoOpen)
+	if v := meetingsView(session.View{MeetingList: list}, agendatest.Noon); v.AutoOpenID != "now" || len(v.Running) != 2 {
+		t.Errorf("running: %+v, direct %q", v.Running, v.AutoOpenID)
 	}
 }
 
 func TestPendingCommandIsNotShownAsSent(t *testing.T) {
 	m := agendatest.New(t)
-	m.Do("van", meeting.Publish{})
+	m.MustExecute("van", meeting.Publish{})
 	v := m.View("van")
 	if got := NewMeetingView(v, "m", agendatest.Noon).PhaseKey; got != "meetings.published" {
 		t.Errorf("sent: %q", got)

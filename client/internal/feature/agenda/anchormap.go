@@ -21,13 +21,13 @@ const anchorMapRetryDelay = 5 * time.Second
 
 // AnchorMap returns the map of positions between two versions of a document. If it is not cached, it starts a download
 // and returns known == false.
-func (svc *Service) AnchorMap(meetingID string, layerID meeting.LayerID, from, to int) (m reanchor.Map, known bool) {
+func (svc *Service) AnchorMap(meetingID string, layerID meeting.LayerID, oldVersion, newVersion int) (m reanchor.Map, known bool) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	login := svc.device.CurrentLogin()
 	doc, _ := svc.device.SessionView().Meetings[meetingID].Contents[layerID.Item].Document(layerID.Document)
-	old, there := doc.Version(from)
-	now, here := doc.Version(to)
+	old, there := doc.Version(oldVersion)
+	now, here := doc.Version(newVersion)
 	if !there || !here || login == nil {
 		return m, false
 	}
@@ -48,13 +48,13 @@ func (svc *Service) AnchorMap(meetingID string, layerID meeting.LayerID, from, t
 	return k.Map, k.loaded
 }
 
-func (svc *Service) fetchAnchorMap(login *device.Login, ref session.DocumentRef, from string, k *anchorMapEntry) {
-	m, err := login.Session.AnchorMap(login.Context, ref, from)
+func (svc *Service) fetchAnchorMap(login *device.Login, ref session.DocumentRef, oldHash string, entry *anchorMapEntry) {
+	m, err := login.Session.AnchorMap(login.Context, ref, oldHash)
 	svc.mu.Lock()
-	if k.fetching = false; err != nil {
-		k.retryAt = svc.device.Now().Add(anchorMapRetryDelay)
+	if entry.fetching = false; err != nil {
+		entry.retryAt = svc.device.Now().Add(anchorMapRetryDelay)
 	} else {
-		k.Map, k.loaded = m, true
+		entry.Map, entry.loaded = m, true
 		svc.anchorMapCount++
 	}
 	svc.mu.Unlock()
@@ -70,16 +70,16 @@ func (svc *Service) AnchorMapCount() int {
 	return svc.anchorMapCount
 }
 
-// MapPage maps a page from one version to another. sure is the matching page, or 0 if it is uncertain or not loaded
-// yet. near is the best page at which to continue reading.
-func (svc *Service) MapPage(meetingID string, layerID meeting.LayerID, from, page, to int) (sure, near int) {
-	if from == to {
+// MapPage maps a page from one version to another. exactPage is the matching page, or 0 if it is uncertain or not
+// loaded yet. nearestPage is the best page at which to continue reading.
+func (svc *Service) MapPage(meetingID string, layerID meeting.LayerID, fromVersion, page, toVersion int) (exactPage, nearestPage int) {
+	if fromVersion == toVersion {
 		return page, page
 	}
 	if svc.device.CurrentLogin() == nil {
 		return 0, 1
 	}
-	m, _ := svc.AnchorMap(meetingID, layerID, from, to)
+	m, _ := svc.AnchorMap(meetingID, layerID, fromVersion, toVersion)
 	return m.Page(page), m.NearestPage(page)
 }
 

@@ -8,14 +8,14 @@ import (
 
 // Conclusion is one revision of an agenda item's conclusion.
 type Conclusion struct {
-	Number int // 1-based; 0 if there is none
-	Text   string
-	By     string // author's name
-	At     time.Time
-	// Correction means that it replaced an earlier text after the item or sitting ended.
-	Correction bool
-	// Approved is when the chair approved this text, or zero. ApprovedBy is the chair's name.
-	Approved   time.Time
+	Revision   int // 1-based; 0 if there is none
+	Text       string
+	AuthorName string // author's name
+	At         time.Time
+	// IsCorrection means that this revision replaced an earlier text after the item or sitting ended.
+	IsCorrection bool
+	// ApprovedAt is when the chair approved this text, or zero. ApprovedBy is the chair's name.
+	ApprovedAt time.Time
 	ApprovedBy string
 }
 
@@ -31,8 +31,8 @@ func (c MeetingContext) Conclusions(item meeting.ItemID) (out []Conclusion) {
 	return out
 }
 
-func (c MeetingContext) conclusion(n int, is meeting.Conclusion) Conclusion {
-	return Conclusion{Number: n, Text: is.Text, By: c.Name(is.By), At: is.At, Correction: is.Correction, Approved: is.Approved, ApprovedBy: c.Name(is.ApprovedBy)}
+func (c MeetingContext) conclusion(number int, revision meeting.Conclusion) Conclusion {
+	return Conclusion{Revision: number, Text: revision.Text, AuthorName: c.Name(revision.By), At: revision.At, IsCorrection: revision.Correction, ApprovedAt: revision.Approved, ApprovedBy: c.Name(revision.ApprovedBy)}
 }
 
 // currentConclusion returns the latest revision. Its Number is 0 if there is none.

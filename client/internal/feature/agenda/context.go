@@ -61,9 +61,9 @@ func (c MeetingContext) Status() Status {
 	st := StatusOf(c.View)
 	for _, content := range c.State.Contents {
 		for _, d := range content.Documents {
-			st.Documents++
+			st.TotalDocuments++
 			if c.View.Documents[d.Latest().Hash].Complete() {
-				st.Ready++
+				st.CachedDocuments++
 			}
 		}
 	}
@@ -75,33 +75,33 @@ const maxMissingTitlesShown = 3
 
 // StatusOf returns the header status for a screen without a meeting.
 func StatusOf(v session.View) Status {
-	st := Status{ConnState: v.ConnState, Pending: v.Pending, CacheFailing: v.CacheFailing}
-	lacks := v.RestoreReport.Missing
+	st := Status{ConnState: v.ConnState, PendingCommands: v.PendingCommands, CacheFailing: v.CacheFailing}
+	lacks := v.RestoreReport.MissingTitles
 	few := min(len(lacks), maxMissingTitlesShown)
-	st.ResentNotes, st.LostTitles, st.MoreLost = v.RestoreReport.Notes, strings.Join(lacks[:few], "; "), len(lacks)-few
+	st.ResentNotes, st.LostTitles, st.MoreLostCount = v.RestoreReport.ResentNotes, strings.Join(lacks[:few], "; "), len(lacks)-few
 	if v.EndErr != nil {
-		st.EndCode = device.UICode(v.EndErr.Code)
+		st.EndErrorCode = device.UICode(v.EndErr.Code)
 	}
 	return st
 }
 
 // Name returns a person's name from the meeting or the room's roster.
-func (c MeetingContext) Name(who meeting.PersonID) string {
-	if p, ok := c.State.Person(who); ok {
+func (c MeetingContext) Name(person meeting.PersonID) string {
+	if p, ok := c.State.Person(person); ok {
 		return p.Name
 	}
-	return c.View.Roster.People[who].Name
+	return c.View.Roster.People[person].Name
 }
 
 // Document builds the row of one document of an item.
 func (c MeetingContext) Document(item meeting.ItemID, d meeting.Document) DocumentRow {
 	v := d.Latest()
-	row := DocumentRow{Item: item, ID: d.ID, Title: d.Title, Kind: d.Kind, Name: v.Name, Hash: v.Hash, Version: v.Number,
+	row := DocumentRow{Item: item, ID: d.ID, Title: d.Title, Kind: d.Kind, FileName: v.Name, Hash: v.Hash, Version: v.Number,
 		Pages: v.Pages, Bytes: v.Bytes, Progress: c.View.Documents[v.Hash]}
-	row.Progress.Pages = v.Pages
+	row.Progress.TotalPages = v.Pages
 	row.UploadedAt, row.AddedAfterClose = v.At, d.Afterwards
 	if p, ok := c.View.Notes[c.ID].Position(meeting.LayerID{Item: item, Document: d.ID}); ok {
-		row.ReadPage, row.ReadVersion = p.Page, p.Version
+		row.LastReadPage, row.LastReadVersion = p.Page, p.Version
 	}
 	if pos := PresentedPosition(c.State); pos.Item == item && pos.Place.Document == d.ID {
 		row.PresentedPage = pos.Place.Page
@@ -118,13 +118,13 @@ func (c MeetingContext) itemWithNumber(id meeting.ItemID, number string) ItemRow
 	i := c.State.Items[id]
 	b := c.State.ItemDetails(id)
 	row := ItemRow{ID: id, Number: number, Parent: i.Parent, WiderThanParent: i.Wider, Title: b.Title, Unit: b.Unit, Reporter: c.Name(b.Reporter), ReporterID: b.Reporter,
-		Kind: i.Kind, State: i.State, StateKey: stateKeys[i.State], Current: c.State.Current == id, Restricted: i.Restricted,
-		Readable: c.State.MaySee(c.Me, id), Audience: i.Audience, Planned: time.Duration(i.Minutes) * time.Minute, Used: i.Elapsed(c.Now)}
+		Kind: i.Kind, State: i.State, StateKey: stateKeys[i.State], IsCurrent: c.State.Current == id, Restricted: i.Restricted,
+		Readable: c.State.MaySee(c.Me, id), Audience: i.Audience, PlannedTime: time.Duration(i.Minutes) * time.Minute, UsedTime: i.Elapsed(c.Now)}
 	if row.Title == "" {
 		row.TitleKey = keyRestricted
 	}
-	row.Overtime = row.Planned > 0 && row.Used > row.Planned
-	row.AddedLate, row.New = !i.Added.IsZero(), i.Added.After(c.lastViewed()) && !c.lastViewed().IsZero()
+	row.Overtime = row.PlannedTime > 0 && row.UsedTime > row.PlannedTime
+	row.AddedLate, row.Unseen = !i.Added.IsZero(), i.Added.After(c.lastViewed()) && !c.lastViewed().IsZero()
 	content := c.State.Contents[id]
 	row.Reason = content.Reason
 	for _, d := range content.Documents {
@@ -136,8 +136,8 @@ func (c MeetingContext) itemWithNumber(id meeting.ItemID, number string) ItemRow
 
 // Redacted returns the row with only its public fields: number, state and timing, but no text.
 func (i ItemRow) Redacted() ItemRow {
-	return ItemRow{ID: i.ID, Number: i.Number, Parent: i.Parent, Kind: i.Kind, State: i.State, StateKey: i.StateKey, Current: i.Current,
-		Restricted: i.Restricted, Planned: i.Planned, Used: i.Used, Overtime: i.Overtime, TitleKey: keyRestricted}
+	return ItemRow{ID: i.ID, Number: i.Number, Parent: i.Parent, Kind: i.Kind, State: i.State, StateKey: i.StateKey, IsCurrent: i.IsCurrent,
+		Restricted: i.Restricted, PlannedTime: i.PlannedTime, UsedTime: i.UsedTime, Overtime: i.Overtime, TitleKey: keyRestricted}
 }
 
 func (c MeetingContext) items() []ItemRow {
@@ -148,14 +148,14 @@ func (c MeetingContext) items() []ItemRow {
 		at[id] = n
 		out = append(out, row)
 		if p, ok := at[row.Parent]; ok {
-			out[p].Children++
+			out[p].SubItemCount++
 		}
 	}
 	return out
 }
 
-// RestrictedNow reports whether the running item is hidden from the user.
-func (c MeetingContext) RestrictedNow() bool {
+// IsCurrentItemHidden reports whether the running item is hidden from the user.
+func (c MeetingContext) IsCurrentItemHidden() bool {
 	return c.State.Current != "" && !c.State.MaySee(c.Me, c.State.Current)
 }
 
@@ -163,15 +163,15 @@ func (c MeetingContext) RestrictedNow() bool {
 func (c MeetingContext) Presenting() PresentingView {
 	pos := PresentedPosition(c.State)
 	content := c.State.Contents[c.State.Current]
-	if c.State.Current == "" || c.RestrictedNow() {
+	if c.State.Current == "" || c.IsCurrentItemHidden() {
 		return PresentingView{}
 	}
-	out := PresentingView{Position: pos, Presenter: c.Name(content.Presenter), IsMe: c.ControlsPresentation(content)}
+	out := PresentingView{Position: pos, PresenterName: c.Name(content.Presenter), IsMe: c.ControlsPresentation(content)}
 	if d, ok := content.Document(pos.Place.Document); ok {
 		v, _ := d.Version(pos.Place.Version)
-		out.Document, out.Pages, out.Outdated = d.Title, v.Pages, d.Latest().Number > v.Number
+		out.DocumentTitle, out.Pages, out.HasNewerVersion = d.Title, v.Pages, d.Latest().Number > v.Number
 	}
-	out.Unsent = out.IsMe && c.hasUnsentPageTurn()
+	out.PageTurnUnsent = out.IsMe && c.hasUnsentPageTurn()
 	return out
 }
 
@@ -202,7 +202,7 @@ func (c MeetingContext) ControlsPresentation(content meeting.Content) bool {
 // NewMeetingView builds the agenda view of a meeting.
 func NewMeetingView(v session.View, meetingID string, deviceTime time.Time) MeetingView {
 	c := NewMeetingContext(v, meetingID, deviceTime)
-	out := MeetingView{Status: c.Status(), ID: meetingID, Exists: c.State.Exists(), UnavailableCode: device.UICode(v.Unavailable[meetingID]), Now: c.Now}
+	out := MeetingView{Status: c.Status(), ID: meetingID, Exists: c.State.Exists(), UnavailableCode: device.UICode(v.UnavailableMeetings[meetingID]), Now: c.Now}
 	if !out.Exists {
 		return out
 	}
@@ -210,9 +210,9 @@ func NewMeetingView(v session.View, meetingID string, deviceTime time.Time) Meet
 	me := s.People[c.Me]
 	out.Title, out.Kind, out.Place, out.Address = s.Title, s.Description.Kind, s.Place, s.Address
 	out.Phase, out.PhaseKey = s.Phase, c.phaseKey()
-	out.Starts, out.Ends, out.Resumes = s.Starts, s.Ends, s.Resumes
-	out.Presiding = c.Name(s.Presiding)
-	out.Items, out.Current = c.items(), s.Current
+	out.Starts, out.Ends, out.ResumesAt = s.Starts, s.Ends, s.Resumes
+	out.PresidingName = c.Name(s.Presiding)
+	out.Items, out.CurrentItem = c.items(), s.Current
 	if n := len(s.Sittings); n > 0 && s.Sittings[n-1].Ended.IsZero() {
 		out.OpenedAt = s.Sittings[n-1].Started
 	}
@@ -221,7 +221,7 @@ func NewMeetingView(v session.View, meetingID string, deviceTime time.Time) Meet
 	out.IsSecretary = me.Has(meeting.Secretary)
 	out.IsProjector = me.Has(meeting.Projector)
 	out.Invitation, out.CheckIn = c.invitation(), c.checkIn()
-	out.RestrictedNow = c.RestrictedNow()
+	out.CurrentItemHidden = c.IsCurrentItemHidden()
 	out.Presenting = c.Presenting()
 	return out
 }
@@ -244,7 +244,7 @@ func (c MeetingContext) phaseKey() string {
 
 // PersonRowOf converts a participant to a PersonRow.
 func PersonRowOf(p meeting.Participant) device.PersonRow {
-	return device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit, IsProjector: p.Has(meeting.Projector), Order: p.Order}
+	return device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit, IsProjector: p.Has(meeting.Projector), Precedence: p.Order}
 }
 
 // ByPrecedence returns a meeting's participants sorted by precedence, name and ID.

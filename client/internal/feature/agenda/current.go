@@ -8,12 +8,12 @@ import (
 )
 
 // SubmitToCurrentItem builds and submits a command for the meeting's running item.
-func SubmitToCurrentItem(d device.Host, meetingID string, cmd func(meeting.ItemID) meeting.Command) error {
+func SubmitToCurrentItem(d device.Host, meetingID string, newCommand func(meeting.ItemID) meeting.Command) error {
 	item := d.SessionView().Meetings[meetingID].Current
 	if item == "" {
 		return device.NewError(meeting.BadState)
 	}
-	return d.Submit(meetingID, item, cmd(item))
+	return d.Submit(meetingID, item, newCommand(item))
 }
 
 // MoveReporterFirst moves the item's designated reporter to the front of people.

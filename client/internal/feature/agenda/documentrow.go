@@ -13,7 +13,7 @@ type DocumentRow struct {
 	ID       meeting.DocumentID
 	Title    string
 	Kind     string // e.g. "Tờ trình"
-	Name     string // file name
+	FileName string // file name
 	Hash     string
 	Version  int // number of the newest version
 	Pages    int
@@ -21,20 +21,23 @@ type DocumentRow struct {
 	Progress session.DownloadProgress
 	// PresentedPage is the presenter's page in this document, or 0 if it is not being presented.
 	PresentedPage int
-	// ReadPage is the last page of ReadVersion that the user read on any device, or 0 if they never opened the
+	// LastReadPage is the last page of LastReadVersion that the user read on any device, or 0 if they never opened the
 	// document.
-	ReadPage, ReadVersion int
+	LastReadPage, LastReadVersion int
 	// UploadedAt is when the latest version was added.
-	UploadedAt time.Time
-	// AddedAfterClose means that the document was added after the meeting closed.
+	UploadedAt      time.Time
 	AddedAfterClose bool
 }
 
 // HasOpenedLatest reports whether the user has opened the latest version.
-func (d DocumentRow) HasOpenedLatest() bool { return d.ReadPage > 0 && d.ReadVersion >= d.Version }
+func (d DocumentRow) HasOpenedLatest() bool {
+	return d.LastReadPage > 0 && d.LastReadVersion >= d.Version
+}
 
 // HasUnreadVersion reports whether the user has opened only an older version.
-func (d DocumentRow) HasUnreadVersion() bool { return d.ReadPage > 0 && d.ReadVersion < d.Version }
+func (d DocumentRow) HasUnreadVersion() bool {
+	return d.LastReadPage > 0 && d.LastReadVersion < d.Version
+}
 
 // openedRank is a sort key: 1 if the latest version was opened, otherwise 0.
 func (d DocumentRow) openedRank() int {

@@ -10,7 +10,6 @@ import (
 
 // Invitation is a person's response to a meeting invitation.
 type Invitation struct {
-	// CanAnswer means that the person can still respond.
 	CanAnswer bool
 	// Answer is the latest response. Its Reply is "" if there is none.
 	Answer meeting.RSVP
@@ -18,10 +17,10 @@ type Invitation struct {
 	Reminded bool
 }
 
-// AnswerInvitation records whether a person will attend. An empty a.Person means the user; only secretaries may answer
-// for others.
-func (svc *Service) AnswerInvitation(meetingID string, a meeting.GiveRSVP) error {
-	return svc.device.Submit(meetingID, "", a)
+// AnswerInvitation records whether a person will attend. An empty answer.Person means the user; only secretaries may
+// answer for others.
+func (svc *Service) AnswerInvitation(meetingID string, answer meeting.GiveRSVP) error {
+	return svc.device.Submit(meetingID, "", answer)
 }
 
 func (c MeetingContext) invitation() Invitation {

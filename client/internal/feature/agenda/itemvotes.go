@@ -15,10 +15,10 @@ import (
 type ItemVote struct {
 	VoteRef
 	Question string
-	// Announced means that Verdict and Sentence hold the result.
-	Announced bool
-	Verdict   poll.Verdict
-	Sentence  poll.Phrase
+	// Announced means that Verdict and ResultText hold the result.
+	Announced  bool
+	Verdict    poll.Verdict
+	ResultText poll.Phrase
 	// NeedsOpinion means that the user has yet to give an opinion. Answered means that it was given or is queued on
 	// this device.
 	NeedsOpinion, Answered bool
@@ -34,7 +34,7 @@ func (c MeetingContext) itemVotes(item meeting.ItemID) (out []ItemVote) {
 		row := ItemVote{VoteRef: c.VoteRef(item, v), Question: v.Plan.Question}
 		switch {
 		case v.State == meeting.Announced && len(v.Result.Options) > 0:
-			row.Announced, row.Verdict, row.Sentence = true, v.Result.Verdict, v.Sentence(v.Result)
+			row.Announced, row.Verdict, row.ResultText = true, v.Result.Verdict, v.Sentence(v.Result)
 		case v.State == meeting.Polling && v.Plan.InAdvance && c.State.MayVote(c.Me, item, v):
 			row.Answered = v.Voted.Has(c.Me) || c.HasPendingBallot(item, v.ID)
 			row.NeedsOpinion, row.Deadline = !row.Answered && (v.Deadline.IsZero() || c.Now.Before(v.Deadline)), v.Deadline

@@ -28,28 +28,28 @@ func meetingsView(v session.View, deviceTime time.Time) MeetingsView {
 		case row.Phase == meeting.Closed:
 			out.Past = append(out.Past, row)
 		default:
-			out.Coming = append(out.Coming, row)
+			out.Upcoming = append(out.Upcoming, row)
 		}
 	}
 	byStart := func(a, b MeetingRow) int {
 		return cmp.Or(cmp.Compare(a.Starts.Unix(), b.Starts.Unix()), cmp.Compare(a.ID, b.ID))
 	}
 	slices.SortFunc(out.Running, byStart)
-	slices.SortFunc(out.Coming, byStart)
+	slices.SortFunc(out.Upcoming, byStart)
 	slices.SortFunc(out.Past, func(a, b MeetingRow) int { return byStart(b, a) })
-	out.AutoOpen = autoOpenMeeting(out)
+	out.AutoOpenID = autoOpenMeeting(out)
 	return out
 }
 
 // meetingRows returns the meetings of this room and the other rooms, unsorted.
 func meetingRows(v session.View, deviceTime time.Time) []MeetingRow {
-	out := make([]MeetingRow, 0, len(v.List)+len(v.OtherRoomMeetings))
+	out := make([]MeetingRow, 0, len(v.MeetingList)+len(v.OtherRoomMeetings))
 	now := v.Now(deviceTime)
-	for _, m := range v.List {
+	for _, m := range v.MeetingList {
 		row, at := meetingRow(m, now), NewMeetingContext(v, m.ID, deviceTime)
 		row.PendingOpinions, row.Invitation = at.pendingOpinions(), rowInvitation(v, m, deviceTime)
 		row.TakenOver = recentTakeover(v, m, now)
-		row.New = v.NotesLoaded[row.ID] && at.isUpcoming() && at.lastViewed().IsZero()
+		row.Unseen = v.NotesLoaded[row.ID] && at.isUpcoming() && at.lastViewed().IsZero()
 		out = append(out, row)
 	}
 	for _, e := range v.OtherRoomMeetings {
@@ -79,7 +79,7 @@ func recentTakeover(v session.View, m protocol.MeetingSummary, now time.Time) Ta
 func autoOpenMeeting(v MeetingsView) string {
 	at := slices.DeleteFunc(slices.Clone(v.Running), func(m MeetingRow) bool { return m.StaleSitting })
 	if len(at) == 0 {
-		at = slices.DeleteFunc(slices.Clone(v.Coming), func(m MeetingRow) bool { return m.Phase == meeting.Draft || !m.Today })
+		at = slices.DeleteFunc(slices.Clone(v.Upcoming), func(m MeetingRow) bool { return m.Phase == meeting.Draft || !m.StartsToday })
 	}
 	if len(at) != 1 || !at[0].IsInCurrentRoom() {
 		return ""
@@ -89,8 +89,8 @@ func autoOpenMeeting(v MeetingsView) string {
 
 func meetingRow(m protocol.MeetingSummary, now time.Time) MeetingRow {
 	row := MeetingRow{ID: m.ID, Title: m.Title, Kind: m.Kind, Place: m.Place, Phase: meeting.Phase(m.Phase),
-		PhaseKey: PhaseKeys[meeting.Phase(m.Phase)], Starts: m.Starts, Ends: m.Ends, Items: m.Items,
-		Today: sameDay(m.Starts, now), StaleSitting: IsStaleSitting(m, now)}
+		PhaseKey: PhaseKeys[meeting.Phase(m.Phase)], Starts: m.Starts, Ends: m.Ends, ItemCount: m.Items,
+		StartsToday: sameDay(m.Starts, now), StaleSitting: IsStaleSitting(m, now)}
 	if m.Discarded != "" {
 		row.PhaseKey = keyDiscarded
 	}

@@ -17,12 +17,12 @@ func TestMeetingsOfAllRoomsAreOneList(t *testing.T) {
 		return protocol.MeetingSummary{ID: id, Title: id, Place: place, Phase: "published", Starts: agendatest.Noon.Add(after), RSVP: "coming"}
 	}
 	v := session.View{
-		List:              []protocol.MeetingSummary{at("third", "Phòng họp A", 72*time.Hour), at("first", "", time.Hour)},
+		MeetingList:       []protocol.MeetingSummary{at("third", "Phòng họp A", 72*time.Hour), at("first", "", time.Hour)},
 		OtherRoomMeetings: []protocol.OtherRoomMeeting{{Room: ward, Meeting: at("second", "Hội trường tầng 2", 2*time.Hour)}, {Room: ward, Meeting: at("fourth", "", 96*time.Hour)}},
 	}
 	seen := func() (ids, places []string, all MeetingsView) {
 		all = meetingsView(v, agendatest.Noon)
-		for _, m := range all.Coming {
+		for _, m := range all.Upcoming {
 			ids, places = append(ids, m.ID), append(places, m.Place)
 		}
 		return ids, places, all
@@ -34,15 +34,15 @@ func TestMeetingsOfAllRoomsAreOneList(t *testing.T) {
 	if want := []string{"", "Hội trường tầng 2, UBND phường Đông Sơn", "Phòng họp A", "UBND phường Đông Sơn"}; !slices.Equal(places, want) {
 		t.Errorf("places: %q", places)
 	}
-	if m := all.Coming[1]; m.IsInCurrentRoom() || m.OtherRoom != ward || !m.Today || m.Invitation.Answer.Reply != "coming" || !all.Coming[0].IsInCurrentRoom() {
+	if m := all.Upcoming[1]; m.IsInCurrentRoom() || m.OtherRoom != ward || !m.StartsToday || m.Invitation.Answer.Reply != "coming" || !all.Upcoming[0].IsInCurrentRoom() {
 		t.Errorf("elsewhere: %+v", m)
 	}
-	if all.AutoOpen != "" {
-		t.Errorf("two are today, and it opens %q", all.AutoOpen)
+	if all.AutoOpenID != "" {
+		t.Errorf("two are today, and it opens %q", all.AutoOpenID)
 	}
-	v.List = nil // a meeting in another room is never opened automatically
-	if _, _, all := seen(); all.AutoOpen != "" {
-		t.Errorf("it opens %q, which is in another room", all.AutoOpen)
+	v.MeetingList = nil // a meeting in another room is never opened automatically
+	if _, _, all := seen(); all.AutoOpenID != "" {
+		t.Errorf("it opens %q, which is in another room", all.AutoOpenID)
 	}
 	v.OtherRoomMeetings[0].Meeting.Place = "Phòng 2, UBND phường Đông Sơn"
 	if _, places, _ := seen(); places[0] != v.OtherRoomMeetings[0].Meeting.Place {

@@ -10,24 +10,24 @@ import (
 
 // MaintenanceAlerts lists problems that the room's secretary must handle. The zero value means that there are none.
 type MaintenanceAlerts struct {
-	BackupKey           string    // translation key of the backup problem, or ""
+	BackupMessageKey    string    // translation key of the backup problem, or ""
 	LastBackup          time.Time // zero if there is none
-	Damaged             int       // number of documents that must be uploaded again
-	DamagedTitles       []string  // their titles, if known on this device
+	DamagedDocuments    int       // number of documents that must be uploaded again
+	DamagedTitles       []string  // titles of the damaged documents, if known on this device
 	BallotsLost         bool      // an interrupted secret vote must be repeated
 	CertificateDeadline time.Time // when browsers will reject the room; zero if no action is needed
 	RecoveryURL         string    // URL of the recovery sheet that must be printed or saved, or ""
 	PINGuessing         bool      // PINs are being guessed
-	GuessedNames        []string  // names of the targets, if any stand out
+	PINGuessingTargets  []string  // names of the people whose PINs are guessed most, if any
 	LostTitles          []string  // titles of items lost in a server restore
 }
 
-var backupKeys = map[string]string{
+var backupMessageKeys = map[string]string{
 	"late": "upkeep.backup_late", "missing": "upkeep.backup_missing", "full": "upkeep.backup_full", "denied": "upkeep.backup_denied",
 }
 
 func maintenanceAlerts(v session.View) (out MaintenanceAlerts) {
-	out.LostTitles, out.RecoveryURL = v.RestoreReport.Missing, v.RecoveryPage
+	out.LostTitles, out.RecoveryURL = v.RestoreReport.MissingTitles, v.RecoverySheetURL
 	u := v.Maintenance
 	if u == nil {
 		return out
@@ -35,16 +35,16 @@ func maintenanceAlerts(v session.View) (out MaintenanceAlerts) {
 	out.PINGuessing = u.Guessing
 	for _, id := range u.Guessed {
 		if p, ok := v.Roster.People[meeting.PersonID(id)]; ok {
-			out.GuessedNames = append(out.GuessedNames, p.Name)
+			out.PINGuessingTargets = append(out.PINGuessingTargets, p.Name)
 		}
 	}
 	if u.Backup != "" {
-		out.BackupKey = backupKeys[u.Backup]
-		if out.BackupKey == "" { // includes codes from a newer server
-			out.BackupKey = "upkeep.backup_failed"
+		out.BackupMessageKey = backupMessageKeys[u.Backup]
+		if out.BackupMessageKey == "" { // includes codes from a newer server
+			out.BackupMessageKey = "upkeep.backup_failed"
 		}
 	}
-	out.LastBackup, out.Damaged, out.BallotsLost, out.CertificateDeadline = u.LastBackup, len(u.Damaged), u.Ballots, u.Certificate
+	out.LastBackup, out.DamagedDocuments, out.BallotsLost, out.CertificateDeadline = u.LastBackup, len(u.Damaged), u.Ballots, u.Certificate
 	for _, m := range v.Meetings {
 		for _, c := range m.Contents {
 			for _, d := range c.Documents {

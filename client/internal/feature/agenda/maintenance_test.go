@@ -13,7 +13,7 @@ import (
 
 // Server codes map to translation keys, and damaged documents to their titles where known.
 func TestMaintenanceAlerts(t *testing.T) {
-	if got := maintenanceAlerts(session.View{}); got.BackupKey != "" || got.Damaged > 0 || got.BallotsLost {
+	if got := maintenanceAlerts(session.View{}); got.BackupMessageKey != "" || got.DamagedDocuments > 0 || got.BallotsLost {
 		t.Errorf("with no problems: %+v", got)
 	}
 	a, b := strings.Repeat("a", 64), strings.Repeat("b", 64)
@@ -24,7 +24,7 @@ func TestMaintenanceAlerts(t *testing.T) {
 		Maintenance: &protocol.MaintenanceAlerts{Backup: "a newer word", LastBackup: last, Damaged: []string{a, b}, Certificate: last},
 	}
 	got := maintenanceAlerts(v)
-	if got.BackupKey != "upkeep.backup_failed" || !got.LastBackup.Equal(last) || !got.CertificateDeadline.Equal(last) || got.Damaged != 2 || !slices.Equal(got.DamagedTitles, []string{"Tờ trình"}) {
+	if got.BackupMessageKey != "upkeep.backup_failed" || !got.LastBackup.Equal(last) || !got.CertificateDeadline.Equal(last) || got.DamagedDocuments != 2 || !slices.Equal(got.DamagedTitles, []string{"Tờ trình"}) {
 		t.Errorf("%+v", got)
 	}
 }

@@ -15,29 +15,29 @@ import (
 // Status is the connection and sync status shown in every screen's header.
 type Status struct {
 	ConnState session.ConnState
-	// EndCode is the error code to show when ConnState is session.Ended.
-	EndCode string
-	// Pending counts the commands that the server has not answered.
-	Pending int
+	// EndErrorCode is the error code to show when ConnState is session.Ended.
+	EndErrorCode    string
+	PendingCommands int
 	// CacheFailing means that the cache cannot save data, e.g. because the disk is full.
 	CacheFailing bool
 	// ResentNotes counts the user's notes that were resent after the server was restored from a backup. LostTitles
-	// joins the first few titles of lost items and MoreLost counts the rest; MaintenanceAlerts has them all.
+	// joins the first few titles of lost items and MoreLostCount counts the rest; MaintenanceAlerts has them all.
 	// DismissRestoreReport clears these fields.
-	ResentNotes int
-	LostTitles  string
-	MoreLost    int
-	// Documents counts the current meeting's documents, and Ready those that are fully available offline.
-	Documents, Ready int
+	ResentNotes   int
+	LostTitles    string
+	MoreLostCount int
+	// TotalDocuments counts the current meeting's documents, and CachedDocuments those that are fully available
+	// offline.
+	TotalDocuments, CachedDocuments int
 }
 
-// ConfirmationKey returns the message key that confirms an accepted command: the given key when online, otherwise the
+// ConfirmationKey returns the message key that confirms an accepted command: onlineKey when online, otherwise the
 // "will be sent" key.
-func (s Status) ConfirmationKey(text string) (key string) {
+func (s Status) ConfirmationKey(onlineKey string) (key string) {
 	if s.ConnState != session.Live {
 		return "state.will_send"
 	}
-	return text
+	return onlineKey
 }
 
 // MeetingRow is one row of the meeting list.
@@ -49,7 +49,7 @@ type MeetingRow struct {
 	Phase        meeting.Phase
 	PhaseKey     string
 	Starts, Ends time.Time // zero if not scheduled
-	Items        int
+	ItemCount    int
 	Roles        []meeting.Role
 	// PendingOpinions counts the written opinions that the user has yet to give. It is known only for subscribed
 	// meetings.
@@ -58,11 +58,11 @@ type MeetingRow struct {
 	Missed bool
 	// StaleSitting means that the sitting began on an earlier day and was never ended.
 	StaleSitting bool
-	// Today means that it starts today. New means that the user has never viewed it.
-	Today, New bool
+	// StartsToday means that the meeting starts today. Unseen means that the user has never viewed the meeting.
+	StartsToday, Unseen bool
 	// Invitation is the user's response. It is read-only if the meeting is not loaded.
 	Invitation Invitation
-	// TakenOver is shown to the meeting's earlier secretaries.
+	// TakenOver tells the meeting's earlier secretaries that another secretary took it over.
 	TakenOver Takeover
 	// OtherRoom is set if the meeting is in another room. Place then includes the room's name, and Device.SwitchRoom
 	// goes there.
@@ -78,20 +78,19 @@ type Takeover struct {
 	At   time.Time
 }
 
-// MeetingsView is the view model of the meeting list, including the installation's other rooms. Running and Coming are
-// sorted by start time, and Past newest first.
+// MeetingsView is the view model of the meeting list, including the installation's other rooms. Running and Upcoming
+// are sorted by start time, and Past newest first.
 type MeetingsView struct {
-	Status  Status
-	Me      device.PersonRow
-	Running []MeetingRow
-	Coming  []MeetingRow
-	Past    []MeetingRow
+	Status   Status
+	Me       device.PersonRow
+	Running  []MeetingRow
+	Upcoming []MeetingRow
+	Past     []MeetingRow
 	// Loaded is false until the list has been loaded once.
 	Loaded bool
-	// AutoOpen is the ID of the meeting to open automatically: the running one, or else today's only one. It is "" if
-	// there is none.
-	AutoOpen string
-	// CanCreate means that the user may create meetings.
+	// AutoOpenID is the ID of the meeting to open automatically: the running one, or else today's only one. It is ""
+	// if there is none.
+	AutoOpenID  string
 	CanCreate   bool
 	Maintenance MaintenanceAlerts
 }
@@ -100,37 +99,36 @@ type MeetingsView struct {
 type ItemRow struct {
 	ID     meeting.ItemID
 	Number string
-	// Parent is the parent of a sub-item, or "". Sub-items follow their parent in the agenda. Children counts this
+	// Parent is the parent of a sub-item, or "". Sub-items follow their parent in the agenda. SubItemCount counts this
 	// item's sub-items.
-	Parent   meeting.ItemID
-	Children int
+	Parent       meeting.ItemID
+	SubItemCount int
 	// Title is empty if the user may not see this restricted item. Show the message TitleKey instead.
 	Title      string
 	TitleKey   string
 	Unit       string
-	Reporter   string // name, "" if none
+	Reporter   string // the reporter's name, or ""
 	ReporterID meeting.PersonID
 	Kind       meeting.ItemKind
 	State      meeting.ItemState
 	StateKey   string
-	Current    bool
+	IsCurrent  bool
 	Restricted bool
 	// Readable means that the user may read the item's documents.
 	Readable bool
 	Audience []meeting.PersonID
 	// WiderThanParent marks a sub-item with a larger audience than its restricted parent.
 	WiderThanParent bool
-	Planned         time.Duration // 0 if not planned
-	Used            time.Duration
-	// Overtime means that Used exceeds Planned.
+	PlannedTime     time.Duration // 0 if not planned
+	UsedTime        time.Duration
+	// Overtime means that UsedTime exceeds PlannedTime.
 	Overtime bool
 	Reason   string // why it was postponed or withdrawn
-	// AddedLate means that it was added after the invitation. New means that the user has not seen it yet.
-	AddedLate, New bool
-	Documents      []DocumentRow
-	Votes          []ItemVote
-	// Conclusion is the item's current conclusion.
-	Conclusion Conclusion
+	// AddedLate means that the item was added after the invitation. Unseen means that the user has not seen it yet.
+	AddedLate, Unseen bool
+	Documents         []DocumentRow
+	Votes             []ItemVote
+	Conclusion        Conclusion
 }
 
 // MeetingView is the view model of a meeting's agenda screen.
@@ -142,46 +140,43 @@ type MeetingView struct {
 	Exists          bool
 	UnavailableCode string
 
-	Title        string
-	Kind         string
-	Place        string
-	Address      meeting.FormOfAddress
-	Phase        meeting.Phase
-	PhaseKey     string
-	Starts, Ends time.Time
-	Presiding    string // name
-	Items        []ItemRow
-	Current      meeting.ItemID
+	Title         string
+	Kind          string
+	Place         string
+	Address       meeting.FormOfAddress
+	Phase         meeting.Phase
+	PhaseKey      string
+	Starts, Ends  time.Time
+	PresidingName string // name
+	Items         []ItemRow
+	CurrentItem   meeting.ItemID
 	// OpenedAt is the start of the current sitting, or zero between sittings.
 	OpenedAt time.Time
-	// Resumes is the planned end of the break, or zero if unknown.
-	Resumes time.Time
-	Now     time.Time // server time
-	Me      meeting.Participant
+	// ResumesAt is the planned end of the break, or zero if unknown.
+	ResumesAt time.Time
+	Now       time.Time // server time
+	Me        meeting.Participant
 	// The user's roles in this meeting.
-	IsChair     bool // acts as chair now, or is eligible to preside
-	IsSecretary bool
-	IsProjector bool
-	// Invitation is the user's response to the invitation.
-	Invitation Invitation
-	// CheckIn is the user's attendance status.
-	CheckIn CheckIn
-	// RestrictedNow means that the running item is hidden from the user.
-	RestrictedNow bool
+	IsChair           bool // acts as chair now, or is eligible to preside
+	IsSecretary       bool
+	IsProjector       bool
+	Invitation        Invitation
+	CheckIn           CheckIn
+	CurrentItemHidden bool
 	// Presenting is the current presentation, as far as the user may see it.
 	Presenting PresentingView
 }
 
 // PresentingView describes what the presenter is showing.
 type PresentingView struct {
-	Position  Position
-	Document  string // title
-	Pages     int
-	Presenter string // name
+	Position      Position
+	DocumentTitle string // title
+	Pages         int
+	PresenterName string // name
 	// IsMe means that the user controls the presentation.
 	IsMe bool
-	// Outdated means that the document has a newer version than the presented one.
-	Outdated bool
-	// Unsent means that the user's last page turn has not reached the server.
-	Unsent bool
+	// HasNewerVersion means that the document has a newer version than the presented one.
+	HasNewerVersion bool
+	// PageTurnUnsent means that the user's last page turn has not reached the server.
+	PageTurnUnsent bool
 }

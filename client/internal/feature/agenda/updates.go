@@ -9,7 +9,7 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// maxReadingListLen limits each list of a ToReadView.
+// maxReadingListLen limits each list of a ReadingListView.
 const maxReadingListLen = 60
 
 // UpdateKind is the kind of change to a meeting.
@@ -23,19 +23,19 @@ const (
 	UpdateVersion  UpdateKind = "version"  // a document was replaced
 )
 
-// ToReadEntry is a link to a meeting, item or document that needs the user's attention.
-type ToReadEntry struct {
-	Meeting string // meeting ID
-	Title   string // meeting title
-	Starts  time.Time
-	// Item and Document are empty if the entry concerns the whole meeting. Number and ItemTitle describe the item, and
-	// are "" if the user may not see them.
-	Item              meeting.ItemID
-	Number, ItemTitle string
-	Document          DocumentRow
-	// Kind and When are set for updates.
-	Kind UpdateKind
-	When time.Time
+// ReadingListEntry is a link to a meeting, item or document that needs the user's attention.
+type ReadingListEntry struct {
+	MeetingID    string // meeting ID
+	MeetingTitle string // meeting title
+	Starts       time.Time
+	// Item and Document are empty if the entry concerns the whole meeting. ItemNumber and ItemTitle describe the item,
+	// and are "" if the user may not see them.
+	Item                  meeting.ItemID
+	ItemNumber, ItemTitle string
+	Document              DocumentRow
+	// Kind and ChangedAt are set for updates.
+	Kind      UpdateKind
+	ChangedAt time.Time
 	// Duty is the reason why a document has priority.
 	Duty Duty
 }
@@ -43,25 +43,25 @@ type ToReadEntry struct {
 // Duty is the user's responsibility for an item.
 type Duty string
 
-// Duties.
+// Duties that a user can have for an agenda item.
 const (
-	DutyReport Duty = "report" // reports on it
-	DutyVote   Duty = "vote"   // votes on it
-	DutyDecide Duty = "decide" // decides with the others
+	DutyReport Duty = "report" // the user is the item's reporter
+	DutyVote   Duty = "vote"   // the user votes on the item
+	DutyDecide Duty = "decide" // the user takes part in deciding the item
 )
 
-// ToReadView lists what is new to the user in all loaded upcoming meetings, and what to read first.
-type ToReadView struct {
+// ReadingListView lists what is new to the user in all loaded upcoming meetings, and what to read first.
+type ReadingListView struct {
 	// Updates lists the changes since the user last viewed each meeting, earliest meeting first.
-	Updates []ToReadEntry
+	Updates []ReadingListEntry
 	// Priority lists unfinished documents of items on which the user reports, decides or votes. They are sorted by
 	// meeting start, with unopened latest versions first.
-	Priority []ToReadEntry
+	Priority []ReadingListEntry
 }
 
-// ToRead returns the user's reading list for upcoming meetings.
-func (svc *Service) ToRead() ToReadView {
-	return toReadView(svc.device.SessionView(), svc.device.Now())
+// ReadingList returns the user's reading list for upcoming meetings.
+func (svc *Service) ReadingList() ReadingListView {
+	return readingListView(svc.device.SessionView(), svc.device.Now())
 }
 
 // MarkMeetingSeen records, for all the user's devices, that they have viewed the meeting's current state. It sends
@@ -75,9 +75,9 @@ func (svc *Service) MarkMeetingSeen(meetingID string) {
 	}
 }
 
-func toReadView(v session.View, deviceTime time.Time) ToReadView {
-	var out ToReadView
-	for _, m := range v.List {
+func readingListView(v session.View, deviceTime time.Time) ReadingListView {
+	var out ReadingListView
+	for _, m := range v.MeetingList {
 		c := NewMeetingContext(v, m.ID, deviceTime)
 		if !c.isUpcoming() {
 			continue
@@ -85,11 +85,11 @@ func toReadView(v session.View, deviceTime time.Time) ToReadView {
 		out.Updates = append(out.Updates, c.updates()...)
 		out.Priority = append(out.Priority, c.priorityDocuments()...)
 	}
-	byMeeting := func(a, b ToReadEntry) int {
-		return cmp.Or(a.Starts.Compare(b.Starts), cmp.Compare(a.Meeting, b.Meeting))
+	byMeeting := func(a, b ReadingListEntry) int {
+		return cmp.Or(a.Starts.Compare(b.Starts), cmp.Compare(a.MeetingID, b.MeetingID))
 	}
 	slices.SortStableFunc(out.Updates, byMeeting)
-	slices.SortStableFunc(out.Priority, func(a, b ToReadEntry) int {
+	slices.SortStableFunc(out.Priority, func(a, b ReadingListEntry) int {
 		return cmp.Or(byMeeting(a, b), cmp.Compare(a.Document.openedRank(), b.Document.openedRank()))
 	})
 	out.Updates, out.Priority = out.Updates[:min(len(out.Updates), maxReadingListLen)], out.Priority[:min(len(out.Priority), maxReadingListLen)]
@@ -106,14 +106,14 @@ func (c MeetingContext) lastViewed() time.Time { return c.View.Notes[c.ID].Seen(
 
 // updates lists the changes since the user last viewed the meeting. It returns nil for a meeting that was never
 // viewed, because the whole meeting is then marked as new.
-func (c MeetingContext) updates() []ToReadEntry {
+func (c MeetingContext) updates() []ReadingListEntry {
 	since := c.lastViewed()
 	if since.IsZero() {
 		return nil
 	}
-	var out []ToReadEntry
-	add := func(kind UpdateKind, when time.Time, e ToReadEntry) {
-		e.Kind, e.When = kind, when
+	var out []ReadingListEntry
+	add := func(kind UpdateKind, when time.Time, e ReadingListEntry) {
+		e.Kind, e.ChangedAt = kind, when
 		out = append(out, e)
 	}
 	if c.State.Rescheduled.At.After(since) {
@@ -139,7 +139,7 @@ func (c MeetingContext) updates() []ToReadEntry {
 			e := c.newEntry(id)
 			e.Document = row
 			kind := UpdateVersion
-			if v, _ := d.Version(1); v.At.After(since) && row.ReadPage == 0 {
+			if v, _ := d.Version(1); v.At.After(since) && row.LastReadPage == 0 {
 				kind = UpdateDocument
 			}
 			add(kind, d.Latest().At, e)
@@ -148,17 +148,17 @@ func (c MeetingContext) updates() []ToReadEntry {
 	return out
 }
 
-func (c MeetingContext) newEntry(item meeting.ItemID) ToReadEntry {
-	e := ToReadEntry{Meeting: c.ID, Title: c.State.Title, Starts: c.State.Starts}
+func (c MeetingContext) newEntry(item meeting.ItemID) ReadingListEntry {
+	e := ReadingListEntry{MeetingID: c.ID, MeetingTitle: c.State.Title, Starts: c.State.Starts}
 	if item != "" {
-		e.Item, e.Number, e.ItemTitle = item, c.State.Number(item), c.State.ItemDetails(item).Title
+		e.Item, e.ItemNumber, e.ItemTitle = item, c.State.Number(item), c.State.ItemDetails(item).Title
 	}
 	return e
 }
 
 // priorityDocuments lists the unfinished documents that the user needs for their duties in the meeting.
-func (c MeetingContext) priorityDocuments() []ToReadEntry {
-	var out []ToReadEntry
+func (c MeetingContext) priorityDocuments() []ReadingListEntry {
+	var out []ReadingListEntry
 	for _, id := range c.State.Agenda {
 		i := c.State.Items[id]
 		duty := c.duty(id)
@@ -167,7 +167,7 @@ func (c MeetingContext) priorityDocuments() []ToReadEntry {
 		}
 		for _, d := range c.State.Contents[id].Documents {
 			row := c.Document(id, d)
-			if row.HasOpenedLatest() && row.ReadPage >= row.Pages-1 { // the last two pages may be shown side by side
+			if row.HasOpenedLatest() && row.LastReadPage >= row.Pages-1 { // the last two pages may be shown side by side
 				continue
 			}
 			e := c.newEntry(id)

@@ -9,18 +9,18 @@ import (
 )
 
 // Download writes the open document to a file and closes the file. done is then called once, on another goroutine.
-func (svc *Service) Download(meetingID string, variant session.DownloadVariant, to io.WriteCloser, done func(error)) {
+func (svc *Service) Download(meetingID string, variant session.DownloadVariant, file io.WriteCloser, done func(error)) {
 	v := svc.reader.View(meetingID)
 	login := svc.device.CurrentLogin()
 	if login == nil || v.Hash == "" {
-		_ = to.Close()
+		_ = file.Close()
 		svc.device.Go(func() { done(device.NewError(protocol.CodeNotFound)) })
 		return
 	}
 	ref := session.DocumentRef{Meeting: meetingID, Item: v.Position.Item, Hash: v.Hash}
 	svc.device.Go(func() {
-		err := login.Session.Server().Download(login.Context, ref, variant, to)
-		if closed := to.Close(); err == nil && closed != nil {
+		err := login.Session.Server().Download(login.Context, ref, variant, file)
+		if closed := file.Close(); err == nil && closed != nil {
 			err = &session.Error{Code: session.CodeFile, Err: closed}
 		}
 		done(err)

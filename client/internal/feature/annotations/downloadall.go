@@ -29,16 +29,16 @@ type OutputFile interface {
 
 // DownloadProgress is the progress of DownloadAll.
 type DownloadProgress struct {
-	Total int // number of documents
-	Done  int // number attempted
-	// Failed holds the titles of the documents that were not saved. Code is the last error.
-	Failed   []string
-	Code     string
-	Finished bool // this is the final update
+	Total     int // number of documents
+	Attempted int // number of documents attempted so far
+	// FailedTitles holds the titles of the documents that were not saved. ErrorCode is the last error.
+	FailedTitles []string
+	ErrorCode    string
+	Finished     bool // this is the final update
 }
 
 // Saved returns the number of documents saved.
-func (t DownloadProgress) Saved() int { return t.Done - len(t.Failed) }
+func (t DownloadProgress) Saved() int { return t.Attempted - len(t.FailedTitles) }
 
 type downloadItem struct {
 	ref         session.DocumentRef
@@ -48,15 +48,15 @@ type downloadItem struct {
 // DownloadAll saves every document of the meeting that has private annotations to a folder, with those annotations. A
 // failed document does not stop the rest, but repeated network errors do. onProgress is called on any goroutine: at
 // the start, after each document, and at the end with Finished set.
-func (svc *Service) DownloadAll(meetingID string, to Folder, onProgress func(DownloadProgress)) {
+func (svc *Service) DownloadAll(meetingID string, folder Folder, onProgress func(DownloadProgress)) {
 	docs := svc.annotatedDocuments(meetingID)
 	svc.device.RunRequest(func(ctx context.Context, s *session.Server) {
 		if len(docs) == 0 {
-			onProgress(DownloadProgress{Code: protocol.CodeNotFound, Finished: true})
+			onProgress(DownloadProgress{ErrorCode: protocol.CodeNotFound, Finished: true})
 			return
 		}
-		onProgress(downloadEach(ctx, docs, to, s.Download, onProgress))
-	}, func(err error) { onProgress(DownloadProgress{Code: device.ErrorCode(err), Finished: true}) })
+		onProgress(downloadEach(ctx, docs, folder, s.Download, onProgress))
+	}, func(err error) { onProgress(DownloadProgress{ErrorCode: device.ErrorCode(err), Finished: true}) })
 }
 
 // annotatedDocuments lists the documents with private annotations in agenda order: the latest version, and each
@@ -77,22 +77,22 @@ func (svc *Service) annotatedDocuments(meetingID string) []downloadItem {
 		if row.OnOldVersion {
 			name += fmt.Sprintf(" (bản %d)", v.Number)
 		}
-		out = append(out, downloadItem{session.DocumentRef{Meeting: meetingID, Item: layerID.Item, Hash: v.Hash}, name, copyFileName(row.Number, name)})
+		out = append(out, downloadItem{session.DocumentRef{Meeting: meetingID, Item: layerID.Item, Hash: v.Hash}, name, copyFileName(row.ItemNumber, name)})
 	}
 	return out
 }
 
 // downloadEach downloads the documents in order and returns the final progress.
-func downloadEach(ctx context.Context, docs []downloadItem, to Folder, fetch func(context.Context, session.DocumentRef, session.DownloadVariant, io.Writer) error, onProgress func(DownloadProgress)) DownloadProgress {
+func downloadEach(ctx context.Context, docs []downloadItem, folder Folder, fetch func(context.Context, session.DocumentRef, session.DownloadVariant, io.Writer) error, onProgress func(DownloadProgress)) DownloadProgress {
 	const maxNetworkFailures = 2 // consecutive failures before giving up
 	t, networkFailures := DownloadProgress{Total: len(docs)}, 0
 	for _, d := range docs {
 		onProgress(t)
-		code := t.Code
+		code := t.ErrorCode
 		if networkFailures < maxNetworkFailures {
-			code = device.ErrorCode(downloadOne(ctx, d, to, fetch))
+			code = device.ErrorCode(downloadOne(ctx, d, folder, fetch))
 		}
-		t.Done++
+		t.Attempted++
 		switch code {
 		case "":
 			networkFailures = 0
@@ -100,27 +100,27 @@ func downloadEach(ctx context.Context, docs []downloadItem, to Folder, fetch fun
 		case session.CodeNetwork:
 			networkFailures++
 		}
-		t.Code = code
-		t.Failed = append(t.Failed[:len(t.Failed):len(t.Failed)], d.title)
+		t.ErrorCode = code
+		t.FailedTitles = append(t.FailedTitles[:len(t.FailedTitles):len(t.FailedTitles)], d.title)
 	}
 	t.Finished = true
 	return t
 }
 
-func downloadOne(ctx context.Context, d downloadItem, to Folder, fetch func(context.Context, session.DocumentRef, session.DownloadVariant, io.Writer) error) error {
+func downloadOne(ctx context.Context, doc downloadItem, folder Folder, fetch func(context.Context, session.DocumentRef, session.DownloadVariant, io.Writer) error) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
-	file, err := to.Create(d.name)
+	file, err := folder.Create(doc.name)
 	if err != nil {
-		return &session.Error{Code: session.CodeFile, Detail: d.name, Err: err}
+		return &session.Error{Code: session.CodeFile, Detail: doc.name, Err: err}
 	}
-	if err := fetch(ctx, d.ref, session.WithPrivateNotes, file); err != nil {
+	if err := fetch(ctx, doc.ref, session.WithPrivateNotes, file); err != nil {
 		file.Discard()
 		return err
 	}
 	if err := file.Close(); err != nil {
-		return &session.Error{Code: session.CodeFile, Detail: d.name, Err: err}
+		return &session.Error{Code: session.CodeFile, Detail: doc.name, Err: err}
 	}
 	return nil
 }

@@ -17,9 +17,9 @@ import (
 
 // memFolder is an in-memory Folder that can fail for one name.
 type memFolder struct {
-	files    map[string]*memFile
-	failName string
-	discards int
+	files        map[string]*memFile
+	failName     string
+	discardCount int
 }
 
 type memFile struct {
@@ -35,7 +35,7 @@ func (f *memFolder) Create(name string) (OutputFile, error) {
 	if name == f.failName {
 		return nil, errors.New("no room")
 	}
-	l := &memFile{onDiscard: func() { delete(f.files, name); f.discards++ }}
+	l := &memFile{onDiscard: func() { delete(f.files, name); f.discardCount++ }}
 	f.files[name] = l
 	return l, nil
 }
@@ -60,7 +60,7 @@ func TestDownloadAllContinuesAfterFailure(t *testing.T) {
 				return &session.Error{Code: code}
 			}
 			return nil
-		}, func(t DownloadProgress) { steps = append(steps, t.Done) })
+		}, func(t DownloadProgress) { steps = append(steps, t.Attempted) })
 		return last, to, steps
 	}
 	for _, c := range []struct {
@@ -77,8 +77,8 @@ func TestDownloadAllContinuesAfterFailure(t *testing.T) {
 		{"the network stays away", "", []string{"", "network", "network", "", "", ""}, "1 2 3 4 5", "network", 2},
 	} {
 		last, to, steps := run(c.refuses, c.codes...)
-		if got := strings.Join(last.Failed, " "); got != c.failed || last.Code != c.code || !last.Finished || last.Done != 6 || to.discards != c.discards {
-			t.Errorf("%s: %+v, %d files discarded", c.name, last, to.discards)
+		if got := strings.Join(last.FailedTitles, " "); got != c.failed || last.ErrorCode != c.code || !last.Finished || last.Attempted != 6 || to.discardCount != c.discards {
+			t.Errorf("%s: %+v, %d files discarded", c.name, last, to.discardCount)
 		}
 		if len(to.files) != last.Saved() {
 			t.Errorf("%s: %d files, %d saved", c.name, len(to.files), last.Saved())

@@ -37,25 +37,25 @@ func NewStrokeID() string { return uuid.NewString() }
 
 // AddStroke adds a finished stroke to the target page. If the user may no longer write on the shared layer, the stroke
 // is saved privately and a notice is posted.
-func (svc *Service) AddStroke(meetingID string, to InkTarget, s ink.Stroke) (err error) {
-	s.Page, s.Version, s.Author, s.At = to.Page, to.Version, "", 0
-	err = svc.add(meetingID, to, s)
-	if to.Shared && isSharingDenied(device.ErrorCode(err)) {
-		return svc.saveAsPrivate(meetingID, to, s)
+func (svc *Service) AddStroke(meetingID string, target InkTarget, s ink.Stroke) (err error) {
+	s.Page, s.Version, s.Author, s.At = target.Page, target.Version, "", 0
+	err = svc.add(meetingID, target, s)
+	if target.IsShared && isSharingDenied(device.ErrorCode(err)) {
+		return svc.saveAsPrivate(meetingID, target, s)
 	}
 	if err == nil {
-		svc.pushUndo(meetingID, to, inkEdit{added: []ink.Stroke{s}})
+		svc.pushUndo(meetingID, target, inkEdit{added: []ink.Stroke{s}})
 	}
 	return err
 }
 
-func (svc *Service) saveAsPrivate(meetingID string, to InkTarget, s ink.Stroke) error {
-	to.Shared = false
-	if err := svc.add(meetingID, to, s); err != nil {
+func (svc *Service) saveAsPrivate(meetingID string, target InkTarget, s ink.Stroke) error {
+	target.IsShared = false
+	if err := svc.add(meetingID, target, s); err != nil {
 		return err
 	}
-	svc.pushUndo(meetingID, to, inkEdit{added: []ink.Stroke{s}})
-	svc.device.PostNotice(device.Notice{Code: codeInkPrivate, Meeting: meetingID})
+	svc.pushUndo(meetingID, target, inkEdit{added: []ink.Stroke{s}})
+	svc.device.PostNotice(device.Notice{ErrorCode: codeInkPrivate, Meeting: meetingID})
 	return nil
 }
 
@@ -67,8 +67,8 @@ func isSharingDenied(code string) bool {
 // codeInkPrivate is the notice code for a shared stroke that was saved privately instead.
 const codeInkPrivate = "ink_private"
 
-func (svc *Service) add(meetingID string, to InkTarget, s ink.Stroke) error {
-	return svc.device.SubmitInk(meetingID, to.Sheet, !to.Shared, meeting.AddStroke{Item: to.Sheet.Item, Document: to.Sheet.Document, Stroke: s})
+func (svc *Service) add(meetingID string, target InkTarget, s ink.Stroke) error {
+	return svc.device.SubmitInk(meetingID, target.Layer, !target.IsShared, meeting.AddStroke{Item: target.Layer.Item, Document: target.Layer.Document, Stroke: s})
 }
 
 // EraseResult is a stroke and the pieces, if any, that an eraser or lasso left of it.
@@ -79,13 +79,13 @@ type EraseResult struct {
 
 // EraseStrokes deletes strokes or replaces them with their remainders. On the shared layer users may change only their
 // own strokes, but the chair may delete anyone's. Strokes that no longer exist are ignored.
-func (svc *Service) EraseStrokes(meetingID string, to InkTarget, all []EraseResult) (err error) {
+func (svc *Service) EraseStrokes(meetingID string, target InkTarget, results []EraseResult) (err error) {
 	var edit inkEdit
 	var whole []string
-	for _, r := range all {
+	for _, r := range results {
 		if len(r.Remainder) == 0 {
 			whole = append(whole, r.Stroke.ID)
-			if !to.Shared || r.Stroke.Author == string(svc.device.SessionView().Me.ID) {
+			if !target.IsShared || r.Stroke.Author == string(svc.device.SessionView().Me.ID) {
 				edit.removed = append(edit.removed, withoutServerFields(r.Stroke))
 			}
 			continue
@@ -93,7 +93,7 @@ func (svc *Service) EraseStrokes(meetingID string, to InkTarget, all []EraseResu
 		for i := range r.Remainder {
 			r.Remainder[i] = withoutServerFields(r.Remainder[i])
 		}
-		if err = svc.replace(meetingID, to, []string{r.Stroke.ID}, r.Remainder); device.ErrorCode(err) == string(meeting.NotFound) {
+		if err = svc.replace(meetingID, target, []string{r.Stroke.ID}, r.Remainder); device.ErrorCode(err) == string(meeting.NotFound) {
 			continue
 		} else if err != nil {
 			break
@@ -101,12 +101,12 @@ func (svc *Service) EraseStrokes(meetingID string, to InkTarget, all []EraseResu
 		edit.removed, edit.added = append(edit.removed, withoutServerFields(r.Stroke)), append(edit.added, r.Remainder...)
 	}
 	for part := range slices.Chunk(whole, ink.MaxBatch) {
-		if eraseErr := svc.erase(meetingID, to, part); eraseErr != nil {
+		if eraseErr := svc.erase(meetingID, target, part); eraseErr != nil {
 			err = eraseErr
 			edit.removed = slices.DeleteFunc(edit.removed, func(s ink.Stroke) bool { return slices.Contains(part, s.ID) })
 		}
 	}
-	svc.pushUndo(meetingID, to, edit)
+	svc.pushUndo(meetingID, target, edit)
 	return err
 }
 
@@ -116,24 +116,24 @@ func withoutServerFields(s ink.Stroke) ink.Stroke {
 	return s
 }
 
-func (svc *Service) erase(meetingID string, to InkTarget, ids []string) error {
-	return svc.device.SubmitInk(meetingID, to.Sheet, !to.Shared, meeting.EraseStrokes{Item: to.Sheet.Item, Document: to.Sheet.Document, IDs: ids})
+func (svc *Service) erase(meetingID string, target InkTarget, ids []string) error {
+	return svc.device.SubmitInk(meetingID, target.Layer, !target.IsShared, meeting.EraseStrokes{Item: target.Layer.Item, Document: target.Layer.Document, IDs: ids})
 }
 
-func (svc *Service) replace(meetingID string, to InkTarget, ids []string, by []ink.Stroke) error {
-	return svc.device.SubmitInk(meetingID, to.Sheet, !to.Shared, meeting.ReplaceStrokes{Item: to.Sheet.Item, Document: to.Sheet.Document, IDs: ids, Strokes: by})
+func (svc *Service) replace(meetingID string, target InkTarget, ids []string, replacements []ink.Stroke) error {
+	return svc.device.SubmitInk(meetingID, target.Layer, !target.IsShared, meeting.ReplaceStrokes{Item: target.Layer.Item, Document: target.Layer.Document, IDs: ids, Strokes: replacements})
 }
 
 // pushUndo records an edit and clears the redo stack.
-func (svc *Service) pushUndo(meetingID string, to InkTarget, edit inkEdit) {
+func (svc *Service) pushUndo(meetingID string, target InkTarget, edit inkEdit) {
 	if len(edit.added)+len(edit.removed) == 0 {
 		return
 	}
 	svc.mu.Lock()
-	h := svc.histories[historyKeyOf(meetingID, to)]
+	h := svc.histories[historyKeyOf(meetingID, target)]
 	if h == nil {
 		h = &history{}
-		svc.histories[historyKeyOf(meetingID, to)] = h
+		svc.histories[historyKeyOf(meetingID, target)] = h
 	}
 	h.done, h.undone = append(h.done, edit), nil
 	svc.mu.Unlock()
@@ -150,7 +150,7 @@ func (svc *Service) RedoInk(meetingID string) error {
 	return svc.replayHistory(meetingID, func(h *history) (from, to *[]inkEdit, reverse bool) { return &h.undone, &h.done, false })
 }
 
-func (svc *Service) replayHistory(meetingID string, which func(*history) (from, to *[]inkEdit, reverse bool)) error {
+func (svc *Service) replayHistory(meetingID string, selectStacks func(*history) (from, to *[]inkEdit, reverse bool)) error {
 	target := svc.Ink(meetingID).Target
 	svc.mu.Lock()
 	h := svc.histories[historyKeyOf(meetingID, target)]
@@ -158,7 +158,7 @@ func (svc *Service) replayHistory(meetingID string, which func(*history) (from, 
 		svc.mu.Unlock()
 		return nil
 	}
-	from, to, reverse := which(h)
+	from, to, reverse := selectStacks(h)
 	if len(*from) == 0 {
 		svc.mu.Unlock()
 		return nil
@@ -176,16 +176,16 @@ func (svc *Service) replayHistory(meetingID string, which func(*history) (from, 
 }
 
 // apply submits an edit. Strokes that are already deleted stay deleted.
-func (svc *Service) apply(meetingID string, to InkTarget, edit inkEdit) (err error) {
+func (svc *Service) apply(meetingID string, target InkTarget, edit inkEdit) (err error) {
 	ids := make([]string, len(edit.removed))
 	for i, s := range edit.removed {
 		ids[i] = s.ID
 	}
 	for part := range slices.Chunk(ids, ink.MaxBatch) {
-		err = cmp.Or(err, svc.erase(meetingID, to, part))
+		err = cmp.Or(err, svc.erase(meetingID, target, part))
 	}
 	for _, s := range edit.added {
-		err = cmp.Or(err, svc.add(meetingID, to, s))
+		err = cmp.Or(err, svc.add(meetingID, target, s))
 	}
 	return err
 }
@@ -194,7 +194,7 @@ func (svc *Service) apply(meetingID string, to InkTarget, edit inkEdit) (err err
 func (svc *Service) CopyInk(meetingID string, toShared bool) (err error) {
 	v := svc.Ink(meetingID)
 	from, to := v.Private, v.Target
-	to.Shared = toShared
+	to.IsShared = toShared
 	if !toShared {
 		from = v.Shared
 	} else if !v.MayShare {
@@ -224,14 +224,14 @@ func (svc *Service) onRefused(r replica.Refused) bool {
 	if !ok || !valid || name.Private || !isSharingDenied(r.Code) {
 		return false
 	}
-	to := InkTarget{Sheet: meeting.LayerID{Item: add.Item, Document: add.Document}, Page: add.Stroke.Page, Version: add.Stroke.Version}
+	to := InkTarget{Layer: meeting.LayerID{Item: add.Item, Document: add.Document}, Page: add.Stroke.Page, Version: add.Stroke.Version}
 	return svc.saveAsPrivate(name.Meeting, to, withoutServerFields(add.Stroke)) == nil
 }
 
 func loadPenSettings(a *cache.Area) PenSettings {
 	var pen PenSettings
 	if data, ok := a.Load(recordPenSettings); !ok || json.Unmarshal(data, &pen) != nil {
-		pen = PenSettings{Width: 1, MarkWidth: 1}
+		pen = PenSettings{Width: 1, HighlighterWidth: 1}
 	}
 	return clampPenSettings(pen)
 }

@@ -14,22 +14,22 @@ import (
 
 // Translation keys that explain why the user may not write on the shared layer.
 const (
-	whyNotRunning   = "ink.why_not_running"
-	whyNotPresenter = "ink.why_not_presenter"
-	whyLocked       = "ink.why_locked"
-	whyHidden       = "ink.why_hidden"
+	keyDeniedNotRunning   = "ink.why_not_running"
+	keyDeniedNotPresenter = "ink.why_not_presenter"
+	keyDeniedLocked       = "ink.why_locked"
+	keyDeniedHidden       = "ink.why_hidden"
 )
 
 // Ink returns the annotations on the page being read.
 func (svc *Service) Ink(meetingID string) InkView {
 	pos := svc.reader.CurrentPosition(meetingID)
 	svc.mu.Lock()
-	shared, pen := svc.sharing[meetingID], svc.pen
+	shared, pen := svc.sharedLayerPages[meetingID], svc.pen
 	svc.mu.Unlock()
 	s := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	out := svc.inkAt(s, pos)
 	out.Pen = pen
-	out.Target.Shared = out.MayShare && !shared.IsZero() && shared == pos
+	out.Target.IsShared = out.MayShare && !shared.IsZero() && shared == pos
 	svc.mu.Lock()
 	if h := svc.histories[historyKeyOf(meetingID, out.Target)]; h != nil {
 		out.CanUndo, out.CanRedo = len(h.done) > 0, len(h.undone) > 0
@@ -54,15 +54,15 @@ func (svc *Service) inkAt(s meetingContext, pos agenda.Position) InkView {
 	}
 	written := out
 	var mine, ours []UnanchoredPage
-	out.Private, mine = svc.reanchor(s.ID, t.Sheet, t.Version, false, written.Private)
-	out.Shared, ours = svc.reanchor(s.ID, t.Sheet, t.Version, true, written.Shared)
+	out.Private, mine = svc.reanchor(s.ID, t.Layer, t.Version, false, written.Private)
+	out.Shared, ours = svc.reanchor(s.ID, t.Layer, t.Version, true, written.Shared)
 	for _, l := range slices.Concat(mine, ours) {
-		if l.near == t.Page {
+		if l.nearestPage == t.Page {
 			out.Unanchored = append(out.Unanchored, l)
 		}
 	}
 	s.fillPageSummary(&out, written)
-	out.CanClear = out.CanEraseAny && out.SharedCount() > 0 && s.WouldChange(eraseCommand(t.Sheet, out.Shared.Page(t.Page)[:1]))
+	out.CanClear = out.CanEraseAny && out.SharedCount() > 0 && s.WouldChange(eraseCommand(t.Layer, out.Shared.Page(t.Page)[:1]))
 	return out
 }
 
@@ -72,7 +72,7 @@ func (c meetingContext) baseInkView(pos agenda.Position) InkView {
 		return out
 	}
 	layerID := meeting.LayerID{Item: pos.Item, Document: pos.Place.Document}
-	out.Target = InkTarget{Sheet: layerID, Page: pos.Place.Page, Version: pos.Place.Version}
+	out.Target = InkTarget{Layer: layerID, Page: pos.Place.Page, Version: pos.Place.Version}
 	layer := c.State.Layers[layerID]
 	out.Private = c.View.Notes[c.ID].Layer(layerID)
 	out.Locked, out.Hidden = layer.Locked, layer.Hidden
@@ -85,18 +85,18 @@ func (c meetingContext) baseInkView(pos agenda.Position) InkView {
 			}
 		}
 	}
-	if l, ok := c.View.Lasers[protocol.ItemStream(c.ID, string(pos.Item))]; ok && l.Place == pos.Place && !l.Off {
+	if l, ok := c.View.Lasers[protocol.ItemStream(c.ID, string(pos.Item))]; ok && l.Page == pos.Place && !l.Hidden {
 		out.Laser = &l
 	}
 	out.CanEraseAny = c.State.MayChair(c.Me)
 	out.OpenToAll = c.State.Contents[pos.Item].InkOpen
 	out.ShareDeniedKey = c.shareDeniedKey(pos.Item, layer)
 	out.MayShare = out.ShareDeniedKey == ""
-	out.CanPoint = pos == agenda.PresentedPosition(c.State) && c.State.Contents[pos.Item].Presenter == c.Me
+	out.CanUseLaser = pos == agenda.PresentedPosition(c.State) && c.State.Contents[pos.Item].Presenter == c.Me
 	out.CanOpenToAll = c.WouldChange(openInkCommand(pos.Item, !out.OpenToAll))
 	out.CanLock = c.WouldChange(meeting.LockLayer{Item: layerID.Item, Document: layerID.Document, On: !layer.Locked})
 	out.CanHide = c.WouldChange(meeting.HideLayer{Item: layerID.Item, Document: layerID.Document, On: !layer.Hidden})
-	out.Pending = c.View.Pending
+	out.PendingCommands = c.View.PendingCommands
 	return out
 }
 
@@ -105,32 +105,32 @@ func (c meetingContext) shareDeniedKey(item meeting.ItemID, l ink.Layer) string 
 	chairs := c.State.MayChair(c.Me)
 	switch {
 	case c.State.Current != item || c.State.Phase != meeting.Open:
-		return whyNotRunning
+		return keyDeniedNotRunning
 	case !c.State.MayAnnotate(c.Me, item):
-		return whyNotPresenter
+		return keyDeniedNotPresenter
 	case l.Hidden && !chairs:
-		return whyHidden
+		return keyDeniedHidden
 	case l.Locked && !chairs:
-		return whyLocked
+		return keyDeniedLocked
 	}
 	return ""
 }
 
-// fillPageSummary sets the page's authors and oldest source version, and the pages with private notes. written holds
+// fillPageSummary sets the page's authors and oldest source version, and the pages with private notes. original holds
 // the strokes before re-anchoring.
-func (c meetingContext) fillPageSummary(out *InkView, written InkView) {
+func (c meetingContext) fillPageSummary(out *InkView, original InkView) {
 	older := func(l ink.Layer, id string) {
-		if s, _ := l.Stroke(id); s.Version < out.Target.Version && (out.OldVersion == 0 || s.Version < out.OldVersion) {
-			out.OldVersion = s.Version
+		if s, _ := l.Stroke(id); s.Version < out.Target.Version && (out.OldestSourceVersion == 0 || s.Version < out.OldestSourceVersion) {
+			out.OldestSourceVersion = s.Version
 		}
 	}
 	for _, s := range out.Private.Page(out.Target.Page) {
-		older(written.Private, s.ID)
+		older(original.Private, s.ID)
 	}
 	strokes := map[meeting.PersonID]int{}
 	var order []meeting.PersonID
 	for _, s := range out.Shared.Page(out.Target.Page) {
-		older(written.Shared, s.ID)
+		older(original.Shared, s.ID)
 		by := meeting.PersonID(s.Author)
 		if strokes[by]++; strokes[by] == 1 {
 			order = append(order, by)
@@ -166,24 +166,24 @@ func clampPenSettings(pen PenSettings) PenSettings {
 	if !slices.Contains(tools, pen.Tool) {
 		pen.Tool = ToolPen
 	}
-	pen.Colour, pen.MarkColour = min(max(pen.Colour, 0), ink.Colours-1), min(max(pen.MarkColour, 0), ink.Colours-1)
-	pen.Width, pen.MarkWidth = min(max(pen.Width, 0), ink.Widths-1), min(max(pen.MarkWidth, 0), ink.Widths-1)
+	pen.Colour, pen.HighlighterColour = min(max(pen.Colour, 0), ink.Colours-1), min(max(pen.HighlighterColour, 0), ink.Colours-1)
+	pen.Width, pen.HighlighterWidth = min(max(pen.Width, 0), ink.Widths-1), min(max(pen.HighlighterWidth, 0), ink.Widths-1)
 	return pen
 }
 
 // ShareInk switches between the shared and the private layer. The shared layer stays selected until the user leaves the
 // page or loses permission.
-func (svc *Service) ShareInk(meetingID string, on bool) error {
+func (svc *Service) ShareInk(meetingID string, enabled bool) error {
 	v := svc.Ink(meetingID)
-	if on && !v.MayShare {
+	if enabled && !v.MayShare {
 		return device.NewError(meeting.NotAllowed)
 	}
 	pos := svc.reader.CurrentPosition(meetingID)
 	svc.mu.Lock()
-	if on {
-		svc.sharing[meetingID] = pos
+	if enabled {
+		svc.sharedLayerPages[meetingID] = pos
 	} else {
-		delete(svc.sharing, meetingID)
+		delete(svc.sharedLayerPages, meetingID)
 	}
 	svc.mu.Unlock()
 	svc.device.MarkChanged()
@@ -191,51 +191,51 @@ func (svc *Service) ShareInk(meetingID string, on bool) error {
 }
 
 // SendLiveStroke broadcasts part of an in-progress stroke on the shared layer, and does nothing for private strokes.
-// from is the index of the first point.
-func (svc *Service) SendLiveStroke(meetingID string, to InkTarget, s ink.Stroke, from int, points []ink.Point) {
+// firstIndex is the index of the first point.
+func (svc *Service) SendLiveStroke(meetingID string, target InkTarget, s ink.Stroke, firstIndex int, points []ink.Point) {
 	login := svc.device.CurrentLogin()
-	if login == nil || !to.Shared {
+	if login == nil || !target.IsShared {
 		return
 	}
-	s.Page, s.Version = to.Page, to.Version
-	login.Session.SendStrokeSegment(meetingID, to.Sheet, session.StrokeSegment{Stroke: s, From: from, Points: points})
+	s.Page, s.Version = target.Page, target.Version
+	login.Session.SendStrokeSegment(meetingID, target.Layer, session.StrokeSegment{Stroke: s, FirstIndex: firstIndex, Points: points})
 }
 
-// MoveLaser broadcasts the laser pointer's position in page points; off hides it. It does nothing unless the user is
-// presenting.
-func (svc *Service) MoveLaser(meetingID string, x, y float64, off bool) {
+// MoveLaser broadcasts the laser pointer's position in page points, or hides the pointer. It does nothing unless the
+// user is presenting.
+func (svc *Service) MoveLaser(meetingID string, x, y float64, hide bool) {
 	v := svc.Ink(meetingID)
 	login := svc.device.CurrentLogin()
-	if login == nil || !v.CanPoint {
+	if login == nil || !v.CanUseLaser {
 		return
 	}
 	t := v.Target
-	login.Session.SendLaser(meetingID, t.Sheet.Item, session.Laser{Place: meeting.PageRef{Document: t.Sheet.Document, Version: t.Version, Page: t.Page}, X: x, Y: y, Off: off})
+	login.Session.SendLaser(meetingID, t.Layer.Item, session.Laser{Page: meeting.PageRef{Document: t.Layer.Document, Version: t.Version, Page: t.Page}, X: x, Y: y, Hidden: hide})
 }
 
-func openInkCommand(item meeting.ItemID, on bool) meeting.Command {
-	if on {
+func openInkCommand(item meeting.ItemID, enabled bool) meeting.Command {
+	if enabled {
 		return meeting.OpenInk{Item: item}
 	}
 	return meeting.CloseInk{Item: item}
 }
 
 // SetInkOpenToAll sets whether the item's whole audience may write on the shared layer. Chair only.
-func (svc *Service) SetInkOpenToAll(meetingID string, on bool) error {
-	item := svc.Ink(meetingID).Target.Sheet.Item
-	return svc.device.Submit(meetingID, item, openInkCommand(item, on))
+func (svc *Service) SetInkOpenToAll(meetingID string, enabled bool) error {
+	item := svc.Ink(meetingID).Target.Layer.Item
+	return svc.device.Submit(meetingID, item, openInkCommand(item, enabled))
 }
 
 // LockInk sets whether only the chair may write on the document's shared layer.
-func (svc *Service) LockInk(meetingID string, on bool) error {
+func (svc *Service) LockInk(meetingID string, locked bool) error {
 	t := svc.Ink(meetingID).Target
-	return svc.device.SubmitInk(meetingID, t.Sheet, false, meeting.LockLayer{Item: t.Sheet.Item, Document: t.Sheet.Document, On: on})
+	return svc.device.SubmitInk(meetingID, t.Layer, false, meeting.LockLayer{Item: t.Layer.Item, Document: t.Layer.Document, On: locked})
 }
 
 // HideInk hides or shows the document's shared layer for everyone.
-func (svc *Service) HideInk(meetingID string, on bool) error {
+func (svc *Service) HideInk(meetingID string, hidden bool) error {
 	t := svc.Ink(meetingID).Target
-	return svc.device.SubmitInk(meetingID, t.Sheet, false, meeting.HideLayer{Item: t.Sheet.Item, Document: t.Sheet.Document, On: on})
+	return svc.device.SubmitInk(meetingID, t.Layer, false, meeting.HideLayer{Item: t.Layer.Item, Document: t.Layer.Document, On: hidden})
 }
 
 // ClearInk erases all shared strokes on this page. Chair only. It erases by stroke ID, because re-anchored strokes may
@@ -243,7 +243,7 @@ func (svc *Service) HideInk(meetingID string, on bool) error {
 func (svc *Service) ClearInk(meetingID string) (err error) {
 	v := svc.Ink(meetingID)
 	for part := range slices.Chunk(v.Shared.Page(v.Target.Page), ink.MaxBatch) {
-		err = cmp.Or(err, svc.device.SubmitInk(meetingID, v.Target.Sheet, false, eraseCommand(v.Target.Sheet, part)))
+		err = cmp.Or(err, svc.device.SubmitInk(meetingID, v.Target.Layer, false, eraseCommand(v.Target.Layer, part)))
 	}
 	return err
 }
@@ -266,16 +266,16 @@ func (svc *Service) MyNotes(meetingID string) []NoteRow {
 		for _, d := range s.State.Contents[item].Documents {
 			layerID, newest := meeting.LayerID{Item: item, Document: d.ID}, d.Latest().Number
 			layer, left := svc.reanchor(meetingID, layerID, newest, false, all.Layer(layerID))
-			row := NoteRow{Number: s.State.Number(item), Item: s.State.ItemDetails(item).Title, Document: d.Title}
+			row := NoteRow{ItemNumber: s.State.Number(item), ItemTitle: s.State.ItemDetails(item).Title, DocumentTitle: d.Title}
 			for _, page := range layer.Pages() {
-				row.Position, row.Strokes, row.Text = agenda.Position{Item: item, Place: meeting.PageRef{Document: d.ID, Version: newest, Page: page}}, layer.Count(page), ""
+				row.Position, row.StrokeCount, row.Text = agenda.Position{Item: item, Place: meeting.PageRef{Document: d.ID, Version: newest, Page: page}}, layer.Count(page), ""
 				for _, s := range layer.Page(page) {
 					row.Text = cmp.Or(row.Text, s.Text)
 				}
 				out = append(out, row)
 			}
 			for _, l := range left {
-				row.Position, row.Strokes, row.Text, row.OnOldVersion = l.Position, l.Strokes, l.Text, true
+				row.Position, row.StrokeCount, row.Text, row.OnOldVersion = l.Position, l.StrokeCount, l.Text, true
 				out = append(out, row)
 			}
 		}

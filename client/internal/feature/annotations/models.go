@@ -10,11 +10,11 @@ import (
 // Tool is an annotation tool.
 type Tool string
 
-// Tools. The drawing tools have the same values as in package ink.
+// Annotation tools. The drawing tools have the same values as in package ink.
 const (
 	ToolPen                = Tool(ink.Pen)
 	ToolHighlighter        = Tool(ink.Highlighter)
-	ToolMark               = Tool(ink.TextHighlight)
+	ToolTextHighlight      = Tool(ink.TextHighlight)
 	ToolLine               = Tool(ink.Line)
 	ToolArrow              = Tool(ink.Arrow)
 	ToolRect               = Tool(ink.Rect)
@@ -35,24 +35,24 @@ func (t Tool) InkTool() (tool ink.Tool, ok bool) {
 	return ink.Tool(t), true
 }
 
-var tools = []Tool{ToolPen, ToolHighlighter, ToolMark, ToolLine, ToolArrow, ToolRect, ToolEllipse, ToolNote, ToolEraser, ToolPartialEraser, ToolLasso, ToolLaser}
+var tools = []Tool{ToolPen, ToolHighlighter, ToolTextHighlight, ToolLine, ToolArrow, ToolRect, ToolEllipse, ToolNote, ToolEraser, ToolPartialEraser, ToolLasso, ToolLaser}
 
 // PenSettings is the selected tool and its style. It is saved per device.
 type PenSettings struct {
 	Tool Tool `json:"tool"`
-	// Colour and Width apply to pens, shapes and notes. MarkColour and MarkWidth apply to highlighters.
-	Colour     int `json:"colour"`
-	Width      int `json:"width"`
-	MarkColour int `json:"mark_colour"`
-	MarkWidth  int `json:"mark_width"`
-	// Pressure lets stylus pressure vary the stroke width.
-	Pressure bool `json:"pressure,omitempty"`
+	// Colour and Width apply to pens, shapes and notes. HighlighterColour and HighlighterWidth apply to highlighters.
+	Colour            int `json:"colour"`
+	Width             int `json:"width"`
+	HighlighterColour int `json:"mark_colour"`
+	HighlighterWidth  int `json:"mark_width"`
+	// UsePressure lets stylus pressure vary the stroke width.
+	UsePressure bool `json:"pressure,omitempty"`
 }
 
 // Style returns the colour and width of the selected tool.
 func (h PenSettings) Style() (colour, width int) {
 	if t, _ := h.Tool.InkTool(); t.Multiplied() {
-		return h.MarkColour, h.MarkWidth
+		return h.HighlighterColour, h.HighlighterWidth
 	}
 	return h.Colour, h.Width
 }
@@ -60,7 +60,7 @@ func (h PenSettings) Style() (colour, width int) {
 // WithColour returns the settings with the selected tool's colour changed.
 func (h PenSettings) WithColour(colour int) PenSettings {
 	if t, _ := h.Tool.InkTool(); t.Multiplied() {
-		h.MarkColour = colour
+		h.HighlighterColour = colour
 	} else {
 		h.Colour = colour
 	}
@@ -70,7 +70,7 @@ func (h PenSettings) WithColour(colour int) PenSettings {
 // WithWidth returns the settings with the selected tool's width changed.
 func (h PenSettings) WithWidth(width int) PenSettings {
 	if t, _ := h.Tool.InkTool(); t.Multiplied() {
-		h.MarkWidth = width
+		h.HighlighterWidth = width
 	} else {
 		h.Width = width
 	}
@@ -80,20 +80,20 @@ func (h PenSettings) WithWidth(width int) PenSettings {
 // InkTarget is the page and layer that a stroke goes to. The UI captures it on pen down and passes it back with the
 // stroke, so a page turn in between cannot misplace the stroke.
 type InkTarget struct {
-	Sheet   meeting.LayerID
-	Page    int
-	Version int
-	Shared  bool
+	Layer    meeting.LayerID `json:"Sheet"`
+	Page     int
+	Version  int
+	IsShared bool `json:"Shared"`
 }
 
 // InkView is the view model of the current page's annotations and the user's permissions.
 type InkView struct {
-	// Target is where a new stroke would go. Its Sheet is zero if no document is open.
+	// Target is where a new stroke would go. Its Layer is zero if no document is open.
 	Target InkTarget
 	Me     meeting.PersonID
 	// Private and Shared are the document's layers. A hidden layer is empty.
 	Private, Shared ink.Layer
-	LiveStrokes     []session.LiveStroke // on this page
+	LiveStrokes     []session.LiveStroke // other users' unfinished strokes on this page
 	// Laser is the presenter's pointer on this page, or nil.
 	Laser *session.Laser
 
@@ -105,14 +105,14 @@ type InkView struct {
 	// CanEraseAny means that the user may erase anyone's shared strokes.
 	CanEraseAny      bool
 	CanUndo, CanRedo bool
-	CanPoint         bool // others can see the user's laser pointer
+	CanUseLaser      bool // others can see the user's laser pointer
 
 	OpenToAll, Locked, Hidden bool
-	// Enabled chair actions.
+	// These fields report which chair actions are enabled.
 	CanOpenToAll, CanLock, CanHide, CanClear bool
-	// OldVersion is the oldest version that strokes on this page were written on, or 0 if all belong to the displayed
-	// version.
-	OldVersion int
+	// OldestSourceVersion is the oldest version that strokes on this page were written on, or 0 if all belong to the
+	// displayed version.
+	OldestSourceVersion int
 	// Unanchored lists the corresponding pages of earlier versions whose strokes could not be re-anchored, private
 	// ones first.
 	Unanchored []UnanchoredPage
@@ -120,8 +120,8 @@ type InkView struct {
 	AnnotatedPages []int
 	// Authors lists who has strokes on this page's shared layer.
 	Authors []Author
-	// Pending counts all commands, including strokes, that the server has not acknowledged.
-	Pending int
+	// PendingCommands counts all commands, including strokes, that the server has not acknowledged.
+	PendingCommands int
 }
 
 // PrivateCount returns the number of private strokes on the page.
@@ -132,17 +132,17 @@ func (v InkView) SharedCount() int { return v.Shared.Count(v.Target.Page) }
 
 // Author is a person and their number of strokes on a page.
 type Author struct {
-	Name    string
-	Strokes int
+	Name        string
+	StrokeCount int
 }
 
 // NoteRow is a page with private annotations.
 type NoteRow struct {
-	Position     agenda.Position
-	Number       string // item number
-	Item         string // item title
-	Document     string
-	Strokes      int
-	Text         string // the first text note on it
-	OnOldVersion bool   // the strokes could not be re-anchored to the latest version
+	Position      agenda.Position
+	ItemNumber    string // item number
+	ItemTitle     string // item title
+	DocumentTitle string
+	StrokeCount   int
+	Text          string // text of the first text note on the page
+	OnOldVersion  bool   // the strokes could not be re-anchored to the latest version
 }

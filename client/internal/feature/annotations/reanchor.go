@@ -13,17 +13,17 @@ import (
 // UnanchoredPage is a page of an earlier version whose strokes have no certain position in the displayed version. They
 // remain readable in the earlier one.
 type UnanchoredPage struct {
-	Position agenda.Position // in the earlier version
-	Strokes  int
-	Text     string // the first text note among them
-	near     int    // closest page in the displayed version
+	Position    agenda.Position // in the earlier version
+	StrokeCount int
+	Text        string // text of the first text note among the strokes
+	nearestPage int    // closest page in the displayed version
 }
 
 type anchoredKey struct {
-	meeting string
-	sheet   meeting.LayerID
-	version int
-	shared  bool
+	meeting  string
+	layer    meeting.LayerID
+	version  int
+	isShared bool
 }
 
 // anchoredLayer caches a layer re-anchored to one version of its document.
@@ -37,12 +37,12 @@ type anchoredLayer struct {
 
 type anchoredStroke struct {
 	source, anchored ink.Stroke
-	certain          bool
+	isCertainMatch   bool
 }
 
-// reanchor maps a layer to one version. on holds the strokes written on that version and those that map to it with
-// certainty from earlier ones. left lists the pages of the rest.
-func (svc *Service) reanchor(meetingID string, layerID meeting.LayerID, version int, shared bool, layer ink.Layer) (on ink.Layer, left []UnanchoredPage) {
+// reanchor maps a layer to one version. anchored holds the strokes written on that version and those that map to it
+// with certainty from earlier ones. unanchoredPages lists the pages of the other strokes.
+func (svc *Service) reanchor(meetingID string, layerID meeting.LayerID, version int, shared bool, layer ink.Layer) (anchored ink.Layer, unanchoredPages []UnanchoredPage) {
 	if layer.Len() == 0 || svc.device.CurrentLogin() == nil {
 		return layer, nil
 	}
@@ -68,21 +68,21 @@ func (svc *Service) reanchor(meetingID string, layerID meeting.LayerID, version 
 		m := from[s.Version]
 		if m == nil {
 			m = &anchorMap{}
-			m.Map, m.known = svc.agenda.AnchorMap(meetingID, layerID, s.Version, version)
+			m.Map, m.loaded = svc.agenda.AnchorMap(meetingID, layerID, s.Version, version)
 			from[s.Version] = m
 		}
 		one, before := was.cachedStroke(s)
-		if !before && m.known {
+		if !before && m.loaded {
 			one.source = s
-			one.anchored, one.certain = m.Stroke(s, version)
+			one.anchored, one.isCertainMatch = m.Stroke(s, version)
 		}
-		if m.known {
+		if m.loaded {
 			now.strokes[s.ID] = one
 		}
-		if !one.certain {
+		if !one.isCertainMatch {
 			addUnanchored(pages, layerID, s, *m)
 		}
-		return one.anchored, one.certain
+		return one.anchored, one.isCertainMatch
 	})
 	for _, p := range pages {
 		now.unanchored = append(now.unanchored, *p)
@@ -94,10 +94,10 @@ func (svc *Service) reanchor(meetingID string, layerID meeting.LayerID, version 
 	return now.anchored, now.unanchored
 }
 
-// anchorMap maps positions from an earlier version to the displayed one, if known is set.
+// anchorMap maps positions from an earlier version to the displayed one, if loaded is set.
 type anchorMap struct {
 	reanchor.Map
-	known bool
+	loaded bool
 }
 
 // cachedStroke returns the earlier result for s, if s is unchanged.
@@ -115,13 +115,13 @@ func addUnanchored(pages map[meeting.PageRef]*UnanchoredPage, layerID meeting.La
 	at := meeting.PageRef{Document: layerID.Document, Version: s.Version, Page: s.Page}
 	p := pages[at]
 	if p == nil {
-		p = &UnanchoredPage{Position: agenda.Position{Item: layerID.Item, Place: at}, near: s.Page}
-		if m.known {
-			p.near = m.NearestPage(s.Page)
+		p = &UnanchoredPage{Position: agenda.Position{Item: layerID.Item, Place: at}, nearestPage: s.Page}
+		if m.loaded {
+			p.nearestPage = m.NearestPage(s.Page)
 		}
 		pages[at] = p
 	}
-	if p.Strokes++; p.Text == "" {
+	if p.StrokeCount++; p.Text == "" {
 		p.Text = s.Text
 	}
 }

@@ -19,16 +19,16 @@ type Service struct {
 
 	mu  sync.Mutex
 	pen PenSettings
-	// sharing holds the page on which the user selected the shared layer, by meeting.
-	sharing   map[string]agenda.Position
-	histories map[historyKey]*history
-	anchored  map[anchoredKey]*anchoredLayer // cache of re-anchored layers
-	drafts    *draftStore
+	// sharedLayerPages holds the page on which the user selected the shared layer, by meeting.
+	sharedLayerPages map[string]agenda.Position
+	histories        map[historyKey]*history
+	anchored         map[anchoredKey]*anchoredLayer // cache of re-anchored layers
+	drafts           *draftStore
 }
 
 // New creates the service and registers its hooks with d.
-func New(d device.Host, a *agenda.Service, r *reader.Service) *Service {
-	svc := &Service{device: d, agenda: a, reader: r, pen: loadPenSettings(d.DeviceCache())}
+func New(d device.Host, agendaService *agenda.Service, readerService *reader.Service) *Service {
+	svc := &Service{device: d, agenda: agendaService, reader: readerService, pen: loadPenSettings(d.DeviceCache())}
 	d.AddHooks(device.Hooks{OnEnter: svc.onEnter, OnChange: svc.onChange, OnRefused: svc.onRefused, OnLeave: svc.onLeave})
 	return svc
 }
@@ -36,7 +36,7 @@ func New(d device.Host, a *agenda.Service, r *reader.Service) *Service {
 func (svc *Service) onEnter(login *device.Login) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
-	svc.sharing, svc.histories, svc.anchored = map[string]agenda.Position{}, map[historyKey]*history{}, map[anchoredKey]*anchoredLayer{}
+	svc.sharedLayerPages, svc.histories, svc.anchored = map[string]agenda.Position{}, map[historyKey]*history{}, map[anchoredKey]*anchoredLayer{}
 	svc.drafts = &draftStore{area: login.Area}
 }
 
@@ -53,11 +53,11 @@ func (svc *Service) onLeave(login *device.Login) {
 func (svc *Service) onChange(*device.Login) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
-	for id, pos := range svc.sharing {
+	for id, pos := range svc.sharedLayerPages {
 		s := newMeetingContext(svc.device.SessionView(), id, svc.device.Now())
 		layer := s.State.Layers[meeting.LayerID{Item: pos.Item, Document: pos.Place.Document}]
 		if pos != svc.reader.CurrentPosition(id) || s.shareDeniedKey(pos.Item, layer) != "" {
-			delete(svc.sharing, id)
+			delete(svc.sharedLayerPages, id)
 		}
 	}
 }

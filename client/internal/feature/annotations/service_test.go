@@ -17,9 +17,9 @@ import (
 func TestUndoAndRedo(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 3)
-	m.Do("van", meeting.Publish{})
-	m.Do("tuong", meeting.OpenSitting{})
-	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("tuong", meeting.OpenSitting{})
+	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
 	d := devicetest.New(t, m.View("ngan"), agendatest.Noon)
 	a := agenda.New(d)
 	r := reader.New(d, a)
@@ -29,7 +29,7 @@ func TestUndoAndRedo(t *testing.T) {
 		t.Fatalf("the document: %q", err)
 	}
 	to := c.Ink("m").Target
-	if to.Page != 2 || to.Shared || c.Ink("m").CanUndo {
+	if to.Page != 2 || to.IsShared || c.Ink("m").CanUndo {
 		t.Fatalf("to write on: %+v", to)
 	}
 	kinds := func() (out []string) {

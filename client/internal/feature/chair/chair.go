@@ -21,11 +21,11 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 	}
 	s := c.State
 	if s.MayChair(c.Me) && s.Presiding != c.Me {
-		out.OnBehalf, out.IsCovering = c.Name(s.Presiding), slices.Contains(s.Covering, c.Me)
+		out.ActingForName, out.ActsWithoutConsent = c.Name(s.Presiding), slices.Contains(s.Covering, c.Me)
 	} else if len(s.Covering) > 0 && s.Presiding == c.Me {
 		out.CoveringSecretary = agenda.PersonRowOf(s.People[s.Covering[0]])
 	}
-	out.Next, out.Quorum, out.Guests = c.nextStep(), rollcall.QuorumOf(c.MeetingContext), rollcall.GuestsOf(c.MeetingContext)
+	out.NextStep, out.Quorum, out.Guests = c.nextStep(), rollcall.QuorumOf(c.MeetingContext), rollcall.GuestsOf(c.MeetingContext)
 	out.Followers = v.Followers[protocol.ItemStream(meetingID, string(s.Current))]
 	for _, who := range s.Contents[s.Current].PresenterRequests {
 		p := s.People[who]
@@ -46,7 +46,7 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 		agenda.MoveReporterFirst(out.Presenters, s.ItemDetails(s.Current).Reporter)
 		out.HiddenFromProjector = c.isHiddenFromProjector(s.Current)
 	}
-	out.Acting = s.Acting
+	out.ActingSecretaries = s.Acting
 	out.CanTakeChair = s.People[c.Me].Has(meeting.Chair) && !s.MayChair(c.Me) && c.WouldChange(meeting.PassChair{To: c.Me})
 	out.CanPause = c.WouldChange(meeting.PauseSitting{})
 	out.CanExtendBreak = s.Phase == meeting.Paused && c.Can(meeting.PauseSitting{})
@@ -56,8 +56,8 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 	out.CanClose = c.WouldChange(meeting.Close{})
 	out.ProjectorMode, out.CanSetProjectorMode, out.HasSeats = s.ProjectorView, c.Can(meeting.SetProjectorView{}), s.Seating.Shape != seating.None
 	_, number := s.Contents[s.Current].Conclusion()
-	out.CanApprove = c.WouldChange(meeting.ApproveConclusion{Item: s.Current, Number: number})
-	out.CanRecall = s.Current != "" && c.WouldChange(meeting.RecallFollowers{Item: s.Current})
+	out.CanApproveConclusion = c.WouldChange(meeting.ApproveConclusion{Item: s.Current, Number: number})
+	out.CanRecallFollowers = s.Current != "" && c.WouldChange(meeting.RecallFollowers{Item: s.Current})
 	out.FollowersHeld = s.Current != "" && s.Contents[s.Current].FollowersHeld
 	out.CanHoldFollowers = s.Current != "" && c.WouldChange(meeting.HoldFollowers{Item: s.Current, On: !out.FollowersHeld})
 	out.CanPassChair = slices.ContainsFunc(out.Chairs, func(p device.PersonRow) bool { return c.WouldChange(meeting.PassChair{To: p.ID}) })
@@ -69,9 +69,9 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 func agendaTotals(items []agenda.ItemRow) (planned, used time.Duration) {
 	for _, i := range items {
 		if i.State != meeting.Postponed && i.State != meeting.Withdrawn {
-			planned += i.Planned
+			planned += i.PlannedTime
 		}
-		used += i.Used
+		used += i.UsedTime
 	}
 	return planned, used
 }
@@ -103,16 +103,16 @@ func (c meetingContext) stepForPhase() Step {
 	s := c.State
 	switch s.Phase {
 	case meeting.Draft:
-		return Step{Kind: StepPublish, Key: "desk.publish", Confirm: true, command: meeting.Publish{}}
+		return Step{Kind: StepPublish, LabelKey: "desk.publish", NeedsConfirmation: true, command: meeting.Publish{}}
 	case meeting.Published:
-		return Step{Kind: StepOpen, Key: "chair.open_meeting", command: meeting.OpenSitting{}}
+		return Step{Kind: StepOpen, LabelKey: "chair.open_meeting", command: meeting.OpenSitting{}}
 	case meeting.Adjourned:
 		if c.itemAfter("") == "" && len(s.Agenda) > 0 {
-			return Step{Kind: StepClose, Key: "chair.close_meeting", Confirm: true, command: meeting.Close{}}
+			return Step{Kind: StepClose, LabelKey: "chair.close_meeting", NeedsConfirmation: true, command: meeting.Close{}}
 		}
-		return Step{Kind: StepOpen, Key: "chair.open_meeting", command: meeting.OpenSitting{}}
+		return Step{Kind: StepOpen, LabelKey: "chair.open_meeting", command: meeting.OpenSitting{}}
 	case meeting.Paused:
-		return Step{Kind: StepResume, Key: "chair.resume", command: meeting.ResumeSitting{}}
+		return Step{Kind: StepResume, LabelKey: "chair.resume", command: meeting.ResumeSitting{}}
 	case meeting.Open:
 		return c.stepInSitting()
 	}
@@ -127,15 +127,15 @@ func (c meetingContext) stepInSitting() Step {
 	to := c.itemAfter(cur)
 	switch {
 	case cur == "" && to == "":
-		return Step{Kind: StepClose, Key: "chair.close_meeting", Confirm: true, command: meeting.Close{}}
+		return Step{Kind: StepClose, LabelKey: "chair.close_meeting", NeedsConfirmation: true, command: meeting.Close{}}
 	case to == "":
-		return Step{Kind: StepEnd, Key: "chair.end_item", Args: []string{c.State.Number(cur)}, Item: cur,
+		return Step{Kind: StepEnd, LabelKey: "chair.end_item", LabelArgs: []string{c.State.Number(cur)}, Item: cur,
 			command: meeting.SetItemState{Item: cur, To: meeting.Done}}
 	}
-	st := Step{Kind: StepStart, Key: "chair.start_item", Args: []string{c.State.Number(to)}, Item: to,
+	st := Step{Kind: StepStart, LabelKey: "chair.start_item", LabelArgs: []string{c.State.Number(to)}, Item: to,
 		command: meeting.SetItemState{Item: to, To: meeting.Running}}
 	if cur != "" {
-		st.Kind, st.Key = StepNext, "chair.next_item"
+		st.Kind, st.LabelKey = StepNext, "chair.next_item"
 	}
 	return st
 }
@@ -171,7 +171,7 @@ func (svc *Service) Console(meetingID string) ConsoleView {
 	if item := svc.undoableItem(v, meetingID); item != "" {
 		out.Undo = UndoTarget{item, v.Meetings[meetingID].Number(item)}
 	}
-	out.HasPresented = svc.agenda.HasPresented(meetingID, out.Current)
+	out.HasPresented = svc.agenda.HasPresented(meetingID, out.CurrentItem)
 	return out
 }
 
@@ -185,19 +185,19 @@ func (c meetingContext) voteStep(item meeting.ItemID) Step {
 		case v.Plan.InAdvance:
 			continue
 		case v.State == meeting.Polling:
-			st.Kind, st.Key, st.Confirm, st.command = StepCloseVote, "vote.chair.close", true, meeting.CloseVote{Item: item, Vote: v.ID}
+			st.Kind, st.LabelKey, st.NeedsConfirmation, st.command = StepCloseVote, "vote.chair.close", true, meeting.CloseVote{Item: item, Vote: v.ID}
 			return st
 		case v.State == meeting.PollClosed:
-			st.Kind, st.Key = StepCounting, "vote.chair.counting"
+			st.Kind, st.LabelKey = StepCounting, "vote.chair.counting"
 			return st
 		case v.State == meeting.Tallied:
-			st.Kind, st.Key, st.Confirm, st.command = StepAnnounce, "vote.chair.announce", true, meeting.AnnounceVote{Item: item, Vote: v.ID}
+			st.Kind, st.LabelKey, st.NeedsConfirmation, st.command = StepAnnounce, "vote.chair.announce", true, meeting.AnnounceVote{Item: item, Vote: v.ID}
 			return st
 		case v.State == meeting.Posed && posed.Kind == "":
-			st.Kind, st.Key, st.command = StepOpenVote, "vote.chair.open", meeting.OpenVote{Item: item, Vote: v.ID}
+			st.Kind, st.LabelKey, st.command = StepOpenVote, "vote.chair.open", meeting.OpenVote{Item: item, Vote: v.ID}
 			posed = st
 		case v.State == meeting.Prepared && prepared.Kind == "":
-			st.Kind, st.Key, st.command = StepPose, "vote.chair.pose", meeting.PoseVote{Item: item, Vote: v.ID}
+			st.Kind, st.LabelKey, st.command = StepPoseVote, "vote.chair.pose", meeting.PoseVote{Item: item, Vote: v.ID}
 			prepared = st
 		}
 	}

@@ -24,7 +24,7 @@ func TestNextStepWalksThroughMeeting(t *testing.T) {
 		if m.State.Phase == meeting.Draft {
 			who = "van"
 		}
-		next := consoleView(m.View(who), "m", agendatest.Noon).Next
+		next := consoleView(m.View(who), "m", agendatest.Noon).NextStep
 		if next.Kind == "" {
 			break
 		}
@@ -32,12 +32,12 @@ func TestNextStepWalksThroughMeeting(t *testing.T) {
 			t.Fatalf("%s is not available", next.Kind)
 		}
 		if next.Kind == StepEnd || next.Kind == StepNext {
-			if v := consoleView(m.View("ngan"), "m", agendatest.Noon).Next; v.Enabled {
+			if v := consoleView(m.View("ngan"), "m", agendatest.Noon).NextStep; v.Enabled {
 				t.Errorf("a delegate may %s", v.Kind)
 			}
 		}
 		got = append(got, step{next.Kind, next.Item})
-		m.Do(who, next.command)
+		m.MustExecute(who, next.command)
 	}
 	want := []step{{StepPublish, ""}, {StepOpen, ""}, {StepStart, "1"}, {StepNext, "2"}, {StepEnd, "2"}, {StepClose, ""}}
 	if !slices.Equal(got, want) || m.State.Phase != meeting.Closed {
@@ -49,47 +49,47 @@ func TestNextStepReturnsToSkippedItems(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 0)
 	m.AddItem("2", 0)
-	m.Do("van", meeting.Publish{})
-	m.Do("tuong", meeting.OpenSitting{})
-	m.Do("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
-	if next := consoleView(m.View("tuong"), "m", agendatest.Noon).Next; next.Kind != StepNext || next.Item != "1" {
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("tuong", meeting.OpenSitting{})
+	m.MustExecute("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
+	if next := consoleView(m.View("tuong"), "m", agendatest.Noon).NextStep; next.Kind != StepNext || next.Item != "1" {
 		t.Errorf("after item 2: %+v", next)
 	}
-	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Withdrawn, Reason: "chưa đủ tài liệu"})
-	if next := consoleView(m.View("tuong"), "m", agendatest.Noon).Next; next.Kind != StepEnd {
+	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Withdrawn, Reason: "chưa đủ tài liệu"})
+	if next := consoleView(m.View("tuong"), "m", agendatest.Noon).NextStep; next.Kind != StepEnd {
 		t.Errorf("with nothing left: %+v", next)
 	}
-	m.Do("tuong", meeting.PauseSitting{})
-	if v := consoleView(m.View("tuong"), "m", agendatest.Noon); v.Next.Kind != StepResume || v.CanPause || !v.CanResume || !v.CanExtendBreak {
-		t.Errorf("in a break: %+v", v.Next)
+	m.MustExecute("tuong", meeting.PauseSitting{})
+	if v := consoleView(m.View("tuong"), "m", agendatest.Noon); v.NextStep.Kind != StepResume || v.CanPause || !v.CanResume || !v.CanExtendBreak {
+		t.Errorf("in a break: %+v", v.NextStep)
 	}
 	if consoleView(m.View("ngan"), "m", agendatest.Noon).CanExtendBreak {
 		t.Error("a delegate changes the break")
 	}
-	m.Do("tuong", meeting.ResumeSitting{})
+	m.MustExecute("tuong", meeting.ResumeSitting{})
 	if v := consoleView(m.View("tuong"), "m", agendatest.Noon); !v.CanPause || v.CanExtendBreak {
-		t.Errorf("after the break: %+v", v.Next)
+		t.Errorf("after the break: %+v", v.NextStep)
 	}
 }
 
 func TestOpeningCanBeUndoneUntilFirstItem(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 0)
-	m.Do("van", meeting.Publish{})
+	m.MustExecute("van", meeting.Publish{})
 	can := func(who meeting.PersonID) bool { return consoleView(m.View(who), "m", agendatest.Noon).CanUndoOpening }
 	if can("tuong") {
 		t.Error("before it was opened")
 	}
-	m.Do("tuong", meeting.OpenSitting{})
+	m.MustExecute("tuong", meeting.OpenSitting{})
 	if !can("tuong") || can("ngan") {
 		t.Errorf("by the chair: %t, by a delegate: %t", can("tuong"), can("ngan"))
 	}
-	m.Do("tuong", meeting.EndSitting{Undo: true})
-	if next := consoleView(m.View("tuong"), "m", agendatest.Noon).Next; next.Kind != StepOpen || can("tuong") {
+	m.MustExecute("tuong", meeting.EndSitting{Undo: true})
+	if next := consoleView(m.View("tuong"), "m", agendatest.Noon).NextStep; next.Kind != StepOpen || can("tuong") {
 		t.Errorf("then: %+v", next)
 	}
-	m.Do("tuong", meeting.OpenSitting{})
-	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
+	m.MustExecute("tuong", meeting.OpenSitting{})
+	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
 	if can("tuong") {
 		t.Error("an item runs")
 	}
@@ -97,27 +97,27 @@ func TestOpeningCanBeUndoneUntilFirstItem(t *testing.T) {
 
 func TestChairSeesWhenProjectorHidesItem(t *testing.T) {
 	m := agendatest.New(t)
-	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "screen", Name: "Màn hình", Roles: []meeting.Role{meeting.Projector}}})
+	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "screen", Name: "Màn hình", Roles: []meeting.Role{meeting.Projector}}})
 	m.AddItem("1", 3)
-	m.Do("van", meeting.SetAudience{ID: "1", Restricted: true, Audience: []meeting.PersonID{"tuong", "ngan"}})
-	m.Do("van", meeting.Publish{})
-	m.Do("tuong", meeting.OpenSitting{})
-	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
+	m.MustExecute("van", meeting.SetAudience{ID: "1", Restricted: true, Audience: []meeting.PersonID{"tuong", "ngan"}})
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("tuong", meeting.OpenSitting{})
+	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
 	v := consoleView(m.View("tuong"), "m", agendatest.Noon)
-	if !v.HiddenFromProjector || v.RestrictedNow {
-		t.Errorf("hides: %t, from the chair: %t", v.HiddenFromProjector, v.RestrictedNow)
+	if !v.HiddenFromProjector || v.CurrentItemHidden {
+		t.Errorf("hides: %t, from the chair: %t", v.HiddenFromProjector, v.CurrentItemHidden)
 	}
-	if p := projectorView(m.View("screen"), "m", agendatest.Noon); !p.RestrictedNow {
+	if p := projectorView(m.View("screen"), "m", agendatest.Noon); !p.CurrentItemHidden {
 		t.Error("the screen shows it")
 	}
 }
 
 func TestReporterIsOfferedFirst(t *testing.T) {
 	m := agendatest.New(t)
-	m.Do("van", meeting.AddItem{ID: "1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo", Reporter: "ngan"}})
-	m.Do("van", meeting.Publish{})
-	m.Do("tuong", meeting.OpenSitting{})
-	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
+	m.MustExecute("van", meeting.AddItem{ID: "1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo", Reporter: "ngan"}})
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("tuong", meeting.OpenSitting{})
+	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
 	v := consoleView(m.View("tuong"), "m", agendatest.Noon)
 	if len(v.Presenters) < 2 || v.Presenters[0].ID != "ngan" {
 		t.Errorf("offered: %+v", v.Presenters)
@@ -127,8 +127,8 @@ func TestReporterIsOfferedFirst(t *testing.T) {
 // A deputy can take the chair from their own device, and the previous chair can take it back.
 func TestDeputyTakesChair(t *testing.T) {
 	m := agendatest.New(t)
-	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "pho", Name: "Phó", Order: 2, Roles: []meeting.Role{meeting.Chair}}})
-	m.Do("van", meeting.Publish{})
+	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "pho", Name: "Phó", Order: 2, Roles: []meeting.Role{meeting.Chair}}})
+	m.MustExecute("van", meeting.Publish{})
 	can := func() (out []meeting.PersonID) {
 		for _, who := range []meeting.PersonID{"tuong", "pho", "ngan", "van"} {
 			if consoleView(m.View(who), "m", agendatest.Noon).CanTakeChair {
@@ -140,11 +140,11 @@ func TestDeputyTakesChair(t *testing.T) {
 	if got := can(); len(got) != 0 {
 		t.Errorf("before the sitting %v can take the chair", got)
 	}
-	m.Do("tuong", meeting.OpenSitting{})
+	m.MustExecute("tuong", meeting.OpenSitting{})
 	if got := can(); !slices.Equal(got, []meeting.PersonID{"pho"}) {
 		t.Errorf("during the sitting %v can take the chair", got)
 	}
-	m.Do("pho", meeting.PassChair{To: "pho"})
+	m.MustExecute("pho", meeting.PassChair{To: "pho"})
 	if got := can(); !slices.Equal(got, []meeting.PersonID{"tuong"}) {
 		t.Errorf("after the takeover %v can take the chair", got)
 	}

@@ -12,9 +12,9 @@ import (
 // Absence describes a sitting that nobody can run because all chairs are disconnected, and that the user can take
 // over.
 type Absence struct {
-	Meeting string
-	Chair   string // name of the presiding chair
-	Since   time.Time
+	Meeting   string
+	ChairName string // name of the presiding chair
+	Since     time.Time
 	// CanPreside means that the user may take the chair. Otherwise the user is a secretary who can act without the
 	// chair's consent.
 	CanPreside bool
@@ -33,7 +33,7 @@ func (svc *Service) ChairAbsence() Absence {
 		if s.ChairAway.IsZero() || s.MayChair(me) || !presides && !s.People[me].Has(meeting.Secretary) {
 			continue
 		}
-		return Absence{Meeting: id, Chair: s.People[s.Presiding].Name, Since: s.ChairAway, CanPreside: presides}
+		return Absence{Meeting: id, ChairName: s.People[s.Presiding].Name, Since: s.ChairAway, CanPreside: presides}
 	}
 	return Absence{}
 }

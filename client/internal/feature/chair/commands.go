@@ -9,18 +9,18 @@ import (
 )
 
 // PerformStep performs a step returned by Console. It fails with bad_state if the meeting has moved on since.
-func (svc *Service) PerformStep(meetingID string, s Step) error {
+func (svc *Service) PerformStep(meetingID string, step Step) error {
 	now := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()).stepForPhase()
-	if s.command == nil || now.Kind != s.Kind || now.Item != s.Item || now.Vote != s.Vote {
+	if step.command == nil || now.Kind != step.Kind || now.Item != step.Item || now.Vote != step.Vote {
 		return device.NewError(meeting.BadState)
 	}
 	if now.Pending {
 		return nil // already submitted
 	}
-	if s.Kind == StepOpenVote {
-		return svc.votes.OpenVote(agenda.VoteRef{Meeting: meetingID, Item: s.Item, Vote: s.Vote})
+	if step.Kind == StepOpenVote {
+		return svc.votes.OpenVote(agenda.VoteRef{Meeting: meetingID, Item: step.Item, Vote: step.Vote})
 	}
-	return svc.submitWithUndo(meetingID, s.Item, s.command)
+	return svc.submitWithUndo(meetingID, step.Item, step.command)
 }
 
 // submitSittingCommand submits a command for the sitting that the user currently sees.
@@ -39,13 +39,13 @@ func (svc *Service) OpenSitting(meetingID string, presiding meeting.PersonID) er
 }
 
 // Pause starts a break until the given server time, or of unknown length if it is zero.
-func (svc *Service) Pause(meetingID string, until time.Time) error {
-	return svc.submitSittingCommand(meetingID, meeting.PauseSitting{Until: until})
+func (svc *Service) Pause(meetingID string, resumeAt time.Time) error {
+	return svc.submitSittingCommand(meetingID, meeting.PauseSitting{Until: resumeAt})
 }
 
 // SetProjectorMode selects what the projectors show.
-func (svc *Service) SetProjectorMode(meetingID string, show meeting.ProjectorView) error {
-	return svc.device.Submit(meetingID, "", meeting.SetProjectorView{Show: show})
+func (svc *Service) SetProjectorMode(meetingID string, mode meeting.ProjectorView) error {
+	return svc.device.Submit(meetingID, "", meeting.SetProjectorView{Show: mode})
 }
 
 // Resume ends the break.
@@ -69,13 +69,13 @@ func (svc *Service) CloseMeeting(meetingID string) error {
 }
 
 // PassChair hands the chair to another person.
-func (svc *Service) PassChair(meetingID string, to meeting.PersonID) error {
-	return svc.device.Submit(meetingID, "", meeting.PassChair{To: to, ExpectedChair: svc.device.SessionView().Meetings[meetingID].Presiding})
+func (svc *Service) PassChair(meetingID string, newChair meeting.PersonID) error {
+	return svc.device.Submit(meetingID, "", meeting.PassChair{To: newChair, ExpectedChair: svc.device.SessionView().Meetings[meetingID].Presiding})
 }
 
 // AllowActing grants or revokes a secretary's right to give the chair's commands.
-func (svc *Service) AllowActing(meetingID string, who meeting.PersonID, on bool) error {
-	return svc.device.Submit(meetingID, "", meeting.AllowActing{Person: who, On: on})
+func (svc *Service) AllowActing(meetingID string, person meeting.PersonID, allowed bool) error {
+	return svc.device.Submit(meetingID, "", meeting.AllowActing{Person: person, On: allowed})
 }
 
 // StartItem starts an item and ends the running one.
@@ -108,6 +108,6 @@ func (svc *Service) WithdrawItem(meetingID string, item meeting.ItemID, reason s
 	return svc.setState(meetingID, item, meeting.Withdrawn, reason)
 }
 
-func (svc *Service) setState(meetingID string, item meeting.ItemID, to meeting.ItemState, reason string) error {
-	return svc.submitWithUndo(meetingID, item, meeting.SetItemState{Item: item, To: to, Reason: reason})
+func (svc *Service) setState(meetingID string, item meeting.ItemID, state meeting.ItemState, reason string) error {
+	return svc.submitWithUndo(meetingID, item, meeting.SetItemState{Item: item, To: state, Reason: reason})
 }

@@ -14,13 +14,12 @@ import (
 // Step is the chair's next step, shown as the console's main button.
 type Step struct {
 	Kind StepKind // "" if there is none
-	// Key and Args are the translation key and arguments of the button's label.
-	Key  string
-	Args []string
-	Item meeting.ItemID
-	Vote meeting.VoteID // set for vote steps
-	// Confirm means that the user must confirm first.
-	Confirm bool
+	// LabelKey and LabelArgs are the translation key and arguments of the button's label.
+	LabelKey          string
+	LabelArgs         []string
+	Item              meeting.ItemID
+	Vote              meeting.VoteID // set for vote steps
+	NeedsConfirmation bool
 	// Enabled means that the server would accept the step now.
 	Enabled bool
 	// Pending means that the step was submitted and the server has not answered yet.
@@ -42,7 +41,7 @@ const (
 	StepEnd     StepKind = "end"   // end the last item
 	StepClose   StepKind = "close"
 
-	StepPose      StepKind = "pose"     // show a question to the room
+	StepPoseVote  StepKind = "pose"     // show a question to the room
 	StepOpenVote  StepKind = "poll"     // start accepting ballots
 	StepCloseVote StepKind = "poll_end" // stop accepting ballots
 	StepCounting  StepKind = "counting" // wait while the server counts
@@ -65,22 +64,20 @@ type UndoTarget struct {
 // ConsoleView is the view model of the chair's console. Acting secretaries use it too.
 type ConsoleView struct {
 	agenda.MeetingView
-	// OnBehalf is the name of the chair for whom the user acts, or "".
-	OnBehalf string
-	// IsCovering means that the user acts without the chair's consent. CoveringSecretary names such a secretary to the
-	// chair after they return.
-	IsCovering        bool
-	CoveringSecretary device.PersonRow
-	Next              Step
-	// CanUndoOpening means that opening the sitting can still be undone.
-	CanUndoOpening bool
-	// Undo is the item that the user left a moment ago.
+	// ActingForName is the name of the chair for whom the user acts, or "".
+	ActingForName string
+	// ActsWithoutConsent means that the user acts without the chair's consent. CoveringSecretary names such a
+	// secretary to the chair after they return.
+	ActsWithoutConsent bool
+	CoveringSecretary  device.PersonRow
+	NextStep           Step
+	CanUndoOpening     bool
+	// Undo is the item that the user just left and can still return to.
 	Undo UndoTarget
 	// CanTakeChair means that the user is eligible to preside and can take the chair.
 	CanTakeChair bool
 	// Quorum is the members' attendance against the quorum rule.
-	Quorum rollcall.Quorum
-	// Guests lists the running item's guests.
+	Quorum            rollcall.Quorum
 	Guests            rollcall.GuestsView
 	Followers         session.Followers
 	PresenterRequests []PresenterRequest
@@ -89,22 +86,20 @@ type ConsoleView struct {
 	// Presenters lists who can be made the presenter.
 	Presenters                                   []device.PersonRow
 	CanPause, CanResume, CanEndSitting, CanClose bool
-	// CanExtendBreak means that the user can change when the break ends.
-	CanExtendBreak          bool
-	CanRecall, CanPassChair bool
+	CanExtendBreak                               bool
+	CanRecallFollowers, CanPassChair             bool
 	// ProjectorMode is what the chair chose to show on the projectors.
 	ProjectorMode       meeting.ProjectorView
 	CanSetProjectorMode bool
-	// CanApprove means that the running item has an unapproved conclusion that the user can approve.
-	CanApprove bool
-	// HasSeats means that there is a seating plan for the projectors to show.
-	HasSeats bool
+	// CanApproveConclusion means that the running item has an unapproved conclusion that the user can approve.
+	CanApproveConclusion bool
+	HasSeats             bool
 	// FollowersHeld means that readers may not go ahead of the presenter. CanHoldFollowers means that the user can
 	// toggle this.
 	FollowersHeld, CanHoldFollowers bool
-	// Acting lists the secretaries who may act for the chair. Secretaries lists all of them.
-	Acting      []meeting.PersonID
-	Secretaries []device.PersonRow
+	// ActingSecretaries lists the secretaries who may act for the chair. Secretaries lists all of them.
+	ActingSecretaries []meeting.PersonID
+	Secretaries       []device.PersonRow
 	// HiddenFromProjector means that the projector shows only a neutral message, because the running item is
 	// restricted.
 	HiddenFromProjector bool
@@ -117,7 +112,7 @@ type ConsoleView struct {
 // ProjectorView is the view model of the room's projector. It contains only what everyone in the room may see.
 type ProjectorView struct {
 	Status   agenda.Status
-	Room     string // room name
+	RoomName string // room name
 	KeyCode  string // short key fingerprint for users to compare
 	JoinURL  string // the address to type
 	JoinLink string // content of the QR code
@@ -140,19 +135,20 @@ type ProjectorView struct {
 	Speaker string
 	// Vote is the item's current vote or its last announced result.
 	Vote *votes.ProjectedVote
-	// RestrictedNow means that only the message state.restricted_now may be shown.
-	RestrictedNow bool
-	// AwaitingSitting means that the next sitting has not started. Expected and Guests then describe who is coming.
-	AwaitingSitting bool
-	Starts          time.Time
-	Place           string
-	Expected        []ExpectedAttendee
-	Guests          int
+	// CurrentItemHidden means that only the message state.restricted_now may be shown.
+	CurrentItemHidden bool
+	// AwaitingSitting means that the next sitting has not started. ExpectedAttendees and GuestCount then describe who
+	// is coming.
+	AwaitingSitting   bool
+	Starts            time.Time
+	Place             string
+	ExpectedAttendees []ExpectedAttendee
+	GuestCount        int
 	// Items is the remaining agenda, starting with the running or next item. It is set between items and when the
 	// chair selects the agenda mode.
 	Items []agenda.ItemRow
-	// Resumes is the planned end of the break, or zero if unknown.
-	Resumes time.Time
+	// ResumesAt is the planned end of the break, or zero if unknown.
+	ResumesAt time.Time
 	// Mode is what the chair chose to show.
 	Mode meeting.ProjectorView
 	// Seats is the seating plan, if that mode is selected.
@@ -160,5 +156,5 @@ type ProjectorView struct {
 	Now   time.Time
 }
 
-// ExpectedAttendee is a person who is expected at a meeting. For names the person they stand in for, if any.
-type ExpectedAttendee struct{ Name, Position, For string }
+// ExpectedAttendee is a person who is expected at a meeting. StandInFor names the person they stand in for, if any.
+type ExpectedAttendee struct{ Name, Position, StandInFor string }

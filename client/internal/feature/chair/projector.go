@@ -18,8 +18,8 @@ import (
 // sitting, or else one that just ended, or else today's next one.
 func (svc *Service) Projector() ProjectorView {
 	v, deviceTime := svc.device.SessionView(), svc.device.Now()
-	out := ProjectorView{Status: agenda.StatusOf(v), Room: v.Roster.Name, Now: v.Now(deviceTime)}
-	if m, awaited, ok := meetingToProject(v.List, out.Now); ok {
+	out := ProjectorView{Status: agenda.StatusOf(v), RoomName: v.Roster.Name, Now: v.Now(deviceTime)}
+	if m, awaited, ok := meetingToProject(v.MeetingList, out.Now); ok {
 		out = projectorView(v, m.ID, deviceTime)
 		if out.Meeting == "" { // not loaded, or no longer subscribed
 			p := meeting.Phase(m.Phase)
@@ -28,7 +28,7 @@ func (svc *Service) Projector() ProjectorView {
 		out.AwaitingSitting = awaited && !agenda.InSitting(out.Phase)
 	}
 	d := svc.device.JoinInfo()
-	out.Room, out.JoinURL, out.JoinLink, out.KeyCode = cmp.Or(out.Room, d.Room), d.URL, d.QRLink, d.KeyCode
+	out.RoomName, out.JoinURL, out.JoinLink, out.KeyCode = cmp.Or(out.RoomName, d.RoomName), d.URL, d.QRLink, d.KeyCode
 	if out.Meeting != "" && d.QRLink != "" { // the QR code opens this meeting
 		out.JoinLink += "&here=" + out.Meeting
 	}
@@ -85,19 +85,19 @@ func meetingToProject(list []protocol.MeetingSummary, now time.Time) (m protocol
 
 func projectorView(v session.View, meetingID string, deviceTime time.Time) ProjectorView {
 	c := newMeetingContext(v, meetingID, deviceTime)
-	out := ProjectorView{Status: c.Status(), Room: v.Roster.Name, Now: c.Now}
+	out := ProjectorView{Status: c.Status(), RoomName: v.Roster.Name, Now: c.Now}
 	s := c.State
 	if !s.Exists() {
 		return out
 	}
 	out.Meeting, out.Title, out.Phase, out.PhaseKey = meetingID, s.Title, s.Phase, agenda.PhaseKeys[s.Phase]
-	out.Starts, out.Place, out.Resumes, out.Mode = s.Starts, s.Place, s.Resumes, s.ProjectorView
-	out.RestrictedNow = c.RestrictedNow()
+	out.Starts, out.Place, out.ResumesAt, out.Mode = s.Starts, s.Place, s.Resumes, s.ProjectorView
+	out.CurrentItemHidden = c.IsCurrentItemHidden()
 	if !agenda.InSitting(s.Phase) {
-		out.Expected, out.Guests = c.expectedAttendees()
+		out.ExpectedAttendees, out.GuestCount = c.expectedAttendees()
 		return out
 	}
-	if out.RestrictedNow {
+	if out.CurrentItemHidden {
 		return out
 	}
 	if s.ProjectorView == meeting.ProjectorSeats {
@@ -112,18 +112,18 @@ func projectorView(v session.View, meetingID string, deviceTime time.Time) Proje
 	}
 	out.Item = c.Item(s.Current)
 	p := c.Presenting()
-	out.Presenter, out.Position = p.Presenter, p.Position
+	out.Presenter, out.Position = p.PresenterName, p.Position
 	if who := s.Contents[s.Current].Floor.Speech.Person; who != "" {
 		out.Speaker = c.Name(who)
 	}
-	out.PresenterIsReporter = p.Presenter != "" && s.Contents[s.Current].Presenter == s.ItemDetails(s.Current).Reporter
+	out.PresenterIsReporter = p.PresenterName != "" && s.Contents[s.Current].Presenter == s.ItemDetails(s.Current).Reporter
 	out.Vote = votes.ProjectedVoteOf(v, meetingID, deviceTime, s.Current)
 	if d, ok := s.Contents[p.Position.Item].Document(p.Position.Place.Document); ok {
 		shown, _ := d.Version(p.Position.Place.Version)
 		out.Document = c.Document(p.Position.Item, d)
 		out.Hash, out.Page, out.Pages = shown.Hash, p.Position.Place.Page, shown.Pages
 	}
-	if part, ok := v.Viewports[protocol.ItemStream(meetingID, string(s.Current))]; ok && part.Place == p.Position.Place {
+	if part, ok := v.Viewports[protocol.ItemStream(meetingID, string(s.Current))]; ok && part.Page == p.Position.Place {
 		out.Viewport = &part
 	}
 	return out
@@ -140,10 +140,10 @@ func (c meetingContext) expectedAttendees() (names []ExpectedAttendee, guests in
 				guests++
 			}
 		case p.StandInFor != "":
-			names = append(names, ExpectedAttendee{Name: p.Name, Position: p.Position, For: c.Name(p.StandInFor)})
+			names = append(names, ExpectedAttendee{Name: p.Name, Position: p.Position, StandInFor: c.Name(p.StandInFor)})
 		case !p.ExpectsRSVP() || answer.Reply == meeting.Absent || c.hasStandIn(p.Person):
 		case answer.Reply == meeting.StandsIn:
-			names = append(names, ExpectedAttendee{Name: answer.Name, Position: answer.Position, For: p.Name})
+			names = append(names, ExpectedAttendee{Name: answer.Name, Position: answer.Position, StandInFor: p.Name})
 		default:
 			names = append(names, ExpectedAttendee{Name: p.Name, Position: p.Position})
 		}
@@ -152,9 +152,9 @@ func (c meetingContext) expectedAttendees() (names []ExpectedAttendee, guests in
 }
 
 // hasStandIn reports whether another participant stands in for the person.
-func (c meetingContext) hasStandIn(who meeting.PersonID) bool {
+func (c meetingContext) hasStandIn(person meeting.PersonID) bool {
 	for _, p := range c.State.People {
-		if p.StandInFor == who {
+		if p.StandInFor == person {
 			return true
 		}
 	}
@@ -176,7 +176,7 @@ func (c meetingContext) remainingItems() (out []agenda.ItemRow) {
 		switch s.Items[id].State {
 		case meeting.Waiting, meeting.Running, meeting.Suspended:
 			row := c.Item(id)
-			if row.Restricted && !row.Current {
+			if row.Restricted && !row.IsCurrent {
 				row = row.Redacted()
 			}
 			out = append(out, row)

@@ -52,7 +52,7 @@ func TestMeetingToProject(t *testing.T) {
 func TestProjectorListsExpectedAttendees(t *testing.T) {
 	m := agendatest.New(t)
 	add := func(id meeting.PersonID, order int, f ...meeting.Role) {
-		m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: id, Name: string(id), Order: order, Roles: f}})
+		m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: id, Name: string(id), Order: order, Roles: f}})
 	}
 	add("ill", 3)
 	add("away", 4)
@@ -60,17 +60,17 @@ func TestProjectorListsExpectedAttendees(t *testing.T) {
 	add("one", 6, meeting.Guest)
 	add("two", 7, meeting.Guest)
 	add("screen", 8, meeting.Projector)
-	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "deputy", Name: "deputy", Order: 9, StandInFor: "busy"}})
-	m.Do("van", meeting.Publish{})
-	m.Do("van", meeting.GiveRSVP{Person: "ill", Reply: meeting.Absent, Reason: "ốm"})
-	m.Do("van", meeting.GiveRSVP{Person: "away", Reply: meeting.StandsIn, Name: "Chi"})
-	m.Do("van", meeting.GiveRSVP{Person: "two", Reply: meeting.Absent, Reason: "bận"})
+	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "deputy", Name: "deputy", Order: 9, StandInFor: "busy"}})
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("van", meeting.GiveRSVP{Person: "ill", Reply: meeting.Absent, Reason: "ốm"})
+	m.MustExecute("van", meeting.GiveRSVP{Person: "away", Reply: meeting.StandsIn, Name: "Chi"})
+	m.MustExecute("van", meeting.GiveRSVP{Person: "two", Reply: meeting.Absent, Reason: "bận"})
 	v := projectorView(m.View("screen"), "m", agendatest.Noon)
-	want := []ExpectedAttendee{{Name: "Tường"}, {Name: "Ngân"}, {Name: "Chi", For: "away"}, {Name: "deputy", For: "busy"}}
-	if len(v.Expected) != len(want) || v.Guests != 1 {
-		t.Fatalf("expected %+v and %d guests", v.Expected, v.Guests)
+	want := []ExpectedAttendee{{Name: "Tường"}, {Name: "Ngân"}, {Name: "Chi", StandInFor: "away"}, {Name: "deputy", StandInFor: "busy"}}
+	if len(v.ExpectedAttendees) != len(want) || v.GuestCount != 1 {
+		t.Fatalf("expected %+v and %d guests", v.ExpectedAttendees, v.GuestCount)
 	}
-	for i, e := range v.Expected {
+	for i, e := range v.ExpectedAttendees {
 		if e != want[i] {
 			t.Errorf("%+v, want %+v", e, want[i])
 		}
@@ -83,15 +83,15 @@ func TestProjectorNeedNotBeParticipant(t *testing.T) {
 	m.AddItem("1", 3)
 	m.AddItem("2", 3)
 	m.AddItem("3", 0)
-	m.Do("van", meeting.SetAudience{ID: "2", Restricted: true, Audience: []meeting.PersonID{"tuong"}})
-	m.Do("van", meeting.Publish{})
-	m.Do("tuong", meeting.OpenSitting{})
+	m.MustExecute("van", meeting.SetAudience{ID: "2", Restricted: true, Audience: []meeting.PersonID{"tuong"}})
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("tuong", meeting.OpenSitting{})
 	see := func() ProjectorView {
 		v := m.View("van")
 		v.Me = roster.Person{ID: "screen", Kind: roster.KindProjector}
 		s := m.State
 		s.RoomProjectors = []meeting.PersonID{"screen"}
-		if !s.MaySee("screen", "2") { // its stream is not sent
+		if !s.MaySee("screen", "2") { // the server does not send a hidden item's stream
 			s = s.EvictItem("2")
 		}
 		v.Meetings = map[string]meeting.State{"m": s}
@@ -100,25 +100,25 @@ func TestProjectorNeedNotBeParticipant(t *testing.T) {
 	if v := see(); len(v.Items) != 3 || v.Items[0].Title != "Mục 1" || v.Items[1].Title != "" {
 		t.Errorf("before the first item: %+v", v.Items)
 	}
-	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
-	if v := see(); v.Page != 1 || v.Item.Title != "Mục 1" || v.Items != nil || v.RestrictedNow {
+	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
+	if v := see(); v.Page != 1 || v.Item.Title != "Mục 1" || v.Items != nil || v.CurrentItemHidden {
 		t.Errorf("the first item: %+v", v)
 	}
-	m.Do("tuong", meeting.SetProjectorView{Show: meeting.ProjectorAgenda})
+	m.MustExecute("tuong", meeting.SetProjectorView{Show: meeting.ProjectorAgenda})
 	if v := see(); v.Mode != meeting.ProjectorAgenda || len(v.Items) != 3 {
 		t.Errorf("the agenda: %+v", v)
 	}
-	m.Do("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
-	if v := see(); !v.RestrictedNow || v.Item.ID != "" || v.Page != 0 || v.Presenter != "" || v.Vote != nil || v.Items != nil {
+	m.MustExecute("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
+	if v := see(); !v.CurrentItemHidden || v.Item.ID != "" || v.Page != 0 || v.Presenter != "" || v.Vote != nil || v.Items != nil {
 		t.Errorf("the restricted item: %+v", v)
 	}
-	m.Do("tuong", meeting.SetItemState{Item: "2", To: meeting.Done})
+	m.MustExecute("tuong", meeting.SetItemState{Item: "2", To: meeting.Done})
 	if v := see(); len(v.Items) != 1 || v.Items[0].ID != "3" {
 		t.Errorf("between two items: %+v", v.Items)
 	}
 	until := agendatest.Noon.Add(15 * time.Minute)
-	m.Do("tuong", meeting.PauseSitting{Until: until})
-	if v := see(); v.Phase != meeting.Paused || !v.Resumes.Equal(until) {
+	m.MustExecute("tuong", meeting.PauseSitting{Until: until})
+	if v := see(); v.Phase != meeting.Paused || !v.ResumesAt.Equal(until) {
 		t.Errorf("the break: %+v", v)
 	}
 }
@@ -127,24 +127,24 @@ func TestProjectorNeedNotBeParticipant(t *testing.T) {
 func TestProjectorShowsSeatingPlan(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 3)
-	m.Do("van", meeting.AddItem{ID: "2", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Nhân sự"}})
-	m.Do("van", meeting.SetAudience{ID: "2", Restricted: true, Audience: []meeting.PersonID{"tuong", "van"}})
-	m.Do("van", meeting.Publish{})
-	m.Do("van", meeting.ArrangeSeats{Shape: seating.U, ByPrecedence: true})
-	m.Do("tuong", meeting.OpenSitting{})
-	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
-	m.Do("tuong", meeting.GiveFloor{Item: "1", To: "ngan"})
+	m.MustExecute("van", meeting.AddItem{ID: "2", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Nhân sự"}})
+	m.MustExecute("van", meeting.SetAudience{ID: "2", Restricted: true, Audience: []meeting.PersonID{"tuong", "van"}})
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("van", meeting.ArrangeSeats{Shape: seating.U, ByPrecedence: true})
+	m.MustExecute("tuong", meeting.OpenSitting{})
+	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
+	m.MustExecute("tuong", meeting.GiveFloor{Item: "1", To: "ngan"})
 	see := func() ProjectorView { return projectorView(m.View("ngan"), "m", agendatest.Noon) }
 	if v := see(); len(v.Seats.Seats) > 0 {
 		t.Errorf("in automatic mode the projector shows %+v", v.Seats)
 	}
-	m.Do("tuong", meeting.SetProjectorView{Show: meeting.ProjectorSeats})
+	m.MustExecute("tuong", meeting.SetProjectorView{Show: meeting.ProjectorSeats})
 	if v := see(); len(v.Seats.Seats) != 3 || v.Seats.Seats[0].Person.ID != "tuong" || !v.Seats.Seats[1].IsSpeaking {
 		t.Errorf("seats: %+v", v.Seats)
 	}
-	m.Do("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
-	m.Do("tuong", meeting.SetProjectorView{Show: meeting.ProjectorSeats})
-	if v := see(); !v.RestrictedNow || len(v.Seats.Seats) > 0 {
+	m.MustExecute("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
+	m.MustExecute("tuong", meeting.SetProjectorView{Show: meeting.ProjectorSeats})
+	if v := see(); !v.CurrentItemHidden || len(v.Seats.Seats) > 0 {
 		t.Errorf("while an item is restricted: %+v", v.Seats)
 	}
 }
@@ -153,14 +153,14 @@ func TestProjectorShowsSeatingPlan(t *testing.T) {
 func TestProjectorShowsSpeaker(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 3)
-	m.Do("van", meeting.Publish{})
-	m.Do("tuong", meeting.OpenSitting{})
-	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
-	m.Do("tuong", meeting.GiveFloor{Item: "1", To: "ngan"})
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("tuong", meeting.OpenSitting{})
+	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
+	m.MustExecute("tuong", meeting.GiveFloor{Item: "1", To: "ngan"})
 	if v := projectorView(m.View("ngan"), "m", agendatest.Noon); v.Speaker != "Ngân" || v.Presenter != "Tường" {
 		t.Errorf("speaks %q, turns %q", v.Speaker, v.Presenter)
 	}
-	m.Do("tuong", meeting.EndSpeech{Item: "1", Person: "ngan"})
+	m.MustExecute("tuong", meeting.EndSpeech{Item: "1", Person: "ngan"})
 	if v := projectorView(m.View("ngan"), "m", agendatest.Noon); v.Speaker != "" {
 		t.Errorf("%q speaks on", v.Speaker)
 	}
@@ -169,11 +169,11 @@ func TestProjectorShowsSpeaker(t *testing.T) {
 func TestProjectorRedactsRestrictedItemsUntilRunning(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 3)
-	m.Do("van", meeting.AddItem{ID: "2", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Nhân sự", Unit: "Sở Nội vụ", Reporter: "ngan"}})
-	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "screen", Name: "screen", Roles: []meeting.Role{meeting.Projector}}})
-	m.Do("van", meeting.SetAudience{ID: "2", Restricted: true, Audience: []meeting.PersonID{"screen", "tuong", "van"}})
-	m.Do("van", meeting.Publish{})
-	m.Do("tuong", meeting.OpenSitting{})
+	m.MustExecute("van", meeting.AddItem{ID: "2", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Nhân sự", Unit: "Sở Nội vụ", Reporter: "ngan"}})
+	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "screen", Name: "screen", Roles: []meeting.Role{meeting.Projector}}})
+	m.MustExecute("van", meeting.SetAudience{ID: "2", Restricted: true, Audience: []meeting.PersonID{"screen", "tuong", "van"}})
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("tuong", meeting.OpenSitting{})
 	withheld := func(when string, at int) {
 		t.Helper()
 		v := projectorView(m.View("screen"), "m", agendatest.Noon)
@@ -185,13 +185,13 @@ func TestProjectorRedactsRestrictedItemsUntilRunning(t *testing.T) {
 		}
 	}
 	withheld("before the first item", 1)
-	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
-	m.Do("tuong", meeting.SetProjectorView{Show: meeting.ProjectorAgenda})
+	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
+	m.MustExecute("tuong", meeting.SetProjectorView{Show: meeting.ProjectorAgenda})
 	withheld("while another one runs", 1)
-	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Done})
+	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Done})
 	withheld("between two items", 0)
-	m.Do("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
-	m.Do("tuong", meeting.SetProjectorView{Show: meeting.ProjectorAgenda})
+	m.MustExecute("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
+	m.MustExecute("tuong", meeting.SetProjectorView{Show: meeting.ProjectorAgenda})
 	if v := projectorView(m.View("screen"), "m", agendatest.Noon); v.Item.Title != "Nhân sự" || len(v.Items) == 0 || v.Items[0].Title != "Nhân sự" {
 		t.Errorf("while the item runs: %q, %+v", v.Item.Title, v.Items)
 	}

@@ -18,11 +18,11 @@ type Service struct {
 	annotations *annotations.Service
 	votes       *votes.Service
 
-	mu       sync.Mutex
-	lastLeft itemUndoState
+	mu        sync.Mutex
+	undoState itemUndoState
 }
 
 // New creates the service.
-func New(d device.Host, a *agenda.Service, w *annotations.Service, v *votes.Service) *Service {
-	return &Service{device: d, agenda: a, annotations: w, votes: v}
+func New(d device.Host, agendaService *agenda.Service, annotationService *annotations.Service, voteService *votes.Service) *Service {
+	return &Service{device: d, agenda: agendaService, annotations: annotationService, votes: voteService}
 }

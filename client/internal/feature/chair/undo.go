@@ -17,14 +17,14 @@ const undoWindow = time.Minute
 // itemUndoState is the state of an item that was left on this device. It allows undoing a wrong tap, which would
 // otherwise clear the speaker queue, dismiss the guests and reset the presenter.
 type itemUndoState struct {
-	meeting   string
-	item      meeting.ItemID
-	by        meeting.PersonID
-	at        time.Time
-	queue     []floor.Request // the interrupted speaker is first
-	presenter meeting.PersonID
-	called    []meeting.PersonID // guests who were called in; inRoom holds those present
-	inRoom    []meeting.PersonID
+	meeting      string
+	item         meeting.ItemID
+	leftBy       meeting.PersonID
+	leftAt       time.Time
+	queue        []floor.Request // the interrupted speaker is first
+	presenter    meeting.PersonID
+	calledGuests []meeting.PersonID // guests who were called in; guestsInRoom holds those present
+	guestsInRoom []meeting.PersonID
 }
 
 // submitWithUndo submits a command and saves undo state if the command leaves the running item.
@@ -36,10 +36,10 @@ func (svc *Service) submitWithUndo(meetingID string, item meeting.ItemID, cmd me
 		return err
 	}
 	undo := captureUndoState(s, was)
-	undo.meeting, undo.by, undo.at = meetingID, v.Me.ID, svc.device.Now()
+	undo.meeting, undo.leftBy, undo.leftAt = meetingID, v.Me.ID, svc.device.Now()
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
-	svc.lastLeft = undo
+	svc.undoState = undo
 	return nil
 }
 
@@ -73,9 +73,9 @@ func captureUndoState(s meeting.State, item meeting.ItemID) itemUndoState {
 	for _, who := range s.GuestsOf(item) {
 		switch guests.Latest(who).As {
 		case attendance.Called:
-			undo.called = append(undo.called, who)
+			undo.calledGuests = append(undo.calledGuests, who)
 		case attendance.Present:
-			undo.inRoom = append(undo.inRoom, who)
+			undo.guestsInRoom = append(undo.guestsInRoom, who)
 		}
 	}
 	return undo
@@ -84,11 +84,11 @@ func captureUndoState(s meeting.State, item meeting.ItemID) itemUndoState {
 // undoableItem returns the item that can be returned to now, or "".
 func (svc *Service) undoableItem(v session.View, meetingID string) meeting.ItemID {
 	svc.mu.Lock()
-	undo := svc.lastLeft
+	undo := svc.undoState
 	svc.mu.Unlock()
 	now := svc.device.Now()
 	s := newMeetingContext(v, meetingID, now)
-	if undo.meeting != meetingID || undo.by != v.Me.ID || now.Sub(undo.at) >= undoWindow || s.State.Current == undo.item || !s.Can(resumeItemCommand(undo.item)) {
+	if undo.meeting != meetingID || undo.leftBy != v.Me.ID || now.Sub(undo.leftAt) >= undoWindow || s.State.Current == undo.item || !s.Can(resumeItemCommand(undo.item)) {
 		return ""
 	}
 	return undo.item
@@ -110,8 +110,8 @@ func (svc *Service) ReturnToItem(meetingID string) (err error) {
 		return err
 	}
 	svc.mu.Lock()
-	undo := svc.lastLeft
-	svc.lastLeft = itemUndoState{}
+	undo := svc.undoState
+	svc.undoState = itemUndoState{}
 	svc.mu.Unlock()
 	for _, again := range undo.restoreCommands(svc.device.SessionView().Meetings[meetingID]) {
 		_ = svc.device.Submit(meetingID, item, again) // expected to fail for people who have left
@@ -121,7 +121,7 @@ func (svc *Service) ReturnToItem(meetingID string) (err error) {
 
 // restoreCommands returns the commands that restore the item's guests, presenter and queue.
 func (l itemUndoState) restoreCommands(s meeting.State) (out []meeting.Command) {
-	for as, who := range map[attendance.Presence][]meeting.PersonID{attendance.Called: l.called, attendance.Present: l.inRoom} {
+	for as, who := range map[attendance.Presence][]meeting.PersonID{attendance.Called: l.calledGuests, attendance.Present: l.guestsInRoom} {
 		if len(who) > 0 {
 			out = append(out, meeting.SetGuestPresence{Item: l.item, People: who, As: as})
 		}

@@ -16,14 +16,15 @@ type View struct {
 	// Item includes the current conclusion. Visible means that the user may see the item.
 	Item    agenda.ItemRow
 	Visible bool
-	// Earlier lists the previous revisions, newest first.
-	Earlier []agenda.Conclusion
+	// EarlierRevisions lists the previous revisions, newest first.
+	EarlierRevisions []agenda.Conclusion
 	// CanWrite means that the user is a secretary or the chair of the meeting.
 	CanWrite bool
 	// CanApprove means that the user is the chair and the current text is not approved yet.
 	CanApprove bool
-	// OnProjector means that the projectors show the conclusion. CanShow means that the user can toggle this.
-	OnProjector, CanShow bool
+	// OnProjector means that the projectors show the conclusion. CanShowOnProjector means that the user can toggle
+	// this.
+	OnProjector, CanShowOnProjector bool
 	// Speakers lists the reporter and the people who spoke on the item, in order.
 	Speakers []device.PersonRow
 }
@@ -46,11 +47,11 @@ func viewOf(c agenda.MeetingContext, item meeting.ItemID) View {
 	}
 	out.Item, out.CanWrite = c.Item(item), c.State.MayConclude(c.Me, item)
 	if all := c.Conclusions(item); len(all) > 0 {
-		out.Earlier = all[1:]
+		out.EarlierRevisions = all[1:]
 	}
-	out.CanApprove = c.WouldChange(meeting.ApproveConclusion{Item: item, Number: out.Item.Conclusion.Number})
+	out.CanApprove = c.WouldChange(meeting.ApproveConclusion{Item: item, Number: out.Item.Conclusion.Revision})
 	out.OnProjector = item == c.State.Current && c.State.ProjectorView == meeting.ProjectorConclusion
-	out.CanShow = item == c.State.Current && c.Can(meeting.SetProjectorView{Show: meeting.ProjectorConclusion})
+	out.CanShowOnProjector = item == c.State.Current && c.Can(meeting.SetProjectorView{Show: meeting.ProjectorConclusion})
 	if out.CanWrite {
 		out.Speakers = speakers(c, item)
 	}
@@ -84,9 +85,9 @@ func (svc *Service) ApproveConclusion(meetingID string, item meeting.ItemID, num
 }
 
 // ShowConclusion shows or hides the running item's conclusion on the projectors.
-func (svc *Service) ShowConclusion(meetingID string, on bool) error {
+func (svc *Service) ShowConclusion(meetingID string, visible bool) error {
 	show := meeting.ProjectorAuto
-	if on {
+	if visible {
 		show = meeting.ProjectorConclusion
 	}
 	return svc.device.Submit(meetingID, "", meeting.SetProjectorView{Show: show})

@@ -15,31 +15,31 @@ import (
 func TestConclusionPermissionsByRole(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 0)
-	m.Do("van", meeting.Publish{})
+	m.MustExecute("van", meeting.Publish{})
 	seen := func(who meeting.PersonID) View {
 		return viewOf(agenda.NewMeetingContext(m.View(who), "m", agendatest.Noon), "1")
 	}
 	if v := seen("van"); v.CanWrite || !v.Visible {
 		t.Errorf("before the sitting: %+v", v)
 	}
-	m.Do("tuong", meeting.OpenSitting{})
-	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
-	m.Do("tuong", meeting.GiveFloor{Item: "1", To: "ngan"})
-	if v := seen("van"); !v.CanWrite || v.CanApprove || v.CanShow || v.Item.Conclusion.Number != 0 || len(v.Speakers) != 1 || v.Speakers[0].Name != "Ngân" {
+	m.MustExecute("tuong", meeting.OpenSitting{})
+	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
+	m.MustExecute("tuong", meeting.GiveFloor{Item: "1", To: "ngan"})
+	if v := seen("van"); !v.CanWrite || v.CanApprove || v.CanShowOnProjector || v.Item.Conclusion.Revision != 0 || len(v.Speakers) != 1 || v.Speakers[0].Name != "Ngân" {
 		t.Errorf("before anything is written: %+v", v)
 	}
 	for _, text := range []string{"Một", "Hai"} {
-		m.Do("van", meeting.RecordConclusion{Item: "1", Text: text})
+		m.MustExecute("van", meeting.RecordConclusion{Item: "1", Text: text})
 	}
-	if v := seen("tuong"); !v.CanApprove || !v.CanShow || v.OnProjector || v.Item.Conclusion.Text != "Hai" || v.Item.Conclusion.By != "Vân" || len(v.Earlier) != 1 || v.Earlier[0].Text != "Một" {
+	if v := seen("tuong"); !v.CanApprove || !v.CanShowOnProjector || v.OnProjector || v.Item.Conclusion.Text != "Hai" || v.Item.Conclusion.AuthorName != "Vân" || len(v.EarlierRevisions) != 1 || v.EarlierRevisions[0].Text != "Một" {
 		t.Errorf("the chair: %+v", v)
 	}
-	m.Do("tuong", meeting.ApproveConclusion{Item: "1", Number: 2})
-	m.Do("tuong", meeting.SetProjectorView{Show: meeting.ProjectorConclusion})
+	m.MustExecute("tuong", meeting.ApproveConclusion{Item: "1", Number: 2})
+	m.MustExecute("tuong", meeting.SetProjectorView{Show: meeting.ProjectorConclusion})
 	if v := seen("tuong"); v.CanApprove || !v.OnProjector || v.Item.Conclusion.ApprovedBy != "Tường" {
 		t.Errorf("approved: %+v", v)
 	}
-	if v := seen("ngan"); v.CanWrite || v.CanApprove || v.CanShow || v.Item.Conclusion.Text != "Hai" {
+	if v := seen("ngan"); v.CanWrite || v.CanApprove || v.CanShowOnProjector || v.Item.Conclusion.Text != "Hai" {
 		t.Errorf("a delegate: %+v", v)
 	}
 	if v := seen("nobody"); v.Visible || v.Item.Conclusion.Text != "" {

@@ -17,14 +17,14 @@ import (
 
 // Row is one note.
 type Row struct {
-	ID     secretariat.NoteID
-	Item   meeting.ItemID
-	Number string // item number, or "" for a general note
-	At     time.Time
-	// Speaker is who had the floor, or "". By is the author's name if it is another secretary.
-	Speaker, By string
-	Text        string
-	Edited      bool
+	ID         secretariat.NoteID
+	Item       meeting.ItemID
+	ItemNumber string // item number, or "" for a general note
+	At         time.Time
+	// Speaker is who had the floor, or "". AuthorName is the author's name if it is another secretary.
+	Speaker, AuthorName string
+	Text                string
+	Edited              bool
 }
 
 // NoteTarget is an agenda item that notes can be taken on.
@@ -32,14 +32,13 @@ type NoteTarget struct {
 	ID            meeting.ItemID
 	Number, Title string
 	Running       bool
-	Notes         int
+	NoteCount     int
 }
 
 // View is the view model of a meeting's notes and of the note being written.
 type View struct {
-	Status agenda.Status
-	// CanTake means that the user may take notes in this meeting.
-	CanTake bool
+	Status       agenda.Status
+	CanTakeNotes bool
 	// Target is the item for the next note. Its ID is "" for a general note.
 	Target NoteTarget
 	// Speaker is who has the floor, or who had it when the user started typing.
@@ -61,8 +60,8 @@ type Service struct {
 
 // noteDraft fixes a note's item and time at the moment the user starts typing.
 type noteDraft struct {
-	item meeting.ItemID
-	at   time.Time
+	item      meeting.ItemID
+	startedAt time.Time
 }
 
 // New creates the service and registers its hooks with d.
@@ -91,13 +90,13 @@ func newMeetingContext(v session.View, meetingID string, deviceTime time.Time) m
 }
 
 func viewOf(c meetingContext, itemID meeting.ItemID, limit int, draft noteDraft) View {
-	out := View{Status: c.Status(), CanTake: c.State.MaySeeSecretariat(c.Me, "")}
-	if !out.CanTake {
+	out := View{Status: c.Status(), CanTakeNotes: c.State.MaySeeSecretariat(c.Me, "")}
+	if !out.CanTakeNotes {
 		return out
 	}
 	on, at := c.targetItem(itemID), c.Now
-	if !draft.at.IsZero() {
-		on, at, out.TypingSince = draft.item, draft.at, draft.at
+	if !draft.startedAt.IsZero() {
+		on, at, out.TypingSince = draft.item, draft.startedAt, draft.startedAt
 	}
 	out.Target = c.noteTarget(on, c.State.Numbers())
 	out.Speaker = c.Name(c.State.Contents[on].Floor.SpeakerAt(at))
@@ -114,7 +113,7 @@ func (c meetingContext) targetItem(itemID meeting.ItemID) meeting.ItemID {
 }
 
 func (c meetingContext) noteTarget(id meeting.ItemID, numbers map[meeting.ItemID]string) NoteTarget {
-	return NoteTarget{ID: id, Number: numbers[id], Title: c.State.ItemDetails(id).Title, Running: id != "" && id == c.State.Current, Notes: len(c.State.Secretariat[id].Notes)}
+	return NoteTarget{ID: id, Number: numbers[id], Title: c.State.ItemDetails(id).Title, Running: id != "" && id == c.State.Current, NoteCount: len(c.State.Secretariat[id].Notes)}
 }
 
 // rows returns the newest notes of one item, or of all visible items if itemID is "".
@@ -132,24 +131,25 @@ func (c meetingContext) rows(itemID meeting.ItemID, limit int) (out []Row, total
 		notes := left[newest]
 		n := notes[len(notes)-1]
 		left[newest] = notes[:len(notes)-1]
-		row := Row{ID: n.ID, Item: newest, Number: numbers[newest], At: n.At, Speaker: c.Name(n.Speaker), Text: n.Text, Edited: !n.EditedAt.IsZero()}
+		row := Row{ID: n.ID, Item: newest, ItemNumber: numbers[newest], At: n.At, Speaker: c.Name(n.Speaker), Text: n.Text, Edited: !n.EditedAt.IsZero()}
 		if n.By != c.Me {
-			row.By = c.Name(n.By)
+			row.AuthorName = c.Name(n.By)
 		}
 		out = append(out, row)
 	}
 	return out, total
 }
 
-// itemWithNewestNote breaks ties by the later agenda position, which keeps the order stable.
-func (c meetingContext) itemWithNewestNote(of map[meeting.ItemID][]secretariat.Note) (at meeting.ItemID) {
+// itemWithNewestNote returns the item that has the newest note. It breaks ties by the later agenda position, which
+// keeps the order stable.
+func (c meetingContext) itemWithNewestNote(notesByItem map[meeting.ItemID][]secretariat.Note) (newest meeting.ItemID) {
 	var last time.Time
 	for _, id := range append([]meeting.ItemID{""}, c.State.Agenda...) {
-		if n := len(of[id]); n > 0 && !of[id][n-1].At.Before(last) {
-			at, last = id, of[id][n-1].At
+		if n := len(notesByItem[id]); n > 0 && !notesByItem[id][n-1].At.Before(last) {
+			newest, last = id, notesByItem[id][n-1].At
 		}
 	}
-	return at
+	return newest
 }
 
 // NoteTargets lists the items that notes can be taken on.
@@ -193,7 +193,7 @@ func (svc *Service) TakeNote(meetingID string, itemID meeting.ItemID, text strin
 	svc.mu.Lock()
 	draft := svc.drafts[meetingID]
 	svc.mu.Unlock()
-	err = svc.device.Submit(meetingID, draft.item, meeting.TakeNote{Item: draft.item, Note: secretariat.NoteID(uuid.NewString()), At: draft.at, Text: text})
+	err = svc.device.Submit(meetingID, draft.item, meeting.TakeNote{Item: draft.item, Note: secretariat.NoteID(uuid.NewString()), At: draft.startedAt, Text: text})
 	if err == nil {
 		svc.UpdateNoteDraft(meetingID, itemID, "")
 	}

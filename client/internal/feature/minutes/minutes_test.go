@@ -11,15 +11,15 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// meetingInSitting returns a meeting in which ngan has the floor on the first of two items.
+// meetingInSitting returns a meeting in which the member "ngan" has the floor on the first of two items.
 func meetingInSitting(t *testing.T) *agendatest.Meeting {
 	m := agendatest.New(t)
 	m.AddItem("1", 0)
 	m.AddItem("2", 0)
-	m.Do("van", meeting.Publish{})
-	m.Do("tuong", meeting.OpenSitting{})
-	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
-	m.Do("tuong", meeting.GiveFloor{Item: "1", To: "ngan"})
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("tuong", meeting.OpenSitting{})
+	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
+	m.MustExecute("tuong", meeting.GiveFloor{Item: "1", To: "ngan"})
 	return m
 }
 
@@ -27,11 +27,11 @@ func TestNoteUsesTimeOfFirstKeystroke(t *testing.T) {
 	m := meetingInSitting(t)
 	d := devicetest.New(t, m.View("van"), agendatest.Noon.Add(time.Minute))
 	c := New(d)
-	if v := c.NotesTaken("m", "", 10); !v.CanTake || v.Target.ID != "1" || !v.Target.Running || v.Speaker != "Ngân" || !v.TypingSince.IsZero() {
+	if v := c.NotesTaken("m", "", 10); !v.CanTakeNotes || v.Target.ID != "1" || !v.Target.Running || v.Speaker != "Ngân" || !v.TypingSince.IsZero() {
 		t.Errorf("before anything is written: %+v", v)
 	}
 	c.UpdateNoteDraft("m", "", "Đ")
-	m.Do("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
+	m.MustExecute("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
 	later := New(devicetest.New(t, m.View("van"), agendatest.Noon.Add(time.Hour)))
 	later.drafts = c.drafts
 	if v := later.NotesTaken("m", "", 10); v.Target.ID != "1" || !v.TypingSince.Equal(agendatest.Noon.Add(time.Minute)) {
@@ -51,7 +51,7 @@ func TestNoteUsesTimeOfFirstKeystroke(t *testing.T) {
 func TestOnlySecretariesHaveNotes(t *testing.T) {
 	m := meetingInSitting(t)
 	for n, item := range []meeting.ItemID{"", "1", "2", "1"} {
-		m.Do("van", meeting.TakeNote{Item: item, Note: []meeting.TakeNote{{Note: "a"}, {Note: "b"}, {Note: "c"}, {Note: "d"}}[n].Note, At: agendatest.Noon.Add(time.Duration(n-9) * time.Minute), Text: "Ghi"})
+		m.MustExecute("van", meeting.TakeNote{Item: item, Note: []meeting.TakeNote{{Note: "a"}, {Note: "b"}, {Note: "c"}, {Note: "d"}}[n].Note, At: agendatest.Noon.Add(time.Duration(n-9) * time.Minute), Text: "Ghi"})
 	}
 	order := func(who meeting.PersonID, of meeting.ItemID, limit int) (out string, total int) {
 		v := viewOf(newMeetingContext(m.View(who), "m", agendatest.Noon), of, limit, noteDraft{})

@@ -52,21 +52,21 @@ func (svc *Service) document(ref session.DocumentRef, allowed bool) (d *Document
 	defer svc.mu.Unlock()
 	login, key := svc.device.CurrentLogin(), string(ref.Item)+"/"+string(ref.Task)+"/"+ref.Hash
 	if login == nil || !allowed {
-		delete(svc.docs, key)
+		delete(svc.documentLoads, key)
 		return nil, device.NewError(protocol.CodeNotFound)
 	}
-	o, ok := svc.docs[key]
+	o, ok := svc.documentLoads[key]
 	switch {
 	case ok && o.doc != nil:
 		return o.doc, nil
 	case ok && o.err != nil:
-		delete(svc.docs, key)
+		delete(svc.documentLoads, key)
 		return nil, o.err
 	case ok:
 		return nil, nil
 	}
 	o = &documentLoad{}
-	svc.docs[key] = o
+	svc.documentLoads[key] = o
 	if info, cached := login.Session.CachedInfo(ref); cached {
 		o.doc = &Document{session: login.Session, ref: ref, info: info}
 		return o.doc, nil
@@ -84,13 +84,13 @@ func (svc *Service) Signatures(meetingID string, item meeting.ItemID, hash strin
 	return d.Signatures(), nil
 }
 
-func (svc *Service) loadInfo(login *device.Login, ref session.DocumentRef, o *documentLoad) {
+func (svc *Service) loadInfo(login *device.Login, ref session.DocumentRef, load *documentLoad) {
 	info, err := login.Session.Info(login.Context, ref)
 	svc.mu.Lock()
 	if err != nil {
-		o.err = err
+		load.err = err
 	} else {
-		o.doc = &Document{session: login.Session, ref: ref, info: info}
+		load.doc = &Document{session: login.Session, ref: ref, info: info}
 	}
 	svc.mu.Unlock()
 	svc.device.MarkChanged()
@@ -108,8 +108,8 @@ func hasVersion(s meeting.State, item meeting.ItemID, hash string) bool {
 }
 
 // isOwnSubmission reports whether the user submitted the file, which lets them read it before it is approved.
-func isOwnSubmission(all []protocol.SubmissionRequest, meetingID string, item meeting.ItemID, hash string) bool {
-	return slices.ContainsFunc(all, func(x protocol.SubmissionRequest) bool {
+func isOwnSubmission(requests []protocol.SubmissionRequest, meetingID string, item meeting.ItemID, hash string) bool {
+	return slices.ContainsFunc(requests, func(x protocol.SubmissionRequest) bool {
 		return x.Meeting == meetingID && x.Item == string(item) && slices.ContainsFunc(x.Submissions, func(p protocol.Submission) bool { return p.Hash == hash })
 	})
 }

@@ -13,17 +13,17 @@ import (
 // Turning a page or opening a document stops following. Rejoin, or a recall by the chair, resumes it. The presenter
 // always follows: their page turns are commands that change the presented page and bypass this type.
 type FollowState struct {
-	independent bool
-	at          agenda.Position
-	presented   agenda.Position
-	recalls     map[meeting.ItemID]int
+	independent  bool
+	position     agenda.Position
+	presented    agenda.Position
+	recallCounts map[meeting.ItemID]int
 }
 
 // Following reports whether the reader follows the presenter.
 func (f FollowState) Following() bool { return !f.independent }
 
 // Position returns the page that the reader sees, or zero if there is none.
-func (f FollowState) Position() agenda.Position { return f.at }
+func (f FollowState) Position() agenda.Position { return f.position }
 
 // Presented returns the presented page, or zero if there is none or it is hidden from the user.
 func (f FollowState) Presented() agenda.Position { return f.presented }
@@ -31,7 +31,7 @@ func (f FollowState) Presented() agenda.Position { return f.presented }
 // IsOffPresentedPage reports whether the reader is on another page than the presenter, so that "back to the presented
 // page" should be offered.
 func (f FollowState) IsOffPresentedPage() bool {
-	return f.independent && !f.presented.IsZero() && f.at != f.presented
+	return f.independent && !f.presented.IsZero() && f.position != f.presented
 }
 
 // Update applies the meeting's current state. It depends only on that state and not on intermediate steps, so a device
@@ -39,31 +39,31 @@ func (f FollowState) IsOffPresentedPage() bool {
 func (f FollowState) Update(s meeting.State) FollowState {
 	f.presented = agenda.PresentedPosition(s)
 	if c, ok := s.Contents[s.Current]; ok && s.Current != "" {
-		if c.Recalls > f.recalls[s.Current] {
+		if c.Recalls > f.recallCounts[s.Current] {
 			f.independent = false
 		}
-		if c.Recalls != f.recalls[s.Current] {
-			f.recalls = maps.Clone(f.recalls)
-			if f.recalls == nil {
-				f.recalls = map[meeting.ItemID]int{}
+		if c.Recalls != f.recallCounts[s.Current] {
+			f.recallCounts = maps.Clone(f.recallCounts)
+			if f.recallCounts == nil {
+				f.recallCounts = map[meeting.ItemID]int{}
 			}
-			f.recalls[s.Current] = c.Recalls
+			f.recallCounts[s.Current] = c.Recalls
 		}
 	}
 	if f.Following() && !f.presented.IsZero() {
-		f.at = f.presented
+		f.position = f.presented
 	}
-	f.at = agenda.ResolvePosition(s, f.at)
-	if f.at.IsZero() && !f.presented.IsZero() {
+	f.position = agenda.ResolvePosition(s, f.position)
+	if f.position.IsZero() && !f.presented.IsZero() {
 		// The document being read is gone, so follow the presenter again.
-		f.independent, f.at = false, f.presented
+		f.independent, f.position = false, f.presented
 	}
 	return f
 }
 
 // Open goes to a position chosen by the reader. Opening the presented page does not stop following.
 func (f FollowState) Open(to agenda.Position) FollowState {
-	f.at = to
+	f.position = to
 	if to != f.presented {
 		f.independent = true
 	}
@@ -72,12 +72,12 @@ func (f FollowState) Open(to agenda.Position) FollowState {
 
 // TurnTo goes to another page of the same document and stops following.
 func (f FollowState) TurnTo(page int) FollowState {
-	to := f.at
+	to := f.position
 	to.Place.Page = page
-	if to == f.at {
+	if to == f.position {
 		return f
 	}
-	f.at, f.independent = to, true
+	f.position, f.independent = to, true
 	return f
 }
 
@@ -85,7 +85,7 @@ func (f FollowState) TurnTo(page int) FollowState {
 func (f FollowState) Rejoin() FollowState {
 	f.independent = false
 	if !f.presented.IsZero() {
-		f.at = f.presented
+		f.position = f.presented
 	}
 	return f
 }

@@ -18,20 +18,20 @@ func TestFollowStateInvariants(t *testing.T) {
 		m := agendatest.New(t)
 		m.AddItem("1", 9)
 		m.AddItem("2", 5)
-		m.Do("van", meeting.Publish{})
-		m.Do("tuong", meeting.OpenSitting{})
-		m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
-		m.Do("tuong", meeting.GivePresenter{Item: "1", To: "tuong"})
+		m.MustExecute("van", meeting.Publish{})
+		m.MustExecute("tuong", meeting.OpenSitting{})
+		m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
+		m.MustExecute("tuong", meeting.GivePresenter{Item: "1", To: "tuong"})
 		var f FollowState
 		see := func() { f = f.Update(m.State) }
 		see()
 		rt.Repeat(map[string]func(*rapid.T){
 			"present": func(t *rapid.T) {
 				if m.State.Contents[m.State.Current].Presenter != "tuong" {
-					m.Do("tuong", meeting.GivePresenter{Item: m.State.Current, To: "tuong"})
+					m.MustExecute("tuong", meeting.GivePresenter{Item: m.State.Current, To: "tuong"})
 				}
 				pages := map[meeting.ItemID]int{"1": 9, "2": 5}[m.State.Current]
-				m.Do("tuong", meeting.ShowPage{Item: m.State.Current, PageRef: meeting.PageRef{Document: "doc", Page: rapid.IntRange(1, pages).Draw(t, "page")}})
+				m.MustExecute("tuong", meeting.ShowPage{Item: m.State.Current, PageRef: meeting.PageRef{Document: "doc", Page: rapid.IntRange(1, pages).Draw(t, "page")}})
 				see()
 				if f.Following() && f.Position() != f.Presented() {
 					t.Fatalf("following, at %+v instead of %+v", f.Position(), f.Presented())
@@ -58,7 +58,7 @@ func TestFollowStateInvariants(t *testing.T) {
 				}
 			},
 			"recall": func(t *rapid.T) {
-				m.Do("tuong", meeting.RecallFollowers{Item: m.State.Current})
+				m.MustExecute("tuong", meeting.RecallFollowers{Item: m.State.Current})
 				see()
 				if !f.Following() {
 					t.Fatal("recalled, and apart")
@@ -69,7 +69,7 @@ func TestFollowStateInvariants(t *testing.T) {
 				if m.State.Current == "2" {
 					to = "1"
 				}
-				m.Do("tuong", meeting.SetItemState{Item: to, To: meeting.Running, Previous: meeting.Suspended})
+				m.MustExecute("tuong", meeting.SetItemState{Item: to, To: meeting.Running, Previous: meeting.Suspended})
 				see()
 			},
 			"": func(t *rapid.T) {

@@ -18,14 +18,14 @@ func maxAllowedPage(v session.View, meetingID string, pos agenda.Position) int {
 	return v.Meetings[meetingID].PageLimit(v.Me.ID, pos.Item, pos.Place.Document)
 }
 
-// ClampTo moves a reader who is beyond page last back to it; 0 means no limit. A reader who lands on the presented
+// ClampTo moves a reader who is beyond maxPage back to that page; 0 means no limit. A reader who lands on the presented
 // page follows again.
-func (f FollowState) ClampTo(last int) FollowState {
-	if last < 1 || f.at.Place.Page <= last {
+func (f FollowState) ClampTo(maxPage int) FollowState {
+	if maxPage < 1 || f.position.Place.Page <= maxPage {
 		return f
 	}
-	f.at.Place.Page = last
-	f.independent = f.independent && f.at != f.presented
+	f.position.Place.Page = maxPage
+	f.independent = f.independent && f.position != f.presented
 	return f
 }
 

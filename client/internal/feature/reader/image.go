@@ -5,7 +5,7 @@ import (
 	"image"
 	"image/color"
 	stddraw "image/draw"
-	_ "image/jpeg" // pages come as one of these
+	_ "image/jpeg" // register the decoders for page images
 	_ "image/png"
 
 	"golang.org/x/image/draw"
@@ -77,20 +77,20 @@ func tileFromPageImage(img *image.RGBA, width, column, row int) (*image.RGBA, bo
 	return out, true
 }
 
-// tileFromCoarserTile scales up part of a tile from n zoom levels below (each halving the width) to make the tile with
-// the bounds at.
-func tileFromCoarserTile(img *image.RGBA, n, column, row int, at image.Rectangle) (*image.RGBA, bool) {
-	if at.Empty() {
+// tileFromCoarserTile scales up part of a tile from the given number of zoom levels below (each halving the width) to
+// make the tile with the given bounds.
+func tileFromCoarserTile(img *image.RGBA, levels, column, row int, bounds image.Rectangle) (*image.RGBA, bool) {
+	if bounds.Empty() {
 		return nil, false
 	}
 	b := img.Bounds()
-	corner := image.Pt(column>>n, row>>n).Mul(protocol.TileSize)
-	from := image.Rect(at.Min.X>>n, at.Min.Y>>n, max(at.Max.X>>n, at.Min.X>>n+1), max(at.Max.Y>>n, at.Min.Y>>n+1))
+	corner := image.Pt(column>>levels, row>>levels).Mul(protocol.TileSize)
+	from := image.Rect(bounds.Min.X>>levels, bounds.Min.Y>>levels, max(bounds.Max.X>>levels, bounds.Min.X>>levels+1), max(bounds.Max.Y>>levels, bounds.Min.Y>>levels+1))
 	from = from.Sub(corner).Add(b.Min).Intersect(b)
 	if from.Empty() {
 		return nil, false
 	}
-	out := image.NewRGBA(image.Rect(0, 0, at.Dx(), at.Dy()))
+	out := image.NewRGBA(image.Rect(0, 0, bounds.Dx(), bounds.Dy()))
 	draw.ApproxBiLinear.Scale(out, out.Bounds(), img, from, draw.Src, nil)
 	return out, true
 }

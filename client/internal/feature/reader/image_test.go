@@ -7,13 +7,13 @@ import (
 	"image"
 	"image/color"
 	"image/draw"
-	"image/jpeg" // pages come as one of these
+	"image/jpeg" // register the decoders for page images
 	"image/png"
 	"testing"
 )
 
-// textPage returns an image that resembles a grayscale text page.
-func textPage(w, h int) *image.Paletted {
+// textPageImage returns an image that resembles a grayscale text page.
+func textPageImage(w, h int) *image.Paletted {
 	grays := make(color.Palette, 16)
 	for i := range grays {
 		grays[i] = color.Gray{Y: uint8(i * 17)} //nolint:gosec // below 256
@@ -30,7 +30,7 @@ func textPage(w, h int) *image.Paletted {
 	return img
 }
 
-func encoded(t testing.TB, img image.Image, asJPEG bool) []byte {
+func encodeImage(t testing.TB, img image.Image, asJPEG bool) []byte {
 	var b bytes.Buffer
 	err := png.Encode(&b, img)
 	if asJPEG {
@@ -44,7 +44,7 @@ func encoded(t testing.TB, img image.Image, asJPEG bool) []byte {
 }
 
 func TestDecodePreservesColours(t *testing.T) {
-	base := textPage(64, 90)
+	base := textPageImage(64, 90)
 	rgba, gray := image.NewRGBA(base.Bounds()), image.NewGray(base.Bounds())
 	for y := range 90 {
 		for x := range 64 {
@@ -53,18 +53,18 @@ func TestDecodePreservesColours(t *testing.T) {
 		}
 	}
 	for name, img := range map[string]image.Image{"palette": base, "rgba": rgba, "gray": gray} {
-		got, err := decode(encoded(t, img, false))
+		got, err := decode(encodeImage(t, img, false))
 		if err != nil || got.Bounds() != base.Bounds() || !bytes.Equal(got.Pix, rgba.Pix) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
 	flat := image.NewRGBA(base.Bounds())
 	draw.Draw(flat, flat.Bounds(), image.NewUniform(color.RGBA{200, 100, 50, 255}), image.Point{}, draw.Src)
-	got, err := decode(encoded(t, flat, true))
+	got, err := decode(encodeImage(t, flat, true))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if c := got.RGBAAt(30, 30); max(diff(c.R, 200), diff(c.G, 100), diff(c.B, 50)) > 4 || c.A != 255 {
+	if c := got.RGBAAt(30, 30); max(absDiff(c.R, 200), absDiff(c.G, 100), absDiff(c.B, 50)) > 4 || c.A != 255 {
 		t.Errorf("jpeg: %v", c)
 	}
 	if _, err := decode([]byte("no picture")); err == nil {
@@ -72,7 +72,7 @@ func TestDecodePreservesColours(t *testing.T) {
 	}
 }
 
-func diff(a, b uint8) int { return max(int(a)-int(b), int(b)-int(a)) }
+func absDiff(a, b uint8) int { return max(int(a)-int(b), int(b)-int(a)) }
 
 func TestFallbackTilesCoverPage(t *testing.T) {
 	img := image.NewRGBA(image.Rect(0, 0, 160, 226))

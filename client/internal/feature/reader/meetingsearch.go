@@ -18,7 +18,7 @@ import (
 
 // MeetingFilter narrows a search for meetings. The zero value matches all.
 type MeetingFilter struct {
-	Year int // of the scheduled start in local time; 0 for any
+	Year int // year of the scheduled start in local time; 0 for any
 	Kind string
 	Unit string // unit of any agenda item
 }
@@ -38,26 +38,25 @@ func (a MeetingFilter) Matches(kind string, starts time.Time) bool {
 
 // MeetingSearchView holds the results so far of a search across all meetings.
 type MeetingSearchView struct {
-	Phrase string // "" if there is no search text
-	Filter MeetingFilter
-	Busy   bool
-	// Code is the error code, or "".
-	Code string
-	// Exact means that diacritics must match, because the phrase contains some.
-	Exact    bool
-	Meetings []protocol.MeetingMatch
-	// More means that FindMoreMeetings can load more results.
-	More bool
+	Phrase    string // "" if there is no search text
+	Filter    MeetingFilter
+	Busy      bool
+	ErrorCode string
+	// MatchDiacritics means that diacritics must match, because the phrase contains some.
+	MatchDiacritics bool
+	Meetings        []protocol.MeetingMatch
+	// HasMore means that FindMoreMeetings can load more results.
+	HasMore bool
 	// Offline means that only cached data was searched.
 	Offline bool
 }
 
-// meetingSearch is a search across all meetings. The service's mutex guards view and next.
+// meetingSearch is a search across all meetings. The service's mutex guards view and nextOffset.
 type meetingSearch struct {
-	query  text.Query
-	cancel context.CancelFunc
-	view   MeetingSearchView
-	next   int
+	query      text.Query
+	cancel     context.CancelFunc
+	view       MeetingSearchView
+	nextOffset int
 	// stateAtSearch holds each result's cached state at the time it was found.
 	stateAtSearch map[string]meeting.State
 }
@@ -96,7 +95,7 @@ func (svc *Service) FindMeetings(filter MeetingFilter, phrase string) error {
 		}
 		return device.NewError(protocol.CodeInvalid)
 	}
-	svc.meetingSearch = &meetingSearch{query: q, view: MeetingSearchView{Phrase: phrase, Filter: filter, Exact: q.Exact()}, stateAtSearch: map[string]meeting.State{}}
+	svc.meetingSearch = &meetingSearch{query: q, view: MeetingSearchView{Phrase: phrase, Filter: filter, MatchDiacritics: q.Exact()}, stateAtSearch: map[string]meeting.State{}}
 	svc.fetchMeetingResults(svc.meetingSearch)
 	return nil
 }
@@ -106,7 +105,7 @@ func (svc *Service) FindMoreMeetings() {
 	svc.mu.Lock()
 	defer svc.device.MarkChanged()
 	defer svc.mu.Unlock()
-	if search := svc.meetingSearch; search != nil && search.view.More && !search.view.Busy && svc.device.CurrentLogin() != nil {
+	if search := svc.meetingSearch; search != nil && search.view.HasMore && !search.view.Busy && svc.device.CurrentLogin() != nil {
 		svc.fetchMeetingResults(search)
 	}
 }
@@ -120,13 +119,13 @@ func (svc *Service) MeetingSearchResults() MeetingSearchView {
 	}
 	v, view := svc.meetingSearch.view, svc.device.SessionView()
 	var left []protocol.MeetingMatch
-	listed := make(map[string]bool, len(view.List))
-	for _, m := range view.List {
+	listed := make(map[string]bool, len(view.MeetingList))
+	for _, m := range view.MeetingList {
 		listed[m.ID] = true
 	}
 	for _, m := range v.Meetings {
 		id := m.Meeting.ID
-		if _, gone := view.Unavailable[id]; gone || !listed[id] {
+		if _, gone := view.UnavailableMeetings[id]; gone || !listed[id] {
 			continue
 		}
 		s, here := view.Meetings[id]
@@ -142,18 +141,18 @@ func (svc *Service) MeetingSearchResults() MeetingSearchView {
 }
 
 // matchesUnit reports whether the meeting has an item of the filter's unit that the person may see.
-func matchesUnit(s meeting.State, who meeting.PersonID, filter MeetingFilter) bool {
+func matchesUnit(s meeting.State, person meeting.PersonID, filter MeetingFilter) bool {
 	q, asked := text.ParseQuery(filter.Unit)
-	return !asked || index.New(s).MatchesUnit(s, who, q)
+	return !asked || index.New(s).MatchesUnit(s, person, q)
 }
 
 // filterVisible removes the hits that the person may no longer see. The total page count is not broken down by item,
 // so if any item may have become hidden, only the remaining listed hits are counted.
-func filterVisible(then, now meeting.State, who meeting.PersonID, m protocol.MeetingMatch) protocol.MeetingMatch {
+func filterVisible(atSearch, current meeting.State, person meeting.PersonID, m protocol.MeetingMatch) protocol.MeetingMatch {
 	var left []protocol.MeetingHit
 	pages := 0
 	for _, p := range m.Hits {
-		if p.Item == "" || now.MaySee(who, meeting.ItemID(p.Item)) {
+		if p.Item == "" || current.MaySee(person, meeting.ItemID(p.Item)) {
 			left = append(left, p)
 			if p.In == protocol.InPage {
 				pages++
@@ -161,11 +160,11 @@ func filterVisible(then, now meeting.State, who meeting.PersonID, m protocol.Mee
 		}
 	}
 	closed := len(left) < len(m.Hits)
-	if !then.Exists() {
-		then.Agenda = now.Agenda // unknown which items were already hidden
+	if !atSearch.Exists() {
+		atSearch.Agenda = current.Agenda // unknown which items were already hidden
 	}
-	for _, i := range then.Agenda {
-		closed = closed || !now.MaySee(who, i) && (!then.Exists() || then.MaySee(who, i))
+	for _, i := range atSearch.Agenda {
+		closed = closed || !current.MaySee(person, i) && (!atSearch.Exists() || atSearch.MaySee(person, i))
 	}
 	if m.Hits = left; closed {
 		m.Pages = pages
@@ -178,8 +177,8 @@ func (svc *Service) fetchMeetingResults(search *meetingSearch) {
 	login := svc.device.CurrentLogin()
 	ctx, cancel := context.WithCancel(login.Context)
 	search.cancel = cancel
-	search.view.Busy, search.view.Code = true, ""
-	filter, phrase, from := search.view.Filter, search.view.Phrase, search.next
+	search.view.Busy, search.view.ErrorCode = true, ""
+	filter, phrase, from := search.view.Filter, search.view.Phrase, search.nextOffset
 	svc.device.Go(func() {
 		defer cancel()
 		err := device.NewError(session.CodeNetwork)
@@ -198,11 +197,11 @@ func (svc *Service) fetchMeetingResults(search *meetingSearch) {
 			then[m.Meeting.ID], _ = login.Session.CachedMeeting(m.Meeting.ID)
 		}
 		svc.updateMeetingSearch(ctx, search, func() {
-			search.view.Busy, search.view.More, search.next = false, found.Next > from, found.Next
+			search.view.Busy, search.view.HasMore, search.nextOffset = false, found.Next > from, found.Next
 			search.view.Meetings = append(search.view.Meetings, found.Meetings...)
 			maps.Copy(search.stateAtSearch, then)
 			if err != nil {
-				search.view.Code = device.ErrorCode(err)
+				search.view.ErrorCode = device.ErrorCode(err)
 			}
 		})
 	})
@@ -223,7 +222,7 @@ func (svc *Service) updateMeetingSearch(ctx context.Context, search *meetingSear
 func (svc *Service) findMeetingsOffline(ctx context.Context, s *session.Session, search *meetingSearch) {
 	svc.updateMeetingSearch(ctx, search, func() { search.view.Offline, search.view.Meetings = true, nil })
 	view := svc.device.SessionView()
-	for _, line := range view.List {
+	for _, line := range view.MeetingList {
 		if ctx.Err() != nil {
 			return
 		}
@@ -248,10 +247,10 @@ func (svc *Service) findMeetingsOffline(ctx context.Context, s *session.Session,
 }
 
 // addCachedPageHits adds the cached pages that contain the phrase.
-func addCachedPageHits(ctx context.Context, s *session.Session, m meeting.State, who meeting.PersonID, q text.Query, to *protocol.MeetingMatch) {
+func addCachedPageHits(ctx context.Context, s *session.Session, m meeting.State, person meeting.PersonID, q text.Query, match *protocol.MeetingMatch) {
 	searched := map[string]bool{}
 	for _, item := range m.Agenda {
-		if !m.MaySee(who, item) {
+		if !m.MaySee(person, item) {
 			continue
 		}
 		for _, d := range m.Contents[item].Documents {
@@ -261,7 +260,7 @@ func addCachedPageHits(ctx context.Context, s *session.Session, m meeting.State,
 			}
 			searched[v.Hash] = true
 			for page := 1; page <= v.Pages && ctx.Err() == nil; page++ {
-				data, ok := s.CachedText(session.DocumentRef{Meeting: to.Meeting.ID, Item: item, Hash: v.Hash}, page)
+				data, ok := s.CachedText(session.DocumentRef{Meeting: match.Meeting.ID, Item: item, Hash: v.Hash}, page)
 				if !ok {
 					continue
 				}
@@ -269,9 +268,9 @@ func addCachedPageHits(ctx context.Context, s *session.Session, m meeting.State,
 				if len(places) == 0 {
 					continue
 				}
-				if to.Pages++; to.Pages <= protocol.MaxMeetingHits {
+				if match.Pages++; match.Pages <= protocol.MaxMeetingHits {
 					at := places[0]
-					to.Hits = append(to.Hits, protocol.MeetingHit{In: protocol.InPage, Item: string(item), Number: m.Number(item), Title: d.Title,
+					match.Hits = append(match.Hits, protocol.MeetingHit{In: protocol.InPage, Item: string(item), Number: m.Number(item), Title: d.Title,
 						Document: string(d.ID), Version: v.Number, Page: page, Before: at.Before, Match: at.Match, After: at.After})
 				}
 			}

@@ -14,7 +14,7 @@ type View struct {
 	Position  agenda.Position
 	ItemRow   agenda.ItemRow
 	Document  agenda.DocumentRow
-	Hash      string // of the displayed version
+	Hash      string // hash of the displayed version
 	Page      int    // 1-based
 	Pages     int
 	Following bool
@@ -26,34 +26,31 @@ type View struct {
 	// Viewport is the presenter's viewport. It is nil unless the user is following and it is known.
 	Viewport *session.Viewport
 	// Followers is available only to the presenter and the chair.
-	Followers      session.Followers
-	KnowsFollowers bool
-	// Enabled actions.
+	Followers         session.Followers
+	HasFollowerCounts bool
+	// These fields report which actions are enabled.
 	CanPrevious, CanNext                    bool
 	CanTurnForAll                           bool // page turns apply to everyone
-	CanPresentThis                          bool // present this page to everyone
+	CanPresentCurrentPage                   bool // present this page to everyone
 	CanRequestPresenter, CanWithdrawRequest bool // request to become the presenter
 	CanTakePresenter                        bool // become the presenter immediately (chair only)
-	CanRecall                               bool
+	CanRecallFollowers                      bool
 	// FollowersHeld means that the chair does not let readers go ahead of the presenter. MaxPage is then the last page
 	// that the user may turn to; 0 means no limit. CanHoldFollowers means that the user, as chair, can toggle this.
 	FollowersHeld    bool
 	MaxPage          int
 	CanHoldFollowers bool
-	// Phase is the meeting's phase. Recalls counts how often the chair called everyone back to the presented page in
-	// the running item.
-	Phase   meeting.Phase
-	Recalls int
+	// Phase is the meeting's phase. RecallCount counts how often the chair called everyone back to the presented page
+	// in the running item.
+	Phase       meeting.Phase
+	RecallCount int
 	// PresenterRequests counts the requests to present. It is 0 unless the user can act as chair.
 	PresenterRequests int
 	// HasPresented means that the user has presented in the running item.
-	HasPresented bool
-	// HasNewerVersion means that the displayed version is not the latest.
-	HasNewerVersion bool
-	// CanGoBack and CanGoForward mean that the navigation history has entries.
+	HasPresented            bool
+	HasNewerVersion         bool
 	CanGoBack, CanGoForward bool
-	// Bookmarked means that this page has a bookmark.
-	Bookmarked bool
+	Bookmarked              bool
 	// BookmarkedPages lists this document's bookmarked pages in order.
 	BookmarkedPages []int
 }

@@ -72,8 +72,8 @@ func (svc *Service) BackToPresenter(meetingID string) {
 	svc.navigate(meetingID, FollowState.Rejoin)
 }
 
-// PresentThis presents the current page to everyone and resumes following.
-func (svc *Service) PresentThis(meetingID string) error {
+// PresentCurrentPage presents the current page to everyone and resumes following.
+func (svc *Service) PresentCurrentPage(meetingID string) error {
 	pos := svc.View(meetingID).Position
 	if pos.IsZero() {
 		return device.NewError(meeting.NotFound)
@@ -105,7 +105,7 @@ func (svc *Service) PresentPosition(meetingID string, pos agenda.Position) error
 func (svc *Service) ShareViewport(meetingID string, top, height float64) {
 	v := svc.View(meetingID)
 	if login := svc.device.CurrentLogin(); login != nil && v.CanTurnForAll && top == top && height == height {
-		login.Session.SendViewport(meetingID, v.Position.Item, session.Viewport{Place: v.Position.Place, Top: min(max(top, 0), 1), Height: min(max(height, 0), 1)})
+		login.Session.SendViewport(meetingID, v.Position.Item, session.Viewport{Page: v.Position.Place, Top: min(max(top, 0), 1), Height: min(max(height, 0), 1)})
 	}
 }
 
@@ -135,6 +135,6 @@ func (svc *Service) IsPresentedPagePortrait(meetingID string) bool {
 func (svc *Service) ScrollProjector(meetingID string, top float64) {
 	p := svc.View(meetingID).Presenting
 	if login := svc.device.CurrentLogin(); login != nil && p.IsMe && !p.Position.IsZero() {
-		login.Session.SendViewport(meetingID, p.Position.Item, session.Viewport{Place: p.Position.Place, Top: min(max(top, 0), 1-ProjectorViewportHeight), Height: ProjectorViewportHeight})
+		login.Session.SendViewport(meetingID, p.Position.Item, session.Viewport{Page: p.Position.Place, Top: min(max(top, 0), 1-ProjectorViewportHeight), Height: ProjectorViewportHeight})
 	}
 }

@@ -28,7 +28,7 @@ const recordLegacyPositions = "places/"
 // Bookmark is a bookmarked page.
 type Bookmark struct {
 	Position     agenda.Position
-	Number       string // item number
+	ItemNumber   string // item number
 	Title        string // document title
 	OnOldVersion bool   // the page has no certain match in the latest version
 }
@@ -195,10 +195,10 @@ func (svc *Service) GoForward(meetingID string) error {
 	return svc.navigateHistory(meetingID, func(p *navigation) (from, to *[]agenda.Position) { return &p.forward, &p.back })
 }
 
-func (svc *Service) navigateHistory(meetingID string, which func(*navigation) (from, to *[]agenda.Position)) error {
+func (svc *Service) navigateHistory(meetingID string, selectStacks func(*navigation) (from, to *[]agenda.Position)) error {
 	v := svc.View(meetingID)
 	svc.mu.Lock()
-	from, to := which(svc.navigationOf(meetingID))
+	from, to := selectStacks(svc.navigationOf(meetingID))
 	var pos agenda.Position
 	for pos.IsZero() && len(*from) > 0 { // skip positions that no longer exist
 		last := len(*from) - 1
@@ -233,7 +233,7 @@ func (svc *Service) ToggleBookmark(meetingID string) (err error) {
 	if len(there) == 0 {
 		return svc.SetBookmark(meetingID, pos, true)
 	}
-	for _, mark := range there { // remove each from the version it was set on
+	for _, mark := range there { // remove each bookmark from the version it was set on
 		pos.Place.Version, pos.Place.Page = mark.Version, mark.Page
 		err = cmp.Or(err, svc.SetBookmark(meetingID, pos, false))
 	}
@@ -241,8 +241,8 @@ func (svc *Service) ToggleBookmark(meetingID string) (err error) {
 }
 
 // SetBookmark adds or removes a bookmark.
-func (svc *Service) SetBookmark(meetingID string, pos agenda.Position, on bool) error {
-	return svc.device.SubmitInk(meetingID, agenda.LayerAt(pos), true, meeting.BookmarkPage{Item: pos.Item, PageRef: pos.Place, On: on})
+func (svc *Service) SetBookmark(meetingID string, pos agenda.Position, bookmarked bool) error {
+	return svc.device.SubmitInk(meetingID, agenda.LayerAt(pos), true, meeting.BookmarkPage{Item: pos.Item, PageRef: pos.Place, On: bookmarked})
 }
 
 // bookmarksByPage groups a document's bookmarks by their page in the given version, including those mapped from
@@ -271,7 +271,7 @@ func (svc *Service) Bookmarks(meetingID string) []Bookmark {
 			add := func(place meeting.PageRef, old bool) {
 				place.Document = d.ID
 				if pos := (agenda.Position{Item: item, Place: place}); agenda.ResolvePosition(m, pos) == pos {
-					out = append(out, Bookmark{Position: pos, Number: m.Number(item), Title: d.Title, OnOldVersion: old})
+					out = append(out, Bookmark{Position: pos, ItemNumber: m.Number(item), Title: d.Title, OnOldVersion: old})
 				}
 			}
 			for _, page := range slices.Sorted(maps.Keys(marks)) {
@@ -308,8 +308,8 @@ func (svc *Service) withNavigation(meetingID string, v View) View {
 
 // legacyPositions is the local-only format of earlier versions.
 type legacyPositions struct {
-	Pages map[string]int   `json:"pages,omitempty"` // last page, by item and document
-	Marks []legacyBookmark `json:"marks,omitempty"`
+	Pages     map[string]int   `json:"pages,omitempty"` // last page, by item and document
+	Bookmarks []legacyBookmark `json:"marks,omitempty"`
 }
 
 type legacyBookmark struct {
@@ -352,22 +352,22 @@ func (svc *Service) beginMigration(login *device.Login, meetingID string) bool {
 }
 
 // isFullyLoaded reports whether all items that the person may see are loaded.
-func isFullyLoaded(m meeting.State, who meeting.PersonID) bool {
+func isFullyLoaded(m meeting.State, person meeting.PersonID) bool {
 	return !slices.ContainsFunc(m.Agenda, func(item meeting.ItemID) bool {
 		_, here := m.Contents[item]
-		return !here && m.MaySee(who, item)
+		return !here && m.MaySee(person, item)
 	})
 }
 
-func submitLegacyPositions(login *device.Login, meetingID string, m meeting.State, known notes.State, old legacyPositions) {
-	for _, k := range old.Marks[:min(len(old.Marks), notes.MaxMarks)] {
+func submitLegacyPositions(login *device.Login, meetingID string, m meeting.State, known notes.State, legacy legacyPositions) {
+	for _, k := range legacy.Bookmarks[:min(len(legacy.Bookmarks), notes.MaxMarks)] {
 		if pos := agenda.ResolvePosition(m, agenda.Position{Item: k.Item, Place: meeting.PageRef{Document: k.Document, Page: k.Page}}); pos.Place.Page == k.Page && !pos.IsZero() {
 			_ = login.Session.SubmitInk(meetingID, agenda.LayerAt(pos), true, meeting.BookmarkPage{Item: pos.Item, PageRef: pos.Place, On: true})
 		}
 	}
 	for item, content := range maps.All(m.Contents) {
 		for _, d := range content.Documents {
-			pos := agenda.ResolvePosition(m, agenda.Position{Item: item, Place: meeting.PageRef{Document: d.ID, Page: old.Pages[string(item)+"/"+string(d.ID)]}})
+			pos := agenda.ResolvePosition(m, agenda.Position{Item: item, Place: meeting.PageRef{Document: d.ID, Page: legacy.Pages[string(item)+"/"+string(d.ID)]}})
 			if _, ok := known.Position(agenda.LayerAt(pos)); !ok && !pos.IsZero() {
 				_ = login.Session.SubmitInk(meetingID, agenda.LayerAt(pos), true, meeting.SaveReadingPosition{Item: pos.Item, PageRef: pos.Place})
 			}

@@ -68,33 +68,33 @@ func TestPositionSyncIsDebounced(t *testing.T) {
 // lockCheckingDevice fails the test if a position is submitted without syncMu, which could reorder positions.
 type lockCheckingDevice struct {
 	*devicetest.Device
-	t *testing.T
-	c *Service
-	n int
+	t           *testing.T
+	service     *Service
+	submitCount int
 }
 
-func (w *lockCheckingDevice) SubmitInk(id string, sheet meeting.LayerID, private bool, cmd meeting.Command) error {
-	if w.n++; w.c.syncMu.TryLock() {
-		w.c.syncMu.Unlock()
+func (w *lockCheckingDevice) SubmitInk(meetingID string, layerID meeting.LayerID, private bool, cmd meeting.Command) error {
+	if w.submitCount++; w.service.syncMu.TryLock() {
+		w.service.syncMu.Unlock()
 		w.t.Error("a later position could be sent before this one")
 	}
-	return w.Device.SubmitInk(id, sheet, private, cmd)
+	return w.Device.SubmitInk(meetingID, layerID, private, cmd)
 }
 
 func TestPositionsAreSentInOrder(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 9)
 	d := &lockCheckingDevice{Device: devicetest.New(t, m.View("ngan"), agendatest.Noon), t: t}
-	d.c = New(d, agenda.New(d))
+	d.service = New(d, agenda.New(d))
 	d.Enter()
 	for page := 2; page < 5; page++ {
-		if err := d.c.OpenDocument("m", "1", "doc", 0, page); err != nil {
+		if err := d.service.OpenDocument("m", "1", "doc", 0, page); err != nil {
 			t.Fatalf("page %d: %q", page, err)
 		}
-		d.c.LeaveReader("m")
+		d.service.LeaveReader("m")
 	}
-	d.c.syncAllPositions(d.CurrentLogin())
-	if d.n != 3 {
-		t.Errorf("%d positions were sent, want 3", d.n)
+	d.service.syncAllPositions(d.CurrentLogin())
+	if d.submitCount != 3 {
+		t.Errorf("%d positions were sent, want 3", d.submitCount)
 	}
 }

@@ -14,7 +14,7 @@ func readerView(v session.View, meetingID string, f FollowState, deviceTime time
 	out.Phase = c.State.Phase
 	c.fillPresenterActions(&out)
 	c.fillHoldState(meetingID, &out)
-	out.Followers, out.KnowsFollowers = v.Followers[protocol.ItemStream(meetingID, string(c.State.Current))], c.knowsFollowers()
+	out.Followers, out.HasFollowerCounts = v.Followers[protocol.ItemStream(meetingID, string(c.State.Current))], c.hasFollowerCounts()
 	if f.Position().IsZero() {
 		return out
 	}
@@ -28,8 +28,8 @@ func readerView(v session.View, meetingID string, f FollowState, deviceTime time
 	out.CanPrevious, out.CanNext = out.Page > 1, out.Page < out.Pages
 	out.SameDocument = pos.Item == f.Presented().Item && pos.Place.Document == f.Presented().Place.Document && pos.Place.Version == f.Presented().Place.Version
 	out.CanTurnForAll = out.Presenting.IsMe && out.Following
-	out.CanPresentThis = pos.Item == c.State.Current && c.WouldChange(meeting.ShowPage{Item: pos.Item, PageRef: pos.Place})
-	if part, ok := v.Viewports[protocol.ItemStream(meetingID, string(pos.Item))]; ok && out.Following && part.Place == pos.Place {
+	out.CanPresentCurrentPage = pos.Item == c.State.Current && c.WouldChange(meeting.ShowPage{Item: pos.Item, PageRef: pos.Place})
+	if part, ok := v.Viewports[protocol.ItemStream(meetingID, string(pos.Item))]; ok && out.Following && part.Page == pos.Place {
 		out.Viewport = &part
 	}
 	return out
@@ -43,14 +43,14 @@ func (c meetingContext) fillPresenterActions(out *View) {
 	out.CanRequestPresenter = c.WouldChange(meeting.RequestPresenter{Item: cur})
 	out.CanWithdrawRequest = c.WouldChange(meeting.CancelPresenterRequest{Item: cur, Person: c.Me})
 	out.CanTakePresenter = c.WouldChange(meeting.GivePresenter{Item: cur, To: c.Me})
-	out.CanRecall = c.WouldChange(meeting.RecallFollowers{Item: cur})
+	out.CanRecallFollowers = c.WouldChange(meeting.RecallFollowers{Item: cur})
 	content := c.State.Contents[cur]
-	out.Recalls = content.Recalls
+	out.RecallCount = content.Recalls
 	if c.State.MayChair(c.Me) {
 		out.PresenterRequests = len(content.PresenterRequests)
 	}
 }
 
-func (c meetingContext) knowsFollowers() bool {
-	return c.State.Current != "" && !c.RestrictedNow() && (c.ControlsPresentation(c.State.Contents[c.State.Current]) || c.State.MayChair(c.Me))
+func (c meetingContext) hasFollowerCounts() bool {
+	return c.State.Current != "" && !c.IsCurrentItemHidden() && (c.ControlsPresentation(c.State.Contents[c.State.Current]) || c.State.MayChair(c.Me))
 }

@@ -12,13 +12,13 @@ import (
 func TestReaderViewCountsPresenterRequests(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 0)
-	m.Do("van", meeting.Publish{})
-	m.Do("tuong", meeting.OpenSitting{})
-	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("tuong", meeting.OpenSitting{})
+	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
 	if r := readerView(m.View("tuong"), "m", FollowState{}, agendatest.Noon); r.Phase != meeting.Open || r.PresenterRequests != 0 {
 		t.Errorf("%+v", r)
 	}
-	m.Do("ngan", meeting.RequestPresenter{Item: "1"})
+	m.MustExecute("ngan", meeting.RequestPresenter{Item: "1"})
 	if r := readerView(m.View("tuong"), "m", FollowState{}, agendatest.Noon); r.PresenterRequests != 1 {
 		t.Error("the chair's reader does not show the request")
 	}

@@ -34,12 +34,12 @@ type SearchHit struct {
 
 // SearchGroup holds the hits in one document.
 type SearchGroup struct {
-	Item     meeting.ItemID
-	Number   string // item number
-	Document meeting.DocumentID
-	Title    string
-	Hash     string
-	Hits     []SearchHit
+	Item       meeting.ItemID
+	ItemNumber string // item number
+	Document   meeting.DocumentID
+	Title      string
+	Hash       string
+	Hits       []SearchHit
 }
 
 // UnsearchableDocument is a document with scanned pages that have no searchable text.
@@ -47,24 +47,23 @@ type UnsearchableDocument struct {
 	Item     meeting.ItemID
 	Document meeting.DocumentID
 	Title    string
-	// Whole means that no page has text. Scanned counts the pages without text.
-	Whole   bool
-	Scanned int
+	// FullyScanned means that no page has text. ScannedPages counts the pages without text.
+	FullyScanned bool
+	ScannedPages int
 }
 
 // SearchView holds the results so far of a search within a meeting.
 type SearchView struct {
-	Phrase string // "" if no search is active
-	Scope  SearchScope
-	Busy   bool
-	// Code is the error code, or "".
-	Code string
-	// Exact means that diacritics must match, because the phrase contains some.
-	Exact  bool
-	Groups []SearchGroup
-	Total  int // number of hits in Groups
-	// More means that there are more than MaxSearchHits hits.
-	More         bool
+	Phrase    string // "" if no search is active
+	Scope     SearchScope
+	Busy      bool
+	ErrorCode string
+	// MatchDiacritics means that diacritics must match, because the phrase contains some.
+	MatchDiacritics bool
+	Groups          []SearchGroup
+	HitCount        int // number of hits in Groups
+	// HasMore means that there are more than MaxSearchHits hits.
+	HasMore      bool
 	Unsearchable []UnsearchableDocument
 	// Offline means that only cached text was searched, and UncachedPages counts the pages skipped. UnindexedPages
 	// counts those that the server has not processed yet.
@@ -84,11 +83,11 @@ func (v SearchView) Hits() []SearchHit {
 
 // documentSearch is a search within one meeting. The service's mutex guards all fields except query.
 type documentSearch struct {
-	query  text.Query
-	cancel context.CancelFunc
-	view   SearchView // without Groups and Unsearchable
-	hits   []SearchHit
-	scans  []UnsearchableDocument
+	query        text.Query
+	cancel       context.CancelFunc
+	view         SearchView // without Groups and Unsearchable
+	hits         []SearchHit
+	unsearchable []UnsearchableDocument
 }
 
 // Search starts a search in a meeting's documents, replacing the previous one. It uses the server if reachable, and the
@@ -111,7 +110,7 @@ func (svc *Service) Search(meetingID string, scope SearchScope, phrase string) e
 		}
 		return device.NewError(protocol.CodeInvalid)
 	}
-	search := &documentSearch{query: q, view: SearchView{Phrase: phrase, Scope: scope, Busy: true, Exact: q.Exact()}}
+	search := &documentSearch{query: q, view: SearchView{Phrase: phrase, Scope: scope, Busy: true, MatchDiacritics: q.Exact()}}
 	ctx, cancel := context.WithCancel(login.Context)
 	search.cancel = cancel
 	svc.searches[meetingID] = search
@@ -138,13 +137,13 @@ func (svc *Service) SearchResults(meetingID string) SearchView {
 			continue
 		}
 		if n := len(v.Groups); n == 0 || v.Groups[n-1].Document != d.ID || v.Groups[n-1].Hash != h.Hash {
-			v.Groups = append(v.Groups, SearchGroup{Item: h.Position.Item, Number: m.Number(h.Position.Item), Document: d.ID, Title: d.Title, Hash: h.Hash})
+			v.Groups = append(v.Groups, SearchGroup{Item: h.Position.Item, ItemNumber: m.Number(h.Position.Item), Document: d.ID, Title: d.Title, Hash: h.Hash})
 		}
 		g := &v.Groups[len(v.Groups)-1]
 		g.Hits = append(g.Hits, h)
-		v.Total++
+		v.HitCount++
 	}
-	for _, s := range search.scans {
+	for _, s := range search.unsearchable {
 		if d, ok := m.Contents[s.Item].Document(s.Document); ok {
 			s.Title = d.Title
 			v.Unsearchable = append(v.Unsearchable, s)
@@ -164,7 +163,7 @@ func (svc *Service) runSearch(ctx context.Context, s *session.Session, meetingID
 	svc.updateSearch(ctx, meetingID, search, func() {
 		search.view.Busy = false
 		if err != nil {
-			search.view.Code = device.ErrorCode(err)
+			search.view.ErrorCode = device.ErrorCode(err)
 		}
 	})
 }
@@ -197,10 +196,10 @@ func (svc *Service) searchServer(ctx context.Context, s *session.Session, meetin
 			for _, u := range found.Unsearched {
 				search.view.UnindexedPages += u.Unread
 				if u.Scanned > 0 {
-					search.scans = append(search.scans, UnsearchableDocument{Item: meeting.ItemID(u.Item), Document: meeting.DocumentID(u.Document), Whole: u.Scan(), Scanned: u.Scanned})
+					search.unsearchable = append(search.unsearchable, UnsearchableDocument{Item: meeting.ItemID(u.Item), Document: meeting.DocumentID(u.Document), FullyScanned: u.Scan(), ScannedPages: u.Scanned})
 				}
 			}
-			search.view.More = search.view.More || found.Next > 0 && total >= MaxSearchHits
+			search.view.HasMore = search.view.HasMore || found.Next > 0 && total >= MaxSearchHits
 		})
 		if found.Next <= from || total >= MaxSearchHits {
 			return nil
@@ -212,7 +211,7 @@ func (svc *Service) searchServer(ctx context.Context, s *session.Session, meetin
 // add appends a hit unless the limit is reached.
 func (l *documentSearch) add(h SearchHit) {
 	if len(l.hits) >= MaxSearchHits {
-		l.view.More = true
+		l.view.HasMore = true
 		return
 	}
 	l.hits = append(l.hits, h)
@@ -222,7 +221,7 @@ func (l *documentSearch) add(h SearchHit) {
 func (svc *Service) searchCache(ctx context.Context, s *session.Session, meetingID string, search *documentSearch) {
 	m := svc.device.SessionView().Meetings[meetingID]
 	svc.mu.Lock()
-	search.view.Offline, search.hits, search.scans, search.view.More, search.view.UnindexedPages = true, nil, nil, false, 0
+	search.view.Offline, search.hits, search.unsearchable, search.view.HasMore, search.view.UnindexedPages = true, nil, nil, false, 0
 	svc.mu.Unlock()
 	seen := map[string]bool{}
 	for _, item := range m.Agenda {
@@ -273,9 +272,9 @@ func (svc *Service) searchCachedDocument(ctx context.Context, s *session.Session
 		}
 		search.view.UncachedPages += missing
 		if scanned > 0 {
-			search.scans = append(search.scans, UnsearchableDocument{Item: pos.Item, Document: pos.Place.Document, Whole: scanned == v.Pages, Scanned: scanned})
+			search.unsearchable = append(search.unsearchable, UnsearchableDocument{Item: pos.Item, Document: pos.Place.Document, FullyScanned: scanned == v.Pages, ScannedPages: scanned})
 		}
-		full = search.view.More
+		full = search.view.HasMore
 	})
 	return !full
 }
@@ -285,7 +284,7 @@ func (svc *Service) searchCachedDocument(ctx context.Context, s *session.Session
 func isGarbageRune(r rune) bool { return r == unicode.ReplacementChar || unicode.Is(unicode.Co, r) }
 
 // searchPageText searches a page's cached JSON text. A substring check skips most pages without decoding them.
-func searchPageText(data []byte, q text.Query) (places []protocol.PageMatch, blank bool) {
+func searchPageText(data []byte, q text.Query) (matches []protocol.PageMatch, blank bool) {
 	raw := string(data)
 	if strings.Contains(raw, `"words":[{`) && !strings.ContainsFunc(raw, isGarbageRune) {
 		form := text.Fold(raw)

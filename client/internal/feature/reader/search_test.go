@@ -10,7 +10,8 @@ import (
 	"phonghop/shared/text"
 )
 
-// This also holds for text cached from an older server. A symbol-font bullet alone is not garbage.
+// A page with garbage text counts as a scan, also if an older server extracted the text. A symbol-font bullet alone is
+// not garbage.
 func TestGarbageTextCountsAsScan(t *testing.T) {
 	q, ok := text.ParseQuery("dự toán")
 	if !ok {

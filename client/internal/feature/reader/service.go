@@ -18,20 +18,20 @@ type Service struct {
 	syncMu        sync.Mutex // held while positions are submitted; acquire before mu
 	mu            sync.Mutex
 	login         *device.Login
-	follows       map[string]FollowState     // by meeting
+	followStates  map[string]FollowState     // keyed by meeting ID
 	layers        map[string]meeting.LayerID // subscribed shared layer, by meeting
-	docs          map[string]*documentLoad
-	searches      map[string]*documentSearch // by meeting
+	documentLoads map[string]*documentLoad
+	searches      map[string]*documentSearch // keyed by meeting ID
 	meetingSearch *meetingSearch             // nil if there is none
-	navigation    map[string]*navigation     // by meeting
+	navigation    map[string]*navigation     // keyed by meeting ID
 	// migrated holds the meetings whose legacy positions were migrated.
 	migrated  map[string]bool
 	rotations map[string]int // by document hash; nil until loaded
 }
 
 // New creates the service and registers its hooks with d.
-func New(d device.Host, a *agenda.Service) *Service {
-	svc := &Service{device: d, agenda: a}
+func New(d device.Host, agendaService *agenda.Service) *Service {
+	svc := &Service{device: d, agenda: agendaService}
 	svc.onEnter(nil)
 	d.AddHooks(device.Hooks{OnEnter: svc.onEnter, OnChange: svc.onChange, Reconcile: svc.migrateLegacyPositions, OnLeave: svc.syncAllPositions})
 	return svc
@@ -41,7 +41,7 @@ func (svc *Service) onEnter(login *device.Login) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	svc.login = login
-	svc.follows, svc.layers, svc.docs = map[string]FollowState{}, map[string]meeting.LayerID{}, map[string]*documentLoad{}
+	svc.followStates, svc.layers, svc.documentLoads = map[string]FollowState{}, map[string]meeting.LayerID{}, map[string]*documentLoad{}
 	svc.meetingSearch = nil
 	svc.searches, svc.navigation, svc.migrated = map[string]*documentSearch{}, map[string]*navigation{}, map[string]bool{}
 }
@@ -84,11 +84,11 @@ func (svc *Service) updateFollowState(meetingID string) FollowState {
 	v := svc.device.SessionView()
 	m, ok := v.Meetings[meetingID]
 	if !ok {
-		return svc.follows[meetingID]
+		return svc.followStates[meetingID]
 	}
-	f := svc.follows[meetingID].Update(m)
+	f := svc.followStates[meetingID].Update(m)
 	f = f.ClampTo(maxAllowedPage(v, meetingID, f.Position()))
-	svc.follows[meetingID] = f
+	svc.followStates[meetingID] = f
 	return f
 }
 
@@ -103,7 +103,7 @@ func (svc *Service) CurrentPosition(meetingID string) agenda.Position {
 // has its own back button.
 func (svc *Service) navigate(meetingID string, step func(FollowState) FollowState) {
 	svc.mu.Lock()
-	f := svc.follows[meetingID]
+	f := svc.followStates[meetingID]
 	from := f.Position()
 	if f.Following() {
 		from = agenda.Position{}
@@ -115,7 +115,7 @@ func (svc *Service) navigate(meetingID string, step func(FollowState) FollowStat
 
 func (svc *Service) navigateWithoutHistory(meetingID string, step func(FollowState) FollowState) {
 	svc.mu.Lock()
-	svc.follows[meetingID] = step(svc.follows[meetingID])
+	svc.followStates[meetingID] = step(svc.followStates[meetingID])
 	svc.mu.Unlock()
 	svc.device.RefreshFeatures()
 }

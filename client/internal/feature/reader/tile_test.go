@@ -25,7 +25,7 @@ func TestTileFromCoarserTile(t *testing.T) {
 			}
 			c := got.RGBAAt(256, 256)
 			wantX, wantY := (bounds.Min.X+256)>>n%512/2, (bounds.Min.Y+256)>>n%512/2
-			if diff(c.R, uint8(wantX)) > 2 || diff(c.G, uint8(wantY)) > 2 {
+			if absDiff(c.R, uint8(wantX)) > 2 || absDiff(c.G, uint8(wantY)) > 2 {
 				t.Errorf("%d zoom levels down, tile %v: %v, want %d %d", n, at, c, wantX, wantY)
 			}
 		}

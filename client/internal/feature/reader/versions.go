@@ -8,10 +8,10 @@ import (
 
 // VersionRow is one version of a document.
 type VersionRow struct {
-	Number int
-	Hash   string
-	Pages  int
-	At     time.Time // upload time
+	Number     int
+	Hash       string
+	Pages      int
+	UploadedAt time.Time // upload time
 }
 
 // Versions returns a document's title and versions, oldest first, or nothing if the user may not read it. Access to a
@@ -29,9 +29,9 @@ func (svc *Service) Versions(meetingID string, item meeting.ItemID, doc meeting.
 	return d.Title, out
 }
 
-// PageMapping returns, for each page of version old, the page of version now that shares most of its words, or 0.
+// PageMapping returns, for each page of oldVersion, the page of newVersion that shares most of its words, or 0.
 // known is false while the map is being fetched.
-func (svc *Service) PageMapping(meetingID string, item meeting.ItemID, doc meeting.DocumentID, old, now int) (pages []int, known bool) {
-	m, known := svc.agenda.AnchorMap(meetingID, meeting.LayerID{Item: item, Document: doc}, old, now)
+func (svc *Service) PageMapping(meetingID string, item meeting.ItemID, doc meeting.DocumentID, oldVersion, newVersion int) (pages []int, known bool) {
+	m, known := svc.agenda.AnchorMap(meetingID, meeting.LayerID{Item: item, Document: doc}, oldVersion, newVersion)
 	return m.Pages, known
 }

@@ -18,21 +18,20 @@ import (
 // Request is a participant's request for assistance.
 type Request struct {
 	secretariat.ServiceRequest
-	Who  device.PersonRow
-	Seat int // 0 if the person has no seat
-	// Removed means that the person is no longer a participant and cannot be sent a reply.
-	Removed bool
+	Requester device.PersonRow
+	Seat      int // 0 if the person has no seat
+	// RequesterRemoved means that the person is no longer a participant and cannot be sent a reply.
+	RequesterRemoved bool
 }
 
 // View is the view model of the assistance requests in a meeting.
 type View struct {
-	// CanRequest means that the user can make a request now.
 	CanRequest bool
-	// Mine lists the user's open requests and their most recent one.
-	Mine []secretariat.ServiceRequest
-	// CanHandle means that the user handles other people's requests. Waiting lists the open ones, oldest first.
-	CanHandle bool
-	Waiting   []Request
+	// OwnRequests lists the user's open requests and their most recent one.
+	OwnRequests []secretariat.ServiceRequest
+	// CanHandle means that the user handles other people's requests. OpenRequests lists the open ones, oldest first.
+	CanHandle    bool
+	OpenRequests []Request
 	// CanAnnounce means that the user may send announcements. Item is the running item, if the user may see it.
 	CanAnnounce bool
 	Item        meeting.ItemID
@@ -69,7 +68,7 @@ func viewOf(c agenda.MeetingContext) View {
 	}
 	for n, request := range s.Inboxes[c.Me].ServiceRequests {
 		if request.IsPending() || n == len(s.Inboxes[c.Me].ServiceRequests)-1 {
-			out.Mine = append(out.Mine, request)
+			out.OwnRequests = append(out.OwnRequests, request)
 		}
 	}
 	if out.CanHandle {
@@ -77,7 +76,7 @@ func viewOf(c agenda.MeetingContext) View {
 			if request.IsPending() {
 				p, _ := s.Person(request.Person)
 				_, there := s.People[request.Person]
-				out.Waiting = append(out.Waiting, Request{request, agenda.PersonRowOf(p), s.Seating.SeatOf(request.Person), !there})
+				out.OpenRequests = append(out.OpenRequests, Request{request, agenda.PersonRowOf(p), s.Seating.SeatOf(request.Person), !there})
 			}
 		}
 	}
@@ -101,13 +100,13 @@ func (svc *Service) RequestAssistance(meetingID string, kind secretariat.Service
 }
 
 // SetRequestState changes a request's state. Secretaries may change any; others may only withdraw their own.
-func (svc *Service) SetRequestState(meetingID string, request secretariat.ServiceRequestID, to secretariat.ServiceState) error {
-	return svc.device.Submit(meetingID, "", meeting.SetServiceState{Call: request, State: to})
+func (svc *Service) SetRequestState(meetingID string, request secretariat.ServiceRequestID, state secretariat.ServiceState) error {
+	return svc.device.Submit(meetingID, "", meeting.SetServiceState{Call: request, State: state})
 }
 
 // SendAnnouncement sends a message to everyone, to an item's audience, or to one person.
-func (svc *Service) SendAnnouncement(meetingID string, item meeting.ItemID, to meeting.PersonID, text string) error {
-	return svc.device.Submit(meetingID, item, meeting.Announce{Notice: secretariat.AnnouncementID(uuid.NewString()), Item: item, To: to, Text: text})
+func (svc *Service) SendAnnouncement(meetingID string, item meeting.ItemID, recipient meeting.PersonID, text string) error {
+	return svc.device.Submit(meetingID, item, meeting.Announce{Notice: secretariat.AnnouncementID(uuid.NewString()), Item: item, To: recipient, Text: text})
 }
 
 // dismissedRecord returns the name of the cache record with a meeting's dismissed announcements.
@@ -147,12 +146,12 @@ func (svc *Service) dismissedIDs(meetingID string) []string {
 const maxDismissed = 200
 
 // DismissAnnouncement hides an announcement on this device.
-func (svc *Service) DismissAnnouncement(meetingID string, n secretariat.AnnouncementID) {
+func (svc *Service) DismissAnnouncement(meetingID string, id secretariat.AnnouncementID) {
 	login := svc.device.CurrentLogin()
 	if login == nil {
 		return
 	}
-	all := append(svc.dismissedIDs(meetingID), string(n))
-	_ = login.Area.Save(dismissedRecord(meetingID), []byte(strings.Join(all[max(0, len(all)-maxDismissed):], " "))) // on failure it is shown again
+	all := append(svc.dismissedIDs(meetingID), string(id))
+	_ = login.Area.Save(dismissedRecord(meetingID), []byte(strings.Join(all[max(0, len(all)-maxDismissed):], " "))) // on failure the announcement is shown again
 	svc.device.MarkChanged()
 }

@@ -12,8 +12,8 @@ import (
 	"phonghop/shared/domain/secretariat"
 )
 
-func viewAs(m *agendatest.Meeting, who meeting.PersonID) View {
-	return viewOf(agenda.NewMeetingContext(m.View(who), "m", agendatest.Noon))
+func viewAs(m *agendatest.Meeting, person meeting.PersonID) View {
+	return viewOf(agenda.NewMeetingContext(m.View(person), "m", agendatest.Noon))
 }
 
 func TestRequestViewByRole(t *testing.T) {
@@ -22,19 +22,19 @@ func TestRequestViewByRole(t *testing.T) {
 	if v := viewAs(m, "van"); v.CanRequest || v.CanHandle || v.CanAnnounce {
 		t.Errorf("in a draft: %+v", v)
 	}
-	m.Do("van", meeting.Publish{})
-	m.Do("ngan", meeting.RequestService{Call: "a", Type: secretariat.Question, Text: "Ở đâu?"})
-	if v := viewAs(m, "ngan"); !v.CanRequest || v.CanHandle || v.CanAnnounce || len(v.Mine) != 1 || len(v.Waiting) != 0 {
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("ngan", meeting.RequestService{Call: "a", Type: secretariat.Question, Text: "Ở đâu?"})
+	if v := viewAs(m, "ngan"); !v.CanRequest || v.CanHandle || v.CanAnnounce || len(v.OwnRequests) != 1 || len(v.OpenRequests) != 0 {
 		t.Errorf("who called: %+v", v)
 	}
-	if v := viewAs(m, "van"); !v.CanHandle || !v.CanAnnounce || len(v.Waiting) != 1 || v.Waiting[0].Who.Name != "Ngân" || len(v.Mine) != 0 {
+	if v := viewAs(m, "van"); !v.CanHandle || !v.CanAnnounce || len(v.OpenRequests) != 1 || v.OpenRequests[0].Requester.Name != "Ngân" || len(v.OwnRequests) != 0 {
 		t.Errorf("a secretary: %+v", v)
 	}
-	m.Do("van", meeting.SetServiceState{Call: "a", State: secretariat.Served})
-	if v := viewAs(m, "ngan"); len(v.Mine) != 1 || v.Mine[0].State != secretariat.Served {
+	m.MustExecute("van", meeting.SetServiceState{Call: "a", State: secretariat.Served})
+	if v := viewAs(m, "ngan"); len(v.OwnRequests) != 1 || v.OwnRequests[0].State != secretariat.Served {
 		t.Errorf("the requester after being served: %+v", v)
 	}
-	if v := viewAs(m, "van"); len(v.Waiting) != 0 {
+	if v := viewAs(m, "van"); len(v.OpenRequests) != 0 {
 		t.Errorf("a finished task needs action: %+v", v)
 	}
 }
@@ -42,10 +42,10 @@ func TestRequestViewByRole(t *testing.T) {
 func TestAnnouncementsShowUntilDismissed(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 0)
-	m.Do("van", meeting.Publish{})
-	m.Do("van", meeting.Announce{Notice: "a", Text: "Cho tất cả"})
-	m.Do("van", meeting.Announce{Notice: "b", Item: "1", Text: "Cho nội dung này"})
-	m.Do("van", meeting.Announce{Notice: "c", To: "tuong", Text: "Riêng"})
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("van", meeting.Announce{Notice: "a", Text: "Cho tất cả"})
+	m.MustExecute("van", meeting.Announce{Notice: "b", Item: "1", Text: "Cho nội dung này"})
+	m.MustExecute("van", meeting.Announce{Notice: "c", To: "tuong", Text: "Riêng"})
 	texts := func(who meeting.PersonID, away ...secretariat.AnnouncementID) (out string) {
 		d := devicetest.New(t, m.View(who), agendatest.Noon)
 		c := New(d)

@@ -17,19 +17,19 @@ import (
 // Quorum is the members' attendance measured against the quorum rule.
 type Quorum struct {
 	attendance.Quorum
-	// Source cites the rule, or is "" if the committee has not entered one.
-	Source string
+	// RuleCitation cites the rule, or is "" if the committee has not entered one.
+	RuleCitation string
 }
 
 // Attendee is one row of the attendance list.
 type Attendee struct {
 	device.PersonRow
-	Member, Guest bool
+	IsMember, IsGuest bool
 	// StandInFor is the name of the member whom this person represents.
-	StandInFor string
-	Presence   attendance.Presence
-	Since      time.Time
-	Late       bool
+	StandInFor  string
+	Presence    attendance.Presence
+	Since       time.Time
+	ArrivedLate bool
 	// Answer is the invitation response. Only secretaries see its reason.
 	Answer meeting.RSVP
 }
@@ -45,13 +45,13 @@ type AttendanceView struct {
 	Exists bool
 	Title  string
 	Quorum Quorum
-	// StandIns and Others count the present non-members.
-	StandIns, Others int
-	Rows             []Attendee // members first, by precedence
+	// StandIns and OtherAttendees count the present non-members.
+	StandIns, OtherAttendees int
+	Rows                     []Attendee // members first, by precedence
 	// HasSitting means that a sitting has been opened, so the list can be exported.
 	HasSitting bool
-	// Sitting is the number of the listed sitting, for use in attendance commands.
-	Sitting int
+	// SittingNumber is the number of the listed sitting, for use in attendance commands.
+	SittingNumber int
 	// CanRecord means that the user may record other people's attendance.
 	CanRecord bool
 }
@@ -67,7 +67,7 @@ func QuorumOf(c agenda.MeetingContext) Quorum {
 	rule := poll.SittingQuorumRule(c.View.Roster.SortedRules())
 	out := Quorum{Quorum: c.State.Quorum(rule)}
 	if rule.Confirmed {
-		out.Source = rule.Source
+		out.RuleCitation = rule.Source
 	}
 	return out
 }
@@ -86,13 +86,13 @@ func attendanceView(c agenda.MeetingContext) AttendanceView {
 	out.HasSitting = len(c.State.Sittings) > 0
 	out.CanRecord = c.State.People[c.Me].Has(meeting.Secretary) && c.State.MayCheckIn(c.Me, c.Now)
 	sheet, due := c.State.EffectiveAttendance(0), time.Time{}
-	out.Sitting = len(c.State.Sittings) + 1
+	out.SittingNumber = len(c.State.Sittings) + 1
 	if n := len(c.State.Sittings); n > 0 {
 		switch {
 		case agenda.InSitting(c.State.Phase):
-			out.Sitting, due = n, c.State.DueTime()
+			out.SittingNumber, due = n, c.State.DueTime()
 		case c.State.Phase == meeting.Closed || agenda.SittingJustEnded(c.State, c.Now):
-			out.Sitting, due, sheet = n, c.State.DueTime(), c.State.EffectiveAttendance(n)
+			out.SittingNumber, due, sheet = n, c.State.DueTime(), c.State.EffectiveAttendance(n)
 			out.Quorum.Quorum = c.State.QuorumOf(sheet, poll.SittingQuorumRule(c.View.Roster.SortedRules()))
 		}
 	}
@@ -105,8 +105,8 @@ func attendanceView(c agenda.MeetingContext) AttendanceView {
 		if !out.CanRecord {
 			answer.Reason = ""
 		}
-		row := Attendee{PersonRow: agenda.PersonRowOf(p), Member: p.Member, Guest: p.Has(meeting.Guest), Presence: last.As, Since: last.At,
-			Late: !p.Has(meeting.Guest) && sheet.IsLate(p.Person, due), Answer: answer}
+		row := Attendee{PersonRow: agenda.PersonRowOf(p), IsMember: p.Member, IsGuest: p.Has(meeting.Guest), Presence: last.As, Since: last.At,
+			ArrivedLate: !p.Has(meeting.Guest) && sheet.IsLate(p.Person, due), Answer: answer}
 		if p.StandInFor != "" {
 			row.StandInFor = c.Name(p.StandInFor)
 		}
@@ -117,7 +117,7 @@ func attendanceView(c agenda.MeetingContext) AttendanceView {
 		case here && row.StandInFor != "":
 			out.StandIns++
 		case here:
-			out.Others++
+			out.OtherAttendees++
 		}
 		others = append(others, row)
 	}
@@ -134,12 +134,12 @@ func (svc *Service) AttendanceReport(meetingID, format string, done func(data []
 
 // CheckIn records the user as present.
 func (svc *Service) CheckIn(meetingID string) error {
-	return svc.device.Submit(meetingID, "", meeting.RecordPresence{As: attendance.Present, Sitting: svc.Attendance(meetingID).Sitting})
+	return svc.device.Submit(meetingID, "", meeting.RecordPresence{As: attendance.Present, Sitting: svc.Attendance(meetingID).SittingNumber})
 }
 
 // RecordPresence records a person's attendance status.
-func (svc *Service) RecordPresence(meetingID string, who meeting.PersonID, as attendance.Presence) error {
-	return svc.device.Submit(meetingID, "", meeting.RecordPresence{People: []meeting.PersonID{who}, As: as, Sitting: svc.Attendance(meetingID).Sitting})
+func (svc *Service) RecordPresence(meetingID string, person meeting.PersonID, presence attendance.Presence) error {
+	return svc.device.Submit(meetingID, "", meeting.RecordPresence{People: []meeting.PersonID{person}, As: presence, Sitting: svc.Attendance(meetingID).SittingNumber})
 }
 
 // MarkAllPresent records everyone without an entry as present, except those who declined.
@@ -154,5 +154,5 @@ func (svc *Service) MarkAllPresent(meetingID string) error {
 	if len(who) == 0 {
 		return nil
 	}
-	return svc.device.Submit(meetingID, "", meeting.RecordPresence{People: who, As: attendance.Present, Sitting: list.Sitting, OnlyUnrecorded: true})
+	return svc.device.Submit(meetingID, "", meeting.RecordPresence{People: who, As: attendance.Present, Sitting: list.SittingNumber, OnlyUnrecorded: true})
 }

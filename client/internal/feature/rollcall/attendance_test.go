@@ -19,14 +19,14 @@ func TestAttendanceListsMembersFirstAndCountsOthersSeparately(t *testing.T) {
 		{Person: "man", Name: "Màn hình", Roles: []meeting.Role{meeting.Projector}},
 		{Person: "tuong", Name: "Tường", Order: 1, Member: true, Roles: []meeting.Role{meeting.Chair}},
 	} {
-		m.Do("van", meeting.SetParticipant{Participant: p})
+		m.MustExecute("van", meeting.SetParticipant{Participant: p})
 	}
-	m.Do("van", meeting.Publish{})
-	m.Do("ngan", meeting.GiveRSVP{Reply: meeting.StandsIn, Name: "Thay", Reason: "Đi công tác"})
-	m.Do("van", meeting.RecordPresence{People: []meeting.PersonID{"tuong", "thay", "khach"}, As: attendance.Present})
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("ngan", meeting.GiveRSVP{Reply: meeting.StandsIn, Name: "Thay", Reason: "Đi công tác"})
+	m.MustExecute("van", meeting.RecordPresence{People: []meeting.PersonID{"tuong", "thay", "khach"}, As: attendance.Present})
 	v := m.View("van")
 	out := attendanceView(agenda.NewMeetingContext(v, "m", agendatest.Noon))
-	if q := out.Quorum; q.Members != 2 || q.Present != 1 || q.Needed != 2 || q.Source != "" || !out.CanRecord || out.StandIns != 1 || out.Others != 1 {
+	if q := out.Quorum; q.Members != 2 || q.Present != 1 || q.Needed != 2 || q.RuleCitation != "" || !out.CanRecord || out.StandIns != 1 || out.OtherAttendees != 1 {
 		t.Errorf("%+v", out)
 	}
 	if len(out.Rows) != 5 || out.Rows[0].ID != "tuong" || out.Rows[1].ID != "ngan" {
@@ -39,7 +39,7 @@ func TestAttendanceListsMembersFirstAndCountsOthersSeparately(t *testing.T) {
 	}
 	// Use a custom committee rule that lets stand-ins vote.
 	v.Roster.Rules = map[roster.RuleID]roster.Rule{"own": {ID: "own", Name: "Quy chế", Source: "12/2026", Date: "2026-09-05", Quorum: roster.Share{Num: 2, Den: 3}, StandIns: true}}
-	if q := attendanceView(agenda.NewMeetingContext(v, "m", agendatest.Noon)).Quorum; q.Source != "Quy chế (12/2026)" || !q.Met() {
+	if q := attendanceView(agenda.NewMeetingContext(v, "m", agendatest.Noon)).Quorum; q.RuleCitation != "Quy chế (12/2026)" || !q.Met() {
 		t.Errorf("by the committee's own rule: %+v", q)
 	}
 	if attendanceView(agenda.NewMeetingContext(m.View("tuong"), "m", agendatest.Noon)).CanRecord {
@@ -49,15 +49,15 @@ func TestAttendanceListsMembersFirstAndCountsOthersSeparately(t *testing.T) {
 
 func TestNoCheckInRightAfterSitting(t *testing.T) {
 	m := agendatest.New(t)
-	m.Do("van", meeting.Publish{})
-	m.Do("tuong", meeting.OpenSitting{})
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("tuong", meeting.OpenSitting{})
 	asked := func(after time.Duration) bool {
 		return agenda.NewMeetingView(m.View("ngan"), "m", agendatest.Noon.Add(after)).CheckIn.IsPending()
 	}
 	if !asked(0) {
 		t.Error("a late voter is not asked to vote")
 	}
-	m.Do("tuong", meeting.EndSitting{})
+	m.MustExecute("tuong", meeting.EndSitting{})
 	if asked(time.Minute) || !asked(time.Hour) {
 		t.Error("check-in is offered right after the sitting, or not before the next")
 	}

@@ -28,9 +28,9 @@ func (svc *Service) GeneratedText(meetingID, kind string, item meeting.ItemID, d
 }
 
 // EditGeneratedText replaces one passage of a generated document. done receives the whole text once, on any goroutine.
-func (svc *Service) EditGeneratedText(meetingID, kind string, item meeting.ItemID, x protocol.PassageChange, done func(t protocol.ReportText, err error)) {
+func (svc *Service) EditGeneratedText(meetingID, kind string, item meeting.ItemID, change protocol.PassageChange, done func(t protocol.ReportText, err error)) {
 	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) (protocol.ReportText, error) {
-		return s.EditGeneratedText(ctx, meetingID, kind, item, x)
+		return s.EditGeneratedText(ctx, meetingID, kind, item, change)
 	})
 }
 

@@ -12,7 +12,7 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// GuestRow is a guest of the running item. As is their status; "" and attendance.Left mean that they are outside.
+// GuestRow is a guest of the running item. Presence is their status; "" and attendance.Left mean that they are outside.
 type GuestRow struct {
 	device.PersonRow
 	Presence attendance.Presence
@@ -21,11 +21,11 @@ type GuestRow struct {
 
 // GuestsView lists the guests of the running item. Item is "" if there are none.
 type GuestsView struct {
-	Item   meeting.ItemID
-	Number string
-	Rows   []GuestRow // by precedence
-	// CanCall means that the user may call guests in and dismiss them.
-	CanCall bool
+	Item       meeting.ItemID
+	ItemNumber string
+	Rows       []GuestRow // by precedence
+	// CanCallIn means that the user may call guests in and dismiss them.
+	CanCallIn bool
 }
 
 // GuestsOf returns the guests of the running item.
@@ -35,7 +35,7 @@ func GuestsOf(c agenda.MeetingContext) GuestsView {
 	if len(guests) == 0 {
 		return GuestsView{}
 	}
-	out := GuestsView{Item: cur, Number: c.State.Number(cur), CanCall: c.Can(meeting.SetGuestPresence{Item: cur, As: attendance.Called})}
+	out := GuestsView{Item: cur, ItemNumber: c.State.Number(cur), CanCallIn: c.Can(meeting.SetGuestPresence{Item: cur, As: attendance.Called})}
 	for _, p := range agenda.ByPrecedence(c.State) {
 		if slices.Contains(guests, p.Person) {
 			last := c.State.Items[cur].Guests.Latest(p.Person)
@@ -45,18 +45,18 @@ func GuestsOf(c agenda.MeetingContext) GuestsView {
 	return out
 }
 
-// SetGuestPresence calls in, admits or dismisses an item's guests. If who is empty, it applies to all of them.
-func (svc *Service) SetGuestPresence(meetingID string, item meeting.ItemID, as attendance.Presence, who ...meeting.PersonID) error {
-	return svc.device.Submit(meetingID, "", meeting.SetGuestPresence{Item: item, People: who, As: as})
+// SetGuestPresence calls in, admits or dismisses an item's guests. If people is empty, it applies to all of them.
+func (svc *Service) SetGuestPresence(meetingID string, item meeting.ItemID, presence attendance.Presence, people ...meeting.PersonID) error {
+	return svc.device.Submit(meetingID, "", meeting.SetGuestPresence{Item: item, People: people, As: presence})
 }
 
 // GuestCall asks the user, as a guest, to enter for an item. It has the item's number but not its title.
 type GuestCall struct {
-	Meeting string // "" if there is no call
-	Item    meeting.ItemID
-	Number  string
-	Address meeting.FormOfAddress
-	Since   time.Time
+	Meeting    string // "" if there is no call
+	Item       meeting.ItemID
+	ItemNumber string
+	Address    meeting.FormOfAddress
+	Since      time.Time
 }
 
 // PendingGuestCall returns the item for which the user has been called in.
@@ -68,13 +68,13 @@ func guestCallFor(v session.View) GuestCall {
 	for _, id := range slices.Sorted(maps.Keys(v.Meetings)) {
 		s := v.Meetings[id]
 		if last := s.Items[s.Current].Guests.Latest(v.Me.ID); last.As == attendance.Called {
-			return GuestCall{Meeting: id, Item: s.Current, Number: s.Number(s.Current), Address: s.Address, Since: last.At}
+			return GuestCall{Meeting: id, Item: s.Current, ItemNumber: s.Number(s.Current), Address: s.Address, Since: last.At}
 		}
 	}
 	return GuestCall{}
 }
 
 // AcceptGuestCall records that the user has entered the room after being called.
-func (svc *Service) AcceptGuestCall(to GuestCall) error {
-	return svc.SetGuestPresence(to.Meeting, to.Item, attendance.Present, svc.device.SessionView().Me.ID)
+func (svc *Service) AcceptGuestCall(call GuestCall) error {
+	return svc.SetGuestPresence(call.Meeting, call.Item, attendance.Present, svc.device.SessionView().Me.ID)
 }

@@ -14,27 +14,25 @@ import (
 
 // SeatRow is one seat of the seating plan.
 type SeatRow struct {
-	Number int
-	At     seating.Point
+	Number   int
+	Location seating.Point
 	// Person is the occupant. Its ID is empty for a free seat.
 	Person   device.PersonRow
 	Presence attendance.Presence
 	// IsSpeaking means that the person has the floor, as far as the user may know.
 	IsSpeaking bool
-	// Guest means that the person is invited to individual items only. The projector does not show this.
-	Guest bool
+	// IsGuest means that the person is invited to individual items only. The projector does not show this.
+	IsGuest bool
 }
 
 // SeatsView is the view model of the seating plan.
 type SeatsView struct {
-	Status        agenda.Status
-	Exists        bool
-	Shape         seating.Shape // seating.None if there is no plan
-	Width, Height float64
-	Seats         []SeatRow
-	// Unseated lists the participants who have no seat.
-	Unseated []device.PersonRow
-	// CanAssignSeats means that the user may edit the plan.
+	Status         agenda.Status
+	Exists         bool
+	Shape          seating.Shape // seating.None if there is no plan
+	Width, Height  float64
+	Seats          []SeatRow
+	Unseated       []device.PersonRow
 	CanAssignSeats bool
 }
 
@@ -57,10 +55,10 @@ func SeatsOf(c agenda.MeetingContext) SeatsView {
 	}
 	speaker := c.State.Contents[c.State.Current].Floor.Speech.Person
 	for i, at := range room.Seats {
-		row := SeatRow{Number: i + 1, At: at}
+		row := SeatRow{Number: i + 1, Location: at}
 		if who := plan.Occupant(i + 1); who != "" {
 			row.Person, row.Presence, row.IsSpeaking = people[who].PersonRow, people[who].Presence, who == speaker
-			row.Guest = people[who].Guest
+			row.IsGuest = people[who].IsGuest
 			delete(people, who)
 		}
 		out.Seats = append(out.Seats, row)
@@ -81,11 +79,11 @@ func (svc *Service) SeatCards(meetingID string, done func(data []byte, err error
 }
 
 // ArrangeSeats sets the seat layout and seats everyone by precedence.
-func (svc *Service) ArrangeSeats(meetingID string, a meeting.ArrangeSeats) error {
-	return svc.device.Submit(meetingID, "", a)
+func (svc *Service) ArrangeSeats(meetingID string, cmd meeting.ArrangeSeats) error {
+	return svc.device.Submit(meetingID, "", cmd)
 }
 
 // AssignSeat assigns or clears a person's seat.
-func (svc *Service) AssignSeat(meetingID string, g meeting.AssignSeat) error {
-	return svc.device.Submit(meetingID, "", g)
+func (svc *Service) AssignSeat(meetingID string, cmd meeting.AssignSeat) error {
+	return svc.device.Submit(meetingID, "", cmd)
 }

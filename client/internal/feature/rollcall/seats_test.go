@@ -15,13 +15,13 @@ func TestSeatsShowPresenceSpeakerAndUnseated(t *testing.T) {
 	see := func(who meeting.PersonID) SeatsView {
 		return SeatsOf(agenda.NewMeetingContext(m.View(who), "m", agendatest.Noon))
 	}
-	m.Do("van", meeting.Publish{})
+	m.MustExecute("van", meeting.Publish{})
 	if v := see("van"); v.Shape != seating.None || len(v.Seats)+len(v.Unseated) > 0 || !v.CanAssignSeats {
 		t.Errorf("before there is a plan: %+v", v)
 	}
-	m.Do("van", meeting.ArrangeSeats{Shape: seating.U, ByPrecedence: true})
-	m.Do("tuong", meeting.RecordPresence{As: attendance.Present})
-	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "muon", Name: "Đến sau"}})
+	m.MustExecute("van", meeting.ArrangeSeats{Shape: seating.U, ByPrecedence: true})
+	m.MustExecute("tuong", meeting.RecordPresence{As: attendance.Present})
+	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "muon", Name: "Đến sau"}})
 	v := see("tuong")
 	if len(v.Seats) != 3 || v.Seats[0].Person.ID != "tuong" || v.Seats[0].Presence != attendance.Present || v.CanAssignSeats {
 		t.Fatalf("the chair sees %+v", v)

@@ -20,12 +20,11 @@ type FloorView struct {
 	// QueuePosition is the user's 1-based place in the queue, or 0. Kind is the kind of their request.
 	QueuePosition int
 	Kind          floor.Kind
-	Waiting       int
-	// Closed means that only points of order are accepted.
-	Closed              bool
-	CanAsk, CanWithdraw bool
-	// CanRaisePointOfOrder means that the user can request a point of order.
-	CanRaisePointOfOrder bool
+	QueueLength   int
+	// QueueClosed means that only points of order are accepted.
+	QueueClosed                  bool
+	CanRequestFloor, CanWithdraw bool
+	CanRaisePointOfOrder         bool
 	// CanAddSpeakers means that the user may queue people who raise a hand. CanGiveFloor means that the user acts as
 	// chair.
 	CanAddSpeakers, CanGiveFloor bool
@@ -40,13 +39,13 @@ type FloorView struct {
 type Speaker struct {
 	device.PersonRow
 	Elapsed time.Duration
-	// Remaining is negative once the time is up. It is valid only if Limited is set.
-	Remaining time.Duration
-	Limited   bool
+	// Remaining is negative once the time is up. It is valid only if HasTimeLimit is set.
+	Remaining    time.Duration
+	HasTimeLimit bool
 }
 
 // InLastMinute reports whether at most a minute of a limited speech remains.
-func (s Speaker) InLastMinute() bool { return s.Limited && s.Remaining <= floor.TimeWarning }
+func (s Speaker) InLastMinute() bool { return s.HasTimeLimit && s.Remaining <= floor.TimeWarning }
 
 // QueueEntry is a person waiting to speak, with their speaking time so far today.
 type QueueEntry struct {
@@ -69,7 +68,7 @@ func (svc *Service) Floor(meetingID string) FloorView {
 func floorView(c agenda.MeetingContext) FloorView {
 	s := c.State
 	content, known := s.Contents[s.Current]
-	// A request could not be shown before the item's stream has loaded.
+	// Hide the floor until the item's stream has loaded, because a request to speak could not be shown yet.
 	if !known || !agenda.InSitting(s.Phase) || !s.MaySee(c.Me, s.Current) {
 		return FloorView{}
 	}
@@ -77,14 +76,14 @@ func floorView(c agenda.MeetingContext) FloorView {
 	if who := f.Speech.Person; who != "" {
 		p, _ := s.Person(who)
 		out.Speaker = Speaker{PersonRow: agenda.PersonRowOf(p), Elapsed: max(0, c.Now.Sub(f.Speech.Since))}
-		out.Speaker.Remaining, out.Speaker.Limited = f.Speech.Remaining(c.Now)
+		out.Speaker.Remaining, out.Speaker.HasTimeLimit = f.Speech.Remaining(c.Now)
 		out.IsSpeaking = who == c.Me
 	}
-	out.QueuePosition, out.Waiting, out.Closed = f.QueuePosition(c.Me), len(f.Requests), f.Closed
+	out.QueuePosition, out.QueueLength, out.QueueClosed = f.QueuePosition(c.Me), len(f.Requests), f.Closed
 	if out.QueuePosition > 0 {
 		out.Kind = f.Requests[out.QueuePosition-1].Kind
 	}
-	out.CanAsk = c.WouldChange(meeting.RequestFloor{Item: s.Current, Type: floor.NewPoint}) && out.QueuePosition == 0
+	out.CanRequestFloor = c.WouldChange(meeting.RequestFloor{Item: s.Current, Type: floor.NewPoint}) && out.QueuePosition == 0
 	out.CanRaisePointOfOrder = c.WouldChange(meeting.RequestFloor{Item: s.Current, Type: floor.PointOfOrder})
 	out.CanWithdraw = out.QueuePosition > 0
 	out.CanGiveFloor = s.MayChair(c.Me)
@@ -116,8 +115,8 @@ func lastTimeLimit(s meeting.State) time.Duration {
 	return time.Duration(seconds) * time.Second
 }
 
-// FloorPeople lists the people who could be given the floor and are neither speaking nor queued.
-func (svc *Service) FloorPeople(meetingID string) []device.PersonRow {
+// FloorCandidates lists the people who could be given the floor and are neither speaking nor queued.
+func (svc *Service) FloorCandidates(meetingID string) []device.PersonRow {
 	s := svc.device.SessionView().Meetings[meetingID]
 	f := s.Contents[s.Current].Floor
 	var out []device.PersonRow
@@ -129,61 +128,63 @@ func (svc *Service) FloorPeople(meetingID string) []device.PersonRow {
 	return out
 }
 
-// RequestFloor requests to speak on the running item, for the user if who is "", or for a person who raised a hand.
-func (svc *Service) RequestFloor(meetingID string, who meeting.PersonID, kind floor.Kind) error {
-	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.RequestFloor{Item: i, Type: kind, Person: who} })
+// RequestFloor requests to speak on the running item, for the user if person is "", or for a person who raised a hand.
+func (svc *Service) RequestFloor(meetingID string, person meeting.PersonID, kind floor.Kind) error {
+	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command {
+		return meeting.RequestFloor{Item: i, Type: kind, Person: person}
+	})
 }
 
-// WithdrawFloorRequest withdraws a request to speak; the user's own if who is "".
-func (svc *Service) WithdrawFloorRequest(meetingID string, who meeting.PersonID) error {
-	if who == "" {
-		who = svc.device.SessionView().Me.ID
+// WithdrawFloorRequest withdraws a request to speak; the user's own if person is "".
+func (svc *Service) WithdrawFloorRequest(meetingID string, person meeting.PersonID) error {
+	if person == "" {
+		person = svc.device.SessionView().Me.ID
 	}
-	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.CancelFloorRequest{Item: i, Person: who} })
+	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.CancelFloorRequest{Item: i, Person: person} })
 }
 
-// GiveFloor gives a person the floor with the current time limit. If present is set, they also become the presenter.
-// Chair only.
-func (svc *Service) GiveFloor(meetingID string, who meeting.PersonID, present bool) error {
+// GiveFloor gives a person the floor with the current time limit. If makePresenter is set, they also become the
+// presenter. Chair only.
+func (svc *Service) GiveFloor(meetingID string, person meeting.PersonID, makePresenter bool) error {
 	seconds := int(svc.Floor(meetingID).TimeLimit / time.Second)
 	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command {
-		waits := svc.device.SessionView().Meetings[meetingID].Contents[i].Floor.QueuePosition(who) > 0
-		return meeting.GiveFloor{Item: i, To: who, Seconds: seconds, Present: present, IfWaiting: waits}
+		waits := svc.device.SessionView().Meetings[meetingID].Contents[i].Floor.QueuePosition(person) > 0
+		return meeting.GiveFloor{Item: i, To: person, Seconds: seconds, Present: makePresenter, IfWaiting: waits}
 	})
 }
 
 // ExtendFloor extends the speaker's time, counting from now if it has already run out.
-func (svc *Service) ExtendFloor(meetingID string, by time.Duration) error {
+func (svc *Service) ExtendFloor(meetingID string, extra time.Duration) error {
 	s := svc.Floor(meetingID).Speaker
-	limit := s.Elapsed + max(s.Remaining, 0) + by
+	limit := s.Elapsed + max(s.Remaining, 0) + extra
 	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command {
 		return meeting.LimitSpeech{Item: i, Person: s.ID, Seconds: int(limit.Round(time.Second) / time.Second)}
 	})
 }
 
-// EndFloor ends a person's speech (chair only), or the user's own if who is "".
-func (svc *Service) EndFloor(meetingID string, who meeting.PersonID) error {
-	if who == "" {
-		who = svc.device.SessionView().Me.ID
+// EndFloor ends a person's speech (chair only), or the user's own if person is "".
+func (svc *Service) EndFloor(meetingID string, person meeting.PersonID) error {
+	if person == "" {
+		person = svc.device.SessionView().Me.ID
 	}
-	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.EndSpeech{Item: i, Person: who} })
+	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.EndSpeech{Item: i, Person: person} })
 }
 
 // MoveInQueue moves a queued person before another one, or last if before is "". Chair only.
-func (svc *Service) MoveInQueue(meetingID string, who, before meeting.PersonID) error {
+func (svc *Service) MoveInQueue(meetingID string, person, before meeting.PersonID) error {
 	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command {
-		return meeting.MoveFloorRequest{Item: i, Person: who, Before: before}
+		return meeting.MoveFloorRequest{Item: i, Person: person, Before: before}
 	})
 }
 
 // SortQueue sets the queue's order, which also applies to later requests. Chair only.
-func (svc *Service) SortQueue(meetingID string, by floor.Sorting) error {
-	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.SortFloorRequests{Item: i, By: by} })
+func (svc *Service) SortQueue(meetingID string, order floor.Sorting) error {
+	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.SortFloorRequests{Item: i, By: order} })
 }
 
 // CloseFloor closes or reopens the queue for new requests. Chair only.
-func (svc *Service) CloseFloor(meetingID string, on bool) error {
-	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.CloseSpeakerList{Item: i, On: on} })
+func (svc *Service) CloseFloor(meetingID string, closed bool) error {
+	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.CloseSpeakerList{Item: i, On: closed} })
 }
 
 // SetSpeechTimeLimit sets, on this device, the limit for later speeches. 0 means no limit.

@@ -15,32 +15,32 @@ import (
 func TestFloorViewByRole(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 0)
-	m.Do("van", meeting.Publish{})
+	m.MustExecute("van", meeting.Publish{})
 	see := func(who meeting.PersonID) FloorView {
 		return floorView(agenda.NewMeetingContext(m.View(who), "m", agendatest.Noon))
 	}
-	if v := see("ngan"); v.Item != "" || v.CanAsk {
+	if v := see("ngan"); v.Item != "" || v.CanRequestFloor {
 		t.Errorf("before the sitting: %+v", v)
 	}
-	m.Do("tuong", meeting.OpenSitting{})
-	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
-	if v := see("ngan"); !v.CanAsk || v.CanAddSpeakers || v.CanGiveFloor {
+	m.MustExecute("tuong", meeting.OpenSitting{})
+	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
+	if v := see("ngan"); !v.CanRequestFloor || v.CanAddSpeakers || v.CanGiveFloor {
 		t.Errorf("a delegate: %+v", v)
 	}
-	m.Do("ngan", meeting.RequestFloor{Item: "1", Type: floor.NewPoint})
-	if v := see("ngan"); v.QueuePosition != 1 || v.CanAsk || v.Queue != nil {
+	m.MustExecute("ngan", meeting.RequestFloor{Item: "1", Type: floor.NewPoint})
+	if v := see("ngan"); v.QueuePosition != 1 || v.CanRequestFloor || v.Queue != nil {
 		t.Errorf("who waits: %+v", v)
 	}
 	if v := see("van"); !v.CanAddSpeakers || v.CanGiveFloor || len(v.Queue) != 1 {
 		t.Errorf("a secretary: %+v", v)
 	}
-	m.Do("tuong", meeting.GiveFloor{Item: "1", To: "ngan", Seconds: 180})
+	m.MustExecute("tuong", meeting.GiveFloor{Item: "1", To: "ngan", Seconds: 180})
 	if v := see("tuong"); !v.CanGiveFloor || v.Speaker.ID != "ngan" || v.IsSpeaking || v.TimeLimit != 3*time.Minute {
 		t.Errorf("the chair: %+v", v)
 	}
-	m.Do("tuong", meeting.CloseSpeakerList{Item: "1", On: true})
-	m.Do("ngan", meeting.EndSpeech{Item: "1", Person: "ngan"})
-	if v := see("ngan"); v.CanAsk || !v.CanRaisePointOfOrder {
+	m.MustExecute("tuong", meeting.CloseSpeakerList{Item: "1", On: true})
+	m.MustExecute("ngan", meeting.EndSpeech{Item: "1", Person: "ngan"})
+	if v := see("ngan"); v.CanRequestFloor || !v.CanRaisePointOfOrder {
 		t.Errorf("with the list closed: %+v", v)
 	}
 	if v := see("tuong"); v.TimeLimit != 3*time.Minute {

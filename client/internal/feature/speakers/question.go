@@ -13,22 +13,21 @@ import (
 
 // QuestionRow is a question addressed to a participant.
 type QuestionRow struct {
-	ID          floor.QuestionID
-	Asker, To   device.PersonRow
-	Text        string
-	State       floor.QuestionState
-	Mine        bool
-	Answering   bool // the addressee has the floor to answer
-	CanWithdraw bool // the user may withdraw it
-	CanCall     bool // the user may give the addressee the floor
+	ID               floor.QuestionID
+	Asker, Addressee device.PersonRow
+	Text             string
+	State            floor.QuestionState
+	AskedByUser      bool
+	BeingAnswered    bool // the addressee has the floor to answer
+	CanWithdraw      bool // the user may withdraw the question
+	CanCall          bool // the user may give the addressee the floor
 }
 
 // QuestionsView is the view model of the running item's open questions.
 type QuestionsView struct {
-	// Enabled means that the meeting accepts questions. CanChange means that the user can toggle this.
-	Enabled, CanChange bool
-	// CanAsk means that the user can ask a question now.
-	CanAsk bool
+	// Enabled means that the meeting accepts questions. CanToggle means that the user can toggle this.
+	Enabled, CanToggle bool
+	CanAsk             bool
 	// Rows lists the open questions, oldest first: all for the chair, otherwise only the user's own.
 	Rows []QuestionRow
 }
@@ -45,7 +44,7 @@ func questionsView(c agenda.MeetingContext) QuestionsView {
 		return QuestionsView{}
 	}
 	isChair := s.MayChair(c.Me)
-	out := QuestionsView{Enabled: s.AcceptsQuestions(), CanChange: isChair || s.People[c.Me].Has(meeting.Secretary)}
+	out := QuestionsView{Enabled: s.AcceptsQuestions(), CanToggle: isChair || s.People[c.Me].Has(meeting.Secretary)}
 	out.CanAsk = out.Enabled && !s.People[c.Me].Has(meeting.Projector)
 	for _, q := range content.Floor.Questions {
 		if !q.Open() || !isChair && q.Asker != c.Me {
@@ -53,16 +52,16 @@ func questionsView(c agenda.MeetingContext) QuestionsView {
 		}
 		asker, _ := s.Person(q.Asker)
 		to, _ := s.Person(q.To)
-		out.Rows = append(out.Rows, QuestionRow{ID: q.ID, Asker: agenda.PersonRowOf(asker), To: agenda.PersonRowOf(to), Text: q.Text, State: q.State,
-			Mine: q.Asker == c.Me, Answering: q.State == floor.Called && content.Floor.Speech.Person == q.To,
+		out.Rows = append(out.Rows, QuestionRow{ID: q.ID, Asker: agenda.PersonRowOf(asker), Addressee: agenda.PersonRowOf(to), Text: q.Text, State: q.State,
+			AskedByUser: q.Asker == c.Me, BeingAnswered: q.State == floor.Called && content.Floor.Speech.Person == q.To,
 			CanWithdraw: c.WouldChange(meeting.WithdrawQuestion{Item: s.Current, Question: q.ID}),
 			CanCall:     isChair && c.Can(meeting.CallQuestion{Item: s.Current, Question: q.ID})})
 	}
 	return out
 }
 
-// QuestionPeople lists the people who can be asked about the running item, starting with its reporter.
-func (svc *Service) QuestionPeople(meetingID string) []device.PersonRow {
+// QuestionAddressees lists the people who can be asked about the running item, starting with its reporter.
+func (svc *Service) QuestionAddressees(meetingID string) []device.PersonRow {
 	v := svc.device.SessionView()
 	s := v.Meetings[meetingID]
 	var out []device.PersonRow
@@ -76,9 +75,9 @@ func (svc *Service) QuestionPeople(meetingID string) []device.PersonRow {
 }
 
 // AskQuestion addresses a question about the running item to a person.
-func (svc *Service) AskQuestion(meetingID string, to meeting.PersonID, text string) error {
+func (svc *Service) AskQuestion(meetingID string, addressee meeting.PersonID, text string) error {
 	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command {
-		return meeting.AskQuestion{Item: i, Question: floor.QuestionID(uuid.NewString()), To: to, Text: text}
+		return meeting.AskQuestion{Item: i, Question: floor.QuestionID(uuid.NewString()), To: addressee, Text: text}
 	})
 }
 
@@ -101,6 +100,6 @@ func (svc *Service) MarkQuestionAnswered(meetingID string, q floor.QuestionID) e
 }
 
 // SetQuestionsEnabled sets whether a meeting accepts questions.
-func (svc *Service) SetQuestionsEnabled(meetingID string, on bool) error {
-	return svc.device.Submit(meetingID, "", meeting.EnableQuestions{On: on})
+func (svc *Service) SetQuestionsEnabled(meetingID string, enabled bool) error {
+	return svc.device.Submit(meetingID, "", meeting.EnableQuestions{On: enabled})
 }

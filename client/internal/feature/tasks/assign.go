@@ -20,14 +20,13 @@ const maxRecentAssignees = 4
 
 // AssignOptions holds the choices available when assigning a task.
 type AssignOptions struct {
-	// CanAssign means that the user may assign tasks at all.
 	CanAssign bool
-	// InOwnName means that the user may assign in their own name. OnBehalfOf lists the chairs of the loaded meetings
-	// in which the user is a secretary.
-	InOwnName  bool
-	OnBehalfOf []device.PersonRow
-	// People is the roster by precedence. Recent lists the user's latest assignees.
-	People, Recent []device.PersonRow
+	// CanAssignInOwnName means that the user may assign in their own name. OnBehalfOf lists the chairs of the loaded
+	// meetings in which the user is a secretary.
+	CanAssignInOwnName bool
+	OnBehalfOf         []device.PersonRow
+	// People is the roster by precedence. RecentAssignees lists the user's latest assignees.
+	People, RecentAssignees []device.PersonRow
 }
 
 // CanAssignTasks reports whether the user may assign tasks.
@@ -39,19 +38,19 @@ func (svc *Service) CanAssignTasks() bool {
 // TaskAssignOptions returns the user's choices for assigning a task.
 func (svc *Service) TaskAssignOptions() AssignOptions {
 	v := svc.device.SessionView()
-	options := AssignOptions{InOwnName: canAssignInOwnName(v), OnBehalfOf: representedChairs(v)}
-	options.CanAssign = options.InOwnName || len(options.OnBehalfOf) > 0
+	options := AssignOptions{CanAssignInOwnName: canAssignInOwnName(v), OnBehalfOf: representedChairs(v)}
+	options.CanAssign = options.CanAssignInOwnName || len(options.OnBehalfOf) > 0
 	for _, p := range v.Roster.Sorted() {
 		if p.Kind != roster.KindProjector {
 			options.People = append(options.People, device.NewPersonRow(p))
 		}
 	}
 	all := v.Tasks.All()
-	for i := len(all) - 1; i >= 0 && len(options.Recent) < maxRecentAssignees; i-- {
+	for i := len(all) - 1; i >= 0 && len(options.RecentAssignees) < maxRecentAssignees; i-- {
 		who := all[i].Assignee.Person
 		p, exists := v.Roster.People[who]
-		if exists && all[i].MayActAsAssigner(v.Me.ID) && who != v.Me.ID && !slices.ContainsFunc(options.Recent, func(u device.PersonRow) bool { return u.ID == who }) {
-			options.Recent = append(options.Recent, device.NewPersonRow(p))
+		if exists && all[i].MayActAsAssigner(v.Me.ID) && who != v.Me.ID && !slices.ContainsFunc(options.RecentAssignees, func(u device.PersonRow) bool { return u.ID == who }) {
+			options.RecentAssignees = append(options.RecentAssignees, device.NewPersonRow(p))
 		}
 	}
 	return options
@@ -59,7 +58,7 @@ func (svc *Service) TaskAssignOptions() AssignOptions {
 
 // canAssignInOwnName mirrors the server's rule: the user chairs a meeting of the room or is a room secretary.
 func canAssignInOwnName(v session.View) bool {
-	return v.Me.Admin || slices.ContainsFunc(v.List, func(m protocol.MeetingSummary) bool { return slices.Contains(m.Roles, string(meeting.Chair)) })
+	return v.Me.Admin || slices.ContainsFunc(v.MeetingList, func(m protocol.MeetingSummary) bool { return slices.Contains(m.Roles, string(meeting.Chair)) })
 }
 
 func representedChairs(v session.View) (out []device.PersonRow) {
@@ -75,7 +74,7 @@ func representedChairs(v session.View) (out []device.PersonRow) {
 		}
 	}
 	slices.SortFunc(out, func(a, b device.PersonRow) int {
-		return cmp.Or(cmp.Compare(a.Order, b.Order), strings.Compare(string(a.ID), string(b.ID)))
+		return cmp.Or(cmp.Compare(a.Precedence, b.Precedence), strings.Compare(string(a.ID), string(b.ID)))
 	})
 	return out
 }
@@ -99,16 +98,16 @@ func (svc *Service) TaskMonthCalendar(month time.Time) MonthCalendar {
 
 // suggestablePeople returns the people who may be suggested as assignees: the whole roster, or only the audience of a
 // restricted item. Assigning to anyone else must be a deliberate choice.
-func suggestablePeople(v session.View, of task.Source) []roster.Person {
-	item := v.Meetings[of.Meeting].Items[of.Item]
+func suggestablePeople(v session.View, source task.Source) []roster.Person {
+	item := v.Meetings[source.Meeting].Items[source.Item]
 	return slices.DeleteFunc(v.Roster.Sorted(), func(p roster.Person) bool { return item.Restricted && !slices.Contains(item.Audience, p.ID) })
 }
 
 // ParseTaskSentence extracts the assignee, helpers and deadline from a sentence being typed about the given source.
 // Values that are not found are empty.
-func (svc *Service) ParseTaskSentence(sentence string, of task.Source) (lead meeting.PersonID, helpers []meeting.PersonID, due string) {
+func (svc *Service) ParseTaskSentence(sentence string, source task.Source) (assignee meeting.PersonID, helpers []meeting.PersonID, dueDate string) {
 	v, today := svc.device.SessionView(), svc.today()
-	if all := task.Propose(sentence, suggestablePeople(v, of), today); len(all) > 0 {
+	if all := task.Propose(sentence, suggestablePeople(v, source), today); len(all) > 0 {
 		return all[0].Assignee, all[0].Helpers, all[0].Due
 	}
 	return "", nil, task.ParseDueDate(sentence, today)

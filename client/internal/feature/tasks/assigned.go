@@ -21,7 +21,7 @@ const (
 // Grouping is how tasks are grouped.
 type Grouping int
 
-// Groupings.
+// Ways to group tasks.
 const (
 	ByDeadline Grouping = iota // a single list, most urgent first
 	ByUnit
@@ -38,18 +38,18 @@ type Query struct {
 
 // Group is a group of tasks. Name is the unit or meeting, or "" for tasks that have none.
 type Group struct {
-	Name string
-	Rows []Row
-	Late int
+	Name         string
+	Rows         []Row
+	OverdueCount int
 }
 
 // AssignedTasks returns the tasks that the user assigned, including on behalf of others. Groups with the most late
 // tasks come first.
 func (svc *Service) AssignedTasks(query Query) []Group {
-	rows := slices.DeleteFunc(slices.Clone(svc.Board().Assigned), func(r Row) bool {
+	rows := slices.DeleteFunc(slices.Clone(svc.Board().AssignedByUser), func(r Row) bool {
 		switch query.Status {
 		case FilterLate:
-			return !r.Late
+			return !r.Overdue
 		case FilterNeedsAction:
 			return !r.NeedsAction
 		case FilterFinished:
@@ -65,7 +65,7 @@ func (svc *Service) AssignedTasks(query Query) []Group {
 		return said
 	})
 	titles := map[string]string{}
-	for _, m := range svc.device.SessionView().List {
+	for _, m := range svc.device.SessionView().MeetingList {
 		titles[m.ID] = m.Title
 	}
 	var out []Group
@@ -76,16 +76,16 @@ func (svc *Service) AssignedTasks(query Query) []Group {
 			at, out = len(out), append(out, Group{Name: name})
 		}
 		out[at].Rows = append(out[at].Rows, r)
-		if r.Late {
-			out[at].Late++
+		if r.Overdue {
+			out[at].OverdueCount++
 		}
 	}
-	slices.SortStableFunc(out, func(a, b Group) int { return cmp.Compare(b.Late, a.Late) })
+	slices.SortStableFunc(out, func(a, b Group) int { return cmp.Compare(b.OverdueCount, a.OverdueCount) })
 	return out
 }
 
-func groupOf(r Row, by Grouping, titles map[string]string) string {
-	switch by {
+func groupOf(r Row, grouping Grouping, titles map[string]string) string {
+	switch grouping {
 	case ByUnit:
 		return cmp.Or(r.Assignee.Unit, r.Assignee.Name)
 	case ByMeeting:

@@ -21,8 +21,8 @@ func TestUnreadTasks(t *testing.T) {
 	a := New(d, nil)
 	news := func(a *Service) (out string) {
 		b := a.Board()
-		for _, r := range append(b.Mine, b.Assigned...) {
-			if r.New {
+		for _, r := range append(b.AssignedToUser, b.AssignedByUser...) {
+			if r.Unseen {
 				out += string(r.ID) + " "
 			}
 		}
@@ -36,18 +36,18 @@ func TestUnreadTasks(t *testing.T) {
 		task.Event{By: "tuong", At: later, Body: task.Answered{Ref: task.Ref{Task: "soon"}, Message: task.Message{Step: "a1", Text: "Đúng vậy"}}},
 		task.Event{By: "ngan", At: later, Body: task.Reported{Ref: task.Ref{Task: "late"}, Message: task.Message{Step: "r1", Text: "Đang làm"}}})
 	d.SetView(v)
-	if got := news(a); got != "soon " || a.Board().New != 1 {
+	if got := news(a); got != "soon " || a.Board().UnseenCount != 1 {
 		t.Errorf("new is %q", got)
 	}
 	d.SetNow(now.Add(13*time.Hour + time.Minute))
-	if w := a.TakeTaskAlerts(); len(w.New)+len(w.Due) != 0 {
+	if w := a.TakeTaskAlerts(); len(w.Changed)+len(w.Reminders) != 0 {
 		t.Errorf("alerts during quiet hours: %+v", w)
 	}
 	d.SetNow(now.Add(21 * time.Hour))
-	if w := a.TakeTaskAlerts(); len(w.New) != 1 || w.New[0].ID != "soon" {
+	if w := a.TakeTaskAlerts(); len(w.Changed) != 1 || w.Changed[0].ID != "soon" {
 		t.Errorf("told: %+v", w)
 	}
-	if w := a.TakeTaskAlerts(); len(w.New) != 0 {
+	if w := a.TakeTaskAlerts(); len(w.Changed) != 0 {
 		t.Errorf("told twice: %+v", w)
 	}
 	a.MarkTaskSeen("soon")
@@ -95,14 +95,14 @@ func TestCanAssignTasks(t *testing.T) {
 	if New(devicetest.New(t, v, now), nil).CanAssignTasks() {
 		t.Error("a member can assign tasks")
 	}
-	v.List = []protocol.MeetingSummary{{ID: "m", Roles: []string{"chair"}}}
+	v.MeetingList = []protocol.MeetingSummary{{ID: "m", Roles: []string{"chair"}}}
 	if !New(devicetest.New(t, v, now), nil).CanAssignTasks() {
 		t.Error("a chair cannot assign tasks")
 	}
-	v.List, v.Me.Admin = nil, true
+	v.MeetingList, v.Me.Admin = nil, true
 	v.Roster.People = map[roster.PersonID]roster.Person{"van": {ID: "van", Name: "Lê Văn"}, "tc": {ID: "tc", Name: "Sở Tài chính"}, "wall": {ID: "wall", Kind: roster.KindProjector}}
 	a := New(devicetest.New(t, v, now), nil)
-	if g := a.TaskAssignOptions(); !g.InOwnName || len(g.People) != 2 || len(g.Recent) != 1 || g.Recent[0].ID != "van" {
+	if g := a.TaskAssignOptions(); !g.CanAssignInOwnName || len(g.People) != 2 || len(g.RecentAssignees) != 1 || g.RecentAssignees[0].ID != "van" {
 		t.Errorf("%+v", g)
 	}
 	if lead, _, due := a.ParseTaskSentence("Sở Tài chính báo cáo trước ngày 5/2", task.Source{}); lead != "tc" || due != "2027-02-05" {

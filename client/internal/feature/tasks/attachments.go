@@ -13,9 +13,9 @@ import (
 
 // Uploader uploads files to the server. The admin package implements it.
 type Uploader interface {
-	UploadFile(upload, purpose string, f admin.File, onDone func(got protocol.UploadResponse) error)
+	UploadFile(uploadID, purpose string, f admin.File, onDone func(response protocol.UploadResponse) error)
 	UploadsFor(purpose string) []admin.Upload
-	CancelUpload(upload string)
+	CancelUpload(uploadID string)
 }
 
 // stepAttachments holds the files of a step that is being composed.
@@ -45,15 +45,15 @@ func (svc *Service) onEnter(*device.Login) {
 	svc.attachments = map[string]*stepAttachments{}
 }
 
-// AttachToStep starts uploading a file for a step that is being composed. step is a local key chosen by the caller.
+// AttachToStep starts uploading a file for a step that is being composed. stepKey is a local key chosen by the caller.
 // Files beyond task.MaxFiles are ignored.
-func (svc *Service) AttachToStep(step string, f admin.File) {
+func (svc *Service) AttachToStep(stepKey string, f admin.File) {
 	id := uuid.NewString()
 	svc.mu.Lock()
-	p := svc.attachments[step]
+	p := svc.attachments[stepKey]
 	if p == nil {
 		p = &stepAttachments{}
-		svc.attachments[step] = p
+		svc.attachments[stepKey] = p
 	}
 	full := len(p.files) >= task.MaxFiles
 	if !full {
@@ -61,19 +61,19 @@ func (svc *Service) AttachToStep(step string, f admin.File) {
 	}
 	svc.mu.Unlock()
 	if !full {
-		svc.uploads.UploadFile(id, step, f, func(got protocol.UploadResponse) error {
-			svc.onUploaded(step, id, got)
+		svc.uploads.UploadFile(id, stepKey, f, func(got protocol.UploadResponse) error {
+			svc.onUploaded(stepKey, id, got)
 			return nil
 		})
 	}
 }
 
 // StepAttachments returns a step's files and their upload status.
-func (svc *Service) StepAttachments(step string) (out Attachments) {
-	uploads := svc.uploads.UploadsFor(step)
+func (svc *Service) StepAttachments(stepKey string) (out Attachments) {
+	uploads := svc.uploads.UploadsFor(stepKey)
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
-	p := svc.attachments[step]
+	p := svc.attachments[stepKey]
 	if p == nil {
 		return out
 	}
@@ -91,21 +91,21 @@ func (svc *Service) StepAttachments(step string) (out Attachments) {
 }
 
 // DetachFromStep removes a file from a step and cancels its upload.
-func (svc *Service) DetachFromStep(step, upload string) {
+func (svc *Service) DetachFromStep(stepKey, uploadID string) {
 	svc.mu.Lock()
-	if p := svc.attachments[step]; p != nil {
-		p.files = slices.DeleteFunc(p.files, func(f attachment) bool { return f.id == upload })
+	if p := svc.attachments[stepKey]; p != nil {
+		p.files = slices.DeleteFunc(p.files, func(f attachment) bool { return f.id == uploadID })
 	}
 	svc.mu.Unlock()
-	svc.uploads.CancelUpload(upload)
-	svc.sendIfReady(step)
+	svc.uploads.CancelUpload(uploadID)
+	svc.sendIfReady(stepKey)
 }
 
-// SendStep calls send with the step's files, immediately or once all are uploaded (waits is then true). If a delayed
+// SendStep calls send with the step's files, immediately or once all are uploaded (deferred is then true). If a delayed
 // send is rejected, the user gets a notice.
-func (svc *Service) SendStep(step string, send func(files []task.File) error) (waits bool, err error) {
+func (svc *Service) SendStep(stepKey string, send func(files []task.File) error) (deferred bool, err error) {
 	svc.mu.Lock()
-	p := svc.attachments[step]
+	p := svc.attachments[stepKey]
 	if p != nil && !p.allUploaded() {
 		p.send = send
 		svc.mu.Unlock()
@@ -115,17 +115,17 @@ func (svc *Service) SendStep(step string, send func(files []task.File) error) (w
 	svc.mu.Unlock()
 	if err = send(p.taskFiles()); err == nil {
 		svc.mu.Lock()
-		delete(svc.attachments, step)
+		delete(svc.attachments, stepKey)
 		svc.mu.Unlock()
 	}
 	return false, err
 }
 
 // CancelSendStep cancels the automatic sending of a step that is waiting for its uploads.
-func (svc *Service) CancelSendStep(step string) {
+func (svc *Service) CancelSendStep(stepKey string) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
-	if p := svc.attachments[step]; p != nil {
+	if p := svc.attachments[stepKey]; p != nil {
 		p.send = nil
 	}
 }
@@ -144,23 +144,23 @@ func (p *stepAttachments) taskFiles() (out []task.File) {
 	return out
 }
 
-func (svc *Service) onUploaded(step, upload string, got protocol.UploadResponse) {
+func (svc *Service) onUploaded(stepKey, uploadID string, response protocol.UploadResponse) {
 	svc.mu.Lock()
-	if p := svc.attachments[step]; p != nil {
+	if p := svc.attachments[stepKey]; p != nil {
 		for i := range p.files {
-			if p.files[i].id == upload {
-				p.files[i].uploaded = task.File{Hash: got.Hash, Name: got.Name, Pages: got.Pages, Bytes: got.Bytes}
+			if p.files[i].id == uploadID {
+				p.files[i].uploaded = task.File{Hash: response.Hash, Name: response.Name, Pages: response.Pages, Bytes: response.Bytes}
 			}
 		}
 	}
 	svc.mu.Unlock()
-	svc.sendIfReady(step)
+	svc.sendIfReady(stepKey)
 }
 
 // sendIfReady sends a waiting step once all its files are uploaded.
-func (svc *Service) sendIfReady(step string) {
+func (svc *Service) sendIfReady(stepKey string) {
 	svc.mu.Lock()
-	p := svc.attachments[step]
+	p := svc.attachments[stepKey]
 	if p == nil || p.send == nil || !p.allUploaded() {
 		svc.mu.Unlock()
 		return
@@ -168,8 +168,8 @@ func (svc *Service) sendIfReady(step string) {
 	send := p.send
 	p.send = nil
 	svc.mu.Unlock()
-	if _, err := svc.SendStep(step, send); err != nil {
-		svc.device.PostNotice(device.Notice{Code: device.ErrorCode(err)})
+	if _, err := svc.SendStep(stepKey, send); err != nil {
+		svc.device.PostNotice(device.Notice{ErrorCode: device.ErrorCode(err)})
 	}
 	svc.device.MarkChanged()
 }

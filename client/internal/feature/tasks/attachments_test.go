@@ -18,9 +18,9 @@ type fakeUploader struct {
 	callbacks []func(protocol.UploadResponse) error
 }
 
-func (s *fakeUploader) UploadFile(upload, _ string, f admin.File, then func(protocol.UploadResponse) error) {
-	s.uploads = append(s.uploads, admin.Upload{ID: upload, Name: f.Name, Stage: admin.UploadSending})
-	s.callbacks = append(s.callbacks, then)
+func (s *fakeUploader) UploadFile(uploadID, _ string, f admin.File, onDone func(protocol.UploadResponse) error) {
+	s.uploads = append(s.uploads, admin.Upload{ID: uploadID, Name: f.Name, Stage: admin.UploadSending})
+	s.callbacks = append(s.callbacks, onDone)
 }
 func (s *fakeUploader) UploadsFor(string) []admin.Upload { return s.uploads }
 func (s *fakeUploader) CancelUpload(string)              {}

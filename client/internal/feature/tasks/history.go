@@ -12,7 +12,7 @@ import (
 // HistoryEntry is a task step with its people's names, where known.
 type HistoryEntry struct {
 	task.Step
-	By, For string
+	AuthorName, OnBehalfOfName string
 }
 
 // Origin is the source of a task, as far as the user may see it.
@@ -38,12 +38,12 @@ func (svc *Service) TaskHistory(id task.ID) []HistoryEntry {
 }
 
 // personName returns a person's name from the roster, or from the task if they have left the room.
-func personName(v session.View, x task.Task, who meeting.PersonID) string {
-	if p, exists := v.Roster.People[who]; exists {
+func personName(v session.View, t task.Task, person meeting.PersonID) string {
+	if p, exists := v.Roster.People[person]; exists {
 		return p.Name
 	}
-	for _, p := range append([]task.Party{x.Assigner, x.Assignee}, x.Helpers...) {
-		if p.Person == who {
+	for _, p := range append([]task.Party{t.Assigner, t.Assignee}, t.Helpers...) {
+		if p.Person == person {
 			return p.Name
 		}
 	}
@@ -55,9 +55,9 @@ func (svc *Service) TaskOrigin(id task.ID) Origin {
 	v := svc.device.SessionView()
 	x, _ := v.Tasks.Task(id)
 	out := Origin{Document: x.Source.Paper}
-	at := slices.IndexFunc(v.List, func(m protocol.MeetingSummary) bool { return m.ID == x.Source.Meeting })
+	at := slices.IndexFunc(v.MeetingList, func(m protocol.MeetingSummary) bool { return m.ID == x.Source.Meeting })
 	if x.Source.Meeting != "" && at >= 0 {
-		out.Title, out.Meeting, out.Item = v.List[at].Title, x.Source.Meeting, x.Source.Item
+		out.Title, out.Meeting, out.Item = v.MeetingList[at].Title, x.Source.Meeting, x.Source.Item
 	}
 	return out
 }

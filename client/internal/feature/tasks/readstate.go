@@ -11,15 +11,15 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-// recordSeen is the cache record of the user's read state.
-const recordSeen = "tasks-seen"
+// recordReadState is the cache record of the user's read state.
+const recordReadState = "tasks-seen"
 
 // readState tracks when the user last saw each task on this device.
 type readState struct {
-	run   func(func()) // runs saves in the background
-	mu    sync.Mutex
-	login *device.Login // the login that the state belongs to
-	saved savedReadState
+	runAsync func(func()) // runs saves in the background
+	mu       sync.Mutex
+	login    *device.Login // the login that the state belongs to
+	saved    savedReadState
 	// changes counts the calls of markSeen that changed the state.
 	changes int
 }
@@ -48,9 +48,9 @@ func (m *readState) seenFunc(login *device.Login, v session.View, now time.Time)
 	defer m.mu.Unlock()
 	if m.login != login {
 		m.login, m.saved = login, savedReadState{}
-		if data, ok := login.Area.Load(recordSeen); !ok || json.Unmarshal(data, &m.saved) != nil || m.saved.Since.IsZero() {
+		if data, ok := login.Area.Load(recordReadState); !ok || json.Unmarshal(data, &m.saved) != nil || m.saved.Since.IsZero() {
 			m.saved = savedReadState{Since: now}
-			m.run(m.save)
+			m.runAsync(m.save)
 		}
 	}
 	saved := m.saved
@@ -64,21 +64,21 @@ func (m *readState) seenFunc(login *device.Login, v session.View, now time.Time)
 }
 
 // markSeen marks a task as seen and removes the entries of deleted tasks.
-func (m *readState) markSeen(x task.Task, all task.List) {
+func (m *readState) markSeen(t task.Task, tasks task.List) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.login == nil || !x.UpdatedAt.After(m.saved.Tasks[x.ID]) {
+	if m.login == nil || !t.UpdatedAt.After(m.saved.Tasks[t.ID]) {
 		return
 	}
-	now := map[task.ID]time.Time{x.ID: x.UpdatedAt}
+	now := map[task.ID]time.Time{t.ID: t.UpdatedAt}
 	for id, mark := range m.saved.Tasks {
-		if _, exists := all.Task(id); exists && id != x.ID {
+		if _, exists := tasks.Task(id); exists && id != t.ID {
 			now[id] = mark
 		}
 	}
 	m.saved.Tasks = now
 	m.changes++
-	m.run(m.save)
+	m.runAsync(m.save)
 }
 
 // save writes the state to the cache. If that fails, some tasks show as new again.
@@ -86,7 +86,7 @@ func (m *readState) save() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if data, err := json.Marshal(m.saved); err == nil {
-		_ = m.login.Area.SaveAsync(recordSeen, data)
+		_ = m.login.Area.SaveAsync(recordReadState, data)
 	}
 }
 
@@ -101,10 +101,10 @@ func (svc *Service) MarkTaskSeen(id task.ID) {
 
 // Alerts are the task notifications to show to the user.
 type Alerts struct {
-	// New lists the tasks changed since the last alert, newest first.
-	New []Row
-	// Due lists this morning's reminders.
-	Due []Reminder
+	// Changed lists the tasks changed since the last alert, newest first.
+	Changed []Row
+	// Reminders lists this morning's reminders.
+	Reminders []Reminder
 }
 
 // quietHours is the period during which alerts are held back.
@@ -125,9 +125,9 @@ func (svc *Service) TakeTaskAlerts() (alerts Alerts) {
 	}
 	s := svc.viewContext()
 	for _, x := range svc.readState.takeUnannounced(s) {
-		alerts.New = append(alerts.New, s.row(x))
+		alerts.Changed = append(alerts.Changed, s.row(x))
 	}
-	if alerts.Due = svc.Reminders(); len(alerts.Due) > 0 {
+	if alerts.Reminders = svc.Reminders(); len(alerts.Reminders) > 0 {
 		svc.MarkReminded()
 	}
 	return alerts
@@ -149,7 +149,7 @@ func (m *readState) takeUnannounced(s viewContext) (out []task.Task) {
 	}
 	if len(out) > 0 {
 		m.saved.AnnouncedUntil = last
-		m.run(m.save)
+		m.runAsync(m.save)
 	}
 	slices.SortFunc(out, func(a, b task.Task) int { return b.UpdatedAt.Compare(a.UpdatedAt) })
 	return out

@@ -9,8 +9,8 @@ import (
 // reminderTime is the time of day for reminders.
 const reminderTime = 7*time.Hour + 30*time.Minute
 
-// recordReminded is the cache record with the time of the user's last reminder.
-const recordReminded = "tasks-reminded"
+// recordLastReminder is the cache record with the time of the user's last reminder.
+const recordLastReminder = "tasks-reminded"
 
 // Reminder is a task that the user is reminded of, with the reason.
 type Reminder struct {
@@ -28,7 +28,7 @@ func (svc *Service) Reminders() []Reminder {
 		return nil
 	}
 	now := svc.now()
-	data, _ := login.Area.Load(recordReminded)
+	data, _ := login.Area.Load(recordLastReminder)
 	last, err := time.Parse(time.RFC3339, string(data))
 	if err != nil {
 		svc.MarkReminded()
@@ -57,6 +57,6 @@ func (svc *Service) Reminders() []Reminder {
 // MarkReminded records that all current reminders were shown.
 func (svc *Service) MarkReminded() {
 	if login := svc.device.CurrentLogin(); login != nil {
-		_ = login.Area.Save(recordReminded, []byte(svc.now().Format(time.RFC3339))) // on failure they are shown again
+		_ = login.Area.Save(recordLastReminder, []byte(svc.now().Format(time.RFC3339))) // on failure the reminders are shown again
 	}
 }

@@ -47,7 +47,7 @@ func TestRemindersAreShownOncePerMorning(t *testing.T) {
 	}
 	d.SetNow(now.AddDate(0, 0, 6)) // Wednesday: the last morning before the holidays
 	got := a.Reminders()
-	if len(got) < 2 || got[0].ID != "late" || got[0].WorkingDays != 6 || got[1].ID != "soon" || got[1].WorkingDays != 3 || !got[1].Late {
+	if len(got) < 2 || got[0].ID != "late" || got[0].WorkingDays != 6 || got[1].ID != "soon" || got[1].WorkingDays != 3 || !got[1].Overdue {
 		t.Errorf("after some days off: %+v", got)
 	}
 }

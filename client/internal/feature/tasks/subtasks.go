@@ -8,9 +8,9 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-// canDivide reports whether a person may assign subtasks of a task.
-func canDivide(x task.Task, who meeting.PersonID) bool {
-	return x.Assignee.Person == who && !x.IsFinished() && x.State != task.Submitted && len(x.AncestorAssigners)+1 < task.MaxDepth
+// canAssignSubtasks reports whether a person may assign subtasks of a task.
+func canAssignSubtasks(t task.Task, person meeting.PersonID) bool {
+	return t.Assignee.Person == person && !t.IsFinished() && t.State != task.Submitted && len(t.AncestorAssigners)+1 < task.MaxDepth
 }
 
 // Subtasks returns the subtasks that the user can see, most urgent first.
@@ -31,9 +31,9 @@ func (svc *Service) SubtaskAssignOptions(parent task.ID) AssignOptions {
 	v := svc.device.SessionView()
 	x, exists := v.Tasks.Task(parent)
 	options := svc.TaskAssignOptions()
-	options.CanAssign, options.InOwnName, options.OnBehalfOf = exists && canDivide(x, v.Me.ID), true, nil
+	options.CanAssign, options.CanAssignInOwnName, options.OnBehalfOf = exists && canAssignSubtasks(x, v.Me.ID), true, nil
 	no := func(p device.PersonRow) bool { return p.ID == v.Me.ID || x.IsInAssignerChain(p.ID) }
-	options.People, options.Recent = slices.DeleteFunc(options.People, no), slices.DeleteFunc(options.Recent, no)
+	options.People, options.RecentAssignees = slices.DeleteFunc(options.People, no), slices.DeleteFunc(options.RecentAssignees, no)
 	return options
 }
 
@@ -42,7 +42,7 @@ func (svc *Service) NewSubtask(parent task.ID) Draft {
 	x, _ := svc.device.SessionView().Tasks.Task(parent)
 	draft := Draft{Parent: parent}
 	if x.Due >= svc.today() {
-		draft.Due = x.Due
+		draft.DueDate = x.Due
 	}
 	return draft
 }

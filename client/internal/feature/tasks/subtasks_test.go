@@ -47,15 +47,15 @@ func TestAssignSubtasks(t *testing.T) {
 			t.Errorf("%s is divided", id)
 		}
 	}
-	if w := a.NewSubtask("soon"); w.Parent != "soon" || w.Due != "2027-01-29" {
+	if w := a.NewSubtask("soon"); w.Parent != "soon" || w.DueDate != "2027-01-29" {
 		t.Errorf("%+v", w)
 	}
-	if w := a.NewSubtask("late"); w.Due != "" {
+	if w := a.NewSubtask("late"); w.DueDate != "" {
 		t.Errorf("deadline in the past: %+v", w)
 	}
 }
 
-func TestCanDivideMatchesDomainRules(t *testing.T) {
+func TestCanAssignSubtasksMatchesDomainRules(t *testing.T) {
 	v := sampleView()
 	deep := task.Task{ID: "deep", Description: "deep", AncestorAssigners: make([]task.PersonID, task.MaxDepth-1), Assigner: task.Party{Person: "tuong"}, Assignee: task.Party{Person: "ngan"}, AssignedAt: now}
 	handed := task.Task{ID: "handed", Description: "handed", State: task.Submitted, Assigner: task.Party{Person: "tuong"}, Assignee: task.Party{Person: "ngan"}, AssignedAt: now}
@@ -64,8 +64,8 @@ func TestCanDivideMatchesDomainRules(t *testing.T) {
 	for _, x := range v.Tasks.All() {
 		r, _ := a.Task(x.ID)
 		give := task.Assign{Ref: task.Ref{Task: "p"}, Description: "Phần", Assignee: task.Party{Person: "binh", Name: "Bình"}, Parent: x.ID}
-		if _, err := task.Decide(v.Tasks, task.Actor{Person: "ngan"}, give, now.Add(time.Hour)); r.CanDivide != (err == nil) {
-			t.Errorf("%s: offered %t, %v", x.ID, r.CanDivide, err)
+		if _, err := task.Decide(v.Tasks, task.Actor{Person: "ngan"}, give, now.Add(time.Hour)); r.CanAssignSubtasks != (err == nil) {
+			t.Errorf("%s: offered %t, %v", x.ID, r.CanAssignSubtasks, err)
 		}
 	}
 }

@@ -7,8 +7,8 @@ import (
 
 // canTakeOver reports whether a person may replace a task's assigner. The assignee may not, so nobody approves their
 // own work.
-func canTakeOver(x task.Task, who roster.Person) bool {
-	return who.Admin && !x.Assigner.RemovedAt.IsZero() && x.Assignee.Person != who.ID
+func canTakeOver(t task.Task, who roster.Person) bool {
+	return who.Admin && !t.Assigner.RemovedAt.IsZero() && t.Assignee.Person != who.ID
 }
 
 // TakeOverTask makes the user the assigner of a task whose assigner has left the room.

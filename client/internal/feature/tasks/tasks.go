@@ -19,31 +19,31 @@ import (
 // Row is a task with flags computed for the current user.
 type Row struct {
 	task.Task
-	// Late means that the deadline has passed. Days is the number of working days until or since the deadline.
-	Late bool
-	Days int
+	// Overdue means that the deadline has passed. DaysFromDeadline is the number of working days until or since the
+	// deadline.
+	Overdue          bool
+	DaysFromDeadline int
 	// NeedsAction means that the task is waiting for the user's response.
 	NeedsAction bool
-	// IsAssignee means that the user leads the task. IsApprover means that they act as its assigner. CanDivide means
-	// that they may assign subtasks.
-	IsAssignee, IsApprover, CanDivide bool
+	// IsAssignee means that the user leads the task. IsApprover means that they act as its assigner. CanAssignSubtasks
+	// means that they may assign subtasks.
+	IsAssignee, IsApprover, CanAssignSubtasks bool
 	// CanTakeOver means that the assigner has left the room and the user, as a secretary, may replace them.
 	CanTakeOver bool
-	// Subtasks lists the subtasks that the user can see.
-	Subtasks []task.ID
+	Subtasks    []task.ID
 	// Unsent means that a command for this task is still pending.
 	Unsent bool
-	// New means that someone else changed the task since the user last viewed it on this device.
-	New bool
+	// Unseen means that someone else changed the task since the user last viewed it on this device.
+	Unseen bool
 }
 
 // Board lists the user's own tasks and those they assigned. Tasks that need the user's action come first, then open
 // tasks by deadline, then finished ones, newest first.
 type Board struct {
-	Loaded         bool // whether the tasks have been loaded
-	Mine, Assigned []Row
-	// Waiting and Late count open tasks in both lists. New counts the rows marked New.
-	Waiting, Late, New int
+	Loaded                         bool // whether the tasks have been loaded
+	AssignedToUser, AssignedByUser []Row
+	// NeedsActionCount and OverdueCount count open tasks in both lists. UnseenCount counts the rows marked Unseen.
+	NeedsActionCount, OverdueCount, UnseenCount int
 }
 
 // Service provides the task views and commands.
@@ -57,9 +57,9 @@ type Service struct {
 	lastAlertKey boardKey // state for which alerts were last computed
 }
 
-// New creates the service and registers its hooks with d. u uploads the attachments.
-func New(d device.Host, u Uploader) *Service {
-	svc := &Service{device: d, readState: readState{run: d.Go}, uploads: u, attachments: map[string]*stepAttachments{}}
+// New creates the service and registers its hooks with d. uploader uploads the attachments.
+func New(d device.Host, uploader Uploader) *Service {
+	svc := &Service{device: d, readState: readState{runAsync: d.Go}, uploads: uploader, attachments: map[string]*stepAttachments{}}
 	d.AddHooks(device.Hooks{OnEnter: svc.onEnter, Reconcile: func(login *device.Login, _ session.View) { login.Session.SubscribeTasks() }})
 	return svc
 }
@@ -91,7 +91,7 @@ type boardKey struct {
 	login       *device.Login
 	tasks       task.List
 	minute      time.Time
-	unsent      int
+	unsentCount int
 	readChanges int
 	loaded      bool
 }
@@ -101,14 +101,14 @@ func (svc *Service) boardKey() boardKey {
 	b := boardKey{login: svc.device.CurrentLogin(), tasks: v.Tasks, minute: v.Now(svc.device.Now()).Truncate(time.Minute), readChanges: svc.readState.changeCount(), loaded: v.TasksLoaded}
 	for _, p := range v.Outbox {
 		if _, ok := p.Command.(task.Command); ok && !p.Acknowledged {
-			b.unsent++
+			b.unsentCount++
 		}
 	}
 	return b
 }
 
 func (b boardKey) equal(o boardKey) bool {
-	return b.login == o.login && b.minute.Equal(o.minute) && b.unsent == o.unsent && b.readChanges == o.readChanges && b.loaded == o.loaded && b.tasks.Same(o.tasks)
+	return b.login == o.login && b.minute.Equal(o.minute) && b.unsentCount == o.unsentCount && b.readChanges == o.readChanges && b.loaded == o.loaded && b.tasks.Same(o.tasks)
 }
 
 // Task returns one task, or false if the user cannot see it.
@@ -149,17 +149,17 @@ func (svc *Service) viewContext() viewContext {
 	return s
 }
 
-func (s viewContext) row(x task.Task) Row {
+func (s viewContext) row(t task.Task) Row {
 	me := s.view.Me.ID
-	r := Row{Task: x, IsAssignee: x.Assignee.Person == me, IsApprover: x.MayActAsAssigner(me), Unsent: s.unsent[x.ID], Subtasks: s.subtasks[x.ID], New: !s.seen(x)}
-	if x.IsFinished() {
+	r := Row{Task: t, IsAssignee: t.Assignee.Person == me, IsApprover: t.MayActAsAssigner(me), Unsent: s.unsent[t.ID], Subtasks: s.subtasks[t.ID], Unseen: !s.seen(t)}
+	if t.IsFinished() {
 		return r
 	}
-	r.CanDivide, r.CanTakeOver = canDivide(x, me), canTakeOver(x, s.view.Me)
-	asked := !x.Question.IsZero() || !x.Extension.IsZero() || !x.Reassignment.IsZero()
-	r.NeedsAction = r.IsApprover && (x.State == task.Submitted || asked || !x.Assignee.RemovedAt.IsZero()) || r.IsAssignee && x.State == task.Open || r.CanTakeOver
-	if left, due := task.WorkdaysLeft(x, s.workdays, s.today); due {
-		r.Days, r.Late = max(left, -left), left < 0 && x.State != task.Submitted
+	r.CanAssignSubtasks, r.CanTakeOver = canAssignSubtasks(t, me), canTakeOver(t, s.view.Me)
+	asked := !t.Question.IsZero() || !t.Extension.IsZero() || !t.Reassignment.IsZero()
+	r.NeedsAction = r.IsApprover && (t.State == task.Submitted || asked || !t.Assignee.RemovedAt.IsZero()) || r.IsAssignee && t.State == task.Open || r.CanTakeOver
+	if left, due := task.WorkdaysLeft(t, s.workdays, s.today); due {
+		r.DaysFromDeadline, r.Overdue = max(left, -left), left < 0 && t.State != task.Submitted
 	}
 	return r
 }
@@ -169,46 +169,46 @@ func boardOf(s viewContext) Board {
 	for _, x := range s.view.Tasks.All() {
 		r := s.row(x)
 		if r.IsApprover && !r.IsAssignee {
-			b.Assigned = append(b.Assigned, r)
+			b.AssignedByUser = append(b.AssignedByUser, r)
 		} else {
-			b.Mine = append(b.Mine, r)
+			b.AssignedToUser = append(b.AssignedToUser, r)
 		}
 		if r.NeedsAction {
-			b.Waiting++
+			b.NeedsActionCount++
 		}
-		if r.Late {
-			b.Late++
+		if r.Overdue {
+			b.OverdueCount++
 		}
-		if r.New {
-			b.New++
+		if r.Unseen {
+			b.UnseenCount++
 		}
 	}
-	slices.SortStableFunc(b.Mine, compareUrgency)
-	slices.SortStableFunc(b.Assigned, compareUrgency)
+	slices.SortStableFunc(b.AssignedToUser, compareUrgency)
+	slices.SortStableFunc(b.AssignedByUser, compareUrgency)
 	return b
 }
 
 // compareUrgency orders tasks with the most urgent first.
 func compareUrgency(a, b Row) int {
 	if a.IsFinished() != b.IsFinished() {
-		return firstIf(b.IsFinished())
+		return sortFirstIf(b.IsFinished())
 	}
 	switch {
 	case a.IsFinished():
 		return b.Since.Compare(a.Since)
 	case a.NeedsAction != b.NeedsAction:
-		return firstIf(a.NeedsAction)
+		return sortFirstIf(a.NeedsAction)
 	case a.Due != b.Due:
 		if a.Due == "" || b.Due == "" {
-			return firstIf(b.Due == "")
+			return sortFirstIf(b.Due == "")
 		}
-		return firstIf(a.Due < b.Due)
+		return sortFirstIf(a.Due < b.Due)
 	}
 	return a.AssignedAt.Compare(b.AssignedAt)
 }
 
-func firstIf(yes bool) int {
-	if yes {
+func sortFirstIf(condition bool) int {
+	if condition {
 		return -1
 	}
 	return 1
@@ -217,7 +217,7 @@ func firstIf(yes bool) int {
 // Draft is a task to be assigned. An empty Assigner means the user.
 type Draft struct {
 	Description string
-	Due         string // formatted as 2006-01-02, or "" for none
+	DueDate     string // formatted as 2006-01-02, or "" for none
 	Assignee    meeting.PersonID
 	Helpers     []meeting.PersonID
 	Assigner    meeting.PersonID
@@ -241,7 +241,7 @@ func (svc *Service) SuggestConclusionTasks(meetingID string, item meeting.ItemID
 			return x.Source.Meeting == meetingID && x.Source.Item == item && x.Description == p.Description
 		})
 		if !given {
-			out = append(out, Draft{Description: p.Description, Due: p.Due, Assignee: p.Assignee, Helpers: p.Helpers, Assigner: assigner, Source: task.Source{Meeting: meetingID, Item: item, Conclusion: number}})
+			out = append(out, Draft{Description: p.Description, DueDate: p.Due, Assignee: p.Assignee, Helpers: p.Helpers, Assigner: assigner, Source: task.Source{Meeting: meetingID, Item: item, Conclusion: number}})
 		}
 	}
 	return out
@@ -264,7 +264,7 @@ func presidingChair(m meeting.State) meeting.PersonID {
 func (svc *Service) AssignTask(draft Draft) (id task.ID, err error) {
 	id = task.ID(uuid.NewString())
 	c := task.Assign{
-		Ref: task.Ref{Task: id}, Description: draft.Description, Due: draft.Due, Assignee: task.Party{Person: draft.Assignee}, Assigner: task.Party{Person: draft.Assigner},
+		Ref: task.Ref{Task: id}, Description: draft.Description, Due: draft.DueDate, Assignee: task.Party{Person: draft.Assignee}, Assigner: task.Party{Person: draft.Assigner},
 		Source: draft.Source, Parent: draft.Parent, IssuedAt: svc.now(),
 	}
 	for _, who := range draft.Helpers {
@@ -297,24 +297,24 @@ func (svc *Service) ReportOnTask(id task.ID, text string, files ...task.File) er
 	return svc.device.SubmitTask(task.Report{Ref: task.Ref{Task: id}, Message: newStepMessage(text, files)})
 }
 
-// AskOnTask sends a question to the assigner.
-func (svc *Service) AskOnTask(id task.ID, text string) error {
+// AskTaskQuestion sends a question to the assigner.
+func (svc *Service) AskTaskQuestion(id task.ID, text string) error {
 	return svc.device.SubmitTask(task.Ask{Ref: task.Ref{Task: id}, Message: newStepMessage(text, nil)})
 }
 
-// AnswerOnTask answers a question or adds a comment.
-func (svc *Service) AnswerOnTask(id task.ID, text string) error {
+// AnswerTaskQuestion answers a question or adds a comment.
+func (svc *Service) AnswerTaskQuestion(id task.ID, text string) error {
 	return svc.device.SubmitTask(task.Answer{Ref: task.Ref{Task: id}, Message: newStepMessage(text, nil)})
 }
 
 // SetTaskDue sets the deadline. If the user is the assignee, it requests the change and text gives the reason.
-func (svc *Service) SetTaskDue(id task.ID, due, text string) error {
-	return svc.device.SubmitTask(task.SetDue{Ref: task.Ref{Task: id}, Step: newStepID(), Due: due, Text: text, IssuedAt: svc.now()})
+func (svc *Service) SetTaskDue(id task.ID, dueDate, text string) error {
+	return svc.device.SubmitTask(task.SetDue{Ref: task.Ref{Task: id}, Step: newStepID(), Due: dueDate, Text: text, IssuedAt: svc.now()})
 }
 
 // ReassignTask changes the assignee, or requests the change with a reason.
-func (svc *Service) ReassignTask(id task.ID, to meeting.PersonID, text string) error {
-	return svc.device.SubmitTask(task.Reassign{Ref: task.Ref{Task: id}, Step: newStepID(), To: task.Party{Person: to}, Text: text})
+func (svc *Service) ReassignTask(id task.ID, assignee meeting.PersonID, text string) error {
+	return svc.device.SubmitTask(task.Reassign{Ref: task.Ref{Task: id}, Step: newStepID(), To: task.Party{Person: assignee}, Text: text})
 }
 
 // DeclineTaskRequest declines an extension or reassignment request.
@@ -348,8 +348,8 @@ func (svc *Service) WithdrawTask(id task.ID, text string) error {
 }
 
 // AmendTask changes the task's description and helpers.
-func (svc *Service) AmendTask(id task.ID, what string, helpers []meeting.PersonID) error {
-	c := task.Amend{Ref: task.Ref{Task: id}, Description: what}
+func (svc *Service) AmendTask(id task.ID, description string, helpers []meeting.PersonID) error {
+	c := task.Amend{Ref: task.Ref{Task: id}, Description: description}
 	for _, who := range helpers {
 		c.Helpers = append(c.Helpers, task.Party{Person: who})
 	}

@@ -54,22 +54,22 @@ func TestBoardSortsByUrgency(t *testing.T) {
 		}
 		return out
 	}
-	if got := order(b.Mine); got != "new late soon holidays someday done " {
+	if got := order(b.AssignedToUser); got != "new late soon holidays someday done " {
 		t.Errorf("mine: %s", got)
 	}
-	if got := order(b.Assigned); got != "judge asks theirs " {
+	if got := order(b.AssignedByUser); got != "judge asks theirs " {
 		t.Errorf("given: %s", got)
 	}
-	if b.Waiting != 3 || b.Late != 2 || !b.Loaded {
-		t.Errorf("%d waiting, %d late", b.Waiting, b.Late)
+	if b.NeedsActionCount != 3 || b.OverdueCount != 2 || !b.Loaded {
+		t.Errorf("%d waiting, %d late", b.NeedsActionCount, b.OverdueCount)
 	}
 	for _, c := range []struct {
 		row  Row
 		late bool
 		days int
-	}{{b.Mine[1], true, 2}, {b.Mine[2], false, 1}, {b.Mine[3], false, 5}, {b.Mine[4], false, 0}, {b.Assigned[0], false, 6}} {
-		if c.row.Late != c.late || c.row.Days != c.days {
-			t.Errorf("%s: late %t, %d days", c.row.ID, c.row.Late, c.row.Days)
+	}{{b.AssignedToUser[1], true, 2}, {b.AssignedToUser[2], false, 1}, {b.AssignedToUser[3], false, 5}, {b.AssignedToUser[4], false, 0}, {b.AssignedByUser[0], false, 6}} {
+		if c.row.Overdue != c.late || c.row.DaysFromDeadline != c.days {
+			t.Errorf("%s: late %t, %d days", c.row.ID, c.row.Overdue, c.row.DaysFromDeadline)
 		}
 	}
 }
@@ -85,7 +85,7 @@ func TestCommandsReferToDisplayedResult(t *testing.T) {
 	a.ReturnTask(r, "Thiếu phụ lục")
 	open, _ := a.Task("theirs")
 	a.ConfirmTask(open)
-	id, _ := a.AssignTask(Draft{Description: "Việc", Due: "2027-02-02", Assignee: "van", Helpers: []task.PersonID{"tuong"}})
+	id, _ := a.AssignTask(Draft{Description: "Việc", DueDate: "2027-02-02", Assignee: "van", Helpers: []task.PersonID{"tuong"}})
 	all := d.TakeCommands()
 	given := all[3].(task.Assign)
 	if all[0].(task.Confirm).Result != "h1" || all[1].(task.Return).Result != "h1" || all[2].(task.Confirm).Result != "" || given.Task != id || !given.IssuedAt.Equal(now) || len(given.Helpers) != 1 {
@@ -100,14 +100,14 @@ func TestCommandsReferToDisplayedResult(t *testing.T) {
 func TestSuggestConclusionTasks(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 0)
-	m.Do("van", meeting.Publish{})
-	m.Do("tuong", meeting.OpenSitting{})
-	m.Do("van", meeting.RecordConclusion{Item: "1", Text: "Thống nhất.\nGiao Sở Tài chính hoàn thiện phương án trước ngày 15/12/2026.\nGiao Sở Nội vụ tham mưu văn bản."})
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("tuong", meeting.OpenSitting{})
+	m.MustExecute("van", meeting.RecordConclusion{Item: "1", Text: "Thống nhất.\nGiao Sở Tài chính hoàn thiện phương án trước ngày 15/12/2026.\nGiao Sở Nội vụ tham mưu văn bản."})
 	v := m.View("van")
 	v.Roster = roster.State{People: map[roster.PersonID]roster.Person{"tc": {ID: "tc", Name: "Sở Tài chính"}, "nv": {ID: "nv", Name: "Sở Nội vụ"}}}
 	d := devicetest.New(t, v, agendatest.Noon)
 	all := New(d, nil).SuggestConclusionTasks("m", "1")
-	if len(all) != 2 || all[0].Assignee != "tc" || all[0].Due != "2026-12-15" || all[0].Assigner != "tuong" || all[0].Source.Conclusion != 1 {
+	if len(all) != 2 || all[0].Assignee != "tc" || all[0].DueDate != "2026-12-15" || all[0].Assigner != "tuong" || all[0].Source.Conclusion != 1 {
 		t.Fatalf("%+v", all)
 	}
 	v.Tasks = task.Apply(task.List{}, task.Event{By: "van", At: agendatest.Noon, Body: task.Assigned{Ref: task.Ref{Task: "t"}, Description: all[0].Description, Source: all[0].Source, Assigner: task.Party{Person: "tuong"}, Assignee: task.Party{Person: "tc"}}})
@@ -119,10 +119,10 @@ func TestSuggestConclusionTasks(t *testing.T) {
 func TestRestrictedConclusionSuggestsOnlyAudience(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 0)
-	m.Do("van", meeting.SetAudience{ID: "1", Restricted: true, Audience: []meeting.PersonID{"tuong", "van", "ngan"}})
-	m.Do("van", meeting.Publish{})
-	m.Do("tuong", meeting.OpenSitting{})
-	m.Do("van", meeting.RecordConclusion{Item: "1", Text: "Giao Sở Tài chính rà soát quy hoạch cán bộ.\nGiao Sở Nội vụ tham mưu văn bản."})
+	m.MustExecute("van", meeting.SetAudience{ID: "1", Restricted: true, Audience: []meeting.PersonID{"tuong", "van", "ngan"}})
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("tuong", meeting.OpenSitting{})
+	m.MustExecute("van", meeting.RecordConclusion{Item: "1", Text: "Giao Sở Tài chính rà soát quy hoạch cán bộ.\nGiao Sở Nội vụ tham mưu văn bản."})
 	v := m.View("van")
 	v.Roster = roster.State{People: map[roster.PersonID]roster.Person{"tc": {ID: "tc", Name: "Sở Tài chính"}, "nv": {ID: "nv", Name: "Giám đốc", Unit: "Sở Nội vụ"}, "ngan": {ID: "ngan", Name: "Phó Giám đốc", Unit: "Sở Nội vụ", Order: 2}}}
 	a := New(devicetest.New(t, v, agendatest.Noon), nil)

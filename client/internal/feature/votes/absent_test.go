@@ -15,13 +15,13 @@ import (
 func TestAbsenteesWhenVoteOpens(t *testing.T) {
 	m := agendatest.New(t)
 	for _, id := range []meeting.PersonID{"dead", "left", "came", "never", "silent", "hand"} {
-		m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: id, Name: string(id), Member: true}})
+		m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: id, Name: string(id), Member: true}})
 	}
 	m.AddItem("1", 0)
-	m.Do("van", meeting.Publish{})
-	m.Do("tuong", meeting.OpenSitting{})
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("tuong", meeting.OpenSitting{})
 	for who, as := range map[meeting.PersonID]attendance.Presence{"dead": attendance.Present, "hand": attendance.Present, "left": attendance.Left, "came": attendance.Absent, "never": attendance.Absent} {
-		m.Do("van", meeting.RecordPresence{People: []meeting.PersonID{who}, As: as})
+		m.MustExecute("van", meeting.RecordPresence{People: []meeting.PersonID{who}, As: as})
 	}
 	mc := newMeetingContext(m.View("tuong"), "m", agendatest.Noon)
 	v := meeting.Voting{Plan: meeting.VotePlan{Electors: meeting.Members, Poll: poll.Poll{Method: poll.Approve}}}

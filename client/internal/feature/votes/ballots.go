@@ -38,17 +38,17 @@ const (
 // person and a choice, so the choice is erased once the ballot is found in the published list.
 type ballotRecord struct {
 	agenda.VoteRef
-	Secret    bool        `json:"secret,omitempty"`
-	Key       string      `json:"key,omitempty"`
+	IsSecret  bool        `json:"secret,omitempty"`
+	PublicKey string      `json:"key,omitempty"`
 	Seed      []byte      `json:"seed,omitempty"`
 	Signature []byte      `json:"signature,omitempty"`
 	Ballot    poll.Ballot `json:"ballot"`
 	// Previous is the counted ballot that this non-secret one replaces.
-	Previous *poll.Ballot `json:"before,omitempty"`
-	Stage    ballotStage  `json:"stage"`
-	Code     string       `json:"code,omitempty"`
-	At       time.Time    `json:"at,omitzero"`
-	Check    ListCheck    `json:"check,omitempty"`
+	Previous  *poll.Ballot `json:"before,omitempty"`
+	Stage     ballotStage  `json:"stage"`
+	ErrorCode string       `json:"code,omitempty"`
+	At        time.Time    `json:"at,omitzero"`
+	Check     ListCheck    `json:"check,omitempty"`
 }
 
 const recordBallot = "ballot/"
@@ -142,7 +142,7 @@ func (svc *Service) CastBallot(ref agenda.VoteRef, b poll.Ballot) error {
 	}
 	seed := make([]byte, ballot.SeedSize)
 	_, _ = rand.Read(seed) // documented never to fail
-	r := ballotRecord{VoteRef: ref, Secret: true, Key: vote.Key, Seed: seed, Ballot: poll.Ballot{Marks: b.Marks}, Stage: stageChosen}
+	r := ballotRecord{VoteRef: ref, IsSecret: true, PublicKey: vote.Key, Seed: seed, Ballot: poll.Ballot{Marks: b.Marks}, Stage: stageChosen}
 	if !svc.createSecretBallot(login, r) {
 		return device.NewError("conflict")
 	}
@@ -216,8 +216,8 @@ func (svc *Service) ballotSendLoop(login *loginState) {
 }
 
 // advanceBallot performs the next steps for one ballot and reports whether to retry later.
-func (svc *Service) advanceBallot(login *loginState, r ballotRecord) (again bool) {
-	if !r.Secret {
+func (svc *Service) advanceBallot(login *loginState, r ballotRecord) (retry bool) {
+	if !r.IsSecret {
 		return svc.confirmOpenBallot(login, r)
 	}
 	var err error
@@ -242,7 +242,7 @@ func (svc *Service) advanceBallot(login *loginState, r ballotRecord) (again bool
 	case isRetryable(err):
 		return true
 	}
-	r.Stage, r.Code = stageRefused, device.ErrorCode(err)
+	r.Stage, r.ErrorCode = stageRefused, device.ErrorCode(err)
 	svc.saveBallot(login, r)
 	return false
 }
@@ -258,7 +258,7 @@ func isRetryable(err error) bool {
 
 // blindingRequest derives the blinding request from the seed, so the token is the same after a restart.
 func (r ballotRecord) blindingRequest() (*ballot.Request, error) {
-	key, err := base64.StdEncoding.DecodeString(r.Key)
+	key, err := base64.StdEncoding.DecodeString(r.PublicKey)
 	if err == nil {
 		var req *ballot.Request
 		if req, err = ballot.NewRequest(r.Name(), key, r.Seed); err == nil {
@@ -342,18 +342,18 @@ func (svc *Service) onBallotRefused(meetingID string, cast meeting.CastVote, cod
 		r = login.ballots[ref]
 	}
 	svc.mu.Unlock()
-	if login == nil || r.Secret || cast.Person != "" && cast.Person != svc.device.SessionView().Me.ID {
+	if login == nil || r.IsSecret || cast.Person != "" && cast.Person != svc.device.SessionView().Me.ID {
 		return
 	}
-	r.VoteRef, r.Stage, r.Code, r.Ballot = ref, stageRefused, device.UICode(code), cast.Ballot
+	r.VoteRef, r.Stage, r.ErrorCode, r.Ballot = ref, stageRefused, device.UICode(code), cast.Ballot
 	if r.Previous != nil {
-		r.Stage, r.Code, r.Ballot, r.Previous = stageCounted, "", *r.Previous, nil
+		r.Stage, r.ErrorCode, r.Ballot, r.Previous = stageCounted, "", *r.Previous, nil
 	}
 	svc.saveBallot(login, r)
 }
 
 // verifyBallot looks for a counted secret ballot in the published list, and erases the saved choice once it is found.
-func (svc *Service) verifyBallot(login *loginState, r ballotRecord) (again bool) {
+func (svc *Service) verifyBallot(login *loginState, r ballotRecord) (retry bool) {
 	mc := newMeetingContext(svc.device.SessionView(), r.Meeting, svc.device.Now())
 	v, ok := mc.vote(r.VoteRef)
 	if ok && v.State == meeting.Cancelled {
@@ -400,7 +400,7 @@ func (svc *Service) pruneBallots(login *loginState) {
 		return
 	}
 	for ref, r := range known {
-		if r.Stage != stageDone && r.Stage != stageRefused && (r.Secret || r.Stage != stageCounted) {
+		if r.Stage != stageDone && r.Stage != stageRefused && (r.IsSecret || r.Stage != stageCounted) {
 			continue
 		}
 		svc.mu.Lock()

@@ -39,7 +39,7 @@ func TestTamperedBallotListIsDetected(t *testing.T) {
 	var listed []poll.ListedBallot
 	signatures := map[ballot.Token][]byte{}
 	for i := range members {
-		mine = ballotRecord{VoteRef: at, Secret: true, Key: base64.StdEncoding.EncodeToString(key), Seed: bytes.Repeat([]byte{byte(i + 1)}, ballot.SeedSize), Ballot: poll.Ballot{Marks: []int{1}}}
+		mine = ballotRecord{VoteRef: at, IsSecret: true, PublicKey: base64.StdEncoding.EncodeToString(key), Seed: bytes.Repeat([]byte{byte(i + 1)}, ballot.SeedSize), Ballot: poll.Ballot{Marks: []int{1}}}
 		req, err := mine.blindingRequest()
 		if err != nil {
 			t.Fatal(err)
@@ -61,7 +61,7 @@ func TestTamperedBallotListIsDetected(t *testing.T) {
 	}
 	list.Digest = poll.Digest(list.Vote, listed)
 	list.Result = poll.Tally(list.Poll, list.Roll, votes)
-	v := meeting.Voting{Key: mine.Key, Digest: list.Digest, Result: list.Result}
+	v := meeting.Voting{Key: mine.PublicKey, Digest: list.Digest, Result: list.Result}
 
 	if got := mine.verifyList(list, v); got != ListFound {
 		t.Errorf("the genuine list: %q", got)

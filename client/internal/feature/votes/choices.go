@@ -9,20 +9,21 @@ import (
 
 // VoteSettings holds the advanced settings of a vote. A template provides the defaults.
 type VoteSettings struct {
-	// Answers is one of AnswerSets, or "" if the template has a list of options or its own answers.
-	Answers string
-	// Electors selects who may vote. Named applies only to meeting.Named.
-	Electors meeting.Electors
-	Named    []meeting.PersonID
-	// Changes lets voters change their ballot until the vote closes. Remarks lets ballots carry a comment. Neither
-	// applies to secret votes.
-	Changes, Remarks bool
-	// Late lets people vote who arrive after the vote opens.
-	Late bool
+	// AnswerSet is one of AnswerSets, or "" if the template has a list of options or its own answers.
+	AnswerSet string `json:"Answers"`
+	// Electors selects who may vote. NamedVoters applies only if it is meeting.Named.
+	Electors    meeting.Electors
+	NamedVoters []meeting.PersonID `json:"Named"`
+	// AllowChanges lets voters change their ballot until the vote closes. AllowRemarks lets ballots carry a comment.
+	// Neither applies to secret votes.
+	AllowChanges bool `json:"Changes"`
+	AllowRemarks bool `json:"Remarks"`
+	// AllowLateVoters lets people vote who arrive after the vote opens.
+	AllowLateVoters bool `json:"Late"`
 	// AutoClose closes the vote when everyone present has voted.
 	AutoClose bool
-	// Hold keeps the vote open past its time limit while a voter is disconnected.
-	Hold bool
+	// WaitForDisconnected keeps the vote open past its time limit while a voter is disconnected.
+	WaitForDisconnected bool `json:"Hold"`
 }
 
 // AnswerSets lists the available answer sets in display order.
@@ -36,22 +37,22 @@ func (t Template) DefaultSettings(mode poll.Mode) VoteSettings {
 	return settingsOf(p).ForMode(mode, p.Poll.Mode)
 }
 
-// ForMode adapts the settings when the mode changes from before to mode. A secret vote disables changes and remarks;
+// ForMode adapts the settings when the mode changes from oldMode to mode. A secret vote disables changes and remarks;
 // switching back enables changes.
-func (c VoteSettings) ForMode(mode, before poll.Mode) VoteSettings {
+func (s VoteSettings) ForMode(mode, oldMode poll.Mode) VoteSettings {
 	switch {
 	case mode == poll.Secret:
-		c.Changes, c.Remarks = false, false
-	case before == poll.Secret:
-		c.Changes = true
+		s.AllowChanges, s.AllowRemarks = false, false
+	case oldMode == poll.Secret:
+		s.AllowChanges = true
 	}
-	return c
+	return s
 }
 
 // settingsOf extracts the settings from a vote plan.
 func settingsOf(p meeting.VotePlan) VoteSettings {
-	return VoteSettings{Answers: answersOf(p.Poll), Electors: p.Electors, Named: slices.Clone(p.Named), Changes: p.Poll.AllowChanges,
-		Remarks: p.Poll.AllowRemarks, Late: p.AllowLate, AutoClose: p.AutoClose, Hold: p.WaitForOffline}
+	return VoteSettings{AnswerSet: answersOf(p.Poll), Electors: p.Electors, NamedVoters: slices.Clone(p.Named), AllowChanges: p.Poll.AllowChanges,
+		AllowRemarks: p.Poll.AllowRemarks, AllowLateVoters: p.AllowLate, AutoClose: p.AutoClose, WaitForDisconnected: p.WaitForOffline}
 }
 
 // answersOf returns the answer set that matches a poll's options, or "".
@@ -68,20 +69,20 @@ func answersOf(p poll.Poll) string {
 }
 
 // apply writes the settings into a plan whose mode is already set, ignoring those that do not apply.
-func (c VoteSettings) apply(p *meeting.VotePlan) {
+func (s VoteSettings) apply(p *meeting.VotePlan) {
 	open := p.Poll.Mode != poll.Secret
-	if answers := poll.Answers(c.Answers, open); p.Poll.Method == poll.Approve && answers != nil {
+	if answers := poll.Answers(s.AnswerSet, open); p.Poll.Method == poll.Approve && answers != nil {
 		p.Poll.Options = answers
 	}
-	if c.Electors != "" {
-		p.Electors, p.Named = c.Electors, nil
+	if s.Electors != "" {
+		p.Electors, p.Named = s.Electors, nil
 	}
-	if c.Electors == meeting.Named {
-		p.Named = slices.Clone(c.Named)
+	if s.Electors == meeting.Named {
+		p.Named = slices.Clone(s.NamedVoters)
 	}
-	p.Poll.AllowChanges, p.Poll.AllowRemarks = c.Changes && open, c.Remarks && open
-	p.AllowLate, p.AutoClose = c.Late, c.AutoClose
-	p.WaitForOffline = c.Hold && !p.InAdvance
+	p.Poll.AllowChanges, p.Poll.AllowRemarks = s.AllowChanges && open, s.AllowRemarks && open
+	p.AllowLate, p.AutoClose = s.AllowLateVoters, s.AutoClose
+	p.WaitForOffline = s.WaitForDisconnected && !p.InAdvance
 }
 
 // EligibleVoters lists the people from whom the voters of an item's vote can be chosen.
@@ -95,12 +96,12 @@ type EligibleVoters struct {
 type EligibleVoter struct {
 	ID             meeting.PersonID
 	Name, Position string
-	Member         bool // of the committee
-	Guest          bool
+	IsMember       bool // of the committee
+	IsGuest        bool
 }
 
 // StandIn is a person who attends on behalf of another.
-type StandIn struct{ Name, For string }
+type StandIn struct{ Name, StandsInFor string }
 
 // EligibleVoters lists, by precedence, everyone who may see the item, except projectors.
 func (svc *Service) EligibleVoters(meetingID string, item meeting.ItemID) EligibleVoters {
@@ -122,7 +123,7 @@ func (c meetingContext) eligibleVoters(item meeting.ItemID) (out EligibleVoters)
 			out.StandIns = append(out.StandIns, StandIn{c.Name(who), c.Name(p.StandInFor)})
 			continue
 		}
-		out.People = append(out.People, EligibleVoter{ID: who, Name: c.Name(who), Position: c.position(who), Member: p.Member, Guest: p.Has(meeting.Guest)})
+		out.People = append(out.People, EligibleVoter{ID: who, Name: c.Name(who), Position: c.position(who), IsMember: p.Member, IsGuest: p.Has(meeting.Guest)})
 	}
 	return out
 }
@@ -132,18 +133,18 @@ func (e EligibleVoters) Count(c VoteSettings) (n int) {
 	for _, p := range e.People {
 		switch c.Electors {
 		case meeting.Members:
-			n += boolToInt(p.Member)
+			n += boolToInt(p.IsMember)
 		case meeting.Everybody:
-			n += boolToInt(!p.Guest)
+			n += boolToInt(!p.IsGuest)
 		case meeting.Named:
-			n += boolToInt(slices.Contains(c.Named, p.ID))
+			n += boolToInt(slices.Contains(c.NamedVoters, p.ID))
 		}
 	}
 	return n
 }
 
-func boolToInt(yes bool) int {
-	if yes {
+func boolToInt(b bool) int {
+	if b {
 		return 1
 	}
 	return 0

@@ -18,47 +18,47 @@ type ManualTallyView struct {
 	Mode     poll.Mode
 	Choices  []Choice
 	Grades   []Choice // for the Grade method
-	// Present is the number of voters present, which limits the number of votes.
-	Present int
+	// PresentCount is the number of voters present, which limits the number of votes.
+	PresentCount int
 	// MaxMarks is how many options one ballot may mark.
 	MaxMarks int
-	// AsksChairman means that the Chairman's vote can break a tie, so the form asks for it.
-	AsksChairman bool
-	// Correcting means that the result was announced, so a new count needs a reason.
-	Correcting bool
+	// NeedsChairmanVote means that the Chairman's vote can break a tie, so the form asks for it.
+	NeedsChairmanVote bool
+	// IsCorrection means that the result was announced, so a new count needs a reason.
+	IsCorrection bool
 	// Current is the existing count, or nil if there is none or the user may not see it yet.
 	Current *poll.ManualTally
 }
 
 // ManualTally returns the manual tally form of a vote. ok is false if the user can neither enter nor correct the
 // count.
-func (svc *Service) ManualTally(ref agenda.VoteRef) (f ManualTallyView, ok bool) {
+func (svc *Service) ManualTally(ref agenda.VoteRef) (form ManualTallyView, ok bool) {
 	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
 	v, ok := mc.vote(ref)
 	if !ok || !mc.canEnterTally(ref.Item, v) && !mc.canCorrectTally(ref.Item, v) {
-		return f, false
+		return form, false
 	}
 	status, overrides := svc.statusAndOverrides(ref)
 	roll, p := mc.rollForTally(ref.Item, v, status, overrides), v.Plan.Poll
-	f = ManualTallyView{VoteRef: ref, Question: v.Plan.Question, Method: p.Method, Mode: p.Mode, Choices: mc.choices(p.Options), Grades: mc.choices(p.Grades), Present: roll.VotersPresent(),
-		MaxMarks: max(1, p.MaxChoices), Correcting: v.State == meeting.Announced,
-		AsksChairman: p.Rule.Tie == poll.TieChairman && p.Mode != poll.Secret && roll.MayVote(roll.Chairman) && !slices.Contains(roll.Absent, roll.Chairman)}
+	form = ManualTallyView{VoteRef: ref, Question: v.Plan.Question, Method: p.Method, Mode: p.Mode, Choices: mc.choices(p.Options), Grades: mc.choices(p.Grades), PresentCount: roll.VotersPresent(),
+		MaxMarks: max(1, p.MaxChoices), IsCorrection: v.State == meeting.Announced,
+		NeedsChairmanVote: p.Rule.Tie == poll.TieChairman && p.Mode != poll.Secret && roll.MayVote(roll.Chairman) && !slices.Contains(roll.Absent, roll.Chairman)}
 	switch {
-	case f.Correcting:
-		f.Current = tallyFromResult(p, v.Result)
+	case form.IsCorrection:
+		form.Current = tallyFromResult(p, v.Result)
 	case v.State == meeting.Tallied && status.view.Result != nil:
-		f.Current = tallyFromResult(p, *status.view.Result)
+		form.Current = tallyFromResult(p, *status.view.Result)
 	}
-	if f.Current != nil {
+	if form.Current != nil {
 		// Fall back to the Chairman's vote recorded in earlier, corrected results.
-		for i := len(v.Corrected) - 1; i >= 0 && f.Current.Chairman < 0; i-- {
-			f.Current.Chairman = chairmanOption(p, v.Corrected[i].Result)
+		for i := len(v.Corrected) - 1; i >= 0 && form.Current.Chairman < 0; i-- {
+			form.Current.Chairman = chairmanOption(p, v.Corrected[i].Result)
 		}
-		if c := f.Current.Chairman; c >= 0 && !f.AsksChairman {
-			f.Current.Chairman = -1
+		if c := form.Current.Chairman; c >= 0 && !form.NeedsChairmanVote {
+			form.Current.Chairman = -1
 		}
 	}
-	return f, true
+	return form, true
 }
 
 // tallyFromResult converts a result back to a manual tally. It includes the Chairman's vote if that was recorded for a
@@ -108,8 +108,8 @@ func (c meetingContext) canEnterTally(item meeting.ItemID, v meeting.Voting) boo
 	return c.Can(meeting.EnterManualTally{Item: item, Vote: v.ID, Figures: emptyTally(v)})
 }
 
-// canCorrectTally requires the announced result itself, which an optimistically applied announcement does not have
-// yet.
+// canCorrectTally reports whether the user may correct the tally. That needs the announced result, which an
+// optimistically applied announcement does not have yet.
 func (c meetingContext) canCorrectTally(item meeting.ItemID, v meeting.Voting) bool {
 	return len(v.Result.Options) > 0 && c.Can(meeting.CorrectManualTally{Item: item, Vote: v.ID, Figures: emptyTally(v), Reason: "-"})
 }
@@ -128,7 +128,7 @@ func emptyTally(v meeting.Voting) poll.ManualTally {
 }
 
 // EnterManualTally submits the count of a show of hands or paper ballots. The absentees are those shown by List.
-func (svc *Service) EnterManualTally(ref agenda.VoteRef, f poll.ManualTally) error {
+func (svc *Service) EnterManualTally(ref agenda.VoteRef, tally poll.ManualTally) error {
 	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
 	v, ok := mc.vote(ref)
 	if !ok {
@@ -136,10 +136,10 @@ func (svc *Service) EnterManualTally(ref agenda.VoteRef, f poll.ManualTally) err
 	}
 	status, overrides := svc.statusAndOverrides(ref)
 	absent := mc.absentNow(v, mc.State.CurrentRoll(ref.Item, v.Plan), status, overrides)
-	return svc.device.Submit(ref.Meeting, ref.Item, meeting.EnterManualTally{Item: ref.Item, Vote: ref.Vote, Absent: absent, Figures: f})
+	return svc.device.Submit(ref.Meeting, ref.Item, meeting.EnterManualTally{Item: ref.Item, Vote: ref.Vote, Absent: absent, Figures: tally})
 }
 
 // CorrectManualTally replaces an announced manual tally, with a reason.
-func (svc *Service) CorrectManualTally(ref agenda.VoteRef, f poll.ManualTally, reason string) error {
-	return svc.device.Submit(ref.Meeting, ref.Item, meeting.CorrectManualTally{Item: ref.Item, Vote: ref.Vote, Figures: f, Reason: reason})
+func (svc *Service) CorrectManualTally(ref agenda.VoteRef, tally poll.ManualTally, reason string) error {
+	return svc.device.Submit(ref.Meeting, ref.Item, meeting.CorrectManualTally{Item: ref.Item, Vote: ref.Vote, Figures: tally, Reason: reason})
 }

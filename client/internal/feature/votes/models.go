@@ -19,7 +19,7 @@ const (
 	BallotSending       BallotState = "sending"
 	BallotCounted       BallotState = "counted" // stored durably on the server
 	BallotLate          BallotState = "late"    // arrived after the vote closed; not counted
-	BallotRefused       BallotState = "refused" // not counted; see BallotView.Code
+	BallotRefused       BallotState = "refused" // not counted; see BallotView.ErrorCode
 	BallotOnOtherDevice BallotState = "away"    // issued to another of the user's devices
 )
 
@@ -59,31 +59,30 @@ type BallotView struct {
 	Choices         []Choice
 	Grades          []Choice
 	MaxMarks        int
-	Remarks         bool
+	AllowsRemarks   bool
 	Threshold       poll.Phrase
 	State           meeting.VoteState
-	// Timed means that the vote has a deadline. Remaining is the time until then, by the server's clock.
-	Timed     bool
-	Remaining time.Duration
+	// HasDeadline means that the vote has a deadline. Remaining is the time until then, by the server's clock.
+	HasDeadline bool
+	Remaining   time.Duration
 	// Turnout is how many of the Voters have voted.
 	Turnout, Voters int
 	MayVote         bool
 	MayChange       bool
-	// AllowsChanges means that ballots may be changed until the vote closes.
-	AllowsChanges bool
-	// IsWrittenOpinion marks a written opinion, which can be given any time before Until. A zero Until means that it
-	// is closed manually.
+	AllowsChanges   bool
+	// IsWrittenOpinion marks a written opinion, which can be given any time before Deadline. A zero Deadline means that
+	// it is closed manually.
 	IsWrittenOpinion bool
-	Until            time.Time
+	Deadline         time.Time
 
-	Ballot BallotState
-	Code   string // set for BallotRefused
-	// Mine is the user's choice, or nil if this device does not know it.
-	Mine *poll.Ballot
-	// At is the server time at which the ballot was counted.
-	At       time.Time
-	Reminded int
-	Reason   string // why the vote was cancelled
+	Ballot    BallotState
+	ErrorCode string // set for BallotRefused
+	// OwnBallot is the user's choice, or nil if this device does not know it.
+	OwnBallot *poll.Ballot
+	// CountedAt is the server time at which the ballot was counted.
+	CountedAt     time.Time
+	ReminderCount int
+	Reason        string // why the vote was cancelled
 	// Result is set once the result is announced.
 	Result *VoteResult
 	Check  ListCheck
@@ -97,8 +96,8 @@ type Outcome struct {
 	Grades []int
 	Won    bool
 	Tied   bool
-	// Mark is the translation key of the most serious consequence reached.
-	Mark string
+	// ConsequenceKey is the translation key of the most serious consequence reached.
+	ConsequenceKey string
 }
 
 // Voter is a voter and their choice.
@@ -111,20 +110,20 @@ type Voter struct {
 
 // VoteResult is the outcome of a vote.
 type VoteResult struct {
-	Outcomes []Outcome
-	Grades   []Choice
-	Verdict  poll.Verdict
-	Reason   poll.Reason
-	Headline poll.Phrase
-	Sentence poll.Phrase
-	Source   poll.Phrase
+	Outcomes     []Outcome
+	Grades       []Choice
+	Verdict      poll.Verdict
+	Reason       poll.Reason
+	Headline     poll.Phrase
+	Sentence     poll.Phrase
+	RuleCitation poll.Phrase
 	// Members and Present count committee members. Cast counts ballots, NotVoted those present who cast none, and
 	// Absent those not present.
 	Members, Present, Voters, Cast, NotVoted, Absent int
-	// Voted lists the named ballots of a non-secret vote.
-	Voted []Voter
-	// Digest is the hash of a secret vote's ballot list.
-	Digest string
+	// NamedBallots lists the named ballots of a non-secret vote.
+	NamedBallots []Voter
+	// BallotListDigest is the hash of a secret vote's ballot list.
+	BallotListDigest string
 	// IsWrittenOpinion marks written opinions, for which nobody counts as absent.
 	IsWrittenOpinion bool
 	// Repeatable means that this secret vote is tied and a non-secret repeat could decide it.
@@ -140,68 +139,66 @@ type VoterRow struct {
 	Connected, ConnectionKnown bool
 	Absent                     bool
 	Voted                      bool
-	Late                       bool
+	JoinedLate                 bool
 }
 
 // VoteRow is one vote as seen by those who prepare or run it.
 type VoteRow struct {
 	agenda.VoteRef
-	ItemNumber string
-	ItemTitle  string
-	Question   string
-	Template   string
-	Method     poll.Method
-	Mode       poll.Mode
-	State      meeting.VoteState
-	Cause      meeting.CloseCause
-	Threshold  poll.Phrase
-	Choices    []Choice
-	Timed      bool
-	Remaining  time.Duration
-	Seconds    int // planned time limit
-	Electors   []VoterRow
+	ItemNumber       string
+	ItemTitle        string
+	Question         string
+	Template         string
+	Method           poll.Method
+	Mode             poll.Mode
+	State            meeting.VoteState
+	Cause            meeting.CloseCause
+	Threshold        poll.Phrase
+	Choices          []Choice
+	HasDeadline      bool
+	Remaining        time.Duration
+	TimeLimitSeconds int // planned time limit
+	Electors         []VoterRow
 	// StandIns attend for someone else and cannot vote.
 	StandIns []StandIn
 	// Shortfall explains why the vote could not pass if it opened now.
 	Shortfall poll.Phrase
-	// Turnout is how many of the Voters have voted. Waiting lists those present who have not.
+	// Turnout is how many of the Voters have voted. NotYetVoted lists those present who have not.
 	Turnout, Voters int
-	Waiting         []VoterRow
+	NotYetVoted     []VoterRow
 	BallotsReceived int
 	// Disconnected names the voters who were offline when the time ran out.
 	Disconnected []string
 	Reason       string
 	Repeated     bool // this vote repeats another
-	// Result is set once the user may see it. Public means that everyone may.
-	Result *VoteResult
-	Public bool
+	// Result is set once the user may see it. ResultIsPublic means that everyone may see it.
+	Result         *VoteResult
+	ResultIsPublic bool
 	// IsRunByUser means that the user runs the vote and sees the result first.
 	IsRunByUser bool
 	// IsWrittenOpinion marks a written opinion, for which nobody counts as absent.
 	IsWrittenOpinion bool
-	Until            time.Time // planned or actual deadline; zero if closed manually
+	Deadline         time.Time // planned or actual deadline; zero if closed manually
 	// DeadlineUncertain means that a written opinion's deadline, or its next extension, falls in a year whose days off
 	// are unknown.
 	DeadlineUncertain bool
-	// Corrections counts the corrections of the announced tally.
-	Corrections int
-	// Pending means that a command that changes the vote's state is waiting for the server.
-	Pending bool
-	// Actions available to the user. CanEnter and CanCorrect refer to the manual tally.
-	CanEnter, CanCorrect bool
-	// CanVoteFor means that the user may enter a ballot for a person in Waiting.
-	CanVoteFor                                                                                              bool
+	CorrectionCount   int
+	// HasPendingCommand means that a command that changes the vote's state is waiting for the server.
+	HasPendingCommand bool
+	// Actions available to the user. CanEnterTally and CanCorrectTally refer to the manual tally.
+	CanEnterTally, CanCorrectTally bool
+	// CanVoteOnBehalf means that the user may enter a ballot for a person in NotYetVoted.
+	CanVoteOnBehalf                                                                                         bool
 	CanEdit, CanRemove, CanPose, CanOpen, CanRemind, CanExtend, CanClose, CanCancel, CanRepeat, CanAnnounce bool
 }
 
 // ListView is the view model of a meeting's votes, in agenda order.
 type ListView struct {
-	Status  agenda.Status
-	Current meeting.ItemID
-	Votes   []VoteRow
-	// CanPrepare means that the user may add votes.
-	CanPrepare bool
-	Now        time.Time
+	Status      agenda.Status
+	CurrentItem meeting.ItemID
+	Votes       []VoteRow
+	CanPrepare  bool
+	Now         time.Time
 	// DaysOff is the room's calendar, for computing deadlines.
 	DaysOff workday.Calendar
 }
@@ -214,9 +211,9 @@ type ProjectedVote struct {
 	State           meeting.VoteState
 	Choices         []Choice
 	Threshold       poll.Phrase
-	Timed           bool
+	HasDeadline     bool
 	Remaining       time.Duration
 	Turnout, Voters int
-	Absent          int
+	AbsentCount     int
 	Result          *VoteResult
 }

@@ -29,7 +29,7 @@ type voteStatus struct {
 	loaded    bool
 	fetchedAt time.Time
 	state     meeting.VoteState // the vote's state at fetchedAt
-	busy      bool
+	fetching  bool
 }
 
 // reconcile wakes the ballot sender if needed, and fetches the results of tallied votes that the user runs.
@@ -45,7 +45,7 @@ func (svc *Service) reconcile(_ *device.Login, v session.View) {
 	open := v.ConnState == session.Live && login.connState != session.Live // just reconnected
 	login.connState = v.ConnState
 	for _, r := range login.ballots {
-		open = open || r.Stage == stageSubmitted || r.Stage == stageCounted && r.Secret && r.Check == ""
+		open = open || r.Stage == stageSubmitted || r.Stage == stageCounted && r.IsSecret && r.Check == ""
 	}
 	svc.mu.Unlock()
 	if begins {
@@ -86,10 +86,10 @@ func (svc *Service) RefreshVoteStatus(ref agenda.VoteRef) {
 	}
 	status, now := login.statuses[ref], svc.device.Now()
 	state := voteState(svc.device.SessionView(), ref)
-	if status.busy || status.state == state && now.Sub(status.fetchedAt) < statusPollInterval && now.After(status.fetchedAt) {
+	if status.fetching || status.state == state && now.Sub(status.fetchedAt) < statusPollInterval && now.After(status.fetchedAt) {
 		return
 	}
-	status.busy, status.fetchedAt, status.state = true, now, state
+	status.fetching, status.fetchedAt, status.state = true, now, state
 	login.statuses[ref] = status
 	svc.device.Go(func() { svc.fetchVoteStatus(login, ref) })
 }
@@ -115,7 +115,7 @@ func (svc *Service) fetchVoteStatus(login *loginState, ref agenda.VoteRef) {
 		state := voteState(svc.device.SessionView(), ref)
 		again := err == nil && state == meeting.Tallied && view.Result == nil && svc.currentState() == login && svc.userRunsVote(ref)
 		status := login.statuses[ref]
-		status.busy = again
+		status.fetching = again
 		if err == nil {
 			status.view, status.loaded = view, true
 		}
@@ -138,7 +138,7 @@ func (svc *Service) fetchVoteStatus(login *loginState, ref agenda.VoteRef) {
 // List returns a meeting's votes for those who prepare or run them.
 func (svc *Service) List(meetingID string) ListView {
 	mc := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
-	out := ListView{Status: agenda.StatusOf(mc.View), Current: mc.State.Current, Now: mc.Now, DaysOff: mc.View.Roster.DaysOff}
+	out := ListView{Status: agenda.StatusOf(mc.View), CurrentItem: mc.State.Current, Now: mc.Now, DaysOff: mc.View.Roster.DaysOff}
 	out.CanPrepare = mc.State.Exists() && mc.State.Phase != meeting.Closed && (mc.State.People[mc.Me].Has(meeting.Secretary) || mc.State.MayChair(mc.Me))
 	for _, item := range mc.State.Agenda {
 		if !mc.State.MaySee(mc.Me, item) {
@@ -170,9 +170,9 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status vo
 	p, ref := v.Plan.Poll, c.VoteRef(item, v)
 	roll := c.rollOf(item, v)
 	out := VoteRow{VoteRef: ref, ItemNumber: c.State.Number(item), ItemTitle: c.State.ItemDetails(item).Title, Question: v.Plan.Question, Template: v.Plan.Template, Method: p.Method, Mode: p.Mode,
-		State: v.State, Cause: v.Cause, Threshold: p.Requirement(roll), Choices: c.choices(p.Options), Seconds: v.Plan.Seconds, Turnout: v.Voted.Len(),
-		Voters: len(roll.Voters) + len(roll.Late), Reason: v.Reason, Repeated: v.RepeatOf != "", BallotsReceived: status.view.BallotsReceived, IsRunByUser: c.userRunsVote(v), Pending: c.HasPendingVoteCommand(item, v.ID), Corrections: len(v.Corrected), IsWrittenOpinion: v.Plan.InAdvance, Until: voteDeadline(v)}
-	out.Timed, out.Remaining = c.timeRemaining(v)
+		State: v.State, Cause: v.Cause, Threshold: p.Requirement(roll), Choices: c.choices(p.Options), TimeLimitSeconds: v.Plan.Seconds, Turnout: v.Voted.Len(),
+		Voters: len(roll.Voters) + len(roll.Late), Reason: v.Reason, Repeated: v.RepeatOf != "", BallotsReceived: status.view.BallotsReceived, IsRunByUser: c.userRunsVote(v), HasPendingCommand: c.HasPendingVoteCommand(item, v.ID), CorrectionCount: len(v.Corrected), IsWrittenOpinion: v.Plan.InAdvance, Deadline: voteDeadline(v)}
+	out.HasDeadline, out.Remaining = c.timeRemaining(v)
 	out.DeadlineUncertain = c.isDeadlineUncertain(v)
 	here := status.view.Connected
 	absent := roll.Absent
@@ -185,7 +185,7 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status vo
 	}
 	out.Electors = c.voterRows(v, slices.Concat(roll.Voters, roll.Late), here, status.loaded, absent)
 	if v.State == meeting.Polling {
-		out.Waiting = c.voterRows(v, v.PendingVoters(), here, status.loaded, absent)
+		out.NotYetVoted = c.voterRows(v, v.PendingVoters(), here, status.loaded, absent)
 	}
 	for _, who := range v.OfflineVoters {
 		out.Disconnected = append(out.Disconnected, c.Name(who))
@@ -193,7 +193,7 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status vo
 	switch {
 	case v.State == meeting.Announced:
 		r := c.result(v, v.Result, v.Digest)
-		out.Result, out.Public = &r, true
+		out.Result, out.ResultIsPublic = &r, true
 	case v.State == meeting.Tallied && c.userRunsVote(v) && status.view.Result != nil:
 		if v.Plan.InAdvance {
 			v.Choices = meeting.NewPersonMap(status.view.Choices)
@@ -247,9 +247,9 @@ func (c meetingContext) absentNow(v meeting.Voting, roll poll.Roll, status voteS
 // isAbsent combines attendance and connectivity. A person recorded as absent counts as present if connected, since
 // they may have arrived late. A person who left is absent even if their device is still connected. Someone with no
 // entry is absent unless connected, provided that connectivity or any attendance is known.
-func (c meetingContext) isAbsent(who meeting.PersonID, status voteStatus) bool {
-	connected := status.loaded && slices.Contains(status.view.Connected, who)
-	switch c.State.Attendance.Latest(who).As {
+func (c meetingContext) isAbsent(person meeting.PersonID, status voteStatus) bool {
+	connected := status.loaded && slices.Contains(status.view.Connected, person)
+	switch c.State.Attendance.Latest(person).As {
 	case attendance.Present:
 		return false
 	case attendance.Left, attendance.Phone:
@@ -271,19 +271,19 @@ func (c meetingContext) fillActions(item meeting.ItemID, v meeting.Voting, out *
 	out.CanExtend = out.CanClose && !v.Deadline.IsZero()
 	out.CanCancel = c.WouldChange(meeting.CancelVote{Item: item, Vote: id, Reason: "-"})
 	out.CanRepeat = c.WouldChange(meeting.RepeatVote{Item: item, Vote: id, NewID: id + "-again"})
-	out.CanEnter, out.CanCorrect = c.canEnterTally(item, v), c.canCorrectTally(item, v)
-	out.CanVoteFor = c.canVoteForOthers(v)
+	out.CanEnterTally, out.CanCorrectTally = c.canEnterTally(item, v), c.canCorrectTally(item, v)
+	out.CanVoteOnBehalf = c.canVoteForOthers(v)
 	out.CanAnnounce = c.WouldChange(meeting.AnnounceVote{Item: item, Vote: id})
 }
 
 // MarkAbsent overrides whether a person counts as absent when the vote opens. The override is local to this device.
-func (svc *Service) MarkAbsent(ref agenda.VoteRef, who meeting.PersonID, absent bool) {
+func (svc *Service) MarkAbsent(ref agenda.VoteRef, person meeting.PersonID, absent bool) {
 	svc.mu.Lock()
 	if login := svc.currentState(); login != nil {
 		if login.absentOverrides[ref] == nil {
 			login.absentOverrides[ref] = map[meeting.PersonID]bool{}
 		}
-		login.absentOverrides[ref][who] = absent
+		login.absentOverrides[ref][person] = absent
 	}
 	svc.mu.Unlock()
 	svc.device.MarkChanged()
@@ -313,7 +313,7 @@ func (svc *Service) RemindVoters(ref agenda.VoteRef) error {
 
 // ExtendVote extends the deadline, counting from now if it has passed. A written opinion's deadline moves to a working
 // day.
-func (svc *Service) ExtendVote(ref agenda.VoteRef, by time.Duration) error {
+func (svc *Service) ExtendVote(ref agenda.VoteRef, extra time.Duration) error {
 	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
 	v, ok := mc.vote(ref)
 	if !ok {
@@ -323,7 +323,7 @@ func (svc *Service) ExtendVote(ref agenda.VoteRef, by time.Duration) error {
 	if from.Before(mc.Now) {
 		from = mc.Now
 	}
-	until := from.Add(by)
+	until := from.Add(extra)
 	if v.Plan.InAdvance {
 		until = mc.View.Roster.DaysOff.Next(until)
 	}
@@ -340,17 +340,17 @@ func (svc *Service) CancelVote(ref agenda.VoteRef, reason string) error {
 	return svc.device.Submit(ref.Meeting, ref.Item, meeting.CancelVote{Item: ref.Item, Vote: ref.Vote, Reason: reason})
 }
 
-// RepeatVote prepares a repeat of a vote, as a non-secret one if openly is set, and returns its reference. It is
+// RepeatVote prepares a repeat of a vote, as a non-secret one if nonSecret is set, and returns its reference. It is
 // idempotent across devices until the repeat is opened.
-func (svc *Service) RepeatVote(ref agenda.VoteRef, openly bool) (again agenda.VoteRef, err error) {
-	again = ref
+func (svc *Service) RepeatVote(ref agenda.VoteRef, nonSecret bool) (repeat agenda.VoteRef, err error) {
+	repeat = ref
 	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
 	v, ok := mc.vote(ref)
 	if !ok {
 		return ref, device.NewError(protocol.CodeNotFound)
 	}
 	mode, before := v.Plan.Poll.Mode, 0
-	if openly && mode == poll.Secret {
+	if nonSecret && mode == poll.Secret {
 		mode = poll.NamedLive
 	}
 	for _, other := range mc.State.Contents[ref.Item].Votes {
@@ -359,13 +359,13 @@ func (svc *Service) RepeatVote(ref agenda.VoteRef, openly bool) (again agenda.Vo
 		case other.State != meeting.Prepared && other.State != meeting.Posed:
 			before++
 		case other.Plan.Poll.Mode == mode:
-			again.Vote = other.ID
-			return again, nil
+			repeat.Vote = other.ID
+			return repeat, nil
 		}
 	}
 	name := fmt.Sprintf("%s %s %d", ref.Name(), mode, before)
-	again.Vote = meeting.VoteID(uuid.NewSHA1(uuid.NameSpaceOID, []byte(name)).String())
-	return again, svc.device.Submit(ref.Meeting, ref.Item, meeting.RepeatVote{Item: ref.Item, Vote: ref.Vote, NewID: again.Vote, Openly: openly})
+	repeat.Vote = meeting.VoteID(uuid.NewSHA1(uuid.NameSpaceOID, []byte(name)).String())
+	return repeat, svc.device.Submit(ref.Meeting, ref.Item, meeting.RepeatVote{Item: ref.Item, Vote: ref.Vote, NewID: repeat.Vote, Openly: nonSecret})
 }
 
 // AnnounceVote publishes the result to all participants.
@@ -408,8 +408,8 @@ func (c meetingContext) voteToProject(item meeting.ItemID) *ProjectedVote {
 func (c meetingContext) projectedVote(item meeting.ItemID, v meeting.Voting) *ProjectedVote {
 	roll := c.rollOf(item, v)
 	out := &ProjectedVote{VoteRef: c.VoteRef(item, v), Question: v.Plan.Question, Mode: v.Plan.Poll.Mode, State: v.State, Choices: c.choices(v.Plan.Poll.Options),
-		Threshold: v.Plan.Poll.Requirement(roll), Turnout: v.Voted.Len(), Voters: len(roll.Voters) + len(roll.Late), Absent: len(roll.Absent)}
-	out.Timed, out.Remaining = c.timeRemaining(v)
+		Threshold: v.Plan.Poll.Requirement(roll), Turnout: v.Voted.Len(), Voters: len(roll.Voters) + len(roll.Late), AbsentCount: len(roll.Absent)}
+	out.HasDeadline, out.Remaining = c.timeRemaining(v)
 	if v.State == meeting.Announced {
 		r := c.result(v, v.Result, v.Digest)
 		out.Result = &r
@@ -418,13 +418,13 @@ func (c meetingContext) projectedVote(item meeting.ItemID, v meeting.Voting) *Pr
 }
 
 // sortByPrecedence sorts people in place by precedence, then by name.
-func (c meetingContext) sortByPrecedence(who []meeting.PersonID) []meeting.PersonID {
-	text.SortPeople(who, func(id meeting.PersonID) (int, string, string) {
+func (c meetingContext) sortByPrecedence(people []meeting.PersonID) []meeting.PersonID {
+	text.SortPeople(people, func(id meeting.PersonID) (int, string, string) {
 		order := c.View.Roster.People[id].Order
 		if p, ok := c.State.People[id]; ok {
 			order = p.Order
 		}
 		return order, c.Name(id), string(id)
 	})
-	return who
+	return people
 }

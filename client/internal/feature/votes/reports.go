@@ -29,12 +29,12 @@ func (svc *Service) OpinionForms(ref agenda.VoteRef, done func(data []byte, err 
 	})
 }
 
-// OpinionForm fetches one person's opinion form; the user's own if who is "".
-func (svc *Service) OpinionForm(ref agenda.VoteRef, who meeting.PersonID, done func(data []byte, err error)) {
-	if who == "" {
-		who = svc.device.SessionView().Me.ID
+// OpinionForm fetches one person's opinion form; the user's own if person is "".
+func (svc *Service) OpinionForm(ref agenda.VoteRef, person meeting.PersonID, done func(data []byte, err error)) {
+	if person == "" {
+		person = svc.device.SessionView().Me.ID
 	}
 	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
-		return s.OpinionForm(ctx, ref, string(who))
+		return s.OpinionForm(ctx, ref, string(person))
 	})
 }

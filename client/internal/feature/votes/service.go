@@ -38,13 +38,13 @@ type loginState struct {
 	connState       session.ConnState // last observed
 }
 
-// New creates the service and registers its hooks with d. delay returns how long a secret ballot waits before it is
+// New creates the service and registers its hooks with d. castDelay returns how long a secret ballot waits before it is
 // cast; nil means a random time of up to three seconds.
-func New(d device.Host, a *agenda.Service, delay func() time.Duration) *Service {
-	if delay == nil {
-		delay = randomDelay
+func New(d device.Host, agendaService *agenda.Service, castDelay func() time.Duration) *Service {
+	if castDelay == nil {
+		castDelay = randomDelay
 	}
-	svc := &Service{device: d, agenda: a, castDelay: delay}
+	svc := &Service{device: d, agenda: agendaService, castDelay: castDelay}
 	d.AddHooks(device.Hooks{OnEnter: svc.onEnter, Reconcile: svc.reconcile, OnRefused: svc.onRefused, UnsentRecords: pendingBallotRecords})
 	return svc
 }
@@ -65,7 +65,7 @@ func (svc *Service) currentState() *loginState {
 }
 
 // onRefused records a rejected ballot. It returns false, so the user also gets the usual notice.
-func (svc *Service) onRefused(r replica.Refused) (taken bool) {
+func (svc *Service) onRefused(r replica.Refused) (handled bool) {
 	name, _ := protocol.ParseStream(r.Stream)
 	if cast, ok := r.Command.(meeting.CastVote); ok {
 		svc.onBallotRefused(name.Meeting, cast, r.Code)

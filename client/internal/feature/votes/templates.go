@@ -59,26 +59,26 @@ type VoteForm struct {
 	Options []string
 	// Seats is the number of seats to fill in an election.
 	Seats int
-	// Seconds is the time limit; 0 means that the vote is closed manually.
-	Seconds int
-	// Until is the deadline of a written opinion.
-	Until time.Time
+	// TimeLimitSeconds is the time limit; 0 means that the vote is closed manually.
+	TimeLimitSeconds int `json:"Seconds"`
+	// Deadline is the deadline of a written opinion.
+	Deadline time.Time `json:"Until"`
 	// Document and Page are the vote's subject. Document is "" if there is none.
 	Document meeting.DocumentID
 	Page     int
 	// Rule is the committee rule to apply, or "" for the template's rule.
 	Rule roster.RuleID
-	// Frozen is the prepared vote's copy of its rule. It is used if the room has deleted that rule.
-	Frozen poll.Rule
-	// Choices holds the advanced settings; nil means the template's defaults.
-	Choices *VoteSettings
+	// SavedRule is the prepared vote's copy of its rule. It is used if the room has deleted that rule.
+	SavedRule poll.Rule `json:"Frozen"`
+	// Settings holds the advanced settings; nil means the template's defaults.
+	Settings *VoteSettings `json:"Choices"`
 }
 
 // PrepareVote adds a vote to an item if vote is "", or edits one that has not been posed.
 func (svc *Service) PrepareVote(meetingID string, item meeting.ItemID, vote meeting.VoteID, f VoteForm) error {
 	plan, ok := f.plan()
 	if ok && f.Rule != "" && f.Template.AllowsCustomRule() {
-		plan, ok = withRule(plan, f.Rule, svc.device.SessionView().Roster.Rules, f.Frozen)
+		plan, ok = withRule(plan, f.Rule, svc.device.SessionView().Roster.Rules, f.SavedRule)
 	}
 	if !ok {
 		return device.NewError(protocol.CodeInvalid)
@@ -104,7 +104,7 @@ func (svc *Service) VoteForm(ref agenda.VoteRef) (f VoteForm, ok bool) {
 	if d, _ := mc.State.Contents[ref.Item].Document(about.Place.Document); about.Place.Version > 0 && about.Place.Version < d.Latest().Number {
 		about.Place.Page = 0 // the page has no match in the latest version
 	}
-	f = VoteForm{Question: v.Plan.Question, Template: Template(v.Plan.Template), Mode: p.Mode, Seats: p.MaxChoices, Seconds: v.Plan.Seconds, Until: v.Plan.Until,
+	f = VoteForm{Question: v.Plan.Question, Template: Template(v.Plan.Template), Mode: p.Mode, Seats: p.MaxChoices, TimeLimitSeconds: v.Plan.Seconds, Deadline: v.Plan.Until,
 		Document: about.Place.Document, Page: about.Place.Page}
 	if f.Template.NeedsOptions() {
 		for _, o := range p.Options {
@@ -112,10 +112,10 @@ func (svc *Service) VoteForm(ref agenda.VoteRef) (f VoteForm, ok bool) {
 		}
 	}
 	if p.Rule.Version > 0 {
-		f.Rule, f.Frozen = roster.RuleID(p.Rule.Set), p.Rule
+		f.Rule, f.SavedRule = roster.RuleID(p.Rule.Set), p.Rule
 	}
 	choices := settingsOf(v.Plan)
-	f.Choices = &choices
+	f.Settings = &choices
 	return f, true
 }
 
@@ -125,7 +125,7 @@ func (f VoteForm) plan() (meeting.VotePlan, bool) {
 	if !ok || !slices.Contains(Templates(), f.Template) {
 		return p, false
 	}
-	p.Question, p.Seconds = f.Question, f.Seconds
+	p.Question, p.Seconds = f.Question, f.TimeLimitSeconds
 	if f.Document != "" {
 		p.About = meeting.PageRef{Document: f.Document, Page: f.Page}
 	}
@@ -136,14 +136,14 @@ func (f VoteForm) plan() (meeting.VotePlan, bool) {
 		p.Poll.MaxChoices, p.Poll.Rule.Seats = max(1, f.Seats), max(1, f.Seats)
 	}
 	if f.Template.IsWrittenOpinion() {
-		// Only the deadline ends it, regardless of who is connected.
-		p.Seconds, p.Until = 0, f.Until
+		// Only the deadline ends a written opinion, regardless of who is connected.
+		p.Seconds, p.Until = 0, f.Deadline
 	} else {
 		p.Poll.Mode = f.Mode
 	}
 	choices := f.Template.DefaultSettings(p.Poll.Mode)
-	if f.Choices != nil {
-		choices = *f.Choices
+	if f.Settings != nil {
+		choices = *f.Settings
 	}
 	choices.apply(&p)
 	return p, !f.Template.IsWrittenOpinion() || f.Mode != poll.Secret
@@ -162,8 +162,8 @@ func (t Template) AllowsCustomRule() bool {
 	return t != meeting.TemplateStraw && t != meeting.TemplateConfidence
 }
 
-// Source cites the template's rule, or is empty if the vote is not binding.
-func (t Template) Source() poll.Phrase {
+// RuleCitation cites the template's rule, or is empty if the vote is not binding.
+func (t Template) RuleCitation() poll.Phrase {
 	p, _ := meeting.VoteTemplate(string(t))
 	if !p.Poll.Rule.IsBinding() {
 		return poll.Phrase{}
@@ -171,13 +171,13 @@ func (t Template) Source() poll.Phrase {
 	return p.Poll.Rule.SourceWithStatus()
 }
 
-// withRule applies a committee rule to a plan, falling back to frozen if the room has deleted the rule. ok is false if
-// neither matches id.
-func withRule(p meeting.VotePlan, id roster.RuleID, rules map[roster.RuleID]roster.Rule, frozen poll.Rule) (out meeting.VotePlan, ok bool) {
+// withRule applies a committee rule to a plan, falling back to savedRule if the room has deleted the rule. ok is false
+// if neither matches id.
+func withRule(p meeting.VotePlan, id roster.RuleID, rules map[roster.RuleID]roster.Rule, savedRule poll.Rule) (out meeting.VotePlan, ok bool) {
 	rule, known := rules[id]
 	own := poll.RuleFromRoster(rule)
 	if !known {
-		if own = frozen; frozen.Version == 0 || frozen.Set != string(id) {
+		if own = savedRule; savedRule.Version == 0 || savedRule.Set != string(id) {
 			return p, false
 		}
 	}

@@ -10,7 +10,7 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-func TestNoSecretOpinions(t *testing.T) {
+func TestWrittenOpinionsAreNeverSecret(t *testing.T) {
 	f := VoteForm{Question: "Cho ý kiến?", Template: meeting.TemplateOpinion, Mode: poll.Secret}
 	if _, ok := f.plan(); ok {
 		t.Error("a secret vote asks for a remark")

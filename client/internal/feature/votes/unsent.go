@@ -11,23 +11,23 @@ type UnsentCounts struct {
 }
 
 // Unsent counts the user's ballots and commands that the server has not acknowledged.
-func (svc *Service) Unsent() (u UnsentCounts) {
+func (svc *Service) Unsent() (counts UnsentCounts) {
 	v := svc.device.SessionView()
 	for _, p := range v.Outbox {
 		switch {
 		case p.Acknowledged:
 		case isBallot(p.Command):
-			u.Ballots++
+			counts.Ballots++
 		default:
-			u.Commands++
+			counts.Commands++
 		}
 	}
 	for _, r := range svc.ballotRecords() {
 		if r.isPendingSecret() {
-			u.Ballots++
+			counts.Ballots++
 		}
 	}
-	return u
+	return counts
 }
 
 func isBallot(cmd meeting.Command) bool {
@@ -37,5 +37,5 @@ func isBallot(cmd meeting.Command) bool {
 
 // isPendingSecret reports whether this is a secret ballot that has not been cast yet.
 func (r ballotRecord) isPendingSecret() bool {
-	return r.Secret && (r.Stage == stageChosen || r.Stage == stageSigned)
+	return r.IsSecret && (r.Stage == stageChosen || r.Stage == stageSigned)
 }

@@ -47,8 +47,8 @@ func (svc *Service) Ballot(ref agenda.VoteRef) (b BallotView, ok bool) {
 }
 
 // resolveSubject maps the vote's subject page to the version that was the latest when the vote opened.
-func (svc *Service) resolveSubject(b *BallotView, opened time.Time) {
-	b.Subject = svc.agenda.PositionAsOf(b.Meeting, b.Subject, opened)
+func (svc *Service) resolveSubject(b *BallotView, openedAt time.Time) {
+	b.Subject = svc.agenda.PositionAsOf(b.Meeting, b.Subject, openedAt)
 	d, ok := svc.device.SessionView().Meetings[b.Meeting].Contents[b.Subject.Item].Document(b.Subject.Place.Document)
 	b.SubjectOutdated = ok && b.Subject.Place.Version > 0 && b.Subject.Place.Version < d.Latest().Number
 }
@@ -60,7 +60,7 @@ func (c meetingContext) vote(ref agenda.VoteRef) (meeting.Voting, bool) {
 	return c.State.Contents[ref.Item].FindVote(ref.Vote)
 }
 
-func (c meetingContext) timeRemaining(v meeting.Voting) (timed bool, left time.Duration) {
+func (c meetingContext) timeRemaining(v meeting.Voting) (timed bool, remaining time.Duration) {
 	if v.State != meeting.Polling || v.Deadline.IsZero() {
 		return false, 0
 	}
@@ -70,15 +70,15 @@ func (c meetingContext) timeRemaining(v meeting.Voting) (timed bool, left time.D
 func (c meetingContext) ballotView(item meeting.ItemID, v meeting.Voting, rec ballotRecord) BallotView {
 	p := v.Plan.Poll
 	out := BallotView{VoteRef: c.VoteRef(item, v), Status: agenda.StatusOf(c.View), Item: c.Item(item), Question: v.Plan.Question, Method: p.Method, Mode: p.Mode,
-		Choices: c.choices(p.Options), Grades: c.choices(p.Grades), MaxMarks: p.MaxChoices, Remarks: p.AllowRemarks, Threshold: p.Requirement(c.rollOf(item, v)), State: v.State,
-		Turnout: v.Voted.Len(), Voters: len(v.Roll.Voters) + len(v.Roll.Late), Reminded: v.Reminded, Reason: v.Reason, Check: rec.Check, IsWrittenOpinion: v.Plan.InAdvance, Until: v.Deadline}
-	out.Item.Used, out.Item.Overtime, out.Item.Documents, out.Item.Votes = 0, false, nil, nil
-	out.Timed, out.Remaining = c.timeRemaining(v)
+		Choices: c.choices(p.Options), Grades: c.choices(p.Grades), MaxMarks: p.MaxChoices, AllowsRemarks: p.AllowRemarks, Threshold: p.Requirement(c.rollOf(item, v)), State: v.State,
+		Turnout: v.Voted.Len(), Voters: len(v.Roll.Voters) + len(v.Roll.Late), ReminderCount: v.Reminded, Reason: v.Reason, Check: rec.Check, IsWrittenOpinion: v.Plan.InAdvance, Deadline: v.Deadline}
+	out.Item.UsedTime, out.Item.Overtime, out.Item.Documents, out.Item.Votes = 0, false, nil, nil
+	out.HasDeadline, out.Remaining = c.timeRemaining(v)
 	if d, ok := c.State.Contents[item].Document(v.Plan.About.Document); ok {
 		out.Subject, out.SubjectTitle = agenda.Position{Item: item, Place: v.Plan.About}, d.Title
 	}
 	c.fillBallotState(item, v, rec, &out)
-	open := v.State == meeting.Polling && (!out.Timed || out.Remaining > 0 || v.Plan.WaitForOffline)
+	open := v.State == meeting.Polling && (!out.HasDeadline || out.Remaining > 0 || v.Plan.WaitForOffline)
 	open = open && (p.Mode != poll.Secret || v.Key != "") // without a key, the opening is only applied optimistically
 	allowed := open && c.State.MayVote(c.Me, item, v)
 	out.AllowsChanges = p.AllowChanges && p.Mode != poll.Secret
@@ -95,17 +95,17 @@ func (c meetingContext) ballotView(item meeting.ItemID, v meeting.Voting, rec ba
 func (c meetingContext) fillBallotState(item meeting.ItemID, v meeting.Voting, rec ballotRecord, out *BallotView) {
 	c.fillUserChoice(item, v, rec, out)
 	taken := v.Voted.Has(c.Me)
-	waiting := rec.Secret && (rec.Stage == stageChosen || rec.Stage == stageSigned) || !rec.Secret && c.HasPendingBallot(item, v.ID)
+	waiting := rec.IsSecret && (rec.Stage == stageChosen || rec.Stage == stageSigned) || !rec.IsSecret && c.HasPendingBallot(item, v.ID)
 	switch {
 	case waiting && c.View.ConnState == session.Live:
 		out.Ballot = BallotSending
 	case waiting:
 		out.Ballot = BallotWaiting
-	case rec.Stage == stageRefused && rec.Code == string(meeting.BadState):
+	case rec.Stage == stageRefused && rec.ErrorCode == string(meeting.BadState):
 		out.Ballot = BallotLate
 	case rec.Stage == stageRefused && !taken:
 		out.Ballot = BallotRefused
-	case rec.Secret && (rec.Stage == stageCounted || rec.Stage == stageDone), taken && v.Plan.Poll.Mode != poll.Secret:
+	case rec.IsSecret && (rec.Stage == stageCounted || rec.Stage == stageDone), taken && v.Plan.Poll.Mode != poll.Secret:
 		out.Ballot = BallotCounted
 	case taken, rec.Stage == stageRefused:
 		out.Ballot = BallotOnOtherDevice
@@ -114,15 +114,15 @@ func (c meetingContext) fillBallotState(item meeting.ItemID, v meeting.Voting, r
 
 // fillUserChoice sets the user's choice, if the device still knows it.
 func (c meetingContext) fillUserChoice(item meeting.ItemID, v meeting.Voting, rec ballotRecord, out *BallotView) {
-	if rec.Secret || rec.Stage != "" {
+	if rec.IsSecret || rec.Stage != "" {
 		mine := rec.Ballot
-		out.Mine, out.At, out.Code = &mine, rec.At, rec.Code
+		out.OwnBallot, out.CountedAt, out.ErrorCode = &mine, rec.At, rec.ErrorCode
 		if rec.Stage == stageDone {
-			out.Mine = nil // the choice has been erased
+			out.OwnBallot = nil // the choice has been erased
 		}
 	}
 	if b, ok := c.State.Choice(item, v.ID, c.Me); ok {
-		out.Mine = &b
+		out.OwnBallot = &b
 	}
 }
 
@@ -142,28 +142,28 @@ func (c meetingContext) choices(options []poll.Option) []Choice {
 	return out
 }
 
-func (c meetingContext) position(who meeting.PersonID) string {
-	if p, ok := c.State.People[who]; ok {
+func (c meetingContext) position(person meeting.PersonID) string {
+	if p, ok := c.State.People[person]; ok {
 		return p.Position
 	}
-	return c.View.Roster.People[who].Position
+	return c.View.Roster.People[person].Position
 }
 
 // result converts a tally result to its view model.
 func (c meetingContext) result(v meeting.Voting, r poll.Result, digest string) VoteResult {
 	p := v.Plan.Poll
-	out := VoteResult{Grades: c.choices(p.Grades), Verdict: r.Verdict, Reason: r.Reason, Headline: r.Headline(p), Sentence: v.Sentence(r), Source: r.Rule.Phrase(),
-		Members: r.Members, Present: r.Present, Voters: r.Voters, Cast: r.Cast, NotVoted: r.Silent, Absent: r.Absent, Digest: digest, IsWrittenOpinion: v.Plan.InAdvance,
+	out := VoteResult{Grades: c.choices(p.Grades), Verdict: r.Verdict, Reason: r.Reason, Headline: r.Headline(p), Sentence: v.Sentence(r), RuleCitation: r.Rule.Phrase(),
+		Members: r.Members, Present: r.Present, Voters: r.Voters, Cast: r.Cast, NotVoted: r.Silent, Absent: r.Absent, BallotListDigest: digest, IsWrittenOpinion: v.Plan.InAdvance,
 		Repeatable: r.Reason == poll.TiedSecret}
 	for i, o := range c.choices(p.Options) {
 		line := Outcome{Choice: o}
 		if i < len(r.Options) {
 			got := r.Options[i]
-			line.Count, line.Grades, line.Won, line.Tied, line.Mark = got.Count, got.Grades, got.Won, got.Tied, got.Mark
+			line.Count, line.Grades, line.Won, line.Tied, line.ConsequenceKey = got.Count, got.Grades, got.Won, got.Tied, got.Mark
 		}
 		out.Outcomes = append(out.Outcomes, line)
 	}
-	out.Voted = c.namedBallots(v)
+	out.NamedBallots = c.namedBallots(v)
 	return out
 }
 
@@ -183,11 +183,11 @@ func (c meetingContext) namedBallots(v meeting.Voting) []Voter {
 }
 
 // voterRows builds the rows for the given people, sorted by precedence.
-func (c meetingContext) voterRows(v meeting.Voting, who []meeting.PersonID, connected []meeting.PersonID, known bool, absent []meeting.PersonID) []VoterRow {
-	out := make([]VoterRow, 0, len(who))
-	for _, id := range c.sortByPrecedence(slices.Clone(who)) {
-		out = append(out, VoterRow{ID: id, Name: c.Name(id), Position: c.position(id), Connected: slices.Contains(connected, id), ConnectionKnown: known,
-			Absent: slices.Contains(absent, id), Voted: v.Voted.Has(id), Late: slices.Contains(v.Roll.Late, id)})
+func (c meetingContext) voterRows(v meeting.Voting, people []meeting.PersonID, connected []meeting.PersonID, connectionsKnown bool, absent []meeting.PersonID) []VoterRow {
+	out := make([]VoterRow, 0, len(people))
+	for _, id := range c.sortByPrecedence(slices.Clone(people)) {
+		out = append(out, VoterRow{ID: id, Name: c.Name(id), Position: c.position(id), Connected: slices.Contains(connected, id), ConnectionKnown: connectionsKnown,
+			Absent: slices.Contains(absent, id), Voted: v.Voted.Has(id), JoinedLate: slices.Contains(v.Roll.Late, id)})
 	}
 	return out
 }

@@ -17,9 +17,9 @@ import (
 // Positions are CSS pixels, which equal Fyne's canvas units when the canvas scale is the device pixel ratio.
 type Browser struct {
 	mu              sync.Mutex
-	down            map[int]*contact
+	activeContacts  map[int]*contact
 	unclaimed       []*contact // oldest first, including pointers that have lifted
-	lastVelocity    [2]float32 // of the last lifted pointer, in canvas units per second
+	lastVelocity    [2]float32 // velocity of the last lifted pointer, in canvas units per second
 	stopFling       func(x, y float32) bool
 	target          js.Value
 	onLeaveTimeout  js.Func
@@ -46,9 +46,9 @@ func (c *contact) buffer(e Event) {
 }
 
 // ended reports whether and when the pointer lifted.
-func (c *contact) ended() (at time.Duration, yes bool) {
+func (c *contact) ended() (at time.Duration, lifted bool) {
 	last := c.buffered[len(c.buffered)-1]
-	return last.At, last.Phase == Up || last.Phase == Cancel
+	return last.Time, last.Phase == Up || last.Phase == Cancel
 }
 
 // liftVelocity returns the pointer's velocity when it lifted.
@@ -59,9 +59,9 @@ func (c *contact) liftVelocity() (v [2]float32) {
 	}
 	var trail []sample
 	for _, e := range c.buffered[:len(c.buffered)-1] {
-		trail = append(trail, sample{e.X, e.Y, e.At})
+		trail = append(trail, sample{e.X, e.Y, e.Time})
 	}
-	v[0], v[1] = endVelocity(trail, sample{end.X, end.Y, end.At})
+	v[0], v[1] = endVelocity(trail, sample{end.X, end.Y, end.Time})
 	return v
 }
 
@@ -78,8 +78,8 @@ func (c *contact) wasNear(x, y float32) bool {
 }
 
 type handler struct {
-	name string
-	f    js.Func
+	name     string
+	callback js.Func
 }
 
 // Limits for unclaimed pointers. A claim normally comes within one frame.
@@ -89,10 +89,10 @@ const (
 	unclaimedTimeout  = time.Second // applies to lifted pointers
 )
 
-// ListenToBrowser starts listening on the document until Close. rest is called on each finger or pen down; it must
+// ListenToBrowser starts listening on the document until Close. stopFling is called on each finger or pen down; it must
 // stop any fling at that point and report whether there was one. It runs in a browser callback and must not block.
-func ListenToBrowser(rest func(x, y float32) bool) *Browser {
-	b := &Browser{down: map[int]*contact{}, stopFling: rest, target: js.Global().Get("document")}
+func ListenToBrowser(stopFling func(x, y float32) bool) *Browser {
+	b := &Browser{activeContacts: map[int]*contact{}, stopFling: stopFling, target: js.Global().Get("document")}
 	b.disableNativeGestures()
 	b.listen("pointerdown", b.pointerDown)
 	b.listen("pointermove", b.pointerMove)
@@ -127,7 +127,7 @@ func (b *Browser) listen(name string, f func(event js.Value)) {
 		return nil
 	})}
 	b.handlers = append(b.handlers, h)
-	b.target.Call("addEventListener", name, h.f, map[string]any{"capture": true, "passive": false})
+	b.target.Call("addEventListener", name, h.callback, map[string]any{"capture": true, "passive": false})
 }
 
 // isNativeInput reports whether an event targets a text input, which the browser handles itself.
@@ -143,8 +143,8 @@ func isNativeInput(event js.Value) bool {
 // Close stops listening, including for claimed pointers.
 func (b *Browser) Close() {
 	for _, h := range b.handlers {
-		b.target.Call("removeEventListener", h.name, h.f, map[string]any{"capture": true})
-		h.f.Release()
+		b.target.Call("removeEventListener", h.name, h.callback, map[string]any{"capture": true})
+		h.callback.Release()
 	}
 	b.handlers = nil
 	b.onLeaveTimeout.Release()
@@ -156,7 +156,7 @@ func (b *Browser) Close() {
 func (b *Browser) FlingVelocity() (vx, vy float32) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if len(b.down) > 0 {
+	if len(b.activeContacts) > 0 {
 		return 0, 0
 	}
 	return b.lastVelocity[0], b.lastVelocity[1]
@@ -173,7 +173,7 @@ func (b *Browser) Claim(x, y float32, emit func(Event)) bool {
 		return false
 	}
 	c := b.unclaimed[at]
-	b.unclaimed = b.unclaimed[at+1:] // earlier ones belonged to other widgets
+	b.unclaimed = b.unclaimed[at+1:] // earlier pointers belonged to other widgets
 	c.emit = emit
 	for _, e := range c.buffered {
 		emit(e)
@@ -182,9 +182,9 @@ func (b *Browser) Claim(x, y float32, emit func(Event)) bool {
 	return true
 }
 
-// owner returns the receiver of a claimed pointer that is still down, or nil.
-func (b *Browser) owner() func(Event) {
-	for _, c := range b.down {
+// claimedReceiver returns the receiver of a claimed pointer that is still down, or nil.
+func (b *Browser) claimedReceiver() func(Event) {
+	for _, c := range b.activeContacts {
 		if c.emit != nil {
 			return c.emit
 		}
@@ -195,15 +195,15 @@ func (b *Browser) owner() func(Event) {
 func (b *Browser) pointerDown(event js.Value) {
 	e := toEvent(event, Down)
 	b.mu.Lock()
-	c := &contact{kind: e.Kind, emit: b.owner()}
-	b.down[e.ID] = c
+	c := &contact{kind: e.Kind, emit: b.claimedReceiver()}
+	b.activeContacts[e.ID] = c
 	if c.emit != nil {
 		c.emit(e)
 	} else {
 		c.buffer(e)
 		b.unclaimed = slices.DeleteFunc(b.unclaimed, func(old *contact) bool {
 			at, up := old.ended()
-			return up && e.At-at > unclaimedTimeout // e.g. a tap on a button, which never claims
+			return up && e.Time-at > unclaimedTimeout // e.g. a tap on a button, which never claims
 		})
 		b.unclaimed = append(b.unclaimed, c)
 		b.unclaimed = b.unclaimed[max(0, len(b.unclaimed)-maxUnclaimed):]
@@ -232,7 +232,7 @@ func (b *Browser) pointerDown(event js.Value) {
 // enough to drag.
 func (b *Browser) startDragIfMoved(c *contact, event js.Value) bool {
 	first := c.buffered[0]
-	if distanceSquared(float32(event.Get("clientX").Float())-first.X, float32(event.Get("clientY").Float())-first.Y) <= fingerSlop*fingerSlop {
+	if distanceSquared(float32(event.Get("clientX").Float())-first.X, float32(event.Get("clientY").Float())-first.Y) <= fingerMoveTolerance*fingerMoveTolerance {
 		return false
 	}
 	c.stoppedFling = false
@@ -251,7 +251,7 @@ func (b *Browser) capture(event js.Value, id int) {
 func (b *Browser) pointerMove(event js.Value) {
 	id := event.Get("pointerId").Int()
 	b.mu.Lock()
-	c := b.down[id]
+	c := b.activeContacts[id]
 	if c == nil {
 		b.mu.Unlock()
 		return
@@ -280,8 +280,8 @@ func (b *Browser) pointerUp(event js.Value) {
 	}
 	e := toEvent(event, phase)
 	b.mu.Lock()
-	c := b.down[e.ID]
-	delete(b.down, e.ID)
+	c := b.activeContacts[e.ID]
+	delete(b.activeContacts, e.ID)
 	claimed := c != nil && c.emit != nil
 	switch {
 	case c == nil:
@@ -293,7 +293,7 @@ func (b *Browser) pointerUp(event js.Value) {
 	}
 	b.mu.Unlock()
 	if c != nil && c.kind != KindMouse && !c.stoppedFling {
-		// Also for claimed pointers: Fyne saw the mouse down and needs the mouse up.
+		// Send this for claimed pointers too: Fyne saw the mouse down and needs the mouse up.
 		if phase == Cancel && !claimed {
 			b.cancelPress(event)
 		} else {
@@ -317,7 +317,7 @@ const hoverClearDelayMillis = 120
 // clearHover moves the emulated mouse off screen, so that the last touched widget does not stay hovered.
 func (b *Browser) clearHover() {
 	b.mu.Lock()
-	quiet := len(b.down) == 0
+	quiet := len(b.activeContacts) == 0
 	b.mu.Unlock()
 	if quiet {
 		b.target.Call("dispatchEvent", js.Global().Get("MouseEvent").New("mousemove", map[string]any{"bubbles": true, "clientX": -1, "clientY": -1}))
@@ -357,7 +357,7 @@ func toEvent(event js.Value, phase Phase) Event {
 	e := Event{
 		ID: event.Get("pointerId").Int(), Phase: phase, Pressure: DefaultPressure,
 		X: float32(event.Get("clientX").Float()), Y: float32(event.Get("clientY").Float()),
-		At: time.Duration(event.Get("timeStamp").Float() * float64(time.Millisecond)),
+		Time: time.Duration(event.Get("timeStamp").Float() * float64(time.Millisecond)),
 	}
 	switch event.Get("pointerType").String() {
 	case "touch":

@@ -20,7 +20,7 @@ const (
 // Phase is the type of a pointer event.
 type Phase uint8
 
-// Phases. For one ID, only Move occurs between Down and Up or Cancel. Hover comes from pointers that are not down.
+// Phases of a pointer event. For one ID, only Move occurs between Down and Up or Cancel. Hover comes from pointers that are not down.
 const (
 	Down Phase = iota
 	Move
@@ -39,7 +39,7 @@ type Event struct {
 	Phase    Phase
 	X, Y     float32       // canvas units, relative to the listener
 	Pressure float32       // 0 to 1, or DefaultPressure
-	At       time.Duration // monotonic time since an arbitrary origin
+	Time     time.Duration // monotonic time since an arbitrary origin
 }
 
 // Wheel is a scroll from a mouse wheel or a two-finger touchpad gesture.

@@ -20,7 +20,7 @@ const (
 )
 
 // NewFling returns the fling for a release speed in canvas units per second. ok is false if the speed is too low.
-func NewFling(speed float32) (g Fling, ok bool) {
+func NewFling(speed float32) (fling Fling, ok bool) {
 	v := float64(speed)
 	if math.IsNaN(v) || math.Abs(v) < minFlingSpeed {
 		return Fling{}, false
@@ -38,8 +38,8 @@ func (g Fling) Duration() time.Duration {
 }
 
 // Distance returns the signed distance covered after the given time, in canvas units.
-func (g Fling) Distance(after time.Duration) float32 {
-	t := min(max(after, 0), g.Duration()).Seconds()
+func (g Fling) Distance(elapsed time.Duration) float32 {
+	t := min(max(elapsed, 0), g.Duration()).Seconds()
 	return float32(g.speed * flingTimeConstant * (1 - math.Exp(-t/flingTimeConstant)))
 }
 

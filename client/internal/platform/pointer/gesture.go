@@ -34,25 +34,25 @@ const (
 
 // Gesture is a gesture found by a Recognizer. Each GestureKind documents which fields it sets.
 type Gesture struct {
-	Kind   GestureKind
-	By     Kind    // pointing device
-	X, Y   float32 // canvas units
-	DX, DY float32 // canvas units
-	VX, VY float32 // canvas units per second at lift; 0 if the pointer had stopped
-	Scale  float32 // 1 means no change
-	Swipe  Direction
+	Kind        GestureKind
+	PointerKind Kind    // pointing device
+	X, Y        float32 // canvas units
+	DX, DY      float32 // canvas units
+	VX, VY      float32 // canvas units per second at lift; 0 if the pointer had stopped
+	Scale       float32 // 1 means no change
+	Swipe       Direction
 }
 
 // Gesture thresholds, similar to those on phones.
 const (
-	fingerSlop        = 10 // canvas units of jitter allowed for a finger
-	preciseSlop       = 4  // the same for a mouse or pen
-	longPressTime     = 500 * time.Millisecond
-	doubleTapTimeout  = 300 * time.Millisecond
-	doubleTapDistance = 40 // canvas units between the two taps
-	flingWindow       = 100 * time.Millisecond
-	minSwipeDistance  = 60  // canvas units
-	minSwipeSpeed     = 300 // canvas units per second
+	fingerMoveTolerance     = 10 // canvas units of jitter allowed for a finger
+	mouseOrPenMoveTolerance = 4  // canvas units of jitter allowed for a mouse or pen
+	longPressTime           = 500 * time.Millisecond
+	doubleTapTimeout        = 300 * time.Millisecond
+	doubleTapDistance       = 40 // canvas units between the two taps
+	flingWindow             = 100 * time.Millisecond
+	minSwipeDistance        = 60  // canvas units
+	minSwipeSpeed           = 300 // canvas units per second
 )
 
 // Recognizer detects gestures in one event stream. The zero value is ready to use, with double taps disabled. It is
@@ -61,14 +61,14 @@ type Recognizer struct {
 	// DetectDoubleTap enables double taps. Single taps are then delayed by doubleTapTimeout.
 	DetectDoubleTap bool
 
-	touches     []touch // pointers that are down, oldest first; at most two
-	ignored     map[int]bool
-	mode        mode
-	pendingTap  *Gesture // a tap that may become a double tap
-	tapDeadline time.Duration
-	trail       []sample // recent pan samples, for the velocity
-	midpoint    sample
-	spread      float32
+	touches      []touch // pointers that are down, oldest first; at most two
+	ignoredIDs   map[int]bool
+	mode         mode
+	pendingTap   *Gesture // a tap that may become a double tap
+	tapDeadline  time.Duration
+	panSamples   []sample // recent pan samples, for the velocity
+	midpoint     sample
+	fingerSpread float32
 }
 
 type mode uint8
@@ -112,7 +112,7 @@ func (r *Recognizer) Tick(now time.Duration) []Gesture {
 	if r.mode == pressed && len(r.touches) == 1 && now >= r.touches[0].start+longPressTime {
 		t := r.touches[0]
 		r.mode = consumed
-		return append(r.flush(), Gesture{Kind: LongPress, By: t.kind, X: t.startX, Y: t.startY})
+		return append(r.flush(), Gesture{Kind: LongPress, PointerKind: t.kind, X: t.startX, Y: t.startY})
 	}
 	if r.pendingTap != nil && len(r.touches) == 0 && now >= r.tapDeadline {
 		return r.flush()
@@ -132,7 +132,7 @@ func (r *Recognizer) flush() []Gesture {
 // Feed processes an event and returns the gestures that it completes. It ignores invalid events (a Move without Down,
 // a repeated Down), and fingers while a pen is down (palm rejection).
 func (r *Recognizer) Feed(e Event) []Gesture {
-	before := r.Tick(e.At)
+	before := r.Tick(e.Time)
 	switch e.Phase {
 	case Down:
 		return append(before, r.down(e)...)
@@ -155,30 +155,30 @@ func (r *Recognizer) find(id int) int {
 }
 
 func (r *Recognizer) down(e Event) []Gesture {
-	if r.find(e.ID) >= 0 || r.ignored[e.ID] {
+	if r.find(e.ID) >= 0 || r.ignoredIDs[e.ID] {
 		return nil
 	}
 	if len(r.touches) == 2 || len(r.touches) == 1 && (r.touches[0].kind == KindPen || e.Kind == KindPen) {
-		if r.ignored == nil {
-			r.ignored = map[int]bool{}
+		if r.ignoredIDs == nil {
+			r.ignoredIDs = map[int]bool{}
 		}
-		r.ignored[e.ID] = true
+		r.ignoredIDs[e.ID] = true
 		return nil
 	}
-	t := touch{id: e.ID, kind: e.Kind, x: e.X, y: e.Y, startX: e.X, startY: e.Y, start: e.At}
+	t := touch{id: e.ID, kind: e.Kind, x: e.X, y: e.Y, startX: e.X, startY: e.Y, start: e.Time}
 	r.touches = append(r.touches, t)
 	if len(r.touches) == 1 {
 		r.mode = pressed
-		r.trail = r.trail[:0]
+		r.panSamples = r.panSamples[:0]
 		return r.secondTap(t)
 	}
 	gestures := r.flush()
 	if r.mode == panning {
-		gestures = append(gestures, Gesture{Kind: PanEnd, By: r.touches[0].kind, X: r.touches[0].x, Y: r.touches[0].y})
+		gestures = append(gestures, Gesture{Kind: PanEnd, PointerKind: r.touches[0].kind, X: r.touches[0].x, Y: r.touches[0].y})
 	}
 	r.mode = pinching
-	r.midpoint, r.spread = r.midpointAndSpread(e.At)
-	return append(gestures, Gesture{Kind: PinchStart, By: e.Kind, X: r.midpoint.x, Y: r.midpoint.y, Scale: 1})
+	r.midpoint, r.fingerSpread = r.midpointAndSpread(e.Time)
+	return append(gestures, Gesture{Kind: PinchStart, PointerKind: e.Kind, X: r.midpoint.x, Y: r.midpoint.y, Scale: 1})
 }
 
 // secondTap completes a double tap on the second touch down, which is when users expect a response.
@@ -192,7 +192,7 @@ func (r *Recognizer) secondTap(t touch) []Gesture {
 	}
 	r.pendingTap = nil
 	r.mode = consumed
-	return []Gesture{{Kind: DoubleTap, By: t.kind, X: first.X, Y: first.Y}}
+	return []Gesture{{Kind: DoubleTap, PointerKind: t.kind, X: first.X, Y: first.Y}}
 }
 
 func (r *Recognizer) midpointAndSpread(at time.Duration) (sample, float32) {
@@ -211,21 +211,21 @@ func (r *Recognizer) move(e Event) []Gesture {
 	t.x, t.y = e.X, e.Y
 	switch r.mode {
 	case pressed:
-		slop := float32(preciseSlop)
+		slop := float32(mouseOrPenMoveTolerance)
 		if t.kind == KindFinger {
-			slop = fingerSlop
+			slop = fingerMoveTolerance
 		}
 		if distanceSquared(t.x-t.startX, t.y-t.startY) <= slop*slop {
 			return nil
 		}
 		gestures := append(r.flush(), r.startPan(*t, t.startX, t.startY, t.start)...)
-		return append(gestures, r.pan(*t, t.x-t.startX, t.y-t.startY, e.At))
+		return append(gestures, r.pan(*t, t.x-t.startX, t.y-t.startY, e.Time))
 	case panning:
-		return []Gesture{r.pan(*t, dx, dy, e.At)}
+		return []Gesture{r.pan(*t, dx, dy, e.Time)}
 	case pinching:
-		middle, spread := r.midpointAndSpread(e.At)
-		g := Gesture{Kind: Pinch, By: t.kind, X: middle.x, Y: middle.y, DX: middle.x - r.midpoint.x, DY: middle.y - r.midpoint.y, Scale: spread / r.spread}
-		r.midpoint, r.spread = middle, spread
+		middle, spread := r.midpointAndSpread(e.Time)
+		g := Gesture{Kind: Pinch, PointerKind: t.kind, X: middle.x, Y: middle.y, DX: middle.x - r.midpoint.x, DY: middle.y - r.midpoint.y, Scale: spread / r.fingerSpread}
+		r.midpoint, r.fingerSpread = middle, spread
 		return []Gesture{g}
 	default:
 		return nil
@@ -234,21 +234,21 @@ func (r *Recognizer) move(e Event) []Gesture {
 
 func (r *Recognizer) startPan(t touch, x, y float32, at time.Duration) []Gesture {
 	r.mode = panning
-	r.trail = append(r.trail[:0], sample{x, y, at})
-	return []Gesture{{Kind: PanStart, By: t.kind, X: x, Y: y}}
+	r.panSamples = append(r.panSamples[:0], sample{x, y, at})
+	return []Gesture{{Kind: PanStart, PointerKind: t.kind, X: x, Y: y}}
 }
 
 func (r *Recognizer) pan(t touch, dx, dy float32, at time.Duration) Gesture {
-	r.trail = append(r.trail, sample{t.x, t.y, at})
-	if len(r.trail) > 64 {
-		r.trail = append(r.trail[:0], r.trail[32:]...)
+	r.panSamples = append(r.panSamples, sample{t.x, t.y, at})
+	if len(r.panSamples) > 64 {
+		r.panSamples = append(r.panSamples[:0], r.panSamples[32:]...)
 	}
-	return Gesture{Kind: Pan, By: t.kind, X: t.x, Y: t.y, DX: dx, DY: dy}
+	return Gesture{Kind: Pan, PointerKind: t.kind, X: t.x, Y: t.y, DX: dx, DY: dy}
 }
 
 func (r *Recognizer) up(e Event) []Gesture {
-	if r.ignored[e.ID] {
-		delete(r.ignored, e.ID)
+	if r.ignoredIDs[e.ID] {
+		delete(r.ignoredIDs, e.ID)
 		return nil
 	}
 	i := r.find(e.ID)
@@ -264,22 +264,22 @@ func (r *Recognizer) up(e Event) []Gesture {
 		if e.Phase == Cancel {
 			return nil
 		}
-		return r.tap(t, e.At)
+		return r.tap(t, e.Time)
 	case panning:
 		return []Gesture{r.endPan(t, e)}
 	case pinching:
 		// The remaining finger continues as a pan.
 		rest := &r.touches[0]
-		rest.startX, rest.startY, rest.start = rest.x, rest.y, e.At
-		end := Gesture{Kind: PinchEnd, By: t.kind, X: r.midpoint.x, Y: r.midpoint.y, Scale: 1}
-		return append([]Gesture{end}, r.startPan(*rest, rest.x, rest.y, e.At)...)
+		rest.startX, rest.startY, rest.start = rest.x, rest.y, e.Time
+		end := Gesture{Kind: PinchEnd, PointerKind: t.kind, X: r.midpoint.x, Y: r.midpoint.y, Scale: 1}
+		return append([]Gesture{end}, r.startPan(*rest, rest.x, rest.y, e.Time)...)
 	default:
 		return nil
 	}
 }
 
 func (r *Recognizer) tap(t touch, at time.Duration) []Gesture {
-	g := Gesture{Kind: Tap, By: t.kind, X: t.startX, Y: t.startY}
+	g := Gesture{Kind: Tap, PointerKind: t.kind, X: t.startX, Y: t.startY}
 	if !r.DetectDoubleTap {
 		return []Gesture{g}
 	}
@@ -288,11 +288,11 @@ func (r *Recognizer) tap(t touch, at time.Duration) []Gesture {
 }
 
 func (r *Recognizer) endPan(t touch, e Event) Gesture {
-	g := Gesture{Kind: PanEnd, By: t.kind, X: t.x, Y: t.y}
+	g := Gesture{Kind: PanEnd, PointerKind: t.kind, X: t.x, Y: t.y}
 	if e.Phase == Cancel {
 		return g
 	}
-	g.VX, g.VY = endVelocity(r.trail, sample{t.x, t.y, e.At})
+	g.VX, g.VY = endVelocity(r.panSamples, sample{t.x, t.y, e.Time})
 	dx, dy := t.x-t.startX, t.y-t.startY
 	if abs(dx) >= minSwipeDistance && abs(dx) > 2*abs(dy) && abs(g.VX) >= minSwipeSpeed && (g.VX > 0) == (dx > 0) {
 		g.Swipe = Left

@@ -15,19 +15,19 @@ import "time"
 type InkRouter struct {
 	Enabled bool
 
-	penDetected bool
-	writing     bool
-	strokeStart Event // Down event of the writing pointer
-	strokeLast  Event // its latest event
-	fingers     []fingerState
-	pinching    bool // two fingers control the page
-	lastPen     time.Duration
-	penSeen     bool // lastPen is valid
+	penDetected    bool
+	writing        bool
+	strokeStart    Event // Down event of the writing pointer
+	strokeLast     Event // latest event of the writing pointer
+	fingers        []fingerState
+	pinching       bool // two fingers control the page
+	lastPenTime    time.Duration
+	hasLastPenTime bool // lastPenTime is valid
 }
 
 // fingerState is a finger that is down.
 type fingerState struct {
-	down, now Event
+	downEvent, lastEvent Event
 	// ignored marks a palm or a finger whose gesture has ended. It does nothing until it lifts.
 	ignored bool
 }
@@ -44,61 +44,61 @@ const (
 )
 
 // PenDetected reports whether a pen has been used.
-func (w *InkRouter) PenDetected() bool { return w.penDetected }
+func (r *InkRouter) PenDetected() bool { return r.penDetected }
 
 // IsWriting reports whether a stroke is in progress.
-func (w *InkRouter) IsWriting() bool { return w.writing }
+func (r *InkRouter) IsWriting() bool { return r.writing }
 
 // StartsStroke reports whether a pointer going down now would start a stroke. A palm or a second finger would not.
-func (w *InkRouter) StartsStroke(e Event) bool {
+func (r *InkRouter) StartsStroke(e Event) bool {
 	switch {
-	case !w.Enabled:
+	case !r.Enabled:
 		return false
 	case e.Kind == KindFinger:
-		return !w.penDetected && len(w.fingers) == 0 && !w.isPalm(e.At)
+		return !r.penDetected && len(r.fingers) == 0 && !r.isPalm(e.Time)
 	}
-	return !w.writing || w.strokeStart.Kind == KindFinger
+	return !r.writing || r.strokeStart.Kind == KindFinger
 }
 
-// Feed processes an event. ink receives Down, Move and Up of one pointer at a time, or Cancel to discard the stroke.
-// Mouse and pen Hover also go to ink, so that a cursor can be shown.
-func (w *InkRouter) Feed(e Event) (ink, page []Event) {
+// Feed processes an event. inkEvents holds Down, Move and Up of one pointer at a time, or Cancel to discard the stroke.
+// Mouse and pen Hover also go to inkEvents, so that a cursor can be shown.
+func (r *InkRouter) Feed(e Event) (inkEvents, pageEvents []Event) {
 	if e.Kind == KindPen {
-		w.penDetected, w.penSeen, w.lastPen = true, true, e.At
+		r.penDetected, r.hasLastPenTime, r.lastPenTime = true, true, e.Time
 	}
-	if !w.Enabled && !w.writing {
-		w.fingers, w.pinching = nil, false
+	if !r.Enabled && !r.writing {
+		r.fingers, r.pinching = nil, false
 		return nil, []Event{e}
 	}
 	switch {
 	case e.Phase == Hover:
 		return []Event{e}, nil
 	case e.Kind == KindFinger:
-		return w.feedFinger(e)
+		return r.feedFinger(e)
 	default:
-		return w.feedPenOrMouse(e)
+		return r.feedPenOrMouse(e)
 	}
 }
 
 // feedPenOrMouse handles mouse and pen events, which always write.
-func (w *InkRouter) feedPenOrMouse(e Event) (ink, page []Event) {
+func (r *InkRouter) feedPenOrMouse(e Event) (inkEvents, pageEvents []Event) {
 	switch e.Phase {
 	case Down:
-		if w.writing && w.strokeStart.Kind != KindFinger {
+		if r.writing && r.strokeStart.Kind != KindFinger {
 			return nil, nil
 		}
-		if w.writing { // a palm was mistaken for a finger
-			ink = append(ink, w.endStroke(Cancel, e.At))
+		if r.writing { // a palm was mistaken for a finger
+			inkEvents = append(inkEvents, r.endStroke(Cancel, e.Time))
 		}
-		page = w.cancelFingers(e.At)
-		w.writing, w.strokeStart, w.strokeLast = true, e, e
-		return append(ink, e), page
+		pageEvents = r.cancelFingers(e.Time)
+		r.writing, r.strokeStart, r.strokeLast = true, e, e
+		return append(inkEvents, e), pageEvents
 	case Move, Up, Cancel:
-		if !w.writing || w.strokeStart.ID != e.ID || w.strokeStart.Kind != e.Kind {
+		if !r.writing || r.strokeStart.ID != e.ID || r.strokeStart.Kind != e.Kind {
 			return nil, nil
 		}
-		w.strokeLast = e
-		w.writing = e.Phase == Move
+		r.strokeLast = e
+		r.writing = e.Phase == Move
 		return []Event{e}, nil
 	default:
 		return nil, nil
@@ -106,142 +106,142 @@ func (w *InkRouter) feedPenOrMouse(e Event) (ink, page []Event) {
 }
 
 // endStroke ends the current stroke.
-func (w *InkRouter) endStroke(p Phase, at time.Duration) Event {
-	e := w.strokeLast
-	e.Phase, e.At = p, at
-	w.writing = false
+func (r *InkRouter) endStroke(p Phase, at time.Duration) Event {
+	e := r.strokeLast
+	e.Phase, e.Time = p, at
+	r.writing = false
 	return e
 }
 
 // cancelFingers cancels any page gesture and ignores all fingers until they lift.
-func (w *InkRouter) cancelFingers(at time.Duration) (page []Event) {
-	for i := range w.fingers {
-		f := &w.fingers[i]
-		if w.pinching && !f.ignored {
-			e := f.now
-			e.Phase, e.At = Cancel, at
-			page = append(page, e)
+func (r *InkRouter) cancelFingers(at time.Duration) (pageEvents []Event) {
+	for i := range r.fingers {
+		f := &r.fingers[i]
+		if r.pinching && !f.ignored {
+			e := f.lastEvent
+			e.Phase, e.Time = Cancel, at
+			pageEvents = append(pageEvents, e)
 		}
 		f.ignored = true
 	}
-	w.pinching = false
-	return page
+	r.pinching = false
+	return pageEvents
 }
 
-func (w *InkRouter) find(id int) int {
-	for i := range w.fingers {
-		if w.fingers[i].down.ID == id {
+func (r *InkRouter) find(id int) int {
+	for i := range r.fingers {
+		if r.fingers[i].downEvent.ID == id {
 			return i
 		}
 	}
 	return -1
 }
 
-func (w *InkRouter) feedFinger(e Event) (ink, page []Event) {
-	i := w.find(e.ID)
+func (r *InkRouter) feedFinger(e Event) (inkEvents, pageEvents []Event) {
+	i := r.find(e.ID)
 	switch e.Phase {
 	case Down:
 		if i >= 0 {
 			return nil, nil
 		}
-		w.fingers = append(w.fingers, fingerState{down: e, now: e})
-		return w.fingerDown(e)
+		r.fingers = append(r.fingers, fingerState{downEvent: e, lastEvent: e})
+		return r.fingerDown(e)
 	case Move:
 		if i < 0 {
 			return nil, nil
 		}
-		w.fingers[i].now = e
-		return w.fingerMove(i, e)
+		r.fingers[i].lastEvent = e
+		return r.fingerMove(i, e)
 	default:
 		if i < 0 {
 			return nil, nil
 		}
-		return w.fingerUp(i, e)
+		return r.fingerUp(i, e)
 	}
 }
 
 // isPalm reports whether a new touch is the hand that holds the pen.
-func (w *InkRouter) isPalm(at time.Duration) bool {
-	return w.writing && w.strokeStart.Kind != KindFinger || w.penSeen && at-w.lastPen < palmRejectWindow
+func (r *InkRouter) isPalm(at time.Duration) bool {
+	return r.writing && r.strokeStart.Kind != KindFinger || r.hasLastPenTime && at-r.lastPenTime < palmRejectWindow
 }
 
-func (w *InkRouter) fingerDown(e Event) (ink, page []Event) {
-	last := &w.fingers[len(w.fingers)-1]
+func (r *InkRouter) fingerDown(e Event) (inkEvents, pageEvents []Event) {
+	last := &r.fingers[len(r.fingers)-1]
 	switch {
-	case w.isPalm(e.At):
+	case r.isPalm(e.Time):
 		last.ignored = true
-	case len(w.fingers) > 2:
+	case len(r.fingers) > 2:
 		last.ignored = true
-	case len(w.fingers) == 1 && !w.penDetected:
-		w.writing, w.strokeStart, w.strokeLast = true, e, e
+	case len(r.fingers) == 1 && !r.penDetected:
+		r.writing, r.strokeStart, r.strokeLast = true, e, e
 		return []Event{e}, nil
-	case len(w.fingers) == 2 && !w.penDetected:
-		return w.secondFingerDown(e)
-	case len(w.fingers) == 2 && e.At-w.fingers[0].down.At > twoFingerWindow:
+	case len(r.fingers) == 2 && !r.penDetected:
+		return r.secondFingerDown(e)
+	case len(r.fingers) == 2 && e.Time-r.fingers[0].downEvent.Time > twoFingerWindow:
 		last.ignored = true // a shifting hand, not a two-finger gesture
 	}
 	return nil, nil
 }
 
 // secondFingerDown handles a second finger when no pen has been detected.
-func (w *InkRouter) secondFingerDown(e Event) (ink, page []Event) {
-	before := &w.fingers[0]
+func (r *InkRouter) secondFingerDown(e Event) (inkEvents, pageEvents []Event) {
+	before := &r.fingers[0]
 	if before.ignored {
-		w.fingers[1].ignored = true
+		r.fingers[1].ignored = true
 		return nil, nil
 	}
-	long := e.At-before.down.At > strokeCancelWindow && distance(before.down, before.now) > strokeCancelDistance
-	if w.writing && long {
-		w.fingers[1].ignored = true
+	long := e.Time-before.downEvent.Time > strokeCancelWindow && distance(before.downEvent, before.lastEvent) > strokeCancelDistance
+	if r.writing && long {
+		r.fingers[1].ignored = true
 		return nil, nil
 	}
-	if w.writing {
-		ink = append(ink, w.endStroke(Cancel, e.At))
+	if r.writing {
+		inkEvents = append(inkEvents, r.endStroke(Cancel, e.Time))
 	}
-	return ink, w.startPinch(e.At)
+	return inkEvents, r.startPinch(e.Time)
 }
 
 // startPinch sends both fingers to the page.
-func (w *InkRouter) startPinch(at time.Duration) []Event {
-	w.pinching = true
+func (r *InkRouter) startPinch(at time.Duration) []Event {
+	r.pinching = true
 	page := make([]Event, 0, 2)
-	for _, f := range w.fingers[:2] {
-		d := f.now
-		d.Phase, d.At = Down, at
+	for _, f := range r.fingers[:2] {
+		d := f.lastEvent
+		d.Phase, d.Time = Down, at
 		page = append(page, d)
 	}
 	return page
 }
 
-func (w *InkRouter) fingerMove(i int, e Event) (ink, page []Event) {
-	f := &w.fingers[i]
+func (r *InkRouter) fingerMove(i int, e Event) (inkEvents, pageEvents []Event) {
+	f := &r.fingers[i]
 	switch {
-	case w.writing && w.strokeStart.Kind == KindFinger && w.strokeStart.ID == e.ID:
-		w.strokeLast = e
+	case r.writing && r.strokeStart.Kind == KindFinger && r.strokeStart.ID == e.ID:
+		r.strokeLast = e
 		return []Event{e}, nil
 	case f.ignored:
 		return nil, nil
-	case w.pinching:
+	case r.pinching:
 		return nil, []Event{e}
-	case w.penDetected && len(w.fingers) == 2 && !w.fingers[0].ignored && !w.fingers[1].ignored && distance(f.down, e) > pinchStartDistance:
-		return nil, w.startPinch(e.At)
+	case r.penDetected && len(r.fingers) == 2 && !r.fingers[0].ignored && !r.fingers[1].ignored && distance(f.downEvent, e) > pinchStartDistance:
+		return nil, r.startPinch(e.Time)
 	}
 	return nil, nil
 }
 
-func (w *InkRouter) fingerUp(i int, e Event) (ink, page []Event) {
-	f := w.fingers[i]
-	w.fingers = append(w.fingers[:i], w.fingers[i+1:]...)
+func (r *InkRouter) fingerUp(i int, e Event) (inkEvents, pageEvents []Event) {
+	f := r.fingers[i]
+	r.fingers = append(r.fingers[:i], r.fingers[i+1:]...)
 	switch {
-	case w.writing && w.strokeStart.Kind == KindFinger && w.strokeStart.ID == e.ID:
-		w.writing = false
+	case r.writing && r.strokeStart.Kind == KindFinger && r.strokeStart.ID == e.ID:
+		r.writing = false
 		return []Event{e}, nil
-	case w.pinching && !f.ignored:
-		page = append(page, e)
+	case r.pinching && !f.ignored:
+		pageEvents = append(pageEvents, e)
 		// Cancel the other finger too, so that it neither writes nor moves the page.
-		page = append(page, w.cancelFingers(e.At)...)
+		pageEvents = append(pageEvents, r.cancelFingers(e.Time)...)
 	}
-	return nil, page
+	return nil, pageEvents
 }
 
 func distance(a, b Event) float32 { return max(abs(a.X-b.X), abs(a.Y-b.Y)) }

@@ -13,8 +13,9 @@ import (
 	"pgregory.net/rapid"
 )
 
-// These streams use the gesture format. The expected output is "ink" or "page", the phase and the position.
-func TestRecordedWriting(t *testing.T) {
+// The input has the same format as in TestRecognizerWithRecordedStreams. The expected output is "ink" or "page", the
+// phase and the position.
+func TestInkRouterWithRecordedStreams(t *testing.T) {
 	files, err := filepath.Glob("testdata/writer/*.stream")
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no streams: %v", err)
@@ -32,7 +33,7 @@ func TestRecordedWriting(t *testing.T) {
 				if line == "" || line[0] == '#' {
 					continue
 				}
-				if got := describeRouted(w.Feed(event(t, line))); got != strings.TrimSpace(want) {
+				if got := describeRouted(w.Feed(parseEvent(t, line))); got != strings.TrimSpace(want) {
 					t.Errorf("%s\ngot  %s\nwant %s", line, got, strings.TrimSpace(want))
 				}
 			}
@@ -40,7 +41,7 @@ func TestRecordedWriting(t *testing.T) {
 	}
 }
 
-func event(t *testing.T, line string) Event {
+func parseEvent(t *testing.T, line string) Event {
 	t.Helper()
 	var ms, id int
 	var phase, kind string
@@ -48,22 +49,22 @@ func event(t *testing.T, line string) Event {
 	if _, err := fmt.Sscanf(line, "%d %s %s %d %f %f", &ms, &phase, &kind, &id, &x, &y); err != nil {
 		t.Fatalf("%q: %v", line, err)
 	}
-	return Event{ID: id, Kind: kinds[kind], Phase: phases[phase], X: x, Y: y, Pressure: DefaultPressure, At: time.Duration(ms) * time.Millisecond}
+	return Event{ID: id, Kind: kinds[kind], Phase: phases[phase], X: x, Y: y, Pressure: DefaultPressure, Time: time.Duration(ms) * time.Millisecond}
 }
 
-func describeRouted(ink, page []Event) string {
+func describeRouted(inkEvents, pageEvents []Event) string {
 	names := map[Phase]string{Down: "down", Move: "move", Up: "up", Cancel: "cancel", Hover: "hover"}
 	var out []string
 	// A cancelled stroke comes before the page events; other ink comes after them.
-	for _, e := range ink {
+	for _, e := range inkEvents {
 		if e.Phase == Cancel {
 			out = append(out, fmt.Sprintf("ink %s %g %g", names[e.Phase], e.X, e.Y))
 		}
 	}
-	for _, e := range page {
+	for _, e := range pageEvents {
 		out = append(out, fmt.Sprintf("page %s %g %g", names[e.Phase], e.X, e.Y))
 	}
-	for _, e := range ink {
+	for _, e := range inkEvents {
 		if e.Phase != Cancel {
 			out = append(out, fmt.Sprintf("ink %s %g %g", names[e.Phase], e.X, e.Y))
 		}
@@ -74,7 +75,7 @@ func describeRouted(ink, page []Event) string {
 func TestDisabledRouterSendsAllToPage(t *testing.T) {
 	var w InkRouter
 	for _, line := range []string{"0 down pen 1 5 5", "10 move pen 1 6 6", "20 up pen 1 6 6", "30 down finger 2 5 5", "40 up finger 2 5 5"} {
-		e := event(t, line)
+		e := parseEvent(t, line)
 		ink, page := w.Feed(e)
 		if len(ink) != 0 || len(page) != 1 || page[0] != e {
 			t.Errorf("%s: ink %v, page %v", line, ink, page)
@@ -97,11 +98,11 @@ func TestInkRouterInvariants(t *testing.T) {
 			seen := w.PenDetected()
 			kind := Kind(rapid.IntRange(0, 2).Draw(t, "kind"))
 			e := Event{ID: int(kind)*10 + rapid.IntRange(0, 3).Draw(t, "id"), Kind: kind, Phase: Phase(rapid.IntRange(0, 4).Draw(t, "phase")),
-				X: float32(rapid.IntRange(0, 500).Draw(t, "x")), Y: float32(rapid.IntRange(0, 500).Draw(t, "y")), At: now}
+				X: float32(rapid.IntRange(0, 500).Draw(t, "x")), Y: float32(rapid.IntRange(0, 500).Draw(t, "y")), Time: now}
 			begins := w.StartsStroke(e)
 			ink, page := w.Feed(e)
 			if e.Phase == Down && begins != slices.ContainsFunc(ink, func(i Event) bool { return i.Phase == Down }) {
-				t.Fatalf("%v begins a stroke: said %t, gave %v", e, begins, ink)
+				t.Fatalf("StartsStroke(%v) = %t, but Feed returned %v", e, begins, ink)
 			}
 			for _, i := range ink {
 				switch {

@@ -5,25 +5,25 @@ import "time"
 // Mouse converts desktop mouse events to the stream. On desktops, touch and pen input also arrives as mouse events,
 // without pressure.
 type Mouse struct {
-	down bool
-	x, y float32
+	buttonDown bool
+	x, y       float32
 }
 
 const mouseID = 0
 
 // Press handles the primary button going down. A repeated press is ignored.
 func (m *Mouse) Press(x, y float32, at time.Duration) []Event {
-	if m.down {
+	if m.buttonDown {
 		return nil
 	}
-	m.down, m.x, m.y = true, x, y
+	m.buttonDown, m.x, m.y = true, x, y
 	return []Event{m.event(Down, at)}
 }
 
 // Motion handles a mouse move, with or without the button pressed.
 func (m *Mouse) Motion(x, y float32, at time.Duration) []Event {
 	m.x, m.y = x, y
-	if m.down {
+	if m.buttonDown {
 		return []Event{m.event(Move, at)}
 	}
 	return []Event{m.event(Hover, at)}
@@ -31,16 +31,16 @@ func (m *Mouse) Motion(x, y float32, at time.Duration) []Event {
 
 // Release handles the primary button going up. It is ignored if the button was not down.
 func (m *Mouse) Release(x, y float32, at time.Duration) []Event {
-	if !m.down {
+	if !m.buttonDown {
 		return nil
 	}
-	m.down, m.x, m.y = false, x, y
+	m.buttonDown, m.x, m.y = false, x, y
 	return []Event{m.event(Up, at)}
 }
 
-// ReleaseHere is Release at the last known position, for drag-end events that have none.
-func (m *Mouse) ReleaseHere(at time.Duration) []Event { return m.Release(m.x, m.y, at) }
+// ReleaseAtLastPosition is Release at the last known position, for drag-end events that have none.
+func (m *Mouse) ReleaseAtLastPosition(at time.Duration) []Event { return m.Release(m.x, m.y, at) }
 
 func (m *Mouse) event(p Phase, at time.Duration) Event {
-	return Event{ID: mouseID, Kind: KindMouse, Phase: p, X: m.x, Y: m.y, Pressure: DefaultPressure, At: at}
+	return Event{ID: mouseID, Kind: KindMouse, Phase: p, X: m.x, Y: m.y, Pressure: DefaultPressure, Time: at}
 }

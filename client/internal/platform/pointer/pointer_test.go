@@ -14,7 +14,7 @@ import (
 
 // A recorded stream has lines "at-ms phase kind id x y". A line "tick ms" advances the time. The text after ">" lists
 // the expected gestures in order.
-func TestRecordedStreams(t *testing.T) {
+func TestRecognizerWithRecordedStreams(t *testing.T) {
 	files, err := filepath.Glob("testdata/*.stream")
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no streams: %v", err)
@@ -36,8 +36,8 @@ func TestRecordedStreams(t *testing.T) {
 						want = append(want, part)
 					}
 				}
-				for _, g := range step(t, r, strings.TrimSpace(line)) {
-					got = append(got, describe(g))
+				for _, g := range feedLine(t, r, strings.TrimSpace(line)) {
+					got = append(got, describeGesture(g))
 				}
 			}
 			if g, w := strings.Join(got, "\n"), strings.Join(want, "\n"); g != w {
@@ -50,7 +50,7 @@ func TestRecordedStreams(t *testing.T) {
 var phases = map[string]Phase{"down": Down, "move": Move, "up": Up, "cancel": Cancel, "hover": Hover}
 var kinds = map[string]Kind{"mouse": KindMouse, "finger": KindFinger, "pen": KindPen}
 
-func step(t *testing.T, r *Recognizer, line string) []Gesture {
+func feedLine(t *testing.T, r *Recognizer, line string) []Gesture {
 	t.Helper()
 	if line == "" || line[0] == '#' {
 		return nil
@@ -64,10 +64,10 @@ func step(t *testing.T, r *Recognizer, line string) []Gesture {
 	if _, err := fmt.Sscanf(line, "%d %s %s %d %f %f", &ms, &phase, &kind, &id, &x, &y); err != nil {
 		t.Fatalf("%q: %v", line, err)
 	}
-	return r.Feed(Event{ID: id, Kind: kinds[kind], Phase: phases[phase], X: x, Y: y, Pressure: DefaultPressure, At: time.Duration(ms) * time.Millisecond})
+	return r.Feed(Event{ID: id, Kind: kinds[kind], Phase: phases[phase], X: x, Y: y, Pressure: DefaultPressure, Time: time.Duration(ms) * time.Millisecond})
 }
 
-func describe(g Gesture) string {
+func describeGesture(g Gesture) string {
 	switch g.Kind {
 	case Tap:
 		return fmt.Sprintf("tap %g %g", g.X, g.Y)
@@ -134,11 +134,11 @@ func TestRecognizerInvariants(t *testing.T) {
 			}
 			check(r.Feed(Event{
 				ID: rapid.IntRange(0, 3).Draw(t, "id"), Kind: Kind(rapid.IntRange(0, 2).Draw(t, "kind")), Phase: Phase(rapid.IntRange(0, 4).Draw(t, "phase")),
-				X: rapid.Float32Range(0, 300).Draw(t, "x"), Y: rapid.Float32Range(0, 300).Draw(t, "y"), At: now,
+				X: rapid.Float32Range(0, 300).Draw(t, "x"), Y: rapid.Float32Range(0, 300).Draw(t, "y"), Time: now,
 			}))
 		}
 		for id := range 4 {
-			check(r.Feed(Event{ID: id, Phase: Up, At: now}))
+			check(r.Feed(Event{ID: id, Phase: Up, Time: now}))
 		}
 		if open != 255 {
 			t.Fatalf("%v stays open after all pointers lifted", open)
@@ -156,7 +156,7 @@ func TestMouse(t *testing.T) {
 	m := &Mouse{}
 	var got []string
 	for _, list := range [][]Event{
-		m.Motion(1, 1, 0), m.Press(2, 2, 1), m.Press(3, 3, 2), m.Motion(4, 4, 3), m.ReleaseHere(4), m.Release(5, 5, 5), m.Motion(6, 6, 6),
+		m.Motion(1, 1, 0), m.Press(2, 2, 1), m.Press(3, 3, 2), m.Motion(4, 4, 3), m.ReleaseAtLastPosition(4), m.Release(5, 5, 5), m.Motion(6, 6, 6),
 	} {
 		for _, e := range list {
 			got = append(got, fmt.Sprintf("%d:%g", e.Phase, e.X))
@@ -168,7 +168,7 @@ func TestMouse(t *testing.T) {
 }
 
 // Simulates the mobile driver with two fingers: the first lifts with inertia, the second continues and lifts at rest.
-func TestTouchesTellFingersApart(t *testing.T) {
+func TestTouchesDistinguishFingers(t *testing.T) {
 	s := &Touches{}
 	ms := func(n int) time.Duration { return time.Duration(n) * time.Millisecond }
 	var got []string

@@ -12,13 +12,13 @@ import (
 // counts as the lift.
 type Touches struct {
 	fingers []finger
-	next    int
+	nextID  int
 }
 
 type finger struct {
-	id    int
-	x, y  float32
-	moved time.Duration // time of the last Down or Move
+	id      int
+	x, y    float32
+	movedAt time.Duration // time of the last Down or Move
 }
 
 // driverYOffset is how far above the finger the driver reports a touch, in canvas units.
@@ -26,8 +26,8 @@ const driverYOffset = 8
 
 // Down handles a new touch.
 func (t *Touches) Down(x, y float32, at time.Duration) []Event {
-	f := finger{id: t.next, x: x, y: y + driverYOffset, moved: at}
-	t.next++
+	f := finger{id: t.nextID, x: x, y: y + driverYOffset, movedAt: at}
+	t.nextID++
 	t.fingers = append(t.fingers, f)
 	return []Event{f.event(Down, at)}
 }
@@ -47,7 +47,7 @@ func (t *Touches) Drag(x, y, dx, dy float32, at time.Duration) []Event {
 		if f.x == x && f.y == y {
 			return nil
 		}
-		f.x, f.y, f.moved = x, y, at
+		f.x, f.y, f.movedAt = x, y, at
 		return []Event{f.event(Move, at)}
 	}
 	for i, f := range t.fingers {
@@ -66,7 +66,7 @@ func (t *Touches) DragEnd(at time.Duration) []Event {
 	}
 	still := 0
 	for i, f := range t.fingers {
-		if f.moved < t.fingers[still].moved {
+		if f.movedAt < t.fingers[still].movedAt {
 			still = i
 		}
 	}
@@ -74,12 +74,14 @@ func (t *Touches) DragEnd(at time.Duration) []Event {
 }
 
 // Up handles a finger that lifts without dragging.
-func (t *Touches) Up(x, y float32, at time.Duration) []Event { return t.nearest(x, y, Up, at) }
+func (t *Touches) Up(x, y float32, at time.Duration) []Event { return t.endNearest(x, y, Up, at) }
 
 // Cancel handles a touch that the system interrupted or that left the widget.
-func (t *Touches) Cancel(x, y float32, at time.Duration) []Event { return t.nearest(x, y, Cancel, at) }
+func (t *Touches) Cancel(x, y float32, at time.Duration) []Event {
+	return t.endNearest(x, y, Cancel, at)
+}
 
-func (t *Touches) nearest(x, y float32, p Phase, at time.Duration) []Event {
+func (t *Touches) endNearest(x, y float32, p Phase, at time.Duration) []Event {
 	best, d := -1, float32(math.MaxFloat32)
 	for i, f := range t.fingers {
 		if e := distanceSquared(f.x-x, f.y-y-driverYOffset); e < d {
@@ -99,7 +101,7 @@ func (t *Touches) end(i int, p Phase, at time.Duration) []Event {
 }
 
 func (f finger) event(p Phase, at time.Duration) Event {
-	return Event{ID: f.id, Kind: KindFinger, Phase: p, X: f.x, Y: f.y, Pressure: DefaultPressure, At: at}
+	return Event{ID: f.id, Kind: KindFinger, Phase: p, X: f.x, Y: f.y, Pressure: DefaultPressure, Time: at}
 }
 
 func distanceSquared(dx, dy float32) float32 { return dx*dx + dy*dy }

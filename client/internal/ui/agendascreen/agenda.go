@@ -70,7 +70,7 @@ func (v *Page) Model() any {
 
 // quantizeItem rounds the used time and download progress of an item to the precision shown on screen.
 func quantizeItem(i agenda.ItemRow) agenda.ItemRow {
-	i.Used = i.Used.Truncate(time.Minute)
+	i.UsedTime = i.UsedTime.Truncate(time.Minute)
 	i.Documents = display.QuantizeProgress(i.Documents)
 	return i
 }
@@ -135,7 +135,7 @@ func (v *Page) Draw() fyne.CanvasObject {
 // topBarButtons returns the search button, if the meeting has documents, and the user button.
 func (v *Page) topBarButtons() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	if v.view.Status.Documents > 0 {
+	if v.view.Status.TotalDocuments > 0 {
 		word := i18n.T("common.search")
 		if v.Shell.IsTinyWidth() {
 			word = ""
@@ -163,16 +163,16 @@ func (v *Page) statusChips() []fyne.CanvasObject {
 			kind = widget.ChipNotice
 		}
 		word := i18n.T(v.view.PhaseKey)
-		if !v.view.Resumes.IsZero() {
-			word = i18n.T("meetings.paused_until", i18n.Clock(v.view.Resumes.Local()))
+		if !v.view.ResumesAt.IsZero() {
+			word = i18n.T("meetings.paused_until", i18n.Clock(v.view.ResumesAt.Local()))
 		}
 		out = append(out, widget.NewChip(word, kind))
 	}
 	switch {
-	case st.Documents > 0 && st.Ready >= st.Documents:
-		out = append(out, widget.NewChip(i18n.N("state.loaded", st.Documents), widget.ChipNeutral).WithIcon(icons.Check))
-	case st.Documents > 0 && st.ConnState == session.Live:
-		out = append(out, widget.NewChip(i18n.T("state.loading_of", st.Ready+1, st.Documents), widget.ChipNeutral).WithIcon(icons.Download))
+	case st.TotalDocuments > 0 && st.CachedDocuments >= st.TotalDocuments:
+		out = append(out, widget.NewChip(i18n.N("state.loaded", st.TotalDocuments), widget.ChipNeutral).WithIcon(icons.Check))
+	case st.TotalDocuments > 0 && st.ConnState == session.Live:
+		out = append(out, widget.NewChip(i18n.T("state.loading_of", st.CachedDocuments+1, st.TotalDocuments), widget.ChipNeutral).WithIcon(icons.Download))
 	}
 	if chip := display.ConnectionChip(st); chip != nil && st.ConnState == session.Connecting {
 		out = append(out, chip)
@@ -197,8 +197,8 @@ func (v *Page) placeholder() []fyne.CanvasObject {
 func (v *Page) buildList(indent float32) []fyne.CanvasObject {
 	m := v.view
 	chairText := ""
-	if m.Presiding != "" {
-		chairText = i18n.T("meetings.chair", m.Presiding)
+	if m.PresidingName != "" {
+		chairText = i18n.T("meetings.chair", m.PresidingName)
 	}
 	out := []fyne.CanvasObject{widget.NewText(m.Title, widget.StyleTitle)}
 	if sub := display.JoinWithDots(display.FormatSchedule(m.Starts, m.Ends), m.Place, chairText); sub != "" {
@@ -231,7 +231,7 @@ func (v *Page) buildList(indent float32) []fyne.CanvasObject {
 		if line := v.ConclusionCard(v.MeetingID, i); line != nil {
 			out = append(out, widget.Inset(indent, 0, line))
 		}
-		if i.Current && len(i.Documents) > 1 {
+		if i.IsCurrent && len(i.Documents) > 1 {
 			for _, d := range i.Documents {
 				out = append(out, widget.Inset(indent, 0, documentCard(d, func() { v.openDocument(d) })))
 			}
@@ -251,7 +251,7 @@ func (v *Page) banners() []fyne.CanvasObject {
 	if n := v.AnnouncementBanner(v.MeetingID); n != nil {
 		out = append(out, n)
 	}
-	if v.view.RestrictedNow {
+	if v.view.CurrentItemHidden {
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("state.restricted_now"), "", nil))
 	}
 	return out
@@ -276,15 +276,15 @@ func (v *Page) presenterPanels() []fyne.CanvasObject {
 	p := v.view.Presenting
 	var objects []fyne.CanvasObject
 	switch {
-	case v.view.RestrictedNow:
+	case v.view.CurrentItemHidden:
 		return nil
-	case p.Presenter != "" || p.Document != "":
+	case p.PresenterName != "" || p.DocumentTitle != "":
 		objects = append(objects, widget.NewText(i18n.T("agenda.presenting_now"), widget.StyleSecondary.Colored(theme.Secondary)))
-		if p.Presenter != "" {
-			objects = append(objects, widget.NewText(p.Presenter, widget.StyleStrong))
+		if p.PresenterName != "" {
+			objects = append(objects, widget.NewText(p.PresenterName, widget.StyleStrong))
 		}
-		if p.Document != "" {
-			objects = append(objects, widget.NewText(i18n.T("agenda.presenting_what", p.Document, p.Position.Place.Page, p.Pages), widget.StyleSecondary))
+		if p.DocumentTitle != "" {
+			objects = append(objects, widget.NewText(i18n.T("agenda.presenting_what", p.DocumentTitle, p.Position.Place.Page, p.Pages), widget.StyleSecondary))
 		}
 	case v.view.Phase == meeting.Open:
 		objects = append(objects, widget.NewText(i18n.T("presenter.nobody"), widget.StyleSecondary.Colored(theme.Secondary)))
@@ -299,7 +299,7 @@ func (v *Page) presenterPanels() []fyne.CanvasObject {
 
 // presentedPageButton returns the button that opens the presented page, if there is one.
 func (v *Page) presentedPageButton() []fyne.CanvasObject {
-	if v.view.Presenting.Position.IsZero() || v.view.RestrictedNow {
+	if v.view.Presenting.Position.IsZero() || v.view.CurrentItemHidden {
 		return nil
 	}
 	b := widget.NewButton(i18n.T("agenda.enter_presented"), widget.Filled, func() { v.OpenPresentedPage(v.MeetingID) }).WithHeight(widget.HeightLarge)

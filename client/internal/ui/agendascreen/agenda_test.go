@@ -81,7 +81,7 @@ func TestConsoleIsPrimaryButtonBeforeSitting(t *testing.T) {
 	}
 	for _, size := range []fyne.Size{screentest.Tablet, screentest.Phone} {
 		f := screentest.SignedInFake()
-		f.MeetingView.Phase, f.MeetingView.PhaseKey, f.MeetingView.Presenting, f.MeetingView.Current = meeting.Published, "meetings.published", agenda.PresentingView{}, ""
+		f.MeetingView.Phase, f.MeetingView.PhaseKey, f.MeetingView.Presenting, f.MeetingView.CurrentItem = meeting.Published, "meetings.published", agenda.PresentingView{}, ""
 		s := screentest.New(t, f, screentest.VietnameseOptions(1), size)
 		s.OpenAgenda("m")
 		if k, ok := kind(s, i18n.T("chair.title")); !ok || k != widget.Filled {
@@ -103,9 +103,9 @@ func TestAgendaShowsBreakEndTime(t *testing.T) {
 	if !s.Shows(i18n.T("meetings.paused")) {
 		t.Error("a break without an end time is not shown")
 	}
-	f.MeetingView.Resumes = screentest.SampleMeetingTime.Add(15 * time.Minute)
+	f.MeetingView.ResumesAt = screentest.SampleMeetingTime.Add(15 * time.Minute)
 	s.Update()
-	if want := i18n.T("meetings.paused_until", i18n.Clock(f.MeetingView.Resumes.Local())); !s.Shows(want) {
+	if want := i18n.T("meetings.paused_until", i18n.Clock(f.MeetingView.ResumesAt.Local())); !s.Shows(want) {
 		t.Errorf("the screen does not show %s", want)
 	}
 }
@@ -116,12 +116,12 @@ func TestUnchangedModelsDrawNothing(t *testing.T) {
 	s.OpenAgenda("m")
 	before := s.DrawnObject()
 	f.MeetingView.Now = f.MeetingView.Now.Add(time.Second)
-	f.MeetingView.Items[1].Used += time.Second
+	f.MeetingView.Items[1].UsedTime += time.Second
 	s.Update()
 	if s.DrawnObject() != before {
 		t.Error("an invisible change of one second caused a redraw")
 	}
-	f.MeetingView.Items[1].Used += time.Minute
+	f.MeetingView.Items[1].UsedTime += time.Minute
 	s.Update()
 	if s.DrawnObject() == before {
 		t.Error("a change of one minute caused no redraw")
@@ -150,7 +150,7 @@ func TestPerPageProgressDoesNotRedraw(t *testing.T) {
 	before := s.DrawnObject()
 	for page := range 101 {
 		d := screentest.SampleDocuments("i3")
-		d[1].Progress = session.DownloadProgress{Ready: page, Pages: 100}
+		d[1].Progress = session.DownloadProgress{CachedPages: page, TotalPages: 100}
 		f.MeetingView.Items[2].Documents = d
 		s.Update()
 		if s.DrawnObject() != before {

@@ -38,7 +38,7 @@ func BenchmarkAgenda(b *testing.B) {
 	s.OpenAgenda("m")
 	b.Run("changed", func(b *testing.B) {
 		for b.Loop() {
-			f.MeetingView.Status.Ready++
+			f.MeetingView.Status.CachedDocuments++
 			s.Update()
 		}
 	})

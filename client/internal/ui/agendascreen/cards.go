@@ -23,8 +23,8 @@ func (v *Page) itemCard(i agenda.ItemRow) fyne.CanvasObject {
 		tap = func() { v.openItem(i) }
 	}
 	return widget.NewCard(widget.CardData{
-		Badge: widget.Badge{Text: i.Number, Done: i.State == meeting.Done, Current: i.Current}, Title: display.ItemTitle(i), Subtitle: itemSubtitle(i),
-		Chips: itemChips(i), Selected: i.Current, ShowChevron: tap != nil}, tap)
+		Badge: widget.Badge{Text: i.Number, Done: i.State == meeting.Done, Current: i.IsCurrent}, Title: display.ItemTitle(i), Subtitle: itemSubtitle(i),
+		Chips: itemChips(i), Selected: i.IsCurrent, ShowChevron: tap != nil}, tap)
 }
 
 // itemSubtitle returns the unit, reporter, duration and document count of an item on one line.
@@ -33,7 +33,7 @@ func itemSubtitle(i agenda.ItemRow) string {
 	if i.Readable && len(i.Documents) > 0 {
 		docs = i18n.N("agenda.documents", len(i.Documents))
 	}
-	planned, used := int(i.Planned/time.Minute), int(i.Used/time.Minute)
+	planned, used := int(i.PlannedTime/time.Minute), int(i.UsedTime/time.Minute)
 	switch {
 	case planned > 0 && used > 0:
 		timeText = i18n.T("agenda.minutes_used", used, planned)
@@ -49,20 +49,20 @@ func itemChips(i agenda.ItemRow) []*widget.Chip {
 		out = append(out, widget.NewChip(i18n.T("state.restricted"), widget.ChipNotice).WithIcon(icons.Lock))
 	}
 	switch {
-	case i.New:
+	case i.Unseen:
 		out = append(out, widget.NewChip(i18n.T("toread.new"), widget.ChipNotice))
 	case i.AddedLate:
 		out = append(out, widget.NewChip(i18n.T("toread.late"), widget.ChipNeutral))
 	}
 	renewed := slices.IndexFunc(i.Documents, agenda.DocumentRow.HasUnreadVersion)
-	if renewed >= 0 && !(i.Current && len(i.Documents) > 1) {
+	if renewed >= 0 && !(i.IsCurrent && len(i.Documents) > 1) {
 		out = append(out, display.ProgressChips(i.Documents[renewed], false)...)
 	}
 	switch i.State {
 	case meeting.Running:
 		out = append(out, widget.NewChip(i18n.T(i.StateKey), widget.ChipAccent))
 		if i.Overtime {
-			out = append(out, widget.NewChip(i18n.T("agenda.late", max(int((i.Used-i.Planned)/time.Minute), 1)), widget.ChipNotice).WithIcon(icons.Clock))
+			out = append(out, widget.NewChip(i18n.T("agenda.late", max(int((i.UsedTime-i.PlannedTime)/time.Minute), 1)), widget.ChipNotice).WithIcon(icons.Clock))
 		}
 	case meeting.Suspended, meeting.Postponed, meeting.Withdrawn:
 		out = append(out, widget.NewChip(i18n.T(i.StateKey), widget.ChipNeutral))
@@ -73,7 +73,7 @@ func itemChips(i agenda.ItemRow) []*widget.Chip {
 			ready++
 		}
 	}
-	if n := len(i.Documents); i.Readable && n > 0 && ready < n && !(i.Current && n > 1) {
+	if n := len(i.Documents); i.Readable && n > 0 && ready < n && !(i.IsCurrent && n > 1) {
 		out = append(out, widget.NewChip(i18n.T("agenda.loaded_of", ready, n), widget.ChipNeutral).WithIcon(icons.Download))
 	}
 	return out
@@ -93,8 +93,8 @@ func documentCard(d agenda.DocumentRow, onTap func()) fyne.CanvasObject {
 	switch {
 	case d.Progress.Complete():
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.on_device"), widget.ChipNeutral).WithIcon(icons.Check))
-	case d.Progress.Ready > 0:
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.loading_pages", strconv.Itoa(d.Progress.Ready), strconv.Itoa(d.Progress.Pages)), widget.ChipNeutral).WithIcon(icons.Download))
+	case d.Progress.CachedPages > 0:
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.loading_pages", strconv.Itoa(d.Progress.CachedPages), strconv.Itoa(d.Progress.TotalPages)), widget.ChipNeutral).WithIcon(icons.Download))
 	}
 	return widget.NewCard(data, onTap)
 }
@@ -149,9 +149,9 @@ func (v *Page) serviceCards() []fyne.CanvasObject {
 func progressText(d agenda.DocumentRow) string {
 	switch {
 	case d.HasUnreadVersion():
-		return i18n.T("toread.read_old", d.ReadPage)
-	case d.ReadPage > 0:
-		return i18n.T("toread.read_to", d.ReadPage)
+		return i18n.T("toread.read_old", d.LastReadPage)
+	case d.LastReadPage > 0:
+		return i18n.T("toread.read_to", d.LastReadPage)
 	}
 	return ""
 }

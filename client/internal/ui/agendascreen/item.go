@@ -41,7 +41,7 @@ func (v *itemPage) Model() any {
 		}
 	}
 	row := v.row
-	row.Used, row.Documents = 0, display.QuantizeProgress(row.Documents)
+	row.UsedTime, row.Documents = 0, display.QuantizeProgress(row.Documents)
 	return itemModel{v.view.Status, row, v.itemExists}
 }
 
@@ -83,7 +83,7 @@ func voteCard(v agenda.ItemVote, onTap func()) fyne.CanvasObject {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.Vote, Done: v.Announced && !v.Verdict.NotAdopted() || v.Answered}, Title: display.PreviewText(v.Question), Compact: true, ShowChevron: true}
 	switch {
 	case v.Announced:
-		data.Subtitle = v.Sentence.Render(i18n.T)
+		data.Subtitle = v.ResultText.Render(i18n.T)
 	case v.Answered:
 		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("vote.ahead.answered"), widget.ChipLive).WithIcon(icons.Check)}
 	case v.NeedsOpinion:

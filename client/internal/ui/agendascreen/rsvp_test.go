@@ -14,8 +14,8 @@ import (
 // fakeWithInvitation returns a fake whose user is invited to a published meeting.
 func fakeWithInvitation(i agenda.Invitation) *screentest.Fake {
 	f := screentest.SignedInFake()
-	f.MeetingsView.Running, f.MeetingsView.AutoOpen = nil, ""
-	f.MeetingsView.Coming[0].Invitation = i
+	f.MeetingsView.Running, f.MeetingsView.AutoOpenID = nil, ""
+	f.MeetingsView.Upcoming[0].Invitation = i
 	f.MeetingView.Phase, f.MeetingView.Invitation = meeting.Published, i
 	return f
 }

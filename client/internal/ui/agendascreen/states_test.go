@@ -35,8 +35,8 @@ func screenCases() []screentest.Case {
 		{"agenda-vi-200", screentest.SignedInFake, screentest.VietnameseOptions(2), screentest.Tablet, toMeeting},
 		{"agenda-offline-vi-phone", func() *screentest.Fake {
 			f := screentest.SignedInFake()
-			f.MeetingView.Status = agenda.Status{ConnState: session.Offline, Pending: 2, Documents: 5, Ready: 5}
-			f.MeetingView.RestrictedNow = true
+			f.MeetingView.Status = agenda.Status{ConnState: session.Offline, PendingCommands: 2, TotalDocuments: 5, CachedDocuments: 5}
+			f.MeetingView.CurrentItemHidden = true
 			return f
 		}, screentest.VietnameseOptions(1), screentest.Phone, toMeeting},
 		{"item-en", screentest.SignedInFake, screentest.EnglishOptions(theme.Light), screentest.Tablet, func(s *screentest.Harness) { areaOf(s).OpenItem("m", "i2") }},
@@ -44,7 +44,7 @@ func screenCases() []screentest.Case {
 		{"agenda-phone-vi-200", screentest.SignedInFake, screentest.VietnameseOptions(2), screentest.Phone, toMeeting},
 		{"agenda-before-vi", func() *screentest.Fake {
 			f := screentest.SignedInFake()
-			f.MeetingView.Phase, f.MeetingView.PhaseKey, f.MeetingView.Presenting, f.MeetingView.Current = meeting.Published, "meetings.published", agenda.PresentingView{}, ""
+			f.MeetingView.Phase, f.MeetingView.PhaseKey, f.MeetingView.Presenting, f.MeetingView.CurrentItem = meeting.Published, "meetings.published", agenda.PresentingView{}, ""
 			return f
 		}, screentest.VietnameseOptions(1), screentest.Tablet, toMeeting},
 		{"agenda-contrast-vi-dark", screentest.SignedInFake, shell.Options{Preferences: shell.Preferences{Mode: theme.Dark, Scale: 1, Contrast: true}}, screentest.Tablet, toMeeting},

@@ -22,7 +22,7 @@ func (a *Area) unattendedPanel(absence chair.Absence, postpone func()) fyne.Canv
 		help, yes = "alone.chair_help", "alone.preside"
 	}
 	return widget.NewPanel(widget.Column(10,
-		widget.NewText(i18n.T("alone.title", absence.Chair, i18n.Clock(absence.Since.Local())), widget.StyleStrong),
+		widget.NewText(i18n.T("alone.title", absence.ChairName, i18n.Clock(absence.Since.Local())), widget.StyleStrong),
 		widget.NewText(i18n.T(help), widget.StyleSecondary),
 		widget.Flow(theme.Gap,
 			widget.NewButton(i18n.T(yes), widget.Filled, func() { a.continueMeeting(absence) }),

@@ -30,7 +30,7 @@ func fakeWithVotes() *screentest.Fake {
 	result := poll.Result{Rule: rule, Members: 19, Present: 17, Cast: 17, For: 12, Base: 19, Needed: 10, Verdict: poll.Passed, Reason: poll.Majority,
 		Options: []poll.Outcome{{Count: 12}, {Count: 3}, {Count: 2}}}
 	f.MeetingView.Items = slices.Clone(f.MeetingView.Items)
-	f.MeetingView.Items[0].Votes = []agenda.ItemVote{{VoteRef: at("past"), Question: "Thông qua báo cáo tình hình kinh tế - xã hội", Announced: true, Verdict: poll.Passed, Sentence: result.Sentence(p)}}
+	f.MeetingView.Items[0].Votes = []agenda.ItemVote{{VoteRef: at("past"), Question: "Thông qua báo cáo tình hình kinh tế - xã hội", Announced: true, Verdict: poll.Passed, ResultText: result.Sentence(p)}}
 	f.MeetingView.Items[2].Votes = []agenda.ItemVote{
 		{VoteRef: at("asked"), Question: "Cho ý kiến dự thảo Nghị quyết", NeedsOpinion: true, Deadline: screentest.SampleMeetingTime.AddDate(0, 0, 3)},
 		{VoteRef: at("answered"), Question: strings.Repeat("Cho ý kiến dự thảo Quyết định ", 20), Answered: true, Deadline: screentest.SampleMeetingTime.AddDate(0, 0, 3)},
@@ -89,7 +89,7 @@ func TestVoteScreenshots(t *testing.T) {
 	t.Run("meetings-asked-vi", func(t *testing.T) {
 		f := screentest.SignedInFake()
 		f.MeetingsView = screentest.SampleMeetings()
-		f.MeetingsView.Running[0].PendingOpinions, f.MeetingsView.Coming[0].PendingOpinions = 1, 2
+		f.MeetingsView.Running[0].PendingOpinions, f.MeetingsView.Upcoming[0].PendingOpinions = 1, 2
 		s := screentest.New(t, f, shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 1}}, screentest.Tablet)
 		s.AssertScreenshot("meetings-asked-vi")
 	})

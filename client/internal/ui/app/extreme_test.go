@@ -50,12 +50,12 @@ func TestNothingIsWiderThanASmallPhone(t *testing.T) {
 		"other key": {func() *screentest.Fake { f := rooms(); f.RoomsView.Rooms[0].KeyMismatch = true; return f }, nil},
 		"refused": {func() *screentest.Fake {
 			f := rooms()
-			f.RoomsView.Code, f.RoomsView.MismatchedRoom = session.CodeKeyChanged, "c"
+			f.RoomsView.ErrorCode, f.RoomsView.MismatchedRoom = session.CodeKeyChanged, "c"
 			return f
 		}, nil},
 		"code": {func() *screentest.Fake {
 			f := names()
-			f.SignInView.FirstTime, f.SignInView.KeyCode = true, "KH7Q-2M4T-XW9P"
+			f.SignInView.IsFirstVisit, f.SignInView.KeyCode = true, "KH7Q-2M4T-XW9P"
 			return f
 		}, nil},
 		"PIN":      {names, func(s *screentest.Harness) { s.Tap(screentest.SampleUser.Name) }},

@@ -35,19 +35,19 @@ func (a *App) findItem(meetingID string, item meeting.ItemID) agenda.ItemRow {
 }
 
 // openToReadEntry opens the agenda and then the entry's document or item on top of it.
-func (a *App) openToReadEntry(e agenda.ToReadEntry) {
-	a.Agenda.Open(e.Meeting)
+func (a *App) openToReadEntry(e agenda.ReadingListEntry) {
+	a.Agenda.Open(e.MeetingID)
 	if e.Document.ID != "" {
-		a.Reader.OpenDocument(e.Meeting, e.Document)
-	} else if a.findItem(e.Meeting, e.Item).Readable {
-		a.Agenda.OpenItem(e.Meeting, e.Item)
+		a.Reader.OpenDocument(e.MeetingID, e.Document)
+	} else if a.findItem(e.MeetingID, e.Item).Readable {
+		a.Agenda.OpenItem(e.MeetingID, e.Item)
 	}
 }
 
 // openTaskOrigin opens the conclusion or the meeting from which a task originated.
 func (a *App) openTaskOrigin(o tasks.Origin) {
 	a.Agenda.Open(o.Meeting)
-	if i := a.findItem(o.Meeting, o.Item); i.Readable && i.Conclusion.Number > 0 {
+	if i := a.findItem(o.Meeting, o.Item); i.Readable && i.Conclusion.Revision > 0 {
 		a.Minutes.OpenConclusion(o.Meeting, o.Item)
 	}
 }
@@ -102,12 +102,12 @@ func (a *App) openPendingTarget() {
 // the user can access it.
 func (a *App) autoOpenMeetingID() string {
 	v, to := a.agenda.Meetings(), a.Shell.Options.QRCodeTarget
-	among := slices.Concat(v.Running, v.Coming)
+	among := slices.Concat(v.Running, v.Upcoming)
 	if to.OpenEvenIfEnded {
 		among = append(among, v.Past...)
 	}
 	if to.MeetingID != "" && slices.ContainsFunc(among, func(m agenda.MeetingRow) bool { return m.ID == to.MeetingID && m.IsInCurrentRoom() }) {
 		return to.MeetingID
 	}
-	return v.AutoOpen
+	return v.AutoOpenID
 }

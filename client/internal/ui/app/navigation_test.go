@@ -97,7 +97,7 @@ func TestEachSignInStageShowsItsScreen(t *testing.T) {
 	}
 	f.CurrentStage = device.StageSignedIn
 	f.MeetingsView, f.MeetingView = screentest.SampleMeetings(), screentest.SampleMeeting()
-	f.MeetingsView.AutoOpen = "m"
+	f.MeetingsView.AutoOpenID = "m"
 	s.Update()
 	s.ExpectCommands("open m")
 	if !s.Shows("Dự toán ngân sách nhà nước năm 2027") {

@@ -36,7 +36,7 @@ func withRouteStore(s shell.RouteStore) shell.Options {
 // fakeWithoutAutoOpen returns a signed-in fake that opens no meeting automatically.
 func fakeWithoutAutoOpen() *screentest.Fake {
 	f := screentest.SignedInFake()
-	f.MeetingsView.AutoOpen = ""
+	f.MeetingsView.AutoOpenID = ""
 	return f
 }
 

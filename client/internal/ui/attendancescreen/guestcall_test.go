@@ -13,7 +13,7 @@ import (
 // A waiting guest is prompted on every screen, and can confirm or postpone.
 func TestGuestCallPrompt(t *testing.T) {
 	f := screentest.SignedInFake()
-	to := rollcall.GuestCall{Meeting: "m", Item: "i3", Number: "3", Address: meeting.SirMadam, Since: time.Date(2026, 11, 24, 9, 41, 0, 0, time.Local)}
+	to := rollcall.GuestCall{Meeting: "m", Item: "i3", ItemNumber: "3", Address: meeting.SirMadam, Since: time.Date(2026, 11, 24, 9, 41, 0, 0, time.Local)}
 	f.GuestCall = to
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	s.AssertScreenshot("called-tablet")

@@ -74,7 +74,7 @@ func (v *rollCallPage) Draw() fyne.CanvasObject {
 func (v *rollCallPage) quorumPanel() fyne.CanvasObject {
 	q := v.data.Quorum
 	if q.Members == 0 {
-		return widget.NewPanel(widget.NewText(i18n.T("attendance.present")+": "+strconv.Itoa(v.data.StandIns+v.data.Others), widget.StyleTitle))
+		return widget.NewPanel(widget.NewText(i18n.T("attendance.present")+": "+strconv.Itoa(v.data.StandIns+v.data.OtherAttendees), widget.StyleTitle))
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("attendance.members", q.Present, q.Members), widget.StyleTitle)}
 	if q.Needed > 0 {
@@ -83,13 +83,13 @@ func (v *rollCallPage) quorumPanel() fyne.CanvasObject {
 			chip = widget.NewChip(i18n.T("attendance.needed", q.Needed), widget.ChipNotice).WithIcon(icons.Clock)
 		}
 		source := i18n.T("attendance.no_rule")
-		if q.Source != "" {
-			source = i18n.T("attendance.rule", q.Source)
+		if q.RuleCitation != "" {
+			source = i18n.T("attendance.rule", q.RuleCitation)
 		}
 		objects = append(objects, widget.Flow(8, chip), widget.NewText(source, widget.StyleSecondary))
 	}
-	if v.data.StandIns+v.data.Others > 0 {
-		objects = append(objects, widget.NewText(i18n.T("attendance.beside", v.data.StandIns, v.data.Others), widget.StyleBody))
+	if v.data.StandIns+v.data.OtherAttendees > 0 {
+		objects = append(objects, widget.NewText(i18n.T("attendance.beside", v.data.StandIns, v.data.OtherAttendees), widget.StyleBody))
 	}
 	return widget.NewPanel(widget.Column(8, objects...))
 }
@@ -146,7 +146,7 @@ func presenceChips(r rollcall.Attendee) []*widget.Chip {
 			word = display.JoinWithDots(word, i18n.Clock(r.Since.Local()))
 		}
 		out := []*widget.Chip{widget.NewChip(word, p.kind)}
-		if r.Late {
+		if r.ArrivedLate {
 			out = append(out, widget.NewChip(i18n.T("attendance.late"), widget.ChipNotice))
 		}
 		return out

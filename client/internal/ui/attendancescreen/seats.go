@@ -175,7 +175,7 @@ func (v *seatingPage) buildPlan() fyne.CanvasObject {
 	left, top, across, down := v.visibleRegion()
 	var seats []chart.Seat
 	for _, s := range v.data.Seats {
-		x, y := s.At.X-left, s.At.Y-top
+		x, y := s.Location.X-left, s.Location.Y-top
 		if x < 0.5-1e-6 || y < 0.5-1e-6 || x > across-0.5+1e-6 || y > down-0.5+1e-6 {
 			continue
 		}
@@ -192,7 +192,7 @@ func (v *seatingPage) visibleRegion() (left, top, width, height float64) {
 		return 0, 0, width, height
 	}
 	wide := min(v.Shell.Window.Canvas().Size().Width, theme.Scaled(chart.SeatMapMaxWidth)) - theme.Scaled(32)
-	at := v.data.Seats[v.zoomedSeat-1].At
+	at := v.data.Seats[v.zoomedSeat-1].Location
 	part := func(middle, all, limit float64) (from, size float64) {
 		size = min(all, limit)
 		return min(max(middle-size/2, 0), all-size), size

@@ -33,7 +33,7 @@ func fakeWithSeating(shape seating.Shape, seats int, canSeat bool) func() *scree
 		f.SeatsView = rollcall.SeatsView{Exists: true, Shape: shape, Width: room.Width, Height: room.Height, CanAssignSeats: canSeat,
 			Unseated: []device.PersonRow{{ID: "late", Name: "Tạ Bích Vân", Position: "Phó Giám đốc Sở Xây dựng"}}}
 		for i, at := range room.Seats {
-			row := rollcall.SeatRow{Number: i + 1, At: at}
+			row := rollcall.SeatRow{Number: i + 1, Location: at}
 			if i < seats-2 {
 				row.Person = device.PersonRow{ID: meeting.PersonID(fmt.Sprint("p", i+1)), Name: seatedNames[i%len(seatedNames)], Position: "Ủy viên Ủy ban nhân dân"}
 				row.Presence = []attendance.Presence{attendance.Present, attendance.Present, attendance.Present, "", attendance.Absent}[i%5]

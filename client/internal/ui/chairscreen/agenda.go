@@ -24,8 +24,8 @@ type agendaRow struct {
 }
 
 func newAgendaRow(i agenda.ItemRow) agendaRow {
-	r := agendaRow{ID: i.ID, Number: i.Number, Title: itemTitle(i), IsCurrent: i.Current, IsDone: i.State == meeting.Done, Restricted: i.Restricted, IsSubItem: i.Parent != ""}
-	used, planned := wholeMinutes(i.Used), wholeMinutes(i.Planned)
+	r := agendaRow{ID: i.ID, Number: i.Number, Title: itemTitle(i), IsCurrent: i.IsCurrent, IsDone: i.State == meeting.Done, Restricted: i.Restricted, IsSubItem: i.Parent != ""}
+	used, planned := wholeMinutes(i.UsedTime), wholeMinutes(i.PlannedTime)
 	switch {
 	case used > 0 && planned > 0:
 		r.Subtitle = i18n.T("agenda.minutes_used", used, planned)
@@ -86,9 +86,9 @@ func (s *Screen) buildAgenda() fyne.CanvasObject {
 
 // scrollToCurrentItem scrolls the agenda to the running item, once per item.
 func (s *Screen) scrollToCurrentItem() {
-	if s.scrolledToItem == s.view.Current || s.currentCard == nil || s.content.Size().IsZero() {
+	if s.scrolledToItem == s.view.CurrentItem || s.currentCard == nil || s.content.Size().IsZero() {
 		return
 	}
-	s.scrolledToItem = s.view.Current
+	s.scrolledToItem = s.view.CurrentItem
 	s.columns.Reveal(0, s.currentCard.Position().Y)
 }

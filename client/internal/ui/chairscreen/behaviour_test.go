@@ -216,7 +216,7 @@ func TestReasonIsKeptWhenRefused(t *testing.T) {
 func TestPrimaryButtonIgnoresTapAfterLabelChange(t *testing.T) {
 	withConsole(t, sittingView(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
 		pressButton(t, c, i18n.T("chair.next_item", 3))
-		r.view.Next.Args, r.view.Next.Item = []string{"4"}, "i4"
+		r.view.NextStep.LabelArgs, r.view.NextStep.Item = []string{"4"}, "i4"
 		s.Refresh()
 		test.Tap(findButton(t, c, i18n.T("chair.next_item", 4)))
 		if len(r.commands) != 1 {
@@ -231,7 +231,7 @@ func TestPrimaryButtonIgnoresTapAfterLabelChange(t *testing.T) {
 
 func TestCloseMeetingNeedsConfirmation(t *testing.T) {
 	v := sittingView()
-	v.Next = chair.Step{Kind: chair.StepClose, Key: "chair.close_meeting", Confirm: true, Enabled: true}
+	v.NextStep = chair.Step{Kind: chair.StepClose, LabelKey: "chair.close_meeting", NeedsConfirmation: true, Enabled: true}
 	withConsole(t, v, func(t *testing.T, r *fakeActions, _ *Screen, c fyne.Canvas) {
 		pressButton(t, c, i18n.T("chair.close_meeting"))
 		pressButton(t, c, i18n.T("common.cancel"))
@@ -308,7 +308,7 @@ func TestNavigationCallbacks(t *testing.T) {
 
 func TestRefreshUpdatesElapsedTimes(t *testing.T) {
 	withConsole(t, sittingView(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
-		r.view.Items[1].Used += 7 * time.Minute
+		r.view.Items[1].UsedTime += 7 * time.Minute
 		s.Refresh()
 		if !slices.ContainsFunc(findAll[*widget.Text](c), func(x *widget.Text) bool { return x.Text() == "25" }) {
 			t.Error("the used time stands still")

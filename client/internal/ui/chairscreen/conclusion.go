@@ -23,12 +23,12 @@ const maxConclusionPreviewRunes = 420
 // buildConclusion shows the conclusion of the running item, with buttons to project and approve it.
 func (s *Screen) buildConclusion() fyne.CanvasObject {
 	is := s.currentConclusion()
-	if is.Number == 0 {
+	if is.Revision == 0 {
 		return nil
 	}
-	item := s.view.Current
+	item := s.view.CurrentItem
 	state := widget.NewChip(i18n.T("conclusion.open"), widget.ChipNotice)
-	if !is.Approved.IsZero() {
+	if !is.ApprovedAt.IsZero() {
 		state = widget.NewChip(i18n.T("conclusion.approved"), widget.ChipLive).WithIcon(icons.Check)
 	}
 	text := is.Text
@@ -36,8 +36,8 @@ func (s *Screen) buildConclusion() fyne.CanvasObject {
 		text = string(r[:maxConclusionPreviewRunes-1]) + "…"
 	}
 	var buttons []fyne.CanvasObject
-	if s.view.CanApprove {
-		buttons = append(buttons, widget.NewButton(i18n.T("conclusion.approve"), widget.Outlined, func() { s.handleResult(s.services.Conclusions.ApproveConclusion(s.meetingID, item, is.Number)) }).WithIcon(icons.Check))
+	if s.view.CanApproveConclusion {
+		buttons = append(buttons, widget.NewButton(i18n.T("conclusion.approve"), widget.Outlined, func() { s.handleResult(s.services.Conclusions.ApproveConclusion(s.meetingID, item, is.Revision)) }).WithIcon(icons.Check))
 	}
 	if s.view.CanSetProjectorMode {
 		key, show := "conclusion.show", meeting.ProjectorConclusion

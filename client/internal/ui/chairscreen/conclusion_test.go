@@ -17,8 +17,8 @@ import (
 // viewWithConclusion returns a sitting whose running item has a conclusion that awaits approval.
 func viewWithConclusion() chair.ConsoleView {
 	v := sittingView()
-	v.CanApprove = true
-	v.Items[1].Conclusion = agenda.Conclusion{Number: 3, By: "Đỗ Thị Lan", At: time.Date(2026, 11, 23, 9, 10, 0, 0, time.Local),
+	v.CanApproveConclusion = true
+	v.Items[1].Conclusion = agenda.Conclusion{Revision: 3, AuthorName: "Đỗ Thị Lan", At: time.Date(2026, 11, 23, 9, 10, 0, 0, time.Local),
 		Text: "Thống nhất trình Hội đồng nhân dân dự toán ngân sách năm 2027.\nGiao Sở Tài chính hoàn thiện hồ sơ trước ngày 10/12/2026."}
 	return v
 }

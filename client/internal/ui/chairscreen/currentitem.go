@@ -19,8 +19,8 @@ import (
 // currentItem returns the running item, if there is one.
 func (s *Screen) currentItem() (agenda.ItemRow, bool) {
 	for _, i := range s.view.Items {
-		if i.ID == s.view.Current {
-			return i, s.view.Current != ""
+		if i.ID == s.view.CurrentItem {
+			return i, s.view.CurrentItem != ""
 		}
 	}
 	return agenda.ItemRow{}, false
@@ -28,8 +28,8 @@ func (s *Screen) currentItem() (agenda.ItemRow, bool) {
 
 func (s *Screen) currentItemModel() any {
 	item, ok := s.currentItem()
-	return []any{ok, item.Number, item.Title, item.TitleKey, item.Reporter, item.Unit, item.Restricted, item.State, wholeMinutes(item.Used), item.Planned,
-		s.view.Phase, s.view.Next.Kind == chair.StepClose, s.view.Exists, s.view.UnavailableCode, len(s.view.Items), s.view.Starts, s.view.Place}
+	return []any{ok, item.Number, item.Title, item.TitleKey, item.Reporter, item.Unit, item.Restricted, item.State, wholeMinutes(item.UsedTime), item.PlannedTime,
+		s.view.Phase, s.view.NextStep.Kind == chair.StepClose, s.view.Exists, s.view.UnavailableCode, len(s.view.Items), s.view.Starts, s.view.Place}
 }
 
 // buildCurrentItem shows the number, title, reporter and elapsed time of the running item.
@@ -51,7 +51,7 @@ func (s *Screen) buildCurrentItem() fyne.CanvasObject {
 
 // buildItemTime shows the elapsed minutes in large type, with the planned minutes and a progress bar.
 func (s *Screen) buildItemTime(item agenda.ItemRow) []fyne.CanvasObject {
-	used, planned := wholeMinutes(item.Used), wholeMinutes(item.Planned)
+	used, planned := wholeMinutes(item.UsedTime), wholeMinutes(item.PlannedTime)
 	color := theme.Accent
 	if used > planned {
 		color = theme.Notice
@@ -92,7 +92,7 @@ func (s *Screen) buildIdlePanel() fyne.CanvasObject {
 		title, help, icon = i18n.T("projector.closed"), i18n.T("chair.close_help"), icons.CircleCheck
 	case len(v.Items) == 0:
 		title, icon = i18n.T("agenda.empty"), icons.List
-	case v.Next.Kind == chair.StepClose:
+	case v.NextStep.Kind == chair.StepClose:
 		title, help, icon = i18n.T("chair.all_done"), i18n.T("chair.all_done_help"), icons.CircleCheck
 	default:
 		title, help, icon = i18n.T("chair.between_items"), i18n.T("chair.between_items_help"), icons.List
@@ -140,21 +140,21 @@ func reporterText(i agenda.ItemRow) string {
 
 func (s *Screen) presentationModel() any {
 	v := s.view
-	return []any{v.Current, v.Phase, v.RestrictedNow, v.Presenting, v.Followers, v.CanRecall, v.FollowersHeld, v.CanHoldFollowers, v.Presenters, v.Me.Person, v.HiddenFromProjector, v.ProjectorMode, v.HasPresented, s.isVoteOnProjector(), s.projectorOffset(), v.Presenting.IsMe && s.services.Reader.IsPresentedPagePortrait(s.meetingID)}
+	return []any{v.CurrentItem, v.Phase, v.CurrentItemHidden, v.Presenting, v.Followers, v.CanRecallFollowers, v.FollowersHeld, v.CanHoldFollowers, v.Presenters, v.Me.Person, v.HiddenFromProjector, v.ProjectorMode, v.HasPresented, s.isVoteOnProjector(), s.projectorOffset(), v.Presenting.IsMe && s.services.Reader.IsPresentedPagePortrait(s.meetingID)}
 }
 
 // buildPresentation shows what is on the projector, who is presenting and how many people follow.
 func (s *Screen) buildPresentation() fyne.CanvasObject {
 	v := s.view
-	if v.Current == "" {
+	if v.CurrentItem == "" {
 		return nil
 	}
 	p := v.Presenting
 	who := i18n.T("presenter.nobody")
-	if p.Presenter != "" {
-		who = i18n.T("presenter.is", p.Presenter)
+	if p.PresenterName != "" {
+		who = i18n.T("presenter.is", p.PresenterName)
 	}
-	if p.IsMe && v.OnBehalf == "" {
+	if p.IsMe && v.ActingForName == "" {
 		who = i18n.T("presenter.you_turn")
 	}
 	objects := []fyne.CanvasObject{
@@ -175,22 +175,22 @@ func (s *Screen) buildPresentation() fyne.CanvasObject {
 func (s *Screen) projectorText() string {
 	p := s.view.Presenting
 	switch {
-	case s.view.RestrictedNow || s.view.HiddenFromProjector:
+	case s.view.CurrentItemHidden || s.view.HiddenFromProjector:
 		return i18n.T("state.restricted_now")
 	case projectorModeLabel(s.view.ProjectorMode) != "":
 		return projectorModeLabel(s.view.ProjectorMode)
 	case s.isVoteOnProjector():
 		return i18n.T("vote.chair.votes")
-	case p.Document == "":
+	case p.DocumentTitle == "":
 		return i18n.T("projector.no_page")
 	}
-	return i18n.T("agenda.presenting_what", p.Document, p.Position.Place.Page, p.Pages)
+	return i18n.T("agenda.presenting_what", p.DocumentTitle, p.Position.Place.Page, p.Pages)
 }
 
 // isVoteOnProjector reports whether the projector shows a vote instead of the page, which lasts from the question to
 // the result.
 func (s *Screen) isVoteOnProjector() bool {
-	switch s.view.Next.Kind {
+	switch s.view.NextStep.Kind {
 	case chair.StepOpenVote, chair.StepCloseVote, chair.StepCounting, chair.StepAnnounce:
 		return s.view.ProjectorMode != meeting.ProjectorPage
 	}
@@ -201,16 +201,16 @@ func (s *Screen) isVoteOnProjector() bool {
 // returns "".
 func (s *Screen) audienceText() string {
 	p := s.view.Presenting
-	if !s.view.HiddenFromProjector || s.view.RestrictedNow || p.Document == "" {
+	if !s.view.HiddenFromProjector || s.view.CurrentItemHidden || p.DocumentTitle == "" {
 		return ""
 	}
-	return i18n.T("chair.audience_sees", i18n.T("agenda.presenting_what", p.Document, p.Position.Place.Page, p.Pages))
+	return i18n.T("chair.audience_sees", i18n.T("agenda.presenting_what", p.DocumentTitle, p.Position.Place.Page, p.Pages))
 }
 
 // pageButtons returns the page buttons if the user is the presenter, otherwise nil.
 func (s *Screen) pageButtons() fyne.CanvasObject {
 	p := s.view.Presenting
-	if !p.IsMe || p.Document == "" {
+	if !p.IsMe || p.DocumentTitle == "" {
 		return nil
 	}
 	turn := func(to int) func() {
@@ -263,10 +263,10 @@ func (s *Screen) scrollButton() fyne.CanvasObject {
 
 func (s *Screen) presentationButtons() fyne.CanvasObject {
 	v := s.view
-	item := v.Current
+	item := v.CurrentItem
 	var buttons []fyne.CanvasObject
-	if v.CanRecall {
-		buttons = append(buttons, widget.NewButton(i18n.T("presenter.bring_back"), widget.Outlined, func() { s.handleResult(s.services.Chair.Recall(s.meetingID)) }).WithIcon(icons.CornerUpLeft))
+	if v.CanRecallFollowers {
+		buttons = append(buttons, widget.NewButton(i18n.T("presenter.bring_back"), widget.Outlined, func() { s.handleResult(s.services.Chair.RecallFollowers(s.meetingID)) }).WithIcon(icons.CornerUpLeft))
 	}
 	if v.CanHoldFollowers {
 		key := "presenter.hold"
@@ -275,7 +275,7 @@ func (s *Screen) presentationButtons() fyne.CanvasObject {
 		}
 		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.Outlined, func() { s.handleResult(s.services.Chair.HoldFollowers(s.meetingID, !v.FollowersHeld)) }).WithIcon(icons.Users))
 	}
-	if !v.RestrictedNow {
+	if !v.CurrentItemHidden {
 		buttons = append(buttons, widget.NewButton(i18n.T("chair.read"), widget.Outlined, func() { s.openDocuments(item) }).WithIcon(icons.BookOpen))
 	}
 	if containsPerson(v.Presenters, v.Me.Person) {
@@ -303,7 +303,7 @@ func containsPerson(people []device.PersonRow, id meeting.PersonID) bool {
 // buildPresenterRequests lists the requests to present, with buttons to grant or decline each.
 func (s *Screen) buildPresenterRequests() fyne.CanvasObject {
 	v := s.view
-	if !v.Exists || v.Current == "" {
+	if !v.Exists || v.CurrentItem == "" {
 		return nil
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("chair.wishes", len(v.PresenterRequests)), widget.StyleStrong.Colored(theme.Secondary))}

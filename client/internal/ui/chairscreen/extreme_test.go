@@ -29,8 +29,8 @@ func extremeView(items int) chair.ConsoleView {
 			v.Items[i].Title, v.Items[i].Unit, v.Items[i].Reporter = titles[i%2], titles[(i+1)%2], name
 		}
 	}
-	v.Title, v.Place, v.Presiding, v.OnBehalf = titles[1], titles[0], name, name
-	v.Presenting.Document, v.Presenting.Presenter = titles[1], name
+	v.Title, v.Place, v.PresidingName, v.ActingForName = titles[1], titles[0], name, name
+	v.Presenting.DocumentTitle, v.Presenting.PresenterName = titles[1], name
 	for _, people := range [][]device.PersonRow{v.Chairs, v.Presenters, v.Secretaries} {
 		for i := range people {
 			people[i].Name, people[i].Position = name, titles[i%2]

@@ -90,7 +90,7 @@ func (f *fakeActions) HoldFollowers(_ string, enabled bool) error {
 func (f *fakeActions) SetGuestPresence(_ string, i meeting.ItemID, presence attendance.Presence, people ...meeting.PersonID) error {
 	return f.record("guests %s %s %v", i, presence, people)
 }
-func (f *fakeActions) Recall(string) error { return f.record("recall") }
+func (f *fakeActions) RecallFollowers(string) error { return f.record("recall") }
 
 const longTitle = "Tờ trình về việc ban hành Nghị quyết quy định mức chi hỗ trợ chuyển đổi số cho các đơn vị sự nghiệp công lập trên địa bàn giai đoạn 2027 - 2030"
 
@@ -98,17 +98,17 @@ var stateKeys = map[meeting.ItemState]string{meeting.Waiting: "agenda.planned", 
 	meeting.Done: "agenda.done", meeting.Postponed: "agenda.postponed", meeting.Withdrawn: "agenda.withdrawn"}
 
 func newItemRow(itemID, number, title string, state meeting.ItemState, usedMinutes, plannedMinutes int) agenda.ItemRow {
-	return agenda.ItemRow{ID: meeting.ItemID(itemID), Number: number, Title: title, State: state, StateKey: stateKeys[state], Current: state == meeting.Running,
-		Used: time.Duration(usedMinutes) * time.Minute, Planned: time.Duration(plannedMinutes) * time.Minute, Readable: true,
+	return agenda.ItemRow{ID: meeting.ItemID(itemID), Number: number, Title: title, State: state, StateKey: stateKeys[state], IsCurrent: state == meeting.Running,
+		UsedTime: time.Duration(usedMinutes) * time.Minute, PlannedTime: time.Duration(plannedMinutes) * time.Minute, Readable: true,
 		Documents: []agenda.DocumentRow{{ID: "d1", Title: "Tờ trình"}}}
 }
 
 // sittingView returns a meeting whose second item is running.
 func sittingView() chair.ConsoleView {
 	opened := time.Date(2026, 11, 23, 8, 5, 0, 0, time.Local)
-	v := chair.ConsoleView{Quorum: rollcall.Quorum{Quorum: attendance.Quorum{Members: 19, Present: 17, Needed: 13}, Source: "Quy chế làm việc (Quyết định số 12/2026/QĐ-UBND)"},
+	v := chair.ConsoleView{Quorum: rollcall.Quorum{Quorum: attendance.Quorum{Members: 19, Present: 17, Needed: 13}, RuleCitation: "Quy chế làm việc (Quyết định số 12/2026/QĐ-UBND)"},
 		MeetingView: agenda.MeetingView{ID: "m", Exists: true, Title: "Phiên họp thường kỳ tháng 11", Phase: meeting.Open,
-			PhaseKey: "meetings.open", OpenedAt: opened, Now: opened.Add(72 * time.Minute), Presiding: "Nguyễn Văn Minh", Current: "i2", IsChair: true,
+			PhaseKey: "meetings.open", OpenedAt: opened, Now: opened.Add(72 * time.Minute), PresidingName: "Nguyễn Văn Minh", CurrentItem: "i2", IsChair: true,
 			Me: meeting.Participant{Person: "minh", Name: "Nguyễn Văn Minh"}, Status: agenda.Status{ConnState: session.Live}}}
 	v.Items = []agenda.ItemRow{
 		newItemRow("i1", "1", "Báo cáo tình hình kinh tế - xã hội tháng 11", meeting.Done, 42, 40),
@@ -121,16 +121,16 @@ func sittingView() chair.ConsoleView {
 	v.Items[1].Reporter, v.Items[1].Unit = "Lê Thu Hà", "Sở Tài chính"
 	v.Items[3].Reason = "chờ bổ sung hồ sơ"
 	v.Items[4].TitleKey, v.Items[4].Restricted, v.Items[4].Readable, v.Items[4].Documents = "state.restricted", true, false, nil
-	v.Presenting = agenda.PresentingView{Document: "Tờ trình 12/TTr-STC", Pages: 27, Presenter: "Lê Thu Hà",
+	v.Presenting = agenda.PresentingView{DocumentTitle: "Tờ trình 12/TTr-STC", Pages: 27, PresenterName: "Lê Thu Hà",
 		Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}}
-	v.Next = chair.Step{Kind: chair.StepNext, Key: "chair.next_item", Args: []string{"3"}, Item: "i3", Enabled: true}
+	v.NextStep = chair.Step{Kind: chair.StepNext, LabelKey: "chair.next_item", LabelArgs: []string{"3"}, Item: "i3", Enabled: true}
 	v.Followers = session.Followers{Following: 15, NotFollowing: 2}
 	v.PresenterRequests = []chair.PresenterRequest{{Person: "bao", Name: "Nguyễn Quốc Bảo", Position: "Chánh Thanh tra thành phố"},
 		{Person: "anh", Name: "Phạm Thị Ngọc Ánh", Position: "Giám đốc Sở Y tế"}}
 	v.Chairs = []device.PersonRow{{ID: "tuan", Name: "Trần Anh Tuấn", Position: "Phó Chủ tịch Ủy ban nhân dân"}}
 	v.Presenters = []device.PersonRow{{ID: "minh", Name: "Nguyễn Văn Minh", Position: "Chủ tịch"}, {ID: "bao", Name: "Nguyễn Quốc Bảo", Position: "Chánh Thanh tra thành phố"}}
 	v.Secretaries = []device.PersonRow{{ID: "lan", Name: "Đỗ Thị Lan", Position: "Chuyên viên Văn phòng"}}
-	v.CanPause, v.CanEndSitting, v.CanClose, v.CanRecall, v.CanPassChair, v.CanSetProjectorMode = true, true, true, true, true, true
+	v.CanPause, v.CanEndSitting, v.CanClose, v.CanRecallFollowers, v.CanPassChair, v.CanSetProjectorMode = true, true, true, true, true, true
 	v.PlannedTotal, v.UsedTotal = 140*time.Minute, 60*time.Minute
 	return v
 }
@@ -138,24 +138,24 @@ func sittingView() chair.ConsoleView {
 // breakView returns a meeting in a break that ends in five minutes.
 func breakView() chair.ConsoleView {
 	v := sittingView()
-	v.Phase, v.PhaseKey, v.Resumes = meeting.Paused, "meetings.paused", v.Now.Add(5*time.Minute)
+	v.Phase, v.PhaseKey, v.ResumesAt = meeting.Paused, "meetings.paused", v.Now.Add(5*time.Minute)
 	v.CanPause, v.CanExtendBreak, v.CanResume, v.CanSetProjectorMode = false, true, true, false
-	v.Next = chair.Step{Kind: chair.StepResume, Key: "chair.resume", Enabled: true}
+	v.NextStep = chair.Step{Kind: chair.StepResume, LabelKey: "chair.resume", Enabled: true}
 	return v
 }
 
 // publishedView returns a meeting that is published but not opened.
 func publishedView() chair.ConsoleView {
 	v := sittingView()
-	v.Phase, v.PhaseKey, v.Current, v.OpenedAt = meeting.Published, "meetings.published", "", time.Time{}
+	v.Phase, v.PhaseKey, v.CurrentItem, v.OpenedAt = meeting.Published, "meetings.published", "", time.Time{}
 	v.Starts = time.Date(2026, 11, 23, 8, 0, 0, 0, time.Local)
 	v.Place = "Phòng họp A, Trụ sở Ủy ban nhân dân thành phố"
 	v.Presenting, v.PresenterRequests, v.Presenters, v.UsedTotal = agenda.PresentingView{}, nil, nil, 0
 	for i := range v.Items {
-		v.Items[i].Used, v.Items[i].Current, v.Items[i].State, v.Items[i].StateKey, v.Items[i].Reason = 0, false, meeting.Waiting, "agenda.planned", ""
+		v.Items[i].UsedTime, v.Items[i].IsCurrent, v.Items[i].State, v.Items[i].StateKey, v.Items[i].Reason = 0, false, meeting.Waiting, "agenda.planned", ""
 	}
-	v.Next = chair.Step{Kind: chair.StepOpen, Key: "chair.open_meeting", Enabled: true}
-	v.CanPause, v.CanEndSitting, v.CanClose, v.CanRecall, v.CanPassChair = false, false, false, false, false
+	v.NextStep = chair.Step{Kind: chair.StepOpen, LabelKey: "chair.open_meeting", Enabled: true}
+	v.CanPause, v.CanEndSitting, v.CanClose, v.CanRecallFollowers, v.CanPassChair = false, false, false, false, false
 	return v
 }
 
@@ -170,7 +170,7 @@ func noQuorumView() chair.ConsoleView {
 func longAgendaView() chair.ConsoleView {
 	v := sittingView()
 	v.Title = longTitle
-	v.Items[1].Used, v.Items[1].Title = 47*time.Minute, longTitle
+	v.Items[1].UsedTime, v.Items[1].Title = 47*time.Minute, longTitle
 	for n := 7; n <= 40; n++ {
 		v.Items = append(v.Items, newItemRow(fmt.Sprintf("i%d", n), fmt.Sprint(n), longTitle, meeting.Waiting, 0, 15))
 	}
@@ -186,7 +186,7 @@ func deputyView() chair.ConsoleView {
 	v := sittingView()
 	v.Me = meeting.Participant{Person: "tuan", Name: "Trần Anh Tuấn", Roles: []meeting.Role{meeting.Chair}}
 	v.CanTakeChair, v.CanPassChair = true, false
-	v.CanPause, v.CanEndSitting, v.CanClose, v.CanRecall, v.CanSetProjectorMode, v.Next.Enabled, v.Presenters = false, false, false, false, false, false, nil
+	v.CanPause, v.CanEndSitting, v.CanClose, v.CanRecallFollowers, v.CanSetProjectorMode, v.NextStep.Enabled, v.Presenters = false, false, false, false, false, false, nil
 	return v
 }
 
@@ -207,9 +207,9 @@ func justOpenedView() chair.ConsoleView {
 // actingSecretaryView returns the view of a secretary who acts and presents for the chair.
 func actingSecretaryView() chair.ConsoleView {
 	v := sittingView()
-	v.OnBehalf, v.IsChair = "Nguyễn Văn Minh", true
+	v.ActingForName, v.IsChair = "Nguyễn Văn Minh", true
 	v.Me = meeting.Participant{Person: "lan", Name: "Đỗ Thị Lan"}
-	v.Presenting.IsMe, v.Presenting.Presenter = true, "Nguyễn Văn Minh"
+	v.Presenting.IsMe, v.Presenting.PresenterName = true, "Nguyễn Văn Minh"
 	return v
 }
 

@@ -39,12 +39,12 @@ func newFooter(s *Screen) *footer {
 // update shows the given console state in the footer. It reuses the primary button, which ignores taps briefly after
 // its label changes.
 func (f *footer) update(v chair.ConsoleView) {
-	f.step = v.Next
-	f.nextStepButton.Hidden = v.Next.Kind == ""
+	f.step = v.NextStep
+	f.nextStepButton.Hidden = v.NextStep.Kind == ""
 	if !f.nextStepButton.Hidden {
-		f.nextStepButton.SetLabel(stepLabel(v.Next))
+		f.nextStepButton.SetLabel(stepLabel(v.NextStep))
 	}
-	f.nextStepButton.SetEnabled(v.Next.Enabled)
+	f.nextStepButton.SetEnabled(v.NextStep.Enabled)
 	icon, label := icons.Pause, i18n.T("chair.pause")
 	if v.CanExtendBreak {
 		icon, label = icons.Clock, i18n.T("chair.prolong_short")
@@ -63,26 +63,26 @@ func stepLabel(step chair.Step) string {
 	if step.Pending {
 		return i18n.T("chair.under_way")
 	}
-	args := make([]any, len(step.Args))
-	for i, a := range step.Args {
+	args := make([]any, len(step.LabelArgs))
+	for i, a := range step.LabelArgs {
 		args[i] = a
 	}
-	return i18n.T(step.Key, args...)
+	return i18n.T(step.LabelKey, args...)
 }
 
 // stepHint returns the text beside the primary button: the title of the next item, or why the button is disabled.
 func stepHint(v chair.ConsoleView) string {
-	if v.Next.Kind == "" || v.Next.Pending {
+	if v.NextStep.Kind == "" || v.NextStep.Pending {
 		return ""
 	}
-	if !v.Next.Enabled {
+	if !v.NextStep.Enabled {
 		if v.Phase == meeting.Draft {
 			return i18n.T("chair.not_published_help")
 		}
 		return i18n.T("chair.step_not_live")
 	}
 	for _, i := range v.Items {
-		if i.ID == v.Next.Item {
+		if i.ID == v.NextStep.Item {
 			return itemTitle(i)
 		}
 	}
@@ -102,7 +102,7 @@ func (f *footer) runNextStep() {
 			return
 		}
 	}
-	if !st.Confirm {
+	if !st.NeedsConfirmation {
 		do()
 		return
 	}
@@ -113,8 +113,8 @@ func (f *footer) runNextStep() {
 // but not yet recorded.
 func noQuorumConfirmation(q rollcall.Quorum) widget.Confirmation {
 	rule := i18n.T("attendance.no_rule")
-	if q.Source != "" {
-		rule = i18n.T("attendance.rule", q.Source)
+	if q.RuleCitation != "" {
+		rule = i18n.T("attendance.rule", q.RuleCitation)
 	}
 	return widget.Confirmation{Title: i18n.T("attendance.few", q.Present, q.Members), HelpText: i18n.T("attendance.needed", q.Needed) + ". " + rule + ".",
 		YesLabel: i18n.T("attendance.open_anyway"), NoLabel: i18n.T("attendance.wait")}

@@ -47,7 +47,7 @@ func (s *Screen) buildGuests() fyne.CanvasObject {
 	if len(v.Rows) == 0 {
 		return nil
 	}
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("guests.title", v.Number), widget.StyleStrong.Colored(theme.Secondary))}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("guests.title", v.ItemNumber), widget.StyleStrong.Colored(theme.Secondary))}
 	for _, group := range []attendance.Presence{"", attendance.Called, attendance.Present} {
 		in := slices.DeleteFunc(slices.Clone(v.Rows), func(g rollcall.GuestRow) bool { return guestGroup(g) != group })
 		if len(in) == 0 {
@@ -55,11 +55,11 @@ func (s *Screen) buildGuests() fyne.CanvasObject {
 		}
 		step := guestSteps[group]
 		objects = append(objects, widget.NewText(i18n.T(step.namesKey, guestNames(in)), widget.StyleBody))
-		if v.CanCall {
+		if v.CanCallIn {
 			objects = append(objects, s.guestButton(step, in...))
 		}
 	}
-	if v.CanCall && len(v.Rows) > 1 {
+	if v.CanCallIn && len(v.Rows) > 1 {
 		objects = append(objects, widget.NewButton(i18n.T("guests.each"), widget.Plain, s.openGuests))
 	}
 	return widget.NewPanel(widget.Column(theme.Gap, objects...))
@@ -92,13 +92,13 @@ func guestNames(guests []rollcall.GuestRow) string {
 
 // openGuests opens a page that lists each guest with their own button.
 func (s *Screen) openGuests() {
-	s.pushPage(func() (any, bool) { return s.view.Guests, len(s.view.Guests.Rows) > 0 && s.view.Guests.CanCall }, func() fyne.CanvasObject {
+	s.pushPage(func() (any, bool) { return s.view.Guests, len(s.view.Guests.Rows) > 0 && s.view.Guests.CanCallIn }, func() fyne.CanvasObject {
 		v := s.view.Guests
 		var objects []fyne.CanvasObject
 		for _, g := range v.Rows {
 			objects = append(objects, widget.Column(6, widget.NewText(g.Name, widget.StyleStrong), widget.NewText(i18n.JoinDots(g.Position, g.Unit), widget.StyleSecondary),
 				s.guestButton(guestSteps[guestGroup(g)], g)), widget.Divider())
 		}
-		return pane.FormLayout(i18n.T("guests.title", v.Number), s.closeTopPage, nil, objects...)
+		return pane.FormLayout(i18n.T("guests.title", v.ItemNumber), s.closeTopPage, nil, objects...)
 	})
 }

@@ -23,7 +23,7 @@ func guestRow(personID, name, position string, presence attendance.Presence) rol
 // viewWithGuests returns a sitting with two guests outside, one called and one in the room.
 func viewWithGuests() chair.ConsoleView {
 	v := sittingView()
-	v.Guests = rollcall.GuestsView{Item: "i2", Number: "2", CanCall: true, Rows: []rollcall.GuestRow{
+	v.Guests = rollcall.GuestsView{Item: "i2", ItemNumber: "2", CanCallIn: true, Rows: []rollcall.GuestRow{
 		guestRow("moi", "Vũ Thị Mời", "Chủ tịch Ủy ban nhân dân phường Lam Sơn", ""),
 		guestRow("cho", "Đỗ Văn Chờ", "Phó Giám đốc Công ty Cấp nước", attendance.Left),
 		guestRow("den", "Nguyễn Hoàng Phương Thảo", "Trưởng phòng Tài chính", attendance.Called),
@@ -43,7 +43,7 @@ func TestGuestsAreCalledInAndDismissedByOneTap(t *testing.T) {
 		says := func(text string) bool {
 			return slices.ContainsFunc(uitest.VisibleElements(c), func(x uitest.Element) bool { return strings.Contains(x.Text, text) })
 		}
-		r.view.Guests.CanCall = false
+		r.view.Guests.CanCallIn = false
 		s.Refresh()
 		if says("Mời vào") || !says("Vũ Thị Mời") {
 			t.Error("who may not call guests in is offered to, or sees none")

@@ -43,7 +43,7 @@ func (s *Screen) findItem(id meeting.ItemID) (agenda.ItemRow, bool) {
 func (s *Screen) openItem(id meeting.ItemID) {
 	s.pushPage(func() (any, bool) {
 		i, ok := s.findItem(id)
-		return []any{newAgendaRow(i), i.State, i.Readable, i.Reporter, i.Unit, s.view.Phase, s.view.Current, len(i.Documents), s.canRunMeeting()}, ok
+		return []any{newAgendaRow(i), i.State, i.Readable, i.Reporter, i.Unit, s.view.Phase, s.view.CurrentItem, len(i.Documents), s.canRunMeeting()}, ok
 	}, func() fyne.CanvasObject {
 		i, _ := s.findItem(id)
 		r := newAgendaRow(i)
@@ -81,11 +81,11 @@ func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 		return out
 	}
 	inSitting := v.Phase == meeting.Open
-	if inSitting && !i.Current {
+	if inSitting && !i.IsCurrent {
 		start := widget.NewButton(i18n.T("chair.start_item", i.Number), widget.Filled, func() { s.closePagesWithResult(s.services.Chair.StartItem(s.meetingID, i.ID)) }).WithHeight(widget.HeightLarge)
 		out = slices.Insert(out, 0, fyne.CanvasObject(start))
 	}
-	if inSitting && i.Current {
+	if inSitting && i.IsCurrent {
 		add(i18n.T("chair.suspend_item"), widget.Outlined, icons.Pause, func() { s.closePagesWithResult(s.services.Chair.SuspendItem(s.meetingID, i.ID)) })
 	}
 	if i.State == meeting.Running || i.State == meeting.Suspended {
@@ -139,19 +139,19 @@ func hasMoreActions(v chair.ConsoleView) bool {
 
 // canDelegate reports whether the user may choose which secretaries act for the chair.
 func canDelegate(v chair.ConsoleView) bool {
-	return v.IsChair && v.OnBehalf == "" && len(v.Secretaries) > 0 && v.Phase != meeting.Closed
+	return v.IsChair && v.ActingForName == "" && len(v.Secretaries) > 0 && v.Phase != meeting.Closed
 }
 
 // openMoreActions opens the page with the rarely used actions.
 func (s *Screen) openMoreActions() {
 	s.pushPage(func() (any, bool) {
 		v := s.view
-		return []any{v.CanPassChair, v.CanSetProjectorMode, v.CanEndSitting, v.CanClose, v.Secretaries, v.Acting, v.OnBehalf, v.Phase, v.Presiding}, hasMoreActions(v)
+		return []any{v.CanPassChair, v.CanSetProjectorMode, v.CanEndSitting, v.CanClose, v.Secretaries, v.ActingSecretaries, v.ActingForName, v.Phase, v.PresidingName}, hasMoreActions(v)
 	}, func() fyne.CanvasObject {
 		v := s.view
 		var objects []fyne.CanvasObject
-		if v.Presiding != "" {
-			objects = append(objects, widget.NewText(i18n.T("meetings.chair", v.Presiding), widget.StyleHeading))
+		if v.PresidingName != "" {
+			objects = append(objects, widget.NewText(i18n.T("meetings.chair", v.PresidingName), widget.StyleHeading))
 		}
 		if v.CanPassChair {
 			objects = append(objects, widget.NewButton(i18n.T("chair.hand_over"), widget.Outlined, s.pickChair).WithIcon(icons.UserCheck))
@@ -180,7 +180,7 @@ func (s *Screen) buildDelegation() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("chair.secretaries"), widget.StyleStrong),
 		widget.NewText(i18n.T("chair.secretaries_help"), widget.StyleSecondary)}
 	for _, p := range s.view.Secretaries {
-		on := slices.Contains(s.view.Acting, p.ID)
+		on := slices.Contains(s.view.ActingSecretaries, p.ID)
 		choice := input.NewChoice([]string{i18n.T("chair.acting_off"), i18n.T("chair.acting_on")}, map[bool]int{true: 1}[on], func(i int) {
 			s.handleResult(s.services.Chair.AllowActing(s.meetingID, p.ID, i == 1))
 		})

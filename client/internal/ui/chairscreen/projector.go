@@ -39,11 +39,11 @@ func projectorModeLabel(mode meeting.ProjectorView) string {
 // pickProjectorMode opens a page for choosing what the projector shows.
 func (s *Screen) pickProjectorMode() {
 	s.pushPage(func() (any, bool) {
-		return []any{s.view.ProjectorMode, s.view.HasSeats, s.currentConclusion().Number > 0}, s.view.CanSetProjectorMode
+		return []any{s.view.ProjectorMode, s.view.HasSeats, s.currentConclusion().Revision > 0}, s.view.CanSetProjectorMode
 	}, func() fyne.CanvasObject {
 		var objects []fyne.CanvasObject
 		for _, c := range projectorChoices {
-			if c.show == meeting.ProjectorSeats && !s.view.HasSeats || c.show == meeting.ProjectorConclusion && s.currentConclusion().Number == 0 {
+			if c.show == meeting.ProjectorSeats && !s.view.HasSeats || c.show == meeting.ProjectorConclusion && s.currentConclusion().Revision == 0 {
 				continue
 			}
 			data := widget.CardData{Badge: widget.Badge{Icon: c.icon}, Title: i18n.T(c.key)}

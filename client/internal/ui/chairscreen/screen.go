@@ -142,9 +142,9 @@ func (s *Screen) Refresh() {
 	changed = s.currentPanel.Show(s.currentItemModel(), s.buildCurrentItem) || changed
 	changed = s.attendance.Show([]any{v.Exists, v.Phase, v.Quorum}, s.buildAttendance) || changed
 	changed = s.guests.Show(v.Guests, s.buildGuests) || changed
-	changed = s.conclusion.Show([]any{s.currentConclusion(), v.Current, v.CanApprove, v.CanSetProjectorMode, v.ProjectorMode}, s.buildConclusion) || changed
+	changed = s.conclusion.Show([]any{s.currentConclusion(), v.CurrentItem, v.CanApproveConclusion, v.CanSetProjectorMode, v.ProjectorMode}, s.buildConclusion) || changed
 	changed = s.presentation.Show(s.presentationModel(), s.buildPresentation) || changed
-	changed = s.presenterRequests.Show([]any{v.PresenterRequests, v.Current, v.Exists}, s.buildPresenterRequests) || changed
+	changed = s.presenterRequests.Show([]any{v.PresenterRequests, v.CurrentItem, v.Exists}, s.buildPresenterRequests) || changed
 	changed = s.agenda.Show(s.agendaModel(), s.buildAgenda) || changed
 	for _, part := range s.sections() {
 		changed = part.Refresh() || changed
@@ -173,7 +173,7 @@ func (s *Screen) confirm(confirmation widget.Confirmation, onConfirm func()) {
 // headerModel returns the data of the header. Times are in minutes, so that it is not rebuilt every second.
 func (s *Screen) headerModel() any {
 	v := s.view
-	return []any{v.Title, v.Exists, v.UnavailableCode, v.Phase, wholeMinutes(timeSinceOpened(v)), v.OnBehalf, v.IsCovering, v.CoveringSecretary, v.CanTakeChair, v.Presiding}
+	return []any{v.Title, v.Exists, v.UnavailableCode, v.Phase, wholeMinutes(timeSinceOpened(v)), v.ActingForName, v.ActsWithoutConsent, v.CoveringSecretary, v.CanTakeChair, v.PresidingName}
 }
 
 func (s *Screen) buildHeader() fyne.CanvasObject {
@@ -183,10 +183,10 @@ func (s *Screen) buildHeader() fyne.CanvasObject {
 		chips = append(chips, phaseChip(v))
 	}
 	objects := []fyne.CanvasObject{widget.NewTopBar(i18n.T("common.back"), s.leaveConsole, v.Title, chips...)}
-	if v.OnBehalf != "" {
-		how := i18n.T("chair.acting_for", v.OnBehalf)
-		if v.IsCovering {
-			how = i18n.T("chair.covers", v.OnBehalf)
+	if v.ActingForName != "" {
+		how := i18n.T("chair.acting_for", v.ActingForName)
+		if v.ActsWithoutConsent {
+			how = i18n.T("chair.covers", v.ActingForName)
 		}
 		objects = append(objects, widget.Inset(16, 6, widget.NewBanner(widget.BannerNotice, how, i18n.T("chair.stop_acting"), s.stopActingForChair)))
 	}
@@ -195,7 +195,7 @@ func (s *Screen) buildHeader() fyne.CanvasObject {
 			func() { s.handleResult(s.services.Chair.AllowActing(s.meetingID, by.ID, false)) })))
 	}
 	if v.CanTakeChair {
-		objects = append(objects, widget.Inset(16, 6, widget.NewBanner(widget.BannerNotice, i18n.T("meetings.chair", v.Presiding), i18n.T("alone.preside"),
+		objects = append(objects, widget.Inset(16, 6, widget.NewBanner(widget.BannerNotice, i18n.T("meetings.chair", v.PresidingName), i18n.T("alone.preside"),
 			func() { s.handleResult(s.services.Chair.PassChair(s.meetingID, s.view.Me.Person)) })))
 	}
 	return widget.Column(0, objects...)
@@ -244,8 +244,8 @@ func phaseChip(v chair.ConsoleView) *widget.Chip {
 		return widget.NewChip(i18n.T("state.live_for", formatHoursMinutes(timeSinceOpened(v))), widget.ChipLive)
 	case meeting.Paused:
 		word := i18n.T(v.PhaseKey)
-		if !v.Resumes.IsZero() {
-			word = i18n.T("meetings.paused_until", i18n.Clock(v.Resumes.Local()))
+		if !v.ResumesAt.IsZero() {
+			word = i18n.T("meetings.paused_until", i18n.Clock(v.ResumesAt.Local()))
 		}
 		return widget.NewChip(word, widget.ChipNotice).WithIcon(icons.Pause)
 	}

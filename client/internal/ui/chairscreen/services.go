@@ -42,7 +42,7 @@ type ChairService interface {
 	WithdrawItem(meetingID string, item meeting.ItemID, reason string) error
 	GivePresenter(meetingID string, presenter meeting.PersonID) error
 	DeclinePresenterRequest(meetingID string, person meeting.PersonID) error
-	Recall(meetingID string) error
+	RecallFollowers(meetingID string) error
 	HoldFollowers(meetingID string, enabled bool) error
 }
 

@@ -33,7 +33,7 @@ func TestPanelExplainsHiddenProjectorContent(t *testing.T) {
 // While a step awaits the server, the button says so and does not send it again.
 func TestPendingStepIsNotRepeated(t *testing.T) {
 	v := sittingView()
-	v.Next.Pending, v.Next.Enabled = true, false
+	v.NextStep.Pending, v.NextStep.Enabled = true, false
 	withConsole(t, v, func(t *testing.T, r *fakeActions, _ *Screen, c fyne.Canvas) {
 		pressButton(t, c, i18n.T("chair.under_way"))
 		if len(r.commands) > 0 {

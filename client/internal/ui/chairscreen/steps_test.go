@@ -23,13 +23,13 @@ func hasExactText(c fyne.Canvas, text string) bool {
 // After the last item the primary button closes the meeting, and no text may suggest starting an item.
 func TestAfterLastItemOnlyCloseIsOffered(t *testing.T) {
 	v := sittingView()
-	v.Current = ""
-	v.Next = chair.Step{Kind: chair.StepClose, Key: "chair.close_meeting", Confirm: true, Enabled: true}
+	v.CurrentItem = ""
+	v.NextStep = chair.Step{Kind: chair.StepClose, LabelKey: "chair.close_meeting", NeedsConfirmation: true, Enabled: true}
 	withConsole(t, v, func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
 		if !hasExactText(c, i18n.T("chair.all_done")) || hasExactText(c, i18n.T("chair.between_items")) {
 			t.Error("the console asks for another item")
 		}
-		r.view.Next = chair.Step{Kind: chair.StepStart, Key: "chair.start_item", Args: []string{"3"}, Enabled: true}
+		r.view.NextStep = chair.Step{Kind: chair.StepStart, LabelKey: "chair.start_item", LabelArgs: []string{"3"}, Enabled: true}
 		s.Refresh()
 		if !hasExactText(c, i18n.T("chair.between_items")) {
 			t.Error("the console calls the meeting done")
@@ -51,11 +51,11 @@ func (confirmingSection) StepConfirmation(vote meeting.VoteID) (widget.Confirmat
 func TestVoteStepConfirmationShowsCounts(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		v := sittingView()
-		v.Next = chair.Step{Kind: chair.StepCloseVote, Key: "vote.chair.close", Vote: "v7", Confirm: true, Enabled: true}
+		v.NextStep = chair.Step{Kind: chair.StepCloseVote, LabelKey: "vote.chair.close", Vote: "v7", NeedsConfirmation: true, Enabled: true}
 		r := &fakeActions{view: v}
 		s, c := showConsole(t, r, Options{Votes: confirmingSection{container.NewStack()}}, theme.Options{Mode: theme.Light}, fyne.NewSize(1280, 800))
 		page := s.view.Presenting
-		if at := i18n.T("agenda.presenting_what", page.Document, page.Position.Place.Page, page.Pages); page.Document == "" || hasExactText(c, at) || !hasExactText(c, i18n.T("vote.chair.votes")) {
+		if at := i18n.T("agenda.presenting_what", page.DocumentTitle, page.Position.Place.Page, page.Pages); page.DocumentTitle == "" || hasExactText(c, at) || !hasExactText(c, i18n.T("vote.chair.votes")) {
 			t.Errorf("the big screen shows the vote, and the console says %q", at)
 		}
 		pressButton(t, c, i18n.T("vote.chair.close"))

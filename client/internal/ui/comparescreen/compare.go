@@ -220,13 +220,13 @@ func (c *comparePage) showPage(s *compareSide, page int) {
 
 // buildSide builds the view of one version under its caption.
 func (c *comparePage) buildSide(s *compareSide, page int) fyne.CanvasObject {
-	caption := i18n.T("compare.version", s.version.Number, i18n.ShortDate(s.version.At.Local()), page, s.version.Pages)
+	caption := i18n.T("compare.version", s.version.Number, i18n.ShortDate(s.version.UploadedAt.Local()), page, s.version.Pages)
 	head := widget.Inset(16, 6, widget.NewText(caption, widget.StyleStrong))
 	switch {
 	case s.doc == nil:
 		return widget.Frame(head, widget.EmptyState(icons.FileText, i18n.T("reader.loading"), "", nil), nil)
 	case page < 1 || page > s.doc.Pages():
-		head = widget.Inset(16, 6, widget.NewText(i18n.T("compare.version_short", s.version.Number, i18n.ShortDate(s.version.At.Local())), widget.StyleStrong))
+		head = widget.Inset(16, 6, widget.NewText(i18n.T("compare.version_short", s.version.Number, i18n.ShortDate(s.version.UploadedAt.Local())), widget.StyleStrong))
 		return widget.Frame(head, widget.EmptyState(icons.FileText, i18n.T("compare.no_page"), "", nil), nil)
 	}
 	return widget.Frame(head, s.pageView, nil)

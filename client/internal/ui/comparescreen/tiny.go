@@ -51,7 +51,7 @@ func (c *comparePage) drawForTinyScreen() fyne.CanvasObject {
 // shortVersionLabel names a version and its page; page 0 is omitted.
 func shortVersionLabel(s *compareSide, page int) string {
 	if page == 0 {
-		return i18n.T("compare.version_short", s.version.Number, i18n.ShortDate(s.version.At.Local()))
+		return i18n.T("compare.version_short", s.version.Number, i18n.ShortDate(s.version.UploadedAt.Local()))
 	}
 	return i18n.T("compare.version_tiny", s.version.Number, page, s.version.Pages)
 }

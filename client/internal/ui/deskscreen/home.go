@@ -29,7 +29,7 @@ func (h *homePage) object() fyne.CanvasObject { return h.component.Object() }
 
 func (h *homePage) refresh() {
 	v := h.screen.services.Agenda.Meetings()
-	v.Status = agenda.Status{ConnState: v.Status.ConnState, EndCode: v.Status.EndCode}
+	v.Status = agenda.Status{ConnState: v.Status.ConnState, EndErrorCode: v.Status.EndErrorCode}
 	h.component.Show(v, func() fyne.CanvasObject { return h.build(v) })
 }
 
@@ -56,7 +56,7 @@ func (h *homePage) build(v agenda.MeetingsView) fyne.CanvasObject {
 	for _, group := range []struct {
 		title string
 		rows  []agenda.MeetingRow
-	}{{i18n.T("meetings.open"), v.Running}, {i18n.T("meetings.coming"), v.Coming}, {i18n.T("meetings.past"), v.Past}} {
+	}{{i18n.T("meetings.open"), v.Running}, {i18n.T("meetings.coming"), v.Upcoming}, {i18n.T("meetings.past"), v.Past}} {
 		rows := secretaryMeetings(group.rows)
 		if len(rows) == 0 {
 			continue
@@ -97,7 +97,7 @@ func (s *Screen) openCopySourceList() {
 	s.host.Push(func() (any, bool) { v := s.services.Agenda.Meetings(); v.Status = agenda.Status{}; return v, true }, func() fyne.CanvasObject {
 		v := s.services.Agenda.Meetings()
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("desk.copy_from_help"), widget.StyleSecondary)}
-		rows := secretaryMeetings(slices.Concat(v.Past, v.Running, v.Coming))
+		rows := secretaryMeetings(slices.Concat(v.Past, v.Running, v.Upcoming))
 		for _, m := range rows[:min(len(rows), deskui.MaxListRows)] {
 			objects = append(objects, s.meetingCard(m, func() {
 				s.host.Back()

@@ -16,8 +16,8 @@ func maintenanceBanners(u agenda.MaintenanceAlerts) (out []fyne.CanvasObject) {
 	notice := func(text ...string) {
 		out = append(out, widget.NewBanner(widget.BannerNotice, strings.Join(text, " "), "", nil))
 	}
-	if len(u.GuessedNames) > 0 {
-		notice(i18n.T("upkeep.guessing"), i18n.T("upkeep.guessing_names", strings.Join(u.GuessedNames, "; ")))
+	if len(u.PINGuessingTargets) > 0 {
+		notice(i18n.T("upkeep.guessing"), i18n.T("upkeep.guessing_names", strings.Join(u.PINGuessingTargets, "; ")))
 	} else if u.PINGuessing {
 		notice(i18n.T("upkeep.guessing"))
 	}
@@ -27,19 +27,19 @@ func maintenanceBanners(u agenda.MaintenanceAlerts) (out []fyne.CanvasObject) {
 	if u.BallotsLost {
 		notice(i18n.T("upkeep.ballots"))
 	}
-	if u.Damaged > 0 {
-		text := i18n.N("upkeep.damaged", u.Damaged)
+	if u.DamagedDocuments > 0 {
+		text := i18n.N("upkeep.damaged", u.DamagedDocuments)
 		if len(u.DamagedTitles) > 0 {
 			text += " " + i18n.T("upkeep.damaged_names", strings.Join(u.DamagedTitles, "; "))
 		}
 		notice(text)
 	}
-	if u.BackupKey != "" {
+	if u.BackupMessageKey != "" {
 		last := i18n.T("upkeep.no_backup")
 		if !u.LastBackup.IsZero() {
 			last = i18n.T("upkeep.last_backup", i18n.Date(u.LastBackup.Local()))
 		}
-		notice(i18n.T(u.BackupKey), last, i18n.T("upkeep.tell_operator"))
+		notice(i18n.T(u.BackupMessageKey), last, i18n.T("upkeep.tell_operator"))
 	}
 	if page, err := url.Parse(u.RecoveryURL); u.RecoveryURL != "" && err == nil {
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("upkeep.recovery"), i18n.T("upkeep.recovery_open"), func() {

@@ -112,7 +112,7 @@ func TestRoomNameAutosaveAndUndo(t *testing.T) {
 		b.WantCalls("name room Phòng họp B")
 	})
 	homeSuite.Run(t, desktest.DraftView(), func(b harness) {
-		was := b.Fake.Roster.Room
+		was := b.Fake.Roster.RoomName
 		b.UI.room.OpenRoster()
 		b.Press(i18n.T("desk.name_room"))
 		b.Field(0).SetText("Phòng họp B")
@@ -203,8 +203,8 @@ func TestConnectionStateIsShown(t *testing.T) {
 
 // showMaintenanceAlerts shows all maintenance alerts at once.
 func showMaintenanceAlerts(b harness) {
-	b.Fake.MeetingList.Maintenance = agenda.MaintenanceAlerts{BackupKey: "upkeep.backup_full", LastBackup: time.Date(2026, 12, 18, 3, 0, 0, 0, time.UTC),
-		Damaged: 2, DamagedTitles: []string{"Phụ lục 1 Thu ngân sách", "Tờ trình 12/TTr-STC"}, BallotsLost: true, CertificateDeadline: time.Date(2027, 1, 30, 3, 0, 0, 0, time.UTC), LostTitles: []string{"Đề án chuyển đổi số", "Phiên họp đột xuất"}}
+	b.Fake.MeetingList.Maintenance = agenda.MaintenanceAlerts{BackupMessageKey: "upkeep.backup_full", LastBackup: time.Date(2026, 12, 18, 3, 0, 0, 0, time.UTC),
+		DamagedDocuments: 2, DamagedTitles: []string{"Phụ lục 1 Thu ngân sách", "Tờ trình 12/TTr-STC"}, BallotsLost: true, CertificateDeadline: time.Date(2027, 1, 30, 3, 0, 0, 0, time.UTC), LostTitles: []string{"Đề án chuyển đổi số", "Phiên họp đột xuất"}}
 	b.Host.Refresh()
 }
 

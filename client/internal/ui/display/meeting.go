@@ -20,8 +20,8 @@ func QuantizeProgress(docs []agenda.DocumentRow) []agenda.DocumentRow {
 	out := make([]agenda.DocumentRow, len(docs))
 	copy(out, docs)
 	for i := range out {
-		if l := out[i].Progress; l.Pages > 0 {
-			out[i].Progress = session.DownloadProgress{Ready: l.Ready * 4 / l.Pages, Pages: 4}
+		if l := out[i].Progress; l.TotalPages > 0 {
+			out[i].Progress = session.DownloadProgress{CachedPages: l.CachedPages * 4 / l.TotalPages, TotalPages: 4}
 		}
 	}
 	return out
@@ -52,7 +52,7 @@ func ProgressChips(d agenda.DocumentRow, markUnopened bool) []*widget.Chip {
 	switch {
 	case d.HasUnreadVersion():
 		return []*widget.Chip{widget.NewChip(i18n.T("toread.version"), widget.ChipNotice).WithIcon(icons.RefreshCw)}
-	case d.ReadPage == 0 && markUnopened:
+	case d.LastReadPage == 0 && markUnopened:
 		return []*widget.Chip{widget.NewChip(i18n.T("toread.unread"), widget.ChipNeutral)}
 	}
 	return nil

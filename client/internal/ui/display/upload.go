@@ -17,14 +17,14 @@ const uploadProgressSteps = 5
 
 // QuantizeUpload rounds upload progress to steps, so that the screen is not redrawn for every byte.
 func QuantizeUpload(u *admin.Upload) {
-	u.Sent = (int64(completedUploadSteps(*u))*max(u.Bytes, 0) + uploadProgressSteps - 1) / uploadProgressSteps
+	u.SentBytes = (int64(completedUploadSteps(*u))*max(u.TotalBytes, 0) + uploadProgressSteps - 1) / uploadProgressSteps
 }
 
 func completedUploadSteps(u admin.Upload) int {
-	if u.Bytes <= 0 {
+	if u.TotalBytes <= 0 {
 		return 0
 	}
-	return int(min(u.Sent, u.Bytes) * uploadProgressSteps / u.Bytes)
+	return int(min(u.SentBytes, u.TotalBytes) * uploadProgressSteps / u.TotalBytes)
 }
 
 // UploadRow shows the progress of an upload. cancel and retry receive its ID; s is updated after each.
@@ -34,10 +34,10 @@ func UploadRow(s *shell.Shell, u admin.Upload, cancel, retry func(uploadID strin
 	part := float32(completedUploadSteps(u)) / uploadProgressSteps
 	switch u.Stage {
 	case admin.UploadFailed:
-		if !strings.HasPrefix(u.Code, "pdf_") { // retrying cannot fix an invalid file
+		if !strings.HasPrefix(u.ErrorCode, "pdf_") { // retrying cannot fix an invalid file
 			row.OnRetry = func() { retry(u.ID); s.Update() }
 		}
-		row.Set(widget.Failed, part, i18n.Refusal(u.Code))
+		row.Set(widget.Failed, part, i18n.Refusal(u.ErrorCode))
 	case admin.UploadDone:
 		row.Set(widget.Done, 1, i18n.T("desk.lacks_letters"))
 	case admin.UploadProcessing:

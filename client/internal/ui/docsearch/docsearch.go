@@ -69,7 +69,7 @@ func New(s *shell.Shell, service Service, meetingID string, hash func() string, 
 // Model loads and returns the results so far.
 func (f *Finder) Model() reader.SearchView {
 	f.View = f.service.SearchResults(f.meetingID)
-	if f.CurrentHit >= f.View.Total {
+	if f.CurrentHit >= f.View.HitCount {
 		f.CurrentHit = -1
 	}
 	return f.View
@@ -99,7 +99,7 @@ func (f *Finder) scope() reader.SearchScope {
 func (f *Finder) Search() {
 	f.Close()
 	in := f.scope()
-	if f.Field.Text() == f.View.Phrase && in == f.View.Scope && f.View.Code == "" {
+	if f.Field.Text() == f.View.Phrase && in == f.View.Scope && f.View.ErrorCode == "" {
 		return
 	}
 	f.MaxListed, f.CurrentHit = hitsPageSize, -1
@@ -165,7 +165,7 @@ func (f *Finder) Results() []fyne.CanvasObject {
 		if index >= f.MaxListed {
 			break
 		}
-		out = append(out, widget.Inset(0, 4, widget.Column(2, widget.NewText(display.JoinWithDots(i18n.T("agenda.item", g.Number), g.Title), widget.StyleStrong),
+		out = append(out, widget.Inset(0, 4, widget.Column(2, widget.NewText(display.JoinWithDots(i18n.T("agenda.item", g.ItemNumber), g.Title), widget.StyleStrong),
 			widget.NewText(i18n.N("search.hits", len(g.Hits)), widget.StyleSecondary))))
 		var rows []fyne.CanvasObject
 		for _, h := range g.Hits {
@@ -178,8 +178,8 @@ func (f *Finder) Results() []fyne.CanvasObject {
 		}
 		out = append(out, widget.Column(0, rows...))
 	}
-	if index < v.Total {
-		out = append(out, widget.NewButton(i18n.T("search.more", v.Total-index), widget.Outlined, func() {
+	if index < v.HitCount {
+		out = append(out, widget.NewButton(i18n.T("search.more", v.HitCount-index), widget.Outlined, func() {
 			f.MaxListed += hitsPageSize
 			f.shell.Redraw()
 		}))
@@ -193,22 +193,22 @@ func (f *Finder) statusMessages() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	say := func(text string) { out = append(out, widget.NewText(text, widget.StyleSecondary)) }
 	switch {
-	case v.Code != "":
-		out = append(out, widget.NewBanner(widget.BannerError, i18n.Refusal(v.Code), i18n.T("common.retry"), func() {
+	case v.ErrorCode != "":
+		out = append(out, widget.NewBanner(widget.BannerError, i18n.Refusal(v.ErrorCode), i18n.T("common.retry"), func() {
 			f.View.Phrase = ""
 			f.Search()
 		}))
-	case v.Busy && v.Total == 0:
+	case v.Busy && v.HitCount == 0:
 		say(i18n.T("search.busy"))
-	case v.Total == 0:
+	case v.HitCount == 0:
 		out = append(out, widget.NewText(i18n.T("search.none", v.Phrase), widget.StyleStrong))
-		if v.Exact {
+		if v.MatchDiacritics {
 			say(i18n.T("search.none_exact"))
 		}
-	case v.More:
-		say(i18n.T("search.first", v.Total))
+	case v.HasMore:
+		say(i18n.T("search.first", v.HitCount))
 	default:
-		say(i18n.N("search.hits_in", v.Total, i18n.N("agenda.documents", len(v.Groups))))
+		say(i18n.N("search.hits_in", v.HitCount, i18n.N("agenda.documents", len(v.Groups))))
 	}
 	if v.Offline {
 		text := i18n.T("search.kept")
@@ -226,8 +226,8 @@ func (f *Finder) statusMessages() []fyne.CanvasObject {
 			break
 		}
 		text := i18n.T("search.scan", s.Title)
-		if !s.Whole {
-			text = i18n.N("search.scanned_pages", s.Scanned, s.Title)
+		if !s.FullyScanned {
+			text = i18n.N("search.scanned_pages", s.ScannedPages, s.Title)
 		}
 		out = append(out, widget.Row(8, 1, widget.NewIcon(icons.ScanText, theme.Notice, 24), widget.NewText(text, widget.StyleSecondary)))
 	}
@@ -236,12 +236,12 @@ func (f *Finder) statusMessages() []fyne.CanvasObject {
 
 // NavigationBar returns the bar for stepping through hits in the reader, or nil if there are none.
 func (f *Finder) NavigationBar(narrow bool) fyne.CanvasObject {
-	if f.View.Total == 0 {
+	if f.View.HitCount == 0 {
 		return nil
 	}
-	text := i18n.T("search.at", f.CurrentHit+1, f.View.Total)
+	text := i18n.T("search.at", f.CurrentHit+1, f.View.HitCount)
 	if f.CurrentHit < 0 {
-		text = i18n.N("search.hits", f.View.Total)
+		text = i18n.N("search.hits", f.View.HitCount)
 	}
 	if !narrow {
 		text = "“" + f.View.Phrase + "” · " + text

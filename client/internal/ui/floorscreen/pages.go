@@ -55,9 +55,9 @@ func (c *Section) openQueueEntry(person meeting.PersonID) {
 
 // openAddSpeaker opens a page for adding a person who raised a hand to the queue.
 func (c *Section) openAddSpeaker() {
-	c.pushPage(func() (any, bool) { return c.actions.FloorPeople(c.meetingID), c.view.Item != "" }, func() fyne.CanvasObject {
+	c.pushPage(func() (any, bool) { return c.actions.FloorCandidates(c.meetingID), c.view.Item != "" }, func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("floor.enter_help"), widget.StyleSecondary)}
-		for _, p := range c.actions.FloorPeople(c.meetingID) {
+		for _, p := range c.actions.FloorCandidates(c.meetingID) {
 			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.Position, Compact: true},
 				func() { c.closePagesWithResult(c.actions.RequestFloor(c.meetingID, p.ID, floor.NewPoint)) }))
 		}
@@ -75,7 +75,7 @@ var (
 // accepted.
 func (c *Section) openOptions() {
 	c.pushPage(func() (any, bool) {
-		return []any{c.view.SortOrder, c.view.TimeLimit, c.view.Closed, c.questionsView.Enabled}, c.view.CanGiveFloor
+		return []any{c.view.SortOrder, c.view.TimeLimit, c.view.QueueClosed, c.questionsView.Enabled}, c.view.CanGiveFloor
 	}, func() fyne.CanvasObject {
 		v := c.view
 		orders := []string{i18n.T("floor.by_turn"), i18n.T("floor.by_precedence"), i18n.T("floor.by_least")}
@@ -84,7 +84,7 @@ func (c *Section) openOptions() {
 			each[i] = i18n.T("agenda.minutes", int(l/time.Minute))
 		}
 		each[0] = i18n.T("floor.no_limit")
-		list := input.NewChoice([]string{i18n.T("floor.list_open"), i18n.T("floor.list_closed")}, map[bool]int{true: 1}[v.Closed],
+		list := input.NewChoice([]string{i18n.T("floor.list_open"), i18n.T("floor.list_closed")}, map[bool]int{true: 1}[v.QueueClosed],
 			func(i int) { c.handleResult(c.actions.CloseFloor(c.meetingID, i == 1)) })
 		return pane.FormLayout(i18n.T("floor.title"), c.closeTopPage, nil,
 			widget.NewText(i18n.T("floor.each"), widget.StyleStrong),

@@ -40,8 +40,8 @@ func (c *Section) buildQuestions() []fyne.CanvasObject {
 	}
 	out := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("question.waiting", len(c.questionsView.Rows)), widget.StyleStrong.Colored(theme.Secondary))}
 	for _, q := range c.questionsView.Rows {
-		data := widget.CardData{Title: previewText(q.Text), Subtitle: i18n.T("question.from_to", q.Asker.Name, q.To.Name), ShowChevron: true, Compact: true}
-		if q.Answering {
+		data := widget.CardData{Title: previewText(q.Text), Subtitle: i18n.T("question.from_to", q.Asker.Name, q.Addressee.Name), ShowChevron: true, Compact: true}
+		if q.BeingAnswered {
 			data.Chips = []*widget.Chip{widget.NewChip(i18n.T("question.answering"), widget.ChipLive)}
 		}
 		out = append(out, widget.NewCard(data, func() { c.openQuestion(q.ID) }))
@@ -60,12 +60,12 @@ func (c *Section) openQuestion(id floor.QuestionID) {
 	}
 	c.pushPage(func() (any, bool) { return find() }, func() fyne.CanvasObject {
 		q, _ := find()
-		objects := []fyne.CanvasObject{widget.NewText(i18n.T("question.from_to", q.Asker.Name, q.To.Name), widget.StyleSecondary), widget.NewText(q.Text, widget.StyleLead)}
+		objects := []fyne.CanvasObject{widget.NewText(i18n.T("question.from_to", q.Asker.Name, q.Addressee.Name), widget.StyleSecondary), widget.NewText(q.Text, widget.StyleLead)}
 		settle := widget.Outlined
-		if q.Answering {
+		if q.BeingAnswered {
 			settle = widget.Filled
 		} else if q.CanCall {
-			objects = append(objects, widget.NewButton(i18n.T("question.call", q.To.Name), widget.Filled, func() { c.closePagesWithResult(c.actions.CallQuestion(c.meetingID, id)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Hand))
+			objects = append(objects, widget.NewButton(i18n.T("question.call", q.Addressee.Name), widget.Filled, func() { c.closePagesWithResult(c.actions.CallQuestion(c.meetingID, id)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Hand))
 		}
 		objects = append(objects,
 			widget.NewButton(i18n.T("question.settle"), settle, func() { c.closePagesWithResult(c.actions.MarkQuestionAnswered(c.meetingID, id)) }).WithIcon(icons.Check),

@@ -21,7 +21,7 @@ import (
 // Actions is the part of the speaker service that the speaker queue uses.
 type Actions interface {
 	Floor(meetingID string) speakers.FloorView
-	FloorPeople(meetingID string) []device.PersonRow
+	FloorCandidates(meetingID string) []device.PersonRow
 	RequestFloor(meetingID string, person meeting.PersonID, kind floor.Kind) error
 	WithdrawFloorRequest(meetingID string, person meeting.PersonID) error
 	GiveFloor(meetingID string, person meeting.PersonID, asPresenter bool) error
@@ -84,7 +84,7 @@ func withoutSpeakerTimes(v speakers.FloorView) speakers.FloorView {
 // speakerClock returns the text and style of the speaker's clock.
 func speakerClock(s speakers.Speaker) (string, widget.ChipKind) {
 	switch {
-	case !s.Limited:
+	case !s.HasTimeLimit:
 		return i18n.Duration(s.Elapsed), widget.ChipNeutral
 	case s.Remaining < 0:
 		return i18n.T("floor.over", i18n.Duration(-s.Remaining)), widget.ChipNotice
@@ -111,7 +111,7 @@ func (c *Section) build() fyne.CanvasObject {
 	if v.Item == "" || !v.CanAddSpeakers {
 		return nil
 	}
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("floor.waiting", v.Waiting), widget.StyleStrong.Colored(theme.Secondary))}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("floor.waiting", v.QueueLength), widget.StyleStrong.Colored(theme.Secondary))}
 	if c.lastErr != nil {
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(c.lastErr), i18n.T("common.close"), func() { c.handleResult(nil) }))
 	}
@@ -137,7 +137,7 @@ func (c *Section) buildSpeaker() []fyne.CanvasObject {
 		widget.Column(0, widget.NewText(s.Name, widget.StyleHeading), widget.NewText(s.Position, widget.StyleSecondary))}
 	if c.view.CanGiveFloor {
 		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("floor.end"), widget.Outlined, func() { c.handleResult(c.actions.EndFloor(c.meetingID, s.ID)) })}
-		if s.Limited {
+		if s.HasTimeLimit {
 			buttons = append(buttons, widget.NewButton(i18n.T("floor.extend", int(speechExtension/time.Minute)), widget.Outlined, func() { c.handleResult(c.actions.ExtendFloor(c.meetingID, speechExtension)) }))
 		}
 		out = append(out, widget.Flow(8, buttons...))
@@ -149,7 +149,7 @@ func (c *Section) buildSpeaker() []fyne.CanvasObject {
 func (c *Section) buildQueue() []fyne.CanvasObject {
 	v := c.view
 	var out []fyne.CanvasObject
-	if v.Closed {
+	if v.QueueClosed {
 		out = append(out, widget.Flow(8, widget.NewChip(i18n.T("floor.closed"), widget.ChipNotice)))
 	}
 	if len(v.Queue) == 0 {

@@ -37,7 +37,7 @@ func (f *fakeActions) record(format string, args ...any) error {
 }
 
 func (f *fakeActions) Floor(string) speakers.FloorView { return f.view }
-func (f *fakeActions) FloorPeople(string) []device.PersonRow {
+func (f *fakeActions) FloorCandidates(string) []device.PersonRow {
 	return []device.PersonRow{{ID: "tuan", Name: "Trần Anh Tuấn", Position: "Phó Chủ tịch Ủy ban nhân dân"}, {ID: "huong", Name: "Vũ Thị Hương", Position: "Giám đốc Sở Nội vụ"}}
 }
 func (f *fakeActions) RequestFloor(_ string, person meeting.PersonID, kind floor.Kind) error {
@@ -81,7 +81,7 @@ func (f *fakeActions) SetQuestionsEnabled(_ string, enabled bool) error {
 // pendingQuestionView returns a view with one unanswered question.
 func pendingQuestionView() speakers.QuestionsView {
 	return speakers.QuestionsView{Enabled: true, Rows: []speakers.QuestionRow{{ID: "q1", CanCall: true,
-		Asker: device.PersonRow{ID: "anh", Name: "Phạm Thị Ngọc Ánh"}, To: device.PersonRow{ID: "ha", Name: "Lê Thu Hà"},
+		Asker: device.PersonRow{ID: "anh", Name: "Phạm Thị Ngọc Ánh"}, Addressee: device.PersonRow{ID: "ha", Name: "Lê Thu Hà"},
 		Text: "Đề nghị cho biết vì sao tiến độ giải ngân vốn đầu tư công của thành phố đến nay mới đạt 52% kế hoạch, và giải pháp để hoàn thành trong quý IV?"}}}
 }
 
@@ -90,8 +90,8 @@ func discussionView() speakers.FloorView {
 	person := func(id, name, position string) device.PersonRow {
 		return device.PersonRow{ID: meeting.PersonID(id), Name: name, Position: position}
 	}
-	return speakers.FloorView{Item: "i2", Waiting: 3, CanGiveFloor: true, CanAddSpeakers: true, TimeLimit: 5 * time.Minute,
-		Speaker: speakers.Speaker{PersonRow: person("ha", "Lê Thu Hà", "Giám đốc Sở Tài chính"), Elapsed: 100 * time.Second, Remaining: 200 * time.Second, Limited: true},
+	return speakers.FloorView{Item: "i2", QueueLength: 3, CanGiveFloor: true, CanAddSpeakers: true, TimeLimit: 5 * time.Minute,
+		Speaker: speakers.Speaker{PersonRow: person("ha", "Lê Thu Hà", "Giám đốc Sở Tài chính"), Elapsed: 100 * time.Second, Remaining: 200 * time.Second, HasTimeLimit: true},
 		Queue: []speakers.QueueEntry{
 			{PersonRow: person("bao", "Nguyễn Quốc Bảo", "Chánh Thanh tra thành phố"), Kind: floor.PointOfOrder},
 			{PersonRow: person("anh", "Phạm Thị Ngọc Ánh", "Giám đốc Sở Y tế"), Kind: floor.NewPoint, SpeakingStats: floor.SpeakingStats{Times: 2, Total: 6 * time.Minute}},
@@ -102,19 +102,19 @@ func discussionView() speakers.FloorView {
 // oneWaitingView returns a view with no speaker and one person waiting.
 func oneWaitingView() speakers.FloorView {
 	v := discussionView()
-	v.Speaker, v.Queue, v.Waiting = speakers.Speaker{}, v.Queue[1:2], 1
+	v.Speaker, v.Queue, v.QueueLength = speakers.Speaker{}, v.Queue[1:2], 1
 	return v
 }
 
 func longQueueView() speakers.FloorView {
 	v := discussionView()
-	v.Speaker.Remaining, v.Closed = -20*time.Second, true
+	v.Speaker.Remaining, v.QueueClosed = -20*time.Second, true
 	for n := range 20 {
 		w := v.Queue[2]
 		w.ID = meeting.PersonID(fmt.Sprint("p", n))
 		v.Queue = append(v.Queue, w)
 	}
-	v.Waiting = len(v.Queue)
+	v.QueueLength = len(v.Queue)
 	return v
 }
 
@@ -160,7 +160,7 @@ func TestScreenshots(t *testing.T) {
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			r := &fakeActions{view: p.view()}
-			if r.view.Speaker.ID == "" && r.view.Waiting == 1 {
+			if r.view.Speaker.ID == "" && r.view.QueueLength == 1 {
 				r.questions = pendingQuestionView()
 			}
 			c, canvas := showSection(t, r, o, size)
@@ -242,7 +242,7 @@ func TestChairCallsQuestionAndMarksItAnswered(t *testing.T) {
 		c, on := showSection(t, r, theme.Options{}, fyne.NewSize(1280, 1600))
 		c.openQuestion("q1")
 		pressButton(t, on, i18n.T("question.call", "Lê Thu Hà"))
-		r.questions.Rows[0].Answering = true
+		r.questions.Rows[0].BeingAnswered = true
 		c.Refresh()
 		c.openQuestion("q1")
 		pressButton(t, on, i18n.T("question.settle"))

@@ -25,7 +25,7 @@ type Area struct {
 	OpenAgenda           func(meetingID string)
 	OpenSearchHit        func(meetingID string, hit protocol.MeetingHit, phrase string)
 	OpenAllHits          func(meetingID, phrase string)
-	OpenToReadEntry      func(e agenda.ToReadEntry)
+	OpenToReadEntry      func(e agenda.ReadingListEntry)
 	OpenSecretaryConsole func(meetingID string) // nil if that console is not available
 	UserButton           func() fyne.CanvasObject
 	AnswerButtons        func(meetingID string, attendKind widget.ButtonKind, onAnswered func()) fyne.CanvasObject
@@ -57,7 +57,7 @@ type DeviceService interface {
 type AgendaService interface {
 	Meetings() agenda.MeetingsView
 	Meeting(meetingID string) agenda.MeetingView
-	ToRead() agenda.ToReadView
+	ReadingList() agenda.ReadingListView
 }
 
 // SearchService is the part of reader.Service that searches text.

@@ -25,7 +25,7 @@ type Page struct {
 	shell.BaseView
 	*Area
 	data          agenda.MeetingsView
-	toRead        agenda.ToReadView
+	toRead        agenda.ReadingListView
 	submissions   []admin.SubmissionDueRow
 	tasks         display.Section
 	takeoverCount int
@@ -35,7 +35,7 @@ type Page struct {
 
 // Model implements shell.View.
 func (v *Page) Model() any {
-	v.data, v.toRead, v.submissions = v.Agenda.Meetings(), v.Agenda.ToRead(), v.submissionRows()
+	v.data, v.toRead, v.submissions = v.Agenda.Meetings(), v.Agenda.ReadingList(), v.submissionRows()
 	v.toRead.Updates, v.toRead.Priority = quantizeToRead(v.toRead.Updates), quantizeToRead(v.toRead.Priority)
 	v.tasks, v.takeoverCount = v.TaskSection(), len(v.Admin.TakeoverCandidates())
 	return meetingsModel{v.data, v.toRead, v.submissions, v.tasks.Model, v.takeoverCount, v.meetingSearch.snapshot()}
@@ -43,7 +43,7 @@ func (v *Page) Model() any {
 
 type meetingsModel struct {
 	List          agenda.MeetingsView
-	ToRead        agenda.ToReadView
+	ToRead        agenda.ReadingListView
 	Submissions   []admin.SubmissionDueRow
 	Tasks         any
 	TakeoverCount int
@@ -66,7 +66,7 @@ func (v *Page) Close() { v.meetingSearch.stopTimer() }
 
 // hasManyMeetings reports whether the list is long enough to need a search field.
 func (v *Page) hasManyMeetings() bool {
-	return len(v.data.Running)+len(v.data.Coming)+len(v.data.Past) > maxMeetingsWithoutSearch
+	return len(v.data.Running)+len(v.data.Upcoming)+len(v.data.Past) > maxMeetingsWithoutSearch
 }
 
 // StartSearch implements shell.Searcher. Only a long list has a search field.
@@ -103,16 +103,16 @@ func (v *Page) Draw() fyne.CanvasObject {
 	objects = append(objects, v.tasks.Draw()...)
 	objects = append(objects, v.submissionPanels(v.submissions)...)
 	today, later := []agenda.MeetingRow{}, []agenda.MeetingRow{}
-	for _, m := range v.data.Coming {
-		if m.Today {
+	for _, m := range v.data.Upcoming {
+		if m.StartsToday {
 			today = append(today, m)
 		} else {
 			later = append(later, m)
 		}
 	}
 	objects = append(objects, v.section("meetings.today", today)...)
-	objects = append(objects, v.toReadSection("toread.news", func(r agenda.ToReadView) []agenda.ToReadEntry { return r.Updates }, v.toRead)...)
-	objects = append(objects, v.toReadSection("toread.first", func(r agenda.ToReadView) []agenda.ToReadEntry { return r.Priority }, v.toRead)...)
+	objects = append(objects, v.toReadSection("toread.news", func(r agenda.ReadingListView) []agenda.ReadingListEntry { return r.Updates }, v.toRead)...)
+	objects = append(objects, v.toReadSection("toread.first", func(r agenda.ReadingListView) []agenda.ReadingListEntry { return r.Priority }, v.toRead)...)
 	objects = append(objects, v.section("meetings.coming", later)...)
 	if v.data.CanCreate && v.OpenSecretaryConsole != nil {
 		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("desk.title"), widget.Outlined, func() {
@@ -126,7 +126,7 @@ func (v *Page) Draw() fyne.CanvasObject {
 		objects = append(objects, widget.Flow(theme.Gap, buttons...))
 	}
 	objects = append(objects, v.pastSection()...)
-	if len(v.data.Running)+len(v.data.Coming)+len(v.data.Past)+len(v.submissions) == 0 {
+	if len(v.data.Running)+len(v.data.Upcoming)+len(v.data.Past)+len(v.submissions) == 0 {
 		objects = append(objects, v.emptyState())
 	}
 	return widget.Frame(top, widget.WithNotices(pane.ScrollBody(v.scroll, pane.ListWidth, objects...), pane.BannerStack(v.Shell.StatusBanners(v.data.Status))), nil)
@@ -227,7 +227,7 @@ func (v *Page) cards(rows []agenda.MeetingRow, withReplyButtons bool) (out []fyn
 		if m.Phase == meeting.Draft || m.Phase == meeting.Adjourned || m.Missed {
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T(m.PhaseKey), widget.ChipNotice))
 		}
-		if m.New {
+		if m.Unseen {
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread.new"), widget.ChipNotice))
 		}
 		data.Chips = slices.Concat(data.Chips, v.openingChips(m), takenOverChips(m), pendingOpinionChips(m), answerChips(m.Invitation))

@@ -21,9 +21,9 @@ var wardRoom = protocol.OtherRoom{ID: "r2", Name: "UBND phường Đông Sơn", 
 func fakeWithTwoRooms() *screentest.Fake {
 	f := screentest.SignedInFake()
 	f.MeetingsView.Running, f.MeetingsView.Past, f.MeetingsView.CanCreate = nil, nil, false
-	f.MeetingsView.Coming = []agenda.MeetingRow{
-		{ID: "n", Title: "Phiên họp chuyên đề về chuyển đổi số", Place: "Phòng họp A", Phase: meeting.Published, Starts: screentest.SampleMeetingTime.Add(time.Hour), Ends: screentest.SampleMeetingTime.Add(3 * time.Hour), Today: true},
-		{ID: "w", Title: "Họp giao ban tuần 48", Place: "Hội trường tầng 2, UBND phường Đông Sơn", Phase: meeting.Published, Starts: screentest.SampleMeetingTime.Add(5 * time.Hour), Ends: screentest.SampleMeetingTime.Add(7 * time.Hour), Today: true,
+	f.MeetingsView.Upcoming = []agenda.MeetingRow{
+		{ID: "n", Title: "Phiên họp chuyên đề về chuyển đổi số", Place: "Phòng họp A", Phase: meeting.Published, Starts: screentest.SampleMeetingTime.Add(time.Hour), Ends: screentest.SampleMeetingTime.Add(3 * time.Hour), StartsToday: true},
+		{ID: "w", Title: "Họp giao ban tuần 48", Place: "Hội trường tầng 2, UBND phường Đông Sơn", Phase: meeting.Published, Starts: screentest.SampleMeetingTime.Add(5 * time.Hour), Ends: screentest.SampleMeetingTime.Add(7 * time.Hour), StartsToday: true,
 			Roles: []meeting.Role{meeting.Guest}, OtherRoom: wardRoom},
 		{ID: "x", Title: "Phiên họp thường kỳ tháng 12", Phase: meeting.Published, Starts: screentest.SampleMeetingTime.Add(15 * 24 * time.Hour)},
 	}
@@ -57,7 +57,7 @@ func TestTapOpensMeetingInOtherRoom(t *testing.T) {
 
 	// Now it responds: its meeting opens, and the first room's meetings stay in the list.
 	s.Tap("Họp giao ban tuần 48")
-	f.MeetingsView.Coming[0].OtherRoom, f.MeetingsView.Coming[1].OtherRoom = protocol.OtherRoom{Name: "Tỉnh", Port: 9101}, protocol.OtherRoom{}
+	f.MeetingsView.Upcoming[0].OtherRoom, f.MeetingsView.Upcoming[1].OtherRoom = protocol.OtherRoom{Name: "Tỉnh", Port: 9101}, protocol.OtherRoom{}
 	f.OnSwitchResult(nil)
 	s.RunQueuedWork()
 	if at, ok := s.Top().(*agendascreen.Page); !ok || at.MeetingID != "w" || s.Stage() != device.StageSignedIn {

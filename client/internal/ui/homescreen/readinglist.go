@@ -20,7 +20,7 @@ const maxToReadPreview = 3
 
 // toReadSection returns the first entries of a reading list and a button for the full list, or nil if the list is
 // empty.
-func (a *Area) toReadSection(titleKey string, entriesOf func(agenda.ToReadView) []agenda.ToReadEntry, view agenda.ToReadView) []fyne.CanvasObject {
+func (a *Area) toReadSection(titleKey string, entriesOf func(agenda.ReadingListView) []agenda.ReadingListEntry, view agenda.ReadingListView) []fyne.CanvasObject {
 	rows := entriesOf(view)
 	if len(rows) == 0 {
 		return nil
@@ -38,23 +38,23 @@ func (a *Area) toReadSection(titleKey string, entriesOf func(agenda.ToReadView) 
 }
 
 // toReadCard builds the card of a reading list entry; a tap opens it.
-func (a *Area) toReadCard(e agenda.ToReadEntry) fyne.CanvasObject {
+func (a *Area) toReadCard(e agenda.ReadingListEntry) fyne.CanvasObject {
 	at := ""
-	if e.Number != "" {
-		at = i18n.T("agenda.item", e.Number)
+	if e.ItemNumber != "" {
+		at = i18n.T("agenda.item", e.ItemNumber)
 	}
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: e.Document.Title, Subtitle: display.JoinWithDots(at, e.Title, display.FormatSchedule(e.Starts, time.Time{})), ShowChevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: e.Document.Title, Subtitle: display.JoinWithDots(at, e.MeetingTitle, display.FormatSchedule(e.Starts, time.Time{})), ShowChevron: true}
 	switch e.Kind {
 	case agenda.UpdateSchedule:
-		data.Badge.Icon, data.Title = icons.Clock, e.Title
-		data.Subtitle = display.JoinWithDots(display.FormatSchedule(e.Starts, time.Time{}), a.venueOf(e.Meeting))
+		data.Badge.Icon, data.Title = icons.Clock, e.MeetingTitle
+		data.Subtitle = display.JoinWithDots(display.FormatSchedule(e.Starts, time.Time{}), a.venueOf(e.MeetingID))
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread.time"), widget.ChipNotice))
 	case agenda.UpdateItem:
-		data.Badge = widget.Badge{Text: e.Number}
+		data.Badge = widget.Badge{Text: e.ItemNumber}
 		if data.Title = e.ItemTitle; e.ItemTitle == "" {
 			data.Title = i18n.T("state.restricted")
 		}
-		data.Subtitle = display.JoinWithDots(e.Title, display.FormatSchedule(e.Starts, time.Time{}))
+		data.Subtitle = display.JoinWithDots(e.MeetingTitle, display.FormatSchedule(e.Starts, time.Time{}))
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread.item"), widget.ChipNotice))
 	case agenda.UpdateDocument:
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread.document"), widget.ChipNotice))
@@ -82,23 +82,23 @@ type toReadPage struct {
 	*Area
 	scroll    *widget.Scroll
 	titleKey  string
-	entriesOf func(agenda.ToReadView) []agenda.ToReadEntry
-	rows      []agenda.ToReadEntry
+	entriesOf func(agenda.ReadingListView) []agenda.ReadingListEntry
+	rows      []agenda.ReadingListEntry
 }
 
 type toReadModel struct {
-	Rows     []agenda.ToReadEntry
+	Rows     []agenda.ReadingListEntry
 	Language i18n.Language
 }
 
 func (v *toReadPage) Model() any {
-	v.rows = quantizeToRead(v.entriesOf(v.Agenda.ToRead()))
+	v.rows = quantizeToRead(v.entriesOf(v.Agenda.ReadingList()))
 	return toReadModel{v.rows, i18n.Current()}
 }
 
 // quantizeToRead rounds the download progress of the entries, so that each loaded page does not cause a redraw.
-func quantizeToRead(entries []agenda.ToReadEntry) []agenda.ToReadEntry {
-	out := make([]agenda.ToReadEntry, len(entries))
+func quantizeToRead(entries []agenda.ReadingListEntry) []agenda.ReadingListEntry {
+	out := make([]agenda.ReadingListEntry, len(entries))
 	copy(out, entries)
 	for i := range out {
 		out[i].Document = display.QuantizeProgress([]agenda.DocumentRow{out[i].Document})[0]

@@ -15,7 +15,7 @@ func TestToReadEntriesOpenTheirTargets(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ToReadView = screentest.SampleToRead()
 	f.ToReadView.Priority = nil
-	f.MeetingsView.Running, f.MeetingsView.AutoOpen = nil, ""
+	f.MeetingsView.Running, f.MeetingsView.AutoOpenID = nil, ""
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	s.Tap(f.ToReadView.Updates[0].Document.Title)
 	if _, ok := s.Top().(*readerscreen.Page); !ok {
@@ -38,7 +38,7 @@ func TestToReadEntriesOpenTheirTargets(t *testing.T) {
 		t.Fatalf("a schedule change opens %T", s.Top())
 	}
 	s.Pop()
-	f.ToReadView = agenda.ToReadView{}
+	f.ToReadView = agenda.ReadingListView{}
 	s.Update()
 	if !s.Shows(i18n.T("toread.none")) {
 		t.Error("an empty list shows no message")

@@ -86,7 +86,7 @@ func (f *meetingSearch) stopTimer() {
 // search runs the search unless the query and filter are unchanged and the last search succeeded.
 func (f *meetingSearch) search() {
 	f.stopTimer()
-	if f.snapshot(); f.field.Text() == f.data.Phrase && f.filter == f.data.Filter && f.data.Code == "" {
+	if f.snapshot(); f.field.Text() == f.data.Phrase && f.filter == f.data.Filter && f.data.ErrorCode == "" {
 		return
 	}
 	if f.Search.FindMeetings(f.filter, f.field.Text()) != nil {
@@ -184,7 +184,7 @@ func (f *meetingSearch) results() []fyne.CanvasObject {
 			out = append(out, widget.Column(0, rows...))
 		}
 	}
-	if v.More && !v.Busy {
+	if v.HasMore && !v.Busy {
 		out = append(out, widget.Flow(theme.Gap, widget.NewButton(i18n.T("finding.more"), widget.Outlined, f.Search.FindMoreMeetings)))
 	}
 	return out
@@ -206,15 +206,15 @@ func hitLabel(p protocol.MeetingHit) string {
 func (f *meetingSearch) statusMessages() (out []fyne.CanvasObject) {
 	v := f.data
 	switch {
-	case v.Code != "":
-		out = append(out, widget.NewBanner(widget.BannerError, i18n.Refusal(v.Code), i18n.T("common.retry"), f.search))
+	case v.ErrorCode != "":
+		out = append(out, widget.NewBanner(widget.BannerError, i18n.Refusal(v.ErrorCode), i18n.T("common.retry"), f.search))
 	case v.Busy && len(v.Meetings) == 0:
 		out = append(out, widget.NewText(i18n.T("search.busy"), widget.StyleSecondary))
 	case len(v.Meetings) == 0 && v.Phrase == "":
 		out = append(out, widget.NewText(i18n.T("finding.none"), widget.StyleStrong))
 	case len(v.Meetings) == 0:
 		out = append(out, widget.NewText(i18n.T("search.none", v.Phrase), widget.StyleStrong))
-		if v.Exact {
+		if v.MatchDiacritics {
 			out = append(out, widget.NewText(i18n.T("search.none_exact"), widget.StyleSecondary))
 		}
 	}

@@ -22,7 +22,7 @@ func screenCases() []screentest.Case {
 	setBack := func() *screentest.Fake {
 		f := screentest.SignedInFake()
 		f.MeetingsView.Status.ResentNotes, f.MeetingsView.Status.LostTitles = 12, "Đề án chuyển đổi số; Phụ lục 1 Thu ngân sách"
-		f.MeetingsView.Status.MoreLost = 4
+		f.MeetingsView.Status.MoreLostCount = 4
 		return f
 	}
 	unsaid := agenda.Invitation{CanAnswer: true, Reminded: true}
@@ -48,7 +48,7 @@ func screenCases() []screentest.Case {
 		{"meetings-news-vi", screentest.FakeWithNews, screentest.VietnameseOptions(1), screentest.Tablet, nil},
 		{"meetings-news-en-phone", screentest.FakeWithNews, screentest.EnglishOptions(theme.Light), screentest.Phone, nil},
 		{"errands-vi-200", screentest.FakeWithNews, screentest.VietnameseOptions(2), screentest.Tablet, func(s *screentest.Harness) {
-			s.Push(&toReadPage{Area: areaOf(s), scroll: pane.NewScroll(), titleKey: "toread.news", entriesOf: func(r agenda.ToReadView) []agenda.ToReadEntry { return r.Updates }})
+			s.Push(&toReadPage{Area: areaOf(s), scroll: pane.NewScroll(), titleKey: "toread.news", entriesOf: func(r agenda.ReadingListView) []agenda.ReadingListEntry { return r.Updates }})
 		}},
 		{"meetings-invited-vi", screentest.FakeBeforeMeeting(unsaid), screentest.VietnameseOptions(1), screentest.Tablet, nil},
 		{"meetings-invited-en-phone", screentest.FakeBeforeMeeting(unsaid), screentest.EnglishOptions(theme.Dark), screentest.Phone, nil},

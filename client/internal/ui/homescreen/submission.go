@@ -44,7 +44,7 @@ func (a *Area) submissionPanel(request admin.SubmissionDueRow) fyne.CanvasObject
 		of = display.JoinWithDots(of, i18n.ShortDate(request.Starts.Local()))
 	}
 	objects := []fyne.CanvasObject{widget.NewText(request.Title, widget.StyleLead), widget.NewText(of, widget.StyleSecondary)}
-	if request.Late {
+	if request.Overdue {
 		objects = append(objects, widget.Flow(8, widget.NewChip(i18n.T("handin.late", display.FormatDueDate(request.Due)), widget.ChipNotice).WithIcon(icons.TriangleAlert)))
 	} else if request.Awaited {
 		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.Clock, theme.Secondary, 22), widget.NewText(i18n.T("handin.due", display.FormatDueDate(request.Due)), widget.StyleStrong)))

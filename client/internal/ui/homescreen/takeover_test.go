@@ -25,7 +25,7 @@ func fakeWithColleagueMeetings() *screentest.Fake {
 
 func TestTakeoverIsShownToFormerSecretary(t *testing.T) {
 	f := screentest.SignedInFake()
-	f.MeetingsView.Coming[0].TakenOver = agenda.Takeover{Name: "Vũ Thu Hà", At: screentest.SampleMeetingTime}
+	f.MeetingsView.Upcoming[0].TakenOver = agenda.Takeover{Name: "Vũ Thu Hà", At: screentest.SampleMeetingTime}
 	if s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet); !s.Shows(i18n.T("takeover.told", "Vũ Thu Hà", i18n.ShortDate(screentest.SampleMeetingTime))) {
 		t.Error("the takeover is not shown")
 	}

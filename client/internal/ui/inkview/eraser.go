@@ -26,7 +26,7 @@ func (v *View) showEraser(pos fyne.Position) {
 // editableStrokes returns the strokes of the target layer that the user may erase. If wholeStrokes is set, the chair
 // may erase anyone's strokes.
 func (v *View) editableStrokes(target annotations.InkTarget, wholeStrokes bool) []ink.Stroke {
-	if !target.Shared {
+	if !target.IsShared {
 		return v.state.Private.Page(target.Page)
 	}
 	all := v.state.Shared.Page(target.Page)

@@ -70,8 +70,8 @@ const maxOverhang = ink.EdgeMargin / 2
 // pagePoint converts an event to page coordinates, clamped to just outside the page in case the hand slips.
 func (v *View) pagePoint(e pointer.Event) ink.Point {
 	x, y := v.placement.ToPage(fyne.NewPos(e.X, e.Y))
-	p := ink.Point{X: clampToPage(x, float64(v.placement.W)), Y: clampToPage(y, float64(v.placement.H)), Millis: int(e.At / time.Millisecond)}
-	if v.pointerKind == pointer.KindPen && v.state.Pen.Pressure {
+	p := ink.Point{X: clampToPage(x, float64(v.placement.W)), Y: clampToPage(y, float64(v.placement.H)), Millis: int(e.Time / time.Millisecond)}
+	if v.pointerKind == pointer.KindPen && v.state.Pen.UsePressure {
 		p.Pressure = math.Max(0.02, math.Min(float64(e.Pressure), 1))
 	}
 	return p
@@ -112,7 +112,7 @@ func (v *View) hover(e pointer.Event) {
 	case annotations.ToolLaser:
 		v.pointerKind = e.Kind
 		p := v.pagePoint(e)
-		if v.state.CanPoint {
+		if v.state.CanUseLaser {
 			notifyLaser(v.callbacks.OnLaser, p.X, p.Y, false)
 		}
 	default:
@@ -196,7 +196,7 @@ func (g *freehandGesture) addPoint(p ink.Point) {
 }
 
 func (g *freehandGesture) sendLive() {
-	if g.view.callbacks.OnLiveStroke != nil && g.target.Shared {
+	if g.view.callbacks.OnLiveStroke != nil && g.target.IsShared {
 		g.view.callbacks.OnLiveStroke(g.target, g.liveStroke.stroke, g.sentPoints, g.liveStroke.points[g.sentPoints:])
 		g.sentPoints = len(g.liveStroke.points)
 	}
@@ -277,7 +277,7 @@ func highlightBar(a, b ink.Point) []ink.Point {
 func (s *shapeGesture) move(p ink.Point) {
 	points := s.points(p)
 	s.liveStroke.setPoints(points)
-	if s.view.callbacks.OnLiveStroke != nil && s.target.Shared {
+	if s.view.callbacks.OnLiveStroke != nil && s.target.IsShared {
 		s.view.callbacks.OnLiveStroke(s.target, s.liveStroke.stroke, 0, points)
 	}
 }

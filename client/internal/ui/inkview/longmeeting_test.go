@@ -31,7 +31,7 @@ const (
 // simulateDrawing simulates ten people drawing for a range of minutes: one locally, through onPoint, and the others
 // remotely.
 func (f *fixture) simulateDrawing(startMinute, endMinute int, onPoint func(minute int, feed func())) {
-	f.model.Target.Shared = true
+	f.model.Target.IsShared = true
 	f.Show(f.model)
 	for n := int(float64(startMinute) * strokesPerMinute); n < int(float64(endMinute)*strokesPerMinute); n++ {
 		minute := int(float64(n) / strokesPerMinute)

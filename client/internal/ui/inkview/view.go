@@ -145,7 +145,7 @@ func (v *View) update() {
 		page = 0
 	}
 	target := v.state.Target
-	target.Shared = false
+	target.IsShared = false
 	if page != v.page || target != v.target {
 		v.interruptGesture()
 		v.page, v.target = page, target

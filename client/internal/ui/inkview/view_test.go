@@ -74,14 +74,14 @@ func newFixture(t testing.TB, size fyne.Size) *fixture {
 	uitest.App(theme.Options{Mode: theme.Light})
 	d := &fixture{t: t, mainQueue: make(chan func(), 4096), page: pageview.NewPageView()}
 	restore := mainthread.Replace(func(f func()) { d.mainQueue <- f })
-	d.model = annotations.InkView{Me: "me", Target: annotations.InkTarget{Sheet: meeting.LayerID{Item: "i", Document: "d"}, Page: 1, Version: 1},
-		Pen: annotations.PenSettings{Tool: annotations.ToolPen, Colour: 0, Width: 1, MarkWidth: 1}}
+	d.model = annotations.InkView{Me: "me", Target: annotations.InkTarget{Layer: meeting.LayerID{Item: "i", Document: "d"}, Page: 1, Version: 1},
+		Pen: annotations.PenSettings{Tool: annotations.ToolPen, Colour: 0, Width: 1, HighlighterWidth: 1}}
 	d.View = New(d.page, Callbacks{
 		OnStroke: func(to annotations.InkTarget, s ink.Stroke) {
 			s.Page, s.Version = to.Page, to.Version
 			d.savedStrokes, d.savedTargets = append(d.savedStrokes, s), append(d.savedTargets, to)
 			layer := &d.model.Private
-			if to.Shared {
+			if to.IsShared {
 				layer = &d.model.Shared
 			}
 			*layer = layer.Apply(ink.StrokeAdded{Stroke: s}, "me", time.Time{})
@@ -148,7 +148,7 @@ func (f *fixture) sendEvent(kind pointer.Kind, phase pointer.Phase, x, y float64
 	f.eventTime += 8 * time.Millisecond
 	at := f.View.placement
 	p := fyne.NewPos(at.X+float32(x)*at.Zoom, at.Y+float32(y)*at.Zoom)
-	f.View.HandlePointer(pointer.Event{ID: 1, Kind: kind, Phase: phase, X: p.X, Y: p.Y, Pressure: pointer.DefaultPressure, At: f.eventTime})
+	f.View.HandlePointer(pointer.Event{ID: 1, Kind: kind, Phase: phase, X: p.X, Y: p.Y, Pressure: pointer.DefaultPressure, Time: f.eventTime})
 }
 
 // draw drags the pointer through the given page points.
@@ -206,8 +206,8 @@ func (f *fixture) drawWithEveryTool() {
 	f.draw(pointer.KindMouse, [2]float64{90, 250}, [2]float64{450, 262})
 	f.selectTool(annotations.ToolHighlighter)
 	f.draw(pointer.KindMouse, [2]float64{85, 284}, [2]float64{400, 286})
-	f.selectTool(annotations.ToolMark)
-	f.model.Pen.MarkColour = 3
+	f.selectTool(annotations.ToolTextHighlight)
+	f.model.Pen.HighlighterColour = 3
 	f.Show(f.model)
 	f.pageText = protocol.PageText{Lines: []protocol.TextLine{
 		{Words: []protocol.TextWord{{Text: "a", Box: [4]float64{80, 310, 200, 318}}, {Text: "b", Box: [4]float64{210, 310, 500, 318}}}},
@@ -287,7 +287,7 @@ func TestTwoFingersMoveThePageAndDrawNothing(t *testing.T) {
 	d := newFixture(t, fyne.NewSize(700, 560))
 	send := func(id int, phase pointer.Phase, x, y float32) []pointer.Event {
 		d.eventTime += 20 * time.Millisecond
-		return d.View.HandlePointer(pointer.Event{ID: id, Kind: pointer.KindFinger, Phase: phase, X: x, Y: y, Pressure: pointer.DefaultPressure, At: d.eventTime})
+		return d.View.HandlePointer(pointer.Event{ID: id, Kind: pointer.KindFinger, Phase: phase, X: x, Y: y, Pressure: pointer.DefaultPressure, Time: d.eventTime})
 	}
 	send(1, pointer.Down, 100, 100)
 	send(1, pointer.Move, 103, 100)
@@ -401,7 +401,7 @@ func TestOnlySharedStrokesAreSentLive(t *testing.T) {
 	if len(d.liveUpdates) != 0 {
 		t.Fatalf("a private stroke was told: %v", d.liveUpdates)
 	}
-	d.model.Target.Shared = true
+	d.model.Target.IsShared = true
 	d.Show(d.model)
 	d.draw(pointer.KindMouse, [2]float64{100, 200}, [2]float64{120, 200}, [2]float64{140, 200})
 	if fmt.Sprint(d.liveUpdates) != "[0+1 1+1 2+1]" {

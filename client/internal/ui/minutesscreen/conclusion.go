@@ -19,12 +19,12 @@ import (
 // conclusion get the card even if none exists yet.
 func (a *Area) ConclusionCard(meetingID string, i agenda.ItemRow) fyne.CanvasObject {
 	conclusion := i.Conclusion
-	if conclusion.Number == 0 && !(i.Current && a.Conclusions.Conclusion(meetingID, i.ID).CanWrite) {
+	if conclusion.Revision == 0 && !(i.IsCurrent && a.Conclusions.Conclusion(meetingID, i.ID).CanWrite) {
 		return nil
 	}
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.Pencil}, Title: i18n.T("conclusion.write"), Compact: true, ShowChevron: true}
-	if conclusion.Number > 0 {
-		data = widget.CardData{Badge: widget.Badge{Icon: icons.FileText, Done: !conclusion.Approved.IsZero()}, Title: i18n.T("conclusion.title"), Subtitle: display.PreviewText(conclusion.Text), Compact: true, ShowChevron: true}
+	if conclusion.Revision > 0 {
+		data = widget.CardData{Badge: widget.Badge{Icon: icons.FileText, Done: !conclusion.ApprovedAt.IsZero()}, Title: i18n.T("conclusion.title"), Subtitle: display.PreviewText(conclusion.Text), Compact: true, ShowChevron: true}
 	}
 	return widget.NewCard(data, func() { a.OpenConclusion(meetingID, i.ID) })
 }
@@ -33,7 +33,7 @@ func (a *Area) ConclusionCard(meetingID string, i agenda.ItemRow) fyne.CanvasObj
 func (a *Area) OpenConclusion(meetingID string, item meeting.ItemID) {
 	v := &conclusionPage{Area: a, meetingID: meetingID, item: item, scroll: pane.NewScroll()}
 	a.Shell.Push(v)
-	if v.data.CanWrite && v.data.Item.Conclusion.Number == 0 {
+	if v.data.CanWrite && v.data.Item.Conclusion.Revision == 0 {
 		v.openEditor()
 	}
 }
@@ -61,8 +61,8 @@ type conclusionModel struct {
 func (v *conclusionPage) Model() any {
 	v.data = v.Conclusions.Conclusion(v.meetingID, v.item)
 	m := v.data
-	m.Item.Used, m.Item.Overtime, m.Item.Documents = 0, false, nil
-	v.tasks = v.TaskSection(v.meetingID, v.item, m.Item.Conclusion.Number)
+	m.Item.UsedTime, m.Item.Overtime, m.Item.Documents = 0, false, nil
+	v.tasks = v.TaskSection(v.meetingID, v.item, m.Item.Conclusion.Revision)
 	return conclusionModel{m, v.tasks.Model, v.hasDraft(), i18n.Current()}
 }
 
@@ -82,7 +82,7 @@ func (v *conclusionPage) Draw() fyne.CanvasObject {
 	}
 	conclusion := v.data.Item.Conclusion
 	objects := []fyne.CanvasObject{widget.NewText(display.JoinWithDots(i18n.T("agenda.item", v.data.Item.Number), display.ItemTitle(v.data.Item)), widget.StyleStrong.Colored(theme.Secondary))}
-	if conclusion.Number == 0 {
+	if conclusion.Revision == 0 {
 		objects = append(objects, widget.EmptyState(icons.FileText, i18n.T("conclusion.none"), "", nil))
 	} else {
 		objects = append(objects, conclusionPanel(conclusion, widget.StyleBody.Scaled(1.15), true))
@@ -95,10 +95,10 @@ func (v *conclusionPage) Draw() fyne.CanvasObject {
 		foot = widget.Inset(16, 12, buttons)
 	}
 	objects = append(objects, v.tasks.Draw()...)
-	if len(v.data.Earlier) > 0 {
+	if len(v.data.EarlierRevisions) > 0 {
 		objects = append(objects, widget.Inset(0, 8, widget.NewText(i18n.T("conclusion.earlier"), widget.StyleHeading)))
 	}
-	for _, was := range v.data.Earlier {
+	for _, was := range v.data.EarlierRevisions {
 		objects = append(objects, conclusionPanel(was, widget.StyleBody.Colored(theme.Secondary), false))
 	}
 	return widget.Frame(top, widget.WithNotices(pane.ScrollBody(v.scroll, pane.ReadingWidth, objects...), pane.BannerStack(v.Shell.StatusBanners(v.data.Status))), foot)
@@ -108,14 +108,14 @@ func (v *conclusionPage) Draw() fyne.CanvasObject {
 // only if isCurrent is true, which marks the current revision.
 func conclusionPanel(conclusion agenda.Conclusion, style widget.Style, isCurrent bool) fyne.CanvasObject {
 	var chips, objects []fyne.CanvasObject
-	about := i18n.T("conclusion.by", conclusion.By, display.FormatDateTime(conclusion.At))
-	if !conclusion.Approved.IsZero() {
+	about := i18n.T("conclusion.by", conclusion.AuthorName, display.FormatDateTime(conclusion.At))
+	if !conclusion.ApprovedAt.IsZero() {
 		chips = append(chips, widget.NewChip(i18n.T("conclusion.approved"), widget.ChipLive).WithIcon(icons.Check))
-		about = display.JoinWithDots(about, i18n.T("conclusion.approved_by", conclusion.ApprovedBy, display.FormatDateTime(conclusion.Approved)))
+		about = display.JoinWithDots(about, i18n.T("conclusion.approved_by", conclusion.ApprovedBy, display.FormatDateTime(conclusion.ApprovedAt)))
 	} else if isCurrent {
 		chips = append(chips, widget.NewChip(i18n.T("conclusion.open"), widget.ChipNotice))
 	}
-	if conclusion.Correction {
+	if conclusion.IsCorrection {
 		chips = append(chips, widget.NewChip(i18n.T("conclusion.corrected"), widget.ChipNeutral))
 	}
 	if len(chips) > 0 {
@@ -134,7 +134,7 @@ func (v *conclusionPage) buttons() fyne.CanvasObject {
 		}
 		out = append(out, widget.NewButton(i18n.T(key), kind, do).WithHeight(widget.HeightLarge).WithIcon(icon))
 	}
-	number := v.data.Item.Conclusion.Number
+	number := v.data.Item.Conclusion.Revision
 	if v.data.CanApprove {
 		add("conclusion.approve", icons.Check, func() { v.Shell.ShowResult(v.Conclusions.ApproveConclusion(v.meetingID, v.item, number)) })
 	}
@@ -147,7 +147,7 @@ func (v *conclusionPage) buttons() fyne.CanvasObject {
 		}
 		add(key, icons.Pencil, v.openEditor)
 	}
-	if v.data.CanShow {
+	if v.data.CanShowOnProjector {
 		key := "conclusion.show"
 		if v.data.OnProjector {
 			key = "conclusion.hide"
@@ -161,7 +161,7 @@ func (v *conclusionPage) buttons() fyne.CanvasObject {
 }
 
 func (v *conclusionPage) openEditor() {
-	w := &conclusionEditor{Area: v.Area, page: v, scroll: pane.NewScroll(), baseRevision: v.data.Item.Conclusion.Number}
+	w := &conclusionEditor{Area: v.Area, page: v, scroll: pane.NewScroll(), baseRevision: v.data.Item.Conclusion.Revision}
 	v.Shell.Push(w)
 	if w.Field != nil {
 		v.Shell.Window.Canvas().Focus(w.Field.Focusable())

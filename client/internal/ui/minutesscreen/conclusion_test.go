@@ -31,12 +31,12 @@ func TestConclusionEditorInsertsSnippetsAndKeepsDraft(t *testing.T) {
 	s.Tap("Có 17/19 thành viên tán thành, đạt quá nửa tổng số thành viên Ủy ban nhân dân")
 	s.TypeText(" Giao ")
 	s.Tap("Trần Thị An")
-	want := "Thống nhất.\n" + i18n.T("conclusion.vote", f.ConclusionView.Item.Votes[0].Question, f.ConclusionView.Item.Votes[0].Sentence.Render(i18n.T)) +
+	want := "Thống nhất.\n" + i18n.T("conclusion.vote", f.ConclusionView.Item.Votes[0].Question, f.ConclusionView.Item.Votes[0].ResultText.Render(i18n.T)) +
 		" Giao Trần Thị An, Giám đốc Sở Tài chính"
 	if got := page.Field.Text(); got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
-	f.ConclusionView.Item.Conclusion = agenda.Conclusion{Number: 1, Text: "Của người khác", By: "Vũ Thu Hà", At: screentest.SampleMeetingTime}
+	f.ConclusionView.Item.Conclusion = agenda.Conclusion{Revision: 1, Text: "Của người khác", AuthorName: "Vũ Thu Hà", At: screentest.SampleMeetingTime}
 	s.Update()
 	if !s.Shows(i18n.T("conclusion.newer", "Vũ Thu Hà", i18n.Clock(screentest.SampleMeetingTime.Local()))) || page.Field.Text() != want {
 		t.Error("a concurrent edit shows no banner or replaces the typed text")
@@ -63,7 +63,7 @@ func TestConclusionEditorInsertsSnippetsAndKeepsDraft(t *testing.T) {
 
 func TestChairProjectsAndApprovesConclusion(t *testing.T) {
 	f := screentest.FakeWithConclusion(screentest.SampleConclusion)
-	f.ConclusionView.CanWrite, f.ConclusionView.CanApprove, f.ConclusionView.CanShow = false, true, true
+	f.ConclusionView.CanWrite, f.ConclusionView.CanApprove, f.ConclusionView.CanShowOnProjector = false, true, true
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	areaOf(s).OpenConclusion("m", "i2")
 	s.Tap(i18n.T("conclusion.show"))
@@ -94,11 +94,13 @@ func TestConclusionScreenshots(t *testing.T) {
 	dark := shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Dark, Scale: 1}, PickFiles: screentest.StubPickFiles, Consoles: screentest.StubConsoles}
 	approved := func(f *screentest.Fake) {
 		is := &f.ConclusionView.Item.Conclusion
-		is.Approved, is.ApprovedBy, is.Correction = screentest.SampleMeetingTime.Add(4*time.Minute), "Nguyễn Văn Minh", true
+		is.ApprovedAt, is.ApprovedBy, is.IsCorrection = screentest.SampleMeetingTime.Add(4*time.Minute), "Nguyễn Văn Minh", true
 		f.ConclusionView.CanWrite = false
-		f.ConclusionView.Earlier = []agenda.Conclusion{{Number: 1, Text: "Thống nhất nội dung Tờ trình 112.", By: "Đỗ Thị Lan", At: screentest.SampleMeetingTime.Add(-time.Hour)}}
+		f.ConclusionView.EarlierRevisions = []agenda.Conclusion{{Revision: 1, Text: "Thống nhất nội dung Tờ trình 112.", AuthorName: "Đỗ Thị Lan", At: screentest.SampleMeetingTime.Add(-time.Hour)}}
 	}
-	chairs := func(f *screentest.Fake) { f.ConclusionView.CanApprove, f.ConclusionView.CanShow = true, true }
+	chairs := func(f *screentest.Fake) {
+		f.ConclusionView.CanApprove, f.ConclusionView.CanShowOnProjector = true, true
+	}
 	for name, c := range map[string]struct {
 		size  fyne.Size
 		look  shell.Options

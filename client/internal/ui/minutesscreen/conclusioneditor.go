@@ -51,10 +51,10 @@ func (v *conclusionEditor) Model() any {
 func (v *conclusionEditor) refreshParts() {
 	conclusion := v.data.Item.Conclusion
 	changed := v.conflictBanner.Show([]any{conclusion, v.baseRevision}, func() fyne.CanvasObject {
-		if conclusion.Number <= v.baseRevision {
+		if conclusion.Revision <= v.baseRevision {
 			return nil
 		}
-		return widget.NewBanner(widget.BannerNotice, i18n.T("conclusion.newer", conclusion.By, i18n.Clock(conclusion.At.Local())), "", nil)
+		return widget.NewBanner(widget.BannerNotice, i18n.T("conclusion.newer", conclusion.AuthorName, i18n.Clock(conclusion.At.Local())), "", nil)
 	})
 	notes := v.Minutes.NotesTaken(v.page.meetingID, v.page.item, maxSnippetNotes).Rows
 	if v.snippets.Show([]any{v.data.Item.Votes, v.data.Speakers, notes}, func() fyne.CanvasObject { return v.buildSnippets(notes) }) || changed {
@@ -107,7 +107,7 @@ func (v *conclusionEditor) buildSnippets(notes []minutes.Row) fyne.CanvasObject 
 	var voteCards, speakerButtons, written []fyne.CanvasObject
 	for _, vote := range v.data.Item.Votes {
 		if vote.Announced {
-			result := vote.Sentence.Render(i18n.T)
+			result := vote.ResultText.Render(i18n.T)
 			voteCards = append(voteCards, add(icons.Vote, result, display.PreviewText(vote.Question), i18n.T("conclusion.vote", vote.Question, result)))
 		}
 	}

@@ -55,21 +55,21 @@ func (v *minutesPage) Model() any {
 	if v.header != nil && v.language == i18n.Current() {
 		v.refreshParts()
 	}
-	return []any{i18n.Current(), theme.Scale(), v.data.CanTake}
+	return []any{i18n.Current(), theme.Scale(), v.data.CanTakeNotes}
 }
 
 func (v *minutesPage) refreshParts() {
 	on := v.data
-	on.Rows, on.Total, on.Target.Notes = nil, 0, 0
+	on.Rows, on.Total, on.Target.NoteCount = nil, 0, 0
 	changed := v.header.Show(on, v.buildHeader)
-	if v.notes.Show([]any{v.data.Target.ID, v.data.Rows, v.data.Total, v.lastRemovedNote, v.Requests.AssistanceRequests(v.meetingID).Waiting}, v.buildList) || changed {
+	if v.notes.Show([]any{v.data.Target.ID, v.data.Rows, v.data.Total, v.lastRemovedNote, v.Requests.AssistanceRequests(v.meetingID).OpenRequests}, v.buildList) || changed {
 		v.scroll.Refresh()
 	}
 }
 
 func (v *minutesPage) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
-	if !v.data.CanTake {
+	if !v.data.CanTakeNotes {
 		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.Pencil, i18n.T("noting.not_yours"), "", nil)), nil)
 	}
 	if v.field == nil || v.language != i18n.Current() {
@@ -145,7 +145,7 @@ func (v *minutesPage) buildList() fyne.CanvasObject {
 		actions = append(actions, widget.NewButton(i18n.T("conclusion.of", on.Number), widget.Outlined, func() { v.OpenConclusion(v.meetingID, on.ID) }).WithIcon(icons.FileText))
 	}
 	objects := []fyne.CanvasObject{widget.Inset(0, 6, widget.Flow(theme.Gap, actions...))}
-	if len(v.Requests.AssistanceRequests(v.meetingID).Waiting) > 0 { // the secretary must see pending service calls while typing
+	if len(v.Requests.AssistanceRequests(v.meetingID).OpenRequests) > 0 { // the secretary must see pending service calls while typing
 		objects = append(objects, v.ServiceCallCard(v.meetingID))
 	}
 	if r := v.lastRemovedNote; r != nil {
@@ -172,11 +172,11 @@ func (v *minutesPage) buildList() fyne.CanvasObject {
 
 func (v *minutesPage) noteRow(r minutes.Row) fyne.CanvasObject {
 	number, by, edited := "", "", ""
-	if r.Number != "" && v.selectedItem == "" {
-		number = i18n.T("agenda.item", r.Number)
+	if r.ItemNumber != "" && v.selectedItem == "" {
+		number = i18n.T("agenda.item", r.ItemNumber)
 	}
-	if r.By != "" {
-		by = i18n.T("noting.by", r.By)
+	if r.AuthorName != "" {
+		by = i18n.T("noting.by", r.AuthorName)
 	}
 	if r.Edited {
 		edited = i18n.T("noting.mended")
@@ -222,8 +222,8 @@ func (v *noteItemPicker) Draw() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{card("", widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: i18n.T("noting.all"), Subtitle: i18n.T("noting.all_help")})}
 	for _, p := range v.items {
 		data := widget.CardData{Badge: widget.Badge{Text: p.Number, Current: p.Running}, Title: p.Title}
-		if p.Notes > 0 {
-			data.Subtitle = i18n.N("noting.count", p.Notes)
+		if p.NoteCount > 0 {
+			data.Subtitle = i18n.N("noting.count", p.NoteCount)
 		}
 		objects = append(objects, card(p.ID, data))
 	}

@@ -54,15 +54,15 @@ func (p *Page) messageCard(title, headline, help string) fyne.CanvasObject {
 func (p *Page) recessCard() fyne.CanvasObject {
 	v := p.data
 	switch {
-	case v.Resumes.IsZero():
+	case v.ResumesAt.IsZero():
 		return p.messageCard(v.Title, i18n.T("projector.paused"), "")
-	case !v.Now.Before(v.Resumes):
+	case !v.Now.Before(v.ResumesAt):
 		return p.messageCard(v.Title, i18n.T("projector.come_in"), "")
 	}
 	return p.cardFrame(v.Title, func(size int) fyne.CanvasObject {
 		return widget.Column(4, widget.NewText(i18n.T("projector.break"), widget.StyleTitle.Centered().Colored(theme.Accent)),
 			widget.NewText(i18n.T("projector.resumes"), widget.StyleTitle.Centered()),
-			widget.NewText(i18n.Clock(v.Resumes.Local()), widget.StyleLargeNumber.Scaled(4-0.7*float32(size)).Centered()))
+			widget.NewText(i18n.Clock(v.ResumesAt.Local()), widget.StyleLargeNumber.Scaled(4-0.7*float32(size)).Centered()))
 	})
 }
 
@@ -75,7 +75,7 @@ func (p *Page) agendaCard() fyne.CanvasObject {
 	return p.cardFrame(v.Title, func(size int) fyne.CanvasObject {
 		first, rest := v.Items[0], v.Items[1:]
 		key := "projector.next_item"
-		if first.Current {
+		if first.IsCurrent {
 			key = "agenda.running"
 		}
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T(key), widget.StyleTitle.Colored(theme.Accent)), widget.NewText(numberedTitle(first), headlineStyle(size))}
@@ -102,7 +102,7 @@ func (p *Page) conclusionCard() fyne.CanvasObject {
 	is := v.Item.Conclusion
 	return p.cardFrame(numberedTitle(v.Item), func(size int) fyne.CanvasObject {
 		state := widget.NewText(i18n.T("conclusion.open"), widget.StyleHeading.Colored(theme.Notice))
-		if !is.Approved.IsZero() {
+		if !is.ApprovedAt.IsZero() {
 			state = widget.NewText(i18n.T("conclusion.approved"), widget.StyleHeading.Colored(theme.Accent))
 		}
 		styles := []widget.Style{widget.StyleTitle.Scaled(1.2), widget.StyleTitle, widget.StyleHeading, widget.StyleLead}
@@ -119,9 +119,9 @@ func (p *Page) welcomeCard() fyne.CanvasObject {
 	return p.cardFrame("", func(size int) fyne.CanvasObject {
 		joinObjects := p.joinInfo()
 		if v.Title == "" {
-			return widget.Column(20, append([]fyne.CanvasObject{widget.NewText(v.Room, headlineStyle(size).Centered())}, joinObjects...)...)
+			return widget.Column(20, append([]fyne.CanvasObject{widget.NewText(v.RoomName, headlineStyle(size).Centered())}, joinObjects...)...)
 		}
-		objects := []fyne.CanvasObject{widget.NewText(v.Room, widget.StyleHeading.Colored(theme.Secondary)), widget.NewText(v.Title, headlineStyle(size+1))}
+		objects := []fyne.CanvasObject{widget.NewText(v.RoomName, widget.StyleHeading.Colored(theme.Secondary)), widget.NewText(v.Title, headlineStyle(size+1))}
 		if when := p.startLabel(); when != "" {
 			objects = append(objects, widget.NewText(when, widget.StyleTitle.Colored(theme.Accent)))
 		}
@@ -143,23 +143,23 @@ func (p *Page) startLabel() string {
 
 // expectedAttendees lists the expected attendees. A long list is shown in rotating parts.
 func expectedAttendees(v chair.ProjectorView, limit, slide int) []fyne.CanvasObject {
-	if len(v.Expected) == 0 && v.Guests == 0 {
+	if len(v.ExpectedAttendees) == 0 && v.GuestCount == 0 {
 		return nil
 	}
-	part, from := votescreen.Paginate(v.Expected, limit, slide)
+	part, from := votescreen.Paginate(v.ExpectedAttendees, limit, slide)
 	out := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("projector.expected"), widget.StyleHeading.Colored(theme.Secondary))}
 	var names []fyne.CanvasObject
 	for _, e := range part {
 		name := e.Name
-		if e.For != "" {
-			name = i18n.T("projector.stands_in", e.Name, e.For)
+		if e.StandInFor != "" {
+			name = i18n.T("projector.stands_in", e.Name, e.StandInFor)
 		}
 		names = append(names, widget.NewText(display.JoinWithDots(name, e.Position), widget.StyleLead))
 	}
-	if v.Guests > 0 {
-		names = append(names, widget.NewText(i18n.T("projector.guests", v.Guests), widget.StyleLead.Colored(theme.Secondary)))
+	if v.GuestCount > 0 {
+		names = append(names, widget.NewText(i18n.T("projector.guests", v.GuestCount), widget.StyleLead.Colored(theme.Secondary)))
 	}
-	return append(out, widget.Column(3, append(names, votescreen.PageIndicator(from, len(part), len(v.Expected))...)...))
+	return append(out, widget.Column(3, append(names, votescreen.PageIndicator(from, len(part), len(v.ExpectedAttendees))...)...))
 }
 
 // joinInfo returns the QR code, the server address and the key fingerprint to compare.
@@ -203,7 +203,7 @@ func (p *Page) qrCode() fyne.CanvasObject {
 func stripItemDetails(items []agenda.ItemRow) []agenda.ItemRow {
 	out := slices.Clone(items)
 	for i := range out {
-		out[i].Used, out[i].Overtime, out[i].Documents, out[i].Votes = 0, false, nil, nil
+		out[i].UsedTime, out[i].Overtime, out[i].Documents, out[i].Votes = 0, false, nil, nil
 	}
 	return out
 }
@@ -214,8 +214,8 @@ func (p *Page) seatingPlan() fyne.CanvasObject {
 	v := p.data.Seats
 	seats := make([]chart.Seat, len(v.Seats))
 	for i, s := range v.Seats {
-		seats[i] = chart.Seat{X: float32(s.At.X), Y: float32(s.At.Y), Number: s.Number, Name: s.Person.Name, State: display.SeatState(s)}
-		if s.Guest {
+		seats[i] = chart.Seat{X: float32(s.Location.X), Y: float32(s.Location.Y), Number: s.Number, Name: s.Person.Name, State: display.SeatState(s)}
+		if s.IsGuest {
 			seats[i].Name = ""
 		}
 	}

@@ -76,12 +76,12 @@ func (p *Page) slideIndex() int {
 // showsCurrentItem reports whether the projector shows the vote or the page of the running item.
 func (p *Page) showsCurrentItem() bool {
 	v := p.data
-	return v.Phase == meeting.Open && !v.RestrictedNow && v.Item.ID != "" && v.Mode != meeting.ProjectorAgenda && v.Mode != meeting.ProjectorTitle && !p.showsConclusion() && len(v.Seats.Seats) == 0
+	return v.Phase == meeting.Open && !v.CurrentItemHidden && v.Item.ID != "" && v.Mode != meeting.ProjectorAgenda && v.Mode != meeting.ProjectorTitle && !p.showsConclusion() && len(v.Seats.Seats) == 0
 }
 
 // showsConclusion reports whether the projector shows the conclusion of the running item.
 func (p *Page) showsConclusion() bool {
-	return p.data.Mode == meeting.ProjectorConclusion && p.data.Item.Conclusion.Number > 0
+	return p.data.Mode == meeting.ProjectorConclusion && p.data.Item.Conclusion.Revision > 0
 }
 
 // Model implements shell.View.
@@ -102,7 +102,7 @@ func (p *Page) Model() any {
 		shown.Remaining = shown.Remaining.Truncate(time.Second)
 		m.Vote = &shown
 	}
-	m.Item.Used, m.Item.Overtime, m.Item.Documents = 0, false, nil
+	m.Item.UsedTime, m.Item.Overtime, m.Item.Documents = 0, false, nil
 	m.Items = stripItemDetails(m.Items)
 	m.Document.Progress = session.DownloadProgress{}
 	m.Status = agenda.Status{ConnState: m.Status.ConnState}
@@ -203,7 +203,7 @@ func (p *Page) Draw() fyne.CanvasObject {
 		return p.messageCard(v.Title, i18n.T("projector.closed"), i18n.T("projector.thanks"))
 	case v.Phase == meeting.Adjourned:
 		return p.messageCard(v.Title, i18n.T("chair.adjourned"), i18n.T("projector.thanks"))
-	case v.RestrictedNow:
+	case v.CurrentItemHidden:
 		return p.messageCard(v.Title, i18n.T("state.restricted_now"), "")
 	case v.Mode == meeting.ProjectorTitle:
 		return p.messageCard("", v.Title, "")

@@ -26,7 +26,7 @@ import (
 
 func TestProjectorShowsFullConclusion(t *testing.T) {
 	f := screentest.SignedInFake()
-	f.ProjectorView.Mode, f.ProjectorView.Item.Conclusion = meeting.ProjectorConclusion, agenda.Conclusion{Number: 1, Text: screentest.SampleConclusion}
+	f.ProjectorView.Mode, f.ProjectorView.Item.Conclusion = meeting.ProjectorConclusion, agenda.Conclusion{Revision: 1, Text: screentest.SampleConclusion}
 	see := func(change func(*chair.ProjectorView)) string {
 		change(&f.ProjectorView)
 		s := screentest.New(t, f, shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, Projector: true}, projectorSizes[0])
@@ -39,10 +39,10 @@ func TestProjectorShowsFullConclusion(t *testing.T) {
 	if got := see(func(*chair.ProjectorView) {}); !strings.Contains(got, "10/12/2026") || !strings.Contains(got, i18n.T("conclusion.open")) {
 		t.Errorf("%s", got)
 	}
-	if got := see(func(v *chair.ProjectorView) { v.Item.Conclusion.Approved = screentest.SampleMeetingTime }); !strings.Contains(got, i18n.T("conclusion.approved")) {
+	if got := see(func(v *chair.ProjectorView) { v.Item.Conclusion.ApprovedAt = screentest.SampleMeetingTime }); !strings.Contains(got, i18n.T("conclusion.approved")) {
 		t.Errorf("approved: %s", got)
 	}
-	if got := see(func(v *chair.ProjectorView) { v.RestrictedNow = true }); strings.Contains(got, "10/12/2026") {
+	if got := see(func(v *chair.ProjectorView) { v.CurrentItemHidden = true }); strings.Contains(got, "10/12/2026") {
 		t.Errorf("restricted: %s", got)
 	}
 }
@@ -59,7 +59,7 @@ func TestExtremeDataFitsProjector(t *testing.T) {
 			t.Run(fmt.Sprintf("%s %.0f", name, size.Width), func(t *testing.T) {
 				f := screentest.FakeWithExtremeData()
 				f.ProjectorView = screentest.SampleProjector()
-				f.ProjectorView.Title, f.ProjectorView.Item, f.ProjectorView.Document.Title, f.ProjectorView.Presenter, f.ProjectorView.Room = screentest.LongWords, f.MeetingView.Items[0], screentest.LongWords, screentest.LongName, screentest.LongName
+				f.ProjectorView.Title, f.ProjectorView.Item, f.ProjectorView.Document.Title, f.ProjectorView.Presenter, f.ProjectorView.RoomName = screentest.LongWords, f.MeetingView.Items[0], screentest.LongWords, screentest.LongName, screentest.LongName
 				change(&f.ProjectorView)
 				s := screentest.New(t, f, shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, Projector: true}, size)
 				s.Update()
@@ -78,7 +78,7 @@ func projectorStates() []struct {
 } {
 	comes := []chair.ExpectedAttendee{
 		{Name: "Trần Minh Khôi", Position: "Chủ tịch Ủy ban nhân dân"}, {Name: "Nguyễn Thị Hòa", Position: "Phó Chủ tịch Ủy ban nhân dân"},
-		{Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", For: "Vũ Đình Nam"}, {Name: "Lê Thu Hà", Position: "Giám đốc Sở Tài chính"},
+		{Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", StandInFor: "Vũ Đình Nam"}, {Name: "Lê Thu Hà", Position: "Giám đốc Sở Tài chính"},
 		{Name: "Đỗ Văn Hưng", Position: "Giám đốc Sở Xây dựng"}, {Name: "Hoàng Quốc Việt", Position: "Giám đốc Sở Y tế"},
 		{Name: "Bùi Thị Lan", Position: "Giám đốc Sở Nội vụ"}, {Name: "Trịnh Công Sơn", Position: "Giám đốc Sở Tư pháp"}, {Name: "Ngô Bảo Anh", Position: "Chỉ huy trưởng Bộ Chỉ huy quân sự"},
 	}
@@ -99,11 +99,11 @@ func projectorStates() []struct {
 	}{
 		{"room", func(v *chair.ProjectorView) { v.Meeting, v.Title, v.Phase = "", "", "" }},
 		{"welcome", func(v *chair.ProjectorView) {
-			v.Phase, v.AwaitingSitting, v.Starts, v.Place, v.Expected, v.Guests = meeting.Published, true, screentest.SampleMeetingTime.Add(30*time.Minute), "Phòng họp A", comes, 12
+			v.Phase, v.AwaitingSitting, v.Starts, v.Place, v.ExpectedAttendees, v.GuestCount = meeting.Published, true, screentest.SampleMeetingTime.Add(30*time.Minute), "Phòng họp A", comes, 12
 		}},
 		{"agenda", func(v *chair.ProjectorView) {
 			v.Item, v.Page, v.Items = agenda.ItemRow{}, 0, screentest.SampleMeeting().Items[1:]
-			v.Items[0].Current = false
+			v.Items[0].IsCurrent = false
 		}},
 		{"page", func(*chair.ProjectorView) {}},
 		{"speaker", func(v *chair.ProjectorView) { v.Speaker = "Nguyễn Hoàng Phương Thảo" }},
@@ -118,22 +118,22 @@ func projectorStates() []struct {
 				voteCards.Named[id] = poll.Ballot{Marks: []int{i / 16}}
 			}
 			t := poll.Tally(p, roll, voteCards)
-			shown.Result = &votes.VoteResult{Verdict: t.Verdict, Headline: t.Headline(p), Sentence: t.Sentence(p), Source: t.Rule.Phrase(),
+			shown.Result = &votes.VoteResult{Verdict: t.Verdict, Headline: t.Headline(p), Sentence: t.Sentence(p), RuleCitation: t.Rule.Phrase(),
 				Members: t.Members, Present: t.Present, Voters: t.Voters, Cast: t.Cast}
 			for i, o := range t.Options {
 				shown.Result.Outcomes = append(shown.Result.Outcomes, votes.Outcome{Choice: shown.Choices[i], Count: o.Count})
 			}
 		}},
 		{"conclusion", func(v *chair.ProjectorView) {
-			v.Mode, v.Item.Conclusion = meeting.ProjectorConclusion, agenda.Conclusion{Number: 1, Text: screentest.SampleConclusion}
+			v.Mode, v.Item.Conclusion = meeting.ProjectorConclusion, agenda.Conclusion{Revision: 1, Text: screentest.SampleConclusion}
 		}},
 		{"restricted", func(v *chair.ProjectorView) {
-			v.RestrictedNow, v.Item, v.Page, v.Document, v.Presenter = true, agenda.ItemRow{}, 0, agenda.DocumentRow{}, ""
+			v.CurrentItemHidden, v.Item, v.Page, v.Document, v.Presenter = true, agenda.ItemRow{}, 0, agenda.DocumentRow{}, ""
 		}},
 		{"break", func(v *chair.ProjectorView) {
-			v.Phase, v.Resumes = meeting.Paused, screentest.SampleMeetingTime.Add(15*time.Minute)
+			v.Phase, v.ResumesAt = meeting.Paused, screentest.SampleMeetingTime.Add(15*time.Minute)
 		}},
-		{"come-in", func(v *chair.ProjectorView) { v.Phase, v.Resumes = meeting.Paused, screentest.SampleMeetingTime }},
+		{"come-in", func(v *chair.ProjectorView) { v.Phase, v.ResumesAt = meeting.Paused, screentest.SampleMeetingTime }},
 		{"thanks", func(v *chair.ProjectorView) { v.Phase = meeting.Closed }},
 	}
 }
@@ -216,7 +216,7 @@ func TestProjectorShowsChairSelection(t *testing.T) {
 	if got := see(meeting.ProjectorTitle); strings.Contains(got, "Dự toán") || !strings.Contains(got, "Phiên họp thường kỳ") {
 		t.Errorf("the title: %s", got)
 	}
-	f.ProjectorView.RestrictedNow = true
+	f.ProjectorView.CurrentItemHidden = true
 	for _, w := range []meeting.ProjectorView{meeting.ProjectorAuto, meeting.ProjectorAgenda, meeting.ProjectorPage, meeting.ProjectorTitle} {
 		if got := see(w); strings.Contains(got, "Dự toán") || !strings.Contains(got, i18n.T("state.restricted_now")) {
 			t.Errorf("restricted, chosen %q: %s", w, got)
@@ -235,7 +235,7 @@ func TestProjectorFollowsPresenterViewport(t *testing.T) {
 	}
 	place := func(page int, top, height float64) pageview.PageRect {
 		f.ProjectorView.Page, f.ProjectorView.Position.Place.Page = page, page
-		f.ProjectorView.Viewport = &session.Viewport{Place: meeting.PageRef{Document: f.ProjectorView.Position.Place.Document, Page: page}, Top: top, Height: height}
+		f.ProjectorView.Viewport = &session.Viewport{Page: meeting.PageRef{Document: f.ProjectorView.Position.Place.Document, Page: page}, Top: top, Height: height}
 		s.Update()
 		return p.pageView.VisibleRect()
 	}
@@ -263,7 +263,7 @@ func TestProjectorHidesRestrictedItem(t *testing.T) {
 	if !s.Shows("2. Dự toán ngân sách nhà nước năm 2027") {
 		t.Fatal("the running item is not named")
 	}
-	f.ProjectorView.RestrictedNow = true
+	f.ProjectorView.CurrentItemHidden = true
 	s.Update()
 	if s.Shows("Dự toán") || s.Shows("Lê Thu Hà") || !s.Shows(i18n.T("state.restricted_now")) {
 		t.Error("a restricted item must be shown only by a neutral message")

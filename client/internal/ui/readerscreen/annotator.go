@@ -109,10 +109,10 @@ func (p *annotator) model() annotatorState {
 		pages = append(pages, i18n.Number(n))
 	}
 	for _, w := range v.Authors {
-		people = append(people, i18n.T("ink.writer", w.Name, w.Strokes))
+		people = append(people, i18n.T("ink.writer", w.Name, w.StrokeCount))
 	}
-	return annotatorState{p.view.Drawing(), v.Pen, v.Target.Shared, v.MayShare, v.ShareDeniedKey, v.CanUndo, v.CanRedo, v.CanPoint, v.OpenToAll, v.Locked, v.Hidden,
-		v.CanOpenToAll, v.CanLock, v.CanHide, v.CanClear, v.OldVersion, p.view.SelectedCount(), strings.Join(pages, ", "), strings.Join(people, "\n"), p.view.StylusSeen(), p.orphanedPosition()}
+	return annotatorState{p.view.Drawing(), v.Pen, v.Target.IsShared, v.MayShare, v.ShareDeniedKey, v.CanUndo, v.CanRedo, v.CanUseLaser, v.OpenToAll, v.Locked, v.Hidden,
+		v.CanOpenToAll, v.CanLock, v.CanHide, v.CanClear, v.OldestSourceVersion, p.view.SelectedCount(), strings.Join(pages, ", "), strings.Join(people, "\n"), p.view.StylusSeen(), p.orphanedPosition()}
 }
 
 // toggleDrawing switches between reading and annotating.
@@ -128,7 +128,7 @@ func (p *annotator) setEnabled(enabled bool) {
 		r.reflow.enabled = false
 		r.panel = noPanel
 		r.Shell.Window.Canvas().Unfocus()
-	} else if p.data.Target.Shared {
+	} else if p.data.Target.IsShared {
 		_ = r.Ink.ShareInk(r.meetingID, false) // only turning it on can fail
 	}
 	r.Shell.Redraw()
@@ -209,7 +209,7 @@ func wrapText(text string, maxRunes int) string {
 
 // withLayerBorder draws a border around the page while the user annotates the shared layer.
 func (p *annotator) withLayerBorder(page fyne.CanvasObject) fyne.CanvasObject {
-	if !p.view.Drawing() || !p.data.Target.Shared {
+	if !p.view.Drawing() || !p.data.Target.IsShared {
 		return page
 	}
 	edge := canvas.NewRectangle(color.Transparent)
@@ -222,7 +222,7 @@ func (p *annotator) layerChip() fyne.CanvasObject {
 	switch {
 	case !p.view.Drawing():
 		return nil
-	case p.data.Target.Shared:
+	case p.data.Target.IsShared:
 		return widget.NewChip(i18n.T("reader.shared_note"), widget.ChipShared)
 	}
 	return widget.NewChip(i18n.T("ink.private_note"), widget.ChipNeutral)

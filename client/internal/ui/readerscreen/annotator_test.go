@@ -35,9 +35,9 @@ func newStroke(t *testing.T, strokeID string, colour int, points ...ink.Point) i
 func fakeWithAnnotations(t *testing.T) *screentest.Fake {
 	f := screentest.SignedInFake()
 	f.ReaderView = presenterView()
-	f.InkView = annotations.InkView{Me: "hoa", Target: annotations.InkTarget{Sheet: meeting.LayerID{Item: "i2", Document: "d1"}, Page: 6, Version: 1},
-		Pen: annotations.PenSettings{Tool: annotations.ToolPen, Colour: 1, Width: 1, MarkWidth: 1}, MayShare: true, CanPoint: true, CanUndo: true,
-		CanOpenToAll: true, CanLock: true, CanHide: true, CanClear: true, AnnotatedPages: []int{6}, Authors: []annotations.Author{{Name: "Lê Thu Hà", Strokes: 1}}}
+	f.InkView = annotations.InkView{Me: "hoa", Target: annotations.InkTarget{Layer: meeting.LayerID{Item: "i2", Document: "d1"}, Page: 6, Version: 1},
+		Pen: annotations.PenSettings{Tool: annotations.ToolPen, Colour: 1, Width: 1, HighlighterWidth: 1}, MayShare: true, CanUseLaser: true, CanUndo: true,
+		CanOpenToAll: true, CanLock: true, CanHide: true, CanClear: true, AnnotatedPages: []int{6}, Authors: []annotations.Author{{Name: "Lê Thu Hà", StrokeCount: 1}}}
 	var loop []ink.Point
 	for i := range 40 {
 		a := float64(i) / 6
@@ -48,15 +48,15 @@ func fakeWithAnnotations(t *testing.T) *screentest.Fake {
 	mark.Tool = ink.Highlighter
 	f.InkView.Shared = f.InkView.Shared.Apply(ink.StrokeAdded{Stroke: mark}, "ha", screentest.SampleMeetingTime)
 	f.NoteRows = []annotations.NoteRow{
-		{Position: f.ReaderView.Position, Number: "2", Document: "Tờ trình về dự toán ngân sách năm 2027", Strokes: 12, Text: "Hỏi lại số liệu thu nội địa"},
-		{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d2", Version: 1, Page: 3}}, Number: "2", Document: "Phụ lục 1: Biểu thu, chi ngân sách", Strokes: 1, OnOldVersion: true},
+		{Position: f.ReaderView.Position, ItemNumber: "2", DocumentTitle: "Tờ trình về dự toán ngân sách năm 2027", StrokeCount: 12, Text: "Hỏi lại số liệu thu nội địa"},
+		{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d2", Version: 1, Page: 3}}, ItemNumber: "2", DocumentTitle: "Phụ lục 1: Biểu thu, chi ngân sách", StrokeCount: 1, OnOldVersion: true},
 	}
 	return f
 }
 
 // withOrphanedNotes adds annotations of the previous version that could not be moved to the current one.
 func withOrphanedNotes(f *screentest.Fake) *screentest.Fake {
-	f.InkView.Unanchored = []annotations.UnanchoredPage{{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 5}}, Strokes: 2}}
+	f.InkView.Unanchored = []annotations.UnanchoredPage{{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 5}}, StrokeCount: 2}}
 	return f
 }
 
@@ -97,7 +97,7 @@ func TestAnnotationScreenshots(t *testing.T) {
 		r.togglePanel(pagesPanel)
 	}
 	shared := func(f *screentest.Fake) *screentest.Fake {
-		f.InkView.Target.Shared = true
+		f.InkView.Target.IsShared = true
 		return f
 	}
 	for _, p := range []struct {
@@ -158,7 +158,7 @@ func TestPenDrawsAndLayerSelectorStays(t *testing.T) {
 	}
 	touch := func(phase pointer.Phase, x, y float32, ms int) {
 		at := r.pageView.ViewPoint(x, y)
-		r.annotator.view.HandlePointer(pointer.Event{ID: 1, Kind: pointer.KindMouse, Phase: phase, X: at.X, Y: at.Y, At: time.Duration(ms) * time.Millisecond})
+		r.annotator.view.HandlePointer(pointer.Event{ID: 1, Kind: pointer.KindMouse, Phase: phase, X: at.X, Y: at.Y, Time: time.Duration(ms) * time.Millisecond})
 	}
 	line := func() {
 		touch(pointer.Down, 100, 300, 0)
@@ -179,13 +179,13 @@ func TestPenDrawsAndLayerSelectorStays(t *testing.T) {
 	if f.InkView.PrivateCount() != 2 || f.InkView.SharedCount() != 2 {
 		t.Errorf("%d private and %d shared strokes", f.InkView.PrivateCount(), f.InkView.SharedCount())
 	}
-	if !r.Back() || r.annotator.view.Drawing() || f.InkView.Target.Shared {
+	if !r.Back() || r.annotator.view.Drawing() || f.InkView.Target.IsShared {
 		t.Error("Back does not return to reading mode and the private layer")
 	}
 	f.InkView.MayShare, f.InkView.ShareDeniedKey = false, "ink.why_locked"
 	s.Update()
 	r.annotator.setShared(true)
-	if f.InkView.Target.Shared {
+	if f.InkView.Target.IsShared {
 		t.Error("the shared layer is selected although the chair has locked it")
 	}
 }

@@ -74,7 +74,7 @@ type ReaderService interface {
 	ShowPage(meetingID string, page int) error
 	OpenDocument(meetingID string, item meeting.ItemID, doc meeting.DocumentID, version, page int) error
 	BackToPresenter(meetingID string)
-	PresentThis(meetingID string) error
+	PresentCurrentPage(meetingID string) error
 	PresentNewest(meetingID string) error
 	ShareViewport(meetingID string, top, height float64)
 	Versions(meetingID string, item meeting.ItemID, doc meeting.DocumentID) (title string, versions []reader.VersionRow)
@@ -94,7 +94,7 @@ type ChairService interface {
 	RequestPresenter(meetingID string) error
 	WithdrawPresenterRequest(meetingID string) error
 	TakePresenter(meetingID string) error
-	Recall(meetingID string) error
+	RecallFollowers(meetingID string) error
 	HoldFollowers(meetingID string, enabled bool) error
 }
 

@@ -83,7 +83,7 @@ func (r *Page) statusChips() []fyne.CanvasObject {
 	if offer := r.presenterViewportButton(); offer != nil {
 		out = append(out, offer)
 	}
-	if v.KnowsFollowers && !r.annotator.view.Drawing() && v.Followers.Following+v.Followers.NotFollowing > 0 {
+	if v.HasFollowerCounts && !r.annotator.view.Drawing() && v.Followers.Following+v.Followers.NotFollowing > 0 {
 		out = append(out, widget.NewChip(i18n.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing), widget.ChipNeutral).WithIcon(icons.Users))
 	}
 	if chip := r.annotator.layerChip(); chip != nil {
@@ -112,7 +112,7 @@ func (r *Page) statusChips() []fyne.CanvasObject {
 
 // presentingChip shows that the user is presenting, or that the page turn has not been sent yet.
 func (r *Page) presentingChip() *widget.Chip {
-	if r.data.Presenting.Unsent {
+	if r.data.Presenting.PageTurnUnsent {
 		return widget.NewChip(i18n.T("presenter.unsent_short"), widget.ChipOffline)
 	}
 	return widget.NewChip(i18n.T("state.presenting"), widget.ChipShared)
@@ -200,8 +200,8 @@ func (r *Page) backButtonLabel() string {
 
 // presentedTitle returns the title of the presented document, marked as old if a newer version exists.
 func presentedTitle(presenting agenda.PresentingView) string {
-	title := display.Truncate(presenting.Document, maxBarTitleRunes)
-	if presenting.Outdated {
+	title := display.Truncate(presenting.DocumentTitle, maxBarTitleRunes)
+	if presenting.HasNewerVersion {
 		return i18n.T("presenter.old_version", title)
 	}
 	return title
@@ -213,7 +213,7 @@ func presenterStatusText(v reader.View) string {
 	switch {
 	case at.Position.IsZero():
 		return i18n.T("projector.no_page")
-	case at.Unsent:
+	case at.PageTurnUnsent:
 		return i18n.T("presenter.unsent")
 	case v.CanTurnForAll:
 		return i18n.T("presenter.you")
@@ -386,12 +386,12 @@ func (r *Page) presenterPanelContent() []fyne.CanvasObject {
 	switch {
 	case v.Presenting.IsMe:
 		out = append(out, widget.NewBanner(widget.BannerNotice, presenterStatusText(v), "", nil))
-	case v.Presenting.Presenter != "":
-		out = append(out, widget.NewText(i18n.T("presenter.is", v.Presenting.Presenter), widget.StyleStrong))
+	case v.Presenting.PresenterName != "":
+		out = append(out, widget.NewText(i18n.T("presenter.is", v.Presenting.PresenterName), widget.StyleStrong))
 	default:
 		out = append(out, widget.NewText(i18n.T("presenter.nobody"), widget.StyleStrong))
 	}
-	if v.KnowsFollowers {
+	if v.HasFollowerCounts {
 		out = append(out, widget.NewText(i18n.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing), widget.StyleSecondary))
 	}
 	if v.CanTurnForAll {
@@ -407,9 +407,9 @@ func (r *Page) presenterPanelContent() []fyne.CanvasObject {
 		icon icons.Name
 		do   func(string) error
 	}{
-		{v.CanPresentThis && !v.CanTurnForAll, "presenter.present_page", icons.Presentation, a.Reader.PresentThis},
+		{v.CanPresentCurrentPage && !v.CanTurnForAll, "presenter.present_page", icons.Presentation, a.Reader.PresentCurrentPage},
 		{v.CanTakePresenter && !v.Presenting.IsMe, take, icons.UserCheck, a.Chair.TakePresenter},
-		{v.CanRecall, "presenter.bring_back", icons.CornerUpLeft, a.Chair.Recall},
+		{v.CanRecallFollowers, "presenter.bring_back", icons.CornerUpLeft, a.Chair.RecallFollowers},
 		{v.CanHoldFollowers && !v.FollowersHeld, "presenter.hold", icons.Users, func(id string) error { return a.Chair.HoldFollowers(id, true) }},
 		{v.CanHoldFollowers && v.FollowersHeld, "presenter.let_go", icons.Users, func(id string) error { return a.Chair.HoldFollowers(id, false) }},
 		{v.CanRequestPresenter, "presenter.ask", icons.Hand, a.Chair.RequestPresenter},

@@ -23,7 +23,7 @@ func (p *annotator) exportAllButton() fyne.CanvasObject {
 	}
 	label := i18n.T("ink.take_all")
 	if t := p.exportProgress; t != nil {
-		label = i18n.T("ink.taking_all", min(t.Done+1, max(t.Total, 1)), max(t.Total, 1))
+		label = i18n.T("ink.taking_all", min(t.Attempted+1, max(t.Total, 1)), max(t.Total, 1))
 	}
 	b := widget.NewButton(label, widget.Outlined, p.chooseFolder).WithIcon(icons.Download)
 	b.SetEnabled(p.exportProgress == nil)
@@ -65,17 +65,17 @@ func (p *annotator) exportAll(folder annotations.Folder) {
 // exportSummary returns the message for a finished export.
 func exportSummary(progress annotations.DownloadProgress) string {
 	switch {
-	case progress.Code == "":
-		return i18n.T("ink.taken_all", progress.Done)
+	case progress.ErrorCode == "":
+		return i18n.T("ink.taken_all", progress.Attempted)
 	case progress.Total == 0:
-		return i18n.Refusal(progress.Code)
+		return i18n.Refusal(progress.ErrorCode)
 	}
 	const limit = 3
-	failed := progress.Failed
+	failed := progress.FailedTitles
 	if len(failed) > limit {
 		failed = append(failed[:limit:limit], "…")
 	}
-	return i18n.T("ink.taken_some", progress.Saved(), progress.Total, strings.Join(failed, "; "), i18n.Refusal(progress.Code))
+	return i18n.T("ink.taken_some", progress.Saved(), progress.Total, strings.Join(failed, "; "), i18n.Refusal(progress.ErrorCode))
 }
 
 // exportFolder is a local folder that receives exported files.

@@ -52,7 +52,7 @@ func TestReaderFitsSmallPhone(t *testing.T) {
 
 func presenterView() reader.View {
 	v := screentest.FollowingView()
-	v.Presenting.IsMe, v.CanTurnForAll, v.CanRequestPresenter, v.CanRecall = true, true, false, true
-	v.KnowsFollowers, v.Followers = true, session.Followers{Following: 15, NotFollowing: 2}
+	v.Presenting.IsMe, v.CanTurnForAll, v.CanRequestPresenter, v.CanRecallFollowers = true, true, false, true
+	v.HasFollowerCounts, v.Followers = true, session.Followers{Following: 15, NotFollowing: 2}
 	return v
 }

@@ -235,9 +235,9 @@ func (l *pageList) bookmarks() []fyne.CanvasObject {
 // bookmarkSubtitle names the item of a bookmark, and its version if that is not the newest.
 func bookmarkSubtitle(b reader.Bookmark) string {
 	if b.OnOldVersion {
-		return display.JoinWithDots(i18n.T("agenda.item", b.Number), i18n.T("reader.marked_old", b.Position.Place.Version))
+		return display.JoinWithDots(i18n.T("agenda.item", b.ItemNumber), i18n.T("reader.marked_old", b.Position.Place.Version))
 	}
-	return i18n.T("agenda.item", b.Number)
+	return i18n.T("agenda.item", b.ItemNumber)
 }
 
 // documents lists the documents of the item, if it has several.

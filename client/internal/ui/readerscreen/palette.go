@@ -30,7 +30,7 @@ type penTool struct {
 var penTools = []penTool{
 	{annotations.ToolPen, icons.Pencil, "reader.pen"},
 	{annotations.ToolHighlighter, icons.Highlighter, "reader.highlighter"},
-	{annotations.ToolMark, icons.ScanText, "ink.mark"},
+	{annotations.ToolTextHighlight, icons.ScanText, "ink.mark"},
 	{annotations.ToolEraser, icons.Eraser, "reader.eraser"},
 	{annotations.ToolPartialEraser, icons.Delete, "ink.rubber"},
 	{annotations.ToolNote, icons.Type, "ink.note"},
@@ -61,7 +61,7 @@ func (p *annotator) modeButton() *widget.IconButton {
 // layerSelector returns the always-visible choice between the private and the shared layer.
 func (p *annotator) layerSelector() fyne.CanvasObject {
 	chosen := 0
-	if p.data.Target.Shared {
+	if p.data.Target.IsShared {
 		chosen = 1
 	}
 	return input.NewChoice([]string{i18n.T("reader.private_layer"), i18n.T("reader.shared_layer")}, chosen, func(i int) { p.setShared(i == 1) })
@@ -70,7 +70,7 @@ func (p *annotator) layerSelector() fyne.CanvasObject {
 // layerHint explains the selected layer, or why the shared layer is unavailable.
 func (p *annotator) layerHint() fyne.CanvasObject {
 	switch {
-	case p.data.Target.Shared:
+	case p.data.Target.IsShared:
 		return widget.NewText(i18n.T("reader.shared_note"), widget.StyleSecondary.Colored(theme.SharedInk))
 	case p.data.ShareDeniedKey != "" && p.data.ShareDeniedKey != "ink.why_not_running" && p.data.ShareDeniedKey != "ink.why_not_presenter":
 		return widget.NewText(i18n.T(p.data.ShareDeniedKey), widget.StyleSecondary)
@@ -102,7 +102,7 @@ func (p *annotator) toolControls() []fyne.CanvasObject {
 func (p *annotator) toolButtons() fyne.CanvasObject {
 	var all []fyne.CanvasObject
 	for _, t := range penTools {
-		if t.tool == annotations.ToolLaser && !p.data.CanPoint {
+		if t.tool == annotations.ToolLaser && !p.data.CanUseLaser {
 			continue
 		}
 		b := widget.NewIconButton(t.icon, i18n.T(t.labelKey), func() {
@@ -157,7 +157,7 @@ func (p *annotator) styleControls() []fyne.CanvasObject {
 func (p *annotator) undoButtons() fyne.CanvasObject {
 	a, id := p.reader.Area, p.reader.meetingID
 	back := widget.NewIconButton(icons.Undo2, i18n.T("ink.undo"), func() { p.handleResult(a.Ink.UndoInk(id)) })
-	if p.data.Target.Shared {
+	if p.data.Target.IsShared {
 		back.Set(icons.Undo2, i18n.T("ink.withdraw"))
 	}
 	back.SetEnabled(p.data.CanUndo)
@@ -251,20 +251,20 @@ func (p *annotator) infoRows() []fyne.CanvasObject {
 	if len(p.data.Authors) > 0 {
 		out = append(out, widget.NewText(i18n.T("ink.writers"), widget.StyleStrong))
 		for _, w := range p.data.Authors {
-			out = append(out, widget.NewText(i18n.T("ink.writer", w.Name, w.Strokes), widget.StyleBody))
+			out = append(out, widget.NewText(i18n.T("ink.writer", w.Name, w.StrokeCount), widget.StyleBody))
 		}
 	}
-	if p.data.OldVersion > 0 {
-		out = append(out, widget.NewText(i18n.T("ink.old_version", p.data.OldVersion), widget.StyleSecondary))
+	if p.data.OldestSourceVersion > 0 {
+		out = append(out, widget.NewText(i18n.T("ink.old_version", p.data.OldestSourceVersion), widget.StyleSecondary))
 	}
 	if p.view.StylusSeen() {
 		out = append(out, widget.NewText(i18n.T("ink.stylus"), widget.StyleSecondary))
 		press := widget.NewButton(i18n.T("ink.pressure_on"), widget.Outlined, func() {
 			h := p.data.Pen
-			h.Pressure = !h.Pressure
+			h.UsePressure = !h.UsePressure
 			p.applySettings(h)
 		})
-		if p.data.Pen.Pressure {
+		if p.data.Pen.UsePressure {
 			press.SetLabel(i18n.T("ink.pressure_off"))
 		}
 		out = append(out, press)
@@ -290,14 +290,14 @@ func (p *annotator) annotatedPages() []fyne.CanvasObject {
 	}
 	for _, n := range rows {
 		at := n.Position.Place
-		sub := display.JoinWithDots(i18n.T("agenda.item", n.Number), i18n.N("ink.strokes", n.Strokes))
+		sub := display.JoinWithDots(i18n.T("agenda.item", n.ItemNumber), i18n.N("ink.strokes", n.StrokeCount))
 		if n.Text != "" {
 			sub = display.JoinWithDots(sub, n.Text)
 		}
 		if n.OnOldVersion {
 			sub = display.JoinWithDots(sub, i18n.T("ink.of_old", at.Version))
 		}
-		data := widget.CardData{Badge: widget.Badge{Text: i18n.Number(at.Page)}, Title: n.Document, Subtitle: sub, Compact: true, Selected: n.Position == r.data.Position}
+		data := widget.CardData{Badge: widget.Badge{Text: i18n.Number(at.Page)}, Title: n.DocumentTitle, Subtitle: sub, Compact: true, Selected: n.Position == r.data.Position}
 		out = append(out, widget.NewCard(data, func() {
 			if r.isNarrowReader() {
 				r.panel = noPanel

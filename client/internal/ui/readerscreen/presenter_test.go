@@ -54,20 +54,20 @@ func TestPendingPresenterRequestIsShown(t *testing.T) {
 
 func TestRecallToastNamesPage(t *testing.T) {
 	f := screentest.SignedInFake()
-	f.ReaderView.Recalls = 3
+	f.ReaderView.RecallCount = 3
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	s.OpenReader("m")
 	reported := i18n.T("presenter.recalled", 6)
 	if s.Shows(reported) {
 		t.Fatal("an old recall is announced again")
 	}
-	f.ReaderView.Recalls = 4
+	f.ReaderView.RecallCount = 4
 	s.Update()
 	if !s.Shows(reported) {
 		t.Error("a recall is not announced")
 	}
 	s.Toast("another message")
-	f.ReaderView.CanRecall, f.ReaderView.Recalls = true, 5
+	f.ReaderView.CanRecallFollowers, f.ReaderView.RecallCount = true, 5
 	s.Update()
 	if s.Shows(reported) {
 		t.Error("the recall is announced to the user who made it")
@@ -97,7 +97,7 @@ func TestReaderShowsMeetingEnd(t *testing.T) {
 
 // The text describes what the audience sees, not what the presenter sees.
 func TestPresenterStatusText(t *testing.T) {
-	at := agenda.PresentingView{IsMe: true, Document: "Tờ trình", Position: agenda.Position{Item: "i", Place: meeting.PageRef{Document: "d", Version: 1, Page: 3}}}
+	at := agenda.PresentingView{IsMe: true, DocumentTitle: "Tờ trình", Position: agenda.Position{Item: "i", Place: meeting.PageRef{Document: "d", Version: 1, Page: 3}}}
 	for _, c := range []struct {
 		name string
 		view reader.View
@@ -105,8 +105,8 @@ func TestPresenterStatusText(t *testing.T) {
 	}{
 		{"with them", reader.View{Presenting: at, CanTurnForAll: true}, i18n.T("presenter.you")},
 		{"apart", reader.View{Presenting: at}, i18n.T("presenter.you_apart", "Tờ trình", 3)},
-		{"in the new version", reader.View{Presenting: modifiedCopy(at, func(p *agenda.PresentingView) { p.Outdated = true })}, i18n.T("presenter.you_apart", i18n.T("presenter.old_version", "Tờ trình"), 3)},
-		{"without the server", reader.View{Presenting: modifiedCopy(at, func(p *agenda.PresentingView) { p.Unsent = true }), CanTurnForAll: true}, i18n.T("presenter.unsent")},
+		{"in the new version", reader.View{Presenting: modifiedCopy(at, func(p *agenda.PresentingView) { p.HasNewerVersion = true })}, i18n.T("presenter.you_apart", i18n.T("presenter.old_version", "Tờ trình"), 3)},
+		{"without the server", reader.View{Presenting: modifiedCopy(at, func(p *agenda.PresentingView) { p.PageTurnUnsent = true }), CanTurnForAll: true}, i18n.T("presenter.unsent")},
 		{"nothing yet", reader.View{Presenting: agenda.PresentingView{IsMe: true}}, i18n.T("projector.no_page")},
 	} {
 		if got := presenterStatusText(c.view); got != c.want {

@@ -31,7 +31,7 @@ func (a *Area) OpenDocument(meetingID string, d agenda.DocumentRow) {
 	}
 	a.Shell.Push(newPage(a, meetingID))
 	if d.HasUnreadVersion() {
-		a.Shell.Toast(i18n.T("toread.opened_new", d.ReadPage))
+		a.Shell.Toast(i18n.T("toread.opened_new", d.LastReadPage))
 	}
 }
 
@@ -153,8 +153,8 @@ func (r *Page) Model() any {
 	r.tracker.observe(r)
 	r.loadDocument()
 	m := r.data
-	m.Status = agenda.Status{ConnState: m.Status.ConnState, Pending: m.Status.Pending}
-	m.ItemRow.Used, m.ItemRow.Overtime = 0, false
+	m.Status = agenda.Status{ConnState: m.Status.ConnState, PendingCommands: m.Status.PendingCommands}
+	m.ItemRow.UsedTime, m.ItemRow.Overtime = 0, false
 	m.Viewport = nil
 	if r.panel != pagesPanel {
 		m.ItemRow.Documents = nil

@@ -21,7 +21,7 @@ import (
 func TestReaderCommands(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView = screentest.ReadingAloneView()
-	f.ReaderView.CanTakePresenter, f.ReaderView.CanRecall, f.ReaderView.CanPresentThis, f.ReaderView.HasNewerVersion = true, true, true, true
+	f.ReaderView.CanTakePresenter, f.ReaderView.CanRecallFollowers, f.ReaderView.CanPresentCurrentPage, f.ReaderView.HasNewerVersion = true, true, true, true
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	r := newPage(areaOf(s), "m")
 	s.Push(r)
@@ -105,7 +105,7 @@ func TestFollowersScrollWithPresenter(t *testing.T) {
 	r := newPage(areaOf(s), "m")
 	s.Push(r)
 	r.setFit(pageview.FitWidth)
-	f.ReaderView.Viewport = &session.Viewport{Place: f.ReaderView.Position.Place, Top: 0.4, Height: 0.3}
+	f.ReaderView.Viewport = &session.Viewport{Page: f.ReaderView.Position.Place, Top: 0.4, Height: 0.3}
 	s.Update()
 	if y := r.pageView.VisibleRect().Y; y < 300 || y > 370 {
 		t.Errorf("the page begins at %.0f of 842 points, want about 337", y)
@@ -121,7 +121,7 @@ func TestPresenterViewportIsOfferedAfterManualScroll(t *testing.T) {
 	for s.RunPending(100 * time.Millisecond) {
 	}
 	part := func(top float64) {
-		s.Fake.ReaderView.Viewport = &session.Viewport{Place: s.Fake.ReaderView.Position.Place, Top: top, Height: 0.2}
+		s.Fake.ReaderView.Viewport = &session.Viewport{Page: s.Fake.ReaderView.Position.Place, Top: top, Height: 0.2}
 		s.Update()
 	}
 	part(0.3)
@@ -151,7 +151,7 @@ func TestPresenterViewportIsOfferedAfterManualScroll(t *testing.T) {
 func TestReaderBookmarksAndHistory(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView.CanGoBack, f.ReaderView.CanGoForward = true, true
-	f.BookmarkRows = []reader.Bookmark{{Position: agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d7", Version: 2, Page: 9}}, Number: "1", Title: "Báo cáo"}}
+	f.BookmarkRows = []reader.Bookmark{{Position: agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d7", Version: 2, Page: 9}}, ItemNumber: "1", Title: "Báo cáo"}}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	s.OpenAgenda("m")
 	f.LastPageRead = 12

@@ -15,7 +15,7 @@ import (
 
 func offlineSearchResults() reader.SearchView {
 	v := screentest.SampleSearchResults()
-	v.Phrase, v.Exact, v.Offline, v.UncachedPages = "dau tu", false, true, 31
+	v.Phrase, v.MatchDiacritics, v.Offline, v.UncachedPages = "dau tu", false, true, 31
 	return v
 }
 
@@ -133,7 +133,7 @@ func TestSearchShowsErrors(t *testing.T) {
 	v.finder.Field.SetText("…")
 	v.finder.Search()
 	f.Err = nil
-	f.SearchView = reader.SearchView{Phrase: "x", Code: session.CodeNetwork}
+	f.SearchView = reader.SearchView{Phrase: "x", ErrorCode: session.CodeNetwork}
 	s.Update()
 	if n := len(v.finder.Results()); n == 0 {
 		t.Error("a failed search shows no message")

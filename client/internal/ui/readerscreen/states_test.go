@@ -51,7 +51,7 @@ func screenCases(t *testing.T) []screentest.Case {
 		f := screentest.SignedInFake()
 		f.ReaderView.Bookmarked = true
 		for i, page := range []int{6, 14} {
-			f.BookmarkRows = append(f.BookmarkRows, reader.Bookmark{Position: f.ReaderView.Position, Number: "2", Title: f.MeetingView.Items[1].Documents[0].Title})
+			f.BookmarkRows = append(f.BookmarkRows, reader.Bookmark{Position: f.ReaderView.Position, ItemNumber: "2", Title: f.MeetingView.Items[1].Documents[0].Title})
 			f.BookmarkRows[i].Position.Place.Page, f.BookmarkRows[i].OnOldVersion = page, page > 10
 		}
 		return f
@@ -79,7 +79,7 @@ func screenCases(t *testing.T) []screentest.Case {
 		{"reader-presenting-en", with(presenterView()), screentest.EnglishOptions(theme.Dark), screentest.Tablet, withPanel(presentPanel)},
 		{"search-vi", looked(screentest.SampleSearchResults()), screentest.VietnameseOptions(1), screentest.Tablet, func(s *screentest.Harness) { s.Push(newSearchScreen(areaOf(s), "m")) }},
 		{"search-offline-en-phone", looked(offlineSearchResults()), screentest.EnglishOptions(theme.Dark), screentest.Phone, func(s *screentest.Harness) { s.Push(newSearchScreen(areaOf(s), "m")) }},
-		{"search-none-vi", looked(reader.SearchView{Phrase: "đâu tư", Exact: true}), screentest.VietnameseOptions(1), screentest.Tablet, func(s *screentest.Harness) { s.Push(newSearchScreen(areaOf(s), "m")) }},
+		{"search-none-vi", looked(reader.SearchView{Phrase: "đâu tư", MatchDiacritics: true}), screentest.VietnameseOptions(1), screentest.Tablet, func(s *screentest.Harness) { s.Push(newSearchScreen(areaOf(s), "m")) }},
 		{"reader-search-vi", looked(screentest.SampleSearchResults()), screentest.VietnameseOptions(1), screentest.Tablet, func(s *screentest.Harness) {
 			r := newPage(areaOf(s), "m")
 			s.Push(r)
@@ -130,7 +130,7 @@ func screenCases(t *testing.T) []screentest.Case {
 			s.Push(r)
 			for s.RunPending(100 * time.Millisecond) {
 			}
-			s.Fake.ReaderView.Viewport = &session.Viewport{Place: s.Fake.ReaderView.Position.Place, Top: 0.6, Height: 0.3}
+			s.Fake.ReaderView.Viewport = &session.Viewport{Page: s.Fake.ReaderView.Position.Place, Top: 0.6, Height: 0.3}
 			r.movedByUser = true
 			s.Refresh()
 		}},

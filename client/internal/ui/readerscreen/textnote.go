@@ -42,12 +42,12 @@ func (p *annotator) saveNoteDraft(n noteDraft) {
 // restoreNoteDraft reopens a note draft left by the previous run, once its document is shown.
 func (p *annotator) restoreNoteDraft() {
 	r := p.reader
-	if r.doc == nil || r.hash == p.draftCheckedHash || p.data.Target.Sheet == (meeting.LayerID{}) {
+	if r.doc == nil || r.hash == p.draftCheckedHash || p.data.Target.Layer == (meeting.LayerID{}) {
 		return
 	}
 	p.draftCheckedHash = r.hash
 	var n noteDraft
-	if json.Unmarshal([]byte(r.Shell.Drafts.LoadDraft(p.noteDraftKey())), &n) != nil || n.To.Sheet != p.data.Target.Sheet || n.To.Version != p.data.Target.Version {
+	if json.Unmarshal([]byte(r.Shell.Drafts.LoadDraft(p.noteDraftKey())), &n) != nil || n.To.Layer != p.data.Target.Layer || n.To.Version != p.data.Target.Version {
 		return
 	}
 	mainthread.Do(func() { // defer until the current draw has finished

@@ -23,12 +23,12 @@ func TestNoteDraftSurvivesRestart(t *testing.T) {
 		s.RunQueuedWork()
 		return s
 	}
-	exists := f.InkView.Target.Sheet
-	f.InkView.Target.Sheet.Document = "d2"
+	exists := f.InkView.Target.Layer
+	f.InkView.Target.Layer.Document = "d2"
 	if s = again(); s.Window.Canvas().Overlays().Top() != nil {
 		t.Error("the draft is restored on another document")
 	}
-	f.InkView.Target.Sheet = exists
+	f.InkView.Target.Layer = exists
 	s = again()
 	top, _ := s.Window.Canvas().Overlays().Top().(*widget.Dialog)
 	if top == nil {

@@ -24,14 +24,14 @@ type meetingTracker struct {
 func (c *meetingTracker) observe(r *Page) {
 	v := r.data
 	item := v.Presenting.Position.Item
-	if c.initialized && item == c.item && v.Recalls > c.recallCount && item != "" && !v.Presenting.IsMe && !v.CanRecall {
+	if c.initialized && item == c.item && v.RecallCount > c.recallCount && item != "" && !v.Presenting.IsMe && !v.CanRecallFollowers {
 		r.Shell.Toast(i18n.T("presenter.recalled", v.Presenting.Position.Place.Page))
 	}
 	if v.MaxPage > 0 && !c.lockedToPresenter && !r.canShowLockBanner() {
 		r.Shell.Toast(i18n.T("presenter.together"))
 	}
 	c.lockedToPresenter = v.MaxPage > 0
-	c.initialized, c.item, c.recallCount = true, item, v.Recalls
+	c.initialized, c.item, c.recallCount = true, item, v.RecallCount
 	c.wasOpen = c.wasOpen || v.Phase == meeting.Open || v.Phase == meeting.Paused
 }
 

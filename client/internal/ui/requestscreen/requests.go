@@ -23,14 +23,14 @@ func (a *Area) ServiceCallCard(meetingID string) fyne.CanvasObject {
 	v := a.Requests.AssistanceRequests(meetingID)
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.Bell}, Title: i18n.T("call.title"), Subtitle: i18n.T("call.lead"), ShowChevron: true, Compact: true}
 	switch {
-	case v.CanHandle && len(v.Waiting) > 0:
-		data.Subtitle = i18n.N("call.waiting", len(v.Waiting))
+	case v.CanHandle && len(v.OpenRequests) > 0:
+		data.Subtitle = i18n.N("call.waiting", len(v.OpenRequests))
 	case v.CanHandle:
 		data.Subtitle = i18n.T("call.nobody")
 	case !v.CanRequest:
 		return nil
-	case len(v.Mine) > 0:
-		last := v.Mine[len(v.Mine)-1]
+	case len(v.OwnRequests) > 0:
+		last := v.OwnRequests[len(v.OwnRequests)-1]
 		data.Subtitle = display.JoinWithDots(callKindLabel(last.Kind), callStateLabel(last))
 	}
 	return widget.NewCard(data, func() { a.Shell.Push(&serviceCallPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll()}) })
@@ -85,10 +85,10 @@ func (v *serviceCallPage) Draw() fyne.CanvasObject {
 			v.Shell.Push(&recipientPicker{Area: v.Area, meetingID: v.meetingID, scroll: pane.NewScroll()})
 		}).WithIcon(icons.User)))
 	}
-	if v.data.CanHandle && len(v.data.Waiting) == 0 {
+	if v.data.CanHandle && len(v.data.OpenRequests) == 0 {
 		objects = append(objects, widget.NewText(i18n.T("call.nobody"), widget.StyleLead))
 	}
-	for _, c := range v.data.Waiting {
+	for _, c := range v.data.OpenRequests {
 		objects = append(objects, v.pendingCallPanel(c))
 	}
 	if v.data.CanRequest {
@@ -110,15 +110,15 @@ func (v *serviceCallPage) pendingCallPanel(c requests.Request) fyne.CanvasObject
 	if c.State == secretariat.Seen {
 		seen = callStateLabel(c.ServiceRequest)
 	}
-	objects := []fyne.CanvasObject{widget.NewText(display.JoinWithDots(callKindLabel(c.Kind), c.Who.Name), widget.StyleHeading),
-		widget.NewText(display.JoinWithDots(i18n.Clock(c.Since.Local()), seat, c.Who.Position, seen), widget.StyleSecondary)}
+	objects := []fyne.CanvasObject{widget.NewText(display.JoinWithDots(callKindLabel(c.Kind), c.Requester.Name), widget.StyleHeading),
+		widget.NewText(display.JoinWithDots(i18n.Clock(c.Since.Local()), seat, c.Requester.Position, seen), widget.StyleSecondary)}
 	if c.Text != "" {
 		objects = append(objects, widget.NewText(c.Text, widget.StyleBody))
 	}
 	buttons := []fyne.CanvasObject{mark("call.done", widget.Outlined, secretariat.Served)}
-	if c.Kind == secretariat.Question && !c.Removed {
+	if c.Kind == secretariat.Question && !c.RequesterRemoved {
 		buttons = append(buttons, widget.NewButton(i18n.T("call.answer"), widget.Outlined, func() {
-			v.Shell.Push(&announcementForm{Area: v.Area, meetingID: v.meetingID, recipient: c.Who, replyTo: c.ID, scroll: pane.NewScroll()})
+			v.Shell.Push(&announcementForm{Area: v.Area, meetingID: v.meetingID, recipient: c.Requester, replyTo: c.ID, scroll: pane.NewScroll()})
 		}).WithHeight(widget.HeightLarge))
 	}
 	if c.State == secretariat.Requested {
@@ -130,7 +130,7 @@ func (v *serviceCallPage) pendingCallPanel(c requests.Request) fyne.CanvasObject
 // ownCallsSection returns the status of the user's own calls and the controls to make a new one.
 func (v *serviceCallPage) ownCallsSection() []fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("call.need"), widget.StyleHeading)}
-	for _, c := range v.data.Mine {
+	for _, c := range v.data.OwnRequests {
 		caption := widget.NewText(display.JoinWithDots(callKindLabel(c.Kind), callStateLabel(c)), widget.StyleBody)
 		if !c.IsPending() {
 			objects = append(objects, caption)

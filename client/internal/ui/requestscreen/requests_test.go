@@ -40,8 +40,8 @@ func TestServiceCallsTakeOneTap(t *testing.T) {
 // A private announcement needs no prior question. A person who has left the meeting cannot be answered.
 func TestPrivateAnnouncement(t *testing.T) {
 	f := screentest.FakeWithServiceCalls(true)
-	f.RequestsView.Waiting = f.RequestsView.Waiting[1:]
-	f.RequestsView.Waiting[0].Removed = true
+	f.RequestsView.OpenRequests = f.RequestsView.OpenRequests[1:]
+	f.RequestsView.OpenRequests[0].RequesterRemoved = true
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	s.OpenAgenda("m")
 	s.Tap(i18n.T("call.title"))

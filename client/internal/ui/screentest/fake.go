@@ -62,7 +62,7 @@ type Fake struct {
 	VersionRows        []reader.VersionRow
 	MappedPages        []int // result of PageMapping
 	Commands           []string
-	ToReadView         agenda.ToReadView
+	ToReadView         agenda.ReadingListView
 	Submissions        []admin.SubmissionDueRow
 	TakeoverRows       []admin.TakeoverCandidate
 	TemplateRows       []protocol.ReportTemplate
@@ -144,7 +144,7 @@ func (f *Fake) LeaveMeeting(id string) { f.record("leave %s", id) }
 
 func (f *Fake) Meeting(string) agenda.MeetingView { return f.MeetingView }
 
-func (f *Fake) ToRead() agenda.ToReadView { return f.ToReadView }
+func (f *Fake) ReadingList() agenda.ReadingListView { return f.ToReadView }
 
 func (f *Fake) SubmissionsDue() []admin.SubmissionDueRow {
 	return slices.Clone(f.Submissions)
@@ -239,7 +239,7 @@ func (f *Fake) ShowPage(_ string, page int) error { return f.recordCommand("page
 
 func (f *Fake) BackToPresenter(string) { f.record("back to presenter") }
 
-func (f *Fake) PresentThis(string) error { return f.recordCommand("present this") }
+func (f *Fake) PresentCurrentPage(string) error { return f.recordCommand("present this") }
 
 func (f *Fake) PresentNewest(string) error { return f.recordCommand("present newest") }
 
@@ -253,7 +253,7 @@ func (f *Fake) HoldFollowers(_ string, enabled bool) error {
 	return f.recordCommand("together %t", enabled)
 }
 
-func (f *Fake) Recall(string) error { return f.recordCommand("recall") }
+func (f *Fake) RecallFollowers(string) error { return f.recordCommand("recall") }
 
 func (f *Fake) ShareViewport(_ string, top, height float64) {
 	f.record("part %.2f %.2f", top, height)
@@ -378,14 +378,14 @@ func (f *Fake) DownloadAll(_ string, folder annotations.Folder, onProgress func(
 func (f *Fake) DownloadURL(string, session.DownloadVariant) string { return "" }
 
 func (f *Fake) ShareInk(_ string, enabled bool) error {
-	f.InkView.Target.Shared = enabled
+	f.InkView.Target.IsShared = enabled
 	return f.recordCommand("share %t", enabled)
 }
 
 func (f *Fake) AddStroke(_ string, target annotations.InkTarget, s ink.Stroke) error {
 	s.Page, s.Version = target.Page, target.Version
 	layer := &f.InkView.Private
-	if target.Shared {
+	if target.IsShared {
 		layer = &f.InkView.Shared
 	}
 	if f.Err == nil {

@@ -20,7 +20,7 @@ func (f *Fake) Conclusion(string, meeting.ItemID) conclusions.View { return f.Co
 func (f *Fake) RecordConclusion(_ string, item meeting.ItemID, text string) error {
 	if f.Err == nil {
 		is := &f.ConclusionView.Item.Conclusion
-		*is = agenda.Conclusion{Number: is.Number + 1, Text: text, By: "Đỗ Thị Lan", At: SampleMeetingTime}
+		*is = agenda.Conclusion{Revision: is.Revision + 1, Text: text, AuthorName: "Đỗ Thị Lan", At: SampleMeetingTime}
 	}
 	return f.recordCommand("conclude %s: %s", item, text)
 }
@@ -35,7 +35,7 @@ func (f *Fake) ShowConclusion(_ string, enabled bool) error {
 
 func (f *Fake) Floor(string) speakers.FloorView { return f.FloorView }
 
-func (f *Fake) FloorPeople(string) []device.PersonRow { return SamplePeople()[:4] }
+func (f *Fake) FloorCandidates(string) []device.PersonRow { return SamplePeople()[:4] }
 
 func (f *Fake) RequestFloor(_ string, person meeting.PersonID, kind floor.Kind) error {
 	return f.recordCommand("speak %s%s", person, kind)
@@ -49,7 +49,7 @@ func (f *Fake) EndFloor(string, meeting.PersonID) error { return f.recordCommand
 
 func (f *Fake) Questions(string) speakers.QuestionsView { return f.QuestionsView }
 
-func (f *Fake) QuestionPeople(string) []device.PersonRow { return SamplePeople()[:4] }
+func (f *Fake) QuestionAddressees(string) []device.PersonRow { return SamplePeople()[:4] }
 
 func (f *Fake) AskQuestion(_ string, to meeting.PersonID, text string) error {
 	return f.recordCommand("question to %s: %s", to, text)
@@ -70,7 +70,7 @@ func (f *Fake) NotesTaken(_ string, item meeting.ItemID, limit int) minutes.View
 }
 
 func (f *Fake) NoteTargets(string) []minutes.NoteTarget {
-	return []minutes.NoteTarget{{ID: "i1", Number: "1", Title: "Báo cáo tình hình kinh tế - xã hội tháng 11", Notes: 2}, {ID: "i2", Number: "2", Title: "Kế hoạch đầu tư công năm 2027", Running: true, Notes: 14}}
+	return []minutes.NoteTarget{{ID: "i1", Number: "1", Title: "Báo cáo tình hình kinh tế - xã hội tháng 11", NoteCount: 2}, {ID: "i2", Number: "2", Title: "Kế hoạch đầu tư công năm 2027", Running: true, NoteCount: 14}}
 }
 
 func (f *Fake) UpdateNoteDraft(_ string, item meeting.ItemID, text string) {
@@ -79,7 +79,7 @@ func (f *Fake) UpdateNoteDraft(_ string, item meeting.ItemID, text string) {
 
 func (f *Fake) TakeNote(_ string, item meeting.ItemID, text string) error {
 	if f.Err == nil {
-		f.MinutesView.Rows = slices.Insert(f.MinutesView.Rows, 0, minutes.Row{ID: "new", Item: "i2", Number: "2", Text: text, At: time.Date(2026, 11, 23, 9, 41, 0, 0, time.Local)})
+		f.MinutesView.Rows = slices.Insert(f.MinutesView.Rows, 0, minutes.Row{ID: "new", Item: "i2", ItemNumber: "2", Text: text, At: time.Date(2026, 11, 23, 9, 41, 0, 0, time.Local)})
 	}
 	return f.recordCommand("take %q %s", item, text)
 }

@@ -16,18 +16,18 @@ import (
 )
 
 func (f *Fake) Subtasks(id task.ID) []tasks.Row {
-	return slices.DeleteFunc(slices.Concat(f.TaskBoard.Mine, f.TaskBoard.Assigned), func(r tasks.Row) bool { return r.Parent != id })
+	return slices.DeleteFunc(slices.Concat(f.TaskBoard.AssignedToUser, f.TaskBoard.AssignedByUser), func(r tasks.Row) bool { return r.Parent != id })
 }
 
 // SubtaskAssignOptions excludes the assigner and the user.
 func (f *Fake) SubtaskAssignOptions(task.ID) tasks.AssignOptions {
 	no := func(p device.PersonRow) bool { return p.ID == "khoi" || p.ID == SampleUser.ID || p.IsProjector }
-	return tasks.AssignOptions{CanAssign: true, InOwnName: true, People: slices.DeleteFunc(SamplePeople(), no), Recent: SamplePeople()[2:3]}
+	return tasks.AssignOptions{CanAssign: true, CanAssignInOwnName: true, People: slices.DeleteFunc(SamplePeople(), no), RecentAssignees: SamplePeople()[2:3]}
 }
 
 func (f *Fake) NewSubtask(parent task.ID) tasks.Draft {
 	r, _ := f.Task(parent)
-	return tasks.Draft{Parent: parent, Due: r.Due}
+	return tasks.Draft{Parent: parent, DueDate: r.Due}
 }
 
 func (f *Fake) AmendTask(id task.ID, description string, helpers []meeting.PersonID) error {
@@ -36,9 +36,9 @@ func (f *Fake) AmendTask(id task.ID, description string, helpers []meeting.Perso
 
 func (f *Fake) SetTaskReminders(id task.ID, rules *task.ReminderRules) error {
 	err := f.recordCommand("remind of %s", id)
-	for i := range f.TaskBoard.Assigned {
-		if f.TaskBoard.Assigned[i].ID == id && err == nil {
-			f.TaskBoard.Assigned[i].Rules = rules
+	for i := range f.TaskBoard.AssignedByUser {
+		if f.TaskBoard.AssignedByUser[i].ID == id && err == nil {
+			f.TaskBoard.AssignedByUser[i].Rules = rules
 		}
 	}
 	return err
@@ -100,9 +100,9 @@ func (f *Fake) TakeTaskAlerts() tasks.Alerts {
 func (f *Fake) AssignedTasks(query tasks.Query) []tasks.Group {
 	f.Query = query
 	if query.GroupBy == tasks.ByUnit {
-		return []tasks.Group{{Name: "Sở Tài chính", Rows: f.TaskBoard.Assigned, Late: 1}}
+		return []tasks.Group{{Name: "Sở Tài chính", Rows: f.TaskBoard.AssignedByUser, OverdueCount: 1}}
 	}
-	return []tasks.Group{{Rows: f.TaskBoard.Assigned}}
+	return []tasks.Group{{Rows: f.TaskBoard.AssignedByUser}}
 }
 
 func (f *Fake) CanAssignTasks() bool { return f.MayAssign }
@@ -113,12 +113,12 @@ func (f *Fake) TaskOrigin(task.ID) tasks.Origin { return f.Origin }
 
 func (f *Fake) AcceptTask(id task.ID) error { return f.recordCommand("accept %s", id) }
 
-func (f *Fake) AskOnTask(id task.ID, text string) error {
+func (f *Fake) AskTaskQuestion(id task.ID, text string) error {
 	return f.recordCommand("ask on %s: %s", id, text)
 }
 
 func (f *Fake) Task(id task.ID) (tasks.Row, bool) {
-	all := slices.Concat(f.TaskBoard.Mine, f.TaskBoard.Assigned)
+	all := slices.Concat(f.TaskBoard.AssignedToUser, f.TaskBoard.AssignedByUser)
 	at := slices.IndexFunc(all, func(r tasks.Row) bool { return r.ID == id })
 	if at < 0 {
 		return tasks.Row{}, false
@@ -128,13 +128,13 @@ func (f *Fake) Task(id task.ID) (tasks.Row, bool) {
 
 func (f *Fake) MarkTaskSeen(id task.ID) {
 	f.record("saw task %s", id)
-	for i := range f.TaskBoard.Mine {
-		f.TaskBoard.Mine[i].New = f.TaskBoard.Mine[i].New && f.TaskBoard.Mine[i].ID != id
+	for i := range f.TaskBoard.AssignedToUser {
+		f.TaskBoard.AssignedToUser[i].Unseen = f.TaskBoard.AssignedToUser[i].Unseen && f.TaskBoard.AssignedToUser[i].ID != id
 	}
 }
 
 func (f *Fake) TaskAssignOptions() tasks.AssignOptions {
-	return tasks.AssignOptions{CanAssign: f.MayAssign, InOwnName: f.MayAssign, People: SamplePeople(), Recent: SamplePeople()[2:3]}
+	return tasks.AssignOptions{CanAssign: f.MayAssign, CanAssignInOwnName: f.MayAssign, People: SamplePeople(), RecentAssignees: SamplePeople()[2:3]}
 }
 
 func (f *Fake) TaskMonthCalendar(month time.Time) tasks.MonthCalendar {
@@ -170,7 +170,7 @@ func (f *Fake) NewConclusionTask(id string, item meeting.ItemID) tasks.Draft {
 }
 
 func (f *Fake) AttachToStep(_ string, file admin.File) {
-	f.Attachments.Files = append(f.Attachments.Files, admin.Upload{ID: file.Name, Name: file.Name, Bytes: 4_000_000, Sent: 2_000_000, Stage: admin.UploadSending})
+	f.Attachments.Files = append(f.Attachments.Files, admin.Upload{ID: file.Name, Name: file.Name, TotalBytes: 4_000_000, SentBytes: 2_000_000, Stage: admin.UploadSending})
 }
 
 func (f *Fake) DetachFromStep(_, uploadID string) {
@@ -199,7 +199,7 @@ func (f *Fake) ReportOnTask(id task.ID, text string, files ...task.File) error {
 	return f.recordCommand("report on %s: %s, %d files", id, text, len(files))
 }
 
-func (f *Fake) AnswerOnTask(id task.ID, text string) error {
+func (f *Fake) AnswerTaskQuestion(id task.ID, text string) error {
 	return f.recordCommand("answer on %s: %s", id, text)
 }
 

@@ -31,21 +31,21 @@ func SamplePeople() []device.PersonRow {
 
 func SampleRooms() device.RoomsView {
 	return device.RoomsView{Searching: true, Rooms: []device.RoomRow{
-		{Key: "a", Name: "Phòng họp A - Trụ sở Ủy ban nhân dân", Address: "192.168.1.10:8443", Status: device.RoomReachable, Known: true, LastPerson: "Đặng Thị Hòa", OnNetwork: true},
+		{Key: "a", Name: "Phòng họp A - Trụ sở Ủy ban nhân dân", Address: "192.168.1.10:8443", Status: device.RoomReachable, Remembered: true, LastUserName: "Đặng Thị Hòa", OnNetwork: true},
 		{Key: "b", Name: "Hội trường Thống Nhất", Address: "192.168.1.11:8443", Status: device.RoomChecking, OnNetwork: true},
-		{Key: "c", Name: "Phòng họp Sở Tài chính", Address: "10.0.0.5:8443", Status: device.RoomUnreachable, Known: true},
+		{Key: "c", Name: "Phòng họp Sở Tài chính", Address: "10.0.0.5:8443", Status: device.RoomUnreachable, Remembered: true},
 	}}
 }
 
 func SampleSignIn() device.SignInView {
-	return device.SignInView{Room: "Phòng họp A - Trụ sở Ủy ban nhân dân", People: SamplePeople()}
+	return device.SignInView{RoomName: "Phòng họp A - Trụ sở Ủy ban nhân dân", People: SamplePeople()}
 }
 
 func SampleMeetings() agenda.MeetingsView {
 	return agenda.MeetingsView{Status: agenda.Status{ConnState: session.Live}, Me: SampleUser, Loaded: true, CanCreate: true,
 		Running: []agenda.MeetingRow{{ID: "m", Title: "Phiên họp thường kỳ tháng 11 năm 2026", Place: "Phòng họp A", Phase: meeting.Open, PhaseKey: "meetings.open",
 			Starts: SampleMeetingTime.Add(-30 * time.Minute), Ends: SampleMeetingTime.Add(3 * time.Hour), Roles: []meeting.Role{meeting.Chair}}},
-		Coming: []agenda.MeetingRow{
+		Upcoming: []agenda.MeetingRow{
 			{ID: "n", Title: "Phiên họp chuyên đề về chuyển đổi số và cải cách thủ tục hành chính", Phase: meeting.Published, PhaseKey: "meetings.published", Starts: SampleMeetingTime.Add(48 * time.Hour), Ends: SampleMeetingTime.Add(51 * time.Hour)},
 			{ID: "d", Title: "Phiên họp thường kỳ tháng 12", Phase: meeting.Draft, PhaseKey: "meetings.draft", Roles: []meeting.Role{meeting.Secretary}}},
 		Past: []agenda.MeetingRow{{ID: "o", Title: "Phiên họp thường kỳ tháng 10 năm 2026", Phase: meeting.Closed, PhaseKey: "meetings.closed", Starts: SampleMeetingTime.Add(-28 * 24 * time.Hour)}},
@@ -54,26 +54,26 @@ func SampleMeetings() agenda.MeetingsView {
 
 func SampleDocuments(item meeting.ItemID) []agenda.DocumentRow {
 	return []agenda.DocumentRow{
-		{Item: item, ID: "d1", Title: "Tờ trình về dự toán ngân sách năm 2027", Kind: "Tờ trình", Hash: "h1", Version: 1, Pages: 27, Progress: session.DownloadProgress{Ready: 27, Pages: 27}, PresentedPage: 6},
-		{Item: item, ID: "d2", Title: "Phụ lục 1: Biểu thu, chi ngân sách", Kind: "Phụ lục", Hash: "h2", Version: 1, Pages: 12, Progress: session.DownloadProgress{Ready: 5, Pages: 12}},
+		{Item: item, ID: "d1", Title: "Tờ trình về dự toán ngân sách năm 2027", Kind: "Tờ trình", Hash: "h1", Version: 1, Pages: 27, Progress: session.DownloadProgress{CachedPages: 27, TotalPages: 27}, PresentedPage: 6},
+		{Item: item, ID: "d2", Title: "Phụ lục 1: Biểu thu, chi ngân sách", Kind: "Phụ lục", Hash: "h2", Version: 1, Pages: 12, Progress: session.DownloadProgress{CachedPages: 5, TotalPages: 12}},
 	}
 }
 
 func SamplePresenting() agenda.PresentingView {
 	return agenda.PresentingView{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 6}},
-		Document: "Tờ trình về dự toán ngân sách năm 2027", Pages: 27, Presenter: "Lê Thu Hà"}
+		DocumentTitle: "Tờ trình về dự toán ngân sách năm 2027", Pages: 27, PresenterName: "Lê Thu Hà"}
 }
 
 func SampleMeeting() agenda.MeetingView {
 	readable := func(r agenda.ItemRow) agenda.ItemRow { r.Readable = true; return r }
-	return agenda.MeetingView{Status: agenda.Status{ConnState: session.Live, Documents: 5, Ready: 3}, ID: "m", Exists: true,
+	return agenda.MeetingView{Status: agenda.Status{ConnState: session.Live, TotalDocuments: 5, CachedDocuments: 3}, ID: "m", Exists: true,
 		Title: "Phiên họp thường kỳ tháng 11 năm 2026", Place: "Phòng họp A", Phase: meeting.Open, PhaseKey: "meetings.open",
-		Starts: SampleMeetingTime.Add(-30 * time.Minute), Ends: SampleMeetingTime.Add(3 * time.Hour), Presiding: "Trần Minh Khôi", Current: "i2", Now: SampleMeetingTime, IsChair: true, IsSecretary: true,
+		Starts: SampleMeetingTime.Add(-30 * time.Minute), Ends: SampleMeetingTime.Add(3 * time.Hour), PresidingName: "Trần Minh Khôi", CurrentItem: "i2", Now: SampleMeetingTime, IsChair: true, IsSecretary: true,
 		Me: meeting.Participant{Person: "hoa", Name: SampleUser.Name, Roles: []meeting.Role{meeting.Chair}},
 		Items: []agenda.ItemRow{
-			readable(agenda.ItemRow{ID: "i1", Number: "1", Title: "Báo cáo tình hình kinh tế - xã hội tháng 11", Unit: "Sở Tài chính", State: meeting.Done, StateKey: "agenda.done", Planned: 40 * time.Minute, Used: 42 * time.Minute, Documents: SampleDocuments("i1")[:1]}),
-			readable(agenda.ItemRow{ID: "i2", Number: "2", Title: "Dự toán ngân sách nhà nước năm 2027", Unit: "Sở Tài chính", Reporter: "Lê Thu Hà", State: meeting.Running, StateKey: "agenda.running", Current: true, Planned: 30 * time.Minute, Used: 34 * time.Minute, Overtime: true, Documents: SampleDocuments("i2")}),
-			readable(agenda.ItemRow{ID: "i3", Number: "2a", Title: "Tờ trình về việc ban hành Nghị quyết quy định mức chi hỗ trợ chuyển đổi số cho các đơn vị sự nghiệp công lập trên địa bàn giai đoạn 2027 - 2030", Unit: "Sở Khoa học và Công nghệ", State: meeting.Waiting, StateKey: "agenda.planned", Planned: 20 * time.Minute, Documents: SampleDocuments("i3")}),
+			readable(agenda.ItemRow{ID: "i1", Number: "1", Title: "Báo cáo tình hình kinh tế - xã hội tháng 11", Unit: "Sở Tài chính", State: meeting.Done, StateKey: "agenda.done", PlannedTime: 40 * time.Minute, UsedTime: 42 * time.Minute, Documents: SampleDocuments("i1")[:1]}),
+			readable(agenda.ItemRow{ID: "i2", Number: "2", Title: "Dự toán ngân sách nhà nước năm 2027", Unit: "Sở Tài chính", Reporter: "Lê Thu Hà", State: meeting.Running, StateKey: "agenda.running", IsCurrent: true, PlannedTime: 30 * time.Minute, UsedTime: 34 * time.Minute, Overtime: true, Documents: SampleDocuments("i2")}),
+			readable(agenda.ItemRow{ID: "i3", Number: "2a", Title: "Tờ trình về việc ban hành Nghị quyết quy định mức chi hỗ trợ chuyển đổi số cho các đơn vị sự nghiệp công lập trên địa bàn giai đoạn 2027 - 2030", Unit: "Sở Khoa học và Công nghệ", State: meeting.Waiting, StateKey: "agenda.planned", PlannedTime: 20 * time.Minute, Documents: SampleDocuments("i3")}),
 			{ID: "i4", Number: "3", TitleKey: "state.restricted", State: meeting.Waiting, StateKey: "agenda.planned", Restricted: true},
 			readable(agenda.ItemRow{ID: "i5", Number: "4", Title: "Quy hoạch khu đô thị ven sông", Unit: "Sở Xây dựng", State: meeting.Postponed, StateKey: "agenda.postponed", Reason: "chờ ý kiến thẩm định"}),
 		},
@@ -94,7 +94,7 @@ func ReadingAloneView() reader.View {
 
 func SampleProjector() chair.ProjectorView {
 	item := SampleMeeting().Items[1]
-	return chair.ProjectorView{Status: agenda.Status{ConnState: session.Live}, Room: "Phòng họp A - Trụ sở Ủy ban nhân dân", KeyCode: "KH7Q-2M4T-XW9P", JoinURL: "https://192.168.1.10:8443",
+	return chair.ProjectorView{Status: agenda.Status{ConnState: session.Live}, RoomName: "Phòng họp A - Trụ sở Ủy ban nhân dân", KeyCode: "KH7Q-2M4T-XW9P", JoinURL: "https://192.168.1.10:8443",
 		JoinLink: "https://192.168.1.10:8443/join?k=KH7Q2M4TXW9P", Meeting: "m", Title: "Phiên họp thường kỳ tháng 11 năm 2026", Phase: meeting.Open, PhaseKey: "meetings.open",
 		Item: item, Position: SamplePresenting().Position, Document: item.Documents[0], Hash: "h1", Page: 6, Pages: 27, Presenter: "Lê Thu Hà", Now: SampleMeetingTime}
 }

@@ -27,12 +27,12 @@ func FakeWithAttendance(asSecretary bool) *Fake {
 	f := SignedInFake()
 	at := func(h, m int) time.Time { return time.Date(2026, 11, 23, h, m, 0, 0, time.Local) }
 	row := func(id, name, position string, as attendance.Presence, since time.Time) rollcall.Attendee {
-		return rollcall.Attendee{PersonRow: device.PersonRow{ID: meeting.PersonID(id), Name: name, Position: position}, Member: true, Presence: as, Since: since}
+		return rollcall.Attendee{PersonRow: device.PersonRow{ID: meeting.PersonID(id), Name: name, Position: position}, IsMember: true, Presence: as, Since: since}
 	}
 	f.MeetingView.Phase, f.MeetingView.IsSecretary, f.MeetingView.IsChair = meeting.Published, asSecretary, false
 	f.MeetingView.CheckIn = agenda.CheckIn{CanCheckIn: true}
-	f.AttendanceView = rollcall.AttendanceView{Exists: true, Title: f.MeetingView.Title, CanRecord: asSecretary, StandIns: 1, Others: 4,
-		Quorum: rollcall.Quorum{Quorum: attendance.Quorum{Members: 19, Present: 11, Needed: 13}, Source: "Quy chế làm việc (Quyết định số 12/2026/QĐ-UBND)"},
+	f.AttendanceView = rollcall.AttendanceView{Exists: true, Title: f.MeetingView.Title, CanRecord: asSecretary, StandIns: 1, OtherAttendees: 4,
+		Quorum: rollcall.Quorum{Quorum: attendance.Quorum{Members: 19, Present: 11, Needed: 13}, RuleCitation: "Quy chế làm việc (Quyết định số 12/2026/QĐ-UBND)"},
 		Rows: []rollcall.Attendee{
 			row("minh", "Nguyễn Văn Minh", "Chủ tịch Ủy ban nhân dân", attendance.Present, at(7, 52)),
 			row("an", "Trần Thị An", "Phó Chủ tịch Ủy ban nhân dân", "", time.Time{}),
@@ -40,15 +40,15 @@ func FakeWithAttendance(asSecretary bool) *Fake {
 			row("chi", "Phạm Thị Chi", "Giám đốc Sở Nội vụ", attendance.Absent, at(7, 40)),
 			row("dung", "Hoàng Tiến Dũng", "Giám đốc Sở Nông nghiệp và Môi trường", "", time.Time{}),
 		}}
-	f.AttendanceView.Rows[2].Late = true
+	f.AttendanceView.Rows[2].ArrivedLate = true
 	f.AttendanceView.Rows[3].Answer = meeting.RSVP{Reply: meeting.Absent, Reason: "Đi công tác"}
 	f.AttendanceView.Rows[4].Answer = meeting.RSVP{Reply: meeting.Absent, Reason: "Lý do sức khỏe"}
 	return f
 }
 
 func SampleVersions() []reader.VersionRow {
-	return []reader.VersionRow{{Number: 1, Hash: "v1", Pages: 10, At: SampleMeetingTime.AddDate(0, 0, -9)}, {Number: 2, Hash: "v2", Pages: 12, At: SampleMeetingTime.AddDate(0, 0, -4)},
-		{Number: 3, Hash: "v3", Pages: 12, At: SampleMeetingTime}}
+	return []reader.VersionRow{{Number: 1, Hash: "v1", Pages: 10, UploadedAt: SampleMeetingTime.AddDate(0, 0, -9)}, {Number: 2, Hash: "v2", Pages: 12, UploadedAt: SampleMeetingTime.AddDate(0, 0, -4)},
+		{Number: 3, Hash: "v3", Pages: 12, UploadedAt: SampleMeetingTime}}
 }
 
 const SampleConclusion = "Ủy ban nhân dân thống nhất nội dung Tờ trình 112 về kế hoạch đầu tư công năm 2027, với tổng mức 1.250 tỷ đồng.\n" +
@@ -59,9 +59,9 @@ func FakeWithConclusion(text string) *Fake {
 	f := FakeTakingMinutes()
 	row := f.MeetingView.Items[1]
 	row.Votes = []agenda.ItemVote{{VoteRef: agenda.VoteRef{Meeting: "m", Item: row.ID, Vote: "v"}, Announced: true,
-		Question: "Thông qua nội dung trình Hội đồng nhân dân về kế hoạch đầu tư công", Sentence: poll.Literal("Có 17/19 thành viên tán thành, đạt quá nửa tổng số thành viên Ủy ban nhân dân")}}
+		Question: "Thông qua nội dung trình Hội đồng nhân dân về kế hoạch đầu tư công", ResultText: poll.Literal("Có 17/19 thành viên tán thành, đạt quá nửa tổng số thành viên Ủy ban nhân dân")}}
 	if text != "" {
-		row.Conclusion = agenda.Conclusion{Number: 2, Text: text, By: "Đỗ Thị Lan", At: SampleMeetingTime}
+		row.Conclusion = agenda.Conclusion{Revision: 2, Text: text, AuthorName: "Đỗ Thị Lan", At: SampleMeetingTime}
 	}
 	f.ConclusionView = conclusions.View{Visible: true, CanWrite: true, Item: row, Speakers: []device.PersonRow{
 		{ID: "an", Name: "Trần Thị An", Position: "Giám đốc Sở Tài chính"}, {ID: "binh", Name: "Lê Quốc Bình", Position: "Giám đốc Sở Xây dựng"}}}
@@ -81,12 +81,12 @@ func FakeWithExtremeData() *Fake {
 	titles := []string{LongWords, LongWord, "Báo cáo"}
 	who := device.PersonRow{ID: "long", Name: LongName, Position: LongWords, Unit: LongWord}
 	f.RoomsView = device.RoomsView{Rooms: []device.RoomRow{
-		{Key: "a", Name: LongWord, Address: "phong-hop-" + strings.Repeat("a", 200) + ".local:8443", Status: device.RoomReachable, LastPerson: LongName},
-		{Key: "b", Name: LongWords, Address: "[2001:db8:ffff:ffff:ffff:ffff:ffff:ffff]:8443", Status: device.RoomUnreachable, Known: true, KeyMismatch: true},
+		{Key: "a", Name: LongWord, Address: "phong-hop-" + strings.Repeat("a", 200) + ".local:8443", Status: device.RoomReachable, LastUserName: LongName},
+		{Key: "b", Name: LongWords, Address: "[2001:db8:ffff:ffff:ffff:ffff:ffff:ffff]:8443", Status: device.RoomUnreachable, Remembered: true, KeyMismatch: true},
 	}}
-	f.SignInView = device.SignInView{Room: LongWords, People: append([]device.PersonRow{who, {ID: "word", Name: LongWord}}, SamplePeople()...)}
+	f.SignInView = device.SignInView{RoomName: LongWords, People: append([]device.PersonRow{who, {ID: "word", Name: LongWord}}, SamplePeople()...)}
 	f.MeetingsView.Me = who
-	for _, list := range [][]agenda.MeetingRow{f.MeetingsView.Running, f.MeetingsView.Coming, f.MeetingsView.Past} {
+	for _, list := range [][]agenda.MeetingRow{f.MeetingsView.Running, f.MeetingsView.Upcoming, f.MeetingsView.Past} {
 		for i := range list {
 			list[i].Title, list[i].Place = titles[i%2], titles[(i+1)%2]
 		}
@@ -95,7 +95,7 @@ func FakeWithExtremeData() *Fake {
 	for i := range items {
 		items[i] = f.MeetingView.Items[i%2]
 		items[i].ID, items[i].Number, items[i].Title = meeting.ItemID(fmt.Sprint("i", i+1)), fmt.Sprint(i+1), titles[i%3]
-		items[i].Unit, items[i].Reporter, items[i].Reason, items[i].Current = LongWords, LongName, LongWord, i == 1
+		items[i].Unit, items[i].Reporter, items[i].Reason, items[i].IsCurrent = LongWords, LongName, LongWord, i == 1
 		items[i].Documents = nil
 		for d := range 5 {
 			doc := SampleDocuments(items[i].ID)[d%2]
@@ -103,8 +103,8 @@ func FakeWithExtremeData() *Fake {
 			items[i].Documents = append(items[i].Documents, doc)
 		}
 	}
-	f.MeetingView.Items, f.MeetingView.Title, f.MeetingView.Place, f.MeetingView.Presiding = items, LongWords, LongWord, LongName
-	f.MeetingView.Presenting.Document, f.MeetingView.Presenting.Presenter = LongWords, LongName
+	f.MeetingView.Items, f.MeetingView.Title, f.MeetingView.Place, f.MeetingView.PresidingName = items, LongWords, LongWord, LongName
+	f.MeetingView.Presenting.DocumentTitle, f.MeetingView.Presenting.PresenterName = LongWords, LongName
 	f.MeetingView.Status.ConnState = session.Offline
 	f.ReaderView = ReadingAloneView()
 	f.ReaderView.SameDocument, f.ReaderView.ItemRow, f.ReaderView.Document, f.ReaderView.Presenting = false, items[1], items[1].Documents[1], f.MeetingView.Presenting
@@ -146,7 +146,7 @@ func FakeWithSearchResults() *Fake {
 	page := func(n int, before, match, after string) protocol.MeetingHit {
 		return protocol.MeetingHit{In: protocol.InPage, Item: "i2", Number: "2", Title: "Tờ trình về dự toán ngân sách năm 2027", Document: "d1", Version: 1, Page: n, Before: before, Match: match, After: after}
 	}
-	f.MeetingSearchView = reader.MeetingSearchView{Phrase: "đầu tư", Exact: true, More: true, Meetings: []protocol.MeetingMatch{
+	f.MeetingSearchView = reader.MeetingSearchView{Phrase: "đầu tư", MatchDiacritics: true, HasMore: true, Meetings: []protocol.MeetingMatch{
 		{Meeting: line(0), Pages: 14, Hits: []protocol.MeetingHit{
 			{In: protocol.InConclusion, Item: "i2", Number: "2", Title: "Dự toán", Before: "Thống nhất kế hoạch", Match: "đầu tư", After: "công trung hạn; giao Sở Tài chính hoàn thiện tờ trình."},
 			page(6, "Tổng mức", "đầu tư", "công nguồn ngân sách địa phương năm 2027 dự kiến là 4.215 tỷ đồng"), page(11, "…theo Luật", "Đầu tư", "công")}},
@@ -160,11 +160,11 @@ func FakeTakingMinutes() *Fake {
 	f := SignedInFake()
 	f.MeetingView.Phase, f.MeetingView.IsSecretary, f.MeetingView.IsChair = meeting.Open, true, false
 	at := func(m int) time.Time { return time.Date(2026, 11, 23, 9, m, 0, 0, time.Local) }
-	f.MinutesView = minutes.View{CanTake: true, Target: f.NoteTargets("")[1], Speaker: "Trần Thị An", Rows: []minutes.Row{
-		{ID: "d", Item: "i2", Number: "2", At: at(40), Speaker: "Trần Thị An", Text: "Đề nghị rà soát danh mục dự án chậm tiến độ trước ngày 10/12"},
-		{ID: "c", Item: "i2", Number: "2", At: at(38), Speaker: "Trần Thị An", Text: "Thống nhất tổng mức đầu tư", Edited: true},
-		{ID: "b", Item: "i2", Number: "2", At: at(33), Speaker: "Lê Quốc Bình", By: "Vũ Thu Hà", Text: "Giải trình: vướng mặt bằng tại 3 dự án giao thông, đã có văn bản gửi các xã, phường"},
-		{ID: "a", Item: "i1", Number: "1", At: at(12), Text: "Phát tài liệu bổ sung tại phòng họp"},
+	f.MinutesView = minutes.View{CanTakeNotes: true, Target: f.NoteTargets("")[1], Speaker: "Trần Thị An", Rows: []minutes.Row{
+		{ID: "d", Item: "i2", ItemNumber: "2", At: at(40), Speaker: "Trần Thị An", Text: "Đề nghị rà soát danh mục dự án chậm tiến độ trước ngày 10/12"},
+		{ID: "c", Item: "i2", ItemNumber: "2", At: at(38), Speaker: "Trần Thị An", Text: "Thống nhất tổng mức đầu tư", Edited: true},
+		{ID: "b", Item: "i2", ItemNumber: "2", At: at(33), Speaker: "Lê Quốc Bình", AuthorName: "Vũ Thu Hà", Text: "Giải trình: vướng mặt bằng tại 3 dự án giao thông, đã có văn bản gửi các xã, phường"},
+		{ID: "a", Item: "i1", ItemNumber: "1", At: at(12), Text: "Phát tài liệu bổ sung tại phòng họp"},
 	}}
 	return f
 }
@@ -174,11 +174,11 @@ func FakeWithServiceCalls(asSecretary bool) *Fake {
 	f := SignedInFake()
 	f.MeetingView.IsChair, f.MeetingView.IsSecretary = false, asSecretary
 	at := func(m int) time.Time { return time.Date(2026, 11, 23, 9, m, 0, 0, time.Local) }
-	f.RequestsView = requests.View{CanRequest: true, Mine: []secretariat.ServiceRequest{{ID: "c0", Kind: secretariat.Water, Since: at(40), State: secretariat.Seen}}}
+	f.RequestsView = requests.View{CanRequest: true, OwnRequests: []secretariat.ServiceRequest{{ID: "c0", Kind: secretariat.Water, Since: at(40), State: secretariat.Seen}}}
 	if asSecretary {
-		f.RequestsView = requests.View{CanRequest: true, CanHandle: true, CanAnnounce: true, Item: "i2", Waiting: []requests.Request{
-			{ServiceRequest: secretariat.ServiceRequest{ID: "c1", Kind: secretariat.Water, Since: at(40)}, Who: device.PersonRow{ID: "an", Name: "Trần Thị An", Position: "Phó Chủ tịch Ủy ban nhân dân"}, Seat: 2},
-			{ServiceRequest: secretariat.ServiceRequest{ID: "c2", Kind: secretariat.Question, Since: at(41), State: secretariat.Seen, Text: "Phụ lục 3 của nội dung 5 ở đâu?"}, Who: device.PersonRow{ID: "binh", Name: "Lê Quốc Bình", Position: "Giám đốc Sở Tài chính"}, Seat: 7},
+		f.RequestsView = requests.View{CanRequest: true, CanHandle: true, CanAnnounce: true, Item: "i2", OpenRequests: []requests.Request{
+			{ServiceRequest: secretariat.ServiceRequest{ID: "c1", Kind: secretariat.Water, Since: at(40)}, Requester: device.PersonRow{ID: "an", Name: "Trần Thị An", Position: "Phó Chủ tịch Ủy ban nhân dân"}, Seat: 2},
+			{ServiceRequest: secretariat.ServiceRequest{ID: "c2", Kind: secretariat.Question, Since: at(41), State: secretariat.Seen, Text: "Phụ lục 3 của nội dung 5 ở đâu?"}, Requester: device.PersonRow{ID: "binh", Name: "Lê Quốc Bình", Position: "Giám đốc Sở Tài chính"}, Seat: 7},
 		}}
 	}
 	return f
@@ -191,16 +191,16 @@ func SampleSearchResults() reader.SearchView {
 		return reader.SearchHit{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: doc, Version: 1, Page: page}}, Hash: hash,
 			Before: before, Match: match, After: after, Boxes: [][4]float64{{230, y, 300, y + 14}}}
 	}
-	return reader.SearchView{Phrase: "đầu tư", Exact: true, Total: 4,
+	return reader.SearchView{Phrase: "đầu tư", MatchDiacritics: true, HitCount: 4,
 		Groups: []reader.SearchGroup{
-			{Item: "i2", Number: "2", Document: "d1", Title: "Tờ trình về dự toán ngân sách năm 2027", Hash: "h1", Hits: []reader.SearchHit{
+			{Item: "i2", ItemNumber: "2", Document: "d1", Title: "Tờ trình về dự toán ngân sách năm 2027", Hash: "h1", Hits: []reader.SearchHit{
 				hit("d1", "h1", 6, "Tổng mức", "đầu tư", "công nguồn ngân sách địa phương năm 2027 dự kiến là 4.215 tỷ đồng, trong đó", 205),
 				hit("d1", "h1", 6, "chi", "đầu tư", "xây dựng cơ bản", 380),
 				hit("d1", "h1", 11, "…theo Luật", "Đầu tư", "công ngày 29 tháng 11 năm 2024 và các văn bản hướng dẫn thi hành", 90)}},
-			{Item: "i2", Number: "2", Document: "d2", Title: "Phụ lục 1: Biểu thu, chi ngân sách", Hash: "h2", Hits: []reader.SearchHit{
+			{Item: "i2", ItemNumber: "2", Document: "d2", Title: "Phụ lục 1: Biểu thu, chi ngân sách", Hash: "h2", Hits: []reader.SearchHit{
 				hit("d2", "h2", 3, "I. Chi", "đầu tư", "phát triển", 120)}},
 		},
-		Unsearchable: []reader.UnsearchableDocument{{Item: "i2", Document: "d3", Title: "Công văn 412/STC-NS", Whole: true}, {Item: "i2", Document: "d2", Title: "Phụ lục 1: Biểu thu, chi ngân sách", Scanned: 2}},
+		Unsearchable: []reader.UnsearchableDocument{{Item: "i2", Document: "d3", Title: "Công văn 412/STC-NS", FullyScanned: true}, {Item: "i2", Document: "d2", Title: "Phụ lục 1: Biểu thu, chi ngân sách", ScannedPages: 2}},
 	}
 }
 
@@ -209,8 +209,8 @@ func FakeBeforeMeeting(i agenda.Invitation) func() *Fake {
 	return func() *Fake {
 		f := SignedInFake()
 		f.MeetingsView.Running = nil
-		f.MeetingsView.Coming[0].Invitation = i
-		f.MeetingView.Phase, f.MeetingView.PhaseKey, f.MeetingView.Presenting, f.MeetingView.Current = meeting.Published, "meetings.published", agenda.PresentingView{}, ""
+		f.MeetingsView.Upcoming[0].Invitation = i
+		f.MeetingView.Phase, f.MeetingView.PhaseKey, f.MeetingView.Presenting, f.MeetingView.CurrentItem = meeting.Published, "meetings.published", agenda.PresentingView{}, ""
 		f.MeetingView.IsChair, f.MeetingView.IsSecretary, f.MeetingView.Me.Roles, f.MeetingView.Invitation = false, false, nil, i
 		return f
 	}
@@ -220,10 +220,10 @@ func FakeBeforeMeeting(i agenda.Invitation) func() *Fake {
 func FakeWithNews() *Fake {
 	f := FakeBeforeMeeting(agenda.Invitation{CanAnswer: true, Answer: meeting.RSVP{Reply: meeting.Coming}})()
 	f.ToReadView = SampleToRead()
-	f.MeetingsView.Coming[0].Today = true
-	f.MeetingView.Items[0].Documents[0].ReadPage, f.MeetingView.Items[0].Documents[0].ReadVersion = 12, 0
-	f.MeetingView.Items[1].Documents[1].ReadPage, f.MeetingView.Items[1].Documents[1].ReadVersion = 4, 1
-	f.MeetingView.Items[2].New, f.MeetingView.Items[2].AddedLate = true, true
+	f.MeetingsView.Upcoming[0].StartsToday = true
+	f.MeetingView.Items[0].Documents[0].LastReadPage, f.MeetingView.Items[0].Documents[0].LastReadVersion = 12, 0
+	f.MeetingView.Items[1].Documents[1].LastReadPage, f.MeetingView.Items[1].Documents[1].LastReadVersion = 4, 1
+	f.MeetingView.Items[2].Unseen, f.MeetingView.Items[2].AddedLate = true, true
 	return f
 }
 
@@ -231,10 +231,10 @@ func FakeWithNews() *Fake {
 // they cannot see.
 func FakeWithSubmissions() *Fake {
 	f := SignedInFake()
-	f.MeetingsView.Running, f.MeetingsView.Coming, f.MeetingsView.CanCreate = nil, f.MeetingsView.Coming[:1], false
+	f.MeetingsView.Running, f.MeetingsView.Upcoming, f.MeetingsView.CanCreate = nil, f.MeetingsView.Upcoming[:1], false
 	starts := SampleMeetingTime.AddDate(0, 0, 28)
 	f.Submissions = []admin.SubmissionDueRow{
-		{Late: true, SubmissionRequest: protocol.SubmissionRequest{Meeting: "x", Item: "i4", Title: "Đề án chuyển đổi số giai đoạn 2027 - 2030", MeetingTitle: "Phiên họp thường kỳ tháng 12", Starts: starts,
+		{Overdue: true, SubmissionRequest: protocol.SubmissionRequest{Meeting: "x", Item: "i4", Title: "Đề án chuyển đổi số giai đoạn 2027 - 2030", MeetingTitle: "Phiên họp thường kỳ tháng 12", Starts: starts,
 			Due: "2026-12-16", Awaited: true, Reminded: SampleMeetingTime, Submissions: []protocol.Submission{{ID: "h1", Name: "Đề án.docx", Pages: 31, At: SampleMeetingTime, State: "returned", Text: "Thiếu phụ lục 2"}}}},
 		{SubmissionRequest: protocol.SubmissionRequest{Meeting: "x", Item: "i5", Title: "Kế hoạch đầu tư công năm 2027", MeetingTitle: "Phiên họp thường kỳ tháng 12", Starts: starts,
 			Due: "2026-12-17", Submissions: []protocol.Submission{{ID: "h2", Name: "Tờ trình 112.docx", Pages: 12, At: SampleMeetingTime}, {ID: "h3", Name: "Phụ lục 1.xlsx", Pages: 4, At: SampleMeetingTime, State: "accepted"}}}},
@@ -253,26 +253,26 @@ var SampleTaskStats = []task.Stats{
 }
 
 // SampleToRead returns the news and reading lists of two meetings.
-func SampleToRead() agenda.ToReadView {
+func SampleToRead() agenda.ReadingListView {
 	title, next := "Phiên họp thường kỳ tháng 11 năm 2026", "Phiên họp chuyên đề về chuyển đổi số"
 	two := SampleDocuments("i2")
 	renewed := two[0]
-	renewed.Version, renewed.ReadVersion, renewed.ReadPage, renewed.PresentedPage = 2, 1, 14, 0
+	renewed.Version, renewed.LastReadVersion, renewed.LastReadPage, renewed.PresentedPage = 2, 1, 14, 0
 	fresh := two[1]
-	fresh.ReadPage = 0
-	e := func(m, title, number string, at time.Time) agenda.ToReadEntry {
-		return agenda.ToReadEntry{Meeting: m, Title: title, Starts: at, Item: "i2", Number: number, ItemTitle: "Dự toán ngân sách nhà nước năm 2027"}
+	fresh.LastReadPage = 0
+	e := func(m, title, number string, at time.Time) agenda.ReadingListEntry {
+		return agenda.ReadingListEntry{MeetingID: m, MeetingTitle: title, Starts: at, Item: "i2", ItemNumber: number, ItemTitle: "Dự toán ngân sách nhà nước năm 2027"}
 	}
-	of := func(e agenda.ToReadEntry, k agenda.UpdateKind, d agenda.DocumentRow, duty agenda.Duty) agenda.ToReadEntry {
+	of := func(e agenda.ReadingListEntry, k agenda.UpdateKind, d agenda.DocumentRow, duty agenda.Duty) agenda.ReadingListEntry {
 		e.Kind, e.Document, e.Duty = k, d, duty
 		return e
 	}
 	now, later := e("m", title, "2", SampleMeetingTime), e("n", next, "1", SampleMeetingTime.Add(48*time.Hour))
 	moved := of(later, agenda.UpdateSchedule, agenda.DocumentRow{}, "")
-	moved.Item, moved.Number = "", ""
-	return agenda.ToReadView{
-		Updates: []agenda.ToReadEntry{of(now, agenda.UpdateVersion, renewed, ""), of(now, agenda.UpdateDocument, fresh, ""), of(later, agenda.UpdateItem, agenda.DocumentRow{}, ""), moved},
-		Priority: []agenda.ToReadEntry{of(now, "", fresh, agenda.DutyVote), of(now, "", renewed, agenda.DutyReport),
+	moved.Item, moved.ItemNumber = "", ""
+	return agenda.ReadingListView{
+		Updates: []agenda.ReadingListEntry{of(now, agenda.UpdateVersion, renewed, ""), of(now, agenda.UpdateDocument, fresh, ""), of(later, agenda.UpdateItem, agenda.DocumentRow{}, ""), moved},
+		Priority: []agenda.ReadingListEntry{of(now, "", fresh, agenda.DutyVote), of(now, "", renewed, agenda.DutyReport),
 			of(later, "", fresh, agenda.DutyDecide), of(later, "", fresh, agenda.DutyVote)},
 	}
 }

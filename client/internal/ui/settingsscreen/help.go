@@ -66,7 +66,7 @@ func (v *helpPage) roles() []string {
 	}
 	m := v.Agenda.Meetings()
 	has := func(f meeting.Role) bool {
-		return slices.ContainsFunc(slices.Concat(m.Running, m.Coming, m.Past), func(r agenda.MeetingRow) bool { return slices.Contains(r.Roles, f) })
+		return slices.ContainsFunc(slices.Concat(m.Running, m.Upcoming, m.Past), func(r agenda.MeetingRow) bool { return slices.Contains(r.Roles, f) })
 	}
 	if has(meeting.Chair) {
 		out = append(out, "role.chair")

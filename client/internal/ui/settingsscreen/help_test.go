@@ -33,7 +33,7 @@ func TestHelp(t *testing.T) {
 		t.Error("the help opened twice")
 	}
 	f.MeetingsView.Me.IsAdmin = false
-	f.MeetingsView.Running, f.MeetingsView.Coming = nil, nil
+	f.MeetingsView.Running, f.MeetingsView.Upcoming = nil, nil
 	if got := (&helpPage{Area: areaOf(s)}).roles(); len(got) != 2 {
 		t.Errorf("a delegate's roles: %v", got)
 	}

@@ -38,7 +38,7 @@ func (v *settingsPage) Model() any {
 	case device.StageSignedIn:
 		v.currentUser, v.roomName = v.Agenda.Meetings().Me, v.Shell.RoomName()
 	case device.StageSignIn:
-		v.roomName = v.Device.SignIn().Room
+		v.roomName = v.Device.SignIn().RoomName
 	}
 	return settingsModel{v.currentUser, v.roomName, v.Shell.Preferences()}
 }

@@ -36,16 +36,16 @@ func (s *Shell) StatusBanners(status agenda.Status) []fyne.CanvasObject {
 	switch status.ConnState {
 	case session.Offline:
 		if s.IsPhoneWidth() {
-			out = append(out, offlineLine(status.Pending))
+			out = append(out, offlineLine(status.PendingCommands))
 			break
 		}
 		text := i18n.T("state.offline_reading")
-		if status.Pending > 0 {
-			text += " " + i18n.N("state.pending", status.Pending)
+		if status.PendingCommands > 0 {
+			text += " " + i18n.N("state.pending", status.PendingCommands)
 		}
 		out = append(out, widget.NewBanner(widget.BannerOffline, text, "", nil))
 	case session.Ended:
-		out = append(out, s.endedBanner(status.EndCode))
+		out = append(out, s.endedBanner(status.EndErrorCode))
 	}
 	if status.ResentNotes > 0 || status.LostTitles != "" {
 		text := []string{i18n.T("restored.server")}
@@ -55,8 +55,8 @@ func (s *Shell) StatusBanners(status agenda.Status) []fyne.CanvasObject {
 		if status.LostTitles != "" {
 			text = append(text, i18n.T("restored.lacks", status.LostTitles))
 		}
-		if status.MoreLost > 0 {
-			text = append(text, i18n.N("restored.more", status.MoreLost))
+		if status.MoreLostCount > 0 {
+			text = append(text, i18n.N("restored.more", status.MoreLostCount))
 		}
 		out = append(out, widget.NewBanner(widget.BannerNotice, strings.Join(text, " "), i18n.T("restored.understood"), s.services.Agenda.DismissRestoreReport))
 	}

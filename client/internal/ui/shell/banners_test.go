@@ -40,7 +40,7 @@ func TestUnencryptedWarningOnEveryScreen(t *testing.T) {
 // After a server key change the user is not asked for a PIN, but is led to forget the old key.
 func TestChangedKeyOffersNoSignIn(t *testing.T) {
 	f := screentest.SignedInFake()
-	f.MeetingsView.Status = agenda.Status{ConnState: session.Ended, EndCode: session.CodeKeyChanged}
+	f.MeetingsView.Status = agenda.Status{ConnState: session.Ended, EndErrorCode: session.CodeKeyChanged}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	if s.Shows(i18n.T("signin.title")) {
 		t.Fatal("a sign-in is offered")
@@ -48,7 +48,7 @@ func TestChangedKeyOffersNoSignIn(t *testing.T) {
 	s.Tap(i18n.T("join.other_room"))
 	s.ExpectCommands("leave room")
 	f.CurrentStage, f.RoomsView = device.StageRooms, screentest.SampleRooms()
-	f.RoomsView.Code, f.RoomsView.MismatchedRoom = session.CodeKeyChanged, "c"
+	f.RoomsView.ErrorCode, f.RoomsView.MismatchedRoom = session.CodeKeyChanged, "c"
 	s.Update()
 	s.Tap(i18n.T("join.forget"))
 	if s.Window.Canvas().Overlays().Top() == nil {
@@ -60,7 +60,7 @@ func TestChangedKeyOffersNoSignIn(t *testing.T) {
 func TestVersionMismatchExplainsFix(t *testing.T) {
 	for _, why := range []string{protocol.CodeVersion, session.CodeClientTooOld, session.CodeServerTooOld} {
 		f := screentest.SignedInFake()
-		f.MeetingsView.Status = agenda.Status{ConnState: session.Ended, EndCode: why}
+		f.MeetingsView.Status = agenda.Status{ConnState: session.Ended, EndErrorCode: why}
 		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 		if !s.Shows(i18n.Refusal(why)) || i18n.Refusal(why) == i18n.Refusal("other") || s.Shows(i18n.T("signin.title")) {
 			t.Errorf("%s: message %q", why, i18n.Refusal(why))

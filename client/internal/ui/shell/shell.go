@@ -144,7 +144,7 @@ func (s *Shell) Update() {
 func (s *Shell) Stage() device.Stage { return s.stage }
 
 // RoomName returns the name of the current room.
-func (s *Shell) RoomName() string { return s.services.Chair.Projector().Room }
+func (s *Shell) RoomName() string { return s.services.Chair.Projector().RoomName }
 
 // Toast shows a temporary message at the bottom edge, replacing the previous one.
 func (s *Shell) Toast(text string) { s.toast.show(text) }

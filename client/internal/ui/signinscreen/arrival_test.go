@@ -24,7 +24,7 @@ func TestSeatQRCodePreselectsPersonAndMeeting(t *testing.T) {
 	}
 	exists := screentest.FakeWithAttendance(false)
 	f.CurrentStage, f.MeetingsView, f.MeetingView = device.StageSignedIn, exists.MeetingsView, exists.MeetingView
-	f.MeetingsView.AutoOpen = "m"
+	f.MeetingsView.AutoOpenID = "m"
 	s.Update()
 	if at, ok := s.Top().(*agendascreen.Page); !ok || at.MeetingID != "n" {
 		t.Fatalf("top view = %+v", s.Top())
@@ -48,7 +48,7 @@ func TestStaleQRCodeIsIgnored(t *testing.T) {
 	if in, ok := s.Top().(*signInPage); !ok || in.selectedID != "" {
 		t.Errorf("wrong person preselected: %+v", s.Top())
 	}
-	f.CurrentStage, f.MeetingsView, f.MeetingView = device.StageSignedIn, agenda.MeetingsView{AutoOpen: "m"}, screentest.FakeWithAttendance(false).MeetingView
+	f.CurrentStage, f.MeetingsView, f.MeetingView = device.StageSignedIn, agenda.MeetingsView{AutoOpenID: "m"}, screentest.FakeWithAttendance(false).MeetingView
 	s.Update()
 	if at, ok := s.Top().(*agendascreen.Page); !ok || at.MeetingID != "m" {
 		t.Errorf("top view = %+v", s.Top())

@@ -36,7 +36,7 @@ type joinModel struct {
 
 func (j *joinPage) Model() any {
 	j.data = j.Device.Rooms()
-	if j.data.Code == "" {
+	if j.data.ErrorCode == "" {
 		j.keyWarningDismissed = false
 	}
 	return joinModel{j.data, j.lastChosen, j.keyWarningDismissed}
@@ -55,7 +55,7 @@ func (j *joinPage) Back() bool {
 }
 
 func (j *joinPage) showsKeyWarning() bool {
-	return j.data.Code == session.CodeKeyChanged && !j.keyWarningDismissed
+	return j.data.ErrorCode == session.CodeKeyChanged && !j.keyWarningDismissed
 }
 
 func (j *joinPage) Draw() fyne.CanvasObject {
@@ -65,10 +65,10 @@ func (j *joinPage) Draw() fyne.CanvasObject {
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("join.title"), widget.StyleTitle)}
 	switch {
-	case j.data.Joining != "":
+	case j.data.JoiningKey != "":
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("join.connecting"), "", nil))
-	case j.data.Code != "":
-		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(j.data.Code), "", nil))
+	case j.data.ErrorCode != "":
+		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(j.data.ErrorCode), "", nil))
 	}
 	objects = append(objects, j.drawRooms()...)
 	objects = append(objects, widget.Inset(0, 8, widget.Divider()), j.addressField(),
@@ -112,10 +112,10 @@ func (j *joinPage) drawRooms() []fyne.CanvasObject {
 }
 
 func (j *joinPage) roomCard(r device.RoomRow, hasDuplicateName bool) fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: r.Name, Selected: r.Key == j.data.Joining, ShowChevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: r.Name, Selected: r.Key == j.data.JoiningKey, ShowChevron: true}
 	var last, address, place string
-	if r.LastPerson != "" {
-		last = i18n.T("join.last_person", r.LastPerson)
+	if r.LastUserName != "" {
+		last = i18n.T("join.last_person", r.LastUserName)
 	}
 	if !r.OnNetwork {
 		place = i18n.T("join.remembered")
@@ -125,7 +125,7 @@ func (j *joinPage) roomCard(r device.RoomRow, hasDuplicateName bool) fyne.Canvas
 	}
 	data.Subtitle = display.JoinWithDots(last, place, address)
 	switch {
-	case r.Key == j.data.Joining:
+	case r.Key == j.data.JoiningKey:
 		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("state.connecting"), widget.ChipAccent)}
 	case r.KeyMismatch:
 		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("join.was_other_key"), widget.ChipNotice).WithIcon(icons.TriangleAlert)}
@@ -170,7 +170,7 @@ func (j *joinPage) refusedRoomKey() string {
 		return j.data.MismatchedRoom
 	}
 	for _, r := range j.data.Rooms {
-		if r.Known && (r.Key == j.lastChosen || r.Address == j.lastChosen) {
+		if r.Remembered && (r.Key == j.lastChosen || r.Address == j.lastChosen) {
 			return r.Key
 		}
 	}

@@ -45,7 +45,7 @@ func TestChangedKeyShowsWarning(t *testing.T) {
 	f := &screentest.Fake{CurrentStage: device.StageRooms, RoomsView: screentest.SampleRooms()}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	s.Tap("Phòng họp A - Trụ sở Ủy ban nhân dân")
-	f.RoomsView.Code = session.CodeKeyChanged
+	f.RoomsView.ErrorCode = session.CodeKeyChanged
 	s.Update()
 	if !s.Shows(i18n.T("join.key_changed_title")) || s.Shows("Hội trường Thống Nhất") {
 		t.Fatal("a changed key does not show the warning page")

@@ -92,7 +92,7 @@ func (v *signInPage) selectedPerson() (device.PersonRow, bool) {
 }
 
 func (v *signInPage) Back() bool {
-	if v.selectedID != "" && !v.data.FirstTime {
+	if v.selectedID != "" && !v.data.IsFirstVisit {
 		v.choose("")
 		return true
 	}
@@ -125,7 +125,7 @@ func (v *signInPage) TypedRune(r rune) {
 	switch {
 	case v.pinPad != nil:
 		v.pinPad.TypedRune(r)
-	case v.search != nil && !v.data.FirstTime:
+	case v.search != nil && !v.data.IsFirstVisit:
 		v.Shell.Window.Canvas().Focus(v.search.Focusable())
 		v.search.Focusable().TypedRune(r)
 	}
@@ -133,7 +133,7 @@ func (v *signInPage) TypedRune(r rune) {
 
 func (v *signInPage) Draw() fyne.CanvasObject {
 	settings := v.SettingsButton()
-	if v.data.FirstTime {
+	if v.data.IsFirstVisit {
 		top := widget.NewTopBar(i18n.T("join.rooms"), v.Shell.LeaveRoomAction(), "", settings)
 		return widget.Frame(top, v.drawFingerprintCheck(), nil)
 	}
@@ -153,7 +153,7 @@ func (v *signInPage) drawFingerprintCheck() fyne.CanvasObject {
 		v.Shell.Update()
 	}).WithHeight(widget.HeightLarge).WithIcon(icons.ShieldCheck)
 	differs := widget.NewButton(i18n.T("join.fingerprint_differs"), widget.Outlined, func() { v.Back() }).WithHeight(widget.HeightLarge)
-	objects := []fyne.CanvasObject{widget.NewText(v.data.Room, widget.StyleTitle), widget.NewText(i18n.T("join.secure_first"), widget.StyleBody),
+	objects := []fyne.CanvasObject{widget.NewText(v.data.RoomName, widget.StyleTitle), widget.NewText(i18n.T("join.secure_first"), widget.StyleBody),
 		widget.NewPanel(widget.NewText(v.data.KeyCode, widget.StyleTitle.Centered())), same, differs, widget.NewText(i18n.T("join.secure_why"), widget.StyleSecondary.Colored(theme.Secondary))}
 	return pane.ScrollBody(v.scroll, 560, objects...)
 }
@@ -175,7 +175,7 @@ func (v *signInPage) drawNames() fyne.CanvasObject {
 			v.Shell.Refresh()
 		}
 	}
-	head := []fyne.CanvasObject{widget.NewText(i18n.T("signin.choose_name"), widget.StyleTitle), widget.NewText(v.data.Room, widget.StyleSecondary.Colored(theme.Secondary))}
+	head := []fyne.CanvasObject{widget.NewText(i18n.T("signin.choose_name"), widget.StyleTitle), widget.NewText(v.data.RoomName, widget.StyleSecondary.Colored(theme.Secondary))}
 	head = append(head, v.errorBanner()...)
 	head = append(head, v.search)
 	pane.SetScrollContent(v.namesScroll, widget.MaxWidth(pane.ListWidth, widget.Inset(16, 12, widget.Column(theme.Gap, v.nameCards()...))))
@@ -185,12 +185,12 @@ func (v *signInPage) drawNames() fyne.CanvasObject {
 // errorBanner shows why the last attempt failed, unless the error is about the PIN.
 func (v *signInPage) errorBanner() []fyne.CanvasObject {
 	switch {
-	case v.data.Code == "", v.data.Code == "wrong_pin", v.data.Code == "slow_down", len(v.data.People) == 0:
+	case v.data.ErrorCode == "", v.data.ErrorCode == "wrong_pin", v.data.ErrorCode == "slow_down", len(v.data.People) == 0:
 		return nil
-	case v.data.Code == "admitted":
-		return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.Refusal(v.data.Code), "", nil)}
+	case v.data.ErrorCode == "admitted":
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.Refusal(v.data.ErrorCode), "", nil)}
 	}
-	return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.Refusal(v.data.Code), "", nil)}
+	return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.Refusal(v.data.ErrorCode), "", nil)}
 }
 
 func (v *signInPage) nameCards() []fyne.CanvasObject {
@@ -214,10 +214,10 @@ func (v *signInPage) nameCards() []fyne.CanvasObject {
 	}
 	out := append(people, screens...)
 	switch {
-	case len(v.data.People) == 0 && v.data.Code == "":
+	case len(v.data.People) == 0 && v.data.ErrorCode == "":
 		out = append(out, widget.EmptyState(icons.Users, i18n.T("common.loading"), "", nil))
 	case len(v.data.People) == 0:
-		out = append(out, widget.EmptyState(icons.CloudOff, i18n.Refusal(v.data.Code), i18n.T("signin.retrying"), nil))
+		out = append(out, widget.EmptyState(icons.CloudOff, i18n.Refusal(v.data.ErrorCode), i18n.T("signin.retrying"), nil))
 	case len(out) == 0:
 		out = append(out, widget.EmptyState(icons.Search, i18n.T("signin.no_name"), i18n.T("signin.no_name_help"), nil))
 	case hidden > 0:
@@ -251,8 +251,8 @@ func (v *signInPage) updatePINMessage() {
 	left := v.waitTimeText()
 	// Clear the error once the lockout has ended.
 	over := left == "" && !v.data.WaitUntil.IsZero()
-	wrong := (v.data.Code == "wrong_pin" || v.data.Code == "slow_down") && !over
-	if !v.data.Busy && v.data.Code != "" && !v.pinCleared {
+	wrong := (v.data.ErrorCode == "wrong_pin" || v.data.ErrorCode == "slow_down") && !over
+	if !v.data.Busy && v.data.ErrorCode != "" && !v.pinCleared {
 		v.pinCleared = true
 		v.pinPad.Clear()
 	}
@@ -260,14 +260,14 @@ func (v *signInPage) updatePINMessage() {
 	switch {
 	case v.data.Busy:
 		v.pinPad.SetMessage(i18n.T("signin.checking"), false)
-	case v.data.Code == "slow_down" && left != "":
+	case v.data.ErrorCode == "slow_down" && left != "":
 		v.pinPad.SetMessage(i18n.T("signin.too_often", left), true)
 	case wrong && left != "":
-		v.pinPad.SetMessage(i18n.Refusal(v.data.Code)+" "+i18n.T("signin.wait", left), true)
+		v.pinPad.SetMessage(i18n.Refusal(v.data.ErrorCode)+" "+i18n.T("signin.wait", left), true)
 	case left != "":
 		v.pinPad.SetMessage(i18n.T("signin.wait", left), true)
 	case wrong:
-		v.pinPad.SetMessage(i18n.Refusal(v.data.Code), true)
+		v.pinPad.SetMessage(i18n.Refusal(v.data.ErrorCode), true)
 	default:
 		v.pinPad.SetMessage(i18n.T("signin.pin_hint"), false)
 	}

@@ -29,7 +29,7 @@ func TestProjectorAccountStaysSignedIn(t *testing.T) {
 
 func TestLockoutMessageClearsAfterWait(t *testing.T) {
 	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
-	f.SignInView.LastPerson, f.SignInView.Code, f.SignInView.WaitUntil = "hoa", "slow_down", time.Now().Add(40*time.Second)
+	f.SignInView.LastPerson, f.SignInView.ErrorCode, f.SignInView.WaitUntil = "hoa", "slow_down", time.Now().Add(40*time.Second)
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	if !s.Shows("Nhập sai mã PIN nhiều lần. Chờ ") || s.Shows(i18n.Refusal("slow_down")) {
 		t.Error("the lockout is not explained")
@@ -43,7 +43,7 @@ func TestLockoutMessageClearsAfterWait(t *testing.T) {
 
 func TestFirstSignInVerifiesFingerprint(t *testing.T) {
 	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
-	f.SignInView.FirstTime, f.SignInView.KeyCode = true, "KH7Q-2M4T-XW9P"
+	f.SignInView.IsFirstVisit, f.SignInView.KeyCode = true, "KH7Q-2M4T-XW9P"
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	if !s.Shows("KH7Q-2M4T-XW9P") || s.Shows(i18n.T("signin.choose_name")) {
 		t.Fatal("names are shown before the fingerprint is verified")
@@ -84,7 +84,7 @@ func TestPINByKeyboard(t *testing.T) {
 	}
 	typePIN()
 	s.ExpectCommands("sign in hoa 204060 true")
-	f.SignInView.Code = "wrong_pin"
+	f.SignInView.ErrorCode = "wrong_pin"
 	f.SignInView.WaitUntil = time.Now().Add(30 * time.Second)
 	s.Update()
 	if !s.Shows(i18n.Refusal("wrong_pin")) {

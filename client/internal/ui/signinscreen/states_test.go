@@ -19,11 +19,11 @@ func screenCases() []screentest.Case {
 		return &screentest.Fake{CurrentStage: device.StageRooms, RoomsView: screentest.SampleRooms()}
 	}
 	noRooms := func() *screentest.Fake {
-		return &screentest.Fake{CurrentStage: device.StageRooms, RoomsView: device.RoomsView{Code: session.CodeNetwork}}
+		return &screentest.Fake{CurrentStage: device.StageRooms, RoomsView: device.RoomsView{ErrorCode: session.CodeNetwork}}
 	}
 	changed := func() *screentest.Fake {
 		f := rooms()
-		f.RoomsView.Code = session.CodeKeyChanged
+		f.RoomsView.ErrorCode = session.CodeKeyChanged
 		return f
 	}
 	names := func() *screentest.Fake {
@@ -31,7 +31,7 @@ func screenCases() []screentest.Case {
 	}
 	code := func() *screentest.Fake {
 		f := names()
-		f.SignInView.FirstTime, f.SignInView.KeyCode = true, "KH7Q-2M4T-XW9P"
+		f.SignInView.IsFirstVisit, f.SignInView.KeyCode = true, "KH7Q-2M4T-XW9P"
 		return f
 	}
 	return []screentest.Case{
@@ -46,12 +46,12 @@ func screenCases() []screentest.Case {
 		{"pin-en", names, screentest.EnglishOptions(theme.Light), screentest.Tablet, func(s *screentest.Harness) { s.Top().(*signInPage).choose("hoa") }},
 		{"pin-blocked-vi-phone", func() *screentest.Fake {
 			f := names()
-			f.SignInView.Code, f.SignInView.LastPerson = "blocked", "hoa"
+			f.SignInView.ErrorCode, f.SignInView.LastPerson = "blocked", "hoa"
 			return f
 		}, screentest.VietnameseOptions(1), screentest.Phone, nil},
 		{"pin-wrong-vi-phone", func() *screentest.Fake {
 			f := names()
-			f.SignInView.Code, f.SignInView.LastPerson = "wrong_pin", "hoa"
+			f.SignInView.ErrorCode, f.SignInView.LastPerson = "wrong_pin", "hoa"
 			return f
 		}, screentest.VietnameseOptions(1), screentest.Phone, nil},
 		{"join-other-key-vi", func() *screentest.Fake {

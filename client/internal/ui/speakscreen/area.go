@@ -43,12 +43,12 @@ type AgendaService interface {
 // SpeakerService is the part of speakers.Service that this package uses.
 type SpeakerService interface {
 	Floor(meetingID string) speakers.FloorView
-	FloorPeople(meetingID string) []device.PersonRow
+	FloorCandidates(meetingID string) []device.PersonRow
 	RequestFloor(meetingID string, person meeting.PersonID, kind floor.Kind) error
 	WithdrawFloorRequest(meetingID string, person meeting.PersonID) error
 	EndFloor(meetingID string, person meeting.PersonID) error
 	Questions(meetingID string) speakers.QuestionsView
-	QuestionPeople(meetingID string) []device.PersonRow
+	QuestionAddressees(meetingID string) []device.PersonRow
 	AskQuestion(meetingID string, to meeting.PersonID, text string) error
 	WithdrawQuestion(meetingID string, q floor.QuestionID) error
 }

@@ -38,7 +38,7 @@ func (s *floorControls) Model() any {
 
 // HasButton reports whether the user is in the queue or may request the floor.
 func (s *floorControls) HasButton() bool {
-	return s.view.CanAsk || s.view.CanRaisePointOfOrder || s.view.CanWithdraw
+	return s.view.CanRequestFloor || s.view.CanRaisePointOfOrder || s.view.CanWithdraw
 }
 
 // entersRaisedHands reports whether the user enters requests for others and has no console for that.
@@ -52,7 +52,7 @@ func (s *floorControls) turnText() string {
 	switch {
 	case !s.view.IsSpeaking:
 		return ""
-	case !at.Limited:
+	case !at.HasTimeLimit:
 		return i18n.T("floor.yours")
 	case at.Remaining <= 0:
 		return i18n.T("floor.time_over")
@@ -102,7 +102,7 @@ func (s *floorControls) ToolbarButton() *widget.IconButton {
 
 // onTapped requests the floor, or shows the options if the user cannot make a plain request.
 func (s *floorControls) onTapped() {
-	if s.view.CanAsk {
+	if s.view.CanRequestFloor {
 		s.request(floor.NewPoint)
 		return
 	}
@@ -135,7 +135,7 @@ func (s *floorControls) showOptions() {
 		}).WithIcon(icon))
 	}
 	for _, kind := range []floor.Kind{floor.NewPoint, floor.Reply, floor.PointOfOrder} {
-		if kind != s.view.Kind && (kind == floor.PointOfOrder || !s.view.Closed) {
+		if kind != s.view.Kind && (kind == floor.PointOfOrder || !s.view.QueueClosed) {
 			add("floor.kind."+string(kind), icons.Hand, func() { s.request(kind) })
 		}
 	}

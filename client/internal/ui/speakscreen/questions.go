@@ -33,7 +33,7 @@ type questionsModel struct {
 func (v *questionsPage) Model() any {
 	v.data = questionsModel{View: v.Speakers.Questions(v.meetingID)}
 	if v.data.View.CanAsk {
-		v.data.People = v.Speakers.QuestionPeople(v.meetingID)
+		v.data.People = v.Speakers.QuestionAddressees(v.meetingID)
 	}
 	return v.data
 }
@@ -43,7 +43,7 @@ func (v *questionsPage) Title() string { return i18n.T("question.title") }
 func (v *questionsPage) Draw() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	for _, q := range v.data.View.Rows {
-		if q.Mine {
+		if q.AskedByUser {
 			objects = append(objects, v.ownQuestionPanel(q))
 		}
 	}
@@ -65,7 +65,7 @@ func (v *questionsPage) ownQuestionPanel(q speakers.QuestionRow) fyne.CanvasObje
 	if q.State == floor.Called {
 		state = "question.called"
 	}
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T(state, q.To.Name), widget.StyleSecondary), widget.NewText(q.Text, widget.StyleStrong)}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T(state, q.Addressee.Name), widget.StyleSecondary), widget.NewText(q.Text, widget.StyleStrong)}
 	if q.CanWithdraw {
 		objects = append(objects, widget.Flow(8, widget.NewButton(i18n.T("question.withdraw"), widget.Outlined, func() { v.Shell.ShowResult(v.Speakers.WithdrawQuestion(v.meetingID, q.ID)) })))
 	}

@@ -32,9 +32,9 @@ func newRaisedHandsPage(a *Area, meetingID string) *raisedHandsPage {
 }
 
 func (v *raisedHandsPage) Model() any {
-	v.data = raisedHandsModel{WaitingCount: v.Speakers.Floor(v.meetingID).Waiting}
+	v.data = raisedHandsModel{WaitingCount: v.Speakers.Floor(v.meetingID).QueueLength}
 	if v.Speakers.Floor(v.meetingID).CanAddSpeakers {
-		v.data.People = v.Speakers.FloorPeople(v.meetingID)
+		v.data.People = v.Speakers.FloorCandidates(v.meetingID)
 	}
 	return v.data
 }

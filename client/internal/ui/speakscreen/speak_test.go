@@ -17,13 +17,13 @@ import (
 func areaOf(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
 
 var (
-	floorAvailable = speakers.FloorView{Item: "i2", CanAsk: true, CanRaisePointOfOrder: true}
-	floorQueued    = speakers.FloorView{Item: "i2", QueuePosition: 3, Waiting: 5, Kind: floor.NewPoint, CanWithdraw: true, CanRaisePointOfOrder: true}
+	floorAvailable = speakers.FloorView{Item: "i2", CanRequestFloor: true, CanRaisePointOfOrder: true}
+	floorQueued    = speakers.FloorView{Item: "i2", QueuePosition: 3, QueueLength: 5, Kind: floor.NewPoint, CanWithdraw: true, CanRaisePointOfOrder: true}
 )
 
 // viewWithFloor returns the view of a user who has the floor with the given time left.
 func viewWithFloor(left time.Duration) speakers.FloorView {
-	return speakers.FloorView{Item: "i2", IsSpeaking: true, Speaker: speakers.Speaker{Remaining: left, Limited: true}}
+	return speakers.FloorView{Item: "i2", IsSpeaking: true, Speaker: speakers.Speaker{Remaining: left, HasTimeLimit: true}}
 }
 
 func fakeDelegate(v speakers.FloorView) *screentest.Fake {
@@ -91,8 +91,8 @@ func TestRequestFloorWithOneTap(t *testing.T) {
 
 func fakeWithQuestion() *screentest.Fake {
 	f := fakeDelegate(floorAvailable)
-	f.QuestionsView = speakers.QuestionsView{Enabled: true, CanAsk: true, Rows: []speakers.QuestionRow{{ID: "q1", Mine: true, CanWithdraw: true,
-		To: screentest.SamplePeople()[0], Text: "Đề nghị cho biết khi nào hoàn thành việc giải ngân vốn đầu tư công?"}}}
+	f.QuestionsView = speakers.QuestionsView{Enabled: true, CanAsk: true, Rows: []speakers.QuestionRow{{ID: "q1", AskedByUser: true, CanWithdraw: true,
+		Addressee: screentest.SamplePeople()[0], Text: "Đề nghị cho biết khi nào hoàn thành việc giải ngân vốn đầu tư công?"}}}
 	return f
 }
 
@@ -139,7 +139,7 @@ func TestQuestionIsSentToSelectedPerson(t *testing.T) {
 }
 
 func TestASecretaryEntersRaisedHands(t *testing.T) {
-	f := fakeDelegate(speakers.FloorView{Item: "i2", CanAsk: true, CanAddSpeakers: true, Waiting: 2})
+	f := fakeDelegate(speakers.FloorView{Item: "i2", CanRequestFloor: true, CanAddSpeakers: true, QueueLength: 2})
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	s.Pop()
 	s.OpenAgenda("m")

@@ -17,7 +17,7 @@ import (
 // fakeWithHelper returns a fake in which a task assigned by the user has a helper.
 func fakeWithHelper() *screentest.Fake {
 	f := fakeWithTasks()
-	f.TaskBoard.Assigned[2].Helpers = []task.Party{{Person: "nam", Name: "Nguyễn Hoài Nam"}}
+	f.TaskBoard.AssignedByUser[2].Helpers = []task.Party{{Person: "nam", Name: "Nguyễn Hoài Nam"}}
 	return f
 }
 

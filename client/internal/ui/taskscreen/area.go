@@ -97,8 +97,8 @@ type StepService interface {
 	CancelSendStep(stepKey string)
 	AcceptTask(id task.ID) error
 	ReportOnTask(id task.ID, text string, files ...task.File) error
-	AskOnTask(id task.ID, text string) error
-	AnswerOnTask(id task.ID, text string) error
+	AskTaskQuestion(id task.ID, text string) error
+	AnswerTaskQuestion(id task.ID, text string) error
 	SetTaskDue(id task.ID, dueDate, text string) error
 	ReassignTask(id task.ID, to meeting.PersonID, text string) error
 	DeclineTaskRequest(id task.ID, request task.StepID, text string) error

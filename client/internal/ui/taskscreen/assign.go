@@ -30,10 +30,10 @@ func (a *Area) newTaskButton() fyne.CanvasObject {
 // the description as the user types.
 func (a *Area) openAssignForm(draft tasks.Draft) {
 	v := &assignForm{Area: a, initial: draft, taskDraft: draft, scroll: pane.NewScroll()}
-	if g := v.loadCandidates(); draft.Assigner == "" && !g.InOwnName && len(g.OnBehalfOf) > 0 {
+	if g := v.loadCandidates(); draft.Assigner == "" && !g.CanAssignInOwnName && len(g.OnBehalfOf) > 0 {
 		v.taskDraft.Assigner = g.OnBehalfOf[0].ID
 	}
-	v.setByUser.lead, v.setByUser.due = draft.Assignee != "", draft.Due != "" && draft.Parent == "" // a date in a subtask's text overrides the inherited one
+	v.setByUser.lead, v.setByUser.due = draft.Assignee != "", draft.DueDate != "" && draft.Parent == "" // a date in a subtask's text overrides the inherited one
 	a.Shell.Push(v)
 	if draft.Description == "" {
 		a.Shell.Window.Canvas().Focus(v.Field.Focusable())
@@ -130,7 +130,7 @@ func (v *assignForm) parseDescription() {
 		}
 	}
 	if !v.setByUser.due {
-		v.taskDraft.Due = cmp.Or(due, v.initial.Due)
+		v.taskDraft.DueDate = cmp.Or(due, v.initial.DueDate)
 	}
 	if v.details != nil {
 		v.refreshDetails()
@@ -151,7 +151,7 @@ func (v *assignForm) canAssignTo(id meeting.PersonID) bool {
 func (v *assignForm) pick(labelKey string, onPicked func(device.PersonRow)) {
 	v.pickFrom(labelKey, func() (all, recent []device.PersonRow) {
 		g := v.loadCandidates()
-		return g.People, g.Recent
+		return g.People, g.RecentAssignees
 	}, onPicked)
 }
 
@@ -177,15 +177,15 @@ func (v *assignForm) buildDetails() fyne.CanvasObject {
 		v.Shell.Redraw()
 	}
 	objects := []fyne.CanvasObject{v.selectedPersonCard("task.lead", lead, func() { v.pick("task.lead", choose) })}
-	if lead.ID == "" && len(v.candidates.Recent) > 0 { // shortcuts that save opening the picker
+	if lead.ID == "" && len(v.candidates.RecentAssignees) > 0 { // shortcuts that save opening the picker
 		var recent []fyne.CanvasObject
-		for _, p := range v.candidates.Recent {
+		for _, p := range v.candidates.RecentAssignees {
 			recent = append(recent, widget.NewButton(p.Name, widget.Outlined, func() { choose(p) }).WithIcon(icons.User))
 		}
 		objects = append(objects, widget.Flow(theme.Gap, recent...))
 	}
-	objects = append(objects, v.dueDateCard(v.taskDraft.Due, func(due string) {
-		v.taskDraft.Due, v.setByUser.due = due, true
+	objects = append(objects, v.dueDateCard(v.taskDraft.DueDate, func(due string) {
+		v.taskDraft.DueDate, v.setByUser.due = due, true
 		v.Shell.Redraw()
 	}), v.helpers())
 	if len(v.candidates.OnBehalfOf) > 0 {
@@ -214,7 +214,7 @@ func (v *assignForm) assignerCard() fyne.CanvasObject {
 	return v.selectedPersonCard("task.giver", now, func() {
 		v.pickFrom("task.giver", func() (all, recent []device.PersonRow) {
 			all = v.candidates.OnBehalfOf
-			if v.candidates.InOwnName {
+			if v.candidates.CanAssignInOwnName {
 				all = append([]device.PersonRow{me}, all...)
 			}
 			return all, nil

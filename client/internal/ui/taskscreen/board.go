@@ -21,7 +21,7 @@ func (a *Area) assignedTasksCard(assigned []tasks.Row) fyne.CanvasObject {
 		if !r.IsFinished() {
 			open++
 		}
-		if r.Late {
+		if r.Overdue {
 			late++
 		}
 	}
@@ -125,8 +125,8 @@ func (v *taskBoard) groups(groups []tasks.Group) fyne.CanvasObject {
 				name = i18n.T("task.no_meeting")
 			}
 			late := ""
-			if g.Late > 0 {
-				late = i18n.N("task.late_count", g.Late)
+			if g.OverdueCount > 0 {
+				late = i18n.N("task.late_count", g.OverdueCount)
 			}
 			out = append(out, widget.Inset(0, 6, widget.Column(2, widget.NewText(name, widget.StyleHeading), widget.NewText(display.JoinWithDots(i18n.N("task.given_count", len(g.Rows)), late), widget.StyleSecondary))))
 		}

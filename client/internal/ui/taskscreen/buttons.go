@@ -91,7 +91,7 @@ func (v *taskPage) pendingDecisions() (out []fyne.CanvasObject) {
 func (v *taskPage) authorName(who task.PersonID) string {
 	for _, p := range v.data.History {
 		if p.Step.By == who {
-			return p.By
+			return p.AuthorName
 		}
 	}
 	return ""
@@ -118,7 +118,7 @@ func (v *taskPage) availableActions() (actions, more []taskAction) {
 	assignerActions := []taskAction{{"task.do.amend", icons.Pencil, v.amend}, {"task.do.set_due", icons.Clock, v.formOpener(dueDateStep)}, {"task.do.change_lead", icons.Users, v.formOpener(reassignStep)},
 		{"task.remind", icons.Bell, v.openReminders}, {"task.do.withdraw", icons.X, v.formOpener(withdrawStep)}}
 	confirm := taskAction{"task.confirm", icons.Check, func() { v.handleResult(a.Steps.ConfirmTask(r)) }}
-	if r.CanDivide {
+	if r.CanAssignSubtasks {
 		part := taskAction{"task.do.part", icons.Users, v.assignSubtask}
 		assigneeActions, assignerActions = append([]taskAction{part}, assigneeActions...), append([]taskAction{part}, assignerActions...)
 	}

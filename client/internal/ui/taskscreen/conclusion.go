@@ -29,7 +29,7 @@ func (a *Area) loadConclusionTasks(meetingID string, item meeting.ItemID, revisi
 		return set
 	}
 	b := a.Tasks.Board()
-	for _, r := range slices.Concat(b.Assigned, b.Mine) {
+	for _, r := range slices.Concat(b.AssignedByUser, b.AssignedToUser) {
 		if r.Source.Meeting == meetingID && r.Source.Item == item {
 			set.Assigned = append(set.Assigned, r)
 		}
@@ -52,8 +52,8 @@ func (a *Area) conclusionTaskCards(set conclusionTaskSet) (out []fyne.CanvasObje
 		if at := slices.IndexFunc(set.People, func(p device.PersonRow) bool { return p.ID == w.Assignee }); at >= 0 {
 			lead = set.People[at].Name
 		}
-		if w.Due != "" {
-			due = i18n.T("task.due", display.FormatDueDate(w.Due))
+		if w.DueDate != "" {
+			due = i18n.T("task.due", display.FormatDueDate(w.DueDate))
 		}
 		data := widget.CardData{Badge: widget.Badge{Icon: icons.Plus}, Title: display.Truncate(w.Description, maxTaskTitleRunes), Subtitle: display.JoinWithDots(lead, due), ShowChevron: true}
 		out = append(out, widget.NewCard(data, func() { a.openAssignForm(w) }))

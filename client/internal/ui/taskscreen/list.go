@@ -30,7 +30,7 @@ type taskSummary struct {
 
 func (a *Area) taskSummary() taskSummary {
 	b := a.Tasks.Board()
-	return taskSummary{len(b.Mine)+len(b.Assigned) > 0, a.Assign.CanAssignTasks(), b.Waiting, b.Late, b.New}
+	return taskSummary{len(b.AssignedToUser)+len(b.AssignedByUser) > 0, a.Assign.CanAssignTasks(), b.NeedsActionCount, b.OverdueCount, b.UnseenCount}
 }
 
 // tasksCard returns the card that opens the user's tasks and shows what needs attention. It returns nil if the user
@@ -92,7 +92,7 @@ func (v *tasksPage) Draw() fyne.CanvasObject {
 	if v.canAssign {
 		objects = append(objects, v.newTaskButton())
 	}
-	if len(v.data.Mine)+len(v.data.Assigned) > 0 {
+	if len(v.data.AssignedToUser)+len(v.data.AssignedByUser) > 0 {
 		objects = append(objects, v.calendarButton())
 	}
 	return widget.Frame(top, widget.WithNotices(pane.ScrollBody(v.scroll, pane.ListWidth, objects...), pane.BannerStack(v.Shell.StatusBanners(v.status))), nil)
@@ -111,16 +111,16 @@ func (v *tasksPage) emptyState() fyne.CanvasObject {
 // groups groups the tasks by urgency.
 func (v *tasksPage) groups() []fyne.CanvasObject {
 	var waiting, late, soon, going, finished []tasks.Row
-	for _, r := range slices.Concat(v.data.Mine, v.data.Assigned) {
+	for _, r := range slices.Concat(v.data.AssignedToUser, v.data.AssignedByUser) {
 		switch {
 		case r.NeedsAction:
 			waiting = append(waiting, r)
 		case r.IsApprover && !r.IsAssignee: // other tasks assigned by the user are on the task board
 		case r.IsFinished():
 			finished = append(finished, r)
-		case r.Late:
+		case r.Overdue:
 			late = append(late, r)
-		case r.Due != "" && r.Days <= dueSoonDays && r.State != task.Submitted:
+		case r.Due != "" && r.DaysFromDeadline <= dueSoonDays && r.State != task.Submitted:
 			soon = append(soon, r)
 		default:
 			going = append(going, r)
@@ -139,8 +139,8 @@ func (v *tasksPage) groups() []fyne.CanvasObject {
 	group("task.late", late)
 	group("task.soon", soon)
 	group("task.going", going)
-	if len(v.data.Assigned) > 0 {
-		out = append(out, v.assignedTasksCard(v.data.Assigned))
+	if len(v.data.AssignedByUser) > 0 {
+		out = append(out, v.assignedTasksCard(v.data.AssignedByUser))
 	}
 	if v.showClosed {
 		group("task.over", finished)
@@ -178,7 +178,7 @@ func taskIcon(r tasks.Row) widget.Badge {
 		return widget.Badge{Done: true}
 	case r.State == task.Withdrawn:
 		return widget.Badge{Icon: icons.X}
-	case r.Late:
+	case r.Overdue:
 		return widget.Badge{Icon: icons.TriangleAlert}
 	case r.State == task.Submitted:
 		return widget.Badge{Icon: icons.Send}
@@ -219,15 +219,15 @@ func taskChips(r tasks.Row) []*widget.Chip {
 		add(i18n.T("task.not_accepted"), widget.ChipNeutral, icons.Clock)
 	}
 	switch {
-	case r.Late:
-		add(i18n.N("task.days_late", r.Days), widget.ChipNotice, icons.TriangleAlert)
+	case r.Overdue:
+		add(i18n.N("task.days_late", r.DaysFromDeadline), widget.ChipNotice, icons.TriangleAlert)
 	case r.Due == "" || r.IsFinished() || r.State == task.Submitted:
-	case r.Days == 0:
+	case r.DaysFromDeadline == 0:
 		add(i18n.T("task.today"), widget.ChipNotice, icons.Clock)
-	case r.Days <= dueSoonDays:
-		add(i18n.N("task.days_left", r.Days), widget.ChipNeutral, icons.Clock)
+	case r.DaysFromDeadline <= dueSoonDays:
+		add(i18n.N("task.days_left", r.DaysFromDeadline), widget.ChipNeutral, icons.Clock)
 	}
-	if r.New && !r.NeedsAction {
+	if r.Unseen && !r.NeedsAction {
 		add(i18n.T("toread.new"), widget.ChipNotice, icons.Bell)
 	}
 	if r.Unsent {

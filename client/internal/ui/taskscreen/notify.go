@@ -14,14 +14,14 @@ func (a *Area) NotifyUpdates() {
 	w := a.Tasks.TakeTaskAlerts()
 	var caption string
 	switch {
-	case len(w.Due) > 0:
-		caption = i18n.N("task.morning", len(w.Due))
-	case len(w.New) > 1:
-		caption = i18n.N("task.news", len(w.New))
-	case len(w.New) == 1 && w.New[0].State == task.Open && w.New[0].IsAssignee:
-		caption = i18n.T("task.arrived", taskTitle(w.New[0].Task))
-	case len(w.New) == 1:
-		caption = i18n.T("task.moved", taskTitle(w.New[0].Task))
+	case len(w.Reminders) > 0:
+		caption = i18n.N("task.morning", len(w.Reminders))
+	case len(w.Changed) > 1:
+		caption = i18n.N("task.news", len(w.Changed))
+	case len(w.Changed) == 1 && w.Changed[0].State == task.Open && w.Changed[0].IsAssignee:
+		caption = i18n.T("task.arrived", taskTitle(w.Changed[0].Task))
+	case len(w.Changed) == 1:
+		caption = i18n.T("task.moved", taskTitle(w.Changed[0].Task))
 	default:
 		return
 	}

@@ -38,7 +38,7 @@ func (a *Area) selectedPersonCard(labelKey string, chosen device.PersonRow, chan
 func (a *Area) pickPerson(labelKey string, onPicked func(device.PersonRow)) {
 	a.pickFrom(labelKey, func() (all, recent []device.PersonRow) {
 		g := a.Assign.TaskAssignOptions()
-		return g.People, g.Recent
+		return g.People, g.RecentAssignees
 	}, onPicked)
 }
 

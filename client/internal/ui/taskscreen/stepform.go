@@ -45,7 +45,7 @@ func submitStep(v *taskPage) taskStep {
 }
 
 func askStep(v *taskPage) taskStep {
-	return taskStep{labelKey: "task.do.ask", send: func(f *taskForm) error { return v.Steps.AskOnTask(v.id, f.comment()) }}
+	return taskStep{labelKey: "task.do.ask", send: func(f *taskForm) error { return v.Steps.AskTaskQuestion(v.id, f.comment()) }}
 }
 
 func answerStep(v *taskPage) taskStep {
@@ -53,7 +53,7 @@ func answerStep(v *taskPage) taskStep {
 	if !v.data.Row.Question.IsZero() {
 		word = "task.answer"
 	}
-	return taskStep{labelKey: word, send: func(f *taskForm) error { return v.Steps.AnswerOnTask(v.id, f.comment()) }}
+	return taskStep{labelKey: word, send: func(f *taskForm) error { return v.Steps.AnswerTaskQuestion(v.id, f.comment()) }}
 }
 
 func returnStep(v *taskPage) taskStep {

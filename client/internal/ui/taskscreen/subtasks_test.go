@@ -15,15 +15,15 @@ import (
 // fakeWithSubtasks returns a fake in which the user has split one of their tasks into subtasks.
 func fakeWithSubtasks() *screentest.Fake {
 	f := fakeWithTasks()
-	going := &f.TaskBoard.Mine[3]
-	going.CanDivide = true
+	going := &f.TaskBoard.AssignedToUser[3]
+	going.CanAssignSubtasks = true
 	part := func(id, what, due string, lead task.Party, state task.State) tasks.Row {
-		return tasks.Row{IsApprover: true, Days: 12, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: currentUser, Assignee: lead, State: state, Parent: going.ID, AssignedAt: screentest.SampleMeetingTime, UpdatedAt: screentest.SampleMeetingTime}}
+		return tasks.Row{IsApprover: true, DaysFromDeadline: 12, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: currentUser, Assignee: lead, State: state, Parent: going.ID, AssignedAt: screentest.SampleMeetingTime, UpdatedAt: screentest.SampleMeetingTime}}
 	}
 	nam := task.Party{Person: "nam", Name: "Nguyễn Hoài Nam", Position: "Chánh Văn phòng"}
 	late := part("p2", "Lập dự toán kinh phí chuyển đổi số", "2026-11-19", directorHa, task.Accepted)
-	late.Late, late.Days = true, 2
-	f.TaskBoard.Assigned = append(f.TaskBoard.Assigned, late,
+	late.Overdue, late.DaysFromDeadline = true, 2
+	f.TaskBoard.AssignedByUser = append(f.TaskBoard.AssignedByUser, late,
 		part("p1", "Tổng hợp hiện trạng hạ tầng số của các xã, phường", "2026-12-10", nam, task.Accepted),
 		part("p3", "Lấy ý kiến các sở về dự thảo kế hoạch", "2026-12-18", nam, task.Open),
 		part("p4", "Mời chuyên gia góp ý", "", directorHa, task.Confirmed))
@@ -67,7 +67,7 @@ func TestAssignSubtask(t *testing.T) {
 	s.Tap(i18n.T("task.do.part"))
 	s.TypeText("Sở Tài chính lập dự toán")
 	s.Tap(i18n.T("task.give_now"))
-	if want := (tasks.Draft{Description: "Sở Tài chính lập dự toán", Assignee: "ha", Due: "2026-12-31", Parent: "going"}); len(f.AssignedDrafts) != 1 || !slices.EqualFunc(f.AssignedDrafts, []tasks.Draft{want}, sameTaskDraft) {
+	if want := (tasks.Draft{Description: "Sở Tài chính lập dự toán", Assignee: "ha", DueDate: "2026-12-31", Parent: "going"}); len(f.AssignedDrafts) != 1 || !slices.EqualFunc(f.AssignedDrafts, []tasks.Draft{want}, sameTaskDraft) {
 		t.Fatalf("%+v", f.AssignedDrafts)
 	}
 	if _, back := s.Top().(*taskPage); !back {
@@ -92,11 +92,11 @@ func TestSubtaskCannotGoToAssigner(t *testing.T) {
 		t.Errorf("candidates = %+v", v.candidates.People)
 	}
 	s.TypeText("Góp ý trước ngày 15/12")
-	if v.taskDraft.Due != "2026-12-15" {
-		t.Errorf("due date = %s", v.taskDraft.Due)
+	if v.taskDraft.DueDate != "2026-12-15" {
+		t.Errorf("due date = %s", v.taskDraft.DueDate)
 	}
 }
 
 func sameTaskDraft(a, b tasks.Draft) bool {
-	return a.Description == b.Description && a.Assignee == b.Assignee && a.Due == b.Due && a.Assigner == b.Assigner && a.Parent == b.Parent
+	return a.Description == b.Description && a.Assignee == b.Assignee && a.DueDate == b.DueDate && a.Assigner == b.Assigner && a.Parent == b.Parent
 }

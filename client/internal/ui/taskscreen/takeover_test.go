@@ -16,8 +16,8 @@ func fakeWithOrphanedTask() *screentest.Fake {
 	f := fakeWithTasks()
 	gone := chairKhoi
 	gone.RemovedAt = screentest.SampleMeetingTime
-	f.TaskBoard.Assigned = append([]tasks.Row{{CanTakeOver: true, NeedsAction: true, IsApprover: true, Days: 9, Task: task.Task{ID: "left", Description: "Rà soát quy hoạch sử dụng đất của các xã sau sắp xếp", Due: "2026-12-04",
-		Assigner: gone, Clerk: screentest.SampleUser.ID, Assignee: directorHa, State: task.Accepted, AssignedAt: screentest.SampleMeetingTime.AddDate(0, 0, -9), UpdatedAt: screentest.SampleMeetingTime}}}, f.TaskBoard.Assigned...)
+	f.TaskBoard.AssignedByUser = append([]tasks.Row{{CanTakeOver: true, NeedsAction: true, IsApprover: true, DaysFromDeadline: 9, Task: task.Task{ID: "left", Description: "Rà soát quy hoạch sử dụng đất của các xã sau sắp xếp", Due: "2026-12-04",
+		Assigner: gone, Clerk: screentest.SampleUser.ID, Assignee: directorHa, State: task.Accepted, AssignedAt: screentest.SampleMeetingTime.AddDate(0, 0, -9), UpdatedAt: screentest.SampleMeetingTime}}}, f.TaskBoard.AssignedByUser...)
 	f.History = f.History[3:]
 	return f
 }
@@ -42,10 +42,10 @@ func TestSecretaryTakesOverTask(t *testing.T) {
 	if !s.Shows(i18n.T("task.no_giver")) {
 		t.Error("the list does not show that the assigner has left")
 	}
-	s.Tap(taskTitle(f.TaskBoard.Assigned[0].Task))
+	s.Tap(taskTitle(f.TaskBoard.AssignedByUser[0].Task))
 	s.Tap(i18n.T("task.do.take_over"))
 	s.ExpectCommands("take over left")
-	f.TaskBoard.Assigned[0].CanTakeOver = false
+	f.TaskBoard.AssignedByUser[0].CanTakeOver = false
 	s.Update()
 	if s.Shows(i18n.T("task.do.take_over")) {
 		t.Error("the takeover is still offered")

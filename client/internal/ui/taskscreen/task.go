@@ -44,10 +44,10 @@ func (v *taskPage) Title() string { return i18n.T("task.title") }
 func (v *taskPage) Model() any {
 	a := v.Area
 	row, exists := a.Tasks.Task(v.id)
-	if row.New && v.Shell.Top() == shell.View(v) {
+	if row.Unseen && v.Shell.Top() == shell.View(v) {
 		a.Tasks.MarkTaskSeen(v.id)
 	}
-	row.New = false
+	row.Unseen = false
 	v.data = taskModel{row, exists, a.Tasks.TaskHistory(v.id), v.relatedTasks(row), a.Tasks.TaskOrigin(v.id), a.Agenda.Meetings().Status, i18n.Current()}
 	return v.data
 }
@@ -166,9 +166,9 @@ func (v *taskPage) historyRow(p tasks.HistoryEntry) fyne.CanvasObject {
 	if !known { // an event kind from a newer server
 		style.icon, style.word = icons.Info, "task.did.other"
 	}
-	who := p.By
-	if p.For != "" {
-		who = i18n.T("task.for", p.By, p.For)
+	who := p.AuthorName
+	if p.OnBehalfOfName != "" {
+		who = i18n.T("task.for", p.AuthorName, p.OnBehalfOfName)
 	}
 	lines := []fyne.CanvasObject{widget.NewText(display.JoinWithDots(i18n.T(style.word), who), widget.StyleStrong), widget.NewText(display.FormatDateTime(p.At), widget.StyleSecondary)}
 	about := p.To.Name
@@ -237,7 +237,7 @@ func (v *taskPage) subtaskSection() (out []fyne.CanvasObject) {
 	for _, r := range parts {
 		out = append(out, v.subtaskCard(r))
 	}
-	if v.data.Row.CanDivide {
+	if v.data.Row.CanAssignSubtasks {
 		out = append(out, widget.Flow(theme.Gap, widget.NewButton(i18n.T("task.do.part"), widget.Outlined, v.assignSubtask).WithIcon(icons.Plus)))
 	}
 	return out

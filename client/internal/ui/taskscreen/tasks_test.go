@@ -35,32 +35,32 @@ var (
 func fakeWithTasks() *screentest.Fake {
 	f := screentest.SignedInFake()
 	mine := func(id, what, due string, state task.State, days int, late bool) tasks.Row {
-		return tasks.Row{IsAssignee: true, Late: late, Days: days, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: chairKhoi, Assignee: currentUser, State: state, AssignedAt: screentest.SampleMeetingTime.AddDate(0, 0, -20), UpdatedAt: screentest.SampleMeetingTime}}
+		return tasks.Row{IsAssignee: true, Overdue: late, DaysFromDeadline: days, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: chairKhoi, Assignee: currentUser, State: state, AssignedAt: screentest.SampleMeetingTime.AddDate(0, 0, -20), UpdatedAt: screentest.SampleMeetingTime}}
 	}
 	fresh := mine("new", "Chủ trì rà soát phương án sắp xếp, xử lý trụ sở dôi dư sau khi sắp xếp đơn vị hành chính, báo cáo Ủy ban nhân dân tỉnh", "2026-12-11", task.Open, 14, false)
-	fresh.NeedsAction, fresh.New = true, true
+	fresh.NeedsAction, fresh.Unseen = true, true
 	given := func(id, what, due string, state task.State) tasks.Row {
 		return tasks.Row{IsApprover: true, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: currentUser, Assignee: directorHa, State: state, AssignedAt: screentest.SampleMeetingTime.AddDate(0, 0, -9), UpdatedAt: screentest.SampleMeetingTime}}
 	}
 	judge := given("judge", "Hoàn thiện dự toán ngân sách năm 2027 theo ý kiến tại phiên họp", "2026-11-24", task.Submitted)
 	judge.NeedsAction, judge.Result = true, task.Step{Files: []task.File{{Hash: "h", Name: "Tờ trình 131.pdf", Pages: 27}}, ID: "h1", Kind: task.TaskSubmitted{}.Kind(), By: "ha", At: screentest.SampleMeetingTime, Text: "Đã tiếp thu đủ ý kiến của các thành viên, trình tại Tờ trình số 131/TTr-STC."}
 	asks := given("asks", "Báo cáo tình hình giải ngân vốn đầu tư công của các xã, phường", "2026-11-27", task.Accepted)
-	asks.NeedsAction, asks.Days = true, 4
+	asks.NeedsAction, asks.DaysFromDeadline = true, 4
 	asks.Extension = task.Request{ID: "w1", By: "ha", At: screentest.SampleMeetingTime, Due: "2026-12-04", Text: "Còn 12 xã chưa gửi số liệu."}
 	theirs := given("theirs", "Lập danh mục dự án trọng điểm", "2026-12-18", task.Accepted)
-	theirs.Days = 19
-	f.TaskBoard = tasks.Board{Loaded: true, Waiting: 3, Late: 1, New: 1,
-		Mine: []tasks.Row{fresh,
+	theirs.DaysFromDeadline = 19
+	f.TaskBoard = tasks.Board{Loaded: true, NeedsActionCount: 3, OverdueCount: 1, UnseenCount: 1,
+		AssignedToUser: []tasks.Row{fresh,
 			mine("late", "Làm việc với Sở Xây dựng về tiến độ khu đô thị ven sông", "2026-11-18", task.Accepted, 3, true),
 			mine("soon", "Chuẩn bị nội dung tiếp công dân tháng 12", "2026-11-25", task.Accepted, 2, false),
 			mine("going", "Chỉ đạo xây dựng kế hoạch chuyển đổi số giai đoạn 2027 - 2030", "2026-12-31", task.Accepted, 28, false),
 			mine("done", "Dự lễ khởi công trường trung học phổ thông Tân Mai", "2026-11-10", task.Confirmed, 0, false)},
-		Assigned: []tasks.Row{judge, asks, theirs}}
+		AssignedByUser: []tasks.Row{judge, asks, theirs}}
 	f.History = []tasks.HistoryEntry{
-		{Step: task.Step{Kind: task.Reported{}.Kind(), By: screentest.SampleUser.ID, At: screentest.SampleMeetingTime, Text: "Đã họp với các sở, đang tổng hợp ý kiến."}, By: screentest.SampleUser.Name},
-		{Step: task.Step{Kind: task.TaskSubmitted{}.Kind(), By: "ha", At: screentest.SampleMeetingTime.Add(-time.Hour), Text: "Đã tiếp thu đủ ý kiến của các thành viên."}, By: directorHa.Name},
-		{Step: task.Step{Kind: task.TaskAccepted{}.Kind(), By: screentest.SampleUser.ID, At: screentest.SampleMeetingTime.AddDate(0, 0, -2)}, By: screentest.SampleUser.Name},
-		{Step: task.Step{Kind: task.Assigned{}.Kind(), By: "lan", For: "khoi", At: screentest.SampleMeetingTime.AddDate(0, 0, -3), To: currentUser}, By: "Đỗ Thị Lan", For: chairKhoi.Name}}
+		{Step: task.Step{Kind: task.Reported{}.Kind(), By: screentest.SampleUser.ID, At: screentest.SampleMeetingTime, Text: "Đã họp với các sở, đang tổng hợp ý kiến."}, AuthorName: screentest.SampleUser.Name},
+		{Step: task.Step{Kind: task.TaskSubmitted{}.Kind(), By: "ha", At: screentest.SampleMeetingTime.Add(-time.Hour), Text: "Đã tiếp thu đủ ý kiến của các thành viên."}, AuthorName: directorHa.Name},
+		{Step: task.Step{Kind: task.TaskAccepted{}.Kind(), By: screentest.SampleUser.ID, At: screentest.SampleMeetingTime.AddDate(0, 0, -2)}, AuthorName: screentest.SampleUser.Name},
+		{Step: task.Step{Kind: task.Assigned{}.Kind(), By: "lan", For: "khoi", At: screentest.SampleMeetingTime.AddDate(0, 0, -3), To: currentUser}, AuthorName: "Đỗ Thị Lan", OnBehalfOfName: chairKhoi.Name}}
 	f.Origin = tasks.Origin{Title: "Phiên họp thường kỳ tháng 11 năm 2026", Meeting: "m", Item: "i2"}
 	return f
 }
@@ -102,8 +102,8 @@ func taskScreens() map[string]taskScreen {
 	}
 	away := func() *screentest.Fake {
 		f := fakeWithTasks()
-		f.MeetingsView.Status.ConnState, f.MeetingsView.Status.Pending = session.Offline, 1
-		f.TaskBoard.Mine[0].State, f.TaskBoard.Mine[0].NeedsAction, f.TaskBoard.Mine[0].Unsent = task.Accepted, false, true
+		f.MeetingsView.Status.ConnState, f.MeetingsView.Status.PendingCommands = session.Offline, 1
+		f.TaskBoard.AssignedToUser[0].State, f.TaskBoard.AssignedToUser[0].NeedsAction, f.TaskBoard.AssignedToUser[0].Unsent = task.Accepted, false, true
 		return f
 	}
 	return map[string]taskScreen{
@@ -124,14 +124,14 @@ func taskScreens() map[string]taskScreen {
 		}},
 		"task-conclusion": {upright, screentest.VietnameseOptions(1), func() *screentest.Fake {
 			f := screentest.FakeWithConclusion(screentest.SampleConclusion)
-			f.MayAssign, f.SuggestedDrafts = true, []tasks.Draft{{Description: "Giao Sở Tài chính chủ trì, phối hợp các sở, ngành tiếp thu ý kiến tại phiên họp, hoàn thiện hồ sơ trình Hội đồng nhân dân trước ngày 10/12/2026.", Assignee: "ha", Due: "2026-12-10", Assigner: "khoi"}}
+			f.MayAssign, f.SuggestedDrafts = true, []tasks.Draft{{Description: "Giao Sở Tài chính chủ trì, phối hợp các sở, ngành tiếp thu ý kiến tại phiên họp, hoàn thiện hồ sơ trình Hội đồng nhân dân trước ngày 10/12/2026.", Assignee: "ha", DueDate: "2026-12-10", Assigner: "khoi"}}
 			return f
 		}, func(s *screentest.Harness) { screentest.AreaOf[*minutesscreen.Area](s).OpenConclusion("m", "i2") }},
 		"task-write-phone": {screentest.Phone, screentest.VietnameseOptions(1), fakeWithTasks, stepFormOpener("late", dueDateStep)},
 		"task-files": {screentest.Phone, screentest.VietnameseOptions(1), func() *screentest.Fake {
 			f := fakeWithTasks()
 			f.Attachments = tasks.Attachments{SendPending: true, Files: []admin.Upload{{ID: "a", Name: "Báo cáo tiến độ khu đô thị.docx", Stage: admin.UploadDone},
-				{ID: "b", Name: "Ảnh hiện trường.jpg", Sent: 2_000_000, Bytes: 4_000_000, Stage: admin.UploadSending}}}
+				{ID: "b", Name: "Ảnh hiện trường.jpg", SentBytes: 2_000_000, TotalBytes: 4_000_000, Stage: admin.UploadSending}}}
 			return f
 		}, stepFormOpener("late", reportStep)},
 		"tasks-given": {upright, screentest.VietnameseOptions(1), fakeWithTasks, func(s *screentest.Harness) {
@@ -154,7 +154,7 @@ func TestAssignTaskParsesAssigneeAndDate(t *testing.T) {
 	s.Tap(i18n.T("task.give"))
 	s.TypeText("Sở Tài chính báo cáo phương án trước ngày 15/12")
 	s.Tap(i18n.T("task.give_now"))
-	if len(f.AssignedDrafts) != 1 || f.AssignedDrafts[0].Assignee != "ha" || f.AssignedDrafts[0].Due != "2026-12-15" || f.AssignedDrafts[0].Description != "Sở Tài chính báo cáo phương án trước ngày 15/12" {
+	if len(f.AssignedDrafts) != 1 || f.AssignedDrafts[0].Assignee != "ha" || f.AssignedDrafts[0].DueDate != "2026-12-15" || f.AssignedDrafts[0].Description != "Sở Tài chính báo cáo phương án trước ngày 15/12" {
 		t.Fatalf("%+v", f.AssignedDrafts)
 	}
 	if len(s.Views()) != 1 || len(f.Texts) != 0 {
@@ -183,7 +183,7 @@ func TestAssignTaskParsesAssigneeAndDate(t *testing.T) {
 // A task suggested by a conclusion is prefilled, and one more tap assigns it on behalf of the chair.
 func TestAssignTaskFromConclusion(t *testing.T) {
 	f := screentest.FakeWithConclusion(screentest.SampleConclusion)
-	f.MayAssign, f.SuggestedDrafts = true, []tasks.Draft{{Description: "Giao Sở Tài chính hoàn thiện hồ sơ.", Assignee: "ha", Due: "2026-12-10", Assigner: "khoi"}}
+	f.MayAssign, f.SuggestedDrafts = true, []tasks.Draft{{Description: "Giao Sở Tài chính hoàn thiện hồ sơ.", Assignee: "ha", DueDate: "2026-12-10", Assigner: "khoi"}}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	screentest.AreaOf[*minutesscreen.Area](s).OpenConclusion("m", "i2")
 	s.Tap(f.SuggestedDrafts[0].Description)
@@ -210,7 +210,7 @@ func TestTaskLifecycle(t *testing.T) {
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
 	f.Commands = nil
 	s.Tap(i18n.T("task.mine"))
-	s.Tap(taskTitle(f.TaskBoard.Mine[0].Task))
+	s.Tap(taskTitle(f.TaskBoard.AssignedToUser[0].Task))
 	s.Tap(i18n.T("task.do.accept"))
 	s.ExpectCommands("saw task new", "accept new")
 	s.Tap(i18n.T("task.do.ask"))
@@ -245,7 +245,7 @@ func TestTaskLifecycle(t *testing.T) {
 	s.Tap(i18n.T("task.decline"))
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands("decline w1 of asks: ")
-	f.TaskBoard.Assigned = nil
+	f.TaskBoard.AssignedByUser = nil
 	s.Update()
 	if !s.Shows(i18n.T("task.gone")) {
 		t.Error("a task that is no longer visible is still shown")
@@ -285,13 +285,13 @@ func TestTaskUpdatesAreNotifiedOnce(t *testing.T) {
 	f, o, reported := fakeWithTasks(), screentest.VietnameseOptions(1), []string(nil)
 	o.SystemNotify = func(_, text string) { reported = append(reported, text) }
 	s := screentest.New(t, f, o, screentest.Tablet)
-	f.Alerts.New = f.TaskBoard.Mine[:1]
+	f.Alerts.Changed = f.TaskBoard.AssignedToUser[:1]
 	s.Update()
 	s.Update()
-	if want := i18n.T("task.arrived", taskTitle(f.TaskBoard.Mine[0].Task)); len(reported) != 1 || reported[0] != want || !s.Shows(want) {
+	if want := i18n.T("task.arrived", taskTitle(f.TaskBoard.AssignedToUser[0].Task)); len(reported) != 1 || reported[0] != want || !s.Shows(want) {
 		t.Errorf("notifications: %q", reported)
 	}
-	f.Alerts.Due = make([]tasks.Reminder, 3)
+	f.Alerts.Reminders = make([]tasks.Reminder, 3)
 	s.Update()
 	if len(reported) != 2 || reported[1] != i18n.N("task.morning", 3) {
 		t.Errorf("notifications after the morning reminder: %q", reported)

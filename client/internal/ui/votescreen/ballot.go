@@ -180,7 +180,7 @@ func (b *Ballot) showNextVote() {
 		if b.isSnoozed(v) {
 			continue
 		}
-		b.isShown, b.minimized, b.reminderCount = true, v.IsWrittenOpinion, v.Reminded
+		b.isShown, b.minimized, b.reminderCount = true, v.IsWrittenOpinion, v.ReminderCount
 		b.resumeDraft(v)
 		b.setView(v)
 		return
@@ -199,10 +199,10 @@ func (b *Ballot) setView(v votes.BallotView) {
 	if v.Ballot != votes.BallotNone && b.step != stepSent && before.Ballot != v.Ballot {
 		b.step = stepSent
 	}
-	if v.Reminded > b.reminderCount && v.MayVote {
-		b.reminderCount, b.minimized = v.Reminded, b.minimized && v.IsWrittenOpinion
+	if v.ReminderCount > b.reminderCount && v.MayVote {
+		b.reminderCount, b.minimized = v.ReminderCount, b.minimized && v.IsWrittenOpinion
 	}
-	b.reminderCount = v.Reminded
+	b.reminderCount = v.ReminderCount
 }
 
 // model returns everything that the page depends on, except the time and turnout, which are updated in place.

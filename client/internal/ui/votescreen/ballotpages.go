@@ -74,11 +74,11 @@ func (b *Ballot) header() []fyne.CanvasObject {
 		kind = "vote.ahead.answer"
 	}
 	chips := []fyne.CanvasObject{widget.NewText(strings.ToUpper(i18n.T(kind)), widget.StyleStrong.Colored(theme.Accent)), modeChip(v.Mode)}
-	if v.Timed && b.isOpen() && !v.IsWrittenOpinion {
+	if v.HasDeadline && b.isOpen() && !v.IsWrittenOpinion {
 		b.timeLeftChip = widget.NewChip(timeLeftText(v.Remaining), widget.ChipNeutral).WithIcon(icons.Clock)
 		chips = append(chips, b.timeLeftChip)
 	}
-	if v.Reminded > 0 && v.MayVote {
+	if v.ReminderCount > 0 && v.MayVote {
 		chips = append(chips, widget.NewChip(i18n.T("vote.reminded"), widget.ChipNotice).WithIcon(icons.Bell))
 	}
 	style := widget.StyleTitle
@@ -114,7 +114,7 @@ func modeChip(m poll.Mode) fyne.CanvasObject {
 // details returns the deadline, the required majority and the link to the document.
 func (b *Ballot) details() []fyne.CanvasObject {
 	v := b.view
-	out := append(deadlineLine(v.IsWrittenOpinion, v.Until), widget.NewText(phraseText(v.Threshold), widget.StyleSecondary.Colored(theme.Secondary)))
+	out := append(deadlineLine(v.IsWrittenOpinion, v.Deadline), widget.NewText(phraseText(v.Threshold), widget.StyleSecondary.Colored(theme.Secondary)))
 	if v.Subject.Item == "" {
 		return out
 	}
@@ -338,7 +338,7 @@ func (b *Ballot) acceptsRemark() bool {
 		return false
 	}
 	one := (v.Method == poll.Approve || v.Method == poll.ChooseOne) && b.selection[0] < len(v.Choices)
-	return v.Remarks || one && v.Choices[b.selection[0]].Remark
+	return v.AllowsRemarks || one && v.Choices[b.selection[0]].Remark
 }
 
 // statusPage shows the delivery status of the ballot, so that the user knows whether it was counted.
@@ -352,14 +352,14 @@ func (b *Ballot) statusPage() *overlayPage {
 	case votes.BallotCounted:
 		title := i18n.T("vote.counted")
 		help := ""
-		if !v.At.IsZero() {
-			help = i18n.T("vote.counted_at", i18n.Clock(v.At.Local()))
+		if !v.CountedAt.IsZero() {
+			help = i18n.T("vote.counted_at", i18n.Clock(v.CountedAt.Local()))
 		}
 		return b.messagePage(icons.Check, theme.Positive, title, help)
 	case votes.BallotLate:
 		return b.messagePage(icons.Clock, theme.Negative, i18n.T("vote.late"), i18n.T("vote.late_help"))
 	case votes.BallotRefused:
-		return b.messagePage(icons.TriangleAlert, theme.Negative, i18n.T("vote.refused"), i18n.Refusal(v.Code))
+		return b.messagePage(icons.TriangleAlert, theme.Negative, i18n.T("vote.refused"), i18n.Refusal(v.ErrorCode))
 	case votes.BallotOnOtherDevice:
 		return b.messagePage(icons.Info, theme.Notice, i18n.T("vote.away"), i18n.T("vote.away_help"))
 	case votes.BallotNone:
@@ -378,8 +378,8 @@ func (b *Ballot) messagePage(icon icons.Name, color fyne.ThemeColorName, title, 
 		objects = append(objects, widget.NewText(help, widget.StyleBody.Centered()))
 	}
 	objects = append(objects, widget.NewText(v.Question, widget.StyleSecondary.Centered().Colored(theme.Secondary)))
-	if v.Mine != nil && v.Ballot != votes.BallotOnOtherDevice && (v.Mode != poll.Secret || v.Ballot != votes.BallotCounted) {
-		objects = append(objects, widget.NewText(i18n.T("vote.yours", b.selectionText(v.Mine.Marks)), widget.StyleStrong.Centered()))
+	if v.OwnBallot != nil && v.Ballot != votes.BallotOnOtherDevice && (v.Mode != poll.Secret || v.Ballot != votes.BallotCounted) {
+		objects = append(objects, widget.NewText(i18n.T("vote.yours", b.selectionText(v.OwnBallot.Marks)), widget.StyleStrong.Centered()))
 	}
 	if v.State == meeting.Polling && v.Voters > 0 && v.Ballot != votes.BallotWaiting { // while offline, the turnout is only this device's prediction
 		b.turnoutText = widget.NewText(i18n.T("vote.turnout", v.Turnout, v.Voters), widget.StyleSecondary.Centered().Colored(theme.Secondary))
@@ -462,7 +462,7 @@ func (b *Ballot) bannerPage() *overlayPage {
 		text = string(r[:limit-1]) + "…"
 	}
 	buttons := []fyne.CanvasObject{widget.NewButton(action, widget.Filled, open)}
-	if v.Timed && b.isOpen() && !v.IsWrittenOpinion {
+	if v.HasDeadline && b.isOpen() && !v.IsWrittenOpinion {
 		b.timeLeftChip = widget.NewChip(timeLeftText(v.Remaining), widget.ChipNeutral).WithIcon(icons.Clock)
 		buttons = append([]fyne.CanvasObject{b.timeLeftChip}, buttons...)
 	}

@@ -91,7 +91,7 @@ func (c *Chair) Close() { c.lifecycle.End() }
 
 // currentVotes returns the votes of the current item.
 func (c *Chair) currentVotes() []votes.VoteRow {
-	return slices.DeleteFunc(slices.Clone(c.view.Votes), func(r votes.VoteRow) bool { return r.Item != c.view.Current })
+	return slices.DeleteFunc(slices.Clone(c.view.Votes), func(r votes.VoteRow) bool { return r.Item != c.view.CurrentItem })
 }
 
 // Refresh shows the controller's current state and reports whether anything was rebuilt.
@@ -167,9 +167,9 @@ func voteSummary(vote votes.VoteRow) string {
 	case vote.State == meeting.Polling:
 		parts = append(parts, i18n.T("vote.turnout", vote.Turnout, vote.Voters))
 		switch {
-		case vote.IsWrittenOpinion && !vote.Until.IsZero():
-			parts = append(parts, i18n.T("vote.ahead.until", formatDeadline(vote.Until)))
-		case vote.Timed:
+		case vote.IsWrittenOpinion && !vote.Deadline.IsZero():
+			parts = append(parts, i18n.T("vote.ahead.until", formatDeadline(vote.Deadline)))
+		case vote.HasDeadline:
 			parts = append(parts, timeLeftText(vote.Remaining))
 		}
 	case vote.State == meeting.Cancelled:
@@ -234,14 +234,14 @@ func (c *Chair) openVotePage(vote agenda.VoteRef) {
 
 func (c *Chair) buildVotePage(vote votes.VoteRow) fyne.CanvasObject {
 	chips := []fyne.CanvasObject{rowChips(vote)[0], modeChip(vote.Mode)}
-	if vote.Timed && !vote.IsWrittenOpinion {
+	if vote.HasDeadline && !vote.IsWrittenOpinion {
 		chips = append(chips, c.timeLeftChip)
 	}
-	if vote.Corrections > 0 {
+	if vote.CorrectionCount > 0 {
 		chips = append(chips, widget.NewChip(upperFirst(i18n.T("vote.corrected")), widget.ChipNotice))
 	}
 	objects := []fyne.CanvasObject{widget.Flow(8, chips...), widget.NewText(vote.Question, widget.StyleHeading), widget.NewText(phraseText(vote.Threshold), widget.StyleSecondary)}
-	objects = append(objects, deadlineLine(vote.IsWrittenOpinion, vote.Until)...)
+	objects = append(objects, deadlineLine(vote.IsWrittenOpinion, vote.Deadline)...)
 	if vote.DeadlineUncertain {
 		objects = append(objects, widget.NewText(i18n.T("vote.ahead.deadline_lunar"), widget.StyleSecondary))
 	}
@@ -279,7 +279,7 @@ func (c *Chair) buildStateSection(vote votes.VoteRow) []fyne.CanvasObject {
 		return []fyne.CanvasObject{widget.NewText(i18n.T(key), widget.StyleLead)}
 	}
 	var out []fyne.CanvasObject
-	if !vote.Public {
+	if !vote.ResultIsPublic {
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.only_you"), "", nil))
 	}
 	out = append(out, resultObjects(*vote.Result, false, false)...)
@@ -346,21 +346,21 @@ func (c *Chair) buildTurnout(vote votes.VoteRow) []fyne.CanvasObject {
 	if len(vote.Disconnected) > 0 {
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.held", strings.Join(vote.Disconnected, ", ")), i18n.T("vote.chair.extend"), func() { c.extendVote(vote) }))
 	}
-	if len(vote.Waiting) == 0 {
+	if len(vote.NotYetVoted) == 0 {
 		return append(out, widget.Flow(8, widget.NewChip(i18n.T("vote.chair.all_voted"), widget.ChipLive).WithIcon(icons.Check)))
 	}
-	out = append(out, widget.NewText(i18n.T("vote.chair.not_yet", len(vote.Waiting)), widget.StyleLead))
-	if vote.CanVoteFor {
+	out = append(out, widget.NewText(i18n.T("vote.chair.not_yet", len(vote.NotYetVoted)), widget.StyleLead))
+	if vote.CanVoteOnBehalf {
 		out = append(out, widget.NewText(i18n.T("vote.for.tap"), widget.StyleSecondary))
 	}
-	rows := make([]nameRow, len(vote.Waiting))
-	for i, e := range vote.Waiting {
+	rows := make([]nameRow, len(vote.NotYetVoted))
+	for i, e := range vote.NotYetVoted {
 		rows[i] = nameRow{e.Name, func() []fyne.CanvasObject {
 			data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: e.Name, Subtitle: e.Position, Compact: true}
 			if e.ConnectionKnown && !e.Connected {
 				data.Chips = []*widget.Chip{widget.NewChip(i18n.T("vote.chair.not_here"), widget.ChipOffline)}
 			}
-			if vote.CanVoteFor {
+			if vote.CanVoteOnBehalf {
 				data.ShowChevron = true
 				return []fyne.CanvasObject{widget.NewCard(data, func() { c.openVoteOnBehalf(vote, e) })}
 			}
@@ -384,11 +384,11 @@ func (c *Chair) nextStepButton(vote votes.VoteRow) fyne.CanvasObject {
 	step := func(key string, icon icons.Name, do func()) fyne.CanvasObject {
 		c.nextButton.OnTapped = do
 		c.nextButton.SetIcon(icon)
-		if vote.Pending { // waiting for the server's response
+		if vote.HasPendingCommand { // waiting for the server's response
 			key = "chair.under_way"
 		}
 		c.nextButton.SetLabel(i18n.T(key))
-		c.nextButton.SetEnabled(!vote.Pending)
+		c.nextButton.SetEnabled(!vote.HasPendingCommand)
 		return c.nextButton
 	}
 	switch {
@@ -432,8 +432,8 @@ func (c *Chair) secondaryButtons(vote votes.VoteRow) fyne.CanvasObject {
 	add(vote.CanClose && vote.IsWrittenOpinion, "vote.ahead.close", widget.Outlined, icons.Check, func() { c.confirmClose(vote) })
 	add(vote.CanExtend && vote.IsWrittenOpinion, "vote.ahead.extend", widget.Outlined, icons.Clock, func() { c.extendVote(vote) })
 	add(vote.CanExtend && !vote.IsWrittenOpinion, "vote.chair.extend", widget.Outlined, icons.Clock, func() { c.extendVote(vote) })
-	add(vote.CanEnter, "vote.figures.enter", widget.Outlined, icons.Pencil, func() { c.openTallyForm(vote.VoteRef) })
-	add(vote.CanCorrect, "vote.figures.correct", widget.Outlined, icons.Pencil, func() { c.openTallyForm(vote.VoteRef) })
+	add(vote.CanEnterTally, "vote.figures.enter", widget.Outlined, icons.Pencil, func() { c.openTallyForm(vote.VoteRef) })
+	add(vote.CanCorrectTally, "vote.figures.correct", widget.Outlined, icons.Pencil, func() { c.openTallyForm(vote.VoteRef) })
 	add(vote.CanRepeat, "vote.chair.repeat", widget.Outlined, icons.RefreshCw, func() { c.repeatVote(vote.VoteRef, false) })
 	add(vote.CanRepeat && vote.Result != nil && vote.Result.Repeatable, "vote.chair.repeat_openly", widget.Outlined, icons.Users, func() { c.repeatVote(vote.VoteRef, true) })
 	c.addDownloadButtons(vote, add)

@@ -16,7 +16,7 @@ func closeVoteConfirmation(vote votes.VoteRow) widget.Confirmation {
 	if vote.IsWrittenOpinion {
 		key = "vote.ahead.close"
 	}
-	if n := len(vote.Waiting); n > 0 {
+	if n := len(vote.NotYetVoted); n > 0 {
 		help = i18n.T("vote.chair.close_help", n)
 	}
 	return widget.Confirmation{Title: i18n.T(key) + "?", HelpText: help, YesLabel: i18n.T(key), NoLabel: i18n.T("common.cancel")}

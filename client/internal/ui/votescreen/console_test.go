@@ -89,7 +89,7 @@ func TestConsoleScreenshots(t *testing.T) {
 			return canvas
 		})
 	}
-	election := votes.VoteForm{Question: "Bầu đại biểu dự Hội nghị", Template: meeting.TemplateElection, Mode: poll.Secret, Options: sampleNames[:3], Seats: 2, Seconds: 180}
+	election := votes.VoteForm{Question: "Bầu đại biểu dự Hội nghị", Template: meeting.TemplateElection, Mode: poll.Secret, Options: sampleNames[:3], Seats: 2, TimeLimitSeconds: 180}
 	for _, p := range []struct {
 		name     string
 		size     fyne.Size
@@ -334,7 +334,7 @@ func TestBallotMinimizesAndReturnsOnReminder(t *testing.T) {
 	if seen != "d1" || b.IsModal() {
 		t.Errorf("read %q, in the way %t", seen, b.IsModal())
 	}
-	d.views[0].Reminded = 1
+	d.views[0].ReminderCount = 1
 	b.Refresh()
 	if !b.IsModal() {
 		t.Error("the reminder is not seen")

@@ -48,7 +48,7 @@ func (c *Chair) addDownloadButtons(vote votes.VoteRow, add func(enabled bool, ke
 	}
 	add(saves && vote.IsWrittenOpinion, "vote.ahead.summary", widget.Outlined, icons.Download, get("tong-hop-y-kien-"+sanitizeFileName(vote.ItemNumber)+".pdf",
 		func(done func([]byte, error)) { c.actions.OpinionSummary(vote.VoteRef, done) }))
-	add(saves && vote.IsWrittenOpinion && vote.IsRunByUser && len(vote.Result.Voted) > 0, "vote.ahead.forms", widget.Outlined, icons.Download, get("phieu-lay-y-kien-"+sanitizeFileName(vote.ItemNumber)+".pdf",
+	add(saves && vote.IsWrittenOpinion && vote.IsRunByUser && len(vote.Result.NamedBallots) > 0, "vote.ahead.forms", widget.Outlined, icons.Download, get("phieu-lay-y-kien-"+sanitizeFileName(vote.ItemNumber)+".pdf",
 		func(done func([]byte, error)) { c.actions.OpinionForms(vote.VoteRef, done) }))
 	add(saves && !vote.IsWrittenOpinion, "vote.chair.paper", widget.Outlined, icons.Download, get(fileName(vote, "pdf"), protocolOf("pdf")))
 	add(saves && !vote.IsWrittenOpinion, "vote.chair.word", widget.Outlined, icons.Download, get(fileName(vote, "docx"), protocolOf("docx")))
@@ -72,11 +72,11 @@ func fileName(vote votes.VoteRow, format string) string {
 // namedBallots lists the ballots of an open vote by name. If downloadForm is not nil, a tap calls it to download that
 // person's opinion form.
 func namedBallots(list *nameList, result votes.VoteResult, downloadForm func(votes.Voter)) []fyne.CanvasObject {
-	if len(result.Voted) == 0 {
+	if len(result.NamedBallots) == 0 {
 		return nil
 	}
-	rows := make([]nameRow, len(result.Voted))
-	for i, v := range result.Voted {
+	rows := make([]nameRow, len(result.NamedBallots))
+	for i, v := range result.NamedBallots {
 		rows[i] = nameRow{v.Name, func() []fyne.CanvasObject { return voterLines(v, downloadForm) }}
 	}
 	head := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("vote.names"), widget.StyleStrong.Colored(theme.Secondary))}

@@ -34,7 +34,7 @@ func talliedOpinionRow() votes.VoteRow {
 	r.Result.IsWrittenOpinion = true
 	for i, name := range sampleNames {
 		b := all[poll.PersonID(fmt.Sprintf("p%02d", i))]
-		r.Result.Voted = append(r.Result.Voted, votes.Voter{ID: meeting.PersonID(fmt.Sprintf("p%02d", i)), Name: name, Choice: p.DescribeBallot(b), Remark: b.Remark})
+		r.Result.NamedBallots = append(r.Result.NamedBallots, votes.Voter{ID: meeting.PersonID(fmt.Sprintf("p%02d", i)), Name: name, Choice: p.DescribeBallot(b), Remark: b.Remark})
 	}
 	return r
 }
@@ -75,7 +75,7 @@ func TestDownloadOpinionDocuments(t *testing.T) {
 
 func TestOnlyVoteOrganizerDownloadsOthersForms(t *testing.T) {
 	r := talliedOpinionRow()
-	r.IsRunByUser, r.Public, r.State = false, true, meeting.Announced
+	r.IsRunByUser, r.ResultIsPublic, r.State = false, true, meeting.Announced
 	c, canvas := showChair(t, &fakeDeskActions{view: votesView(r)}, lightTheme, tablet, (&fakeSaver{}).save)
 	c.openVotePage(r.VoteRef)
 	if hasButton(canvas, "vote.ahead.forms") || showsText(canvas, i18n.T("vote.ahead.tap_form")) {
@@ -86,7 +86,7 @@ func TestOnlyVoteOrganizerDownloadsOthersForms(t *testing.T) {
 // answeredOpinion returns a written opinion that was submitted.
 func answeredOpinion() votes.BallotView {
 	return modifiedCopy(opinionBallot(), func(v *votes.BallotView) {
-		v.Ballot, v.MayVote, v.MayChange, v.Mine, v.At = votes.BallotCounted, false, true, &poll.Ballot{Marks: []int{1}, Remark: "Chưa rõ"}, countedAt
+		v.Ballot, v.MayVote, v.MayChange, v.OwnBallot, v.CountedAt = votes.BallotCounted, false, true, &poll.Ballot{Marks: []int{1}, Remark: "Chưa rõ"}, countedAt
 		v.Item.Number = "3"
 	})
 }
@@ -117,7 +117,7 @@ func TestDownloadOwnOpinionForm(t *testing.T) {
 // largeResultRow returns the result of an open vote with n voters.
 func largeResultRow(n int) votes.VoteRow {
 	r := pollingRow()
-	r.State, r.IsRunByUser, r.Public, r.Turnout, r.Voters, r.Question = meeting.Announced, true, true, n, n, "Thông qua chương trình phiên họp"
+	r.State, r.IsRunByUser, r.ResultIsPublic, r.Turnout, r.Voters, r.Question = meeting.Announced, true, true, n, n, "Thông qua chương trình phiên họp"
 	r.CanClose, r.CanExtend, r.CanRemind, r.CanCancel = false, false, false, false
 	p, all := committeePoll(poll.NamedLive), map[poll.PersonID]poll.Ballot{}
 	roll := poll.Roll{}
@@ -130,7 +130,7 @@ func largeResultRow(n int) votes.VoteRow {
 	}
 	r.Result = tallyResult(p, roll, poll.Votes{Named: all})
 	for i := range n {
-		r.Result.Voted = append(r.Result.Voted, votes.Voter{ID: roll.Voters[i], Name: fmt.Sprintf("%s %d", sampleNames[i%len(sampleNames)], i+1), Choice: p.DescribeBallot(all[roll.Voters[i]])})
+		r.Result.NamedBallots = append(r.Result.NamedBallots, votes.Voter{ID: roll.Voters[i], Name: fmt.Sprintf("%s %d", sampleNames[i%len(sampleNames)], i+1), Choice: p.DescribeBallot(all[roll.Voters[i]])})
 	}
 	return r
 }

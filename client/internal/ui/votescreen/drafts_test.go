@@ -26,8 +26,8 @@ func simulateMeetingEvents(b *Ballot, actions *fakeBallotActions) {
 	}
 	change(func(v *votes.BallotView) { v.Turnout++; v.Remaining -= time.Second })
 	change(func(v *votes.BallotView) { v.Status = agenda.Status{ConnState: session.Offline} })
-	change(func(v *votes.BallotView) { v.Status = agenda.Status{ConnState: session.Live, Pending: 3} })
-	change(func(v *votes.BallotView) { v.Reminded++ })
+	change(func(v *votes.BallotView) { v.Status = agenda.Status{ConnState: session.Live, PendingCommands: 3} })
+	change(func(v *votes.BallotView) { v.ReminderCount++ })
 	change(func(v *votes.BallotView) { v.Remaining += 2 * time.Minute; v.Voters++ })
 	actions.views = slices.Insert(actions.views, 0, other)
 	b.Refresh()
@@ -56,7 +56,7 @@ func TestBallotInputSurvivesEvents(t *testing.T) {
 			}
 		}, `cast v1 [2 1 0] ""`},
 		"an answer before it is confirmed": {openBallot(), func(b *Ballot) { b.choose([]int{1}) }, `cast v1 [1] ""`},
-		"words": {modifiedCopy(openBallot(), func(v *votes.BallotView) { v.Remarks = true }), func(b *Ballot) {
+		"words": {modifiedCopy(openBallot(), func(v *votes.BallotView) { v.AllowsRemarks = true }), func(b *Ballot) {
 			b.choose([]int{2})
 			b.remarkField.SetText("Đề nghị làm rõ\nnguồn vốn")
 		}, `cast v1 [2] "Đề nghị làm rõ\nnguồn vốn"`},

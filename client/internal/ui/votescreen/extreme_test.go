@@ -30,10 +30,10 @@ func TestExtremeContentIsNotClipped(t *testing.T) {
 	}
 	elect := modifiedCopy(electionBallot(), func(v *votes.BallotView) { v.Question, v.Choices = longWord, choicesOf(many()) })
 	grade := modifiedCopy(confidenceBallot(), func(v *votes.BallotView) { v.Question, v.Choices = longQuestion, choicesOf(many()) })
-	asked := modifiedCopy(openBallot(), func(v *votes.BallotView) { v.Question, v.Mode, v.Remarks = longQuestion, poll.Secret, true })
+	asked := modifiedCopy(openBallot(), func(v *votes.BallotView) { v.Question, v.Mode, v.AllowsRemarks = longQuestion, poll.Secret, true })
 	over := voteRow(func(r *votes.VoteRow) { *r = announcedRow(); r.Question = longWord })
-	for i := range over.Result.Voted {
-		over.Result.Voted[i].Name, over.Result.Voted[i].Remark = longName, longWord
+	for i := range over.Result.NamedBallots {
+		over.Result.NamedBallots[i].Name, over.Result.NamedBallots[i].Remark = longName, longWord
 	}
 	ballot := func(v votes.BallotView, then func(*Ballot)) func(*testing.T, theme.Options, fyne.Size) fyne.Canvas {
 		return func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {

@@ -80,7 +80,7 @@ func committeePoll(mode poll.Mode) poll.Poll {
 func openBallot() votes.BallotView {
 	return votes.BallotView{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, Status: agenda.Status{ConnState: session.Live}, Question: sampleQuestion,
 		Subject: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Page: 4}}, Method: poll.Approve, Mode: poll.NamedLive, Choices: statutoryChoices(),
-		Threshold: committeePoll(poll.NamedLive).Requirement(testRoll(19, 2)), State: meeting.Polling, Timed: true, Remaining: 85 * time.Second, Turnout: 3, Voters: 19, MayVote: true, AllowsChanges: true}
+		Threshold: committeePoll(poll.NamedLive).Requirement(testRoll(19, 2)), State: meeting.Polling, HasDeadline: true, Remaining: 85 * time.Second, Turnout: 3, Voters: 19, MayVote: true, AllowsChanges: true}
 }
 
 func modifiedCopy(v votes.BallotView, change func(*votes.BallotView)) votes.BallotView {
@@ -92,9 +92,9 @@ func votedBallot(state votes.BallotState, mode poll.Mode) votes.BallotView {
 	return modifiedCopy(openBallot(), func(v *votes.BallotView) {
 		v.Mode, v.Ballot, v.MayVote, v.Turnout = mode, state, false, 14
 		v.MayChange = mode != poll.Secret
-		v.Mine = &poll.Ballot{Marks: []int{0}}
+		v.OwnBallot = &poll.Ballot{Marks: []int{0}}
 		if state == votes.BallotCounted {
-			v.At = countedAt
+			v.CountedAt = countedAt
 		}
 	})
 }
@@ -102,11 +102,11 @@ func votedBallot(state votes.BallotState, mode poll.Mode) votes.BallotView {
 // tallyResult runs a real tally and converts it to a view.
 func tallyResult(p poll.Poll, r poll.Roll, voteData poll.Votes) *votes.VoteResult {
 	t := poll.Tally(p, r, voteData)
-	out := &votes.VoteResult{Verdict: t.Verdict, Reason: t.Reason, Headline: t.Headline(p), Sentence: t.Sentence(p), Source: t.Rule.Phrase(),
+	out := &votes.VoteResult{Verdict: t.Verdict, Reason: t.Reason, Headline: t.Headline(p), Sentence: t.Sentence(p), RuleCitation: t.Rule.Phrase(),
 		Members: t.Members, Present: t.Present, Voters: t.Voters, Cast: t.Cast, NotVoted: t.Silent, Absent: t.Absent, Repeatable: t.Reason == poll.TiedSecret}
 	for i, o := range p.Options {
 		out.Outcomes = append(out.Outcomes, votes.Outcome{Choice: votes.Choice{Label: o.Phrase(), Side: o.Side}, Count: t.Options[i].Count,
-			Grades: t.Options[i].Grades, Won: t.Options[i].Won, Tied: t.Options[i].Tied, Mark: t.Options[i].Mark})
+			Grades: t.Options[i].Grades, Won: t.Options[i].Won, Tied: t.Options[i].Tied, ConsequenceKey: t.Options[i].Mark})
 	}
 	for _, g := range p.Grades {
 		out.Grades = append(out.Grades, votes.Choice{Label: g.Phrase()})
@@ -127,7 +127,7 @@ func secretBallots(counts ...int) (out []poll.Ballot) {
 func approvalResult(yes, no, abstain int) *votes.VoteResult {
 	all := secretBallots(yes, no, abstain)
 	r := tallyResult(committeePoll(poll.Secret), testRoll(19, 2), poll.Votes{Secret: all, Taken: len(all)})
-	r.Digest = strings.Repeat("7f3a90c2", 8)
+	r.BallotListDigest = strings.Repeat("7f3a90c2", 8)
 	return r
 }
 

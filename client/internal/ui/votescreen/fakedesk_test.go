@@ -86,8 +86,8 @@ func (a *fakeDeskActions) OpinionForm(_ agenda.VoteRef, person meeting.PersonID,
 	done([]byte("data"), a.err)
 }
 func (a *fakeDeskActions) PrepareVote(_ string, item meeting.ItemID, vote meeting.VoteID, f votes.VoteForm) error {
-	a.savedDeadline, a.savedForms = f.Until, append(a.savedForms, f)
-	return a.record("prepare %s %s %s %s %q %v %d %d", item, vote, f.Template, f.Mode, f.Question, f.Options, f.Seats, f.Seconds)
+	a.savedDeadline, a.savedForms = f.Deadline, append(a.savedForms, f)
+	return a.record("prepare %s %s %s %s %q %v %d %d", item, vote, f.Template, f.Mode, f.Question, f.Options, f.Seats, f.TimeLimitSeconds)
 }
 func (a *fakeDeskActions) Rules() admin.RulesView                         { return a.rules }
 func (a *fakeDeskActions) VoteForm(agenda.VoteRef) (votes.VoteForm, bool) { return a.form, true }
@@ -119,8 +119,8 @@ func voteRow(modify func(*votes.VoteRow)) votes.VoteRow {
 
 func pollingRow() votes.VoteRow {
 	return voteRow(func(r *votes.VoteRow) {
-		r.State, r.Timed, r.Remaining, r.Turnout = meeting.Polling, true, 85*time.Second, 5
-		r.Waiting = testVoters(0, 1)[:3]
+		r.State, r.HasDeadline, r.Remaining, r.Turnout = meeting.Polling, true, 85*time.Second, 5
+		r.NotYetVoted = testVoters(0, 1)[:3]
 		r.CanRemind, r.CanExtend, r.CanClose = true, true, true
 	})
 }
@@ -141,14 +141,14 @@ func talliedRow() votes.VoteRow {
 
 func announcedRow() votes.VoteRow {
 	return voteRow(func(r *votes.VoteRow) {
-		r.State, r.Result, r.Public, r.CanRepeat, r.CanCancel = meeting.Announced, approvalResult(12, 3, 2), true, true, false
+		r.State, r.Result, r.ResultIsPublic, r.CanRepeat, r.CanCancel = meeting.Announced, approvalResult(12, 3, 2), true, true, false
 		for i, n := range sampleNames {
-			r.Result.Voted = append(r.Result.Voted, votes.Voter{Name: n, Choice: []poll.Phrase{statutoryChoices()[i%3].Label}})
+			r.Result.NamedBallots = append(r.Result.NamedBallots, votes.Voter{Name: n, Choice: []poll.Phrase{statutoryChoices()[i%3].Label}})
 		}
-		r.Result.Voted[1].Remark = "Đề nghị làm rõ nguồn vốn bố trí cho công trình chuyển tiếp."
+		r.Result.NamedBallots[1].Remark = "Đề nghị làm rõ nguồn vốn bố trí cho công trình chuyển tiếp."
 	})
 }
 
 func votesView(rows ...votes.VoteRow) votes.ListView {
-	return votes.ListView{Current: "i2", Votes: rows, CanPrepare: true}
+	return votes.ListView{CurrentItem: "i2", Votes: rows, CanPrepare: true}
 }

@@ -74,7 +74,7 @@ func (v *voteForm) advancedSection() []fyne.CanvasObject {
 		return []fyne.CanvasObject{widget.NewText(v.summary(), widget.StyleSecondary), widget.Flow(8, open)}
 	}
 	out := []fyne.CanvasObject{widget.Divider()}
-	if v.form.Choices.Answers != "" {
+	if v.form.Settings.AnswerSet != "" {
 		out = append(out, v.answerSetChoice())
 	}
 	out = append(out, v.voterSection()...)
@@ -83,7 +83,7 @@ func (v *voteForm) advancedSection() []fyne.CanvasObject {
 
 // summary describes the voters and the enabled settings in one line.
 func (v *voteForm) summary() string {
-	c := v.form.Choices
+	c := v.form.Settings
 	parts := []string{i18n.T("vote.electors."+string(c.Electors)) + " (" + strconv.Itoa(v.eligibleVoters().Count(*c)) + ")"}
 	for _, s := range v.allSwitches() {
 		if *s.value && s.isSupported {
@@ -108,15 +108,15 @@ func (v *voteForm) answerSetChoice() fyne.CanvasObject {
 		}
 		labels[i] = strings.Join(parts, " / ")
 	}
-	return radioGroup(i18n.T("vote.desk.answers"), labels, slices.Index(sets, v.form.Choices.Answers), func(i int) {
-		v.form.Choices.Answers = sets[i]
+	return radioGroup(i18n.T("vote.desk.answers"), labels, slices.Index(sets, v.form.Settings.AnswerSet), func(i int) {
+		v.form.Settings.AnswerSet = sets[i]
 		v.rebuild()
 	})
 }
 
 // voterSection selects who may vote, and shows whether stand-ins have a vote.
 func (v *voteForm) voterSection() []fyne.CanvasObject {
-	c, people := v.form.Choices, v.eligibleVoters()
+	c, people := v.form.Settings, v.eligibleVoters()
 	kinds := []meeting.Electors{meeting.Members, meeting.Everybody, meeting.Named}
 	labels := make([]string, len(kinds))
 	for i, k := range kinds {
@@ -138,13 +138,13 @@ func (v *voteForm) voterSection() []fyne.CanvasObject {
 
 // voterCard returns the card of a possible voter. A tap adds or removes them.
 func (v *voteForm) voterCard(p votes.EligibleVoter) fyne.CanvasObject {
-	c := v.form.Choices
-	has := slices.Contains(c.Named, p.ID)
+	c := v.form.Settings
+	has := slices.Contains(c.NamedVoters, p.ID)
 	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User, Done: has}, Title: p.Name, Subtitle: p.Position, Compact: true, Selected: has}, func() {
 		if has {
-			c.Named = slices.DeleteFunc(slices.Clone(c.Named), func(id meeting.PersonID) bool { return id == p.ID })
+			c.NamedVoters = slices.DeleteFunc(slices.Clone(c.NamedVoters), func(id meeting.PersonID) bool { return id == p.ID })
 		} else {
-			c.Named = append(slices.Clone(c.Named), p.ID)
+			c.NamedVoters = append(slices.Clone(c.NamedVoters), p.ID)
 		}
 		v.rebuild()
 	})
@@ -157,7 +157,7 @@ func standInsText(standIns []votes.StandIn) fyne.CanvasObject {
 	}
 	names := make([]string, len(standIns))
 	for i, s := range standIns {
-		names[i] = i18n.T("vote.stand_in", s.Name, s.For)
+		names[i] = i18n.T("vote.stand_in", s.Name, s.StandsInFor)
 	}
 	return widget.NewText(i18n.T("vote.stand_ins", strings.Join(names, "; ")), widget.StyleSecondary)
 }
@@ -170,13 +170,13 @@ type formSwitch struct {
 }
 
 func (v *voteForm) allSwitches() []formSwitch {
-	c, open := v.form.Choices, v.form.Mode != poll.Secret
+	c, open := v.form.Settings, v.form.Mode != poll.Secret
 	return []formSwitch{
-		{"vote.desk.changes", &c.Changes, open},
-		{"vote.desk.remarks", &c.Remarks, open},
-		{"vote.desk.late", &c.Late, true},
+		{"vote.desk.changes", &c.AllowChanges, open},
+		{"vote.desk.remarks", &c.AllowRemarks, open},
+		{"vote.desk.late", &c.AllowLateVoters, true},
 		{"vote.desk.auto_close", &c.AutoClose, true},
-		{"vote.desk.hold", &c.Hold, !v.form.Template.IsWrittenOpinion() && v.form.Seconds > 0},
+		{"vote.desk.hold", &c.WaitForDisconnected, !v.form.Template.IsWrittenOpinion() && v.form.TimeLimitSeconds > 0},
 	}
 }
 
@@ -212,7 +212,7 @@ func (v *voteForm) readAdvanced(f *votes.VoteForm) bool {
 		v.page.Refresh()
 		return false
 	}
-	if c := f.Choices; c.Electors == meeting.Named && v.eligibleVoters().Count(*c) == 0 {
+	if c := f.Settings; c.Electors == meeting.Named && v.eligibleVoters().Count(*c) == 0 {
 		v.showAdvanced = true
 		v.rebuild()
 		v.showError(i18n.T("vote.desk.need_elector"))

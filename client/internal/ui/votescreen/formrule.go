@@ -30,7 +30,7 @@ func (v *voteForm) ruleSection() []fyne.CanvasObject {
 func (v *voteForm) ruleCard(id roster.RuleID) widget.CardData {
 	card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText, Done: id == v.form.Rule}}
 	if id == "" {
-		card.Title, card.Subtitle = i18n.T("vote.desk.rule_of_kind"), i18n.Join("\n", phraseText(v.form.Template.Threshold()), phraseText(v.form.Template.Source()))
+		card.Title, card.Subtitle = i18n.T("vote.desk.rule_of_kind"), i18n.Join("\n", phraseText(v.form.Template.Threshold()), phraseText(v.form.Template.RuleCitation()))
 		return card
 	}
 	own := v.desk.committeeRules().Custom
@@ -44,14 +44,14 @@ func (v *voteForm) ruleCard(id roster.RuleID) widget.CardData {
 		return card
 	}
 	// The rule was removed from the room, but the vote has its own copy.
-	f := v.form.Frozen
+	f := v.form.SavedRule
 	card.Title, card.Subtitle = f.Source, i18n.Join("\n", upperFirst(phraseText(f.Need.Phrase(f.Base))), i18n.T("vote.desk.rule_gone"))
 	return card
 }
 
 // standInsNote explains whether stand-ins vote, which depends on the rule.
 func (v *voteForm) standInsNote(standIns []votes.StandIn) fyne.CanvasObject {
-	voteData := v.form.Frozen.StandIns && v.form.Rule == roster.RuleID(v.form.Frozen.Set)
+	voteData := v.form.SavedRule.StandIns && v.form.Rule == roster.RuleID(v.form.SavedRule.Set)
 	for _, r := range v.desk.committeeRules().Custom {
 		if r.Rule.ID == v.form.Rule {
 			voteData = r.Rule.StandIns

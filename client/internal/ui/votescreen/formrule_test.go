@@ -42,7 +42,7 @@ func TestNonDecidingVoteNeedsNoRule(t *testing.T) {
 func TestVoteKeepsRemovedRule(t *testing.T) {
 	frozen := poll.RuleFromRoster(committeeRules().Custom[0].Rule)
 	d, canvas := showDesk(t, &fakeDeskActions{view: votesView()}, lightTheme, tablet)
-	d.openForm("v1", votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Rule: "r-1", Frozen: frozen})
+	d.openForm("v1", votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Rule: "r-1", SavedRule: frozen})
 	tapCard(t, canvas, frozen.Source)
 	tapCard(t, canvas, frozen.Source)
 	tapButton(t, canvas, "common.save")

@@ -49,10 +49,10 @@ func (c *Chair) openTallyForm(vote agenda.VoteRef) {
 	}
 	f.createFields()
 	title, yes := "vote.figures.enter", "common.save"
-	if view.Correcting {
+	if view.IsCorrection {
 		title, yes = "vote.figures.correct", "vote.figures.correct"
 	}
-	objects := []fyne.CanvasObject{widget.NewText(view.Question, widget.StyleLead), widget.NewText(i18n.T("vote.figures.there", view.Present), widget.StyleSecondary)}
+	objects := []fyne.CanvasObject{widget.NewText(view.Question, widget.StyleLead), widget.NewText(i18n.T("vote.figures.there", view.PresentCount), widget.StyleSecondary)}
 	if view.Method == poll.Grade {
 		objects = append(append(objects, f.ballotsCastField), f.gradeObjects()...)
 	} else {
@@ -133,7 +133,7 @@ func (f *tallyForm) createFields() {
 		f.ballotsCastField = f.newCountField(i18n.T("vote.paper.cast"), before.Cast)
 		f.ballotsCastField.SetHelp(i18n.T("vote.figures.cast_help"))
 	}
-	if f.view.Correcting {
+	if f.view.IsCorrection {
 		f.reasonField = input.NewTextArea(i18n.T("vote.figures.reason"), i18n.T("vote.figures.reason_hint"), 2)
 		f.reasonField.OnSubmitted = func(string) { f.save() }
 		f.reasonField.OnCancelled = f.leave
@@ -161,8 +161,8 @@ func (f *tallyForm) onChanged() {
 			sides[f.view.Choices[i].Side] += n
 		}
 	}
-	f.sumText.SetText(i18n.T("vote.figures.sum", sum, f.view.Present))
-	asks := f.view.AsksChairman && sides[poll.For] == sides[poll.Against] && sides[poll.For] > 0
+	f.sumText.SetText(i18n.T("vote.figures.sum", sum, f.view.PresentCount))
+	asks := f.view.NeedsChairmanVote && sides[poll.For] == sides[poll.Against] && sides[poll.For] > 0
 	f.needsChairmanVote = asks
 	f.tieBreak.Show([]any{asks, f.chairmanOption}, func() fyne.CanvasObject {
 		if !asks {
@@ -205,7 +205,7 @@ func (f *tallyForm) read() (out poll.ManualTally, invalidField *input.TextField)
 		field.SetError(i18n.T(key, values...))
 		return out, field
 	}
-	sum, there := 0, f.view.Present
+	sum, there := 0, f.view.PresentCount
 	if f.ballotsCastField != nil {
 		n, ok := parseCount(f.ballotsCastField)
 		if !ok || n > there {
@@ -259,7 +259,7 @@ func (f *tallyForm) save() {
 		return
 	}
 	var err error
-	if f.view.Correcting {
+	if f.view.IsCorrection {
 		err = f.chair.actions.CorrectManualTally(f.view.VoteRef, figures, reason)
 	} else {
 		err = f.chair.actions.EnterManualTally(f.view.VoteRef, figures)

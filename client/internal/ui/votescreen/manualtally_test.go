@@ -18,7 +18,7 @@ import (
 )
 
 func (a *fakeDeskActions) ManualTally(agenda.VoteRef) (votes.ManualTallyView, bool) {
-	return a.manualTally, a.manualTally.Present > 0
+	return a.manualTally, a.manualTally.PresentCount > 0
 }
 
 func (a *fakeDeskActions) EnterManualTally(vote agenda.VoteRef, tally poll.ManualTally) error {
@@ -42,13 +42,13 @@ func countsOrGrades(tally poll.ManualTally) any {
 
 // showOfHandsTally returns the form for a show of hands by 17 people.
 func showOfHandsTally() votes.ManualTallyView {
-	return votes.ManualTallyView{VoteRef: preparedRow().VoteRef, Question: sampleQuestion, Method: poll.Approve, Mode: poll.NamedLive, Choices: statutoryChoices(), Present: 17, MaxMarks: 1, AsksChairman: true}
+	return votes.ManualTallyView{VoteRef: preparedRow().VoteRef, Question: sampleQuestion, Method: poll.Approve, Mode: poll.NamedLive, Choices: statutoryChoices(), PresentCount: 17, MaxMarks: 1, NeedsChairmanVote: true}
 }
 
 // paperElectionTally returns the form for an election with paper ballots.
 func paperElectionTally() votes.ManualTallyView {
 	f := showOfHandsTally()
-	f.Method, f.Mode, f.Choices, f.MaxMarks, f.AsksChairman = poll.ChooseMany, poll.Secret, choicesOf(candidateOptions()), 3, false
+	f.Method, f.Mode, f.Choices, f.MaxMarks, f.NeedsChairmanVote = poll.ChooseMany, poll.Secret, choicesOf(candidateOptions()), 3, false
 	return f
 }
 
@@ -62,19 +62,19 @@ func paperConfidenceTally() votes.ManualTallyView {
 // paperSecretTally returns the form for one question with secret paper ballots.
 func paperSecretTally() votes.ManualTallyView {
 	f := showOfHandsTally()
-	f.Mode, f.AsksChairman = poll.Secret, false
+	f.Mode, f.NeedsChairmanVote = poll.Secret, false
 	return f
 }
 
 func manualTallyRow() votes.VoteRow {
 	r := preparedRow()
-	r.CanEnter = true
+	r.CanEnterTally = true
 	return r
 }
 
 func correctedTallyRow() votes.VoteRow {
 	r := announcedRow()
-	r.Cause, r.CanCorrect, r.Corrections = meeting.ClosedByManualTally, true, 1
+	r.Cause, r.CanCorrectTally, r.CorrectionCount = meeting.ClosedByManualTally, true, 1
 	return r
 }
 
@@ -168,7 +168,7 @@ func TestManualTallyRemembersChairmanVote(t *testing.T) {
 
 func TestCorrectionNeedsAReason(t *testing.T) {
 	view := showOfHandsTally()
-	view.Correcting, view.Current = true, &poll.ManualTally{Counts: []int{12, 3, 2}, Cast: 17, Chairman: -1}
+	view.IsCorrection, view.Current = true, &poll.ManualTally{Counts: []int{12, 3, 2}, Cast: 17, Chairman: -1}
 	o := &fakeDeskActions{view: votesView(correctedTallyRow()), manualTally: view}
 	chair, canvas := showChair(t, o, lightTheme, tablet, nil)
 	chair.openVotePage(correctedTallyRow().VoteRef)
@@ -203,7 +203,7 @@ func TestRefusedTallyKeepsInput(t *testing.T) {
 func TestManualTallyScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	again := showOfHandsTally()
-	again.Correcting, again.Current = true, &poll.ManualTally{Counts: []int{12, 3, 2}, Cast: 17, Chairman: -1}
+	again.IsCorrection, again.Current = true, &poll.ManualTally{Counts: []int{12, 3, 2}, Cast: 17, Chairman: -1}
 	for _, p := range []struct {
 		name     string
 		view     votes.ManualTallyView

@@ -50,16 +50,16 @@ func formatDeadline(t time.Time) string {
 // deadlineSection lets the secretary choose when the opinions are due.
 func (v *voteForm) deadlineSection() fyne.CanvasObject {
 	off := v.desk.view.DaysOff
-	all := deadlineOptions(off, v.desk.view.Now, v.form.Until)
-	if v.form.Until.IsZero() {
-		v.form.Until = all[2]
+	all := deadlineOptions(off, v.desk.view.Now, v.form.Deadline)
+	if v.form.Deadline.IsZero() {
+		v.form.Deadline = all[2]
 	}
 	labels := make([]string, len(all))
 	for i, t := range all {
 		labels[i] = formatDeadline(t)
 	}
-	choice := radioGroup(i18n.T("vote.ahead.deadline"), labels, slices.IndexFunc(all, v.form.Until.Equal), func(i int) {
-		v.form.Until = all[i]
+	choice := radioGroup(i18n.T("vote.ahead.deadline"), labels, slices.IndexFunc(all, v.form.Deadline.Equal), func(i int) {
+		v.form.Deadline = all[i]
 		v.rebuild()
 	})
 	help := "vote.ahead.deadline_help"
@@ -103,7 +103,7 @@ func (b *Ballot) Open(vote agenda.VoteRef) {
 	if !v.MayVote {
 		b.step = stepSent
 	}
-	b.reminderCount = v.Reminded
+	b.reminderCount = v.ReminderCount
 	b.setView(v)
 	b.Refresh()
 }
@@ -112,12 +112,12 @@ func (b *Ballot) Open(vote agenda.VoteRef) {
 // from the agenda.
 func (b *Ballot) isSnoozed(v votes.BallotView) bool {
 	seen, ok := b.snoozedOpinions[v.VoteRef]
-	return v.IsWrittenOpinion && ok && v.Reminded <= seen
+	return v.IsWrittenOpinion && ok && v.ReminderCount <= seen
 }
 
 // snooze postpones a written opinion until the next reminder.
 func (b *Ballot) snooze() {
-	b.snoozedOpinions[b.view.VoteRef] = b.view.Reminded
+	b.snoozedOpinions[b.view.VoteRef] = b.view.ReminderCount
 	b.stashDraft()
 	stored, ok := b.drafts[b.view.VoteRef]
 	b.dismiss()

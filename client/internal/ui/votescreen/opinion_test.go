@@ -25,7 +25,7 @@ var opinionDeadline = time.Date(2026, 11, 30, 17, 0, 0, 0, workday.Zone)
 // opinionBallot returns a request for a written opinion.
 func opinionBallot() votes.BallotView {
 	return modifiedCopy(openBallot(), func(v *votes.BallotView) {
-		v.Vote, v.IsWrittenOpinion, v.Until, v.Timed, v.Remaining, v.Mode = "o1", true, opinionDeadline, true, 72*time.Hour, poll.NamedAfterResult
+		v.Vote, v.IsWrittenOpinion, v.Deadline, v.HasDeadline, v.Remaining, v.Mode = "o1", true, opinionDeadline, true, 72*time.Hour, poll.NamedAfterResult
 		v.Question, v.Choices = "Cho ý kiến dự thảo Quyết định ban hành Quy chế làm việc", nil
 		for _, o := range poll.Answers(poll.AnswersOpinion, true) {
 			v.Choices = append(v.Choices, votes.Choice{Label: o.Phrase(), Side: o.Side, Remark: o.Remark})
@@ -35,7 +35,7 @@ func opinionBallot() votes.BallotView {
 
 func sentOpinionRow() votes.VoteRow {
 	r := pollingRow()
-	r.IsWrittenOpinion, r.Until, r.Mode, r.CanCancel = true, opinionDeadline, poll.NamedAfterResult, true
+	r.IsWrittenOpinion, r.Deadline, r.Mode, r.CanCancel = true, opinionDeadline, poll.NamedAfterResult, true
 	return r
 }
 
@@ -50,7 +50,7 @@ func TestOpinionStartsMinimized(t *testing.T) {
 	if b.isShown {
 		t.Error("it comes back by itself")
 	}
-	d.views[0].Reminded = 1
+	d.views[0].ReminderCount = 1
 	b.Refresh()
 	if !b.isShown || b.IsModal() {
 		t.Error("the reminder is not told in a line")
@@ -127,7 +127,7 @@ func TestAgreeingNeedsNoRemark(t *testing.T) {
 
 func TestLiveVoteReplacesOpenResult(t *testing.T) {
 	past := announcedBallot(approvalResult(12, 3, 2), votes.ListUnchecked)
-	past.Vote, past.Result.Voted = "past", []votes.Voter{{Name: sampleNames[0], Choice: []poll.Phrase{statutoryChoices()[0].Label}}}
+	past.Vote, past.Result.NamedBallots = "past", []votes.Voter{{Name: sampleNames[0], Choice: []poll.Phrase{statutoryChoices()[0].Label}}}
 	d := &fakeBallotActions{views: []votes.BallotView{past}}
 	b, canvas := showBallot(t, d, lightTheme, tablet)
 	b.Open(agenda.VoteRef{Vote: "none"})
@@ -151,7 +151,7 @@ func TestLiveVoteReplacesOpenResult(t *testing.T) {
 
 func TestSendOpinionRequestAndExtendByADay(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		before := voteRow(func(r *votes.VoteRow) { r.IsWrittenOpinion, r.Until, r.CanOpen = true, opinionDeadline, true })
+		before := voteRow(func(r *votes.VoteRow) { r.IsWrittenOpinion, r.Deadline, r.CanOpen = true, opinionDeadline, true })
 		o := &fakeDeskActions{view: votesView(before)}
 		c, canvas := showChair(t, o, lightTheme, tablet, nil)
 		c.openVotePage(before.VoteRef)

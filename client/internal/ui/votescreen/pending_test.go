@@ -13,7 +13,7 @@ import (
 func TestPendingStepIgnoresSecondPress(t *testing.T) {
 	for name, r := range map[string]votes.VoteRow{"open": voteRow(func(r *votes.VoteRow) { r.CanOpen = true }), "close": pollingRow(), "announce": talliedRow()} {
 		synctest.Test(t, func(t *testing.T) {
-			r.Pending = true
+			r.HasPendingCommand = true
 			o := &fakeDeskActions{view: votesView(r)}
 			c, canvas := showChair(t, o, lightTheme, tablet, nil)
 			c.openVotePage(r.VoteRef)

@@ -66,8 +66,8 @@ func projectorContent(v votes.ProjectedVote, sizeIndex, slideIndex int) []fyne.C
 	switch {
 	case v.Result != nil:
 		objects = append(objects, projectorResult(*v.Result, sizeIndex, slideIndex)...)
-		if v.Result.Digest != "" {
-			objects = append(objects, widget.NewText(i18n.T("vote.digest", shortDigest(v.Result.Digest)), widget.StyleSecondary.Colored(theme.Secondary)))
+		if v.Result.BallotListDigest != "" {
+			objects = append(objects, widget.NewText(i18n.T("vote.digest", shortDigest(v.Result.BallotListDigest)), widget.StyleSecondary.Colored(theme.Secondary)))
 		}
 	case v.State == meeting.Posed:
 		objects = append(objects, projectorChoices(v, slideIndex)...)
@@ -125,7 +125,7 @@ func projectorChoices(v votes.ProjectedVote, slideIndex int) []fyne.CanvasObject
 // projectorTurnout shows the remaining time and how many have voted, but never their choices.
 func projectorTurnout(v votes.ProjectedVote) []fyne.CanvasObject {
 	var figures []fyne.CanvasObject
-	if v.Timed {
+	if v.HasDeadline {
 		color := theme.Foreground
 		figures = append(figures, statPanel(i18n.Duration(v.Remaining), i18n.T("vote.time_left"), color, icons.Clock))
 	}

@@ -129,8 +129,8 @@ func gradeLines(result votes.VoteResult, onProjector bool) []fyne.CanvasObject {
 			}
 		}
 		head := []fyne.CanvasObject{widget.NewText(phraseText(o.Label), widget.StyleStrong)}
-		if o.Mark != "" {
-			head = append(head, widget.NewChip(i18n.T("vote.mark."+o.Mark), widget.ChipNotice))
+		if o.ConsequenceKey != "" {
+			head = append(head, widget.NewChip(i18n.T("vote.mark."+o.ConsequenceKey), widget.ChipNotice))
 		}
 		objects := []fyne.CanvasObject{widget.Flow(12, head...), chart.NewResultBar(44, segments...)}
 		if !onProjector {
@@ -160,7 +160,7 @@ func verdictPanel(result votes.VoteResult, largeText bool) fyne.CanvasObject {
 	objects := []fyne.CanvasObject{
 		widget.Row(12, 1, widget.NewIcon(icon, color, side), widget.NewText(strings.ToUpper(phraseText(result.Headline)), head.Colored(color))),
 		widget.NewText(phraseText(result.Sentence), sentence),
-		widget.NewText(upperFirst(phraseText(result.Source)), widget.StyleSecondary),
+		widget.NewText(upperFirst(phraseText(result.RuleCitation)), widget.StyleSecondary),
 	}
 	return widget.NewPanel(widget.Column(6, objects...)).Colored(fill, color)
 }

@@ -60,17 +60,17 @@ func TestBallotScreenshots(t *testing.T) {
 		{"open-phone", one(openBallot()), phone, i18n.Vietnamese, lightTheme, nil},
 		{"open-200", one(openBallot()), tablet, i18n.Vietnamese, largeText, nil},
 		{"open-phone-200-en", one(openBallot()), phone, i18n.English, largeText, nil},
-		{"secret-reminded", change(func(v *votes.BallotView) { v.Mode, v.Reminded = poll.Secret, 1 }), tablet, i18n.Vietnamese, lightTheme, nil},
+		{"secret-reminded", change(func(v *votes.BallotView) { v.Mode, v.ReminderCount = poll.Secret, 1 }), tablet, i18n.Vietnamese, lightTheme, nil},
 		{"confirm", one(openBallot()), tablet, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.choose([]int{0}) }},
 		{"confirm-secret-phone", change(func(v *votes.BallotView) { v.Mode = poll.Secret }), phone, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.choose([]int{1}) }},
-		{"confirm-remark-en", change(func(v *votes.BallotView) { v.Remarks = true }), tablet, i18n.English, lightTheme, func(b *Ballot) { b.choose([]int{2}) }},
+		{"confirm-remark-en", change(func(v *votes.BallotView) { v.AllowsRemarks = true }), tablet, i18n.English, lightTheme, func(b *Ballot) { b.choose([]int{2}) }},
 		{"counted", one(votedBallot(votes.BallotSending, poll.NamedLive)), tablet, i18n.Vietnamese, lightTheme, switchToView(votedBallot(votes.BallotCounted, poll.NamedLive))},
 		{"counted-secret-phone-en", one(votedBallot(votes.BallotSending, poll.Secret)), phone, i18n.English, lightTheme, switchToView(votedBallot(votes.BallotCounted, poll.Secret))},
 		{"counted-200", one(votedBallot(votes.BallotSending, poll.NamedLive)), tablet, i18n.Vietnamese, largeText, switchToView(votedBallot(votes.BallotCounted, poll.NamedLive))},
 		{"waiting", one(modifiedCopy(votedBallot(votes.BallotWaiting, poll.NamedLive), func(v *votes.BallotView) { v.Status.ConnState = session.Offline })), tablet, i18n.Vietnamese, lightTheme, nil},
 		{"waiting-phone-200", one(modifiedCopy(votedBallot(votes.BallotWaiting, poll.Secret), func(v *votes.BallotView) { v.Status.ConnState = session.Offline })), phone, i18n.Vietnamese, largeText, nil},
 		{"late", one(votedBallot(votes.BallotSending, poll.NamedLive)), tablet, i18n.Vietnamese, lightTheme, switchToView(modifiedCopy(votedBallot(votes.BallotLate, poll.NamedLive), func(v *votes.BallotView) { v.State, v.MayChange = meeting.PollClosed, false }))},
-		{"away-en", one(openBallot()), tablet, i18n.English, lightTheme, switchToView(modifiedCopy(votedBallot(votes.BallotOnOtherDevice, poll.Secret), func(v *votes.BallotView) { v.Mine = nil }))},
+		{"away-en", one(openBallot()), tablet, i18n.English, lightTheme, switchToView(modifiedCopy(votedBallot(votes.BallotOnOtherDevice, poll.Secret), func(v *votes.BallotView) { v.OwnBallot = nil }))},
 		{"ended", one(openBallot()), tablet, i18n.Vietnamese, lightTheme, switchToView(modifiedCopy(openBallot(), func(v *votes.BallotView) { v.State, v.MayVote = meeting.PollClosed, false }))},
 		{"election", one(electionBallot()), tablet, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.toggle(0); b.toggle(2) }},
 		{"election-phone-200", one(electionBallot()), phone, i18n.Vietnamese, largeText, nil},
@@ -109,7 +109,7 @@ func TestProjectorScreenshots(t *testing.T) {
 	hall := fyne.NewSize(1920, 1080)
 	shown := func(f func(*votes.ProjectedVote)) votes.ProjectedVote {
 		v := votes.ProjectedVote{Question: sampleQuestion, Mode: poll.NamedLive, State: meeting.Polling, Choices: statutoryChoices(), Threshold: committeePoll(poll.NamedLive).Requirement(testRoll(19, 2)),
-			Timed: true, Remaining: 85 * time.Second, Turnout: 14, Voters: 19}
+			HasDeadline: true, Remaining: 85 * time.Second, Turnout: 14, Voters: 19}
 		f(&v)
 		return v
 	}
@@ -125,7 +125,7 @@ func TestProjectorScreenshots(t *testing.T) {
 	}{
 		{"hall-posed", shown(func(v *votes.ProjectedVote) { v.State = meeting.Posed }), hall, i18n.Vietnamese, 1.6},
 		{"hall-polling", shown(func(*votes.ProjectedVote) {}), hall, i18n.Vietnamese, 1.6},
-		{"hall-polling-en", shown(func(v *votes.ProjectedVote) { v.Timed, v.Mode = false, poll.Secret }), hall, i18n.English, 1.6},
+		{"hall-polling-en", shown(func(v *votes.ProjectedVote) { v.HasDeadline, v.Mode = false, poll.Secret }), hall, i18n.English, 1.6},
 		{"hall-passed", shown(done(approvalResult(12, 3, 2), poll.Secret)), hall, i18n.Vietnamese, 1.6},
 		{"hall-failed-en", shown(done(approvalResult(9, 6, 2), poll.Secret)), hall, i18n.English, 1.6},
 		{"hall-equal", shown(done(approvalResult(8, 8, 1), poll.Secret)), hall, i18n.Vietnamese, 1.6},

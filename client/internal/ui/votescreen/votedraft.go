@@ -26,7 +26,7 @@ func (d *Desk) loadDraft(vote meeting.VoteID, f votes.VoteForm) (out voteDraft) 
 	before, _ := json.Marshal(f)
 	var stored voteDraft
 	if json.Unmarshal([]byte(d.chair.draftStore.LoadDraft(d.draftKey(vote))), &stored) == nil && (vote == "" || string(stored.Before) == string(before)) {
-		if stored.Form.Choices != nil {
+		if stored.Form.Settings != nil {
 			stored.Before = before
 			return stored
 		}

@@ -18,7 +18,7 @@ import (
 // oralVoteRow returns a vote in which the secretary may enter oral votes.
 func oralVoteRow() votes.VoteRow {
 	r := pollingRow()
-	r.CanVoteFor, r.Choices = true, statutoryChoices()
+	r.CanVoteOnBehalf, r.Choices = true, statutoryChoices()
 	return r
 }
 
@@ -28,7 +28,7 @@ func TestSecretaryEntersOralVote(t *testing.T) {
 		o := &fakeDeskActions{view: votesView(oralVoteRow())}
 		c, canvas := showChair(t, o, lightTheme, tablet, nil)
 		c.openVotePage(o.view.Votes[0].VoteRef)
-		who := o.view.Votes[0].Waiting[0]
+		who := o.view.Votes[0].NotYetVoted[0]
 		tapCard(t, canvas, who.Name)
 		tapLabel(t, canvas, phraseText(statutoryChoices()[1].Label))
 		if len(o.calls) != 0 || !showsText(canvas, i18n.T("vote.for.ask", who.Name, phraseText(statutoryChoices()[1].Label))) {
@@ -40,7 +40,7 @@ func TestSecretaryEntersOralVote(t *testing.T) {
 		if showsText(canvas, i18n.T("vote.for.title")) {
 			t.Error("the page stays")
 		}
-		o.view.Votes[0].CanVoteFor = false
+		o.view.Votes[0].CanVoteOnBehalf = false
 		c.Refresh()
 		c.stack.Refresh()
 		if showsText(canvas, i18n.T("vote.for.tap")) {
@@ -55,7 +55,7 @@ func TestRefusedOralVoteShowsTheReason(t *testing.T) {
 		o := &fakeDeskActions{view: votesView(oralVoteRow()), err: device.NewError("already_voted")}
 		c, canvas := showChair(t, o, lightTheme, tablet, nil)
 		c.openVotePage(o.view.Votes[0].VoteRef)
-		tapCard(t, canvas, o.view.Votes[0].Waiting[0].Name)
+		tapCard(t, canvas, o.view.Votes[0].NotYetVoted[0].Name)
 		tapLabel(t, canvas, phraseText(statutoryChoices()[1].Label))
 		time.Sleep(widget.PressGuardDelay)
 		tapButton(t, canvas, "vote.for.yes")
@@ -71,7 +71,7 @@ func TestOralVoteScreenshots(t *testing.T) {
 		r := oralVoteRow()
 		r.Choices = opinionBallot().Choices
 		c, canvas := showChair(t, &fakeDeskActions{view: votesView(r)}, o, size, nil)
-		c.openVoteOnBehalf(r, r.Waiting[0])
+		c.openVoteOnBehalf(r, r.NotYetVoted[0])
 		return canvas
 	})
 }

@@ -41,9 +41,9 @@ type voteForm struct {
 }
 
 func (d *Desk) openForm(vote meeting.VoteID, f votes.VoteForm) {
-	if f.Choices == nil {
+	if f.Settings == nil {
 		choices := f.Template.DefaultSettings(f.Mode)
-		f.Choices = &choices
+		f.Settings = &choices
 	}
 	stored := d.loadDraft(vote, f)
 	f = stored.Form
@@ -169,10 +169,10 @@ func (v *voteForm) setTemplate(t votes.Template) {
 		return
 	}
 	choices := t.DefaultSettings(t.DefaultMode())
-	if v.form.Choices.Electors == meeting.Named {
-		choices.Electors, choices.Named = meeting.Named, v.form.Choices.Named
+	if v.form.Settings.Electors == meeting.Named {
+		choices.Electors, choices.NamedVoters = meeting.Named, v.form.Settings.NamedVoters
 	}
-	v.form.Template, v.form.Mode, v.form.Choices = t, t.DefaultMode(), &choices
+	v.form.Template, v.form.Mode, v.form.Settings = t, t.DefaultMode(), &choices
 	for i, o := range v.optionFields {
 		o.SetLabel(v.optionLabel(i))
 	}
@@ -186,8 +186,8 @@ func (v *voteForm) modeSection() fyne.CanvasObject {
 		labels[i] = i18n.T("vote.mode." + string(m))
 	}
 	choice := radioGroup(i18n.T("vote.desk.mode"), labels, slices.Index(all, v.form.Mode), func(i int) {
-		choices := v.form.Choices.ForMode(all[i], v.form.Mode)
-		v.form.Mode, v.form.Choices = all[i], &choices
+		choices := v.form.Settings.ForMode(all[i], v.form.Mode)
+		v.form.Mode, v.form.Settings = all[i], &choices
 		v.rebuild()
 	})
 	return widget.Column(4, choice, widget.NewText(i18n.T("vote.desk.mode_help."+string(v.form.Mode)), widget.StyleSecondary))
@@ -196,8 +196,8 @@ func (v *voteForm) modeSection() fyne.CanvasObject {
 // timeLimitSection offers the standard time limits, plus the current one if it differs.
 func (v *voteForm) timeLimitSection() fyne.CanvasObject {
 	all := timeLimitSeconds
-	if !slices.Contains(all, v.form.Seconds) {
-		all = append(slices.Clone(all), v.form.Seconds)
+	if !slices.Contains(all, v.form.TimeLimitSeconds) {
+		all = append(slices.Clone(all), v.form.TimeLimitSeconds)
 	}
 	labels := []string{i18n.T("vote.desk.no_limit")}
 	for _, s := range all[1:] {
@@ -207,8 +207,8 @@ func (v *voteForm) timeLimitSection() fyne.CanvasObject {
 			labels = append(labels, i18n.Duration(time.Duration(s)*time.Second))
 		}
 	}
-	return radioGroup(i18n.T("vote.desk.limit"), labels, slices.Index(all, v.form.Seconds), func(i int) {
-		v.form.Seconds = all[i]
+	return radioGroup(i18n.T("vote.desk.limit"), labels, slices.Index(all, v.form.TimeLimitSeconds), func(i int) {
+		v.form.TimeLimitSeconds = all[i]
 		v.rebuild()
 	})
 }

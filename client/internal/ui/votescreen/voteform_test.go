@@ -28,9 +28,9 @@ func testItem() agenda.ItemRow {
 // testEligibleVoters returns the possible voters, including a guest, and one stand-in without a vote.
 func testEligibleVoters() (e votes.EligibleVoters) {
 	for i, n := range sampleNames {
-		e.People = append(e.People, votes.EligibleVoter{ID: meeting.PersonID(fmt.Sprint("p", i)), Name: n, Position: "Giám đốc Sở", Member: i != 4, Guest: i == 4})
+		e.People = append(e.People, votes.EligibleVoter{ID: meeting.PersonID(fmt.Sprint("p", i)), Name: n, Position: "Giám đốc Sở", IsMember: i != 4, IsGuest: i == 4})
 	}
-	e.StandIns = []votes.StandIn{{Name: "Hoàng Thị Lan Chi", For: "Vũ Đức Thành"}}
+	e.StandIns = []votes.StandIn{{Name: "Hoàng Thị Lan Chi", StandsInFor: "Vũ Đức Thành"}}
 	return e
 }
 
@@ -85,7 +85,7 @@ func TestVoteFormOffersEverySetting(t *testing.T) {
 		{"other answers", resolutionForm(), func(c fyne.Canvas) {
 			tapButton(t, c, "vote.desk.more")
 			tapLabel(t, c, "Đồng ý / Không đồng ý / Phiếu trắng")
-		}, func(f *votes.VoteForm) { f.Choices.Answers = poll.AnswersCouncil }},
+		}, func(f *votes.VoteForm) { f.Settings.AnswerSet = poll.AnswersCouncil }},
 		{"named people", resolutionForm(), func(c fyne.Canvas) {
 			tapButton(t, c, "vote.desk.more")
 			tapButton(t, c, "vote.electors.named")
@@ -94,7 +94,7 @@ func TestVoteFormOffersEverySetting(t *testing.T) {
 			tapCard(t, c, sampleNames[0])
 			tapCard(t, c, sampleNames[4])
 		}, func(f *votes.VoteForm) {
-			f.Choices.Electors, f.Choices.Named = meeting.Named, []meeting.PersonID{"p3", "p4"}
+			f.Settings.Electors, f.Settings.NamedVoters = meeting.Named, []meeting.PersonID{"p3", "p4"}
 		}},
 		{"switches", resolutionForm(), func(c fyne.Canvas) {
 			tapButton(t, c, "vote.desk.more")
@@ -102,15 +102,15 @@ func TestVoteFormOffersEverySetting(t *testing.T) {
 				tapButton(t, c, key)
 			}
 		}, func(f *votes.VoteForm) {
-			f.Choices.Changes, f.Choices.Remarks, f.Choices.Late, f.Choices.AutoClose = false, true, false, true
+			f.Settings.AllowChanges, f.Settings.AllowRemarks, f.Settings.AllowLateVoters, f.Settings.AutoClose = false, true, false, true
 		}},
 		{"time, without waiting", resolutionForm(), func(c fyne.Canvas) {
 			tapButton(t, c, "vote.desk.more")
 			tapLabel(t, c, i18n.T("vote.desk.minutes", 3))
 			tapButton(t, c, "vote.desk.hold")
-		}, func(f *votes.VoteForm) { f.Seconds, f.Choices.Hold = 180, false }},
+		}, func(f *votes.VoteForm) { f.TimeLimitSeconds, f.Settings.WaitForDisconnected = 180, false }},
 		{"in secret", resolutionForm(), func(c fyne.Canvas) { tapButton(t, c, "vote.mode.secret") },
-			func(f *votes.VoteForm) { f.Mode, f.Choices.Changes = poll.Secret, false }},
+			func(f *votes.VoteForm) { f.Mode, f.Settings.AllowChanges = poll.Secret, false }},
 		{"in secret and back", resolutionForm(), func(c fyne.Canvas) { tapButton(t, c, "vote.mode.secret"); tapButton(t, c, "vote.mode.after") },
 			func(f *votes.VoteForm) { f.Mode = poll.NamedAfterResult }},
 		{"another kind keeps the people", resolutionForm(), func(c fyne.Canvas) {
@@ -120,17 +120,17 @@ func TestVoteFormOffersEverySetting(t *testing.T) {
 			pickFromList(t, c, "vote.template.resolution", "vote.template.straw")
 		}, func(f *votes.VoteForm) {
 			f.Template, f.Mode = meeting.TemplateStraw, poll.NamedAfterResult
-			f.Choices.Electors, f.Choices.Named = meeting.Named, []meeting.PersonID{"p1"}
+			f.Settings.Electors, f.Settings.NamedVoters = meeting.Named, []meeting.PersonID{"p1"}
 		}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			want := c.form
 			choices := usual
-			want.Choices = &choices
+			want.Settings = &choices
 			c.want(&want)
 			sent, _, _ := submitForm(t, c.form, c.do)
 			if len(sent) != 1 || !reflect.DeepEqual(sent[0], want) {
-				t.Errorf("sent %+v, want %+v with %+v", sent, want, want.Choices)
+				t.Errorf("sent %+v, want %+v with %+v", sent, want, want.Settings)
 			}
 		})
 	}
@@ -216,11 +216,11 @@ func tapLabel(t *testing.T, c fyne.Canvas, label string) {
 func TestVoteFormScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	about := resolutionForm()
-	about.Document, about.Page, about.Seconds = "d1", 4, 180
+	about.Document, about.Page, about.TimeLimitSeconds = "d1", 4, 180
 	named := votes.Template(meeting.TemplateResolution).DefaultSettings(poll.NamedLive)
-	named.Electors, named.Named = meeting.Named, []meeting.PersonID{"p0", "p2"}
+	named.Electors, named.NamedVoters = meeting.Named, []meeting.PersonID{"p0", "p2"}
 	chosen := about
-	chosen.Choices = &named
+	chosen.Settings = &named
 	for _, p := range []struct {
 		name     string
 		form     votes.VoteForm

@@ -59,7 +59,7 @@ func (c *Chair) buildVoteList(rows []votes.VoteRow) fyne.CanvasObject {
 	for _, r := range rows {
 		if r.Item != item {
 			item = r.Item
-			objects = append(objects, itemHeader(r, r.Item == c.view.Current))
+			objects = append(objects, itemHeader(r, r.Item == c.view.CurrentItem))
 		}
 		objects = append(objects, c.voteListEntry(r))
 	}
@@ -92,7 +92,7 @@ func (c *Chair) voteListEntry(vote votes.VoteRow) fyne.CanvasObject {
 	var buttons []fyne.CanvasObject
 	add := func(key string, kind widget.ButtonKind, icon icons.Name, do func()) {
 		b := c.listButton(listButtonKey{vote.VoteRef, key, kind}, icon, do)
-		b.SetEnabled(!vote.Pending)
+		b.SetEnabled(!vote.HasPendingCommand)
 		buttons = append(buttons, b)
 	}
 	if vote.CanPose {

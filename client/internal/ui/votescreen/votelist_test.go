@@ -94,7 +94,7 @@ func TestVoteListConfirmsOpeningUndecidableVote(t *testing.T) {
 // The list is also available between items and on the secretary's desk.
 func TestVoteListOpensBetweenItemsAndFromDesk(t *testing.T) {
 	o := &fakeDeskActions{view: votesView(meetingVotes()...)}
-	o.view.Current = ""
+	o.view.CurrentItem = ""
 	c, canvas := showChair(t, o, lightTheme, tablet, nil)
 	tapLabel(t, canvas, i18n.T("vote.chair.all", 4))
 	if c.stack.Depth() != 1 {

@@ -108,8 +108,8 @@ func (d *Device) SubmitInk(_ string, _ meeting.LayerID, _ bool, cmd meeting.Comm
 func (d *Device) SubmitTask(cmd task.Command) error { return d.Submit("", "", cmd) }
 
 // RunRequest always fails with a network error.
-func (d *Device) RunRequest(_ func(context.Context, *session.Server), fail func(error)) {
-	fail(device.NewError(session.CodeNetwork))
+func (d *Device) RunRequest(_ func(context.Context, *session.Server), onError func(error)) {
+	onError(device.NewError(session.CodeNetwork))
 }
 
 // Go runs f in a goroutine that the test waits for.

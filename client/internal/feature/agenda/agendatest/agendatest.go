@@ -22,16 +22,16 @@ type Meeting struct {
 // New creates a draft with secretary "van", chair "tuong" and member "ngan".
 func New(t testing.TB) *Meeting {
 	m := &Meeting{t: t}
-	m.Do("van", meeting.Create{Description: meeting.Description{Title: "Phiên họp", Starts: Noon}, Creator: meeting.Participant{Person: "van", Name: "Vân"}})
-	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "tuong", Name: "Tường", Order: 1, Roles: []meeting.Role{meeting.Chair}}})
-	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "ngan", Name: "Ngân", Order: 2, Member: true}})
+	m.MustExecute("van", meeting.Create{Description: meeting.Description{Title: "Phiên họp", Starts: Noon}, Creator: meeting.Participant{Person: "van", Name: "Vân"}})
+	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "tuong", Name: "Tường", Order: 1, Roles: []meeting.Role{meeting.Chair}}})
+	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "ngan", Name: "Ngân", Order: 2, Member: true}})
 	return m
 }
 
-// Do applies a command as who, and fails the test if it is rejected.
-func (m *Meeting) Do(who meeting.PersonID, c meeting.Command) {
+// MustExecute applies a command as the given person, and fails the test if it is rejected.
+func (m *Meeting) MustExecute(person meeting.PersonID, c meeting.Command) {
 	m.t.Helper()
-	events, err := meeting.Decide(m.State, meeting.Actor{Person: who, Admin: who == "van"}, c, Noon)
+	events, err := meeting.Decide(m.State, meeting.Actor{Person: person, Admin: person == "van"}, c, Noon)
 	if err != nil {
 		m.t.Fatalf("%s: %v", c.Kind(), err)
 	}
@@ -43,9 +43,9 @@ func (m *Meeting) Do(who meeting.PersonID, c meeting.Command) {
 // AddItem adds an item, with a document of the given length if pages > 0.
 func (m *Meeting) AddItem(id meeting.ItemID, pages int) {
 	m.t.Helper()
-	m.Do("van", meeting.AddItem{ID: id, Type: meeting.ItemReport, Minutes: 10, Details: meeting.ItemDetails{Title: "Mục " + string(id)}})
+	m.MustExecute("van", meeting.AddItem{ID: id, Type: meeting.ItemReport, Minutes: 10, Details: meeting.ItemDetails{Title: "Mục " + string(id)}})
 	if pages > 0 {
-		m.Do("van", meeting.AttachDocument{Item: id, Document: "doc", Title: "Báo cáo", Hash: hashOf(string(id)), Name: "a.pdf", Pages: pages, Bytes: 1})
+		m.MustExecute("van", meeting.AttachDocument{Item: id, Document: "doc", Title: "Báo cáo", Hash: hashOf(string(id)), Name: "a.pdf", Pages: pages, Bytes: 1})
 	}
 }
 
@@ -56,11 +56,11 @@ func hashOf(id string) string {
 }
 
 // View returns the session view of a participant.
-func (m *Meeting) View(who meeting.PersonID) session.View {
+func (m *Meeting) View(person meeting.PersonID) session.View {
 	people := map[roster.PersonID]roster.Person{}
 	for id, p := range m.State.People {
 		people[id] = roster.Person{ID: id, Name: p.Name, Admin: id == "van"}
 	}
-	return session.View{ConnState: session.Live, Me: people[who], Roster: roster.State{Name: "Phòng 1", People: people},
+	return session.View{ConnState: session.Live, Me: people[person], Roster: roster.State{Name: "Phòng 1", People: people},
 		Meetings: map[string]meeting.State{"m": m.State}}
 }

@@ -104,7 +104,7 @@ func (r *Fake) CreateMeeting(f admin.MeetingForm) (id string, err error) {
 }
 
 func (r *Fake) PreviewCopy(string) (admin.CopySummary, bool) {
-	return admin.CopySummary{People: 6, Items: 5, Documents: 4, Skipped: 1}, r.View.Exists
+	return admin.CopySummary{People: 6, Items: 5, Documents: 4, SkippedCount: 1}, r.View.Exists
 }
 
 func (r *Fake) CopyMeeting(sourceID string, f admin.MeetingForm, withDocuments bool) (id string, err error) {
@@ -119,14 +119,14 @@ func (r *Fake) SetMeeting(_ string, f admin.MeetingForm) error {
 }
 
 func (r *Fake) AddItem(_ string, f admin.ItemForm, before meeting.ItemID) (meeting.ItemID, error) {
-	return "new", r.recordCommand("add %s|%s|%s|%s|%d|%t|%v", f.Title, f.Unit, f.Reporter, f.Kind, f.Minutes, f.Restricted, f.Audience)
+	return "new", r.recordCommand("add %s|%s|%s|%s|%d|%t|%v", f.Title, f.Unit, f.Reporter, f.Kind, f.PlannedMinutes, f.Restricted, f.Audience)
 }
 
 func (r *Fake) SetItem(_ string, i meeting.ItemID, f admin.ItemForm) error {
 	r.UpdateItem(i, func(x *agenda.ItemRow) {
-		x.Title, x.Unit, x.ReporterID, x.Kind, x.Planned = f.Title, f.Unit, f.Reporter, f.Kind, time.Duration(f.Minutes)*time.Minute
+		x.Title, x.Unit, x.ReporterID, x.Kind, x.PlannedTime = f.Title, f.Unit, f.Reporter, f.Kind, time.Duration(f.PlannedMinutes)*time.Minute
 	})
-	return r.recordCommand("change %s: %s|%s|%s|%s|%d", i, f.Title, f.Unit, f.Reporter, f.Kind, f.Minutes)
+	return r.recordCommand("change %s: %s|%s|%s|%s|%d", i, f.Title, f.Unit, f.Reporter, f.Kind, f.PlannedMinutes)
 }
 
 func (r *Fake) MoveItem(_ string, i, parent, before meeting.ItemID) error {
@@ -151,7 +151,7 @@ func (r *Fake) DocumentOf(_ string, i meeting.ItemID, d meeting.DocumentID) (mee
 	for _, item := range r.View.Items {
 		for _, x := range item.Documents {
 			if item.ID == i && x.ID == d {
-				return meeting.Document{ID: d, Title: x.Title, Kind: x.Kind, Versions: []meeting.Version{{Number: x.Version, Hash: x.Hash, Name: x.Name, Pages: x.Pages}}}, true
+				return meeting.Document{ID: d, Title: x.Title, Kind: x.Kind, Versions: []meeting.Version{{Number: x.Version, Hash: x.Hash, Name: x.FileName, Pages: x.Pages}}}, true
 			}
 		}
 	}
@@ -290,7 +290,7 @@ func (r *Fake) SetPerson(p roster.Person, done func(error)) {
 		r.Roster.People = slices.Clone(r.Roster.People)
 		for n, q := range r.Roster.People {
 			if q.ID == p.ID {
-				q.Name, q.Position, q.Unit, q.Order, q.IsAdmin, q.IsProjector = p.Name, p.Position, p.Unit, p.Order, p.Admin, p.Kind == roster.KindProjector
+				q.Name, q.Position, q.Unit, q.Precedence, q.IsAdmin, q.IsProjector = p.Name, p.Position, p.Unit, p.Order, p.Admin, p.Kind == roster.KindProjector
 				r.Roster.People[n] = q
 			}
 		}
@@ -307,18 +307,18 @@ func (r *Fake) SetPIN(id meeting.PersonID, oldPIN, pin string, done func(error))
 
 func (r *Fake) SetList(list roster.ListName, entries []string, done func(error)) {
 	r.recordAsync(onSuccess(done, func() {
-		r.Roster.Lists = maps.Clone(r.Roster.Lists)
-		if r.Roster.Lists == nil {
-			r.Roster.Lists = map[roster.ListName][]string{}
+		r.Roster.SuggestionLists = maps.Clone(r.Roster.SuggestionLists)
+		if r.Roster.SuggestionLists == nil {
+			r.Roster.SuggestionLists = map[roster.ListName][]string{}
 		}
-		r.Roster.Lists[list] = entries
+		r.Roster.SuggestionLists[list] = entries
 	}), "list %s %s", list, strings.Join(entries, "|"))
 }
 
 func (r *Fake) ResetList(list roster.ListName, done func(error)) {
 	r.recordAsync(onSuccess(done, func() {
-		r.Roster.Lists = maps.Clone(r.Roster.Lists)
-		delete(r.Roster.Lists, list)
+		r.Roster.SuggestionLists = maps.Clone(r.Roster.SuggestionLists)
+		delete(r.Roster.SuggestionLists, list)
 	}), "reset %s", list)
 }
 
@@ -423,7 +423,7 @@ func (r *Fake) PrintPINs(_ admin.PINBatch, onProgress func(admin.PINBatch)) {
 }
 
 func (r *Fake) SetRoomName(name string, done func(error)) {
-	r.recordAsync(onSuccess(done, func() { r.Roster.Room = name }), "name room %s", name)
+	r.recordAsync(onSuccess(done, func() { r.Roster.RoomName = name }), "name room %s", name)
 }
 
 // onSuccess wraps done so that apply runs first if the request succeeded.
@@ -443,7 +443,7 @@ func NewFake(view admin.EditorView) *Fake {
 
 // TaskStatistics returns statistics only for the meeting's own kind.
 func (r *Fake) TaskStatistics(filter session.TaskFilter, done func([]task.Stats, error)) {
-	if !filter.Review || filter.Kind != r.View.Form.Kind {
+	if !filter.ForReview || filter.MeetingKind != r.View.Form.Kind {
 		done(nil, nil)
 		return
 	}

@@ -45,12 +45,12 @@ var MeetingStart = time.Date(2026, 11, 23, 8, 0, 0, 0, time.Local)
 
 // SampleItem returns a planned discussion item.
 func SampleItem(id, number, title, unit string, minutes int, docs ...agenda.DocumentRow) agenda.ItemRow {
-	return agenda.ItemRow{ID: meeting.ItemID(id), Number: number, Title: title, Unit: unit, Planned: time.Duration(minutes) * time.Minute, Readable: true,
+	return agenda.ItemRow{ID: meeting.ItemID(id), Number: number, Title: title, Unit: unit, PlannedTime: time.Duration(minutes) * time.Minute, Readable: true,
 		Kind: meeting.ItemDiscussion, State: meeting.Waiting, StateKey: "agenda.planned", Documents: docs}
 }
 
 func document(id, title, kind string, pages int, size int64) agenda.DocumentRow {
-	return agenda.DocumentRow{ID: meeting.DocumentID(id), Title: title, Kind: kind, Name: title + ".pdf", Pages: pages, Bytes: size, Version: 1}
+	return agenda.DocumentRow{ID: meeting.DocumentID(id), Title: title, Kind: kind, FileName: title + ".pdf", Pages: pages, Bytes: size, Version: 1}
 }
 
 func participant(id, name, position, unit string, member bool, roles ...meeting.Role) admin.ParticipantRow {
@@ -82,23 +82,23 @@ func DraftView() admin.EditorView {
 		participant("screen", "Màn hình Phòng họp A", "", "", false, meeting.Projector),
 	}
 	v.NonParticipants = []device.PersonRow{{ID: "anh", Name: "Phạm Thị Ngọc Ánh", Position: "Giám đốc", Unit: "Sở Y tế"}, {ID: "hung", Name: "Đỗ Văn Hưng", Position: "Giám đốc", Unit: "Sở Xây dựng"}}
-	v.Checks = []admin.PublishCheck{{Key: "desk.lacking_uploads", Count: 1, Items: []meeting.ItemID{"i2"}, Blocks: true}, {Key: "desk.lacking", Count: 3, Items: []meeting.ItemID{"i4", "i5", "i6"}},
-		{Key: "desk.lacking_audience", Count: 1, Items: []meeting.ItemID{"i5"}},
-		{Key: "desk.lacking_reporter", Count: 4, Items: []meeting.ItemID{"i1", "i3", "i4", "i5"}}, {Key: "desk.late_documents", Count: 2, Items: []meeting.ItemID{"i2"}}}
-	v.Due, v.DueDays = time.Date(2026, 11, 18, 0, 0, 0, 0, time.Local), 3
+	v.Checks = []admin.PublishCheck{{MessageKey: "desk.lacking_uploads", Count: 1, Items: []meeting.ItemID{"i2"}, BlocksPublishing: true}, {MessageKey: "desk.lacking", Count: 3, Items: []meeting.ItemID{"i4", "i5", "i6"}},
+		{MessageKey: "desk.lacking_audience", Count: 1, Items: []meeting.ItemID{"i5"}},
+		{MessageKey: "desk.lacking_reporter", Count: 4, Items: []meeting.ItemID{"i1", "i3", "i4", "i5"}}, {MessageKey: "desk.late_documents", Count: 2, Items: []meeting.ItemID{"i2"}}}
+	v.DocumentDeadline, v.DeadlineWorkingDays = time.Date(2026, 11, 18, 0, 0, 0, 0, time.Local), 3
 	v.Uploads = []admin.Upload{
-		{ID: "u1", Item: "i2", Name: "Phụ lục 2 Danh mục công trình.pdf", Sent: 25_600_000, Bytes: 41_000_000, Stage: admin.UploadSending},
-		{ID: "u2", Item: "i2", Name: "Dự thảo Nghị quyết.pdf", Bytes: 900_000, Stage: admin.UploadFailed, Code: "pdf_encrypted"},
-		{ID: "u3", Item: "i4", Name: "Đề án.pdf", Bytes: 900_000, Stage: admin.UploadFailed, Code: "network"},
+		{ID: "u1", Item: "i2", Name: "Phụ lục 2 Danh mục công trình.pdf", SentBytes: 25_600_000, TotalBytes: 41_000_000, Stage: admin.UploadSending},
+		{ID: "u2", Item: "i2", Name: "Dự thảo Nghị quyết.pdf", TotalBytes: 900_000, Stage: admin.UploadFailed, ErrorCode: "pdf_encrypted"},
+		{ID: "u3", Item: "i4", Name: "Đề án.pdf", TotalBytes: 900_000, Stage: admin.UploadFailed, ErrorCode: "network"},
 	}
-	v.Members, v.Delegates, v.Guests, v.Documents, v.Minutes = 3, 1, 1, 4, 175
+	v.Members, v.Delegates, v.Guests, v.DocumentCount, v.PlannedMinutes = 3, 1, 1, 4, 175
 	return v
 }
 
 // UploadingView returns a meeting with three uploads.
 func UploadingView() admin.EditorView {
 	v := DraftView()
-	v.Uploads = append(v.Uploads, admin.Upload{ID: "u4", Item: "i6", Name: "Kết luận.pdf", Bytes: 700_000, Stage: admin.UploadWaiting})
+	v.Uploads = append(v.Uploads, admin.Upload{ID: "u4", Item: "i6", Name: "Kết luận.pdf", TotalBytes: 700_000, Stage: admin.UploadWaiting})
 	return v
 }
 
@@ -107,8 +107,8 @@ func EmptyView() admin.EditorView {
 	v := DraftView()
 	v.Items, v.Uploads, v.People = nil, nil, v.People[3:4]
 	v.Form.Place, v.Form.Starts, v.Form.Ends = "", time.Time{}, time.Time{}
-	v.Checks = []admin.PublishCheck{{Key: "desk.lacking_chair", Blocks: true}, {Key: "desk.lacking_items", Blocks: true}, {Key: "desk.lacking_time"}, {Key: "desk.lacking_people"}}
-	v.Members, v.Delegates, v.Guests, v.Documents, v.Minutes, v.Due = 0, 1, 0, 0, 0, time.Time{}
+	v.Checks = []admin.PublishCheck{{MessageKey: "desk.lacking_chair", BlocksPublishing: true}, {MessageKey: "desk.lacking_items", BlocksPublishing: true}, {MessageKey: "desk.lacking_time"}, {MessageKey: "desk.lacking_people"}}
+	v.Members, v.Delegates, v.Guests, v.DocumentCount, v.PlannedMinutes, v.DocumentDeadline = 0, 1, 0, 0, 0, time.Time{}
 	return v
 }
 
@@ -137,7 +137,7 @@ func NestedView() admin.EditorView {
 	secret.Restricted, secret.Audience = true, []meeting.PersonID{"lan"}
 	v.Items = slices.Insert(v.Items, 5, secret)
 	v.Items = slices.Insert(v.Items, 2, sub("i2a", "2.1", "i2", "Dự toán thu, chi ngân sách địa phương và phương án phân bổ"), sub("i2b", "2.2", "i2", "Kế hoạch đầu tư công"))
-	v.Items[1].Children, v.Items[6].Children = 2, 1
+	v.Items[1].SubItemCount, v.Items[6].SubItemCount = 2, 1
 	return v
 }
 
@@ -160,9 +160,9 @@ func RepliedView() admin.EditorView {
 	v := PublishedView()
 	row := func(n int, a meeting.RSVP) admin.AnswerRow {
 		p := v.People[n]
-		return admin.AnswerRow{PersonRow: device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit}, Member: p.Member, Answer: a}
+		return admin.AnswerRow{PersonRow: device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit}, IsMember: p.Member, Answer: a}
 	}
-	v.Answers = admin.AnswersView{Coming: 1, Absent: 1, StandIns: 1, Unanswered: 1, CanRecord: true, Reminded: MeetingStart.AddDate(0, 0, -2), Rows: []admin.AnswerRow{
+	v.Answers = admin.AnswersView{Coming: 1, Absent: 1, StandIns: 1, Unanswered: 1, CanRecord: true, RemindedAt: MeetingStart.AddDate(0, 0, -2), Rows: []admin.AnswerRow{
 		row(0, meeting.RSVP{Reply: meeting.Coming, By: "minh"}),
 		row(1, meeting.RSVP{Reply: meeting.StandsIn, Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", Reason: "Đi công tác", By: "tuan"}),
 		row(2, meeting.RSVP{Reply: meeting.Absent, Reason: "Lý do sức khỏe", By: "lan"}),
@@ -179,19 +179,19 @@ func meetingsView() agenda.MeetingsView {
 	}
 	return agenda.MeetingsView{Loaded: true, CanCreate: true,
 		Running: []agenda.MeetingRow{row("r", "Giao ban tuần 48", meeting.Open, "meetings.open", MeetingStart)},
-		Coming: []agenda.MeetingRow{row("m", "Phiên họp thường kỳ tháng 11", meeting.Draft, "meetings.draft", MeetingStart.AddDate(0, 0, 3)),
+		Upcoming: []agenda.MeetingRow{row("m", "Phiên họp thường kỳ tháng 11", meeting.Draft, "meetings.draft", MeetingStart.AddDate(0, 0, 3)),
 			row("n", "Phiên họp chuyên đề về đầu tư công", meeting.Published, "meetings.published", MeetingStart.AddDate(0, 0, 5)), {ID: "x", Title: "Không phải thư ký ở đây"}},
 		Past: []agenda.MeetingRow{row("o", "Phiên họp thường kỳ tháng 10", meeting.Closed, "meetings.closed", MeetingStart.AddDate(0, -1, 0))}}
 }
 
 // RosterView returns four people and a projector account.
 func RosterView() admin.PeopleView {
-	return admin.PeopleView{Room: "Phòng họp A, Ủy ban nhân dân thành phố", CanEdit: true, People: []device.PersonRow{
-		{ID: "minh", Name: "Nguyễn Văn Minh", Position: "Chủ tịch", Unit: "Ủy ban nhân dân thành phố", Order: 1},
-		{ID: "ha", Name: "Lê Thu Hà", Position: "Giám đốc", Unit: "Sở Tài chính", Order: 20},
-		{ID: "lan", Name: "Đỗ Thị Lan", Position: "Chuyên viên", Unit: "Văn phòng Ủy ban nhân dân", Order: 50, IsAdmin: true},
-		{ID: "hung", Name: "Đỗ Văn Hưng", Position: "Giám đốc", Unit: "Sở Xây dựng", Order: 60},
-		{ID: "screen", Name: "Màn hình Phòng họp A", IsProjector: true, Order: 900}}}
+	return admin.PeopleView{RoomName: "Phòng họp A, Ủy ban nhân dân thành phố", CanEdit: true, People: []device.PersonRow{
+		{ID: "minh", Name: "Nguyễn Văn Minh", Position: "Chủ tịch", Unit: "Ủy ban nhân dân thành phố", Precedence: 1},
+		{ID: "ha", Name: "Lê Thu Hà", Position: "Giám đốc", Unit: "Sở Tài chính", Precedence: 20},
+		{ID: "lan", Name: "Đỗ Thị Lan", Position: "Chuyên viên", Unit: "Văn phòng Ủy ban nhân dân", Precedence: 50, IsAdmin: true},
+		{ID: "hung", Name: "Đỗ Văn Hưng", Position: "Giám đốc", Unit: "Sở Xây dựng", Precedence: 60},
+		{ID: "screen", Name: "Màn hình Phòng họp A", IsProjector: true, Precedence: 900}}}
 }
 
 // HugeView returns 200 items with 500-character titles. Five of them have 200 documents each, one of 5,000 pages.
@@ -220,9 +220,9 @@ func SubmissionsView() admin.EditorView {
 	v.Uploads = nil
 	at := MeetingStart.AddDate(0, 0, -4)
 	v.Submissions = []admin.ItemSubmissionsRow{
-		{Item: "i4", Number: "4", Title: "Đề án chuyển đổi số", From: "tuan", Name: "Trần Anh Tuấn", Due: "2026-11-18", Awaited: true, Late: true, Reminded: at},
-		{Item: "i2", Number: "2", Title: v.Items[1].Title, From: "ha", Name: "Lê Thu Hà", Due: "2026-11-18", Waiting: []admin.SubmissionRow{
-			{Submission: desks.Submission{ID: "h1", Hash: "h", Pages: 28, Bytes: 1_300_000, By: "ha", At: at}, File: "Tờ trình 12.TTr-STC.docx", Name: "Lê Thu Hà", Replaces: "b", ReplacesTitle: "Tờ trình 12/TTr-STC"}}},
+		{Item: "i4", Number: "4", Title: "Đề án chuyển đổi số", Submitter: "tuan", SubmitterName: "Trần Anh Tuấn", DueDate: "2026-11-18", Awaited: true, Overdue: true, RemindedAt: at},
+		{Item: "i2", Number: "2", Title: v.Items[1].Title, Submitter: "ha", SubmitterName: "Lê Thu Hà", DueDate: "2026-11-18", AwaitingReview: []admin.SubmissionRow{
+			{Submission: desks.Submission{ID: "h1", Hash: "h", Pages: 28, Bytes: 1_300_000, By: "ha", At: at}, FileName: "Tờ trình 12.TTr-STC.docx", SubmitterName: "Lê Thu Hà", Replaces: "b", ReplacesTitle: "Tờ trình 12/TTr-STC"}}},
 	}
 	return v
 }
@@ -246,11 +246,11 @@ func extremeFake() *Fake {
 		v.Uploads[i].Name, v.Uploads[i].Item = word+".pdf", "i1"
 	}
 	r := NewFake(v)
-	r.Roster.Room = word
+	r.Roster.RoomName = word
 	for i := range r.Roster.People {
 		r.Roster.People[i].Name, r.Roster.People[i].Position, r.Roster.People[i].Unit = name, word, LongTitle
 	}
-	for _, list := range [][]agenda.MeetingRow{r.MeetingList.Running, r.MeetingList.Coming, r.MeetingList.Past} {
+	for _, list := range [][]agenda.MeetingRow{r.MeetingList.Running, r.MeetingList.Upcoming, r.MeetingList.Past} {
 		for i := range list {
 			list[i].Title, list[i].Place = word, LongTitle
 		}

@@ -24,7 +24,7 @@ func ConnectionBanners(status agenda.Status) []fyne.CanvasObject {
 	case session.Offline:
 		return []fyne.CanvasObject{widget.NewBanner(widget.BannerOffline, i18n.T("desk.offline"), "", nil)}
 	case session.Ended:
-		return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.Refusal(status.EndCode), "", nil)}
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.Refusal(status.EndErrorCode), "", nil)}
 	case session.Connecting:
 		return []fyne.CanvasObject{widget.Flow(8, widget.NewChip(i18n.T("state.connecting"), widget.ChipNeutral))}
 	}

@@ -218,7 +218,7 @@ func truncateTitle(title string) string {
 // documentWithFileName returns the item's document that was uploaded under the given file name, or "". A file of that
 // name becomes its new version.
 func documentWithFileName(i agenda.ItemRow, name string) meeting.DocumentID {
-	at := slices.IndexFunc(i.Documents, func(d agenda.DocumentRow) bool { return strings.EqualFold(d.Name, name) })
+	at := slices.IndexFunc(i.Documents, func(d agenda.DocumentRow) bool { return strings.EqualFold(d.FileName, name) })
 	if at < 0 {
 		return ""
 	}

@@ -68,7 +68,7 @@ func BenchmarkManyFiles(b *testing.B) {
 // Each file can be reassigned or skipped. A file with the name of an existing document becomes its new version.
 func TestAssignFiles(t *testing.T) {
 	view := desktest.DraftView()
-	view.Items[2].Documents[0].Name = "Mục 3 - Tờ trình quy hoạch.pdf"
+	view.Items[2].Documents[0].FileName = "Mục 3 - Tờ trình quy hoạch.pdf"
 	suite.Run(t, view, func(b harness) {
 		b.UI.openAssignPage(desktest.ManyFiles, "i6", nil)
 		b.WantCalls()

@@ -50,7 +50,7 @@ func (d *Section) openDocument(item meeting.ItemID, id meeting.DocumentID) {
 	missed := map[string]bool{} // hashes whose signature lookup failed; they are not requested again
 	h.Push(func() (any, bool) {
 		i, doc, ok := d.findDocument(item, id)
-		doc.Progress.Ready = 0
+		doc.Progress.CachedPages = 0
 		if ok && !missed[doc.Hash] {
 			all, err := d.services.Reader.Signatures(d.meeting.ID, i.ID, doc.Hash)
 			signed, missed[doc.Hash] = all, err != nil
@@ -59,8 +59,8 @@ func (d *Section) openDocument(item meeting.ItemID, id meeting.DocumentID) {
 	}, func() fyne.CanvasObject {
 		i, doc, _ := d.findDocument(item, id)
 		objects := []fyne.CanvasObject{widget.NewText(doc.Title, widget.StyleHeading), widget.NewText(documentDetails(doc), widget.StyleSecondary)}
-		if doc.Name != "" && doc.Name != doc.Title {
-			objects = append(objects, deskui.IconLine(icons.FileText, doc.Name))
+		if doc.FileName != "" && doc.FileName != doc.Title {
+			objects = append(objects, deskui.IconLine(icons.FileText, doc.FileName))
 		}
 		if len(signed) > 0 {
 			objects = append(objects, widget.NewButton(pane.SignatureSummary(signed), widget.Plain, func() { d.openSignatures(doc.Title, signed) }).WithIcon(pane.SignatureIcon(signed)))
@@ -117,8 +117,8 @@ func (d *Section) contentButtons(i agenda.ItemRow, doc agenda.DocumentRow, add f
 			}
 		})
 	})
-	if admin.IsConvertible(doc.Name) && h.Save != nil {
-		kind := strings.ToUpper(strings.TrimPrefix(path.Ext(doc.Name), "."))
+	if admin.IsConvertible(doc.FileName) && h.Save != nil {
+		kind := strings.ToUpper(strings.TrimPrefix(path.Ext(doc.FileName), "."))
 		add(i18n.T("desk.original", kind), widget.Outlined, icons.Download, true, func() { d.saveOriginal(i.ID, doc) })
 	}
 	add(i18n.T("desk.turn"), widget.Outlined, icons.RotateCw, true, func() { d.openRotateForm(i.ID, doc) })
@@ -143,7 +143,7 @@ func (d *Section) saveOriginal(item meeting.ItemID, doc agenda.DocumentRow) {
 			onResult(err)
 			return
 		}
-		h.Lifecycle.Post(func() { h.Save(doc.Name, data, onResult) })
+		h.Lifecycle.Post(func() { h.Save(doc.FileName, data, onResult) })
 	})
 }
 

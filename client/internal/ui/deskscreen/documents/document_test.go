@@ -53,7 +53,7 @@ func TestRotatePages(t *testing.T) {
 // The Word file from which a document was converted can be downloaded. An uploaded PDF has no separate original.
 func TestDownloadOriginalFile(t *testing.T) {
 	v := desktest.DraftView()
-	v.Items[1].Documents[0].Name = "Tờ trình.docx"
+	v.Items[1].Documents[0].FileName = "Tờ trình.docx"
 	suite.Run(t, v, func(b harness) {
 		saved := ""
 		b.Host.Save = func(name string, data []byte, onResult func(error)) {

@@ -47,7 +47,7 @@ func (d *Section) previewSubmission(item meeting.ItemID, submission admin.Submis
 	}
 	h.Push(func() (any, bool) {
 		waits := false
-		for _, now := range d.submissionsOf(item).Waiting {
+		for _, now := range d.submissionsOf(item).AwaitingReview {
 			waits = waits || now.ID == submission.ID
 		}
 		return []any{x.page, device.ErrorCode(x.err), x.image != nil, pane.CurrentDisplaySettings()}, waits // another secretary may have handled it already
@@ -69,7 +69,7 @@ func (d *Section) previewSubmission(item meeting.ItemID, submission admin.Submis
 		}
 		footer := widget.Flow(theme.Gap, widget.NewButton(i18n.T("approving.return"), widget.Outlined, func() { h.Back(); d.openReturnForm(item, submission.ID) }).WithIcon(icons.Undo2),
 			widget.NewButton(i18n.T("approving.accept"), widget.Filled, func() { h.Back(); d.acceptSubmission(item, submission) }).WithIcon(icons.Check))
-		return pane.FormLayout(submission.File, h.Back, footer, objects...)
+		return pane.FormLayout(submission.FileName, h.Back, footer, objects...)
 	})
 	turn(1)
 }

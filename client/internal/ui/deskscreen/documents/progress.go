@@ -57,15 +57,15 @@ func (u *uploadTracker) updateRow(row *widget.ProgressRow, upload admin.Upload) 
 	row.OnCancel = func() { u.cancel(upload.ID) }
 	row.OnRetry = nil
 	fraction := float32(0)
-	if upload.Bytes > 0 {
-		fraction = float32(upload.Sent) / float32(upload.Bytes)
+	if upload.TotalBytes > 0 {
+		fraction = float32(upload.SentBytes) / float32(upload.TotalBytes)
 	}
 	switch upload.Stage {
 	case admin.UploadFailed:
-		if isRetryable(upload.Code) {
+		if isRetryable(upload.ErrorCode) {
 			row.OnRetry = func() { svc.RetryUpload(upload.ID); u.host.Refresh() }
 		}
-		row.Set(widget.Failed, fraction, i18n.Refusal(upload.Code))
+		row.Set(widget.Failed, fraction, i18n.Refusal(upload.ErrorCode))
 	case admin.UploadDone:
 		text := i18n.T("desk.lacks_letters")
 		if !upload.MissingGlyphs {
@@ -73,7 +73,7 @@ func (u *uploadTracker) updateRow(row *widget.ProgressRow, upload admin.Upload) 
 		}
 		row.Set(widget.Done, 1, text)
 	case admin.UploadSending:
-		row.Set(widget.Running, fraction, i18n.T("desk.sent_of", i18n.Bytes(upload.Sent), i18n.Bytes(max(upload.Bytes, upload.Sent))))
+		row.Set(widget.Running, fraction, i18n.T("desk.sent_of", i18n.Bytes(upload.SentBytes), i18n.Bytes(max(upload.TotalBytes, upload.SentBytes))))
 	case admin.UploadProcessing:
 		row.Set(widget.Running, 1, i18n.T("desk.reading_file"))
 	default:
@@ -97,12 +97,12 @@ func (u *uploadTracker) updateTotal() {
 	}
 	failed, missing, whole := 0, int64(0), int64(0)
 	for _, x := range left {
-		u.batchSizes[x.ID] = max(x.Bytes, x.Sent, 1)
+		u.batchSizes[x.ID] = max(x.TotalBytes, x.SentBytes, 1)
 		missing += u.batchSizes[x.ID]
 		if x.Stage == admin.UploadFailed {
 			failed++
 		} else {
-			missing -= x.Sent
+			missing -= x.SentBytes
 		}
 	}
 	for _, size := range u.batchSizes {
@@ -116,7 +116,7 @@ func (u *uploadTracker) updateTotal() {
 		u.totalRow.Set(widget.Running, fraction, i18n.T("desk.all_files", done, len(u.batchSizes)))
 		return
 	}
-	if slices.ContainsFunc(left, func(x admin.Upload) bool { return isRetryable(x.Code) }) {
+	if slices.ContainsFunc(left, func(x admin.Upload) bool { return isRetryable(x.ErrorCode) }) {
 		u.totalRow.OnRetry = u.retryAll
 	}
 	u.totalRow.Set(widget.Failed, fraction, i18n.T("desk.all_files_failed", done, len(u.batchSizes), failed))
@@ -142,7 +142,7 @@ func (u *uploadTracker) cancelAll() {
 
 func (u *uploadTracker) retryAll() {
 	for _, x := range u.uploads {
-		if x.Stage == admin.UploadFailed && isRetryable(x.Code) {
+		if x.Stage == admin.UploadFailed && isRetryable(x.ErrorCode) {
 			u.service.RetryUpload(x.ID)
 		}
 	}
@@ -185,7 +185,7 @@ func (u *uploadTracker) model(item meeting.ItemID) []uploadModel {
 	var out []uploadModel
 	list, more := u.visibleUploads(item)
 	for _, x := range list {
-		out = append(out, uploadModel{x.ID, isFinished(x), x.Code})
+		out = append(out, uploadModel{x.ID, isFinished(x), x.ErrorCode})
 	}
 	if more > 0 {
 		out = append(out, uploadModel{ID: i18n.Number(more)})

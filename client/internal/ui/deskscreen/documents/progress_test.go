@@ -19,7 +19,7 @@ func TestCombinedUploadProgress(t *testing.T) {
 			b.Host.Refresh()
 		}
 		up := func(n int, stage admin.UploadStage, code string) admin.Upload {
-			return admin.Upload{ID: fmt.Sprint(n), Item: "i1", Name: "x.pdf", Bytes: 100, Stage: stage, Code: code}
+			return admin.Upload{ID: fmt.Sprint(n), Item: "i1", Name: "x.pdf", TotalBytes: 100, Stage: stage, ErrorCode: code}
 		}
 		wait, fail := admin.UploadWaiting, admin.UploadFailed
 		show(up(1, wait, ""), up(2, wait, ""))
@@ -53,7 +53,7 @@ func TestCombinedUploadProgress(t *testing.T) {
 func TestMissingGlyphsWarning(t *testing.T) {
 	suite.Run(t, desktest.DraftView(), func(b harness) {
 		b.UI.options.OnSelect("i2")
-		b.Fake.View.Uploads = []admin.Upload{{ID: "1", Item: "i2", Name: "x.pdf", Bytes: 100, Sent: 100, Stage: admin.UploadDone, MissingGlyphs: true}}
+		b.Fake.View.Uploads = []admin.Upload{{ID: "1", Item: "i2", Name: "x.pdf", TotalBytes: 100, SentBytes: 100, Stage: admin.UploadDone, MissingGlyphs: true}}
 		b.Host.Refresh()
 		if !b.ShowsText(i18n.T("desk.lacks_letters")) {
 			t.Error("the warning is not shown")
@@ -76,9 +76,9 @@ func TestManyUploads(t *testing.T) {
 	v := desktest.DraftView()
 	v.Uploads = nil
 	for n := range 500 {
-		v.Uploads = append(v.Uploads, admin.Upload{ID: fmt.Sprint(n), Item: "i1", Name: fmt.Sprint(n, ".pdf"), Bytes: 100})
+		v.Uploads = append(v.Uploads, admin.Upload{ID: fmt.Sprint(n), Item: "i1", Name: fmt.Sprint(n, ".pdf"), TotalBytes: 100})
 	}
-	v.Uploads[400].Stage, v.Uploads[400].Code = admin.UploadFailed, "network"
+	v.Uploads[400].Stage, v.Uploads[400].ErrorCode = admin.UploadFailed, "network"
 	suite.Run(t, v, func(b harness) {
 		if n := len(desktest.FindAll[*widget.ProgressRow](b.Canvas)); n != maxUploadRows+1 {
 			t.Errorf("%d rows are rendered", n)

@@ -113,7 +113,7 @@ func (d *Section) Model(item meeting.ItemID) any {
 
 // Objects builds the submissions, documents and uploads of the selected item i, and the controls that add files.
 func (d *Section) Objects(i agenda.ItemRow) (objects []fyne.CanvasObject) {
-	for _, p := range d.submissionsOf(i.ID).Waiting { // submissions come first, because someone is waiting for a decision
+	for _, p := range d.submissionsOf(i.ID).AwaitingReview { // submissions come first, because someone is waiting for a decision
 		objects = append(objects, d.submissionPanel(i.ID, p))
 	}
 	objects = append(objects, widget.Divider(), widget.NewText(i18n.JoinDots(i18n.T("desk.documents"), i18n.Number(len(i.Documents))), widget.StyleLead))

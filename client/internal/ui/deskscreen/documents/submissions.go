@@ -35,7 +35,7 @@ func UrgentSubmissions(v admin.EditorView) (out []admin.ItemSubmissionsRow) {
 		return nil
 	}
 	for _, r := range v.Submissions {
-		if r.Late || len(r.Waiting) > 0 {
+		if r.Overdue || len(r.AwaitingReview) > 0 {
 			out = append(out, r)
 		}
 	}
@@ -48,12 +48,12 @@ func (d *Section) UrgentCards() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	for _, r := range UrgentSubmissions(d.meeting.View) {
 		title := i18n.Join(". ", r.Number, r.Title)
-		if n := len(r.Waiting); n > 0 {
+		if n := len(r.AwaitingReview); n > 0 {
 			out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: title, Subtitle: i18n.N("approving.wait", n), ShowChevron: true},
 				func() { d.options.OnSelect(r.Item) }))
 			continue
 		}
-		out = append(out, widget.NewPanel(widget.Column(8, widget.NewText(title, widget.StyleStrong), deskui.IconLine(icons.TriangleAlert, i18n.T("approving.late", r.Name, dueDayText(r.Due))),
+		out = append(out, widget.NewPanel(widget.Column(8, widget.NewText(title, widget.StyleStrong), deskui.IconLine(icons.TriangleAlert, i18n.T("approving.late", r.SubmitterName, dueDayText(r.DueDate))),
 			d.remindButton(r))).Colored(theme.Surface, theme.Negative))
 	}
 	return out
@@ -62,8 +62,8 @@ func (d *Section) UrgentCards() []fyne.CanvasObject {
 // remindButton returns a button that reminds the person asked for documents, with the time of the last reminder.
 func (d *Section) remindButton(r admin.ItemSubmissionsRow) fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewButton(i18n.T("approving.remind"), widget.Outlined, func() { d.meeting.ShowResult(d.services.MeetingAdmin.RemindSubmitter(d.meeting.ID, r.Item)) }).WithIcon(icons.Bell)}
-	if !r.Reminded.IsZero() {
-		at := r.Reminded.Local()
+	if !r.RemindedAt.IsZero() {
+		at := r.RemindedAt.Local()
 		objects = append(objects, widget.NewText(i18n.T("answer.reminded_at", i18n.ShortDate(at), i18n.Clock(at)), widget.StyleSecondary))
 	}
 	return widget.Flow(theme.Gap, objects...)
@@ -80,10 +80,10 @@ func dueDayText(dueDate string) string {
 // assigneeLines shows who prepares an item's documents. It returns nil if nobody was asked.
 func (d *Section) assigneeLines(item meeting.ItemID) []fyne.CanvasObject {
 	r := d.submissionsOf(item)
-	if r.From == "" {
+	if r.Submitter == "" {
 		return nil
 	}
-	out := []fyne.CanvasObject{deskui.IconLine(icons.UserCheck, i18n.T("approving.from", r.Name, dueDayText(r.Due)))}
+	out := []fyne.CanvasObject{deskui.IconLine(icons.UserCheck, i18n.T("approving.from", r.SubmitterName, dueDayText(r.DueDate)))}
 	if r.Awaited && d.meeting.View.CanEdit {
 		out = append(out, d.remindButton(r))
 	}
@@ -93,8 +93,8 @@ func (d *Section) assigneeLines(item meeting.ItemID) []fyne.CanvasObject {
 // submissionPanel shows a submission that awaits approval, with buttons to accept, preview or return it.
 func (d *Section) submissionPanel(item meeting.ItemID, submission admin.SubmissionRow) fyne.CanvasObject {
 	at := submission.At.Local()
-	objects := []fyne.CanvasObject{widget.Flow(8, widget.NewChip(i18n.T("approving.waits"), widget.ChipNotice)), widget.NewText(submission.File, widget.StyleStrong),
-		widget.NewText(i18n.JoinDots(submission.Name, i18n.Clock(at)+" "+i18n.ShortDate(at), i18n.T("desk.pages_size", i18n.Number(submission.Pages), i18n.Bytes(submission.Bytes))), widget.StyleSecondary)}
+	objects := []fyne.CanvasObject{widget.Flow(8, widget.NewChip(i18n.T("approving.waits"), widget.ChipNotice)), widget.NewText(submission.FileName, widget.StyleStrong),
+		widget.NewText(i18n.JoinDots(submission.SubmitterName, i18n.Clock(at)+" "+i18n.ShortDate(at), i18n.T("desk.pages_size", i18n.Number(submission.Pages), i18n.Bytes(submission.Bytes))), widget.StyleSecondary)}
 	if submission.ReplacesTitle != "" {
 		objects = append(objects, widget.NewText(i18n.T("approving.next", submission.ReplacesTitle), widget.StyleSecondary))
 	}
@@ -108,8 +108,8 @@ func (d *Section) submissionPanel(item meeting.ItemID, submission admin.Submissi
 }
 
 func (d *Section) acceptSubmission(item meeting.ItemID, submission admin.SubmissionRow) {
-	kind := newFileMatcher(nil, d.services.RoomAdmin.People().Entries(roster.ListDocuments)).guessKind(submission.File)
-	d.meeting.ShowResult(d.services.MeetingAdmin.AcceptSubmission(d.meeting.ID, item, submission.ID, titleFromFileName(submission.File), kind))
+	kind := newFileMatcher(nil, d.services.RoomAdmin.People().Entries(roster.ListDocuments)).guessKind(submission.FileName)
+	d.meeting.ShowResult(d.services.MeetingAdmin.AcceptSubmission(d.meeting.ID, item, submission.ID, titleFromFileName(submission.FileName), kind))
 }
 
 // openReturnForm asks for a comment and returns the submission to its author.
@@ -131,9 +131,9 @@ func (d *Section) openReturnForm(item meeting.ItemID, submission desks.Submissio
 // meeting's document deadline.
 func (d *Section) openDocumentRequestForm(i agenda.ItemRow) {
 	r := d.submissionsOf(i.ID)
-	from, due := r.From, dueDayText(r.Due)
+	from, due := r.Submitter, dueDayText(r.DueDate)
 	if from == "" {
-		from, due = i.ReporterID, form.FormatDate(d.meeting.View.Due)
+		from, due = i.ReporterID, form.FormatDate(d.meeting.View.DocumentDeadline)
 	}
 	f := form.New(d.host, "papers", d.meeting.ID, string(i.ID))
 	until := f.AddInput(i18n.T("approving.due"), i18n.T("desk.date_hint"), due, true, 20)

@@ -26,7 +26,7 @@ func showSubmissionPreview(b harness) {
 	var encoded bytes.Buffer
 	_ = png.Encode(&encoded, page)
 	b.Fake.PageImage = encoded.Bytes()
-	b.UI.previewSubmission("i2", b.UI.submissionsOf("i2").Waiting[0])
+	b.UI.previewSubmission("i2", b.UI.submissionsOf("i2").AwaitingReview[0])
 }
 
 func TestSubmissionActions(t *testing.T) {

@@ -48,7 +48,7 @@ func agendaRows(v admin.EditorView) []agendaRow {
 		r := agendaRow{ID: i.ID, Parent: i.Parent, Number: i.Number, Title: meetingedit.ItemTitle(i), DocumentCount: len(i.Documents), Restricted: i.Restricted, Readable: i.Readable,
 			UploadCount: uploads[i.ID], FailedUploads: failed[i.ID]}
 		minutes := ""
-		if m := admin.ItemFormOf(i).Minutes; m > 0 {
+		if m := admin.ItemFormOf(i).PlannedMinutes; m > 0 {
 			minutes = i18n.T("agenda.minutes", m)
 		}
 		r.Subtitle = i18n.JoinDots(i.Reporter, i.Unit, minutes)

@@ -20,19 +20,19 @@ import (
 // openFixForCheck navigates to the place where a failed check can be fixed. It always causes a visible change.
 func (ed *Editor) openFixForCheck(c admin.PublishCheck) {
 	switch {
-	case c.Key == "desk.lacking_audience" && len(c.Items) > 0:
+	case c.MessageKey == "desk.lacking_audience" && len(c.Items) > 0:
 		ed.chooseAudience(c.Items[0])
-	case c.Key == "desk.lacking_reporter" && len(c.Items) > 0:
+	case c.MessageKey == "desk.lacking_reporter" && len(c.Items) > 0:
 		ed.choosePresenter(c.Items[0])
-	case c.Key == "desk.lacking_invitation":
+	case c.MessageKey == "desk.lacking_invitation":
 		ed.openGuestInvitations()
 	case len(c.Items) > 0:
 		ed.revealItem(ed.nextAfterSelected(c.Items))
-	case c.Key == "desk.lacking_items":
+	case c.MessageKey == "desk.lacking_items":
 		ed.addItem()
-	case c.Key == "desk.lacking_rules":
+	case c.MessageKey == "desk.lacking_rules":
 		ed.options.OnOpenRules()
-	case c.Key == "desk.lacking_time":
+	case c.MessageKey == "desk.lacking_time":
 		ed.details.Open()
 	default:
 		ed.participants.OpenList()
@@ -101,7 +101,7 @@ func (ed *Editor) checkCards(list []admin.PublishCheck) []fyne.CanvasObject {
 	objects := []fyne.CanvasObject{form.Label(i18n.T("desk.checks"))}
 	for _, c := range list {
 		sub := ""
-		if c.Blocks {
+		if c.BlocksPublishing {
 			sub = i18n.T("desk.check_blocks")
 		}
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.TriangleAlert}, Title: checkText(c), Subtitle: sub, ShowChevron: true, Compact: true}, func() { ed.openFixForCheck(c) }))
@@ -111,7 +111,7 @@ func (ed *Editor) checkCards(list []admin.PublishCheck) []fyne.CanvasObject {
 
 func checkText(c admin.PublishCheck) string {
 	if c.Count > 0 {
-		return i18n.N(c.Key, c.Count)
+		return i18n.N(c.MessageKey, c.Count)
 	}
-	return i18n.T(c.Key)
+	return i18n.T(c.MessageKey)
 }

@@ -89,7 +89,7 @@ func TestUploadProgressReusesRow(t *testing.T) {
 	suite.Run(t, desktest.DraftView(), func(b harness) {
 		b.TapCard("Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027")
 		before := desktest.FindAll[*widget.ProgressRow](b.Canvas)[0]
-		b.Fake.View.Uploads[0].Sent = 41_000_000
+		b.Fake.View.Uploads[0].SentBytes = 41_000_000
 		b.Fake.View.Uploads[0].Stage = admin.UploadProcessing
 		b.Host.Refresh()
 		if after := desktest.FindAll[*widget.ProgressRow](b.Canvas)[0]; after != before || !b.ShowsText(i18n.T("desk.reading_file")) {

@@ -99,8 +99,8 @@ func (ed *Editor) Refresh() {
 	ed.invitations.ReloadEmailsIfChanged()
 	ed.review.fetchIfNeeded()
 	changed := ed.topBar.Show([]any{v.Exists, v.UnavailableCode, v.Title, v.PhaseKey, v.CanPublish, v.CanEdit, v.Checks, ed.Meeting.History.CanUndo(), ed.Meeting.History.CanRedo(), ed.isWide()}, ed.buildTopBar)
-	changed = ed.footer.Show([]any{v.Status.ConnState, v.Status.EndCode, ed.Meeting.RefusalCode, ed.Meeting.Notice, ed.documents.TotalProgress() != nil, ed.Meeting.History.Notice, ed.Meeting.History.CanUndo(), ed.Meeting.History.CanRedo(), v.CanEdit}, ed.buildFooter) || changed
-	changed = ed.overview.Show([]any{v.Exists, v.Form, v.Checks, v.Phase, v.Members, v.Delegates, v.Guests, v.CanEdit, v.Documents, v.Minutes, len(v.Items), v.UnavailableCode, v.Due, v.Overdue, v.DueUncertain, v.Answers, v.Discarded, ed.invitations.EmailCardModel()}, ed.buildOverview) || changed
+	changed = ed.footer.Show([]any{v.Status.ConnState, v.Status.EndErrorCode, ed.Meeting.RefusalCode, ed.Meeting.Notice, ed.documents.TotalProgress() != nil, ed.Meeting.History.Notice, ed.Meeting.History.CanUndo(), ed.Meeting.History.CanRedo(), v.CanEdit}, ed.buildFooter) || changed
+	changed = ed.overview.Show([]any{v.Exists, v.Form, v.Checks, v.Phase, v.Members, v.Delegates, v.Guests, v.CanEdit, v.DocumentCount, v.PlannedMinutes, len(v.Items), v.UnavailableCode, v.DocumentDeadline, v.Overdue, v.DeadlineUncertain, v.Answers, v.Discarded, ed.invitations.EmailCardModel()}, ed.buildOverview) || changed
 	changed = ed.agenda.Show([]any{v.Exists, len(v.Items) == 0, v.CanEdit, documents.UrgentSubmissions(v), ed.review.model()}, ed.buildAgenda) || changed
 	changed = ed.refreshAgendaList() || changed
 	changed = ed.documents.RefreshList() || changed

@@ -35,7 +35,7 @@ func itemKindLabel(k meeting.ItemKind) string {
 func (ed *Editor) itemModel() any {
 	i, ok := ed.Meeting.FindItem(ed.Meeting.Selected)
 	documents := len(i.Documents)
-	i.Used, i.Overtime, i.Documents = 0, false, nil // the document rows are refreshed separately
+	i.UsedTime, i.Overtime, i.Documents = 0, false, nil // the document rows are refreshed separately
 	var moves [4]bool
 	for n := range moves {
 		moves[n] = ed.canStepItem(i.ID, sortable.Direction(n))
@@ -53,7 +53,7 @@ func (ed *Editor) buildItem() fyne.CanvasObject {
 		return widget.EmptyState(icons.FileText, i18n.T("desk.choose_item"), "", nil)
 	}
 	minutes := ""
-	if m := admin.ItemFormOf(i).Minutes; m > 0 {
+	if m := admin.ItemFormOf(i).PlannedMinutes; m > 0 {
 		minutes = i18n.T("agenda.minutes", m)
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.JoinDots(i18n.T("agenda.item", i.Number), itemKindLabel(i.Kind), minutes), widget.StyleStrong.Colored(theme.Accent)),

@@ -39,7 +39,7 @@ type itemFields struct {
 // newItemFields creates the fields for an item, or for a new item if itemID is "".
 func newItemFields(ed *Editor, itemID meeting.ItemID, values admin.ItemForm) *itemFields {
 	f := form.New(ed.host, "item", ed.Meeting.ID, string(itemID), string(values.Parent))
-	minutes := minutesText(values.Minutes)
+	minutes := minutesText(values.PlannedMinutes)
 	x := &itemFields{editor: ed, form: f, presenter: values.Reporter, audience: slices.Clone(values.Audience),
 		title:   f.AddInput(i18n.T("desk.item_title"), i18n.T("desk.item_title_hint"), values.Title, true, meeting.MaxTitle),
 		unit:    f.AddInput(i18n.T("desk.item_unit"), i18n.T("desk.item_unit_hint"), values.Unit, false, roster.MaxUnit),
@@ -57,7 +57,7 @@ func newItemFields(ed *Editor, itemID meeting.ItemID, values admin.ItemForm) *it
 		restricted = append(restricted, 0)
 	}
 	x.restricted = form.NewOptionGroup(true, []string{i18n.T("desk.restrict")}, restricted...)
-	x.widerAudience = form.NewOptionGroup(true, []string{i18n.T("desk.wider")}, map[bool]int{true: 0, false: -1}[values.Wider])
+	x.widerAudience = form.NewOptionGroup(true, []string{i18n.T("desk.wider")}, map[bool]int{true: 0, false: -1}[values.WiderThanParent])
 	x.restricted.OnChange = x.onSelectionChanged
 	x.widerAudience.OnChange = x.onSelectionChanged
 	x.kind.OnChange = f.ScheduleAutosave
@@ -118,8 +118,8 @@ func (x *itemFields) objects() []fyne.CanvasObject {
 
 func (x *itemFields) read() admin.ItemForm {
 	minutes, _ := strconv.Atoi(x.minutes.Value())
-	return admin.ItemForm{Title: x.title.Value(), Unit: x.unit.Value(), Reporter: x.presenter, Kind: itemKinds[max(x.kind.SelectedIndex(), 0)], Minutes: minutes,
-		Restricted: x.restricted.SelectedIndex() >= 0, Audience: x.audience, Wider: x.widerAudience.SelectedIndex() >= 0, Parent: x.edit.BaseValue.Parent}
+	return admin.ItemForm{Title: x.title.Value(), Unit: x.unit.Value(), Reporter: x.presenter, Kind: itemKinds[max(x.kind.SelectedIndex(), 0)], PlannedMinutes: minutes,
+		Restricted: x.restricted.SelectedIndex() >= 0, Audience: x.audience, WiderThanParent: x.widerAudience.SelectedIndex() >= 0, Parent: x.edit.BaseValue.Parent}
 }
 
 // save saves the valid changes.
@@ -127,7 +127,7 @@ func (x *itemFields) save() error {
 	edited, base := x.read(), x.edit.BaseValue
 	edited.Title, edited.Unit = x.title.ValueOr(base.Title), x.unit.ValueOr(base.Unit)
 	if x.minutes.ErrorText() != "" {
-		edited.Minutes = base.Minutes
+		edited.PlannedMinutes = base.PlannedMinutes
 	}
 	return x.edit.Save(edited)
 }
@@ -141,12 +141,12 @@ func (x *itemFields) applyRemote() {
 	edited, base := x.read(), x.edit.BaseValue
 	x.title.ApplyRemote(base.Title, now.Title)
 	x.unit.ApplyRemote(base.Unit, now.Unit)
-	x.minutes.ApplyRemote(minutesText(base.Minutes), minutesText(now.Minutes))
+	x.minutes.ApplyRemote(minutesText(base.PlannedMinutes), minutesText(now.PlannedMinutes))
 	shown := mergeItem(edited, base, now, true)
 	x.presenter, x.audience = shown.Reporter, slices.Clone(shown.Audience)
 	x.kind.Set(max(slices.Index(itemKinds, shown.Kind), 0), true)
 	x.restricted.Set(0, shown.Restricted)
-	x.widerAudience.Set(0, shown.Wider)
+	x.widerAudience.Set(0, shown.WiderThanParent)
 	x.edit.BaseValue = now // the user's edits now count as changes to the current value
 	x.updateCards()
 }
@@ -224,8 +224,8 @@ func (ed *Editor) editItem(i agenda.ItemRow) {
 }
 
 func sameItem(a, b admin.ItemForm) bool {
-	return a.Title == b.Title && a.Unit == b.Unit && a.Reporter == b.Reporter && a.Kind == b.Kind && a.Minutes == b.Minutes &&
-		a.Restricted == b.Restricted && a.Wider == b.Wider && slices.Equal(a.Audience, b.Audience)
+	return a.Title == b.Title && a.Unit == b.Unit && a.Reporter == b.Reporter && a.Kind == b.Kind && a.PlannedMinutes == b.PlannedMinutes &&
+		a.Restricted == b.Restricted && a.WiderThanParent == b.WiderThanParent && slices.Equal(a.Audience, b.Audience)
 }
 
 func mergeItem(current, from, to admin.ItemForm, ifUnchanged bool) admin.ItemForm {
@@ -233,9 +233,9 @@ func mergeItem(current, from, to admin.ItemForm, ifUnchanged bool) admin.ItemFor
 	form.MergeField(&current.Unit, from.Unit, to.Unit, ifUnchanged)
 	form.MergeField(&current.Reporter, from.Reporter, to.Reporter, ifUnchanged)
 	form.MergeField(&current.Kind, from.Kind, to.Kind, ifUnchanged)
-	form.MergeField(&current.Minutes, from.Minutes, to.Minutes, ifUnchanged)
+	form.MergeField(&current.PlannedMinutes, from.PlannedMinutes, to.PlannedMinutes, ifUnchanged)
 	form.MergeField(&current.Restricted, from.Restricted, to.Restricted, ifUnchanged)
-	form.MergeField(&current.Wider, from.Wider, to.Wider, ifUnchanged)
+	form.MergeField(&current.WiderThanParent, from.WiderThanParent, to.WiderThanParent, ifUnchanged)
 	if !slices.Equal(from.Audience, to.Audience) && (!ifUnchanged || slices.Equal(current.Audience, from.Audience)) {
 		current.Audience = to.Audience
 	}
@@ -256,8 +256,8 @@ func runUntilRefused(commands ...func() error) error {
 func (ed *Editor) setItem(id meeting.ItemID, current, want admin.ItemForm) error {
 	svc := ed.services.MeetingAdmin
 	brief, audience := current, current
-	brief.Title, brief.Unit, brief.Reporter, brief.Kind, brief.Minutes = want.Title, want.Unit, want.Reporter, want.Kind, want.Minutes
-	audience.Restricted, audience.Audience, audience.Wider = want.Restricted, want.Audience, want.Wider
+	brief.Title, brief.Unit, brief.Reporter, brief.Kind, brief.PlannedMinutes = want.Title, want.Unit, want.Reporter, want.Kind, want.PlannedMinutes
+	audience.Restricted, audience.Audience, audience.WiderThanParent = want.Restricted, want.Audience, want.WiderThanParent
 	same := sameItem(current, audience)
 	return runUntilRefused(func() error {
 		if sameItem(current, brief) {
@@ -268,6 +268,6 @@ func (ed *Editor) setItem(id meeting.ItemID, current, want admin.ItemForm) error
 		if same {
 			return nil
 		}
-		return svc.SetAudience(ed.Meeting.ID, id, want.Restricted, want.Audience, want.Wider)
+		return svc.SetAudience(ed.Meeting.ID, id, want.Restricted, want.Audience, want.WiderThanParent)
 	})
 }

@@ -89,7 +89,7 @@ func BenchmarkHugeMeeting(b *testing.B) {
 		r.View.Items = slices.Delete(r.View.Items, 3, 4)
 	})
 	desktest.BenchmarkStall(b, "upload progress", desktest.MaxStall, func(n int) {
-		r.View.Uploads = []admin.Upload{{ID: "u", Item: "i0", Name: "x.pdf", Bytes: 1 << 30, Sent: int64(n), Stage: admin.UploadSending}}
+		r.View.Uploads = []admin.Upload{{ID: "u", Item: "i0", Name: "x.pdf", TotalBytes: 1 << 30, SentBytes: int64(n), Stage: admin.UploadSending}}
 		host.Refresh()
 	})
 }

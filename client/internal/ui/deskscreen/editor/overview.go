@@ -33,7 +33,7 @@ func (ed *Editor) buildOverview() fyne.CanvasObject {
 	if when == "" {
 		when = i18n.T("desk.no_time")
 	}
-	facts := []fyne.CanvasObject{widget.NewText(i18n.JoinDots(v.Form.Kind, i18n.T("desk.summary", len(v.Items), v.Minutes, v.Documents)), widget.StyleSecondary),
+	facts := []fyne.CanvasObject{widget.NewText(i18n.JoinDots(v.Form.Kind, i18n.T("desk.summary", len(v.Items), v.PlannedMinutes, v.DocumentCount)), widget.StyleSecondary),
 		deskui.IconLine(icons.Clock, when)}
 	if v.Form.Place != "" {
 		facts = append(facts, deskui.IconLine(icons.MapPin, v.Form.Place))
@@ -54,7 +54,7 @@ func (ed *Editor) buildOverview() fyne.CanvasObject {
 		objects = append(objects, ed.invitations.EmailCard()...)
 	}
 	draft := v.Phase == meeting.Draft && v.Discarded.At.IsZero()
-	if draft && !v.Due.IsZero() {
+	if draft && !v.DocumentDeadline.IsZero() {
 		objects = append(objects, documentDeadlineLine(v))
 	}
 	if draft {
@@ -74,11 +74,11 @@ func (ed *Editor) buildOverview() fyne.CanvasObject {
 
 // documentDeadlineLine shows the deadline for documents, with a warning if the days off of that year are unknown.
 func documentDeadlineLine(v admin.EditorView) fyne.CanvasObject {
-	text := i18n.T("desk.due", i18n.ShortDate(v.Due), v.DueDays)
+	text := i18n.T("desk.due", i18n.ShortDate(v.DocumentDeadline), v.DeadlineWorkingDays)
 	if v.Overdue {
-		text = i18n.T("desk.overdue", i18n.ShortDate(v.Due), v.DueDays)
+		text = i18n.T("desk.overdue", i18n.ShortDate(v.DocumentDeadline), v.DeadlineWorkingDays)
 	}
-	if v.DueUncertain {
+	if v.DeadlineUncertain {
 		text += ". " + i18n.T("vote.ahead.deadline_lunar")
 	}
 	return deskui.IconLine(icons.Clock, text)

@@ -25,7 +25,7 @@ func (ed *Editor) openPublish() {
 	h := ed.host
 	h.Push(func() (any, bool) {
 		v := ed.Meeting.View
-		return []any{agendaRows(v), audiences(v), v.People, v.Checks, v.CanPublish, v.Documents}, v.Phase == meeting.Draft && v.CanEdit
+		return []any{agendaRows(v), audiences(v), v.People, v.Checks, v.CanPublish, v.DocumentCount}, v.Phase == meeting.Draft && v.CanEdit
 	}, func() fyne.CanvasObject {
 		v := ed.Meeting.View
 		send := widget.NewButton("", widget.Filled, func() {

@@ -34,7 +34,7 @@ func (r *taskReview) fetchIfNeeded() {
 		return
 	}
 	r.fetched, r.kind = true, kind
-	r.editor.services.Tasks.TaskStatistics(session.TaskFilter{Review: true, Kind: kind}, func(all []task.Stats, err error) {
+	r.editor.services.Tasks.TaskStatistics(session.TaskFilter{ForReview: true, MeetingKind: kind}, func(all []task.Stats, err error) {
 		h.Lifecycle.Post(func() {
 			if err != nil || kind != r.kind {
 				return

@@ -65,10 +65,10 @@ func invitationIssuer(v admin.EditorView, people admin.PeopleView) string {
 			return p.Unit
 		}
 	}
-	if own := people.Lists[roster.ListIssuers]; len(own) > 0 {
+	if own := people.SuggestionLists[roster.ListIssuers]; len(own) > 0 {
 		return own[0]
 	}
-	return people.Room
+	return people.RoomName
 }
 
 func chairText(v admin.EditorView) string {
@@ -92,7 +92,7 @@ func agendaText(v admin.EditorView) string {
 		if i.Restricted {
 			text, by = i18n.T("invitation.restricted"), ""
 		}
-		if m := admin.ItemFormOf(i).Minutes; m > 0 {
+		if m := admin.ItemFormOf(i).PlannedMinutes; m > 0 {
 			minutes = i18n.T("invitation.minutes", m)
 		}
 		if by = i18n.Join("; ", by, minutes); by != "" {

@@ -16,7 +16,7 @@ import (
 func TestInvitation(t *testing.T) {
 	v := desktest.DraftView()
 	v.Items[5].State = meeting.Withdrawn
-	text := invitationText(v, admin.PeopleView{Room: "Phòng họp A"})
+	text := invitationText(v, admin.PeopleView{RoomName: "Phòng họp A"})
 	for _, want := range []string{
 		"CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM\nĐộc lập - Tự do - Hạnh phúc\n", "GIẤY MỜI\nPhiên họp thường kỳ tháng 11\n",
 		"Ủy ban nhân dân thành phố trân trọng kính mời:\n- Nguyễn Văn Minh, Chủ tịch, Ủy ban nhân dân thành phố;\n",
@@ -34,7 +34,7 @@ func TestInvitation(t *testing.T) {
 		}
 	}
 	empty := desktest.EmptyView()
-	if text := invitationText(empty, admin.PeopleView{Room: "x"}); strings.Contains(text, "Thời gian") || strings.Contains(text, "Chương trình:") {
+	if text := invitationText(empty, admin.PeopleView{RoomName: "x"}); strings.Contains(text, "Thời gian") || strings.Contains(text, "Chương trình:") {
 		t.Errorf("invitation of an empty meeting:\n%s", text)
 	}
 }
@@ -73,10 +73,10 @@ func TestInvitationIssuer(t *testing.T) {
 		t.Errorf("with a chair: %q", got)
 	}
 	v.People = nil
-	if got := invitationIssuer(v, people); got != people.Room {
+	if got := invitationIssuer(v, people); got != people.RoomName {
 		t.Errorf("without any: %q", got)
 	}
-	people.Lists = map[roster.ListName][]string{roster.ListIssuers: {"Văn phòng Ủy ban nhân dân", "x"}}
+	people.SuggestionLists = map[roster.ListName][]string{roster.ListIssuers: {"Văn phòng Ủy ban nhân dân", "x"}}
 	if got := invitationIssuer(v, people); got != "Văn phòng Ủy ban nhân dân" {
 		t.Errorf("by the list: %q", got)
 	}

@@ -88,8 +88,8 @@ func (x *copySummary) refresh() (ready, rebuilt bool) {
 			x.copyDocuments.SetLabel(0, i18n.N("desk.copy_documents", n.Documents))
 			objects = append(objects, widget.Flow(6, x.copyDocuments.Buttons[0]))
 		}
-		if n.Skipped > 0 {
-			objects = append(objects, widget.NewText(i18n.N("desk.copy_left", n.Skipped), widget.StyleSecondary))
+		if n.SkippedCount > 0 {
+			objects = append(objects, widget.NewText(i18n.N("desk.copy_left", n.SkippedCount), widget.StyleSecondary))
 		}
 		return widget.NewPanel(widget.Column(theme.Gap, objects...))
 	})

@@ -147,7 +147,7 @@ func TestFieldsSuggestRoomLists(t *testing.T) {
 		if !slices.Equal(b.Fake.Roster.Entries(roster.ListMeetings), lists.Meetings()) {
 			t.Error("a room without own lists does not use the built-in entries")
 		}
-		b.Fake.Roster.Lists = map[roster.ListName][]string{roster.ListMeetings: {"Họp giao ban Đảng ủy"}, roster.ListPlaces: {}}
+		b.Fake.Roster.SuggestionLists = map[roster.ListName][]string{roster.ListMeetings: {"Họp giao ban Đảng ủy"}, roster.ListPlaces: {}}
 		b.UI.forms.OpenNew()
 		b.Field(1).Focusable().FocusGained()
 		b.Field(1).SetText("họp")

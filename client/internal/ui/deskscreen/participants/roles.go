@@ -98,7 +98,7 @@ func (pp *Pages) nameUpdatePanel(f *form.Form, p admin.ParticipantRow) []fyne.Ca
 		f.Flush()
 		part, _ := pp.meeting.Participant(p.Person)
 		want := part.Participant
-		want.Name, want.Position, want.Unit, want.Order = now.Name, now.Position, now.Unit, now.Order
+		want.Name, want.Position, want.Unit, want.Order = now.Name, now.Position, now.Unit, now.Precedence
 		err := pp.saveParticipant(want)
 		f.ShowRefusal(err)
 		if err == nil {

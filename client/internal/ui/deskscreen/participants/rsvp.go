@@ -54,8 +54,8 @@ func (pp *Pages) OpenAnswers() {
 			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.Refusal(pp.meeting.RefusalCode), i18n.T("common.close"), func() { pp.meeting.ShowResult(nil) }))
 		case done != "":
 			notices = append(notices, widget.NewBanner(widget.BannerNotice, done, "", nil))
-		case !v.Reminded.IsZero() && v.Unanswered > 0:
-			objects = append(objects, widget.NewText(i18n.T("answer.reminded_at", i18n.ShortDate(v.Reminded.Local()), i18n.Clock(v.Reminded.Local())), widget.StyleSecondary))
+		case !v.RemindedAt.IsZero() && v.Unanswered > 0:
+			objects = append(objects, widget.NewText(i18n.T("answer.reminded_at", i18n.ShortDate(v.RemindedAt.Local()), i18n.Clock(v.RemindedAt.Local())), widget.StyleSecondary))
 		}
 		for _, r := range replyOrder {
 			objects = append(objects, pp.answerCards(v, r)...)
@@ -116,10 +116,10 @@ func answerDetails(row admin.AnswerRow) string {
 }
 
 func answerChips(row admin.AnswerRow) (out []*widget.Chip) {
-	if row.Member {
+	if row.IsMember {
 		out = append(out, widget.NewChip(i18n.T("role.member"), widget.ChipNeutral))
 	}
-	if row.Answer.Reply == meeting.StandsIn && row.StandIn == "" {
+	if row.Answer.Reply == meeting.StandsIn && row.StandInName == "" {
 		out = append(out, widget.NewChip(i18n.T("answer.no_account"), widget.ChipNotice))
 	}
 	return out
@@ -159,8 +159,8 @@ func (pp *Pages) openAnswer(id meeting.PersonID) {
 		}
 		objects = append(objects, widget.Flow(8, widget.NewChip(label, widget.ChipAccent).WithIcon(icon)))
 		if row.Answer.Reply == meeting.StandsIn {
-			if row.StandIn != "" {
-				objects = append(objects, widget.NewText(i18n.T("role.stand_in_for", row.StandIn, row.Name), widget.StyleBody))
+			if row.StandInName != "" {
+				objects = append(objects, widget.NewText(i18n.T("role.stand_in_for", row.StandInName, row.Name), widget.StyleBody))
 			} else if pp.services.Agenda.Meetings().CanCreate {
 				objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("answer.make_account"), widget.Filled, func() { pp.openStandInForm(row) }).WithIcon(icons.Plus)))
 			} else {
@@ -228,7 +228,7 @@ func (pp *Pages) openStandInForm(row admin.AnswerRow) {
 	position := f.AddInput(i18n.T("answer.stand_in_position"), "", row.Answer.Position, false, roster.MaxPosition)
 	pin := deskui.GeneratePIN()
 	f.Save = func() error {
-		p := roster.Person{Kind: roster.KindPerson, Name: name.Value(), Position: position.Value(), Unit: row.Unit, Order: row.Order}
+		p := roster.Person{Kind: roster.KindPerson, Name: name.Value(), Position: position.Value(), Unit: row.Unit, Order: row.Precedence}
 		p.ID = pp.services.RoomAdmin.AddPerson(p, pin, roster.Contact{}, f.RequestCallback(func() {
 			pp.meeting.ShowResult(pp.services.MeetingAdmin.AddStandIn(pp.meeting.ID, row.ID, p))
 			deskui.ShowPIN(h, p.Name, pin)

@@ -42,7 +42,7 @@ func TestParseTable(t *testing.T) {
 		}
 		return strings.Join(out, "; ")
 	}
-	known := []device.PersonRow{{Name: "Lê Thu Hà", Position: "Giám đốc", Unit: "Sở Tài chính", Order: 20}, {Name: "Màn hình", IsProjector: true, Order: 900}}
+	known := []device.PersonRow{{Name: "Lê Thu Hà", Position: "Giám đốc", Unit: "Sở Tài chính", Precedence: 20}, {Name: "Màn hình", IsProjector: true, Precedence: 900}}
 	for pasted, want := range map[string]string{
 		"":          "",
 		sampleTable: "Vũ Thị Mai|Trưởng phòng|Sở Y tế|1|; Lê Thu Hà|Giám đốc|Sở Tài chính|2|known; Đặng Văn Ước|Chuyên viên chính||3|",

@@ -70,7 +70,7 @@ func parseTable(pasted string, existing []device.PersonRow) []importRow {
 	last := 0
 	for _, p := range existing {
 		if !p.IsProjector {
-			last = max(last, p.Order)
+			last = max(last, p.Precedence)
 		}
 	}
 	var out []importRow
@@ -161,7 +161,7 @@ func (x *importRow) matchExisting(existing []device.PersonRow, earlierRows []imp
 	twice := slices.ContainsFunc(earlierRows, func(q importRow) bool { return key(q.person.Name, q.person.Position, q.person.Unit) == me })
 	switch {
 	case n >= 0 && !twice && x.contact != roster.Contact{}:
-		x.person.ID, x.person.Order = existing[n].ID, existing[n].Order
+		x.person.ID, x.person.Order = existing[n].ID, existing[n].Precedence
 	case n >= 0 || twice:
 		x.errorKey = "desk.paste_known"
 	}

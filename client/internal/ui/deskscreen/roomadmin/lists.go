@@ -30,13 +30,13 @@ func listSummary(v admin.PeopleView, list roster.ListName) string {
 
 // isCustomised reports whether the room has replaced the built-in entries of a list.
 func isCustomised(v admin.PeopleView, list roster.ListName) bool {
-	_, ok := v.Lists[list]
+	_, ok := v.SuggestionLists[list]
 	return ok
 }
 
 // OpenLists shows the room's suggestion lists.
 func (rp *Pages) OpenLists() {
-	rp.host.Push(func() (any, bool) { v := rp.roster(); return []any{v.Lists, v.CanEdit}, true }, func() fyne.CanvasObject {
+	rp.host.Push(func() (any, bool) { v := rp.roster(); return []any{v.SuggestionLists, v.CanEdit}, true }, func() fyne.CanvasObject {
 		v := rp.roster()
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("lists.help"), widget.StyleSecondary)}
 		for _, list := range roster.ListNames() {

@@ -17,7 +17,7 @@ import (
 // Entries are added, renamed, reordered and removed, and the list is reset. Each step is undone separately.
 func TestEditSuggestionList(t *testing.T) {
 	suite.Run(t, desktest.DraftView(), func(b harness) {
-		b.Fake.Roster.Lists = map[roster.ListName][]string{roster.ListPlaces: {"Phòng A", "Phòng B", "Hội trường"}}
+		b.Fake.Roster.SuggestionLists = map[roster.ListName][]string{roster.ListPlaces: {"Phòng A", "Phòng B", "Hội trường"}}
 		steps := 0
 		took := func() {
 			t.Helper()
@@ -73,7 +73,7 @@ func TestEditSuggestionList(t *testing.T) {
 // Alt and the arrow keys move an entry.
 func TestMoveEntryWithKeyboard(t *testing.T) {
 	suite.Run(t, desktest.DraftView(), func(b harness) {
-		b.Fake.Roster.Lists = map[roster.ListName][]string{roster.ListPlaces: {"Phòng A", "Phòng B", "Hội trường"}}
+		b.Fake.Roster.SuggestionLists = map[roster.ListName][]string{roster.ListPlaces: {"Phòng A", "Phòng B", "Hội trường"}}
 		b.UI.openList(roster.ListPlaces)
 		list := desktest.FindAll[*sortable.List](b.Canvas)[0]
 		desktest.RowCard(list, "Phòng A").TypedShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyDown, Modifier: fyne.KeyModifierAlt})
@@ -88,13 +88,13 @@ func TestMoveEntryWithKeyboard(t *testing.T) {
 // Another user's changes to the list are preserved, and duplicate entries are rejected.
 func TestConcurrentListEdits(t *testing.T) {
 	suite.Run(t, desktest.DraftView(), func(b harness) {
-		b.Fake.Roster.Lists = map[roster.ListName][]string{roster.ListPlaces: {"Phòng A", "Phòng B"}}
+		b.Fake.Roster.SuggestionLists = map[roster.ListName][]string{roster.ListPlaces: {"Phòng A", "Phòng B"}}
 		b.UI.openList(roster.ListPlaces)
 		b.TapCard("Phòng B")
 		b.Field(0).SetText("Phòng A")
 		desktest.AdvanceTime(2 * form.AutosaveDelay)
 		b.WantCalls()
-		b.Fake.Roster.Lists = map[roster.ListName][]string{roster.ListPlaces: {"Phòng 0", "Phòng A", "Phòng B"}}
+		b.Fake.Roster.SuggestionLists = map[roster.ListName][]string{roster.ListPlaces: {"Phòng 0", "Phòng A", "Phòng B"}}
 		b.Host.Refresh()
 		b.Field(0).SetText("Phòng BB")
 		desktest.AdvanceTime(2 * form.AutosaveDelay)

@@ -79,7 +79,7 @@ func (rp *Pages) resetPINs(people []meeting.PersonID) {
 	build := func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("pins.done", at.Done, at.Total), widget.StyleHeading)}
 		if len(at.Failed) > 0 {
-			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.N("pins.failed", len(at.Failed), rp.joinNames(at.Failed), i18n.Refusal(at.Code)), "", nil))
+			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.N("pins.failed", len(at.Failed), rp.joinNames(at.Failed), i18n.Refusal(at.ErrorCode)), "", nil))
 		}
 		var footer fyne.CanvasObject
 		switch {
@@ -89,7 +89,7 @@ func (rp *Pages) resetPINs(people []meeting.PersonID) {
 			objects = append(objects, widget.NewText(i18n.T("pins.once"), widget.StyleBody))
 			footer = widget.Flow(theme.Gap, widget.NewButton(i18n.T("pins.save"), widget.Filled, save).WithIcon(icons.Download).WithHeight(widget.HeightLarge))
 		case at.Done > 0:
-			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(at.Code), "", nil))
+			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(at.ErrorCode), "", nil))
 			footer = widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.retry"), widget.Filled, func() { rp.services.RoomAdmin.PrintPINs(at, onProgress) }).WithHeight(widget.HeightLarge))
 		}
 		switch {
@@ -101,7 +101,7 @@ func (rp *Pages) resetPINs(people []meeting.PersonID) {
 		return pane.FormLayout(i18n.T("pins.title"), leave, footer, objects...)
 	}
 	refresh := func() bool {
-		part.Show([]any{at.Done, len(at.Failed), at.Code, at.Finished, len(at.HandoutPDF), saved, device.ErrorCode(failed), i18n.Current()}, build)
+		part.Show([]any{at.Done, len(at.Failed), at.ErrorCode, at.Finished, len(at.HandoutPDF), saved, device.ErrorCode(failed), i18n.Current()}, build)
 		return true
 	}
 	refresh()

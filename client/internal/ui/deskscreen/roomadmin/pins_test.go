@@ -41,12 +41,12 @@ func TestBulkPINReset(t *testing.T) {
 		}
 		b.Host.Stack.Escape()
 		b.Press(i18n.T("desk.stay"))
-		b.Fake.OnPINProgress(admin.PINBatch{Done: 3, Total: 4, Failed: []meeting.PersonID{"hung"}, Code: "network", Finished: true})
+		b.Fake.OnPINProgress(admin.PINBatch{Done: 3, Total: 4, Failed: []meeting.PersonID{"hung"}, ErrorCode: "network", Finished: true})
 		if !b.ShowsText("Đỗ Văn Hưng") {
 			t.Error("the person whose PIN failed is not named")
 		}
 		b.Press(i18n.T("common.retry"))
-		b.Fake.OnPINProgress(admin.PINBatch{Done: 3, Total: 4, Failed: []meeting.PersonID{"hung"}, Code: "network", Finished: true, HandoutPDF: []byte("%PDF")})
+		b.Fake.OnPINProgress(admin.PINBatch{Done: 3, Total: 4, Failed: []meeting.PersonID{"hung"}, ErrorCode: "network", Finished: true, HandoutPDF: []byte("%PDF")})
 		b.Press(i18n.T("pins.save"))
 		if string(kept) != "%PDF" || !b.ShowsText(i18n.T("pins.saved")) {
 			t.Errorf("saved %q", kept)

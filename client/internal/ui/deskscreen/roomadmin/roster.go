@@ -31,13 +31,13 @@ func (rp *Pages) OpenRoster() {
 	order := input.NewChoice([]string{i18n.T("desk.by_order"), i18n.T("desk.by_name")}, 0, nil)
 	refresh := func() bool {
 		v := rp.roster()
-		link := agenda.Status{ConnState: v.Status.ConnState, EndCode: v.Status.EndCode}
+		link := agenda.Status{ConnState: v.Status.ConnState, EndErrorCode: v.Status.EndErrorCode}
 		v.Status = agenda.Status{}
 		if order.Selected() == 1 {
 			v.People = sortByGivenName(v.People)
 		}
 		built := list.Show([]any{v, find.Text()}, func() fyne.CanvasObject { return rp.buildRosterList(v, find.Text()) })
-		whole := part.Show([]any{v.Room, v.CanEdit, link, rp.history.state()}, func() fyne.CanvasObject {
+		whole := part.Show([]any{v.RoomName, v.CanEdit, link, rp.history.state()}, func() fyne.CanvasObject {
 			return pane.FormLayout(i18n.T("desk.roster"), rp.host.Back, pane.Footer(nil, deskui.ConnectionBanners(link)...), rp.buildRosterHeader(v), find, order, list.Object())
 		})
 		if built && !whole {
@@ -51,7 +51,7 @@ func (rp *Pages) OpenRoster() {
 }
 
 func (rp *Pages) buildRosterHeader(v admin.PeopleView) fyne.CanvasObject {
-	objects := []fyne.CanvasObject{widget.NewText(v.Room, widget.StyleHeading)}
+	objects := []fyne.CanvasObject{widget.NewText(v.RoomName, widget.StyleHeading)}
 	if v.CanEdit {
 		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("desk.add_person"), widget.Filled, rp.addToRoster).WithIcon(icons.Plus),
 			widget.NewButton(i18n.T("desk.paste_people"), widget.Outlined, rp.openPastePeople).WithIcon(icons.Copy),
@@ -150,7 +150,7 @@ func newPersonFields(rp *Pages, p device.PersonRow) *personFields {
 		name:     f.AddInput(i18n.T("desk.person_name"), "", p.Name, true, roster.MaxName),
 		position: f.AddInput(i18n.T("desk.person_position"), i18n.T("desk.person_position_hint"), p.Position, false, roster.MaxPosition),
 		unit:     f.AddInput(i18n.T("desk.person_unit"), i18n.T("desk.item_unit_hint"), p.Unit, false, roster.MaxUnit),
-		order:    f.AddInput(i18n.T("desk.person_order"), i18n.T("desk.person_order_hint"), orderText(p.Order), false, 8),
+		order:    f.AddInput(i18n.T("desk.person_order"), i18n.T("desk.person_order_hint"), orderText(p.Precedence), false, 8),
 	}
 	x.order.Validate = func(text string) string {
 		if n, err := strconv.Atoi(text); err != nil || n < 0 || n > roster.MaxOrder {
@@ -208,7 +208,7 @@ func orderText(order int) string {
 
 // personOf converts a list row to a roster.Person.
 func personOf(p device.PersonRow) roster.Person {
-	out := roster.Person{ID: p.ID, Kind: roster.KindPerson, Name: p.Name, Position: p.Position, Unit: p.Unit, Order: p.Order, Admin: p.IsAdmin}
+	out := roster.Person{ID: p.ID, Kind: roster.KindPerson, Name: p.Name, Position: p.Position, Unit: p.Unit, Order: p.Precedence, Admin: p.IsAdmin}
 	if p.IsProjector {
 		out.Kind, out.Admin = roster.KindProjector, false
 	}
@@ -245,7 +245,7 @@ func (rp *Pages) showAdmission(name, code string) {
 // editRoomName opens the autosaving form for the room's name.
 func (rp *Pages) editRoomName() {
 	f := form.New(rp.host, "room")
-	now := func() (string, bool) { return rp.roster().Room, true }
+	now := func() (string, bool) { return rp.roster().RoomName, true }
 	name, _ := now()
 	line := f.AddInput(i18n.T("desk.room_name"), "", name, true, roster.MaxName)
 	e := &formEdit[string]{pages: rp, base: name, current: now, set: rp.services.RoomAdmin.SetRoomName, describe: func() string { return i18n.T("desk.did_room_name", line.Value()) },

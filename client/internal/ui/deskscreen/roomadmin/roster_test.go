@@ -89,7 +89,7 @@ func TestConcurrentRosterEdits(t *testing.T) {
 		b.Field(1).SetText("Phó Giám đốc")
 		for n, q := range b.Fake.Roster.People {
 			if q.ID == "hung" {
-				b.Fake.Roster.People[n].Order = 7
+				b.Fake.Roster.People[n].Precedence = 7
 			}
 		}
 		b.Host.Refresh()

@@ -31,7 +31,7 @@ func TestScreenshots(t *testing.T) {
 	suite.Screenshot(t, "pins-done-phone-en", desktest.DraftFake, desktest.Phone, i18n.English, desktest.Light, func(b harness) {
 		b.Host.Save = func(string, []byte, func(error)) {}
 		b.UI.resetPINs([]meeting.PersonID{"minh", "ha", "hung"})
-		b.Fake.OnPINProgress(admin.PINBatch{Done: 2, Total: 3, Failed: []meeting.PersonID{"hung"}, Code: "network", Finished: true, HandoutPDF: []byte{1}})
+		b.Fake.OnPINProgress(admin.PINBatch{Done: 2, Total: 3, Failed: []meeting.PersonID{"hung"}, ErrorCode: "network", Finished: true, HandoutPDF: []byte{1}})
 	})
 	suite.Screenshot(t, "lists", desktest.DraftFake, desktest.Wide, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.OpenLists() })
 	suite.Screenshot(t, "list-phone-en", desktest.DraftFake, desktest.Phone, i18n.English, desktest.Dark, func(b harness) { b.UI.openList(roster.ListPositions) })

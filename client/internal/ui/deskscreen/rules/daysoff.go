@@ -28,9 +28,9 @@ func (rp *Pages) yearCards(v admin.RulesView) []fyne.CanvasObject {
 	for _, y := range v.Years {
 		mark, source := icons.Calendar, y.Source
 		switch {
-		case !y.Known:
+		case !y.DaysOffKnown:
 			mark, source = icons.TriangleAlert, i18n.T("days_off.unknown")
-		case !y.Entered:
+		case !y.DaysOffEntered:
 			source = i18n.T("days_off.built")
 		}
 		var open func()
@@ -82,7 +82,7 @@ func (rp *Pages) editDaysOff(y admin.YearRow) {
 		return nil
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("days_off.help"), widget.StyleSecondary), source.Field, off.Field, worked.Field, widget.NewPanel(counted)}
-	if y.Entered {
+	if y.DaysOffEntered {
 		objects = append(objects, widget.NewButton(i18n.T("days_off.remove"), widget.Danger, func() {
 			rp.host.Confirm(widget.Confirmation{Title: i18n.T("days_off.remove_ask", strconv.Itoa(y.Year)), HelpText: i18n.T("days_off.remove_help"), YesLabel: i18n.T("common.remove"), NoLabel: i18n.T("common.cancel"), Destructive: true},
 				func() { rp.service.RemoveDaysOff(y.Year, f.RequestCallback(nil)) })

@@ -46,7 +46,7 @@ func New(host *pane.Host, service Service) *Pages { return &Pages{host: host, se
 func (rp *Pages) Open() {
 	model := func() (any, bool) {
 		v := rp.service.Rules()
-		v.Status = agenda.Status{ConnState: v.Status.ConnState, EndCode: v.Status.EndCode}
+		v.Status = agenda.Status{ConnState: v.Status.ConnState, EndErrorCode: v.Status.EndErrorCode}
 		return v, true
 	}
 	rp.host.Push(model, func() fyne.CanvasObject {

@@ -17,7 +17,7 @@ func sampleRules() admin.RulesView {
 	r.ID, r.Version, r.Name, r.Source, r.Date, r.StandIns = "r-1", 2, "Quy chế làm việc của Ủy ban nhân dân thành phố Hải Lam", "Quyết định số 12/2026/QĐ-UBND", "2026-09-05", true
 	off := workday.Calendar{2028: {Source: "Thông báo số 12/TB-BNV", Off: []string{"2028-01-25", "2028-01-26", "2028-01-27", "2028-04-04"}, Worked: []string{"2028-02-05"}}}
 	v := admin.RulesView{CanEdit: true, Custom: []admin.RuleRow{admin.RuleRowOf(r)}, Years: []admin.YearRow{
-		{Year: 2027, Schedule: off.ScheduleFor(2027), Known: true}, {Year: 2028, Schedule: off[2028], Entered: true, Known: true}, {Year: 2029, Schedule: off.ScheduleFor(2029)}}}
+		{Year: 2027, Schedule: off.ScheduleFor(2027), DaysOffKnown: true}, {Year: 2028, Schedule: off[2028], DaysOffEntered: true, DaysOffKnown: true}, {Year: 2029, Schedule: off.ScheduleFor(2029)}}}
 	for _, p := range poll.BuiltinRules() {
 		if p.Need != (poll.Share{}) {
 			v.BuiltIn = append(v.BuiltIn, admin.RuleRow{Name: poll.Phrase{Key: "vote.set." + p.Set}, Source: p.SourceWithStatus(), Threshold: p.Need.Phrase(p.Base), Examples: p.Examples(19, 20)})

@@ -14,7 +14,7 @@ func claimPointer(v *PageView, pos fyne.Position) bool {
 		mainthread.Do(func() {
 			e = v.toViewCoords(e)
 			if e.Phase == pointer.Down {
-				v.input.startTime = v.input.startTime.Add(v.input.now() - e.At)
+				v.input.startTime = v.input.startTime.Add(v.input.now() - e.Time)
 			}
 			v.input.handleEvents([]pointer.Event{e})
 		})

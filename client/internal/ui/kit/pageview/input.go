@@ -212,7 +212,7 @@ func (v *PageView) DragEnd() {
 		in.handleEvents(in.touches.DragEnd(in.now()))
 		return
 	}
-	in.handleEvents(in.mouse.ReleaseHere(in.now()))
+	in.handleEvents(in.mouse.ReleaseAtLastPosition(in.now()))
 }
 
 // TouchDown implements mobile.Touchable.

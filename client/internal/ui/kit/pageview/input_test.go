@@ -18,7 +18,7 @@ func TestDoubleTapAfterStall(t *testing.T) {
 		tapped := 0
 		d.OnTapped = func() { tapped++ }
 		touch := func(phase pointer.Phase, at time.Duration) {
-			in.handleEvents([]pointer.Event{{ID: 1, Kind: pointer.KindFinger, Phase: phase, X: 200, Y: 150, At: at}})
+			in.handleEvents([]pointer.Event{{ID: 1, Kind: pointer.KindFinger, Phase: phase, X: 200, Y: 150, Time: at}})
 		}
 		from := in.now()
 		touch(pointer.Down, from)

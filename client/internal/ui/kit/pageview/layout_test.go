@@ -295,7 +295,7 @@ func (p *fakeDrawingOverlay) HandlePointer(e pointer.Event) []pointer.Event {
 func TestDrawingOnAdjacentPageTurnsFirst(t *testing.T) {
 	const here, there = 300, 900
 	at := func(kind pointer.Kind, id int, phase pointer.Phase, x float32, ms int) pointer.Event {
-		return pointer.Event{Kind: kind, ID: id, Phase: phase, X: x, Y: 300, At: time.Duration(ms) * time.Millisecond}
+		return pointer.Event{Kind: kind, ID: id, Phase: phase, X: x, Y: 300, Time: time.Duration(ms) * time.Millisecond}
 	}
 	pen, finger := pointer.KindPen, pointer.KindFinger
 	for _, c := range []struct {

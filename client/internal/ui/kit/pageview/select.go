@@ -176,7 +176,7 @@ func (v *PageView) handleSelectionGesture(g pointer.Gesture) bool {
 	if !v.canSelect() {
 		return false
 	}
-	mouse := g.By == pointer.KindMouse && c.hover.isMouse()
+	mouse := g.PointerKind == pointer.KindMouse && c.hover.isMouse()
 	switch g.Kind {
 	case pointer.Tap:
 		had := c.active()

@@ -31,7 +31,7 @@ func newSelectionFixture(t *testing.T) *selectionFixture {
 func (f *selectionFixture) event(kind pointer.Kind, phase pointer.Phase, x, y float32) {
 	f.eventTime += 20 * time.Millisecond
 	p := f.ViewPoint(x, y)
-	f.input.handleEvents([]pointer.Event{{ID: 1, Kind: kind, Phase: phase, X: p.X, Y: p.Y, At: f.eventTime}})
+	f.input.handleEvents([]pointer.Event{{ID: 1, Kind: kind, Phase: phase, X: p.X, Y: p.Y, Time: f.eventTime}})
 }
 
 // hoverTo approaches a point in small steps, like a real mouse.
