@@ -134,6 +134,7 @@ browser-snapshots: browser
 
 .PHONY: screenshots
 screenshots: build-packages ## save every tested screen as a PNG file in bin/screenshots
+	mkdir -p '$(BIN)/screenshots'
 	SCREENSHOT_DIR='$(abspath $(BIN))/screenshots' $(GO) test -count=1 -p 4 -timeout 30m ./client/internal/ui/...
 
 .PHONY: test-all

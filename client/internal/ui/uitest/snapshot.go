@@ -7,6 +7,7 @@ import (
 	"image"
 	"image/draw"
 	"image/png"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -20,7 +21,7 @@ import (
 // Environment variables, set by `make snapshots` and `make screenshots`.
 const (
 	updateEnv = "UPDATE_SNAPSHOTS" // if not empty, golden files are rewritten instead of compared
-	renderEnv = "SCREENSHOT_DIR"   // a folder that receives a PNG of every screen
+	renderEnv = "SCREENSHOT_DIR"   // an existing folder that receives a PNG of every screen
 )
 
 // imageHeader starts the optional first line of a snapshot. The rest of the line is the path of the screen's golden
@@ -59,13 +60,14 @@ func AssertSnapshot(t testing.TB, name string, c fyne.Canvas, pump RunQueuedFunc
 	var err error
 	if renderDir != "" {
 		dir, _ := os.Getwd()
-		err = writePNG(filepath.Join(renderDir, filepath.Base(dir), name+".png"), c.Capture())
+		err = writePNG(renderDir, filepath.Join(filepath.Base(dir), name+".png"), c.Capture())
 	}
 	if update {
 		err = errors.Join(err, g.update(c))
 	} else if diff := g.await(c, pump); diff != "" {
-		actual, _ := filepath.Abs(filepath.Join("testdata", "failed", name+".png"))
-		err = errors.Join(err, writePNG(actual, c.Capture()))
+		failed := filepath.Join("testdata", "failed", name+".png")
+		err = errors.Join(err, writePNG(".", failed, c.Capture()))
+		actual, _ := filepath.Abs(failed)
 		t.Errorf("%s\nThe actual screen is in %s. If the change is intended, run `make snapshots`.", diff, actual)
 	}
 	if err != nil {
@@ -75,24 +77,24 @@ func AssertSnapshot(t testing.TB, name string, c fyne.Canvas, pump RunQueuedFunc
 
 // golden holds the expected state of one screen.
 type golden struct {
-	path, header, text string
-	imagePath          string       // empty if pixels are not compared
-	image              *image.NRGBA // nil if the file is missing or invalid
+	path, header, text  string
+	imageDir, imagePath string       // imagePath is relative to imageDir, and empty if pixels are not compared
+	image               *image.NRGBA // nil if the file is missing or invalid
 }
 
 // readGolden loads the golden files of a screen. Unreadable files count as empty, so they match no screen.
 func readGolden(name string) golden {
-	g := golden{path: filepath.Join("testdata", name+".snap")}
+	g := golden{path: filepath.Join("testdata", name+".snap"), imageDir: "."}
 	data, _ := os.ReadFile(g.path)
 	g.text = string(data)
 	sibling := filepath.Join("testdata", name+".png")
 	if first, rest, _ := strings.Cut(g.text, "\n"); strings.HasPrefix(first, imageHeader) {
 		g.header, g.text = first+"\n", rest
-		g.imagePath = filepath.Join(moduleRoot(), strings.TrimPrefix(first, imageHeader))
+		g.imageDir, g.imagePath = moduleRoot(), strings.TrimPrefix(first, imageHeader)
 	} else if _, err := os.Stat(sibling); err == nil {
-		g.imagePath = sibling
+		g.imagePath = filepath.ToSlash(sibling)
 	}
-	data, _ = os.ReadFile(filepath.Clean(g.imagePath))
+	data, _ = fs.ReadFile(os.DirFS(g.imageDir), g.imagePath)
 	if img, err := png.Decode(bytes.NewReader(data)); err == nil {
 		g.image = toNRGBA(img)
 	}
@@ -134,13 +136,13 @@ func (g golden) await(c fyne.Canvas, pump RunQueuedFunc) string {
 // update rewrites the golden files. It touches an unchanged image too, because `make snapshots` deletes the files that
 // no test has written.
 func (g golden) update(c fyne.Canvas) error {
-	if err := writeFile(g.path, []byte(g.header+outline(c))); err != nil || g.imagePath == "" {
+	if err := writeFile(".", g.path, []byte(g.header+outline(c))); err != nil || g.imagePath == "" {
 		return err
 	}
 	if got := toNRGBA(c.Capture()); !samePixels(g.image, got) {
-		return writePNG(g.imagePath, got)
+		return writePNG(g.imageDir, g.imagePath, got)
 	}
-	return os.Chtimes(g.imagePath, time.Now(), time.Now())
+	return os.Chtimes(filepath.Join(g.imageDir, g.imagePath), time.Now(), time.Now())
 }
 
 // waitUntilIdle runs background work until there has been none for settleTime.
@@ -219,20 +221,25 @@ func toNRGBA(img image.Image) *image.NRGBA {
 	return out
 }
 
-func writePNG(path string, img image.Image) error {
+func writePNG(dir, path string, img image.Image) error {
 	var b bytes.Buffer
 	if err := png.Encode(&b, img); err != nil {
 		return err
 	}
-	return writeFile(path, b.Bytes())
+	return writeFile(dir, path, b.Bytes())
 }
 
-func writeFile(path string, data []byte) error {
-	path = filepath.Clean(path)
-	if err := os.MkdirAll(filepath.Dir(path), 0o750); err != nil {
+// writeFile writes a file and creates its parent folders. path is relative to dir and must not leave it.
+func writeFile(dir, path string, data []byte) error {
+	root, err := os.OpenRoot(dir)
+	if err != nil {
 		return err
 	}
-	return os.WriteFile(path, data, 0o600)
+	defer func() { _ = root.Close() }()
+	if err := root.MkdirAll(filepath.Dir(path), 0o750); err != nil {
+		return err
+	}
+	return root.WriteFile(path, data, 0o600)
 }
 
 // moduleRoot returns the nearest folder at or above the working directory that contains go.mod.

@@ -46,7 +46,7 @@ func newSampleScreen(t *testing.T, files map[string]string) *sampleScreen {
 	t.Setenv(renderEnv, "")
 	files["go.mod"] = ""
 	for path, content := range files {
-		if err := writeFile(path, []byte(content)); err != nil {
+		if err := writeFile(".", path, []byte(content)); err != nil {
 			t.Fatal(err)
 		}
 	}
