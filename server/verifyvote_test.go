@@ -48,7 +48,7 @@ func secretBallotList(t *testing.T) protocol.BallotList {
 	token := r.Token()
 	l.Ballots = []protocol.SecretBallot{{Token: hex.EncodeToString(token[:]), Signature: signature, Marks: []int{0}}}
 	l.Digest = poll.Digest(l.Vote, []poll.ListedBallot{{Token: token, Marks: []int{0}}})
-	l.Result = poll.Tally(l.Poll, l.Roll, poll.Votes{Secret: []poll.Ballot{{Marks: []int{0}}}, Taken: 1})
+	l.Result = poll.Tally(l.Poll, l.Roll, poll.Votes{Secret: []poll.Ballot{{Marks: []int{0}}}, BallotsIssued: 1})
 	return l
 }
 

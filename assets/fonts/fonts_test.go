@@ -10,7 +10,7 @@ import (
 	"phonghop/assets/fonts"
 )
 
-var all = map[string][]byte{
+var allFonts = map[string][]byte{
 	"TinosRegular":    fonts.TinosRegular,
 	"TinosBold":       fonts.TinosBold,
 	"TinosItalic":     fonts.TinosItalic,
@@ -45,7 +45,7 @@ func TestLettersAreSingleRunes(t *testing.T) {
 
 func TestFontsCoverVietnamese(t *testing.T) {
 	const marks = "0123456789 \u00a0.,;:!?()[]/%+-=*&@#\"'“”‘’–—…•₫°²³×±"
-	for name, data := range all {
+	for name, data := range allFonts {
 		t.Run(name, func(t *testing.T) {
 			font, err := sfnt.Parse(data)
 			if err != nil {
@@ -73,7 +73,7 @@ func TestLicenseNamesEachFont(t *testing.T) {
 func TestTotalSize(t *testing.T) {
 	const limit = 6 << 20
 	total := 0
-	for _, data := range all {
+	for _, data := range allFonts {
 		total += len(data)
 	}
 	if total > limit {

@@ -9,7 +9,7 @@ import (
 )
 
 //go:embed *.svg
-var files embed.FS
+var svgFiles embed.FS
 
 // Name identifies an icon by its file name without ".svg".
 type Name string
@@ -108,13 +108,13 @@ const (
 // SVG returns an icon's source, drawn on a 24-unit grid with "currentColor" strokes. ok is false if the icon does not
 // exist.
 func SVG(n Name) (source []byte, ok bool) {
-	source, err := files.ReadFile(string(n) + ".svg")
+	source, err := svgFiles.ReadFile(string(n) + ".svg")
 	return source, err == nil
 }
 
 // Names lists every icon in alphabetical order.
 func Names() []Name {
-	entries, err := files.ReadDir(".")
+	entries, err := svgFiles.ReadDir(".")
 	if err != nil {
 		return nil
 	}

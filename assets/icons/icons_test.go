@@ -11,7 +11,7 @@ import (
 	"testing"
 )
 
-// Constants and files match one to one, and every icon uses only the colour that the theme replaces.
+// The icon constants and the SVG files match one to one, and every icon uses only the colour that the theme replaces.
 func TestConstantsMatchFiles(t *testing.T) {
 	file, err := parser.ParseFile(token.NewFileSet(), "icons.go", nil, 0)
 	if err != nil {
@@ -66,7 +66,7 @@ func TestLicenseFileExists(t *testing.T) {
 func TestEveryIconHasStrokes(t *testing.T) {
 	for _, n := range Names() {
 		source, _ := SVG(n)
-		list, err := parse(source)
+		list, err := parseSVG(source)
 		if err != nil {
 			t.Errorf("%s: %v", n, err)
 			continue
@@ -76,7 +76,7 @@ func TestEveryIconHasStrokes(t *testing.T) {
 		}
 		for _, s := range list {
 			for _, p := range s {
-				if p.X < 0.5 || p.X > Grid-0.5 || p.Y < 0.5 || p.Y > Grid-0.5 {
+				if p.X < 0.5 || p.X > GridSize-0.5 || p.Y < 0.5 || p.Y > GridSize-0.5 {
 					t.Errorf("%s leaves the grid at %v", n, p)
 				}
 			}
@@ -87,7 +87,7 @@ func TestEveryIconHasStrokes(t *testing.T) {
 	}
 }
 
-func TestPaths(t *testing.T) {
+func TestFlattenPath(t *testing.T) {
 	last := func(s []Stroke) Point { l := s[len(s)-1]; return l[len(l)-1] }
 	for _, c := range []struct {
 		data    string
@@ -119,7 +119,7 @@ func TestPaths(t *testing.T) {
 }
 
 // A half circle is on the side given by its sweep flag and keeps its radius.
-func TestArcSide(t *testing.T) {
+func TestArcFollowsSweepFlag(t *testing.T) {
 	for data, y := range map[string]float64{"M0 5A5 5 0 0 1 10 5": 0, "M0 5A5 5 0 0 0 10 5": 10} {
 		s, err := flattenPath(data)
 		if err != nil {

@@ -10,47 +10,47 @@ import (
 // flattenPath converts SVG 1.1 path data (section 8.3) to polylines. It supports the commands that the icons use: M L
 // H V C S Q A Z, absolute and relative.
 func flattenPath(data string) ([]Stroke, error) {
-	p := &pathBuilder{scanner: scanner{data: data}}
+	p := &pathBuilder{pathScanner: pathScanner{data: data}}
 	for {
-		command, ok := p.command()
+		command, ok := p.nextCommand()
 		if !ok {
 			break
 		}
-		if err := p.run(command); err != nil {
+		if err := p.runCommand(command); err != nil {
 			return nil, fmt.Errorf("path %q: %w", data, err)
 		}
 	}
-	if p.bad {
+	if p.failed {
 		return nil, fmt.Errorf("path %q: invalid syntax", data)
 	}
 	p.endStroke()
-	return p.done, nil
+	return p.finishedStrokes, nil
 }
 
 // argCounts is the number of arguments of each path command.
 var argCounts = map[byte]int{'M': 2, 'L': 2, 'H': 1, 'V': 1, 'C': 6, 'S': 4, 'Q': 4, 'A': 7, 'Z': 0}
 
 type pathBuilder struct {
-	scanner
-	at, start Point
-	control   Point // second control point of the previous curve, for S
-	current   Stroke
-	done      []Stroke
+	pathScanner
+	position, start  Point
+	lastControlPoint Point // second control point of the previous curve, for S
+	current          Stroke
+	finishedStrokes  []Stroke
 }
 
 func (p *pathBuilder) endStroke() {
 	if len(p.current) > 0 {
-		p.done = append(p.done, p.current)
+		p.finishedStrokes = append(p.finishedStrokes, p.current)
 	}
 	p.current = nil
 }
 
 func (p *pathBuilder) lineTo(x, y float64) {
-	p.at = Point{x, y}
-	p.current = append(p.current, p.at)
+	p.position = Point{x, y}
+	p.current = append(p.current, p.position)
 }
 
-func (p *pathBuilder) run(command byte) error {
+func (p *pathBuilder) runCommand(command byte) error {
 	upper := command &^ 0x20
 	n, ok := argCounts[upper]
 	if !ok {
@@ -62,7 +62,7 @@ func (p *pathBuilder) run(command byte) error {
 		return nil
 	}
 	for first := true; ; first = false {
-		v, ok := p.numbers(n, upper == 'A')
+		v, ok := p.nextNumbers(n, upper == 'A')
 		if !ok {
 			if first {
 				return errors.New("missing arguments")
@@ -77,57 +77,57 @@ func (p *pathBuilder) run(command byte) error {
 }
 
 // toAbsolute converts relative coordinates to absolute ones.
-func (p *pathBuilder) toAbsolute(command byte, v []float64) {
+func (p *pathBuilder) toAbsolute(command byte, args []float64) {
 	switch command {
 	case 'H':
-		v[0] += p.at.X
+		args[0] += p.position.X
 	case 'V':
-		v[0] += p.at.Y
+		args[0] += p.position.Y
 	case 'A':
-		v[5] += p.at.X
-		v[6] += p.at.Y
+		args[5] += p.position.X
+		args[6] += p.position.Y
 	default:
-		for i := range v {
+		for i := range args {
 			if i%2 == 0 {
-				v[i] += p.at.X
+				args[i] += p.position.X
 			} else {
-				v[i] += p.at.Y
+				args[i] += p.position.Y
 			}
 		}
 	}
 }
 
-func (p *pathBuilder) draw(command byte, v []float64, first bool) {
+func (p *pathBuilder) draw(command byte, args []float64, isFirst bool) {
 	if command != 'M' && len(p.current) == 0 {
-		p.current = Stroke{p.at}
+		p.current = Stroke{p.position}
 	}
-	control := Point{2*p.at.X - p.control.X, 2*p.at.Y - p.control.Y}
+	control := Point{2*p.position.X - p.lastControlPoint.X, 2*p.position.Y - p.lastControlPoint.Y}
 	switch command {
 	case 'M':
-		if first {
+		if isFirst {
 			p.endStroke()
-			p.start = Point{v[0], v[1]}
+			p.start = Point{args[0], args[1]}
 		}
-		p.lineTo(v[0], v[1])
+		p.lineTo(args[0], args[1])
 	case 'L':
-		p.lineTo(v[0], v[1])
+		p.lineTo(args[0], args[1])
 	case 'H':
-		p.lineTo(v[0], p.at.Y)
+		p.lineTo(args[0], p.position.Y)
 	case 'V':
-		p.lineTo(p.at.X, v[0])
+		p.lineTo(p.position.X, args[0])
 	case 'C':
-		p.cubic(Point{v[0], v[1]}, Point{v[2], v[3]}, Point{v[4], v[5]})
+		p.cubic(Point{args[0], args[1]}, Point{args[2], args[3]}, Point{args[4], args[5]})
 		return
 	case 'S':
-		p.cubic(control, Point{v[0], v[1]}, Point{v[2], v[3]})
+		p.cubic(control, Point{args[0], args[1]}, Point{args[2], args[3]})
 		return
 	case 'Q':
-		q, end := Point{v[0], v[1]}, Point{v[2], v[3]}
-		p.cubic(lerp(p.at, q, 2.0/3), lerp(end, q, 2.0/3), end)
+		q, end := Point{args[0], args[1]}, Point{args[2], args[3]}
+		p.cubic(lerp(p.position, q, 2.0/3), lerp(end, q, 2.0/3), end)
 	case 'A':
-		p.arc(v[0], v[1], v[2], v[3] != 0, v[4] != 0, Point{v[5], v[6]})
+		p.arc(args[0], args[1], args[2], args[3] != 0, args[4] != 0, Point{args[5], args[6]})
 	}
-	p.control = p.at
+	p.lastControlPoint = p.position
 }
 
 func lerp(a, b Point, t float64) Point { return Point{a.X + (b.X-a.X)*t, a.Y + (b.Y-a.Y)*t} }
@@ -135,35 +135,35 @@ func lerp(a, b Point, t float64) Point { return Point{a.X + (b.X-a.X)*t, a.Y + (
 const curveSegments = 16 // per curve or quarter circle
 
 func (p *pathBuilder) cubic(c1, c2, end Point) {
-	from := p.at
+	from := p.position
 	for i := 1; i <= curveSegments; i++ {
 		t := float64(i) / curveSegments
 		a, b, c := lerp(from, c1, t), lerp(c1, c2, t), lerp(c2, end, t)
 		q := lerp(lerp(a, b, t), lerp(b, c, t), t)
 		p.lineTo(q.X, q.Y)
 	}
-	p.control = c2
+	p.lastControlPoint = c2
 }
 
 // arc draws an elliptical arc, using the endpoint-to-centre conversion of SVG 1.1, appendix F.6.5.
-func (p *pathBuilder) arc(rx, ry, degrees float64, large, sweep bool, end Point) {
+func (p *pathBuilder) arc(rx, ry, degrees float64, largeArc, sweep bool, end Point) {
 	rx, ry = math.Abs(rx), math.Abs(ry)
-	if rx == 0 || ry == 0 || end == p.at {
+	if rx == 0 || ry == 0 || end == p.position {
 		p.lineTo(end.X, end.Y)
 		return
 	}
 	sin, cos := math.Sincos(degrees * math.Pi / 180)
-	dx, dy := (p.at.X-end.X)/2, (p.at.Y-end.Y)/2
+	dx, dy := (p.position.X-end.X)/2, (p.position.Y-end.Y)/2
 	x1, y1 := cos*dx+sin*dy, cos*dy-sin*dx
 	if l := x1*x1/(rx*rx) + y1*y1/(ry*ry); l > 1 {
 		rx, ry = rx*math.Sqrt(l), ry*math.Sqrt(l)
 	}
 	k := math.Sqrt(max(0, (rx*rx*ry*ry-rx*rx*y1*y1-ry*ry*x1*x1)/(rx*rx*y1*y1+ry*ry*x1*x1)))
-	if large == sweep {
+	if largeArc == sweep {
 		k = -k
 	}
 	cx1, cy1 := k*rx*y1/ry, -k*ry*x1/rx
-	centre := Point{cos*cx1 - sin*cy1 + (p.at.X+end.X)/2, sin*cx1 + cos*cy1 + (p.at.Y+end.Y)/2}
+	centre := Point{cos*cx1 - sin*cy1 + (p.position.X+end.X)/2, sin*cx1 + cos*cy1 + (p.position.Y+end.Y)/2}
 	from := math.Atan2((y1-cy1)/ry, (x1-cx1)/rx)
 	turn := math.Atan2((-y1-cy1)/ry, (-x1-cx1)/rx) - from
 	if sweep && turn < 0 {
@@ -180,20 +180,20 @@ func (p *pathBuilder) arc(rx, ry, degrees float64, large, sweep bool, end Point)
 	p.lineTo(end.X, end.Y)
 }
 
-// scanner reads path commands and numbers, which SVG allows without separators.
-type scanner struct {
-	data string
-	pos  int
-	bad  bool
+// pathScanner reads path commands and numbers, which SVG allows without separators.
+type pathScanner struct {
+	data   string
+	pos    int
+	failed bool
 }
 
-func (s *scanner) skipSeparators() {
+func (s *pathScanner) skipSeparators() {
 	for s.pos < len(s.data) && (s.data[s.pos] == ' ' || s.data[s.pos] == ',' || s.data[s.pos] == '\n' || s.data[s.pos] == '\t') {
 		s.pos++
 	}
 }
 
-func (s *scanner) command() (byte, bool) {
+func (s *pathScanner) nextCommand() (byte, bool) {
 	s.skipSeparators()
 	if s.pos >= len(s.data) {
 		return 0, false
@@ -202,13 +202,13 @@ func (s *scanner) command() (byte, bool) {
 	return s.data[s.pos-1], true
 }
 
-// numbers reads n numbers. An arc's fourth and fifth are single-digit flags.
-func (s *scanner) numbers(n int, arc bool) ([]float64, bool) {
+// nextNumbers reads n numbers. If isArc is set, the fourth and fifth numbers are single-digit flags.
+func (s *pathScanner) nextNumbers(n int, isArc bool) ([]float64, bool) {
 	v := make([]float64, n)
 	for i := range v {
-		value, ok := s.number(arc && (i == 3 || i == 4))
+		value, ok := s.nextNumber(isArc && (i == 3 || i == 4))
 		if !ok {
-			s.bad = s.bad || i > 0
+			s.failed = s.failed || i > 0
 			return nil, false
 		}
 		v[i] = value
@@ -216,7 +216,7 @@ func (s *scanner) numbers(n int, arc bool) ([]float64, bool) {
 	return v, true
 }
 
-func (s *scanner) number(flag bool) (float64, bool) {
+func (s *pathScanner) nextNumber(isFlag bool) (float64, bool) {
 	s.skipSeparators()
 	begin, dot := s.pos, false
 	for s.pos < len(s.data) {
@@ -228,7 +228,7 @@ func (s *scanner) number(flag bool) (float64, bool) {
 			break
 		}
 		s.pos++
-		if flag {
+		if isFlag {
 			break
 		}
 	}

@@ -11,37 +11,38 @@ import (
 	"sync"
 )
 
-// Grid is the side of the square that icons are drawn on, and Width is their stroke width. Caps and joins are round.
+// GridSize is the side of the square that icons are drawn on, and StrokeWidth is their stroke width. Caps and joins are
+// round.
 const (
-	Grid  = 24.0
-	Width = 2.0
+	GridSize    = 24.0
+	StrokeWidth = 2.0
 )
 
 // Point is a position on the grid; y increases downwards.
 type Point struct{ X, Y float64 }
 
-// Stroke is a polyline drawn with Width. A single point is a dot.
+// Stroke is a polyline drawn with StrokeWidth. A single point is a dot.
 type Stroke []Point
 
-var strokes sync.Map // Name -> []Stroke
+var strokeCache sync.Map // Name -> []Stroke
 
 // Strokes returns the icon as polylines, fine enough for curves to look smooth at 200 pixels. The slices are shared
 // and must not be modified. An unknown icon has no strokes.
 func Strokes(n Name) []Stroke {
-	if s, ok := strokes.Load(n); ok {
+	if s, ok := strokeCache.Load(n); ok {
 		list, _ := s.([]Stroke)
 		return list
 	}
 	var list []Stroke
 	if source, ok := SVG(n); ok {
-		// An unparsable file draws nothing; a test parses them all.
-		list, _ = parse(source)
+		// The error is ignored because a test checks that every embedded icon parses.
+		list, _ = parseSVG(source)
 	}
-	strokes.Store(n, list)
+	strokeCache.Store(n, list)
 	return list
 }
 
-func parse(source []byte) ([]Stroke, error) {
+func parseSVG(source []byte) ([]Stroke, error) {
 	var all []Stroke
 	decoder := xml.NewDecoder(bytes.NewReader(source))
 	for {
@@ -56,7 +57,7 @@ func parse(source []byte) ([]Stroke, error) {
 		if !ok {
 			continue
 		}
-		part, err := element(start)
+		part, err := elementStrokes(start)
 		if err != nil {
 			return nil, fmt.Errorf("icons: %s: %w", start.Name.Local, err)
 		}
@@ -74,7 +75,7 @@ func (a attributes) number(name string) float64 {
 	return v
 }
 
-func element(e xml.StartElement) ([]Stroke, error) {
+func elementStrokes(e xml.StartElement) ([]Stroke, error) {
 	a := attributes{}
 	for _, attr := range e.Attr {
 		a[attr.Name.Local] = attr.Value
@@ -90,7 +91,7 @@ func element(e xml.StartElement) ([]Stroke, error) {
 		x, y, r := a.number("cx"), a.number("cy"), a.number("r")
 		return flattenPath(fmt.Sprintf("M%g %gA%g %g 0 1 1 %g %gA%g %g 0 1 1 %g %gZ", x-r, y, r, r, x+r, y, r, r, x-r, y))
 	case "rect":
-		return flattenPath(roundRect(a))
+		return flattenPath(roundRectPath(a))
 	case "polyline", "polygon":
 		d := "M" + strings.TrimSpace(a["points"])
 		if e.Name.Local == "polygon" {
@@ -102,7 +103,7 @@ func element(e xml.StartElement) ([]Stroke, error) {
 	}
 }
 
-func roundRect(a attributes) string {
+func roundRectPath(a attributes) string {
 	x, y, w, h := a.number("x"), a.number("y"), a.number("width"), a.number("height")
 	r := max(a.number("rx"), a.number("ry"))
 	return fmt.Sprintf("M%g %gh%ga%g %g 0 0 1 %g %gv%ga%g %g 0 0 1 %g %gh%ga%g %g 0 0 1 %g %gv%ga%g %g 0 0 1 %g %gZ",

@@ -30,24 +30,24 @@ var issuers string
 var recipients string
 
 // Meetings returns the meeting types.
-func Meetings() []string { return lines(meetings) }
+func Meetings() []string { return splitLines(meetings) }
 
 // Documents returns the document types.
-func Documents() []string { return lines(documents) }
+func Documents() []string { return splitLines(documents) }
 
 // Units returns the names of units and organisations.
-func Units() []string { return lines(units) }
+func Units() []string { return splitLines(units) }
 
 // Positions returns the job titles.
-func Positions() []string { return lines(positions) }
+func Positions() []string { return splitLines(positions) }
 
 // Places returns the meeting rooms and other venues.
-func Places() []string { return lines(places) }
+func Places() []string { return splitLines(places) }
 
 // Issuers returns the bodies that convene meetings and issue their documents.
-func Issuers() []string { return lines(issuers) }
+func Issuers() []string { return splitLines(issuers) }
 
 // Recipients returns the usual recipients of a committee's notices and resolutions.
-func Recipients() []string { return lines(recipients) }
+func Recipients() []string { return splitLines(recipients) }
 
-func lines(file string) []string { return strings.Split(strings.TrimSpace(file), "\n") }
+func splitLines(file string) []string { return strings.Split(strings.TrimSpace(file), "\n") }

@@ -9,7 +9,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// The shortest of the target fields allows 100 characters.
+// Each suggestion must fit the shortest form field that uses these lists, which allows 100 characters.
 func TestSuggestionsAreValidFieldValues(t *testing.T) {
 	for name, list := range map[string][]string{"meetings": Meetings(), "documents": Documents(), "units": Units(), "positions": Positions(), "places": Places(), "issuers": Issuers(), "recipients": Recipients()} {
 		if len(list) < 10 && name != "recipients" {

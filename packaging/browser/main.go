@@ -40,23 +40,23 @@ func main() {
 }
 
 // writeFiles writes built.json last, so that an interrupted build does not look complete.
-func writeFiles(program, runtime, folder string, quality int) error {
-	data, err := os.ReadFile(program) //nolint:gosec // the path comes from the command line
+func writeFiles(wasmPath, wasmExecPath, outputDir string, quality int) error {
+	data, err := os.ReadFile(wasmPath) //nolint:gosec // the path comes from the command line
 	if err != nil {
 		return err
 	}
 	if len(data) > maxWasmBytes {
-		return fmt.Errorf("the client is %.1f MB, over the limit of %.1f MB: check its dependencies with go list -deps and the rules in imports_test.go", mb(len(data)), mb(maxWasmBytes))
+		return fmt.Errorf("the client is %.1f MB, over the limit of %.1f MB: check its dependencies with go list -deps and the rules in imports_test.go", megabytes(len(data)), megabytes(maxWasmBytes))
 	}
-	exec, err := os.ReadFile(runtime) //nolint:gosec // the path comes from the command line
+	exec, err := os.ReadFile(wasmExecPath) //nolint:gosec // the path comes from the command line
 	if err != nil {
 		return err
 	}
-	described := filepath.Join(folder, "built.json")
+	described := filepath.Join(outputDir, "built.json")
 	if err := os.Remove(described); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return err
 	}
-	br, gz, err := compressBoth(data, quality)
+	br, gz, err := compressBrotliAndGzip(data, quality)
 	if err != nil {
 		return err
 	}
@@ -69,18 +69,18 @@ func writeFiles(program, runtime, folder string, quality int) error {
 		name string
 		data []byte
 	}{{"phonghop.wasm.br", br}, {"phonghop.wasm.gz", gz}, {"wasm_exec.js", exec}, {"built.json", append(description, '\n')}} {
-		if err := os.WriteFile(filepath.Join(folder, f.name), f.data, 0o644); err != nil { //nolint:gosec // the file is public
+		if err := os.WriteFile(filepath.Join(outputDir, f.name), f.data, 0o644); err != nil { //nolint:gosec // the file is public
 			return err
 		}
 	}
-	_, err = fmt.Printf("browser client: %.1f MB, as brotli %.2f MB, as gzip %.2f MB\n", mb(len(data)), mb(len(br)), mb(len(gz)))
+	_, err = fmt.Printf("browser client: %.1f MB, as brotli %.2f MB, as gzip %.2f MB\n", megabytes(len(data)), megabytes(len(br)), megabytes(len(gz)))
 	return err
 }
 
-func mb(n int) float64 { return float64(n) / 1e6 }
+func megabytes(n int) float64 { return float64(n) / 1e6 }
 
-// compressBoth runs brotli and gzip concurrently, because brotli takes a minute.
-func compressBoth(data []byte, quality int) (br, gz []byte, err error) {
+// compressBrotliAndGzip runs brotli and gzip concurrently, because brotli takes a minute.
+func compressBrotliAndGzip(data []byte, quality int) (br, gz []byte, err error) {
 	var wait sync.WaitGroup
 	var brErr, gzErr error
 	wait.Go(func() {

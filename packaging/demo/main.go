@@ -32,18 +32,18 @@ var (
 
 // options holds the command-line flags.
 type options struct {
-	programs      string // the directory of phonghop-server and phonghop
+	binDir        string // the directory of phonghop-server and phonghop
 	screenshotDir string
-	listen        string        // the server's address when there is a real display
+	listenAddr    string        // the server's address when there is a real display
 	stepTimeout   time.Duration // generous, for slow machines
 	headless      bool
 }
 
 func main() {
 	o := options{}
-	flag.StringVar(&o.programs, "programs", "bin", "folder that contains phonghop-server and phonghop")
+	flag.StringVar(&o.binDir, "programs", "bin", "folder that contains phonghop-server and phonghop")
 	flag.StringVar(&o.screenshotDir, "pictures", "demo-pictures", "folder for the screenshots")
-	flag.StringVar(&o.listen, "listen", ":8443", "the server's listen address; headless runs use a free loopback port instead")
+	flag.StringVar(&o.listenAddr, "listen", ":8443", "the server's listen address; headless runs use a free loopback port instead")
 	flag.DurationVar(&o.stepTimeout, "timeout", 2*time.Minute, "timeout of each step")
 	flag.DurationVar(&o.stepTimeout, "within", 2*time.Minute, "former name of -timeout")
 	flag.BoolVar(&o.headless, "headless", os.Getenv("DISPLAY") == "" && os.Getenv("WAYLAND_DISPLAY") == "", "run a scripted meeting on virtual displays")
@@ -65,7 +65,7 @@ func run(ctx context.Context, o options) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	h := &harness.Env{Dir: dir, BinDir: o.programs, StepTimeout: o.stepTimeout, DumpOnTimeout: true, Logf: logf}
+	h := &harness.Env{Dir: dir, BinDir: o.binDir, StepTimeout: o.stepTimeout, DumpOnTimeout: true, Logf: logf}
 	// Stop all processes before their directory is removed.
 	defer h.StopAll()
 
@@ -80,14 +80,14 @@ func run(ctx context.Context, o options) (err error) {
 }
 
 // runInteractive opens the windows on the real display and waits until they are closed.
-func runInteractive(ctx context.Context, h *harness.Env, o options) error {
-	if err := h.StartServer(ctx, o.listen, true); err != nil {
+func runInteractive(ctx context.Context, testEnv *harness.Env, o options) error {
+	if err := testEnv.StartServer(ctx, o.listenAddr, true); err != nil {
 		return err
 	}
-	printPeople(h)
+	printPeople(testEnv)
 	var windows []*harness.Process
 	for _, w := range initialWindows {
-		p, err := h.StartClient(w, os.Environ())
+		p, err := testEnv.StartClient(w, os.Environ())
 		if err != nil {
 			return err
 		}
@@ -108,7 +108,7 @@ func runInteractive(ctx context.Context, h *harness.Env, o options) error {
 }
 
 // runHeadless runs the scripted meeting on virtual screens.
-func runHeadless(ctx context.Context, h *harness.Env, o options) error {
+func runHeadless(ctx context.Context, testEnv *harness.Env, o options) error {
 	if err := harness.CheckScreenTools(); err != nil {
 		return err
 	}
@@ -119,10 +119,10 @@ func runHeadless(ctx context.Context, h *harness.Env, o options) error {
 	if err := os.MkdirAll(screenshotDir, 0o755); err != nil { //nolint:gosec // screenshots are not secret
 		return err
 	}
-	if err := h.StartServer(ctx, "127.0.0.1:0", false); err != nil {
+	if err := testEnv.StartServer(ctx, "127.0.0.1:0", false); err != nil {
 		return err
 	}
-	// Old screenshots could be mistaken for those of this run.
+	// Delete old screenshots, which could be mistaken for the screenshots of this run.
 	old, err := filepath.Glob(filepath.Join(screenshotDir, "*.png"))
 	if err != nil {
 		return err
@@ -132,16 +132,16 @@ func runHeadless(ctx context.Context, h *harness.Env, o options) error {
 			return err
 		}
 	}
-	return runScenario(ctx, h, screenshotDir)
+	return runScenario(ctx, testEnv, screenshotDir)
 }
 
 func logf(format string, args ...any) { fmt.Printf("demo: "+format+"\n", args...) }
 
 // printPeople prints the sample users and their PINs.
-func printPeople(h *harness.Env) {
+func printPeople(testEnv *harness.Env) {
 	fmt.Println()
-	for _, p := range h.People {
+	for _, p := range testEnv.People {
 		fmt.Printf("  %-10s PIN %s  %s  %s\n", p.Role, p.PIN, p.Name, p.Position)
 	}
-	fmt.Printf("\n  Other devices on this network can join at port %d of this machine.\n\n", h.API.Address.Port)
+	fmt.Printf("\n  Other devices on this network can join at port %d of this machine.\n\n", testEnv.API.Address.Port)
 }

@@ -23,17 +23,17 @@ const (
 type scenario struct {
 	*harness.Env
 	chair         harness.Person
-	meeting       string
+	meetingID     string
 	item          meeting.ItemID
-	position      meeting.PageRef
+	presentedPage meeting.PageRef
 	screenshotDir string
 	screens       []*harness.Screen
 	followers     *harness.FollowerWatcher
 }
 
 // runScenario runs the scripted meeting. A step is complete when every window shows it.
-func runScenario(ctx context.Context, h *harness.Env, screenshotDir string) (err error) {
-	s := &scenario{Env: h, screenshotDir: screenshotDir}
+func runScenario(ctx context.Context, testEnv *harness.Env, screenshotDir string) (err error) {
+	s := &scenario{Env: testEnv, screenshotDir: screenshotDir}
 	defer func() {
 		if s.followers != nil {
 			s.followers.Close()
@@ -78,7 +78,7 @@ func (s *scenario) openWindows(ctx context.Context) (err error) {
 	if err := s.API.SignIn(ctx, s.chair); err != nil {
 		return err
 	}
-	s.meeting, err = s.API.PublishedMeeting(ctx)
+	s.meetingID, err = s.API.PublishedMeeting(ctx)
 	return err
 }
 
@@ -96,24 +96,24 @@ func (s *scenario) openWindow(ctx context.Context, spec harness.WindowSpec) erro
 }
 
 func (s *scenario) openMeeting(ctx context.Context) error {
-	m, err := s.API.MeetingState(ctx, s.meeting)
+	m, err := s.API.MeetingState(ctx, s.meetingID)
 	if err != nil {
 		return err
 	}
 	for _, id := range m.Agenda {
 		for _, d := range m.Contents[id].Documents {
 			if s.item == "" && d.Latest().Pages >= 4 {
-				s.item, s.position = id, meeting.PageRef{Document: d.ID, Version: d.Latest().Number, Page: 1}
+				s.item, s.presentedPage = id, meeting.PageRef{Document: d.ID, Version: d.Latest().Number, Page: 1}
 			}
 		}
 	}
 	if s.item == "" {
 		return errors.New("no item has a document with at least four pages")
 	}
-	if s.followers, err = s.API.WatchFollowers(ctx, s.meeting, string(s.item)); err != nil {
+	if s.followers, err = s.API.WatchFollowers(ctx, s.meetingID, string(s.item)); err != nil {
 		return err
 	}
-	err = s.doAndWaitForChange(ctx, s.screens, func() error { return s.API.StartPresenting(ctx, s.meeting, s.item, s.chair, s.position) })
+	err = s.doAndWaitForChange(ctx, s.screens, func() error { return s.API.StartPresenting(ctx, s.meetingID, s.item, s.chair, s.presentedPage) })
 	if err != nil {
 		return err
 	}
@@ -138,8 +138,8 @@ func (s *scenario) openPresentedPage(ctx context.Context) error {
 func (s *scenario) tapPrimaryButton(ctx context.Context, sc *harness.Screen) error {
 	at := image.Point{}
 	err := s.WaitFor(ctx, sc.Spec.Name+" shows a button", func(ctx context.Context) (found bool, err error) {
-		if sc.Last, err = sc.Screenshot(ctx); err == nil {
-			at, found = harness.FindPrimaryButton(sc.Last)
+		if sc.LastScreenshot, err = sc.Screenshot(ctx); err == nil {
+			at, found = harness.FindPrimaryButton(sc.LastScreenshot)
 		}
 		return found, err
 	})
@@ -153,8 +153,8 @@ func (s *scenario) tapPrimaryButton(ctx context.Context, sc *harness.Screen) err
 func (s *scenario) turnTo(page int) func(context.Context) error {
 	return func(ctx context.Context) error {
 		return s.doAndWaitForChange(ctx, s.screens, func() error {
-			s.position.Page = page
-			return s.API.Do(ctx, s.meeting, meeting.ShowPage{Item: s.item, PageRef: s.position})
+			s.presentedPage.Page = page
+			return s.API.Do(ctx, s.meetingID, meeting.ShowPage{Item: s.item, PageRef: s.presentedPage})
 		})
 	}
 }
@@ -180,29 +180,29 @@ func (s *scenario) giveFloor(ctx context.Context) error {
 	if err := own.SignIn(ctx, delegate); err != nil {
 		return err
 	}
-	if err := own.Do(ctx, s.meeting, meeting.RecordPresence{As: attendance.Present}); err != nil {
+	if err := own.Do(ctx, s.meetingID, meeting.RecordPresence{As: attendance.Present}); err != nil {
 		return err
 	}
-	if err := own.Do(ctx, s.meeting, meeting.RequestFloor{Item: s.item, Type: floor.NewPoint}); err != nil {
+	if err := own.Do(ctx, s.meetingID, meeting.RequestFloor{Item: s.item, Type: floor.NewPoint}); err != nil {
 		return err
 	}
 	return s.doAndWaitForChange(ctx, s.screens[2:3], func() error {
-		return s.API.Do(ctx, s.meeting, meeting.GiveFloor{Item: s.item, To: meeting.PersonID(delegate.ID), Seconds: 300})
+		return s.API.Do(ctx, s.meetingID, meeting.GiveFloor{Item: s.item, To: meeting.PersonID(delegate.ID), Seconds: 300})
 	})
 }
 
 func (s *scenario) closeMeeting(ctx context.Context) error {
-	err := s.doAndWaitForChange(ctx, s.screens, func() error { return s.API.Do(ctx, s.meeting, meeting.Close{}) })
+	err := s.doAndWaitForChange(ctx, s.screens, func() error { return s.API.Do(ctx, s.meetingID, meeting.Close{}) })
 	if err != nil {
 		return err
 	}
 	return s.saveScreenshots(ctx, "-closed")
 }
 
-// waitFollowers waits until at least that many people follow the presenter.
-func (s *scenario) waitFollowers(ctx context.Context, people int64) error {
-	return s.WaitFor(ctx, fmt.Sprintf("%d people follow the presenter", people), func(context.Context) (bool, error) {
-		return s.followers.Count.Load() >= people, nil
+// waitFollowers waits until at least minFollowers people follow the presenter.
+func (s *scenario) waitFollowers(ctx context.Context, minFollowers int64) error {
+	return s.WaitFor(ctx, fmt.Sprintf("%d people follow the presenter", minFollowers), func(context.Context) (bool, error) {
+		return s.followers.Count.Load() >= minFollowers, nil
 	})
 }
 
@@ -212,14 +212,14 @@ func (s *scenario) doAndWaitForChange(ctx context.Context, screens []*harness.Sc
 		return err
 	}
 	for _, sc := range screens {
-		before := sc.Last
+		before := sc.LastScreenshot
 		err := s.WaitFor(ctx, sc.Spec.Name+" shows the change", func(ctx context.Context) (bool, error) {
 			now, err := sc.Screenshot(ctx)
 			if err != nil {
 				return false, err
 			}
-			stable := harness.DiffRatio(sc.Last, now) < maxStableRatio
-			sc.Last = now
+			stable := harness.DiffRatio(sc.LastScreenshot, now) < maxStableRatio
+			sc.LastScreenshot = now
 			return stable && harness.DiffRatio(before, now) >= minChangedRatio && harness.HasContent(now), nil
 		})
 		if err != nil {
@@ -236,8 +236,8 @@ func (s *scenario) waitForContent(ctx context.Context, sc *harness.Screen) error
 		if err != nil {
 			return false, err
 		}
-		stable := harness.DiffRatio(sc.Last, now) < maxStableRatio
-		sc.Last = now
+		stable := harness.DiffRatio(sc.LastScreenshot, now) < maxStableRatio
+		sc.LastScreenshot = now
 		return stable && harness.HasContent(now), nil
 	})
 }
@@ -249,7 +249,7 @@ func (s *scenario) saveScreenshots(ctx context.Context, step string) error {
 		if err != nil {
 			return err
 		}
-		sc.Last = now
+		sc.LastScreenshot = now
 		if err := sc.SaveScreenshot(s.screenshotDir, step); err != nil {
 			return err
 		}

@@ -83,15 +83,15 @@ func allLinkedPackages() ([]listedPackage, error) {
 }
 
 // listDeps returns a program's dependencies for a GOOS/GOARCH pair.
-func listDeps(system, program string) (all []listedPackage, err error) {
-	goos, goarch, _ := strings.Cut(system, "/")
+func listDeps(platform, program string) (all []listedPackage, err error) {
+	goos, goarch, _ := strings.Cut(platform, "/")
 	cmd := exec.CommandContext(context.Background(), "go", "list", "-deps", "-json=ImportPath,Dir,Standard,CgoFiles,EmbedFiles,Module", program) //nolint:gosec // fixed arguments
 	cmd.Env = append(os.Environ(), "GOOS="+goos, "GOARCH="+goarch, "CGO_ENABLED=1")
 	var stderr bytes.Buffer
 	cmd.Stderr = &stderr
 	out, err := cmd.Output()
 	if err != nil {
-		return nil, fmt.Errorf("list %s for %s: %w\n%s", program, system, err, stderr.String())
+		return nil, fmt.Errorf("list %s for %s: %w\n%s", program, platform, err, stderr.String())
 	}
 	for d := json.NewDecoder(bytes.NewReader(out)); ; {
 		var p listedPackage

@@ -31,7 +31,7 @@ func TestEveryComponentHasNotice(t *testing.T) {
 	}
 }
 
-func TestAMissingNoticeFails(t *testing.T) {
+func TestMissingNoticeIsAnError(t *testing.T) {
 	module := t.TempDir()
 	write := func(name, text string) {
 		t.Helper()

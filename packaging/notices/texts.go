@@ -18,7 +18,7 @@ import (
 	"golang.org/x/image/font/sfnt"
 )
 
-// texts holds the notices of embedded binaries that have none, by file name.
+// texts holds the notices for embedded binaries that ship without a notice, by file name.
 //
 //go:embed texts
 var texts embed.FS
@@ -31,8 +31,8 @@ var (
 
 // component is a third-party work with its notices.
 type component struct {
-	name  string
-	texts []string
+	name        string
+	noticeTexts []string
 }
 
 // writeNotices writes the notices of all linked packages, or returns an error that lists those without one.
@@ -121,7 +121,7 @@ func readComponent(name string, folders []string) (component, error) {
 			if err != nil {
 				return p, err
 			}
-			p.texts = append(p.texts, string(text))
+			p.noticeTexts = append(p.noticeTexts, string(text))
 			ok = ok || licencePattern.MatchString(f.Name())
 		}
 	}
@@ -142,7 +142,7 @@ func embeddedComponents(file string) ([]component, error) {
 		if errors.Is(err, fs.ErrNotExist) {
 			return nil, fmt.Errorf("%s has no notice: add one to packaging/notices/texts", file)
 		}
-		return []component{{name: name, texts: []string{string(text)}}}, err
+		return []component{{name: name, noticeTexts: []string{string(text)}}}, err
 	}
 	return nil, nil // text and images fall under the module's licence
 }
@@ -167,15 +167,15 @@ func fontComponents(file string) ([]component, error) {
 	if own, _ := f.Name(nil, sfnt.NameIDLicense); err != nil && own == "" {
 		return nil, err
 	}
-	return []component{{name: "The font " + filepath.Base(file), texts: append([]string{strings.Join(words, "\n")}, licences.texts...)}}, nil
+	return []component{{name: "The font " + filepath.Base(file), noticeTexts: append([]string{strings.Join(words, "\n")}, licences.noticeTexts...)}}, nil
 }
 
 // writeGrouped writes each distinct text once, under the names of all components that use it.
-func writeGrouped(out io.Writer, parts []component) error {
+func writeGrouped(out io.Writer, components []component) error {
 	var order []string
 	of := map[string][]string{}
-	for _, p := range parts {
-		for _, text := range p.texts {
+	for _, p := range components {
+		for _, text := range p.noticeTexts {
 			text = strings.TrimSpace(strings.ReplaceAll(text, "\r\n", "\n"))
 			if _, ok := of[text]; !ok {
 				order = append(order, text)

@@ -145,7 +145,7 @@ func newRoom(t testing.TB, dir string, log engine.Log, accounts account.Store, r
 	r.Start()
 	t.Cleanup(r.Stop)
 	ctx := context.Background()
-	if err := r.services.Registry.Roster().Do(ctx, roster.Actor{Owner: true}, roster.SetRoomName{Name: "Phòng họp số 1"}); err != nil {
+	if err := r.services.Registry.Roster().Do(ctx, roster.Actor{IsOwner: true}, roster.SetRoomName{Name: "Phòng họp số 1"}); err != nil {
 		t.Fatal(err)
 	}
 	for _, p := range People() {

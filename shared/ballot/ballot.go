@@ -36,10 +36,10 @@ const (
 var ErrForged = errors.New("ballot signature is not valid for this vote")
 
 // signedMessage returns the bytes to sign. They bind the signature to this vote and to its use as a ballot.
-func signedMessage(vote string, token Token) []byte {
-	m := make([]byte, 0, 20+len(vote)+len(token))
+func signedMessage(voteName string, token Token) []byte {
+	m := make([]byte, 0, 20+len(voteName)+len(token))
 	m = append(m, "phonghop ballot 1\n"...)
-	m = append(m, vote...)
+	m = append(m, voteName...)
 	m = append(m, '\n')
 	return append(m, token[:]...)
 }
@@ -60,16 +60,16 @@ func ParseKey(der []byte) (*rsa.PublicKey, error) {
 
 // Request is a blinded token that awaits the server's signature.
 type Request struct {
-	token   Token
-	blinded []byte
-	client  blindrsa.Client
-	state   blindrsa.State
+	token        Token
+	blindedToken []byte
+	client       blindrsa.Client
+	state        blindrsa.State
 }
 
 // NewRequest creates a request from a vote's name, its key and a seed. The seed must be fresh for each vote and kept
 // secret. The same seed yields the same request, so a device that stores it can resume after a restart and gets the
 // same signature.
-func NewRequest(vote string, key, seed []byte) (*Request, error) {
+func NewRequest(voteName string, key, seed []byte) (*Request, error) {
 	if len(seed) != SeedSize {
 		return nil, fmt.Errorf("seed must have %d bytes, got %d", SeedSize, len(seed))
 	}
@@ -81,12 +81,12 @@ func NewRequest(vote string, key, seed []byte) (*Request, error) {
 	if err != nil {
 		return nil, fmt.Errorf("ballot: %w", err)
 	}
-	random := seededReader(vote, key, seed)
+	random := seededReader(voteName, key, seed)
 	r := &Request{client: client}
 	if _, err := io.ReadFull(random, r.token[:]); err != nil {
 		return nil, err
 	}
-	r.blinded, r.state, err = client.Blind(random, signedMessage(vote, r.token))
+	r.blindedToken, r.state, err = client.Blind(random, signedMessage(voteName, r.token))
 	if err != nil {
 		return nil, fmt.Errorf("cannot blind ballot: %w", err)
 	}
@@ -95,9 +95,9 @@ func NewRequest(vote string, key, seed []byte) (*Request, error) {
 
 // seededReader expands a seed into all the randomness of one request. It includes the key, so that a server that
 // changes the key between attempts never sees one token blinded in two ways.
-func seededReader(vote string, key, seed []byte) io.Reader {
+func seededReader(voteName string, key, seed []byte) io.Reader {
 	h := sha3.NewCSHAKE256(nil, []byte("phonghop ballot 1"))
-	for _, part := range [][]byte{seed, []byte(vote), key} {
+	for _, part := range [][]byte{seed, []byte(voteName), key} {
 		_, _ = fmt.Fprintf(h, "%d:", len(part)) // writing to a hash never fails
 		_, _ = h.Write(part)
 	}
@@ -108,7 +108,7 @@ func seededReader(vote string, key, seed []byte) io.Reader {
 func (r *Request) Token() Token { return r.token }
 
 // Blinded returns the message for the server to sign.
-func (r *Request) Blinded() []byte { return r.blinded }
+func (r *Request) Blinded() []byte { return r.blindedToken }
 
 // Finish unblinds the server's response and returns the verified signature of the token.
 func (r *Request) Finish(blindSig []byte) ([]byte, error) {
@@ -121,13 +121,13 @@ func (r *Request) Finish(blindSig []byte) ([]byte, error) {
 
 // Verifier verifies the ballots of one vote. It is safe for concurrent use.
 type Verifier struct {
-	vote     string
-	size     int
-	verifier blindrsa.Verifier
+	voteName      string
+	signatureSize int
+	verifier      blindrsa.Verifier
 }
 
 // NewVerifier creates a Verifier for the vote with the given name and public key.
-func NewVerifier(vote string, key []byte) (*Verifier, error) {
+func NewVerifier(voteName string, key []byte) (*Verifier, error) {
 	pub, err := ParseKey(key)
 	if err != nil {
 		return nil, err
@@ -136,18 +136,18 @@ func NewVerifier(vote string, key []byte) (*Verifier, error) {
 	if err != nil {
 		return nil, fmt.Errorf("ballot: %w", err)
 	}
-	return &Verifier{vote, pub.Size(), v}, nil
+	return &Verifier{voteName, pub.Size(), v}, nil
 }
 
 // Size returns the length in bytes of a signature and of a blinded message.
-func (c *Verifier) Size() int { return c.size }
+func (c *Verifier) Size() int { return c.signatureSize }
 
 // Verify returns an error that wraps ErrForged if the signature does not match the token.
 func (c *Verifier) Verify(token Token, signature []byte) error {
-	if len(signature) != c.size {
+	if len(signature) != c.signatureSize {
 		return fmt.Errorf("%w: wrong length of %d bytes", ErrForged, len(signature))
 	}
-	if err := c.verifier.Verify(signedMessage(c.vote, token), signature); err != nil {
+	if err := c.verifier.Verify(signedMessage(c.voteName, token), signature); err != nil {
 		return fmt.Errorf("%w: %w", ErrForged, err)
 	}
 	return nil

@@ -17,7 +17,7 @@ import (
 	"phonghop/shared/ballot"
 )
 
-var key = sync.OnceValue(func() *rsa.PrivateKey { return generateKey(2048) })
+var testKey = sync.OnceValue(func() *rsa.PrivateKey { return generateKey(2048) })
 
 func generateKey(bits int) *rsa.PrivateKey {
 	k, err := rsa.GenerateKey(rand.Reader, bits)
@@ -36,11 +36,11 @@ func publicKeyDER(t testing.TB, k any) []byte {
 	return der
 }
 
-func seed(b byte) []byte { return bytes.Repeat([]byte{b}, ballot.SeedSize) }
+func newSeed(b byte) []byte { return bytes.Repeat([]byte{b}, ballot.SeedSize) }
 
-func signToken(t testing.TB, k *rsa.PrivateKey, vote string, s []byte) (ballot.Token, []byte) {
+func signToken(t testing.TB, k *rsa.PrivateKey, voteName string, s []byte) (ballot.Token, []byte) {
 	t.Helper()
-	r, err := ballot.NewRequest(vote, publicKeyDER(t, &k.PublicKey), s)
+	r, err := ballot.NewRequest(voteName, publicKeyDER(t, &k.PublicKey), s)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -56,8 +56,8 @@ func signToken(t testing.TB, k *rsa.PrivateKey, vote string, s []byte) (ballot.T
 }
 
 func TestBlindSignatureVerifies(t *testing.T) {
-	token, signature := signToken(t, key(), "m/i/v", seed(1))
-	c, err := ballot.NewVerifier("m/i/v", publicKeyDER(t, &key().PublicKey))
+	token, signature := signToken(t, testKey(), "m/i/v", newSeed(1))
+	c, err := ballot.NewVerifier("m/i/v", publicKeyDER(t, &testKey().PublicKey))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -77,7 +77,7 @@ func TestBlindSignatureVerifies(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	elsewhere, err := ballot.NewVerifier("m/i/w", publicKeyDER(t, &key().PublicKey))
+	elsewhere, err := ballot.NewVerifier("m/i/w", publicKeyDER(t, &testKey().PublicKey))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -88,7 +88,7 @@ func TestBlindSignatureVerifies(t *testing.T) {
 
 // The same seed gives the same request after a restart, and a different one for another vote.
 func TestRequestIsDeterministic(t *testing.T) {
-	pub := publicKeyDER(t, &key().PublicKey)
+	pub := publicKeyDER(t, &testKey().PublicKey)
 	make := func(vote string, k []byte, s []byte) string {
 		r, err := ballot.NewRequest(vote, k, s)
 		if err != nil {
@@ -96,13 +96,13 @@ func TestRequestIsDeterministic(t *testing.T) {
 		}
 		return fmt.Sprintf("%x %x", r.Token(), r.Blinded())
 	}
-	first := make("m/i/v", pub, seed(1))
-	if again := make("m/i/v", pub, seed(1)); again != first {
+	first := make("m/i/v", pub, newSeed(1))
+	if again := make("m/i/v", pub, newSeed(1)); again != first {
 		t.Errorf("%s\n%s", first, again)
 	}
 	for name, other := range map[string]string{
-		"vote": make("m/i/w", pub, seed(1)), "seed": make("m/i/v", pub, seed(2)),
-		"key": make("m/i/v", publicKeyDER(t, &generateKey(2048).PublicKey), seed(1)),
+		"vote": make("m/i/w", pub, newSeed(1)), "seed": make("m/i/v", pub, newSeed(2)),
+		"key": make("m/i/v", publicKeyDER(t, &generateKey(2048).PublicKey), newSeed(1)),
 	} {
 		if other == first || other[:64] == first[:64] {
 			t.Errorf("another %s makes the same token", name)
@@ -111,7 +111,7 @@ func TestRequestIsDeterministic(t *testing.T) {
 }
 
 func TestFinishRejectsInvalidResponse(t *testing.T) {
-	r, err := ballot.NewRequest("m/i/v", publicKeyDER(t, &key().PublicKey), seed(1))
+	r, err := ballot.NewRequest("m/i/v", publicKeyDER(t, &testKey().PublicKey), newSeed(1))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -122,24 +122,24 @@ func TestFinishRejectsInvalidResponse(t *testing.T) {
 	}
 }
 
-func TestKeysRefused(t *testing.T) {
+func TestInvalidKeysAreRejected(t *testing.T) {
 	curve, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		t.Fatal(err)
 	}
-	odd := key().PublicKey
+	odd := testKey().PublicKey
 	odd.E = 3
 	for name, der := range map[string][]byte{
 		"none": nil, "noise": []byte("key"), "a curve": publicKeyDER(t, &curve.PublicKey), "exponent 3": publicKeyDER(t, &odd),
 	} {
-		if _, err := ballot.NewRequest("v", der, seed(1)); err == nil {
+		if _, err := ballot.NewRequest("v", der, newSeed(1)); err == nil {
 			t.Errorf("%s is taken for a key", name)
 		}
 		if _, err := ballot.NewVerifier("v", der); err == nil {
 			t.Errorf("%s is taken for a key", name)
 		}
 	}
-	if _, err := ballot.NewRequest("v", publicKeyDER(t, &key().PublicKey), []byte("short")); err == nil {
+	if _, err := ballot.NewRequest("v", publicKeyDER(t, &testKey().PublicKey), []byte("short")); err == nil {
 		t.Error("a short seed is taken")
 	}
 }
@@ -150,19 +150,19 @@ func BenchmarkKeySizes(b *testing.B) {
 	for _, bits := range []int{2048, 3072, 4096} {
 		k := generateKey(bits)
 		pub := publicKeyDER(b, &k.PublicKey)
-		token, signature := signToken(b, k, "m/i/v", seed(1))
+		token, signature := signToken(b, k, "m/i/v", newSeed(1))
 		c, err := ballot.NewVerifier("m/i/v", pub)
 		if err != nil {
 			b.Fatal(err)
 		}
-		r, err := ballot.NewRequest("m/i/v", pub, seed(1))
+		r, err := ballot.NewRequest("m/i/v", pub, newSeed(1))
 		if err != nil {
 			b.Fatal(err)
 		}
 		signer := blindrsa.NewSigner(k)
 		for name, f := range map[string]func() error{
 			"make":  func() error { generateKey(bits); return nil },
-			"blind": func() error { _, err := ballot.NewRequest("m/i/v", pub, seed(1)); return err },
+			"blind": func() error { _, err := ballot.NewRequest("m/i/v", pub, newSeed(1)); return err },
 			"sign":  func() error { _, err := signer.BlindSign(r.Blinded()); return err },
 			"check": func() error { return c.Verify(token, signature) },
 		} {

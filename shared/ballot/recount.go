@@ -19,43 +19,43 @@ const maxBallots = 100_000
 // Recount verifies a ballot list and tallies it again. The error describes the first problem found. It needs only the
 // list; to confirm that this is the vote's real list, compare its digest and key with those that the participants
 // received.
-func Recount(l protocol.BallotList) (poll.Result, error) {
+func Recount(ballotList protocol.BallotList) (poll.Result, error) {
 	var none poll.Result
-	if l.Format != protocol.BallotFormat {
-		return none, fmt.Errorf("unsupported file format %q, want %q", l.Format, protocol.BallotFormat)
+	if ballotList.Format != protocol.BallotFormat {
+		return none, fmt.Errorf("unsupported file format %q, want %q", ballotList.Format, protocol.BallotFormat)
 	}
-	p, what := l.Poll.Normalize()
+	p, what := ballotList.Poll.Normalize()
 	if what != "" || p.Mode != poll.Secret {
 		return none, fmt.Errorf("not a valid secret poll: %s", what)
 	}
-	if len(l.Ballots) > maxBallots {
+	if len(ballotList.Ballots) > maxBallots {
 		return none, fmt.Errorf("more than %d ballots", maxBallots)
 	}
-	list, err := parseBallots(l.Ballots)
+	list, err := parseBallots(ballotList.Ballots)
 	if err != nil {
 		return none, err
 	}
-	if err := checkSignatures(l, list); err != nil {
+	if err := checkSignatures(ballotList, list); err != nil {
 		return none, err
 	}
-	if got := poll.Digest(l.Vote, list); got != l.Digest {
-		return none, fmt.Errorf("ballot digest is %s, but the list states %s", got, l.Digest)
+	if got := poll.Digest(ballotList.Vote, list); got != ballotList.Digest {
+		return none, fmt.Errorf("ballot digest is %s, but the list states %s", got, ballotList.Digest)
 	}
-	votes := poll.Votes{Taken: l.Taken}
+	votes := poll.Votes{BallotsIssued: ballotList.Taken}
 	for _, b := range list {
 		votes.Secret = append(votes.Secret, poll.Ballot{Marks: b.Marks})
 	}
-	r := poll.Tally(p, l.Roll, votes)
-	if same, err := sameJSON(r, l.Result); err != nil || !same {
+	r := poll.Tally(p, ballotList.Roll, votes)
+	if same, err := sameJSON(r, ballotList.Result); err != nil || !same {
 		return none, errors.Join(errors.New("recounted result differs from the stated result"), err)
 	}
 	return r, nil
 }
 
 // parseBallots parses the ballots, which must be sorted by token.
-func parseBallots(all []protocol.SecretBallot) ([]poll.ListedBallot, error) {
-	out := make([]poll.ListedBallot, len(all))
-	for i, b := range all {
+func parseBallots(ballots []protocol.SecretBallot) ([]poll.ListedBallot, error) {
+	out := make([]poll.ListedBallot, len(ballots))
+	for i, b := range ballots {
 		raw, err := hex.DecodeString(b.Token)
 		if err != nil || len(raw) != poll.TokenSize || hex.EncodeToString(raw) != b.Token {
 			return nil, fmt.Errorf("ballot %d: invalid token %q", i+1, b.Token)
@@ -70,8 +70,8 @@ func parseBallots(all []protocol.SecretBallot) ([]poll.ListedBallot, error) {
 }
 
 // checkSignatures verifies all signatures in parallel.
-func checkSignatures(l protocol.BallotList, list []poll.ListedBallot) error {
-	c, err := NewVerifier(l.Vote, l.Key)
+func checkSignatures(ballotList protocol.BallotList, list []poll.ListedBallot) error {
+	c, err := NewVerifier(ballotList.Vote, ballotList.Key)
 	if err != nil {
 		return err
 	}
@@ -81,7 +81,7 @@ func checkSignatures(l protocol.BallotList, list []poll.ListedBallot) error {
 	for w := range workers {
 		wait.Go(func() {
 			for i := w; i < len(list); i += workers {
-				failed[i] = c.Verify(list[i].Token, l.Ballots[i].Signature)
+				failed[i] = c.Verify(list[i].Token, ballotList.Ballots[i].Signature)
 			}
 		})
 	}
@@ -105,9 +105,9 @@ func sameJSON(a, b any) (bool, error) {
 
 // Contains reports whether the list has a ballot with this token and these marks. A device uses it to check its own
 // ballot.
-func Contains(l protocol.BallotList, token Token, marks []int) bool {
+func Contains(ballotList protocol.BallotList, token Token, marks []int) bool {
 	name := hex.EncodeToString(token[:])
-	for _, b := range l.Ballots {
+	for _, b := range ballotList.Ballots {
 		if b.Token == name {
 			return poll.Ballot{Marks: b.Marks}.Equal(poll.Ballot{Marks: marks})
 		}

@@ -18,20 +18,20 @@ func newBallotList(t testing.TB) (protocol.BallotList, ballot.Token) {
 	rule, _ := poll.BuiltinRule(poll.SetCommittee)
 	members := []poll.PersonID{"a", "b", "c", "d"}
 	l := protocol.BallotList{
-		Format: protocol.BallotFormat, Vote: "m/i/v", Question: "Thông qua?", Taken: 3, Key: publicKeyDER(t, &key().PublicKey),
+		Format: protocol.BallotFormat, Vote: "m/i/v", Question: "Thông qua?", Taken: 3, Key: publicKeyDER(t, &testKey().PublicKey),
 		Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule},
 		Roll: poll.Roll{Members: members, Voters: members, Chairman: "a"},
 	}
 	var list []poll.ListedBallot
 	signatures := map[ballot.Token][]byte{}
 	for i, mark := range []int{0, 0, 1} {
-		token, signature := signToken(t, key(), l.Vote, seed(byte(i+1)))
+		token, signature := signToken(t, testKey(), l.Vote, newSeed(byte(i+1)))
 		signatures[token] = signature
 		list = append(list, poll.ListedBallot{Token: token, Marks: []int{mark}})
 	}
 	first := list[0].Token
 	poll.SortList(list)
-	votes := poll.Votes{Taken: 3}
+	votes := poll.Votes{BallotsIssued: 3}
 	for _, b := range list {
 		l.Ballots = append(l.Ballots, protocol.SecretBallot{Token: hex.EncodeToString(b.Token[:]), Signature: signatures[b.Token], Marks: b.Marks})
 		votes.Secret = append(votes.Secret, poll.Ballot{Marks: b.Marks})
@@ -52,7 +52,7 @@ func TestRecount(t *testing.T) {
 		t.Fatal(err)
 	}
 	r, err := ballot.Recount(back)
-	if err != nil || r.For != 2 || r.Against != 1 || r.Silent != 1 {
+	if err != nil || r.For != 2 || r.Against != 1 || r.NotVoted != 1 {
 		t.Fatalf("%+v, %v", r, err)
 	}
 	if !ballot.Contains(back, first, []int{0}) || ballot.Contains(back, first, []int{1}) || ballot.Contains(back, ballot.Token{}, []int{0}) {

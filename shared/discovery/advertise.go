@@ -23,7 +23,7 @@ const (
 )
 
 // Advertise announces the room until ctx ends, then sends a goodbye and returns nil. It returns an error immediately
-// if the service is invalid. Network errors are retried and passed to report, which must not be nil, on this
+// if the service is invalid. Network errors are retried and passed to onError, which must not be nil, on this
 // goroutine; consecutive identical errors are reported once. The room is announced again when the interfaces or their
 // addresses change.
 //
@@ -31,13 +31,13 @@ const (
 // services with the same instance name.
 //
 // zeroconf repeats the announcement in a goroutine that ends by itself, up to 4 s after the call.
-func Advertise(ctx context.Context, s Service, report func(error)) error {
+func Advertise(ctx context.Context, s Service, onError func(error)) error {
 	s, err := s.normalize()
 	if err != nil {
 		return err
 	}
-	a := announcer{service: s, report: report}
-	defer a.close()
+	a := announcer{service: s, onError: onError}
+	defer a.stopAnnouncing()
 	tick := time.NewTicker(interfacePollInterval)
 	defer tick.Stop()
 	for {
@@ -52,46 +52,46 @@ func Advertise(ctx context.Context, s Service, report func(error)) error {
 
 // announcer holds the state of one Advertise call.
 type announcer struct {
-	service      Service
-	report       func(error)
-	nameConflict bool // another room has the same name
-	server       *zeroconf.Server
-	interfaces   string // the interfaces when server started
-	lastError    string // last reported error
+	service           Service
+	onError           func(error)
+	hasNameConflict   bool // another room has the same name
+	server            *zeroconf.Server
+	lastInterfacesKey string // the interfaces when server started
+	lastError         string // last reported error
 }
 
 // refresh updates the announcement to match the current interfaces.
 func (a *announcer) refresh(ctx context.Context) {
 	ifaces := multicastInterfaces()
 	on := interfacesKey(ifaces)
-	if a.server != nil && on == a.interfaces {
+	if a.server != nil && on == a.lastInterfacesKey {
 		return
 	}
-	if !a.open(ifaces, on) || a.nameConflict {
+	if !a.startAnnouncing(ifaces, on) || a.hasNameConflict {
 		return
 	}
 	if a.hasConflict(ctx) {
-		a.nameConflict = true
-		a.open(ifaces, on)
+		a.hasNameConflict = true
+		a.startAnnouncing(ifaces, on)
 	}
 }
 
-// open replaces the announcement and reports whether it succeeded.
-func (a *announcer) open(ifaces []net.Interface, on string) bool {
-	a.close()
+// startAnnouncing replaces the announcement and reports whether it succeeded.
+func (a *announcer) startAnnouncing(ifaces []net.Interface, ifacesKey string) bool {
+	a.stopAnnouncing()
 	server, err := a.register(ifaces)
 	if err != nil {
 		if text := err.Error(); text != a.lastError {
 			a.lastError = text
-			a.report(err)
+			a.onError(err)
 		}
 		return false
 	}
-	a.server, a.interfaces, a.lastError = server, on, ""
+	a.server, a.lastInterfacesKey, a.lastError = server, ifacesKey, ""
 	return true
 }
 
-func (a *announcer) close() {
+func (a *announcer) stopAnnouncing() {
 	if a.server != nil {
 		a.server.Shutdown()
 		a.server = nil
@@ -107,20 +107,20 @@ func (a *announcer) register(ifaces []net.Interface) (*zeroconf.Server, error) {
 	}
 	var ips []string
 	if runtime.GOOS == "windows" || ifaces[0].Flags&net.FlagLoopback != 0 {
-		ips = addresses(ifaces)
+		ips = interfaceAddresses(ifaces)
 	}
-	instance := a.service.instance(a.nameConflict)
-	server, err := zeroconf.RegisterProxy(escape(instance), ServiceType, domain, int(a.service.Port), HostName(a.service.ID)+".",
+	instance := a.service.instanceName(a.hasNameConflict)
+	server, err := zeroconf.RegisterProxy(escapeDNSName(instance), ServiceType, mdnsDomain, int(a.service.Port), HostName(a.service.ID)+".",
 		ips, a.service.txtRecords(instance), ifaces)
 	if err == nil {
-		setTTL(server, recordTTL)
+		setTTL(server, recordTTLSeconds)
 	}
 	return server, err
 }
 
-// recordTTL is how long, in seconds, others cache the announcement; zeroconf's default is 53 minutes. Browsers query
-// again before it expires.
-const recordTTL = 120
+// recordTTLSeconds is how long, in seconds, others cache the announcement; zeroconf's default is 53 minutes. Browsers
+// query again before it expires.
+const recordTTLSeconds = 120
 
 // setTTL sets the TTL of the server's records. zeroconf is already announcing and reads the value without a lock, so
 // the first probe, which nobody caches, may have the old one.
@@ -132,10 +132,10 @@ func setTTL(s *zeroconf.Server, seconds uint32) { s.TTL(seconds) }
 func (a *announcer) hasConflict(ctx context.Context) bool {
 	ctx, cancel := context.WithTimeout(ctx, conflictWindow)
 	defer cancel()
-	mine := a.service.instance(false)
+	mine := a.service.instanceName(false)
 	found := make(chan struct{}, 1)
 	multicastSource(conflictWindow)(ctx, func(other advert) {
-		if other.ID != a.service.ID && strings.EqualFold(other.instance(false), mine) {
+		if other.ID != a.service.ID && strings.EqualFold(other.instanceName(false), mine) {
 			select {
 			case found <- struct{}{}:
 			default:
@@ -148,9 +148,9 @@ func (a *announcer) hasConflict(ctx context.Context) bool {
 
 // HostName returns the room's mDNS host name in the local domain, without a trailing dot. It is derived from the
 // room's ID, because cloned machines share a host name and both rooms would then resolve to one of them (RFC 6762, 9).
-func HostName(room string) string {
-	sum := sha256.Sum256([]byte(room))
-	return "phonghop-" + hex.EncodeToString(sum[:5]) + "." + domain
+func HostName(roomID string) string {
+	sum := sha256.Sum256([]byte(roomID))
+	return "phonghop-" + hex.EncodeToString(sum[:5]) + "." + mdnsDomain
 }
 
 // interfacesKey returns a string that changes when the interfaces or their addresses do.
@@ -158,13 +158,13 @@ func interfacesKey(ifaces []net.Interface) string {
 	var parts []string
 	for _, ifi := range ifaces {
 		parts = append(parts, ifi.Name)
-		parts = append(parts, addresses([]net.Interface{ifi})...)
+		parts = append(parts, interfaceAddresses([]net.Interface{ifi})...)
 	}
 	return strings.Join(parts, " ")
 }
 
-// addresses returns the addresses of the interfaces in sorted order, without prefix length or zone.
-func addresses(ifaces []net.Interface) []string {
+// interfaceAddresses returns the addresses of the interfaces in sorted order, without prefix length or zone.
+func interfaceAddresses(ifaces []net.Interface) []string {
 	var out []string
 	for _, ifi := range ifaces {
 		addrs, err := ifi.Addrs()

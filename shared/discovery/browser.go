@@ -39,9 +39,9 @@ func (o Options) withDefaults() Options {
 // maxProbes is the maximum number of concurrent probes.
 const maxProbes = 32
 
-// source reports announcements until ctx ends, and leaves no goroutine running. It calls report with an error when it
-// cannot listen, and with nil when it recovers.
-type source func(ctx context.Context, found func(advert), report func(error))
+// advertSource reports announcements until ctx ends, and leaves no goroutine running. It calls its second callback with
+// an error when it cannot listen, and with nil when it recovers.
+type advertSource func(ctx context.Context, found func(advert), report func(error))
 
 type probe struct {
 	key  roomKey
@@ -56,16 +56,16 @@ type probeResult struct {
 
 // Browser maintains a live list of the rooms on the network.
 type Browser struct {
-	opts   Options
-	table  *table // owned by the run goroutine
-	source source
-	local  func() network
+	opts         Options
+	table        *roomTable // owned by the run goroutine
+	source       advertSource
+	localNetwork func() network
 
-	updates chan struct{}
-	adverts chan advert
-	results chan probeResult
-	cancel  context.CancelFunc
-	wg      sync.WaitGroup
+	updates      chan struct{}
+	adverts      chan advert
+	probeResults chan probeResult
+	cancel       context.CancelFunc
+	wg           sync.WaitGroup
 
 	mu    sync.Mutex
 	rooms []Room
@@ -78,20 +78,20 @@ func Browse(ctx context.Context, o Options) *Browser {
 	return browse(ctx, o, multicastSource(o.QueryInterval), localNetwork)
 }
 
-func browse(ctx context.Context, o Options, src source, local func() network) *Browser {
+func browse(ctx context.Context, o Options, src advertSource, local func() network) *Browser {
 	ctx, cancel := context.WithCancel(ctx)
 	b := &Browser{
-		opts:    o,
-		table:   newTable(o.ExpireAfter),
-		source:  src,
-		local:   local,
-		updates: make(chan struct{}, 1),
-		adverts: make(chan advert),
-		results: make(chan probeResult),
-		cancel:  cancel,
+		opts:         o,
+		table:        newTable(o.ExpireAfter),
+		source:       src,
+		localNetwork: local,
+		updates:      make(chan struct{}, 1),
+		adverts:      make(chan advert),
+		probeResults: make(chan probeResult),
+		cancel:       cancel,
 	}
 	b.wg.Go(func() { b.run(ctx) })
-	b.wg.Go(func() { b.source(ctx, func(a advert) { b.found(ctx, a) }, b.report) })
+	b.wg.Go(func() { b.source(ctx, func(a advert) { b.handleAdvert(ctx, a) }, b.setError) })
 	return b
 }
 
@@ -121,24 +121,24 @@ func (b *Browser) Stop() {
 	b.wg.Wait()
 }
 
-func (b *Browser) found(ctx context.Context, a advert) {
+func (b *Browser) handleAdvert(ctx context.Context, a advert) {
 	select {
 	case b.adverts <- a:
 	case <-ctx.Done():
 	}
 }
 
-func (b *Browser) report(err error) {
+func (b *Browser) setError(err error) {
 	b.mu.Lock()
 	same := (b.err == nil) == (err == nil)
 	b.err = err
 	b.mu.Unlock()
 	if !same {
-		b.signal()
+		b.notifyUpdate()
 	}
 }
 
-func (b *Browser) signal() {
+func (b *Browser) notifyUpdate() {
 	select {
 	case b.updates <- struct{}{}:
 	default:
@@ -153,7 +153,7 @@ func (b *Browser) run(ctx context.Context) {
 	for {
 		now := time.Now()
 		if interfacesAt.IsZero() || now.Sub(interfacesAt) >= b.opts.ProbeInterval {
-			b.table.net, interfacesAt = b.local(), now
+			b.table.net, interfacesAt = b.localNetwork(), now
 		}
 		var changed bool
 		select {
@@ -161,14 +161,14 @@ func (b *Browser) run(ctx context.Context) {
 			return
 		case a := <-b.adverts:
 			changed = b.table.recordAdvert(a, time.Now())
-		case o := <-b.results:
+		case o := <-b.probeResults:
 			now := time.Now()
 			changed = b.table.recordProbe(o.key, o.addr, o.ok, now, now.Add(b.opts.ProbeInterval))
 		case <-tick.C:
 			changed = b.table.expire(time.Now())
 		}
 		if changed {
-			b.publish()
+			b.publishRooms()
 		}
 		for _, p := range b.table.startDueProbes(time.Now(), maxProbes) {
 			b.wg.Go(func() { b.probe(ctx, p) })
@@ -176,12 +176,12 @@ func (b *Browser) run(ctx context.Context) {
 	}
 }
 
-func (b *Browser) publish() {
+func (b *Browser) publishRooms() {
 	list := b.table.list()
 	b.mu.Lock()
 	b.rooms = list
 	b.mu.Unlock()
-	b.signal()
+	b.notifyUpdate()
 }
 
 func (b *Browser) probe(ctx context.Context, p probe) {
@@ -189,7 +189,7 @@ func (b *Browser) probe(ctx context.Context, p probe) {
 	defer cancel()
 	ok := b.opts.Probe(limited, p.room, p.addr) == nil
 	select {
-	case b.results <- probeResult{p, ok}:
+	case b.probeResults <- probeResult{p, ok}:
 	case <-ctx.Done():
 	}
 }

@@ -14,20 +14,20 @@ import (
 
 // fakeNetwork simulates which rooms are announced and which addresses respond.
 type fakeNetwork struct {
-	mu      sync.Mutex
-	rooms   map[string]advert
-	answers map[string]bool
-	probes  int
+	mu             sync.Mutex
+	rooms          map[string]advert
+	reachableHosts map[string]bool
+	probeCount     int
 }
 
-func (w *fakeNetwork) set(change func()) {
+func (w *fakeNetwork) update(change func()) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	change()
 }
 
 // source reports all rooms every 15 s.
-func (w *fakeNetwork) source(ctx context.Context, found func(advert), report func(error)) {
+func (w *fakeNetwork) source(ctx context.Context, onAdvert func(advert), onError func(error)) {
 	for {
 		w.mu.Lock()
 		var all []advert
@@ -35,9 +35,9 @@ func (w *fakeNetwork) source(ctx context.Context, found func(advert), report fun
 			all = append(all, a)
 		}
 		w.mu.Unlock()
-		report(nil)
+		onError(nil)
 		for _, a := range all {
-			found(a)
+			onAdvert(a)
 		}
 		select {
 		case <-ctx.Done():
@@ -49,8 +49,8 @@ func (w *fakeNetwork) source(ctx context.Context, found func(advert), report fun
 
 func (w *fakeNetwork) probe(ctx context.Context, _ Room, addr netip.AddrPort) error {
 	w.mu.Lock()
-	ok := w.answers[addr.Addr().String()]
-	w.probes++
+	ok := w.reachableHosts[addr.Addr().String()]
+	w.probeCount++
 	w.mu.Unlock()
 	if ok {
 		time.Sleep(10 * time.Millisecond)
@@ -68,34 +68,34 @@ func newAdvert(id, name string, addrs ...string) advert {
 	return a
 }
 
-var home = network{
-	zones:    []string{"eth0", "wlan0"},
-	prefixes: []netip.Prefix{netip.MustParsePrefix("192.168.1.0/24"), netip.MustParsePrefix("fd00:1::/64")},
+var homeNetwork = network{
+	ipv6Zones: []string{"eth0", "wlan0"},
+	prefixes:  []netip.Prefix{netip.MustParsePrefix("192.168.1.0/24"), netip.MustParsePrefix("fd00:1::/64")},
 }
 
 func (w *fakeNetwork) browse(t *testing.T) *Browser {
 	o := Options{Probe: w.probe}.withDefaults()
-	return browse(t.Context(), o, w.source, func() network { return home })
+	return browse(t.Context(), o, w.source, func() network { return homeNetwork })
 }
 
-// waitForRooms waits until the list satisfies ok and returns the elapsed time.
-func waitForRooms(t *testing.T, b *Browser, limit time.Duration, what string, ok func([]Room) bool) time.Duration {
+// waitForRooms waits until the list satisfies condition and returns the elapsed time.
+func waitForRooms(t *testing.T, b *Browser, timeout time.Duration, description string, condition func([]Room) bool) time.Duration {
 	t.Helper()
 	begin := time.Now()
-	for !ok(b.Rooms()) {
-		if time.Since(begin) > limit {
-			t.Fatalf("not after %v: %s; the list is %+v", limit, what, b.Rooms())
+	for !condition(b.Rooms()) {
+		if time.Since(begin) > timeout {
+			t.Fatalf("not after %v: %s; the list is %+v", timeout, description, b.Rooms())
 		}
 		time.Sleep(100 * time.Millisecond)
 	}
 	return time.Since(begin)
 }
 
-func TestRoomsComeAndGo(t *testing.T) {
+func TestRoomsAreAddedAndRemoved(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := &fakeNetwork{
-			rooms:   map[string]advert{"a": newAdvert("a", "Phòng họp A", "192.168.1.10")},
-			answers: map[string]bool{"192.168.1.10": true},
+			rooms:          map[string]advert{"a": newAdvert("a", "Phòng họp A", "192.168.1.10")},
+			reachableHosts: map[string]bool{"192.168.1.10": true},
 		}
 		b := w.browse(t)
 		defer b.Stop()
@@ -105,13 +105,13 @@ func TestRoomsComeAndGo(t *testing.T) {
 		}
 
 		time.Sleep(40 * time.Minute) // longer than zeroconf would listen
-		w.set(func() {
+		w.update(func() {
 			w.rooms["b"] = newAdvert("b", "Phòng họp B", "192.168.1.11")
-			w.answers["192.168.1.11"] = true
+			w.reachableHosts["192.168.1.11"] = true
 		})
 		waitForRooms(t, b, 20*time.Second, "B appears", func(r []Room) bool { return len(r) == 2 && r[1].Status == Reachable })
 
-		w.set(func() { delete(w.rooms, "a"); w.answers["192.168.1.10"] = false })
+		w.update(func() { delete(w.rooms, "a"); w.reachableHosts["192.168.1.10"] = false })
 		waitForRooms(t, b, 15*time.Second, "A is silent", func(r []Room) bool { return len(r) == 2 && r[0].Status == Unreachable })
 		waitForRooms(t, b, 45*time.Second, "A leaves", func(r []Room) bool { return len(r) == 1 && r[0].ID == "b" })
 	})
@@ -119,12 +119,12 @@ func TestRoomsComeAndGo(t *testing.T) {
 
 func TestRoomExpiresWithin60Seconds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		// Try every offset relative to the queries and probes.
+		// Remove the room at each possible time offset from the periodic queries and probes.
 		for offset := range 20 {
-			w := &fakeNetwork{rooms: map[string]advert{"a": newAdvert("a", "A", "192.168.1.10")}, answers: map[string]bool{"192.168.1.10": true}}
+			w := &fakeNetwork{rooms: map[string]advert{"a": newAdvert("a", "A", "192.168.1.10")}, reachableHosts: map[string]bool{"192.168.1.10": true}}
 			b := w.browse(t)
 			time.Sleep(30*time.Second + time.Duration(offset)*777*time.Millisecond)
-			w.set(func() { clear(w.rooms); clear(w.answers) })
+			w.update(func() { clear(w.rooms); clear(w.reachableHosts) })
 			if took := waitForRooms(t, b, time.Minute, "A leaves", func(r []Room) bool { return len(r) == 0 }); took > 45*time.Second {
 				t.Errorf("it took %v", took)
 			}
@@ -135,11 +135,11 @@ func TestRoomExpiresWithin60Seconds(t *testing.T) {
 
 func TestReachableRoomStaysWhenAnnouncementsAreLost(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := &fakeNetwork{rooms: map[string]advert{"a": newAdvert("a", "A", "192.168.1.10")}, answers: map[string]bool{"192.168.1.10": true}}
+		w := &fakeNetwork{rooms: map[string]advert{"a": newAdvert("a", "A", "192.168.1.10")}, reachableHosts: map[string]bool{"192.168.1.10": true}}
 		b := w.browse(t)
 		defer b.Stop()
 		time.Sleep(5 * time.Second)
-		w.set(func() { clear(w.rooms) })
+		w.update(func() { clear(w.rooms) })
 		time.Sleep(10 * time.Minute)
 		if r := b.Rooms(); len(r) != 1 || r[0].Status != Reachable {
 			t.Fatalf("%+v", r)
@@ -166,8 +166,8 @@ func TestAnnouncedRoomCanBeUnreachable(t *testing.T) {
 func TestOneRoomOnManyAddresses(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := &fakeNetwork{
-			rooms:   map[string]advert{"a": newAdvert("a", "A", "10.0.0.5", "fe80::1", "2001:db8::1", "192.168.1.10", "fd00:1::9")},
-			answers: map[string]bool{"2001:db8::1": true, "fe80::1%wlan0": true},
+			rooms:          map[string]advert{"a": newAdvert("a", "A", "10.0.0.5", "fe80::1", "2001:db8::1", "192.168.1.10", "fd00:1::9")},
+			reachableHosts: map[string]bool{"2001:db8::1": true, "fe80::1%wlan0": true},
 		}
 		b := w.browse(t)
 		defer b.Stop()
@@ -191,12 +191,12 @@ func TestOneRoomOnManyAddresses(t *testing.T) {
 		kept := r[0].Addr
 
 		// A better address becomes reachable, but Addr stays while the old one responds.
-		w.set(func() { w.answers["192.168.1.10"] = true })
+		w.update(func() { w.reachableHosts["192.168.1.10"] = true })
 		time.Sleep(15 * time.Second)
 		if r := b.Rooms(); r[0].Addr != kept {
 			t.Errorf("changed from %v to %v", kept, r[0].Addr)
 		}
-		w.set(func() { w.answers = map[string]bool{"192.168.1.10": true} })
+		w.update(func() { w.reachableHosts = map[string]bool{"192.168.1.10": true} })
 		time.Sleep(15 * time.Second)
 		if r := b.Rooms(); r[0].Addr.String() != "192.168.1.10:8443" || r[0].Status != Reachable {
 			t.Errorf("still %v, %v", r[0].Addr, r[0].Status)
@@ -204,14 +204,14 @@ func TestOneRoomOnManyAddresses(t *testing.T) {
 	})
 }
 
-func TestAddressesOfARoomThatMoved(t *testing.T) {
+func TestRoomAddressChangeIsDetected(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := &fakeNetwork{rooms: map[string]advert{"a": newAdvert("a", "A", "192.168.1.10")}, answers: map[string]bool{"192.168.1.10": true}}
+		w := &fakeNetwork{rooms: map[string]advert{"a": newAdvert("a", "A", "192.168.1.10")}, reachableHosts: map[string]bool{"192.168.1.10": true}}
 		b := w.browse(t)
 		defer b.Stop()
 		time.Sleep(5 * time.Second)
 		moved := newAdvert("a", "Phòng mới", "192.168.1.77")
-		w.set(func() { w.rooms["a"] = moved; w.answers = map[string]bool{"192.168.1.77": true} })
+		w.update(func() { w.rooms["a"] = moved; w.reachableHosts = map[string]bool{"192.168.1.77": true} })
 		time.Sleep(75 * time.Second)
 		r := b.Rooms()
 		if len(r) != 1 || r[0].Name != "Phòng mới" || len(r[0].Addrs) != 1 || r[0].Addr.String() != "192.168.1.77:8443" {
@@ -224,7 +224,7 @@ func TestSpoofedIDGetsSeparateEntry(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		real, fake := newAdvert("a", "A", "192.168.1.10"), newAdvert("a", "A", "192.168.1.66")
 		fake.Fingerprint[0] ^= 1
-		w := &fakeNetwork{rooms: map[string]advert{"real": real, "fake": fake}, answers: map[string]bool{"192.168.1.10": true}}
+		w := &fakeNetwork{rooms: map[string]advert{"real": real, "fake": fake}, reachableHosts: map[string]bool{"192.168.1.10": true}}
 		b := w.browse(t)
 		defer b.Stop()
 		time.Sleep(5 * time.Second)
@@ -255,8 +255,8 @@ func TestFloodIsBounded(t *testing.T) {
 		b.Stop()
 		w.mu.Lock()
 		defer w.mu.Unlock()
-		if w.probes > 12*maxProbes {
-			t.Errorf("%d probes in 30 s", w.probes)
+		if w.probeCount > 12*maxProbes {
+			t.Errorf("%d probes in 30 s", w.probeCount)
 		}
 	})
 }
@@ -270,7 +270,7 @@ func TestErrReportsSourceFailure(t *testing.T) {
 			report(nil)
 			<-ctx.Done()
 		}
-		b := browse(t.Context(), Options{Probe: (&fakeNetwork{}).probe}.withDefaults(), src, func() network { return home })
+		b := browse(t.Context(), Options{Probe: (&fakeNetwork{}).probe}.withDefaults(), src, func() network { return homeNetwork })
 		defer b.Stop()
 		<-b.Updates()
 		if !errors.Is(b.Err(), broken) {

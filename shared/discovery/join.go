@@ -13,8 +13,8 @@ import (
 // DefaultPort is the port that a room listens on by default.
 const DefaultPort = 8443
 
-// MaxAddress is the maximum length of an address in bytes.
-const MaxAddress = 512
+// MaxAddressBytes is the maximum length of an address in bytes.
+const MaxAddressBytes = 512
 
 // joinPath is the URL path of a join link.
 const joinPath = "/join"
@@ -59,7 +59,7 @@ type ErrorKind int
 // Kinds of AddressError.
 const (
 	AddressEmpty   ErrorKind = iota + 1 // nothing was typed
-	AddressTooLong                      // more than MaxAddress bytes, or not UTF-8
+	AddressTooLong                      // more than MaxAddressBytes bytes, or not UTF-8
 	BadScheme                           // a scheme other than http or https
 	BadHost                             // not a host name or IP address
 	BadPort                             // not a number from 1 to 65535
@@ -70,8 +70,8 @@ const (
 
 // AddressError explains why a string is not a valid room address.
 type AddressError struct {
-	Kind ErrorKind
-	Part string // the invalid part, if known
+	Kind        ErrorKind
+	InvalidPart string // the invalid part, if known
 }
 
 func (e *AddressError) Error() string {
@@ -85,10 +85,12 @@ func (e *AddressError) Error() string {
 		BadFingerprint: "the key fingerprint in the link is damaged",
 		BadRoomID:      "the room's id in the link is damaged",
 	}[e.Kind]
-	if e.Part == "" {
+	if e.InvalidPart == "" {
 		return what
 	}
-	return fmt.Sprintf("%s: %q", what, e.Part)
+	return fmt.Sprintf("%s: %q", what, e.InvalidPart)
 }
 
-func addressError(f ErrorKind, part string) error { return &AddressError{Kind: f, Part: part} }
+func addressError(kind ErrorKind, part string) error {
+	return &AddressError{Kind: kind, InvalidPart: part}
+}

@@ -10,7 +10,7 @@ import (
 	"phonghop/shared/keypin"
 )
 
-func TestParseAddressAsPeopleTypeIt(t *testing.T) {
+func TestParseAddressToleratesTypos(t *testing.T) {
 	for in, want := range map[string]Address{
 		"192.168.1.10":            {Host: "192.168.1.10", Port: 8443},
 		"192.168.1.10:8444":       {Host: "192.168.1.10", Port: 8444},
@@ -47,43 +47,43 @@ func TestParseAddressAsPeopleTypeIt(t *testing.T) {
 	}
 }
 
-func TestParseAddressRefuses(t *testing.T) {
+func TestParseAddressRejectsInvalidInput(t *testing.T) {
 	fp := keypin.Fingerprint{7}.String()
 	for in, want := range map[string]ErrorKind{
-		"":                                 AddressEmpty,
-		" \t ":                             AddressEmpty,
-		"https://":                         AddressEmpty,
-		strings.Repeat("a", MaxAddress+1):  AddressTooLong,
-		"\xff\xfe":                         AddressTooLong,
-		"ftp://192.168.1.10":               BadScheme,
-		"javascript://x":                   BadScheme,
-		"192.168.1":                        BadHost,
-		"192.168.1.256":                    BadHost,
-		"192.168.1.1 8443":                 BadHost,
-		"0.0.0.0":                          BadHost,
-		"224.0.0.251":                      BadHost,
-		"[::]:8443":                        BadHost,
-		"[fe80::1":                         BadHost,
-		"[fe80::1]8443":                    BadHost,
-		"[192.168.1.1]:8443":               BadHost,
-		"fd00::1%eth0":                     BadHost, // only link-local addresses have zones
-		"fe80::1%":                         BadHost,
-		"phòng-a.local":                    BadHost,
-		"-a.local":                         BadHost,
-		"a..local":                         BadHost,
-		"user@host":                        BadHost,
-		"host:0":                           BadPort,
-		"host:65536":                       BadPort,
-		"host:":                            BadPort,
-		"host:+1":                          BadPort,
-		"host:84x":                         BadPort,
-		"host/elsewhere":                   BadPath,
-		"host/join?%zz":                    BadPath,
-		"host/join?fp=" + fp[1:]:           BadFingerprint,
-		"host/join?fp=":                    BadFingerprint,
-		"host/join?fp=" + fp + "&fp=" + fp: BadFingerprint,
-		"host/join?id=a/b":                 BadRoomID,
-		"host/join?id=":                    BadRoomID,
+		"":                                     AddressEmpty,
+		" \t ":                                 AddressEmpty,
+		"https://":                             AddressEmpty,
+		strings.Repeat("a", MaxAddressBytes+1): AddressTooLong,
+		"\xff\xfe":                             AddressTooLong,
+		"ftp://192.168.1.10":                   BadScheme,
+		"javascript://x":                       BadScheme,
+		"192.168.1":                            BadHost,
+		"192.168.1.256":                        BadHost,
+		"192.168.1.1 8443":                     BadHost,
+		"0.0.0.0":                              BadHost,
+		"224.0.0.251":                          BadHost,
+		"[::]:8443":                            BadHost,
+		"[fe80::1":                             BadHost,
+		"[fe80::1]8443":                        BadHost,
+		"[192.168.1.1]:8443":                   BadHost,
+		"fd00::1%eth0":                         BadHost, // only link-local addresses have zones
+		"fe80::1%":                             BadHost,
+		"phòng-a.local":                        BadHost,
+		"-a.local":                             BadHost,
+		"a..local":                             BadHost,
+		"user@host":                            BadHost,
+		"host:0":                               BadPort,
+		"host:65536":                           BadPort,
+		"host:":                                BadPort,
+		"host:+1":                              BadPort,
+		"host:84x":                             BadPort,
+		"host/elsewhere":                       BadPath,
+		"host/join?%zz":                        BadPath,
+		"host/join?fp=" + fp[1:]:               BadFingerprint,
+		"host/join?fp=":                        BadFingerprint,
+		"host/join?fp=" + fp + "&fp=" + fp:     BadFingerprint,
+		"host/join?id=a/b":                     BadRoomID,
+		"host/join?id=":                        BadRoomID,
 	} {
 		got, err := ParseAddress(in)
 		var ae *AddressError

@@ -28,34 +28,34 @@ var errNoInterface = errors.New("no active multicast network interface")
 //   - It keeps sending results after the context ends. So they are drained until it closes the channel, just before
 //     its sockets close.
 //   - On Windows it sends on one interface only. So the query is also sent on each interface there.
-func multicastSource(every time.Duration) source {
+func multicastSource(interval time.Duration) advertSource {
 	return func(ctx context.Context, found func(advert), report func(error)) {
 		var rounds sync.WaitGroup
 		defer rounds.Wait()
 		for _, wait := range []time.Duration{time.Second, 3 * time.Second} {
-			if !query(ctx, &rounds, min(wait, every), found, report) {
+			if !runQueryRound(ctx, &rounds, min(wait, interval), found, report) {
 				return
 			}
 		}
-		for query(ctx, &rounds, every, found, report) {
+		for runQueryRound(ctx, &rounds, interval, found, report) {
 		}
 	}
 }
 
-// query sends a query and returns after wait, while responses are accepted for queryOverlap longer. It returns false
-// if ctx has ended.
-func query(ctx context.Context, rounds *sync.WaitGroup, wait time.Duration, found func(advert), report func(error)) bool {
+// runQueryRound sends a query and returns after wait, while responses are accepted for queryOverlap longer. It returns
+// false if ctx has ended.
+func runQueryRound(ctx context.Context, rounds *sync.WaitGroup, wait time.Duration, onAdvert func(advert), onError func(error)) bool {
 	limited, cancel := context.WithTimeout(ctx, wait+queryOverlap)
 	ifaces := multicastInterfaces()
-	err4 := listen(limited, rounds, zeroconf.IPv4, ifaces, found)
-	err6 := listen(limited, rounds, zeroconf.IPv6, ifaces, found)
+	err4 := queryAndListen(limited, rounds, zeroconf.IPv4, ifaces, onAdvert)
+	err6 := queryAndListen(limited, rounds, zeroconf.IPv6, ifaces, onAdvert)
 	switch {
 	case len(ifaces) == 0:
-		report(errNoInterface)
+		onError(errNoInterface)
 	case err4 != nil && err6 != nil:
-		report(errors.Join(err4, err6))
+		onError(errors.Join(err4, err6))
 	default:
-		report(nil)
+		onError(nil)
 		if runtime.GOOS == "windows" {
 			queryEachInterface(ifaces)
 		}
@@ -74,8 +74,8 @@ func query(ctx context.Context, rounds *sync.WaitGroup, wait time.Duration, foun
 	}
 }
 
-// listen queries over one IP version and reports responses until ctx ends.
-func listen(ctx context.Context, rounds *sync.WaitGroup, ip zeroconf.IPType, ifaces []net.Interface, found func(advert)) error {
+// queryAndListen queries over one IP version and reports responses until ctx ends.
+func queryAndListen(ctx context.Context, rounds *sync.WaitGroup, ip zeroconf.IPType, ifaces []net.Interface, onAdvert func(advert)) error {
 	if len(ifaces) == 0 {
 		return errNoInterface
 	}
@@ -87,12 +87,12 @@ func listen(ctx context.Context, rounds *sync.WaitGroup, ip zeroconf.IPType, ifa
 	rounds.Go(func() {
 		for e := range entries {
 			if a, ok := parseEntry(e); ok {
-				found(a)
+				onAdvert(a)
 			}
 		}
 	})
 	// zeroconf closes the channel and its sockets even after an error here.
-	return resolver.Browse(ctx, ServiceType, domain, entries)
+	return resolver.Browse(ctx, ServiceType, mdnsDomain, entries)
 }
 
 func parseEntry(e *zeroconf.ServiceEntry) (advert, bool) {

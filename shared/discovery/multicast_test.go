@@ -22,37 +22,37 @@ import (
 	"phonghop/test/prereq"
 )
 
-const wireName = "Phòng họp số 3. Ủy ban"
+const testRoomName = "Phòng họp số 3. Ủy ban"
 
-// The tests below re-run this binary inside network namespaces, in one of these roles.
+// The tests re-run this binary inside network namespaces, either as a room or as a device that searches for rooms.
 func TestMain(m *testing.M) {
 	switch os.Getenv("DISCOVERY_TEST_ROLE") {
 	case "room":
-		roomProcess()
+		runRoomProcess()
 	case "device":
-		deviceProcess()
+		runDeviceProcess()
 	default:
 		os.Exit(m.Run())
 	}
 }
 
-// roomProcess advertises a room until its standard input is closed.
-func roomProcess() {
+// runRoomProcess advertises a room until its standard input is closed.
+func runRoomProcess() {
 	ctx, cancel := context.WithCancel(context.Background())
 	go func() {
 		_, _ = os.Stdin.Read(make([]byte, 1))
 		cancel()
 	}()
 	id := os.Getenv("DISCOVERY_TEST_ID")
-	s := Service{ID: id, Name: wireName, Version: 1, Fingerprint: keypin.Fingerprint{9}, Port: 8443, Path: "/"}
+	s := Service{ID: id, Name: testRoomName, Version: 1, Fingerprint: keypin.Fingerprint{9}, Port: 8443, Path: "/"}
 	if err := Advertise(ctx, s, func(err error) { os.Stderr.WriteString(err.Error() + "\n") }); err != nil {
 		os.Stderr.WriteString(err.Error())
 		os.Exit(1)
 	}
 }
 
-// deviceProcess prints the room list as one JSON line per change until its standard input is closed.
-func deviceProcess() {
+// runDeviceProcess prints the room list as one JSON line per change until its standard input is closed.
+func runDeviceProcess() {
 	b := Browse(context.Background(), Options{
 		Probe:         func(context.Context, Room, netip.AddrPort) error { return errors.New("no server there") },
 		QueryInterval: 2 * time.Second,
@@ -80,21 +80,21 @@ func deviceProcess() {
 }
 
 // leakedGoroutines waits for zeroconf's goroutines to end, and returns the stacks if they do not.
-func leakedGoroutines(limit time.Duration) string {
+func leakedGoroutines(timeout time.Duration) string {
 	for begin := time.Now(); ; time.Sleep(20 * time.Millisecond) {
 		buf := make([]byte, 1<<20)
 		stacks := string(buf[:runtime.Stack(buf, true)])
 		if !strings.Contains(stacks, "zeroconf") {
 			return ""
 		}
-		if time.Since(begin) > limit {
+		if time.Since(begin) > timeout {
 			return stacks
 		}
 	}
 }
 
-// namespaces creates two connected network namespaces and removes them after the test.
-func namespaces(t *testing.T) (a, b string) {
+// createNamespaces creates two connected network namespaces and removes them after the test.
+func createNamespaces(t *testing.T) (a, b string) {
 	t.Helper()
 	prereq.FullTier(t, "root")
 	prereq.Programs(t, "ip")
@@ -120,14 +120,14 @@ func namespaces(t *testing.T) (a, b string) {
 	return a, b
 }
 
-type process struct {
+type childProcess struct {
 	*exec.Cmd
-	in   interface{ Close() error }
-	errs *strings.Builder
+	stdin  interface{ Close() error }
+	stderr *strings.Builder
 }
 
-// start runs this binary in a namespace and sends its output to lines.
-func start(t *testing.T, ns, role, id string, lines chan<- []Room) process {
+// startInNamespace runs this binary in a namespace and sends its output to lines.
+func startInNamespace(t *testing.T, ns, role, id string, lines chan<- []Room) childProcess {
 	t.Helper()
 	cmd := exec.Command("ip", "netns", "exec", ns, os.Args[0])
 	cmd.Env = append(os.Environ(), "DISCOVERY_TEST_ROLE="+role, "DISCOVERY_TEST_ID="+id)
@@ -139,8 +139,8 @@ func start(t *testing.T, ns, role, id string, lines chan<- []Room) process {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p := process{cmd, in, &strings.Builder{}}
-	cmd.Stderr = p.errs
+	p := childProcess{cmd, in, &strings.Builder{}}
+	cmd.Stderr = p.stderr
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
@@ -158,46 +158,46 @@ func start(t *testing.T, ns, role, id string, lines chan<- []Room) process {
 	return p
 }
 
-func (p process) stop(t *testing.T) {
+func (p childProcess) stop(t *testing.T) {
 	t.Helper()
-	p.in.Close()
+	p.stdin.Close()
 	if err := p.Wait(); err != nil {
-		t.Errorf("%v: %s", err, p.errs)
+		t.Errorf("%v: %s", err, p.stderr)
 	}
 }
 
-func await(t *testing.T, lines <-chan []Room, limit time.Duration, what string, ok func([]Room) bool) time.Duration {
+func waitForRoomList(t *testing.T, lines <-chan []Room, timeout time.Duration, description string, condition func([]Room) bool) time.Duration {
 	t.Helper()
 	begin := time.Now()
 	var last []Room
-	for deadline := time.After(limit); ; {
+	for deadline := time.After(timeout); ; {
 		select {
 		case last = <-lines:
-			if ok(last) {
+			if condition(last) {
 				return time.Since(begin)
 			}
 		case <-deadline:
-			t.Fatalf("not after %v: %s; the list is %+v", limit, what, last)
+			t.Fatalf("not after %v: %s; the list is %+v", timeout, description, last)
 		}
 	}
 }
 
 func TestAcrossTwoNetworkNamespaces(t *testing.T) {
-	a, b := namespaces(t)
+	a, b := createNamespaces(t)
 	lines := make(chan []Room, 100)
-	room := start(t, a, "room", "room-1", nil)
+	room := startInNamespace(t, a, "room", "room-1", nil)
 	time.Sleep(3 * time.Second) // its initial announcements are over, so it must be queried
-	device := start(t, b, "device", "", lines)
-	took := await(t, lines, 2*time.Second, "the room is found", func(r []Room) bool { return len(r) == 1 })
+	device := startInNamespace(t, b, "device", "", lines)
+	took := waitForRoomList(t, lines, 2*time.Second, "the room is found", func(r []Room) bool { return len(r) == 1 })
 	t.Logf("found after %v", took)
 
 	// A second room with the same name on the same host is discovered automatically and listed separately.
-	second := start(t, a, "room", "room-2", nil)
+	second := startInNamespace(t, a, "room", "room-2", nil)
 	var both []Room
-	took = await(t, lines, 10*time.Second, "both rooms", func(r []Room) bool { both = r; return len(r) == 2 })
+	took = waitForRoomList(t, lines, 10*time.Second, "both rooms", func(r []Room) bool { both = r; return len(r) == 2 })
 	t.Logf("second room after %v", took)
 	for i, r := range both {
-		if r.Name != wireName || r.ID != []string{"room-1", "room-2"}[i] || r.Port != 8443 || r.Fingerprint != (keypin.Fingerprint{9}) {
+		if r.Name != testRoomName || r.ID != []string{"room-1", "room-2"}[i] || r.Port != 8443 || r.Fingerprint != (keypin.Fingerprint{9}) {
 			t.Errorf("%+v", r)
 		}
 		if want := netip.MustParseAddrPort("10.77.0.1:8443"); r.Addr != want {
@@ -209,10 +209,10 @@ func TestAcrossTwoNetworkNamespaces(t *testing.T) {
 	}
 
 	_ = room.Process.Kill() // without a goodbye packet
-	took = await(t, lines, 10*time.Second, "the first leaves", func(r []Room) bool { return len(r) == 1 && r[0].ID == "room-2" })
+	took = waitForRoomList(t, lines, 10*time.Second, "the first leaves", func(r []Room) bool { return len(r) == 1 && r[0].ID == "room-2" })
 	t.Logf("gone after %v, with 5 s set", took)
 	second.stop(t)
-	await(t, lines, 10*time.Second, "the second leaves", func(r []Room) bool { return len(r) == 0 })
+	waitForRoomList(t, lines, 10*time.Second, "the second leaves", func(r []Room) bool { return len(r) == 0 })
 	device.stop(t)
 	_ = room.Wait() // it was killed
 }

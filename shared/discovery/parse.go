@@ -22,7 +22,7 @@ import (
 //
 // The error is an *AddressError.
 func ParseAddress(s string) (Address, error) {
-	if len(s) > MaxAddress || !utf8.ValidString(s) {
+	if len(s) > MaxAddressBytes || !utf8.ValidString(s) {
 		return Address{}, addressError(AddressTooLong, "")
 	}
 	s, err := stripScheme(normalizeInput(s))
@@ -129,7 +129,7 @@ func parseHost(s string) (string, error) {
 		}
 		return ip.String(), nil
 	}
-	if s = strings.ToLower(s); !validName(s) {
+	if s = strings.ToLower(s); !isValidHostName(s) {
 		return "", addressError(BadHost, s)
 	}
 	return s, nil
@@ -149,27 +149,27 @@ func parseIPv6(s string) (string, error) {
 	if !zoned {
 		return ip.String(), nil
 	}
-	if !validZone(zone) || !ip.IsLinkLocalUnicast() || !ip.Is6() {
+	if !isValidIPv6Zone(zone) || !ip.IsLinkLocalUnicast() || !ip.Is6() {
 		return "", addressError(BadHost, s)
 	}
 	return ip.WithZone(zone).String(), nil
 }
 
-func validZone(s string) bool {
+func isValidIPv6Zone(s string) bool {
 	if len(s) == 0 || len(s) > 32 {
 		return false
 	}
 	for i := range len(s) {
-		if c := s[i]; !alphanumeric(c) && c != '-' && c != '_' && c != '.' {
+		if c := s[i]; !isAlphanumeric(c) && c != '-' && c != '_' && c != '.' {
 			return false
 		}
 	}
 	return true
 }
 
-// validName reports whether s is a lower-case host name (RFC 1123, 2.1). A numeric last label is rejected as a
+// isValidHostName reports whether s is a lower-case host name (RFC 1123, 2.1). A numeric last label is rejected as a
 // mistyped IPv4 address.
-func validName(s string) bool {
+func isValidHostName(s string) bool {
 	if len(s) == 0 || len(s) > 253 {
 		return false
 	}
@@ -179,7 +179,7 @@ func validName(s string) bool {
 			return false
 		}
 		for i := range len(l) {
-			if !alphanumeric(l[i]) && l[i] != '-' {
+			if !isAlphanumeric(l[i]) && l[i] != '-' {
 				return false
 			}
 		}
@@ -187,7 +187,7 @@ func validName(s string) bool {
 	return strings.Trim(labels[len(labels)-1], "0123456789") != ""
 }
 
-func alphanumeric(c byte) bool {
+func isAlphanumeric(c byte) bool {
 	return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9'
 }
 

@@ -11,8 +11,8 @@ import (
 	"rsc.io/qr"
 )
 
-// quietZone is the width of the empty border around a QR code, in modules (ISO/IEC 18004, 9.1).
-const quietZone = 4
+// quietZoneModules is the width of the empty border around a QR code, in modules (ISO/IEC 18004, 9.1).
+const quietZoneModules = 4
 
 // Style selects the kind of terminal that a QR code is drawn for.
 type Style int
@@ -39,11 +39,11 @@ func TerminalQR(text string, style Style) (string, error) {
 		return "", err
 	}
 	var b strings.Builder
-	for y := -quietZone; y < code.Size+quietZone; y += 2 {
+	for y := -quietZoneModules; y < code.Size+quietZoneModules; y += 2 {
 		if style == Colored {
 			b.WriteString("\x1b[30;107m")
 		}
-		for x := -quietZone; x < code.Size+quietZone; x++ {
+		for x := -quietZoneModules; x < code.Size+quietZoneModules; x++ {
 			top := code.Black(x, y)
 			// The row count is odd, so the lower half of the last line extends the quiet zone.
 			bottom := code.Black(x, y+1)
@@ -81,11 +81,11 @@ func QRImage(text string, scale int) (image.Image, error) {
 	if err != nil {
 		return nil, err
 	}
-	side := (code.Size + 2*quietZone) * scale
+	side := (code.Size + 2*quietZoneModules) * scale
 	img := image.NewPaletted(image.Rect(0, 0, side, side), color.Palette{color.White, color.Black})
 	for y := range side {
 		for x := range side {
-			if code.Black(x/scale-quietZone, y/scale-quietZone) {
+			if code.Black(x/scale-quietZoneModules, y/scale-quietZoneModules) {
 				img.SetColorIndex(x, y, 1)
 			}
 		}

@@ -13,7 +13,7 @@ import (
 	"phonghop/shared/keypin"
 )
 
-var link = Address{Host: "192.168.100.100", Port: 8443, Fingerprint: keypin.Fingerprint{7}, Room: "0198f0d2-5a51-7c3e-9d8e-0a6c1f2b3c4d"}.JoinURL()
+var testJoinURL = Address{Host: "192.168.100.100", Port: 8443, Fingerprint: keypin.Fingerprint{7}, Room: "0198f0d2-5a51-7c3e-9d8e-0a6c1f2b3c4d"}.JoinURL()
 
 // darkModules parses a drawing into its dark modules, including the quiet zone.
 func darkModules(t *testing.T, drawing string, style Style) [][]bool {
@@ -44,12 +44,12 @@ func darkModules(t *testing.T, drawing string, style Style) [][]bool {
 }
 
 func TestTerminalQR(t *testing.T) {
-	code, err := qr.Encode(link, qr.L)
+	code, err := qr.Encode(testJoinURL, qr.L)
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, style := range []Style{Colored, OnDark, OnLight} {
-		drawing, err := TerminalQR(link, style)
+		drawing, err := TerminalQR(testJoinURL, style)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -80,7 +80,7 @@ func TestTerminalQR(t *testing.T) {
 
 func mustQR(t *testing.T, style Style) string {
 	t.Helper()
-	s, err := TerminalQR(link, style)
+	s, err := TerminalQR(testJoinURL, style)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -89,7 +89,7 @@ func mustQR(t *testing.T, style Style) string {
 
 func TestQRPNG(t *testing.T) {
 	const scale = 3
-	b, err := QRPNG(link, scale)
+	b, err := QRPNG(testJoinURL, scale)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -97,7 +97,7 @@ func TestQRPNG(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	code, err := qr.Encode(link, qr.M)
+	code, err := qr.Encode(testJoinURL, qr.M)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -114,7 +114,7 @@ func TestQRPNG(t *testing.T) {
 	}
 }
 
-func TestQRRefuses(t *testing.T) {
+func TestQRRejectsInvalidInput(t *testing.T) {
 	long := strings.Repeat("x", 3000)
 	if _, err := TerminalQR(long, OnDark); err == nil {
 		t.Error("3000 bytes fit in a code")
@@ -123,7 +123,7 @@ func TestQRRefuses(t *testing.T) {
 		t.Error("3000 bytes fit in a code")
 	}
 	for _, scale := range []int{-1, 0, 65} {
-		if _, err := QRPNG(link, scale); !errors.Is(err, ErrQRScale) {
+		if _, err := QRPNG(testJoinURL, scale); !errors.Is(err, ErrQRScale) {
 			t.Errorf("scale %d: %v", scale, err)
 		}
 	}

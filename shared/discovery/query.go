@@ -23,7 +23,7 @@ func queryEachInterface(ifaces []net.Interface) {
 
 // packQuery returns the DNS PTR query for ServiceType.
 func packQuery() ([]byte, error) {
-	name, err := dnsmessage.NewName(ServiceType + "." + domain + ".")
+	name, err := dnsmessage.NewName(ServiceType + "." + mdnsDomain + ".")
 	if err != nil {
 		return nil, err
 	}

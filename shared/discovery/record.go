@@ -15,19 +15,19 @@ import (
 // ServiceType is the DNS-SD service type that rooms advertise in the "local" domain.
 const ServiceType = "_phonghop._tcp"
 
-// domain is the mDNS domain. It has no trailing dot, which zeroconf would not recognize.
-const domain = "local"
+// mdnsDomain is the mDNS domain. It has no trailing dot, which zeroconf would not recognize.
+const mdnsDomain = "local"
 
 // Limits on sent and received announcements.
 const (
-	// MaxName is the maximum length of a room's name in runes.
-	MaxName = 100
-	// MaxPath is the maximum length of a path in bytes.
-	MaxPath = 64
+	// MaxNameRunes is the maximum length of a room's name in runes.
+	MaxNameRunes = 100
+	// MaxPathBytes is the maximum length of a path in bytes.
+	MaxPathBytes = 64
 
-	maxInstance = 63  // bytes of a DNS label (RFC 1035, 2.3.4)
-	maxText     = 255 // bytes of a string in a TXT record (RFC 1035, 3.3)
-	maxVersion  = 9999
+	maxInstanceNameBytes = 63  // bytes of a DNS label (RFC 1035, 2.3.4)
+	maxTXTStringBytes    = 255 // bytes of a string in a TXT record (RFC 1035, 3.3)
+	maxVersion           = 9999
 )
 
 // Service is what a room announces about itself.
@@ -35,7 +35,7 @@ type Service struct {
 	// ID is the room's ID: 1 to 64 characters from [A-Za-z0-9_-]. It distinguishes rooms with the same name and groups
 	// the addresses of one room.
 	ID string
-	// Name is the display name, 1 to MaxName runes. It is announced in NFC.
+	// Name is the display name, 1 to MaxNameRunes runes. It is announced in NFC.
 	Name string
 	// Version is the room's protocol version, 1 to 9999.
 	Version int
@@ -69,17 +69,17 @@ func (s Service) normalize() (Service, error) {
 	case s.Port == 0:
 		return s, errors.New("missing port")
 	case !validPath(s.Path):
-		return s, fmt.Errorf("invalid path %q: want a plain path of at most %d characters", s.Path, MaxPath)
+		return s, fmt.Errorf("invalid path %q: want a plain path of at most %d characters", s.Path, MaxPathBytes)
 	}
-	if s.Name, ok = text.CleanLine(s.Name, 1, MaxName); !ok {
-		return s, fmt.Errorf("room name must have 1 to %d characters", MaxName)
+	if s.Name, ok = text.CleanLine(s.Name, 1, MaxNameRunes); !ok {
+		return s, fmt.Errorf("room name must have 1 to %d characters", MaxNameRunes)
 	}
 	return s, nil
 }
 
 // validPath reports whether p is an absolute path that needs no URL escaping and has no "//" or "..".
 func validPath(p string) bool {
-	if len(p) > MaxPath || !strings.HasPrefix(p, "/") || strings.Contains(p, "//") || strings.Contains(p, "..") {
+	if len(p) > MaxPathBytes || !strings.HasPrefix(p, "/") || strings.Contains(p, "//") || strings.Contains(p, "..") {
 		return false
 	}
 	for i := range len(p) {
@@ -93,17 +93,17 @@ func validPath(p string) bool {
 	return true
 }
 
-// instance returns the DNS-SD instance name: the room's name, truncated to a DNS label. If distinct is set, a prefix
-// of the ID is appended to resolve a name conflict.
-func (s Service) instance(distinct bool) string {
+// instanceName returns the DNS-SD instance name: the room's name, truncated to a DNS label. If addIDSuffix is set, a
+// prefix of the ID is appended to resolve a name conflict.
+func (s Service) instanceName(addIDSuffix bool) string {
 	suffix := ""
-	if distinct {
+	if addIDSuffix {
 		suffix = " (" + s.ID[:min(6, len(s.ID))] + ")"
 	}
 	// zeroconf trims dots from both ends of a name, even escaped ones.
-	name := strings.Trim(truncate(s.Name, maxInstance-len(suffix)), ". ")
+	name := strings.Trim(truncate(s.Name, maxInstanceNameBytes-len(suffix)), ". ")
 	if name+suffix == "" {
-		return s.ID[:min(maxInstance, len(s.ID))]
+		return s.ID[:min(maxInstanceNameBytes, len(s.ID))]
 	}
 	return name + suffix
 }
@@ -117,10 +117,10 @@ func (s Service) txtRecords(instance string) []string {
 		"path=" + s.Path,
 	}
 	if instance != s.Name {
-		txt = append(txt, "name="+truncate(s.Name, maxText-len("name=")))
+		txt = append(txt, "name="+truncate(s.Name, maxTXTStringBytes-len("name=")))
 	}
 	for i := range txt {
-		txt[i] = escape(txt[i])
+		txt[i] = escapeDNSName(txt[i])
 	}
 	return txt
 }
@@ -139,7 +139,7 @@ func parseService(instance string, txt []string, port int) (s Service, ok bool) 
 	s.ID, s.Path, s.Port = fields["id"], fields["path"], uint16(port)
 	s.Name = fields["name"]
 	if s.Name == "" {
-		s.Name = unescape(instance)
+		s.Name = unescapeDNSName(instance)
 	}
 	s, err = s.normalize()
 	return s, err == nil
@@ -149,29 +149,29 @@ func parseService(instance string, txt []string, port int) (s Service, ok bool) 
 func parseTXT(txt []string) map[string]string {
 	fields := make(map[string]string, 8)
 	for _, t := range txt[:min(len(txt), 32)] {
-		key, value, ok := strings.Cut(unescape(t), "=")
+		key, value, ok := strings.Cut(unescapeDNSName(t), "=")
 		key = strings.ToLower(key)
-		if _, twice := fields[key]; ok && !twice && len(value) <= maxText {
+		if _, twice := fields[key]; ok && !twice && len(value) <= maxTXTStringBytes {
 			fields[key] = value
 		}
 	}
 	return fields
 }
 
-// truncate returns the longest prefix of s that fits in limit bytes and ends at a rune boundary.
-func truncate(s string, limit int) string {
-	if len(s) <= limit {
+// truncate returns the longest prefix of s that fits in maxBytes bytes and ends at a rune boundary.
+func truncate(s string, maxBytes int) string {
+	if len(s) <= maxBytes {
 		return s
 	}
-	for limit > 0 && !utf8.RuneStart(s[limit]) {
-		limit--
+	for maxBytes > 0 && !utf8.RuneStart(s[maxBytes]) {
+		maxBytes--
 	}
-	return strings.TrimRight(s[:limit], " ")
+	return strings.TrimRight(s[:maxBytes], " ")
 }
 
-// escape escapes s exactly as the DNS library does for names read from the wire, because that library compares names
-// as strings.
-func escape(s string) string {
+// escapeDNSName escapes s exactly as the DNS library does for names read from the wire, because that library compares
+// names as strings.
+func escapeDNSName(s string) string {
 	var b strings.Builder
 	for i := range len(s) {
 		switch c := s[i]; {
@@ -187,9 +187,9 @@ func escape(s string) string {
 	return b.String()
 }
 
-// unescape reverses the DNS library's escaping: \DDD is a byte and \X is X. A trailing backslash is what remains of an
-// escaped dot that zeroconf trimmed.
-func unescape(s string) string {
+// unescapeDNSName reverses the DNS library's escaping: \DDD is a byte and \X is X. A trailing backslash is what
+// remains of an escaped dot that zeroconf trimmed.
+func unescapeDNSName(s string) string {
 	if strings.IndexByte(s, '\\') < 0 {
 		return s
 	}

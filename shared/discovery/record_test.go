@@ -17,9 +17,9 @@ func testService(id, name string) Service {
 }
 
 // wireRoundTrip packs and unpacks an announcement as zeroconf does.
-func wireRoundTrip(t interface{ Fatalf(string, ...any) }, s Service, distinct bool) (instance string, txt []string) {
-	instance = s.instance(distinct)
-	name := escape(instance) + "." + ServiceType + "." + domain + "."
+func wireRoundTrip(t interface{ Fatalf(string, ...any) }, s Service, addIDSuffix bool) (instance string, txt []string) {
+	instance = s.instanceName(addIDSuffix)
+	name := escapeDNSName(instance) + "." + ServiceType + "." + mdnsDomain + "."
 	m := new(dns.Msg)
 	m.Compress = true
 	m.Answer = []dns.RR{
@@ -49,7 +49,7 @@ func TestNamesRoundTrip(t *testing.T) {
 		"Phòng 3.", "...", `\`, "会议室", "A",
 		norm.NFD.String("Phòng họp trực tuyến"),
 		"A\x00\u0301", "A\u200b\u0302\x00\u0301",
-		strings.Repeat("ệ", MaxName),
+		strings.Repeat("ệ", MaxNameRunes),
 	} {
 		s, err := testService("room-1", name).normalize()
 		if err != nil {
@@ -59,8 +59,8 @@ func TestNamesRoundTrip(t *testing.T) {
 			instance, txt := wireRoundTrip(t, s, distinct)
 			got, ok := parseService(instance, txt, 8443)
 			want := s
-			if len(want.Name) > maxText-len("name=") {
-				want.Name = truncate(want.Name, maxText-len("name="))
+			if len(want.Name) > maxTXTStringBytes-len("name=") {
+				want.Name = truncate(want.Name, maxTXTStringBytes-len("name="))
 			}
 			if !ok || got != want {
 				t.Errorf("%q (distinct %v): got %+v, %v", name, distinct, got, ok)
@@ -76,7 +76,7 @@ func TestNameRoundTripProperty(t *testing.T) {
 			return // the name has no visible characters
 		}
 		distinct := rapid.Bool().Draw(t, "distinct")
-		if in := s.instance(distinct); len(in) > maxInstance || !utf8.ValidString(in) {
+		if in := s.instanceName(distinct); len(in) > maxInstanceNameBytes || !utf8.ValidString(in) {
 			t.Fatalf("instance %q", in)
 		}
 		instance, txt := wireRoundTrip(t, s, distinct)
@@ -90,13 +90,13 @@ func TestNameRoundTripProperty(t *testing.T) {
 func TestEscapeRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := string(rapid.SliceOf(rapid.Byte()).Draw(t, "s"))
-		if got := unescape(escape(s)); got != s {
-			t.Fatalf("%q -> %q -> %q", s, escape(s), got)
+		if got := unescapeDNSName(escapeDNSName(s)); got != s {
+			t.Fatalf("%q -> %q -> %q", s, escapeDNSName(s), got)
 		}
 	})
 }
 
-func TestReadServiceRefuses(t *testing.T) {
+func TestParseServiceRejectsInvalidRecords(t *testing.T) {
 	good := testService("room-1", "Phòng").txtRecords("x")
 	with := func(kv string) []string {
 		out := append([]string{kv}, good...) // the first occurrence of a key wins

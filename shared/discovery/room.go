@@ -54,8 +54,8 @@ func hostPort(a netip.AddrPort) string { return strings.Replace(a.String(), "%",
 
 // network describes the device's own interfaces.
 type network struct {
-	zones    []string       // interfaces with a link-local IPv6 address
-	prefixes []netip.Prefix // directly connected networks
+	ipv6Zones []string       // interfaces with a link-local IPv6 address
+	prefixes  []netip.Prefix // directly connected networks
 }
 
 // localNetwork reads the interfaces from the system. On an error it returns an empty network, which is safe to use.
@@ -79,8 +79,8 @@ func localNetwork() network {
 				continue
 			}
 			if p.Addr().Is6() && p.Addr().IsLinkLocalUnicast() {
-				if !slices.Contains(n.zones, ifi.Name) {
-					n.zones = append(n.zones, ifi.Name)
+				if !slices.Contains(n.ipv6Zones, ifi.Name) {
+					n.ipv6Zones = append(n.ipv6Zones, ifi.Name)
 				}
 				continue
 			}
@@ -90,9 +90,9 @@ func localNetwork() network {
 	return n
 }
 
-// candidates returns the addresses at which this device may reach a room. zeroconf does not report which interface a
-// response came from, so a link-local address is tried on each.
-func (n network) candidates(addrs []netip.Addr, port uint16) []netip.AddrPort {
+// candidateAddrs returns the addresses at which this device may reach a room. zeroconf does not report which interface
+// a response came from, so a link-local address is tried on each.
+func (n network) candidateAddrs(addrs []netip.Addr, port uint16) []netip.AddrPort {
 	var out []netip.AddrPort
 	add := func(a netip.Addr) {
 		ap := netip.AddrPortFrom(a, port)
@@ -105,7 +105,7 @@ func (n network) candidates(addrs []netip.Addr, port uint16) []netip.AddrPort {
 		switch {
 		case !a.IsValid() || a.IsUnspecified() || a.IsMulticast():
 		case a.Is6() && a.IsLinkLocalUnicast():
-			for _, zone := range n.zones[:min(len(n.zones), 4)] {
+			for _, zone := range n.ipv6Zones[:min(len(n.ipv6Zones), 4)] {
 				add(a.WithZone(zone))
 			}
 		default:
@@ -115,9 +115,9 @@ func (n network) candidates(addrs []netip.Addr, port uint16) []netip.AddrPort {
 	return out
 }
 
-// rank orders addresses by likelihood of being reachable, lowest first: directly connected IPv4, directly connected
-// IPv6, other IPv4, other IPv6, link-local.
-func (n network) rank(a netip.Addr) int {
+// addressRank orders addresses by likelihood of being reachable, lowest first: directly connected IPv4, directly
+// connected IPv6, other IPv4, other IPv6, link-local.
+func (n network) addressRank(a netip.Addr) int {
 	near := slices.ContainsFunc(n.prefixes, func(p netip.Prefix) bool { return p.Contains(a) })
 	switch {
 	case near && a.Is4():

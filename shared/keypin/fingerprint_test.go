@@ -78,7 +78,7 @@ func TestFingerprintRoundTrips(t *testing.T) {
 	})
 }
 
-func TestParseRefuses(t *testing.T) {
+func TestParseRejectsInvalidFingerprints(t *testing.T) {
 	good := Fingerprint{1}.String()
 	for _, s := range []string{
 		"", good[:42], good + "=", good + "A", strings.Repeat("A", 43), "+" + good[1:],

@@ -115,7 +115,7 @@ func VerifyChain(want Fingerprint, chain []*x509.Certificate) error {
 // verifyIssuedBy checks that ca issued leaf as a server certificate, within its name constraints. It verifies at a
 // time when both are valid, regardless of the local clock.
 func verifyIssuedBy(ca, leaf *x509.Certificate) error {
-	at := later(ca.NotBefore, leaf.NotBefore)
+	at := laterTime(ca.NotBefore, leaf.NotBefore)
 	if at.After(ca.NotAfter) || at.After(leaf.NotAfter) {
 		return errors.New("the validity periods of the certificate and its CA do not overlap")
 	}
@@ -130,7 +130,7 @@ func verifyIssuedBy(ca, leaf *x509.Certificate) error {
 	return err
 }
 
-func later(a, b time.Time) time.Time {
+func laterTime(a, b time.Time) time.Time {
 	if a.After(b) {
 		return a
 	}
@@ -140,19 +140,19 @@ func later(a, b time.Time) time.Time {
 // Pin holds the pinned key of one room. An empty Pin trusts the first server it sees, and then only that one (trust on
 // first use). It is safe for concurrent use.
 type Pin struct {
-	mu       sync.Mutex
-	known    Fingerprint
-	accepted []*x509.Certificate // last accepted chain, cached to skip signature checks
+	mu            sync.Mutex
+	fingerprint   Fingerprint
+	acceptedChain []*x509.Certificate // last accepted chain, cached to skip signature checks
 }
 
 // New returns a Pin that expects the given fingerprint or, if it is zero, learns one on first use.
-func New(known Fingerprint) *Pin { return &Pin{known: known} }
+func New(known Fingerprint) *Pin { return &Pin{fingerprint: known} }
 
 // Fingerprint returns the expected fingerprint, or zero if none has been learnt yet.
 func (p *Pin) Fingerprint() Fingerprint {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.known
+	return p.fingerprint
 }
 
 // VerifyConnection is a callback for tls.Config.VerifyConnection. It returns the same errors as the package-level
@@ -162,14 +162,14 @@ func (p *Pin) VerifyConnection(cs tls.ConnectionState) error {
 	defer p.mu.Unlock()
 	var err error
 	switch chain := cs.PeerCertificates; {
-	case p.accepted != nil && slices.EqualFunc(p.accepted, chain, (*x509.Certificate).Equal):
-	case p.known.IsZero():
-		p.known, err = Identity(chain)
+	case p.acceptedChain != nil && slices.EqualFunc(p.acceptedChain, chain, (*x509.Certificate).Equal):
+	case p.fingerprint.IsZero():
+		p.fingerprint, err = Identity(chain)
 	default:
-		err = VerifyChain(p.known, chain)
+		err = VerifyChain(p.fingerprint, chain)
 	}
 	if err == nil {
-		p.accepted = cs.PeerCertificates
+		p.acceptedChain = cs.PeerCertificates
 	}
 	return err
 }

@@ -15,7 +15,7 @@ import (
 	"time"
 )
 
-type authority struct {
+type testCA struct {
 	cert *x509.Certificate
 	key  *ecdsa.PrivateKey
 }
@@ -29,10 +29,10 @@ func newKey(t *testing.T) *ecdsa.PrivateKey {
 	return k
 }
 
-func sign(t *testing.T, tpl, parent *x509.Certificate, pub, by *ecdsa.PrivateKey) *x509.Certificate {
+func signCertificate(t *testing.T, tpl, parent *x509.Certificate, pub, signer *ecdsa.PrivateKey) *x509.Certificate {
 	t.Helper()
 	tpl.SerialNumber = big.NewInt(time.Now().UnixNano())
-	der, err := x509.CreateCertificate(rand.Reader, tpl, parent, pub.Public(), by)
+	der, err := x509.CreateCertificate(rand.Reader, tpl, parent, pub.Public(), signer)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -43,7 +43,7 @@ func sign(t *testing.T, tpl, parent *x509.Certificate, pub, by *ecdsa.PrivateKey
 	return c
 }
 
-func newAuthority(t *testing.T, unit string) authority {
+func newAuthority(t *testing.T, unit string) testCA {
 	t.Helper()
 	k := newKey(t)
 	tpl := &x509.Certificate{
@@ -56,10 +56,10 @@ func newAuthority(t *testing.T, unit string) authority {
 		KeyUsage:              x509.KeyUsageCertSign,
 		PermittedDNSDomains:   []string{"local"},
 	}
-	return authority{sign(t, tpl, tpl, k, k), k}
+	return testCA{signCertificate(t, tpl, tpl, k, k), k}
 }
 
-func (a authority) leaf(t *testing.T, k *ecdsa.PrivateKey, change func(*x509.Certificate)) *x509.Certificate {
+func (a testCA) issueLeaf(t *testing.T, k *ecdsa.PrivateKey, change func(*x509.Certificate)) *x509.Certificate {
 	t.Helper()
 	tpl := &x509.Certificate{
 		Subject:     pkix.Name{CommonName: "server"},
@@ -72,7 +72,7 @@ func (a authority) leaf(t *testing.T, k *ecdsa.PrivateKey, change func(*x509.Cer
 	if change != nil {
 		change(tpl)
 	}
-	return sign(t, tpl, a.cert, k, a.key)
+	return signCertificate(t, tpl, a.cert, k, a.key)
 }
 
 // handshake connects a client that uses verify to a server with this chain, and returns the client's error.
@@ -110,7 +110,7 @@ func TestHandshake(t *testing.T) {
 	room, other := newAuthority(t, RoomCAUnit), newAuthority(t, RoomCAUnit)
 	public := newAuthority(t, "some public authority")
 	key, otherKey := newKey(t), newKey(t)
-	leaf := room.leaf(t, key, nil)
+	leaf := room.issueLeaf(t, key, nil)
 	years := func(n int) func(*x509.Certificate) {
 		return func(c *x509.Certificate) {
 			c.NotBefore, c.NotAfter = time.Now().AddDate(n, 0, 0), time.Now().AddDate(n+1, 0, 0)
@@ -124,23 +124,23 @@ func TestHandshake(t *testing.T) {
 		err   any // nil, or a pointer for errors.As
 	}{
 		{"the room's authority", FingerprintOf(room.cert), key, []*x509.Certificate{leaf, room.cert}, nil},
-		{"renewed certificate", FingerprintOf(room.cert), key, []*x509.Certificate{room.leaf(t, key, years(1)), room.cert}, nil},
-		{"renewed with another key", FingerprintOf(room.cert), otherKey, []*x509.Certificate{room.leaf(t, otherKey, nil), room.cert}, nil},
-		{"not valid yet by this clock", FingerprintOf(room.cert), key, []*x509.Certificate{room.leaf(t, key, years(5)), room.cert}, nil},
+		{"renewed certificate", FingerprintOf(room.cert), key, []*x509.Certificate{room.issueLeaf(t, key, years(1)), room.cert}, nil},
+		{"renewed with another key", FingerprintOf(room.cert), otherKey, []*x509.Certificate{room.issueLeaf(t, otherKey, nil), room.cert}, nil},
+		{"not valid yet by this clock", FingerprintOf(room.cert), key, []*x509.Certificate{room.issueLeaf(t, key, years(5)), room.cert}, nil},
 		{"authority not sent", FingerprintOf(room.cert), key, []*x509.Certificate{leaf}, new(*KeyChangedError)},
-		{"another room", FingerprintOf(room.cert), otherKey, []*x509.Certificate{other.leaf(t, otherKey, nil), other.cert}, new(*KeyChangedError)},
-		{"another room that shows our authority", FingerprintOf(room.cert), otherKey, []*x509.Certificate{other.leaf(t, otherKey, nil), room.cert}, new(*ChainError)},
-		{"our authority behind theirs", FingerprintOf(room.cert), otherKey, []*x509.Certificate{other.leaf(t, otherKey, nil), other.cert, room.cert}, new(*ChainError)},
-		{"certificate for a client", FingerprintOf(room.cert), key, []*x509.Certificate{room.leaf(t, key, func(c *x509.Certificate) {
+		{"another room", FingerprintOf(room.cert), otherKey, []*x509.Certificate{other.issueLeaf(t, otherKey, nil), other.cert}, new(*KeyChangedError)},
+		{"another room that shows our authority", FingerprintOf(room.cert), otherKey, []*x509.Certificate{other.issueLeaf(t, otherKey, nil), room.cert}, new(*ChainError)},
+		{"our authority behind theirs", FingerprintOf(room.cert), otherKey, []*x509.Certificate{other.issueLeaf(t, otherKey, nil), other.cert, room.cert}, new(*ChainError)},
+		{"certificate for a client", FingerprintOf(room.cert), key, []*x509.Certificate{room.issueLeaf(t, key, func(c *x509.Certificate) {
 			c.ExtKeyUsage = []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth}
 		}), room.cert}, new(*ChainError)},
-		{"name that the authority may not sign", FingerprintOf(room.cert), key, []*x509.Certificate{room.leaf(t, key, func(c *x509.Certificate) {
+		{"name that the authority may not sign", FingerprintOf(room.cert), key, []*x509.Certificate{room.issueLeaf(t, key, func(c *x509.Certificate) {
 			c.DNSNames = []string{"bank.example"}
 		}), room.cert}, new(*ChainError)},
-		{"never valid with its authority", FingerprintOf(room.cert), key, []*x509.Certificate{room.leaf(t, key, years(-9)), room.cert}, new(*ChainError)},
+		{"never valid with its authority", FingerprintOf(room.cert), key, []*x509.Certificate{room.issueLeaf(t, key, years(-9)), room.cert}, new(*ChainError)},
 		{"institution's certificate", FingerprintOf(leaf), key, []*x509.Certificate{leaf}, nil},
-		{"institution's certificate, other key", FingerprintOf(leaf), otherKey, []*x509.Certificate{public.leaf(t, otherKey, nil), public.cert}, new(*KeyChangedError)},
-		{"a public authority's key is no pin", FingerprintOf(public.cert), otherKey, []*x509.Certificate{public.leaf(t, otherKey, nil), public.cert}, new(*KeyChangedError)},
+		{"institution's certificate, other key", FingerprintOf(leaf), otherKey, []*x509.Certificate{public.issueLeaf(t, otherKey, nil), public.cert}, new(*KeyChangedError)},
+		{"a public authority's key is no pin", FingerprintOf(public.cert), otherKey, []*x509.Certificate{public.issueLeaf(t, otherKey, nil), public.cert}, new(*KeyChangedError)},
 		{"nothing expected", Fingerprint{}, key, []*x509.Certificate{leaf, room.cert}, new(*KeyChangedError)},
 	}
 	for _, tc := range tests {
@@ -158,10 +158,10 @@ func TestHandshake(t *testing.T) {
 	}
 }
 
-func TestKeyChangedNamesBoth(t *testing.T) {
+func TestKeyChangedErrorHasBothFingerprints(t *testing.T) {
 	room, other := newAuthority(t, RoomCAUnit), newAuthority(t, RoomCAUnit)
 	key := newKey(t)
-	err := handshake(t, VerifyConnection(FingerprintOf(room.cert)), key, other.leaf(t, key, nil), other.cert)
+	err := handshake(t, VerifyConnection(FingerprintOf(room.cert)), key, other.issueLeaf(t, key, nil), other.cert)
 	var changed *KeyChangedError
 	if !errors.As(err, &changed) || changed.Want != FingerprintOf(room.cert) || changed.Got != FingerprintOf(other.cert) {
 		t.Fatalf("error %v", err)
@@ -172,13 +172,13 @@ func TestPinTrustsOnFirstUse(t *testing.T) {
 	room, other := newAuthority(t, RoomCAUnit), newAuthority(t, RoomCAUnit)
 	key := newKey(t)
 	p := New(Fingerprint{})
-	if err := handshake(t, p.VerifyConnection, key, room.leaf(t, key, nil), room.cert); err != nil {
+	if err := handshake(t, p.VerifyConnection, key, room.issueLeaf(t, key, nil), room.cert); err != nil {
 		t.Fatal(err)
 	}
 	if p.Fingerprint() != FingerprintOf(room.cert) {
 		t.Fatal("learnt something else than the room's authority")
 	}
-	err := handshake(t, p.VerifyConnection, key, other.leaf(t, key, nil), other.cert)
+	err := handshake(t, p.VerifyConnection, key, other.issueLeaf(t, key, nil), other.cert)
 	if changed := (*KeyChangedError)(nil); !errors.As(err, &changed) {
 		t.Fatalf("another room: %v", err)
 	}
@@ -191,7 +191,7 @@ func TestPinTrustsOnFirstUse(t *testing.T) {
 func TestPinCachesOnlyAcceptedChain(t *testing.T) {
 	room, other := newAuthority(t, RoomCAUnit), newAuthority(t, RoomCAUnit)
 	key, p := newKey(t), New(FingerprintOf(room.cert))
-	ours, theirs := room.leaf(t, key, nil), other.leaf(t, key, nil)
+	ours, theirs := room.issueLeaf(t, key, nil), other.issueLeaf(t, key, nil)
 	for i, c := range []struct {
 		chain  []*x509.Certificate
 		passes bool
@@ -200,7 +200,7 @@ func TestPinCachesOnlyAcceptedChain(t *testing.T) {
 		{[]*x509.Certificate{ours, room.cert}, true},
 		{[]*x509.Certificate{theirs, room.cert}, false},
 		{[]*x509.Certificate{ours}, false},
-		{[]*x509.Certificate{room.leaf(t, newKey(t), nil), room.cert}, true},
+		{[]*x509.Certificate{room.issueLeaf(t, newKey(t), nil), room.cert}, true},
 	} {
 		for range 2 {
 			if err := p.VerifyConnection(tls.ConnectionState{PeerCertificates: c.chain}); (err == nil) != c.passes {
@@ -210,10 +210,10 @@ func TestPinCachesOnlyAcceptedChain(t *testing.T) {
 	}
 }
 
-func TestPinLearnsTheLeafOfAForeignAuthority(t *testing.T) {
+func TestPinUsesLeafKeyForExternalCA(t *testing.T) {
 	public := newAuthority(t, "some public authority")
 	key := newKey(t)
-	leaf := public.leaf(t, key, nil)
+	leaf := public.issueLeaf(t, key, nil)
 	p := New(Fingerprint{})
 	if err := handshake(t, p.VerifyConnection, key, leaf, public.cert); err != nil {
 		t.Fatal(err)
@@ -223,14 +223,14 @@ func TestPinLearnsTheLeafOfAForeignAuthority(t *testing.T) {
 	}
 }
 
-func TestConcurrentLearningAgreesOnOne(t *testing.T) {
+func TestConcurrentFirstUsePinsOneKey(t *testing.T) {
 	p := New(Fingerprint{})
 	key := newKey(t)
 	var wg sync.WaitGroup
 	ok := make(chan Fingerprint, 8)
 	for range 8 {
 		room := newAuthority(t, RoomCAUnit)
-		chain := []*x509.Certificate{room.leaf(t, key, nil), room.cert}
+		chain := []*x509.Certificate{room.issueLeaf(t, key, nil), room.cert}
 		wg.Go(func() {
 			if p.VerifyConnection(tls.ConnectionState{PeerCertificates: chain}) == nil {
 				ok <- FingerprintOf(room.cert)

@@ -26,15 +26,15 @@ func IsTransient(code string) bool {
 
 // WebSocket close codes. The range determines how the client reacts.
 const (
-	// 4000-4099: reconnect immediately and resume.
+	// After codes 4000-4099, clients reconnect immediately and resume.
 	CloseSlow    = 4000 // the client read too slowly
 	CloseRestart = 4001 // the server is restarting
 
-	// 4100-4199: reconnect later, with backoff.
+	// After codes 4100-4199, clients reconnect later, with backoff.
 	CloseBusy     = 4100 // too many connections
 	CloseReplaced = 4101 // the same client opened a new connection
 
-	// 4200-4299: do not reconnect automatically.
+	// After codes 4200-4299, clients do not reconnect automatically.
 	CloseSignIn  = 4200 // no session, or it has ended
 	CloseVersion = 4201 // protocol version mismatch; an update is needed
 	CloseInvalid = 4202 // the client violated the protocol
@@ -65,8 +65,8 @@ const (
 	WipeAll    = "all"  // everything: the device is lost
 )
 
-// RemovedFromRoom is the What of a CodeSignIn refusal for someone removed from this room. Their session may still be
-// valid in other rooms.
+// RemovedFromRoom is the value of the "what" field in a CodeSignIn refusal for someone removed from this room. Their
+// session may still be valid in other rooms.
 const RemovedFromRoom = "room"
 
 // Network locations from which a device signed in.
@@ -122,7 +122,7 @@ const (
 // Presence is the body of a presence message.
 type Presence struct {
 	Kind string `json:"kind"`
-	// Fields of PresenceReading.
+	// Following is set in PresenceReading messages.
 	Following bool `json:"following,omitempty"`
 	// Fields of PresenceFollowers. They count people, not devices.
 	Followers   int `json:"follow,omitempty"`
@@ -138,7 +138,7 @@ type Presence struct {
 	X   float64 `json:"x,omitempty"`
 	Y   float64 `json:"y,omitempty"`
 	Off bool    `json:"off,omitempty"`
-	// Fields of PresenceInk.
+	// Strokes is set in PresenceInk messages.
 	Strokes []LiveStroke `json:"strokes,omitempty"`
 }
 

@@ -51,7 +51,8 @@ type (
 		Token   string        `json:"token"`
 		Person  roster.Person `json:"person"`
 		Expires time.Time     `json:"expires"`
-		// PINResets are to be shown to the person, the oldest first.
+		// PINResets lists the times a secretary reset the person's PIN, oldest first. The client shows them to the
+		// person.
 		PINResets []PINReset `json:"pin_resets,omitempty"`
 	}
 
@@ -190,8 +191,8 @@ type (
 		Meetings           []MeetingSummary    `json:"meetings"`
 		SubmissionRequests []SubmissionRequest `json:"to_hand_in,omitempty"`
 		TakeoverCandidates []TakeoverCandidate `json:"others,omitempty"`
-		// OtherRooms lists the caller's unfinished meetings in other rooms of the installation, earliest first, at
-		// most MaxElsewhere.
+		// OtherRooms lists the caller's unfinished meetings in other rooms of the installation, earliest first, at most
+		// MaxOtherRoomMeetings.
 		OtherRooms  []OtherRoomMeeting `json:"elsewhere,omitempty"`
 		Epoch       string             `json:"epoch,omitempty"`
 		Maintenance *MaintenanceAlerts `json:"upkeep,omitempty"`
@@ -203,7 +204,7 @@ type (
 		Meeting MeetingSummary `json:"meeting"`
 	}
 
-	// OtherRoom is how a device finds another room: at the same host, at its own port, unless Host is set.
+	// OtherRoom is the address of another room: the current host with that room's port, unless Host is set.
 	OtherRoom struct {
 		ID          string `json:"id"`
 		Name        string `json:"name"`
@@ -234,7 +235,7 @@ type (
 		// afterwards.
 		Certificate time.Time `json:"certificate,omitzero"`
 		// Guessing is set if PINs were being guessed in the last hour. Guessed has
-		// the sorted ids of the targets; it is empty if the guesses were spread thinly.
+		// the sorted ids of the targets; it is empty if the guesses were spread over many accounts.
 		Guessing bool     `json:"guessing,omitempty"`
 		Guessed  []string `json:"guessed,omitempty"`
 		// RecoverySheet is true until somebody confirms, on the page /recovery, that
@@ -448,7 +449,7 @@ const (
 	TileSize    = 512
 	TileWidth   = 3200
 	TileWidthXL = 6400
-	// The next two are only for pages that need them; see FinestTiles.
+	// TileWidthFine and TileWidthFinest are used only for large pages; see MaxTileWidth.
 	TileWidthFine   = 12800
 	TileWidthFinest = 25600
 )

@@ -31,8 +31,8 @@ type (
 	// the request idempotent.
 	SendInvitations struct {
 		ID string `json:"id"`
-		// People are e-mailed unconditionally. If it is empty, everyone whose invitation is missing or outdated is
-		// e-mailed.
+		// People lists who is e-mailed, even if already invited. If the list is empty, everyone whose invitation is
+		// missing or outdated is e-mailed.
 		People []roster.PersonID `json:"people,omitempty"`
 		// Withdraw sends a cancellation to everyone who was invited.
 		Withdraw bool `json:"withdraw,omitempty"`

@@ -63,15 +63,15 @@ const (
 type Message struct {
 	Type string `json:"type"`
 
-	// hello, welcome
+	// Fields of hello and welcome messages.
 	Version  int `json:"version,omitempty"`
 	Revision int `json:"revision,omitempty"` // hello: the client's revision; welcome: the negotiated one
 
-	// hello
+	// Fields of hello messages.
 	Client  string `json:"client,omitempty"` // the client's random ID, which persists across restarts
 	Program string `json:"program,omitempty"`
 
-	// welcome
+	// Fields of welcome messages.
 	Now    time.Time `json:"now,omitzero"` // the server's clock
 	Person string    `json:"person,omitempty"`
 	Room   string    `json:"room,omitempty"` // room ID
@@ -82,17 +82,18 @@ type Message struct {
 	// RenderVersion increases when the server's page rendering or text extraction improves.
 	RenderVersion int `json:"edition,omitempty"`
 
-	// hello, subscribe, unsubscribe
+	// Streams is set in hello, subscribe and unsubscribe messages.
 	Streams []Position `json:"streams,omitempty"`
 
-	// Used by command, done and refused messages. In an event message, it is the command that caused the event.
+	// Command is the command's ID in command, done and refused messages. In an event message, it identifies the command
+	// that caused the event.
 	Command string `json:"command,omitempty"`
-	// command: the previous unanswered command, which must be executed first
+	// After, in a command message, is the ID of the previous unanswered command, which must be executed first.
 	After string `json:"after,omitempty"`
 
-	// Used by stream, event, events, command, presence and dropped messages.
+	// Stream is the stream's name in stream, event, events, command, presence and dropped messages.
 	Stream string `json:"stream,omitempty"`
-	// stream
+	// Fields of stream messages.
 	Epoch    string          `json:"epoch,omitempty"`
 	Seq      uint64          `json:"seq,omitempty"` // stream: the position after its content; event: the event's position
 	Snapshot json.RawMessage `json:"snapshot,omitempty"`
@@ -101,18 +102,19 @@ type Message struct {
 	// another epoch.
 	Before *Position `json:"before,omitempty"`
 
-	// done: the stream positions after the command
+	// Positions, in a done message, are the stream positions after the command.
 	Positions []Position `json:"positions,omitempty"`
 
-	// event
+	// Fields of event messages.
 	At  time.Time `json:"at,omitzero"`
 	By  string    `json:"by,omitempty"`
 	For string    `json:"for,omitempty"`
 
-	// command, event, presence
+	// Body is the payload of command, event and presence messages.
 	Body json.RawMessage `json:"body,omitempty"`
 
-	// refused, dropped; stream: why the stream is unavailable
+	// Code is the refusal code in refused and dropped messages. In a stream message it is why the stream is
+	// unavailable.
 	Code string `json:"code,omitempty"`
 	What string `json:"what,omitempty"`
 }
@@ -128,8 +130,8 @@ type Event struct {
 }
 
 // TotalBodySize returns the total size of the events' bodies in bytes.
-func TotalBodySize(all []Event) (n int) {
-	for _, e := range all {
+func TotalBodySize(events []Event) (n int) {
+	for _, e := range events {
 		n += len(e.Body)
 	}
 	return n
@@ -163,8 +165,8 @@ func SecretariatStream(meeting, item string) string {
 // announcements addressed to them.
 func InboxStream(meeting, person string) string { return "box/" + meeting + "/" + person }
 
-// AbsenceStream names the reasons for absence of a meeting. Only its secretaries
-// and chairs read it.
+// AbsenceStream returns the name of the stream that holds a meeting's reasons for absence. Only the meeting's
+// secretaries and chairs may read it.
 func AbsenceStream(meeting string) string { return "absence/" + meeting }
 
 // InkStream returns the name of the stream of a document's shared annotation layer. Clients subscribe to it while the
@@ -181,11 +183,11 @@ func PrivateStream(meeting string) string { return "person/" + meeting }
 func TasksStream(person string) string { return "tasks/" + person }
 
 // StreamName is a parsed stream name. Meeting is empty for the room stream, and Item for a meeting stream. Document is
-// set for a layer. Private marks the user's private stream, and Desk a secretariat stream. Person is the owner of an
-// inbox or, without a Meeting, of a task stream.
+// set for a layer. Private marks the user's private stream, and Secretariat a secretariat stream. Person is the owner
+// of an inbox or, without a Meeting, of a task stream.
 type StreamName struct {
 	Meeting, Item, Document string
-	Private, Desk           bool
+	Private, Secretariat    bool
 	Person                  string
 	Absence                 bool // the meeting's AbsenceStream
 }
@@ -207,7 +209,7 @@ func ParseStream(name string) (s StreamName, ok bool) {
 		return StreamName{Meeting: m, Item: i}, text.ValidID(m) && text.ValidID(i)
 	case "desk":
 		m, i, of := strings.Cut(rest, "/")
-		return StreamName{Meeting: m, Item: i, Desk: true}, text.ValidID(m) && of == (i != "") && (!of || text.ValidID(i))
+		return StreamName{Meeting: m, Item: i, Secretariat: true}, text.ValidID(m) && of == (i != "") && (!of || text.ValidID(i))
 	case "box":
 		m, p, _ := strings.Cut(rest, "/")
 		return StreamName{Meeting: m, Person: p}, text.ValidID(m) && text.ValidID(p)
@@ -236,7 +238,7 @@ func (s StreamName) String() string {
 		return InboxStream(s.Meeting, s.Person)
 	case s.Absence:
 		return AbsenceStream(s.Meeting)
-	case s.Desk:
+	case s.Secretariat:
 		return SecretariatStream(s.Meeting, s.Item)
 	case s.Document != "":
 		return InkStream(s.Meeting, s.Item, s.Document)

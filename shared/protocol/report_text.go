@@ -14,8 +14,8 @@ type ReportText struct {
 	Passages []Passage `json:"passages"`
 	// Orphaned holds edited passages whose source no longer exists in the meeting. They are not printed.
 	Orphaned []Passage `json:"gone,omitempty"`
-	// MayChange is true if the caller may edit the text.
-	MayChange bool `json:"may_change,omitempty"`
+	// MayEdit is true if the caller may edit the text.
+	MayEdit bool `json:"may_change,omitempty"`
 }
 
 // Passage is a paragraph or other block of a generated report.
@@ -31,8 +31,9 @@ type Passage struct {
 	// By and At record the last edit. They are omitted for unedited text.
 	By string    `json:"by,omitempty"`
 	At time.Time `json:"at,omitzero"`
-	// Source is the generated text that the edit replaces. SourceChanged is true if it has changed since the edit.
-	Source        string `json:"source,omitempty"`
+	// GeneratedText is the generated text that the edit replaces. SourceChanged is true if it has changed since the
+	// edit.
+	GeneratedText string `json:"source,omitempty"`
 	SourceChanged bool   `json:"news,omitempty"`
 }
 

@@ -9,7 +9,7 @@ type PINReset struct {
 	Name string    `json:"name"` // the secretary's name at that time
 }
 
-// Admission is the answer of POST /v1/people/{person}/admission. The person
+// Admission is the response of POST /v1/people/{person}/admission. The person
 // types Code, 9 digits, in place of the PIN, and then the PIN.
 type Admission struct {
 	Code    string    `json:"code"`
@@ -20,11 +20,11 @@ type Admission struct {
 // is no session yet: the device may now try the PIN although the person is blocked.
 const CodeAdmitted = "admitted"
 
-// Blocked is the What of CodeSlowDown when the guess budget of the account or of
-// the address is used up. Waiting may not help then; an Admission does.
+// Blocked is the value of the "what" field in a CodeSlowDown error when an account or an address has reached its limit
+// of wrong PINs. Waiting may not lift the block, but an Admission code does.
 const Blocked = "blocked"
 
-// Further values of SignInRecord.What.
+// Additional event types in the sign-in audit log (SignInRecord.What).
 const (
 	PINChanged      = "changed_pin" // by the person
 	AdmissionIssued = "admission"   // a secretary issued an admission code

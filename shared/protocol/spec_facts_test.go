@@ -28,9 +28,9 @@ import (
 	"phonghop/shared/text"
 )
 
-// constants returns the values of a source file's constants whose names have the prefix, so that the tests cannot miss
-// one.
-func constants(t testing.TB, file, prefix string) (out []string) {
+// constantValues returns the values of a source file's constants whose names have the prefix, so that the tests cannot
+// miss one.
+func constantValues(t testing.TB, file, prefix string) (out []string) {
 	t.Helper()
 	parsed, err := parser.ParseFile(token.NewFileSet(), file, nil, 0)
 	if err != nil {
@@ -111,35 +111,35 @@ func specRows(t testing.TB, heading string) (out [][]string) {
 	return out
 }
 
-func firstColumn(all [][]string) (out []string) {
-	for _, row := range all {
+func firstColumn(rows [][]string) (out []string) {
+	for _, row := range rows {
 		out = append(out, row[0])
 	}
 	return out
 }
 
-func sameSet(t *testing.T, what string, page, program []string) {
+func assertSameSet(t *testing.T, what string, inSpec, inCode []string) {
 	t.Helper()
-	for _, p := range page {
-		if !slices.Contains(program, p) {
+	for _, p := range inSpec {
+		if !slices.Contains(inCode, p) {
 			t.Errorf("%s: SPEC.md has %q, the program does not", what, p)
 		}
 	}
-	for _, p := range program {
-		if !slices.Contains(page, p) {
+	for _, p := range inCode {
+		if !slices.Contains(inSpec, p) {
 			t.Errorf("%s: SPEC.md lacks %q", what, p)
 		}
 	}
-	if s := slices.Sorted(slices.Values(page)); len(slices.Compact(slices.Clone(s))) != len(s) {
+	if s := slices.Sorted(slices.Values(inSpec)); len(slices.Compact(slices.Clone(s))) != len(s) {
 		t.Errorf("%s: SPEC.md has one of them twice: %q", what, s)
 	}
 }
 
 func TestCodesAndTypes(t *testing.T) { // [F1] [K1] [M3]
-	codes := append(constants(t, "codes.go", "Code"), constants(t, "../../server/internal/document/refusal.go", "Code")...)
-	codes = append(codes, constants(t, "signin.go", "Code")...)
+	codes := append(constantValues(t, "codes.go", "Code"), constantValues(t, "../../server/internal/document/refusal.go", "Code")...)
+	codes = append(codes, constantValues(t, "signin.go", "Code")...)
 	codes = append(codes, "last_secretary") // defined by package roster
-	for _, c := range constants(t, "../domain/meeting/refusal.go", "") {
+	for _, c := range constantValues(t, "../domain/meeting/refusal.go", "") {
 		if !slices.Contains(codes, c) {
 			codes = append(codes, c)
 		}
@@ -147,9 +147,9 @@ func TestCodesAndTypes(t *testing.T) { // [F1] [K1] [M3]
 	inTables := firstColumn(specRows(t, "Code"))
 	numbers := slices.DeleteFunc(slices.Clone(inTables), func(s string) bool { return s[0] > '9' })
 	names := slices.DeleteFunc(slices.Clone(inTables), func(s string) bool { return s[0] <= '9' })
-	sameSet(t, "codes", names, codes)
-	sameSet(t, "close codes", numbers, constants(t, "codes.go", "Close"))
-	sameSet(t, "messages", firstColumn(specRows(t, "Type")), constants(t, "protocol.go", "Type"))
+	assertSameSet(t, "codes", names, codes)
+	assertSameSet(t, "close codes", numbers, constantValues(t, "codes.go", "Close"))
+	assertSameSet(t, "messages", firstColumn(specRows(t, "Type")), constantValues(t, "protocol.go", "Type"))
 	for _, n := range numbers {
 		code, err := strconv.Atoi(n)
 		if err != nil {
@@ -167,7 +167,7 @@ func TestCodesAndTypes(t *testing.T) { // [F1] [K1] [M3]
 	}
 }
 
-func TestLimits(t *testing.T) { // [L1]
+func TestSpecLimitsMatchCode(t *testing.T) { // [L1]
 	want := map[string]any{
 		"Version": protocol.Version, "MaxClientMessage": protocol.MaxClientMessage, "MaxServerMessage": protocol.MaxServerMessage,
 		"MaxStreams": protocol.MaxStreams, "MaxResume": protocol.MaxResume, "MaxResumeSize": protocol.MaxResumeSize, "HelloWithin": protocol.HelloTimeout,
@@ -181,18 +181,18 @@ func TestLimits(t *testing.T) { // [L1]
 		"WidthThumb": protocol.WidthThumb, "WidthSmall": protocol.WidthSmall, "WidthLarge": protocol.WidthLarge,
 		"TileSize": protocol.TileSize, "TileWidth": protocol.TileWidth, "TileWidthXL": protocol.TileWidthXL,
 		"TileWidthFine": protocol.TileWidthFine, "TileWidthFinest": protocol.TileWidthFinest, "TileDensity": protocol.TileDensity, "TileSideMost": protocol.MaxTiledSide,
-		"MaxQuery": text.MaxQuery, "MaxHits": protocol.MaxHits, "MaxAround": protocol.MaxSnippetContext, "MaxFoundMeetings": protocol.MaxFoundMeetings, "MaxFoundPlaces": protocol.MaxMeetingHits,
+		"MaxQuery": text.MaxQueryRunes, "MaxHits": protocol.MaxHits, "MaxAround": protocol.MaxSnippetContext, "MaxFoundMeetings": protocol.MaxFoundMeetings, "MaxFoundPlaces": protocol.MaxMeetingHits,
 		"MaxLivePoints": protocol.MaxLivePoints, "MaxVotes": meeting.MaxVotes, "MaxQuestion": meeting.MaxQuestion,
-		"MaxWishes": floor.MaxRequests, "MaxSaid": floor.MaxPastSpeeches, "MaxSeconds": floor.MaxSeconds, "MaxQuestions": floor.MaxQuestions, "MaxQuestionsOfOne": floor.MaxQuestionsPerPerson, "MaxQuestionText": floor.MaxQuestionText, "MaxNotes": secretariat.MaxNotes, "MaxNoteText": secretariat.MaxNoteText, "MaxSize": secretariat.MaxNotesSize, "MaxCalls": secretariat.MaxServiceRequests, "MaxCallText": secretariat.MaxServiceText, "MaxNotices": secretariat.MaxAnnouncements, "MaxNoticeText": secretariat.MaxAnnouncementText, "MaxRecent": secretariat.MaxRecent, "MaxPapers": secretariat.MaxSubmissions, "MaxReturnText": secretariat.MaxReturnText, "MaxConclusion": meeting.MaxConclusion, "MaxConclusions": meeting.MaxConclusions, "MaxConclusionsSize": meeting.MaxConclusionsSize, "MaxPlaces": notes.MaxPlaces, "MaxMarks": notes.MaxMarks,
+		"MaxWishes": floor.MaxRequests, "MaxSaid": floor.MaxPastSpeeches, "MaxSeconds": floor.MaxSeconds, "MaxQuestions": floor.MaxQuestions, "MaxQuestionsOfOne": floor.MaxQuestionsPerPerson, "MaxQuestionText": floor.MaxQuestionText, "MaxNotes": secretariat.MaxNotes, "MaxNoteText": secretariat.MaxNoteText, "MaxSize": secretariat.MaxNotesSize, "MaxCalls": secretariat.MaxServiceRequests, "MaxCallText": secretariat.MaxServiceText, "MaxNotices": secretariat.MaxAnnouncements, "MaxNoticeText": secretariat.MaxAnnouncementText, "MaxRecent": secretariat.MaxRecent, "MaxPapers": secretariat.MaxSubmissions, "MaxReturnText": secretariat.MaxReturnText, "MaxConclusion": meeting.MaxConclusion, "MaxConclusions": meeting.MaxConclusions, "MaxConclusionsSize": meeting.MaxConclusionsSize, "MaxPlaces": notes.MaxPositions, "MaxMarks": notes.MaxBookmarks,
 		"MaxText": task.MaxText, "MaxPaper": task.MaxSourceTitle, "MaxHelpers": task.MaxHelpers, "MaxFiles": task.MaxFiles, "MaxDepth": task.MaxDepth, "MaxFamily": task.MaxTreeSize, "MaxLed": task.MaxFormerAssignees,
-		"MaxOpen": task.MaxOpen, "MaxRecentSteps": task.MaxRecentSteps, "MaxSteps": task.MaxSteps, "MaxStepsSize": task.MaxStepsSize, "MaxBook": task.MaxListSize, "MaxBefore": task.MaxBefore, "MaxDays": task.MaxDays,
+		"MaxOpen": task.MaxOpen, "MaxRecentSteps": task.MaxRecentSteps, "MaxSteps": task.MaxSteps, "MaxStepsSize": task.MaxStepsSize, "MaxBook": task.MaxListSize, "MaxBefore": task.MaxAdvanceReminders, "MaxDays": task.MaxReminderDays,
 	}
 	var names []string
 	for name := range want {
 		names = append(names, name)
 	}
 	table := specRows(t, "Name")
-	sameSet(t, "limits", firstColumn(table), names)
+	assertSameSet(t, "limits", firstColumn(table), names)
 	for _, row := range table {
 		value := fmt.Sprint(want[row[0]])
 		if d, ok := want[row[0]].(time.Duration); ok {
@@ -205,7 +205,7 @@ func TestLimits(t *testing.T) { // [L1]
 }
 
 // The fields that SPEC.md lists for commands and events match their types, in order.
-func TestFields(t *testing.T) { // [C1] [E1]
+func TestSpecFieldsMatchCode(t *testing.T) { // [C1] [E1]
 	types := map[string]reflect.Type{}
 	for _, kind := range meeting.CommandKinds() {
 		c, err := meeting.DecodeCommand(fmt.Appendf(nil, `{"kind":%q}`, kind))
@@ -248,7 +248,7 @@ func TestFields(t *testing.T) { // [C1] [E1]
 	for name := range types {
 		all = append(all, name)
 	}
-	sameSet(t, "kinds", seen, all)
+	assertSameSet(t, "kinds", seen, all)
 }
 
 func fieldsOf(typ reflect.Type) (out []string) {
@@ -300,11 +300,11 @@ func permissionsFromGolden(t testing.TB) map[string][]string {
 }
 
 // The roles in SPEC.md match the golden permission tables.
-func TestRoles(t *testing.T) { // [C8]
+func TestSpecRolesMatchPermissions(t *testing.T) { // [C8]
 	cast := map[string][]string{
 		"desk": {"secretary"}, "secretary": {"secretary", "typist"}, "chair": {"chair", "typist"},
 		"may-preside": {"chair", "vice"}, "presenter": {"member"}, "speaker": {"member"}, "oneself": {"invited"},
-		// those who neither have nor requested the role
+		// participants who are not the presenter and have not asked to present
 		"audience": {"secretary", "typist", "chair", "vice", "delegate"},
 		"elector":  {"chair", "vice", "member"},
 		"preparer": {"delegate"},
@@ -342,7 +342,7 @@ func TestRoles(t *testing.T) { // [C8]
 }
 
 // The routes in SPEC.md match the server's.
-func TestRoutes(t *testing.T) { // [H6]
+func TestSpecRoutesMatchServer(t *testing.T) { // [H6]
 	source := ""
 	for _, file := range []string{"routes.go", "api/routes.go", "pages/routes.go"} {
 		data, err := os.ReadFile("../../server/internal/web/" + file)
@@ -361,5 +361,5 @@ func TestRoutes(t *testing.T) { // [H6]
 			served = append(served, m[1])
 		}
 	}
-	sameSet(t, "routes", firstColumn(specRows(t, "Route")), served)
+	assertSameSet(t, "routes", firstColumn(specRows(t, "Route")), served)
 }

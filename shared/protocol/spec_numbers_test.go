@@ -12,11 +12,11 @@ import (
 )
 
 // specRule returns the text of a SPEC.md rule as one line.
-func specRule(t testing.TB, mark string) string {
+func specRule(t testing.TB, ruleID string) string {
 	t.Helper()
-	_, rest, ok := strings.Cut(readSpec(t), "\n**["+mark+"]**")
+	_, rest, ok := strings.Cut(readSpec(t), "\n**["+ruleID+"]**")
 	if !ok {
-		t.Fatalf("SPEC.md has no rule [%s]", mark)
+		t.Fatalf("SPEC.md has no rule [%s]", ruleID)
 	}
 	if end := strings.Index(rest, "\n**["); end >= 0 {
 		rest = rest[:end]
@@ -25,10 +25,10 @@ func specRule(t testing.TB, mark string) string {
 }
 
 // The values stated in SPEC.md rules match the code.
-func TestStatedFacts(t *testing.T) { // [D1] [D5] [P1] [P2] [P5]
+func TestSpecValuesMatchCode(t *testing.T) { // [D1] [D5] [P1] [P2] [P5]
 	for _, c := range []struct{ mark, want string }{
 		{"D1", discovery.ServiceType},
-		{"D3", fmt.Sprintf("at most %d code points", discovery.MaxName)},
+		{"D3", fmt.Sprintf("at most %d code points", discovery.MaxNameRunes)},
 		{"D5", fmt.Sprintf("Without a port, %d is meant", discovery.DefaultPort)},
 		{"P1", fmt.Sprintf("%d characters", len(keypin.Fingerprint{1}.String()))},
 		{"P2", keypin.RoomCAUnit},
@@ -52,7 +52,7 @@ func TestStatedFacts(t *testing.T) { // [D1] [D5] [P1] [P2] [P5]
 }
 
 // The server's limits cannot be imported, so they are read from its source.
-func TestStatedServerLimits(t *testing.T) { // [G5] [G6] [H1] [M2] [N6] [L2]
+func TestSpecServerLimitsMatchCode(t *testing.T) { // [G5] [G6] [H1] [M2] [N6] [L2]
 	for _, c := range []struct{ file, source, mark, want string }{
 		{"auth/account/service.go", `OwnDeviceTTL\s+= 30 \* 24 \* time\.Hour`, "G5", "lasts 30 days"},
 		{"auth/account/service.go", `SharedDeviceTTL\s+= 12 \* time\.Hour`, "G5", "`shared` device 12 hours"},

@@ -49,7 +49,7 @@ func checkTask(kind string, data []byte, seen map[string]bool) error {
 }
 
 // The fields that SPEC.md lists for task commands and events match their types, in order.
-func TestFieldsOfTasks(t *testing.T) { // [Z2] [Z4]
+func TestSpecTaskFieldsMatchCode(t *testing.T) { // [Z2] [Z4]
 	types := map[string]reflect.Type{}
 	for _, kind := range task.CommandKinds() {
 		c, err := task.DecodeCommand(fmt.Appendf(nil, `{"kind":%q}`, kind))
@@ -82,11 +82,11 @@ func TestFieldsOfTasks(t *testing.T) { // [Z2] [Z4]
 	for name := range types {
 		all = append(all, name)
 	}
-	sameSet(t, "kinds", seen, all)
+	assertSameSet(t, "kinds", seen, all)
 }
 
 // The task roles in SPEC.md match the golden permission table.
-func TestRolesOfTasks(t *testing.T) { // [Z2]
+func TestSpecTaskRolesMatchPermissions(t *testing.T) { // [Z2]
 	data, err := os.ReadFile("../domain/task/testdata/rights.txt")
 	if err != nil {
 		t.Fatal(err)

@@ -64,8 +64,8 @@ func specExamples(t testing.TB) (out []specExample) {
 	return out
 }
 
-// bodies maps the labels of standalone examples to their types.
-var bodies = map[string]reflect.Type{
+// exampleBodyTypes maps the labels of standalone examples to their types.
+var exampleBodyTypes = map[string]reflect.Type{
 	"MeetingSnapshot":   reflect.TypeFor[meeting.State](),
 	"ItemSnapshot":      reflect.TypeFor[meeting.Content](),
 	"DeskSnapshot":      reflect.TypeFor[secretariat.State](),
@@ -76,7 +76,7 @@ var bodies = map[string]reflect.Type{
 	"Rule":              reflect.TypeFor[roster.Rule](),
 	"DaysOff":           reflect.TypeFor[workday.Schedule](),
 	"Name":              reflect.TypeFor[roster.SetRoomName](),
-	"Ticket":            reflect.TypeFor[ticket](),
+	"Ticket":            reflect.TypeFor[socketTicket](),
 	"Health":            reflect.TypeFor[protocol.Health](),
 	"HealthReport":      reflect.TypeFor[protocol.HealthReport](),
 	"RoomInfo":          reflect.TypeFor[protocol.RoomInfo](),
@@ -123,13 +123,13 @@ var bodies = map[string]reflect.Type{
 	"Problem":           reflect.TypeFor[protocol.Problem](),
 }
 
-// ticket is the response of POST /v1/socket-ticket.
-type ticket struct {
+// socketTicket is the response of POST /v1/socket-ticket.
+type socketTicket struct {
 	Ticket string `json:"ticket"`
 }
 
 // Every example in SPEC.md round-trips through the code.
-func TestExamples(t *testing.T) {
+func TestSpecExamplesRoundTrip(t *testing.T) {
 	seen := map[string]bool{}
 	for _, b := range specExamples(t) {
 		var err error
@@ -151,7 +151,7 @@ func TestExamples(t *testing.T) {
 		case "task command", "task event", "TasksSnapshot":
 			err = checkTask(b.kind, b.data, seen)
 		default:
-			typ, ok := bodies[b.kind]
+			typ, ok := exampleBodyTypes[b.kind]
 			if !ok {
 				t.Errorf("SPEC.md, line %d: no such kind of example: %s", b.line, b.kind)
 				continue
@@ -164,7 +164,7 @@ func TestExamples(t *testing.T) {
 		}
 	}
 	want := []string{"roster room.named", "roster person.set", "roster person.removed", "roster list.set"}
-	for name := range bodies {
+	for name := range exampleBodyTypes {
 		want = append(want, name)
 	}
 	for _, kind := range meeting.CommandKinds() {
@@ -182,10 +182,10 @@ func TestExamples(t *testing.T) {
 	for _, kind := range task.EventKinds() {
 		want = append(want, "task event "+kind)
 	}
-	for _, typ := range constants(t, "protocol.go", "Type") {
+	for _, typ := range constantValues(t, "protocol.go", "Type") {
 		want = append(want, "message "+typ)
 	}
-	for _, kind := range constants(t, "codes.go", "Presence") {
+	for _, kind := range constantValues(t, "codes.go", "Presence") {
 		want = append(want, "presence "+kind)
 	}
 	slices.Sort(want)
@@ -210,16 +210,16 @@ func decodeStrict(data []byte, into any) error {
 	return sameJSON(data, again)
 }
 
-func sameJSON(page, program []byte) error {
+func sameJSON(fromSpec, fromCode []byte) error {
 	var a, b any
-	if err := json.Unmarshal(page, &a); err != nil {
+	if err := json.Unmarshal(fromSpec, &a); err != nil {
 		return err
 	}
-	if err := json.Unmarshal(program, &b); err != nil {
+	if err := json.Unmarshal(fromCode, &b); err != nil {
 		return err
 	}
 	if !reflect.DeepEqual(a, b) {
-		return fmt.Errorf("the program writes\n%s\nfor\n%s", program, page)
+		return fmt.Errorf("the program writes\n%s\nfor\n%s", fromCode, fromSpec)
 	}
 	return nil
 }

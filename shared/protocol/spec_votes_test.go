@@ -38,7 +38,7 @@ func TestSpecListsAllVoteFields(t *testing.T) { // [Q15] [Q16]
 			}
 		}
 	}
-	for _, value := range constants(t, "../domain/poll/tally.go", "") {
+	for _, value := range constantValues(t, "../domain/poll/tally.go", "") {
 		if !strings.Contains(all, "`"+value+"`") {
 			t.Errorf("SPEC.md does not have the verdict or reason %q", value)
 		}
@@ -54,7 +54,7 @@ func TestSpecListsAllVoteFields(t *testing.T) { // [Q15] [Q16]
 	}
 }
 
-// The examples must be accepted by the server.
+// The annotation examples in SPEC.md must pass the server's validation.
 func TestSpecInkExamplesAreValid(t *testing.T) { // [W4]
 	found := regexp.MustCompile(`"ink":"([^"]*)"`).FindAllStringSubmatch(readSpec(t), -1)
 	if len(found) == 0 {

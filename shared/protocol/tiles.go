@@ -1,7 +1,7 @@
 package protocol
 
 // Limits on tile widths above TileWidthXL. TileDensity is the pixels per point of a page at 600 % zoom on a 3x screen.
-// TileSideMost is the largest page side, in pixels, that the renderer handles accurately.
+// MaxTiledSide is the largest page side, in pixels, that the renderer handles accurately.
 const (
 	TileDensity  = 24
 	MaxTiledSide = 50_000
@@ -12,7 +12,7 @@ var TileWidths = []int{TileWidth, TileWidthXL, TileWidthFine, TileWidthFinest}
 
 // MaxTileWidth returns the largest of TileWidths available for a page of w x h points. TileWidthXL is always
 // available. A larger width is available only if the previous one has fewer than TileDensity pixels per point and the
-// page is at most TileSideMost pixels high.
+// page is at most MaxTiledSide pixels high.
 func MaxTileWidth(w, h float64) int {
 	finest := TileWidthXL
 	for _, finer := range TileWidths {

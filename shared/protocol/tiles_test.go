@@ -10,7 +10,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func TestFinestTiles(t *testing.T) { // [H21]
+func TestMaxTileWidth(t *testing.T) { // [H21]
 	const mm = 72 / 25.4
 	for _, c := range []struct {
 		name string

@@ -11,14 +11,14 @@ import (
 	"phonghop/shared/replica"
 )
 
-// exercise calls the replica as the UI does, whatever its state.
-func exercise(t *testing.T, r *replica.Replica) {
+// callAllMethods calls the replica as the UI does, whatever its state.
+func callAllMethods(t *testing.T, r *replica.Replica) {
 	place := meeting.PageRef{Document: "d1", Page: 2}
 	for i, c := range []meeting.Command{
 		meeting.ShowPage{Item: "i1", PageRef: place}, meeting.RecallFollowers{Item: "i1"}, meeting.RequestPresenter{Item: "i1"},
 		meeting.SetItemState{Item: "i1", To: meeting.Running}, meeting.SetItemState{Item: "i1", To: meeting.Done},
 		meeting.OpenSitting{}, meeting.EndSitting{}, meeting.Publish{}, meeting.RemoveParticipant{Person: "head"},
-		meeting.SetAudience{ID: "i1", Restricted: true}, meeting.ReplaceDocument{Item: "i1", Document: "d1", Hash: hash("b"), Name: "b", Pages: 1, Bytes: 1},
+		meeting.SetAudience{ID: "i1", Restricted: true}, meeting.ReplaceDocument{Item: "i1", Document: "d1", Hash: fakeHash("b"), Name: "b", Pages: 1, Bytes: 1},
 		meeting.RemoveDocument{Item: "i1", Document: "d1"}, meeting.Close{},
 	} {
 		_ = r.Try(noon, "m1", c) // a refusal is fine
@@ -57,7 +57,7 @@ func exercise(t *testing.T, r *replica.Replica) {
 // FuzzImport imports corrupt files. [V6]
 func FuzzImport(f *testing.F) {
 	c := newLiveClient(f)
-	if _, err := c.Submit(noon, "k1", "meeting/m1", show(3)); err != nil {
+	if _, err := c.Submit(noon, "k1", "meeting/m1", showPageCommand(3)); err != nil {
 		f.Fatal(err)
 	}
 	for _, saved := range [][]byte{must(c.ExportRoom()), must(c.ExportMeeting("m1")), must(c.ExportOutbox())} {
@@ -76,7 +76,7 @@ func FuzzImport(f *testing.F) {
 				t.Fatal(err)
 			}
 			c.Open("m1")
-			exercise(t, c.Replica)
+			callAllMethods(t, c.Replica)
 		}
 	})
 }
@@ -103,7 +103,7 @@ func FuzzReceive(f *testing.F) {
 	f.Add([]byte(`{"type":"refused","command":"k1"}` + "\n" + `{"type":"presence","stream":"room","body":{"kind":"meetings"}}`))
 	f.Fuzz(func(t *testing.T, data []byte) {
 		c := newLiveClient(t)
-		if _, err := c.Submit(noon, "k1", "meeting/m1", show(3)); err != nil {
+		if _, err := c.Submit(noon, "k1", "meeting/m1", showPageCommand(3)); err != nil {
 			t.Fatal(err)
 		}
 		for l := range bytes.Lines(data) {
@@ -118,6 +118,6 @@ func FuzzReceive(f *testing.F) {
 				break
 			}
 		}
-		exercise(t, c.Replica)
+		callAllMethods(t, c.Replica)
 	})
 }

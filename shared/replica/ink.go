@@ -11,23 +11,23 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// layerSub is a current or former subscription to a shared layer.
-type layerSub struct {
+// layerSubscription is a current or former subscription to a shared layer.
+type layerSubscription struct {
 	subscription
-	open bool
+	isOpen bool
 }
 
-// notesSub is the subscription to the user's private notes in a meeting.
-type notesSub struct {
+// notesSubscription is the subscription to the user's private notes in a meeting.
+type notesSubscription struct {
 	subscription
-	open       bool
+	isOpen     bool
 	confirmed  notes.State
 	predicted  notes.State
 	toResubmit []meeting.Command // see TakeResubmissions
 }
 
-func inkStream(id string, layerID meeting.LayerID) string {
-	return protocol.InkStream(id, string(layerID.Item), string(layerID.Document))
+func inkStream(meetingID string, layerID meeting.LayerID) string {
+	return protocol.InkStream(meetingID, string(layerID.Item), string(layerID.Document))
 }
 
 func layerIDOf(name protocol.StreamName) meeting.LayerID {
@@ -35,117 +35,117 @@ func layerIDOf(name protocol.StreamName) meeting.LayerID {
 }
 
 // OpenLayer subscribes to a document's shared layer while the document is on screen. The meeting must be open too.
-func (r *Replica) OpenLayer(id string, layerID meeting.LayerID) Effects {
+func (r *Replica) OpenLayer(meetingID string, layerID meeting.LayerID) Effects {
 	var e Effects
-	f := r.meeting(id)
+	f := r.meeting(meetingID)
 	l, ok := f.layers[layerID]
 	if !ok {
-		l = &layerSub{}
+		l = &layerSubscription{}
 		f.layers[layerID] = l
 	}
-	l.open = true
+	l.isOpen = true
 	r.subscribeLayer(f, layerID, l, &e)
 	return e
 }
 
 // subscribeLayer subscribes to a layer if it is open and visible to the user.
-func (r *Replica) subscribeLayer(f *meetingSub, layerID meeting.LayerID, l *layerSub, e *Effects) {
-	if !l.open || r.phase == offline || !f.live || l.live || l.waiting() || l.code != "" ||
-		!f.confirmed.MaySee(r.opt.Person, layerID.Item) || r.subscriptionCount() >= protocol.MaxStreams {
+func (r *Replica) subscribeLayer(sub *meetingSubscription, layerID meeting.LayerID, l *layerSubscription, effects *Effects) {
+	if !l.isOpen || r.phase == offline || !sub.isLive || l.isLive || l.isAwaitingResponse() || l.refusalCode != "" ||
+		!sub.confirmed.MaySee(r.options.Person, layerID.Item) || r.subscriptionCount() >= protocol.MaxStreams {
 		return
 	}
-	e.subscribe(requestStream(&l.subscription, inkStream(f.id, layerID)))
+	effects.subscribe(requestStream(&l.subscription, inkStream(sub.id, layerID)))
 }
 
 // CloseLayer unsubscribes from a layer and removes its cached state. Pending commands are kept.
-func (r *Replica) CloseLayer(id string, layerID meeting.LayerID) Effects {
+func (r *Replica) CloseLayer(meetingID string, layerID meeting.LayerID) Effects {
 	var e Effects
-	f, ok := r.meetings[id]
+	f, ok := r.meetings[meetingID]
 	if !ok || f.layers[layerID] == nil {
 		return e
 	}
 	l := f.layers[layerID]
-	l.open = false
-	e.unsubscribe(releaseStream(&l.subscription, inkStream(id, layerID))...)
+	l.isOpen = false
+	e.unsubscribe(releaseStream(&l.subscription, inkStream(meetingID, layerID))...)
 	r.evictLayer(f, layerID, &e)
 	r.rebase(f, &e)
 	return e
 }
 
 // evictLayer removes a layer's cached state, and its subscription once no response is outstanding.
-func (r *Replica) evictLayer(f *meetingSub, layerID meeting.LayerID, e *Effects) {
-	l := f.layers[layerID]
-	if l.cached {
-		e.markChanged(inkStream(f.id, layerID))
+func (r *Replica) evictLayer(sub *meetingSubscription, layerID meeting.LayerID, effects *Effects) {
+	l := sub.layers[layerID]
+	if l.isCached {
+		effects.markChanged(inkStream(sub.id, layerID))
 	}
-	l.cached, l.epoch, l.seq = false, "", 0
-	f.confirmed = f.confirmed.EvictLayer(layerID)
-	if !l.open && l.outstanding == 0 {
-		delete(f.layers, layerID)
+	l.isCached, l.epoch, l.seq = false, "", 0
+	sub.confirmed = sub.confirmed.EvictLayer(layerID)
+	if !l.isOpen && l.pendingResponses == 0 {
+		delete(sub.layers, layerID)
 	}
 }
 
 // Layer returns a document's shared layer with the user's pending strokes applied. known is false if no confirmed
 // state is cached.
-func (r *Replica) Layer(id string, layerID meeting.LayerID) (l ink.Layer, known bool) {
-	f, ok := r.meetings[id]
+func (r *Replica) Layer(meetingID string, layerID meeting.LayerID) (l ink.Layer, known bool) {
+	f, ok := r.meetings[meetingID]
 	if !ok {
 		return l, false
 	}
 	followed, ok := f.layers[layerID]
-	return f.predicted.Layers[layerID], ok && followed.cached
+	return f.predicted.Layers[layerID], ok && followed.isCached
 }
 
 // OpenNotes subscribes to the user's private notes in a meeting.
-func (r *Replica) OpenNotes(id string) Effects {
+func (r *Replica) OpenNotes(meetingID string) Effects {
 	var e Effects
-	f := r.meeting(id)
-	f.notes.open = true
-	if r.phase != offline && !f.notes.live && !f.notes.waiting() {
-		e.subscribe(requestStream(&f.notes.subscription, protocol.PrivateStream(id)))
+	f := r.meeting(meetingID)
+	f.notes.isOpen = true
+	if r.phase != offline && !f.notes.isLive && !f.notes.isAwaitingResponse() {
+		e.subscribe(requestStream(&f.notes.subscription, protocol.PrivateStream(meetingID)))
 	}
 	return e
 }
 
 // CloseNotes unsubscribes from the private notes and keeps their cached state.
-func (r *Replica) CloseNotes(id string) Effects {
+func (r *Replica) CloseNotes(meetingID string) Effects {
 	var e Effects
-	if f, ok := r.meetings[id]; ok && f.notes.open {
-		f.notes.open = false
-		e.unsubscribe(releaseStream(&f.notes.subscription, protocol.PrivateStream(id))...)
+	if f, ok := r.meetings[meetingID]; ok && f.notes.isOpen {
+		f.notes.isOpen = false
+		e.unsubscribe(releaseStream(&f.notes.subscription, protocol.PrivateStream(meetingID))...)
 	}
 	return e
 }
 
 // Notes returns the user's private notes in a meeting with pending commands applied. known is false if no confirmed
 // state is cached.
-func (r *Replica) Notes(id string) (s notes.State, known bool) {
-	f, ok := r.meetings[id]
+func (r *Replica) Notes(meetingID string) (s notes.State, known bool) {
+	f, ok := r.meetings[meetingID]
 	if !ok {
 		return s, false
 	}
-	return f.notes.predicted, f.notes.cached
+	return f.notes.predicted, f.notes.isCached
 }
 
-func (r *Replica) evictNotes(f *meetingSub, e *Effects) {
-	if f.notes.cached {
-		e.markChanged(protocol.PrivateStream(f.id))
+func (r *Replica) evictNotes(sub *meetingSubscription, effects *Effects) {
+	if sub.notes.isCached {
+		effects.markChanged(protocol.PrivateStream(sub.id))
 	}
-	f.notes.cached, f.notes.epoch, f.notes.seq = false, "", 0
-	f.notes.confirmed = notes.State{}
+	sub.notes.isCached, sub.notes.epoch, sub.notes.seq = false, "", 0
+	sub.notes.confirmed = notes.State{}
 }
 
 // applyNoteEvents applies events to the private notes atomically.
-func (r *Replica) applyNoteEvents(f *meetingSub, events []protocol.Event) error {
-	s := f.notes.confirmed
+func (r *Replica) applyNoteEvents(sub *meetingSubscription, events []protocol.Event) error {
+	s := sub.notes.confirmed
 	for _, ev := range events {
 		event, err := notes.Decode(ev.Body, ev.At)
 		if err != nil {
-			return protocolError("%s %d: %v", protocol.PrivateStream(f.id), ev.Seq, err)
+			return protocolError("%s %d: %v", protocol.PrivateStream(sub.id), ev.Seq, err)
 		}
 		s = notes.Apply(s, event)
 	}
-	f.notes.confirmed = s
+	sub.notes.confirmed = s
 	for _, ev := range events {
 		r.markApplied(ev)
 	}
@@ -153,31 +153,31 @@ func (r *Replica) applyNoteEvents(f *meetingSub, events []protocol.Event) error 
 }
 
 // predictNotes applies a pending command to the predicted notes.
-func (r *Replica) predictNotes(f *meetingSub, p *pendingCommand) {
-	e, err := notes.Decide(f.notes.predicted, p.command, f.pageBounds(p.command), p.at)
+func (r *Replica) predictNotes(sub *meetingSubscription, p *pendingCommand) {
+	e, err := notes.Decide(sub.notes.predicted, p.command, sub.pageBounds(p.command), p.submittedAt)
 	if err != nil || e == nil {
 		return
 	}
-	f.notes.predicted = notes.Apply(f.notes.predicted, *e)
-	if stream := protocol.PrivateStream(f.id); !slices.Contains(f.touched, stream) {
-		f.touched = append(f.touched, stream)
+	sub.notes.predicted = notes.Apply(sub.notes.predicted, *e)
+	if stream := protocol.PrivateStream(sub.id); !slices.Contains(sub.predictedStreams, stream) {
+		sub.predictedStreams = append(sub.predictedStreams, stream)
 	}
 }
 
 // TryNotes checks a command on the private notes against the predicted state. It returns nil or a *meeting.Refusal.
-func (r *Replica) TryNotes(local time.Time, id string, c meeting.Command) error {
-	f, ok := r.meetings[id]
+func (r *Replica) TryNotes(localNow time.Time, meetingID string, c meeting.Command) error {
+	f, ok := r.meetings[meetingID]
 	if !ok {
-		f = &meetingSub{}
+		f = &meetingSubscription{}
 	}
-	_, err := notes.Decide(f.notes.predicted, c, f.pageBounds(c), r.ServerTime(local))
+	_, err := notes.Decide(f.notes.predicted, c, f.pageBounds(c), r.ServerTime(localNow))
 	return err
 }
 
 // pageBounds returns the known page bounds of the document that a command targets.
-func (f *meetingSub) pageBounds(c meeting.Command) ink.PageBounds {
+func (sub *meetingSubscription) pageBounds(c meeting.Command) ink.PageBounds {
 	id := meeting.TargetLayer(c)
-	doc, ok := f.confirmed.Contents[id.Item].Document(id.Document)
+	doc, ok := sub.confirmed.Contents[id.Item].Document(id.Document)
 	if !ok {
 		return ink.PageBounds{}
 	}
@@ -187,7 +187,7 @@ func (f *meetingSub) pageBounds(c meeting.Command) ink.PageBounds {
 	}}
 }
 
-func sortedLayerIDs(m map[meeting.LayerID]*layerSub) []meeting.LayerID {
+func sortedLayerIDs(m map[meeting.LayerID]*layerSubscription) []meeting.LayerID {
 	out := make([]meeting.LayerID, 0, len(m))
 	for id := range m {
 		out = append(out, id)

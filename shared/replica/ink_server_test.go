@@ -17,11 +17,11 @@ import (
 // inkServer is a fake server with one meeting, a running item and its document, the shared layer, and one person's
 // notes.
 type inkServer struct {
-	t     *testing.T
-	state meeting.State
-	notes notes.State
-	log   map[string][]protocol.Event
-	done  map[string][]protocol.Position
+	t        *testing.T
+	state    meeting.State
+	notes    notes.State
+	log      map[string][]protocol.Event
+	receipts map[string][]protocol.Position
 }
 
 var (
@@ -36,7 +36,7 @@ const (
 )
 
 func newInkServer(t *testing.T) *inkServer {
-	d := &inkServer{t: t, log: map[string][]protocol.Event{}, done: map[string][]protocol.Position{}}
+	d := &inkServer{t: t, log: map[string][]protocol.Event{}, receipts: map[string][]protocol.Position{}}
 	for i, c := range []meeting.Command{
 		meeting.Create{Description: meeting.Description{Title: "Phiên họp"}, Creator: meeting.Participant{Name: "Thư ký"}},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: "an", Name: "An", Roles: []meeting.Role{meeting.Chair}}},
@@ -63,13 +63,13 @@ func newInkServer(t *testing.T) *inkServer {
 func (d *inkServer) appendEvent(stream, by, id string, body []byte) {
 	seq := uint64(len(d.log[stream]) + 1)
 	d.log[stream] = append(d.log[stream], protocol.Event{Seq: seq, Command: id, At: midday, By: by, Body: body})
-	d.done[id] = append(slices.DeleteFunc(d.done[id], func(p protocol.Position) bool { return p.Stream == stream }),
+	d.receipts[id] = append(slices.DeleteFunc(d.receipts[id], func(p protocol.Position) bool { return p.Stream == stream }),
 		protocol.Position{Stream: stream, Epoch: epoch, Seq: seq})
 }
 
 // execute executes a command on the meeting.
 func (d *inkServer) execute(by, id string, c meeting.Command) string {
-	events, err := meeting.Decide(d.state, meeting.Actor{Person: meeting.PersonID(by), Admin: by == "desk"}, c, midday)
+	events, err := meeting.Decide(d.state, meeting.Actor{Person: meeting.PersonID(by), IsAdmin: by == "desk"}, c, midday)
 	var r *meeting.Refusal
 	if errors.As(err, &r) {
 		return string(r.Code)
@@ -102,7 +102,7 @@ func (d *inkServer) handle(person string, m protocol.Message) (out []protocol.Me
 			out = append(out, d.streamMessage(at))
 		}
 	case protocol.TypeCommand:
-		if at, ok := d.done[m.Command]; ok {
+		if at, ok := d.receipts[m.Command]; ok {
 			return []protocol.Message{{Type: protocol.TypeDone, Command: m.Command, Positions: at}}
 		}
 		c, err := meeting.DecodeCommand(m.Body)
@@ -127,7 +127,7 @@ func (d *inkServer) handle(person string, m protocol.Message) (out []protocol.Me
 				out = append(out, protocol.Message{Type: protocol.TypeEvent, Stream: s, Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, Body: e.Body})
 			}
 		}
-		out = append(out, protocol.Message{Type: protocol.TypeDone, Command: m.Command, Positions: d.done[m.Command]})
+		out = append(out, protocol.Message{Type: protocol.TypeDone, Command: m.Command, Positions: d.receipts[m.Command]})
 	}
 	return out
 }
@@ -180,103 +180,103 @@ func (d *inkServer) streamMessage(at protocol.Position) protocol.Message {
 type tablet struct {
 	*replica.Replica
 	t               *testing.T
-	d               *inkServer
+	server          *inkServer
 	person          string
 	online, sending bool
-	out             []protocol.Message
+	outgoing        []protocol.Message
 	done, lost      []string
 	refused         []replica.Refused
 }
 
 func newTablet(t *testing.T, d *inkServer, person string) *tablet {
-	return &tablet{t: t, d: d, person: person, Replica: replica.New(replica.Options{Person: meeting.PersonID(person), Client: "c"})}
+	return &tablet{t: t, server: d, person: person, Replica: replica.New(replica.Options{Person: meeting.PersonID(person), Client: "c"})}
 }
 
-func (x *tablet) do(e replica.Effects) {
-	x.t.Helper()
-	x.done = append(x.done, e.Done...)
-	x.refused = append(x.refused, e.Refused...)
-	for _, l := range e.Lost {
-		x.lost = append(x.lost, l.Stream)
+func (tab *tablet) applyEffects(e replica.Effects) {
+	tab.t.Helper()
+	tab.done = append(tab.done, e.Done...)
+	tab.refused = append(tab.refused, e.Refused...)
+	for _, l := range e.LostStreams {
+		tab.lost = append(tab.lost, l.Stream)
 	}
-	if x.online {
-		x.send(e.Send)
+	if tab.online {
+		tab.send(e.Send)
 	}
 }
 
-func (x *tablet) send(all []protocol.Message) {
-	x.t.Helper()
-	x.out = append(x.out, all...)
-	if x.sending {
+func (tab *tablet) send(all []protocol.Message) {
+	tab.t.Helper()
+	tab.outgoing = append(tab.outgoing, all...)
+	if tab.sending {
 		return // messages caused by a response are sent after the earlier responses
 	}
-	x.sending = true
-	for len(x.out) > 0 {
-		m := x.out[0]
-		x.out = x.out[1:]
-		for _, answer := range x.d.handle(x.person, m) {
-			x.receive(answer)
+	tab.sending = true
+	for len(tab.outgoing) > 0 {
+		m := tab.outgoing[0]
+		tab.outgoing = tab.outgoing[1:]
+		for _, answer := range tab.server.handle(tab.person, m) {
+			tab.receive(answer)
 		}
 	}
-	x.sending = false
+	tab.sending = false
 }
 
-func (x *tablet) receive(m protocol.Message) {
-	x.t.Helper()
-	e, err := x.Receive(midday, m)
+func (tab *tablet) receive(m protocol.Message) {
+	tab.t.Helper()
+	e, err := tab.Receive(midday, m)
 	if err != nil {
-		x.t.Fatal(err)
+		tab.t.Fatal(err)
 	}
-	x.do(e)
+	tab.applyEffects(e)
 }
 
-func (x *tablet) connect() {
-	x.t.Helper()
-	x.online = true
-	x.send(x.Connected(midday))
+func (tab *tablet) connect() {
+	tab.t.Helper()
+	tab.online = true
+	tab.send(tab.Connected(midday))
 }
 
-func (x *tablet) disconnect() {
-	x.online = false
-	x.Disconnected()
+func (tab *tablet) disconnect() {
+	tab.online = false
+	tab.Disconnected()
 }
 
-func (x *tablet) write(stream, id string) {
-	x.t.Helper()
+func (tab *tablet) addStroke(stream, id string) {
+	tab.t.Helper()
 	packed, err := ink.Pack([]ink.Point{{X: 1, Y: 2}}, false)
 	if err != nil {
-		x.t.Fatal(err)
+		tab.t.Fatal(err)
 	}
-	e, err := x.Submit(midday, "k-"+id, stream, meeting.AddStroke{Item: "i1", Document: "d1",
+	e, err := tab.Submit(midday, "k-"+id, stream, meeting.AddStroke{Item: "i1", Document: "d1",
 		Stroke: ink.Stroke{ID: id, Page: 1, Version: 1, Tool: ink.Pen, Ink: packed}})
 	if err != nil {
-		x.t.Fatal(err)
+		tab.t.Fatal(err)
 	}
-	if !slices.Contains(e.Changed, stream) {
-		x.t.Errorf("%s does not show at once: %v", id, e.Changed)
+	if !slices.Contains(e.ChangedStreams, stream) {
+		tab.t.Errorf("%s does not show at once: %v", id, e.ChangedStreams)
 	}
-	x.do(e)
+	tab.applyEffects(e)
 }
 
-func ids(l ink.Layer) (out []string) {
+func strokeIDs(l ink.Layer) (out []string) {
 	for _, s := range l.Page(0) {
 		out = append(out, s.ID)
 	}
 	return out
 }
 
-func (x *tablet) wantLayer(want ...string) {
-	x.t.Helper()
-	l, _ := x.Layer("m1", testLayer)
-	if got := ids(l); !slices.Equal(got, want) {
-		x.t.Errorf("the layer has %v, want %v", got, want)
+func (tab *tablet) wantLayer(want ...string) {
+	tab.t.Helper()
+	l, _ := tab.Layer("m1", testLayer)
+	if got := strokeIDs(l); !slices.Equal(got, want) {
+		tab.t.Errorf("the layer has %v, want %v", got, want)
 	}
 }
 
-func (x *tablet) wantNotes(want ...string) {
-	x.t.Helper()
-	s, _ := x.Notes("m1")
-	if got := ids(s.Layer(testLayer)); !slices.Equal(got, want) {
-		x.t.Errorf("the notes have %v, want %v", got, want)
+func (tab *tablet) wantNotes(want ...string) {
+	tab.t.Helper()
+	s, _ := tab.Notes("m1")
+	if got := strokeIDs(s.Layer(testLayer)); !slices.Equal(got, want) {
+		tab.t.Errorf("the notes have %v, want %v", got, want)
 	}
 }

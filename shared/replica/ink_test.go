@@ -16,18 +16,18 @@ import (
 func TestSharedLayerAcrossDisconnect(t *testing.T) {
 	d := newInkServer(t)
 	x := newTablet(t, d, "an")
-	x.do(x.Open("m1"))
+	x.applyEffects(x.Open("m1"))
 	x.connect()
-	x.do(x.OpenLayer("m1", testLayer))
+	x.applyEffects(x.OpenLayer("m1", testLayer))
 	if s, _ := x.Status(layerStream); s != replica.Live {
 		t.Fatalf("the layer is %v", s)
 	}
-	x.write(layerStream, "s1")
+	x.addStroke(layerStream, "s1")
 	x.wantLayer("s1")
 	x.disconnect()
-	x.write(layerStream, "s2")
+	x.addStroke(layerStream, "s2")
 	x.wantLayer("s1", "s2")
-	x.write(layerStream, "s3")
+	x.addStroke(layerStream, "s3")
 	if code := d.execute("an", "other", meeting.OpenInk{Item: "i1"}); code != "" {
 		t.Fatal(code)
 	}
@@ -39,11 +39,11 @@ func TestSharedLayerAcrossDisconnect(t *testing.T) {
 	if code := d.execute("binh", "other3", meeting.AddStroke{Item: "i1", Document: "d1", Stroke: other}); code != "" {
 		t.Fatal(code)
 	}
-	// The first of the two arrived before the disconnect.
-	x.d.handle("an", protocol.Message{Type: protocol.TypeCommand, Command: "k-s2", Stream: layerStream, Body: body(t, x, 0)})
+	// The first of the two pending commands reached the server before the disconnect.
+	x.server.handle("an", protocol.Message{Type: protocol.TypeCommand, Command: "k-s2", Stream: layerStream, Body: pendingCommandBody(t, x, 0)})
 	x.connect()
 	x.wantLayer("s1", "b1", "s2", "s3")
-	if got := ids(d.state.Layers[testLayer]); !slices.Equal(got, []string{"s1", "b1", "s2", "s3"}) || x.PendingCount() != 0 {
+	if got := strokeIDs(d.state.Layers[testLayer]); !slices.Equal(got, []string{"s1", "b1", "s2", "s3"}) || x.PendingCount() != 0 {
 		t.Errorf("the server has %v, %d wait", got, x.PendingCount())
 	}
 	if !slices.Equal(x.done, []string{"k-s1", "k-s2", "k-s3"}) {
@@ -51,10 +51,10 @@ func TestSharedLayerAcrossDisconnect(t *testing.T) {
 	}
 }
 
-// body returns the encoded body of a pending command.
-func body(t *testing.T, x *tablet, i int) json.RawMessage {
+// pendingCommandBody returns the encoded body of a pending command.
+func pendingCommandBody(t *testing.T, tab *tablet, i int) json.RawMessage {
 	t.Helper()
-	data, err := meeting.EncodeCommand(x.Pending()[i].Command)
+	data, err := meeting.EncodeCommand(tab.Pending()[i].Command)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -66,9 +66,9 @@ func TestHiddenLayerIsEvicted(t *testing.T) { // [W1a]
 	d := newInkServer(t)
 	chair, x := newTablet(t, d, "an"), newTablet(t, d, "binh")
 	for _, y := range []*tablet{chair, x} {
-		y.do(y.Open("m1"))
+		y.applyEffects(y.Open("m1"))
 		y.connect()
-		y.do(y.OpenLayer("m1", testLayer))
+		y.applyEffects(y.OpenLayer("m1", testLayer))
 	}
 	told := 0
 	tell := func(to ...*tablet) {
@@ -86,7 +86,7 @@ func TestHiddenLayerIsEvicted(t *testing.T) { // [W1a]
 			t.Fatal(code)
 		}
 	}
-	chair.write(layerStream, "s1")
+	chair.addStroke(layerStream, "s1")
 	tell(x)
 	x.wantLayer("s1")
 	hide("hide", true)
@@ -96,7 +96,7 @@ func TestHiddenLayerIsEvicted(t *testing.T) { // [W1a]
 	if l, _ := x.Layer("m1", testLayer); !l.Hidden {
 		t.Error("the layer is not hidden")
 	}
-	chair.write(layerStream, "s2")
+	chair.addStroke(layerStream, "s2")
 	told = len(d.log[layerStream])
 	x.disconnect()
 	x.connect()
@@ -110,17 +110,17 @@ func TestHiddenLayerIsEvicted(t *testing.T) { // [W1a]
 func TestLayerIsEvictedWhenAccessIsLost(t *testing.T) {
 	d := newInkServer(t)
 	x := newTablet(t, d, "binh")
-	x.do(x.Open("m1"))
-	x.do(x.OpenLayer("m1", testLayer)) // before anything is known
+	x.applyEffects(x.Open("m1"))
+	x.applyEffects(x.OpenLayer("m1", testLayer)) // before anything is known
 	x.connect()
 	if s, _ := x.Status(layerStream); s != replica.Live {
 		t.Fatalf("the layer is %v", s)
 	}
 	y := newTablet(t, d, "an")
-	y.do(y.Open("m1"))
-	y.do(y.OpenLayer("m1", testLayer))
+	y.applyEffects(y.Open("m1"))
+	y.applyEffects(y.OpenLayer("m1", testLayer))
 	y.connect()
-	y.write(layerStream, "s1")
+	y.addStroke(layerStream, "s1")
 	e := d.log[layerStream][0]
 	x.receive(protocol.Message{Type: protocol.TypeEvent, Stream: layerStream, Seq: 1, Command: e.Command, At: e.At, By: e.By, Body: e.Body})
 	x.wantLayer("s1")
@@ -144,24 +144,24 @@ func TestLayerIsEvictedWhenAccessIsLost(t *testing.T) {
 	if _, held := x.Position(layerStream); held {
 		t.Error("the layer is still held")
 	}
-	y.do(y.CloseLayer("m1", testLayer))
+	y.applyEffects(y.CloseLayer("m1", testLayer))
 	if _, held := y.Position(layerStream); held {
 		t.Error("a closed layer is still held")
 	}
-	y.do(y.CloseLayer("m1", testLayer))
-	y.do(y.CloseLayer("none", testLayer))
+	y.applyEffects(y.CloseLayer("m1", testLayer))
+	y.applyEffects(y.CloseLayer("none", testLayer))
 }
 
 // Notes written offline survive a restart and are merged with those of the user's other device.
 func TestOfflineNotesSurviveRestart(t *testing.T) {
 	d := newInkServer(t)
 	x := newTablet(t, d, "an")
-	x.do(x.Open("m1"))
-	x.do(x.OpenNotes("m1"))
+	x.applyEffects(x.Open("m1"))
+	x.applyEffects(x.OpenNotes("m1"))
 	x.connect()
-	x.write(noteStream, "n1")
+	x.addStroke(noteStream, "n1")
 	x.disconnect()
-	x.write(noteStream, "n2")
+	x.addStroke(noteStream, "n2")
 	x.wantNotes("n1", "n2")
 	outbox, err := x.ExportOutbox()
 	if err != nil {
@@ -182,18 +182,18 @@ func TestOfflineNotesSurviveRestart(t *testing.T) {
 		}
 	}
 	again.wantNotes("n1", "n2")
-	again.write(noteStream, "n3")
+	again.addStroke(noteStream, "n3")
 
 	second := newTablet(t, d, "an")
-	second.do(second.OpenNotes("m1"))
+	second.applyEffects(second.OpenNotes("m1"))
 	second.connect()
-	second.write(noteStream, "other")
+	second.addStroke(noteStream, "other")
 
-	again.do(again.Open("m1"))
-	again.do(again.OpenNotes("m1"))
+	again.applyEffects(again.Open("m1"))
+	again.applyEffects(again.OpenNotes("m1"))
 	again.connect()
 	again.wantNotes("n1", "other", "n2", "n3")
-	if got := ids(d.notes.Layer(testLayer)); !slices.Equal(got, []string{"n1", "other", "n2", "n3"}) || again.PendingCount() != 0 {
+	if got := strokeIDs(d.notes.Layer(testLayer)); !slices.Equal(got, []string{"n1", "other", "n2", "n3"}) || again.PendingCount() != 0 {
 		t.Errorf("the server has %v, %d wait", got, again.PendingCount())
 	}
 	for _, s := range []string{"meeting/m1", layerStream} {
@@ -206,21 +206,21 @@ func TestOfflineNotesSurviveRestart(t *testing.T) {
 	if err := again.TryNotes(midday, "m1", meeting.Publish{}); err == nil {
 		t.Error("a meeting's command on notes would be carried out")
 	}
-	again.do(again.CloseNotes("m1"))
+	again.applyEffects(again.CloseNotes("m1"))
 	again.wantNotes("n1", "other", "n2", "n3")
-	again.do(again.Evict("m1"))
+	again.applyEffects(again.Evict("m1"))
 	again.wantNotes()
 }
 
 func TestCorruptInkIsRejected(t *testing.T) {
 	d := newInkServer(t)
 	x := newTablet(t, d, "an")
-	x.do(x.Open("m1"))
-	x.do(x.OpenNotes("m1"))
+	x.applyEffects(x.Open("m1"))
+	x.applyEffects(x.OpenNotes("m1"))
 	x.connect()
-	x.do(x.OpenLayer("m1", testLayer))
-	x.write(layerStream, "s1")
-	x.write(noteStream, "n1")
+	x.applyEffects(x.OpenLayer("m1", testLayer))
+	x.addStroke(layerStream, "s1")
+	x.addStroke(noteStream, "n1")
 	for _, stream := range []string{layerStream, noteStream} {
 		for name, m := range map[string]protocol.Message{
 			"event":    {Type: protocol.TypeEvent, Stream: stream, Seq: 2, Body: json.RawMessage(`{"kind":"stroke.added","v":1,"data":7}`)},

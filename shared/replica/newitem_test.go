@@ -32,7 +32,7 @@ func TestContentOfNewItemStaysVisible(t *testing.T) { // [C9]
 		c.Open("m1")
 		c.welcome()
 		c.receive(snapshotMessage("meeting/m1", "e", 5, state))
-		for i, wish := range []meeting.Command{add, attach("i2"), attach("i1")} {
+		for i, wish := range []meeting.Command{add, attachDocumentCommand("i2"), attachDocumentCommand("i1")} {
 			if _, err := c.Submit(noon, fmt.Sprint("k", i), "meeting/m1", wish); err != nil {
 				t.Fatal(err)
 			}
@@ -50,6 +50,6 @@ func TestContentOfNewItemStaysVisible(t *testing.T) { // [C9]
 	}
 }
 
-func attach(to meeting.ItemID) meeting.Command {
-	return meeting.AttachDocument{Item: to, Document: "d-" + meeting.DocumentID(to), Title: "Tờ trình", Hash: hash("b"), Name: "b.pdf", Pages: 2, Bytes: 9}
+func attachDocumentCommand(to meeting.ItemID) meeting.Command {
+	return meeting.AttachDocument{Item: to, Document: "d-" + meeting.DocumentID(to), Title: "Tờ trình", Hash: fakeHash("b"), Name: "b.pdf", Pages: 2, Bytes: 9}
 }

@@ -15,18 +15,20 @@ import (
 
 // pendingCommand is a command that the server has not acknowledged, or whose events have not arrived yet.
 type pendingCommand struct {
-	id      string
-	stream  string
-	meeting string
-	command meeting.Command // nil if this version does not know the kind
-	body    json.RawMessage
-	at      time.Time // estimated server time at submission
-	// applied is true once one of its events is confirmed; it is then no longer predicted.
+	id          string
+	stream      string
+	meetingID   string
+	command     meeting.Command // nil if this version does not know the kind
+	body        json.RawMessage
+	submittedAt time.Time // estimated server time at submission
+	// applied is true once one of the command's events is confirmed; the command is then no longer predicted.
 	applied bool
-	// acked is true once the server has executed it. It stays pending until the confirmed state reaches positions.
+	// acked is true once the server has executed the command. The command stays pending until the confirmed state
+	// reaches positions.
 	acked     bool
 	positions []protocol.Position
-	// settled is true if it was already reported as done. It is predicted only until the confirmed state catches up.
+	// settled is true if the command was already reported as done. It is predicted only until the confirmed state
+	// catches up.
 	settled bool
 	// needsRetry is true after a transient refusal.
 	needsRetry bool
@@ -38,9 +40,9 @@ type Pending struct {
 	Stream  string
 	Command meeting.Command // nil if another program version submitted an unknown kind
 	At      time.Time
-	// Acknowledged is true if the server has executed it and only its events are outstanding.
+	// Acknowledged is true if the server has executed the command and only its events are outstanding.
 	Acknowledged bool
-	// Settled is true if it completed before this process started.
+	// Settled is true if the command completed before this process started.
 	Settled bool
 }
 
@@ -48,7 +50,7 @@ type Pending struct {
 func (r *Replica) Pending() []Pending {
 	out := make([]Pending, len(r.pending))
 	for i, p := range r.pending {
-		out[i] = Pending{p.id, p.stream, p.command, p.at, p.acked, p.settled}
+		out[i] = Pending{p.id, p.stream, p.command, p.submittedAt, p.acked, p.settled}
 	}
 	return out
 }
@@ -58,19 +60,19 @@ func (r *Replica) PendingCount() int { return len(r.pending) }
 
 // Submit queues a command on one of a meeting's streams and predicts its effect where possible. It is sent now or on
 // the next connection, and yields exactly one entry in Effects.Done or Effects.Refused. A pending reading position is
-// also done when a later one supersedes it. id must be random and unique across all clients.
-func (r *Replica) Submit(local time.Time, id, stream string, c meeting.Command) (Effects, error) {
+// also done when a later one supersedes it. commandID must be random and unique across all clients.
+func (r *Replica) Submit(localNow time.Time, commandID, stream string, c meeting.Command) (Effects, error) {
 	var e Effects
 	name, ok := protocol.ParseStream(stream)
 	if !ok || name.Meeting == "" {
 		return e, fmt.Errorf("%w: stream %q", ErrCommand, stream)
 	}
-	if err := r.checkCommandID(id); err != nil {
+	if err := r.checkCommandID(commandID); err != nil {
 		return e, err
 	}
 	r.supersede(stream, c, &e)
 	body, err := meeting.EncodeCommand(c)
-	p := &pendingCommand{id: id, stream: stream, meeting: name.Meeting, command: c, body: body, at: r.ServerTime(local)}
+	p := &pendingCommand{id: commandID, stream: stream, meetingID: name.Meeting, command: c, body: body, submittedAt: r.ServerTime(localNow)}
 	if err := r.enqueue(p, err); err != nil {
 		return e, err
 	}
@@ -79,7 +81,7 @@ func (r *Replica) Submit(local time.Time, id, stream string, c meeting.Command) 
 		r.rebase(f, &e)
 	} else {
 		r.predict(f, p)
-		e.markChanged(f.touched...)
+		e.markChanged(f.predictedStreams...)
 	}
 	if r.phase == ready {
 		e.Send = append(e.Send, r.message(p))
@@ -116,7 +118,7 @@ func (r *Replica) enqueue(p *pendingCommand, err error) error {
 
 // supersede drops an unacknowledged reading position when a later one for the same document is submitted, so a day
 // offline sends only one per document. If the server already has the earlier one, it applies before the later one.
-func (r *Replica) supersede(stream string, c meeting.Command, e *Effects) {
+func (r *Replica) supersede(stream string, c meeting.Command, effects *Effects) {
 	later, ok := c.(meeting.SaveReadingPosition)
 	if !ok {
 		return
@@ -126,7 +128,7 @@ func (r *Replica) supersede(stream string, c meeting.Command, e *Effects) {
 		if !ok || p.stream != stream || p.acked || meeting.TargetLayer(earlier) != meeting.TargetLayer(later) {
 			return false
 		}
-		e.Done = append(e.Done, p.id)
+		effects.Done = append(effects.Done, p.id)
 		return true
 	})
 }
@@ -140,7 +142,7 @@ func (r *Replica) message(p *pendingCommand) protocol.Message {
 		if o == p {
 			break
 		}
-		if !o.acked && o.meeting == p.meeting && isPrivateStream(o.stream) == isPrivateStream(p.stream) {
+		if !o.acked && o.meetingID == p.meetingID && isPrivateStream(o.stream) == isPrivateStream(p.stream) {
 			m.After = o.id
 		}
 	}
@@ -165,41 +167,41 @@ func (r *Replica) Retry() Effects {
 
 // handleDone handles the acknowledgement that a command is durable. Its events arrived earlier on the subscribed
 // streams.
-func (r *Replica) handleDone(m protocol.Message, e *Effects) {
+func (r *Replica) handleDone(m protocol.Message, effects *Effects) {
 	i := slices.IndexFunc(r.pending, func(p *pendingCommand) bool { return p.id == m.Command })
 	if i < 0 {
 		return
 	}
 	p := r.pending[i]
 	p.acked, p.positions = true, m.Positions
-	if p.meeting == "" {
+	if p.meetingID == "" {
 		return
 	}
 	// A meeting that was missing or denied may be available now.
-	if f := r.meeting(p.meeting); f.open && f.status() == Denied {
-		e.subscribe(requestStream(&f.subscription, protocol.MeetingStream(f.id)))
+	if f := r.meeting(p.meetingID); f.isOpen && f.status() == Denied {
+		effects.subscribe(requestStream(&f.subscription, protocol.MeetingStream(f.id)))
 	}
 }
 
-func (r *Replica) handleRefused(m protocol.Message, e *Effects) {
+func (r *Replica) handleRefused(m protocol.Message, effects *Effects) {
 	i := slices.IndexFunc(r.pending, func(p *pendingCommand) bool { return p.id == m.Command })
 	if i < 0 {
 		return
 	}
 	p := r.pending[i]
 	if protocol.IsTransient(m.Code) {
-		p.needsRetry, e.RetryCode = true, m.Code
+		p.needsRetry, effects.RetryCode = true, m.Code
 		return
 	}
 	r.pending = slices.Delete(r.pending, i, i+1)
-	e.Refused = append(e.Refused, Refused{p.id, p.stream, p.command, m.Code, m.What})
-	e.SaveOutbox = true
-	r.rebaseFor(p, e)
+	effects.Refused = append(effects.Refused, Refused{p.id, p.stream, p.command, m.Code, m.What})
+	effects.SaveOutbox = true
+	r.rebaseFor(p, effects)
 }
 
 // markApplied records that an event of one of the user's pending commands is confirmed.
 func (r *Replica) markApplied(ev protocol.Event) {
-	if ev.Command == "" || ev.By != string(r.opt.Person) {
+	if ev.Command == "" || ev.By != string(r.options.Person) {
 		return
 	}
 	for _, p := range r.pending {
@@ -209,37 +211,37 @@ func (r *Replica) markApplied(ev protocol.Event) {
 	}
 }
 
-// settle completes the acknowledged commands whose events are all confirmed.
-func (r *Replica) settle(e *Effects) {
+// completeAcknowledged completes the acknowledged commands whose events are all confirmed.
+func (r *Replica) completeAcknowledged(effects *Effects) {
 	var changed []*pendingCommand
 	r.pending = slices.DeleteFunc(r.pending, func(p *pendingCommand) bool {
-		if !p.acked || !r.reached(p.positions) {
+		if !p.acked || !r.hasReachedPositions(p.positions) {
 			return false
 		}
 		if !p.settled {
-			e.Done = append(e.Done, p.id)
+			effects.Done = append(effects.Done, p.id)
 		}
 		p.settled = true
 		changed = append(changed, p)
 		if len(p.positions) == 0 {
-			e.SaveOutbox = true
+			effects.SaveOutbox = true
 		} else if len(r.settled) < MaxPending {
 			r.settled = append(r.settled, p)
 		}
 		return true
 	})
 	for _, p := range changed {
-		r.rebaseFor(p, e)
+		r.rebaseFor(p, effects)
 	}
 }
 
 // rebaseFor recomputes the prediction for the meeting or tasks that a command targets.
-func (r *Replica) rebaseFor(p *pendingCommand, e *Effects) {
-	if p.meeting == "" {
-		r.rebaseTasks(e)
+func (r *Replica) rebaseFor(p *pendingCommand, effects *Effects) {
+	if p.meetingID == "" {
+		r.rebaseTasks(effects)
 		return
 	}
-	r.rebase(r.meeting(p.meeting), e)
+	r.rebase(r.meeting(p.meetingID), effects)
 }
 
 // SettledCount returns the number of completed commands that ExportOutbox still includes. Without them, a device that
@@ -251,9 +253,9 @@ func (r *Replica) DiscardSettled(n int) {
 	r.settled = slices.Delete(r.settled, 0, min(max(n, 0), len(r.settled)))
 }
 
-// reached reports whether the subscribed streams have reached the positions.
-func (r *Replica) reached(all []protocol.Position) bool {
-	for _, at := range all {
+// hasReachedPositions reports whether the subscribed streams have reached the positions.
+func (r *Replica) hasReachedPositions(positions []protocol.Position) bool {
+	for _, at := range positions {
 		name, ok := protocol.ParseStream(at.Stream)
 		if !ok {
 			continue
@@ -261,46 +263,46 @@ func (r *Replica) reached(all []protocol.Position) bool {
 		l, _ := r.find(name)
 		switch {
 		case l == nil:
-		case l.waiting():
+		case l.isAwaitingResponse():
 			return false
-		case l.live && l.seq < at.Seq && (at.Epoch == "" || at.Epoch == l.epoch):
+		case l.isLive && l.seq < at.Seq && (at.Epoch == "" || at.Epoch == l.epoch):
 			return false
 		}
 	}
 	return true
 }
 
-func (r *Replica) rebaseAll(e *Effects) {
+func (r *Replica) rebaseAll(effects *Effects) {
 	for _, f := range r.meetings {
-		r.rebase(f, e)
+		r.rebase(f, effects)
 	}
-	r.rebaseTasks(e)
+	r.rebaseTasks(effects)
 }
 
 // rebase recomputes the prediction by applying the pending commands to the confirmed state, in order. A command that
 // no longer applies is not shown; the server decides it.
-func (r *Replica) rebase(f *meetingSub, e *Effects) {
-	e.markChanged(f.touched...)
-	f.predicted, f.touched = f.confirmed, nil
-	f.notes.predicted = f.notes.confirmed
+func (r *Replica) rebase(sub *meetingSubscription, effects *Effects) {
+	effects.markChanged(sub.predictedStreams...)
+	sub.predicted, sub.predictedStreams = sub.confirmed, nil
+	sub.notes.predicted = sub.notes.confirmed
 	for _, p := range r.pending {
-		if p.meeting == f.id && !p.applied {
-			r.predict(f, p)
+		if p.meetingID == sub.id && !p.applied {
+			r.predict(sub, p)
 		}
 	}
-	e.markChanged(f.touched...)
+	effects.markChanged(sub.predictedStreams...)
 }
 
 // predict applies a pending command to the predicted state.
-func (r *Replica) predict(f *meetingSub, p *pendingCommand) {
+func (r *Replica) predict(sub *meetingSubscription, p *pendingCommand) {
 	if p.command == nil {
 		return
 	}
 	if name, ok := protocol.ParseStream(p.stream); ok && name.Private {
-		r.predictNotes(f, p)
+		r.predictNotes(sub, p)
 		return
 	}
-	events, err := meeting.Decide(f.predicted, r.actor(), r.withNames(p.command), p.at)
+	events, err := meeting.Decide(sub.predicted, r.actor(), r.withRosterNames(p.command), p.submittedAt)
 	if err != nil {
 		return
 	}
@@ -308,46 +310,46 @@ func (r *Replica) predict(f *meetingSub, p *pendingCommand) {
 		if !isPredictable(ev.Body) {
 			continue
 		}
-		stream := protocol.MeetingStream(f.id)
+		stream := protocol.MeetingStream(sub.id)
 		if ev.Secretariat || ev.Absence || ev.To != "" {
-			if !f.predicted.MayReceive(r.opt.Person, ev) {
+			if !sub.predicted.MayReceive(r.options.Person, ev) {
 				continue // addressed to someone else
 			}
-			stream = protocol.InboxStream(f.id, string(ev.To))
+			stream = protocol.InboxStream(sub.id, string(ev.To))
 			if ev.Secretariat {
-				stream = protocol.SecretariatStream(f.id, string(ev.Item))
+				stream = protocol.SecretariatStream(sub.id, string(ev.Item))
 			} else if ev.Absence {
-				stream = protocol.AbsenceStream(f.id)
+				stream = protocol.AbsenceStream(sub.id)
 			}
 		} else if ev.Item != "" {
-			stream = protocol.ItemStream(f.id, string(ev.Item))
+			stream = protocol.ItemStream(sub.id, string(ev.Item))
 			if ev.Document != "" {
-				stream = protocol.InkStream(f.id, string(ev.Item), string(ev.Document))
+				stream = protocol.InkStream(sub.id, string(ev.Item), string(ev.Document))
 			}
-			_, known := f.predicted.Contents[ev.Item]
-			_, old := f.confirmed.Items[ev.Item]
-			if old && !known && !f.addedLocally[ev.Item] {
+			_, known := sub.predicted.Contents[ev.Item]
+			_, old := sub.confirmed.Items[ev.Item]
+			if old && !known && !sub.addedLocally[ev.Item] {
 				continue // the item's content is not loaded, so it would be partial
 			}
 		} else if added, ok := ev.Body.(meeting.ItemAdded); ok {
-			f.addedLocally[added.ID] = true
+			sub.addedLocally[added.ID] = true
 		}
-		f.predicted = meeting.Apply(f.predicted, ev)
-		if !slices.Contains(f.touched, stream) {
-			f.touched = append(f.touched, stream)
+		sub.predicted = meeting.Apply(sub.predicted, ev)
+		if !slices.Contains(sub.predictedStreams, stream) {
+			sub.predictedStreams = append(sub.predictedStreams, stream)
 		}
 	}
 }
 
 func (r *Replica) actor() meeting.Actor {
-	return meeting.Actor{Person: r.opt.Person, Admin: r.roster.People[r.opt.Person].Admin}
+	return meeting.Actor{Person: r.options.Person, IsAdmin: r.roster.People[r.options.Person].Admin}
 }
 
-// withNames fills in the fields that the server takes from the roster.
-func (r *Replica) withNames(c meeting.Command) meeting.Command {
+// withRosterNames fills in the fields that the server takes from the roster.
+func (r *Replica) withRosterNames(c meeting.Command) meeting.Command {
 	switch c := c.(type) {
 	case meeting.Create:
-		if p, ok := r.roster.People[r.opt.Person]; ok {
+		if p, ok := r.roster.People[r.options.Person]; ok {
 			c.Creator = withRosterData(c.Creator, p)
 		}
 		return c

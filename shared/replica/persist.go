@@ -20,9 +20,9 @@ const storageFormat = 1
 const rosterReducerVersion = 3
 
 type savedOutbox struct {
-	Format  int              `json:"format"`
-	Person  meeting.PersonID `json:"person"`
-	Pending []savedCommand   `json:"pending"`
+	FormatVersion int              `json:"format"`
+	Person        meeting.PersonID `json:"person"`
+	Pending       []savedCommand   `json:"pending"`
 }
 
 type savedCommand struct {
@@ -36,13 +36,13 @@ type savedCommand struct {
 }
 
 type savedState struct {
-	Format  int              `json:"format"`
-	Reducer [2]int           `json:"reducer"` // versions for the roster and for meetings
-	Notes   int              `json:"notes"`   // reducer version for notes; on a mismatch they are fetched again
-	Tasks   int              `json:"tasks,omitempty"`
-	Person  meeting.PersonID `json:"person"`
-	Room    string           `json:"room"`
-	Streams []savedStream    `json:"streams"`
+	FormatVersion       int              `json:"format"`
+	ReducerVersions     [2]int           `json:"reducer"` // versions for the roster and for meetings
+	NotesReducerVersion int              `json:"notes"`   // reducer version for notes; on a mismatch they are fetched again
+	TasksReducerVersion int              `json:"tasks,omitempty"`
+	Person              meeting.PersonID `json:"person"`
+	Room                string           `json:"room"`
+	Streams             []savedStream    `json:"streams"`
 	// ToResubmit holds the note commands to submit again, by meeting.
 	ToResubmit map[string][]json.RawMessage `json:"lapsed,omitempty"`
 }
@@ -54,10 +54,10 @@ type savedStream struct {
 
 // ExportOutbox serializes the settled commands followed by the pending ones, for storage.
 func (r *Replica) ExportOutbox() ([]byte, error) {
-	out := savedOutbox{Format: storageFormat, Person: r.opt.Person, Pending: make([]savedCommand, 0, len(r.settled)+len(r.pending))}
+	out := savedOutbox{FormatVersion: storageFormat, Person: r.options.Person, Pending: make([]savedCommand, 0, len(r.settled)+len(r.pending))}
 	free := max(0, MaxPending-len(r.pending)) // settled commands must not crowd out pending ones
 	for _, p := range slices.Concat(r.settled[max(0, len(r.settled)-free):], r.pending) {
-		out.Pending = append(out.Pending, savedCommand{p.id, p.stream, p.at, p.body, p.acked, p.positions, p.settled})
+		out.Pending = append(out.Pending, savedCommand{p.id, p.stream, p.submittedAt, p.body, p.acked, p.positions, p.settled})
 	}
 	return json.Marshal(out)
 }
@@ -67,10 +67,10 @@ func (r *Replica) ExportOutbox() ([]byte, error) {
 func (r *Replica) ImportOutbox(data []byte) (Effects, error) {
 	var e Effects
 	var in savedOutbox
-	if err := json.Unmarshal(data, &in); err != nil || in.Format != storageFormat {
+	if err := json.Unmarshal(data, &in); err != nil || in.FormatVersion != storageFormat {
 		return e, fmt.Errorf("%w: commands", ErrFormat)
 	}
-	if in.Person != r.opt.Person {
+	if in.Person != r.options.Person {
 		return e, ErrOtherRoom
 	}
 	taken := map[string]*pendingCommand{}
@@ -115,8 +115,8 @@ func (r *Replica) ImportOutbox(data []byte) (Effects, error) {
 // ensurePendingMeetings creates an entry for each meeting that has a pending command.
 func (r *Replica) ensurePendingMeetings() {
 	for _, p := range r.pending {
-		if p.meeting != "" {
-			r.meeting(p.meeting)
+		if p.meetingID != "" {
+			r.meeting(p.meetingID)
 		}
 	}
 }
@@ -126,7 +126,7 @@ func (k savedCommand) decode() (*pendingCommand, error) {
 	if !ok || name.Meeting == "" && !name.IsTasks() || len(k.Body) == 0 || len(k.Body) > MaxCommandSize {
 		return nil, fmt.Errorf("%w: command %q", ErrFormat, k.ID)
 	}
-	p := &pendingCommand{id: k.ID, stream: k.Stream, meeting: name.Meeting, body: k.Body, at: k.At, acked: k.Acked, positions: k.Positions, settled: k.Acked && k.Settled}
+	p := &pendingCommand{id: k.ID, stream: k.Stream, meetingID: name.Meeting, body: k.Body, submittedAt: k.At, acked: k.Acked, positions: k.Positions, settled: k.Acked && k.Settled}
 	if name.IsTasks() {
 		if c, err := task.DecodeCommand(k.Body); err == nil {
 			p.command = c
@@ -148,7 +148,7 @@ func (p *pendingCommand) mergeAck(other *pendingCommand) {
 // for unreadable data, which another program version may understand.
 func HasUnacknowledged(outbox []byte) bool {
 	var in savedOutbox
-	if err := json.Unmarshal(outbox, &in); err != nil || in.Format != storageFormat {
+	if err := json.Unmarshal(outbox, &in); err != nil || in.FormatVersion != storageFormat {
 		return true
 	}
 	return slices.ContainsFunc(in.Pending, func(k savedCommand) bool { return !k.Acked })
@@ -156,31 +156,31 @@ func HasUnacknowledged(outbox []byte) bool {
 
 // cacheIncludes reports whether the cached state has reached all the positions, so that their command must not be
 // predicted again on top of later events.
-func (r *Replica) cacheIncludes(all []protocol.Position) bool {
-	for _, at := range all {
+func (r *Replica) cacheIncludes(positions []protocol.Position) bool {
+	for _, at := range positions {
 		name, ok := protocol.ParseStream(at.Stream)
 		if !ok {
 			return false
 		}
 		l, _ := r.find(name)
-		if l == nil || !l.cached || l.seq < at.Seq || at.Epoch != "" && at.Epoch != l.epoch {
+		if l == nil || !l.isCached || l.seq < at.Seq || at.Epoch != "" && at.Epoch != l.epoch {
 			return false
 		}
 	}
-	return len(all) > 0
+	return len(positions) > 0
 }
 
 // ExportRoom serializes the roster and the user's tasks, for storage.
 func (r *Replica) ExportRoom() ([]byte, error) {
 	out := r.newSavedState()
-	if r.rosterSub.cached {
+	if r.rosterSub.isCached {
 		snapshot, err := r.roster.Snapshot()
 		if err != nil {
 			return nil, fmt.Errorf("cannot export roster: %w", err)
 		}
 		out.add(protocol.RoomStream, &r.rosterSub, snapshot)
 	}
-	if r.tasks.cached {
+	if r.tasks.isCached {
 		snapshot, err := r.tasks.confirmed.Snapshot()
 		if err != nil {
 			return nil, fmt.Errorf("cannot export tasks: %w", err)
@@ -192,55 +192,55 @@ func (r *Replica) ExportRoom() ([]byte, error) {
 
 // ExportMeeting serializes the confirmed state of a meeting, its items and the user's notes, for storage. Shared
 // layers are not included; the user's unconfirmed strokes are in the outbox.
-func (r *Replica) ExportMeeting(id string) ([]byte, error) {
+func (r *Replica) ExportMeeting(meetingID string) ([]byte, error) {
 	out := r.newSavedState()
-	f, ok := r.meetings[id]
-	if !ok || !f.cached {
+	f, ok := r.meetings[meetingID]
+	if !ok || !f.isCached {
 		return json.Marshal(out)
 	}
 	snapshot, err := f.confirmed.Snapshot()
 	if err != nil {
-		return nil, fmt.Errorf("cannot export meeting %s: %w", id, err)
+		return nil, fmt.Errorf("cannot export meeting %s: %w", meetingID, err)
 	}
-	out.add(protocol.MeetingStream(id), &f.subscription, snapshot)
+	out.add(protocol.MeetingStream(meetingID), &f.subscription, snapshot)
 	for _, item := range sortedItems(f.items) {
-		if l := f.items[item]; l.cached {
+		if l := f.items[item]; l.isCached {
 			snapshot, err := f.confirmed.ItemSnapshot(item)
 			if err != nil {
 				return nil, fmt.Errorf("cannot export item %s: %w", item, err)
 			}
-			out.add(protocol.ItemStream(id, string(item)), l, snapshot)
+			out.add(protocol.ItemStream(meetingID, string(item)), l, snapshot)
 		}
 	}
 	if err := r.exportSideStreams(f, &out); err != nil {
 		return nil, err
 	}
-	if f.notes.cached {
+	if f.notes.isCached {
 		snapshot, err := f.notes.confirmed.Snapshot()
 		if err != nil {
-			return nil, fmt.Errorf("cannot export notes of %s: %w", id, err)
+			return nil, fmt.Errorf("cannot export notes of %s: %w", meetingID, err)
 		}
-		out.add(protocol.PrivateStream(id), &f.notes.subscription, snapshot)
+		out.add(protocol.PrivateStream(meetingID), &f.notes.subscription, snapshot)
 	}
 	if len(f.notes.toResubmit) > 0 {
 		lapsed, err := f.exportResubmissions()
 		if err != nil {
 			return nil, err
 		}
-		out.ToResubmit = map[string][]json.RawMessage{id: lapsed}
+		out.ToResubmit = map[string][]json.RawMessage{meetingID: lapsed}
 	}
 	return json.Marshal(out)
 }
 
 func (r *Replica) newSavedState() savedState {
 	return savedState{
-		Format: storageFormat, Reducer: [2]int{rosterReducerVersion, meeting.ReducerVersion}, Notes: notes.ReducerVersion, Tasks: task.ReducerVersion,
-		Person: r.opt.Person, Room: r.room, Streams: []savedStream{},
+		FormatVersion: storageFormat, ReducerVersions: [2]int{rosterReducerVersion, meeting.ReducerVersion}, NotesReducerVersion: notes.ReducerVersion, TasksReducerVersion: task.ReducerVersion,
+		Person: r.options.Person, Room: r.roomID, Streams: []savedStream{},
 	}
 }
 
-func (k *savedState) add(stream string, l *subscription, snapshot []byte) {
-	k.Streams = append(k.Streams, savedStream{protocol.Position{Stream: stream, Epoch: l.epoch, Seq: l.seq}, snapshot})
+func (k *savedState) add(stream string, streamSub *subscription, snapshot []byte) {
+	k.Streams = append(k.Streams, savedStream{protocol.Position{Stream: stream, Epoch: streamSub.epoch, Seq: streamSub.seq}, snapshot})
 }
 
 // Import loads the output of ExportRoom or ExportMeeting. Call it before the first connection. It skips streams that
@@ -248,15 +248,15 @@ func (k *savedState) add(stream string, l *subscription, snapshot []byte) {
 func (r *Replica) Import(data []byte) (Effects, error) {
 	var e Effects
 	var in savedState
-	if err := json.Unmarshal(data, &in); err != nil || in.Format != storageFormat || in.Reducer != r.newSavedState().Reducer {
+	if err := json.Unmarshal(data, &in); err != nil || in.FormatVersion != storageFormat || in.ReducerVersions != r.newSavedState().ReducerVersions {
 		return e, fmt.Errorf("%w: state", ErrFormat)
 	}
-	if in.Person != r.opt.Person || r.room != "" && in.Room != "" && in.Room != r.room {
+	if in.Person != r.options.Person || r.roomID != "" && in.Room != "" && in.Room != r.roomID {
 		return e, ErrOtherRoom
 	}
-	trial := New(r.opt) // import into a scratch replica, so that corrupt data has no effect
+	trial := New(r.options) // import into a scratch replica, so that corrupt data has no effect
 	for _, k := range in.Streams {
-		if name, _ := protocol.ParseStream(k.Stream); name.Private && in.Notes != notes.ReducerVersion || name.IsTasks() && in.Tasks != task.ReducerVersion {
+		if name, _ := protocol.ParseStream(k.Stream); name.Private && in.NotesReducerVersion != notes.ReducerVersion || name.IsTasks() && in.TasksReducerVersion != task.ReducerVersion {
 			continue
 		}
 		if err := trial.importStream(k); err != nil {
@@ -264,7 +264,7 @@ func (r *Replica) Import(data []byte) (Effects, error) {
 		}
 	}
 	if in.Room != "" {
-		r.room = in.Room
+		r.roomID = in.Room
 	}
 	r.mergeFrom(trial, &e)
 	for id, all := range in.ToResubmit {
@@ -278,7 +278,7 @@ func (r *Replica) importStream(k savedStream) error {
 	if !ok || len(k.Snapshot) == 0 || name.Document != "" {
 		return fmt.Errorf("%w: stream %q", ErrFormat, k.Stream)
 	}
-	var f *meetingSub
+	var f *meetingSubscription
 	l := &r.rosterSub
 	if name.IsTasks() {
 		l = &r.tasks.subscription
@@ -297,39 +297,39 @@ func (r *Replica) importStream(k savedStream) error {
 	if err := r.restore(name, f, k.Snapshot); err != nil {
 		return fmt.Errorf("%w: %w", ErrFormat, err)
 	}
-	l.cached, l.epoch, l.seq = true, k.Epoch, k.Seq
+	l.isCached, l.epoch, l.seq = true, k.Epoch, k.Seq
 	return nil
 }
 
-func (r *Replica) mergeFrom(from *Replica, e *Effects) {
-	if from.rosterSub.cached && !r.rosterSub.cached {
+func (r *Replica) mergeFrom(from *Replica, effects *Effects) {
+	if from.rosterSub.isCached && !r.rosterSub.isCached {
 		r.rosterSub, r.roster = from.rosterSub, from.roster
-		e.markChanged(protocol.RoomStream)
-		r.syncProjectors(e)
+		effects.markChanged(protocol.RoomStream)
+		r.syncProjectors(effects)
 	}
-	if from.tasks.cached && !r.tasks.cached {
-		r.tasks.cached, r.tasks.epoch, r.tasks.seq = true, from.tasks.epoch, from.tasks.seq
+	if from.tasks.isCached && !r.tasks.isCached {
+		r.tasks.isCached, r.tasks.epoch, r.tasks.seq = true, from.tasks.epoch, from.tasks.seq
 		r.tasks.confirmed = from.tasks.confirmed
-		e.markChanged(r.tasksStream())
+		effects.markChanged(r.tasksStream())
 	}
 	for id, f := range from.meetings {
 		mine := r.meeting(id)
-		if f.notes.cached && !mine.notes.cached {
-			mine.notes.cached, mine.notes.epoch, mine.notes.seq = true, f.notes.epoch, f.notes.seq
+		if f.notes.isCached && !mine.notes.isCached {
+			mine.notes.isCached, mine.notes.epoch, mine.notes.seq = true, f.notes.epoch, f.notes.seq
 			mine.notes.confirmed = f.notes.confirmed
-			e.markChanged(protocol.PrivateStream(id))
+			effects.markChanged(protocol.PrivateStream(id))
 		}
-		if mine.cached || !f.cached {
+		if mine.isCached || !f.isCached {
 			continue
 		}
-		mine.cached, mine.epoch, mine.seq = true, f.epoch, f.seq
+		mine.isCached, mine.epoch, mine.seq = true, f.epoch, f.seq
 		mine.items, mine.sideStreams, mine.confirmed = f.items, f.sideStreams, f.confirmed
 		mine.confirmed.RoomProjectors = r.roster.Projectors()
-		e.markChanged(protocol.MeetingStream(id))
+		effects.markChanged(protocol.MeetingStream(id))
 		for _, item := range sortedItems(mine.items) {
-			e.markChanged(protocol.ItemStream(id, string(item)))
+			effects.markChanged(protocol.ItemStream(id, string(item)))
 		}
-		r.reconcile(mine, e)
+		r.reconcile(mine, effects)
 	}
-	r.rebaseAll(e)
+	r.rebaseAll(effects)
 }

@@ -23,7 +23,7 @@ func (c *client) restart(state, outbox []byte) *client {
 	return next
 }
 
-func doneAt(command string, seq uint64) protocol.Message {
+func doneMessage(command string, seq uint64) protocol.Message {
 	return protocol.Message{Type: protocol.TypeDone, Command: command, Positions: []protocol.Position{{Stream: "item/m1/i1", Epoch: "e", Seq: seq}}}
 }
 
@@ -31,26 +31,26 @@ func doneAt(command string, seq uint64) protocol.Message {
 func TestSettledCommandsLastUntilStateIsSaved(t *testing.T) {
 	c := newLiveClient(t)
 	before := must(c.ExportMeeting("m1"))
-	if _, err := c.Submit(noon, "k1", "item/m1/i1", show(3)); err != nil {
+	if _, err := c.Submit(noon, "k1", "item/m1/i1", showPageCommand(3)); err != nil {
 		t.Fatal(err)
 	}
 	c.receive(pageShownMessage(4, 3, "k1", "member"))
-	c.receive(doneAt("k1", 4))
+	c.receive(doneMessage("k1", 4))
 	if c.PendingCount() != 0 || c.SettledCount() != 1 {
 		t.Fatalf("%d wait, %d are settled", c.PendingCount(), c.SettledCount())
 	}
 	outbox := must(c.ExportOutbox())
-	if next := c.restart(before, outbox); next.page() != 3 {
-		t.Errorf("with the state of before, page %d", next.page())
+	if next := c.restart(before, outbox); next.presentedPage() != 3 {
+		t.Errorf("with the state of before, page %d", next.presentedPage())
 	}
 	c.receive(pageShownMessage(5, 7, "k2", "head"))
 	after := must(c.ExportMeeting("m1"))
 	next := c.restart(after, outbox)
-	if next.page() != 7 {
-		t.Errorf("with a later state, page %d", next.page())
+	if next.presentedPage() != 7 {
+		t.Errorf("with a later state, page %d", next.presentedPage())
 	}
 
-	// Once connected, it is neither resent nor reported again.
+	// After connecting, the completed command is neither resent nor reported again.
 	next.Connected(noon)
 	e := next.receive(protocol.Message{Type: protocol.TypeWelcome, Now: noon, Person: "member", Room: "room-1"})
 	for _, m := range e.Send {
@@ -64,7 +64,7 @@ func TestSettledCommandsLastUntilStateIsSaved(t *testing.T) {
 		t.Errorf("done %v, %d wait", e.Done, next.PendingCount())
 	}
 	c.DiscardSettled(c.SettledCount() + 1)
-	if next := c.restart(before, must(c.ExportOutbox())); next.page() == 3 {
+	if next := c.restart(before, must(c.ExportOutbox())); next.presentedPage() == 3 {
 		t.Error("what is forgotten is shown")
 	}
 }
@@ -73,14 +73,14 @@ func TestSettledCommandsDoNotDisplacePending(t *testing.T) {
 	c := newLiveClient(t)
 	for i := range 3 {
 		id := fmt.Sprint("k", i)
-		if _, err := c.Submit(noon, id, "item/m1/i1", show(i+2)); err != nil {
+		if _, err := c.Submit(noon, id, "item/m1/i1", showPageCommand(i+2)); err != nil {
 			t.Fatal(err)
 		}
 		c.receive(pageShownMessage(uint64(4+i), i+2, id, "member"))
-		c.receive(doneAt(id, uint64(4+i)))
+		c.receive(doneMessage(id, uint64(4+i)))
 	}
 	for i := range replica.MaxPending - 1 {
-		if _, err := c.Submit(noon, fmt.Sprint("w", i), "item/m1/i1", show(1+i%9)); err != nil {
+		if _, err := c.Submit(noon, fmt.Sprint("w", i), "item/m1/i1", showPageCommand(1+i%9)); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -99,7 +99,7 @@ func TestImportOutboxIsAllOrNothing(t *testing.T) {
 	outbox := func(prefix string, n int) (*client, []byte) {
 		c := newLiveClient(t)
 		for i := range n {
-			if _, err := c.Submit(noon, fmt.Sprint(prefix, i), "item/m1/i1", show(1+i%9)); err != nil {
+			if _, err := c.Submit(noon, fmt.Sprint(prefix, i), "item/m1/i1", showPageCommand(1+i%9)); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -124,18 +124,18 @@ func TestImportPrefersPendingOverSettled(t *testing.T) {
 	c := newLiveClient(t)
 	for i := range replica.MaxPending - 1 {
 		id := fmt.Sprint("k", i)
-		if _, err := c.Submit(noon, id, "item/m1/i1", show(1+i%9)); err != nil {
+		if _, err := c.Submit(noon, id, "item/m1/i1", showPageCommand(1+i%9)); err != nil {
 			t.Fatal(err)
 		}
 		c.receive(pageShownMessage(uint64(4+i), 1+i%9, id, "member"))
-		c.receive(doneAt(id, uint64(4+i)))
+		c.receive(doneMessage(id, uint64(4+i)))
 	}
-	if _, err := c.Submit(noon, "w", "item/m1/i1", show(2)); err != nil {
+	if _, err := c.Submit(noon, "w", "item/m1/i1", showPageCommand(2)); err != nil {
 		t.Fatal(err)
 	}
 	outbox := must(c.ExportOutbox())
 	next := newClient(t, "member")
-	if _, err := next.Submit(noon, "mine", "item/m1/i1", show(3)); err != nil {
+	if _, err := next.Submit(noon, "mine", "item/m1/i1", showPageCommand(3)); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := next.ImportOutbox(outbox); err != nil {
@@ -145,7 +145,7 @@ func TestImportPrefersPendingOverSettled(t *testing.T) {
 		t.Errorf("%d, the last but one %s", len(all), all[len(all)-2].ID)
 	}
 	for i := range 3 {
-		if _, err := next.Submit(noon, fmt.Sprint("n", i), "item/m1/i1", show(4)); err != nil {
+		if _, err := next.Submit(noon, fmt.Sprint("n", i), "item/m1/i1", showPageCommand(4)); err != nil {
 			t.Fatalf("nothing more is taken: %v", err)
 		}
 	}
@@ -154,11 +154,11 @@ func TestImportPrefersPendingOverSettled(t *testing.T) {
 	}
 }
 
-// A no-op command is in no state and is not predicted again.
+// A command without events leaves no record in the saved state, so the outbox must be saved to avoid repeating it.
 func TestDoneWithoutEventsSavesOutbox(t *testing.T) {
 	c := newLiveClient(t)
 	c.receive(pageShownMessage(4, 3, "k0", "head"))
-	if _, err := c.Submit(noon, "k1", "item/m1/i1", show(3)); err != nil {
+	if _, err := c.Submit(noon, "k1", "item/m1/i1", showPageCommand(3)); err != nil {
 		t.Fatal(err)
 	}
 	if e := c.receive(protocol.Message{Type: protocol.TypeDone, Command: "k1"}); !e.SaveOutbox || len(e.Done) != 1 {
@@ -166,14 +166,14 @@ func TestDoneWithoutEventsSavesOutbox(t *testing.T) {
 	}
 	outbox := must(c.ExportOutbox())
 	c.receive(pageShownMessage(5, 7, "k2", "head"))
-	if next := c.restart(must(c.ExportMeeting("m1")), outbox); next.page() != 7 || next.PendingCount() != 0 {
-		t.Errorf("page %d, %d wait", next.page(), next.PendingCount())
+	if next := c.restart(must(c.ExportMeeting("m1")), outbox); next.presentedPage() != 7 || next.PendingCount() != 0 {
+		t.Errorf("page %d, %d wait", next.presentedPage(), next.PendingCount())
 	}
 }
 
 func TestAcknowledgedCopyOfCommandWins(t *testing.T) {
 	c := newLiveClient(t)
-	if _, err := c.Submit(noon, "k1", "item/m1/i1", show(3)); err != nil {
+	if _, err := c.Submit(noon, "k1", "item/m1/i1", showPageCommand(3)); err != nil {
 		t.Fatal(err)
 	}
 	waiting := must(c.ExportOutbox())
@@ -181,7 +181,7 @@ func TestAcknowledgedCopyOfCommandWins(t *testing.T) {
 		t.Error("taken for answered")
 	}
 	c.receive(pageShownMessage(4, 3, "k1", "member"))
-	c.receive(doneAt("k1", 4))
+	c.receive(doneMessage("k1", 4))
 	settled := must(c.ExportOutbox())
 	if replica.HasUnacknowledged(settled) {
 		t.Error("taken for unanswered")

@@ -15,19 +15,19 @@ import (
 
 // Receive handles a message from the server and ignores unknown types. An error wraps ErrProtocol or ErrOtherRoom; the
 // message then had no effect and the connection must be closed.
-func (r *Replica) Receive(local time.Time, m protocol.Message) (Effects, error) {
+func (r *Replica) Receive(localNow time.Time, m protocol.Message) (Effects, error) {
 	var e Effects
 	var err error
 	switch m.Type {
 	case protocol.TypeWelcome:
-		err = r.handleWelcome(local, m, &e)
+		err = r.handleWelcome(localNow, m, &e)
 	case protocol.TypeStream:
 		err = r.handleStream(m, &e)
 	case protocol.TypeEvent:
 		one := protocol.Event{Seq: m.Seq, Command: m.Command, At: m.At, By: m.By, For: m.For, Body: m.Body}
-		err = r.handleEvents(local, m.Stream, []protocol.Event{one}, &e)
+		err = r.handleEvents(localNow, m.Stream, []protocol.Event{one}, &e)
 	case protocol.TypeEvents:
-		err = r.handleEvents(local, m.Stream, m.Events, &e)
+		err = r.handleEvents(localNow, m.Stream, m.Events, &e)
 	case protocol.TypeDone:
 		r.handleDone(m, &e)
 	case protocol.TypeRefused:
@@ -40,26 +40,26 @@ func (r *Replica) Receive(local time.Time, m protocol.Message) (Effects, error) 
 	if err != nil {
 		return Effects{}, err
 	}
-	r.settle(&e)
+	r.completeAcknowledged(&e)
 	return e, nil
 }
 
-func (r *Replica) handleWelcome(local time.Time, m protocol.Message, e *Effects) error {
+func (r *Replica) handleWelcome(localNow time.Time, m protocol.Message, effects *Effects) error {
 	if r.phase != awaitingWelcome {
 		return protocolError("welcome without hello")
 	}
-	if m.Person != string(r.opt.Person) || r.room != "" && m.Room != r.room {
+	if m.Person != string(r.options.Person) || r.roomID != "" && m.Room != r.roomID {
 		return ErrOtherRoom
 	}
-	r.room, r.phase = m.Room, ready
+	r.roomID, r.phase = m.Room, ready
 	if !m.Now.IsZero() {
 		// The server read its clock about halfway between hello and welcome.
-		r.offset = m.Now.Sub(r.helloAt.Add(local.Sub(r.helloAt) / 2))
-		r.offsetKnown = true
+		r.clockOffset = m.Now.Sub(r.helloSentAt.Add(localNow.Sub(r.helloSentAt) / 2))
+		r.hasClockOffset = true
 	}
 	for _, p := range r.pending {
 		if !p.acked {
-			e.Send = append(e.Send, r.message(p))
+			effects.Send = append(effects.Send, r.message(p))
 		}
 	}
 	return nil
@@ -71,94 +71,94 @@ const clockJumpThreshold = 5 * time.Second
 
 // adjustClockOffset corrects the offset from a live event. Otherwise a device whose clock was changed could treat an
 // open vote as expired.
-func (r *Replica) adjustClockOffset(local, at time.Time) {
-	if off := at.Sub(r.ServerTime(local)); !at.IsZero() && off.Abs() > clockJumpThreshold {
-		r.offset += off
+func (r *Replica) adjustClockOffset(localNow, at time.Time) {
+	if off := at.Sub(r.ServerTime(localNow)); !at.IsZero() && off.Abs() > clockJumpThreshold {
+		r.clockOffset += off
 	}
 }
 
 // handleStream handles the response to a hello or subscribe for one stream.
-func (r *Replica) handleStream(m protocol.Message, e *Effects) error {
+func (r *Replica) handleStream(m protocol.Message, effects *Effects) error {
 	name, ok := protocol.ParseStream(m.Stream)
 	if !ok {
 		return nil
 	}
 	l, f := r.find(name)
-	if l == nil || l.outstanding == 0 {
+	if l == nil || l.pendingResponses == 0 {
 		return nil
 	}
-	if l.outstanding > 1 || l.unwanted {
-		l.outstanding--
-		if l.outstanding == 0 && isSideStream(name) {
-			if !l.cached {
+	if l.pendingResponses > 1 || l.ignoreResponses {
+		l.pendingResponses--
+		if l.pendingResponses == 0 && isSideStream(name) {
+			if !l.isCached {
 				delete(f.sideStreams, name)
 			}
-		} else if l.outstanding == 0 && name.Document != "" {
-			if at := layerIDOf(name); !f.layers[at].open {
+		} else if l.pendingResponses == 0 && name.Document != "" {
+			if at := layerIDOf(name); !f.layers[at].isOpen {
 				delete(f.layers, at)
 			}
-		} else if l.outstanding == 0 && name.Item != "" && !l.cached {
+		} else if l.pendingResponses == 0 && name.Item != "" && !l.isCached {
 			delete(f.items, meeting.ItemID(name.Item))
 		}
-		l.unwanted = l.unwanted && l.outstanding > 0
+		l.ignoreResponses = l.ignoreResponses && l.pendingResponses > 0
 		return nil
 	}
 	if m.Code != "" {
-		l.outstanding = 0
-		r.markDenied(l, f, m, e)
+		l.pendingResponses = 0
+		r.markDenied(l, f, m, effects)
 		return nil
 	}
-	took, err := r.applyStreamMessage(name, l, f, m, e)
+	took, err := r.applyStreamMessage(name, l, f, m, effects)
 	if err != nil {
 		return err
 	}
-	l.outstanding = 0
+	l.pendingResponses = 0
 	if !took {
 		if l.wantSnapshot {
 			return protocolError("%s does not begin", m.Stream)
 		}
 		l.wantSnapshot = true
-		e.subscribe(requestStream(l, m.Stream))
+		effects.subscribe(requestStream(l, m.Stream))
 		return nil
 	}
-	l.cached, l.live, l.wantSnapshot, l.epoch, l.seq = true, true, false, m.Epoch, m.Seq
-	r.onConfirmedChange(name, f, e)
+	l.isCached, l.isLive, l.wantSnapshot, l.epoch, l.seq = true, true, false, m.Epoch, m.Seq
+	r.onConfirmedChange(name, f, effects)
 	return nil
 }
 
 // applyStreamMessage applies a stream message. It reports false if the message does not continue from the cached
 // position.
-func (r *Replica) applyStreamMessage(name protocol.StreamName, l *subscription, f *meetingSub, m protocol.Message, e *Effects) (bool, error) {
+func (r *Replica) applyStreamMessage(name protocol.StreamName, streamSub *subscription, sub *meetingSubscription, m protocol.Message, effects *Effects) (bool, error) {
 	if len(m.Snapshot) > 0 {
-		e.Replaced = append(e.Replaced, m.Stream)
-		if name.IsTasks() && l.isRolledBack(m) {
-			return true, r.applyTasksRollback(m, e)
+		effects.ReplacedStreams = append(effects.ReplacedStreams, m.Stream)
+		if name.IsTasks() && streamSub.isRolledBack(m) {
+			return true, r.applyTasksRollback(m, effects)
 		}
-		if f == nil || !l.isRolledBack(m) {
-			return true, r.restore(name, f, m.Snapshot)
+		if sub == nil || !streamSub.isRolledBack(m) {
+			return true, r.restore(name, sub, m.Snapshot)
 		}
-		return true, r.applyRollback(name, f, m, e)
+		return true, r.applyRollback(name, sub, m, effects)
 	}
-	if !l.cached || l.wantSnapshot || l.epoch != m.Epoch {
+	if !streamSub.isCached || streamSub.wantSnapshot || streamSub.epoch != m.Epoch {
 		return false, nil
 	}
 	events := slices.Clone(m.Events)
-	for len(events) > 0 && events[0].Seq <= l.seq {
+	for len(events) > 0 && events[0].Seq <= streamSub.seq {
 		events = events[1:]
 	}
-	if l.seq+uint64(len(events)) != m.Seq || !areContiguous(events, l.seq) {
+	if streamSub.seq+uint64(len(events)) != m.Seq || !areContiguous(events, streamSub.seq) {
 		return false, nil
 	}
-	return true, r.applyEvents(name, f, events)
+	return true, r.applyEvents(name, sub, events)
 }
 
 // restore replaces the state of one stream with a snapshot.
-func (r *Replica) restore(name protocol.StreamName, f *meetingSub, snapshot []byte) error {
+func (r *Replica) restore(name protocol.StreamName, sub *meetingSubscription, snapshot []byte) error {
 	var err error
 	switch {
 	case name.IsTasks():
 		r.tasks.confirmed, err = restoreTasks(r.tasks.confirmed, snapshot)
-	case f == nil:
+	case sub == nil:
 		var s roster.State
 		if s, err = roster.Restore(snapshot); err == nil {
 			r.roster = s
@@ -166,20 +166,20 @@ func (r *Replica) restore(name protocol.StreamName, f *meetingSub, snapshot []by
 	case name.Private:
 		var s notes.State
 		if s, err = notes.Restore(snapshot); err == nil {
-			f.notes.confirmed = s
+			sub.notes.confirmed = s
 		}
 	case name.Absence:
-		f.confirmed, err = f.confirmed.RestoreAbsences(snapshot)
-	case name.Desk:
-		f.confirmed, err = f.confirmed.RestoreSecretariat(meeting.ItemID(name.Item), snapshot)
+		sub.confirmed, err = sub.confirmed.RestoreAbsences(snapshot)
+	case name.Secretariat:
+		sub.confirmed, err = sub.confirmed.RestoreSecretariat(meeting.ItemID(name.Item), snapshot)
 	case name.Person != "":
-		f.confirmed, err = f.confirmed.RestoreInbox(meeting.PersonID(name.Person), snapshot)
+		sub.confirmed, err = sub.confirmed.RestoreInbox(meeting.PersonID(name.Person), snapshot)
 	case name.Document != "":
-		f.confirmed, err = f.confirmed.RestoreLayer(layerIDOf(name), snapshot)
+		sub.confirmed, err = sub.confirmed.RestoreLayer(layerIDOf(name), snapshot)
 	case name.Item == "":
-		f.confirmed, err = f.confirmed.RestoreMeeting(snapshot)
+		sub.confirmed, err = sub.confirmed.RestoreMeeting(snapshot)
 	default:
-		f.confirmed, err = f.confirmed.RestoreItem(meeting.ItemID(name.Item), snapshot)
+		sub.confirmed, err = sub.confirmed.RestoreItem(meeting.ItemID(name.Item), snapshot)
 	}
 	if err != nil {
 		return protocolError("snapshot of %s: %v", name, err)
@@ -188,11 +188,11 @@ func (r *Replica) restore(name protocol.StreamName, f *meetingSub, snapshot []by
 }
 
 // applyEvents applies events to one stream atomically.
-func (r *Replica) applyEvents(name protocol.StreamName, f *meetingSub, events []protocol.Event) error {
+func (r *Replica) applyEvents(name protocol.StreamName, sub *meetingSubscription, events []protocol.Event) error {
 	if name.IsTasks() {
 		return r.applyTaskEvents(name, events)
 	}
-	if f == nil {
+	if sub == nil {
 		s := r.roster
 		for _, ev := range events {
 			body, err := roster.DecodeEvent(ev.Body)
@@ -205,19 +205,19 @@ func (r *Replica) applyEvents(name protocol.StreamName, f *meetingSub, events []
 		return nil
 	}
 	if name.Private {
-		return r.applyNoteEvents(f, events)
+		return r.applyNoteEvents(sub, events)
 	}
-	s := f.confirmed
+	s := sub.confirmed
 	for _, ev := range events {
 		body, err := meeting.DecodeBody(ev.Body)
 		if err != nil {
 			return protocolError("%s %d: %v", name, ev.Seq, err)
 		}
 		s = meeting.Apply(s, meeting.Event{
-			Item: meeting.ItemID(name.Item), Document: meeting.DocumentID(name.Document), Secretariat: name.Desk, Absence: name.Absence, To: meeting.PersonID(name.Person), By: meeting.PersonID(ev.By), For: meeting.PersonID(ev.For), At: ev.At, Body: body,
+			Item: meeting.ItemID(name.Item), Document: meeting.DocumentID(name.Document), Secretariat: name.Secretariat, Absence: name.Absence, To: meeting.PersonID(name.Person), By: meeting.PersonID(ev.By), For: meeting.PersonID(ev.For), At: ev.At, Body: body,
 		})
 	}
-	f.confirmed = s
+	sub.confirmed = s
 	for _, ev := range events {
 		r.markApplied(ev)
 	}
@@ -226,44 +226,44 @@ func (r *Replica) applyEvents(name protocol.StreamName, f *meetingSub, events []
 
 // handleEvents handles live events of one stream. It ignores duplicates and unsubscribed streams, and resubscribes
 // after a gap.
-func (r *Replica) handleEvents(local time.Time, stream string, all []protocol.Event, e *Effects) error {
+func (r *Replica) handleEvents(localNow time.Time, stream string, events []protocol.Event, effects *Effects) error {
 	name, ok := protocol.ParseStream(stream)
 	if !ok {
 		return nil
 	}
 	l, f := r.find(name)
-	if l == nil || !l.live {
+	if l == nil || !l.isLive {
 		return nil
 	}
-	for len(all) > 0 && all[0].Seq <= l.seq {
-		all = all[1:]
+	for len(events) > 0 && events[0].Seq <= l.seq {
+		events = events[1:]
 	}
-	if len(all) == 0 {
+	if len(events) == 0 {
 		return nil
 	}
 	if !name.Private {
-		r.adjustClockOffset(local, all[len(all)-1].At)
+		r.adjustClockOffset(localNow, events[len(events)-1].At)
 	}
-	if !areContiguous(all, l.seq) {
-		e.subscribe(requestStream(l, stream))
+	if !areContiguous(events, l.seq) {
+		effects.subscribe(requestStream(l, stream))
 		return nil
 	}
-	if err := r.applyEvents(name, f, all); err != nil {
+	if err := r.applyEvents(name, f, events); err != nil {
 		return err
 	}
-	l.seq = all[len(all)-1].Seq
-	r.onConfirmedChange(name, f, e)
+	l.seq = events[len(events)-1].Seq
+	r.onConfirmedChange(name, f, effects)
 	hidden := func(ev protocol.Event) bool { return r.hidesLayer(f, layerIDOf(name), ev.Body) }
-	if name.Document != "" && slices.ContainsFunc(all, hidden) {
+	if name.Document != "" && slices.ContainsFunc(events, hidden) {
 		l.wantSnapshot = true // the response has no strokes and replaces the cached ones
-		e.subscribe(requestStream(l, stream))
+		effects.subscribe(requestStream(l, stream))
 	}
 	return nil
 }
 
 // areContiguous reports whether the events continue from sequence number from without a gap.
-func areContiguous(all []protocol.Event, from uint64) bool {
-	for i, ev := range all {
+func areContiguous(events []protocol.Event, from uint64) bool {
+	for i, ev := range events {
 		if ev.Seq != from+1+uint64(i) {
 			return false
 		}
@@ -272,100 +272,100 @@ func areContiguous(all []protocol.Event, from uint64) bool {
 }
 
 // hidesLayer reports whether the event hides a non-empty layer from the user.
-func (r *Replica) hidesLayer(f *meetingSub, layerID meeting.LayerID, event json.RawMessage) bool {
+func (r *Replica) hidesLayer(sub *meetingSubscription, layerID meeting.LayerID, event json.RawMessage) bool {
 	body, err := meeting.DecodeBody(event)
 	h, ok := body.(ink.LayerHidden)
-	return err == nil && ok && h.On && !f.confirmed.MayChair(r.opt.Person) && f.confirmed.Layers[layerID].Len() > 0
+	return err == nil && ok && h.On && !sub.confirmed.MayChair(r.options.Person) && sub.confirmed.Layers[layerID].Len() > 0
 }
 
 // onConfirmedChange updates subscriptions and predictions after a stream's confirmed state has changed.
-func (r *Replica) onConfirmedChange(name protocol.StreamName, f *meetingSub, e *Effects) {
-	e.markChanged(name.String())
+func (r *Replica) onConfirmedChange(name protocol.StreamName, sub *meetingSubscription, effects *Effects) {
+	effects.markChanged(name.String())
 	if name.IsTasks() {
-		r.rebaseTasks(e)
+		r.rebaseTasks(effects)
 		return
 	}
-	if f == nil {
-		r.syncProjectors(e)
-		r.rebaseAll(e) // names and the right to create meetings come from the roster
+	if sub == nil {
+		r.syncProjectors(effects)
+		r.rebaseAll(effects) // names and the right to create meetings come from the roster
 		return
 	}
 	if name.Item == "" && !name.Private && !isSideStream(name) {
-		if slices.Contains(e.Replaced, name.String()) {
-			for _, l := range f.items {
-				l.code = "" // the reason for the denial may no longer apply
+		if slices.Contains(effects.ReplacedStreams, name.String()) {
+			for _, l := range sub.items {
+				l.refusalCode = "" // the reason for the denial may no longer apply
 			}
-			for _, l := range f.layers {
-				l.code = ""
+			for _, l := range sub.layers {
+				l.refusalCode = ""
 			}
-			for _, l := range f.sideStreams {
-				l.code = ""
+			for _, l := range sub.sideStreams {
+				l.refusalCode = ""
 			}
 		}
-		r.reconcile(f, e)
+		r.reconcile(sub, effects)
 	}
-	r.rebase(f, e)
+	r.rebase(sub, effects)
 }
 
 // handleDropped handles the notice that the user has lost access to a stream. It is ignored as stale while a
 // subscription response is outstanding.
-func (r *Replica) handleDropped(m protocol.Message, e *Effects) {
+func (r *Replica) handleDropped(m protocol.Message, effects *Effects) {
 	name, ok := protocol.ParseStream(m.Stream)
 	if !ok {
 		return
 	}
 	l, f := r.find(name)
-	if l == nil || !l.live {
+	if l == nil || !l.isLive {
 		return
 	}
-	l.live = false
-	r.markDenied(l, f, m, e)
+	l.isLive = false
+	r.markDenied(l, f, m, effects)
 }
 
 // markDenied records that a stream is unavailable, and evicts it if the user has no access. Transient codes such as
 // "unavailable" evict nothing.
-func (r *Replica) markDenied(l *subscription, f *meetingSub, m protocol.Message, e *Effects) {
+func (r *Replica) markDenied(streamSub *subscription, sub *meetingSubscription, m protocol.Message, effects *Effects) {
 	name, _ := protocol.ParseStream(m.Stream)
-	e.Lost = append(e.Lost, Lost{m.Stream, m.Code})
-	l.code = m.Code
-	if f == nil || m.Code != protocol.CodeNotFound && m.Code != protocol.CodeNotAllowed {
+	effects.LostStreams = append(effects.LostStreams, LostStream{m.Stream, m.Code})
+	streamSub.refusalCode = m.Code
+	if sub == nil || m.Code != protocol.CodeNotFound && m.Code != protocol.CodeNotAllowed {
 		return
 	}
 	switch {
 	case name.Private:
-		if len(f.notes.confirmed.LayerIDs()) > 0 { // a server that has the notes serves them even to former participants
-			e.Missing = append(e.Missing, cmp.Or(f.confirmed.Title, f.title))
+		if len(sub.notes.confirmed.LayerIDs()) > 0 { // a server that has the notes serves them even to former participants
+			effects.LostByRestore = append(effects.LostByRestore, cmp.Or(sub.confirmed.Title, sub.title))
 		}
-		r.evictNotes(f, e)
+		r.evictNotes(sub, effects)
 	case isSideStream(name):
-		r.evictSideStream(f, name, e)
+		r.evictSideStream(sub, name, effects)
 	case name.Document != "":
-		r.evictLayer(f, layerIDOf(name), e)
+		r.evictLayer(sub, layerIDOf(name), effects)
 	case name.Item == "":
-		r.evictMeeting(f, e)
+		r.evictMeeting(sub, effects)
 	default:
-		r.evictItem(f, meeting.ItemID(name.Item), e)
+		r.evictItem(sub, meeting.ItemID(name.Item), effects)
 	}
-	r.rebase(f, e)
+	r.rebase(sub, effects)
 }
 
-func (r *Replica) handlePresence(m protocol.Message, e *Effects) {
+func (r *Replica) handlePresence(m protocol.Message, effects *Effects) {
 	name, ok := protocol.ParseStream(m.Stream)
 	if !ok {
 		return
 	}
-	if l, _ := r.find(name); l == nil || !l.live {
+	if l, _ := r.find(name); l == nil || !l.isLive {
 		return
 	}
 	var p protocol.Presence
 	if json.Unmarshal(m.Body, &p) != nil {
 		return // presence may be lost, so ignore what cannot be decoded
 	}
-	e.Presence = append(e.Presence, Presence{m.Stream, p})
+	effects.Presence = append(effects.Presence, Presence{m.Stream, p})
 	if p.Kind == protocol.PresenceMeetings {
 		for _, f := range r.openMeetings() {
 			if f.status() == Denied {
-				e.subscribe(requestStream(&f.subscription, protocol.MeetingStream(f.id)))
+				effects.subscribe(requestStream(&f.subscription, protocol.MeetingStream(f.id)))
 			}
 		}
 	}

@@ -18,8 +18,8 @@ var noon = time.Date(2026, 11, 24, 5, 0, 0, 0, time.UTC)
 // client is a replica with its last effects.
 type client struct {
 	*replica.Replica
-	t    testing.TB
-	last replica.Effects
+	t           testing.TB
+	lastEffects replica.Effects
 }
 
 func newClient(t testing.TB, person string) *client {
@@ -32,7 +32,7 @@ func (c *client) receive(m protocol.Message) replica.Effects {
 	if err != nil {
 		c.t.Fatalf("%s: %v", m.Type, err)
 	}
-	c.last = e
+	c.lastEffects = e
 	return e
 }
 
@@ -69,7 +69,7 @@ func liveState() meeting.State {
 
 func liveContent() meeting.Content {
 	return meeting.Content{Details: meeting.ItemDetails{Title: "Một"}, Presenter: "member", Documents: []meeting.Document{
-		{ID: "d1", Title: "Báo cáo", Versions: []meeting.Version{{Number: 1, Hash: hash("a"), Name: "a.pdf", Pages: 9, Bytes: 9}}},
+		{ID: "d1", Title: "Báo cáo", Versions: []meeting.Version{{Number: 1, Hash: fakeHash("a"), Name: "a.pdf", Pages: 9, Bytes: 9}}},
 	}}
 }
 
@@ -89,12 +89,12 @@ func pageShownMessage(seq uint64, page int, command, by string) protocol.Message
 	return protocol.Message{Type: protocol.TypeEvent, Stream: "item/m1/i1", Seq: seq, Command: command, At: noon, By: by, Body: body}
 }
 
-func (c *client) page() int {
+func (c *client) presentedPage() int {
 	s, _ := c.Meeting("m1")
 	return s.Contents["i1"].Shown.Page
 }
 
-func show(page int) meeting.Command {
+func showPageCommand(page int) meeting.Command {
 	return meeting.ShowPage{Item: "i1", PageRef: meeting.PageRef{Document: "d1", Page: page}}
 }
 
@@ -106,8 +106,8 @@ func TestResumeOverlapsCachedEvents(t *testing.T) { // [R5]
 	c.receive(protocol.Message{Type: protocol.TypeStream, Stream: "item/m1/i1", Epoch: "e", Seq: 5, Events: []protocol.Event{
 		{Seq: 3, At: noon, Body: body(2)}, {Seq: 4, At: noon, Body: body(4)}, {Seq: 5, At: noon, Body: body(5)},
 	}})
-	if at, _ := c.Position("item/m1/i1"); at.Seq != 5 || c.page() != 5 {
-		t.Errorf("at %+v, page %d", at, c.page())
+	if at, _ := c.Position("item/m1/i1"); at.Seq != 5 || c.presentedPage() != 5 {
+		t.Errorf("at %+v, page %d", at, c.presentedPage())
 	}
 }
 
@@ -130,8 +130,8 @@ func TestMismatchedEventsTriggerSnapshotRequest(t *testing.T) { // [R6]
 			if len(e.Send) != 1 || e.Send[0].Type != protocol.TypeSubscribe || len(e.Send[0].Streams) != 1 || e.Send[0].Streams[0] != want {
 				t.Fatalf("sent %+v", e.Send)
 			}
-			if at, _ := c.Position("item/m1/i1"); at.Seq != 3 || c.page() != 0 {
-				t.Errorf("part of it was taken: %+v, page %d", at, c.page())
+			if at, _ := c.Position("item/m1/i1"); at.Seq != 3 || c.presentedPage() != 0 {
+				t.Errorf("part of it was taken: %+v, page %d", at, c.presentedPage())
 			}
 			if _, err := c.Receive(noon, m); !errors.Is(err, replica.ErrProtocol) {
 				t.Errorf("asked afresh, the server sends that again: %v", err)
@@ -145,8 +145,8 @@ func TestDuplicateEventIsIgnored(t *testing.T) { // [R3]
 	recalled := protocol.Message{Type: protocol.TypeEvent, Stream: "item/m1/i1", Seq: 4, At: noon, Body: []byte(`{"kind":"followers.recalled","v":1}`)}
 	c.receive(recalled)
 	c.receive(recalled)
-	if s, _ := c.Confirmed("m1"); s.Contents["i1"].Recalls != 1 {
-		t.Errorf("recalled %d times", s.Contents["i1"].Recalls)
+	if s, _ := c.Confirmed("m1"); s.Contents["i1"].RecallCount != 1 {
+		t.Errorf("recalled %d times", s.Contents["i1"].RecallCount)
 	}
 }
 
@@ -154,13 +154,13 @@ func TestDroppedStreamIsEvicted(t *testing.T) { // [A6]
 	c := newLiveClient(t)
 	e := c.receive(protocol.Message{Type: protocol.TypeDropped, Stream: "item/m1/i1", Code: protocol.CodeNotFound})
 	s, _ := c.Meeting("m1")
-	if _, held := s.Contents["i1"]; held || len(e.Lost) != 1 {
-		t.Errorf("held %v, lost %+v", held, e.Lost)
+	if _, held := s.Contents["i1"]; held || len(e.LostStreams) != 1 {
+		t.Errorf("held %v, lost %+v", held, e.LostStreams)
 	}
 	if _, ok := c.Position("item/m1/i1"); ok {
 		t.Error("a position is left")
 	}
-	// "unavailable" does not mean a loss of access.
+	// The refusal code "unavailable" is temporary, so the cached stream is kept.
 	c = newLiveClient(t)
 	c.receive(protocol.Message{Type: protocol.TypeDropped, Stream: "item/m1/i1", Code: protocol.CodeUnavailable})
 	if s, _ := c.Meeting("m1"); len(s.Contents["i1"].Documents) != 1 {
@@ -173,41 +173,41 @@ func TestStaleDropIsIgnored(t *testing.T) { // [A6]
 	c.Disconnected()
 	c.welcome()
 	e := c.receive(protocol.Message{Type: protocol.TypeDropped, Stream: "item/m1/i1", Code: protocol.CodeNotFound})
-	if len(e.Lost) != 0 {
-		t.Errorf("lost %+v, while the answer is under way", e.Lost)
+	if len(e.LostStreams) != 0 {
+		t.Errorf("lost %+v, while the answer is under way", e.LostStreams)
 	}
 }
 
 func TestConfirmedCommandDoesNotOverrideLaterEvents(t *testing.T) { // [C9]
 	c := newLiveClient(t)
-	if _, err := c.Submit(noon, "k1", "meeting/m1", show(3)); err != nil {
+	if _, err := c.Submit(noon, "k1", "meeting/m1", showPageCommand(3)); err != nil {
 		t.Fatal(err)
 	}
-	if c.page() != 3 {
-		t.Fatalf("page %d is shown, before any answer", c.page())
+	if c.presentedPage() != 3 {
+		t.Fatalf("page %d is shown, before any answer", c.presentedPage())
 	}
 	c.receive(pageShownMessage(4, 3, "k1", "member"))
 	c.receive(pageShownMessage(5, 7, "k2", "member")) // from the user's other device
-	if c.page() != 7 {
-		t.Errorf("page %d", c.page())
+	if c.presentedPage() != 7 {
+		t.Errorf("page %d", c.presentedPage())
 	}
 	e := c.receive(protocol.Message{Type: protocol.TypeDone, Command: "k1", Positions: []protocol.Position{{Stream: "item/m1/i1", Epoch: "e", Seq: 4}}})
-	if len(e.Done) != 1 || c.page() != 7 {
-		t.Errorf("done %v, page %d", e.Done, c.page())
+	if len(e.Done) != 1 || c.presentedPage() != 7 {
+		t.Errorf("done %v, page %d", e.Done, c.presentedPage())
 	}
 }
 
-func TestDoneWaitsForTheEvents(t *testing.T) { // [C9]
+func TestCommandIsDoneOnlyAfterItsEvents(t *testing.T) { // [C9]
 	c := newLiveClient(t)
-	if _, err := c.Submit(noon, "k1", "meeting/m1", show(3)); err != nil {
+	if _, err := c.Submit(noon, "k1", "meeting/m1", showPageCommand(3)); err != nil {
 		t.Fatal(err)
 	}
 	e := c.receive(protocol.Message{Type: protocol.TypeDone, Command: "k1", Positions: []protocol.Position{{Stream: "item/m1/i1", Epoch: "e", Seq: 4}}})
-	if len(e.Done) != 0 || c.page() != 3 || !c.Pending()[0].Acknowledged {
-		t.Fatalf("done %v, page %d, %+v", e.Done, c.page(), c.Pending())
+	if len(e.Done) != 0 || c.presentedPage() != 3 || !c.Pending()[0].Acknowledged {
+		t.Fatalf("done %v, page %d, %+v", e.Done, c.presentedPage(), c.Pending())
 	}
-	if e = c.receive(pageShownMessage(4, 3, "k1", "member")); len(e.Done) != 1 || c.page() != 3 || c.PendingCount() != 0 {
-		t.Errorf("done %v, page %d", e.Done, c.page())
+	if e = c.receive(pageShownMessage(4, 3, "k1", "member")); len(e.Done) != 1 || c.presentedPage() != 3 || c.PendingCount() != 0 {
+		t.Errorf("done %v, page %d", e.Done, c.presentedPage())
 	}
 }
 
@@ -261,8 +261,8 @@ func TestWelcomeFromOtherRoomIsRejected(t *testing.T) { // [M6]
 func TestSubmitRefusesWhatCannotBeSent(t *testing.T) { // [C2]
 	c := newLiveClient(t)
 	for name, err := range map[string]error{
-		"stream": errOf(c.Submit(noon, "k1", "room", show(1))),
-		"id":     errOf(c.Submit(noon, "not an id", "meeting/m1", show(1))),
+		"stream": errOf(c.Submit(noon, "k1", "room", showPageCommand(1))),
+		"id":     errOf(c.Submit(noon, "not an id", "meeting/m1", showPageCommand(1))),
 		"length": errOf(c.Submit(noon, "k1", "meeting/m1", meeting.Describe{Description: meeting.Description{Title: strings.Repeat("x", replica.MaxCommandSize)}})),
 	} {
 		if !errors.Is(err, replica.ErrCommand) {
@@ -274,10 +274,10 @@ func TestSubmitRefusesWhatCannotBeSent(t *testing.T) { // [C2]
 			t.Fatal(err)
 		}
 	}
-	if err := errOf(c.Submit(noon, "k0", "meeting/m1", show(1))); !errors.Is(err, replica.ErrCommand) {
+	if err := errOf(c.Submit(noon, "k0", "meeting/m1", showPageCommand(1))); !errors.Is(err, replica.ErrCommand) {
 		t.Errorf("taken id: %v", err)
 	}
-	if err := errOf(c.Submit(noon, "more", "meeting/m1", show(1))); !errors.Is(err, replica.ErrFull) {
+	if err := errOf(c.Submit(noon, "more", "meeting/m1", showPageCommand(1))); !errors.Is(err, replica.ErrFull) {
 		t.Errorf("too many: %v", err)
 	}
 }
@@ -296,7 +296,7 @@ func TestServerClockOffset(t *testing.T) { // [M5]
 	}
 }
 
-// Either clock is changed while connected.
+// The clock offset is corrected when the device's or the server's clock is changed during a connection.
 func TestClockJumpUpdatesOffset(t *testing.T) { // [M5]
 	for _, by := range []time.Duration{time.Hour, -time.Hour, time.Second} {
 		c := newLiveClient(t)

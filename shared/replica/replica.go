@@ -59,10 +59,11 @@ type Options struct {
 type Effects struct {
 	// Send holds the messages to send, in order.
 	Send []protocol.Message
-	// Changed names the streams whose visible state may have changed.
-	Changed []string
-	// Replaced names the changed streams that were replaced by a snapshot, so the events in between are unknown.
-	Replaced []string
+	// ChangedStreams names the streams whose visible state may have changed.
+	ChangedStreams []string
+	// ReplacedStreams names the changed streams that were replaced by a snapshot, so the events in between are
+	// unknown.
+	ReplacedStreams []string
 	// Done lists the commands that the server has executed and the confirmed state now includes.
 	Done []string
 	// Refused lists the commands that the server rejected.
@@ -72,11 +73,11 @@ type Effects struct {
 	// SaveOutbox is true if the outbox must be saved immediately: an answered command left no trace in any state, and
 	// a stale outbox would send it again.
 	SaveOutbox bool
-	// Missing names what a server restored from a backup has lost: what the user prepared as secretary, and meetings
-	// in which they had notes.
-	Missing []string
-	// Lost lists the streams that were denied or dropped.
-	Lost []Lost
+	// LostByRestore names what a server restored from a backup has lost: what the user prepared as secretary, and
+	// meetings in which they had notes.
+	LostByRestore []string
+	// LostStreams lists the streams that were denied or dropped.
+	LostStreams []LostStream
 	// Presence holds the presence messages as received.
 	Presence []Presence
 }
@@ -90,8 +91,9 @@ type Refused struct {
 	What    string
 }
 
-// Lost is a stream that was denied or dropped. If Code means that the user has no access, its cached state is removed.
-type Lost struct{ Stream, Code string }
+// LostStream is a stream that was denied or dropped. If Code means that the user has no access, its cached state is
+// removed.
+type LostStream struct{ Stream, Code string }
 
 // Presence is a presence message with its stream.
 type Presence struct {
@@ -120,18 +122,18 @@ const (
 
 // Replica is one client's copy of a room's state.
 type Replica struct {
-	opt     Options
-	room    string // room ID, once known
-	phase   connPhase
-	helloAt time.Time
+	options     Options
+	roomID      string // room ID, once known
+	phase       connPhase
+	helloSentAt time.Time
 
-	offset      time.Duration
-	offsetKnown bool
+	clockOffset    time.Duration
+	hasClockOffset bool
 
 	rosterSub subscription
 	roster    roster.State
-	meetings  map[string]*meetingSub
-	tasks     tasksSub
+	meetings  map[string]*meetingSubscription
+	tasks     tasksSubscription
 	pending   []*pendingCommand
 	// settled holds completed commands until the confirmed state that includes them is saved.
 	settled []*pendingCommand
@@ -139,63 +141,65 @@ type Replica struct {
 
 // New creates an empty replica.
 func New(opt Options) *Replica {
-	return &Replica{opt: opt, meetings: map[string]*meetingSub{}}
+	return &Replica{options: opt, meetings: map[string]*meetingSubscription{}}
 }
 
 // subscription tracks the position and status of one stream.
 type subscription struct {
-	epoch  string
-	seq    uint64
-	cached bool // there is a state at epoch and seq
-	live   bool // events are arriving from seq on
-	// outstanding counts the subscription responses in flight. Only the last one is used.
-	outstanding int
-	// unwanted is true if the responses in flight are to be ignored.
-	unwanted bool
+	epoch    string
+	seq      uint64
+	isCached bool // there is a state at epoch and seq
+	isLive   bool // events are arriving from seq on
+	// pendingResponses counts the subscription responses in flight. Only the last one is used.
+	pendingResponses int
+	// ignoreResponses is true if the responses in flight are to be ignored.
+	ignoreResponses bool
 	// wantSnapshot is true if the stream was requested without a position.
 	wantSnapshot bool
-	code         string // why the stream was denied
+	refusalCode  string // why the stream was denied
 }
 
-func (l *subscription) waiting() bool { return l.outstanding > 0 && !l.unwanted }
+func (streamSub *subscription) isAwaitingResponse() bool {
+	return streamSub.pendingResponses > 0 && !streamSub.ignoreResponses
+}
 
-func (l *subscription) status() Status {
+func (streamSub *subscription) status() Status {
 	switch {
-	case l.live:
+	case streamSub.isLive:
 		return Live
-	case l.waiting():
+	case streamSub.isAwaitingResponse():
 		return Subscribing
-	case l.code != "":
+	case streamSub.refusalCode != "":
 		return Denied
 	}
 	return Unsubscribed
 }
 
 // resetConnection clears the state that belongs to the lost connection.
-func (l *subscription) resetConnection() {
-	l.live, l.outstanding, l.unwanted, l.wantSnapshot, l.code = false, 0, false, false, ""
+func (streamSub *subscription) resetConnection() {
+	streamSub.isLive, streamSub.pendingResponses, streamSub.ignoreResponses, streamSub.wantSnapshot, streamSub.refusalCode = false, 0, false, false, ""
 }
 
-// meetingSub holds the subscriptions and the states of one meeting.
-type meetingSub struct {
+// meetingSubscription holds the subscriptions and the states of one meeting.
+type meetingSubscription struct {
 	subscription
-	id           string
-	title        string // last known title, kept after eviction
-	open         bool
-	items        map[meeting.ItemID]*subscription
-	layers       map[meeting.LayerID]*layerSub
-	sideStreams  map[protocol.StreamName]*subscription // see isSideStream
-	addedLocally map[meeting.ItemID]bool               // items that start empty, even before their streams arrive
-	notes        notesSub
-	confirmed    meeting.State
-	predicted    meeting.State
-	touched      []string // streams that the prediction changes
+	id               string
+	title            string // last known title, kept after eviction
+	isOpen           bool
+	items            map[meeting.ItemID]*subscription
+	layers           map[meeting.LayerID]*layerSubscription
+	sideStreams      map[protocol.StreamName]*subscription // see isSideStream
+	addedLocally     map[meeting.ItemID]bool               // items that start empty, even before their streams arrive
+	notes            notesSubscription
+	confirmed        meeting.State
+	predicted        meeting.State
+	predictedStreams []string // streams that the prediction changes
 }
 
-func (r *Replica) meeting(id string) *meetingSub {
+func (r *Replica) meeting(id string) *meetingSubscription {
 	f, ok := r.meetings[id]
 	if !ok {
-		f = &meetingSub{id: id, items: map[meeting.ItemID]*subscription{}, layers: map[meeting.LayerID]*layerSub{}, sideStreams: map[protocol.StreamName]*subscription{}}
+		f = &meetingSubscription{id: id, items: map[meeting.ItemID]*subscription{}, layers: map[meeting.LayerID]*layerSubscription{}, sideStreams: map[protocol.StreamName]*subscription{}}
 		f.addedLocally = map[meeting.ItemID]bool{}
 		f.confirmed.RoomProjectors = r.roster.Projectors()
 		r.meetings[id] = f
@@ -203,19 +207,19 @@ func (r *Replica) meeting(id string) *meetingSub {
 	return f
 }
 
-func (f *meetingSub) item(id meeting.ItemID) *subscription {
-	l, ok := f.items[id]
+func (sub *meetingSubscription) item(id meeting.ItemID) *subscription {
+	l, ok := sub.items[id]
 	if !ok {
 		l = &subscription{}
-		f.items[id] = l
+		sub.items[id] = l
 	}
 	return l
 }
 
 // find returns the subscription of a stream and its meeting; either may be nil.
-func (r *Replica) find(name protocol.StreamName) (*subscription, *meetingSub) {
+func (r *Replica) find(name protocol.StreamName) (*subscription, *meetingSubscription) {
 	if name.IsTasks() {
-		if name.Person != string(r.opt.Person) {
+		if name.Person != string(r.options.Person) {
 			return nil, nil
 		}
 		return &r.tasks.subscription, nil
@@ -247,12 +251,12 @@ func (r *Replica) find(name protocol.StreamName) (*subscription, *meetingSub) {
 func (r *Replica) Roster() roster.State { return r.roster }
 
 // Room returns the room's ID, or "" before the first welcome.
-func (r *Replica) Room() string { return r.room }
+func (r *Replica) Room() string { return r.roomID }
 
 // Meeting returns the predicted state of a meeting: the confirmed state with pending commands applied. ok is false if
 // nothing is known of it.
-func (r *Replica) Meeting(id string) (s meeting.State, ok bool) {
-	f, known := r.meetings[id]
+func (r *Replica) Meeting(meetingID string) (s meeting.State, ok bool) {
+	f, known := r.meetings[meetingID]
 	if !known || !f.predicted.Exists() {
 		return s, false
 	}
@@ -260,8 +264,8 @@ func (r *Replica) Meeting(id string) (s meeting.State, ok bool) {
 }
 
 // Confirmed returns a meeting as last confirmed by the server.
-func (r *Replica) Confirmed(id string) (s meeting.State, ok bool) {
-	f, known := r.meetings[id]
+func (r *Replica) Confirmed(meetingID string) (s meeting.State, ok bool) {
+	f, known := r.meetings[meetingID]
 	if !known || !f.confirmed.Exists() {
 		return s, false
 	}
@@ -278,7 +282,7 @@ func (r *Replica) Status(stream string) (s Status, code string) {
 	if l == nil {
 		return Unsubscribed, ""
 	}
-	return l.status(), l.code
+	return l.status(), l.refusalCode
 }
 
 // Position returns the cached position of a stream. ok is false if nothing is cached.
@@ -288,7 +292,7 @@ func (r *Replica) Position(stream string) (p protocol.Position, ok bool) {
 		return p, false
 	}
 	l, _ := r.find(name)
-	if l == nil || !l.cached {
+	if l == nil || !l.isCached {
 		return p, false
 	}
 	return protocol.Position{Stream: stream, Epoch: l.epoch, Seq: l.seq}, true
@@ -298,27 +302,27 @@ func (r *Replica) Position(stream string) (p protocol.Position, ok bool) {
 func (r *Replica) Ready() bool { return r.phase == ready }
 
 // Offset returns the server's clock minus the device's. ok is false before the first welcome.
-func (r *Replica) Offset() (d time.Duration, ok bool) { return r.offset, r.offsetKnown }
+func (r *Replica) Offset() (d time.Duration, ok bool) { return r.clockOffset, r.hasClockOffset }
 
 // ServerTime converts a time on the device's clock to the server's clock.
-func (r *Replica) ServerTime(local time.Time) time.Time { return local.Add(r.offset) }
+func (r *Replica) ServerTime(localNow time.Time) time.Time { return localNow.Add(r.clockOffset) }
 
 // Try checks a command against the predicted state and returns nil or a *meeting.Refusal. The UI uses it to enable
 // buttons.
-func (r *Replica) Try(local time.Time, id string, c meeting.Command) error {
+func (r *Replica) Try(localNow time.Time, meetingID string, c meeting.Command) error {
 	var s meeting.State
-	if f, ok := r.meetings[id]; ok {
+	if f, ok := r.meetings[meetingID]; ok {
 		s = f.predicted
 	}
-	_, err := meeting.Decide(s, r.actor(), r.withNames(c), r.ServerTime(local))
+	_, err := meeting.Decide(s, r.actor(), r.withRosterNames(c), r.ServerTime(localNow))
 	return err
 }
 
-// markChanged adds streams to Changed, without duplicates.
-func (e *Effects) markChanged(streams ...string) {
+// markChanged adds streams to ChangedStreams, without duplicates.
+func (effects *Effects) markChanged(streams ...string) {
 	for _, s := range streams {
-		if !contains(e.Changed, s) {
-			e.Changed = append(e.Changed, s)
+		if !contains(effects.ChangedStreams, s) {
+			effects.ChangedStreams = append(effects.ChangedStreams, s)
 		}
 	}
 }

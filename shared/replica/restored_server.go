@@ -16,68 +16,68 @@ import (
 // caller takes them.
 
 // isRolledBack reports whether the server's new epoch lacks some of the stream's cached events.
-func (l *subscription) isRolledBack(m protocol.Message) bool {
-	if !l.cached || l.epoch == m.Epoch {
+func (streamSub *subscription) isRolledBack(m protocol.Message) bool {
+	if !streamSub.isCached || streamSub.epoch == m.Epoch {
 		return false
 	}
-	return m.Before == nil || m.Before.Epoch != l.epoch || l.seq > m.Before.Seq
+	return m.Before == nil || m.Before.Epoch != streamSub.epoch || streamSub.seq > m.Before.Seq
 }
 
 // applyRollback applies a snapshot that lacks some cached events, and records what was lost.
-func (r *Replica) applyRollback(name protocol.StreamName, f *meetingSub, m protocol.Message, e *Effects) error {
-	written, was := f.notes.confirmed, f.confirmed
-	if err := r.restore(name, f, m.Snapshot); err != nil {
+func (r *Replica) applyRollback(name protocol.StreamName, sub *meetingSubscription, m protocol.Message, effects *Effects) error {
+	written, was := sub.notes.confirmed, sub.confirmed
+	if err := r.restore(name, sub, m.Snapshot); err != nil {
 		return err
 	}
 	switch {
 	case name.Private:
-		f.notes.toResubmit = append(f.notes.toResubmit, f.notes.confirmed.RecoveryCommands(written)...)
-	case name.Desk:
+		sub.notes.toResubmit = append(sub.notes.toResubmit, sub.notes.confirmed.RecoveryCommands(written)...)
+	case name.Secretariat:
 		id := meeting.ItemID(name.Item)
-		f.notes.toResubmit = append(f.notes.toResubmit, r.lostSecretaryNotes(id, was.Secretariat[id], f.confirmed.Secretariat[id])...)
-	case isSideStream(name) || name.Document != "" || !was.People[r.opt.Person].Has(meeting.Secretary):
+		sub.notes.toResubmit = append(sub.notes.toResubmit, r.lostSecretaryNotes(id, was.Secretariat[id], sub.confirmed.Secretariat[id])...)
+	case isSideStream(name) || name.Document != "" || !was.People[r.options.Person].Has(meeting.Secretary):
 	case name.Item == "":
-		e.Missing = append(e.Missing, missingOfMeeting(was, f.confirmed)...)
+		effects.LostByRestore = append(effects.LostByRestore, lostMeetingChanges(was, sub.confirmed)...)
 	default:
 		id := meeting.ItemID(name.Item)
-		e.Missing = append(e.Missing, missingOfItem(was.Contents[id], f.confirmed.Contents[id])...)
+		effects.LostByRestore = append(effects.LostByRestore, lostItemChanges(was.Contents[id], sub.confirmed.Contents[id])...)
 	}
 	return nil
 }
 
 // lostSecretaryNotes returns commands that re-create the notes that the user took as secretary and the server no
 // longer has.
-func (r *Replica) lostSecretaryNotes(item meeting.ItemID, was, now secretariat.State) (out []meeting.Command) {
-	for _, n := range was.Notes {
-		if _, there := now.Note(n.ID); !there && n.By == r.opt.Person {
+func (r *Replica) lostSecretaryNotes(item meeting.ItemID, before, after secretariat.State) (out []meeting.Command) {
+	for _, n := range before.Notes {
+		if _, there := after.Note(n.ID); !there && n.By == r.options.Person {
 			out = append(out, meeting.TakeNote{Item: item, Note: n.ID, At: n.At, Text: n.Text})
 		}
 	}
 	return out
 }
 
-func missingOfMeeting(was, now meeting.State) (out []string) {
-	for _, id := range was.Agenda {
-		if _, there := now.Items[id]; !there {
-			out = append(out, was.Contents[id].Details.Title)
+func lostMeetingChanges(before, after meeting.State) (out []string) {
+	for _, id := range before.Agenda {
+		if _, there := after.Items[id]; !there {
+			out = append(out, before.Contents[id].Details.Title)
 		}
 	}
-	for _, id := range slices.Sorted(maps.Keys(was.People)) {
-		if _, there := now.People[id]; !there {
-			out = append(out, was.People[id].Name)
+	for _, id := range slices.Sorted(maps.Keys(before.People)) {
+		if _, there := after.People[id]; !there {
+			out = append(out, before.People[id].Name)
 		}
 	}
 	return out
 }
 
-func missingOfItem(was, now meeting.Content) (out []string) {
-	for _, d := range was.Documents {
-		if there, ok := now.Document(d.ID); !ok || len(there.Versions) < len(d.Versions) {
+func lostItemChanges(before, after meeting.Content) (out []string) {
+	for _, d := range before.Documents {
+		if there, ok := after.Document(d.ID); !ok || len(there.Versions) < len(d.Versions) {
 			out = append(out, d.Title)
 		}
 	}
-	for _, v := range was.Votes {
-		if !slices.ContainsFunc(now.Votes, func(o meeting.Voting) bool { return o.ID == v.ID && (o.Closed.IsZero() == v.Closed.IsZero()) }) {
+	for _, v := range before.Votes {
+		if !slices.ContainsFunc(after.Votes, func(o meeting.Voting) bool { return o.ID == v.ID && (o.Closed.IsZero() == v.Closed.IsZero()) }) {
 			out = append(out, v.Plan.Question)
 		}
 	}
@@ -86,9 +86,9 @@ func missingOfItem(was, now meeting.Content) (out []string) {
 
 // TakeResubmissions removes and returns, in order, up to n commands that must be submitted again. A meeting.TakeNote
 // belongs on the meeting stream, and all others on the private notes stream.
-func (r *Replica) TakeResubmissions(id string, n int) []meeting.Command {
-	f, ok := r.meetings[id]
-	if !ok || !f.notes.live {
+func (r *Replica) TakeResubmissions(meetingID string, n int) []meeting.Command {
+	f, ok := r.meetings[meetingID]
+	if !ok || !f.notes.isLive {
 		return nil
 	}
 	n = min(max(n, 0), len(f.notes.toResubmit))
@@ -97,21 +97,21 @@ func (r *Replica) TakeResubmissions(id string, n int) []meeting.Command {
 	return out
 }
 
-func (f *meetingSub) exportResubmissions() (out []json.RawMessage, err error) {
-	for _, c := range f.notes.toResubmit {
+func (sub *meetingSubscription) exportResubmissions() (out []json.RawMessage, err error) {
+	for _, c := range sub.notes.toResubmit {
 		body, err := meeting.EncodeCommand(c)
 		if err != nil {
-			return nil, fmt.Errorf("cannot export notes of %s: %w", f.id, err)
+			return nil, fmt.Errorf("cannot export notes of %s: %w", sub.id, err)
 		}
 		out = append(out, body)
 	}
 	return out, nil
 }
 
-func (f *meetingSub) importResubmissions(all []json.RawMessage) {
+func (sub *meetingSubscription) importResubmissions(all []json.RawMessage) {
 	for _, body := range all {
 		if c, err := meeting.DecodeCommand(body); err == nil {
-			f.notes.toResubmit = append(f.notes.toResubmit, c)
+			sub.notes.toResubmit = append(sub.notes.toResubmit, c)
 		}
 	}
 }

@@ -11,11 +11,11 @@ import (
 // Notes that a restored server lacks are resubmitted exactly once, even across a restart.
 func TestLostNotesAreResubmitted(t *testing.T) { // [R9]
 	x := newTablet(t, newInkServer(t), "an")
-	x.do(x.Open("m1"))
-	x.do(x.OpenNotes("m1"))
+	x.applyEffects(x.Open("m1"))
+	x.applyEffects(x.OpenNotes("m1"))
 	x.connect()
 	for _, id := range []string{"s1", "s2", "s3"} {
-		x.write(noteStream, id)
+		x.addStroke(noteStream, id)
 	}
 	at, _ := x.Position(noteStream)
 	saved := must(x.ExportMeeting("m1"))
@@ -29,7 +29,7 @@ func TestLostNotesAreResubmitted(t *testing.T) { // [R9]
 		"after two more epochs": {&protocol.Position{Epoch: "e2", Seq: at.Seq}, 3},
 		"it goes on as it was":  {nil, 0},
 	} {
-		y := newTablet(t, x.d, "an")
+		y := newTablet(t, x.server, "an")
 		if _, err := y.Import(saved); err != nil {
 			t.Fatal(err)
 		}
@@ -47,7 +47,7 @@ func TestLostNotesAreResubmitted(t *testing.T) { // [R9]
 		begin(epoch, c.before)
 		got := y.TakeResubmissions("m1", 1)
 		state := must(y.ExportMeeting("m1"))
-		y = newTablet(t, x.d, "an")
+		y = newTablet(t, x.server, "an")
 		if _, err := y.Import(state); err != nil {
 			t.Fatal(err)
 		}

@@ -20,30 +20,30 @@ type fakeServer struct {
 	now   time.Time
 
 	// State that survives a restart.
-	log      map[string][]protocol.Event
-	order    []logEntry // all events, in order across streams
-	receipts map[string]receipt
-	applied  map[string]int // how often each command produced events
+	log         map[string][]protocol.Event
+	orderedLog  []logEntry // all events, in order across streams
+	receipts    map[string]receipt
+	applyCounts map[string]int // how often each command produced events
 
-	// Bookkeeping for the checks.
-	empty  map[string]bool   // commands that were no-ops
-	undone map[string]bool   // commands lost by restoring a backup
-	folded map[string]string // stream state by epoch, stream and sequence number
-	// decided holds the decided commands, and turns their order per device and meeting.
-	decided map[string]bool
-	turns   map[string][]string
+	// Data recorded only for the simulation's assertions.
+	noOpCommands       map[string]bool   // commands that were no-ops
+	rolledBackCommands map[string]bool   // commands lost by restoring a backup
+	stateByPosition    map[string]string // stream state by epoch, stream and sequence number
+	// decidedCommands holds the decided commands, and decisionOrder their order per device and meeting.
+	decidedCommands map[string]bool
+	decisionOrder   map[string][]string
 
 	// State that a restart loses.
 	roster   roster.State
 	meetings map[string]meeting.State
-	refused  map[string]*meeting.Refusal
+	refusals map[string]*meeting.Refusal
 	conns    []*conn
 
-	// seen counts vote events by kind, or is nil if unused.
-	seen map[string]int
+	// voteEventCounts counts vote events by kind, or is nil if unused.
+	voteEventCounts map[string]int
 
-	// everAllowed holds the items that each person could see at any time.
-	everAllowed map[string]bool
+	// everVisibleItems holds the items that each person could see at any time.
+	everVisibleItems map[string]bool
 }
 
 // conn is one connection. Each direction is ordered, and the two ends may notice its loss at different times.
@@ -51,7 +51,7 @@ type conn struct {
 	device     *device
 	in         []protocol.Message // to the server
 	out        []protocol.Message // to the client
-	greeted    bool
+	gotHello   bool
 	subscribed map[string]bool
 }
 
@@ -63,15 +63,15 @@ type receipt struct {
 	positions []protocol.Position
 }
 
-const maxResume = 6 // in events; kept small so that snapshots are sent often
+const maxResumeEvents = 6 // in events; kept small so that snapshots are sent often
 
 func newFakeServer(rnd *rand.Rand) *fakeServer {
 	s := &fakeServer{
 		rnd: rnd, epoch: "e1", now: time.Date(2026, 11, 24, 1, 0, 0, 0, time.UTC),
-		log: map[string][]protocol.Event{}, receipts: map[string]receipt{}, applied: map[string]int{},
-		decided: map[string]bool{}, turns: map[string][]string{},
-		empty: map[string]bool{}, undone: map[string]bool{}, folded: map[string]string{},
-		meetings: map[string]meeting.State{}, refused: map[string]*meeting.Refusal{}, everAllowed: map[string]bool{},
+		log: map[string][]protocol.Event{}, receipts: map[string]receipt{}, applyCounts: map[string]int{},
+		decidedCommands: map[string]bool{}, decisionOrder: map[string][]string{},
+		noOpCommands: map[string]bool{}, rolledBackCommands: map[string]bool{}, stateByPosition: map[string]string{},
+		meetings: map[string]meeting.State{}, refusals: map[string]*meeting.Refusal{}, everVisibleItems: map[string]bool{},
 	}
 	return s
 }
@@ -79,12 +79,12 @@ func newFakeServer(rnd *rand.Rand) *fakeServer {
 // restart drops all connections and replays the log.
 func (s *fakeServer) restart() {
 	for _, c := range s.conns {
-		c.device.lose(c)
+		c.device.loseConnection(c)
 	}
 	s.conns = nil
-	s.roster, s.meetings, s.refused = roster.State{}, map[string]meeting.State{}, map[string]*meeting.Refusal{}
+	s.roster, s.meetings, s.refusals = roster.State{}, map[string]meeting.State{}, map[string]*meeting.Refusal{}
 	at := map[string]int{}
-	for _, w := range s.order {
+	for _, w := range s.orderedLog {
 		s.apply(w.stream, s.log[w.stream][at[w.stream]])
 		at[w.stream]++
 	}
@@ -92,21 +92,21 @@ func (s *fakeServer) restart() {
 
 // restoreBackup restarts the server from a prefix of its log, with a new epoch.
 func (s *fakeServer) restoreBackup() {
-	cut := len(people) + s.rnd.IntN(len(s.order)-len(people)+1) // keep the roster
-	for cut > 0 && cut < len(s.order) && s.order[cut].command == s.order[cut-1].command {
+	cut := len(people) + s.rnd.IntN(len(s.orderedLog)-len(people)+1) // keep the roster
+	for cut > 0 && cut < len(s.orderedLog) && s.orderedLog[cut].command == s.orderedLog[cut-1].command {
 		cut++ // a command's events are atomic
 	}
-	for i := len(s.order) - 1; i >= cut; i-- {
-		stream := s.order[i].stream
+	for i := len(s.orderedLog) - 1; i >= cut; i-- {
+		stream := s.orderedLog[i].stream
 		s.log[stream] = s.log[stream][:len(s.log[stream])-1]
 	}
-	s.order = s.order[:cut]
+	s.orderedLog = s.orderedLog[:cut]
 	for key, r := range s.receipts {
 		for _, at := range r.positions {
 			if at.Seq > uint64(len(s.log[at.Stream])) {
 				delete(s.receipts, key)
-				s.undone[r.command] = true
-				s.applied[r.command]--
+				s.rolledBackCommands[r.command] = true
+				s.applyCounts[r.command]--
 				break
 			}
 		}
@@ -136,7 +136,7 @@ func (s *fakeServer) apply(stream string, e protocol.Event) {
 	} else {
 		s.meetings[name.Meeting] = meeting.Apply(s.meetings[name.Meeting], decodeEvent(name, e))
 	}
-	s.folded[stateKey(s.epoch, stream, e.Seq)] = string(s.snapshot(name))
+	s.stateByPosition[stateKey(s.epoch, stream, e.Seq)] = string(s.snapshot(name))
 }
 
 func stateKey(epoch, stream string, seq uint64) string {
@@ -148,12 +148,12 @@ func decodeEvent(name protocol.StreamName, e protocol.Event) meeting.Event {
 	if err != nil {
 		panic(err)
 	}
-	return meeting.Event{Item: meeting.ItemID(name.Item), Secretariat: name.Desk, To: meeting.PersonID(name.Person), By: meeting.PersonID(e.By), For: meeting.PersonID(e.For), At: e.At, Body: body}
+	return meeting.Event{Item: meeting.ItemID(name.Item), Secretariat: name.Secretariat, To: meeting.PersonID(name.Person), By: meeting.PersonID(e.By), For: meeting.PersonID(e.For), At: e.At, Body: body}
 }
 
 // setPerson changes the roster.
 func (s *fakeServer) setPerson(p roster.Person) {
-	events, err := roster.Decide(s.roster, roster.Actor{Owner: true}, roster.SetPerson{Person: p})
+	events, err := roster.Decide(s.roster, roster.Actor{IsOwner: true}, roster.SetPerson{Person: p})
 	if err != nil {
 		return
 	}
@@ -171,7 +171,7 @@ func (s *fakeServer) setPerson(p roster.Person) {
 func (s *fakeServer) appendEvent(stream string, e protocol.Event) protocol.Event {
 	e.Seq = uint64(len(s.log[stream])) + 1
 	s.log[stream] = append(s.log[stream], e)
-	s.order = append(s.order, logEntry{stream, e.Command})
+	s.orderedLog = append(s.orderedLog, logEntry{stream, e.Command})
 	return e
 }
 
@@ -193,9 +193,9 @@ func (s *fakeServer) broadcast(stream string, e protocol.Event) {
 
 // batch holds what has been decided but not yet sent.
 type batch struct {
-	streams []string
-	events  []protocol.Event
-	answers []func()
+	streams   []string
+	events    []protocol.Event
+	responses []func()
 }
 
 // drain handles up to n waiting messages as one batch.
@@ -217,7 +217,7 @@ func (s *fakeServer) drain(n int) {
 func (s *fakeServer) handle(c *conn, m protocol.Message, b *batch) {
 	switch m.Type {
 	case protocol.TypeHello:
-		c.greeted = true
+		c.gotHello = true
 		c.out = append(c.out, protocol.Message{Type: protocol.TypeWelcome, Now: s.now, Person: string(c.device.person), Room: "room-1"})
 		s.flush(b)
 		for _, at := range m.Streams {
@@ -234,7 +234,7 @@ func (s *fakeServer) handle(c *conn, m protocol.Message, b *batch) {
 			delete(c.subscribed, at.Stream)
 		}
 	case protocol.TypeCommand:
-		s.command(c, m, b)
+		s.handleCommand(c, m, b)
 	}
 }
 
@@ -250,7 +250,7 @@ func (s *fakeServer) mayRead(who meeting.PersonID, name protocol.StreamName) boo
 	if name.Person != "" {
 		return st.MaySeeInbox(who, meeting.PersonID(name.Person))
 	}
-	if name.Desk {
+	if name.Secretariat {
 		return st.MaySeeSecretariat(who, meeting.ItemID(name.Item))
 	}
 	if name.Item == "" {
@@ -272,7 +272,7 @@ func (s *fakeServer) subscribe(c *conn, at protocol.Position) {
 	events := s.log[at.Stream]
 	m := protocol.Message{Type: protocol.TypeStream, Stream: at.Stream, Epoch: s.epoch, Seq: uint64(len(events))}
 	behind := len(events) - int(at.Seq)
-	if at.Epoch == s.epoch && at.Seq > 0 && behind >= 0 && behind <= maxResume {
+	if at.Epoch == s.epoch && at.Seq > 0 && behind >= 0 && behind <= maxResumeEvents {
 		m.Events = slices.Clone(events[at.Seq:])
 	} else {
 		m.Snapshot = s.snapshot(name)
@@ -288,7 +288,7 @@ func (s *fakeServer) snapshot(name protocol.StreamName) []byte {
 		data, err = s.roster.Snapshot()
 	case name.Person != "":
 		data, err = s.meetings[name.Meeting].InboxSnapshot(meeting.PersonID(name.Person))
-	case name.Desk:
+	case name.Secretariat:
 		data, err = s.meetings[name.Meeting].SecretariatSnapshot(meeting.ItemID(name.Item))
 	case name.Item == "":
 		data, err = s.meetings[name.Meeting].Snapshot()
@@ -301,49 +301,49 @@ func (s *fakeServer) snapshot(name protocol.StreamName) []byte {
 	return data
 }
 
-func (s *fakeServer) command(c *conn, m protocol.Message, b *batch) {
+func (s *fakeServer) handleCommand(c *conn, m protocol.Message, b *batch) {
 	name, _ := protocol.ParseStream(m.Stream)
 	key := c.device.name + "/" + m.Command
 	answer := func(a protocol.Message) {
 		a.Command = m.Command
-		b.answers = append(b.answers, func() { c.out = append(c.out, a) })
+		b.responses = append(b.responses, func() { c.out = append(c.out, a) })
 	}
 	if r, ok := s.receipts[key]; ok {
 		answer(protocol.Message{Type: protocol.TypeDone, Positions: s.withEpoch(r.positions)})
 		return
 	}
-	if s.refused[key] == nil && (m.After != "" && !s.decided[m.After] || s.rnd.IntN(50) == 0) {
+	if s.refusals[key] == nil && (m.After != "" && !s.decidedCommands[m.After] || s.rnd.IntN(50) == 0) {
 		answer(protocol.Message{Type: protocol.TypeRefused, Code: protocol.CodeUnavailable})
 		return
 	}
-	if !s.decided[m.Command] {
-		s.decided[m.Command] = true
-		s.turns[c.device.name+" "+name.Meeting] = append(s.turns[c.device.name+" "+name.Meeting], m.Command)
+	if !s.decidedCommands[m.Command] {
+		s.decidedCommands[m.Command] = true
+		s.decisionOrder[c.device.name+" "+name.Meeting] = append(s.decisionOrder[c.device.name+" "+name.Meeting], m.Command)
 	}
 	cmd, err := meeting.DecodeCommand(m.Body)
 	var events []meeting.Event
-	if r := s.refused[key]; r != nil {
+	if r := s.refusals[key]; r != nil {
 		err = r
 	}
 	if err == nil {
-		actor := meeting.Actor{Person: c.device.person, Admin: s.roster.People[c.device.person].Admin}
-		events, err = meeting.Decide(s.state(name.Meeting), actor, s.withNames(cmd, c.device.person), s.now)
+		actor := meeting.Actor{Person: c.device.person, IsAdmin: s.roster.People[c.device.person].Admin}
+		events, err = meeting.Decide(s.state(name.Meeting), actor, s.withRosterNames(cmd, c.device.person), s.now)
 	}
 	if err != nil {
 		var refusal *meeting.Refusal
 		if !errors.As(err, &refusal) {
 			panic(err)
 		}
-		s.refused[key] = refusal // a late duplicate from an older connection stays refused
+		s.refusals[key] = refusal // a late duplicate from an older connection stays refused
 		answer(protocol.Message{Type: protocol.TypeRefused, Code: string(refusal.Code), What: refusal.What})
 		return
 	}
 	positions := s.commit(name.Meeting, m.Command, events, b)
 	if len(events) > 0 {
 		s.receipts[key] = receipt{m.Command, positions}
-		s.applied[m.Command]++
+		s.applyCounts[m.Command]++
 	} else {
-		s.empty[m.Command] = true
+		s.noOpCommands[m.Command] = true
 	}
 	answer(protocol.Message{Type: protocol.TypeDone, Positions: s.withEpoch(positions)})
 }
@@ -363,8 +363,8 @@ func (s *fakeServer) commit(id, command string, events []meeting.Event, b *batch
 		} else if e.Item != "" {
 			stream = protocol.ItemStream(id, string(e.Item))
 		}
-		if s.seen != nil {
-			s.seen[e.Body.Kind()]++
+		if s.voteEventCounts != nil {
+			s.voteEventCounts[e.Body.Kind()]++
 		}
 		if e.Sealed {
 			stream = sealedPrefix + stream
@@ -380,34 +380,34 @@ func (s *fakeServer) commit(id, command string, events []meeting.Event, b *batch
 	for stream, seq := range last {
 		positions = append(positions, protocol.Position{Stream: stream, Seq: seq})
 	}
-	s.noteAllowed(id)
+	s.recordVisibleItems(id)
 	return positions
 }
 
-func (s *fakeServer) noteAllowed(id string) {
+func (s *fakeServer) recordVisibleItems(id string) {
 	st := s.state(id)
 	for item := range st.Items {
 		for _, who := range people {
 			if st.MaySee(who, item) {
-				s.everAllowed[allowed(who, id, item)] = true
+				s.everVisibleItems[visibilityKey(who, id, item)] = true
 			}
 		}
 	}
 }
 
-func allowed(who meeting.PersonID, id string, item meeting.ItemID) string {
+func visibilityKey(who meeting.PersonID, id string, item meeting.ItemID) string {
 	return fmt.Sprintf("%s %s %s", who, id, item)
 }
 
-func (s *fakeServer) withEpoch(all []protocol.Position) []protocol.Position {
-	out := slices.Clone(all)
+func (s *fakeServer) withEpoch(positions []protocol.Position) []protocol.Position {
+	out := slices.Clone(positions)
 	for i := range out {
 		out[i].Epoch = s.epoch
 	}
 	return out
 }
 
-func (s *fakeServer) withNames(c meeting.Command, who meeting.PersonID) meeting.Command {
+func (s *fakeServer) withRosterNames(c meeting.Command, who meeting.PersonID) meeting.Command {
 	fill := func(p meeting.Participant, from roster.Person) meeting.Participant {
 		p.Person, p.Name, p.Position, p.Unit, p.Order = from.ID, from.Name, from.Position, from.Unit, from.Order
 		return p
@@ -423,7 +423,7 @@ func (s *fakeServer) withNames(c meeting.Command, who meeting.PersonID) meeting.
 	return c
 }
 
-// flush sends a batch: first the drops, then the events, then the responses.
+// flush sends a batch: first the "dropped" messages, then the events, then the responses.
 func (s *fakeServer) flush(b *batch) {
 	done := *b
 	*b = batch{}
@@ -439,7 +439,7 @@ func (s *fakeServer) flush(b *batch) {
 			listed = true
 		}
 	}
-	for _, answer := range done.answers {
+	for _, answer := range done.responses {
 		answer()
 	}
 	if !listed {

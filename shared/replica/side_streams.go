@@ -13,103 +13,103 @@ import (
 // subscribed to with the meeting, after its items.
 
 func isSideStream(name protocol.StreamName) bool {
-	return name.Desk || name.Absence || name.Person != "" && !name.IsTasks()
+	return name.Secretariat || name.Absence || name.Person != "" && !name.IsTasks()
 }
 
 // wantedSideStreams returns the side streams that the user may read, with the running item's before those of other
 // items.
-func (r *Replica) wantedSideStreams(f *meetingSub) []protocol.StreamName {
-	s := f.confirmed
+func (r *Replica) wantedSideStreams(sub *meetingSubscription) []protocol.StreamName {
+	s := sub.confirmed
 	var out []protocol.StreamName
-	if s.MaySeeInbox(r.opt.Person, r.opt.Person) {
-		out = append(out, protocol.StreamName{Meeting: f.id, Person: string(r.opt.Person)})
+	if s.MaySeeInbox(r.options.Person, r.options.Person) {
+		out = append(out, protocol.StreamName{Meeting: sub.id, Person: string(r.options.Person)})
 	}
-	if s.MaySeeSecretariat(r.opt.Person, "") {
-		out = append(out, protocol.StreamName{Meeting: f.id, Desk: true})
+	if s.MaySeeSecretariat(r.options.Person, "") {
+		out = append(out, protocol.StreamName{Meeting: sub.id, Secretariat: true})
 	}
-	if s.MaySeeAbsences(r.opt.Person) {
-		out = append(out, protocol.StreamName{Meeting: f.id, Absence: true})
+	if s.MaySeeAbsences(r.options.Person) {
+		out = append(out, protocol.StreamName{Meeting: sub.id, Absence: true})
 	}
-	for _, id := range r.wantedItems(f) {
-		if s.MaySeeSecretariat(r.opt.Person, id) {
-			out = append(out, protocol.StreamName{Meeting: f.id, Item: string(id), Desk: true})
+	for _, id := range r.wantedItems(sub) {
+		if s.MaySeeSecretariat(r.options.Person, id) {
+			out = append(out, protocol.StreamName{Meeting: sub.id, Item: string(id), Secretariat: true})
 		}
 	}
 	return out
 }
 
-func (f *meetingSub) sideStream(name protocol.StreamName) *subscription {
-	l, ok := f.sideStreams[name]
+func (sub *meetingSubscription) sideStream(name protocol.StreamName) *subscription {
+	l, ok := sub.sideStreams[name]
 	if !ok {
 		l = &subscription{}
-		f.sideStreams[name] = l
+		sub.sideStreams[name] = l
 	}
 	return l
 }
 
 // reconcileSideStreams subscribes to the side streams that the user may read and evicts the others.
-func (r *Replica) reconcileSideStreams(f *meetingSub, e *Effects) {
-	wanted := r.wantedSideStreams(f)
-	for _, name := range sortedSideStreams(f) {
+func (r *Replica) reconcileSideStreams(sub *meetingSubscription, effects *Effects) {
+	wanted := r.wantedSideStreams(sub)
+	for _, name := range sortedSideStreams(sub) {
 		if !slices.Contains(wanted, name) {
-			l := f.sideStreams[name]
-			e.unsubscribe(releaseStream(l, name.String())...)
-			r.evictSideStream(f, name, e)
-			if l.outstanding == 0 {
-				delete(f.sideStreams, name)
+			l := sub.sideStreams[name]
+			effects.unsubscribe(releaseStream(l, name.String())...)
+			r.evictSideStream(sub, name, effects)
+			if l.pendingResponses == 0 {
+				delete(sub.sideStreams, name)
 			}
 		}
 	}
-	if !f.open || !f.live {
+	if !sub.isOpen || !sub.isLive {
 		return
 	}
 	var requests []protocol.Position
 	n := r.subscriptionCount()
 	for _, name := range wanted {
-		if l := f.sideStream(name); !l.live && !l.waiting() && l.code == "" && n < protocol.MaxStreams {
+		if l := sub.sideStream(name); !l.isLive && !l.isAwaitingResponse() && l.refusalCode == "" && n < protocol.MaxStreams {
 			n++
 			requests = append(requests, requestStream(l, name.String()))
 		}
 	}
-	e.subscribe(requests...)
+	effects.subscribe(requests...)
 }
 
 // closeSideStreams unsubscribes from the side streams and keeps their cached state.
-func (f *meetingSub) closeSideStreams(e *Effects) {
-	for _, name := range sortedSideStreams(f) {
-		l := f.sideStreams[name]
-		e.unsubscribe(releaseStream(l, name.String())...)
-		if !l.cached && l.outstanding == 0 {
-			delete(f.sideStreams, name)
+func (sub *meetingSubscription) closeSideStreams(effects *Effects) {
+	for _, name := range sortedSideStreams(sub) {
+		l := sub.sideStreams[name]
+		effects.unsubscribe(releaseStream(l, name.String())...)
+		if !l.isCached && l.pendingResponses == 0 {
+			delete(sub.sideStreams, name)
 		}
 	}
 }
 
 // evictSideStream removes the cached state of a side stream.
-func (r *Replica) evictSideStream(f *meetingSub, name protocol.StreamName, e *Effects) {
-	l := f.sideStreams[name]
-	if l.cached {
-		e.markChanged(name.String())
+func (r *Replica) evictSideStream(sub *meetingSubscription, name protocol.StreamName, effects *Effects) {
+	l := sub.sideStreams[name]
+	if l.isCached {
+		effects.markChanged(name.String())
 	}
-	l.cached, l.epoch, l.seq = false, "", 0
+	l.isCached, l.epoch, l.seq = false, "", 0
 	switch {
 	case name.Absence:
-		f.confirmed.Absences = nil
-	case name.Desk:
-		f.confirmed = f.confirmed.EvictSecretariat(meeting.ItemID(name.Item))
+		sub.confirmed.AbsenceReasons = nil
+	case name.Secretariat:
+		sub.confirmed = sub.confirmed.EvictSecretariat(meeting.ItemID(name.Item))
 	default:
-		f.confirmed = f.confirmed.EvictInbox(meeting.PersonID(name.Person))
+		sub.confirmed = sub.confirmed.EvictInbox(meeting.PersonID(name.Person))
 	}
 }
 
-func (r *Replica) exportSideStreams(f *meetingSub, out *savedState) error {
-	for _, name := range sortedSideStreams(f) {
-		if l := f.sideStreams[name]; l.cached {
-			snapshot, err := f.confirmed.InboxSnapshot(meeting.PersonID(name.Person))
-			if name.Desk {
-				snapshot, err = f.confirmed.SecretariatSnapshot(meeting.ItemID(name.Item))
+func (r *Replica) exportSideStreams(sub *meetingSubscription, out *savedState) error {
+	for _, name := range sortedSideStreams(sub) {
+		if l := sub.sideStreams[name]; l.isCached {
+			snapshot, err := sub.confirmed.InboxSnapshot(meeting.PersonID(name.Person))
+			if name.Secretariat {
+				snapshot, err = sub.confirmed.SecretariatSnapshot(meeting.ItemID(name.Item))
 			} else if name.Absence {
-				snapshot, err = f.confirmed.AbsenceSnapshot()
+				snapshot, err = sub.confirmed.AbsenceSnapshot()
 			}
 			if err != nil {
 				return fmt.Errorf("cannot export %s: %w", name, err)
@@ -120,9 +120,9 @@ func (r *Replica) exportSideStreams(f *meetingSub, out *savedState) error {
 	return nil
 }
 
-func sortedSideStreams(f *meetingSub) []protocol.StreamName {
-	out := make([]protocol.StreamName, 0, len(f.sideStreams))
-	for name := range f.sideStreams {
+func sortedSideStreams(sub *meetingSubscription) []protocol.StreamName {
+	out := make([]protocol.StreamName, 0, len(sub.sideStreams))
+	for name := range sub.sideStreams {
 		out = append(out, name)
 	}
 	slices.SortFunc(out, func(a, b protocol.StreamName) int {

@@ -22,7 +22,7 @@ func stateWithSecretary() meeting.State {
 }
 
 func requestedStreams(c *client) (out []string) {
-	for _, m := range c.last.Send {
+	for _, m := range c.lastEffects.Send {
 		if m.Type == protocol.TypeSubscribe {
 			for _, at := range m.Streams {
 				out = append(out, at.Stream)
@@ -64,7 +64,7 @@ func TestOnlySecretariesSubscribeToSecretariat(t *testing.T) { // [A8]
 	if noteIDs(c) != "a" {
 		t.Errorf("notes %q", noteIDs(c))
 	}
-	// A former secretary evicts them.
+	// When the user stops being a secretary, the secretariat streams are removed from the cache.
 	c.receive(snapshotMessage("meeting/m1", "e", 5, stateWithSecretary())) // ignored: not requested
 	s := stateWithSecretary().People["member"]
 	s.Roles = nil

@@ -12,7 +12,7 @@ import (
 )
 
 // checkStreamState checks that a device's state of a stream equals the server's at the same sequence number. [R3]
-func (w *simulation) checkStreamState(d *device, stream string) {
+func (sim *simulation) checkStreamState(d *device, stream string) {
 	at, ok := d.replica.Position(stream)
 	if !ok {
 		return
@@ -26,60 +26,60 @@ func (w *simulation) checkStreamState(d *device, stream string) {
 			held = must(s.InboxSnapshot(meeting.PersonID(name.Person)))
 		} else if name.Absence {
 			held = must(s.AbsenceSnapshot())
-		} else if name.Desk {
+		} else if name.Secretariat {
 			held = must(s.SecretariatSnapshot(meeting.ItemID(name.Item)))
 		} else if name.Item != "" {
 			held = must(s.ItemSnapshot(meeting.ItemID(name.Item)))
 		}
 	}
-	want := w.server.folded[stateKey(at.Epoch, stream, at.Seq)]
-	if (name.Desk || name.Absence || name.Person != "") && at.Seq == 0 {
+	want := sim.server.stateByPosition[stateKey(at.Epoch, stream, at.Seq)]
+	if (name.Secretariat || name.Absence || name.Person != "") && at.Seq == 0 {
 		want = "{}" // nothing was written yet
 	}
 	if string(held) != want {
-		w.failf("%s: %s at %d\ngot  %s\nwant %s", d.name, stream, at.Seq, held, want)
+		sim.failf("%s: %s at %d\ngot  %s\nwant %s", d.name, stream, at.Seq, held, want)
 	}
 }
 
 // checkCaughtUp checks that a command is reported as done only once the device shows its events. [C9]
-func (w *simulation) checkCaughtUp(d *device, command string) {
-	for _, want := range w.server.receipts[d.name+"/"+command].positions {
+func (sim *simulation) checkCaughtUp(d *device, command string) {
+	for _, want := range sim.server.receipts[d.name+"/"+command].positions {
 		status, _ := d.replica.Status(want.Stream)
 		at, _ := d.replica.Position(want.Stream)
-		if status == replica.Subscribing || status == replica.Live && at.Epoch == w.server.epoch && at.Seq < want.Seq {
-			w.failf("%s: %s is done, but %s is at %d of %d", d.name, command, want.Stream, at.Seq, want.Seq)
+		if status == replica.Subscribing || status == replica.Live && at.Epoch == sim.server.epoch && at.Seq < want.Seq {
+			sim.failf("%s: %s is done, but %s is at %d of %d", d.name, command, want.Stream, at.Seq, want.Seq)
 		}
 	}
 }
 
-func (w *simulation) check() {
-	for who, all := range w.server.turns {
+func (sim *simulation) check() {
+	for who, all := range sim.server.decisionOrder {
 		if !slices.IsSortedFunc(all, func(a, b string) int { return cmp.Or(len(a)-len(b), strings.Compare(a, b)) }) {
-			w.failf("%s: commands were overtaken: %v", who, all) // [C9]
+			sim.failf("%s: commands were overtaken: %v", who, all) // [C9]
 		}
 	}
-	for _, d := range w.devices {
+	for _, d := range sim.devices {
 		if n := d.replica.PendingCount(); n > 0 {
-			w.failf("%s: %d commands wait: %+v", d.name, n, d.replica.Pending())
+			sim.failf("%s: %d commands wait: %+v", d.name, n, d.replica.Pending())
 		}
-		for id := range d.asked {
-			n := w.server.applied[id]
-			done := n == 1 || w.server.empty[id] || w.server.undone[id]
-			if d.answers[id] == "" || n > 1 || n > 0 && d.answers[id] != "done" || d.answers[id] == "done" && !done {
-				w.failf("%s: %s applied %d times, answered %q", d.name, id, n, d.answers[id])
+		for id := range d.submittedCommands {
+			n := sim.server.applyCounts[id]
+			done := n == 1 || sim.server.noOpCommands[id] || sim.server.rolledBackCommands[id]
+			if d.commandOutcomes[id] == "" || n > 1 || n > 0 && d.commandOutcomes[id] != "done" || d.commandOutcomes[id] == "done" && !done {
+				sim.failf("%s: %s applied %d times, answered %q", d.name, id, n, d.commandOutcomes[id])
 			}
 		}
-		if got, want := toJSON(d.replica.Roster()), toJSON(w.server.roster); got != want {
-			w.failf("%s: roster\ngot  %s\nwant %s", d.name, got, want)
+		if got, want := toJSON(d.replica.Roster()), toJSON(sim.server.roster); got != want {
+			sim.failf("%s: roster\ngot  %s\nwant %s", d.name, got, want)
 		}
 		for _, id := range meetings {
-			w.checkMeeting(d, id)
+			sim.checkMeeting(d, id)
 		}
 	}
 }
 
-func (w *simulation) checkMeeting(d *device, id string) {
-	truth := w.server.state(id)
+func (sim *simulation) checkMeeting(d *device, id string) {
+	truth := sim.server.state(id)
 	confirmed, _ := d.replica.Confirmed(id)
 	predicted, _ := d.replica.Meeting(id)
 	if !truth.MaySeeMeeting(d.person) {
@@ -101,10 +101,10 @@ func (w *simulation) checkMeeting(d *device, id string) {
 		}
 	}
 	if got, want := fingerprint(confirmed), fingerprint(truth); got != want {
-		w.failf("%s(%s): %s\ngot  %s\nwant %s", d.name, d.person, id, got, want)
+		sim.failf("%s(%s): %s\ngot  %s\nwant %s", d.name, d.person, id, got, want)
 	}
 	if got, want := fingerprint(predicted), fingerprint(truth); got != want {
-		w.failf("%s(%s): prediction of %s\ngot  %s\nwant %s", d.name, d.person, id, got, want)
+		sim.failf("%s(%s): prediction of %s\ngot  %s\nwant %s", d.name, d.person, id, got, want)
 	}
 }
 

@@ -12,9 +12,9 @@ import (
 // Connected starts a connection and returns the messages to send. The first is the hello, with the cached position of
 // each stream; subscribe messages follow if they do not all fit. Each meeting's running item comes before its other
 // items, so that a late device shows the presented page first.
-func (r *Replica) Connected(local time.Time) []protocol.Message {
+func (r *Replica) Connected(localNow time.Time) []protocol.Message {
 	r.resetConnection()
-	r.phase, r.helloAt = awaitingWelcome, local
+	r.phase, r.helloSentAt = awaitingWelcome, localNow
 	var requests []protocol.Position
 	for _, f := range r.openMeetings() {
 		requests = append(requests, requestStream(&f.subscription, protocol.MeetingStream(f.id)))
@@ -31,23 +31,23 @@ func (r *Replica) Connected(local time.Time) []protocol.Message {
 		}
 		for _, layerID := range sortedLayerIDs(f.layers) {
 			l := f.layers[layerID]
-			if l.open && f.confirmed.MaySee(r.opt.Person, layerID.Item) && r.subscriptionCount() < protocol.MaxStreams-1 {
+			if l.isOpen && f.confirmed.MaySee(r.options.Person, layerID.Item) && r.subscriptionCount() < protocol.MaxStreams-1 {
 				requests = append(requests, requestStream(&l.subscription, inkStream(f.id, layerID)))
 			}
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(r.meetings)) {
 		f := r.meetings[id]
-		if f.notes.open && r.subscriptionCount() < protocol.MaxStreams-1 {
+		if f.notes.isOpen && r.subscriptionCount() < protocol.MaxStreams-1 {
 			requests = append(requests, requestStream(&f.notes.subscription, protocol.PrivateStream(f.id)))
 		}
 	}
-	if r.tasks.open {
+	if r.tasks.isOpen {
 		requests = append(requests, requestStream(&r.tasks.subscription, r.tasksStream()))
 	}
 	requests = append(requests, requestStream(&r.rosterSub, protocol.RoomStream))
 	out := chunkPositions(protocol.TypeHello, requests)
-	out[0].Version, out[0].Revision, out[0].Client, out[0].Program = protocol.Version, protocol.Revision, r.opt.Client, r.opt.Program
+	out[0].Version, out[0].Revision, out[0].Client, out[0].Program = protocol.Version, protocol.Revision, r.options.Client, r.options.Program
 	return out
 }
 
@@ -63,19 +63,19 @@ func (r *Replica) resetConnection() {
 		f.notes.resetConnection()
 		for layerID, l := range f.layers {
 			l.resetConnection()
-			if !l.open {
+			if !l.isOpen {
 				delete(f.layers, layerID)
 			}
 		}
 		for id, l := range f.items {
 			l.resetConnection()
-			if !l.cached {
+			if !l.isCached {
 				delete(f.items, id)
 			}
 		}
 		for name, l := range f.sideStreams {
 			l.resetConnection()
-			if !l.cached {
+			if !l.isCached {
 				delete(f.sideStreams, name)
 			}
 		}
@@ -83,36 +83,36 @@ func (r *Replica) resetConnection() {
 }
 
 // Open subscribes to a meeting and to the items that the user may see. Calling it again retries a denied meeting.
-func (r *Replica) Open(id string) Effects {
+func (r *Replica) Open(meetingID string) Effects {
 	var e Effects
-	f := r.meeting(id)
-	f.open = true
-	if r.phase != offline && !f.live && !f.waiting() {
-		e.subscribe(requestStream(&f.subscription, protocol.MeetingStream(id)))
+	f := r.meeting(meetingID)
+	f.isOpen = true
+	if r.phase != offline && !f.isLive && !f.isAwaitingResponse() {
+		e.subscribe(requestStream(&f.subscription, protocol.MeetingStream(meetingID)))
 	}
 	r.reconcile(f, &e)
 	return e
 }
 
 // Close unsubscribes from a meeting and keeps its cached state. Evict removes that too.
-func (r *Replica) Close(id string) Effects {
+func (r *Replica) Close(meetingID string) Effects {
 	var e Effects
-	f, ok := r.meetings[id]
-	if !ok || !f.open {
+	f, ok := r.meetings[meetingID]
+	if !ok || !f.isOpen {
 		return e
 	}
-	f.open = false
-	e.unsubscribe(releaseStream(&f.subscription, protocol.MeetingStream(id))...)
+	f.isOpen = false
+	e.unsubscribe(releaseStream(&f.subscription, protocol.MeetingStream(meetingID))...)
 	for _, layerID := range sortedLayerIDs(f.layers) {
 		l := f.layers[layerID]
-		l.open = false
-		e.unsubscribe(releaseStream(&l.subscription, inkStream(id, layerID))...)
+		l.isOpen = false
+		e.unsubscribe(releaseStream(&l.subscription, inkStream(meetingID, layerID))...)
 		r.evictLayer(f, layerID, &e)
 	}
 	for _, item := range sortedItems(f.items) {
 		l := f.items[item]
-		e.unsubscribe(releaseStream(l, protocol.ItemStream(id, string(item)))...)
-		if !l.cached && l.outstanding == 0 {
+		e.unsubscribe(releaseStream(l, protocol.ItemStream(meetingID, string(item)))...)
+		if !l.isCached && l.pendingResponses == 0 {
 			delete(f.items, item)
 		}
 	}
@@ -121,10 +121,10 @@ func (r *Replica) Close(id string) Effects {
 }
 
 // Evict closes a meeting and removes its cached state. Pending commands are kept.
-func (r *Replica) Evict(id string) Effects {
-	e := r.Close(id)
-	if f, ok := r.meetings[id]; ok {
-		closed := r.CloseNotes(id)
+func (r *Replica) Evict(meetingID string) Effects {
+	e := r.Close(meetingID)
+	if f, ok := r.meetings[meetingID]; ok {
+		closed := r.CloseNotes(meetingID)
 		e.Send = append(e.Send, closed.Send...)
 		r.evictNotes(f, &e)
 		r.evictMeeting(f, &e)
@@ -134,14 +134,14 @@ func (r *Replica) Evict(id string) Effects {
 }
 
 // openMeetings returns the open meetings, sorted by ID.
-func (r *Replica) openMeetings() []*meetingSub {
-	var out []*meetingSub
+func (r *Replica) openMeetings() []*meetingSubscription {
+	var out []*meetingSubscription
 	for _, f := range r.meetings {
-		if f.open {
+		if f.isOpen {
 			out = append(out, f)
 		}
 	}
-	slices.SortFunc(out, func(a, b *meetingSub) int {
+	slices.SortFunc(out, func(a, b *meetingSubscription) int {
 		if a.id < b.id {
 			return -1
 		}
@@ -151,14 +151,14 @@ func (r *Replica) openMeetings() []*meetingSub {
 }
 
 // wantedItems returns the items to subscribe to, the running one first.
-func (r *Replica) wantedItems(f *meetingSub) []meeting.ItemID {
-	s := f.confirmed
+func (r *Replica) wantedItems(sub *meetingSubscription) []meeting.ItemID {
+	s := sub.confirmed
 	var out []meeting.ItemID
-	if s.Current != "" && s.MaySee(r.opt.Person, s.Current) {
+	if s.Current != "" && s.MaySee(r.options.Person, s.Current) {
 		out = append(out, s.Current)
 	}
 	for _, id := range s.Agenda {
-		if id != s.Current && s.MaySee(r.opt.Person, id) {
+		if id != s.Current && s.MaySee(r.options.Person, id) {
 			out = append(out, id)
 		}
 	}
@@ -168,28 +168,28 @@ func (r *Replica) wantedItems(f *meetingSub) []meeting.ItemID {
 // subscriptionCount counts the streams subscribed to or requested on this connection.
 func (r *Replica) subscriptionCount() int {
 	n := 1 // the room stream
-	if r.tasks.open {
+	if r.tasks.isOpen {
 		n++
 	}
 	for _, f := range r.meetings {
 		for _, l := range f.items {
-			if l.live || l.outstanding > 0 {
+			if l.isLive || l.pendingResponses > 0 {
 				n++
 			}
 		}
-		if f.live || f.outstanding > 0 {
+		if f.isLive || f.pendingResponses > 0 {
 			n++
 		}
-		if f.notes.live || f.notes.outstanding > 0 {
+		if f.notes.isLive || f.notes.pendingResponses > 0 {
 			n++
 		}
 		for _, l := range f.layers {
-			if l.live || l.outstanding > 0 {
+			if l.isLive || l.pendingResponses > 0 {
 				n++
 			}
 		}
 		for _, l := range f.sideStreams {
-			if l.live || l.outstanding > 0 {
+			if l.isLive || l.pendingResponses > 0 {
 				n++
 			}
 		}
@@ -198,118 +198,119 @@ func (r *Replica) subscriptionCount() int {
 }
 
 // reconcile subscribes to exactly the items that the user may see now, and evicts the others.
-func (r *Replica) reconcile(f *meetingSub, e *Effects) {
-	for _, id := range sortedItems(f.items) {
-		if f.confirmed.MaySee(r.opt.Person, id) {
+func (r *Replica) reconcile(sub *meetingSubscription, effects *Effects) {
+	for _, id := range sortedItems(sub.items) {
+		if sub.confirmed.MaySee(r.options.Person, id) {
 			continue
 		}
-		l := f.items[id]
-		stream := protocol.ItemStream(f.id, string(id))
-		e.unsubscribe(releaseStream(l, stream)...)
-		r.evictItem(f, id, e)
-		if l.outstanding == 0 {
-			delete(f.items, id)
+		l := sub.items[id]
+		stream := protocol.ItemStream(sub.id, string(id))
+		effects.unsubscribe(releaseStream(l, stream)...)
+		r.evictItem(sub, id, effects)
+		if l.pendingResponses == 0 {
+			delete(sub.items, id)
 		}
 	}
-	for _, layerID := range sortedLayerIDs(f.layers) {
-		if l := f.layers[layerID]; !f.confirmed.MaySee(r.opt.Person, layerID.Item) {
-			e.unsubscribe(releaseStream(&l.subscription, inkStream(f.id, layerID))...)
-			r.evictLayer(f, layerID, e)
+	for _, layerID := range sortedLayerIDs(sub.layers) {
+		if l := sub.layers[layerID]; !sub.confirmed.MaySee(r.options.Person, layerID.Item) {
+			effects.unsubscribe(releaseStream(&l.subscription, inkStream(sub.id, layerID))...)
+			r.evictLayer(sub, layerID, effects)
 		}
 	}
-	defer r.reconcileSideStreams(f, e)
-	if !f.open || !f.live {
+	defer r.reconcileSideStreams(sub, effects)
+	if !sub.isOpen || !sub.isLive {
 		return
 	}
 	var requests []protocol.Position
 	n := r.subscriptionCount()
-	for _, id := range r.wantedItems(f) {
-		l := f.item(id)
-		if l.live || l.waiting() || l.code != "" || n >= protocol.MaxStreams {
+	for _, id := range r.wantedItems(sub) {
+		l := sub.item(id)
+		if l.isLive || l.isAwaitingResponse() || l.refusalCode != "" || n >= protocol.MaxStreams {
 			continue
 		}
 		n++
-		requests = append(requests, requestStream(l, protocol.ItemStream(f.id, string(id))))
+		requests = append(requests, requestStream(l, protocol.ItemStream(sub.id, string(id))))
 	}
-	e.subscribe(requests...)
-	for _, layerID := range sortedLayerIDs(f.layers) {
-		r.subscribeLayer(f, layerID, f.layers[layerID], e)
+	effects.subscribe(requests...)
+	for _, layerID := range sortedLayerIDs(sub.layers) {
+		r.subscribeLayer(sub, layerID, sub.layers[layerID], effects)
 	}
 }
 
 // syncProjectors copies the roster's projectors into each meeting's state, where they affect visibility.
-func (r *Replica) syncProjectors(e *Effects) {
+func (r *Replica) syncProjectors(effects *Effects) {
 	screens := r.roster.Projectors()
 	for _, id := range slices.Sorted(maps.Keys(r.meetings)) {
 		if f := r.meetings[id]; !slices.Equal(f.confirmed.RoomProjectors, screens) {
 			f.confirmed.RoomProjectors = screens
-			r.reconcile(f, e)
+			r.reconcile(f, effects)
 		}
 	}
 }
 
 // evictMeeting removes the cached state of a meeting.
-func (r *Replica) evictMeeting(f *meetingSub, e *Effects) {
-	if f.cached {
-		e.markChanged(protocol.MeetingStream(f.id))
+func (r *Replica) evictMeeting(sub *meetingSubscription, effects *Effects) {
+	if sub.isCached {
+		effects.markChanged(protocol.MeetingStream(sub.id))
 	}
-	f.cached, f.epoch, f.seq, f.title = false, "", 0, f.confirmed.Title
-	f.confirmed = meeting.State{Contents: f.confirmed.Contents, Layers: f.confirmed.Layers, Secretariat: f.confirmed.Secretariat, Inboxes: f.confirmed.Inboxes, Absences: f.confirmed.Absences, RoomProjectors: f.confirmed.RoomProjectors}
-	r.reconcile(f, e)
+	sub.isCached, sub.epoch, sub.seq, sub.title = false, "", 0, sub.confirmed.Title
+	sub.confirmed = meeting.State{Contents: sub.confirmed.Contents, Layers: sub.confirmed.Layers, Secretariat: sub.confirmed.Secretariat, Inboxes: sub.confirmed.Inboxes, AbsenceReasons: sub.confirmed.AbsenceReasons, RoomProjectors: sub.confirmed.RoomProjectors}
+	r.reconcile(sub, effects)
 }
 
 // evictItem removes the cached state of an item.
-func (r *Replica) evictItem(f *meetingSub, id meeting.ItemID, e *Effects) {
-	l := f.items[id]
-	if l.cached {
-		e.markChanged(protocol.ItemStream(f.id, string(id)))
+func (r *Replica) evictItem(sub *meetingSubscription, id meeting.ItemID, effects *Effects) {
+	l := sub.items[id]
+	if l.isCached {
+		effects.markChanged(protocol.ItemStream(sub.id, string(id)))
 	}
-	l.cached, l.epoch, l.seq = false, "", 0
-	f.confirmed = f.confirmed.EvictItem(id)
-	delete(f.addedLocally, id)
+	l.isCached, l.epoch, l.seq = false, "", 0
+	sub.confirmed = sub.confirmed.EvictItem(id)
+	delete(sub.addedLocally, id)
 }
 
 // requestStream marks a stream as requested and returns the position to resume from.
-func requestStream(l *subscription, stream string) protocol.Position {
-	l.outstanding++
-	l.live, l.unwanted, l.code = false, false, ""
+func requestStream(streamSub *subscription, stream string) protocol.Position {
+	streamSub.pendingResponses++
+	streamSub.isLive, streamSub.ignoreResponses, streamSub.refusalCode = false, false, ""
 	p := protocol.Position{Stream: stream}
-	if l.cached && !l.wantSnapshot {
-		p.Epoch, p.Seq = l.epoch, l.seq
+	if streamSub.isCached && !streamSub.wantSnapshot {
+		p.Epoch, p.Seq = streamSub.epoch, streamSub.seq
 	}
 	return p
 }
 
 // releaseStream marks a stream as unsubscribed and returns the position to send, if any.
-func releaseStream(l *subscription, stream string) []protocol.Position {
-	l.code = ""
-	if !l.live && !l.waiting() {
+func releaseStream(streamSub *subscription, stream string) []protocol.Position {
+	streamSub.refusalCode = ""
+	if !streamSub.isLive && !streamSub.isAwaitingResponse() {
 		return nil
 	}
-	l.live = false
-	l.unwanted = l.outstanding > 0
+	streamSub.isLive = false
+	streamSub.ignoreResponses = streamSub.pendingResponses > 0
 	return []protocol.Position{{Stream: stream}}
 }
 
-func (e *Effects) subscribe(requests ...protocol.Position) {
+func (effects *Effects) subscribe(requests ...protocol.Position) {
 	if len(requests) > 0 {
-		e.Send = append(e.Send, chunkPositions(protocol.TypeSubscribe, requests)...)
+		effects.Send = append(effects.Send, chunkPositions(protocol.TypeSubscribe, requests)...)
 	}
 }
 
-func (e *Effects) unsubscribe(streams ...protocol.Position) {
+func (effects *Effects) unsubscribe(streams ...protocol.Position) {
 	if len(streams) > 0 {
-		e.Send = append(e.Send, protocol.Message{Type: protocol.TypeUnsubscribe, Streams: streams})
+		effects.Send = append(effects.Send, protocol.Message{Type: protocol.TypeUnsubscribe, Streams: streams})
 	}
 }
 
-// chunkPositions splits positions over messages. The first has the given type, and the rest are subscribe messages.
-func chunkPositions(first string, all []protocol.Position) []protocol.Message {
+// chunkPositions splits positions over messages. The first message has the type firstType, and the rest are subscribe
+// messages.
+func chunkPositions(firstType string, positions []protocol.Position) []protocol.Message {
 	var out []protocol.Message
-	for part := range slices.Chunk(all, streamsPerMessage) {
+	for part := range slices.Chunk(positions, streamsPerMessage) {
 		out = append(out, protocol.Message{Type: protocol.TypeSubscribe, Streams: part})
 	}
-	out[0].Type = first
+	out[0].Type = firstType
 	return out
 }
 

@@ -10,43 +10,43 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// tasksSub is the subscription to the user's tasks, which belong to no meeting.
-type tasksSub struct {
+// tasksSubscription is the subscription to the user's tasks, which belong to no meeting.
+type tasksSubscription struct {
 	subscription
-	open      bool
-	confirmed task.List
-	predicted task.List
-	touched   bool // the prediction differs from the confirmed state
+	isOpen              bool
+	confirmed           task.List
+	predicted           task.List
+	hasPredictedChanges bool // the prediction differs from the confirmed state
 }
 
-func (r *Replica) tasksStream() string { return protocol.TasksStream(string(r.opt.Person)) }
+func (r *Replica) tasksStream() string { return protocol.TasksStream(string(r.options.Person)) }
 
 // OpenTasks subscribes to the user's tasks.
 func (r *Replica) OpenTasks() Effects {
 	var e Effects
-	r.tasks.open = true
-	if r.phase != offline && !r.tasks.live && !r.tasks.waiting() {
+	r.tasks.isOpen = true
+	if r.phase != offline && !r.tasks.isLive && !r.tasks.isAwaitingResponse() {
 		e.subscribe(requestStream(&r.tasks.subscription, r.tasksStream()))
 	}
 	return e
 }
 
 // Tasks returns the user's tasks with pending commands applied. known is false if no confirmed state is cached.
-func (r *Replica) Tasks() (b task.List, known bool) { return r.tasks.predicted, r.tasks.cached }
+func (r *Replica) Tasks() (list task.List, known bool) { return r.tasks.predicted, r.tasks.isCached }
 
 // SubmitTask is like Submit, for a task command.
-func (r *Replica) SubmitTask(local time.Time, id string, c task.Command) (Effects, error) {
+func (r *Replica) SubmitTask(localNow time.Time, commandID string, c task.Command) (Effects, error) {
 	var e Effects
-	if err := r.checkCommandID(id); err != nil {
+	if err := r.checkCommandID(commandID); err != nil {
 		return e, err
 	}
 	body, err := task.EncodeCommand(c)
-	p := &pendingCommand{id: id, stream: r.tasksStream(), command: c, body: body, at: r.ServerTime(local)}
+	p := &pendingCommand{id: commandID, stream: r.tasksStream(), command: c, body: body, submittedAt: r.ServerTime(localNow)}
 	if err := r.enqueue(p, err); err != nil {
 		return e, err
 	}
 	r.predictTask(p)
-	if r.tasks.touched {
+	if r.tasks.hasPredictedChanges {
 		e.markChanged(r.tasksStream())
 	}
 	if r.phase == ready {
@@ -57,46 +57,46 @@ func (r *Replica) SubmitTask(local time.Time, id string, c task.Command) (Effect
 
 // TryTask checks a task command against the predicted state and returns nil or a *meeting.Refusal. Only the server
 // checks who may assign tasks.
-func (r *Replica) TryTask(local time.Time, c task.Command) error {
-	_, err := r.decideTask(c, r.ServerTime(local))
+func (r *Replica) TryTask(localNow time.Time, c task.Command) error {
+	_, err := r.decideTask(c, r.ServerTime(localNow))
 	return err
 }
 
 func (r *Replica) decideTask(c task.Command, at time.Time) ([]task.Event, error) {
-	a := task.Actor{Person: r.opt.Person, Admin: r.roster.People[r.opt.Person].Admin, MayAssign: true}
+	a := task.Actor{Person: r.options.Person, IsAdmin: r.roster.People[r.options.Person].Admin, MayAssign: true}
 	switch w := c.(type) {
 	case task.Assign:
 		if w.Assigner.IsZero() {
-			w.Assigner.Person = r.opt.Person
+			w.Assigner.Person = r.options.Person
 		}
 		a.MayAssignFor = []task.PersonID{w.Assigner.Person}
-		w.Assigner, w.Assignee, w.Helpers = r.party(w.Assigner), r.party(w.Assignee), r.parties(w.Helpers)
+		w.Assigner, w.Assignee, w.Helpers = r.partyFromRoster(w.Assigner), r.partyFromRoster(w.Assignee), r.partiesFromRoster(w.Helpers)
 		c = w
 	case task.Reassign:
-		w.To = r.party(w.To)
+		w.To = r.partyFromRoster(w.To)
 		c = w
 	case task.Amend:
-		w.Helpers = r.parties(w.Helpers)
+		w.Helpers = r.partiesFromRoster(w.Helpers)
 		c = w
 	case task.TakeOver:
-		w.By = r.party(task.Party{Person: r.opt.Person})
+		w.By = r.partyFromRoster(task.Party{Person: r.options.Person})
 		c = w
 	}
 	return task.Decide(r.tasks.predicted, a, c, at)
 }
 
-// party fills in the fields that the server takes from the roster.
-func (r *Replica) party(p task.Party) task.Party {
+// partyFromRoster fills in the fields that the server takes from the roster.
+func (r *Replica) partyFromRoster(p task.Party) task.Party {
 	if from, ok := r.roster.People[p.Person]; ok {
 		return task.Party{Person: from.ID, Name: from.Name, Position: from.Position, Unit: from.Unit}
 	}
 	return p
 }
 
-func (r *Replica) parties(all []task.Party) []task.Party {
+func (r *Replica) partiesFromRoster(all []task.Party) []task.Party {
 	all = slices.Clone(all)
 	for i := range all {
-		all[i] = r.party(all[i])
+		all[i] = r.partyFromRoster(all[i])
 	}
 	return all
 }
@@ -107,7 +107,7 @@ func (r *Replica) predictTask(p *pendingCommand) {
 	if !ok {
 		return
 	}
-	events, err := r.decideTask(c, p.at)
+	events, err := r.decideTask(c, p.submittedAt)
 	if err != nil {
 		return
 	}
@@ -116,25 +116,25 @@ func (r *Replica) predictTask(p *pendingCommand) {
 		all := task.Apply(r.tasks.predicted, e)
 		after, _ := all.Task(e.Body.TaskID())
 		for _, copied := range task.FanOut(before, after, e) {
-			if copied.To == r.opt.Person {
+			if copied.To == r.options.Person {
 				r.tasks.predicted = task.Apply(r.tasks.predicted, copied.Event)
-				r.tasks.touched = true
+				r.tasks.hasPredictedChanges = true
 			}
 		}
 	}
 }
 
 // rebaseTasks recomputes the predicted tasks, as rebase does for a meeting.
-func (r *Replica) rebaseTasks(e *Effects) {
-	was := r.tasks.touched
-	r.tasks.predicted, r.tasks.touched = r.tasks.confirmed, false
+func (r *Replica) rebaseTasks(effects *Effects) {
+	was := r.tasks.hasPredictedChanges
+	r.tasks.predicted, r.tasks.hasPredictedChanges = r.tasks.confirmed, false
 	for _, p := range r.pending {
-		if p.meeting == "" && !p.applied {
+		if p.meetingID == "" && !p.applied {
 			r.predictTask(p)
 		}
 	}
-	if was || r.tasks.touched {
-		e.markChanged(r.tasksStream())
+	if was || r.tasks.hasPredictedChanges {
+		effects.markChanged(r.tasksStream())
 	}
 }
 
@@ -163,9 +163,9 @@ func (r *Replica) applyTaskEvents(name protocol.StreamName, events []protocol.Ev
 	return nil
 }
 
-// applyTasksRollback applies a snapshot that lacks some cached events, and lists the affected tasks in Missing so that
-// the user can redo the work.
-func (r *Replica) applyTasksRollback(m protocol.Message, e *Effects) error {
+// applyTasksRollback applies a snapshot that lacks some cached events, and lists the affected tasks in LostByRestore so
+// that the user can redo the work.
+func (r *Replica) applyTasksRollback(m protocol.Message, effects *Effects) error {
 	was := r.tasks.confirmed
 	name, _ := protocol.ParseStream(m.Stream)
 	if err := r.restore(name, nil, m.Snapshot); err != nil {
@@ -174,7 +174,7 @@ func (r *Replica) applyTasksRollback(m protocol.Message, e *Effects) error {
 	for _, x := range was.All() {
 		if now, there := r.tasks.confirmed.Task(x.ID); !there || now.UpdatedAt.Before(x.UpdatedAt) {
 			title, _, _ := strings.Cut(x.Description, "\n")
-			e.Missing = append(e.Missing, title)
+			effects.LostByRestore = append(effects.LostByRestore, title)
 		}
 	}
 	return nil

@@ -12,7 +12,7 @@ import (
 	"phonghop/shared/replica"
 )
 
-const myTasks = "tasks/member"
+const memberTasksStream = "tasks/member"
 
 var taskRef = task.Ref{Task: "t1"}
 
@@ -23,12 +23,12 @@ func taskList() task.List {
 	}})
 }
 
-func tasksAt(t *testing.T, epoch string, seq uint64, b task.List) protocol.Message {
-	snapshot, err := b.Snapshot()
+func tasksSnapshotMessage(t *testing.T, epoch string, seq uint64, list task.List) protocol.Message {
+	snapshot, err := list.Snapshot()
 	if err != nil {
 		t.Fatal(err)
 	}
-	return protocol.Message{Type: protocol.TypeStream, Stream: myTasks, Epoch: epoch, Seq: seq, Snapshot: snapshot}
+	return protocol.Message{Type: protocol.TypeStream, Stream: memberTasksStream, Epoch: epoch, Seq: seq, Snapshot: snapshot}
 }
 
 func taskEventMessage(t *testing.T, seq uint64, command, by string, b task.Body) protocol.Message {
@@ -36,7 +36,7 @@ func taskEventMessage(t *testing.T, seq uint64, command, by string, b task.Body)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return protocol.Message{Type: protocol.TypeEvent, Stream: myTasks, Seq: seq, Command: command, At: noon, By: by, Body: body}
+	return protocol.Message{Type: protocol.TypeEvent, Stream: memberTasksStream, Seq: seq, Command: command, At: noon, By: by, Body: body}
 }
 
 func stateOf(c *client) task.State {
@@ -50,7 +50,7 @@ func newTaskClient(t *testing.T) *client {
 	c := newClient(t, "member")
 	c.OpenTasks()
 	c.welcome()
-	c.receive(tasksAt(t, "e", 1, taskList()))
+	c.receive(tasksSnapshotMessage(t, "e", 1, taskList()))
 	if _, known := c.Tasks(); !known || stateOf(c) != task.Open {
 		t.Fatal("there is no task")
 	}
@@ -58,7 +58,7 @@ func newTaskClient(t *testing.T) *client {
 }
 
 // An offline command shows immediately, survives a restart, is sent on reconnect, and applies once.
-func TestATaskIsAcceptedOffline(t *testing.T) { // [C9] [Z1]
+func TestTaskIsAcceptedOffline(t *testing.T) { // [C9] [Z1]
 	c := newTaskClient(t)
 	c.Disconnected()
 	if _, err := c.SubmitTask(noon, "k1", task.Accept{Ref: taskRef}); err != nil {
@@ -89,24 +89,24 @@ func TestATaskIsAcceptedOffline(t *testing.T) { // [C9] [Z1]
 	c.OpenTasks()
 	c.welcome()
 	var sent []protocol.Message
-	for _, m := range c.last.Send {
+	for _, m := range c.lastEffects.Send {
 		if m.Type == protocol.TypeCommand {
 			sent = append(sent, m)
 		}
 	}
-	if len(sent) != 2 || sent[0].Command != "k1" || sent[1].After != "k1" || sent[0].Stream != myTasks {
+	if len(sent) != 2 || sent[0].Command != "k1" || sent[1].After != "k1" || sent[0].Stream != memberTasksStream {
 		t.Fatalf("sent %+v", sent)
 	}
-	c.receive(protocol.Message{Type: protocol.TypeStream, Stream: myTasks, Epoch: "e", Seq: 1})
+	c.receive(protocol.Message{Type: protocol.TypeStream, Stream: memberTasksStream, Epoch: "e", Seq: 1})
 	c.receive(taskEventMessage(t, 2, "k1", "member", task.TaskAccepted{Ref: taskRef}))
-	c.receive(protocol.Message{Type: protocol.TypeDone, Command: "k1", Stream: myTasks, Positions: []protocol.Position{{Stream: myTasks, Epoch: "e", Seq: 2}}})
-	if c.PendingCount() != 1 || len(c.last.Done) != 1 {
-		t.Errorf("%d wait, done %v", c.PendingCount(), c.last.Done)
+	c.receive(protocol.Message{Type: protocol.TypeDone, Command: "k1", Stream: memberTasksStream, Positions: []protocol.Position{{Stream: memberTasksStream, Epoch: "e", Seq: 2}}})
+	if c.PendingCount() != 1 || len(c.lastEffects.Done) != 1 {
+		t.Errorf("%d wait, done %v", c.PendingCount(), c.lastEffects.Done)
 	}
-	c.receive(protocol.Message{Type: protocol.TypeRefused, Command: "k2", Stream: myTasks, Code: "bad_state"})
+	c.receive(protocol.Message{Type: protocol.TypeRefused, Command: "k2", Stream: memberTasksStream, Code: "bad_state"})
 	b, _ := c.Tasks()
-	if x, _ := b.Task("t1"); len(c.last.Refused) != 1 || len(x.Steps) != 2 {
-		t.Errorf("refused %+v, steps %+v", c.last.Refused, x.Steps)
+	if x, _ := b.Task("t1"); len(c.lastEffects.Refused) != 1 || len(x.Steps) != 2 {
+		t.Errorf("refused %+v, steps %+v", c.lastEffects.Refused, x.Steps)
 	}
 }
 
@@ -137,21 +137,21 @@ func TestHiddenTaskIsRemoved(t *testing.T) {
 		t.Error("it is still there")
 	}
 	c.receive(taskEventMessage(t, 4, "", "head", task.Hidden{Ref: taskRef})) // a gap in the sequence
-	if got := requestedStreams(c); len(got) != 1 || got[0] != myTasks {
+	if got := requestedStreams(c); len(got) != 1 || got[0] != memberTasksStream {
 		t.Errorf("after a gap it asks for %v", got)
 	}
 }
 
 // A restored server lacks a step and a task, and the user is told once. A server that only moved to another host lacks
 // nothing.
-func TestTasksOfARestoredServer(t *testing.T) { // [R9]
+func TestTasksLostByServerRestoreAreReported(t *testing.T) { // [R9]
 	for name, c := range map[string]struct {
 		before *protocol.Position
 		want   int
 	}{
 		"restored":        {nil, 2},
-		"from before":     {&protocol.Position{Stream: myTasks, Epoch: "e", Seq: 1}, 2},
-		"nothing is lost": {&protocol.Position{Stream: myTasks, Epoch: "e", Seq: 3}, 0},
+		"from before":     {&protocol.Position{Stream: memberTasksStream, Epoch: "e", Seq: 1}, 2},
+		"nothing is lost": {&protocol.Position{Stream: memberTasksStream, Epoch: "e", Seq: 3}, 0},
 	} {
 		x := newTaskClient(t)
 		accepted := taskEventMessage(t, 2, "", "member", task.TaskAccepted{Ref: taskRef})
@@ -160,11 +160,11 @@ func TestTasksOfARestoredServer(t *testing.T) { // [R9]
 		x.receive(taskEventMessage(t, 3, "", "head", task.Assigned{Ref: task.Ref{Task: "t2"}, Description: "Việc khác\nvà chi tiết", Assigner: task.Party{Person: "head"}, Assignee: task.Party{Person: "member"}}))
 		x.Disconnected()
 		x.welcome()
-		back := tasksAt(t, "f", 1, taskList())
+		back := tasksSnapshotMessage(t, "f", 1, taskList())
 		back.Before = c.before
 		x.receive(back)
-		if len(x.last.Missing) != c.want || c.want > 0 && x.last.Missing[1] != "Việc khác" {
-			t.Errorf("%s: missing %q", name, x.last.Missing)
+		if len(x.lastEffects.LostByRestore) != c.want || c.want > 0 && x.lastEffects.LostByRestore[1] != "Việc khác" {
+			t.Errorf("%s: missing %q", name, x.lastEffects.LostByRestore)
 		}
 	}
 }

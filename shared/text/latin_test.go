@@ -7,8 +7,8 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// The table agrees with Unicode decomposition.
-func TestLatin(t *testing.T) {
+// The latinFold table gives the same results as Unicode decomposition.
+func TestLatinFoldMatchesUnicode(t *testing.T) {
 	for r := range rune(len(latinFold)) {
 		want := rune(0)
 		if folded := []rune(strings.Map(foldRune, norm.NFD.String(string(r)))); len(folded) == 1 && (r < 0x250 || r >= 0x1E00) {

@@ -12,8 +12,8 @@ import (
 // count: "Vân" does not find "Văn", but "van" finds both. If nothing matches, the last word is treated as incomplete
 // and may still lack accents: "Nguyê" finds "Nguyễn".
 func FilterByName[T any](list []T, input string, name func(T) string) []T {
-	if r := []rune(input); len(r) > MaxQuery {
-		input = string(r[:MaxQuery])
+	if r := []rune(input); len(r) > MaxQueryRunes {
+		input = string(r[:MaxQueryRunes])
 	}
 	words := Tokens(Fold(input))
 	if len(words) == 0 {
@@ -62,9 +62,9 @@ func filterByAccents[T any](list []T, words []string, name func(T) string, parti
 }
 
 // allPrefixesMatch reports whether each word is a prefix of some word of the name.
-func allPrefixesMatch(name, words []string, begins func(name, word string) bool) bool {
+func allPrefixesMatch(name, words []string, hasPrefix func(name, word string) bool) bool {
 	return !slices.ContainsFunc(words, func(w string) bool {
-		return !slices.ContainsFunc(name, func(n string) bool { return begins(n, w) })
+		return !slices.ContainsFunc(name, func(n string) bool { return hasPrefix(n, w) })
 	})
 }
 

@@ -8,7 +8,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-func TestAccentsThatWereTypedCountInNames(t *testing.T) {
+func TestFilterByNameRespectsTypedAccents(t *testing.T) {
 	people := []string{
 		"Nguyễn Văn Hưng", "Trần Thị Vân", "Đỗ Vấn", "Đặng Thị Hòa", "Lê Hoà Bình", "Dương Hoa", "Vũ Chung, Sở Giao thông vận tải",
 	}

@@ -16,10 +16,10 @@ const tonesInOrder = "\u0300\u0309\u0303\u0301\u0323"
 
 // Byte values in a sort key. Each range sorts before the next.
 const (
-	endOfSyllable = 1
-	firstTone     = 2
-	firstLetter   = 16
-	otherRune     = 128 // followed by the rune's UTF-8
+	endOfSyllable   = 1
+	firstToneByte   = 2
+	firstLetterByte = 16
+	otherRuneByte   = 128 // followed by the rune's UTF-8
 )
 
 // SortKey returns the key for Vietnamese collation: syllable by syllable, comparing letters first and then the tone.
@@ -45,16 +45,16 @@ func syllableKey(syllables []string) string {
 			switch at := strings.IndexRune(alphabet, letter); {
 			case at >= 0:
 				// The index is in bytes; a letter takes one or two.
-				b.WriteByte(byte(firstLetter + 16 + at))
+				b.WriteByte(byte(firstLetterByte + 16 + at))
 			case letter >= '0' && letter <= '9':
-				b.WriteByte(byte(firstLetter + letter - '0'))
+				b.WriteByte(byte(firstLetterByte + letter - '0'))
 			default:
-				b.WriteByte(otherRune)
+				b.WriteByte(otherRuneByte)
 				b.WriteRune(letter)
 			}
 		}
 		b.WriteByte(endOfSyllable)
-		b.WriteByte(byte(firstTone + tone))
+		b.WriteByte(byte(firstToneByte + tone))
 	}
 	return b.String()
 }
@@ -79,21 +79,21 @@ func splitTone(r rune) (letter rune, tone int) {
 }
 
 // SortPeople sorts by precedence (smaller first), then by NameSortKey, then by the exact name and ID.
-func SortPeople[T any](all []T, of func(T) (precedence int, name, id string)) {
+func SortPeople[T any](people []T, sortFields func(T) (precedence int, name, id string)) {
 	type keyed struct {
 		one      T
 		order    int
 		key, raw string
 	}
-	list := make([]keyed, len(all))
-	for i, one := range all {
-		order, name, id := of(one)
+	list := make([]keyed, len(people))
+	for i, one := range people {
+		order, name, id := sortFields(one)
 		list[i] = keyed{one, order, NameSortKey(name), name + "\x00" + id}
 	}
 	slices.SortStableFunc(list, func(a, b keyed) int {
 		return cmp.Or(cmp.Compare(a.order, b.order), strings.Compare(a.key, b.key), strings.Compare(a.raw, b.raw))
 	})
 	for i, k := range list {
-		all[i] = k.one
+		people[i] = k.one
 	}
 }

@@ -9,7 +9,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// The expected order is the one that offices use.
+// Vietnamese offices sort people by given name, which is the last word of the full name.
 func TestPeopleAreSortedByTheirGivenNames(t *testing.T) {
 	want := []string{
 		"Đỗ Văn An", "Trần Thị An", "Đỗ Văn Ân", "Lê Thị Bích", "Nguyễn Văn Dũng", "Phạm Thị Duyên", "Bùi Quang Đạt", "Lê Văn Đạt",

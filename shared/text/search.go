@@ -72,25 +72,25 @@ func Tokens(s string) []string {
 	})
 }
 
-// MaxQuery is the maximum length of a query in runes.
-const MaxQuery = 200
+// MaxQueryRunes is the maximum length of a query in runes.
+const MaxQueryRunes = 200
 
 // Query is a search phrase that matches whole, consecutive words. A query with any accent is accent-sensitive; one
 // without matches all spellings ("dau tu" finds "đầu tư"). It is immutable.
 type Query struct {
-	exact  bool
-	tokens []string
+	accentSensitive bool
+	tokens          []string
 }
 
 // ParseQuery parses user input. ok is false if it is not UTF-8, is too long, or has no letter or digit.
 func ParseQuery(input string) (q Query, ok bool) {
-	line, ok := CleanLine(input, 1, MaxQuery)
+	line, ok := CleanLine(input, 1, MaxQueryRunes)
 	if !ok {
 		return Query{}, false
 	}
 	exact, folded := Canonical(line), Fold(line)
-	q.exact = exact != folded
-	if q.exact {
+	q.accentSensitive = exact != folded
+	if q.accentSensitive {
 		q.tokens = Tokens(exact)
 	} else {
 		q.tokens = Tokens(folded)
@@ -99,7 +99,7 @@ func ParseQuery(input string) (q Query, ok bool) {
 }
 
 // Exact reports whether the query is accent-sensitive.
-func (q Query) Exact() bool { return q.exact }
+func (q Query) Exact() bool { return q.accentSensitive }
 
 // Phrase returns the normalized tokens joined by spaces. It contains only letters, digits and spaces.
 func (q Query) Phrase() string { return strings.Join(q.tokens, " ") }
@@ -112,7 +112,7 @@ func Index(page string) (exact, folded string) {
 // Matches reports whether a text contains the phrase, given the two forms returned by Index.
 func (q Query) Matches(exact, folded string) bool {
 	all, phrase := folded, q.Phrase()
-	if q.exact {
+	if q.accentSensitive {
 		all = exact
 	}
 	for at := 0; phrase != ""; {
@@ -139,7 +139,7 @@ func (q Query) Find(words []string, limit int) []Span {
 		return nil
 	}
 	form := Fold
-	if q.exact {
+	if q.accentSensitive {
 		form = Canonical
 	}
 	var all []string
@@ -165,9 +165,9 @@ func (q Query) Find(words []string, limit int) []Span {
 	return out
 }
 
-func hasPrefixTokens(all, with []string) bool {
-	for i, w := range with {
-		if all[i] != w {
+func hasPrefixTokens(tokens, prefix []string) bool {
+	for i, w := range prefix {
+		if tokens[i] != w {
 			return false
 		}
 	}

@@ -30,7 +30,7 @@ func TestCanonicalAndFold(t *testing.T) {
 	}
 }
 
-// The table lookup agrees with decomposition.
+// For every rune, folding by table lookup gives the same result as Unicode decomposition.
 func TestFoldOfEveryRune(t *testing.T) {
 	for r := rune(1); r < 0x3000; r++ {
 		if r >= 0xD800 && r < 0xE000 {
@@ -80,12 +80,12 @@ func TestQueryFind(t *testing.T) {
 }
 
 func TestQueryBounds(t *testing.T) {
-	for _, bad := range []string{"", "  ", "…", "-/-", "\xff\xfe", strings.Repeat("a", text.MaxQuery+1), strings.Repeat("a", 1<<20), "\u202e"} {
+	for _, bad := range []string{"", "  ", "…", "-/-", "\xff\xfe", strings.Repeat("a", text.MaxQueryRunes+1), strings.Repeat("a", 1<<20), "\u202e"} {
 		if q, ok := text.ParseQuery(bad); ok {
 			t.Errorf("%.20q is a query: %q", bad, q.Phrase())
 		}
 	}
-	if _, ok := text.ParseQuery(strings.Repeat("ữ", text.MaxQuery)); !ok {
+	if _, ok := text.ParseQuery(strings.Repeat("ữ", text.MaxQueryRunes)); !ok {
 		t.Error("the longest query is refused")
 	}
 	q, _ := text.ParseQuery("a")
@@ -132,7 +132,7 @@ func FuzzParseQuery(f *testing.F) {
 				t.Fatalf("%q leads to the phrase %q", input, q.Phrase())
 			}
 		}
-		line, _ := text.CleanLine(input, 1, text.MaxQuery)
+		line, _ := text.CleanLine(input, 1, text.MaxQueryRunes)
 		if got := q.Find([]string{line}, 1); len(got) != 1 {
 			t.Fatalf("%q is not found in itself", line)
 		}

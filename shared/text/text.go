@@ -30,40 +30,40 @@ func ValidID(s string) bool {
 }
 
 // CleanLine normalizes one line of text to NFC, removes control, format and direction marks, and collapses and trims
-// white space. ok is false if s is not UTF-8 or the result is not minRunes to limit runes long.
-func CleanLine(s string, minRunes, limit int) (out string, ok bool) {
-	return clean(s, minRunes, limit, false)
+// white space. ok is false if s is not UTF-8 or the result is not minRunes to maxRunes runes long.
+func CleanLine(s string, minRunes, maxRunes int) (out string, ok bool) {
+	return clean(s, minRunes, maxRunes, false)
 }
 
 // CleanParagraphs is like CleanLine, but keeps line feeds.
-func CleanParagraphs(s string, minRunes, limit int) (out string, ok bool) {
-	return clean(s, minRunes, limit, true)
+func CleanParagraphs(s string, minRunes, maxRunes int) (out string, ok bool) {
+	return clean(s, minRunes, maxRunes, true)
 }
 
-func clean(s string, minRunes, limit int, lines bool) (string, bool) {
+func clean(s string, minRunes, maxRunes int, keepNewlines bool) (string, bool) {
 	// A rune has at most 4 bytes and a decomposed letter up to three marks, so longer input cannot fit and is not
 	// worth normalizing.
-	if len(s) > limit*16+16 || !utf8.ValidString(s) {
+	if len(s) > maxRunes*16+16 || !utf8.ValidString(s) {
 		return "", false
 	}
 	// Removing a character can let a letter and a mark compose, and marks can become spaces, so repeat until stable.
 	// No round makes the text longer.
-	out := norm.NFC.String(stripInvisible(norm.NFC.String(s), lines))
-	for again := norm.NFC.String(stripInvisible(out, lines)); again != out; again = norm.NFC.String(stripInvisible(out, lines)) {
+	out := norm.NFC.String(stripInvisible(norm.NFC.String(s), keepNewlines))
+	for again := norm.NFC.String(stripInvisible(out, keepNewlines)); again != out; again = norm.NFC.String(stripInvisible(out, keepNewlines)) {
 		out = again
 	}
 	n := utf8.RuneCountInString(out)
-	return out, n >= minRunes && n <= limit
+	return out, n >= minRunes && n <= maxRunes
 }
 
 // stripInvisible removes invisible characters and collapses white space.
-func stripInvisible(s string, lines bool) string {
+func stripInvisible(s string, keepNewlines bool) string {
 	var b strings.Builder
 	b.Grow(len(s))
 	blank := false
 	for _, r := range s {
 		switch {
-		case r == '\n' && lines:
+		case r == '\n' && keepNewlines:
 			b.WriteRune('\n')
 			blank = false
 		case unicode.IsSpace(r):

@@ -88,28 +88,28 @@ func headlessShellPath(t testing.TB) string {
 var baselineCompilerOnly = []chromedp.ExecAllocatorOption{chromedp.Flag("js-flags", "--liftoff-only")}
 
 // startBrowser starts a browser that trusts the server's key and exits with the test.
-func startBrowser(t testing.TB, h *testServer) context.Context {
+func startBrowser(t testing.TB, srv *testServer) context.Context {
 	t.Helper()
-	return startTrustingBrowser(t, h, headlessShellPath(t), baselineCompilerOnly...)
+	return startTrustingBrowser(t, srv, headlessShellPath(t), baselineCompilerOnly...)
 }
 
 // startFullBrowser is like startBrowser but uses the full browser, for end-to-end flows and benchmarks.
-func startFullBrowser(t testing.TB, h *testServer) context.Context {
+func startFullBrowser(t testing.TB, srv *testServer) context.Context {
 	t.Helper()
-	return startTrustingBrowser(t, h, chromiumPath(t))
+	return startTrustingBrowser(t, srv, chromiumPath(t))
 }
 
-func startTrustingBrowser(t testing.TB, h *testServer, program string, more ...chromedp.ExecAllocatorOption) context.Context {
+func startTrustingBrowser(t testing.TB, srv *testServer, program string, extraOptions ...chromedp.ExecAllocatorOption) context.Context {
 	t.Helper()
-	ctx, end := launch(t, program, append(slices.Clone(more), chromedp.Flag("ignore-certificate-errors-spki-list", h.spkiHash()))...)
+	ctx, end := launchBrowser(t, program, append(slices.Clone(extraOptions), chromedp.Flag("ignore-certificate-errors-spki-list", srv.spkiHash()))...)
 	t.Cleanup(end)
 	return ctx
 }
 
-// launch starts a browser with a new profile.
-func launch(t testing.TB, program string, more ...chromedp.ExecAllocatorOption) (ctx context.Context, end func()) {
+// launchBrowser starts a browser with a new profile.
+func launchBrowser(t testing.TB, program string, extraOptions ...chromedp.ExecAllocatorOption) (ctx context.Context, end func()) {
 	t.Helper()
-	return launchWithProfile(t, program, t.TempDir(), more...)
+	return launchWithProfile(t, program, t.TempDir(), extraOptions...)
 }
 
 // graphicsFlags selects software rendering: Mesa if it is installed, which is faster than SwiftShader.
@@ -125,17 +125,17 @@ func graphicsFlags() []chromedp.ExecAllocatorOption {
 }
 
 // launchWithProfile starts a browser with the given profile directory.
-func launchWithProfile(t testing.TB, program, folder string, more ...chromedp.ExecAllocatorOption) (ctx context.Context, end func()) {
+func launchWithProfile(t testing.TB, program, dir string, extraOptions ...chromedp.ExecAllocatorOption) (ctx context.Context, end func()) {
 	t.Helper()
 	allocator, stop := chromedp.NewExecAllocator(context.Background(), slices.Concat([]chromedp.ExecAllocatorOption{
 		chromedp.ExecPath(program), chromedp.NoSandbox, chromedp.Headless, chromedp.NoFirstRun, chromedp.NoDefaultBrowserCheck,
 		chromedp.Flag("hide-scrollbars", true), chromedp.Flag("disable-background-timer-throttling", true),
 		chromedp.Flag("disable-backgrounding-occluded-windows", true), chromedp.Flag("disable-renderer-backgrounding", true),
-		chromedp.UserDataDir(folder), chromedp.WSURLReadTimeout(2 * time.Minute),
+		chromedp.UserDataDir(dir), chromedp.WSURLReadTimeout(2 * time.Minute),
 		// Disable updates and other background features.
 		chromedp.Flag("disable-background-networking", true), chromedp.Flag("disable-component-update", true), chromedp.Flag("disable-extensions", true),
 		chromedp.Flag("disable-features", "WebUIOmniboxPopup,WebUIOmniboxAimPopup,PreloadTopChromeWebUI,Translate,OptimizationHints,SpareRendererForSitePerProcess"),
-	}, graphicsFlags(), more)...)
+	}, graphicsFlags(), extraOptions)...)
 	ctx, cancel := chromedp.NewContext(allocator)
 	end = sync.OnceFunc(func() {
 		if err := chromedp.Cancel(ctx); err != nil { // closes the browser and waits for its exit
@@ -214,8 +214,8 @@ func (b *browserTab) logConsole(text string) {
 	b.consoleLog = append(b.consoleLog, text)
 }
 
-// drive runs a driver operation with a timeout and fails the test on an error.
-func (b *browserTab) drive(what string, do func(ctx context.Context) error) {
+// runDriver runs a driver operation with a timeout and fails the test on an error.
+func (b *browserTab) runDriver(description string, do func(ctx context.Context) error) {
 	b.t.Helper()
 	ctx := b.ctx
 	if ctx == nil {
@@ -224,7 +224,7 @@ func (b *browserTab) drive(what string, do func(ctx context.Context) error) {
 	ctx, cancel := context.WithTimeout(ctx, 3*time.Minute)
 	defer cancel()
 	if err := do(ctx); err != nil {
-		b.t.Fatalf("%s: %v; console: %q", what, err, b.takeConsole())
+		b.t.Fatalf("%s: %v; console: %q", description, err, b.takeConsole())
 	}
 }
 
@@ -237,9 +237,9 @@ func (b *browserTab) takeConsole() []string {
 	return output
 }
 
-func (b *browserTab) do(what string, steps ...chromedp.Action[chromedp.Void]) {
+func (b *browserTab) do(description string, steps ...chromedp.Action[chromedp.Void]) {
 	b.t.Helper()
-	if what == "open a tab" { // no timeout: the tab lives as long as this context
+	if description == "open a tab" { // no timeout: the tab lives as long as this context
 		if err := chromedp.Do(b.ctx); err != nil {
 			b.t.Fatal(err)
 		}
@@ -248,14 +248,14 @@ func (b *browserTab) do(what string, steps ...chromedp.Action[chromedp.Void]) {
 	ctx, cancel := context.WithTimeout(b.ctx, 3*time.Minute)
 	defer cancel()
 	if err := chromedp.Do(ctx, steps...); err != nil {
-		b.t.Fatalf("%s: %v; console: %q", what, err, b.takeConsole())
+		b.t.Fatalf("%s: %v; console: %q", description, err, b.takeConsole())
 	}
 }
 
 // eval evaluates a JavaScript expression in the page.
 func eval[T any](b *browserTab, expression string) (out T) {
 	b.t.Helper()
-	b.drive(expression, func(ctx context.Context) error {
+	b.runDriver(expression, func(ctx context.Context) error {
 		data, err := b.driver.evaluate(ctx, expression)
 		if err != nil {
 			return err
@@ -275,20 +275,20 @@ func (b *browserTab) visit(url string) {
 // navigate opens a URL.
 func (b *browserTab) navigate(url string) {
 	b.t.Helper()
-	b.drive("open "+url, func(ctx context.Context) error { return b.driver.navigate(ctx, url) })
+	b.runDriver("open "+url, func(ctx context.Context) error { return b.driver.navigate(ctx, url) })
 }
 
-// waitTimeout is generous, for busy machines.
+// waitTimeout limits each wait for a condition. It is long so that tests also pass on busy machines.
 var waitTimeout = 2 * time.Minute
 
 // waitFor polls a condition and fails the test after waitTimeout.
-func (b *browserTab) waitFor(what string, is func() bool) {
+func (b *browserTab) waitFor(description string, condition func() bool) {
 	b.t.Helper()
 	deadline := time.Now().Add(waitTimeout)
-	for from := time.Now(); !is(); from = time.Now() {
+	for from := time.Now(); !condition(); from = time.Now() {
 		if time.Now().After(deadline) {
-			b.saveScreenshot("not-" + what)
-			b.t.Fatalf("timed out waiting until %s (%v); console: %q", what, waitTimeout, b.takeConsole())
+			b.saveScreenshot("not-" + description)
+			b.t.Fatalf("timed out waiting until %s (%v); console: %q", description, waitTimeout, b.takeConsole())
 		}
 		time.Sleep(pollDelay(from))
 	}
@@ -302,7 +302,7 @@ func pollDelay(from time.Time) time.Duration {
 // screenshot captures the page, with at least one pixel per CSS pixel.
 func (b *browserTab) screenshot() (img image.Image) {
 	b.t.Helper()
-	b.drive("take a screenshot", func(ctx context.Context) error {
+	b.runDriver("take a screenshot", func(ctx context.Context) error {
 		data, err := b.driver.screenshot(ctx)
 		if err != nil {
 			return err
@@ -338,13 +338,13 @@ type point struct{ x, y float64 }
 // pressKeys sends key presses.
 func (b *browserTab) pressKeys(keys string) {
 	b.t.Helper()
-	b.drive("press keys", func(ctx context.Context) error { return b.driver.press(ctx, keys) })
+	b.runDriver("press keys", func(ctx context.Context) error { return b.driver.pressKeys(ctx, keys) })
 }
 
 // touch sends a touch event that lists all fingers that are down.
 func (b *browserTab) touch(kind input.DispatchTouchEventType, at ...point) {
 	b.t.Helper()
-	b.drive("touch", func(ctx context.Context) error { return b.driver.touch(ctx, kind, at) })
+	b.runDriver("touch", func(ctx context.Context) error { return b.driver.touch(ctx, kind, at) })
 }
 
 // tap touches a position briefly.
@@ -368,11 +368,11 @@ func (b *browserTab) waitFrames() {
 const retryInterval = 20 * time.Second
 
 // waitBriefly reports whether a condition becomes true within retryInterval.
-func (b *browserTab) waitBriefly(to func() bool) bool {
+func (b *browserTab) waitBriefly(condition func() bool) bool {
 	b.t.Helper()
 	for deadline := time.Now().Add(retryInterval); time.Now().Before(deadline); {
 		from := time.Now()
-		if to() {
+		if condition() {
 			return true
 		}
 		time.Sleep(pollDelay(from))
@@ -427,7 +427,7 @@ func (b *browserTab) swipe(from, to point) {
 			all = append(all, pointerSteps(input.DispatchTouchEventTypeTouchMove, at(i+1))...)
 		}
 		all = append(all, pointerSteps(input.DispatchTouchEventTypeTouchEnd, to)...)
-		b.drive("swipe", func(ctx context.Context) error { return f.performActions(ctx, []any{fingerSource(0, all)}) })
+		b.runDriver("swipe", func(ctx context.Context) error { return f.performActions(ctx, []any{fingerSource(0, all)}) })
 		return
 	}
 	id, began := 0.0, time.Now()

@@ -8,17 +8,17 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// tapUntilShown taps a button in the chair's window until the text then appears.
-func (s *mixedMeeting) tapUntilShown(text, then string) {
+// tapUntilShown taps a button in the chair's window until wantText appears.
+func (s *mixedMeeting) tapUntilShown(text, wantText string) {
 	s.t.Helper()
 	s.waitForText(text)
-	s.must(s.chairEnv.WaitFor(s.t.Context(), "the chair sees "+then, func(ctx context.Context) (bool, error) {
-		if s.chair.Shows(ctx, then) {
+	s.must(s.chairEnv.WaitFor(s.t.Context(), "the chair sees "+wantText, func(ctx context.Context) (bool, error) {
+		if s.chairWindow.Shows(ctx, wantText) {
 			return true, nil
 		}
-		err := s.chair.Tap(ctx, text, "widget.Button")
+		err := s.chairWindow.Tap(ctx, text, "widget.Button")
 		time.Sleep(300 * time.Millisecond) // the window runs on real time
-		return err == nil && s.chair.Shows(ctx, then), err
+		return err == nil && s.chairWindow.Shows(ctx, wantText), err
 	}))
 }
 
@@ -30,8 +30,8 @@ func TestVoteWithDesktopChairAndBrowserDelegates(t *testing.T) {
 	electors := s.peopleWithRole("delegate")[:2]
 	s.joinAndOpen()
 	s.turnPages(1, 3)
-	s.waitBothShow(3)
-	s.do(meeting.PrepareVote{Item: s.item, Vote: "v1", Plan: s.openVotePlan(electors)})
+	s.waitBothTabsShowPage(3)
+	s.sendAsChair(meeting.PrepareVote{Item: s.item, Vote: "v1", Plan: s.openVotePlan(electors)})
 
 	s.tapUntilGone(s.label("vote.chair.pose"))
 	s.tapUntilGone(s.label("vote.chair.open"))
@@ -44,10 +44,10 @@ func TestVoteWithDesktopChairAndBrowserDelegates(t *testing.T) {
 	s.tapUntilGone(announceLabel)
 
 	s.portraitTab.waitFor("the result is announced", func() bool {
-		v, _ := s.state().Contents[s.item].FindVote("v1")
+		v, _ := s.meetingState().Contents[s.item].FindVote("v1")
 		return v.State == meeting.Announced
 	})
-	v, _ := s.state().Contents[s.item].FindVote("v1")
+	v, _ := s.meetingState().Contents[s.item].FindVote("v1")
 	if v.Result.Cast != 2 || v.Result.For != 2 {
 		t.Errorf("the result is %+v", v.Result)
 	}

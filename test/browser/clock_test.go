@@ -8,16 +8,17 @@ import (
 )
 
 // skewClock shifts the clock of the tab's pages.
-func (b *browserTab) skewClock(by time.Duration) {
+func (b *browserTab) skewClock(offset time.Duration) {
 	b.t.Helper()
-	b.addInitScript(`(() => { const Right = Date, by = ` + strconv.FormatInt(by.Milliseconds(), 10) + `;
+	b.addInitScript(`(() => { const Right = Date, by = ` + strconv.FormatInt(offset.Milliseconds(), 10) + `;
 		window.Date = class extends Right {
 			constructor(...given) { if (given.length) super(...given); else super(Right.now() + by); }
 			static now() { return Right.now() + by; }
 		}; })()`)
 }
 
-// The tablet signs in, follows the presenter, reconnects after a network loss, and votes.
+// A tablet whose clock is wrong by a year still signs in, follows the presenter, reconnects after a network loss, and
+// votes.
 func TestClientWorksWithClockOffByAYear(t *testing.T) {
 	t.Parallel()
 	h := startServer(t)
@@ -37,7 +38,7 @@ func TestClientWorksWithClockOffByAYear(t *testing.T) {
 		b.tapThroughToPage(all, 1)
 	}
 	h.proxy.setCut(true)
-	h.present(2)
+	h.presentPage(2)
 	time.Sleep(time.Second)
 	h.proxy.setCut(false)
 	late.waitForPage(all, 2)
@@ -60,8 +61,8 @@ func TestUntrustedServerReceivesNothing(t *testing.T) {
 	}
 	own := h.url
 	h.proxy.setCut(true)
-	b.turnByKey(all, 2)
-	b.waitPendingShow(2)
+	b.turnPageByKey(all, 2)
+	b.waitPendingPageTurn(2)
 	h.redirectProxy(other.url)
 	h.proxy.setCut(false)
 	time.Sleep(5 * time.Second)
@@ -70,7 +71,7 @@ func TestUntrustedServerReceivesNothing(t *testing.T) {
 	b.reload() // the cached client still starts
 	b.waitForPage(all, 2)
 	b.saveScreenshot("another-key-again")
-	if n := b.countPendingShow(2); n != 1 {
+	if n := b.countPendingPageTurns(2); n != 1 {
 		t.Errorf("%d outboxes contain the command, want 1", n)
 	}
 	if output := strings.Join(b.takeConsole(), "\n"); !strings.Contains(output, "ERR_CERT") {

@@ -20,9 +20,9 @@ type browserDriver interface {
 	screenshot(ctx context.Context) (png []byte, err error)
 	// touch sends a touch event. at lists all fingers that are down, and is empty when they lift.
 	touch(ctx context.Context, kind input.DispatchTouchEventType, at []point) error
-	// press sends key presses. write enters text through an input method, if the browser supports that.
-	press(ctx context.Context, keys string) error
-	write(ctx context.Context, text string) error
+	// pressKeys sends key presses. write enters text through an input method, if the browser supports that.
+	pressKeys(ctx context.Context, keys string) error
+	typeText(ctx context.Context, text string) error
 }
 
 // chrome drives a Chromium tab, identified by the context.
@@ -60,12 +60,12 @@ func (chrome) touch(ctx context.Context, kind input.DispatchTouchEventType, at [
 	return err
 }
 
-func (chrome) press(ctx context.Context, keys string) error {
+func (chrome) pressKeys(ctx context.Context, keys string) error {
 	return chromedp.Do(ctx, chromedp.KeyEvent(keys))
 }
 
-// write composes each word letter by letter and then commits it.
-func (chrome) write(ctx context.Context, text string) error {
+// typeText composes each word letter by letter and then commits it.
+func (chrome) typeText(ctx context.Context, text string) error {
 	for _, word := range strings.SplitAfter(text, " ") {
 		letters := []rune(strings.TrimSuffix(word, " "))
 		for n := 1; n <= len(letters); n++ {
@@ -83,9 +83,9 @@ func (chrome) write(ctx context.Context, text string) error {
 
 // WebDriver actions: each input source has its own list of steps, and steps with the same index happen together.
 
-func inputSource(kind, id string, more map[string]any, steps ...map[string]any) map[string]any {
+func inputSource(kind, id string, extraFields map[string]any, steps ...map[string]any) map[string]any {
 	s := map[string]any{"type": kind, "id": id, "actions": steps}
-	for k, v := range more {
+	for k, v := range extraFields {
 		s[k] = v
 	}
 	return s

@@ -26,7 +26,7 @@ import (
 // firefox drives a Firefox tab over WebDriver BiDi, which Firefox implements itself.
 type firefox struct {
 	ws        *websocket.Conn
-	tab       string
+	tabID     string
 	onConsole func(string)
 
 	mu          sync.Mutex
@@ -60,13 +60,13 @@ user_pref("network.connectivity-service.enabled", false);
 `
 
 // newFirefoxTab opens Firefox as device d. It trusts the server's CA, installed as the help page describes.
-func newFirefoxTab(t testing.TB, h *testServer, d device) *browserTab {
+func newFirefoxTab(t testing.TB, srv *testServer, d device) *browserTab {
 	t.Helper()
 	profile := t.TempDir()
 	if err := os.WriteFile(filepath.Join(profile, "user.js"), []byte(firefoxSettings), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	addCAToNSS(t, profile, h.fetch("/authority.pem"))
+	addCAToNSS(t, profile, srv.fetchBody("/authority.pem"))
 	program, err := exec.LookPath("firefox-esr")
 	if err != nil {
 		program, err = exec.LookPath("firefox")
@@ -144,13 +144,13 @@ func startProcess(t testing.TB, env []string, program string, arguments ...strin
 }
 
 // addCAToNSS installs a CA certificate in the NSS database in a directory.
-func addCAToNSS(t testing.TB, folder string, authority []byte) {
+func addCAToNSS(t testing.TB, dir string, caCert []byte) {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "phonghop.crt")
-	if err := os.WriteFile(file, authority, 0o600); err != nil {
+	if err := os.WriteFile(file, caCert, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	for _, args := range [][]string{{"-d", "sql:" + folder, "-N", "--empty-password"}, {"-d", "sql:" + folder, "-A", "-t", "C,,", "-n", "phonghop", "-i", file}} {
+	for _, args := range [][]string{{"-d", "sql:" + dir, "-N", "--empty-password"}, {"-d", "sql:" + dir, "-A", "-t", "C,,", "-n", "phonghop", "-i", file}} {
 		if out, err := exec.Command("certutil", args...).CombinedOutput(); err != nil {
 			t.Fatalf("certutil %v: %v\n%s", args, err, out)
 		}
@@ -169,12 +169,12 @@ func (f *firefox) startSession(ctx context.Context, d device) error {
 	if err := json.Unmarshal(data, &tree); err != nil || len(tree.Contexts) == 0 {
 		return errors.Join(fmt.Errorf("no tab in %s", data), err)
 	}
-	f.tab = tree.Contexts[0].Context
+	f.tabID = tree.Contexts[0].Context
 	if _, err := f.call(ctx, "session.subscribe", map[string]any{"events": []string{"log.entryAdded"}}); err != nil {
 		return err
 	}
 	_, err = f.call(ctx, "browsingContext.setViewport", map[string]any{
-		"context": f.tab, "viewport": map[string]any{"width": d.width, "height": d.height}, "devicePixelRatio": d.scale,
+		"context": f.tabID, "viewport": map[string]any{"width": d.width, "height": d.height}, "devicePixelRatio": d.scale,
 	})
 	return err
 }
@@ -242,13 +242,13 @@ func (f *firefox) call(ctx context.Context, method string, params any) (json.Raw
 }
 
 func (f *firefox) navigate(ctx context.Context, url string) error {
-	_, err := f.call(ctx, "browsingContext.navigate", map[string]any{"context": f.tab, "url": url, "wait": "complete"})
+	_, err := f.call(ctx, "browsingContext.navigate", map[string]any{"context": f.tabID, "url": url, "wait": "complete"})
 	return err
 }
 
 func (f *firefox) evaluate(ctx context.Context, expression string) (json.RawMessage, error) {
 	data, err := f.call(ctx, "script.evaluate", map[string]any{
-		"expression": "JSON.stringify((" + expression + "))", "target": map[string]any{"context": f.tab}, "awaitPromise": false,
+		"expression": "JSON.stringify((" + expression + "))", "target": map[string]any{"context": f.tabID}, "awaitPromise": false,
 	})
 	if err != nil {
 		return nil, err
@@ -265,7 +265,7 @@ func (f *firefox) evaluate(ctx context.Context, expression string) (json.RawMess
 }
 
 func (f *firefox) screenshot(ctx context.Context) ([]byte, error) {
-	data, err := f.call(ctx, "browsingContext.captureScreenshot", map[string]any{"context": f.tab})
+	data, err := f.call(ctx, "browsingContext.captureScreenshot", map[string]any{"context": f.tabID})
 	if err != nil {
 		return nil, err
 	}
@@ -285,13 +285,13 @@ func (f *firefox) touch(ctx context.Context, kind input.DispatchTouchEventType, 
 	return f.performActions(ctx, fingerActions(kind, at))
 }
 
-func (f *firefox) press(ctx context.Context, keys string) error {
+func (f *firefox) pressKeys(ctx context.Context, keys string) error {
 	return f.performActions(ctx, keyActions(keys))
 }
 
-func (f *firefox) write(ctx context.Context, text string) error { return f.press(ctx, text) }
+func (f *firefox) typeText(ctx context.Context, text string) error { return f.pressKeys(ctx, text) }
 
 func (f *firefox) performActions(ctx context.Context, actions []any) error {
-	_, err := f.call(ctx, "input.performActions", map[string]any{"context": f.tab, "actions": actions})
+	_, err := f.call(ctx, "input.performActions", map[string]any{"context": f.tabID, "actions": actions})
 	return err
 }

@@ -35,7 +35,7 @@ func (b *browserTab) isVisible(selector string) bool {
 	return eval[bool](b, `((e) => !!e && e.getClientRects().length > 0)(document.querySelector("`+selector+`"))`)
 }
 
-// The page explains the problem and links to what does work.
+// In an unsupported browser, the page explains the problem and links to the alternatives.
 func TestUnsupportedBrowserOffersFallback(t *testing.T) {
 	t.Parallel()
 	h := startServer(t)
@@ -79,11 +79,11 @@ func TestUnsupportedBrowserOffersFallback(t *testing.T) {
 	}
 }
 
-// The page reports the problem while the client is still downloading.
+// The page reports missing WebGL while the client is still downloading.
 func TestMissingWebGLStopsDownload(t *testing.T) {
 	t.Parallel()
 	h := startServer(t)
-	browser, end := launch(t, chromiumPath(t), chromedp.Flag("ignore-certificate-errors-spki-list", h.spkiHash()), chromedp.Flag("disable-3d-apis", true))
+	browser, end := launchBrowser(t, chromiumPath(t), chromedp.Flag("ignore-certificate-errors-spki-list", h.spkiHash()), chromedp.Flag("disable-3d-apis", true))
 	t.Cleanup(end)
 	b := newTab(t, browser, phone)
 	h.proxy.setBandwidth(300_000)
@@ -98,9 +98,9 @@ func TestMissingWebGLStopsDownload(t *testing.T) {
 }
 
 // readWithoutJS signs in and reads using only forms and links.
-func (b *browserTab) readWithoutJS(h *testServer) {
+func (b *browserTab) readWithoutJS(srv *testServer) {
 	b.t.Helper()
-	p := h.personWithRole("delegate")
+	p := srv.personWithRole("delegate")
 	b.waitFor("the names are listed", func() bool { return eval[int](b, `document.querySelectorAll("#person option").length`) > 3 })
 	b.saveScreenshot("plain-sign-in")
 	eval[bool](b, `(() => { document.getElementById("person").value = "`+p.ID+`"; document.getElementById("pin").value = "`+p.PIN+`"; return true })()`)
@@ -117,7 +117,7 @@ func (b *browserTab) readWithoutJS(h *testServer) {
 	})
 	b.saveScreenshot("plain-page")
 	b.assertNoConsoleErrors()
-	b.do("leave", chromedp.Navigate(h.proxyURL+"/read"))
+	b.do("leave", chromedp.Navigate(srv.proxyURL+"/read"))
 	b.clickToNavigate(`document.querySelector("form button")`)
 	b.waitFor("signed out", func() bool { return eval[bool](b, `!!document.getElementById("pin")`) })
 }
@@ -158,9 +158,9 @@ func TestInstalledCAIsTrusted(t *testing.T) {
 	for _, installed := range []bool{false, true} {
 		home := t.TempDir()
 		if installed {
-			installCA(t, home, h.fetch("/authority.pem"))
+			installCA(t, home, h.fetchBody("/authority.pem"))
 		}
-		ctx, end := launch(t, chromiumPath(t), chromedp.Env("HOME="+home, "XDG_CONFIG_HOME="+filepath.Join(home, "config"), "XDG_DATA_HOME="+filepath.Join(home, "data")))
+		ctx, end := launchBrowser(t, chromiumPath(t), chromedp.Env("HOME="+home, "XDG_CONFIG_HOME="+filepath.Join(home, "config"), "XDG_DATA_HOME="+filepath.Join(home, "data")))
 		b := newTab(t, ctx, laptop)
 		opened, cancel := context.WithTimeout(b.ctx, time.Minute)
 		err := chromedp.Do(opened, chromedp.Navigate(h.url+"/join"))
@@ -187,13 +187,13 @@ func TestInstalledCAIsTrusted(t *testing.T) {
 }
 
 // installCA follows the Linux steps of the help page.
-func installCA(t *testing.T, home string, authority []byte) {
+func installCA(t *testing.T, home string, caCert []byte) {
 	t.Helper()
 	file, db := filepath.Join(home, "phonghop.crt"), filepath.Join(home, ".pki", "nssdb")
 	if err := os.MkdirAll(db, 0o700); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.WriteFile(file, authority, 0o600); err != nil {
+	if err := os.WriteFile(file, caCert, 0o600); err != nil {
 		t.Fatal(err)
 	}
 	for _, args := range [][]string{{"-d", "sql:" + db, "-N", "--empty-password"}, {"-d", "sql:" + db, "-A", "-t", "C,,", "-n", "phonghop", "-i", file}} {
@@ -203,17 +203,17 @@ func installCA(t *testing.T, home string, authority []byte) {
 	}
 }
 
-func (h *testServer) fetch(path string) []byte {
-	h.t.Helper()
+func (srv *testServer) fetchBody(path string) []byte {
+	srv.t.Helper()
 	var data []byte
-	h.call("GET", path, nil, &data)
+	srv.call("GET", path, nil, &data)
 	return data
 }
 
-func (h *testServer) roomName() string {
-	h.t.Helper()
+func (srv *testServer) roomName() string {
+	srv.t.Helper()
 	var room struct{ Name string }
-	h.call("GET", "/v1/room", nil, &room)
+	srv.call("GET", "/v1/room", nil, &room)
 	return room.Name
 }
 
@@ -262,7 +262,7 @@ func TestReadingOverPlainHTTP(t *testing.T) {
 	b.signIn(h.personWithRole("delegate"))
 	b.tapThroughToPage(all, 1)
 	b.saveScreenshot("plain-http-page")
-	h.present(3)
+	h.presentPage(3)
 	b.waitForPage(all, 3)
 	if eval[string](b, `document.cookie`) != "" {
 		t.Error("scripts can read the cookie")

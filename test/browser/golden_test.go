@@ -24,10 +24,10 @@ import (
 )
 
 const (
-	goldenWidth        = 720   // in pixels
-	channelThreshold   = 60    // out of 255: a pixel must differ by more from all its neighbours
-	maxDiffRatio       = 0.005 // share of pixels; allows for other browser and driver versions
-	minScreenDiffRatio = 0.015 // share of pixels by which different screens must differ
+	goldenWidthPixels    = 720   // in pixels
+	maxColourChannelDiff = 60    // out of 255: a pixel must differ by more from all its neighbours
+	maxDiffRatio         = 0.005 // share of pixels; allows for other browser and driver versions
+	minScreenDiffRatio   = 0.015 // share of pixels by which different screens must differ
 )
 
 // toRGBA converts an image to RGBA with its origin at 0,0, for fast pixel access.
@@ -40,11 +40,11 @@ func toRGBA(img image.Image) *image.RGBA {
 	return out
 }
 
-// downscale scales an image to goldenWidth by averaging.
+// downscale scales an image to goldenWidthPixels by averaging.
 func downscale(img image.Image) *image.RGBA {
 	in := toRGBA(img)
 	size := in.Rect.Size()
-	out := image.NewRGBA(image.Rect(0, 0, goldenWidth, int(math.Round(float64(size.Y)*goldenWidth/float64(size.X)))))
+	out := image.NewRGBA(image.Rect(0, 0, goldenWidthPixels, int(math.Round(float64(size.Y)*goldenWidthPixels/float64(size.X)))))
 	for y := range out.Rect.Dy() {
 		top, below := y*size.Y/out.Rect.Dy(), (y+1)*size.Y/out.Rect.Dy()
 		for x := range out.Rect.Dx() {
@@ -89,7 +89,7 @@ func diffRatio(golden, actual *image.RGBA) float64 {
 
 func similarColour(a, b color.RGBA) bool {
 	for _, d := range [...]int{int(a.R) - int(b.R), int(a.G) - int(b.G), int(a.B) - int(b.B)} {
-		if d > channelThreshold || d < -channelThreshold {
+		if d > maxColourChannelDiff || d < -maxColourChannelDiff {
 			return false
 		}
 	}
@@ -119,7 +119,7 @@ func readGolden(t testing.TB, name string) *image.RGBA {
 func (b *browserTab) assertMatchesGolden(name string) {
 	b.t.Helper()
 	if os.Getenv("UPDATE_SNAPSHOTS") != "" {
-		b.waitLongStable()
+		b.waitStableThreeSeconds()
 		b.saveScreenshot(name)
 		seen := downscale(b.screenshot())
 		if _, err := os.Stat(goldenPath(name)); err != nil || diffRatio(readGolden(b.t, name), seen) > maxDiffRatio {
@@ -144,8 +144,8 @@ func (b *browserTab) assertMatchesGolden(name string) {
 	}
 }
 
-// waitLongStable waits until the screen has not changed for three seconds.
-func (b *browserTab) waitLongStable() {
+// waitStableThreeSeconds waits until the screen has not changed for three seconds.
+func (b *browserTab) waitStableThreeSeconds() {
 	b.t.Helper()
 	b.waitFor("the screen is stable for 3 s", func() bool {
 		before := b.waitStable()
@@ -247,7 +247,7 @@ func TestJoinPageMatchesGolden(t *testing.T) {
 	}
 }
 
-// The screens that a delegate sees when joining and voting, on every device.
+// The screens that a delegate sees when joining and voting match their golden images on every device.
 func TestDelegateScreensMatchGolden(t *testing.T) {
 	t.Parallel()
 	h := startServer(t)
@@ -257,7 +257,7 @@ func TestDelegateScreensMatchGolden(t *testing.T) {
 	delegates := h.peopleWithRole("delegate")[:len(goldenDevices)]
 	tabs := make([]*browserTab, len(goldenDevices))
 	for i, x := range goldenDevices {
-		h.present(1)
+		h.presentPage(1)
 		b := newTab(t, startBrowser(t, h), x.device) // a browser where nobody is signed in
 		tabs[i] = b
 		b.requestVietnamese()
@@ -265,7 +265,7 @@ func TestDelegateScreensMatchGolden(t *testing.T) {
 		b.assertMatchesGolden(x.name + "-names")
 		b.signIn(delegates[i])
 		b.tapThroughToPage(all, 1)
-		h.present(8)
+		h.presentPage(8)
 		b.waitForPage(all, 8)
 		b.assertMatchesGolden(x.name + "-reader")
 	}

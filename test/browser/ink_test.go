@@ -18,44 +18,44 @@ import (
 )
 
 // privateStrokes returns a user's private strokes on the first page, as stored by the server.
-func (h *testServer) privateStrokes(token string) (all []ink.Stroke) {
-	h.t.Helper()
+func (srv *testServer) privateStrokes(token string) (strokes []ink.Stroke) {
+	srv.t.Helper()
 	d := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(keypin.New(keypin.Fingerprint{}))}
-	ws, resp, err := d.DialContext(h.t.Context(), strings.Replace(h.url, "https:", "wss:", 1)+"/v1/socket", http.Header{"Authorization": {"Bearer " + token}})
+	ws, resp, err := d.DialContext(srv.t.Context(), strings.Replace(srv.url, "https:", "wss:", 1)+"/v1/socket", http.Header{"Authorization": {"Bearer " + token}})
 	if err != nil {
-		h.t.Fatal(err)
+		srv.t.Fatal(err)
 	}
 	defer func() { _, _ = resp.Body.Close(), ws.Close() }()
-	stream := "person/" + h.meetingID
+	stream := "person/" + srv.meetingID
 	if err := ws.WriteJSON(protocol.Message{
 		Type: protocol.TypeHello, Version: protocol.Version, Client: uuid.NewString(), Program: "test", Streams: []protocol.Position{{Stream: stream}},
 	}); err != nil {
-		h.t.Fatal(err)
+		srv.t.Fatal(err)
 	}
 	for {
 		var m protocol.Message
 		if err := ws.ReadJSON(&m); err != nil {
-			h.t.Fatal(err)
+			srv.t.Fatal(err)
 		}
 		if m.Type != protocol.TypeStream || m.Stream != stream {
 			continue
 		}
 		s, err := notes.Restore(m.Snapshot)
 		if err != nil {
-			h.t.Fatalf("%s %s: %v", m.Stream, m.Code, err)
+			srv.t.Fatalf("%s %s: %v", m.Stream, m.Code, err)
 		}
 		for _, id := range s.LayerIDs() {
-			all = append(all, s.Layer(id).Page(1)...)
+			strokes = append(strokes, s.Layer(id).Page(1)...)
 		}
-		return all
+		return strokes
 	}
 }
 
 // signInOverAPI signs a person in on a second device.
-func (h *testServer) signInOverAPI(p person) (token string) {
-	h.t.Helper()
+func (srv *testServer) signInOverAPI(p person) (token string) {
+	srv.t.Helper()
 	var s protocol.Session
-	h.call("POST", "/v1/sessions", protocol.SignInRequest{Person: p.ID, PIN: p.PIN, Device: protocol.Device{ID: "beside", Name: "test"}}, &s)
+	srv.call("POST", "/v1/sessions", protocol.SignInRequest{Person: p.ID, PIN: p.PIN, Device: protocol.Device{ID: "beside", Name: "test"}}, &s)
 	return s.Token
 }
 
@@ -93,8 +93,8 @@ func (b *browserTab) openPalette() {
 	})
 }
 
-// stylus sends a pen event with the given pressure.
-func (b *browserTab) stylus(kind input.DispatchMouseEventType, at point, force float64) {
+// sendPenEvent sends a pen event with the given pressure.
+func (b *browserTab) sendPenEvent(kind input.DispatchMouseEventType, at point, force float64) {
 	b.t.Helper()
 	p := input.DispatchMouseEventParams{Type: kind, X: at.x, Y: at.y, Force: force, Button: input.MouseButtonLeft, Buttons: 1, ClickCount: 1, PointerType: input.DispatchMouseEventPointerTypePen}
 	if kind == input.DispatchMouseEventTypeMouseReleased {
@@ -104,23 +104,23 @@ func (b *browserTab) stylus(kind input.DispatchMouseEventType, at point, force f
 }
 
 // drawLine draws with a pen and increasing pressure.
-func (b *browserTab) drawLine(from, to point, meanwhile func(step int)) {
+func (b *browserTab) drawLine(from, to point, onStep func(step int)) {
 	b.t.Helper()
 	const steps = 12
-	b.stylus(input.DispatchMouseEventTypeMousePressed, from, 0.1)
+	b.sendPenEvent(input.DispatchMouseEventTypeMousePressed, from, 0.1)
 	for i := 1; i <= steps; i++ {
 		part := float64(i) / steps
-		b.stylus(input.DispatchMouseEventTypeMouseMoved, point{from.x + (to.x-from.x)*part, from.y + (to.y-from.y)*part}, 0.1+0.8*part)
-		if meanwhile != nil {
-			meanwhile(i)
+		b.sendPenEvent(input.DispatchMouseEventTypeMouseMoved, point{from.x + (to.x-from.x)*part, from.y + (to.y-from.y)*part}, 0.1+0.8*part)
+		if onStep != nil {
+			onStep(i)
 		}
 		time.Sleep(16 * time.Millisecond)
 	}
-	b.stylus(input.DispatchMouseEventTypeMouseReleased, to, 0)
+	b.sendPenEvent(input.DispatchMouseEventTypeMouseReleased, to, 0)
 }
 
-// palm sends large touches, like the side of a hand.
-func (b *browserTab) palm(kind input.DispatchTouchEventType, at ...point) {
+// sendPalmTouch sends large touches, like the side of a hand.
+func (b *browserTab) sendPalmTouch(kind input.DispatchTouchEventType, at ...point) {
 	b.t.Helper()
 	points := []*input.TouchPoint{}
 	for i, p := range at {
@@ -186,16 +186,16 @@ func TestWritingWithFingersAndPen(t *testing.T) {
 
 	b.drawWithPalmDown(line)
 	has("the pen stroke is saved, and the palm is ignored", 3)
-	b.palm(input.DispatchTouchEventTypeTouchStart, point{right, 600})
+	b.sendPalmTouch(input.DispatchTouchEventTypeTouchStart, point{right, 600})
 	for i := range 8 {
-		b.palm(input.DispatchTouchEventTypeTouchMove, point{right - float64(i)*6, 600})
+		b.sendPalmTouch(input.DispatchTouchEventTypeTouchMove, point{right - float64(i)*6, 600})
 	}
-	b.palm(input.DispatchTouchEventTypeTouchEnd)
+	b.sendPalmTouch(input.DispatchTouchEventTypeTouchEnd)
 	b.cancelledDrag(line(440))
 	b.drawLine(line(500)[0], line(500)[1], nil)
 	has("touches are ignored after pen input", 4)
 	b.saveScreenshot("ink-pen")
-	if n := h.state().Contents[h.item].Shown.Page; n != 1 {
+	if n := h.meetingState().Contents[h.item].Shown.Page; n != 1 {
 		t.Errorf("the presented page changed to %d", n)
 	}
 	for _, s := range h.privateStrokes(token) {
@@ -260,13 +260,13 @@ func (b *browserTab) drawWithPalmDown(line func(float64) [2]point) {
 	b.drawLine(line(380)[0], line(380)[1], func(step int) {
 		switch {
 		case step == 2:
-			b.palm(input.DispatchTouchEventTypeTouchStart, at)
+			b.sendPalmTouch(input.DispatchTouchEventTypeTouchStart, at)
 		case step == 4:
-			b.palm(input.DispatchTouchEventTypeTouchStart, at, point{at.x + 40, at.y + 60})
+			b.sendPalmTouch(input.DispatchTouchEventTypeTouchStart, at, point{at.x + 40, at.y + 60})
 		case step > 4 && step < 9:
-			b.palm(input.DispatchTouchEventTypeTouchMove, point{at.x - float64(step)*5, at.y}, point{at.x + 40 - float64(step)*5, at.y + 60})
+			b.sendPalmTouch(input.DispatchTouchEventTypeTouchMove, point{at.x - float64(step)*5, at.y}, point{at.x + 40 - float64(step)*5, at.y + 60})
 		case step == 9:
-			b.palm(input.DispatchTouchEventTypeTouchCancel)
+			b.sendPalmTouch(input.DispatchTouchEventTypeTouchCancel)
 		}
 	})
 }

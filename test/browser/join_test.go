@@ -17,10 +17,10 @@ type referencePages map[int]integralImage
 
 const referencePageCount = 12
 
-func (h *testServer) renderReferencePages() referencePages {
+func (srv *testServer) renderReferencePages() referencePages {
 	all := referencePages{}
 	for n := 1; n <= referencePageCount; n++ {
-		all[n] = newIntegralImage(h.renderPage(n, 200))
+		all[n] = newIntegralImage(srv.renderPage(n, 200))
 	}
 	return all
 }
@@ -30,9 +30,9 @@ func (p referencePages) aspectRatio() float64 {
 }
 
 // visiblePage returns the number and position of the page on screen; the number is 0 if there is none.
-func (b *browserTab) visiblePage(all referencePages) (int, rect) {
+func (b *browserTab) visiblePage(refPages referencePages) (int, rect) {
 	img := b.screenshot()
-	in, ok := b.findPage(img, all.aspectRatio())
+	in, ok := b.findPage(img, refPages.aspectRatio())
 	if !ok {
 		return 0, in
 	}
@@ -40,7 +40,7 @@ func (b *browserTab) visiblePage(all referencePages) (int, rect) {
 	part := rect{in.x, in.y, in.w, min(in.h, float64(b.height)*0.78-in.y)}
 	screen := newIntegralImage(img)
 	best, least, second := 0, 255.0, 255.0
-	for n, picture := range all {
+	for n, picture := range refPages {
 		switch d := b.pageDistance(screen, picture, in, part); {
 		case d < least:
 			best, least, second = n, d, least
@@ -55,31 +55,31 @@ func (b *browserTab) visiblePage(all referencePages) (int, rect) {
 }
 
 // waitForPage waits until the page is on screen and returns its position.
-func (b *browserTab) waitForPage(all referencePages, number int) (at rect) {
+func (b *browserTab) waitForPage(refPages referencePages, pageNumber int) (at rect) {
 	b.t.Helper()
-	b.waitFor("page "+string(rune('0'+number/10))+string(rune('0'+number%10))+" is shown", func() bool {
+	b.waitFor("page "+string(rune('0'+pageNumber/10))+string(rune('0'+pageNumber%10))+" is shown", func() bool {
 		var n int
-		n, at = b.visiblePage(all)
-		return n == number
+		n, at = b.visiblePage(refPages)
+		return n == pageNumber
 	})
 	return at
 }
 
 // resetZoom double-taps until the whole page is visible. On a busy machine the taps may be too far apart, so it
 // retries.
-func (b *browserTab) resetZoom(all referencePages, number int) {
+func (b *browserTab) resetZoom(refPages referencePages, pageNumber int) {
 	b.t.Helper()
 	b.waitFor("a double tap shows the whole page", func() bool {
 		b.doubleTap(float64(b.width)/2, float64(b.height)/2)
-		return b.waitBriefly(func() bool { n, _ := b.visiblePage(all); return n == number })
+		return b.waitBriefly(func() bool { n, _ := b.visiblePage(refPages); return n == pageNumber })
 	})
 }
 
 // tapThroughToPage taps the primary button until the given page is on screen.
-func (b *browserTab) tapThroughToPage(all referencePages, number int) {
+func (b *browserTab) tapThroughToPage(refPages referencePages, pageNumber int) {
 	b.t.Helper()
 	b.waitFor("the primary button opens the page", func() bool {
-		if n, _ := b.visiblePage(all); n == number {
+		if n, _ := b.visiblePage(refPages); n == pageNumber {
 			return true
 		}
 		if at, ok := b.findPrimaryButton(b.screenshot()); ok {
@@ -93,7 +93,7 @@ func (b *browserTab) tapThroughToPage(all referencePages, number int) {
 // typeText enters text like a Vietnamese input method, if the browser allows that.
 func (b *browserTab) typeText(text string) {
 	b.t.Helper()
-	b.drive("write", func(ctx context.Context) error { return b.driver.write(ctx, text) })
+	b.runDriver("write", func(ctx context.Context) error { return b.driver.typeText(ctx, text) })
 }
 
 // tapField taps the name field, the first white area, and waits until the tap is processed.
@@ -142,7 +142,8 @@ func (b *browserTab) assertNoConsoleErrors() {
 	}
 }
 
-// From the QR code link to following the presenter, reading alone and following again, including a network outage.
+// A delegate opens the QR code link, follows the presenter, reads independently, follows again, and recovers from a
+// network outage.
 func TestDelegateJourneyOnTablet(t *testing.T) {
 	t.Parallel()
 	h := startServer(t)
@@ -152,7 +153,7 @@ func TestDelegateJourneyOnTablet(t *testing.T) {
 	for name, d := range map[string]device{"landscape": landscape, "portrait": portrait} {
 		t.Run(name, func(t *testing.T) {
 			h.t = t
-			h.present(1)
+			h.presentPage(1)
 			b := newTab(t, startFullBrowser(t, h), d)
 			b.composeNames = true
 			b.do("open the link of the QR code", chromedp.Navigate(h.proxyURL+"/join?fp=x&id=y"))
@@ -161,20 +162,20 @@ func TestDelegateJourneyOnTablet(t *testing.T) {
 			b.signIn(h.personWithRole("delegate"))
 			b.tapThroughToPage(all, 1)
 			b.saveScreenshot(name + "-following")
-			h.present(7)
+			h.presentPage(7)
 			b.waitForPage(all, 7)
 
 			at := b.swipeToPage(all, 8)
 			b.checkPinchZoom(h, at)
 			b.resetZoom(all, 8)
-			h.present(9)
+			h.presentPage(9)
 			b.tapThroughToPage(all, 9)
 
 			b.visit(h.proxyURL + "/") // still signed in after the reload
 			b.tapThroughToPage(all, 9)
 
 			h.proxy.setCut(true)
-			h.present(11)
+			h.presentPage(11)
 			time.Sleep(time.Second)
 			h.proxy.setCut(false)
 			b.waitForPage(all, 11)
@@ -186,16 +187,16 @@ func TestDelegateJourneyOnTablet(t *testing.T) {
 
 // swipeToPage swipes to the next page and returns its position. On a busy machine a swipe may be too slow to count, so
 // it retries.
-func (b *browserTab) swipeToPage(all referencePages, number int) (at rect) {
+func (b *browserTab) swipeToPage(refPages referencePages, pageNumber int) (at rect) {
 	b.t.Helper()
 	middle := float64(b.height) / 2
 	b.waitFor("a finger turns the page", func() bool {
 		var n int
-		if n, at = b.visiblePage(all); n == number-1 {
+		if n, at = b.visiblePage(refPages); n == pageNumber-1 {
 			b.swipe(point{float64(b.width) * 0.7, middle}, point{float64(b.width) * 0.3, middle + 6})
-			return b.waitBriefly(func() bool { n, at = b.visiblePage(all); return n == number })
+			return b.waitBriefly(func() bool { n, at = b.visiblePage(refPages); return n == pageNumber })
 		}
-		return n == number
+		return n == pageNumber
 	})
 	return at
 }
@@ -207,12 +208,12 @@ func (b *browserTab) waitForClient() {
 }
 
 // checkPinchZoom zooms with two fingers and checks that the page grew around them by the same factor.
-func (b *browserTab) checkPinchZoom(h *testServer, at rect) {
+func (b *browserTab) checkPinchZoom(srv *testServer, at rect) {
 	b.t.Helper()
 	const ratio = 2.0
 	m := point{at.x + at.w*0.5, at.y + at.h*0.3}
 	b.drag(12, [2]point{{m.x - 40, m.y}, {m.x - 40*ratio, m.y}}, [2]point{{m.x + 40, m.y}, {m.x + 40*ratio, m.y}})
-	picture := newIntegralImage(h.renderPage(8, 800))
+	picture := newIntegralImage(srv.renderPage(8, 800))
 	view := rect{float64(b.width) * 0.05, float64(b.height) * 0.15, float64(b.width) * 0.9, float64(b.height) * 0.6}
 	least, zoom := 255.0, 0.0
 	b.waitFor("the page is zoomed in", func() bool {
@@ -237,7 +238,7 @@ func (b *browserTab) checkPinchZoom(h *testServer, at rect) {
 }
 
 // On every device a finger scrolls the list of names, and the HTML page itself does not move.
-func TestFingersScrollLists(t *testing.T) {
+func TestTouchScrollsLists(t *testing.T) {
 	t.Parallel()
 	h := startServer(t)
 	browser := startBrowser(t, h)
@@ -335,7 +336,7 @@ func TestPageBlocksForeignScriptsAndHidesSession(t *testing.T) {
 	if got != "201 " {
 		t.Errorf("signed in with %q: scripts must not see the session token", got)
 	}
-	// Deferred, because expressions run by the debugger have more rights than the page.
+	// The script is inserted from a timer, because expressions run by the debugger have more rights than the page.
 	eval[int](b, `setTimeout(() => { const s = document.createElement("script"); s.textContent = "window.injected = 1"; document.body.appendChild(s);
 		try { eval("window.injected = 1") } catch (e) { window.refused = 1 } }, 0)`)
 	b.waitFor("the injection has run", func() bool { return eval[bool](b, `!!window.refused || !!window.injected`) })

@@ -26,35 +26,35 @@ import (
 type mixedMeeting struct {
 	*testServer
 	chairEnv                  *harness.Env
-	chair                     *harness.Window
+	chairWindow               *harness.Window
 	labels                    map[string]string
 	portraitTab, landscapeTab *browserTab
-	references                referencePages
+	referencePages            referencePages
 }
 
 // joinURL returns the URL in the room's QR code.
-func (h *testServer) joinURL() string {
-	h.t.Helper()
+func (srv *testServer) joinURL() string {
+	srv.t.Helper()
 	key := keypin.New(keypin.Fingerprint{})
-	conn, err := tls.Dial("tcp", strings.TrimPrefix(h.url, "https://"), keypin.ClientConfig(key)) // learns the server's key
+	conn, err := tls.Dial("tcp", strings.TrimPrefix(srv.url, "https://"), keypin.ClientConfig(key)) // learns the server's key
 	if err != nil {
-		h.t.Fatal(err)
+		srv.t.Fatal(err)
 	}
 	_ = conn.Close()
-	at, err := url.Parse(h.url)
+	at, err := url.Parse(srv.url)
 	if err != nil {
-		h.t.Fatal(err)
+		srv.t.Fatal(err)
 	}
 	port, err := strconv.ParseUint(at.Port(), 10, 16)
 	if err != nil {
-		h.t.Fatal(err)
+		srv.t.Fatal(err)
 	}
 	return discovery.Address{Host: at.Hostname(), Port: uint16(port), Fingerprint: key.Fingerprint()}.JoinURL()
 }
 
 // peopleWithRole returns the sample users with a role, in order of precedence.
-func (h *testServer) peopleWithRole(role string) (out []person) {
-	for _, p := range h.people {
+func (srv *testServer) peopleWithRole(role string) (out []person) {
+	for _, p := range srv.people {
 		if p.Role == role {
 			out = append(out, p)
 		}
@@ -64,7 +64,7 @@ func (h *testServer) peopleWithRole(role string) (out []person) {
 
 // buildInspectableClient builds the desktop client that reports its visible elements, or skips the test if the X11
 // tools are missing.
-func buildInspectableClient(t *testing.T) (folder string) {
+func buildInspectableClient(t *testing.T) (dir string) {
 	t.Helper()
 	if testing.Short() {
 		t.Skip("tests in real windows take minutes")
@@ -98,13 +98,13 @@ func newMixedMeeting(t *testing.T) *mixedMeeting {
 		}
 	})
 	s.testServer.signInChair() // only to read the meeting's state
-	st := s.state()
+	st := s.meetingState()
 	s.item = st.Agenda[0]
 	d := st.Contents[s.item].Documents[0]
-	s.position = meeting.PageRef{Document: d.ID, Version: d.Latest().Number, Page: 1}
-	s.references = s.renderReferencePages()
+	s.presentedPage = meeting.PageRef{Document: d.ID, Version: d.Latest().Number, Page: 1}
+	s.referencePages = s.renderReferencePages()
 	p := s.personWithRole("chair")
-	s.chair, err = s.chairEnv.OpenWindow(t.Context(), harness.WindowSpec{Name: "chair", Role: "chair", Width: 1280, Height: 800},
+	s.chairWindow, err = s.chairEnv.OpenWindow(t.Context(), harness.WindowSpec{Name: "chair", Role: "chair", Width: 1280, Height: 800},
 		"--server", s.joinURL(), "--as", p.ID, "--pin", p.PIN, "--data", filepath.Join(dir, "chair"))
 	s.must(err)
 	return s
@@ -124,12 +124,12 @@ func (s *mixedMeeting) must(err error) {
 func (s *mixedMeeting) saveScreenshot(name string) {
 	s.t.Helper()
 	folder := os.Getenv("PHONGHOP_PICTURES")
-	if folder == "" || s.chair == nil {
+	if folder == "" || s.chairWindow == nil {
 		return
 	}
 	var err error
-	if s.chair.Last, err = s.chair.Screenshot(context.Background()); err == nil {
-		err = s.chair.SaveScreenshot(folder, name)
+	if s.chairWindow.LastScreenshot, err = s.chairWindow.Screenshot(context.Background()); err == nil {
+		err = s.chairWindow.SaveScreenshot(folder, name)
 	}
 	if err != nil {
 		s.t.Logf("screenshot of the chair's window: %v", err)
@@ -152,13 +152,13 @@ func (s *mixedMeeting) label(key string, values ...string) string {
 // tap taps a text in the chair's window.
 func (s *mixedMeeting) tap(text string) {
 	s.t.Helper()
-	s.must(s.chair.Tap(s.t.Context(), text))
+	s.must(s.chairWindow.Tap(s.t.Context(), text))
 }
 
 // waitForText waits until the chair's window shows the text.
 func (s *mixedMeeting) waitForText(text string) {
 	s.t.Helper()
-	_, err := s.chair.Find(s.t.Context(), text)
+	_, err := s.chairWindow.Find(s.t.Context(), text)
 	s.must(err)
 }
 
@@ -168,14 +168,14 @@ func (s *mixedMeeting) tapUntilGone(text string) {
 	s.t.Helper()
 	s.waitForText(text)
 	s.must(s.chairEnv.WaitFor(s.t.Context(), "the chair's window hides "+text, func(ctx context.Context) (bool, error) {
-		if !s.chair.Shows(ctx, text) {
+		if !s.chairWindow.Shows(ctx, text) {
 			return true, nil
 		}
-		if err := s.chair.Tap(ctx, text, "widget.Button"); err != nil {
+		if err := s.chairWindow.Tap(ctx, text, "widget.Button"); err != nil {
 			return false, err
 		}
 		for range 10 {
-			if !s.chair.Shows(ctx, text) {
+			if !s.chairWindow.Shows(ctx, text) {
 				return true, nil
 			}
 			time.Sleep(100 * time.Millisecond) // the window runs on real time
@@ -184,11 +184,11 @@ func (s *mixedMeeting) tapUntilGone(text string) {
 	}))
 }
 
-// waitBothShow waits until both tabs show a page.
-func (s *mixedMeeting) waitBothShow(page int) {
+// waitBothTabsShowPage waits until both tabs show a page.
+func (s *mixedMeeting) waitBothTabsShowPage(page int) {
 	s.t.Helper()
 	for _, b := range []*browserTab{s.landscapeTab, s.portraitTab} {
-		b.waitForPage(s.references, page)
+		b.waitForPage(s.referencePages, page)
 	}
 }
 
@@ -202,12 +202,12 @@ func (s *mixedMeeting) turnPages(from, to int) {
 }
 
 // setOffline disconnects or reconnects only this tab.
-func (b *browserTab) setOffline(off bool) {
+func (b *browserTab) setOffline(offline bool) {
 	b.t.Helper()
 	callCDP(b, network.EmulateNetworkConditionsByRule, network.EmulateNetworkConditionsByRuleParams{
-		MatchedNetworkConditions: []*network.Conditions{{Offline: off, DownloadThroughput: -1, UploadThroughput: -1}},
+		MatchedNetworkConditions: []*network.Conditions{{Offline: offline, DownloadThroughput: -1, UploadThroughput: -1}},
 	})
-	callCDP(b, network.OverrideNetworkState, network.OverrideNetworkStateParams{Offline: off, DownloadThroughput: -1, UploadThroughput: -1})
+	callCDP(b, network.OverrideNetworkState, network.OverrideNetworkStateParams{Offline: offline, DownloadThroughput: -1, UploadThroughput: -1})
 }
 
 // joinAndOpen has both delegates join, and the chair open the meeting and start its first item.
@@ -223,8 +223,8 @@ func (s *mixedMeeting) joinAndOpen() {
 	s.tapUntilGone(s.label("attendance.open_anyway"))
 	s.tapUntilGone(s.label("chair.start_item", "1"))
 	s.waitForText(s.label("chair.screen_shows"))
-	s.portraitTab.tapThroughToPage(s.references, 1)
-	s.landscapeTab.tapThroughToPage(s.references, 1)
+	s.portraitTab.tapThroughToPage(s.referencePages, 1)
+	s.landscapeTab.tapThroughToPage(s.referencePages, 1)
 }
 
 func TestMeetingWithDesktopChairAndBrowserDelegates(t *testing.T) {
@@ -232,7 +232,7 @@ func TestMeetingWithDesktopChairAndBrowserDelegates(t *testing.T) {
 	s := newMixedMeeting(t)
 	s.joinAndOpen()
 	s.turnPages(1, 7)
-	s.waitBothShow(7)
+	s.waitBothTabsShowPage(7)
 	s.portraitTab.saveScreenshot("meeting-portrait")
 	s.landscapeTab.saveScreenshot("meeting-landscape")
 	s.checkReadingAlone()
@@ -246,19 +246,19 @@ func TestMeetingWithDesktopChairAndBrowserDelegates(t *testing.T) {
 func (s *mixedMeeting) checkReadingAlone() {
 	s.t.Helper()
 	b := s.portraitTab
-	b.checkPinchZoom(s.testServer, b.swipeToPage(s.references, 8))
+	b.checkPinchZoom(s.testServer, b.swipeToPage(s.referencePages, 8))
 	s.turnPages(7, 8)
-	s.landscapeTab.waitForPage(s.references, 8)
-	b.resetZoom(s.references, 8)
+	s.landscapeTab.waitForPage(s.referencePages, 8)
+	b.resetZoom(s.referencePages, 8)
 	s.turnPages(8, 9)
-	s.landscapeTab.waitForPage(s.references, 9)
-	if n, _ := b.visiblePage(s.references); n != 8 {
+	s.landscapeTab.waitForPage(s.referencePages, 9)
+	if n, _ := b.visiblePage(s.referencePages); n != 8 {
 		s.t.Errorf("a delegate who reads alone was moved to page %d", n)
 	}
 	var back point
 	b.waitFor("the button to follow again is shown", func() (ok bool) { back, ok = b.findPrimaryButton(b.screenshot()); return ok })
 	b.tap(back.x, back.y)
-	b.waitForPage(s.references, 9)
+	b.waitForPage(s.referencePages, 9)
 }
 
 // checkOfflineAndReload takes one tab offline while the chair moves on, and reloads the other.
@@ -266,11 +266,11 @@ func (s *mixedMeeting) checkOfflineAndReload() {
 	s.t.Helper()
 	s.portraitTab.setOffline(true)
 	s.turnPages(9, 10)
-	s.landscapeTab.waitForPage(s.references, 10)
+	s.landscapeTab.waitForPage(s.referencePages, 10)
 	s.landscapeTab.reload()
-	s.landscapeTab.waitForPage(s.references, 10)
+	s.landscapeTab.waitForPage(s.referencePages, 10)
 	s.portraitTab.setOffline(false)
-	s.waitBothShow(10)
+	s.waitBothTabsShowPage(10)
 	s.turnPages(10, 11)
-	s.waitBothShow(11)
+	s.waitBothTabsShowPage(11)
 }

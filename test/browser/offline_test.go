@@ -29,7 +29,7 @@ func TestFrozenTabCatchesUpAfterNetworkLoss(t *testing.T) {
 	for _, to := range []int{5, 7} {
 		callCDP(b, page.SetWebLifecycleState, page.SetWebLifecycleStateParams{State: page.SetWebLifecycleStateStateFrozen})
 		h.proxy.setCut(true)
-		h.present(to)
+		h.presentPage(to)
 		time.Sleep(5 * time.Second) // real browser time, which a test cannot fake
 		h.proxy.setCut(false)
 		from := time.Now()
@@ -122,8 +122,8 @@ func TestSecretBallotSurvivesTabCrash(t *testing.T) {
 		t.Fatal("no template for a secret vote")
 	}
 	plan.Question = "Nhân sự?"
-	h.do(meeting.PrepareVote{Item: h.item, Vote: "v1", Plan: plan}, meeting.PoseVote{Item: h.item, Vote: "v1"}, meeting.OpenVote{Item: h.item, Vote: "v1"})
-	if v, _ := h.state().Contents[h.item].FindVote("v1"); v.State != meeting.Polling {
+	h.sendAsChair(meeting.PrepareVote{Item: h.item, Vote: "v1", Plan: plan}, meeting.PoseVote{Item: h.item, Vote: "v1"}, meeting.OpenVote{Item: h.item, Vote: "v1"})
+	if v, _ := h.meetingState().Contents[h.item].FindVote("v1"); v.State != meeting.Polling {
 		t.Fatalf("the vote is %s", v.State)
 	}
 	b.waitFor("the ballot is signed", func() bool {
@@ -145,13 +145,13 @@ func TestSecretBallotSurvivesTabCrash(t *testing.T) {
 	next := newTab(t, browser, portrait)
 	next.visit(h.proxyURL + "/")
 	next.waitFor("the ballot is cast", func() bool { return next.countRecordsContaining(`"stage":"counted"`) == 1 })
-	h.do(meeting.CloseVote{Item: h.item, Vote: "v1"})
+	h.sendAsChair(meeting.CloseVote{Item: h.item, Vote: "v1"})
 	next.waitFor("the vote is tallied", func() bool {
-		v, _ := h.state().Contents[h.item].FindVote("v1")
+		v, _ := h.meetingState().Contents[h.item].FindVote("v1")
 		return v.State == meeting.Tallied
 	})
-	h.do(meeting.AnnounceVote{Item: h.item, Vote: "v1"})
-	v, _ := h.state().Contents[h.item].FindVote("v1")
+	h.sendAsChair(meeting.AnnounceVote{Item: h.item, Vote: "v1"})
+	v, _ := h.meetingState().Contents[h.item].FindVote("v1")
 	if v.Result.Cast != 1 || v.Result.For+v.Result.Against != 1 {
 		t.Errorf("the result is %+v", v.Result)
 	}
@@ -160,15 +160,15 @@ func TestSecretBallotSurvivesTabCrash(t *testing.T) {
 }
 
 // votingDelegate returns a delegate who is a voting member.
-func (h *testServer) votingDelegate() person {
-	h.t.Helper()
-	s := h.state()
-	for _, p := range h.people {
+func (srv *testServer) votingDelegate() person {
+	srv.t.Helper()
+	s := srv.meetingState()
+	for _, p := range srv.people {
 		if s.People[meeting.PersonID(p.ID)].Member && p.Role == "delegate" {
 			return p
 		}
 	}
-	h.t.Fatal("the sample has no members")
+	srv.t.Fatal("the sample has no members")
 	return person{}
 }
 

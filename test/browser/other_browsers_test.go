@@ -25,30 +25,30 @@ func TestOtherBrowsers(t *testing.T) {
 		h.t = t
 		b := newWebKitTab(t, laptop)
 		b.joinMeeting(h, all)
-		b.turnByKey(all, 2)
+		b.turnPageByKey(all, 2)
 		b.reloadAndResume(all)
 	})
 }
 
-func (b *browserTab) joinMeeting(h *testServer, all referencePages) {
+func (b *browserTab) joinMeeting(srv *testServer, refPages referencePages) {
 	b.t.Helper()
-	b.visit(h.proxyURL + "/")
-	b.signIn(h.personWithRole("delegate"))
-	b.tapThroughToPage(all, 1)
+	b.visit(srv.proxyURL + "/")
+	b.signIn(srv.personWithRole("delegate"))
+	b.tapThroughToPage(refPages, 1)
 	b.saveScreenshot("other-browser")
 }
 
-func (b *browserTab) swipeThrough(all referencePages, at rect, last int) rect {
+func (b *browserTab) swipeThrough(refPages referencePages, at rect, last int) rect {
 	b.t.Helper()
 	for n := 3; n <= last; n++ {
-		at = b.swipeToPage(all, n)
+		at = b.swipeToPage(refPages, n)
 	}
 	return at
 }
 
-func (b *browserTab) reloadAndResume(all referencePages) {
+func (b *browserTab) reloadAndResume(refPages referencePages) {
 	b.t.Helper()
 	b.reload()
-	b.tapThroughToPage(all, 1)
+	b.tapThroughToPage(refPages, 1)
 	b.assertNoConsoleErrors()
 }

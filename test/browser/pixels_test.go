@@ -32,9 +32,9 @@ func newIntegralImage(img image.Image) integralImage {
 }
 
 // meanAround returns the mean brightness around a position, from 0 to 255.
-func (l integralImage) meanAround(x, y, reach float64) float64 {
-	left, top := max(int(x-reach), 0), max(int(y-reach), 0)
-	right, below := min(int(x+reach)+1, l.w), min(int(y+reach)+1, l.h)
+func (l integralImage) meanAround(x, y, radius float64) float64 {
+	left, top := max(int(x-radius), 0), max(int(y-radius), 0)
+	right, below := min(int(x+radius)+1, l.w), min(int(y+radius)+1, l.h)
 	if left >= right || top >= below {
 		return 255
 	}
@@ -71,8 +71,8 @@ func isPrimaryColour(img image.Image, x, y int) bool {
 	return near(r, 7) && near(g, 74) && near(b, 117)
 }
 
-// findPage finds the page: the white area between the bars. ratio is its height divided by its width.
-func (b *browserTab) findPage(img image.Image, ratio float64) (rect, bool) {
+// findPage finds the page: the white area between the bars. aspectRatio is its height divided by its width.
+func (b *browserTab) findPage(img image.Image, aspectRatio float64) (rect, bool) {
 	size := img.Bounds().Size()
 	left, right, top, count := size.X, -1, size.Y, 0
 	for y := size.Y * 10 / 100; y < size.Y*80/100; y += 2 {
@@ -98,12 +98,12 @@ func (b *browserTab) findPage(img image.Image, ratio float64) (rect, bool) {
 		top--
 	}
 	w := float64(right-left+1) / b.scale
-	return rect{float64(left) / b.scale, float64(top) / b.scale, w, w * ratio}, true
+	return rect{float64(left) / b.scale, float64(top) / b.scale, w, w * aspectRatio}, true
 }
 
-// pageDistance returns how much a part of the screen differs from a page placed at in, from 0 to 255 per sample. Both
-// are blurred, so that edges do not dominate.
-func (b *browserTab) pageDistance(screen, page integralImage, in, part rect) float64 {
+// pageDistance returns how much the screen area comparedRect differs from a page placed at pageRect, from 0 to 255 per
+// sample. Both are blurred, so that edges do not dominate.
+func (b *browserTab) pageDistance(screen, page integralImage, pageRect, comparedRect rect) float64 {
 	const (
 		steps = 40
 		reach = 4.0 // CSS pixels
@@ -111,12 +111,12 @@ func (b *browserTab) pageDistance(screen, page integralImage, in, part rect) flo
 	sum, n := 0.0, 0
 	for j := range steps {
 		for i := range steps {
-			x, y := part.x+part.w*(float64(i)+0.5)/steps, part.y+part.h*(float64(j)+0.5)/steps
-			u, v := (x-in.x)/in.w, (y-in.y)/in.h
+			x, y := comparedRect.x+comparedRect.w*(float64(i)+0.5)/steps, comparedRect.y+comparedRect.h*(float64(j)+0.5)/steps
+			u, v := (x-pageRect.x)/pageRect.w, (y-pageRect.y)/pageRect.h
 			if u < 0.02 || v < 0.02 || u > 0.98 || v > 0.98 {
 				continue
 			}
-			sum += math.Abs(screen.meanAround(x*b.scale, y*b.scale, reach*b.scale) - page.meanAround(u*float64(page.w), v*float64(page.h), reach*float64(page.w)/in.w))
+			sum += math.Abs(screen.meanAround(x*b.scale, y*b.scale, reach*b.scale) - page.meanAround(u*float64(page.w), v*float64(page.h), reach*float64(page.w)/pageRect.w))
 			n++
 		}
 	}

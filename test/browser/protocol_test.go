@@ -31,15 +31,15 @@ func (s buildOverlay) bumpProtocolVersion(t *testing.T) {
 }
 
 // buildWebClient builds the web client with the overlay.
-func (s buildOverlay) buildWebClient(t *testing.T) (folder string) {
+func (s buildOverlay) buildWebClient(t *testing.T) (dir string) {
 	t.Helper()
-	folder = t.TempDir()
+	dir = t.TempDir()
 	cmd := exec.Command("sh", filepath.Join("..", "..", "packaging", "browser.sh"), "later")
-	cmd.Env = append(os.Environ(), "BROTLI=1", "INTO="+folder, "GOFLAGS="+os.Getenv("GOFLAGS")+" "+s.flag(t))
+	cmd.Env = append(os.Environ(), "BROTLI=1", "INTO="+dir, "GOFLAGS="+os.Getenv("GOFLAGS")+" "+s.flag(t))
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("build the newer client: %v\n%s", err, out)
 	}
-	return folder
+	return dir
 }
 
 // The server is upgraded to a newer protocol and then downgraded. Each time the open tab reloads the matching client
@@ -73,7 +73,8 @@ func TestProtocolChangeReloadsClient(t *testing.T) {
 	b.assertNoConsoleErrors()
 }
 
-// The client reports the mismatch, does not hang or loop, and keeps its pending commands.
+// A client with an incompatible protocol version reports the mismatch, does not hang or loop, and keeps its pending
+// commands.
 func TestIncompatibleClientReloadsOnlyOnce(t *testing.T) {
 	t.Parallel()
 	h, b, all := startWithPresenterTab(t)
@@ -91,7 +92,7 @@ func TestIncompatibleClientReloadsOnlyOnce(t *testing.T) {
 	if n := loads.Load(); n != 1 {
 		t.Errorf("the page was reloaded %d times, want 1", n)
 	}
-	if n := b.countPendingShow(2); n != 1 {
+	if n := b.countPendingPageTurns(2); n != 1 {
 		t.Errorf("%d outboxes contain the command, want 1", n)
 	}
 	h.stop()

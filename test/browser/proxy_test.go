@@ -17,21 +17,21 @@ type tcpProxy struct {
 
 	mu             sync.Mutex
 	target         string
-	cut            bool
+	isCut          bool
 	bytesPerSecond int           // 0 means unlimited
 	latency        time.Duration // one-way
 	conns          map[net.Conn]bool
 }
 
 // startProxy starts a proxy to an address.
-func startProxy(t testing.TB, to string) *tcpProxy {
+func startProxy(t testing.TB, targetAddr string) *tcpProxy {
 	t.Helper()
 	var lc net.ListenConfig
 	l, err := lc.Listen(context.Background(), "tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := &tcpProxy{Listener: l, target: to, conns: map[net.Conn]bool{}}
+	w := &tcpProxy{Listener: l, target: targetAddr, conns: map[net.Conn]bool{}}
 	w.wg.Go(w.serve)
 	t.Cleanup(func() {
 		_ = l.Close()
@@ -63,7 +63,7 @@ func (w *tcpProxy) forward(c net.Conn) {
 	}
 	defer func() { _ = s.Close() }()
 	w.mu.Lock()
-	if w.cut {
+	if w.isCut {
 		w.mu.Unlock()
 		return
 	}
@@ -88,7 +88,7 @@ func (w *tcpProxy) forward(c net.Conn) {
 func (w *tcpProxy) setCut(cut bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.cut = cut
+	w.isCut = cut
 	if !cut {
 		return
 	}
@@ -101,29 +101,29 @@ func (w *tcpProxy) setCut(cut bool) {
 }
 
 // setTarget sends new connections to another address.
-func (w *tcpProxy) setTarget(to string) {
+func (w *tcpProxy) setTarget(targetAddr string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.target = to
+	w.target = targetAddr
 }
 
 // redirectProxy points the browsers' proxy to the server at url.
-func (h *testServer) redirectProxy(url string) {
-	h.proxy.setTarget(strings.TrimPrefix(url, "https://"))
+func (srv *testServer) redirectProxy(url string) {
+	srv.proxy.setTarget(strings.TrimPrefix(url, "https://"))
 }
 
 // setBandwidth limits each connection, in bytes per second.
-func (w *tcpProxy) setBandwidth(bytes int) {
+func (w *tcpProxy) setBandwidth(bytesPerSecond int) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.bytesPerSecond = bytes
+	w.bytesPerSecond = bytesPerSecond
 }
 
 // setLatency delays all data.
-func (w *tcpProxy) setLatency(late time.Duration) {
+func (w *tcpProxy) setLatency(latency time.Duration) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.latency = late
+	w.latency = latency
 }
 
 // relay copies data with the configured latency until one side closes.
@@ -162,18 +162,18 @@ func (w *tcpProxy) relay(to io.Writer, from io.Reader) {
 
 // throttledReader reads no faster than the proxy's bandwidth.
 type throttledReader struct {
-	w    *tcpProxy
-	from io.Reader
+	proxy  *tcpProxy
+	source io.Reader
 }
 
 func (p *throttledReader) Read(b []byte) (int, error) {
-	p.w.mu.Lock()
-	slow := p.w.bytesPerSecond
-	p.w.mu.Unlock()
+	p.proxy.mu.Lock()
+	slow := p.proxy.bytesPerSecond
+	p.proxy.mu.Unlock()
 	if slow == 0 {
-		return p.from.Read(b)
+		return p.source.Read(b)
 	}
-	n, err := p.from.Read(b[:min(len(b), 16<<10)])
+	n, err := p.source.Read(b[:min(len(b), 16<<10)])
 	time.Sleep(time.Duration(n) * time.Second / time.Duration(slow))
 	return n, err
 }

@@ -16,9 +16,9 @@ import (
 
 // Performance limits of the reader.
 const (
-	blockingLimit = 50  // ms for which the page's thread may be blocked
-	frameLimit    = 33  // ms between frames during a pinch
-	memoryLimit   = 350 // MB after 300 pages
+	maxBlockingMillis = 50  // ms for which the page's thread may be blocked
+	maxFrameGapMillis = 33  // ms between frames during a pinch
+	maxMemoryMB       = 350 // MB after 300 pages
 )
 
 // recorderScript records the gaps between frames in ms, and the WebAssembly memories.
@@ -79,79 +79,79 @@ func (b *browserTab) frameGaps() []float64 {
 }
 
 // measureBaseline runs baselineScript and returns the thread CPU time per page and the gap between frames, in ms.
-func (h *testServer) measureBaseline(b *testing.B, t *browserTab) (page, frame float64) {
+func (srv *testServer) measureBaseline(b *testing.B, tab *browserTab) (pageMillis, frameMillis float64) {
 	b.Helper()
 	var file bytes.Buffer
-	if err := png.Encode(&file, h.renderPage(1, 1600)); err != nil {
+	if err := png.Encode(&file, srv.renderPage(1, 1600)); err != nil {
 		b.Fatal(err)
 	}
-	eval[int](t, `(window.picture = "`+base64.StdEncoding.EncodeToString(file.Bytes())+`", 0)`)
-	all := t.traceTasks(func() {
-		eval[int](t, baselineScript)
-		t.waitFor("the baseline script has finished", func() bool { return eval[bool](t, `window.finished`) })
+	eval[int](tab, `(window.picture = "`+base64.StdEncoding.EncodeToString(file.Bytes())+`", 0)`)
+	all := tab.traceTasks(func() {
+		eval[int](tab, baselineScript)
+		tab.waitFor("the baseline script has finished", func() bool { return eval[bool](tab, `window.finished`) })
 	})
 	for i := range all { // each task sets its own mark at its end
 		all[i].marksBefore++
 	}
-	return quantile(longestTaskPerMark(all), 0.5), quantile(t.frameGaps(), 0.95)
+	return quantile(longestTaskPerMark(all), 0.5), quantile(tab.frameGaps(), 0.95)
 }
 
 // setUpReaderBench returns a delegate's tab in the reader with recording enabled, and the baseline for the same
 // browser.
-func setUpReaderBench(b *testing.B) (h *testServer, all referencePages, t *browserTab, page, frame float64) {
+func setUpReaderBench(b *testing.B) (srv *testServer, refPages referencePages, tab *browserTab, pageMillis, frameMillis float64) {
 	b.Helper()
-	h = startServerWithAllDocuments(b)
-	h.signInChair()
-	h.openMeeting()
-	all = h.renderReferencePages()
-	t = newTab(b, startFullBrowser(b, h), portrait)
-	page, frame = h.measureBaseline(b, t)
-	t.addInitScript(recorderScript)
-	t.visit(h.proxyURL + "/")
-	t.signIn(h.personWithRole("delegate"))
-	t.tapThroughToPage(all, 1)
-	t.waitFor("the pages are cached", func() bool { return t.countStoredKeys("pages", `-800\.\d+$`) >= 77 })
-	return h, all, t, page, frame
+	srv = startServerWithAllDocuments(b)
+	srv.signInChair()
+	srv.openMeeting()
+	refPages = srv.renderReferencePages()
+	tab = newTab(b, startFullBrowser(b, srv), portrait)
+	pageMillis, frameMillis = srv.measureBaseline(b, tab)
+	tab.addInitScript(recorderScript)
+	tab.visit(srv.proxyURL + "/")
+	tab.signIn(srv.personWithRole("delegate"))
+	tab.tapThroughToPage(refPages, 1)
+	tab.waitFor("the pages are cached", func() bool { return tab.countStoredKeys("pages", `-800\.\d+$`) >= 77 })
+	return srv, refPages, tab, pageMillis, frameMillis
 }
 
-// pressRepeatedly presses a key at the given pace, with a trace mark before each press.
-func (b *browserTab) pressRepeatedly(key string, times int, pace time.Duration) {
+// pressRepeatedly presses a key at the given interval, with a trace mark before each press.
+func (b *browserTab) pressRepeatedly(key string, times int, interval time.Duration) {
 	b.t.Helper()
 	for range times {
 		b.markTrace()
 		b.pressKeys(key)
-		b.do("read", chromedp.Sleep(pace))
+		b.do("read", chromedp.Sleep(interval))
 	}
 }
 
 // memoryUsage returns the page's memory in MB after garbage collection: the total, and the WebAssembly part.
-func (b *browserTab) memoryUsage() (all, program float64) {
+func (b *browserTab) memoryUsage() (totalMB, wasmMB float64) {
 	b.t.Helper()
 	callCDP(b, heapprofiler.CollectGarbage, cdp.Empty{})
 	used := callCDP(b, runtime.GetHeapUsage, cdp.Empty{})
-	program = eval[float64](b, `window.memories.reduce((n, m) => n + m.buffer.byteLength, 0)`)
-	all = used.UsedSize + used.EmbedderHeapUsedSize + max(used.BackingStorageSize, program) // the WebAssembly memory is one of the buffers
-	return all / 1e6, program / 1e6
+	wasmMB = eval[float64](b, `window.memories.reduce((n, m) => n + m.buffer.byteLength, 0)`)
+	totalMB = used.UsedSize + used.EmbedderHeapUsedSize + max(used.BackingStorageSize, wasmMB) // the WebAssembly memory is one of the buffers
+	return totalMB / 1e6, wasmMB / 1e6
 }
 
-// BenchmarkTurning turns 50 pages and then reads on to page 300. It measures how long each turn blocks the thread, the
-// time until the page is on screen, and memory. Metrics named "cpu" exclude waiting for the emulated GPU and for other
-// programs.
-func BenchmarkTurning(b *testing.B) {
+// BenchmarkPageTurns turns 50 pages and then reads on to page 300. It measures how long each turn blocks the thread,
+// the time until the page is on screen, and memory. Metrics named "cpu" exclude waiting for the emulated GPU and for
+// other programs.
+func BenchmarkPageTurns(b *testing.B) {
 	h, all, t, page, _ := setUpReaderBench(b)
 	all[51] = newIntegralImage(h.renderPage(51, 200))
 	for b.Loop() {
 		tasks := t.traceTasks(func() { t.pressRepeatedly(kb.ArrowRight, 50, 400*time.Millisecond) })
 		t.waitForPage(all, 51)
 		stops := longestTaskPerMark(tasks)
-		reportWithLimit(b, quantile(stops, 0.5), "ms-cpu-block-p50", blockingLimit)
-		reportWithLimit(b, quantile(stops, 0.95), "ms-cpu-block-p95", blockingLimit)
-		reportWithLimit(b, quantile(stops, 1), "ms-cpu-block-max", blockingLimit)
+		reportWithLimit(b, quantile(stops, 0.5), "ms-cpu-block-p50", maxBlockingMillis)
+		reportWithLimit(b, quantile(stops, 0.95), "ms-cpu-block-p95", maxBlockingMillis)
+		reportWithLimit(b, quantile(stops, 1), "ms-cpu-block-max", maxBlockingMillis)
 		b.ReportMetric(page, "ms-bare-page")
 		b.ReportMetric(quantile(stops, 0.5)/page, "block/bare")
 		own, wall := 0.0, 0.0
 		for _, x := range tasks {
-			own, wall = own+x.cpu, wall+x.wall
+			own, wall = own+x.cpuMillis, wall+x.wallMillis
 		}
 		b.ReportMetric(own/50, "ms-cpu/page")
 		b.ReportMetric((wall-own)/50, "ms-waiting/page")
@@ -168,14 +168,14 @@ func BenchmarkTurning(b *testing.B) {
 		t.waitForPage(all, 2)
 		whole, program := t.memoryUsage()
 		b.ReportMetric(program, "MB-wasm")
-		reportWithLimit(b, whole, "MB-after-300-pages", memoryLimit)
+		reportWithLimit(b, whole, "MB-after-300-pages", maxMemoryMB)
 		t.saveProfile("turning", func() { t.pressRepeatedly(kb.ArrowRight, 20, 400*time.Millisecond) })
 		t.pressRepeatedly(kb.ArrowLeft, 21, 150*time.Millisecond)
 	}
 }
 
-// BenchmarkPinching measures the gaps between frames during a pinch zoom, relative to an empty page.
-func BenchmarkPinching(b *testing.B) {
+// BenchmarkPinchZoom measures the gaps between frames during a pinch zoom, relative to an empty page.
+func BenchmarkPinchZoom(b *testing.B) {
 	_, _, t, _, frame := setUpReaderBench(b)
 	for b.Loop() {
 		eval[int](t, `(window.gaps.length = 0, 0)`)
@@ -188,12 +188,12 @@ func BenchmarkPinching(b *testing.B) {
 			}
 		})
 		gaps := t.frameGaps()
-		reportWithLimit(b, quantile(gaps, 0.5), "ms-frame-p50", frameLimit)
-		reportWithLimit(b, quantile(gaps, 0.95), "ms-frame-p95", frameLimit)
+		reportWithLimit(b, quantile(gaps, 0.5), "ms-frame-p50", maxFrameGapMillis)
+		reportWithLimit(b, quantile(gaps, 0.95), "ms-frame-p95", maxFrameGapMillis)
 		b.ReportMetric(frame, "ms-bare-frame-p95")
 		b.ReportMetric(quantile(gaps, 0.95)/frame, "frame/bare")
-		reportWithLimit(b, quantile(longestTaskPerMark(tasks), 0.5), "ms-cpu-block-p50", blockingLimit)
-		reportWithLimit(b, quantile(longestTaskPerMark(tasks), 1), "ms-cpu-block-max", blockingLimit)
+		reportWithLimit(b, quantile(longestTaskPerMark(tasks), 0.5), "ms-cpu-block-p50", maxBlockingMillis)
+		reportWithLimit(b, quantile(longestTaskPerMark(tasks), 1), "ms-cpu-block-max", maxBlockingMillis)
 		t.saveProfile("pinching", func() {
 			t.drag(30, [2]point{{360, 500}, {200, 500}}, [2]point{{440, 500}, {600, 500}})
 			t.drag(30, [2]point{{200, 500}, {360, 500}}, [2]point{{600, 500}, {440, 500}})

@@ -32,9 +32,9 @@ func (b *browserTab) waitOfflineReady() {
 }
 
 // countStoredKeys counts the keys in an IndexedDB store that match a pattern.
-func (b *browserTab) countStoredKeys(part, pattern string) int {
+func (b *browserTab) countStoredKeys(storeName, pattern string) int {
 	b.t.Helper()
-	return b.countInDB(part, "getAllKeys", "k => /"+pattern+"/.test(k)")
+	return b.countInDB(storeName, "getAllKeys", "k => /"+pattern+"/.test(k)")
 }
 
 // countRecordsContaining counts the records in the "small" store that contain a text.
@@ -43,31 +43,31 @@ func (b *browserTab) countRecordsContaining(text string) int {
 	return b.countInDB("small", "getAll", "d => new TextDecoder().decode(d).includes("+strconv.Quote(text)+")")
 }
 
-// countOutboxes counts the stored outboxes. A record starts with its seal, followed by its name.
+// countOutboxes counts the stored outboxes. A record starts with its integrity header, followed by its name.
 func (b *browserTab) countOutboxes() int {
 	b.t.Helper()
 	return b.countInDB("small", "getAll", `d => new TextDecoder().decode(d.slice(36, 43)) === "outbox/"`)
 }
 
-// countPendingShow counts the outboxes with an unacknowledged command to show the page. It ignores other pending
+// countPendingPageTurns counts the outboxes with an unacknowledged command to show the page. It ignores other pending
 // commands, such as reading positions.
-func (b *browserTab) countPendingShow(number int) int {
+func (b *browserTab) countPendingPageTurns(pageNumber int) int {
 	b.t.Helper()
 	return b.countInDB("small", "getAll", `d => { const t = new TextDecoder().decode(d.slice(36)), at = t.indexOf("{");
-		return t.startsWith("outbox/") && JSON.parse(t.slice(at)).pending.some(p => !p.acked && p.stream.startsWith("item/") && p.body.kind === "page.show" && p.body.data.page === `+strconv.Itoa(number)+`) }`)
+		return t.startsWith("outbox/") && JSON.parse(t.slice(at)).pending.some(p => !p.acked && p.stream.startsWith("item/") && p.body.kind === "page.show" && p.body.data.page === `+strconv.Itoa(pageNumber)+`) }`)
 }
 
-// waitPendingShow waits until the command to show the page is stored on the device.
-func (b *browserTab) waitPendingShow(number int) {
+// waitPendingPageTurn waits until the command to show the page is stored on the device.
+func (b *browserTab) waitPendingPageTurn(pageNumber int) {
 	b.t.Helper()
-	b.waitFor("the command is in the outbox", func() bool { return b.countPendingShow(number) == 1 })
+	b.waitFor("the command is in the outbox", func() bool { return b.countPendingPageTurns(pageNumber) == 1 })
 }
 
-func (b *browserTab) countInDB(part, get, which string) int {
+func (b *browserTab) countInDB(storeName, getMethod, jsPredicate string) int {
 	b.t.Helper()
 	eval[int](b, `(() => { window.counted = -1; const open = indexedDB.open("phonghop", 1);
-		open.onsuccess = () => { const db = open.result, all = db.transaction("`+part+`").objectStore("`+part+`").`+get+`();
-		all.onsuccess = () => { window.counted = all.result.filter(`+which+`).length; db.close(); }; };
+		open.onsuccess = () => { const db = open.result, all = db.transaction("`+storeName+`").objectStore("`+storeName+`").`+getMethod+`();
+		all.onsuccess = () => { window.counted = all.result.filter(`+jsPredicate+`).length; db.close(); }; };
 		return 0; })()`)
 	b.waitFor("IndexedDB responds", func() bool { return eval[bool](b, `window.counted >= 0`) })
 	return eval[int](b, `window.counted`)
@@ -101,23 +101,23 @@ func (b *browserTab) recordCommands() func() map[string]int {
 	}
 }
 
-// turnByKey presses the right arrow key and waits for the next page.
-func (b *browserTab) turnByKey(all referencePages, number int) {
+// turnPageByKey presses the right arrow key and waits for the next page.
+func (b *browserTab) turnPageByKey(refPages referencePages, pageNumber int) {
 	b.t.Helper()
 	b.waitFor("a key turns the page", func() bool {
-		n, _ := b.visiblePage(all)
-		if n != number-1 {
-			return n == number
+		n, _ := b.visiblePage(refPages)
+		if n != pageNumber-1 {
+			return n == pageNumber
 		}
 		b.pressKeys(kb.ArrowRight)
-		return b.waitBriefly(func() bool { n, _ = b.visiblePage(all); return n == number })
+		return b.waitBriefly(func() bool { n, _ = b.visiblePage(refPages); return n == pageNumber })
 	})
 }
 
 // waitPresented waits until the server's state has the page as presented.
-func (h *testServer) waitPresented(b *browserTab, number int) {
+func (srv *testServer) waitPresented(b *browserTab, pageNumber int) {
 	b.t.Helper()
-	b.waitFor("the server has the page turn", func() bool { return h.state().Contents[h.item].Shown.Page == number })
+	b.waitFor("the server has the page turn", func() bool { return srv.meetingState().Contents[srv.item].Shown.Page == pageNumber })
 }
 
 // The presenter's tablet goes offline, turns the page and reloads. It restarts offline on the same page, and sends the
@@ -138,22 +138,22 @@ func TestOfflineReloadKeepsPageAndSendsCommandOnce(t *testing.T) {
 	b.reload()
 	b.waitForPage(all, 1)
 	t.Logf("online reload: page shown after %v", time.Since(from).Round(10*time.Millisecond))
-	b.turnByKey(all, 2)
+	b.turnPageByKey(all, 2)
 	h.waitPresented(b, 2)
 	b.waitFor("the pages are cached", func() bool { return b.countStoredKeys("pages", `-800\.\d+$`) >= referencePageCount })
 
 	h.proxy.setCut(true)
-	b.turnByKey(all, 3)
-	b.waitPendingShow(3)
+	b.turnPageByKey(all, 3)
+	b.waitPendingPageTurn(3)
 	sent := b.recordCommands()
 	from = time.Now()
 	b.reload()
 	b.waitForPage(all, 3)
 	t.Logf("offline reload: page shown after %v", time.Since(from).Round(10*time.Millisecond))
 	b.saveScreenshot("without-network")
-	b.turnByKey(all, 4)
-	b.waitPendingShow(4)
-	if n := b.countPendingShow(3); n != 1 {
+	b.turnPageByKey(all, 4)
+	b.waitPendingPageTurn(4)
+	if n := b.countPendingPageTurns(3); n != 1 {
 		t.Errorf("the first command is stored %d times, want 1", n)
 	}
 	if n := len(sent()); n != 0 {
@@ -199,14 +199,14 @@ func TestSecondTabSendsCommandsOfClosedTab(t *testing.T) {
 	two.waitFor("the pages are cached", func() bool { return two.countStoredKeys("pages", `-800\.\d+$`) >= referencePageCount })
 	sent := two.recordCommands()
 	front(one)
-	one.turnByKey(all, 2)
+	one.turnPageByKey(all, 2)
 	front(two)
 	two.waitForPage(all, 2)
 
 	h.proxy.setCut(true)
 	front(one)
-	one.turnByKey(all, 3)
-	one.waitPendingShow(3)
+	one.turnPageByKey(all, 3)
+	one.waitPendingPageTurn(3)
 	if err := chromedp.Cancel(one.ctx); err != nil {
 		t.Fatal(err)
 	}
@@ -230,15 +230,15 @@ func TestClientWorksWithLittleOrNoStorage(t *testing.T) {
 	try := func(t *testing.T, b *browserTab) {
 		t.Helper()
 		h.t = t
-		h.present(1)
+		h.presentPage(1)
 		b.visit(h.proxyURL + "/")
 		b.signIn(h.personWithRole("delegate"))
 		b.tapThroughToPage(all, 1)
-		h.present(2)
+		h.presentPage(2)
 		b.waitForPage(all, 2)
 		time.Sleep(3 * time.Second)
 		b.saveScreenshot(strings.ReplaceAll(t.Name(), "/", "-"))
-		h.present(3)
+		h.presentPage(3)
 		b.waitForPage(all, 3)
 		b.reload()
 		b.tapThroughToPage(all, 3)
@@ -257,7 +257,7 @@ func TestClientWorksWithLittleOrNoStorage(t *testing.T) {
 		try(t, b)
 	})
 	t.Run("incognito", func(t *testing.T) {
-		ctx, end := launch(t, chromiumPath(t), chromedp.Flag("ignore-certificate-errors-spki-list", h.spkiHash()), chromedp.Flag("incognito", true))
+		ctx, end := launchBrowser(t, chromiumPath(t), chromedp.Flag("ignore-certificate-errors-spki-list", h.spkiHash()), chromedp.Flag("incognito", true))
 		t.Cleanup(end)
 		try(t, newTab(t, ctx, portrait))
 	})

@@ -31,25 +31,25 @@ func (b *browserTab) fling(from point, distance, speed float64) {
 }
 
 // rowBrightness returns the brightness of a vertical strip for each row of CSS pixels.
-func (b *browserTab) rowBrightness(img image.Image, left, right float64) (all []float64) {
+func (b *browserTab) rowBrightness(img image.Image, left, right float64) (brightness []float64) {
 	l := newIntegralImage(img)
 	for y := range int(b.height) {
 		x, half := (left+right)/2*b.scale, (right-left)/2*b.scale
 		top, below := int(float64(y)*b.scale), int(float64(y+1)*b.scale)
 		at := func(x, y int) float64 { return l.sum[y*(l.w+1)+x] }
 		x0, x1 := int(x-half), int(x+half)
-		all = append(all, (at(x1, below)-at(x0, below)-at(x1, top)+at(x0, top))/float64((x1-x0)*(below-top)))
+		brightness = append(brightness, (at(x1, below)-at(x0, below)-at(x1, top)+at(x0, top))/float64((x1-x0)*(below-top)))
 	}
-	return all
+	return brightness
 }
 
-// scrollOffset returns how far a list scrolled up between two screenshots, comparing the rows from top to below. It
+// scrollOffset returns how far a list scrolled up between two screenshots, comparing the rows from top to bottom. It
 // returns -1 if they do not overlap.
-func scrollOffset(before, after []float64, top, below int) int {
+func scrollOffset(before, after []float64, top, bottom int) int {
 	best, least := -1, 6.0
-	for by := 0; by < (below-top)*3/4; by++ {
+	for by := 0; by < (bottom-top)*3/4; by++ {
 		sum, n := 0.0, 0
-		for y := top; y+by < below; y++ {
+		for y := top; y+by < bottom; y++ {
 			d := before[y+by] - after[y]
 			sum += max(d, -d)
 			n++

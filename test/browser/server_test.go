@@ -39,20 +39,20 @@ type person = harness.Person
 
 // testServer is a real server process with the sample meeting.
 type testServer struct {
-	t         testing.TB
-	url       string // the server's own URL
-	proxyURL  string // for browsers; goes through the proxy
-	plainURL  string // plain HTTP; "" if it is disabled
-	proxy     *tcpProxy
-	folder    string
-	people    []person
-	http      *http.Client
-	token     string
-	client    string
-	stop      func() // stops the server; idempotent
-	meetingID string
-	item      meeting.ItemID
-	position  meeting.PageRef // what the chair presents
+	t             testing.TB
+	url           string // the server's own URL
+	proxyURL      string // for browsers; goes through the proxy
+	plainURL      string // plain HTTP; "" if it is disabled
+	proxy         *tcpProxy
+	dataDir       string
+	people        []person
+	http          *http.Client
+	sessionToken  string
+	clientID      string
+	stop          func() // stops the server; idempotent
+	meetingID     string
+	item          meeting.ItemID
+	presentedPage meeting.PageRef // what the chair presents
 }
 
 // webClientDir holds the built web client.
@@ -90,9 +90,9 @@ func serverProgram() (string, error) {
 	return sharedFixtures.Server()
 }
 
-func startServer(t testing.TB, more ...string) *testServer {
+func startServer(t testing.TB, extraArgs ...string) *testServer {
 	t.Helper()
-	return startServerWith(t, fixtures.ShortDocuments, more)
+	return startServerWith(t, fixtures.ShortDocuments, extraArgs)
 }
 
 func startServerWithAllDocuments(t testing.TB) *testServer {
@@ -100,12 +100,12 @@ func startServerWithAllDocuments(t testing.TB) *testServer {
 	return startServerWith(t, fixtures.AllDocuments, nil)
 }
 
-// startServerWith starts a server with the sample meeting on a free port. more holds extra command-line arguments.
-func startServerWith(t testing.TB, documents fixtures.DocumentSet, more []string) *testServer {
+// startServerWith starts a server with the sample meeting on a free port. extraArgs holds extra command-line arguments.
+func startServerWith(t testing.TB, documents fixtures.DocumentSet, extraArgs []string) *testServer {
 	t.Helper()
 	folder := t.TempDir()
 	program := buildServer(t)
-	h := &testServer{t: t, folder: folder, client: uuid.NewString()}
+	h := &testServer{t: t, dataDir: folder, clientID: uuid.NewString()}
 	data := filepath.Join(folder, "data")
 	var err error
 	if h.people, err = sharedFixtures.CopySample(t.Context(), documents, data); err != nil {
@@ -116,7 +116,7 @@ func startServerWith(t testing.TB, documents fixtures.DocumentSet, more []string
 			t.Error(err)
 		}
 	})
-	h.serve(program, more)
+	h.serve(program, extraArgs)
 	h.proxy = startProxy(t, strings.TrimPrefix(h.url, "https://"))
 	h.proxyURL = "https://" + h.proxy.Addr().String()
 	h.http = &http.Client{Timeout: time.Minute, Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(keypin.New(keypin.Fingerprint{}))}}
@@ -130,16 +130,16 @@ var (
 )
 
 // serve runs the server until stop is called or the test ends.
-func (h *testServer) serve(program string, more []string) {
-	h.t.Helper()
-	args := append([]string{"serve", "--data", filepath.Join(h.folder, "data"), "--listen", "127.0.0.1:0", "--no-mdns"}, more...)
+func (srv *testServer) serve(program string, extraArgs []string) {
+	srv.t.Helper()
+	args := append([]string{"serve", "--data", filepath.Join(srv.dataDir, "data"), "--listen", "127.0.0.1:0", "--no-mdns"}, extraArgs...)
 	cmd := exec.Command(program, args...) //nolint:gosec // built by this test
 	log, err := cmd.StderrPipe()
 	if err != nil {
-		h.t.Fatal(err)
+		srv.t.Fatal(err)
 	}
 	if err := cmd.Start(); err != nil {
-		h.t.Fatal(err)
+		srv.t.Fatal(err)
 	}
 	port, ended := make(chan string, 1), make(chan struct{})
 	go func() {
@@ -147,7 +147,7 @@ func (h *testServer) serve(program string, more []string) {
 		var output bytes.Buffer
 		for lines := bufio.NewScanner(io.TeeReader(log, &output)); lines.Scan(); {
 			if m := plainHTTPPattern.FindStringSubmatch(lines.Text()); m != nil {
-				h.plainURL = "http://" + m[1] // logged before the port, which the test waits for
+				srv.plainURL = "http://" + m[1] // logged before the port, which the test waits for
 			}
 			if m := listenPattern.FindStringSubmatch(lines.Text()); m != nil {
 				select {
@@ -156,121 +156,121 @@ func (h *testServer) serve(program string, more []string) {
 				}
 			}
 		}
-		if h.t.Failed() {
-			h.t.Logf("server log:\n%s", output.String())
+		if srv.t.Failed() {
+			srv.t.Logf("server log:\n%s", output.String())
 		}
 	}()
-	h.stop = sync.OnceFunc(func() {
+	srv.stop = sync.OnceFunc(func() {
 		_ = cmd.Process.Signal(syscall.SIGTERM)
 		<-ended
 		if err := cmd.Wait(); err != nil {
-			h.t.Errorf("the server exited with %v", err)
+			srv.t.Errorf("the server exited with %v", err)
 		}
 	})
-	h.t.Cleanup(h.stop)
+	srv.t.Cleanup(srv.stop)
 	select {
 	case p := <-port:
-		h.url = "https://127.0.0.1:" + p
+		srv.url = "https://127.0.0.1:" + p
 	case <-ended:
-		h.t.Fatal("the server exited during startup")
+		srv.t.Fatal("the server exited during startup")
 	case <-time.After(2 * time.Minute):
-		h.t.Fatal("timed out waiting for the server to listen")
+		srv.t.Fatal("timed out waiting for the server to listen")
 	}
 }
 
-func (h *testServer) personWithRole(role string) person {
-	h.t.Helper()
-	for _, p := range h.people {
+func (srv *testServer) personWithRole(role string) person {
+	srv.t.Helper()
+	for _, p := range srv.people {
 		if p.Role == role {
 			return p
 		}
 	}
-	h.t.Fatalf("the sample has no %s", role)
+	srv.t.Fatalf("the sample has no %s", role)
 	return person{}
 }
 
-// call sends a request with JSON in and out, and returns the status code.
-func (h *testServer) call(method, path string, in, out any) int {
-	h.t.Helper()
+// call sends a request with JSON request and response bodies, and returns the status code.
+func (srv *testServer) call(method, path string, reqBody, respBody any) int {
+	srv.t.Helper()
 	var body io.Reader
-	if in != nil {
-		data, err := json.Marshal(in)
+	if reqBody != nil {
+		data, err := json.Marshal(reqBody)
 		if err != nil {
-			h.t.Fatal(err)
+			srv.t.Fatal(err)
 		}
 		body = bytes.NewReader(data)
 	}
-	req, err := http.NewRequestWithContext(context.Background(), method, h.url+path, body)
+	req, err := http.NewRequestWithContext(context.Background(), method, srv.url+path, body)
 	if err != nil {
-		h.t.Fatal(err)
+		srv.t.Fatal(err)
 	}
 	req.Header.Set("Content-Type", "application/json")
-	if h.token != "" {
-		req.Header.Set("Authorization", "Bearer "+h.token)
+	if srv.sessionToken != "" {
+		req.Header.Set("Authorization", "Bearer "+srv.sessionToken)
 	}
-	resp, err := h.http.Do(req)
+	resp, err := srv.http.Do(req)
 	if err != nil {
-		h.t.Fatal(err)
+		srv.t.Fatal(err)
 	}
 	defer func() { _ = resp.Body.Close() }()
 	data, err := io.ReadAll(resp.Body)
 	if err != nil {
-		h.t.Fatal(err)
+		srv.t.Fatal(err)
 	}
 	if resp.StatusCode >= http.StatusBadRequest {
-		h.t.Fatalf("%s %s: %s %s", method, path, resp.Status, data)
+		srv.t.Fatalf("%s %s: %s %s", method, path, resp.Status, data)
 	}
-	switch o := out.(type) {
+	switch o := respBody.(type) {
 	case nil:
 	case *[]byte:
 		*o = data
 	default:
-		if err := json.Unmarshal(data, out); err != nil {
-			h.t.Fatalf("%s %s: %v", method, path, err)
+		if err := json.Unmarshal(data, respBody); err != nil {
+			srv.t.Fatalf("%s %s: %v", method, path, err)
 		}
 	}
 	return resp.StatusCode
 }
 
 // signInChair signs the chair in and finds the published meeting.
-func (h *testServer) signInChair() {
-	h.t.Helper()
-	p := h.personWithRole("chair")
+func (srv *testServer) signInChair() {
+	srv.t.Helper()
+	p := srv.personWithRole("chair")
 	var s protocol.Session
-	h.call("POST", "/v1/sessions", protocol.SignInRequest{Person: p.ID, PIN: p.PIN, Device: protocol.Device{ID: h.client, Name: "test"}}, &s)
-	h.token = s.Token
+	srv.call("POST", "/v1/sessions", protocol.SignInRequest{Person: p.ID, PIN: p.PIN, Device: protocol.Device{ID: srv.clientID, Name: "test"}}, &s)
+	srv.sessionToken = s.Token
 	var all protocol.Meetings
-	h.call("GET", "/v1/meetings", nil, &all)
+	srv.call("GET", "/v1/meetings", nil, &all)
 	for _, m := range all.Meetings {
 		if m.Phase == string(meeting.Published) {
-			h.meetingID = m.ID
+			srv.meetingID = m.ID
 			return
 		}
 	}
-	h.t.Fatal("no meeting is in the published phase")
+	srv.t.Fatal("no meeting is in the published phase")
 }
 
-// do sends commands as the chair.
-func (h *testServer) do(commands ...meeting.Command) {
-	h.t.Helper()
+// sendAsChair sends commands as the chair.
+func (srv *testServer) sendAsChair(commands ...meeting.Command) {
+	srv.t.Helper()
 	for _, c := range commands {
 		body, err := meeting.EncodeCommand(c)
 		if err != nil {
-			h.t.Fatal(err)
+			srv.t.Fatal(err)
 		}
-		h.call("POST", "/v1/meetings/"+h.meetingID+"/commands", protocol.CommandRequest{Client: h.client, Command: uuid.NewString(), Body: body}, nil)
+		srv.call("POST", "/v1/meetings/"+srv.meetingID+"/commands", protocol.CommandRequest{Client: srv.clientID, Command: uuid.NewString(), Body: body}, nil)
 	}
 }
 
-// state returns the meeting as the chair sees it.
-func (h *testServer) state() meeting.State {
-	h.t.Helper()
+// meetingState returns the meeting as the chair sees it.
+func (srv *testServer) meetingState() meeting.State {
+	srv.t.Helper()
 	var s meeting.State
 	var view protocol.MeetingView
-	h.call("GET", "/v1/meetings/"+h.meetingID, nil, &view)
+	srv.call("GET", "/v1/meetings/"+srv.meetingID, nil, &view)
 	for _, v := range view.Streams {
 		name, ok := protocol.ParseStream(v.Stream)
-		if !ok || name.Meeting != h.meetingID || name.Desk || name.Absence || name.Person != "" {
+		if !ok || name.Meeting != srv.meetingID || name.Secretariat || name.Absence || name.Person != "" {
 			continue
 		}
 		var err error
@@ -280,36 +280,36 @@ func (h *testServer) state() meeting.State {
 			s, err = s.RestoreItem(meeting.ItemID(name.Item), v.Snapshot)
 		}
 		if err != nil && !strings.Contains(v.Stream, "vote") {
-			h.t.Fatalf("%s: %v", v.Stream, err)
+			srv.t.Fatalf("%s: %v", v.Stream, err)
 		}
 	}
 	return s
 }
 
 // openMeeting opens the sitting and presents the first page of the first document.
-func (h *testServer) openMeeting() {
-	h.t.Helper()
-	s := h.state()
-	h.item = s.Agenda[0]
-	d := s.Contents[h.item].Documents[0]
-	h.position = meeting.PageRef{Document: d.ID, Version: d.Latest().Number, Page: 1}
-	h.do(meeting.OpenSitting{}, meeting.SetItemState{Item: h.item, To: meeting.Running},
-		meeting.GivePresenter{Item: h.item, To: meeting.PersonID(h.personWithRole("chair").ID)}, meeting.ShowPage{Item: h.item, PageRef: h.position})
+func (srv *testServer) openMeeting() {
+	srv.t.Helper()
+	s := srv.meetingState()
+	srv.item = s.Agenda[0]
+	d := s.Contents[srv.item].Documents[0]
+	srv.presentedPage = meeting.PageRef{Document: d.ID, Version: d.Latest().Number, Page: 1}
+	srv.sendAsChair(meeting.OpenSitting{}, meeting.SetItemState{Item: srv.item, To: meeting.Running},
+		meeting.GivePresenter{Item: srv.item, To: meeting.PersonID(srv.personWithRole("chair").ID)}, meeting.ShowPage{Item: srv.item, PageRef: srv.presentedPage})
 }
 
-// present has the chair present a page.
-func (h *testServer) present(page int) {
-	h.t.Helper()
-	h.position.Page = page
-	h.do(meeting.ShowPage{Item: h.item, PageRef: h.position})
+// presentPage has the chair present a page.
+func (srv *testServer) presentPage(page int) {
+	srv.t.Helper()
+	srv.presentedPage.Page = page
+	srv.sendAsChair(meeting.ShowPage{Item: srv.item, PageRef: srv.presentedPage})
 }
 
 // spkiHash returns the base64 SHA-256 of the server's public key, as Chromium expects it.
-func (h *testServer) spkiHash() string {
-	h.t.Helper()
-	conn, err := tls.Dial("tcp", strings.TrimPrefix(h.url, "https://"), &tls.Config{InsecureSkipVerify: true}) //nolint:gosec // only to read the key
+func (srv *testServer) spkiHash() string {
+	srv.t.Helper()
+	conn, err := tls.Dial("tcp", strings.TrimPrefix(srv.url, "https://"), &tls.Config{InsecureSkipVerify: true}) //nolint:gosec // only to read the key
 	if err != nil {
-		h.t.Fatal(err)
+		srv.t.Fatal(err)
 	}
 	defer func() { _ = conn.Close() }()
 	sum := sha256.Sum256(conn.ConnectionState().PeerCertificates[0].RawSubjectPublicKeyInfo)
@@ -317,18 +317,18 @@ func (h *testServer) spkiHash() string {
 }
 
 // renderPage returns a page of the presented document as rendered by the server.
-func (h *testServer) renderPage(page, width int) image.Image {
-	h.t.Helper()
-	s := h.state()
+func (srv *testServer) renderPage(page, width int) image.Image {
+	srv.t.Helper()
+	s := srv.meetingState()
 	var data []byte
-	for _, d := range s.Contents[h.item].Documents {
-		if d.ID == h.position.Document {
-			h.call("GET", "/v1/meetings/"+h.meetingID+"/items/"+string(h.item)+"/documents/"+d.Latest().Hash+"/pages/"+strconv.Itoa(page)+"?width="+strconv.Itoa(width), nil, &data)
+	for _, d := range s.Contents[srv.item].Documents {
+		if d.ID == srv.presentedPage.Document {
+			srv.call("GET", "/v1/meetings/"+srv.meetingID+"/items/"+string(srv.item)+"/documents/"+d.Latest().Hash+"/pages/"+strconv.Itoa(page)+"?width="+strconv.Itoa(width), nil, &data)
 		}
 	}
 	img, _, err := image.Decode(bytes.NewReader(data))
 	if err != nil {
-		h.t.Fatalf("page %d: %v", page, err)
+		srv.t.Fatalf("page %d: %v", page, err)
 	}
 	return img
 }

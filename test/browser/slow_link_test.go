@@ -5,10 +5,10 @@ import (
 	"time"
 )
 
-// An old mobile network: 50 kB/s and a 300 ms round trip.
+// The slow link emulates an old mobile network: 50 kB/s and a 300 ms round trip.
 const (
-	slowBytes = 50_000
-	slowDelay = 150 * time.Millisecond
+	slowLinkBytesPerSecond = 50_000
+	slowLinkLatency        = 150 * time.Millisecond
 )
 
 // The presented page loads before the rest of the documents, however far into them it is, and before pages that the
@@ -21,14 +21,14 @@ func TestSlowLinkLoadsPresentedPageFirst(t *testing.T) {
 	all := h.renderReferencePages()
 	b := newTab(t, startBrowser(t, h), phone.lowDPI())
 	b.visit(h.proxyURL + "/")
-	h.proxy.setBandwidth(slowBytes)
-	h.proxy.setLatency(slowDelay)
+	h.proxy.setBandwidth(slowLinkBytesPerSecond)
+	h.proxy.setLatency(slowLinkLatency)
 	b.signIn(h.personWithRole("delegate"))
 	b.tapThroughToPage(all, 1)
 	for _, pages := range [][]int{{9}, {3, 4, 5, 6, 10}} {
 		from := time.Now()
 		for _, to := range pages {
-			h.present(to)
+			h.presentPage(to)
 		}
 		b.waitForPage(all, pages[len(pages)-1])
 		t.Logf("%d page turns in a row: the last page was shown after %v", len(pages), time.Since(from).Round(100*time.Millisecond))
@@ -39,7 +39,7 @@ func TestSlowLinkLoadsPresentedPageFirst(t *testing.T) {
 	b.saveScreenshot("slow-link")
 	h.proxy.setBandwidth(0)
 	h.proxy.setLatency(0)
-	h.present(1)
+	h.presentPage(1)
 	b.waitForPage(all, 1)
 	b.assertNoConsoleErrors()
 }

@@ -71,13 +71,13 @@ func fetchTestHandler() http.Handler {
 	return mux
 }
 
-// runPackageTestsInBrowser runs a package's tests in a page and requires a minimum number to pass. other serves all
+// runPackageTestsInBrowser runs a package's tests in a page and requires a minimum number to pass. fallback serves all
 // requests that are not for the page's files.
-func runPackageTestsInBrowser(t *testing.T, tested string, other http.Handler, least int, arguments ...string) {
+func runPackageTestsInBrowser(t *testing.T, pkgPath string, fallback http.Handler, minPassed int, arguments ...string) {
 	t.Helper()
 	program := headlessShellPath(t)
 	folder := t.TempDir()
-	build := exec.Command("go", "test", "-c", "-vet=off", "-o", filepath.Join(folder, "test.wasm"), tested)
+	build := exec.Command("go", "test", "-c", "-vet=off", "-o", filepath.Join(folder, "test.wasm"), pkgPath)
 	build.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm")
 	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("build the tests: %v\n%s", err, out)
@@ -100,20 +100,20 @@ func runPackageTestsInBrowser(t *testing.T, tested string, other http.Handler, l
 		}
 	}
 	mux := http.NewServeMux()
-	mux.Handle("/", other)
+	mux.Handle("/", fallback)
 	files := http.FileServer(http.Dir(folder))
 	for _, name := range []string{"/{$}", "/wasm_exec.js", "/test.wasm"} {
 		mux.Handle(name, files)
 	}
-	runTestPage(t, program, mux, least)
+	runTestPage(t, program, mux, minPassed)
 }
 
 // runTestPage opens a test page and waits until the tests finish.
-func runTestPage(t *testing.T, program string, page http.Handler, least int) {
+func runTestPage(t *testing.T, program string, page http.Handler, minPassed int) {
 	t.Helper()
 	server := httptest.NewServer(page)
 	t.Cleanup(server.Close)
-	ctx, end := launch(t, program, baselineCompilerOnly...)
+	ctx, end := launchBrowser(t, program, baselineCompilerOnly...)
 	t.Cleanup(end)
 	tab, cancel := chromedp.NewContext(ctx)
 	t.Cleanup(cancel)
@@ -131,7 +131,7 @@ func runTestPage(t *testing.T, program string, page http.Handler, least int) {
 		output.WriteString(line + "\n")
 		passed += strings.Count(line, "--- PASS")
 	}
-	if code := eval[int](b, `window.ended`); code != 0 || passed < least {
+	if code := eval[int](b, `window.ended`); code != 0 || passed < minPassed {
 		t.Errorf("exit code %d, %d tests passed:\n%s", code, passed, output.String())
 	}
 }

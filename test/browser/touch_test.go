@@ -10,13 +10,13 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// handPoints returns ten touch points around the centre of the screen, reach CSS pixels apart, like a flat hand.
-func (b *browserTab) handPoints(reach float64) (all []point) {
+// handPoints returns ten touch points around the centre of the screen, spacing CSS pixels apart, like a flat hand.
+func (b *browserTab) handPoints(spacing float64) (points []point) {
 	for i := range 10 {
 		row, column := float64(i/5), float64(i%5)
-		all = append(all, point{float64(b.width)/2 + (column-2)*reach, float64(b.height)/2 + (row-0.5)*reach*1.5})
+		points = append(points, point{float64(b.width)/2 + (column-2)*spacing, float64(b.height)/2 + (row-0.5)*spacing*1.5})
 	}
-	return all
+	return points
 }
 
 // waitStable waits until the screen stops changing and returns the last screenshot.
@@ -32,10 +32,10 @@ func (b *browserTab) waitStable() (last image.Image) {
 }
 
 // assertResponsive presents a page and waits until the tab shows it.
-func (h *testServer) assertResponsive(b *browserTab, all referencePages, page int) {
+func (srv *testServer) assertResponsive(b *browserTab, refPages referencePages, page int) {
 	b.t.Helper()
-	h.present(page)
-	b.tapThroughToPage(all, page)
+	srv.presentPage(page)
+	b.tapThroughToPage(refPages, page)
 }
 
 // A flat hand, ten spreading fingers and cancelled touches neither turn pages nor draw, and the client stays
@@ -54,9 +54,9 @@ func TestAccidentalTouchesAreIgnored(outer *testing.T) {
 	b.waitStable()
 
 	for name, do := range map[string]func(){
-		"a flat hand":        b.layHand,
+		"a flat hand":        b.placeFlatHand,
 		"a moving hand":      b.moveHand,
-		"ten fingers spread": b.spreadHand,
+		"ten fingers spread": b.spreadFingers,
 		"a cancelled swipe":  b.cancelledSwipe,
 		"a cancelled pinch":  b.cancelledPinch,
 	} {
@@ -65,7 +65,7 @@ func TestAccidentalTouchesAreIgnored(outer *testing.T) {
 			defer func() { h.t, b.t = outer, outer }()
 			do()
 			b.waitStable()
-			if n := h.state().Contents[h.item].Shown.Page; n != 3 {
+			if n := h.meetingState().Contents[h.item].Shown.Page; n != 3 {
 				t.Errorf("the presented page changed to %d", n)
 			}
 			switch n, _ := b.visiblePage(all); n {
@@ -82,7 +82,7 @@ func TestAccidentalTouchesAreIgnored(outer *testing.T) {
 	b.assertNoConsoleErrors()
 }
 
-func (b *browserTab) layHand() {
+func (b *browserTab) placeFlatHand() {
 	b.touch(input.DispatchTouchEventTypeTouchStart, b.handPoints(60)...)
 	time.Sleep(400 * time.Millisecond)
 	b.touch(input.DispatchTouchEventTypeTouchEnd)
@@ -97,7 +97,7 @@ func (b *browserTab) moveHand() {
 	b.drag(8, lines...)
 }
 
-func (b *browserTab) spreadHand() {
+func (b *browserTab) spreadFingers() {
 	from, to := b.handPoints(30), b.handPoints(80)
 	lines := make([][2]point, len(from))
 	for i := range from {
@@ -173,7 +173,7 @@ func TestTelexSteps(t *testing.T) {
 }
 
 // A Vietnamese keyboard replaces letters already typed. After each key the field must show exactly the word so far.
-func TestVietnameseByTelex(t *testing.T) {
+func TestTelexTyping(t *testing.T) {
 	t.Parallel()
 	h := startServer(t)
 	b := newTab(t, startBrowser(t, h), portrait)

@@ -23,8 +23,8 @@ import (
 
 // threadTask is one task of a page's main thread, with times in ms.
 type threadTask struct {
-	wall, cpu   float64
-	marksBefore int
+	wallMillis, cpuMillis float64
+	marksBefore           int
 }
 
 // thread identifies a browser thread in the trace.
@@ -33,15 +33,15 @@ type thread struct {
 	TID int64 `json:"tid"`
 }
 
-// traceEvent is an event of the browser's trace. Times are in µs; CPU is the thread's CPU time.
+// traceEvent is an event of the browser's trace. Times are in µs; CPUMicros is the thread's CPU time.
 type traceEvent struct {
 	thread
-	Name     string  `json:"name"`
-	Phase    string  `json:"ph"`
-	At       float64 `json:"ts"`
-	Duration float64 `json:"dur"`
-	CPU      float64 `json:"tdur"`
-	Args     struct {
+	Name            string  `json:"name"`
+	Phase           string  `json:"ph"`
+	TimestampMicros float64 `json:"ts"`
+	DurationMicros  float64 `json:"dur"`
+	CPUMicros       float64 `json:"tdur"`
+	Args            struct {
 		Name string `json:"name"`
 	} `json:"args"`
 }
@@ -115,7 +115,7 @@ func busiestThreadTasks(all []traceEvent) (out []threadTask) {
 	}
 	for _, e := range all {
 		if e.Name == eventRunTask && pages[e.thread] {
-			sums[e.thread] += e.CPU
+			sums[e.thread] += e.CPUMicros
 		}
 	}
 	var best thread
@@ -124,14 +124,14 @@ func busiestThreadTasks(all []traceEvent) (out []threadTask) {
 			best = at
 		}
 	}
-	slices.SortStableFunc(all, func(a, b traceEvent) int { return cmp.Compare(a.At, b.At) })
+	slices.SortStableFunc(all, func(a, b traceEvent) int { return cmp.Compare(a.TimestampMicros, b.TimestampMicros) })
 	marks := 0
 	for _, e := range all {
 		switch {
 		case e.Name == eventTimeStamp:
 			marks++
 		case e.Name == eventRunTask && e.Phase == "X" && e.thread == best:
-			out = append(out, threadTask{e.Duration / 1000, e.CPU / 1000, marks})
+			out = append(out, threadTask{e.DurationMicros / 1000, e.CPUMicros / 1000, marks})
 		}
 	}
 	return out
@@ -142,7 +142,7 @@ func longestTaskPerMark(all []threadTask) (out []float64) {
 	longest := map[int]float64{}
 	for _, t := range all {
 		if t.marksBefore > 0 {
-			longest[t.marksBefore] = max(longest[t.marksBefore], t.cpu)
+			longest[t.marksBefore] = max(longest[t.marksBefore], t.cpuMillis)
 		}
 	}
 	for _, own := range longest {
@@ -153,11 +153,11 @@ func longestTaskPerMark(all []threadTask) (out []float64) {
 }
 
 // quantile returns a quantile (0 to 1) of sorted values, or 0 if there are none.
-func quantile(sorted []float64, of float64) float64 {
+func quantile(sorted []float64, q float64) float64 {
 	if len(sorted) == 0 {
 		return 0
 	}
-	return sorted[min(int(of*float64(len(sorted))), len(sorted)-1)]
+	return sorted[min(int(q*float64(len(sorted))), len(sorted)-1)]
 }
 
 // saveProfile runs do under the CPU profiler and saves the profile, but only if PHONGHOP_PICTURES is set. Profiling
@@ -187,12 +187,12 @@ func TestBusiestThreadTasks(t *testing.T) {
 		return e
 	}
 	ran := func(at thread, from, wall, own float64) traceEvent {
-		return traceEvent{thread: at, Name: eventRunTask, Phase: "X", At: from, Duration: wall, CPU: own}
+		return traceEvent{thread: at, Name: eventRunTask, Phase: "X", TimestampMicros: from, DurationMicros: wall, CPUMicros: own}
 	}
 	got := busiestThreadTasks([]traceEvent{
 		ran(gpu, 0, 90_000, 90_000), named(one, "CrRendererMain"), named(other, "CrRendererMain"), named(gpu, "CrGpuMain"),
-		ran(other, 1, 70_000, 2000), ran(one, 40, 9000, 6000), {thread: one, Name: eventTimeStamp, Phase: "I", At: 30}, ran(one, 20, 8000, 7000),
-		ran(one, 50, 4000, 3000), {thread: one, Name: eventTimeStamp, Phase: "I", At: 60}, ran(one, 70, 1000, 1000),
+		ran(other, 1, 70_000, 2000), ran(one, 40, 9000, 6000), {thread: one, Name: eventTimeStamp, Phase: "I", TimestampMicros: 30}, ran(one, 20, 8000, 7000),
+		ran(one, 50, 4000, 3000), {thread: one, Name: eventTimeStamp, Phase: "I", TimestampMicros: 60}, ran(one, 70, 1000, 1000),
 	})
 	if want := []threadTask{{8, 7, 0}, {9, 6, 1}, {4, 3, 1}, {1, 1, 2}}; !slices.Equal(got, want) {
 		t.Fatalf("the tasks are %v, want %v", got, want)

@@ -29,13 +29,13 @@ import (
 type buildOverlay map[string]string
 
 // replace replaces a file, given by its path from the repository root.
-func (s buildOverlay) replace(t testing.TB, place, other string) {
+func (s buildOverlay) replace(t testing.TB, repoPath, replacement string) {
 	t.Helper()
-	from, err := filepath.Abs(filepath.Join("..", "..", place))
+	from, err := filepath.Abs(filepath.Join("..", "..", repoPath))
 	if err != nil {
 		t.Fatal(err)
 	}
-	s[from] = other
+	s[from] = replacement
 }
 
 // flag writes the overlay file and returns the -overlay flag.
@@ -65,15 +65,15 @@ func (s buildOverlay) buildServer(t testing.TB) (program string) {
 }
 
 // useWebClient replaces the embedded web client with the one in a directory.
-func (s buildOverlay) useWebClient(t testing.TB, folder string) {
+func (s buildOverlay) useWebClient(t testing.TB, dir string) {
 	t.Helper()
 	for _, name := range []string{"phonghop.wasm.br", "phonghop.wasm.gz", "wasm_exec.js", "built.json"} {
-		s.replace(t, "server/internal/webclient/files/"+name, filepath.Join(folder, name))
+		s.replace(t, "server/internal/webclient/files/"+name, filepath.Join(dir, name))
 	}
 }
 
 // modifiedWebClient returns a directory with a web client that has different bytes but the same behaviour.
-func modifiedWebClient(t *testing.T) (folder string) {
+func modifiedWebClient(t *testing.T) (dir string) {
 	t.Helper()
 	packed, err := os.Open(filepath.Join(webClientDir, "phonghop.wasm.gz"))
 	if err != nil {
@@ -107,16 +107,16 @@ func modifiedWebClient(t *testing.T) (folder string) {
 		}
 	}
 	sum := sha256.Sum256(program)
-	folder = t.TempDir()
+	dir = t.TempDir()
 	for name, data := range map[string][]byte{
 		"phonghop.wasm.br": br.Bytes(), "phonghop.wasm.gz": gz.Bytes(), "wasm_exec.js": runtime,
 		"built.json": []byte(`{"hash":"` + hex.EncodeToString(sum[:]) + `","bytes":` + strconv.Itoa(len(program)) + `}`),
 	} {
-		if err := os.WriteFile(filepath.Join(folder, name), data, 0o600); err != nil {
+		if err := os.WriteFile(filepath.Join(dir, name), data, 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
-	return folder
+	return dir
 }
 
 // clientURL returns the URL of the client binary that the tab runs.
@@ -134,20 +134,20 @@ func (b *browserTab) clientCaches() []string {
 }
 
 // replaceServer stops the server, turns the page in the chair's tab, and starts another server behind the same proxy.
-func (h *testServer) replaceServer(b *browserTab, all referencePages, page int, program string) {
-	h.t.Helper()
-	h.stop()
-	b.turnByKey(all, page)
-	b.waitPendingShow(page)
-	h.serve(program, nil)
-	h.redirectProxy(h.url)
+func (srv *testServer) replaceServer(b *browserTab, refPages referencePages, page int, program string) {
+	srv.t.Helper()
+	srv.stop()
+	b.turnPageByKey(refPages, page)
+	b.waitPendingPageTurn(page)
+	srv.serve(program, nil)
+	srv.redirectProxy(srv.url)
 }
 
 // waitCommandSent waits until the server has the page turn and the outbox is empty.
-func (h *testServer) waitCommandSent(b *browserTab, all referencePages, page int) {
-	h.t.Helper()
-	h.waitPresented(b, page)
-	b.waitForPage(all, page)
+func (srv *testServer) waitCommandSent(b *browserTab, refPages referencePages, page int) {
+	srv.t.Helper()
+	srv.waitPresented(b, page)
+	b.waitForPage(refPages, page)
 	b.waitFor("the outbox is empty", func() bool { return b.countOutboxes() == 0 })
 }
 
@@ -184,8 +184,8 @@ func startWithPresenterTab(t *testing.T) (*testServer, *browserTab, referencePag
 }
 
 // waitClientUpdated waits until the browser caches only the running client's files and can start from them offline.
-func (h *testServer) waitClientUpdated(b *browserTab, all referencePages, page int, before, old string) {
-	h.t.Helper()
+func (srv *testServer) waitClientUpdated(b *browserTab, refPages referencePages, page int, before, old string) {
+	srv.t.Helper()
 	var now string
 	// Do not stop a worker while it is activating: it must be waiting or active.
 	b.waitFor("the new client files are cached", func() bool {
@@ -205,19 +205,19 @@ func (h *testServer) waitClientUpdated(b *browserTab, all referencePages, page i
 	})
 	running := b.clientURL()
 	if running == old {
-		h.t.Errorf("the old client %s is still running", old)
+		srv.t.Errorf("the old client %s is still running", old)
 	}
-	h.proxy.setCut(true)
+	srv.proxy.setCut(true)
 	b.reload()
-	b.waitForPage(all, page)
+	b.waitForPage(refPages, page)
 	if is := b.clientURL(); is != running {
-		h.t.Errorf("client after an offline reload: got %s, want %s", is, running)
+		srv.t.Errorf("client after an offline reload: got %s, want %s", is, running)
 	}
-	h.proxy.setCut(false)
+	srv.proxy.setCut(false)
 }
 
-// The open tab continues and sends its pending commands. The next page load runs the new client, and the old files are
-// deleted.
+// After a server upgrade, the open tab keeps working and sends its pending commands. The next page load runs the new
+// client, and the old files are deleted.
 func TestServerUpgradeReplacesCachedClient(t *testing.T) {
 	t.Parallel()
 	h, b, all := startWithPresenterTab(t)
@@ -238,7 +238,7 @@ func TestServerUpgradeReplacesCachedClient(t *testing.T) {
 	}
 	b.reload()
 	b.waitForPage(all, 2)
-	b.turnByKey(all, 3)
+	b.turnPageByKey(all, 3)
 	h.waitCommandSent(b, all, 3)
 	h.waitClientUpdated(b, all, 3, before[0], old)
 	b.assertNoConsoleErrors()

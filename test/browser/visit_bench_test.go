@@ -54,11 +54,11 @@ func BenchmarkVisits(b *testing.B) {
 			t.visit(h.proxyURL + "/")
 			t.signIn(h.personWithRole("delegate"))
 			t.tapThroughToPage(all, 1)
-			h.present(2)
+			h.presentPage(2)
 			from := time.Now()
 			t.waitForPage(all, 2)
 			reportWithLimit(b, float64(time.Since(from).Milliseconds()), "ms-turned", 1000)
-			h.present(1)
+			h.presentPage(1)
 		})
 	}
 }
@@ -67,7 +67,7 @@ func BenchmarkVisits(b *testing.B) {
 // same page in the same browser.
 func BenchmarkFirstVisit(b *testing.B) {
 	ours := startServerWithAllDocuments(b)
-	b.Setenv("PHONGHOP_SERVER_PROGRAM", emptyServer(b))
+	b.Setenv("PHONGHOP_SERVER_PROGRAM", buildServerWithEmptyClient(b))
 	empty := startServerWithAllDocuments(b)
 	for b.Loop() {
 		took := map[*testServer][]float64{}
@@ -83,8 +83,8 @@ func BenchmarkFirstVisit(b *testing.B) {
 	}
 }
 
-// emptyServer builds a server whose web client is an empty window.
-func emptyServer(b *testing.B) (program string) {
+// buildServerWithEmptyClient builds a server whose web client is an empty window.
+func buildServerWithEmptyClient(b *testing.B) (program string) {
 	b.Helper()
 	wasm, folder := filepath.Join(b.TempDir(), "empty.wasm"), b.TempDir()
 	build := exec.Command("go", "build", "-trimpath", "-tags", "no_emoji,no_metadata", "-ldflags", "-s -w", "-o", wasm, "./testdata/empty") //nolint:gosec // a fixed program
@@ -105,25 +105,25 @@ const browsersPerSample = 3
 
 // withIdleBrowser starts a browser, lets it become idle, calls do, and closes it so that it does not slow down the
 // next one.
-func withIdleBrowser(b *testing.B, h *testServer, do func(browser context.Context)) {
+func withIdleBrowser(b *testing.B, srv *testServer, do func(browser context.Context)) {
 	b.Helper()
-	browser, end := launch(b, chromiumPath(b), chromedp.Flag("ignore-certificate-errors-spki-list", h.spkiHash()))
+	browser, end := launchBrowser(b, chromiumPath(b), chromedp.Flag("ignore-certificate-errors-spki-list", srv.spkiHash()))
 	defer end()
 	time.Sleep(3 * time.Second)
 	do(browser)
 }
 
 // timeVisit returns the milliseconds until the client is displayed.
-func (b *browserTab) timeVisit(h *testServer) float64 {
+func (b *browserTab) timeVisit(srv *testServer) float64 {
 	b.t.Helper()
 	from := time.Now()
-	b.visit(h.proxyURL + "/")
+	b.visit(srv.proxyURL + "/")
 	return float64(time.Since(from).Milliseconds())
 }
 
-func median(of []float64) float64 {
-	of = slices.Sorted(slices.Values(of))
-	return of[len(of)/2]
+func median(values []float64) float64 {
+	values = slices.Sorted(slices.Values(values))
+	return values[len(values)/2]
 }
 
 // closeTab closes the tab, so that it does not compete with the next one.
@@ -135,10 +135,10 @@ func (b *browserTab) closeTab() {
 }
 
 // reportWithLimit reports a metric and its ratio to the limit.
-func reportWithLimit(b *testing.B, figure float64, unit string, limit float64) {
+func reportWithLimit(b *testing.B, value float64, unit string, limit float64) {
 	b.Helper()
-	b.ReportMetric(figure, unit)
-	b.ReportMetric(figure/limit, unit+"/limit")
+	b.ReportMetric(value, unit)
+	b.ReportMetric(value/limit, unit+"/limit")
 }
 
 var visitNames = [len(visitLimits)]string{"first", "second", "third"}

@@ -11,24 +11,24 @@ import (
 )
 
 // joinByQRLink opens the link in the QR code and signs a person in.
-func (h *testServer) joinByQRLink(b *browserTab, p person) {
+func (srv *testServer) joinByQRLink(b *browserTab, p person) {
 	b.t.Helper()
-	link, err := url.Parse(h.joinURL())
+	link, err := url.Parse(srv.joinURL())
 	if err != nil {
 		b.t.Fatal(err)
 	}
-	b.do("open the link of the QR code", chromedp.Navigate(h.proxyURL+link.RequestURI()))
+	b.do("open the link of the QR code", chromedp.Navigate(srv.proxyURL+link.RequestURI()))
 	b.do("enter the room", chromedp.Click(chromedp.CSS("a.go")))
 	b.waitForClient()
 	b.signIn(p)
 }
 
 // openVotePlan returns the plan of a non-secret vote with the given electors.
-func (h *testServer) openVotePlan(electors []person) meeting.VotePlan {
-	h.t.Helper()
+func (srv *testServer) openVotePlan(electors []person) meeting.VotePlan {
+	srv.t.Helper()
 	plan, ok := meeting.VoteTemplate(meeting.TemplateResolution)
 	if !ok || plan.Poll.Mode == poll.Secret {
-		h.t.Fatal("no template for an open vote")
+		srv.t.Fatal("no template for an open vote")
 	}
 	plan.Question, plan.Electors = "Thông qua dự thảo Nghị quyết", meeting.Named
 	for _, p := range electors {
@@ -38,38 +38,38 @@ func (h *testServer) openVotePlan(electors []person) meeting.VotePlan {
 }
 
 // openVote prepares, poses and opens a vote with openVotePlan.
-func (h *testServer) openVote(vote meeting.VoteID, electors []person) {
-	h.t.Helper()
-	h.do(meeting.PrepareVote{Item: h.item, Vote: vote, Plan: h.openVotePlan(electors)}, meeting.PoseVote{Item: h.item, Vote: vote}, meeting.OpenVote{Item: h.item, Vote: vote})
-	if v, _ := h.state().Contents[h.item].FindVote(vote); v.State != meeting.Polling || len(v.Roll.Voters) != len(electors) {
-		h.t.Fatalf("the vote is %s, its roll %v", v.State, v.Roll.Voters)
+func (srv *testServer) openVote(vote meeting.VoteID, electors []person) {
+	srv.t.Helper()
+	srv.sendAsChair(meeting.PrepareVote{Item: srv.item, Vote: vote, Plan: srv.openVotePlan(electors)}, meeting.PoseVote{Item: srv.item, Vote: vote}, meeting.OpenVote{Item: srv.item, Vote: vote})
+	if v, _ := srv.meetingState().Contents[srv.item].FindVote(vote); v.State != meeting.Polling || len(v.Roll.Voters) != len(electors) {
+		srv.t.Fatalf("the vote is %s, its roll %v", v.State, v.Roll.Voters)
 	}
 }
 
 // ballotCount returns the number of ballots that the server has for a vote.
-func (h *testServer) ballotCount(vote meeting.VoteID) int {
-	h.t.Helper()
-	v, _ := h.state().Contents[h.item].FindVote(vote)
+func (srv *testServer) ballotCount(vote meeting.VoteID) int {
+	srv.t.Helper()
+	v, _ := srv.meetingState().Contents[srv.item].FindVote(vote)
 	return v.Voted.Len()
 }
 
-// voteYes taps "yes" and confirms, until taken reports true.
-func (b *browserTab) voteYes(picture string, taken func() bool) {
+// voteYes taps "yes" and confirms, until isCounted reports true.
+func (b *browserTab) voteYes(screenshotName string, isCounted func() bool) {
 	b.t.Helper()
 	b.waitFor("the ballot is shown", func() bool { _, ok := b.findYesOption(); return ok })
-	b.saveScreenshot(picture)
+	b.saveScreenshot(screenshotName)
 	b.waitFor("the server has the ballot", func() bool {
-		if taken() {
+		if isCounted() {
 			return true
 		}
 		if at, ok := b.findPrimaryButton(b.screenshot()); ok { // submits the choice
-			b.saveScreenshot(picture + "-chosen")
+			b.saveScreenshot(screenshotName + "-chosen")
 			b.tap(at.x, at.y)
 		} else if at, ok := b.findYesOption(); ok {
 			b.tap(at.x, at.y)
 		}
 		b.waitFrames()
-		return taken()
+		return isCounted()
 	})
 }
 
@@ -78,7 +78,7 @@ func TestDelegatesJoinedByQRLinkCanVote(t *testing.T) {
 	t.Parallel()
 	h := startServer(t)
 	h.signInChair()
-	h.item = h.state().Agenda[0]
+	h.item = h.meetingState().Agenda[0]
 	electors := h.peopleWithRole("delegate")[:2]
 	portraitTab, landscapeTab := newTab(t, startBrowser(t, h), portrait), newTab(t, startBrowser(t, h), landscape.lowDPI())
 	h.joinByQRLink(portraitTab, electors[0])
@@ -91,13 +91,13 @@ func TestDelegatesJoinedByQRLinkCanVote(t *testing.T) {
 	h.openVote("v1", electors)
 	portraitTab.voteYes("vote-portrait", func() bool { return h.ballotCount("v1") == 1 })
 	landscapeTab.voteYes("vote-landscape", func() bool { return h.ballotCount("v1") == 2 })
-	h.do(meeting.CloseVote{Item: h.item, Vote: "v1"})
+	h.sendAsChair(meeting.CloseVote{Item: h.item, Vote: "v1"})
 	portraitTab.waitFor("the vote is tallied", func() bool {
-		v, _ := h.state().Contents[h.item].FindVote("v1")
+		v, _ := h.meetingState().Contents[h.item].FindVote("v1")
 		return v.State == meeting.Tallied
 	})
-	h.do(meeting.AnnounceVote{Item: h.item, Vote: "v1"})
-	v, _ := h.state().Contents[h.item].FindVote("v1")
+	h.sendAsChair(meeting.AnnounceVote{Item: h.item, Vote: "v1"})
+	v, _ := h.meetingState().Contents[h.item].FindVote("v1")
 	if v.Result.Cast != 2 || v.Result.For != 2 {
 		t.Errorf("the result is %+v", v.Result)
 	}

@@ -22,19 +22,19 @@ import (
 
 // webkit drives WebKitGTK's MiniBrowser over WebDriver. It uses a mouse, because the driver does not support touch.
 type webkit struct {
-	session string // URL of the WebDriver session
+	sessionURL string // URL of the WebDriver session
 }
 
-func (w *webkit) call(ctx context.Context, method, path string, in, out any) error {
+func (w *webkit) call(ctx context.Context, method, path string, reqBody, respBody any) error {
 	var body io.Reader
-	if in != nil {
-		data, err := json.Marshal(in)
+	if reqBody != nil {
+		data, err := json.Marshal(reqBody)
 		if err != nil {
 			return err
 		}
 		body = bytes.NewReader(data)
 	}
-	req, err := http.NewRequestWithContext(ctx, method, w.session+path, body)
+	req, err := http.NewRequestWithContext(ctx, method, w.sessionURL+path, body)
 	if err != nil {
 		return err
 	}
@@ -50,7 +50,7 @@ func (w *webkit) call(ctx context.Context, method, path string, in, out any) err
 	if resp.StatusCode != http.StatusOK {
 		return fmt.Errorf("%s %s: %s", method, path, data)
 	}
-	return json.Unmarshal(data, &struct{ Value any }{out})
+	return json.Unmarshal(data, &struct{ Value any }{respBody})
 }
 
 // miniBrowserPath returns the path of WebKitGTK's browser or skips the test.
@@ -78,20 +78,20 @@ func newWebKitTab(t testing.TB, d device) *browserTab {
 	port := free.Addr().(*net.TCPAddr).Port
 	_ = free.Close()
 	startProcess(t, startXvfb(t, d), driver, "--port="+strconv.Itoa(port))
-	w := &webkit{session: "http://127.0.0.1:" + strconv.Itoa(port)}
+	w := &webkit{sessionURL: "http://127.0.0.1:" + strconv.Itoa(port)}
 	b := &browserTab{t: t, driver: w, device: d}
 	b.waitFor("WebKitGTK accepts WebDriver connections", func() bool {
 		var ready struct{ Ready bool }
 		return w.call(t.Context(), "GET", "/status", nil, &ready) == nil
 	})
 	var made struct{ SessionID string }
-	b.drive("open a window", func(ctx context.Context) error {
+	b.runDriver("open a window", func(ctx context.Context) error {
 		return w.call(ctx, "POST", "/session", map[string]any{"capabilities": map[string]any{"alwaysMatch": map[string]any{
 			"acceptInsecureCerts":      true,
 			"webkitgtk:browserOptions": map[string]any{"binary": program, "args": []string{"--automation", "--geometry=" + fmt.Sprintf("%dx%d", d.width, d.height)}},
 		}}}, &made)
 	})
-	w.session += "/session/" + made.SessionID
+	w.sessionURL += "/session/" + made.SessionID
 	t.Cleanup(func() { _ = w.call(context.WithoutCancel(t.Context()), "DELETE", "", nil, nil) })
 	return b
 }
@@ -122,11 +122,11 @@ func (w *webkit) touch(ctx context.Context, kind input.DispatchTouchEventType, a
 	return w.performActions(ctx, []any{inputSource("pointer", "mouse", map[string]any{"parameters": map[string]any{"pointerType": "mouse"}}, pointerSteps(kind, at[0])...)})
 }
 
-func (w *webkit) press(ctx context.Context, keys string) error {
+func (w *webkit) pressKeys(ctx context.Context, keys string) error {
 	return w.performActions(ctx, keyActions(keys))
 }
 
-func (w *webkit) write(ctx context.Context, text string) error { return w.press(ctx, text) }
+func (w *webkit) typeText(ctx context.Context, text string) error { return w.pressKeys(ctx, text) }
 
 func (w *webkit) performActions(ctx context.Context, actions []any) error {
 	return w.call(ctx, "POST", "/actions", map[string]any{"actions": actions}, nil)

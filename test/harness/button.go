@@ -4,9 +4,9 @@ import "image"
 
 // A primary button is a filled area in a saturated colour, in every theme. These are its minimum dimensions in pixels.
 const (
-	minButtonWidth  = 150
-	minButtonHeight = 12 // rows that contain no text
-	minSaturation   = 60 // minimum spread between the RGB channels, out of 255
+	minButtonWidth      = 150
+	minButtonHeight     = 12 // rows that contain no text
+	minButtonSaturation = 60 // minimum spread between the RGB channels, out of 255
 )
 
 // pixelRun is a horizontal run of pixels of one colour.
@@ -15,31 +15,31 @@ type pixelRun struct {
 	from, to int
 }
 
-// area counts the rows with the same run. They need not be adjacent, because a button's label interrupts them.
-type area struct {
-	rows        int
+// colourArea counts the rows with the same run. They need not be adjacent, because a button's label interrupts them.
+type colourArea struct {
+	rowCount    int
 	first, last int
 }
 
 // FindPrimaryButton returns the centre of the largest filled area in a saturated colour.
 func FindPrimaryButton(img *image.RGBA) (at image.Point, ok bool) {
-	areas := map[pixelRun]*area{}
+	areas := map[pixelRun]*colourArea{}
 	b := img.Bounds()
 	for y := b.Min.Y; y < b.Max.Y; y++ {
 		for _, r := range saturatedRuns(img, y) {
 			a := areas[r]
 			if a == nil || y-a.last > 80 {
-				a = &area{first: y}
+				a = &colourArea{first: y}
 				areas[r] = a
 			}
-			a.rows++
+			a.rowCount++
 			a.last = y
 		}
 	}
 	best := minButtonHeight - 1
 	for r, a := range areas {
-		if a.rows > best {
-			best, ok = a.rows, true
+		if a.rowCount > best {
+			best, ok = a.rowCount, true
 			at = image.Pt((r.from+r.to)/2, (a.first+a.last)/2)
 		}
 	}
@@ -69,5 +69,5 @@ func colourAt(img *image.RGBA, x, y int) [3]byte {
 }
 
 func isSaturated(c [3]byte) bool {
-	return int(max(c[0], c[1], c[2]))-int(min(c[0], c[1], c[2])) >= minSaturation
+	return int(max(c[0], c[1], c[2]))-int(min(c[0], c[1], c[2])) >= minButtonSaturation
 }

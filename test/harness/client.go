@@ -26,19 +26,19 @@ const programName = "phonghop-demo"
 
 // Client calls the server's public API as one user, like any other client.
 type Client struct {
-	Address  discovery.Address
-	pin      *keypin.Pin // trusts the key seen on first use
-	http     *http.Client
-	token    string
-	clientID string
+	Address      discovery.Address
+	keyPin       *keypin.Pin // trusts the key seen on first use
+	http         *http.Client
+	sessionToken string
+	clientID     string
 }
 
 // NewClient returns a client for the server at an address. It trusts the first key that it sees.
-func NewClient(at discovery.Address) *Client {
-	r := &Client{Address: at, pin: keypin.New(keypin.Fingerprint{}), clientID: uuid.NewString()}
+func NewClient(addr discovery.Address) *Client {
+	r := &Client{Address: addr, keyPin: keypin.New(keypin.Fingerprint{}), clientID: uuid.NewString()}
 	r.http = &http.Client{
 		Timeout:   time.Minute,
-		Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(r.pin), ForceAttemptHTTP2: true},
+		Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(r.keyPin), ForceAttemptHTTP2: true},
 	}
 	return r
 }
@@ -46,16 +46,16 @@ func NewClient(at discovery.Address) *Client {
 // NewSession returns a new client for the same server that is not signed in.
 func (r *Client) NewSession() *Client { return NewClient(r.Address) }
 
-// Call sends one request with JSON in and out; either may be nil. To upload a PDF pass a []byte, and to download a
-// file pass a *[]byte.
-func (r *Client) Call(ctx context.Context, method, path string, in, out any) (err error) {
+// Call sends one request with JSON bodies; reqBody and respBody may be nil. To upload a PDF pass a []byte, and to
+// download a file pass a *[]byte.
+func (r *Client) Call(ctx context.Context, method, path string, reqBody, respBody any) (err error) {
 	kind := "application/pdf"
-	sent, isFile := in.([]byte)
+	sent, isFile := reqBody.([]byte)
 	if !isFile {
 		kind = "application/json"
 	}
-	if !isFile && in != nil {
-		if sent, err = json.Marshal(in); err != nil {
+	if !isFile && reqBody != nil {
+		if sent, err = json.Marshal(reqBody); err != nil {
 			return err
 		}
 	}
@@ -65,8 +65,8 @@ func (r *Client) Call(ctx context.Context, method, path string, in, out any) (er
 	}
 	req.Header.Set("Content-Type", kind)
 	req.Header.Set("Accept-Language", "en")
-	if r.token != "" {
-		req.Header.Set("Authorization", "Bearer "+r.token)
+	if r.sessionToken != "" {
+		req.Header.Set("Authorization", "Bearer "+r.sessionToken)
 	}
 	res, err := r.http.Do(req)
 	if err != nil {
@@ -84,7 +84,7 @@ func (r *Client) Call(ctx context.Context, method, path string, in, out any) (er
 		}
 		return fmt.Errorf("%s %s: %s", method, path, res.Status)
 	}
-	switch out := out.(type) {
+	switch out := respBody.(type) {
 	case nil:
 	case *[]byte:
 		*out = answer
@@ -100,7 +100,7 @@ func (r *Client) SignIn(ctx context.Context, p Person) error {
 	err := r.Call(ctx, http.MethodPost, "/v1/sessions", protocol.SignInRequest{
 		Person: p.ID, PIN: p.PIN, Device: protocol.Device{ID: uuid.NewString(), Name: programName},
 	}, &s)
-	r.token = s.Token
+	r.sessionToken = s.Token
 	return err
 }
 
@@ -119,23 +119,23 @@ func (r *Client) PublishedMeeting(ctx context.Context) (string, error) {
 }
 
 // MeetingState returns the parts of a meeting that the signed-in user may read.
-func (r *Client) MeetingState(ctx context.Context, id string) (meeting.State, error) {
+func (r *Client) MeetingState(ctx context.Context, meetingID string) (meeting.State, error) {
 	var s meeting.State
 	var view protocol.MeetingView
-	if err := r.Call(ctx, http.MethodGet, "/v1/meetings/"+id, nil, &view); err != nil {
+	if err := r.Call(ctx, http.MethodGet, "/v1/meetings/"+meetingID, nil, &view); err != nil {
 		return s, err
 	}
 	for _, v := range view.Streams {
 		name, ok := protocol.ParseStream(v.Stream)
 		var err error
 		switch {
-		case !ok || name.Meeting != id:
+		case !ok || name.Meeting != meetingID:
 			continue
 		case name.Person != "":
 			s, err = s.RestoreInbox(meeting.PersonID(name.Person), v.Snapshot)
 		case name.Absence:
 			s, err = s.RestoreAbsences(v.Snapshot)
-		case name.Desk:
+		case name.Secretariat:
 			s, err = s.RestoreSecretariat(meeting.ItemID(name.Item), v.Snapshot)
 		case name.Item == "":
 			s, err = s.RestoreMeeting(v.Snapshot)
@@ -150,12 +150,12 @@ func (r *Client) MeetingState(ctx context.Context, id string) (meeting.State, er
 }
 
 // Do sends a command. On success its effect is durable.
-func (r *Client) Do(ctx context.Context, id string, c meeting.Command) error {
+func (r *Client) Do(ctx context.Context, meetingID string, c meeting.Command) error {
 	body, err := meeting.EncodeCommand(c)
 	if err != nil {
 		return err
 	}
-	err = r.Call(ctx, http.MethodPost, "/v1/meetings/"+id+"/commands", protocol.CommandRequest{
+	err = r.Call(ctx, http.MethodPost, "/v1/meetings/"+meetingID+"/commands", protocol.CommandRequest{
 		Client: r.clientID, Command: uuid.NewString(), Body: body,
 	}, nil)
 	if err != nil {
@@ -166,19 +166,19 @@ func (r *Client) Do(ctx context.Context, id string, c meeting.Command) error {
 
 // StartPresenting opens the sitting, starts the item, makes the chair its presenter and shows a position. The client
 // must be signed in as the chair.
-func (r *Client) StartPresenting(ctx context.Context, id string, item meeting.ItemID, chair Person, place meeting.PageRef) error {
-	return r.DoAll(ctx, id,
+func (r *Client) StartPresenting(ctx context.Context, meetingID string, item meeting.ItemID, chair Person, page meeting.PageRef) error {
+	return r.DoAll(ctx, meetingID,
 		meeting.OpenSitting{},
 		meeting.SetItemState{Item: item, To: meeting.Running},
 		meeting.GivePresenter{Item: item, To: meeting.PersonID(chair.ID)},
-		meeting.ShowPage{Item: item, PageRef: place},
+		meeting.ShowPage{Item: item, PageRef: page},
 	)
 }
 
 // DoAll sends commands in order and stops at the first error.
-func (r *Client) DoAll(ctx context.Context, id string, all ...meeting.Command) error {
-	for _, c := range all {
-		if err := r.Do(ctx, id, c); err != nil {
+func (r *Client) DoAll(ctx context.Context, meetingID string, commands ...meeting.Command) error {
+	for _, c := range commands {
+		if err := r.Do(ctx, meetingID, c); err != nil {
 			return err
 		}
 	}
@@ -193,20 +193,20 @@ type FollowerWatcher struct {
 }
 
 // WatchFollowers opens a socket and subscribes to the item's stream.
-func (r *Client) WatchFollowers(ctx context.Context, id, item string) (*FollowerWatcher, error) {
-	d := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(r.pin), HandshakeTimeout: protocol.HelloTimeout}
+func (r *Client) WatchFollowers(ctx context.Context, meetingID, item string) (*FollowerWatcher, error) {
+	d := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(r.keyPin), HandshakeTimeout: protocol.HelloTimeout}
 	ws, res, err := d.DialContext(ctx, strings.Replace(r.Address.URL(), "https:", "wss:", 1)+"/v1/socket",
-		http.Header{"Authorization": {"Bearer " + r.token}})
+		http.Header{"Authorization": {"Bearer " + r.sessionToken}})
 	if res != nil {
 		defer func() { _ = res.Body.Close() }()
 	}
 	if err != nil {
 		return nil, fmt.Errorf("socket: %w", err)
 	}
-	stream := protocol.ItemStream(id, item)
+	stream := protocol.ItemStream(meetingID, item)
 	if err := ws.WriteJSON(protocol.Message{
 		Type: protocol.TypeHello, Version: protocol.Version, Client: r.clientID, Program: programName,
-		Streams: []protocol.Position{{Stream: protocol.MeetingStream(id)}, {Stream: stream}},
+		Streams: []protocol.Position{{Stream: protocol.MeetingStream(meetingID)}, {Stream: stream}},
 	}); err != nil {
 		return nil, fmt.Errorf("socket: %w", err)
 	}
@@ -238,4 +238,4 @@ func (f *FollowerWatcher) Close() {
 }
 
 // FingerprintCode returns the server's key fingerprint in the short form that users compare.
-func (r *Client) FingerprintCode() string { return r.pin.Fingerprint().Code() }
+func (r *Client) FingerprintCode() string { return r.keyPin.Fingerprint().Code() }

@@ -39,9 +39,9 @@ type Env struct {
 	API    *Client  // set by StartServer
 	Server *Process
 
-	listen   string
-	announce bool
-	started  []*Process
+	listenAddr    string
+	advertiseMDNS bool
+	processes     []*Process
 }
 
 func (h *Env) logf(format string, args ...any) {
@@ -61,12 +61,12 @@ type WindowSpec struct {
 	InputMethod InputMethod
 }
 
-// CreateSample creates the sample data directory and sets People. more holds extra arguments for `phonghop-server
+// CreateSample creates the sample data directory and sets People. extraArgs holds extra arguments for `phonghop-server
 // demo`.
-func (h *Env) CreateSample(ctx context.Context, more ...string) error {
+func (h *Env) CreateSample(ctx context.Context, extraArgs ...string) error {
 	ctx, cancel := context.WithTimeout(ctx, 5*h.StepTimeout)
 	defer cancel()
-	cmd := command(ctx, filepath.Join(h.BinDir, "phonghop-server"), append([]string{"demo", "--data", h.DataDir(), "--json"}, more...)...)
+	cmd := command(ctx, filepath.Join(h.BinDir, "phonghop-server"), append([]string{"demo", "--data", h.DataDir(), "--json"}, extraArgs...)...)
 	cmd.Stderr = os.Stderr
 	out, err := cmd.Output()
 	if err != nil {
@@ -81,27 +81,27 @@ func (h *Env) CreateSample(ctx context.Context, more ...string) error {
 // DataDir returns the server's data directory.
 func (h *Env) DataDir() string { return filepath.Join(h.Dir, "room") }
 
-// PersonFor returns the sample user that s selects.
-func (h *Env) PersonFor(s WindowSpec) (Person, error) {
-	n := s.Index
+// PersonFor returns the sample user that spec selects.
+func (h *Env) PersonFor(spec WindowSpec) (Person, error) {
+	n := spec.Index
 	for _, p := range h.People {
-		if p.Role == s.Role {
+		if p.Role == spec.Role {
 			if n == 0 {
 				return p, nil
 			}
 			n--
 		}
 	}
-	return Person{}, fmt.Errorf("the sample has no %s number %d", s.Role, s.Index+1)
+	return Person{}, fmt.Errorf("the sample has no %s number %d", spec.Role, spec.Index+1)
 }
 
 // StartServer starts the server and waits until it is healthy. Port 0 selects a free port.
-func (h *Env) StartServer(ctx context.Context, listen string, announce bool) error {
-	host, port, err := h.freePort(ctx, listen)
+func (h *Env) StartServer(ctx context.Context, listenAddr string, announce bool) error {
+	host, port, err := h.freePort(ctx, listenAddr)
 	if err != nil {
 		return err
 	}
-	h.listen, h.announce = net.JoinHostPort(host, port), announce
+	h.listenAddr, h.advertiseMDNS = net.JoinHostPort(host, port), announce
 	number, err := strconv.ParseUint(port, 10, 16)
 	if err != nil {
 		return err
@@ -112,8 +112,8 @@ func (h *Env) StartServer(ctx context.Context, listen string, announce bool) err
 
 // RestartServer starts the server at its previous address, e.g. after a kill, and waits until it is healthy.
 func (h *Env) RestartServer(ctx context.Context) (err error) {
-	args := []string{"serve", "--data", h.DataDir(), "--listen", h.listen, "--backups", "-"} // test data needs no backups
-	if !h.announce {
+	args := []string{"serve", "--data", h.DataDir(), "--listen", h.listenAddr, "--backups", "-"} // test data needs no backups
+	if !h.advertiseMDNS {
 		args = append(args, "--no-mdns")
 	}
 	if h.Server, err = h.Start("server", filepath.Join(h.BinDir, "phonghop-server"), args, os.Environ()); err != nil {
@@ -130,14 +130,14 @@ func (h *Env) RestartServer(ctx context.Context) (err error) {
 }
 
 // freePort returns the requested port if it is free, otherwise another one.
-func (h *Env) freePort(ctx context.Context, listen string) (host, port string, err error) {
-	if host, _, err = net.SplitHostPort(listen); err != nil {
+func (h *Env) freePort(ctx context.Context, listenAddr string) (host, port string, err error) {
+	if host, _, err = net.SplitHostPort(listenAddr); err != nil {
 		return "", "", err
 	}
 	var lc net.ListenConfig
-	l, err := lc.Listen(ctx, "tcp", listen)
+	l, err := lc.Listen(ctx, "tcp", listenAddr)
 	if err != nil {
-		h.logf("%s is taken; using another port", listen)
+		h.logf("%s is taken; using another port", listenAddr)
 		if l, err = lc.Listen(ctx, "tcp", net.JoinHostPort(host, "0")); err != nil {
 			return "", "", err
 		}
@@ -146,40 +146,40 @@ func (h *Env) freePort(ctx context.Context, listen string) (host, port string, e
 	return host, port, errors.Join(err, l.Close())
 }
 
-// StartClient starts a client that is signed in as the user of s.
-func (h *Env) StartClient(s WindowSpec, env []string) (*Process, error) {
-	p, err := h.PersonFor(s)
+// StartClient starts a client that is signed in as the user that spec selects.
+func (h *Env) StartClient(spec WindowSpec, env []string) (*Process, error) {
+	p, err := h.PersonFor(spec)
 	if err != nil {
 		return nil, err
 	}
 	at := h.API.Address
-	at.Fingerprint = h.API.pin.Fingerprint()
-	args := []string{"--server", at.JoinURL(), "--as", p.ID, "--data", filepath.Join(h.Dir, s.Name)}
-	if s.Role == "projector" {
+	at.Fingerprint = h.API.keyPin.Fingerprint()
+	args := []string{"--server", at.JoinURL(), "--as", p.ID, "--data", filepath.Join(h.Dir, spec.Name)}
+	if spec.Role == "projector" {
 		args = append(args, "--projector")
 	}
-	return h.Start(s.Name, filepath.Join(h.BinDir, "phonghop"), args, append(slices.Clone(env), "PHONGHOP_PIN="+p.PIN))
+	return h.Start(spec.Name, filepath.Join(h.BinDir, "phonghop"), args, append(slices.Clone(env), "PHONGHOP_PIN="+p.PIN))
 }
 
 // WaitFor polls a condition until it holds. It fails after StepTimeout, if the condition returns an error, or if a
 // started process exits.
-func (h *Env) WaitFor(ctx context.Context, what string, condition func(context.Context) (bool, error)) error {
+func (h *Env) WaitFor(ctx context.Context, description string, condition func(context.Context) (bool, error)) error {
 	ctx, cancel := context.WithTimeout(ctx, h.StepTimeout)
 	defer cancel()
 	for {
 		ok, err := condition(ctx)
 		if err != nil {
-			return fmt.Errorf("%s: %w", what, err)
+			return fmt.Errorf("%s: %w", description, err)
 		}
 		if ok {
 			return nil
 		}
 		if p := h.FirstExited(); p != nil {
-			return fmt.Errorf("%s: %s exited (%w)\n%s", what, p.Name, p.Err, p.LogTail())
+			return fmt.Errorf("%s: %s exited (%w)\n%s", description, p.Name, p.Err, p.LogTail())
 		}
 		select {
 		case <-ctx.Done():
-			return fmt.Errorf("%s: timed out after %v%s", what, h.StepTimeout, h.dumpGoroutines())
+			return fmt.Errorf("%s: timed out after %v%s", description, h.StepTimeout, h.dumpGoroutines())
 		case <-time.After(150 * time.Millisecond):
 		}
 	}

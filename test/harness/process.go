@@ -19,10 +19,10 @@ const stopTimeout = 20 * time.Second
 
 // Process is a child process.
 type Process struct {
-	Name string
-	Log  string        // path of the file with its output
-	Done chan struct{} // closed when it has exited
-	Err  error         // exit error; read it only after Done
+	Name    string
+	LogPath string        // path of the file with its output
+	Done    chan struct{} // closed when it has exited
+	Err     error         // exit error; read it only after Done
 
 	cmd    *exec.Cmd
 	killed bool // by Kill
@@ -35,12 +35,12 @@ func command(ctx context.Context, path string, args ...string) *exec.Cmd {
 
 // Start starts a program and writes its output to a log file.
 func (h *Env) Start(name, path string, args, env []string) (*Process, error) {
-	p := &Process{Name: name, Log: filepath.Join(h.Dir, name+".log"), Done: make(chan struct{})}
-	out, err := os.Create(p.Log)
+	p := &Process{Name: name, LogPath: filepath.Join(h.Dir, name+".log"), Done: make(chan struct{})}
+	out, err := os.Create(p.LogPath)
 	if err != nil {
 		return nil, err
 	}
-	// StopAll stops processes in order, so no context may cancel this one.
+	// StopAll stops processes in order, so this command must not be cancelled by a context.
 	p.cmd = command(context.Background(), path, args...)
 	p.cmd.Env, p.cmd.Stdout, p.cmd.Stderr = env, out, out
 	err = p.cmd.Start()
@@ -51,13 +51,13 @@ func (h *Env) Start(name, path string, args, env []string) (*Process, error) {
 		p.Err = p.cmd.Wait()
 		close(p.Done)
 	}()
-	h.started = append(h.started, p)
+	h.processes = append(h.processes, p)
 	return p, nil
 }
 
 // FirstExited returns a process that exited without being killed on purpose, or nil.
 func (h *Env) FirstExited() *Process {
-	for _, p := range h.started {
+	for _, p := range h.processes {
 		if p.killed {
 			continue
 		}
@@ -79,12 +79,12 @@ func (h *Env) dumpGoroutines() string {
 	if !h.DumpOnTimeout {
 		return ""
 	}
-	for _, p := range h.started {
+	for _, p := range h.processes {
 		_ = p.cmd.Process.Signal(syscall.SIGQUIT) // a Go program prints its goroutines and exits
 	}
 	var b strings.Builder
 	b.WriteByte('\n')
-	for _, p := range h.started {
+	for _, p := range h.processes {
 		select {
 		case <-p.Done:
 		case <-time.After(2 * time.Second):
@@ -97,7 +97,7 @@ func (h *Env) dumpGoroutines() string {
 // Crashed returns the processes that panicked, including during shutdown.
 func (h *Env) Crashed() (out []*Process) {
 	const panicStatus = 2 // exit status of a Go panic
-	for _, p := range h.started {
+	for _, p := range h.processes {
 		var exit *exec.ExitError
 		if !p.killed && errors.As(p.Err, &exit) && exit.ExitCode() == panicStatus {
 			out = append(out, p)
@@ -108,7 +108,7 @@ func (h *Env) Crashed() (out []*Process) {
 
 // StopAll stops all processes, in reverse order of starting.
 func (h *Env) StopAll() {
-	for _, p := range slices.Backward(h.started) {
+	for _, p := range slices.Backward(h.processes) {
 		p.Stop()
 	}
 }
@@ -131,7 +131,7 @@ func (p *Process) Stop() {
 // LogTail returns the last 16 KiB of the process's output, indented.
 func (p *Process) LogTail() string {
 	const maxBytes = 16 << 10
-	f, err := os.Open(p.Log)
+	f, err := os.Open(p.LogPath)
 	if err != nil {
 		return err.Error()
 	}

@@ -17,8 +17,8 @@ import (
 
 // Screen is a virtual X display whose window manager maximises its only window.
 type Screen struct {
-	Spec WindowSpec
-	Last *image.RGBA // the latest screenshot
+	Spec           WindowSpec
+	LastScreenshot *image.RGBA // the latest screenshot
 
 	display string
 }
@@ -40,18 +40,18 @@ func CheckScreenTools() error {
 	return nil
 }
 
-// NewScreen starts a virtual screen of the size given in s.
-func (h *Env) NewScreen(ctx context.Context, s WindowSpec) (*Screen, error) {
+// NewScreen starts a virtual screen of the size given in spec.
+func (h *Env) NewScreen(ctx context.Context, spec WindowSpec) (*Screen, error) {
 	// Xvfb picks a free display number and prints it, so parallel tests never collide.
-	p, err := h.Start("screen of "+s.Name, "Xvfb", []string{
-		"-displayfd", "1", "-screen", "0", fmt.Sprintf("%dx%dx24", s.Width, s.Height), "-nolisten", "tcp", "-noreset",
+	p, err := h.Start("screen of "+spec.Name, "Xvfb", []string{
+		"-displayfd", "1", "-screen", "0", fmt.Sprintf("%dx%dx24", spec.Width, spec.Height), "-nolisten", "tcp", "-noreset",
 	}, os.Environ())
 	if err != nil {
 		return nil, err
 	}
-	sc := &Screen{Spec: s}
+	sc := &Screen{Spec: spec}
 	err = h.WaitFor(ctx, p.Name+" is ready", func(context.Context) (bool, error) {
-		text, err := os.ReadFile(p.Log)
+		text, err := os.ReadFile(p.LogPath)
 		for line := range strings.Lines(string(text)) {
 			if n, err := strconv.Atoi(strings.TrimSuffix(line, "\n")); err == nil && strings.HasSuffix(line, "\n") {
 				sc.display = ":" + strconv.Itoa(n)
@@ -66,7 +66,7 @@ func (h *Env) NewScreen(ctx context.Context, s WindowSpec) (*Screen, error) {
 	if err := os.WriteFile(config, []byte(openboxConfig), 0o600); err != nil {
 		return nil, err
 	}
-	_, err = h.Start("window manager of "+s.Name, "openbox", []string{"--config-file", config}, sc.Env())
+	_, err = h.Start("window manager of "+spec.Name, "openbox", []string{"--config-file", config}, sc.Env())
 	return sc, err
 }
 
@@ -103,7 +103,7 @@ func (s *Screen) Screenshot(ctx context.Context) (*image.RGBA, error) {
 	return rgba, nil
 }
 
-// SaveScreenshot writes Last to a PNG file named after the window and the step.
+// SaveScreenshot writes LastScreenshot to a PNG file named after the window and the step.
 func (s *Screen) SaveScreenshot(folder, step string) (err error) {
 	f, err := os.Create(filepath.Join(folder, s.Spec.Name+step+".png"))
 	if err != nil {
@@ -114,7 +114,7 @@ func (s *Screen) SaveScreenshot(folder, step string) (err error) {
 			err = e
 		}
 	}()
-	return encodePNG(f, s.Last)
+	return encodePNG(f, s.LastScreenshot)
 }
 
 func encodePNG(w io.Writer, img image.Image) error {
@@ -122,10 +122,10 @@ func encodePNG(w io.Writer, img image.Image) error {
 	return e.Encode(w, img)
 }
 
-// An image outside these limits counts as blank.
+// A screenshot counts as blank if it has too few colours or one colour covers almost all of it.
 const (
-	minColours       = 40    // distinct colours
-	maxDominantShare = 0.995 // share of the most frequent colour
+	minContentColours      = 40    // distinct colours
+	maxDominantColourShare = 0.995 // share of the most frequent colour
 )
 
 // HasContent reports whether the image is not blank.
@@ -137,7 +137,7 @@ func HasContent(img *image.RGBA) bool {
 		count[c]++
 		best = max(best, count[c])
 	}
-	return len(count) >= minColours && float64(best) <= maxDominantShare*float64(len(img.Pix)/4)
+	return len(count) >= minContentColours && float64(best) <= maxDominantColourShare*float64(len(img.Pix)/4)
 }
 
 // DiffRatio returns the share of pixels (0 to 1) in which two images clearly differ. It returns 1 if their sizes

@@ -13,7 +13,7 @@ var (
 	grey = color.RGBA{40, 44, 50, 255}
 )
 
-func filled(c color.Color) *image.RGBA {
+func filledImage(c color.Color) *image.RGBA {
 	img := image.NewRGBA(image.Rect(0, 0, 640, 400))
 	fill(img, img.Bounds(), c)
 	return img
@@ -24,7 +24,7 @@ func fill(img *image.RGBA, r image.Rectangle, c color.Color) {
 }
 
 func TestHasContent(t *testing.T) {
-	img := filled(dark)
+	img := filledImage(dark)
 	if HasContent(img) {
 		t.Error("an image of one colour counts as content")
 	}
@@ -41,7 +41,7 @@ func TestHasContent(t *testing.T) {
 }
 
 func TestDiffRatio(t *testing.T) {
-	a, b := filled(dark), filled(dark)
+	a, b := filledImage(dark), filledImage(dark)
 	if d := DiffRatio(a, b); d != 0 {
 		t.Errorf("equal images: got %v, want 0", d)
 	}
@@ -59,7 +59,7 @@ func TestDiffRatio(t *testing.T) {
 }
 
 func TestFindPrimaryButton(t *testing.T) {
-	img := filled(dark)
+	img := filledImage(dark)
 	// Neither a card nor the border of the selected card is a button.
 	fill(img, image.Rect(10, 10, 400, 100), blue)
 	fill(img, image.Rect(12, 12, 398, 98), grey)

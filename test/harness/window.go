@@ -40,30 +40,30 @@ type Element struct {
 func (t Element) Centre() image.Point { return image.Pt(t.X+t.W/2, t.Y+t.H/2) }
 
 // OpenWindow starts a client on a new screen and waits until it shows something. Without args it is signed in as the
-// user of s; otherwise it gets only args.
-func (h *Env) OpenWindow(ctx context.Context, s WindowSpec, args ...string) (*Window, error) {
-	sc, err := h.NewScreen(ctx, s)
+// user that spec selects; otherwise it gets only args.
+func (h *Env) OpenWindow(ctx context.Context, spec WindowSpec, args ...string) (*Window, error) {
+	sc, err := h.NewScreen(ctx, spec)
 	if err != nil {
 		return nil, err
 	}
-	w := &Window{Screen: sc, testEnv: h, inspectSocket: filepath.Join(h.Dir, s.Name+".inspect")}
-	// Each client has its own settings.
+	w := &Window{Screen: sc, testEnv: h, inspectSocket: filepath.Join(h.Dir, spec.Name+".inspect")}
+	// Give each client its own settings directory.
 	env := sc.Env()
-	if s.InputMethod != "" {
-		if env, err = h.startInputMethod(ctx, sc, s.InputMethod); err != nil {
+	if spec.InputMethod != "" {
+		if env, err = h.startInputMethod(ctx, sc, spec.InputMethod); err != nil {
 			return nil, err
 		}
 	}
-	w.env = append(env, "PHONGHOP_INSPECT_SOCKET="+w.inspectSocket, "XDG_CONFIG_HOME="+filepath.Join(h.Dir, s.Name+".config"))
+	w.env = append(env, "PHONGHOP_INSPECT_SOCKET="+w.inspectSocket, "XDG_CONFIG_HOME="+filepath.Join(h.Dir, spec.Name+".config"))
 	if args == nil {
-		w.Client, err = h.StartClient(s, w.env)
+		w.Client, err = h.StartClient(spec, w.env)
 	} else {
-		w.Client, err = h.Start(s.Name, filepath.Join(h.BinDir, "phonghop"), args, w.env)
+		w.Client, err = h.Start(spec.Name, filepath.Join(h.BinDir, "phonghop"), args, w.env)
 	}
 	if err != nil {
 		return nil, err
 	}
-	return w, h.WaitFor(ctx, s.Name+" shows something", func(ctx context.Context) (bool, error) {
+	return w, h.WaitFor(ctx, spec.Name+" shows something", func(ctx context.Context) (bool, error) {
 		elements, err := w.Elements(ctx)
 		return err == nil && len(elements) > 0, nil
 	})
@@ -255,10 +255,10 @@ func (w *Window) Type(ctx context.Context, text string) error {
 func isCapital(r rune) bool { return r >= 'A' && r <= 'Z' }
 
 // Drag drags the pointer through the points in small steps.
-func (w *Window) Drag(ctx context.Context, along ...image.Point) error {
-	args := []string{"mousemove", strconv.Itoa(along[0].X), strconv.Itoa(along[0].Y), "mousedown", "1"}
-	for i := 1; i < len(along); i++ {
-		from, to := along[i-1], along[i]
+func (w *Window) Drag(ctx context.Context, points ...image.Point) error {
+	args := []string{"mousemove", strconv.Itoa(points[0].X), strconv.Itoa(points[0].Y), "mousedown", "1"}
+	for i := 1; i < len(points); i++ {
+		from, to := points[i-1], points[i]
 		const steps = 8
 		for n := 1; n <= steps; n++ {
 			p := from.Add(to.Sub(from).Mul(n).Div(steps))

@@ -18,10 +18,10 @@ import (
 // arrivalPlan describes new devices that join a meeting. They run in a separate low-priority process, because real
 // devices bring their own CPUs and take none from those already connected.
 type arrivalPlan struct {
-	At      string         `json:"at"`
-	Meeting string         `json:"meeting"` // "" when the target is the baseline server
-	Over    time.Duration  `json:"over"`
-	People  []arrivingUser `json:"people"`
+	ServerAddr string         `json:"at"`
+	MeetingID  string         `json:"meeting"` // "" when the target is the baseline server
+	Duration   time.Duration  `json:"over"`
+	People     []arrivingUser `json:"people"`
 }
 
 type arrivingUser struct {
@@ -31,15 +31,15 @@ type arrivingUser struct {
 
 // arrivalResult is the outcome of an arrivalPlan.
 type arrivalResult struct {
-	Took time.Duration `json:"took"`
-	Err  string        `json:"err,omitempty"`
+	Elapsed time.Duration `json:"took"`
+	Err     string        `json:"err,omitempty"`
 }
 
 func (a arrivalResult) result() (time.Duration, error) {
 	if a.Err != "" {
 		return 0, errors.New(a.Err)
 	}
-	return a.Took, nil
+	return a.Elapsed, nil
 }
 
 // startArrivals starts the arrivals process. done reports how long it took until the last device had the meeting. The
@@ -69,7 +69,7 @@ func (r *benchRun) startArrivals(ctx context.Context, plan arrivalPlan) (done <-
 		return nil, nil, err
 	}
 	leave = func() { _, _ = in.Close(), cmd.Wait() }
-	for _, p := range r.room.people[:r.devices] {
+	for _, p := range r.room.people[:r.deviceCount] {
 		plan.People = append(plan.People, arrivingUser{p.id, p.token})
 	}
 	if err := json.NewEncoder(in).Encode(plan); err != nil {
@@ -95,19 +95,19 @@ func runArrivals(in io.Reader, out io.Writer) error {
 	if err := from.Decode(&plan); err != nil {
 		return err
 	}
-	at, err := discovery.ParseAddress(plan.At)
+	at, err := discovery.ParseAddress(plan.ServerAddr)
 	if err != nil {
 		return err
 	}
-	c := &testRoom{api: harness.NewClient(at), key: keypin.New(keypin.Fingerprint{})}
+	c := &testRoom{api: harness.NewClient(at), keyPin: keypin.New(keypin.Fingerprint{})}
 	all := make([]*device, len(plan.People))
 	defer func() { closeAll(all) }()
 	begin := time.Now()
-	_, err = spreadOver(len(all), plan.Over, func(i int) (_ time.Duration, err error) {
-		all[i], err = c.join(context.Background(), person{id: plan.People[i].ID, token: plan.People[i].Token}, plan.Meeting, nil)
+	_, err = spreadOver(len(all), plan.Duration, func(i int) (_ time.Duration, err error) {
+		all[i], err = c.join(context.Background(), person{id: plan.People[i].ID, token: plan.People[i].Token}, plan.MeetingID, nil)
 		return 0, err
 	})
-	a := arrivalResult{Took: time.Since(begin)}
+	a := arrivalResult{Elapsed: time.Since(begin)}
 	if err != nil {
 		a.Err = err.Error()
 	}

@@ -10,35 +10,35 @@ import (
 	"github.com/gorilla/websocket"
 )
 
-// bareServer is the baseline server: it syncs each message to disk, then sends it to all clients.
-type bareServer struct {
-	mu     sync.Mutex
-	queues map[*websocket.Conn]chan *websocket.PreparedMessage
-	disk   *os.File
-	offset int64
+// baselineServer is a minimal server for comparison: it syncs each message to disk, then sends it to all clients.
+type baselineServer struct {
+	mu        sync.Mutex
+	queues    map[*websocket.Conn]chan *websocket.PreparedMessage
+	logFile   *os.File
+	logOffset int64
 }
 
-// bareLogSize is the size of the circular log. Overwriting a preallocated file is the cheapest durable write.
-const bareLogSize = 1 << 20
+// baselineLogBytes is the size of the circular log. Overwriting a preallocated file is the cheapest durable write.
+const baselineLogBytes = 1 << 20
 
-// serveBare runs the bare server with the certificate in folder.
-func serveBare(address, folder string) error {
+// runBaselineServer runs the baseline server with the certificate in folder.
+func runBaselineServer(address, folder string) error {
 	f, err := os.Create(filepath.Join(folder, "bare.log")) //nolint:gosec // its own temporary directory
 	if err != nil {
 		return err
 	}
-	if _, err := f.Write(make([]byte, bareLogSize)); err != nil {
+	if _, err := f.Write(make([]byte, baselineLogBytes)); err != nil {
 		return err
 	}
 	if err := f.Sync(); err != nil {
 		return err
 	}
-	s := &http.Server{Addr: address, Handler: &bareServer{queues: map[*websocket.Conn]chan *websocket.PreparedMessage{}, disk: f}, ReadHeaderTimeout: 10 * time.Second}
+	s := &http.Server{Addr: address, Handler: &baselineServer{queues: map[*websocket.Conn]chan *websocket.PreparedMessage{}, logFile: f}, ReadHeaderTimeout: 10 * time.Second}
 	return s.ListenAndServeTLS(filepath.Join(folder, "cert.pem"), filepath.Join(folder, "key.pem"))
 }
 
 // ServeHTTP implements http.Handler.
-func (f *bareServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+func (f *baselineServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if !websocket.IsWebSocketUpgrade(r) {
 		return // an empty response
 	}
@@ -73,18 +73,18 @@ func (f *bareServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	_ = ws.Close()
 }
 
-func (f *bareServer) broadcast(kind int, data []byte) error {
+func (f *baselineServer) broadcast(kind int, data []byte) error {
 	m, err := websocket.NewPreparedMessage(kind, data)
 	if err != nil {
 		return err
 	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if _, err := f.disk.WriteAt(data, f.offset); err != nil {
+	if _, err := f.logFile.WriteAt(data, f.logOffset); err != nil {
 		return err
 	}
-	f.offset = (f.offset + int64(len(data))) % (bareLogSize - 1<<16)
-	if err := datasync(f.disk); err != nil {
+	f.logOffset = (f.logOffset + int64(len(data))) % (baselineLogBytes - 1<<16)
+	if err := datasync(f.logFile); err != nil {
 		return err
 	}
 	for _, out := range f.queues {

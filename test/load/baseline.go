@@ -7,16 +7,16 @@ import (
 	"github.com/gorilla/websocket"
 )
 
-// Baselines: the least that this machine needs for an operation, measured with the bare server.
+// This file measures the minimum time that this machine needs for each operation, using the baseline server.
 
-// echoClient sends messages to the bare server and gets each back once it is on disk.
+// echoClient sends messages to the baseline server and gets each back once it is on disk.
 type echoClient struct {
 	*peer
 	ws *websocket.Conn
 }
 
 func (t *peerSet) startEcho(ctx context.Context) (*echoClient, error) {
-	p := barePeer(t.dir)
+	p := baselinePeer(t.dir)
 	if err := t.start(ctx, p); err != nil {
 		return nil, err
 	}
@@ -29,8 +29,8 @@ func (t *peerSet) startEcho(ctx context.Context) (*echoClient, error) {
 }
 
 // roundTrips sends n messages of the given size, one at a time, and returns their latencies.
-func (e *echoClient) roundTrips(bytes, n int) (elapsed latencies, err error) {
-	data := make([]byte, bytes)
+func (e *echoClient) roundTrips(messageBytes, n int) (elapsed latencies, err error) {
+	data := make([]byte, messageBytes)
 	for range n {
 		at := time.Now()
 		if err := e.ws.WriteMessage(websocket.BinaryMessage, data); err != nil {
@@ -49,7 +49,7 @@ func (e *echoClient) close() {
 	e.process.Kill()
 }
 
-// baselineCPU returns the bare server's CPU time for one durable command and its answer.
+// baselineCPU returns the baseline server's CPU time for one durable command and its answer.
 func (r *benchRun) baselineCPU(ctx context.Context) (Measurement, error) {
 	const turn, commands = 250, 2000
 	e, err := r.peers.startEcho(ctx)
@@ -62,7 +62,7 @@ func (r *benchRun) baselineCPU(ctx context.Context) (Measurement, error) {
 	return Measurement{(cpuSeconds(e.process) - before) * 1000 / commands, "ms"}, err
 }
 
-// baselineLatencies returns the bare server's latencies for durable writes of the size of a stroke.
+// baselineLatencies returns the baseline server's latencies for durable writes of the size of a stroke.
 func (r *benchRun) baselineLatencies(ctx context.Context, commands int) (latencies, error) {
 	const stroke = 600
 	e, err := r.peers.startEcho(ctx)
@@ -73,14 +73,14 @@ func (r *benchRun) baselineLatencies(ctx context.Context, commands int) (latenci
 	return e.roundTrips(stroke, commands)
 }
 
-// baselineArrival returns how long all devices take to connect to the bare server.
-func (r *benchRun) baselineArrival(ctx context.Context, over time.Duration) (time.Duration, error) {
-	p := barePeer(r.peers.dir)
+// baselineArrival returns how long all devices take to connect to the baseline server.
+func (r *benchRun) baselineArrival(ctx context.Context, period time.Duration) (time.Duration, error) {
+	p := baselinePeer(r.peers.dir)
 	if err := r.peers.start(ctx, p); err != nil {
 		return 0, err
 	}
 	defer p.process.Kill()
-	arrived, leave, err := r.startArrivals(ctx, arrivalPlan{At: "https://" + p.address, Over: over})
+	arrived, leave, err := r.startArrivals(ctx, arrivalPlan{ServerAddr: "https://" + p.address, Duration: period})
 	if err != nil {
 		return 0, err
 	}

@@ -20,21 +20,21 @@ import (
 
 // benchRun is the state of one run: the room and the programs that it is compared with.
 type benchRun struct {
-	room        *testRoom
-	peers       *peerSet
-	installed   map[string]bool // by name of the compared program
-	devices     int             // maximum number of devices
-	rounds      int             // repetitions of each fast measurement
-	oldMeetings int             // number of old meetings for benchGrowth
-	idleTime    time.Duration   // wait before measuring memory a second time; 0 skips that
-	lowPriority bool            // arriving devices use only idle CPU time, and starve on a busy machine
-	logf        func(string, ...any)
+	room            *testRoom
+	peers           *peerSet
+	installedPeers  map[string]bool // by name of the compared program
+	deviceCount     int             // maximum number of devices
+	rounds          int             // repetitions of each fast measurement
+	oldMeetingCount int             // number of old meetings for benchGrowth
+	idleTime        time.Duration   // wait before measuring memory a second time; 0 skips that
+	lowPriority     bool            // arriving devices use only idle CPU time, and starve on a busy machine
+	logf            func(string, ...any)
 }
 
 // benchmark is a named measurement.
 type benchmark struct {
 	name string
-	do   func(*benchRun, context.Context) ([]Row, error)
+	run  func(*benchRun, context.Context) ([]Row, error)
 }
 
 // formerBenchmarkNames are still accepted by -only.
@@ -58,17 +58,17 @@ func (r *benchRun) benchPageTurns(ctx context.Context) (rows []Row, err error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, n := range slices.Compact([]int{min(20, r.devices), min(100, r.devices), r.devices}) {
+	for _, n := range slices.Compact([]int{min(20, r.deviceCount), min(100, r.deviceCount), r.deviceCount}) {
 		id, err := r.room.createMeeting(ctx, n)
 		if err != nil {
 			return rows, err
 		}
-		if n >= min(100, r.devices) {
+		if n >= min(100, r.deviceCount) {
 			cost, err := r.measureCommandCPU(ctx, id)
 			if err != nil {
 				return rows, err
 			}
-			rows = append(rows, costRows(n, cost, baseline)...)
+			rows = append(rows, cpuCostRows(n, cost, baseline)...)
 		}
 		ours, err := r.newBroadcasterWithMemory(ctx, id, n)
 		if err != nil {
@@ -91,12 +91,12 @@ func (r *benchRun) benchPageTurns(ctx context.Context) (rows []Row, err error) {
 		if err != nil {
 			return rows, err
 		}
-		rows = append(rows, turnRows(n, targets, n == r.devices)...)
+		rows = append(rows, pageTurnRows(n, targets, n == r.deviceCount)...)
 	}
 	return rows, nil
 }
 
-func costRows(n int, cost, baseline Measurement) []Row {
+func cpuCostRows(n int, cost, baseline Measurement) []Row {
 	label := fmt.Sprintf("CPU time of a page turn with %d participants, nobody connected", n)
 	rows := []Row{newRow(label, cost, "target", Measurement{0.3, "ms"}, 1)}
 	if baseline.Value > 0 { // if the system reports CPU time
@@ -105,13 +105,13 @@ func costRows(n int, cost, baseline Measurement) []Row {
 	return rows
 }
 
-// turnRows compares our server, the first broadcaster, with each of the others.
-func turnRows(n int, targets []*broadcaster, withMemory bool) (rows []Row) {
+// pageTurnRows compares our server, the first broadcaster, with each of the others.
+func pageTurnRows(n int, targets []*broadcaster, withMemory bool) (rows []Row) {
 	ours := targets[0]
 	for i, f := range targets[1:] {
 		limit := 1.0
 		if i == 0 {
-			limit = 1.3 // relative to the bare server
+			limit = 1.3 // relative to the baseline server
 		}
 		rows = append(rows, newRow(fmt.Sprintf("page turn, until the last of %d devices has it: median", n), millis(ours.latencies.quantile(0.5)), f.name, millis(f.latencies.quantile(0.5)), limit))
 	}
@@ -130,7 +130,7 @@ func turnRows(n int, targets []*broadcaster, withMemory bool) (rows []Row) {
 const commandBurstLimit = 200
 
 // measureCommandCPU returns the server's CPU time for one command while no other device is connected.
-func (r *benchRun) measureCommandCPU(ctx context.Context, id string) (Measurement, error) {
+func (r *benchRun) measureCommandCPU(ctx context.Context, meetingID string) (Measurement, error) {
 	d, err := r.room.connect(ctx, r.room.people[0], nil)
 	if err != nil {
 		return Measurement{}, err
@@ -145,7 +145,7 @@ func (r *benchRun) measureCommandCPU(ctx context.Context, id string) (Measuremen
 			return Measurement{}, err
 		}
 		for i := range commandBurstLimit {
-			if _, err := d.do(protocol.MeetingStream(id), showPage(i+1)); err != nil {
+			if _, err := d.do(protocol.MeetingStream(meetingID), showPage(i+1)); err != nil {
 				return Measurement{}, err
 			}
 		}
@@ -164,10 +164,10 @@ func castFirstOption(item meeting.ItemID, vote meeting.VoteID) meeting.CastVote 
 	return meeting.CastVote{Item: item, Vote: vote, Ballot: poll.Ballot{Marks: []int{0}}}
 }
 
-// openVotePlan returns the plan of a vote by name.
-func openVotePlan(ahead bool) meeting.VotePlan {
+// openVotePlan returns the plan of a non-secret vote.
+func openVotePlan(inAdvance bool) meeting.VotePlan {
 	p, _ := meeting.VoteTemplate(meeting.TemplateResolution)
-	p.Question, p.InAdvance, p.WaitForOffline = "Thông qua dự thảo Nghị quyết?", ahead, false
+	p.Question, p.InAdvance, p.WaitForOffline = "Thông qua dự thảo Nghị quyết?", inAdvance, false
 	p.Poll.Mode = poll.NamedLive
 	return p
 }
@@ -175,11 +175,11 @@ func openVotePlan(ahead bool) meeting.VotePlan {
 // benchVotes has everybody vote within five seconds, each on a subscribed device, and measures until the ballot is
 // acknowledged.
 func (r *benchRun) benchVotes(ctx context.Context) ([]Row, error) {
-	id, err := r.room.createMeeting(ctx, r.devices)
+	id, err := r.room.createMeeting(ctx, r.deviceCount)
 	if err != nil {
 		return nil, err
 	}
-	idle, err := r.newBroadcaster(ctx, id, r.devices)
+	idle, err := r.newBroadcaster(ctx, id, r.deviceCount)
 	if err != nil {
 		return nil, err
 	}
@@ -191,20 +191,20 @@ func (r *benchRun) benchVotes(ctx context.Context) ([]Row, error) {
 	if err := r.room.doAsChair(ctx, id, meeting.PrepareVote{Item: itemID, Vote: "v-1", Plan: openVotePlan(false)}, meeting.OpenVote{Item: itemID, Vote: "v-1"}); err != nil {
 		return nil, err
 	}
-	all, err := r.subscribeAll(ctx, r.devices, nil, protocol.MeetingStream(id), protocol.ItemStream(id, itemID))
+	all, err := r.subscribeAll(ctx, r.deviceCount, nil, protocol.MeetingStream(id), protocol.ItemStream(id, itemID))
 	defer closeAll(all)
 	if err != nil {
 		return nil, err
 	}
-	r.logf("%d people vote within 5 s", r.devices)
-	elapsed, err := spreadOver(r.devices, 5*time.Second, func(i int) (time.Duration, error) {
+	r.logf("%d people vote within 5 s", r.deviceCount)
+	elapsed, err := spreadOver(r.deviceCount, 5*time.Second, func(i int) (time.Duration, error) {
 		return all[i].do(protocol.ItemStream(id, itemID), castFirstOption(itemID, "v-1"))
 	})
 	if err != nil {
 		return nil, err
 	}
 	turn := millis(idle.latencies.quantile(0.5))
-	label := fmt.Sprintf("%d people cast named ballots within 5 s, until each is acknowledged: ", r.devices)
+	label := fmt.Sprintf("%d people cast named ballots within 5 s, until each is acknowledged: ", r.deviceCount)
 	return append(rows,
 		newRow(label+"median", millis(elapsed.quantile(0.5)), "a page turn when idle", turn, 2),
 		newRow(label+"p99", millis(elapsed.quantile(0.99)), "a page turn when idle", turn, 0),
@@ -213,7 +213,7 @@ func (r *benchRun) benchVotes(ctx context.Context) ([]Row, error) {
 
 // measureOtherBroadcasts measures two other broadcasts, the opening of a vote and a request to speak, and compares
 // them with a page turn.
-func (r *benchRun) measureOtherBroadcasts(ctx context.Context, id string, idle *broadcaster) ([]Row, error) {
+func (r *benchRun) measureOtherBroadcasts(ctx context.Context, meetingID string, idle *broadcaster) ([]Row, error) {
 	if err := measureInterleaved([]*broadcaster{idle}, r.rounds); err != nil {
 		return nil, err
 	}
@@ -222,7 +222,7 @@ func (r *benchRun) measureOtherBroadcasts(ctx context.Context, id string, idle *
 		return nil, err
 	}
 	defer chair.close()
-	do := func(c meeting.Command) error { _, err := chair.do(protocol.MeetingStream(id), c); return err }
+	do := func(c meeting.Command) error { _, err := chair.do(protocol.MeetingStream(meetingID), c); return err }
 	vote := func(i int) meeting.VoteID { return meeting.VoteID(fmt.Sprint("vote-", i)) }
 	prepare := func(i int) error {
 		return do(meeting.PrepareVote{Item: itemID, Vote: vote(i), Plan: openVotePlan(false)})
@@ -243,39 +243,39 @@ func (r *benchRun) measureOtherBroadcasts(ctx context.Context, id string, idle *
 		})
 	turn := millis(idle.latencies.quantile(0.5))
 	return []Row{
-		newRow(fmt.Sprintf("a vote opens, until the last of %d devices has decompressed the voter roll: median", r.devices), millis(opened.quantile(0.5)), "a page turn", turn, 0),
-		newRow(fmt.Sprintf("a request to speak, until the last of %d devices has it: median", r.devices), millis(asked.quantile(0.5)), "a page turn", turn, 1.5),
+		newRow(fmt.Sprintf("a vote opens, until the last of %d devices has decompressed the voter roll: median", r.deviceCount), millis(opened.quantile(0.5)), "a page turn", turn, 0),
+		newRow(fmt.Sprintf("a request to speak, until the last of %d devices has it: median", r.deviceCount), millis(asked.quantile(0.5)), "a page turn", turn, 1.5),
 	}, err
 }
 
-// writtenItemID returns the ID of item i of those that are voted on in writing.
-func writtenItemID(i int) meeting.ItemID { return meeting.ItemID(fmt.Sprint("written-", i)) }
+// advanceVoteItemID returns the ID of the i-th agenda item that has an advance (written) vote.
+func advanceVoteItemID(i int) meeting.ItemID { return meeting.ItemID(fmt.Sprint("written-", i)) }
 
 // benchBallots has everybody cast ballots in five advance votes, all at once.
 func (r *benchRun) benchBallots(ctx context.Context) ([]Row, error) {
 	const votes = 5
-	id, err := r.room.createMeeting(ctx, r.devices)
+	id, err := r.room.createMeeting(ctx, r.deviceCount)
 	if err != nil {
 		return nil, err
 	}
 	for i := range votes {
-		if err := r.room.api.Do(ctx, id, meeting.AddItem{ID: writtenItemID(i), Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Lấy ý kiến"}}); err != nil {
+		if err := r.room.api.Do(ctx, id, meeting.AddItem{ID: advanceVoteItemID(i), Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Lấy ý kiến"}}); err != nil {
 			return nil, err
 		}
-		if err := r.room.doAsChair(ctx, id, meeting.PrepareVote{Item: writtenItemID(i), Vote: "v-1", Plan: openVotePlan(true)}, meeting.OpenVote{Item: writtenItemID(i), Vote: "v-1"}); err != nil {
+		if err := r.room.doAsChair(ctx, id, meeting.PrepareVote{Item: advanceVoteItemID(i), Vote: "v-1", Plan: openVotePlan(true)}, meeting.OpenVote{Item: advanceVoteItemID(i), Vote: "v-1"}); err != nil {
 			return nil, err
 		}
 	}
-	all, err := r.subscribeAll(ctx, r.devices, nil)
+	all, err := r.subscribeAll(ctx, r.deviceCount, nil)
 	defer closeAll(all)
 	if err != nil {
 		return nil, err
 	}
-	count := votes * r.devices
-	messages := make([][]protocol.Message, r.devices) // encode everything before the timing starts
+	count := votes * r.deviceCount
+	messages := make([][]protocol.Message, r.deviceCount) // encode everything before the timing starts
 	for i := range messages {
 		for v := range votes {
-			m, err := commandMessage(protocol.MeetingStream(id), castFirstOption(writtenItemID(v), "v-1"))
+			m, err := commandMessage(protocol.MeetingStream(id), castFirstOption(advanceVoteItemID(v), "v-1"))
 			if err != nil {
 				return nil, err
 			}
@@ -284,7 +284,7 @@ func (r *benchRun) benchBallots(ctx context.Context) ([]Row, error) {
 	}
 	r.logf("%d ballots at once", count)
 	begin := time.Now()
-	_, err = spreadOver(r.devices, 0, func(i int) (time.Duration, error) {
+	_, err = spreadOver(r.deviceCount, 0, func(i int) (time.Duration, error) {
 		for _, m := range messages[i] {
 			if err := all[i].ws.WriteJSON(m); err != nil {
 				return 0, err
@@ -301,11 +301,11 @@ func (r *benchRun) benchBallots(ctx context.Context) ([]Row, error) {
 	if err != nil {
 		return nil, err
 	}
-	label := fmt.Sprintf("%d ballots of %d people at once, until all are durable", count, r.devices)
-	if !r.installed["sqlite"] {
+	label := fmt.Sprintf("%d ballots of %d people at once, until all are durable", count, r.deviceCount)
+	if !r.installedPeers["sqlite"] {
 		return []Row{newRow(label, millis(elapsed), "nothing", Measurement{}, 0)}, nil
 	}
-	same, bare, err := r.peers.measureSQLite(ctx, count, r.devices)
+	same, bare, err := r.peers.measureSQLite(ctx, count, r.deviceCount)
 	return []Row{
 		newRow(label, millis(elapsed), fmt.Sprintf("SQLite, the same rows with their keys in %d commits", votes), same, 5),
 		newRow(label, millis(elapsed), "SQLite, as many bytes without keys", bare, 0),
@@ -314,13 +314,13 @@ func (r *benchRun) benchBallots(ctx context.Context) ([]Row, error) {
 
 // measureSQLite times SQLite storing the events and receipts of the ballots, and then as many bytes in rows without
 // keys.
-func (t *peerSet) measureSQLite(ctx context.Context, ballots, people int) (same, bare Measurement, err error) {
+func (t *peerSet) measureSQLite(ctx context.Context, ballots, people int) (withKeys, withoutKeys Measurement, err error) {
 	folder := filepath.Join(t.dir, "sqlite")
 	defer func() { _ = os.Remove(filepath.Join(folder, "rows.db")) }()
 	out, err := exec.CommandContext(ctx, filepath.Join(folder, "peer"), folder, strconv.Itoa(ballots), strconv.Itoa(people)).Output() //nolint:gosec // built by this program
-	same.Unit, bare.Unit = "ms", "ms"
+	withKeys.Unit, withoutKeys.Unit = "ms", "ms"
 	if err == nil {
-		_, err = fmt.Sscan(string(out), &same.Value, &bare.Value)
+		_, err = fmt.Sscan(string(out), &withKeys.Value, &withoutKeys.Value)
 	}
-	return same, bare, err
+	return withKeys, withoutKeys, err
 }

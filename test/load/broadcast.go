@@ -13,20 +13,20 @@ import (
 
 // broadcaster is a server under test with many connected devices, all of which receive each message.
 type broadcaster struct {
-	name           string
-	count          int // deliveries that one send causes, over all devices
-	counter        *deliveryCounter
-	send           func(i int) error
-	latencies      latencies
-	bytesPerDevice float64 // server memory per device
-	close          func()
+	name               string
+	expectedDeliveries int // deliveries that one send causes, over all devices
+	counter            *deliveryCounter
+	send               func(i int) error
+	latencies          latencies
+	bytesPerDevice     float64 // server memory per device
+	close              func()
 }
 
 // measureInterleaved measures each broadcaster once per round, so that all see the same machine conditions.
 func measureInterleaved(targets []*broadcaster, rounds int) error {
 	for i := range rounds {
 		for _, f := range targets {
-			r := f.counter.expect(f.count)
+			r := f.counter.expect(f.expectedDeliveries)
 			if err := f.send(i); err != nil {
 				return fmt.Errorf("%s: %w", f.name, err)
 			}
@@ -42,14 +42,14 @@ func measureInterleaved(targets []*broadcaster, rounds int) error {
 	return nil
 }
 
-// newBroadcaster starts a peer and connects n devices. A received message counts if it contains mark.
-func (t *peerSet) newBroadcaster(ctx context.Context, p *peer, n int, mark string, payload []byte, times int) (*broadcaster, error) {
+// newBroadcaster starts a peer and connects n devices. A received message counts if it contains marker.
+func (t *peerSet) newBroadcaster(ctx context.Context, p *peer, n int, marker string, payload []byte, messagesPerSend int) (*broadcaster, error) {
 	if err := t.start(ctx, p); err != nil {
 		return nil, err
 	}
-	f := &broadcaster{name: p.name, count: n * times, counter: &deliveryCounter{}}
+	f := &broadcaster{name: p.name, expectedDeliveries: n * messagesPerSend, counter: &deliveryCounter{}}
 	before := p.residentBytes()
-	onMessage := f.counter.counting(mark)
+	onMessage := f.counter.countingHandler(marker)
 	for range n {
 		ws, err := t.dial(ctx, p)
 		if err != nil {
@@ -78,7 +78,7 @@ func (t *peerSet) newBroadcaster(ctx context.Context, p *peer, n int, mark strin
 		}
 	}()
 	f.send = func(int) error {
-		for range times {
+		for range messagesPerSend {
 			kind, data := 1, []byte(nil)
 			switch m := p.encode(payload).(type) {
 			case string:
@@ -108,8 +108,8 @@ func (r *benchRun) subscribeAll(ctx context.Context, n int, onMessage func([]byt
 	return all, err
 }
 
-func closeAll(all []*device) {
-	for _, d := range all {
+func closeAll(devices []*device) {
+	for _, d := range devices {
 		if d != nil {
 			d.close()
 		}
@@ -121,9 +121,9 @@ func showPage(i int) meeting.ShowPage {
 }
 
 // newBroadcaster connects n devices and a presenter to a meeting. Each send turns a page.
-func (r *benchRun) newBroadcaster(ctx context.Context, id string, n int) (*broadcaster, error) {
-	f := &broadcaster{name: "phonghop", count: n, counter: &deliveryCounter{}}
-	all, err := r.subscribeAll(ctx, n, f.counter.counting(`"page.shown"`, `"vote.opened"`, `"floor.asked"`), protocol.MeetingStream(id), protocol.ItemStream(id, itemID))
+func (r *benchRun) newBroadcaster(ctx context.Context, meetingID string, n int) (*broadcaster, error) {
+	f := &broadcaster{name: "phonghop", expectedDeliveries: n, counter: &deliveryCounter{}}
+	all, err := r.subscribeAll(ctx, n, f.counter.countingHandler(`"page.shown"`, `"vote.opened"`, `"floor.asked"`), protocol.MeetingStream(meetingID), protocol.ItemStream(meetingID, itemID))
 	if err != nil {
 		return nil, err
 	}
@@ -134,7 +134,7 @@ func (r *benchRun) newBroadcaster(ctx context.Context, id string, n int) (*broad
 	turned := 0 // always turn to a different page
 	f.send = func(int) error {
 		turned++
-		_, err := presenter.do(protocol.MeetingStream(id), showPage(turned))
+		_, err := presenter.do(protocol.MeetingStream(meetingID), showPage(turned))
 		return err
 	}
 	f.close = func() { closeAll(append(all, presenter)) }
@@ -142,12 +142,12 @@ func (r *benchRun) newBroadcaster(ctx context.Context, id string, n int) (*broad
 }
 
 // newBroadcasterWithMemory is like newBroadcaster, and also measures the server's memory per device.
-func (r *benchRun) newBroadcasterWithMemory(ctx context.Context, id string, n int) (*broadcaster, error) {
+func (r *benchRun) newBroadcasterWithMemory(ctx context.Context, meetingID string, n int) (*broadcaster, error) {
 	before, err := r.room.fetchMetrics(ctx)
 	if err != nil {
 		return nil, err
 	}
-	f, err := r.newBroadcaster(ctx, id, n)
+	f, err := r.newBroadcaster(ctx, meetingID, n)
 	if err != nil {
 		return nil, err
 	}
@@ -156,41 +156,41 @@ func (r *benchRun) newBroadcasterWithMemory(ctx context.Context, id string, n in
 	return f, err
 }
 
-// peersFor returns the installed programs that the named benchmark is compared with. The bare server is first.
+// peersFor returns the installed programs that the named benchmark is compared with. The baseline server is first.
 func (r *benchRun) peersFor(name string) []*peer {
-	out := []*peer{barePeer(r.peers.dir)}
+	out := []*peer{baselinePeer(r.peers.dir)}
 	switch {
 	case name == "turns":
-		if r.installed["centrifuge"] {
+		if r.installedPeers["centrifuge"] {
 			out = append(out, r.peers.centrifugePeer())
 		}
-		if r.installed["node"] {
+		if r.installedPeers["node"] {
 			out = append(out, r.peers.socketIOPeer())
 		}
-	case r.installed["node"]:
+	case r.installedPeers["node"]:
 		out = append(out, r.peers.yjsPeer())
 	}
 	return out
 }
 
 // spreadOver starts n calls of do at even intervals over a period, without waiting for earlier ones (open-loop load).
-func spreadOver(n int, over time.Duration, do func(i int) (time.Duration, error)) (latencies, error) {
+func spreadOver(n int, period time.Duration, do func(i int) (time.Duration, error)) (latencies, error) {
 	elapsed, failed := make(latencies, n), make([]error, n)
 	var all sync.WaitGroup
 	begin := time.Now()
 	for i := range n {
-		time.Sleep(time.Until(begin.Add(over * time.Duration(i) / time.Duration(n))))
+		time.Sleep(time.Until(begin.Add(period * time.Duration(i) / time.Duration(n))))
 		all.Go(func() { elapsed[i], failed[i] = do(i) })
 	}
 	all.Wait()
 	return elapsed, errors.Join(failed...)
 }
 
-// measure returns, for each round, the time from do until the last device has received the result. after undoes do and
-// is not timed.
-func (f *broadcaster) measure(rounds int, do, after func(i int) error) (elapsed latencies, err error) {
+// measure returns, for each round, the time from do until the last device has received the result. undo reverts the
+// effect of do and is not timed.
+func (f *broadcaster) measure(rounds int, do, undo func(i int) error) (elapsed latencies, err error) {
 	for i := range rounds {
-		r := f.counter.expect(f.count)
+		r := f.counter.expect(f.expectedDeliveries)
 		if err := do(i); err != nil {
 			return nil, err
 		}
@@ -199,7 +199,7 @@ func (f *broadcaster) measure(rounds int, do, after func(i int) error) (elapsed 
 			return nil, err
 		}
 		elapsed = append(elapsed, t)
-		if err := after(i); err != nil {
+		if err := undo(i); err != nil {
 			return nil, err
 		}
 	}

@@ -13,9 +13,9 @@ import (
 
 // Parameters of the arrival burst.
 const (
-	burstDuration    = 3 * time.Second
-	maxBursts        = 5                      // enough samples that p99 is not just the slowest page turn
-	fastTurnInterval = 100 * time.Millisecond // as fast as a user can turn pages
+	burstDuration        = 3 * time.Second
+	maxBursts            = 5                      // enough samples that p99 is not just the slowest page turn
+	fastPageTurnInterval = 100 * time.Millisecond // as fast as a user can turn pages
 )
 
 // burstResults collects the measurements of all bursts.
@@ -29,7 +29,7 @@ func (r *benchRun) benchArrivalBurst(ctx context.Context) ([]Row, error) {
 			return nil, err
 		}
 	}
-	label, elapsed := fmt.Sprintf("%d new devices arrive within 3 s, until the last has the meeting: median of %d runs", r.devices, len(w.arrival)), millis(w.arrival.quantile(0.5))
+	label, elapsed := fmt.Sprintf("%d new devices arrive within 3 s, until the last has the meeting: median of %d runs", r.deviceCount, len(w.arrival)), millis(w.arrival.quantile(0.5))
 	return []Row{
 		newRow(label, elapsed, "the arrival period", millis(burstDuration), 1.2),
 		newRow(label, elapsed, "the same connections to the baseline server", millis(w.baseline.quantile(0.5)), 0),
@@ -40,7 +40,7 @@ func (r *benchRun) benchArrivalBurst(ctx context.Context) ([]Row, error) {
 
 // runBurst runs one burst on a new meeting, for which the server has nothing cached.
 func (r *benchRun) runBurst(ctx context.Context, w *burstResults) error {
-	id, err := r.room.createMeeting(ctx, r.devices)
+	id, err := r.room.createMeeting(ctx, r.deviceCount)
 	if err != nil {
 		return err
 	}
@@ -48,7 +48,7 @@ func (r *benchRun) runBurst(ctx context.Context, w *burstResults) error {
 	if err != nil {
 		return err
 	}
-	early, err := r.newBroadcaster(ctx, id, min(50, r.devices))
+	early, err := r.newBroadcaster(ctx, id, min(50, r.deviceCount))
 	if err != nil {
 		return err
 	}
@@ -62,8 +62,8 @@ func (r *benchRun) runBurst(ctx context.Context, w *burstResults) error {
 	if err != nil {
 		return err
 	}
-	r.logf("%d devices arrive within %v", r.devices, burstDuration)
-	done, leave, err := r.startArrivals(ctx, arrivalPlan{At: r.room.api.Address.URL(), Meeting: id, Over: burstDuration})
+	r.logf("%d devices arrive within %v", r.deviceCount, burstDuration)
+	done, leave, err := r.startArrivals(ctx, arrivalPlan{ServerAddr: r.room.api.Address.URL(), MeetingID: id, Duration: burstDuration})
 	if err != nil {
 		return err
 	}
@@ -75,13 +75,13 @@ func (r *benchRun) runBurst(ctx context.Context, w *burstResults) error {
 }
 
 // turnPagesUntil turns pages until the arrivals finish, and returns the page turn latencies and the arrival time.
-func (f *broadcaster) turnPagesUntil(until <-chan arrivalResult) (turns latencies, arrival time.Duration, err error) {
+func (f *broadcaster) turnPagesUntil(arrivalsDone <-chan arrivalResult) (turns latencies, arrival time.Duration, err error) {
 	f.latencies = nil
-	next := time.NewTicker(fastTurnInterval)
+	next := time.NewTicker(fastPageTurnInterval)
 	defer next.Stop()
 	for {
 		select {
-		case all := <-until:
+		case all := <-arrivalsDone:
 			arrival, err = all.result()
 			return f.latencies, arrival, err
 		case <-next.C:
@@ -107,14 +107,14 @@ func sampleStroke(i int) (meeting.AddStroke, error) {
 // benchAnnotations has ten people add a stroke at the same moment, and measures until the last of 100 devices has all
 // ten.
 func (r *benchRun) benchAnnotations(ctx context.Context) ([]Row, error) {
-	viewers, writers := min(100, r.devices), min(10, r.devices)
+	viewers, writers := min(100, r.deviceCount), min(10, r.deviceCount)
 	id, err := r.room.createMeeting(ctx, viewers)
 	if err != nil {
 		return nil, err
 	}
 	layer := protocol.InkStream(id, itemID, documentID)
-	ours := &broadcaster{name: "phonghop", count: viewers * writers, counter: &deliveryCounter{}}
-	all, err := r.subscribeAll(ctx, viewers, ours.counter.counting(`"stroke.added"`), layer)
+	ours := &broadcaster{name: "phonghop", expectedDeliveries: viewers * writers, counter: &deliveryCounter{}}
+	all, err := r.subscribeAll(ctx, viewers, ours.counter.countingHandler(`"stroke.added"`), layer)
 	defer closeAll(all)
 	if err != nil {
 		return nil, err
@@ -161,14 +161,14 @@ func (r *benchRun) benchAnnotations(ctx context.Context) ([]Row, error) {
 }
 
 // writeStrokes adds the given number of strokes to a layer, as fast as the server accepts them.
-func writeStrokes(all []*device, layer string, strokes int) error {
-	_, err := spreadOver(len(all), 0, func(i int) (time.Duration, error) {
-		for s := i; s < strokes; s += len(all) {
+func writeStrokes(devices []*device, layer string, strokes int) error {
+	_, err := spreadOver(len(devices), 0, func(i int) (time.Duration, error) {
+		for s := i; s < strokes; s += len(devices) {
 			w, err := sampleStroke(s)
 			if err != nil {
 				return 0, err
 			}
-			if _, err := all[i].do(layer, w); err != nil {
+			if _, err := devices[i].do(layer, w); err != nil {
 				return 0, err
 			}
 		}
@@ -183,7 +183,7 @@ func (r *benchRun) benchLongMeeting(ctx context.Context) ([]Row, error) {
 	if err != nil {
 		return nil, err
 	}
-	label := fmt.Sprintf("a command in a meeting with %d strokes: p99.9", 20*r.devices)
+	label := fmt.Sprintf("a command in a meeting with %d strokes: p99.9", 20*r.deviceCount)
 	rows := []Row{newRow(label, millis(elapsed.quantile(0.999)), "median", millis(elapsed.quantile(0.5)), 3)}
 	baseline, err := r.baselineLatencies(ctx, len(elapsed))
 	if err != nil {
@@ -195,7 +195,7 @@ func (r *benchRun) benchLongMeeting(ctx context.Context) ([]Row, error) {
 // measureStrokes fills two documents with 20 strokes per device (20,000 by default), then times further strokes, sent
 // one at a time by each person in turn.
 func (r *benchRun) measureStrokes(ctx context.Context) (latencies, error) {
-	half, commands, writers := 10*r.devices, 10*r.rounds, min(100, r.devices)
+	half, commands, writers := 10*r.deviceCount, 10*r.rounds, min(100, r.deviceCount)
 	id, err := r.room.createMeeting(ctx, writers)
 	if err != nil {
 		return nil, err

@@ -28,11 +28,11 @@ type clusterBench struct {
 	servers                []*harness.Process
 }
 
-// hosts are the servers' loopback addresses; each stands for a separate machine.
-var hosts = []string{"127.0.0.1", "127.0.0.2", "127.0.0.3"}
+// nodeHosts are the servers' loopback addresses; each stands for a separate machine.
+var nodeHosts = []string{"127.0.0.1", "127.0.0.2", "127.0.0.3"}
 
 const (
-	oneServer = "one SQLite server with as many meetings"
+	singleServerLabel = "one SQLite server with as many meetings"
 	// maxFailoverTime is how long the rooms of a failed server may be unavailable.
 	maxFailoverTime = 3 * time.Second
 )
@@ -46,7 +46,7 @@ type clusterResult struct {
 
 // measure runs the same load on one server and on the cluster, then kills a server of the cluster.
 func (c *clusterBench) measure(ctx context.Context) (*Table, error) {
-	t := &Table{At: time.Now().UTC(), Commit: gitCommit(ctx), Machine: describeMachine(), Versions: map[string]string{"Go": strings.TrimPrefix(runtime.Version(), "go")}}
+	t := &Table{MeasuredAt: time.Now().UTC(), Commit: gitCommit(ctx), Machine: describeMachine(), Versions: map[string]string{"Go": strings.TrimPrefix(runtime.Version(), "go")}}
 	single, err := c.runSingleServer(ctx)
 	if err != nil {
 		return t, fmt.Errorf("one server: %w", err)
@@ -55,14 +55,14 @@ func (c *clusterBench) measure(ctx context.Context) (*Table, error) {
 	meetings, err := c.startCluster(ctx)
 	if c.storage != nil {
 		maps.Copy(t.Versions, c.storage.versions)
-		t.Missing = c.storage.missing
+		t.MissingPrograms = c.storage.missingTools
 	}
 	if err != nil {
-		return t, fmt.Errorf("%d servers: %w", len(hosts), err)
+		return t, fmt.Errorf("%d servers: %w", len(nodeHosts), err)
 	}
 	clustered, err := c.runMeetings(ctx, meetings, c.servers, c.storage.database)
 	if err != nil {
-		return t, fmt.Errorf("%d servers: %w", len(hosts), err)
+		return t, fmt.Errorf("%d servers: %w", len(nodeHosts), err)
 	}
 	t.Rows = c.compare(clustered, single)
 	rows, err := c.killServer(ctx, meetings)
@@ -71,15 +71,15 @@ func (c *clusterBench) measure(ctx context.Context) (*Table, error) {
 }
 
 func (c *clusterBench) compare(clustered, single clusterResult) []Row {
-	turn := fmt.Sprintf("a page turn each second in %d rooms on %d servers, until the last of %d devices has it: ", c.rooms, len(hosts), c.devices)
+	turn := fmt.Sprintf("a page turn each second in %d rooms on %d servers, until the last of %d devices has it: ", c.rooms, len(nodeHosts), c.devices)
 	stroke := "a concurrent stroke, until it is durable: "
 	return []Row{
-		newRow(turn+"median", millis(clustered.turns.quantile(0.5)), oneServer, millis(single.turns.quantile(0.5)), 0),
-		newRow(turn+"p99", millis(clustered.turns.quantile(0.99)), oneServer, millis(single.turns.quantile(0.99)), 2),
-		newRow(stroke+"median", millis(clustered.strokes.quantile(0.5)), oneServer, millis(single.strokes.quantile(0.5)), 0),
-		newRow(stroke+"p99", millis(clustered.strokes.quantile(0.99)), oneServer, millis(single.strokes.quantile(0.99)), 0),
-		newRow("CPU time of the servers per joining device", Measurement{clustered.arrivalCPU, "ms"}, oneServer, Measurement{single.arrivalCPU, "ms"}, 0),
-		newRow("CPU time of the servers per page turn, including concurrent strokes", Measurement{clustered.serverCPU, "ms"}, oneServer, Measurement{single.serverCPU, "ms"}, 0),
+		newRow(turn+"median", millis(clustered.turns.quantile(0.5)), singleServerLabel, millis(single.turns.quantile(0.5)), 0),
+		newRow(turn+"p99", millis(clustered.turns.quantile(0.99)), singleServerLabel, millis(single.turns.quantile(0.99)), 2),
+		newRow(stroke+"median", millis(clustered.strokes.quantile(0.5)), singleServerLabel, millis(single.strokes.quantile(0.5)), 0),
+		newRow(stroke+"p99", millis(clustered.strokes.quantile(0.99)), singleServerLabel, millis(single.strokes.quantile(0.99)), 0),
+		newRow("CPU time of the servers per joining device", Measurement{clustered.arrivalCPU, "ms"}, singleServerLabel, Measurement{single.arrivalCPU, "ms"}, 0),
+		newRow("CPU time of the servers per page turn, including concurrent strokes", Measurement{clustered.serverCPU, "ms"}, singleServerLabel, Measurement{single.serverCPU, "ms"}, 0),
 		newRow("CPU time of PostgreSQL per page turn, including concurrent strokes", Measurement{clustered.databaseCPU, "ms"}, "the servers", Measurement{clustered.serverCPU, "ms"}, 0),
 	}
 }
@@ -118,19 +118,19 @@ func (c *clusterBench) startCluster(ctx context.Context) (meetings []*liveMeetin
 	if c.storage, err = startStorage(ctx, c.env, c.rooms); err != nil {
 		return nil, err
 	}
-	if c.ports, err = freePorts(ctx, c.rooms+1, hosts...); err != nil {
+	if c.ports, err = freePorts(ctx, c.rooms+1, nodeHosts...); err != nil {
 		return nil, err
 	}
 	logf("creating %d rooms", c.rooms)
 	server := filepath.Join(c.env.BinDir, "phonghop-server")
 	for i, port := range c.ports[1:] {
-		add := exec.CommandContext(ctx, server, "add-room", fmt.Sprint("xa_", i+1), "--port", strconv.Itoa(port), "--name", hosts[0]) //nolint:gosec // our own program
+		add := exec.CommandContext(ctx, server, "add-room", fmt.Sprint("xa_", i+1), "--port", strconv.Itoa(port), "--name", nodeHosts[0]) //nolint:gosec // our own program
 		add.Env = c.storage.env
 		if out, err := add.CombinedOutput(); err != nil {
 			return nil, fmt.Errorf("add a room: %w: %s", err, lastLine(out))
 		}
 	}
-	for i, host := range hosts {
+	for i, host := range nodeHosts {
 		name := fmt.Sprint("server-", i+1)
 		data := filepath.Join(c.env.Dir, name)
 		// Reuse the code that the single server compiled for its first document.
@@ -148,7 +148,7 @@ func (c *clusterBench) startCluster(ctx context.Context) (meetings []*liveMeetin
 	err = c.env.WaitFor(ctx, "each server has its rooms", func(ctx context.Context) (bool, error) {
 		has, err := c.roomsByServer(ctx)
 		for _, rooms := range has {
-			if len(rooms) < c.rooms/len(hosts) {
+			if len(rooms) < c.rooms/len(nodeHosts) {
 				return false, err
 			}
 		}
@@ -157,7 +157,7 @@ func (c *clusterBench) startCluster(ctx context.Context) (meetings []*liveMeetin
 	if err != nil {
 		return nil, err
 	}
-	logf("creating %d people on %d servers", c.rooms*c.devices, len(hosts))
+	logf("creating %d people on %d servers", c.rooms*c.devices, len(nodeHosts))
 	meetings = make([]*liveMeeting, c.rooms)
 	return meetings, forEachParallel(c.rooms, func(i int) (err error) {
 		meetings[i], err = c.openRoom(ctx, i)
@@ -168,8 +168,8 @@ func (c *clusterBench) startCluster(ctx context.Context) (meetings []*liveMeetin
 // openRoom creates the meeting of room i, with an endpoint on each server.
 func (c *clusterBench) openRoom(ctx context.Context, i int) (*liveMeeting, error) {
 	var endpoints []*testRoom
-	for n := range hosts {
-		at := harness.NewClient(discovery.Address{Host: hosts[(i+n)%len(hosts)], Port: uint16(c.ports[i+1])}) //nolint:gosec // a port
+	for n := range nodeHosts {
+		at := harness.NewClient(discovery.Address{Host: nodeHosts[(i+n)%len(nodeHosts)], Port: uint16(c.ports[i+1])}) //nolint:gosec // a port
 		if n > 0 {
 			endpoint := *endpoints[0]
 			endpoint.api = at
@@ -191,10 +191,10 @@ func (c *clusterBench) openRoom(ctx context.Context, i int) (*liveMeeting, error
 // roomsByServer returns the indexes of the rooms that each server owns.
 func (c *clusterBench) roomsByServer(ctx context.Context) ([][]int, error) {
 	text, err := c.storage.query(ctx, "city", `SELECT port, owner FROM phonghop.room`)
-	has := make([][]int, len(hosts))
+	has := make([][]int, len(nodeHosts))
 	for line := range strings.Lines(text) {
 		port, owner, _ := strings.Cut(line, "|")
-		server := slices.IndexFunc(hosts, func(h string) bool { return strings.HasPrefix(owner, h+":") })
+		server := slices.IndexFunc(nodeHosts, func(h string) bool { return strings.HasPrefix(owner, h+":") })
 		number, err := strconv.Atoi(port)
 		if err == nil && server >= 0 {
 			has[server] = append(has[server], slices.Index(c.ports[1:], number))
@@ -204,22 +204,22 @@ func (c *clusterBench) roomsByServer(ctx context.Context) ([][]int, error) {
 }
 
 // runMeetings connects all devices and runs all meetings, with their starts spread over one second.
-func (c *clusterBench) runMeetings(ctx context.Context, meetings []*liveMeeting, servers []*harness.Process, store *harness.Process) (p clusterResult, err error) {
+func (c *clusterBench) runMeetings(ctx context.Context, meetings []*liveMeeting, servers []*harness.Process, database *harness.Process) (p clusterResult, err error) {
 	logf("%d rooms of %d devices, %d page turns in each", len(meetings), c.devices, c.rounds)
 	waitForIdle()
 	before := cpuSeconds(servers...)
-	if _, err := spreadOver(len(meetings), turnInterval, func(i int) (time.Duration, error) { return 0, meetings[i].connectAll(ctx) }); err != nil {
+	if _, err := spreadOver(len(meetings), pageTurnInterval, func(i int) (time.Duration, error) { return 0, meetings[i].connectAll(ctx) }); err != nil {
 		return p, err
 	}
 	p.arrivalCPU = (cpuSeconds(servers...) - before) * 1000 / float64(len(meetings)*c.devices)
 	waitForIdle()
-	before, stored := cpuSeconds(servers...), cpuSeconds(store)
-	_, err = spreadOver(len(meetings), turnInterval, func(i int) (time.Duration, error) { return 0, meetings[i].run(ctx, c.rounds) })
+	before, stored := cpuSeconds(servers...), cpuSeconds(database)
+	_, err = spreadOver(len(meetings), pageTurnInterval, func(i int) (time.Duration, error) { return 0, meetings[i].run(ctx, c.rounds) })
 	for _, h := range meetings {
-		p.turns, p.strokes = append(p.turns, h.turns...), append(p.strokes, h.strokeLatencies()...)
+		p.turns, p.strokes = append(p.turns, h.pageTurnLatencies...), append(p.strokes, h.strokeLatencies()...)
 	}
 	each := 1000 / float64(len(meetings)*c.rounds)
-	p.serverCPU, p.databaseCPU = (cpuSeconds(servers...)-before)*each, (cpuSeconds(store)-stored)*each
+	p.serverCPU, p.databaseCPU = (cpuSeconds(servers...)-before)*each, (cpuSeconds(database)-stored)*each
 	return p, err
 }
 
@@ -235,16 +235,16 @@ func (c *clusterBench) killServer(ctx context.Context, meetings []*liveMeeting) 
 			victim = i
 		}
 	}
-	logf("killing the server at %s, which owns %d rooms", hosts[victim], len(has[victim]))
+	logf("killing the server at %s, which owns %d rooms", nodeHosts[victim], len(has[victim]))
 	var stops []func() error
 	for _, h := range meetings {
 		stops = append(stops, h.startWriters(ctx))
 	}
-	sleep(ctx, writeInterval+writeInterval/2)
+	sleep(ctx, strokeInterval+strokeInterval/2)
 	at := time.Now()
 	c.servers[victim].Kill()
 	back, err := spreadOver(len(meetings), 0, func(i int) (time.Duration, error) { return meetings[i].turnPage(ctx, at) })
-	sleep(ctx, writeInterval)
+	sleep(ctx, strokeInterval)
 	for _, stopWriters := range stops {
 		err = errors.Join(err, stopWriters())
 	}
@@ -287,7 +287,7 @@ func (c *clusterBench) checkStrokes(ctx context.Context, meetings []*liveMeeting
 // close stops all processes and removes the files outside the environment's directory.
 func (c *clusterBench) close() {
 	c.env.StopAll()
-	if c.storage != nil && c.storage.folder != "" {
-		_ = os.RemoveAll(c.storage.folder)
+	if c.storage != nil && c.storage.postgresDataDir != "" {
+		_ = os.RemoveAll(c.storage.postgresDataDir)
 	}
 }

@@ -19,25 +19,25 @@ import (
 
 // liveMeeting is one of many simultaneous meetings. A device that loses its connection reconnects to the next server.
 type liveMeeting struct {
-	endpoints []*testRoom // the room as reached through each server
-	meeting   string
-	tracker   turnTracker
-	presenter *sender
-	turns     latencies // time until the last device had the page
-	writers   []*writer
+	endpoints         []*testRoom // the room as reached through each server
+	meetingID         string
+	tracker           pageTurnTracker
+	presenter         *commandSender
+	pageTurnLatencies latencies // time until the last device had the page
+	writers           []*annotator
 }
 
-// writer is a person who annotates the document.
-type writer struct {
-	*sender
+// annotator is a person who annotates the document.
+type annotator struct {
+	*commandSender
 	firstStrokeID int
-	acked         []time.Duration // latency of each acknowledged stroke
+	ackLatencies  []time.Duration // latency of each acknowledged stroke
 }
 
 const (
-	maxWriters    = 4
-	writeInterval = 2 * time.Second
-	turnInterval  = time.Second
+	maxAnnotators    = 4
+	strokeInterval   = 2 * time.Second
+	pageTurnInterval = time.Second
 	// reconnectDelay is how long a device waits after a failed attempt.
 	reconnectDelay = 100 * time.Millisecond
 )
@@ -48,11 +48,11 @@ func newLiveMeeting(ctx context.Context, endpoints []*testRoom, people int) (*li
 	if err != nil {
 		return nil, err
 	}
-	h := &liveMeeting{endpoints: endpoints, meeting: id, tracker: turnTracker{lastSeen: make([]int, people)}}
+	h := &liveMeeting{endpoints: endpoints, meetingID: id, tracker: pageTurnTracker{lastSeen: make([]int, people)}}
 	all := endpoints[0].people[:people]
 	h.presenter = h.newSender(all[0], 0)
-	for i := range min(maxWriters, people) {
-		h.writers = append(h.writers, &writer{sender: h.newSender(all[people-1-i], i), firstStrokeID: i * 1e6})
+	for i := range min(maxAnnotators, people) {
+		h.writers = append(h.writers, &annotator{commandSender: h.newSender(all[people-1-i], i), firstStrokeID: i * 1e6})
 	}
 	return h, nil
 }
@@ -74,7 +74,7 @@ func (h *liveMeeting) runDevice(ctx context.Context, p person, device int) {
 		}
 	}
 	for endpoint := device; ctx.Err() == nil; endpoint++ {
-		d, err := h.endpoints[endpoint%len(h.endpoints)].connect(ctx, p, onMessage, protocol.MeetingStream(h.meeting), protocol.ItemStream(h.meeting, itemID))
+		d, err := h.endpoints[endpoint%len(h.endpoints)].connect(ctx, p, onMessage, protocol.MeetingStream(h.meetingID), protocol.ItemStream(h.meetingID, itemID))
 		if err != nil {
 			sleep(ctx, reconnectDelay)
 			continue
@@ -107,37 +107,37 @@ func parseShownPage(data []byte) (page int, ok bool) {
 	return page, err == nil
 }
 
-// turnTracker records which page turn each device has seen. Turns are numbered from 1.
-type turnTracker struct {
-	mu       sync.Mutex
-	turn     int   // the latest turn
-	lastSeen []int // by device
-	pending  int   // devices that have not seen the latest turn
-	done     chan time.Time
+// pageTurnTracker records which page turn each device has seen. Turns are numbered from 1.
+type pageTurnTracker struct {
+	mu             sync.Mutex
+	currentTurn    int   // the latest turn
+	lastSeen       []int // by device
+	pendingDevices int   // devices that have not seen the latest turn
+	done           chan time.Time
 }
 
 // beginTurn starts the next turn. The channel receives the time at which the last device saw it.
-func (b *turnTracker) beginTurn() (turn int, all <-chan time.Time) {
+func (b *pageTurnTracker) beginTurn() (turn int, allSeen <-chan time.Time) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.turn++
-	b.pending, b.done = len(b.lastSeen), make(chan time.Time, 1)
-	return b.turn, b.done
+	b.currentTurn++
+	b.pendingDevices, b.done = len(b.lastSeen), make(chan time.Time, 1)
+	return b.currentTurn, b.done
 }
 
 // recordPage records that a device saw a page, and attributes it to the latest turn to that page.
-func (b *turnTracker) recordPage(device, page int) {
+func (b *pageTurnTracker) recordPage(device, page int) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	turn := b.turn - (b.turn-page+1+pageCount)%pageCount
+	turn := b.currentTurn - (b.currentTurn-page+1+pageCount)%pageCount
 	if turn <= b.lastSeen[device] {
 		return
 	}
 	b.lastSeen[device] = turn
-	if turn != b.turn {
+	if turn != b.currentTurn {
 		return
 	}
-	if b.pending--; b.pending == 0 {
+	if b.pendingDevices--; b.pendingDevices == 0 {
 		b.done <- time.Now()
 	}
 }
@@ -145,7 +145,7 @@ func (b *turnTracker) recordPage(device, page int) {
 // turnPage shows the next page and returns the time from since until the last device saw it.
 func (h *liveMeeting) turnPage(ctx context.Context, since time.Time) (time.Duration, error) {
 	turn, all := h.tracker.beginTurn()
-	if err := h.presenter.do(ctx, protocol.MeetingStream(h.meeting), showPage(turn)); err != nil {
+	if err := h.presenter.do(ctx, protocol.MeetingStream(h.meetingID), showPage(turn)); err != nil {
 		return 0, fmt.Errorf("page turn %d: %w", turn, err)
 	}
 	select {
@@ -156,7 +156,7 @@ func (h *liveMeeting) turnPage(ctx context.Context, since time.Time) (time.Durat
 	case <-time.After(stepTimeout):
 		h.tracker.mu.Lock()
 		defer h.tracker.mu.Unlock()
-		return 0, fmt.Errorf("%d devices did not see page turn %d within %v", h.tracker.pending, turn, stepTimeout)
+		return 0, fmt.Errorf("%d devices did not see page turn %d within %v", h.tracker.pendingDevices, turn, stepTimeout)
 	}
 }
 
@@ -166,23 +166,24 @@ func (h *liveMeeting) run(ctx context.Context, rounds int) (err error) {
 	for i := 0; i < rounds && err == nil; i++ {
 		var elapsed time.Duration
 		if elapsed, err = h.turnPage(ctx, time.Now()); i >= rounds/10 {
-			h.turns = append(h.turns, elapsed)
+			h.pageTurnLatencies = append(h.pageTurnLatencies, elapsed)
 		}
-		sleep(ctx, turnInterval-elapsed)
+		sleep(ctx, pageTurnInterval-elapsed)
 	}
 	return errors.Join(err, stopWriters())
 }
 
-// startWriters has people annotate, at least once each, until stopWriters is called. That waits for all acknowledgements.
+// startWriters has people annotate, at least once each, until stopWriters is called. stopWriters waits for all
+// acknowledgements.
 func (h *liveMeeting) startWriters(ctx context.Context) (stopWriters func() error) {
 	writing, stop := context.WithCancel(ctx)
 	var wg sync.WaitGroup
 	failed := make([]error, len(h.writers))
 	for i, w := range h.writers {
 		wg.Go(func() {
-			for failed[i] == nil && (writing.Err() == nil || len(w.acked) == 0) {
-				failed[i] = w.write(ctx, protocol.InkStream(h.meeting, itemID, documentID))
-				sleep(writing, writeInterval)
+			for failed[i] == nil && (writing.Err() == nil || len(w.ackLatencies) == 0) {
+				failed[i] = w.write(ctx, protocol.InkStream(h.meetingID, itemID, documentID))
+				sleep(writing, strokeInterval)
 			}
 		})
 	}
@@ -194,8 +195,8 @@ func (h *liveMeeting) startWriters(ctx context.Context) (stopWriters func() erro
 }
 
 // write adds one stroke.
-func (w *writer) write(ctx context.Context, layer string) error {
-	stroke, err := sampleStroke(w.firstStrokeID + len(w.acked))
+func (w *annotator) write(ctx context.Context, layer string) error {
+	stroke, err := sampleStroke(w.firstStrokeID + len(w.ackLatencies))
 	if err != nil {
 		return err
 	}
@@ -203,14 +204,14 @@ func (w *writer) write(ctx context.Context, layer string) error {
 	if err := w.do(ctx, layer, stroke); err != nil {
 		return err
 	}
-	w.acked = append(w.acked, time.Since(begin))
+	w.ackLatencies = append(w.ackLatencies, time.Since(begin))
 	return nil
 }
 
 // strokeLatencies returns the latencies of all acknowledged strokes.
 func (h *liveMeeting) strokeLatencies() (all latencies) {
 	for _, w := range h.writers {
-		all = append(all, w.acked...)
+		all = append(all, w.ackLatencies...)
 	}
 	return all
 }
@@ -219,7 +220,7 @@ func (h *liveMeeting) strokeLatencies() (all latencies) {
 func (h *liveMeeting) countBadStrokes(ctx context.Context) (n int, err error) {
 	has, err := h.fetchStrokes(ctx)
 	for _, w := range h.writers {
-		for i := range w.acked {
+		for i := range w.ackLatencies {
 			if strings.Count(has, fmt.Sprintf(`"id":"s-%d"`, w.firstStrokeID+i)) != 1 {
 				n++
 			}
@@ -233,7 +234,7 @@ func (h *liveMeeting) fetchStrokes(ctx context.Context) (string, error) {
 	var last error
 	for _, c := range h.endpoints {
 		var has strings.Builder
-		d, err := c.connect(ctx, c.people[0], func(data []byte) { has.Write(data) }, protocol.InkStream(h.meeting, itemID, documentID))
+		d, err := c.connect(ctx, c.people[0], func(data []byte) { has.Write(data) }, protocol.InkStream(h.meetingID, itemID, documentID))
 		if err != nil {
 			last = err
 			continue
@@ -248,21 +249,21 @@ func (h *liveMeeting) fetchStrokes(ctx context.Context) (string, error) {
 	return "", last
 }
 
-// sender sends commands one at a time and retries each, across reconnections, until it is durable.
-type sender struct {
-	meeting  *liveMeeting
-	person   person
-	endpoint int
-	device   *device
+// commandSender sends commands one at a time and retries each, across reconnections, until it is durable.
+type commandSender struct {
+	meeting       *liveMeeting
+	person        person
+	endpointIndex int
+	device        *device
 }
 
-func (h *liveMeeting) newSender(p person, endpoint int) *sender {
-	p.client = uuid.NewString() // a stable client ID lets the server deduplicate retries
-	return &sender{meeting: h, person: p, endpoint: endpoint}
+func (h *liveMeeting) newSender(p person, endpoint int) *commandSender {
+	p.clientID = uuid.NewString() // a stable client ID lets the server deduplicate retries
+	return &commandSender{meeting: h, person: p, endpointIndex: endpoint}
 }
 
 // do retries a command with the same ID until it gets a final answer.
-func (s *sender) do(ctx context.Context, stream string, c meeting.Command) error {
+func (s *commandSender) do(ctx context.Context, stream string, c meeting.Command) error {
 	ctx, cancel := context.WithTimeout(ctx, stepTimeout)
 	defer cancel()
 	m, err := commandMessage(stream, c)
@@ -277,7 +278,7 @@ func (s *sender) do(ctx context.Context, stream string, c meeting.Command) error
 				sleep(ctx, reconnectDelay)
 			}
 			s.disconnect()
-			s.endpoint++
+			s.endpointIndex++
 			continue
 		case answer.Type == protocol.TypeDone:
 			return nil
@@ -289,9 +290,9 @@ func (s *sender) do(ctx context.Context, stream string, c meeting.Command) error
 	return fmt.Errorf("no answer to a command: %w", ctx.Err())
 }
 
-func (s *sender) attempt(ctx context.Context, m protocol.Message) (answer protocol.Message, err error) {
+func (s *commandSender) attempt(ctx context.Context, m protocol.Message) (answer protocol.Message, err error) {
 	if s.device == nil {
-		if s.device, err = s.meeting.endpoints[s.endpoint%len(s.meeting.endpoints)].connect(ctx, s.person, nil); err != nil {
+		if s.device, err = s.meeting.endpoints[s.endpointIndex%len(s.meeting.endpoints)].connect(ctx, s.person, nil); err != nil {
 			return answer, err
 		}
 	}
@@ -299,7 +300,7 @@ func (s *sender) attempt(ctx context.Context, m protocol.Message) (answer protoc
 		return answer, err
 	}
 	select {
-	case data := <-s.device.answers:
+	case data := <-s.device.responses:
 		return answer, json.Unmarshal(data, &answer)
 	case err := <-s.device.ended:
 		return answer, errors.Join(errors.New("connection closed"), err)
@@ -308,7 +309,7 @@ func (s *sender) attempt(ctx context.Context, m protocol.Message) (answer protoc
 	}
 }
 
-func (s *sender) disconnect() {
+func (s *commandSender) disconnect() {
 	if s.device != nil {
 		s.device.close()
 		s.device = nil

@@ -13,15 +13,15 @@ type deliveryCounter struct{ current atomic.Pointer[countdown] }
 
 // countdown is one measurement of a deliveryCounter.
 type countdown struct {
-	since time.Time
-	left  atomic.Int64
-	done  chan time.Duration
+	startedAt time.Time
+	remaining atomic.Int64
+	done      chan time.Duration
 }
 
 // expect starts a countdown of n deliveries.
 func (g *deliveryCounter) expect(n int) *countdown {
-	r := &countdown{since: time.Now(), done: make(chan time.Duration, 1)}
-	r.left.Store(int64(n))
+	r := &countdown{startedAt: time.Now(), done: make(chan time.Duration, 1)}
+	r.remaining.Store(int64(n))
 	g.current.Store(r)
 	return r
 }
@@ -31,16 +31,17 @@ func (g *deliveryCounter) add(n int) {
 	if r == nil || n == 0 {
 		return
 	}
-	if left := r.left.Add(int64(-n)); left <= 0 && left+int64(n) > 0 {
-		r.done <- time.Since(r.since)
+	if left := r.remaining.Add(int64(-n)); left <= 0 && left+int64(n) > 0 {
+		r.done <- time.Since(r.startedAt)
 	}
 }
 
-// counting returns a message handler that counts occurrences of the marks. One message may hold several events.
-func (g *deliveryCounter) counting(marks ...string) func([]byte) {
+// countingHandler returns a message handler that counts occurrences of the markers. One message may hold several
+// events.
+func (g *deliveryCounter) countingHandler(markers ...string) func([]byte) {
 	return func(data []byte) {
 		n := 0
-		for _, m := range marks {
+		for _, m := range markers {
 			n += bytes.Count(data, []byte(m))
 		}
 		g.add(n)
@@ -48,23 +49,23 @@ func (g *deliveryCounter) counting(marks ...string) func([]byte) {
 }
 
 // wait returns the time until the last delivery.
-func (r *countdown) wait(limit time.Duration) (time.Duration, error) {
+func (r *countdown) wait(timeout time.Duration) (time.Duration, error) {
 	select {
 	case d := <-r.done:
 		return d, nil
-	case <-time.After(limit):
-		return 0, fmt.Errorf("%d deliveries still missing after %v", r.left.Load(), limit)
+	case <-time.After(timeout):
+		return 0, fmt.Errorf("%d deliveries still missing after %v", r.remaining.Load(), timeout)
 	}
 }
 
 // latencies are repeated measurements of one operation.
 type latencies []time.Duration
 
-// quantile returns the latency at a share from 0 to 1, or 0 if there are none.
-func (t latencies) quantile(share float64) time.Duration {
+// quantile returns the q-quantile (0 to 1) of the latencies, or 0 if there are none.
+func (t latencies) quantile(q float64) time.Duration {
 	if len(t) == 0 {
 		return 0
 	}
 	sorted := slices.Sorted(slices.Values(t))
-	return sorted[min(int(share*float64(len(sorted))), len(sorted)-1)]
+	return sorted[min(int(q*float64(len(sorted))), len(sorted)-1)]
 }

@@ -33,18 +33,18 @@ func cpuSeconds(all ...*harness.Process) (seconds float64) {
 
 // parseProcStat parses /proc/PID/stat. It returns the PID, the parent's PID, and the CPU time of the process and its
 // exited children in hundredths of a second.
-func parseProcStat(text string) (id, parent string, hundredths float64) {
-	id, _, _ = strings.Cut(text, " ")
+func parseProcStat(text string) (pid, parentPID string, centiseconds float64) {
+	pid, _, _ = strings.Cut(text, " ")
 	fields := strings.Fields(text[strings.LastIndexByte(text, ')')+1:]) // the name may contain spaces
 	if len(fields) < 15 {
-		return id, "", 0
+		return pid, "", 0
 	}
 	for _, f := range fields[11:15] {
 		n, err := strconv.ParseFloat(f, 64)
 		if err != nil {
-			return id, "", 0
+			return pid, "", 0
 		}
-		hundredths += n
+		centiseconds += n
 	}
-	return id, fields[1], hundredths
+	return pid, fields[1], centiseconds
 }

@@ -19,19 +19,19 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// stepTimeout limits every step. It is generous, for busy machines.
+// stepTimeout limits every step of a benchmark. It is long so that runs also succeed on busy machines.
 const stepTimeout = 2 * time.Minute
 
 // device is a minimal client without state. It only counts messages and waits for the answers to its own commands.
 type device struct {
-	ws      *websocket.Conn
-	answers chan []byte   // answers to its commands
-	ready   chan struct{} // closed when the first message of every stream has arrived
-	ended   chan error
+	ws        *websocket.Conn
+	responses chan []byte   // answers to its commands
+	ready     chan struct{} // closed when the first message of every stream has arrived
+	ended     chan error
 }
 
 func (c *testRoom) dial(ctx context.Context, p person) (*websocket.Conn, error) {
-	d := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(c.key), HandshakeTimeout: stepTimeout, EnableCompression: true}
+	d := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(c.keyPin), HandshakeTimeout: stepTimeout, EnableCompression: true}
 	ws, resp, err := d.DialContext(ctx, strings.Replace(c.api.Address.URL(), "https:", "wss:", 1)+"/v1/socket", http.Header{"Authorization": {"Bearer " + p.token}})
 	if err != nil {
 		return nil, err
@@ -47,14 +47,14 @@ func (c *testRoom) connect(ctx context.Context, p person, onMessage func([]byte)
 	if err != nil {
 		return nil, err
 	}
-	hello := protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, Revision: protocol.Revision, Client: cmp.Or(p.client, uuid.NewString()), Program: "load"}
+	hello := protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, Revision: protocol.Revision, Client: cmp.Or(p.clientID, uuid.NewString()), Program: "load"}
 	for _, s := range streams {
 		hello.Streams = append(hello.Streams, protocol.Position{Stream: s})
 	}
 	if err := ws.WriteJSON(hello); err != nil {
 		return nil, errors.Join(err, ws.Close())
 	}
-	out := &device{ws: ws, answers: make(chan []byte, 16), ready: make(chan struct{}), ended: make(chan error, 1)}
+	out := &device{ws: ws, responses: make(chan []byte, 16), ready: make(chan struct{}), ended: make(chan error, 1)}
 	go func() { out.ended <- out.readLoop(onMessage, len(streams)) }()
 	return out, nil
 }
@@ -68,10 +68,10 @@ func hasType(data []byte, kind string) bool {
 // messageHeadSize is the number of bytes needed to identify a stream's first message.
 const messageHeadSize = 200
 
-// read returns the next message. Unless whole is set, it decompresses only the head of a snapshot: a real device would
-// use its own CPU for the rest.
-func (d *device) read(whole bool) ([]byte, error) {
-	if whole { // the same way as the clients of the compared programs
+// read returns the next message. Unless decompressAll is set, it decompresses only the head of a snapshot: a real
+// device would use its own CPU for the rest.
+func (d *device) read(decompressAll bool) ([]byte, error) {
+	if decompressAll { // the same way as the clients of the compared programs
 		_, data, err := d.ws.ReadMessage()
 		return data, err
 	}
@@ -104,7 +104,7 @@ func (d *device) readLoop(onMessage func([]byte), pending int) error {
 				close(d.ready)
 			}
 		case hasType(data, protocol.TypeDone), hasType(data, protocol.TypeRefused):
-			d.answers <- data
+			d.responses <- data
 		}
 		if onMessage != nil {
 			onMessage(data)
@@ -142,7 +142,7 @@ func (d *device) send(stream string, c meeting.Command) error {
 // waitAnswer waits until a command is acknowledged as durable.
 func (d *device) waitAnswer() error {
 	select {
-	case data := <-d.answers:
+	case data := <-d.responses:
 		if hasType(data, protocol.TypeRefused) {
 			return fmt.Errorf("%s", data)
 		}
@@ -167,16 +167,16 @@ func (d *device) do(stream string, c meeting.Command) (time.Duration, error) {
 func (d *device) close() { _ = d.ws.Close() }
 
 // join does what a client does when it first joins a meeting: it fetches the room and the meeting list, then
-// subscribes to the meeting. With an empty id it makes the same connections to the bare server.
-func (c *testRoom) join(ctx context.Context, p person, id string, onMessage func([]byte)) (*device, error) {
-	web := &http.Client{Transport: rawGzipTransport{&http.Transport{TLSClientConfig: keypin.ClientConfig(c.key)}}}
+// subscribes to the meeting. With an empty meetingID it makes the same connections to the baseline server.
+func (c *testRoom) join(ctx context.Context, p person, meetingID string, onMessage func([]byte)) (*device, error) {
+	web := &http.Client{Transport: rawGzipTransport{&http.Transport{TLSClientConfig: keypin.ClientConfig(c.keyPin)}}}
 	defer web.CloseIdleConnections()
 	for _, path := range []string{"/v1/room", "/v1/meetings"} {
 		if _, err := c.request(ctx, web, p, http.MethodGet, path, nil); err != nil {
 			return nil, err
 		}
 	}
-	if id == "" {
+	if meetingID == "" {
 		ws, err := c.dial(ctx, p)
 		if err != nil {
 			return nil, err
@@ -184,7 +184,7 @@ func (c *testRoom) join(ctx context.Context, p person, id string, onMessage func
 		_, _, err = ws.ReadMessage()
 		return &device{ws: ws}, err
 	}
-	d, err := c.connect(ctx, p, onMessage, "room", protocol.MeetingStream(id), protocol.ItemStream(id, itemID), "person/"+id)
+	d, err := c.connect(ctx, p, onMessage, "room", protocol.MeetingStream(meetingID), protocol.ItemStream(meetingID, itemID), "person/"+meetingID)
 	if err != nil {
 		return nil, err
 	}

@@ -22,7 +22,7 @@ func (r *benchRun) benchGrowth(ctx context.Context) ([]Row, error) {
 		return nil, errExternalServer
 	}
 	var old []string
-	for range max(1, r.oldMeetings) {
+	for range max(1, r.oldMeetingCount) {
 		id, err := r.room.createMeeting(ctx, 10)
 		if err != nil {
 			return nil, err
@@ -41,13 +41,13 @@ func (r *benchRun) benchGrowth(ctx context.Context) ([]Row, error) {
 }
 
 // addStrokes has ten people annotate the meeting's document.
-func (r *benchRun) addStrokes(ctx context.Context, id string) error {
+func (r *benchRun) addStrokes(ctx context.Context, meetingID string) error {
 	writers, err := r.subscribeAll(ctx, 10, nil)
 	defer closeAll(writers)
 	if err != nil {
 		return err
 	}
-	return writeStrokes(writers, protocol.InkStream(id, itemID, documentID), r.devices)
+	return writeStrokes(writers, protocol.InkStream(meetingID, itemID, documentID), r.deviceCount)
 }
 
 // openStreams subscribes to streams, waits until they have arrived, and disconnects.
@@ -61,7 +61,7 @@ func (c *testRoom) openStreams(ctx context.Context, streams ...string) error {
 }
 
 // measureRestart kills and restarts the server while a device keeps trying to load its meeting.
-func (r *benchRun) measureRestart(ctx context.Context, id string) (Row, error) {
+func (r *benchRun) measureRestart(ctx context.Context, meetingID string) (Row, error) {
 	c := r.room
 	c.env.Server.Kill()
 	size, err := dropPageCacheAll(c.env.DataDir())
@@ -72,7 +72,7 @@ func (r *benchRun) measureRestart(ctx context.Context, id string) (Row, error) {
 	begin, back := time.Now(), make(chan error, 1)
 	var elapsed time.Duration
 	go func() {
-		streams := []string{protocol.MeetingStream(id), protocol.ItemStream(id, itemID)}
+		streams := []string{protocol.MeetingStream(meetingID), protocol.ItemStream(meetingID, itemID)}
 		err := c.openStreams(ctx, streams...)
 		for ; err != nil && time.Since(begin) < stepTimeout; err = c.openStreams(ctx, streams...) {
 			time.Sleep(2 * time.Millisecond)
@@ -87,7 +87,7 @@ func (r *benchRun) measureRestart(ctx context.Context, id string) (Row, error) {
 }
 
 // measureOldMeetings measures the server's memory after old meetings were opened, and again after idleTime.
-func (r *benchRun) measureOldMeetings(ctx context.Context, old []string) (rows []Row, err error) {
+func (r *benchRun) measureOldMeetings(ctx context.Context, meetingIDs []string) (rows []Row, err error) {
 	waitForIdle()
 	before, err := r.room.fetchMetrics(ctx)
 	if err != nil {
@@ -100,12 +100,12 @@ func (r *benchRun) measureOldMeetings(ctx context.Context, old []string) (rows [
 		}
 		return err
 	}
-	for _, id := range old {
+	for _, id := range meetingIDs {
 		if err := r.room.openStreams(ctx, protocol.MeetingStream(id), protocol.InkStream(id, itemID, documentID)); err != nil {
 			return nil, err
 		}
 	}
-	label := fmt.Sprintf("memory after %d old meetings were opened once", len(old))
+	label := fmt.Sprintf("memory after %d old meetings were opened once", len(meetingIDs))
 	if err := addMemoryRow(label); err != nil || r.idleTime <= 0 {
 		return rows, err
 	}
@@ -119,7 +119,7 @@ func (r *benchRun) measureOldMeetings(ctx context.Context, old []string) (rows [
 }
 
 // dropPageCacheAll evicts a directory's files from the page cache and returns their size in MB.
-func dropPageCacheAll(folder string) (size float64, err error) {
+func dropPageCacheAll(folder string) (sizeMB float64, err error) {
 	err = filepath.WalkDir(folder, func(path string, e os.DirEntry, err error) error {
 		if err != nil || !e.Type().IsRegular() || strings.HasSuffix(path, "-shm") {
 			return err
@@ -129,9 +129,9 @@ func dropPageCacheAll(folder string) (size float64, err error) {
 			return err
 		}
 		if info, err := f.Stat(); err == nil {
-			size += float64(info.Size()) / 1e6
+			sizeMB += float64(info.Size()) / 1e6
 		}
 		return errors.Join(dropPageCache(f), f.Close())
 	})
-	return size, err
+	return sizeMB, err
 }

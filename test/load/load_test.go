@@ -18,7 +18,7 @@ import (
 	"phonghop/test/harness"
 )
 
-// The bare server and the arrivals process re-execute the test binary.
+// The baseline server and the arrivals process re-execute the test binary.
 func TestMain(m *testing.M) {
 	if len(os.Args) > 1 && (os.Args[1] == "-bare" || os.Args[1] == "-arrive") {
 		main()
@@ -42,7 +42,7 @@ func TestBenchmarksRunAgainstRealServer(t *testing.T) {
 	c.newDocument = func() ([]byte, error) { return servertest.PDF("Tờ trình", pageCount), nil }
 	env := &harness.Env{Dir: t.TempDir(), StepTimeout: stepTimeout}
 	defer env.StopAll()
-	r := &benchRun{room: c, peers: &peerSet{dir: env.Dir, env: env}, devices: 3, rounds: 3, logf: t.Logf}
+	r := &benchRun{room: c, peers: &peerSet{dir: env.Dir, env: env}, deviceCount: 3, rounds: 3, logf: t.Logf}
 	if err := r.peers.createCertificate(); err != nil {
 		t.Fatal(err)
 	}
@@ -59,7 +59,7 @@ func TestBenchmarksRunAgainstRealServer(t *testing.T) {
 			t.Fatalf("%s: %d rows, want %d", w.name, len(rows), w.rows)
 		}
 		for _, row := range rows {
-			if row.Ours.Value <= 0 {
+			if row.OurResult.Value <= 0 {
 				t.Errorf("%s: nothing was measured: %+v", w.name, row)
 			}
 		}
@@ -67,16 +67,16 @@ func TestBenchmarksRunAgainstRealServer(t *testing.T) {
 }
 
 func runBroadcastSteps(ctx context.Context, r *benchRun) ([]Row, error) {
-	id, err := r.room.createMeeting(ctx, r.devices)
+	id, err := r.room.createMeeting(ctx, r.deviceCount)
 	if err != nil {
 		return nil, err
 	}
-	f, err := r.newBroadcaster(ctx, id, r.devices)
+	f, err := r.newBroadcaster(ctx, id, r.deviceCount)
 	if err != nil {
 		return nil, err
 	}
 	defer f.close()
-	long := &backgroundLoad{run: r, id: id}
+	long := &backgroundLoad{run: r, meetingID: id}
 	if err := errors.Join(long.tick(ctx, 30), long.vote(ctx)); err != nil {
 		return nil, err
 	}
@@ -95,7 +95,7 @@ func TestDeliveryCounterWaitsForLastDelivery(t *testing.T) {
 	var g deliveryCounter
 	g.add(1) // no countdown yet
 	r := g.expect(4)
-	onMessage := g.counting("page.shown", "vote.opened")
+	onMessage := g.countingHandler("page.shown", "vote.opened")
 	for _, messages := range []string{`{"kind":"page.shown"}`, `{"kind":"ink"}`, `[{"kind":"vote.opened"},{"kind":"page.shown"}]`} {
 		onMessage([]byte(messages))
 	}
@@ -123,7 +123,7 @@ func TestLatencyQuantiles(t *testing.T) {
 
 func TestTable(t *testing.T) {
 	table := &Table{
-		At: time.Date(2026, 12, 24, 5, 0, 0, 0, time.UTC), Commit: "abc1234",
+		MeasuredAt: time.Date(2026, 12, 24, 5, 0, 0, 0, time.UTC), Commit: "abc1234",
 		Machine:  Machine{Processor: "Some CPU", Cores: 2, System: "linux/amd64", Busy: 1.26},
 		Versions: map[string]string{"centrifuge": "0.40.1", "Go": "1.26.8"},
 		Rows: []Row{
@@ -131,7 +131,7 @@ func TestTable(t *testing.T) {
 			newRow("memory", Measurement{48.2, "KB"}, "target", Measurement{60, "KB"}, 1),
 			newRow("start", Measurement{1532.4, "ms"}, "nothing", Measurement{}, 0),
 		},
-		Missing: []string{"socket.io: npm is not installed"},
+		MissingPrograms: []string{"socket.io: npm is not installed"},
 	}
 	const want = `| Benchmark | phonghop | Compared with, in the same run | Ratio | Target |
 |---|---|---|---|---|
@@ -196,7 +196,7 @@ func TestCheckGrowth(t *testing.T) {
 	run := func(memory func(i int) float64) (string, bool) {
 		var all []Sample
 		for i := range 100 {
-			all = append(all, Sample{At: time.Duration(i) * time.Second, Memory: memory(i), Goroutines: 900, Files: 210, P99: float64(i)})
+			all = append(all, Sample{Elapsed: time.Duration(i) * time.Second, Memory: memory(i), Goroutines: 900, OpenFiles: 210, P99: float64(i)})
 		}
 		return checkGrowth(all)
 	}

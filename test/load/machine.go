@@ -43,10 +43,10 @@ func moduleVersion(ctx context.Context, module string) string {
 // versions returns the versions of Go and of the compared programs.
 func (r *benchRun) versions() map[string]string {
 	out := map[string]string{"Go": strings.TrimPrefix(runtime.Version(), "go")}
-	if r.installed["centrifuge"] {
+	if r.installedPeers["centrifuge"] {
 		out["centrifuge"] = strings.TrimPrefix(centrifugeVersion, "v")
 	}
-	if r.installed["node"] {
+	if r.installedPeers["node"] {
 		out["socket.io"], out["y-websocket"] = socketIOVersion, yWebsocketVersion
 	}
 	return out

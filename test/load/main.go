@@ -23,14 +23,14 @@ import (
 )
 
 type options struct {
-	programs, at, only, out      string
-	devices, rounds, oldMeetings int
-	skipPeers                    bool
-	soak, idle                   time.Duration
-	cluster                      bool
-	rooms                        int
-	simulate                     bool
-	costs                        string
+	binDir, serverAddr, benchmarkFilter, outputDir string
+	devices, rounds, oldMeetings                   int
+	skipPeers                                      bool
+	soakDuration, idleTime                         time.Duration
+	cluster                                        bool
+	rooms                                          int
+	simulate                                       bool
+	cpuCosts                                       string
 }
 
 // testPIN is the PIN of every user.
@@ -38,7 +38,7 @@ const testPIN = "205814"
 
 func main() {
 	if len(os.Args) == 4 && os.Args[1] == "-bare" { // child process: the baseline server
-		fmt.Fprintln(os.Stderr, serveBare(os.Args[2], os.Args[3]))
+		fmt.Fprintln(os.Stderr, runBaselineServer(os.Args[2], os.Args[3]))
 		os.Exit(1)
 	}
 	if len(os.Args) == 2 && os.Args[1] == "-arrive" { // child process: arriving devices
@@ -53,20 +53,20 @@ func main() {
 		names = append(names, w.name)
 	}
 	o := options{}
-	flag.StringVar(&o.programs, "programs", "bin", "`folder` that contains the phonghop-server to measure")
-	flag.StringVar(&o.at, "at", "", "`address` of a running local server to measure, with its secretary's PIN in PHONGHOP_PIN. This adds people and meetings: never use a real room")
-	flag.StringVar(&o.only, "only", "", "run only these `benchmarks`: "+strings.Join(names, ","))
-	flag.StringVar(&o.out, "out", "", "also write the results to this `folder`")
+	flag.StringVar(&o.binDir, "programs", "bin", "`folder` that contains the phonghop-server to measure")
+	flag.StringVar(&o.serverAddr, "at", "", "`address` of a running local server to measure, with its secretary's PIN in PHONGHOP_PIN. This adds people and meetings: never use a real room")
+	flag.StringVar(&o.benchmarkFilter, "only", "", "run only these `benchmarks`: "+strings.Join(names, ","))
+	flag.StringVar(&o.outputDir, "out", "", "also write the results to this `folder`")
 	flag.IntVar(&o.devices, "devices", 0, "maximum number of devices (default 1000; 200 with -soak; 40 per room with -cluster)")
 	flag.IntVar(&o.rounds, "rounds", 0, "repetitions of each fast measurement (default 200; 60 per room with -cluster)")
 	flag.IntVar(&o.oldMeetings, "old-meetings", 30, "number of stored meetings in the growth benchmark, each with one stroke per device")
-	flag.DurationVar(&o.idle, "idle", 0, "measure memory again after this idle time; idle meetings are evicted within 10 minutes")
+	flag.DurationVar(&o.idleTime, "idle", 0, "measure memory again after this idle time; idle meetings are evicted within 10 minutes")
 	flag.BoolVar(&o.skipPeers, "no-peers", false, "do not install other programs to compare with")
-	flag.DurationVar(&o.soak, "soak", 0, "run one meeting for this long instead, and check the server for leaks")
+	flag.DurationVar(&o.soakDuration, "soak", 0, "run one meeting for this long instead, and check the server for leaks")
 	flag.BoolVar(&o.cluster, "cluster", false, "compare three nodes on PostgreSQL and S3 with one server instead, then kill a node")
 	flag.IntVar(&o.rooms, "rooms", 20, "number of rooms with -cluster")
 	flag.BoolVar(&o.simulate, "simulate", false, "simulate all rooms of a province meeting at once on 2, 4 and 8 machines; measures nothing")
-	flag.StringVar(&o.costs, "costs", "", "CPU `times` for -simulate (default turn=0.55ms,device=0.013ms,arrival=4ms,pin=30ms)")
+	flag.StringVar(&o.cpuCosts, "costs", "", "CPU `times` for -simulate (default turn=0.55ms,device=0.013ms,arrival=4ms,pin=30ms)")
 	for former, name := range map[string]string{"old": "old-meetings", "rest": "idle", "alone": "no-peers", "city": "cluster"} {
 		flag.Var(flag.Lookup(name).Value, former, "former name of -"+name)
 	}
@@ -84,7 +84,7 @@ func logf(format string, args ...any) { fmt.Fprintf(os.Stderr, format+"\n", args
 
 func (o *options) run(ctx context.Context) error {
 	if o.simulate {
-		costs, err := province.ParseCosts(o.costs)
+		costs, err := province.ParseCosts(o.cpuCosts)
 		if err != nil {
 			return err
 		}
@@ -94,7 +94,7 @@ func (o *options) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	programs, err := filepath.Abs(o.programs)
+	programs, err := filepath.Abs(o.binDir)
 	if err != nil {
 		return err
 	}
@@ -110,17 +110,17 @@ func (o *options) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if o.soak > 0 {
+	if o.soakDuration > 0 {
 		if o.devices == 0 {
 			o.devices = 200
 		}
-		return soak(ctx, c, o)
+		return runSoakTest(ctx, c, o)
 	}
-	return o.measure(ctx, &benchRun{room: c, peers: &peerSet{dir: dir, env: env}, devices: cmp.Or(o.devices, 1000), rounds: cmp.Or(o.rounds, 200), oldMeetings: o.oldMeetings, idleTime: o.idle, lowPriority: true, logf: logf})
+	return o.measure(ctx, &benchRun{room: c, peers: &peerSet{dir: dir, env: env}, deviceCount: cmp.Or(o.devices, 1000), rounds: cmp.Or(o.rounds, 200), oldMeetingCount: o.oldMeetings, idleTime: o.idleTime, lowPriority: true, logf: logf})
 }
 
 func (o *options) measureCluster(ctx context.Context, env *harness.Env) error {
-	if o.at != "" {
+	if o.serverAddr != "" {
 		return errors.New("the cluster benchmark starts its own servers and cannot use -at")
 	}
 	if err := setRoomEnv("Phòng họp"); err != nil {
@@ -143,7 +143,7 @@ func setRoomEnv(name string) error {
 
 // openRoom starts or connects to the room to measure.
 func (o *options) openRoom(ctx context.Context, env *harness.Env) (*testRoom, error) {
-	if o.at == "" {
+	if o.serverAddr == "" {
 		if err := setRoomEnv("Phòng họp lớn"); err != nil {
 			return nil, err
 		}
@@ -152,39 +152,39 @@ func (o *options) openRoom(ctx context.Context, env *harness.Env) (*testRoom, er
 		}
 		return newTestRoom(ctx, env, env.API, testPIN)
 	}
-	at, err := discovery.ParseAddress(o.at)
+	at, err := discovery.ParseAddress(o.serverAddr)
 	if err != nil {
 		return nil, err
 	}
 	if !isLocalHost(at.Host) {
-		return nil, errors.New("-at must name a server on this machine: " + o.at)
+		return nil, errors.New("-at must name a server on this machine: " + o.serverAddr)
 	}
 	return newTestRoom(ctx, nil, harness.NewClient(at), os.Getenv("PHONGHOP_PIN"))
 }
 
 // measure runs the selected benchmarks, prints the table and returns all failures.
 func (o *options) measure(ctx context.Context, r *benchRun) error {
-	t := &Table{At: time.Now().UTC(), Commit: gitCommit(ctx), Machine: describeMachine()}
+	t := &Table{MeasuredAt: time.Now().UTC(), Commit: gitCommit(ctx), Machine: describeMachine()}
 	if err := r.peers.createCertificate(); err != nil {
 		return err
 	}
 	if !o.skipPeers {
-		r.installed, t.Missing = r.peers.install(ctx, logf)
+		r.installedPeers, t.MissingPrograms = r.peers.install(ctx, logf)
 	}
 	t.Versions = r.versions()
 	var failed error
 	for _, w := range benchmarks {
-		if o.only != "" && !slices.Contains(strings.Split(formerBenchmarkNames.Replace(o.only), ","), w.name) {
+		if o.benchmarkFilter != "" && !slices.Contains(strings.Split(formerBenchmarkNames.Replace(o.benchmarkFilter), ","), w.name) {
 			continue
 		}
 		if ctx.Err() != nil {
 			break
 		}
 		logf("%s", w.name)
-		rows, err := w.do(r, ctx)
+		rows, err := w.run(r, ctx)
 		t.Rows = append(t.Rows, rows...)
 		if err != nil {
-			t.Missing = append(t.Missing, fmt.Sprintf("%s: %.300v", w.name, err))
+			t.MissingPrograms = append(t.MissingPrograms, fmt.Sprintf("%s: %.300v", w.name, err))
 			if !errors.Is(err, errExternalServer) {
 				failed = errors.Join(failed, fmt.Errorf("%s: %w", w.name, err))
 			}
@@ -195,17 +195,17 @@ func (o *options) measure(ctx context.Context, r *benchRun) error {
 
 // publish prints the table and, with -out, saves it as Markdown and JSON.
 func (o *options) publish(t *Table) error {
-	if err := t.writeMarkdown(os.Stdout); err != nil || o.out == "" {
+	if err := t.writeMarkdown(os.Stdout); err != nil || o.outputDir == "" {
 		return err
 	}
-	if err := os.MkdirAll(o.out, 0o750); err != nil {
+	if err := os.MkdirAll(o.outputDir, 0o750); err != nil {
 		return err
 	}
 	for name, write := range map[string]func(*os.File) error{
 		"bench.md":   func(f *os.File) error { return t.writeMarkdown(f) },
 		"bench.json": func(f *os.File) error { return t.writeJSON(f) },
 	} {
-		f, err := os.Create(filepath.Join(o.out, name))
+		f, err := os.Create(filepath.Join(o.outputDir, name))
 		if err != nil {
 			return err
 		}

@@ -49,15 +49,15 @@ func main() {
 }
 
 // insert runs each statement count times and returns the elapsed milliseconds.
-func insert(db *sql.DB, count, group int, rows map[string]func(int) []any) float64 {
+func insert(db *sql.DB, count, batchSize int, rows map[string]func(int) []any) float64 {
 	at := time.Now()
-	for done := 0; done < count; done += group {
+	for done := 0; done < count; done += batchSize {
 		tx, err := db.Begin()
 		check(err)
 		for text, row := range rows {
 			s, err := tx.Prepare(text)
 			check(err)
-			for i := range group {
+			for i := range batchSize {
 				_, err = s.Exec(row(done + i)...)
 				check(err)
 			}

@@ -27,7 +27,7 @@ import (
 )
 
 //go:embed peer_*
-var sources embed.FS
+var peerSources embed.FS
 
 // Versions of the compared programs.
 const (
@@ -39,12 +39,12 @@ const (
 
 // peer is a broadcast server to compare with. It also uses TLS.
 type peer struct {
-	name   string
-	path   string                   // of its WebSocket
-	hello  string                   // the client's first message, if any
-	ready  string                   // substring of the message that confirms the connection
-	encode func(payload []byte) any // returns the message that broadcasts the payload: a string or bytes
-	start  func(address string) (program string, args []string)
+	name         string
+	path         string                   // URL path of the peer's WebSocket endpoint
+	helloMessage string                   // the client's first message, if any
+	readyMarker  string                   // substring of the message that confirms the connection
+	encode       func(payload []byte) any // returns the message that broadcasts the payload: a string or bytes
+	commandLine  func(address string) (program string, args []string)
 
 	address string
 	process *harness.Process
@@ -57,38 +57,38 @@ type peerSet struct {
 	roots *x509.CertPool
 }
 
-// barePeer returns the baseline: one synced disk write and a broadcast, using only gorilla/websocket and TLS.
-func barePeer(folder string) *peer {
+// baselinePeer returns the baseline: one synced disk write and a broadcast, using only gorilla/websocket and TLS.
+func baselinePeer(folder string) *peer {
 	program, _ := os.Executable()
-	return &peer{name: "baseline (one durable write and a broadcast)", path: "/", ready: "ready", encode: func(p []byte) any { return string(p) },
-		start: func(address string) (string, []string) { return program, []string{"-bare", address, folder} }}
+	return &peer{name: "baseline (one durable write and a broadcast)", path: "/", readyMarker: "ready", encode: func(p []byte) any { return string(p) },
+		commandLine: func(address string) (string, []string) { return program, []string{"-bare", address, folder} }}
 }
 
 // centrifugePeer returns https://github.com/centrifugal/centrifuge, without persistence.
 func (t *peerSet) centrifugePeer() *peer {
-	return &peer{name: "centrifuge, not durable", path: "/", hello: `{"id":1,"connect":{}}`, ready: `"connect"`,
+	return &peer{name: "centrifuge, not durable", path: "/", helloMessage: `{"id":1,"connect":{}}`, readyMarker: `"connect"`,
 		encode: func(p []byte) any { return `{"id":2,"publish":{"channel":"room","data":` + string(p) + `}}` },
-		start: func(address string) (string, []string) {
+		commandLine: func(address string) (string, []string) {
 			return filepath.Join(t.dir, "centrifuge", "peer"), []string{address, t.dir}
 		}}
 }
 
 // socketIOPeer returns https://socket.io, without persistence.
 func (t *peerSet) socketIOPeer() *peer {
-	return &peer{name: "socket.io, not durable", path: "/socket.io/?EIO=4&transport=websocket", hello: "40", ready: `40{`,
-		encode: func(p []byte) any { return `42["event",` + string(p) + `]` },
-		start:  func(address string) (string, []string) { return "node", []string{"peer_socketio.js", address, t.dir} }}
+	return &peer{name: "socket.io, not durable", path: "/socket.io/?EIO=4&transport=websocket", helloMessage: "40", readyMarker: `40{`,
+		encode:      func(p []byte) any { return `42["event",` + string(p) + `]` },
+		commandLine: func(address string) (string, []string) { return "node", []string{"peer_socketio.js", address, t.dir} }}
 }
 
 // yjsPeer returns y-websocket (https://yjs.dev), with one shared document.
 func (t *peerSet) yjsPeer() *peer {
 	clock := 0
-	return &peer{name: "y-websocket, not durable", path: "/page", ready: "\x00\x00",
+	return &peer{name: "y-websocket, not durable", path: "/page", readyMarker: "\x00\x00",
 		encode: func(p []byte) any {
 			clock++
 			return yjsUpdate(7, clock-1, p)
 		},
-		start: func(address string) (string, []string) { return "node", []string{"peer_yjs.js", address, t.dir} }}
+		commandLine: func(address string) (string, []string) { return "node", []string{"peer_yjs.js", address, t.dir} }}
 }
 
 // yjsUpdate returns the y-websocket message that inserts content into a shared list, as a Yjs v1 update with the given
@@ -111,8 +111,8 @@ func yjsUpdate(client, clock int, content []byte) []byte {
 }
 
 // install installs the compared programs and reports which are unavailable.
-func (t *peerSet) install(ctx context.Context, logf func(string, ...any)) (have map[string]bool, missing []string) {
-	have = map[string]bool{}
+func (t *peerSet) install(ctx context.Context, logf func(string, ...any)) (installed map[string]bool, missing []string) {
+	installed = map[string]bool{}
 	try := func(name string, steps ...[]string) {
 		logf("installing %s", name)
 		for _, s := range steps {
@@ -124,13 +124,13 @@ func (t *peerSet) install(ctx context.Context, logf func(string, ...any)) (have 
 				return
 			}
 		}
-		have[name] = true
+		installed[name] = true
 	}
 	for file, folder := range map[string]string{"peer_centrifuge.go": "centrifuge", "peer_sqlite.go": "sqlite", "peer_socketio.js": "node", "peer_yjs.js": "node"} {
-		data, err := sources.ReadFile(file)
+		data, err := peerSources.ReadFile(file)
 		at := filepath.Join(t.dir, folder)
 		if err = errors.Join(err, os.MkdirAll(at, 0o700), os.WriteFile(filepath.Join(at, file), data, 0o600)); err != nil { //nolint:gosec // inside its own temporary directory
-			return have, []string{err.Error()}
+			return installed, []string{err.Error()}
 		}
 	}
 	try("centrifuge", []string{"go", "mod", "init", "peer"}, []string{"go", "get", "github.com/centrifugal/centrifuge@" + centrifugeVersion},
@@ -138,7 +138,7 @@ func (t *peerSet) install(ctx context.Context, logf func(string, ...any)) (have 
 	try("sqlite", []string{"go", "mod", "init", "peer"}, []string{"go", "get", "modernc.org/sqlite@" + moduleVersion(ctx, "modernc.org/sqlite")},
 		[]string{"go", "build", "-o", "peer", "peer_sqlite.go"})
 	try("node", []string{"npm", "install", "--silent", "--no-audit", "--no-fund", "socket.io@" + socketIOVersion, "y-websocket@" + yWebsocketVersion, "ws@" + wsVersion})
-	return have, missing
+	return installed, missing
 }
 
 func lastLine(out []byte) string {
@@ -179,7 +179,7 @@ func (t *peerSet) start(ctx context.Context, p *peer) error {
 	if err := l.Close(); err != nil {
 		return err
 	}
-	program, args := p.start(p.address)
+	program, args := p.commandLine(p.address)
 	if program == "node" {
 		args[0] = filepath.Join(t.dir, "node", args[0])
 	}
@@ -202,12 +202,12 @@ func (t *peerSet) dial(ctx context.Context, p *peer) (*websocket.Conn, error) {
 		return nil, err
 	}
 	_ = resp.Body.Close()
-	if p.hello != "" {
-		err = ws.WriteMessage(websocket.TextMessage, []byte(p.hello))
+	if p.helloMessage != "" {
+		err = ws.WriteMessage(websocket.TextMessage, []byte(p.helloMessage))
 	}
 	for err == nil {
 		var data []byte
-		if _, data, err = ws.ReadMessage(); err == nil && bytes.Contains(data, []byte(p.ready)) {
+		if _, data, err = ws.ReadMessage(); err == nil && bytes.Contains(data, []byte(p.readyMarker)) {
 			return ws, nil
 		}
 	}

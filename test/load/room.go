@@ -27,7 +27,7 @@ import (
 // person is a signed-in user.
 type person struct {
 	id, token string
-	client    string // client ID to reuse on reconnection; "" means a new one each time
+	clientID  string // client ID to reuse on reconnection; "" means a new one each time
 }
 
 // testRoom is a room with as many signed-in people as the benchmarks need. Its server is started by this program, or
@@ -36,8 +36,8 @@ type testRoom struct {
 	id          string
 	env         *harness.Env    // nil if this program did not start the server
 	api         *harness.Client // signed in as the secretary
-	key         *keypin.Pin
-	pin         string // everybody's PIN
+	keyPin      *keypin.Pin
+	signInPIN   string // everybody's PIN
 	secretary   person // a second session of the secretary, for raw requests
 	people      []person
 	client      *http.Client
@@ -53,9 +53,9 @@ const (
 )
 
 // newTestRoom signs in as the room's secretary.
-func newTestRoom(ctx context.Context, env *harness.Env, room *harness.Client, secret string) (*testRoom, error) {
-	c := &testRoom{env: env, api: room, key: keypin.New(keypin.Fingerprint{}), pin: secret, newDocument: blankPDF}
-	c.client = &http.Client{Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(c.key), MaxIdleConnsPerHost: 4}}
+func newTestRoom(ctx context.Context, env *harness.Env, room *harness.Client, secretaryPIN string) (*testRoom, error) {
+	c := &testRoom{env: env, api: room, keyPin: keypin.New(keypin.Fingerprint{}), signInPIN: secretaryPIN, newDocument: blankPDF}
+	c.client = &http.Client{Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(c.keyPin), MaxIdleConnsPerHost: 4}}
 	var info protocol.RoomInfo
 	if err := room.Call(ctx, http.MethodGet, "/v1/room", nil, &info); err != nil {
 		return nil, err
@@ -66,7 +66,7 @@ func newTestRoom(ctx context.Context, env *harness.Env, room *harness.Client, se
 	}
 	c.id = info.Room
 	id := string(info.People[i].ID)
-	if err := room.SignIn(ctx, harness.Person{ID: id, PIN: secret}); err != nil {
+	if err := room.SignIn(ctx, harness.Person{ID: id, PIN: secretaryPIN}); err != nil {
 		return nil, err
 	}
 	var err error
@@ -76,7 +76,7 @@ func newTestRoom(ctx context.Context, env *harness.Env, room *harness.Client, se
 
 func (c *testRoom) signIn(ctx context.Context, id string) (person, error) {
 	var s protocol.Session
-	in := protocol.SignInRequest{Person: id, PIN: c.pin, Device: protocol.Device{ID: "device-of-" + id}}
+	in := protocol.SignInRequest{Person: id, PIN: c.signInPIN, Device: protocol.Device{ID: "device-of-" + id}}
 	err := c.api.Call(ctx, http.MethodPost, "/v1/sessions", in, &s)
 	return person{id: id, token: s.Token}, err
 }
@@ -90,7 +90,7 @@ func (c *testRoom) ensurePeople(ctx context.Context, count int) error {
 	c.people = append(c.people, make([]person, count-first)...)
 	return forEachParallel(count-first, func(i int) error {
 		id := fmt.Sprintf("load-%d-%s", first+i, c.id) // IDs must be unique across the rooms of an installation
-		in := protocol.CreatePersonRequest{PIN: c.pin, Person: roster.Person{ID: roster.PersonID(id), Kind: roster.KindPerson, Name: "Đại biểu " + strconv.Itoa(first+i), Order: first + i + 1}}
+		in := protocol.CreatePersonRequest{PIN: c.signInPIN, Person: roster.Person{ID: roster.PersonID(id), Kind: roster.KindPerson, Name: "Đại biểu " + strconv.Itoa(first+i), Order: first + i + 1}}
 		if err := c.api.Call(ctx, http.MethodPost, "/v1/people", in, nil); err != nil {
 			return err
 		}
@@ -160,14 +160,14 @@ func (c *testRoom) createMeeting(ctx context.Context, count int) (string, error)
 }
 
 // doAsChair sends commands as the first person.
-func (c *testRoom) doAsChair(ctx context.Context, id string, all ...meeting.Command) error {
+func (c *testRoom) doAsChair(ctx context.Context, meetingID string, commands ...meeting.Command) error {
 	d, err := c.connect(ctx, c.people[0], nil)
 	if err != nil {
 		return err
 	}
 	defer d.close()
-	for _, cmd := range all {
-		if _, err := d.do(protocol.MeetingStream(id), cmd); err != nil {
+	for _, cmd := range commands {
+		if _, err := d.do(protocol.MeetingStream(meetingID), cmd); err != nil {
 			return err
 		}
 	}
@@ -198,13 +198,13 @@ func (c *testRoom) upload(ctx context.Context) (string, error) {
 }
 
 // request sends one HTTP request and returns the response body.
-func (c *testRoom) request(ctx context.Context, web *http.Client, by person, method, path string, body io.Reader) ([]byte, error) {
+func (c *testRoom) request(ctx context.Context, httpClient *http.Client, user person, method, path string, body io.Reader) ([]byte, error) {
 	r, err := http.NewRequestWithContext(ctx, method, c.api.Address.URL()+path, body)
 	if err != nil {
 		return nil, err
 	}
-	r.Header.Set("Authorization", "Bearer "+by.token)
-	resp, err := web.Do(r)
+	r.Header.Set("Authorization", "Bearer "+user.token)
+	resp, err := httpClient.Do(r)
 	if err != nil {
 		return nil, err
 	}
@@ -219,7 +219,7 @@ func (c *testRoom) request(ctx context.Context, web *http.Client, by person, met
 // metrics maps the names in GET /metrics to their values.
 type metrics map[string]float64
 
-// Names of the metrics in use.
+// Names of the server's Prometheus metrics that the benchmarks read.
 const (
 	metricMemory     = "process_resident_memory_bytes"
 	metricHeap       = "go_memstats_heap_inuse_bytes"
@@ -236,7 +236,7 @@ func (c *testRoom) fetchMetrics(ctx context.Context) (metrics, error) {
 	return parseMetrics(string(text)), nil
 }
 
-// parseMetrics parses the Prometheus text format. Only metrics without labels are of use.
+// parseMetrics parses the Prometheus text format. Callers use only metrics without labels.
 func parseMetrics(text string) metrics {
 	out := metrics{}
 	for line := range strings.Lines(text) {

@@ -16,19 +16,19 @@ import (
 
 // tcpProxy forwards connections until it is cut.
 type tcpProxy struct {
-	listen net.Listener
-	mu     sync.Mutex
-	ends   []net.Conn
+	listener net.Listener
+	mu       sync.Mutex
+	conns    []net.Conn
 }
 
-func startProxy(t *testing.T, to string) *tcpProxy {
+func startProxy(t *testing.T, targetAddr string) *tcpProxy {
 	t.Helper()
 	var lc net.ListenConfig
 	l, err := lc.Listen(t.Context(), "tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
-	c := &tcpProxy{listen: l}
+	c := &tcpProxy{listener: l}
 	t.Cleanup(c.cut)
 	go func() {
 		for {
@@ -37,13 +37,13 @@ func startProxy(t *testing.T, to string) *tcpProxy {
 				return
 			}
 			var d net.Dialer
-			there, err := d.DialContext(context.Background(), "tcp", to)
+			there, err := d.DialContext(context.Background(), "tcp", targetAddr)
 			if err != nil {
 				_ = from.Close()
 				continue
 			}
 			c.mu.Lock()
-			c.ends = append(c.ends, from, there)
+			c.conns = append(c.conns, from, there)
 			c.mu.Unlock()
 			go func() { _, _ = io.Copy(there, from) }()
 			go func() { _, _ = io.Copy(from, there) }()
@@ -54,10 +54,10 @@ func startProxy(t *testing.T, to string) *tcpProxy {
 
 // cut closes all connections and the listener.
 func (c *tcpProxy) cut() {
-	_ = c.listen.Close()
+	_ = c.listener.Close()
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	for _, end := range c.ends {
+	for _, end := range c.conns {
 		_ = end.Close()
 	}
 }
@@ -78,7 +78,7 @@ func TestDevicesReconnectWithoutLosingStrokes(t *testing.T) {
 	c.newDocument = func() ([]byte, error) { return servertest.PDF("Tờ trình", pageCount), nil }
 	proxy := startProxy(t, strings.TrimPrefix(room.URL, "https://"))
 	other := *c
-	through, err := discovery.ParseAddress("https://" + proxy.listen.Addr().String())
+	through, err := discovery.ParseAddress("https://" + proxy.listener.Addr().String())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -107,14 +107,14 @@ func TestDevicesReconnectWithoutLosingStrokes(t *testing.T) {
 	if n, err := h.countBadStrokes(ctx); n != 0 || err != nil || len(h.strokeLatencies()) < len(h.writers) {
 		t.Errorf("%d of %d strokes are lost or duplicated: %v", n, len(h.strokeLatencies()), err)
 	}
-	h.writers[0].acked = append(h.writers[0].acked, 0)
+	h.writers[0].ackLatencies = append(h.writers[0].ackLatencies, 0)
 	if n, err := h.countBadStrokes(ctx); n != 1 || err != nil {
 		t.Errorf("one missing stroke: counted %d, %v", n, err)
 	}
 }
 
 func TestTurnTracker(t *testing.T) {
-	b := turnTracker{lastSeen: make([]int, 2)}
+	b := pageTurnTracker{lastSeen: make([]int, 2)}
 	turn, all := b.beginTurn()
 	b.recordPage(0, showPage(turn).PageRef.Page)
 	b.recordPage(0, showPage(turn).PageRef.Page) // again, as after a reconnection

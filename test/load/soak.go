@@ -14,10 +14,10 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// soak runs one long meeting: pages turn, people annotate and vote, devices leave and return. Annotations are cleared
-// regularly, so live data stays small and only leaks can grow.
-func soak(ctx context.Context, c *testRoom, o *options) error {
-	r := &benchRun{room: c, devices: o.devices, logf: logf}
+// runSoakTest runs one long meeting: pages turn, people annotate and vote, devices leave and return. Annotations are
+// cleared regularly, so live data stays small and only leaks can grow.
+func runSoakTest(ctx context.Context, c *testRoom, o *options) error {
+	r := &benchRun{room: c, deviceCount: o.devices, logf: logf}
 	id, err := c.createMeeting(ctx, o.devices)
 	if err != nil {
 		return err
@@ -27,21 +27,21 @@ func soak(ctx context.Context, c *testRoom, o *options) error {
 		return err
 	}
 	defer f.close()
-	ctx, cancel := context.WithTimeout(ctx, o.soak)
+	ctx, cancel := context.WithTimeout(ctx, o.soakDuration)
 	defer cancel()
-	background := &backgroundLoad{run: r, id: id}
+	background := &backgroundLoad{run: r, meetingID: id}
 	done := make(chan error, 1)
 	go func() {
 		err := background.loop(ctx)
 		cancel() // stop sampling too
 		done <- err
 	}()
-	logf("%d devices for %v", o.devices, o.soak)
-	all, err := collectSamples(ctx, c, f, max(time.Second, o.soak/360))
+	logf("%d devices for %v", o.devices, o.soakDuration)
+	all, err := collectSamples(ctx, c, f, max(time.Second, o.soakDuration/360))
 	if err = errors.Join(err, <-done); err != nil {
 		return err
 	}
-	folder := o.out
+	folder := o.outputDir
 	if folder == "" {
 		folder = "."
 	}
@@ -58,36 +58,36 @@ func soak(ctx context.Context, c *testRoom, o *options) error {
 }
 
 // collectSamples turns a page twice a second and samples the server's metrics at the given interval.
-func collectSamples(ctx context.Context, c *testRoom, f *broadcaster, every time.Duration) (all []Sample, err error) {
+func collectSamples(ctx context.Context, c *testRoom, f *broadcaster, interval time.Duration) (samples []Sample, err error) {
 	begin := time.Now()
-	next := begin.Add(every)
+	next := begin.Add(interval)
 	for ctx.Err() == nil {
 		if err := measureInterleaved([]*broadcaster{f}, 1); err != nil {
-			return all, err
+			return samples, err
 		}
 		time.Sleep(500 * time.Millisecond)
 		if time.Now().Before(next) {
 			continue
 		}
-		next = next.Add(every)
+		next = next.Add(interval)
 		is, err := c.fetchMetrics(context.WithoutCancel(ctx))
 		if err != nil {
-			return all, err
+			return samples, err
 		}
-		all = append(all, Sample{
-			At: time.Since(begin), Memory: is[metricMemory] / 1e6, Heap: is[metricHeap] / 1e6, Goroutines: is[metricGoroutines], Files: is[metricOpenFiles],
+		samples = append(samples, Sample{
+			Elapsed: time.Since(begin), Memory: is[metricMemory] / 1e6, Heap: is[metricHeap] / 1e6, Goroutines: is[metricGoroutines], OpenFiles: is[metricOpenFiles],
 			Median: millis(f.latencies.quantile(0.5)).Value, P99: millis(f.latencies.quantile(0.99)).Value,
 		})
 		f.latencies = nil
 	}
-	return all, nil
+	return samples, nil
 }
 
 // backgroundLoad is the soak test's activity other than page turns.
 type backgroundLoad struct {
-	run   *benchRun
-	id    string
-	votes int
+	run       *benchRun
+	meetingID string
+	voteCount int
 }
 
 // loop calls tick every second until ctx ends.
@@ -106,7 +106,7 @@ func (l *backgroundLoad) loop(ctx context.Context) error {
 
 func (l *backgroundLoad) tick(ctx context.Context, i int) error {
 	c := l.run.room
-	d, err := c.join(ctx, c.people[i%len(c.people)], l.id, nil)
+	d, err := c.join(ctx, c.people[i%len(c.people)], l.meetingID, nil)
 	if err != nil {
 		return err
 	}
@@ -115,20 +115,20 @@ func (l *backgroundLoad) tick(ctx context.Context, i int) error {
 	if err != nil {
 		return err
 	}
-	for _, stream := range []string{protocol.InkStream(l.id, itemID, documentID), protocol.PrivateStream(l.id)} {
+	for _, stream := range []string{protocol.InkStream(l.meetingID, itemID, documentID), protocol.PrivateStream(l.meetingID)} {
 		if _, err := d.do(stream, w); err != nil {
 			return err
 		}
 	}
-	if _, err := d.do(protocol.PrivateStream(l.id), meeting.ClearLayer{Item: itemID, Document: documentID}); err != nil {
+	if _, err := d.do(protocol.PrivateStream(l.meetingID), meeting.ClearLayer{Item: itemID, Document: documentID}); err != nil {
 		return err
 	}
 	if i%30 == 0 {
-		if err := c.doAsChair(ctx, l.id, meeting.ClearLayer{Item: itemID, Document: documentID}); err != nil {
+		if err := c.doAsChair(ctx, l.meetingID, meeting.ClearLayer{Item: itemID, Document: documentID}); err != nil {
 			return err
 		}
 	}
-	if i%120 == 0 && l.votes < meeting.MaxVotes {
+	if i%120 == 0 && l.voteCount < meeting.MaxVotes {
 		return l.vote(ctx)
 	}
 	return nil
@@ -136,10 +136,10 @@ func (l *backgroundLoad) tick(ctx context.Context, i int) error {
 
 // vote runs one vote in which everybody casts a ballot.
 func (l *backgroundLoad) vote(ctx context.Context) error {
-	l.votes++
-	vote := meeting.VoteID(fmt.Sprint("v-", l.votes))
+	l.voteCount++
+	vote := meeting.VoteID(fmt.Sprint("v-", l.voteCount))
 	c := l.run.room
-	if err := c.doAsChair(ctx, l.id, meeting.PrepareVote{Item: itemID, Vote: vote, Plan: openVotePlan(false)}, meeting.OpenVote{Item: itemID, Vote: vote}); err != nil {
+	if err := c.doAsChair(ctx, l.meetingID, meeting.PrepareVote{Item: itemID, Vote: vote, Plan: openVotePlan(false)}, meeting.OpenVote{Item: itemID, Vote: vote}); err != nil {
 		return err
 	}
 	err := forEachParallel(len(c.people), func(i int) error {
@@ -148,16 +148,16 @@ func (l *backgroundLoad) vote(ctx context.Context) error {
 			return err
 		}
 		defer d.close()
-		_, err = d.do(protocol.ItemStream(l.id, itemID), castFirstOption(itemID, vote))
+		_, err = d.do(protocol.ItemStream(l.meetingID, itemID), castFirstOption(itemID, vote))
 		return err
 	})
 	if err != nil {
 		return err
 	}
-	return c.doAsChair(ctx, l.id, meeting.CloseVote{Item: itemID, Vote: vote})
+	return c.doAsChair(ctx, l.meetingID, meeting.CloseVote{Item: itemID, Vote: vote})
 }
 
-func writeCSV(name string, all []Sample) error {
+func writeCSV(name string, samples []Sample) error {
 	f, err := os.Create(name) //nolint:gosec // the path comes from the command line
 	if err != nil {
 		return err
@@ -168,7 +168,7 @@ func writeCSV(name string, all []Sample) error {
 		names = append(names, c.name)
 	}
 	err = w.Write(names)
-	for _, s := range all {
+	for _, s := range samples {
 		var line []string
 		for _, c := range columns {
 			line = append(line, strconv.FormatFloat(c.value(s), 'f', 1, 64))

@@ -9,10 +9,10 @@ import (
 
 // Sample holds the server's metrics at one moment of a soak test.
 type Sample struct {
-	At           time.Duration // since the start
+	Elapsed      time.Duration // since the start
 	Memory, Heap float64       // MB
 	Goroutines   float64
-	Files        float64
+	OpenFiles    float64
 	Median, P99  float64 // page turn latency since the previous sample, in ms
 }
 
@@ -26,11 +26,11 @@ type column struct {
 }
 
 var columns = []column{
-	{"seconds", "", "", func(s Sample) float64 { return s.At.Seconds() }, 0},
+	{"seconds", "", "", func(s Sample) float64 { return s.Elapsed.Seconds() }, 0},
 	{"memory_mb", "Memory", "MB", func(s Sample) float64 { return s.Memory }, 20},
 	{"heap_mb", "Go heap in use", "MB", func(s Sample) float64 { return s.Heap }, 10},
 	{"goroutines", "Goroutines", "", func(s Sample) float64 { return s.Goroutines }, 20},
-	{"files", "Open files and connections", "", func(s Sample) float64 { return s.Files }, 10},
+	{"files", "Open files and connections", "", func(s Sample) float64 { return s.OpenFiles }, 10},
 	{"turn_median_ms", "Page turn, median", "ms", func(s Sample) float64 { return s.Median }, 0},
 	{"turn_99_ms", "Page turn, p99", "ms", func(s Sample) float64 { return s.P99 }, 0},
 }
@@ -43,15 +43,15 @@ const minSamples = 12
 
 // checkGrowth reports for each metric whether it grows. It compares the last quarter of the samples with the second
 // (after warm-up), and uses lower quartiles to ignore garbage collection cycles.
-func checkGrowth(all []Sample) (text string, passed bool) {
-	if len(all) < minSamples {
-		return fmt.Sprintf("%d samples are too few to detect growth", len(all)), true
+func checkGrowth(samples []Sample) (text string, passed bool) {
+	if len(samples) < minSamples {
+		return fmt.Sprintf("%d samples are too few to detect growth", len(samples)), true
 	}
 	var b strings.Builder
 	passed = true
 	for _, c := range columns[1:] {
-		values := make([]float64, len(all))
-		for i, s := range all {
+		values := make([]float64, len(samples))
+		for i, s := range samples {
 			values[i] = c.value(s)
 		}
 		n := len(values)
@@ -79,13 +79,13 @@ const (
 )
 
 // drawChart plots each metric over time as SVG, scaled from 0 to its maximum.
-func drawChart(all []Sample) string {
+func drawChart(samples []Sample) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %v %v" font-family="sans-serif" font-size="12">`+"\n<rect width=\"100%%\" height=\"100%%\" fill=\"white\"/>\n",
 		chartWidth, chartHeight*float64(len(columns)-1))
 	for i, c := range columns[1:] {
 		high := 1.0
-		for _, s := range all {
+		for _, s := range samples {
 			high = max(high, c.value(s))
 		}
 		top := chartHeight*float64(i) + chartTop
@@ -93,14 +93,14 @@ func drawChart(all []Sample) string {
 		fmt.Fprintf(&b, `<text x="%v" y="%v" font-weight="bold">%s</text>`+"\n", chartLeft, top-8, strings.TrimSuffix(c.title+", "+c.unit, ", "))
 		fmt.Fprintf(&b, `<text x="%v" y="%v" text-anchor="end">%.0f</text><text x="%v" y="%v" text-anchor="end">0</text>`+"\n", chartLeft-6, top+10, high, chartLeft-6, top+height)
 		fmt.Fprintf(&b, `<path d="M%v %vh%vM%v %vh%v" stroke="#bbb"/>`+"\n<polyline fill=\"none\" stroke=\"#0b5a8f\" stroke-width=\"1.5\" points=\"", chartLeft, top, width, chartLeft, top+height, width)
-		for _, s := range all {
-			x := chartLeft + width*s.At.Seconds()/all[len(all)-1].At.Seconds()
+		for _, s := range samples {
+			x := chartLeft + width*s.Elapsed.Seconds()/samples[len(samples)-1].Elapsed.Seconds()
 			fmt.Fprintf(&b, "%.1f,%.1f ", x, top+height*(1-c.value(s)/high))
 		}
 		b.WriteString("\"/>\n")
 	}
-	if len(all) > 0 {
-		fmt.Fprintf(&b, `<text x="%v" y="%v" text-anchor="end">%v</text>`+"\n", chartWidth-10, chartHeight*float64(len(columns)-1)-4, all[len(all)-1].At.Round(time.Second))
+	if len(samples) > 0 {
+		fmt.Fprintf(&b, `<text x="%v" y="%v" text-anchor="end">%v</text>`+"\n", chartWidth-10, chartHeight*float64(len(columns)-1)-4, samples[len(samples)-1].Elapsed.Round(time.Second))
 	}
 	b.WriteString("</svg>\n")
 	return b.String()

@@ -18,14 +18,14 @@ import (
 
 // clusterStorage is the temporary PostgreSQL and S3 store of the cluster benchmark.
 type clusterStorage struct {
-	testEnv  *harness.Env
-	programs string   // directory of the PostgreSQL binaries
-	folder   string   // PostgreSQL's data and socket
-	runAs    []string // command prefix that switches user when running as root
-	database *harness.Process
-	env      []string // points the servers to both
-	versions map[string]string
-	missing  []string // what is unavailable, and why
+	testEnv         *harness.Env
+	postgresBinDir  string   // directory of the PostgreSQL binaries
+	postgresDataDir string   // PostgreSQL's data and socket
+	runAsPrefix     []string // command prefix that switches user when running as root
+	database        *harness.Process
+	env             []string // environment variables that point the servers to PostgreSQL and S3
+	versions        map[string]string
+	missingTools    []string // what is unavailable, and why
 }
 
 // versitygwVersion is the module version of https://github.com/versity/versitygw.
@@ -41,12 +41,12 @@ func startStorage(ctx context.Context, env *harness.Env, rooms int) (*clusterSto
 			return e, fmt.Errorf("the S3 store: %w", err)
 		}
 	} else {
-		e.missing = append(e.missing, fmt.Sprintf("S3; documents are in a shared folder instead: %.300v", err))
+		e.missingTools = append(e.missingTools, fmt.Sprintf("S3; documents are in a shared folder instead: %.300v", err))
 	}
 	if err := e.startDatabase(ctx, rooms); err != nil {
 		return e, fmt.Errorf("PostgreSQL: %w", err)
 	}
-	e.env = append(os.Environ(), "PHONGHOP_DATABASE=postgres:///city?user=phonghop&host="+e.folder, "PHONGHOP_FILES="+files,
+	e.env = append(os.Environ(), "PHONGHOP_DATABASE=postgres:///city?user=phonghop&host="+e.postgresDataDir, "PHONGHOP_FILES="+files,
 		"AWS_ACCESS_KEY_ID="+accessKey, "AWS_SECRET_ACCESS_KEY="+testPIN)
 	return e, nil
 }
@@ -69,7 +69,7 @@ func (e *clusterStorage) installS3(ctx context.Context) (string, error) {
 }
 
 // startS3 starts the S3 store and returns the URL for documents.
-func (e *clusterStorage) startS3(ctx context.Context, program string) (files string, err error) {
+func (e *clusterStorage) startS3(ctx context.Context, program string) (documentsURL string, err error) {
 	folder := filepath.Join(e.testEnv.Dir, "store")
 	if err := os.MkdirAll(filepath.Join(folder, "rooms"), 0o700); err != nil {
 		return "", err
@@ -102,20 +102,20 @@ func (e *clusterStorage) startDatabase(ctx context.Context, rooms int) (err erro
 		return errors.New("not installed: run packaging/debian-packages.sh database")
 	}
 	slices.Sort(found)
-	e.programs = filepath.Dir(found[len(found)-1])
-	if e.folder, err = os.MkdirTemp("", "pg"); err != nil { // socket paths must be short
+	e.postgresBinDir = filepath.Dir(found[len(found)-1])
+	if e.postgresDataDir, err = os.MkdirTemp("", "pg"); err != nil { // socket paths must be short
 		return err
 	}
 	if err := e.chooseUser(); err != nil {
 		return err
 	}
-	data := filepath.Join(e.folder, "data")
+	data := filepath.Join(e.postgresDataDir, "data")
 	init := e.command("initdb", "--pgdata", data, "--username", "postgres", "--auth", "trust", "--encoding", "UTF8", "--locale", "C")
 	if out, err := exec.CommandContext(ctx, init[0], init[1:]...).CombinedOutput(); err != nil { //nolint:gosec // PostgreSQL's own program
 		return fmt.Errorf("initdb: %w: %s", err, lastLine(out))
 	}
 	const each, others = 6, 50 // connections per room (also while it moves to another server), and extra ones
-	run := e.command("postgres", "-D", data, "-k", e.folder, "-c", "listen_addresses=", "-c", fmt.Sprint("max_connections=", each*rooms+others))
+	run := e.command("postgres", "-D", data, "-k", e.postgresDataDir, "-c", "listen_addresses=", "-c", fmt.Sprint("max_connections=", each*rooms+others))
 	if e.database, err = e.testEnv.Start("postgresql", run[0], run[1:], os.Environ()); err != nil {
 		return err
 	}
@@ -134,7 +134,7 @@ func (e *clusterStorage) startDatabase(ctx context.Context, rooms int) (err erro
 
 // chooseUser selects the user that runs PostgreSQL, which refuses to run as root.
 func (e *clusterStorage) chooseUser() error {
-	e.runAs = []string{"env", "-C", e.folder}
+	e.runAsPrefix = []string{"env", "-C", e.postgresDataDir}
 	if os.Getuid() != 0 {
 		return nil
 	}
@@ -143,21 +143,21 @@ func (e *clusterStorage) chooseUser() error {
 		if err != nil {
 			continue
 		}
-		e.runAs = append(e.runAs, "setpriv", "--reuid="+u.Uid, "--regid="+u.Gid, "--clear-groups")
+		e.runAsPrefix = append(e.runAsPrefix, "setpriv", "--reuid="+u.Uid, "--regid="+u.Gid, "--clear-groups")
 		uid, err := strconv.Atoi(u.Uid)
 		gid, wrong := strconv.Atoi(u.Gid)
-		return errors.Join(err, wrong, os.Chown(e.folder, uid, gid))
+		return errors.Join(err, wrong, os.Chown(e.postgresDataDir, uid, gid))
 	}
 	return errors.New("no unprivileged user to run it as")
 }
 
 func (e *clusterStorage) command(program string, args ...string) []string {
-	return slices.Concat(e.runAs, []string{filepath.Join(e.programs, program)}, args)
+	return slices.Concat(e.runAsPrefix, []string{filepath.Join(e.postgresBinDir, program)}, args)
 }
 
 // query runs a statement as the superuser and returns its output, one row per line.
 func (e *clusterStorage) query(ctx context.Context, database, text string) (string, error) {
-	out, err := exec.CommandContext(ctx, "psql", "-XAtq", "-h", e.folder, "-U", "postgres", "-d", database, "-c", text).CombinedOutput() //nolint:gosec // statements of this program
+	out, err := exec.CommandContext(ctx, "psql", "-XAtq", "-h", e.postgresDataDir, "-U", "postgres", "-d", database, "-c", text).CombinedOutput() //nolint:gosec // statements of this program
 	if err != nil {
 		return "", fmt.Errorf("%s: %w: %s", text, err, lastLine(out))
 	}

@@ -31,16 +31,16 @@ func (f Measurement) String() string {
 // Row is one result, next to a target or to another program measured in the same run.
 type Row struct {
 	Benchmark    string      `json:"work"`
-	Ours         Measurement `json:"ours"`
-	ComparedWith string      `json:"beside"` // describes Other
-	Other        Measurement `json:"other"`
+	OurResult    Measurement `json:"ours"`
+	ComparedWith string      `json:"beside"` // describes OtherResult
+	OtherResult  Measurement `json:"other"`
 	Ratio        float64     `json:"ratio"`
 	MaxRatio     float64     `json:"most,omitempty"` // 0 means no target
 }
 
 // newRow compares two measurements in the same unit.
 func newRow(label string, ours Measurement, comparedWith string, other Measurement, limit float64) Row {
-	r := Row{Benchmark: label, Ours: ours, ComparedWith: comparedWith, Other: other, MaxRatio: limit}
+	r := Row{Benchmark: label, OurResult: ours, ComparedWith: comparedWith, OtherResult: other, MaxRatio: limit}
 	if other.Value > 0 {
 		r.Ratio = ours.Value / other.Value
 	}
@@ -49,12 +49,12 @@ func newRow(label string, ours Measurement, comparedWith string, other Measureme
 
 // Table holds the results of a run.
 type Table struct {
-	At       time.Time         `json:"at"`
-	Commit   string            `json:"commit"`
-	Machine  Machine           `json:"machine"`
-	Versions map[string]string `json:"versions"`
-	Rows     []Row             `json:"rows"`
-	Missing  []string          `json:"missing,omitempty"` // what was not measured, and why
+	MeasuredAt      time.Time         `json:"at"`
+	Commit          string            `json:"commit"`
+	Machine         Machine           `json:"machine"`
+	Versions        map[string]string `json:"versions"`
+	Rows            []Row             `json:"rows"`
+	MissingPrograms []string          `json:"missing,omitempty"` // what was not measured, and why
 }
 
 // Machine describes the benchmark host.
@@ -83,12 +83,12 @@ func (t *Table) writeMarkdown(w io.Writer) error {
 			target = fmt.Sprintf("at most %v: ", r.MaxRatio) + map[bool]string{true: "yes", false: "**no**"}[r.Ratio <= r.MaxRatio]
 		}
 		comparedWith, ratio := "–", "–"
-		if r.Other.Value > 0 {
-			comparedWith, ratio = fmt.Sprintf("%s: %v", r.ComparedWith, r.Other), fmt.Sprintf("%.2f", r.Ratio)
+		if r.OtherResult.Value > 0 {
+			comparedWith, ratio = fmt.Sprintf("%s: %v", r.ComparedWith, r.OtherResult), fmt.Sprintf("%.2f", r.Ratio)
 		}
-		fmt.Fprintf(&b, "| %s | %v | %s | %s | %s |\n", r.Benchmark, r.Ours, comparedWith, ratio, target)
+		fmt.Fprintf(&b, "| %s | %v | %s | %s | %s |\n", r.Benchmark, r.OurResult, comparedWith, ratio, target)
 	}
-	fmt.Fprintf(&b, "\nMeasured on %s at %s: %d cores (%s), %s", t.At.Format("2006-01-02"), t.Commit, t.Machine.Cores, t.Machine.Processor, t.Machine.System)
+	fmt.Fprintf(&b, "\nMeasured on %s at %s: %d cores (%s), %s", t.MeasuredAt.Format("2006-01-02"), t.Commit, t.Machine.Cores, t.Machine.Processor, t.Machine.System)
 	for _, name := range sortedKeys(t.Versions) {
 		fmt.Fprintf(&b, ", %s %s", name, t.Versions[name])
 	}
@@ -97,7 +97,7 @@ func (t *Table) writeMarkdown(w io.Writer) error {
 		fmt.Fprintf(&b, " Other programs used %.1f cores at the start, so times are higher and ratios less reliable than on an idle machine.", t.Machine.Busy)
 	}
 	b.WriteString("\n")
-	for _, m := range t.Missing {
+	for _, m := range t.MissingPrograms {
 		fmt.Fprintf(&b, "\nNot measured: %s\n", m)
 	}
 	_, err := io.WriteString(w, b.String())

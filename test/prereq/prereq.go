@@ -15,11 +15,11 @@ import (
 
 const tierEnv = "PHONGHOP_TEST_TIER"
 
-// FullTier skips the test in the quick tier. need names the reason: "root", or a server such as "PostgreSQL".
-func FullTier(t testing.TB, need string) {
+// FullTier skips the test in the quick tier. prerequisite names the reason: "root", or a server such as "PostgreSQL".
+func FullTier(t testing.TB, prerequisite string) {
 	t.Helper()
 	if os.Getenv(tierEnv) == "quick" {
-		t.Skipf("needs %s; make test-all runs it", need)
+		t.Skipf("needs %s; make test-all runs it", prerequisite)
 	}
 }
 

@@ -15,7 +15,7 @@ import (
 // then reads it.
 func TestWordUploadSurvivesServerKill(t *testing.T) {
 	prereq.Programs(t, "soffice")
-	c := &scenario{Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t), meeting: "Phiên họp thường kỳ tháng 11 năm 2026"}
+	c := &scenario{Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t), meetingTitle: "Phiên họp thường kỳ tháng 11 năm 2026"}
 	home := filepath.Join(c.Dir, "home")
 	if err := os.MkdirAll(filepath.Join(home, "Downloads"), 0o750); err != nil {
 		t.Fatal(err)

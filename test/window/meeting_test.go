@@ -20,7 +20,7 @@ func (c *scenario) addItem() (err error) {
 	}
 	s := c.secretary
 	return runAll(
-		c.tap(s, c.meeting),
+		c.tap(s, c.meetingTitle),
 		c.tap(s, c.label("desk.title")),
 		c.tap(s, c.label("desk.add_item")),
 		c.waitForText(s, c.label("desk.item_title")),
@@ -39,7 +39,7 @@ func (c *scenario) openMeeting() (err error) {
 	}
 	w := c.chair
 	return runAll(
-		c.tap(w, c.meeting),
+		c.tap(w, c.meetingTitle),
 		c.tap(w, c.label("chair.title")),
 		c.tapUntilGone(w, c.label("chair.open_meeting")),
 		c.tapUntilGone(w, c.label("attendance.open_anyway")),
@@ -75,10 +75,10 @@ var (
 )
 
 // countInkPixels counts the blue pixels around a line.
-func countInkPixels(img *image.RGBA, around []image.Point) int {
+func countInkPixels(img *image.RGBA, linePoints []image.Point) int {
 	n := 0
-	for x := around[0].X; x < around[len(around)-1].X; x++ {
-		for y := around[0].Y - 40; y < around[0].Y+40; y++ {
+	for x := linePoints[0].X; x < linePoints[len(linePoints)-1].X; x++ {
+		for y := linePoints[0].Y - 40; y < linePoints[0].Y+40; y++ {
 			p := img.PixOffset(x, y)
 			if r, b := int(img.Pix[p]), int(img.Pix[p+2]); b-r > 90 {
 				n++
@@ -89,13 +89,13 @@ func countInkPixels(img *image.RGBA, around []image.Point) int {
 }
 
 // waitForLine waits until a drawn line is on screen.
-func (c *scenario) waitForLine(w *harness.Window, along []image.Point) func() error {
+func (c *scenario) waitForLine(w *harness.Window, linePoints []image.Point) func() error {
 	return func() error {
 		return c.WaitFor(c.ctx, w.Spec.Name+" shows the line", func(ctx context.Context) (found bool, err error) {
-			if w.Last, err = w.Screenshot(ctx); err != nil {
+			if w.LastScreenshot, err = w.Screenshot(ctx); err != nil {
 				return false, err
 			}
-			return countInkPixels(w.Last, along) > 300, nil
+			return countInkPixels(w.LastScreenshot, linePoints) > 300, nil
 		})
 	}
 }
@@ -107,7 +107,7 @@ func (c *scenario) annotate() error {
 		c.tap(d, c.label("ink.write")),
 		c.waitForText(d, c.label("ink.private_note")),
 		func() (err error) {
-			if d.Last, err = d.Screenshot(c.ctx); err == nil && countInkPixels(d.Last, firstLine) > 50 {
+			if d.LastScreenshot, err = d.Screenshot(c.ctx); err == nil && countInkPixels(d.LastScreenshot, firstLine) > 50 {
 				err = errors.New("the page has ink before the first stroke")
 			}
 			return err
@@ -117,10 +117,10 @@ func (c *scenario) annotate() error {
 		c.tap(d, c.label("ink.undo")),
 		func() error {
 			return c.WaitFor(c.ctx, "the line is gone", func(ctx context.Context) (gone bool, err error) {
-				if d.Last, err = d.Screenshot(ctx); err != nil {
+				if d.LastScreenshot, err = d.Screenshot(ctx); err != nil {
 					return false, err
 				}
-				return countInkPixels(d.Last, firstLine) < 50, nil
+				return countInkPixels(d.LastScreenshot, firstLine) < 50, nil
 			})
 		},
 		func() error { return d.Drag(c.ctx, firstLine...) },
@@ -168,7 +168,7 @@ func (c *scenario) killServerWhileDrawing() error {
 			other, err = c.OpenWindow(c.ctx, spec, "--server", at, "--as", who.ID, "--pin", who.PIN, "--data", filepath.Join(c.Dir, spec.Name))
 			return err
 		},
-		func() error { return c.tap(other, c.meeting)() },
+		func() error { return c.tap(other, c.meetingTitle)() },
 		func() error { return c.tap(other, c.label("agenda.enter_presented"))() },
 		func() error { return c.tap(other, c.label("ink.write"))() },
 		func() error { return c.waitForLine(other, firstLine)() },

@@ -16,16 +16,16 @@ import (
 )
 
 var (
-	monkeyFor  = flag.Duration("monkey", 45*time.Second, "duration of the random input")
-	monkeySeed = flag.Uint64("monkey-seed", 1, "random seed of the first window")
+	monkeyDuration = flag.Duration("monkey", 45*time.Second, "duration of the random input")
+	monkeySeed     = flag.Uint64("monkey-seed", 1, "random seed of the first window")
 )
 
 // monkey sends random input to a window.
 type monkey struct {
 	*harness.Window
-	rand    *rand.Rand
-	cancel  string   // label of the button that closes a dialog
-	history []string // recent actions, for debugging a failure
+	rand        *rand.Rand
+	cancelLabel string   // label of the button that closes a dialog
+	history     []string // recent actions, for debugging a failure
 }
 
 // TestMonkey has three users click, draw and type at random in one meeting. Nothing may crash or hang.
@@ -43,9 +43,9 @@ func TestMonkey(t *testing.T) {
 			t.Fatal(err)
 		}
 		seed := *monkeySeed + uint64(i) //nolint:gosec // i is small
-		monkeys = append(monkeys, &monkey{Window: w, rand: rand.New(rand.NewPCG(seed, seed)), cancel: labelLookup(t)("toolkit.Cancel")})
+		monkeys = append(monkeys, &monkey{Window: w, rand: rand.New(rand.NewPCG(seed, seed)), cancelLabel: labelLookup(t)("toolkit.Cancel")})
 	}
-	until := time.Now().Add(*monkeyFor)
+	until := time.Now().Add(*monkeyDuration)
 	var wg sync.WaitGroup
 	for _, m := range monkeys {
 		wg.Go(func() {
@@ -76,7 +76,7 @@ func (m *monkey) act(ctx context.Context) error {
 	}
 	// Skip Fyne's own file dialog, which hangs in /dev.
 	_, files := findElement(elements, "widget.GridWrap", "")
-	if cancel, ok := findElement(elements, "widget.Button", m.cancel); ok && files {
+	if cancel, ok := findElement(elements, "widget.Button", m.cancelLabel); ok && files {
 		return m.Click(ctx, cancel.Centre())
 	}
 	area := image.Rect(0, 0, m.Spec.Width, m.Spec.Height)

@@ -15,13 +15,13 @@ import (
 // scenario is a running meeting with its windows.
 type scenario struct {
 	*harness.Env
-	ctx                        context.Context //nolint:containedctx // a scenario lives for one test
-	t                          *testing.T
-	label                      func(key string, values ...string) string
-	delegate, chair, secretary *harness.Window
-	second                     *harness.Window // a second delegate
-	meeting, item, document    string          // titles as displayed
-	ownDevice                  bool            // the delegate's device is personal, not shared
+	ctx                                    context.Context //nolint:containedctx // a scenario lives for one test
+	t                                      *testing.T
+	label                                  func(key string, values ...string) string
+	delegate, chair, secretary             *harness.Window
+	secondDelegate                         *harness.Window // a second delegate
+	meetingTitle, itemTitle, documentTitle string          // titles as displayed
+	isPersonalDevice                       bool            // the delegate's device is personal, not shared
 }
 
 // TestTypicalMeeting does what users do in every meeting, in the usual order. A step is complete when the affected
@@ -30,9 +30,9 @@ func TestTypicalMeeting(t *testing.T) {
 	t.Parallel()
 	c := &scenario{
 		Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t),
-		meeting:  "Phiên họp thường kỳ tháng 11 năm 2026",
-		item:     "Báo cáo tình hình kinh tế - xã hội, quốc phòng, an",
-		document: "Báo cáo · 14 trang",
+		meetingTitle:  "Phiên họp thường kỳ tháng 11 năm 2026",
+		itemTitle:     "Báo cáo tình hình kinh tế - xã hội, quốc phòng, an",
+		documentTitle: "Báo cáo · 14 trang",
 	}
 	c.run(
 		step{"a delegate joins with a PIN", c.join},
@@ -73,12 +73,12 @@ func (c *scenario) run(steps ...step) {
 
 // saveScreenshots saves a screenshot of each window in a directory.
 func (c *scenario) saveScreenshots(folder, step string) {
-	for _, w := range []*harness.Window{c.delegate, c.second, c.chair, c.secretary} {
+	for _, w := range []*harness.Window{c.delegate, c.secondDelegate, c.chair, c.secretary} {
 		if w == nil {
 			continue
 		}
 		var err error
-		if w.Last, err = w.Screenshot(context.Background()); err == nil {
+		if w.LastScreenshot, err = w.Screenshot(context.Background()); err == nil {
 			err = w.SaveScreenshot(folder, "-"+step)
 		}
 		c.t.Logf("screenshot of %s: %v", w.Spec.Name, err)
@@ -153,14 +153,14 @@ func (c *scenario) join() (err error) {
 		c.tap(d, c.label("join.fingerprint_same")),
 		c.tap(d, who.Name),
 		func() error {
-			if !c.ownDevice {
+			if !c.isPersonalDevice {
 				return nil
 			}
 			return c.tap(d, c.label("signin.own"))()
 		},
 		c.typeText(d, who.PIN),
 		c.pressKeys(d, "Return"),
-		c.waitForText(d, c.meeting),
+		c.waitForText(d, c.meetingTitle),
 		c.waitForText(d, who.Name),
 	)
 }
@@ -168,9 +168,9 @@ func (c *scenario) join() (err error) {
 func (c *scenario) read() error {
 	d := c.delegate
 	return runAll(
-		c.tap(d, c.meeting),
-		c.tap(d, c.item),
-		c.tap(d, c.document),
+		c.tap(d, c.meetingTitle),
+		c.tap(d, c.itemTitle),
+		c.tap(d, c.documentTitle),
 		c.waitForText(d, "1/14"),
 		c.pressKeys(d, "Right"),
 		c.waitForText(d, "2/14"),

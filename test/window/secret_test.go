@@ -22,10 +22,10 @@ import (
 // secretVote is a secret vote in three windows: the chair and two delegates.
 type secretVote struct {
 	*scenario
-	meetingID   string
-	itemID      meeting.ItemID
-	chairPerson harness.Person
-	before      map[*harness.Window]*image.RGBA // screenshots from before the vote opened
+	meetingID         string
+	itemID            meeting.ItemID
+	chairPerson       harness.Person
+	screenshotsBefore map[*harness.Window]*image.RGBA // screenshots from before the vote opened
 }
 
 const secretID, secretQuestion = meeting.VoteID("secret"), "Thông qua việc giới thiệu nhân sự bổ nhiệm"
@@ -35,11 +35,11 @@ const secretID, secretQuestion = meeting.VoteID("secret"), "Thông qua việc gi
 // independent program recounts the ballot list.
 func TestSecretVote(t *testing.T) {
 	t.Parallel()
-	s := &secretVote{before: map[*harness.Window]*image.RGBA{}, scenario: &scenario{Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t), meeting: "Phiên họp thường kỳ tháng 11 năm 2026"}}
+	s := &secretVote{screenshotsBefore: map[*harness.Window]*image.RGBA{}, scenario: &scenario{Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t), meetingTitle: "Phiên họp thường kỳ tháng 11 năm 2026"}}
 	s.run(
 		step{"the vote is prepared", s.prepare},
 		step{"three voters open their windows", s.openWindows},
-		step{"the chair poses the question and opens the vote", s.pose},
+		step{"the chair poses the question and opens the vote", s.showQuestion},
 		step{"the server is killed between credential and ballot, and the others vote offline", s.vote},
 		step{"the ballots are sent automatically after the restart", s.restartAndWaitCounted},
 		step{"the chair closes, sees the result first and announces it", s.announce},
@@ -93,14 +93,14 @@ func (s *secretVote) openWindows() (err error) {
 	if s.delegate, err = s.OpenWindow(s.ctx, harness.WindowSpec{Name: "delegate", Role: "delegate", Width: 1280, Height: 800}); err != nil {
 		return err
 	}
-	if s.second, err = s.OpenWindow(s.ctx, harness.WindowSpec{Name: "second", Role: "delegate", Index: 1, Width: 800, Height: 1280}); err != nil {
+	if s.secondDelegate, err = s.OpenWindow(s.ctx, harness.WindowSpec{Name: "second", Role: "delegate", Index: 1, Width: 800, Height: 1280}); err != nil {
 		return err
 	}
-	return runAll(s.tap(s.chair, s.meeting), s.tap(s.chair, s.label("chair.title")), s.waitForText(s.chair, s.label("vote.chair.pose")))
+	return runAll(s.tap(s.chair, s.meetingTitle), s.tap(s.chair, s.label("chair.title")), s.waitForText(s.chair, s.label("vote.chair.pose")))
 }
 
-// pose poses the question and opens the vote with the chair's primary button.
-func (s *secretVote) pose() error {
+// showQuestion shows the vote's question and opens the vote with the chair's primary button.
+func (s *secretVote) showQuestion() error {
 	return runAll(
 		s.tapUntilGone(s.chair, s.label("vote.chair.pose")),
 		s.waitForText(s.chair, s.label("vote.chair.open")),
@@ -108,21 +108,21 @@ func (s *secretVote) pose() error {
 		func() error { s.maybeSaveScreenshots("posed"); return nil },
 		s.tapUntilGone(s.chair, s.label("vote.chair.open")),
 		s.waitForText(s.delegate, secretQuestion),
-		s.waitForText(s.second, s.label("vote.secret_promise")),
+		s.waitForText(s.secondDelegate, s.label("vote.secret_promise")),
 		s.waitForText(s.chair, s.label("vote.option.approve")), // the chair votes too
-		s.waitBallotDrawn(s.delegate), s.waitBallotDrawn(s.second), s.waitBallotDrawn(s.chair),
+		s.waitBallotDrawn(s.delegate), s.waitBallotDrawn(s.secondDelegate), s.waitBallotDrawn(s.chair),
 		func() error { s.maybeSaveScreenshots("open"); return nil },
 	)
 }
 
 // captureBefore takes a screenshot of each window before the vote opens.
 func (s *secretVote) captureBefore() error {
-	for _, w := range []*harness.Window{s.chair, s.delegate, s.second} {
+	for _, w := range []*harness.Window{s.chair, s.delegate, s.secondDelegate} {
 		img, err := w.Screenshot(s.ctx)
 		if err != nil {
 			return err
 		}
-		s.before[w] = img
+		s.screenshotsBefore[w] = img
 	}
 	return nil
 }
@@ -132,7 +132,7 @@ func (s *secretVote) waitBallotDrawn(w *harness.Window) func() error {
 	return func() error {
 		return s.WaitFor(s.ctx, w.Spec.Name+" draws the ballot", func(ctx context.Context) (bool, error) {
 			img, err := w.Screenshot(ctx)
-			return err == nil && harness.DiffRatio(s.before[w], img) > 0.3, err
+			return err == nil && harness.DiffRatio(s.screenshotsBefore[w], img) > 0.3, err
 		})
 	}
 }
@@ -151,7 +151,7 @@ func (s *secretVote) vote() error {
 	return runAll(
 		s.choose(s.chair, "vote.option.approve"),
 		s.choose(s.delegate, "vote.option.approve"),
-		s.choose(s.second, "vote.option.disapprove"),
+		s.choose(s.secondDelegate, "vote.option.disapprove"),
 		func() error { s.maybeSaveScreenshots("confirm"); return nil },
 		s.tapUntilGone(s.chair, s.label("vote.send")),
 		func() error {
@@ -162,9 +162,9 @@ func (s *secretVote) vote() error {
 		},
 		func() error { s.Server.Kill(); return nil },
 		s.tapUntilGone(s.delegate, s.label("vote.send")),
-		s.tapUntilGone(s.second, s.label("vote.send")),
+		s.tapUntilGone(s.secondDelegate, s.label("vote.send")),
 		s.waitForText(s.delegate, waits),
-		s.waitForText(s.second, waits),
+		s.waitForText(s.secondDelegate, waits),
 		func() error { s.maybeSaveScreenshots("killed"); return nil },
 	)
 }
@@ -180,11 +180,11 @@ func (s *secretVote) restartAndWaitCounted() error {
 	return runAll(
 		func() error { return s.RestartServer(s.ctx) },
 		s.waitForText(s.delegate, s.label("vote.counted")),
-		s.waitForText(s.second, s.label("vote.counted")),
+		s.waitForText(s.secondDelegate, s.label("vote.counted")),
 		s.waitForText(s.chair, s.label("vote.counted")),
 		func() error { s.maybeSaveScreenshots("counted"); return nil },
 		s.tap(s.delegate, s.label("vote.to_document")),
-		s.tap(s.second, s.label("vote.to_document")),
+		s.tap(s.secondDelegate, s.label("vote.to_document")),
 		s.tap(s.chair, s.label("vote.to_document")),
 	)
 }
@@ -208,22 +208,22 @@ func (s *secretVote) announce() error {
 	)
 }
 
-// tapUntilShown taps a button, which ignores taps in its first second, until the text then appears.
-func (s *secretVote) tapUntilShown(w *harness.Window, text, then string) func() error {
+// tapUntilShown taps a button, which ignores taps in its first second, until wantText appears.
+func (s *secretVote) tapUntilShown(w *harness.Window, text, wantText string) func() error {
 	return func() error {
-		return s.WaitFor(s.ctx, w.Spec.Name+" shows "+then, func(ctx context.Context) (bool, error) {
-			if w.Shows(ctx, then) {
+		return s.WaitFor(s.ctx, w.Spec.Name+" shows "+wantText, func(ctx context.Context) (bool, error) {
+			if w.Shows(ctx, wantText) {
 				return true, nil
 			}
 			err := w.Tap(ctx, text, "widget.Button")
 			time.Sleep(300 * time.Millisecond)
-			return err == nil && w.Shows(ctx, then), err
+			return err == nil && w.Shows(ctx, wantText), err
 		})
 	}
 }
 
 func (s *secretVote) checkOwnBallots() error {
-	for _, w := range []*harness.Window{s.chair, s.delegate, s.second} {
+	for _, w := range []*harness.Window{s.chair, s.delegate, s.secondDelegate} {
 		if err := s.tap(w, s.label("vote.result"))(); err != nil {
 			return err
 		}

@@ -18,16 +18,16 @@ const documentCount = 20
 // keyboardSession is a secretary who uses only the keyboard.
 type keyboardSession struct {
 	*scenario
-	window *harness.Window
-	keys   int           // keys pressed
-	steps  int           // actions requested
-	waited time.Duration // total time waiting for the client
+	window        *harness.Window
+	keyPressCount int           // keys pressed
+	stepCount     int           // actions requested
+	totalWait     time.Duration // total time waiting for the client
 }
 
 // TestPrepareMeetingWithKeyboardOnly copies an earlier meeting, imports 20 documents into their items, and publishes
 // it. It logs the number of steps and keys, and the waiting time.
 func TestPrepareMeetingWithKeyboardOnly(t *testing.T) {
-	c := &scenario{Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t), meeting: "Phiên họp thường kỳ tháng 11 năm 2026"}
+	c := &scenario{Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t), meetingTitle: "Phiên họp thường kỳ tháng 11 năm 2026"}
 	home := filepath.Join(c.Dir, "home")
 	if err := writeDocuments(filepath.Join(home, "Downloads")); err != nil {
 		t.Fatal(err)
@@ -41,7 +41,7 @@ func TestPrepareMeetingWithKeyboardOnly(t *testing.T) {
 		step{"a title change is undone", w.editAndUndo},
 		step{"the meeting is published", w.publish},
 	)
-	t.Logf("%d steps, %d keys, %v spent waiting for the client", w.steps, w.keys, w.waited.Round(10*time.Millisecond))
+	t.Logf("%d steps, %d keys, %v spent waiting for the client", w.stepCount, w.keyPressCount, w.totalWait.Round(10*time.Millisecond))
 }
 
 // writeDocuments creates one-page PDFs whose names start with their item's number.
@@ -83,7 +83,7 @@ func onePagePDF(n int) []byte {
 func (w *keyboardSession) activate(text, want string) func() error {
 	return func() error {
 		n, err := w.window.TabTo(w.ctx, text)
-		if w.keys += n; err != nil {
+		if w.keyPressCount += n; err != nil {
 			return err
 		}
 		return w.pressAndWait(want, "Return")
@@ -92,8 +92,8 @@ func (w *keyboardSession) activate(text, want string) func() error {
 
 // pressAndWait presses a key and waits for the expected text.
 func (w *keyboardSession) pressAndWait(want, key string) error {
-	w.keys++
-	w.steps++
+	w.keyPressCount++
+	w.stepCount++
 	if err := w.window.PressKeys(w.ctx, key); err != nil {
 		return err
 	}
@@ -107,7 +107,7 @@ func (w *keyboardSession) pressAndWait(want, key string) error {
 		time.Sleep(10 * time.Millisecond)
 	}
 	took := time.Since(from)
-	w.waited += took
+	w.totalWait += took
 	w.t.Logf("%q after %v", want, took.Round(time.Millisecond))
 	return nil
 }
@@ -124,7 +124,7 @@ func (w *keyboardSession) open() (err error) {
 	}
 	w.secretary = w.window
 	return runAll(
-		w.waitForText(w.window, w.meeting),
+		w.waitForText(w.window, w.meetingTitle),
 		w.activate(w.label("desk.title"), w.label("desk.copy_this")),
 	)
 }

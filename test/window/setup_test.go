@@ -13,7 +13,7 @@ import (
 	"phonghop/test/prereq"
 )
 
-// stepTimeout is generous, for slow machines.
+// stepTimeout limits each test step. It is long so that tests also pass on slow machines.
 const stepTimeout = 90 * time.Second
 
 func startServer(t testing.TB) *harness.Env {
@@ -32,7 +32,7 @@ func startServerWith(t testing.TB, documents fixtures.DocumentSet) *harness.Env 
 		t.Skip("tests in real windows take minutes")
 	}
 	prereq.Check(t, harness.CheckScreenTools())
-	// t.TempDir is too long for socket paths.
+	// The path from t.TempDir would be too long for a Unix socket.
 	dir, err := os.MkdirTemp("", "windows-")
 	if err != nil {
 		t.Fatal(err)

@@ -13,19 +13,19 @@ import (
 	"phonghop/test/harness"
 )
 
-// startLimit is the longest that a signed-in user should wait for a page after starting the client, on two cores.
-const startLimit = 2 * time.Second
+// maxStartupTime is the longest that a signed-in user should wait for a page after starting the client, on two cores.
+const maxStartupTime = 2 * time.Second
 
 // BenchmarkStart measures from the start of the client process until screenshots show the presented page, for a
 // signed-in device and a running meeting. The one tap needed is made as soon as its button appears. The time includes
 // the tools' overhead and other load on the machine.
 func BenchmarkStart(b *testing.B) {
 	h := startServerWithAllDocuments(b)
-	if err := present(b.Context(), h); err != nil {
+	if err := openMeetingAndPresent(b.Context(), h); err != nil {
 		b.Fatal(err)
 	}
-	c := &scenario{Env: h, ctx: b.Context(), label: labelLookup(b), meeting: "Phiên họp thường kỳ tháng 11 năm 2026"}
-	c.ownDevice = true // a shared device forgets its user
+	c := &scenario{Env: h, ctx: b.Context(), label: labelLookup(b), meetingTitle: "Phiên họp thường kỳ tháng 11 năm 2026"}
+	c.isPersonalDevice = true // a shared device forgets its user
 	if err := c.join(); err != nil {
 		b.Fatal(err)
 	}
@@ -54,11 +54,11 @@ func BenchmarkStart(b *testing.B) {
 	b.ReportMetric(agendas[len(agendas)/2].Seconds(), "agenda-p50-s")
 	b.ReportMetric(middle.Seconds(), "page-p50-s")
 	b.ReportMetric(all[len(all)-1].Seconds(), "page-max-s")
-	b.ReportMetric(middle.Seconds()/startLimit.Seconds(), "page/limit")
+	b.ReportMetric(middle.Seconds()/maxStartupTime.Seconds(), "page/limit")
 }
 
-// present has the chair open the sample meeting and present a page.
-func present(ctx context.Context, h *harness.Env) error {
+// openMeetingAndPresent has the chair open the sample meeting and present a page.
+func openMeetingAndPresent(ctx context.Context, h *harness.Env) error {
 	chair, err := h.PersonFor(harness.WindowSpec{Role: "chair"})
 	if err != nil {
 		return err
@@ -90,26 +90,26 @@ func firstDocument(m meeting.State) (meeting.ItemID, meeting.Document, bool) {
 	return "", meeting.Document{}, false
 }
 
-// waitForFirstPage drives a starting window to the presented page and returns once it is drawn. agenda is when the
-// agenda appeared.
-func waitForFirstPage(ctx context.Context, w *harness.Window, enter string) (agenda time.Time, err error) {
+// waitForFirstPage drives a starting window to the presented page and returns once it is drawn. agendaShownAt is when
+// the agenda appeared.
+func waitForFirstPage(ctx context.Context, w *harness.Window, buttonLabel string) (agendaShownAt time.Time, err error) {
 	ctx, cancel := context.WithTimeout(ctx, stepTimeout)
 	defer cancel()
 	for {
 		if ctx.Err() != nil {
-			return agenda, w.VisibleTextError(context.WithoutCancel(ctx))
+			return agendaShownAt, w.VisibleTextError(context.WithoutCancel(ctx))
 		}
 		elements, err := w.Elements(ctx)
 		if err != nil { // no window yet
 			time.Sleep(5 * time.Millisecond)
 			continue
 		}
-		if b, ok := findElement(elements, "widget.Button", enter); ok {
-			if agenda.IsZero() {
-				agenda = time.Now()
+		if b, ok := findElement(elements, "widget.Button", buttonLabel); ok {
+			if agendaShownAt.IsZero() {
+				agendaShownAt = time.Now()
 			}
 			if err := w.Click(ctx, b.Centre()); err != nil {
-				return agenda, err
+				return agendaShownAt, err
 			}
 			continue
 		}
@@ -118,21 +118,21 @@ func waitForFirstPage(ctx context.Context, w *harness.Window, enter string) (age
 			time.Sleep(5 * time.Millisecond)
 			continue
 		}
-		if w.Last, err = w.Screenshot(ctx); err != nil {
-			return agenda, err
+		if w.LastScreenshot, err = w.Screenshot(ctx); err != nil {
+			return agendaShownAt, err
 		}
-		if hasPrintedPage(w.Last, image.Rect(page.X, page.Y, page.X+page.W, page.Y+page.H)) {
-			return agenda, nil
+		if hasPrintedPage(w.LastScreenshot, image.Rect(page.X, page.Y, page.X+page.W, page.Y+page.H)) {
+			return agendaShownAt, nil
 		}
 	}
 }
 
 // hasPrintedPage reports whether an area of the image shows dark text on white paper.
-func hasPrintedPage(img *image.RGBA, in image.Rectangle) bool {
-	in = in.Intersect(img.Bounds())
+func hasPrintedPage(img *image.RGBA, area image.Rectangle) bool {
+	area = area.Intersect(img.Bounds())
 	white, black := 0, 0
-	for y := in.Min.Y; y < in.Max.Y; y++ {
-		for x := in.Min.X; x < in.Max.X; x++ {
+	for y := area.Min.Y; y < area.Max.Y; y++ {
+		for x := area.Min.X; x < area.Max.X; x++ {
 			switch c := img.RGBAAt(x, y); {
 			case c.R > 240 && c.G > 240 && c.B > 240:
 				white++
@@ -141,6 +141,6 @@ func hasPrintedPage(img *image.RGBA, in image.Rectangle) bool {
 			}
 		}
 	}
-	all := in.Dx() * in.Dy()
+	all := area.Dx() * area.Dy()
 	return white > all/8 && black > all/500
 }

@@ -7,11 +7,11 @@ import (
 	"phonghop/test/prereq"
 )
 
-// TestVietnameseIsTyped types titles with Telex through a real input method. It deletes a letter inside a word, and
-// commits the last word by clicking a button.
-func TestVietnameseIsTyped(t *testing.T) {
+// TestVietnameseInputMethods types titles with Telex through a real input method. It deletes a letter inside a word,
+// and commits the last word by clicking a button.
+func TestVietnameseInputMethods(t *testing.T) {
 	prereq.Check(t, harness.CheckInputMethodTools())
-	c := &scenario{Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t), meeting: "Phiên họp thường kỳ tháng 11 năm 2026"}
+	c := &scenario{Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t), meetingTitle: "Phiên họp thường kỳ tháng 11 năm 2026"}
 	for _, k := range []harness.InputMethod{harness.IBus, harness.Fcitx} {
 		c.run(step{string(k), func() error { return c.writeTitles(k) }})
 	}
@@ -30,7 +30,7 @@ func (c *scenario) writeTitles(k harness.InputMethod) (err error) {
 		seen = c.waitForText(s, "Ủy ban nhân dân tỉnh "+string(k))
 	}
 	return runAll(
-		c.tap(s, c.meeting),
+		c.tap(s, c.meetingTitle),
 		c.tap(s, c.label("desk.title")),
 		c.tap(s, c.label("desk.add_item")),
 		c.waitForText(s, c.label("desk.item_title")),

@@ -410,7 +410,7 @@ func TestBadStrokesAreRefused(t *testing.T) {
 		}
 	}
 	b.reader.Annotations.SetPenSettings(annotations.PenSettings{Tool: "?", Colour: 99, Width: -1})
-	if h := b.reader.Annotations.PenSettings(); h.Tool != annotations.ToolPen || h.Colour != ink.Colours-1 || h.Width != 0 {
+	if h := b.reader.Annotations.PenSettings(); h.Tool != annotations.ToolPen || h.Colour != ink.ColourCount-1 || h.Width != 0 {
 		t.Errorf("hand: %+v", h)
 	}
 }

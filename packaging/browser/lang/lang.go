@@ -15,7 +15,7 @@ import (
 	"fyne.io/fyne/v2"
 )
 
-// Short aliases, as in Fyne's package.
+// L and X are short aliases of Localize and LocalizeKey, as in Fyne's lang package.
 var (
 	L = Localize
 	X = LocalizeKey

@@ -28,7 +28,7 @@ func TestTextsAreLookedUp(t *testing.T) {
 	}
 }
 
-func TestTags(t *testing.T) {
+func TestLocaleFromTag(t *testing.T) {
 	for tag, want := range map[string]fyne.Locale{
 		"vi": "vi", "vi-VN": "vi-VN", "VI_vn": "vi-VN", "en-us": "en-US", "zh-Hans-CN": "zh-CN-Hans", "zh-hant": "zh", "es-419": "es-419",
 		"de-1996": "de", "en-GB-u-hc-h23": "en-GB", "x-klingon": "x", "": "en", "--": "en",

@@ -21,12 +21,12 @@ import (
 	"golang.org/x/image/vector"
 )
 
-// Cache limits. The first two apply to each of the two generations.
+// Cache limits. maxGlyphs and maxMaskBytes apply separately to each of the two generations of a generationCache.
 const (
-	maxGlyphs    = 20_000  // in shaped runs; about 100 bytes each
-	maxMaskBytes = 1 << 20 // of rasterised glyphs
-	maxFaces     = 16      // font faces whose parsed tables the shaper caches
-	maxText      = 1000    // runes in a run and its context; longer texts are not cached
+	maxGlyphs        = 20_000  // in shaped runs; about 100 bytes each
+	maxMaskBytes     = 1 << 20 // of rasterised glyphs
+	maxFaces         = 16      // font faces whose parsed tables the shaper caches
+	maxCachedTextLen = 1000    // runes in a run and its context; longer texts are not cached
 
 	// subpixelSteps is the number of glyph positions within a pixel, on each axis.
 	subpixelSteps = 4
@@ -86,7 +86,7 @@ type runKey struct {
 
 // Shape implements shaping.Shaper. The returned glyphs are cached and must not be modified.
 func (s *Renderer) Shape(in shaping.Input) shaping.Output {
-	if len(in.FontFeatures) > 0 || len(in.Text) > maxText {
+	if len(in.FontFeatures) > 0 || len(in.Text) > maxCachedTextLen {
 		return s.shaper.Shape(in)
 	}
 	key := runKey{string(in.Text), in.RunStart, in.RunEnd, in.Face, in.Size, in.Script, in.Language, in.Direction}
@@ -108,8 +108,8 @@ type glyphKey struct {
 
 // Draw draws a shaped run in a colour, starting at x with the baseline at y, in pixels. scale is pixels per unit of
 // the run's size. Bitmap and SVG glyphs are skipped; the client's fonts have none.
-func (s *Renderer) Draw(dst draw.Image, run shaping.Output, ink color.Color, x, y int, scale float32) {
-	src := image.NewUniform(ink)
+func (s *Renderer) Draw(dst draw.Image, run shaping.Output, textColor color.Color, x, y int, scale float32) {
+	src := image.NewUniform(textColor)
 	size := float32(run.Size) / 64 * scale
 	at := float32(x)
 	for _, g := range run.Glyphs {
@@ -125,23 +125,23 @@ func (s *Renderer) Draw(dst draw.Image, run shaping.Output, ink color.Color, x, 
 }
 
 // splitSubpixel splits a coordinate into a pixel and a subpixel step.
-func splitSubpixel(place float32) (pixel, step int) {
-	n := int(math.Round(float64(place) * subpixelSteps))
+func splitSubpixel(coordinate float32) (pixel, step int) {
+	n := int(math.Round(float64(coordinate) * subpixelSteps))
 	pixel = int(math.Floor(float64(n) / subpixelSteps))
 	return pixel, n - pixel*subpixelSteps
 }
 
 // glyphMask returns a glyph's alpha mask, relative to the pixel of its origin.
-func (s *Renderer) glyphMask(l glyphKey) *image.Alpha {
-	out, ok := s.masks.get(l, maskCost)
+func (s *Renderer) glyphMask(glyph glyphKey) *image.Alpha {
+	out, ok := s.masks.get(glyph, maskCost)
 	if ok {
 		return out
 	}
 	out = &image.Alpha{}
-	if outline, ok := l.face.GlyphData(l.id).(font.GlyphOutline); ok {
-		out = s.rasterize(outline.Segments, l.size/float32(l.face.Upem()), float32(l.x)/subpixelSteps, float32(l.y)/subpixelSteps)
+	if outline, ok := glyph.face.GlyphData(glyph.id).(font.GlyphOutline); ok {
+		out = s.rasterize(outline.Segments, glyph.size/float32(glyph.face.Upem()), float32(glyph.x)/subpixelSteps, float32(glyph.y)/subpixelSteps)
 	}
-	s.masks.put(l, out, maskCost(out))
+	s.masks.put(glyph, out, maskCost(out))
 	return out
 }
 
@@ -149,7 +149,7 @@ func maskCost(mask *image.Alpha) int { return 128 + len(mask.Pix) }
 
 // rasterize fills an outline after scaling and translating it.
 func (s *Renderer) rasterize(outline []opentype.Segment, scale, x, y float32) *image.Alpha {
-	box := bounds(outline, scale, x, y)
+	box := outlineBounds(outline, scale, x, y)
 	if box.Empty() {
 		return &image.Alpha{}
 	}
@@ -181,8 +181,8 @@ func (s *Renderer) rasterize(outline []opentype.Segment, scale, x, y float32) *i
 	return out
 }
 
-// bounds returns the pixel bounds of an outline. A curve always lies within its control points.
-func bounds(outline []opentype.Segment, scale, x, y float32) image.Rectangle {
+// outlineBounds returns the pixel bounds of an outline. A curve always lies within its control points.
+func outlineBounds(outline []opentype.Segment, scale, x, y float32) image.Rectangle {
 	if len(outline) == 0 {
 		return image.Rectangle{}
 	}

@@ -20,7 +20,7 @@ import (
 	"phonghop/assets/fonts"
 )
 
-func face(t testing.TB) *font.Face {
+func loadTestFace(t testing.TB) *font.Face {
 	t.Helper()
 	f, err := font.ParseTTF(bytes.NewReader(fonts.NotoSansRegular))
 	if err != nil {
@@ -29,27 +29,27 @@ func face(t testing.TB) *font.Face {
 	return f
 }
 
-func input(f *font.Face, text string, size float64) shaping.Input {
+func newShapingInput(f *font.Face, text string, size float64) shaping.Input {
 	runes := []rune(text)
 	return shaping.Input{Text: runes, RunEnd: len(runes), Direction: di.DirectionLTR, Face: f, Size: fixed.Int26_6(size * 64), Script: language.Latin}
 }
 
-var names = []string{"Nguyễn Thị Phượng", "quận Bình Thạnh", "ĐẶNG VĂN ĐỨC", "Ủy ban nhân dân", "1.234,5 %", "", " ", "fi ffl AVAW"}
+var sampleTexts = []string{"Nguyễn Thị Phượng", "quận Bình Thạnh", "ĐẶNG VĂN ĐỨC", "Ủy ban nhân dân", "1.234,5 %", "", " ", "fi ffl AVAW"}
 
 func TestCachedShapesMatchFreshShaper(t *testing.T) {
-	f, s := face(t), NewRenderer()
+	f, s := loadTestFace(t), NewRenderer()
 	for range 3 {
-		for _, name := range names {
+		for _, name := range sampleTexts {
 			for _, size := range []float64{12, 15.5, 40} {
 				var fresh shaping.HarfbuzzShaper
-				in := input(f, name, size)
+				in := newShapingInput(f, name, size)
 				if got, want := s.Shape(in), fresh.Shape(in); !reflect.DeepEqual(got, want) {
 					t.Errorf("%q at %v: %+v, want %+v", name, size, got, want)
 				}
 			}
 		}
 	}
-	part := input(f, "Nguyễn Thị Phượng", 15)
+	part := newShapingInput(f, "Nguyễn Thị Phượng", 15)
 	part.RunStart, part.RunEnd = 7, 10
 	var fresh shaping.HarfbuzzShaper
 	if got, want := s.Shape(part), fresh.Shape(part); !reflect.DeepEqual(got, want) {
@@ -57,10 +57,10 @@ func TestCachedShapesMatchFreshShaper(t *testing.T) {
 	}
 }
 
-// twoFonts uses one font for capital letters and another for the rest.
-type twoFonts [2]*font.Face
+// twoFontMap uses one font for capital letters and another for the rest.
+type twoFontMap [2]*font.Face
 
-func (f twoFonts) ResolveFace(r rune) *font.Face {
+func (f twoFontMap) ResolveFace(r rune) *font.Face {
 	if unicode.IsUpper(r) {
 		return f[0]
 	}
@@ -68,15 +68,15 @@ func (f twoFonts) ResolveFace(r rune) *font.Face {
 }
 
 func TestSplitMatchesSegmenter(t *testing.T) {
-	faces := twoFonts{face(t), face(t)}
-	texts := append([]string{"(1) «Điều 2» [a]", "12 (", "Hà Nội – Москва", "số 5 שלום 7", "a\tb", "a\nb", "e\u0323\u0302"}, names...)
+	faces := twoFontMap{loadTestFace(t), loadTestFace(t)}
+	texts := append([]string{"(1) «Điều 2» [a]", "12 (", "Hà Nội – Москва", "số 5 שלום 7", "a\tb", "a\nb", "e\u0323\u0302"}, sampleTexts...)
 	for r := range rune(0x2100) {
 		if isLatin(r) {
 			texts = append(texts, string(r), "1"+string(r)+" 2", "Ả"+string(r)+"b")
 		}
 	}
 	for _, text := range texts {
-		in := input(faces[1], text, 15)
+		in := newShapingInput(faces[1], text, 15)
 		in.Script = 0 // as Fyne calls it
 		if got, want := Split(in, faces), new(shaping.Segmenter).Split(in, faces); !reflect.DeepEqual(got, want) {
 			t.Errorf("%q: %+v, want %+v", text, got, want)
@@ -85,25 +85,25 @@ func TestSplitMatchesSegmenter(t *testing.T) {
 }
 
 func TestLongTextsAreNotCached(t *testing.T) {
-	f, s := face(t), NewRenderer()
-	in := input(f, strings.Repeat("Phượng ", 1000), 15)
+	f, s := loadTestFace(t), NewRenderer()
+	in := newShapingInput(f, strings.Repeat("Phượng ", 1000), 15)
 	var fresh shaping.HarfbuzzShaper
 	if got, want := s.Shape(in), fresh.Shape(in); !reflect.DeepEqual(got, want) || len(s.runs.young) != 0 {
 		t.Errorf("%d glyphs, want %d; %d cached", len(got.Glyphs), len(want.Glyphs), len(s.runs.young))
 	}
 }
 
-// Only the subpixel position may differ.
+// Draw must produce the same pixels as Fyne's own text drawing, apart from the subpixel position.
 func TestDrawMatchesFyne(t *testing.T) {
-	f, s := face(t), NewRenderer()
+	f, s := loadTestFace(t), NewRenderer()
 	for _, scale := range []float32{1, 2} {
-		for _, name := range names {
+		for _, name := range sampleTexts {
 			ours, theirs := image.NewRGBA(image.Rect(0, 0, 600, 100)), image.NewRGBA(image.Rect(0, 0, 600, 100))
 			ink := color.NRGBA{R: 20, G: 40, B: 160, A: 255}
 			r := render.Renderer{FontSize: 20, PixScale: scale, Color: ink}
-			r.DrawShapedRunAt(s.Shape(input(f, name, 20)), theirs, 3, 60)
+			r.DrawShapedRunAt(s.Shape(newShapingInput(f, name, 20)), theirs, 3, 60)
 			for range 2 { // the second call uses the cache
-				s.Draw(ours, s.Shape(input(f, name, 20)), ink, 3, 60, scale)
+				s.Draw(ours, s.Shape(newShapingInput(f, name, 20)), ink, 3, 60, scale)
 				covered, apart := 0, 0
 				for i := 3; i < len(ours.Pix); i += 4 {
 					a, b := int(ours.Pix[i]), int(theirs.Pix[i])
@@ -123,10 +123,10 @@ func TestDrawMatchesFyne(t *testing.T) {
 }
 
 func TestDrawClipsAndKeepsAlpha(t *testing.T) {
-	f, s := face(t), NewRenderer()
+	f, s := loadTestFace(t), NewRenderer()
 	small := image.NewRGBA(image.Rect(0, 0, 10, 10))
 	ink := color.NRGBA{R: 255, A: 128}
-	s.Draw(small, s.Shape(input(f, "WWW", 60)), ink, -15, 12, 1)
+	s.Draw(small, s.Shape(newShapingInput(f, "WWW", 60)), ink, -15, 12, 1)
 	most := byte(0)
 	for i := 0; i < len(small.Pix); i += 4 {
 		most = max(most, small.Pix[i+3])
@@ -163,19 +163,19 @@ func TestCacheIsBounded(t *testing.T) {
 }
 
 func BenchmarkDraw(b *testing.B) {
-	f := face(b)
+	f := loadTestFace(b)
 	dst := image.NewRGBA(image.Rect(0, 0, 600, 100))
 	b.Run("cached", func(b *testing.B) {
 		s := NewRenderer()
 		for b.Loop() {
-			s.Draw(dst, s.Shape(input(f, names[0], 20)), color.Black, 3, 60, 1)
+			s.Draw(dst, s.Shape(newShapingInput(f, sampleTexts[0], 20)), color.Black, 3, 60, 1)
 		}
 	})
 	b.Run("uncached", func(b *testing.B) {
 		for b.Loop() {
 			var fresh shaping.HarfbuzzShaper
 			r := render.Renderer{FontSize: 20, PixScale: 1, Color: color.Black}
-			r.DrawShapedRunAt(fresh.Shape(input(f, names[0], 20)), dst, 3, 60)
+			r.DrawShapedRunAt(fresh.Shape(newShapingInput(f, sampleTexts[0], 20)), dst, 3, 60)
 		}
 	})
 }

@@ -188,7 +188,7 @@ func (f *DataDir) syncGuests(ctx context.Context) error {
 		if !ok || p == here || f.directory.HasIDConflict(p.ID) {
 			continue
 		}
-		if err := f.Registry.Roster().Do(ctx, roster.Actor{Owner: true}, roster.SetPerson{Person: p}); err != nil {
+		if err := f.Registry.Roster().Do(ctx, roster.Actor{IsOwner: true}, roster.SetPerson{Person: p}); err != nil {
 			return err
 		}
 	}

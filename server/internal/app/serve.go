@@ -278,8 +278,8 @@ func (s *Server) shutdown(ctx context.Context) error {
 
 func (s *Server) announce(ctx context.Context) {
 	name := []rune(s.dataDir.Registry.Roster().State().Name)
-	if len(name) > discovery.MaxName {
-		name = name[:discovery.MaxName]
+	if len(name) > discovery.MaxNameRunes {
+		name = name[:discovery.MaxNameRunes]
 	}
 	err := discovery.Advertise(ctx, discovery.Service{
 		ID: s.dataDir.RoomID, Name: string(name), Version: protocol.Version, Fingerprint: s.Fingerprint(),

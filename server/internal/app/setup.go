@@ -41,7 +41,7 @@ func (s *Services) HasRoom() bool {
 
 // CreateRoom names the room and adds its first secretary. It can be repeated after an interruption.
 func (s *Services) CreateRoom(ctx context.Context, setup RoomSetup) (roster.Person, error) {
-	owner := roster.Actor{Owner: true}
+	owner := roster.Actor{IsOwner: true}
 	if err := s.Registry.Roster().Do(ctx, owner, roster.SetRoomName{Name: setup.RoomName}); err != nil {
 		return roster.Person{}, fmt.Errorf("the room's name: %w", err)
 	}
@@ -58,7 +58,7 @@ func (s *Services) CreateRoom(ctx context.Context, setup RoomSetup) (roster.Pers
 
 // AddPerson adds a person without a permission check. It stores the PIN first, so that no person ever lacks one.
 func (s *Services) AddPerson(ctx context.Context, p roster.Person, pin string) error {
-	owner := roster.Actor{Owner: true}
+	owner := roster.Actor{IsOwner: true}
 	if _, err := roster.Decide(s.Registry.Roster().State(), owner, roster.SetPerson{Person: p}); err != nil {
 		return err
 	}

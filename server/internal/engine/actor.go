@@ -70,7 +70,7 @@ func startActor(ctx context.Context, id string, epoch *Epoch, options Options) (
 	}
 	actor.summary, actor.summaryStale = options.storedSummary(id), true
 	if len(actor.state.UnmigratedReasons()) > 0 {
-		actor.issueServerCommand(fmt.Sprintf("reasons-%d", actor.eventTime().UnixMilli()), meeting.Actor{Server: true}, meeting.MigrateReasons{})
+		actor.issueServerCommand(fmt.Sprintf("reasons-%d", actor.eventTime().UnixMilli()), meeting.Actor{IsServer: true}, meeting.MigrateReasons{})
 		actor.commit() // if it fails, it is tried again at the next load
 	}
 	go actor.run()
@@ -144,7 +144,7 @@ func decodeEntry(e Entry) (meeting.Event, error) {
 		return meeting.Event{}, fmt.Errorf("%s %d: %w", e.Stream, e.Seq, err)
 	}
 	return meeting.Event{
-		Item: meeting.ItemID(name.Item), Document: meeting.DocumentID(name.Document), Sealed: sealed, Secretariat: name.Desk, Absence: name.Absence, To: meeting.PersonID(name.Person),
+		Item: meeting.ItemID(name.Item), Document: meeting.DocumentID(name.Document), Sealed: sealed, Secretariat: name.Secretariat, Absence: name.Absence, To: meeting.PersonID(name.Person),
 		By: meeting.PersonID(e.By), For: meeting.PersonID(e.For), At: e.At, Body: body,
 	}, nil
 }

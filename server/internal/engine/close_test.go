@@ -143,8 +143,8 @@ func TestCloseUnderLoad(t *testing.T) { // [C10]
 		fx.open()
 		var c meeting.Content
 		decode(t, fx.view("head", "m1")["item/m1/i1"].Snapshot, &c)
-		if int64(c.Recalls) != results.Load() {
-			t.Fatalf("%d commands were acknowledged, but %d are stored", results.Load(), c.Recalls)
+		if int64(c.RecallCount) != results.Load() {
+			t.Fatalf("%d commands were acknowledged, but %d are stored", results.Load(), c.RecallCount)
 		}
 		fx.registry.Close()
 	}

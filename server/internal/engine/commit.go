@@ -55,7 +55,7 @@ func (c *Command) handle(actor *MeetingActor) {
 		b.started, b.state = true, actor.state
 		b.seqs = map[string]uint64{}
 	}
-	if !c.Actor.Server {
+	if !c.Actor.IsServer {
 		actor.extendVotesAfterStall()
 	}
 	if !actor.checkReceipts && actor.tryFastPath(c) {
@@ -82,7 +82,7 @@ func (c *Command) handle(actor *MeetingActor) {
 		}
 		return
 	}
-	c.Actor.Room = actor.options.roomName()
+	c.Actor.RoomName = actor.options.roomName()
 	events, err := meeting.Decide(b.state, c.Actor, c.Payload, at)
 	if err != nil {
 		var refusal *meeting.Refusal
@@ -107,7 +107,7 @@ func (a *MeetingActor) tryFastPath(c *Command) bool {
 	if a.checkFacts(c, at) != nil {
 		return false
 	}
-	c.Actor.Room = a.options.roomName()
+	c.Actor.RoomName = a.options.roomName()
 	events, err := meeting.Decide(a.batch.state, c.Actor, c.Payload, at)
 	if err != nil || len(events) == 0 {
 		return false
@@ -144,7 +144,7 @@ func (a *MeetingActor) stageEvents(c *Command, events []meeting.Event) {
 	}
 	b.entries = append(b.entries, entries...)
 	b.events = append(b.events, events...)
-	if len(events) > 0 || !c.Actor.Server {
+	if len(events) > 0 || !c.Actor.IsServer {
 		b.receipts = append(b.receipts, receipt)
 	}
 	a.replyAfterCommit(c, receipt.result(a.epoch.Name()))
@@ -185,7 +185,7 @@ func (a *MeetingActor) replyFromReceipt(c *Command, receipt Receipt) {
 // they can be tried again.
 func (a *MeetingActor) refuse(c *Command, refusal *meeting.Refusal) {
 	r := Receipt{CommandKey: c.Key, Code: string(refusal.Code), What: refusal.What}
-	if !c.Actor.Server {
+	if !c.Actor.IsServer {
 		a.batch.receipts = append(a.batch.receipts, r)
 	}
 	a.replyAfterCommit(c, r.result(a.epoch.Name()))

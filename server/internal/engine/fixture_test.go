@@ -159,7 +159,7 @@ func newFixture(t tester) *fixture {
 	}}
 	p.open()
 	for _, who := range testPeople {
-		if err := p.registry.Roster().Do(context.Background(), roster.Actor{Owner: true}, roster.SetPerson{Person: who}); err != nil {
+		if err := p.registry.Roster().Do(context.Background(), roster.Actor{IsOwner: true}, roster.SetPerson{Person: who}); err != nil {
 			t.Fatal(err)
 		}
 	}

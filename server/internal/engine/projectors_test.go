@@ -16,7 +16,7 @@ import (
 func (fx *fixture) addAccount(who string, kind roster.Kind) {
 	fx.t.Helper()
 	person := roster.Person{ID: roster.PersonID(who), Kind: kind, Name: "Màn hình " + who}
-	if err := fx.registry.Roster().Do(context.Background(), roster.Actor{Owner: true}, roster.SetPerson{Person: person}); err != nil {
+	if err := fx.registry.Roster().Do(context.Background(), roster.Actor{IsOwner: true}, roster.SetPerson{Person: person}); err != nil {
 		fx.t.Fatal(err)
 	}
 }

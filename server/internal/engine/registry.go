@@ -245,7 +245,7 @@ func (reg *Registry) Submit(ctx context.Context, id string, c Command) error {
 		c.OnResult(Result{Code: protocol.CodeNotAllowed, What: "person"})
 		return nil
 	}
-	c.Actor.Admin, c.Actor.Server = who.Admin, false
+	c.Actor.IsAdmin, c.Actor.IsServer = who.Admin, false
 	_, create := c.Payload.(meeting.Create)
 	err := reg.withActor(ctx, id, create && who.Admin, func(actor *MeetingActor) error { return reg.submit(ctx, actor, c, who) })
 	if err == error(errNotFound) { //nolint:errorlint // sentinel, never wrapped
@@ -392,7 +392,7 @@ func (reg *Registry) UnsubscribeAll(sub Subscriber) {
 // SendPresence forwards a presence update from sub to the stream's meeting.
 func (reg *Registry) SendPresence(ctx context.Context, sub Subscriber, stream string, p protocol.Presence) error {
 	name, ok := protocol.ParseStream(stream)
-	if !ok || name.Item == "" || name.Desk {
+	if !ok || name.Item == "" || name.Secretariat {
 		return nil
 	}
 	return reg.withRunningActor(name.Meeting, func(actor *MeetingActor) error { return actor.send(ctx, &presenceRequest{sub, name, p}) })

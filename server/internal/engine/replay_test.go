@@ -155,7 +155,7 @@ func (fx *fixture) checkMatchesReplay() {
 					want, err = s.InboxSnapshot(meeting.PersonID(name.Person))
 				} else if name.Absence {
 					want, err = s.AbsenceSnapshot()
-				} else if name.Desk {
+				} else if name.Secretariat {
 					want, err = s.SecretariatSnapshot(meeting.ItemID(name.Item))
 				} else if name.Item != "" {
 					want, err = s.ItemSnapshot(meeting.ItemID(name.Item))

@@ -296,7 +296,7 @@ func (s *testClient) compare(id string) {
 				data, err = state.InboxSnapshot(meeting.PersonID(name.Person))
 			} else if name.Absence {
 				data, err = state.AbsenceSnapshot()
-			} else if name.Desk {
+			} else if name.Secretariat {
 				data, err = state.SecretariatSnapshot(meeting.ItemID(name.Item))
 			} else if name.Item != "" {
 				data, err = state.ItemSnapshot(meeting.ItemID(name.Item))

@@ -14,7 +14,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-var ownerActor = roster.Actor{Owner: true}
+var ownerActor = roster.Actor{IsOwner: true}
 
 func setPersonByID(id string, isAdmin bool) roster.Command {
 	return roster.SetPerson{Person: roster.Person{ID: roster.PersonID(id), Name: "Tên " + id, Admin: isAdmin}}

@@ -137,7 +137,7 @@ func snapshotOf(s meeting.State, stream string) ([]byte, error) {
 		return s.InboxSnapshot(meeting.PersonID(name.Person))
 	case name.Absence:
 		return s.AbsenceSnapshot()
-	case name.Desk:
+	case name.Secretariat:
 		return s.SecretariatSnapshot(meeting.ItemID(name.Item))
 	case name.Document != "":
 		return s.LayerSnapshot(layerIDOf(name))
@@ -154,7 +154,7 @@ func restoreSnapshot(s meeting.State, name protocol.StreamName, sealed bool, sna
 		return s.RestoreInbox(meeting.PersonID(name.Person), snapshot)
 	case name.Absence:
 		return s.RestoreAbsences(snapshot)
-	case name.Desk:
+	case name.Secretariat:
 		return s.RestoreSecretariat(meeting.ItemID(name.Item), snapshot)
 	case sealed:
 		return s.RestoreSealed(meeting.ItemID(name.Item), snapshot)

@@ -20,11 +20,11 @@ func submissionRequests(id string, s meeting.State) map[string][]protocol.Submis
 		}
 		req := protocol.SubmissionRequest{
 			Meeting: id, Item: string(item), Title: s.ItemDetails(item).Title, MeetingTitle: s.Title, Starts: s.Starts,
-			Due: secretariatState.Request.Due, Awaited: s.AwaitsSubmission(item), Reminded: secretariatState.Request.Reminded,
+			Due: secretariatState.Request.Due, Awaited: s.AwaitsSubmission(item), Reminded: secretariatState.Request.RemindedAt,
 		}
 		for _, submission := range secretariatState.Submissions {
 			if submission.By == secretariatState.Request.From && submission.State != secretariat.Retracted {
-				req.Submissions = append(req.Submissions, protocol.Submission{ID: string(submission.ID), Hash: submission.Hash, Name: submission.Name, Pages: submission.Pages, At: submission.At, State: string(submission.State), Text: submission.Text})
+				req.Submissions = append(req.Submissions, protocol.Submission{ID: string(submission.ID), Hash: submission.Hash, Name: submission.Name, Pages: submission.Pages, At: submission.At, State: string(submission.State), Text: submission.ReturnReason})
 			}
 		}
 		if out == nil {

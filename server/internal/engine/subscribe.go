@@ -56,7 +56,7 @@ func (s *subscribeRequest) reply(msg protocol.Message) {
 
 // isItemStream reports whether name is an item's main stream, whose subscribers are counted.
 func isItemStream(name protocol.StreamName) bool {
-	return name.Item != "" && name.Document == "" && !name.Desk
+	return name.Item != "" && name.Document == "" && !name.Secretariat
 }
 
 func mayRead(s meeting.State, person meeting.PersonID, name protocol.StreamName) bool {
@@ -67,7 +67,7 @@ func mayRead(s meeting.State, person meeting.PersonID, name protocol.StreamName)
 		return s.MaySeeInbox(person, meeting.PersonID(name.Person))
 	case name.Absence:
 		return s.MaySeeAbsences(person)
-	case name.Desk:
+	case name.Secretariat:
 		return s.MaySeeSecretariat(person, meeting.ItemID(name.Item))
 	case name.Item == "":
 		return s.MaySeeMeeting(person)
@@ -83,9 +83,9 @@ func readableStreams(s meeting.State, id string, person meeting.PersonID) []prot
 	for _, item := range s.Agenda {
 		names = append(names, protocol.StreamName{Meeting: id, Item: string(item)})
 	}
-	names = append(names, protocol.StreamName{Meeting: id, Person: string(person)}, protocol.StreamName{Meeting: id, Desk: true}, protocol.StreamName{Meeting: id, Absence: true})
+	names = append(names, protocol.StreamName{Meeting: id, Person: string(person)}, protocol.StreamName{Meeting: id, Secretariat: true}, protocol.StreamName{Meeting: id, Absence: true})
 	for _, item := range s.Agenda {
-		names = append(names, protocol.StreamName{Meeting: id, Item: string(item), Desk: true})
+		names = append(names, protocol.StreamName{Meeting: id, Item: string(item), Secretariat: true})
 	}
 	return slices.DeleteFunc(names, func(n protocol.StreamName) bool { return !mayRead(s, person, n) })
 }

@@ -39,7 +39,7 @@ func (a *MeetingActor) checkChairPresence() (checkAgain, issued bool) {
 			substituteConnected = substituteConnected || s.People[who].Has(meeting.Secretary) || s.People[who].Has(meeting.Chair)
 		}
 	}
-	reportedAway := !s.ChairAway.IsZero()
+	reportedAway := !s.ChairAwaySince.IsZero()
 	switch {
 	case chairConnected || !substituteConnected:
 		a.voteScheduler.chairAbsentSince = time.Time{}
@@ -48,7 +48,7 @@ func (a *MeetingActor) checkChairPresence() (checkAgain, issued bool) {
 	}
 	timedOut := !a.voteScheduler.chairAbsentSince.IsZero() && time.Since(a.voteScheduler.chairAbsentSince) >= chairAbsenceTimeout
 	if reportedAway && chairConnected || !reportedAway && timedOut {
-		a.issueServerCommand(fmt.Sprintf("chair-%d", a.eventTime().UnixMilli()), meeting.Actor{Server: true}, meeting.ReportChairConnection{Away: !reportedAway})
+		a.issueServerCommand(fmt.Sprintf("chair-%d", a.eventTime().UnixMilli()), meeting.Actor{IsServer: true}, meeting.ReportChairConnection{Away: !reportedAway})
 		return true, true
 	}
 	return true, false
@@ -84,7 +84,7 @@ func (reg *Registry) reassignOrphans(ctx context.Context, successor roster.Perso
 	for id, removed := range removedByMeeting {
 		err := reg.withActor(ctx, id, false, func(actor *MeetingActor) error {
 			return actor.call(ctx, func() {
-				actor.issueServerCommand(fmt.Sprintf("inherit-%d", actor.eventTime().UnixMilli()), meeting.Actor{Person: successor.ID, Server: true},
+				actor.issueServerCommand(fmt.Sprintf("inherit-%d", actor.eventTime().UnixMilli()), meeting.Actor{Person: successor.ID, IsServer: true},
 					meeting.Reassign{Successor: withRosterDetails(meeting.Participant{}, successor), Removed: removed})
 				actor.commit()
 			})

@@ -93,7 +93,7 @@ func TestAMeetingIsNeverWithoutSecretary(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		ctx := context.Background()
 		fx.createDraft()
-		owner := roster.Actor{Owner: true}
+		owner := roster.Actor{IsOwner: true}
 		successor := roster.Person{ID: "heir", Name: "Thư ký mới", Admin: true, Order: 20}
 		for _, c := range []roster.Command{roster.SetPerson{Person: successor}, roster.RemovePerson{Person: "desk"}} {
 			if err := fx.registry.Roster().Do(ctx, owner, c); err != nil {
@@ -121,7 +121,7 @@ func TestARestrictedItemIsNeverWithoutAReader(t *testing.T) {
 		ctx := context.Background()
 		fx.createDraft()
 		fx.mustDo("desk", "m1", meeting.AddItem{ID: "i4", Parent: "i2", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Kín, phần hai"}, Restricted: true})
-		owner := roster.Actor{Owner: true}
+		owner := roster.Actor{IsOwner: true}
 		successor := roster.Person{ID: "heir", Name: "Thư ký mới", Admin: true, Order: 20}
 		if err := fx.registry.Roster().Do(ctx, owner, roster.SetPerson{Person: successor}); err != nil {
 			t.Fatal(err)

@@ -15,7 +15,7 @@ import (
 func TestAdminTakesOverMeeting(t *testing.T) { // [C35] [H14]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.createDraft()
-		if err := fx.registry.Roster().Do(context.Background(), roster.Actor{Owner: true}, roster.SetPerson{Person: roster.Person{ID: "outsider", Name: "Văn thư", Admin: true}}); err != nil {
+		if err := fx.registry.Roster().Do(context.Background(), roster.Actor{IsOwner: true}, roster.SetPerson{Person: roster.Person{ID: "outsider", Name: "Văn thư", Admin: true}}); err != nil {
 			t.Fatal(err)
 		}
 		assertEqual(t, "takeover candidates", fx.registry.OtherMeetings("outsider"), []protocol.TakeoverCandidate{{ID: "m1", Title: "Phiên họp thường kỳ", Phase: "draft", Secretaries: []string{"clerk", "desk"}}})

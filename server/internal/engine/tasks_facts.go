@@ -16,7 +16,7 @@ import (
 // taskActor returns a person's task permissions. Chairs and administrators may assign tasks in their own name, and a
 // meeting's secretary in the name of its chairs.
 func (reg *Registry) taskActor(ctx context.Context, person roster.Person, c task.Command) (task.Actor, error) {
-	a := task.Actor{Person: person.ID, Admin: person.Admin, MayAssign: person.Admin}
+	a := task.Actor{Person: person.ID, IsAdmin: person.Admin, MayAssign: person.Admin}
 	assign, ok := c.(task.Assign)
 	if !ok {
 		return a, nil
@@ -179,7 +179,7 @@ func (t *Tasks) markPersonRemoved(c task.RemovePerson) error {
 	if t.closed {
 		return ErrClosed
 	}
-	_, err := t.execute(context.Background(), CommandKey{}, resolvedTaskCommand{actor: task.Actor{Server: true}, raw: c, resolved: c})
+	_, err := t.execute(context.Background(), CommandKey{}, resolvedTaskCommand{actor: task.Actor{IsServer: true}, raw: c, resolved: c})
 	return err
 }
 

@@ -38,12 +38,12 @@ func (reg *Registry) VoteReport(ctx context.Context, person, id, item, vote stri
 			record.Room = room
 		}
 		out.VoteRecord, out.People = record, map[meeting.PersonID]meeting.Participant{}
-		maps.Copy(out.People, actor.state.Former)
+		maps.Copy(out.People, actor.state.FormerParticipants)
 		maps.Copy(out.People, actor.state.People) // people who may still be admitted get a form too
 		for _, submission := range record.People {
 			out.People[submission.Person] = submission
 		}
-		out.BallotTimes = visibleBallotTimes(actor.state.Sealed[itemID].Votes[out.Voting.ID].Times, meeting.PersonID(person), out.VoteView)
+		out.BallotTimes = visibleBallotTimes(actor.state.Sealed[itemID].Votes[out.Voting.ID].CastTimes, meeting.PersonID(person), out.VoteView)
 	})
 	if err != nil {
 		return report, false, err // the actor may still be writing to out

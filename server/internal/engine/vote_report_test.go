@@ -49,7 +49,7 @@ func TestReportOfCountedVoteIsFinal(t *testing.T) {
 		fx.openSitting()
 		renameRoom := func(to string) {
 			t.Helper()
-			if err := fx.registry.Roster().Do(context.Background(), roster.Actor{Owner: true}, roster.SetRoomName{Name: to}); err != nil {
+			if err := fx.registry.Roster().Do(context.Background(), roster.Actor{IsOwner: true}, roster.SetRoomName{Name: to}); err != nil {
 				t.Fatal(err)
 			}
 		}

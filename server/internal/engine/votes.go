@@ -172,7 +172,7 @@ func (a *MeetingActor) disconnectedVoters(item meeting.ItemID, v meeting.Voting)
 
 // issueVoteCommand issues a server command, at most once per vote and deadline.
 func (a *MeetingActor) issueVoteCommand(action string, item meeting.ItemID, v meeting.Voting, cmd meeting.Command) {
-	a.issueServerCommand(fmt.Sprintf("%s/%s/%s/%d", action, item, v.ID, v.Deadline.UnixMilli()), meeting.Actor{Server: true}, cmd) // IDs contain no slash
+	a.issueServerCommand(fmt.Sprintf("%s/%s/%s/%d", action, item, v.ID, v.Deadline.UnixMilli()), meeting.Actor{IsServer: true}, cmd) // IDs contain no slash
 }
 
 // issueServerCommand issues a command on behalf of the server. Clients cannot send these.

@@ -268,7 +268,7 @@ func TestSecretVoteIsCounted(t *testing.T) {
 		time.Sleep(30 * time.Second) // one ballot never comes
 		synctest.Wait()
 		s := fx.voteView("head")
-		if s.Voting.State != meeting.Tallied || s.Result.Cast != 2 || s.Result.Silent != 1 || s.Result.Reason != poll.TiedSecret {
+		if s.Voting.State != meeting.Tallied || s.Result.Cast != 2 || s.Result.NotVoted != 1 || s.Result.Reason != poll.TiedSecret {
 			t.Fatalf("%s %+v", s.Voting.State, s.Result)
 		}
 		if want := poll.Digest("m1/i1/v1", []poll.ListedBallot{listedBallot(3, 1), listedBallot(7, 0)}); s.Digest != want {

@@ -86,7 +86,7 @@ func TestAppleProfile(t *testing.T) {
 		t.Errorf("UUIDs %q and %q", first["PayloadUUID"], first["root PayloadUUID"])
 	}
 	const name = `Phòng "A" & <B>`
-	if err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{Owner: true}, roster.SetRoomName{Name: name}); err != nil {
+	if err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, roster.SetRoomName{Name: name}); err != nil {
 		t.Fatal(err)
 	}
 	later := profileValues(t, fetch("/phonghop.mobileconfig"))

@@ -77,7 +77,7 @@ func TestEditGeneratedDocument(t *testing.T) {
 	second := &reportEditor{device: other, path: first.path}
 	first.load()
 	second.load()
-	if !first.current.MayChange || first.passage(place).Text != "Địa điểm: Phòng số 1." || first.passage(heading).Text != "Nội dung 1. Báo cáo" {
+	if !first.current.MayEdit || first.passage(place).Text != "Địa điểm: Phòng số 1." || first.passage(heading).Text != "Nội dung 1. Báo cáo" {
 		t.Fatalf("the text: %+v", first.current)
 	}
 	// An edit is idempotent; an edit based on stale text is rejected.
@@ -107,7 +107,7 @@ func TestEditGeneratedDocument(t *testing.T) {
 	d.command(testMeetingID, meeting.RecordConclusion{Item: "a", Text: "Giao Sở Tài chính."})
 	d.command(testMeetingID, meeting.Describe{Description: meeting.Description{Title: "Phiên họp thường kỳ", Place: "Phòng số 2"}})
 	first.load()
-	if p := first.passage(place); !p.SourceChanged || p.Source != "Địa điểm: Phòng số 2." || p.Text != "Địa điểm: Phòng khánh tiết." {
+	if p := first.passage(place); !p.SourceChanged || p.GeneratedText != "Địa điểm: Phòng số 2." || p.Text != "Địa điểm: Phòng khánh tiết." {
 		t.Errorf("the changed place: %+v", p)
 	}
 	if first.passage(heading).Text != "Nội dung 1. Báo cáo quý IV" || first.passage(own).Text != "Đoạn thêm." || len(first.current.Orphaned) != 1 || first.current.Orphaned[0].Text != "Thống nhất." {

@@ -340,7 +340,7 @@ func TestConcurrentVoters(t *testing.T) {
 	h.close("v1")
 	h.waitUntilTallied("v1")
 	var seen protocol.VoteView
-	if h.chair.call("GET", votesPath+"v1", nil, &seen); seen.Result == nil || seen.Result.For != n || seen.Result.Silent != 1 {
+	if h.chair.call("GET", votesPath+"v1", nil, &seen); seen.Result == nil || seen.Result.For != n || seen.Result.NotVoted != 1 {
 		t.Errorf("%+v", seen.Result)
 	}
 }

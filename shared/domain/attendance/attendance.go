@@ -42,7 +42,7 @@ type Entry struct {
 type Register map[roster.PersonID][]Entry
 
 // With returns a copy with the entry appended for each of the people.
-func (s Register) With(m Entry, people ...roster.PersonID) Register {
+func (s Register) With(entry Entry, people ...roster.PersonID) Register {
 	if len(people) == 0 {
 		return s
 	}
@@ -51,7 +51,7 @@ func (s Register) With(m Entry, people ...roster.PersonID) Register {
 		out = Register{}
 	}
 	for _, who := range people {
-		out[who] = append(slices.Clip(out[who]), m)
+		out[who] = append(slices.Clip(out[who]), entry)
 	}
 	return out
 }

@@ -12,7 +12,7 @@ import (
 	"phonghop/shared/domain/workday"
 )
 
-// Limits on an item's floor.
+// Limits on the speakers' list of one agenda item.
 const (
 	MaxRequests     = 500             // people waiting to speak
 	MaxPastSpeeches = 1000            // most recent speeches retained
@@ -89,19 +89,19 @@ type PastSpeech struct {
 	Kind   Kind      `json:"kind"`
 	From   time.Time `json:"from"`
 	To     time.Time `json:"to"`
-	// Seconds is the time limit that it had.
+	// Seconds is the time limit that the speech had, or 0 for none.
 	Seconds int `json:"seconds,omitempty"`
 }
 
 // Floor is the speakers' list of one agenda item.
 type Floor struct {
-	// Requests are in speaking order.
+	// Requests are the pending requests to speak, in speaking order.
 	Requests []Request `json:"wishes,omitempty"`
 	Sorted   Sorting   `json:"sorted,omitempty"`
 	Speech   Speech    `json:"speech,omitzero"`
 	// History holds the finished speeches, oldest first.
 	History []PastSpeech `json:"said,omitempty"`
-	// Closed is true if only points of order are accepted.
+	// Closed is true if the speakers' list is closed, so that only points of order can be requested.
 	Closed bool `json:"closed,omitempty"`
 	// Questions are in the order in which they were asked.
 	Questions []Question `json:"questions,omitempty"`
@@ -111,22 +111,22 @@ type Floor struct {
 func (f Floor) Idle() bool { return len(f.Requests) == 0 && f.Speech.Person == "" && !f.Closed }
 
 // QueuePosition returns the person's 1-based position in the queue, or 0 if they are not waiting.
-func (f Floor) QueuePosition(who PersonID) int { return f.index(who) + 1 }
+func (f Floor) QueuePosition(who PersonID) int { return f.requestIndex(who) + 1 }
 
-func (f Floor) index(who PersonID) int {
+func (f Floor) requestIndex(who PersonID) int {
 	return slices.IndexFunc(f.Requests, func(w Request) bool { return w.Person == who })
 }
 
-// InsertBefore returns the person before whom a new request belongs, or "" for the end. ahead reports whether the
+// InsertBefore returns the person before whom a new request belongs, or "" for the end. ranksBefore reports whether the
 // requester ranks before another person; nil means order of arrival.
-func (f Floor) InsertBefore(kind Kind, ahead func(of PersonID) bool) PersonID {
+func (f Floor) InsertBefore(kind Kind, ranksBefore func(of PersonID) bool) PersonID {
 	at := len(f.Requests)
 	for ; at > 0; at-- {
 		last := f.Requests[at-1]
 		if kind == PointOfOrder && last.Kind != PointOfOrder {
 			continue
 		}
-		if kind == PointOfOrder || last.Kind == PointOfOrder || ahead == nil || !ahead(last.Person) {
+		if kind == PointOfOrder || last.Kind == PointOfOrder || ranksBefore == nil || !ranksBefore(last.Person) {
 			break
 		}
 	}
@@ -160,22 +160,22 @@ func (f Floor) SortedPeople(compare func(a, b PersonID) int) []PersonID {
 
 // AddRequest inserts a request before another person's, or at the end. It replaces an earlier request by the same
 // person.
-func (f Floor) AddRequest(w Request, before PersonID) Floor {
-	if w.Person == "" || w.Person == f.Speech.Person {
+func (f Floor) AddRequest(request Request, before PersonID) Floor {
+	if request.Person == "" || request.Person == f.Speech.Person {
 		return f
 	}
-	f = f.RemoveRequest(w.Person)
-	at := f.index(before)
+	f = f.RemoveRequest(request.Person)
+	at := f.requestIndex(before)
 	if at < 0 {
 		at = len(f.Requests)
 	}
-	f.Requests = slices.Insert(slices.Clone(f.Requests), at, w)
+	f.Requests = slices.Insert(slices.Clone(f.Requests), at, request)
 	return f
 }
 
 // RemoveRequest removes the person's request.
 func (f Floor) RemoveRequest(who PersonID) Floor {
-	if at := f.index(who); at >= 0 {
+	if at := f.requestIndex(who); at >= 0 {
 		f.Requests = nilIfEmpty(slices.Delete(slices.Clone(f.Requests), at, at+1))
 	}
 	return f
@@ -183,7 +183,7 @@ func (f Floor) RemoveRequest(who PersonID) Floor {
 
 // Move moves the person's request before another person's, or to the end.
 func (f Floor) Move(who, before PersonID) Floor {
-	at := f.index(who)
+	at := f.requestIndex(who)
 	if at < 0 || who == before {
 		return f
 	}
@@ -256,16 +256,16 @@ type SpeakingStats struct {
 	Total time.Duration
 }
 
-// AddStats adds the finished speeches of the day of now, in Vietnam time, to spoken.
-func (f Floor) AddStats(now time.Time, spoken map[PersonID]SpeakingStats) {
+// AddStats adds to stats the speeches that finished on the same day as now, in Vietnam time.
+func (f Floor) AddStats(now time.Time, stats map[PersonID]SpeakingStats) {
 	for _, s := range f.History {
 		if !sameDay(s.From, now) {
 			continue
 		}
-		sum := spoken[s.Person]
+		sum := stats[s.Person]
 		sum.Times++
 		sum.Total += s.To.Sub(s.From)
-		spoken[s.Person] = sum
+		stats[s.Person] = sum
 	}
 }
 

@@ -25,8 +25,8 @@ func encode(t rapid.TB, f floor.Floor) string {
 	return string(data)
 }
 
-// randomStep applies a random operation to the floor.
-func randomStep(t *rapid.T, f floor.Floor, at time.Time) floor.Floor {
+// applyRandomOperation applies a random operation to the floor.
+func applyRandomOperation(t *rapid.T, f floor.Floor, at time.Time) floor.Floor {
 	who, other := rapid.SampledFrom(people).Draw(t, "who"), rapid.SampledFrom(append(people, "")).Draw(t, "other")
 	kind := rapid.SampledFrom([]floor.Kind{floor.NewPoint, floor.Reply, floor.PointOfOrder}).Draw(t, "kind")
 	switch rapid.IntRange(0, 8).Draw(t, "step") {
@@ -51,7 +51,7 @@ func TestFloorInvariants(t *testing.T) {
 		all := []floor.Floor{{}}
 		texts := []string{encode(rt, all[0])}
 		for n := range rapid.IntRange(1, 40).Draw(rt, "steps") {
-			f := randomStep(rt, rapid.SampledFrom(all[max(0, len(all)-3):]).Draw(rt, "from"), noon.Add(time.Duration(n)*time.Minute))
+			f := applyRandomOperation(rt, rapid.SampledFrom(all[max(0, len(all)-3):]).Draw(rt, "from"), noon.Add(time.Duration(n)*time.Minute))
 			all, texts = append(all, f), append(texts, encode(rt, f))
 			seen := []floor.PersonID{f.Speech.Person}
 			for i, w := range f.Requests {

@@ -49,20 +49,20 @@ func (f Floor) Question(id QuestionID) (Question, bool) {
 
 // AskedBy returns how many questions the person has asked, in any state.
 func (f Floor) AskedBy(who PersonID) int {
-	return f.count(func(q Question) bool { return q.Asker == who })
+	return f.countQuestions(func(q Question) bool { return q.Asker == who })
 }
 
 // Unanswered returns the number of open questions.
-func (f Floor) Unanswered() int { return f.count(Question.Open) }
+func (f Floor) Unanswered() int { return f.countQuestions(Question.Open) }
 
 // AnswersAnother reports whether the question's addressee was also called to answer another question.
-func (f Floor) AnswersAnother(than Question) bool {
-	return f.count(func(q Question) bool { return q.ID != than.ID && q.To == than.To && q.State == Called }) > 0
+func (f Floor) AnswersAnother(question Question) bool {
+	return f.countQuestions(func(q Question) bool { return q.ID != question.ID && q.To == question.To && q.State == Called }) > 0
 }
 
-func (f Floor) count(fits func(Question) bool) (n int) {
+func (f Floor) countQuestions(match func(Question) bool) (n int) {
 	for _, q := range f.Questions {
-		if fits(q) {
+		if match(q) {
 			n++
 		}
 	}
@@ -82,10 +82,10 @@ func (f Floor) AddQuestion(q Question) Floor {
 }
 
 // SetQuestionState changes the state of a question.
-func (f Floor) SetQuestionState(id QuestionID, to QuestionState) Floor {
+func (f Floor) SetQuestionState(id QuestionID, state QuestionState) Floor {
 	if at := f.questionIndex(id); at >= 0 {
 		f.Questions = slices.Clone(f.Questions)
-		f.Questions[at].State = to
+		f.Questions[at].State = state
 	}
 	return f
 }

@@ -3,10 +3,10 @@ package ink
 import "slices"
 
 // Changes returns the strokes added to and removed from a page since old, oldest first. Its cost is proportional to
-// the change, not to the layer's size. A stroke whose only change is its author or time is in neither list. top is
-// true if all added strokes lie above all remaining ones.
-func (l Layer) Changes(old Layer, page int) (added, removed []Stroke, top bool) {
-	var none [bucketCount][]*entry
+// the change, not to the layer's size. A stroke whose only change is its author or time is in neither list. addedOnTop
+// is true if all added strokes lie above all remaining ones.
+func (l Layer) Changes(old Layer, page int) (added, removed []Stroke, addedOnTop bool) {
+	var none [bucketCount][]*strokeEntry
 	now, was := l.buckets, old.buckets
 	if now == nil {
 		now = &none
@@ -14,47 +14,48 @@ func (l Layer) Changes(old Layer, page int) (added, removed []Stroke, top bool) 
 	if was == nil {
 		was = &none
 	}
-	var in, out []*entry
+	var in, out []*strokeEntry
 	for i := range now {
 		in, out = diffBucket(now[i], was[i], page, in, out)
 	}
-	slices.SortFunc(in, byOrder)
-	slices.SortFunc(out, byOrder)
-	top = len(in) == 0 || in[0].order > old.next
-	return strokes(in), strokes(out), top
+	slices.SortFunc(in, compareZOrder)
+	slices.SortFunc(out, compareZOrder)
+	addedOnTop = len(in) == 0 || in[0].zOrder > old.nextZOrder
+	return strokesOf(in), strokesOf(out), addedOnTop
 }
 
-// diffBucket appends to in the page's strokes that only now has, and to out those that only was has.
-func diffBucket(now, was []*entry, page int, in, out []*entry) (moreIn, moreOut []*entry) {
-	if len(now) == len(was) && (len(now) == 0 || &now[0] == &was[0]) {
-		return in, out
+// diffBucket compares two versions of a bucket. It appends the page's strokes that are only in current to added, and
+// those that are only in previous to removed.
+func diffBucket(current, previous []*strokeEntry, page int, added, removed []*strokeEntry) (allAdded, allRemoved []*strokeEntry) {
+	if len(current) == len(previous) && (len(current) == 0 || &current[0] == &previous[0]) {
+		return added, removed
 	}
-	for len(now) > 0 && len(was) > 0 && looksSame(now[0], was[0]) {
-		now, was = now[1:], was[1:]
+	for len(current) > 0 && len(previous) > 0 && sameAppearance(current[0], previous[0]) {
+		current, previous = current[1:], previous[1:]
 	}
-	for _, k := range now {
-		if k.Page == page && !containsStroke(was, k) {
-			in = append(in, k)
+	for _, k := range current {
+		if k.Page == page && !containsStroke(previous, k) {
+			added = append(added, k)
 		}
 	}
-	for _, k := range was {
-		if k.Page == page && !containsStroke(now, k) {
-			out = append(out, k)
+	for _, k := range previous {
+		if k.Page == page && !containsStroke(current, k) {
+			removed = append(removed, k)
 		}
 	}
-	return in, out
+	return added, removed
 }
 
-func containsStroke(all []*entry, k *entry) bool {
-	return slices.ContainsFunc(all, func(o *entry) bool { return looksSame(o, k) })
+func containsStroke(entries []*strokeEntry, target *strokeEntry) bool {
+	return slices.ContainsFunc(entries, func(o *strokeEntry) bool { return sameAppearance(o, target) })
 }
 
-// looksSame reports whether two strokes have the same appearance and z-order.
-func looksSame(a, b *entry) bool {
+// sameAppearance reports whether two strokes have the same appearance and z-order.
+func sameAppearance(a, b *strokeEntry) bool {
 	if a == b {
 		return true
 	}
-	if a.order != b.order {
+	if a.zOrder != b.zOrder {
 		return false
 	}
 	s := a.Stroke

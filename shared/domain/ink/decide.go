@@ -1,6 +1,7 @@
 package ink
 
-// These commands are decided alike for shared layers and private notes. The caller checks who may annotate.
+// The functions in this file validate commands for both shared layers and private notes. The caller checks who may
+// annotate.
 
 // Refusal is the error for a rejected layer command. Code is one of the refusal codes of package meeting.
 type Refusal struct{ Code, What string }
@@ -45,43 +46,43 @@ func (s PageBounds) check(stroke Stroke) (Stroke, error) {
 	return stroke, nil
 }
 
-// Add decides the addition of a stroke by a person. It returns a nil Body and no error for a retry. An ID that belongs
-// to a different stroke is refused.
-func (l Layer) Add(bounds PageBounds, s Stroke, by string) (Body, error) {
+// Add validates a stroke and returns the event that adds it to the layer. It returns a nil Body and no error for a
+// retry. An ID that belongs to a different stroke is refused.
+func (l Layer) Add(bounds PageBounds, s Stroke, author string) (Body, error) {
 	s, err := bounds.check(s)
 	if err != nil {
 		return nil, err
 	}
 	if k := l.find(s.ID); k != nil {
-		if k.Author == by && k.sameContent(s) {
+		if k.Author == author && k.sameContent(s) {
 			return nil, nil //nolint:nilnil // already satisfied
 		}
 		return nil, &Refusal{codeExists, "id"}
 	}
-	if bound := l.exceededLimit([]Stroke{s}, by); bound != "" {
+	if bound := l.exceededLimit([]Stroke{s}, author); bound != "" {
 		return nil, &Refusal{codeTooMany, bound}
 	}
 	return StrokeAdded{s}, nil
 }
 
 // sameContent compares the fields of a stroke that the client supplies.
-func (k *entry) sameContent(s Stroke) bool {
+func (k *strokeEntry) sameContent(s Stroke) bool {
 	o := k.Stroke
 	o.Author, o.At = "", 0
 	return o == s
 }
 
-// Remove decides the erasure of strokes: by's own or, if any is set, anyone's. Strokes that no longer exist are
-// ignored.
-func (l Layer) Remove(ids []string, by string, any bool) (Body, error) {
-	there, err := l.erasable(ids, by, any)
+// Remove returns the event that erases the author's own strokes or, if anyAuthor is set, anyone's strokes. Strokes that
+// no longer exist are ignored.
+func (l Layer) Remove(ids []string, author string, anyAuthor bool) (Body, error) {
+	there, err := l.erasableIDs(ids, author, anyAuthor)
 	if err != nil || len(there) == 0 {
 		return nil, err
 	}
 	return StrokesErased{there}, nil
 }
 
-func (l Layer) erasable(ids []string, by string, any bool) ([]string, error) {
+func (l Layer) erasableIDs(ids []string, author string, anyAuthor bool) ([]string, error) {
 	if len(ids) == 0 || len(ids) > MaxBatch {
 		return nil, &Refusal{codeInvalid, "ids"}
 	}
@@ -92,7 +93,7 @@ func (l Layer) erasable(ids []string, by string, any bool) ([]string, error) {
 		if k == nil || seen[id] {
 			continue
 		}
-		if k.Author != by && !any {
+		if k.Author != author && !anyAuthor {
 			return nil, &Refusal{codeNotAllowed, "somebody else's stroke"}
 		}
 		seen[id] = true
@@ -101,13 +102,13 @@ func (l Layer) erasable(ids []string, by string, any bool) ([]string, error) {
 	return there, nil
 }
 
-// Replace decides the replacement of some of by's strokes with new ones. If one has been erased in the meantime, the
-// whole command is refused, so that an erased stroke never returns in pieces.
-func (l Layer) Replace(bounds PageBounds, ids []string, strokes []Stroke, by string) (Body, error) {
+// Replace returns the event that replaces some of the author's strokes with new ones. If an old stroke has been erased
+// in the meantime, the whole command is refused, so that an erased stroke never returns in pieces.
+func (l Layer) Replace(bounds PageBounds, ids []string, strokes []Stroke, author string) (Body, error) {
 	if len(strokes) > MaxBatch {
 		return nil, &Refusal{codeInvalid, "strokes"}
 	}
-	there, err := l.erasable(ids, by, false)
+	there, err := l.erasableIDs(ids, author, false)
 	if err != nil {
 		return nil, err
 	}
@@ -119,7 +120,7 @@ func (l Layer) Replace(bounds PageBounds, ids []string, strokes []Stroke, by str
 		if err != nil {
 			return nil, err
 		}
-		if k := l.find(s.ID); k != nil && k.Author == by && k.sameContent(s) {
+		if k := l.find(s.ID); k != nil && k.Author == author && k.sameContent(s) {
 			already++
 		} else if k != nil || fresh[s.ID] {
 			return nil, &Refusal{codeExists, "id"}
@@ -136,18 +137,18 @@ func (l Layer) Replace(bounds PageBounds, ids []string, strokes []Stroke, by str
 	if len(there) < len(ids) {
 		return nil, &Refusal{"not_found", "stroke"}
 	}
-	if bound := l.without(there).exceededLimit(out, by); bound != "" {
+	if bound := l.withoutStrokes(there).exceededLimit(out, author); bound != "" {
 		return nil, &Refusal{codeTooMany, bound}
 	}
 	return StrokesReplaced{there, out}, nil
 }
 
-// Clear decides the erasure of all strokes of a page, or of all pages if page is 0.
+// Clear returns the event that erases all strokes of a page, or of all pages if page is 0.
 func (l Layer) Clear(page int) (Body, error) {
 	if page < 0 || page > MaxPage {
 		return nil, &Refusal{codeInvalid, "page"}
 	}
-	if l.count == 0 || page > 0 && l.pages[page] == 0 {
+	if l.strokeCount == 0 || page > 0 && l.countByPage[page] == 0 {
 		return nil, nil //nolint:nilnil // already satisfied
 	}
 	return LayerCleared{page}, nil

@@ -3,25 +3,25 @@ package ink
 import "math"
 
 // Erase erases the part of a pen or highlighter stroke that the eraser passes over, cutting at the eraser's edge, and
-// returns the remaining pieces in order. name supplies each piece's ID. touched is false if the eraser misses the
+// returns the remaining pieces in order. newPieceID supplies each piece's ID. touched is false if the eraser misses the
 // stroke. Strokes of other tools are erased whole.
-func (s Stroke) Erase(fromX, fromY, toX, toY, radius float64, name func(i int) string) (left []Stroke, touched bool) {
+func (s Stroke) Erase(fromX, fromY, toX, toY, radius float64, newPieceID func(i int) string) (pieces []Stroke, touched bool) {
 	points, pressure, err := unpack(s.Ink)
-	if err != nil || !finite(fromX, fromY, toX, toY, radius) || radius < 0 {
+	if err != nil || !allFinite(fromX, fromY, toX, toY, radius) || radius < 0 {
 		return nil, false
 	}
 	tip := Path{Vertices: []Vertex{{fromX, fromY, radius}, {toX, toY, radius}}}
 	paths := s.Paths(DrawTolerance)
 	if s.Tool == Note {
 		box := s.Bounds()
-		p := rectangle(Point{X: box.MinX, Y: box.MinY}, Point{X: box.MaxX, Y: box.MaxY}, 0)
+		p := rectanglePath(Point{X: box.MinX, Y: box.MinY}, Point{X: box.MaxX, Y: box.MaxY}, 0)
 		p.Filled = true
 		paths = []Path{p}
 	}
-	if !touches(paths, tip) {
+	if !touchesAnyPath(paths, tip) {
 		return nil, false
 	}
-	if !s.Tool.Curved() {
+	if !s.Tool.IsCurved() {
 		return nil, true
 	}
 	// Cut the curve as it is drawn, so that the remaining pieces do not shift.
@@ -31,21 +31,21 @@ func (s Stroke) Erase(fromX, fromY, toX, toY, radius float64, name func(i int) s
 	}
 	for _, run := range splitOutside(densify(flatten(points, DrawTolerance), tip, reach), away) {
 		piece := s
-		piece.ID = name(len(left))
-		if piece.Ink, err = Pack(finishPiece(run), pressure); err == nil {
-			left = append(left, piece)
+		piece.ID = newPieceID(len(pieces))
+		if piece.Ink, err = Pack(simplifyPiece(run), pressure); err == nil {
+			pieces = append(pieces, piece)
 		}
 	}
-	return left, true
+	return pieces, true
 }
 
 // densify adds points to the segments near the eraser, so that it cannot slip between two points.
-func densify(line []Point, tip Path, reach float64) []Point {
+func densify(line []Point, toolPath Path, reach float64) []Point {
 	step := max(reach/4, 0.05)
 	out := line[:1:1]
 	for i := 1; i < len(line); i++ {
 		a, b := line[i-1], line[i]
-		if segmentDistance(Vertex{X: a.X, Y: a.Y}, Vertex{X: b.X, Y: b.Y}, tip.Vertices[0], tip.Vertices[1]) <= reach {
+		if segmentDistance(Vertex{X: a.X, Y: a.Y}, Vertex{X: b.X, Y: b.Y}, toolPath.Vertices[0], toolPath.Vertices[1]) <= reach {
 			n := int(min(math.Hypot(b.X-a.X, b.Y-a.Y)/step, 20_000))
 			for k := 1; k < n; k++ {
 				u := float64(k) / float64(n)
@@ -57,9 +57,9 @@ func densify(line []Point, tip Path, reach float64) []Point {
 	return out
 }
 
-// finishPiece simplifies a piece and rebases its times to zero.
-func finishPiece(run []Point) []Point {
-	out := append([]Point{}, Simplify(run, SimplifyTolerance/2)...)
+// simplifyPiece simplifies a piece and rebases its times to zero.
+func simplifyPiece(points []Point) []Point {
+	out := append([]Point{}, Simplify(points, SimplifyTolerance/2)...)
 	for i := len(out) - 1; i >= 0; i-- {
 		out[i].Millis -= out[0].Millis
 	}
@@ -69,8 +69,9 @@ func finishPiece(run []Point) []Point {
 	return out
 }
 
-// splitOutside returns the parts of a polyline where away is positive, each extended to where it reaches zero.
-func splitOutside(line []Point, away func(Point) float64) [][]Point {
+// splitOutside returns the parts of a polyline outside the eraser (distanceToEraser > 0), each extended to the eraser's
+// edge.
+func splitOutside(line []Point, distanceToEraser func(Point) float64) [][]Point {
 	var out [][]Point
 	var run []Point
 	end := func() {
@@ -80,16 +81,16 @@ func splitOutside(line []Point, away func(Point) float64) [][]Point {
 		run = nil
 	}
 	for i, p := range line {
-		in := away(p) > 0
+		in := distanceToEraser(p) > 0
 		if i > 0 {
 			q := line[i-1]
-			was := away(q) > 0
+			was := distanceToEraser(q) > 0
 			switch {
 			case was && !in:
-				run = append(run, findCrossing(q, p, away))
+				run = append(run, findCrossing(q, p, distanceToEraser))
 				end()
 			case !was && in:
-				run = append(run, findCrossing(p, q, away))
+				run = append(run, findCrossing(p, q, distanceToEraser))
 			}
 		}
 		if in {
@@ -108,10 +109,10 @@ func midpoint(a, b Point) Point {
 }
 
 // findCrossing finds by bisection where the line crosses the eraser's edge between a point outside and one inside.
-func findCrossing(outside, inside Point, away func(Point) float64) Point {
+func findCrossing(outside, inside Point, distanceToEraser func(Point) float64) Point {
 	for range 24 {
 		m := midpoint(outside, inside)
-		if away(m) > 0 {
+		if distanceToEraser(m) > 0 {
 			outside = m
 		} else {
 			inside = m

@@ -40,10 +40,10 @@ func simulateHandwriting(seed uint64, letters int, height float64) []ink.Point {
 // handwrittenStroke returns a smoothed and simplified handwriting stroke, as a client stores it.
 func handwrittenStroke(seed uint64, letters int) ink.Stroke {
 	points := ink.Simplify(ink.Smooth(simulateHandwriting(seed, letters, 8.5)), ink.SimplifyTolerance)
-	return stroke(fmt.Sprintf("s%d", seed), ink.Pen, points...)
+	return newStroke(fmt.Sprintf("s%d", seed), ink.Pen, points...)
 }
 
-func stroke(id string, tool ink.Tool, points ...ink.Point) ink.Stroke {
+func newStroke(id string, tool ink.Tool, points ...ink.Point) ink.Stroke {
 	packed, err := ink.Pack(points, false)
 	if err != nil {
 		panic(err)

@@ -5,8 +5,8 @@ import (
 	"slices"
 )
 
-// cellSize is the side of a grid cell in points: about three lines of writing.
-const cellSize = 36
+// cellSizePoints is the side of a grid cell in points: about three lines of writing.
+const cellSizePoints = 36
 
 // maxCells limits the cells that one segment occupies. Larger strokes, bigger than any real page, are checked in every
 // search.
@@ -14,19 +14,19 @@ const maxCells = 4096
 
 // Index is a spatial grid index of one page's strokes. It is not safe for concurrent use.
 type Index struct {
-	strokes map[string]*indexEntry
-	cells   map[[2]int32][]*indexEntry
-	large   []*indexEntry
-	order   uint64
+	strokes   map[string]*indexEntry
+	cells     map[[2]int32][]*indexEntry
+	oversized []*indexEntry
+	sequence  uint64
 }
 
 type indexEntry struct {
-	id    string
-	order uint64
-	paths []Path
-	box   Box
-	cells [][2]int32
-	seen  uint64 // the last search that visited it
+	id         string
+	zOrder     uint64
+	paths      []Path
+	bounds     Box
+	cells      [][2]int32
+	lastSearch uint64 // the last search that visited it
 }
 
 // NewIndex creates an index of a page's strokes, given bottom first.
@@ -44,23 +44,23 @@ func (x *Index) Len() int { return len(x.strokes) }
 // Add adds a stroke on top, replacing any stroke with the same ID.
 func (x *Index) Add(s Stroke) {
 	x.Remove(s.ID)
-	x.order++
-	e := &indexEntry{id: s.ID, order: x.order, paths: s.Paths(hitTolerance)}
+	x.sequence++
+	e := &indexEntry{id: s.ID, zOrder: x.sequence, paths: s.Paths(hitTolerance)}
 	if s.Tool == Note {
-		e.box = s.Bounds()
-		e.paths = []Path{rectangle(Point{X: e.box.MinX, Y: e.box.MinY}, Point{X: e.box.MaxX, Y: e.box.MaxY}, 0)}
+		e.bounds = s.Bounds()
+		e.paths = []Path{rectanglePath(Point{X: e.bounds.MinX, Y: e.bounds.MinY}, Point{X: e.bounds.MaxX, Y: e.bounds.MaxY}, 0)}
 		e.paths[0].Filled = true
 	}
 	x.strokes[s.ID] = e
 	var cells cellSet
 	for i, p := range e.paths {
 		if b := boundingBox(p.Vertices).Grow(hitTolerance); i == 0 {
-			e.box = b
+			e.bounds = b
 		} else {
-			e.box = Box{min(e.box.MinX, b.MinX), min(e.box.MinY, b.MinY), max(e.box.MaxX, b.MaxX), max(e.box.MaxY, b.MaxY)}
+			e.bounds = Box{min(e.bounds.MinX, b.MinX), min(e.bounds.MinY, b.MinY), max(e.bounds.MaxX, b.MaxX), max(e.bounds.MaxY, b.MaxY)}
 		}
-		if !p.cover(&cells) {
-			x.large = append(x.large, e)
+		if !p.addCoveredCells(&cells) {
+			x.oversized = append(x.oversized, e)
 			return
 		}
 	}
@@ -108,7 +108,7 @@ func (x *Index) Remove(id string) {
 	}
 	delete(x.strokes, id)
 	is := func(o *indexEntry) bool { return o == e }
-	x.large = slices.DeleteFunc(x.large, is)
+	x.oversized = slices.DeleteFunc(x.oversized, is)
 	for _, c := range e.cells {
 		if left := slices.DeleteFunc(x.cells[c], is); len(left) > 0 {
 			x.cells[c] = left
@@ -118,12 +118,12 @@ func (x *Index) Remove(id string) {
 	}
 }
 
-// cover adds the cells that the path touches. It reports false if there are too many.
-func (p Path) cover(cells *cellSet) bool {
+// addCoveredCells adds the cells that the path touches. It reports false if there are too many.
+func (p Path) addCoveredCells(cells *cellSet) bool {
 	v := p.Vertices
 	if p.Filled {
 		b := boundingBox(v)
-		return b.cover(cells)
+		return b.addCoveredCells(cells)
 	}
 	for i := range v {
 		a, c := v[max(i-1, 0)], v[i]
@@ -131,7 +131,7 @@ func (p Path) cover(cells *cellSet) bool {
 			a = v[len(v)-1]
 		}
 		// Cover a long segment in parts; otherwise a diagonal would fill its whole bounding box.
-		n := max(1, int(math.Ceil(math.Hypot(c.X-a.X, c.Y-a.Y)/cellSize)))
+		n := max(1, int(math.Ceil(math.Hypot(c.X-a.X, c.Y-a.Y)/cellSizePoints)))
 		if n > maxCells {
 			return false
 		}
@@ -142,7 +142,7 @@ func (p Path) cover(cells *cellSet) bool {
 				{a.X + w*(c.X-a.X), a.Y + w*(c.Y-a.Y), max(a.R, c.R)},
 			}
 			b := boundingBox(part)
-			if !b.cover(cells) {
+			if !b.addCoveredCells(cells) {
 				return false
 			}
 		}
@@ -158,7 +158,7 @@ func boundingBox(v []Vertex) Box {
 	return b
 }
 
-func (b Box) cover(cells *cellSet) bool {
+func (b Box) addCoveredCells(cells *cellSet) bool {
 	x0, y0, x1, y1 := cellCoord(b.MinX), cellCoord(b.MinY), cellCoord(b.MaxX), cellCoord(b.MaxY)
 	if (int64(x1-x0)+1)*(int64(y1-y0)+1) > maxCells {
 		return false
@@ -171,16 +171,16 @@ func (b Box) cover(cells *cellSet) bool {
 	return true
 }
 
-func cellCoord(v float64) int32 { return int32(math.Floor(min(max(v/cellSize, -1e6), 1e6))) }
+func cellCoord(v float64) int32 { return int32(math.Floor(min(max(v/cellSizePoints, -1e6), 1e6))) }
 
 // Hit returns the IDs of the strokes that a tool of the given radius touches while moving between two points, bottom
 // first.
 func (x *Index) Hit(fromX, fromY, toX, toY, radius float64) []string {
-	if !finite(fromX, fromY, toX, toY, radius) || radius < 0 {
+	if !allFinite(fromX, fromY, toX, toY, radius) || radius < 0 {
 		return nil
 	}
 	tip := Path{Vertices: []Vertex{{fromX, fromY, radius}, {toX, toY, radius}}}
-	return x.search(tip, func(e *indexEntry) bool { return touches(e.paths, tip) })
+	return x.search(tip, func(e *indexEntry) bool { return touchesAnyPath(e.paths, tip) })
 }
 
 // Inside returns the IDs of the strokes that lie entirely inside the lasso, bottom first.
@@ -190,7 +190,7 @@ func (x *Index) Inside(lasso [][2]float64) []string {
 	}
 	v := make([]Vertex, len(lasso))
 	for i, p := range lasso {
-		if !finite(p[0], p[1]) {
+		if !allFinite(p[0], p[1]) {
 			return nil
 		}
 		v[i] = Vertex{p[0], p[1], 0}
@@ -207,7 +207,7 @@ func (x *Index) Inside(lasso [][2]float64) []string {
 	})
 }
 
-func finite(all ...float64) bool {
+func allFinite(all ...float64) bool {
 	for _, x := range all {
 		if math.IsNaN(x) || math.Abs(x) > 1e7 {
 			return false
@@ -216,26 +216,26 @@ func finite(all ...float64) bool {
 	return true
 }
 
-func (x *Index) search(where Path, takes func(*indexEntry) bool) []string {
-	x.order++ // marks the entries that this search has visited
-	box := boundingBox(where.Vertices)
+func (x *Index) search(area Path, match func(*indexEntry) bool) []string {
+	x.sequence++ // marks the entries that this search has visited
+	box := boundingBox(area.Vertices)
 	var found []*indexEntry
 	look := func(e *indexEntry) {
-		if e.seen != x.order {
-			e.seen = x.order
-			if e.box.Overlaps(box) && takes(e) {
+		if e.lastSearch != x.sequence {
+			e.lastSearch = x.sequence
+			if e.bounds.Overlaps(box) && match(e) {
 				found = append(found, e)
 			}
 		}
 	}
 	var cells cellSet
-	if where.cover(&cells) && len(cells.list) < len(x.strokes) {
+	if area.addCoveredCells(&cells) && len(cells.list) < len(x.strokes) {
 		for _, c := range cells.list {
 			for _, e := range x.cells[c] {
 				look(e)
 			}
 		}
-		for _, e := range x.large {
+		for _, e := range x.oversized {
 			look(e)
 		}
 	} else {
@@ -244,7 +244,7 @@ func (x *Index) search(where Path, takes func(*indexEntry) bool) []string {
 		}
 	}
 	slices.SortFunc(found, func(a, b *indexEntry) int {
-		if a.order < b.order {
+		if a.zOrder < b.zOrder {
 			return -1
 		}
 		return 1
@@ -268,9 +268,9 @@ func (p Polygon) contains(x, y float64) bool {
 	return in
 }
 
-// touches reports whether the tool's path touches any of the paths.
-func touches(paths []Path, tip Path) bool {
-	a, b := tip.Vertices[0], tip.Vertices[1]
+// touchesAnyPath reports whether the tool's path touches any of the paths.
+func touchesAnyPath(paths []Path, toolPath Path) bool {
+	a, b := toolPath.Vertices[0], toolPath.Vertices[1]
 	for _, p := range paths {
 		v := p.Vertices
 		if p.Filled {
@@ -294,14 +294,14 @@ func touches(paths []Path, tip Path) bool {
 
 // segmentDistance returns the distance between the segments ab and cd.
 func segmentDistance(a, b, c, d Vertex) float64 {
-	if crosses(a, b, c, d) {
+	if segmentsCross(a, b, c, d) {
 		return 0
 	}
 	pa, pb, pc, pd := Point{X: a.X, Y: a.Y}, Point{X: b.X, Y: b.Y}, Point{X: c.X, Y: c.Y}, Point{X: d.X, Y: d.Y}
 	return min(distanceToSegment(pa, pc, pd), distanceToSegment(pb, pc, pd), distanceToSegment(pc, pa, pb), distanceToSegment(pd, pa, pb))
 }
 
-func crosses(a, b, c, d Vertex) bool {
+func segmentsCross(a, b, c, d Vertex) bool {
 	turn := func(p, q, r Vertex) float64 { return (q.X-p.X)*(r.Y-p.Y) - (q.Y-p.Y)*(r.X-p.X) }
 	return turn(a, b, c)*turn(a, b, d) < 0 && turn(c, d, a)*turn(c, d, b) < 0
 }

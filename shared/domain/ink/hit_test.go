@@ -13,7 +13,7 @@ import (
 )
 
 // bruteForceHit is the reference implementation of Hit, without an index.
-func bruteForceHit(s ink.Stroke, x0, y0, x1, y1, radius, slop float64) bool {
+func bruteForceHit(s ink.Stroke, x0, y0, x1, y1, radius, margin float64) bool {
 	for _, p := range s.Paths(0.25) {
 		for i := range p.Vertices {
 			if i == 0 && len(p.Vertices) > 1 && !p.Closed {
@@ -24,7 +24,7 @@ func bruteForceHit(s ink.Stroke, x0, y0, x1, y1, radius, slop float64) bool {
 			for k := range 101 {
 				u := float64(k) / 100
 				q := ink.Point{X: x0 + u*(x1-x0), Y: y0 + u*(y1-y0)}
-				if polylineDistance(q, []ink.Point{pt(a.X, a.Y), pt(b.X, b.Y)}) <= radius+b.R+slop {
+				if polylineDistance(q, []ink.Point{pt(a.X, a.Y), pt(b.X, b.Y)}) <= radius+b.R+margin {
 					return true
 				}
 			}
@@ -67,9 +67,9 @@ func randomStrokes(n int, seed uint64) []ink.Stroke {
 		switch i % 6 {
 		case 4:
 			x, y := 500*r.Float64(), 700*r.Float64()
-			out[i] = stroke("", ink.Rect, pt(x, y), pt(x+80*r.Float64(), y+80*r.Float64()))
+			out[i] = newStroke("", ink.Rect, pt(x, y), pt(x+80*r.Float64(), y+80*r.Float64()))
 		case 5:
-			out[i] = stroke("", ink.Arrow, pt(600*r.Float64(), 800*r.Float64()), pt(600*r.Float64(), 800*r.Float64()))
+			out[i] = newStroke("", ink.Arrow, pt(600*r.Float64(), 800*r.Float64()), pt(600*r.Float64(), 800*r.Float64()))
 		default:
 			out[i] = handwrittenStroke(seed*100_003+uint64(i), 1+i%3)
 		}
@@ -79,8 +79,8 @@ func randomStrokes(n int, seed uint64) []ink.Stroke {
 }
 
 func TestHitOnAreasNotesAndInvalidInput(t *testing.T) {
-	mark := stroke("mark", ink.TextHighlight, pt(100, 100), pt(300, 115), pt(100, 120), pt(200, 135))
-	note := stroke("note", ink.Note, pt(100, 300))
+	mark := newStroke("mark", ink.TextHighlight, pt(100, 100), pt(300, 115), pt(100, 120), pt(200, 135))
+	note := newStroke("note", ink.Note, pt(100, 300))
 	x := ink.NewIndex([]ink.Stroke{mark, note})
 	for _, c := range []struct {
 		x, y float64
@@ -104,8 +104,8 @@ func TestHitOnAreasNotesAndInvalidInput(t *testing.T) {
 }
 
 func TestLassoSelectsEnclosedStrokes(t *testing.T) {
-	in := stroke("in", ink.Pen, pt(50, 50), pt(60, 60))
-	across := stroke("across", ink.Pen, pt(60, 60), pt(200, 60))
+	in := newStroke("in", ink.Pen, pt(50, 50), pt(60, 60))
+	across := newStroke("across", ink.Pen, pt(60, 60), pt(200, 60))
 	x := ink.NewIndex([]ink.Stroke{in, across})
 	if got := x.Inside([][2]float64{{40, 40}, {100, 40}, {100, 100}, {40, 100}}); !slices.Equal(got, []string{"in"}) {
 		t.Errorf("caught %v", got)
@@ -115,8 +115,9 @@ func TestLassoSelectsEnclosedStrokes(t *testing.T) {
 	}
 }
 
-// The remaining pieces lie on the original line, outside the eraser, and reach up to its edge.
-func TestErasePartly(t *testing.T) {
+// After a partial erase, the remaining pieces of a stroke lie on the original line, outside the eraser, and reach up to
+// its edge.
+func TestPartialErase(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := handwrittenStroke(rapid.Uint64Range(0, 5000).Draw(t, "seed"), rapid.IntRange(1, 4).Draw(t, "letters"))
 		points, _ := ink.Unpack(s.Ink)
@@ -167,7 +168,7 @@ func nearestTo(p ink.Point, all []ink.Point) float64 {
 }
 
 func TestEraseOneLongLineInTheMiddle(t *testing.T) {
-	s := stroke("s", ink.Pen, pt(0, 100), pt(500, 100))
+	s := newStroke("s", ink.Pen, pt(0, 100), pt(500, 100))
 	left, touched := s.Erase(130, 90, 130, 110, 2, pieceID)
 	if !touched || len(left) != 2 {
 		t.Fatalf("%d pieces", len(left))
@@ -181,11 +182,11 @@ func TestEraseOneLongLineInTheMiddle(t *testing.T) {
 		t.Error("touched from afar")
 	}
 	for _, tool := range []ink.Tool{ink.Line, ink.Rect, ink.Ellipse, ink.Arrow} {
-		if left, touched := stroke("s", tool, pt(0, 0), pt(100, 100)).Erase(100, 100, 100, 100, 30, pieceID); tool != ink.Ellipse && (!touched || left != nil) {
+		if left, touched := newStroke("s", tool, pt(0, 0), pt(100, 100)).Erase(100, 100, 100, 100, 30, pieceID); tool != ink.Ellipse && (!touched || left != nil) {
 			t.Errorf("%s: %v, %t", tool, left, touched)
 		}
 	}
-	dot := stroke("s", ink.Pen, pt(5, 5))
+	dot := newStroke("s", ink.Pen, pt(5, 5))
 	if left, touched := dot.Erase(5, 5, 5, 5, 1, pieceID); !touched || len(left) != 0 {
 		t.Errorf("a dot leaves %v", left)
 	}

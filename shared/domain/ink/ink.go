@@ -53,8 +53,8 @@ const (
 
 // The number of available colours and widths.
 const (
-	Colours = 5
-	Widths  = 3
+	ColourCount = 5
+	WidthCount  = 3
 )
 
 // Point is one sample of the pen.
@@ -85,15 +85,15 @@ type Stroke struct {
 // Time returns when the stroke was stored.
 func (s Stroke) Time() time.Time { return time.UnixMilli(s.At).UTC() }
 
-// Curved reports whether the tool's points are drawn as a smooth curve.
-func (t Tool) Curved() bool { return t == Pen || t == Highlighter }
+// IsCurved reports whether the tool's points are drawn as a smooth curve.
+func (t Tool) IsCurved() bool { return t == Pen || t == Highlighter }
 
 // Error names the part of a stroke that is out of bounds.
 type Error struct{ What string }
 
 func (e *Error) Error() string { return "ink: " + e.What + " is out of its bounds" }
 
-func outOfBounds(what string) error { return &Error{what} }
+func outOfBounds(field string) error { return &Error{field} }
 
 // Normalize validates everything that does not depend on the page, normalizes the text, and clears Author and At. The
 // error is an *Error.
@@ -106,9 +106,9 @@ func (s Stroke) Normalize() (Stroke, error) {
 		return s, outOfBounds("page")
 	case s.Version < 1 || s.Version > 1000:
 		return s, outOfBounds("version")
-	case s.Colour < 0 || s.Colour >= Colours:
+	case s.Colour < 0 || s.Colour >= ColourCount:
 		return s, outOfBounds("colour")
-	case s.Width < 0 || s.Width >= Widths:
+	case s.Width < 0 || s.Width >= WidthCount:
 		return s, outOfBounds("width")
 	}
 	points, err := Unpack(s.Ink)
@@ -174,31 +174,31 @@ func (s Stroke) OnPage(width, height float64) bool {
 type RGB struct{ R, G, B uint8 }
 
 var (
-	penColours  = [Colours]RGB{{0x1a, 0x3f, 0xa8}, {0xc6, 0x1a, 0x1a}, {0x12, 0x12, 0x12}, {0x0f, 0x6b, 0x2f}, {0x7a, 0x1f, 0x8f}}
-	markColours = [Colours]RGB{{0xff, 0xe9, 0x4d}, {0xff, 0xb3, 0xc7}, {0xd0, 0xd0, 0xd0}, {0xa8, 0xea, 0xa0}, {0xff, 0xcc, 0x80}}
-	penWidths   = [Widths]float64{0.8, 1.6, 3.2}
-	markWidths  = [Widths]float64{8, 13, 20}
-	textSizes   = [Widths]float64{10, 13, 18}
+	penColours       = [ColourCount]RGB{{0x1a, 0x3f, 0xa8}, {0xc6, 0x1a, 0x1a}, {0x12, 0x12, 0x12}, {0x0f, 0x6b, 0x2f}, {0x7a, 0x1f, 0x8f}}
+	highlightColours = [ColourCount]RGB{{0xff, 0xe9, 0x4d}, {0xff, 0xb3, 0xc7}, {0xd0, 0xd0, 0xd0}, {0xa8, 0xea, 0xa0}, {0xff, 0xcc, 0x80}}
+	penWidths        = [WidthCount]float64{0.8, 1.6, 3.2}
+	highlightWidths  = [WidthCount]float64{8, 13, 20}
+	textSizes        = [WidthCount]float64{10, 13, 18}
 )
 
-// Multiplied reports whether the tool uses multiply blending, like a highlighter: dark content stays dark.
-func (t Tool) Multiplied() bool { return t == Highlighter || t == TextHighlight }
+// UsesMultiplyBlend reports whether the tool uses multiply blending, like a highlighter: dark content stays dark.
+func (t Tool) UsesMultiplyBlend() bool { return t == Highlighter || t == TextHighlight }
 
 // RGB returns the stroke's colour.
 func (s Stroke) RGB() RGB {
-	i := min(max(s.Colour, 0), Colours-1)
-	if s.Tool.Multiplied() {
-		return markColours[i]
+	i := min(max(s.Colour, 0), ColourCount-1)
+	if s.Tool.UsesMultiplyBlend() {
+		return highlightColours[i]
 	}
 	return penColours[i]
 }
 
 // Thickness returns the stroke's width in points or, for a note, its font size.
 func (s Stroke) Thickness() float64 {
-	i := min(max(s.Width, 0), Widths-1)
+	i := min(max(s.Width, 0), WidthCount-1)
 	switch s.Tool {
 	case Highlighter:
-		return markWidths[i]
+		return highlightWidths[i]
 	case Note:
 		return textSizes[i]
 	}
@@ -221,7 +221,9 @@ func (b Box) Overlaps(o Box) bool {
 }
 
 // Grow returns the box enlarged by the given amount on every side.
-func (b Box) Grow(by float64) Box { return Box{b.MinX - by, b.MinY - by, b.MaxX + by, b.MaxY + by} }
+func (b Box) Grow(margin float64) Box {
+	return Box{b.MinX - margin, b.MinY - margin, b.MaxX + margin, b.MaxY + margin}
+}
 
 // Bounds returns the bounding box of the drawn stroke. For a note it is estimated from the character count, and is at
 // most one character too small.

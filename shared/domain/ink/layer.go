@@ -14,22 +14,22 @@ type Layer struct {
 	// Locked means that only the chair may annotate, and Hidden that the layer is not shown.
 	Locked, Hidden bool
 
-	buckets *[bucketCount][]*entry
-	next    uint64
-	count   int
-	weight  int
-	pages   map[int]int    // stroke count per page
-	people  map[string]int // stroke count per author
+	buckets       *[bucketCount][]*strokeEntry
+	nextZOrder    uint64
+	strokeCount   int
+	sizeBytes     int
+	countByPage   map[int]int    // stroke count per page
+	countByAuthor map[string]int // stroke count per author
 }
 
 // bucketCount is the number of hash buckets. It keeps the copying per added stroke to a few kilobytes.
 const bucketCount = 128
 
-// entry is a stroke with its z-order. It is immutable.
-type entry struct {
+// strokeEntry is a stroke with its z-order. It is immutable.
+type strokeEntry struct {
 	Stroke
-	order  uint64
-	weight int
+	zOrder    uint64
+	sizeBytes int
 }
 
 // Body is the payload of a layer event. Kind has the form "noun.verb", in the past tense.
@@ -78,21 +78,21 @@ func Bodies() []Body {
 	return []Body{StrokeAdded{}, StrokesErased{}, StrokesReplaced{}, LayerCleared{}, LayerLocked{}, LayerHidden{}}
 }
 
-// Apply returns the layer after one event by the given author at the given time. It is total: missing strokes and
+// Apply returns the layer after one event by the given author at the given time. It never fails: missing strokes and
 // duplicate IDs are ignored.
-func (l Layer) Apply(b Body, by string, at time.Time) Layer {
+func (l Layer) Apply(b Body, author string, at time.Time) Layer {
 	switch b := b.(type) {
 	case StrokeAdded:
-		return l.with(b.Stroke, by, at)
+		return l.withStroke(b.Stroke, author, at)
 	case StrokesErased:
-		return l.without(b.IDs)
+		return l.withoutStrokes(b.IDs)
 	case StrokesReplaced:
-		l = l.without(b.IDs)
+		l = l.withoutStrokes(b.IDs)
 		for _, s := range b.Strokes {
-			l = l.with(s, by, at)
+			l = l.withStroke(s, author, at)
 		}
 	case LayerCleared:
-		return l.cleared(b.Page)
+		return l.withPageCleared(b.Page)
 	case LayerLocked:
 		l.Locked = b.On
 	case LayerHidden:
@@ -101,17 +101,17 @@ func (l Layer) Apply(b Body, by string, at time.Time) Layer {
 	return l
 }
 
-func bucket(id string) int {
+func bucketIndex(id string) int {
 	h := fnv.New32a()
 	_, _ = h.Write([]byte(id)) // never fails
 	return int(h.Sum32() % bucketCount)
 }
 
-func (l Layer) find(id string) *entry {
+func (l Layer) find(id string) *strokeEntry {
 	if l.buckets == nil {
 		return nil
 	}
-	for _, k := range l.buckets[bucket(id)] {
+	for _, k := range l.buckets[bucketIndex(id)] {
 		if k.ID == id {
 			return k
 		}
@@ -131,46 +131,46 @@ func (l Layer) Stroke(id string) (Stroke, bool) {
 // estimateSize returns the approximate size of a stroke in a snapshot, in bytes.
 func estimateSize(s Stroke) int { return len(s.Ink) + 6*len(s.Text) }
 
-func (l Layer) with(s Stroke, by string, at time.Time) Layer {
+func (l Layer) withStroke(s Stroke, author string, at time.Time) Layer {
 	if l.find(s.ID) != nil {
 		return l
 	}
-	s.Author, s.At = by, at.UnixMilli()
+	s.Author, s.At = author, at.UnixMilli()
 	return l.cloneForWrite().put(s)
 }
 
 // cloneForWrite copies the structures that a change modifies.
 func (l Layer) cloneForWrite() Layer {
-	var b [bucketCount][]*entry
+	var b [bucketCount][]*strokeEntry
 	if l.buckets != nil {
 		b = *l.buckets
 	}
 	l.buckets = &b
-	pages, people := make(map[int]int, len(l.pages)+1), make(map[string]int, len(l.people)+1)
-	for k, v := range l.pages {
+	pages, people := make(map[int]int, len(l.countByPage)+1), make(map[string]int, len(l.countByAuthor)+1)
+	for k, v := range l.countByPage {
 		pages[k] = v
 	}
-	for k, v := range l.people {
+	for k, v := range l.countByAuthor {
 		people[k] = v
 	}
-	l.pages, l.people = pages, people
+	l.countByPage, l.countByAuthor = pages, people
 	return l
 }
 
 // put adds a stroke to a layer returned by cloneForWrite.
 func (l Layer) put(s Stroke) Layer {
-	l.next++
-	k := &entry{s, l.next, estimateSize(s)}
-	b := bucket(s.ID)
+	l.nextZOrder++
+	k := &strokeEntry{s, l.nextZOrder, estimateSize(s)}
+	b := bucketIndex(s.ID)
 	l.buckets[b] = append(slices.Clip(l.buckets[b]), k)
-	l.count++
-	l.weight += k.weight
-	l.pages[s.Page]++
-	l.people[s.Author]++
+	l.strokeCount++
+	l.sizeBytes += k.sizeBytes
+	l.countByPage[s.Page]++
+	l.countByAuthor[s.Author]++
 	return l
 }
 
-func (l Layer) without(ids []string) Layer {
+func (l Layer) withoutStrokes(ids []string) Layer {
 	owned := false
 	for _, id := range ids {
 		k := l.find(id)
@@ -186,44 +186,44 @@ func (l Layer) without(ids []string) Layer {
 }
 
 // remove removes a stroke from a layer returned by cloneForWrite.
-func (l Layer) remove(k *entry) Layer {
-	b := bucket(k.ID)
-	l.buckets[b] = slices.DeleteFunc(slices.Clone(l.buckets[b]), func(o *entry) bool { return o == k })
-	l.count--
-	l.weight -= k.weight
-	if l.pages[k.Page]--; l.pages[k.Page] == 0 {
-		delete(l.pages, k.Page)
+func (l Layer) remove(k *strokeEntry) Layer {
+	b := bucketIndex(k.ID)
+	l.buckets[b] = slices.DeleteFunc(slices.Clone(l.buckets[b]), func(o *strokeEntry) bool { return o == k })
+	l.strokeCount--
+	l.sizeBytes -= k.sizeBytes
+	if l.countByPage[k.Page]--; l.countByPage[k.Page] == 0 {
+		delete(l.countByPage, k.Page)
 	}
-	if l.people[k.Author]--; l.people[k.Author] == 0 {
-		delete(l.people, k.Author)
+	if l.countByAuthor[k.Author]--; l.countByAuthor[k.Author] == 0 {
+		delete(l.countByAuthor, k.Author)
 	}
 	return l
 }
 
-func (l Layer) cleared(page int) Layer {
+func (l Layer) withPageCleared(page int) Layer {
 	if page == 0 {
-		return Layer{Locked: l.Locked, Hidden: l.Hidden, next: l.next}
+		return Layer{Locked: l.Locked, Hidden: l.Hidden, nextZOrder: l.nextZOrder}
 	}
-	if l.pages[page] == 0 {
+	if l.countByPage[page] == 0 {
 		return l
 	}
 	l = l.cloneForWrite()
-	for _, k := range l.sorted(page) {
+	for _, k := range l.sortedEntries(page) {
 		l = l.remove(k)
 	}
 	return l
 }
 
-// sorted returns the strokes of a page, or of all pages for 0, in z-order.
-func (l Layer) sorted(page int) []*entry {
-	n := l.count
+// sortedEntries returns the strokes of a page, or of all pages for 0, in z-order.
+func (l Layer) sortedEntries(page int) []*strokeEntry {
+	n := l.strokeCount
 	if page != 0 {
-		n = l.pages[page]
+		n = l.countByPage[page]
 	}
 	if n == 0 {
 		return nil
 	}
-	out := make([]*entry, 0, n)
+	out := make([]*strokeEntry, 0, n)
 	for _, b := range l.buckets {
 		for _, k := range b {
 			if page == 0 || k.Page == page {
@@ -231,20 +231,20 @@ func (l Layer) sorted(page int) []*entry {
 			}
 		}
 	}
-	slices.SortFunc(out, byOrder)
+	slices.SortFunc(out, compareZOrder)
 	return out
 }
 
-func byOrder(a, b *entry) int { return cmp.Compare(a.order, b.order) }
+func compareZOrder(a, b *strokeEntry) int { return cmp.Compare(a.zOrder, b.zOrder) }
 
 // Page returns the strokes of a page, or of all pages for 0, oldest first.
 func (l Layer) Page(page int) []Stroke {
-	return strokes(l.sorted(page))
+	return strokesOf(l.sortedEntries(page))
 }
 
-func strokes(all []*entry) []Stroke {
-	out := make([]Stroke, len(all))
-	for i, k := range all {
+func strokesOf(entries []*strokeEntry) []Stroke {
+	out := make([]Stroke, len(entries))
+	for i, k := range entries {
 		out[i] = k.Stroke
 	}
 	return out
@@ -252,8 +252,8 @@ func strokes(all []*entry) []Stroke {
 
 // Pages returns the sorted numbers of the pages that have strokes.
 func (l Layer) Pages() []int {
-	out := make([]int, 0, len(l.pages))
-	for p := range l.pages {
+	out := make([]int, 0, len(l.countByPage))
+	for p := range l.countByPage {
 		out = append(out, p)
 	}
 	slices.Sort(out)
@@ -261,30 +261,30 @@ func (l Layer) Pages() []int {
 }
 
 // Count returns the number of strokes on a page.
-func (l Layer) Count(page int) int { return l.pages[page] }
+func (l Layer) Count(page int) int { return l.countByPage[page] }
 
 // Len returns the number of strokes.
-func (l Layer) Len() int { return l.count }
+func (l Layer) Len() int { return l.strokeCount }
 
 // Empty reports whether the layer has no strokes and is neither locked nor hidden.
-func (l Layer) Empty() bool { return l.count == 0 && !l.Locked && !l.Hidden }
+func (l Layer) Empty() bool { return l.strokeCount == 0 && !l.Locked && !l.Hidden }
 
 // exceededLimit returns the name of the limit that adding the strokes would exceed, or "".
-func (l Layer) exceededLimit(adds []Stroke, by string) string {
-	weight, pages := l.weight, map[int]int{}
-	for _, s := range adds {
+func (l Layer) exceededLimit(newStrokes []Stroke, author string) string {
+	weight, pages := l.sizeBytes, map[int]int{}
+	for _, s := range newStrokes {
 		weight += estimateSize(s)
 		pages[s.Page]++
 	}
 	for p, n := range pages {
-		if l.pages[p]+n > MaxPageStrokes {
+		if l.countByPage[p]+n > MaxPageStrokes {
 			return "strokes on the page"
 		}
 	}
 	switch {
-	case l.count+len(adds) > MaxStrokes:
+	case l.strokeCount+len(newStrokes) > MaxStrokes:
 		return "strokes"
-	case l.people[by]+len(adds) > MaxPersonStrokes:
+	case l.countByAuthor[author]+len(newStrokes) > MaxPersonStrokes:
 		return "strokes of the person"
 	case weight > MaxWeight:
 		return "ink"
@@ -324,7 +324,7 @@ func (l *Layer) UnmarshalJSON(data []byte) error {
 }
 
 // Weight returns the approximate size of the strokes' ink and text in a snapshot, in bytes.
-func (l Layer) Weight() int { return l.weight }
+func (l Layer) Weight() int { return l.sizeBytes }
 
 // Same reports in constant time whether one layer is a copy of the other. False does not imply that their content
 // differs.

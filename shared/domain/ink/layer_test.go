@@ -17,22 +17,22 @@ import (
 
 var testTime = time.Date(2026, 11, 24, 2, 0, 0, 5e6, time.UTC)
 
-// model is a naive reference implementation of Layer.
-type model struct {
+// layerModel is a naive reference implementation of Layer.
+type layerModel struct {
 	locked, hidden bool
-	all            []ink.Stroke
+	strokes        []ink.Stroke
 }
 
-func (m model) apply(b ink.Body, by string) model {
-	m.all = slices.Clone(m.all)
+func (m layerModel) apply(b ink.Body, author string) layerModel {
+	m.strokes = slices.Clone(m.strokes)
 	add := func(s ink.Stroke) {
-		if !slices.ContainsFunc(m.all, func(o ink.Stroke) bool { return o.ID == s.ID }) {
-			s.Author, s.At = by, testTime.UnixMilli()
-			m.all = append(m.all, s)
+		if !slices.ContainsFunc(m.strokes, func(o ink.Stroke) bool { return o.ID == s.ID }) {
+			s.Author, s.At = author, testTime.UnixMilli()
+			m.strokes = append(m.strokes, s)
 		}
 	}
 	erase := func(ids []string) {
-		m.all = slices.DeleteFunc(m.all, func(s ink.Stroke) bool { return slices.Contains(ids, s.ID) })
+		m.strokes = slices.DeleteFunc(m.strokes, func(s ink.Stroke) bool { return slices.Contains(ids, s.ID) })
 	}
 	switch b := b.(type) {
 	case ink.StrokeAdded:
@@ -45,7 +45,7 @@ func (m model) apply(b ink.Body, by string) model {
 			add(s)
 		}
 	case ink.LayerCleared:
-		m.all = slices.DeleteFunc(m.all, func(s ink.Stroke) bool { return b.Page == 0 || s.Page == b.Page })
+		m.strokes = slices.DeleteFunc(m.strokes, func(s ink.Stroke) bool { return b.Page == 0 || s.Page == b.Page })
 	case ink.LayerLocked:
 		m.locked = b.On
 	case ink.LayerHidden:
@@ -54,13 +54,13 @@ func (m model) apply(b ink.Body, by string) model {
 	return m
 }
 
-func anyStroke(t *rapid.T) ink.Stroke {
-	s := stroke(fmt.Sprintf("s%d", rapid.IntRange(0, 30).Draw(t, "id")), ink.Pen, pt(float64(rapid.IntRange(0, 3).Draw(t, "x")), 1))
+func genStroke(t *rapid.T) ink.Stroke {
+	s := newStroke(fmt.Sprintf("s%d", rapid.IntRange(0, 30).Draw(t, "id")), ink.Pen, pt(float64(rapid.IntRange(0, 3).Draw(t, "x")), 1))
 	s.Page = rapid.IntRange(1, 3).Draw(t, "page")
 	return s
 }
 
-func anyBody(t *rapid.T) ink.Body {
+func genEventBody(t *rapid.T) ink.Body {
 	var ids []string
 	for range rapid.IntRange(1, 3).Draw(t, "ids") {
 		ids = append(ids, fmt.Sprintf("s%d", rapid.IntRange(0, 30).Draw(t, "id")))
@@ -69,7 +69,7 @@ func anyBody(t *rapid.T) ink.Body {
 	case 0:
 		return ink.StrokesErased{IDs: ids}
 	case 1:
-		return ink.StrokesReplaced{IDs: ids, Strokes: []ink.Stroke{anyStroke(t), anyStroke(t)}}
+		return ink.StrokesReplaced{IDs: ids, Strokes: []ink.Stroke{genStroke(t), genStroke(t)}}
 	case 2:
 		return ink.LayerCleared{Page: rapid.IntRange(0, 3).Draw(t, "page")}
 	case 3:
@@ -77,27 +77,27 @@ func anyBody(t *rapid.T) ink.Body {
 	case 4:
 		return ink.LayerHidden{On: rapid.Bool().Draw(t, "on")}
 	}
-	return ink.StrokeAdded{Stroke: anyStroke(t)}
+	return ink.StrokeAdded{Stroke: genStroke(t)}
 }
 
 // A Layer behaves like a plain list, is immutable, and survives serialization.
 func TestLayerAgainstModel(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		var l ink.Layer
-		var m model
+		var m layerModel
 		type past struct {
 			l ink.Layer
-			m model
+			m layerModel
 		}
 		var history []past
 		for range rapid.IntRange(1, 40).Draw(t, "events") {
-			b, by := anyBody(t), rapid.SampledFrom([]string{"a", "b"}).Draw(t, "by")
+			b, by := genEventBody(t), rapid.SampledFrom([]string{"a", "b"}).Draw(t, "by")
 			history = append(history, past{l, m})
 			l, m = l.Apply(b, by, testTime), m.apply(b, by)
 		}
 		history = append(history, past{l, m})
 		for i, p := range history {
-			check(t, i, p.l, p.m)
+			checkLayerMatchesModel(t, i, p.l, p.m)
 			data, err := json.Marshal(p.l)
 			if err != nil {
 				t.Fatal(err)
@@ -106,20 +106,20 @@ func TestLayerAgainstModel(t *testing.T) {
 			if err := json.Unmarshal(data, &back); err != nil {
 				t.Fatal(err)
 			}
-			check(t, i, back, p.m)
+			checkLayerMatchesModel(t, i, back, p.m)
 		}
 	})
 }
 
-func check(t *rapid.T, i int, l ink.Layer, m model) {
-	if l.Locked != m.locked || l.Hidden != m.hidden || l.Len() != len(m.all) {
-		t.Fatalf("after %d: %t %t %d strokes, want %t %t %d", i, l.Locked, l.Hidden, l.Len(), m.locked, m.hidden, len(m.all))
+func checkLayerMatchesModel(t *rapid.T, i int, l ink.Layer, m layerModel) {
+	if l.Locked != m.locked || l.Hidden != m.hidden || l.Len() != len(m.strokes) {
+		t.Fatalf("after %d: %t %t %d strokes, want %t %t %d", i, l.Locked, l.Hidden, l.Len(), m.locked, m.hidden, len(m.strokes))
 	}
-	if got := l.Page(0); len(m.all) > 0 && !reflect.DeepEqual(got, m.all) {
-		t.Fatalf("after %d: %v, want %v", i, got, m.all)
+	if got := l.Page(0); len(m.strokes) > 0 && !reflect.DeepEqual(got, m.strokes) {
+		t.Fatalf("after %d: %v, want %v", i, got, m.strokes)
 	}
 	var pages []int
-	for _, s := range m.all {
+	for _, s := range m.strokes {
 		if got, ok := l.Stroke(s.ID); !ok || got != s {
 			t.Fatalf("after %d: %s is not found", i, s.ID)
 		}
@@ -140,12 +140,12 @@ func refusalCode(err error) string {
 }
 
 // For any two layers, the added and removed strokes transform the old page into the new one.
-func TestChanges(t *testing.T) {
+func TestLayerChanges(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		history := []ink.Layer{{}}
 		for range rapid.IntRange(1, 25).Draw(t, "events") {
 			from := history[rapid.IntRange(max(len(history)-3, 0), len(history)-1).Draw(t, "from")]
-			history = append(history, from.Apply(anyBody(t), rapid.SampledFrom([]string{"", "a"}).Draw(t, "by"), testTime))
+			history = append(history, from.Apply(genEventBody(t), rapid.SampledFrom([]string{"", "a"}).Draw(t, "by"), testTime))
 		}
 		old := rapid.SampledFrom(history).Draw(t, "old")
 		now := rapid.SampledFrom(history).Draw(t, "now")
@@ -180,7 +180,7 @@ func TestChanges(t *testing.T) {
 	})
 }
 
-func TestSameStrokeTwice(t *testing.T) {
+func TestAddingSameStrokeTwiceIsNoOp(t *testing.T) {
 	var l ink.Layer
 	s := handwrittenStroke(1, 1)
 	b, err := l.Add(ink.PageBounds{}, s, "an")
@@ -201,7 +201,7 @@ func TestSameStrokeTwice(t *testing.T) {
 	}
 }
 
-func TestEraseOthers(t *testing.T) {
+func TestErasingOtherAuthorsStrokes(t *testing.T) {
 	l := ink.Layer{}.Apply(ink.StrokeAdded{Stroke: handwrittenStroke(1, 1)}, "an", testTime)
 	if _, err := l.Remove([]string{"s1"}, "binh", false); refusalCode(err) != "not_allowed" {
 		t.Errorf("somebody else's: %v", err)
@@ -256,7 +256,7 @@ func TestPageBounds(t *testing.T) {
 	for name, change := range map[string]func(*ink.Stroke){
 		"page 4":         func(s *ink.Stroke) { s.Page = 4 },
 		"version 2":      func(s *ink.Stroke) { s.Version = 2 },
-		"off the page":   func(s *ink.Stroke) { *s = stroke("x", ink.Pen, pt(5000, 10)) },
+		"off the page":   func(s *ink.Stroke) { *s = newStroke("x", ink.Pen, pt(5000, 10)) },
 		"no ink":         func(s *ink.Stroke) { s.Ink = "%%%" },
 		"no tool at all": func(s *ink.Stroke) { s.Tool = "" },
 	} {
@@ -273,7 +273,7 @@ func TestPageBounds(t *testing.T) {
 
 func TestLayerLimits(t *testing.T) {
 	var l ink.Layer
-	note := stroke("", ink.Note, pt(1, 1))
+	note := newStroke("", ink.Note, pt(1, 1))
 	n := 0
 	add := func(page int, by string) error {
 		s := note
@@ -325,7 +325,7 @@ func TestLayerLimits(t *testing.T) {
 
 func TestFullLayerFitsIntoAMessage(t *testing.T) {
 	var l ink.Layer
-	s := stroke("", ink.Pen, pt(1, 1), pt(2, 2))
+	s := newStroke("", ink.Pen, pt(1, 1), pt(2, 2))
 	for i := range ink.MaxStrokes {
 		s.ID, s.Page = fmt.Sprintf("%064d", i), 1000+i%3
 		l = l.Apply(ink.StrokeAdded{Stroke: s}, fmt.Sprintf("%064d", i%2), testTime)

@@ -23,15 +23,15 @@ func (s Stroke) Paths(tolerance float64) []Path {
 		return nil
 	}
 	r := s.Thickness() / 2
-	if s.Tool.Curved() {
-		return []Path{{Vertices: vertices(flatten(points, tolerance), r, pressure)}}
+	if s.Tool.IsCurved() {
+		return []Path{{Vertices: toVertices(flatten(points, tolerance), r, pressure)}}
 	}
 	a, b := points[0], points[min(1, len(points)-1)]
 	switch s.Tool {
 	case TextHighlight:
 		out := make([]Path, 0, len(points)/2)
 		for i := 0; i+1 < len(points); i += 2 {
-			p := rectangle(points[i], points[i+1], 0)
+			p := rectanglePath(points[i], points[i+1], 0)
 			p.Filled = true
 			out = append(out, p)
 		}
@@ -39,11 +39,11 @@ func (s Stroke) Paths(tolerance float64) []Path {
 	case Line:
 		return []Path{{Vertices: []Vertex{{a.X, a.Y, r}, {b.X, b.Y, r}}}}
 	case Arrow:
-		return arrow(a, b, r)
+		return arrowPaths(a, b, r)
 	case Rect:
-		return []Path{rectangle(a, b, r)}
+		return []Path{rectanglePath(a, b, r)}
 	case Ellipse:
-		return []Path{ellipse(a, b, r, tolerance)}
+		return []Path{ellipsePath(a, b, r, tolerance)}
 	}
 	return nil
 }
@@ -57,17 +57,17 @@ func Curve(points []Point, tolerance float64) []Point {
 }
 
 func flatten(points []Point, tolerance float64) []Point {
-	out, _ := curve(points, tolerance)
+	out, _ := flattenSpline(points, tolerance)
 	return out
 }
 
-// vertices gives a polyline its width: constant, or 0.4 to 1.6 times r depending on pressure.
-func vertices(line []Point, r float64, pressure bool) []Vertex {
+// toVertices gives a polyline its width: constant, or 0.4 to 1.6 times radius depending on pressure.
+func toVertices(line []Point, radius float64, usePressure bool) []Vertex {
 	out := make([]Vertex, 0, len(line))
 	for i, p := range line {
-		v := Vertex{p.X, p.Y, r}
-		if pressure {
-			v.R = r * (0.4 + 1.2*p.Pressure)
+		v := Vertex{p.X, p.Y, radius}
+		if usePressure {
+			v.R = radius * (0.4 + 1.2*p.Pressure)
 		}
 		if i > 0 && v.X == out[len(out)-1].X && v.Y == out[len(out)-1].Y {
 			out[len(out)-1].R = max(out[len(out)-1].R, v.R) // the pen did not move
@@ -78,13 +78,13 @@ func vertices(line []Point, r float64, pressure bool) []Vertex {
 	return out
 }
 
-func rectangle(a, b Point, r float64) Path {
+func rectanglePath(a, b Point, r float64) Path {
 	x0, x1 := min(a.X, b.X), max(a.X, b.X)
 	y0, y1 := min(a.Y, b.Y), max(a.Y, b.Y)
 	return Path{Closed: true, Vertices: []Vertex{{x0, y0, r}, {x1, y0, r}, {x1, y1, r}, {x0, y1, r}}}
 }
 
-func ellipse(a, b Point, r, tolerance float64) Path {
+func ellipsePath(a, b Point, r, tolerance float64) Path {
 	cx, cy := (a.X+b.X)/2, (a.Y+b.Y)/2
 	rx, ry := math.Abs(b.X-a.X)/2, math.Abs(b.Y-a.Y)/2
 	n := circleSegments(max(rx, ry), tolerance)
@@ -104,8 +104,8 @@ func circleSegments(r, tolerance float64) int {
 	return min(max(int(math.Ceil(math.Pi/math.Acos(1-tolerance/r))), 8), 1024)
 }
 
-// arrow returns the shaft and the head, whose sides are long enough to be visible but no longer than the shaft.
-func arrow(a, b Point, r float64) []Path {
+// arrowPaths returns the shaft and the head, whose sides are long enough to be visible but no longer than the shaft.
+func arrowPaths(a, b Point, r float64) []Path {
 	shaft := Path{Vertices: []Vertex{{a.X, a.Y, r}, {b.X, b.Y, r}}}
 	length := math.Hypot(b.X-a.X, b.Y-a.Y)
 	if length == 0 {
@@ -155,7 +155,7 @@ func (p Path) Outline(tolerance float64) []Polygon {
 	return []Polygon{appendRoundCap(out, back, tolerance)}
 }
 
-func heading(a, b Vertex) float64 { return math.Atan2(b.Y-a.Y, b.X-a.X) }
+func directionAngle(a, b Vertex) float64 { return math.Atan2(b.Y-a.Y, b.X-a.X) }
 
 // appendLeftEdge traces the left edge of a polyline, with an arc at outer corners and through the vertex at inner
 // ones.
@@ -163,7 +163,7 @@ func appendLeftEdge(out Polygon, v []Vertex, tolerance float64) Polygon {
 	if len(v) < 2 {
 		return out
 	}
-	next := heading(v[0], v[1]) - math.Pi/2
+	next := directionAngle(v[0], v[1]) - math.Pi/2
 	for i := range len(v) - 1 {
 		h, a, b := next, v[i], v[i+1]
 		sin, cos := math.Sincos(h)
@@ -171,7 +171,7 @@ func appendLeftEdge(out Polygon, v []Vertex, tolerance float64) Polygon {
 		if i+2 >= len(v) {
 			break
 		}
-		next = heading(b, v[i+2]) - math.Pi/2
+		next = directionAngle(b, v[i+2]) - math.Pi/2
 		turn := math.Remainder(next-h, 2*math.Pi)
 		if turn > 0 {
 			out = appendArc(out, v[i+1], h, turn, tolerance)
@@ -185,7 +185,7 @@ func appendLeftEdge(out Polygon, v []Vertex, tolerance float64) Polygon {
 // appendRoundCap appends the cap at the end of a polyline.
 func appendRoundCap(out Polygon, v []Vertex, tolerance float64) Polygon {
 	n := len(v)
-	return appendArc(out, v[n-1], heading(v[n-2], v[n-1])-math.Pi/2, math.Pi, tolerance)
+	return appendArc(out, v[n-1], directionAngle(v[n-2], v[n-1])-math.Pi/2, math.Pi, tolerance)
 }
 
 func pointOnCircle(v Vertex, angle float64) [2]float64 {
@@ -194,10 +194,10 @@ func pointOnCircle(v Vertex, angle float64) [2]float64 {
 }
 
 // appendArc appends an arc around a vertex, without its starting point.
-func appendArc(out Polygon, v Vertex, from, turn, tolerance float64) Polygon {
-	n := max(1, int(math.Ceil(float64(circleSegments(v.R, tolerance))*math.Abs(turn)/(2*math.Pi))))
+func appendArc(out Polygon, v Vertex, startAngle, sweepAngle, tolerance float64) Polygon {
+	n := max(1, int(math.Ceil(float64(circleSegments(v.R, tolerance))*math.Abs(sweepAngle)/(2*math.Pi))))
 	for i := 1; i <= n; i++ {
-		out = append(out, pointOnCircle(v, from+turn*float64(i)/float64(n)))
+		out = append(out, pointOnCircle(v, startAngle+sweepAngle*float64(i)/float64(n)))
 	}
 	return out
 }

@@ -31,20 +31,20 @@ const (
 	tickMillis     = 4 // ms
 	pressureLevels = 15
 
-	// maxPacked is the largest size that MaxPoints can need. Longer input is rejected.
-	maxPacked = MaxPoints*11 + 8
+	// maxPackedBytes is the largest size that MaxPoints can need. Longer input is rejected.
+	maxPackedBytes = MaxPoints*11 + 8
 )
 
 var packEncoding = base64.RawStdEncoding
 
 // Pack encodes points, rounding them to the packed resolution. It returns an *Error for no or too many points, a NaN
 // or out-of-range value, or a time that runs backwards.
-func Pack(points []Point, pressure bool) (string, error) {
+func Pack(points []Point, withPressure bool) (string, error) {
 	q, err := quantise(points)
 	if err != nil {
 		return "", err
 	}
-	one, two := encodePoints(q, pressure, 0), encodePoints(q, pressure, flagSecondOrder)
+	one, two := encodePoints(q, withPressure, 0), encodePoints(q, withPressure, flagSecondOrder)
 	if len(two) < len(one) {
 		one = two
 	}
@@ -78,29 +78,29 @@ func quantise(points []Point) ([]packedPoint, error) {
 
 func inRange(x float64) bool { return x >= -EdgeMargin && x <= MaxCoordinate } // false for NaN
 
-func encodePoints(q []packedPoint, pressure bool, order byte) []byte {
-	w := nibbles{out: make([]byte, 1, 8+len(q)*3)}
-	w.out[0] = packVersion | order
-	if pressure {
-		w.out[0] |= flagPressure
+func encodePoints(q []packedPoint, withPressure bool, order byte) []byte {
+	w := nibbleBuffer{data: make([]byte, 1, 8+len(q)*3)}
+	w.data[0] = packVersion | order
+	if withPressure {
+		w.data[0] |= flagPressure
 	}
 	w.writeNumber(uint(len(q)))
 	t := 0
 	for i, p := range q {
-		x, y := predict(q, i, order)
+		x, y := predictPosition(q, i, order)
 		w.writeSigned(p.x - x)
 		w.writeSigned(p.y - y)
 		w.writeNumber(uint(p.t - t))
 		t = p.t
-		if pressure {
+		if withPressure {
 			w.writeNibble(byte(p.p))
 		}
 	}
-	return w.out
+	return w.data
 }
 
-// predict returns the position of point i as predicted from the earlier points.
-func predict(q []packedPoint, i int, order byte) (x, y int) {
+// predictPosition returns the position of point i as predicted from the earlier points.
+func predictPosition(q []packedPoint, i int, order byte) (x, y int) {
 	switch {
 	case i == 0:
 		return 0, 0
@@ -124,7 +124,7 @@ func HasPressure(s string) bool {
 
 func unpack(s string) (points []Point, pressure bool, err error) {
 	bad := outOfBounds("ink")
-	if len(s) > packEncoding.EncodedLen(maxPacked) || strings.ContainsAny(s, "\r\n") { // the base64 decoder would skip them
+	if len(s) > packEncoding.EncodedLen(maxPackedBytes) || strings.ContainsAny(s, "\r\n") { // the base64 decoder would skip them
 		return nil, false, bad
 	}
 	data, err := packEncoding.Strict().DecodeString(s)
@@ -132,7 +132,7 @@ func unpack(s string) (points []Point, pressure bool, err error) {
 		return nil, false, bad
 	}
 	pressure = data[0]&flagPressure != 0
-	r := nibbles{out: data[1:]}
+	r := nibbleBuffer{data: data[1:]}
 	n, ok := r.readNumber()
 	if !ok || n == 0 || n > MaxPoints || int(n) > 2*len(data) {
 		return nil, false, bad
@@ -150,9 +150,9 @@ func unpack(s string) (points []Point, pressure bool, err error) {
 }
 
 // readPoint decodes the last element of q, given the earlier ones.
-func (h *nibbles) readPoint(q []packedPoint, flags byte) bool {
+func (h *nibbleBuffer) readPoint(q []packedPoint, flags byte) bool {
 	i := len(q) - 1
-	x, y := predict(q, i, flags)
+	x, y := predictPosition(q, i, flags)
 	dx, okX := h.readSigned()
 	dy, okY := h.readSigned()
 	dt, okT := h.readNumber()
@@ -187,22 +187,22 @@ func toPoints(q []packedPoint) []Point {
 	return out
 }
 
-// nibbles reads and writes 4-bit values.
-type nibbles struct {
-	out []byte
-	at  int // nibbles read, or written after the header
+// nibbleBuffer reads and writes 4-bit values.
+type nibbleBuffer struct {
+	data     []byte
+	position int // nibbles read, or written after the header
 }
 
-func (h *nibbles) writeNibble(b byte) {
-	if h.at%2 == 0 {
-		h.out = append(h.out, b<<4)
+func (h *nibbleBuffer) writeNibble(b byte) {
+	if h.position%2 == 0 {
+		h.data = append(h.data, b<<4)
 	} else {
-		h.out[len(h.out)-1] |= b
+		h.data[len(h.data)-1] |= b
 	}
-	h.at++
+	h.position++
 }
 
-func (h *nibbles) writeNumber(n uint) {
+func (h *nibbleBuffer) writeNumber(n uint) {
 	for n > 7 {
 		h.writeNibble(byte(n&7) | 8)
 		n >>= 3
@@ -210,7 +210,7 @@ func (h *nibbles) writeNumber(n uint) {
 	h.writeNibble(byte(n))
 }
 
-func (h *nibbles) writeSigned(n int) {
+func (h *nibbleBuffer) writeSigned(n int) {
 	if n < 0 {
 		h.writeNumber(uint(-2*n - 1))
 		return
@@ -218,20 +218,20 @@ func (h *nibbles) writeSigned(n int) {
 	h.writeNumber(uint(2 * n))
 }
 
-func (h *nibbles) readNibble() (byte, bool) {
-	if h.at >= 2*len(h.out) {
+func (h *nibbleBuffer) readNibble() (byte, bool) {
+	if h.position >= 2*len(h.data) {
 		return 0, false
 	}
-	b := h.out[h.at/2]
-	if h.at%2 == 0 {
+	b := h.data[h.position/2]
+	if h.position%2 == 0 {
 		b >>= 4
 	}
-	h.at++
+	h.position++
 	return b & 15, true
 }
 
 // readNumber reads at most 9 groups and accepts only the shortest encoding of a number.
-func (h *nibbles) readNumber() (uint, bool) {
+func (h *nibbleBuffer) readNumber() (uint, bool) {
 	var n uint
 	for shift := uint(0); shift < 27; shift += 3 {
 		b, ok := h.readNibble()
@@ -246,7 +246,7 @@ func (h *nibbles) readNumber() (uint, bool) {
 	return 0, false
 }
 
-func (h *nibbles) readSigned() (int, bool) {
+func (h *nibbleBuffer) readSigned() (int, bool) {
 	n, ok := h.readNumber()
 	if n%2 == 1 {
 		return -int(n/2) - 1, ok
@@ -255,10 +255,10 @@ func (h *nibbles) readSigned() (int, bool) {
 }
 
 // atEnd reports whether only padding is left.
-func (h *nibbles) atEnd() bool {
-	if h.at == 2*len(h.out) {
+func (h *nibbleBuffer) atEnd() bool {
+	if h.position == 2*len(h.data) {
 		return true
 	}
 	b, _ := h.readNibble()
-	return b == 0 && h.at == 2*len(h.out)
+	return b == 0 && h.position == 2*len(h.data)
 }

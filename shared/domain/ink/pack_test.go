@@ -10,7 +10,7 @@ import (
 	"phonghop/shared/domain/ink"
 )
 
-func anyPoints(t *rapid.T) []ink.Point {
+func genPoints(t *rapid.T) []ink.Point {
 	n := rapid.IntRange(1, 60).Draw(t, "n")
 	out := make([]ink.Point, n)
 	at := 0
@@ -27,7 +27,7 @@ func anyPoints(t *rapid.T) []ink.Point {
 // Points round-trip to within half a unit, and repacking changes nothing.
 func TestPackRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		points, force := anyPoints(t), rapid.Bool().Draw(t, "pressure")
+		points, force := genPoints(t), rapid.Bool().Draw(t, "pressure")
 		s, err := ink.Pack(points, force)
 		if err != nil {
 			t.Fatal(err)
@@ -95,7 +95,7 @@ func TestLongestStrokeCanBeSent(t *testing.T) {
 }
 
 // Typical handwriting takes at most 3 bytes per point, both raw and simplified.
-func TestHandwritingIsSmall(t *testing.T) {
+func TestHandwritingPacksCompactly(t *testing.T) {
 	for name, prepare := range map[string]func([]ink.Point) []ink.Point{
 		"as it comes": func(p []ink.Point) []ink.Point { return p },
 		"as kept":     func(p []ink.Point) []ink.Point { return ink.Simplify(ink.Smooth(p), ink.SimplifyTolerance) },

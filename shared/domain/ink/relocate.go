@@ -1,27 +1,27 @@
 package ink
 
-// Relocate returns the layer with each stroke mapped by place, omitting those for which it reports false. The order is
+// Relocate returns the layer with each stroke mapped by move, omitting those for which it reports false. The order is
 // kept and unchanged strokes are shared with l, so Changes between two such layers yields only visible differences.
-func (l Layer) Relocate(place func(Stroke) (placed Stroke, there bool)) Layer {
+func (l Layer) Relocate(move func(Stroke) (placed Stroke, there bool)) Layer {
 	if l.buckets == nil {
 		return l
 	}
-	out := Layer{Locked: l.Locked, Hidden: l.Hidden, next: l.next, buckets: new([bucketCount][]*entry), pages: map[int]int{}, people: map[string]int{}}
+	out := Layer{Locked: l.Locked, Hidden: l.Hidden, nextZOrder: l.nextZOrder, buckets: new([bucketCount][]*strokeEntry), countByPage: map[int]int{}, countByAuthor: map[string]int{}}
 	same := true
 	for b, all := range l.buckets {
-		fresh := make([]*entry, 0, len(all))
+		fresh := make([]*strokeEntry, 0, len(all))
 		changed := false
 		for _, k := range all {
-			s, there := place(k.Stroke)
+			s, there := move(k.Stroke)
 			if !there || s != k.Stroke {
 				changed = true
-				k = &entry{s, k.order, estimateSize(s)}
+				k = &strokeEntry{s, k.zOrder, estimateSize(s)}
 			}
 			if there {
 				fresh = append(fresh, k)
-				out.count, out.weight = out.count+1, out.weight+k.weight
-				out.pages[k.Page]++
-				out.people[k.Author]++
+				out.strokeCount, out.sizeBytes = out.strokeCount+1, out.sizeBytes+k.sizeBytes
+				out.countByPage[k.Page]++
+				out.countByAuthor[k.Author]++
 			}
 		}
 		if out.buckets[b] = all; changed {

@@ -5,20 +5,20 @@ import "math"
 // SimplifyTolerance is the error in points allowed when simplifying handwriting: 0.04 mm, which is invisible.
 const SimplifyTolerance = 0.12
 
-// Simplify removes points so that the curve through the rest, flattened to a quarter of err, stays within err points
-// of the original polyline and of each of its points. The end points are kept. A stationary stroke is reduced to two
-// points.
-func Simplify(points []Point, err float64) []Point {
-	if len(points) < 3 || !(err > 0) {
+// Simplify removes points so that the curve through the rest, flattened to a quarter of maxError, stays within maxError
+// points of the original polyline and of each of its points. The end points are kept. A stationary stroke is reduced to
+// two points.
+func Simplify(points []Point, maxError float64) []Point {
+	if len(points) < 3 || !(maxError > 0) {
 		return points
 	}
 	keep := make([]bool, len(points))
 	keep[0], keep[len(points)-1] = true, true
-	douglasPeucker(points, keep, err)
+	douglasPeucker(points, keep, maxError)
 	// The polyline is within tolerance, but the curve may deviate where long spans meet short ones. Each round
 	// restores the worst point of every such span.
 	for range len(points) {
-		if !refine(points, keep, err) {
+		if !restoreDeviatingPoints(points, keep, maxError) {
 			break
 		}
 	}
@@ -32,12 +32,12 @@ func Simplify(points []Point, err float64) []Point {
 }
 
 // douglasPeucker marks the points that the Ramer-Douglas-Peucker algorithm keeps.
-func douglasPeucker(points []Point, keep []bool, err float64) {
+func douglasPeucker(points []Point, keep []bool, maxError float64) {
 	stack := [][2]int{{0, len(points) - 1}}
 	for len(stack) > 0 {
 		from, to := stack[len(stack)-1][0], stack[len(stack)-1][1]
 		stack = stack[:len(stack)-1]
-		worst, far := 0, err
+		worst, far := 0, maxError
 		for i := from + 1; i < to; i++ {
 			if d := distanceToSegment(points[i], points[from], points[to]); d > far {
 				worst, far = i, d
@@ -50,8 +50,8 @@ func douglasPeucker(points []Point, keep []bool, err float64) {
 	}
 }
 
-// refine keeps one more point in every span that deviates, and reports whether there was one.
-func refine(points []Point, keep []bool, err float64) bool {
+// restoreDeviatingPoints keeps one more point in every span that deviates, and reports whether any span deviated.
+func restoreDeviatingPoints(points []Point, keep []bool, maxError float64) bool {
 	var kept []Point
 	var index []int
 	for i, k := range keep {
@@ -66,8 +66,8 @@ func refine(points []Point, keep []bool, err float64) bool {
 		if to-from < 2 {
 			continue
 		}
-		pieces = appendSpan(append(pieces[:0], kept[s]), kept, s, err/4)
-		if worst := worstPoint(points[from:to+1], pieces, err); worst > 0 {
+		pieces = appendSpan(append(pieces[:0], kept[s]), kept, s, maxError/4)
+		if worst := worstPoint(points[from:to+1], pieces, maxError); worst > 0 {
 			keep[from+worst] = true
 			changed = true
 		}
@@ -76,8 +76,8 @@ func refine(points []Point, keep []bool, err float64) bool {
 }
 
 // worstPoint compares a span's points with its drawn curve. It returns the index of the point to restore, or 0.
-func worstPoint(original, drawn []Point, err float64) int {
-	worst, far := 0, err
+func worstPoint(original, drawn []Point, maxError float64) int {
+	worst, far := 0, maxError
 	for i := 1; i < len(original)-1; i++ {
 		if d := distanceToPolyline(original[i], drawn); d > far {
 			worst, far = i, d
@@ -88,14 +88,14 @@ func worstPoint(original, drawn []Point, err float64) int {
 	}
 	for _, p := range drawn {
 		if d := distanceToPolyline(p, original); d > far {
-			far, worst = d, nearest(original, p)
+			far, worst = d, nearestPointIndex(original, p)
 		}
 	}
 	return worst
 }
 
-// nearest returns the index of the span's inner point closest to p.
-func nearest(points []Point, p Point) int {
+// nearestPointIndex returns the index of the span's inner point closest to p.
+func nearestPointIndex(points []Point, p Point) int {
 	best, minDist := 1, math.Inf(1)
 	for i := 1; i < len(points)-1; i++ {
 		if d := math.Hypot(points[i].X-p.X, points[i].Y-p.Y); d < minDist {

@@ -58,7 +58,8 @@ func TestSimplifyRemovesPoints(t *testing.T) {
 	}
 }
 
-// After all processing, a 2 mm letter stays within 0.15 mm of the original and keeps its height and width.
+// After smoothing, simplifying and packing, a 2 mm letter stays within 0.15 mm of the original and keeps its height and
+// width.
 func TestSmallLetterKeepsItsShape(t *testing.T) {
 	const mm = 72 / 25.4
 	var letter []ink.Point // an "a": a circle and a downstroke on its right
@@ -77,7 +78,7 @@ func TestSmallLetterKeepsItsShape(t *testing.T) {
 	if far := hausdorffDistance(letter, drawn); far > 0.15*mm {
 		t.Errorf("the letter strays by %.2f mm", far/mm)
 	}
-	packed := stroke("a", ink.Pen, kept...)
+	packed := newStroke("a", ink.Pen, kept...)
 	box, r := packed.Bounds(), packed.Thickness()/2
 	for name, side := range map[string]float64{"width": box.MaxX - box.MinX, "height": box.MaxY - box.MinY} {
 		if got := (side - 2*r) / mm; got < 1.85 || got > 2.1 {
@@ -86,13 +87,13 @@ func TestSmallLetterKeepsItsShape(t *testing.T) {
 	}
 }
 
-func TestTapIsADot(t *testing.T) {
+func TestTapDrawsADot(t *testing.T) {
 	for name, points := range map[string][]ink.Point{
 		"one point":     {pt(50, 60)},
 		"stood still":   {{X: 50, Y: 60}, {X: 50, Y: 60, Millis: 40}, {X: 50, Y: 60, Millis: 90}},
 		"hardly moving": {{X: 50, Y: 60}, {X: 50.05, Y: 60, Millis: 40}},
 	} {
-		s := stroke("dot", ink.Pen, ink.Simplify(ink.Smooth(points), ink.SimplifyTolerance)...)
+		s := newStroke("dot", ink.Pen, ink.Simplify(ink.Smooth(points), ink.SimplifyTolerance)...)
 		paths := s.Paths(ink.DrawTolerance)
 		if len(paths) != 1 {
 			t.Fatalf("%s: %d paths", name, len(paths))
@@ -137,7 +138,7 @@ func TestFastStrokeKeepsItsEnds(t *testing.T) {
 // The filter reduces jitter, and lags less than a pen's width behind a fast stroke.
 func TestOneEuroReducesJitterWithoutLag(t *testing.T) {
 	shake := func(smooth bool) (rough float64) {
-		var f ink.OneEuro
+		var f ink.OneEuroFilter
 		last := ink.Point{}
 		for i := range 400 {
 			p := ink.Point{X: 100 + 0.05*float64(i), Y: 100 + 0.6*math.Sin(float64(i)*2.1), Millis: i * 8}
@@ -154,7 +155,7 @@ func TestOneEuroReducesJitterWithoutLag(t *testing.T) {
 	if before, after := shake(false), shake(true); after > before/3 {
 		t.Errorf("the tremble of %.1f became %.1f", before, after)
 	}
-	var f ink.OneEuro
+	var f ink.OneEuroFilter
 	for i := range 60 {
 		p := ink.Point{X: 12 * float64(i), Millis: i * 8} // half a metre a second
 		if got := f.Next(p); i > 5 && p.X-got.X > 12 {
@@ -176,7 +177,7 @@ func TestSmoothHandlesEqualTimestamps(t *testing.T) {
 }
 
 func TestNormalizeRejectsInvalidStrokes(t *testing.T) {
-	good := stroke("id", ink.Pen, pt(1, 1), pt(2, 2))
+	good := newStroke("id", ink.Pen, pt(1, 1), pt(2, 2))
 	if _, err := good.Normalize(); err != nil {
 		t.Fatal(err)
 	}
@@ -193,10 +194,10 @@ func TestNormalizeRejectsInvalidStrokes(t *testing.T) {
 		"no ink":          func(s *ink.Stroke) { s.Ink = "" },
 		"damaged ink":     func(s *ink.Stroke) { s.Ink = s.Ink[:len(s.Ink)-1] + "!" },
 		"text with a pen": func(s *ink.Stroke) { s.Text = "x" },
-		"a line of one":   func(s *ink.Stroke) { *s = stroke("id", ink.Line, pt(1, 1)) },
-		"a rect of three": func(s *ink.Stroke) { *s = stroke("id", ink.Rect, pt(1, 1), pt(2, 2), pt(3, 3)) },
-		"an odd mark":     func(s *ink.Stroke) { *s = stroke("id", ink.TextHighlight, pt(1, 1), pt(2, 2), pt(3, 3)) },
-		"an empty note":   func(s *ink.Stroke) { *s = stroke("id", ink.Note, pt(1, 1)); s.Text = " \n" },
+		"a line of one":   func(s *ink.Stroke) { *s = newStroke("id", ink.Line, pt(1, 1)) },
+		"a rect of three": func(s *ink.Stroke) { *s = newStroke("id", ink.Rect, pt(1, 1), pt(2, 2), pt(3, 3)) },
+		"an odd mark":     func(s *ink.Stroke) { *s = newStroke("id", ink.TextHighlight, pt(1, 1), pt(2, 2), pt(3, 3)) },
+		"an empty note":   func(s *ink.Stroke) { *s = newStroke("id", ink.Note, pt(1, 1)); s.Text = " \n" },
 	} {
 		s := good
 		change(&s)
@@ -209,7 +210,7 @@ func TestNormalizeRejectsInvalidStrokes(t *testing.T) {
 	if got, err := s.Normalize(); err != nil || got.Author != "" || got.At != 0 {
 		t.Errorf("what only the server says was kept: %v, %v", got, err)
 	}
-	note := stroke("n", ink.Note, pt(1, 1))
+	note := newStroke("n", ink.Note, pt(1, 1))
 	note.Text = "  Đề nghị\u0301  \r\nlàm rõ " // NFD, with extra spaces
 	if got, err := note.Normalize(); err != nil || got.Text != "Đề nghị\u0301\nlàm rõ" && got.Text != "Đề nghị́\nlàm rõ" {
 		t.Errorf("note: %q, %v", got.Text, err)
@@ -221,7 +222,7 @@ func TestOnPage(t *testing.T) {
 		x, y float64
 		on   bool
 	}{{0, 0, true}, {595, 842, true}, {-70, 10, true}, {660, 900, true}, {700, 10, false}, {10, 950, false}} {
-		if got := stroke("s", ink.Pen, pt(c.x, c.y)).OnPage(595, 842); got != c.on {
+		if got := newStroke("s", ink.Pen, pt(c.x, c.y)).OnPage(595, 842); got != c.on {
 			t.Errorf("%v,%v: %t", c.x, c.y, got)
 		}
 	}
@@ -235,7 +236,7 @@ func TestOutlineCoversTheLine(t *testing.T) {
 		for _, p := range s.Paths(ink.DrawTolerance) {
 			edges := p.Outline(ink.DrawTolerance)
 			for i, v := range p.Vertices {
-				if !inside(edges, v.X, v.Y) {
+				if !isInsidePolygons(edges, v.X, v.Y) {
 					t.Fatalf("vertex %d lies outside its own line", i)
 				}
 			}
@@ -243,8 +244,8 @@ func TestOutlineCoversTheLine(t *testing.T) {
 	})
 }
 
-// inside tests a point by the nonzero winding rule.
-func inside(edges []ink.Polygon, x, y float64) bool {
+// isInsidePolygons tests a point by the nonzero winding rule.
+func isInsidePolygons(edges []ink.Polygon, x, y float64) bool {
 	n := 0
 	for _, e := range edges {
 		for i, a := range e {
@@ -260,22 +261,22 @@ func inside(edges []ink.Polygon, x, y float64) bool {
 	return n != 0
 }
 
-func TestShapes(t *testing.T) {
-	r := stroke("", ink.Rect, pt(10, 10), pt(50, 30))
+func TestShapePaths(t *testing.T) {
+	r := newStroke("", ink.Rect, pt(10, 10), pt(50, 30))
 	if p := r.Paths(ink.DrawTolerance); len(p) != 1 || !p[0].Closed || len(p[0].Vertices) != 4 {
 		t.Errorf("rect: %v", p)
 	}
-	e := stroke("", ink.Ellipse, pt(50, 30), pt(10, 10))
+	e := newStroke("", ink.Ellipse, pt(50, 30), pt(10, 10))
 	b, half := e.Bounds(), e.Thickness()/2
 	if math.Abs(b.MinX-(10-half)) > 0.1 || math.Abs(b.MaxY-(30+half)) > 0.1 {
 		t.Errorf("ellipse: %v", b)
 	}
 	for name, p := range map[string][]ink.Path{
-		"arrow to itself":   stroke("", ink.Arrow, pt(5, 5), pt(5, 5)).Paths(ink.DrawTolerance),
-		"rect of nothing":   stroke("", ink.Rect, pt(5, 5), pt(5, 5)).Paths(ink.DrawTolerance),
-		"ellipse, a point":  stroke("", ink.Ellipse, pt(5, 5), pt(5, 5)).Paths(ink.DrawTolerance),
-		"mark of nothing":   stroke("", ink.TextHighlight, pt(5, 5), pt(5, 5)).Paths(ink.DrawTolerance),
-		"line to its start": stroke("", ink.Line, pt(5, 5), pt(5, 5)).Paths(ink.DrawTolerance),
+		"arrow to itself":   newStroke("", ink.Arrow, pt(5, 5), pt(5, 5)).Paths(ink.DrawTolerance),
+		"rect of nothing":   newStroke("", ink.Rect, pt(5, 5), pt(5, 5)).Paths(ink.DrawTolerance),
+		"ellipse, a point":  newStroke("", ink.Ellipse, pt(5, 5), pt(5, 5)).Paths(ink.DrawTolerance),
+		"mark of nothing":   newStroke("", ink.TextHighlight, pt(5, 5), pt(5, 5)).Paths(ink.DrawTolerance),
+		"line to its start": newStroke("", ink.Line, pt(5, 5), pt(5, 5)).Paths(ink.DrawTolerance),
 	} {
 		for _, path := range p {
 			for _, edge := range path.Outline(ink.DrawTolerance) {
@@ -287,7 +288,7 @@ func TestShapes(t *testing.T) {
 			}
 		}
 	}
-	if n := len(stroke("", ink.Arrow, pt(5, 5), pt(80, 5)).Paths(ink.DrawTolerance)); n != 2 {
+	if n := len(newStroke("", ink.Arrow, pt(5, 5), pt(80, 5)).Paths(ink.DrawTolerance)); n != 2 {
 		t.Errorf("an arrow has %d parts", n)
 	}
 	if n := len((ink.Stroke{Tool: ink.Pen, Ink: "x"}).Paths(1)); n != 0 {
@@ -303,10 +304,10 @@ func BenchmarkSimplify(b *testing.B) {
 	b.ReportMetric(float64(len(points)), "points")
 }
 
-// BenchmarkPoint measures the client's work for each pen sample, from input to drawn segments.
-func BenchmarkPoint(b *testing.B) {
+// BenchmarkPenSample measures the client's work for each pen sample, from input to drawn segments.
+func BenchmarkPenSample(b *testing.B) {
 	points := simulateHandwriting(1, 40, 9)
-	var f ink.OneEuro
+	var f ink.OneEuroFilter
 	tail := make([]ink.Point, 0, 4)
 	i := 0
 	for b.Loop() {

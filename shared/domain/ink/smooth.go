@@ -2,44 +2,44 @@ package ink
 
 import "math"
 
-// OneEuro is the one-euro filter (Casiez, Roussel, Vogel 2012), which removes jitter from slow movements without
+// OneEuroFilter is the one-euro filter (Casiez, Roussel, Vogel 2012), which removes jitter from slow movements without
 // lagging behind fast ones. The zero value is ready to use. Feed it the points of one stroke in order.
-type OneEuro struct {
-	last    Point
-	raw     Point
-	vx, vy  float64
-	started bool
+type OneEuroFilter struct {
+	lastFiltered Point
+	lastRaw      Point
+	vx, vy       float64
+	started      bool
 }
 
 // Filter parameters for handwriting, in Hz; speedGain is in Hz per point per second.
 const (
-	minCutoff  = 3.0
-	speedGain  = 0.5
-	rateCutoff = 4.0
+	minCutoffHz   = 3.0
+	speedGain     = 0.5
+	speedCutoffHz = 4.0
 )
 
 // Next returns the smoothed point. The first point is returned unchanged.
-func (f *OneEuro) Next(p Point) Point {
+func (f *OneEuroFilter) Next(p Point) Point {
 	if !f.started {
-		f.started, f.last, f.raw = true, p, p
+		f.started, f.lastFiltered, f.lastRaw = true, p, p
 		return p
 	}
-	dt := float64(p.Millis-f.raw.Millis) / 1000
+	dt := float64(p.Millis-f.lastRaw.Millis) / 1000
 	if dt <= 0 {
 		dt = 0.001 // several points with the same timestamp
 	}
-	a := alpha(rateCutoff, dt)
-	f.vx += a * ((p.X-f.raw.X)/dt - f.vx)
-	f.vy += a * ((p.Y-f.raw.Y)/dt - f.vy)
-	b := alpha(minCutoff+speedGain*math.Hypot(f.vx, f.vy), dt)
-	f.raw = p
-	p.X = f.last.X + b*(p.X-f.last.X)
-	p.Y = f.last.Y + b*(p.Y-f.last.Y)
-	f.last = p
+	a := smoothingFactor(speedCutoffHz, dt)
+	f.vx += a * ((p.X-f.lastRaw.X)/dt - f.vx)
+	f.vy += a * ((p.Y-f.lastRaw.Y)/dt - f.vy)
+	b := smoothingFactor(minCutoffHz+speedGain*math.Hypot(f.vx, f.vy), dt)
+	f.lastRaw = p
+	p.X = f.lastFiltered.X + b*(p.X-f.lastFiltered.X)
+	p.Y = f.lastFiltered.Y + b*(p.Y-f.lastFiltered.Y)
+	f.lastFiltered = p
 	return p
 }
 
-func alpha(cutoff, dt float64) float64 {
+func smoothingFactor(cutoff, dt float64) float64 {
 	r := 2 * math.Pi * cutoff * dt
 	return r / (r + 1)
 }
@@ -51,7 +51,7 @@ func Smooth(points []Point) []Point {
 	if n < 3 {
 		return points
 	}
-	var there, back OneEuro
+	var there, back OneEuroFilter
 	out := make([]Point, n)
 	for i, p := range points {
 		out[i] = there.Next(p)
@@ -67,9 +67,9 @@ func Smooth(points []Point) []Point {
 	return out
 }
 
-// curve flattens the centripetal Catmull-Rom spline (Barry and Goldman, alpha 0.5) through the points to within
-// tolerance. This spline has no loops or cusps. The span from point i to i+1 is out[starts[i]:starts[i+1]+1].
-func curve(points []Point, tolerance float64) (out []Point, starts []int) {
+// flattenSpline flattens the centripetal Catmull-Rom spline (Barry and Goldman, alpha 0.5) through the points to
+// within tolerance. This spline has no loops or cusps. The span from point i to i+1 is out[starts[i]:starts[i+1]+1].
+func flattenSpline(points []Point, tolerance float64) (out []Point, starts []int) {
 	out = append(out, points[0])
 	starts = append(starts, 0)
 	for i := range len(points) - 1 {

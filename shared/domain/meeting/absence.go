@@ -7,7 +7,7 @@ import (
 )
 
 // A reason for absence is private. It is not in the meeting's stream, but in
-// the absence stream (secretaries and chairs) and in the box of the person.
+// the absence stream (secretaries and chairs) and in the absent person's inbox stream.
 
 // AbsenceExplained replaces a person's reason for absence. An empty Reason
 // clears it.
@@ -16,7 +16,7 @@ type AbsenceExplained struct {
 	Reason string   `json:"reason,omitempty"`
 }
 
-// MigrateReasons is a command of the server. It copies the reasons that earlier
+// MigrateReasons is a server-only command. It copies the reasons that earlier
 // versions wrote into the meeting's stream to the private streams. It is
 // idempotent, and also applies to closed meetings.
 type MigrateReasons struct{}
@@ -45,17 +45,17 @@ func (s State) AnswerOf(who PersonID) RSVP {
 }
 
 func (s State) privateReason(who PersonID) string {
-	if reason, ok := s.Absences[who]; ok {
+	if reason, ok := s.AbsenceReasons[who]; ok {
 		return reason
 	}
-	return s.Inboxes[who].Absence
+	return s.Inboxes[who].AbsenceReason
 }
 
 // UnmigratedReasons lists, sorted, the people whose reason is only in the
 // meeting's stream. See MigrateReasons.
 func (s State) UnmigratedReasons() (out []PersonID) {
 	for who, a := range s.RSVPs {
-		if _, migrated := s.Absences[who]; a.Reason != "" && !migrated {
+		if _, migrated := s.AbsenceReasons[who]; a.Reason != "" && !migrated {
 			out = append(out, who)
 		}
 	}
@@ -69,7 +69,9 @@ type absenceSnapshot struct {
 }
 
 // AbsenceSnapshot encodes the absence stream's part of the state.
-func (s State) AbsenceSnapshot() ([]byte, error) { return json.Marshal(absenceSnapshot{s.Absences}) }
+func (s State) AbsenceSnapshot() ([]byte, error) {
+	return json.Marshal(absenceSnapshot{s.AbsenceReasons})
+}
 
 // RestoreAbsences replaces the absence stream's part of the state by a snapshot.
 func (s State) RestoreAbsences(snapshot []byte) (State, error) {
@@ -77,16 +79,16 @@ func (s State) RestoreAbsences(snapshot []byte) (State, error) {
 	if err := json.Unmarshal(snapshot, &in); err != nil {
 		return s, err
 	}
-	s.Absences = in.Reasons
+	s.AbsenceReasons = in.Reasons
 	return s, nil
 }
 
 func (s State) applyAbsence(e Event) State {
 	if b, ok := e.Body.(AbsenceExplained); ok {
-		all := make(map[PersonID]string, len(s.Absences)+1)
-		maps.Copy(all, s.Absences)
+		all := make(map[PersonID]string, len(s.AbsenceReasons)+1)
+		maps.Copy(all, s.AbsenceReasons)
 		all[b.Person] = b.Reason
-		s.Absences = all
+		s.AbsenceReasons = all
 	}
 	return s
 }
@@ -100,7 +102,7 @@ func (d *decision) explainAbsence(who PersonID, reason string) {
 }
 
 func (d *decision) migrateReasons() {
-	for _, who := range d.s.UnmigratedReasons() {
-		d.explainAbsence(who, d.s.RSVPs[who].Reason)
+	for _, who := range d.state.UnmigratedReasons() {
+		d.explainAbsence(who, d.state.RSVPs[who].Reason)
 	}
 }

@@ -6,8 +6,8 @@ import (
 	"time"
 )
 
-// Apply returns the state after one event. It is total and deterministic: an event of an unknown kind, or one that
-// refers to something missing, changes nothing.
+// Apply returns the state after one event. It is deterministic and never fails: an event of an unknown kind, or one
+// that refers to something missing, changes nothing.
 //
 // An event changes only its own stream's part of the state (the meeting, an item's Content or Sealed data, a
 // secretariat stream or an inbox), so each stream can be resumed independently.
@@ -41,7 +41,7 @@ func Apply(s State, e Event) State {
 	case SeatsArranged, SeatAssigned:
 		return s.applySeats(b)
 	case ActingAllowed, ActingTaken, ActingEnded, ChairDisconnected, ChairReconnected:
-		return s.applyActing(e)
+		return s.applyActingForChair(e)
 	case AnnouncementMade:
 		s.Announcements = s.Announcements.Add(e.toAnnouncement(b))
 	case ProjectorViewSet:
@@ -58,24 +58,24 @@ func Apply(s State, e Event) State {
 	return s
 }
 
-// applyActing applies the events on who may act for the chair and whether the chair is disconnected.
-func (s State) applyActing(e Event) State {
+// applyActingForChair applies the events on who may act for the chair and whether the chair is disconnected.
+func (s State) applyActingForChair(e Event) State {
 	switch b := e.Body.(type) {
 	case ActingAllowed:
-		s = s.withoutActing(b.Person)
-		s.Acting = sortedPeople(append(slices.Clone(s.Acting), b.Person))
-		s.ChairAway = time.Time{}
+		s = s.withoutActingSecretary(b.Person)
+		s.ActingSecretaries = sortedPeople(append(slices.Clone(s.ActingSecretaries), b.Person))
+		s.ChairAwaySince = time.Time{}
 	case ActingTaken:
-		s = s.withoutActing(b.Person)
-		s.Acting = sortedPeople(append(slices.Clone(s.Acting), b.Person))
-		s.Covering = sortedPeople(append(slices.Clone(s.Covering), b.Person))
-		s.ChairAway = time.Time{}
+		s = s.withoutActingSecretary(b.Person)
+		s.ActingSecretaries = sortedPeople(append(slices.Clone(s.ActingSecretaries), b.Person))
+		s.ActingWithoutConsent = sortedPeople(append(slices.Clone(s.ActingWithoutConsent), b.Person))
+		s.ChairAwaySince = time.Time{}
 	case ActingEnded:
-		s = s.withoutActing(b.Person)
+		s = s.withoutActingSecretary(b.Person)
 	case ChairDisconnected:
-		s.ChairAway = e.At
+		s.ChairAwaySince = e.At
 	case ChairReconnected:
-		s.ChairAway = time.Time{}
+		s.ChairAwaySince = time.Time{}
 	}
 	return s
 }
@@ -117,47 +117,47 @@ func (s State) withPerson(p Participant) State {
 		s.People = map[PersonID]Participant{}
 	}
 	s.People[p.Person] = p
-	s = s.withFormer(p.Person, nil)
+	s = s.withFormerParticipant(p.Person, nil)
 	if p.Has(Projector) {
 		s.Seating = s.Seating.Assign(p.Person, 0)
 	}
 	if !p.Has(Secretary) {
-		s = s.withoutActing(p.Person)
+		s = s.withoutActingSecretary(p.Person)
 	}
 	return s
 }
 
-// withFormer records a former participant, or deletes the record if was is nil.
-func (s State) withFormer(who PersonID, was *Participant) State {
-	if _, known := s.Former[who]; was == nil && !known {
+// withFormerParticipant records a former participant, or deletes the record if participant is nil.
+func (s State) withFormerParticipant(who PersonID, participant *Participant) State {
+	if _, known := s.FormerParticipants[who]; participant == nil && !known {
 		return s
 	}
-	s.Former = maps.Clone(s.Former)
+	s.FormerParticipants = maps.Clone(s.FormerParticipants)
 	switch {
-	case was != nil && s.Former == nil:
-		s.Former = map[PersonID]Participant{who: *was}
-	case was != nil:
-		s.Former[who] = *was
-	case len(s.Former) == 1:
-		s.Former = nil
+	case participant != nil && s.FormerParticipants == nil:
+		s.FormerParticipants = map[PersonID]Participant{who: *participant}
+	case participant != nil:
+		s.FormerParticipants[who] = *participant
+	case len(s.FormerParticipants) == 1:
+		s.FormerParticipants = nil
 	default:
-		delete(s.Former, who)
+		delete(s.FormerParticipants, who)
 	}
 	return s
 }
 
-func (s State) withoutActing(who PersonID) State {
-	s.Acting, s.Covering = without(s.Acting, who), without(s.Covering, who)
+func (s State) withoutActingSecretary(who PersonID) State {
+	s.ActingSecretaries, s.ActingWithoutConsent = without(s.ActingSecretaries, who), without(s.ActingWithoutConsent, who)
 	return s
 }
 
 func (s State) withoutPerson(who PersonID) State {
 	if was, ok := s.People[who]; ok && s.Phase != Draft {
-		s = s.withFormer(who, &was)
+		s = s.withFormerParticipant(who, &was)
 	}
 	s.People = maps.Clone(s.People)
 	delete(s.People, who)
-	s = s.withoutActing(who)
+	s = s.withoutActingSecretary(who)
 	s = s.withoutRSVP(who)
 	s.Seating = s.Seating.Assign(who, 0)
 	for _, i := range s.Items {
@@ -166,18 +166,18 @@ func (s State) withoutPerson(who PersonID) State {
 			s = s.withItem(i)
 		}
 	}
-	s.Removed = slices.Clone(s.Removed)
-	for n := range s.Removed {
-		s.Removed[n].Audience = without(s.Removed[n].Audience, who)
+	s.RemovedItems = slices.Clone(s.RemovedItems)
+	for n := range s.RemovedItems {
+		s.RemovedItems[n].Audience = without(s.RemovedItems[n].Audience, who)
 	}
 	return s
 }
 
 func (s State) applyPhase(e Event) State {
-	s.ChairAway = time.Time{} // reported again if the chair is still disconnected
+	s.ChairAwaySince = time.Time{} // reported again if the chair is still disconnected
 	switch b := e.Body.(type) {
 	case MeetingPublished:
-		s.Phase, s.Removed = Published, nil
+		s.Phase, s.RemovedItems = Published, nil
 		for id, n := range b.Numbers {
 			if i, ok := s.Items[id]; ok {
 				i.Number = n
@@ -192,21 +192,21 @@ func (s State) applyPhase(e Event) State {
 		s.Presiding = b.To
 		s = s.withLastSitting(func(x *Sitting) { x.Presided = append(slices.Clip(x.Presided), b.To) })
 	case SittingPaused:
-		s.Phase, s.Resumes = Paused, b.Until
+		s.Phase, s.ResumesAt = Paused, b.Until
 		s = s.setItemTimer(s.Current, e.At, false)
 	case SittingResumed:
-		s.Phase, s.Resumes = Open, time.Time{}
+		s.Phase, s.ResumesAt = Open, time.Time{}
 		s = s.setItemTimer(s.Current, e.At, true)
 	case SittingEnded:
 		if b.Undone {
 			return s.undoOpening()
 		}
 		s = s.archiveAttendance()
-		s.Phase, s.Resumes = Adjourned, time.Time{}
+		s.Phase, s.ResumesAt = Adjourned, time.Time{}
 		s = s.withLastSitting(func(x *Sitting) { x.Ended = e.At })
 	case MeetingClosed:
 		s = s.archiveAttendance()
-		s.Phase, s.Resumes = Closed, time.Time{}
+		s.Phase, s.ResumesAt = Closed, time.Time{}
 		s = s.withLastSitting(func(x *Sitting) {
 			if x.Ended.IsZero() {
 				x.Ended = e.At
@@ -226,15 +226,15 @@ func (s State) withLastSitting(change func(*Sitting)) State {
 }
 
 // setItemTimer starts or stops an item's timer.
-func (s State) setItemTimer(id ItemID, at time.Time, run bool) State {
+func (s State) setItemTimer(id ItemID, at time.Time, running bool) State {
 	i, ok := s.Items[id]
-	if !ok || run == !i.RunningSince.IsZero() {
+	if !ok || running == !i.RunningSince.IsZero() {
 		return s
 	}
-	if run {
+	if running {
 		i.RunningSince = at
 	} else {
-		i.Spent, i.RunningSince = i.Elapsed(at), time.Time{}
+		i.TimeSpent, i.RunningSince = i.Elapsed(at), time.Time{}
 	}
 	return s.withItem(i)
 }
@@ -303,7 +303,7 @@ func (c Content) apply(e Event) (Content, bool) {
 		c.Shown = b.PageRef
 		c = c.trackFurthestPage()
 	case FollowersRecalled:
-		c.Recalls++
+		c.RecallCount++
 	case FollowersHeld:
 		c = c.withFollowersHeld(b.On)
 	case AnnouncementMade:
@@ -329,7 +329,7 @@ func (c Content) applyDocument(e Event) (Content, bool) {
 			return c, false
 		}
 		v := Version{Number: 1, Hash: b.Hash, Name: b.Name, Pages: b.Pages, Bytes: b.Bytes, At: e.At, By: e.By}
-		c.Documents = append(slices.Clip(c.Documents), Document{ID: b.Document, Title: b.Title, Kind: b.Type, Versions: []Version{v}, Afterwards: b.Afterwards})
+		c.Documents = append(slices.Clip(c.Documents), Document{ID: b.Document, Title: b.Title, Kind: b.Type, Versions: []Version{v}, AddedAfterClose: b.Afterwards})
 	case DocumentReplaced:
 		return c.withDocument(b.Document, func(d *Document) {
 			v := Version{Number: d.Latest().Number + 1, Hash: b.Hash, Name: b.Name, Pages: b.Pages, Bytes: b.Bytes, At: e.At, By: e.By}

@@ -54,7 +54,7 @@ func (c Content) applyVoteEnd(e Event) (Content, bool) {
 		return c.withVote(b.Vote, func(v *Voting) { v.State, v.Reason, v.OfflineVoters = Cancelled, b.Reason, nil })
 	case VoteCorrected:
 		return c.withVote(b.Vote, func(v *Voting) {
-			v.Corrected = append(slices.Clip(v.Corrected), Correction{v.Result, b.Reason, e.At})
+			v.Corrections = append(slices.Clip(v.Corrections), Correction{v.Result, b.Reason, e.At})
 			v.Result = b.Result
 		})
 	case VoteAnnounced:
@@ -84,7 +84,7 @@ func (s State) applySealed(e Event) State {
 	case BallotSealed:
 		return s.withSealed(e.Item, b.Vote, func(v *SealedVote) {
 			v.Choices = v.Choices.With(b.Person, b.Ballot)
-			v.Times = v.Times.With(b.Person, e.At)
+			v.CastTimes = v.CastTimes.With(b.Person, e.At)
 		})
 	case VoteCounted:
 		return s.withSealed(e.Item, b.Vote, func(v *SealedVote) { v.Counted, v.Result, v.Digest, v.Record = true, b.Result, b.Digest, b.Record })

@@ -44,14 +44,14 @@ func (s State) Quorum(rule poll.Rule) attendance.Quorum {
 }
 
 // QuorumOf is like Quorum, but uses the given attendance register.
-func (s State) QuorumOf(sheet attendance.Register, rule poll.Rule) attendance.Quorum {
+func (s State) QuorumOf(register attendance.Register, rule poll.Rule) attendance.Quorum {
 	var q attendance.Quorum
 	seats := map[PersonID]bool{}
 	for id, p := range s.People {
 		if p.Member {
 			q.Members++
 		}
-		here := sheet.Latest(id).As == attendance.Present
+		here := register.Latest(id).As == attendance.Present
 		switch {
 		case here && p.Member:
 			seats[id] = true
@@ -95,22 +95,22 @@ func (s State) checkPresenceOpen(at time.Time) error {
 
 func (d *decision) recordPresence(c RecordPresence) error {
 	if len(c.People) == 0 {
-		c.People = []PersonID{d.a.Person}
+		c.People = []PersonID{d.actor.Person}
 	}
-	isSelf := len(c.People) == 1 && c.People[0] == d.a.Person
+	isSelf := len(c.People) == 1 && c.People[0] == d.actor.Person
 	if err := d.checkRecordPresence(c, isSelf); err != nil {
 		return err
 	}
-	if err := d.s.checkPresenceOpen(d.at); err != nil {
+	if err := d.state.checkPresenceOpen(d.now); err != nil {
 		return err
 	}
-	sheet, sitting := d.s.Attendance, c.Sitting
-	if sitting > 0 && sitting <= len(d.s.Sittings) && (sitting < len(d.s.Sittings) || !d.s.inSitting()) {
-		sheet = d.s.Sittings[sitting-1].Attendance
+	sheet, sitting := d.state.Attendance, c.Sitting
+	if sitting > 0 && sitting <= len(d.state.Sittings) && (sitting < len(d.state.Sittings) || !d.state.inSitting()) {
+		sheet = d.state.Sittings[sitting-1].Attendance
 	} else {
 		sitting = 0
 	}
-	changed, err := d.filterPresenceChanges(sheet, d.s.EffectiveAttendance(sitting), sortedPeople(c.People), c)
+	changed, err := d.filterPresenceChanges(sheet, d.state.EffectiveAttendance(sitting), sortedPeople(c.People), c)
 	if err != nil || len(changed) == 0 {
 		return err
 	}
@@ -124,7 +124,7 @@ func (d *decision) recordPresence(c RecordPresence) error {
 // checkRecordPresence checks the actor's permission: only a secretary may record for others, and anyone else may only
 // check in or leave.
 func (d *decision) checkRecordPresence(c RecordPresence, isSelf bool) error {
-	secretary := d.s.People[d.a.Person].Has(Secretary)
+	secretary := d.state.People[d.actor.Person].Has(Secretary)
 	switch {
 	case !secretary && !isSelf:
 		return refuse(NotAllowed, "people")
@@ -134,7 +134,7 @@ func (d *decision) checkRecordPresence(c RecordPresence, isSelf bool) error {
 		return refuse(NotAllowed, "as")
 	case len(c.People) > MaxParticipants:
 		return refuse(TooMany, "people")
-	case c.Sitting < 0 || c.Sitting > len(d.s.Sittings)+1:
+	case c.Sitting < 0 || c.Sitting > len(d.state.Sittings)+1:
 		return refuse(Invalid, "sitting")
 	}
 	return nil
@@ -142,18 +142,18 @@ func (d *decision) checkRecordPresence(c RecordPresence, isSelf bool) error {
 
 // filterPresenceChanges returns the people whose recorded presence differs from the command, or who have voted since.
 // An ineligible person is an error if named alone, and is skipped otherwise.
-func (d *decision) filterPresenceChanges(sheet, there attendance.Register, people []PersonID, c RecordPresence) (out []PersonID, err error) {
+func (d *decision) filterPresenceChanges(register, effective attendance.Register, people []PersonID, c RecordPresence) (out []PersonID, err error) {
 	for _, who := range people {
-		p, ok := d.s.People[who]
+		p, ok := d.state.People[who]
 		why := error(nil)
 		switch {
 		case !ok:
 			why = refuse(NotFound, "person")
 		case p.Has(Projector):
 			why = refuse(NotAllowed, "person")
-		case sheet.Latest(who).As == c.As && there.Latest(who).As == c.As || c.OnlyUnrecorded && len(sheet[who]) > 0:
+		case register.Latest(who).As == c.As && effective.Latest(who).As == c.As || c.OnlyUnrecorded && len(register[who]) > 0:
 			continue
-		case len(sheet[who]) >= attendance.MaxPresences:
+		case len(register[who]) >= attendance.MaxPresences:
 			why = refuse(TooMany, "people")
 		}
 		if why == nil {
@@ -181,7 +181,7 @@ func (s State) EffectiveAttendance(sitting int) attendance.Register {
 		sheet = s.Attendance
 	}
 	sheet = sheet.With(attendance.Entry{As: attendance.Present}, s.unrecordedSpeakers(sat, sheet)...)
-	for _, v := range s.votesIn(sat) {
+	for _, v := range s.votesInSitting(sat) {
 		var missed []PersonID
 		for who := range v.Voted.All() {
 			last := sheet.Latest(who)
@@ -217,11 +217,11 @@ func (s State) unrecordedSpeakers(sat Sitting, sheet attendance.Register) (out [
 	return sortedPeople(out)
 }
 
-// votesIn returns the closed in-room votes of a sitting, oldest first.
-func (s State) votesIn(sat Sitting) (out []Voting) {
+// votesInSitting returns the closed in-room votes of a sitting, oldest first.
+func (s State) votesInSitting(sitting Sitting) (out []Voting) {
 	for _, c := range s.Contents {
 		for _, v := range c.Votes {
-			if !v.Plan.InAdvance && !v.Closed.IsZero() && !v.Opened.Before(sat.Started) && (sat.Ended.IsZero() || !v.Opened.After(sat.Ended)) {
+			if !v.Plan.InAdvance && !v.Closed.IsZero() && !v.Opened.Before(sitting.Started) && (sitting.Ended.IsZero() || !v.Opened.After(sitting.Ended)) {
 				out = append(out, v)
 			}
 		}

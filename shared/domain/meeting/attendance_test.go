@@ -29,66 +29,66 @@ func committeeRule(t *testing.T) poll.Rule {
 // With three members, the two-thirds quorum is two.
 func TestSittingRecordsQuorum(t *testing.T) {
 	w, rule := newPublishedMeeting(t), committeeRule(t)
-	w.must(t, chair, meeting.RecordPresence{As: attendance.Present})
-	w.must(t, typist, meeting.RecordPresence{People: []meeting.PersonID{vice}, As: attendance.Phone})
-	w.must(t, delegate, checkIn())
-	if got := w.s.Quorum(rule); got != (attendance.Quorum{Members: 3, Present: 1, Needed: 2}) || got.Met() {
+	w.mustDo(t, chair, meeting.RecordPresence{As: attendance.Present})
+	w.mustDo(t, typist, meeting.RecordPresence{People: []meeting.PersonID{vice}, As: attendance.Phone})
+	w.mustDo(t, delegate, checkIn())
+	if got := w.state.Quorum(rule); got != (attendance.Quorum{Members: 3, Present: 1, Needed: 2}) || got.Met() {
 		t.Errorf("one member in the room, one on the telephone: %+v", got)
 	}
-	w.must(t, chair, meeting.OpenSitting{Rule: rule})
+	w.mustDo(t, chair, meeting.OpenSitting{Rule: rule})
 	w.now = w.now.Add(5 * time.Minute)
-	w.must(t, member, checkIn())
-	if got := w.s.Quorum(rule); !got.Met() || got.Present != 2 {
+	w.mustDo(t, member, checkIn())
+	if got := w.state.Quorum(rule); !got.Met() || got.Present != 2 {
 		t.Errorf("after the member came: %+v", got)
 	}
-	began := w.s.Sittings[0].Started
-	if !w.s.Attendance.IsLate(member, began) || w.s.Attendance.IsLate(chair, began) || w.s.Attendance.IsLate(vice, began) {
+	began := w.state.Sittings[0].Started
+	if !w.state.Attendance.IsLate(member, began) || w.state.Attendance.IsLate(chair, began) || w.state.Attendance.IsLate(vice, began) {
 		t.Error("the member alone came late")
 	}
-	w.must(t, member, meeting.RecordPresence{As: attendance.Left})
-	w.must(t, chair, meeting.EndSitting{})
-	s := w.s.Sittings[0]
+	w.mustDo(t, member, meeting.RecordPresence{As: attendance.Left})
+	w.mustDo(t, chair, meeting.EndSitting{})
+	s := w.state.Sittings[0]
 	if s.Quorum != (attendance.Quorum{Members: 3, Present: 1, Needed: 2}) || s.Rule.Set != poll.SetCommittee {
 		t.Errorf("the record of the opening is %+v, %+v", s.Quorum, s.Rule)
 	}
-	if got := s.Attendance.Latest(member); got.As != attendance.Left || len(s.Attendance[member]) != 2 || len(w.s.Attendance) != 0 {
-		t.Errorf("the member's last mark is %+v, and the next sheet has %v", got, w.s.Attendance)
+	if got := s.Attendance.Latest(member); got.As != attendance.Left || len(s.Attendance[member]) != 2 || len(w.state.Attendance) != 0 {
+		t.Errorf("the member's last mark is %+v, and the next sheet has %v", got, w.state.Attendance)
 	}
 }
 
 // Check-ins for a sitting that never opened are not added to the previous one.
 func TestAttendanceBelongsToItsSitting(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.must(t, member, checkIn())
-	w.must(t, chair, meeting.EndSitting{})
-	w.must(t, vice, checkIn())
-	w.must(t, chair, meeting.Close{})
-	if got := w.s.Sittings[0].Attendance; len(got) != 1 || len(w.s.Attendance) != 0 {
-		t.Errorf("the first sitting had %v, the next %v", got, w.s.Attendance)
+	w.mustDo(t, member, checkIn())
+	w.mustDo(t, chair, meeting.EndSitting{})
+	w.mustDo(t, vice, checkIn())
+	w.mustDo(t, chair, meeting.Close{})
+	if got := w.state.Sittings[0].Attendance; len(got) != 1 || len(w.state.Attendance) != 0 {
+		t.Errorf("the first sitting had %v, the next %v", got, w.state.Attendance)
 	}
 }
 
 func TestBulkPresenceIsIdempotent(t *testing.T) {
 	w := newPublishedMeeting(t)
-	w.must(t, member, checkIn())
+	w.mustDo(t, member, checkIn())
 	all := checkIn(vice, chair, member, vice)
-	events := w.must(t, secretary, all)
+	events := w.mustDo(t, secretary, all)
 	want := []meeting.Body{meeting.PresenceRecorded{People: []meeting.PersonID{chair, vice}, As: attendance.Present}}
 	if len(events) != 1 || !cmp.Equal(want[0], events[0].Body) {
 		t.Errorf("of three, one of whom was there: %+v", events)
 	}
-	if again := w.must(t, secretary, all); len(again) != 0 {
+	if again := w.mustDo(t, secretary, all); len(again) != 0 {
 		t.Errorf("the same again: %+v", again)
 	}
-	if got := w.s.Attendance.Latest(member); got.By != member {
+	if got := w.state.Attendance.Latest(member); got.By != member {
 		t.Errorf("the member's own word became %s's", got.By)
 	}
-	if e := w.must(t, typist, meeting.RecordPresence{People: []meeting.PersonID{vice}, As: attendance.Absent}); e[0].For != vice || w.s.Attendance.Latest(vice).As != attendance.Absent {
+	if e := w.mustDo(t, typist, meeting.RecordPresence{People: []meeting.PersonID{vice}, As: attendance.Absent}); e[0].For != vice || w.state.Attendance.Latest(vice).As != attendance.Absent {
 		t.Errorf("for somebody else: %+v", e)
 	}
 }
 
-func TestPresenceRefused(t *testing.T) {
+func TestInvalidPresenceIsRefused(t *testing.T) {
 	w := newPublishedMeeting(t)
 	for name, c := range map[string]struct {
 		who  meeting.PersonID
@@ -113,7 +113,7 @@ func TestPresenceRefused(t *testing.T) {
 		}
 	}
 	for n := range attendance.MaxPresences {
-		w.must(t, member, meeting.RecordPresence{As: []attendance.Presence{attendance.Present, attendance.Left}[n%2]})
+		w.mustDo(t, member, meeting.RecordPresence{As: []attendance.Presence{attendance.Present, attendance.Left}[n%2]})
 	}
 	if _, err := w.do(member, checkIn()); refusalCode(err) != meeting.TooMany {
 		t.Errorf("in and out for ever: %v", err)
@@ -123,30 +123,30 @@ func TestPresenceRefused(t *testing.T) {
 func TestCheckInBeforeWindowIsRefused(t *testing.T) {
 	w := newPublishedMeeting(t)
 	w.now = start.Add(-meeting.CheckInWindow - time.Minute)
-	if _, err := w.do(member, checkIn()); refusalCode(err) != meeting.BadState || w.s.MayCheckIn(member, w.now) {
+	if _, err := w.do(member, checkIn()); refusalCode(err) != meeting.BadState || w.state.MayCheckIn(member, w.now) {
 		t.Errorf("too early: %v", err)
 	}
 	w.now = start.Add(-meeting.CheckInWindow)
-	if !w.s.MayCheckIn(member, w.now) || w.s.MayCheckIn(screen, w.now) {
+	if !w.state.MayCheckIn(member, w.now) || w.state.MayCheckIn(screen, w.now) {
 		t.Error("people, and no screens, may say that they are there")
 	}
-	w.must(t, member, checkIn())
+	w.mustDo(t, member, checkIn())
 }
 
 // A delayed check-in applies to its own sitting, so nobody is wrongly present the next morning.
 func TestDelayedPresenceAppliesToItsSitting(t *testing.T) {
 	w, rule := newOpenMeeting(t), committeeRule(t)
-	w.must(t, chair, meeting.EndSitting{})
-	ended := w.s.Sittings[0].Ended
-	w.must(t, member, meeting.RecordPresence{As: attendance.Present, Sitting: 1})
-	w.must(t, secretary, checkIn(chair, vice)) // the secretary mistakes the next sitting's empty list for the old one
-	if got := w.s.Sittings[0].Attendance.Latest(member); got.As != attendance.Present || !got.At.Equal(ended) {
+	w.mustDo(t, chair, meeting.EndSitting{})
+	ended := w.state.Sittings[0].Ended
+	w.mustDo(t, member, meeting.RecordPresence{As: attendance.Present, Sitting: 1})
+	w.mustDo(t, secretary, checkIn(chair, vice)) // the secretary mistakes the next sitting's empty list for the old one
+	if got := w.state.Sittings[0].Attendance.Latest(member); got.As != attendance.Present || !got.At.Equal(ended) {
 		t.Errorf("the tap of the morning became %+v", got)
 	}
 	w.now = w.now.Add(20 * time.Hour)
-	w.must(t, chair, meeting.OpenSitting{Rule: rule})
-	if got := w.s.Sittings[1].Quorum.Present; got != 1 || len(w.s.Attendance) != 0 {
-		t.Errorf("%d members are present next morning, want only the chair; register = %v", got, w.s.Attendance)
+	w.mustDo(t, chair, meeting.OpenSitting{Rule: rule})
+	if got := w.state.Sittings[1].Quorum.Present; got != 1 || len(w.state.Attendance) != 0 {
+		t.Errorf("%d members are present next morning, want only the chair; register = %v", got, w.state.Attendance)
 	}
 }
 
@@ -154,29 +154,29 @@ func TestDelayedPresenceAppliesToItsSitting(t *testing.T) {
 func TestDelayedRollCallOverwritesNothing(t *testing.T) {
 	w := newPublishedMeeting(t)
 	all := meeting.RecordPresence{People: []meeting.PersonID{chair, vice, member, "gone"}, As: attendance.Present, OnlyUnrecorded: true}
-	w.must(t, typist, meeting.RecordPresence{People: []meeting.PersonID{vice}, As: attendance.Absent})
-	w.must(t, secretary, all)
-	if got := w.s.Attendance.Latest(vice).As; got != attendance.Absent {
+	w.mustDo(t, typist, meeting.RecordPresence{People: []meeting.PersonID{vice}, As: attendance.Absent})
+	w.mustDo(t, secretary, all)
+	if got := w.state.Attendance.Latest(vice).As; got != attendance.Absent {
 		t.Errorf("who was noted absent became %s", got)
 	}
-	if w.s.Attendance.Latest(chair).As != attendance.Present || w.s.Attendance.Latest(member).As != attendance.Present {
+	if w.state.Attendance.Latest(chair).As != attendance.Present || w.state.Attendance.Latest(member).As != attendance.Present {
 		t.Error("somebody who takes part no more spoils the roll call")
 	}
 }
 
 func TestStandInCountsForQuorumIfRuleAllows(t *testing.T) {
 	w, rule := newPublishedMeeting(t), committeeRule(t)
-	w.must(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: delegate, Name: "Đại biểu", StandInFor: vice}})
-	w.must(t, secretary, checkIn(chair, delegate))
-	if got := w.s.Quorum(rule).Present; got != 1 {
+	w.mustDo(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: delegate, Name: "Đại biểu", StandInFor: vice}})
+	w.mustDo(t, secretary, checkIn(chair, delegate))
+	if got := w.state.Quorum(rule).Present; got != 1 {
 		t.Errorf("%d are there, with a stand-in who has no vote", got)
 	}
 	rule.StandIns = true
-	if got := w.s.Quorum(rule).Present; got != 2 {
+	if got := w.state.Quorum(rule).Present; got != 2 {
 		t.Errorf("%d are there, with a stand-in who votes", got)
 	}
-	w.must(t, secretary, checkIn(vice)) // both are present: they count once
-	if got := w.s.Quorum(rule).Present; got != 2 {
+	w.mustDo(t, secretary, checkIn(vice)) // both are present: they count once
+	if got := w.state.Quorum(rule).Present; got != 2 {
 		t.Errorf("%d are there, with the member and his stand-in", got)
 	}
 }
@@ -185,63 +185,63 @@ func TestQuorumNeverExceedsMembers(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		w := runRandomCommands(rt, t, nil)
 		for _, standIns := range []bool{false, true} {
-			q := w.s.Quorum(poll.Rule{Quorum: poll.Share{Num: 2, Den: 3}, StandIns: standIns})
+			q := w.state.Quorum(poll.Rule{Quorum: poll.Share{Num: 2, Den: 3}, StandIns: standIns})
 			if q.Present > q.Members || q.Needed > q.Members {
 				rt.Fatalf("%+v", q)
 			}
 		}
-		for who, marks := range w.s.Attendance {
-			if len(marks) == 0 || len(marks) > attendance.MaxPresences || !w.s.Exists() {
+		for who, marks := range w.state.Attendance {
+			if len(marks) == 0 || len(marks) > attendance.MaxPresences || !w.state.Exists() {
 				rt.Fatalf("%s has %d marks", who, len(marks))
 			}
 		}
 	})
 }
 
-// The minutes list both attendance and votes. They must agree without a presence event per ballot.
+// The minutes list both attendance and votes, so a voter must count as present even if no presence was recorded.
 func TestVotersCountAsPresent(t *testing.T) {
-	w := newMeetingWithOpenVote(t, live)
-	w.must(t, typist, meeting.RecordPresence{People: []meeting.PersonID{vice}, As: attendance.Phone})
-	w.must(t, typist, meeting.RecordPresence{People: []meeting.PersonID{chair}, As: attendance.Absent})
+	w := newMeetingWithOpenVote(t, liveVoteID)
+	w.mustDo(t, typist, meeting.RecordPresence{People: []meeting.PersonID{vice}, As: attendance.Phone})
+	w.mustDo(t, typist, meeting.RecordPresence{People: []meeting.PersonID{chair}, As: attendance.Absent})
 	for _, who := range []meeting.PersonID{chair, vice, member} {
-		w.cast(t, who, live, 0)
+		w.cast(t, who, liveVoteID, 0)
 	}
-	w.must(t, chair, meeting.CloseVote{Item: "alpha", Vote: live})
+	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: liveVoteID})
 	check := func(when string, sitting int, want map[meeting.PersonID]attendance.Presence) {
 		t.Helper()
-		sheet := w.s.EffectiveAttendance(sitting)
+		sheet := w.state.EffectiveAttendance(sitting)
 		for who, as := range want {
 			if got := sheet.Latest(who).As; got != as {
 				t.Errorf("%s %s is %q instead of %q", when, who, got, as)
 			}
 		}
-		if len(sheet) != len(want) || sheet.IsLate(member, w.s.Sittings[0].Started) {
+		if len(sheet) != len(want) || sheet.IsLate(member, w.state.Sittings[0].Started) {
 			t.Errorf("%s the sheet is %v", when, sheet)
 		}
 	}
 	check("after the vote", 0, map[meeting.PersonID]attendance.Presence{chair: attendance.Present, vice: attendance.Phone, member: attendance.Present})
-	if got := w.s.Quorum(committeeRule(t)).Present; got != 2 {
+	if got := w.state.Quorum(committeeRule(t)).Present; got != 2 {
 		t.Errorf("%d members are there instead of 2", got)
 	}
 	w.now = w.now.Add(time.Minute)
-	w.must(t, member, meeting.RecordPresence{As: attendance.Left})
-	w.must(t, typist, meeting.RecordPresence{People: []meeting.PersonID{chair}, As: attendance.Absent})
+	w.mustDo(t, member, meeting.RecordPresence{As: attendance.Left})
+	w.mustDo(t, typist, meeting.RecordPresence{People: []meeting.PersonID{chair}, As: attendance.Absent})
 	said := map[meeting.PersonID]attendance.Presence{chair: attendance.Absent, vice: attendance.Phone, member: attendance.Left}
 	check("what is said later holds:", 0, said)
-	w.must(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: live})
-	w.must(t, chair, meeting.EndSitting{})
+	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveVoteID})
+	w.mustDo(t, chair, meeting.EndSitting{})
 	check("of the sitting", 1, said)
-	if next := w.s.EffectiveAttendance(0); len(next) != 0 {
+	if next := w.state.EffectiveAttendance(0); len(next) != 0 {
 		t.Errorf("the next sitting begins with %v", next)
 	}
 }
 
-// Only participation in a secret vote is known and used.
+// People who took a secret ballot count as present, although their choices are unknown.
 func TestSecretVotersCountAsPresent(t *testing.T) {
-	w := newMeetingWithOpenVote(t, secret)
-	w.must(t, member, meeting.TakeBallot{Item: "alpha", Vote: secret})
-	w.must(t, chair, meeting.CloseVote{Item: "alpha", Vote: secret})
-	if sheet := w.s.EffectiveAttendance(0); sheet.Latest(member).As != attendance.Present || !sheet.Latest(member).At.IsZero() || len(sheet) != 2 {
+	w := newMeetingWithOpenVote(t, secretVoteID)
+	w.mustDo(t, member, meeting.TakeBallot{Item: "alpha", Vote: secretVoteID})
+	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: secretVoteID})
+	if sheet := w.state.EffectiveAttendance(0); sheet.Latest(member).As != attendance.Present || !sheet.Latest(member).At.IsZero() || len(sheet) != 2 {
 		t.Errorf("register = %v, want the voter and the chair", sheet)
 	}
 }

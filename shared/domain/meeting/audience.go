@@ -61,10 +61,10 @@ func (s State) chairAuthority(who PersonID) (onBehalf PersonID, ok bool) {
 	if who == s.Presiding && s.People[who].Has(Chair) {
 		return "", true
 	}
-	if slices.Contains(s.Covering, who) {
+	if slices.Contains(s.ActingWithoutConsent, who) {
 		return "", true
 	}
-	if slices.Contains(s.Acting, who) {
+	if slices.Contains(s.ActingSecretaries, who) {
 		return s.Presiding, true
 	}
 	return "", false
@@ -82,10 +82,10 @@ func (s State) firstChair() PersonID {
 }
 
 // firstByPrecedence returns the matching participant with the highest precedence, or "" if none matches.
-func (s State) firstByPrecedence(fits func(Participant) bool) PersonID {
+func (s State) firstByPrecedence(match func(Participant) bool) PersonID {
 	var best Participant
 	for _, p := range s.People {
-		if !fits(p) {
+		if !match(p) {
 			continue
 		}
 		if best.Person == "" || p.Order < best.Order || (p.Order == best.Order && p.Person < best.Person) {

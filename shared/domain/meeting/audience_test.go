@@ -43,12 +43,12 @@ var secretariatEventKinds = []string{meeting.NoteTaken{}.Kind(), meeting.NoteEdi
 var (
 	serviceEventKinds     = []string{meeting.ServiceRequested{}.Kind(), meeting.ServiceStateSet{}.Kind()}
 	announcementEventKind = meeting.AnnouncementMade{}.Kind()
-	ofAbsence             = meeting.AbsenceExplained{}.Kind() // in the absence stream and in the person's
+	absenceEventKind      = meeting.AbsenceExplained{}.Kind() // in the absence stream and in the person's
 )
 
 // An event in the wrong stream must change nothing, so that it cannot leak data.
 func TestEventsApplyOnlyInTheirOwnStream(t *testing.T) {
-	s := newOpenMeeting(t).s
+	s := newOpenMeeting(t).state
 	for _, kind := range meeting.EventKinds() {
 		rapid.Check(t, func(rt *rapid.T) {
 			e := drawEventOf(rt, kind)
@@ -62,9 +62,9 @@ func TestEventsApplyOnlyInTheirOwnStream(t *testing.T) {
 					}
 					called := slices.Contains(serviceEventKinds, kind)
 					switch {
-					case kind == ofAbsence && (e.Absence || e.To != ""):
+					case kind == absenceEventKind && (e.Absence || e.To != ""):
 						continue
-					case kind == ofAbsence || e.Absence:
+					case kind == absenceEventKind || e.Absence:
 					case kind == announcementEventKind && !e.Secretariat && !sealed, called && (e.To != "" || e.Secretariat && item == ""):
 						continue
 					case e.To != "" || called || kind == announcementEventKind:
@@ -86,8 +86,8 @@ func TestEventsApplyOnlyInTheirOwnStream(t *testing.T) {
 	}
 }
 
-// withMarkers replaces a command's item texts with recognizable markers, and returns them too.
-func withMarkers(c meeting.Command, n int) (meeting.Command, meeting.ItemID, []string) {
+// withMarkerTexts replaces a command's item texts with recognizable markers, and returns them too.
+func withMarkerTexts(c meeting.Command, n int) (meeting.Command, meeting.ItemID, []string) {
 	mark := func(what string) string { return fmt.Sprintf("mark-%s-%d-", what, n) }
 	details := func(b meeting.ItemDetails) meeting.ItemDetails {
 		return meeting.ItemDetails{Title: mark("title"), Unit: mark("unit"), Reporter: b.Reporter}
@@ -162,18 +162,18 @@ func TestMeetingStreamDoesNotLeakItemContent(t *testing.T) {
 		w := drawMeeting(rt, t)
 		marks := map[meeting.ItemID][]string{"beta": {"Beta"}}
 		for n := range rapid.IntRange(1, 60).Draw(rt, "commands") {
-			c, item, more := withMarkers(drawCommand(rt), n)
+			c, item, more := withMarkerTexts(drawCommand(rt), n)
 			marks[item] = append(marks[item], more...)
-			events, err := w.do(drawActor(rt, w.s), c)
+			events, err := w.do(drawActor(rt, w.state), c)
 			if err != nil {
 				continue
 			}
-			public, err := w.s.Snapshot()
+			public, err := w.state.Snapshot()
 			if err != nil {
 				rt.Fatal(err)
 			}
 			for _, e := range events {
-				checkStream(rt, e)
+				checkEventStream(rt, e)
 				if e.Item == "" && !e.Secretariat && !e.Absence && e.To == "" {
 					data, err := meeting.EncodeBody(e.Body)
 					if err != nil {
@@ -182,18 +182,18 @@ func TestMeetingStreamDoesNotLeakItemContent(t *testing.T) {
 					public = append(public, data...)
 				}
 			}
-			checkPublic(rt, w.s, string(public), marks)
+			checkNoPrivateTextLeaks(rt, w.state, string(public), marks)
 		}
 	})
 }
 
-func checkStream(t rapid.TB, e meeting.Event) {
+func checkEventStream(t rapid.TB, e meeting.Event) {
 	if kind := e.Body.Kind(); slices.Contains(serviceEventKinds, kind) {
 		if e.Item != "" || e.Secretariat == (e.To != "") {
 			t.Fatalf("%s in the stream of %q, to %q", kind, e.Item, e.To)
 		}
 		return
-	} else if kind == ofAbsence && e.Absence == (e.To != "") {
+	} else if kind == absenceEventKind && e.Absence == (e.To != "") {
 		t.Fatalf("%s is not in exactly one private stream", kind)
 	} else if kind == announcementEventKind {
 		return
@@ -214,8 +214,8 @@ func checkStream(t rapid.TB, e meeting.Event) {
 	}
 }
 
-func checkPublic(t rapid.TB, s meeting.State, public string, marks map[meeting.ItemID][]string) {
-	for id, all := range marks {
+func checkNoPrivateTextLeaks(t rapid.TB, s meeting.State, public string, markers map[meeting.ItemID][]string) {
+	for id, all := range markers {
 		i := s.Items[id]
 		if i.Restricted && i.Details != (meeting.ItemDetails{}) {
 			t.Fatalf("the meeting knows %+v of the restricted %s", i.Details, id)
@@ -233,19 +233,19 @@ func checkPublic(t rapid.TB, s meeting.State, public string, marks map[meeting.I
 func TestItemStreamContainsDetails(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		w := runRandomCommands(rt, t, nil)
-		for id, i := range w.s.Items {
-			if w.s.Contents[id].Details.Title == "" {
+		for id, i := range w.state.Items {
+			if w.state.Contents[id].Details.Title == "" {
 				rt.Fatalf("%s has no text in its own stream", id)
 			}
-			if !i.Restricted && i.Details != w.s.Contents[id].Details {
-				rt.Fatalf("%s: the meeting reads %+v, its stream %+v", id, i.Details, w.s.Contents[id].Details)
+			if !i.Restricted && i.Details != w.state.Contents[id].Details {
+				rt.Fatalf("%s: the meeting reads %+v, its stream %+v", id, i.Details, w.state.Contents[id].Details)
 			}
 		}
 	})
 }
 
 func TestItemVisibility(t *testing.T) {
-	names, states := phases(t)
+	names, states := statesByPhase(t)
 	var out strings.Builder
 	for _, id := range []meeting.ItemID{"alpha", "beta", "gamma"} {
 		writeTable(&out, string(id), names, func(who meeting.PersonID, phase string) string {
@@ -274,14 +274,14 @@ func TestItemVisibility(t *testing.T) {
 
 func TestGuestLosesAccessWhenItemEnds(t *testing.T) {
 	w := newOpenMeeting(t)
-	if !w.s.MaySee(invited, "alpha") {
+	if !w.state.MaySee(invited, "alpha") {
 		t.Fatal("an invited guest does not see his item")
 	}
-	w.must(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running})
-	if w.s.MaySee(invited, "alpha") {
+	w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running})
+	if w.state.MaySee(invited, "alpha") {
 		t.Error("a guest sees the item after its end")
 	}
-	if w.s.MaySee(invited, "gamma") || !w.s.MaySeeMeeting(invited) {
+	if w.state.MaySee(invited, "gamma") || !w.state.MaySeeMeeting(invited) {
 		t.Error("a guest sees an item he is not invited to, or not even the meeting")
 	}
 }
@@ -289,10 +289,10 @@ func TestGuestLosesAccessWhenItemEnds(t *testing.T) {
 func TestOnlyAudienceSeesRestrictedItem(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		w := runRandomCommands(rt, t, nil)
-		for id, i := range w.s.Items {
+		for id, i := range w.state.Items {
 			for _, who := range allPeople {
-				_, takesPart := w.s.People[who]
-				sees := w.s.MaySee(who, id)
+				_, takesPart := w.state.People[who]
+				sees := w.state.MaySee(who, id)
 				if sees && (!takesPart && who != roomProjector || i.Restricted && !slices.Contains(i.Audience, who)) {
 					rt.Fatalf("%s sees %s", who, id)
 				}
@@ -310,23 +310,23 @@ func TestRoomProjectorIsReadOnly(t *testing.T) {
 				rt.Fatalf("the wall did %s: %v", c.Kind(), events)
 			}
 		})
-		if _, takesPart := w.s.People[roomProjector]; takesPart {
+		if _, takesPart := w.state.People[roomProjector]; takesPart {
 			return // a secretary has made it a participant
 		}
-		w.s.RoomProjectors = []meeting.PersonID{roomProjector}
-		sitting := w.s.Phase == meeting.Open || w.s.Phase == meeting.Paused
-		for id, i := range w.s.Items {
-			if sees := w.s.MaySee(roomProjector, id); sees != (sitting && !i.Restricted) {
-				rt.Fatalf("%s, restricted: %v: the wall sees %s: %v", w.s.Phase, i.Restricted, id, sees)
+		w.state.RoomProjectors = []meeting.PersonID{roomProjector}
+		sitting := w.state.Phase == meeting.Open || w.state.Phase == meeting.Paused
+		for id, i := range w.state.Items {
+			if sees := w.state.MaySee(roomProjector, id); sees != (sitting && !i.Restricted) {
+				rt.Fatalf("%s, restricted: %v: the wall sees %s: %v", w.state.Phase, i.Restricted, id, sees)
 			}
-			for _, v := range w.s.Contents[id].Votes {
-				if w.s.MayVote(roomProjector, id, v) {
+			for _, v := range w.state.Contents[id].Votes {
+				if w.state.MayVote(roomProjector, id, v) {
 					rt.Fatalf("the wall votes on %s", v.ID)
 				}
 			}
 		}
-		if w.s.MaySeeMeeting(roomProjector) != (w.s.Exists() && w.s.Phase != meeting.Draft) || w.s.MayRSVP(roomProjector) || w.s.MayChair(roomProjector) {
-			rt.Fatalf("%s: the wall is taken for a person", w.s.Phase)
+		if w.state.MaySeeMeeting(roomProjector) != (w.state.Exists() && w.state.Phase != meeting.Draft) || w.state.MayRSVP(roomProjector) || w.state.MayChair(roomProjector) {
+			rt.Fatalf("%s: the wall is taken for a person", w.state.Phase)
 		}
 	})
 }

@@ -65,9 +65,9 @@ func (ServiceRequested) Kind() string { return "call.made" }
 func (ServiceStateSet) Kind() string  { return "call.marked" }
 func (AnnouncementMade) Kind() string { return "notice.given" }
 
-// MaySeeInbox reports whether who may read the inbox stream of the person of. Only its owner may.
-func (s State) MaySeeInbox(who, of PersonID) bool {
-	return who == of && s.Phase != Draft && s.MaySeeMeeting(who) && !s.IsProjector(who)
+// MaySeeInbox reports whether who may read owner's inbox stream. Only the owner may read it.
+func (s State) MaySeeInbox(who, owner PersonID) bool {
+	return who == owner && s.Phase != Draft && s.MaySeeMeeting(who) && !s.IsProjector(who)
 }
 
 // MayReceive reports whether the person may receive the event. It checks events of sealed, secretariat and inbox
@@ -87,32 +87,32 @@ func (s State) MayReceive(who PersonID, e Event) bool {
 }
 
 // InboxSnapshot encodes the state of a person's inbox stream.
-func (s State) InboxSnapshot(of PersonID) ([]byte, error) { return json.Marshal(s.Inboxes[of]) }
+func (s State) InboxSnapshot(owner PersonID) ([]byte, error) { return json.Marshal(s.Inboxes[owner]) }
 
 // RestoreInbox replaces a person's inbox with a snapshot.
-func (s State) RestoreInbox(of PersonID, snapshot []byte) (State, error) {
+func (s State) RestoreInbox(owner PersonID, snapshot []byte) (State, error) {
 	var b secretariat.Inbox
 	if err := json.Unmarshal(snapshot, &b); err != nil {
 		return s, err
 	}
-	return s.withInbox(of, b), nil
+	return s.withInbox(owner, b), nil
 }
 
 // EvictInbox removes a person's inbox from the state.
-func (s State) EvictInbox(of PersonID) State {
-	if _, ok := s.Inboxes[of]; ok {
+func (s State) EvictInbox(owner PersonID) State {
+	if _, ok := s.Inboxes[owner]; ok {
 		s.Inboxes = maps.Clone(s.Inboxes)
-		delete(s.Inboxes, of)
+		delete(s.Inboxes, owner)
 	}
 	return s
 }
 
-func (s State) withInbox(of PersonID, b secretariat.Inbox) State {
+func (s State) withInbox(owner PersonID, b secretariat.Inbox) State {
 	s.Inboxes = maps.Clone(s.Inboxes)
 	if s.Inboxes == nil {
 		s.Inboxes = map[PersonID]secretariat.Inbox{}
 	}
-	s.Inboxes[of] = b
+	s.Inboxes[owner] = b
 	return s
 }
 
@@ -125,7 +125,7 @@ func (s State) applyInbox(e Event) State {
 	case ServiceRequested, ServiceStateSet:
 		box.ServiceRequests = e.applyToRequests(box.ServiceRequests)
 	case AbsenceExplained:
-		box.Absence = b.Reason
+		box.AbsenceReason = b.Reason
 	default:
 		return s
 	}
@@ -161,24 +161,24 @@ func (d *decision) decideService(c Command) error {
 }
 
 // emitServiceEvent emits the event to both the secretariat stream and the requester's inbox.
-func (d *decision) emitServiceEvent(of PersonID, b Body) {
+func (d *decision) emitServiceEvent(owner PersonID, b Body) {
 	d.emitSecretariat("", b)
 	d.emit("", b)
-	d.events[len(d.events)-1].To = of
+	d.events[len(d.events)-1].To = owner
 }
 
 func (d *decision) requestService(c RequestService) error {
-	who := d.a.Person
-	mine := d.s.Inboxes[who].ServiceRequests
+	who := d.actor.Person
+	mine := d.state.Inboxes[who].ServiceRequests
 	minLen, maxLen := 0, 0
 	if c.Type == secretariat.Question {
 		minLen, maxLen = 1, secretariat.MaxServiceText
 	}
 	body, ok := text.CleanParagraphs(c.Text, minLen, maxLen)
-	if !d.s.MaySeeInbox(who, who) {
+	if !d.state.MaySeeInbox(who, who) {
 		return refuse(NotAllowed, c.Kind())
 	}
-	if err := d.s.checkPresenceOpen(d.at); err != nil {
+	if err := d.state.checkPresenceOpen(d.now); err != nil {
 		return err
 	}
 	switch {
@@ -193,10 +193,10 @@ func (d *decision) requestService(c RequestService) error {
 	}):
 		return nil
 	}
-	if _, taken := d.s.Secretariat[""].ServiceRequests.Find(c.Call); taken {
+	if _, taken := d.state.Secretariat[""].ServiceRequests.Find(c.Call); taken {
 		return refuse(Exists, "call")
 	}
-	if mine.CountRecent(d.at) >= secretariat.MaxRecent || d.s.Secretariat[""].ServiceRequests.CountPending() >= secretariat.MaxServiceRequests {
+	if mine.CountRecent(d.now) >= secretariat.MaxRecent || d.state.Secretariat[""].ServiceRequests.CountPending() >= secretariat.MaxServiceRequests {
 		return refuse(TooMany, "calls")
 	}
 	d.emitServiceEvent(who, ServiceRequested{c.Call, who, c.Type, body})
@@ -204,12 +204,12 @@ func (d *decision) requestService(c RequestService) error {
 }
 
 func (d *decision) setServiceState(c SetServiceState) error {
-	call, there := d.s.Inboxes[d.a.Person].ServiceRequests.Find(c.Call)
-	serves := d.s.MaySeeSecretariat(d.a.Person, "")
+	call, there := d.state.Inboxes[d.actor.Person].ServiceRequests.Find(c.Call)
+	serves := d.state.MaySeeSecretariat(d.actor.Person, "")
 	if !there && serves {
-		call, there = d.s.Secretariat[""].ServiceRequests.Find(c.Call)
+		call, there = d.state.Secretariat[""].ServiceRequests.Find(c.Call)
 	}
-	mine := there && call.Person == d.a.Person
+	mine := there && call.Person == d.actor.Person
 	switch {
 	case c.State != secretariat.Seen && c.State != secretariat.Served && c.State != secretariat.Withdrawn:
 		return refuse(Invalid, "state")
@@ -227,14 +227,14 @@ func (d *decision) setServiceState(c SetServiceState) error {
 }
 
 func (d *decision) announce(c Announce) error {
-	if !d.s.People[d.a.Person].Has(Secretary) {
+	if !d.state.People[d.actor.Person].Has(Secretary) {
 		if err := d.requireChair(c); err != nil {
 			return err
 		}
 	}
 	body, ok := text.CleanParagraphs(c.Text, 1, secretariat.MaxAnnouncementText)
 	switch {
-	case d.s.Phase == Draft:
+	case d.state.Phase == Draft:
 		return refuse(BadState, string(Draft))
 	case !ok:
 		return refuse(Invalid, "text")
@@ -242,24 +242,24 @@ func (d *decision) announce(c Announce) error {
 		return refuse(Invalid, "notice")
 	case c.Item != "" && c.To != "":
 		return refuse(Invalid, "to")
-	case c.Item != "" && !d.s.MaySee(d.a.Person, c.Item):
+	case c.Item != "" && !d.state.MaySee(d.actor.Person, c.Item):
 		return refuse(NotFound, "item")
-	case c.To != "" && (d.s.People[c.To].Person == "" || d.s.IsProjector(c.To)):
+	case c.To != "" && (d.state.People[c.To].Person == "" || d.state.IsProjector(c.To)):
 		return refuse(NotFound, "to")
 	}
-	all := d.s.Announcements
+	all := d.state.Announcements
 	if c.Item != "" {
-		all = d.s.Contents[c.Item].Announcements
+		all = d.state.Contents[c.Item].Announcements
 	} else if c.To != "" {
-		all = d.s.Inboxes[c.To].Announcements
+		all = d.state.Inboxes[c.To].Announcements
 	}
 	if old, there := all.Find(c.Notice); there {
-		if old.By == d.a.Person && old.Text == body {
+		if old.By == d.actor.Person && old.Text == body {
 			return nil
 		}
 		return refuse(Exists, "notice")
 	}
-	if all.CountRecent(d.a.Person, d.at) >= secretariat.MaxRecent {
+	if all.CountRecent(d.actor.Person, d.now) >= secretariat.MaxRecent {
 		return refuse(TooMany, "notices")
 	}
 	d.emit(c.Item, AnnouncementMade{c.Notice, body})

@@ -23,8 +23,8 @@ func serviceSamples() []meeting.Command {
 }
 
 func serviceState(w *fixture, who meeting.PersonID, id secretariat.ServiceRequestID) secretariat.ServiceState {
-	mine, _ := w.s.Inboxes[who].ServiceRequests.Find(id)
-	theirs, _ := w.s.Secretariat[""].ServiceRequests.Find(id)
+	mine, _ := w.state.Inboxes[who].ServiceRequests.Find(id)
+	theirs, _ := w.state.Secretariat[""].ServiceRequests.Find(id)
 	if mine != theirs {
 		return "told apart"
 	}
@@ -33,28 +33,28 @@ func serviceState(w *fixture, who meeting.PersonID, id secretariat.ServiceReques
 
 func TestRequesterSeesServiceState(t *testing.T) { // [C31]
 	w := newOpenMeeting(t)
-	w.must(t, delegate, meeting.RequestService{Call: "c1", Type: secretariat.Water})
-	if again := w.must(t, delegate, meeting.RequestService{Call: "c9", Type: secretariat.Water}); len(again) != 0 {
+	w.mustDo(t, delegate, meeting.RequestService{Call: "c1", Type: secretariat.Water})
+	if again := w.mustDo(t, delegate, meeting.RequestService{Call: "c9", Type: secretariat.Water}); len(again) != 0 {
 		t.Error("who waits for water calls for it twice")
 	}
-	w.must(t, delegate, meeting.RequestService{Call: "c2", Type: secretariat.Question, Text: "Tài liệu mục 5 ở đâu?"})
+	w.mustDo(t, delegate, meeting.RequestService{Call: "c2", Type: secretariat.Question, Text: "Tài liệu mục 5 ở đâu?"})
 	for _, e := range w.events {
 		if _, called := e.Body.(meeting.ServiceRequested); called && !e.Secretariat && e.To != delegate {
 			t.Errorf("others read %+v", e)
 		}
 	}
-	w.must(t, typist, meeting.SetServiceState{Call: "c1", State: secretariat.Seen})
+	w.mustDo(t, typist, meeting.SetServiceState{Call: "c1", State: secretariat.Seen})
 	if got := serviceState(w, delegate, "c1"); got != secretariat.Seen {
 		t.Errorf("seen: %q", got)
 	}
-	w.must(t, secretary, meeting.SetServiceState{Call: "c1", State: secretariat.Served})
-	if late := w.must(t, delegate, meeting.SetServiceState{Call: "c1", State: secretariat.Withdrawn}); len(late) != 0 || serviceState(w, delegate, "c1") != secretariat.Served {
+	w.mustDo(t, secretary, meeting.SetServiceState{Call: "c1", State: secretariat.Served})
+	if late := w.mustDo(t, delegate, meeting.SetServiceState{Call: "c1", State: secretariat.Withdrawn}); len(late) != 0 || serviceState(w, delegate, "c1") != secretariat.Served {
 		t.Error("what is done is withdrawn")
 	}
 	wantRefusal(t, w, member, meeting.SetServiceState{Call: "c2", State: secretariat.Withdrawn}, meeting.NotAllowed)
-	w.must(t, delegate, meeting.SetServiceState{Call: "c2", State: secretariat.Withdrawn})
-	if w.s.Secretariat[""].ServiceRequests.CountPending() != 0 {
-		t.Errorf("%+v wait", w.s.Secretariat[""].ServiceRequests)
+	w.mustDo(t, delegate, meeting.SetServiceState{Call: "c2", State: secretariat.Withdrawn})
+	if w.state.Secretariat[""].ServiceRequests.CountPending() != 0 {
+		t.Errorf("%+v wait", w.state.Secretariat[""].ServiceRequests)
 	}
 }
 
@@ -74,31 +74,31 @@ func TestServiceRequestAndAnnouncementLimits(t *testing.T) { // [C31] [C32]
 		}
 	}
 	for n := range secretariat.MaxRecent {
-		w.must(t, delegate, meeting.RequestService{Call: secretariat.ServiceRequestID(fmt.Sprint(n)), Type: secretariat.Question, Text: fmt.Sprint(n)})
-		w.must(t, chair, meeting.Announce{Notice: secretariat.AnnouncementID(fmt.Sprint(n)), Text: fmt.Sprint(n)})
+		w.mustDo(t, delegate, meeting.RequestService{Call: secretariat.ServiceRequestID(fmt.Sprint(n)), Type: secretariat.Question, Text: fmt.Sprint(n)})
+		w.mustDo(t, chair, meeting.Announce{Notice: secretariat.AnnouncementID(fmt.Sprint(n)), Text: fmt.Sprint(n)})
 	}
 	call, tell := meeting.RequestService{Call: "more", Type: secretariat.Pen}, meeting.Announce{Notice: "more", Text: "Nữa"}
 	wantRefusal(t, w, delegate, call, meeting.TooMany)
 	wantRefusal(t, w, chair, tell, meeting.TooMany)
-	w.must(t, member, call) // the limit is per person
+	w.mustDo(t, member, call) // the limit is per person
 	w.now = w.now.Add(secretariat.RateWindow)
 	call.Call = "later"
-	w.must(t, delegate, call)
-	w.must(t, chair, tell)
+	w.mustDo(t, delegate, call)
+	w.mustDo(t, chair, tell)
 }
 
 func TestAnnouncementReachesOnlyItsRecipients(t *testing.T) { // [C32]
 	w := newOpenMeeting(t)
-	w.must(t, secretary, meeting.Announce{Notice: "a", Text: "Cho tất cả"})
-	w.must(t, chair, meeting.Announce{Notice: "b", Item: "alpha", Text: "Cho nội dung này"})
+	w.mustDo(t, secretary, meeting.Announce{Notice: "a", Text: "Cho tất cả"})
+	w.mustDo(t, chair, meeting.Announce{Notice: "b", Item: "alpha", Text: "Cho nội dung này"})
 	one := meeting.Announce{Notice: "c", To: member, Text: "Riêng"}
-	w.must(t, typist, one)
-	if again := w.must(t, typist, one); len(again) != 0 {
+	w.mustDo(t, typist, one)
+	if again := w.mustDo(t, typist, one); len(again) != 0 {
 		t.Error("sent twice, told twice")
 	}
 	wantRefusal(t, w, chair, meeting.Announce{Notice: "d", Item: "beta", Text: "Chưa mời"}, meeting.NotFound)
 	wantRefusal(t, w, chair, meeting.Announce{Notice: "d", To: screen, Text: "Màn hình"}, meeting.NotFound)
-	if all, item, mine := w.s.Announcements, w.s.Contents["alpha"].Announcements, w.s.Inboxes[member].Announcements; len(all) != 1 || len(item) != 1 || len(mine) != 1 ||
+	if all, item, mine := w.state.Announcements, w.state.Contents["alpha"].Announcements, w.state.Inboxes[member].Announcements; len(all) != 1 || len(item) != 1 || len(mine) != 1 ||
 		mine[0].By != typist || !mine[0].At.Before(w.now.Add(time.Second)) {
 		t.Errorf("%+v, %+v, %+v", all, item, mine)
 	}

@@ -7,28 +7,28 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Changes after publication are distinguished from the published state.
+// The state records which changes were made after the meeting was published.
 func TestChangesAfterPublication(t *testing.T) {
 	w := newDraftMeeting(t)
-	w.must(t, secretary, meeting.Describe{Description: meeting.Description{Title: "Phiên họp", Starts: start, Place: "Phòng A"}})
-	w.must(t, secretary, meeting.Publish{})
-	if w.s.Rescheduled != (meeting.Rescheduled{}) || !w.s.Items["alpha"].Added.IsZero() {
-		t.Fatalf("a draft has changed: %+v", w.s.Rescheduled)
+	w.mustDo(t, secretary, meeting.Describe{Description: meeting.Description{Title: "Phiên họp", Starts: start, Place: "Phòng A"}})
+	w.mustDo(t, secretary, meeting.Publish{})
+	if w.state.Rescheduled != (meeting.Rescheduled{}) || !w.state.Items["alpha"].AddedAt.IsZero() {
+		t.Fatalf("a draft has changed: %+v", w.state.Rescheduled)
 	}
-	w.must(t, secretary, meeting.AddItem{ID: "delta", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Delta"}})
-	if got := w.s.Items["delta"].Added; !got.Equal(w.now) {
+	w.mustDo(t, secretary, meeting.AddItem{ID: "delta", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Delta"}})
+	if got := w.state.Items["delta"].AddedAt; !got.Equal(w.now) {
 		t.Errorf("added at %v, want %v", got, w.now)
 	}
-	w.must(t, secretary, meeting.Describe{Description: meeting.Description{Title: "Tên khác", Starts: start, Place: "Phòng A"}})
-	if w.s.Rescheduled != (meeting.Rescheduled{}) {
-		t.Errorf("another title is another time: %+v", w.s.Rescheduled)
+	w.mustDo(t, secretary, meeting.Describe{Description: meeting.Description{Title: "Tên khác", Starts: start, Place: "Phòng A"}})
+	if w.state.Rescheduled != (meeting.Rescheduled{}) {
+		t.Errorf("another title is another time: %+v", w.state.Rescheduled)
 	}
-	w.must(t, secretary, meeting.Describe{Description: meeting.Description{Title: "Tên khác", Starts: start.Add(time.Hour), Place: "Phòng A"}})
-	if got := w.s.Rescheduled; !got.At.Equal(w.now) || !got.Starts.Equal(start) || got.Place != "Phòng A" {
+	w.mustDo(t, secretary, meeting.Describe{Description: meeting.Description{Title: "Tên khác", Starts: start.Add(time.Hour), Place: "Phòng A"}})
+	if got := w.state.Rescheduled; !got.At.Equal(w.now) || !got.Starts.Equal(start) || got.Place != "Phòng A" {
 		t.Errorf("another time: %+v", got)
 	}
-	w.must(t, secretary, meeting.Describe{Description: meeting.Description{Title: "Tên khác", Starts: start.Add(time.Hour), Place: "Phòng B"}})
-	if got := w.s.Rescheduled; !got.At.Equal(w.now) || !got.Starts.Equal(start.Add(time.Hour)) {
+	w.mustDo(t, secretary, meeting.Describe{Description: meeting.Description{Title: "Tên khác", Starts: start.Add(time.Hour), Place: "Phòng B"}})
+	if got := w.state.Rescheduled; !got.At.Equal(w.now) || !got.Starts.Equal(start.Add(time.Hour)) {
 		t.Errorf("another place: %+v", got)
 	}
 }

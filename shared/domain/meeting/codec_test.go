@@ -21,12 +21,13 @@ import (
 
 var update = flag.Bool("update", false, "write the golden files anew")
 
-// sample returns a value of the type with every field non-zero.
-func sample(typ reflect.Type) reflect.Value { return sampleField(typ, "value") }
+// sampleValue returns a value of the type with every field non-zero.
+func sampleValue(typ reflect.Type) reflect.Value { return sampleField(typ, "value") }
 
 func sampleField(typ reflect.Type, field string) reflect.Value {
-	// The golden files were generated from these fields' former names.
-	if old, ok := map[string]string{"Roles": "Functions", "Label": "Words", "MaxChoices": "Most"}[field]; ok {
+	// Sample values derive from field names, so renamed fields use their former names to match the golden files.
+	if old, ok := map[string]string{"Roles": "Functions", "Label": "Words", "MaxChoices": "Most",
+		"NotVoted": "Silent", "InvalidBallots": "Refused"}[field]; ok {
 		field = old
 	}
 	v := reflect.New(typ).Elem()
@@ -70,7 +71,7 @@ var addedFields = map[string][][]string{
 
 // Events written by any earlier version must stay readable. Add a golden file for each new kind or version, and never
 // change one.
-func TestEveryEventKindHasItsGoldenFile(t *testing.T) {
+func TestEveryEventKindHasGoldenFile(t *testing.T) {
 	files := []string{"v1", "v1.later", "v1.again", "v1.once-more"}
 	for _, kind := range meeting.EventKinds() {
 		for n := range len(addedFields[kind]) + 1 {
@@ -82,7 +83,7 @@ func TestEveryEventKindHasItsGoldenFile(t *testing.T) {
 // sampleWithout returns a sample generator that leaves the given fields zero.
 func sampleWithout(fields []string) func(reflect.Type) reflect.Value {
 	return func(typ reflect.Type) reflect.Value {
-		v := sample(typ)
+		v := sampleValue(typ)
 		for _, f := range fields {
 			field := v
 			for name := range strings.SplitSeq(f, ".") {
@@ -185,7 +186,7 @@ func TestCommandCodecRoundTrip(t *testing.T) {
 		}
 	}
 	for _, kind := range meeting.CommandKinds() {
-		check(t, commandOf(kind, sample))
+		check(t, commandOf(kind, sampleValue))
 	}
 	rapid.Check(t, func(rt *rapid.T) { check(rt, drawCommand(rt)) })
 }
@@ -209,7 +210,7 @@ func TestUnknownEventRoundTripsUnchanged(t *testing.T) {
 	}
 }
 
-func TestDecodeCommandRefuses(t *testing.T) {
+func TestDecodeCommandRejectsInvalidInput(t *testing.T) {
 	for text, want := range map[string]meeting.Code{
 		``:                        meeting.Invalid,
 		`[]`:                      meeting.Invalid,
@@ -227,14 +228,14 @@ func TestDecodeCommandRefuses(t *testing.T) {
 
 func FuzzDecodeBody(f *testing.F) {
 	for _, kind := range meeting.EventKinds() {
-		data, err := meeting.EncodeBody(bodyOf(kind, sample))
+		data, err := meeting.EncodeBody(bodyOf(kind, sampleValue))
 		if err != nil {
 			f.Fatal(err)
 		}
 		f.Add(data)
 	}
 	f.Add([]byte(`{"kind":"item.added","v":1,"data":{"id":"delta","audience":[null]}}`))
-	s := newOpenMeeting(f).s
+	s := newOpenMeeting(f).state
 	f.Fuzz(func(t *testing.T, data []byte) {
 		body, err := meeting.DecodeBody(data)
 		if err != nil {
@@ -266,20 +267,20 @@ func FuzzDecodeBody(f *testing.F) {
 
 func FuzzDecodeCommand(f *testing.F) {
 	for _, kind := range meeting.CommandKinds() {
-		data, err := meeting.EncodeCommand(commandOf(kind, sample))
+		data, err := meeting.EncodeCommand(commandOf(kind, sampleValue))
 		if err != nil {
 			f.Fatal(err)
 		}
 		f.Add(data)
 	}
-	for _, c := range append(samples(), inkSamples()...) {
+	for _, c := range append(sampleCommands(), inkSamples()...) {
 		data, err := meeting.EncodeCommand(c)
 		if err != nil {
 			f.Fatal(err)
 		}
 		f.Add(data)
 	}
-	states := []meeting.State{{}, newDraftMeeting(f).s, newOpenMeeting(f).s}
+	states := []meeting.State{{}, newDraftMeeting(f).state, newOpenMeeting(f).state}
 	f.Fuzz(func(t *testing.T, data []byte) {
 		c, err := meeting.DecodeCommand(data)
 		if err != nil {

@@ -12,12 +12,12 @@ type Command interface{ Kind() string }
 // Actor is the sender of a command. The server fills it in from the session.
 type Actor struct {
 	Person PersonID
-	// Admin is true if the person may create meetings in this room.
-	Admin bool
-	// Server marks the server's own commands, such as deadlines and tallies. It is never set for a connection.
-	Server bool
-	// Room is the room's current name, recorded for generated documents. Only the server sets it.
-	Room string
+	// IsAdmin is true if the person may create meetings in this room.
+	IsAdmin bool
+	// IsServer marks the server's own commands, such as deadlines and tallies. It is never set for a connection.
+	IsServer bool
+	// RoomName is the room's current name, recorded for generated documents. Only the server sets it.
+	RoomName string
 }
 
 // Commands that prepare a meeting. Only its secretaries may give them.

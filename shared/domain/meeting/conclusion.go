@@ -24,8 +24,8 @@ type Conclusion struct {
 	At   time.Time `json:"at"`
 	// Correction is true if this revision replaced an earlier one after the item or the sitting had ended.
 	Correction bool `json:"correction,omitempty"`
-	// Approved is when the chair approved this revision (zero if not approved), and ApprovedBy in whose name.
-	Approved   time.Time `json:"approved,omitzero"`
+	// ApprovedAt is when the chair approved this revision (zero if not approved), and ApprovedBy in whose name.
+	ApprovedAt time.Time `json:"approved,omitzero"`
 	ApprovedBy PersonID  `json:"approved_by,omitempty"`
 }
 
@@ -85,7 +85,7 @@ func (c Content) applyConclusion(e Event) (Content, bool) {
 		}
 		c.Conclusions = slices.Clone(c.Conclusions)
 		it := &c.Conclusions[b.Number-1]
-		it.Approved, it.ApprovedBy = e.At, cmp.Or(e.For, e.By)
+		it.ApprovedAt, it.ApprovedBy = e.At, cmp.Or(e.For, e.By)
 	}
 	return c, true
 }
@@ -112,20 +112,20 @@ func (d *decision) recordConclusion(c RecordConclusion) error {
 		return err
 	}
 	body, ok := text.CleanParagraphs(c.Text, 1, MaxConclusion)
-	content := d.s.Contents[c.Item]
+	content := d.state.Contents[c.Item]
 	last, n := content.Conclusion()
 	switch {
-	case !d.s.People[d.a.Person].Has(Secretary) && !d.s.MayChair(d.a.Person):
+	case !d.state.People[d.actor.Person].Has(Secretary) && !d.state.MayChair(d.actor.Person):
 		return refuse(NotAllowed, c.Kind())
-	case len(d.s.Sittings) == 0:
-		return refuse(BadState, string(d.s.Phase))
+	case len(d.state.Sittings) == 0:
+		return refuse(BadState, string(d.state.Phase))
 	case !ok:
 		return refuse(Invalid, "text")
 	case n > 0 && last.Text == body:
 		return nil
 	}
-	next := ConclusionRecorded{Text: body, Correction: n > 0 && (item.State.hasEnded() || !d.s.inSitting())}
-	after, _ := content.applyConclusion(Event{By: d.a.Person, At: d.at, Body: next})
+	next := ConclusionRecorded{Text: body, Correction: n > 0 && (item.State.hasEnded() || !d.state.inSitting())}
+	after, _ := content.applyConclusion(Event{By: d.actor.Person, At: d.now, Body: next})
 	if size, err := json.Marshal(after.Conclusions); err != nil || n >= MaxConclusions || len(size) > MaxConclusionsSize {
 		return refuse(TooMany, "conclusions")
 	}
@@ -140,11 +140,11 @@ func (d *decision) approveConclusion(c ApproveConclusion) error {
 	if err := d.requireChair(c); err != nil {
 		return err
 	}
-	all := d.s.Contents[c.Item].Conclusions
+	all := d.state.Contents[c.Item].Conclusions
 	switch {
 	case c.Number < 1 || c.Number > len(all):
 		return refuse(NotFound, "conclusion")
-	case !all[c.Number-1].Approved.IsZero():
+	case !all[c.Number-1].ApprovedAt.IsZero():
 		return nil
 	case c.Number != len(all):
 		return refuse(Changed, "conclusion")

@@ -29,7 +29,7 @@ const (
 // Decide returns the events that result when actor a gives command c in state s at the given time, or a *Refusal. A
 // command that is already satisfied yields no events and no error. Decide has no side effects.
 func Decide(s State, a Actor, c Command, at time.Time) ([]Event, error) {
-	d := &decision{s: s, a: a, at: at}
+	d := &decision{state: s, actor: a, now: at}
 	err := d.decide(c)
 	if err != nil {
 		return nil, err
@@ -45,15 +45,15 @@ func Decide(s State, a Actor, c Command, at time.Time) ([]Event, error) {
 
 // decision collects the events that one command produces.
 type decision struct {
-	s        State
-	a        Actor
-	at       time.Time
+	state    State
+	actor    Actor
+	now      time.Time
 	onBehalf PersonID
 	events   []Event
 }
 
 func (d *decision) emit(item ItemID, b Body) {
-	d.events = append(d.events, Event{Item: item, By: d.a.Person, For: d.onBehalf, At: d.at, Body: b})
+	d.events = append(d.events, Event{Item: item, By: d.actor.Person, For: d.onBehalf, At: d.now, Body: b})
 }
 
 func (d *decision) decide(c Command) error {
@@ -63,7 +63,7 @@ func (d *decision) decide(c Command) error {
 	if c, ok := c.(TakeOver); ok {
 		return d.takeOver(c)
 	}
-	if d.a.Server && d.s.Exists() {
+	if d.actor.IsServer && d.state.Exists() {
 		return d.decideServerCommand(c)
 	}
 	if handled, err := d.checkPreconditions(c); handled {
@@ -111,10 +111,10 @@ func (d *decision) checkPreconditions(c Command) (handled bool, err error) {
 	if handled, err := d.decideIfClosed(c); handled {
 		return true, err
 	}
-	if _, backs := c.(Discard); d.s.IsDiscarded() && !backs {
+	if _, backs := c.(Discard); d.state.IsDiscarded() && !backs {
 		return true, refuse(BadState, "discarded")
 	}
-	if d.s.isRoomProjector(d.a.Person) {
+	if d.state.isRoomProjector(d.actor.Person) {
 		return true, refuse(NotAllowed, c.Kind()) // projectors are read-only
 	}
 	return false, nil
@@ -122,7 +122,7 @@ func (d *decision) checkPreconditions(c Command) (handled bool, err error) {
 
 // isHiddenFromActor reports whether the meeting does not exist or the actor may not see it.
 func (d *decision) isHiddenFromActor(c Command) bool {
-	return !d.s.Exists() || !d.s.MaySeeMeeting(d.a.Person) && !d.isSubmitterCommand(c)
+	return !d.state.Exists() || !d.state.MaySeeMeeting(d.actor.Person) && !d.isSubmitterCommand(c)
 }
 
 // decideIfClosed refuses commands on a closed meeting, except those on conclusions and on documents added after
@@ -134,34 +134,34 @@ func (d *decision) decideIfClosed(c Command) (handled bool, err error) {
 	case RecordConclusion, ApproveConclusion, AttachDocument:
 		return false, nil
 	case RetitleDocument:
-		if !d.isInRecord(c.Item, c.Document) {
+		if !d.wasAttachedBeforeClose(c.Item, c.Document) {
 			return false, nil
 		}
 	case RemoveDocument:
-		if !d.isInRecord(c.Item, c.Document) {
+		if !d.wasAttachedBeforeClose(c.Item, c.Document) {
 			return false, nil
 		}
 	case Close:
-		return d.s.Phase == Closed, nil
+		return d.state.Phase == Closed, nil
 	}
-	return d.s.Phase == Closed, refuse(BadState, string(Closed))
+	return d.state.Phase == Closed, refuse(BadState, string(Closed))
 }
 
 func (d *decision) create(c Create) error {
-	if !d.a.Admin {
+	if !d.actor.IsAdmin {
 		return refuse(NotAllowed, "meeting.create")
 	}
 	desc, err := c.Description.normalize()
 	if err != nil {
 		return err
 	}
-	if d.s.Exists() {
-		if d.s.MaySeeMeeting(d.a.Person) && d.s.Description.equal(desc) {
+	if d.state.Exists() {
+		if d.state.MaySeeMeeting(d.actor.Person) && d.state.Description.equal(desc) {
 			return nil // a retry: already created
 		}
 		return refuse(Exists, "meeting")
 	}
-	c.Creator.Person = d.a.Person
+	c.Creator.Person = d.actor.Person
 	c.Creator.Roles = []Role{Secretary}
 	who, err := c.Creator.normalize()
 	if err != nil {
@@ -174,7 +174,7 @@ func (d *decision) create(c Create) error {
 
 // decidePreparation decides the commands that only the meeting's secretaries may give.
 func (d *decision) decidePreparation(c Command) error {
-	if !d.s.People[d.a.Person].Has(Secretary) {
+	if !d.state.People[d.actor.Person].Has(Secretary) {
 		return refuse(NotAllowed, c.Kind())
 	}
 	switch c := c.(type) {
@@ -183,7 +183,7 @@ func (d *decision) decidePreparation(c Command) error {
 		if err != nil {
 			return err
 		}
-		if desc != d.s.Description {
+		if desc != d.state.Description {
 			d.emit("", Described{desc})
 		}
 		return nil
@@ -213,25 +213,25 @@ func (d *decision) setParticipant(p Participant) error {
 	if err != nil {
 		return err
 	}
-	old, exists := d.s.People[p.Person]
+	old, exists := d.state.People[p.Person]
 	if exists && old.equal(p) {
 		return nil
 	}
-	if !exists && len(d.s.People) >= MaxParticipants {
+	if !exists && len(d.state.People) >= MaxParticipants {
 		return refuse(TooMany, "participants")
 	}
 	if p.StandInFor != "" {
-		if principal := d.s.People[p.StandInFor]; !principal.ExpectsRSVP() || p.StandInFor == p.Person || principal.Person == "" {
+		if principal := d.state.People[p.StandInFor]; !principal.ExpectsRSVP() || p.StandInFor == p.Person || principal.Person == "" {
 			return refuse(Invalid, "stand_in_for")
 		}
 	}
-	if p.Chairman && d.s.firstByPrecedence(func(q Participant) bool { return q.Chairman && q.Person != p.Person }) != "" {
+	if p.Chairman && d.state.firstByPrecedence(func(q Participant) bool { return q.Chairman && q.Person != p.Person }) != "" {
 		return refuse(Exists, "chairman")
 	}
 	if old.Has(Secretary) && !p.Has(Secretary) && d.countSecretaries() == 1 {
 		return refuse(InUse, "last secretary")
 	}
-	if d.s.Presiding == p.Person && !p.Has(Chair) && d.s.inSitting() {
+	if d.state.Presiding == p.Person && !p.Has(Chair) && d.state.inSitting() {
 		return refuse(InUse, "presiding")
 	}
 	if p.Has(Projector) {
@@ -242,17 +242,17 @@ func (d *decision) setParticipant(p Participant) error {
 }
 
 func (d *decision) removeParticipant(who PersonID) error {
-	p, ok := d.s.People[who]
+	p, ok := d.state.People[who]
 	if !ok {
 		return nil
 	}
 	if p.Has(Secretary) && d.countSecretaries() == 1 {
 		return refuse(InUse, "last secretary")
 	}
-	if d.s.Presiding == who && d.s.inSitting() {
+	if d.state.Presiding == who && d.state.inSitting() {
 		return refuse(InUse, "presiding")
 	}
-	for _, i := range d.s.Items {
+	for _, i := range d.state.Items {
 		if i.Restricted && len(i.Audience) == 1 && i.Audience[0] == who {
 			return refuse(InUse, "audience")
 		}
@@ -265,21 +265,21 @@ func (d *decision) removeParticipant(who PersonID) error {
 // revokePresenter clears the presenter role and request, in the running item, of a participant who is removed or
 // becomes a projector. The events go to the item's stream, so that no stream depends on another.
 func (d *decision) revokePresenter(who PersonID) {
-	cur := d.s.Current
+	cur := d.state.Current
 	if cur == "" {
 		return
 	}
-	if d.s.Contents[cur].Presenter == who {
+	if d.state.Contents[cur].Presenter == who {
 		d.emit(cur, PresenterSet{})
 	}
-	if slices.Contains(d.s.Contents[cur].PresenterRequests, who) {
+	if slices.Contains(d.state.Contents[cur].PresenterRequests, who) {
 		d.emit(cur, PresenterRequestCancelled{who})
 	}
 }
 
 func (d *decision) countSecretaries() int {
 	n := 0
-	for _, p := range d.s.People {
+	for _, p := range d.state.People {
 		if p.Has(Secretary) {
 			n++
 		}
@@ -289,13 +289,13 @@ func (d *decision) countSecretaries() int {
 
 // publish publishes the draft and fixes the item numbers.
 func (d *decision) publish() error {
-	if d.s.Phase != Draft {
+	if d.state.Phase != Draft {
 		return nil // already published
 	}
-	if d.s.firstChair() == "" {
+	if d.state.firstChair() == "" {
 		return refuse(NoChair, "participants")
 	}
-	d.emit("", MeetingPublished{d.s.Numbers()})
+	d.emit("", MeetingPublished{d.state.Numbers()})
 	return nil
 }
 

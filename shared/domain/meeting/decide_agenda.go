@@ -29,21 +29,21 @@ func (d *decision) addItem(c AddItem) error {
 	if !text.ValidID(string(c.ID)) {
 		return refuse(Invalid, "id")
 	}
-	if old, ok := d.s.Items[c.ID]; ok {
+	if old, ok := d.state.Items[c.ID]; ok {
 		details, err := d.cleanItem(c.Type, c.Details, c.Minutes)
 		if err != nil {
 			return err
 		}
 		open := c.Restricted && !old.Restricted // a request to restrict must not succeed while the existing item is unrestricted
-		if open || details != d.s.Contents[c.ID].Details || c.Type != old.Kind || c.Minutes != old.Minutes {
+		if open || details != d.state.Contents[c.ID].Details || c.Type != old.Kind || c.Minutes != old.Minutes {
 			return refuse(Exists, "id")
 		}
 		return nil // a retry: already added
 	}
-	if _, ok := d.s.Contents[c.ID]; ok {
+	if _, ok := d.state.Contents[c.ID]; ok {
 		return refuse(Exists, "id") // the ID of a removed item, whose stream still exists
 	}
-	if len(d.s.Items) >= MaxItems {
+	if len(d.state.Items) >= MaxItems {
 		return refuse(TooMany, "items")
 	}
 	if err := d.checkPlacement(c.Parent, c.ID, c.Before); err != nil {
@@ -64,7 +64,7 @@ func (d *decision) addItem(c AddItem) error {
 	if !e.Restricted {
 		e.Details = details
 	}
-	if d.s.Phase != Draft {
+	if d.state.Phase != Draft {
 		if e.Number = d.insertedNumber(c.Parent, c.Before); e.Number == "" {
 			return refuse(TooMany, "items at one number")
 		}
@@ -82,7 +82,7 @@ func (d *decision) cleanItem(kind ItemKind, b ItemDetails, minutes int) (ItemDet
 	if b.Unit, err = cleanLine("unit", b.Unit, 0, roster.MaxUnit); err != nil {
 		return b, err
 	}
-	if _, ok := d.s.People[b.Reporter]; b.Reporter != "" && !ok {
+	if _, ok := d.state.People[b.Reporter]; b.Reporter != "" && !ok {
 		return b, refuse(NotFound, "reporter")
 	}
 	if !slices.Contains([]ItemKind{ItemReport, ItemDiscussion, ItemDecision, ItemVote, ItemOther}, kind) {
@@ -101,15 +101,15 @@ func (d *decision) cleanAudience(restricted bool, who []PersonID, reporter Perso
 		return nil, refuse(TooMany, "audience")
 	}
 	for _, id := range who {
-		if _, ok := d.s.People[id]; !ok {
+		if _, ok := d.state.People[id]; !ok {
 			return nil, refuse(NotFound, "audience")
 		}
 	}
 	who = slices.Clone(who)
 	if restricted {
-		who = append(who, d.a.Person)
+		who = append(who, d.actor.Person)
 	}
-	if p, ok := d.s.People[reporter]; ok && (restricted || p.Has(Guest)) {
+	if p, ok := d.state.People[reporter]; ok && (restricted || p.Has(Guest)) {
 		who = append(who, reporter)
 	}
 	return sortedPeople(who), nil
@@ -117,10 +117,10 @@ func (d *decision) cleanAudience(restricted bool, who []PersonID, reporter Perso
 
 // visibleItem returns the item, or NotFound if the actor may not see it.
 func (d *decision) visibleItem(id ItemID) (AgendaItem, error) {
-	if !d.s.MaySee(d.a.Person, id) {
+	if !d.state.MaySee(d.actor.Person, id) {
 		return AgendaItem{}, refuse(NotFound, "item")
 	}
-	return d.s.Items[id], nil
+	return d.state.Items[id], nil
 }
 
 func (d *decision) changeItem(c ChangeItem) error {
@@ -132,10 +132,10 @@ func (d *decision) changeItem(c ChangeItem) error {
 	if err != nil {
 		return err
 	}
-	if d.s.ItemDetails(c.ID) == details && item.Kind == c.Type && item.Minutes == c.Minutes {
+	if d.state.ItemDetails(c.ID) == details && item.Kind == c.Type && item.Minutes == c.Minutes {
 		return nil
 	}
-	if r := details.Reporter; r != "" && r != d.s.ItemDetails(c.ID).Reporter && item.Restricted {
+	if r := details.Reporter; r != "" && r != d.state.ItemDetails(c.ID).Reporter && item.Restricted {
 		if _, _, err := d.limitToParent(item.Parent, item.Wider, true, []PersonID{r}); err != nil {
 			return err
 		}
@@ -147,7 +147,7 @@ func (d *decision) changeItem(c ChangeItem) error {
 	d.emit("", e)
 	d.emit(c.ID, ItemDetailsSet{details})
 	// Add a reporter who cannot see the item to its audience.
-	if r := details.Reporter; r != "" && !slices.Contains(item.Audience, r) && (item.Restricted || d.s.People[r].Has(Guest)) {
+	if r := details.Reporter; r != "" && !slices.Contains(item.Audience, r) && (item.Restricted || d.state.People[r].Has(Guest)) {
 		d.emit("", AudienceSet{ID: c.ID, Restricted: item.Restricted, Audience: sortedPeople(append(slices.Clone(item.Audience), r)), Wider: item.Wider, Details: e.Details})
 	}
 	return nil
@@ -158,7 +158,7 @@ func (d *decision) setAudience(c SetAudience) error {
 	if err != nil {
 		return err
 	}
-	details := d.s.ItemDetails(c.ID)
+	details := d.state.ItemDetails(c.ID)
 	audience, err := d.cleanAudience(c.Restricted, c.Audience, details.Reporter)
 	if err != nil {
 		return err
@@ -176,11 +176,11 @@ func (d *decision) setAudience(c SetAudience) error {
 		e.Details = details
 	}
 	d.emit("", e)
-	for _, id := range d.s.Children(c.ID) {
+	for _, id := range d.state.Children(c.ID) {
 		if !restricted {
 			break
 		}
-		if err := d.narrowAudience(d.s.Items[id], audience); err != nil {
+		if err := d.narrowAudience(d.state.Items[id], audience); err != nil {
 			return err
 		}
 	}

@@ -9,7 +9,7 @@ import (
 	"phonghop/shared/text"
 )
 
-const maxVoteKey = 1024 // bytes of a base64 public key
+const maxVoteKeyLen = 1024 // bytes of a base64 public key
 
 func seconds(n int) time.Duration { return time.Duration(n) * time.Second }
 
@@ -41,7 +41,7 @@ func (d *decision) decideOpenedVote(c Command) error {
 		if v.State != Polling {
 			return refuse(BadState, string(v.State))
 		}
-		d.closeVote(d.s, c.Item, v, ClosedManually)
+		d.closeVote(d.state, c.Item, v, ClosedManually)
 		return nil
 	case CancelVote:
 		return d.cancelVote(c)
@@ -63,7 +63,7 @@ func (d *decision) extendVote(c ExtendVote) error {
 	if v.Deadline.Equal(c.Until) {
 		return nil
 	}
-	if !c.Until.IsZero() && (!c.Until.After(d.at) || c.Until.Sub(d.at) > MaxVoteDuration) {
+	if !c.Until.IsZero() && (!c.Until.After(d.now) || c.Until.Sub(d.now) > MaxVoteDuration) {
 		return refuse(Invalid, "until")
 	}
 	d.emit(c.Item, VoteExtended{c.Vote, c.Until})
@@ -72,8 +72,8 @@ func (d *decision) extendVote(c ExtendVote) error {
 
 // closeVote closes voting and tallies an open vote if s has all its ballots, which is always true on the server. A
 // secret vote is tallied by CountVote.
-func (d *decision) closeVote(s State, item ItemID, v Voting, why CloseCause) {
-	d.emit(item, VoteClosed{v.ID, why})
+func (d *decision) closeVote(s State, item ItemID, v Voting, cause CloseCause) {
+	d.emit(item, VoteClosed{v.ID, cause})
 	votes := poll.Votes{Named: v.Choices.Map()}
 	//exhaustive:enforce
 	switch v.Plan.Poll.Mode {
@@ -120,7 +120,7 @@ func (d *decision) announceVote(c AnnounceVote) error {
 	if v.State != Tallied {
 		return refuse(BadState, string(v.State))
 	}
-	sealed := d.s.Sealed[c.Item].Votes[c.Vote]
+	sealed := d.state.Sealed[c.Item].Votes[c.Vote]
 	e := VoteAnnounced{Vote: c.Vote, Result: sealed.Result, Digest: sealed.Digest}
 	if v.Plan.Poll.Mode == poll.NamedAfterResult {
 		e.Choices = sealed.Choices.Map()
@@ -152,24 +152,24 @@ func (d *decision) decideServerCommand(c Command) error {
 
 // extendAfterOutage extends a vote's deadline for voters who could not reach the server. It never shortens it.
 func (d *decision) extendAfterOutage(c ExtendVote) {
-	v, ok := d.s.Contents[c.Item].FindVote(c.Vote)
+	v, ok := d.state.Contents[c.Item].FindVote(c.Vote)
 	if ok && v.State == Polling && !v.Deadline.IsZero() && v.Deadline.Before(c.Until) {
 		d.emit(c.Item, VoteExtended{c.Vote, c.Until.UTC()})
 	}
 }
 
 func (d *decision) endVote(c EndVote) error {
-	v, ok := d.s.Contents[c.Item].FindVote(c.Vote)
+	v, ok := d.state.Contents[c.Item].FindVote(c.Vote)
 	if !ok || v.State != Polling {
 		return nil
 	}
 	if c.Full {
 		if v.Plan.AutoClose {
-			d.closeVote(d.s, c.Item, v, ClosedAllVoted)
+			d.closeVote(d.state, c.Item, v, ClosedAllVoted)
 		}
 		return nil
 	}
-	if v.Deadline.IsZero() || d.at.Before(v.Deadline) {
+	if v.Deadline.IsZero() || d.now.Before(v.Deadline) {
 		return nil // extended in the meantime
 	}
 	if v.Plan.WaitForOffline && len(c.CutOff) > 0 {
@@ -178,16 +178,16 @@ func (d *decision) endVote(c EndVote) error {
 		}
 		return nil
 	}
-	d.closeVote(d.s, c.Item, v, ClosedByDeadline)
+	d.closeVote(d.state, c.Item, v, ClosedByDeadline)
 	return nil
 }
 
 func (d *decision) countVote(c CountVote) error {
-	v, ok := d.s.Contents[c.Item].FindVote(c.Vote)
+	v, ok := d.state.Contents[c.Item].FindVote(c.Vote)
 	if !ok || v.State != PollClosed || v.Plan.Poll.Mode != poll.Secret {
 		return nil
 	}
-	votes := poll.Votes{Taken: v.Voted.Len()}
+	votes := poll.Votes{BallotsIssued: v.Voted.Len()}
 	e := VoteCounted{Vote: c.Vote}
 	list := slices.Clone(c.List)
 	poll.SortList(list)
@@ -204,18 +204,18 @@ func (d *decision) countVote(c CountVote) error {
 
 // checkVotesFinished refuses to end an item that has an open, untallied or unannounced vote, so that no result is
 // lost.
-func (d *decision) checkVotesFinished(item ItemID, ahead bool) error {
-	for _, v := range d.s.Contents[item].Votes {
-		if v.Plan.InAdvance == ahead && (v.State == Polling || v.State == PollClosed || v.State == Tallied) {
+func (d *decision) checkVotesFinished(item ItemID, inAdvance bool) error {
+	for _, v := range d.state.Contents[item].Votes {
+		if v.Plan.InAdvance == inAdvance && (v.State == Polling || v.State == PollClosed || v.State == Tallied) {
 			return refuse(InUse, "vote")
 		}
 	}
 	return nil
 }
 
-// cancelPrepared cancels the unopened votes of an item that will not take place.
-func (d *decision) cancelPrepared(item ItemID, reason string) {
-	for _, v := range d.s.Contents[item].Votes {
+// cancelPreparedVotes cancels the unopened votes of an item that will not take place.
+func (d *decision) cancelPreparedVotes(item ItemID, reason string) {
+	for _, v := range d.state.Contents[item].Votes {
 		if v.State == Prepared || v.State == Posed {
 			d.emit(item, VoteCancelled{v.ID, reason})
 		}

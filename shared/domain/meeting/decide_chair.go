@@ -2,15 +2,15 @@ package meeting
 
 import "slices"
 
-// Server commands on who is in charge of a meeting. Connections cannot give them.
+// Server commands that track or change who is in charge of a meeting. Clients cannot send them.
 type (
 	// ReportChairConnection reports whether everyone who may give the chair's commands is disconnected during a
 	// sitting.
 	ReportChairConnection struct {
 		Away bool `json:"away"`
 	}
-	// Reassign reassigns what people removed from the roster leave behind. A meeting without a secretary goes to the
-	// successor, and a restricted item with no remaining reader goes to one of the meeting's participants.
+	// Reassign hands over the duties of people who were removed from the roster. A meeting without a secretary goes to
+	// the successor, and a restricted item with no remaining reader goes to one of the meeting's participants.
 	Reassign struct {
 		Successor Participant `json:"heir"`
 		// Removed lists the participants who are no longer on the roster.
@@ -26,15 +26,15 @@ func (Reassign) Kind() string { return "meeting.inherit" }
 
 func (d *decision) reportChairConnection(c ReportChairConnection) {
 	switch {
-	case c.Away && d.s.ChairAway.IsZero() && d.s.inSitting():
+	case c.Away && d.state.ChairAwaySince.IsZero() && d.state.inSitting():
 		d.emit("", ChairDisconnected{})
-	case !c.Away && !d.s.ChairAway.IsZero():
+	case !c.Away && !d.state.ChairAwaySince.IsZero():
 		d.emit("", ChairReconnected{})
 	}
 }
 
 func (d *decision) reassign(c Reassign) error {
-	secretary := d.s.firstByPrecedence(func(p Participant) bool { return p.Has(Secretary) && !slices.Contains(c.Removed, p.Person) })
+	secretary := d.state.firstByPrecedence(func(p Participant) bool { return p.Has(Secretary) && !slices.Contains(c.Removed, p.Person) })
 	if secretary == "" {
 		secretary = c.Successor.Person
 		if err := d.reassignMeeting(c); err != nil {
@@ -47,16 +47,16 @@ func (d *decision) reassign(c Reassign) error {
 
 // reassignItems adds the secretary to each restricted item whose readers have all been removed. If the secretary may
 // not see the item's parent, it adds one of the parent's readers instead.
-func (d *decision) reassignItems(secretary PersonID, gone []PersonID) {
-	left := func(who PersonID) bool { return slices.Contains(gone, who) }
+func (d *decision) reassignItems(secretary PersonID, removed []PersonID) {
+	left := func(who PersonID) bool { return slices.Contains(removed, who) }
 	given := map[ItemID][]PersonID{}
-	for _, id := range d.s.Agenda {
-		item := d.s.Items[id]
+	for _, id := range d.state.Agenda {
+		item := d.state.Items[id]
 		if !item.Restricted || slices.ContainsFunc(item.Audience, func(who PersonID) bool { return !left(who) }) {
 			continue
 		}
 		to := secretary
-		if p := d.s.Items[item.Parent]; p.Restricted && !item.Wider {
+		if p := d.state.Items[item.Parent]; p.Restricted && !item.Wider {
 			above := p.Audience
 			if wider, ok := given[p.ID]; ok {
 				above = wider
@@ -76,7 +76,7 @@ func (d *decision) reassignMeeting(c Reassign) error {
 	if err != nil {
 		return err
 	}
-	if p, ok := d.s.People[successor.Person]; ok {
+	if p, ok := d.state.People[successor.Person]; ok {
 		successor = p
 	}
 	if successor.Has(Secretary) {
@@ -90,24 +90,24 @@ func (d *decision) reassignMeeting(c Reassign) error {
 	return nil
 }
 
-// actingRights reports whether the actor can consent for the chair, may cover for an unreachable chair, and may end
-// the authorization.
-func (d *decision) actingRights(c AllowActing) (consents, covers, stops bool) {
-	me := d.s.People[d.a.Person]
-	_, chairs := d.s.chairAuthority(d.a.Person)
-	consents = me.Has(Chair) || chairs && !slices.Contains(d.s.Covering, d.a.Person) || me.Has(Secretary) && len(d.s.Sittings) == 0
-	covers = me.Has(Secretary) && c.Person == d.a.Person && (!d.s.ChairAway.IsZero() || d.s.Phase == Adjourned)
-	stops = !c.On && (c.Person == d.a.Person || chairs)
-	return consents, covers, stops
+// rightsToActForChair reports whether the actor can consent for the chair, may cover for an unreachable chair, and may
+// end the authorization.
+func (d *decision) rightsToActForChair(c AllowActing) (mayConsent, mayActWithoutConsent, mayRevoke bool) {
+	me := d.state.People[d.actor.Person]
+	_, chairs := d.state.chairAuthority(d.actor.Person)
+	mayConsent = me.Has(Chair) || chairs && !slices.Contains(d.state.ActingWithoutConsent, d.actor.Person) || me.Has(Secretary) && len(d.state.Sittings) == 0
+	mayActWithoutConsent = me.Has(Secretary) && c.Person == d.actor.Person && (!d.state.ChairAwaySince.IsZero() || d.state.Phase == Adjourned)
+	mayRevoke = !c.On && (c.Person == d.actor.Person || chairs)
+	return mayConsent, mayActWithoutConsent, mayRevoke
 }
 
-// allowActing requires the chair's consent; before the first sitting, secretaries record it for the chair. Either side
-// may end the authorization. If the chair is unreachable, a secretary may take it without consent, which is logged as
-// ActingTaken.
+// allowActing lets a secretary act for the chair. This requires the chair's consent; before the first sitting,
+// secretaries record it for the chair. Either side may end the authorization. If the chair is unreachable, a secretary
+// may take it without consent, which is logged as ActingTaken.
 func (d *decision) allowActing(c AllowActing) error {
-	p, ok := d.s.People[c.Person]
-	consents, covers, stops := d.actingRights(c)
-	acting, covering := slices.Contains(d.s.Acting, c.Person), slices.Contains(d.s.Covering, c.Person)
+	p, ok := d.state.People[c.Person]
+	consents, covers, stops := d.rightsToActForChair(c)
+	acting, covering := slices.Contains(d.state.ActingSecretaries, c.Person), slices.Contains(d.state.ActingWithoutConsent, c.Person)
 	switch {
 	case !consents && !stops && !covers:
 		return refuse(NotAllowed, c.Kind())

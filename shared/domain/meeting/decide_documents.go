@@ -9,15 +9,15 @@ import (
 func (d *decision) decideDocument(c Command) error {
 	switch c := c.(type) {
 	case AttachDocument:
-		return d.attach(c)
+		return d.attachDocument(c)
 	case ReplaceDocument:
-		return d.replace(c)
+		return d.replaceDocument(c)
 	case RetitleDocument:
 		content, doc, err := d.document(c.Item, c.Document)
 		if err != nil {
 			return err
 		}
-		return d.retitle(c, content, doc)
+		return d.retitleDocument(c, content, doc)
 	case MoveDocument:
 		content, _, err := d.document(c.Item, c.Document)
 		if err != nil {
@@ -41,7 +41,7 @@ func (d *decision) document(item ItemID, id DocumentID) (Content, Document, erro
 	if _, err := d.visibleItem(item); err != nil {
 		return Content{}, Document{}, err
 	}
-	content := d.s.Contents[item]
+	content := d.state.Contents[item]
 	doc, ok := content.Document(id)
 	if !ok {
 		return content, doc, refuse(NotFound, "document")
@@ -51,14 +51,14 @@ func (d *decision) document(item ItemID, id DocumentID) (Content, Document, erro
 
 func sameDocument(a, b Document) bool { return a.ID == b.ID }
 
-func (d *decision) attach(c AttachDocument) error {
+func (d *decision) attachDocument(c AttachDocument) error {
 	if _, err := d.visibleItem(c.Item); err != nil {
 		return err
 	}
 	if !text.ValidID(string(c.Document)) {
 		return refuse(Invalid, "document")
 	}
-	content := d.s.Contents[c.Item]
+	content := d.state.Contents[c.Item]
 	if old, ok := content.Document(c.Document); ok {
 		if !slices.ContainsFunc(old.Versions, func(v Version) bool { return v.Hash == c.Hash }) {
 			return refuse(Exists, "document")
@@ -81,18 +81,18 @@ func (d *decision) attach(c AttachDocument) error {
 	if c.Type, err = cleanLine("type", c.Type, 0, MaxKind); err != nil {
 		return err
 	}
-	d.emit(c.Item, DocumentAttached{c.Document, c.Title, c.Type, c.Hash, name, c.Pages, c.Bytes, d.s.Phase == Closed})
+	d.emit(c.Item, DocumentAttached{c.Document, c.Title, c.Type, c.Hash, name, c.Pages, c.Bytes, d.state.Phase == Closed})
 	return nil
 }
 
-// isInRecord reports whether the document was attached before the meeting closed, and so is part of its record. Later
-// documents can still be removed or renamed; otherwise a wrong file would stay forever.
-func (d *decision) isInRecord(item ItemID, id DocumentID) bool {
-	doc, ok := d.s.Contents[item].Document(id)
-	return ok && !doc.Afterwards
+// wasAttachedBeforeClose reports whether the document was attached before the meeting closed, and so is part of its
+// record. Later documents can still be removed or renamed; otherwise a wrong file would stay forever.
+func (d *decision) wasAttachedBeforeClose(item ItemID, id DocumentID) bool {
+	doc, ok := d.state.Contents[item].Document(id)
+	return ok && !doc.AddedAfterClose
 }
 
-func (d *decision) replace(c ReplaceDocument) error {
+func (d *decision) replaceDocument(c ReplaceDocument) error {
 	_, doc, err := d.document(c.Item, c.Document)
 	if err != nil {
 		return err
@@ -111,7 +111,7 @@ func (d *decision) replace(c ReplaceDocument) error {
 	return nil
 }
 
-func (d *decision) retitle(c RetitleDocument, _ Content, doc Document) error {
+func (d *decision) retitleDocument(c RetitleDocument, _ Content, doc Document) error {
 	title, err := cleanLine("title", c.Title, 1, MaxTitle)
 	if err != nil {
 		return err
@@ -130,11 +130,11 @@ func (d *decision) removeDocument(c RemoveDocument) error {
 	if _, err := d.visibleItem(c.Item); err != nil {
 		return err
 	}
-	content := d.s.Contents[c.Item]
+	content := d.state.Contents[c.Item]
 	if _, ok := content.Document(c.Document); !ok {
 		return nil
 	}
-	if content.Shown.Document == c.Document && d.s.Current == c.Item && d.s.inSitting() {
+	if content.Shown.Document == c.Document && d.state.Current == c.Item && d.state.inSitting() {
 		return refuse(InUse, "presented")
 	}
 	d.emit(c.Item, DocumentRemoved{c.Document})

@@ -28,7 +28,7 @@ func (d *decision) decideFloor(c Command) error {
 		if err := d.requireChairOfRunningItem(c, c.Item); err != nil {
 			return err
 		}
-		if d.s.Contents[c.Item].Floor.Closed != c.On {
+		if d.state.Contents[c.Item].Floor.Closed != c.On {
 			d.emit(c.Item, SpeakerListClosed{c.On})
 		}
 		return nil
@@ -47,10 +47,10 @@ func (d *decision) requireChairOfRunningItem(c Command, item ItemID) error {
 // requireMayRequestFor checks that the actor may manage the person's request to speak: their own, or anyone's as chair
 // or secretary.
 func (d *decision) requireMayRequestFor(c Command, who PersonID) error {
-	if who == d.a.Person {
+	if who == d.actor.Person {
 		return nil
 	}
-	if !d.s.MayChair(d.a.Person) && !d.s.People[d.a.Person].Has(Secretary) {
+	if !d.state.MayChair(d.actor.Person) && !d.state.People[d.actor.Person].Has(Secretary) {
 		return refuse(NotAllowed, c.Kind())
 	}
 	d.onBehalf = who
@@ -61,22 +61,22 @@ func (d *decision) requestFloor(c RequestFloor) error {
 	if err := d.requireRunningItem(c.Item); err != nil {
 		return err
 	}
-	who := cmp.Or(c.Person, d.a.Person)
+	who := cmp.Or(c.Person, d.actor.Person)
 	if err := d.requireMayRequestFor(c, who); err != nil {
 		return err
 	}
-	f := d.s.Contents[c.Item].Floor
+	f := d.state.Contents[c.Item].Floor
 	turn := f.QueuePosition(who)
 	switch {
 	case !c.Type.Valid():
 		return refuse(Invalid, "type")
-	case !d.s.maySpeak(who, c.Item) && who == d.a.Person:
+	case !d.state.maySpeak(who, c.Item) && who == d.actor.Person:
 		return refuse(NotAllowed, c.Kind())
-	case !d.s.maySpeak(who, c.Item):
+	case !d.state.maySpeak(who, c.Item):
 		return refuse(NotFound, "person")
 	case f.Speech.Person == who || turn > 0 && f.Requests[turn-1].Kind == c.Type:
 		return nil
-	case f.Closed && c.Type != floor.PointOfOrder && !d.s.MayChair(d.a.Person):
+	case f.Closed && c.Type != floor.PointOfOrder && !d.state.MayChair(d.actor.Person):
 		return refuse(ListClosed, "floor")
 	case turn == 0 && len(f.Requests) >= floor.MaxRequests:
 		return refuse(TooMany, "floor")
@@ -94,7 +94,7 @@ func (d *decision) cancelFloorRequest(c CancelFloorRequest) error {
 	if err := d.requireMayRequestFor(c, c.Person); err != nil {
 		return err
 	}
-	if d.s.Contents[c.Item].Floor.QueuePosition(c.Person) > 0 {
+	if d.state.Contents[c.Item].Floor.QueuePosition(c.Person) > 0 {
 		d.emit(c.Item, FloorRequestCancelled{c.Person})
 	}
 	return nil
@@ -104,7 +104,7 @@ func (d *decision) moveFloorRequest(c MoveFloorRequest) error {
 	if err := d.requireChairOfRunningItem(c, c.Item); err != nil {
 		return err
 	}
-	f := d.s.Contents[c.Item].Floor
+	f := d.state.Contents[c.Item].Floor
 	switch {
 	case f.QueuePosition(c.Person) == 0:
 		return refuse(NotFound, "person")
@@ -123,7 +123,7 @@ func (d *decision) sortFloorRequests(c SortFloorRequests) error {
 	if !c.By.Valid() {
 		return refuse(Invalid, "by")
 	}
-	f := d.s.Contents[c.Item].Floor
+	f := d.state.Contents[c.Item].Floor
 	people := f.SortedPeople(d.speakerComparator(c.By))
 	if f.Sorted != c.By || !slices.EqualFunc(f.Requests, people, func(w floor.Request, who PersonID) bool { return w.Person == who }) {
 		d.emit(c.Item, FloorRequestsSorted{c.By, people})
@@ -135,11 +135,11 @@ func (d *decision) giveFloor(c GiveFloor) error {
 	if err := d.requireChairOfRunningItem(c, c.Item); err != nil {
 		return err
 	}
-	content := d.s.Contents[c.Item]
+	content := d.state.Contents[c.Item]
 	switch {
-	case d.s.Phase != Open:
-		return refuse(BadState, string(d.s.Phase))
-	case !d.s.MaySee(c.To, c.Item) || !d.s.maySpeak(c.To, c.Item):
+	case d.state.Phase != Open:
+		return refuse(BadState, string(d.state.Phase))
+	case !d.state.MaySee(c.To, c.Item) || !d.state.maySpeak(c.To, c.Item):
 		return refuse(NotFound, "to")
 	case c.Seconds < 0 || c.Seconds > floor.MaxSeconds:
 		return refuse(Invalid, "seconds")
@@ -163,7 +163,7 @@ func (d *decision) limitSpeech(c LimitSpeech) error {
 	if err := d.requireChairOfRunningItem(c, c.Item); err != nil {
 		return err
 	}
-	speech := d.s.Contents[c.Item].Floor.Speech
+	speech := d.state.Contents[c.Item].Floor.Speech
 	switch {
 	case c.Seconds < 0 || c.Seconds > floor.MaxSeconds:
 		return refuse(Invalid, "seconds")
@@ -179,12 +179,12 @@ func (d *decision) endSpeech(c EndSpeech) error {
 	if err := d.requireRunningItem(c.Item); err != nil {
 		return err
 	}
-	if c.Person != d.a.Person {
+	if c.Person != d.actor.Person {
 		if err := d.requireChair(c); err != nil {
 			return err
 		}
 	}
-	if c.Person != "" && d.s.Contents[c.Item].Floor.Speech.Person == c.Person {
+	if c.Person != "" && d.state.Contents[c.Item].Floor.Speech.Person == c.Person {
 		d.emit(c.Item, SpeechEnded{})
 	}
 	return nil
@@ -201,9 +201,9 @@ func (s State) maySpeak(who PersonID, id ItemID) bool {
 func (d *decision) speakerComparator(by floor.Sorting) func(a, b PersonID) int {
 	switch by {
 	case floor.ByPrecedence:
-		return func(a, b PersonID) int { return cmp.Compare(d.s.People[a].Order, d.s.People[b].Order) }
+		return func(a, b PersonID) int { return cmp.Compare(d.state.People[a].Order, d.state.People[b].Order) }
 	case floor.ByLeastSpoken:
-		spoken := d.s.SpeakingStats(d.at)
+		spoken := d.state.SpeakingStats(d.now)
 		return func(a, b PersonID) int { return cmp.Compare(spoken[a].Times, spoken[b].Times) }
 	}
 	return func(PersonID, PersonID) int { return 0 }
@@ -216,7 +216,7 @@ func (d *decision) reconcileFloors() {
 	if !slices.ContainsFunc(d.events, mayAffectFloor) {
 		return
 	}
-	after := d.s
+	after := d.state
 	for _, e := range d.events {
 		after = Apply(after, e)
 	}
@@ -240,7 +240,7 @@ func (d *decision) reconcileFloors() {
 	}
 }
 
-// mayAffectFloor reports whether the event can cost someone the floor.
+// mayAffectFloor reports whether the event can end someone's speech or cancel their request to speak.
 func mayAffectFloor(e Event) bool {
 	switch e.Body.(type) {
 	case ItemStateSet, SittingPaused, SittingEnded, MeetingClosed, ParticipantSet, ParticipantRemoved, AudienceSet:

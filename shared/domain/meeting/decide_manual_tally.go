@@ -13,7 +13,7 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 	if err := d.requireMayPrepareVote(c, c.Item); err != nil {
 		return err
 	}
-	v, ok := d.s.Contents[c.Item].FindVote(c.Vote)
+	v, ok := d.state.Contents[c.Item].FindVote(c.Vote)
 	if !ok {
 		return refuse(NotFound, "vote")
 	}
@@ -29,7 +29,7 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 			return err
 		}
 	}
-	roll := d.s.buildRoll(c.Item, v.Plan, c.Absent)
+	roll := d.state.buildRoll(c.Item, v.Plan, c.Absent)
 	if len(roll.Voters) == 0 {
 		return refuse(NotFound, "voters")
 	}
@@ -37,7 +37,7 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 	if err != nil {
 		return err
 	}
-	if sealed := d.s.Sealed[c.Item].Votes[c.Vote]; again && sealed.Counted && sealed.Result.Equal(result) {
+	if sealed := d.state.Sealed[c.Item].Votes[c.Vote]; again && sealed.Counted && sealed.Result.Equal(result) {
 		return nil
 	}
 	d.emit(c.Item, VoteOpened{Vote: c.Vote, Roll: roll, About: d.resolveVersion(c.Item, v.Plan.About)})
@@ -48,11 +48,11 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 	return nil
 }
 
-func tallyManual(p poll.Poll, roll poll.Roll, f poll.ManualTally) (poll.Result, error) {
-	if what := f.Check(p, roll); what != "" {
+func tallyManual(p poll.Poll, roll poll.Roll, tally poll.ManualTally) (poll.Result, error) {
+	if what := tally.Check(p, roll); what != "" {
 		return poll.Result{}, refuse(Invalid, what)
 	}
-	return poll.Tally(p, roll, poll.Votes{Manual: &f}), nil
+	return poll.Tally(p, roll, poll.Votes{Manual: &tally}), nil
 }
 
 // correctManualTally lets the chair correct a manual tally. An electronic vote cannot be corrected; it must be
@@ -65,7 +65,7 @@ func (d *decision) correctManualTally(c CorrectManualTally) error {
 	if v.State != Announced || v.Cause != ClosedByManualTally {
 		return refuse(BadState, string(v.State))
 	}
-	if len(v.Corrected) >= maxCorrections {
+	if len(v.Corrections) >= maxCorrections {
 		return refuse(TooMany, "corrections")
 	}
 	reason, ok := text.CleanParagraphs(c.Reason, 0, MaxReason)

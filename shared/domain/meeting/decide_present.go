@@ -32,11 +32,11 @@ func (d *decision) requireRunningItem(id ItemID) error {
 	if _, err := d.visibleItem(id); err != nil {
 		return err
 	}
-	if d.s.Current != id {
+	if d.state.Current != id {
 		return refuse(BadState, "item is not running")
 	}
-	if !d.s.inSitting() {
-		return refuse(BadState, string(d.s.Phase))
+	if !d.state.inSitting() {
+		return refuse(BadState, string(d.state.Phase))
 	}
 	return nil
 }
@@ -45,13 +45,13 @@ func (d *decision) givePresenter(c GivePresenter) error {
 	if err := d.requireRunningItem(c.Item); err != nil {
 		return err
 	}
-	presenter := d.s.Contents[c.Item].Presenter
-	if d.a.Person != presenter {
+	presenter := d.state.Contents[c.Item].Presenter
+	if d.actor.Person != presenter {
 		if err := d.requireChair(c); err != nil {
 			return err
 		}
 	}
-	if !d.s.MaySee(c.To, c.Item) || d.s.IsProjector(c.To) {
+	if !d.state.MaySee(c.To, c.Item) || d.state.IsProjector(c.To) {
 		return refuse(NotFound, "to")
 	}
 	if presenter != c.To {
@@ -64,14 +64,14 @@ func (d *decision) requestPresenter(c RequestPresenter) error {
 	if err := d.requireRunningItem(c.Item); err != nil {
 		return err
 	}
-	if d.s.IsProjector(d.a.Person) {
+	if d.state.IsProjector(d.actor.Person) {
 		return refuse(NotAllowed, c.Kind())
 	}
-	content := d.s.Contents[c.Item]
-	if content.Presenter == d.a.Person || slices.Contains(content.PresenterRequests, d.a.Person) {
+	content := d.state.Contents[c.Item]
+	if content.Presenter == d.actor.Person || slices.Contains(content.PresenterRequests, d.actor.Person) {
 		return nil
 	}
-	d.emit(c.Item, PresenterRequested{d.a.Person})
+	d.emit(c.Item, PresenterRequested{d.actor.Person})
 	return nil
 }
 
@@ -79,12 +79,12 @@ func (d *decision) cancelPresenterRequest(c CancelPresenterRequest) error {
 	if err := d.requireRunningItem(c.Item); err != nil {
 		return err
 	}
-	if c.Person != d.a.Person {
+	if c.Person != d.actor.Person {
 		if err := d.requireChair(c); err != nil {
 			return err
 		}
 	}
-	if slices.Contains(d.s.Contents[c.Item].PresenterRequests, c.Person) {
+	if slices.Contains(d.state.Contents[c.Item].PresenterRequests, c.Person) {
 		d.emit(c.Item, PresenterRequestCancelled{c.Person})
 	}
 	return nil
@@ -96,9 +96,9 @@ func (d *decision) showPage(c ShowPage) error {
 	if err := d.requireRunningItem(c.Item); err != nil {
 		return err
 	}
-	content := d.s.Contents[c.Item]
-	if content.Presenter != d.a.Person {
-		onBehalf, ok := d.s.chairAuthority(d.a.Person)
+	content := d.state.Contents[c.Item]
+	if content.Presenter != d.actor.Person {
+		onBehalf, ok := d.state.chairAuthority(d.actor.Person)
 		if !ok || onBehalf == "" || content.Presenter != onBehalf {
 			return refuse(NotAllowed, c.Kind())
 		}

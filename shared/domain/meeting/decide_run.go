@@ -44,7 +44,7 @@ func (d *decision) decideSitting(c Command) error {
 
 // requireChair checks that the actor may give the chair's commands and records on whose behalf.
 func (d *decision) requireChair(c Command) error {
-	onBehalf, ok := d.s.chairAuthority(d.a.Person)
+	onBehalf, ok := d.state.chairAuthority(d.actor.Person)
 	if !ok {
 		return refuse(NotAllowed, c.Kind())
 	}
@@ -53,48 +53,48 @@ func (d *decision) requireChair(c Command) error {
 }
 
 func (d *decision) changePhase(from, to Phase, b Body) error {
-	switch d.s.Phase {
+	switch d.state.Phase {
 	case to:
 		return nil
 	case from:
 		d.emit("", b)
 		return nil
 	}
-	return refuse(BadState, string(d.s.Phase))
+	return refuse(BadState, string(d.state.Phase))
 }
 
-// openSitting is allowed for anyone with the Chair role and for a secretary acting for the chair.
+// openSitting starts a sitting. Anyone with the Chair role, or a secretary acting for the chair, may do so.
 func (d *decision) openSitting(c OpenSitting) error {
-	me := d.s.People[d.a.Person]
-	instructed, acting := d.s.chairAuthority(d.a.Person)
+	me := d.state.People[d.actor.Person]
+	instructed, acting := d.state.chairAuthority(d.actor.Person)
 	if !me.Has(Chair) && !acting {
 		return refuse(NotAllowed, c.Kind())
 	}
-	if d.s.inSitting() {
+	if d.state.inSitting() {
 		return nil
 	}
-	if d.s.Phase == Draft {
+	if d.state.Phase == Draft {
 		return refuse(BadState, string(Draft))
 	}
 	to := c.Presiding
 	if to == "" && me.Has(Chair) {
-		to = d.a.Person
+		to = d.actor.Person
 	}
-	if to == "" && d.s.People[d.s.Presiding].Has(Chair) {
-		to = d.s.Presiding
+	if to == "" && d.state.People[d.state.Presiding].Has(Chair) {
+		to = d.state.Presiding
 	}
 	if to == "" {
-		to = d.s.firstChair()
+		to = d.state.firstChair()
 	}
-	if to == "" || !d.s.People[to].Has(Chair) {
+	if to == "" || !d.state.People[to].Has(Chair) {
 		return refuse(NoChair, "presiding")
 	}
-	if to != d.a.Person && (instructed != "" || acting && len(d.s.Sittings) == 0 && !slices.Contains(d.s.Covering, d.a.Person)) {
+	if to != d.actor.Person && (instructed != "" || acting && len(d.state.Sittings) == 0 && !slices.Contains(d.state.ActingWithoutConsent, d.actor.Person)) {
 		d.onBehalf = to
 	}
 	e := SittingStarted{Presiding: to, Rule: c.Rule}
 	if c.Rule.Set != "" {
-		e.Quorum = d.s.QuorumOf(d.s.recentAttendance(d.at).With(attendance.Entry{As: attendance.Present}, to), c.Rule)
+		e.Quorum = d.state.QuorumOf(d.state.recentAttendance(d.now).With(attendance.Entry{As: attendance.Present}, to), c.Rule)
 	}
 	d.emit("", e)
 	return nil
@@ -102,77 +102,77 @@ func (d *decision) openSitting(c OpenSitting) error {
 
 // isOtherSitting reports whether the number names a sitting other than the latest.
 func (d *decision) isOtherSitting(sitting int) bool {
-	return sitting != 0 && sitting != len(d.s.Sittings)
+	return sitting != 0 && sitting != len(d.state.Sittings)
 }
 
 func (d *decision) endSitting(c EndSitting) error {
 	switch {
-	case d.s.Phase == Adjourned, d.s.Phase == Published && c.Undo, d.isOtherSitting(c.Sitting):
+	case d.state.Phase == Adjourned, d.state.Phase == Published && c.Undo, d.isOtherSitting(c.Sitting):
 		return nil
-	case !d.s.inSitting():
-		return refuse(BadState, string(d.s.Phase))
-	case c.Undo && !d.s.canUndoOpening(d.at):
+	case !d.state.inSitting():
+		return refuse(BadState, string(d.state.Phase))
+	case c.Undo && !d.state.canUndoOpening(d.now):
 		return refuse(BadState, "the sitting has begun")
 	}
-	if err := d.checkVotesFinished(d.s.Current, false); err != nil {
+	if err := d.checkVotesFinished(d.state.Current, false); err != nil {
 		return err
 	}
-	d.suspendRunning()
+	d.suspendRunningItem()
 	d.emit("", SittingEnded{c.Undo})
 	return nil
 }
 
 func (d *decision) close() error {
-	if d.s.Phase == Draft || d.s.Phase == Published {
-		return refuse(BadState, string(d.s.Phase))
+	if d.state.Phase == Draft || d.state.Phase == Published {
+		return refuse(BadState, string(d.state.Phase))
 	}
-	for _, id := range d.s.Agenda {
+	for _, id := range d.state.Agenda {
 		if err := cmp.Or(d.checkVotesFinished(id, false), d.checkVotesFinished(id, true)); err != nil {
 			return err
 		}
 	}
-	if d.s.Current != "" {
-		d.emit("", ItemStateSet{d.s.Current, Done})
-		d.finishParent(d.s.Current, "")
+	if d.state.Current != "" {
+		d.emit("", ItemStateSet{d.state.Current, Done})
+		d.finishParent(d.state.Current, "")
 	}
 	d.emit("", MeetingClosed{})
 	return nil
 }
 
-func (d *decision) suspendRunning() {
-	if d.s.Current != "" {
-		d.emit("", ItemStateSet{d.s.Current, Suspended})
+func (d *decision) suspendRunningItem() {
+	if d.state.Current != "" {
+		d.emit("", ItemStateSet{d.state.Current, Suspended})
 	}
 }
 
-// passChair is allowed for the current chair, the new chair or a secretary. It is recorded on the chair's behalf only
-// if the actor is authorized to act for the chair.
+// passChair changes who presides. The current chair, the new chair or a secretary may do so. The change is recorded on
+// the chair's behalf only if the actor is authorized to act for the chair.
 func (d *decision) passChair(c PassChair) error {
-	me := d.s.People[d.a.Person]
-	onBehalf, chairs := d.s.chairAuthority(d.a.Person)
-	if !chairs && !me.Has(Secretary) && (c.To != d.a.Person || !me.Has(Chair)) {
+	me := d.state.People[d.actor.Person]
+	onBehalf, chairs := d.state.chairAuthority(d.actor.Person)
+	if !chairs && !me.Has(Secretary) && (c.To != d.actor.Person || !me.Has(Chair)) {
 		return refuse(NotAllowed, c.Kind())
 	}
-	if !d.s.inSitting() {
-		return refuse(BadState, string(d.s.Phase))
+	if !d.state.inSitting() {
+		return refuse(BadState, string(d.state.Phase))
 	}
-	if !d.s.People[c.To].Has(Chair) {
+	if !d.state.People[c.To].Has(Chair) {
 		return refuse(NoChair, "to")
 	}
-	if d.s.Presiding == c.To {
+	if d.state.Presiding == c.To {
 		return nil
 	}
-	if c.ExpectedChair != "" && c.ExpectedChair != d.s.Presiding {
+	if c.ExpectedChair != "" && c.ExpectedChair != d.state.Presiding {
 		return refuse(BadState, "somebody else presides by now")
 	}
-	if d.a.Person != c.To {
+	if d.actor.Person != c.To {
 		d.onBehalf = onBehalf
 	}
 	// If the old chair was presenting, the new chair takes over. Any other presenter continues.
-	if cur := d.s.Current; cur != "" && d.s.Contents[cur].Presenter == d.s.Presiding && d.s.MaySee(c.To, cur) {
+	if cur := d.state.Current; cur != "" && d.state.Contents[cur].Presenter == d.state.Presiding && d.state.MaySee(c.To, cur) {
 		d.emit(cur, PresenterSet{c.To})
 	}
-	for _, who := range d.s.Covering {
+	for _, who := range d.state.ActingWithoutConsent {
 		d.emit("", ActingEnded{who}) // the new chair can be asked for consent
 	}
 	d.emit("", ChairPassed{c.To})
@@ -183,8 +183,8 @@ func (d *decision) setItemState(c SetItemState) error {
 	if !text.ValidID(string(c.Item)) {
 		return refuse(Invalid, "item")
 	}
-	// The chair runs the whole agenda, including items they may not read.
-	item, ok := d.s.Items[c.Item]
+	// Visibility is not checked here: the chair may change the state of any item, even one they may not read.
+	item, ok := d.state.Items[c.Item]
 	if !ok {
 		return refuse(NotFound, "item")
 	}
@@ -218,8 +218,8 @@ func (d *decision) setItemState(c SetItemState) error {
 	case Done:
 		d.finishParent(c.Item, "")
 	case Waiting:
-		for _, id := range d.s.Children(c.Item) {
-			if d.s.Items[id].State == item.State {
+		for _, id := range d.state.Children(c.Item) {
+			if d.state.Items[id].State == item.State {
 				d.emit("", ItemStateSet{id, Waiting})
 			}
 		}
@@ -229,12 +229,12 @@ func (d *decision) setItemState(c SetItemState) error {
 
 // isStale reports whether the command was based on a state that has since changed.
 func (d *decision) isStale(c SetItemState, item AgendaItem) bool {
-	another := c.To == Running && d.s.Current != "" && d.s.Current != c.ExpectedCurrent
+	another := c.To == Running && d.state.Current != "" && d.state.Current != c.ExpectedCurrent
 	return c.ExpectedState != "" && (c.ExpectedState != item.State || another)
 }
 
 func (d *decision) postponeOrWithdraw(c SetItemState, item AgendaItem) error {
-	if d.s.Phase == Draft {
+	if d.state.Phase == Draft {
 		return refuse(BadState, string(Draft))
 	}
 	if item.State == Done {
@@ -253,15 +253,15 @@ func (d *decision) postponeOrWithdraw(c SetItemState, item AgendaItem) error {
 // startItem starts or restarts an item. The running item ends, the chair becomes the presenter if there is none, and
 // the first page of the first document is shown.
 func (d *decision) startItem(c SetItemState) error {
-	if d.s.Phase != Open {
-		return refuse(BadState, string(d.s.Phase))
+	if d.state.Phase != Open {
+		return refuse(BadState, string(d.state.Phase))
 	}
-	if cur := d.s.Current; cur != "" {
+	if cur := d.state.Current; cur != "" {
 		if err := d.checkVotesFinished(cur, false); err != nil {
 			return err
 		}
 		previous := c.Previous
-		if previous == "" && d.s.Items[c.Item].Parent == cur {
+		if previous == "" && d.state.Items[c.Item].Parent == cur {
 			previous = Suspended // the parent continues through its sub-items
 		}
 		switch previous {
@@ -275,10 +275,10 @@ func (d *decision) startItem(c SetItemState) error {
 		}
 	}
 	d.emit("", ItemStateSet{c.Item, Running})
-	content, known := d.s.Contents[c.Item]
-	if !d.s.MaySee(content.Presenter, c.Item) || d.s.IsProjector(content.Presenter) || d.s.isPresenterFormerChair(content) {
-		if d.s.MaySee(d.s.Presiding, c.Item) {
-			d.emit(c.Item, PresenterSet{d.s.Presiding})
+	content, known := d.state.Contents[c.Item]
+	if !d.state.MaySee(content.Presenter, c.Item) || d.state.IsProjector(content.Presenter) || d.state.isPresenterFormerChair(content) {
+		if d.state.MaySee(d.state.Presiding, c.Item) {
+			d.emit(c.Item, PresenterSet{d.state.Presiding})
 		}
 	}
 	if known && content.Shown.Page == 0 && len(content.Documents) > 0 {

@@ -13,11 +13,11 @@ func (d *decision) checkPlacement(parent, id, before ItemID) error {
 		if _, err := d.visibleItem(parent); err != nil {
 			return refuse(NotFound, "parent")
 		}
-		if !d.s.canBeParent(parent, id) {
+		if !d.state.canBeParent(parent, id) {
 			return refuse(Invalid, "parent")
 		}
 	}
-	if before != "" && (!slices.Contains(d.s.Agenda, before) || parent != "" && d.s.Items[before].Parent != parent) {
+	if before != "" && (!slices.Contains(d.state.Agenda, before) || parent != "" && d.state.Items[before].Parent != parent) {
 		return refuse(NotFound, "before")
 	}
 	return nil
@@ -26,15 +26,15 @@ func (d *decision) checkPlacement(parent, id, before ItemID) error {
 // insertedNumber returns the number for an item added after publication: "7a" after 7, then "7b"; "0a" at the front;
 // "7.1a" after 7.1. An item at the end gets the next free number. It returns "" if no letter is left.
 func (d *decision) insertedNumber(parent, before ItemID) string {
-	siblings, prefix := d.s.siblings(parent), ""
+	siblings, prefix := d.state.siblings(parent), ""
 	if parent != "" {
-		prefix = d.s.Number(parent) + "."
-	} else if p := d.s.Items[before].Parent; p != "" {
+		prefix = d.state.Number(parent) + "."
+	} else if p := d.state.Items[before].Parent; p != "" {
 		before = p
 	}
 	at := slices.Index(siblings, before)
-	taken := make(map[string]bool, len(d.s.Items))
-	for _, n := range d.s.Numbers() {
+	taken := make(map[string]bool, len(d.state.Items))
+	for _, n := range d.state.Numbers() {
 		taken[n] = true
 	}
 	if before == "" || at < 0 {
@@ -46,7 +46,7 @@ func (d *decision) insertedNumber(parent, before ItemID) string {
 	}
 	base := prefix + "0"
 	if at > 0 {
-		base = strings.TrimRight(d.s.Number(siblings[at-1]), "abcdefghijklmnopqrstuvwxyz")
+		base = strings.TrimRight(d.state.Number(siblings[at-1]), "abcdefghijklmnopqrstuvwxyz")
 	}
 	for c := 'a'; c <= 'z'; c++ {
 		if s := base + string(c); !taken[s] {
@@ -56,11 +56,11 @@ func (d *decision) insertedNumber(parent, before ItemID) string {
 	return ""
 }
 
-// limitToParent limits a sub-item's audience to that of its restricted parent, unless wider is set. Naming anyone
+// limitToParent limits a sub-item's audience to that of its restricted parent, unless allowWider is set. Naming anyone
 // outside that audience is refused.
-func (d *decision) limitToParent(parent ItemID, wider, restricted bool, audience []PersonID) (bool, []PersonID, error) {
-	p := d.s.Items[parent]
-	if parent == "" || wider || !p.Restricted {
+func (d *decision) limitToParent(parent ItemID, allowWider, restricted bool, audience []PersonID) (bool, []PersonID, error) {
+	p := d.state.Items[parent]
+	if parent == "" || allowWider || !p.Restricted {
 		return restricted, audience, nil
 	}
 	for _, who := range audience {
@@ -110,13 +110,13 @@ func (d *decision) moveItem(c MoveItem) error {
 	if err := d.checkPlacement(c.Parent, c.ID, c.Before); err != nil {
 		return err
 	}
-	if c.Parent == item.Parent && slices.Equal(d.s.agendaWith(c.ID, c.Parent, c.Before), d.s.Agenda) {
+	if c.Parent == item.Parent && slices.Equal(d.state.agendaWith(c.ID, c.Parent, c.Before), d.state.Agenda) {
 		return nil
 	}
-	if c.Parent != item.Parent && d.s.Phase != Draft {
+	if c.Parent != item.Parent && d.state.Phase != Draft {
 		return refuse(BadState, "numbers are fixed")
 	}
-	if p := d.s.Items[c.Parent]; c.Parent != "" && c.Parent != item.Parent && p.Restricted {
+	if p := d.state.Items[c.Parent]; c.Parent != "" && c.Parent != item.Parent && p.Restricted {
 		if err := d.narrowAudience(item, p.Audience); err != nil {
 			return err
 		}
@@ -127,16 +127,16 @@ func (d *decision) moveItem(c MoveItem) error {
 
 // removeItem removes an item and its sub-items from a draft.
 func (d *decision) removeItem(c RemoveItem) error {
-	if _, ok := d.s.Items[c.ID]; !ok {
+	if _, ok := d.state.Items[c.ID]; !ok {
 		return nil
 	}
 	if _, err := d.visibleItem(c.ID); err != nil {
 		return err
 	}
-	if d.s.Phase != Draft {
+	if d.state.Phase != Draft {
 		return refuse(BadState, "published items are withdrawn")
 	}
-	for _, id := range d.s.Children(c.ID) {
+	for _, id := range d.state.Children(c.ID) {
 		if _, err := d.visibleItem(id); err != nil {
 			return refuse(InUse, "children")
 		}
@@ -148,17 +148,17 @@ func (d *decision) removeItem(c RemoveItem) error {
 
 // restoreItem restores an item that was removed from the draft, with its former audience.
 func (d *decision) restoreItem(c RestoreItem) error {
-	if _, ok := d.s.Items[c.ID]; ok {
+	if _, ok := d.state.Items[c.ID]; ok {
 		return nil
 	}
-	item, ok := d.s.findRemoved(c.ID)
-	if !ok || item.Restricted && !slices.Contains(item.Audience, d.a.Person) {
+	item, ok := d.state.findRemoved(c.ID)
+	if !ok || item.Restricted && !slices.Contains(item.Audience, d.actor.Person) {
 		return refuse(NotFound, "item")
 	}
-	if d.s.Phase != Draft {
-		return refuse(BadState, string(d.s.Phase))
+	if d.state.Phase != Draft {
+		return refuse(BadState, string(d.state.Phase))
 	}
-	if len(d.s.Items) >= MaxItems {
+	if len(d.state.Items) >= MaxItems {
 		return refuse(TooMany, "items")
 	}
 	if err := d.checkPlacement(c.Parent, c.ID, c.Before); err != nil {
@@ -166,20 +166,20 @@ func (d *decision) restoreItem(c RestoreItem) error {
 	}
 	d.emit("", ItemAdded{ID: c.ID, Parent: c.Parent, Before: c.Before, Type: item.Kind, Details: item.Details, Minutes: item.Minutes,
 		Restricted: item.Restricted, Audience: item.Audience, Wider: item.Wider && c.Parent != ""})
-	if p := d.s.Items[c.Parent]; c.Parent != "" && p.Restricted {
+	if p := d.state.Items[c.Parent]; c.Parent != "" && p.Restricted {
 		return d.narrowAudience(item, p.Audience)
 	}
 	return nil
 }
 
 // finishParent marks a suspended parent as done when its last sub-item ends and the meeting moves on to another item.
-func (d *decision) finishParent(cur, next ItemID) {
-	p := d.s.Items[cur].Parent
-	if p == "" || next != "" && (next == p || d.s.Items[next].Parent == p) || d.s.Items[p].State != Suspended {
+func (d *decision) finishParent(current, next ItemID) {
+	p := d.state.Items[current].Parent
+	if p == "" || next != "" && (next == p || d.state.Items[next].Parent == p) || d.state.Items[p].State != Suspended {
 		return
 	}
-	for _, id := range d.s.Children(p) {
-		if id != cur && !d.s.Items[id].State.hasEnded() {
+	for _, id := range d.state.Children(p) {
+		if id != current && !d.state.Items[id].State.hasEnded() {
 			return
 		}
 	}
@@ -189,8 +189,8 @@ func (d *decision) finishParent(cur, next ItemID) {
 // postponeOrWithdrawTree postpones or withdraws an item together with its unfinished sub-items.
 func (d *decision) postponeOrWithdrawTree(c SetItemState, reason string) error {
 	all := []ItemID{c.Item}
-	for _, id := range d.s.Children(c.Item) {
-		if !d.s.Items[id].State.hasEnded() {
+	for _, id := range d.state.Children(c.Item) {
+		if !d.state.Items[id].State.hasEnded() {
 			all = append(all, id)
 		}
 	}
@@ -202,7 +202,7 @@ func (d *decision) postponeOrWithdrawTree(c SetItemState, reason string) error {
 	for _, id := range all {
 		d.emit("", ItemStateSet{id, c.To})
 		d.emit(id, ItemReasonSet{reason})
-		d.cancelPrepared(id, reason)
+		d.cancelPreparedVotes(id, reason)
 	}
 	return nil
 }

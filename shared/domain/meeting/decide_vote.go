@@ -24,7 +24,7 @@ func (d *decision) decideVote(c Command) error {
 	case CorrectManualTally:
 		return d.correctManualTally(c)
 	case PoseVote:
-		return d.poseVote(c)
+		return d.showVoteQuestion(c)
 	case OpenVote:
 		return d.openVote(c)
 	default:
@@ -37,7 +37,7 @@ func (d *decision) requireMayPrepareVote(c Command, item ItemID) error {
 	if _, err := d.visibleItem(item); err != nil {
 		return err
 	}
-	if d.s.People[d.a.Person].Has(Secretary) {
+	if d.state.People[d.actor.Person].Has(Secretary) {
 		return nil
 	}
 	return d.requireChair(c)
@@ -48,11 +48,11 @@ func (d *decision) requireMayRunVote(c Command, item ItemID, id VoteID) (Voting,
 	if _, err := d.visibleItem(item); err != nil {
 		return Voting{}, err
 	}
-	v, ok := d.s.Contents[item].FindVote(id)
+	v, ok := d.state.Contents[item].FindVote(id)
 	if !ok {
 		return v, refuse(NotFound, "vote")
 	}
-	if v.Plan.InAdvance && d.s.People[d.a.Person].Has(Secretary) {
+	if v.Plan.InAdvance && d.state.People[d.actor.Person].Has(Secretary) {
 		return v, nil
 	}
 	return v, d.requireChair(c)
@@ -65,14 +65,14 @@ func (d *decision) prepareVote(c PrepareVote) error {
 	if !text.ValidID(string(c.Vote)) {
 		return refuse(Invalid, "vote")
 	}
-	if i := d.s.Items[c.Item]; i.State == Postponed || i.State == Withdrawn {
+	if i := d.state.Items[c.Item]; i.State == Postponed || i.State == Withdrawn {
 		return refuse(BadState, string(i.State))
 	}
 	plan, err := d.cleanPlan(c.Item, c.Plan)
 	if err != nil {
 		return err
 	}
-	content := d.s.Contents[c.Item]
+	content := d.state.Contents[c.Item]
 	if v, ok := content.FindVote(c.Vote); ok {
 		if v.Plan.equal(plan) {
 			return nil
@@ -99,7 +99,7 @@ func (d *decision) cleanPlan(item ItemID, p VotePlan) (VotePlan, error) {
 	if p.Poll, what = p.Poll.Normalize(); what != "" {
 		return p, refuse(Invalid, what)
 	}
-	if err := d.checkAbout(item, p.About); err != nil {
+	if err := d.checkVotePageRef(item, p.About); err != nil {
 		return p, err
 	}
 	if err := d.checkElectors(p); err != nil {
@@ -124,26 +124,26 @@ func (d *decision) checkElectors(p VotePlan) error {
 		return refuse(Invalid, "named")
 	}
 	for _, who := range p.Named {
-		if _, ok := d.s.People[who]; !ok {
+		if _, ok := d.state.People[who]; !ok {
 			return refuse(NotFound, "named")
 		}
 	}
 	return nil
 }
 
-func (d *decision) checkAbout(item ItemID, at PageRef) error {
-	if at == (PageRef{}) {
+func (d *decision) checkVotePageRef(item ItemID, ref PageRef) error {
+	if ref == (PageRef{}) {
 		return nil
 	}
-	doc, ok := d.s.Contents[item].Document(at.Document)
+	doc, ok := d.state.Contents[item].Document(ref.Document)
 	if !ok {
 		return refuse(NotFound, "document")
 	}
-	v, ok := doc.Version(at.Version)
+	v, ok := doc.Version(ref.Version)
 	if !ok {
 		return refuse(NotFound, "version")
 	}
-	if at.Page < 0 || at.Page > v.Pages {
+	if ref.Page < 0 || ref.Page > v.Pages {
 		return refuse(Invalid, "page")
 	}
 	return nil
@@ -153,7 +153,7 @@ func (d *decision) removeVote(c RemoveVote) error {
 	if err := d.requireMayPrepareVote(c, c.Item); err != nil {
 		return err
 	}
-	v, ok := d.s.Contents[c.Item].FindVote(c.Vote)
+	v, ok := d.state.Contents[c.Item].FindVote(c.Vote)
 	if !ok {
 		return nil
 	}
@@ -169,7 +169,7 @@ func (d *decision) repeatVote(c RepeatVote) error {
 	if err := d.requireMayPrepareVote(c, c.Item); err != nil {
 		return err
 	}
-	content := d.s.Contents[c.Item]
+	content := d.state.Contents[c.Item]
 	v, ok := content.FindVote(c.Vote)
 	if !ok {
 		return refuse(NotFound, "vote")
@@ -201,21 +201,21 @@ func (d *decision) repeatVote(c RepeatVote) error {
 // checkVoteCanOpen checks that the vote can be posed or opened now.
 func (d *decision) checkVoteCanOpen(item ItemID, v Voting) error {
 	if v.Plan.InAdvance {
-		if d.s.Phase == Draft {
+		if d.state.Phase == Draft {
 			return refuse(BadState, string(Draft))
 		}
 	} else {
-		if d.s.Phase != Open {
-			return refuse(BadState, string(d.s.Phase))
+		if d.state.Phase != Open {
+			return refuse(BadState, string(d.state.Phase))
 		}
-		if d.s.Current != item {
+		if d.state.Current != item {
 			return refuse(BadState, "item is not running")
 		}
 	}
-	if _, ok := d.s.Contents[item].ActiveVote(); ok {
+	if _, ok := d.state.Contents[item].ActiveVote(); ok {
 		return refuse(InUse, "vote")
 	}
-	if !v.Plan.InAdvance && d.s.itemWithOpenRoomVote() != "" {
+	if !v.Plan.InAdvance && d.state.itemWithOpenRoomVote() != "" {
 		return refuse(InUse, "vote")
 	}
 	return nil
@@ -231,7 +231,7 @@ func (s State) itemWithOpenRoomVote() ItemID {
 	return ""
 }
 
-func (d *decision) poseVote(c PoseVote) error {
+func (d *decision) showVoteQuestion(c PoseVote) error {
 	v, err := d.requireMayRunVote(c, c.Item, c.Vote)
 	if err != nil || v.State == Posed {
 		return err
@@ -257,16 +257,16 @@ func (d *decision) openVote(c OpenVote) error {
 	if err := d.checkVoteCanOpen(c.Item, v); err != nil {
 		return err
 	}
-	if len(c.Absent) > MaxParticipants || len(c.Key) > maxVoteKey {
+	if len(c.Absent) > MaxParticipants || len(c.Key) > maxVoteKeyLen {
 		return refuse(Invalid, "absent, key")
 	}
-	e := VoteOpened{Vote: c.Vote, Roll: d.s.buildRoll(c.Item, v.Plan, c.Absent), About: d.resolveVersion(c.Item, v.Plan.About), Deadline: v.Plan.Until}
+	e := VoteOpened{Vote: c.Vote, Roll: d.state.buildRoll(c.Item, v.Plan, c.Absent), About: d.resolveVersion(c.Item, v.Plan.About), Deadline: v.Plan.Until}
 	if len(e.Roll.Voters) == 0 {
 		return refuse(NotFound, "voters")
 	}
 	if v.Plan.Seconds > 0 {
-		e.Deadline = d.at.Add(seconds(v.Plan.Seconds)).UTC()
-	} else if !e.Deadline.IsZero() && !d.at.Before(e.Deadline) {
+		e.Deadline = d.now.Add(seconds(v.Plan.Seconds)).UTC()
+	} else if !e.Deadline.IsZero() && !d.now.Before(e.Deadline) {
 		return refuse(BadState, "until")
 	}
 	if v.Plan.Poll.Mode == poll.Secret {
@@ -277,33 +277,33 @@ func (d *decision) openVote(c OpenVote) error {
 }
 
 // resolveVersion replaces version 0 in a page reference with the document's latest version.
-func (d *decision) resolveVersion(item ItemID, at PageRef) PageRef {
-	doc, _ := d.s.Contents[item].Document(at.Document)
-	if v, ok := doc.Version(at.Version); ok {
-		at.Version = v.Number
+func (d *decision) resolveVersion(item ItemID, ref PageRef) PageRef {
+	doc, _ := d.state.Contents[item].Document(ref.Document)
+	if v, ok := doc.Version(ref.Version); ok {
+		ref.Version = v.Number
 	}
-	return at
+	return ref
 }
 
 // requireMayCast returns the vote after checking that the person may cast a ballot in it now.
 func (d *decision) requireMayCast(item ItemID, id VoteID, who PersonID) (Voting, error) {
-	v, ok := d.s.Contents[item].FindVote(id)
+	v, ok := d.state.Contents[item].FindVote(id)
 	if !ok {
 		return v, refuse(NotFound, "vote")
 	}
 	if v.State != Polling {
 		return v, refuse(BadState, string(v.State))
 	}
-	if !v.Deadline.IsZero() && !d.at.Before(v.Deadline) && !v.Plan.WaitForOffline {
+	if !v.Deadline.IsZero() && !d.now.Before(v.Deadline) && !v.Plan.WaitForOffline {
 		return v, refuse(BadState, "late")
 	}
-	if !d.s.MayVote(who, item, v) {
+	if !d.state.MayVote(who, item, v) {
 		return v, refuse(NotAllowed, "roll")
 	}
 	return v, nil
 }
 
-func (d *decision) admit(item ItemID, v Voting, who PersonID) {
+func (d *decision) admitLateVoter(item ItemID, v Voting, who PersonID) {
 	if !v.Roll.MayVote(who) {
 		d.emit(item, VoterAdmitted{v.ID, who})
 	}
@@ -313,14 +313,14 @@ func (d *decision) castVote(c CastVote) error {
 	if _, err := d.visibleItem(c.Item); err != nil {
 		return err
 	}
-	who := d.a.Person
+	who := d.actor.Person
 	if c.Person != "" && c.Person != who {
-		if !d.s.People[who].Has(Secretary) {
+		if !d.state.People[who].Has(Secretary) {
 			return refuse(NotAllowed, "person")
 		}
 		who, d.onBehalf = c.Person, c.Person
 	}
-	v, ok := d.s.Contents[c.Item].FindVote(c.Vote)
+	v, ok := d.state.Contents[c.Item].FindVote(c.Vote)
 	if !ok {
 		return refuse(NotFound, "vote")
 	}
@@ -333,8 +333,8 @@ func (d *decision) castVote(c CastVote) error {
 	}
 	// Treat a repeated ballot as a no-op only if the actor may know it; otherwise they could guess another person's
 	// hidden choice.
-	knows := who == d.a.Person || v.Plan.Poll.Mode == poll.NamedLive || v.State == Announced
-	old, voted := d.s.Choice(c.Item, c.Vote, who)
+	knows := who == d.actor.Person || v.Plan.Poll.Mode == poll.NamedLive || v.State == Announced
+	old, voted := d.state.Choice(c.Item, c.Vote, who)
 	if voted && knows && old.Equal(ballot) {
 		return nil
 	}
@@ -344,7 +344,7 @@ func (d *decision) castVote(c CastVote) error {
 	if v.Voted.Has(who) && !v.Plan.Poll.AllowChanges {
 		return refuse(Exists, "ballot")
 	}
-	d.admit(c.Item, v, who)
+	d.admitLateVoter(c.Item, v, who)
 	if v.Plan.Poll.Mode == poll.NamedLive {
 		d.emit(c.Item, VoteCast{c.Vote, who, ballot})
 	} else {
@@ -361,16 +361,16 @@ func (d *decision) castVote(c CastVote) error {
 
 // autoClose closes a vote whose last ballot is among the events just decided.
 func (d *decision) autoClose(item ItemID, id VoteID) {
-	next := d.s
+	next := d.state
 	for _, e := range d.events {
 		next = Apply(next, e)
 	}
 	v, _ := next.Contents[item].FindVote(id)
 	// Attribute the closing to the server, not to the last voter.
-	by, onBehalf := d.a.Person, d.onBehalf
-	d.a.Person, d.onBehalf = "", ""
+	by, onBehalf := d.actor.Person, d.onBehalf
+	d.actor.Person, d.onBehalf = "", ""
 	d.closeVote(next, item, v, ClosedAllVoted)
-	d.a.Person, d.onBehalf = by, onBehalf
+	d.actor.Person, d.onBehalf = by, onBehalf
 }
 
 // takeBallot records that the actor takes part in a secret vote. Whether they then cast the ballot is not known.
@@ -378,16 +378,16 @@ func (d *decision) takeBallot(c TakeBallot) error {
 	if _, err := d.visibleItem(c.Item); err != nil {
 		return err
 	}
-	v, err := d.requireMayCast(c.Item, c.Vote, d.a.Person)
+	v, err := d.requireMayCast(c.Item, c.Vote, d.actor.Person)
 	if err != nil {
 		return err
 	}
 	if v.Plan.Poll.Mode != poll.Secret {
 		return refuse(Invalid, "mode")
 	}
-	if !v.Voted.Has(d.a.Person) {
-		d.admit(c.Item, v, d.a.Person)
-		d.emit(c.Item, VoterParticipated{c.Vote, d.a.Person})
+	if !v.Voted.Has(d.actor.Person) {
+		d.admitLateVoter(c.Item, v, d.actor.Person)
+		d.emit(c.Item, VoterParticipated{c.Vote, d.actor.Person})
 	}
 	return nil
 }

@@ -6,13 +6,13 @@ import (
 	"phonghop/shared/domain/attendance"
 )
 
-// departures returns who leaves the room according to the events so far: guests of the running item and people who
-// leave the sitting or are marked absent. Marking the current speaker absent is taken as a mistake.
-func (d *decision) departures() (out []PersonID) {
+// departingPeople returns who leaves the room according to the events so far: guests of the running item and people
+// who leave the sitting or are marked absent. Marking the current speaker absent is taken as a mistake.
+func (d *decision) departingPeople() (out []PersonID) {
 	for _, e := range d.events {
 		switch b := e.Body.(type) {
 		case GuestPresenceSet:
-			if b.ID == d.s.Current && b.As == attendance.Left {
+			if b.ID == d.state.Current && b.As == attendance.Left {
 				out = append(out, b.People...)
 			}
 		case PresenceRecorded:
@@ -20,7 +20,7 @@ func (d *decision) departures() (out []PersonID) {
 				out = append(out, b.People...)
 			}
 			if b.Sitting == 0 && b.As == attendance.Absent {
-				out = append(out, without(b.People, d.s.Contents[d.s.Current].Floor.Speech.Person)...)
+				out = append(out, without(b.People, d.state.Contents[d.state.Current].Floor.Speech.Person)...)
 			}
 		}
 	}
@@ -30,23 +30,23 @@ func (d *decision) departures() (out []PersonID) {
 // handleDepartures takes the floor, the request to speak and the presenter role in the running item from people who
 // leave.
 func (d *decision) handleDepartures() {
-	cur := d.s.Current
-	f := d.s.Contents[cur].Floor
-	for _, who := range d.departures() {
+	cur := d.state.Current
+	f := d.state.Contents[cur].Floor
+	for _, who := range d.departingPeople() {
 		if f.Speech.Person == who {
 			d.emit(cur, SpeechEnded{})
 		}
 		if f.QueuePosition(who) > 0 {
 			d.emit(cur, FloorRequestCancelled{who})
 		}
-		if who != d.s.Presiding {
-			d.returnPresenterToChair(d.s, who)
+		if who != d.state.Presiding {
+			d.returnPresenterToChair(d.state, who)
 		}
 	}
 	if !slices.ContainsFunc(d.events, mayAffectFloor) {
 		return
 	}
-	after := d.s
+	after := d.state
 	for _, e := range d.events {
 		after = Apply(after, e)
 	}
@@ -55,18 +55,18 @@ func (d *decision) handleDepartures() {
 	}
 }
 
-// returnPresenterToChair passes the presenter role in the running item from who to the chair and cancels who's request
-// to present. It uses s to check that the chair may see the item.
+// returnPresenterToChair passes the presenter role in the running item from who to the chair and cancels that person's
+// request to present. It uses s to check that the chair may see the item.
 func (d *decision) returnPresenterToChair(s State, who PersonID) {
-	cur := d.s.Current
-	if d.s.Contents[cur].Presenter == who {
-		to := d.s.Presiding
+	cur := d.state.Current
+	if d.state.Contents[cur].Presenter == who {
+		to := d.state.Presiding
 		if to == who || !s.MaySee(to, cur) {
 			to = ""
 		}
 		d.emit(cur, PresenterSet{to})
 	}
-	if slices.Contains(d.s.Contents[cur].PresenterRequests, who) {
+	if slices.Contains(d.state.Contents[cur].PresenterRequests, who) {
 		d.emit(cur, PresenterRequestCancelled{who})
 	}
 }

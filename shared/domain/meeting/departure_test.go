@@ -13,54 +13,54 @@ func TestLeavingEndsSpeechAndPresenting(t *testing.T) { // [E11]
 		who  meeting.PersonID
 		goes func(w *fixture)
 	}{
-		"a guest is dismissed": {invited, func(w *fixture) { w.must(t, chair, setGuestPresence("alpha", attendance.Left, invited)) }},
-		"all guests are":       {invited, func(w *fixture) { w.must(t, chair, setGuestPresence("alpha", attendance.Left)) }},
-		"a member leaves":      {member, func(w *fixture) { w.must(t, member, meeting.RecordPresence{As: attendance.Left}) }},
+		"a guest is dismissed": {invited, func(w *fixture) { w.mustDo(t, chair, setGuestPresence("alpha", attendance.Left, invited)) }},
+		"all guests are":       {invited, func(w *fixture) { w.mustDo(t, chair, setGuestPresence("alpha", attendance.Left)) }},
+		"a member leaves":      {member, func(w *fixture) { w.mustDo(t, member, meeting.RecordPresence{As: attendance.Left}) }},
 		"a secretary notes it": {member, func(w *fixture) {
-			w.must(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{member}, As: attendance.Present})
-			w.must(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{member}, As: attendance.Left})
+			w.mustDo(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{member}, As: attendance.Present})
+			w.mustDo(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{member}, As: attendance.Left})
 		}},
 	} {
 		w := newOpenMeeting(t)
-		w.must(t, secretary, setGuestPresence("alpha", attendance.Present))
-		w.must(t, c.who, meeting.RequestPresenter{Item: "alpha"})
-		w.must(t, chair, meeting.GiveFloor{Item: "alpha", To: c.who, Present: true})
-		w.must(t, delegate, requestFloor("", floor.NewPoint))
+		w.mustDo(t, secretary, setGuestPresence("alpha", attendance.Present))
+		w.mustDo(t, c.who, meeting.RequestPresenter{Item: "alpha"})
+		w.mustDo(t, chair, meeting.GiveFloor{Item: "alpha", To: c.who, Present: true})
+		w.mustDo(t, delegate, requestFloor("", floor.NewPoint))
 		c.goes(w)
-		a := w.s.Contents["alpha"]
+		a := w.state.Contents["alpha"]
 		if a.Floor.Speech.Person != "" || a.Presenter != chair || len(a.Floor.History) != 1 {
 			t.Errorf("%s: %q speaks and %q presents, %d speeches", name, a.Floor.Speech.Person, a.Presenter, len(a.Floor.History))
 		}
-		wantWaiting(t, w, delegate)
+		wantWaitingSpeakers(t, w, delegate)
 	}
 }
 
 func TestLeavingCancelsFloorRequest(t *testing.T) {
 	w := newMeetingWithSpeaker(t) // the member and the guest wait
-	w.must(t, secretary, setGuestPresence("alpha", attendance.Present))
-	w.must(t, invited, meeting.RequestPresenter{Item: "alpha"})
-	w.must(t, chair, setGuestPresence("alpha", attendance.Left))
-	wantWaiting(t, w, member)
-	if wishes := w.s.Contents["alpha"].PresenterRequests; len(wishes) != 0 {
+	w.mustDo(t, secretary, setGuestPresence("alpha", attendance.Present))
+	w.mustDo(t, invited, meeting.RequestPresenter{Item: "alpha"})
+	w.mustDo(t, chair, setGuestPresence("alpha", attendance.Left))
+	wantWaitingSpeakers(t, w, member)
+	if wishes := w.state.Contents["alpha"].PresenterRequests; len(wishes) != 0 {
 		t.Errorf("%v ask to present", wishes)
 	}
 	for _, as := range []attendance.Presence{attendance.Phone, attendance.Absent} { // the speaker is evidently not absent
-		w.must(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{delegate}, As: as})
-		wantWaiting(t, w, member)
-		if w.s.Contents["alpha"].Floor.Speech.Person != delegate {
+		w.mustDo(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{delegate}, As: as})
+		wantWaitingSpeakers(t, w, member)
+		if w.state.Contents["alpha"].Floor.Speech.Person != delegate {
 			t.Errorf("who is noted as %s lost the floor", as)
 		}
 	}
-	w.must(t, member, meeting.RecordPresence{As: attendance.Left})
-	wantWaiting(t, w)
+	w.mustDo(t, member, meeting.RecordPresence{As: attendance.Left})
+	wantWaitingSpeakers(t, w)
 }
 
 // A chair who has left stays the presenter until a new chair takes over.
 func TestPresenterRolePassesWithChair(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.must(t, chair, meeting.RecordPresence{As: attendance.Left})
-	w.must(t, vice, meeting.PassChair{To: vice})
-	if got := w.s.Contents["alpha"].Presenter; got != vice {
+	w.mustDo(t, chair, meeting.RecordPresence{As: attendance.Left})
+	w.mustDo(t, vice, meeting.PassChair{To: vice})
+	if got := w.state.Contents["alpha"].Presenter; got != vice {
 		t.Errorf("%q presents", got)
 	}
 }
@@ -72,27 +72,27 @@ func TestLosingAccessRevokesPresenter(t *testing.T) {
 		"not for the chair either":       meeting.SetAudience{ID: "alpha", Restricted: true, Audience: []meeting.PersonID{secretary, member}},
 	} {
 		w := newOpenMeeting(t)
-		w.must(t, chair, meeting.GivePresenter{Item: "alpha", To: invited})
-		w.must(t, secretary, change)
+		w.mustDo(t, chair, meeting.GivePresenter{Item: "alpha", To: invited})
+		w.mustDo(t, secretary, change)
 		want := chair
-		if !w.s.MaySee(chair, "alpha") {
+		if !w.state.MaySee(chair, "alpha") {
 			want = ""
 		}
-		if got := w.s.Contents["alpha"].Presenter; got != want {
+		if got := w.state.Contents["alpha"].Presenter; got != want {
 			t.Errorf("%s: %q presents, not %q", name, got, want)
 		}
 	}
 }
 
-// The morning's chair presented an item that continues under another chair in the afternoon.
+// If an item continues in a later sitting under another chair, the new chair replaces the old one as presenter.
 func TestNextSittingsChairBecomesPresenter(t *testing.T) {
 	for presenter, want := range map[meeting.PersonID]meeting.PersonID{chair: vice, member: member} {
 		w := newOpenMeeting(t)
-		w.must(t, chair, meeting.GivePresenter{Item: "alpha", To: presenter})
-		w.must(t, chair, meeting.EndSitting{})
-		w.must(t, vice, meeting.OpenSitting{})
-		w.must(t, vice, meeting.SetItemState{Item: "alpha", To: meeting.Running})
-		if got := w.s.Contents["alpha"].Presenter; got != want {
+		w.mustDo(t, chair, meeting.GivePresenter{Item: "alpha", To: presenter})
+		w.mustDo(t, chair, meeting.EndSitting{})
+		w.mustDo(t, vice, meeting.OpenSitting{})
+		w.mustDo(t, vice, meeting.SetItemState{Item: "alpha", To: meeting.Running})
+		if got := w.state.Contents["alpha"].Presenter; got != want {
 			t.Errorf("%q presented in the morning, %q in the afternoon, want %q", presenter, got, want)
 		}
 	}
@@ -100,14 +100,14 @@ func TestNextSittingsChairBecomesPresenter(t *testing.T) {
 
 func TestMarkingAbsentCancelsFloorRequest(t *testing.T) {
 	w := newMeetingWithSpeaker(t) // the member and the guest wait
-	w.must(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{member}, As: attendance.Phone})
-	wantWaiting(t, w, member, invited)
-	w.must(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{member}, As: attendance.Absent})
-	wantWaiting(t, w, invited)
+	w.mustDo(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{member}, As: attendance.Phone})
+	wantWaitingSpeakers(t, w, member, invited)
+	w.mustDo(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{member}, As: attendance.Absent})
+	wantWaitingSpeakers(t, w, invited)
 }
 
 func TestChairAndSpeakerArePresentWithoutCheckIn(t *testing.T) {
-	register := newMeetingWithSpeaker(t).s.EffectiveAttendance(0)
+	register := newMeetingWithSpeaker(t).state.EffectiveAttendance(0)
 	for who, want := range map[meeting.PersonID]attendance.Presence{chair: attendance.Present, delegate: attendance.Present, member: ""} {
 		if got := register.Latest(who).As; got != want {
 			t.Errorf("presence of %s = %q, want %q", who, got, want)

@@ -43,10 +43,10 @@ func (s State) applyDiscarded(e Event, b MeetingDiscarded) State {
 }
 
 func (d *decision) discard(c Discard) error {
-	if d.s.Phase != Draft {
-		return refuse(BadState, string(d.s.Phase))
+	if d.state.Phase != Draft {
+		return refuse(BadState, string(d.state.Phase))
 	}
-	if c.Undo == !d.s.IsDiscarded() {
+	if c.Undo == !d.state.IsDiscarded() {
 		return nil
 	}
 	if c.Undo {

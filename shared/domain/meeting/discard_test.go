@@ -12,33 +12,33 @@ import (
 func TestDiscardAndRestoreDraft(t *testing.T) { // [C36]
 	w := newDraftMeeting(t)
 	requestSubmissions(t, w)
-	before := w.s
+	before := w.state
 	for _, bad := range []string{"", " \n ", strings.Repeat("a", meeting.MaxReason+1), "\xff"} {
-		if _, err := meeting.Decide(w.s, actor(secretary), meeting.Discard{Reason: bad}, start); refusalCode(err) != meeting.Invalid {
+		if _, err := meeting.Decide(w.state, actor(secretary), meeting.Discard{Reason: bad}, start); refusalCode(err) != meeting.Invalid {
 			t.Errorf("%.10q is a reason: %v", bad, err)
 		}
 	}
-	w.must(t, typist, meeting.Discard{Reason: "Lập trùng với phiên họp tháng 11"})
-	if d := w.s.Discarded; !w.s.IsDiscarded() || d.By != typist || d.At.IsZero() || d.Reason != "Lập trùng với phiên họp tháng 11" {
+	w.mustDo(t, typist, meeting.Discard{Reason: "Lập trùng với phiên họp tháng 11"})
+	if d := w.state.Discarded; !w.state.IsDiscarded() || d.By != typist || d.At.IsZero() || d.Reason != "Lập trùng với phiên họp tháng 11" {
 		t.Errorf("deleted: %+v", d)
 	}
-	if w.s.AcceptsSubmissions("alpha") || !w.s.MaySeeMeeting(secretary) || w.s.MaySeeMeeting(chair) {
+	if w.state.AcceptsSubmissions("alpha") || !w.state.MaySeeMeeting(secretary) || w.state.MaySeeMeeting(chair) {
 		t.Error("documents are still handed in, or others see it")
 	}
-	for _, c := range append(samples(), inkSamples()...) {
+	for _, c := range append(sampleCommands(), inkSamples()...) {
 		switch c.(type) {
 		case meeting.Create, meeting.TakeOver, meeting.Discard:
 			continue
 		}
-		if _, err := meeting.Decide(w.s, actor(secretary), c, start); refusalCode(err) != meeting.BadState {
+		if _, err := meeting.Decide(w.state, actor(secretary), c, start); refusalCode(err) != meeting.BadState {
 			t.Errorf("%s in a deleted draft: %v", c.Kind(), err)
 		}
 	}
-	if events, err := meeting.Decide(w.s, actor(secretary), meeting.Discard{Reason: "Lần nữa"}, start); err != nil || len(events) > 0 {
+	if events, err := meeting.Decide(w.state, actor(secretary), meeting.Discard{Reason: "Lần nữa"}, start); err != nil || len(events) > 0 {
 		t.Errorf("deleted twice: %v, %v", events, err)
 	}
-	w.must(t, secretary, meeting.Discard{Undo: true})
-	if !reflect.DeepEqual(w.s, before) {
-		t.Errorf("it is not as it was:\n%+v\n%+v", w.s, before)
+	w.mustDo(t, secretary, meeting.Discard{Undo: true})
+	if !reflect.DeepEqual(w.state, before) {
+		t.Errorf("it is not as it was:\n%+v\n%+v", w.state, before)
 	}
 }

@@ -14,19 +14,19 @@ func TestReusedIDWithDifferentContentIsRefused(t *testing.T) { // [C11]
 		return meeting.AddItem{ID: "late", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: title}}
 	}
 	attach := func(content string) meeting.Command {
-		return meeting.AttachDocument{Item: "late", Document: "paper", Hash: hash(content), Name: "a.pdf", Pages: 1, Bytes: 9}
+		return meeting.AttachDocument{Item: "late", Document: "paper", Hash: fakeHash(content), Name: "a.pdf", Pages: 1, Bytes: 9}
 	}
 	create := func(title string) meeting.Command {
-		return meeting.Create{Description: meeting.Description{Title: title, Starts: w.s.Starts, Ends: w.s.Ends, Kind: w.s.Kind, Place: w.s.Place}}
+		return meeting.Create{Description: meeting.Description{Title: title, Starts: w.state.Starts, Ends: w.state.Ends, Kind: w.state.Kind, Place: w.state.Place}}
 	}
 	closed := meeting.AddItem{ID: "late", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Thêm"}, Restricted: true}
-	w.must(t, secretary, add("Thêm"))
-	w.must(t, secretary, attach("a"))
+	w.mustDo(t, secretary, add("Thêm"))
+	w.mustDo(t, secretary, attach("a"))
 	for what, c := range map[string]struct{ same, other meeting.Command }{
 		"item":            {add("Thêm"), add("Việc khác")},
 		"restricted item": {add("Thêm"), closed},
 		"document":        {attach("a"), attach("b")},
-		"meeting":         {create(w.s.Title), create("Phiên khác")},
+		"meeting":         {create(w.state.Title), create("Phiên khác")},
 	} {
 		if events, err := w.do(secretary, c.same); len(events) > 0 || err != nil {
 			t.Errorf("the same %s again: %d events, %v", what, len(events), err)

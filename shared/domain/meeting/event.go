@@ -117,7 +117,7 @@ type (
 	}
 	// ChairDisconnected records that nobody who may give the chair's commands is connected.
 	ChairDisconnected struct{}
-	// ChairReconnected records that such a person is connected again.
+	// ChairReconnected records that someone who may give the chair's commands is connected again.
 	ChairReconnected struct{}
 	// ActingAllowed records that a secretary may issue the chair's commands.
 	ActingAllowed struct {

@@ -15,15 +15,15 @@ import (
 // Decide and Apply are split into many partial type switches, so a linter cannot check them for missing cases.
 
 func TestDecideHandlesEveryCommand(t *testing.T) {
-	_, states := phases(t)
-	for _, c := range append(samples(), inkSamples()...) { // TestPermissionMatrix checks that every kind has a sample
+	_, states := statesByPhase(t)
+	for _, c := range append(sampleCommands(), inkSamples()...) { // TestPermissionMatrix checks that every kind has a sample
 		switch c.(type) {
 		case meeting.SaveReadingPosition, meeting.BookmarkPage, meeting.MarkMeetingSeen:
 			continue // decided on the private notes stream
 		}
 		for phase, s := range states {
 			for _, who := range []meeting.PersonID{secretary, chair} {
-				if outcome(s, who, c) == string(meeting.UnknownKind) {
+				if commandOutcome(s, who, c) == string(meeting.UnknownKind) {
 					t.Errorf("Decide has no case for %T (%s, phase %s)", c, who, phase)
 				}
 			}
@@ -52,7 +52,7 @@ func TestApplyHandlesEveryEvent(t *testing.T) {
 		}
 	}
 	for _, kind := range meeting.EventKinds() {
-		if typ := reflect.TypeOf(bodyOf(kind, sample)); !handled[typ.String()] {
+		if typ := reflect.TypeOf(bodyOf(kind, sampleValue)); !handled[typ.String()] {
 			t.Errorf("no apply function has a case for %s", typ)
 		}
 	}

@@ -14,91 +14,92 @@ func requestFloor(who meeting.PersonID, kind floor.Kind) meeting.RequestFloor {
 	return meeting.RequestFloor{Item: "alpha", Person: who, Type: kind}
 }
 
-// waitingSpeakers returns who is waiting to speak on alpha.
+// waitingSpeakers returns who is waiting to speak on the test item "alpha".
 func waitingSpeakers(w *fixture) (out []meeting.PersonID) {
-	for _, request := range w.s.Contents["alpha"].Floor.Requests {
+	for _, request := range w.state.Contents["alpha"].Floor.Requests {
 		out = append(out, request.Person)
 	}
 	return out
 }
 
-func wantWaiting(t *testing.T, w *fixture, want ...meeting.PersonID) {
+func wantWaitingSpeakers(t *testing.T, w *fixture, want ...meeting.PersonID) {
 	t.Helper()
 	if got := waitingSpeakers(w); !slices.Equal(got, want) {
 		t.Errorf("%v wait, want %v", got, want)
 	}
 }
 
-// newMeetingWithSpeaker returns a meeting in which the delegate speaks on alpha while the member and the guest wait.
+// newMeetingWithSpeaker returns a meeting in which the delegate speaks on the item "alpha" while the member and the
+// guest wait.
 func newMeetingWithSpeaker(t testing.TB) *fixture {
 	w := newOpenMeeting(t)
 	for _, who := range []meeting.PersonID{delegate, member, invited} {
-		w.must(t, who, requestFloor("", floor.NewPoint))
+		w.mustDo(t, who, requestFloor("", floor.NewPoint))
 	}
-	w.must(t, chair, meeting.GiveFloor{Item: "alpha", To: delegate, Seconds: 300})
+	w.mustDo(t, chair, meeting.GiveFloor{Item: "alpha", To: delegate, Seconds: 300})
 	return w
 }
 
 func TestFloorRequestsAreQueuedInOrder(t *testing.T) { // [C19]
 	w := newOpenMeeting(t)
-	w.must(t, member, requestFloor("", floor.NewPoint))
-	w.must(t, delegate, requestFloor(delegate, floor.Reply))
-	if events := w.must(t, member, requestFloor("", floor.NewPoint)); len(events) != 0 {
+	w.mustDo(t, member, requestFloor("", floor.NewPoint))
+	w.mustDo(t, delegate, requestFloor(delegate, floor.Reply))
+	if events := w.mustDo(t, member, requestFloor("", floor.NewPoint)); len(events) != 0 {
 		t.Error("a second device asked once more")
 	}
-	e := w.must(t, secretary, requestFloor(invited, floor.NewPoint)) // a raised hand
+	e := w.mustDo(t, secretary, requestFloor(invited, floor.NewPoint)) // a raised hand
 	if e[0].By != secretary || e[0].For != invited {
 		t.Errorf("by %s for %s", e[0].By, e[0].For)
 	}
-	w.must(t, vice, requestFloor("", floor.PointOfOrder))
-	wantWaiting(t, w, vice, member, delegate, invited)
-	w.must(t, chair, meeting.SortFloorRequests{Item: "alpha", By: floor.ByPrecedence})
-	wantWaiting(t, w, vice, member, delegate, invited)
-	w.must(t, chair, meeting.MoveFloorRequest{Item: "alpha", Person: invited, Before: member})
-	wantWaiting(t, w, vice, invited, member, delegate)
-	w.must(t, typist, meeting.CancelFloorRequest{Item: "alpha", Person: delegate})
-	w.must(t, invited, meeting.CancelFloorRequest{Item: "alpha", Person: invited})
-	wantWaiting(t, w, vice, member)
+	w.mustDo(t, vice, requestFloor("", floor.PointOfOrder))
+	wantWaitingSpeakers(t, w, vice, member, delegate, invited)
+	w.mustDo(t, chair, meeting.SortFloorRequests{Item: "alpha", By: floor.ByPrecedence})
+	wantWaitingSpeakers(t, w, vice, member, delegate, invited)
+	w.mustDo(t, chair, meeting.MoveFloorRequest{Item: "alpha", Person: invited, Before: member})
+	wantWaitingSpeakers(t, w, vice, invited, member, delegate)
+	w.mustDo(t, typist, meeting.CancelFloorRequest{Item: "alpha", Person: delegate})
+	w.mustDo(t, invited, meeting.CancelFloorRequest{Item: "alpha", Person: invited})
+	wantWaitingSpeakers(t, w, vice, member)
 }
 
 // People who have spoken queue behind those who have not, regardless of when they ask.
-func TestLeastSpokenFirst(t *testing.T) {
+func TestQueueSortedByLeastSpeakingTime(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.must(t, chair, meeting.SortFloorRequests{Item: "alpha", By: floor.ByLeastSpoken})
+	w.mustDo(t, chair, meeting.SortFloorRequests{Item: "alpha", By: floor.ByLeastSpoken})
 	for _, who := range []meeting.PersonID{member, member, delegate} {
-		w.must(t, chair, meeting.GiveFloor{Item: "alpha", To: who})
-		w.must(t, who, meeting.EndSpeech{Item: "alpha", Person: who})
+		w.mustDo(t, chair, meeting.GiveFloor{Item: "alpha", To: who})
+		w.mustDo(t, who, meeting.EndSpeech{Item: "alpha", Person: who})
 	}
 	for _, who := range []meeting.PersonID{member, delegate, vice, invited} {
-		w.must(t, who, requestFloor("", floor.NewPoint))
+		w.mustDo(t, who, requestFloor("", floor.NewPoint))
 	}
-	wantWaiting(t, w, vice, invited, delegate, member)
-	if got := w.s.SpeakingStats(w.now)[member]; got.Times != 2 || got.Total != 2*time.Second {
+	wantWaitingSpeakers(t, w, vice, invited, delegate, member)
+	if got := w.state.SpeakingStats(w.now)[member]; got.Times != 2 || got.Total != 2*time.Second {
 		t.Errorf("the member spoke %+v", got)
 	}
-	if got := w.s.SpeakingStats(w.now.Add(24 * time.Hour)); len(got) != 0 {
+	if got := w.state.SpeakingStats(w.now.Add(24 * time.Hour)); len(got) != 0 {
 		t.Errorf("spoken the day after: %+v", got)
 	}
 }
 
 func TestFloorPassesToNextSpeaker(t *testing.T) {
 	w := newMeetingWithSpeaker(t)
-	presenter := w.s.Contents["alpha"].Presenter
-	if events := w.must(t, typist, meeting.GiveFloor{Item: "alpha", To: delegate}); len(events) != 0 {
+	presenter := w.state.Contents["alpha"].Presenter
+	if events := w.mustDo(t, typist, meeting.GiveFloor{Item: "alpha", To: delegate}); len(events) != 0 {
 		t.Error("the floor given twice is an event")
 	}
-	w.must(t, chair, meeting.LimitSpeech{Item: "alpha", Person: delegate, Seconds: 420})
-	f := w.s.Contents["alpha"].Floor
-	if f.Speech.Person != delegate || f.Speech.Seconds != 420 || w.s.Contents["alpha"].Presenter != presenter {
-		t.Errorf("%+v speaks, %s presents", f.Speech, w.s.Contents["alpha"].Presenter)
+	w.mustDo(t, chair, meeting.LimitSpeech{Item: "alpha", Person: delegate, Seconds: 420})
+	f := w.state.Contents["alpha"].Floor
+	if f.Speech.Person != delegate || f.Speech.Seconds != 420 || w.state.Contents["alpha"].Presenter != presenter {
+		t.Errorf("%+v speaks, %s presents", f.Speech, w.state.Contents["alpha"].Presenter)
 	}
-	w.must(t, chair, meeting.GiveFloor{Item: "alpha", To: member, Present: true})
-	c := w.s.Contents["alpha"]
+	w.mustDo(t, chair, meeting.GiveFloor{Item: "alpha", To: member, Present: true})
+	c := w.state.Contents["alpha"]
 	if c.Floor.Speech.Person != member || c.Presenter != member || len(c.Floor.History) != 1 || c.Floor.History[0].Person != delegate {
 		t.Errorf("%+v, presented by %s", c.Floor, c.Presenter)
 	}
-	wantWaiting(t, w, invited)
-	if events := w.must(t, chair, meeting.EndSpeech{Item: "alpha", Person: delegate}); len(events) != 0 {
+	wantWaitingSpeakers(t, w, invited)
+	if events := w.mustDo(t, chair, meeting.EndSpeech{Item: "alpha", Person: delegate}); len(events) != 0 {
 		t.Error("the end of one speech ended the next")
 	}
 	wantRefusal(t, w, chair, meeting.LimitSpeech{Item: "alpha", Person: delegate, Seconds: 600}, meeting.BadState)
@@ -129,50 +130,50 @@ func TestSpeechEndsWhenItemOrSittingStops(t *testing.T) { // [E11]
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newMeetingWithSpeaker(t)
-			w.must(t, c.who, c.does)
-			f := w.s.Contents["alpha"].Floor
+			w.mustDo(t, c.who, c.does)
+			f := w.state.Contents["alpha"].Floor
 			if f.Speech.Person != c.speaks || (c.speaks == "") != (len(f.History) == 1) {
 				t.Errorf("%q speaks, %d have", f.Speech.Person, len(f.History))
 			}
-			wantWaiting(t, w, c.wait...)
+			wantWaitingSpeakers(t, w, c.wait...)
 		})
 	}
 	// Requests on a suspended item are cleared when it is postponed or withdrawn, or the meeting closes.
 	for _, does := range []meeting.Command{meeting.SetItemState{Item: "alpha", To: meeting.Postponed, Reason: "Hết giờ"}, meeting.Close{}} {
 		w := newMeetingWithSpeaker(t)
-		w.must(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running, Previous: meeting.Suspended})
-		wantWaiting(t, w, member, invited)
-		w.must(t, chair, does)
-		wantWaiting(t, w)
+		w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running, Previous: meeting.Suspended})
+		wantWaitingSpeakers(t, w, member, invited)
+		w.mustDo(t, chair, does)
+		wantWaitingSpeakers(t, w)
 	}
 }
 
 func TestClosedListAcceptsPointsOfOrder(t *testing.T) {
 	w := newMeetingWithSpeaker(t)
-	w.must(t, chair, meeting.CloseSpeakerList{Item: "alpha", On: true})
+	w.mustDo(t, chair, meeting.CloseSpeakerList{Item: "alpha", On: true})
 	wantRefusal(t, w, vice, requestFloor("", floor.NewPoint), meeting.ListClosed)
 	wantRefusal(t, w, secretary, requestFloor(vice, floor.Reply), meeting.ListClosed)
-	w.must(t, vice, requestFloor("", floor.PointOfOrder))
-	w.must(t, chair, requestFloor(secretary, floor.NewPoint))
-	wantWaiting(t, w, vice, member, invited, secretary)
-	w.must(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running})
-	w.must(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
-	w.must(t, member, requestFloor("", floor.NewPoint)) // the item starts afresh
+	w.mustDo(t, vice, requestFloor("", floor.PointOfOrder))
+	w.mustDo(t, chair, requestFloor(secretary, floor.NewPoint))
+	wantWaitingSpeakers(t, w, vice, member, invited, secretary)
+	w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running})
+	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
+	w.mustDo(t, member, requestFloor("", floor.NewPoint)) // the item starts afresh
 }
 
 func TestFloorLimits(t *testing.T) {
 	w := newDraftMeeting(t)
 	for n := range floor.MaxRequests + 1 {
-		w.must(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: meeting.PersonID(fmt.Sprintf("p-%d", n)), Name: "Đại biểu"}})
+		w.mustDo(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: meeting.PersonID(fmt.Sprintf("p-%d", n)), Name: "Đại biểu"}})
 	}
-	w.must(t, secretary, meeting.Publish{})
-	w.must(t, chair, meeting.OpenSitting{})
-	w.must(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
+	w.mustDo(t, secretary, meeting.Publish{})
+	w.mustDo(t, chair, meeting.OpenSitting{})
+	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
 	for n := range floor.MaxRequests {
-		w.must(t, meeting.PersonID(fmt.Sprintf("p-%d", n)), requestFloor("", floor.NewPoint))
+		w.mustDo(t, meeting.PersonID(fmt.Sprintf("p-%d", n)), requestFloor("", floor.NewPoint))
 	}
 	wantRefusal(t, w, meeting.PersonID(fmt.Sprintf("p-%d", floor.MaxRequests)), requestFloor("", floor.NewPoint), meeting.TooMany)
-	w.must(t, "p-7", requestFloor("", floor.PointOfOrder)) // an existing request may change its type
+	w.mustDo(t, "p-7", requestFloor("", floor.PointOfOrder)) // an existing request may change its type
 	for _, seconds := range []int{-1, floor.MaxSeconds + 1} {
 		wantRefusal(t, w, chair, meeting.GiveFloor{Item: "alpha", To: "p-7", Seconds: seconds}, meeting.Invalid)
 		wantRefusal(t, w, chair, meeting.LimitSpeech{Item: "alpha", Person: "p-7", Seconds: seconds}, meeting.Invalid)

@@ -10,26 +10,26 @@ import (
 
 func TestStartingAnItemShowsItsFirstPage(t *testing.T) {
 	w := newOpenMeeting(t)
-	c := w.s.Contents["alpha"]
+	c := w.state.Contents["alpha"]
 	if want := (meeting.PageRef{Document: "report", Version: 1, Page: 1}); c.Shown != want || c.Presenter != chair {
 		t.Errorf("shown %+v, presented by %s", c.Shown, c.Presenter)
 	}
 	// The presented page is kept when the item resumes.
-	w.must(t, chair, meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: "annex", Page: 2}})
-	w.must(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running, Previous: meeting.Suspended})
-	w.must(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
-	if got := w.s.Contents["alpha"].Shown; got.Document != "annex" || got.Page != 2 {
+	w.mustDo(t, chair, meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: "annex", Page: 2}})
+	w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running, Previous: meeting.Suspended})
+	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
+	if got := w.state.Contents["alpha"].Shown; got.Document != "annex" || got.Page != 2 {
 		t.Errorf("shown %+v", got)
 	}
 }
 
 func TestReplacedDocumentStaysOnTheScreen(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.must(t, secretary, meeting.ReplaceDocument{Item: "alpha", Document: "report", Hash: hash("c"), Name: "c.pdf", Pages: 1, Bytes: 9})
-	if got := w.s.Contents["alpha"].Shown; got.Version != 1 {
+	w.mustDo(t, secretary, meeting.ReplaceDocument{Item: "alpha", Document: "report", Hash: fakeHash("c"), Name: "c.pdf", Pages: 1, Bytes: 9})
+	if got := w.state.Contents["alpha"].Shown; got.Version != 1 {
 		t.Errorf("version %d is shown", got.Version)
 	}
-	w.must(t, chair, meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: "report", Version: 1, Page: 5}})
+	w.mustDo(t, chair, meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: "report", Version: 1, Page: 5}})
 	if _, err := w.do(chair, meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: "report", Page: 5}}); refusalCode(err) != meeting.Invalid {
 		t.Errorf("page 5 of the newest version, which has one: %v", err)
 	}
@@ -43,31 +43,31 @@ func TestItemTimerStopsDuringBreaks(t *testing.T) {
 	began := w.now
 	wait := func(d time.Duration) { w.now = w.now.Add(d - time.Second) }
 	wait(10 * time.Minute)
-	w.must(t, chair, meeting.PauseSitting{})
+	w.mustDo(t, chair, meeting.PauseSitting{})
 	wait(time.Hour)
-	w.must(t, chair, meeting.ResumeSitting{})
+	w.mustDo(t, chair, meeting.ResumeSitting{})
 	wait(5 * time.Minute)
-	if got := w.s.Items["alpha"].Elapsed(w.now.Add(time.Second)); got != 15*time.Minute {
+	if got := w.state.Items["alpha"].Elapsed(w.now.Add(time.Second)); got != 15*time.Minute {
 		t.Errorf("%v used, since %v", got, began)
 	}
-	w.must(t, chair, meeting.EndSitting{})
-	if got := w.s.Items["alpha"]; got.Elapsed(w.now.Add(24*time.Hour)) != 15*time.Minute || got.State != meeting.Suspended {
-		t.Errorf("%v used, %s", got.Spent, got.State)
+	w.mustDo(t, chair, meeting.EndSitting{})
+	if got := w.state.Items["alpha"]; got.Elapsed(w.now.Add(24*time.Hour)) != 15*time.Minute || got.State != meeting.Suspended {
+		t.Errorf("%v used, %s", got.TimeSpent, got.State)
 	}
 }
 
 func TestItemTimerIgnoresClockSetBack(t *testing.T) {
-	i := meeting.AgendaItem{Spent: time.Minute, RunningSince: start}
+	i := meeting.AgendaItem{TimeSpent: time.Minute, RunningSince: start}
 	if got := i.Elapsed(start.Add(-time.Hour)); got != time.Minute {
 		t.Errorf("%v used", got)
 	}
 }
 
-func TestNumbersAfterPublication(t *testing.T) {
+func TestItemNumbersAfterPublication(t *testing.T) {
 	w := newOpenMeeting(t)
 	add := func(id, before meeting.ItemID) string {
-		w.must(t, secretary, meeting.AddItem{ID: id, Before: before, Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Thêm"}})
-		return w.s.Number(id)
+		w.mustDo(t, secretary, meeting.AddItem{ID: id, Before: before, Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Thêm"}})
+		return w.state.Number(id)
 	}
 	for _, c := range []struct{ id, before, want string }{
 		{"first", "alpha", "0a"}, {"second", "beta", "1a"}, {"third", "second", "1b"}, {"last", "", "7"},
@@ -76,21 +76,21 @@ func TestNumbersAfterPublication(t *testing.T) {
 			t.Errorf("%s before %q is number %s, want %s", c.id, c.before, got, c.want)
 		}
 	}
-	w.must(t, secretary, meeting.MoveItem{ID: "gamma", Before: "first"})
-	if got := w.s.Number("gamma"); got != "3" {
+	w.mustDo(t, secretary, meeting.MoveItem{ID: "gamma", Before: "first"})
+	if got := w.state.Number("gamma"); got != "3" {
 		t.Errorf("a moved item became %s", got)
 	}
-	if got := w.s.Agenda[0]; got != "gamma" {
+	if got := w.state.Agenda[0]; got != "gamma" {
 		t.Errorf("first is %s", got)
 	}
 }
 
-func TestNumbersOfADraftFollowTheOrder(t *testing.T) {
+func TestDraftItemNumbersFollowAgendaOrder(t *testing.T) {
 	w := newDraftMeeting(t)
-	w.must(t, secretary, meeting.MoveItem{ID: "gamma", Before: "alpha"})
-	w.must(t, secretary, meeting.Publish{})
+	w.mustDo(t, secretary, meeting.MoveItem{ID: "gamma", Before: "alpha"})
+	w.mustDo(t, secretary, meeting.Publish{})
 	for id, want := range map[meeting.ItemID]string{"gamma": "1", "alpha": "2", "beta": "3"} {
-		if got := w.s.Number(id); got != want {
+		if got := w.state.Number(id); got != want {
 			t.Errorf("%s is number %s, want %s", id, got, want)
 		}
 	}
@@ -98,11 +98,11 @@ func TestNumbersOfADraftFollowTheOrder(t *testing.T) {
 
 func TestSecretaryActsOnBehalfOfChair(t *testing.T) {
 	w := newOpenMeeting(t)
-	events := w.must(t, typist, meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: "report", Page: 2}})
+	events := w.mustDo(t, typist, meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: "report", Page: 2}})
 	if len(events) != 1 || events[0].By != typist || events[0].For != chair {
 		t.Errorf("%+v", events)
 	}
-	w.must(t, chair, meeting.AllowActing{Person: typist})
+	w.mustDo(t, chair, meeting.AllowActing{Person: typist})
 	if _, err := w.do(typist, meeting.EndSitting{}); refusalCode(err) != meeting.NotAllowed {
 		t.Errorf("acts on after it was ended: %v", err)
 	}
@@ -110,41 +110,41 @@ func TestSecretaryActsOnBehalfOfChair(t *testing.T) {
 
 func TestPassingTheChair(t *testing.T) {
 	w := newOpenMeeting(t)
-	events := w.must(t, typist, meeting.PassChair{To: vice})
-	if w.s.Presiding != vice || w.s.Contents["alpha"].Presenter != vice || events[0].For != chair {
-		t.Errorf("presided by %s, presented by %s, for %s", w.s.Presiding, w.s.Contents["alpha"].Presenter, events[0].For)
+	events := w.mustDo(t, typist, meeting.PassChair{To: vice})
+	if w.state.Presiding != vice || w.state.Contents["alpha"].Presenter != vice || events[0].For != chair {
+		t.Errorf("presided by %s, presented by %s, for %s", w.state.Presiding, w.state.Contents["alpha"].Presenter, events[0].For)
 	}
 	if _, err := w.do(chair, meeting.EndSitting{}); refusalCode(err) != meeting.NotAllowed {
 		t.Errorf("the former chair ends the sitting: %v", err)
 	}
-	w.must(t, chair, meeting.PassChair{To: chair}) // and takes it back
-	if got := w.s.Sittings[0].Presided; len(got) != 3 {
+	w.mustDo(t, chair, meeting.PassChair{To: chair}) // and takes it back
+	if got := w.state.Sittings[0].Presided; len(got) != 3 {
 		t.Errorf("presided: %v", got)
 	}
 }
 
-func TestRemovedPresenterLeavesNoTrace(t *testing.T) {
+func TestRemovingParticipantClearsPresenter(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.must(t, chair, meeting.GivePresenter{Item: "alpha", To: member})
-	w.must(t, delegate, meeting.RequestPresenter{Item: "alpha"})
-	w.must(t, secretary, meeting.RemoveParticipant{Person: member})
-	w.must(t, secretary, meeting.RemoveParticipant{Person: delegate})
-	if c := w.s.Contents["alpha"]; c.Presenter != "" || len(c.PresenterRequests) > 0 {
+	w.mustDo(t, chair, meeting.GivePresenter{Item: "alpha", To: member})
+	w.mustDo(t, delegate, meeting.RequestPresenter{Item: "alpha"})
+	w.mustDo(t, secretary, meeting.RemoveParticipant{Person: member})
+	w.mustDo(t, secretary, meeting.RemoveParticipant{Person: delegate})
+	if c := w.state.Contents["alpha"]; c.Presenter != "" || len(c.PresenterRequests) > 0 {
 		t.Errorf("presented by %q, wished by %v", c.Presenter, c.PresenterRequests)
 	}
-	if w.s.MaySee(member, "beta") {
+	if w.state.MaySee(member, "beta") {
 		t.Error("a removed person sees a restricted item")
 	}
 }
 
 func TestReporterIsAddedToAudience(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.must(t, secretary, meeting.ChangeItem{ID: "beta", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Beta", Reporter: delegate}})
-	if !w.s.MaySee(delegate, "beta") {
+	w.mustDo(t, secretary, meeting.ChangeItem{ID: "beta", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Beta", Reporter: delegate}})
+	if !w.state.MaySee(delegate, "beta") {
 		t.Error("the reporter of a restricted item does not see it")
 	}
-	w.must(t, secretary, meeting.ChangeItem{ID: "gamma", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Gamma", Reporter: guest}})
-	if !w.s.MaySee(guest, "gamma") || w.s.Items["gamma"].Details.Title != "Gamma" {
+	w.mustDo(t, secretary, meeting.ChangeItem{ID: "gamma", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Gamma", Reporter: guest}})
+	if !w.state.MaySee(guest, "gamma") || w.state.Items["gamma"].Details.Title != "Gamma" {
 		t.Error("a guest who reports does not see his item, or the others lost its title")
 	}
 }
@@ -158,16 +158,16 @@ func TestTextLimits(t *testing.T) {
 		meeting.Describe{Description: meeting.Description{Title: "x", Starts: start.AddDate(500, 0, 0)}},
 		meeting.AddItem{ID: "a/b", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "x"}},
 		meeting.AddItem{ID: "delta", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "x"}, Minutes: meeting.MaxMinutes + 1},
-		meeting.AttachDocument{Item: "alpha", Document: "draft", Hash: strings.ToUpper(hash("a")), Name: "x", Pages: 1, Bytes: 1},
-		meeting.AttachDocument{Item: "alpha", Document: "draft", Hash: hash("a"), Name: "x", Pages: meeting.MaxPages + 1, Bytes: 1},
-		meeting.AttachDocument{Item: "alpha", Document: "draft", Hash: hash("a"), Name: "x", Pages: 1, Bytes: meeting.MaxBytes + 1},
+		meeting.AttachDocument{Item: "alpha", Document: "draft", Hash: strings.ToUpper(fakeHash("a")), Name: "x", Pages: 1, Bytes: 1},
+		meeting.AttachDocument{Item: "alpha", Document: "draft", Hash: fakeHash("a"), Name: "x", Pages: meeting.MaxPages + 1, Bytes: 1},
+		meeting.AttachDocument{Item: "alpha", Document: "draft", Hash: fakeHash("a"), Name: "x", Pages: 1, Bytes: meeting.MaxBytes + 1},
 	} {
 		if _, err := w.do(secretary, c); refusalCode(err) != meeting.Invalid {
 			t.Errorf("%+v: %v", c, err)
 		}
 	}
-	w.must(t, secretary, meeting.Describe{Description: meeting.Description{Title: "  Phie\u0302n   ho\u0323p\n"}})
-	if w.s.Title != "Phiên họp" {
-		t.Errorf("title %q", w.s.Title)
+	w.mustDo(t, secretary, meeting.Describe{Description: meeting.Description{Title: "  Phie\u0302n   ho\u0323p\n"}})
+	if w.state.Title != "Phiên họp" {
+		t.Errorf("title %q", w.state.Title)
 	}
 }

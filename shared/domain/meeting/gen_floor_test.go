@@ -25,7 +25,8 @@ func drawFloor(t *rapid.T, typ reflect.Type, field string) (v any) {
 	return v
 }
 
-// floorSamples returns one valid command of each kind on alpha's floor, where the member speaks and the guest waits.
+// floorSamples returns one valid command of each kind for the speakers' list of the item "alpha", where the member
+// speaks and the guest waits.
 func floorSamples() []meeting.Command {
 	return []meeting.Command{
 		meeting.RequestFloor{Item: "alpha", Type: floor.NewPoint},

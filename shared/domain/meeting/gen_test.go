@@ -38,7 +38,7 @@ var documentIDs = []meeting.DocumentID{"report", "annex", "draft"}
 
 var start = time.Date(2026, 11, 24, 1, 0, 0, 0, time.UTC)
 
-func hash(c string) string { return strings.Repeat(c, 64) }
+func fakeHash(c string) string { return strings.Repeat(c, 64) }
 
 func participants() []meeting.Participant {
 	return []meeting.Participant{
@@ -55,7 +55,7 @@ func participants() []meeting.Participant {
 
 // fixture is a meeting with its event history.
 type fixture struct {
-	s      meeting.State
+	state  meeting.State
 	events []meeting.Event
 	now    time.Time
 }
@@ -63,19 +63,19 @@ type fixture struct {
 // do decides a command and applies its events, as the server does.
 func (w *fixture) do(who meeting.PersonID, c meeting.Command) ([]meeting.Event, error) {
 	w.now = w.now.Add(time.Second)
-	events, err := meeting.Decide(w.s, actor(who), c, w.now)
+	events, err := meeting.Decide(w.state, actor(who), c, w.now)
 	if err != nil {
 		return nil, err
 	}
 	for _, e := range events {
-		w.s = meeting.Apply(w.s, e)
+		w.state = meeting.Apply(w.state, e)
 	}
 	w.events = append(w.events, events...)
 	return events, nil
 }
 
-// must is like do, but fails the test on a refusal.
-func (w *fixture) must(t testing.TB, who meeting.PersonID, c meeting.Command) []meeting.Event {
+// mustDo is like do, but fails the test on a refusal.
+func (w *fixture) mustDo(t testing.TB, who meeting.PersonID, c meeting.Command) []meeting.Event {
 	t.Helper()
 	events, err := w.do(who, c)
 	if err != nil {
@@ -85,41 +85,41 @@ func (w *fixture) must(t testing.TB, who meeting.PersonID, c meeting.Command) []
 }
 
 func actor(who meeting.PersonID) meeting.Actor {
-	return meeting.Actor{Person: who, Admin: who == secretary}
+	return meeting.Actor{Person: who, IsAdmin: who == secretary}
 }
 
 // newDraftMeeting returns a draft with participants and an agenda: alpha is open to all and to the guest "invited",
 // beta is restricted to the secretary, the vice and the member, and gamma is open to all but guests.
 func newDraftMeeting(t testing.TB) *fixture {
 	w := &fixture{now: start}
-	w.s.RoomProjectors = []meeting.PersonID{roomProjector}
-	w.must(t, secretary, meeting.Create{
+	w.state.RoomProjectors = []meeting.PersonID{roomProjector}
+	w.mustDo(t, secretary, meeting.Create{
 		Description: meeting.Description{Title: "Phiên họp thường kỳ", Starts: start, Ends: start.Add(8 * time.Hour)},
 		Creator:     meeting.Participant{Name: "Thư ký Một"},
 	})
 	for _, p := range participants() {
-		w.must(t, secretary, meeting.SetParticipant{Participant: p})
+		w.mustDo(t, secretary, meeting.SetParticipant{Participant: p})
 	}
-	w.must(t, secretary, meeting.AddItem{ID: "alpha", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Alpha"},
+	w.mustDo(t, secretary, meeting.AddItem{ID: "alpha", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Alpha"},
 		Audience: []meeting.PersonID{invited}})
-	w.must(t, secretary, meeting.AddItem{ID: "beta", Type: meeting.ItemDecision, Restricted: true,
+	w.mustDo(t, secretary, meeting.AddItem{ID: "beta", Type: meeting.ItemDecision, Restricted: true,
 		Details: meeting.ItemDetails{Title: "Beta", Reporter: member}, Audience: []meeting.PersonID{vice}})
-	w.must(t, secretary, meeting.AddItem{ID: "gamma", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Gamma"}})
+	w.mustDo(t, secretary, meeting.AddItem{ID: "gamma", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Gamma"}})
 	for _, item := range []meeting.ItemID{"alpha", "beta"} {
-		w.must(t, secretary, meeting.AttachDocument{Item: item, Document: "report", Hash: hash("a"), Name: "a.pdf", Pages: 5, Bytes: 100})
-		w.must(t, secretary, meeting.AttachDocument{Item: item, Document: "annex", Hash: hash("b"), Name: "b.pdf", Pages: 3, Bytes: 100})
+		w.mustDo(t, secretary, meeting.AttachDocument{Item: item, Document: "report", Hash: fakeHash("a"), Name: "a.pdf", Pages: 5, Bytes: 100})
+		w.mustDo(t, secretary, meeting.AttachDocument{Item: item, Document: "annex", Hash: fakeHash("b"), Name: "b.pdf", Pages: 3, Bytes: 100})
 	}
 	prepareVotes(t, w)
 	return w
 }
 
-// newOpenMeeting returns the same meeting in its first sitting, with alpha running.
+// newOpenMeeting returns the meeting of newDraftMeeting in its first sitting, with the item "alpha" running.
 func newOpenMeeting(t testing.TB) *fixture {
 	w := newDraftMeeting(t)
-	w.must(t, secretary, meeting.Publish{})
-	w.must(t, secretary, meeting.AllowActing{Person: typist, On: true})
-	w.must(t, chair, meeting.OpenSitting{})
-	w.must(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
+	w.mustDo(t, secretary, meeting.Publish{})
+	w.mustDo(t, secretary, meeting.AllowActing{Person: typist, On: true})
+	w.mustDo(t, chair, meeting.OpenSitting{})
+	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
 	return w
 }
 
@@ -146,7 +146,7 @@ func drawActor(t *rapid.T, s meeting.State) meeting.PersonID {
 // drawCommand generates a command of any kind, with mostly valid fields.
 func drawCommand(t *rapid.T) meeting.Command {
 	kind := rapid.SampledFrom(meeting.CommandKinds()).Draw(t, "kind")
-	return commandOf(kind, func(typ reflect.Type) reflect.Value { return draw(t, typ, "") })
+	return commandOf(kind, func(typ reflect.Type) reflect.Value { return drawValue(t, typ, "") })
 }
 
 // drawEvent generates an arbitrary event of any stream.
@@ -159,7 +159,7 @@ func drawEventOf(t *rapid.T, kind string) meeting.Event {
 		By: rapid.SampledFrom(allPeople).Draw(t, "by"),
 		At: start.Add(time.Duration(rapid.IntRange(-1000, 1000).Draw(t, "at")) * time.Second),
 	}
-	e.Body = bodyOf(kind, func(typ reflect.Type) reflect.Value { return draw(t, typ, "") })
+	e.Body = bodyOf(kind, func(typ reflect.Type) reflect.Value { return drawValue(t, typ, "") })
 	if rapid.Bool().Draw(t, "of an item") {
 		e.Item = rapid.SampledFrom(itemIDs).Draw(t, "item")
 	}
@@ -186,25 +186,25 @@ func bodyOf(kind string, value func(reflect.Type) reflect.Value) meeting.Body {
 	return value(reflect.TypeOf(empty)).Interface().(meeting.Body)
 }
 
-// draw generates a value of the type, using the field name to pick plausible values.
-func draw(t *rapid.T, typ reflect.Type, field string) reflect.Value {
-	if pick := drawKnown(t, typ, field); pick.IsValid() {
+// drawValue generates a value of the type, using the field name to pick plausible values.
+func drawValue(t *rapid.T, typ reflect.Type, field string) reflect.Value {
+	if pick := drawKnownType(t, typ, field); pick.IsValid() {
 		return pick
 	}
 	v := reflect.New(typ).Elem()
 	switch typ.Kind() {
 	case reflect.Struct:
 		for i := range typ.NumField() {
-			v.Field(i).Set(draw(t, typ.Field(i).Type, typ.Field(i).Name))
+			v.Field(i).Set(drawValue(t, typ.Field(i).Type, typ.Field(i).Name))
 		}
 	case reflect.Slice:
 		for range rapid.IntRange(0, 3).Draw(t, field) {
-			v = reflect.Append(v, draw(t, typ.Elem(), field))
+			v = reflect.Append(v, drawValue(t, typ.Elem(), field))
 		}
 	case reflect.Map:
 		v = reflect.MakeMap(typ)
 		for range rapid.IntRange(0, 3).Draw(t, field) {
-			v.SetMapIndex(draw(t, typ.Key(), field), draw(t, typ.Elem(), field))
+			v.SetMapIndex(drawValue(t, typ.Key(), field), drawValue(t, typ.Elem(), field))
 		}
 	case reflect.Bool:
 		v.SetBool(rapid.Bool().Draw(t, field))
@@ -218,7 +218,7 @@ func draw(t *rapid.T, typ reflect.Type, field string) reflect.Value {
 	return v
 }
 
-func drawKnown(t *rapid.T, typ reflect.Type, field string) reflect.Value {
+func drawKnownType(t *rapid.T, typ reflect.Type, field string) reflect.Value {
 	var v any
 	switch typ {
 	case reflect.TypeFor[meeting.PersonID]():
@@ -256,7 +256,7 @@ func drawKnown(t *rapid.T, typ reflect.Type, field string) reflect.Value {
 		case "Due":
 			v = rapid.SampledFrom([]string{"2026-11-20", "2026-11-23", "20/11/2026"}).Draw(t, field)
 		case "Hash":
-			v = rapid.SampledFrom([]string{hash("a"), hash("b"), hash("c"), "short"}).Draw(t, field)
+			v = rapid.SampledFrom([]string{fakeHash("a"), fakeHash("b"), fakeHash("c"), "short"}).Draw(t, field)
 		default:
 			return reflect.Value{}
 		}

@@ -11,12 +11,12 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// IDs of the votes prepared on alpha.
+// IDs of the votes prepared on the test item "alpha".
 const (
-	live   = meeting.VoteID("live")
-	after  = meeting.VoteID("after") // ballots may be changed; closes when all have voted
-	secret = meeting.VoteID("secret")
-	ahead  = meeting.VoteID("ahead") // written opinions before the meeting
+	liveVoteID    = meeting.VoteID("live")
+	hiddenVoteID  = meeting.VoteID("after") // ballots may be changed; closes when all have voted
+	secretVoteID  = meeting.VoteID("secret")
+	advanceVoteID = meeting.VoteID("ahead") // written opinions before the meeting
 )
 
 func approvalPoll(mode poll.Mode) poll.Poll {
@@ -24,39 +24,39 @@ func approvalPoll(mode poll.Mode) poll.Poll {
 	return poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.Answers(poll.AnswersLaw, false), Rule: r}
 }
 
-func plan(mode poll.Mode) meeting.VotePlan {
+func newVotePlan(mode poll.Mode) meeting.VotePlan {
 	return meeting.VotePlan{Question: "Thông qua nội dung trình Hội đồng nhân dân", Poll: approvalPoll(mode), Electors: meeting.Members}
 }
 
-// plans returns the plans of alpha's votes by ID.
-func plans() map[meeting.VoteID]meeting.VotePlan {
-	all := map[meeting.VoteID]meeting.VotePlan{live: plan(poll.NamedLive), after: plan(poll.NamedAfterResult), secret: plan(poll.Secret), ahead: plan(poll.NamedLive)}
-	p := all[after]
+// testVotePlans returns the plans of the votes on the test item "alpha", by vote ID.
+func testVotePlans() map[meeting.VoteID]meeting.VotePlan {
+	all := map[meeting.VoteID]meeting.VotePlan{liveVoteID: newVotePlan(poll.NamedLive), hiddenVoteID: newVotePlan(poll.NamedAfterResult), secretVoteID: newVotePlan(poll.Secret), advanceVoteID: newVotePlan(poll.NamedLive)}
+	p := all[hiddenVoteID]
 	p.Poll.AllowChanges, p.AutoClose, p.Seconds = true, true, 60
-	all[after] = p
-	p = all[ahead]
+	all[hiddenVoteID] = p
+	p = all[advanceVoteID]
 	p.InAdvance = true
-	all[ahead] = p
-	p = all[live]
+	all[advanceVoteID] = p
+	p = all[liveVoteID]
 	p.About = meeting.PageRef{Document: "report", Page: 2}
-	all[live] = p
+	all[liveVoteID] = p
 	return all
 }
 
 func prepareVotes(t testing.TB, w *fixture) {
-	for _, id := range []meeting.VoteID{live, after, secret, ahead} {
-		w.must(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: id, Plan: plans()[id]})
+	for _, id := range []meeting.VoteID{liveVoteID, hiddenVoteID, secretVoteID, advanceVoteID} {
+		w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: id, Plan: testVotePlans()[id]})
 	}
 }
 
 // ballotFor returns a ballot with a single mark.
-func ballotFor(m int) poll.Ballot { return poll.Ballot{Marks: []int{m}} }
+func ballotFor(mark int) poll.Ballot { return poll.Ballot{Marks: []int{mark}} }
 
 // drawVote generates vote values, mostly valid ones.
 func drawVote(t *rapid.T, typ reflect.Type, field string) (v any) {
 	switch typ {
 	case reflect.TypeFor[meeting.VoteID]():
-		v = rapid.SampledFrom([]meeting.VoteID{"", live, live, after, after, secret, secret, ahead, "new", "newer"}).Draw(t, field)
+		v = rapid.SampledFrom([]meeting.VoteID{"", liveVoteID, liveVoteID, hiddenVoteID, hiddenVoteID, secretVoteID, secretVoteID, advanceVoteID, "new", "newer"}).Draw(t, field)
 	case reflect.TypeFor[meeting.VoteState]():
 		v = rapid.SampledFrom([]meeting.VoteState{meeting.Prepared, meeting.Polling, "odd"}).Draw(t, field)
 	case reflect.TypeFor[meeting.VotePlan]():
@@ -81,7 +81,7 @@ func drawVote(t *rapid.T, typ reflect.Type, field string) (v any) {
 }
 
 func drawPlan(t *rapid.T) meeting.VotePlan {
-	p := plans()[rapid.SampledFrom([]meeting.VoteID{live, after, secret, ahead}).Draw(t, "like")]
+	p := testVotePlans()[rapid.SampledFrom([]meeting.VoteID{liveVoteID, hiddenVoteID, secretVoteID, advanceVoteID}).Draw(t, "like")]
 	p.Electors = rapid.SampledFrom([]meeting.Electors{meeting.Members, meeting.Members, meeting.Everybody, meeting.Named}).Draw(t, "electors")
 	if p.Electors == meeting.Named {
 		p.Named = []meeting.PersonID{member, delegate}
@@ -100,10 +100,10 @@ func showOfHands(counts ...int) poll.ManualTally {
 	return f
 }
 
-// voteSamples returns one valid command of each kind on a vote of alpha.
+// voteSamples returns one valid command of each kind for a vote on the test item "alpha".
 func voteSamples(id meeting.VoteID) []meeting.Command {
 	return []meeting.Command{
-		meeting.PrepareVote{Item: "alpha", Vote: id, Plan: plan(poll.NamedAfterResult)},
+		meeting.PrepareVote{Item: "alpha", Vote: id, Plan: newVotePlan(poll.NamedAfterResult)},
 		meeting.RemoveVote{Item: "alpha", Vote: id},
 		meeting.PoseVote{Item: "alpha", Vote: id},
 		meeting.OpenVote{Item: "alpha", Vote: id},

@@ -39,8 +39,8 @@ func (s State) GuestsOf(item ItemID) (out []PersonID) {
 	return out
 }
 
-func isCalledOrPresent(as attendance.Presence) bool {
-	return as == attendance.Called || as == attendance.Present
+func isCalledOrPresent(presence attendance.Presence) bool {
+	return presence == attendance.Called || presence == attendance.Present
 }
 
 // decidePresence decides the attendance commands for a sitting and for an item's guests.
@@ -55,16 +55,16 @@ func (d *decision) decidePresence(c Command) error {
 }
 
 func (d *decision) setGuestPresence(c SetGuestPresence) error {
-	item, ok := d.s.Items[c.Item]
+	item, ok := d.state.Items[c.Item]
 	if !ok {
 		return refuse(NotFound, "item")
 	}
-	isSelf := c.As == attendance.Present && len(c.People) == 1 && c.People[0] == d.a.Person
+	isSelf := c.As == attendance.Present && len(c.People) == 1 && c.People[0] == d.actor.Person
 	if err := d.checkSetGuestPresence(c, isSelf); err != nil {
 		return err
 	}
-	runs := d.s.Current == c.Item && d.s.inSitting()
-	if isSelf && len(item.Guests[d.a.Person]) > 0 && !runs {
+	runs := d.state.Current == c.Item && d.state.inSitting()
+	if isSelf && len(item.Guests[d.actor.Person]) > 0 && !runs {
 		return nil // stale: the item has ended
 	}
 	changed, err := d.filterGuestChanges(item, c)
@@ -73,7 +73,7 @@ func (d *decision) setGuestPresence(c SetGuestPresence) error {
 		return err
 	case !runs:
 		return refuse(BadState, "item is not running")
-	case isSelf && !isCalledOrPresent(item.Guests.Latest(d.a.Person).As):
+	case isSelf && !isCalledOrPresent(item.Guests.Latest(d.actor.Person).As):
 		return refuse(BadState, "not called")
 	}
 	d.emit("", GuestPresenceSet{c.Item, changed, c.As})
@@ -81,7 +81,7 @@ func (d *decision) setGuestPresence(c SetGuestPresence) error {
 }
 
 func (d *decision) checkSetGuestPresence(c SetGuestPresence, isSelf bool) error {
-	secretary := c.As == attendance.Present && d.s.People[d.a.Person].Has(Secretary)
+	secretary := c.As == attendance.Present && d.state.People[d.actor.Person].Has(Secretary)
 	if !isSelf && !secretary {
 		if err := d.requireChair(c); err != nil {
 			return err
@@ -99,7 +99,7 @@ func (d *decision) checkSetGuestPresence(c SetGuestPresence, isSelf bool) error 
 // filterGuestChanges returns the guests whose presence the command changes. A person who is not a guest of the item is
 // an error if named alone, and is skipped otherwise.
 func (d *decision) filterGuestChanges(item AgendaItem, c SetGuestPresence) (out []PersonID, err error) {
-	guests, people := d.s.GuestsOf(c.Item), sortedPeople(c.People)
+	guests, people := d.state.GuestsOf(c.Item), sortedPeople(c.People)
 	if len(people) == 0 {
 		people = guests
 	}
@@ -125,19 +125,19 @@ func (d *decision) filterGuestChanges(item AgendaItem, c SetGuestPresence) (out 
 // reconcileGuests dismisses the guests of an item that ends for any reason, and people who are no longer its guests.
 // Guests of the next item keep their state, so they are not sent out and called in again.
 func (d *decision) reconcileGuests() {
-	cur := d.s.Current
-	if len(d.s.Items[cur].Guests) == 0 || !slices.ContainsFunc(d.events, mayAffectFloor) {
+	cur := d.state.Current
+	if len(d.state.Items[cur].Guests) == 0 || !slices.ContainsFunc(d.events, mayAffectFloor) {
 		return
 	}
-	after := d.s
+	after := d.state
 	for _, e := range d.events {
 		after = Apply(after, e)
 	}
 	var leave []PersonID
 	stay := map[attendance.Presence][]PersonID{}
 	still, next := after.GuestsOf(cur), after.GuestsOf(after.Current)
-	for who := range d.s.Items[cur].Guests {
-		as := d.s.Items[cur].Guests.Latest(who).As
+	for who := range d.state.Items[cur].Guests {
+		as := d.state.Items[cur].Guests.Latest(who).As
 		if !isCalledOrPresent(as) || after.Current == cur && slices.Contains(still, who) {
 			continue
 		}

@@ -11,17 +11,17 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-func callIn(item meeting.ItemID, who ...meeting.PersonID) meeting.SetGuestPresence {
+func callGuestsIn(item meeting.ItemID, who ...meeting.PersonID) meeting.SetGuestPresence {
 	return meeting.SetGuestPresence{Item: item, People: who, As: attendance.Called}
 }
 
-func setGuestPresence(item meeting.ItemID, as attendance.Presence, who ...meeting.PersonID) meeting.SetGuestPresence {
-	return meeting.SetGuestPresence{Item: item, People: who, As: as}
+func setGuestPresence(item meeting.ItemID, presence attendance.Presence, who ...meeting.PersonID) meeting.SetGuestPresence {
+	return meeting.SetGuestPresence{Item: item, People: who, As: presence}
 }
 
 // guestHistory returns the recorded presences of an item's guest, in order.
 func guestHistory(w *fixture, item meeting.ItemID, who meeting.PersonID) (out []attendance.Presence) {
-	for _, m := range w.s.Items[item].Guests[who] {
+	for _, m := range w.state.Items[item].Guests[who] {
 		out = append(out, m.As)
 	}
 	return out
@@ -36,24 +36,24 @@ func wantGuestHistory(t *testing.T, w *fixture, item meeting.ItemID, who meeting
 
 func TestGuestIsCalledArrivesAndLeavesWithItem(t *testing.T) { // [C23]
 	w := newOpenMeeting(t)
-	events := w.must(t, chair, callIn("alpha"))
+	events := w.mustDo(t, chair, callGuestsIn("alpha"))
 	want := meeting.GuestPresenceSet{ID: "alpha", People: []meeting.PersonID{invited}, As: attendance.Called}
 	if len(events) != 1 || events[0].Item != "" || !cmp.Equal(events[0].Body, meeting.Body(want)) {
 		t.Errorf("called: %+v", events)
 	}
-	if again := w.must(t, chair, callIn("alpha")); len(again) != 0 {
+	if again := w.mustDo(t, chair, callGuestsIn("alpha")); len(again) != 0 {
 		t.Errorf("called twice: %+v", again)
 	}
 	w.now = w.now.Add(2 * time.Minute)
-	w.must(t, invited, setGuestPresence("alpha", attendance.Present, invited))
+	w.mustDo(t, invited, setGuestPresence("alpha", attendance.Present, invited))
 	came := w.now
-	if again := w.must(t, chair, callIn("alpha", invited)); len(again) != 0 {
+	if again := w.mustDo(t, chair, callGuestsIn("alpha", invited)); len(again) != 0 {
 		t.Errorf("called while he is in: %+v", again)
 	}
 	w.now = w.now.Add(20 * time.Minute)
-	w.must(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Done})
+	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Done})
 	wantGuestHistory(t, w, "alpha", invited, attendance.Called, attendance.Present, attendance.Left)
-	marks := w.s.Items["alpha"].Guests[invited]
+	marks := w.state.Items["alpha"].Guests[invited]
 	if !marks[1].At.Equal(came) || !marks[2].At.Equal(w.now) {
 		t.Errorf("in at %v and out at %v, want %v and %v", marks[1].At, marks[2].At, came, w.now)
 	}
@@ -65,27 +65,27 @@ func TestGuestIsCalledArrivesAndLeavesWithItem(t *testing.T) { // [C23]
 // A guest is dismissed whenever the item, or their invitation to it, ends.
 func TestGuestDismissal(t *testing.T) {
 	for name, do := range map[string]func(w *fixture){
-		"the chair":        func(w *fixture) { w.must(t, typist, setGuestPresence("alpha", attendance.Left)) },
-		"suspending":       func(w *fixture) { w.must(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Suspended}) },
-		"the next item":    func(w *fixture) { w.must(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running}) },
-		"the sitting":      func(w *fixture) { w.must(t, chair, meeting.EndSitting{}) },
-		"the meeting":      func(w *fixture) { w.must(t, chair, meeting.Close{}) },
-		"being taken off":  func(w *fixture) { w.must(t, secretary, meeting.RemoveParticipant{Person: invited}) },
-		"another audience": func(w *fixture) { w.must(t, secretary, meeting.SetAudience{ID: "alpha"}) },
+		"the chair":        func(w *fixture) { w.mustDo(t, typist, setGuestPresence("alpha", attendance.Left)) },
+		"suspending":       func(w *fixture) { w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Suspended}) },
+		"the next item":    func(w *fixture) { w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running}) },
+		"the sitting":      func(w *fixture) { w.mustDo(t, chair, meeting.EndSitting{}) },
+		"the meeting":      func(w *fixture) { w.mustDo(t, chair, meeting.Close{}) },
+		"being taken off":  func(w *fixture) { w.mustDo(t, secretary, meeting.RemoveParticipant{Person: invited}) },
+		"another audience": func(w *fixture) { w.mustDo(t, secretary, meeting.SetAudience{ID: "alpha"}) },
 		"postponing": func(w *fixture) {
-			w.must(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Postponed, Reason: "Chưa đủ hồ sơ"})
+			w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Postponed, Reason: "Chưa đủ hồ sơ"})
 		},
 	} {
 		w := newOpenMeeting(t)
-		w.must(t, secretary, setGuestPresence("alpha", attendance.Present))
+		w.mustDo(t, secretary, setGuestPresence("alpha", attendance.Present))
 		do(w)
 		if got := guestHistory(w, "alpha", invited); !slices.Equal(got, []attendance.Presence{attendance.Present, attendance.Left}) {
 			t.Errorf("%s: %v", name, got)
 		}
 	}
 	w := newOpenMeeting(t)
-	w.must(t, secretary, setGuestPresence("alpha", attendance.Present))
-	w.must(t, chair, meeting.PauseSitting{})
+	w.mustDo(t, secretary, setGuestPresence("alpha", attendance.Present))
+	w.mustDo(t, chair, meeting.PauseSitting{})
 	wantGuestHistory(t, w, "alpha", invited, attendance.Present)
 }
 
@@ -93,47 +93,47 @@ func TestGuestOfConsecutiveItemsStays(t *testing.T) {
 	w := newOpenMeeting(t)
 	both := []meeting.PersonID{guest, invited}
 	for _, item := range []meeting.ItemID{"alpha", "gamma"} {
-		w.must(t, secretary, meeting.SetAudience{ID: item, Audience: both})
+		w.mustDo(t, secretary, meeting.SetAudience{ID: item, Audience: both})
 	}
-	w.must(t, chair, callIn("alpha"))
-	w.must(t, invited, setGuestPresence("alpha", attendance.Present, invited))
-	w.must(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running})
+	w.mustDo(t, chair, callGuestsIn("alpha"))
+	w.mustDo(t, invited, setGuestPresence("alpha", attendance.Present, invited))
+	w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running})
 	wantGuestHistory(t, w, "alpha", invited, attendance.Called, attendance.Present, attendance.Left)
 	wantGuestHistory(t, w, "gamma", invited, attendance.Present)
 	wantGuestHistory(t, w, "gamma", guest, attendance.Called)
 }
 
-func TestCallingGuestsRefused(t *testing.T) {
+func TestInvalidGuestCallsAreRefused(t *testing.T) {
 	w := newOpenMeeting(t)
 	for name, c := range map[string]struct {
 		who  meeting.PersonID
 		c    meeting.SetGuestPresence
 		want meeting.Code
 	}{
-		"by a member":               {member, callIn("alpha"), meeting.NotAllowed},
-		"by a secretary, unallowed": {secretary, callIn("alpha"), meeting.NotAllowed},
-		"by the guest himself":      {invited, callIn("alpha", invited), meeting.NotAllowed},
+		"by a member":               {member, callGuestsIn("alpha"), meeting.NotAllowed},
+		"by a secretary, unallowed": {secretary, callGuestsIn("alpha"), meeting.NotAllowed},
+		"by the guest himself":      {invited, callGuestsIn("alpha", invited), meeting.NotAllowed},
 		"in without being called":   {invited, setGuestPresence("alpha", attendance.Present, invited), meeting.BadState},
 		"in for another":            {invited, setGuestPresence("alpha", attendance.Present, guest), meeting.NotAllowed},
-		"no such item":              {chair, callIn("nothing"), meeting.NotFound},
-		"no such person":            {chair, callIn("alpha", "nobody"), meeting.NotFound},
-		"a member called in":        {chair, callIn("alpha", member), meeting.NotFound},
-		"a guest of nothing":        {chair, callIn("alpha", guest), meeting.NotFound},
+		"no such item":              {chair, callGuestsIn("nothing"), meeting.NotFound},
+		"no such person":            {chair, callGuestsIn("alpha", "nobody"), meeting.NotFound},
+		"a member called in":        {chair, callGuestsIn("alpha", member), meeting.NotFound},
+		"a guest of nothing":        {chair, callGuestsIn("alpha", guest), meeting.NotFound},
 		"on the telephone":          {chair, setGuestPresence("alpha", attendance.Phone), meeting.Invalid},
-		"too many":                  {chair, callIn("alpha", slices.Repeat([]meeting.PersonID{invited}, meeting.MaxParticipants+1)...), meeting.TooMany},
+		"too many":                  {chair, callGuestsIn("alpha", slices.Repeat([]meeting.PersonID{invited}, meeting.MaxParticipants+1)...), meeting.TooMany},
 	} {
 		if events, err := w.do(c.who, c.c); refusalCode(err) != c.want || len(events) > 0 {
 			t.Errorf("%s: %v, %v, want %s", name, events, err, c.want)
 		}
 	}
-	w.must(t, secretary, meeting.SetAudience{ID: "gamma", Audience: []meeting.PersonID{invited}})
-	if _, err := w.do(chair, callIn("gamma")); refusalCode(err) != meeting.BadState {
+	w.mustDo(t, secretary, meeting.SetAudience{ID: "gamma", Audience: []meeting.PersonID{invited}})
+	if _, err := w.do(chair, callGuestsIn("gamma")); refusalCode(err) != meeting.BadState {
 		t.Errorf("to an item that does not run: %v", err)
 	}
 	for n := range attendance.MaxPresences {
-		w.must(t, chair, setGuestPresence("alpha", []attendance.Presence{attendance.Called, attendance.Left}[n%2]))
+		w.mustDo(t, chair, setGuestPresence("alpha", []attendance.Presence{attendance.Called, attendance.Left}[n%2]))
 	}
-	if _, err := w.do(chair, callIn("alpha")); refusalCode(err) != meeting.TooMany {
+	if _, err := w.do(chair, callGuestsIn("alpha")); refusalCode(err) != meeting.TooMany {
 		t.Errorf("in and out for ever: %v", err)
 	}
 }

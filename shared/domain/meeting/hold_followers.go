@@ -19,9 +19,10 @@ func (HoldFollowers) Kind() string { return "followers.hold" }
 // Kind implements Body. The value is persisted and must never change.
 func (FollowersHeld) Kind() string { return "followers.held" }
 
-// PageLimit returns the last page of the document that the person should open while followers are held: the furthest
-// page presented. It returns 0 (no limit) if no page of it was presented, or if the person is the presenter, the chair
-// or a secretary. The limit is advisory, not access control: someone reading on their own may read everything.
+// PageLimit returns the last page of the document that the person should open while reading ahead is restricted: the
+// furthest page presented. It returns 0 (no limit) if no page of it was presented, or if the person is the presenter,
+// the chair or a secretary. The limit is advisory, not access control: someone reading on their own may read
+// everything.
 func (s State) PageLimit(who PersonID, item ItemID, doc DocumentID) int {
 	c := s.Contents[item]
 	if !c.FollowersHeld || s.Current != item || c.Presenter == who || s.MayChair(who) || s.People[who].Has(Secretary) {
@@ -42,7 +43,7 @@ func (d *decision) holdFollowers(c HoldFollowers) error {
 	if err := d.requireChair(c); err != nil {
 		return err
 	}
-	if d.s.Contents[c.Item].FollowersHeld != c.On {
+	if d.state.Contents[c.Item].FollowersHeld != c.On {
 		d.emit(c.Item, FollowersHeld{c.On})
 	}
 	return nil
@@ -51,7 +52,7 @@ func (d *decision) holdFollowers(c HoldFollowers) error {
 // releaseFollowers ends HoldFollowers when the item ends. The event goes to the item's stream, so that no stream
 // depends on another.
 func (d *decision) releaseFollowers() {
-	if cur := d.s.Current; cur != "" && d.s.Contents[cur].FollowersHeld && d.endsItem(cur) {
+	if cur := d.state.Current; cur != "" && d.state.Contents[cur].FollowersHeld && d.endsItem(cur) {
 		d.emit(cur, FollowersHeld{})
 	}
 }
@@ -64,13 +65,14 @@ func (d *decision) endsItem(item ItemID) bool {
 	})
 }
 
-// withFollowersHeld sets the hold and resets the furthest pages to the presented page.
-func (c Content) withFollowersHeld(on bool) Content {
-	c.FollowersHeld, c.FurthestPages = on, nil
+// withFollowersHeld turns the restriction on reading ahead on or off, and resets the furthest pages to the presented
+// page.
+func (c Content) withFollowersHeld(held bool) Content {
+	c.FollowersHeld, c.FurthestPages = held, nil
 	return c.trackFurthestPage()
 }
 
-// trackFurthestPage records the presented page while followers are held.
+// trackFurthestPage records the furthest presented page while reading ahead is restricted.
 func (c Content) trackFurthestPage() Content {
 	if !c.FollowersHeld || c.Shown.Page < 1 {
 		return c

@@ -6,73 +6,73 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-func show(document string, page int) meeting.ShowPage {
+func showPageCommand(document string, page int) meeting.ShowPage {
 	return meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: meeting.DocumentID(document), Page: page}}
 }
 
-// newMeetingWithHeldFollowers returns an open meeting in which the member presents page 2 of the report and followers
-// are held.
+// newMeetingWithHeldFollowers returns an open meeting in which the member presents page 2 of the report and reading
+// ahead is restricted.
 func newMeetingWithHeldFollowers(t testing.TB) *fixture {
 	w := newOpenMeeting(t)
-	w.must(t, chair, meeting.GivePresenter{Item: "alpha", To: member})
-	w.must(t, member, show("report", 2))
-	w.must(t, chair, meeting.HoldFollowers{Item: "alpha", On: true})
+	w.mustDo(t, chair, meeting.GivePresenter{Item: "alpha", To: member})
+	w.mustDo(t, member, showPageCommand("report", 2))
+	w.mustDo(t, chair, meeting.HoldFollowers{Item: "alpha", On: true})
 	return w
 }
 
-// The limit is the furthest presented page of each document. It never decreases during a hold and applies only to
-// delegates.
+// While reading ahead is restricted, the page limit is the furthest presented page of each document. The limit never
+// decreases and applies only to delegates.
 func TestPageLimitWhileFollowersHeld(t *testing.T) {
 	w := newMeetingWithHeldFollowers(t)
 	want := func(report, annex int) {
 		t.Helper()
-		if r, a := w.s.PageLimit(delegate, "alpha", "report"), w.s.PageLimit(delegate, "alpha", "annex"); r != report || a != annex {
+		if r, a := w.state.PageLimit(delegate, "alpha", "report"), w.state.PageLimit(delegate, "alpha", "annex"); r != report || a != annex {
 			t.Errorf("bounds %d and %d, want %d and %d", r, a, report, annex)
 		}
 	}
 	want(2, 0)
-	w.must(t, member, show("report", 4))
-	w.must(t, member, show("report", 3))
+	w.mustDo(t, member, showPageCommand("report", 4))
+	w.mustDo(t, member, showPageCommand("report", 3))
 	want(4, 0)
-	w.must(t, member, show("annex", 1))
+	w.mustDo(t, member, showPageCommand("annex", 1))
 	want(4, 1)
 	for _, free := range []meeting.PersonID{member, chair, typist, secretary} {
-		if n := w.s.PageLimit(free, "alpha", "report"); n != 0 {
+		if n := w.state.PageLimit(free, "alpha", "report"); n != 0 {
 			t.Errorf("%s is held at %d", free, n)
 		}
 	}
-	if n := w.s.PageLimit(vice, "alpha", "report"); n != 4 {
+	if n := w.state.PageLimit(vice, "alpha", "report"); n != 4 {
 		t.Errorf("who does not preside is held at %d", n)
 	}
-	if n := w.s.PageLimit(delegate, "gamma", "report"); n != 0 {
+	if n := w.state.PageLimit(delegate, "gamma", "report"); n != 0 {
 		t.Errorf("another item is held at %d", n)
 	}
-	w.must(t, secretary, meeting.ReplaceDocument{Item: "alpha", Document: "report", Hash: hash("d"), Name: "d.pdf", Pages: 5, Bytes: 9})
-	w.must(t, member, show("report", 1))
+	w.mustDo(t, secretary, meeting.ReplaceDocument{Item: "alpha", Document: "report", Hash: fakeHash("d"), Name: "d.pdf", Pages: 5, Bytes: 9})
+	w.mustDo(t, member, showPageCommand("report", 1))
 	want(1, 1) // a new version resets the limit
-	if events := w.must(t, chair, meeting.HoldFollowers{Item: "alpha", On: true}); len(events) != 0 {
+	if events := w.mustDo(t, chair, meeting.HoldFollowers{Item: "alpha", On: true}); len(events) != 0 {
 		t.Error("holding again is an event")
 	}
-	w.must(t, chair, meeting.HoldFollowers{Item: "alpha"})
+	w.mustDo(t, chair, meeting.HoldFollowers{Item: "alpha"})
 	want(0, 0)
-	w.must(t, typist, meeting.HoldFollowers{Item: "alpha", On: true})
+	w.mustDo(t, typist, meeting.HoldFollowers{Item: "alpha", On: true})
 	want(1, 0)
 }
 
-func TestHoldEndsWithItem(t *testing.T) {
+func TestReadAheadLimitEndsWithItem(t *testing.T) {
 	for name, end := range map[string]meeting.Command{
 		"done": meeting.SetItemState{Item: "alpha", To: meeting.Done}, "another": meeting.SetItemState{Item: "gamma", To: meeting.Running},
 		"sitting": meeting.EndSitting{}, "closed": meeting.Close{},
 	} {
 		w := newMeetingWithHeldFollowers(t)
-		w.must(t, chair, end)
-		if c := w.s.Contents["alpha"]; c.FollowersHeld || len(c.FurthestPages) > 0 || w.s.PageLimit(delegate, "alpha", "report") != 0 {
+		w.mustDo(t, chair, end)
+		if c := w.state.Contents["alpha"]; c.FollowersHeld || len(c.FurthestPages) > 0 || w.state.PageLimit(delegate, "alpha", "report") != 0 {
 			t.Errorf("%s: %+v", name, c)
 		}
 	}
 	w := newMeetingWithHeldFollowers(t)
-	w.must(t, chair, meeting.PauseSitting{})
-	if w.s.PageLimit(delegate, "alpha", "report") != 2 {
+	w.mustDo(t, chair, meeting.PauseSitting{})
+	if w.state.PageLimit(delegate, "alpha", "report") != 2 {
 		t.Error("a break let everybody go")
 	}
 	wantRefusal(t, w, delegate, meeting.HoldFollowers{Item: "alpha"}, meeting.NotAllowed)

@@ -130,34 +130,34 @@ func (d *decision) decideInk(c Command) error {
 		return d.eraseStrokes(c)
 	case AddStroke:
 		return d.decideDrawing(c, LayerID{c.Item, c.Document}, func(l ink.Layer, on ink.PageBounds) (ink.Body, error) {
-			return l.Add(on, c.Stroke, string(d.a.Person))
+			return l.Add(on, c.Stroke, string(d.actor.Person))
 		})
 	case ReplaceStrokes:
 		return d.decideDrawing(c, LayerID{c.Item, c.Document}, func(l ink.Layer, on ink.PageBounds) (ink.Body, error) {
-			return l.Replace(on, c.IDs, c.Strokes, string(d.a.Person))
+			return l.Replace(on, c.IDs, c.Strokes, string(d.actor.Person))
 		})
 	}
 	return refuse(UnknownKind, c.Kind())
 }
 
-func eventIf(yes bool, b ink.Body) (ink.Body, error) {
-	if !yes {
+func eventIf(condition bool, b ink.Body) (ink.Body, error) {
+	if !condition {
 		return nil, nil //nolint:nilnil // already satisfied
 	}
 	return b, nil
 }
 
-func (d *decision) setSharedInk(c Command, item ItemID, on bool) error {
+func (d *decision) setSharedInk(c Command, item ItemID, enabled bool) error {
 	if err := d.requireRunningItem(item); err != nil {
 		return err
 	}
 	if err := d.requireChair(c); err != nil {
 		return err
 	}
-	if d.s.Contents[item].InkOpen == on {
+	if d.state.Contents[item].InkOpen == enabled {
 		return nil
 	}
-	if on {
+	if enabled {
 		d.emit(item, InkOpened{})
 	} else {
 		d.emit(item, InkClosed{})
@@ -179,7 +179,7 @@ func (d *decision) decideChairLayerCommand(c Command, id LayerID, decide func(in
 	if err := d.requireChair(c); err != nil {
 		return err
 	}
-	b, err := decide(d.s.Layers[id])
+	b, err := decide(d.state.Layers[id])
 	return d.emitInk(id, b, err)
 }
 
@@ -190,15 +190,15 @@ func (d *decision) eraseStrokes(c EraseStrokes) error {
 	if _, err := d.layerDocument(id); err != nil {
 		return err
 	}
-	layer := d.s.Layers[id]
-	onBehalf, chairs := d.s.chairAuthority(d.a.Person)
+	layer := d.state.Layers[id]
+	onBehalf, chairs := d.state.chairAuthority(d.actor.Person)
 	if !chairs && (layer.Locked || layer.Hidden) {
 		return refuse(BadState, "layer")
 	}
-	b, err := layer.Remove(c.IDs, string(d.a.Person), chairs)
+	b, err := layer.Remove(c.IDs, string(d.actor.Person), chairs)
 	if erased, ok := b.(ink.StrokesErased); ok && chairs {
 		for _, id := range erased.IDs {
-			if s, _ := layer.Stroke(id); s.Author != string(d.a.Person) {
+			if s, _ := layer.Stroke(id); s.Author != string(d.actor.Person) {
 				d.onBehalf = onBehalf
 			}
 		}
@@ -212,14 +212,14 @@ func (d *decision) decideDrawing(c Command, id LayerID, decide func(ink.Layer, i
 	if err != nil {
 		return err
 	}
-	if !d.s.MayAnnotate(d.a.Person, id.Item) {
-		if d.s.Current != id.Item || !d.s.inSitting() {
+	if !d.state.MayAnnotate(d.actor.Person, id.Item) {
+		if d.state.Current != id.Item || !d.state.inSitting() {
 			return refuse(BadState, "item is not running")
 		}
 		return refuse(NotAllowed, c.Kind())
 	}
-	layer := d.s.Layers[id]
-	if _, chairs := d.s.chairAuthority(d.a.Person); (layer.Locked || layer.Hidden) && !chairs {
+	layer := d.state.Layers[id]
+	if _, chairs := d.state.chairAuthority(d.actor.Person); (layer.Locked || layer.Hidden) && !chairs {
 		return refuse(BadState, "layer")
 	}
 	b, err := decide(layer, ink.PageBounds{Pages: func(version int) (int, bool) {
@@ -241,7 +241,7 @@ func (d *decision) emitInk(id LayerID, b ink.Body, err error) error {
 	case err != nil:
 		return err
 	case b != nil:
-		d.events = append(d.events, Event{Item: id.Item, Document: id.Document, By: d.a.Person, For: d.onBehalf, At: d.at, Body: b})
+		d.events = append(d.events, Event{Item: id.Item, Document: id.Document, By: d.actor.Person, For: d.onBehalf, At: d.now, Body: b})
 	}
 	return nil
 }
@@ -249,8 +249,8 @@ func (d *decision) emitInk(id LayerID, b ink.Body, err error) error {
 // endSharedInk ends shared annotation when the item ends. The event goes to the item's stream, so that no stream
 // depends on another.
 func (d *decision) endSharedInk() {
-	cur := d.s.Current
-	if cur == "" || !d.s.Contents[cur].InkOpen {
+	cur := d.state.Current
+	if cur == "" || !d.state.Contents[cur].InkOpen {
 		return
 	}
 	if d.endsItem(cur) {

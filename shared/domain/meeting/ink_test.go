@@ -61,8 +61,8 @@ func wantRefusal(t *testing.T, w *fixture, who meeting.PersonID, c meeting.Comma
 // The presenter may annotate. Everyone else may from OpenInk until the item ends.
 func TestAnnotationPermissions(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.must(t, chair, meeting.GivePresenter{Item: "alpha", To: member})
-	w.must(t, member, addStroke("alpha", "m1"))
+	w.mustDo(t, chair, meeting.GivePresenter{Item: "alpha", To: member})
+	w.mustDo(t, member, addStroke("alpha", "m1"))
 	wantRefusal(t, w, delegate, addStroke("alpha", "d1"), meeting.NotAllowed)
 	wantRefusal(t, w, chair, addStroke("alpha", "c1"), meeting.NotAllowed)
 	wantRefusal(t, w, member, addStroke("gamma", "m2"), meeting.NotFound) // the item has no such document
@@ -70,23 +70,23 @@ func TestAnnotationPermissions(t *testing.T) {
 	wantRefusal(t, w, guest, addStroke("alpha", "g1"), meeting.NotFound)
 	wantRefusal(t, w, delegate, meeting.OpenInk{Item: "alpha"}, meeting.NotAllowed)
 
-	w.must(t, typist, meeting.OpenInk{Item: "alpha"})
-	w.must(t, delegate, addStroke("alpha", "d1"))
-	w.must(t, invited, addStroke("alpha", "i1"))
+	w.mustDo(t, typist, meeting.OpenInk{Item: "alpha"})
+	w.mustDo(t, delegate, addStroke("alpha", "d1"))
+	w.mustDo(t, invited, addStroke("alpha", "i1"))
 	wantRefusal(t, w, screen, addStroke("alpha", "s1"), meeting.NotAllowed)
-	if countStrokes(w.s, "alpha") != 3 {
-		t.Fatalf("%d strokes", countStrokes(w.s, "alpha"))
+	if countStrokes(w.state, "alpha") != 3 {
+		t.Fatalf("%d strokes", countStrokes(w.state, "alpha"))
 	}
-	w.must(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Suspended})
-	w.must(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
-	if w.s.Contents["alpha"].InkOpen {
+	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Suspended})
+	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
+	if w.state.Contents["alpha"].InkOpen {
 		t.Error("common work goes on when the item runs again")
 	}
 	wantRefusal(t, w, delegate, addStroke("alpha", "d2"), meeting.NotAllowed)
-	// People can still erase their own strokes.
-	w.must(t, delegate, meeting.EraseStrokes{Item: "alpha", Document: "report", IDs: []string{"d1"}})
-	if countStrokes(w.s, "alpha") != 2 {
-		t.Errorf("%d strokes", countStrokes(w.s, "alpha"))
+	// People who may no longer annotate can still erase their own strokes.
+	w.mustDo(t, delegate, meeting.EraseStrokes{Item: "alpha", Document: "report", IDs: []string{"d1"}})
+	if countStrokes(w.state, "alpha") != 2 {
+		t.Errorf("%d strokes", countStrokes(w.state, "alpha"))
 	}
 }
 
@@ -97,16 +97,16 @@ func TestSharedInkEndsWithItem(t *testing.T) {
 		"postponed": meeting.SetItemState{Item: "alpha", To: meeting.Postponed, Reason: "Chưa đủ hồ sơ"},
 	} {
 		w := newOpenMeeting(t)
-		w.must(t, chair, meeting.OpenInk{Item: "alpha"})
-		w.must(t, chair, end)
-		if w.s.Contents["alpha"].InkOpen {
+		w.mustDo(t, chair, meeting.OpenInk{Item: "alpha"})
+		w.mustDo(t, chair, end)
+		if w.state.Contents["alpha"].InkOpen {
 			t.Errorf("%s: common work goes on", name)
 		}
 	}
 	w := newOpenMeeting(t)
-	w.must(t, chair, meeting.OpenInk{Item: "alpha"})
-	w.must(t, chair, meeting.PauseSitting{})
-	if !w.s.Contents["alpha"].InkOpen {
+	w.mustDo(t, chair, meeting.OpenInk{Item: "alpha"})
+	w.mustDo(t, chair, meeting.PauseSitting{})
+	if !w.state.Contents["alpha"].InkOpen {
 		t.Error("a break ended common work")
 	}
 }
@@ -117,22 +117,22 @@ func TestLockedAndHiddenLayers(t *testing.T) {
 		meeting.LockLayer{Item: "alpha", Document: "report", On: true}, meeting.HideLayer{Item: "alpha", Document: "report", On: true},
 	} {
 		w := newOpenMeeting(t)
-		w.must(t, chair, meeting.OpenInk{Item: "alpha"})
-		w.must(t, member, addStroke("alpha", "m1"))
+		w.mustDo(t, chair, meeting.OpenInk{Item: "alpha"})
+		w.mustDo(t, member, addStroke("alpha", "m1"))
 		wantRefusal(t, w, member, shut, meeting.NotAllowed)
-		w.must(t, chair, shut)
+		w.mustDo(t, chair, shut)
 		wantRefusal(t, w, member, addStroke("alpha", "m2"), meeting.BadState)
 		wantRefusal(t, w, member, meeting.EraseStrokes{Item: "alpha", Document: "report", IDs: []string{"m1"}}, meeting.BadState)
 		wantRefusal(t, w, member, meeting.ReplaceStrokes{Item: "alpha", Document: "report", IDs: []string{"m1"}}, meeting.BadState)
-		w.must(t, chair, addStroke("alpha", "c1"))
-		w.must(t, typist, meeting.ClearLayer{Item: "alpha", Document: "report", Page: 2})
-		if countStrokes(w.s, "alpha") != 0 {
-			t.Errorf("%d strokes after clearing", countStrokes(w.s, "alpha"))
+		w.mustDo(t, chair, addStroke("alpha", "c1"))
+		w.mustDo(t, typist, meeting.ClearLayer{Item: "alpha", Document: "report", Page: 2})
+		if countStrokes(w.state, "alpha") != 0 {
+			t.Errorf("%d strokes after clearing", countStrokes(w.state, "alpha"))
 		}
 		// A stroke that was in progress during the clear is added afterwards.
-		w.must(t, chair, addStroke("alpha", "c2"))
-		if countStrokes(w.s, "alpha") != 1 {
-			t.Errorf("%d strokes", countStrokes(w.s, "alpha"))
+		w.mustDo(t, chair, addStroke("alpha", "c2"))
+		if countStrokes(w.state, "alpha") != 1 {
+			t.Errorf("%d strokes", countStrokes(w.state, "alpha"))
 		}
 	}
 }
@@ -140,14 +140,14 @@ func TestLockedAndHiddenLayers(t *testing.T) {
 // Another author cannot reuse a stroke ID; a resend by the same author is a no-op.
 func TestOneStrokeIDFromTwoPeople(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.must(t, chair, meeting.OpenInk{Item: "alpha"})
-	w.must(t, member, addStroke("alpha", "same"))
-	if events := w.must(t, member, addStroke("alpha", "same")); len(events) != 0 {
+	w.mustDo(t, chair, meeting.OpenInk{Item: "alpha"})
+	w.mustDo(t, member, addStroke("alpha", "same"))
+	if events := w.mustDo(t, member, addStroke("alpha", "same")); len(events) != 0 {
 		t.Errorf("sent again: %v", events)
 	}
 	wantRefusal(t, w, delegate, addStroke("alpha", "same"), meeting.Exists)
 	wantRefusal(t, w, delegate, meeting.EraseStrokes{Item: "alpha", Document: "report", IDs: []string{"same"}}, meeting.NotAllowed)
-	erased := w.must(t, chair, meeting.EraseStrokes{Item: "alpha", Document: "report", IDs: []string{"same"}})
+	erased := w.mustDo(t, chair, meeting.EraseStrokes{Item: "alpha", Document: "report", IDs: []string{"same"}})
 	if len(erased) != 1 || erased[0].By != chair || erased[0].Document != "report" {
 		t.Errorf("%+v", erased)
 	}
@@ -156,19 +156,19 @@ func TestOneStrokeIDFromTwoPeople(t *testing.T) {
 // Strokes survive a new document version and record the version they were drawn on.
 func TestStrokesSurviveNewVersion(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.must(t, chair, addStroke("alpha", "old"))
-	w.must(t, secretary, meeting.ReplaceDocument{Item: "alpha", Document: "report", Hash: hash("d"), Name: "d.pdf", Pages: 1, Bytes: 5})
+	w.mustDo(t, chair, addStroke("alpha", "old"))
+	w.mustDo(t, secretary, meeting.ReplaceDocument{Item: "alpha", Document: "report", Hash: fakeHash("d"), Name: "d.pdf", Pages: 1, Bytes: 5})
 	next := addStroke("alpha", "new")
 	next.Stroke.Version = 2
 	wantRefusal(t, w, chair, next, meeting.Invalid) // version 2 has no page 2
 	next.Stroke.Page = 1
-	w.must(t, chair, next)
+	w.mustDo(t, chair, next)
 	late := addStroke("alpha", "late") // written while the old version was still on the screen
-	w.must(t, chair, late)
+	w.mustDo(t, chair, late)
 	late.Stroke.ID, late.Stroke.Version = "odd", 3
 	wantRefusal(t, w, chair, late, meeting.Invalid)
 	versions := ""
-	for _, s := range w.s.Layers[meeting.LayerID{Item: "alpha", Document: "report"}].Page(0) {
+	for _, s := range w.state.Layers[meeting.LayerID{Item: "alpha", Document: "report"}].Page(0) {
 		versions += s.ID + string(rune('0'+s.Version)) + s.Author + " "
 	}
 	if versions != "old1chair new2chair late1chair " {
@@ -176,7 +176,7 @@ func TestStrokesSurviveNewVersion(t *testing.T) {
 	}
 }
 
-func TestInkIsInItsOwnStreamOnly(t *testing.T) {
+func TestStrokesAppearOnlyInLayerStream(t *testing.T) {
 	w := newOpenMeeting(t)
 	note := addStroke("alpha", "note")
 	packed, err := ink.Pack([]ink.Point{{X: 10, Y: 10}}, false)
@@ -184,20 +184,20 @@ func TestInkIsInItsOwnStreamOnly(t *testing.T) {
 		t.Fatal(err)
 	}
 	note.Stroke.Tool, note.Stroke.Ink, note.Stroke.Text = ink.Note, packed, "mark-of-a-note"
-	w.must(t, chair, note)
-	public, _ := w.s.Snapshot()
-	item, _ := w.s.ItemSnapshot("alpha")
-	layer, _ := w.s.LayerSnapshot(meeting.LayerID{Item: "alpha", Document: "report"})
+	w.mustDo(t, chair, note)
+	public, _ := w.state.Snapshot()
+	item, _ := w.state.ItemSnapshot("alpha")
+	layer, _ := w.state.LayerSnapshot(meeting.LayerID{Item: "alpha", Document: "report"})
 	for name, data := range map[string][]byte{"meeting": public, "item": item} {
 		if strings.Contains(string(data), "mark-of-a-note") {
 			t.Errorf("the note is in the stream of the %s", name)
 		}
 	}
-	restored, err := w.s.EvictLayer(meeting.LayerID{Item: "alpha", Document: "report"}).RestoreLayer(meeting.LayerID{Item: "alpha", Document: "report"}, layer)
+	restored, err := w.state.EvictLayer(meeting.LayerID{Item: "alpha", Document: "report"}).RestoreLayer(meeting.LayerID{Item: "alpha", Document: "report"}, layer)
 	if err != nil || countStrokes(restored, "alpha") != 1 {
 		t.Errorf("%d strokes restored, %v", countStrokes(restored, "alpha"), err)
 	}
-	if _, err := w.s.RestoreLayer(meeting.LayerID{}, []byte("{")); err == nil {
+	if _, err := w.state.RestoreLayer(meeting.LayerID{}, []byte("{")); err == nil {
 		t.Error("a damaged snapshot was taken")
 	}
 }
@@ -205,18 +205,18 @@ func TestInkIsInItsOwnStreamOnly(t *testing.T) {
 // Layer events apply only in a layer's stream and change nothing else.
 func TestLayerEventsApplyOnlyToLayers(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.must(t, chair, addStroke("alpha", "s"))
+	w.mustDo(t, chair, addStroke("alpha", "s"))
 	for _, kind := range meeting.EventKinds() {
-		e := meeting.Event{Item: "alpha", By: chair, At: start, Body: bodyOf(kind, sample)}
+		e := meeting.Event{Item: "alpha", By: chair, At: start, Body: bodyOf(kind, sampleValue)}
 		if slices.Contains(layerEventKinds, kind) {
-			wantEqualStates(t, w.s, meeting.Apply(w.s, e))
+			wantEqualStates(t, w.state, meeting.Apply(w.state, e))
 			e.Item = ""
-			wantEqualStates(t, w.s, meeting.Apply(w.s, e))
+			wantEqualStates(t, w.state, meeting.Apply(w.state, e))
 			continue
 		}
 		e.Document = "report"
-		got := meeting.Apply(w.s, e)
-		wantEqualStates(t, w.s, got)
+		got := meeting.Apply(w.state, e)
+		wantEqualStates(t, w.state, got)
 		if countStrokes(got, "alpha") != 1 {
 			t.Errorf("%s changed a layer", kind)
 		}
@@ -225,7 +225,7 @@ func TestLayerEventsApplyOnlyToLayers(t *testing.T) {
 		{Document: "report", Body: ink.LayerLocked{On: true}}, {Item: "a/b", Document: "report", Body: ink.LayerLocked{On: true}},
 		{Item: "alpha", Document: "..", Body: ink.LayerLocked{On: true}},
 	} {
-		if got := meeting.Apply(w.s, e); len(got.Layers) != len(w.s.Layers) {
+		if got := meeting.Apply(w.state, e); len(got.Layers) != len(w.state.Layers) {
 			t.Errorf("%+v made a layer", e)
 		}
 	}

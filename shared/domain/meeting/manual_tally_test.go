@@ -10,7 +10,7 @@ import (
 func TestShowOfHands(t *testing.T) {
 	w := newOpenMeeting(t)
 	enter := func(f poll.ManualTally, absent ...meeting.PersonID) error {
-		_, err := w.do(secretary, meeting.EnterManualTally{Item: "alpha", Vote: live, Figures: f, Absent: absent})
+		_, err := w.do(secretary, meeting.EnterManualTally{Item: "alpha", Vote: liveVoteID, Figures: f, Absent: absent})
 		return err
 	}
 	for name, f := range map[string]poll.ManualTally{
@@ -27,30 +27,30 @@ func TestShowOfHands(t *testing.T) {
 	if err := enter(showOfHands(1, 1, 0), member); err != nil {
 		t.Fatal(err)
 	}
-	v := w.voting(live)
+	v := w.voting(liveVoteID)
 	if v.State != meeting.Tallied || v.Cause != meeting.ClosedByManualTally || v.Plan.About.Version != 1 || v.Result.Verdict != "" {
 		t.Fatalf("%+v", v)
 	}
-	if r := w.s.Sealed["alpha"].Votes[live].Result; r.Reason != poll.TiedChairmanDidNotVote || r.Absent != 1 || r.Silent != 0 {
+	if r := w.state.Sealed["alpha"].Votes[liveVoteID].Result; r.Reason != poll.TiedChairmanDidNotVote || r.Absent != 1 || r.NotVoted != 0 {
 		t.Errorf("%+v", r)
 	}
 	if err := enter(poll.ManualTally{Counts: []int{1, 1, 0}, Cast: 2, Chairman: 0}, member); err != nil { // re-entered before the result is announced
 		t.Fatal(err)
 	}
-	w.must(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: live})
-	if r := w.voting(live).Result; r.Reason != poll.ChairmanFor || !r.Proposal {
+	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveVoteID})
+	if r := w.voting(liveVoteID).Result; r.Reason != poll.ChairmanFor || !r.NeedsConfirmation {
 		t.Errorf("%+v", r)
 	}
 	if err := enter(showOfHands(2, 0, 0)); refusalCode(err) != meeting.BadState {
 		t.Errorf("entered after the announcement: %v", err)
 	}
-	correct := meeting.CorrectManualTally{Item: "alpha", Vote: live, Figures: showOfHands(2, 0, 0), Reason: "Đếm lại"}
+	correct := meeting.CorrectManualTally{Item: "alpha", Vote: liveVoteID, Figures: showOfHands(2, 0, 0), Reason: "Đếm lại"}
 	if _, err := w.do(secretary, correct); refusalCode(err) != meeting.NotAllowed {
 		t.Errorf("corrected by the secretary alone: %v", err)
 	}
-	w.must(t, typist, correct) // on the chair's instruction
-	v = w.voting(live)
-	if v.Result.For != 2 || v.Result.Reason != poll.Majority || len(v.Corrected) != 1 || v.Corrected[0].Result.For != 1 || v.Corrected[0].Reason != "Đếm lại" {
+	w.mustDo(t, typist, correct) // on the chair's instruction
+	v = w.voting(liveVoteID)
+	if v.Result.For != 2 || v.Result.Reason != poll.Majority || len(v.Corrections) != 1 || v.Corrections[0].Result.For != 1 || v.Corrections[0].Reason != "Đếm lại" {
 		t.Errorf("%+v", v)
 	}
 	silent := correct
@@ -61,18 +61,18 @@ func TestShowOfHands(t *testing.T) {
 }
 
 func TestManualTallyCannotOverwriteElectronicBallots(t *testing.T) {
-	w := newMeetingWithOpenVote(t, live)
-	w.cast(t, chair, live, 0)
-	enter := meeting.EnterManualTally{Item: "alpha", Vote: live, Figures: showOfHands(0, 3, 0)}
+	w := newMeetingWithOpenVote(t, liveVoteID)
+	w.cast(t, chair, liveVoteID, 0)
+	enter := meeting.EnterManualTally{Item: "alpha", Vote: liveVoteID, Figures: showOfHands(0, 3, 0)}
 	if _, err := w.do(secretary, enter); refusalCode(err) != meeting.BadState {
 		t.Errorf("while it is open: %v", err)
 	}
-	w.must(t, chair, meeting.CloseVote{Item: "alpha", Vote: live})
+	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: liveVoteID})
 	if _, err := w.do(secretary, enter); refusalCode(err) != meeting.BadState {
 		t.Errorf("when it is counted: %v", err)
 	}
-	w.must(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: live})
-	if _, err := w.do(chair, meeting.CorrectManualTally{Item: "alpha", Vote: live, Figures: showOfHands(0, 3, 0), Reason: "Khác"}); refusalCode(err) != meeting.BadState {
+	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveVoteID})
+	if _, err := w.do(chair, meeting.CorrectManualTally{Item: "alpha", Vote: liveVoteID, Figures: showOfHands(0, 3, 0), Reason: "Khác"}); refusalCode(err) != meeting.BadState {
 		t.Errorf("when it is announced: %v", err)
 	}
 }
@@ -80,19 +80,19 @@ func TestManualTallyCannotOverwriteElectronicBallots(t *testing.T) {
 // A secret vote on paper has counts but no ballot list.
 func TestPaperBallots(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.must(t, secretary, meeting.EnterManualTally{Item: "alpha", Vote: secret, Figures: showOfHands(2, 1, 0)})
-	w.must(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: secret})
-	if v := w.voting(secret); v.Result.Verdict != poll.Passed || v.Digest != "" || v.Key != "" {
+	w.mustDo(t, secretary, meeting.EnterManualTally{Item: "alpha", Vote: secretVoteID, Figures: showOfHands(2, 1, 0)})
+	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: secretVoteID})
+	if v := w.voting(secretVoteID); v.Result.Verdict != poll.Passed || v.Digest != "" || v.Key != "" {
 		t.Errorf("%+v", v)
 	}
 }
 
 // Paper ballots of confidence are counted and corrected per grade.
-func TestConfidenceOnPaper(t *testing.T) {
+func TestConfidenceVoteWithPaperBallots(t *testing.T) {
 	w := newOpenMeeting(t)
 	plan, _ := meeting.VoteTemplate(meeting.TemplateConfidence)
 	plan.Question, plan.Poll.Options = "Lấy phiếu tín nhiệm", []poll.Option{{Label: "A"}, {Label: "B"}}
-	w.must(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "paper", Plan: plan})
+	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "paper", Plan: plan})
 	figures := func(rows ...[]int) poll.ManualTally { return poll.ManualTally{Grades: rows, Cast: 3, Chairman: -1} }
 	enter := func(f poll.ManualTally) error {
 		_, err := w.do(secretary, meeting.EnterManualTally{Item: "alpha", Vote: "paper", Figures: f})
@@ -104,12 +104,12 @@ func TestConfidenceOnPaper(t *testing.T) {
 	if err := enter(figures([]int{3, 0, 0}, []int{0, 1, 2})); err != nil {
 		t.Fatal(err)
 	}
-	w.must(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: "paper"})
+	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: "paper"})
 	correct := meeting.CorrectManualTally{Item: "alpha", Vote: "paper", Figures: figures([]int{3, 0, 0}, []int{1, 1, 1}), Reason: "Đếm lại"}
-	w.must(t, chair, correct)
-	w.must(t, chair, correct) // repeating it is a no-op
+	w.mustDo(t, chair, correct)
+	w.mustDo(t, chair, correct) // repeating it is a no-op
 	v := w.voting("paper")
-	if len(v.Corrected) != 1 || v.Corrected[0].Result.Options[1].Mark != "removal_vote" || v.Result.Options[1].Mark != "" || v.Result.Options[1].Grades[2] != 1 {
+	if len(v.Corrections) != 1 || v.Corrections[0].Result.Options[1].Mark != "removal_vote" || v.Result.Options[1].Mark != "" || v.Result.Options[1].Grades[2] != 1 {
 		t.Errorf("%+v", v)
 	}
 }

@@ -143,7 +143,7 @@ func (d *decision) decideNote(c Command) error {
 		if err := d.requireMayTakeNotes(c, c.Item); err != nil {
 			return err
 		}
-		if _, there := d.s.Secretariat[c.Item].Note(c.Note); there {
+		if _, there := d.state.Secretariat[c.Item].Note(c.Note); there {
 			d.emitSecretariat(c.Item, NoteRemoved{c.Note})
 		}
 		return nil
@@ -159,14 +159,14 @@ func (d *decision) emitSecretariat(item ItemID, b Body) {
 // requireMayTakeNotes checks that the meeting is published and that the actor is a secretary who may see the item.
 func (d *decision) requireMayTakeNotes(c Command, item ItemID) error {
 	switch {
-	case !d.s.People[d.a.Person].Has(Secretary):
-		if item != "" && !d.s.MaySee(d.a.Person, item) {
+	case !d.state.People[d.actor.Person].Has(Secretary):
+		if item != "" && !d.state.MaySee(d.actor.Person, item) {
 			return refuse(NotFound, "item")
 		}
 		return refuse(NotAllowed, c.Kind())
-	case d.s.Phase == Draft:
+	case d.state.Phase == Draft:
 		return refuse(BadState, string(Draft))
-	case !d.s.MaySeeSecretariat(d.a.Person, item):
+	case !d.state.MaySeeSecretariat(d.actor.Person, item):
 		return refuse(NotFound, "item")
 	}
 	return nil
@@ -186,17 +186,17 @@ func (d *decision) takeNote(c TakeNote) error {
 		return refuse(Invalid, "at")
 	}
 	at := c.At.UTC().Truncate(time.Millisecond)
-	if c.At.IsZero() || at.After(d.at) {
-		at = d.at
+	if c.At.IsZero() || at.After(d.now) {
+		at = d.now
 	}
-	if old, there := d.s.Secretariat[c.Item].Note(c.Note); there {
-		if old.By == d.a.Person && old.Text == body {
+	if old, there := d.state.Secretariat[c.Item].Note(c.Note); there {
+		if old.By == d.actor.Person && old.Text == body {
 			return nil
 		}
 		return refuse(Exists, "note")
 	}
-	taken := NoteTaken{c.Note, at, d.s.Contents[c.Item].Floor.SpeakerAt(at), body}
-	if d.s.countNotes() >= secretariat.MaxNotes || !d.s.Secretariat[c.Item].HasRoomFor(secretariat.Note{ID: c.Note, At: at, Speaker: taken.Speaker, By: d.a.Person, Text: body}) {
+	taken := NoteTaken{c.Note, at, d.state.Contents[c.Item].Floor.SpeakerAt(at), body}
+	if d.state.countNotes() >= secretariat.MaxNotes || !d.state.Secretariat[c.Item].HasRoomFor(secretariat.Note{ID: c.Note, At: at, Speaker: taken.Speaker, By: d.actor.Person, Text: body}) {
 		return refuse(TooMany, "notes")
 	}
 	d.emitSecretariat(c.Item, taken)
@@ -216,7 +216,7 @@ func (d *decision) editNote(c EditNote) error {
 		return err
 	}
 	body, ok := text.CleanParagraphs(c.Text, 1, secretariat.MaxNoteText)
-	old, there := d.s.Secretariat[c.Item].Note(c.Note)
+	old, there := d.state.Secretariat[c.Item].Note(c.Note)
 	switch {
 	case !ok:
 		return refuse(Invalid, "text")
@@ -225,8 +225,8 @@ func (d *decision) editNote(c EditNote) error {
 	case old.Text == body:
 		return nil
 	}
-	old.Text, old.EditedAt, old.EditedBy = body, d.at, d.a.Person
-	if !d.s.Secretariat[c.Item].HasRoomFor(old) {
+	old.Text, old.EditedAt, old.EditedBy = body, d.now, d.actor.Person
+	if !d.state.Secretariat[c.Item].HasRoomFor(old) {
 		return refuse(TooMany, "notes")
 	}
 	d.emitSecretariat(c.Item, NoteEdited{c.Note, body})

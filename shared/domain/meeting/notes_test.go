@@ -15,7 +15,7 @@ import (
 
 var noteCommandKinds = []string{meeting.TakeNote{}.Kind(), meeting.EditNote{}.Kind(), meeting.RemoveNote{}.Kind()}
 
-// noteSamples returns one valid command of each kind on alpha's notes.
+// noteSamples returns one valid command of each kind for the notes on the test item "alpha".
 func noteSamples() []meeting.Command {
 	return []meeting.Command{
 		meeting.TakeNote{Item: "alpha", Note: "n2", Text: "Thống nhất phương án 1"},
@@ -29,19 +29,19 @@ func noteSamples() []meeting.Command {
 func TestNoteRecordsSpeaker(t *testing.T) { // [C30]
 	w := newMeetingWithSpeaker(t)
 	take := func(id secretariat.NoteID, at time.Time) secretariat.Note {
-		w.must(t, secretary, meeting.TakeNote{Item: "alpha", Note: id, At: at, Text: "Ý kiến  " + string(id)})
-		n, _ := w.s.Secretariat["alpha"].Note(id)
+		w.mustDo(t, secretary, meeting.TakeNote{Item: "alpha", Note: id, At: at, Text: "Ý kiến  " + string(id)})
+		n, _ := w.state.Secretariat["alpha"].Note(id)
 		return n
 	}
 	heard := w.now
 	if n := take("a", time.Time{}); n.Speaker != delegate || !n.At.Equal(w.now) || n.By != secretary || n.Text != "Ý kiến a" {
 		t.Errorf("%+v", n)
 	}
-	w.must(t, chair, meeting.GiveFloor{Item: "alpha", To: member})
+	w.mustDo(t, chair, meeting.GiveFloor{Item: "alpha", To: member})
 	if n := take("b", time.Time{}); n.Speaker != member {
 		t.Errorf("of the next speaker: %+v", n)
 	}
-	w.must(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Done})
+	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Done})
 	if n := take("c", heard); n.Speaker != delegate || !n.At.Equal(heard) {
 		t.Errorf("written down later: %+v", n)
 	}
@@ -52,7 +52,7 @@ func TestNoteRecordsSpeaker(t *testing.T) { // [C30]
 		t.Errorf("by a clock that is ahead: %+v, now %v", n, w.now)
 	}
 	order := ""
-	for _, n := range w.s.Secretariat["alpha"].Notes {
+	for _, n := range w.state.Secretariat["alpha"].Notes {
 		order += string(n.ID)
 	}
 	if order != "cabde" {
@@ -63,24 +63,24 @@ func TestNoteRecordsSpeaker(t *testing.T) { // [C30]
 func TestConcurrentNotes(t *testing.T) { // [C30]
 	w := newMeetingWithSpeaker(t)
 	one, two := meeting.TakeNote{Item: "alpha", Note: "a", Text: "Một"}, meeting.TakeNote{Item: "alpha", Note: "b", Text: "Hai"}
-	w.must(t, secretary, one)
-	w.must(t, typist, two)
-	if again := w.must(t, typist, two); len(again) != 0 {
+	w.mustDo(t, secretary, one)
+	w.mustDo(t, typist, two)
+	if again := w.mustDo(t, typist, two); len(again) != 0 {
 		t.Error("a note sent twice is there twice")
 	}
 	wantRefusal(t, w, typist, one, meeting.Exists)
-	before, _ := w.s.Secretariat["alpha"].Note("a")
-	w.must(t, typist, meeting.EditNote{Item: "alpha", Note: "a", Text: "Mốt"})
-	after, _ := w.s.Secretariat["alpha"].Note("a")
+	before, _ := w.state.Secretariat["alpha"].Note("a")
+	w.mustDo(t, typist, meeting.EditNote{Item: "alpha", Note: "a", Text: "Mốt"})
+	after, _ := w.state.Secretariat["alpha"].Note("a")
 	if after.Text != "Mốt" || after.By != secretary || after.EditedBy != typist || !after.At.Equal(before.At) || after.Speaker != before.Speaker {
 		t.Errorf("corrected: %+v", after)
 	}
-	w.must(t, secretary, meeting.RemoveNote{Item: "alpha", Note: "b"})
-	if gone := w.must(t, typist, meeting.RemoveNote{Item: "alpha", Note: "b"}); len(gone) != 0 {
+	w.mustDo(t, secretary, meeting.RemoveNote{Item: "alpha", Note: "b"})
+	if gone := w.mustDo(t, typist, meeting.RemoveNote{Item: "alpha", Note: "b"}); len(gone) != 0 {
 		t.Error("removed twice")
 	}
 	wantRefusal(t, w, typist, meeting.EditNote{Item: "alpha", Note: "b", Text: "Hai"}, meeting.NotFound)
-	if all := w.s.Secretariat["alpha"].Notes; len(all) != 1 {
+	if all := w.state.Secretariat["alpha"].Notes; len(all) != 1 {
 		t.Errorf("%+v", all)
 	}
 }
@@ -101,10 +101,10 @@ func TestNotesAreBounded(t *testing.T) {
 	for n := range secretariat.MaxNotes - 1 {
 		many.Notes = append(many.Notes, secretariat.Note{ID: secretariat.NoteID(fmt.Sprint(n))})
 	}
-	w.s.Secretariat = map[meeting.ItemID]secretariat.State{"gamma": many}
-	w.must(t, secretary, meeting.TakeNote{Note: "last", Text: "Một"})
+	w.state.Secretariat = map[meeting.ItemID]secretariat.State{"gamma": many}
+	w.mustDo(t, secretary, meeting.TakeNote{Note: "last", Text: "Một"})
 	wantRefusal(t, w, secretary, meeting.TakeNote{Item: "alpha", Note: "more", Text: "Hai"}, meeting.TooMany)
-	w.s.Secretariat = map[meeting.ItemID]secretariat.State{"alpha": {Size: secretariat.MaxNotesSize - 10}}
+	w.state.Secretariat = map[meeting.ItemID]secretariat.State{"alpha": {NotesBytes: secretariat.MaxNotesSize - 10}}
 	wantRefusal(t, w, secretary, meeting.TakeNote{Item: "alpha", Note: "more", Text: "Hai"}, meeting.TooMany)
 }
 

@@ -10,8 +10,8 @@ import (
 type PersonSet struct{ all PersonMap[struct{}] }
 
 // NewPersonSet creates a set of the given people.
-func NewPersonSet(all ...PersonID) (p PersonSet) {
-	for _, who := range all {
+func NewPersonSet(people ...PersonID) (p PersonSet) {
+	for _, who := range people {
 		p = p.With(who)
 	}
 	return p

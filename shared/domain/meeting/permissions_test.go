@@ -16,10 +16,10 @@ import (
 	"phonghop/shared/domain/secretariat"
 )
 
-// samples returns one valid command of each kind.
-func samples() []meeting.Command {
+// sampleCommands returns one valid command of each kind.
+func sampleCommands() []meeting.Command {
 	file := func(item meeting.ItemID) meeting.AttachDocument {
-		return meeting.AttachDocument{Item: item, Document: "draft", Hash: hash("c"), Name: "c.pdf", Pages: 2, Bytes: 10}
+		return meeting.AttachDocument{Item: item, Document: "draft", Hash: fakeHash("c"), Name: "c.pdf", Pages: 2, Bytes: 10}
 	}
 	return append([]meeting.Command{
 		meeting.Create{Description: meeting.Description{Title: "Phiên họp"}, Creator: meeting.Participant{Name: "Thư ký"}},
@@ -35,7 +35,7 @@ func samples() []meeting.Command {
 		meeting.RestoreItem{ID: "alpha"},
 		meeting.SetAudience{ID: "alpha"},
 		file("alpha"),
-		meeting.ReplaceDocument{Item: "alpha", Document: "report", Hash: hash("c"), Name: "c.pdf", Pages: 2, Bytes: 10},
+		meeting.ReplaceDocument{Item: "alpha", Document: "report", Hash: fakeHash("c"), Name: "c.pdf", Pages: 2, Bytes: 10},
 		meeting.RetitleDocument{Item: "alpha", Document: "report", Title: "Tờ trình"},
 		meeting.MoveDocument{Item: "alpha", Document: "report"},
 		meeting.RemoveDocument{Item: "alpha", Document: "annex"},
@@ -62,7 +62,7 @@ func samples() []meeting.Command {
 		meeting.AssignSeat{Person: invited},
 		meeting.SetGuestPresence{Item: "alpha", As: attendance.Left},
 		meeting.SetGuestPresence{Item: "alpha", People: []meeting.PersonID{invited}, As: attendance.Present},
-	}, slices.Concat(floorSamples(), conclusionSamples(), noteSamples(), submissionSamples(), serviceSamples(), voteSamples(live))...)
+	}, slices.Concat(floorSamples(), conclusionSamples(), noteSamples(), submissionSamples(), serviceSamples(), voteSamples(liveVoteID))...)
 }
 
 // restrictedItemSamples returns the item commands, applied to the restricted item.
@@ -71,7 +71,7 @@ func restrictedItemSamples() []meeting.Command {
 		meeting.ChangeItem{ID: "beta", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Beta khác"}},
 		meeting.MoveItem{ID: "beta"},
 		meeting.SetAudience{ID: "beta"},
-		meeting.AttachDocument{Item: "beta", Document: "draft", Hash: hash("c"), Name: "c.pdf", Pages: 2, Bytes: 10},
+		meeting.AttachDocument{Item: "beta", Document: "draft", Hash: fakeHash("c"), Name: "c.pdf", Pages: 2, Bytes: 10},
 		meeting.RetitleDocument{Item: "beta", Document: "report", Title: "Tờ trình"},
 		meeting.RemoveDocument{Item: "beta", Document: "annex"},
 		meeting.SetItemState{Item: "beta", To: meeting.Suspended},
@@ -92,19 +92,19 @@ func restrictedItemSamples() []meeting.Command {
 		meeting.RecordConclusion{Item: "beta", Text: "Thống nhất phương án 2"},
 		meeting.ApproveConclusion{Item: "beta", Number: 1},
 		meeting.RequestSubmission{Item: "beta", From: member, Due: "2026-11-20"},
-		meeting.Submit{Item: "beta", Submission: "p2", Hash: hash("b"), Name: "b.pdf", Pages: 2, Bytes: 10},
+		meeting.Submit{Item: "beta", Submission: "p2", Hash: fakeHash("b"), Name: "b.pdf", Pages: 2, Bytes: 10},
 		meeting.WithdrawSubmission{Item: "beta", Submission: "p1"},
 		meeting.AcceptSubmission{Item: "beta", Submission: "p1", Document: "draft"},
 		meeting.ReturnSubmission{Item: "beta", Submission: "p1", Text: "Thiếu phụ lục"},
-		meeting.PrepareVote{Item: "beta", Vote: "new", Plan: plan(poll.NamedLive)},
-		meeting.OpenVote{Item: "beta", Vote: secret},
-		meeting.CastVote{Item: "beta", Vote: live, Ballot: ballotFor(0)},
-		meeting.CastVote{Item: "beta", Vote: live, Ballot: ballotFor(0), Person: member},
+		meeting.PrepareVote{Item: "beta", Vote: "new", Plan: newVotePlan(poll.NamedLive)},
+		meeting.OpenVote{Item: "beta", Vote: secretVoteID},
+		meeting.CastVote{Item: "beta", Vote: liveVoteID, Ballot: ballotFor(0)},
+		meeting.CastVote{Item: "beta", Vote: liveVoteID, Ballot: ballotFor(0), Person: member},
 	}
 }
 
-// phases returns the meeting states in which every command is tried.
-func phases(t *testing.T) (names []string, states map[string]meeting.State) {
+// statesByPhase returns the meeting states in which every command is tried.
+func statesByPhase(t *testing.T) (names []string, states map[string]meeting.State) {
 	states = map[string]meeting.State{}
 	note := func(name string, s meeting.State) {
 		names = append(names, name)
@@ -113,34 +113,34 @@ func phases(t *testing.T) (names []string, states map[string]meeting.State) {
 	note("none", meeting.State{})
 	w := newDraftMeeting(t)
 	requestSubmissions(t, w)
-	note("draft", w.s)
-	w.must(t, secretary, meeting.Publish{})
-	w.must(t, secretary, meeting.AllowActing{Person: typist, On: true})
-	note("published", w.s)
-	w.must(t, chair, meeting.OpenSitting{})
-	w.must(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
-	w.must(t, chair, meeting.GivePresenter{Item: "alpha", To: member})
-	w.must(t, invited, meeting.RequestPresenter{Item: "alpha"})
-	w.must(t, chair, meeting.GiveFloor{Item: "alpha", To: member})
-	w.must(t, invited, meeting.RequestFloor{Item: "alpha", Type: floor.NewPoint})
-	w.must(t, secretary, meeting.EnableQuestions{On: true})
-	w.must(t, invited, meeting.AskQuestion{Item: "alpha", Question: "q1", To: vice, Text: "Bao giờ xong?"})
-	w.must(t, chair, meeting.SetGuestPresence{Item: "alpha", As: attendance.Called})
-	w.must(t, secretary, meeting.TakeNote{Item: "alpha", Note: "n1", Text: "Đề nghị làm rõ số liệu"})
-	w.must(t, invited, meeting.RequestService{Call: "c1", Type: secretariat.Water})
-	w.must(t, secretary, meeting.RecordConclusion{Item: "alpha", Text: "Thống nhất phương án 1"})
-	note("open", w.s)
-	w.must(t, chair, meeting.PauseSitting{}) // it ends the speech
-	w.must(t, member, meeting.RequestFloor{Item: "alpha", Type: floor.NewPoint})
-	note("paused", w.s)
-	w.must(t, chair, meeting.EndSitting{})
-	note("adjourned", w.s)
-	w.must(t, chair, meeting.Close{})
-	note("closed", w.s)
+	note("draft", w.state)
+	w.mustDo(t, secretary, meeting.Publish{})
+	w.mustDo(t, secretary, meeting.AllowActing{Person: typist, On: true})
+	note("published", w.state)
+	w.mustDo(t, chair, meeting.OpenSitting{})
+	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
+	w.mustDo(t, chair, meeting.GivePresenter{Item: "alpha", To: member})
+	w.mustDo(t, invited, meeting.RequestPresenter{Item: "alpha"})
+	w.mustDo(t, chair, meeting.GiveFloor{Item: "alpha", To: member})
+	w.mustDo(t, invited, meeting.RequestFloor{Item: "alpha", Type: floor.NewPoint})
+	w.mustDo(t, secretary, meeting.EnableQuestions{On: true})
+	w.mustDo(t, invited, meeting.AskQuestion{Item: "alpha", Question: "q1", To: vice, Text: "Bao giờ xong?"})
+	w.mustDo(t, chair, meeting.SetGuestPresence{Item: "alpha", As: attendance.Called})
+	w.mustDo(t, secretary, meeting.TakeNote{Item: "alpha", Note: "n1", Text: "Đề nghị làm rõ số liệu"})
+	w.mustDo(t, invited, meeting.RequestService{Call: "c1", Type: secretariat.Water})
+	w.mustDo(t, secretary, meeting.RecordConclusion{Item: "alpha", Text: "Thống nhất phương án 1"})
+	note("open", w.state)
+	w.mustDo(t, chair, meeting.PauseSitting{}) // it ends the speech
+	w.mustDo(t, member, meeting.RequestFloor{Item: "alpha", Type: floor.NewPoint})
+	note("paused", w.state)
+	w.mustDo(t, chair, meeting.EndSitting{})
+	note("adjourned", w.state)
+	w.mustDo(t, chair, meeting.Close{})
+	note("closed", w.state)
 	return names, states
 }
 
-func outcome(s meeting.State, who meeting.PersonID, c meeting.Command) string {
+func commandOutcome(s meeting.State, who meeting.PersonID, c meeting.Command) string {
 	events, err := meeting.Decide(s, actor(who), c, start)
 	switch {
 	case err != nil:
@@ -155,13 +155,13 @@ func outcome(s meeting.State, who meeting.PersonID, c meeting.Command) string {
 // the typist, but not the secretary, may act for the chair. "okN" means N events and "=" a no-op.
 func TestPermissionMatrix(t *testing.T) {
 	var out strings.Builder
-	names, states := phases(t)
+	names, states := statesByPhase(t)
 	seen := []string{}
-	for _, c := range append(samples(), inkSamples()...) {
+	for _, c := range append(sampleCommands(), inkSamples()...) {
 		seen = append(seen, c.Kind())
 		fmt.Fprintf(&out, "SPEC.md: for %s\n", specPermission(t, c.Kind()))
 		writeTable(&out, c.Kind(), names, func(who meeting.PersonID, phase string) string {
-			got := outcome(states[phase], who, c)
+			got := commandOutcome(states[phase], who, c)
 			if want, rule := generalRuleOutcome(who, phase, c); want != "" && got != want {
 				t.Errorf("%s by %s, %s: %s, want %s %s", c.Kind(), who, phase, got, want, rule)
 			}
@@ -181,23 +181,23 @@ func TestPermissionMatrix(t *testing.T) {
 func TestRestrictedItemPermissions(t *testing.T) {
 	waiting := newOpenMeeting(t)
 	running := newOpenMeeting(t)
-	waiting.must(t, secretary, meeting.PrepareVote{Item: "beta", Vote: secret, Plan: plan(poll.Secret)})
-	running.must(t, chair, meeting.SetItemState{Item: "beta", To: meeting.Running})
-	running.must(t, chair, meeting.PassChair{To: vice})
+	waiting.mustDo(t, secretary, meeting.PrepareVote{Item: "beta", Vote: secretVoteID, Plan: newVotePlan(poll.Secret)})
+	running.mustDo(t, chair, meeting.SetItemState{Item: "beta", To: meeting.Running})
+	running.mustDo(t, chair, meeting.PassChair{To: vice})
 	for _, w := range []*fixture{waiting, running} {
-		w.must(t, secretary, meeting.TakeNote{Item: "beta", Note: "n1", Text: "Đồng ý"})
-		w.must(t, secretary, meeting.RecordConclusion{Item: "beta", Text: "Thống nhất phương án 1"})
-		w.must(t, secretary, meeting.RequestSubmission{Item: "beta", From: delegate, Due: "2026-11-20"})
-		w.must(t, delegate, meeting.Submit{Item: "beta", Submission: "p1", Hash: hash("c"), Name: "c.pdf", Pages: 2, Bytes: 10})
+		w.mustDo(t, secretary, meeting.TakeNote{Item: "beta", Note: "n1", Text: "Đồng ý"})
+		w.mustDo(t, secretary, meeting.RecordConclusion{Item: "beta", Text: "Thống nhất phương án 1"})
+		w.mustDo(t, secretary, meeting.RequestSubmission{Item: "beta", From: delegate, Due: "2026-11-20"})
+		w.mustDo(t, delegate, meeting.Submit{Item: "beta", Submission: "p1", Hash: fakeHash("c"), Name: "c.pdf", Pages: 2, Bytes: 10})
 	}
-	states := map[string]meeting.State{"waits": waiting.s, "runs": running.s}
-	running.must(t, secretary, meeting.PrepareVote{Item: "beta", Vote: live, Plan: plan(poll.NamedLive)})
-	running.must(t, vice, meeting.OpenVote{Item: "beta", Vote: live})
-	states["votes"] = running.s
+	states := map[string]meeting.State{"waits": waiting.state, "runs": running.state}
+	running.mustDo(t, secretary, meeting.PrepareVote{Item: "beta", Vote: liveVoteID, Plan: newVotePlan(poll.NamedLive)})
+	running.mustDo(t, vice, meeting.OpenVote{Item: "beta", Vote: liveVoteID})
+	states["votes"] = running.state
 	var out strings.Builder
 	for _, c := range restrictedItemSamples() {
 		writeTable(&out, c.Kind(), []string{"waits", "runs", "votes"}, func(who meeting.PersonID, phase string) string {
-			return outcome(states[phase], who, c)
+			return commandOutcome(states[phase], who, c)
 		})
 	}
 	checkGolden(t, "restricted.txt", out.String())

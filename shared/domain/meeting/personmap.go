@@ -27,20 +27,20 @@ type mapEntry[V any] struct {
 // avgPageSize is the average number of entries per page.
 const avgPageSize = 32
 
-func beginsPage(who PersonID) bool {
+func isPageBoundary(who PersonID) bool {
 	h := fnv.New32a()
 	_, _ = h.Write([]byte(who))
 	return h.Sum32()%avgPageSize == 0
 }
 
 // NewPersonMap creates a PersonMap from a map.
-func NewPersonMap[V any](all map[PersonID]V) (m PersonMap[V]) {
-	for _, who := range slices.Sorted(maps.Keys(all)) {
-		if m.count == 0 || beginsPage(who) {
+func NewPersonMap[V any](values map[PersonID]V) (m PersonMap[V]) {
+	for _, who := range slices.Sorted(maps.Keys(values)) {
+		if m.count == 0 || isPageBoundary(who) {
 			m.pages = append(m.pages, nil)
 		}
 		last := &m.pages[len(m.pages)-1]
-		*last = append(*last, mapEntry[V]{who, all[who]})
+		*last = append(*last, mapEntry[V]{who, values[who]})
 		m.count++
 	}
 	return m
@@ -106,9 +106,9 @@ func (m PersonMap[V]) With(who PersonID, v V) PersonMap[V] {
 	} else {
 		m.count++
 		page = slices.Concat(page[:at], e, page[at:])
-		if at == 0 && beginsPage(page[1].who) {
+		if at == 0 && isPageBoundary(page[1].who) {
 			cut = 1
-		} else if beginsPage(who) {
+		} else if isPageBoundary(who) {
 			cut = at
 		}
 	}

@@ -47,16 +47,16 @@ func (d *decision) setProjectorView(c SetProjectorView) error {
 	if !slices.Contains([]ProjectorView{ProjectorAuto, ProjectorAgenda, ProjectorPage, ProjectorSeats, ProjectorTitle, ProjectorConclusion}, c.Show) {
 		return refuse(Invalid, "show")
 	}
-	if c.Show == ProjectorSeats && d.s.Seating.Shape == seating.None {
+	if c.Show == ProjectorSeats && d.state.Seating.Shape == seating.None {
 		return refuse(NotFound, "seats")
 	}
-	if _, written := d.s.Contents[d.s.Current].Conclusion(); c.Show == ProjectorConclusion && written == 0 {
+	if _, written := d.state.Contents[d.state.Current].Conclusion(); c.Show == ProjectorConclusion && written == 0 {
 		return refuse(NotFound, "conclusion")
 	}
-	if d.s.Phase != Open {
-		return refuse(BadState, string(d.s.Phase))
+	if d.state.Phase != Open {
+		return refuse(BadState, string(d.state.Phase))
 	}
-	if d.s.ProjectorView != c.Show {
+	if d.state.ProjectorView != c.Show {
 		d.emit("", ProjectorViewSet(c))
 	}
 	return nil
@@ -65,7 +65,7 @@ func (d *decision) setProjectorView(c SetProjectorView) error {
 // resetProjectorView returns to ProjectorAuto when something starts that the room should see. Otherwise a forgotten
 // selection would hide it.
 func (d *decision) resetProjectorView() {
-	if d.s.ProjectorView != ProjectorAuto && slices.ContainsFunc(d.events, d.resetsProjectorView) {
+	if d.state.ProjectorView != ProjectorAuto && slices.ContainsFunc(d.events, d.resetsProjectorView) {
 		d.emit("", ProjectorViewSet{})
 	}
 }
@@ -77,14 +77,14 @@ func (d *decision) resetsProjectorView(e Event) bool {
 	case ItemStateSet:
 		return b.State == Running
 	case VotePosed:
-		return e.Item == d.s.Current
+		return e.Item == d.state.Current
 	case VoteOpened:
-		v, _ := d.s.Contents[e.Item].FindVote(b.Vote)
-		return e.Item == d.s.Current && !v.Plan.InAdvance
+		v, _ := d.state.Contents[e.Item].FindVote(b.Vote)
+		return e.Item == d.state.Current && !v.Plan.InAdvance
 	case VoteAnnounced:
-		return e.Item == d.s.Current
+		return e.Item == d.state.Current
 	case SeatsArranged:
-		return d.s.ProjectorView == ProjectorSeats && b.Shape == seating.None
+		return d.state.ProjectorView == ProjectorSeats && b.Shape == seating.None
 	case SittingPaused, SittingEnded, MeetingClosed:
 		return true
 	}
@@ -94,14 +94,14 @@ func (d *decision) resetsProjectorView(e Event) bool {
 // pause starts a break or changes its planned end. A planned end that has already passed, because the command was
 // delayed, is ignored.
 func (d *decision) pause(c PauseSitting) error {
-	if !isPlausibleTime(c.Until) || c.Until.Sub(d.at) > MaxBreak {
+	if !isPlausibleTime(c.Until) || c.Until.Sub(d.now) > MaxBreak {
 		return refuse(Invalid, "until")
 	}
 	paused := SittingPaused{}
-	if c.Until.After(d.at) {
+	if c.Until.After(d.now) {
 		paused.Until = c.Until.UTC()
 	}
-	if d.s.Phase == Paused && !paused.Until.IsZero() && !paused.Until.Equal(d.s.Resumes) {
+	if d.state.Phase == Paused && !paused.Until.IsZero() && !paused.Until.Equal(d.state.ResumesAt) {
 		d.emit("", paused)
 		return nil
 	}

@@ -15,9 +15,9 @@ func TestBreakPlannedEnd(t *testing.T) {
 	w := newOpenMeeting(t)
 	at := func(minutes int) time.Time { return w.now.Add(time.Duration(minutes) * time.Minute) }
 	until := at(15)
-	w.must(t, chair, meeting.PauseSitting{Until: until})
-	if w.s.Phase != meeting.Paused || !w.s.Resumes.Equal(until) {
-		t.Fatalf("%s until %v, want %v", w.s.Phase, w.s.Resumes, until)
+	w.mustDo(t, chair, meeting.PauseSitting{Until: until})
+	if w.state.Phase != meeting.Paused || !w.state.ResumesAt.Equal(until) {
+		t.Fatalf("%s until %v, want %v", w.state.Phase, w.state.ResumesAt, until)
 	}
 	for name, c := range map[string]struct {
 		wish meeting.PauseSitting
@@ -30,44 +30,44 @@ func TestBreakPlannedEnd(t *testing.T) {
 		"in three days":           {meeting.PauseSitting{Until: at(72 * 60)}, until, meeting.Invalid},
 		"of another century":      {meeting.PauseSitting{Until: time.Unix(0, 0)}, until, meeting.Invalid},
 	} {
-		if events, err := w.do(chair, c.wish); refusalCode(err) != c.says || len(events) > 0 || !w.s.Resumes.Equal(c.ends) {
-			t.Errorf("%s: %v, %v, until %v", name, events, err, w.s.Resumes)
+		if events, err := w.do(chair, c.wish); refusalCode(err) != c.says || len(events) > 0 || !w.state.ResumesAt.Equal(c.ends) {
+			t.Errorf("%s: %v, %v, until %v", name, events, err, w.state.ResumesAt)
 		}
 	}
-	spent := w.s.Items["alpha"].Spent
+	spent := w.state.Items["alpha"].TimeSpent
 	longer := at(30)
-	w.must(t, chair, meeting.PauseSitting{Until: longer})
-	if !w.s.Resumes.Equal(longer) || w.s.Items["alpha"].Spent != spent {
-		t.Errorf("longer: until %v, want %v; %v spent, want %v", w.s.Resumes, longer, w.s.Items["alpha"].Spent, spent)
+	w.mustDo(t, chair, meeting.PauseSitting{Until: longer})
+	if !w.state.ResumesAt.Equal(longer) || w.state.Items["alpha"].TimeSpent != spent {
+		t.Errorf("longer: until %v, want %v; %v spent, want %v", w.state.ResumesAt, longer, w.state.Items["alpha"].TimeSpent, spent)
 	}
-	w.must(t, chair, meeting.ResumeSitting{})
-	if !w.s.Resumes.IsZero() {
-		t.Errorf("after the break: until %v", w.s.Resumes)
+	w.mustDo(t, chair, meeting.ResumeSitting{})
+	if !w.state.ResumesAt.IsZero() {
+		t.Errorf("after the break: until %v", w.state.ResumesAt)
 	}
-	w.must(t, chair, meeting.PauseSitting{Until: at(-1)})
-	if w.s.Phase != meeting.Paused || !w.s.Resumes.IsZero() {
-		t.Errorf("a wish that was long under way: %s until %v", w.s.Phase, w.s.Resumes)
+	w.mustDo(t, chair, meeting.PauseSitting{Until: at(-1)})
+	if w.state.Phase != meeting.Paused || !w.state.ResumesAt.IsZero() {
+		t.Errorf("a wish that was long under way: %s until %v", w.state.Phase, w.state.ResumesAt)
 	}
 }
 
 func TestProjectorViewResetsAutomatically(t *testing.T) {
 	for name, next := range map[string]func(w *fixture){
-		"an item":      func(w *fixture) { w.must(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running}) },
-		"a vote":       func(w *fixture) { w.must(t, chair, meeting.PoseVote{Item: "alpha", Vote: live}) },
-		"a break":      func(w *fixture) { w.must(t, chair, meeting.PauseSitting{}) },
-		"the end":      func(w *fixture) { w.must(t, chair, meeting.EndSitting{}) },
-		"by the chair": func(w *fixture) { w.must(t, chair, meeting.SetProjectorView{}) },
+		"an item":      func(w *fixture) { w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running}) },
+		"a vote":       func(w *fixture) { w.mustDo(t, chair, meeting.PoseVote{Item: "alpha", Vote: liveVoteID}) },
+		"a break":      func(w *fixture) { w.mustDo(t, chair, meeting.PauseSitting{}) },
+		"the end":      func(w *fixture) { w.mustDo(t, chair, meeting.EndSitting{}) },
+		"by the chair": func(w *fixture) { w.mustDo(t, chair, meeting.SetProjectorView{}) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newOpenMeeting(t)
-			w.must(t, chair, meeting.SetProjectorView{Show: meeting.ProjectorAgenda})
-			w.must(t, chair, meeting.GivePresenter{Item: "alpha", To: member})
-			if w.s.ProjectorView != meeting.ProjectorAgenda {
-				t.Fatalf("the wall shows %q", w.s.ProjectorView)
+			w.mustDo(t, chair, meeting.SetProjectorView{Show: meeting.ProjectorAgenda})
+			w.mustDo(t, chair, meeting.GivePresenter{Item: "alpha", To: member})
+			if w.state.ProjectorView != meeting.ProjectorAgenda {
+				t.Fatalf("the wall shows %q", w.state.ProjectorView)
 			}
 			next(w)
-			if w.s.ProjectorView != meeting.ProjectorAuto {
-				t.Errorf("afterwards %q", w.s.ProjectorView)
+			if w.state.ProjectorView != meeting.ProjectorAuto {
+				t.Errorf("afterwards %q", w.state.ProjectorView)
 			}
 		})
 	}
@@ -79,69 +79,69 @@ func TestProjectorViewResetsAutomatically(t *testing.T) {
 // Removing the seating plan resets the view, so that a later plan does not appear by itself.
 func TestRemovingSeatingPlanResetsProjectorView(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.must(t, secretary, meeting.ArrangeSeats{Shape: seating.U})
-	w.must(t, chair, meeting.SetProjectorView{Show: meeting.ProjectorSeats})
-	w.must(t, secretary, meeting.ArrangeSeats{Shape: seating.Round})
-	if w.s.ProjectorView != meeting.ProjectorSeats {
-		t.Errorf("with another plan the wall shows %q", w.s.ProjectorView)
+	w.mustDo(t, secretary, meeting.ArrangeSeats{Shape: seating.U})
+	w.mustDo(t, chair, meeting.SetProjectorView{Show: meeting.ProjectorSeats})
+	w.mustDo(t, secretary, meeting.ArrangeSeats{Shape: seating.Round})
+	if w.state.ProjectorView != meeting.ProjectorSeats {
+		t.Errorf("with another plan the wall shows %q", w.state.ProjectorView)
 	}
-	w.must(t, secretary, meeting.ArrangeSeats{})
-	if w.s.ProjectorView != meeting.ProjectorAuto {
-		t.Errorf("without a plan the wall shows %q", w.s.ProjectorView)
+	w.mustDo(t, secretary, meeting.ArrangeSeats{})
+	if w.state.ProjectorView != meeting.ProjectorAuto {
+		t.Errorf("without a plan the wall shows %q", w.state.ProjectorView)
 	}
 }
 
 // The projector view is set only in an open sitting, and a planned end only during a break.
 func TestProjectorViewAndBreakEndWithSitting(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		s := runRandomCommands(rt, t, nil).s
+		s := runRandomCommands(rt, t, nil).state
 		if s.Phase != meeting.Open && s.ProjectorView != meeting.ProjectorAuto {
 			rt.Fatalf("%s: the wall shows %q", s.Phase, s.ProjectorView)
 		}
-		if s.Phase != meeting.Paused && !s.Resumes.IsZero() {
-			rt.Fatalf("%s: a break until %v", s.Phase, s.Resumes)
+		if s.Phase != meeting.Paused && !s.ResumesAt.IsZero() {
+			rt.Fatalf("%s: a break until %v", s.Phase, s.ResumesAt)
 		}
 	})
 }
 
 func TestAdvanceVoteKeepsProjectorView(t *testing.T) {
-	ahead := plan(poll.NamedAfterResult)
+	ahead := newVotePlan(poll.NamedAfterResult)
 	ahead.InAdvance = true
 	for _, item := range []meeting.ItemID{"alpha", "gamma"} {
 		w := newOpenMeeting(t)
-		w.must(t, chair, meeting.SetProjectorView{Show: meeting.ProjectorTitle})
-		w.must(t, secretary, meeting.PrepareVote{Item: item, Vote: "opinion", Plan: ahead})
-		w.must(t, secretary, meeting.OpenVote{Item: item, Vote: "opinion"})
-		if w.s.ProjectorView != meeting.ProjectorTitle {
-			t.Errorf("while %s runs, an opinion on %s: the wall shows %q", w.s.Current, item, w.s.ProjectorView)
+		w.mustDo(t, chair, meeting.SetProjectorView{Show: meeting.ProjectorTitle})
+		w.mustDo(t, secretary, meeting.PrepareVote{Item: item, Vote: "opinion", Plan: ahead})
+		w.mustDo(t, secretary, meeting.OpenVote{Item: item, Vote: "opinion"})
+		if w.state.ProjectorView != meeting.ProjectorTitle {
+			t.Errorf("while %s runs, an opinion on %s: the wall shows %q", w.state.Current, item, w.state.ProjectorView)
 		}
 	}
 }
 
-// This holds for the running item and for one that resumes later.
+// A participant who becomes a projector stops presenting, both in the running item and in an item that resumes later.
 func TestBecomingProjectorRevokesPresenter(t *testing.T) { // [A1a]
 	becomes := meeting.SetParticipant{Participant: meeting.Participant{Person: delegate, Name: "Màn hình", Roles: []meeting.Role{meeting.Projector}}}
 	for name, before := range map[string]func(w *fixture){
 		"running": func(*fixture) {},
 		"later": func(w *fixture) {
-			w.must(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running, Previous: meeting.Suspended})
+			w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running, Previous: meeting.Suspended})
 		},
 	} {
 		w := newOpenMeeting(t)
-		w.must(t, chair, meeting.GivePresenter{Item: "alpha", To: delegate})
+		w.mustDo(t, chair, meeting.GivePresenter{Item: "alpha", To: delegate})
 		before(w)
-		w.must(t, secretary, becomes)
-		w.must(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
-		if got := w.s.Contents["alpha"].Presenter; got == delegate {
+		w.mustDo(t, secretary, becomes)
+		w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
+		if got := w.state.Contents["alpha"].Presenter; got == delegate {
 			t.Errorf("%s: the screen presents", name)
 		}
 	}
 }
 
-// This holds for the projectors of both the meeting and the room.
+// Neither a projector of the meeting nor a projector of the room can become the presenter.
 func TestProjectorCannotPresent(t *testing.T) { // [A1a]
 	w := newOpenMeeting(t)
-	w.s.RoomProjectors = []meeting.PersonID{"roomwall"}
+	w.state.RoomProjectors = []meeting.PersonID{"roomwall"}
 	for _, to := range []meeting.PersonID{screen, "roomwall"} {
 		wantRefusal(t, w, chair, meeting.GivePresenter{Item: "alpha", To: to}, meeting.NotFound)
 		wantRefusal(t, w, chair, meeting.GiveFloor{Item: "alpha", To: to, Present: true}, meeting.NotFound)

@@ -38,15 +38,15 @@ func fingerprint(t rapid.TB, s meeting.State) string {
 	return string(boxes) + string(snapshot) + "\n" + string(contents) + "\n" + string(sealed) + "\n" + string(desks)
 }
 
-// runRandomCommands runs random commands by random actors and calls watch after each.
-func runRandomCommands(t *rapid.T, tb testing.TB, watch func(w *fixture, before meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, err error)) *fixture {
+// runRandomCommands runs random commands by random actors and calls afterEach after each command.
+func runRandomCommands(t *rapid.T, tb testing.TB, afterEach func(w *fixture, before meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, err error)) *fixture {
 	w := drawMeeting(t, tb)
 	for range rapid.IntRange(1, 60).Draw(t, "commands") {
-		who, c := drawActor(t, w.s), drawCommand(t)
-		before := w.s
+		who, c := drawActor(t, w.state), drawCommand(t)
+		before := w.state
 		events, err := w.do(who, c)
-		if watch != nil {
-			watch(w, before, who, c, events, err)
+		if afterEach != nil {
+			afterEach(w, before, who, c, events, err)
 		}
 	}
 	return w
@@ -59,7 +59,7 @@ func TestReplayOfTheLogEqualsTheLiveState(t *testing.T) {
 		for _, e := range w.events {
 			again = meeting.Apply(again, roundTrip(rt, e))
 		}
-		wantEqualStates(rt, w.s, again)
+		wantEqualStates(rt, w.state, again)
 	})
 }
 
@@ -98,34 +98,34 @@ func TestStreamsApplyIndependently(t *testing.T) {
 			at := stream{e.Item, e.Sealed, e.Secretariat, e.To, e.Absence}
 			streams[at] = meeting.Apply(streams[at], e)
 		}
-		want, _ := w.s.Snapshot()
+		want, _ := w.state.Snapshot()
 		got, _ := streams[stream{}].Snapshot()
 		if len(w.events) > 0 && string(want) != string(got) {
 			rt.Fatalf("the meeting's stream alone\nwant %s\ngot  %s", want, got)
 		}
-		want, _ = w.s.AbsenceSnapshot()
+		want, _ = w.state.AbsenceSnapshot()
 		if got, _ = streams[stream{absence: true}].AbsenceSnapshot(); string(want) != string(got) {
 			rt.Fatalf("the absence stream alone\nwant %s\ngot  %s", want, got)
 		}
 		for _, who := range allPeople {
-			want, _ := w.s.InboxSnapshot(who)
+			want, _ := w.state.InboxSnapshot(who)
 			got, _ := streams[stream{to: who}].InboxSnapshot(who)
 			if string(want) != string(got) {
 				rt.Fatalf("the stream of %s alone\nwant %s\ngot  %s", who, want, got)
 			}
 		}
 		for _, id := range append([]meeting.ItemID{""}, itemIDs...) {
-			want, _ := w.s.ItemSnapshot(id)
+			want, _ := w.state.ItemSnapshot(id)
 			got, _ := streams[stream{item: id}].ItemSnapshot(id)
 			if string(want) != string(got) {
 				rt.Fatalf("the stream of %s alone\nwant %s\ngot  %s", id, want, got)
 			}
-			want, _ = w.s.SealedSnapshot(id)
+			want, _ = w.state.SealedSnapshot(id)
 			got, _ = streams[stream{item: id, sealed: true}].SealedSnapshot(id)
 			if string(want) != string(got) {
 				rt.Fatalf("the sealed stream of %s alone\nwant %s\ngot  %s", id, want, got)
 			}
-			want, _ = w.s.SecretariatSnapshot(id)
+			want, _ = w.state.SecretariatSnapshot(id)
 			got, _ = streams[stream{item: id, desk: true}].SecretariatSnapshot(id)
 			if string(want) != string(got) {
 				rt.Fatalf("the secretaries' stream of %s alone\nwant %s\ngot  %s", id, want, got)
@@ -189,29 +189,29 @@ func TestSnapshotPlusRemainingEventsEqualsReplay(t *testing.T) {
 		for _, e := range w.events[cut:] {
 			restored = meeting.Apply(restored, e)
 		}
-		wantEqualStates(rt, w.s, restored)
+		wantEqualStates(rt, w.state, restored)
 	})
 }
 
-var codes = []meeting.Code{meeting.NotAllowed, meeting.NotFound, meeting.BadState, meeting.Invalid, meeting.TooMany,
+var refusalCodes = []meeting.Code{meeting.NotAllowed, meeting.NotFound, meeting.BadState, meeting.Invalid, meeting.TooMany,
 	meeting.Exists, meeting.Changed, meeting.ListClosed, meeting.NeedsReason, meeting.NoChair, meeting.InUse, meeting.UnknownKind}
 
-func TestRefusedCommandsLeaveNoTrace(t *testing.T) {
+func TestRefusedCommandsChangeNothing(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		w := drawMeeting(rt, t)
 		for range 60 {
-			who, c := drawActor(rt, w.s), drawCommand(rt)
-			before := fingerprint(rt, w.s)
-			events, err := meeting.Decide(w.s, actor(who), c, w.now)
-			if after := fingerprint(rt, w.s); before != after {
+			who, c := drawActor(rt, w.state), drawCommand(rt)
+			before := fingerprint(rt, w.state)
+			events, err := meeting.Decide(w.state, actor(who), c, w.now)
+			if after := fingerprint(rt, w.state); before != after {
 				rt.Fatalf("Decide changed the state\nbefore %s\nafter  %s", before, after)
 			}
 			var refusal *meeting.Refusal
-			if err != nil && (events != nil || !errors.As(err, &refusal) || !slices.Contains(codes, refusal.Code)) {
+			if err != nil && (events != nil || !errors.As(err, &refusal) || !slices.Contains(refusalCodes, refusal.Code)) {
 				rt.Fatalf("%s by %s: events %v, error %v", c.Kind(), who, events, err)
 			}
 			for _, e := range events {
-				w.s = meeting.Apply(w.s, e)
+				w.state = meeting.Apply(w.state, e)
 			}
 		}
 	})
@@ -233,7 +233,7 @@ func TestCommandsAreIdempotent(t *testing.T) {
 			if err != nil || slices.Contains(nonIdempotentKinds, c.Kind()) {
 				return
 			}
-			again, err := meeting.Decide(w.s, actor(who), c, w.now)
+			again, err := meeting.Decide(w.state, actor(who), c, w.now)
 			if err != nil && len(events) > 0 && slices.Contains(selfRevokingKinds, c.Kind()) {
 				return
 			}
@@ -248,7 +248,7 @@ func TestApplyAcceptsAnyEventInAnyOrder(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		var s meeting.State
 		if rapid.Bool().Draw(rt, "from an open meeting") {
-			s = newOpenMeeting(t).s
+			s = newOpenMeeting(t).state
 		}
 		type memory struct {
 			s    meeting.State
@@ -271,7 +271,7 @@ func TestApplyAcceptsAnyEventInAnyOrder(t *testing.T) {
 }
 
 func TestApplySkipsUnknownEvents(t *testing.T) {
-	s := newOpenMeeting(t).s
+	s := newOpenMeeting(t).state
 	body, err := meeting.DecodeBody([]byte(`{"kind":"floor.given","v":3,"data":{"person":"chair"}}`))
 	if err != nil {
 		t.Fatal(err)
@@ -284,8 +284,8 @@ func TestApplySkipsUnknownEvents(t *testing.T) {
 func TestInvariants(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		runRandomCommands(rt, t, func(w *fixture, before meeting.State, who meeting.PersonID, c meeting.Command, _ []meeting.Event, _ error) {
-			if what := firstViolation(before, w.s); what != "" {
-				rt.Fatalf("after %s by %s: %s\n%s", c.Kind(), who, what, fingerprint(rt, w.s))
+			if what := firstViolation(before, w.state); what != "" {
+				rt.Fatalf("after %s by %s: %s\n%s", c.Kind(), who, what, fingerprint(rt, w.state))
 			}
 		})
 	})
@@ -343,14 +343,14 @@ func firstViolation(before, s meeting.State) string {
 }
 
 func permissionViolation(s meeting.State) string {
-	for _, p := range s.Acting {
+	for _, p := range s.ActingSecretaries {
 		if !s.People[p].Has(meeting.Secretary) {
 			return "somebody acts for the chair who is no secretary"
 		}
 	}
 	for id, p := range s.People {
 		presides := id == s.Presiding && p.Has(meeting.Chair)
-		if s.MayChair(id) && !presides && !slices.Contains(s.Acting, id) {
+		if s.MayChair(id) && !presides && !slices.Contains(s.ActingSecretaries, id) {
 			return string(id) + " has the chair's commands and no function"
 		}
 	}

@@ -85,8 +85,8 @@ func (s State) AcceptsQuestions() bool {
 	return s.Questions == ToggleOn || s.Questions == "" && s.Address == Deputy
 }
 
-func (s State) withQuestionsEnabled(on bool) State {
-	if s.Questions = ToggleOff; on {
+func (s State) withQuestionsEnabled(enabled bool) State {
+	if s.Questions = ToggleOff; enabled {
 		s.Questions = ToggleOn
 	}
 	return s
@@ -95,12 +95,12 @@ func (s State) withQuestionsEnabled(on bool) State {
 func (d *decision) decideQuestion(c Command) error {
 	switch c := c.(type) {
 	case EnableQuestions:
-		if !d.s.People[d.a.Person].Has(Secretary) {
+		if !d.state.People[d.actor.Person].Has(Secretary) {
 			if err := d.requireChair(c); err != nil {
 				return err
 			}
 		}
-		if d.s.AcceptsQuestions() != c.On {
+		if d.state.AcceptsQuestions() != c.On {
 			d.emit("", QuestionsEnabled(c))
 		}
 		return nil
@@ -121,27 +121,27 @@ func (d *decision) askQuestion(c AskQuestion) error {
 		return err
 	}
 	body, ok := text.CleanParagraphs(c.Text, 1, floor.MaxQuestionText)
-	f := d.s.Contents[c.Item].Floor
+	f := d.state.Contents[c.Item].Floor
 	old, there := f.Question(c.Question)
 	switch {
-	case !d.s.maySpeak(d.a.Person, c.Item):
+	case !d.state.maySpeak(d.actor.Person, c.Item):
 		return refuse(NotAllowed, c.Kind())
 	case !text.ValidID(string(c.Question)):
 		return refuse(Invalid, "question")
 	case !ok:
 		return refuse(Invalid, "text")
-	case there && old.Asker == d.a.Person && old.To == c.To && old.Text == body:
+	case there && old.Asker == d.actor.Person && old.To == c.To && old.Text == body:
 		return nil
 	case there:
 		return refuse(Exists, "question")
-	case !d.s.AcceptsQuestions():
+	case !d.state.AcceptsQuestions():
 		return refuse(BadState, "questions")
-	case c.To == d.a.Person || !d.s.maySpeak(c.To, c.Item):
+	case c.To == d.actor.Person || !d.state.maySpeak(c.To, c.Item):
 		return refuse(NotFound, "to")
-	case f.AskedBy(d.a.Person) >= floor.MaxQuestionsPerPerson || f.Unanswered() >= floor.MaxQuestions:
+	case f.AskedBy(d.actor.Person) >= floor.MaxQuestionsPerPerson || f.Unanswered() >= floor.MaxQuestions:
 		return refuse(TooMany, "questions")
 	}
-	d.emit(c.Item, QuestionAsked{c.Question, d.a.Person, c.To, body})
+	d.emit(c.Item, QuestionAsked{c.Question, d.actor.Person, c.To, body})
 	return nil
 }
 
@@ -150,7 +150,7 @@ func (d *decision) findQuestion(item ItemID, id floor.QuestionID) (floor.Questio
 	if err := d.requireRunningItem(item); err != nil {
 		return floor.Question{}, err
 	}
-	q, ok := d.s.Contents[item].Floor.Question(id)
+	q, ok := d.state.Contents[item].Floor.Question(id)
 	if !ok {
 		return q, refuse(NotFound, "question")
 	}
@@ -158,14 +158,14 @@ func (d *decision) findQuestion(item ItemID, id floor.QuestionID) (floor.Questio
 }
 
 // setQuestionState changes the state of an open question. Answered and withdrawn questions cannot change.
-func (d *decision) setQuestionState(item ItemID, q floor.Question, to floor.QuestionState) error {
+func (d *decision) setQuestionState(item ItemID, q floor.Question, state floor.QuestionState) error {
 	switch {
-	case q.State == to:
+	case q.State == state:
 		return nil
 	case !q.Open():
 		return refuse(BadState, string(q.State))
 	}
-	d.emit(item, QuestionStateSet{q.ID, to})
+	d.emit(item, QuestionStateSet{q.ID, state})
 	return nil
 }
 
@@ -174,7 +174,7 @@ func (d *decision) withdrawQuestion(c WithdrawQuestion) error {
 	if err != nil {
 		return err
 	}
-	if q.Asker != d.a.Person {
+	if q.Asker != d.actor.Person {
 		if err := d.requireChair(c); err != nil {
 			return err
 		}
@@ -196,11 +196,11 @@ func (d *decision) callQuestion(c CallQuestion) error {
 	if err := d.giveFloor(GiveFloor{Item: c.Item, To: q.To, Seconds: c.Seconds}); err != nil {
 		return err
 	}
-	speech := d.s.Contents[c.Item].Floor.Speech
+	speech := d.state.Contents[c.Item].Floor.Speech
 	if speech.Person != q.To || q.State == floor.Called {
 		return nil
 	}
-	if limit := speech.ExtendedLimit(d.at, c.Seconds); limit != speech.Seconds { // they already have the floor: this answer's time starts now
+	if limit := speech.ExtendedLimit(d.now, c.Seconds); limit != speech.Seconds { // they already have the floor: this answer's time starts now
 		d.emit(c.Item, SpeechLimited{limit})
 	}
 	return nil
@@ -214,7 +214,7 @@ func (d *decision) markQuestionAnswered(c MarkQuestionAnswered) error {
 	if err != nil {
 		return err
 	}
-	f := d.s.Contents[c.Item].Floor
+	f := d.state.Contents[c.Item].Floor
 	if q.State == floor.Called && f.Speech.Person == q.To && !f.AnswersAnother(q) {
 		d.emit(c.Item, SpeechEnded{})
 	}

@@ -15,7 +15,7 @@ func askQuestion(id floor.QuestionID, to meeting.PersonID, text string) meeting.
 }
 
 func questionState(w *fixture, id floor.QuestionID) floor.QuestionState {
-	q, _ := w.s.Contents["alpha"].Floor.Question(id)
+	q, _ := w.state.Contents["alpha"].Floor.Question(id)
 	return q.State
 }
 
@@ -24,32 +24,32 @@ func TestQuestionsEnabledByDefaultInCouncils(t *testing.T) { // [C21]
 	w := newOpenMeeting(t)
 	wantRefusal(t, w, member, askQuestion("q1", vice, "Vì sao?"), meeting.BadState)
 	wantRefusal(t, w, member, meeting.EnableQuestions{On: true}, meeting.NotAllowed)
-	w.must(t, secretary, meeting.EnableQuestions{On: true})
-	w.must(t, member, askQuestion("q1", vice, "Vì sao?"))
-	w.must(t, chair, meeting.EnableQuestions{})
+	w.mustDo(t, secretary, meeting.EnableQuestions{On: true})
+	w.mustDo(t, member, askQuestion("q1", vice, "Vì sao?"))
+	w.mustDo(t, chair, meeting.EnableQuestions{})
 	wantRefusal(t, w, member, askQuestion("q2", vice, "Vì sao?"), meeting.BadState)
-	w.must(t, member, askQuestion("q1", vice, "Vì sao?")) // a resend
+	w.mustDo(t, member, askQuestion("q1", vice, "Vì sao?")) // a resend
 	council := newOpenMeeting(t)
-	council.must(t, secretary, meeting.Describe{Description: meeting.Description{Title: "Kỳ họp", Address: meeting.Deputy}})
-	council.must(t, member, askQuestion("q1", vice, "Vì sao?"))
-	council.must(t, secretary, meeting.EnableQuestions{})
+	council.mustDo(t, secretary, meeting.Describe{Description: meeting.Description{Title: "Kỳ họp", Address: meeting.Deputy}})
+	council.mustDo(t, member, askQuestion("q1", vice, "Vì sao?"))
+	council.mustDo(t, secretary, meeting.EnableQuestions{})
 	wantRefusal(t, council, member, askQuestion("q2", vice, "Vì sao?"), meeting.BadState)
 }
 
 func TestQuestionLifecycle(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.must(t, secretary, meeting.EnableQuestions{On: true})
-	w.must(t, member, askQuestion("q1", vice, "Vì sao chậm?"))
-	w.must(t, delegate, askQuestion("q2", vice, "Bao giờ xong?"))
+	w.mustDo(t, secretary, meeting.EnableQuestions{On: true})
+	w.mustDo(t, member, askQuestion("q1", vice, "Vì sao chậm?"))
+	w.mustDo(t, delegate, askQuestion("q2", vice, "Bao giờ xong?"))
 	wantRefusal(t, w, delegate, meeting.WithdrawQuestion{Item: "alpha", Question: "q1"}, meeting.NotAllowed)
-	w.must(t, delegate, meeting.WithdrawQuestion{Item: "alpha", Question: "q2"})
+	w.mustDo(t, delegate, meeting.WithdrawQuestion{Item: "alpha", Question: "q2"})
 	wantRefusal(t, w, chair, meeting.CallQuestion{Item: "alpha", Question: "q2"}, meeting.BadState)
-	w.must(t, chair, meeting.CallQuestion{Item: "alpha", Question: "q1", Seconds: 300})
-	if speech := w.s.Contents["alpha"].Floor.Speech; questionState(w, "q1") != floor.Called || speech.Person != vice || speech.Seconds != 300 {
+	w.mustDo(t, chair, meeting.CallQuestion{Item: "alpha", Question: "q1", Seconds: 300})
+	if speech := w.state.Contents["alpha"].Floor.Speech; questionState(w, "q1") != floor.Called || speech.Person != vice || speech.Seconds != 300 {
 		t.Errorf("called: %q, %+v speaks", questionState(w, "q1"), speech)
 	}
-	w.must(t, typist, meeting.MarkQuestionAnswered{Item: "alpha", Question: "q1"})
-	if speech := w.s.Contents["alpha"].Floor.Speech; questionState(w, "q1") != floor.Answered || speech.Person != "" {
+	w.mustDo(t, typist, meeting.MarkQuestionAnswered{Item: "alpha", Question: "q1"})
+	if speech := w.state.Contents["alpha"].Floor.Speech; questionState(w, "q1") != floor.Answered || speech.Person != "" {
 		t.Errorf("answered: %q, %+v speaks", questionState(w, "q1"), speech)
 	}
 	wantRefusal(t, w, member, meeting.WithdrawQuestion{Item: "alpha", Question: "q1"}, meeting.BadState)
@@ -57,14 +57,14 @@ func TestQuestionLifecycle(t *testing.T) {
 
 func TestQuestionsAreBounded(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.must(t, secretary, meeting.EnableQuestions{On: true})
+	w.mustDo(t, secretary, meeting.EnableQuestions{On: true})
 	long := strings.Repeat("ạ", floor.MaxQuestionText)
 	wantRefusal(t, w, member, askQuestion("q", vice, long+"ạ"), meeting.Invalid)
 	wantRefusal(t, w, member, askQuestion("q", vice, " "), meeting.Invalid)
 	wantRefusal(t, w, member, askQuestion("no id", vice, "Vì sao?"), meeting.Invalid)
 	wantRefusal(t, w, member, askQuestion("q", member, "Vì sao?"), meeting.NotFound)
 	wantRefusal(t, w, member, askQuestion("q", screen, "Vì sao?"), meeting.NotFound)
-	w.must(t, member, askQuestion("q", vice, long))
+	w.mustDo(t, member, askQuestion("q", vice, long))
 	wantRefusal(t, w, member, askQuestion("q", vice, "Khác"), meeting.Exists)
 	wantRefusal(t, w, chair, meeting.CallQuestion{Item: "alpha", Question: "none"}, meeting.NotFound)
 }
@@ -75,15 +75,15 @@ func numberedQuestion(n int) floor.QuestionID { return floor.QuestionID("n" + st
 func TestQuestionLimitPerPerson(t *testing.T) {
 	for name, back := range map[string]bool{"asked": false, "taken back": true} {
 		w := newOpenMeeting(t)
-		w.must(t, secretary, meeting.EnableQuestions{On: true})
+		w.mustDo(t, secretary, meeting.EnableQuestions{On: true})
 		for n := range floor.MaxQuestionsPerPerson {
-			w.must(t, member, askQuestion(numberedQuestion(n), vice, "Vì sao?"))
+			w.mustDo(t, member, askQuestion(numberedQuestion(n), vice, "Vì sao?"))
 			if back {
-				w.must(t, member, meeting.WithdrawQuestion{Item: "alpha", Question: numberedQuestion(n)})
+				w.mustDo(t, member, meeting.WithdrawQuestion{Item: "alpha", Question: numberedQuestion(n)})
 			}
 		}
 		wantRefusal(t, w, member, askQuestion("more", vice, "Vì sao?"), meeting.TooMany)
-		w.must(t, delegate, askQuestion("other", vice, "Vì sao?"))
+		w.mustDo(t, delegate, askQuestion("other", vice, "Vì sao?"))
 		if questionState(w, "other") != floor.Asked {
 			t.Errorf("%s: another one's question is %q", name, questionState(w, "other"))
 		}
@@ -93,58 +93,58 @@ func TestQuestionLimitPerPerson(t *testing.T) {
 // Only unanswered questions count towards an item's limit.
 func TestQuestionLimitPerItem(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.must(t, secretary, meeting.EnableQuestions{On: true})
+	w.mustDo(t, secretary, meeting.EnableQuestions{On: true})
 	for n := range floor.MaxQuestions {
 		asker := meeting.PersonID("d" + strconv.Itoa(n/floor.MaxQuestionsPerPerson))
-		if _, there := w.s.People[asker]; !there {
-			w.must(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: asker, Name: "Đại biểu"}})
+		if _, there := w.state.People[asker]; !there {
+			w.mustDo(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: asker, Name: "Đại biểu"}})
 		}
-		w.must(t, asker, askQuestion(numberedQuestion(n), vice, "Vì sao?"))
+		w.mustDo(t, asker, askQuestion(numberedQuestion(n), vice, "Vì sao?"))
 	}
 	wantRefusal(t, w, member, askQuestion("more", vice, "Vì sao?"), meeting.TooMany)
-	w.must(t, chair, meeting.MarkQuestionAnswered{Item: "alpha", Question: numberedQuestion(0)})
-	w.must(t, member, askQuestion("more", vice, "Vì sao?"))
+	w.mustDo(t, chair, meeting.MarkQuestionAnswered{Item: "alpha", Question: numberedQuestion(0)})
+	w.mustDo(t, member, askQuestion("more", vice, "Vì sao?"))
 }
 
 // Each question has its own time limit, and the addressee keeps the floor after answering the first.
 func TestTwoQuestionsToOnePerson(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.must(t, secretary, meeting.EnableQuestions{On: true})
-	w.must(t, member, askQuestion("q1", vice, "Vì sao?"))
-	w.must(t, delegate, askQuestion("q2", vice, "Bao giờ?"))
-	w.must(t, chair, meeting.CallQuestion{Item: "alpha", Question: "q1", Seconds: 60})
+	w.mustDo(t, secretary, meeting.EnableQuestions{On: true})
+	w.mustDo(t, member, askQuestion("q1", vice, "Vì sao?"))
+	w.mustDo(t, delegate, askQuestion("q2", vice, "Bao giờ?"))
+	w.mustDo(t, chair, meeting.CallQuestion{Item: "alpha", Question: "q1", Seconds: 60})
 	w.now = w.now.Add(3 * time.Minute)
-	speech := func() floor.Speech { return w.s.Contents["alpha"].Floor.Speech }
+	speech := func() floor.Speech { return w.state.Contents["alpha"].Floor.Speech }
 	second := meeting.CallQuestion{Item: "alpha", Question: "q2", Seconds: 300}
-	w.must(t, chair, second)
+	w.mustDo(t, chair, second)
 	if left, _ := speech().Remaining(w.now); left != 5*time.Minute {
 		t.Errorf("for the second answer there are %s", left)
 	}
 	w.now = w.now.Add(time.Minute)
-	if events := w.must(t, chair, second); len(events) > 0 { // a resend
+	if events := w.mustDo(t, chair, second); len(events) > 0 { // a resend
 		t.Errorf("called again: %+v", events)
 	}
-	w.must(t, chair, meeting.MarkQuestionAnswered{Item: "alpha", Question: "q1"})
+	w.mustDo(t, chair, meeting.MarkQuestionAnswered{Item: "alpha", Question: "q1"})
 	if speech().Person != vice {
 		t.Error("the end of the first question cuts off the second answer")
 	}
-	w.must(t, chair, meeting.MarkQuestionAnswered{Item: "alpha", Question: "q2"})
+	w.mustDo(t, chair, meeting.MarkQuestionAnswered{Item: "alpha", Question: "q2"})
 	if speech().Person != "" {
 		t.Error("all is answered, and he speaks on")
 	}
 }
 
-// The time for an answer is capped, and a call without a limit removes the old one.
+// The time limit for a second answer is capped, and calling a question without a limit removes the previous limit.
 func TestSecondAnswerTimeLimit(t *testing.T) {
 	for seconds, want := range map[int]int{0: 0, floor.MaxSeconds: floor.MaxSeconds} {
 		w := newOpenMeeting(t)
-		w.must(t, secretary, meeting.EnableQuestions{On: true})
-		w.must(t, chair, meeting.GiveFloor{Item: "alpha", To: vice, Seconds: 60})
-		w.must(t, member, askQuestion("q", vice, "Vì sao?"))
+		w.mustDo(t, secretary, meeting.EnableQuestions{On: true})
+		w.mustDo(t, chair, meeting.GiveFloor{Item: "alpha", To: vice, Seconds: 60})
+		w.mustDo(t, member, askQuestion("q", vice, "Vì sao?"))
 		w.now = w.now.Add(time.Minute)
 		wantRefusal(t, w, chair, meeting.CallQuestion{Item: "alpha", Question: "q", Seconds: floor.MaxSeconds + 1}, meeting.Invalid)
-		w.must(t, chair, meeting.CallQuestion{Item: "alpha", Question: "q", Seconds: seconds})
-		if got := w.s.Contents["alpha"].Floor.Speech.Seconds; got != want {
+		w.mustDo(t, chair, meeting.CallQuestion{Item: "alpha", Question: "q", Seconds: seconds})
+		if got := w.state.Contents["alpha"].Floor.Speech.Seconds; got != want {
 			t.Errorf("called for %d seconds: %d", seconds, got)
 		}
 	}

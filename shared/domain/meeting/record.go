@@ -18,7 +18,8 @@ type VoteRecord struct {
 	// Presiding is who presided, and Secretary who took the minutes.
 	Presiding PersonID `json:"presiding,omitempty"`
 	Secretary PersonID `json:"secretary,omitempty"`
-	// People holds everyone on the roll plus those two, sorted, with only name, position, unit and precedence.
+	// People holds everyone on the roll plus the presiding chair and the secretary, sorted, with only name, position,
+	// unit and precedence.
 	People []Participant `json:"people"`
 }
 
@@ -45,7 +46,7 @@ func (s State) Person(id PersonID) (Participant, bool) {
 	if p, ok := s.People[id]; ok {
 		return p, true
 	}
-	p, ok := s.Former[id]
+	p, ok := s.FormerParticipants[id]
 	return p, ok
 }
 
@@ -66,7 +67,7 @@ func (s State) MinuteTaker() PersonID {
 
 // emitTally emits a vote's result, with its record, to the sealed stream.
 func (d *decision) emitTally(item ItemID, v Voting, e VoteCounted) {
-	e.Record = d.s.RecordOf(item, v)
-	e.Record.Room = d.a.Room
+	e.Record = d.state.RecordOf(item, v)
+	e.Record.Room = d.actor.RoomName
 	d.emitSealed(item, e)
 }

@@ -20,7 +20,7 @@ func TestStateBranchesDoNotSharePresenterRequests(t *testing.T) {
 	ask := func(s meeting.State, who meeting.PersonID) meeting.State {
 		return meeting.Apply(s, meeting.Event{Item: "alpha", Body: meeting.PresenterRequested{Person: who}})
 	}
-	s := ask(ask(ask(newOpenMeeting(t).s, "a"), "b"), "c")
+	s := ask(ask(ask(newOpenMeeting(t).state, "a"), "b"), "c")
 	predicted := ask(s, member)
 	ask(s, delegate) // the server's event in the meantime
 	if got := predicted.Contents["alpha"].PresenterRequests[3]; got != member {
@@ -30,21 +30,21 @@ func TestStateBranchesDoNotSharePresenterRequests(t *testing.T) {
 
 func TestFormerSecretaryCannotActForChair(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.must(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: typist, Name: "Thư ký Hai"}})
+	w.mustDo(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: typist, Name: "Thư ký Hai"}})
 	if _, err := w.do(typist, meeting.PauseSitting{}); refusalCode(err) != meeting.NotAllowed {
 		t.Errorf("a former secretary pauses the sitting: %v", err)
 	}
-	// Regaining the role does not restore the authorization.
-	w.must(t, secretary, meeting.SetParticipant{Participant: participants()[0]})
+	// Becoming a secretary again does not restore the right to act for the chair.
+	w.mustDo(t, secretary, meeting.SetParticipant{Participant: participants()[0]})
 	if _, err := w.do(typist, meeting.PauseSitting{}); refusalCode(err) != meeting.NotAllowed {
 		t.Errorf("a secretary whose leave to act had ended pauses the sitting: %v", err)
 	}
 }
 
-func TestPresidingPersonWhoMayNoLongerPreside(t *testing.T) {
+func TestPresidingPersonLosesChairRole(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.must(t, chair, meeting.EndSitting{})
-	w.must(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: chair, Name: "Nguyên Chủ tịch"}})
+	w.mustDo(t, chair, meeting.EndSitting{})
+	w.mustDo(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: chair, Name: "Nguyên Chủ tịch"}})
 	if _, err := w.do(chair, meeting.Close{}); refusalCode(err) != meeting.NotAllowed {
 		t.Errorf("a delegate who presided once closes the meeting: %v", err)
 	}
@@ -55,36 +55,36 @@ func TestPresidingPersonWhoMayNoLongerPreside(t *testing.T) {
 
 func TestRemovedItemsIDIsNotUsedAgain(t *testing.T) {
 	w := newDraftMeeting(t)
-	w.must(t, secretary, meeting.RemoveItem{ID: "alpha"})
-	if w.s.MaySee(secretary, "alpha") {
+	w.mustDo(t, secretary, meeting.RemoveItem{ID: "alpha"})
+	if w.state.MaySee(secretary, "alpha") {
 		t.Error("a removed item is seen")
 	}
-	// Its stream still exists, with its documents.
+	// The removed item's stream still exists, with its documents, so the ID cannot be reused.
 	_, err := w.do(secretary, meeting.AddItem{ID: "alpha", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Khác"}})
 	if refusalCode(err) != meeting.Exists {
 		t.Errorf("the id was taken again: %v", err)
 	}
 }
 
-func TestMovingADocumentToItsOwnPlace(t *testing.T) {
+func TestMoveDocumentToSamePosition(t *testing.T) {
 	w := newDraftMeeting(t)
 	for _, c := range []meeting.MoveDocument{
 		{Item: "alpha", Document: "annex"},
 		{Item: "alpha", Document: "report", Before: "annex"},
 		{Item: "alpha", Document: "report", Before: "report"},
 	} {
-		if events := w.must(t, secretary, c); len(events) > 0 {
+		if events := w.mustDo(t, secretary, c); len(events) > 0 {
 			t.Errorf("%+v: %d events", c, len(events))
 		}
 	}
-	if events := w.must(t, secretary, meeting.MoveDocument{Item: "alpha", Document: "annex", Before: "report"}); len(events) != 1 {
+	if events := w.mustDo(t, secretary, meeting.MoveDocument{Item: "alpha", Document: "annex", Before: "report"}); len(events) != 1 {
 		t.Errorf("a real move: %d events", len(events))
 	}
 }
 
 func TestDocumentWithoutVersionsFromADamagedSnapshot(t *testing.T) {
 	w := newOpenMeeting(t)
-	s, err := w.s.RestoreItem("gamma", []byte(`{"brief":{"title":"Gamma"},"documents":[{"id":"report","title":"x","versions":null}]}`))
+	s, err := w.state.RestoreItem("gamma", []byte(`{"brief":{"title":"Gamma"},"documents":[{"id":"report","title":"x","versions":null}]}`))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -95,7 +95,7 @@ func TestDocumentWithoutVersionsFromADamagedSnapshot(t *testing.T) {
 	for _, e := range events {
 		s = meeting.Apply(s, e)
 	}
-	s = meeting.Apply(s, meeting.Event{Item: "gamma", Body: meeting.DocumentReplaced{Document: "report", Hash: hash("c"), Pages: 2}})
+	s = meeting.Apply(s, meeting.Event{Item: "gamma", Body: meeting.DocumentReplaced{Document: "report", Hash: fakeHash("c"), Pages: 2}})
 	if d, _ := s.Contents["gamma"].Document("report"); d.Latest().Number != 1 {
 		t.Errorf("the first version became %d", d.Latest().Number)
 	}
@@ -114,10 +114,10 @@ func TestOrderOfPrecedenceIsBounded(t *testing.T) {
 
 func TestRemovedReporterIsNotAddedToAudience(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.must(t, secretary, meeting.RemoveParticipant{Person: member}) // beta's reporter
-	w.must(t, secretary, meeting.SetAudience{ID: "beta", Restricted: true, Audience: []meeting.PersonID{chair}})
-	w.must(t, secretary, meeting.SetParticipant{Participant: participants()[3]})
-	if w.s.MaySee(member, "beta") {
+	w.mustDo(t, secretary, meeting.RemoveParticipant{Person: member}) // beta's reporter
+	w.mustDo(t, secretary, meeting.SetAudience{ID: "beta", Restricted: true, Audience: []meeting.PersonID{chair}})
+	w.mustDo(t, secretary, meeting.SetParticipant{Participant: participants()[3]})
+	if w.state.MaySee(member, "beta") {
 		t.Error("taking part again opened a restricted item")
 	}
 }

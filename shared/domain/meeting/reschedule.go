@@ -5,7 +5,7 @@ import "time"
 // Rescheduled records the latest change of time or venue after publication.
 type Rescheduled struct {
 	At time.Time `json:"at"`
-	// Starts, Ends and Place are the previous values.
+	// Starts, Ends and Place are the meeting's time and venue before the change.
 	Starts time.Time `json:"starts,omitzero"`
 	Ends   time.Time `json:"ends,omitzero"`
 	Place  string    `json:"place,omitempty"`

@@ -25,10 +25,11 @@ const (
 	StandsIn RSVPReply = "stand_in" // a stand-in attends instead
 )
 
-// RSVP is a person's last word on the invitation. Everybody in the meeting may know it, except for its reason.
+// RSVP is a person's latest response to the invitation. All participants may read it, except for Reason.
 type RSVP struct {
 	Reply RSVPReply `json:"reply"`
-	// Reason is one line. It is private and in no snapshot: use State.AnswerOf.
+	// Reason is the reason for absence, on one line. It is private and omitted from snapshots; read it with
+	// State.AnswerOf.
 	Reason string `json:"-"`
 	// Name and Position describe the stand-in.
 	Name     string `json:"name,omitempty"`
@@ -106,7 +107,7 @@ func (s State) PendingRSVPs() []PersonID {
 
 // decideRSVP decides the RSVP commands. A closed meeting accepts none.
 func (d *decision) decideRSVP(c Command) error {
-	secretary := d.s.People[d.a.Person].Has(Secretary)
+	secretary := d.state.People[d.actor.Person].Has(Secretary)
 	switch c := c.(type) {
 	case GiveRSVP:
 		return d.giveRSVP(c, secretary)
@@ -114,9 +115,9 @@ func (d *decision) decideRSVP(c Command) error {
 		switch {
 		case !secretary:
 			return refuse(NotAllowed, c.Kind())
-		case d.s.Phase == Draft:
+		case d.state.Phase == Draft:
 			return refuse(BadState, string(Draft))
-		case len(d.s.PendingRSVPs()) > 0 && d.at.Sub(d.s.Reminded) >= MinReminderInterval:
+		case len(d.state.PendingRSVPs()) > 0 && d.now.Sub(d.state.RemindedAt) >= MinReminderInterval:
 			d.emit("", InvitedReminded{})
 		}
 		return nil
@@ -124,20 +125,20 @@ func (d *decision) decideRSVP(c Command) error {
 	return refuse(UnknownKind, c.Kind())
 }
 
-func (d *decision) giveRSVP(c GiveRSVP, secretary bool) error {
+func (d *decision) giveRSVP(c GiveRSVP, isSecretary bool) error {
 	if c.Person == "" {
-		c.Person = d.a.Person
+		c.Person = d.actor.Person
 	}
-	isSelf := c.Person == d.a.Person
-	p, ok := d.s.People[c.Person]
+	isSelf := c.Person == d.actor.Person
+	p, ok := d.state.People[c.Person]
 	switch {
-	case !isSelf && !secretary:
+	case !isSelf && !isSecretary:
 		return refuse(NotAllowed, c.Kind())
 	case !ok:
 		return refuse(NotFound, "person")
 	case !p.ExpectsRSVP():
 		return refuse(NotAllowed, "person")
-	case d.s.Phase == Draft:
+	case d.state.Phase == Draft:
 		return refuse(BadState, string(Draft))
 	}
 	c, err := c.normalize()
@@ -147,7 +148,7 @@ func (d *decision) giveRSVP(c GiveRSVP, secretary bool) error {
 	if c.Reply == Absent && c.Reason == "" && isSelf {
 		return refuse(NeedsReason, "reason")
 	}
-	old := d.s.AnswerOf(c.Person)
+	old := d.state.AnswerOf(c.Person)
 	if old.Reply == c.Reply && old.Reason == c.Reason && old.Name == c.Name && old.Position == c.Position {
 		return nil
 	}
@@ -155,7 +156,7 @@ func (d *decision) giveRSVP(c GiveRSVP, secretary bool) error {
 		d.onBehalf = c.Person
 	}
 	d.emit("", RSVPGiven{Person: c.Person, Reply: c.Reply, Name: c.Name, Position: c.Position})
-	if c.Reason != d.s.privateReason(c.Person) {
+	if c.Reason != d.state.privateReason(c.Person) {
 		d.explainAbsence(c.Person, c.Reason)
 	}
 	return nil
@@ -200,7 +201,7 @@ func (s State) applyRSVP(e Event) State {
 		}
 		s.RSVPs[b.Person] = RSVP{Reply: b.Reply, Reason: b.Reason, Name: b.Name, Position: b.Position, At: e.At, By: e.By}
 	case InvitedReminded:
-		s.Reminded = e.At
+		s.RemindedAt = e.At
 	}
 	return s
 }

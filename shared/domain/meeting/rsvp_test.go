@@ -11,19 +11,19 @@ import (
 // newPublishedMeeting returns a published meeting with no RSVPs.
 func newPublishedMeeting(t *testing.T) *fixture {
 	w := newDraftMeeting(t)
-	w.must(t, secretary, meeting.Publish{})
+	w.mustDo(t, secretary, meeting.Publish{})
 	return w
 }
 
 func TestRSVPs(t *testing.T) {
 	w := newPublishedMeeting(t)
-	if got, want := w.s.PendingRSVPs(), []meeting.PersonID{chair, delegate, guest, invited, member, vice}; !slices.Equal(got, want) {
+	if got, want := w.state.PendingRSVPs(), []meeting.PersonID{chair, delegate, guest, invited, member, vice}; !slices.Equal(got, want) {
 		t.Fatalf("asked are %v, want %v", got, want)
 	}
-	w.must(t, member, meeting.GiveRSVP{Reply: meeting.Coming, Reason: "dropped", Name: "dropped"})
-	w.must(t, invited, meeting.GiveRSVP{Person: invited, Reply: meeting.Absent, Reason: "  Đi   công tác "})
-	w.must(t, vice, meeting.GiveRSVP{Reply: meeting.StandsIn, Name: "Nguyễn Thị Ưỡn", Position: "Phó Chánh Văn phòng"})
-	events := w.must(t, typist, meeting.GiveRSVP{Person: delegate, Reply: meeting.Absent})
+	w.mustDo(t, member, meeting.GiveRSVP{Reply: meeting.Coming, Reason: "dropped", Name: "dropped"})
+	w.mustDo(t, invited, meeting.GiveRSVP{Person: invited, Reply: meeting.Absent, Reason: "  Đi   công tác "})
+	w.mustDo(t, vice, meeting.GiveRSVP{Reply: meeting.StandsIn, Name: "Nguyễn Thị Ưỡn", Position: "Phó Chánh Văn phòng"})
+	events := w.mustDo(t, typist, meeting.GiveRSVP{Person: delegate, Reply: meeting.Absent})
 	if e := events[0]; e.By != typist || e.For != delegate || e.Item != "" {
 		t.Errorf("a secretary's note is %+v", e)
 	}
@@ -33,7 +33,7 @@ func TestRSVPs(t *testing.T) {
 		vice:     {Reply: meeting.StandsIn, Name: "Nguyễn Thị Ưỡn", Position: "Phó Chánh Văn phòng", By: vice},
 		delegate: {Reply: meeting.Absent, By: typist},
 	} {
-		got := w.s.AnswerOf(who)
+		got := w.state.AnswerOf(who)
 		if got.At.IsZero() {
 			t.Errorf("%s answered at no time", who)
 		}
@@ -42,16 +42,16 @@ func TestRSVPs(t *testing.T) {
 			t.Errorf("%s: %+v, want %+v", who, got, want)
 		}
 	}
-	if got := w.s.PendingRSVPs(); !slices.Equal(got, []meeting.PersonID{chair, guest}) {
+	if got := w.state.PendingRSVPs(); !slices.Equal(got, []meeting.PersonID{chair, guest}) {
 		t.Errorf("still to answer: %v", got)
 	}
 	// An RSVP can change during the meeting, is idempotent, and is refused after closing.
-	w.must(t, chair, meeting.OpenSitting{})
-	w.must(t, member, meeting.GiveRSVP{Reply: meeting.Absent, Reason: "Ốm"})
-	if again := w.must(t, member, meeting.GiveRSVP{Reply: meeting.Absent, Reason: "Ốm"}); len(again) != 0 {
+	w.mustDo(t, chair, meeting.OpenSitting{})
+	w.mustDo(t, member, meeting.GiveRSVP{Reply: meeting.Absent, Reason: "Ốm"})
+	if again := w.mustDo(t, member, meeting.GiveRSVP{Reply: meeting.Absent, Reason: "Ốm"}); len(again) != 0 {
 		t.Errorf("the same answer made %v", again)
 	}
-	w.must(t, chair, meeting.Close{})
+	w.mustDo(t, chair, meeting.Close{})
 	if _, err := w.do(member, meeting.GiveRSVP{Reply: meeting.Coming}); refusalCode(err) != meeting.BadState {
 		t.Errorf("after the end: %v", err)
 	}
@@ -94,18 +94,18 @@ func TestRSVPRemindersAndRemovedInvitees(t *testing.T) {
 	if _, err := w.do(member, meeting.RemindInvited{}); refusalCode(err) != meeting.NotAllowed {
 		t.Errorf("a member reminded: %v", err)
 	}
-	w.must(t, secretary, meeting.RemindInvited{})
-	if !w.s.Reminded.Equal(w.now) {
-		t.Errorf("reminded at %v", w.s.Reminded)
+	w.mustDo(t, secretary, meeting.RemindInvited{})
+	if !w.state.RemindedAt.Equal(w.now) {
+		t.Errorf("reminded at %v", w.state.RemindedAt)
 	}
-	for _, who := range w.s.PendingRSVPs() {
-		w.must(t, secretary, meeting.GiveRSVP{Person: who, Reply: meeting.Coming})
+	for _, who := range w.state.PendingRSVPs() {
+		w.mustDo(t, secretary, meeting.GiveRSVP{Person: who, Reply: meeting.Coming})
 	}
-	if events := w.must(t, secretary, meeting.RemindInvited{}); len(events) != 0 {
+	if events := w.mustDo(t, secretary, meeting.RemindInvited{}); len(events) != 0 {
 		t.Errorf("nobody is left to remind: %v", events)
 	}
-	w.must(t, secretary, meeting.RemoveParticipant{Person: member})
-	if _, ok := w.s.RSVPs[member]; ok {
+	w.mustDo(t, secretary, meeting.RemoveParticipant{Person: member})
+	if _, ok := w.state.RSVPs[member]; ok {
 		t.Error("who left the meeting still answers")
 	}
 }
@@ -120,7 +120,7 @@ func TestStandInOnlyForInviteesExpectedToRSVP(t *testing.T) {
 		if err := stand(of); err != nil {
 			t.Errorf("for %s: %v", of, err)
 		}
-		if p, ok := w.s.StandInOf(of); !ok || p.Person != "substitute" {
+		if p, ok := w.state.StandInOf(of); !ok || p.Person != "substitute" {
 			t.Errorf("who stands in for %s: %+v", of, p)
 		}
 	}
@@ -133,22 +133,22 @@ func TestStandInOnlyForInviteesExpectedToRSVP(t *testing.T) {
 
 func TestReasonIsReplacedAndCleared(t *testing.T) {
 	w := newPublishedMeeting(t)
-	w.s = meeting.Apply(w.s, meeting.Event{Body: meeting.RSVPGiven{Person: member, Reply: meeting.Absent, Reason: "Ốm"}}) // an earlier version
+	w.state = meeting.Apply(w.state, meeting.Event{Body: meeting.RSVPGiven{Person: member, Reply: meeting.Absent, Reason: "Ốm"}}) // an earlier version
 	for _, want := range []int{2, 0} {
-		events, err := meeting.Decide(w.s, meeting.Actor{Server: true}, meeting.MigrateReasons{}, start)
+		events, err := meeting.Decide(w.state, meeting.Actor{IsServer: true}, meeting.MigrateReasons{}, start)
 		if err != nil || len(events) != want {
 			t.Fatalf("migration: %v, %v, want %d events", events, err, want)
 		}
 		for _, e := range events {
-			w.s = meeting.Apply(w.s, e)
+			w.state = meeting.Apply(w.state, e)
 		}
 	}
 	for _, reason := range []string{"Đi công tác", ""} {
-		w.must(t, secretary, meeting.GiveRSVP{Person: member, Reply: meeting.Absent, Reason: reason})
-		own := w.s
-		own.Absences = nil // as on the person's device
-		if w.s.AnswerOf(member).Reason != reason || own.AnswerOf(member).Reason != reason {
-			t.Errorf("%+v and %+v, want %q", w.s.AnswerOf(member), own.AnswerOf(member), reason)
+		w.mustDo(t, secretary, meeting.GiveRSVP{Person: member, Reply: meeting.Absent, Reason: reason})
+		own := w.state
+		own.AbsenceReasons = nil // as on the person's device
+		if w.state.AnswerOf(member).Reason != reason || own.AnswerOf(member).Reason != reason {
+			t.Errorf("%+v and %+v, want %q", w.state.AnswerOf(member), own.AnswerOf(member), reason)
 		}
 	}
 }

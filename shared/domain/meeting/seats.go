@@ -93,7 +93,7 @@ func (s State) BySeat() []PersonID {
 }
 
 func (d *decision) arrangeSeats(c ArrangeSeats) error {
-	now := d.s.Seating
+	now := d.state.Seating
 	if c.Shape == seating.None {
 		c.Seats = 0
 	} else if c.Shape.Capacity() == 0 {
@@ -101,10 +101,10 @@ func (d *decision) arrangeSeats(c ArrangeSeats) error {
 	}
 	people := now.People
 	if c.ByPrecedence {
-		people = d.s.Precedence()
+		people = d.state.Precedence()
 	}
 	if c.Seats == 0 && c.Shape != seating.None {
-		c.Seats = max(1, len(d.s.Precedence()), len(people))
+		c.Seats = max(1, len(d.state.Precedence()), len(people))
 	}
 	switch {
 	case c.Seats < 0:
@@ -119,17 +119,17 @@ func (d *decision) arrangeSeats(c ArrangeSeats) error {
 }
 
 func (d *decision) assignSeat(c AssignSeat) error {
-	p, ok := d.s.People[c.Person]
+	p, ok := d.state.People[c.Person]
 	switch {
 	case !ok:
 		return refuse(NotFound, "person")
 	case p.Has(Projector):
 		return refuse(NotAllowed, "person")
-	case d.s.Seating.SeatOf(c.Person) == c.Seat:
+	case d.state.Seating.SeatOf(c.Person) == c.Seat:
 		return nil
-	case c.Seat < 0 || c.Seat > d.s.Seating.Seats:
+	case c.Seat < 0 || c.Seat > d.state.Seating.Seats:
 		return refuse(NotFound, "seat")
-	case c.Seat > 0 && d.s.Seating.Occupant(c.Seat) != c.ExpectedOccupant:
+	case c.Seat > 0 && d.state.Seating.Occupant(c.Seat) != c.ExpectedOccupant:
 		return refuse(Exists, "seat")
 	}
 	d.emit("", SeatAssigned{c.Person, c.Seat})

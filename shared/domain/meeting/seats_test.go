@@ -9,62 +9,62 @@ import (
 	"phonghop/shared/domain/seating"
 )
 
-var horseshoe = meeting.ArrangeSeats{Shape: seating.U, ByPrecedence: true}
+var uShapedSeating = meeting.ArrangeSeats{Shape: seating.U, ByPrecedence: true}
 
 // One command seats the chair at the head, then the members, then everyone else.
 func TestArrangeSeatsByPrecedence(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.must(t, secretary, horseshoe)
-	p := w.s.Seating
+	w.mustDo(t, secretary, uShapedSeating)
+	p := w.state.Seating
 	if p.Occupant(1) != chair || len(p.People) != p.Seats || p.SeatOf(screen) != 0 || p.SeatOf(guest) == 0 {
 		t.Fatalf("seated: %+v", p)
 	}
 	for i, who := range p.People[2:] {
-		if w.s.People[who].Member && !w.s.People[p.People[i+1]].Member {
+		if w.state.People[who].Member && !w.state.People[p.People[i+1]].Member {
 			t.Errorf("%s, a member, sits below %s", who, p.People[i+1])
 		}
 	}
-	w.must(t, chair, meeting.PassChair{To: vice})
-	w.must(t, secretary, horseshoe)
-	if w.s.Seating.Occupant(1) != vice {
-		t.Errorf("after the chair was passed on, %s sits at the head", w.s.Seating.Occupant(1))
+	w.mustDo(t, chair, meeting.PassChair{To: vice})
+	w.mustDo(t, secretary, uShapedSeating)
+	if w.state.Seating.Occupant(1) != vice {
+		t.Errorf("after the chair was passed on, %s sits at the head", w.state.Seating.Occupant(1))
 	}
 }
 
 // A new layout keeps the seat numbers. A smaller one leaves the last people unseated.
 func TestSeatNumbersSurviveLayoutChange(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.must(t, secretary, horseshoe)
-	was := w.s.Seating
-	w.must(t, typist, meeting.ArrangeSeats{Shape: seating.Hall, Seats: 40})
-	if now := w.s.Seating; now.Shape != seating.Hall || now.Seats != 40 || !slices.Equal(now.People, was.People) {
+	w.mustDo(t, secretary, uShapedSeating)
+	was := w.state.Seating
+	w.mustDo(t, typist, meeting.ArrangeSeats{Shape: seating.Hall, Seats: 40})
+	if now := w.state.Seating; now.Shape != seating.Hall || now.Seats != 40 || !slices.Equal(now.People, was.People) {
 		t.Errorf("from %+v to %+v", was, now)
 	}
-	w.must(t, typist, meeting.ArrangeSeats{Shape: seating.Rows, Seats: 2})
-	if now := w.s.Seating; !slices.Equal(now.People, was.People[:2]) {
+	w.mustDo(t, typist, meeting.ArrangeSeats{Shape: seating.Rows, Seats: 2})
+	if now := w.state.Seating; !slices.Equal(now.People, was.People[:2]) {
 		t.Errorf("two seats have %v", now.People)
 	}
-	w.must(t, typist, meeting.ArrangeSeats{})
-	if !w.s.Seating.Equal(seating.Plan{}) {
-		t.Errorf("no plan is %+v", w.s.Seating)
+	w.mustDo(t, typist, meeting.ArrangeSeats{})
+	if !w.state.Seating.Equal(seating.Plan{}) {
+		t.Errorf("no plan is %+v", w.state.Seating)
 	}
 }
 
 func TestRemovalFreesSeatAndNewcomerHasNone(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.must(t, secretary, horseshoe)
-	seat := w.s.Seating.SeatOf(delegate)
-	w.must(t, secretary, meeting.RemoveParticipant{Person: delegate})
-	w.must(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: "late", Name: "Đến sau"}})
-	if w.s.Seating.Occupant(seat) != "" || w.s.Seating.SeatOf("late") != 0 {
-		t.Errorf("seat %d of %+v", seat, w.s.Seating)
+	w.mustDo(t, secretary, uShapedSeating)
+	seat := w.state.Seating.SeatOf(delegate)
+	w.mustDo(t, secretary, meeting.RemoveParticipant{Person: delegate})
+	w.mustDo(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: "late", Name: "Đến sau"}})
+	if w.state.Seating.Occupant(seat) != "" || w.state.Seating.SeatOf("late") != 0 {
+		t.Errorf("seat %d of %+v", seat, w.state.Seating)
 	}
-	if all := w.s.BySeat(); len(all) != len(w.s.Precedence()) || all[0] != chair || all[len(all)-1] != "late" {
+	if all := w.state.BySeat(); len(all) != len(w.state.Precedence()) || all[0] != chair || all[len(all)-1] != "late" {
 		t.Errorf("by seat: %v", all)
 	}
-	w.must(t, secretary, meeting.AssignSeat{Person: "late", Seat: seat})
-	w.must(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: "late", Name: "Màn hình", Roles: []meeting.Role{meeting.Projector}}})
-	if w.s.Seating.Occupant(seat) != "" {
+	w.mustDo(t, secretary, meeting.AssignSeat{Person: "late", Seat: seat})
+	w.mustDo(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: "late", Name: "Màn hình", Roles: []meeting.Role{meeting.Projector}}})
+	if w.state.Seating.Occupant(seat) != "" {
 		t.Error("a big screen keeps the seat that it had as a person")
 	}
 }
@@ -72,25 +72,25 @@ func TestRemovalFreesSeatAndNewcomerHasNone(t *testing.T) {
 // The later of two concurrent assignments is refused, so nobody loses a seat unnoticed.
 func TestConcurrentSeatAssignment(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.must(t, secretary, meeting.ArrangeSeats{Shape: seating.Round, Seats: 9})
-	w.must(t, secretary, meeting.AssignSeat{Person: chair, Seat: 1})
+	w.mustDo(t, secretary, meeting.ArrangeSeats{Shape: seating.Round, Seats: 9})
+	w.mustDo(t, secretary, meeting.AssignSeat{Person: chair, Seat: 1})
 	if _, err := w.do(typist, meeting.AssignSeat{Person: vice, Seat: 1}); refusalCode(err) != meeting.Exists {
 		t.Errorf("a seat that was free as the typist saw it: %v", err)
 	}
-	w.must(t, typist, meeting.AssignSeat{Person: vice, Seat: 2})
+	w.mustDo(t, typist, meeting.AssignSeat{Person: vice, Seat: 2})
 	change := meeting.AssignSeat{Person: vice, Seat: 1, ExpectedOccupant: chair}
-	w.must(t, typist, change)
-	if p := w.s.Seating; p.Occupant(1) != vice || p.Occupant(2) != chair {
+	w.mustDo(t, typist, change)
+	if p := w.state.Seating; p.Occupant(1) != vice || p.Occupant(2) != chair {
 		t.Errorf("after two changed places: %+v", p)
 	}
-	if again := w.must(t, typist, change); len(again) > 0 {
+	if again := w.mustDo(t, typist, change); len(again) > 0 {
 		t.Errorf("sent again: %+v", again)
 	}
 }
 
-func TestSeatsRefused(t *testing.T) {
+func TestInvalidSeatingIsRefused(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.must(t, secretary, horseshoe)
+	w.mustDo(t, secretary, uShapedSeating)
 	for name, c := range map[string]struct {
 		who  meeting.PersonID
 		c    meeting.Command
@@ -114,8 +114,8 @@ func TestSeatsRefused(t *testing.T) {
 }
 
 // The maximum number of participants fits in a hall, in one event.
-func TestAFullHall(t *testing.T) {
-	s := newOpenMeeting(t).s
+func TestSeatingMaxParticipants(t *testing.T) {
+	s := newOpenMeeting(t).state
 	s.People = map[meeting.PersonID]meeting.Participant{secretary: s.People[secretary], chair: s.People[chair]}
 	for n := len(s.People); n < meeting.MaxParticipants; n++ {
 		id := meeting.PersonID(fmt.Sprint("p", n))
@@ -141,9 +141,9 @@ func TestProjectorShowsSeatsOnlyWithPlan(t *testing.T) {
 	if _, err := w.do(chair, seats); refusalCode(err) != meeting.NotFound {
 		t.Errorf("without a plan: %v", err)
 	}
-	w.must(t, secretary, horseshoe)
-	if w.must(t, chair, seats); w.s.ProjectorView != meeting.ProjectorSeats {
-		t.Errorf("the wall shows %q", w.s.ProjectorView)
+	w.mustDo(t, secretary, uShapedSeating)
+	if w.mustDo(t, chair, seats); w.state.ProjectorView != meeting.ProjectorSeats {
+		t.Errorf("the wall shows %q", w.state.ProjectorView)
 	}
 }
 

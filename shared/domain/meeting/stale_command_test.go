@@ -12,9 +12,9 @@ func TestStaleItemStateCommandIsRefused(t *testing.T) { // [C13]
 		return meeting.SetItemState{Item: item, To: meeting.Running, ExpectedState: meeting.Waiting, ExpectedCurrent: instead}
 	}
 	w := newOpenMeeting(t)
-	w.must(t, secretary, meeting.AddItem{ID: "delta", Type: meeting.ItemDiscussion, Details: meeting.ItemDetails{Title: "Delta"}})
-	w.must(t, typist, begin("beta", "alpha"))
-	w.must(t, typist, begin("gamma", "beta"))
+	w.mustDo(t, secretary, meeting.AddItem{ID: "delta", Type: meeting.ItemDiscussion, Details: meeting.ItemDetails{Title: "Delta"}})
+	w.mustDo(t, typist, begin("beta", "alpha"))
+	w.mustDo(t, typist, begin("gamma", "beta"))
 	for name, late := range map[string]meeting.SetItemState{
 		"what is over begins again": begin("beta", "alpha"),
 		"what has begun ends":       {Item: "beta", To: meeting.Suspended, ExpectedState: meeting.Running},
@@ -24,58 +24,59 @@ func TestStaleItemStateCommandIsRefused(t *testing.T) { // [C13]
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	if events := w.must(t, chair, begin("gamma", "beta")); len(events) != 0 {
+	if events := w.mustDo(t, chair, begin("gamma", "beta")); len(events) != 0 {
 		t.Error("both tapped the same step, and it was taken twice")
 	}
-	w.must(t, typist, meeting.SetItemState{Item: "gamma", To: meeting.Done})
-	w.must(t, chair, begin("delta", "gamma")) // no item is running, so none can be ended by mistake
+	w.mustDo(t, typist, meeting.SetItemState{Item: "gamma", To: meeting.Done})
+	w.mustDo(t, chair, begin("delta", "gamma")) // no item is running, so none can be ended by mistake
 }
 
-// Two deputies take the chair concurrently. The first wins and is not displaced.
+// Two deputies try to become the presiding chair at the same time. The first succeeds and the second is refused.
 func TestConcurrentPassChair(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.must(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: delegate, Name: "Đại biểu", Roles: []meeting.Role{meeting.Chair}}})
-	w.must(t, vice, meeting.PassChair{To: vice, ExpectedChair: chair})
+	w.mustDo(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: delegate, Name: "Đại biểu", Roles: []meeting.Role{meeting.Chair}}})
+	w.mustDo(t, vice, meeting.PassChair{To: vice, ExpectedChair: chair})
 	if _, err := w.do(delegate, meeting.PassChair{To: delegate, ExpectedChair: chair}); refusalCode(err) != meeting.BadState {
 		t.Errorf("taken from who had just taken it: %v", err)
 	}
-	if events := w.must(t, secretary, meeting.PassChair{To: vice, ExpectedChair: chair}); len(events) != 0 {
+	if events := w.mustDo(t, secretary, meeting.PassChair{To: vice, ExpectedChair: chair}); len(events) != 0 {
 		t.Error("handed over twice")
 	}
-	w.must(t, delegate, meeting.PassChair{To: delegate, ExpectedChair: vice})
+	w.mustDo(t, delegate, meeting.PassChair{To: delegate, ExpectedChair: vice})
 }
 
-// An offline tablet ends the morning sitting and reconnects in the afternoon.
+// An offline tablet queues a command to end the morning sitting. When it arrives in the afternoon, it must not end the
+// afternoon sitting.
 func TestStaleEndSittingDoesNotEndNextSitting(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.must(t, typist, meeting.EndSitting{})
-	w.must(t, vice, meeting.OpenSitting{})
+	w.mustDo(t, typist, meeting.EndSitting{})
+	w.mustDo(t, vice, meeting.OpenSitting{})
 	for _, late := range []meeting.Command{meeting.EndSitting{Sitting: 1}, meeting.PauseSitting{Sitting: 1}} {
-		if events := w.must(t, vice, late); len(events) != 0 || w.s.Phase != meeting.Open {
+		if events := w.mustDo(t, vice, late); len(events) != 0 || w.state.Phase != meeting.Open {
 			t.Errorf("%s came late: %v", late.Kind(), events)
 		}
 	}
 	if _, err := w.do(vice, meeting.Close{Sitting: 1}); refusalCode(err) != meeting.BadState {
 		t.Errorf("closed for good by what was said in the morning: %v", err)
 	}
-	w.must(t, vice, meeting.PauseSitting{Sitting: 2})
-	w.must(t, vice, meeting.EndSitting{Sitting: 2})
-	w.must(t, vice, meeting.Close{Sitting: 2})
-	if w.s.Phase != meeting.Closed {
-		t.Errorf("the meeting is %s", w.s.Phase)
+	w.mustDo(t, vice, meeting.PauseSitting{Sitting: 2})
+	w.mustDo(t, vice, meeting.EndSitting{Sitting: 2})
+	w.mustDo(t, vice, meeting.Close{Sitting: 2})
+	if w.state.Phase != meeting.Closed {
+		t.Errorf("the meeting is %s", w.state.Phase)
 	}
 }
 
-// Someone who has spoken or withdrawn in the meantime is not called again.
+// A delayed GiveFloor is refused if the person has already spoken or withdrawn their request.
 func TestStaleGiveFloorIsRefused(t *testing.T) { // [C19]
 	w := newMeetingWithSpeaker(t)
-	w.must(t, typist, meeting.GiveFloor{Item: "alpha", To: member, IfWaiting: true})
-	if again := w.must(t, chair, meeting.GiveFloor{Item: "alpha", To: member, IfWaiting: true}); len(again) != 0 {
+	w.mustDo(t, typist, meeting.GiveFloor{Item: "alpha", To: member, IfWaiting: true})
+	if again := w.mustDo(t, chair, meeting.GiveFloor{Item: "alpha", To: member, IfWaiting: true}); len(again) != 0 {
 		t.Errorf("given twice: %v", again)
 	}
-	w.must(t, typist, meeting.GiveFloor{Item: "alpha", To: invited, IfWaiting: true})
+	w.mustDo(t, typist, meeting.GiveFloor{Item: "alpha", To: invited, IfWaiting: true})
 	if _, err := w.do(chair, meeting.GiveFloor{Item: "alpha", To: member, IfWaiting: true}); refusalCode(err) != meeting.BadState {
 		t.Errorf("the speaker is cut off: %v", err)
 	}
-	w.must(t, chair, meeting.GiveFloor{Item: "alpha", To: member}) // deliberately
+	w.mustDo(t, chair, meeting.GiveFloor{Item: "alpha", To: member}) // deliberately
 }

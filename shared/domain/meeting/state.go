@@ -122,7 +122,7 @@ type Participant struct {
 }
 
 // Has reports whether the participant has the role.
-func (p Participant) Has(f Role) bool { return slices.Contains(p.Roles, f) }
+func (p Participant) Has(role Role) bool { return slices.Contains(p.Roles, role) }
 
 // ItemDetails holds an item's title, unit and reporter. For a restricted item it appears only in the item's stream.
 type ItemDetails struct {
@@ -150,11 +150,11 @@ type AgendaItem struct {
 	// Wider allows this sub-item's audience to exceed that of its restricted parent.
 	Wider bool      `json:"wider,omitempty"`
 	State ItemState `json:"state"`
-	// Spent is the time used before RunningSince, or in total if the timer is stopped.
-	Spent        time.Duration `json:"spent,omitempty"`
+	// TimeSpent is the time used before RunningSince, or in total if the timer is stopped.
+	TimeSpent    time.Duration `json:"spent,omitempty"`
 	RunningSince time.Time     `json:"running_since,omitzero"`
-	// Added is when the item was added, if that was after publication.
-	Added time.Time `json:"added,omitzero"`
+	// AddedAt is when the item was added, if that was after publication.
+	AddedAt time.Time `json:"added,omitzero"`
 	// Guests records when the item's guests were called, arrived and left.
 	Guests attendance.Register `json:"guests,omitempty"`
 }
@@ -162,9 +162,9 @@ type AgendaItem struct {
 // Elapsed returns how long the item has run up to now.
 func (i AgendaItem) Elapsed(now time.Time) time.Duration {
 	if i.RunningSince.IsZero() || now.Before(i.RunningSince) {
-		return i.Spent
+		return i.TimeSpent
 	}
-	return i.Spent + now.Sub(i.RunningSince)
+	return i.TimeSpent + now.Sub(i.RunningSince)
 }
 
 // Sitting is one session of a meeting (buổi).
@@ -173,7 +173,8 @@ type Sitting struct {
 	Ended   time.Time `json:"ended,omitzero"`
 	// Presided lists the people who chaired the sitting, in order.
 	Presided []PersonID `json:"presided"`
-	// Quorum is the member count at the start, and Rule the quorum rule that applied. Old logs have neither.
+	// Quorum is the member count at the start, and Rule the quorum rule that applied. Both are zero for sittings
+	// recorded by older versions.
 	Quorum attendance.Quorum `json:"quorum,omitzero"`
 	Rule   poll.Rule         `json:"rule,omitzero"`
 	// Attendance is set when the sitting ends.
@@ -197,8 +198,8 @@ type Document struct {
 	Title    string     `json:"title"`
 	Kind     string     `json:"kind,omitempty"` // e.g. "Tờ trình"
 	Versions []Version  `json:"versions"`
-	// Afterwards is true if the document was added after the meeting closed.
-	Afterwards bool `json:"afterwards,omitempty"`
+	// AddedAfterClose is true if the document was added after the meeting closed.
+	AddedAfterClose bool `json:"afterwards,omitempty"`
 }
 
 // Latest returns the latest version, or the zero Version if there is none, which only a corrupt snapshot can cause.
@@ -240,15 +241,15 @@ type Content struct {
 	PresenterRequests []PersonID `json:"wishes,omitempty"`
 	// Shown is the presented page. Its Page is 0 until something is shown.
 	Shown PageRef `json:"shown,omitzero"`
-	// Recalls counts the RecallFollowers commands. A client returns to the presented page when the count grows.
-	Recalls int `json:"recalls,omitempty"`
+	// RecallCount counts the RecallFollowers commands. A client returns to the presented page when the count grows.
+	RecallCount int `json:"recalls,omitempty"`
 	// FollowersHeld is true while the chair asks everyone not to read ahead. FurthestPages holds the furthest page
 	// presented since then, per document.
 	FollowersHeld bool      `json:"held,omitempty"`
 	FurthestPages []PageRef `json:"reached,omitempty"`
 	// InkOpen is true while the chair lets the whole audience draw on the shared layers.
 	InkOpen bool `json:"common,omitempty"`
-	// Votes are in order of preparation.
+	// Votes holds the item's votes in the order in which they were prepared.
 	Votes []Voting `json:"votes,omitempty"`
 	// Floor holds the current speaker and the requests to speak.
 	Floor floor.Floor `json:"floor,omitzero"`
@@ -279,21 +280,22 @@ type State struct {
 	Sittings []Sitting                `json:"sittings,omitempty"`
 	// Presiding is who presides now or, between sittings, who presided last.
 	Presiding PersonID `json:"presiding,omitempty"`
-	// Resumes is the planned end of the break, or zero if there is no break or its end is unknown. ProjectorView is
+	// ResumesAt is the planned end of the break, or zero if there is no break or its end is unknown. ProjectorView is
 	// what the projectors show.
-	Resumes       time.Time     `json:"resumes,omitzero"`
+	ResumesAt     time.Time     `json:"resumes,omitzero"`
 	ProjectorView ProjectorView `json:"wall,omitempty"`
-	// Acting lists the secretaries who may act for the chair. Sorted.
-	Acting []PersonID `json:"acting,omitempty"`
-	// Covering is the subset of Acting who act without the chair's consent. Sorted.
-	Covering []PersonID `json:"covering,omitempty"`
-	// ChairAway is when the last person who may give the chair's commands disconnected, or zero if one is connected.
-	ChairAway time.Time `json:"chair_away,omitzero"`
-	// Removed holds the restorable items removed from a draft, oldest first. Publication clears it.
-	Removed []AgendaItem `json:"removed,omitempty"`
-	// RSVPs holds the responses received so far. Reminded is the time of the last reminder.
-	RSVPs    map[PersonID]RSVP `json:"answers,omitempty"`
-	Reminded time.Time         `json:"reminded,omitzero"`
+	// ActingSecretaries lists the secretaries who may act for the chair. Sorted.
+	ActingSecretaries []PersonID `json:"acting,omitempty"`
+	// ActingWithoutConsent is the subset of ActingSecretaries who act without the chair's consent. Sorted.
+	ActingWithoutConsent []PersonID `json:"covering,omitempty"`
+	// ChairAwaySince is when the last person who may give the chair's commands disconnected, or zero if one is
+	// connected.
+	ChairAwaySince time.Time `json:"chair_away,omitzero"`
+	// RemovedItems holds the restorable items removed from a draft, oldest first. Publication clears it.
+	RemovedItems []AgendaItem `json:"removed,omitempty"`
+	// RSVPs holds the responses received so far. RemindedAt is the time of the last reminder.
+	RSVPs      map[PersonID]RSVP `json:"answers,omitempty"`
+	RemindedAt time.Time         `json:"reminded,omitzero"`
 	// Attendance is the register of the current or next sitting.
 	Attendance attendance.Register `json:"attendance,omitempty"`
 	// Seating is the seating plan.
@@ -304,12 +306,13 @@ type State struct {
 	Questions Toggle `json:"questions,omitempty"`
 	// Discarded is set if the draft was deleted.
 	Discarded Discarded `json:"discarded,omitzero"`
-	// TakenOver informs the earlier secretaries of the latest takeover.
+	// TakenOver records the latest takeover by an administrator, so that the other secretaries can be informed.
 	TakenOver TakenOver `json:"taken_over,omitzero"`
 	// Announcements are addressed to all participants.
 	Announcements secretariat.Announcements `json:"notices,omitempty"`
-	// Former holds participants removed after publication, so that their actions are still shown with their names.
-	Former map[PersonID]Participant `json:"former,omitempty"`
+	// FormerParticipants holds participants removed after publication, so that their actions are still shown with
+	// their names.
+	FormerParticipants map[PersonID]Participant `json:"former,omitempty"`
 	// RoomProjectors are the projectors on the room's roster. They show every meeting and are not part of its event
 	// log.
 	RoomProjectors []PersonID `json:"-"`
@@ -323,8 +326,8 @@ type State struct {
 	Secretariat map[ItemID]secretariat.State `json:"-"`
 	// Inboxes holds the loaded inbox streams by person.
 	Inboxes map[PersonID]secretariat.Inbox `json:"-"`
-	// Absences has the reasons for absence, if the absence stream is known here.
-	Absences map[PersonID]string `json:"-"`
+	// AbsenceReasons holds each person's reason for absence, if the absence stream is loaded.
+	AbsenceReasons map[PersonID]string `json:"-"`
 }
 
 // Exists reports whether the meeting was created.
@@ -372,7 +375,7 @@ func (s State) RestoreMeeting(snapshot []byte) (State, error) {
 	if err := json.Unmarshal(snapshot, &out); err != nil {
 		return s, err
 	}
-	out.Contents, out.Sealed, out.Absences = s.Contents, s.Sealed, s.Absences
+	out.Contents, out.Sealed, out.AbsenceReasons = s.Contents, s.Sealed, s.AbsenceReasons
 	out.Layers, out.RoomProjectors, out.Secretariat, out.Inboxes = s.Layers, s.RoomProjectors, s.Secretariat, s.Inboxes
 	return out, nil
 }

@@ -137,11 +137,11 @@ func (e Event) applySubmission(d secretariat.State) secretariat.State {
 			d.Request = secretariat.SubmissionRequest{From: b.From, Due: b.Due, By: e.By, At: e.At}
 		}
 	case SubmitterReminded:
-		d.Request.Reminded = e.At
+		d.Request.RemindedAt = e.At
 	case Submitted:
 		d.Submissions = d.Submissions.Add(secretariat.Submission{ID: b.Paper, Hash: b.Hash, Name: b.Name, Pages: b.Pages, Bytes: b.Bytes, By: e.By, At: e.At})
 	case SubmissionResolved:
-		d.Submissions = d.Submissions.Resolve(b.Paper, secretariat.Submission{State: b.State, ResolvedAt: e.At, ResolvedBy: e.By, Text: b.Text, Document: string(b.Document)})
+		d.Submissions = d.Submissions.Resolve(b.Paper, secretariat.Submission{State: b.State, ResolvedAt: e.At, ResolvedBy: e.By, ReturnReason: b.Text, Document: string(b.Document)})
 	}
 	return d
 }
@@ -151,9 +151,9 @@ func (e Event) applySubmission(d secretariat.State) secretariat.State {
 func (d *decision) isSubmitterCommand(c Command) bool {
 	switch c := c.(type) {
 	case Submit:
-		return d.s.IsSubmitter(d.a.Person, c.Item)
+		return d.state.IsSubmitter(d.actor.Person, c.Item)
 	case WithdrawSubmission:
-		return d.s.IsSubmitter(d.a.Person, c.Item)
+		return d.state.IsSubmitter(d.actor.Person, c.Item)
 	}
 	return false
 }
@@ -166,7 +166,7 @@ func (d *decision) decideSubmission(c Command) error {
 		if err := d.requireItemSecretary(c, c.Item); err != nil {
 			return err
 		}
-		if d.s.AwaitsSubmission(c.Item) && d.at.Sub(d.s.Secretariat[c.Item].Request.Reminded) >= MinReminderInterval {
+		if d.state.AwaitsSubmission(c.Item) && d.now.Sub(d.state.Secretariat[c.Item].Request.RemindedAt) >= MinReminderInterval {
 			d.emitSecretariat(c.Item, SubmitterReminded{})
 		}
 		return nil
@@ -197,7 +197,7 @@ func (d *decision) requireItemSecretary(c Command, item ItemID) error {
 	if _, err := d.visibleItem(item); err != nil {
 		return err
 	}
-	if !d.s.MaySeeSecretariat(d.a.Person, item) {
+	if !d.state.MaySeeSecretariat(d.actor.Person, item) {
 		return refuse(NotAllowed, c.Kind())
 	}
 	return nil
@@ -206,9 +206,9 @@ func (d *decision) requireItemSecretary(c Command, item ItemID) error {
 // requireSubmitter checks that the actor is the item's submitter.
 func (d *decision) requireSubmitter(c Command, item ItemID) error {
 	switch {
-	case d.s.IsSubmitter(d.a.Person, item):
+	case d.state.IsSubmitter(d.actor.Person, item):
 		return nil
-	case !d.s.MaySee(d.a.Person, item):
+	case !d.state.MaySee(d.actor.Person, item):
 		return refuse(NotFound, "item")
 	}
 	return refuse(NotAllowed, c.Kind())
@@ -218,7 +218,7 @@ func (d *decision) requestSubmission(c RequestSubmission) error {
 	if err := d.requireItemSecretary(c, c.Item); err != nil {
 		return err
 	}
-	old := d.s.Secretariat[c.Item].Request
+	old := d.state.Secretariat[c.Item].Request
 	if c.From == "" {
 		if old.From != "" {
 			d.emitSecretariat(c.Item, SubmissionRequested{})
@@ -227,12 +227,12 @@ func (d *decision) requestSubmission(c RequestSubmission) error {
 	}
 	day, err := time.Parse(time.DateOnly, c.Due)
 	switch {
-	case d.s.People[c.From].Person == "" || d.s.IsProjector(c.From):
+	case d.state.People[c.From].Person == "" || d.state.IsProjector(c.From):
 		return refuse(NotFound, "from")
 	case err != nil || !isPlausibleTime(day):
 		return refuse(Invalid, "due")
-	case !d.s.AcceptsSubmissions(c.Item):
-		return refuse(BadState, string(d.s.Items[c.Item].State))
+	case !d.state.AcceptsSubmissions(c.Item):
+		return refuse(BadState, string(d.state.Items[c.Item].State))
 	case old.From == c.From && old.Due == c.Due:
 		return nil
 	}
@@ -245,23 +245,23 @@ func (d *decision) submit(c Submit) error {
 		return err
 	}
 	name, err := checkFile(c.Hash, c.Name, c.Pages, c.Bytes)
-	all := d.s.Secretariat[c.Item].Submissions
+	all := d.state.Secretariat[c.Item].Submissions
 	switch {
-	case !d.s.AcceptsSubmissions(c.Item):
-		return refuse(BadState, string(d.s.Items[c.Item].State))
+	case !d.state.AcceptsSubmissions(c.Item):
+		return refuse(BadState, string(d.state.Items[c.Item].State))
 	case !text.ValidID(string(c.Submission)):
 		return refuse(Invalid, "paper")
 	case err != nil:
 		return err
 	}
 	if old, there := all.Find(c.Submission); there {
-		if old.By == d.a.Person && old.Hash == c.Hash {
+		if old.By == d.actor.Person && old.Hash == c.Hash {
 			return nil
 		}
 		return refuse(Exists, "paper")
 	}
 	if slices.ContainsFunc(all, func(p secretariat.Submission) bool {
-		return p.State == secretariat.Submitted && p.By == d.a.Person && p.Hash == c.Hash && p.Name == name
+		return p.State == secretariat.Submitted && p.By == d.actor.Person && p.Hash == c.Hash && p.Name == name
 	}) {
 		return nil // the same file is already pending
 	}
@@ -274,22 +274,22 @@ func (d *decision) submit(c Submit) error {
 
 // resolveSubmission resolves a pending submission. The resolution is final: repeating it is a no-op, and a different
 // one is refused.
-func (d *decision) resolveSubmission(c Command, item ItemID, to SubmissionResolved) error {
-	if to.State == secretariat.Retracted {
+func (d *decision) resolveSubmission(c Command, item ItemID, resolution SubmissionResolved) error {
+	if resolution.State == secretariat.Retracted {
 		if err := d.requireSubmitter(c, item); err != nil {
 			return err
 		}
 	}
-	paper, there := d.s.Secretariat[item].Submissions.Find(to.Paper)
+	paper, there := d.state.Secretariat[item].Submissions.Find(resolution.Paper)
 	switch {
-	case !there || to.State == secretariat.Retracted && paper.By != d.a.Person:
+	case !there || resolution.State == secretariat.Retracted && paper.By != d.actor.Person:
 		return refuse(NotFound, "paper")
-	case paper.State == to.State:
+	case paper.State == resolution.State:
 		return nil
 	case paper.State != secretariat.Submitted:
 		return refuse(BadState, string(paper.State))
 	}
-	d.emitSecretariat(item, to)
+	d.emitSecretariat(item, resolution)
 	return nil
 }
 
@@ -301,9 +301,9 @@ func (d *decision) acceptSubmission(c AcceptSubmission) error {
 	if err != nil || len(d.events) == 0 {
 		return err
 	}
-	p, _ := d.s.Secretariat[c.Item].Submissions.Find(c.Submission)
-	if _, there := d.s.Contents[c.Item].Document(c.Document); there {
-		return d.replace(ReplaceDocument{Item: c.Item, Document: c.Document, Hash: p.Hash, Name: p.Name, Pages: p.Pages, Bytes: p.Bytes})
+	p, _ := d.state.Secretariat[c.Item].Submissions.Find(c.Submission)
+	if _, there := d.state.Contents[c.Item].Document(c.Document); there {
+		return d.replaceDocument(ReplaceDocument{Item: c.Item, Document: c.Document, Hash: p.Hash, Name: p.Name, Pages: p.Pages, Bytes: p.Bytes})
 	}
-	return d.attach(AttachDocument{Item: c.Item, Document: c.Document, Title: c.Title, Type: c.Type, Hash: p.Hash, Name: p.Name, Pages: p.Pages, Bytes: p.Bytes})
+	return d.attachDocument(AttachDocument{Item: c.Item, Document: c.Document, Title: c.Title, Type: c.Type, Hash: p.Hash, Name: p.Name, Pages: p.Pages, Bytes: p.Bytes})
 }

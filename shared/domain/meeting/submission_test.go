@@ -14,17 +14,17 @@ import (
 
 var submitterCommandKinds = []string{meeting.Submit{}.Kind(), meeting.WithdrawSubmission{}.Kind()}
 
-// requestSubmissions asks the delegate for alpha's documents, who submits p1, and the member for gamma's, who submits
-// nothing.
+// requestSubmissions requests documents for two items. The delegate is asked for "alpha" and submits the file "p1"; the
+// member is asked for "gamma" and submits nothing.
 func requestSubmissions(t testing.TB, w *fixture) {
 	t.Helper()
-	w.must(t, secretary, meeting.RequestSubmission{Item: "alpha", From: delegate, Due: "2026-11-20"})
-	w.must(t, secretary, meeting.RequestSubmission{Item: "gamma", From: member, Due: "2026-11-20"})
-	w.must(t, delegate, submit("p1", "c"))
+	w.mustDo(t, secretary, meeting.RequestSubmission{Item: "alpha", From: delegate, Due: "2026-11-20"})
+	w.mustDo(t, secretary, meeting.RequestSubmission{Item: "gamma", From: member, Due: "2026-11-20"})
+	w.mustDo(t, delegate, submit("p1", "c"))
 }
 
 func submit(id secretariat.SubmissionID, content string) meeting.Submit {
-	return meeting.Submit{Item: "alpha", Submission: id, Hash: hash(content), Name: content + ".docx", Pages: 2, Bytes: 10}
+	return meeting.Submit{Item: "alpha", Submission: id, Hash: fakeHash(content), Name: content + ".docx", Pages: 2, Bytes: 10}
 }
 
 // submissionSamples returns one valid command of each submission kind.
@@ -40,50 +40,50 @@ func submissionSamples() []meeting.Command {
 }
 
 func submissionState(w *fixture, id secretariat.SubmissionID) secretariat.SubmissionState {
-	p, _ := w.s.Secretariat["alpha"].Submissions.Find(id)
+	p, _ := w.state.Secretariat["alpha"].Submissions.Find(id)
 	return p.State
 }
 
-// Starting in the draft: requested, overdue, submitted, returned with a comment, resubmitted, accepted, then accepted
-// again as the next version.
+// In a draft meeting, a document goes through every step: requested, overdue, submitted, returned with a comment,
+// resubmitted, accepted, then accepted again as the next version.
 func TestSubmissionLifecycle(t *testing.T) { // [C34]
 	w := newDraftMeeting(t)
 	wantRefusal(t, w, delegate, submit("p1", "c"), meeting.NotFound) // not requested
-	w.must(t, secretary, meeting.RequestSubmission{Item: "alpha", From: delegate, Due: "2026-11-20"})
-	if !w.s.AwaitsSubmission("alpha") || w.s.MaySeeMeeting(delegate) {
+	w.mustDo(t, secretary, meeting.RequestSubmission{Item: "alpha", From: delegate, Due: "2026-11-20"})
+	if !w.state.AwaitsSubmission("alpha") || w.state.MaySeeMeeting(delegate) {
 		t.Fatal("he is not waited for, or sees the draft")
 	}
-	w.must(t, typist, meeting.RemindSubmitter{Item: "alpha"})
-	if again := w.must(t, secretary, meeting.RemindSubmitter{Item: "alpha"}); len(again) != 0 {
+	w.mustDo(t, typist, meeting.RemindSubmitter{Item: "alpha"})
+	if again := w.mustDo(t, secretary, meeting.RemindSubmitter{Item: "alpha"}); len(again) != 0 {
 		t.Error("two secretaries remind him twice")
 	}
-	w.must(t, delegate, submit("p1", "c"))
+	w.mustDo(t, delegate, submit("p1", "c"))
 	for _, again := range []meeting.Command{submit("p1", "c"), submit("p1b", "c")} {
-		if events := w.must(t, delegate, again); len(events) != 0 {
+		if events := w.mustDo(t, delegate, again); len(events) != 0 {
 			t.Errorf("sent twice: %+v", events)
 		}
 	}
-	if w.s.AwaitsSubmission("alpha") || len(w.must(t, secretary, meeting.RemindSubmitter{Item: "alpha"})) != 0 {
+	if w.state.AwaitsSubmission("alpha") || len(w.mustDo(t, secretary, meeting.RemindSubmitter{Item: "alpha"})) != 0 {
 		t.Error("he is waited for after he has handed in")
 	}
 	wantRefusal(t, w, secretary, meeting.ReturnSubmission{Item: "alpha", Submission: "p1"}, meeting.NeedsReason)
-	w.must(t, secretary, meeting.ReturnSubmission{Item: "alpha", Submission: "p1", Text: "Thiếu phụ lục 2"})
-	if p, _ := w.s.Secretariat["alpha"].Submissions.Find("p1"); p.Text != "Thiếu phụ lục 2" || p.ResolvedBy != secretary || !w.s.AwaitsSubmission("alpha") {
+	w.mustDo(t, secretary, meeting.ReturnSubmission{Item: "alpha", Submission: "p1", Text: "Thiếu phụ lục 2"})
+	if p, _ := w.state.Secretariat["alpha"].Submissions.Find("p1"); p.ReturnReason != "Thiếu phụ lục 2" || p.ResolvedBy != secretary || !w.state.AwaitsSubmission("alpha") {
 		t.Errorf("returned: %+v", p)
 	}
 	wantRefusal(t, w, typist, meeting.AcceptSubmission{Item: "alpha", Submission: "p1", Document: "new"}, meeting.BadState) // the other secretary was first
 
-	w.must(t, delegate, submit("p2", "d"))
+	w.mustDo(t, delegate, submit("p2", "d"))
 	accept := meeting.AcceptSubmission{Item: "alpha", Submission: "p2", Document: "new", Title: "Tờ trình 112", Type: "Tờ trình"}
-	w.must(t, secretary, accept)
-	if again := w.must(t, typist, accept); len(again) != 0 {
+	w.mustDo(t, secretary, accept)
+	if again := w.mustDo(t, typist, accept); len(again) != 0 {
 		t.Error("approved twice")
 	}
 	wantRefusal(t, w, delegate, meeting.WithdrawSubmission{Item: "alpha", Submission: "p2"}, meeting.BadState)
-	w.must(t, delegate, submit("p3", "e"))
-	w.must(t, typist, meeting.AcceptSubmission{Item: "alpha", Submission: "p3", Document: "new"})
-	doc, _ := w.s.Contents["alpha"].Document("new")
-	if len(doc.Versions) != 2 || doc.Title != "Tờ trình 112" || doc.Versions[0].Hash != hash("d") || doc.Latest().Hash != hash("e") || doc.Latest().Name != "e.docx" {
+	w.mustDo(t, delegate, submit("p3", "e"))
+	w.mustDo(t, typist, meeting.AcceptSubmission{Item: "alpha", Submission: "p3", Document: "new"})
+	doc, _ := w.state.Contents["alpha"].Document("new")
+	if len(doc.Versions) != 2 || doc.Title != "Tờ trình 112" || doc.Versions[0].Hash != fakeHash("d") || doc.Latest().Hash != fakeHash("e") || doc.Latest().Name != "e.docx" {
 		t.Errorf("%+v", doc)
 	}
 }
@@ -91,13 +91,13 @@ func TestSubmissionLifecycle(t *testing.T) { // [C34]
 // Only the submitter and the item's secretaries can read an unaccepted submission.
 func TestSubmissionVisibility(t *testing.T) { // [A8a]
 	w := newDraftMeeting(t)
-	w.must(t, secretary, meeting.RequestSubmission{Item: "beta", From: delegate, Due: "2026-11-20"}) // restricted; the delegate is not in the audience
+	w.mustDo(t, secretary, meeting.RequestSubmission{Item: "beta", From: delegate, Due: "2026-11-20"}) // restricted; the delegate is not in the audience
 	in := submit("p1", "c")
 	in.Item = "beta"
-	w.must(t, delegate, in)
+	w.mustDo(t, delegate, in)
 	readers := func() (out string) {
 		for _, who := range allPeople {
-			if _, ok := w.s.FindSubmission(who, "beta", in.Hash); ok {
+			if _, ok := w.state.FindSubmission(who, "beta", in.Hash); ok {
 				out += string(who) + " "
 			}
 		}
@@ -110,38 +110,38 @@ func TestSubmissionVisibility(t *testing.T) { // [A8a]
 		}
 	}
 	want("a draft", "secretary delegate ")
-	w.must(t, secretary, meeting.Publish{})
+	w.mustDo(t, secretary, meeting.Publish{})
 	want("published", "secretary delegate ")
-	w.must(t, secretary, meeting.RemoveParticipant{Person: delegate})
+	w.mustDo(t, secretary, meeting.RemoveParticipant{Person: delegate})
 	want("he takes part no more", "secretary ")
 	wantRefusal(t, w, delegate, submit("p2", "d"), meeting.NotFound)
-	w.must(t, secretary, meeting.SetParticipant{Participant: participants()[4]})
+	w.mustDo(t, secretary, meeting.SetParticipant{Participant: participants()[4]})
 	want("he is back", "secretary delegate ")
-	w.must(t, delegate, meeting.WithdrawSubmission{Item: "beta", Submission: "p1"})
+	w.mustDo(t, delegate, meeting.WithdrawSubmission{Item: "beta", Submission: "p1"})
 	want("taken back", "delegate ")
-	w.must(t, secretary, meeting.RequestSubmission{Item: "beta", From: member, Due: "2026-11-20"})
+	w.mustDo(t, secretary, meeting.RequestSubmission{Item: "beta", From: member, Due: "2026-11-20"})
 	want("another one prepares it", "")
 }
 
 func TestSubmissionRefusedAfterItemEnds(t *testing.T) { // [C34]
 	w := newDraftMeeting(t)
 	requestSubmissions(t, w)
-	w.must(t, secretary, meeting.RemoveItem{ID: "alpha"})
+	w.mustDo(t, secretary, meeting.RemoveItem{ID: "alpha"})
 	wantRefusal(t, w, delegate, submit("p2", "d"), meeting.NotFound)
-	w.must(t, secretary, meeting.RestoreItem{ID: "alpha"})
-	w.must(t, delegate, submit("p2", "d"))
-	w.must(t, secretary, meeting.Publish{})
-	w.must(t, chair, meeting.OpenSitting{})
-	w.must(t, delegate, submit("p3", "e"))
-	w.must(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Withdrawn, Reason: "Chưa đủ hồ sơ"})
+	w.mustDo(t, secretary, meeting.RestoreItem{ID: "alpha"})
+	w.mustDo(t, delegate, submit("p2", "d"))
+	w.mustDo(t, secretary, meeting.Publish{})
+	w.mustDo(t, chair, meeting.OpenSitting{})
+	w.mustDo(t, delegate, submit("p3", "e"))
+	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Withdrawn, Reason: "Chưa đủ hồ sơ"})
 	wantRefusal(t, w, delegate, submit("p4", "f"), meeting.BadState)
 	wantRefusal(t, w, secretary, meeting.RequestSubmission{Item: "alpha", From: member, Due: "2026-11-20"}, meeting.BadState)
-	if w.s.AwaitsSubmission("alpha") || !w.s.AwaitsSubmission("gamma") {
+	if w.state.AwaitsSubmission("alpha") || !w.state.AwaitsSubmission("gamma") {
 		t.Error("who is waited for")
 	}
-	w.must(t, chair, meeting.Close{})
-	wantRefusal(t, w, member, meeting.Submit{Item: "gamma", Submission: "p1", Hash: hash("c"), Name: "c.pdf", Pages: 2, Bytes: 10}, meeting.BadState)
-	if w.s.AwaitsSubmission("gamma") {
+	w.mustDo(t, chair, meeting.Close{})
+	wantRefusal(t, w, member, meeting.Submit{Item: "gamma", Submission: "p1", Hash: fakeHash("c"), Name: "c.pdf", Pages: 2, Bytes: 10}, meeting.BadState)
+	if w.state.AwaitsSubmission("gamma") {
 		t.Error("he is waited for after the close")
 	}
 }
@@ -166,11 +166,11 @@ func TestSubmissionLimits(t *testing.T) { // [C34] [L1]
 	for n := range secretariat.MaxSubmissions - 1 {
 		c := submit(secretariat.SubmissionID(fmt.Sprint("n", n)), "d")
 		c.Name = fmt.Sprint(n, ".pdf")
-		w.must(t, delegate, c)
+		w.mustDo(t, delegate, c)
 	}
 	wantRefusal(t, w, delegate, submit("more", "e"), meeting.TooMany)
-	w.must(t, secretary, meeting.ReturnSubmission{Item: "alpha", Submission: "p1", Text: "Thiếu"})
-	w.must(t, delegate, submit("more", "e"))
+	w.mustDo(t, secretary, meeting.ReturnSubmission{Item: "alpha", Submission: "p1", Text: "Thiếu"})
+	w.mustDo(t, delegate, submit("more", "e"))
 	if submissionState(w, "p1") != secretariat.Returned {
 		t.Error("the word on it is lost")
 	}
@@ -180,8 +180,8 @@ func TestAttachedDocumentSatisfiesSubmissionRequest(t *testing.T) {
 	w := newDraftMeeting(t)
 	requestSubmissions(t, w)
 	w.now = w.now.Add(time.Hour)
-	w.must(t, secretary, meeting.AttachDocument{Item: "gamma", Document: "mail", Hash: hash("a"), Name: "a.pdf", Pages: 5, Bytes: 100})
-	if w.s.AwaitsSubmission("gamma") {
+	w.mustDo(t, secretary, meeting.AttachDocument{Item: "gamma", Document: "mail", Hash: fakeHash("a"), Name: "a.pdf", Pages: 5, Bytes: 100})
+	if w.state.AwaitsSubmission("gamma") {
 		t.Error("he is still waited for")
 	}
 }

@@ -27,22 +27,22 @@ type TakenOver struct {
 	At time.Time `json:"at"`
 }
 
-// takeOver keeps the actor's other compatible roles. It also works on a closed meeting, which may still need
-// conclusions and documents.
+// takeOver makes the actor a secretary of the meeting and keeps their other compatible roles. It also works on a closed
+// meeting, which may still need conclusions and documents.
 func (d *decision) takeOver(c TakeOver) error {
-	if !d.s.Exists() || !d.a.Admin && !d.s.MaySeeMeeting(d.a.Person) {
+	if !d.state.Exists() || !d.actor.IsAdmin && !d.state.MaySeeMeeting(d.actor.Person) {
 		return refuse(NotFound, "meeting")
 	}
-	if !d.a.Admin {
+	if !d.actor.IsAdmin {
 		return refuse(NotAllowed, c.Kind())
 	}
-	who, takesPart := d.s.People[d.a.Person]
+	who, takesPart := d.state.People[d.actor.Person]
 	if !takesPart {
-		if len(d.s.People) >= MaxParticipants {
+		if len(d.state.People) >= MaxParticipants {
 			return refuse(TooMany, "participants")
 		}
 		who = c.By
-		who.Person, who.Roles = d.a.Person, nil
+		who.Person, who.Roles = d.actor.Person, nil
 	}
 	if who.Has(Secretary) {
 		return nil

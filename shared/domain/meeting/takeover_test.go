@@ -8,11 +8,11 @@ import (
 
 // An administrator can take over in any phase, keeps their roles, and gains no access to restricted items.
 func TestAdminTakesOverMeeting(t *testing.T) { // [C35]
-	_, states := phases(t)
+	_, states := statesByPhase(t)
 	take := meeting.TakeOver{By: meeting.Participant{Name: "Văn phòng", Position: "Chuyên viên"}}
 	for phase, s := range states {
 		for _, who := range []meeting.PersonID{outsider, member, invited} {
-			events, err := meeting.Decide(s, meeting.Actor{Person: who, Admin: true}, take, start)
+			events, err := meeting.Decide(s, meeting.Actor{Person: who, IsAdmin: true}, take, start)
 			if phase == "none" {
 				if refusalCode(err) != meeting.NotFound {
 					t.Errorf("a meeting that is not there: %v", err)
@@ -37,7 +37,7 @@ func TestAdminTakesOverMeeting(t *testing.T) { // [C35]
 			if who == outsider && (p.Name != "Văn phòng" || after.MaySee(who, "beta")) {
 				t.Errorf("%s: %+v sees the restricted item: %v", phase, p, after.MaySee(who, "beta"))
 			}
-			if again, err := meeting.Decide(after, meeting.Actor{Person: who, Admin: true}, take, start); err != nil || len(again) > 0 {
+			if again, err := meeting.Decide(after, meeting.Actor{Person: who, IsAdmin: true}, take, start); err != nil || len(again) > 0 {
 				t.Errorf("%s: once more: %v, %v", phase, again, err)
 			}
 		}

@@ -8,8 +8,8 @@ import (
 // The agenda is a flat list in which sub-items directly follow their parent. There is one level of nesting: 3, 3.1,
 // 3.2, 4.
 
-// maxRemoved limits how many removed items of a draft can be restored.
-const maxRemoved = 100
+// maxRemovedItems limits how many removed items of a draft can be restored.
+const maxRemovedItems = 100
 
 // Children returns the sub-items of an item, in order.
 func (s State) Children(id ItemID) []ItemID {
@@ -107,16 +107,16 @@ func (s State) applyAdded(b ItemAdded, at time.Time) State {
 	item := AgendaItem{ID: b.ID, Number: b.Number, Kind: b.Type, Details: b.Details, Minutes: b.Minutes,
 		Restricted: b.Restricted, Audience: b.Audience, State: Waiting}
 	if s.Exists() && s.Phase != Draft {
-		item.Added = at
+		item.AddedAt = at
 	}
 	if s.canBeParent(b.Parent, b.ID) {
 		item.Parent, item.Wider = b.Parent, b.Wider
 	}
 	s = s.withItem(item)
 	s.Agenda = s.agendaWith(b.ID, item.Parent, b.Before)
-	s.Removed = slices.DeleteFunc(slices.Clone(s.Removed), func(x AgendaItem) bool { return x.ID == b.ID })
-	if len(s.Removed) == 0 {
-		s.Removed = nil
+	s.RemovedItems = slices.DeleteFunc(slices.Clone(s.RemovedItems), func(x AgendaItem) bool { return x.ID == b.ID })
+	if len(s.RemovedItems) == 0 {
+		s.RemovedItems = nil
 	}
 	return s
 }
@@ -154,17 +154,17 @@ func (s State) applyRemoved(b ItemRemoved) State {
 		s.Current = ""
 	}
 	if s.Phase == Draft {
-		s.Removed = append(slices.Clone(s.Removed), item)
-		s.Removed = s.Removed[max(0, len(s.Removed)-maxRemoved):]
+		s.RemovedItems = append(slices.Clone(s.RemovedItems), item)
+		s.RemovedItems = s.RemovedItems[max(0, len(s.RemovedItems)-maxRemovedItems):]
 	}
 	return s
 }
 
 // findRemoved returns a removed item that can be restored.
 func (s State) findRemoved(id ItemID) (AgendaItem, bool) {
-	at := slices.IndexFunc(s.Removed, func(x AgendaItem) bool { return x.ID == id })
+	at := slices.IndexFunc(s.RemovedItems, func(x AgendaItem) bool { return x.ID == id })
 	if at < 0 {
 		return AgendaItem{}, false
 	}
-	return s.Removed[at], true
+	return s.RemovedItems[at], true
 }

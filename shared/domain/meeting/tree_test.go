@@ -14,7 +14,7 @@ import (
 // delta under alpha.
 func newDraftWithSubItem(t testing.TB) *fixture {
 	w := newDraftMeeting(t)
-	w.must(t, secretary, meeting.AddItem{ID: "delta", Parent: "alpha", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Delta"}})
+	w.mustDo(t, secretary, meeting.AddItem{ID: "delta", Parent: "alpha", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Delta"}})
 	return w
 }
 
@@ -28,7 +28,7 @@ func formatAgenda(s meeting.State) string {
 
 func wantAgenda(t *testing.T, w *fixture, want string) {
 	t.Helper()
-	if got := formatAgenda(w.s); got != want {
+	if got := formatAgenda(w.state); got != want {
 		t.Errorf("the agenda is %q, want %q", got, want)
 	}
 }
@@ -36,13 +36,13 @@ func wantAgenda(t *testing.T, w *fixture, want string) {
 func TestSubItemsFollowTheirParent(t *testing.T) {
 	w := newDraftWithSubItem(t)
 	wantAgenda(t, w, "alpha 1, delta 1.1, beta 2, gamma 3")
-	w.must(t, secretary, meeting.MoveItem{ID: "alpha"})
+	w.mustDo(t, secretary, meeting.MoveItem{ID: "alpha"})
 	wantAgenda(t, w, "beta 1, gamma 2, alpha 3, delta 3.1")
-	w.must(t, secretary, meeting.MoveItem{ID: "gamma", Parent: "alpha", Before: "delta"})
+	w.mustDo(t, secretary, meeting.MoveItem{ID: "gamma", Parent: "alpha", Before: "delta"})
 	wantAgenda(t, w, "beta 1, alpha 2, gamma 2.1, delta 2.2")
-	w.must(t, secretary, meeting.MoveItem{ID: "beta", Before: "delta"}) // before delta's parent: no change
+	w.mustDo(t, secretary, meeting.MoveItem{ID: "beta", Before: "delta"}) // before delta's parent: no change
 	wantAgenda(t, w, "beta 1, alpha 2, gamma 2.1, delta 2.2")
-	w.must(t, secretary, meeting.MoveItem{ID: "delta", Before: "alpha"})
+	w.mustDo(t, secretary, meeting.MoveItem{ID: "delta", Before: "alpha"})
 	wantAgenda(t, w, "beta 1, delta 2, alpha 3, gamma 3.1")
 }
 
@@ -66,9 +66,9 @@ func TestOneLevelOfSubItems(t *testing.T) {
 
 func TestNumbersOfSubItemsAreFixedByPublishing(t *testing.T) {
 	w := newDraftWithSubItem(t)
-	w.must(t, secretary, meeting.Publish{})
+	w.mustDo(t, secretary, meeting.Publish{})
 	add := func(id, parent, before meeting.ItemID) {
-		w.must(t, secretary, meeting.AddItem{ID: id, Parent: parent, Before: before, Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: string(id)}})
+		w.mustDo(t, secretary, meeting.AddItem{ID: id, Parent: parent, Before: before, Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: string(id)}})
 	}
 	add("e", "alpha", "")
 	add("f", "alpha", "e")
@@ -76,8 +76,8 @@ func TestNumbersOfSubItemsAreFixedByPublishing(t *testing.T) {
 	add("h", "", "beta")
 	add("i", "beta", "")
 	wantAgenda(t, w, "alpha 1, g 1.0a, delta 1.1, f 1.1a, e 1.2, h 1a, beta 2, i 2.1, gamma 3")
-	w.must(t, secretary, meeting.MoveItem{ID: "e", Parent: "alpha", Before: "g"})
-	w.must(t, secretary, meeting.MoveItem{ID: "alpha"})
+	w.mustDo(t, secretary, meeting.MoveItem{ID: "e", Parent: "alpha", Before: "g"})
+	w.mustDo(t, secretary, meeting.MoveItem{ID: "alpha"})
 	wantAgenda(t, w, "h 1a, beta 2, i 2.1, gamma 3, alpha 1, e 1.2, g 1.0a, delta 1.1, f 1.1a")
 	for _, c := range []meeting.Command{meeting.MoveItem{ID: "delta"}, meeting.MoveItem{ID: "gamma", Parent: "beta"}} {
 		if _, err := w.do(secretary, c); refusalCode(err) != meeting.BadState {
@@ -86,11 +86,11 @@ func TestNumbersOfSubItemsAreFixedByPublishing(t *testing.T) {
 	}
 }
 
-func TestASubItemIsNotWiderThanItsRestrictedParent(t *testing.T) {
+func TestSubItemAudienceIsLimitedToParent(t *testing.T) {
 	w := newDraftMeeting(t)
 	add := meeting.AddItem{ID: "delta", Parent: "beta", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Delta"}}
-	w.must(t, secretary, add)
-	if i := w.s.Items["delta"]; !i.Restricted || i.Details.Title != "" || !slices.Equal(i.Audience, w.s.Items["beta"].Audience) {
+	w.mustDo(t, secretary, add)
+	if i := w.state.Items["delta"]; !i.Restricted || i.Details.Title != "" || !slices.Equal(i.Audience, w.state.Items["beta"].Audience) {
 		t.Errorf("a sub-item of a restricted item: %+v", i)
 	}
 	wide := meeting.SetAudience{ID: "delta", Restricted: true, Audience: []meeting.PersonID{vice, delegate}}
@@ -102,136 +102,136 @@ func TestASubItemIsNotWiderThanItsRestrictedParent(t *testing.T) {
 		t.Errorf("a reporter from outside: %v", err)
 	}
 	wide.Wider = true
-	w.must(t, secretary, wide)
-	w.must(t, secretary, report)
-	w.must(t, secretary, meeting.AddItem{ID: "omega", Parent: "beta", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Omega"}})
-	// Narrowing the parent narrows sub-items that are not marked Wider.
-	w.must(t, secretary, meeting.SetAudience{ID: "beta", Restricted: true, Audience: []meeting.PersonID{vice}})
-	if got := w.s.Items["omega"].Audience; !slices.Equal(got, w.s.Items["beta"].Audience) {
+	w.mustDo(t, secretary, wide)
+	w.mustDo(t, secretary, report)
+	w.mustDo(t, secretary, meeting.AddItem{ID: "omega", Parent: "beta", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Omega"}})
+	// Reducing the parent's audience also reduces the audience of sub-items that are not marked Wider.
+	w.mustDo(t, secretary, meeting.SetAudience{ID: "beta", Restricted: true, Audience: []meeting.PersonID{vice}})
+	if got := w.state.Items["omega"].Audience; !slices.Equal(got, w.state.Items["beta"].Audience) {
 		t.Errorf("omega is seen by %v", got)
 	}
-	if got := w.s.Items["delta"].Audience; !slices.Contains(got, delegate) {
+	if got := w.state.Items["delta"].Audience; !slices.Contains(got, delegate) {
 		t.Errorf("delta, said to be wider, is seen by %v", got)
 	}
 }
 
-func TestMovingBelowARestrictedItemRestricts(t *testing.T) {
+func TestMovingUnderRestrictedItemRestrictsSubItem(t *testing.T) {
 	w := newDraftMeeting(t)
-	events := w.must(t, secretary, meeting.MoveItem{ID: "alpha", Parent: "beta"})
+	events := w.mustDo(t, secretary, meeting.MoveItem{ID: "alpha", Parent: "beta"})
 	if _, ok := events[0].Body.(meeting.AudienceSet); !ok {
 		t.Errorf("the item is moved before it is restricted: %+v", events)
 	}
-	if i := w.s.Items["alpha"]; !i.Restricted || i.Details.Title != "" || i.Parent != "beta" {
+	if i := w.state.Items["alpha"]; !i.Restricted || i.Details.Title != "" || i.Parent != "beta" {
 		t.Errorf("%+v", i)
 	}
-	if w.s.MaySee(delegate, "alpha") {
+	if w.state.MaySee(delegate, "alpha") {
 		t.Error("still seen by all")
 	}
 }
 
 func TestRestrictingAnItemRestrictsItsSubItems(t *testing.T) {
 	w := newDraftWithSubItem(t)
-	w.must(t, secretary, meeting.SetAudience{ID: "alpha", Restricted: true, Audience: []meeting.PersonID{chair}})
-	if i := w.s.Items["delta"]; !i.Restricted || i.Details.Title != "" || !slices.Equal(i.Audience, []meeting.PersonID{chair, secretary}) {
+	w.mustDo(t, secretary, meeting.SetAudience{ID: "alpha", Restricted: true, Audience: []meeting.PersonID{chair}})
+	if i := w.state.Items["delta"]; !i.Restricted || i.Details.Title != "" || !slices.Equal(i.Audience, []meeting.PersonID{chair, secretary}) {
 		t.Errorf("%+v", i)
 	}
 }
 
 func TestRestoredItemIsUnchanged(t *testing.T) {
 	w := newDraftWithSubItem(t)
-	before := fingerprint(t, w.s)
-	w.must(t, secretary, meeting.RemoveItem{ID: "alpha"})
+	before := fingerprint(t, w.state)
+	w.mustDo(t, secretary, meeting.RemoveItem{ID: "alpha"})
 	wantAgenda(t, w, "beta 1, gamma 2")
-	w.must(t, secretary, meeting.RestoreItem{ID: "alpha", Before: "beta"})
-	w.must(t, secretary, meeting.RestoreItem{ID: "delta", Parent: "alpha"})
-	if after := fingerprint(t, w.s); after != before {
+	w.mustDo(t, secretary, meeting.RestoreItem{ID: "alpha", Before: "beta"})
+	w.mustDo(t, secretary, meeting.RestoreItem{ID: "delta", Parent: "alpha"})
+	if after := fingerprint(t, w.state); after != before {
 		t.Errorf("after:\n%s\nbefore:\n%s", after, before)
 	}
-	if events := w.must(t, secretary, meeting.RestoreItem{ID: "delta", Parent: "alpha"}); len(events) != 0 {
+	if events := w.mustDo(t, secretary, meeting.RestoreItem{ID: "delta", Parent: "alpha"}); len(events) != 0 {
 		t.Errorf("put back twice: %+v", events)
 	}
 }
 
 func TestRestoreRequiresItemAccess(t *testing.T) {
 	w := newDraftMeeting(t)
-	was := w.s.Items["beta"].Audience
-	w.must(t, secretary, meeting.RemoveItem{ID: "beta"})
+	was := w.state.Items["beta"].Audience
+	w.mustDo(t, secretary, meeting.RemoveItem{ID: "beta"})
 	if _, err := w.do(typist, meeting.RestoreItem{ID: "beta"}); refusalCode(err) != meeting.NotFound {
 		t.Errorf("put back by somebody else: %v", err)
 	}
-	w.must(t, secretary, meeting.RestoreItem{ID: "beta"})
-	if i := w.s.Items["beta"]; !i.Restricted || !slices.Equal(i.Audience, was) {
+	w.mustDo(t, secretary, meeting.RestoreItem{ID: "beta"})
+	if i := w.state.Items["beta"]; !i.Restricted || !slices.Equal(i.Audience, was) {
 		t.Error("seen by others than before")
 	}
-	w.must(t, secretary, meeting.RemoveItem{ID: "beta"})
-	w.must(t, secretary, meeting.Publish{})
-	if _, err := w.do(secretary, meeting.RestoreItem{ID: "beta"}); refusalCode(err) != meeting.NotFound || w.s.Removed != nil {
-		t.Errorf("put back after publication: %v, kept %v", err, w.s.Removed)
+	w.mustDo(t, secretary, meeting.RemoveItem{ID: "beta"})
+	w.mustDo(t, secretary, meeting.Publish{})
+	if _, err := w.do(secretary, meeting.RestoreItem{ID: "beta"}); refusalCode(err) != meeting.NotFound || w.state.RemovedItems != nil {
+		t.Errorf("put back after publication: %v, kept %v", err, w.state.RemovedItems)
 	}
 }
 
 func TestHiddenSubItemBlocksParentRemoval(t *testing.T) {
 	w := newDraftWithSubItem(t)
-	w.must(t, secretary, meeting.SetAudience{ID: "delta", Restricted: true, Audience: []meeting.PersonID{vice}})
+	w.mustDo(t, secretary, meeting.SetAudience{ID: "delta", Restricted: true, Audience: []meeting.PersonID{vice}})
 	if _, err := w.do(typist, meeting.RemoveItem{ID: "alpha"}); refusalCode(err) != meeting.InUse {
 		t.Errorf("taken off by somebody who does not see all of it: %v", err)
 	}
 	wantAgenda(t, w, "alpha 1, delta 1.1, beta 2, gamma 3")
-	w.must(t, secretary, meeting.RemoveItem{ID: "alpha"})
+	w.mustDo(t, secretary, meeting.RemoveItem{ID: "alpha"})
 	wantAgenda(t, w, "beta 1, gamma 2")
 }
 
 func TestItemRestoredUnderRestrictedParentIsRestricted(t *testing.T) {
 	w := newDraftWithSubItem(t)
-	w.must(t, secretary, meeting.RemoveItem{ID: "delta"})
-	w.must(t, secretary, meeting.RestoreItem{ID: "delta", Parent: "beta"})
-	if i := w.s.Items["delta"]; !i.Restricted || i.Details.Title != "" || !slices.Equal(i.Audience, w.s.Items["beta"].Audience) {
+	w.mustDo(t, secretary, meeting.RemoveItem{ID: "delta"})
+	w.mustDo(t, secretary, meeting.RestoreItem{ID: "delta", Parent: "beta"})
+	if i := w.state.Items["delta"]; !i.Restricted || i.Details.Title != "" || !slices.Equal(i.Audience, w.state.Items["beta"].Audience) {
 		t.Errorf("put back as %+v", i)
 	}
 }
 
 func TestRestoredItemExcludesRemovedParticipants(t *testing.T) {
 	w := newDraftMeeting(t)
-	w.must(t, secretary, meeting.RemoveItem{ID: "beta"})
-	w.must(t, secretary, meeting.RemoveParticipant{Person: vice})
-	w.must(t, secretary, meeting.RestoreItem{ID: "beta"})
-	if i := w.s.Items["beta"]; len(i.Audience) == 0 || slices.Contains(i.Audience, vice) {
+	w.mustDo(t, secretary, meeting.RemoveItem{ID: "beta"})
+	w.mustDo(t, secretary, meeting.RemoveParticipant{Person: vice})
+	w.mustDo(t, secretary, meeting.RestoreItem{ID: "beta"})
+	if i := w.state.Items["beta"]; len(i.Audience) == 0 || slices.Contains(i.Audience, vice) {
 		t.Errorf("put back for %v", i.Audience)
 	}
 }
 
-func TestAParentWaitsForItsSubItems(t *testing.T) {
+func TestParentItemFinishesAfterSubItems(t *testing.T) {
 	w := newDraftWithSubItem(t)
-	w.must(t, secretary, meeting.AddItem{ID: "omega", Parent: "alpha", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "O"}})
-	w.must(t, secretary, meeting.Publish{})
-	w.must(t, chair, meeting.OpenSitting{})
+	w.mustDo(t, secretary, meeting.AddItem{ID: "omega", Parent: "alpha", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "O"}})
+	w.mustDo(t, secretary, meeting.Publish{})
+	w.mustDo(t, chair, meeting.OpenSitting{})
 	want := func(states ...meeting.ItemState) {
 		t.Helper()
 		for i, id := range []meeting.ItemID{"alpha", "delta", "omega"} {
-			if got := w.s.Items[id].State; got != states[i] {
+			if got := w.state.Items[id].State; got != states[i] {
 				t.Errorf("%s is %s, want %s", id, got, states[i])
 			}
 		}
 	}
-	w.must(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
-	w.must(t, chair, meeting.SetItemState{Item: "delta", To: meeting.Running})
+	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
+	w.mustDo(t, chair, meeting.SetItemState{Item: "delta", To: meeting.Running})
 	want(meeting.Suspended, meeting.Running, meeting.Waiting)
-	w.must(t, chair, meeting.SetItemState{Item: "omega", To: meeting.Running})
+	w.mustDo(t, chair, meeting.SetItemState{Item: "omega", To: meeting.Running})
 	want(meeting.Suspended, meeting.Done, meeting.Running)
-	w.must(t, chair, meeting.SetItemState{Item: "beta", To: meeting.Running})
+	w.mustDo(t, chair, meeting.SetItemState{Item: "beta", To: meeting.Running})
 	want(meeting.Done, meeting.Done, meeting.Done)
 }
 
-func TestSubItemsAreWithdrawnAndComeBackWithTheirParent(t *testing.T) {
+func TestSubItemsAreWithdrawnAndReinstatedWithParent(t *testing.T) {
 	w := newDraftWithSubItem(t)
-	w.must(t, secretary, meeting.Publish{})
-	w.must(t, chair, meeting.OpenSitting{})
-	w.must(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Postponed, Reason: "Chưa đủ hồ sơ"})
-	if got := w.s.Items["delta"].State; got != meeting.Postponed || w.s.Contents["delta"].Reason == "" {
+	w.mustDo(t, secretary, meeting.Publish{})
+	w.mustDo(t, chair, meeting.OpenSitting{})
+	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Postponed, Reason: "Chưa đủ hồ sơ"})
+	if got := w.state.Items["delta"].State; got != meeting.Postponed || w.state.Contents["delta"].Reason == "" {
 		t.Errorf("the sub-item is %s", got)
 	}
-	w.must(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Waiting})
-	if got := w.s.Items["delta"].State; got != meeting.Waiting {
+	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Waiting})
+	if got := w.state.Items["delta"].State; got != meeting.Waiting {
 		t.Errorf("the sub-item stays %s", got)
 	}
 }
@@ -241,7 +241,7 @@ func TestSubItemsAreWithdrawnAndComeBackWithTheirParent(t *testing.T) {
 func TestTheAgendaStaysATree(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		runRandomCommands(rt, t, func(w *fixture, before meeting.State, who meeting.PersonID, c meeting.Command, _ []meeting.Event, _ error) {
-			s, last := w.s, meeting.ItemID("")
+			s, last := w.state, meeting.ItemID("")
 			if len(s.Agenda) != len(s.Items) {
 				rt.Fatalf("%d in order, %d items", len(s.Agenda), len(s.Items))
 			}

@@ -22,7 +22,7 @@ func (s State) canUndoOpening(at time.Time) bool {
 // later.
 func (s State) undoOpening() State {
 	s.Sittings = slices.Clip(s.Sittings[:max(0, len(s.Sittings)-1)])
-	s.Phase, s.Resumes, s.Presiding = Published, time.Time{}, ""
+	s.Phase, s.ResumesAt, s.Presiding = Published, time.Time{}, ""
 	if n := len(s.Sittings); n > 0 {
 		s.Phase = Adjourned
 		if presided := s.Sittings[n-1].Presided; len(presided) > 0 {

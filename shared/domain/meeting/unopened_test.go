@@ -13,37 +13,37 @@ import (
 // Undoing an opening keeps the attendance, and later arrivals do not count as late.
 func TestUndoOpening(t *testing.T) { // [C24]
 	w := newDraftMeeting(t)
-	w.must(t, secretary, meeting.Publish{})
-	w.must(t, secretary, meeting.AllowActing{Person: typist, On: true})
-	w.must(t, member, meeting.RecordPresence{As: attendance.Present})
-	before := w.s
-	w.must(t, chair, meeting.OpenSitting{})
-	w.must(t, chair, meeting.EndSitting{Undo: true})
-	if diff := cmp.Diff(before, w.s, cmp.Exporter(func(reflect.Type) bool { return true })); diff != "" {
+	w.mustDo(t, secretary, meeting.Publish{})
+	w.mustDo(t, secretary, meeting.AllowActing{Person: typist, On: true})
+	w.mustDo(t, member, meeting.RecordPresence{As: attendance.Present})
+	before := w.state
+	w.mustDo(t, chair, meeting.OpenSitting{})
+	w.mustDo(t, chair, meeting.EndSitting{Undo: true})
+	if diff := cmp.Diff(before, w.state, cmp.Exporter(func(reflect.Type) bool { return true })); diff != "" {
 		t.Errorf("something is left of it: %s", diff)
 	}
-	if again := w.must(t, typist, meeting.EndSitting{Undo: true}); len(again) != 0 {
+	if again := w.mustDo(t, typist, meeting.EndSitting{Undo: true}); len(again) != 0 {
 		t.Errorf("taken back twice: %v", again)
 	}
-	w.must(t, vice, meeting.OpenSitting{})
-	if n := len(w.s.Sittings); n != 1 || w.s.Attendance.Latest(member).As != attendance.Present {
-		t.Errorf("sitting %d, and the member is %q", n, w.s.Attendance.Latest(member).As)
+	w.mustDo(t, vice, meeting.OpenSitting{})
+	if n := len(w.state.Sittings); n != 1 || w.state.Attendance.Latest(member).As != attendance.Present {
+		t.Errorf("sitting %d, and the member is %q", n, w.state.Attendance.Latest(member).As)
 	}
-	w.must(t, vice, meeting.EndSitting{})
-	w.must(t, chair, meeting.OpenSitting{}) // the second day
-	w.must(t, chair, meeting.EndSitting{Undo: true})
-	if w.s.Phase != meeting.Adjourned || w.s.Presiding != vice || len(w.s.Sittings) != 1 {
-		t.Errorf("%s, %s presided, %d sittings", w.s.Phase, w.s.Presiding, len(w.s.Sittings))
+	w.mustDo(t, vice, meeting.EndSitting{})
+	w.mustDo(t, chair, meeting.OpenSitting{}) // the second day
+	w.mustDo(t, chair, meeting.EndSitting{Undo: true})
+	if w.state.Phase != meeting.Adjourned || w.state.Presiding != vice || len(w.state.Sittings) != 1 {
+		t.Errorf("%s, %s presided, %d sittings", w.state.Phase, w.state.Presiding, len(w.state.Sittings))
 	}
 }
 
 func TestUndoOpeningRefusedOnceStarted(t *testing.T) {
 	for name, begin := range map[string]func(w *fixture){
 		"an item runs":    func(*fixture) {},
-		"an item is over": func(w *fixture) { w.must(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Done}) },
+		"an item is over": func(w *fixture) { w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Done}) },
 		"it is long ago": func(w *fixture) {
-			w.must(t, chair, meeting.EndSitting{})
-			w.must(t, chair, meeting.OpenSitting{})
+			w.mustDo(t, chair, meeting.EndSitting{})
+			w.mustDo(t, chair, meeting.OpenSitting{})
 			w.now = w.now.Add(meeting.UndoOpeningWindow)
 		},
 	} {

@@ -108,8 +108,8 @@ type Voting struct {
 	Result poll.Result `json:"result,omitzero"`
 	Digest string      `json:"digest,omitempty"`
 	Reason string      `json:"reason,omitempty"` // why the vote was cancelled
-	// Corrected holds the previously announced results, oldest first.
-	Corrected []Correction `json:"corrected,omitempty"`
+	// Corrections holds the previously announced results, oldest first.
+	Corrections []Correction `json:"corrected,omitempty"`
 }
 
 // HasResult reports whether the vote has a result, announced or not.
@@ -118,7 +118,7 @@ func (v Voting) HasResult() bool { return v.State == Tallied || v.State == Annou
 // Sentence words r, which is a current or earlier result of this vote. Every screen and document uses it, so that they
 // give the same verdict. The announcement confirms a verdict that was only proposed.
 func (v Voting) Sentence(r poll.Result) poll.Phrase {
-	r.Proposal = r.Proposal && v.State != Announced
+	r.NeedsConfirmation = r.NeedsConfirmation && v.State != Announced
 	noChairman := r.Reason == poll.TiedChairmanAbsent && !containsSorted(v.Roll.Absent, v.Roll.Chairman)
 	if noChairman || r.Reason == poll.TiedChairmanDidNotVote && v.Cause == ClosedByManualTally {
 		r.Reason = poll.Tied // the Chairman's vote is unknown, but not because they were absent or did not vote
@@ -184,12 +184,12 @@ type Sealed struct {
 // SealedVote holds a vote's hidden data until the announcement.
 type SealedVote struct {
 	Choices PersonMap[poll.Ballot] `json:"choices,omitzero"` // ballots cast in mode poll.NamedAfterResult
-	// Times holds when each of Choices was last cast. Old logs have none.
-	Times   PersonMap[time.Time] `json:"times,omitzero"`
-	Counted bool                 `json:"counted,omitempty"`
-	Result  poll.Result          `json:"result,omitzero"`
-	Digest  string               `json:"digest,omitempty"`
-	Record  VoteRecord           `json:"record,omitzero"`
+	// CastTimes holds when each ballot in Choices was last cast. It is empty for votes recorded by older versions.
+	CastTimes PersonMap[time.Time] `json:"times,omitzero"`
+	Counted   bool                 `json:"counted,omitempty"`
+	Result    poll.Result          `json:"result,omitzero"`
+	Digest    string               `json:"digest,omitempty"`
+	Record    VoteRecord           `json:"record,omitzero"`
 }
 
 func (s State) withSealed(item ItemID, vote VoteID, change func(*SealedVote)) State {
@@ -276,7 +276,7 @@ func (s State) isVotingRightTaken(who PersonID, v Voting) bool {
 		slices.ContainsFunc(v.Roll.Late, func(other PersonID) bool { return other != who && s.principalOf(other) == place })
 }
 
-// principalOf returns the member whom who stands in for, or else who.
+// principalOf returns the member that a stand-in represents. For anyone else it returns who unchanged.
 func (s State) principalOf(who PersonID) PersonID { return cmp.Or(s.People[who].StandInFor, who) }
 
 // CurrentRoll returns the roll that the vote would have if it opened now with everyone present.

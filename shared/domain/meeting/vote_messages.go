@@ -128,7 +128,7 @@ type (
 	VoteRemoved struct {
 		Vote VoteID `json:"vote"`
 	}
-	// VotePosed shows the question.
+	// VotePosed records that the vote's question is shown to the participants.
 	VotePosed struct {
 		Vote VoteID `json:"vote"`
 	}
@@ -170,7 +170,7 @@ type (
 		Vote   VoteID     `json:"vote"`
 		CutOff []PersonID `json:"cut_off"`
 	}
-	// VoteClosed stops the accepting of ballots.
+	// VoteClosed records that the vote no longer accepts ballots.
 	VoteClosed struct {
 		Vote  VoteID     `json:"vote"`
 		Cause CloseCause `json:"cause"`

@@ -10,7 +10,7 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-func TestPlansRefused(t *testing.T) {
+func TestInvalidVotePlansAreRefused(t *testing.T) {
 	w := newOpenMeeting(t)
 	for name, change := range map[string]func(*meeting.VotePlan){
 		"no question":    func(p *meeting.VotePlan) { p.Question = " " },
@@ -28,45 +28,45 @@ func TestPlansRefused(t *testing.T) {
 		"poll":           func(p *meeting.VotePlan) { p.Poll.Options = nil },
 		"template":       func(p *meeting.VotePlan) { p.Template = "a b" },
 	} {
-		p := plan(poll.NamedLive)
+		p := newVotePlan(poll.NamedLive)
 		change(&p)
 		if _, err := w.do(secretary, meeting.PrepareVote{Item: "alpha", Vote: "new", Plan: p}); refusalCode(err) == "" {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	long := plan(poll.NamedLive)
+	long := newVotePlan(poll.NamedLive)
 	long.Question = strings.Repeat("ă", meeting.MaxQuestion)
-	w.must(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "long", Plan: long})
-	w.must(t, secretary, meeting.RemoveVote{Item: "alpha", Vote: "long"})
-	w.must(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Withdrawn, Reason: "Rút"})
-	if v := w.voting(live); v.State != meeting.Cancelled || v.Reason != "Rút" {
+	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "long", Plan: long})
+	w.mustDo(t, secretary, meeting.RemoveVote{Item: "alpha", Vote: "long"})
+	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Withdrawn, Reason: "Rút"})
+	if v := w.voting(liveVoteID); v.State != meeting.Cancelled || v.Reason != "Rút" {
 		t.Errorf("a withdrawn item's vote is %s", v.State)
 	}
 }
 
-// Permissions on a vote in each of its states.
+// Checks who may give each vote command in each state of a vote.
 func TestVotePermissions(t *testing.T) {
 	w := newOpenMeeting(t)
 	states := map[string]meeting.State{}
 	var names []string
-	note := func(name string) { names = append(names, name); states[name] = w.s }
+	note := func(name string) { names = append(names, name); states[name] = w.state }
 	note("prepared")
-	w.must(t, chair, meeting.PoseVote{Item: "alpha", Vote: live})
+	w.mustDo(t, chair, meeting.PoseVote{Item: "alpha", Vote: liveVoteID})
 	note("posed")
-	w.must(t, chair, meeting.OpenVote{Item: "alpha", Vote: live})
+	w.mustDo(t, chair, meeting.OpenVote{Item: "alpha", Vote: liveVoteID})
 	note("polling")
-	w.must(t, chair, meeting.CloseVote{Item: "alpha", Vote: live})
+	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: liveVoteID})
 	note("tallied")
-	w.must(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: live})
+	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveVoteID})
 	note("announced")
 	var out strings.Builder
-	for i, c := range voteSamples(live) {
+	for i, c := range voteSamples(liveVoteID) {
 		title := c.Kind()
 		if i == 5 {
 			title += " for another"
 		}
 		fmt.Fprintf(&out, "SPEC.md: for %s\n", specPermission(t, c.Kind()))
-		writeTable(&out, title, names, func(who meeting.PersonID, state string) string { return outcome(states[state], who, c) })
+		writeTable(&out, title, names, func(who meeting.PersonID, state string) string { return commandOutcome(states[state], who, c) })
 	}
 	checkGolden(t, "votes.txt", out.String())
 }

@@ -24,7 +24,7 @@ func planWith(standIns bool) VotePlan {
 	return p
 }
 
-func TestStandInsVoteOnlyWhereTheRuleSaysSo(t *testing.T) {
+func TestStandInsVoteOnlyIfRuleAllows(t *testing.T) {
 	s := stateWithStandIns()
 	r := s.RollWithout("i", planWith(false), []PersonID{"b"})
 	if !slices.Equal(r.Voters, []PersonID{"a", "b", "c"}) || r.MembersPresent() != 2 {
@@ -71,7 +71,7 @@ func TestStandInCannotCauseDoubleVote(t *testing.T) {
 	may(false, "td") // the new member has voted in person
 }
 
-func TestRollIsDeterministic(t *testing.T) {
+func TestVoterRollIsDeterministic(t *testing.T) {
 	s, p := stateWithStandIns(), planWith(true)
 	first := s.RollWithout("i", p, []PersonID{"tb", "b"})
 	for range 50 {

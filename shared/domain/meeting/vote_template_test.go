@@ -9,7 +9,7 @@ import (
 )
 
 // Every template is a valid plan once it has a question and options.
-func TestTemplatesBecomeVotes(t *testing.T) {
+func TestTemplatesAreValidVotePlans(t *testing.T) {
 	w := newOpenMeeting(t)
 	for _, p := range meeting.VoteTemplates() {
 		p.Question = "Câu hỏi"
@@ -19,7 +19,7 @@ func TestTemplatesBecomeVotes(t *testing.T) {
 		if p.Template == meeting.TemplateElection {
 			p.Poll.MaxChoices, p.Poll.Rule.Seats = 2, 2
 		}
-		w.must(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: meeting.VoteID(p.Template), Plan: p})
+		w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: meeting.VoteID(p.Template), Plan: p})
 		if again, ok := meeting.VoteTemplate(p.Template); !ok || again.Template != p.Template {
 			t.Errorf("%s is not found by its name", p.Template)
 		}
@@ -29,21 +29,21 @@ func TestTemplatesBecomeVotes(t *testing.T) {
 	}
 }
 
-// BenchmarkThousandVote has a thousand members vote in sequence, then closes the vote. It measures the server's work
-// for a large assembly, without disk or network.
-func BenchmarkThousandVote(b *testing.B) {
+// BenchmarkVoteWith1000Members has a thousand members vote in sequence, then closes the vote. It measures the server's
+// work for a large assembly, without disk or network.
+func BenchmarkVoteWith1000Members(b *testing.B) {
 	w := newOpenMeeting(b)
 	for i := range 1000 {
 		p := meeting.Participant{Person: meeting.PersonID(fmt.Sprintf("m%04d", i)), Name: "Đại biểu", Member: true}
-		w.must(b, secretary, meeting.SetParticipant{Participant: p})
+		w.mustDo(b, secretary, meeting.SetParticipant{Participant: p})
 	}
-	w.must(b, chair, meeting.OpenVote{Item: "alpha", Vote: live})
+	w.mustDo(b, chair, meeting.OpenVote{Item: "alpha", Vote: liveVoteID})
 	for b.Loop() {
 		again := *w
 		for i := range 1000 {
-			again.must(b, meeting.PersonID(fmt.Sprintf("m%04d", i)), meeting.CastVote{Item: "alpha", Vote: live, Ballot: ballotFor(i % 3)})
+			again.mustDo(b, meeting.PersonID(fmt.Sprintf("m%04d", i)), meeting.CastVote{Item: "alpha", Vote: liveVoteID, Ballot: ballotFor(i % 3)})
 		}
-		again.must(b, chair, meeting.CloseVote{Item: "alpha", Vote: live})
-		again.must(b, chair, meeting.AnnounceVote{Item: "alpha", Vote: live})
+		again.mustDo(b, chair, meeting.CloseVote{Item: "alpha", Vote: liveVoteID})
+		again.mustDo(b, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveVoteID})
 	}
 }

@@ -13,43 +13,43 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-var server = meeting.Actor{Server: true}
+var serverActor = meeting.Actor{IsServer: true}
 
 // doAsServer decides and applies a server command.
 func (w *fixture) doAsServer(t rapid.TB, c meeting.Command) []meeting.Event {
-	events, err := meeting.Decide(w.s, server, c, w.now)
+	events, err := meeting.Decide(w.state, serverActor, c, w.now)
 	if err != nil {
 		t.Fatalf("%s: %v", c.Kind(), err)
 	}
 	for _, e := range events {
-		w.s = meeting.Apply(w.s, e)
+		w.state = meeting.Apply(w.state, e)
 	}
 	w.events = append(w.events, events...)
 	return events
 }
 
 func (w *fixture) voting(id meeting.VoteID) meeting.Voting {
-	v, _ := w.s.Contents["alpha"].FindVote(id)
+	v, _ := w.state.Contents["alpha"].FindVote(id)
 	return v
 }
 
-func (w *fixture) cast(t testing.TB, who meeting.PersonID, id meeting.VoteID, m int) {
+func (w *fixture) cast(t testing.TB, who meeting.PersonID, id meeting.VoteID, mark int) {
 	t.Helper()
-	w.must(t, who, meeting.CastVote{Item: "alpha", Vote: id, Ballot: ballotFor(m)})
+	w.mustDo(t, who, meeting.CastVote{Item: "alpha", Vote: id, Ballot: ballotFor(mark)})
 }
 
-// newMeetingWithOpenVote returns an open meeting in which the given vote on alpha is open.
+// newMeetingWithOpenVote returns an open meeting in which the given vote on the item "alpha" is open.
 func newMeetingWithOpenVote(t testing.TB, id meeting.VoteID) *fixture {
 	t.Helper()
 	w := newOpenMeeting(t)
-	w.must(t, chair, meeting.PoseVote{Item: "alpha", Vote: id})
-	w.must(t, chair, meeting.OpenVote{Item: "alpha", Vote: id, Key: "a2V5"})
+	w.mustDo(t, chair, meeting.PoseVote{Item: "alpha", Vote: id})
+	w.mustDo(t, chair, meeting.OpenVote{Item: "alpha", Vote: id, Key: "a2V5"})
 	return w
 }
 
 func TestOpenVoteFromQuestionToResult(t *testing.T) {
-	w := newMeetingWithOpenVote(t, live)
-	v := w.voting(live)
+	w := newMeetingWithOpenVote(t, liveVoteID)
+	v := w.voting(liveVoteID)
 	if !slices.Equal(v.Roll.Members, []meeting.PersonID{chair, member, vice}) || !slices.Equal(v.Roll.Voters, v.Roll.Members) ||
 		v.Roll.Chairman != chair || v.State != meeting.Polling {
 		t.Fatalf("roll %+v, %s", v.Roll, v.State)
@@ -57,47 +57,47 @@ func TestOpenVoteFromQuestionToResult(t *testing.T) {
 	if v.Plan.About.Version != 1 {
 		t.Errorf("the vote is not bound to the version shown: %+v", v.Plan.About)
 	}
-	w.cast(t, chair, live, 0)
-	w.cast(t, vice, live, 1)
-	if got := w.voting(live).PendingVoters(); !slices.Equal(got, []meeting.PersonID{member}) {
+	w.cast(t, chair, liveVoteID, 0)
+	w.cast(t, vice, liveVoteID, 1)
+	if got := w.voting(liveVoteID).PendingVoters(); !slices.Equal(got, []meeting.PersonID{member}) {
 		t.Errorf("waiting for %v", got)
 	}
-	w.must(t, chair, meeting.CloseVote{Item: "alpha", Vote: live})
-	if v := w.voting(live); v.State != meeting.Tallied || v.Result.Verdict != "" {
+	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: liveVoteID})
+	if v := w.voting(liveVoteID); v.State != meeting.Tallied || v.Result.Verdict != "" {
 		t.Fatalf("%s, and the room knows %+v", v.State, v.Result)
 	}
-	if r := w.s.Sealed["alpha"].Votes[live].Result; r.Verdict != poll.Passed || r.Reason != poll.ChairmanFor || r.Silent != 1 {
+	if r := w.state.Sealed["alpha"].Votes[liveVoteID].Result; r.Verdict != poll.Passed || r.Reason != poll.ChairmanFor || r.NotVoted != 1 {
 		t.Errorf("%+v", r)
 	}
-	w.must(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: live})
-	if v := w.voting(live); v.State != meeting.Announced || v.Result.For != 1 || v.Result.Against != 1 {
+	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveVoteID})
+	if v := w.voting(liveVoteID); v.State != meeting.Announced || v.Result.For != 1 || v.Result.Against != 1 {
 		t.Errorf("%+v", v)
 	}
 }
 
 // In mode poll.NamedAfterResult, the item's stream reveals who has voted, but never how, until the announcement.
 func TestChoicesStayHiddenUntilTheAnnouncement(t *testing.T) {
-	w := newMeetingWithOpenVote(t, after)
-	w.must(t, chair, meeting.ExtendVote{Item: "alpha", Vote: after}) // no limit
-	w.cast(t, chair, after, 1)
-	w.cast(t, chair, after, 2) // the ballot may be changed
-	w.cast(t, vice, after, 1)
-	checkHidden(t, w)
-	w.cast(t, member, after, 1) // the last one closes it
-	checkHidden(t, w)
-	if v := w.voting(after); v.State != meeting.Tallied || v.Cause != meeting.ClosedAllVoted {
+	w := newMeetingWithOpenVote(t, hiddenVoteID)
+	w.mustDo(t, chair, meeting.ExtendVote{Item: "alpha", Vote: hiddenVoteID}) // no limit
+	w.cast(t, chair, hiddenVoteID, 1)
+	w.cast(t, chair, hiddenVoteID, 2) // the ballot may be changed
+	w.cast(t, vice, hiddenVoteID, 1)
+	checkChoicesHidden(t, w)
+	w.cast(t, member, hiddenVoteID, 1) // the last one closes it
+	checkChoicesHidden(t, w)
+	if v := w.voting(hiddenVoteID); v.State != meeting.Tallied || v.Cause != meeting.ClosedAllVoted {
 		t.Fatalf("%+v", v)
 	}
-	w.must(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: after})
-	v := w.voting(after)
+	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: hiddenVoteID})
+	v := w.voting(hiddenVoteID)
 	chosen, _ := v.Choices.Get(chair)
 	if v.Result.Against != 2 || v.Result.Neutral != 1 || !chosen.Equal(ballotFor(2)) || v.Choices.Len() != 3 {
 		t.Errorf("%+v", v)
 	}
 }
 
-// checkHidden checks that no event or snapshot of the item's stream contains marks or counts.
-func checkHidden(t *testing.T, w *fixture) {
+// checkChoicesHidden checks that no event or snapshot of the item's stream contains marks or counts.
+func checkChoicesHidden(t *testing.T, w *fixture) {
 	t.Helper()
 	var public strings.Builder
 	for _, e := range w.events {
@@ -109,7 +109,7 @@ func checkHidden(t *testing.T, w *fixture) {
 			public.Write(data)
 		}
 	}
-	snapshot, err := w.s.ItemSnapshot("alpha")
+	snapshot, err := w.state.ItemSnapshot("alpha")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -127,14 +127,14 @@ func TestStreamsDoNotDependOnHiddenChoices(t *testing.T) {
 		var seen [2][]string
 		changes := rapid.SliceOfN(rapid.SampledFrom([]meeting.PersonID{chair, vice}), 1, 6).Draw(rt, "casts")
 		for i := range seen {
-			w := newMeetingWithOpenVote(t, after)
+			w := newMeetingWithOpenVote(t, hiddenVoteID)
 			for n, who := range changes {
-				_, err := w.do(who, meeting.CastVote{Item: "alpha", Vote: after, Ballot: ballotFor((n + i) % 3)})
+				_, err := w.do(who, meeting.CastVote{Item: "alpha", Vote: hiddenVoteID, Ballot: ballotFor((n + i) % 3)})
 				if err != nil {
 					rt.Fatal(err)
 				}
 			}
-			if _, err := w.do(chair, meeting.CloseVote{Item: "alpha", Vote: after}); err != nil {
+			if _, err := w.do(chair, meeting.CloseVote{Item: "alpha", Vote: hiddenVoteID}); err != nil {
 				rt.Fatal(err)
 			}
 			for _, e := range w.events {
@@ -150,57 +150,57 @@ func TestStreamsDoNotDependOnHiddenChoices(t *testing.T) {
 }
 
 func TestSecretVote(t *testing.T) {
-	w := newMeetingWithOpenVote(t, secret)
-	if w.voting(secret).Key != "a2V5" {
+	w := newMeetingWithOpenVote(t, secretVoteID)
+	if w.voting(secretVoteID).Key != "a2V5" {
 		t.Error("no key")
 	}
-	if _, err := w.do(chair, meeting.CastVote{Item: "alpha", Vote: secret, Ballot: ballotFor(0)}); refusalCode(err) != meeting.Invalid {
+	if _, err := w.do(chair, meeting.CastVote{Item: "alpha", Vote: secretVoteID, Ballot: ballotFor(0)}); refusalCode(err) != meeting.Invalid {
 		t.Errorf("a ballot with a name in a secret vote: %v", err)
 	}
-	w.must(t, chair, meeting.TakeBallot{Item: "alpha", Vote: secret})
-	w.must(t, member, meeting.TakeBallot{Item: "alpha", Vote: secret})
-	w.must(t, chair, meeting.CloseVote{Item: "alpha", Vote: secret})
-	if v := w.voting(secret); v.State != meeting.PollClosed {
+	w.mustDo(t, chair, meeting.TakeBallot{Item: "alpha", Vote: secretVoteID})
+	w.mustDo(t, member, meeting.TakeBallot{Item: "alpha", Vote: secretVoteID})
+	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: secretVoteID})
+	if v := w.voting(secretVoteID); v.State != meeting.PollClosed {
 		t.Fatalf("%s before it is counted", v.State)
 	}
-	if _, err := w.do(chair, meeting.AnnounceVote{Item: "alpha", Vote: secret}); refusalCode(err) != meeting.BadState {
+	if _, err := w.do(chair, meeting.AnnounceVote{Item: "alpha", Vote: secretVoteID}); refusalCode(err) != meeting.BadState {
 		t.Errorf("announced before it was counted: %v", err)
 	}
 	if _, err := w.do(chair, meeting.Close{}); refusalCode(err) != meeting.InUse {
 		t.Errorf("the meeting was closed before the count: %v", err)
 	}
 	list := []poll.ListedBallot{{Token: [32]byte{9}, Marks: []int{1}}, {Token: [32]byte{3}, Marks: []int{0}}}
-	w.doAsServer(t, meeting.CountVote{Item: "alpha", Vote: secret, Name: "m/alpha/secret", List: list})
-	if again := w.doAsServer(t, meeting.CountVote{Item: "alpha", Vote: secret, Name: "m/alpha/secret"}); len(again) > 0 {
+	w.doAsServer(t, meeting.CountVote{Item: "alpha", Vote: secretVoteID, Name: "m/alpha/secret", List: list})
+	if again := w.doAsServer(t, meeting.CountVote{Item: "alpha", Vote: secretVoteID, Name: "m/alpha/secret"}); len(again) > 0 {
 		t.Error("counted twice")
 	}
-	w.must(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: secret})
-	v := w.voting(secret)
+	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: secretVoteID})
+	v := w.voting(secretVoteID)
 	sorted := []poll.ListedBallot{list[1], list[0]}
 	if v.Result.Reason != poll.TiedSecret || v.Result.Cast != 2 || v.Digest != poll.Digest("m/alpha/secret", sorted) {
 		t.Errorf("%+v", v)
 	}
-	w.must(t, chair, meeting.RepeatVote{Item: "alpha", Vote: secret, NewID: "openly", Openly: true})
-	if again := w.voting("openly"); again.Plan.Poll.Mode != poll.NamedLive || again.RepeatOf != secret || again.State != meeting.Prepared {
+	w.mustDo(t, chair, meeting.RepeatVote{Item: "alpha", Vote: secretVoteID, NewID: "openly", Openly: true})
+	if again := w.voting("openly"); again.Plan.Poll.Mode != poll.NamedLive || again.RepeatOf != secretVoteID || again.State != meeting.Prepared {
 		t.Errorf("%+v", again)
 	}
 }
 
 func TestMoreBallotsThanPeople(t *testing.T) {
-	w := newMeetingWithOpenVote(t, secret)
-	w.must(t, chair, meeting.TakeBallot{Item: "alpha", Vote: secret})
-	w.must(t, chair, meeting.CloseVote{Item: "alpha", Vote: secret})
-	w.doAsServer(t, meeting.CountVote{Item: "alpha", Vote: secret, List: []poll.ListedBallot{{Token: [32]byte{1}, Marks: []int{0}}, {Token: [32]byte{2}, Marks: []int{0}}}})
-	if r := w.s.Sealed["alpha"].Votes[secret].Result; r.Reason != poll.TooManyBallots || r.Verdict != poll.Undecided {
+	w := newMeetingWithOpenVote(t, secretVoteID)
+	w.mustDo(t, chair, meeting.TakeBallot{Item: "alpha", Vote: secretVoteID})
+	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: secretVoteID})
+	w.doAsServer(t, meeting.CountVote{Item: "alpha", Vote: secretVoteID, List: []poll.ListedBallot{{Token: [32]byte{1}, Marks: []int{0}}, {Token: [32]byte{2}, Marks: []int{0}}}})
+	if r := w.state.Sealed["alpha"].Votes[secretVoteID].Result; r.Reason != poll.TooManyBallots || r.Verdict != poll.Undecided {
 		t.Errorf("%+v", r)
 	}
 }
 
 func TestServerCommandsAreRefusedFromPeople(t *testing.T) {
-	w := newMeetingWithOpenVote(t, secret)
-	for _, c := range []meeting.Command{meeting.EndVote{Item: "alpha", Vote: secret, Full: true}, meeting.CountVote{Item: "alpha", Vote: secret}} {
+	w := newMeetingWithOpenVote(t, secretVoteID)
+	for _, c := range []meeting.Command{meeting.EndVote{Item: "alpha", Vote: secretVoteID, Full: true}, meeting.CountVote{Item: "alpha", Vote: secretVoteID}} {
 		for _, who := range allPeople {
-			if _, err := meeting.Decide(w.s, actor(who), c, w.now); err == nil {
+			if _, err := meeting.Decide(w.state, actor(who), c, w.now); err == nil {
 				t.Errorf("%s by %s", c.Kind(), who)
 			}
 		}
@@ -208,37 +208,37 @@ func TestServerCommandsAreRefusedFromPeople(t *testing.T) {
 			t.Errorf("%s has a form to travel in", c.Kind())
 		}
 	}
-	if _, err := meeting.Decide(w.s, server, meeting.Close{}, w.now); refusalCode(err) != meeting.UnknownKind {
+	if _, err := meeting.Decide(w.state, serverActor, meeting.Close{}, w.now); refusalCode(err) != meeting.UnknownKind {
 		t.Errorf("the server chairs: %v", err)
 	}
 }
 
 func TestVoteDeadline(t *testing.T) {
-	w := newMeetingWithOpenVote(t, after) // 60 seconds
-	end := w.voting(after).Deadline
+	w := newMeetingWithOpenVote(t, hiddenVoteID) // 60 seconds
+	end := w.voting(hiddenVoteID).Deadline
 	if want := w.now.Add(time.Minute); !end.Equal(want) {
 		t.Fatalf("ends at %v, want %v", end, want)
 	}
 	w.now = end.Add(-2 * time.Second)
-	if events := w.doAsServer(t, meeting.EndVote{Item: "alpha", Vote: after}); len(events) > 0 {
+	if events := w.doAsServer(t, meeting.EndVote{Item: "alpha", Vote: hiddenVoteID}); len(events) > 0 {
 		t.Error("closed early")
 	}
 	w.now = end.Add(-time.Second)
-	if _, err := w.do(chair, meeting.CastVote{Item: "alpha", Vote: after, Ballot: ballotFor(0)}); refusalCode(err) != meeting.BadState {
+	if _, err := w.do(chair, meeting.CastVote{Item: "alpha", Vote: hiddenVoteID, Ballot: ballotFor(0)}); refusalCode(err) != meeting.BadState {
 		t.Errorf("a ballot at the end of the time: %v", err)
 	}
-	w.doAsServer(t, meeting.EndVote{Item: "alpha", Vote: after, CutOff: []meeting.PersonID{vice}})
-	if v := w.voting(after); v.Cause != meeting.ClosedByDeadline || v.State != meeting.Tallied {
+	w.doAsServer(t, meeting.EndVote{Item: "alpha", Vote: hiddenVoteID, CutOff: []meeting.PersonID{vice}})
+	if v := w.voting(hiddenVoteID); v.Cause != meeting.ClosedByDeadline || v.State != meeting.Tallied {
 		t.Errorf("%+v", v)
 	}
 }
 
 func TestVoteHeldOpenForOfflineVoters(t *testing.T) {
 	w := newOpenMeeting(t)
-	p := plans()[after]
+	p := testVotePlans()[hiddenVoteID]
 	p.WaitForOffline, p.AutoClose = true, false
-	w.must(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "held", Plan: p})
-	w.must(t, chair, meeting.OpenVote{Item: "alpha", Vote: "held"})
+	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "held", Plan: p})
+	w.mustDo(t, chair, meeting.OpenVote{Item: "alpha", Vote: "held"})
 	w.now = w.now.Add(time.Hour)
 	end := meeting.EndVote{Item: "alpha", Vote: "held", CutOff: []meeting.PersonID{vice, member}}
 	w.doAsServer(t, end)
@@ -249,18 +249,18 @@ func TestVoteHeldOpenForOfflineVoters(t *testing.T) {
 		t.Error("told twice")
 	}
 	w.cast(t, vice, "held", 0) // the voter has reconnected
-	w.must(t, chair, meeting.ExtendVote{Item: "alpha", Vote: "held", Until: w.now.Add(time.Minute)})
+	w.mustDo(t, chair, meeting.ExtendVote{Item: "alpha", Vote: "held", Until: w.now.Add(time.Minute)})
 	if v := w.voting("held"); len(v.OfflineVoters) > 0 || v.Deadline.Before(w.now) {
 		t.Errorf("%+v", v)
 	}
-	w.must(t, chair, meeting.CloseVote{Item: "alpha", Vote: "held"})
+	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: "held"})
 }
 
 func TestOneVoteAtATime(t *testing.T) {
-	w := newMeetingWithOpenVote(t, live)
-	w.must(t, secretary, meeting.PrepareVote{Item: "gamma", Vote: "other", Plan: plan(poll.NamedLive)})
+	w := newMeetingWithOpenVote(t, liveVoteID)
+	w.mustDo(t, secretary, meeting.PrepareVote{Item: "gamma", Vote: "other", Plan: newVotePlan(poll.NamedLive)})
 	for _, c := range []meeting.Command{
-		meeting.OpenVote{Item: "alpha", Vote: after}, meeting.PoseVote{Item: "alpha", Vote: after}, meeting.OpenVote{Item: "alpha", Vote: ahead},
+		meeting.OpenVote{Item: "alpha", Vote: hiddenVoteID}, meeting.PoseVote{Item: "alpha", Vote: hiddenVoteID}, meeting.OpenVote{Item: "alpha", Vote: advanceVoteID},
 		meeting.SetItemState{Item: "gamma", To: meeting.Running}, meeting.SetItemState{Item: "alpha", To: meeting.Done},
 		meeting.SetItemState{Item: "alpha", To: meeting.Withdrawn, Reason: "Rút"}, meeting.EndSitting{}, meeting.Close{},
 	} {
@@ -268,37 +268,37 @@ func TestOneVoteAtATime(t *testing.T) {
 			t.Errorf("%s while a vote is open: %v", c.Kind(), err)
 		}
 	}
-	w.must(t, chair, meeting.PauseSitting{})
-	w.must(t, chair, meeting.ResumeSitting{})
-	w.must(t, chair, meeting.CancelVote{Item: "alpha", Vote: live, Reason: "Nhầm câu hỏi"})
-	w.must(t, chair, meeting.OpenVote{Item: "alpha", Vote: after})
+	w.mustDo(t, chair, meeting.PauseSitting{})
+	w.mustDo(t, chair, meeting.ResumeSitting{})
+	w.mustDo(t, chair, meeting.CancelVote{Item: "alpha", Vote: liveVoteID, Reason: "Nhầm câu hỏi"})
+	w.mustDo(t, chair, meeting.OpenVote{Item: "alpha", Vote: hiddenVoteID})
 }
 
-func TestOpinionsAheadOfTheMeeting(t *testing.T) {
+func TestWrittenOpinionsBeforeMeeting(t *testing.T) {
 	w := newDraftMeeting(t)
-	w.must(t, secretary, meeting.PrepareVote{Item: "gamma", Vote: "more", Plan: plans()[ahead]})
-	if _, err := w.do(secretary, meeting.OpenVote{Item: "alpha", Vote: ahead}); refusalCode(err) != meeting.BadState {
+	w.mustDo(t, secretary, meeting.PrepareVote{Item: "gamma", Vote: "more", Plan: testVotePlans()[advanceVoteID]})
+	if _, err := w.do(secretary, meeting.OpenVote{Item: "alpha", Vote: advanceVoteID}); refusalCode(err) != meeting.BadState {
 		t.Errorf("in a draft: %v", err)
 	}
-	w.must(t, secretary, meeting.Publish{})
-	w.must(t, secretary, meeting.OpenVote{Item: "alpha", Vote: ahead})
-	w.must(t, secretary, meeting.OpenVote{Item: "gamma", Vote: "more"}) // several items at once
-	w.cast(t, member, ahead, 0)
-	w.must(t, secretary, meeting.RemindVoters{Item: "alpha", Vote: ahead})
-	w.must(t, secretary, meeting.CloseVote{Item: "alpha", Vote: ahead})
-	if r := w.s.Sealed["alpha"].Votes[ahead].Result; r.For != 1 || r.Silent != 2 {
+	w.mustDo(t, secretary, meeting.Publish{})
+	w.mustDo(t, secretary, meeting.OpenVote{Item: "alpha", Vote: advanceVoteID})
+	w.mustDo(t, secretary, meeting.OpenVote{Item: "gamma", Vote: "more"}) // several items at once
+	w.cast(t, member, advanceVoteID, 0)
+	w.mustDo(t, secretary, meeting.RemindVoters{Item: "alpha", Vote: advanceVoteID})
+	w.mustDo(t, secretary, meeting.CloseVote{Item: "alpha", Vote: advanceVoteID})
+	if r := w.state.Sealed["alpha"].Votes[advanceVoteID].Result; r.For != 1 || r.NotVoted != 2 {
 		t.Errorf("%+v", r)
 	}
 }
 
-func TestWhoMayCast(t *testing.T) {
-	w := newMeetingWithOpenVote(t, live)
+func TestBallotCastingPermissions(t *testing.T) {
+	w := newMeetingWithOpenVote(t, liveVoteID)
 	try := func(who meeting.PersonID, c meeting.CastVote) meeting.Code {
 		c.Item = "alpha"
-		_, err := meeting.Decide(w.s, actor(who), c, w.now)
+		_, err := meeting.Decide(w.state, actor(who), c, w.now)
 		return refusalCode(err)
 	}
-	yes := meeting.CastVote{Vote: live, Ballot: ballotFor(0)}
+	yes := meeting.CastVote{Vote: liveVoteID, Ballot: ballotFor(0)}
 	for _, who := range []meeting.PersonID{secretary, delegate, invited, screen, typist} {
 		if got := try(who, yes); got != meeting.NotAllowed {
 			t.Errorf("%s, who is no member: %q", who, got)
@@ -315,21 +315,21 @@ func TestWhoMayCast(t *testing.T) {
 		t.Errorf("a delegate votes for somebody: %q", got)
 	}
 	for name, b := range map[string]poll.Ballot{"option 3": ballotFor(3), "two": {Marks: []int{0, 1}}, "none": {}} {
-		if got := try(member, meeting.CastVote{Vote: live, Ballot: b}); got != meeting.Invalid {
+		if got := try(member, meeting.CastVote{Vote: liveVoteID, Ballot: b}); got != meeting.Invalid {
 			t.Errorf("%s: %q", name, got)
 		}
 	}
-	events := w.must(t, secretary, meeting.CastVote{Item: "alpha", Vote: live, Person: member, Ballot: ballotFor(1)})
+	events := w.mustDo(t, secretary, meeting.CastVote{Item: "alpha", Vote: liveVoteID, Person: member, Ballot: ballotFor(1)})
 	if e := events[0]; e.By != secretary || e.For != member {
 		t.Errorf("entered by %s for %s", e.By, e.For)
 	}
 	if got := try(member, yes); got != meeting.Exists {
 		t.Errorf("changed where the plan does not allow it: %q", got)
 	}
-	if events, err := w.do(member, meeting.CastVote{Item: "alpha", Vote: live, Ballot: ballotFor(1)}); err != nil || len(events) > 0 {
+	if events, err := w.do(member, meeting.CastVote{Item: "alpha", Vote: liveVoteID, Ballot: ballotFor(1)}); err != nil || len(events) > 0 {
 		t.Errorf("the same ballot again: %v, %v", events, err)
 	}
-	w.must(t, chair, meeting.CloseVote{Item: "alpha", Vote: live})
+	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: liveVoteID})
 	if got := try(vice, yes); got != meeting.BadState {
 		t.Errorf("after the close: %q", got)
 	}
@@ -338,9 +338,9 @@ func TestWhoMayCast(t *testing.T) {
 // A secretary who enters ballots for others cannot learn their choices by guessing.
 func TestGuessingDoesNotRevealHiddenBallot(t *testing.T) {
 	w := newOpenMeeting(t)
-	once := plan(poll.NamedAfterResult) // ballots cannot be changed
-	w.must(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "once", Plan: once})
-	w.must(t, chair, meeting.OpenVote{Item: "alpha", Vote: "once"})
+	once := newVotePlan(poll.NamedAfterResult) // ballots cannot be changed
+	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "once", Plan: once})
+	w.mustDo(t, chair, meeting.OpenVote{Item: "alpha", Vote: "once"})
 	w.cast(t, member, "once", 1)
 	alike := func(when string) {
 		t.Helper()
@@ -355,34 +355,34 @@ func TestGuessingDoesNotRevealHiddenBallot(t *testing.T) {
 	if events, err := w.do(member, meeting.CastVote{Item: "alpha", Vote: "once", Ballot: ballotFor(1)}); err != nil || len(events) > 0 {
 		t.Errorf("his own ballot again: %v, %v", events, err)
 	}
-	w.must(t, chair, meeting.CloseVote{Item: "alpha", Vote: "once"})
+	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: "once"})
 	alike("when it is counted")
 }
 
-func TestRollIsFrozen(t *testing.T) {
-	w := newMeetingWithOpenVote(t, live)
+func TestVoterRollIsFrozenAtOpening(t *testing.T) {
+	w := newMeetingWithOpenVote(t, liveVoteID)
 	newcomer := meeting.Participant{Person: delegate, Name: "Đại biểu", Order: 4, Member: true}
-	w.must(t, secretary, meeting.SetParticipant{Participant: newcomer})
-	if _, err := w.do(delegate, meeting.CastVote{Item: "alpha", Vote: live, Ballot: ballotFor(0)}); refusalCode(err) != meeting.NotAllowed {
+	w.mustDo(t, secretary, meeting.SetParticipant{Participant: newcomer})
+	if _, err := w.do(delegate, meeting.CastVote{Item: "alpha", Vote: liveVoteID, Ballot: ballotFor(0)}); refusalCode(err) != meeting.NotAllowed {
 		t.Errorf("he came later: %v", err)
 	}
-	w.cast(t, member, live, 0)
-	w.must(t, secretary, meeting.RemoveParticipant{Person: member}) // the ballot stays
-	w.must(t, chair, meeting.CloseVote{Item: "alpha", Vote: live})
-	if r := w.s.Sealed["alpha"].Votes[live].Result; r.Members != 3 || r.For != 1 {
+	w.cast(t, member, liveVoteID, 0)
+	w.mustDo(t, secretary, meeting.RemoveParticipant{Person: member}) // the ballot stays
+	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: liveVoteID})
+	if r := w.state.Sealed["alpha"].Votes[liveVoteID].Result; r.Members != 3 || r.For != 1 {
 		t.Errorf("%+v", r)
 	}
 
 	w = newOpenMeeting(t)
-	p := plan(poll.NamedLive)
+	p := newVotePlan(poll.NamedLive)
 	p.AllowLate = true
-	w.must(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "late", Plan: p})
-	w.must(t, chair, meeting.OpenVote{Item: "alpha", Vote: "late", Absent: []meeting.PersonID{vice, outsider}})
-	w.must(t, secretary, meeting.SetParticipant{Participant: newcomer})
+	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "late", Plan: p})
+	w.mustDo(t, chair, meeting.OpenVote{Item: "alpha", Vote: "late", Absent: []meeting.PersonID{vice, outsider}})
+	w.mustDo(t, secretary, meeting.SetParticipant{Participant: newcomer})
 	w.cast(t, delegate, "late", 0)
 	w.cast(t, vice, "late", 0) // marked absent, but votes
-	w.must(t, chair, meeting.CloseVote{Item: "alpha", Vote: "late"})
-	r := w.s.Sealed["alpha"].Votes["late"].Result
+	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: "late"})
+	r := w.state.Sealed["alpha"].Votes["late"].Result
 	if r.Members != 3 || r.Base != 3 || r.Late != 1 || r.For != 2 || r.Present != 3 || r.Absent != 0 { // voters count as present
 		t.Errorf("%+v", r)
 	}
@@ -390,18 +390,18 @@ func TestRollIsFrozen(t *testing.T) {
 
 // A client has neither the other ballots nor the result, so it predicts no result on closing or announcing.
 func TestClientDoesNotPredictResult(t *testing.T) {
-	w := newMeetingWithOpenVote(t, after)
-	w.cast(t, chair, after, 0)
-	client := w.s
+	w := newMeetingWithOpenVote(t, hiddenVoteID)
+	w.cast(t, chair, hiddenVoteID, 0)
+	client := w.state
 	client.Sealed = nil
-	events, err := meeting.Decide(client, actor(chair), meeting.CloseVote{Item: "alpha", Vote: after}, w.now)
+	events, err := meeting.Decide(client, actor(chair), meeting.CloseVote{Item: "alpha", Vote: hiddenVoteID}, w.now)
 	if err != nil || len(events) != 1 || events[0].Body.Kind() != "vote.closed" {
 		t.Fatalf("%v, %v", events, err)
 	}
-	w.must(t, chair, meeting.CloseVote{Item: "alpha", Vote: after})
-	client = w.s
+	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: hiddenVoteID})
+	client = w.state
 	client.Sealed = nil
-	if _, err := meeting.Decide(client, actor(chair), meeting.AnnounceVote{Item: "alpha", Vote: after}, w.now); err != nil {
+	if _, err := meeting.Decide(client, actor(chair), meeting.AnnounceVote{Item: "alpha", Vote: hiddenVoteID}, w.now); err != nil {
 		t.Errorf("the button would be dead: %v", err)
 	}
 }
@@ -409,9 +409,9 @@ func TestClientDoesNotPredictResult(t *testing.T) {
 // After any commands, each ballot counts once and at most one vote is open.
 func TestVoteInvariants(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		w := newMeetingWithOpenVote(t, rapid.SampledFrom([]meeting.VoteID{live, after, secret}).Draw(rt, "vote"))
+		w := newMeetingWithOpenVote(t, rapid.SampledFrom([]meeting.VoteID{liveVoteID, hiddenVoteID, secretVoteID}).Draw(rt, "vote"))
 		for range rapid.IntRange(1, 40).Draw(rt, "commands") {
-			c := rapid.SampledFrom(voteSamples(rapid.SampledFrom([]meeting.VoteID{live, after, secret}).Draw(rt, "of"))).Draw(rt, "command")
+			c := rapid.SampledFrom(voteSamples(rapid.SampledFrom([]meeting.VoteID{liveVoteID, hiddenVoteID, secretVoteID}).Draw(rt, "of"))).Draw(rt, "command")
 			if b, ok := c.(meeting.CastVote); ok {
 				b.Ballot = ballotFor(rapid.IntRange(0, 2).Draw(rt, "mark"))
 				c = b
@@ -421,14 +421,14 @@ func TestVoteInvariants(t *testing.T) {
 				continue
 			}
 			open := 0
-			for _, v := range w.s.Contents["alpha"].Votes {
+			for _, v := range w.state.Contents["alpha"].Votes {
 				if v.State == meeting.Polling {
 					open++
 				}
 				if v.Cause == meeting.ClosedByManualTally {
 					continue
 				}
-				sealed := w.s.Sealed["alpha"].Votes[v.ID]
+				sealed := w.state.Sealed["alpha"].Votes[v.ID]
 				if (v.State == meeting.Tallied) && (!sealed.Counted || sealed.Result.Cast != v.Voted.Len()) {
 					rt.Fatalf("%s: %d took part, %+v", v.ID, v.Voted.Len(), sealed.Result)
 				}
@@ -445,30 +445,30 @@ func TestVoteInvariants(t *testing.T) {
 
 // Renames, removals and takeovers after the tally do not change the vote's record.
 func TestVoteRecordIsFrozenAtTally(t *testing.T) {
-	w := newMeetingWithOpenVote(t, live)
-	was := w.s.People[member]
-	w.cast(t, chair, live, 0)
-	w.must(t, chair, meeting.CloseVote{Item: "alpha", Vote: live})
-	r := w.s.Sealed["alpha"].Votes[live].Record
-	if r.Presiding != chair || r.Secretary != typist || r.Title != w.s.Title || r.Item != w.s.ItemDetails("alpha").Title || r.Number != w.s.Number("alpha") {
+	w := newMeetingWithOpenVote(t, liveVoteID)
+	was := w.state.People[member]
+	w.cast(t, chair, liveVoteID, 0)
+	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: liveVoteID})
+	r := w.state.Sealed["alpha"].Votes[liveVoteID].Record
+	if r.Presiding != chair || r.Secretary != typist || r.Title != w.state.Title || r.Item != w.state.ItemDetails("alpha").Title || r.Number != w.state.Number("alpha") {
 		t.Fatalf("%+v", r)
 	}
 	renamed := was
 	renamed.Name, renamed.Position = "Tên Mới", "Chức vụ mới"
-	w.must(t, secretary, meeting.SetParticipant{Participant: renamed})
-	w.must(t, secretary, meeting.RemoveParticipant{Person: member})
-	w.must(t, chair, meeting.PassChair{To: vice})
-	sealed := w.s.Sealed["alpha"].Votes[live].Record
+	w.mustDo(t, secretary, meeting.SetParticipant{Participant: renamed})
+	w.mustDo(t, secretary, meeting.RemoveParticipant{Person: member})
+	w.mustDo(t, chair, meeting.PassChair{To: vice})
+	sealed := w.state.Sealed["alpha"].Votes[liveVoteID].Record
 	at := slices.IndexFunc(sealed.People, func(p meeting.Participant) bool { return p.Person == member })
 	if sealed.Presiding != chair || at < 0 || sealed.People[at].Name != was.Name || sealed.People[at].Position != was.Position {
 		t.Errorf("the record has changed: %+v", sealed)
 	}
 	// Votes without a record (untallied, or from an older version) use the last known name.
-	if p, ok := w.s.Person(member); !ok || p.Name != "Tên Mới" {
+	if p, ok := w.state.Person(member); !ok || p.Name != "Tên Mới" {
 		t.Errorf("who was removed is %+v, %t", p, ok)
 	}
-	w.must(t, secretary, meeting.SetParticipant{Participant: was})
-	if len(w.s.Former) > 0 {
-		t.Errorf("who is back is among the former: %+v", w.s.Former)
+	w.mustDo(t, secretary, meeting.SetParticipant{Participant: was})
+	if len(w.state.FormerParticipants) > 0 {
+		t.Errorf("who is back is among the former: %+v", w.state.FormerParticipants)
 	}
 }

@@ -31,10 +31,10 @@ const ReducerVersion = 3
 
 // State is a person's notes in a meeting. It is immutable: Apply never modifies its argument. The zero State is empty.
 type State struct {
-	layers    map[meeting.LayerID]ink.Layer
-	positions map[meeting.LayerID]Position // last reading positions
-	bookmarks map[meeting.LayerID]map[pageKey]Position
-	seen      time.Time // when the meeting was last viewed
+	layers     map[meeting.LayerID]ink.Layer
+	positions  map[meeting.LayerID]Position // last reading positions
+	bookmarks  map[meeting.LayerID]map[pageKey]Position
+	lastSeenAt time.Time // when the meeting was last viewed
 }
 
 // Event is one change to the notes on a document.
@@ -126,10 +126,10 @@ func (s State) exceededLimit() string {
 	return ""
 }
 
-// Apply returns the state after one event. It is total: an invalid event changes nothing.
+// Apply returns the state after one event. It never fails: an invalid event changes nothing.
 func Apply(s State, e Event) State {
 	if _, ok := e.Body.(MeetingSeen); ok {
-		s.seen = e.At
+		s.lastSeenAt = e.At
 		return s
 	}
 	if !text.ValidID(string(e.Layer.Item)) || !text.ValidID(string(e.Layer.Document)) {
@@ -212,10 +212,10 @@ func bodyOf[B ink.Body](in envelope) (ink.Body, error) {
 
 // savedState is the JSON form of a State.
 type savedState struct {
-	Sheets []savedLayer    `json:"sheets"`
-	Places []savedPosition `json:"places,omitempty"`
-	Marks  []savedPosition `json:"marks,omitempty"`
-	Seen   time.Time       `json:"seen,omitzero"`
+	Layers    []savedLayer    `json:"sheets"`
+	Positions []savedPosition `json:"places,omitempty"`
+	Bookmarks []savedPosition `json:"marks,omitempty"`
+	Seen      time.Time       `json:"seen,omitzero"`
 }
 
 type savedLayer struct {
@@ -226,12 +226,12 @@ type savedLayer struct {
 
 // Snapshot encodes the notes.
 func (s State) Snapshot() ([]byte, error) {
-	out := savedState{Sheets: []savedLayer{}}
+	out := savedState{Layers: []savedLayer{}}
 	for _, id := range s.LayerIDs() {
-		out.Sheets = append(out.Sheets, savedLayer{id.Item, id.Document, s.layers[id]})
+		out.Layers = append(out.Layers, savedLayer{id.Item, id.Document, s.layers[id]})
 	}
-	out.Places, out.Marks = s.savedPositions()
-	out.Seen = s.seen
+	out.Positions, out.Bookmarks = s.savedPositions()
+	out.Seen = s.lastSeenAt
 	return json.Marshal(out)
 }
 
@@ -241,10 +241,10 @@ func Restore(snapshot []byte) (State, error) {
 	if err := json.Unmarshal(snapshot, &in); err != nil {
 		return State{}, fmt.Errorf("notes: %w", err)
 	}
-	s := State{layers: make(map[meeting.LayerID]ink.Layer, len(in.Sheets))}
-	for _, k := range in.Sheets {
+	s := State{layers: make(map[meeting.LayerID]ink.Layer, len(in.Layers))}
+	for _, k := range in.Layers {
 		s.layers[meeting.LayerID{Item: k.Item, Document: k.Document}] = k.Layer
 	}
-	s.seen = in.Seen
-	return s.restorePositions(in.Places, in.Marks), nil
+	s.lastSeenAt = in.Seen
+	return s.restorePositions(in.Positions, in.Bookmarks), nil
 }

@@ -16,9 +16,9 @@ import (
 	"phonghop/shared/domain/notes"
 )
 
-var at = time.Date(2026, 11, 24, 2, 0, 0, 0, time.UTC)
+var testTime = time.Date(2026, 11, 24, 2, 0, 0, 0, time.UTC)
 
-func stroke(id string, page int) ink.Stroke {
+func newStroke(id string, page int) ink.Stroke {
 	packed, err := ink.Pack([]ink.Point{{X: 10, Y: 10}, {X: 20, Y: 15, Millis: 20}}, false)
 	if err != nil {
 		panic(err)
@@ -26,8 +26,8 @@ func stroke(id string, page int) ink.Stroke {
 	return ink.Stroke{ID: id, Page: page, Version: 1, Tool: ink.Pen, Ink: packed}
 }
 
-func add(item, document, id string) meeting.AddStroke {
-	return meeting.AddStroke{Item: meeting.ItemID(item), Document: meeting.DocumentID(document), Stroke: stroke(id, 1)}
+func addStrokeCommand(item, document, id string) meeting.AddStroke {
+	return meeting.AddStroke{Item: meeting.ItemID(item), Document: meeting.DocumentID(document), Stroke: newStroke(id, 1)}
 }
 
 func refusalCode(err error) meeting.Code {
@@ -38,9 +38,9 @@ func refusalCode(err error) meeting.Code {
 	return meeting.Code(fmt.Sprint(err))
 }
 
-func do(t testing.TB, s notes.State, c meeting.Command) notes.State {
+func mustApply(t testing.TB, s notes.State, c meeting.Command) notes.State {
 	t.Helper()
-	e, err := notes.Decide(s, c, ink.PageBounds{}, at)
+	e, err := notes.Decide(s, c, ink.PageBounds{}, testTime)
 	if err != nil {
 		t.Fatalf("%s: %v", c.Kind(), err)
 	}
@@ -50,7 +50,7 @@ func do(t testing.TB, s notes.State, c meeting.Command) notes.State {
 	return notes.Apply(s, *e)
 }
 
-// Strokes stay on their document, and notes survive snapshots and the codec.
+// Each stroke is stored with its own document, and notes survive snapshots and the codec.
 func TestNotesAgainstModel(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		var s, wired notes.State
@@ -71,12 +71,12 @@ func TestNotesAgainstModel(t *testing.T) {
 				}
 				fallthrough
 			default:
-				c = meeting.AddStroke{Item: sheet.Item, Document: sheet.Document, Stroke: stroke(id, 1)}
+				c = meeting.AddStroke{Item: sheet.Item, Document: sheet.Document, Stroke: newStroke(id, 1)}
 				if !slices.Contains(model[sheet], id) {
 					model[sheet] = append(model[sheet], id)
 				}
 			}
-			e, err := notes.Decide(s, c, ink.PageBounds{}, at)
+			e, err := notes.Decide(s, c, ink.PageBounds{}, testTime)
 			if err != nil {
 				rt.Fatal(err)
 			}
@@ -123,33 +123,33 @@ func TestNotesAgainstModel(t *testing.T) {
 	})
 }
 
-func TestRefusals(t *testing.T) {
+func TestInvalidCommandsAreRefused(t *testing.T) {
 	var s notes.State
-	far := add("i", "d", "s")
+	far := addStrokeCommand("i", "d", "s")
 	far.Stroke.Ink = "!"
 	for name, c := range map[string]struct {
 		wish meeting.Command
 		code meeting.Code
 	}{
-		"no ink": {far, meeting.Invalid}, "odd item": {add("a/b", "d", "s"), meeting.Invalid}, "no document": {add("i", "", "s"), meeting.Invalid},
+		"no ink": {far, meeting.Invalid}, "odd item": {addStrokeCommand("a/b", "d", "s"), meeting.Invalid}, "no document": {addStrokeCommand("i", "", "s"), meeting.Invalid},
 		"what is the chair's": {meeting.LockLayer{Item: "i", Document: "d", On: true}, meeting.UnknownKind},
 		"another command":     {meeting.Publish{}, meeting.UnknownKind},
 	} {
-		if _, err := notes.Decide(s, c.wish, ink.PageBounds{}, at); refusalCode(err) != c.code {
+		if _, err := notes.Decide(s, c.wish, ink.PageBounds{}, testTime); refusalCode(err) != c.code {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
 	sheet := ink.PageBounds{Pages: func(int) (int, bool) { return 0, true }}
-	if _, err := notes.Decide(s, add("i", "d", "s"), sheet, at); refusalCode(err) != meeting.Invalid {
+	if _, err := notes.Decide(s, addStrokeCommand("i", "d", "s"), sheet, testTime); refusalCode(err) != meeting.Invalid {
 		t.Errorf("a page that is not there: %v", err)
 	}
-	if e, err := notes.Decide(do(t, s, add("i", "d", "s")), add("i", "d", "s"), ink.PageBounds{}, at); e != nil || err != nil {
+	if e, err := notes.Decide(mustApply(t, s, addStrokeCommand("i", "d", "s")), addStrokeCommand("i", "d", "s"), ink.PageBounds{}, testTime); e != nil || err != nil {
 		t.Errorf("sent again: %v, %v", e, err)
 	}
 	for n := range notes.MaxDocuments {
-		s = do(t, s, add("i", fmt.Sprint("d", n), "s"))
+		s = mustApply(t, s, addStrokeCommand("i", fmt.Sprint("d", n), "s"))
 	}
-	if _, err := notes.Decide(s, add("i", "one-more", "s"), ink.PageBounds{}, at); refusalCode(err) != meeting.TooMany {
+	if _, err := notes.Decide(s, addStrokeCommand("i", "one-more", "s"), ink.PageBounds{}, testTime); refusalCode(err) != meeting.TooMany {
 		t.Errorf("one document more: %v", err)
 	}
 	data, err := s.Snapshot()
@@ -165,7 +165,7 @@ func TestRefusals(t *testing.T) {
 }
 
 func TestSnapshotHasNoAuthor(t *testing.T) {
-	s := do(t, notes.State{}, add("i", "d", "s"))
+	s := mustApply(t, notes.State{}, addStrokeCommand("i", "d", "s"))
 	data, err := s.Snapshot()
 	if err != nil || strings.Contains(string(data), "author") {
 		t.Errorf("%s, %v", data, err)
@@ -173,7 +173,7 @@ func TestSnapshotHasNoAuthor(t *testing.T) {
 }
 
 func FuzzDecode(f *testing.F) {
-	e, err := notes.Decide(notes.State{}, add("i", "d", "s"), ink.PageBounds{}, at)
+	e, err := notes.Decide(notes.State{}, addStrokeCommand("i", "d", "s"), ink.PageBounds{}, testTime)
 	if err != nil {
 		f.Fatal(err)
 	}
@@ -185,7 +185,7 @@ func FuzzDecode(f *testing.F) {
 	f.Add([]byte(`{"kind":"page.marked","v":1,"item":"i","document":"d","data":{"version":1,"page":3,"on":true}}`))
 	f.Add([]byte(`{"kind":"layer.cleared","v":1,"item":"i","document":"d","data":{"page":3}}`))
 	f.Fuzz(func(t *testing.T, data []byte) {
-		e, err := notes.Decode(data, at)
+		e, err := notes.Decode(data, testTime)
 		if err != nil {
 			return
 		}
@@ -197,7 +197,7 @@ func FuzzDecode(f *testing.F) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if _, err := notes.Decode(again, at); err != nil {
+		if _, err := notes.Decode(again, testTime); err != nil {
 			t.Fatal(err)
 		}
 	})

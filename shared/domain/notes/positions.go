@@ -12,8 +12,8 @@ import (
 
 // Limits on a person's reading state in one meeting.
 const (
-	MaxPlaces = 1000 // reading positions; the least recently read are evicted
-	MaxMarks  = 500  // bookmarks
+	MaxPositions = 1000 // reading positions; the least recently read are evicted
+	MaxBookmarks = 500  // bookmarks
 )
 
 // Reading events.
@@ -98,7 +98,7 @@ func (s State) setBookmark(c meeting.BookmarkPage, bounds ink.PageBounds) (ink.B
 	if s.IsBookmarked(meeting.LayerID{Item: c.Item, Document: c.Document}, c.Version, c.Page) == c.On {
 		return nil, nil //nolint:nilnil // already satisfied
 	}
-	if c.On && s.bookmarkCount() >= MaxMarks {
+	if c.On && s.bookmarkCount() >= MaxBookmarks {
 		return nil, &meeting.Refusal{Code: meeting.TooMany, What: "marks"}
 	}
 	return BookmarkSet{Version: c.Version, Page: c.Page, On: c.On}, nil
@@ -144,7 +144,7 @@ func validPage(n int) bool { return n >= 1 && n <= meeting.MaxPages }
 func (s State) withPosition(id meeting.LayerID, p Position) State {
 	s.positions = cloneMap(s.positions)
 	s.positions[id] = p
-	if len(s.positions) > MaxPlaces {
+	if len(s.positions) > MaxPositions {
 		oldest := slices.MinFunc(slices.Collect(maps.Keys(s.positions)), func(a, b meeting.LayerID) int {
 			return cmp.Or(s.positions[a].At.Compare(s.positions[b].At), compareLayerIDs(a, b))
 		})
@@ -162,10 +162,10 @@ func (s State) withBookmark(id meeting.LayerID, p Position) State {
 
 // withoutBookmark removes a bookmark. In old logs, bookmarks were per page regardless of version, so if the named
 // version has none, it removes the page's bookmarks in all versions.
-func (s State) withoutBookmark(id meeting.LayerID, gone pageKey) State {
-	_, exact := s.bookmarks[id][gone]
+func (s State) withoutBookmark(id meeting.LayerID, key pageKey) State {
+	_, exact := s.bookmarks[id][key]
 	pages := maps.Clone(s.bookmarks[id])
-	maps.DeleteFunc(pages, func(l pageKey, _ Position) bool { return l == gone || !exact && l.page == gone.page })
+	maps.DeleteFunc(pages, func(l pageKey, _ Position) bool { return l == key || !exact && l.page == key.page })
 	s.bookmarks = cloneMap(s.bookmarks)
 	if s.bookmarks[id] = pages; len(pages) == 0 {
 		delete(s.bookmarks, id)
@@ -193,28 +193,28 @@ func (k savedPosition) layerID() meeting.LayerID {
 	return meeting.LayerID{Item: k.Item, Document: k.Document}
 }
 
-func (s State) savedPositions() (places, marks []savedPosition) {
+func (s State) savedPositions() (positions, bookmarks []savedPosition) {
 	for _, id := range slices.SortedFunc(maps.Keys(s.positions), compareLayerIDs) {
 		p := s.positions[id]
-		places = append(places, savedPosition{id.Item, id.Document, p.Version, p.Page, p.At})
+		positions = append(positions, savedPosition{id.Item, id.Document, p.Version, p.Page, p.At})
 	}
 	for _, id := range slices.SortedFunc(maps.Keys(s.bookmarks), compareLayerIDs) {
 		for _, p := range s.Bookmarks(id) {
-			marks = append(marks, savedPosition{id.Item, id.Document, p.Version, p.Page, p.At})
+			bookmarks = append(bookmarks, savedPosition{id.Item, id.Document, p.Version, p.Page, p.At})
 		}
 	}
-	return places, marks
+	return positions, bookmarks
 }
 
 // restorePositions loads the saved positions and bookmarks that are within the limits.
-func (s State) restorePositions(places, marks []savedPosition) State {
-	s.positions, s.bookmarks = make(map[meeting.LayerID]Position, len(places)), map[meeting.LayerID]map[pageKey]Position{}
-	for _, k := range places[:min(len(places), MaxPlaces)] {
+func (s State) restorePositions(positions, bookmarks []savedPosition) State {
+	s.positions, s.bookmarks = make(map[meeting.LayerID]Position, len(positions)), map[meeting.LayerID]map[pageKey]Position{}
+	for _, k := range positions[:min(len(positions), MaxPositions)] {
 		if validPage(k.Page) {
 			s.positions[k.layerID()] = Position{k.Version, k.Page, k.At}
 		}
 	}
-	for _, k := range marks[:min(len(marks), MaxMarks)] {
+	for _, k := range bookmarks[:min(len(bookmarks), MaxBookmarks)] {
 		if !validPage(k.Page) {
 			continue
 		}

@@ -20,15 +20,15 @@ func savePosition(item string, page int) meeting.SaveReadingPosition {
 	return meeting.SaveReadingPosition{Item: meeting.ItemID(item), PageRef: meeting.PageRef{Document: "d", Version: 1, Page: page}}
 }
 
-func bookmark(item string, page int, bounds bool) meeting.BookmarkPage {
-	return meeting.BookmarkPage{Item: meeting.ItemID(item), PageRef: meeting.PageRef{Document: "d", Version: 1, Page: page}, On: bounds}
+func bookmarkCommand(item string, page int, bookmarked bool) meeting.BookmarkPage {
+	return meeting.BookmarkPage{Item: meeting.ItemID(item), PageRef: meeting.PageRef{Document: "d", Version: 1, Page: page}, On: bookmarked}
 }
 
 // The last command determines the position and bookmarks, on the sending device, on another one and after a snapshot.
 // Annotations are unaffected.
 func TestReadingAgainstModel(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		s := do(t, notes.State{}, add("i1", "d", "stroke"))
+		s := mustApply(t, notes.State{}, addStrokeCommand("i1", "d", "stroke"))
 		wired := s
 		last, marks := map[string]int{}, map[string]bool{}
 		for n := range rapid.IntRange(1, 60).Draw(rt, "commands") {
@@ -38,16 +38,16 @@ func TestReadingAgainstModel(t *testing.T) {
 				c, last[item] = savePosition(item, page), page
 			} else {
 				bounds := rapid.Bool().Draw(rt, "on")
-				c, marks[fmt.Sprint(item, page)] = bookmark(item, page, bounds), bounds
+				c, marks[fmt.Sprint(item, page)] = bookmarkCommand(item, page, bounds), bounds
 			}
-			e, err := notes.Decide(s, c, ink.PageBounds{}, at.Add(time.Duration(n)*time.Second))
+			e, err := notes.Decide(s, c, ink.PageBounds{}, testTime.Add(time.Duration(n)*time.Second))
 			if err != nil {
 				rt.Fatal(err)
 			}
 			if e == nil {
 				continue
 			}
-			if again, err := notes.Decide(notes.Apply(s, *e), c, ink.PageBounds{}, at); again != nil || err != nil {
+			if again, err := notes.Decide(notes.Apply(s, *e), c, ink.PageBounds{}, testTime); again != nil || err != nil {
 				rt.Fatalf("the same wish again: %v, %v", again, err)
 			}
 			data, err := notes.Encode(*e)
@@ -74,18 +74,18 @@ func TestReadingAgainstModel(t *testing.T) {
 	})
 }
 
-func checkReading(t *rapid.T, name string, got notes.State, last map[string]int, marks map[string]bool) {
+func checkReading(t *rapid.T, name string, got notes.State, lastPages map[string]int, bookmarks map[string]bool) {
 	for _, item := range []string{"i1", "i2"} {
 		sheet := meeting.LayerID{Item: meeting.ItemID(item), Document: "d"}
-		if p, ok := got.Position(sheet); p.Page != last[item] || ok != (last[item] > 0) {
-			t.Fatalf("%s: last at %d of %s, want %d", name, p.Page, item, last[item])
+		if p, ok := got.Position(sheet); p.Page != lastPages[item] || ok != (lastPages[item] > 0) {
+			t.Fatalf("%s: last at %d of %s, want %d", name, p.Page, item, lastPages[item])
 		}
 		var pages []int
 		for _, p := range got.Bookmarks(sheet) {
 			pages = append(pages, p.Page)
 		}
 		for page := 1; page <= 4; page++ {
-			want := marks[fmt.Sprint(item, page)]
+			want := bookmarks[fmt.Sprint(item, page)]
 			if slices.Contains(pages, page) != want || got.IsBookmarked(sheet, 1, page) != want {
 				t.Fatalf("%s: marked %v of %s, page %d %t", name, pages, item, page, want)
 			}
@@ -103,40 +103,40 @@ func checkReading(t *rapid.T, name string, got notes.State, last map[string]int,
 func TestBookmarksArePerVersion(t *testing.T) {
 	sheet := meeting.LayerID{Item: "i", Document: "d"}
 	of := func(version int, bounds bool) meeting.BookmarkPage {
-		c := bookmark("i", 4, bounds)
+		c := bookmarkCommand("i", 4, bounds)
 		c.Version = version
 		return c
 	}
-	s := do(t, do(t, notes.State{}, of(1, true)), of(2, true))
+	s := mustApply(t, mustApply(t, notes.State{}, of(1, true)), of(2, true))
 	if len(s.Bookmarks(sheet)) != 2 || !s.IsBookmarked(sheet, 1, 4) || !s.IsBookmarked(sheet, 2, 4) || s.IsBookmarked(sheet, 3, 4) {
 		t.Fatalf("marks %+v", s.Bookmarks(sheet))
 	}
-	if e, err := notes.Decide(s, of(3, false), ink.PageBounds{}, at); e != nil || err != nil {
+	if e, err := notes.Decide(s, of(3, false), ink.PageBounds{}, testTime); e != nil || err != nil {
 		t.Errorf("a mark that is not there goes by %+v, %v", e, err)
 	}
-	if s = do(t, s, of(2, false)); s.IsBookmarked(sheet, 2, 4) || !s.IsBookmarked(sheet, 1, 4) {
+	if s = mustApply(t, s, of(2, false)); s.IsBookmarked(sheet, 2, 4) || !s.IsBookmarked(sheet, 1, 4) {
 		t.Errorf("left are %+v", s.Bookmarks(sheet))
 	}
-	old := notes.Event{Layer: sheet, At: at, Body: notes.BookmarkSet{Version: 2, Page: 4}}
+	old := notes.Event{Layer: sheet, At: testTime, Body: notes.BookmarkSet{Version: 2, Page: 4}}
 	if s = notes.Apply(s, old); len(s.Bookmarks(sheet)) != 0 {
 		t.Errorf("an old log leaves %+v", s.Bookmarks(sheet))
 	}
 }
 
-func TestReadingRefusals(t *testing.T) {
+func TestInvalidReadingCommandsAreRefused(t *testing.T) {
 	known := ink.PageBounds{Pages: func(v int) (int, bool) { return 5, v == 1 }}
 	old := savePosition("i", 2)
 	old.Version = 2
 	for name, c := range map[string]meeting.Command{
 		"page 0": savePosition("i", 0), "before the first": savePosition("i", -1), "beyond the last": savePosition("i", 6), "another version": old,
-		"no item": savePosition("", 1), "odd item": bookmark("a/b", 1, true), "a mark beyond": bookmark("i", 6, true), "page 0 unmarked": bookmark("i", 0, false),
+		"no item": savePosition("", 1), "odd item": bookmarkCommand("a/b", 1, true), "a mark beyond": bookmarkCommand("i", 6, true), "page 0 unmarked": bookmarkCommand("i", 0, false),
 	} {
-		if e, err := notes.Decide(notes.State{}, c, known, at); refusalCode(err) != meeting.Invalid || e != nil {
+		if e, err := notes.Decide(notes.State{}, c, known, testTime); refusalCode(err) != meeting.Invalid || e != nil {
 			t.Errorf("%s: %v, %v", name, e, err)
 		}
 	}
 	far := savePosition("i", meeting.MaxPages+1)
-	if _, err := notes.Decide(notes.State{}, far, ink.PageBounds{}, at); refusalCode(err) != meeting.Invalid {
+	if _, err := notes.Decide(notes.State{}, far, ink.PageBounds{}, testTime); refusalCode(err) != meeting.Invalid {
 		t.Errorf("beyond every document: %v", err)
 	}
 }
@@ -144,22 +144,22 @@ func TestReadingRefusals(t *testing.T) {
 // Bookmarks beyond the limit are refused, and new positions evict the oldest. Both stay small on the wire.
 func TestReadingIsBounded(t *testing.T) {
 	var s notes.State
-	for n := range notes.MaxMarks {
-		s = do(t, s, bookmark(fmt.Sprint("i", n/100), n%100+1, true))
+	for n := range notes.MaxBookmarks {
+		s = mustApply(t, s, bookmarkCommand(fmt.Sprint("i", n/100), n%100+1, true))
 	}
-	if _, err := notes.Decide(s, bookmark("x", 1, true), ink.PageBounds{}, at); refusalCode(err) != meeting.TooMany {
+	if _, err := notes.Decide(s, bookmarkCommand("x", 1, true), ink.PageBounds{}, testTime); refusalCode(err) != meeting.TooMany {
 		t.Errorf("one mark more: %v", err)
 	}
-	s = do(t, s, bookmark("i0", 1, false))
-	s = do(t, s, bookmark("x", 1, true))
-	for n := range notes.MaxPlaces + 7 {
-		e, err := notes.Decide(s, savePosition(fmt.Sprint("i", n), 9), ink.PageBounds{}, at.Add(time.Duration(n)*time.Second))
+	s = mustApply(t, s, bookmarkCommand("i0", 1, false))
+	s = mustApply(t, s, bookmarkCommand("x", 1, true))
+	for n := range notes.MaxPositions + 7 {
+		e, err := notes.Decide(s, savePosition(fmt.Sprint("i", n), 9), ink.PageBounds{}, testTime.Add(time.Duration(n)*time.Second))
 		if err != nil {
 			t.Fatal(err)
 		}
 		s = notes.Apply(s, *e)
 	}
-	for n, want := range map[int]bool{0: false, 6: false, 7: true, notes.MaxPlaces + 6: true} {
+	for n, want := range map[int]bool{0: false, 6: false, 7: true, notes.MaxPositions + 6: true} {
 		if _, ok := s.Position(meeting.LayerID{Item: meeting.ItemID(fmt.Sprint("i", n)), Document: "d"}); ok != want {
 			t.Errorf("the place of document %d is known: %t", n, ok)
 		}
@@ -171,20 +171,20 @@ func TestReadingIsBounded(t *testing.T) {
 	var many struct {
 		Marks []map[string]any `json:"marks"`
 	}
-	for n := range 3 * notes.MaxMarks {
+	for n := range 3 * notes.MaxBookmarks {
 		many.Marks = append(many.Marks, map[string]any{"item": "i", "document": "d", "page": n - 10})
 	}
 	if data, err = json.Marshal(many); err != nil {
 		t.Fatal(err)
 	}
-	if s, err = notes.Restore(data); err != nil || len(s.Bookmarks(meeting.LayerID{Item: "i", Document: "d"})) > notes.MaxMarks {
+	if s, err = notes.Restore(data); err != nil || len(s.Bookmarks(meeting.LayerID{Item: "i", Document: "d"})) > notes.MaxBookmarks {
 		t.Errorf("a snapshot with too many marks: %v", err)
 	}
 }
 
 // Logs and snapshots that predate reading positions are still read.
-func TestNotesWithoutReading(t *testing.T) {
-	s := do(t, notes.State{}, add("i", "d", "s"))
+func TestOldNotesWithoutReadingPositionsLoad(t *testing.T) {
+	s := mustApply(t, notes.State{}, addStrokeCommand("i", "d", "s"))
 	data, err := s.Snapshot()
 	if err != nil || strings.Contains(string(data), "places") || strings.Contains(string(data), "marks") {
 		t.Fatalf("%s, %v", data, err)
@@ -195,7 +195,7 @@ func TestNotesWithoutReading(t *testing.T) {
 	for _, body := range []string{`{"kind":"place.kept","v":1,"item":"i","document":"d","data":{"page":-3}}`,
 		`{"kind":"place.kept","v":2,"item":"i","document":"d","data":{"page":"x"}}`,
 		`{"kind":"page.marked","v":1,"item":"i","document":"d","data":{"page":9000,"on":true}}`} {
-		e, err := notes.Decode([]byte(body), at)
+		e, err := notes.Decode([]byte(body), testTime)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -4,8 +4,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// RecoveryCommands returns the commands that restore what earlier has and s lacks: strokes, bookmarks and missing
-// reading positions. Anything that only s has is kept.
+// RecoveryCommands returns the commands that restore the data that is in the state earlier but missing from s: strokes,
+// bookmarks and missing reading positions. Anything that only s has is kept.
 func (s State) RecoveryCommands(earlier State) (out []meeting.Command) {
 	for _, id := range earlier.LayerIDs() {
 		was, now := earlier.Layer(id), s.Layer(id)

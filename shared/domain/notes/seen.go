@@ -16,11 +16,11 @@ type MeetingSeen struct{}
 func (MeetingSeen) Kind() string { return "meeting.seen" }
 
 // Seen returns when the person last viewed the meeting, or zero.
-func (s State) Seen() time.Time { return s.seen }
+func (s State) Seen() time.Time { return s.lastSeenAt }
 
 // decideSeen returns a MeetingSeen event, which names no document, or nil if the last one is recent.
 func (s State) decideSeen(at time.Time) *Event {
-	if !s.seen.IsZero() && at.Sub(s.seen) < MinSeenInterval {
+	if !s.lastSeenAt.IsZero() && at.Sub(s.lastSeenAt) < MinSeenInterval {
 		return nil
 	}
 	return &Event{Layer: meeting.LayerID{}, At: at, Body: MeetingSeen{}}

@@ -11,8 +11,8 @@ import (
 )
 
 // The last-seen time reaches every device, coexists with ink and positions, and is rate-limited.
-func TestSeen(t *testing.T) {
-	s := do(t, notes.State{}, add("i", "d", "stroke"))
+func TestMarkMeetingSeen(t *testing.T) {
+	s := mustApply(t, notes.State{}, addStrokeCommand("i", "d", "stroke"))
 	if !s.Seen().IsZero() {
 		t.Fatal("seen before it was looked at")
 	}
@@ -35,14 +35,14 @@ func TestSeen(t *testing.T) {
 		}
 		return notes.Apply(s, back), true
 	}
-	s, told := look(s, at)
-	if !told || !s.Seen().Equal(at) {
+	s, told := look(s, testTime)
+	if !told || !s.Seen().Equal(testTime) {
 		t.Fatalf("seen at %v", s.Seen())
 	}
-	if _, told = look(s, at.Add(notes.MinSeenInterval-time.Millisecond)); told {
+	if _, told = look(s, testTime.Add(notes.MinSeenInterval-time.Millisecond)); told {
 		t.Error("a look right after one is an event")
 	}
-	later := at.Add(notes.MinSeenInterval)
+	later := testTime.Add(notes.MinSeenInterval)
 	if s, told = look(s, later); !told || !s.Seen().Equal(later) {
 		t.Errorf("a later look: %t, %v", told, s.Seen())
 	}

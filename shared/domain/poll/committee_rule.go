@@ -11,9 +11,9 @@ func RuleFromRoster(r roster.Rule) Rule {
 
 // SittingQuorumRule returns the rule for a sitting's quorum: the committee's newest own rule that has a quorum, or
 // else the built-in committee rule.
-func SittingQuorumRule(own []roster.Rule) Rule {
+func SittingQuorumRule(customRules []roster.Rule) Rule {
 	var best roster.Rule
-	for _, r := range own {
+	for _, r := range customRules {
 		if r.Quorum != (roster.Share{}) && (best.ID == "" || r.Date > best.Date) {
 			best = r
 		}
@@ -37,13 +37,13 @@ func (r Rule) ForMethod(method Method, seats int) Rule {
 
 // Examples returns the rule's thresholds for some sample sizes, so that the user can check the rule: "19 thành viên:
 // cần ít nhất 10".
-func (r Rule) Examples(of ...int) []Phrase {
-	out := make([]Phrase, 0, len(of)+1)
-	for _, n := range of {
+func (r Rule) Examples(memberCounts ...int) []Phrase {
+	out := make([]Phrase, 0, len(memberCounts)+1)
+	for _, n := range memberCounts {
 		out = append(out, phrase("vote.rule.example", n, r.Base.unit(), r.Need.Threshold(n)))
 	}
-	if !r.Quorum.isZero() && len(of) > 0 {
-		out = append(out, phrase("vote.rule.quorum_example", of[0], r.Quorum.Threshold(of[0])))
+	if !r.Quorum.isZero() && len(memberCounts) > 0 {
+		out = append(out, phrase("vote.rule.quorum_example", memberCounts[0], r.Quorum.Threshold(memberCounts[0])))
 	}
 	return out
 }

@@ -28,9 +28,9 @@ func SortList(list []ListedBallot) {
 // Digest returns the SHA-256 of a sorted list, in lower-case hexadecimal. It hashes the line "phonghop ballots 1 VOTE"
 // and one line "TOKEN MARK,MARK…" per ballot. Tokens are in lower-case hexadecimal, and each line ends with a line
 // feed.
-func Digest(vote string, list []ListedBallot) string {
+func Digest(voteName string, list []ListedBallot) string {
 	h := sha256.New()
-	line := append([]byte(digestPrefix+vote), '\n')
+	line := append([]byte(digestPrefix+voteName), '\n')
 	for _, b := range list {
 		h.Write(line)
 		line = append(hex.AppendEncode(line[:0], b.Token[:]), ' ')

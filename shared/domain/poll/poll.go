@@ -48,16 +48,16 @@ const (
 
 // Limits on a poll.
 const (
-	MaxOptions = 500 // options of ChooseOne and ChooseMany
-	MaxAnswers = 5   // answers of Approve
-	MaxGraded  = 100 // options of Grade
-	MaxGrades  = 10
-	MaxPicks   = 100 // choices per ChooseMany ballot
-	MaxMembers = 2000
-	MaxKey     = 40   // bytes
-	MaxLabel   = 300  // runes of an option's label
-	MaxRemark  = 2000 // runes of a ballot's remark
-	maxShare   = 1000 // largest numerator or denominator
+	MaxOptions          = 500 // options of ChooseOne and ChooseMany
+	MaxAnswers          = 5   // answers of Approve
+	MaxGraded           = 100 // options of Grade
+	MaxGrades           = 10
+	MaxPicks            = 100 // choices per ChooseMany ballot
+	MaxMembers          = 2000
+	MaxKey              = 40   // bytes
+	MaxLabel            = 300  // runes of an option's label
+	MaxRemark           = 2000 // runes of a ballot's remark
+	maxShareDenominator = 1000 // largest numerator or denominator
 )
 
 // Option is an answer, proposal, candidate or grade. Label or Key must be set; Key names a label that every client
@@ -68,7 +68,7 @@ type Option struct {
 	Person PersonID `json:"person,omitempty"`
 	// Side applies only to the answers of Approve.
 	Side Side `json:"side,omitempty"`
-	// Remark invites a text with this answer, e.g. "ý kiến khác".
+	// Remark is true if a voter who picks this answer is asked for a comment, e.g. "ý kiến khác".
 	Remark bool `json:"remark,omitempty"`
 }
 
@@ -107,9 +107,10 @@ type Roll struct {
 	Members []PersonID `json:"members"`
 	// Absent are the Members and Voters who were not present.
 	Absent []PersonID `json:"absent,omitempty"`
-	// Voters may vote.
+	// Voters are the people who may vote.
 	Voters []PersonID `json:"voters"`
-	// Late are the voters admitted after the opening. They do not change any base.
+	// Late are the voters admitted after the opening. They do not change the total from which the required majority is
+	// computed.
 	Late []PersonID `json:"late,omitempty"`
 	// Chairman is the person whose vote may break a tie.
 	Chairman PersonID `json:"chairman,omitempty"`
@@ -152,7 +153,7 @@ func (p Poll) Equal(q Poll) bool {
 }
 
 // Normalize validates the poll and normalizes its texts. It returns the name of the first invalid field, or "".
-func (p Poll) Normalize() (out Poll, field string) {
+func (p Poll) Normalize() (out Poll, invalidField string) {
 	p.Options, p.Grades = slices.Clone(p.Options), slices.Clone(p.Grades)
 	minCount, limit := 1, MaxOptions
 	//exhaustive:enforce
@@ -231,7 +232,7 @@ func (p Poll) checkMethod() string {
 
 // NormalizeBallot validates a ballot against the poll and normalizes it. It returns the name of the invalid field, or
 // "".
-func (p Poll) NormalizeBallot(b Ballot) (out Ballot, field string) {
+func (p Poll) NormalizeBallot(b Ballot) (out Ballot, invalidField string) {
 	b.Marks = slices.Clone(b.Marks)
 	if b.Marks == nil {
 		b.Marks = []int{}

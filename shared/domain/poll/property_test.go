@@ -56,7 +56,7 @@ func drawBallot(t *rapid.T, p poll.Poll) poll.Ballot {
 	b := poll.Ballot{Marks: []int{}}
 	switch p.Method {
 	case poll.ChooseMany:
-		all := rapid.Permutation(slices.Collect(maps.Keys(indexed(len(p.Options))))).Draw(t, "picks")
+		all := rapid.Permutation(slices.Collect(maps.Keys(indexSet(len(p.Options))))).Draw(t, "picks")
 		b.Marks = append(b.Marks, all[:rapid.IntRange(0, p.MaxChoices).Draw(t, "n")]...)
 		slices.Sort(b.Marks)
 	case poll.Grade:
@@ -69,7 +69,7 @@ func drawBallot(t *rapid.T, p poll.Poll) poll.Ballot {
 	return b
 }
 
-func indexed(n int) map[int]bool {
+func indexSet(n int) map[int]bool {
 	m := map[int]bool{}
 	for i := range n {
 		m[i] = true
@@ -88,7 +88,7 @@ func drawVotes(t *rapid.T, p poll.Poll, roll poll.Roll) poll.Votes {
 		if p.Mode == poll.Secret {
 			if who != "stranger" {
 				v.Secret = append(v.Secret, b)
-				v.Taken++
+				v.BallotsIssued++
 			}
 			continue
 		}
@@ -115,11 +115,11 @@ func TestEveryBallotCountsOnce(t *testing.T) {
 				legal = append(legal, b)
 			}
 		}
-		if r.Cast != len(legal) || r.Cast+r.Refused != len(votes.Secret)+len(votes.Named) {
-			rt.Fatalf("%d ballots, counted %d, refused %d", len(legal), r.Cast, r.Refused)
+		if r.Cast != len(legal) || r.Cast+r.InvalidBallots != len(votes.Secret)+len(votes.Named) {
+			rt.Fatalf("%d ballots, counted %d, refused %d", len(legal), r.Cast, r.InvalidBallots)
 		}
-		if r.Cast+r.Silent+r.Absent != r.Voters {
-			rt.Fatalf("%d cast, %d silent, %d absent of %d", r.Cast, r.Silent, r.Absent, r.Voters)
+		if r.Cast+r.NotVoted+r.Absent != r.Voters {
+			rt.Fatalf("%d cast, %d silent, %d absent of %d", r.Cast, r.NotVoted, r.Absent, r.Voters)
 		}
 		for i, o := range r.Options {
 			want, grades := 0, make([]int, len(p.Grades))
@@ -137,7 +137,7 @@ func TestEveryBallotCountsOnce(t *testing.T) {
 	})
 }
 
-func TestOrderDoesNotMatter(t *testing.T) {
+func TestTallyIgnoresBallotOrder(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		p, roll := drawPoll(rt, poll.Secret), drawRoll(rt)
 		votes := drawVotes(rt, p, roll)
@@ -218,7 +218,7 @@ func TestResultSurvivesJSON(t *testing.T) {
 	})
 }
 
-func TestBallotsRefused(t *testing.T) {
+func TestInvalidBallotsAreRefused(t *testing.T) {
 	option := func(n int) (out []poll.Option) {
 		for range n {
 			out = append(out, poll.Option{Label: "X"})
@@ -262,7 +262,7 @@ func TestBallotsRefused(t *testing.T) {
 	}
 }
 
-func TestPollsRefused(t *testing.T) {
+func TestInvalidPollsAreRefused(t *testing.T) {
 	for name, change := range map[string]func(*poll.Poll){
 		"method":   func(p *poll.Poll) { p.Method = "shout" },
 		"mode":     func(p *poll.Poll) { p.Mode = "hidden" },
@@ -327,7 +327,7 @@ func FuzzTally(f *testing.F) {
 		if v.Manual != nil {
 			return
 		}
-		if r.Cast+r.Refused != len(v.Named) && r.Cast+r.Refused != len(v.Secret) {
+		if r.Cast+r.InvalidBallots != len(v.Named) && r.Cast+r.InvalidBallots != len(v.Secret) {
 			t.Fatalf("%+v", r)
 		}
 	})

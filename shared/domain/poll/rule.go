@@ -6,7 +6,7 @@ import (
 	"phonghop/shared/text"
 )
 
-// Base is the total to which a Share applies.
+// Base selects the total from which a required majority is computed: all members, those present, or ballots cast.
 type Base string
 
 // Values of Base.
@@ -38,7 +38,7 @@ func (s Share) isZero() bool { return s == Share{} }
 
 // valid reports whether the share is zero, or above 0 and at most 1. "More than all" is invalid.
 func (s Share) valid() bool {
-	return s.isZero() || s.Num > 0 && s.Den > 0 && s.Num <= s.Den && s.Den <= maxShare && (!s.More || s.Num < s.Den)
+	return s.isZero() || s.Num > 0 && s.Den > 0 && s.Num <= s.Den && s.Den <= maxShareDenominator && (!s.More || s.Num < s.Den)
 }
 
 // Tie determines the outcome when as many vote for as against.
@@ -200,15 +200,15 @@ const (
 	AnswersCouncil = "council" // agree / disagree / blank (đồng ý / không đồng ý / phiếu trắng)
 )
 
-// Answers returns the options of a standard answer set, or nil for an unknown name. If remarks is false, no option
-// invites a text.
-func Answers(set string, remarks bool) []Option {
+// Answers returns the options of a standard answer set, or nil for an unknown name. If allowRemarks is false, no option
+// asks the voter for a comment.
+func Answers(set string, allowRemarks bool) []Option {
 	switch set {
 	case AnswersLaw:
 		return []Option{{Key: "approve", Side: For}, {Key: "disapprove", Side: Against}, {Key: "no_vote", Side: Neutral}}
 	case AnswersOpinion:
-		return []Option{{Key: "agree", Side: For}, {Key: "disagree", Side: Against, Remark: remarks},
-			{Key: "other_opinion", Side: Neutral, Remark: remarks}}
+		return []Option{{Key: "agree", Side: For}, {Key: "disagree", Side: Against, Remark: allowRemarks},
+			{Key: "other_opinion", Side: Neutral, Remark: allowRemarks}}
 	case AnswersCouncil:
 		return []Option{{Key: "agree", Side: For}, {Key: "disagree", Side: Against}, {Key: "blank", Side: Neutral}}
 	}

@@ -9,9 +9,9 @@ import (
 type Votes struct {
 	// Named holds the ballots of a non-secret vote, by voter.
 	Named map[PersonID]Ballot
-	// Secret are the ballots of a secret vote, in any order. Taken is the number of ballots issued.
-	Secret []Ballot
-	Taken  int
+	// Secret are the ballots of a secret vote, in any order. BallotsIssued is the number of ballots issued.
+	Secret        []Ballot
+	BallotsIssued int
 	// Manual is the count of a show of hands or of paper ballots. If it is set, the other fields are ignored.
 	Manual *ManualTally
 }
@@ -28,7 +28,7 @@ type ManualTally struct {
 }
 
 // Check returns the name of the first field that is inconsistent with the others, the poll or the roll, or "".
-func (f ManualTally) Check(p Poll, roll Roll) (field string) {
+func (f ManualTally) Check(p Poll, roll Roll) (invalidField string) {
 	if f.Cast < 0 || f.Cast > roll.VotersPresent() {
 		return "cast"
 	}
@@ -54,7 +54,7 @@ func (f ManualTally) Check(p Poll, roll Roll) (field string) {
 
 // checkGrades checks that no option has more grades than there are ballots. It may have fewer, since a line can be
 // left blank.
-func (f ManualTally) checkGrades(p Poll) (field string) {
+func (f ManualTally) checkGrades(p Poll) (invalidField string) {
 	if len(f.Counts) > 0 {
 		return "counts"
 	}
@@ -135,14 +135,14 @@ type Outcome struct {
 type Result struct {
 	Rule Rule `json:"rule"`
 
-	Members int `json:"members"`
-	Present int `json:"present"` // members present
-	Voters  int `json:"voters"`  // eligible voters, including late ones
-	Late    int `json:"late,omitempty"`
-	Cast    int `json:"cast"`
-	Silent  int `json:"silent"`            // voters who were present but did not vote
-	Absent  int `json:"absent"`            // absent voters
-	Refused int `json:"refused,omitempty"` // invalid ballots, which are not counted
+	Members        int `json:"members"`
+	Present        int `json:"present"` // members present
+	Voters         int `json:"voters"`  // eligible voters, including late ones
+	Late           int `json:"late,omitempty"`
+	Cast           int `json:"cast"`
+	NotVoted       int `json:"silent"`            // voters who were present but did not vote
+	Absent         int `json:"absent"`            // absent voters
+	InvalidBallots int `json:"refused,omitempty"` // invalid ballots, which are not counted
 
 	For     int       `json:"for,omitempty"`
 	Against int       `json:"against,omitempty"`
@@ -157,8 +157,8 @@ type Result struct {
 
 	Verdict Verdict `json:"verdict"`
 	Reason  Reason  `json:"reason,omitempty"`
-	// Proposal is true if the chair must confirm the verdict.
-	Proposal bool `json:"proposal,omitempty"`
+	// NeedsConfirmation is true if the chair must confirm the verdict.
+	NeedsConfirmation bool `json:"proposal,omitempty"`
 }
 
 // Equal reports whether two results are the same.
@@ -167,10 +167,10 @@ func (r Result) Equal(q Result) bool {
 		return a.Count == b.Count && slices.Equal(a.Grades, b.Grades) && a.Reached == b.Reached && a.Won == b.Won && a.Tied == b.Tied && a.Mark == b.Mark
 	})
 	numbers := func(r Result) [15]int {
-		return [15]int{r.Members, r.Present, r.Voters, r.Late, r.Cast, r.Silent, r.Absent, r.Refused,
+		return [15]int{r.Members, r.Present, r.Voters, r.Late, r.Cast, r.NotVoted, r.Absent, r.InvalidBallots,
 			r.For, r.Against, r.Neutral, r.Base, r.Needed, r.Quorum, len(r.Options)}
 	}
-	return same && r.Rule.Equal(q.Rule) && numbers(r) == numbers(q) && r.Verdict == q.Verdict && r.Reason == q.Reason && r.Proposal == q.Proposal
+	return same && r.Rule.Equal(q.Rule) && numbers(r) == numbers(q) && r.Verdict == q.Verdict && r.Reason == q.Reason && r.NeedsConfirmation == q.NeedsConfirmation
 }
 
 // Tally counts the votes and returns the result. Each valid ballot of someone on the roll counts once, in any order.
@@ -200,7 +200,7 @@ func Tally(p Poll, roll Roll, votes Votes) Result {
 		r.Absent = absent
 		for who, b := range votes.Named {
 			if !roll.MayVote(who) {
-				r.Refused++
+				r.InvalidBallots++
 			} else if r.addBallot(p, b) && containsSorted(roll.Absent, who) && containsSorted(roll.Voters, who) {
 				r.Absent-- // they arrived, or voted remotely
 				if containsSorted(roll.Members, who) {
@@ -209,7 +209,7 @@ func Tally(p Poll, roll Roll, votes Votes) Result {
 			}
 		}
 	}
-	r.Silent = max(0, r.Voters-r.Cast-r.Absent)
+	r.NotVoted = max(0, r.Voters-r.Cast-r.Absent)
 	r.computeThresholds()
 	r.decide(p, roll, votes)
 	return r
@@ -218,7 +218,7 @@ func Tally(p Poll, roll Roll, votes Votes) Result {
 // addBallot counts a ballot and reports whether it was valid.
 func (r *Result) addBallot(p Poll, b Ballot) bool {
 	if !p.validMarks(b.Marks) {
-		r.Refused++
+		r.InvalidBallots++
 		return false
 	}
 	r.Cast++
@@ -233,14 +233,14 @@ func (r *Result) addBallot(p Poll, b Ballot) bool {
 	return true
 }
 
-func (r *Result) addManualTally(p Poll, f ManualTally) {
-	r.Cast = f.Cast
-	for i := range min(len(f.Counts), len(r.Options)) {
-		r.Options[i].Count = f.Counts[i]
-		r.addToSide(p.Options[i].Side, f.Counts[i])
+func (r *Result) addManualTally(p Poll, tally ManualTally) {
+	r.Cast = tally.Cast
+	for i := range min(len(tally.Counts), len(r.Options)) {
+		r.Options[i].Count = tally.Counts[i]
+		r.addToSide(p.Options[i].Side, tally.Counts[i])
 	}
-	for i := range min(len(f.Grades), len(r.Options)) {
-		copy(r.Options[i].Grades, f.Grades[i])
+	for i := range min(len(tally.Grades), len(r.Options)) {
+		copy(r.Options[i].Grades, tally.Grades[i])
 	}
 }
 
@@ -271,7 +271,7 @@ func (r *Result) computeThresholds() {
 }
 
 func (r *Result) decide(p Poll, roll Roll, votes Votes) {
-	if p.Mode == Secret && votes.Manual == nil && r.Cast+r.Refused > votes.Taken {
+	if p.Mode == Secret && votes.Manual == nil && r.Cast+r.InvalidBallots > votes.BallotsIssued {
 		r.setVerdict(Undecided, TooManyBallots)
 		return
 	}
@@ -299,7 +299,7 @@ func (r *Result) decide(p Poll, roll Roll, votes Votes) {
 	}
 }
 
-func (r *Result) setVerdict(v Verdict, why Reason) { r.Verdict, r.Reason = v, why }
+func (r *Result) setVerdict(v Verdict, reason Reason) { r.Verdict, r.Reason = v, reason }
 
 // applyGradeThresholds sets each graded option's Mark to the most severe threshold it reached.
 func (r *Result) applyGradeThresholds(p Poll) {
@@ -355,10 +355,10 @@ func (r *Result) breakTieByChairman(p Poll, roll Roll, votes Votes) {
 		r.setVerdict(Undecided, TiedChairmanDidNotVote)
 	case p.Options[b.Marks[0]].Side == For:
 		r.setVerdict(Passed, ChairmanFor)
-		r.Proposal = true
+		r.NeedsConfirmation = true
 	case p.Options[b.Marks[0]].Side == Against:
 		r.setVerdict(Failed, ChairmanAgainst)
-		r.Proposal = true
+		r.NeedsConfirmation = true
 	default:
 		r.setVerdict(Undecided, TiedChairmanNeutral)
 	}

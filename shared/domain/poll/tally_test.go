@@ -8,19 +8,19 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// rollOf returns a roll of n members who may all vote. The first is the Chairman, and the last absent members are not
+// rollOf returns a roll of members who may all vote. The first is the Chairman, and the last absent members are not
 // present.
-func rollOf(n, absent int) poll.Roll {
+func rollOf(members, absent int) poll.Roll {
 	r := poll.Roll{Members: []poll.PersonID{}, Voters: []poll.PersonID{}}
-	for i := range n {
+	for i := range members {
 		id := person(i)
 		r.Members = append(r.Members, id)
-		if i >= n-absent {
+		if i >= members-absent {
 			r.Absent = append(r.Absent, id)
 		}
 	}
 	r.Voters = slices.Clone(r.Members)
-	if n > 0 {
+	if members > 0 {
 		r.Chairman = person(0)
 	}
 	return r
@@ -34,7 +34,7 @@ type tester interface {
 	Fatal(args ...any)
 }
 
-func rule(t tester, name string) poll.Rule {
+func builtinRule(t tester, name string) poll.Rule {
 	t.Helper()
 	r, ok := poll.BuiltinRule(name)
 	if !ok {
@@ -45,7 +45,7 @@ func rule(t tester, name string) poll.Rule {
 
 func approvalPoll(t tester, set string, mode poll.Mode) poll.Poll {
 	t.Helper()
-	p, field := poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule(t, set)}.Normalize()
+	p, field := poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.Answers(poll.AnswersLaw, false), Rule: builtinRule(t, set)}.Normalize()
 	if field != "" {
 		t.Fatal("poll: " + field)
 	}
@@ -79,7 +79,7 @@ func repeat(parts ...any) (s string) {
 
 // Worked examples of the People's Committee's rule: more than half of all members, ties broken by the Chairman (the
 // first member), and a two-thirds quorum.
-func TestCommittee(t *testing.T) {
+func TestCommitteeRuleExamples(t *testing.T) {
 	for _, c := range []struct {
 		name            string
 		members, absent int
@@ -118,10 +118,10 @@ func TestCommittee(t *testing.T) {
 			if r.Verdict != c.verdict || r.Reason != c.reason || r.Needed != c.needed || r.Base != c.members {
 				t.Errorf("%s because of %s, %d of %d needed: %+v", r.Verdict, r.Reason, r.Needed, r.Base, r)
 			}
-			if want := c.reason == poll.ChairmanFor || c.reason == poll.ChairmanAgainst; r.Proposal != want {
-				t.Errorf("a proposal to the chair: %v", r.Proposal)
+			if want := c.reason == poll.ChairmanFor || c.reason == poll.ChairmanAgainst; r.NeedsConfirmation != want {
+				t.Errorf("a proposal to the chair: %v", r.NeedsConfirmation)
 			}
-			if r.For+r.Against+r.Neutral != r.Cast || r.Cast+r.Silent+r.Absent != r.Voters {
+			if r.For+r.Against+r.Neutral != r.Cast || r.Cast+r.NotVoted+r.Absent != r.Voters {
 				t.Errorf("the sums are wrong: %+v", r)
 			}
 		})
@@ -146,18 +146,18 @@ func TestTieWithChairmanAbsent(t *testing.T) {
 func TestSecretTieAsksForAnOpenVote(t *testing.T) {
 	p := approvalPoll(t, poll.SetCommittee, poll.Secret)
 	list := []poll.Ballot{{Marks: []int{0}}, {Marks: []int{1}}, {Marks: []int{0}}, {Marks: []int{1}}}
-	r := poll.Tally(p, rollOf(4, 0), poll.Votes{Secret: list, Taken: 4})
+	r := poll.Tally(p, rollOf(4, 0), poll.Votes{Secret: list, BallotsIssued: 4})
 	if r.Verdict != poll.Undecided || r.Reason != poll.TiedSecret {
 		t.Errorf("%s, %s", r.Verdict, r.Reason)
 	}
-	r = poll.Tally(p, rollOf(4, 0), poll.Votes{Secret: list, Taken: 3})
+	r = poll.Tally(p, rollOf(4, 0), poll.Votes{Secret: list, BallotsIssued: 3})
 	if r.Verdict != poll.Undecided || r.Reason != poll.TooManyBallots {
 		t.Errorf("4 ballots of 3 people: %s, %s", r.Verdict, r.Reason)
 	}
 }
 
-// Each share, at and around its threshold.
-func TestShares(t *testing.T) {
+// Checks each required majority with vote counts at, just below and just above its threshold.
+func TestShareThresholds(t *testing.T) {
 	half, thirds := poll.Share{Num: 1, Den: 2, More: true}, poll.Share{Num: 2, Den: 3}
 	for _, c := range []struct {
 		share  poll.Share
@@ -176,7 +176,7 @@ func TestShares(t *testing.T) {
 	}
 }
 
-func TestBases(t *testing.T) {
+func TestMajorityBases(t *testing.T) {
 	// 20 members, 4 of them absent; 9 for, 5 against, 1 neutral, 1 not voting.
 	votes := parseVotes(repeat(9, "+", 5, "-", 1, "0", 1, "."))
 	for _, c := range []struct {
@@ -189,7 +189,7 @@ func TestBases(t *testing.T) {
 		p := approvalPoll(t, poll.SetPresent, poll.NamedLive)
 		p.Rule.Base = c.base
 		r := poll.Tally(p, rollOf(20, 4), votes)
-		if r.Base != c.of || r.Verdict != c.verdict || r.Silent != 1 || r.Absent != 4 {
+		if r.Base != c.of || r.Verdict != c.verdict || r.NotVoted != 1 || r.Absent != 4 {
 			t.Errorf("%s: %+v", c.base, r)
 		}
 	}
@@ -200,7 +200,7 @@ func TestBases(t *testing.T) {
 	}
 }
 
-func TestPluralityAndStraw(t *testing.T) {
+func TestPluralityAndStrawPolls(t *testing.T) {
 	p := approvalPoll(t, poll.SetStraw, poll.NamedLive)
 	if r := poll.Tally(p, rollOf(3, 0), parseVotes("++-")); r.Verdict != poll.NonBinding || r.For != 2 {
 		t.Errorf("straw poll: %+v", r)
@@ -217,7 +217,7 @@ func TestPluralityAndStraw(t *testing.T) {
 	}
 }
 
-func TestLateVotersChangeNoBase(t *testing.T) {
+func TestLateVotersDoNotChangeThreshold(t *testing.T) {
 	p := approvalPoll(t, poll.SetPresent, poll.NamedLive)
 	roll := rollOf(4, 0)
 	roll.Late = []poll.PersonID{"zlate"}
@@ -231,7 +231,7 @@ func TestLateVotersChangeNoBase(t *testing.T) {
 
 func TestAbsentMemberWhoVotesIsNotAbsent(t *testing.T) {
 	r := poll.Tally(approvalPoll(t, poll.SetCommittee, poll.NamedLive), rollOf(3, 1), parseVotes("+-+"))
-	if r.Absent != 0 || r.Silent != 0 || r.Cast != 3 || r.Present != 3 {
+	if r.Absent != 0 || r.NotVoted != 0 || r.Cast != 3 || r.Present != 3 {
 		t.Errorf("%+v", r)
 	}
 }
@@ -256,7 +256,7 @@ func runElection(t *testing.T, seats int, need poll.Share, counts ...int) poll.R
 	if field != "" {
 		t.Fatal(field)
 	}
-	return poll.Tally(p, rollOf(voters, 0), poll.Votes{Secret: list, Taken: voters})
+	return poll.Tally(p, rollOf(voters, 0), poll.Votes{Secret: list, BallotsIssued: voters})
 }
 
 func TestElections(t *testing.T) {
@@ -293,8 +293,8 @@ func TestElections(t *testing.T) {
 	}
 }
 
-func TestConfidence(t *testing.T) {
-	p, field := poll.Poll{Method: poll.Grade, Mode: poll.Secret, Grades: poll.ConfidenceGrades(), Rule: rule(t, poll.SetConfidence),
+func TestVoteOfConfidence(t *testing.T) {
+	p, field := poll.Poll{Method: poll.Grade, Mode: poll.Secret, Grades: poll.ConfidenceGrades(), Rule: builtinRule(t, poll.SetConfidence),
 		Options: []poll.Option{{Label: "A"}, {Label: "B"}, {Label: "C"}, {Label: "D"}}}.Normalize()
 	if field != "" {
 		t.Fatal(field)
@@ -302,7 +302,7 @@ func TestConfidence(t *testing.T) {
 	// Of 6 ballots, A gets "low confidence" on 3, B on 4, C on all and D on none.
 	list := []poll.Ballot{{Marks: []int{2, 2, 2, 0}}, {Marks: []int{2, 2, 2, 0}}, {Marks: []int{2, 2, 2, 1}},
 		{Marks: []int{1, 2, 2, 1}}, {Marks: []int{0, 1, 2, 1}}, {Marks: []int{0, 0, 2, 0}}}
-	r := poll.Tally(p, rollOf(7, 1), poll.Votes{Secret: list, Taken: 6})
+	r := poll.Tally(p, rollOf(7, 1), poll.Votes{Secret: list, BallotsIssued: 6})
 	for i, want := range []string{"", "removal_vote", "removal_vote", ""} {
 		if r.Options[i].Mark != want {
 			t.Errorf("option %d of %d ballots: %+v", i, r.Base, r.Options[i])
@@ -311,7 +311,7 @@ func TestConfidence(t *testing.T) {
 	if !slices.Equal(r.Options[0].Grades, []int{2, 1, 3}) || r.Verdict != poll.NonBinding || r.Cast != 6 || r.Absent != 1 {
 		t.Errorf("%+v", r)
 	}
-	r = poll.Tally(p, rollOf(7, 0), poll.Votes{Secret: append(list, poll.Ballot{Marks: []int{2, 0, 0, 0}}), Taken: 7})
+	r = poll.Tally(p, rollOf(7, 0), poll.Votes{Secret: append(list, poll.Ballot{Marks: []int{2, 0, 0, 0}}), BallotsIssued: 7})
 	if r.Options[0].Mark != "may_resign" { // 4 of 7: more than half, not two thirds
 		t.Errorf("%+v", r.Options[0])
 	}
@@ -323,7 +323,7 @@ func TestInvalidBallotsAreNotCounted(t *testing.T) {
 	v.Named[person(3)] = poll.Ballot{Marks: []int{3}}
 	v.Named[person(4)] = poll.Ballot{Marks: []int{0, 1}}
 	r := poll.Tally(approvalPoll(t, poll.SetCommittee, poll.NamedLive), rollOf(5, 0), v)
-	if r.Cast != 3 || r.Refused != 3 || r.For != 2 || r.Silent != 2 {
+	if r.Cast != 3 || r.InvalidBallots != 3 || r.For != 2 || r.NotVoted != 2 {
 		t.Errorf("%+v", r)
 	}
 }
@@ -355,7 +355,7 @@ func TestManualTallyForEveryMethod(t *testing.T) {
 		return p
 	}
 	own := poll.Rule{Set: poll.SetOwn, Plurality: true}
-	graded := clean(poll.Poll{Method: poll.Grade, Mode: poll.Secret, Options: people, Grades: poll.ConfidenceGrades(), Rule: rule(t, poll.SetConfidence)})
+	graded := clean(poll.Poll{Method: poll.Grade, Mode: poll.Secret, Options: people, Grades: poll.ConfidenceGrades(), Rule: builtinRule(t, poll.SetConfidence)})
 	one := clean(poll.Poll{Method: poll.ChooseOne, Mode: poll.NamedLive, Options: people, Rule: own})
 	some := clean(poll.Poll{Method: poll.ChooseMany, Mode: poll.Secret, Options: people, MaxChoices: 2, Rule: own})
 	paper, hands := approvalPoll(t, poll.SetCommittee, poll.Secret), approvalPoll(t, poll.SetCommittee, poll.NamedAfterResult)
@@ -400,7 +400,7 @@ func TestManualTallyForEveryMethod(t *testing.T) {
 			continue
 		}
 		r := poll.Tally(c.p, rollOf(20, 2), poll.Votes{Manual: &c.f})
-		if r.Cast != 9 || r.Cast+r.Silent+r.Absent != r.Voters {
+		if r.Cast != 9 || r.Cast+r.NotVoted+r.Absent != r.Voters {
 			t.Errorf("%s: %+v", name, r)
 		}
 	}
@@ -438,13 +438,13 @@ func TestManualTally(t *testing.T) {
 			continue
 		}
 		r := poll.Tally(p, roll, poll.Votes{Manual: &c.f})
-		if r.Verdict != c.verdict || r.Reason != c.reason || r.Cast+r.Silent+r.Absent != r.Voters || !r.Equal(r) {
+		if r.Verdict != c.verdict || r.Reason != c.reason || r.Cast+r.NotVoted+r.Absent != r.Voters || !r.Equal(r) {
 			t.Errorf("%+v: %+v", c.f, r)
 		}
 	}
 }
 
-// Seven members, with a quorum of five.
+// The test committee has seven members and a quorum of five.
 func TestShortfall(t *testing.T) {
 	p := approvalPoll(t, poll.SetCommittee, poll.NamedLive)
 	for there, want := range map[int]string{7: "", 5: "", 4: "vote.result.no_quorum", 3: "vote.result.no_quorum"} {
@@ -471,17 +471,17 @@ func TestTallyCountsAbsentVoterAsPresent(t *testing.T) {
 	roll := rollOf(5, 0)
 	roll.Absent = roll.Members[2:]
 	for mode, votes := range map[poll.Mode]poll.Votes{
-		poll.Secret:    {Secret: []poll.Ballot{agree, agree, agree, agree}, Taken: 4},
+		poll.Secret:    {Secret: []poll.Ballot{agree, agree, agree, agree}, BallotsIssued: 4},
 		poll.NamedLive: {Named: map[poll.PersonID]poll.Ballot{roll.Members[0]: agree, roll.Members[1]: agree, roll.Members[2]: agree, roll.Members[3]: agree}},
 	} {
 		r := poll.Tally(approvalPoll(t, poll.SetCommittee, mode), roll, votes)
-		if r.Present != 4 || r.Absent != 1 || r.Silent != 0 || r.Verdict != poll.Passed {
+		if r.Present != 4 || r.Absent != 1 || r.NotVoted != 0 || r.Verdict != poll.Passed {
 			t.Errorf("%s: %+v", mode, r)
 		}
 	}
 	roll.Voters = append(slices.Clone(roll.Voters), "zz-guest") // the guest may be the one who arrived
 	roll.Absent = append(slices.Clone(roll.Absent), "zz-guest")
-	if r := poll.Tally(approvalPoll(t, poll.SetCommittee, poll.Secret), roll, poll.Votes{Secret: []poll.Ballot{agree, agree, agree}, Taken: 3}); r.Present != 2 {
+	if r := poll.Tally(approvalPoll(t, poll.SetCommittee, poll.Secret), roll, poll.Votes{Secret: []poll.Ballot{agree, agree, agree}, BallotsIssued: 3}); r.Present != 2 {
 		t.Errorf("%+v", r)
 	}
 }

@@ -17,17 +17,17 @@ func Literal(text string) Phrase { return phrase("", text) }
 // Empty reports whether the phrase has no content.
 func (p Phrase) Empty() bool { return p.Key == "" && len(p.Args) == 0 }
 
-// Render returns the phrase as text, using t to translate each key with its arguments.
-func (p Phrase) Render(t func(key string, values ...any) string) string {
+// Render returns the phrase as text, calling translate for each key with its arguments.
+func (p Phrase) Render(translate func(key string, values ...any) string) string {
 	args := make([]any, len(p.Args))
 	for i, a := range p.Args {
 		args[i] = a
 		if inner, ok := a.(Phrase); ok {
-			args[i] = inner.Render(t)
+			args[i] = inner.Render(translate)
 		}
 	}
 	if p.Key != "" {
-		return t(p.Key, args...)
+		return translate(p.Key, args...)
 	}
 	parts := make([]string, 0, len(args))
 	for _, a := range args {
@@ -141,7 +141,7 @@ func (r Result) undecidedSentence(p Poll) Phrase {
 	case NoQuorum:
 		return phrase("vote.result.no_quorum", r.Present, r.Members, r.Quorum)
 	case TooManyBallots:
-		return phrase("vote.result.too_many_ballots", r.Cast+r.Refused)
+		return phrase("vote.result.too_many_ballots", r.Cast+r.InvalidBallots)
 	case TiedForLastSeat:
 		return phrase("vote.result.equal_last", r.listOptions(p, func(o Outcome) bool { return o.Tied }))
 	}
@@ -153,7 +153,7 @@ func (r Result) approvalSentence(p Poll) Phrase {
 	switch {
 	case r.Verdict == NonBinding:
 		return phrase("vote.result.noted", r.For, p.inlineForLabel(), r.Against, r.Cast)
-	case !r.Proposal && (r.Reason == ChairmanFor || r.Reason == ChairmanAgainst):
+	case !r.NeedsConfirmation && (r.Reason == ChairmanFor || r.Reason == ChairmanAgainst):
 		return phrase("vote.result."+string(r.Reason)+"_confirmed", r.For, r.Against)
 	case r.Reason == ChairmanFor, r.Reason == ChairmanAgainst, r.Reason == Tied && (r.Verdict == Undecided || share.Empty()):
 		return phrase("vote.result."+string(r.Reason), r.For, r.Against)
@@ -183,10 +183,10 @@ func (r Result) electionSentence(p Poll) Phrase {
 }
 
 // listOptions lists the selected options with their counts.
-func (r Result) listOptions(p Poll, which func(Outcome) bool) Phrase {
+func (r Result) listOptions(p Poll, include func(Outcome) bool) Phrase {
 	out := Phrase{}
 	for i, o := range r.Options {
-		if i < len(p.Options) && which(o) {
+		if i < len(p.Options) && include(o) {
 			out.Args = append(out.Args, phrase("vote.result.got", p.Options[i].Phrase(), o.Count))
 		}
 	}

@@ -51,7 +51,7 @@ func TestApprovalWording(t *testing.T) {
 	} {
 		// All numbers differ, so that swapped arguments are noticed.
 		r := poll.Result{Rule: c.rule, Verdict: c.verdict, Reason: c.reason,
-			For: 7, Against: 5, Cast: 15, Refused: 2, Members: 20, Present: 16, Base: 19, Needed: 10, Quorum: 13}
+			For: 7, Against: 5, Cast: 15, InvalidBallots: 2, Members: 20, Present: 16, Base: 19, Needed: 10, Quorum: 13}
 		wantPhrase(t, r.Sentence(p), "result."+c.want)
 		wantPhrase(t, r.Headline(p), "head."+string(c.verdict))
 	}

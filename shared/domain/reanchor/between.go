@@ -19,23 +19,23 @@ const (
 	minRunLetters = 30
 	// marginRows is the number of rows at the top and bottom of a page that may be headers or footers.
 	marginRows = 2
-	// tolerance is the largest difference, in points, at which two offsets or sizes count as equal.
-	tolerance = 0.6
+	// tolerancePoints is the largest difference, in points, at which two offsets or sizes count as equal.
+	tolerancePoints = 0.6
 )
 
-// Between maps the pages old to the pages now.
+// Between returns the Map from the pages of an old document version to the pages of a new one.
 //
 // It first matches the pages and lines that are unique in both, then extends each match to equal neighbouring lines,
 // across page breaks (Heckel, "A technique for isolating differences between files", 1978). Headers, footers and page
 // numbers are skipped, since they stay with the page and not with the text. Whole pages may have been reordered.
-func Between(old, now []Page) Map {
-	a, b := newDocument(old), newDocument(now)
-	to := match(a, b)
+func Between(oldPages, newPages []Page) Map {
+	a, b := newDocument(oldPages), newDocument(newPages)
+	to := matchLines(a, b)
 	dropWeakMatches(a, b, to)
-	out := Map{Pages: make([]int, len(old)), Areas: []Area{}}
-	for p := range old {
+	out := Map{Pages: make([]int, len(oldPages)), Areas: []Area{}}
+	for p := range oldPages {
 		out.Pages[p] = majorityPage(a, b, to, p)
-		out.Areas = append(out.Areas, areas(a, b, to, p)...)
+		out.Areas = append(out.Areas, matchedAreas(a, b, to, p)...)
 	}
 	return out
 }
@@ -46,16 +46,16 @@ type document struct {
 	lines     []line
 	pageStart []int // index of each page's first line, plus a sentinel
 	rows      [][]row
-	flow      []int // the lines that are not headers or footers
+	bodyLines []int // the lines that are not headers or footers
 }
 
 type line struct {
 	Line
-	page    int // 0-based
-	key     string
-	letters int
-	row     int
-	flow    int // index in the flow, or -1 for a header or footer
+	page        int // 0-based
+	matchKey    string
+	letterCount int
+	rowIndex    int
+	bodyIndex   int // index in document.bodyLines, or -1 for a header or footer
 }
 
 func newDocument(pages []Page) document {
@@ -65,13 +65,13 @@ func newDocument(pages []Page) document {
 		if len(p.Lines) == 0 { // treat the whole page as one line, identified by its image hash
 			l := line{Line: Line{"\x00" + p.ImageHash, ink.Box{MaxX: p.Width, MaxY: p.Height}}, page: n}
 			if p.ImageHash != "" {
-				l.key, l.letters = l.Text, minRunLetters
+				l.matchKey, l.letterCount = l.Text, minRunLetters
 			}
 			r.lines = append(r.lines, l)
 		}
 		for _, of := range p.Lines {
-			l := line{Line: of, page: n, key: of.Text}
-			_, l.letters = maskNumbers(of.Text)
+			l := line{Line: of, page: n, matchKey: of.Text}
+			_, l.letterCount = maskNumbers(of.Text)
 			r.lines = append(r.lines, l)
 		}
 		r.rows = append(r.rows, groupRows(r.lines[r.pageStart[n]:], r.pageStart[n]))
@@ -80,10 +80,10 @@ func newDocument(pages []Page) document {
 	titles := r.headersAndFooters()
 	for i := range r.lines {
 		if l := &r.lines[i]; titles[i] {
-			l.key, l.flow = "", -1
+			l.matchKey, l.bodyIndex = "", -1
 		} else {
-			l.flow = len(r.flow)
-			r.flow = append(r.flow, i)
+			l.bodyIndex = len(r.bodyLines)
+			r.bodyLines = append(r.bodyLines, i)
 		}
 	}
 	return r
@@ -160,53 +160,53 @@ func maskNumbers(s string) (key string, letters int) {
 	return out.String(), letters
 }
 
-// match returns, for each line of a, the index of its match in b, or -1.
-func match(a, b document) []int {
-	to, taken := make([]int, len(a.lines)), make([]bool, len(b.lines))
+// matchLines returns, for each line of oldDoc, the index of the matching line in newDoc, or -1.
+func matchLines(oldDoc, newDoc document) []int {
+	to, taken := make([]int, len(oldDoc.lines)), make([]bool, len(newDoc.lines))
 	for i := range to {
 		to[i] = -1
 	}
 	pair := func(i, j int) {
-		if i >= 0 && j >= 0 && i < len(to) && j < len(taken) && to[i] < 0 && !taken[j] && alike(a.lines[i], b.lines[j]) {
+		if i >= 0 && j >= 0 && i < len(to) && j < len(taken) && to[i] < 0 && !taken[j] && sameTextAndSize(oldDoc.lines[i], newDoc.lines[j]) {
 			to[i], taken[j] = j, true
 		}
 	}
-	matchUnique(len(a.pages), len(b.pages), a.pageText, b.pageText, func(p, q int) {
-		for i := range a.pageStart[p+1] - a.pageStart[p] {
-			pair(a.pageStart[p]+i, b.pageStart[q]+i)
+	matchUnique(len(oldDoc.pages), len(newDoc.pages), oldDoc.pageText, newDoc.pageText, func(p, q int) {
+		for i := range oldDoc.pageStart[p+1] - oldDoc.pageStart[p] {
+			pair(oldDoc.pageStart[p]+i, newDoc.pageStart[q]+i)
 		}
 	})
-	matchUnique(len(a.lines), len(b.lines), a.key, b.key, pair)
-	pair(a.after(-1, 1), b.after(-1, 1))
-	pair(a.after(len(a.flow), -1), b.after(len(b.flow), -1))
+	matchUnique(len(oldDoc.lines), len(newDoc.lines), oldDoc.matchKey, newDoc.matchKey, pair)
+	pair(oldDoc.bodyLineAt(-1, 1), newDoc.bodyLineAt(-1, 1))
+	pair(oldDoc.bodyLineAt(len(oldDoc.bodyLines), -1), newDoc.bodyLineAt(len(newDoc.bodyLines), -1))
 	follow := func(i, by int) {
-		if to[i] >= 0 && b.lines[to[i]].flow >= 0 {
-			pair(a.after(a.lines[i].flow, by), b.after(b.lines[to[i]].flow, by))
+		if to[i] >= 0 && newDoc.lines[to[i]].bodyIndex >= 0 {
+			pair(oldDoc.bodyLineAt(oldDoc.lines[i].bodyIndex, by), newDoc.bodyLineAt(newDoc.lines[to[i]].bodyIndex, by))
 		}
 	}
-	for _, i := range a.flow {
+	for _, i := range oldDoc.bodyLines {
 		follow(i, 1)
 	}
-	for _, i := range slices.Backward(a.flow) {
+	for _, i := range slices.Backward(oldDoc.bodyLines) {
 		follow(i, -1)
 	}
 	return to
 }
 
-// after returns the line at the given offset in the flow, or -1.
-func (r document) after(flow, by int) int {
-	if flow += by; flow < 0 || flow >= len(r.flow) {
+// bodyLineAt returns the index of the body line (not a header or footer) that is offset lines after bodyIndex, or -1.
+func (r document) bodyLineAt(bodyIndex, offset int) int {
+	if bodyIndex += offset; bodyIndex < 0 || bodyIndex >= len(r.bodyLines) {
 		return -1
 	}
-	return r.flow[flow]
+	return r.bodyLines[bodyIndex]
 }
 
-// key returns the text by which a line is matched, or "" if it is too short.
-func (r document) key(line int) string {
-	if r.lines[line].letters < minAnchorLetters {
+// matchKey returns the text by which a line is matched, or "" if it is too short.
+func (r document) matchKey(line int) string {
+	if r.lines[line].letterCount < minAnchorLetters {
 		return ""
 	}
-	return r.lines[line].key
+	return r.lines[line].matchKey
 }
 
 // pageText returns the whole text of a page.
@@ -218,74 +218,74 @@ func (r document) pageText(page int) string {
 	return all.String()
 }
 
-// matchUnique calls found for each pair whose key occurs exactly once in both lists.
-func matchUnique(a, b int, keyA, keyB func(int) string, found func(i, j int)) {
+// matchUnique calls onMatch for each pair whose key occurs exactly once in both lists.
+func matchUnique(countA, countB int, keyA, keyB func(int) string, onMatch func(i, j int)) {
 	type times struct{ a, b, at int }
 	seen := map[string]times{}
-	for i := range a {
+	for i := range countA {
 		t := seen[keyA(i)]
 		t.a++
 		seen[keyA(i)] = t
 	}
-	for j := range b {
+	for j := range countB {
 		t := seen[keyB(j)]
 		t.b, t.at = t.b+1, j
 		seen[keyB(j)] = t
 	}
-	for i := range a {
+	for i := range countA {
 		if t := seen[keyA(i)]; t.a == 1 && t.b == 1 && keyA(i) != "" {
-			found(i, t.at)
+			onMatch(i, t.at)
 		}
 	}
 }
 
-// alike reports whether two lines have the same text and size.
-func alike(a, b line) bool {
-	return a.Text == b.Text && math.Abs(a.Box.MaxX-a.Box.MinX-b.Box.MaxX+b.Box.MinX) < tolerance && math.Abs(a.Box.MaxY-a.Box.MinY-b.Box.MaxY+b.Box.MinY) < tolerance
+// sameTextAndSize reports whether two lines have the same text and size.
+func sameTextAndSize(a, b line) bool {
+	return a.Text == b.Text && math.Abs(a.Box.MaxX-a.Box.MinX-b.Box.MaxX+b.Box.MinX) < tolerancePoints && math.Abs(a.Box.MaxY-a.Box.MinY-b.Box.MaxY+b.Box.MinY) < tolerancePoints
 }
 
 // dropWeakMatches removes short, isolated matches, unless a longer run links the same two pages.
-func dropWeakMatches(a, b document, to []int) {
+func dropWeakMatches(oldDoc, newDoc document, matches []int) {
 	type way struct{ from, to int }
 	sure := map[way]bool{}
 	var weak [][]int
-	for f := 0; f < len(a.flow); {
-		i := a.flow[f]
-		if to[i] < 0 {
+	for f := 0; f < len(oldDoc.bodyLines); {
+		i := oldDoc.bodyLines[f]
+		if matches[i] < 0 {
 			f++
 			continue
 		}
-		end, letters := f+1, a.lines[i].letters
-		for end < len(a.flow) && to[a.flow[end]] >= 0 && b.after(b.lines[to[a.flow[end-1]]].flow, 1) == to[a.flow[end]] {
-			letters += a.lines[a.flow[end]].letters
+		end, letters := f+1, oldDoc.lines[i].letterCount
+		for end < len(oldDoc.bodyLines) && matches[oldDoc.bodyLines[end]] >= 0 && newDoc.bodyLineAt(newDoc.lines[matches[oldDoc.bodyLines[end-1]]].bodyIndex, 1) == matches[oldDoc.bodyLines[end]] {
+			letters += oldDoc.lines[oldDoc.bodyLines[end]].letterCount
 			end++
 		}
 		if letters < minRunLetters {
-			weak = append(weak, a.flow[f:end])
+			weak = append(weak, oldDoc.bodyLines[f:end])
 		} else {
-			for _, k := range a.flow[f:end] {
-				sure[way{a.lines[k].page, b.lines[to[k]].page}] = true
+			for _, k := range oldDoc.bodyLines[f:end] {
+				sure[way{oldDoc.lines[k].page, newDoc.lines[matches[k]].page}] = true
 			}
 		}
 		f = end
 	}
 	for _, run := range weak {
 		for _, k := range run {
-			if !sure[way{a.lines[k].page, b.lines[to[k]].page}] {
-				to[k] = -1
+			if !sure[way{oldDoc.lines[k].page, newDoc.lines[matches[k]].page}] {
+				matches[k] = -1
 			}
 		}
 	}
 }
 
-// majorityPage returns the 1-based page of b that has more than half of the page's letters, or 0.
-func majorityPage(a, b document, to []int, page int) int {
+// majorityPage returns the 1-based page of newDoc that has more than half of the page's letters, or 0.
+func majorityPage(oldDoc, newDoc document, matches []int, page int) int {
 	all, went := 0, map[int]int{}
-	for i := a.pageStart[page]; i < a.pageStart[page+1]; i++ {
-		n := a.lines[i].letters + 1
+	for i := oldDoc.pageStart[page]; i < oldDoc.pageStart[page+1]; i++ {
+		n := oldDoc.lines[i].letterCount + 1
 		all += n
-		if to[i] >= 0 {
-			went[b.lines[to[i]].page] += n
+		if matches[i] >= 0 {
+			went[newDoc.lines[matches[i]].page] += n
 		}
 	}
 	for p, n := range went {
@@ -302,8 +302,8 @@ type row struct {
 	top, bottom float64
 }
 
-// groupRows groups a page's lines into rows, top to bottom. from is the index of the first line.
-func groupRows(lines []line, from int) []row {
+// groupRows groups a page's lines into rows, top to bottom. firstLine is the index of the page's first line.
+func groupRows(lines []line, firstLine int) []row {
 	order := make([]int, len(lines))
 	for i := range order {
 		order[i] = i
@@ -315,13 +315,13 @@ func groupRows(lines []line, from int) []row {
 		if n := len(out); n > 0 {
 			last := &out[n-1]
 			if shared := min(last.bottom, box.MaxY) - box.MinY; shared > 0.3*min(last.bottom-last.top, box.MaxY-box.MinY) {
-				last.lines, last.bottom = append(last.lines, from+i), max(last.bottom, box.MaxY)
-				lines[i].row = n - 1
+				last.lines, last.bottom = append(last.lines, firstLine+i), max(last.bottom, box.MaxY)
+				lines[i].rowIndex = n - 1
 				continue
 			}
 		}
-		lines[i].row = len(out)
-		out = append(out, row{[]int{from + i}, box.MinY, box.MaxY})
+		lines[i].rowIndex = len(out)
+		out = append(out, row{[]int{firstLine + i}, box.MinY, box.MaxY})
 	}
 	return out
 }
@@ -332,73 +332,73 @@ type displacement struct {
 	x, y float64
 }
 
-func (m displacement) approxEqual(o displacement) bool {
-	return m.page == o.page && math.Abs(m.x-o.x) < tolerance && math.Abs(m.y-o.y) < tolerance
+func (shift displacement) approxEqual(o displacement) bool {
+	return shift.page == o.page && math.Abs(shift.x-o.x) < tolerancePoints && math.Abs(shift.y-o.y) < tolerancePoints
 }
 
 func displacementOf(a, b line) displacement {
 	return displacement{b.page, b.Box.MinX - a.Box.MinX, b.Box.MinY - a.Box.MinY}
 }
 
-// areas returns the matched parts of a page: a full-width band for each run of unchanged rows, and single lines of the
-// other rows.
-func areas(a, b document, to []int, page int) (out []Area) {
-	all := a.rows[page]
+// matchedAreas returns the matched parts of a page: a full-width band for each run of unchanged rows, and single lines
+// of the other rows.
+func matchedAreas(oldDoc, newDoc document, matches []int, page int) (out []Area) {
+	all := oldDoc.rows[page]
 	for r := 0; r < len(all); {
-		m, at, whole := rowMovedIntact(a, b, to, all[r])
+		m, at, whole := rowMovedIntact(oldDoc, newDoc, matches, all[r])
 		if !whole {
-			out = append(out, lineAreas(a, b, to, all[r])...)
+			out = append(out, lineAreas(oldDoc, newDoc, matches, all[r])...)
 			r++
 			continue
 		}
 		end := r + 1
 		for end < len(all) {
-			next, there, ok := rowMovedIntact(a, b, to, all[end])
+			next, there, ok := rowMovedIntact(oldDoc, newDoc, matches, all[end])
 			if !ok || !next.approxEqual(m) || there != at+end-r {
 				break
 			}
 			end++
 		}
-		out = append(out, band(a, b, page, [2]int{r, end}, m, at))
+		out = append(out, rowRunArea(oldDoc, newDoc, page, [2]int{r, end}, m, at))
 		r = end
 	}
 	return out
 }
 
 // rowMovedIntact reports whether the row appears unchanged as a row of the other version.
-func rowMovedIntact(a, b document, to []int, r row) (m displacement, at int, ok bool) {
+func rowMovedIntact(oldDoc, newDoc document, matches []int, r row) (shift displacement, targetRow int, ok bool) {
 	for n, i := range r.lines {
-		if to[i] < 0 {
-			return m, 0, false
+		if matches[i] < 0 {
+			return shift, 0, false
 		}
-		l := b.lines[to[i]]
-		if went := displacementOf(a.lines[i], l); n == 0 {
-			m, at = went, l.row
-		} else if !went.approxEqual(m) || l.row != at {
-			return m, 0, false
+		l := newDoc.lines[matches[i]]
+		if went := displacementOf(oldDoc.lines[i], l); n == 0 {
+			shift, targetRow = went, l.rowIndex
+		} else if !went.approxEqual(shift) || l.rowIndex != targetRow {
+			return shift, 0, false
 		}
 	}
-	return m, at, len(b.rows[m.page][at].lines) == len(r.lines)
+	return shift, targetRow, len(newDoc.rows[shift.page][targetRow].lines) == len(r.lines)
 }
 
 // lineAreas returns one area for each matched line of a row.
-func lineAreas(a, b document, to []int, r row) (out []Area) {
+func lineAreas(oldDoc, newDoc document, matches []int, r row) (out []Area) {
 	for _, i := range r.lines {
-		if to[i] >= 0 {
-			l := a.lines[i]
-			out = append(out, newArea(l.page, l.Box, displacementOf(l, b.lines[to[i]])))
+		if matches[i] >= 0 {
+			l := oldDoc.lines[i]
+			out = append(out, newArea(l.page, l.Box, displacementOf(l, newDoc.lines[matches[i]])))
 		}
 	}
 	return out
 }
 
-// band returns the area of a run of rows, extended halfway into the gaps above and below, or to the page's edge.
-func band(a, b document, page int, r [2]int, m displacement, at int) Area {
-	old, now := a.rows[page], b.rows[m.page]
-	first, last := old[r[0]], old[r[1]-1]
-	top := first.top - min(gapAbove(old, r[0]), gapAbove(now, at))
-	bottom := last.bottom + min(gapBelow(old, r[1]-1, a.pages[page]), gapBelow(now, at+r[1]-r[0]-1, b.pages[m.page]))
-	return newArea(page, ink.Box{MinX: -ink.EdgeMargin, MinY: top, MaxX: a.pages[page].Width + ink.EdgeMargin, MaxY: bottom}, m)
+// rowRunArea returns the area of a run of rows, extended halfway into the gaps above and below, or to the page's edge.
+func rowRunArea(oldDoc, newDoc document, page int, rowRange [2]int, shift displacement, targetRow int) Area {
+	old, now := oldDoc.rows[page], newDoc.rows[shift.page]
+	first, last := old[rowRange[0]], old[rowRange[1]-1]
+	top := first.top - min(gapAbove(old, rowRange[0]), gapAbove(now, targetRow))
+	bottom := last.bottom + min(gapBelow(old, rowRange[1]-1, oldDoc.pages[page]), gapBelow(now, targetRow+rowRange[1]-rowRange[0]-1, newDoc.pages[shift.page]))
+	return newArea(page, ink.Box{MinX: -ink.EdgeMargin, MinY: top, MaxX: oldDoc.pages[page].Width + ink.EdgeMargin, MaxY: bottom}, shift)
 }
 
 func gapAbove(rows []row, r int) float64 {
@@ -416,13 +416,13 @@ func gapBelow(rows []row, r int, p Page) float64 {
 }
 
 // newArea creates an Area with values rounded for the wire. Tiny offsets become 0.
-func newArea(page int, box ink.Box, m displacement) Area {
+func newArea(page int, box ink.Box, shift displacement) Area {
 	still := func(v float64) float64 {
-		if math.Abs(v) < tolerance/2 {
+		if math.Abs(v) < tolerancePoints/2 {
 			return 0
 		}
 		return roundToHundredths(v)
 	}
 	return Area{Page: page + 1, Box: [4]float64{roundToHundredths(box.MinX), roundToHundredths(box.MinY), roundToHundredths(box.MaxX), roundToHundredths(box.MaxY)},
-		To: m.page + 1, X: still(m.x), Y: still(m.y)}
+		TargetPage: shift.page + 1, OffsetX: still(shift.x), OffsetY: still(shift.y)}
 }

@@ -13,12 +13,12 @@ import (
 
 const (
 	width, height = 595, 842
-	perPage       = 30
+	linesPerPage  = 30
 )
 
 // paginate lays out lines on pages, each with a header that has the page number.
 func paginate(lines []string) (pages []reanchor.Page) {
-	for part := range slices.Chunk(lines, perPage) {
+	for part := range slices.Chunk(lines, linesPerPage) {
 		p := reanchor.Page{Width: width, Height: height, Lines: []reanchor.Line{lineAt(fmt.Sprintf("Báo cáo kinh tế - xã hội, trang %d", len(pages)+1), 0)}}
 		for i, l := range part {
 			p.Lines = append(p.Lines, lineAt(l, i+1))
@@ -33,8 +33,8 @@ func lineAt(text string, n int) reanchor.Line {
 	return reanchor.Line{Text: text, Box: ink.Box{MinX: 72, MinY: top, MaxX: 400, MaxY: top + 14}}
 }
 
-// highlight returns a highlight over a line.
-func highlight(t interface{ Fatal(...any) }, page int, l reanchor.Line) ink.Stroke {
+// highlightStroke returns a highlight over a line.
+func highlightStroke(t interface{ Fatal(...any) }, page int, l reanchor.Line) ink.Stroke {
 	points, err := ink.Pack([]ink.Point{{X: l.Box.MinX, Y: l.Box.MinY}, {X: l.Box.MaxX, Y: l.Box.MaxY}}, false)
 	if err != nil {
 		t.Fatal(err)
@@ -64,8 +64,8 @@ func genLine(t *rapid.T) string {
 	return s
 }
 
-// edited randomly changes, deletes, inserts and moves lines.
-func edited(t *rapid.T, lines []string) []string {
+// randomlyEdit randomly changes, deletes, inserts and moves lines.
+func randomlyEdit(t *rapid.T, lines []string) []string {
 	out := slices.Clone(lines)
 	for range rapid.IntRange(0, 12).Draw(t, "edits") {
 		at := rapid.IntRange(0, len(out)).Draw(t, "at")
@@ -89,11 +89,11 @@ func edited(t *rapid.T, lines []string) []string {
 func TestHighlightNeverMovesToOtherText(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		lines := rapid.SliceOfN(rapid.Custom(genLine), 1, 150).Draw(t, "lines")
-		old, now := paginate(lines), paginate(edited(t, lines))
+		old, now := paginate(lines), paginate(randomlyEdit(t, lines))
 		m := reanchor.Between(old, now)
 		for p, page := range old {
 			for _, l := range page.Lines {
-				s, ok := m.Stroke(highlight(t, p+1, l), 2)
+				s, ok := m.Stroke(highlightStroke(t, p+1, l), 2)
 				if !ok {
 					continue
 				}
@@ -124,7 +124,7 @@ func TestUniqueLinesAreAlwaysMatched(t *testing.T) {
 		m := reanchor.Between(old, now)
 		for p, page := range old {
 			for _, l := range page.Lines[1:] {
-				if _, ok := m.Stroke(highlight(t, p+1, l), 2); !ok {
+				if _, ok := m.Stroke(highlightStroke(t, p+1, l), 2); !ok {
 					t.Fatalf("%q of page %d is not found", l.Text, p+1)
 				}
 			}
@@ -132,7 +132,7 @@ func TestUniqueLinesAreAlwaysMatched(t *testing.T) {
 	})
 }
 
-func pen(t *testing.T, page int, points ...ink.Point) ink.Stroke {
+func penStroke(t *testing.T, page int, points ...ink.Point) ink.Stroke {
 	t.Helper()
 	packed, err := ink.Pack(points, false)
 	if err != nil {
@@ -148,7 +148,7 @@ func TestInsertedCoverPage(t *testing.T) {
 	if fmt.Sprint(m.Pages) != "[2 3 4]" || len(m.Areas) != 3 {
 		t.Errorf("pages %v in %d areas", m.Pages, len(m.Areas))
 	}
-	for _, s := range []ink.Stroke{pen(t, 2, ink.Point{X: 5, Y: 5}, ink.Point{X: 580, Y: 830}), pen(t, 1, ink.Point{X: -20, Y: 860})} {
+	for _, s := range []ink.Stroke{penStroke(t, 2, ink.Point{X: 5, Y: 5}, ink.Point{X: 580, Y: 830}), penStroke(t, 1, ink.Point{X: -20, Y: 860})} {
 		got, ok := m.Stroke(s, 2)
 		if want := s.Page + 1; !ok || got.Page != want || got.Ink != s.Ink {
 			t.Errorf("%v is on page %d (%v)", s, got.Page, ok)
@@ -159,8 +159,8 @@ func TestInsertedCoverPage(t *testing.T) {
 	}
 }
 
-// Only the annotations on the changed line are left behind.
-func TestAChangedLine(t *testing.T) {
+// Annotations on a changed line stay with the old version; all others move to the new version.
+func TestAnnotationsOnChangedLineAreNotMapped(t *testing.T) {
 	lines := uniqueLines(20)
 	old := paginate(lines)
 	lines[7] = "Nội dung mới"
@@ -170,10 +170,10 @@ func TestAChangedLine(t *testing.T) {
 		s    ink.Stroke
 		want bool
 	}{
-		"on it":               {pen(t, 1, ink.Point{X: 80, Y: middle(7)}, ink.Point{X: 200, Y: middle(7)}), false},
-		"before it":           {pen(t, 1, ink.Point{X: 80, Y: middle(6)}, ink.Point{X: 200, Y: middle(6)}), true},
-		"around the next one": {pen(t, 1, ink.Point{X: 80, Y: middle(8) - 11}, ink.Point{X: 200, Y: middle(8) + 11}), true},
-		"over all":            {pen(t, 1, ink.Point{X: 40, Y: middle(1)}, ink.Point{X: 40, Y: middle(18)}), false},
+		"on it":               {penStroke(t, 1, ink.Point{X: 80, Y: middle(7)}, ink.Point{X: 200, Y: middle(7)}), false},
+		"before it":           {penStroke(t, 1, ink.Point{X: 80, Y: middle(6)}, ink.Point{X: 200, Y: middle(6)}), true},
+		"around the next one": {penStroke(t, 1, ink.Point{X: 80, Y: middle(8) - 11}, ink.Point{X: 200, Y: middle(8) + 11}), true},
+		"over all":            {penStroke(t, 1, ink.Point{X: 40, Y: middle(1)}, ink.Point{X: 40, Y: middle(18)}), false},
 	} {
 		if _, ok := m.Stroke(c.s, 2); ok != c.want {
 			t.Errorf("%s: carried over: %v", what, ok)
@@ -185,15 +185,15 @@ func TestAChangedLine(t *testing.T) {
 }
 
 // A changed number in a table is not mapped with its row.
-func TestAChangedFigureInARow(t *testing.T) {
+func TestChangedTableCellIsNotMapped(t *testing.T) {
 	table := func(figure string) []reanchor.Page {
 		p := paginate(uniqueLines(12))
 		p[0].Lines = append(p[0].Lines, reanchor.Line{Text: figure, Box: ink.Box{MinX: 420, MinY: 160, MaxX: 460, MaxY: 174}})
 		return p
 	}
 	m := reanchor.Between(table("107,2"), table("108,4"))
-	row := pen(t, 1, ink.Point{X: 80, Y: 167}, ink.Point{X: 110, Y: 167})
-	figure := pen(t, 1, ink.Point{X: 422, Y: 167}, ink.Point{X: 458, Y: 167})
+	row := penStroke(t, 1, ink.Point{X: 80, Y: 167}, ink.Point{X: 110, Y: 167})
+	figure := penStroke(t, 1, ink.Point{X: 422, Y: 167}, ink.Point{X: 458, Y: 167})
 	if _, ok := m.Stroke(row, 2); !ok {
 		t.Error("what is said in the row is the same")
 	}
@@ -204,23 +204,23 @@ func TestAChangedFigureInARow(t *testing.T) {
 
 // After a page is inserted, neither a header nor a short line shared with the new page causes a false match.
 func TestHeadersAndShortLines(t *testing.T) {
-	lines := uniqueLines(3 * perPage)
-	lines[perPage] = "Nơi nhận như trên"
-	moved := append(uniqueLines(3*perPage + 5)[3*perPage:], make([]string, perPage-5)...)
-	for i := 5; i < perPage; i++ {
+	lines := uniqueLines(3 * linesPerPage)
+	lines[linesPerPage] = "Nơi nhận như trên"
+	moved := append(uniqueLines(3*linesPerPage + 5)[3*linesPerPage:], make([]string, linesPerPage-5)...)
+	for i := 5; i < linesPerPage; i++ {
 		moved[i] = fmt.Sprintf("Phần %d", i)
 	}
-	moved[7] = lines[perPage]
-	lines[perPage], lines[perPage+1] = "Nơi nhận như trên", "Câu này có trong bản cũ mà thôi"
+	moved[7] = lines[linesPerPage]
+	lines[linesPerPage], lines[linesPerPage+1] = "Nơi nhận như trên", "Câu này có trong bản cũ mà thôi"
 	old := paginate(lines)
 	later := slices.Clone(lines)
-	later[perPage], later[perPage+1] = "Câu này chỉ có trong bản mới", "Và câu này cũng vậy, không đâu khác"
+	later[linesPerPage], later[linesPerPage+1] = "Câu này chỉ có trong bản mới", "Và câu này cũng vậy, không đâu khác"
 	m := reanchor.Between(old, paginate(append(moved, later...)))
 	if fmt.Sprint(m.Pages) != "[2 3 4]" {
 		t.Errorf("pages %v", m.Pages)
 	}
 	for _, l := range old[1].Lines[:2] {
-		if s, ok := m.Stroke(highlight(t, 2, l), 2); ok {
+		if s, ok := m.Stroke(highlightStroke(t, 2, l), 2); ok {
 			t.Errorf("what was written on %q of page 2 is on page %d", l.Text, s.Page)
 		}
 	}
@@ -229,11 +229,11 @@ func TestHeadersAndShortLines(t *testing.T) {
 // Pages that differ only in their numbers are matched whole, and from both ends.
 func TestPagesDifferingOnlyInNumbers(t *testing.T) {
 	var lines []string
-	for i := range 4 * perPage {
+	for i := range 4 * linesPerPage {
 		lines = append(lines, fmt.Sprintf("Thu ngân sách của đơn vị số %d", i))
 	}
 	later := slices.Clone(lines)
-	later[perPage+3] = "Thu ngân sách của đơn vị số 999"
+	later[linesPerPage+3] = "Thu ngân sách của đơn vị số 999"
 	old, now := paginate(lines), paginate(later)
 	m := reanchor.Between(old, append([]reanchor.Page{{Width: width, Height: height, ImageHash: "cover"}}, now...))
 	if fmt.Sprint(m.Pages) != "[2 3 4 5]" || len(m.Areas) != 5 {
@@ -244,7 +244,7 @@ func TestPagesDifferingOnlyInNumbers(t *testing.T) {
 // Rows that differ only in their numbers are matched individually after an insertion, even across page breaks.
 func TestRowsDifferingOnlyInNumbers(t *testing.T) {
 	var lines []string
-	for i := range 4 * perPage {
+	for i := range 4 * linesPerPage {
 		lines = append(lines, fmt.Sprintf("Thu ngân sách của đơn vị số %d", i))
 	}
 	old := paginate(lines)
@@ -252,7 +252,7 @@ func TestRowsDifferingOnlyInNumbers(t *testing.T) {
 	lost := 0
 	for p, page := range old {
 		for _, l := range page.Lines[1:] {
-			if _, ok := m.Stroke(highlight(t, p+1, l), 2); !ok {
+			if _, ok := m.Stroke(highlightStroke(t, p+1, l), 2); !ok {
 				lost++
 			}
 		}
@@ -266,7 +266,7 @@ func TestRowsDifferingOnlyInNumbers(t *testing.T) {
 func TestNoteInFilledGapIsNotMapped(t *testing.T) {
 	old, now := paginate(uniqueLines(9)), paginate(uniqueLines(9))
 	old[0].Lines = slices.Delete(old[0].Lines, 4, 6)
-	note := pen(t, 1, ink.Point{X: 80, Y: 150}, ink.Point{X: 110, Y: 168})
+	note := penStroke(t, 1, ink.Point{X: 80, Y: 150}, ink.Point{X: 110, Y: 168})
 	if _, ok := reanchor.Between(old, old).Stroke(note, 2); !ok {
 		t.Error("it is the same room")
 	}
@@ -276,7 +276,7 @@ func TestNoteInFilledGapIsNotMapped(t *testing.T) {
 }
 
 // Scanned pages have no text and are matched by image hash.
-func TestScans(t *testing.T) {
+func TestScannedPagesMatchByImageHash(t *testing.T) {
 	scan := func(looks ...string) (out []reanchor.Page) {
 		for _, l := range looks {
 			out = append(out, reanchor.Page{Width: width, Height: height, ImageHash: l})
@@ -287,7 +287,7 @@ func TestScans(t *testing.T) {
 	if fmt.Sprint(m.Pages) != "[2 3 4 0 6]" {
 		t.Errorf("pages %v", m.Pages)
 	}
-	if s, ok := m.Stroke(pen(t, 2, ink.Point{X: 100, Y: 100}), 2); !ok || s.Page != 3 {
+	if s, ok := m.Stroke(penStroke(t, 2, ink.Point{X: 100, Y: 100}), 2); !ok || s.Page != 3 {
 		t.Errorf("on page %d (%v)", s.Page, ok)
 	}
 	if got := reanchor.Between(nil, scan("a")); len(got.Pages)+len(got.Areas) != 0 {
@@ -295,9 +295,9 @@ func TestScans(t *testing.T) {
 	}
 }
 
-func TestIdentity(t *testing.T) {
-	s := pen(t, 2, ink.Point{X: -30, Y: 100}, ink.Point{X: 600, Y: 850})
-	got, ok := reanchor.Identity(paginate(uniqueLines(2*perPage))).Stroke(s, 3)
+func TestIdentityMap(t *testing.T) {
+	s := penStroke(t, 2, ink.Point{X: -30, Y: 100}, ink.Point{X: 600, Y: 850})
+	got, ok := reanchor.Identity(paginate(uniqueLines(2*linesPerPage))).Stroke(s, 3)
 	if s.Version = 3; !ok || got != s {
 		t.Errorf("%+v, %v", got, ok)
 	}

@@ -37,12 +37,12 @@ type Map struct {
 
 // Area is a part of a page that appears unchanged in the other version.
 type Area struct {
-	Page int        `json:"page"` // 1-based
-	Box  [4]float64 `json:"box"`  // left, top, right, bottom
-	To   int        `json:"to"`   // page in the other version
-	// X and Y are the offset to the right and down.
-	X float64 `json:"x,omitempty"`
-	Y float64 `json:"y,omitempty"`
+	Page       int        `json:"page"` // 1-based
+	Box        [4]float64 `json:"box"`  // left, top, right, bottom
+	TargetPage int        `json:"to"`   // page in the other version
+	// OffsetX and Y are the offset to the right and down.
+	OffsetX float64 `json:"x,omitempty"`
+	OffsetY float64 `json:"y,omitempty"`
 }
 
 // MaxOverhang is how far, in points, a stroke may extend beyond its area. Hand-drawn marks rarely stay within a line's
@@ -77,13 +77,13 @@ func (m Map) Stroke(s ink.Stroke, version int) (moved ink.Stroke, ok bool) {
 	page, still := 0, true
 	place := func(box ink.Box, points []ink.Point) bool {
 		a, found := m.areaContaining(s.Page, box)
-		if !found || page != 0 && a.To != page {
+		if !found || page != 0 && a.TargetPage != page {
 			return false
 		}
-		page, still = a.To, still && a.X == 0 && a.Y == 0
+		page, still = a.TargetPage, still && a.OffsetX == 0 && a.OffsetY == 0
 		for i := range points {
-			points[i].X += a.X
-			points[i].Y += a.Y
+			points[i].X += a.OffsetX
+			points[i].Y += a.OffsetY
 		}
 		return true
 	}
@@ -137,7 +137,7 @@ func (m Map) areaContaining(page int, b ink.Box) (Area, bool) {
 func Identity(pages []Page) Map {
 	out := Map{Pages: make([]int, len(pages)), Areas: make([]Area, len(pages))}
 	for i, p := range pages {
-		out.Pages[i], out.Areas[i] = i+1, Area{Page: i + 1, Box: [4]float64{-ink.EdgeMargin, -ink.EdgeMargin, p.Width + ink.EdgeMargin, p.Height + ink.EdgeMargin}, To: i + 1}
+		out.Pages[i], out.Areas[i] = i+1, Area{Page: i + 1, Box: [4]float64{-ink.EdgeMargin, -ink.EdgeMargin, p.Width + ink.EdgeMargin, p.Height + ink.EdgeMargin}, TargetPage: i + 1}
 	}
 	return out
 }

@@ -18,8 +18,8 @@ func (r *Refusal) Error() string { return fmt.Sprintf("%s: %s", r.Code, r.What) 
 // Actor is the sender of a command.
 type Actor struct {
 	Person PersonID
-	// Owner is set for the server's own administration, such as the first start.
-	Owner bool
+	// IsOwner is set for the server's own administration, such as the first start.
+	IsOwner bool
 }
 
 // Command is a request to change the roster.
@@ -78,7 +78,7 @@ func (PersonRemoved) Kind() string { return "person.removed" }
 // Decide returns the events that a command results in, or a *Refusal. A command that is already satisfied yields no
 // events.
 func Decide(s State, a Actor, c Command) ([]Event, error) {
-	if !a.Owner && !s.People[a.Person].Admin {
+	if !a.IsOwner && !s.People[a.Person].Admin {
 		return nil, &Refusal{"not_allowed", "only the room's secretaries keep the roster"}
 	}
 	switch c := c.(type) {
@@ -156,7 +156,7 @@ func decideSetPerson(s State, c SetPerson) ([]Event, error) {
 		return nil, nil
 	}
 	if !exists {
-		if err := s.checkNew(p.ID, c.Returning); err != nil {
+		if err := s.checkNewPersonID(p.ID, c.Returning); err != nil {
 			return nil, err
 		}
 	}
@@ -166,8 +166,8 @@ func decideSetPerson(s State, c SetPerson) ([]Event, error) {
 	return []Event{PersonSet{p}}, nil
 }
 
-// checkNew checks that a person who is not on the roster may be added under an id.
-func (s State) checkNew(id PersonID, returning bool) error {
+// checkNewPersonID checks that a person who is not on the roster may be added under an id.
+func (s State) checkNewPersonID(id PersonID, returning bool) error {
 	switch {
 	case s.Removed[id] && !returning:
 		return &Refusal{"exists", "person.id"}

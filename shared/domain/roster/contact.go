@@ -46,14 +46,14 @@ func isValidEmail(s string) bool {
 	return strings.Contains(domain, ".")
 }
 
-// isDotAtom reports whether s consists of non-empty, dot-separated words of ASCII letters, digits and the given marks.
-func isDotAtom(s, marks string) bool {
+// isDotAtom reports whether s consists of non-empty, dot-separated words of ASCII letters, digits and allowedSymbols.
+func isDotAtom(s, allowedSymbols string) bool {
 	for word := range strings.SplitSeq(s, ".") {
 		if word == "" {
 			return false
 		}
 		for i := range len(word) {
-			if !isDigit(word[i]) && (word[i]|0x20 < 'a' || word[i]|0x20 > 'z') && strings.IndexByte(marks, word[i]) < 0 {
+			if !isDigit(word[i]) && (word[i]|0x20 < 'a' || word[i]|0x20 > 'z') && strings.IndexByte(allowedSymbols, word[i]) < 0 {
 				return false
 			}
 		}

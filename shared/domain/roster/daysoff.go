@@ -91,12 +91,12 @@ func normalizeDays(year int, field string, days []string) ([]string, error) {
 	return slices.Compact(slices.Sorted(slices.Values(days))), nil
 }
 
-func (s State) withDaysOff(year int, n workday.Schedule) State {
+func (s State) withDaysOff(year int, schedule workday.Schedule) State {
 	s.DaysOff = maps.Clone(s.DaysOff)
 	if s.DaysOff == nil {
 		s.DaysOff = workday.Calendar{}
 	}
-	s.DaysOff[year] = n
+	s.DaysOff[year] = schedule
 	return s
 }
 

@@ -9,12 +9,12 @@ import (
 	"phonghop/shared/domain/workday"
 )
 
-func notice(off, worked []string) workday.Schedule {
+func newSchedule(off, worked []string) workday.Schedule {
 	return workday.Schedule{Source: "Thông báo số 12/TB-BNV", Off: off, Worked: worked}
 }
 
 func TestSetDaysOffPerYear(t *testing.T) {
-	first := SetDaysOff{2028, notice([]string{"2028-01-26", "2028-01-25", "2028-01-26"}, []string{"2028-02-05"})}
+	first := SetDaysOff{2028, newSchedule([]string{"2028-01-26", "2028-01-25", "2028-01-26"}, []string{"2028-02-05"})}
 	s := mustApply(t, stateWithAdmin(), first)
 	if got := s.DaysOff[2028]; !slices.Equal(got.Off, []string{"2028-01-25", "2028-01-26"}) || got.Source != first.Notice.Source {
 		t.Errorf("%+v", got)
@@ -43,28 +43,28 @@ func TestSetDaysOffPerYear(t *testing.T) {
 
 func TestDaysOffLimits(t *testing.T) {
 	for want, c := range map[string]SetDaysOff{
-		"invalid year":                       {1999, notice(nil, nil)},
+		"invalid year":                       {1999, newSchedule(nil, nil)},
 		"invalid notice.source":              {2028, workday.Schedule{}},
-		`invalid notice.off "2028-02-30"`:    {2028, notice([]string{"2028-02-30"}, nil)},
-		`invalid notice.off "2027-12-31"`:    {2028, notice([]string{"2027-12-31"}, nil)},
-		"invalid notice.worked":              {2028, notice([]string{"2028-01-25"}, []string{"2028-01-25"})},
-		"too_many notice.worked":             {2028, notice(nil, make([]string, MaxDaysOff+1))},
-		`invalid notice.worked "25 tháng 1"`: {2028, notice(nil, []string{"25 tháng 1"})},
+		`invalid notice.off "2028-02-30"`:    {2028, newSchedule([]string{"2028-02-30"}, nil)},
+		`invalid notice.off "2027-12-31"`:    {2028, newSchedule([]string{"2027-12-31"}, nil)},
+		"invalid notice.worked":              {2028, newSchedule([]string{"2028-01-25"}, []string{"2028-01-25"})},
+		"too_many notice.worked":             {2028, newSchedule(nil, make([]string, MaxDaysOff+1))},
+		`invalid notice.worked "25 tháng 1"`: {2028, newSchedule(nil, []string{"25 tháng 1"})},
 	} {
 		if _, err := Decide(stateWithAdmin(), Actor{Person: "s"}, c); codeOf(err) != want {
 			t.Errorf("%v, want %s", err, want)
 		}
 	}
-	for _, c := range []Command{SetDaysOff{2028, notice(nil, nil)}, RemoveDaysOff{2028}} {
+	for _, c := range []Command{SetDaysOff{2028, newSchedule(nil, nil)}, RemoveDaysOff{2028}} {
 		if _, err := Decide(stateWithAdmin(), Actor{Person: "p"}, c); codeOf(err) == "" {
 			t.Errorf("%T by anybody", c)
 		}
 	}
 	s := stateWithAdmin()
 	for i := range MaxYears {
-		s = mustApply(t, s, SetDaysOff{2030 + i, notice(nil, nil)})
+		s = mustApply(t, s, SetDaysOff{2030 + i, newSchedule(nil, nil)})
 	}
-	if _, err := Decide(s, Actor{Person: "s"}, SetDaysOff{2029, notice(nil, nil)}); codeOf(err) != "too_many years" {
+	if _, err := Decide(s, Actor{Person: "s"}, SetDaysOff{2029, newSchedule(nil, nil)}); codeOf(err) != "too_many years" {
 		t.Errorf("one too many: %v", err)
 	}
 }

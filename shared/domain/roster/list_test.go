@@ -46,7 +46,7 @@ func decideAndApply(t rapid.TB, s roster.State, c roster.Command) (roster.State,
 	return s, len(events)
 }
 
-func TestListsOfARoom(t *testing.T) {
+func TestSetList(t *testing.T) {
 	s := stateWithClerk()
 	s, n := decideAndApply(t, s, roster.SetList{List: roster.ListPlaces, Entries: []string{" Phòng   họp số 1 ", "", "Hội trường Thống Nhất", "Phòng họp số 1"}})
 	if want := []string{"Phòng họp số 1", "Hội trường Thống Nhất"}; n != 1 || !slices.Equal(s.Lists[roster.ListPlaces], want) {
@@ -76,7 +76,7 @@ func TestListsOfARoom(t *testing.T) {
 	}
 }
 
-func TestListsRefused(t *testing.T) {
+func TestInvalidListsAreRefused(t *testing.T) {
 	many := make([]string, roster.MaxEntries+1)
 	for i := range many {
 		many[i] = fmt.Sprint("Sở ", i)

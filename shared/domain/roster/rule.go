@@ -13,11 +13,11 @@ type RuleID string
 
 // Limits on voting rules, in runes unless noted.
 const (
-	MaxRules      = 50  // per room
-	MaxRuleName   = 120 // e.g. "Quy chế làm việc của Ủy ban nhân dân"
-	MaxRuleSource = 120 // document number, e.g. "Quyết định số 12/2026/QĐ-UBND"
-	maxRuleID     = 40  // bytes
-	maxRuleShare  = 1000
+	MaxRules            = 50  // per room
+	MaxRuleName         = 120 // e.g. "Quy chế làm việc của Ủy ban nhân dân"
+	MaxRuleSource       = 120 // document number, e.g. "Quyết định số 12/2026/QĐ-UBND"
+	maxRuleIDLen        = 40  // bytes
+	maxShareDenominator = 1000
 )
 
 // Values of Rule.Base and Rule.Tie. They mirror those in package poll.
@@ -115,7 +115,7 @@ func decideRule(s State, r Rule) ([]Event, error) {
 }
 
 func (r Rule) normalize() (Rule, error) {
-	if !text.ValidID(string(r.ID)) || len(r.ID) > maxRuleID {
+	if !text.ValidID(string(r.ID)) || len(r.ID) > maxRuleIDLen {
 		return r, &Refusal{"invalid", "rule.id"}
 	}
 	var err error
@@ -142,7 +142,7 @@ func (r Rule) normalize() (Rule, error) {
 
 // valid reports whether the fraction is above 0 and at most 1. "More than all" is invalid.
 func (s Share) valid() bool {
-	return s.Num > 0 && s.Num <= s.Den && s.Den <= maxRuleShare && (!s.More || s.Num < s.Den)
+	return s.Num > 0 && s.Num <= s.Den && s.Den <= maxShareDenominator && (!s.More || s.Num < s.Den)
 }
 
 // isValidDate reports whether s is a date such as 2026-11-24. It does not check the length of the month.

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-func ownRule() Rule {
+func sampleCustomRule() Rule {
 	return Rule{ID: "r-1", Name: "Quy chế làm việc", Source: "Quyết định số 12/2026/QĐ-UBND", Date: "2026-09-05", Base: OfMembers,
 		Need: Share{Num: 1, Den: 2, More: true}, Tie: TieChairman, Quorum: Share{Num: 2, Den: 3}}
 }
@@ -45,11 +45,11 @@ func codeOf(err error) string {
 }
 
 func TestRulesAreVersionedAndIdempotent(t *testing.T) {
-	s := mustApply(t, stateWithAdmin(), SetRule{ownRule()})
+	s := mustApply(t, stateWithAdmin(), SetRule{sampleCustomRule()})
 	if s.Rules["r-1"].Version != 1 {
 		t.Fatalf("%+v", s.Rules)
 	}
-	if events, err := Decide(s, Actor{Person: "s"}, SetRule{ownRule()}); err != nil || len(events) > 0 {
+	if events, err := Decide(s, Actor{Person: "s"}, SetRule{sampleCustomRule()}); err != nil || len(events) > 0 {
 		t.Errorf("the second time: %v, %v", events, err)
 	}
 	next := s.Rules["r-1"]
@@ -58,7 +58,7 @@ func TestRulesAreVersionedAndIdempotent(t *testing.T) {
 	if later.Rules["r-1"].Version != 2 || s.Rules["r-1"].Version != 1 {
 		t.Errorf("%+v, %+v", later.Rules, s.Rules)
 	}
-	old := ownRule()
+	old := sampleCustomRule()
 	old.Name, old.Version = "Khác", 1
 	if _, err := Decide(later, Actor{Person: "s"}, SetRule{old}); codeOf(err) != "exists rule.version" {
 		t.Errorf("a change of what was changed meanwhile: %v", err)
@@ -80,7 +80,7 @@ func TestRulesAreVersionedAndIdempotent(t *testing.T) {
 }
 
 func TestOnlyAdminsEditRules(t *testing.T) {
-	for _, c := range []Command{SetRule{ownRule()}, RemoveRule{"r-1"}} {
+	for _, c := range []Command{SetRule{sampleCustomRule()}, RemoveRule{"r-1"}} {
 		if _, err := Decide(stateWithAdmin(), Actor{Person: "p"}, c); codeOf(err) == "" {
 			t.Errorf("%T by anybody", c)
 		}
@@ -98,14 +98,14 @@ func TestRuleLimits(t *testing.T) {
 		"rule.quorum": func(r *Rule) { r.Quorum = Share{Num: -1, Den: 3} },
 		"rule.tie":    func(r *Rule) { r.Tie = "coin" },
 	} {
-		r := ownRule()
+		r := sampleCustomRule()
 		change(&r)
 		if _, err := Decide(stateWithAdmin(), Actor{Person: "s"}, SetRule{r}); codeOf(err) != "invalid "+what {
 			t.Errorf("%s: %v", what, err)
 		}
 	}
 	for _, share := range []Share{{}, {Num: 1}, {Num: 1, Den: 1, More: true}, {Num: 1, Den: 1001}} {
-		r := ownRule()
+		r := sampleCustomRule()
 		r.Need = share
 		if _, err := Decide(stateWithAdmin(), Actor{Person: "s"}, SetRule{r}); codeOf(err) != "invalid rule.need" {
 			t.Errorf("%+v: %v", share, err)
@@ -113,11 +113,11 @@ func TestRuleLimits(t *testing.T) {
 	}
 	s := stateWithAdmin()
 	for i := range MaxRules {
-		r := ownRule()
+		r := sampleCustomRule()
 		r.ID = RuleID(fmt.Sprint("r", i))
 		s = mustApply(t, s, SetRule{r})
 	}
-	if _, err := Decide(s, Actor{Person: "s"}, SetRule{ownRule()}); codeOf(err) != "too_many rules" {
+	if _, err := Decide(s, Actor{Person: "s"}, SetRule{sampleCustomRule()}); codeOf(err) != "too_many rules" {
 		t.Errorf("one too many: %v", err)
 	}
 }

@@ -16,7 +16,7 @@ type Index struct{ texts, units []entry }
 
 // entry is one indexed text and its location.
 type entry struct {
-	at                  protocol.MeetingHit
+	location            protocol.MeetingHit
 	text, exact, folded string
 }
 
@@ -51,7 +51,7 @@ func New(s meeting.State) (out Index) {
 
 // matches reports whether the text contains the phrase and the person may see it now.
 func (e entry) matches(s meeting.State, who meeting.PersonID, q text.Query) bool {
-	return q.Matches(e.exact, e.folded) && (e.at.Item == "" || s.MaySee(who, meeting.ItemID(e.at.Item)))
+	return q.Matches(e.exact, e.folded) && (e.location.Item == "" || s.MaySee(who, meeting.ItemID(e.location.Item)))
 }
 
 // Find returns the first hits for q that the person may see now, at most limit.
@@ -61,7 +61,7 @@ func (i Index) Find(s meeting.State, who meeting.PersonID, q text.Query, limit i
 			break
 		}
 		if e.matches(s, who, q) {
-			at := e.at
+			at := e.location
 			at.Before, at.Match, at.After, _ = protocol.Snippet(e.text, q)
 			out = append(out, at)
 		}

@@ -9,11 +9,11 @@ import (
 	"phonghop/shared/text"
 )
 
-func query(t *testing.T, typed string) text.Query {
+func mustParseQuery(t *testing.T, input string) text.Query {
 	t.Helper()
-	q, ok := text.ParseQuery(typed)
+	q, ok := text.ParseQuery(input)
 	if !ok {
-		t.Fatalf("%q is no query", typed)
+		t.Fatalf("%q is no query", input)
 	}
 	return q
 }
@@ -31,7 +31,7 @@ func TestFindRespectsVisibility(t *testing.T) { // [H24a]
 	}
 	index := search.New(s)
 	count := func(who meeting.PersonID, typed string, limit int) int {
-		return len(index.Find(s, who, query(t, typed), limit))
+		return len(index.Find(s, who, mustParseQuery(t, typed), limit))
 	}
 	if a, b, few := count("a", "nhan su", 9), count("b", "nhan su", 9), count("a", "nhan su", 2); a != 3 || b != 0 || few != 2 {
 		t.Errorf("found %d, %d and %d places", a, b, few)
@@ -39,10 +39,10 @@ func TestFindRespectsVisibility(t *testing.T) { // [H24a]
 	if count("b", "thường kỳ", 9) != 2 || count("b", "thương kỳ", 9) != 0 || count("a", "chưa", 9) != 0 {
 		t.Error("accents or an earlier conclusion")
 	}
-	if q := query(t, "noi vu"); !index.MatchesUnit(s, "a", q) || index.MatchesUnit(s, "b", q) {
+	if q := mustParseQuery(t, "noi vu"); !index.MatchesUnit(s, "a", q) || index.MatchesUnit(s, "b", q) {
 		t.Error("the unit of an item is known to others than its audience")
 	}
-	got := index.Find(s, "a", query(t, "to trinh"), 9)
+	got := index.Find(s, "a", mustParseQuery(t, "to trinh"), 9)
 	if len(got) != 1 || got[0] != (protocol.MeetingHit{In: protocol.InDocument, Item: "i2", Number: "2", Title: "Tờ trình nhân sự", Document: "d1", Version: 2, Match: "Tờ trình", After: "nhân sự"}) {
 		t.Errorf("the place: %+v", got)
 	}

@@ -39,12 +39,12 @@ func NewLayout(shape Shape, seats int) Layout {
 
 // offsetFromCentre returns the offset from the centre of the nth seat (0-based) in a row of the given length,
 // alternating between the chair's right and left.
-func offsetFromCentre(n, of int) float64 {
-	if of%2 == 0 {
+func offsetFromCentre(n, rowLength int) float64 {
+	if rowLength%2 == 0 {
 		n++
 	}
 	out := float64((n + 1) / 2)
-	if of%2 == 0 {
+	if rowLength%2 == 0 {
 		out -= 0.5
 	}
 	if n%2 == 1 {
@@ -53,22 +53,22 @@ func offsetFromCentre(n, of int) float64 {
 	return out
 }
 
-func horseshoeSeats(seats int) (at []Point) {
+func horseshoeSeats(seats int) (positions []Point) {
 	head := seats
 	if seats > 3 {
 		head = max(3, seats/4|1)
 	}
 	for n := range head {
-		at = append(at, Point{offsetFromCentre(n, head), 0})
+		positions = append(positions, Point{offsetFromCentre(n, head), 0})
 	}
 	side := float64(head+1) / 2
 	for n := range seats - head {
-		at = append(at, Point{side * float64(n%2*2-1), float64(n/2 + 1)})
+		positions = append(positions, Point{side * float64(n%2*2-1), float64(n/2 + 1)})
 	}
-	return at
+	return positions
 }
 
-func circleSeats(seats int) (at []Point) {
+func circleSeats(seats int) (positions []Point) {
 	step := 2 * math.Pi / float64(seats)
 	// Neighbours are √2 apart, which is at least one unit on one axis at any angle.
 	radius := max(1, math.Sqrt2/2/math.Sin(step/2))
@@ -80,36 +80,36 @@ func circleSeats(seats int) (at []Point) {
 		if n%2 == 1 {
 			turn = -turn
 		}
-		at = append(at, Point{radius * math.Sin(turn), -radius * math.Cos(turn)})
+		positions = append(positions, Point{radius * math.Sin(turn), -radius * math.Cos(turn)})
 	}
-	return at
+	return positions
 }
 
 // rowSeats lays out a head table and rows that face it, with a central aisle.
-func rowSeats(seats, head int, aisle float64) (at []Point) {
-	head = min(head, seats)
-	for n := range head {
-		at = append(at, Point{offsetFromCentre(n, head), 0})
+func rowSeats(seats, headSeats int, aisleWidth float64) (positions []Point) {
+	headSeats = min(headSeats, seats)
+	for n := range headSeats {
+		positions = append(positions, Point{offsetFromCentre(n, headSeats), 0})
 	}
-	rest := seats - head
+	rest := seats - headSeats
 	row := max(6, int(math.Ceil(math.Sqrt(float64(rest))/2))*2)
 	for n := range rest {
 		x := offsetFromCentre(n%row, row)
-		at = append(at, Point{x + math.Copysign(aisle/2, x), 1.5 + float64(n/row)})
+		positions = append(positions, Point{x + math.Copysign(aisleWidth/2, x), 1.5 + float64(n/row)})
 	}
-	return at
+	return positions
 }
 
 // fitLayout translates the points to the origin and returns their bounding layout.
-func fitLayout(at []Point) Layout {
+func fitLayout(positions []Point) Layout {
 	left, top, right, bottom := math.Inf(1), math.Inf(1), math.Inf(-1), math.Inf(-1)
-	for _, p := range at {
+	for _, p := range positions {
 		left, right = min(left, p.X), max(right, p.X)
 		top, bottom = min(top, p.Y), max(bottom, p.Y)
 	}
-	for i := range at {
-		at[i].X += 0.5 - left
-		at[i].Y += 0.5 - top
+	for i := range positions {
+		positions[i].X += 0.5 - left
+		positions[i].Y += 0.5 - top
 	}
-	return Layout{right - left + 1, bottom - top + 1, at}
+	return Layout{right - left + 1, bottom - top + 1, positions}
 }

@@ -14,7 +14,7 @@ import (
 )
 
 // No seats overlap in any shape, and no seat is above the chair's.
-func TestNoTwoSeatsTouch(t *testing.T) {
+func TestSeatsDoNotOverlap(t *testing.T) {
 	for _, shape := range seating.Shapes() {
 		for seats := 1; seats <= shape.Capacity(); seats += 1 + seats/40 {
 			r := seating.NewLayout(shape, seats)

@@ -50,8 +50,8 @@ func (n Note) size() int {
 type State struct {
 	// Notes are sorted by At.
 	Notes []Note `json:"notes,omitempty"`
-	// Size is the encoded size of Notes in bytes.
-	Size int `json:"size,omitempty"`
+	// NotesBytes is the encoded size of Notes in bytes.
+	NotesBytes int `json:"size,omitempty"`
 	// ServiceRequests are set only in the meeting's stream.
 	ServiceRequests ServiceRequests `json:"calls,omitempty"`
 	// Request names who submits the item's documents, and Submissions holds what was submitted.
@@ -60,21 +60,21 @@ type State struct {
 }
 
 // Note returns the note with the given ID.
-func (d State) Note(id NoteID) (Note, bool) {
-	if at := d.index(id); at >= 0 {
-		return d.Notes[at], true
+func (s State) Note(id NoteID) (Note, bool) {
+	if at := s.index(id); at >= 0 {
+		return s.Notes[at], true
 	}
 	return Note{}, false
 }
 
-func (d State) index(id NoteID) int {
-	return slices.IndexFunc(d.Notes, func(n Note) bool { return n.ID == id })
+func (s State) index(id NoteID) int {
+	return slices.IndexFunc(s.Notes, func(n Note) bool { return n.ID == id })
 }
 
-// HasRoomFor reports whether the note fits within MaxSize, replacing any note with its ID.
-func (d State) HasRoomFor(n Note) bool {
-	old, there := d.Note(n.ID)
-	size := d.Size + n.size()
+// HasRoomFor reports whether the note fits within MaxNotesSize, replacing any note with its ID.
+func (s State) HasRoomFor(n Note) bool {
+	old, there := s.Note(n.ID)
+	size := s.NotesBytes + n.size()
 	if there {
 		size -= old.size()
 	}
@@ -82,43 +82,43 @@ func (d State) HasRoomFor(n Note) bool {
 }
 
 // AddNote inserts a note after those with the same or an earlier time, unless its ID exists.
-func (d State) AddNote(n Note) State {
-	if d.index(n.ID) >= 0 {
-		return d
+func (s State) AddNote(n Note) State {
+	if s.index(n.ID) >= 0 {
+		return s
 	}
-	at := len(d.Notes)
-	for at > 0 && n.At.Before(d.Notes[at-1].At) {
+	at := len(s.Notes)
+	for at > 0 && n.At.Before(s.Notes[at-1].At) {
 		at--
 	}
-	d.Notes = slices.Insert(slices.Clip(d.Notes), at, n)
-	d.Size += n.size()
-	return d
+	s.Notes = slices.Insert(slices.Clip(s.Notes), at, n)
+	s.NotesBytes += n.size()
+	return s
 }
 
 // EditNote changes the text of a note and keeps its speaker and time.
-func (d State) EditNote(id NoteID, text string, by PersonID, now time.Time) State {
-	at := d.index(id)
+func (s State) EditNote(id NoteID, text string, by PersonID, now time.Time) State {
+	at := s.index(id)
 	if at < 0 {
-		return d
+		return s
 	}
-	d.Notes = slices.Clone(d.Notes)
-	n := &d.Notes[at]
-	d.Size -= n.size()
+	s.Notes = slices.Clone(s.Notes)
+	n := &s.Notes[at]
+	s.NotesBytes -= n.size()
 	n.Text, n.EditedAt, n.EditedBy = text, now, by
-	d.Size += n.size()
-	return d
+	s.NotesBytes += n.size()
+	return s
 }
 
 // RemoveNote deletes a note.
-func (d State) RemoveNote(id NoteID) State {
-	at := d.index(id)
+func (s State) RemoveNote(id NoteID) State {
+	at := s.index(id)
 	if at < 0 {
-		return d
+		return s
 	}
-	d.Size -= d.Notes[at].size()
-	d.Notes = slices.Delete(slices.Clone(d.Notes), at, at+1)
-	if len(d.Notes) == 0 {
-		d.Notes = nil
+	s.NotesBytes -= s.Notes[at].size()
+	s.Notes = slices.Delete(slices.Clone(s.Notes), at, at+1)
+	if len(s.Notes) == 0 {
+		s.Notes = nil
 	}
-	return d
+	return s
 }

@@ -68,20 +68,20 @@ func (c ServiceRequest) IsPending() bool { return c.State == Requested || c.Stat
 type ServiceRequests []ServiceRequest
 
 // Find returns the entry with the given ID.
-func (all ServiceRequests) Find(id ServiceRequestID) (ServiceRequest, bool) {
-	if at := all.index(id); at >= 0 {
-		return all[at], true
+func (requests ServiceRequests) Find(id ServiceRequestID) (ServiceRequest, bool) {
+	if at := requests.index(id); at >= 0 {
+		return requests[at], true
 	}
 	return ServiceRequest{}, false
 }
 
-func (all ServiceRequests) index(id ServiceRequestID) int {
-	return slices.IndexFunc(all, func(c ServiceRequest) bool { return c.ID == id })
+func (requests ServiceRequests) index(id ServiceRequestID) int {
+	return slices.IndexFunc(requests, func(c ServiceRequest) bool { return c.ID == id })
 }
 
 // CountPending returns the number of pending requests.
-func (all ServiceRequests) CountPending() (n int) {
-	for _, c := range all {
+func (requests ServiceRequests) CountPending() (n int) {
+	for _, c := range requests {
 		if c.IsPending() {
 			n++
 		}
@@ -90,8 +90,8 @@ func (all ServiceRequests) CountPending() (n int) {
 }
 
 // CountRecent returns the number of requests made within RateWindow.
-func (all ServiceRequests) CountRecent(now time.Time) (n int) {
-	for _, c := range all {
+func (requests ServiceRequests) CountRecent(now time.Time) (n int) {
+	for _, c := range requests {
 		if now.Sub(c.Since) < RateWindow {
 			n++
 		}
@@ -101,13 +101,13 @@ func (all ServiceRequests) CountRecent(now time.Time) (n int) {
 
 // Add returns the list with the request added, unless its ID exists. It drops the oldest finished requests beyond the
 // limit.
-func (all ServiceRequests) Add(c ServiceRequest) ServiceRequests {
-	if all.index(c.ID) >= 0 {
-		return all
+func (requests ServiceRequests) Add(c ServiceRequest) ServiceRequests {
+	if requests.index(c.ID) >= 0 {
+		return requests
 	}
-	all = append(slices.Clip(all), c)
-	excess := len(all) - all.CountPending()
-	return slices.DeleteFunc(all, func(c ServiceRequest) bool {
+	requests = append(slices.Clip(requests), c)
+	excess := len(requests) - requests.CountPending()
+	return slices.DeleteFunc(requests, func(c ServiceRequest) bool {
 		if c.IsPending() || excess <= maxFinishedRequests {
 			return false
 		}
@@ -117,14 +117,14 @@ func (all ServiceRequests) Add(c ServiceRequest) ServiceRequests {
 }
 
 // SetState returns the list with a pending request's state changed. A finished request cannot change.
-func (all ServiceRequests) SetState(id ServiceRequestID, to ServiceState, by PersonID) ServiceRequests {
-	at := all.index(id)
-	if at < 0 || !all[at].IsPending() {
-		return all
+func (requests ServiceRequests) SetState(id ServiceRequestID, state ServiceState, by PersonID) ServiceRequests {
+	at := requests.index(id)
+	if at < 0 || !requests[at].IsPending() {
+		return requests
 	}
-	all = slices.Clone(all)
-	all[at].State, all[at].By = to, by
-	return all
+	requests = slices.Clone(requests)
+	requests[at].State, requests[at].By = state, by
+	return requests
 }
 
 // Announcement is a message from the chair or a secretary to participants.
@@ -139,17 +139,17 @@ type Announcement struct {
 type Announcements []Announcement
 
 // Find returns the entry with the given ID.
-func (all Announcements) Find(id AnnouncementID) (Announcement, bool) {
-	at := slices.IndexFunc(all, func(n Announcement) bool { return n.ID == id })
+func (announcements Announcements) Find(id AnnouncementID) (Announcement, bool) {
+	at := slices.IndexFunc(announcements, func(n Announcement) bool { return n.ID == id })
 	if at < 0 {
 		return Announcement{}, false
 	}
-	return all[at], true
+	return announcements[at], true
 }
 
 // CountRecent returns the number of the person's announcements within RateWindow.
-func (all Announcements) CountRecent(by PersonID, now time.Time) (n int) {
-	for _, x := range all {
+func (announcements Announcements) CountRecent(by PersonID, now time.Time) (n int) {
+	for _, x := range announcements {
 		if x.By == by && now.Sub(x.At) < RateWindow {
 			n++
 		}
@@ -157,19 +157,20 @@ func (all Announcements) CountRecent(by PersonID, now time.Time) (n int) {
 	return n
 }
 
-// Add returns the list with the announcement added, unless its ID exists. Only the newest MaxNotices are retained.
-func (all Announcements) Add(n Announcement) Announcements {
-	if _, there := all.Find(n.ID); there {
-		return all
+// Add returns the list with the announcement added, unless its ID exists. Only the newest MaxAnnouncements are
+// retained.
+func (announcements Announcements) Add(n Announcement) Announcements {
+	if _, there := announcements.Find(n.ID); there {
+		return announcements
 	}
-	all = append(slices.Clip(all), n)
-	return slices.Clone(all[max(0, len(all)-MaxAnnouncements):])
+	announcements = append(slices.Clip(announcements), n)
+	return slices.Clone(announcements[max(0, len(announcements)-MaxAnnouncements):])
 }
 
 // Inbox holds one participant's service requests and the announcements addressed to them.
 type Inbox struct {
 	ServiceRequests ServiceRequests `json:"calls,omitempty"`
 	Announcements   Announcements   `json:"notices,omitempty"`
-	// Absence is the person's own reason for absence.
-	Absence string `json:"absence,omitempty"`
+	// AbsenceReason is the person's own reason for absence.
+	AbsenceReason string `json:"absence,omitempty"`
 }

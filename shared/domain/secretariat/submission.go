@@ -19,8 +19,8 @@ type SubmissionRequest struct {
 	Due string    `json:"due"`
 	By  PersonID  `json:"by"`
 	At  time.Time `json:"at"`
-	// Reminded is the time of the last reminder, or zero.
-	Reminded time.Time `json:"reminded,omitzero"`
+	// RemindedAt is the time of the last reminder, or zero.
+	RemindedAt time.Time `json:"reminded,omitzero"`
 }
 
 // SubmissionID identifies a submission within its item.
@@ -46,13 +46,13 @@ type Submission struct {
 	Bytes int64        `json:"bytes"`
 	By    PersonID     `json:"by"`
 	At    time.Time    `json:"at"`
-	// State was set at ResolvedAt by ResolvedBy.
+	// State is the outcome of the review. ResolvedAt and ResolvedBy record when and by whom it was set.
 	State      SubmissionState `json:"state,omitempty"`
 	ResolvedAt time.Time       `json:"settled,omitzero"`
 	ResolvedBy PersonID        `json:"settled_by,omitempty"`
-	// Text is the reason why it was returned.
-	Text string `json:"text,omitempty"`
-	// Document is the item's document that it became a version of, once accepted.
+	// ReturnReason is the reason why the submission was returned.
+	ReturnReason string `json:"text,omitempty"`
+	// Document is the ID of the item's document to which the accepted submission was added as a version.
 	Document string `json:"document,omitempty"`
 }
 
@@ -60,20 +60,20 @@ type Submission struct {
 type Submissions []Submission
 
 // Find returns the submission with the given ID.
-func (all Submissions) Find(id SubmissionID) (Submission, bool) {
-	if at := all.index(id); at >= 0 {
-		return all[at], true
+func (submissions Submissions) Find(id SubmissionID) (Submission, bool) {
+	if at := submissions.index(id); at >= 0 {
+		return submissions[at], true
 	}
 	return Submission{}, false
 }
 
-func (all Submissions) index(id SubmissionID) int {
-	return slices.IndexFunc(all, func(p Submission) bool { return p.ID == id })
+func (submissions Submissions) index(id SubmissionID) int {
+	return slices.IndexFunc(submissions, func(p Submission) bool { return p.ID == id })
 }
 
 // CountPending returns the number of submissions that await review.
-func (all Submissions) CountPending() (n int) {
-	for _, p := range all {
+func (submissions Submissions) CountPending() (n int) {
+	for _, p := range submissions {
 		if p.State == Submitted {
 			n++
 		}
@@ -83,13 +83,13 @@ func (all Submissions) CountPending() (n int) {
 
 // Add returns the list with the submission added, unless its ID exists. It drops the oldest resolved ones beyond the
 // limit.
-func (all Submissions) Add(p Submission) Submissions {
-	if all.index(p.ID) >= 0 {
-		return all
+func (submissions Submissions) Add(p Submission) Submissions {
+	if submissions.index(p.ID) >= 0 {
+		return submissions
 	}
-	all = append(slices.Clip(all), p)
-	excess := len(all) - all.CountPending()
-	return slices.DeleteFunc(all, func(p Submission) bool {
+	submissions = append(slices.Clip(submissions), p)
+	excess := len(submissions) - submissions.CountPending()
+	return slices.DeleteFunc(submissions, func(p Submission) bool {
 		if p.State == Submitted || excess <= maxResolvedSubmissions {
 			return false
 		}
@@ -98,21 +98,21 @@ func (all Submissions) Add(p Submission) Submissions {
 	})
 }
 
-// Resolve returns the list with a pending submission's outcome copied from to.
-func (all Submissions) Resolve(id SubmissionID, to Submission) Submissions {
-	at := all.index(id)
-	if at < 0 || all[at].State != Submitted {
-		return all
+// Resolve returns the list with a pending submission's outcome copied from resolution.
+func (submissions Submissions) Resolve(id SubmissionID, resolution Submission) Submissions {
+	at := submissions.index(id)
+	if at < 0 || submissions[at].State != Submitted {
+		return submissions
 	}
-	all = slices.Clone(all)
-	p := &all[at]
-	p.State, p.ResolvedAt, p.ResolvedBy, p.Text, p.Document = to.State, to.ResolvedAt, to.ResolvedBy, to.Text, to.Document
-	return all
+	submissions = slices.Clone(submissions)
+	p := &submissions[at]
+	p.State, p.ResolvedAt, p.ResolvedBy, p.ReturnReason, p.Document = resolution.State, resolution.ResolvedAt, resolution.ResolvedBy, resolution.ReturnReason, resolution.Document
+	return submissions
 }
 
 // Delivered reports whether the requested submitter has a pending or accepted submission.
-func (d State) Delivered() bool {
-	return slices.ContainsFunc(d.Submissions, func(p Submission) bool {
-		return p.By == d.Request.From && (p.State == Submitted || p.State == Accepted)
+func (s State) Delivered() bool {
+	return slices.ContainsFunc(s.Submissions, func(p Submission) bool {
+		return p.By == s.Request.From && (p.State == Submitted || p.State == Accepted)
 	})
 }

@@ -20,7 +20,7 @@ func newTask(e Event, b Assigned) Task {
 	return t.autoAccept(e.At).appendStep(e)
 }
 
-// autoAccept accepts a self-assigned task, since nobody else has to.
+// autoAccept accepts a self-assigned task, since no other person needs to accept it.
 func (t Task) autoAccept(at time.Time) Task {
 	if t.State == Open && t.Assignee.Person == t.Assigner.Person {
 		return t.withState(Accepted, at)
@@ -101,11 +101,11 @@ func (t Task) clearRequests() Task {
 	return t
 }
 
-// reassign makes to the assignee, who has yet to accept the task.
-func (t Task) reassign(to Party, at time.Time) Task {
+// reassign changes the task's assignee. The new assignee has yet to accept the task.
+func (t Task) reassign(assignee Party, at time.Time) Task {
 	t.FormerAssignees = append(slices.Clip(t.FormerAssignees), t.Assignee.Person)
-	t.Assignee = to
-	t.Helpers = withoutPerson(t.Helpers, to.Person)
+	t.Assignee = assignee
+	t.Helpers = withoutPerson(t.Helpers, assignee.Person)
 	t.State, t.Since = Open, at
 	return t.clearRequests()
 }
@@ -124,15 +124,15 @@ func (t Task) markRemoved(who PersonID, at time.Time) Task {
 	return t
 }
 
-func withoutPerson(all []Party, who PersonID) []Party {
-	if !slices.ContainsFunc(all, func(p Party) bool { return p.Person == who }) {
-		return all
+func withoutPerson(parties []Party, who PersonID) []Party {
+	if !slices.ContainsFunc(parties, func(p Party) bool { return p.Person == who }) {
+		return parties
 	}
-	all = slices.DeleteFunc(slices.Clone(all), func(p Party) bool { return p.Person == who })
-	if len(all) == 0 {
+	parties = slices.DeleteFunc(slices.Clone(parties), func(p Party) bool { return p.Person == who })
+	if len(parties) == 0 {
 		return nil
 	}
-	return all
+	return parties
 }
 
 // appendStep adds the event to the history and drops the oldest steps beyond the limits.

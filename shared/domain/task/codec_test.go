@@ -15,9 +15,9 @@ import (
 
 var update = flag.Bool("update", false, "write the golden files anew")
 
-// sample returns a value of the type with every field non-zero.
-func sample(typ reflect.Type, field string) reflect.Value {
-	// The golden files were generated from these fields' former names.
+// sampleValue returns a value of the type with every field non-zero.
+func sampleValue(typ reflect.Type, field string) reflect.Value {
+	// Sample values derive from field names, so renamed fields use their former names to match the golden files.
 	if old, ok := map[string]string{"Description": "What", "Parent": "Whole", "Root": "Top",
 		"AncestorAssigners": "Above", "FormerAssignees": "Led", "Request": "Wish"}[field]; ok {
 		field = old
@@ -28,13 +28,13 @@ func sample(typ reflect.Type, field string) reflect.Value {
 		v.Set(reflect.ValueOf(time.Date(2026, 11, 24, 1, 30, 0, 125e6, time.UTC)))
 	case typ.Kind() == reflect.Struct:
 		for i := range typ.NumField() {
-			v.Field(i).Set(sample(typ.Field(i).Type, typ.Field(i).Name))
+			v.Field(i).Set(sampleValue(typ.Field(i).Type, typ.Field(i).Name))
 		}
 	case typ.Kind() == reflect.Pointer:
 		v.Set(reflect.New(typ.Elem()))
-		v.Elem().Set(sample(typ.Elem(), field))
+		v.Elem().Set(sampleValue(typ.Elem(), field))
 	case typ.Kind() == reflect.Slice:
-		v.Set(reflect.Append(v, sample(typ.Elem(), field), sample(typ.Elem(), field+"2")))
+		v.Set(reflect.Append(v, sampleValue(typ.Elem(), field), sampleValue(typ.Elem(), field+"2")))
 	case typ.Kind() == reflect.Int, typ.Kind() == reflect.Int64:
 		v.SetInt(int64(len(field)))
 	case typ.Kind() == reflect.String:
@@ -47,9 +47,9 @@ func sample(typ reflect.Type, field string) reflect.Value {
 
 // Events written by any earlier version must stay readable. Add a golden file for each new kind or version, and never
 // change one.
-func TestEveryEventKindHasItsGoldenFile(t *testing.T) {
+func TestEveryEventKindHasGoldenFile(t *testing.T) {
 	for _, kind := range task.EventKinds() {
-		want := sample(reflect.TypeOf(task.Sample(kind)), "value").Interface().(task.Body)
+		want := sampleValue(reflect.TypeOf(task.Sample(kind)), "value").Interface().(task.Body)
 		path := filepath.Join("testdata", "events", kind+".v1.json")
 		encoded, err := task.EncodeBody(want)
 		if err != nil {
@@ -85,7 +85,7 @@ func TestEveryEventKindHasItsGoldenFile(t *testing.T) {
 }
 
 func TestCommandCodecRoundTrip(t *testing.T) {
-	for _, c := range samples() {
+	for _, c := range sampleCommands() {
 		data, err := task.EncodeCommand(c)
 		if err != nil {
 			t.Fatal(err)
@@ -117,7 +117,7 @@ func TestUnknownEventRoundTripsUnchanged(t *testing.T) {
 			t.Errorf("%s became %s, %v", text, again, err)
 		}
 		w := newFixtureWithTask(t)
-		if b := task.Apply(w.all, task.Event{At: noon, Body: body}); b.Len() != 1 {
+		if b := task.Apply(w.allTasks, task.Event{At: noon, Body: body}); b.Len() != 1 {
 			t.Error("it was not passed over")
 		}
 	}

@@ -31,10 +31,10 @@ type Actor struct {
 	// they may.
 	MayAssign    bool
 	MayAssignFor []PersonID
-	// Admin is true if the actor manages the roster and may take over from an assigner who was removed.
-	Admin bool
-	// Server marks the server's own commands, which report removed people.
-	Server bool
+	// IsAdmin is true if the actor manages the roster and may take over from an assigner who was removed.
+	IsAdmin bool
+	// IsServer marks the server's own commands, which report removed people.
+	IsServer bool
 	// OpenTasks counts the unfinished tasks of the assigner named in the command. Only the server knows it.
 	OpenTasks int
 }
@@ -67,7 +67,7 @@ type (
 		Ref
 		Message
 	}
-	// Answer is the assigner's message to them, whether or not they asked a question.
+	// Answer is the assigner's message to the assignee and the helpers, whether or not they asked a question.
 	Answer struct {
 		Ref
 		Message

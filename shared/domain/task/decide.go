@@ -12,12 +12,12 @@ import (
 //
 // On the server, the list holds the whole tree of the target task. On a device, it holds the tasks that involve its
 // user.
-func Decide(b List, a Actor, c Command, at time.Time) ([]Event, error) {
-	d := &decision{list: b, a: a, at: at}
+func Decide(list List, a Actor, c Command, at time.Time) ([]Event, error) {
+	d := &decision{list: list, actor: a, now: at}
 	if err := d.decide(c); err != nil {
 		return nil, err
 	}
-	if len(d.events) > 0 && !a.Server && d.t.countRecentSteps(a.Person, at) >= MaxRecentSteps {
+	if len(d.events) > 0 && !a.IsServer && d.task.countRecentSteps(a.Person, at) >= MaxRecentSteps {
 		return nil, refuse(meeting.TooMany, "steps")
 	}
 	return d.events, nil
@@ -25,16 +25,16 @@ func Decide(b List, a Actor, c Command, at time.Time) ([]Event, error) {
 
 // decision collects the events that one command produces.
 type decision struct {
-	list   List
-	a      Actor
-	at     time.Time
-	t      Task     // the target task
-	behalf PersonID // on whose behalf the actor acts
-	events []Event
+	list     List
+	actor    Actor
+	now      time.Time
+	task     Task     // the target task
+	onBehalf PersonID // on whose behalf the actor acts
+	events   []Event
 }
 
 func (d *decision) emit(b Body) {
-	d.events = append(d.events, Event{By: d.a.Person, For: d.behalf, At: d.at, Body: b})
+	d.events = append(d.events, Event{By: d.actor.Person, For: d.onBehalf, At: d.now, Body: b})
 }
 
 func (d *decision) decide(c Command) error {
@@ -42,14 +42,14 @@ func (d *decision) decide(c Command) error {
 		return d.assign(c)
 	}
 	t, there := d.list.Task(c.TaskID())
-	d.t = t
-	if c, ok := c.(RemovePerson); ok && d.a.Server {
+	d.task = t
+	if c, ok := c.(RemovePerson); ok && d.actor.IsServer {
 		return d.removePerson(c)
 	}
-	if c, ok := c.(TakeOver); ok && there && d.a.Admin && !t.Assigner.RemovedAt.IsZero() {
+	if c, ok := c.(TakeOver); ok && there && d.actor.IsAdmin && !t.Assigner.RemovedAt.IsZero() {
 		return d.takeOver(c)
 	}
-	if !there || !t.Involves(d.a.Person) {
+	if !there || !t.Involves(d.actor.Person) {
 		return refuse(meeting.NotFound, "task")
 	}
 	switch c := c.(type) {
@@ -60,13 +60,13 @@ func (d *decision) decide(c Command) error {
 	case Reassign:
 		return d.reassign(c)
 	case Answer, Decline, Confirm, Return, Withdraw, Amend, SetReminders:
-		if !t.MayActAsAssigner(d.a.Person) {
+		if !t.MayActAsAssigner(d.actor.Person) {
 			return refuse(meeting.NotAllowed, c.Kind())
 		}
 		d.actForAssigner()
 		return d.decideAssignerCommand(c)
 	case TakeOver:
-		if d.a.Admin && t.Assigner.Person == d.a.Person {
+		if d.actor.IsAdmin && t.Assigner.Person == d.actor.Person {
 			return nil
 		}
 		return refuse(meeting.NotAllowed, c.Kind())
@@ -76,22 +76,22 @@ func (d *decision) decide(c Command) error {
 
 // actForAssigner records that the actor acts on the assigner's behalf, if they are someone else.
 func (d *decision) actForAssigner() {
-	if d.a.Person != d.t.Assigner.Person {
-		d.behalf = d.t.Assigner.Person
+	if d.actor.Person != d.task.Assigner.Person {
+		d.onBehalf = d.task.Assigner.Person
 	}
 }
 
 // decideAssigneeCommand decides the commands of the assignee and the helpers.
 func (d *decision) decideAssigneeCommand(c Command) error {
-	isAssignee := d.t.Assignee.Person == d.a.Person
+	isAssignee := d.task.Assignee.Person == d.actor.Person
 	switch c := c.(type) {
 	case Accept:
 		switch {
 		case !isAssignee:
 			return refuse(meeting.NotAllowed, c.Kind())
-		case d.t.State == Withdrawn:
-			return refuse(meeting.BadState, string(d.t.State))
-		case d.t.State == Open:
+		case d.task.State == Withdrawn:
+			return refuse(meeting.BadState, string(d.task.State))
+		case d.task.State == Open:
 			d.emit(TaskAccepted(c))
 		}
 		return nil
@@ -101,16 +101,16 @@ func (d *decision) decideAssigneeCommand(c Command) error {
 		}
 		return d.submit(c)
 	case Report:
-		if !isAssignee && !d.t.IsHelper(d.a.Person) {
+		if !isAssignee && !d.task.IsHelper(d.actor.Person) {
 			return refuse(meeting.NotAllowed, c.Kind())
 		}
 		return d.emitMessage(Reported(c))
 	case Ask:
 		switch {
-		case !isAssignee && !d.t.IsHelper(d.a.Person):
+		case !isAssignee && !d.task.IsHelper(d.actor.Person):
 			return refuse(meeting.NotAllowed, c.Kind())
-		case d.t.IsFinished():
-			return refuse(meeting.BadState, string(d.t.State))
+		case d.task.IsFinished():
+			return refuse(meeting.BadState, string(d.task.State))
 		}
 		return d.emitMessage(Asked(c))
 	}
@@ -141,12 +141,12 @@ func (d *decision) emitMessage(b Body) error {
 }
 
 // isDuplicate reports whether the same step already exists. A different step with that ID is refused.
-func (d *decision) isDuplicate(w Message, kind string) (bool, error) {
-	at := slices.IndexFunc(d.t.Steps, func(s Step) bool { return s.ID == w.Step })
+func (d *decision) isDuplicate(msg Message, kind string) (bool, error) {
+	at := slices.IndexFunc(d.task.Steps, func(s Step) bool { return s.ID == msg.Step })
 	if at < 0 {
 		return false, nil
 	}
-	if s := d.t.Steps[at]; s.Kind != kind || s.By != d.a.Person || !w.matches(s) {
+	if s := d.task.Steps[at]; s.Kind != kind || s.By != d.actor.Person || !msg.matches(s) {
 		return false, refuse(meeting.Exists, "step")
 	}
 	return true, nil
@@ -158,11 +158,11 @@ func (d *decision) submit(c Submit) error {
 	if err := c.normalize(); err != nil {
 		return err
 	}
-	last := d.t.Result
+	last := d.task.Result
 	switch {
-	case d.t.State == Submitted && c.matches(last):
+	case d.task.State == Submitted && c.matches(last):
 		return nil
-	case d.t.IsFinished(), d.t.State != Submitted && c.Last != last.ID:
+	case d.task.IsFinished(), d.task.State != Submitted && c.Last != last.ID:
 		if c.Text == "" && len(c.Files) == 0 || last.ID != "" && c.matches(last) {
 			return nil // nothing new
 		}
@@ -190,11 +190,11 @@ func (d *decision) decideAssignerCommand(c Command) error {
 	case Amend:
 		return d.amend(c)
 	case SetReminders:
-		if err := c.Rules.check(); err != nil || c.Rules.Equal(d.t.Rules) {
+		if err := c.Rules.check(); err != nil || c.Rules.Equal(d.task.Rules) {
 			return err
 		}
-		if d.t.IsFinished() {
-			return refuse(meeting.BadState, string(d.t.State))
+		if d.task.IsFinished() {
+			return refuse(meeting.BadState, string(d.task.State))
 		}
 		d.emit(RemindersSet(c))
 		return nil
@@ -207,8 +207,8 @@ func (d *decision) decline(c Decline) error {
 	if err != nil {
 		return err
 	}
-	if c.Request == "" || c.Request != d.t.Extension.ID && c.Request != d.t.Reassignment.ID {
-		if slices.ContainsFunc(d.t.Steps, func(s Step) bool { return s.Kind == (Declined{}).Kind() && s.ID == c.Request }) {
+	if c.Request == "" || c.Request != d.task.Extension.ID && c.Request != d.task.Reassignment.ID {
+		if slices.ContainsFunc(d.task.Steps, func(s Step) bool { return s.Kind == (Declined{}).Kind() && s.ID == c.Request }) {
 			return nil
 		}
 		return refuse(meeting.Changed, "wish")
@@ -219,36 +219,36 @@ func (d *decision) decline(c Decline) error {
 
 func (d *decision) confirm(c Confirm) error {
 	text, err := cleanText("text", c.Text, 0)
-	read := d.t.State == Submitted && c.Result == d.t.Result.ID || d.t.State != Submitted && c.Result == ""
+	read := d.task.State == Submitted && c.Result == d.task.Result.ID || d.task.State != Submitted && c.Result == ""
 	switch {
 	case err != nil:
 		return err
-	case d.t.State == Confirmed:
+	case d.task.State == Confirmed:
 		return nil
-	case d.t.State == Withdrawn:
-		return refuse(meeting.BadState, string(d.t.State))
+	case d.task.State == Withdrawn:
+		return refuse(meeting.BadState, string(d.task.State))
 	case !read:
 		return refuse(meeting.Changed, "result")
 	}
 	d.emit(TaskConfirmed{Ref: c.Ref, Text: text})
-	d.finishSubtasks(d.t.ID, func(on Ref, with ID) Body { return TaskConfirmed{Ref: on, With: with} })
+	d.finishSubtasks(d.task.ID, func(on Ref, with ID) Body { return TaskConfirmed{Ref: on, With: with} })
 	return nil
 }
 
 // finishSubtasks finishes a task's unfinished subtasks recursively.
-func (d *decision) finishSubtasks(parent ID, as func(on Ref, with ID) Body) {
+func (d *decision) finishSubtasks(parent ID, newEvent func(on Ref, with ID) Body) {
 	for _, part := range d.list.Subtasks(parent) {
 		if !part.IsFinished() {
-			d.emit(as(Ref{part.ID}, parent))
-			d.finishSubtasks(part.ID, as)
+			d.emit(newEvent(Ref{part.ID}, parent))
+			d.finishSubtasks(part.ID, newEvent)
 		}
 	}
 }
 
 func (d *decision) returnTask(c Return) error {
 	text, err := cleanText("text", c.Text, 0)
-	parent, _ := d.list.Task(d.t.Parent)
-	last := d.t.Steps[len(d.t.Steps)-1]
+	parent, _ := d.list.Task(d.task.Parent)
+	last := d.task.Steps[len(d.task.Steps)-1]
 	switch {
 	case err != nil:
 		return err
@@ -256,13 +256,13 @@ func (d *decision) returnTask(c Return) error {
 		return refuse(meeting.NeedsReason, "text")
 	case last.Kind == Returned{}.Kind() && last.Text == text:
 		return nil
-	case c.Result != d.t.Result.ID:
+	case c.Result != d.task.Result.ID:
 		return refuse(meeting.Changed, "result")
-	case d.t.State == Withdrawn, d.t.Result.ID == "" && d.t.State != Confirmed:
-		return refuse(meeting.BadState, string(d.t.State))
+	case d.task.State == Withdrawn, d.task.Result.ID == "" && d.task.State != Confirmed:
+		return refuse(meeting.BadState, string(d.task.State))
 	case parent.IsFinished():
 		return refuse(meeting.BadState, "whole")
-	case d.t.State == Submitted, d.t.State == Confirmed:
+	case d.task.State == Submitted, d.task.State == Confirmed:
 		d.emit(Returned{c.Ref, text})
 	}
 	return nil
@@ -273,15 +273,15 @@ func (d *decision) withdraw(c Withdraw) error {
 	switch {
 	case err != nil:
 		return err
-	case d.t.State == Withdrawn:
+	case d.task.State == Withdrawn:
 		return nil
-	case d.t.State == Confirmed:
-		return refuse(meeting.BadState, string(d.t.State))
+	case d.task.State == Confirmed:
+		return refuse(meeting.BadState, string(d.task.State))
 	case text == "":
 		return refuse(meeting.NeedsReason, "text")
 	}
 	d.emit(TaskWithdrawn{Ref: c.Ref, Text: text})
-	d.finishSubtasks(d.t.ID, func(on Ref, with ID) Body { return TaskWithdrawn{Ref: on, With: with} })
+	d.finishSubtasks(d.task.ID, func(on Ref, with ID) Body { return TaskWithdrawn{Ref: on, With: with} })
 	return nil
 }
 
@@ -290,13 +290,13 @@ func (d *decision) amend(c Amend) error {
 	if err != nil {
 		return err
 	}
-	helpers, err := normalizeHelpers(c.Helpers, d.t.Assignee.Person)
+	helpers, err := normalizeHelpers(c.Helpers, d.task.Assignee.Person)
 	switch {
 	case err != nil:
 		return err
-	case d.t.IsFinished():
-		return refuse(meeting.BadState, string(d.t.State))
-	case what == d.t.Description && slices.EqualFunc(helpers, d.t.Helpers, samePerson):
+	case d.task.IsFinished():
+		return refuse(meeting.BadState, string(d.task.State))
+	case what == d.task.Description && slices.EqualFunc(helpers, d.task.Helpers, samePerson):
 		return nil
 	}
 	d.emit(Amended{c.Ref, what, helpers})
@@ -308,10 +308,10 @@ func (d *decision) takeOver(c TakeOver) error {
 	if err != nil {
 		return err
 	}
-	if by.Person != d.a.Person {
+	if by.Person != d.actor.Person {
 		return refuse(meeting.Invalid, "by")
 	}
-	if by.Person == d.t.Assignee.Person {
+	if by.Person == d.task.Assignee.Person {
 		return refuse(meeting.NotAllowed, c.Kind()) // nobody may take over reviewing their own work
 	}
 	d.emit(TakenOver{c.Ref, by})
@@ -320,7 +320,7 @@ func (d *decision) takeOver(c TakeOver) error {
 
 func (d *decision) removePerson(c RemovePerson) error {
 	gone := func(p Party) bool { return p.Person == c.Person && p.RemovedAt.IsZero() }
-	if d.t.ID != "" && c.Person != "" && (gone(d.t.Assigner) || gone(d.t.Assignee) || d.t.Clerk == c.Person || d.t.IsHelper(c.Person)) {
+	if d.task.ID != "" && c.Person != "" && (gone(d.task.Assigner) || gone(d.task.Assignee) || d.task.Clerk == c.Person || d.task.IsHelper(c.Person)) {
 		d.emit(PersonRemoved(c))
 	}
 	return nil

@@ -34,67 +34,67 @@ func (d *decision) assign(c Assign) error {
 		d.emit(SubtaskAssigned{Ref{c.Parent}, c.Task, given.Assignee})
 		return nil
 	}
-	if given.Assigner.Person != d.a.Person {
-		given.Clerk, d.behalf = d.a.Person, given.Assigner.Person
+	if given.Assigner.Person != d.actor.Person {
+		given.Clerk, d.onBehalf = d.actor.Person, given.Assigner.Person
 	}
 	d.emit(given)
 	return nil
 }
 
 // normalizeAssign validates the command and returns the event for it.
-func (d *decision) normalizeAssign(c Assign) (g Assigned, err error) {
-	g = Assigned{Ref: c.Ref, Parent: c.Parent, Assigner: c.Assigner}
-	if g.Assigner.IsZero() {
-		g.Assigner.Person = d.a.Person
+func (d *decision) normalizeAssign(c Assign) (assigned Assigned, err error) {
+	assigned = Assigned{Ref: c.Ref, Parent: c.Parent, Assigner: c.Assigner}
+	if assigned.Assigner.IsZero() {
+		assigned.Assigner.Person = d.actor.Person
 	}
 	if !validID(string(c.Task)) {
-		return g, refuse(meeting.Invalid, "task")
+		return assigned, refuse(meeting.Invalid, "task")
 	}
-	if g.Description, err = cleanText("what", c.Description, 1); err != nil {
-		return g, err
+	if assigned.Description, err = cleanText("what", c.Description, 1); err != nil {
+		return assigned, err
 	}
-	if g.Assigner, err = g.Assigner.normalize("giver"); err != nil {
-		return g, err
+	if assigned.Assigner, err = assigned.Assigner.normalize("giver"); err != nil {
+		return assigned, err
 	}
-	if g.Assignee, err = c.Assignee.normalize("lead"); err != nil {
-		return g, err
+	if assigned.Assignee, err = c.Assignee.normalize("lead"); err != nil {
+		return assigned, err
 	}
-	if g.Helpers, err = normalizeHelpers(c.Helpers, g.Assignee.Person); err != nil {
-		return g, err
+	if assigned.Helpers, err = normalizeHelpers(c.Helpers, assigned.Assignee.Person); err != nil {
+		return assigned, err
 	}
-	if g.Source, err = c.Source.normalize(); err != nil {
-		return g, err
+	if assigned.Source, err = c.Source.normalize(); err != nil {
+		return assigned, err
 	}
-	g.Due, err = d.checkDueDate(c.Due, c.IssuedAt)
-	return g, err
+	assigned.Due, err = d.checkDueDate(c.Due, c.IssuedAt)
+	return assigned, err
 }
 
 // checkAssign checks that the actor may assign the task or subtask.
-func (d *decision) checkAssign(c Assign, g Assigned) error {
+func (d *decision) checkAssign(c Assign, assigned Assigned) error {
 	if c.Parent == "" {
-		own := g.Assigner.Person == d.a.Person
-		if own && !d.a.MayAssign || !own && !slices.Contains(d.a.MayAssignFor, g.Assigner.Person) {
+		own := assigned.Assigner.Person == d.actor.Person
+		if own && !d.actor.MayAssign || !own && !slices.Contains(d.actor.MayAssignFor, assigned.Assigner.Person) {
 			return refuse(meeting.NotAllowed, c.Kind())
 		}
-	} else if err := d.checkSubtask(c, g); err != nil {
+	} else if err := d.checkSubtask(c, assigned); err != nil {
 		return err
 	}
-	if d.a.OpenTasks >= MaxOpen {
+	if d.actor.OpenTasks >= MaxOpen {
 		return refuse(meeting.TooMany, "tasks")
 	}
 	return nil
 }
 
-func (d *decision) checkSubtask(c Assign, g Assigned) error {
+func (d *decision) checkSubtask(c Assign, assigned Assigned) error {
 	parent, there := d.list.Task(c.Parent)
 	switch {
-	case !there || !parent.Involves(d.a.Person):
+	case !there || !parent.Involves(d.actor.Person):
 		return refuse(meeting.NotFound, "whole")
-	case parent.Assignee.Person != d.a.Person || g.Assigner.Person != d.a.Person:
+	case parent.Assignee.Person != d.actor.Person || assigned.Assigner.Person != d.actor.Person:
 		return refuse(meeting.NotAllowed, c.Kind())
 	case parent.IsFinished() || parent.State == Submitted:
 		return refuse(meeting.BadState, string(parent.State))
-	case g.Assignee.Person == d.a.Person || parent.IsInAssignerChain(g.Assignee.Person):
+	case assigned.Assignee.Person == d.actor.Person || parent.IsInAssignerChain(assigned.Assignee.Person):
 		return refuse(meeting.DelegationCycle, "lead")
 	case len(parent.AncestorAssigners)+1 >= MaxDepth || d.list.treeSize(parent.rootID()) >= MaxTreeSize:
 		return refuse(meeting.TooMany, "parts")
@@ -107,19 +107,19 @@ func (t Task) IsInAssignerChain(who PersonID) bool {
 	return who == t.Assigner.Person || slices.Contains(t.AncestorAssigners, who)
 }
 
-// setDue sets the due date for the assigner, and requests an extension for the assignee.
+// setDue sets the due date if the actor is the assigner, or requests an extension if the actor is the assignee.
 func (d *decision) setDue(c SetDue) error {
 	text, err := cleanText("text", c.Text, 0)
 	if err != nil {
 		return err
 	}
-	decides, same := d.t.MayActAsAssigner(d.a.Person), c.Due == d.t.Due
-	pending := d.t.Extension
+	decides, same := d.task.MayActAsAssigner(d.actor.Person), c.Due == d.task.Due
+	pending := d.task.Extension
 	switch {
-	case !decides && d.t.Assignee.Person != d.a.Person:
+	case !decides && d.task.Assignee.Person != d.actor.Person:
 		return refuse(meeting.NotAllowed, c.Kind())
-	case d.t.IsFinished():
-		return refuse(meeting.BadState, string(d.t.State))
+	case d.task.IsFinished():
+		return refuse(meeting.BadState, string(d.task.State))
 	case same && (pending.IsZero() || !decides):
 		return nil
 	}
@@ -131,8 +131,8 @@ func (d *decision) setDue(c SetDue) error {
 		d.actForAssigner()
 		d.emit(DueSet{c.Ref, due, text})
 		return nil
-	case d.t.State == Submitted:
-		return refuse(meeting.BadState, string(d.t.State))
+	case d.task.State == Submitted:
+		return refuse(meeting.BadState, string(d.task.State))
 	case !validID(string(c.Step)):
 		return refuse(meeting.Invalid, "step")
 	case text == "":
@@ -144,7 +144,7 @@ func (d *decision) setDue(c SetDue) error {
 	return nil
 }
 
-// reassign reassigns the task for the assigner, and requests a reassignment for the assignee.
+// reassign reassigns the task if the actor is the assigner, or requests a reassignment if the actor is the assignee.
 func (d *decision) reassign(c Reassign) error {
 	text, err := cleanText("text", c.Text, 0)
 	if err != nil {
@@ -154,32 +154,32 @@ func (d *decision) reassign(c Reassign) error {
 	if err != nil {
 		return err
 	}
-	decides := d.t.MayActAsAssigner(d.a.Person)
+	decides := d.task.MayActAsAssigner(d.actor.Person)
 	switch {
-	case !decides && d.t.Assignee.Person != d.a.Person:
+	case !decides && d.task.Assignee.Person != d.actor.Person:
 		return refuse(meeting.NotAllowed, c.Kind())
-	case d.t.IsFinished():
-		return refuse(meeting.BadState, string(d.t.State))
-	case to.Person == d.t.Assignee.Person:
+	case d.task.IsFinished():
+		return refuse(meeting.BadState, string(d.task.State))
+	case to.Person == d.task.Assignee.Person:
 		return nil
-	case slices.Contains(d.t.AncestorAssigners, to.Person):
+	case slices.Contains(d.task.AncestorAssigners, to.Person):
 		return refuse(meeting.DelegationCycle, "to")
-	case len(d.t.FormerAssignees) >= MaxFormerAssignees:
+	case len(d.task.FormerAssignees) >= MaxFormerAssignees:
 		return refuse(meeting.TooMany, "led")
 	case decides:
 		d.actForAssigner()
 		d.emit(Reassigned{c.Ref, to, text})
 		d.transferSubtasks(to)
 		return nil
-	case d.t.State == Submitted:
-		return refuse(meeting.BadState, string(d.t.State))
-	case to.Person == d.t.Assigner.Person || slices.Contains(d.t.FormerAssignees, to.Person):
+	case d.task.State == Submitted:
+		return refuse(meeting.BadState, string(d.task.State))
+	case to.Person == d.task.Assigner.Person || slices.Contains(d.task.FormerAssignees, to.Person):
 		return refuse(meeting.DelegationCycle, "to")
 	case !validID(string(c.Step)):
 		return refuse(meeting.Invalid, "step")
 	case text == "":
 		return refuse(meeting.NeedsReason, "text")
-	case d.t.Reassignment.To.Person == to.Person && d.t.Reassignment.Text == text:
+	case d.task.Reassignment.To.Person == to.Person && d.task.Reassignment.Text == text:
 		return nil
 	}
 	d.emit(ReassignRequested{c.Ref, c.Step, to, text})
@@ -188,16 +188,16 @@ func (d *decision) reassign(c Reassign) error {
 
 // transferSubtasks makes the new assignee the assigner of the task's unfinished subtasks, since the old assignee is no
 // longer involved.
-func (d *decision) transferSubtasks(to Party) {
-	for _, part := range d.list.Subtasks(d.t.ID) {
-		if !part.IsFinished() && part.Assigner.Person != to.Person {
-			d.emit(TakenOver{Ref{part.ID}, to})
+func (d *decision) transferSubtasks(assignee Party) {
+	for _, part := range d.list.Subtasks(d.task.ID) {
+		if !part.IsFinished() && part.Assigner.Person != assignee.Person {
+			d.emit(TakenOver{Ref{part.ID}, assignee})
 		}
 	}
 }
 
 // checkDueDate checks that due is a date that had not passed when the command was issued.
-func (d *decision) checkDueDate(due string, said time.Time) (string, error) {
+func (d *decision) checkDueDate(due string, issuedAt time.Time) (string, error) {
 	if due == "" {
 		return "", nil
 	}
@@ -205,10 +205,10 @@ func (d *decision) checkDueDate(due string, said time.Time) (string, error) {
 	if err != nil || day.Year() < 2000 || day.Year() > 2199 {
 		return "", refuse(meeting.Invalid, "due")
 	}
-	if said.IsZero() || said.After(d.at) || d.at.Sub(said) > maxOfflineDelay {
-		said = d.at
+	if issuedAt.IsZero() || issuedAt.After(d.now) || d.now.Sub(issuedAt) > maxOfflineDelay {
+		issuedAt = d.now
 	}
-	if due < said.In(workday.Zone).Format(time.DateOnly) {
+	if due < issuedAt.In(workday.Zone).Format(time.DateOnly) {
 		return "", refuse(meeting.Invalid, "due")
 	}
 	return due, nil

@@ -26,8 +26,8 @@ const (
 
 var allPeople = []task.PersonID{chair, clerk, lead, helper, staff, junior, admin, guest}
 
-// at parses a time in Vietnam's zone.
-func at(s string) time.Time {
+// parseTime parses a time in Vietnam's zone.
+func parseTime(s string) time.Time {
 	t, err := time.ParseInLocation("2006-01-02 15:04", s, workday.Zone)
 	if err != nil {
 		panic(err)
@@ -35,14 +35,14 @@ func at(s string) time.Time {
 	return t.UTC()
 }
 
-var noon = at("2026-11-24 12:00")
+var noon = parseTime("2026-11-24 12:00")
 
 func party(who task.PersonID) task.Party {
 	return task.Party{Person: who, Name: "Ông " + string(who), Unit: "Sở " + string(who)}
 }
 
 func actor(who task.PersonID) task.Actor {
-	a := task.Actor{Person: who, MayAssign: who == chair, Admin: who == admin, Server: who == ""}
+	a := task.Actor{Person: who, MayAssign: who == chair, IsAdmin: who == admin, IsServer: who == ""}
 	if who == clerk {
 		a.MayAssignFor = []task.PersonID{chair}
 	}
@@ -51,24 +51,24 @@ func actor(who task.PersonID) task.Actor {
 
 // fixture is an in-memory task server with all tasks and each person's list.
 type fixture struct {
-	all    task.List
-	lists  map[task.PersonID]task.List
-	events []task.Event
-	now    time.Time
+	allTasks      task.List
+	listsByPerson map[task.PersonID]task.List
+	events        []task.Event
+	now           time.Time
 }
 
 func newFixture() *fixture {
-	return &fixture{all: task.List{}.Unbounded(), lists: map[task.PersonID]task.List{}, now: noon}
+	return &fixture{allTasks: task.List{}.Unbounded(), listsByPerson: map[task.PersonID]task.List{}, now: noon}
 }
 
 func (w *fixture) do(who task.PersonID, c task.Command) ([]task.Event, error) {
-	events, err := task.Decide(w.all, actor(who), c, w.now)
+	events, err := task.Decide(w.allTasks, actor(who), c, w.now)
 	for _, e := range events {
-		before, _ := w.all.Task(e.Body.TaskID())
-		w.all = task.Apply(w.all, e)
-		after, _ := w.all.Task(e.Body.TaskID())
+		before, _ := w.allTasks.Task(e.Body.TaskID())
+		w.allTasks = task.Apply(w.allTasks, e)
+		after, _ := w.allTasks.Task(e.Body.TaskID())
 		for _, c := range task.FanOut(before, after, e) {
-			w.lists[c.To] = task.Apply(w.lists[c.To], w.lists[c.To].AdaptEvent(c.Event, after))
+			w.listsByPerson[c.To] = task.Apply(w.listsByPerson[c.To], w.listsByPerson[c.To].AdaptEvent(c.Event, after))
 		}
 	}
 	w.events = append(w.events, events...)
@@ -76,9 +76,9 @@ func (w *fixture) do(who task.PersonID, c task.Command) ([]task.Event, error) {
 	return events, err
 }
 
-func (w *fixture) must(t rapid.TB, who task.PersonID, all ...task.Command) {
+func (w *fixture) mustDo(t rapid.TB, who task.PersonID, commands ...task.Command) {
 	t.Helper()
-	for _, c := range all {
+	for _, c := range commands {
 		if events, err := w.do(who, c); err != nil || len(events) == 0 {
 			t.Fatalf("%s by %q: %d events, %v", c.Kind(), who, len(events), err)
 		}
@@ -86,9 +86,9 @@ func (w *fixture) must(t rapid.TB, who task.PersonID, all ...task.Command) {
 }
 
 // wantRefusal checks that each command is refused with the code.
-func (w *fixture) wantRefusal(t rapid.TB, code meeting.Code, who task.PersonID, all ...task.Command) {
+func (w *fixture) wantRefusal(t rapid.TB, code meeting.Code, who task.PersonID, commands ...task.Command) {
 	t.Helper()
-	for _, c := range all {
+	for _, c := range commands {
 		_, err := w.do(who, c)
 		var r *meeting.Refusal
 		if !errors.As(err, &r) || r.Code != code {
@@ -107,24 +107,24 @@ func (w *fixture) wantNoOp(t rapid.TB, who task.PersonID, c task.Command) {
 
 func (w *fixture) task(t rapid.TB, id task.ID) task.Task {
 	t.Helper()
-	got, there := w.all.Task(id)
+	got, there := w.allTasks.Task(id)
 	if !there {
 		t.Fatalf("there is no task %s", id)
 	}
 	return got
 }
 
-var on = task.Ref{Task: "t1"}
+var taskRef = task.Ref{Task: "t1"}
 
-func message(step string, said ...string) task.Message {
-	return task.Message{Step: task.StepID(step), Text: strings.Join(said, "\n")}
+func newMessage(step string, text ...string) task.Message {
+	return task.Message{Step: task.StepID(step), Text: strings.Join(text, "\n")}
 }
 
 // newFixtureWithTask returns a fixture in which the chair has assigned a task to lead, with one helper.
 func newFixtureWithTask(t rapid.TB) *fixture {
 	w := newFixture()
-	w.must(t, clerk, task.Assign{
-		Ref: on, Description: "Trình phương án sắp xếp trụ sở", Due: "2026-12-15", Assignee: party(lead), Helpers: []task.Party{party(helper)},
+	w.mustDo(t, clerk, task.Assign{
+		Ref: taskRef, Description: "Trình phương án sắp xếp trụ sở", Due: "2026-12-15", Assignee: party(lead), Helpers: []task.Party{party(helper)},
 		Assigner: party(chair), Source: task.Source{Meeting: "m-0041", Item: "i-03", Conclusion: 1, Paper: "Thông báo kết luận số 45/TB-VP"},
 	})
 	return w

@@ -17,21 +17,21 @@ func TestTaskLifecycle(t *testing.T) {
 		t.Errorf("given by %+v for %+v", got.Clerk, got.Assigner)
 	}
 	file := task.File{Hash: strings.Repeat("a", 64), Name: "tien-do.pdf", Pages: 2, Bytes: 100}
-	w.must(t, lead, task.Accept{Ref: on}, task.Report{Ref: on, Message: task.Message{Step: "r1", Text: "Đã họp các sở", Files: []task.File{file}}})
-	w.must(t, lead, task.SetDue{Ref: on, Step: "w1", Due: "2026-12-31", Text: "Chờ số liệu"})
+	w.mustDo(t, lead, task.Accept{Ref: taskRef}, task.Report{Ref: taskRef, Message: task.Message{Step: "r1", Text: "Đã họp các sở", Files: []task.File{file}}})
+	w.mustDo(t, lead, task.SetDue{Ref: taskRef, Step: "w1", Due: "2026-12-31", Text: "Chờ số liệu"})
 	if got := w.task(t, "t1"); got.Due != "2026-12-15" || got.Extension.Due != "2026-12-31" {
 		t.Errorf("a wish: due %s, %+v", got.Due, got.Extension)
 	}
-	w.must(t, chair, task.SetDue{Ref: on, Due: "2026-12-25"})
+	w.mustDo(t, chair, task.SetDue{Ref: taskRef, Due: "2026-12-25"})
 	if got := w.task(t, "t1"); got.Due != "2026-12-25" || !got.Extension.IsZero() {
 		t.Errorf("granted: due %s, %+v", got.Due, got.Extension)
 	}
-	w.must(t, lead, task.Submit{Ref: on, Message: message("h1", "Đã trình")})
-	w.must(t, clerk, task.Return{Ref: on, Result: "h1", Text: "Thiếu phụ lục"})
-	w.wantRefusal(t, meeting.Changed, chair, task.Confirm{Ref: on, Result: "h1"}) // the assignee has since read the return
-	w.must(t, lead, task.Submit{Ref: on, Message: message("h2", "Đã bổ sung"), Last: "h1"})
-	w.wantRefusal(t, meeting.Changed, chair, task.Confirm{Ref: on, Result: "h1"})
-	w.must(t, chair, task.Confirm{Ref: on, Result: "h2"})
+	w.mustDo(t, lead, task.Submit{Ref: taskRef, Message: newMessage("h1", "Đã trình")})
+	w.mustDo(t, clerk, task.Return{Ref: taskRef, Result: "h1", Text: "Thiếu phụ lục"})
+	w.wantRefusal(t, meeting.Changed, chair, task.Confirm{Ref: taskRef, Result: "h1"}) // the assignee has since read the return
+	w.mustDo(t, lead, task.Submit{Ref: taskRef, Message: newMessage("h2", "Đã bổ sung"), Last: "h1"})
+	w.wantRefusal(t, meeting.Changed, chair, task.Confirm{Ref: taskRef, Result: "h1"})
+	w.mustDo(t, chair, task.Confirm{Ref: taskRef, Result: "h2"})
 	got = w.task(t, "t1")
 	var steps []string
 	for _, s := range got.Steps {
@@ -48,21 +48,21 @@ func TestTaskLifecycle(t *testing.T) {
 // The same submission arrives from two devices, one of which was offline.
 func TestSubmitFromTwoDevices(t *testing.T) {
 	w := newFixtureWithTask(t)
-	first := task.Submit{Ref: on, Message: message("h1", "Đã trình")}
-	second := task.Submit{Ref: on, Message: message("h2", "Đã trình")}
-	other := task.Submit{Ref: on, Message: message("h3", "Đã trình, kèm phụ lục")}
-	w.must(t, lead, first)
+	first := task.Submit{Ref: taskRef, Message: newMessage("h1", "Đã trình")}
+	second := task.Submit{Ref: taskRef, Message: newMessage("h2", "Đã trình")}
+	other := task.Submit{Ref: taskRef, Message: newMessage("h3", "Đã trình, kèm phụ lục")}
+	w.mustDo(t, lead, first)
 	w.wantNoOp(t, lead, first)
 	w.wantNoOp(t, lead, second)
-	w.must(t, chair, task.Return{Ref: on, Result: "h1", Text: "Thiếu phụ lục"})
+	w.mustDo(t, chair, task.Return{Ref: taskRef, Result: "h1", Text: "Thiếu phụ lục"})
 	w.wantNoOp(t, lead, second) // returned work is not resubmitted by accident
-	w.must(t, lead, other)      // a different message is not lost
+	w.mustDo(t, lead, other)    // a different message is not lost
 	if got := w.task(t, "t1"); got.State != task.Accepted || got.Steps[len(got.Steps)-1].Kind != "task.reported" {
 		t.Errorf("%s, %+v", got.State, got.Steps)
 	}
-	w.must(t, lead, task.Submit{Ref: on, Message: message("h4", "Đã trình"), Last: "h1"})
-	w.must(t, chair, task.Confirm{Ref: on, Result: "h4"})
-	w.must(t, lead, task.Submit{Ref: on, Message: message("h5", "Bản cuối"), Last: "h4"})
+	w.mustDo(t, lead, task.Submit{Ref: taskRef, Message: newMessage("h4", "Đã trình"), Last: "h1"})
+	w.mustDo(t, chair, task.Confirm{Ref: taskRef, Result: "h4"})
+	w.mustDo(t, lead, task.Submit{Ref: taskRef, Message: newMessage("h5", "Bản cuối"), Last: "h4"})
 	if got := w.task(t, "t1"); got.State != task.Confirmed {
 		t.Errorf("late words made it %s", got.State)
 	}
@@ -70,32 +70,32 @@ func TestSubmitFromTwoDevices(t *testing.T) {
 
 func TestReassignNeedsAssignerConsent(t *testing.T) {
 	w := newFixtureWithTask(t)
-	w.wantRefusal(t, meeting.NeedsReason, lead, task.Reassign{Ref: on, Step: "p1", To: party(staff)})
-	w.wantRefusal(t, meeting.DelegationCycle, lead, task.Reassign{Ref: on, Step: "p1", To: party(chair), Text: "Vượt thẩm quyền"})
-	w.must(t, lead, task.Reassign{Ref: on, Step: "p1", To: party(staff), Text: "Đi công tác"})
+	w.wantRefusal(t, meeting.NeedsReason, lead, task.Reassign{Ref: taskRef, Step: "p1", To: party(staff)})
+	w.wantRefusal(t, meeting.DelegationCycle, lead, task.Reassign{Ref: taskRef, Step: "p1", To: party(chair), Text: "Vượt thẩm quyền"})
+	w.mustDo(t, lead, task.Reassign{Ref: taskRef, Step: "p1", To: party(staff), Text: "Đi công tác"})
 	if got := w.task(t, "t1"); got.Assignee.Person != lead || got.Reassignment.To.Person != staff {
 		t.Errorf("passed on without a word: %+v", got.Assignee)
 	}
-	if _, there := w.lists[staff].Task("t1"); there {
+	if _, there := w.listsByPerson[staff].Task("t1"); there {
 		t.Error("he knows of a task that is not his yet")
 	}
-	w.must(t, chair, task.Reassign{Ref: on, To: party(staff)})
-	w.wantRefusal(t, meeting.NotFound, lead, task.Accept{Ref: on})
-	if _, there := w.lists[lead].Task("t1"); there {
+	w.mustDo(t, chair, task.Reassign{Ref: taskRef, To: party(staff)})
+	w.wantRefusal(t, meeting.NotFound, lead, task.Accept{Ref: taskRef})
+	if _, there := w.listsByPerson[lead].Task("t1"); there {
 		t.Error("it is still with him who passed it on")
 	}
-	if got, _ := w.lists[staff].Task("t1"); got.State != task.Open || len(got.Steps) != 3 {
+	if got, _ := w.listsByPerson[staff].Task("t1"); got.State != task.Open || len(got.Steps) != 3 {
 		t.Errorf("he who has it now knows %+v", got)
 	}
 	// A task cannot be passed back in a cycle.
-	w.wantRefusal(t, meeting.DelegationCycle, staff, task.Reassign{Ref: on, Step: "p2", To: party(lead), Text: "Không đúng việc"})
-	w.must(t, staff, task.Reassign{Ref: on, Step: "p3", To: party(junior), Text: "Không đúng việc"})
-	decline := task.Decline{Ref: on, Request: "p3", Text: "Đồng chí làm"}
-	w.must(t, chair, decline)
+	w.wantRefusal(t, meeting.DelegationCycle, staff, task.Reassign{Ref: taskRef, Step: "p2", To: party(lead), Text: "Không đúng việc"})
+	w.mustDo(t, staff, task.Reassign{Ref: taskRef, Step: "p3", To: party(junior), Text: "Không đúng việc"})
+	decline := task.Decline{Ref: taskRef, Request: "p3", Text: "Đồng chí làm"}
+	w.mustDo(t, chair, decline)
 	w.wantNoOp(t, chair, decline)
-	w.wantRefusal(t, meeting.Changed, chair, task.Decline{Ref: on, Request: "p9"})
-	w.must(t, chair, task.Reassign{Ref: on, To: party(lead)}) // the assigner may do so
-	w.must(t, chair, task.Reassign{Ref: on, To: party(helper)})
+	w.wantRefusal(t, meeting.Changed, chair, task.Decline{Ref: taskRef, Request: "p9"})
+	w.mustDo(t, chair, task.Reassign{Ref: taskRef, To: party(lead)}) // the assigner may do so
+	w.mustDo(t, chair, task.Reassign{Ref: taskRef, To: party(helper)})
 	if got := w.task(t, "t1"); got.Assignee.Person != helper || got.IsHelper(helper) {
 		t.Errorf("he helps himself: %+v", got.Helpers)
 	}
@@ -106,7 +106,7 @@ func TestSubtasks(t *testing.T) {
 	part := func(id, parent string, to task.PersonID) task.Assign {
 		return task.Assign{Ref: task.Ref{Task: task.ID(id)}, Description: "Phần " + id, Assignee: party(to), Parent: task.ID(parent)}
 	}
-	w.must(t, lead, part("a", "t1", staff), part("b", "t1", junior))
+	w.mustDo(t, lead, part("a", "t1", staff), part("b", "t1", junior))
 	if got := w.task(t, "t1"); got.State != task.Accepted {
 		t.Errorf("who gives parts has accepted: %s", got.State)
 	}
@@ -117,10 +117,10 @@ func TestSubtasks(t *testing.T) {
 	w.wantRefusal(t, meeting.DelegationCycle, staff, part("c", "a", lead), part("c", "a", chair))
 	w.wantRefusal(t, meeting.NotFound, staff, part("c", "t1", junior))
 	w.wantRefusal(t, meeting.DelegationCycle, lead, task.Reassign{Ref: task.Ref{Task: "a"}, To: party(chair)}) // not even by its assigner
-	w.must(t, staff, part("aa", "a", junior))
-	w.must(t, lead, task.Confirm{Ref: task.Ref{Task: "b"}})
-	w.must(t, lead, task.Submit{Ref: on, Message: message("h1")})
-	w.must(t, chair, task.Confirm{Ref: on, Result: "h1"})
+	w.mustDo(t, staff, part("aa", "a", junior))
+	w.mustDo(t, lead, task.Confirm{Ref: task.Ref{Task: "b"}})
+	w.mustDo(t, lead, task.Submit{Ref: taskRef, Message: newMessage("h1")})
+	w.mustDo(t, chair, task.Confirm{Ref: taskRef, Result: "h1"})
 	for _, id := range []task.ID{"a", "b", "aa"} {
 		if got := w.task(t, id); got.State != task.Confirmed {
 			t.Errorf("the whole is done, part %s is %q", id, got.State)
@@ -138,36 +138,36 @@ func TestSubtaskLimits(t *testing.T) {
 	for n := range task.MaxDepth - 1 {
 		next := task.PersonID(fmt.Sprint("p", n))
 		c := task.Assign{Ref: task.Ref{Task: task.ID(fmt.Sprint("d", n))}, Description: "Phần", Assignee: party(next), Parent: parent}
-		w.must(t, who, c)
+		w.mustDo(t, who, c)
 		parent, who = c.Task, next
 	}
 	w.wantRefusal(t, meeting.TooMany, who, task.Assign{Ref: task.Ref{Task: "x"}, Description: "Phần", Assignee: party("y"), Parent: parent})
 	for n := range task.MaxTreeSize - task.MaxDepth {
-		w.must(t, lead, task.Assign{Ref: task.Ref{Task: task.ID(fmt.Sprint("w", n))}, Description: "Phần", Assignee: party(staff), Parent: "t1"})
+		w.mustDo(t, lead, task.Assign{Ref: task.Ref{Task: task.ID(fmt.Sprint("w", n))}, Description: "Phần", Assignee: party(staff), Parent: "t1"})
 	}
 	w.wantRefusal(t, meeting.TooMany, lead, task.Assign{Ref: task.Ref{Task: "x"}, Description: "Phần", Assignee: party(staff), Parent: "t1"})
 }
 
-// No task is stranded when someone is removed from the roster.
+// Every task can still be completed after someone is removed from the roster.
 func TestPersonRemovedFromRoster(t *testing.T) {
 	w := newFixtureWithTask(t)
-	w.must(t, "", task.RemovePerson{Ref: on, Person: helper}, task.RemovePerson{Ref: on, Person: lead})
-	w.wantNoOp(t, "", task.RemovePerson{Ref: on, Person: lead})
-	w.wantNoOp(t, "", task.RemovePerson{Ref: on, Person: guest})
+	w.mustDo(t, "", task.RemovePerson{Ref: taskRef, Person: helper}, task.RemovePerson{Ref: taskRef, Person: lead})
+	w.wantNoOp(t, "", task.RemovePerson{Ref: taskRef, Person: lead})
+	w.wantNoOp(t, "", task.RemovePerson{Ref: taskRef, Person: guest})
 	if got := w.task(t, "t1"); got.Assignee.RemovedAt.IsZero() || got.Assignee.Name == "" || len(got.Helpers) != 0 {
 		t.Errorf("after they left: %+v, %+v", got.Assignee, got.Helpers)
 	}
-	w.must(t, chair, task.Reassign{Ref: on, To: party(staff)})
-	w.wantRefusal(t, meeting.NotFound, admin, task.TakeOver{Ref: on, By: party(admin)})
-	w.must(t, "", task.RemovePerson{Ref: on, Person: chair})
-	w.wantRefusal(t, meeting.Invalid, admin, task.TakeOver{Ref: on, By: party(guest)})
+	w.mustDo(t, chair, task.Reassign{Ref: taskRef, To: party(staff)})
+	w.wantRefusal(t, meeting.NotFound, admin, task.TakeOver{Ref: taskRef, By: party(admin)})
+	w.mustDo(t, "", task.RemovePerson{Ref: taskRef, Person: chair})
+	w.wantRefusal(t, meeting.Invalid, admin, task.TakeOver{Ref: taskRef, By: party(guest)})
 	own := newFixtureWithTask(t)
-	own.must(t, chair, task.Reassign{Ref: on, To: party(admin)})
-	own.must(t, "", task.RemovePerson{Ref: on, Person: chair})
-	own.wantRefusal(t, meeting.NotAllowed, admin, task.TakeOver{Ref: on, By: party(admin)})
-	w.must(t, admin, task.TakeOver{Ref: on, By: party(admin)})
-	w.wantNoOp(t, admin, task.TakeOver{Ref: on, By: party(admin)})
-	w.must(t, admin, task.Withdraw{Ref: on, Text: "Đã có chỉ đạo khác"})
+	own.mustDo(t, chair, task.Reassign{Ref: taskRef, To: party(admin)})
+	own.mustDo(t, "", task.RemovePerson{Ref: taskRef, Person: chair})
+	own.wantRefusal(t, meeting.NotAllowed, admin, task.TakeOver{Ref: taskRef, By: party(admin)})
+	w.mustDo(t, admin, task.TakeOver{Ref: taskRef, By: party(admin)})
+	w.wantNoOp(t, admin, task.TakeOver{Ref: taskRef, By: party(admin)})
+	w.mustDo(t, admin, task.Withdraw{Ref: taskRef, Text: "Đã có chỉ đạo khác"})
 }
 
 func TestInvalidCommandsAreRefused(t *testing.T) {
@@ -193,21 +193,21 @@ func TestInvalidCommandsAreRefused(t *testing.T) {
 		give(func(c *task.Assign) { c.Assignee.Name = long }),
 		give(func(c *task.Assign) { c.Source.Item = "i-1" }),
 		give(func(c *task.Assign) { c.Source.Paper = long }),
-		task.SetReminders{Ref: on, Rules: &task.ReminderRules{Late: -1}},
+		task.SetReminders{Ref: taskRef, Rules: &task.ReminderRules{Late: -1}},
 	)
 	w.wantRefusal(t, meeting.TooMany, chair, give(func(c *task.Assign) { c.Helpers = many }))
 	w.wantRefusal(t, meeting.NotAllowed, chair, give(func(c *task.Assign) { c.Assigner = party(staff) }))
 	w.wantRefusal(t, meeting.Exists, chair, give(func(c *task.Assign) { c.Task = "t1" }))
 	huge := task.File{Hash: strings.Repeat("a", 64), Name: "phim.mp4", Bytes: 1 << 30}
-	w.wantRefusal(t, meeting.Invalid, lead, task.Report{Ref: on, Message: task.Message{Step: "s", Files: []task.File{huge}}},
-		task.Report{Ref: on, Message: task.Message{Step: "s", Files: []task.File{{Hash: "../x", Name: "a"}}}})
-	w.wantRefusal(t, meeting.NeedsReason, lead, task.Report{Ref: on, Message: message("s")}, task.SetDue{Ref: on, Step: "s", Due: "2026-12-31"})
-	w.wantRefusal(t, meeting.TooMany, lead, task.Report{Ref: on, Message: task.Message{Step: "s", Files: make([]task.File, task.MaxFiles+1)}})
-	chatty, novel := newFixtureWithTask(t), task.Report{Ref: on, Message: message("r", "Đang làm")}
+	w.wantRefusal(t, meeting.Invalid, lead, task.Report{Ref: taskRef, Message: task.Message{Step: "s", Files: []task.File{huge}}},
+		task.Report{Ref: taskRef, Message: task.Message{Step: "s", Files: []task.File{{Hash: "../x", Name: "a"}}}})
+	w.wantRefusal(t, meeting.NeedsReason, lead, task.Report{Ref: taskRef, Message: newMessage("s")}, task.SetDue{Ref: taskRef, Step: "s", Due: "2026-12-31"})
+	w.wantRefusal(t, meeting.TooMany, lead, task.Report{Ref: taskRef, Message: task.Message{Step: "s", Files: make([]task.File, task.MaxFiles+1)}})
+	chatty, novel := newFixtureWithTask(t), task.Report{Ref: taskRef, Message: newMessage("r", "Đang làm")}
 	for n := range task.MaxRecentSteps {
 		novel.Step = task.StepID(fmt.Sprint("r", n))
 		chatty.now = noon
-		chatty.must(t, lead, novel)
+		chatty.mustDo(t, lead, novel)
 	}
 	chatty.now = noon
 	chatty.wantNoOp(t, lead, novel)
@@ -215,10 +215,10 @@ func TestInvalidCommandsAreRefused(t *testing.T) {
 	novel.Step = "again"
 	chatty.wantRefusal(t, meeting.TooMany, lead, novel)
 	chatty.now = noon.Add(10 * time.Minute)
-	chatty.must(t, lead, novel)
+	chatty.mustDo(t, lead, novel)
 	busy := actor(chair)
 	busy.OpenTasks = task.MaxOpen
-	if _, err := task.Decide(w.all, busy, give(func(*task.Assign) {}), noon); err == nil {
+	if _, err := task.Decide(w.allTasks, busy, give(func(*task.Assign) {}), noon); err == nil {
 		t.Error("somebody gives without end")
 	}
 }
@@ -226,36 +226,36 @@ func TestInvalidCommandsAreRefused(t *testing.T) {
 // A task due today and written offline is still accepted tomorrow.
 func TestDueDateIsCheckedAgainstIssueTime(t *testing.T) {
 	w := newFixture()
-	c := task.Assign{Ref: on, Description: "Việc", Due: "2026-11-24", Assignee: party(lead), IssuedAt: noon}
+	c := task.Assign{Ref: taskRef, Description: "Việc", Due: "2026-11-24", Assignee: party(lead), IssuedAt: noon}
 	w.now = noon.Add(20 * time.Hour)
-	w.must(t, chair, c)
+	w.mustDo(t, chair, c)
 	c.Task, c.IssuedAt = "t2", time.Time{}
 	w.wantRefusal(t, meeting.Invalid, chair, c)
 	c.IssuedAt = noon.Add(-365 * 24 * time.Hour) // beyond the maximum offline delay
 	w.wantRefusal(t, meeting.Invalid, chair, c)
 	// At 06:00 in Vietnam, the UTC date is still the previous day.
-	w.now = at("2026-11-24 06:00")
+	w.now = parseTime("2026-11-24 06:00")
 	c.Due, c.IssuedAt = "2026-11-23", time.Time{}
 	w.wantRefusal(t, meeting.Invalid, chair, c)
 }
 
 func TestClerkCannotReviewOwnTask(t *testing.T) {
 	w := newFixture()
-	w.must(t, clerk, task.Assign{Ref: on, Description: "Rà soát", Assignee: party(clerk), Assigner: party(chair)})
-	w.wantRefusal(t, meeting.NotAllowed, clerk, task.Confirm{Ref: on}, task.Withdraw{Ref: on, Text: "Không cần"}, task.Amend{Ref: on, Description: "Việc khác"})
-	w.must(t, clerk, task.SetDue{Ref: on, Step: "w", Due: "2026-12-31", Text: "Chờ số liệu"})
+	w.mustDo(t, clerk, task.Assign{Ref: taskRef, Description: "Rà soát", Assignee: party(clerk), Assigner: party(chair)})
+	w.wantRefusal(t, meeting.NotAllowed, clerk, task.Confirm{Ref: taskRef}, task.Withdraw{Ref: taskRef, Text: "Không cần"}, task.Amend{Ref: taskRef, Description: "Việc khác"})
+	w.mustDo(t, clerk, task.SetDue{Ref: taskRef, Step: "w", Due: "2026-12-31", Text: "Chờ số liệu"})
 	if got := w.task(t, "t1"); got.Due != "" || got.Extension.IsZero() {
 		t.Errorf("he gives himself time: %+v", got)
 	}
-	w.must(t, chair, task.Reassign{Ref: on, To: party(staff)})
-	w.must(t, clerk, task.Confirm{Ref: on})
+	w.mustDo(t, chair, task.Reassign{Ref: taskRef, To: party(staff)})
+	w.mustDo(t, clerk, task.Confirm{Ref: taskRef})
 }
 
 // A self-assigned task needs no acceptance, and no reminder to accept it.
 func TestSelfAssignedTaskIsAccepted(t *testing.T) {
 	w := newFixture()
-	w.must(t, chair, task.Assign{Ref: on, Description: "Đọc báo cáo", Assignee: party(chair)}, task.Assign{Ref: task.Ref{Task: "t2"}, Description: "Đọc", Assignee: party(lead)})
-	w.must(t, chair, task.Reassign{Ref: task.Ref{Task: "t2"}, To: party(chair)})
+	w.mustDo(t, chair, task.Assign{Ref: taskRef, Description: "Đọc báo cáo", Assignee: party(chair)}, task.Assign{Ref: task.Ref{Task: "t2"}, Description: "Đọc", Assignee: party(lead)})
+	w.mustDo(t, chair, task.Reassign{Ref: task.Ref{Task: "t2"}, To: party(chair)})
 	for _, id := range []task.ID{"t1", "t2"} {
 		if got := w.task(t, id); got.State != task.Accepted {
 			t.Errorf("%s waits for the one who gave it: %q", id, got.State)
@@ -269,16 +269,16 @@ func TestSubtasksFollowReassignment(t *testing.T) {
 	part := func(id string, to task.PersonID) task.Assign {
 		return task.Assign{Ref: task.Ref{Task: task.ID(id)}, Description: "Phần " + id, Assignee: party(to), Parent: "t1"}
 	}
-	w.must(t, lead, part("a", staff), part("b", junior), part("c", guest))
-	w.must(t, lead, task.Confirm{Ref: task.Ref{Task: "c"}})
-	w.must(t, staff, task.Submit{Ref: task.Ref{Task: "a"}, Message: message("h", "Xong")})
-	w.must(t, "", task.RemovePerson{Ref: on, Person: lead})
-	w.must(t, chair, task.Reassign{Ref: on, To: party(junior)})
-	w.must(t, junior, task.Confirm{Ref: task.Ref{Task: "a"}, Result: "h"}, task.Confirm{Ref: task.Ref{Task: "b"}})
+	w.mustDo(t, lead, part("a", staff), part("b", junior), part("c", guest))
+	w.mustDo(t, lead, task.Confirm{Ref: task.Ref{Task: "c"}})
+	w.mustDo(t, staff, task.Submit{Ref: task.Ref{Task: "a"}, Message: newMessage("h", "Xong")})
+	w.mustDo(t, "", task.RemovePerson{Ref: taskRef, Person: lead})
+	w.mustDo(t, chair, task.Reassign{Ref: taskRef, To: party(junior)})
+	w.mustDo(t, junior, task.Confirm{Ref: task.Ref{Task: "a"}, Result: "h"}, task.Confirm{Ref: task.Ref{Task: "b"}})
 	if got := w.task(t, "c"); got.Assigner.Person != lead {
 		t.Errorf("what was over has another giver: %+v", got.Assigner)
 	}
-	if n := w.lists[lead].Len(); n != 1 {
+	if n := w.listsByPerson[lead].Len(); n != 1 {
 		t.Errorf("who passed it on still has %d tasks", n)
 	}
 }

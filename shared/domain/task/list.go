@@ -13,103 +13,103 @@ const ReducerVersion = 1
 
 // Limits on a task list.
 const (
-	MaxListSize = 6 << 20 // bytes of the snapshot
-	maxFinished = 200     // finished tasks retained, most recently changed first
+	MaxListSize      = 6 << 20 // bytes of the snapshot
+	maxFinishedTasks = 200     // finished tasks retained, most recently changed first
 )
 
 // List is a set of tasks: those that involve one person, or one task with its subtasks. It is immutable: Apply never
 // modifies its argument. The zero List is empty.
 type List struct {
-	tasks     map[ID]Task
-	sizes     map[ID]int // encoded size of each task
-	size      int
-	unbounded bool
+	tasks            map[ID]Task
+	bytesByTask      map[ID]int // encoded size of each task
+	totalBytes       int
+	evictionDisabled bool
 }
 
 // Unbounded returns the list with eviction disabled. The server decides with such a list.
-func (b List) Unbounded() List {
-	b.unbounded = true
-	return b
+func (list List) Unbounded() List {
+	list.evictionDisabled = true
+	return list
 }
 
 // NewList creates a list of the given tasks.
-func NewList(all ...Task) List {
+func NewList(tasks ...Task) List {
 	b := List{}.clone()
-	for _, t := range all {
+	for _, t := range tasks {
 		b.put(t)
 	}
 	return b
 }
 
 // Task returns the task with the given ID.
-func (b List) Task(id ID) (Task, bool) {
-	t, ok := b.tasks[id]
+func (list List) Task(id ID) (Task, bool) {
+	t, ok := list.tasks[id]
 	return t, ok
 }
 
 // Len returns the number of tasks.
-func (b List) Len() int { return len(b.tasks) }
+func (list List) Len() int { return len(list.tasks) }
 
 // All returns the tasks in order of assignment.
-func (b List) All() []Task {
-	return slices.SortedFunc(maps.Values(b.tasks), func(x, y Task) int {
+func (list List) All() []Task {
+	return slices.SortedFunc(maps.Values(list.tasks), func(x, y Task) int {
 		return cmp.Or(x.AssignedAt.Compare(y.AssignedAt), cmp.Compare(x.ID, y.ID))
 	})
 }
 
 // Subtasks returns the task's direct subtasks in the list, in the order of All.
-func (b List) Subtasks(parent ID) []Task {
+func (list List) Subtasks(parent ID) []Task {
 	if parent == "" {
 		return nil
 	}
-	return slices.DeleteFunc(b.All(), func(t Task) bool { return t.Parent != parent })
+	return slices.DeleteFunc(list.All(), func(t Task) bool { return t.Parent != parent })
 }
 
 // treeSize counts a root task and all its descendants.
-func (b List) treeSize(top ID) (n int) {
-	for _, t := range b.tasks {
-		if t.rootID() == top {
+func (list List) treeSize(root ID) (n int) {
+	for _, t := range list.tasks {
+		if t.rootID() == root {
 			n++
 		}
 	}
 	return n
 }
 
-// Apply returns the list after the events. It is total: an inapplicable event changes nothing.
-func Apply(b List, all ...Event) List {
-	b = b.clone()
-	for _, e := range all {
+// Apply returns the list after the events. It never fails: an inapplicable event changes nothing.
+func Apply(list List, events ...Event) List {
+	list = list.clone()
+	for _, e := range events {
 		switch body := e.Body.(type) {
 		case Assigned:
-			if _, there := b.tasks[body.Task]; !there {
-				b.put(newTask(e, body))
+			if _, there := list.tasks[body.Task]; !there {
+				list.put(newTask(e, body))
 			}
 		case Shown:
 			if body.State.ID == body.Task {
-				b.put(body.State)
+				list.put(body.State)
 			}
 		case Hidden:
-			b.remove(body.Task)
+			list.remove(body.Task)
 		case UnknownBody:
 		default:
-			if t, there := b.tasks[body.TaskID()]; there {
-				b.put(t.apply(e))
+			if t, there := list.tasks[body.TaskID()]; there {
+				list.put(t.apply(e))
 			}
 		}
-		b.evict()
+		list.evict()
 	}
-	return b
+	return list
 }
 
-func (b List) clone() List {
-	b.tasks, b.sizes = maps.Clone(b.tasks), maps.Clone(b.sizes)
-	if b.tasks == nil {
-		b.tasks, b.sizes = map[ID]Task{}, map[ID]int{}
+func (list List) clone() List {
+	list.tasks, list.bytesByTask = maps.Clone(list.tasks), maps.Clone(list.bytesByTask)
+	if list.tasks == nil {
+		list.tasks, list.bytesByTask = map[ID]Task{}, map[ID]int{}
 	}
-	return b
+	return list
 }
 
-func (b *List) put(t Task) {
+func (list *List) put(t Task) {
 	if t.ID == "" {
 		return
 	}
@@ -117,63 +117,63 @@ func (b *List) put(t Task) {
 	if err != nil {
 		return // only for a year above 9999, which no server writes
 	}
-	b.remove(t.ID)
-	b.tasks[t.ID], b.sizes[t.ID] = t, len(data)+1
-	b.size += len(data) + 1
+	list.remove(t.ID)
+	list.tasks[t.ID], list.bytesByTask[t.ID] = t, len(data)+1
+	list.totalBytes += len(data) + 1
 }
 
-func (b *List) remove(id ID) {
-	b.size -= b.sizes[id]
-	delete(b.tasks, id)
-	delete(b.sizes, id)
+func (list *List) remove(id ID) {
+	list.totalBytes -= list.bytesByTask[id]
+	delete(list.tasks, id)
+	delete(list.bytesByTask, id)
 }
 
 // evict trims a device's list. It drops the oldest finished tasks; then, while the list is too large, the history of
 // the least recently changed tasks, and finally those tasks. The server keeps everything.
-func (b *List) evict() {
-	if b.unbounded {
+func (list *List) evict() {
+	if list.evictionDisabled {
 		return
 	}
 	var over []Task
-	if len(b.tasks) > maxFinished {
-		over = slices.DeleteFunc(b.byLastChange(), func(t Task) bool { return !t.IsFinished() })
+	if len(list.tasks) > maxFinishedTasks {
+		over = slices.DeleteFunc(list.byLastChange(), func(t Task) bool { return !t.IsFinished() })
 	}
-	for _, t := range over[:max(0, len(over)-maxFinished)] {
-		b.remove(t.ID)
+	for _, t := range over[:max(0, len(over)-maxFinishedTasks)] {
+		list.remove(t.ID)
 	}
-	if b.size <= MaxListSize {
+	if list.totalBytes <= MaxListSize {
 		return
 	}
-	all := b.byLastChange()
+	all := list.byLastChange()
 	for _, t := range all {
-		if b.size <= MaxListSize {
+		if list.totalBytes <= MaxListSize {
 			return
 		}
 		if len(t.Steps) > 1 {
 			t.Steps = t.Steps[len(t.Steps)-1:]
-			b.put(t)
+			list.put(t)
 		}
 	}
 	for _, t := range all {
-		if b.size <= MaxListSize {
+		if list.totalBytes <= MaxListSize {
 			return
 		}
-		b.remove(t.ID)
+		list.remove(t.ID)
 	}
 }
 
 // byLastChange returns the tasks, least recently changed first.
-func (b *List) byLastChange() []Task {
-	return slices.SortedFunc(maps.Values(b.tasks), func(x, y Task) int {
+func (list *List) byLastChange() []Task {
+	return slices.SortedFunc(maps.Values(list.tasks), func(x, y Task) int {
 		return cmp.Or(x.UpdatedAt.Compare(y.UpdatedAt), cmp.Compare(x.ID, y.ID))
 	})
 }
 
 // Snapshot encodes the list.
-func (b List) Snapshot() ([]byte, error) {
+func (list List) Snapshot() ([]byte, error) {
 	return json.Marshal(struct {
 		Tasks []Task `json:"tasks"`
-	}{append([]Task{}, b.All()...)})
+	}{append([]Task{}, list.All()...)})
 }
 
 // Restore decodes a snapshot.
@@ -189,12 +189,12 @@ func Restore(snapshot []byte) (List, error) {
 
 // AdaptEvent returns the event to send to this list. If the list has evicted the task, the event is replaced by a
 // Shown with the task's state after it.
-func (b List) AdaptEvent(e Event, after Task) Event {
+func (list List) AdaptEvent(e Event, after Task) Event {
 	switch e.Body.(type) {
 	case Assigned, Shown, Hidden:
 		return e
 	}
-	if _, there := b.tasks[after.ID]; !there {
+	if _, there := list.tasks[after.ID]; !there {
 		e.Body = Shown{Ref{after.ID}, after}
 	}
 	return e

@@ -39,17 +39,17 @@ func (p Party) normalize(field string) (Party, error) {
 func samePerson(a, b Party) bool { return a.Person == b.Person }
 
 // normalizeHelpers validates the helpers and removes duplicates and the assignee.
-func normalizeHelpers(all []Party, lead PersonID) ([]Party, error) {
-	if len(all) > MaxHelpers {
+func normalizeHelpers(parties []Party, assignee PersonID) ([]Party, error) {
+	if len(parties) > MaxHelpers {
 		return nil, refuse(meeting.TooMany, "helpers")
 	}
 	var out []Party
-	for _, p := range all {
+	for _, p := range parties {
 		p, err := p.normalize("helpers")
 		if err != nil {
 			return nil, err
 		}
-		if p.Person != lead && !slices.ContainsFunc(out, func(o Party) bool { return samePerson(o, p) }) {
+		if p.Person != assignee && !slices.ContainsFunc(out, func(o Party) bool { return samePerson(o, p) }) {
 			out = append(out, p)
 		}
 	}
@@ -76,25 +76,25 @@ func (s Source) normalize() (Source, error) {
 }
 
 // normalize validates and normalizes the message in place.
-func (w *Message) normalize() error {
-	if !validID(string(w.Step)) {
+func (msg *Message) normalize() error {
+	if !validID(string(msg.Step)) {
 		return refuse(meeting.Invalid, "step")
 	}
 	var err error
-	if w.Text, err = cleanText("text", w.Text, 0); err != nil {
+	if msg.Text, err = cleanText("text", msg.Text, 0); err != nil {
 		return err
 	}
-	if len(w.Files) > MaxFiles {
+	if len(msg.Files) > MaxFiles {
 		return refuse(meeting.TooMany, "files")
 	}
-	w.Files = slices.Clone(w.Files)
-	for i := range w.Files {
-		if err := w.Files[i].normalize(); err != nil {
+	msg.Files = slices.Clone(msg.Files)
+	for i := range msg.Files {
+		if err := msg.Files[i].normalize(); err != nil {
 			return err
 		}
 	}
-	if len(w.Files) == 0 {
-		w.Files = nil
+	if len(msg.Files) == 0 {
+		msg.Files = nil
 	}
 	return nil
 }
@@ -114,7 +114,9 @@ func (f *File) normalize() error {
 }
 
 // matches reports whether the step has the same text and files.
-func (w Message) matches(s Step) bool { return w.Text == s.Text && slices.Equal(w.Files, s.Files) }
+func (msg Message) matches(s Step) bool {
+	return msg.Text == s.Text && slices.Equal(msg.Files, s.Files)
+}
 
 // messageOf returns a copy of the event's message, or an empty one.
 func messageOf(b Body) *Message {

@@ -12,25 +12,25 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-// samples returns one valid command of each kind.
-func samples() []task.Command {
+// sampleCommands returns one valid command of each kind.
+func sampleCommands() []task.Command {
 	return []task.Command{
 		task.Assign{Ref: task.Ref{Task: "t2"}, Description: "Báo cáo tiến độ", Due: "2026-12-10", Assignee: party(staff), IssuedAt: noon},
 		task.Assign{Ref: task.Ref{Task: "t3"}, Description: "Rà soát số liệu", Assignee: party(staff), Parent: "t1"},
-		task.Accept{Ref: on},
-		task.Report{Ref: on, Message: message("s1", "Đã xong phần một")},
-		task.Ask{Ref: on, Message: message("s2", "Có gồm trụ sở cũ không?")},
-		task.Answer{Ref: on, Message: message("s3", "Có")},
-		task.SetDue{Ref: on, Step: "s4", Due: "2026-12-31", Text: "Chờ số liệu"},
-		task.Reassign{Ref: on, Step: "s5", To: party(junior), Text: "Đi công tác"},
-		task.Decline{Ref: on, Request: "wish", Text: "Cần đúng hạn"},
-		task.Submit{Ref: on, Message: message("s6", "Đã trình")},
-		task.Confirm{Ref: on, Result: "result"},
-		task.Return{Ref: on, Result: "result", Text: "Thiếu phụ lục"},
-		task.Withdraw{Ref: on, Text: "Không cần nữa"},
-		task.Amend{Ref: on, Description: "Trình phương án khác"},
-		task.SetReminders{Ref: on, Rules: &task.ReminderRules{Before: []int{1}}},
-		task.TakeOver{Ref: on, By: party(admin)},
+		task.Accept{Ref: taskRef},
+		task.Report{Ref: taskRef, Message: newMessage("s1", "Đã xong phần một")},
+		task.Ask{Ref: taskRef, Message: newMessage("s2", "Có gồm trụ sở cũ không?")},
+		task.Answer{Ref: taskRef, Message: newMessage("s3", "Có")},
+		task.SetDue{Ref: taskRef, Step: "s4", Due: "2026-12-31", Text: "Chờ số liệu"},
+		task.Reassign{Ref: taskRef, Step: "s5", To: party(junior), Text: "Đi công tác"},
+		task.Decline{Ref: taskRef, Request: "wish", Text: "Cần đúng hạn"},
+		task.Submit{Ref: taskRef, Message: newMessage("s6", "Đã trình")},
+		task.Confirm{Ref: taskRef, Result: "result"},
+		task.Return{Ref: taskRef, Result: "result", Text: "Thiếu phụ lục"},
+		task.Withdraw{Ref: taskRef, Text: "Không cần nữa"},
+		task.Amend{Ref: taskRef, Description: "Trình phương án khác"},
+		task.SetReminders{Ref: taskRef, Rules: &task.ReminderRules{Before: []int{1}}},
+		task.TakeOver{Ref: taskRef, By: party(admin)},
 	}
 }
 
@@ -43,15 +43,15 @@ func TestPermissionMatrix(t *testing.T) {
 			fmt.Fprintf(&out, "%-14s", who)
 		}
 		out.WriteString("\n")
-		w := inState(t, state)
-		for _, c := range samples() {
+		w := newFixtureInState(t, state)
+		for _, c := range sampleCommands() {
 			name := strings.TrimPrefix(c.Kind(), "task.")
 			if g, ok := c.(task.Assign); ok && g.Parent != "" {
 				name = "give a part"
 			}
 			fmt.Fprintf(&out, "%-16s", name)
 			for _, who := range allPeople {
-				fmt.Fprintf(&out, "%-14s", verdict(w, who, c))
+				fmt.Fprintf(&out, "%-14s", commandOutcome(w, who, c))
 			}
 			out.WriteString("\n")
 		}
@@ -72,8 +72,8 @@ func TestPermissionMatrix(t *testing.T) {
 	}
 }
 
-func verdict(w *fixture, who task.PersonID, c task.Command) string {
-	events, err := task.Decide(w.all, actor(who), c, w.now)
+func commandOutcome(w *fixture, who task.PersonID, c task.Command) string {
+	events, err := task.Decide(w.allTasks, actor(who), c, w.now)
 	var r *meeting.Refusal
 	switch {
 	case errors.As(err, &r):
@@ -84,31 +84,31 @@ func verdict(w *fixture, who task.PersonID, c task.Command) string {
 	return "yes"
 }
 
-func inState(t *testing.T, state string) *fixture {
+func newFixtureInState(t *testing.T, state string) *fixture {
 	w := newFixtureWithTask(t)
 	if state != "given" {
-		w.must(t, lead, task.Accept{Ref: on})
+		w.mustDo(t, lead, task.Accept{Ref: taskRef})
 	}
 	switch state {
 	case "asked for more time":
-		w.must(t, lead, task.SetDue{Ref: on, Step: "wish", Due: "2026-12-20", Text: "Chờ ý kiến"})
+		w.mustDo(t, lead, task.SetDue{Ref: taskRef, Step: "wish", Due: "2026-12-20", Text: "Chờ ý kiến"})
 	case "handed in":
-		w.must(t, lead, task.Submit{Ref: on, Message: message("result", "Xong")})
+		w.mustDo(t, lead, task.Submit{Ref: taskRef, Message: newMessage("result", "Xong")})
 	case "confirmed":
-		w.must(t, lead, task.Submit{Ref: on, Message: message("result", "Xong")})
-		w.must(t, chair, task.Confirm{Ref: on, Result: "result"})
+		w.mustDo(t, lead, task.Submit{Ref: taskRef, Message: newMessage("result", "Xong")})
+		w.mustDo(t, chair, task.Confirm{Ref: taskRef, Result: "result"})
 	case "withdrawn":
-		w.must(t, chair, task.Withdraw{Ref: on, Text: "Đã có chỉ đạo khác"})
+		w.mustDo(t, chair, task.Withdraw{Ref: taskRef, Text: "Đã có chỉ đạo khác"})
 	case "the giver has left":
-		w.must(t, "", task.RemovePerson{Ref: on, Person: chair})
+		w.mustDo(t, "", task.RemovePerson{Ref: taskRef, Person: chair})
 	}
 	return w
 }
 
-// Every command kind must be in the table.
+// Every command kind must have a sample, so that the permission table covers it.
 func TestSamplesAreComplete(t *testing.T) {
 	var kinds []string
-	for _, c := range samples() {
+	for _, c := range sampleCommands() {
 		kinds = append(kinds, c.Kind())
 	}
 	slices.Sort(kinds)

@@ -11,9 +11,9 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-func snapshot(t rapid.TB, b task.List) string {
+func snapshot(t rapid.TB, list task.List) string {
 	t.Helper()
-	data, err := b.Snapshot()
+	data, err := list.Snapshot()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -26,7 +26,7 @@ func drawCommand(t *rapid.T) task.Command {
 	who := func() task.Party { return party(rapid.SampledFrom(allPeople).Draw(t, "who")) }
 	text := id("", "Một", "Hai")
 	day := id("", "2026-11-23", "2026-12-01", "2026-12-31")
-	said := message(id("s1", "s2", "s3", "s4"), text)
+	said := newMessage(id("s1", "s2", "s3", "s4"), text)
 	switch rapid.IntRange(0, 16).Draw(t, "kind") {
 	case 0, 1:
 		return task.Assign{Ref: on, Description: "Việc", Due: day, Assignee: who(), Helpers: []task.Party{who(), who()}, Parent: task.ID(id("", "t1", "t2"))}
@@ -58,15 +58,15 @@ func drawCommand(t *rapid.T) task.Command {
 	return task.RemovePerson{Ref: on, Person: who().Person}
 }
 
-// runRandomCommands runs random commands by random actors and calls watch after each.
-func runRandomCommands(t *rapid.T, watch func(w *fixture, before task.List, who task.PersonID, c task.Command, events []task.Event, err error)) *fixture {
+// runRandomCommands runs random commands by random actors and calls afterEach after each command.
+func runRandomCommands(t *rapid.T, afterEach func(w *fixture, before task.List, who task.PersonID, c task.Command, events []task.Event, err error)) *fixture {
 	w := newFixtureWithTask(t)
 	for range rapid.IntRange(1, 30).Draw(t, "commands") {
 		who, c := rapid.SampledFrom(append([]task.PersonID{""}, allPeople...)).Draw(t, "actor"), drawCommand(t)
-		before := w.all
+		before := w.allTasks
 		events, err := w.do(who, c)
-		if watch != nil {
-			watch(w, before, who, c, events, err)
+		if afterEach != nil {
+			afterEach(w, before, who, c, events, err)
 		}
 	}
 	return w
@@ -78,12 +78,12 @@ func TestListsRebuildIndependently(t *testing.T) {
 		w := runRandomCommands(rt, nil)
 		for _, who := range allPeople {
 			var his []task.Task
-			for _, x := range w.all.All() {
+			for _, x := range w.allTasks.All() {
 				if x.Involves(who) {
 					his = append(his, x)
 				}
 			}
-			if want, got := snapshot(rt, task.NewList(his...)), snapshot(rt, w.lists[who]); want != got {
+			if want, got := snapshot(rt, task.NewList(his...)), snapshot(rt, w.listsByPerson[who]); want != got {
 				rt.Fatalf("the book of %s\nwant %s\ngot  %s", who, want, got)
 			}
 		}
@@ -104,7 +104,7 @@ func TestReplayOfTheLogEqualsTheLiveState(t *testing.T) {
 			}
 			again = append(again, e)
 		}
-		want := snapshot(rt, w.all)
+		want := snapshot(rt, w.allTasks)
 		if got := snapshot(rt, task.Apply(task.List{}, again...)); want != got {
 			rt.Fatalf("replayed\nwant %s\ngot  %s", want, got)
 		}
@@ -120,13 +120,13 @@ func TestCommandsAreIdempotent(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		runRandomCommands(rt, func(w *fixture, before task.List, who task.PersonID, c task.Command, events []task.Event, err error) {
 			if err != nil {
-				if len(events) > 0 || snapshot(rt, before) != snapshot(rt, w.all) {
+				if len(events) > 0 || snapshot(rt, before) != snapshot(rt, w.allTasks) {
 					rt.Fatalf("%s was refused and has left something", c.Kind())
 				}
 				return
 			}
-			again, err := task.Decide(w.all, actor(who), c, w.now)
-			if t, there := w.all.Task(c.TaskID()); len(events) > 0 && there && who != "" && !t.Involves(who) {
+			again, err := task.Decide(w.allTasks, actor(who), c, w.now)
+			if t, there := w.allTasks.Task(c.TaskID()); len(events) > 0 && there && who != "" && !t.Involves(who) {
 				return // the actor gave up the right
 			}
 			if len(again) > 0 || err != nil {
@@ -141,9 +141,9 @@ func TestCommandsAreIdempotent(t *testing.T) {
 func TestInvariants(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		runRandomCommands(rt, func(w *fixture, before task.List, who task.PersonID, c task.Command, _ []task.Event, _ error) {
-			for _, x := range w.all.All() {
+			for _, x := range w.allTasks.All() {
 				old, _ := before.Task(x.ID)
-				parent, _ := w.all.Task(x.Parent)
+				parent, _ := w.allTasks.Task(x.Parent)
 				switch {
 				case slices.Contains(x.AncestorAssigners, x.Assignee.Person):
 					rt.Fatalf("%s leads a part of what he gave: %+v", x.Assignee.Person, x)
@@ -176,7 +176,7 @@ func TestListSizeIsBounded(t *testing.T) {
 		long.ID, long.AssignedAt, long.UpdatedAt = task.ID(fmt.Sprint("n", n)), noon, noon.Add(time.Duration(n)*time.Minute)
 		all = append(all, long)
 	}
-	b := task.Apply(task.NewList(all...), task.Event{By: chair, At: noon.Add(time.Hour * 9), Body: task.Assigned{Ref: on, Description: "Việc", Assigner: party(chair), Assignee: party(lead)}})
+	b := task.Apply(task.NewList(all...), task.Event{By: chair, At: noon.Add(time.Hour * 9), Body: task.Assigned{Ref: taskRef, Description: "Việc", Assigner: party(chair), Assignee: party(lead)}})
 	if size := len(snapshot(t, b)); size > task.MaxListSize+100 || b.Len() != 61 {
 		t.Errorf("%d bytes, %d tasks", size, b.Len())
 	}
@@ -210,13 +210,13 @@ func TestReturnRestoresEvictedTask(t *testing.T) {
 	w := newFixture()
 	for n := range 210 {
 		on := task.Ref{Task: task.ID(fmt.Sprint("t", n))}
-		w.must(t, chair, task.Assign{Ref: on, Description: "Việc", Assignee: party(lead)}, task.Confirm{Ref: on})
+		w.mustDo(t, chair, task.Assign{Ref: on, Description: "Việc", Assignee: party(lead)}, task.Confirm{Ref: on})
 	}
-	if _, there := w.lists[lead].Task("t0"); there || w.all.Len() != 210 {
-		t.Fatalf("of %d tasks the first is still in his book: %t", w.all.Len(), there)
+	if _, there := w.listsByPerson[lead].Task("t0"); there || w.allTasks.Len() != 210 {
+		t.Fatalf("of %d tasks the first is still in his book: %t", w.allTasks.Len(), there)
 	}
-	w.must(t, chair, task.Return{Ref: task.Ref{Task: "t0"}, Text: "Bổ sung số liệu"})
-	if got, _ := w.lists[lead].Task("t0"); got.State != task.Accepted || len(got.Steps) != 3 {
+	w.mustDo(t, chair, task.Return{Ref: task.Ref{Task: "t0"}, Text: "Bổ sung số liệu"})
+	if got, _ := w.listsByPerson[lead].Task("t0"); got.State != task.Accepted || len(got.Steps) != 3 {
 		t.Errorf("he knows %+v", got)
 	}
 }

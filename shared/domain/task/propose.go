@@ -57,15 +57,15 @@ func tokenize(s string) []string {
 	return out
 }
 
-// abbreviations are the two bodies whose names are usually abbreviated.
+// abbreviations maps the usual abbreviations of two government bodies to the words of their full names.
 var abbreviations = map[string][]string{
 	"ubnd": text.Tokens(text.Canonical("Ủy ban nhân dân")), "hđnd": text.Tokens(text.Canonical("Hội đồng nhân dân")),
 }
 
 // nameEntry maps a tokenized name to a person.
 type nameEntry struct {
-	words []string
-	who   PersonID
+	words  []string
+	person PersonID
 }
 
 // nameIndex holds the names of people and units by their first word, longest first.
@@ -100,10 +100,10 @@ func newNameIndex(people []roster.Person) nameIndex {
 }
 
 // matchAt returns who is named at word i, and the name's length in words.
-func (all nameIndex) matchAt(words []string, i int) (who PersonID, n int) {
-	for _, c := range all[words[i]] {
+func (index nameIndex) matchAt(words []string, i int) (who PersonID, n int) {
+	for _, c := range index[words[i]] {
 		if len(words)-i >= len(c.words) && slices.Equal(words[i:i+len(c.words)], c.words) {
-			return c.who, len(c.words)
+			return c.person, len(c.words)
 		}
 	}
 	return "", 0
@@ -116,15 +116,15 @@ var (
 	fillerWords = tokenize("phối hợp chặt chẽ với cùng và các")
 )
 
-// findAssignee returns who is named at the start of the sentence or after a verb of assignment, skipping titles. after
-// is the index following the name.
-func (all nameIndex) findAssignee(words []string) (who PersonID, after int) {
+// findAssignee returns who is named at the start of the sentence or after a verb of assignment, skipping titles.
+// nextIndex is the index of the word after the name.
+func (index nameIndex) findAssignee(words []string) (who PersonID, nextIndex int) {
 	for start := range words {
 		if start > 0 && !slices.Contains(assignWords, words[start-1]) {
 			continue
 		}
 		for i := start; i < len(words); i++ {
-			if who, n := all.matchAt(words, i); who != "" {
+			if who, n := index.matchAt(words, i); who != "" {
 				return who, i + n
 			}
 			if !slices.Contains(titleWords, words[i]) && !slices.Contains(assignWords, words[i]) && !isNumber(words[i]) {
@@ -140,9 +140,9 @@ func isNumber(s string) bool {
 }
 
 // namesFrom returns the people named consecutively from word i.
-func (all nameIndex) namesFrom(words []string, i int) (out []PersonID) {
+func (index nameIndex) namesFrom(words []string, i int) (out []PersonID) {
 	for i < len(words) {
-		who, n := all.matchAt(words, i)
+		who, n := index.matchAt(words, i)
 		switch {
 		case who != "":
 			out = append(out, who)
@@ -157,10 +157,10 @@ func (all nameIndex) namesFrom(words []string, i int) (out []PersonID) {
 }
 
 // findHelpers returns the people named after "phối hợp" (in cooperation with).
-func (all nameIndex) findHelpers(words []string) (out []PersonID) {
+func (index nameIndex) findHelpers(words []string) (out []PersonID) {
 	for i := 1; i < len(words); i++ {
 		if words[i-1] == fillerWords[0] && words[i] == fillerWords[1] {
-			out = append(out, all.namesFrom(words, i+1)...)
+			out = append(out, index.namesFrom(words, i+1)...)
 		}
 	}
 	return out
@@ -191,14 +191,14 @@ func splitSentences(conclusion string) (out []string) {
 
 // endsSentence reports whether the full stop at i ends a sentence: a space and a capital follow, and it comes after a
 // word rather than a list number or an abbreviation such as "TP.".
-func endsSentence(all []rune, i int) bool {
-	if i+2 >= len(all) || !unicode.IsSpace(all[i+1]) || !unicode.IsUpper(all[i+2]) {
+func endsSentence(runes []rune, i int) bool {
+	if i+2 >= len(runes) || !unicode.IsSpace(runes[i+1]) || !unicode.IsUpper(runes[i+2]) {
 		return false
 	}
 	from := i
-	for from > 0 && !unicode.IsSpace(all[from-1]) {
+	for from > 0 && !unicode.IsSpace(runes[from-1]) {
 		from--
 	}
-	word := string(all[from:i])
+	word := string(runes[from:i])
 	return len([]rune(word)) > 1 && strings.ToUpper(word) != word || strings.ContainsRune(word, '/')
 }

@@ -21,9 +21,9 @@ var (
 // deadlineWords are words that introduce a due date, as opposed to a document's date.
 var deadlineWords = []string{text.Canonical("trước"), text.Canonical("chậm nhất"), text.Canonical("muộn nhất"), text.Canonical("hạn"), text.Canonical("hoàn thành"), text.Canonical("xong"), text.Canonical("trong"), text.Canonical("đến hết")}
 
-// deadlineWordWindow is how many bytes before a date are searched for a deadline word. It allows for a time, as in
-// "trước 14 giờ 00, thứ Sáu, ngày".
-const deadlineWordWindow = 48
+// deadlineWordWindowBytes is how many bytes before a date are searched for a deadline word. It allows for a time, as
+// in "trước 14 giờ 00, thứ Sáu, ngày".
+const deadlineWordWindowBytes = 48
 
 // parseDueDate returns the due date in a sentence, or "" if there is none from today on.
 func parseDueDate(sentence, today string) string {
@@ -63,7 +63,7 @@ func parseDueDate(sentence, today string) string {
 // introducesDeadline reports whether the text before a date makes it a due date. If a document number comes in
 // between, the date is that document's.
 func introducesDeadline(before string) bool {
-	before = before[max(0, len(before)-deadlineWordWindow):]
+	before = before[max(0, len(before)-deadlineWordWindowBytes):]
 	at := -1
 	for _, w := range deadlineWords {
 		at = max(at, strings.LastIndex(before, w))
@@ -81,13 +81,13 @@ func groupInt(s string, m []int, group int) int {
 
 // nextOccurrence returns the date in the given year or, if year is 0, its next occurrence. It reports false for a past
 // date.
-func nextOccurrence(now time.Time, year int, in func(year int) time.Time) (string, bool) {
+func nextOccurrence(now time.Time, year int, dateInYear func(year int) time.Time) (string, bool) {
 	years := []int{year}
 	if year == 0 {
 		years = []int{now.Year(), now.Year() + 1}
 	}
 	for _, y := range years {
-		if day := in(y); !day.IsZero() && !day.Before(now) {
+		if day := dateInYear(y); !day.IsZero() && !day.Before(now) {
 			return day.Format(time.DateOnly), true
 		}
 	}

@@ -9,22 +9,22 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-var office = []roster.Person{
+var testPeople = []roster.Person{
 	{ID: "tc2", Name: "Đỗ Thị Hòa", Unit: "Sở Tài chính", Order: 30}, {ID: "tc", Name: "Lê Văn Bình", Unit: "Sở Tài chính", Order: 20},
 	{ID: "xd", Name: "Phạm Thị Chi", Unit: "Sở Xây dựng", Order: 21}, {ID: "nv", Name: "Sở Nội vụ", Order: 22},
 	{ID: "vp", Name: "Văn phòng Ủy ban nhân dân thành phố", Order: 23}, {ID: "tm", Name: "Ngô Văn Sáu", Unit: "Ủy ban nhân dân phường Tân Mai", Order: 40},
 	{ID: "wall", Kind: roster.KindProjector, Name: "Màn hình chung"},
 }
 
-func proposed(conclusion string) string {
+func formatProposals(conclusion string) string {
 	var out []string
-	for _, p := range task.Propose(conclusion, office, "2026-11-24") {
+	for _, p := range task.Propose(conclusion, testPeople, "2026-11-24") {
 		out = append(out, strings.TrimSpace(fmt.Sprint(p.Assignee, " ", p.Helpers, " ", p.Due)))
 	}
 	return strings.Join(out, "; ")
 }
 
-// The sentences are typical of notices of conclusions.
+// The test sentences are typical of official notices of a meeting's conclusions.
 func TestPropose(t *testing.T) {
 	for conclusion, want := range map[string]string{
 		"Giao Sở Tài chính chủ trì, phối hợp với Sở Xây dựng, Sở Nội vụ và các đơn vị liên quan hoàn thiện phương án, trình Ủy ban trước ngày 15/12/2026.": "tc [xd nv] 2026-12-15",
@@ -43,11 +43,11 @@ func TestPropose(t *testing.T) {
 		"Giao Sở Tài chính lập dự toán. Sở Xây dựng thẩm định.\nGiao TP. Hải Phòng": "tc []; xd []",
 		"": "",
 	} {
-		if got := proposed(conclusion); got != want {
+		if got := formatProposals(conclusion); got != want {
 			t.Errorf("%s\n got %s\nwant %s", conclusion, got, want)
 		}
 	}
-	got := task.Propose("a) Thống nhất.\n- Giao Sở Nội vụ tham mưu văn bản.", office, "2026-11-24")
+	got := task.Propose("a) Thống nhất.\n- Giao Sở Nội vụ tham mưu văn bản.", testPeople, "2026-11-24")
 	if len(got) != 1 || got[0].Description != "Giao Sở Nội vụ tham mưu văn bản." {
 		t.Errorf("%+v", got)
 	}
@@ -59,8 +59,8 @@ func FuzzPropose(f *testing.F) {
 	f.Add("Giao Sở Tài chính " + strings.Repeat("và ", 3000))
 	f.Add("Sở Nội vụ. trong quý IV năm 2026; tháng 13, 99/99")
 	f.Fuzz(func(t *testing.T, conclusion string) {
-		for _, p := range task.Propose(conclusion, office, "2026-11-24") {
-			give := task.Assign{Ref: on, Description: p.Description, Due: p.Due, Assignee: task.Party{Person: p.Assignee}}
+		for _, p := range task.Propose(conclusion, testPeople, "2026-11-24") {
+			give := task.Assign{Ref: taskRef, Description: p.Description, Due: p.Due, Assignee: task.Party{Person: p.Assignee}}
 			for _, who := range p.Helpers {
 				give.Helpers = append(give.Helpers, task.Party{Person: who})
 			}

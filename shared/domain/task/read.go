@@ -6,6 +6,6 @@ import "reflect"
 func ParseDueDate(sentence, today string) string { return parseDueDate(sentence, today) }
 
 // Same reports whether two lists share the same storage. It is a cheap check that nothing has changed.
-func (b List) Same(o List) bool {
-	return reflect.ValueOf(b.tasks).Pointer() == reflect.ValueOf(o.tasks).Pointer()
+func (list List) Same(o List) bool {
+	return reflect.ValueOf(list.tasks).Pointer() == reflect.ValueOf(o.tasks).Pointer()
 }

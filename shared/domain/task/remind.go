@@ -11,8 +11,8 @@ import (
 
 // Limits on reminder rules.
 const (
-	MaxBefore = 10 // reminders before the due date
-	MaxDays   = 60 // largest value, in working days
+	MaxAdvanceReminders = 10 // reminders before the due date
+	MaxReminderDays     = 60 // largest value, in working days
 )
 
 // ReminderRules define when people are reminded of a task, on the mornings of working days. All values are in working
@@ -25,7 +25,7 @@ type ReminderRules struct {
 	Escalate int `json:"escalate,omitempty"`
 	// Wait is how many days a pending response may take before a reminder. 0 means no reminder.
 	Wait int `json:"wait,omitempty"`
-	// Again is the interval in days at which those three reminders repeat. 0 means never.
+	// Again is the interval in days at which the Late, Escalate and Wait reminders repeat. 0 means never.
 	Again int `json:"again,omitempty"`
 }
 
@@ -37,11 +37,11 @@ func (r *ReminderRules) check() error {
 	if r == nil {
 		return nil
 	}
-	if len(r.Before) > MaxBefore {
+	if len(r.Before) > MaxAdvanceReminders {
 		return refuse(meeting.TooMany, "rules.before")
 	}
 	for _, n := range slices.Concat(r.Before, []int{r.Late, r.Escalate, r.Wait, r.Again}) {
-		if n < 0 || n > MaxDays {
+		if n < 0 || n > MaxReminderDays {
 			return refuse(meeting.Invalid, "rules")
 		}
 	}
@@ -82,118 +82,118 @@ type Reminder struct {
 
 // Schedule numbers the mornings of working days, at the hour when reminders are sent.
 type Schedule struct {
-	hour  time.Duration
-	count workday.Index
+	timeOfDay time.Duration
+	workdays  workday.Index
 }
 
-// horizon is how far before and after now due dates are distinguished. Later ones cause no reminders yet.
-const horizon = 2 * 366 * 24 * time.Hour
+// scheduleHorizon is how far before and after now due dates are distinguished. Later ones cause no reminders yet.
+const scheduleHorizon = 2 * 366 * 24 * time.Hour
 
-// NewSchedule creates a schedule around now. hour is the reminder time as an offset from midnight.
-func NewSchedule(c workday.Calendar, hour time.Duration, now time.Time) Schedule {
-	return Schedule{hour, c.Index(now.Add(-horizon), now.Add(horizon))}
+// NewSchedule creates a schedule around now. timeOfDay is the reminder time as an offset from midnight.
+func NewSchedule(c workday.Calendar, timeOfDay time.Duration, now time.Time) Schedule {
+	return Schedule{timeOfDay, c.Index(now.Add(-scheduleHorizon), now.Add(scheduleHorizon))}
 }
 
 // At returns the number of the last reminder morning at or before t.
-func (m Schedule) At(t time.Time) int { return m.count.At(t.Add(-m.hour)) }
+func (schedule Schedule) At(t time.Time) int { return schedule.workdays.At(t.Add(-schedule.timeOfDay)) }
 
 // dueMorning returns the number of the morning of a due date, or of the next working day.
-func (m Schedule) dueMorning(due string) (int, bool) {
+func (schedule Schedule) dueMorning(due string) (int, bool) {
 	day, err := time.ParseInLocation(time.DateOnly, due, workday.Zone)
 	if err != nil {
 		return 0, false
 	}
-	return m.count.At(day.AddDate(0, 0, -1)) + 1, true
+	return schedule.workdays.At(day.AddDate(0, 0, -1)) + 1, true
 }
 
-// Reminders returns the reminders for a task that fall due on the mornings after the time after, up to now. It uses
+// Reminders returns the reminders for a task that fall due on the mornings in the interval (after, now]. It uses
 // the task's rules, or else the room's. Each person gets at most one, as of the last of those mornings, so a server
 // that was down sends missed reminders once.
-func Reminders(t Task, room ReminderRules, m Schedule, after, now time.Time) []Reminder {
-	span := span{max(m.At(after), m.At(t.AssignedAt)) + 1, m.At(now)}
+func Reminders(t Task, roomRules ReminderRules, schedule Schedule, after, now time.Time) []Reminder {
+	span := morningRange{max(schedule.At(after), schedule.At(t.AssignedAt)) + 1, schedule.At(now)}
 	if t.IsFinished() || span.from > span.to {
 		return nil
 	}
-	rules := room
+	rules := roomRules
 	if t.Rules != nil {
 		rules = *t.Rules
 	}
-	r := reminderBuilder{t: t, rules: rules, m: m, span: span}
-	if last, ok := m.dueMorning(t.Due); ok && t.State != Submitted {
+	r := reminderBuilder{task: t, rules: rules, schedule: schedule, mornings: span}
+	if last, ok := schedule.dueMorning(t.Due); ok && t.State != Submitted {
 		r.addDueReminders(last)
 	}
 	r.addPendingReminders()
-	return r.out
+	return r.reminders
 }
 
-// span is an inclusive range of morning numbers.
-type span struct{ from, to int }
+// morningRange is an inclusive range of morning numbers.
+type morningRange struct{ from, to int }
 
-// contains reports whether the span contains first, or first plus a multiple of every.
-func (s span) contains(first, every int) bool {
-	if first >= s.from || every <= 0 {
+// contains reports whether the range contains first, or first plus a multiple of interval.
+func (s morningRange) contains(first, interval int) bool {
+	if first >= s.from || interval <= 0 {
 		return first >= s.from && first <= s.to
 	}
-	return (s.to-first)/every > (s.from-1-first)/every
+	return (s.to-first)/interval > (s.from-1-first)/interval
 }
 
 type reminderBuilder struct {
-	t     Task
-	rules ReminderRules
-	m     Schedule
-	span  span
-	out   []Reminder
+	task      Task
+	rules     ReminderRules
+	schedule  Schedule
+	mornings  morningRange
+	reminders []Reminder
 }
 
 // add adds a reminder, keeping only the most urgent one per person.
-func (r *reminderBuilder) add(who Party, why ReminderReason, days int) {
+func (r *reminderBuilder) add(who Party, reason ReminderReason, days int) {
 	if who.IsZero() || !who.RemovedAt.IsZero() {
 		return
 	}
-	next := Reminder{who.Person, r.t.ID, why, days}
-	at := slices.IndexFunc(r.out, func(o Reminder) bool { return o.To == who.Person })
+	next := Reminder{who.Person, r.task.ID, reason, days}
+	at := slices.IndexFunc(r.reminders, func(o Reminder) bool { return o.To == who.Person })
 	switch {
 	case at < 0:
-		r.out = append(r.out, next)
-	case why < r.out[at].Reason:
-		r.out[at] = next
+		r.reminders = append(r.reminders, next)
+	case reason < r.reminders[at].Reason:
+		r.reminders[at] = next
 	}
 }
 
-// addDueReminders adds the reminders for the due date, whose morning has the number last.
-func (r *reminderBuilder) addDueReminders(last int) {
-	left := last - r.span.to
+// addDueReminders adds the reminders that depend on the due date. dueMorning is the schedule's number for that date.
+func (r *reminderBuilder) addDueReminders(dueMorning int) {
+	left := dueMorning - r.mornings.to
 	if left >= 0 {
-		if !slices.ContainsFunc(r.rules.Before, func(n int) bool { return r.span.contains(last-n, 0) }) {
+		if !slices.ContainsFunc(r.rules.Before, func(n int) bool { return r.mornings.contains(dueMorning-n, 0) }) {
 			return
 		}
 		why := DueSoon
 		if left == 0 {
 			why = DueToday
 		}
-		r.add(r.t.Assignee, why, left)
-		for _, p := range r.t.Helpers {
+		r.add(r.task.Assignee, why, left)
+		for _, p := range r.task.Helpers {
 			r.add(p, why, left)
 		}
 		return
 	}
-	if r.rules.Late > 0 && r.span.contains(last+r.rules.Late, r.rules.Again) {
-		r.add(r.t.Assignee, PastDue, -left)
+	if r.rules.Late > 0 && r.mornings.contains(dueMorning+r.rules.Late, r.rules.Again) {
+		r.add(r.task.Assignee, PastDue, -left)
 	}
-	if r.rules.Escalate > 0 && r.span.contains(last+r.rules.Escalate, r.rules.Again) {
-		r.add(r.t.Assigner, Escalated, -left)
+	if r.rules.Escalate > 0 && r.mornings.contains(dueMorning+r.rules.Escalate, r.rules.Again) {
+		r.add(r.task.Assigner, Escalated, -left)
 	}
 }
 
 // addPendingReminders adds reminders for the people whose response is pending.
 func (r *reminderBuilder) addPendingReminders() {
 	wait := func(who Party, why ReminderReason, since time.Time, days int) {
-		from := r.m.At(since)
-		if !since.IsZero() && days > 0 && r.span.contains(from+days, r.rules.Again) {
-			r.add(who, why, r.span.to-from)
+		from := r.schedule.At(since)
+		if !since.IsZero() && days > 0 && r.mornings.contains(from+days, r.rules.Again) {
+			r.add(who, why, r.mornings.to-from)
 		}
 	}
-	t := r.t
+	t := r.task
 	wait(t.Assigner, AssigneeRemoved, t.Assignee.RemovedAt, 1)
 	switch t.State {
 	case Submitted:
@@ -213,8 +213,8 @@ type Digest struct {
 }
 
 // Digests groups reminders by recipient, sorted by person ID.
-func Digests(all []Reminder) []Digest {
-	all = slices.SortedFunc(slices.Values(all), func(a, b Reminder) int {
+func Digests(reminders []Reminder) []Digest {
+	reminders = slices.SortedFunc(slices.Values(reminders), func(a, b Reminder) int {
 		days := cmp.Compare(b.Days, a.Days) // longest overdue or pending first
 		if a.Reason == DueSoon {
 			days = -days
@@ -222,7 +222,7 @@ func Digests(all []Reminder) []Digest {
 		return cmp.Or(cmp.Compare(a.To, b.To), cmp.Compare(a.Reason, b.Reason), days, cmp.Compare(a.Task, b.Task))
 	})
 	var out []Digest
-	for _, r := range all {
+	for _, r := range reminders {
 		if len(out) == 0 || out[len(out)-1].To != r.To {
 			out = append(out, Digest{To: r.To})
 		}
@@ -232,20 +232,20 @@ func Digests(all []Reminder) []Digest {
 	return out
 }
 
-// MorningOf returns the date of the last reminder time at or before t, on any day of the week. hour is an offset from
-// midnight.
-func MorningOf(t time.Time, hour time.Duration) string {
-	return t.Add(-hour).In(workday.Zone).Format(time.DateOnly)
+// MorningOf returns the date of the last reminder time at or before t, on any day of the week. timeOfDay is an offset
+// from midnight.
+func MorningOf(t time.Time, timeOfDay time.Duration) string {
+	return t.Add(-timeOfDay).In(workday.Zone).Format(time.DateOnly)
 }
 
 // ReminderWatermark returns the time after which reminders are due: normally the saved time of the last run. If that
 // is in the future because the clock was wrong, it returns now if this morning was already covered, and otherwise the
 // start of today: a duplicate is better than a missed reminder.
-func ReminderWatermark(kept, now time.Time, hour time.Duration) time.Time {
+func ReminderWatermark(lastRun, now time.Time, timeOfDay time.Duration) time.Time {
 	switch {
-	case !kept.After(now):
-		return kept
-	case MorningOf(kept, hour) == MorningOf(now, hour):
+	case !lastRun.After(now):
+		return lastRun
+	case MorningOf(lastRun, timeOfDay) == MorningOf(now, timeOfDay):
 		return now
 	}
 	y, m, d := now.In(workday.Zone).Date()

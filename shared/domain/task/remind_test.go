@@ -12,17 +12,17 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-const hour = 7*time.Hour + 30*time.Minute
+const reminderTimeOfDay = 7*time.Hour + 30*time.Minute
 
-// mornings covers the lunar new year of 2027, when 4 to 10 February are off.
-var mornings = task.NewSchedule(nil, hour, at("2027-01-15 12:00"))
+// testSchedule covers the lunar new year of 2027, when 4 to 10 February are off.
+var testSchedule = task.NewSchedule(nil, reminderTimeOfDay, parseTime("2027-01-15 12:00"))
 
 // remindersOverRuns formats the reminders that consecutive runs produce for a task.
 func remindersOverRuns(x task.Task, runs ...string) string {
 	var out []string
 	for i := range runs[1:] {
 		var run []string
-		for _, r := range task.Reminders(x, task.DefaultReminderRules, mornings, at(runs[i]), at(runs[i+1])) {
+		for _, r := range task.Reminders(x, task.DefaultReminderRules, testSchedule, parseTime(runs[i]), parseTime(runs[i+1])) {
 			run = append(run, fmt.Sprintf("%s %s %d", r.To, reasonNames[r.Reason], r.Days))
 		}
 		out = append(out, strings.Join(run, ", "))
@@ -36,7 +36,7 @@ var reasonNames = map[task.ReminderReason]string{
 }
 
 func acceptedTask(due string) task.Task {
-	return task.Task{ID: "t1", Due: due, Assigner: party(chair), Assignee: party(lead), AssignedAt: at("2027-01-04 10:00"), State: task.Accepted, Since: at("2027-01-04 11:00")}
+	return task.Task{ID: "t1", Due: due, Assigner: party(chair), Assignee: party(lead), AssignedAt: parseTime("2027-01-04 10:00"), State: task.Accepted, Since: parseTime("2027-01-04 11:00")}
 }
 
 func TestRemindersBeforeTheNewYear(t *testing.T) {
@@ -48,7 +48,7 @@ func TestRemindersBeforeTheNewYear(t *testing.T) {
 		"2027-02-04 09:00": "", "2027-02-08 09:00": "", "2027-02-11 09:00": "", "2027-02-12 07:30": "lead today 0",
 		"2027-02-15 07:30": "lead late 1", "2027-02-16 07:30": "", "2027-02-17 07:30": "chair overdue 3", "2027-02-22 07:30": "lead late 6", "2027-02-24 07:30": "chair overdue 8",
 	} {
-		before := at(run).Add(-24 * time.Hour).Add(time.Minute)
+		before := parseTime(run).Add(-24 * time.Hour).Add(time.Minute)
 		if got := remindersOverRuns(x, before.In(time.FixedZone("", 7*3600)).Format("2006-01-02 15:04"), run); got != want {
 			t.Errorf("%s: %q, want %q", run, got, want)
 		}
@@ -83,8 +83,8 @@ func TestRemindersAfterDowntime(t *testing.T) {
 	}
 }
 
-func TestPendingRemindersGoToWhoMustRespond(t *testing.T) {
-	since := at("2027-01-11 10:00") // a Monday
+func TestPendingResponseRemindsResponsiblePerson(t *testing.T) {
+	since := parseTime("2027-01-11 10:00") // a Monday
 	for name, c := range map[string]struct {
 		change func(*task.Task)
 		want   string
@@ -113,7 +113,7 @@ func TestPendingRemindersGoToWhoMustRespond(t *testing.T) {
 // For any pattern of runs and downtime, every due reminder is sent, and never twice for the same mornings.
 func TestRemindersAreSentExactlyOnce(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		start := at("2027-01-04 12:00")
+		start := parseTime("2027-01-04 12:00")
 		x := acceptedTask(start.AddDate(0, 0, rapid.IntRange(0, 50).Draw(rt, "due")).Format(time.DateOnly))
 		var due []time.Time // the mornings on which the assignee is due a reminder
 		for day := start; day.Before(start.AddDate(0, 0, 60)); day = day.AddDate(0, 0, 1) {
@@ -133,7 +133,7 @@ func TestRemindersAreSentExactlyOnce(t *testing.T) {
 }
 
 func assigneeIsReminded(x task.Task, after, now time.Time) bool {
-	return slices.ContainsFunc(task.Reminders(x, task.DefaultReminderRules, mornings, after, now), func(r task.Reminder) bool { return r.To == lead })
+	return slices.ContainsFunc(task.Reminders(x, task.DefaultReminderRules, testSchedule, after, now), func(r task.Reminder) bool { return r.To == lead })
 }
 
 func TestDigestsHaveTheMostUrgentFirst(t *testing.T) {
@@ -154,7 +154,7 @@ func TestDigestsHaveTheMostUrgentFirst(t *testing.T) {
 }
 
 func TestWatermarkAfterClockJump(t *testing.T) {
-	now := at("2027-01-12 09:00")
+	now := parseTime("2027-01-12 09:00")
 	const hour = 7*time.Hour + 30*time.Minute
 	if got := task.ReminderWatermark(now.Add(-time.Hour), now, hour); !got.Equal(now.Add(-time.Hour)) {
 		t.Errorf("goes on from %s", got)
@@ -162,7 +162,7 @@ func TestWatermarkAfterClockJump(t *testing.T) {
 	if got := task.ReminderWatermark(now.Add(7*time.Hour), now, hour); !got.Equal(now) {
 		t.Errorf("this morning is told once more, from %s", got)
 	}
-	if got := task.ReminderWatermark(now.AddDate(1, 0, 0), now, hour); !got.Equal(at("2027-01-12 00:00")) {
+	if got := task.ReminderWatermark(now.AddDate(1, 0, 0), now, hour); !got.Equal(parseTime("2027-01-12 00:00")) {
 		t.Errorf("after a year that never was: from %s", got)
 	}
 }
@@ -178,7 +178,7 @@ func TestQuietHours(t *testing.T) {
 		{night, "2027-01-13 06:00", "2027-01-13 06:00"}, {noonRest, "2027-01-13 12:30", "2027-01-13 13:00"}, {noonRest, "2027-01-13 13:00", "2027-01-13 13:00"},
 		{task.QuietHours{}, "2027-01-13 00:00", "2027-01-13 00:00"},
 	} {
-		if got := c.q.Next(at(c.at)); !got.Equal(at(c.want)) {
+		if got := c.q.Next(parseTime(c.at)); !got.Equal(parseTime(c.want)) {
 			t.Errorf("%s: %s, want %s", c.at, got, c.want)
 		}
 	}
@@ -188,14 +188,14 @@ func TestQuietHours(t *testing.T) {
 func BenchmarkReminders(b *testing.B) {
 	all := make([]task.Task, 50_000)
 	for n := range all {
-		all[n] = acceptedTask(at("2027-01-04 12:00").AddDate(0, 0, n%60).Format(time.DateOnly))
+		all[n] = acceptedTask(parseTime("2027-01-04 12:00").AddDate(0, 0, n%60).Format(time.DateOnly))
 		all[n].ID = task.ID(fmt.Sprint(n))
 	}
 	for b.Loop() {
-		m := task.NewSchedule(nil, hour, at("2027-01-15 12:00"))
+		m := task.NewSchedule(nil, reminderTimeOfDay, parseTime("2027-01-15 12:00"))
 		var out []task.Reminder
 		for _, x := range all {
-			out = append(out, task.Reminders(x, task.DefaultReminderRules, m, at("2027-01-14 12:00"), at("2027-01-15 12:00"))...)
+			out = append(out, task.Reminders(x, task.DefaultReminderRules, m, parseTime("2027-01-14 12:00"), parseTime("2027-01-15 12:00"))...)
 		}
 		if len(task.Digests(out)) != 2 {
 			b.Fatal("nobody is told")

@@ -38,8 +38,8 @@ func (t Task) CompletedAt() time.Time {
 type Stats struct {
 	Unit  string `json:"unit"`  // empty if the unit is unknown
 	Month string `json:"month"` // 2006-01
-	// InTime and Late count confirmed tasks that were submitted by and after the due date.
-	InTime int `json:"in_time"`
+	// OnTime and Late count confirmed tasks that were submitted by and after the due date.
+	OnTime int `json:"in_time"`
 	Late   int `json:"late"`
 	// Overdue counts unconfirmed tasks that were not submitted by the due date, and Open the other unconfirmed ones.
 	Open    int `json:"open"`
@@ -47,10 +47,10 @@ type Stats struct {
 }
 
 // ComputeStats returns the statistics of the tasks, sorted by unit and then month.
-func ComputeStats(all []Task, off workday.Calendar, now time.Time) []Stats {
-	count := workdayIndexFor(all, off, now)
+func ComputeStats(tasks []Task, calendar workday.Calendar, now time.Time) []Stats {
+	count := workdayIndexFor(tasks, calendar, now)
 	by := map[[2]string]Stats{}
-	for _, t := range all {
+	for _, t := range tasks {
 		if t.State == Withdrawn {
 			continue
 		}
@@ -66,7 +66,7 @@ func ComputeStats(all []Task, off workday.Calendar, now time.Time) []Stats {
 		case t.State == Confirmed && late:
 			f.Late++
 		case t.State == Confirmed:
-			f.InTime++
+			f.OnTime++
 		case late:
 			f.Overdue++
 		default:
@@ -80,12 +80,12 @@ func ComputeStats(all []Task, off workday.Calendar, now time.Time) []Stats {
 }
 
 // workdayIndexFor returns a working-day index that covers the due dates of all tasks.
-func workdayIndexFor(all []Task, off workday.Calendar, now time.Time) workday.Index {
-	from := now.Add(-horizon)
-	for _, t := range all {
+func workdayIndexFor(tasks []Task, calendar workday.Calendar, now time.Time) workday.Index {
+	from := now.Add(-scheduleHorizon)
+	for _, t := range tasks {
 		if !t.AssignedAt.IsZero() && t.AssignedAt.Before(from) {
 			from = t.AssignedAt
 		}
 	}
-	return off.Index(from.AddDate(0, 0, -1), now.Add(horizon))
+	return calendar.Index(from.AddDate(0, 0, -1), now.Add(scheduleHorizon))
 }

@@ -5,10 +5,10 @@ import (
 	"time"
 )
 
-func TestCountAgreesWithTheCalendar(t *testing.T) {
+func TestIndexAgreesWithCalendar(t *testing.T) {
 	entered := Calendar{2028: {Source: "Thông báo số 12/TB-BNV", Off: []string{"2028-01-25", "2028-01-26"}, Worked: []string{"2028-02-05"}}}
 	for _, c := range []Calendar{defaultCalendar, entered} {
-		from, to := day("2026-01-01"), day("2028-12-31")
+		from, to := parseDay("2026-01-01"), parseDay("2028-12-31")
 		count, n := c.Index(from, to), 0
 		for d := from; !d.After(to); d = d.AddDate(0, 0, 1) {
 			if c.Is(d) {
@@ -22,7 +22,7 @@ func TestCountAgreesWithTheCalendar(t *testing.T) {
 			t.Error("beside the span")
 		}
 	}
-	if (Index{}).At(day("2026-01-02")) != 0 {
+	if (Index{}).At(parseDay("2026-01-02")) != 0 {
 		t.Error("nothing was counted")
 	}
 }

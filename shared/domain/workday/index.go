@@ -4,15 +4,15 @@ import "time"
 
 // Index numbers the working days of a period, so that distances between dates take constant time.
 type Index struct {
-	from   time.Time // midnight
-	number []int     // cumulative working days up to and including each day
+	firstDay           time.Time // midnight
+	cumulativeWorkdays []int     // cumulative working days up to and including each day
 }
 
-// Index numbers the working days from the day of from to the day of to.
+// Index numbers the working days between the dates from and to, inclusive.
 func (c Calendar) Index(from, to time.Time) Index {
-	out := Index{from: startOfDay(from)}
+	out := Index{firstDay: startOfDay(from)}
 	n, year, off := 0, 0, map[string]bool{}
-	for day := out.from; !day.After(to); day = day.AddDate(0, 0, 1) {
+	for day := out.firstDay; !day.After(to); day = day.AddDate(0, 0, 1) {
 		if day.Year() != year {
 			year = day.Year()
 			off = c.overrides(year)
@@ -21,7 +21,7 @@ func (c Calendar) Index(from, to time.Time) Index {
 		if said && !is || !said && !isWeekend(day) {
 			n++
 		}
-		out.number = append(out.number, n)
+		out.cumulativeWorkdays = append(out.cumulativeWorkdays, n)
 	}
 	return out
 }
@@ -41,15 +41,15 @@ func (c Calendar) overrides(year int) map[string]bool {
 // At returns the number of the last working day on or before t. It returns 0 before the period, and the last number
 // after it.
 func (c Index) At(t time.Time) int {
-	if len(c.number) == 0 {
+	if len(c.cumulativeWorkdays) == 0 {
 		return 0
 	}
-	day := int(startOfDay(t).Sub(c.from) / (24 * time.Hour))
+	day := int(startOfDay(t).Sub(c.firstDay) / (24 * time.Hour))
 	switch {
 	case day < 0:
 		return 0
-	case day >= len(c.number):
-		return c.number[len(c.number)-1]
+	case day >= len(c.cumulativeWorkdays):
+		return c.cumulativeWorkdays[len(c.cumulativeWorkdays)-1]
 	}
-	return c.number[day]
+	return c.cumulativeWorkdays[day]
 }

@@ -131,10 +131,10 @@ func (d monthDay) in(year int) time.Time {
 // September.
 var fixedHolidays = []monthDay{{time.January, 1}, {time.April, 30}, {time.May, 1}, {time.September, 1}, {time.September, 2}}
 
-// cultureDay is a public holiday starting with cultureFrom (Resolution 28/2026/QH16).
+// cultureDay is a public holiday starting with cultureDayFirstYear (Resolution 28/2026/QH16).
 var cultureDay = monthDay{time.November, 24}
 
-const cultureFrom = 2026
+const cultureDayFirstYear = 2026
 
 // adjustment is how the Government's schedule for a year differs from the customary one: extra days off, and days
 // worked that would be off.
@@ -146,7 +146,7 @@ var announcedAdjustments = map[int]adjustment{
 }
 
 // lunarDays are a year's lunar holidays: New Year's Day and the Hùng Kings' anniversary (10th day of the 3rd month).
-type lunarDays struct{ newYear, kings monthDay }
+type lunarDays struct{ newYear, hungKingsDay monthDay }
 
 // lunarHolidays holds the lunar holidays by year.
 var lunarHolidays = map[int]lunarDays{
@@ -162,9 +162,9 @@ var lunarHolidays = map[int]lunarDays{
 	2035: {monthDay{time.February, 8}, monthDay{time.April, 17}},
 }
 
-// newYearFrom and newYearTo bound the five lunar new year holidays, relative to New Year's Day: usually one day before
-// it and four from it on.
-const newYearFrom, newYearTo = -1, 3
+// newYearFirstDayOffset and newYearLastDayOffset bound the five lunar new year holidays, relative to New Year's Day:
+// usually the day before it, the day itself and the next three days.
+const newYearFirstDayOffset, newYearLastDayOffset = -1, 3
 
 // holidays returns a year's holidays, plus the next working day for each one that falls on a weekend (Labour Code
 // 45/2019/QH14, articles 111 and 112).
@@ -173,14 +173,14 @@ func holidays(year int) []time.Time {
 	for _, d := range fixedHolidays {
 		out = append(out, d.in(year))
 	}
-	if year >= cultureFrom {
+	if year >= cultureDayFirstYear {
 		out = append(out, cultureDay.in(year))
 	}
 	if l, ok := lunarHolidays[year]; ok {
-		for n := newYearFrom; n <= newYearTo; n++ {
+		for n := newYearFirstDayOffset; n <= newYearLastDayOffset; n++ {
 			out = append(out, l.newYear.in(year).AddDate(0, 0, n))
 		}
-		out = append(out, l.kings.in(year))
+		out = append(out, l.hungKingsDay.in(year))
 	}
 	slices.SortFunc(out, time.Time.Compare)
 	for _, day := range slices.Clone(out) {

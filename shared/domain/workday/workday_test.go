@@ -8,7 +8,7 @@ import (
 // defaultCalendar has no entered schedules.
 var defaultCalendar Calendar
 
-func day(s string) time.Time {
+func parseDay(s string) time.Time {
 	t, err := time.ParseInLocation(time.DateOnly, s, Zone)
 	if err != nil {
 		panic(err)
@@ -23,7 +23,7 @@ func TestWorkingDays(t *testing.T) {
 		"2026-11-24": false, "2027-11-24": false, "2029-11-26": false,
 		// Swapped days: a Monday is off and a Saturday is a working day instead.
 		"2026-08-31": false, "2026-08-22": true, "2026-01-02": false, "2026-01-10": true,
-		// New Year's Day is 17 February: one day before it and four from it on are off.
+		// New Year's Day is 17 February: the day before it, the day itself and the next three days are off.
 		"2026-02-13": true, "2026-02-16": false, "2026-02-17": false, "2026-02-20": false, "2026-02-23": true,
 		// The Hùng Kings' day is a Sunday, so Monday is off.
 		"2026-04-26": false, "2026-04-27": false, "2026-04-28": true,
@@ -34,14 +34,14 @@ func TestWorkingDays(t *testing.T) {
 		"2031-01-23": false, "2031-01-24": false, "2035-02-08": false, "2035-04-17": false,
 		// 1 May 2027 is a Saturday.
 		"2027-05-03": false, "2027-05-04": true,
-		// That year's lunar holidays are not in the table.
+		// The table has no lunar holidays for 2045.
 		"2045-01-02": false, "2045-01-03": true,
 	} {
-		if got := defaultCalendar.Is(day(date)); got != want {
+		if got := defaultCalendar.Is(parseDay(date)); got != want {
 			t.Errorf("%s is a working day: %t", date, got)
 		}
 	}
-	if defaultCalendar.HasSchedule(day("2028-01-01")) || !defaultCalendar.HasSchedule(day("2026-01-01")) || !defaultCalendar.HasSchedule(day("2027-12-31")) {
+	if defaultCalendar.HasSchedule(parseDay("2028-01-01")) || !defaultCalendar.HasSchedule(parseDay("2026-01-01")) || !defaultCalendar.HasSchedule(parseDay("2027-12-31")) {
 		t.Error("years that are known")
 	}
 }
@@ -55,16 +55,16 @@ func TestCountingWorkingDays(t *testing.T) {
 		{"2026-11-25", 1, "2026-11-26"}, {"2026-11-25", 3, "2026-11-30"}, {"2026-11-27", 1, "2026-11-30"}, {"2026-11-28", 1, "2026-11-30"},
 		{"2026-12-31", 1, "2027-01-04"}, {"2027-02-03", 1, "2027-02-11"}, {"2026-11-25", 0, "2026-11-25"},
 	} {
-		if got := defaultCalendar.Add(day(c.from), c.n); !got.Equal(day(c.want)) {
+		if got := defaultCalendar.Add(parseDay(c.from), c.n); !got.Equal(parseDay(c.want)) {
 			t.Errorf("%d working days from %s: %s", c.n, c.from, got)
 		}
-		if defaultCalendar.Is(day(c.from)) {
-			if back := defaultCalendar.Subtract(day(c.want), c.n); !back.Equal(day(c.from)) {
+		if defaultCalendar.Is(parseDay(c.from)) {
+			if back := defaultCalendar.Subtract(parseDay(c.want), c.n); !back.Equal(parseDay(c.from)) {
 				t.Errorf("%d working days before %s: %s", c.n, c.want, back)
 			}
 		}
 	}
-	if got := defaultCalendar.Next(day("2026-11-28")); !got.Equal(day("2026-11-30")) {
+	if got := defaultCalendar.Next(parseDay("2026-11-28")); !got.Equal(parseDay("2026-11-30")) {
 		t.Errorf("after a Saturday: %s", got)
 	}
 }
@@ -86,14 +86,14 @@ func TestEnteredSchedule(t *testing.T) {
 	for date, want := range map[string]bool{
 		"2028-01-25": false, "2028-01-27": true, "2028-02-05": true, "2028-02-06": false, "2028-09-01": true, "2029-09-03": false, "2027-02-04": false,
 	} {
-		if got := c.Is(day(date)); got != want {
+		if got := c.Is(parseDay(date)); got != want {
 			t.Errorf("%s is a working day: %t", date, got)
 		}
 	}
-	if !c.HasSchedule(day("2028-06-01")) || c.HasSchedule(day("2029-06-01")) {
+	if !c.HasSchedule(parseDay("2028-06-01")) || c.HasSchedule(parseDay("2029-06-01")) {
 		t.Error("years that are known")
 	}
-	if got := c.Add(day("2028-01-24"), 1); !got.Equal(day("2028-01-27")) {
+	if got := c.Add(parseDay("2028-01-24"), 1); !got.Equal(parseDay("2028-01-27")) {
 		t.Errorf("one working day: %s", got)
 	}
 }

@@ -11,21 +11,21 @@ import (
 
 // Costs are measured CPU times on one core.
 type Costs struct {
-	Turn    time.Duration // per command that is broadcast, such as a page turn
-	Device  time.Duration // extra per device that receives it
-	Arrival time.Duration // per device that joins and loads the meeting
-	PIN     time.Duration // extra if the user enters a PIN
+	PerBroadcast time.Duration // per command that is broadcast, such as a page turn
+	PerRecipient time.Duration // extra per device that receives it
+	PerArrival   time.Duration // per device that joins and loads the meeting
+	PerPINCheck  time.Duration // extra if the user enters a PIN
 }
 
 // Load describes the activity in the rooms.
 type Load struct {
-	Rooms, Devices int           // Devices is per room
-	ArrivalWindow  time.Duration // all devices join within this time from the start
-	PINShare       float64       // share of users who enter a PIN, 0 to 1
-	TurnInterval   time.Duration // mean, per room
-	VoteInterval   time.Duration // mean, per room
-	VoteDuration   time.Duration // everybody votes within this time
-	Duration       time.Duration // simulated time
+	Rooms, DevicesPerRoom int           // number of rooms, and of devices in each
+	ArrivalWindow         time.Duration // all devices join within this time from the start
+	PINShare              float64       // share of users who enter a PIN, 0 to 1
+	PageTurnInterval      time.Duration // mean, per room
+	VoteInterval          time.Duration // mean, per room
+	VoteDuration          time.Duration // everybody votes within this time
+	Duration              time.Duration // simulated time
 }
 
 // Machines describes the hosts of the rooms.
@@ -37,14 +37,14 @@ type Machines struct {
 
 // Result is the outcome of a simulation.
 type Result struct {
-	Turns      int           // page turns
-	Late       int           // page turns slower than LateAfter
-	PeakCPU    float64       // utilisation of the busiest machine in its busiest minute, 0 to 1
-	ArrivalP99 time.Duration // time until a joining device has the meeting
+	PageTurns     int           // page turns
+	LatePageTurns int           // page turns slower than LateThreshold
+	PeakCPU       float64       // utilisation of the busiest machine in its busiest minute, 0 to 1
+	ArrivalP99    time.Duration // time until a joining device has the meeting
 }
 
-// LateAfter is the page turn latency that users notice.
-const LateAfter = 200 * time.Millisecond
+// LateThreshold is the page turn latency that users notice.
+const LateThreshold = 200 * time.Millisecond
 
 // jobKind classifies a job.
 type jobKind int
@@ -73,7 +73,7 @@ func Simulate(seed uint64, l Load, c Costs, m Machines) (r Result) {
 		for _, j := range l.jobs(random, room, c) {
 			machine := room % m.Count
 			if m.FailAt > 0 && j.queuedAt >= m.FailAt && machine == 0 {
-				machine = m.successor(room)
+				machine = m.failoverMachine(room)
 				j.queuedAt = max(j.queuedAt, m.FailAt+m.FailoverTime)
 			}
 			on[machine] = append(on[machine], j)
@@ -82,7 +82,7 @@ func Simulate(seed uint64, l Load, c Costs, m Machines) (r Result) {
 			for _, j := range m.reconnectJobs(random, room, l, c) {
 				machine := room % m.Count
 				if machine == 0 {
-					machine = m.successor(room)
+					machine = m.failoverMachine(room)
 				}
 				on[machine] = append(on[machine], j)
 			}
@@ -93,9 +93,9 @@ func Simulate(seed uint64, l Load, c Costs, m Machines) (r Result) {
 		r.PeakCPU = max(r.PeakCPU, m.runJobs(jobs, func(j job, done time.Duration) {
 			switch took := done - j.requestedAt; j.jobKind {
 			case turnJob:
-				r.Turns++
-				if took > LateAfter {
-					r.Late++
+				r.PageTurns++
+				if took > LateThreshold {
+					r.LatePageTurns++
 				}
 			case arrivalJob:
 				waits = append(waits, took)
@@ -113,14 +113,14 @@ func (l Load) jobs(random *rand.Rand, room int, c Costs) (all []job) {
 		all = append(all, job{jobKind: k, room: room, requestedAt: at, queuedAt: at, cost: cost})
 	}
 	within := func(d time.Duration) time.Duration { return time.Duration(random.Float64() * float64(d)) }
-	for range l.Devices {
-		cost := c.Arrival
+	for range l.DevicesPerRoom {
+		cost := c.PerArrival
 		if random.Float64() < l.PINShare {
-			cost += c.PIN
+			cost += c.PerPINCheck
 		}
 		add(arrivalJob, within(l.ArrivalWindow), cost)
 	}
-	broadcastCost := c.Turn + time.Duration(l.Devices)*c.Device
+	broadcastCost := c.PerBroadcast + time.Duration(l.DevicesPerRoom)*c.PerRecipient
 	every := func(mean time.Duration, do func(at time.Duration)) {
 		for at := time.Duration(0); ; {
 			at += time.Duration(random.ExpFloat64() * float64(mean))
@@ -130,37 +130,37 @@ func (l Load) jobs(random *rand.Rand, room int, c Costs) (all []job) {
 			do(at)
 		}
 	}
-	every(l.TurnInterval, func(at time.Duration) { add(turnJob, at, broadcastCost) })
+	every(l.PageTurnInterval, func(at time.Duration) { add(turnJob, at, broadcastCost) })
 	every(l.VoteInterval, func(at time.Duration) {
 		add(otherJob, at, broadcastCost) // opening the vote
-		for range l.Devices {
-			add(otherJob, at+within(l.VoteDuration), c.Turn)
+		for range l.DevicesPerRoom {
+			add(otherJob, at+within(l.VoteDuration), c.PerBroadcast)
 		}
 	})
 	return all
 }
 
-// successor returns the machine that takes over a room of the failed one.
-func (m Machines) successor(room int) int { return 1 + room/m.Count%(m.Count-1) }
+// failoverMachine returns the machine that takes over a room of the failed one.
+func (m Machines) failoverMachine(room int) int { return 1 + room/m.Count%(m.Count-1) }
 
 // reconnectJobs returns the arrivals that a failure causes in a room: all devices if the failed machine owned it,
 // otherwise those that were connected through that machine.
 func (m Machines) reconnectJobs(random *rand.Rand, room int, l Load, c Costs) (all []job) {
 	const within = float64(time.Second)
-	count, at := l.Devices/m.Count, m.FailAt
+	count, at := l.DevicesPerRoom/m.Count, m.FailAt
 	if room%m.Count == 0 {
-		count, at = l.Devices, m.FailAt+m.FailoverTime
+		count, at = l.DevicesPerRoom, m.FailAt+m.FailoverTime
 	}
 	for range count {
 		at := at + time.Duration(random.Float64()*within)
-		all = append(all, job{jobKind: arrivalJob, room: room, requestedAt: m.FailAt, queuedAt: at, cost: c.Arrival})
+		all = append(all, job{jobKind: arrivalJob, room: room, requestedAt: m.FailAt, queuedAt: at, cost: c.PerArrival})
 	}
 	return all
 }
 
-// runJobs runs one machine's jobs, calls done with the finish time of each, and returns the utilisation in its busiest
-// minute.
-func (m Machines) runJobs(jobs []job, done func(job, time.Duration)) (busiest float64) {
+// runJobs runs one machine's jobs, calls onDone with the finish time of each, and returns the utilisation in its
+// busiest minute.
+func (m Machines) runJobs(jobs []job, onDone func(job, time.Duration)) (peakCPU float64) {
 	slices.SortFunc(jobs, func(a, b job) int {
 		return cmp.Or(cmp.Compare(a.queuedAt, b.queuedAt), cmp.Compare(a.room, b.room))
 	})
@@ -176,10 +176,10 @@ func (m Machines) runJobs(jobs []job, done func(job, time.Duration)) (busiest fl
 		begin := max(j.queuedAt, free[core])
 		free[core] = begin + j.cost
 		minutes[begin/time.Minute] += j.cost
-		done(j, free[core])
+		onDone(j, free[core])
 	}
 	for _, worked := range minutes {
-		busiest = max(busiest, min(1, float64(worked)/float64(m.Cores)/float64(time.Minute)))
+		peakCPU = max(peakCPU, min(1, float64(worked)/float64(m.Cores)/float64(time.Minute)))
 	}
-	return busiest
+	return peakCPU
 }

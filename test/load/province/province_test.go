@@ -21,10 +21,10 @@ func forEachScenario(t *testing.T, check func(t *testing.T, seed uint64, l provi
 	}
 }
 
-func assertNotBetter(t *testing.T, what string, less, more province.Result) {
+func assertNotBetter(t *testing.T, what string, lighter, heavier province.Result) {
 	t.Helper()
-	if more.Late < less.Late || more.PeakCPU < less.PeakCPU || more.ArrivalP99 < less.ArrivalP99 {
-		t.Errorf("%s improves the result: %+v, was %+v", what, more, less)
+	if heavier.LatePageTurns < lighter.LatePageTurns || heavier.PeakCPU < lighter.PeakCPU || heavier.ArrivalP99 < lighter.ArrivalP99 {
+		t.Errorf("%s improves the result: %+v, was %+v", what, heavier, lighter)
 	}
 }
 
@@ -44,7 +44,7 @@ func TestTwiceTheLoadIsNeverBetter(t *testing.T) {
 	forEachScenario(t, func(t *testing.T, seed uint64, l province.Load, c province.Costs, m province.Machines) {
 		once := province.Simulate(seed, l, c, m)
 		slow := c
-		slow.Turn, slow.Device, slow.Arrival, slow.PIN = 2*c.Turn, 2*c.Device, 2*c.Arrival, 2*c.PIN
+		slow.PerBroadcast, slow.PerRecipient, slow.PerArrival, slow.PerPINCheck = 2*c.PerBroadcast, 2*c.PerRecipient, 2*c.PerArrival, 2*c.PerPINCheck
 		assertNotBetter(t, "twice the CPU cost", once, province.Simulate(seed, l, slow, m))
 		l.Rooms *= 2
 		assertNotBetter(t, "twice as many rooms", once, province.Simulate(seed, l, c, m))
@@ -64,23 +64,23 @@ func TestSimulateIsDeterministic(t *testing.T) {
 	}
 }
 
-// These results can be computed by hand.
-func TestOneRoom(t *testing.T) {
-	l := province.Load{Rooms: 1, Devices: 10, ArrivalWindow: time.Second, TurnInterval: 10 * time.Second, VoteInterval: time.Hour * 1e4, VoteDuration: time.Second, Duration: time.Hour}
-	c := province.Costs{Turn: 150 * time.Millisecond, Device: 4 * time.Millisecond, Arrival: time.Millisecond}
+// With a single room, the expected results can be computed by hand.
+func TestSimulateOneRoom(t *testing.T) {
+	l := province.Load{Rooms: 1, DevicesPerRoom: 10, ArrivalWindow: time.Second, PageTurnInterval: 10 * time.Second, VoteInterval: time.Hour * 1e4, VoteDuration: time.Second, Duration: time.Hour}
+	c := province.Costs{PerBroadcast: 150 * time.Millisecond, PerRecipient: 4 * time.Millisecond, PerArrival: time.Millisecond}
 	got := province.Simulate(3, l, c, province.Machines{Count: 1, Cores: 64})
-	if got.Turns < 300 || got.Turns > 420 || got.Late != 0 || got.ArrivalP99 != time.Millisecond {
+	if got.PageTurns < 300 || got.PageTurns > 420 || got.LatePageTurns != 0 || got.ArrivalP99 != time.Millisecond {
 		t.Errorf("%+v", got)
 	}
-	c.Device *= 2 // 230 ms
-	if got := province.Simulate(3, l, c, province.Machines{Count: 1, Cores: 64}); got.Late != got.Turns {
+	c.PerRecipient *= 2 // 230 ms
+	if got := province.Simulate(3, l, c, province.Machines{Count: 1, Cores: 64}); got.LatePageTurns != got.PageTurns {
 		t.Errorf("%+v", got)
 	}
 }
 
 func TestParseCosts(t *testing.T) {
 	want := province.DefaultCosts
-	want.PIN, want.Device = 25*time.Millisecond, 20*time.Microsecond
+	want.PerPINCheck, want.PerRecipient = 25*time.Millisecond, 20*time.Microsecond
 	if got, err := province.ParseCosts("pin=25ms,device=0.02ms"); got != want || err != nil {
 		t.Error(got, err)
 	}

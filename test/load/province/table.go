@@ -10,19 +10,19 @@ import (
 // DefaultLoad is the worst case: all communes of a province meet at once. They meet monthly on different days, so most
 // mornings have a tenth of this load.
 var DefaultLoad = Load{
-	Rooms: 168, Devices: 40,
+	Rooms: 168, DevicesPerRoom: 40,
 	ArrivalWindow: 2 * time.Minute, PINShare: 0.5,
-	TurnInterval: 10 * time.Second, VoteInterval: 20 * time.Minute, VoteDuration: 5 * time.Second,
+	PageTurnInterval: 10 * time.Second, VoteInterval: 20 * time.Minute, VoteDuration: 5 * time.Second,
 	Duration: 15 * time.Minute,
 }
 
 // DefaultCosts were measured on 2026-12-24 on one core of an AMD EPYC.
-var DefaultCosts = Costs{Turn: 550 * time.Microsecond, Device: 13 * time.Microsecond, Arrival: 4 * time.Millisecond, PIN: 30 * time.Millisecond}
+var DefaultCosts = Costs{PerBroadcast: 550 * time.Microsecond, PerRecipient: 13 * time.Microsecond, PerArrival: 4 * time.Millisecond, PerPINCheck: 30 * time.Millisecond}
 
 // ParseCosts parses a list such as "turn=0.55ms,arrival=4ms". Omitted costs are those of DefaultCosts.
 func ParseCosts(text string) (Costs, error) {
 	c := DefaultCosts
-	into := map[string]*time.Duration{"turn": &c.Turn, "device": &c.Device, "arrival": &c.Arrival, "pin": &c.PIN}
+	into := map[string]*time.Duration{"turn": &c.PerBroadcast, "device": &c.PerRecipient, "arrival": &c.PerArrival, "pin": &c.PerPINCheck}
 	for part := range strings.SplitSeq(text, ",") {
 		if part == "" {
 			continue
@@ -38,9 +38,9 @@ func ParseCosts(text string) (Costs, error) {
 }
 
 const (
-	cores        = 2
-	failAt       = time.Minute
-	failoverTime = 3 * time.Second
+	coresPerMachine = 2
+	failAt          = time.Minute
+	failoverTime    = 3 * time.Second
 	// maxLateShare is the share of late page turns that MaxRooms accepts.
 	maxLateShare = 0.01
 	seed         = 8
@@ -59,14 +59,14 @@ func Assumptions(l Load, c Costs) []Assumption {
 	}
 	return []Assumption{
 		{"rooms that meet on this morning", text(l.Rooms), "all communes of a province; the worst case, because they normally meet monthly on different days"},
-		{"devices in each room", text(l.Devices), "15 to 20 members, and guests for single items"},
+		{"devices in each room", text(l.DevicesPerRoom), "15 to 20 members, and guests for single items"},
 		{"all devices join by", "8:00 + " + text(l.ArrivalWindow), "people take their seats together"},
 		{"share that enters a PIN", fmt.Sprintf("%.0f %%", 100*l.PINShare), "shared devices and guests; the others stay signed in"},
-		{"a room turns a page every", text(l.TurnInterval) + " on average", "at random times, independently in each room"},
+		{"a room turns a page every", text(l.PageTurnInterval) + " on average", "at random times, independently in each room"},
 		{"a room votes every", text(l.VoteInterval) + " on average, all within " + text(l.VoteDuration), "two or three votes in a morning"},
-		{"a page turn takes", text(c.Turn) + " of one core, and " + text(c.Device) + " for each device", "measured; other broadcasts cost the same, and a ballot costs a page turn without the broadcast"},
-		{"a joining device takes", text(c.Arrival) + ", and " + text(c.PIN) + " with a PIN", "the TLS handshake and the snapshot; PIN hashing is slow on purpose"},
-		{"a machine has", text(cores) + " cores", "requests are served first come, first served"},
+		{"a page turn takes", text(c.PerBroadcast) + " of one core, and " + text(c.PerRecipient) + " for each device", "measured; other broadcasts cost the same, and a ballot costs a page turn without the broadcast"},
+		{"a joining device takes", text(c.PerArrival) + ", and " + text(c.PerPINCheck) + " with a PIN", "the TLS handshake and the snapshot; PIN hashing is slow on purpose"},
+		{"a machine has", text(coresPerMachine) + " cores", "requests are served first come, first served"},
 		{"a machine fails at", "8:00 + " + text(failAt), "while people join; its rooms fail over after " + text(failoverTime) + ", and its devices reconnect"},
 		{"not simulated", "the database, the network", "they use other machines; a durable write adds a few ms to each page turn"},
 	}
@@ -75,10 +75,10 @@ func Assumptions(l Load, c Costs) []Assumption {
 // Write writes Markdown tables of the results for 2, 4 and 8 machines and of the assumptions.
 func Write(w io.Writer, l Load, c Costs) error {
 	var b strings.Builder
-	fmt.Fprintf(&b, "%d rooms of %d devices that all begin at 8:00, simulated:\n\n", l.Rooms, l.Devices)
-	fmt.Fprintf(&b, "| Machines | Page turns slower than %s | Peak CPU of the busiest machine, per minute | Time to join, p99 | Maximum rooms with at most 1 %% slow page turns |\n|---|---|---|---|---|\n", formatDuration(LateAfter))
+	fmt.Fprintf(&b, "%d rooms of %d devices that all begin at 8:00, simulated:\n\n", l.Rooms, l.DevicesPerRoom)
+	fmt.Fprintf(&b, "| Machines | Page turns slower than %s | Peak CPU of the busiest machine, per minute | Time to join, p99 | Maximum rooms with at most 1 %% slow page turns |\n|---|---|---|---|---|\n", formatDuration(LateThreshold))
 	for _, count := range []int{2, 4, 8} {
-		for _, m := range []Machines{{Count: count, Cores: cores}, {Count: count, Cores: cores, FailAt: failAt, FailoverTime: failoverTime}} {
+		for _, m := range []Machines{{Count: count, Cores: coresPerMachine}, {Count: count, Cores: coresPerMachine, FailAt: failAt, FailoverTime: failoverTime}} {
 			name := fmt.Sprint(count)
 			if m.FailAt > 0 {
 				name += ", one fails"
@@ -106,7 +106,7 @@ func formatDuration(d time.Duration) string {
 	return fmt.Sprintf("%.3g ms", float64(d)/float64(time.Millisecond))
 }
 
-func (r Result) lateShare() float64 { return float64(r.Late) / float64(max(1, r.Turns)) }
+func (r Result) lateShare() float64 { return float64(r.LatePageTurns) / float64(max(1, r.PageTurns)) }
 
 // MaxRooms returns the largest number of rooms, a multiple of the machine count, for which at most 1 % of page turns
 // are late.

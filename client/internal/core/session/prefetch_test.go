@@ -119,7 +119,7 @@ func TestRevokedDocumentsAreDeleted(t *testing.T) {
 		s.Close()
 
 		// Restrict the other item while the device is offline.
-		f.execute(meeting.Actor{Person: "van", Admin: true}, meeting.SetAudience{ID: "item-2", Restricted: true})
+		f.execute(meeting.Actor{Person: "van", IsAdmin: true}, meeting.SetAudience{ID: "item-2", Restricted: true})
 		s = startSession(t, f, area, nil)
 		s.SubscribeMeetings(testMeeting)
 		time.Sleep(time.Second)

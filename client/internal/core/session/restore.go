@@ -86,8 +86,8 @@ func (s *Session) resendLostNotes(e *effects) {
 				s.persist.listDirty = true
 			}
 		}
-		if !slices.Contains(e.Changed, stream) {
-			e.Changed = append(e.Changed, stream) // save the remaining notes again
+		if !slices.Contains(e.ChangedStreams, stream) {
+			e.ChangedStreams = append(e.ChangedStreams, stream) // save the remaining notes again
 		}
 	}
 }

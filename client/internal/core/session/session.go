@@ -262,15 +262,15 @@ type effects struct {
 
 func (e *effects) add(o replica.Effects) {
 	e.Send = append(e.Send, o.Send...)
-	e.Changed = append(e.Changed, o.Changed...)
+	e.ChangedStreams = append(e.ChangedStreams, o.ChangedStreams...)
 	e.Refused = append(e.Refused, o.Refused...)
 	e.SaveOutbox = e.SaveOutbox || o.SaveOutbox
 	if o.RetryCode != "" {
 		e.RetryCode = o.RetryCode
 	}
 	e.Done = append(e.Done, o.Done...)
-	e.Lost = append(e.Lost, o.Lost...)
-	e.Missing = append(e.Missing, o.Missing...)
+	e.LostStreams = append(e.LostStreams, o.LostStreams...)
+	e.LostByRestore = append(e.LostByRestore, o.LostByRestore...)
 	e.Presence = append(e.Presence, o.Presence...)
 }
 
@@ -280,7 +280,7 @@ func (s *Session) update(change func(e *effects)) {
 	s.mu.Lock()
 	change(&e)
 	s.resendLostNotes(&e)
-	s.recordMissing(e.Missing...)
+	s.recordMissing(e.LostByRestore...)
 	s.apply(e.Effects)
 	putOff := s.scheduleRetry(e.RetryCode)
 	s.rebuildView()
@@ -305,13 +305,13 @@ func (s *Session) notifyChanged() {
 // apply carries out the effects requested by the replica.
 func (s *Session) apply(e replica.Effects) {
 	s.send(e.Send...)
-	for _, stream := range e.Changed {
+	for _, stream := range e.ChangedStreams {
 		s.persist.markDirty(stream)
 		if _, held := s.replica.Position(stream); !held {
 			s.persist.saveImmediately = true // the user may have lost access
 		}
 	}
-	for _, l := range e.Lost {
+	for _, l := range e.LostStreams {
 		s.persist.markDirty(l.Stream)
 		s.persist.saveImmediately = true
 	}
@@ -327,7 +327,7 @@ func (s *Session) apply(e replica.Effects) {
 	if e.SaveOutbox {
 		s.persist.markOutboxDirty()
 	}
-	if len(e.Changed)+len(e.Lost)+len(e.Done)+len(e.Refused) > 0 {
+	if len(e.ChangedStreams)+len(e.LostStreams)+len(e.Done)+len(e.Refused) > 0 {
 		trySignal(s.wakePersist)
 		trySignal(s.wakeFetch)
 	}

@@ -40,7 +40,7 @@ func (svc *MeetingService) RemindInvited(meetingID string) error {
 }
 
 func (c meetingContext) answers() AnswersView {
-	out := AnswersView{CanRecord: c.State.People[c.Me].Has(meeting.Secretary) && c.State.Phase != meeting.Draft && c.State.Phase != meeting.Closed, RemindedAt: c.State.Reminded}
+	out := AnswersView{CanRecord: c.State.People[c.Me].Has(meeting.Secretary) && c.State.Phase != meeting.Draft && c.State.Phase != meeting.Closed, RemindedAt: c.State.RemindedAt}
 	for _, p := range agenda.ByPrecedence(c.State) {
 		if !p.ExpectsRSVP() {
 			continue

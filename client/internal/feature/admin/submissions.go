@@ -106,7 +106,7 @@ func (c meetingContext) submissions(items []agenda.ItemRow) []ItemSubmissionsRow
 		}
 		asked, _ := s.Person(d.Request.From)
 		row := ItemSubmissionsRow{Item: i.ID, Number: i.Number, Title: i.Title, Submitter: d.Request.From, DueDate: d.Request.Due, SubmitterName: asked.Name,
-			RemindedAt: d.Request.Reminded, Awaited: s.AwaitsSubmission(i.ID)}
+			RemindedAt: d.Request.RemindedAt, Awaited: s.AwaitsSubmission(i.ID)}
 		row.Overdue = row.Awaited && row.DueDate < today
 		for _, p := range d.Submissions {
 			if p.State == secretariat.Submitted && s.AcceptsSubmissions(i.ID) {

@@ -32,7 +32,7 @@ func (c MeetingContext) Conclusions(item meeting.ItemID) (out []Conclusion) {
 }
 
 func (c MeetingContext) conclusion(number int, revision meeting.Conclusion) Conclusion {
-	return Conclusion{Revision: number, Text: revision.Text, AuthorName: c.Name(revision.By), At: revision.At, IsCorrection: revision.Correction, ApprovedAt: revision.Approved, ApprovedBy: c.Name(revision.ApprovedBy)}
+	return Conclusion{Revision: number, Text: revision.Text, AuthorName: c.Name(revision.By), At: revision.At, IsCorrection: revision.Correction, ApprovedAt: revision.ApprovedAt, ApprovedBy: c.Name(revision.ApprovedBy)}
 }
 
 // currentConclusion returns the latest revision. Its Number is 0 if there is none.

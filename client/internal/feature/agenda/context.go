@@ -46,13 +46,13 @@ func NewMeetingContext(v session.View, meetingID string, deviceTime time.Time) M
 
 // Can reports whether the command would be accepted.
 func (c MeetingContext) Can(cmd meeting.Command) bool {
-	_, err := meeting.Decide(c.State, meeting.Actor{Person: c.Me, Admin: c.View.Me.Admin}, cmd, c.Now)
+	_, err := meeting.Decide(c.State, meeting.Actor{Person: c.Me, IsAdmin: c.View.Me.Admin}, cmd, c.Now)
 	return err == nil
 }
 
 // WouldChange reports whether the command would be accepted and produce events.
 func (c MeetingContext) WouldChange(cmd meeting.Command) bool {
-	events, err := meeting.Decide(c.State, meeting.Actor{Person: c.Me, Admin: c.View.Me.Admin}, cmd, c.Now)
+	events, err := meeting.Decide(c.State, meeting.Actor{Person: c.Me, IsAdmin: c.View.Me.Admin}, cmd, c.Now)
 	return err == nil && len(events) > 0
 }
 
@@ -99,7 +99,7 @@ func (c MeetingContext) Document(item meeting.ItemID, d meeting.Document) Docume
 	row := DocumentRow{Item: item, ID: d.ID, Title: d.Title, Kind: d.Kind, FileName: v.Name, Hash: v.Hash, Version: v.Number,
 		Pages: v.Pages, Bytes: v.Bytes, Progress: c.View.Documents[v.Hash]}
 	row.Progress.TotalPages = v.Pages
-	row.UploadedAt, row.AddedAfterClose = v.At, d.Afterwards
+	row.UploadedAt, row.AddedAfterClose = v.At, d.AddedAfterClose
 	if p, ok := c.View.Notes[c.ID].Position(meeting.LayerID{Item: item, Document: d.ID}); ok {
 		row.LastReadPage, row.LastReadVersion = p.Page, p.Version
 	}
@@ -124,7 +124,7 @@ func (c MeetingContext) itemWithNumber(id meeting.ItemID, number string) ItemRow
 		row.TitleKey = keyRestricted
 	}
 	row.Overtime = row.PlannedTime > 0 && row.UsedTime > row.PlannedTime
-	row.AddedLate, row.Unseen = !i.Added.IsZero(), i.Added.After(c.lastViewed()) && !c.lastViewed().IsZero()
+	row.AddedLate, row.Unseen = !i.AddedAt.IsZero(), i.AddedAt.After(c.lastViewed()) && !c.lastViewed().IsZero()
 	content := c.State.Contents[id]
 	row.Reason = content.Reason
 	for _, d := range content.Documents {
@@ -196,7 +196,7 @@ func (c MeetingContext) ControlsPresentation(content meeting.Content) bool {
 	if content.Presenter == c.Me {
 		return true
 	}
-	return content.Presenter == c.State.Presiding && slices.Contains(c.State.Acting, c.Me)
+	return content.Presenter == c.State.Presiding && slices.Contains(c.State.ActingSecretaries, c.Me)
 }
 
 // NewMeetingView builds the agenda view of a meeting.
@@ -210,7 +210,7 @@ func NewMeetingView(v session.View, meetingID string, deviceTime time.Time) Meet
 	me := s.People[c.Me]
 	out.Title, out.Kind, out.Place, out.Address = s.Title, s.Description.Kind, s.Place, s.Address
 	out.Phase, out.PhaseKey = s.Phase, c.phaseKey()
-	out.Starts, out.Ends, out.ResumesAt = s.Starts, s.Ends, s.Resumes
+	out.Starts, out.Ends, out.ResumesAt = s.Starts, s.Ends, s.ResumesAt
 	out.PresidingName = c.Name(s.Presiding)
 	out.Items, out.CurrentItem = c.items(), s.Current
 	if n := len(s.Sittings); n > 0 && s.Sittings[n-1].Ended.IsZero() {

@@ -124,8 +124,8 @@ func (c MeetingContext) updates() []ReadingListEntry {
 		if i.State == meeting.Postponed || i.State == meeting.Withdrawn {
 			continue
 		}
-		if i.Added.After(since) {
-			add(UpdateItem, i.Added, c.newEntry(id))
+		if i.AddedAt.After(since) {
+			add(UpdateItem, i.AddedAt, c.newEntry(id))
 			continue // the entry covers the item's documents too
 		}
 		if !c.State.MaySee(c.Me, id) {

@@ -166,8 +166,8 @@ func clampPenSettings(pen PenSettings) PenSettings {
 	if !slices.Contains(tools, pen.Tool) {
 		pen.Tool = ToolPen
 	}
-	pen.Colour, pen.HighlighterColour = min(max(pen.Colour, 0), ink.Colours-1), min(max(pen.HighlighterColour, 0), ink.Colours-1)
-	pen.Width, pen.HighlighterWidth = min(max(pen.Width, 0), ink.Widths-1), min(max(pen.HighlighterWidth, 0), ink.Widths-1)
+	pen.Colour, pen.HighlighterColour = min(max(pen.Colour, 0), ink.ColourCount-1), min(max(pen.HighlighterColour, 0), ink.ColourCount-1)
+	pen.Width, pen.HighlighterWidth = min(max(pen.Width, 0), ink.WidthCount-1), min(max(pen.HighlighterWidth, 0), ink.WidthCount-1)
 	return pen
 }
 

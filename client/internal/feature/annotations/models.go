@@ -51,7 +51,7 @@ type PenSettings struct {
 
 // Style returns the colour and width of the selected tool.
 func (h PenSettings) Style() (colour, width int) {
-	if t, _ := h.Tool.InkTool(); t.Multiplied() {
+	if t, _ := h.Tool.InkTool(); t.UsesMultiplyBlend() {
 		return h.HighlighterColour, h.HighlighterWidth
 	}
 	return h.Colour, h.Width
@@ -59,7 +59,7 @@ func (h PenSettings) Style() (colour, width int) {
 
 // WithColour returns the settings with the selected tool's colour changed.
 func (h PenSettings) WithColour(colour int) PenSettings {
-	if t, _ := h.Tool.InkTool(); t.Multiplied() {
+	if t, _ := h.Tool.InkTool(); t.UsesMultiplyBlend() {
 		h.HighlighterColour = colour
 	} else {
 		h.Colour = colour
@@ -69,7 +69,7 @@ func (h PenSettings) WithColour(colour int) PenSettings {
 
 // WithWidth returns the settings with the selected tool's width changed.
 func (h PenSettings) WithWidth(width int) PenSettings {
-	if t, _ := h.Tool.InkTool(); t.Multiplied() {
+	if t, _ := h.Tool.InkTool(); t.UsesMultiplyBlend() {
 		h.HighlighterWidth = width
 	} else {
 		h.Width = width

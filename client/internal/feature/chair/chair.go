@@ -21,9 +21,9 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 	}
 	s := c.State
 	if s.MayChair(c.Me) && s.Presiding != c.Me {
-		out.ActingForName, out.ActsWithoutConsent = c.Name(s.Presiding), slices.Contains(s.Covering, c.Me)
-	} else if len(s.Covering) > 0 && s.Presiding == c.Me {
-		out.CoveringSecretary = agenda.PersonRowOf(s.People[s.Covering[0]])
+		out.ActingForName, out.ActsWithoutConsent = c.Name(s.Presiding), slices.Contains(s.ActingWithoutConsent, c.Me)
+	} else if len(s.ActingWithoutConsent) > 0 && s.Presiding == c.Me {
+		out.CoveringSecretary = agenda.PersonRowOf(s.People[s.ActingWithoutConsent[0]])
 	}
 	out.NextStep, out.Quorum, out.Guests = c.nextStep(), rollcall.QuorumOf(c.MeetingContext), rollcall.GuestsOf(c.MeetingContext)
 	out.Followers = v.Followers[protocol.ItemStream(meetingID, string(s.Current))]
@@ -46,7 +46,7 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 		agenda.MoveReporterFirst(out.Presenters, s.ItemDetails(s.Current).Reporter)
 		out.HiddenFromProjector = c.isHiddenFromProjector(s.Current)
 	}
-	out.ActingSecretaries = s.Acting
+	out.ActingSecretaries = s.ActingSecretaries
 	out.CanTakeChair = s.People[c.Me].Has(meeting.Chair) && !s.MayChair(c.Me) && c.WouldChange(meeting.PassChair{To: c.Me})
 	out.CanPause = c.WouldChange(meeting.PauseSitting{})
 	out.CanExtendBreak = s.Phase == meeting.Paused && c.Can(meeting.PauseSitting{})

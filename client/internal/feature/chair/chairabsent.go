@@ -30,10 +30,10 @@ func (svc *Service) ChairAbsence() Absence {
 	for _, id := range slices.Sorted(maps.Keys(v.Meetings)) {
 		s, me := v.Meetings[id], v.Me.ID
 		presides := s.People[me].Has(meeting.Chair)
-		if s.ChairAway.IsZero() || s.MayChair(me) || !presides && !s.People[me].Has(meeting.Secretary) {
+		if s.ChairAwaySince.IsZero() || s.MayChair(me) || !presides && !s.People[me].Has(meeting.Secretary) {
 			continue
 		}
-		return Absence{Meeting: id, ChairName: s.People[s.Presiding].Name, Since: s.ChairAway, CanPreside: presides}
+		return Absence{Meeting: id, ChairName: s.People[s.Presiding].Name, Since: s.ChairAwaySince, CanPreside: presides}
 	}
 	return Absence{}
 }

@@ -91,7 +91,7 @@ func projectorView(v session.View, meetingID string, deviceTime time.Time) Proje
 		return out
 	}
 	out.Meeting, out.Title, out.Phase, out.PhaseKey = meetingID, s.Title, s.Phase, agenda.PhaseKeys[s.Phase]
-	out.Starts, out.Place, out.ResumesAt, out.Mode = s.Starts, s.Place, s.Resumes, s.ProjectorView
+	out.Starts, out.Place, out.ResumesAt, out.Mode = s.Starts, s.Place, s.ResumesAt, s.ProjectorView
 	out.CurrentItemHidden = c.IsCurrentItemHidden()
 	if !agenda.InSitting(s.Phase) {
 		out.ExpectedAttendees, out.GuestCount = c.expectedAttendees()

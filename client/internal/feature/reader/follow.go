@@ -39,15 +39,15 @@ func (f FollowState) IsOffPresentedPage() bool {
 func (f FollowState) Update(s meeting.State) FollowState {
 	f.presented = agenda.PresentedPosition(s)
 	if c, ok := s.Contents[s.Current]; ok && s.Current != "" {
-		if c.Recalls > f.recallCounts[s.Current] {
+		if c.RecallCount > f.recallCounts[s.Current] {
 			f.independent = false
 		}
-		if c.Recalls != f.recallCounts[s.Current] {
+		if c.RecallCount != f.recallCounts[s.Current] {
 			f.recallCounts = maps.Clone(f.recallCounts)
 			if f.recallCounts == nil {
 				f.recallCounts = map[meeting.ItemID]int{}
 			}
-			f.recallCounts[s.Current] = c.Recalls
+			f.recallCounts[s.Current] = c.RecallCount
 		}
 	}
 	if f.Following() && !f.presented.IsZero() {

@@ -360,7 +360,7 @@ func isFullyLoaded(m meeting.State, person meeting.PersonID) bool {
 }
 
 func submitLegacyPositions(login *device.Login, meetingID string, m meeting.State, known notes.State, legacy legacyPositions) {
-	for _, k := range legacy.Bookmarks[:min(len(legacy.Bookmarks), notes.MaxMarks)] {
+	for _, k := range legacy.Bookmarks[:min(len(legacy.Bookmarks), notes.MaxBookmarks)] {
 		if pos := agenda.ResolvePosition(m, agenda.Position{Item: k.Item, Place: meeting.PageRef{Document: k.Document, Page: k.Page}}); pos.Place.Page == k.Page && !pos.IsZero() {
 			_ = login.Session.SubmitInk(meetingID, agenda.LayerAt(pos), true, meeting.BookmarkPage{Item: pos.Item, PageRef: pos.Place, On: true})
 		}

@@ -45,7 +45,7 @@ func (c meetingContext) fillPresenterActions(out *View) {
 	out.CanTakePresenter = c.WouldChange(meeting.GivePresenter{Item: cur, To: c.Me})
 	out.CanRecallFollowers = c.WouldChange(meeting.RecallFollowers{Item: cur})
 	content := c.State.Contents[cur]
-	out.RecallCount = content.Recalls
+	out.RecallCount = content.RecallCount
 	if c.State.MayChair(c.Me) {
 		out.PresenterRequests = len(content.PresenterRequests)
 	}

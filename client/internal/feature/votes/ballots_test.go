@@ -54,7 +54,7 @@ func TestTamperedBallotListIsDetected(t *testing.T) {
 		listed = append(listed, poll.ListedBallot{Token: req.Token(), Marks: []int{1}})
 	}
 	poll.SortList(listed)
-	votes := poll.Votes{Taken: 2}
+	votes := poll.Votes{BallotsIssued: 2}
 	for _, b := range listed {
 		list.Ballots = append(list.Ballots, protocol.SecretBallot{Token: hex.EncodeToString(b.Token[:]), Signature: signatures[b.Token], Marks: b.Marks})
 		votes.Secret = append(votes.Secret, poll.Ballot{Marks: b.Marks})

@@ -51,8 +51,8 @@ func (svc *Service) ManualTally(ref agenda.VoteRef) (form ManualTallyView, ok bo
 	}
 	if form.Current != nil {
 		// Fall back to the Chairman's vote recorded in earlier, corrected results.
-		for i := len(v.Corrected) - 1; i >= 0 && form.Current.Chairman < 0; i-- {
-			form.Current.Chairman = chairmanOption(p, v.Corrected[i].Result)
+		for i := len(v.Corrections) - 1; i >= 0 && form.Current.Chairman < 0; i-- {
+			form.Current.Chairman = chairmanOption(p, v.Corrections[i].Result)
 		}
 		if c := form.Current.Chairman; c >= 0 && !form.NeedsChairmanVote {
 			form.Current.Chairman = -1

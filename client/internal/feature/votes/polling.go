@@ -171,7 +171,7 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status vo
 	roll := c.rollOf(item, v)
 	out := VoteRow{VoteRef: ref, ItemNumber: c.State.Number(item), ItemTitle: c.State.ItemDetails(item).Title, Question: v.Plan.Question, Template: v.Plan.Template, Method: p.Method, Mode: p.Mode,
 		State: v.State, Cause: v.Cause, Threshold: p.Requirement(roll), Choices: c.choices(p.Options), TimeLimitSeconds: v.Plan.Seconds, Turnout: v.Voted.Len(),
-		Voters: len(roll.Voters) + len(roll.Late), Reason: v.Reason, Repeated: v.RepeatOf != "", BallotsReceived: status.view.BallotsReceived, IsRunByUser: c.userRunsVote(v), HasPendingCommand: c.HasPendingVoteCommand(item, v.ID), CorrectionCount: len(v.Corrected), IsWrittenOpinion: v.Plan.InAdvance, Deadline: voteDeadline(v)}
+		Voters: len(roll.Voters) + len(roll.Late), Reason: v.Reason, Repeated: v.RepeatOf != "", BallotsReceived: status.view.BallotsReceived, IsRunByUser: c.userRunsVote(v), HasPendingCommand: c.HasPendingVoteCommand(item, v.ID), CorrectionCount: len(v.Corrections), IsWrittenOpinion: v.Plan.InAdvance, Deadline: voteDeadline(v)}
 	out.HasDeadline, out.Remaining = c.timeRemaining(v)
 	out.DeadlineUncertain = c.isDeadlineUncertain(v)
 	here := status.view.Connected

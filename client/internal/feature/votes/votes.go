@@ -153,7 +153,7 @@ func (c meetingContext) position(person meeting.PersonID) string {
 func (c meetingContext) result(v meeting.Voting, r poll.Result, digest string) VoteResult {
 	p := v.Plan.Poll
 	out := VoteResult{Grades: c.choices(p.Grades), Verdict: r.Verdict, Reason: r.Reason, Headline: r.Headline(p), Sentence: v.Sentence(r), RuleCitation: r.Rule.Phrase(),
-		Members: r.Members, Present: r.Present, Voters: r.Voters, Cast: r.Cast, NotVoted: r.Silent, Absent: r.Absent, BallotListDigest: digest, IsWrittenOpinion: v.Plan.InAdvance,
+		Members: r.Members, Present: r.Present, Voters: r.Voters, Cast: r.Cast, NotVoted: r.NotVoted, Absent: r.Absent, BallotListDigest: digest, IsWrittenOpinion: v.Plan.InAdvance,
 		Repeatable: r.Reason == poll.TiedSecret}
 	for i, o := range c.choices(p.Options) {
 		line := Outcome{Choice: o}

@@ -11,11 +11,11 @@ import (
 )
 
 // eraserRadii holds the eraser radius in canvas units for each pen width.
-var eraserRadii = [ink.Widths]float32{8, 14, 26}
+var eraserRadii = [ink.WidthCount]float32{8, 14, 26}
 
 func (v *View) eraserRadius() float32 {
 	_, width := v.state.Pen.Style()
-	return theme.Scaled(eraserRadii[min(max(width, 0), ink.Widths-1)])
+	return theme.Scaled(eraserRadii[min(max(width, 0), ink.WidthCount-1)])
 }
 
 func (v *View) showEraser(pos fyne.Position) {

@@ -160,7 +160,7 @@ type freehandGesture struct {
 	target      annotations.InkTarget
 	liveStroke  *liveStroke
 	rawPoints   []ink.Point
-	smoothing   ink.OneEuro
+	smoothing   ink.OneEuroFilter
 	startMillis int // milliseconds
 	sentPoints  int // points already sent to other participants
 	hasPressure bool
@@ -208,7 +208,7 @@ func (g *freehandGesture) splitStroke() {
 	s := g.liveStroke.stroke
 	g.finish()
 	s.ID = annotations.NewStrokeID()
-	g.liveStroke, g.rawPoints, g.smoothing, g.sentPoints = g.view.startLiveStroke(s), nil, ink.OneEuro{}, 0
+	g.liveStroke, g.rawPoints, g.smoothing, g.sentPoints = g.view.startLiveStroke(s), nil, ink.OneEuroFilter{}, 0
 	g.startMillis += last.Millis
 	last.Millis = g.startMillis
 	g.addPoint(last)

@@ -67,11 +67,11 @@ func (w *liveStroke) draw() {
 		return
 	}
 	switch {
-	case w.stroke.Tool.Multiplied():
+	case w.stroke.Tool.UsesMultiplyBlend():
 		w.stablePoints, w.stableObjects = 0, 0
 		w.container.Objects = nil
 		w.addImage(w.points)
-	case w.stroke.Tool.Curved():
+	case w.stroke.Tool.IsCurved():
 		w.drawNewSegments()
 	default:
 		s := w.stroke

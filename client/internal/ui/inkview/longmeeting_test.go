@@ -57,7 +57,7 @@ func (f *fixture) simulateDrawing(startMinute, endMinute int, onPoint func(minut
 
 // remoteStroke simulates another participant's stroke, first in progress and then finished.
 func (f *fixture) remoteStroke(n, author int) {
-	s := ink.Stroke{ID: fmt.Sprintf("%d-%d", n, author), Page: 1, Version: 1, Tool: ink.Pen, Colour: author % ink.Colours, Width: 1}
+	s := ink.Stroke{ID: fmt.Sprintf("%d-%d", n, author), Page: 1, Version: 1, Tool: ink.Pen, Colour: author % ink.ColourCount, Width: 1}
 	var points []ink.Point
 	for i := range pointsPerStroke {
 		u := float64(i)

@@ -45,7 +45,7 @@ func (b *brush) draw(dst *image.RGBA, scale float64, s ink.Stroke, background *i
 	c := b.colour(s)
 	switch {
 	case mask == nil:
-	case !s.Tool.Multiplied():
+	case !s.Tool.UsesMultiplyBlend():
 		blendOver(dst, mask, c)
 	case b.colorMode == pageview.ColorModeNight:
 		blendMultiply(dst, mask, s.RGB(), nil)

@@ -41,7 +41,7 @@ func handwritingStroke(t testing.TB, r *rand.Rand, x, y float64) ink.Stroke {
 		u := float64(i)
 		points = append(points, ink.Point{X: x + u*1.4 + 2*math.Sin(u), Y: y + 6*math.Sin(u*0.9) + r.Float64(), Millis: i * 12})
 	}
-	return newTestStroke(t, ink.Pen, r.IntN(ink.Colours), r.IntN(ink.Widths), ink.Simplify(points, ink.SimplifyTolerance)...)
+	return newTestStroke(t, ink.Pen, r.IntN(ink.ColourCount), r.IntN(ink.WidthCount), ink.Simplify(points, ink.SimplifyTolerance)...)
 }
 
 func TestTilesMatchFullRendering(t *testing.T) {

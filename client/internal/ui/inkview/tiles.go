@@ -310,7 +310,7 @@ func (t *tileCache) setBackground(background *image.RGBA) {
 		return
 	}
 	for _, s := range t.strokes {
-		if s.Tool.Multiplied() {
+		if s.Tool.UsesMultiplyBlend() {
 			t.invalidate(s)
 		}
 	}

@@ -268,7 +268,7 @@ func (v *View) showRemoteStrokes() {
 			v.liveLayer.Objects = append(v.liveLayer.Objects, w.container)
 		}
 		switch {
-		case l.Stroke.Tool.Curved() && len(l.Points) > len(w.points) && isPrefix(w.points, l.Points):
+		case l.Stroke.Tool.IsCurved() && len(l.Points) > len(w.points) && isPrefix(w.points, l.Points):
 			w.addPoints(l.Points[len(w.points):]...)
 		case len(l.Points) != len(w.points) || !isPrefix(w.points, l.Points):
 			w.setPoints(append([]ink.Point(nil), l.Points...))

@@ -42,11 +42,11 @@ var penTools = []penTool{
 	{annotations.ToolLaser, icons.Crosshair, "ink.laser"},
 }
 
-var penColours = [ink.Colours]string{"ink.blue", "ink.red", "ink.black", "ink.green", "ink.violet"}
+var penColours = [ink.ColourCount]string{"ink.blue", "ink.red", "ink.black", "ink.green", "ink.violet"}
 
-var highlighterColours = [ink.Colours]string{"ink.yellow", "ink.pink", "ink.grey", "ink.light_green", "ink.orange"}
+var highlighterColours = [ink.ColourCount]string{"ink.yellow", "ink.pink", "ink.grey", "ink.light_green", "ink.orange"}
 
-var penWidths = [ink.Widths]string{"ink.thin", "ink.medium", "ink.thick"}
+var penWidths = [ink.WidthCount]string{"ink.thin", "ink.medium", "ink.thick"}
 
 // modeButton returns the button that toggles between reading and annotating.
 func (p *annotator) modeButton() *widget.IconButton {
@@ -126,13 +126,13 @@ func (p *annotator) styleControls() []fyne.CanvasObject {
 	}
 	var out []fyne.CanvasObject
 	names := penColours
-	if tool.Multiplied() {
+	if tool.UsesMultiplyBlend() {
 		names = highlighterColours
 	}
 	dark := theme.Color(theme.Foreground)
 	if draws {
 		var dots []fyne.CanvasObject
-		for i := range ink.Colours {
+		for i := range ink.ColourCount {
 			c := ink.Stroke{Tool: tool, Colour: i}.RGB()
 			dots = append(dots, input.NewSwatch(color.NRGBA{c.R, c.G, c.B, 255}, 14, i == colour, func() { p.applySettings(h.WithColour(i)) }))
 		}

@@ -62,13 +62,13 @@ func (v *passageEditor) Draw() fyne.CanvasObject {
 		}
 		objects = append(objects, v.Field)
 	}
-	if !v.passage.At.IsZero() && v.passage.Source != "" {
+	if !v.passage.At.IsZero() && v.passage.GeneratedText != "" {
 		caption := i18n.T("papers.source")
 		if v.passage.SourceChanged {
 			caption = i18n.T("papers.source_news")
 		}
 		back := widget.NewButton(i18n.T("papers.undo"), widget.Outlined, func() { v.send(protocol.PassageChange{Undo: true}) }).WithIcon(icons.Undo2)
-		objects = append(objects, widget.NewPanel(widget.Column(theme.Gap, widget.NewText(caption, widget.StyleStrong), widget.NewText(v.passage.Source, widget.StyleBody), widget.Flow(theme.Gap, back))))
+		objects = append(objects, widget.NewPanel(widget.Column(theme.Gap, widget.NewText(caption, widget.StyleStrong), widget.NewText(v.passage.GeneratedText, widget.StyleBody), widget.Flow(theme.Gap, back))))
 	}
 	var actions []fyne.CanvasObject
 	if v.passage.CanAppend {

@@ -82,7 +82,7 @@ func (v *reportPreview) Draw() fyne.CanvasObject {
 		return widget.Frame(top, widget.EmptyState(icons.FileText, i18n.T("common.loading"), "", nil), nil)
 	}
 	var objects []fyne.CanvasObject
-	if v.text.MayChange {
+	if v.text.MayEdit {
 		objects = append(objects, widget.NewText(i18n.T("papers.tap"), widget.StyleSecondary))
 	}
 	all := v.text.Passages
@@ -146,13 +146,13 @@ func (v *reportPreview) passage(p protocol.Passage) fyne.CanvasObject {
 	if !p.At.IsZero() {
 		note = i18n.T("papers.changed", cmp.Or(p.By, "?"), i18n.Clock(p.At.Local()), i18n.ShortDate(p.At.Local()))
 		if p.Text == "" {
-			text, note, style = p.Source, i18n.T("papers.left_out")+" · "+note, style.Colored(theme.Secondary)
+			text, note, style = p.GeneratedText, i18n.T("papers.left_out")+" · "+note, style.Colored(theme.Secondary)
 		}
 		if p.SourceChanged {
 			note = i18n.T("papers.news") + " · " + note
 		}
 	}
-	if !v.text.MayChange {
+	if !v.text.MayEdit {
 		return widget.NewPassage(text, style, note, nil)
 	}
 	return widget.NewPassage(text, style, note, func() { v.Shell.Push(newPassageEditor(v, p)) })
@@ -167,7 +167,7 @@ func (v *reportPreview) orphanedPassages() (out []fyne.CanvasObject) {
 	out = append(out, widget.NewText(i18n.T("papers.gone"), widget.StyleHeading), widget.NewText(i18n.T("papers.gone_help"), widget.StyleSecondary))
 	for _, p := range v.text.Orphaned {
 		objects := []fyne.CanvasObject{widget.NewText(p.Text, widget.StyleBody)}
-		if v.text.MayChange {
+		if v.text.MayEdit {
 			objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("papers.forget"), widget.Outlined, func() {
 				v.change(protocol.PassageChange{ID: p.ID, Undo: true}, v.Shell.ShowResult)
 			}).WithIcon(icons.Trash2)))

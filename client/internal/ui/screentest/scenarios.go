@@ -245,11 +245,11 @@ func FakeWithSubmissions() *Fake {
 // SampleTaskStats holds task statistics for two years.
 var SampleTaskStats = []task.Stats{
 	{Unit: "", Month: "2026-11", Open: 1},
-	{Unit: "Sở Nông nghiệp và Môi trường", Month: "2025-12", InTime: 9, Late: 1},
-	{Unit: "Sở Nông nghiệp và Môi trường", Month: "2026-10", InTime: 12, Late: 3, Open: 4},
-	{Unit: "Sở Tài chính", Month: "2026-10", InTime: 21, Late: 2, Overdue: 1},
-	{Unit: "Sở Tài chính", Month: "2026-11", InTime: 4, Open: 9, Overdue: 1},
-	{Unit: "Sở Xây dựng", Month: "2026-11", InTime: 2, Late: 4, Open: 3, Overdue: 5},
+	{Unit: "Sở Nông nghiệp và Môi trường", Month: "2025-12", OnTime: 9, Late: 1},
+	{Unit: "Sở Nông nghiệp và Môi trường", Month: "2026-10", OnTime: 12, Late: 3, Open: 4},
+	{Unit: "Sở Tài chính", Month: "2026-10", OnTime: 21, Late: 2, Overdue: 1},
+	{Unit: "Sở Tài chính", Month: "2026-11", OnTime: 4, Open: 9, Overdue: 1},
+	{Unit: "Sở Xây dựng", Month: "2026-11", OnTime: 2, Late: 4, Open: 3, Overdue: 5},
 }
 
 // SampleToRead returns the news and reading lists of two meetings.

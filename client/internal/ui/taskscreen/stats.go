@@ -167,10 +167,10 @@ func monthText(month string) string {
 }
 
 func addStats(a, b task.Stats) task.Stats {
-	return task.Stats{InTime: a.InTime + b.InTime, Late: a.Late + b.Late, Open: a.Open + b.Open, Overdue: a.Overdue + b.Overdue}
+	return task.Stats{OnTime: a.OnTime + b.OnTime, Late: a.Late + b.Late, Open: a.Open + b.Open, Overdue: a.Overdue + b.Overdue}
 }
 
-func totalTasks(stats task.Stats) int { return stats.InTime + stats.Late + stats.Open + stats.Overdue }
+func totalTasks(stats task.Stats) int { return stats.OnTime + stats.Late + stats.Open + stats.Overdue }
 
 // statsRow draws a name, a stacked bar and its legend. fullBarCount is the count that a full bar represents.
 func statsRow(name string, style widget.Style, stats task.Stats, fullBarCount int) fyne.CanvasObject {
@@ -178,7 +178,7 @@ func statsRow(name string, style widget.Style, stats task.Stats, fullBarCount in
 		chart.BarSegment
 		word string
 	}{
-		{chart.BarSegment{Count: stats.InTime, Color: theme.Positive}, "task.in_time"},
+		{chart.BarSegment{Count: stats.OnTime, Color: theme.Positive}, "task.in_time"},
 		{chart.BarSegment{Count: stats.Late, Color: theme.Positive, PaleFill: theme.PositiveSoft}, "task.done_late"},
 		{chart.BarSegment{Count: stats.Overdue, Color: theme.Negative}, "task.late"},
 		{chart.BarSegment{Count: stats.Open, Color: theme.Accent, PaleFill: theme.AccentSoft}, "task.going"},

@@ -103,7 +103,7 @@ func votedBallot(state votes.BallotState, mode poll.Mode) votes.BallotView {
 func tallyResult(p poll.Poll, r poll.Roll, voteData poll.Votes) *votes.VoteResult {
 	t := poll.Tally(p, r, voteData)
 	out := &votes.VoteResult{Verdict: t.Verdict, Reason: t.Reason, Headline: t.Headline(p), Sentence: t.Sentence(p), RuleCitation: t.Rule.Phrase(),
-		Members: t.Members, Present: t.Present, Voters: t.Voters, Cast: t.Cast, NotVoted: t.Silent, Absent: t.Absent, Repeatable: t.Reason == poll.TiedSecret}
+		Members: t.Members, Present: t.Present, Voters: t.Voters, Cast: t.Cast, NotVoted: t.NotVoted, Absent: t.Absent, Repeatable: t.Reason == poll.TiedSecret}
 	for i, o := range p.Options {
 		out.Outcomes = append(out.Outcomes, votes.Outcome{Choice: votes.Choice{Label: o.Phrase(), Side: o.Side}, Count: t.Options[i].Count,
 			Grades: t.Options[i].Grades, Won: t.Options[i].Won, Tied: t.Options[i].Tied, ConsequenceKey: t.Options[i].Mark})
@@ -126,7 +126,7 @@ func secretBallots(counts ...int) (out []poll.Ballot) {
 
 func approvalResult(yes, no, abstain int) *votes.VoteResult {
 	all := secretBallots(yes, no, abstain)
-	r := tallyResult(committeePoll(poll.Secret), testRoll(19, 2), poll.Votes{Secret: all, Taken: len(all)})
+	r := tallyResult(committeePoll(poll.Secret), testRoll(19, 2), poll.Votes{Secret: all, BallotsIssued: len(all)})
 	r.BallotListDigest = strings.Repeat("7f3a90c2", 8)
 	return r
 }
@@ -174,7 +174,7 @@ func gradedResult() *votes.VoteResult {
 	for i := range 17 {
 		all = append(all, poll.Ballot{Marks: []int{i % 3 / 2, 1 + i%2, min(2, i/3)}})
 	}
-	return tallyResult(p, testRoll(19, 2), poll.Votes{Secret: all, Taken: len(all)})
+	return tallyResult(p, testRoll(19, 2), poll.Votes{Secret: all, BallotsIssued: len(all)})
 }
 
 func electionResult() *votes.VoteResult {
@@ -188,5 +188,5 @@ func electionResult() *votes.VoteResult {
 		}
 		all = append(all, poll.Ballot{Marks: marks})
 	}
-	return tallyResult(p, testRoll(19, 2), poll.Votes{Secret: all, Taken: len(all)})
+	return tallyResult(p, testRoll(19, 2), poll.Votes{Secret: all, BallotsIssued: len(all)})
 }

@@ -45,7 +45,7 @@ func Seed(ctx context.Context, s *app.Services, day time.Time) ([]Person, error)
 }
 
 func addPeople(ctx context.Context, s *app.Services) ([]Person, error) {
-	if err := s.Registry.Roster().Do(ctx, roster.Actor{Owner: true}, roster.SetRoomName{Name: demodata.RoomName}); err != nil {
+	if err := s.Registry.Roster().Do(ctx, roster.Actor{IsOwner: true}, roster.SetRoomName{Name: demodata.RoomName}); err != nil {
 		return nil, fmt.Errorf("sample room: %w", err)
 	}
 	var out []Person

@@ -170,7 +170,7 @@ func (b *builder) outcome(id meeting.ItemID, hasEntries bool) Outcome {
 	if children := b.state.Children(id); len(children) > 0 {
 		return b.outcomeOfParent(children)
 	}
-	if len(b.item(id).sittings) > 0 && (hasEntries || item.Spent >= mistakeWindow) {
+	if len(b.item(id).sittings) > 0 && (hasEntries || item.TimeSpent >= mistakeWindow) {
 		return Unfinished
 	}
 	return NotOpened
@@ -196,7 +196,7 @@ func (b *builder) outcomeOfParent(children []meeting.ItemID) Outcome {
 func (b *builder) conclusion(id meeting.ItemID) (out Conclusion) {
 	h := b.item(id)
 	for _, c := range b.state.Contents[id].Conclusions {
-		if c.Approved.IsZero() {
+		if c.ApprovedAt.IsZero() {
 			out.Draft = c.Text
 			continue
 		}

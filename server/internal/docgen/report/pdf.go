@@ -44,7 +44,7 @@ func (v Vote) Record() (decree30.Document, error) {
 	out.Body = append(v.contextBlocks(), decree30.Heading{Text: "I. THÀNH PHẦN", Level: 1})
 	out.Body = append(append(out.Body, v.attendanceBlocks()...), decree30.Heading{Text: "II. KẾT QUẢ", Level: 1})
 	out.Body = append(append(out.Body, v.resultBlocks()...), decree30.Text{Runs: []decree30.Run{{Text: v.sentence(v.Result) + ".", Bold: true}}})
-	if v.Result.Proposal && v.Voting.State != meeting.Announced {
+	if v.Result.NeedsConfirmation && v.Voting.State != meeting.Announced {
 		out.Body = append(out.Body, decree30.Paragraph("Kết quả trên là đề nghị, có hiệu lực khi chủ tọa xác nhận."))
 	}
 	for _, text := range v.corrections() {
@@ -176,8 +176,8 @@ func (v Vote) resultBlocks() []decree30.Block {
 		}
 	}
 	out := []decree30.Block{decree30.Paragraph(fmt.Sprintf("Số phiếu thu được: %d.", v.Result.Cast))}
-	if v.Result.Refused > 0 {
-		out = append(out, decree30.Paragraph(fmt.Sprintf("Số phiếu không hợp lệ: %d.", v.Result.Refused)))
+	if v.Result.InvalidBallots > 0 {
+		out = append(out, decree30.Paragraph(fmt.Sprintf("Số phiếu không hợp lệ: %d.", v.Result.InvalidBallots)))
 	}
 	return append(out, table)
 }
@@ -196,7 +196,7 @@ func (v Vote) percent(n int) string {
 
 // corrections describes the earlier results that were corrected.
 func (v Vote) corrections() (out []string) {
-	for _, c := range v.Voting.Corrected {
+	for _, c := range v.Voting.Corrections {
 		out = append(out, fmt.Sprintf("Đã đính chính lúc %s, %s. Kết quả công bố trước đó: %s. Lý do: %s.", c.At.In(v.Zone).Format("15 giờ 04"),
 			typeset.LongDate(c.At.In(v.Zone)), v.sentence(c.Result), strings.TrimRight(c.Reason, ". ")))
 	}

@@ -234,7 +234,7 @@ func (m *randomMeeting) checkItems(documents map[string]string) {
 			}
 		}
 		for _, c := range slices.Backward(content.Conclusions) {
-			if !c.Approved.IsZero() {
+			if !c.ApprovedAt.IsZero() {
 				expect(c.Text, "minutes", "notice")
 				break
 			}

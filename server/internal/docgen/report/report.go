@@ -62,9 +62,9 @@ func (v Vote) form() string {
 // nonVoterRows counts the voters who cast no ballot.
 func (v Vote) nonVoterRows() []resultRow {
 	if v.Voting.Plan.InAdvance {
-		return []resultRow{{label: "Không gửi ý kiến", count: v.Result.Silent + v.Result.Absent}}
+		return []resultRow{{label: "Không gửi ý kiến", count: v.Result.NotVoted + v.Result.Absent}}
 	}
-	return []resultRow{{label: v.Translate("vote.silent"), count: v.Result.Silent}, {label: v.Translate("vote.absent"), count: v.Result.Absent}}
+	return []resultRow{{label: v.Translate("vote.silent"), count: v.Result.NotVoted}, {label: v.Translate("vote.absent"), count: v.Result.Absent}}
 }
 
 func (v Vote) name(who meeting.PersonID) string {
@@ -231,7 +231,7 @@ func (v Vote) JSON(w io.Writer) error {
 	x := v.Voting
 	out := VoteExport{Meeting: v.Meeting, Item: v.Item, Question: x.Plan.Question, Poll: x.Plan.Poll, State: x.State, Opened: x.Opened, Closed: x.Closed,
 		Roll: x.Roll, Names: map[meeting.PersonID]string{}, Taken: x.Voted.List(), Choices: x.Choices.Map(), Result: v.Result,
-		Sentence: v.sentence(v.Result), Digest: v.Digest, Corrected: x.Corrected}
+		Sentence: v.sentence(v.Result), Digest: v.Digest, Corrected: x.Corrections}
 	for _, list := range [][]meeting.PersonID{x.Roll.Members, x.Roll.Voters, x.Roll.Late} {
 		for _, who := range list {
 			out.Names[who] = v.name(who)

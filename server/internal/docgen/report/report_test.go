@@ -67,7 +67,7 @@ func sampleVote(t *testing.T, mode poll.Mode, counts ...int) Vote {
 			v.Voting.Voted = v.Voting.Voted.With(id)
 		}
 	}
-	v.Result = poll.Tally(p, v.Voting.Roll, poll.Votes{Named: v.Voting.Choices.Map(), Secret: secret, Taken: len(secret)})
+	v.Result = poll.Tally(p, v.Voting.Roll, poll.Votes{Named: v.Voting.Choices.Map(), Secret: secret, BallotsIssued: len(secret)})
 	if mode == poll.Secret {
 		v.Voting.Choices, v.Digest = meeting.PersonMap[poll.Ballot]{}, strings.Repeat("7f3a90c2", 8)
 	}
@@ -173,12 +173,12 @@ func TestManyOptionsAndGrades(t *testing.T) {
 	for i := range 500 {
 		v.Voting.Plan.Poll.Options = append(v.Voting.Plan.Poll.Options, poll.Option{Label: fmt.Sprint("Phương án ", i)})
 	}
-	v.Result = poll.Tally(v.Voting.Plan.Poll, v.Voting.Roll, poll.Votes{Secret: []poll.Ballot{{Marks: []int{1, 2, 3}}}, Taken: 1})
+	v.Result = poll.Tally(v.Voting.Plan.Poll, v.Voting.Roll, poll.Votes{Secret: []poll.Ballot{{Marks: []int{1, 2, 3}}}, BallotsIssued: 1})
 	pdf(t, v)
 	v.Voting.Plan.Poll.Method, v.Voting.Plan.Poll.Grades = poll.Grade, poll.ConfidenceGrades()
 	v.Voting.Plan.Poll.MaxChoices, v.Voting.Plan.Poll.Options = 0, v.Voting.Plan.Poll.Options[:3]
 	v.Voting.Plan.Poll.Rule, _ = poll.BuiltinRule(poll.SetConfidence)
-	v.Result = poll.Tally(v.Voting.Plan.Poll, v.Voting.Roll, poll.Votes{Secret: []poll.Ballot{{Marks: []int{0, 1, 2}}}, Taken: 1})
+	v.Result = poll.Tally(v.Voting.Plan.Poll, v.Voting.Roll, poll.Votes{Secret: []poll.Ballot{{Marks: []int{0, 1, 2}}}, BallotsIssued: 1})
 	pdf(t, v)
 }
 

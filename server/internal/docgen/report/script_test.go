@@ -75,7 +75,7 @@ func numberedMember(n int) meeting.Participant {
 // try gives a command one second after the previous one.
 func (s *meetingScript) try(who meeting.PersonID, c meeting.Command) error {
 	s.now = s.now.Add(time.Second)
-	events, err := meeting.Decide(s.state, meeting.Actor{Person: who, Admin: who == secretary, Server: who == ""}, c, s.now)
+	events, err := meeting.Decide(s.state, meeting.Actor{Person: who, IsAdmin: who == secretary, IsServer: who == ""}, c, s.now)
 	for _, e := range events {
 		s.state = meeting.Apply(s.state, e)
 	}

@@ -16,7 +16,7 @@ func (w *writer) appearance(s Stroke, points []ink.Point, v pageTransform) (form
 	var b bytes.Buffer
 	resources := types.Dict{}
 	fmt.Fprintf(&b, "q %s cm %s RG %s rg\n", v.matrix(), rgb(s.RGB()), rgb(s.RGB()))
-	if s.Tool.Multiplied() {
+	if s.Tool.UsesMultiplyBlend() {
 		ref, err := w.multiplyState()
 		if err != nil {
 			return nil, box, err
@@ -43,13 +43,13 @@ func (w *writer) appearance(s Stroke, points []ink.Point, v pageTransform) (form
 		box = s.Bounds().Grow(1) // room for anti-aliasing
 	}
 	b.WriteString("Q\n")
-	form, err = w.newFormXObject(b.Bytes(), v.rect(box), resources, s.Tool.Multiplied())
+	form, err = w.newFormXObject(b.Bytes(), v.rect(box), resources, s.Tool.UsesMultiplyBlend())
 	return form, box, err
 }
 
 // drawPaths draws constant-width strokes as lines, and all others as filled outlines.
 func drawPaths(b *bytes.Buffer, s Stroke, paths []ink.Path) {
-	if ink.HasPressure(s.Ink) && s.Tool.Curved() {
+	if ink.HasPressure(s.Ink) && s.Tool.IsCurved() {
 		for _, p := range paths {
 			for _, edge := range p.Outline(ink.DrawTolerance) {
 				drawPolygon(b, edge)

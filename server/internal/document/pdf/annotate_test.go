@@ -78,7 +78,7 @@ func strokesForEveryTool(t testing.TB) []annotate.Stroke {
 		newStroke(t, "rect", ink.Rect, false, at(20, 120), at(90, 160)), newStroke(t, "ellipse", ink.Ellipse, false, at(110, 120), at(180, 165)),
 	}
 	for i := range all {
-		all[i].Colour = i % ink.Colours
+		all[i].Colour = i % ink.ColourCount
 	}
 	return all
 }

@@ -34,7 +34,7 @@ func (h *PeopleHandler) searchDirectory(_ http.ResponseWriter, r *http.Request, 
 	if h.Directory == nil {
 		return 0, nil, httpx.ErrNoRoute
 	}
-	query, ok := text.CleanLine(r.URL.Query().Get("q"), 0, text.MaxQuery)
+	query, ok := text.CleanLine(r.URL.Query().Get("q"), 0, text.MaxQueryRunes)
 	if !ok {
 		return 0, nil, httpx.Invalid("q")
 	}

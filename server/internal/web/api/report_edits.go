@@ -72,12 +72,12 @@ func (h *ReportHandler) reportText(_ http.ResponseWriter, r *http.Request, calle
 }
 
 func (h *ReportHandler) reportTextOf(doc requestedReport, edits passageEdits, caller httpx.Caller) protocol.ReportText {
-	out := protocol.ReportText{Passages: []protocol.Passage{}, MayChange: doc.canEdit(caller)}
+	out := protocol.ReportText{Passages: []protocol.Passage{}, MayEdit: doc.canEdit(caller)}
 	people, remaining := h.Registry.Roster().State().People, maps.Clone(edits)
 	addPassage := func(id string, style decree30.PassageKind, source string) {
 		p := protocol.Passage{ID: id, Style: string(style), Text: source, CanAppend: style.InBody() && !strings.HasSuffix(id, protocol.AppendedPassageID(""))}
 		if edit, changed := remaining[id]; changed {
-			p.Text, p.Source, p.SourceChanged, p.At, p.By = edit.Text, source, edit.Source != source, edit.At, people[roster.PersonID(edit.By)].Name
+			p.Text, p.GeneratedText, p.SourceChanged, p.At, p.By = edit.Text, source, edit.Source != source, edit.At, people[roster.PersonID(edit.By)].Name
 			delete(remaining, id)
 		}
 		p.ETag = passageETag(p.Text, source)
@@ -159,7 +159,7 @@ func (h *ReportHandler) applyEdit(doc requestedReport, edits passageEdits, calle
 	p, found := findPassage(h.reportTextOf(doc, edits, caller).Passages, change.ID)
 	source := p.Text
 	if !p.At.IsZero() {
-		source = p.Source
+		source = p.GeneratedText
 	}
 	switch {
 	case change.Undo && (!found || old.At.IsZero()):

@@ -13,16 +13,16 @@ import (
 // empty image.
 func DrawIcon(name icons.Name, c color.Color, width, height int) *image.RGBA {
 	img := image.NewRGBA(image.Rect(0, 0, max(width, 0), max(height, 0)))
-	scale := float64(min(width, height)) / icons.Grid
+	scale := float64(min(width, height)) / icons.GridSize
 	if scale <= 0 {
 		return img
 	}
-	left, top := (float64(width)-icons.Grid*scale)/2, (float64(height)-icons.Grid*scale)/2
+	left, top := (float64(width)-icons.GridSize*scale)/2, (float64(height)-icons.GridSize*scale)/2
 	distances := make([]float64, width*height)
 	for i := range distances {
 		distances[i] = math.Inf(1)
 	}
-	reach := icons.Width / 2 * scale
+	reach := icons.StrokeWidth / 2 * scale
 	for _, stroke := range icons.Strokes(name) {
 		for i := range stroke {
 			from, to := stroke[max(i-1, 0)], stroke[i]

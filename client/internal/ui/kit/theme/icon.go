@@ -32,7 +32,7 @@ func (r iconResource) Name() string {
 func (r iconResource) Content() []byte {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %g %g" fill="none" stroke="%s" stroke-width="%g" stroke-linecap="round" stroke-linejoin="round">`,
-		icons.Grid, icons.Grid, hexOf(Color(r.color)), icons.Width*Scale())
+		icons.GridSize, icons.GridSize, hexOf(Color(r.color)), icons.StrokeWidth*Scale())
 	for _, stroke := range icons.Strokes(r.name) {
 		b.WriteString(`<path d="`)
 		for i, p := range stroke {
