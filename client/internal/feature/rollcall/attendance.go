@@ -72,6 +72,20 @@ func QuorumOf(c agenda.MeetingContext) Quorum {
 	return out
 }
 
+// ListedQuorumOf returns the quorum that the attendance list shows. Unlike QuorumOf, it describes the last sitting for a
+// while after that has ended, and once the meeting is closed.
+func ListedQuorumOf(c agenda.MeetingContext) Quorum {
+	out := QuorumOf(c)
+	if listsEndedSitting(c) {
+		out.Quorum = c.State.QuorumOf(c.State.EffectiveAttendance(len(c.State.Sittings)), poll.SittingQuorumRule(c.View.Roster.SortedRules()))
+	}
+	return out
+}
+
+func listsEndedSitting(c agenda.MeetingContext) bool {
+	return len(c.State.Sittings) > 0 && (c.State.Phase == meeting.Closed || agenda.SittingJustEnded(c.State, c.Now))
+}
+
 // Attendance returns the attendance list of a meeting.
 func (svc *Service) Attendance(meetingID string) AttendanceView {
 	return attendanceView(agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()))
@@ -82,7 +96,7 @@ func attendanceView(c agenda.MeetingContext) AttendanceView {
 	if !out.Exists {
 		return out
 	}
-	out.Title, out.Quorum = c.State.Title, QuorumOf(c)
+	out.Title, out.Quorum = c.State.Title, ListedQuorumOf(c)
 	out.HasSitting = len(c.State.Sittings) > 0
 	out.CanRecord = c.State.People[c.Me].Has(meeting.Secretary) && c.State.MayCheckIn(c.Me, c.Now)
 	sheet, due := c.State.EffectiveAttendance(0), time.Time{}
@@ -91,9 +105,8 @@ func attendanceView(c agenda.MeetingContext) AttendanceView {
 		switch {
 		case agenda.InSitting(c.State.Phase):
 			out.SittingNumber, due = n, c.State.DueTime()
-		case c.State.Phase == meeting.Closed || agenda.SittingJustEnded(c.State, c.Now):
+		case listsEndedSitting(c):
 			out.SittingNumber, due, sheet = n, c.State.DueTime(), c.State.EffectiveAttendance(n)
-			out.Quorum.Quorum = c.State.QuorumOf(sheet, poll.SittingQuorumRule(c.View.Roster.SortedRules()))
 		}
 	}
 	var members, others []Attendee

@@ -32,7 +32,7 @@ type SeatsView struct {
 	Shape          seating.Shape // seating.None if there is no plan
 	Width, Height  float64
 	Seats          []SeatRow
-	Unseated       []device.PersonRow
+	Unseated       []SeatRow // participants without a seat; their Number is 0
 	CanAssignSeats bool
 }
 
@@ -65,7 +65,7 @@ func SeatsOf(c agenda.MeetingContext) SeatsView {
 	}
 	for _, r := range list.Rows {
 		if _, stands := people[r.ID]; stands && plan.Shape != seating.None {
-			out.Unseated = append(out.Unseated, r.PersonRow)
+			out.Unseated = append(out.Unseated, SeatRow{Person: r.PersonRow, Presence: r.Presence, IsSpeaking: r.ID == speaker, IsGuest: r.IsGuest})
 		}
 	}
 	return out

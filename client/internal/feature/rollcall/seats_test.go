@@ -22,11 +22,12 @@ func TestSeatsShowPresenceSpeakerAndUnseated(t *testing.T) {
 	m.MustExecute("van", meeting.ArrangeSeats{Shape: seating.U, ByPrecedence: true})
 	m.MustExecute("tuong", meeting.RecordPresence{As: attendance.Present})
 	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "muon", Name: "Đến sau"}})
+	m.MustExecute("muon", meeting.RecordPresence{As: attendance.Present})
 	v := see("tuong")
 	if len(v.Seats) != 3 || v.Seats[0].Person.ID != "tuong" || v.Seats[0].Presence != attendance.Present || v.CanAssignSeats {
 		t.Fatalf("the chair sees %+v", v)
 	}
-	if len(v.Unseated) != 1 || v.Unseated[0].ID != "muon" {
+	if len(v.Unseated) != 1 || v.Unseated[0].Person.ID != "muon" || v.Unseated[0].Presence != attendance.Present {
 		t.Errorf("without a seat: %+v", v.Unseated)
 	}
 }

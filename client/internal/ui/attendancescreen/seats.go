@@ -99,7 +99,8 @@ func (v *seatingPage) Draw() fyne.CanvasObject {
 	}
 	if len(s.Unseated) > 0 {
 		objects = append(objects, widget.NewText(i18n.N("seats.without", len(s.Unseated)), widget.StyleHeading))
-		for _, p := range s.Unseated {
+		for _, row := range s.Unseated {
+			p := row.Person
 			var choose func()
 			if s.CanAssignSeats {
 				choose = func() { v.selectPerson(p) }
@@ -132,15 +133,15 @@ func (v *seatingPage) layoutChoices() []fyne.CanvasObject {
 	return append(objects, widget.Flow(theme.Gap, v.qrCardsButton()...)) // the door has a QR code even without a seating plan
 }
 
-// legend explains the seat symbols and counts the seats in each state.
+// legend explains the seat symbols. Its counts match the roll call, so they include the speaker and people without a
+// seat.
 func (v *seatingPage) legend() fyne.CanvasObject {
 	count, speaker := map[chart.SeatState]int{}, ""
-	for _, s := range v.data.Seats {
-		state := display.SeatState(s)
-		count[state]++
-		if state == chart.SeatSpeaking {
-			speaker = s.Person.Name
+	for _, s := range slices.Concat(v.data.Seats, v.data.Unseated) {
+		if s.IsSpeaking {
+			speaker, s.IsSpeaking = s.Person.Name, false
 		}
+		count[display.SeatState(s)]++
 	}
 	var chips []fyne.CanvasObject
 	if speaker != "" {

@@ -2,11 +2,13 @@ package attendancescreen
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/core/device"
@@ -31,7 +33,7 @@ func fakeWithSeating(shape seating.Shape, seats int, canSeat bool) func() *scree
 		f := screentest.FakeWithAttendance(canSeat)
 		room := seating.NewLayout(shape, seats)
 		f.SeatsView = rollcall.SeatsView{Exists: true, Shape: shape, Width: room.Width, Height: room.Height, CanAssignSeats: canSeat,
-			Unseated: []device.PersonRow{{ID: "late", Name: "Tạ Bích Vân", Position: "Phó Giám đốc Sở Xây dựng"}}}
+			Unseated: []rollcall.SeatRow{{Person: device.PersonRow{ID: "late", Name: "Tạ Bích Vân", Position: "Phó Giám đốc Sở Xây dựng"}, Presence: attendance.Present}}}
 		for i, at := range room.Seats {
 			row := rollcall.SeatRow{Number: i + 1, Location: at}
 			if i < seats-2 {
@@ -83,6 +85,7 @@ func seatingCases() []screentest.Case {
 		{"seats-rows-vi-upright", fakeWithSeating(seating.Rows, 45, true), screentest.VietnameseOptions(1), upright, open},
 		{"seats-vi-phone", fakeWithSeating(seating.U, 19, true), screentest.VietnameseOptions(1), screentest.Phone, open},
 		{"seats-near-vi-phone", fakeWithSeating(seating.U, 19, true), screentest.VietnameseOptions(1), screentest.Phone, near},
+		{"seats-vi-phone-200", fakeWithSeating(seating.U, 19, true), screentest.VietnameseOptions(2), screentest.Phone, open},
 		{"seats-vi-200", fakeWithSeating(seating.U, 19, true), screentest.VietnameseOptions(2), screentest.Tablet, open},
 		{"seats-hall-vi", fakeWithSeating(seating.Hall, 2000, true), screentest.VietnameseOptions(1), screentest.Tablet, open},
 		{"seats-hall-near-vi", fakeWithSeating(seating.Hall, 2000, true), screentest.VietnameseOptions(1), screentest.Tablet, near},
@@ -168,4 +171,21 @@ func TestLargeHallZoomsOnTap(t *testing.T) {
 	if s.Window.Canvas().Overlays().Top() == nil {
 		t.Error("the occupant is not shown")
 	}
+}
+
+func TestLegendCountsSpeakerAndUnseatedAsPresent(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		// Of the 17 seated people, 11 are present, including the speaker. One more is present without a seat.
+		s := screentest.New(t, fakeWithSeating(seating.U, 19, true)(), screentest.VietnameseOptions(1), screentest.Tablet)
+		areaOf(s).openSeats("m")
+		var labels []string
+		for _, o := range test.LaidOutObjects(s.Window.Canvas().Content()) {
+			if text, ok := o.(*canvas.Text); ok && strings.HasPrefix(text.Text, "Có mặt") {
+				labels = append(labels, text.Text)
+			}
+		}
+		if len(labels) != 1 || labels[0] != "Có mặt: 12" {
+			t.Errorf("the legend shows %q, want 12 present", labels)
+		}
+	})
 }
