@@ -25,7 +25,10 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 	} else if len(s.ActingWithoutConsent) > 0 && s.Presiding == c.Me {
 		out.CoveringSecretary = agenda.PersonRowOf(s.People[s.ActingWithoutConsent[0]])
 	}
-	out.NextStep, out.Quorum, out.Guests = c.nextStep(), rollcall.QuorumOf(c.MeetingContext), rollcall.GuestsOf(c.MeetingContext)
+	out.NextStep, out.Quorum, out.Guests = c.nextStep(), rollcall.ListedQuorumOf(c.MeetingContext), rollcall.GuestsOf(c.MeetingContext)
+	if out.NextStep.Kind == StepOpen {
+		out.OpeningQuorum = rollcall.QuorumOf(c.MeetingContext)
+	}
 	out.Followers = v.Followers[protocol.ItemStream(meetingID, string(s.Current))]
 	for _, who := range s.Contents[s.Current].PresenterRequests {
 		p := s.People[who]

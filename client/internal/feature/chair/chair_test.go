@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"phonghop/client/internal/feature/agenda/agendatest"
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -147,5 +148,19 @@ func TestDeputyTakesChair(t *testing.T) {
 	m.MustExecute("pho", meeting.PassChair{To: "pho"})
 	if got := can(); !slices.Equal(got, []meeting.PersonID{"tuong"}) {
 		t.Errorf("after the takeover %v can take the chair", got)
+	}
+}
+
+func TestQuorumMatchesRollCallAfterSittingEnds(t *testing.T) {
+	m := agendatest.New(t)
+	m.AddItem("1", 0)
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("tuong", meeting.OpenSitting{})
+	m.MustExecute("ngan", meeting.RecordPresence{As: attendance.Present})
+	during := consoleView(m.View("tuong"), "m", agendatest.Noon).Quorum
+	m.MustExecute("tuong", meeting.EndSitting{})
+	v := consoleView(m.View("tuong"), "m", agendatest.Noon)
+	if v.Quorum != during || v.OpeningQuorum.Members != during.Members || v.OpeningQuorum.Present >= during.Present {
+		t.Errorf("during the sitting %+v; after it %+v, and for the next one %+v", during, v.Quorum, v.OpeningQuorum)
 	}
 }

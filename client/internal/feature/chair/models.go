@@ -76,11 +76,12 @@ type ConsoleView struct {
 	Undo UndoTarget
 	// CanTakeChair means that the user is eligible to preside and can take the chair.
 	CanTakeChair bool
-	// Quorum is the members' attendance against the quorum rule.
-	Quorum            rollcall.Quorum
-	Guests            rollcall.GuestsView
-	Followers         session.Followers
-	PresenterRequests []PresenterRequest
+	// Quorum is the members' attendance as the roll call shows it. OpeningQuorum is that of the sitting that NextStep
+	// would open; the two differ just after a sitting has ended.
+	Quorum, OpeningQuorum rollcall.Quorum
+	Guests                rollcall.GuestsView
+	Followers             session.Followers
+	PresenterRequests     []PresenterRequest
 	// Chairs lists the others who are eligible to preside.
 	Chairs []device.PersonRow
 	// Presenters lists who can be made the presenter.

@@ -163,6 +163,7 @@ func publishedView() chair.ConsoleView {
 func noQuorumView() chair.ConsoleView {
 	v := publishedView()
 	v.Quorum.Present = 11
+	v.OpeningQuorum = v.Quorum
 	return v
 }
 

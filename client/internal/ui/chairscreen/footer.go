@@ -6,6 +6,7 @@ import (
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/rollcall"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -92,8 +93,8 @@ func stepHint(v chair.ConsoleView) string {
 func (f *footer) runNextStep() {
 	s, st := f.screen, f.step
 	do := func() { s.handleResult(s.services.Chair.PerformStep(s.meetingID, st)) }
-	if st.Kind == chair.StepOpen && !s.view.Quorum.Met() {
-		s.confirm(noQuorumConfirmation(s.view.Quorum), do)
+	if st.Kind == chair.StepOpen && !s.view.OpeningQuorum.Met() {
+		s.confirm(noQuorumConfirmation(s.view.OpeningQuorum), do)
 		return
 	}
 	if confirmer, ok := s.options.Votes.(VoteConfirmer); ok && st.Vote != "" {
@@ -106,7 +107,7 @@ func (f *footer) runNextStep() {
 		do()
 		return
 	}
-	s.confirm(stepConfirmation(st), do)
+	s.confirm(stepConfirmation(st, s.view.Items), do)
 }
 
 // noQuorumConfirmation asks for confirmation before a sitting is opened without a quorum. The members may be present
@@ -120,20 +121,15 @@ func noQuorumConfirmation(q rollcall.Quorum) widget.Confirmation {
 		YesLabel: i18n.T("attendance.open_anyway"), NoLabel: i18n.T("attendance.wait")}
 }
 
-func stepConfirmation(step chair.Step) widget.Confirmation {
+func stepConfirmation(step chair.Step, items []agenda.ItemRow) widget.Confirmation {
 	q := widget.Confirmation{Title: stepLabel(step) + "?", YesLabel: stepLabel(step), NoLabel: i18n.T("common.cancel")}
 	switch step.Kind {
 	case chair.StepClose:
-		return closeMeetingConfirmation()
+		return closeMeetingConfirmation(items)
 	case chair.StepPublish:
 		q.Title = i18n.T("desk.publish_ask")
 	}
 	return q
-}
-
-func closeMeetingConfirmation() widget.Confirmation {
-	return widget.Confirmation{Title: i18n.T("chair.close_ask"), HelpText: i18n.T("chair.close_help"), YesLabel: i18n.T("chair.close_meeting"),
-		NoLabel: i18n.T("common.cancel"), Destructive: true}
 }
 
 // footerLayout holds the computed sizes of the footer. Wide screens use one row; narrow screens stack the hint, the

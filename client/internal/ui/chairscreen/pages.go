@@ -196,7 +196,7 @@ func (s *Screen) confirmEndSitting() {
 }
 
 func (s *Screen) confirmClose() {
-	s.confirm(closeMeetingConfirmation(), func() { s.closePagesWithResult(s.services.Chair.CloseMeeting(s.meetingID)) })
+	s.confirm(closeMeetingConfirmation(s.view.Items), func() { s.closePagesWithResult(s.services.Chair.CloseMeeting(s.meetingID)) })
 }
 
 func (s *Screen) pickPresenter() {

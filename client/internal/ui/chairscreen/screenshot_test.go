@@ -72,6 +72,8 @@ func TestScreenshots(t *testing.T) {
 		{"prolong-phone", breakView, phone, i18n.Vietnamese, light, (*Screen).pickBreakLength},
 		{"presenter", sittingView, upright, i18n.Vietnamese, light, (*Screen).pickPresenter},
 		{"refused", sittingView, tablet, i18n.Vietnamese, light, func(s *Screen) { s.handleResult(device.NewError("conflict")) }},
+		{"close-open-phone", unfinishedView, phone, i18n.Vietnamese, light, (*Screen).confirmClose},
+		{"close-open-phone-en-200", unfinishedView, phone, i18n.English, theme.Options{Mode: theme.Light, Scale: 2}, (*Screen).confirmClose},
 		{"close", sittingView, tablet, i18n.Vietnamese, light, (*Screen).confirmClose},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {

@@ -3,13 +3,13 @@ package reportscreen
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pane"
@@ -136,13 +136,7 @@ func passageStyle(kind string) widget.Style {
 const blankPlaceholder = "………………………………"
 
 func (v *reportPreview) passage(p protocol.Passage) fyne.CanvasObject {
-	text, style, note := cmp.Or(p.Text, blankPlaceholder), passageStyle(p.Style), ""
-	switch { // match the printed document
-	case p.Style == "number":
-		text = "Số: " + text
-	case p.Style == "recipients" && p.Text != "":
-		text = "Nơi nhận:\n- " + strings.ReplaceAll(text, "\n", "\n- ")
-	}
+	text, style, note := cmp.Or(display.PassageText(p), blankPlaceholder), passageStyle(p.Style), ""
 	if !p.At.IsZero() {
 		note = i18n.T("papers.changed", cmp.Or(p.By, "?"), i18n.Clock(p.At.Local()), i18n.ShortDate(p.At.Local()))
 		if p.Text == "" {

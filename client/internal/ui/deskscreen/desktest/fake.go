@@ -37,6 +37,8 @@ type Fake struct {
 	Health           protocol.HealthReport
 	PageImage        []byte // page image of a submission
 	InvitationEmails protocol.Invitations
+	// OnGeneratedText, if set, replaces the default response of GeneratedText.
+	OnGeneratedText func(done func(protocol.ReportText, error))
 	// Directory holds the people of other rooms, or nil if there are none. Searches records the queries.
 	Directory     []protocol.DirectoryPerson
 	SearchQueries []string
@@ -160,6 +162,24 @@ func (r *Fake) DocumentOf(_ string, i meeting.ItemID, d meeting.DocumentID) (mee
 
 func (r *Fake) RestoreDocument(_ string, i meeting.ItemID, d meeting.Document, before meeting.DocumentID) error {
 	return r.recordCommand("restore %s of %s before %q", d.ID, i, before)
+}
+
+func (r *Fake) GeneratedText(_, kind string, _ meeting.ItemID, done func(protocol.ReportText, error)) {
+	switch {
+	case r.OnGeneratedText != nil:
+		r.OnGeneratedText(done)
+	case kind != protocol.ReportInvitation:
+		done(protocol.ReportText{}, device.NewError("not_found"))
+	default:
+		done(protocol.ReportText{Passages: []protocol.Passage{
+			{Style: "issuer", Text: "ỦY BAN NHÂN DÂN\nTHÀNH PHỐ HẢI LAM"}, {Style: "number", Text: "12/GM-UBND"},
+			{Style: "title", Text: "GIẤY MỜI"}, {Style: "title", Text: "Dự phiên họp thường kỳ tháng 11"},
+			{Style: "text", Text: "Địa điểm: Hội trường.", GeneratedText: "Địa điểm: Phòng họp A.", At: MeetingStart},
+			{Style: "text", GeneratedText: "Chủ trì: Nguyễn Văn Minh.", At: MeetingStart},
+			{Style: "heading", Text: "Chương trình:"}, {Style: "text", Text: "1. Báo cáo tình hình kinh tế - xã hội tháng 11"},
+			{Style: "signed", Text: "CHÁNH VĂN PHÒNG"}, {Style: "signed"}, {Style: "recipients", Text: "Như thành phần\nLưu: VT"},
+		}}, nil)
+	}
 }
 
 func (r *Fake) GeneratedDocument(id, kind, format string, _ meeting.ItemID, done func([]byte, error)) {

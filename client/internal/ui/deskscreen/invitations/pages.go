@@ -3,7 +3,6 @@
 package invitations
 
 import (
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
 	"phonghop/client/internal/ui/kit/pane"
@@ -24,6 +23,7 @@ type Agenda interface{ Meetings() agenda.MeetingsView }
 
 // RollCall is implemented by rollcall.Service.
 type RollCall interface {
+	GeneratedText(meetingID, kind string, item meeting.ItemID, done func(t protocol.ReportText, err error))
 	GeneratedDocument(meetingID, kind, format string, item meeting.ItemID, done func(data []byte, err error))
 }
 
@@ -35,7 +35,6 @@ type RoomAdmin interface {
 	CalendarEntry(meetingID string, done func(data []byte, err error))
 	Contacts(done func(found map[meeting.PersonID]roster.Contact, err error))
 	SetContact(person meeting.PersonID, contact roster.Contact, done func(error))
-	People() admin.PeopleView
 }
 
 // Pages opens the invitation pages of one meeting and tracks the delivery of its e-mails. Use it only on the main

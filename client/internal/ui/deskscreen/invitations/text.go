@@ -1,150 +1,139 @@
 package invitations
 
 import (
+	"fmt"
 	"strings"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
-	"phonghop/client/internal/ui/deskscreen/meetingedit"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
-// invitationText returns a meeting's invitation in the usual Vietnamese layout. Number, date and signature are added
-// when it is issued. The titles of restricted items are hidden, because everybody receives the invitation.
-func invitationText(v admin.EditorView, people admin.PeopleView) string {
-	var b strings.Builder
-	line := func(text string) { b.WriteString(text + "\n") }
-	line(i18n.T("invitation.country"))
-	line(i18n.T("invitation.motto"))
-	line("")
-	line(i18n.T("invitation.number"))
-	line("")
-	line(i18n.T("invitation.title"))
-	line(v.Form.Title)
-	line("")
-	line(i18n.T("invitation.body", invitationIssuer(v, people)))
-	for _, p := range v.People {
-		if !p.Has(meeting.Projector) {
-			line("- " + i18n.Join(", ", p.Name, p.Position, p.Unit) + ";")
-		}
-	}
-	line("")
-	line(i18n.T("invitation.to_attend", v.Form.Title))
-	if chair := chairText(v); chair != "" {
-		line(i18n.T("invitation.chair", chair))
-	}
-	if when := i18n.TimeRange(v.Form.Starts, v.Form.Ends); when != "" {
-		line(i18n.T("invitation.time", strings.ReplaceAll(when, "\n", " ")))
-	}
-	if v.Form.Place != "" {
-		line(i18n.T("invitation.place", v.Form.Place))
-	}
-	if len(v.Items) > 0 {
-		line("")
-		line(i18n.T("invitation.agenda"))
-		b.WriteString(agendaText(v))
-	}
-	line("")
-	line(i18n.T("invitation.closing"))
-	return b.String()
-}
-
-// invitationIssuer returns the inviting body: the chair's unit, or else the first entry of the room's own issuer list,
-// or else the room's name.
-func invitationIssuer(v admin.EditorView, people admin.PeopleView) string {
-	for _, p := range v.People {
-		if p.Has(meeting.Chair) && p.Unit != "" {
-			return p.Unit
-		}
-	}
-	if own := people.SuggestionLists[roster.ListIssuers]; len(own) > 0 {
-		return own[0]
-	}
-	return people.RoomName
-}
-
-func chairText(v admin.EditorView) string {
-	for _, p := range v.People {
-		if p.Has(meeting.Chair) {
-			return i18n.Join(", ", p.Name, p.Position)
-		}
-	}
-	return ""
-}
-
-// agendaText lists the items, one per line, without the details of restricted ones.
-func agendaText(v admin.EditorView) string {
-	var b strings.Builder
-	for _, i := range v.Items {
-		if i.State == meeting.Withdrawn || i.State == meeting.Postponed {
-			continue
-		}
-		text, minutes := meetingedit.ItemTitle(i), ""
-		by := i18n.Join(", ", i.Reporter, i.Unit)
-		if i.Restricted {
-			text, by = i18n.T("invitation.restricted"), ""
-		}
-		if m := admin.ItemFormOf(i).PlannedMinutes; m > 0 {
-			minutes = i18n.T("invitation.minutes", m)
-		}
-		if by = i18n.Join("; ", by, minutes); by != "" {
-			text += " (" + by + ")"
-		}
-		if i.Parent != "" {
-			b.WriteString("    ")
-		}
-		b.WriteString(i18n.T("desk.item_line", i.Number, text) + "\n")
-	}
-	return b.String()
+// textPage shows the text of the invitation. The text comes from the server, so that it always matches the PDF.
+type textPage struct {
+	*Pages
+	text        string // "" until it is loaded
+	err         error  // error of the last request
+	message     string // result of the last action
+	fingerprint string // invitationFingerprint at the last request
+	loadSeq     int    // used to ignore stale responses
 }
 
 // OpenInvitationText shows the invitation, with buttons to copy it or to download it as a document or calendar entry.
 func (inv *Pages) OpenInvitationText() {
-	h := inv.host
-	done := ""
-	people := inv.services.RoomAdmin.People()
-	h.Push(func() (any, bool) {
-		return []any{inv.meeting.View.Form, invitationText(inv.meeting.View, people), done}, inv.meeting.View.Exists
-	}, func() fyne.CanvasObject {
+	p := &textPage{Pages: inv}
+	inv.host.Push(func() (any, bool) {
 		v := inv.meeting.View
-		var objects, notices []fyne.CanvasObject
-		if done != "" {
-			notices = append(notices, widget.NewBanner(widget.BannerNotice, done, "", nil))
+		if current := invitationFingerprint(v); v.Exists && current != p.fingerprint {
+			p.fingerprint = current
+			p.load()
 		}
-		objects = append(objects, widget.NewText(i18n.T("desk.invitation_help"), widget.StyleSecondary), widget.NewPanel(widget.NewText(invitationText(v, people), widget.StyleBody)))
-		notify := func(text string) {
-			done = text
-			h.Refresh()
-		}
-		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("desk.invitation_copy"), widget.Filled, func() {
-			fyne.CurrentApp().Clipboard().SetContent(invitationText(inv.meeting.View, people))
-			notify(i18n.T("desk.copied"))
-		}).WithIcon(icons.Copy)}
-		if h.Save != nil {
-			for _, f := range []struct{ key, format string }{{"papers.pdf", "pdf"}, {"papers.word", "docx"}} {
-				buttons = append(buttons, widget.NewButton(i18n.T(f.key), widget.Outlined, func() { inv.saveInvitation(f.format, notify) }).WithIcon(icons.Download))
+		return []any{v.Form, p.text, device.ErrorCode(p.err), p.message}, v.Exists
+	}, p.build)
+}
+
+// invitationFingerprint changes when the invitation must be fetched again. It includes the connection status, because
+// the server's text lacks this device's changes until they are acknowledged.
+func invitationFingerprint(v admin.EditorView) string {
+	parts := []any{v.Status.ConnState, v.Status.PendingCommands, v.Form}
+	for _, p := range v.People {
+		parts = append(parts, p.Participant)
+	}
+	for _, i := range v.Items {
+		parts = append(parts, i.Number, i.Title, i.Reporter, i.Unit, i.PlannedTime, i.State, i.Restricted)
+	}
+	return fmt.Sprintln(parts...)
+}
+
+func (p *textPage) load() {
+	p.loadSeq++
+	seq := p.loadSeq
+	p.err = nil
+	p.services.RollCall.GeneratedText(p.meeting.ID, protocol.ReportInvitation, "", func(t protocol.ReportText, err error) {
+		p.host.Lifecycle.Post(func() {
+			if seq == p.loadSeq {
+				p.text, p.err = plainText(t), err
+				p.host.Refresh()
 			}
-		}
-		if h.Save != nil && !v.Form.Starts.IsZero() {
-			buttons = append(buttons, widget.NewButton(i18n.T("desk.invitation_ics"), widget.Outlined, func() {
-				inv.downloadFile(i18n.T("invitation.file"), inv.services.RoomAdmin.CalendarEntry, notify)
-			}).WithIcon(icons.Calendar))
-		}
-		if h.Save != nil && !inv.emails.Mail { // otherwise the button is on the e-mail page
-			buttons = append(buttons, widget.NewButton(i18n.T("letters.phones"), widget.Outlined, func() {
-				inv.downloadFile(i18n.T("letters.phones_file"), inv.services.RoomAdmin.PhoneList, notify)
-			}).WithIcon(icons.Download))
-		}
-		return pane.FormLayout(i18n.T("desk.invitation"), h.Back, pane.Footer(widget.Flow(theme.Gap, buttons...), notices...), objects...)
+		})
 	})
+}
+
+// plainText joins the passages of a document, with a blank line before each section.
+func plainText(t protocol.ReportText) string {
+	var lines []string
+	previousStyle := ""
+	for _, passage := range t.Passages {
+		text := display.PassageText(passage)
+		if text == "" {
+			continue
+		}
+		if len(lines) > 0 && passage.Style != previousStyle && (startsSection[passage.Style] || previousStyle == "title") {
+			lines = append(lines, "")
+		}
+		lines, previousStyle = append(lines, text), passage.Style
+	}
+	return strings.Join(lines, "\n")
+}
+
+// startsSection holds the passage styles that begin a section.
+var startsSection = map[string]bool{"title": true, "heading": true, "signed": true, "recipients": true}
+
+func (p *textPage) notify(message string) {
+	p.message = message
+	p.host.Refresh()
+}
+
+func (p *textPage) build() fyne.CanvasObject {
+	title, back := i18n.T("desk.invitation"), p.host.Back
+	switch {
+	case p.err != nil:
+		reason := i18n.ErrorMessage(p.err)
+		if device.ErrorCode(p.err) == session.CodeNetwork {
+			reason = i18n.T("desk.invitation_offline")
+		}
+		retry := widget.NewButton(i18n.T("common.retry"), widget.Filled, func() { p.load(); p.notify("") }).WithIcon(icons.RefreshCw)
+		return pane.FormLayout(title, back, pane.Footer(widget.Flow(theme.Gap, retry)), widget.NewText(i18n.T("papers.text_failed"), widget.StyleHeading), widget.NewText(reason, widget.StyleBody))
+	case p.text == "":
+		return pane.FormLayout(title, back, nil, widget.EmptyState(icons.FileText, i18n.T("common.loading"), "", nil))
+	}
+	var notices []fyne.CanvasObject
+	if p.message != "" {
+		notices = append(notices, widget.NewBanner(widget.BannerNotice, p.message, "", nil))
+	}
+	return pane.FormLayout(title, back, pane.Footer(widget.Flow(theme.Gap, p.buttons()...), notices...),
+		widget.NewText(i18n.T("desk.invitation_help"), widget.StyleSecondary), widget.NewPanel(widget.NewText(p.text, widget.StyleBody)))
+}
+
+func (p *textPage) buttons() []fyne.CanvasObject {
+	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("desk.invitation_copy"), widget.Filled, func() {
+		fyne.CurrentApp().Clipboard().SetContent(p.text)
+		p.notify(i18n.T("desk.copied"))
+	}).WithIcon(icons.Copy)}
+	if p.host.Save == nil {
+		return buttons
+	}
+	add := func(key string, icon icons.Name, onTapped func()) {
+		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.Outlined, onTapped).WithIcon(icon))
+	}
+	add("papers.pdf", icons.Download, func() { p.saveInvitation("pdf", p.notify) })
+	add("papers.word", icons.Download, func() { p.saveInvitation("docx", p.notify) })
+	if !p.meeting.View.Form.Starts.IsZero() {
+		add("desk.invitation_ics", icons.Calendar, func() { p.downloadFile(i18n.T("invitation.file"), p.services.RoomAdmin.CalendarEntry, p.notify) })
+	}
+	if !p.emails.Mail { // otherwise the button is on the e-mail page
+		add("letters.phones", icons.Download, func() { p.downloadFile(i18n.T("letters.phones_file"), p.services.RoomAdmin.PhoneList, p.notify) })
+	}
+	return buttons
 }
 
 // saveInvitation downloads the invitation as a generated document, for signing or editing.

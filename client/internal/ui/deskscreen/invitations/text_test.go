@@ -1,42 +1,74 @@
 package invitations
 
 import (
-	"strings"
 	"testing"
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
 )
 
-func TestInvitation(t *testing.T) {
-	v := desktest.DraftView()
-	v.Items[5].State = meeting.Withdrawn
-	text := invitationText(v, admin.PeopleView{RoomName: "Phòng họp A"})
-	for _, want := range []string{
-		"CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM\nĐộc lập - Tự do - Hạnh phúc\n", "GIẤY MỜI\nPhiên họp thường kỳ tháng 11\n",
-		"Ủy ban nhân dân thành phố trân trọng kính mời:\n- Nguyễn Văn Minh, Chủ tịch, Ủy ban nhân dân thành phố;\n",
-		"Chủ trì: Nguyễn Văn Minh, Chủ tịch\n", "Thời gian: 08:00 - 11:30 · Thứ Hai, 23/11/2026\n", "Địa điểm: Phòng họp A",
-		"2. Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027 (Lê Thu Hà, Sở Tài chính; 30 phút)\n",
-		"5. Nội dung dành cho thành phần hạn chế (30 phút)\n",
-	} {
-		if !strings.Contains(text, want) {
-			t.Errorf("lacks %q:\n%s", want, text)
+// serverInvitation is the fake server's invitation, in which the secretary changed the place and deleted the chair.
+const serverInvitation = `ỦY BAN NHÂN DÂN
+THÀNH PHỐ HẢI LAM
+Số: 12/GM-UBND
+
+GIẤY MỜI
+Dự phiên họp thường kỳ tháng 11
+
+Địa điểm: Hội trường.
+
+Chương trình:
+1. Báo cáo tình hình kinh tế - xã hội tháng 11
+
+CHÁNH VĂN PHÒNG
+
+Nơi nhận:
+- Như thành phần
+- Lưu: VT`
+
+func showInvitationOffline(b harness) {
+	b.Fake.OnGeneratedText = func(done func(protocol.ReportText, error)) { done(protocol.ReportText{}, device.NewError("network")) }
+	b.UI.OpenInvitationText()
+}
+
+func TestInvitationCanBeRetriedWhenOffline(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		showInvitationOffline(b)
+		if !b.ShowsText(i18n.T("desk.invitation_offline")) {
+			t.Fatal("the offline message is not shown")
 		}
-	}
-	for _, never := range []string{"Công tác nhân sự", "Sở Nội vụ", "Màn hình", "Kết luận phiên họp"} {
-		if strings.Contains(text, never) {
-			t.Errorf("contains %q", never)
+		b.Fake.OnGeneratedText = nil
+		b.Press(i18n.T("common.retry"))
+		if !b.ShowsText(serverInvitation) {
+			t.Error("the invitation is not shown after the retry")
 		}
-	}
-	empty := desktest.EmptyView()
-	if text := invitationText(empty, admin.PeopleView{RoomName: "x"}); strings.Contains(text, "Thời gian") || strings.Contains(text, "Chương trình:") {
-		t.Errorf("invitation of an empty meeting:\n%s", text)
-	}
+	})
+}
+
+func TestInvitationReloadsWhenMeetingChanges(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		var requests []func(protocol.ReportText, error)
+		b.Fake.OnGeneratedText = func(done func(protocol.ReportText, error)) { requests = append(requests, done) }
+		b.UI.OpenInvitationText()
+		b.Host.Refresh()
+		if !b.ShowsText(i18n.T("common.loading")) {
+			t.Error("the loading state is not shown")
+		}
+		b.Fake.View.Form.Place = "Hội trường"
+		b.Host.Refresh()
+		if len(requests) != 2 {
+			t.Fatalf("%d requests, want 2", len(requests))
+		}
+		requests[1](protocol.ReportText{Passages: []protocol.Passage{{Text: "new"}}}, nil)
+		requests[0](protocol.ReportText{Passages: []protocol.Passage{{Text: "stale"}}}, nil)
+		if !b.ShowsText("new") {
+			t.Error("the response to the latest request is not shown")
+		}
+	})
 }
 
 func TestInvitationIsCopiedAndSaved(t *testing.T) {
@@ -48,7 +80,7 @@ func TestInvitationIsCopiedAndSaved(t *testing.T) {
 		}
 		b.UI.OpenInvitationText()
 		b.Press(i18n.T("desk.invitation_copy"))
-		if got := fyne.CurrentApp().Clipboard().Content(); got != invitationText(b.Fake.View, b.Fake.Roster) || !b.ShowsText(i18n.T("desk.copied")) {
+		if got := fyne.CurrentApp().Clipboard().Content(); got != serverInvitation || !b.ShowsText(got) || !b.ShowsText(i18n.T("desk.copied")) {
 			t.Errorf("copied: %q", got)
 		}
 		b.Press(i18n.T("papers.word"))
@@ -64,20 +96,4 @@ func TestInvitationIsCopiedAndSaved(t *testing.T) {
 			t.Errorf("saved: %q", saved)
 		}
 	})
-}
-
-// The issuer is the chair's unit, or else the room's first own issuer, or else the room.
-func TestInvitationIssuer(t *testing.T) {
-	v, people := desktest.DraftView(), desktest.RosterView()
-	if got := invitationIssuer(v, people); got != "Ủy ban nhân dân thành phố" {
-		t.Errorf("with a chair: %q", got)
-	}
-	v.People = nil
-	if got := invitationIssuer(v, people); got != people.RoomName {
-		t.Errorf("without any: %q", got)
-	}
-	people.SuggestionLists = map[roster.ListName][]string{roster.ListIssuers: {"Văn phòng Ủy ban nhân dân", "x"}}
-	if got := invitationIssuer(v, people); got != "Văn phòng Ủy ban nhân dân" {
-		t.Errorf("by the list: %q", got)
-	}
 }
