@@ -60,9 +60,10 @@ type Doc struct {
 	measurer        *textMeasurer
 	opt             Options
 	family          string
-	y               float64          // top of the next block
-	background      func()           // draws under the text of each new page
-	pendingHeadings []pendingHeading // drawn together with the next block
+	y               float64 // top of the next block
+	background      func()  // draws under the text of each new page
+	pendingHeadings []block // drawn together with the next block
+	held            block   // the last block, not yet drawn; it follows pendingHeadings
 	err             error
 }
 
@@ -139,13 +140,13 @@ func (d *Doc) Background(draw func()) { d.background = draw }
 
 // NewPage starts a page in the current format.
 func (d *Doc) NewPage() {
-	d.flushHeadings()
+	d.flush()
 	d.startPage(d.opt.Page, d.opt.Landscape)
 }
 
 // NewPageOf starts a page in another format, which becomes the current one.
 func (d *Doc) NewPageOf(page Size, landscape bool) {
-	d.flushHeadings()
+	d.flush()
 	d.opt.Page, d.opt.Landscape = page, landscape
 	d.startPage(page, landscape)
 }
@@ -176,68 +177,33 @@ func (d *Doc) Width() float64 {
 
 // Y returns the vertical position of the next block.
 func (d *Doc) Y() float64 {
-	d.flushHeadings()
+	d.flush()
 	return d.y
 }
 
 // SetY sets the vertical position of the next block.
 func (d *Doc) SetY(y float64) {
-	d.flushHeadings()
+	d.flush()
 	d.y = y
 }
 
 // RemainingHeight returns the height left on the page.
 func (d *Doc) RemainingHeight() float64 {
-	d.flushHeadings()
+	d.flush()
 	_, h := d.PageSize()
 	return h - d.opt.Margins[2] - d.y
 }
 
-// EnsureSpace starts a new page unless height and any pending headings fit on this one, and then draws those headings.
-func (d *Doc) EnsureSpace(height float64) {
-	waiting := d.pendingHeadings
-	d.pendingHeadings = nil
-	for _, h := range waiting {
-		height += h.height
-	}
-	if d.RemainingHeight() < height {
-		d.NewPage()
-	}
-	for _, h := range waiting {
-		h.draw()
-	}
-}
-
-// pendingHeading is a heading that is drawn with the next block, so that it is never alone at the bottom of a page.
-type pendingHeading struct {
-	height float64
-	draw   func()
-}
-
-// flushHeadings draws the pending headings, with space for two lines after them, before the caller draws at a position
-// of its own.
-func (d *Doc) flushHeadings() {
-	if len(d.pendingHeadings) > 0 {
-		d.EnsureSpace(2 * LineHeight(d.opt.BodySize))
-	}
-}
-
-// Space adds vertical space.
-func (d *Doc) Space(height float64) {
-	d.flushHeadings()
-	d.y += height
-}
-
 // Pages returns the number of pages so far.
 func (d *Doc) Pages() int {
-	d.flushHeadings()
+	d.flush()
 	return d.pdf.PageNo()
 }
 
 // Bookmark adds an outline entry for the current position. The top level is 0, and a level may be at most one deeper
 // than the previous one.
 func (d *Doc) Bookmark(text string, level int) {
-	d.flushHeadings()
+	d.flush()
 	d.setFont("", d.opt.BodySize)
 	d.pdf.Bookmark(text, level, d.y)
 }
@@ -245,13 +211,13 @@ func (d *Doc) Bookmark(text string, level int) {
 // Canvas returns the underlying fpdf document for custom drawing. The caller should restore the colours and line width
 // afterwards.
 func (d *Doc) Canvas() *fpdf.Fpdf {
-	d.flushHeadings()
+	d.flush()
 	return d.pdf
 }
 
 // Write finishes the document and writes the PDF to w.
 func (d *Doc) Write(w io.Writer) error {
-	d.flushHeadings()
+	d.flush()
 	if err := errors.Join(d.err, d.pdf.Error()); err != nil {
 		return fmt.Errorf("cannot typeset %q: %w", d.opt.Title, err)
 	}

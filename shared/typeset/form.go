@@ -29,7 +29,7 @@ const (
 
 // DrawLetterhead draws the header of an official document.
 func (d *Doc) DrawLetterhead(h Letterhead) {
-	d.flushHeadings()
+	d.flush()
 	top, lh := d.y, LineHeight(headSize)-0.4
 	leftW := d.Width() * issuerShare
 	left := top
@@ -113,15 +113,27 @@ func placeAndDate(place string, date time.Time) string {
 
 // PlaceAndDate writes the place and date on the right, as at the end of a form. The zero time leaves the date blank.
 func (d *Doc) PlaceAndDate(place string, date time.Time) {
-	half := d.Width() / 2
-	d.EnsureSpace(LineHeight(headSize))
-	d.TextIn(d.Left()+half, d.y, half, placeAndDate(place, date), "I", headSize, "C")
-	d.y += LineHeight(headSize)
+	d.extendHeld(LineHeight(headSize), func() {
+		half := d.Width() / 2
+		d.EnsureSpace(LineHeight(headSize))
+		d.TextIn(d.Left()+half, d.y, half, placeAndDate(place, date), "I", headSize, "C")
+		d.y += LineHeight(headSize)
+	})
 }
 
 // Checkbox writes text with a checkbox before it.
 func (d *Doc) Checkbox(text string, ticked bool) {
-	const side, gap = 4.2, 3.0
+	height := d.paragraphHeight(text, ParagraphStyle{Style: "B", Hang: checkboxIndent})
+	d.hold(height, func() { d.drawCheckbox(text, ticked) })
+}
+
+const (
+	checkboxSide   = 4.2
+	checkboxIndent = bodyIndent + checkboxSide + 3
+)
+
+func (d *Doc) drawCheckbox(text string, ticked bool) {
+	const side = checkboxSide
 	size := d.opt.BodySize
 	d.EnsureSpace(LineHeight(size))
 	x, y := d.Left()+bodyIndent, d.y+(LineHeight(size)-side)/2
@@ -135,23 +147,25 @@ func (d *Doc) Checkbox(text string, ticked bool) {
 		d.pdf.Line(x+0.8, y+0.8, x+side-0.8, y+side-0.8)
 		d.pdf.Line(x+0.8, y+side-0.8, x+side-0.8, y+0.8)
 	}
-	left := bodyIndent + side + gap
-	d.WithColumn(d.Left()+left, d.Width()-left, func() { d.Paragraph(text, ParagraphStyle{Style: style, Align: "L"}) })
+	d.Paragraph(text, ParagraphStyle{Style: style, Align: "L", Hang: checkboxIndent})
+	d.drawHeld()
 }
 
 // BlankLines draws dotted lines for handwriting.
 func (d *Doc) BlankLines(lines int) {
 	lh := LineHeight(d.opt.BodySize) * 1.3
 	for range lines {
-		d.EnsureSpace(lh)
-		d.pdf.SetDrawColor(0, 0, 0)
-		d.pdf.SetLineWidth(0.2)
-		d.pdf.SetDashPattern([]float64{0.4, 1}, 0)
-		d.pdf.Line(d.Left(), d.y+lh-1.5, d.Left()+d.Width(), d.y+lh-1.5)
-		d.pdf.SetDashPattern(nil, 0)
-		d.y += lh
+		d.hold(lh, func() {
+			d.EnsureSpace(lh)
+			d.pdf.SetDrawColor(0, 0, 0)
+			d.pdf.SetLineWidth(0.2)
+			d.pdf.SetDashPattern([]float64{0.4, 1}, 0)
+			d.pdf.Line(d.Left(), d.y+lh-1.5, d.Left()+d.Width(), d.y+lh-1.5)
+			d.pdf.SetDashPattern(nil, 0)
+			d.y += lh
+		})
 	}
-	d.y += bodyAfter
+	d.Space(bodyAfter)
 }
 
 // LongDate formats a date as "ngày 05 tháng 9 năm 2026".
@@ -165,12 +179,13 @@ func LongDate(t time.Time) string {
 
 // WithColumn calls draw with the text column narrowed to x and width.
 func (d *Doc) WithColumn(x, width float64, draw func()) {
-	d.flushHeadings()
+	d.flush()
 	old := d.opt.Margins
 	w, _ := d.PageSize()
 	d.opt.Margins[3] = x
 	d.opt.Margins[1] = w - x - width
 	draw()
+	d.drawHeld()
 	d.opt.Margins = old
 }
 
@@ -184,6 +199,7 @@ func (d *Doc) Title(kind string, subject ...string) {
 		}
 		d.Paragraph(line, ParagraphStyle{Style: "B", Align: "C", After: after})
 	}
+	d.flush()
 	w := d.Width() * 0.36
 	d.rule(d.Left()+(d.Width()-w)/2, d.y, w)
 	d.y += 5
@@ -208,20 +224,6 @@ func (d *Doc) Section(text string, level int) {
 	d.queueHeading(level, 0, ParagraphStyle{Style: "B", Indent: bodyIndent}, text)
 }
 
-// ClosingParagraph writes a paragraph that stays with what follows, so that a signature is never alone on a page.
-func (d *Doc) ClosingParagraph(text string) {
-	d.queueHeading(-1, 0, ParagraphStyle{Indent: bodyIndent}, text)
-}
-
-// startBlock starts a block with space above it, except at the top of a page.
-func (d *Doc) startBlock(space, height float64) {
-	page, waits := d.pdf.PageNo(), len(d.pendingHeadings) > 0
-	d.EnsureSpace(space + height)
-	if waits || d.pdf.PageNo() == page {
-		d.y += space
-	}
-}
-
 // CenterTitle writes a centred heading, as used for parts and annexes.
 func (d *Doc) CenterTitle(level int, lines ...string) {
 	d.queueHeading(level, 2.5, ParagraphStyle{Style: "B", Align: "C", After: 0.5}, lines...)
@@ -229,18 +231,19 @@ func (d *Doc) CenterTitle(level int, lines ...string) {
 
 // queueHeading defers a heading, with the space below it, until the following content is written.
 func (d *Doc) queueHeading(level int, below float64, p ParagraphStyle, lines ...string) {
+	d.drawHeld()
 	height := below
 	for _, line := range lines {
 		height += d.paragraphHeight(line, p)
 	}
-	d.pendingHeadings = append(d.pendingHeadings, pendingHeading{height, func() {
+	d.pendingHeadings = append(d.pendingHeadings, block{height, func() {
 		if level >= 0 {
 			d.Bookmark(joinTitleLines(lines), level)
 		}
 		for _, line := range lines {
 			d.Paragraph(line, p)
 		}
-		d.y += below
+		d.Space(below)
 	}})
 }
 
@@ -263,12 +266,13 @@ type Signature struct {
 	Recipients []string // without the leading dash; the last is usually "Lưu: VT."
 }
 
-// Sign writes the signature block, keeping it on one page.
+// Sign writes the signature block. Like SignRight and SignPair, it keeps the block on one page together with the
+// paragraph or table row before it, unless that row is nearly as tall as a page.
 func (d *Doc) Sign(s Signature) {
 	const signRoom = 26.0
 	lh := LineHeight(headSize)
 	height := max(float64(len(s.Lines)+1)*lh+signRoom, float64(len(s.Recipients)+2)*LineHeight(recipientsFontSize))
-	d.startBlock(3, height)
+	d.startSignature(3, height)
 	top := d.y
 	half := d.Width() * 0.48
 	d.recipients(s.Recipients, half)
@@ -300,17 +304,11 @@ func (d *Doc) recipients(list []string, width float64) {
 	})
 }
 
-// Recipients writes the recipients list on one page, for a document that ends with SignPair.
-func (d *Doc) Recipients(list ...string) {
-	d.startBlock(4, LineHeight(12)+float64(len(list))*LineHeight(recipientsFontSize))
-	d.recipients(list, d.Width()*0.48)
-}
-
 // SignRight writes one signature on the right, keeping it on one page.
 func (d *Doc) SignRight(s Signature) {
 	const signRoom = 26.0
 	lh := LineHeight(headSize)
-	d.EnsureSpace(float64(len(s.Lines)+2)*lh + signRoom)
+	d.startSignature(0, float64(len(s.Lines)+2)*lh+signRoom)
 	half := d.Width() / 2
 	x := d.Left() + half
 	for _, line := range s.Lines {
@@ -326,11 +324,15 @@ func (d *Doc) SignRight(s Signature) {
 	d.y += lh
 }
 
-// SignPair writes the two signatures that end minutes, keeping them on one page. It ignores their Recipients.
+// SignPair writes the two signatures that end minutes, and right.Recipients below them.
 func (d *Doc) SignPair(left, right Signature) {
-	const signRoom = 26.0
+	const signRoom, recipientsGap = 26.0, 4.0
 	lh := LineHeight(headSize)
-	d.startBlock(6, float64(max(len(left.Lines), len(right.Lines))+1)*lh+signRoom)
+	height := float64(max(len(left.Lines), len(right.Lines))+1)*lh + signRoom
+	if len(right.Recipients) > 0 {
+		height += recipientsGap + float64(len(right.Recipients)+2)*LineHeight(recipientsFontSize)
+	}
+	d.startSignature(6, height)
 	top, bottom := d.y, d.y
 	half := d.Width() / 2
 	for i, s := range []Signature{left, right} {
@@ -344,4 +346,8 @@ func (d *Doc) SignPair(left, right Signature) {
 		bottom = max(bottom, y+lh)
 	}
 	d.y = bottom
+	if len(right.Recipients) > 0 {
+		d.y += recipientsGap
+		d.recipients(right.Recipients, d.Width()*0.48)
+	}
 }

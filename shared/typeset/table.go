@@ -47,11 +47,11 @@ func GroupFill() *Color { c := groupFill; return &c }
 
 // TableWriter writes a table row by row.
 type TableWriter struct {
-	d           *Doc
-	t           Table
-	widths      []float64
-	rows        int
-	headerDrawn bool
+	d          *Doc
+	t          Table
+	widths     []float64
+	rows       int
+	headerPage int // the last page with a header; 0 before the first row
 }
 
 // StartTable returns a writer for the table's rows. The header is drawn with the first row.
@@ -75,17 +75,15 @@ func (d *Doc) StartTable(t Table) *TableWriter {
 	return s
 }
 
-// begin draws the header on a page that has height left below it.
-func (s *TableWriter) begin(height float64) {
-	s.headerDrawn = true
+// headHeight returns the height of the whole header.
+func (s *TableWriter) headHeight() (height float64) {
 	if s.t.NumberColumns {
-		height += s.numberHeight()
+		height = s.numberHeight()
 	}
 	for _, h := range s.headHeights() {
 		height += h
 	}
-	s.d.EnsureSpace(height)
-	s.drawHead()
+	return height
 }
 
 // numberHeight returns the height of the header row (1), (2), ...
@@ -102,7 +100,9 @@ func (d *Doc) DrawTable(t Table, rows []Row) {
 
 // End finishes the table and adds space below it.
 func (s *TableWriter) End() {
-	s.EnsureSpace(0) // an empty table still gets its header
+	if s.rows == 0 {
+		s.EnsureSpace(0) // an empty table still gets its header
+	}
 	s.d.Space(4)
 }
 
@@ -215,10 +215,13 @@ func (s *TableWriter) drawCell(lines [][]word, x, y, w, h float64, align string)
 
 // EnsureSpace starts a new page, repeating the header, unless height fits on this one.
 func (s *TableWriter) EnsureSpace(height float64) {
-	if !s.headerDrawn {
-		s.begin(max(height, 3*LineHeight(s.t.Size)))
-	} else if s.d.RemainingHeight() < height {
-		s.d.NewPage()
+	s.d.drawHeld()
+	if s.headerPage == 0 {
+		height = max(height, 3*LineHeight(s.t.Size)) + s.headHeight()
+	}
+	s.d.EnsureSpace(height)
+	if page := s.d.pdf.PageNo(); page != s.headerPage {
+		s.headerPage = page
 		s.drawHead()
 	}
 }
@@ -251,20 +254,21 @@ func (s *TableWriter) Row(r Row) {
 		s.splitRow(r, cells, widths)
 		return
 	}
-	s.EnsureSpace(keep)
-	s.drawRow(r, cells, widths, height)
+	s.d.drawHeld()
+	total := keep
+	if s.headerPage == 0 {
+		total = max(keep, 3*LineHeight(s.t.Size)) + s.headHeight()
+	}
+	s.d.hold(total, func() {
+		s.EnsureSpace(keep)
+		s.drawRow(r, cells, widths, height)
+	})
 }
 
 // fitsOnPage reports whether a row of this height fits below the header on an empty page.
 func (s *TableWriter) fitsOnPage(height float64) bool {
 	_, page := s.d.PageSize()
-	for _, h := range s.headHeights() {
-		height += h
-	}
-	if s.t.NumberColumns {
-		height += s.numberHeight()
-	}
-	return height <= page-s.d.opt.Margins[0]-s.d.opt.Margins[2]
+	return height+s.headHeight() <= page-s.d.opt.Margins[0]-s.d.opt.Margins[2]
 }
 
 // splitRow writes a row that is taller than a page across several pages.

@@ -71,14 +71,14 @@ func (d *Doc) textAt(x, y, width float64, text, style string, size float64, alig
 
 // TextAt draws one line with its top-left corner at (x, y) and returns its width.
 func (d *Doc) TextAt(x, y float64, text, style string, size float64) float64 {
-	d.flushHeadings()
+	d.flush()
 	d.textAt(x, y, 0, text, style, size, "L")
 	return d.Measure(text, style, size)
 }
 
 // TextIn draws one line, aligned L, C or R within width.
 func (d *Doc) TextIn(x, y, width float64, text, style string, size float64, align string) {
-	d.flushHeadings()
+	d.flush()
 	d.textAt(x, y, width, text, style, size, align)
 }
 
@@ -117,23 +117,33 @@ func (d *Doc) Texts(texts ...string) {
 
 // Paragraph writes text in style p, across as many pages as needed.
 func (d *Doc) Paragraph(text string, p ParagraphStyle) {
+	const maxWholeLines, heldLines = 4, 2 // of a longer paragraph, only the last lines move with a signature
+	d.drawHeld()
 	p = d.withParagraphDefaults(p)
 	lines := d.breakLines(d.parseWords(text, p.Style, p.Size), p, d.Width())
+	split := 0
+	if len(lines) > maxWholeLines {
+		split = len(lines) - heldLines
+	}
+	d.drawLines(lines, 0, split, p)
+	d.hold(float64(len(lines)-split)*LineHeight(p.Size)+p.After, func() {
+		d.drawLines(lines, split, len(lines), p)
+		d.y += p.After
+	})
+}
+
+// drawLines draws lines[from:to] of a paragraph.
+func (d *Doc) drawLines(lines [][]word, from, to int, p ParagraphStyle) {
 	lh := LineHeight(p.Size)
-	for i, line := range lines {
+	for i := from; i < to; i++ {
+		indent, needed := p.Hang, lh
 		if i == 0 {
-			d.EnsureSpace(lh * float64(min(2, len(lines))))
-		} else {
-			d.EnsureSpace(lh)
+			indent, needed = p.Hang+p.Indent, lh*float64(min(2, len(lines)))
 		}
-		indent := p.Hang
-		if i == 0 {
-			indent += p.Indent
-		}
-		d.drawLine(line, d.Left()+indent, d.Width()-indent, p, i == len(lines)-1)
+		d.EnsureSpace(needed)
+		d.drawLine(lines[i], d.Left()+indent, d.Width()-indent, p, i == len(lines)-1)
 		d.y += lh
 	}
-	d.y += p.After
 }
 
 func (d *Doc) withParagraphDefaults(p ParagraphStyle) ParagraphStyle {

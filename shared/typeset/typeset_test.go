@@ -130,7 +130,7 @@ func TestHeadingStaysWithNextBlock(t *testing.T) {
 				stands = d.pdf.PageNo()
 			}
 			next(d)
-			if last := d.pdf.PageNo(); stands != last {
+			if last := d.Pages(); stands != last {
 				t.Errorf("from %.0f mm on: the heading is on page %d, %s on page %d", y, stands, name, last)
 			}
 		}

@@ -53,6 +53,20 @@ type Text struct {
 	Center bool
 }
 
+// plain returns the paragraph's text without formatting.
+func (t Text) plain() string {
+	var b strings.Builder
+	for _, r := range t.Runs {
+		b.WriteString(r.Text)
+	}
+	return b.String()
+}
+
+// introducesNext reports whether the paragraph is a centred title or ends with a colon, and so must not end a page.
+func (t Text) introducesNext() bool {
+	return t.Center || strings.HasSuffix(strings.TrimSpace(t.plain()), ":")
+}
+
 // Run is a part of a paragraph in one style.
 type Run struct {
 	Text         string

@@ -114,7 +114,7 @@ func (p Document) documentXML() string {
 	b.WriteString(paragraphFormat{size: 6, keepWithNext: true}.render(Run{}))
 	body := p.blocks()
 	for i, block := range body {
-		p.writeBlock(&b, block, i == len(body)-1)
+		p.writeBlock(&b, block, i == len(body)-1 && !p.isUnsigned())
 	}
 	p.writeSignatures(&b)
 	fmt.Fprintf(&b, `<w:sectPr><w:headerReference w:type="default" r:id="rId3"/><w:headerReference w:type="first" r:id="rId4"/><w:pgSz w:w="11906" w:h="16838"/>`+

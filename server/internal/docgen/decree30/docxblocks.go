@@ -44,9 +44,7 @@ func (p paragraphFormat) wrap(runs string) string {
 	if p.style != "" {
 		b.WriteString(`<w:pStyle w:val="` + p.style + `"/>`)
 	}
-	if p.keepWithNext {
-		b.WriteString(`<w:keepNext/>`)
-	}
+	b.WriteString(keepNextXML(p.keepWithNext))
 	if p.boxed {
 		b.WriteString(`<w:pBdr>`)
 		for _, side := range []string{"top", "left", "bottom", "right"} {
@@ -132,27 +130,35 @@ func (p Document) writeHead(b *strings.Builder) {
 	b.WriteString(`</w:tbl>`)
 }
 
-func (p Document) writeBlock(b *strings.Builder, block Block, last bool) {
+// writeBlock writes a block. beforeSignatures keeps its end on the same page as what follows.
+func (p Document) writeBlock(b *strings.Builder, block Block, beforeSignatures bool) {
 	switch x := block.(type) {
 	case Text:
 		if x.Center {
 			b.WriteString(paragraphFormat{align: "center", after: spaceAfter, keepWithNext: true}.render(x.Runs...))
 			return
 		}
-		b.WriteString(paragraphFormat{style: "BodyText", keepWithNext: last}.render(x.Runs...))
+		b.WriteString(paragraphFormat{style: "BodyText", keepWithNext: beforeSignatures || x.introducesNext()}.render(x.Runs...))
 	case Heading:
 		b.WriteString(paragraphFormat{style: fmt.Sprintf("Heading%d", x.Level)}.render(Run{Text: x.Text}))
 	case BlankLines:
 		for range int(x) {
-			fmt.Fprintf(b, `<w:p><w:pPr><w:pBdr><w:bottom w:val="dotted" w:sz="4" w:space="1" w:color="auto"/><w:between w:val="dotted" w:sz="4" w:space="1" w:color="auto"/></w:pBdr><w:spacing w:line="%d" w:lineRule="auto"/></w:pPr></w:p>`, lineSpacing)
+			fmt.Fprintf(b, `<w:p><w:pPr>%s<w:pBdr><w:bottom w:val="dotted" w:sz="4" w:space="1" w:color="auto"/><w:between w:val="dotted" w:sz="4" w:space="1" w:color="auto"/></w:pBdr><w:spacing w:line="%d" w:lineRule="auto"/></w:pPr></w:p>`, keepNextXML(beforeSignatures), lineSpacing)
 		}
-		b.WriteString(`<w:p><w:pPr><w:spacing w:line="120" w:lineRule="exact"/></w:pPr></w:p>`)
+		b.WriteString(`<w:p><w:pPr>` + keepNextXML(beforeSignatures) + `<w:spacing w:line="120" w:lineRule="exact"/></w:pPr></w:p>`)
 	case Table:
-		x.write(b)
+		x.write(b, beforeSignatures)
 	}
 }
 
-func (t Table) write(b *strings.Builder) {
+func keepNextXML(keep bool) string {
+	if keep {
+		return `<w:keepNext/>`
+	}
+	return ""
+}
+
+func (t Table) write(b *strings.Builder, keepLastRow bool) {
 	total := 0.0
 	for _, c := range t.Columns {
 		total += c.Width
@@ -169,14 +175,14 @@ func (t Table) write(b *strings.Builder) {
 		fmt.Fprintf(b, `<w:gridCol w:w="%d"/>`, twips(widths[i]))
 	}
 	b.WriteString(`</w:tblGrid>`)
-	t.row(b, widths, titles, true)
-	for _, cells := range t.Rows {
-		t.row(b, widths, cells, false)
+	t.row(b, widths, titles, true, true)
+	for i, cells := range t.Rows {
+		t.row(b, widths, cells, false, keepLastRow && i == len(t.Rows)-1)
 	}
-	b.WriteString(`</w:tbl><w:p><w:pPr><w:spacing w:line="200" w:lineRule="exact"/></w:pPr></w:p>`)
+	b.WriteString(`</w:tbl><w:p><w:pPr>` + keepNextXML(keepLastRow) + `<w:spacing w:line="200" w:lineRule="exact"/></w:pPr></w:p>`)
 }
 
-func (t Table) row(b *strings.Builder, widths []float64, cells []string, head bool) {
+func (t Table) row(b *strings.Builder, widths []float64, cells []string, head, keepWithNext bool) {
 	b.WriteString(`<w:tr><w:trPr><w:cantSplit/>`)
 	if head {
 		b.WriteString(`<w:tblHeader/>`)
@@ -188,7 +194,7 @@ func (t Table) row(b *strings.Builder, widths []float64, cells []string, head bo
 			align = "center"
 		}
 		fmt.Fprintf(b, `<w:tc><w:tcPr><w:tcW w:w="%d" w:type="dxa"/><w:vAlign w:val="center"/></w:tcPr>%s</w:tc>`, twips(widths[i]),
-			paragraphFormat{align: align, size: tableSize, keepWithNext: head}.render(Run{Text: c, Bold: head}))
+			paragraphFormat{align: align, size: tableSize, keepWithNext: keepWithNext}.render(Run{Text: c, Bold: head}))
 	}
 	b.WriteString(`</w:tr>`)
 }
@@ -210,7 +216,7 @@ func (p Document) writeSignatures(b *strings.Builder) {
 	writeLayoutRow(b, widths, left, p.Right.toXML())
 	b.WriteString(`</w:tbl>`)
 	if len(p.Left.Lines) > 0 && len(p.Recipients) > 0 {
-		b.WriteString(paragraphFormat{}.render() + p.recipientsXML())
+		b.WriteString(paragraphFormat{keepWithNext: true}.render() + p.recipientsXML())
 		return
 	}
 	b.WriteString(end)
@@ -221,7 +227,7 @@ func (s Signature) toXML() string {
 	for _, line := range s.Lines {
 		b.WriteString(paragraphFormat{align: "center", size: headSize, keepWithNext: true}.render(Run{Text: line, Bold: true}))
 	}
-	return b.String() + paragraphFormat{align: "center", size: headSize + 0.5, before: signatureSpace}.render(Run{Text: s.Name, Bold: true})
+	return b.String() + paragraphFormat{align: "center", size: headSize + 0.5, before: signatureSpace, keepWithNext: true}.render(Run{Text: s.Name, Bold: true})
 }
 
 func (p Document) recipientsXML() string {

@@ -20,9 +20,8 @@ func (p Document) PDF(w io.Writer) error {
 	d.DrawLetterhead(typeset.Letterhead{Superior: sanitizeAll(p.Head.Superior), Issuer: sanitizeAll(p.Head.Issuer), Number: sanitize(p.Head.Number), DateLine: sanitize(p.Head.PlaceAndDate), Draft: p.Head.Draft,
 		Unnumbered: p.Head.Number == "" && p.Head.PlaceAndDate == ""})
 	d.Title(sanitize(p.Kind), sanitizeAll(p.Subject)...)
-	body := p.blocks()
-	for i, b := range body {
-		p.drawBlock(d, b, i == len(body)-1)
+	for _, b := range p.blocks() {
+		drawBlock(d, b)
 	}
 	p.drawSignatures(d)
 	return d.Write(w)
@@ -38,16 +37,16 @@ func sanitizeAll(lines []string) []string {
 	return out
 }
 
-func (p Document) drawBlock(d *typeset.Doc, b Block, last bool) {
+func drawBlock(d *typeset.Doc, b Block) {
 	switch b := b.(type) {
 	case Text:
-		switch {
-		case b.Center:
+		if b.Center {
 			d.Paragraph(toMarkup(b.Runs), typeset.ParagraphStyle{Align: "C"})
-		case last:
-			d.ClosingParagraph(toMarkup(b.Runs))
-		default:
+		} else {
 			d.Text(toMarkup(b.Runs))
+		}
+		if b.introducesNext() {
+			d.KeepWithNext()
 		}
 	case Heading:
 		d.Section(sanitize(b.Text), b.Level-1)
@@ -94,13 +93,10 @@ func (p Document) drawSignatures(d *typeset.Doc) {
 	if p.isUnsigned() {
 		return
 	}
-	to := sanitizeAll(p.Recipients)
+	right := typeset.Signature{Lines: sanitizeAll(p.Right.Lines), Name: sanitize(p.Right.Name), Recipients: sanitizeAll(p.Recipients)}
 	if len(p.Left.Lines) == 0 {
-		d.Sign(typeset.Signature{Lines: sanitizeAll(p.Right.Lines), Name: sanitize(p.Right.Name), Recipients: to})
+		d.Sign(right)
 		return
 	}
-	d.SignPair(typeset.Signature{Lines: sanitizeAll(p.Left.Lines), Name: sanitize(p.Left.Name)}, typeset.Signature{Lines: sanitizeAll(p.Right.Lines), Name: sanitize(p.Right.Name)})
-	if len(to) > 0 {
-		d.Recipients(to...)
-	}
+	d.SignPair(typeset.Signature{Lines: sanitizeAll(p.Left.Lines), Name: sanitize(p.Left.Name)}, right)
 }

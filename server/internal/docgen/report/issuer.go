@@ -1,9 +1,12 @@
 package report
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"phonghop/shared/typeset"
 )
 
 // placeBlank is printed for an unknown place, to be filled in by hand.
@@ -35,6 +38,42 @@ func issuingBody(room, place string) string {
 		}
 	}
 	return room
+}
+
+// issuerLines breaks the issuer's name into upper-case letterhead lines. Each administrative unit starts a line, as in
+// "ỦY BAN NHÂN DÂN / XÃ TÂN MINH", and the kind of unit stays with the first word of its name.
+func issuerLines(name string) (lines []string) {
+	const columnWidth, fontSize = 64, 12.5 // of the letterhead, in millimetres and points
+	metrics := typeset.New(typeset.Options{})
+	for words := strings.Fields(strings.ToUpper(sanitize(name))); len(words) > 0; {
+		kind := unitKindLength(words)
+		n := min(kind+1, len(words))
+		next, last := strings.Join(words[:n], " "), len(lines)-1
+		// "Xã hội" means "social", except after the name of a committee or council, as in "xã Hội An".
+		social := next == "XÃ HỘI" && last >= 0 && !strings.HasSuffix(lines[last], "NHÂN DÂN")
+		startsUnit := kind > 0 && n > kind && !social
+		mustFit := next
+		if last >= 0 && strings.HasSuffix(lines[last], " -") { // a double name breaks at its dash
+			mustFit = strings.Join(words, " ")
+		}
+		if last >= 0 && !startsUnit && metrics.Measure(lines[last]+" "+mustFit, "B", fontSize) <= columnWidth {
+			lines[last] += " " + next
+		} else {
+			lines = append(lines, next)
+		}
+		words = words[n:]
+	}
+	return lines
+}
+
+// unitKindLength returns how many of the first words name a kind of administrative unit: 2 for "THÀNH PHỐ HẢI LAM".
+func unitKindLength(words []string) int {
+	start := strings.ToLower(strings.Join(words[:min(2, len(words))], " ")) + " "
+	at := slices.IndexFunc(adminUnitPrefixes, func(kind string) bool { return strings.HasPrefix(start, kind) })
+	if at < 0 {
+		return 0
+	}
+	return strings.Count(adminUnitPrefixes[at], " ")
 }
 
 // townName returns the place name for a heading: "Hải Lam" for "thành phố Hải Lam". A numbered unit keeps its kind, as

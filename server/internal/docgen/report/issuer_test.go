@@ -52,3 +52,23 @@ func TestHeadingDependsOnRoomName(t *testing.T) {
 		t.Error("the heading does not follow the room")
 	}
 }
+
+func TestIssuerLines(t *testing.T) {
+	for name, want := range map[string]string{
+		"Ủy ban nhân dân xã Tân Minh":                     "ỦY BAN NHÂN DÂN/XÃ TÂN MINH",
+		"Ủy ban nhân dân tỉnh Hà Tĩnh":                    "ỦY BAN NHÂN DÂN/TỈNH HÀ TĨNH",
+		"Ủy ban nhân dân đặc khu Phú Quốc":                "ỦY BAN NHÂN DÂN/ĐẶC KHU PHÚ QUỐC",
+		"Ủy ban nhân dân thị xã Sơn Tây":                  "ỦY BAN NHÂN DÂN/THỊ XÃ SƠN TÂY",
+		"Hội đồng nhân dân Thành phố Hồ Chí Minh":         "HỘI ĐỒNG NHÂN DÂN/THÀNH PHỐ HỒ CHÍ MINH",
+		"Ủy ban nhân dân phường Tân An thành phố Cần Thơ": "ỦY BAN NHÂN DÂN/PHƯỜNG TÂN AN/THÀNH PHỐ CẦN THƠ",
+		"Ủy ban nhân dân phường Văn Miếu - Quốc Tử Giám":  "ỦY BAN NHÂN DÂN/PHƯỜNG VĂN MIẾU -/QUỐC TỬ GIÁM",
+		"Bảo hiểm xã hội tỉnh Lào Cai":                    "BẢO HIỂM XÃ HỘI/TỈNH LÀO CAI",
+		"Ban Quản lý các dự án thành phố":                 "BAN QUẢN LÝ CÁC DỰ ÁN/THÀNH PHỐ",
+		"Ủy ban nhân dân xã Hội An":                       "ỦY BAN NHÂN DÂN/XÃ HỘI AN",
+		"Sở Tài chính":                                    "SỞ TÀI CHÍNH",
+	} {
+		if got := strings.Join(issuerLines(name), "/"); got != want {
+			t.Errorf("issuerLines(%q) = %q, want %q", name, got, want)
+		}
+	}
+}

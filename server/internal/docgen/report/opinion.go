@@ -129,6 +129,7 @@ func (o Opinion) drawAnswer(d *typeset.Doc, who meeting.PersonID) {
 			o.drawRemark(d, remarkTitle(option), b.Remark)
 		case !given && option.Remark:
 			d.Text(remarkTitle(option) + ":")
+			d.KeepWithNext()
 			d.BlankLines(3)
 		}
 	}
@@ -178,7 +179,6 @@ func (o Opinion) drawSignature(d *typeset.Doc, who meeting.PersonID) {
 		at = at.In(o.Zone)
 	}
 	d.Space(2)
-	d.EnsureSpace(48)
 	d.PlaceAndDate(townName(o.Room, o.Place), at)
 	d.SignRight(typeset.Signature{Lines: []string{"NGƯỜI CHO Ý KIẾN"}, Note: "(Ký, ghi rõ họ tên)", Name: sanitize(o.name(who))})
 }

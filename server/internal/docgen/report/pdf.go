@@ -6,7 +6,6 @@ import (
 	"strconv"
 	"strings"
 	"time"
-	"unicode/utf8"
 
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/shared/domain/meeting"
@@ -80,20 +79,6 @@ func truncate(s string) string {
 		return string(r[:199]) + "…"
 	}
 	return s
-}
-
-// issuerLines wraps the issuer's name into upper-case heading lines.
-func issuerLines(room string) []string {
-	const limit = 20
-	var lines []string
-	for _, w := range strings.Fields(strings.ToUpper(sanitize(room))) {
-		if n := len(lines); n > 0 && utf8.RuneCountInString(lines[n-1])+1+utf8.RuneCountInString(w) <= limit {
-			lines[n-1] += " " + w
-			continue
-		}
-		lines = append(lines, w)
-	}
-	return lines
 }
 
 // contextBlocks states the time, venue, meeting, mode and rule of the vote.
