@@ -1,4 +1,4 @@
-// Package typeset generates official Vietnamese documents as PDF: the Decree 30/2020 layout (letterhead, signature,
+// Package typeset generates official Vietnamese documents as PDF/A-2b: the Decree 30/2020 layout (letterhead, signature,
 // recipients), justified text, multi-page tables and simple charts. Output is deterministic: the same calls always
 // produce the same bytes.
 //
@@ -215,13 +215,17 @@ func (d *Doc) Canvas() *fpdf.Fpdf {
 	return d.pdf
 }
 
-// Write finishes the document and writes the PDF to w.
+// Write finishes the document and writes it to w as PDF/A-2b.
 func (d *Doc) Write(w io.Writer) error {
 	d.flush()
 	if err := errors.Join(d.err, d.pdf.Error()); err != nil {
 		return fmt.Errorf("cannot typeset %q: %w", d.opt.Title, err)
 	}
-	if err := d.pdf.Output(w); err != nil {
+	file, err := d.outputPDFA()
+	if err == nil {
+		_, err = w.Write(file)
+	}
+	if err != nil {
 		return fmt.Errorf("write %q: %w", d.opt.Title, err)
 	}
 	return nil
