@@ -79,6 +79,9 @@ func checkCustomTemplate(t *testing.T, d *device, path string) {
 	if status, text := saveTemplate("Không có gì"); status != http.StatusBadRequest || !strings.Contains(text, protocol.CodeInvalid) {
 		t.Errorf("a file without fields: %d, %s", status, text)
 	}
+	if status, text := saveTemplate("{{số}} {{địa chỉ}}"); status != http.StatusBadRequest || !strings.Contains(text, `"form: {{địa chỉ}}"`) {
+		t.Errorf("a file with an unknown field: %d, %s", status, text)
+	}
 	var all protocol.ReportTemplates
 	if d.call("GET", strings.TrimSuffix(path, "/"), nil, &all); len(all.Templates) != 1 || all.Templates[0].Report != protocol.ReportMinutes || all.Templates[0].Name != "Mẫu.docx" || all.Templates[0].By == "" {
 		t.Errorf("the forms: %+v", all)

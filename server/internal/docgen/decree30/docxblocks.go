@@ -20,13 +20,7 @@ func (p paragraphFormat) render(runs ...Run) string {
 	var b strings.Builder
 	for _, r := range runs {
 		b.WriteString(`<w:r>`)
-		style := ""
-		if r.Bold {
-			style += `<w:b/><w:bCs/>`
-		}
-		if r.Italic {
-			style += `<w:i/><w:iCs/>`
-		}
+		style := r.emphasisXML()
 		if p.size > 0 {
 			style += fontSizeXML(p.size)
 		}
@@ -36,6 +30,16 @@ func (p paragraphFormat) render(runs ...Run) string {
 		b.WriteString(`<w:t xml:space="preserve">` + escapeXML(r.Text) + `</w:t></w:r>`)
 	}
 	return p.wrap(b.String())
+}
+
+func (r Run) emphasisXML() (out string) {
+	if r.Bold {
+		out += `<w:b/><w:bCs/>`
+	}
+	if r.Italic {
+		out += `<w:i/><w:iCs/>`
+	}
+	return out
 }
 
 // wrap wraps runs in a paragraph element. The schema fixes the order of its properties.
@@ -232,12 +236,20 @@ func (s Signature) toXML() string {
 
 func (p Document) recipientsXML() string {
 	out := paragraphFormat{size: 12, keepWithNext: true}.render(Run{Text: "Nơi nhận:", Bold: true, Italic: true})
+	for i, line := range p.recipientLines() {
+		out += paragraphFormat{size: listSize, keepWithNext: i < len(p.Recipients)-1}.render(Run{Text: line})
+	}
+	return out
+}
+
+// recipientLines returns the recipients with their dashes and punctuation.
+func (p Document) recipientLines() (out []string) {
 	for i, who := range p.Recipients {
 		end := ";"
 		if i == len(p.Recipients)-1 {
 			end = "."
 		}
-		out += paragraphFormat{size: listSize, keepWithNext: i < len(p.Recipients)-1}.render(Run{Text: "- " + who + end})
+		out = append(out, "- "+who+end)
 	}
 	return out
 }

@@ -1,21 +1,39 @@
 package decree30
 
 import (
+	"slices"
 	"strings"
 
 	"phonghop/shared/text"
 )
 
-// Fields returns the document's values by field name, one string per paragraph, for use with Fill. Each labelled
-// paragraph such as "Địa điểm: …" is a field, and so is the content under each top-level heading. Names ignore
-// accents, case and numbering.
-func (p Document) Fields() map[string][]string {
-	out := map[string][]string{}
+// fieldNames lists the fields that a template may use, as in SPEC [H32]. Not every document has all of them.
+var fieldNames = []string{
+	"cơ quan", "số", "địa danh, ngày", "loại văn bản", "trích yếu", "toàn văn", "nội dung", "quyền hạn, chức vụ", "người ký", "người ký bên trái", "nơi nhận",
+	"thời gian bắt đầu", "địa điểm", "chủ tọa", "thư ký", "thành phần tham dự", "chương trình", "tới dự", "chủ trì", "thời gian", "thành phần",
+}
+
+// isKnownField reports whether a folded name is in fieldNames.
+func isKnownField(name string) bool {
+	return slices.ContainsFunc(fieldNames, func(known string) bool { return text.Fold(known) == name })
+}
+
+// isPhraseField reports whether the lines of a field, given by its folded name, are one phrase that is joined inside a
+// sentence.
+func isPhraseField(name string) bool { return name == "co quan" || name == "quyen han, chuc vu" }
+
+// Fields returns the document's paragraphs by field name, for use with Fill. Each labelled paragraph such as
+// "Địa điểm: …" is a field, and so is the content under each top-level heading. "nội dung" is the whole body unless a
+// heading has that name. Names ignore accents, case and numbering.
+func (p Document) Fields() map[string][]Text {
+	out := p.bodyFields()
 	add := func(name string, lines ...string) {
 		name = text.Fold(name)
-		out[name] = append(out[name], lines...)
+		for _, line := range lines {
+			out[name] = append(out[name], Paragraph(line))
+		}
 	}
-	add("cơ quan", strings.Join(append(p.Head.Superior, p.Head.Issuer...), " "))
+	add("cơ quan", slices.Concat(p.Head.Superior, p.Head.Issuer)...)
 	add("số", p.Head.Number)
 	add("địa danh, ngày", p.Head.PlaceAndDate)
 	add("loại văn bản", p.Kind)
@@ -23,28 +41,62 @@ func (p Document) Fields() map[string][]string {
 	add("người ký", p.Right.Name)
 	add("quyền hạn, chức vụ", p.Right.Lines...)
 	add("người ký bên trái", p.Left.Name)
-	add("nơi nhận", p.Recipients...)
-	part := ""
+	add("nơi nhận", p.recipientLines()...)
+	return out
+}
+
+func (p Document) bodyFields() map[string][]Text {
+	out := map[string][]Text{}
+	add := func(name string, lines ...Text) {
+		name = text.Fold(name)
+		out[name] = append(out[name], lines...)
+	}
+	section := ""
 	for _, b := range p.blocks() {
+		lines := styledLines(b)
+		add("toàn văn", lines...)
 		if h, ok := b.(Heading); ok && h.Level == 1 {
-			add("toàn văn", h.Text)
-			part = h.Text
-			if _, name, numbered := strings.Cut(part, ". "); numbered {
-				part = name
+			section = strings.TrimSuffix(h.Text, ":")
+			if _, name, numbered := strings.Cut(section, ". "); numbered {
+				section = name
 			}
-			part = strings.TrimSuffix(part, ":")
 			continue
 		}
-		lines := plainLines(b)
-		add("toàn văn", lines...)
-		if part != "" {
-			add(part, lines...)
+		if section != "" {
+			add(section, lines...)
 		}
 		if t, ok := b.(Text); ok && len(t.Runs) == 2 && t.Runs[0].Bold {
-			if name, fact := strings.CutSuffix(t.Runs[0].Text, ": "); fact {
-				add(name, strings.TrimSuffix(t.Runs[1].Text, "."))
+			label, isLabel := strings.CutSuffix(t.Runs[0].Text, ": ")
+			if strings.HasPrefix(label, "Buổi ") { // minutes of several sittings give the time of each
+				add("thời gian bắt đầu", t)
+			} else if isLabel {
+				add(label, Paragraph(strings.TrimSuffix(t.Runs[1].Text, ".")))
 			}
 		}
+	}
+	if len(out["noi dung"]) == 0 {
+		out["noi dung"] = out["toan van"]
+	}
+	return out
+}
+
+// styledLines returns a block as paragraphs. Headings and the column titles of a table are bold.
+func styledLines(b Block) (out []Text) {
+	bold := func(line string) Text { return Text{Runs: []Run{{Text: line, Bold: true}}} }
+	switch b := b.(type) {
+	case Text:
+		return []Text{b}
+	case Heading:
+		return []Text{bold(b.Text)}
+	case Table:
+		var titles []string
+		for _, c := range b.Columns {
+			titles = append(titles, c.Title)
+		}
+		out = append(out, bold(strings.Join(titles, "\u2003")))
+	}
+	for _, line := range plainLines(b) {
+		out = append(out, Paragraph(line))
 	}
 	return out
 }
@@ -53,11 +105,7 @@ func (p Document) Fields() map[string][]string {
 func plainLines(b Block) (out []string) {
 	switch b := b.(type) {
 	case Text:
-		line := ""
-		for _, r := range b.Runs {
-			line += r.Text
-		}
-		return []string{line}
+		return []string{b.plain()}
 	case Heading:
 		return []string{b.Text}
 	case BlankLines:

@@ -35,8 +35,8 @@ func TestFill(t *testing.T) {
 		"in one run":      {`<w:p><w:r><w:t>Số: {{SỐ}}.</w:t></w:r></w:p>`, `<w:p><w:r><w:t xml:space="preserve">Số: 07/TB-VP.</w:t></w:r></w:p>`},
 		"cut into runs":   {`<w:p><w:r><w:t>Số {</w:t></w:r><w:proofErr/><w:r><w:rPr><w:b/></w:rPr><w:t>{ s</w:t></w:r><w:r><w:t>ố }} x</w:t></w:r></w:p>`, `Số 07/TB-VP</w:t></w:r><w:proofErr/><w:r><w:rPr><w:b/></w:rPr><w:t xml:space="preserve"></w:t></w:r><w:r><w:t xml:space="preserve"> x</w:t>`},
 		"escaped":         {`<w:p><w:r><w:t>{{Địa điểm}}</w:t></w:r></w:p>`, `Phòng họp &lt;số 1&gt; &amp; `},
-		"unknown":         {`<w:p><w:r><w:t>{{số}} {{x &amp; y}}</w:t></w:r></w:p>`, `07/TB-VP {{x &amp; y}}`},
-		"several at once": {`<w:p w14:paraId="1"><w:pPr><w:jc/></w:pPr><w:r><w:t>{{nơi nhận}}</w:t></w:r></w:p>`, `<w:p><w:pPr><w:jc/></w:pPr><w:r><w:t xml:space="preserve">Như trên</w:t></w:r></w:p><w:p><w:pPr><w:jc/></w:pPr><w:r><w:t xml:space="preserve">Lưu: VT</w:t></w:r></w:p>`},
+		"unknown":         {`<w:p><w:r><w:t>{{số}} {{x &amp; y}}</w:t></w:r></w:p>`, `07/TB-VP …………<`},
+		"several at once": {`<w:p w14:paraId="1"><w:pPr><w:jc/></w:pPr><w:r><w:t>{{nơi nhận}}</w:t></w:r></w:p>`, `<w:p w14:paraId="1"><w:pPr><w:jc/></w:pPr><w:r><w:t xml:space="preserve">- Như trên;</w:t></w:r></w:p><w:p><w:pPr><w:jc/></w:pPr><w:r><w:t xml:space="preserve">- Lưu: VT.</w:t></w:r></w:p>`},
 	} {
 		var out bytes.Buffer
 		if err := Fill(&out, customTemplate(t, c.body), fields); err != nil {
@@ -55,7 +55,7 @@ func TestFill(t *testing.T) {
 
 func TestFillRejectsInvalidTemplates(t *testing.T) {
 	fields := sampleDocument().Fields()
-	fields["toan van"] = []string{strings.Repeat("x", maxFilled/2)}
+	fields["toan van"] = []Text{Paragraph(strings.Repeat("x", maxFilled/2))}
 	for name, file := range map[string][]byte{"no archive": []byte("x"), "no field": customTemplate(t, `<w:p><w:r><w:t>Số</w:t></w:r></w:p>`), "a field that nobody knows": customTemplate(t, `<w:p><w:r><w:t>{{x}}</w:t></w:r></w:p>`),
 		"far too much": customTemplate(t, strings.Repeat(`<w:p><w:r><w:t>{{toàn văn}}</w:t></w:r></w:p>`, 3))} {
 		if err := Fill(&bytes.Buffer{}, file, fields); !errors.Is(err, ErrTemplate) {

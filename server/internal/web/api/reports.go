@@ -192,8 +192,12 @@ func (h *ReportHandler) saveTemplate(w http.ResponseWriter, r *http.Request, cal
 	if err != nil {
 		return 0, nil, err
 	}
-	if decree30.ValidateTemplate(data) != nil {
+	unknown, err := decree30.UnknownFields(data)
+	if err != nil {
 		return 0, nil, httpx.Invalid("form")
+	}
+	if len(unknown) > 0 {
+		return 0, nil, httpx.Invalid("form: " + strings.Join(unknown, " "))
 	}
 	return http.StatusNoContent, nil, h.KV.Put(r.Context(), kvstore.File{Name: name, Title: title, By: caller.ID(), At: h.Now(), Data: data})
 }

@@ -1,0 +1,85 @@
+package decree30
+
+import (
+	"bytes"
+	"encoding/xml"
+	"errors"
+	"io"
+)
+
+const maxTemplateDepth = 200 // of nested XML elements
+
+// span is a range of bytes.
+type span struct{ from, to int }
+
+// templateParagraph is a w:p element of a template, without the paragraphs of its text boxes.
+type templateParagraph struct {
+	properties span // the w:pPr element, or the empty range where it belongs
+	texts      []templateText
+}
+
+// templateText is a w:t element.
+type templateText struct {
+	span
+	text          string
+	runProperties span // the w:rPr element of its run
+	nested        bool // its run is inside a link, content control or tracked change
+}
+
+// openElement is an element whose end tag has not been read yet.
+type openElement struct {
+	name       xml.Name
+	from       int
+	properties span
+	text       []byte
+	texts      []templateText
+}
+
+func (e openElement) is(local string) bool { return e.name == xml.Name{Space: "w", Local: local} }
+
+// scanParagraphs calls visit for each paragraph of a part. It returns ErrTemplate if the XML is malformed.
+func scanParagraphs(part []byte, visit func(templateParagraph)) error {
+	stack := []openElement{{}}
+	for d := xml.NewDecoder(bytes.NewReader(part)); len(stack) <= maxTemplateDepth; {
+		from := int(d.InputOffset())
+		token, err := d.RawToken()
+		if errors.Is(err, io.EOF) && len(stack) == 1 {
+			return nil
+		} else if err != nil {
+			return ErrTemplate
+		}
+		to, top := int(d.InputOffset()), &stack[len(stack)-1]
+		switch token := token.(type) {
+		case xml.StartElement:
+			stack = append(stack, openElement{name: token.Name, from: from, properties: span{to, to}})
+		case xml.CharData:
+			top.text = append(top.text, token...)
+		case xml.EndElement:
+			if token.Name != top.name {
+				return ErrTemplate
+			}
+			stack = stack[:len(stack)-1]
+			if top.is("p") {
+				visit(templateParagraph{top.properties, top.texts})
+			}
+			attachToAncestor(stack, *top, to)
+		}
+	}
+	return ErrTemplate
+}
+
+// attachToAncestor records properties in their parent, and text in the nearest paragraph. e ends at offset to.
+func attachToAncestor(ancestors []openElement, e openElement, to int) {
+	parent := len(ancestors) - 1
+	switch {
+	case e.is("pPr") && ancestors[parent].is("p"), e.is("rPr") && ancestors[parent].is("r"):
+		ancestors[parent].properties = span{e.from, to}
+	case e.is("t") && ancestors[parent].is("r"):
+		for i := parent; i > 0; i-- {
+			if p := &ancestors[i]; p.is("p") {
+				p.texts = append(p.texts, templateText{span{e.from, to}, string(e.text), ancestors[parent].properties, i != parent-1})
+				return
+			}
+		}
+	}
+}
