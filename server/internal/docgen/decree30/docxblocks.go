@@ -215,15 +215,12 @@ func (p Document) writeSignatures(b *strings.Builder) {
 	left := p.Left.toXML()
 	if len(p.Left.Lines) == 0 {
 		left = p.recipientsXML()
+	} else if len(p.Recipients) > 0 { // in the same row, because LibreOffice does not keep the row with a paragraph after it
+		left += paragraphFormat{keepWithNext: true}.render() + p.recipientsXML()
 	}
 	beginLayoutTable(b, widths...)
 	writeLayoutRow(b, widths, left, p.Right.toXML())
-	b.WriteString(`</w:tbl>`)
-	if len(p.Left.Lines) > 0 && len(p.Recipients) > 0 {
-		b.WriteString(paragraphFormat{keepWithNext: true}.render() + p.recipientsXML())
-		return
-	}
-	b.WriteString(end)
+	b.WriteString(`</w:tbl>` + end)
 }
 
 func (s Signature) toXML() string {
@@ -236,8 +233,8 @@ func (s Signature) toXML() string {
 
 func (p Document) recipientsXML() string {
 	out := paragraphFormat{size: 12, keepWithNext: true}.render(Run{Text: "Nơi nhận:", Bold: true, Italic: true})
-	for i, line := range p.recipientLines() {
-		out += paragraphFormat{size: listSize, keepWithNext: i < len(p.Recipients)-1}.render(Run{Text: line})
+	for _, line := range p.recipientLines() {
+		out += paragraphFormat{size: listSize, keepWithNext: true}.render(Run{Text: line})
 	}
 	return out
 }

@@ -120,7 +120,7 @@ func TestTemplateFieldsMatchSpec(t *testing.T) { // [H32]
 	both, own, _ := strings.Cut(told, "; invitations")
 	for _, part := range []struct {
 		told string
-		of   map[string][]string
+		of   map[string][]decree30.Text
 	}{{both, minutes.Fields()}, {own, invitation.Fields()}} {
 		names := regexp.MustCompile(`\{\{([^}]+)\}\}`).FindAllStringSubmatch(part.told, -1)
 		if len(names) < 5 {
