@@ -330,9 +330,9 @@ func (d *Doc) SignPair(left, right Signature) {
 	lh := LineHeight(headSize)
 	height := float64(max(len(left.Lines), len(right.Lines))+1)*lh + signRoom
 	if len(right.Recipients) > 0 {
-		height += recipientsGap + float64(len(right.Recipients)+2)*LineHeight(recipientsFontSize)
+		height += recipientsGap + LineHeight(12) + float64(len(right.Recipients))*LineHeight(recipientsFontSize)
 	}
-	d.startSignature(6, height)
+	d.startSignature(4, height)
 	top, bottom := d.y, d.y
 	half := d.Width() / 2
 	for i, s := range []Signature{left, right} {

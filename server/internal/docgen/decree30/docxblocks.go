@@ -215,11 +215,13 @@ func (p Document) writeSignatures(b *strings.Builder) {
 	left := p.Left.toXML()
 	if len(p.Left.Lines) == 0 {
 		left = p.recipientsXML()
-	} else if len(p.Recipients) > 0 { // in the same row, because LibreOffice does not keep the row with a paragraph after it
-		left += paragraphFormat{keepWithNext: true}.render() + p.recipientsXML()
 	}
 	beginLayoutTable(b, widths...)
 	writeLayoutRow(b, widths, left, p.Right.toXML())
+	if len(p.Left.Lines) > 0 && len(p.Recipients) > 0 { // a row, because LibreOffice does not keep this table with a paragraph after it
+		empty := paragraphFormat{keepWithNext: true}.render()
+		writeLayoutRow(b, widths, empty+p.recipientsXML(), empty)
+	}
 	b.WriteString(`</w:tbl>` + end)
 }
 
