@@ -141,28 +141,18 @@ func (a Attendance) Document() decree30.Document {
 // PDF writes the list.
 func (a Attendance) PDF(w io.Writer) error { return a.Document().PDF(w) }
 
-// XLSX writes the list as a workbook. All cells are text, so none is treated as a formula.
+// XLSX writes the list as a workbook. No cell is treated as a formula.
 func (a Attendance) XLSX(w io.Writer) error {
-	out, bold, err := newWorkbook("Điểm danh")
-	if err != nil {
-		return err
-	}
-	defer out.close()
-	out.addRow(bold, attendanceTitle)
-	out.addRow(0, a.subject())
-	for _, line := range a.introLines() {
-		out.addRow(0, line)
-	}
-	out.addRow(0)
-	out.addRow(bold, attendanceColumns...)
+	out := newWorkbook("Điểm danh", 6, 28, 40, 8, 8, 40, 20)
+	out.addTitles(attendanceTitle, append([]string{a.subject()}, a.introLines()...)...)
+	out.addHeader(attendanceColumns)
 	for i, l := range a.rows() {
-		out.addRow(0, strconv.Itoa(i+1), l.name, l.position, l.arrived, l.left, l.note)
+		out.addRow(i+1, l.name, l.position, l.arrived, l.left, l.note)
 	}
-	out.setColumnWidths(6, 28, 40, 8, 8, 40, 20)
 	out.recordErr(out.f.SetDocProps(&excelize.DocProperties{Title: attendanceTitle, Creator: a.data.Room, LastModifiedBy: a.data.Room,
 		Created: a.sitting.Started.UTC().Format(time.RFC3339), Modified: a.sitting.Started.UTC().Format(time.RFC3339)}))
-	if out.err != nil {
-		return fmt.Errorf("attendance list: %w", out.err)
+	if err := out.write(w); err != nil {
+		return fmt.Errorf("attendance list: %w", err)
 	}
-	return out.f.Write(w)
+	return nil
 }

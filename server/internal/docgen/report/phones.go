@@ -3,7 +3,6 @@ package report
 import (
 	"fmt"
 	"io"
-	"strconv"
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
@@ -18,16 +17,11 @@ type ContactList struct {
 
 var phonesColumns = []string{"STT", "Họ và tên", "Chức vụ", "Đơn vị", "Điện thoại", "Thư điện tử", "Trả lời"}
 
-// XLSX writes the list as a workbook. Cells are text, so phone numbers keep their leading 0.
+// XLSX writes the list as a workbook. Phone numbers are text, so they keep their leading 0.
 func (p ContactList) XLSX(w io.Writer) error {
-	out, bold, err := newWorkbook("Danh bạ")
-	if err != nil {
-		return err
-	}
-	defer out.close()
-	out.addRow(bold, p.Meeting.Title)
-	out.addRow(0)
-	out.addRow(bold, phonesColumns...)
+	out := newWorkbook("Danh bạ", 6, 28, 36, 28, 16, 32, 30)
+	out.addTitles(p.Meeting.Title)
+	out.addHeader(phonesColumns)
 	n := 0
 	for _, id := range p.Meeting.Precedence() {
 		who := p.Meeting.People[id]
@@ -36,13 +30,12 @@ func (p ContactList) XLSX(w io.Writer) error {
 		}
 		n++
 		c := p.Contacts[id]
-		out.addRow(0, strconv.Itoa(n), who.Name, who.Position, who.Unit, c.Phone, c.Mail, replyText(p.Meeting.RSVPs[id]))
+		out.addRow(n, who.Name, who.Position, who.Unit, c.Phone, c.Mail, replyText(p.Meeting.RSVPs[id]))
 	}
-	out.setColumnWidths(6, 28, 36, 28, 16, 32, 30)
-	if out.err != nil {
-		return fmt.Errorf("telephone list: %w", out.err)
+	if err := out.write(w); err != nil {
+		return fmt.Errorf("telephone list: %w", err)
 	}
-	return out.f.Write(w)
+	return nil
 }
 
 func replyText(a meeting.RSVP) string {

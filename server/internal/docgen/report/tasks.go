@@ -145,28 +145,22 @@ func (t TaskList) Document() decree30.Document {
 
 var tasksColumns = []string{"STT", "Nội dung", "Chủ trì", "Đơn vị", "Phối hợp", "Người giao", "Ngày giao", "Hạn", "Tình trạng", "Theo văn bản"}
 
-// XLSX writes the list as a workbook. All cells are text, so none is treated as a formula.
+// XLSX writes the list as a workbook. No cell is treated as a formula.
 func (t TaskList) XLSX(w io.Writer) error {
-	out, bold, err := newWorkbook("Nhiệm vụ")
-	if err != nil {
-		return err
-	}
-	defer out.close()
+	out := newWorkbook("Nhiệm vụ", 5, 40, 18, 18, 20, 18, 12, 12, 22, 22)
 	all := t.rows()
-	out.addRow(bold, "DANH MỤC NHIỆM VỤ")
-	out.addRow(0, t.summary(all))
-	out.addRow(0)
-	out.addRow(bold, tasksColumns...)
+	out.addTitles("DANH MỤC NHIỆM VỤ", t.summary(all))
+	out.addHeader(tasksColumns)
 	for i, e := range all {
 		var helpers []string
 		for _, p := range e.Helpers {
 			helpers = append(helpers, partyName(p))
 		}
-		out.addRow(0, strconv.Itoa(i+1), e.Description, e.Assignee.Name, e.Assignee.Unit, strings.Join(helpers, "; "), e.Assigner.Name, e.AssignedAt.In(workday.Zone).Format("02/01/2006"), formatDate(e.Due), e.state, e.Source.Paper)
+		due, _ := time.Parse(time.DateOnly, e.Due) // zero if the task has no deadline
+		out.addRow(i+1, e.Description, e.Assignee.Name, e.Assignee.Unit, strings.Join(helpers, "; "), e.Assigner.Name, e.AssignedAt.In(workday.Zone), due, e.state, e.Source.Paper)
 	}
-	out.setColumnWidths(6, 60, 28, 28, 40, 28, 12, 12, 36, 40)
-	if out.err != nil {
-		return fmt.Errorf("task list: %w", out.err)
+	if err := out.write(w); err != nil {
+		return fmt.Errorf("task list: %w", err)
 	}
-	return out.f.Write(w)
+	return nil
 }

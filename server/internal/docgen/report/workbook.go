@@ -1,33 +1,45 @@
 package report
 
-import "github.com/xuri/excelize/v2"
+import (
+	"io"
+	"strings"
+	"time"
+	"unicode/utf8"
 
-// workbook appends rows to one sheet and records the first error.
+	"github.com/xuri/excelize/v2"
+)
+
+// workbook appends rows to one sheet that prints one A4 landscape page wide. It records the first error.
 type workbook struct {
-	f     *excelize.File
-	sheet string
-	rows  int
-	err   error
+	f      *excelize.File
+	sheet  string
+	widths []float64 // of the columns, in characters
+	rows   int
+	err    error
 }
 
-// newWorkbook creates a workbook with one sheet. bold is the style ID for headings.
-func newWorkbook(sheet string) (out *workbook, bold int, err error) {
-	f := excelize.NewFile()
-	if err := f.SetSheetName("Sheet1", sheet); err != nil {
-		return nil, 0, err
-	}
-	bold, err = f.NewStyle(&excelize.Style{Font: &excelize.Font{Bold: true}, Alignment: &excelize.Alignment{WrapText: true, Vertical: "top"}})
-	return &workbook{f: f, sheet: sheet}, bold, err
-}
-
-// close releases the workbook, which exists only in memory.
-func (b *workbook) close() { _ = b.f.Close() }
-
-func (b *workbook) setColumnWidths(all ...float64) {
-	for i, width := range all {
+// newWorkbook creates a workbook with one sheet and columns of the given widths, in characters.
+func newWorkbook(sheet string, widths ...float64) *workbook {
+	const a4 = 9 // paper size in ECMA-376
+	b := &workbook{f: excelize.NewFile(), sheet: sheet, widths: widths}
+	b.recordErr(b.f.SetSheetName("Sheet1", sheet))
+	for i, width := range widths {
 		column, _ := excelize.ColumnNumberToName(i + 1) // cannot fail for a positive number
-		b.recordErr(b.f.SetColWidth(b.sheet, column, column, width))
+		b.recordErr(b.f.SetColWidth(sheet, column, column, width))
 	}
+	size, orientation, pagesWide, pagesTall, fit := a4, "landscape", 1, 0, true // 0 means as many as needed
+	b.recordErr(b.f.SetSheetProps(sheet, &excelize.SheetPropsOptions{FitToPage: &fit}))
+	b.recordErr(b.f.SetPageLayout(sheet, &excelize.PageLayoutOptions{Size: &size, Orientation: &orientation, FitToWidth: &pagesWide, FitToHeight: &pagesTall}))
+	return b
+}
+
+// write writes the workbook, or returns the first error, and releases it.
+func (b *workbook) write(w io.Writer) error {
+	defer func() { _ = b.f.Close() }() // it exists only in memory
+	if b.err != nil {
+		return b.err
+	}
+	return b.f.Write(w)
 }
 
 func (b *workbook) recordErr(err error) {
@@ -36,14 +48,90 @@ func (b *workbook) recordErr(err error) {
 	}
 }
 
-func (b *workbook) addRow(style int, cells ...string) {
+// cell returns the name of a cell in the last row. Columns start at 1.
+func (b *workbook) cell(column int) string {
+	name, err := excelize.CoordinatesToCellName(column, b.rows)
+	b.recordErr(err)
+	return name
+}
+
+func (b *workbook) setStyle(from, to int, style excelize.Style) {
+	id, err := b.f.NewStyle(&style)
+	b.recordErr(err)
+	b.recordErr(b.f.SetCellStyle(b.sheet, b.cell(from), b.cell(to), id))
+}
+
+func sheetFont(bold bool) *excelize.Font {
+	return &excelize.Font{Family: "Calibri", Size: 11, Bold: bold}
+}
+
+// setHeight sets the height of the last row. Excel does not fit it to merged cells, nor LibreOffice to wrapped text.
+func (b *workbook) setHeight(lines int) {
+	const lineHeight = 16 // points
+	b.recordErr(b.f.SetRowHeight(b.sheet, b.rows, float64(min(lines*lineHeight, excelize.MaxRowHeight))))
+}
+
+// wrappedLines estimates how many lines text takes in a column of width characters, allowing for breaks between words.
+func wrappedLines(text string, width float64) (lines int) {
+	for line := range strings.SplitSeq(text, "\n") {
+		lines += 1 + int(1.1*float64(utf8.RuneCountInString(line))/width)
+	}
+	return lines
+}
+
+// addTitles adds a bold title, further lines and an empty row. Each line spans all columns.
+func (b *workbook) addTitles(title string, lines ...string) {
+	width := 0.0
+	for _, w := range b.widths {
+		width += w
+	}
+	for i, line := range append([]string{title}, lines...) {
+		b.rows++
+		b.recordErr(b.f.SetCellStr(b.sheet, b.cell(1), line))
+		b.recordErr(b.f.MergeCell(b.sheet, b.cell(1), b.cell(len(b.widths))))
+		b.setStyle(1, 1, excelize.Style{Font: sheetFont(i == 0), Alignment: &excelize.Alignment{Horizontal: "center", WrapText: true}})
+		b.setHeight(wrappedLines(line, width))
+	}
 	b.rows++
-	for i, c := range cells {
-		at, err := excelize.CoordinatesToCellName(i+1, b.rows)
-		b.recordErr(err)
-		b.recordErr(b.f.SetCellStr(b.sheet, at, c))
-		if style != 0 {
-			b.recordErr(b.f.SetCellStyle(b.sheet, at, at, style))
+}
+
+// tableStyle returns the style of a table cell: ruled, with wrapped text.
+func tableStyle() excelize.Style {
+	style := excelize.Style{Alignment: &excelize.Alignment{WrapText: true, Vertical: "top"}}
+	for _, side := range []string{"left", "right", "top", "bottom"} {
+		style.Border = append(style.Border, excelize.Border{Type: side, Color: "000000", Style: 1})
+	}
+	return style
+}
+
+// addHeader adds the row of column titles.
+func (b *workbook) addHeader(titles []string) {
+	b.rows++
+	b.recordErr(b.f.SetSheetRow(b.sheet, b.cell(1), &titles))
+	style := tableStyle()
+	style.Font = sheetFont(true)
+	b.setStyle(1, len(b.widths), style)
+}
+
+// addRow adds a table row. A time.Time becomes a date in its own zone, or an empty cell if it is zero. A string is
+// never treated as a number or a formula.
+func (b *workbook) addRow(cells ...any) {
+	b.rows++
+	b.setStyle(1, len(b.widths), tableStyle())
+	lines := 1
+	for i, value := range cells {
+		if text, ok := value.(string); ok {
+			lines = max(lines, wrappedLines(text, b.widths[i]))
+		}
+		t, isDate := value.(time.Time)
+		if !isDate {
+			b.recordErr(b.f.SetCellValue(b.sheet, b.cell(i+1), value))
+		} else if !t.IsZero() {
+			b.recordErr(b.f.SetCellValue(b.sheet, b.cell(i+1), time.Date(t.Year(), t.Month(), t.Day(), 0, 0, 0, 0, time.UTC)))
+			style, format := tableStyle(), "dd/mm/yyyy"
+			style.CustomNumFmt = &format
+			b.setStyle(i+1, i+1, style)
 		}
 	}
+	b.setHeight(lines)
 }
