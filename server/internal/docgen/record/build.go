@@ -56,18 +56,19 @@ func (b *builder) trackSitting(e meeting.Event) {
 		b.sittings = append(b.sittings, newSittingHistory(b.state))
 		return
 	}
+	if n := len(b.state.Sittings); n < len(b.sittings) { // the opening was undone
+		b.sittings = b.sittings[:n]
+		for _, item := range b.items {
+			item.forgetSittingsAfter(n)
+		}
+		return
+	}
 	sitting := b.current()
 	if sitting == nil {
 		return
 	}
 	switch body := e.Body.(type) {
-	case meeting.SittingEnded:
-		if body.Undone {
-			b.sittings = b.sittings[:len(b.sittings)-1]
-			return
-		}
-		b.endSitting()
-	case meeting.MeetingClosed:
+	case meeting.SittingEnded, meeting.MeetingClosed:
 		b.endSitting()
 	case meeting.ParticipantSet:
 		sitting.setParticipant(body.Participant, e.At)
@@ -93,7 +94,7 @@ func (b *builder) trackActions(e meeting.Event) {
 	case meeting.SittingStarted, meeting.ChairPassed:
 		who = b.state.Presiding
 	case meeting.ItemStateSet:
-		if body.State == meeting.Running {
+		if body.State == meeting.Running && e.By == b.state.Presiding { // a secretary can do it after the chair has left
 			who = b.state.Presiding
 		}
 	case meeting.FloorGiven:
@@ -132,11 +133,11 @@ func (b *builder) finish() Meeting {
 		sitting.atEnd = s
 	}
 	if n := len(b.sittings); n > 0 && s.Phase == meeting.Closed {
-		out.Invitation = invitationOf(b.sittings[n-1].atStart)
+		out.Invitation = invitationOf(b.sittings[n-1].atStart, s)
 		b.sittings[n-1].replies = s // a reason entered before the closing can only be about the last sitting
 	}
 	b.addVoteRolls()
-	for i, sitting := range b.sittings[:min(len(b.sittings), len(s.Sittings))] {
+	for i, sitting := range b.sittings {
 		register := s.Sittings[i].Attendance
 		if !sitting.ended {
 			register = s.Attendance
@@ -157,7 +158,7 @@ func (b *builder) addVoteRolls() {
 	for id, item := range b.items {
 		for _, e := range item.entries {
 			v, _ := b.state.Contents[id].FindVote(e.vote)
-			if v.State != meeting.Announced || v.Plan.InAdvance || e.sitting == 0 || e.sitting > len(b.sittings) {
+			if v.State != meeting.Announced || v.Plan.InAdvance || e.sitting == 0 {
 				continue
 			}
 			sitting := b.sittings[e.sitting-1]
@@ -188,7 +189,7 @@ func countedPresent(v meeting.Voting, people map[meeting.PersonID]Person) []meet
 
 // personAt returns a person as they were in the sitting with the given number, or as they are now if it is 0.
 func (b *builder) personAt(sitting int, id meeting.PersonID) Person {
-	if sitting > 0 && sitting <= len(b.sittings) {
+	if sitting > 0 {
 		if p, ok := b.sittings[sitting-1].people[id]; ok {
 			return p
 		}

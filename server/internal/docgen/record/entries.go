@@ -6,6 +6,7 @@ import (
 
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/secretariat"
 )
 
@@ -57,14 +58,15 @@ func speechOf(history []itemEvent, n secretariat.Note) int {
 // question returns a question as it stood at the end of the entry's sitting, or nil if it was withdrawn by then.
 func (b *builder) question(item meeting.ItemID, e itemEvent) *Question {
 	state := b.state
-	if e.sitting > 0 && e.sitting <= len(b.sittings) {
+	if e.sitting > 0 {
 		state = b.sittings[e.sitting-1].atEnd
 	}
 	q, ok := state.Contents[item].Floor.Question(e.question)
 	if !ok || q.State == floor.Withdrawn {
 		return nil
 	}
-	return &Question{ID: string(q.ID), Asker: b.personAt(e.sitting, q.Asker), Addressee: b.personAt(e.sitting, q.To), Text: q.Text, Answered: q.State != floor.Asked}
+	return &Question{ID: string(q.ID), Asker: b.personAt(e.sitting, q.Asker), Addressee: b.personAt(e.sitting, q.To), Text: q.Text,
+		AskedEarlier: e.askedEarlier, Answered: q.State != floor.Asked}
 }
 
 // vote returns a vote, or nil if it has not been announced or cancelled yet.
@@ -75,7 +77,7 @@ func (b *builder) vote(item meeting.ItemID, e itemEvent, sittings []Sitting) *Vo
 		return nil
 	}
 	out := &Vote{Voting: v, Repeated: wasRepeated(content, v)}
-	if v.State != meeting.Announced || v.Plan.InAdvance || e.sitting == 0 || e.sitting > len(sittings) {
+	if v.State != meeting.Announced || v.Plan.InAdvance || e.sitting == 0 {
 		return out
 	}
 	people := b.sittings[e.sitting-1].people
@@ -92,12 +94,18 @@ func (b *builder) vote(item meeting.ItemID, e itemEvent, sittings []Sitting) *Vo
 	return out
 }
 
-// wasRepeated reports whether a copy of v, a copy of such a copy, or another copy of the same original was held later
-// and announced.
+// wasRepeated reports whether the question of v was decided again: by a copy of the same original, or in the room after
+// a written poll. A further round with other candidates is not a repetition, and a non-binding vote replaces no decision.
 func wasRepeated(c meeting.Content, v meeting.Voting) bool {
 	return slices.ContainsFunc(c.Votes, func(other meeting.Voting) bool {
-		return other.State == meeting.Announced && other.Opened.After(v.Opened) &&
-			other.Plan.Question == v.Plan.Question && originalOf(c, other) == originalOf(c, v)
+		if other.State != meeting.Announced || !other.Opened.After(v.Opened) || other.Plan.Question != v.Plan.Question {
+			return false
+		}
+		was, now := v.Plan.Poll, other.Plan.Poll
+		if was.Method != now.Method || was.Rule.IsBinding() && !now.Rule.IsBinding() || was.Method != poll.Approve && !slices.Equal(was.Options, now.Options) {
+			return false
+		}
+		return originalOf(c, other) == originalOf(c, v) || v.Plan.InAdvance && !other.Plan.InAdvance
 	})
 }
 

@@ -23,10 +23,11 @@ type PlannedItem struct {
 // Planned returns a record with only the description, the people and the invitation, for which the current state is
 // enough. It uses only what all participants may see.
 func Planned(s meeting.State) Meeting {
-	return Meeting{Description: s.Description, People: byPrecedence(s.People), Invitation: invitationOf(s)}
+	return Meeting{Description: s.Description, People: byPrecedence(s.People), Invitation: invitationOf(s, s)}
 }
 
-func invitationOf(s meeting.State) Invitation {
+// invitationOf returns the plan in s. An item that is restricted in either state has no title.
+func invitationOf(s, latest meeting.State) Invitation {
 	out := Invitation{Description: s.Description}
 	for _, p := range byPrecedence(s.People) {
 		switch {
@@ -42,8 +43,8 @@ func invitationOf(s meeting.State) Invitation {
 		if item.State == meeting.Postponed || item.State == meeting.Withdrawn {
 			continue
 		}
-		planned := PlannedItem{ID: id, Number: numbers[id], Restricted: item.Restricted}
-		if !item.Restricted {
+		planned := PlannedItem{ID: id, Number: numbers[id], Restricted: item.Restricted || latest.Items[id].Restricted}
+		if !planned.Restricted {
 			planned.Title, planned.Unit = s.ItemDetails(id).Title, s.ItemDetails(id).Unit
 		}
 		out.Agenda = append(out.Agenda, planned)

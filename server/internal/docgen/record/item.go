@@ -1,6 +1,7 @@
 package record
 
 import (
+	"maps"
 	"slices"
 	"time"
 
@@ -12,9 +13,12 @@ import (
 type itemHistory struct {
 	entries  []itemEvent
 	sittings []int
+	opened   map[int]time.Time // by sitting, when the item first ran in it
 	// chair and reporter are those of the last time that the item ran.
 	chair, reporter meeting.PersonID
-	audience        []meeting.PersonID
+	audience        map[meeting.PersonID]bool
+	// concludedBy is the chair whose conclusion was approved last, if that can differ from who approved it.
+	concludedBy Person
 	// calledToAnswer is the addressee of the question that was called last, until they get the floor.
 	calledToAnswer meeting.PersonID
 }
@@ -30,13 +34,15 @@ type itemEvent struct {
 	// continues marks the rest of a speech after a question was put to the speaker.
 	continues bool
 	question  floor.QuestionID
-	vote      meeting.VoteID
-	change    *AgendaChange
+	// askedEarlier marks a question from an earlier sitting.
+	askedEarlier bool
+	vote         meeting.VoteID
+	change       *AgendaChange
 }
 
 func (b *builder) item(id meeting.ItemID) *itemHistory {
 	if b.items[id] == nil {
-		b.items[id] = &itemHistory{}
+		b.items[id] = &itemHistory{opened: map[int]time.Time{}, audience: map[meeting.PersonID]bool{}}
 	}
 	return b.items[id]
 }
@@ -58,34 +64,66 @@ func (b *builder) trackItem(e meeting.Event) {
 	case meeting.QuestionAsked:
 		b.placeQuestion(e.Item, body.Question, next)
 	case meeting.QuestionStateSet:
-		if body.State == floor.Called {
+		if body.State == floor.Called || body.State == floor.Answered && !b.item(e.Item).hasQuestion(body.Question, next.sitting) {
 			b.placeQuestion(e.Item, body.Question, next)
+		}
+	case meeting.ConclusionApproved:
+		b.item(e.Item).concludedBy = Person{}
+		if h := b.item(e.Item); h.audience[h.chair] {
+			h.concludedBy = b.lastChairOf(h)
 		}
 	case meeting.VoteOpened:
 		h := b.item(e.Item)
 		next.vote = body.Vote // a manual tally that is entered again opens the vote again
 		h.entries = append(slices.DeleteFunc(h.entries, func(x itemEvent) bool { return x.vote == body.Vote }), next)
-	case meeting.ChairPassed, meeting.AudienceSet, meeting.ItemDetailsSet:
+	case meeting.ChairPassed, meeting.AudienceSet, meeting.ItemDetailsSet, meeting.ParticipantSet:
 	default:
 		return
 	}
-	b.trackRunningItem()
+	b.trackRunningItem(e)
 }
 
 // trackRunningItem notes the sitting, chair, reporter and audience of the item that is running now.
-func (b *builder) trackRunningItem() {
+func (b *builder) trackRunningItem(e meeting.Event) {
 	id, sitting := b.state.Current, b.currentNumber()
 	if id == "" || sitting == 0 {
 		return
 	}
 	h := b.item(id)
 	if !slices.Contains(h.sittings, sitting) {
-		h.sittings = append(h.sittings, sitting)
+		h.sittings, h.opened[sitting] = append(h.sittings, sitting), e.At
 	}
 	h.chair, h.reporter = b.state.Presiding, b.state.ItemDetails(id).Reporter
-	if audience := b.state.Items[id].Audience; !slices.Equal(audience, h.audience) {
-		h.audience = slices.Compact(slices.Sorted(slices.Values(slices.Concat(h.audience, audience))))
+	switch e.Body.(type) {
+	case meeting.ItemStateSet, meeting.ChairPassed, meeting.AudienceSet, meeting.ParticipantSet:
+		for who := range b.state.People {
+			if !h.audience[who] && b.state.MaySee(who, id) {
+				h.audience[who] = true
+			}
+		}
 	}
+}
+
+// lastChairOf returns who presided when the item last ran, or the zero Person.
+func (b *builder) lastChairOf(h *itemHistory) Person {
+	if len(h.sittings) == 0 {
+		return Person{}
+	}
+	return b.personAt(h.sittings[len(h.sittings)-1], h.chair)
+}
+
+// forgetSittingsAfter detaches the history from a sitting whose opening was undone, because its number is used again.
+func (h *itemHistory) forgetSittingsAfter(last int) {
+	h.sittings = slices.DeleteFunc(h.sittings, func(n int) bool { return n > last })
+	for i := range h.entries {
+		if h.entries[i].sitting > last {
+			h.entries[i].sitting = 0
+		}
+	}
+}
+
+func (h *itemHistory) hasQuestion(id floor.QuestionID, sitting int) bool {
+	return slices.ContainsFunc(h.entries, func(x itemEvent) bool { return x.question == id && x.sitting == sitting })
 }
 
 // setState records a postponement, a withdrawal, or the return of such an item.
@@ -119,6 +157,7 @@ func (b *builder) placeQuestion(item meeting.ItemID, id floor.QuestionID, next i
 	q, _ := f.Question(id)
 	question := next
 	question.question = id
+	question.askedEarlier = slices.ContainsFunc(h.entries, func(x itemEvent) bool { return x.question == id && x.sitting != next.sitting })
 	h.entries = append(slices.DeleteFunc(h.entries, func(x itemEvent) bool { return x.question == id && x.sitting == next.sitting }), question)
 	switch {
 	case f.Speech.Person == q.To:
@@ -140,21 +179,24 @@ func (b *builder) answerer(item meeting.ItemID, e meeting.QuestionStateSet) meet
 func (b *builder) finishItem(id meeting.ItemID, number string, sittings []Sitting) Item {
 	h, details := b.item(id), b.state.ItemDetails(id)
 	out := Item{ID: id, Number: number, Title: details.Title, Unit: details.Unit, Restricted: b.state.Items[id].Restricted,
-		Audience: h.audience, Sittings: h.sittings, Conclusion: b.conclusion(id)}
+		Audience: slices.Sorted(maps.Keys(h.audience)), Sittings: h.sittings, Chair: b.lastChairOf(h), Conclusion: b.conclusion(id)}
+	if len(h.sittings) == 0 {
+		out.Audience = b.state.Items[id].Audience
+	}
 	out.Entries = b.withNotes(h.entries, id, sittings)
-	out.Outcome = b.outcome(id, len(out.Entries) > 0)
+	out.Outcome = b.outcome(id)
 	if out.Outcome == NotOpened {
-		out.Sittings = nil
+		out.Sittings, out.Chair = nil, Person{}
 	}
 	for _, n := range out.Sittings {
-		if n <= len(sittings) && out.Reporter.Person == "" && sittings[n-1].Attendee(h.reporter).Attended {
+		if a := sittings[n-1].Attendee(h.reporter); out.Reporter.Person == "" && a.Attended && (a.Left.IsZero() || a.Left.After(h.opened[n])) {
 			out.Reporter = b.personAt(n, h.reporter)
 		}
 	}
 	return out
 }
 
-func (b *builder) outcome(id meeting.ItemID, hasEntries bool) Outcome {
+func (b *builder) outcome(id meeting.ItemID) Outcome {
 	item := b.state.Items[id]
 	switch item.State {
 	case meeting.Postponed:
@@ -167,21 +209,30 @@ func (b *builder) outcome(id meeting.ItemID, hasEntries bool) Outcome {
 		return Unfinished
 	case meeting.Waiting, meeting.Suspended:
 	}
-	if children := b.state.Children(id); len(children) > 0 {
-		return b.outcomeOfParent(children)
+	out := b.outcomeOfParent(b.state.Children(id))
+	if out == NotOpened && b.wasTreated(id) {
+		out = Unfinished
 	}
-	if len(b.item(id).sittings) > 0 && (hasEntries || item.TimeSpent >= mistakeWindow) {
-		return Unfinished
+	// Chairs forget to select an item, or end the sitting without ending it. An approved conclusion settles it anyway.
+	if b.conclusion(id).Approved != "" && (out == NotOpened || b.state.Phase == meeting.Closed) {
+		return Finished
 	}
-	return NotOpened
+	return out
 }
 
-// outcomeOfParent returns the outcome of an item that is treated through its sub-items.
+// wasTreated reports whether an item ran other than for a moment by mistake.
+func (b *builder) wasTreated(id meeting.ItemID) bool {
+	h := b.item(id)
+	hasContent := len(b.state.Secretariat[id].Notes) > 0 || slices.ContainsFunc(h.entries, func(e itemEvent) bool { return e.change == nil && e.sitting > 0 })
+	return len(h.sittings) > 0 && (hasContent || b.state.Items[id].TimeSpent >= mistakeWindow)
+}
+
+// outcomeOfParent returns the outcome of an item that is treated through its sub-items, or NotOpened if it has none.
 func (b *builder) outcomeOfParent(children []meeting.ItemID) Outcome {
 	opened, pending := false, false
 	for _, id := range children {
-		opened = opened || len(b.item(id).sittings) > 0
-		outcome := b.outcome(id, false)
+		outcome := b.outcome(id)
+		opened = opened || outcome == Finished || outcome == Unfinished || b.wasTreated(id)
 		pending = pending || outcome == NotOpened || outcome == Unfinished
 	}
 	switch {
@@ -194,7 +245,6 @@ func (b *builder) outcomeOfParent(children []meeting.ItemID) Outcome {
 }
 
 func (b *builder) conclusion(id meeting.ItemID) (out Conclusion) {
-	h := b.item(id)
 	for _, c := range b.state.Contents[id].Conclusions {
 		if c.ApprovedAt.IsZero() {
 			out.Draft = c.Text
@@ -205,8 +255,8 @@ func (b *builder) conclusion(id meeting.ItemID) (out Conclusion) {
 			out.Chair, out.ConfirmedBy = Person{}, out.Chair
 		}
 	}
-	if n := len(h.sittings); n > 0 {
-		out.Chair = b.personAt(h.sittings[n-1], h.chair)
+	if by := b.item(id).concludedBy; by.Person != "" {
+		out.Chair = by
 	}
 	if out.Draft == out.Approved {
 		out.Draft = ""

@@ -140,11 +140,14 @@ type Item struct {
 	Number, Title, Unit string
 	// Restricted items may appear in other documents only by their number.
 	Restricted bool
-	// Audience lists who could see a restricted item while it was running.
+	// Audience lists who could see the item while it was running, or who can see it now if it never ran.
 	Audience []meeting.PersonID
 	// Sittings are the numbers of the sittings in which the item was opened, ascending.
 	Sittings []int
-	// Reporter presented the item. It is zero if the item was not opened, or if the planned reporter did not attend.
+	// Chair presided when the item last ran. It is zero if the item never ran.
+	Chair Person
+	// Reporter presented the item. It is zero if the item was not opened, or if the planned reporter was absent or had
+	// left.
 	Reporter Person
 	// Entries is everything that happened to the item, oldest first.
 	Entries    []Entry
@@ -187,6 +190,8 @@ type Question struct {
 	ID               string
 	Asker, Addressee Person
 	Text             string
+	// AskedEarlier is true if the question is from an earlier sitting, so the asker need not be present.
+	AskedEarlier bool
 	// Answered is true if the chair marked it as answered or the addressee got the floor for it.
 	Answered bool
 }
@@ -213,7 +218,8 @@ type AgendaChange struct {
 type Conclusion struct {
 	// Approved is the text of the latest approved revision, or "".
 	Approved string
-	// Chair presided when the item last ran. For an item that was never opened, it is who approved the text.
+	// Chair presided when the item last ran before the approval. If it had not run, or that person could not see it,
+	// Chair is who approved the text.
 	Chair Person
 	// ConfirmedBy is the secretary who approved the text while the chair could not be reached. Otherwise it is zero.
 	ConfirmedBy Person

@@ -13,7 +13,7 @@ import (
 type sittingHistory struct {
 	atStart, atEnd meeting.State
 	ended          bool
-	// replies is the state whose replies to the invitation apply, if that is not atEnd.
+	// replies is a later state whose excuses also apply to the sitting, if there is one.
 	replies meeting.State
 	// people holds everyone who was a participant during the sitting, with their latest details in it.
 	people map[meeting.PersonID]Person
@@ -63,6 +63,9 @@ func (h *sittingHistory) setMembership(who meeting.PersonID, isMember bool, at t
 func (h *sittingHistory) finish(number int, register attendance.Register) Sitting {
 	stored := h.atEnd.Sittings[number-1]
 	out := Sitting{Number: number, Place: h.atEnd.Place, Started: stored.Started, Ended: stored.Ended}
+	if h.atEnd.Starts.After(h.atStart.DueTime()) { // it was rescheduled meanwhile, so a new place is for the next sitting
+		out.Place = h.atStart.Place
+	}
 	for _, who := range stored.Presided {
 		out.Chairs = append(out.Chairs, h.people[who])
 	}
@@ -77,7 +80,7 @@ func (h *sittingHistory) finish(number int, register attendance.Register) Sittin
 		t := traceAttendance(out, h.marksOf(p.Person, register, rollCalls, out))
 		a := h.attendee(p, t.withVisits(visits[p.Person]))
 		_, stillListed := h.atEnd.People[p.Person]
-		if !a.Member && !a.Attended && (!stillListed || len(register[p.Person])+len(a.Visits) == 0 && p.StandInFor == "") {
+		if !a.Member && !a.Attended && (!stillListed || a.Unrecorded && len(a.Visits) == 0 && p.StandInFor == "") {
 			continue
 		}
 		if t.atOpening {
@@ -120,11 +123,10 @@ func (h *sittingHistory) attendee(p Person, t attendanceTrace) Attendee {
 	if a.Attended {
 		return a
 	}
-	replies := h.atEnd
-	if h.replies.Exists() {
-		replies = h.replies
+	reply := h.atEnd.AnswerOf(p.Person)
+	if later := h.replies.AnswerOf(p.Person); later.Reply == meeting.Absent || later.Reply == meeting.StandsIn {
+		reply = later
 	}
-	reply := replies.AnswerOf(p.Person)
 	a.AbsenceReason = reply.Reason
 	a.Unrecorded = !t.markedAbsent && reply.Reply != meeting.Absent && reply.Reply != meeting.StandsIn
 	if _, listed := h.atEnd.StandInOf(p.Person); !listed && reply.Reply == meeting.StandsIn {

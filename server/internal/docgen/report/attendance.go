@@ -54,6 +54,7 @@ func (a Attendance) notes(p record.Attendee) (notes []string) {
 	}
 	add(p.StandInFor != "", "dự thay "+p.Represents.Name)
 	add(!p.Attended && (len(p.Visits) == 0 || !p.Unrecorded), a.absenceNote(p))
+	add(p.NamedStandIn.Name != "", "cử người dự thay: "+withPosition(p.NamedStandIn.Name, p.NamedStandIn.Position))
 	add(p.Attended && p.Arrived.IsZero() && !p.ByPhone, "có mặt")
 	add(p.Late, "đến muộn")
 	add(p.ByPhone, phoneNote(p))

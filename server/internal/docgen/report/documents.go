@@ -69,9 +69,14 @@ func (s MeetingData) noticeBlocks(item record.Item, nameChair bool) (out []decre
 		out = s.conclusionBlocks(c)
 	}
 	for _, v := range item.Votes() {
-		if !v.Repeated {
-			out = append(out, paragraphPart("vote "+string(v.ID), voteIntro(v)+" "+s.wording(v).sentence(v.Result)+"."))
+		if v.Repeated {
+			continue
 		}
+		part := paragraphPart("vote "+string(v.ID), voteIntro(v)+" "+s.wording(v).sentence(v.Result)+".")
+		if len(v.Plan.Poll.Grades) > 0 { // the sentence has no figures
+			part.Blocks = append(part.Blocks, gradesTable(s.wording(v)))
+		}
+		out = append(out, part)
 	}
 	if text := outcomeText(item); text != "" {
 		out = append(out, paragraphPart("outcome", text))

@@ -3,6 +3,7 @@ package report
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
@@ -10,7 +11,8 @@ import (
 )
 
 // factCase is a meeting of newCommune and what its documents must say. Each expectation is "kind: text", where texts
-// must occur in the given order, or "kind! text" for a text that must not occur.
+// must occur in the given order, or "kind! text" for a text that must not occur. An item's ID as the kind selects its
+// own minutes.
 type factCase struct {
 	hold   func(s *meetingScript)
 	expect []string
@@ -25,6 +27,15 @@ func runFactCases(t *testing.T, cases map[string]factCase) {
 				s.at(26, 11, 0).must(s.state.Presiding, meeting.Close{})
 			}
 			documents, position := s.documents(), map[string]int{}
+			data := s.data()
+			for _, item := range data.Meeting.Items {
+				data.Item = item.ID
+				doc, err := data.Minutes()
+				if err != nil {
+					t.Fatalf("minutes of %s: %v", item.ID, err)
+				}
+				documents[string(item.ID)] = plainText(doc)
+			}
 			for _, e := range c.expect {
 				split := strings.IndexAny(e, ":!")
 				kind, text := e[:split], e[split+2:]
@@ -175,5 +186,121 @@ func TestDocumentsStateWhoAttended(t *testing.T) {
 			s.at(24, 9, 20).must(chairman, setItem("fee", meeting.Running), setItem("road", meeting.Running), enter)
 			s.at(24, 9, 40).must(chairman, setItem("road", meeting.Done))
 		}, []string{"minutes: (dự nội dung 2 từ 09 giờ 00 đến 09 giờ 40)"}},
+	})
+}
+
+func TestDocumentsKeepRestrictedItemsApart(t *testing.T) {
+	restrictFee := func(audience ...meeting.PersonID) meeting.SetAudience {
+		return meeting.SetAudience{ID: "fee", Restricted: true, Audience: audience}
+	}
+	runFactCases(t, map[string]factCase{
+		"restricted after it was treated": {func(s *meetingScript) {
+			s.open(sevenMembers...).speak("m4", "Mức phí quá cao")
+			s.must(chairman, setItem("fee", meeting.Done))
+			s.must(secretary, restrictFee(chairman))
+		}, []string{"invitation! đỗ xe", "minutes! đỗ xe", "notice! đỗ xe", "fee: Thành viên dự họp: 7", "fee: Mức phí quá cao"}},
+		"a vote among part of the members": {func(s *meetingScript) {
+			s.must(secretary, restrictFee(sevenMembers[:4]...))
+			s.open(sevenMembers...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "0000...")
+		}, []string{"fee: Thành viên dự họp: 4", "fee: có mặt tại phiên họp khi biểu quyết 07"}},
+		"the chair is not in the audience": {func(s *meetingScript) {
+			s.must(secretary, restrictFee(deputy))
+			s.open(sevenMembers...).must(chairman, setItem("fee", meeting.Done), meeting.PassChair{To: deputy})
+			s.conclude("fee", "Đồng ý.", true)
+		}, []string{"fee: Kết luận của đồng chí Trần Thị An", "fee! \nNguyễn Văn Hùng"}},
+	})
+}
+
+func TestDocumentsStateHowFarAnItemGot(t *testing.T) {
+	runFactCases(t, map[string]factCase{
+		"the chair concludes and then hands over": {func(s *meetingScript) {
+			s.open(sevenMembers...).conclude("fee", "Đồng ý.", true)
+			s.must(chairman, meeting.PassChair{To: deputy})
+		}, []string{"minutes: Kết luận của đồng chí Nguyễn Văn Hùng", "notice! Kết luận của đồng chí Trần Thị An"}},
+		"concluded, but never selected or never ended": {func(s *meetingScript) {
+			s.open(sevenMembers...).speak("m4", "Nhất trí")
+			s.must(chairman, meeting.EndSitting{})
+			s.conclude("fee", "Đồng ý.", true)
+			s.conclude("road", "Cho khởi công.", true)
+		}, []string{"minutes! Nội dung này chưa", "notice! Nội dung này chưa", "notice: Cho khởi công."}},
+		"debated, but its sub-item was not reached": {func(s *meetingScript) {
+			s.must(secretary, meeting.AddItem{ID: "rate", Parent: "fee", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Mức phí"}})
+			s.open(sevenMembers...).speak("m4", "Cần bàn kỹ")
+			s.must(chairman, meeting.EndSitting{})
+		}, []string{"fee: Cần bàn kỹ", "fee: chưa xem xét xong", "rate: chưa được đưa ra xem xét"}},
+		"debated in one sitting and postponed in the next": {func(s *meetingScript) {
+			s.open(sevenMembers...).speak("m4", "Cần bàn kỹ")
+			s.must(chairman, meeting.EndSitting{})
+			s.at(25, 8, 0).must(chairman, openSitting(), setItem("fee", meeting.Postponed))
+		}, []string{"minutes: Tại buổi 1:", "minutes: Tại buổi 2:\nNội dung này được hoãn"}},
+		"the reporter has left": {func(s *meetingScript) {
+			s.open(sevenMembers...).at(24, 8, 30).mark(attendance.Left, "m4")
+			s.at(24, 9, 0).must(chairman, setItem("road", meeting.Running))
+		}, []string{"fee: Trình bày", "road! Trình bày"}},
+		"an opening is undone after an item ran": {func(s *meetingScript) {
+			s.open(sevenMembers...).must(chairman, meeting.EndSitting{})
+			s.at(25, 8, 0).must(chairman, openSitting(), setItem("road", meeting.Running))
+			s.speak("m4", "Xin báo cáo")
+			s.must(chairman, setItem("road", meeting.Suspended), meeting.EndSitting{Undo: true})
+			s.at(26, 8, 0).must(deputy, openSitting())
+		}, []string{"minutes: Xin báo cáo", "minutes! Tại buổi 2"}},
+		"a question is answered in the next sitting": {func(s *meetingScript) {
+			s.open(sevenMembers...).must(chairman, meeting.EnableQuestions{On: true})
+			s.must("m4", meeting.AskQuestion{Item: "fee", Question: "q", To: "m3", Text: "Khi nào thu?"})
+			s.must(chairman, meeting.EndSitting{})
+			s.vote("fee", "v", meeting.TemplateOpinion, "Thông qua mức phí mới", "0000000")
+			s.at(25, 8, 0).must(chairman, openSitting(), setItem("fee", meeting.Running), meeting.MarkQuestionAnswered{Item: "fee", Question: "q"})
+		}, []string{"minutes: , ngày 25 tháng 11 năm 2026\nBIÊN BẢN", "minutes: chưa được trả lời", "minutes: Ngoài các buổi họp:\nLấy ý kiến",
+			"minutes: Tại buổi 2:\n- Chất vấn đã nêu trước buổi này", "minutes: Câu hỏi được trả lời"}},
+	})
+}
+
+func TestDocumentsStateSecretAndRepeatedVotes(t *testing.T) {
+	countByHand := func(s *meetingScript, id meeting.VoteID, figures poll.ManualTally) {
+		figures.Cast, figures.Chairman = 7, -1
+		s.must(chairman, meeting.EnterManualTally{Item: "fee", Vote: id, Figures: figures}, meeting.AnnounceVote{Item: "fee", Vote: id})
+	}
+	runFactCases(t, map[string]factCase{
+		"a second round for the remaining seat": {func(s *meetingScript) {
+			plan, _ := meeting.VoteTemplate(meeting.TemplateElection)
+			plan.Question, plan.Poll.MaxChoices, plan.Poll.Rule.Seats = "Bầu tổ thẩm định", 2, 2
+			plan.Poll.Options = []poll.Option{{Label: "Ông Giáp"}, {Label: "Bà Ất"}, {Label: "Ông Bính"}}
+			s.open(sevenMembers...).must(secretary, meeting.PrepareVote{Item: "fee", Vote: "v", Plan: plan})
+			countByHand(s, "v", poll.ManualTally{Counts: []int{7, 3, 3}})
+			plan.Poll.Options, plan.Poll.MaxChoices, plan.Poll.Rule.Seats = plan.Poll.Options[1:], 1, 1
+			s.must(secretary, meeting.RepeatVote{Item: "fee", Vote: "v", NewID: "again"}, meeting.PrepareVote{Item: "fee", Vote: "again", Plan: plan})
+			countByHand(s, "again", poll.ManualTally{Counts: []int{4, 2}})
+		}, []string{"resolution: chọn: Ông Giáp", "resolution: chọn: Bà Ất", "notice: Ông Giáp", "minutes: số phiếu thu được 07 (bảy); Bà Ất 04"}},
+		"the room rejects what a written poll passed": {func(s *meetingScript) {
+			s.vote("fee", "poll", meeting.TemplateOpinion, "Thông qua mức phí mới", "0000000")
+			s.open(sevenMembers...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "0011111")
+		}, []string{"resolution! mức phí mới", "minutes: biểu quyết lại", "notice: Không thông qua"}},
+		"a vote of confidence": {func(s *meetingScript) {
+			_ = s.open(sevenMembers...).prepare("fee", "v", meeting.TemplateConfidence, "Lấy phiếu tín nhiệm", "Ông Giáp", "Bà Ất") // the tally fails without it
+			countByHand(s, "v", poll.ManualTally{Grades: [][]int{{5, 2, 0}, {1, 2, 4}}})
+		}, []string{"minutes: Bà Ất (quá nửa tín nhiệm thấp", "notice: Bà Ất (quá nửa tín nhiệm thấp"}},
+	})
+}
+
+func TestDocumentsKeepTheFactsOfASitting(t *testing.T) {
+	runFactCases(t, map[string]factCase{
+		"an excused member is removed before the closing": {func(s *meetingScript) {
+			s.must("m7", meeting.GiveRSVP{Reply: meeting.StandsIn, Reason: "Nằm viện", Name: "Hoàng Thay"})
+			s.must(guest, meeting.GiveRSVP{Reply: meeting.Absent, Reason: "Đi công tác"})
+			s.open(sevenMembers[:6]...).must(chairman, meeting.EndSitting{})
+			s.must(secretary, meeting.RemoveParticipant{Person: "m7"})
+		}, []string{"minutes: (vắng có lý do", "list: Nằm viện; Cử người dự thay: Hoàng Thay", "list: Đi công tác"}},
+		"the secretary goes on after the chair has left": {func(s *meetingScript) {
+			s.open(sevenMembers...).must(chairman, meeting.AllowActing{Person: secretary, On: true})
+			s.at(24, 9, 0).mark(attendance.Left, chairman)
+			s.must(secretary, setItem("road", meeting.Running))
+		}, []string{"minutes: (về lúc 09 giờ 00)"}},
+		"the next sitting is scheduled during this one": {func(s *meetingScript) {
+			next := s.open(sevenMembers...).state.Description
+			next.Place, next.Starts = "Hội trường", next.Starts.Add(24*time.Hour)
+			s.must(secretary, meeting.Describe{Description: next})
+			s.must(chairman, meeting.EndSitting{})
+			s.at(25, 8, 0).must(chairman, openSitting())
+		}, []string{"minutes: Buổi 1: Phòng họp số 1. Buổi 2: Hội trường."}},
 	})
 }

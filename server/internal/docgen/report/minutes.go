@@ -22,7 +22,7 @@ func (s MeetingData) Minutes() (decree30.Document, error) {
 	}
 	last := sittings[len(sittings)-1]
 	out := decree30.Document{Title: "Biên bản " + m.Title, Author: s.Room, Created: s.documentTime(), FontSize: 13,
-		Head: decree30.Head{Issuer: issuerLines(s.resolveIssuer()), Number: s.documentNumber("BB"), PlaceAndDate: s.placeAndDate(sittings[0].Started)},
+		Head: decree30.Head{Issuer: issuerLines(s.resolveIssuer()), Number: s.documentNumber("BB"), PlaceAndDate: s.placeAndDate(last.Started)},
 		Kind: "BIÊN BẢN", Subject: []string{m.Title}, Recipients: []string{"Như thành phần tham dự", "Lưu: VT"},
 		Left:  decree30.Signature{Lines: []string{"THƯ KÝ"}, Name: s.secretaryOf(last).Name},
 		Right: decree30.Signature{Lines: []string{"CHỦ TỌA"}, Name: s.signingChair(last).Name}}
@@ -71,12 +71,16 @@ func (s MeetingData) secretaryOf(sitting record.Sitting) record.Person {
 	return sitting.Secretary
 }
 
-// signingChair returns who presided last, over s.Item or over the sitting.
+// signingChair returns who presided last, over s.Item or over the sitting. It is zero if they may not read the minutes.
 func (s MeetingData) signingChair(last record.Sitting) record.Person {
+	chair := last.LastChair()
 	if item, _ := s.Meeting.Item(s.Item); len(item.Sittings) > 0 {
-		return item.Conclusion.Chair
+		chair = item.Chair
 	}
-	return last.LastChair()
+	if !s.inAudience()(chair) {
+		return record.Person{}
+	}
+	return chair
 }
 
 // headerBlocks returns the time, place, chair and secretary.

@@ -11,6 +11,7 @@ import (
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/docgen/record"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 // itemPart returns the minutes of an item as a part named after its ID. A restricted item is detailed only in its own
@@ -19,7 +20,7 @@ func (s MeetingData) itemPart(item record.Item) decree30.Part {
 	out := decree30.Part{ID: "item " + string(item.ID)}
 	if item.Restricted && s.Item != item.ID {
 		text := "Thành phần hạn chế, ghi biên bản riêng. "
-		if len(item.Sittings)+len(item.Votes()) == 0 {
+		if len(item.Sittings)+len(item.Votes()) == 0 && item.Conclusion.Approved == "" {
 			text = "Thành phần hạn chế. "
 		}
 		text = strings.TrimSpace(text + outcomeText(record.Item{Outcome: item.Outcome})) // without the reason
@@ -40,6 +41,9 @@ func (s MeetingData) itemPart(item record.Item) decree30.Part {
 		conclusion = []decree30.Block{decree30.Text{Runs: []decree30.Run{{Text: "Kết luận của chủ tọa:", Bold: true}}}, decree30.BlankLines(2)}
 	}
 	out.Blocks = append(out.Blocks, decree30.Part{ID: "concluded", Blocks: conclusion})
+	if last := lastChange(item); last > 0 && len(s.Meeting.Sittings) > 1 && item.Entries[last].Sitting != item.Entries[last-1].Sitting {
+		out.Blocks = append(out.Blocks, decree30.Part{ID: "outcome sitting", Blocks: []decree30.Block{sittingLine(item.Entries[last].Sitting)}})
+	}
 	if text := outcomeText(item); text != "" {
 		out.Blocks = append(out.Blocks, paragraphPart("outcome", text))
 	}
@@ -106,9 +110,10 @@ func (s MeetingData) entryBlocks(entries []record.Entry) (out []decree30.Block) 
 		out = append(out, decree30.Part{ID: id, Blocks: blocks})
 	}
 	for _, e := range entries {
-		if e.Sitting != sitting && e.Sitting > 0 && len(s.Meeting.Sittings) > 1 {
+		isLateNote := e.Sitting == 0 && e.Speech != nil // written up after the sitting that it is about
+		if e.Sitting != sitting && !isLateNote && len(s.Meeting.Sittings) > 1 {
 			sitting = e.Sitting
-			add(fmt.Sprint("sitting ", sitting), decree30.Text{Runs: []decree30.Run{{Text: fmt.Sprintf("Tại buổi %d:", sitting), Italic: true}}})
+			add(fmt.Sprint("sitting ", sitting), sittingLine(sitting))
 		}
 		switch at := e.At.UTC().Format(time.RFC3339Nano); {
 		case e.Speech != nil:
@@ -122,6 +127,15 @@ func (s MeetingData) entryBlocks(entries []record.Entry) (out []decree30.Block) 
 		}
 	}
 	return out
+}
+
+// sittingLine introduces what happened in a sitting, or outside the sittings if number is 0.
+func sittingLine(number int) decree30.Block {
+	text := fmt.Sprintf("Tại buổi %d:", number)
+	if number == 0 {
+		text = "Ngoài các buổi họp:"
+	}
+	return decree30.Text{Runs: []decree30.Run{{Text: text, Italic: true}}}
 }
 
 func (s MeetingData) speechBlocks(speech record.Speech) []decree30.Block {
@@ -155,6 +169,9 @@ func punctuate(text string) string {
 
 func (s MeetingData) questionText(q record.Question) string {
 	text := fmt.Sprintf("- %s chất vấn %s: “%s”.", s.listed(q.Asker), s.addressed(q.Addressee), q.Text)
+	if q.AskedEarlier {
+		text = fmt.Sprintf("- Chất vấn đã nêu trước buổi này của %s đối với %s: “%s”.", s.addressed(q.Asker), s.addressed(q.Addressee), q.Text)
+	}
 	if q.Answered {
 		return text + " Câu hỏi được trả lời tại buổi họp."
 	}
@@ -231,16 +248,26 @@ func (s MeetingData) voteBlocks(v record.Vote) []decree30.Block {
 func (s MeetingData) voteCounts(v record.Vote) []string {
 	w, r := s.wording(v), v.Result
 	counts := []string{"tổng số thành viên " + formatCount(r.Members)}
+	present := "có mặt khi biểu quyết"
+	if item, _ := s.Meeting.Item(s.Item); item.Restricted { // the figure includes members outside the audience
+		present = "có mặt tại phiên họp khi biểu quyết"
+	}
 	switch {
 	case v.Plan.InAdvance:
 		counts = append(counts, "số phiếu gửi đi "+formatCount(r.Voters), "số phiếu nhận về "+formatCount(r.Cast))
 	case v.CountsStandIns:
-		counts = append(counts, "có mặt khi biểu quyết, kể cả người dự thay "+formatCount(r.Present))
+		counts = append(counts, present+", kể cả người dự thay "+formatCount(r.Present))
 	default:
-		counts = append(counts, "có mặt khi biểu quyết "+formatCount(r.Present))
+		counts = append(counts, present+" "+formatCount(r.Present))
 	}
 	if r.Voters != r.Members && !v.Plan.InAdvance {
 		counts = append(counts, "số người được biểu quyết "+formatCount(r.Voters))
+	}
+	if v.Plan.Poll.Mode == poll.Secret && !v.Plan.InAdvance { // blank ballots are in no other figure
+		counts = append(counts, "số phiếu thu được "+formatCount(r.Cast))
+	}
+	if r.InvalidBallots > 0 {
+		counts = append(counts, "số phiếu không hợp lệ "+formatCount(r.InvalidBallots))
 	}
 	if len(v.Plan.Poll.Grades) == 0 {
 		for i, row := range w.resultRows() {
@@ -263,6 +290,9 @@ func gradesTable(v Vote) decree30.Table {
 		out.Columns = append(out.Columns, decree30.Column{Title: v.translatePhrase(g.Phrase()), Width: 28, Center: true})
 	}
 	for i, l := range v.resultRows() {
+		if l.note != "" {
+			l.label += " (" + l.note + ")"
+		}
 		cells := []string{fmt.Sprint(i + 1), l.label}
 		for g := range v.Voting.Plan.Poll.Grades {
 			n := 0
