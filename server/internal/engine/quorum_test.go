@@ -21,8 +21,8 @@ func TestClientQuorumRuleIsIgnored(t *testing.T) {
 			t.Fatal(err)
 		}
 		got := s.Sittings[0]
-		if got.Quorum != (attendance.Quorum{Members: 3, Present: 1, Needed: 2}) || got.Rule.Set != poll.SetCommittee {
-			t.Errorf("%+v by %+v", got.Quorum, got.Rule)
+		if got.Quorum != (attendance.Quorum{Members: 3, Present: 2, Needed: 2}) || got.Rule.Set != poll.SetCommittee {
+			t.Errorf("quorum = %+v by rule %+v, want the member and the chair by the committee's rule", got.Quorum, got.Rule)
 		}
 	})
 }

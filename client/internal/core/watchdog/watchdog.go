@@ -84,7 +84,7 @@ func NewReporter(dir string, now func() time.Time, log io.Writer) func(component
 			_, _ = fmt.Fprintf(log, "phonghop: %s: %s answers again\n", at, part)
 			return
 		}
-		text := append(fmt.Appendf(nil, "%s: %s does not answer. What the program waits for:\n\n", at, part), goroutineDump()...)
+		text := append(fmt.Appendf(nil, "%s: %s does not answer. Goroutine dump:\n\n", at, part), goroutineDump()...)
 		if dir != "" {
 			name := filepath.Join(dir, "stuck-"+at+".txt")
 			if err := os.WriteFile(name, text, 0o600); err == nil {

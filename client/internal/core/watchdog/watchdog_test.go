@@ -80,15 +80,15 @@ func TestReportContainsBlockedGoroutine(t *testing.T) {
 		t.Fatalf("kept: %q", names)
 	}
 	text, err := os.ReadFile(names[0])
-	if err != nil || !bytes.Contains(text, []byte("screen does not answer")) || !bytes.Contains(text, []byte("waitsForNothing")) {
+	if err != nil || !bytes.Contains(text, []byte("screen does not answer")) || !bytes.Contains(text, []byte("blockUntilStopped")) {
 		t.Errorf("the report is %v\n%.300s", err, text)
 	}
 	if !strings.Contains(log.String(), names[0]) {
-		t.Errorf("replaying the log gives another state: %s", log.String())
+		t.Errorf("log = %q, want the name of the dump", log.String())
 	}
 	log.Reset()
 	NewReporter("", time.Now, &log)("room", true)
-	if !strings.Contains(log.String(), "waitsForNothing") {
-		t.Error("a store without a directory lost the data")
+	if !strings.Contains(log.String(), "blockUntilStopped") {
+		t.Error("without a directory, the log lacks the dump")
 	}
 }

@@ -23,7 +23,7 @@ type PlannedItem struct {
 // Planned returns a record with only the description, the people and the invitation, for which the current state is
 // enough. It uses only what all participants may see.
 func Planned(s meeting.State) Meeting {
-	return Meeting{Description: s.Description, People: byPrecedence(s.People), Invitation: invitationOf(s, s)}
+	return Meeting{Description: s.Description, IsClosed: s.Phase == meeting.Closed, People: byPrecedence(s.People), Invitation: invitationOf(s, s)}
 }
 
 // invitationOf returns the plan in s. An item that is restricted in either state has no title.

@@ -20,6 +20,8 @@ type Person = meeting.Participant
 // Meeting is the record of one meeting. All times are UTC.
 type Meeting struct {
 	meeting.Description
+	// IsClosed is true once the meeting is closed, so that no further sitting can follow.
+	IsClosed bool
 	// People are the current participants in order of precedence, without projectors.
 	People     []Person
 	Invitation Invitation

@@ -304,3 +304,11 @@ func TestDocumentsKeepTheFactsOfASitting(t *testing.T) {
 		}, []string{"minutes: Buổi 1: Phòng họp số 1. Buổi 2: Hội trường."}},
 	})
 }
+
+func TestMinutesOfAdjournedMeetingEndWithTheSitting(t *testing.T) {
+	s := newCommune(t).open(sevenMembers...)
+	s.must(chairman, meeting.EndSitting{})
+	if minutes := s.documents()["minutes"]; !strings.Contains(minutes, "Buổi 1 kết thúc lúc 08 giờ 00") {
+		t.Errorf("the minutes do not say that only the sitting has ended:\n%s", minutes)
+	}
+}

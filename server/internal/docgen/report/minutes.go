@@ -42,7 +42,7 @@ func (s MeetingData) Minutes() (decree30.Document, error) {
 		end = s.formatDateTime(last.Ended)
 	}
 	what := "Phiên họp"
-	if last.Number < len(m.Sittings) {
+	if last.Number < len(m.Sittings) || !m.IsClosed && !last.Ended.IsZero() {
 		what = fmt.Sprint("Buổi ", last.Number)
 	}
 	out.Body = append(out.Body, decree30.Paragraph(what+" kết thúc lúc "+end+"./."))
