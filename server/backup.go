@@ -17,7 +17,7 @@ import (
 	"phonghop/shared/domain/workday"
 )
 
-// schedulerStopTimeout bounds how long shutdown waits for a hung disk or share.
+// schedulerStopTimeout limits how long shutdown waits for a backup that is blocked on a disk or network share.
 const schedulerStopTimeout = 5 * time.Second
 
 // runScheduler runs the backup schedule until the returned function is called.
@@ -42,7 +42,7 @@ type backupCommand struct {
 var errPostgresBackup = errors.New("this room's database is PostgreSQL: back that up with pg_dump, and then copy the data folder. " +
 	"How: docs/admin/postgresql.md")
 
-// Run implements the command.
+// Run writes a backup of the room.
 func (c backupCommand) Run(ctx context.Context, out io.Writer) error {
 	if id, err := postgres.ReadMarker(c.DataDir); err != nil || id != "" {
 		return errors.Join(err, errPostgresBackup)
@@ -66,7 +66,7 @@ func (c backupCommand) Run(ctx context.Context, out io.Writer) error {
 	}
 	fmt.Fprintf(&b, "%s: %d documents, %d MB, encrypted and verified\n", c.OutputFile, r.DocumentCount, r.WrittenBytes>>20)
 	if backup.IsKeyUnconfirmed(c.DataDir) {
-		b.WriteString(sheetReminder)
+		b.WriteString(recoverySheetReminder)
 	}
 	_, err = io.WriteString(out, b.String())
 	return err
@@ -92,9 +92,9 @@ func (f recoveryKeyFlag) readKey() (*backup.RecoveryKey, error) {
 	return key, nil
 }
 
-// openBackup opens a backup, asking for the key in a terminal. If there is still no key, it returns the backup without
-// one, and hasKey is false.
-func (f recoveryKeyFlag) openBackup(path string, out io.Writer) (b *backup.Backup, hasKey bool, err error) {
+// openBackupWithKey opens a backup. If the recovery key is needed, it asks for the key in the terminal. If it gets no
+// key, it still returns the backup, and hasKey is false.
+func (f recoveryKeyFlag) openBackupWithKey(path string, out io.Writer) (b *backup.Backup, hasKey bool, err error) {
 	key, err := f.readKey()
 	if err != nil {
 		return nil, false, err
@@ -122,7 +122,7 @@ func (f recoveryKeyFlag) openBackup(path string, out io.Writer) (b *backup.Backu
 
 // withExtractedBackup calls use with a temporary data folder that holds a backup's content.
 func (f recoveryKeyFlag) withExtractedBackup(ctx context.Context, path string, out io.Writer, use func(dir string) error) error {
-	b, _, err := f.openBackup(path, out)
+	b, _, err := f.openBackupWithKey(path, out)
 	if err != nil {
 		return err
 	}
@@ -163,7 +163,7 @@ All sign-ins and calendar-feed addresses end. Devices keep their private notes a
 unsent work, and send them after signing in again.
 `
 
-// Run implements the command.
+// Run restores a room from a backup, or only verifies the backup.
 func (c restoreCommand) Run(ctx context.Context, out io.Writer) (err error) {
 	if !c.CheckOnly {
 		if c.DataDir == "" {
@@ -173,7 +173,7 @@ func (c restoreCommand) Run(ctx context.Context, out io.Writer) (err error) {
 			return err
 		}
 	}
-	b, hasKey, err := c.openBackup(c.BackupPath, out)
+	b, hasKey, err := c.openBackupWithKey(c.BackupPath, out)
 	if err != nil {
 		return err
 	}
@@ -189,7 +189,7 @@ func (c restoreCommand) Run(ctx context.Context, out io.Writer) (err error) {
 	if _, err := io.WriteString(out, describeBackup(b, locked, time.Now())); err != nil || c.CheckOnly {
 		return err
 	}
-	if err := c.confirm(out); err != nil {
+	if err := c.askForConfirmation(out); err != nil {
 		return err
 	}
 	if err := b.Restore(ctx, c.DataDir); err != nil {
@@ -199,7 +199,7 @@ func (c restoreCommand) Run(ctx context.Context, out io.Writer) (err error) {
 	return err
 }
 
-func (c restoreCommand) confirm(out io.Writer) error {
+func (c restoreCommand) askForConfirmation(out io.Writer) error {
 	if _, err := io.WriteString(out, restoreWarning); err != nil || c.AssumeYes || !isInteractive(out) {
 		return err
 	}

@@ -24,7 +24,7 @@ import (
 
 var recoveryKeyPattern = regexp.MustCompile(`AGE-SECRET-KEY-1[0-9A-Z]{58}`)
 
-func awaitTrue(t *testing.T, description string, done func() bool) {
+func waitForCondition(t *testing.T, description string, done func() bool) {
 	t.Helper()
 	for end := time.Now().Add(time.Minute); !done(); time.Sleep(50 * time.Millisecond) {
 		if time.Now().After(end) {
@@ -43,7 +43,7 @@ func runCLI(t *testing.T, wantCode int, args ...string) string {
 	return out.String()
 }
 
-func wantText(t *testing.T, text string, parts ...string) {
+func checkTextContains(t *testing.T, text string, parts ...string) {
 	t.Helper()
 	for _, part := range parts {
 		if !strings.Contains(text, part) {
@@ -76,7 +76,7 @@ func TestRecoverySheetIsForSecretariesUntilConfirmed(t *testing.T) {
 	dir, p := newRoom(t)
 	secretary := p.signIn(firstSecretaryID, firstPIN)
 	sheet := runCLI(t, 0, "backup-key", "show", "--data", dir)
-	wantText(t, sheet, "Phòng họp số 2", "Phiếu khôi phục", "Recovery sheet", "phonghop-server restore", "█")
+	checkTextContains(t, sheet, "Phòng họp số 2", "Phiếu khôi phục", "Recovery sheet", "phonghop-server restore", "█")
 	key := recoveryKeyPattern.FindString(sheet)
 	code := key[len(key)-6:]
 	warned := func() (bool, bool) {
@@ -98,13 +98,13 @@ func TestRecoverySheetIsForSecretariesUntilConfirmed(t *testing.T) {
 		}
 	}
 	status, page := secretary.requestPage(t, "POST", "/recovery", "code=BBBBBB")
-	if wantText(t, page, "Phòng họp số 2", code, "<svg"); status != http.StatusUnprocessableEntity {
+	if checkTextContains(t, page, "Phòng họp số 2", code, "<svg"); status != http.StatusUnprocessableEntity {
 		t.Errorf("a wrong code: %d", status)
 	}
 	if _, page = secretary.requestPage(t, "POST", "/recovery", "code="+code); strings.Contains(page, "AGE-SECRET") || secretary.maintenanceAlerts(t).RecoverySheet {
 		t.Errorf("after the confirmation: %s", page)
 	}
-	wantText(t, runCLI(t, 1, "backup-key", "show", "--data", dir), "backup-key replace")
+	checkTextContains(t, runCLI(t, 1, "backup-key", "show", "--data", dir), "backup-key replace")
 
 	next := recoveryKeyPattern.FindString(runCLI(t, 0, "backup-key", "replace", "--data", dir))
 	runCLI(t, 1, "backup-key", "confirm", "--data", dir, code)
@@ -139,7 +139,7 @@ func TestSetupPageShowsTheRecoverySheet(t *testing.T) {
 	}
 	form := url.Values{"room": {"R"}, "secretary": {firstSecretary}, "pin": {firstPIN}, "again": {firstPIN}}
 	_, page := postSetupForm(t, regexp.MustCompile(`http://\S+`).FindString(line), "", form)
-	wantText(t, page, "AGE-SECRET-KEY-1", "<svg", "/recovery")
+	checkTextContains(t, page, "AGE-SECRET-KEY-1", "<svg", "/recovery")
 }
 
 func TestBackupRunsAtMeetingBreakAndClose(t *testing.T) {
@@ -149,7 +149,7 @@ func TestBackupRunsAtMeetingBreakAndClose(t *testing.T) {
 	send := func(commands ...meeting.Command) {
 		for _, c := range commands {
 			sent++
-			if answer, status, err := secretary.command(fmt.Sprint("c", sent), c); status != http.StatusOK {
+			if answer, status, err := secretary.runCommand(fmt.Sprint("c", sent), c); status != http.StatusOK {
 				t.Fatalf("%T: %d %+v %v", c, status, answer, err)
 			}
 		}
@@ -166,7 +166,7 @@ func TestBackupRunsAtMeetingBreakAndClose(t *testing.T) {
 	} {
 		before := count()
 		send(commands...)
-		awaitTrue(t, fmt.Sprintf("a backup after %T", commands[0]), func() bool { return count() > before })
+		waitForCondition(t, fmt.Sprintf("a backup after %T", commands[0]), func() bool { return count() > before })
 	}
 }
 
@@ -203,9 +203,9 @@ func TestRestorePrintsBackupAgeAndRevokesSessions(t *testing.T) {
 	encrypted, old := filepath.Join(t.TempDir(), "new.backup"), filepath.Join(t.TempDir(), "old.backup")
 	runCLI(t, 0, "backup", "--data", dir, encrypted)
 	writeOldFormat(t, dir, old)
-	wantText(t, runCLI(t, 0, "restore", "--check", encrypted), "origin is not checked")
-	wantText(t, runCLI(t, 0, "restore", "--check", "--recovery-key", key, encrypted), "is intact")
-	wantText(t, runCLI(t, 1, "restore", "--data", t.TempDir(), encrypted), "--recovery-key")
+	checkTextContains(t, runCLI(t, 0, "restore", "--check", encrypted), "origin is not checked")
+	checkTextContains(t, runCLI(t, 0, "restore", "--check", "--recovery-key", key, encrypted), "is intact")
+	checkTextContains(t, runCLI(t, 1, "restore", "--data", t.TempDir(), encrypted), "--recovery-key")
 	if output := runCLI(t, 1, "restore", "--check", "--recovery-key", key[:len(key)-1], encrypted); strings.Contains(output, key[16:40]) {
 		t.Errorf("a mistyped key is echoed: %s", output)
 	}

@@ -14,27 +14,27 @@ import (
 	"phonghop/shared/discovery"
 )
 
-const sheetReminder = `
+const recoverySheetReminder = `
 Chưa xác nhận đã cất phiếu khôi phục (the recovery sheet is not confirmed as stored).
   In phiếu (print it):     phonghop-server backup-key show
   Xác nhận (then confirm): phonghop-server backup-key confirm
 `
 
-// offerRecoverySheet prints the sheet of a new key if a person is at the terminal,
-// and otherwise only a reminder: the output of a service ends up in its log. That
-// includes the terminal of a container, whose main process has the ID 1.
-func offerRecoverySheet(out io.Writer, dataDir, roomName string, isNewKey bool) {
+// printRecoverySheetOrReminder prints the recovery sheet (the backup key on a page to print) for a new key if a person
+// is at the terminal. Otherwise it prints only a reminder, because the output of a service is logged. A container's
+// terminal is logged too; process ID 1 identifies a container.
+func printRecoverySheetOrReminder(out io.Writer, dataDir, roomName string, isNewKey bool) {
 	key, err := backup.PendingKey(dataDir)
 	if err != nil {
 		return
 	}
 	if isNewKey && isInteractive(out) && os.Getpid() != 1 && os.Getppid() != 1 {
-		_ = printSheet(out, key, roomName) // on failure, the reminder explains how to print it
+		_ = printRecoverySheet(out, key, roomName) // on failure, the reminder explains how to print it
 	}
-	_, _ = io.WriteString(out, sheetReminder)
+	_, _ = io.WriteString(out, recoverySheetReminder)
 }
 
-func printSheet(out io.Writer, key *backup.RecoveryKey, room string) error {
+func printRecoverySheet(out io.Writer, key *backup.RecoveryKey, room string) error {
 	style := discovery.OnLight // for a file or a printer
 	if isInteractive(out) {
 		style = discovery.Colored
@@ -52,12 +52,12 @@ type backupKeyCommand struct {
 	Replace replaceKeyCommand `cmd:"" help:"Create a new key after the sheet was lost or disclosed. Existing backups still need the old key."`
 }
 
-type dataFlag struct {
+type dataDirFlag struct {
 	DataDir string `name:"data" help:"The data folder. The default is that of the installed service." type:"path" placeholder:"DIR" env:"PHONGHOP_DATA"`
 }
 
-// resolveRoom returns the data folder and the name of its room.
-func (f dataFlag) resolveRoom(ctx context.Context) (dataDir, name string, err error) {
+// findDataDirAndRoomName returns the data folder and the name of its room.
+func (f dataDirFlag) findDataDirAndRoomName(ctx context.Context) (dataDir, name string, err error) {
 	dataDir = cmp.Or(f.DataDir, service.DefaultDataDir())
 	if dataDir == "" {
 		return "", "", errors.New("name the data folder: --data DIR")
@@ -67,12 +67,12 @@ func (f dataFlag) resolveRoom(ctx context.Context) (dataDir, name string, err er
 }
 
 type showKeyCommand struct {
-	dataFlag `embed:""`
+	dataDirFlag `embed:""`
 }
 
-// Run implements the command.
+// Run prints the recovery sheet with the backup key.
 func (c showKeyCommand) Run(ctx context.Context, out io.Writer) error {
-	data, name, err := c.resolveRoom(ctx)
+	data, name, err := c.findDataDirAndRoomName(ctx)
 	if err != nil {
 		return err
 	}
@@ -85,18 +85,18 @@ func (c showKeyCommand) Run(ctx context.Context, out io.Writer) error {
 	} else if err != nil {
 		return err
 	}
-	return printSheet(out, key, name)
+	return printRecoverySheet(out, key, name)
 }
 
 type confirmKeyCommand struct {
 	Code string `arg:"" optional:"" help:"The last 6 characters of the key, read from the stored sheet. In a terminal they are asked for."`
 
-	dataFlag `embed:""`
+	dataDirFlag `embed:""`
 }
 
 // Run implements the command.
 func (c confirmKeyCommand) Run(ctx context.Context, out io.Writer) error {
-	data, _, err := c.resolveRoom(ctx)
+	data, _, err := c.findDataDirAndRoomName(ctx)
 	if err == nil && c.Code == "" && isInteractive(out) {
 		c.Code, err = prompt(out, "6 ký tự cuối của khóa (the last 6 characters of the key): ")
 	}
@@ -111,12 +111,12 @@ func (c confirmKeyCommand) Run(ctx context.Context, out io.Writer) error {
 }
 
 type replaceKeyCommand struct {
-	dataFlag `embed:""`
+	dataDirFlag `embed:""`
 }
 
-// Run implements the command.
+// Run replaces the key that encrypts the backups.
 func (c replaceKeyCommand) Run(ctx context.Context, out io.Writer) error {
-	data, name, err := c.resolveRoom(ctx)
+	data, name, err := c.findDataDirAndRoomName(ctx)
 	if err != nil {
 		return err
 	}
@@ -124,10 +124,10 @@ func (c replaceKeyCommand) Run(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	if err := printSheet(out, key, name); err != nil {
+	if err := printRecoverySheet(out, key, name); err != nil {
 		return err
 	}
 	_, err = io.WriteString(out, "\nA running server now writes a complete backup with the new key, into a new directory.\n"+
-		"Existing backups need the old key. If that is lost or disclosed, delete them once the new backup exists.\n"+sheetReminder)
+		"Existing backups need the old key. If that is lost or disclosed, delete them once the new backup exists.\n"+recoverySheetReminder)
 	return err
 }

@@ -36,8 +36,8 @@ type clusterTimeouts struct {
 	Lease     time.Duration `name:"cluster-lease" help:"How long a node keeps its rooms after its last successful heartbeat; at least the interval plus the timeout, at most 5m. Longer tolerates a slower database, but delays the takeover of a failed node." default:"2s" env:"PHONGHOP_CLUSTER_LEASE" group:"cluster"`
 }
 
-// splitListen parses the value of --listen.
-func splitListen(listen string) (host string, port uint16, err error) {
+// parseListenAddress parses the value of --listen.
+func parseListenAddress(listen string) (host string, port uint16, err error) {
 	host, service, err := net.SplitHostPort(listen)
 	if err != nil {
 		return "", 0, fmt.Errorf("listen on %s: %w", listen, err)
@@ -64,7 +64,7 @@ func (c serveCommand) clusterConfig(options app.Options) (config cluster.Config,
 	if err := timeouts.Validate(); err != nil {
 		return config, fmt.Errorf("check --cluster-heartbeat, --cluster-timeout and --cluster-lease: %w", err)
 	}
-	host, sharedPort, err := splitListen(c.ListenAddr)
+	host, sharedPort, err := parseListenAddress(c.ListenAddr)
 	return cluster.Config{
 		Timeouts: timeouts, Address: c.ClusterAddr, SharedPort: int(sharedPort), Log: options.Log,
 		Listen: func(ctx context.Context, port int) (net.Listener, error) {
@@ -84,12 +84,12 @@ func (c serveCommand) serveCluster(ctx context.Context, options app.Options, out
 		return err
 	}
 	defer func() { err = errors.Join(err, release()) }()
-	registry, err := awaitRegistry(ctx, c.DatabaseURL, options.Log)
+	registry, err := openRegistryWithRetry(ctx, c.DatabaseURL, options.Log)
 	if err != nil {
 		return err
 	}
 	defer registry.Close()
-	tools, err := app.OpenTools(c.DataDir, options.Log)
+	tools, err := app.OpenDocumentTools(c.DataDir, options.Log)
 	if err != nil {
 		return err
 	}
@@ -99,19 +99,19 @@ func (c serveCommand) serveCluster(ctx context.Context, options app.Options, out
 		return err
 	}
 	defer runInBackground(ctx, keys.Run)()
-	if config.ServeUnknownHost, err = app.UnknownHost(c.DataDir, options); err != nil {
+	if config.ServeUnknownHost, err = app.NewUnknownHostHandler(c.DataDir, options); err != nil {
 		return err
 	}
 	if config.PeerListener, err = new(net.ListenConfig).Listen(ctx, "tcp", c.ClusterAddr); err != nil {
 		return fmt.Errorf("listen on %s: %w", c.ClusterAddr, err)
 	}
 	config.Registry = registry
-	node := newNode(config, app.Location{Dir: c.DataDir, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL, VoteKeys: keys, Tools: tools, Registry: registry}, options)
+	node := newNode(config, app.Location{Dir: c.DataDir, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL, VoteKeys: keys, DocumentTools: tools, Registry: registry}, options)
 	_, err = fmt.Fprintf(out, "Cluster node started; the other nodes reach it at %s\n", c.ClusterAddr)
 	return errors.Join(err, node.Run(ctx))
 }
 
-// newNode returns a node that derives each room's location from the node's own.
+// newNode returns a cluster node. The node derives the storage location of each room from at.
 func newNode(config cluster.Config, at app.Location, options app.Options) (node *cluster.Node) {
 	config.OpenTenant = func(ctx context.Context, r cluster.Room, l net.Listener, lease *cluster.Lease) (cluster.Tenant, error) {
 		location, err := at.ForRoom(r.Name, &r)
@@ -141,9 +141,9 @@ func runInBackground(ctx context.Context, f func(context.Context)) (stop func())
 	return func() { cancel(); <-ended }
 }
 
-// awaitRegistry opens the registry with up to 60 attempts, because after a power cut the nodes may start before the
-// database.
-func awaitRegistry(ctx context.Context, url string, log *slog.Logger) (*postgres.Registry, error) {
+// openRegistryWithRetry opens the cluster's list of rooms. It tries up to 60 times, because after a power cut the
+// nodes may start before the database.
+func openRegistryWithRetry(ctx context.Context, url string, log *slog.Logger) (*postgres.Registry, error) {
 	for tries := 1; ; tries++ {
 		r, err := postgres.OpenRegistry(ctx, url)
 		if !errors.Is(err, postgres.ErrUnavailable) || tries == 60 {
@@ -175,9 +175,9 @@ type addRoomCommand struct {
 	PIN           string `name:"pin" help:"The secretary's PIN. Prefer the environment variable." placeholder:"PIN" env:"PHONGHOP_PIN"`
 }
 
-// Run implements the command. It can be repeated after an interruption.
+// Run adds a room to the cluster. It can be repeated after an interruption.
 func (c addRoomCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) (err error) {
-	host, port, err := c.address()
+	host, port, err := c.joinLinkHostAndPort()
 	if err != nil {
 		return err
 	}
@@ -204,7 +204,7 @@ func (c addRoomCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger
 			return err
 		}
 	}
-	made, err := c.initialize(ctx, at, log)
+	made, err := c.createSecretaryAndKeys(ctx, at, log)
 	if err != nil {
 		return err
 	}
@@ -216,8 +216,8 @@ func (c addRoomCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger
 	return err
 }
 
-// initialize creates the room's first secretary and keys, and returns its id and fingerprint.
-func (c addRoomCommand) initialize(ctx context.Context, location app.Location, log *slog.Logger) (address discovery.Address, err error) {
+// createSecretaryAndKeys creates the room's first secretary and keys, and returns its id and fingerprint.
+func (c addRoomCommand) createSecretaryAndKeys(ctx context.Context, location app.Location, log *slog.Logger) (address discovery.Address, err error) {
 	f, err := app.Open(ctx, location, log)
 	if err != nil {
 		return address, err
@@ -236,11 +236,11 @@ func (c addRoomCommand) initialize(ctx context.Context, location app.Location, l
 	return discovery.Address{Fingerprint: key, Room: f.RoomID}, err
 }
 
-// address returns the host and port for the new room's join link.
-func (c addRoomCommand) address() (host string, port uint16, err error) {
+// joinLinkHostAndPort returns the host and port for the new room's join link.
+func (c addRoomCommand) joinLinkHostAndPort() (host string, port uint16, err error) {
 	switch {
 	case c.Host != "":
-		if _, port, err = splitListen(c.ListenAddr); err == nil && port == 0 {
+		if _, port, err = parseListenAddress(c.ListenAddr); err == nil && port == 0 {
 			err = errors.New("--host needs a port in --listen (PHONGHOP_LISTEN), here and on every node, such as :8443")
 		}
 		return normalizeHost(c.Host), port, err
@@ -260,7 +260,7 @@ type setHostCommand struct {
 	DatabaseURL   string `name:"database" help:"The PostgreSQL database of the rooms." required:"" placeholder:"URL" env:"PHONGHOP_DATABASE"`
 }
 
-// Run implements the command.
+// Run sets the host name of a room in the cluster.
 func (c setHostCommand) Run(ctx context.Context, out io.Writer) error {
 	registry, err := postgres.OpenRegistry(ctx, c.DatabaseURL)
 	if err != nil {

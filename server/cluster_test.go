@@ -17,17 +17,17 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// lastPort is the port that freePortOnBothIPs tried last. It stays below the ephemeral range, so that no other test's
-// listener or connection takes a port before the server has bound it.
-var lastPort = 20_000 + os.Getpid()%100*100
+// lastTriedPort is the port that freePortOnBothIPs tried last. It stays below the ephemeral range, so that no other
+// test's listener or connection takes a port before the server has bound it.
+var lastTriedPort = 20_000 + os.Getpid()%100*100
 
 // freePortOnBothIPs returns a new port that is free on both 127.0.0.1 and 127.0.0.2.
 func freePortOnBothIPs(t *testing.T) string {
 	t.Helper()
 	var lc net.ListenConfig
 	for range 100 {
-		lastPort++
-		port := strconv.Itoa(lastPort)
+		lastTriedPort++
+		port := strconv.Itoa(lastTriedPort)
 		a, err := lc.Listen(t.Context(), "tcp", "127.0.0.1:"+port)
 		if err != nil {
 			continue
@@ -55,7 +55,7 @@ func TestClusterFailoverMidCommand(t *testing.T) {
 	if err != nil {
 		t.Fatalf("add-room: %v\n%s", err, made)
 	}
-	// Both nodes present the same key, which the client pins on first use.
+	// Both nodes present the same TLS key. The client pins that key on its first connection.
 	device := &http.Client{Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(keypin.New(keypin.Fingerprint{})), DisableKeepAlives: true}, Timeout: 30 * time.Second}
 	serve := func(host string) (*process, *apiClient) {
 		p := launchServer(t, t.TempDir(), "--cluster", net.JoinHostPort(host, inner), "--listen", host+":0")
@@ -79,7 +79,7 @@ func TestClusterFailoverMidCommand(t *testing.T) {
 		t.Fatal(status, err)
 	}
 	a.token, b.token = s.Token, s.Token
-	if _, status, err := b.command("create", meeting.Create{Description: meeting.Description{Title: "Họp"}}); status != http.StatusOK {
+	if _, status, err := b.runCommand("create", meeting.Create{Description: meeting.Description{Title: "Họp"}}); status != http.StatusOK {
 		t.Fatal(status, err)
 	}
 	const before, all = 20, 60
@@ -94,8 +94,8 @@ func TestClusterFailoverMidCommand(t *testing.T) {
 		if moved {
 			at = b
 		}
-		answer, status, err := at.command(id, c)
-		for ; status != http.StatusOK; answer, status, err = b.command(id, c) {
+		answer, status, err := at.runCommand(id, c)
+		for ; status != http.StatusOK; answer, status, err = b.runCommand(id, c) {
 			if status != 0 && status != http.StatusServiceUnavailable {
 				t.Fatalf("%s: %d, %v", id, status, err)
 			}

@@ -23,7 +23,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// testCluster is a database whose nodes run at 127.0.0.1 and 127.0.0.2.
+// testCluster is a PostgreSQL database and the cluster nodes that use it. The nodes listen on 127.0.0.1 and 127.0.0.2.
 type testCluster struct {
 	t                    *testing.T
 	db                   *pgtest.Server
@@ -42,7 +42,7 @@ func newTestCluster(t *testing.T) *testCluster {
 	return c
 }
 
-func (c *testCluster) run(args ...string) string {
+func (c *testCluster) runCommand(args ...string) string {
 	c.t.Helper()
 	out, err := serverCommand(c.t, args...).CombinedOutput()
 	if err != nil {
@@ -52,15 +52,15 @@ func (c *testCluster) run(args ...string) string {
 }
 
 func (c *testCluster) addRoom(name, secretary string, flags ...string) string {
-	return c.run(append([]string{"add-room", name, "--room", name, "--secretary", secretary, "--pin", firstPIN}, flags...)...)
+	return c.runCommand(append([]string{"add-room", name, "--room", name, "--secretary", secretary, "--pin", firstPIN}, flags...)...)
 }
 
 func (c *testCluster) startNode(ip string) {
 	go launchServer(c.t, c.t.TempDir(), "--cluster", ip+":"+c.peerPort, "--listen", ip+":"+c.sharedPort, "--name", "all.test").wait()
 }
 
-// clientVia returns a client for which every host name resolves to ip.
-func clientVia(ip, url string, config *tls.Config) *apiClient {
+// newClientDialingIP returns a client for which every host name resolves to ip.
+func newClientDialingIP(ip, url string, config *tls.Config) *apiClient {
 	dial := func(ctx context.Context, network, address string) (net.Conn, error) {
 		_, port, _ := net.SplitHostPort(address)
 		return new(net.Dialer).DialContext(ctx, network, net.JoinHostPort(ip, port))
@@ -68,7 +68,9 @@ func clientVia(ip, url string, config *tls.Config) *apiClient {
 	return &apiClient{url: url, http: &http.Client{Timeout: time.Minute, Transport: &http.Transport{DialContext: dial, TLSClientConfig: config, DisableKeepAlives: true}}}
 }
 
-func nativeTLS() *tls.Config { return keypin.ClientConfig(keypin.New(keypin.Fingerprint{})) }
+func nativeClientTLSConfig() *tls.Config {
+	return keypin.ClientConfig(keypin.New(keypin.Fingerprint{}))
+}
 
 func waitUntil(t *testing.T, description string, done func() bool) {
 	t.Helper()
@@ -79,7 +81,7 @@ func waitUntil(t *testing.T, description string, done func() bool) {
 	}
 }
 
-// fetch sends a GET request. The status is 0 and the body is the error if that fails.
+// fetch sends a GET request. If the request fails, fetch returns status 0 and the error text as the body.
 func (a *apiClient) fetch(t *testing.T, path string, edits ...func(*http.Request)) (status int, body string) {
 	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, a.url+path, nil)
 	if err != nil {
@@ -142,9 +144,9 @@ func (a *apiClient) attachDocument(t *testing.T, padding int) string {
 	if status, err := a.send("POST", "/v1/documents?name=a.pdf", "application/pdf", &file, &up); status != http.StatusCreated {
 		t.Fatal("upload:", status, err)
 	}
-	mustDo(t, a, "a", meeting.Create{Description: meeting.Description{Title: "Họp"}})
-	mustDo(t, a, "b", meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
-	mustDo(t, a, "c", meeting.AttachDocument{Item: "i", Document: "d", Title: "T", Hash: up.Hash, Name: up.Name})
+	mustSubmitCommand(t, a, "a", meeting.Create{Description: meeting.Description{Title: "Họp"}})
+	mustSubmitCommand(t, a, "b", meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
+	mustSubmitCommand(t, a, "c", meeting.AttachDocument{Item: "i", Document: "d", Title: "T", Hash: up.Hash, Name: up.Name})
 	return "/v1/meetings/m/items/i/documents/" + up.Hash
 }
 
@@ -152,7 +154,7 @@ func TestExpiredLeaseServesOnlyDocuments(t *testing.T) {
 	c := newTestCluster(t)
 	c.addRoom("a", firstSecretary, "--host", "a.test")
 	c.startNode("127.0.0.1")
-	a := clientVia("127.0.0.1", "https://a.test:"+c.sharedPort, nativeTLS()).waitAndSignIn(t, firstSecretaryID)
+	a := newClientDialingIP("127.0.0.1", "https://a.test:"+c.sharedPort, nativeClientTLSConfig()).waitAndSignIn(t, firstSecretaryID)
 	document := a.attachDocument(t, 0)
 	ws, _ := a.openSocket(t, http.Header{})
 	if status, _ := a.fetch(t, document); status != http.StatusOK || ws == nil {
@@ -179,7 +181,7 @@ func TestExpiredLeaseServesOnlyDocuments(t *testing.T) {
 			t.Errorf("%s: %d, want %d: %.100q", path, status, want, body)
 		}
 	}
-	if status, _ := clientVia("127.0.0.1", a.url, nativeTLS()).fetch(t, document); status != http.StatusUnauthorized {
+	if status, _ := newClientDialingIP("127.0.0.1", a.url, nativeClientTLSConfig()).fetch(t, document); status != http.StatusUnauthorized {
 		t.Errorf("a document without a session: %d", status)
 	}
 	if ws, _ := a.openSocket(t, http.Header{}); ws != nil {
@@ -190,7 +192,7 @@ func TestExpiredLeaseServesOnlyDocuments(t *testing.T) {
 		t.Fatal(err)
 	}
 	waitUntil(t, "a write", func() bool {
-		_, status, _ := a.command("d", meeting.Describe{Description: meeting.Description{Title: "Họp tiếp"}})
+		_, status, _ := a.runCommand("d", meeting.Describe{Description: meeting.Description{Title: "Họp tiếp"}})
 		return status == http.StatusOK
 	})
 }
@@ -204,8 +206,8 @@ func TestRoomsShareOnePort(t *testing.T) {
 	c.addRoom("b", "Binh", "--port", ownPort)
 	c.startNode("127.0.0.1")
 	c.startNode("127.0.0.2")
-	a := clientVia("127.0.0.1", urlOf("a.test"), nativeTLS()).waitAndSignIn(t, firstSecretaryID)
-	b := clientVia("127.0.0.2", "https://all.test:"+ownPort, nativeTLS()).waitAndSignIn(t, "binh")
+	a := newClientDialingIP("127.0.0.1", urlOf("a.test"), nativeClientTLSConfig()).waitAndSignIn(t, firstSecretaryID)
+	b := newClientDialingIP("127.0.0.2", "https://all.test:"+ownPort, nativeClientTLSConfig()).waitAndSignIn(t, "binh")
 	if _, welcome := a.openSocket(t, http.Header{}); welcome.Address != "a.test:"+c.sharedPort || welcome.Standby != "" {
 		t.Errorf("the QR code would show %q, and the fallback is %q", welcome.Address, welcome.Standby)
 	}
@@ -213,19 +215,19 @@ func TestRoomsShareOnePort(t *testing.T) {
 	if status, err := b.call("POST", "/v1/people", protocol.CreatePersonRequest{Person: roster.Person{ID: firstSecretaryID}}, nil); status != http.StatusCreated {
 		t.Fatal("add a person of the other room:", status, err)
 	}
-	mustDo(t, b, "a", meeting.Create{Description: meeting.Description{Title: "Họp", Starts: time.Now().Add(time.Hour)}})
-	mustDo(t, b, "b", meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
-	mustDo(t, b, "c", meeting.SetParticipant{Participant: meeting.Participant{Person: firstSecretaryID, Roles: []meeting.Role{meeting.Secretary}}})
+	mustSubmitCommand(t, b, "a", meeting.Create{Description: meeting.Description{Title: "Họp", Starts: time.Now().Add(time.Hour)}})
+	mustSubmitCommand(t, b, "b", meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
+	mustSubmitCommand(t, b, "c", meeting.SetParticipant{Participant: meeting.Participant{Person: firstSecretaryID, Roles: []meeting.Role{meeting.Secretary}}})
 	waitForLink := func(link string) {
 		waitUntil(t, link, func() bool { _, body := a.fetch(t, "/v1/meetings"); return strings.Contains(body, link) })
 	}
 	waitForLink(`"host":"all.test","host_port":` + ownPort)
-	c.run("set-host", "b", "b.test")
+	c.runCommand("set-host", "b", "b.test")
 	waitForLink(`"host":"b.test","host_port":` + c.sharedPort)
 
 	for _, ip := range []string{"127.0.0.1", "127.0.0.2"} {
 		for _, room := range []string{"a", "b"} {
-			checkAsBrowser(t, ip, room, urlOf(room+".test"))
+			checkBrowserCanConnect(t, ip, room, urlOf(room+".test"))
 		}
 	}
 	waitUntil(t, "the dedicated port", func() bool { status, _ := b.fetch(t, "/v1/me"); return status == http.StatusOK })
@@ -236,12 +238,12 @@ func TestRoomsShareOnePort(t *testing.T) {
 	checkUnknownHost(t, "127.0.0.1:"+c.sharedPort)
 }
 
-// checkAsBrowser installs the room's authority, follows the redirect from plain HTTP,
+// checkBrowserCanConnect connects as a browser does: it trusts the room's CA, follows the redirect from plain HTTP,
 // and verifies the certificate's host name.
-func checkAsBrowser(t *testing.T, ip, room, url string) {
+func checkBrowserCanConnect(t *testing.T, ip, room, url string) {
 	t.Helper()
 	roots := x509.NewCertPool()
-	browser := clientVia(ip, strings.Replace(url, "https", "http", 1), &tls.Config{RootCAs: roots, MinVersion: tls.VersionTLS12})
+	browser := newClientDialingIP(ip, strings.Replace(url, "https", "http", 1), &tls.Config{RootCAs: roots, MinVersion: tls.VersionTLS12})
 	waitUntil(t, url+" at "+ip, func() bool {
 		_, authority := browser.fetch(t, "/authority.pem")
 		roots.AppendCertsFromPEM([]byte(authority))
@@ -253,12 +255,12 @@ func checkAsBrowser(t *testing.T, ip, room, url string) {
 func checkUnknownHost(t *testing.T, address string) {
 	t.Helper()
 	for _, scheme := range []string{"http://", "https://"} {
-		browser := clientVia("127.0.0.1", scheme+address, &tls.Config{InsecureSkipVerify: true}) //nolint:gosec // the user accepts the warning
+		browser := newClientDialingIP("127.0.0.1", scheme+address, &tls.Config{InsecureSkipVerify: true}) //nolint:gosec // the user accepts the warning
 		if status, body := browser.fetch(t, "/"); status != http.StatusNotFound || !strings.Contains(body, "no meeting room at this address") {
 			t.Errorf("%s%s: %d %s", scheme, address, status, body)
 		}
 	}
-	if _, body := clientVia("127.0.0.1", "https://"+address, nativeTLS()).fetch(t, "/"); !strings.Contains(body, "unrecognized name") {
+	if _, body := newClientDialingIP("127.0.0.1", "https://"+address, nativeClientTLSConfig()).fetch(t, "/"); !strings.Contains(body, "unrecognized name") {
 		t.Errorf("a native client at %s gets %s", address, body)
 	}
 }

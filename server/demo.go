@@ -26,7 +26,7 @@ type demoCommand struct {
 
 var errRoomExists = errors.New("this data folder has a room already: the sample needs a new one")
 
-// Run implements the command.
+// Run creates a room with the sample meeting.
 func (c demoCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) (err error) {
 	if c.MeetingDay.IsZero() {
 		c.MeetingDay = time.Now().In(workday.Zone) // the time zone that clients use

@@ -26,7 +26,7 @@ Each setting is a flag. It can also be given by its environment variable, or in 
 
 `
 
-func commandModel(t *testing.T) *kong.Application {
+func parseCommandLineModel(t *testing.T) *kong.Application {
 	t.Helper()
 	parser, err := kong.New(&cli{}, kong.Name("phonghop-server"))
 	if err != nil {
@@ -67,7 +67,7 @@ func configurationReference(app *kong.Application) string {
 
 func TestConfigurationReference(t *testing.T) {
 	const path = "../docs/admin/configuration.md"
-	want := configurationReference(commandModel(t))
+	want := configurationReference(parseCommandLineModel(t))
 	if *updateDocs {
 		if err := os.WriteFile(path, []byte(want), 0o644); err != nil {
 			t.Fatal(err)
@@ -80,7 +80,7 @@ func TestConfigurationReference(t *testing.T) {
 
 func TestDocumentedCommandsAndFlagsExist(t *testing.T) {
 	flags := map[string][]string{} // by top-level command
-	for _, command := range commandModel(t).Leaves(false) {
+	for _, command := range parseCommandLineModel(t).Leaves(false) {
 		name, _, _ := strings.Cut(command.Path(), " ")
 		for _, f := range slices.Concat(command.AllFlags(false)...) {
 			flags[name] = append(flags[name], "--"+f.Name, "--no-"+f.Name)

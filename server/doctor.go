@@ -34,7 +34,7 @@ type doctorCommand struct {
 // errChecksFailed sets the exit status after the failed checks have been printed.
 var errChecksFailed = errors.New("a check failed")
 
-// Run implements the command.
+// Run checks the server and its host, and prints the results.
 func (c doctorCommand) Run(ctx context.Context, out io.Writer) error {
 	if c.DataDir == "" {
 		c.DataDir = service.DefaultDataDir()

@@ -11,7 +11,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// The doctor uses a running server's own results, and checks locally if none runs.
+// The doctor command prints the check results of a running server. If no server is running, the command runs the checks
+// itself.
 func TestDoctor(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data")
 	p := startServer(t, dir, "--room", "Phòng họp số 1", "--secretary", "Trần Thị An", "--pin", "480263")

@@ -30,8 +30,8 @@ func BenchmarkFirstPage(b *testing.B) {
 	dir := filepath.Join(b.TempDir(), "data")
 	p := startServer(b, dir, "--room", "R", "--secretary", firstSecretary, "--pin", firstPIN)
 	secretary, other := p.signIn(firstSecretaryID, firstPIN), p.signIn(firstSecretaryID, firstPIN)
-	mustDo(b, secretary, "a", meeting.Create{Description: meeting.Description{Title: "Họp"}})
-	mustDo(b, secretary, "b", meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
+	mustSubmitCommand(b, secretary, "a", meeting.Create{Description: meeting.Description{Title: "Họp"}})
+	mustSubmitCommand(b, secretary, "b", meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
 	events := subscribe(b, p, other, protocol.ItemStream("m", "i"))
 	plain := newBaselineServer(b)
 	var all, bare []time.Duration
@@ -43,7 +43,7 @@ func BenchmarkFirstPage(b *testing.B) {
 		if status, err := secretary.send("POST", "/v1/documents?name=a.pdf", "application/pdf", bytes.NewReader(data), &up); status != http.StatusCreated {
 			b.Fatal(status, err)
 		}
-		mustDo(b, secretary, fmt.Sprintf("d%d", n), meeting.AttachDocument{Item: "i", Document: meeting.DocumentID(fmt.Sprintf("d%d", n)), Title: "T", Hash: up.Hash, Name: up.Name})
+		mustSubmitCommand(b, secretary, fmt.Sprintf("d%d", n), meeting.AttachDocument{Item: "i", Document: meeting.DocumentID(fmt.Sprintf("d%d", n)), Title: "T", Hash: up.Hash, Name: up.Name})
 		for !strings.Contains(<-events, up.Hash) {
 		}
 		path := "/v1/meetings/m/items/i/documents/" + up.Hash + "/pages/1?width=1600"
@@ -52,10 +52,10 @@ func BenchmarkFirstPage(b *testing.B) {
 		}
 		all = append(all, time.Since(began))
 		began = time.Now()
-		plain.store(b, data)
+		plain.upload(b, data)
 		bare = append(bare, time.Since(began))
 		b.StopTimer()
-		mustDo(b, secretary, fmt.Sprintf("r%d", n), meeting.RemoveDocument{Item: "i", Document: meeting.DocumentID(fmt.Sprintf("d%d", n))})
+		mustSubmitCommand(b, secretary, fmt.Sprintf("r%d", n), meeting.RemoveDocument{Item: "i", Document: meeting.DocumentID(fmt.Sprintf("d%d", n))})
 		b.StartTimer()
 	}
 	b.StopTimer()
@@ -66,9 +66,9 @@ func BenchmarkFirstPage(b *testing.B) {
 	b.ReportMetric(all[len(all)/2].Seconds()/bare[len(bare)/2].Seconds(), "first-page/bare-upload")
 }
 
-func mustDo(b testing.TB, client *apiClient, id string, c meeting.Command) {
+func mustSubmitCommand(b testing.TB, client *apiClient, id string, c meeting.Command) {
 	b.Helper()
-	if _, status, err := client.command(id, c); status != http.StatusOK {
+	if _, status, err := client.runCommand(id, c); status != http.StatusOK {
 		b.Fatal(c.Kind(), status, err)
 	}
 }
@@ -119,10 +119,10 @@ func subscribe(b *testing.B, p *process, client *apiClient, stream string) <-cha
 	return out
 }
 
-// baselineServer only writes request bodies to disk.
-type baselineServer struct{ url string }
+// diskWriteBaselineServer only writes request bodies to disk.
+type diskWriteBaselineServer struct{ url string }
 
-func newBaselineServer(b *testing.B) *baselineServer {
+func newBaselineServer(b *testing.B) *diskWriteBaselineServer {
 	b.Helper()
 	var lc net.ListenConfig
 	l, err := lc.Listen(context.Background(), "tcp", "127.0.0.1:0")
@@ -146,10 +146,10 @@ func newBaselineServer(b *testing.B) *baselineServer {
 		}
 	}()
 	b.Cleanup(func() { _ = s.Close() })
-	return &baselineServer{"http://" + l.Addr().String()}
+	return &diskWriteBaselineServer{"http://" + l.Addr().String()}
 }
 
-func (p *baselineServer) store(b *testing.B, data []byte) {
+func (p *diskWriteBaselineServer) upload(b *testing.B, data []byte) {
 	b.Helper()
 	req, err := http.NewRequestWithContext(context.Background(), http.MethodPost, p.url, bytes.NewReader(data))
 	if err != nil {

@@ -20,8 +20,8 @@ const healthTimeout = 5 * time.Second
 
 var errUnhealthy = errors.New("the server is unhealthy")
 
-// Run implements the command. A server that is waiting for setup counts as healthy; it listens only on the loopback
-// address.
+// Run checks that the local server responds. A server that is waiting for setup counts as healthy; it listens only on
+// the loopback address.
 func (c healthCommand) Run(ctx context.Context, out io.Writer) error {
 	host, port, err := net.SplitHostPort(c.ListenAddr)
 	if err != nil {

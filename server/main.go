@@ -48,7 +48,7 @@ type cli struct {
 
 type versionCommand struct{}
 
-// Run implements the command.
+// Run prints the program's version.
 func (versionCommand) Run(out io.Writer) error {
 	_, err := fmt.Fprintln(out, programVersion())
 	return err
@@ -65,10 +65,10 @@ func main() {
 func run(args []string, out, errOut io.Writer) (code int) {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	return runUntil(ctx, args, out, errOut)
+	return runWithContext(ctx, args, out, errOut)
 }
 
-func runUntil(ctx context.Context, args []string, out, errOut io.Writer) (code int) {
+func runWithContext(ctx context.Context, args []string, out, errOut io.Writer) (code int) {
 	var c cli
 	exited := -1
 	parser, err := kong.New(&c,
@@ -125,4 +125,4 @@ func loadConfigFile(r io.Reader) (kong.Resolver, error) {
 	}), nil
 }
 
-var errNeedsFlags = errors.New("the data directory has no room yet, and there is no terminal to prompt on: pass --room, --secretary and --pin on the first start")
+var errSetupFlagsMissing = errors.New("the data directory has no room yet, and there is no terminal to prompt on: pass --room, --secretary and --pin on the first start")

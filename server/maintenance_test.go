@@ -63,7 +63,7 @@ func TestBackupFailureIsReported(t *testing.T) {
 	if got := p.signIn("hung", "730164").maintenanceAlerts(t); got.Backup != "" {
 		t.Errorf("another user's alerts are %+v", got)
 	}
-	awaitTrue(t, "the log line", func() bool {
+	waitForCondition(t, "the log line", func() bool {
 		var log struct{ Lines []protocol.LogEntry }
 		_, _ = secretary.call("GET", "/v1/server-log", nil, &log)
 		return slices.ContainsFunc(log.Lines, func(l protocol.LogEntry) bool { return strings.Contains(l.Message, "backups are not being made") })

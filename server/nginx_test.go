@@ -77,7 +77,8 @@ func (n *nginx) writeFile(name string, data []byte) {
 	n.must(os.WriteFile(filepath.Join(n.dir, name), data, 0o600))
 }
 
-// start applies further edits, which are pairs of old and new text.
+// start starts nginx with the shipped configuration. edits are pairs of old and new text to replace in that
+// configuration.
 func (n *nginx) start(upstream string, edits ...string) {
 	shipped, err := os.ReadFile("../packaging/nginx/phonghop.conf")
 	n.must(err)
@@ -110,7 +111,7 @@ func (n *nginx) readLog(name string) string {
 }
 
 func (n *nginx) newClient(host string) *apiClient {
-	v := clientVia("127.0.0.1", "https://"+host+":"+n.port, nativeTLS())
+	v := newClientDialingIP("127.0.0.1", "https://"+host+":"+n.port, nativeClientTLSConfig())
 	tr, _ := v.http.Transport.(*http.Transport)
 	tr.DialContext = func(ctx context.Context, network, _ string) (net.Conn, error) {
 		return (&net.Dialer{LocalAddr: &net.TCPAddr{IP: net.ParseIP(remoteIP)}}).DialContext(ctx, network, "127.0.0.1:"+n.port)
@@ -124,8 +125,9 @@ func (n *nginx) startServer(flags ...string) *process {
 		"--cert", filepath.Join(n.dir, "fullchain.pem"), "--key", filepath.Join(n.dir, "key.pem"))...)
 }
 
-// checkNotLocal also tries with forged headers.
-func (n *nginx) checkNotLocal(paths ...string) {
+// checkLocalOnlyPathsAreDenied checks that requests through nginx cannot reach the local-only paths, even with forged
+// headers.
+func (n *nginx) checkLocalOnlyPathsAreDenied(paths ...string) {
 	n.t.Helper()
 	forge := func(r *http.Request) { r.Host = "localhost"; r.Header.Set("X-Forwarded-For", "127.0.0.1") }
 	for _, path := range paths {
@@ -137,8 +139,8 @@ func (n *nginx) checkNotLocal(paths ...string) {
 	}
 }
 
-// signedBallot opens a secret vote in the meeting of attachDocument, and returns a ballot for it.
-func (a *apiClient) signedBallot(t *testing.T) protocol.SecretBallot {
+// obtainSignedBallot opens a secret vote in the meeting of attachDocument, and returns a ballot for it.
+func (a *apiClient) obtainSignedBallot(t *testing.T) protocol.SecretBallot {
 	rule, _ := poll.BuiltinRule(poll.SetCommittee)
 	for i, c := range []meeting.Command{
 		meeting.SetParticipant{Participant: meeting.Participant{Person: firstSecretaryID, Member: true, Chairman: true, Roles: []meeting.Role{meeting.Chair, meeting.Secretary}}},
@@ -147,7 +149,7 @@ func (a *apiClient) signedBallot(t *testing.T) protocol.SecretBallot {
 			Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}}},
 		meeting.OpenVote{Item: "i", Vote: "v"},
 	} {
-		mustDo(t, a, fmt.Sprint("vote-", i), c)
+		mustSubmitCommand(t, a, fmt.Sprint("vote-", i), c)
 	}
 	var view protocol.MeetingView
 	_, _ = a.call("GET", "/v1/meetings/m", nil, &view) // without it there is no key below
@@ -188,12 +190,12 @@ func TestShippedNginxConfig(t *testing.T) {
 	if status, body := a.fetch(t, a.attachDocument(t, size)); status != http.StatusOK || len(body) < size {
 		t.Errorf("download: %d, %d bytes", status, len(body))
 	}
-	n.checkNotLocal("/metrics", "/v1/health-report")
+	n.checkLocalOnlyPathsAreDenied("/metrics", "/v1/health-report")
 	if status, _ := p.signIn(firstSecretaryID, firstPIN).fetch(t, "/metrics"); status != http.StatusOK {
 		t.Errorf("metrics for a local program: %d", status)
 	}
 
-	signed, anonymous := a.signedBallot(t), n.newClient("hop.example.vn")
+	signed, anonymous := a.obtainSignedBallot(t), n.newClient("hop.example.vn")
 	if status, err := anonymous.call("POST", "/v1/ballots", signed, nil); status != http.StatusOK {
 		t.Error("ballot:", status, err)
 	}
@@ -234,7 +236,7 @@ func TestNginxMisconfigured(t *testing.T) {
 					t.Fatal("the socket opens")
 				}
 			}
-			n.checkNotLocal("/metrics", "/v1/health-report")
+			n.checkLocalOnlyPathsAreDenied("/metrics", "/v1/health-report")
 			p.kill()
 			if log := p.stderr.String(); strings.Count(log, c.hint) != 1 {
 				t.Errorf("want %q once in the log:\n%s", c.hint, log)
@@ -246,7 +248,7 @@ func TestNginxMisconfigured(t *testing.T) {
 func TestNginxCannotReachTheSetupPage(t *testing.T) {
 	for name, edits := range map[string][]string{
 		"only proxy_pass": {"proxy_set_header", "#", "proxy_http_version", "#", "proxy_bind", "#"},
-		// Only --trusted-proxy can reveal this one.
+		// In this case nginx sends no proxy headers, so only --trusted-proxy lets the server recognize the proxy.
 		"no trace": {"proxy_set_header Host ", "#", "proxy_set_header X-Forwarded-For", "#", "$phonghop_connection;", `"";`},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -255,7 +257,7 @@ func TestNginxCannotReachTheSetupPage(t *testing.T) {
 			local := &apiClient{http: http.DefaultClient, url: "http://" + at}
 			waitUntil(t, "the setup page", func() bool { status, _ := local.fetch(t, "/"); return status == http.StatusOK })
 			n.start(local.url, edits...)
-			n.checkNotLocal("/")
+			n.checkLocalOnlyPathsAreDenied("/")
 		})
 	}
 }

@@ -67,7 +67,7 @@ func serverCommand(t testing.TB, args ...string) *exec.Cmd {
 func startServer(t testing.TB, dir string, args ...string) *process {
 	t.Helper()
 	p := launchServer(t, dir, args...)
-	p.awaitAddress()
+	p.waitForPrintedAddress()
 	return p
 }
 
@@ -92,7 +92,7 @@ func launchServer(t testing.TB, dir string, args ...string) *process {
 	return p
 }
 
-func (p *process) awaitAddress() {
+func (p *process) waitForPrintedAddress() {
 	p.t.Helper()
 	lines := bufio.NewScanner(p.stdout)
 	for lines.Scan() {
@@ -185,7 +185,7 @@ func (a *apiClient) send(method, path, contentType string, body io.Reader, out a
 	return resp.StatusCode, nil
 }
 
-func (a *apiClient) command(id string, c meeting.Command) (protocol.CommandResponse, int, error) {
+func (a *apiClient) runCommand(id string, c meeting.Command) (protocol.CommandResponse, int, error) {
 	var answer protocol.CommandResponse
 	body, err := meeting.EncodeCommand(c)
 	if err != nil {
@@ -262,7 +262,7 @@ func TestAcknowledgedCommandsSurviveKill(t *testing.T) {
 func checkKillLosesNothing(t *testing.T) {
 	dir, p := newRoom(t)
 	a := p.signIn(firstSecretaryID, firstPIN)
-	if _, status, err := a.command("create", meeting.Create{Description: meeting.Description{Title: "Họp"}}); status != 200 {
+	if _, status, err := a.runCommand("create", meeting.Create{Description: meeting.Description{Title: "Họp"}}); status != 200 {
 		t.Fatal(status, err)
 	}
 	var mu sync.Mutex
@@ -275,7 +275,7 @@ func checkKillLosesNothing(t *testing.T) {
 				for n := range 1000 {
 					id := fmt.Sprintf("r%d-w%d-%d", round, w, n)
 					c := meeting.Describe{Description: meeting.Description{Title: "Họp lần " + id}}
-					answer, status, err := a.command(id, c)
+					answer, status, err := a.runCommand(id, c)
 					if err != nil {
 						return // killed
 					}
@@ -306,7 +306,7 @@ func checkKillLosesNothing(t *testing.T) {
 	}
 	seq := view.Streams[0].Seq
 	for id, answer := range acked {
-		again, status, err := a.command(id, meeting.Describe{Description: meeting.Description{Title: "Họp lần " + id}})
+		again, status, err := a.runCommand(id, meeting.Describe{Description: meeting.Description{Title: "Họp lần " + id}})
 		if err != nil || status != 200 || again.Positions[0] != answer.Positions[0] || answer.Positions[0].Seq > seq {
 			t.Fatalf("%s: acknowledged at %+v, now %+v (%d, %v); the stream is at %d", id, answer.Positions, again.Positions, status, err, seq)
 		}
@@ -317,15 +317,15 @@ func checkKillLosesNothing(t *testing.T) {
 	t.Logf("%d acknowledged commands in 4 kills, none lost", len(acked))
 }
 
-// slowBody sends the first part of a file, then blocks until the server is killed.
-type slowBody struct {
+// stallingBody sends the first part of a file, then blocks until the server is killed.
+type stallingBody struct {
 	firstPart     io.Reader
 	firstPartSent chan struct{}
 	once          sync.Once
 	release       chan struct{}
 }
 
-func (b *slowBody) Read(p []byte) (int, error) {
+func (b *stallingBody) Read(p []byte) (int, error) {
 	n, err := b.firstPart.Read(p)
 	if n > 0 || !errors.Is(err, io.EOF) {
 		return n, err
@@ -338,7 +338,7 @@ func (b *slowBody) Read(p []byte) (int, error) {
 func TestKillDuringUpload(t *testing.T) {
 	dir, p := newRoom(t)
 	a := p.signIn(firstSecretaryID, firstPIN)
-	body := &slowBody{firstPart: bytes.NewReader(bytes.Repeat([]byte("%PDF-1.7 "), 100_000)), firstPartSent: make(chan struct{}), release: make(chan struct{})}
+	body := &stallingBody{firstPart: bytes.NewReader(bytes.Repeat([]byte("%PDF-1.7 "), 100_000)), firstPartSent: make(chan struct{}), release: make(chan struct{})}
 	ended := make(chan error, 1)
 	go func() {
 		status, err := a.send("POST", "/v1/documents?name=a.pdf", "application/pdf", body, nil)

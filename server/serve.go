@@ -82,7 +82,7 @@ func backupDir(output, dataDir string) string {
 	return output
 }
 
-// Run implements the command.
+// Run starts the server and serves until ctx ends.
 func (c serveCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) error {
 	slog.SetDefault(log) // packages that use the default logger must write to the same log buffer
 	sender, from, err := c.mailConfig()
@@ -106,7 +106,7 @@ func (c serveCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) 
 	if c.ClusterAddr != "" {
 		return c.serveCluster(ctx, opt, out)
 	}
-	stale, err := checkFormerSpare(ctx, c.DataDir, log)
+	stale, err := checkFormerSpareDataDir(ctx, c.DataDir, log)
 	if err != nil {
 		return err
 	}
@@ -139,7 +139,7 @@ func (c serveCommand) serve(ctx context.Context, options app.Options, out io.Wri
 		return err
 	}
 	if options.Backups != nil {
-		offerRecoverySheet(out, c.DataDir, f.Registry.Roster().State().Name, newKey)
+		printRecoverySheetOrReminder(out, c.DataDir, f.Registry.Roster().State().Name, newKey)
 		defer runScheduler(ctx, options.Backups)()
 	} else if c.DatabaseURL != "" {
 		log.Info("scheduled backups are off for PostgreSQL; back up the database and the data folder yourself, see docs/admin/postgresql.md")
@@ -171,7 +171,7 @@ func promptFirstStart(setup app.RoomSetup, out io.Writer) (app.RoomSetup, error)
 		return setup, nil
 	}
 	if !term.IsTerminal(int(os.Stdin.Fd())) { //nolint:gosec // a descriptor is a small number
-		return setup, errNeedsFlags
+		return setup, errSetupFlagsMissing
 	}
 	in := bufio.NewReader(os.Stdin)
 	for _, q := range []struct {
@@ -267,7 +267,7 @@ func errorWithHint(err error) string {
 	return err.Error()
 }
 
-const sameStoresHint = "give the folder, --database (PHONGHOP_DATABASE) and --files (PHONGHOP_FILES) as they were when the room was created"
+const useOriginalStoresHint = "give the folder, --database (PHONGHOP_DATABASE) and --files (PHONGHOP_FILES) as they were when the room was created"
 
 // errorHints lists what to do about each error. The first match is used.
 var errorHints = []struct {
@@ -280,12 +280,12 @@ var errorHints = []struct {
 	{sqlite.ErrDamaged, "the database is damaged: move the data folder away, and restore the last backup with phonghop-server restore"},
 	{postgres.ErrLocked, "another server is serving this room: stop it, or use another database"},
 	{postgres.ErrUnavailable, "check that PostgreSQL is running, and check the host, name, user and password in --database"},
-	{cluster.ErrReplaced, "each server needs an address of its own for --cluster"},
+	{cluster.ErrNodeReplaced, "each server needs an address of its own for --cluster"},
 	{postgres.ErrRoomExists, "choose a name, a port and a host name that no other room has"},
 	{postgres.ErrForeignDatabase, "create an empty database for the room, and give it with --database"},
 	{postgres.ErrOwnershipLost, "another server may be serving the room now. To serve it here, restart this server; clients reconnect automatically"},
-	{postgres.ErrDirMismatch, sameStoresHint},
-	{app.ErrDocumentStoreMismatch, sameStoresHint},
+	{postgres.ErrDirMismatch, useOriginalStoresHint},
+	{app.ErrDocumentStoreMismatch, useOriginalStoresHint},
 	{s3.ErrRefused, "check that the bucket exists, and that the credentials may read, write, delete and list in it"},
 	{app.ErrNoDatabase, "this folder had a room before. If its disk or share is not mounted, mount it. Otherwise move the data folder away, " +
 		"and restore the last backup with phonghop-server restore. For a new room, use an empty folder"},

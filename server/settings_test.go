@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// The file given by --config is read; the test stops at the weak PIN.
+// The server reads the file given by --config. The file has a weak PIN, so the server exits with an error.
 func TestSettingsFile(t *testing.T) {
 	dir := t.TempDir()
 	file := filepath.Join(dir, "server.json")

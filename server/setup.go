@@ -25,7 +25,7 @@ const setupTimeout = time.Minute
 
 var errNotAwaitingSetup = errors.New("no server is waiting for setup at this address: either the room exists already, or the service is not running")
 
-// Run implements the command. It submits the setup page for an administrator who has only a terminal.
+// Run submits the setup form for an administrator who has only a terminal.
 func (c setupCommand) Run(ctx context.Context, out io.Writer) error {
 	if status, _, err := c.send(ctx, http.MethodGet, nil); err != nil || status != http.StatusOK {
 		return errors.Join(fmt.Errorf("%s: %w", c.ServerURL, errNotAwaitingSetup), err)

@@ -22,13 +22,13 @@ type (
 	runCommand     struct{}
 )
 
-// Run implements the command.
+// Run installs the Windows service.
 func (installCommand) Run(ctx context.Context, out io.Writer) error { return service.Install(ctx, out) }
 
-// Run implements the command.
+// Run uninstalls the Windows service.
 func (removeCommand) Run(ctx context.Context, out io.Writer) error { return service.Remove(ctx, out) }
 
-// Run implements the command. The settings come from the service's configuration file.
+// Run runs the server as a Windows service. The settings come from the service's configuration file.
 func (runCommand) Run() error {
-	return service.Run(func(ctx context.Context, out io.Writer) int { return runUntil(ctx, []string{"serve"}, out, out) })
+	return service.Run(func(ctx context.Context, out io.Writer) int { return runWithContext(ctx, []string{"serve"}, out, out) })
 }

@@ -41,12 +41,12 @@ func (c verifyLogCommand) Run(ctx context.Context, out io.Writer) error {
 		p.printReport(found.Report)
 	}
 	for _, head := range c.KnownHeads {
-		p.printKnownHead(head, found.ChainReports)
+		p.printKnownHeadHash(head, found.ChainReports)
 	}
 	switch {
 	case p.err != nil:
 		return p.err
-	case broken || p.headMissing:
+	case broken || p.isKnownHeadMissing:
 		return errLogChanged
 	case len(found.Problems) > 0:
 		return errDataChanged
@@ -71,9 +71,9 @@ func (c verifyLogCommand) verify(ctx context.Context, out io.Writer) (result app
 
 // verifyLogPrinter writes formatted output and remembers the first write error.
 type verifyLogPrinter struct {
-	out         io.Writer
-	headMissing bool // a --seen head was not found
-	err         error
+	out                io.Writer
+	isKnownHeadMissing bool // a --seen head was not found
+	err                error
 }
 
 func (p *verifyLogPrinter) printLine(format string, args ...any) {
@@ -101,29 +101,29 @@ func (p *verifyLogPrinter) printChain(name string, c codec.ChainReport) {
 	p.printLine("          head %s\n", c.HeadHash)
 }
 
-// maxProblems limits the output when a whole table was changed.
-const maxProblems = 50
+// maxPrintedProblems limits the output when a whole table was changed.
+const maxPrintedProblems = 50
 
 func (p *verifyLogPrinter) printReport(r verifylog.Report) {
 	p.printLine("compared with the log: %d snapshots, %d list rows, %d records, %d ballot lists, %d files\n", r.Snapshots, r.ListRows, r.Records, r.BallotLists, r.Files)
 	for _, what := range r.Unchecked {
 		p.printLine("not checked: %s\n", what)
 	}
-	for _, problem := range r.Problems[:min(len(r.Problems), maxProblems)] {
+	for _, problem := range r.Problems[:min(len(r.Problems), maxPrintedProblems)] {
 		p.printLine("MISMATCH: %s\n", problem)
 	}
-	if more := len(r.Problems) - maxProblems; more > 0 {
+	if more := len(r.Problems) - maxPrintedProblems; more > 0 {
 		p.printLine("MISMATCH: and %d more\n", more)
 	}
 }
 
-func (p *verifyLogPrinter) printKnownHead(head string, reports codec.ChainReports) {
+func (p *verifyLogPrinter) printKnownHeadHash(head string, reports codec.ChainReports) {
 	for name, c := range map[string]codec.ChainReport{"meetings": reports.Events, "sign-ins": reports.AuditLog} {
 		if n, ok := c.FoundHeads[head]; ok {
 			p.printLine("%s: the log of the %s still begins with the %d lines that this head covers\n", head, name, n)
 			return
 		}
 	}
-	p.headMissing = true
+	p.isKnownHeadMissing = true
 	p.printLine("%s: NO log here has this head: its lines were changed or removed, or are sign-ins past their retention period\n", head)
 }

@@ -28,7 +28,7 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-const passagesFile = kvstore.PassagePrefix + "m/minutes/"
+const editedPassagesKey = kvstore.PassagePrefix + "m/minutes/"
 
 func noError(t *testing.T, err error) {
 	t.Helper()
@@ -37,22 +37,22 @@ func noError(t *testing.T, err error) {
 	}
 }
 
-// newAuditedRoom builds a closed room that has every kind of stream, record and list row, and returns its data folder.
-// database is a PostgreSQL URL, or "" for SQLite.
-func newAuditedRoom(t *testing.T, database string) (dir string) {
+// newRoomWithAllDataKinds builds a closed room that has every kind of stream, record and list row, and returns its
+// data folder. database is a PostgreSQL URL, or "" for SQLite.
+func newRoomWithAllDataKinds(t *testing.T, database string) (dir string) {
 	t.Helper()
 	dir = filepath.Join(t.TempDir(), "data")
-	f, at := &auditFixture{t: t}, app.Location{Dir: dir, DatabaseURL: database}
+	f, at := &verifyLogFixture{t: t}, app.Location{Dir: dir, DatabaseURL: database}
 	f.open(at)
 	_, err := f.CreateRoom(t.Context(), app.RoomSetup{RoomName: "Phòng họp", SecretaryName: firstSecretary, PIN: firstPIN})
 	noError(t, errors.Join(err, f.Close()))
 	hash := putDocument(t, at)
 	f.open(at)
-	f.holdMeeting(hash)
-	f.holdSecretVote()
+	f.runMeeting(hash)
+	f.runSecretVote()
 	f.writePrivateNotes()
 	f.createTasks()
-	for _, name := range []string{passagesFile, kvstore.TemplatePrefix + "minutes", kvstore.TemplatePrefix + "dropped", "calendar/" + firstSecretaryID} {
+	for _, name := range []string{editedPassagesKey, kvstore.TemplatePrefix + "minutes", kvstore.TemplatePrefix + "dropped", "calendar/" + firstSecretaryID} {
 		noError(t, f.KV.Put(t.Context(), kvstore.File{Name: name, Title: "Mẫu", By: firstSecretaryID, At: time.Now(), Data: []byte("cấp 2 tỷ")}))
 	}
 	noError(t, f.KV.Delete(t.Context(), kvstore.TemplatePrefix+"dropped"))
@@ -98,24 +98,24 @@ func documentStore(t *testing.T, location app.Location) (document.Store, io.Clos
 	return db.Documents(), db
 }
 
-type auditFixture struct {
+type verifyLogFixture struct {
 	*app.DataDir
 	t            *testing.T
 	commandCount int
 }
 
-func (f *auditFixture) open(location app.Location) {
+func (f *verifyLogFixture) open(location app.Location) {
 	var err error
 	f.DataDir, err = app.Open(f.t.Context(), location, slog.New(slog.DiscardHandler))
 	noError(f.t, err)
 }
 
-func (f *auditFixture) nextCommandKey() engine.CommandKey {
+func (f *verifyLogFixture) nextCommandKey() engine.CommandKey {
 	f.commandCount++
 	return engine.CommandKey{PersonID: firstSecretaryID, ClientID: "c", CommandID: fmt.Sprint(f.commandCount)}
 }
 
-func (f *auditFixture) mustDo(commands ...meeting.Command) {
+func (f *verifyLogFixture) mustDo(commands ...meeting.Command) {
 	f.t.Helper()
 	for _, c := range commands {
 		answer := make(chan engine.Result, 1)
@@ -135,7 +135,7 @@ func votePlan(mode poll.Mode) meeting.VotePlan {
 	return plan
 }
 
-func (f *auditFixture) holdMeeting(hash string) {
+func (f *verifyLogFixture) runMeeting(hash string) {
 	f.mustDo(
 		meeting.Create{Description: meeting.Description{Title: "cấp 2 tỷ"}},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: firstSecretaryID, Member: true, Roles: []meeting.Role{meeting.Chair, meeting.Secretary}}},
@@ -149,7 +149,7 @@ func (f *auditFixture) holdMeeting(hash string) {
 		meeting.SetItemState{Item: "i", To: meeting.Running},
 		meeting.Announce{Notice: "n", To: firstSecretaryID, Text: "cấp 2 tỷ"},
 		meeting.OpenInk{Item: "i"},
-		meeting.AddStroke{Item: "i", Document: "d", Stroke: typedNote()},
+		meeting.AddStroke{Item: "i", Document: "d", Stroke: textNoteStroke()},
 		meeting.OpenVote{Item: "i", Vote: "open"},
 		meeting.CastVote{Item: "i", Vote: "open", Ballot: poll.Ballot{Marks: []int{1}}},
 		meeting.CloseVote{Item: "i", Vote: "open"},
@@ -157,12 +157,12 @@ func (f *auditFixture) holdMeeting(hash string) {
 	)
 }
 
-func typedNote() ink.Stroke {
+func textNoteStroke() ink.Stroke {
 	at, _ := ink.Pack([]ink.Point{{X: 50, Y: 50}}, false)
 	return ink.Stroke{ID: "s", Page: 1, Version: 1, Tool: ink.Note, Text: "cấp 2 tỷ", Ink: at}
 }
 
-func (f *auditFixture) holdSecretVote() {
+func (f *verifyLogFixture) runSecretVote() {
 	const name = "m/i/secret"
 	ctx := f.t.Context()
 	f.mustDo(meeting.OpenVote{Item: "i", Vote: "secret"}, meeting.TakeBallot{Item: "i", Vote: "secret"})
@@ -190,9 +190,9 @@ func (f *auditFixture) holdSecretVote() {
 	f.mustDo(meeting.AnnounceVote{Item: "i", Vote: "secret"})
 }
 
-// writePrivateNotes turns pages, so that superseded entries are compacted away.
-func (f *auditFixture) writePrivateNotes() {
-	cmds := []meeting.Command{meeting.AddStroke{Item: "i", Document: "d", Stroke: typedNote()}}
+// writePrivateNotes writes private notes and turns pages, so that the store deletes entries which newer ones replace.
+func (f *verifyLogFixture) writePrivateNotes() {
+	cmds := []meeting.Command{meeting.AddStroke{Item: "i", Document: "d", Stroke: textNoteStroke()}}
 	for n := range 6 {
 		cmds = append(cmds, meeting.SaveReadingPosition{Item: "i", PageRef: meeting.PageRef{Document: "d", Version: 1, Page: n%2 + 1}})
 	}
@@ -203,7 +203,7 @@ func (f *auditFixture) writePrivateNotes() {
 }
 
 // createTasks assigns so many tasks that the person's stream gets a snapshot.
-func (f *auditFixture) createTasks() {
+func (f *verifyLogFixture) createTasks() {
 	for n := range 300 {
 		send := task.Assign{Ref: task.Ref{Task: task.ID(fmt.Sprint("t", n))}, Description: "cấp 2 tỷ", Assigner: task.Party{Person: firstSecretaryID}, Assignee: task.Party{Person: firstSecretaryID}}
 		r, err := f.Registry.Tasks().Do(f.t.Context(), engine.TaskCommand{Key: f.nextCommandKey(), Payload: send})

@@ -18,10 +18,10 @@ import (
 
 const postgresReplaceSQL = "convert_to(replace(convert_from(%s, 'UTF8'), '%s', '%s'), 'UTF8')"
 
-// checkTamperings applies each statement to a fresh copy of a database.
-func checkTamperings(t *testing.T, server *pgtest.Server, original, schema string, cases []tamperCase, args ...string) {
+// checkTamperingIsDetected applies each statement to a fresh copy of a database.
+func checkTamperingIsDetected(t *testing.T, server *pgtest.Server, original, schema string, cases []tamperCase, args ...string) {
 	t.Helper()
-	args = append(args, "--seen", verifiedHead(t, append(args, "--database", original)...))
+	args = append(args, "--seen", verifyAndReturnHeadHash(t, append(args, "--database", original)...))
 	u, err := url.Parse(original)
 	noError(t, err)
 	template := strings.TrimPrefix(u.Path, "/")
@@ -39,15 +39,15 @@ func checkTamperings(t *testing.T, server *pgtest.Server, original, schema strin
 func TestVerifyLogFindsTamperingInPostgreSQL(t *testing.T) {
 	server := pgtest.Start(t, "fsync=off")
 	database := server.Database(t)
-	dir := newAuditedRoom(t, database)
-	checkTamperings(t, server, database, "public", append(tamperCases(postgresReplaceSQL),
+	dir := newRoomWithAllDataKinds(t, database)
+	checkTamperingIsDetected(t, server, database, "public", append(tamperCases(postgresReplaceSQL),
 		tamperCase{"UPDATE entry SET file = NULL", "wrong file"},
 		tamperCase{"UPDATE entry SET file = 'x' WHERE id = 2", "wrong file"},
 		tamperCase{"UPDATE task SET people = '{other}' WHERE id = 't1'", `task list: "t1"`},
 	), "--data", dir)
 	t.Run("a setting cannot redirect the check of the files", func(t *testing.T) {
 		server.ExecAt(t, database, "UPDATE setting SET value = 'the database' WHERE name = 'document_store'")
-		verifiedHead(t, "--data", dir, "--database", database)
+		verifyAndReturnHeadHash(t, "--data", dir, "--database", database)
 	})
 	if code, out := verifyLog("--database", database); code != 0 || strings.Count(out, "not checked") != 2 {
 		t.Errorf("without the data folder, files and ballots must be reported as unchecked: exit %d: %s", code, out)
@@ -62,13 +62,13 @@ func TestVerifyLogFindsTamperingInAClusterRoom(t *testing.T) {
 	noError(t, err)
 	at, err := app.Location{Dir: t.TempDir(), DatabaseURL: database, Registry: registry}.ForRoom("a", nil)
 	noError(t, errors.Join(err, registry.Prepare(t.Context(), cluster.Room{Name: "a", Port: 9001})))
-	noError(t, app.MoveToPostgres(t.Context(), newAuditedRoom(t, ""), at, slog.New(slog.DiscardHandler)))
-	f := &auditFixture{t: t}
+	noError(t, app.MoveToPostgres(t.Context(), newRoomWithAllDataKinds(t, ""), at, slog.New(slog.DiscardHandler)))
+	f := &verifyLogFixture{t: t}
 	f.open(at)
 	_, err = f.Registry.View(t.Context(), firstSecretaryID, "m") // closing then stores its snapshots
 	noError(t, errors.Join(err, f.Close()))
 	registry.Close()
-	checkTamperings(t, server, database, postgres.SchemaOf("a"), []tamperCase{
+	checkTamperingIsDetected(t, server, database, postgres.SchemaOf("a"), []tamperCase{
 		tamperCases(postgresReplaceSQL)[0],
 		{"UPDATE drawer SET title = 'x'", `"drawer/form/minutes" differs`},
 		{"UPDATE ballot_box SET ballots = set_byte(ballots, 40, get_byte(ballots, 40) # 1)", `ballots of "m/i/secret"`},

@@ -27,9 +27,9 @@ func verifyLog(args ...string) (code int, output string) {
 	return code, out.String()
 }
 
-// verifiedHead requires that everything is checked and matches. It returns the head of
-// the meetings' log.
-func verifiedHead(t *testing.T, args ...string) string {
+// verifyAndReturnHeadHash runs verify-log and fails unless all data is checked and matches. It returns the hash of the
+// last entry in the meetings' log.
+func verifyAndReturnHeadHash(t *testing.T, args ...string) string {
 	t.Helper()
 	code, out := verifyLog(args...)
 	if code != 0 || strings.Contains(out, "not checked") {
@@ -72,7 +72,7 @@ func tamperCases(replace string) []tamperCase {
 		{"UPDATE snapshot SET seq = seq + 5 WHERE stream = " + stream("item/m/i"), "the log has no event"},
 		{"UPDATE snapshot SET seq = 1 WHERE stream = " + stream("item/m/i"), `snapshot of "item/m/i"`},
 		{"INSERT INTO snapshot SELECT " + stream("task/t1") + ", 1, reducer, state FROM snapshot WHERE stream = " + stream("tasks/"+firstSecretaryID), `snapshot of "task/t1"`},
-		{fmt.Sprintf("INSERT INTO snapshot SELECT %s, 1, %d, state FROM snapshot WHERE stream = %s", stream("room"), engine.NewReplay("room").Reducer(), stream("meeting/m")), `snapshot of "room"`},
+		{fmt.Sprintf("INSERT INTO snapshot SELECT %s, 1, %d, state FROM snapshot WHERE stream = %s", stream("room"), engine.NewReplay("room").ReducerVersion(), stream("meeting/m")), `snapshot of "room"`},
 		{nine("note_snapshot", "state"), "snapshot of the private notes"},
 		{nine("summary", "body"), `meeting list: "m"`},
 		{"UPDATE summary SET changed = 1", `meeting list: "m"`},
@@ -99,14 +99,14 @@ func tamperCases(replace string) []tamperCase {
 const sqliteReplaceSQL = "CAST(replace(CAST(%s AS TEXT), '%s', '%s') AS BLOB)"
 
 func TestVerifyLogFindsTamperingInSQLite(t *testing.T) {
-	original := newAuditedRoom(t, "")
-	head := verifiedHead(t, "--data", original)
+	original := newRoomWithAllDataKinds(t, "")
+	head := verifyAndReturnHeadHash(t, "--data", original)
 	for _, c := range append(tamperCases(sqliteReplaceSQL),
 		tamperCase{"DELETE FROM task_person WHERE task = 't1'", "wrong people"},
 		tamperCase{"UPDATE task_person SET person = 'other' WHERE task = 't1'", "wrong people"},
 		tamperCase{"INSERT INTO snapshot_part SELECT stream, reducer, seq, 0, x'7b' FROM snapshot", "cannot be decoded"},
 		tamperCase{"DROP TABLE drawer", "is missing"},
-		// Without the primary key a row can have a twin, and the server reads the first.
+		// Without the primary key, the table can have a duplicate row, and the server reads the first of the two.
 		tamperCase{`CREATE TABLE twins AS SELECT name, title, by, at, x'39' AS data FROM drawer UNION ALL SELECT name, title, by, at, data FROM drawer;
 			DROP TABLE drawer; ALTER TABLE twins RENAME TO drawer`, `"drawer/form/minutes" differs`},
 	) {
@@ -148,16 +148,16 @@ func TestVerifyLogFindsTamperingInSQLite(t *testing.T) {
 	t.Run("neither a restart nor a later edit hides tampering", func(t *testing.T) {
 		dir := copyFolder(t, original)
 		sqlitetest.Alter(t, dir, "UPDATE drawer SET title = 'x'")
-		f := &auditFixture{t: t}
+		f := &verifyLogFixture{t: t}
 		f.open(app.Location{Dir: dir})
-		noError(t, errors.Join(f.KV.Put(t.Context(), kvstore.File{Name: passagesFile, At: time.Now()}), f.Close()))
+		noError(t, errors.Join(f.KV.Put(t.Context(), kvstore.File{Name: editedPassagesKey, At: time.Now()}), f.Close()))
 		wantMismatch(t, `"drawer/form/minutes" differs`, "--data", dir)
 		wantMismatch(t, `"drawer/text/m/minutes/" was changed outside the server`, "--data", dir)
 	})
 }
 
 func TestVerifyLogChecksABackup(t *testing.T) {
-	dir := newAuditedRoom(t, "")
+	dir := newRoomWithAllDataKinds(t, "")
 	backUp := func() []string {
 		var out bytes.Buffer
 		file := filepath.Join(t.TempDir(), "room.backup")
@@ -166,13 +166,13 @@ func TestVerifyLogChecksABackup(t *testing.T) {
 		}
 		return []string{"--recovery-key", filepath.Join(dir, "backup-key", "recovery-key.txt"), file}
 	}
-	head := verifiedHead(t, backUp()...)
+	head := verifyAndReturnHeadHash(t, backUp()...)
 	sqlitetest.Alter(t, dir, tamperCases(sqliteReplaceSQL)[0].sql)
 	wantMismatch(t, `snapshot of "meeting/m"`, append(backUp(), "--seen", head)...)
 }
 
 func TestVerifyLogChecksFilesInABucket(t *testing.T) {
-	dir, bucket := newAuditedRoom(t, ""), s3test.New(t)
+	dir, bucket := newRoomWithAllDataKinds(t, ""), s3test.New(t)
 	wantMismatch(t, "is missing", "--data", dir, "--files", bucket.Address)
 	files, err := filepath.Glob(filepath.Join(dir, "documents", "??", "*"))
 	noError(t, err)
@@ -182,25 +182,25 @@ func TestVerifyLogChecksFilesInABucket(t *testing.T) {
 		noError(t, err)
 		bucket.Corrupt(object(path), string(content))
 	}
-	verifiedHead(t, "--data", dir, "--files", bucket.Address)
+	verifyAndReturnHeadHash(t, "--data", dir, "--files", bucket.Address)
 	bucket.Corrupt(object(files[0]), "cấp 9 tỷ")
 	wantMismatch(t, "does not have that hash", "--data", dir, "--files", bucket.Address)
 }
 
-// A room of the previous version has no records in its log, and lists that lack fields.
-func TestFirstStartAddsOldDataToTheChain(t *testing.T) {
-	dir := newAuditedRoom(t, "")
+// In a room of the previous version, some stored data is not in the hash chain, and list rows lack newer fields.
+func TestFirstStartAddsOldDataToHashChain(t *testing.T) {
+	dir := newRoomWithAllDataKinds(t, "")
 	sqlitetest.Alter(t, dir, `DELETE FROM entry WHERE stream IN (SELECT id FROM stream WHERE name LIKE 'records/%');
 		DELETE FROM stream WHERE name LIKE 'records/%'; UPDATE entry SET hash = NULL;
 		UPDATE summary SET body = CAST(json_remove(CAST(body AS TEXT), '$.items') AS BLOB);
 		UPDATE task SET body = CAST(json_remove(CAST(body AS TEXT), '$.what') AS BLOB)`)
-	f := &auditFixture{t: t}
+	f := &verifyLogFixture{t: t}
 	f.open(app.Location{Dir: dir})
 	noError(t, f.Close())
-	head := verifiedHead(t, "--data", dir)
+	head := verifyAndReturnHeadHash(t, "--data", dir)
 	f.open(app.Location{Dir: dir})
 	noError(t, f.Close())
-	if again := verifiedHead(t, "--data", dir); again != head {
+	if again := verifyAndReturnHeadHash(t, "--data", dir); again != head {
 		t.Error("the second start wrote to the log")
 	}
 	sqlitetest.Alter(t, dir, "UPDATE drawer SET title = 'x'")

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// Covers a running room, its backup, and a tampered room.
+// The test runs verify-log on a running room, on its backup, and on a room whose data was tampered with.
 func TestVerifyLog(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data")
 	p := startServer(t, dir, "--room", "R", "--secretary", firstSecretary, "--pin", firstPIN)

@@ -20,10 +20,10 @@ import (
 
 // Tolerances and output settings.
 const (
-	minWordSimilarity = 0.97 // share of a page's words
-	maxTileDiffRatio  = 0.01 // share of a page's tiles
-	renderWidth       = 768  // in pixels
-	maxWordsShown     = 6    // of the words that differ
+	minWordSimilarity      = 0.97 // share of a page's words
+	maxTileDiffRatio       = 0.01 // share of a page's tiles
+	renderWidthPixels      = 768  // in pixels
+	maxDifferingWordsShown = 6    // of the words that differ
 )
 
 //go:embed known-differences.txt
@@ -42,13 +42,13 @@ func knownDifferences() map[string]string {
 }
 
 type comparison struct {
-	ourRenderer                                   *pdf.Pool
-	popplerRenderer                               poppler
-	maxPages                                      int
-	imageDir                                      string
-	out                                           io.Writer
-	knownDifferences                              map[string]string
-	comparedPages, differingPages, explainedPages int
+	ourRenderer                                                     *pdf.Pool
+	popplerRenderer                                                 poppler
+	maxPagesPerFile                                                 int
+	imageDir                                                        string
+	out                                                             io.Writer
+	knownDifferenceByFile                                           map[string]string
+	comparedPageCount, differingPageCount, knownDifferencePageCount int
 }
 
 // compareFile compares the first pages of a file.
@@ -56,24 +56,24 @@ func (c *comparison) compareFile(ctx context.Context, path string) error {
 	info, err := c.ourRenderer.Inspect(ctx, path)
 	var refusal *document.Refusal
 	if errors.As(err, &refusal) {
-		c.comparedPages++
-		_, err := c.popplerRenderer.render(ctx, path, 1, renderWidth)
+		c.comparedPageCount++
+		_, err := c.popplerRenderer.render(ctx, path, 1, renderWidthPixels)
 		if errors.Is(err, errUnreadable) {
 			return nil // neither program can open it
 		}
 		if err != nil {
 			return err
 		}
-		return c.report(path, 1, "refused: "+string(refusal.Code))
+		return c.reportDifference(path, 1, "refused: "+string(refusal.Code))
 	}
 	if err != nil {
 		return fmt.Errorf("%s: %w", path, err)
 	}
-	for page := 1; page <= min(info.Pages(), c.maxPages); page++ {
-		c.comparedPages++
+	for page := 1; page <= min(info.Pages(), c.maxPagesPerFile); page++ {
+		c.comparedPageCount++
 		what, err := c.comparePage(ctx, path, page)
 		if err == nil && what != "" {
-			err = c.report(path, page, what)
+			err = c.reportDifference(path, page, what)
 		}
 		if err != nil {
 			return fmt.Errorf("%s, page %d: %w", path, page, err)
@@ -87,24 +87,24 @@ func (c *comparison) comparePage(ctx context.Context, path string, page int) (st
 	var out []string
 	read, err := c.ourRenderer.Text(ctx, path, page)
 	if err != nil {
-		return describeRefusal(err)
+		return describeRejectedPDF(err)
 	}
 	theirs, err := c.popplerRenderer.extractText(ctx, path, page)
 	if err != nil && !errors.Is(err, errUnreadable) {
 		return "", err
 	}
 	if similarity, a, b := compareWords(read.String(), theirs); err == nil && similarity < minWordSimilarity {
-		out = append(out, fmt.Sprintf("%.0f%% of the words match (only the server: %s; only Poppler: %s)", 100*similarity, abbreviate(a), abbreviate(b)))
+		out = append(out, fmt.Sprintf("%.0f%% of the words match (only the server: %s; only Poppler: %s)", 100*similarity, formatFirstWords(a), formatFirstWords(b)))
 	}
-	drawn, err := c.ourRenderer.Draw(ctx, path, page, renderWidth, document.Rect{})
+	drawn, err := c.ourRenderer.Draw(ctx, path, page, renderWidthPixels, document.Rect{})
 	if err != nil {
-		return describeRefusal(err)
+		return describeRejectedPDF(err)
 	}
 	a, _, err := image.Decode(bytes.NewReader(drawn.Data))
 	if err != nil {
 		return "", err
 	}
-	b, err := c.popplerRenderer.render(ctx, path, page, renderWidth)
+	b, err := c.popplerRenderer.render(ctx, path, page, renderWidthPixels)
 	if errors.Is(err, errUnreadable) {
 		return strings.Join(out, "; "), nil
 	}
@@ -113,14 +113,14 @@ func (c *comparison) comparePage(ctx context.Context, path string, page int) (st
 	}
 	if part := imageDiffRatio(a, b); part > maxTileDiffRatio {
 		out = append(out, fmt.Sprintf("%.1f%% of the image differs", 100*part))
-		if err := c.saveImage(path, page, sideBySide(a, b)); err != nil {
+		if err := c.saveImage(path, page, joinImagesSideBySide(a, b)); err != nil {
 			return "", err
 		}
 	}
 	return strings.Join(out, "; "), nil
 }
 
-func describeRefusal(err error) (string, error) {
+func describeRejectedPDF(err error) (string, error) {
 	var refusal *document.Refusal
 	if errors.As(err, &refusal) {
 		return "refused: " + string(refusal.Code), nil
@@ -128,21 +128,21 @@ func describeRefusal(err error) (string, error) {
 	return "", err
 }
 
-func abbreviate(words []string) string {
+func formatFirstWords(words []string) string {
 	if len(words) == 0 {
 		return "-"
 	}
-	if len(words) > maxWordsShown {
-		return strings.Join(words[:maxWordsShown], " ") + fmt.Sprintf(" and %d more", len(words)-maxWordsShown)
+	if len(words) > maxDifferingWordsShown {
+		return strings.Join(words[:maxDifferingWordsShown], " ") + fmt.Sprintf(" and %d more", len(words)-maxDifferingWordsShown)
 	}
 	return strings.Join(words, " ")
 }
 
-func (c *comparison) report(path string, page int, difference string) error {
-	c.differingPages++
+func (c *comparison) reportDifference(path string, page int, difference string) error {
+	c.differingPageCount++
 	name := filepath.Base(path)
-	if reason := c.knownDifferences[name]; reason != "" {
-		c.explainedPages++
+	if reason := c.knownDifferenceByFile[name]; reason != "" {
+		c.knownDifferencePageCount++
 		difference += "\n    known: " + reason
 	}
 	_, err := fmt.Fprintf(c.out, "%s, page %d: %s\n", name, page, difference)

@@ -45,18 +45,18 @@ func splitWords(page string) []string {
 	return text.Tokens(text.Canonical(norm.NFKC.String(dehyphenate.Replace(page))))
 }
 
-// tileSize is the side of the compared tiles, in pixels. Two renderers never produce the same pixels, but they do
-// produce the same mean colour per tile.
-const tileSize = 16
+// tileSizePixels is the side of the compared tiles, in pixels. Two renderers never produce the same pixels, but they
+// do produce the same mean colour per tile.
+const tileSizePixels = 16
 
 // imageDiffRatio returns the share of tiles whose colour differs between two renderings of a page.
 func imageDiffRatio(ours, theirs image.Image) float64 {
 	const threshold = 0x2000 // out of 0xffff
-	columns, rows := max(ours.Bounds().Dx()/tileSize, 1), max(ours.Bounds().Dy()/tileSize, 1)
+	columns, rows := max(ours.Bounds().Dx()/tileSizePixels, 1), max(ours.Bounds().Dy()/tileSizePixels, 1)
 	differ := 0
 	for y := range rows {
 		for x := range columns {
-			a, b := tileMean(ours, x, y, columns, rows), tileMean(theirs, x, y, columns, rows)
+			a, b := meanTileColour(ours, x, y, columns, rows), meanTileColour(theirs, x, y, columns, rows)
 			for i := range a {
 				if max(a[i], b[i])-min(a[i], b[i]) > threshold {
 					differ++
@@ -68,8 +68,8 @@ func imageDiffRatio(ours, theirs image.Image) float64 {
 	return float64(differ) / float64(columns*rows)
 }
 
-// tileMean returns the mean colour of a tile.
-func tileMean(img image.Image, x, y, columns, rows int) (sum [3]uint64) {
+// meanTileColour returns the mean colour of a tile.
+func meanTileColour(img image.Image, x, y, columns, rows int) (sum [3]uint64) {
 	b := img.Bounds()
 	x0, x1 := b.Min.X+x*b.Dx()/columns, b.Min.X+(x+1)*b.Dx()/columns
 	y0, y1 := b.Min.Y+y*b.Dy()/rows, b.Min.Y+(y+1)*b.Dy()/rows
@@ -87,8 +87,8 @@ func tileMean(img image.Image, x, y, columns, rows int) (sum [3]uint64) {
 	return sum
 }
 
-// sideBySide joins two images horizontally.
-func sideBySide(a, b image.Image) image.Image {
+// joinImagesSideBySide joins two images horizontally.
+func joinImagesSideBySide(a, b image.Image) image.Image {
 	const gap = 8
 	w, h := a.Bounds().Dx(), max(a.Bounds().Dy(), b.Bounds().Dy())
 	out := image.NewRGBA(image.Rect(0, 0, w+gap+b.Bounds().Dx(), h))

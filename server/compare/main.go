@@ -69,14 +69,14 @@ func run(ctx context.Context, out io.Writer, maxPages int, imageDir string, args
 		return 0, err
 	}
 	defer func() { err = errors.Join(err, pool.Close()) }()
-	c := comparison{ourRenderer: pool, popplerRenderer: poppler{dir: dir}, maxPages: maxPages, imageDir: imageDir, out: out, knownDifferences: knownDifferences()}
+	c := comparison{ourRenderer: pool, popplerRenderer: poppler{dir: dir}, maxPagesPerFile: maxPages, imageDir: imageDir, out: out, knownDifferenceByFile: knownDifferences()}
 	for _, f := range files {
 		if err := c.compareFile(ctx, f); err != nil {
 			return 0, err
 		}
 	}
-	_, err = fmt.Fprintf(out, "\n%d files, %d pages: %d differ, %d of them for a known reason\n", len(files), c.comparedPages, c.differingPages, c.explainedPages)
-	return c.differingPages - c.explainedPages, err
+	_, err = fmt.Fprintf(out, "\n%d files, %d pages: %d differ, %d of them for a known reason\n", len(files), c.comparedPageCount, c.differingPageCount, c.knownDifferencePageCount)
+	return c.differingPageCount - c.knownDifferencePageCount, err
 }
 
 // codeCacheDir returns the directory that caches pdfium's compiled code between runs.

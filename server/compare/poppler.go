@@ -24,13 +24,13 @@ var errUnreadable = errors.New("poppler cannot open the page")
 
 func (p poppler) extractText(ctx context.Context, file string, page int) (string, error) {
 	n := strconv.Itoa(page)
-	out, err := p.call(ctx, "pdftotext", "-q", "-enc", "UTF-8", "-f", n, "-l", n, file, "-")
+	out, err := p.runTool(ctx, "pdftotext", "-q", "-enc", "UTF-8", "-f", n, "-l", n, file, "-")
 	return string(out), err
 }
 
 func (p poppler) render(ctx context.Context, file string, page, width int) (image.Image, error) {
 	n, to := strconv.Itoa(page), filepath.Join(p.dir, "page")
-	_, err := p.call(ctx, "pdftoppm", "-q", "-png", "-cropbox", "-singlefile", "-f", n, "-l", n,
+	_, err := p.runTool(ctx, "pdftoppm", "-q", "-png", "-cropbox", "-singlefile", "-f", n, "-l", n,
 		"-scale-to-x", strconv.Itoa(width), "-scale-to-y", "-1", file, to)
 	if err != nil {
 		return nil, err
@@ -50,7 +50,7 @@ func (p poppler) render(ctx context.Context, file string, page, width int) (imag
 	return img, nil
 }
 
-func (p poppler) call(ctx context.Context, program string, args ...string) ([]byte, error) {
+func (p poppler) runTool(ctx context.Context, program string, args ...string) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, pageTimeout)
 	defer cancel()
 	out, err := exec.CommandContext(ctx, program, args...).Output() //nolint:gosec // a tool for developers

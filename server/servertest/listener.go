@@ -40,8 +40,8 @@ func (l *trackingListener) Accept() (net.Conn, error) {
 	return &trackedConn{c, l}, nil
 }
 
-// dropAll resets every connection, as a network failure would.
-func (l *trackingListener) dropAll() {
+// resetAllConns resets every connection, as a network failure would.
+func (l *trackingListener) resetAllConns() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for c := range l.conns {

@@ -20,7 +20,7 @@ func (r *Room) SendReminders() map[string]string {
 	if err := s.SendDue(context.Background()); err != nil {
 		r.t.Fatal(err)
 	}
-	return sent.byPerson
+	return sent.emailTextByPerson
 }
 
 // memorySettings holds settings that survive restarts.
@@ -39,8 +39,8 @@ func (m memorySettings) SetSetting(_ context.Context, name, value string) error 
 }
 
 type mailRecorder struct {
-	room     *Room
-	byPerson map[string]string
+	room              *Room
+	emailTextByPerson map[string]string
 }
 
 // Contacts implements reminder.MailQueue.
@@ -55,7 +55,7 @@ func (l mailRecorder) Contacts(context.Context) (map[roster.PersonID]roster.Cont
 // Send implements reminder.MailQueue.
 func (l mailRecorder) Send(_ context.Context, m mailqueue.Mailing) error {
 	for _, x := range m.Emails {
-		l.byPerson[string(x.Person)] = x.Subject + "\n" + x.Text
+		l.emailTextByPerson[string(x.Person)] = x.Subject + "\n" + x.Text
 	}
 	return nil
 }

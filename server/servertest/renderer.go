@@ -19,27 +19,27 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// TitleScan is the title prefix for documents whose pages have no text.
-const TitleScan = "scan"
+// TitlePrefixNoText is the title prefix for documents whose pages have no text.
+const TitlePrefixNoText = "scan"
 
-// TitleDense is the title prefix for documents with realistic image sizes: about 120 kB at 1600 pixels.
-const TitleDense = "dense"
+// TitlePrefixLargeImages is the title prefix for documents with realistic image sizes: about 120 kB at 1600 pixels.
+const TitlePrefixLargeImages = "dense"
 
-// TitleLimitedZoom is the title prefix for documents whose tiles are rendered only up to protocol.TileWidthXL, as for
-// scans or on old servers.
-const TitleLimitedZoom = "plain"
+// TitlePrefixLimitedZoom is the title prefix for documents whose tiles are rendered only up to protocol.TileWidthXL,
+// as for scans or on old servers.
+const TitlePrefixLimitedZoom = "plain"
 
-// TitlePaged is the title prefix for documents in which page n is about word n of the title: "paged cover budget" has
-// "budget" on page 2.
-const TitlePaged = "paged"
+// TitlePrefixTopicPerPage is the title prefix for documents in which page n is about word n of the title: "paged cover
+// budget" has "budget" on page 2.
+const TitlePrefixTopicPerPage = "paged"
 
-// TitleMissingGlyphs is the title prefix for documents with glyphs that cannot be rendered.
-const TitleMissingGlyphs = "unset"
+// TitlePrefixMissingGlyphs is the title prefix for documents with glyphs that cannot be rendered.
+const TitlePrefixMissingGlyphs = "unset"
 
-// A document whose title contains TitleSigned has a signature by Signer.
+// A document whose title contains TitleSigned has a signature by SignerName.
 const (
 	TitleSigned = "signed"
-	Signer      = "Nguyễn Thị Ánh Tuyết"
+	SignerName  = "Nguyễn Thị Ánh Tuyết"
 )
 
 // PDF returns a fake PDF that Renderer accepts. The title makes the content unique and appears on every page.
@@ -78,9 +78,9 @@ func (Renderer) Inspect(_ context.Context, file string) (document.Info, error) {
 	if err != nil {
 		return document.Info{}, err
 	}
-	info := document.Info{Title: title, MissingGlyphs: strings.HasPrefix(title, TitleMissingGlyphs), Outline: []document.OutlineEntry{{Title: title, Page: 1}}}
+	info := document.Info{Title: title, MissingGlyphs: strings.HasPrefix(title, TitlePrefixMissingGlyphs), Outline: []document.OutlineEntry{{Title: title, Page: 1}}}
 	if strings.Contains(title, TitleSigned) {
-		info.Signatures = []document.Signature{{State: document.SignatureIntact, SignerName: Signer}}
+		info.Signatures = []document.Signature{{State: document.SignatureIntact, SignerName: SignerName}}
 	}
 	for range pages {
 		info.PageSizes = append(info.PageSizes, document.Size{W: 595, H: 842})
@@ -125,33 +125,33 @@ func (Renderer) Draw(_ context.Context, file string, page, width int, tile docum
 	if err != nil {
 		return document.Image{}, err
 	}
-	if strings.HasPrefix(title, TitleLimitedZoom) && width > protocol.TileWidthXL {
+	if strings.HasPrefix(title, TitlePrefixLimitedZoom) && width > protocol.TileWidthXL {
 		return document.Image{}, document.Refuse(document.CodeBadRequest, "width %d", width)
 	}
 	w, h := document.PixelSize(document.Size{W: 595, H: 842}, width)
 	if !tile.Empty() {
 		w, h = tile.W, tile.H
 	}
-	data, err := imageKey{w, h, page, strings.HasPrefix(title, TitleDense)}.encoded()
+	data, err := imageKey{w, h, page, strings.HasPrefix(title, TitlePrefixLargeImages)}.encodeImage()
 	return document.Image{ContentType: "image/png", Width: w, Height: h, Data: data}, err
 }
 
 // imageKey holds everything that a rendered image depends on.
 type imageKey struct {
 	width, height, page int
-	isDense             bool
+	isLargeImage        bool
 }
 
 // imageCache caches rendered images, as most tests request the same ones.
 var imageCache sync.Map
 
-func (s imageKey) encoded() ([]byte, error) {
+func (s imageKey) encodeImage() ([]byte, error) {
 	if data, ok := imageCache.Load(s); ok {
 		return bytes.Clone(data.([]byte)), nil
 	}
 	shade := uint8(s.page % 200) //nolint:gosec // below 200
 	img := image.NewPaletted(image.Rect(0, 0, s.width, s.height), color.Palette{color.Gray{Y: shade}, color.White})
-	if s.isDense {
+	if s.isLargeImage {
 		addNoise(img, s.page)
 	}
 	var out bytes.Buffer
@@ -176,10 +176,10 @@ func (Renderer) Text(_ context.Context, file string, page int) (document.Text, e
 	if err != nil {
 		return document.Text{}, err
 	}
-	if strings.HasPrefix(title, TitleScan) {
+	if strings.HasPrefix(title, TitlePrefixNoText) {
 		return document.Text{}, nil
 	}
-	if own := strings.Fields(title); own[0] == TitlePaged && page < len(own) {
+	if own := strings.Fields(title); own[0] == TitlePrefixTopicPerPage && page < len(own) {
 		return pageTextAbout(own[page]), nil
 	}
 	words := []document.Word{{Text: title, Box: document.Box{X: 72, Y: 72, W: 100, H: 12}},

@@ -96,8 +96,8 @@ func New(t testing.TB) *Room {
 	return newRoom(t, t.TempDir(), memlog.New("test-epoch"), memstore.NewAccounts(), memstore.NewDocuments(), memstore.NewNotes(), memstore.NewAuditLog(), memstore.NewMailQueue(), memstore.NewKVStore())
 }
 
-// NewSibling starts another room that shares this one's accounts and sessions.
-func (r *Room) NewSibling() *Room {
+// NewRoomSharingAccounts starts another room that shares this one's accounts and sessions.
+func (r *Room) NewRoomSharingAccounts() *Room {
 	r.t.Helper()
 	return newRoom(r.t, r.t.TempDir(), memlog.New("epoch-beside"), r.deps.Accounts, memstore.NewDocuments(), memstore.NewNotes(), memstore.NewAuditLog(), memstore.NewMailQueue(), memstore.NewKVStore())
 }
@@ -178,7 +178,7 @@ func (r *Room) Start() {
 	r.stopMail = func() { cancel(); <-done }
 	r.web, err = web.New(web.Config{
 		Registry: r.services.Registry, Accounts: r.services.Accounts, AuditLog: r.services.AuditLog, KV: r.services.KV, Documents: r.services.Documents, Notes: r.services.Notes, Mail: mailQueue, Annotator: Renderer{BeforeAnnotate: r.runAnnotateHook}, Ballots: r.services.Ballots, RoomID: r.ID, ProgramVersion: "test",
-		Fingerprint: identity.Fingerprint(), FingerprintCode: identity.Code(), CACertPEM: identity.CertificatePEM(), Certificates: identity, Now: r.Now,
+		Fingerprint: identity.Fingerprint(), FingerprintCode: identity.ShortFingerprint(), CACertPEM: identity.CertificatePEM(), Certificates: identity, Now: r.Now,
 		Metrics: metrics, Gatherer: metrics,
 		CheckHealth:       r.health,
 		AdvertisedAddress: func(netip.Addr, netip.Addr) string { return r.AdvertisedAddress },
@@ -254,7 +254,7 @@ func (r *Room) Now() time.Time { return time.Now().Add(time.Duration(r.clockOffs
 func (r *Room) AdvanceClock(duration time.Duration) { r.clockOffset.Add(int64(duration)) }
 
 // DropConnections resets all connections, as a network failure would.
-func (r *Room) DropConnections() { r.listener.dropAll() }
+func (r *Room) DropConnections() { r.listener.resetAllConns() }
 
 // Services returns the room's services, for direct calls.
 func (r *Room) Services() *app.Services { return r.services }

@@ -54,14 +54,14 @@ func TestSpecValuesMatchCode(t *testing.T) { // [D1] [D5] [P1] [P2] [P5]
 // The server's limits cannot be imported, so they are read from its source.
 func TestSpecServerLimitsMatchCode(t *testing.T) { // [G5] [G6] [H1] [M2] [N6] [L2]
 	for _, c := range []struct{ file, source, mark, want string }{
-		{"auth/account/service.go", `OwnDeviceTTL\s+= 30 \* 24 \* time\.Hour`, "G5", "lasts 30 days"},
-		{"auth/account/service.go", `SharedDeviceTTL\s+= 12 \* time\.Hour`, "G5", "`shared` device 12 hours"},
-		{"auth/account/service.go", `MaxSessions\s+= 20\b`, "G5", "at most 20;"},
+		{"auth/account/service.go", `OwnDeviceSessionTTL\s+= 30 \* 24 \* time\.Hour`, "G5", "lasts 30 days"},
+		{"auth/account/service.go", `SharedDeviceSessionTTL\s+= 12 \* time\.Hour`, "G5", "`shared` device 12 hours"},
+		{"auth/account/service.go", `MaxSessionsPerPerson\s+= 20\b`, "G5", "at most 20;"},
 		{"auth/account/throttle.go", `maxRetryAfter\s+= time\.Minute`, "G4", "in seconds, at most 60"},
-		{"auth/account/weak.go", `minDigits\s+= 6\b`, "G6", "at least 6 digits"},
-		{"auth/account/weak.go", `minRunes\s+= 8\b`, "G6", "at least 8 characters"},
-		{"auth/account/weak.go", `maxSecret\s+= 128\b`, "G6", "at most 128 bytes"},
-		{"web/httpx/httpx.go", `MaxBody\s+= 128 << 10`, "H1", "at most 131072 bytes"},
+		{"auth/account/weak.go", `minPINDigits\s+= 6\b`, "G6", "at least 6 digits"},
+		{"auth/account/weak.go", `minPasswordRunes\s+= 8\b`, "G6", "at least 8 characters"},
+		{"auth/account/weak.go", `maxSecretBytes\s+= 128\b`, "G6", "at most 128 bytes"},
+		{"web/httpx/httpx.go", `MaxBodyBytes\s+= 128 << 10`, "H1", "at most 131072 bytes"},
 		{"web/api/idle_timeout.go", `bodyIdleTimeout\s+= 30 \* time\.Second`, "H17", "longer than 30 s"},
 		{"web/ws/ticket.go", `ticketTTL\s+= 30 \* time\.Second`, "M2", "within 30 s"},
 		{"web/httpx/auth.go", `cookieName = "__Host-phonghop"`, "G3", "`__Host-phonghop`"},

@@ -374,7 +374,7 @@ func TestUploadWarnsOfMissingGlyphs(t *testing.T) {
 	secretary.mustSucceed(err)
 	item, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Mục", Kind: meeting.ItemReport}, "")
 	secretary.mustSucceed(err)
-	body := servertest.PDF(servertest.TitleMissingGlyphs+" "+servertest.TitleSigned, 2)
+	body := servertest.PDF(servertest.TitlePrefixMissingGlyphs+" "+servertest.TitleSigned, 2)
 	upload := secretary.MeetingAdmin.AttachFile(id, item, admin.File{Name: "a.pdf", Size: int64(len(body)), Open: func() (io.ReadCloser, error) {
 		return io.NopCloser(bytes.NewReader(body)), nil
 	}})
@@ -388,7 +388,7 @@ func TestUploadWarnsOfMissingGlyphs(t *testing.T) {
 			return false
 		}
 		all, _ := secretary.Reader.Signatures(id, item, papers[0].Hash)
-		return len(all) == 1 && all[0].Name == servertest.Signer && all[0].State == protocol.SignatureIntact
+		return len(all) == 1 && all[0].Name == servertest.SignerName && all[0].State == protocol.SignatureIntact
 	})
 	secretary.MeetingAdmin.CancelUpload(upload)
 	if v := secretary.MeetingAdmin.MeetingEditor(id); len(v.Uploads) != 0 || len(v.Items[0].Documents) != 1 {

@@ -28,7 +28,7 @@ func (d *testDevice) isIn(r *servertest.Room) bool {
 // A user switches rooms without a PIN, reads cached data there offline, and signs out of both.
 func TestSwitchRoom(t *testing.T) {
 	province := servertest.New(t)
-	ward := province.NewSibling()
+	ward := province.NewRoomSharingAccounts()
 	secretary, d := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 	secretary.signIn(ward, servertest.Secretary, false)
 	id := publishFutureMeeting(secretary)
@@ -67,7 +67,7 @@ func TestSwitchRoom(t *testing.T) {
 
 func TestRemovalFromOtherRoomKeepsSignIn(t *testing.T) {
 	province := servertest.New(t)
-	ward := province.NewSibling()
+	ward := province.NewRoomSharingAccounts()
 	secretary, d := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 	secretary.signIn(ward, servertest.Secretary, false)
 	d.signIn(province, servertest.Delegate, false)
@@ -89,7 +89,7 @@ func TestRemovalFromOtherRoomKeepsSignIn(t *testing.T) {
 // A lost device wipes the data of every room, including rooms entered with a different sign-in.
 func TestLostDeviceWipesAllRooms(t *testing.T) {
 	province := servertest.New(t)
-	ward := province.NewSibling()
+	ward := province.NewRoomSharingAccounts()
 	secretary, office, d := startDevice(t, t.TempDir()), startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 	secretary.signIn(ward, servertest.Secretary, false)
 	id := publishFutureMeeting(secretary)
@@ -113,7 +113,7 @@ func TestLostDeviceWipesAllRooms(t *testing.T) {
 // An impostor on the other room's port must not receive the token.
 func TestSwitchRoomRejectsWrongKey(t *testing.T) {
 	province := servertest.New(t)
-	ward := province.NewSibling()
+	ward := province.NewRoomSharingAccounts()
 	d := startDevice(t, t.TempDir())
 	d.signIn(province, servertest.Delegate, false)
 	ward.Fingerprint = province.Fingerprint
@@ -125,7 +125,7 @@ func TestSwitchRoomRejectsWrongKey(t *testing.T) {
 // The web client must not navigate to another room's page while offline.
 func TestWebClientNavigatesToOtherRoom(t *testing.T) {
 	province := servertest.New(t)
-	ward := province.NewSibling()
+	ward := province.NewRoomSharingAccounts()
 	var went []any
 	d := startDeviceWith(t, device.Options{CacheDir: t.TempDir(), HomeURL: province.URL, OpenRoomPage: func(base, meeting string, shared bool) { went = []any{base, meeting, shared} }}, nil)
 	d.signInToHomeRoom(true)
@@ -153,7 +153,7 @@ func TestSingleRoomHasNoDirectory(t *testing.T) {
 
 func TestSwitchToRoomWithOwnHostName(t *testing.T) {
 	province := servertest.New(t)
-	ward := province.NewSibling()
+	ward := province.NewRoomSharingAccounts()
 	d := startDevice(t, t.TempDir())
 	d.signIn(province, servertest.Delegate, false)
 	err := make(chan error, 1)

@@ -22,7 +22,7 @@ import (
 func setupReplacedDocument(t *testing.T) *inkFixture {
 	t.Helper()
 	b := newInkFixture(t)
-	b.secretary.MeetingAdmin.ReplaceFile(b.meeting.id, b.meeting.item, b.meeting.doc, samplePDF(servertest.TitlePaged+" budget roads schools", 3))
+	b.secretary.MeetingAdmin.ReplaceFile(b.meeting.id, b.meeting.item, b.meeting.doc, samplePDF(servertest.TitlePrefixTopicPerPage+" budget roads schools", 3))
 	b.reader.waitFor("the second version", func() bool {
 		_, all := b.reader.Reader.Versions(b.meeting.id, b.meeting.item, b.meeting.doc)
 		return len(all) == 2
@@ -34,7 +34,7 @@ func setupReplacedDocument(t *testing.T) *inkFixture {
 	}
 	b.reader.Reader.LeaveReader(b.meeting.id)
 	b.reader.waitFor("taken", func() bool { return b.reader.Annotations.Ink(b.meeting.id).PendingCommands == 0 })
-	b.secretary.MeetingAdmin.ReplaceFile(b.meeting.id, b.meeting.item, b.meeting.doc, samplePDF(servertest.TitlePaged+" cover budget bridges schools", 4))
+	b.secretary.MeetingAdmin.ReplaceFile(b.meeting.id, b.meeting.item, b.meeting.doc, samplePDF(servertest.TitlePrefixTopicPerPage+" cover budget bridges schools", 4))
 	b.reader.waitFor("the third version", func() bool {
 		_, all := b.reader.Reader.Versions(b.meeting.id, b.meeting.item, b.meeting.doc)
 		return len(all) == 3
@@ -149,7 +149,7 @@ func TestClearInkOnNewVersion(t *testing.T) {
 	t.Parallel()
 	b := newInkFixture(t)
 	d, id := b.secretary, b.meeting.id
-	d.MeetingAdmin.ReplaceFile(id, b.meeting.item, b.meeting.doc, samplePDF(servertest.TitlePaged+" budget roads", 2))
+	d.MeetingAdmin.ReplaceFile(id, b.meeting.item, b.meeting.doc, samplePDF(servertest.TitlePrefixTopicPerPage+" budget roads", 2))
 	d.waitFor("the second version", func() bool { _, all := d.Reader.Versions(id, b.meeting.item, b.meeting.doc); return len(all) == 2 })
 	for page := 1; page <= 2; page++ {
 		d.mustSucceed(d.Reader.PresentPosition(id, agenda.Position{Item: b.meeting.item, Place: meeting.PageRef{Document: b.meeting.doc, Version: 2, Page: page}}))
@@ -158,7 +158,7 @@ func TestClearInkOnNewVersion(t *testing.T) {
 		b.selectSharedLayer(t)
 		d.mustSucceed(d.Annotations.AddStroke(id, d.Annotations.Ink(id).Target, penStroke(t, 100, 110)))
 	}
-	d.MeetingAdmin.ReplaceFile(id, b.meeting.item, b.meeting.doc, samplePDF(servertest.TitlePaged+" cover budget roads", 3))
+	d.MeetingAdmin.ReplaceFile(id, b.meeting.item, b.meeting.doc, samplePDF(servertest.TitlePrefixTopicPerPage+" cover budget roads", 3))
 	d.waitFor("the third version", func() bool { _, all := d.Reader.Versions(id, b.meeting.item, b.meeting.doc); return len(all) == 3 })
 	d.waitFor("the third version's ink", func() bool { return describeAnnotations(d, b, 3, 3) == "0 1 1" })
 	d.mustSucceed(d.Reader.OpenDocument(id, b.meeting.item, b.meeting.doc, 3, 2))
@@ -177,7 +177,7 @@ func TestVoteSubjectIsReanchored(t *testing.T) {
 	b := newInkFixture(t)
 	d, id := b.secretary, b.meeting.id
 	replace := func(title string, pages, version int) {
-		d.MeetingAdmin.ReplaceFile(id, b.meeting.item, b.meeting.doc, samplePDF(servertest.TitlePaged+title, pages))
+		d.MeetingAdmin.ReplaceFile(id, b.meeting.item, b.meeting.doc, samplePDF(servertest.TitlePrefixTopicPerPage+title, pages))
 		d.waitFor("the version", func() bool {
 			_, all := d.Reader.Versions(id, b.meeting.item, b.meeting.doc)
 			return len(all) == version

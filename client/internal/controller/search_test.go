@@ -50,7 +50,7 @@ func TestSearchOnlineAndOffline(t *testing.T) {
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 12)
-	attachDocument(secretary, m, servertest.TitleScan, 3)
+	attachDocument(secretary, m, servertest.TitlePrefixNoText, 3)
 	attachDocument(secretary, m, "Đầu tư công", 70)
 	dir := t.TempDir()
 	d := startDevice(t, dir)
@@ -80,7 +80,7 @@ func TestSearchOnlineAndOffline(t *testing.T) {
 	if len(v.Groups) != 1 || v.Groups[0].Title != "Đầu tư công" || v.Groups[0].ItemNumber != "1" || !v.MatchDiacritics || v.Groups[0].Hits[69].Position.Place.Page != 70 {
 		t.Errorf("groups: %+v", v.Groups)
 	}
-	if len(v.Unsearchable) != 1 || !v.Unsearchable[0].FullyScanned || v.Unsearchable[0].Title != servertest.TitleScan {
+	if len(v.Unsearchable) != 1 || !v.Unsearchable[0].FullyScanned || v.Unsearchable[0].Title != servertest.TitlePrefixNoText {
 		t.Errorf("scans: %+v", v.Unsearchable)
 	}
 	d.Device.Close()

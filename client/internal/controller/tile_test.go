@@ -36,7 +36,7 @@ func openDocumentFixture(t *testing.T, title string) (r *servertest.Room, d *tes
 
 // A server may reject fine tiles because it is older or the page has no such detail.
 func TestRejectedTilesLowerMaxWidth(t *testing.T) {
-	_, _, doc := openDocumentFixture(t, servertest.TitleLimitedZoom)
+	_, _, doc := openDocumentFixture(t, servertest.TitlePrefixLimitedZoom)
 	if got := doc.MaxTileWidth(1); got != protocol.TileWidthFinest {
 		t.Fatalf("an A4 page has tiles up to %d", got)
 	}
@@ -56,7 +56,7 @@ func TestRejectedTilesLowerMaxWidth(t *testing.T) {
 
 // Offline, a tile is built from the best cached image and returned with an error.
 func TestTilesOffline(t *testing.T) {
-	r, d, doc := openDocumentFixture(t, servertest.TitleDense)
+	r, d, doc := openDocumentFixture(t, servertest.TitlePrefixLargeImages)
 	fine, err := doc.Tile(context.Background(), 1, 12800, 3, 3)
 	if err != nil {
 		t.Fatal(err)

@@ -54,7 +54,7 @@ func BenchmarkTapToPage(b *testing.B) {
 	r := servertest.New(b)
 	secretary := startDevice(b, b.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
-	m := openTestMeetingWith(secretary, samplePDF(servertest.TitleDense+"Báo cáo", pages))
+	m := openTestMeetingWith(secretary, samplePDF(servertest.TitlePrefixLargeImages+"Báo cáo", pages))
 	// Warm the server's render cache first.
 	secretary.waitFor("opened", func() bool { return secretary.Reader.OpenDocument(m.id, m.item, m.doc, 0, 1) == nil })
 	secretary.waitFor("the document", func() bool { doc, _ := secretary.Reader.Document(m.id, m.item, m.hash); return doc != nil })

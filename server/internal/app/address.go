@@ -33,11 +33,11 @@ func (s *Server) Addresses() []discovery.Address {
 	if a, ok := s.listener.Addr().(*net.TCPAddr); ok && !a.IP.IsUnspecified() {
 		bindIP = a.IP
 	}
-	return append(named, s.addressesAt(bindIP, s.Port())...)
+	return append(named, s.addressesForBindIP(bindIP, s.Port())...)
 }
 
-// addressesAt lists the addresses of a server that listens on bindIP, or on all interfaces if bindIP is nil.
-func (s *Server) addressesAt(bindIP net.IP, port int) []discovery.Address {
+// addressesForBindIP lists the addresses of a server that listens on bindIP, or on all interfaces if bindIP is nil.
+func (s *Server) addressesForBindIP(bindIP net.IP, port int) []discovery.Address {
 	hosts := slices.Clone(s.options.HostNames)
 	if bindIP != nil {
 		hosts = append(hosts, bindIP.String())
@@ -56,9 +56,9 @@ func (s *Server) addressesAt(bindIP net.IP, port int) []discovery.Address {
 	return out
 }
 
-// advertisedAddress returns the host:port that other devices should use, or "" if this connection's local address will
-// do. It will not if the operator configured a name, or the connection is local, via a container network or VPN, or
-// IPv6.
+// advertisedAddress returns the host:port that other devices should use, or "" if they can use this connection's local
+// address. They cannot use it if the operator configured a host name, or if the connection is from this machine, goes
+// through a container network or VPN, or uses IPv6.
 func (s *Server) advertisedAddress(local, remote netip.Addr) string {
 	local, remote = local.Unmap().WithZone(""), remote.Unmap().WithZone("")
 	if len(s.options.HostNames) == 0 && s.options.Cluster.Host == "" && local != remote && local.Is4() && !slices.ContainsFunc(s.localAddresses(), func(p pki.LocalAddr) bool { return p.IsVirtual && p.Addr == local }) {

@@ -11,12 +11,13 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// ballotAlertDuration is how long administrators are warned that a secret vote may have to be repeated.
-const ballotAlertDuration = 24 * time.Hour
+// ballotDamageAlertDuration is how long the alert about a damaged ballot database is shown. The alert says that a
+// secret vote may have to be repeated.
+const ballotDamageAlertDuration = 24 * time.Hour
 
-// alerts returns the warnings for the room's secretaries, or nil if there are none.
-func (f *DataDir) alerts(backups *backup.Scheduler, now time.Time) *protocol.MaintenanceAlerts {
-	out := protocol.MaintenanceAlerts{Damaged: f.Documents.Damaged(), Ballots: f.QuarantinedBallots != "" && now.Sub(f.openedAt) < ballotAlertDuration}
+// maintenanceAlerts returns the warnings for the room's secretaries, or nil if there are none.
+func (f *DataDir) maintenanceAlerts(backups *backup.Scheduler, now time.Time) *protocol.MaintenanceAlerts {
+	out := protocol.MaintenanceAlerts{Damaged: f.Documents.Damaged(), Ballots: f.DamagedBallotDBPath != "" && now.Sub(f.openedAt) < ballotDamageAlertDuration}
 	if backups != nil {
 		if last, problem := backups.Status(); problem != backup.OK {
 			out.Backup, out.LastBackup = string(problem), last
@@ -53,7 +54,7 @@ func (f *DataDir) setUpMaintenance(reg prometheus.Registerer, backups *backup.Sc
 	})
 }
 
-// recoverySheetProvider implements pages.Recovery.
+// recoverySheetProvider implements pages.RecoveryKeyStore.
 type recoverySheetProvider struct{ dataDir *DataDir }
 
 func (r recoverySheetProvider) Sheet() (*sheet.Sheet, error) {

@@ -20,10 +20,10 @@ func (s *Server) certificateStore() pages.CertificateStore {
 	return nil
 }
 
-// alerts returns the maintenance alerts for administrators, or nil if there are none.
-func (s *Server) alerts(now time.Time) *protocol.MaintenanceAlerts {
-	out := s.dataDir.alerts(s.options.Backups, now)
-	if c := s.identity.Institution(); c != nil && pki.ExpiresSoon(c, now) {
+// maintenanceAlerts returns the maintenance alerts for administrators, or nil if there are none.
+func (s *Server) maintenanceAlerts(now time.Time) *protocol.MaintenanceAlerts {
+	out := s.dataDir.maintenanceAlerts(s.options.Backups, now)
+	if c := s.identity.InstitutionCert(); c != nil && pki.ExpiresSoon(c, now) {
 		if out == nil {
 			out = &protocol.MaintenanceAlerts{}
 		}
@@ -36,7 +36,7 @@ func (s *Server) registerCertificateMetrics(reg prometheus.Registerer) {
 	reg.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
 		Name: "phonghop_certificate_days", Help: "Days until the institution's certificate expires. +Inf if the room uses its own certificate, which renews automatically.",
 	}, func() float64 {
-		if c := s.identity.Institution(); c != nil {
+		if c := s.identity.InstitutionCert(); c != nil {
 			return time.Until(c.NotAfter).Hours() / 24
 		}
 		return math.Inf(1)
@@ -48,7 +48,7 @@ func (s *Server) watchCertificate(ctx context.Context) {
 	day := time.NewTicker(24 * time.Hour)
 	defer day.Stop()
 	for {
-		if c := s.identity.Institution(); c != nil && pki.ExpiresSoon(c, time.Now()) {
+		if c := s.identity.InstitutionCert(); c != nil && pki.ExpiresSoon(c, time.Now()) {
 			s.options.Log.Warn("the institution's certificate expires soon; upload a new one at /certificate or replace the --cert file", "names", c.DNSNames, "ends", c.NotAfter)
 			s.dataDir.Registry.NotifyListChanged() // so that administrators fetch the alert
 		}

@@ -38,30 +38,30 @@ func (c Cluster) hosts() []string {
 	return []string{c.Host}
 }
 
-// webDirectory returns the directory of the cluster, or nil on a single server.
-func (s *Server) webDirectory() api.Directory {
+// clusterDirectoryForAPI returns the directory of the cluster, or nil on a single server.
+func (s *Server) clusterDirectoryForAPI() api.Directory {
 	if s.dataDir.directory == nil {
 		return nil
 	}
-	return linkedDirectory{s.dataDir.directory, s.options}
+	return linkCompletingDirectory{s.dataDir.directory, s.options}
 }
 
-// linkedDirectory completes the addresses in links to other rooms.
-type linkedDirectory struct {
+// linkCompletingDirectory completes the addresses in links to other rooms.
+type linkCompletingDirectory struct {
 	api.Directory
-	opt Options
+	options Options
 }
 
 // RemoteMeetings implements api.Directory.
-func (d linkedDirectory) RemoteMeetings(person roster.PersonID) []protocol.OtherRoomMeeting {
+func (d linkCompletingDirectory) RemoteMeetings(person roster.PersonID) []protocol.OtherRoomMeeting {
 	meetings := d.Directory.RemoteMeetings(person)
 	for i := range meetings {
 		switch to := &meetings[i].Room; {
 		case to.Host != "":
-			to.HostPort = d.opt.Cluster.SharedPort
-		case d.opt.Cluster.Host != "" && len(d.opt.HostNames) > 0:
+			to.HostPort = d.options.Cluster.SharedPort
+		case d.options.Cluster.Host != "" && len(d.options.HostNames) > 0:
 			// The other room's certificate does not cover this room's host name.
-			to.Host, to.HostPort = d.opt.HostNames[0], to.Port
+			to.Host, to.HostPort = d.options.HostNames[0], to.Port
 		}
 	}
 	return meetings
@@ -72,10 +72,10 @@ const unknownHostText = `Không có phòng họp nào ở địa chỉ này. Hã
 There is no meeting room at this address. Open the room's host name (not an IP address), scan its QR code, or ask the secretary.
 `
 
-// UnknownHost returns the handler for cluster.Config.ServeUnknownHost. It answers HTTP and
-// HTTPS with status 404 and an explanation, and logs at most one warning a minute. It
-// uses the certificate of options, or else one of its own in the data folder.
-func UnknownHost(dataDir string, options Options) (func(c net.Conn, host string), error) {
+// NewUnknownHostHandler returns the handler for cluster.Config.ServeUnknownHost. It answers HTTP and HTTPS with status
+// 404 and an explanation, and logs at most one warning a minute. It uses the certificate of options, or else one of
+// its own in the data folder.
+func NewUnknownHostHandler(dataDir string, options Options) (func(c net.Conn, host string), error) {
 	var identity Identity
 	var err error
 	if options.CertFile != "" {
@@ -86,9 +86,9 @@ func UnknownHost(dataDir string, options Options) (func(c net.Conn, host string)
 	if err != nil {
 		return nil, fmt.Errorf("load the certificate for unknown host names: %w", err)
 	}
-	config := identity.TLS(time.Now)
-	// A native client would pin this key, or stop for good because "the key has changed".
-	// Without a certificate it gets the alert unrecognized_name, and tries again later.
+	config := identity.TLSConfig(time.Now)
+	// Do not send this certificate to a native client: the client would pin the wrong key, or stop permanently with
+	// "the key has changed". The client gets the TLS alert unrecognized_name instead, and tries again later.
 	config.GetConfigForClient = func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
 		if slices.Contains(hello.SupportedProtos, keypin.ALPNProtocol) {
 			return &tls.Config{MinVersion: tls.VersionTLS12}, nil

@@ -32,7 +32,8 @@ func mustClose(t *testing.T, dataDir *app.DataDir) {
 	}
 }
 
-// Damaged ballots do not stop the room, and a lost database is not mistaken for a first start.
+// The room opens although its ballot database is damaged. A missing main database is an error and is not treated as a
+// first start.
 func TestOpenWithDamagedOrMissingDatabases(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "data")
 	f := mustOpen(t, path)
@@ -56,9 +57,9 @@ func TestOpenWithDamagedOrMissingDatabases(t *testing.T) {
 			t.Fatal(err)
 		}
 		f = mustOpen(t, path)
-		kept, err := os.ReadFile(f.QuarantinedBallots)
+		kept, err := os.ReadFile(f.DamagedBallotDBPath)
 		if err != nil || string(kept) != content || !f.HasRoom() {
-			t.Errorf("%s: quarantined file %q, %v", name, f.QuarantinedBallots, err)
+			t.Errorf("%s: quarantined file %q, %v", name, f.DamagedBallotDBPath, err)
 		}
 		if _, err := f.Ballots.Ballots(t.Context(), "m/i/v"); !errors.Is(err, ballotbox.ErrNoVote) {
 			t.Errorf("%s: the old vote: %v", name, err)
@@ -81,7 +82,7 @@ func TestOpenWithDamagedOrMissingDatabases(t *testing.T) {
 	for name, lose := range map[string]func() error{
 		"missing":        func() error { return os.Remove(db) },
 		"empty":          func() error { return os.WriteFile(db, nil, 0o600) },
-		"without tables": func() error { return copyFile(db, emptyDatabase(t)) },
+		"without tables": func() error { return copyFile(db, createEmptyDatabase(t)) },
 	} {
 		if err := lose(); err != nil {
 			t.Fatal(err)
@@ -93,8 +94,8 @@ func TestOpenWithDamagedOrMissingDatabases(t *testing.T) {
 	}
 }
 
-// emptyDatabase returns the path of a database that has no room.
-func emptyDatabase(t *testing.T) string {
+// createEmptyDatabase returns the path of a database that has no room.
+func createEmptyDatabase(t *testing.T) string {
 	path := filepath.Join(t.TempDir(), "other")
 	mustClose(t, mustOpen(t, path))
 	return filepath.Join(path, "phonghop.db")
@@ -108,7 +109,7 @@ func copyFile(to, from string) error {
 	return os.WriteFile(to, data, 0o600)
 }
 
-// Damage found at run time stops the server, and so does the next start.
+// The server stops when it finds database damage at run time. The next start fails too.
 func TestServerStopsOnDamagedDatabase(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "data")
 	f := mustOpen(t, path)

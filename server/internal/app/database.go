@@ -32,11 +32,11 @@ type Location struct {
 	// VoteKeys holds the secret-vote keys shared by the cluster's nodes. If it is set, ballots are stored in the
 	// database, otherwise in the data directory.
 	VoteKeys *keyring.Ring
-	// Tools are shared by all rooms of the process. If it is nil, the room opens its own.
-	Tools *Tools
+	// DocumentTools are shared by all rooms of the process. If it is nil, the room opens its own.
+	DocumentTools *DocumentTools
 }
 
-// database is what a data directory needs from its database besides the stores.
+// database is the part of a database that DataDir uses directly, and not through a store interface.
 type database interface {
 	reminder.Settings
 	RoomID(ctx context.Context) (string, error)

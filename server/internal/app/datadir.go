@@ -28,26 +28,26 @@ type DataDir struct {
 	Path   string
 	RoomID string
 
-	// QuarantinedBallots is where the ballot database was moved, if it was found damaged on opening.
-	QuarantinedBallots string
+	// DamagedBallotDBPath is where the ballot database was moved, if it was found damaged on opening.
+	DamagedBallotDBPath string
 
 	openedAt time.Time
 
-	db          database
-	ballotStore *ballots.Store // nil if the ballots are in PostgreSQL
-	tools       *Tools
-	ownsTools   bool // close the tools with the directory
+	db                database
+	ballotStore       *ballots.Store // nil if the ballots are in PostgreSQL
+	documentTools     *DocumentTools
+	ownsDocumentTools bool // close the tools with the directory
 }
 
-// Tools holds the PDF renderer pool and the office converter. Several rooms may share it.
-type Tools struct {
+// DocumentTools holds the PDF renderer pool and the office converter. Several rooms may share it.
+type DocumentTools struct {
 	pdfPool   *pdf.Pool
 	converter *office.Converter
 }
 
-// OpenTools starts the tools, with their caches under folder.
-func OpenTools(folder string, log *slog.Logger) (t *Tools, err error) {
-	t = &Tools{}
+// OpenDocumentTools starts the tools, with their caches under folder.
+func OpenDocumentTools(folder string, log *slog.Logger) (t *DocumentTools, err error) {
+	t = &DocumentTools{}
 	t.pdfPool, err = pdf.NewPool(pdf.Config{CacheDir: filepath.Join(folder, "cache", "code"), TrustedCADir: filepath.Join(folder, "authorities")})
 	if err != nil {
 		return nil, err
@@ -59,7 +59,7 @@ func OpenTools(folder string, log *slog.Logger) (t *Tools, err error) {
 }
 
 // Close stops the tools.
-func (t *Tools) Close() error {
+func (t *DocumentTools) Close() error {
 	t.converter.Close()
 	return t.pdfPool.Close()
 }
@@ -85,8 +85,8 @@ func Open(ctx context.Context, location Location, log *slog.Logger) (*DataDir, e
 		}
 	}
 	if err != nil {
-		if f.ownsTools {
-			err = errors.Join(err, f.tools.Close())
+		if f.ownsDocumentTools {
+			err = errors.Join(err, f.documentTools.Close())
 		}
 		if f.ballotStore != nil {
 			err = errors.Join(err, f.ballotStore.Close())
@@ -113,13 +113,13 @@ func (f *DataDir) open(ctx context.Context, location Location, deps Dependencies
 		}
 		deps.Ballots = f.ballotStore
 	}
-	if f.tools = location.Tools; f.tools == nil {
-		if f.tools, err = OpenTools(f.Path, log); err != nil {
+	if f.documentTools = location.DocumentTools; f.documentTools == nil {
+		if f.documentTools, err = OpenDocumentTools(f.Path, log); err != nil {
 			return err
 		}
-		f.ownsTools = true
+		f.ownsDocumentTools = true
 	}
-	deps.Blobs, deps.Renderer, deps.Converter = blobs, f.tools.pdfPool, f.tools.converter
+	deps.Blobs, deps.Renderer, deps.Converter = blobs, f.documentTools.pdfPool, f.documentTools.converter
 	deps.ImageCacheDir, deps.Now, deps.Logger = filepath.Join(f.Path, "cache", "pages"), time.Now, log
 	if f.Services, err = NewServices(ctx, deps); err != nil {
 		return err
@@ -143,7 +143,7 @@ func (f *DataDir) openBallots(ctx context.Context, log *slog.Logger) (err error)
 	}
 	log.Error("the secret ballot database is damaged and was moved aside. Repeat any secret vote that was open. "+
 		"The results of earlier votes are intact, and their ballot lists are in the last backup", "file", aside, "err", err)
-	f.QuarantinedBallots = aside
+	f.DamagedBallotDBPath = aside
 	f.ballotStore, err = ballots.Open(ctx, f.Path)
 	return err
 }
@@ -164,8 +164,8 @@ func checkNoDocuments(path string) error {
 // Close stops all services and unlocks the directory.
 func (f *DataDir) Close() error {
 	err := f.Services.Close()
-	if f.ownsTools {
-		err = errors.Join(err, f.tools.Close())
+	if f.ownsDocumentTools {
+		err = errors.Join(err, f.documentTools.Close())
 	}
 	if f.ballotStore != nil {
 		err = errors.Join(err, f.ballotStore.Close())

@@ -23,22 +23,22 @@ type Directory interface {
 	api.Directory
 	// PublishPeople publishes the room's people to the cluster and detects ID conflicts.
 	PublishPeople(ctx context.Context, state roster.State) error
-	// Guests returns this room's people who belong to other rooms, with their details from there.
+	// Guests returns the people in this room whose home is another room. Their details come from their home room.
 	Guests(ctx context.Context) ([]roster.Person, error)
 	// Refresh reloads the meetings of other rooms and reports whether they changed.
 	Refresh(ctx context.Context) (changed bool, err error)
-	// PublishRoom publishes how devices find this room.
+	// PublishRoom stores this room's ID, title and key fingerprint in the cluster, so that devices can find the room.
 	PublishRoom(ctx context.Context, id, title, fingerprint string) error
 }
 
-// ErrIDTaken reports that a new person's ID belongs to someone in another room or to a removed person.
-var ErrIDTaken = errors.New("this person ID is already taken")
+// ErrPersonIDTaken reports that a new person's ID belongs to someone in another room or to a removed person.
+var ErrPersonIDTaken = errors.New("this person ID is already taken")
 
 // directory implements Directory.
 type directory struct {
 	*postgres.SharedDirectory
-	conflictingIDs sync.Map // set of person IDs
-	remoteMeetings atomic.Pointer[[]postgres.RemoteMeeting]
+	conflictingPersonIDs sync.Map // set of person IDs
+	remoteMeetings       atomic.Pointer[[]postgres.RemoteMeeting]
 }
 
 // Refresh implements Directory.
@@ -79,19 +79,20 @@ func (d *directory) RemoteMeetings(person roster.PersonID) (out []protocol.Other
 func (d *directory) PublishPeople(ctx context.Context, state roster.State) error {
 	found, err := d.SharedDirectory.SyncRoster(ctx, state)
 	for _, id := range found {
-		d.conflictingIDs.Store(id, true)
+		d.conflictingPersonIDs.Store(id, true)
 	}
 	return err
 }
 
 // HasIDConflict implements api.Directory.
 func (d *directory) HasIDConflict(person roster.PersonID) bool {
-	_, is := d.conflictingIDs.Load(person)
+	_, is := d.conflictingPersonIDs.Load(person)
 	return is
 }
 
-// claimPersonID reserves an id for this room. It returns false for the id of a removed person, or of another room's.
-func (s *Services) claimPersonID(ctx context.Context, person roster.PersonID) (bool, error) {
+// reservePersonID reserves a person ID for this room. It returns false if the ID belongs to a removed person or to a
+// person of another room.
+func (s *Services) reservePersonID(ctx context.Context, person roster.PersonID) (bool, error) {
 	if s.Registry.Roster().State().Removed[person] {
 		return false, nil
 	}
@@ -101,10 +102,10 @@ func (s *Services) claimPersonID(ctx context.Context, person roster.PersonID) (b
 	return s.directory.Claim(ctx, person)
 }
 
-// claimFreeID reserves and returns preferred, or preferred with a numeric suffix if it is taken.
-func (s *Services) claimFreeID(ctx context.Context, preferred roster.PersonID) (roster.PersonID, error) {
+// reserveFreePersonID reserves and returns preferred, or preferred with a numeric suffix if it is taken.
+func (s *Services) reserveFreePersonID(ctx context.Context, preferred roster.PersonID) (roster.PersonID, error) {
 	for n, id := 2, preferred; ; n++ {
-		ok, err := s.claimPersonID(ctx, id)
+		ok, err := s.reservePersonID(ctx, id)
 		if err != nil || ok {
 			return id, err
 		}
@@ -130,8 +131,8 @@ func (f *DataDir) publishPeople(ctx context.Context, log *slog.Logger) error {
 	return nil
 }
 
-// HasAdmin reports whether the room has an administrator who can sign in. In an imported room, the only administrator
-// may have an ID conflict.
+// HasAdmin reports whether the room has an administrator who can sign in. The administrator of an imported room cannot
+// sign in if another room already uses the same person ID.
 func (f *DataDir) HasAdmin() bool {
 	for id, p := range f.Registry.Roster().State().People {
 		if p.Admin && (f.directory == nil || !f.directory.HasIDConflict(id)) {
@@ -144,8 +145,8 @@ func (f *DataDir) HasAdmin() bool {
 // clusterPollInterval is how often a room checks for changes in other rooms.
 const clusterPollInterval = 2 * time.Second
 
-// pollTimeout limits one round of pollCluster, so that a hung database cannot stall it.
-const pollTimeout = 10 * time.Second
+// clusterPollTimeout limits one round of pollCluster, so that a hung database cannot stall it.
+const clusterPollTimeout = 10 * time.Second
 
 // pollCluster tracks meetings, sessions and people of other rooms until ctx ends.
 func (s *Server) pollCluster(ctx context.Context) {
@@ -153,7 +154,7 @@ func (s *Server) pollCluster(ctx context.Context) {
 	defer ticker.Stop()
 	for published, unavailable := false, false; ; {
 		var err error
-		poll, cancel := context.WithTimeout(ctx, pollTimeout)
+		poll, cancel := context.WithTimeout(ctx, clusterPollTimeout)
 		if !published {
 			err = s.dataDir.directory.PublishRoom(poll, s.dataDir.RoomID, s.dataDir.Registry.Roster().State().Name, s.fingerprint.String())
 			published = err == nil
@@ -176,7 +177,7 @@ func (s *Server) pollCluster(ctx context.Context) {
 	}
 }
 
-// syncGuests copies changes to guests' details from their home rooms.
+// syncGuests updates the details of each guest (a person from another room) from the guest's home room.
 func (f *DataDir) syncGuests(ctx context.Context) error {
 	guests, err := f.directory.Guests(ctx)
 	if err != nil {

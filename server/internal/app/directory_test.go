@@ -49,12 +49,12 @@ func openTenants(t *testing.T, names ...string) (out []*testTenant) {
 		t.Fatal(err)
 	}
 	t.Cleanup(registry.Close)
-	tools, err := app.OpenTools(filepath.Join(folder, "data"), log)
+	tools, err := app.OpenDocumentTools(filepath.Join(folder, "data"), log)
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = tools.Close() })
-	all := app.Location{Dir: filepath.Join(folder, "data"), DatabaseURL: url, DocumentStoreURL: filepath.Join(folder, "files"), Tools: tools, Registry: registry}
+	all := app.Location{Dir: filepath.Join(folder, "data"), DatabaseURL: url, DocumentStoreURL: filepath.Join(folder, "files"), DocumentTools: tools, Registry: registry}
 	for i, name := range names {
 		if err := registry.Prepare(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
 			t.Fatal(err)
@@ -107,7 +107,7 @@ func serveTenant(t *testing.T, location app.Location, log *slog.Logger) (_ *app.
 	return h, l.Addr().String()
 }
 
-// A cluster moves idle rooms between nodes, which would disconnect a meeting in progress.
+// A cluster moves idle rooms between nodes. Moving a room that has clients would disconnect a meeting in progress.
 func TestRoomWithAConnectedClientIsNotIdle(t *testing.T) {
 	room := openTenants(t, "a")[0]
 	if !room.isIdle() {
@@ -227,7 +227,7 @@ func TestPersonInTwoRooms(t *testing.T) {
 	}
 }
 
-// The same person may return to a room, but no room gives the id to somebody else.
+// A removed person can be added to a room again, but no room gives that person's ID to somebody else.
 func TestNoRoomReusesAnID(t *testing.T) {
 	all := openTenants(t, "a", "b")
 	a, b := all[0], all[1]
@@ -241,11 +241,11 @@ func TestNoRoomReusesAnID(t *testing.T) {
 	for _, h := range all {
 		h.expectResponse(http.StatusConflict, "exists", h.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: testPIN}, nil)
 	}
-	b.checkCannotAdd("p-lam", "lam")
+	b.checkCannotAddPerson("p-lam", "lam")
 }
 
-// checkCannotAdd checks that a person from another room is not listed and cannot be added.
-func (h *testTenant) checkCannotAdd(id roster.PersonID, name string) {
+// checkCannotAddPerson checks that a person from another room is not listed and cannot be added.
+func (h *testTenant) checkCannotAddPerson(id roster.PersonID, name string) {
 	h.t.Helper()
 	var found protocol.Directory
 	if h.expectResponse(http.StatusOK, "", h.adminToken, "GET", "/v1/directory?q="+name, nil, &found); len(found.People) > 0 {
@@ -254,8 +254,8 @@ func (h *testTenant) checkCannotAdd(id roster.PersonID, name string) {
 	h.expectResponse(http.StatusNotFound, protocol.CodeNotFound, h.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: roster.Person{ID: id}}, nil)
 }
 
-// An imported room has a person whose ID is taken in another room. That other person never gets their meetings or
-// notes, even after the removal.
+// A person in an imported room has the same ID as a person in another room. The second person never gets the meetings
+// or notes of the first, even after the first is removed.
 func TestPersonIDConflict(t *testing.T) {
 	url, folder, log := pgtest.Start(t).Database(t), t.TempDir(), slog.New(slog.DiscardHandler)
 	registry, err := postgres.OpenRegistry(t.Context(), url)
@@ -263,7 +263,7 @@ func TestPersonIDConflict(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Cleanup(registry.Close)
-	tools, err := app.OpenTools(filepath.Join(folder, "data"), log)
+	tools, err := app.OpenDocumentTools(filepath.Join(folder, "data"), log)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -273,7 +273,7 @@ func TestPersonIDConflict(t *testing.T) {
 		if err := registry.Prepare(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
 			t.Fatal(err)
 		}
-		all := app.Location{Dir: filepath.Join(folder, "data"), DatabaseURL: url, DocumentStoreURL: filepath.Join(folder, "files"), Tools: tools, Registry: registry}
+		all := app.Location{Dir: filepath.Join(folder, "data"), DatabaseURL: url, DocumentStoreURL: filepath.Join(folder, "files"), DocumentTools: tools, Registry: registry}
 		if b, err = all.ForRoom(name, nil); err != nil {
 			t.Fatal(err)
 		}
@@ -300,7 +300,7 @@ func TestPersonIDConflict(t *testing.T) {
 	const duplicateID = "tran-thu-van"
 	h.expectResponse(http.StatusUnauthorized, "wrong_pin", "", "POST", "/v1/sessions", protocol.SignInRequest{Person: duplicateID, PIN: testPIN, Device: protocol.Device{ID: "d"}}, nil)
 	h.expectResponse(http.StatusNoContent, "", h.adminToken, "DELETE", "/v1/people/"+duplicateID, nil, nil)
-	h.checkCannotAdd(duplicateID, "van")
+	h.checkCannotAddPerson(duplicateID, "van")
 }
 
 // A participant sees another room's meeting in their own room's list until it ends. Nobody else sees it.

@@ -23,8 +23,8 @@ const s3MarkerFile = "documents-in-s3"
 // ErrDocumentStoreMismatch reports that the data directory belongs to a different document store.
 var ErrDocumentStoreMismatch = errors.New("the documents of this data directory are in a different store")
 
-// openDocuments opens the room's document store. With PostgreSQL the data folder cannot
-// tell which store that is, so the choice is checked against the database.
+// openDocuments opens the room's document store. With PostgreSQL, the data folder does not record which store the room
+// uses, so openDocuments compares the configured store with the one recorded in the database.
 func (f *DataDir) openDocuments(ctx context.Context, location Location, log *slog.Logger) (document.Blobs, error) {
 	pg, ok := f.db.(*postgresDB)
 	if !ok {
@@ -34,26 +34,26 @@ func (f *DataDir) openDocuments(ctx context.Context, location Location, log *slo
 	if err != nil {
 		return nil, err
 	}
-	return files, checkStore(ctx, pg.DB, location.storeName(), files)
+	return files, checkDocumentStore(ctx, pg.DB, location.documentStoreName(), files)
 }
 
 // documentStoreSetting is the setting that holds the name of the document store that the room last used.
 const documentStoreSetting = "document_store"
 
 const (
-	storeInDatabase = "the database"
-	storeInFolder   = "the data folder"
+	databaseStoreName   = "the database"
+	dataFolderStoreName = "the data folder"
 )
 
-// storeName identifies the document store. It contains no credentials.
-func (p Location) storeName() string {
+// documentStoreName identifies the document store. It contains no credentials.
+func (p Location) documentStoreName() string {
 	switch {
 	case p.DocumentStoreURL != "":
 		return p.DocumentStoreURL
 	case p.Room.Schema != "":
-		return storeInDatabase
+		return databaseStoreName
 	}
-	return storeInFolder
+	return dataFolderStoreName
 }
 
 const (
@@ -61,9 +61,10 @@ const (
 	storeCheckTimeout    = 10 * time.Second
 )
 
-// checkStore refuses a changed document store unless it has the room's newest documents. If an older version recorded
-// no store, one such document is enough, and an unreachable store is checked at the next start.
-func checkStore(ctx context.Context, db *postgres.DB, name string, files document.Blobs) error {
+// checkDocumentStore returns an error if the configured document store differs from the recorded one and lacks any of
+// the room's newest documents. Older versions recorded no store. In that case one of those documents is enough, and
+// the check is postponed to the next start if the store is unreachable.
+func checkDocumentStore(ctx context.Context, db *postgres.DB, name string, files document.Blobs) error {
 	last, recorded, err := db.Setting(ctx, documentStoreSetting)
 	if err != nil || last == name {
 		return err
@@ -72,7 +73,7 @@ func checkStore(ctx context.Context, db *postgres.DB, name string, files documen
 	if err != nil {
 		return err
 	}
-	missing, err := countMissing(ctx, files, newest)
+	missing, err := countMissingDocuments(ctx, files, newest)
 	switch {
 	case err != nil && !recorded:
 		return nil
@@ -85,7 +86,7 @@ func checkStore(ctx context.Context, db *postgres.DB, name string, files documen
 	return db.SetSetting(ctx, documentStoreSetting, name)
 }
 
-func countMissing(ctx context.Context, files document.Blobs, hashes []string) (missing int, err error) {
+func countMissingDocuments(ctx context.Context, files document.Blobs, hashes []string) (missing int, err error) {
 	ctx, cancel := context.WithTimeout(ctx, storeCheckTimeout)
 	defer cancel()
 	for _, hash := range hashes {
@@ -118,10 +119,10 @@ func openDocumentStore(ctx context.Context, location Location, db *postgres.DB, 
 		}
 		return blob.Open(location.DocumentStoreURL)
 	}
-	return openLocalOrS3(ctx, location, room, log)
+	return openLocalOrS3Store(ctx, location, room, log)
 }
 
-func openLocalOrS3(ctx context.Context, location Location, room string, log *slog.Logger) (document.Blobs, error) {
+func openLocalOrS3Store(ctx context.Context, location Location, room string, log *slog.Logger) (document.Blobs, error) {
 	marker := filepath.Join(location.Dir, s3MarkerFile)
 	_, err := os.Stat(marker)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {

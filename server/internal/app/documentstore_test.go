@@ -29,8 +29,8 @@ func folderWithDocument(t *testing.T) (folder, hash string) {
 	return folder, addDocument(t, folder)
 }
 
-// A room that has documents opens only with the store that has them, also if an
-// earlier version did not record which one that is.
+// A room opens only with the document store that contains its documents. This is true even if an earlier version did
+// not record the store's name.
 func TestRoomRefusesAnEmptyDocumentStore(t *testing.T) {
 	server, log := pgtest.Start(t), slog.New(slog.DiscardHandler)
 	for _, home := range []string{"database", "folder", "bucket"} {
@@ -75,7 +75,8 @@ func TestRoomRefusesAnEmptyDocumentStore(t *testing.T) {
 	}
 }
 
-// Documents in an S3 store are not in the data folder, and must not be left behind.
+// Moving a room copies only its data folder. If the documents are in S3, the move must fail, or the room would lose
+// them.
 func TestMoveRefusesDocumentsInS3(t *testing.T) {
 	url := pgtest.Database(t)
 	pgtest.AcquireRoom(t, url, "a")

@@ -7,13 +7,14 @@ import (
 	"time"
 )
 
-// handshakeSlotTimeout limits the wait for a slot. It is shorter than the handshake timeout, so that no slot goes to
-// an expired handshake. The client retries.
+// handshakeSlotTimeout limits how long a connection waits for its turn to compute a TLS handshake. It is shorter than
+// the handshake timeout, so that no CPU is spent on a handshake that has timed out. After this timeout the client
+// reconnects.
 const handshakeSlotTimeout = 8 * time.Second
 
-// handshakeLimiter is a listener that limits concurrent TLS key computations, so that a burst of connections leaves a
-// CPU for the running meeting. A slot is held from a read until the connection's next use, never while waiting for the
-// peer.
+// handshakeLimiter is a listener that limits concurrent TLS key computations, so that a burst of connections leaves one
+// CPU free for the running meeting. A connection takes a slot after a read returns, and releases the slot at its next
+// read, write or close. It never holds a slot while it waits for the peer.
 type handshakeLimiter struct {
 	net.Listener
 	slots chan struct{}
@@ -46,7 +47,7 @@ func (c *limitedConn) Read(p []byte) (int, error) {
 	if c.skipsLimit.Load() {
 		return c.Conn.Read(p)
 	}
-	c.release()
+	c.releaseSlot()
 	n, err := c.Conn.Read(p)
 	if err != nil {
 		return n, err
@@ -58,7 +59,7 @@ func (c *limitedConn) Read(p []byte) (int, error) {
 	}
 	c.hasSlot.Store(true)
 	if c.skipsLimit.Load() { // closed while it waited
-		c.release()
+		c.releaseSlot()
 	}
 	return n, nil
 }
@@ -79,10 +80,10 @@ func (c *limitedConn) Close() error {
 
 func (c *limitedConn) stopLimiting() {
 	c.skipsLimit.Store(true)
-	c.release()
+	c.releaseSlot()
 }
 
-func (c *limitedConn) release() {
+func (c *limitedConn) releaseSlot() {
 	if c.hasSlot.Swap(false) {
 		<-c.slots
 	}

@@ -13,8 +13,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// health checks the server and its host.
-func (s *Server) health(ctx context.Context, language string) (protocol.HealthReport, error) {
+// runHealthChecks checks the server and its host.
+func (s *Server) runHealthChecks(ctx context.Context, language string) (protocol.HealthReport, error) {
 	found, err := s.doctor.RunChecks(ctx)
 	if err != nil {
 		return protocol.HealthReport{}, err
@@ -25,7 +25,7 @@ func (s *Server) health(ctx context.Context, language string) (protocol.HealthRe
 // doctorConfig describes the running server to the health checks.
 func (s *Server) doctorConfig() doctor.Config {
 	inner := &doctor.LiveState{
-		OfficeCapabilities: s.dataDir.tools.converter.Capabilities,
+		OfficeCapabilities: s.dataDir.documentTools.converter.Capabilities,
 		PingDB:             func(ctx context.Context) error { _, err := s.dataDir.db.RoomID(ctx); return err },
 		DamagedDocuments:   func() int { return len(s.dataDir.Documents.Damaged()) },
 		HasRemoteClient:    s.hasRemoteClient.Load,
@@ -35,7 +35,7 @@ func (s *Server) doctorConfig() doctor.Config {
 		ProgramVersion: s.options.ProgramVersion, Live: inner, Now: time.Now,
 	}
 	if i := s.certificateStore(); i != nil {
-		inner.InstitutionCert = func() (*x509.Certificate, bool) { return i.Institution(), i.Renews() }
+		inner.InstitutionCert = func() (*x509.Certificate, bool) { return i.InstitutionCert(), i.Renews() }
 	}
 	if k := s.options.Backups; k != nil {
 		c.BackupDir, inner.BackupStatus = k.BackupDir, k.Status
@@ -43,8 +43,8 @@ func (s *Server) doctorConfig() doctor.Config {
 	return c
 }
 
-// recordRemoteConn records that another machine has connected, which shows that no firewall blocks all devices.
-func (s *Server) recordRemoteConn(c net.Conn, _ http.ConnState) {
+// recordIfClientIsRemote records that another machine has connected, which shows that no firewall blocks all devices.
+func (s *Server) recordIfClientIsRemote(c net.Conn, _ http.ConnState) {
 	if s.hasRemoteClient.Load() {
 		return
 	}

@@ -38,7 +38,7 @@ func TestRecordRemoteConn(t *testing.T) {
 		s := &Server{addresses: addressCache{fetchedAt: time.Now().Add(time.Hour), addrs: []pki.LocalAddr{
 			{Addr: netip.MustParseAddr("192.168.1.10")}, {Addr: netip.MustParseAddr("172.17.0.1"), IsVirtual: true},
 		}}}
-		s.recordRemoteConn(fakeConn{local: test.local, remote: test.remote}, http.StateNew)
+		s.recordIfClientIsRemote(fakeConn{local: test.local, remote: test.remote}, http.StateNew)
 		if s.hasRemoteClient.Load() != test.reached {
 			t.Errorf("%s to %s: %t", test.remote, test.local, s.hasRemoteClient.Load())
 		}

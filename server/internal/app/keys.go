@@ -15,13 +15,14 @@ import (
 
 // In a cluster the room's TLS keys are also stored in the database, so devices see the same identity on every node.
 
-// tlsKeysSetting is the setting that holds the files of the tls directory, by name.
+// tlsKeysSetting is the name of the database setting that stores the files of the tls directory.
 const tlsKeysSetting = "keys"
 
 const keySaveTimeout = 10 * time.Second
 
-// regeneratedKeyFiles are not saved, because they are recreated when missing.
-var regeneratedKeyFiles = map[string]bool{pki.ServerFile: true}
+// regeneratedKeyFiles lists the key files that are not saved in the database, because the server recreates them when
+// they are missing.
+var regeneratedKeyFiles = map[string]bool{pki.ServerCertFile: true}
 
 // restoreKeys replaces the local TLS keys with those in the database, if it has any.
 func (h *postgresDB) restoreKeys(ctx context.Context, folder string) error {
@@ -92,17 +93,17 @@ type persistentAuthority struct {
 	saveKeys func() error
 }
 
-// InstallInstitution implements pages.CertificateStore.
-func (a *persistentAuthority) InstallInstitution(bundle *pki.Bundle) error {
-	if err := a.Authority.InstallInstitution(bundle); err != nil {
+// InstallInstitutionCert implements pages.CertificateStore.
+func (a *persistentAuthority) InstallInstitutionCert(bundle *pki.Bundle) error {
+	if err := a.Authority.InstallInstitutionCert(bundle); err != nil {
 		return err
 	}
 	return a.saveKeys()
 }
 
-// RemoveInstitution implements pages.CertificateStore.
-func (a *persistentAuthority) RemoveInstitution() error {
-	if err := a.Authority.RemoveInstitution(); err != nil {
+// RemoveInstitutionCert implements pages.CertificateStore.
+func (a *persistentAuthority) RemoveInstitutionCert() error {
+	if err := a.Authority.RemoveInstitutionCert(); err != nil {
 		return err
 	}
 	return a.saveKeys()

@@ -80,7 +80,7 @@ func MoveToPostgres(ctx context.Context, folder string, to Location, log *slog.L
 		return fmt.Errorf("%w: in PostgreSQL", postgres.ErrDirMismatch)
 	}
 	if err = db.Import(ctx, old); err == nil {
-		err = moveVotes(ctx, votes, ballotStore, db.BallotStore(nil))
+		err = copyBallotsToPostgres(ctx, votes, ballotStore, db.BallotStore(nil))
 	}
 	if err == nil {
 		err = moveRemainingData(ctx, folder, id, db, to, log)
@@ -94,7 +94,7 @@ func moveRemainingData(ctx context.Context, folder, id string, db *postgres.DB, 
 	if err != nil {
 		return err
 	}
-	if err := moveFiles(ctx, filepath.Join(folder, "documents"), files); err != nil {
+	if err := copyDocumentFiles(ctx, filepath.Join(folder, "documents"), files); err != nil {
 		return fmt.Errorf("copy documents: %w", err)
 	}
 	if err := (&postgresDB{DB: db, keysDir: filepath.Join(folder, "tls")}).saveKeys(); err != nil {
@@ -106,8 +106,8 @@ func moveRemainingData(ctx context.Context, folder, id string, db *postgres.DB, 
 	return db.FinishImport(ctx)
 }
 
-// moveVotes copies the ballots of closed secret votes.
-func moveVotes(ctx context.Context, votes []string, from *ballots.Store, to *postgres.BallotStore) error {
+// copyBallotsToPostgres copies the ballots of closed secret votes.
+func copyBallotsToPostgres(ctx context.Context, votes []string, from *ballots.Store, to *postgres.BallotStore) error {
 	for _, vote := range votes {
 		b, err := from.Find(ctx, vote)
 		if err != nil {
@@ -124,18 +124,18 @@ func moveVotes(ctx context.Context, votes []string, from *ballots.Store, to *pos
 	return nil
 }
 
-// moveFiles copies all files of a blob directory to another store.
-func moveFiles(ctx context.Context, folder string, to document.Blobs) error {
+// copyDocumentFiles copies all files of a blob directory to another store.
+func copyDocumentFiles(ctx context.Context, folder string, to document.Blobs) error {
 	found, err := filepath.Glob(filepath.Join(folder, "[0-9a-f][0-9a-f]", "*"))
 	for _, path := range found {
-		if err := moveFile(ctx, path, to); err != nil {
+		if err := copyDocumentFile(ctx, path, to); err != nil {
 			return err
 		}
 	}
 	return err
 }
 
-func moveFile(ctx context.Context, path string, to document.Blobs) error {
+func copyDocumentFile(ctx context.Context, path string, to document.Blobs) error {
 	f, err := os.Open(path) //nolint:gosec // inside the data directory
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil

@@ -48,7 +48,7 @@ func TestMove(t *testing.T) {
 	if f, err = app.OpenDataDir(t.Context(), folder, log); err != nil {
 		t.Fatal(err)
 	}
-	was := viewRoom(t, f, who.ID)
+	was := takeRoomSnapshot(t, f, who.ID)
 	mustClose(t, f)
 
 	registry, err := postgres.OpenRegistry(t.Context(), url)
@@ -63,13 +63,13 @@ func TestMove(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	moveAgain(t, folder, hash, to)
+	checkRepeatedMove(t, folder, hash, to)
 	if f, err = app.Open(t.Context(), to, log); err != nil {
 		t.Fatal(err)
 	}
 	defer mustClose(t, f)
-	now := viewRoom(t, f, who.ID)
-	if now.roomID != was.roomID || now.key != was.key || now.searchHits == 0 || now.searchHits != was.searchHits || !reflect.DeepEqual(now.meetings, was.meetings) {
+	now := takeRoomSnapshot(t, f, who.ID)
+	if now.roomID != was.roomID || now.key != was.key || now.searchHitCount == 0 || now.searchHitCount != was.searchHitCount || !reflect.DeepEqual(now.meetings, was.meetings) {
 		t.Errorf("the room was\n%+v\nand is\n%+v", was, now)
 	}
 	for i := range was.streams {
@@ -93,9 +93,9 @@ func TestMove(t *testing.T) {
 	}
 }
 
-// moveAgain moves a room with a damaged document, then retries as after an interruption. Only the target's database is
-// kept between attempts.
-func moveAgain(t *testing.T, folder, hash string, to app.Location) {
+// checkRepeatedMove moves a room with a damaged document, then retries as after an interruption. Only the target's
+// database is kept between attempts.
+func checkRepeatedMove(t *testing.T, folder, hash string, to app.Location) {
 	t.Helper()
 	log, path := slog.New(slog.DiscardHandler), filepath.Join(folder, "documents", hash[:2], hash)
 	intact, err := os.ReadFile(path)
@@ -129,7 +129,8 @@ func moveAgain(t *testing.T, folder, hash string, to app.Location) {
 	}
 }
 
-// A node without the document share mounted leaves the room to other nodes and does not create the directory.
+// If the shared document folder is not mounted, the node does not open the room and does not create the folder. Another
+// node can then open the room.
 func TestUnmountedDocumentShareIsRefused(t *testing.T) {
 	url, share, log := pgtest.Database(t), filepath.Join(t.TempDir(), "share"), slog.New(slog.DiscardHandler)
 	pgtest.AcquireRoom(t, url, "xa_1")
@@ -168,7 +169,7 @@ func createMeeting(t *testing.T, dataDir *app.DataDir, creator roster.PersonID) 
 		t.Fatal(err)
 	}
 	if r := <-answer; r.Code != "" {
-		t.Fatal(r.Code, r.What)
+		t.Fatal(r.Code, r.RefusalSubject)
 	}
 }
 
@@ -200,15 +201,15 @@ func addDocument(t *testing.T, folder string) (hash string) {
 	return info.Hash
 }
 
-// roomView is what a user sees of a room.
-type roomView struct {
-	roomID, key string
-	meetings    []protocol.MeetingSummary
-	streams     []protocol.StreamView
-	searchHits  int
+// roomSnapshot is what a user sees of a room.
+type roomSnapshot struct {
+	roomID, key    string
+	meetings       []protocol.MeetingSummary
+	streams        []protocol.StreamView
+	searchHitCount int
 }
 
-func viewRoom(t *testing.T, dataDir *app.DataDir, viewer roster.PersonID) (s roomView) {
+func takeRoomSnapshot(t *testing.T, dataDir *app.DataDir, viewer roster.PersonID) (s roomSnapshot) {
 	t.Helper()
 	key, err := dataDir.Fingerprint(nil)
 	if err != nil {
@@ -230,7 +231,7 @@ func viewRoom(t *testing.T, dataDir *app.DataDir, viewer roster.PersonID) (s roo
 		t.Fatal(err)
 	}
 	for _, n := range pages {
-		s.searchHits += n
+		s.searchHitCount += n
 	}
 	return s
 }

@@ -11,14 +11,14 @@ import (
 	"time"
 )
 
-// plainServer is an HTTP server without TLS.
-type plainServer struct {
+// plainHTTPServer is an HTTP server without TLS.
+type plainHTTPServer struct {
 	http.Server
 	listener net.Listener
 }
 
-// listenPlain opens the configured non-TLS listeners: for devices, metrics and ACME challenges.
-func (s *Server) listenPlain(ctx context.Context) (err error) {
+// listenPlainHTTP opens the configured non-TLS listeners: for devices, metrics and ACME challenges.
+func (s *Server) listenPlainHTTP(ctx context.Context) (err error) {
 	handler := s.web.PlainHTTPHandler()
 	if s.acmeRenewer != nil {
 		handler = s.acmeRenewer.HTTPHandler(handler)
@@ -59,7 +59,7 @@ func (s *Server) listenACME(ctx context.Context) {
 	}
 }
 
-func (s *Server) newPlainServer(ctx context.Context, address string, handler http.Handler) (*plainServer, error) {
+func (s *Server) newPlainServer(ctx context.Context, address string, handler http.Handler) (*plainHTTPServer, error) {
 	if address == "" {
 		return nil, nil //nolint:nilnil // not configured
 	}
@@ -68,7 +68,7 @@ func (s *Server) newPlainServer(ctx context.Context, address string, handler htt
 	if err != nil {
 		return nil, err
 	}
-	p := &plainServer{listener: l}
+	p := &plainHTTPServer{listener: l}
 	configureHTTP(&p.Server, handler, s.options.Log)
 	return p, nil
 }

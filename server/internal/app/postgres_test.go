@@ -142,7 +142,8 @@ func obtainSignedBallot(t *testing.T, dataDir *app.DataDir, person string, seed 
 	return ballotbox.Ballot{Vote: testVoteName, Token: r.Token(), Signature: signature, Marks: []int{0}}
 }
 
-// A secret vote continues after a failover, both between the credential and the ballot and after the ballot.
+// A secret vote continues after a failover. One failover happens after the voter gets a credential, and another after
+// the ballot is cast.
 func TestSecretVoteSurvivesFailover(t *testing.T) {
 	url := pgtest.Start(t).Database(t)
 	first, folder := openNode(t, url, "a")

@@ -27,19 +27,19 @@ func (l redirectListener) Accept() (net.Conn, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &sniffingConn{Conn: c, handler: l.handler}, nil
+	return &httpDetectingConn{Conn: c, handler: l.handler}, nil
 }
 
-// sniffingConn detects plain HTTP from the first byte. That read belongs to the TLS handshake, so it has the
-// handshake's deadline and is not concurrent.
-type sniffingConn struct {
+// httpDetectingConn detects plain HTTP from the first byte. The TLS handshake makes the first read, so the handshake's
+// deadline applies and no other read runs concurrently.
+type httpDetectingConn struct {
 	net.Conn
 	handler          http.Handler
 	firstByteChecked bool
 }
 
 // Read implements net.Conn.
-func (c *sniffingConn) Read(p []byte) (int, error) {
+func (c *httpDetectingConn) Read(p []byte) (int, error) {
 	n, err := c.Conn.Read(p)
 	if c.firstByteChecked || n == 0 {
 		return n, err
@@ -57,12 +57,12 @@ const maxPlainRequestBytes = 16 << 10
 
 // servePlainHTTP answers one plain HTTP request. It ignores errors, which mean that the peer has gone or does not
 // speak HTTP.
-func (c *sniffingConn) servePlainHTTP(request io.Reader) {
+func (c *httpDetectingConn) servePlainHTTP(request io.Reader) {
 	r, err := http.ReadRequest(bufio.NewReader(io.LimitReader(request, maxPlainRequestBytes)))
 	if err != nil {
 		return
 	}
-	if !pages.IsTrustBootstrap(r) {
+	if !pages.IsCAInstallationRequest(r) {
 		redirectToHTTPS(c.Conn, r)
 		return
 	}
@@ -97,6 +97,6 @@ func redirectToHTTPS(c net.Conn, r *http.Request) {
 	if !strings.HasPrefix(r.URL.RequestURI(), "/") {
 		to = "https://" + host + "/"
 	}
-	// Not 308: browsers would cache it, and the operator may reconfigure the port.
+	// Use status 307, not 308. Browsers cache a 308 redirect, but the operator may later reconfigure the port.
 	_, _ = fmt.Fprintf(c, "HTTP/1.1 307 Temporary Redirect\r\nLocation: %s\r\nCache-Control: no-store\r\nContent-Length: 0\r\nConnection: close\r\n\r\n", to)
 }

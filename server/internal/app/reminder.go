@@ -17,11 +17,11 @@ func (f *DataDir) newReminderServices(mailQueue *mailqueue.Service, hook *remind
 		out = append(out, &reminder.Service{Tasks: f.Registry.Tasks(), Settings: f.db, Notifier: roomScopedNotifier{notifier, f.RoomID}, Name: name, Now: time.Now, Log: log})
 	}
 	if mailQueue.Enabled() {
-		by("", reminder.EmailNotifier{Queue: mailer{mailQueue}, Roster: f.Registry.Roster().State})
+		by("", reminder.EmailNotifier{Queue: reminderMailQueue{mailQueue}, Roster: f.Registry.Roster().State})
 	}
 	if hook != nil {
 		own := *hook // copied, because other rooms share hook
-		own.Roster, own.Contacts = f.Registry.Roster().State, mailer{mailQueue}.Contacts
+		own.Roster, own.Contacts = f.Registry.Roster().State, reminderMailQueue{mailQueue}.Contacts
 		by("/hook", &own)
 	}
 	return out
@@ -40,10 +40,10 @@ func (w roomScopedNotifier) Remind(ctx context.Context, batch reminder.Batch) er
 	return w.Notifier.Remind(ctx, batch)
 }
 
-// mailer adds contact lookup to the mail queue.
-type mailer struct{ *mailqueue.Service }
+// reminderMailQueue adds contact lookup to the mail queue.
+type reminderMailQueue struct{ *mailqueue.Service }
 
 // Contacts implements reminder.MailQueue.
-func (p mailer) Contacts(ctx context.Context) (map[roster.PersonID]roster.Contact, error) {
+func (p reminderMailQueue) Contacts(ctx context.Context) (map[roster.PersonID]roster.Contact, error) {
 	return p.Store.Contacts(ctx)
 }

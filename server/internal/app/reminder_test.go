@@ -29,14 +29,14 @@ func TestReminderIDsAreScopedByRoom(t *testing.T) {
 		t.Fatal(err)
 	}
 	log, names := slog.New(slog.DiscardHandler), []string{"Phòng số 1", "Phòng số 2"}
-	tools, err := OpenTools(t.TempDir(), log)
+	tools, err := OpenDocumentTools(t.TempDir(), log)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer func() { _ = tools.Close() }()
 	var notifiers []reminder.Notifier
 	for _, name := range names {
-		f, err := Open(t.Context(), Location{Dir: t.TempDir(), Tools: tools}, log)
+		f, err := Open(t.Context(), Location{Dir: t.TempDir(), DocumentTools: tools}, log)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -64,13 +64,13 @@ type Options struct {
 
 // Identity is the server's TLS identity: the room's own CA or the institution's certificate.
 type Identity interface {
-	TLS(now func() time.Time) *tls.Config
-	Fingerprint() string // of the key that clients pin
-	Code() string        // short form of the fingerprint
+	TLSConfig(now func() time.Time) *tls.Config
+	Fingerprint() string      // of the key that clients pin
+	ShortFingerprint() string // short form of the fingerprint
 	// CertificatePEM returns the CA certificate for browsers to install, or nil if they already trust the server.
 	CertificatePEM() []byte
-	// Institution returns the institution's certificate, or nil if there is none.
-	Institution() *x509.Certificate
+	// InstitutionCert returns the institution's certificate, or nil if there is none.
+	InstitutionCert() *x509.Certificate
 }
 
 // Graceful shutdown timeouts.
@@ -96,7 +96,7 @@ type Server struct {
 
 	acmeRenewer *pki.ACMERenewer // nil without ACME
 
-	plainHTTP, metrics, acme *plainServer // nil if disabled
+	plainHTTP, metrics, acme *plainHTTPServer // nil if disabled
 }
 
 // New opens the listeners; Run starts serving. The caller must still close dataDir.
@@ -119,13 +119,13 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 	from.Name = cmp.Or(from.Name, dataDir.Registry.Roster().State().Name)
 	s.mail = mailqueue.New(mailqueue.Config{Store: dataDir.Mail, Transport: options.MailTransport, From: from, Now: time.Now, Log: options.Log})
 	s.reminders = dataDir.newReminderServices(s.mail, options.ReminderWebhook, options.Log)
-	client, err := browserClient(options.Log)
+	client, err := loadBrowserClient(options.Log)
 	if err != nil {
 		return nil, err
 	}
 	handler := web.Config{
-		Registry: dataDir.Registry, Accounts: dataDir.Accounts, AuditLog: dataDir.AuditLog, KV: dataDir.KV, Documents: dataDir.Documents, Ballots: dataDir.Ballots, Notes: dataDir.Notes, Mail: s.mail, Annotator: dataDir.tools.pdfPool, RoomID: dataDir.RoomID, ProgramVersion: options.ProgramVersion, Directory: s.webDirectory(),
-		Fingerprint: s.identity.Fingerprint(), FingerprintCode: s.identity.Code(), CACertPEM: s.identity.CertificatePEM(), AdvertisedAddress: s.advertisedAddress,
+		Registry: dataDir.Registry, Accounts: dataDir.Accounts, AuditLog: dataDir.AuditLog, KV: dataDir.KV, Documents: dataDir.Documents, Ballots: dataDir.Ballots, Notes: dataDir.Notes, Mail: s.mail, Annotator: dataDir.documentTools.pdfPool, RoomID: dataDir.RoomID, ProgramVersion: options.ProgramVersion, Directory: s.clusterDirectoryForAPI(),
+		Fingerprint: s.identity.Fingerprint(), FingerprintCode: s.identity.ShortFingerprint(), CACertPEM: s.identity.CertificatePEM(), AdvertisedAddress: s.advertisedAddress,
 		WebClient: client, PlainHTTPEnabled: options.PlainHTTPAddr != "", Now: time.Now, Log: options.Log, Metrics: reg, Gatherer: reg,
 		Certificates:   s.certificateStore(),
 		FallbackAddr:   options.FallbackAddr,
@@ -133,8 +133,8 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 		Lease:          options.Cluster.Lease,
 		IsMisdirected:  options.Cluster.IsMisdirected,
 		Recovery:       recoverySheetProvider{dataDir},
-		CheckHealth:    s.health,
-		Alerts:         func() *protocol.MaintenanceAlerts { return s.alerts(time.Now()) },
+		CheckHealth:    s.runHealthChecks,
+		Alerts:         func() *protocol.MaintenanceAlerts { return s.maintenanceAlerts(time.Now()) },
 		RecentLogs:     func() []protocol.LogEntry { return logbuffer.Entries(options.Log) },
 	}
 	s.web, err = web.New(handler)
@@ -148,18 +148,18 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 		}
 	}
 	s.http = NewHTTPServer(s.web, s.identity, options.Log)
-	s.http.ConnState = s.recordRemoteConn
+	s.http.ConnState = s.recordIfClientIsRemote
 	s.doctor = doctor.New(s.doctorConfig())
-	if err := s.listenPlain(ctx); err != nil {
+	if err := s.listenPlainHTTP(ctx); err != nil {
 		return nil, errors.Join(err, s.listener.Close())
 	}
 	return s, nil
 }
 
-// browserClient returns the browser client, or nil if it was not built in.
-func browserClient(log *slog.Logger) (pages.WebClient, error) {
+// loadBrowserClient returns the browser client, or nil if it was not built in.
+func loadBrowserClient(log *slog.Logger) (pages.WebClient, error) {
 	c, err := webclient.Open()
-	if errors.Is(err, webclient.ErrNotBuilt) {
+	if errors.Is(err, webclient.ErrClientNotBuilt) {
 		log.Warn("the browser client is not built in; only native apps can join", "err", err)
 		return nil, nil
 	}
@@ -197,7 +197,7 @@ func (s *Server) loadIdentity() (err error) {
 func NewHTTPServer(handler http.Handler, identity Identity, log *slog.Logger) *http.Server {
 	s := &http.Server{} //nolint:gosec // configureHTTP sets the timeouts
 	configureHTTP(s, handler, log)
-	s.TLSConfig = identity.TLS(time.Now)
+	s.TLSConfig = identity.TLSConfig(time.Now)
 	return s
 }
 
@@ -212,7 +212,7 @@ func (s *Server) Run(ctx context.Context) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	if s.options.AnnounceMDNS && !s.options.Cluster.HostOnly { // mDNS announces IP addresses
-		wait.Go(func() { s.announce(ctx) })
+		wait.Go(func() { s.announceOverMDNS(ctx) })
 	}
 	wait.Go(func() { s.dataDir.Registry.WarmSearchCache(ctx) })
 	wait.Go(func() { s.mail.Run(ctx) })
@@ -236,7 +236,7 @@ func (s *Server) Run(ctx context.Context) error {
 	})
 	handler := limitHandshakes(redirectListener{s.listener, s.web}, runtime.GOMAXPROCS(0))
 	go func() { ended <- wrapServeError(s.listener, s.http.ServeTLS(handler, "", "")) }()
-	for _, p := range []*plainServer{s.plainHTTP, s.metrics, s.acme} {
+	for _, p := range []*plainHTTPServer{s.plainHTTP, s.metrics, s.acme} {
 		if p != nil {
 			go func() { ended <- wrapServeError(p.listener, p.Serve(p.listener)) }()
 		}
@@ -263,7 +263,7 @@ func (s *Server) shutdown(ctx context.Context) error {
 	long, cancelLong := context.WithTimeout(ctx, requestShutdownTimeout)
 	defer cancelLong()
 	all := []*http.Server{s.http}
-	for _, p := range []*plainServer{s.plainHTTP, s.metrics, s.acme} {
+	for _, p := range []*plainHTTPServer{s.plainHTTP, s.metrics, s.acme} {
 		if p != nil {
 			all = append(all, &p.Server)
 		}
@@ -276,7 +276,7 @@ func (s *Server) shutdown(ctx context.Context) error {
 	return err
 }
 
-func (s *Server) announce(ctx context.Context) {
+func (s *Server) announceOverMDNS(ctx context.Context) {
 	name := []rune(s.dataDir.Registry.Roster().State().Name)
 	if len(name) > discovery.MaxNameRunes {
 		name = name[:discovery.MaxNameRunes]

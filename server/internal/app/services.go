@@ -71,7 +71,7 @@ func NewServices(ctx context.Context, deps Dependencies) (*Services, error) {
 		return nil, errors.Join(fmt.Errorf("open the accounts: %w", err), docs.Close())
 	}
 	stats, box := &engine.Stats{}, ballotbox.Open(deps.Ballots)
-	registry, err := engine.Open(ctx, engine.Options{Log: deps.EventLog, Files: documentFiles{docs}, BallotBox: box, Now: deps.Now, PrepareFrame: ws.PrepareMessage, Stats: stats})
+	registry, err := engine.Open(ctx, engine.Options{Log: deps.EventLog, Files: documentFileStore{docs}, BallotBox: box, Now: deps.Now, PrepareFrame: ws.PrepareMessage, Stats: stats})
 	if err != nil {
 		box.Close()
 		return nil, errors.Join(fmt.Errorf("open the room: %w", err), docs.Close())
@@ -88,15 +88,15 @@ func (s *Services) Close() error {
 	return errors.Join(s.AuditLog.Flush(context.Background()), s.Documents.Close())
 }
 
-// documentFiles adapts the document service to engine.FileStore.
-type documentFiles struct{ documents *document.Service }
+// documentFileStore adapts the document service to engine.FileStore.
+type documentFileStore struct{ documents *document.Service }
 
 // HasSent implements engine.FileStore.
-func (f documentFiles) HasSent(ctx context.Context, hash, person string) (bool, error) {
+func (f documentFileStore) HasSent(ctx context.Context, hash, person string) (bool, error) {
 	return f.documents.UploadedBy(ctx, hash, person)
 }
 
-func (f documentFiles) File(ctx context.Context, hash string) (engine.FileInfo, bool, error) {
+func (f documentFileStore) File(ctx context.Context, hash string) (engine.FileInfo, bool, error) {
 	d, err := f.documents.Document(ctx, hash)
 	var refused *document.Refusal
 	switch {

@@ -45,7 +45,7 @@ func (s *Services) CreateRoom(ctx context.Context, setup RoomSetup) (roster.Pers
 	if err := s.Registry.Roster().Do(ctx, owner, roster.SetRoomName{Name: setup.RoomName}); err != nil {
 		return roster.Person{}, fmt.Errorf("the room's name: %w", err)
 	}
-	id, err := s.claimFreeID(ctx, personID(setup.SecretaryName))
+	id, err := s.reserveFreePersonID(ctx, personIDFromName(setup.SecretaryName))
 	if err != nil {
 		return roster.Person{}, fmt.Errorf("the first secretary: %w", err)
 	}
@@ -62,8 +62,8 @@ func (s *Services) AddPerson(ctx context.Context, p roster.Person, pin string) e
 	if _, err := roster.Decide(s.Registry.Roster().State(), owner, roster.SetPerson{Person: p}); err != nil {
 		return err
 	}
-	if free, err := s.claimPersonID(ctx, p.ID); err != nil || !free {
-		return errors.Join(err, ErrIDTaken)
+	if free, err := s.reservePersonID(ctx, p.ID); err != nil || !free {
+		return errors.Join(err, ErrPersonIDTaken)
 	}
 	if err := s.Accounts.SetSecret(ctx, p.ID, pin); err != nil {
 		return err
@@ -71,8 +71,8 @@ func (s *Services) AddPerson(ctx context.Context, p roster.Person, pin string) e
 	return s.Registry.Roster().Do(ctx, owner, roster.SetPerson{Person: p})
 }
 
-// personID derives a readable ID from a name: "Nguyễn Thị Vân" becomes "nguyen-thi-van".
-func personID(name string) roster.PersonID {
+// personIDFromName derives a readable ID from a name: "Nguyễn Thị Vân" becomes "nguyen-thi-van".
+func personIDFromName(name string) roster.PersonID {
 	plain, _, err := transform.String(transform.Chain(norm.NFD, runes.Remove(runes.In(unicode.Mn)), norm.NFC), name)
 	if err != nil {
 		plain = ""

@@ -35,7 +35,7 @@ func RunSetupPage(ctx context.Context, dataDir *DataDir, options Options, onRead
 	if bindIP.IsUnspecified() {
 		bindIP = nil
 	}
-	for _, a := range s.addressesAt(bindIP, s.Port()) {
+	for _, a := range s.addressesForBindIP(bindIP, s.Port()) {
 		first.Addresses = append(first.Addresses, a.URL())
 	}
 	page, err := web.NewSetupHandler(first, web.Config{Log: options.Log, TrustedProxies: options.TrustedProxies})

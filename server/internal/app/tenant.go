@@ -18,7 +18,8 @@ import (
 var ErrInvalidDocumentStore = errors.New("--files must be s3://BUCKET or an absolute path such as /srv/share; omit it to store documents in the database")
 
 // ForRoom returns the location of one room of a cluster: its database schema, its document directory or prefix, and a
-// local cache directory. claim is this node's ownership of the room; nil means that no node may be serving it.
+// local cache directory. claim is the registry entry that makes this node the room's owner. With a nil claim, the room
+// must not be in use on any node.
 func (p Location) ForRoom(room string, claim *cluster.Room) (Location, error) {
 	if filepath.IsAbs(p.DocumentStoreURL) {
 		p.DocumentStoreURL = filepath.Join(p.DocumentStoreURL, room)
@@ -74,5 +75,6 @@ func (h *Tenant) Run(ctx context.Context) error {
 	return errors.Join(h.Server.Run(ctx), h.dataDir.Close())
 }
 
-// Idle reports whether no client is connected. A secret vote continues on another node.
-func (h *Tenant) Idle() bool { return h.web.OpenSockets() == 0 }
+// Idle reports whether no client is connected. An open secret vote does not count, because the vote can continue on
+// another node.
+func (h *Tenant) Idle() bool { return h.web.OpenSocketCount() == 0 }

@@ -22,12 +22,12 @@ type VerifyResult struct {
 	verifylog.Report
 }
 
-// Verify checks a room's hash chains and compares what it stores with its events (see
-// package verifylog). It does not open the room, so a server may be running.
+// Verify checks a room's hash chains and compares the room's stored data with its events (see package verifylog). It
+// does not open the room, so a server may be running.
 //
-// location gives Dir, DatabaseURL and DocumentStoreURL as for Open; what is left out is reported as
-// unchecked. room is the room's name in a cluster, otherwise "". knownHeads are heads that
-// were noted earlier.
+// location gives Dir, DatabaseURL and DocumentStoreURL as for Open; data whose location is omitted is reported as
+// unchecked. room is the room's name in a cluster, otherwise "". knownHeads are hashes of the last chain entry that
+// were written down earlier.
 func Verify(ctx context.Context, location Location, room string, knownHeads []string) (out VerifyResult, err error) {
 	settings := map[string]string{}
 	inspect := func(view codec.View) (err error) {
@@ -40,7 +40,7 @@ func Verify(ctx context.Context, location Location, room string, knownHeads []st
 		if out.Report, err = verifylog.Verify(view); err != nil {
 			return err
 		}
-		return view.Query(`SELECT name, value FROM setting WHERE name IN ($1, $2)`, []any{settingRoomID, documentStoreSetting}, func(scan codec.Scan) error {
+		return view.Query(`SELECT name, value FROM setting WHERE name IN ($1, $2)`, []any{roomIDSetting, documentStoreSetting}, func(scan codec.Scan) error {
 			var name, value string
 			err := scan(&name, &value)
 			settings[name] = value
@@ -55,16 +55,16 @@ func Verify(ctx context.Context, location Location, room string, knownHeads []st
 	if err != nil || out.Events.FirstBreak != nil {
 		return out, err
 	}
-	err = checkFiles(ctx, location, room, settings, &out.Report)
+	err = verifyDocumentFiles(ctx, location, room, settings, &out.Report)
 	return out, err
 }
 
-// settingRoomID is the setting in which both databases keep the room's id.
-const settingRoomID = "room"
+// roomIDSetting is the setting in which both databases keep the room's id.
+const roomIDSetting = "room"
 
-// checkFiles verifies the document files. It finds them as openDocumentStore does, but writes nothing to the server's
-// folders.
-func checkFiles(ctx context.Context, location Location, room string, settings map[string]string, report *verifylog.Report) (err error) {
+// verifyDocumentFiles verifies the document files. It finds them as openDocumentStore does, but writes nothing to the
+// server's folders.
+func verifyDocumentFiles(ctx context.Context, location Location, room string, settings map[string]string, report *verifylog.Report) (err error) {
 	if room != "" {
 		if location, err = location.ForRoom(room, nil); err != nil {
 			return err
@@ -73,25 +73,26 @@ func checkFiles(ctx context.Context, location Location, room string, settings ma
 	_, notS3 := os.Stat(filepath.Join(location.Dir, s3MarkerFile))
 	root := location.DocumentStoreURL
 	switch {
-	case location.DocumentStoreURL == "" && room != "" && settings[documentStoreSetting] == storeInDatabase:
+	case location.DocumentStoreURL == "" && room != "" && settings[documentStoreSetting] == databaseStoreName:
 		return postgres.VerifyBlobs(ctx, location.DatabaseURL, room, report.CheckFiles)
 	case location.DocumentStoreURL == "" && location.Dir == "":
 		return report.CheckFiles(nil)
 	case location.DocumentStoreURL == "" && (room != "" || notS3 == nil):
-		// The chain covers neither the setting nor the marker file, so they must not turn the check off.
+		// The hash chain does not protect the document store setting or the S3 marker file. An attacker could change
+		// them to skip this check, so report a problem.
 		report.Problems = append(report.Problems, "document files: the room names another store; give --files as for serve. "+
 			"If serve has no --files, the setting "+documentStoreSetting+" or the file "+s3MarkerFile+" was tampered with")
 		return nil
 	case location.DocumentStoreURL == "":
 		root = filepath.Join(location.Dir, "documents")
 	case !filepath.IsAbs(location.DocumentStoreURL):
-		return checkBucket(ctx, location.DocumentStoreURL, settings[settingRoomID], report)
+		return verifyS3Documents(ctx, location.DocumentStoreURL, settings[roomIDSetting], report)
 	}
 	return report.CheckFiles(func(hash string) error { return blob.Verify(root, hash) })
 }
 
-// checkBucket downloads one file at a time into a temporary folder.
-func checkBucket(ctx context.Context, address, roomID string, report *verifylog.Report) (err error) {
+// verifyS3Documents downloads one file at a time into a temporary folder.
+func verifyS3Documents(ctx context.Context, address, roomID string, report *verifylog.Report) (err error) {
 	scratch, err := os.MkdirTemp("", "phonghop-verify-")
 	if err != nil {
 		return err

@@ -30,8 +30,8 @@ type Member struct {
 	RunID          string        // random, new for each start of the process
 	HeartbeatCount int64         // grows with every attempt, successful or not
 	LeaseDuration  time.Duration // the node's Timeouts.Lease
-	Joining        bool          // no heartbeat has succeeded yet; not stored
-	Draining       bool          // the node is shutting down and acquires no more rooms
+	IsJoining      bool          // no heartbeat has succeeded yet; not stored
+	IsShuttingDown bool          // the node is shutting down and acquires no more rooms
 }
 
 // ID returns an identifier that is unique to one start of the node's process.
@@ -53,27 +53,26 @@ type Room struct {
 	LeaseDuration time.Duration // the owner's lease duration; outlives the owner's Member entry
 }
 
-// View is the content of the registry at one moment.
-type View struct {
+// RegistrySnapshot is the content of the registry at one moment.
+type RegistrySnapshot struct {
 	Members    []Member
 	Rooms      []Room
 	PeerSecret string // authenticates connections between nodes
 }
 
-// ErrReplaced is returned when another node has started with this node's address.
-var ErrReplaced = errors.New("another node has started with the same --cluster address")
+// ErrNodeReplaced is returned when another node has started with this node's address.
+var ErrNodeReplaced = errors.New("another node has started with the same --cluster address")
 
-// Registry stores membership and room ownership. Implementations are safe for concurrent
-// use and return when the context ends. After an error other than ErrReplaced, the
-// change may or may not have been applied.
+// Registry stores membership and room ownership. Implementations are safe for concurrent use and return when the
+// context ends. After an error other than ErrNodeReplaced, the change may or may not have been applied.
 type Registry interface {
-	// Heartbeat stores m and returns the current view. It returns nil only when m will
-	// survive a database failover. A joining member replaces an earlier run at its
-	// address; any other member gets ErrReplaced if its address belongs to another run.
-	Heartbeat(ctx context.Context, m Member) (View, error)
-	// Acquire makes owner the owner of r and increments the term. It returns false if the
-	// term is no longer r.OwnershipTerm, or if the previous owner has sent a heartbeat other than
-	// lastSeen. It is serialized with that node's heartbeats.
+	// Heartbeat stores m and returns the current content of the registry. It succeeds only when the write will survive
+	// a database failover. If m is joining, it replaces the entry of an earlier process at the same address. Otherwise
+	// Heartbeat returns ErrNodeReplaced if another process has registered that address.
+	Heartbeat(ctx context.Context, m Member) (RegistrySnapshot, error)
+	// Acquire makes owner the owner of r and increments r's ownership term (a counter of owner changes). It returns
+	// false if the stored term differs from r.OwnershipTerm, or if the previous owner's latest heartbeat is not
+	// lastSeenHeartbeat. It never runs concurrently with a heartbeat of the previous owner.
 	Acquire(ctx context.Context, r Room, lastSeen, owner Member) (bool, error)
 	// Release clears the owner of r if its owner and term are still those of r.
 	Release(ctx context.Context, r Room) error

@@ -8,64 +8,64 @@ import (
 	"time"
 )
 
-// unfitPeriod is how long no room is rebalanced to a node that did not acquire or could
-// not open one. Otherwise rooms would lose their owner again and again.
-const unfitPeriod = 5 * time.Minute
+// rebalanceExclusionPeriod is how long rebalancing skips a node that failed to acquire or open a room. Otherwise rooms
+// would be released for that node repeatedly, and have no owner each time.
+const rebalanceExclusionPeriod = 5 * time.Minute
 
-// failureDetector is one node's failure detector, and plans which rooms that node acquires. It counts only time in
-// which its own heartbeats succeeded. After a database outage or a pause of this node, every other node therefore has
-// a full lease to reconnect.
+// failureDetector decides which other nodes have failed, and plans which rooms this node acquires. It counts only the
+// time in which this node's heartbeats succeeded. After a database outage or a pause of this node, every other node
+// therefore gets a full lease duration to reconnect.
 type failureDetector struct {
-	timeouts      Timeouts
-	lastViewAt    time.Time                    // of the previous view
-	uptime        time.Duration                // counted time since the first view
-	members       map[string]memberObservation // by Member.ID
-	orphanedRooms map[string]orphanedRoom      // by room name
-	unfitSince    map[string]time.Duration     // by Member.ID: the uptime when it was marked
+	timeouts             Timeouts
+	lastSnapshotAt       time.Time                    // of the previous view
+	uptime               time.Duration                // counted time since the first view
+	members              map[string]memberObservation // by Member.ID
+	orphanedRooms        map[string]orphanedRoom      // by room name
+	exclusionStartByNode map[string]time.Duration     // by Member.ID: the uptime when it was marked
 }
 
 // memberObservation holds what the failure detector has seen of one node process.
 type memberObservation struct {
-	heartbeatCount int64         // 0 if the node owns rooms but has no Member entry
-	leaseDuration  time.Duration // that node's setting, not ours
-	silentFor      time.Duration // at most the real time since heartbeats was first seen
-	firstSeen      time.Duration // the uptime then
+	heartbeatCount       int64         // 0 if the node owns rooms but has no Member entry
+	leaseDuration        time.Duration // that node's setting, not ours
+	timeWithoutHeartbeat time.Duration // at most the real time since heartbeats was first seen
+	uptimeWhenFirstSeen  time.Duration // the uptime then
 }
 
-func (o memberObservation) expired() bool { return o.silentFor >= o.leaseDuration }
+func (o memberObservation) isLeaseExpired() bool { return o.timeWithoutHeartbeat >= o.leaseDuration }
 
-// orphanedRoom records how long a room has had no live owner in one ownership term.
+// orphanedRoom records how long a room has had no live owner since its last change of owner.
 type orphanedRoom struct {
-	term        int64
-	orphanedFor time.Duration
+	ownershipTerm    int64
+	timeWithoutOwner time.Duration
 }
 
-// observe records a view. now must not be earlier than the view's arrival.
-func (d *failureDetector) observe(v View, now time.Time) {
-	if d.lastViewAt.IsZero() {
-		d.lastViewAt, d.orphanedRooms, d.unfitSince = now, map[string]orphanedRoom{}, map[string]time.Duration{}
+// recordSnapshot records a snapshot of the registry. now must not be earlier than the time at which v was received.
+func (d *failureDetector) recordSnapshot(v RegistrySnapshot, now time.Time) {
+	if d.lastSnapshotAt.IsZero() {
+		d.lastSnapshotAt, d.orphanedRooms, d.exclusionStartByNode = now, map[string]orphanedRoom{}, map[string]time.Duration{}
 	}
-	elapsed := now.Sub(d.lastViewAt)
+	elapsed := now.Sub(d.lastSnapshotAt)
 	outage := elapsed > d.timeouts.Request+d.timeouts.Heartbeat/2
 	elapsed = min(elapsed, 2*d.timeouts.Heartbeat)
-	d.lastViewAt = now
+	d.lastSnapshotAt = now
 	d.uptime += elapsed
-	maps.DeleteFunc(d.unfitSince, func(_ string, at time.Duration) bool { return d.uptime-at > unfitPeriod })
+	maps.DeleteFunc(d.exclusionStartByNode, func(_ string, at time.Duration) bool { return d.uptime-at > rebalanceExclusionPeriod })
 	d.observeMembers(v, elapsed, outage)
 	for _, r := range v.Rooms {
 		o := d.orphanedRooms[r.Name]
-		if o.term != r.OwnershipTerm || d.isAlive(r.OwnerID) || !d.isReady() {
-			o = orphanedRoom{term: r.OwnershipTerm}
+		if o.ownershipTerm != r.OwnershipTerm || d.isAlive(r.OwnerID) || !d.hasStartupWaitEnded() {
+			o = orphanedRoom{ownershipTerm: r.OwnershipTerm}
 		} else {
-			o.orphanedFor += elapsed
+			o.timeWithoutOwner += elapsed
 		}
 		d.orphanedRooms[r.Name] = o
 	}
 }
 
-func (d *failureDetector) observeMembers(v View, elapsed time.Duration, outage bool) {
+func (d *failureDetector) observeMembers(v RegistrySnapshot, elapsed time.Duration, outage bool) {
 	current := map[string]memberObservation{}
-	// An owner that was replaced at its address may still be running, with a valid lease.
+	// A new process may have registered the owner's address while the old process still runs with a valid lease.
 	for _, r := range v.Rooms {
 		if r.OwnerID != "" {
 			current[r.OwnerID] = memberObservation{leaseDuration: r.LeaseDuration}
@@ -76,12 +76,12 @@ func (d *failureDetector) observeMembers(v View, elapsed time.Duration, outage b
 	}
 	for id, o := range current {
 		before, known := d.members[id]
-		o.firstSeen = d.uptime
+		o.uptimeWhenFirstSeen = d.uptime
 		if known {
-			o.firstSeen = before.firstSeen
+			o.uptimeWhenFirstSeen = before.uptimeWhenFirstSeen
 		}
-		if known && before.heartbeatCount == o.heartbeatCount && (!outage || before.expired()) {
-			o.silentFor = before.silentFor + elapsed
+		if known && before.heartbeatCount == o.heartbeatCount && (!outage || before.isLeaseExpired()) {
+			o.timeWithoutHeartbeat = before.timeWithoutHeartbeat + elapsed
 		}
 		current[id] = o
 	}
@@ -89,30 +89,30 @@ func (d *failureDetector) observeMembers(v View, elapsed time.Duration, outage b
 }
 
 // isAlive reports whether a node may still hold a lease.
-func (d *failureDetector) isAlive(id string) bool { return !d.members[id].expired() }
+func (d *failureDetector) isAlive(id string) bool { return !d.members[id].isLeaseExpired() }
 
-// lastSeen returns the last heartbeat seen from a node, for Registry.Acquire.
-func (d *failureDetector) lastSeen(id string) Member {
+// lastSeenHeartbeat returns the last heartbeat seen from a node, for Registry.Acquire.
+func (d *failureDetector) lastSeenHeartbeat(id string) Member {
 	address, run, _ := strings.Cut(id, " ")
 	return Member{Address: address, RunID: run, HeartbeatCount: d.members[id].heartbeatCount}
 }
 
-// isReady reports whether the nodes that started together with this one have had time to join.
-func (d *failureDetector) isReady() bool { return d.uptime >= d.timeouts.Lease }
+// hasStartupWaitEnded reports whether the nodes that started together with this one have had time to join.
+func (d *failureDetector) hasStartupWaitEnded() bool { return d.uptime >= d.timeouts.Lease }
 
-// isSettled reports whether a node has been running long enough to acquire rooms.
-func (d *failureDetector) isSettled(id string) bool {
+// hasRunLongEnoughToOwnRooms reports whether a node has been running long enough to acquire rooms.
+func (d *failureDetector) hasRunLongEnoughToOwnRooms(id string) bool {
 	o := d.members[id]
-	return d.uptime-o.firstSeen >= 2*o.leaseDuration
+	return d.uptime-o.uptimeWhenFirstSeen >= 2*o.leaseDuration
 }
 
 // planAcquisitions distributes the rooms without a live owner evenly, and returns those for the node self. Nodes with
 // the same view compute the same plan. A room that stays without an owner is offered to every node, because the
 // planned one may be unable to open it. overloaded means that self should release a room to another node.
-func (d *failureDetector) planAcquisitions(v View, self string) (wanted []Room, overloaded bool) {
+func (d *failureDetector) planAcquisitions(v RegistrySnapshot, self string) (wanted []Room, overloaded bool) {
 	load := map[string]int{self: 0}
 	for _, m := range v.Members {
-		if d.isAlive(m.ID()) && !m.Draining {
+		if d.isAlive(m.ID()) && !m.IsShuttingDown {
 			load[m.ID()] = 0
 		}
 	}
@@ -125,24 +125,24 @@ func (d *failureDetector) planAcquisitions(v View, self string) (wanted []Room, 
 		}
 	}
 	for _, r := range free {
-		planned := leastLoaded(load)
+		planned := leastLoadedNode(load)
 		load[planned]++
-		abandoned := d.orphanedRooms[r.Name].orphanedFor >= d.timeouts.Lease
-		if abandoned && planned != self && d.isSettled(planned) {
-			d.unfitSince[planned] = d.uptime
+		abandoned := d.orphanedRooms[r.Name].timeWithoutOwner >= d.timeouts.Lease
+		if abandoned && planned != self && d.hasRunLongEnoughToOwnRooms(planned) {
+			d.exclusionStartByNode[planned] = d.uptime
 		}
 		if abandoned || planned == self {
 			wanted = append(wanted, r)
 		}
 	}
 	maps.DeleteFunc(load, func(id string, _ int) bool {
-		_, unfit := d.unfitSince[id]
-		return id != self && (unfit || !d.isSettled(id))
+		_, unfit := d.exclusionStartByNode[id]
+		return id != self && (unfit || !d.hasRunLongEnoughToOwnRooms(id))
 	})
-	return wanted, len(free) == 0 && load[self] > load[leastLoaded(load)]+1
+	return wanted, len(free) == 0 && load[self] > load[leastLoadedNode(load)]+1
 }
 
-func leastLoaded(load map[string]int) string {
+func leastLoadedNode(load map[string]int) string {
 	return slices.MinFunc(slices.Collect(maps.Keys(load)), func(a, b string) int {
 		return cmp.Or(cmp.Compare(load[a], load[b]), cmp.Compare(a, b))
 	})

@@ -10,15 +10,15 @@ import (
 
 // simulatedFleet is a set of detectors that observe one registry, stepped by the test.
 type simulatedFleet struct {
-	now        time.Time
-	view       View
-	detectors  map[string]*failureDetector // by ID, of running nodes
-	heartbeats map[string]int64
-	startCount int
+	now                  time.Time
+	view                 RegistrySnapshot
+	detectors            map[string]*failureDetector // by ID, of running nodes
+	heartbeatCountByNode map[string]int64
+	startCount           int
 }
 
 func newFleet(nodes, rooms int) *simulatedFleet {
-	c := &simulatedFleet{now: time.Date(2026, 12, 24, 8, 0, 0, 0, time.UTC), detectors: map[string]*failureDetector{}, heartbeats: map[string]int64{}}
+	c := &simulatedFleet{now: time.Date(2026, 12, 24, 8, 0, 0, 0, time.UTC), detectors: map[string]*failureDetector{}, heartbeatCountByNode: map[string]int64{}}
 	for i := range rooms {
 		c.view.Rooms = append(c.view.Rooms, Room{Name: fmt.Sprint("r", i)})
 	}
@@ -46,8 +46,8 @@ func (c *simulatedFleet) kill(node int) {
 }
 
 func (c *simulatedFleet) heartbeat(id string) {
-	c.heartbeats[id]++
-	s := Member{Address: addressOf(id), RunID: id[len(addressOf(id))+1:], HeartbeatCount: c.heartbeats[id], LeaseDuration: testTimeouts.Lease}
+	c.heartbeatCountByNode[id]++
+	s := Member{Address: addressOf(id), RunID: id[len(addressOf(id))+1:], HeartbeatCount: c.heartbeatCountByNode[id], LeaseDuration: testTimeouts.Lease}
 	for i, o := range c.view.Members {
 		if o.Address == s.Address {
 			c.view.Members[i] = s
@@ -67,17 +67,17 @@ func (c *simulatedFleet) step(elapsed time.Duration, paused func(id string) bool
 	}
 	for id, w := range c.detectors {
 		if !paused(id) {
-			w.observe(c.view, c.now)
+			w.recordSnapshot(c.view, c.now)
 		}
 	}
 }
 
-// acquire applies every node's plan, and returns how many nodes wanted each room.
-func (c *simulatedFleet) acquire() map[string]int {
+// acquirePlannedRooms applies every node's plan, and returns how many nodes wanted each room.
+func (c *simulatedFleet) acquirePlannedRooms() map[string]int {
 	wantedBy := map[string]int{}
-	view := View{Members: c.view.Members, Rooms: append([]Room(nil), c.view.Rooms...)}
+	view := RegistrySnapshot{Members: c.view.Members, Rooms: append([]Room(nil), c.view.Rooms...)}
 	for id, w := range c.detectors {
-		if !w.isReady() {
+		if !w.hasStartupWaitEnded() {
 			continue
 		}
 		wanted, _ := w.planAcquisitions(view, id)
@@ -96,12 +96,13 @@ func (c *simulatedFleet) acquire() map[string]int {
 
 func neverPaused(string) bool { return false }
 
-// settle runs without faults for two leases, and sums the results of acquire.
-func (c *simulatedFleet) settle() map[string]int {
+// runUntilStable runs the nodes without faults for two lease durations, and returns how many nodes wanted each room in
+// that time.
+func (c *simulatedFleet) runUntilStable() map[string]int {
 	wantedBy := map[string]int{}
 	for range 2*testTimeouts.Lease/testTimeouts.Heartbeat + 3 {
 		c.step(testTimeouts.Heartbeat, neverPaused)
-		for name, n := range c.acquire() {
+		for name, n := range c.acquirePlannedRooms() {
 			wantedBy[name] += n
 		}
 	}
@@ -126,18 +127,18 @@ func TestEveryRoomGetsOneOwner(t *testing.T) {
 				c.step(time.Duration(rapid.IntRange(0, 10_000).Draw(t, "away"))*time.Millisecond, neverPaused)
 			default:
 				c.step(testTimeouts.Heartbeat, func(id string) bool { return addressOf(id) == address(one) })
-				c.acquire()
+				c.acquirePlannedRooms()
 			}
 		}
 		c.start(nodes)
-		c.settle()
+		c.runUntilStable()
 		for id := range c.detectors {
 			if addressOf(id) != address(nodes) {
 				c.kill(int(id[len("10.0.0.")] - '0'))
 				break
 			}
 		}
-		for name, n := range c.settle() {
+		for name, n := range c.runUntilStable() {
 			if n != 1 {
 				t.Errorf("%d nodes want %s", n, name)
 			}
@@ -153,7 +154,7 @@ func TestEveryRoomGetsOneOwner(t *testing.T) {
 func TestDistributionIsEven(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		c := newFleet(rapid.IntRange(1, 5).Draw(t, "nodes"), rapid.IntRange(0, 20).Draw(t, "rooms"))
-		c.settle()
+		c.runUntilStable()
 		count := map[string]int{}
 		for _, r := range c.view.Rooms {
 			count[r.OwnerID]++
@@ -175,7 +176,7 @@ func TestDistributionIsEven(t *testing.T) {
 func TestOutageMovesNoRooms(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		c := newFleet(rapid.IntRange(2, 4).Draw(t, "nodes"), 6)
-		c.settle()
+		c.runUntilStable()
 		for range rapid.IntRange(1, 10).Draw(t, "pauses") {
 			if rapid.Bool().Draw(t, "crash") {
 				c.view.Members = nil
@@ -188,7 +189,7 @@ func TestOutageMovesNoRooms(t *testing.T) {
 			}
 			for _, elapsed := range steps {
 				c.step(elapsed, isLate)
-				if n := len(c.acquire()); n > 0 {
+				if n := len(c.acquirePlannedRooms()); n > 0 {
 					t.Fatalf("%d rooms are taken", n)
 				}
 			}
@@ -202,16 +203,16 @@ func TestAbandonedRoomIsOfferedToAll(t *testing.T) {
 	for range 2*testTimeouts.Lease/testTimeouts.Heartbeat + 3 {
 		c.step(testTimeouts.Heartbeat, neverPaused)
 	}
-	if n := c.acquire()["r0"]; n != 3 {
+	if n := c.acquirePlannedRooms()["r0"]; n != 3 {
 		t.Errorf("room is offered to %d nodes, want 3", n)
 	}
 }
 
 func TestDrainingNodeGetsNoRooms(t *testing.T) {
 	c := newFleet(2, 4)
-	c.settle()
+	c.runUntilStable()
 	c.view.Rooms = append(c.view.Rooms, Room{Name: "new1"}, Room{Name: "new2"}, Room{Name: "new3"})
-	c.view.Members[0].Draining = true
+	c.view.Members[0].IsShuttingDown = true
 	draining := c.view.Members[0].ID()
 	for id, w := range c.detectors {
 		wanted, _ := w.planAcquisitions(c.view, id)

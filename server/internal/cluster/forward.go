@@ -19,20 +19,20 @@ import (
 // with a PROXY protocol v2 header, which has the client's address and one custom field:
 // an HMAC followed by the request.
 
-// A request is a room name, relayPrefix and a room name, or probeRequest.
+// A request to another node is one of: a room name, relayPrefix followed by a room name, or probeRequest.
 const (
 	relayPrefix  = ">" // the receiver may forward the connection once more
 	probeRequest = "?"
 )
 
 const (
-	requestTLVType = proxyproto.PP2_TYPE_MIN_CUSTOM
-	headerTimeout  = 10 * time.Second // for a PROXY header, a ClientHello or an HTTP header
+	requestTLVType     = proxyproto.PP2_TYPE_MIN_CUSTOM
+	proxyHeaderTimeout = 10 * time.Second // for a PROXY header, a ClientHello or an HTTP header
 )
 
 var errNotPeer = errors.New("the connection is not from a node of this cluster")
 
-func signRequest(secret, request string, client net.Addr) []byte {
+func signPeerRequest(secret, request string, client net.Addr) []byte {
 	mac := hmac.New(sha256.New, []byte(secret))
 	_, _ = fmt.Fprintf(mac, "%s %s", client, request) // writing to a hash cannot fail
 	return append(mac.Sum(nil), request...)
@@ -58,28 +58,28 @@ func (n *Node) dialPeer(ctx context.Context, address string, client net.Conn, re
 	if client == nil {
 		client = peer
 	}
-	if err := writeHeader(secret, client, peer, request); err != nil {
+	if err := writeProxyHeader(secret, client, peer, request); err != nil {
 		return nil, errors.Join(err, peer.Close())
 	}
 	return peer, nil
 }
 
-func writeHeader(secret string, client, peer net.Conn, request string) error {
+func writeProxyHeader(secret string, client, peer net.Conn, request string) error {
 	h := proxyproto.HeaderProxyFromAddrs(2, client.RemoteAddr(), client.LocalAddr())
-	if err := h.SetTLVs([]proxyproto.TLV{{Type: requestTLVType, Value: signRequest(secret, request, client.RemoteAddr())}}); err != nil {
+	if err := h.SetTLVs([]proxyproto.TLV{{Type: requestTLVType, Value: signPeerRequest(secret, request, client.RemoteAddr())}}); err != nil {
 		return err
 	}
 	_, err := h.WriteTo(peer)
 	return err
 }
 
-// readHeader authenticates a connection from another node. The returned connection
-// reports the addresses of the client's original connection.
-func readHeader(secret string, raw net.Conn) (c net.Conn, request string, err error) {
+// readProxyHeader authenticates a connection from another node. The returned connection reports the addresses of the
+// client's original connection.
+func readProxyHeader(secret string, raw net.Conn) (c net.Conn, request string, err error) {
 	if secret == "" { // no heartbeat has succeeded yet
 		return nil, "", errNotPeer
 	}
-	p := proxyproto.NewConn(raw, proxyproto.WithPolicy(proxyproto.REQUIRE), proxyproto.SetReadHeaderTimeout(headerTimeout))
+	p := proxyproto.NewConn(raw, proxyproto.WithPolicy(proxyproto.REQUIRE), proxyproto.SetReadHeaderTimeout(proxyHeaderTimeout))
 	h := p.ProxyHeader()
 	if h == nil {
 		return nil, "", errNotPeer
@@ -93,7 +93,7 @@ func readHeader(secret string, raw net.Conn) (c net.Conn, request string, err er
 			continue
 		}
 		request = string(f.Value[sha256.Size:])
-		if hmac.Equal(f.Value, signRequest(secret, request, h.SourceAddr)) {
+		if hmac.Equal(f.Value, signPeerRequest(secret, request, h.SourceAddr)) {
 			return p, request, nil
 		}
 	}
@@ -105,26 +105,26 @@ func (n *Node) servePeer(ctx context.Context, raw net.Conn) {
 	n.mu.Lock()
 	secret := n.peerSecret
 	n.mu.Unlock()
-	c, request, err := readHeader(secret, raw)
+	c, request, err := readProxyHeader(secret, raw)
 	if err == nil && request == probeRequest {
 		n.answerProbe(ctx, c)
 	}
 	room, relayed := strings.CutPrefix(request, relayPrefix)
 	n.mu.Lock()
-	r := n.routes[room]
+	r := n.routeByRoom[room]
 	n.mu.Unlock()
 	switch {
 	case err != nil || r == nil:
 		_ = raw.Close()
 	case relayed:
-		r.deliver(ctx, c, fromRelay)
+		r.deliverConn(ctx, c, fromRelay)
 	default:
-		r.deliver(ctx, c, fromPeer)
+		r.deliverConn(ctx, c, fromPeer)
 	}
 }
 
-// splice copies in both directions until both have ended, and closes a and b.
-func splice(a, b net.Conn) {
+// copyBothWays copies in both directions until both have ended, and closes a and b.
+func copyBothWays(a, b net.Conn) {
 	var wg sync.WaitGroup
 	copyTo := func(to, from net.Conn) {
 		if _, err := io.Copy(to, from); err != nil {

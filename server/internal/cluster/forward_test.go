@@ -33,17 +33,17 @@ func tcpPair(t *testing.T) (near, far *net.TCPConn) {
 func TestForwardedConnection(t *testing.T) {
 	client, accepted := tcpPair(t)
 	out, in := tcpPair(t)
-	if err := writeHeader("secret", accepted, out, "xa_1"); err != nil {
+	if err := writeProxyHeader("secret", accepted, out, "xa_1"); err != nil {
 		t.Fatal(err)
 	}
-	go splice(accepted, out)
+	go copyBothWays(accepted, out)
 	if _, err := client.Write([]byte("question")); err != nil {
 		t.Fatal(err)
 	}
 	if err := client.CloseWrite(); err != nil {
 		t.Fatal(err)
 	}
-	c, room, err := readHeader("secret", in)
+	c, room, err := readProxyHeader("secret", in)
 	if err != nil || room != "xa_1" || c.RemoteAddr().String() != client.LocalAddr().String() {
 		t.Fatalf("%v came to %q: %v", c, room, err)
 	}
@@ -68,10 +68,10 @@ func TestPeerPortRejectsOutsiders(t *testing.T) {
 			if _, err := out.Write([]byte("\x16\x03\x01 a ClientHello")); err != nil {
 				t.Fatal(err)
 			}
-		} else if err := writeHeader(sentSecret, out, out, "xa_1"); err != nil {
+		} else if err := writeProxyHeader(sentSecret, out, out, "xa_1"); err != nil {
 			t.Fatal(err)
 		}
-		_, _, err := readHeader(localSecret, in)
+		_, _, err := readProxyHeader(localSecret, in)
 		return err
 	}
 	if err := connect("secret", "secret"); err != nil {

@@ -15,13 +15,13 @@ type Lease struct {
 	mu           sync.Mutex
 	expiresAt    time.Time
 	revoked      bool
-	changed      chan struct{} // closed when expiresAt or revoked changes
+	stateChanged chan struct{} // closed when expiresAt or revoked changes
 	timer        *time.Timer   // fires at expiresAt
 	guardedConns connSet
 }
 
 func newLease(expiresAt time.Time) *Lease {
-	l := &Lease{expiresAt: expiresAt, changed: make(chan struct{})}
+	l := &Lease{expiresAt: expiresAt, stateChanged: make(chan struct{})}
 	l.timer = time.AfterFunc(time.Until(expiresAt), func() {
 		if valid, _, _ := l.state(); !valid {
 			l.guardedConns.closeAll()
@@ -36,7 +36,7 @@ func (l *Lease) state() (valid, revoked bool, changed <-chan struct{}) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	now := time.Now()
-	return !l.revoked && now.Before(l.expiresAt) && now.Round(0).Before(l.expiresAt.Round(0)), l.revoked, l.changed
+	return !l.revoked && now.Before(l.expiresAt) && now.Round(0).Before(l.expiresAt.Round(0)), l.revoked, l.stateChanged
 }
 
 func (l *Lease) renew(expiresAt time.Time) {
@@ -47,8 +47,8 @@ func (l *Lease) renew(expiresAt time.Time) {
 	}
 	l.expiresAt = expiresAt
 	l.timer.Reset(time.Until(expiresAt))
-	close(l.changed)
-	l.changed = make(chan struct{})
+	close(l.stateChanged)
+	l.stateChanged = make(chan struct{})
 }
 
 func (l *Lease) revoke() {
@@ -59,13 +59,13 @@ func (l *Lease) revoke() {
 	}
 	l.revoked = true
 	l.timer.Stop()
-	close(l.changed)
+	close(l.stateChanged)
 	l.guardedConns.closeAll()
 }
 
-// Wait reports whether the lease is valid. If it has expired, Wait blocks until it is
-// renewed or revoked, or ctx ends.
-func (l *Lease) Wait(ctx context.Context) bool {
+// WaitUntilValid reports whether the lease is valid. If it has expired, Wait blocks until it is renewed or revoked, or
+// ctx ends.
+func (l *Lease) WaitUntilValid(ctx context.Context) bool {
 	for {
 		valid, revoked, changed := l.state()
 		if valid || revoked {
@@ -79,18 +79,17 @@ func (l *Lease) Wait(ctx context.Context) bool {
 	}
 }
 
-// Guard wraps a long-lived connection that carries live state. Nothing is written to it
-// without a valid lease, and it is closed when the lease expires, so that the client
-// shows that it is offline.
-func (l *Lease) Guard(c net.Conn) net.Conn { return guardedConn{l.guardedConns.add(c), l} }
+// GuardConn wraps a long-lived connection that carries live state. Nothing is written to it without a valid lease, and
+// it is closed when the lease expires, so that the client shows that it is offline.
+func (l *Lease) GuardConn(c net.Conn) net.Conn { return guardedConn{l.guardedConns.add(c), l} }
 
 type guardedConn struct {
 	*trackedConn
 	lease *Lease
 }
 
-// Write implements net.Conn. The timer alone is not enough: after a pause of the
-// process, a write may run before it.
+// Write implements net.Conn. It checks the lease itself, because after a pause of the process a write may run before
+// the expiry timer closes the connection.
 func (c guardedConn) Write(p []byte) (int, error) {
 	if valid, _, _ := c.lease.state(); !valid {
 		c.lease.guardedConns.closeAll()

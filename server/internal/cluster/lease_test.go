@@ -8,16 +8,16 @@ import (
 	"time"
 )
 
-// Besides its own assertions, every test here relies on simCluster.checkLeases.
+// Besides its own assertions, every test here relies on simCluster.checkLeasesDoNotOverlap.
 
 func withLongLease(n *simNode) { n.timeouts.Lease = 10 * time.Second }
 
-// A firewall rejects the owner's connections, so it cannot tell that its peer is healthy.
+// A firewall rejects the connections of the room's owner, so the owner cannot detect that the other node is healthy.
 func TestFailedHeartbeatDoesNotRenewLease(t *testing.T) {
-	simulate(t, 1, func(t *testing.T, s *simCluster) {
-		a, b := s.ownerAndPeer()
+	runClusterSimulation(t, 1, func(t *testing.T, s *simCluster) {
+		a, b := s.startOwnerAndPeer()
 		socket := s.connect(1, 0)
-		if servedBy := socket.state(); servedBy != a.Address {
+		if servedBy := socket.addressOfServingNode(); servedBy != a.Address {
 			t.Fatalf("unexpected reply from %q", servedBy)
 		}
 		a.registry.isDisconnected.Store(true)
@@ -27,10 +27,10 @@ func TestFailedHeartbeatDoesNotRenewLease(t *testing.T) {
 			t.Errorf("the idle socket ended after %s: %v", time.Since(cut), err)
 		}
 		time.Sleep(time.Minute)
-		if servedBy := s.connect(2, 0).state(); servedBy != b.Address {
+		if servedBy := s.connect(2, 0).addressOfServingNode(); servedBy != b.Address {
 			t.Errorf("the owner is %q", servedBy)
 		}
-		if servedBy := s.connect(1, 0).state(); servedBy != "" {
+		if servedBy := s.connect(1, 0).addressOfServingNode(); servedBy != "" {
 			t.Errorf("stale state from %q", servedBy)
 		}
 		if servedBy := s.connect(1, 0).sendLine("document"); servedBy != a.Address {
@@ -40,8 +40,8 @@ func TestFailedHeartbeatDoesNotRenewLease(t *testing.T) {
 }
 
 func TestRefusedConnectionDoesNotEndLease(t *testing.T) {
-	simulate(t, 1, func(t *testing.T, s *simCluster) {
-		a, b := s.ownerAndPeer()
+	runClusterSimulation(t, 1, func(t *testing.T, s *simCluster) {
+		a, b := s.startOwnerAndPeer()
 		_ = a.PeerListener.Close()
 		defer a.registry.pause()()
 		time.Sleep(testTimeouts.Lease - testTimeouts.Heartbeat)
@@ -56,8 +56,8 @@ func TestRefusedConnectionDoesNotEndLease(t *testing.T) {
 }
 
 func TestLeaseCountsFromBeforeTheHeartbeat(t *testing.T) {
-	simulate(t, 1, func(t *testing.T, s *simCluster) {
-		a, b := s.ownerAndPeer()
+	runClusterSimulation(t, 1, func(t *testing.T, s *simCluster) {
+		a, b := s.startOwnerAndPeer()
 		a.registry.replyDelay.Store(int64(5 * time.Second))
 		time.Sleep(20 * time.Second)
 		if len(b.Rooms()) != 1 {
@@ -66,10 +66,11 @@ func TestLeaseCountsFromBeforeTheHeartbeat(t *testing.T) {
 	})
 }
 
-// A heartbeat that was committed but not acknowledged must differ from the next one.
+// A heartbeat may be committed although its reply is lost. The next heartbeat must have a different count, so that
+// other nodes notice it.
 func TestHeartbeatAfterLostReplyIsVisible(t *testing.T) {
-	simulate(t, 1, func(t *testing.T, s *simCluster) {
-		a, _ := s.ownerAndPeer()
+	runClusterSimulation(t, 1, func(t *testing.T, s *simCluster) {
+		a, _ := s.startOwnerAndPeer()
 		a.registry.loseReplies.Store(true)
 		time.Sleep(testTimeouts.Lease - testTimeouts.Heartbeat)
 		a.registry.loseReplies.Store(false)
@@ -79,12 +80,12 @@ func TestHeartbeatAfterLostReplyIsVisible(t *testing.T) {
 	})
 }
 
-// The other nodes watch only heartbeats, so an acquisition must not extend the lease.
+// Acquiring a room must not extend the lease, because the other nodes measure the lease only from heartbeats.
 func TestAcquisitionDoesNotRenewLease(t *testing.T) {
-	simulate(t, 0, func(t *testing.T, s *simCluster) {
-		a, b := s.ownerAndPeer()
+	runClusterSimulation(t, 0, func(t *testing.T, s *simCluster) {
+		a, b := s.startOwnerAndPeer()
 		a.registry.replyDelay.Store(int64(600 * time.Millisecond))
-		s.edit(func(v *View) {
+		s.editRegistry(func(v *RegistrySnapshot) {
 			for _, name := range "abcdefghijkl" {
 				v.Rooms = append(v.Rooms, Room{Name: string(name), Port: int(name)})
 			}
@@ -92,7 +93,7 @@ func TestAcquisitionDoesNotRenewLease(t *testing.T) {
 		for len(a.Rooms()) == 0 {
 			time.Sleep(10 * time.Millisecond)
 		}
-		a.registry.noHeartbeat.Store(true)
+		a.registry.failsHeartbeats.Store(true)
 		time.Sleep(10 * time.Second)
 		if len(b.Rooms()) != 12 {
 			t.Errorf("the peer has %v", b.Rooms())
@@ -101,15 +102,15 @@ func TestAcquisitionDoesNotRenewLease(t *testing.T) {
 }
 
 func TestOwnersLeaseSettingApplies(t *testing.T) {
-	simulate(t, 1, func(t *testing.T, s *simCluster) {
-		a, b := s.ownerAndPeer(withLongLease)
+	runClusterSimulation(t, 1, func(t *testing.T, s *simCluster) {
+		a, b := s.startOwnerAndPeer(withLongLease)
 		defer a.registry.pause()()
 		time.Sleep(9 * time.Second)
-		if servedBy := s.connect(2, 0).state(); servedBy != a.Address {
+		if servedBy := s.connect(2, 0).addressOfServingNode(); servedBy != a.Address {
 			t.Errorf("%q answers during the owner's lease", servedBy)
 		}
 		time.Sleep(2 * time.Second)
-		if servedBy := s.connect(2, 0).state(); servedBy != b.Address {
+		if servedBy := s.connect(2, 0).addressOfServingNode(); servedBy != b.Address {
 			t.Errorf("%q answers after the owner's lease", servedBy)
 		}
 	})
@@ -117,14 +118,14 @@ func TestOwnersLeaseSettingApplies(t *testing.T) {
 
 // The database is silent for 22 s, as in a Patroni failover.
 func TestDatabaseOutage(t *testing.T) {
-	simulate(t, 1, func(t *testing.T, s *simCluster) {
-		a, b := s.ownerAndPeer()
+	runClusterSimulation(t, 1, func(t *testing.T, s *simCluster) {
+		a, b := s.startOwnerAndPeer()
 		a.registry.isHanging.Store(true)
 		b.registry.isHanging.Store(true)
 		time.Sleep(testTimeouts.Lease)
 		for range 20 {
 			for node := 1; node <= 2; node++ {
-				if s.connect(node, 0).state() != "" || s.connect(node, 0).sendLine("document") != a.Address {
+				if s.connect(node, 0).addressOfServingNode() != "" || s.connect(node, 0).sendLine("document") != a.Address {
 					t.Fatalf("node %d must serve documents and no state", node)
 				}
 			}
@@ -134,31 +135,31 @@ func TestDatabaseOutage(t *testing.T) {
 		time.Sleep(time.Second)
 		a.registry.isHanging.Store(false)
 		back := time.Now()
-		if servedBy := s.retry(2, 0); servedBy != a.Address || time.Since(back) > testTimeouts.Request+testTimeouts.Heartbeat {
+		if servedBy := s.reconnectUntilServed(2, 0); servedBy != a.Address || time.Since(back) > testTimeouts.Request+testTimeouts.Heartbeat {
 			t.Errorf("%q answers after %s", servedBy, time.Since(back))
 		}
 		time.Sleep(5 * time.Second)
-		if counts, acquisitions := s.distribution(); !slices.Equal(counts, []int{1, 0}) || acquisitions != 1 {
+		if counts, acquisitions := s.roomCountsByNode(); !slices.Equal(counts, []int{1, 0}) || acquisitions != 1 {
 			t.Errorf("distribution %v after %d acquisitions", counts, acquisitions)
 		}
 	})
 }
 
 func TestNodeWithoutDatabaseRelaysClients(t *testing.T) {
-	simulate(t, 2, func(t *testing.T, s *simCluster) {
-		a, _ := s.ownerAndPeer()
+	runClusterSimulation(t, 2, func(t *testing.T, s *simCluster) {
+		a, _ := s.startOwnerAndPeer()
 		s.start(3, withBusyRooms)
 		time.Sleep(5 * time.Second)
 		a.registry.isDisconnected.Store(true)
 		time.Sleep(5 * time.Second)
 		for room := range 2 { // one of them needs a second hop
-			if servedBy := s.connect(1, room).state(); servedBy == "" || servedBy == a.Address || servedBy != s.connect(2, room).state() {
+			if servedBy := s.connect(1, room).addressOfServingNode(); servedBy == "" || servedBy == a.Address || servedBy != s.connect(2, room).addressOfServingNode() {
 				t.Errorf("room %d: %q answers", room, servedBy)
 			}
 		}
 		a.registry.isDisconnected.Store(false)
 		time.Sleep(time.Second)
-		if servedBy := s.connect(1, 0).state(); servedBy == "" || len(a.Rooms()) != 0 {
+		if servedBy := s.connect(1, 0).addressOfServingNode(); servedBy == "" || len(a.Rooms()) != 0 {
 			t.Errorf("after the repair %q answers, and the node has %v", servedBy, a.Rooms())
 		}
 	})
@@ -167,7 +168,7 @@ func TestNodeWithoutDatabaseRelaysClients(t *testing.T) {
 // Nodes with different settings suffer random faults. Afterwards every room is served.
 func TestLeasesNeverOverlap(t *testing.T) {
 	for seed := range uint64(30) {
-		simulate(t, 4, func(t *testing.T, s *simCluster) {
+		runClusterSimulation(t, 4, func(t *testing.T, s *simCluster) {
 			random := rand.New(rand.NewPCG(seed, 0)) //nolint:gosec // reproducible faults
 			s.start(1)
 			s.start(2, func(n *simNode) {
@@ -192,7 +193,7 @@ func TestLeasesNeverOverlap(t *testing.T) {
 				time.Sleep(time.Duration(random.Int64N(int64(4 * time.Second))))
 			}
 			for room := range 4 {
-				if s.retry(1, room) == "" {
+				if s.reconnectUntilServed(1, room) == "" {
 					t.Errorf("seed %d: room %d is not served", seed, room)
 				}
 			}

@@ -25,9 +25,9 @@ func (n *Node) updateRoutes(ctx context.Context, detector *failureDetector, room
 	defer n.mu.Unlock()
 	routes, endpoints, ports := map[string]*route{}, map[endpoint]*route{}, map[int]bool{}
 	for _, room := range rooms {
-		r := n.routes[room.Name]
+		r := n.routeByRoom[room.Name]
 		if r == nil {
-			r = &route{room: room.Name, dial: n.dialPeer, target: routeTarget{relayAddr: n.relayAddr}, changed: make(chan struct{})}
+			r = &route{room: room.Name, dial: n.dialPeer, target: routeTarget{relayAddr: n.relayAddr}, targetChanged: make(chan struct{})}
 		}
 		routes[room.Name] = r
 		if room.Port != 0 {
@@ -41,14 +41,14 @@ func (n *Node) updateRoutes(ctx context.Context, detector *failureDetector, room
 		}
 		r.update(func(t *routeTarget) { t.ownerID = room.OwnerID })
 	}
-	n.routes, n.endpoints = routes, endpoints
+	n.routeByRoom, n.routeByEndpoint = routes, endpoints
 	for port := range ports {
 		n.openPort(ctx, port)
 	}
-	for port, l := range n.listeners {
+	for port, l := range n.listenerByPort {
 		if !ports[port] {
 			_ = l.Close()
-			delete(n.listeners, port)
+			delete(n.listenerByPort, port)
 		}
 	}
 }
@@ -57,7 +57,7 @@ var errNoSharedPort = errors.New("a room has a host name, but --listen has no po
 
 // openPort starts listening for clients on port, unless it already does or failed recently. The caller must hold n.mu.
 func (n *Node) openPort(ctx context.Context, port int) {
-	if n.listeners[port] != nil || time.Now().Before(n.listenRetryAt[port]) {
+	if n.listenerByPort[port] != nil || time.Now().Before(n.listenRetryTimeByPort[port]) {
 		return
 	}
 	l, err := net.Listener(nil), errNoSharedPort
@@ -66,10 +66,10 @@ func (n *Node) openPort(ctx context.Context, port int) {
 	}
 	if err != nil {
 		n.Log.Error("cannot listen for clients", "port", port, "err", err)
-		n.listenRetryAt[port] = time.Now().Add(failureBackoff)
+		n.listenRetryTimeByPort[port] = time.Now().Add(failureBackoff)
 		return
 	}
-	n.listeners[port] = l
+	n.listenerByPort[port] = l
 	n.backgroundGroup.Go(func() { acceptLoop(ctx, l, func(c net.Conn) { n.serveClient(ctx, c, port) }) })
 }
 
@@ -77,7 +77,7 @@ func (n *Node) closeListeners() {
 	_ = n.PeerListener.Close()
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	for _, l := range n.listeners {
+	for _, l := range n.listenerByPort {
 		_ = l.Close()
 	}
 }
@@ -105,26 +105,26 @@ func (n *Node) serveClient(ctx context.Context, c net.Conn, port int) {
 	var host string
 	if port == n.SharedPort {
 		var ok bool
-		if c, host, ok = peekHost(c); !ok {
+		if c, host, ok = peekHostName(c); !ok {
 			_ = c.Close()
 			return
 		}
 	}
-	if r := n.lookup(port, host); r != nil {
-		r.deliver(ctx, c, fromClient)
+	if r := n.findRoute(port, host); r != nil {
+		r.deliverConn(ctx, c, fromClient)
 	} else {
 		n.ServeUnknownHost(c, host)
 	}
 }
 
-func (n *Node) lookup(port int, host string) *route {
+func (n *Node) findRoute(port int, host string) *route {
 	host = strings.ToLower(strings.TrimSuffix(host, "."))
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if r := n.endpoints[endpoint{port, host}]; r != nil {
+	if r := n.routeByEndpoint[endpoint{port, host}]; r != nil {
 		return r
 	}
-	return n.endpoints[endpoint{port: port}]
+	return n.routeByEndpoint[endpoint{port: port}]
 }
 
 // IsMisdirected reports whether a request that arrived at the given room is addressed to another one. That happens
@@ -134,7 +134,7 @@ func (n *Node) IsMisdirected(room string, r *http.Request) bool {
 	if !ok || local.Port != n.SharedPort {
 		return false
 	}
-	addressed := n.lookup(local.Port, withoutPort(r.Host))
+	addressed := n.findRoute(local.Port, withoutPort(r.Host))
 	return addressed != nil && addressed.room != room
 }
 
@@ -150,12 +150,11 @@ const (
 	tlsHandshakeRecord = 22       // RFC 8446, 5.1
 )
 
-// peekHost reads the server name of a TLS ClientHello, or the Host of a plain HTTP
-// request. The returned connection replays what was read. host is "" if the client sent
-// no name; ok is false if it speaks neither protocol.
-func peekHost(c net.Conn) (replay net.Conn, host string, ok bool) {
+// peekHostName reads the server name of a TLS ClientHello, or the Host of a plain HTTP request. The returned
+// connection replays what was read. host is "" if the client sent no name; ok is false if it speaks neither protocol.
+func peekHostName(c net.Conn) (replay net.Conn, host string, ok bool) {
 	var consumed bytes.Buffer
-	_ = c.SetReadDeadline(time.Now().Add(headerTimeout)) // if this fails, so does the read
+	_ = c.SetReadDeadline(time.Now().Add(proxyHeaderTimeout)) // if this fails, so does the read
 	reader := bufio.NewReader(io.TeeReader(io.LimitReader(c, maxPeekBytes), &consumed))
 	if first, err := reader.Peek(1); err == nil && first[0] == tlsHandshakeRecord {
 		config := &tls.Config{MinVersion: tls.VersionTLS12, GetConfigForClient: func(hello *tls.ClientHelloInfo) (*tls.Config, error) {

@@ -14,9 +14,11 @@ func (s *simCluster) roomByHost(node int, host string) string {
 }
 
 func TestRouteByHostName(t *testing.T) {
-	simulate(t, 3, func(t *testing.T, s *simCluster) {
-		s.edit(func(v *View) { v.Rooms[0].Host, v.Rooms[0].Port, v.Rooms[1].Host = "a.example", 0, "b.example" })
-		s.ownerAndPeer()
+	runClusterSimulation(t, 3, func(t *testing.T, s *simCluster) {
+		s.editRegistry(func(v *RegistrySnapshot) {
+			v.Rooms[0].Host, v.Rooms[0].Port, v.Rooms[1].Host = "a.example", 0, "b.example"
+		})
+		s.startOwnerAndPeer()
 		for host, want := range map[string]string{
 			"a.example": "r0/a.example", "B.Example.:8443": "r1/b.example", "c.example": "unknown", "10.0.0.1": "unknown",
 		} {
@@ -29,7 +31,7 @@ func TestRouteByHostName(t *testing.T) {
 		if got := s.connect(2, 1).sendLine("room"); got != "r1/b.example" {
 			t.Errorf("the dedicated port leads to %q", got)
 		}
-		s.edit(func(v *View) { v.Rooms[1].Host, v.Rooms[2].Host = "", "b.example" })
+		s.editRegistry(func(v *RegistrySnapshot) { v.Rooms[1].Host, v.Rooms[2].Host = "", "b.example" })
 		time.Sleep(5 * time.Second)
 		if got := s.roomByHost(2, "b.example"); got != "r2/b.example" {
 			t.Errorf("after the name has moved, it leads to %q", got)
@@ -39,22 +41,22 @@ func TestRouteByHostName(t *testing.T) {
 
 // An installation older than host name routing may have a room at the default port of --listen.
 func TestDedicatedPortEqualsSharedPort(t *testing.T) {
-	simulate(t, 2, func(t *testing.T, s *simCluster) {
-		s.edit(func(v *View) { v.Rooms[0].Port, v.Rooms[1].Host = sharedPort, "b.example" })
-		s.ownerAndPeer()
+	runClusterSimulation(t, 2, func(t *testing.T, s *simCluster) {
+		s.editRegistry(func(v *RegistrySnapshot) { v.Rooms[0].Port, v.Rooms[1].Host = sharedPort, "b.example" })
+		s.startOwnerAndPeer()
 		if a, b := s.roomByHost(2, "10.0.0.2"), s.roomByHost(2, "b.example"); a != "r0/" || b != "r1/b.example" {
 			t.Errorf("%q and %q", a, b)
 		}
 	})
 }
 
-// byteWriter sends one byte at a time, and records them.
-type byteWriter struct {
+// oneByteAtATimeWriter sends one byte at a time, and records them.
+type oneByteAtATimeWriter struct {
 	net.Conn
 	sent bytes.Buffer
 }
 
-func (w *byteWriter) Write(p []byte) (int, error) {
+func (w *oneByteAtATimeWriter) Write(p []byte) (int, error) {
 	for i := range p {
 		if _, err := w.Conn.Write(p[i : i+1]); err != nil {
 			return i, err
@@ -66,11 +68,11 @@ func (w *byteWriter) Write(p []byte) (int, error) {
 
 func TestPeekFragmentedClientHello(t *testing.T) {
 	near, far := net.Pipe()
-	client, done := &byteWriter{Conn: near}, make(chan error)
+	client, done := &oneByteAtATimeWriter{Conn: near}, make(chan error)
 	go func() {
 		done <- tls.Client(client, &tls.Config{ServerName: "a.example", MinVersion: tls.VersionTLS12}).HandshakeContext(t.Context())
 	}()
-	c, host, ok := peekHost(far)
+	c, host, ok := peekHostName(far)
 	<-done
 	replayed, _ := io.ReadAll(c) // the comparison catches an error
 	if !ok || host != "a.example" || !bytes.Equal(replayed, client.sent.Bytes()) {
@@ -79,11 +81,11 @@ func TestPeekFragmentedClientHello(t *testing.T) {
 }
 
 func TestSharedPortDropsSilentClients(t *testing.T) {
-	simulate(t, 1, func(t *testing.T, s *simCluster) {
-		s.edit(func(v *View) { v.Rooms[0].Host = "a.example" })
-		s.ownerAndPeer()
+	runClusterSimulation(t, 1, func(t *testing.T, s *simCluster) {
+		s.editRegistry(func(v *RegistrySnapshot) { v.Rooms[0].Host = "a.example" })
+		s.startOwnerAndPeer()
 		connected := time.Now()
-		if _, err := io.ReadAll(s.connectPort(1, sharedPort)); err != nil || time.Since(connected) > headerTimeout {
+		if _, err := io.ReadAll(s.connectPort(1, sharedPort)); err != nil || time.Since(connected) > proxyHeaderTimeout {
 			t.Errorf("closed after %s: %v", time.Since(connected), err)
 		}
 	})

@@ -45,36 +45,36 @@ type Config struct {
 type Node struct {
 	Config
 	dial            func(ctx context.Context, address string) (net.Conn, error)
-	self            Member    // without the fields that change
-	newestView      chan View // holds the newest view that is not reconciled yet
-	rebalancing     atomic.Bool
-	probing         atomic.Bool
+	self            Member                // without the fields that change
+	newestSnapshot  chan RegistrySnapshot // holds the newest view that is not reconciled yet
+	isRebalancing   atomic.Bool
+	isProbingPeers  atomic.Bool
 	tenantGroup     sync.WaitGroup // tenants
 	backgroundGroup sync.WaitGroup // accept loops and probes
 
-	mu               sync.Mutex
-	lastHeartbeat    time.Time     // when the last successful heartbeat was sent
-	heartbeatDone    chan struct{} // closed at the next successful heartbeat
-	partitionedSince time.Time     // since when only other nodes reach the database, or zero
-	relayAddr        string        // address of the peer that gets all clients meanwhile, or ""
-	draining         bool
-	peerSecret       string
-	peers            []Member             // live, and not draining
-	listeners        map[int]net.Listener // by port
-	listenRetryAt    map[int]time.Time    // retry times of ports that could not be opened
-	endpoints        map[endpoint]*route
-	routes           map[string]*route    // by room name
-	tenants          map[string]*tenant   // by room name
-	openRetryAt      map[string]time.Time // earliest time to acquire a room again
+	mu                    sync.Mutex
+	lastHeartbeat         time.Time     // when the last successful heartbeat was sent
+	heartbeatDone         chan struct{} // closed at the next successful heartbeat
+	partitionStartedAt    time.Time     // since when only other nodes reach the database, or zero
+	relayAddr             string        // address of the peer that gets all clients meanwhile, or ""
+	isShuttingDown        bool
+	peerSecret            string
+	peers                 []Member             // live, and not draining
+	listenerByPort        map[int]net.Listener // by port
+	listenRetryTimeByPort map[int]time.Time    // retry times of ports that could not be opened
+	routeByEndpoint       map[endpoint]*route
+	routeByRoom           map[string]*route    // by room name
+	tenantByRoom          map[string]*tenant   // by room name
+	openRetryTimeByRoom   map[string]time.Time // earliest time to acquire a room again
 }
 
 // New returns a Node that does nothing until Run is called.
 func New(c Config) *Node {
 	return &Node{
 		Config: c, dial: dialTCP, self: Member{Address: c.Address, RunID: rand.Text(), LeaseDuration: c.Timeouts.Lease},
-		newestView: make(chan View, 1), heartbeatDone: make(chan struct{}),
-		listeners: map[int]net.Listener{}, listenRetryAt: map[int]time.Time{},
-		tenants: map[string]*tenant{}, openRetryAt: map[string]time.Time{},
+		newestSnapshot: make(chan RegistrySnapshot, 1), heartbeatDone: make(chan struct{}),
+		listenerByPort: map[int]net.Listener{}, listenRetryTimeByPort: map[int]time.Time{},
+		tenantByRoom: map[string]*tenant{}, openRetryTimeByRoom: map[string]time.Time{},
 	}
 }
 
@@ -98,11 +98,11 @@ func (n *Node) FallbackAddr(port int) string {
 func (n *Node) Rooms() []string {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	return slices.Sorted(maps.Keys(n.tenants))
+	return slices.Sorted(maps.Keys(n.tenantByRoom))
 }
 
-// Run serves rooms until ctx ends, and then releases each as soon as it has shut down.
-// It returns nil or ErrReplaced.
+// Run serves rooms until ctx ends, and then releases each as soon as it has shut down. It returns nil or
+// ErrNodeReplaced.
 func (n *Node) Run(ctx context.Context) error {
 	serving, stop := context.WithCancel(context.WithoutCancel(ctx)) // rooms shut down gracefully
 	defer stop()
@@ -113,7 +113,7 @@ func (n *Node) Run(ctx context.Context) error {
 		n.reconcileLoop(serving)
 	}()
 	err := n.heartbeatLoop(serving, ctx.Done())
-	close(n.newestView)
+	close(n.newestSnapshot)
 	<-reconciled
 	n.closeListeners()
 	stop()
@@ -127,14 +127,14 @@ func (n *Node) heartbeatLoop(ctx context.Context, shutdown <-chan struct{}) erro
 	tick := time.NewTicker(n.Timeouts.Heartbeat)
 	defer tick.Stop()
 	drained, failing, self := make(chan struct{}), false, n.self
-	self.Joining = true
+	self.IsJoining = true
 	for {
 		self.HeartbeatCount++ // also after an error: that attempt may have been committed and seen
 		err := n.heartbeat(ctx, self)
 		switch {
-		case errors.Is(err, ErrReplaced):
+		case errors.Is(err, ErrNodeReplaced):
 			n.updateLeases(nil, time.Time{})
-			n.drain()
+			n.stopAllTenants()
 			return err
 		case err != nil && !failing:
 			n.Log.Warn("cluster heartbeat failed; when the lease expires, this node serves only documents until the database is back", "err", err)
@@ -142,11 +142,11 @@ func (n *Node) heartbeatLoop(ctx context.Context, shutdown <-chan struct{}) erro
 			n.Log.Info("cluster heartbeat succeeds again")
 		}
 		failing = err != nil
-		self.Joining = self.Joining && failing
+		self.IsJoining = self.IsJoining && failing
 		select {
 		case <-shutdown:
-			shutdown, self.Draining = nil, true
-			go func() { n.drain(); close(drained) }()
+			shutdown, self.IsShuttingDown = nil, true
+			go func() { n.stopAllTenants(); close(drained) }()
 		case <-drained:
 			n.deregister(ctx)
 			return nil
@@ -161,16 +161,16 @@ func (n *Node) heartbeat(ctx context.Context, self Member) error {
 	sent := time.Now()
 	v, err := n.Registry.Heartbeat(callCtx, self)
 	if err != nil {
-		n.checkPartition(ctx)
+		n.checkForNetworkPartition(ctx)
 		return err
 	}
 	n.recordHeartbeat(sent)
 	n.updateLeases(v.Rooms, n.Timeouts.leaseExpiry(sent))
 	select {
-	case <-n.newestView: // superseded
+	case <-n.newestSnapshot: // superseded
 	default:
 	}
-	n.newestView <- v
+	n.newestSnapshot <- v
 	return nil
 }
 
@@ -179,7 +179,7 @@ func (n *Node) heartbeat(ctx context.Context, self Member) error {
 func (n *Node) updateLeases(rooms []Room, expiresAt time.Time) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	for name, t := range n.tenants {
+	for name, t := range n.tenantByRoom {
 		i := slices.IndexFunc(rooms, func(r Room) bool { return r.Name == name })
 		switch {
 		case i >= 0 && rooms[i].OwnershipTerm < t.ownershipTerm: // the view is older than the acquisition
@@ -196,11 +196,11 @@ func (n *Node) updateLeases(rooms []Room, expiresAt time.Time) {
 	}
 }
 
-// drain stops all tenants and waits for them. No room is opened afterwards.
-func (n *Node) drain() {
+// stopAllTenants stops all tenants and waits for them. No room is opened afterwards.
+func (n *Node) stopAllTenants() {
 	n.mu.Lock()
-	n.draining = true
-	for _, t := range n.tenants {
+	n.isShuttingDown = true
+	for _, t := range n.tenantByRoom {
 		t.stop()
 	}
 	n.mu.Unlock()

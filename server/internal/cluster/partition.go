@@ -6,10 +6,9 @@ import (
 	"time"
 )
 
-// A node whose heartbeats fail asks its peers whether theirs succeed. If none does, the
-// database is down or the node is isolated, and it goes on serving documents. If one
-// does, the node relays its clients to that peer, which knows the current owners.
-// Leases do not depend on any of this.
+// When a node's heartbeats fail, it asks the other nodes whether their heartbeats succeed. If no node says yes, the
+// database is down or this node is isolated, and this node continues to serve documents. Otherwise it relays its
+// clients to a healthy node, which knows the current room owners. Leases do not depend on this mechanism.
 
 // probeOK is the reply to a probe when the peer reaches the database.
 const probeOK = '1'
@@ -18,19 +17,19 @@ const probeOK = '1'
 func (n *Node) recordHeartbeat(sentAt time.Time) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	n.lastHeartbeat, n.partitionedSince = sentAt, time.Time{}
+	n.lastHeartbeat, n.partitionStartedAt = sentAt, time.Time{}
 	n.setRelay("")
 	close(n.heartbeatDone)
 	n.heartbeatDone = make(chan struct{})
 }
 
-// checkPartition probes the peers in the background, unless a probe is running.
-func (n *Node) checkPartition(ctx context.Context) {
-	if !n.probing.CompareAndSwap(false, true) {
+// checkForNetworkPartition probes the peers in the background, unless a probe is running.
+func (n *Node) checkForNetworkPartition(ctx context.Context) {
+	if !n.isProbingPeers.CompareAndSwap(false, true) {
 		return
 	}
 	n.backgroundGroup.Go(func() {
-		defer n.probing.Store(false)
+		defer n.isProbingPeers.Store(false)
 		started := time.Now()
 		peer := n.findHealthyPeer(ctx)
 		n.mu.Lock()
@@ -38,11 +37,11 @@ func (n *Node) checkPartition(ctx context.Context) {
 		switch {
 		case n.lastHeartbeat.After(started):
 		case peer == "":
-			n.partitionedSince = time.Time{}
+			n.partitionStartedAt = time.Time{}
 			n.setRelay("")
-		case n.partitionedSince.IsZero():
-			n.partitionedSince = time.Now()
-		case time.Since(n.partitionedSince) >= n.Timeouts.Lease: // after a failover, nodes reconnect one by one
+		case n.partitionStartedAt.IsZero():
+			n.partitionStartedAt = time.Now()
+		case time.Since(n.partitionStartedAt) >= n.Timeouts.Lease: // after a failover, nodes reconnect one by one
 			n.setRelay(peer)
 		}
 	})
@@ -54,14 +53,14 @@ func (n *Node) setRelay(peer string) {
 		return
 	}
 	n.relayAddr = peer
-	for _, r := range n.routes {
+	for _, r := range n.routeByRoom {
 		r.update(func(t *routeTarget) { t.relayAddr = peer })
 	}
 	if peer == "" {
 		return
 	}
 	n.Log.Error("this node cannot reach the database, but another node can; relaying clients to it. Check this node's network", "peer", peer)
-	for _, t := range n.tenants {
+	for _, t := range n.tenantByRoom {
 		t.listener.conns.closeAll()
 	}
 }
@@ -72,13 +71,13 @@ func (n *Node) findHealthyPeer(ctx context.Context) string {
 	n.mu.Lock()
 	peers, relay := n.peers, n.relayAddr
 	n.mu.Unlock()
-	if relay != "" && n.probe(ctx, relay) {
+	if relay != "" && n.probePeer(ctx, relay) {
 		return relay
 	}
 	results := make(chan string, len(peers))
 	for _, p := range peers {
 		n.backgroundGroup.Go(func() {
-			if n.probe(ctx, p.Address) {
+			if n.probePeer(ctx, p.Address) {
 				results <- p.Address
 			} else {
 				results <- ""
@@ -93,8 +92,8 @@ func (n *Node) findHealthyPeer(ctx context.Context) string {
 	return ""
 }
 
-// probe reports whether a new heartbeat of the peer succeeds.
-func (n *Node) probe(ctx context.Context, address string) bool {
+// probePeer reports whether a new heartbeat of the peer succeeds.
+func (n *Node) probePeer(ctx context.Context, address string) bool {
 	c, err := n.dialPeer(ctx, address, nil, probeRequest)
 	if err != nil {
 		return false
@@ -106,7 +105,7 @@ func (n *Node) probe(ctx context.Context, address string) bool {
 	return err == nil && reply[0] == probeOK
 }
 
-// answerProbe replies if a heartbeat sent from now on succeeds within one lease.
+// answerProbe sends probeOK to the probing node if a new heartbeat of this node succeeds within one lease duration.
 func (n *Node) answerProbe(ctx context.Context, c net.Conn) {
 	ctx, cancel := context.WithTimeout(ctx, n.Timeouts.Lease)
 	defer cancel()

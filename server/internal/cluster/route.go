@@ -14,7 +14,8 @@ const (
 	retryDelay = 100 * time.Millisecond
 )
 
-// connSource is where a connection came from. It limits the number of hops.
+// connSource says whether a connection came from a client or from another node. The source limits how often the
+// connection is forwarded again.
 type connSource int
 
 const (
@@ -47,15 +48,15 @@ type route struct {
 	room string
 	dial func(ctx context.Context, address string, client net.Conn, request string) (net.Conn, error)
 
-	mu      sync.Mutex
-	target  routeTarget
-	changed chan struct{} // closed when target changes
+	mu            sync.Mutex
+	target        routeTarget
+	targetChanged chan struct{} // closed when target changes
 }
 
-func (r *route) current() (routeTarget, <-chan struct{}) {
+func (r *route) currentTarget() (routeTarget, <-chan struct{}) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return r.target, r.changed
+	return r.target, r.targetChanged
 }
 
 func (r *route) update(change func(*routeTarget)) {
@@ -64,18 +65,18 @@ func (r *route) update(change func(*routeTarget)) {
 	before := r.target
 	change(&r.target)
 	if r.target != before {
-		close(r.changed)
-		r.changed = make(chan struct{})
+		close(r.targetChanged)
+		r.targetChanged = make(chan struct{})
 	}
 }
 
-// deliver hands c to the local tenant or forwards it, waiting for an owner if necessary.
-// It closes c if that fails; the client then reconnects.
-func (r *route) deliver(ctx context.Context, c net.Conn, source connSource) {
+// deliverConn hands c to the local tenant or forwards it, waiting for an owner if necessary. It closes c if that
+// fails; the client then reconnects.
+func (r *route) deliverConn(ctx context.Context, c net.Conn, source connSource) {
 	ctx, cancel := context.WithTimeout(ctx, ownerWaitTimeout)
 	defer cancel()
 	for {
-		t, changed := r.current()
+		t, changed := r.currentTarget()
 		var retry <-chan time.Time
 		switch peer, prefix := t.nextHop(source); {
 		case peer != "":
@@ -85,7 +86,7 @@ func (r *route) deliver(ctx context.Context, c net.Conn, source connSource) {
 			}
 			retry = time.After(retryDelay)
 		case t.localListener != nil:
-			if t.localListener.offer(ctx, c) {
+			if t.localListener.offerConn(ctx, c) {
 				return
 			}
 		case t.ownerID != "": // the sender's view is outdated
@@ -101,13 +102,13 @@ func (r *route) deliver(ctx context.Context, c net.Conn, source connSource) {
 	}
 }
 
-// forward splices the connections as long as peer is the next hop. A paused or
-// unreachable peer would never close its side.
+// forward copies data between the two connections until the route no longer leads to peer. It must watch the route,
+// because a paused or unreachable peer never closes its side.
 func (r *route) forward(c, upstream net.Conn, source connSource, peer string) {
 	done := make(chan struct{})
-	go func() { splice(c, upstream); close(done) }()
+	go func() { copyBothWays(c, upstream); close(done) }()
 	for {
-		t, changed := r.current()
+		t, changed := r.currentTarget()
 		if nextHop, _ := t.nextHop(source); nextHop != peer {
 			_, _ = c.Close(), upstream.Close()
 			return
@@ -122,24 +123,24 @@ func (r *route) forward(c, upstream net.Conn, source connSource, peer string) {
 
 // listen directs the room's connections to a new listener with the given address.
 func (r *route) listen(addr net.Addr) *tenantListener {
-	l := &tenantListener{route: r, addr: addr, pending: make(chan net.Conn), closed: make(chan struct{})}
+	l := &tenantListener{route: r, addr: addr, pendingConns: make(chan net.Conn), closed: make(chan struct{})}
 	r.update(func(t *routeTarget) { t.localListener = l })
 	return l
 }
 
 // tenantListener is the net.Listener of a room that is open on this node.
 type tenantListener struct {
-	route   *route
-	addr    net.Addr
-	pending chan net.Conn
-	conns   connSet // accepted
-	once    sync.Once
-	closed  chan struct{}
+	route        *route
+	addr         net.Addr
+	pendingConns chan net.Conn
+	conns        connSet // accepted
+	once         sync.Once
+	closed       chan struct{}
 }
 
-func (l *tenantListener) offer(ctx context.Context, c net.Conn) bool {
+func (l *tenantListener) offerConn(ctx context.Context, c net.Conn) bool {
 	select {
-	case l.pending <- c:
+	case l.pendingConns <- c:
 		return true
 	case <-l.closed:
 	case <-ctx.Done():
@@ -150,7 +151,7 @@ func (l *tenantListener) offer(ctx context.Context, c net.Conn) bool {
 // Accept implements net.Listener.
 func (l *tenantListener) Accept() (net.Conn, error) {
 	select {
-	case c := <-l.pending:
+	case c := <-l.pendingConns:
 		return l.conns.add(c), nil
 	case <-l.closed:
 		return nil, net.ErrClosed

@@ -31,21 +31,21 @@ type simCluster struct {
 	dbDown atomic.Bool
 
 	mu        sync.Mutex
-	view      View
+	view      RegistrySnapshot
 	listeners map[string]*simListener
 	leases    map[*Lease]Room // all that were ever given out
 }
 
-// simulate runs f with fake time. It fails the test if a node ever has a valid lease on a
-// room that it does not own.
-func simulate(t *testing.T, rooms int, f func(t *testing.T, s *simCluster)) {
+// runClusterSimulation runs f with fake time. It fails the test if a node ever has a valid lease on a room that it
+// does not own.
+func runClusterSimulation(t *testing.T, rooms int, f func(t *testing.T, s *simCluster)) {
 	synctest.Test(t, func(t *testing.T) {
-		s := &simCluster{t: t, view: View{PeerSecret: "s"}, listeners: map[string]*simListener{}, leases: map[*Lease]Room{}}
+		s := &simCluster{t: t, view: RegistrySnapshot{PeerSecret: "s"}, listeners: map[string]*simListener{}, leases: map[*Lease]Room{}}
 		for i := range rooms {
 			s.view.Rooms = append(s.view.Rooms, Room{Name: fmt.Sprint("r", i), Port: 9000 + i})
 		}
 		go func() {
-			for t.Context().Err() == nil && s.checkLeases() {
+			for t.Context().Err() == nil && s.checkLeasesDoNotOverlap() {
 				select {
 				case <-time.After(10 * time.Millisecond):
 				case <-t.Context().Done():
@@ -60,14 +60,14 @@ func simulate(t *testing.T, rooms int, f func(t *testing.T, s *simCluster)) {
 			n.stop()
 		}
 		for _, n := range s.nodes {
-			if err := n.wait(); err != nil && !errors.Is(err, ErrReplaced) {
+			if err := n.wait(); err != nil && !errors.Is(err, ErrNodeReplaced) {
 				t.Error(err)
 			}
 		}
 	})
 }
 
-func (s *simCluster) checkLeases() bool {
+func (s *simCluster) checkLeasesDoNotOverlap() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for lease, r := range s.leases {
@@ -82,7 +82,7 @@ func (s *simCluster) checkLeases() bool {
 	return true
 }
 
-func (s *simCluster) edit(f func(*View)) {
+func (s *simCluster) editRegistry(f func(*RegistrySnapshot)) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	f(&s.view)
@@ -93,12 +93,12 @@ var errDatabaseDown = errors.New("the database is unreachable")
 // simRegistry is one node's connection to the registry.
 type simRegistry struct {
 	*simCluster
-	paused         atomic.Pointer[chan struct{}] // closed on resume
-	isDisconnected atomic.Bool                   // calls fail at once
-	isHanging      atomic.Bool                   // calls hang until their deadline
-	noHeartbeat    atomic.Bool                   // only heartbeats fail
-	loseReplies    atomic.Bool                   // calls are applied, and then fail
-	replyDelay     atomic.Int64                  // a time.Duration
+	paused          atomic.Pointer[chan struct{}] // closed on resume
+	isDisconnected  atomic.Bool                   // calls fail at once
+	isHanging       atomic.Bool                   // calls hang until their deadline
+	failsHeartbeats atomic.Bool                   // only heartbeats fail
+	loseReplies     atomic.Bool                   // calls are applied, and then fail
+	replyDelay      atomic.Int64                  // a time.Duration
 }
 
 // pause blocks the node's calls, past their deadlines, until resume is called.
@@ -108,7 +108,7 @@ func (r *simRegistry) pause() (resume func()) {
 	return sync.OnceFunc(func() { r.paused.Store(nil); close(until) })
 }
 
-func (r *simRegistry) call(ctx context.Context, f func(*View)) error {
+func (r *simRegistry) call(ctx context.Context, f func(*RegistrySnapshot)) error {
 	if until := r.paused.Load(); until != nil {
 		<-*until
 	}
@@ -118,8 +118,8 @@ func (r *simRegistry) call(ctx context.Context, f func(*View)) error {
 	if ctx.Err() != nil || r.dbDown.Load() || r.isDisconnected.Load() {
 		return errDatabaseDown
 	}
-	r.edit(f)
-	r.checkLeases()
+	r.editRegistry(f)
+	r.checkLeasesDoNotOverlap()
 	time.Sleep(time.Duration(r.replyDelay.Load()))
 	if r.loseReplies.Load() {
 		return errDatabaseDown
@@ -127,26 +127,26 @@ func (r *simRegistry) call(ctx context.Context, f func(*View)) error {
 	return nil
 }
 
-func (r *simRegistry) Heartbeat(ctx context.Context, m Member) (out View, replaced error) {
-	if r.noHeartbeat.Load() {
+func (r *simRegistry) Heartbeat(ctx context.Context, m Member) (out RegistrySnapshot, replaced error) {
+	if r.failsHeartbeats.Load() {
 		return out, errDatabaseDown
 	}
-	err := r.call(ctx, func(v *View) {
+	err := r.call(ctx, func(v *RegistrySnapshot) {
 		switch i := slices.IndexFunc(v.Members, func(o Member) bool { return o.Address == m.Address }); {
 		case i < 0:
 			v.Members = append(v.Members, m)
-		case v.Members[i].RunID == m.RunID || m.Joining:
+		case v.Members[i].RunID == m.RunID || m.IsJoining:
 			v.Members[i] = m
 		default:
-			replaced = ErrReplaced
+			replaced = ErrNodeReplaced
 		}
-		out = View{Members: slices.Clone(v.Members), Rooms: slices.Clone(v.Rooms), PeerSecret: v.PeerSecret}
+		out = RegistrySnapshot{Members: slices.Clone(v.Members), Rooms: slices.Clone(v.Rooms), PeerSecret: v.PeerSecret}
 	})
 	return out, errors.Join(err, replaced)
 }
 
 func (r *simRegistry) Acquire(ctx context.Context, room Room, lastSeen, owner Member) (ok bool, err error) {
-	err = r.call(ctx, func(v *View) {
+	err = r.call(ctx, func(v *RegistrySnapshot) {
 		if slices.ContainsFunc(v.Members, func(m Member) bool { return m.ID() == lastSeen.ID() && m.HeartbeatCount != lastSeen.HeartbeatCount }) {
 			return
 		}
@@ -161,7 +161,7 @@ func (r *simRegistry) Acquire(ctx context.Context, room Room, lastSeen, owner Me
 }
 
 func (r *simRegistry) Release(ctx context.Context, room Room) error {
-	return r.call(ctx, func(v *View) {
+	return r.call(ctx, func(v *RegistrySnapshot) {
 		for i, o := range v.Rooms {
 			if o.Name == room.Name && o.OwnerID == room.OwnerID && o.OwnershipTerm == room.OwnershipTerm {
 				v.Rooms[i].OwnerID = ""
@@ -171,7 +171,7 @@ func (r *simRegistry) Release(ctx context.Context, room Room) error {
 }
 
 func (r *simRegistry) Deregister(ctx context.Context, m Member) error {
-	return r.call(ctx, func(v *View) {
+	return r.call(ctx, func(v *RegistrySnapshot) {
 		v.Members = slices.DeleteFunc(v.Members, func(o Member) bool { return o.ID() == m.ID() })
 	})
 }
@@ -236,13 +236,13 @@ func (s *simCluster) dial(to string) (net.Conn, error) {
 
 type simNode struct {
 	*Node
-	registry  *simRegistry
-	stop      context.CancelFunc
-	wait      func() error
-	timeouts  Timeouts
-	failOpen  string      // prefix of the rooms that it cannot open, or ""
-	neverIdle bool        // its rooms are never idle
-	isolated  atomic.Bool // it cannot dial other nodes
+	registry             *simRegistry
+	stop                 context.CancelFunc
+	wait                 func() error
+	timeouts             Timeouts
+	unopenableRoomPrefix string      // prefix of the rooms that it cannot open, or ""
+	neverIdle            bool        // its rooms are never idle
+	isolated             atomic.Bool // it cannot dial other nodes
 }
 
 func withBusyRooms(n *simNode) { n.neverIdle = true }
@@ -277,8 +277,8 @@ func (s *simCluster) start(number int, options ...func(*simNode)) *simNode {
 	return n
 }
 
-// ownerAndPeer starts a busy node that gets all rooms, and then a second one.
-func (s *simCluster) ownerAndPeer(ownerOptions ...func(*simNode)) (owner, peer *simNode) {
+// startOwnerAndPeer starts a node that acquires all rooms and keeps them busy. It then starts a second node.
+func (s *simCluster) startOwnerAndPeer(ownerOptions ...func(*simNode)) (owner, peer *simNode) {
 	owner = s.start(1, append(ownerOptions, withBusyRooms)...)
 	time.Sleep(2 * owner.timeouts.Lease)
 	peer = s.start(2, withBusyRooms)
@@ -287,7 +287,7 @@ func (s *simCluster) ownerAndPeer(ownerOptions ...func(*simNode)) (owner, peer *
 }
 
 func (n *simNode) open(_ context.Context, r Room, l net.Listener, lease *Lease) (Tenant, error) {
-	if n.failOpen != "" && strings.HasPrefix(r.Name, n.failOpen) {
+	if n.unopenableRoomPrefix != "" && strings.HasPrefix(r.Name, n.unopenableRoomPrefix) {
 		return nil, errors.New("disk full")
 	}
 	s := n.registry.simCluster
@@ -330,7 +330,7 @@ func (t *simTenant) serve(c net.Conn) {
 	for lines := bufio.NewScanner(c); err == nil && lines.Scan(); {
 		switch lines.Text() {
 		case "state":
-			_, err = fmt.Fprintln(t.lease.Guard(c), t.node.Address)
+			_, err = fmt.Fprintln(t.lease.GuardConn(c), t.node.Address)
 		case "document":
 			_, err = fmt.Fprintln(c, t.node.Address)
 		case "room":
@@ -366,13 +366,13 @@ func (c *simClient) sendLine(line string) string {
 	return strings.TrimSpace(reply)
 }
 
-// state returns the address of the node that sends meeting state, or "".
-func (c *simClient) state() string { return c.sendLine("state") }
+// addressOfServingNode returns the address of the node that sends meeting state, or "".
+func (c *simClient) addressOfServingNode() string { return c.sendLine("state") }
 
-// retry reconnects, as clients do, until a node sends meeting state.
-func (s *simCluster) retry(node, room int) string {
+// reconnectUntilServed reconnects, as clients do, until a node sends meeting state.
+func (s *simCluster) reconnectUntilServed(node, room int) string {
 	for range 300 {
-		if servedBy := s.connect(node, room).state(); servedBy != "" {
+		if servedBy := s.connect(node, room).addressOfServingNode(); servedBy != "" {
 			return servedBy
 		}
 		time.Sleep(retryDelay)
@@ -380,12 +380,12 @@ func (s *simCluster) retry(node, room int) string {
 	return ""
 }
 
-// distribution returns the number of open rooms per node, and the number of acquisitions.
-func (s *simCluster) distribution() (counts []int, acquisitions int64) {
+// roomCountsByNode returns the number of open rooms per node, and the number of acquisitions.
+func (s *simCluster) roomCountsByNode() (counts []int, acquisitions int64) {
 	for _, n := range s.nodes {
 		counts = append(counts, len(n.Rooms()))
 	}
-	s.edit(func(v *View) {
+	s.editRegistry(func(v *RegistrySnapshot) {
 		for _, r := range v.Rooms {
 			acquisitions += r.OwnershipTerm
 		}

@@ -17,19 +17,19 @@ type tenant struct {
 	stop          context.CancelFunc
 	lease         *Lease
 	listener      *tenantListener
-	opened        Tenant        // nil while the room is opening; guarded by Node.mu
-	released      chan struct{} // closed after the room is released
+	openedTenant  Tenant        // nil while the room is opening; guarded by Node.mu
+	releaseDone   chan struct{} // closed after the room is released
 }
 
-// reconcileLoop acts on each view until n.views is closed. It is separate from the
-// heartbeats so that it cannot delay them.
+// reconcileLoop updates routes and room ownership for each new registry snapshot. It runs in its own goroutine, so that
+// it cannot delay the heartbeats.
 func (n *Node) reconcileLoop(ctx context.Context) {
 	d := &failureDetector{timeouts: n.Timeouts}
-	for v := range n.newestView {
-		d.observe(v, time.Now())
+	for v := range n.newestSnapshot {
+		d.recordSnapshot(v, time.Now())
 		n.updatePeers(d, v)
 		n.updateRoutes(ctx, d, v.Rooms)
-		if !d.isReady() {
+		if !d.hasStartupWaitEnded() {
 			continue
 		}
 		wanted, overloaded := d.planAcquisitions(v, n.self.ID())
@@ -39,36 +39,35 @@ func (n *Node) reconcileLoop(ctx context.Context) {
 			}
 		}
 		for _, r := range wanted {
-			if n.acquire(ctx, r, d.lastSeen(r.OwnerID)) != nil {
+			if n.acquireRoom(ctx, r, d.lastSeenHeartbeat(r.OwnerID)) != nil {
 				break // the next view shows what was applied
 			}
 		}
-		if overloaded && n.rebalancing.CompareAndSwap(false, true) {
+		if overloaded && n.isRebalancing.CompareAndSwap(false, true) {
 			go func() {
-				defer n.rebalancing.Store(false)
+				defer n.isRebalancing.Store(false)
 				n.releaseIdleRoom()
 			}()
 		}
 	}
 }
 
-func (n *Node) updatePeers(detector *failureDetector, v View) {
+func (n *Node) updatePeers(detector *failureDetector, v RegistrySnapshot) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.peerSecret, n.peers = v.PeerSecret, nil
 	for _, m := range v.Members {
-		if m.Address != n.Address && detector.isAlive(m.ID()) && !m.Draining {
+		if m.Address != n.Address && detector.isAlive(m.ID()) && !m.IsShuttingDown {
 			n.peers = append(n.peers, m)
 		}
 	}
 }
 
-// acquire tries to become the owner of r and opens it, unless it is open already.
-// Errors come from the registry.
-func (n *Node) acquire(ctx context.Context, r Room, lastSeen Member) error {
+// acquireRoom tries to become the owner of r and opens it, unless it is open already. Errors come from the registry.
+func (n *Node) acquireRoom(ctx context.Context, r Room, lastSeen Member) error {
 	n.mu.Lock()
-	isOpen := n.tenants[r.Name] != nil
-	canOpen := n.listeners[cmp.Or(r.Port, n.SharedPort)] != nil && !n.draining && !time.Now().Before(n.openRetryAt[r.Name])
+	isOpen := n.tenantByRoom[r.Name] != nil
+	canOpen := n.listenerByPort[cmp.Or(r.Port, n.SharedPort)] != nil && !n.isShuttingDown && !time.Now().Before(n.openRetryTimeByRoom[r.Name])
 	// The other nodes measure the lease from the last heartbeat, not from the acquisition.
 	until := n.Timeouts.leaseExpiry(n.lastHeartbeat)
 	n.mu.Unlock()
@@ -77,7 +76,7 @@ func (n *Node) acquire(ctx context.Context, r Room, lastSeen Member) error {
 	case isOpen, !canOpen && !isOwner:
 		return nil
 	case !canOpen:
-		return n.release(ctx, r)
+		return n.releaseRoom(ctx, r)
 	case isOwner:
 		lastSeen = Member{} // its own heartbeats must not stop it
 	}
@@ -87,35 +86,34 @@ func (n *Node) acquire(ctx context.Context, r Room, lastSeen Member) error {
 		return err
 	}
 	r.OwnerID, r.OwnershipTerm, r.LeaseDuration = n.self.ID(), r.OwnershipTerm+1, n.self.LeaseDuration
-	if !n.start(ctx, r, until) {
-		return n.release(ctx, r)
+	if !n.startTenant(ctx, r, until) {
+		return n.releaseRoom(ctx, r)
 	}
 	return nil
 }
 
-func (n *Node) release(ctx context.Context, r Room) error {
+func (n *Node) releaseRoom(ctx context.Context, r Room) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), n.Timeouts.Request)
 	defer cancel()
 	return n.Registry.Release(ctx, r)
 }
 
-// start opens and runs an acquired room in the background. It returns false if the node
-// has begun to shut down.
-func (n *Node) start(ctx context.Context, r Room, expiresAt time.Time) bool {
+// startTenant opens and runs an acquired room in the background. It returns false if the node has begun to shut down.
+func (n *Node) startTenant(ctx context.Context, r Room, expiresAt time.Time) bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if n.draining {
+	if n.isShuttingDown {
 		return false
 	}
 	ctx, stop := context.WithCancel(ctx)
 	t := &tenant{
-		ownershipTerm: r.OwnershipTerm, host: r.Host, stop: stop, lease: newLease(expiresAt), released: make(chan struct{}),
-		listener: n.routes[r.Name].listen(n.listeners[cmp.Or(r.Port, n.SharedPort)].Addr()),
+		ownershipTerm: r.OwnershipTerm, host: r.Host, stop: stop, lease: newLease(expiresAt), releaseDone: make(chan struct{}),
+		listener: n.routeByRoom[r.Name].listen(n.listenerByPort[cmp.Or(r.Port, n.SharedPort)].Addr()),
 	}
-	n.tenants[r.Name] = t
+	n.tenantByRoom[r.Name] = t
 	n.tenantGroup.Go(func() {
 		defer stop()
-		n.finish(ctx, r, t, n.runTenant(ctx, r, t))
+		n.releaseStoppedRoom(ctx, r, t, n.runTenant(ctx, r, t))
 	})
 	return true
 }
@@ -127,13 +125,13 @@ func (n *Node) runTenant(ctx context.Context, r Room, t *tenant) error {
 		return fmt.Errorf("open the room: %w", err)
 	}
 	n.mu.Lock()
-	t.opened = opened
+	t.openedTenant = opened
 	n.mu.Unlock()
 	return opened.Run(ctx)
 }
 
-// finish releases a room that has stopped with the given error, which may be nil.
-func (n *Node) finish(ctx context.Context, r Room, t *tenant, err error) {
+// releaseStoppedRoom releases a room that has stopped with the given error, which may be nil.
+func (n *Node) releaseStoppedRoom(ctx context.Context, r Room, t *tenant, err error) {
 	t.lease.revoke() // first: another node may acquire the room right after the release
 	t.listener.conns.closeAll()
 	backoff := 2 * n.Timeouts.Heartbeat // the next view may predate the release
@@ -141,27 +139,27 @@ func (n *Node) finish(ctx context.Context, r Room, t *tenant, err error) {
 		n.Log.Error("room stopped on this node", "room", r.Name, "err", err)
 		backoff = failureBackoff
 	}
-	if err := n.release(ctx, r); err != nil {
+	if err := n.releaseRoom(ctx, r); err != nil {
 		n.Log.Warn("cannot release room", "room", r.Name, "err", err)
 	}
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	delete(n.tenants, r.Name)
-	n.openRetryAt[r.Name] = time.Now().Add(backoff)
-	close(t.released)
+	delete(n.tenantByRoom, r.Name)
+	n.openRetryTimeByRoom[r.Name] = time.Now().Add(backoff)
+	close(t.releaseDone)
 }
 
 // releaseIdleRoom releases at most one idle room, so that a node with fewer rooms can acquire it.
 func (n *Node) releaseIdleRoom() {
 	for _, name := range n.Rooms() {
 		n.mu.Lock()
-		t := n.tenants[name]
-		ready := t != nil && t.opened != nil
+		t := n.tenantByRoom[name]
+		ready := t != nil && t.openedTenant != nil
 		n.mu.Unlock()
-		if ready && t.opened.Idle() {
+		if ready && t.openedTenant.Idle() {
 			n.Log.Info("moving idle room to a node with fewer rooms", "room", name)
 			t.stop()
-			<-t.released
+			<-t.releaseDone
 			return
 		}
 	}

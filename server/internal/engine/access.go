@@ -31,10 +31,10 @@ func (c *committedState) get() meeting.State {
 	return c.state
 }
 
-// state returns a meeting's committed state without waiting for pending commits. An unknown meeting is empty, so it
-// looks like one the person may not see.
-func (reg *Registry) state(ctx context.Context, id string) (meeting.State, error) {
-	actor, err := reg.getOrStart(ctx, id, false)
+// committedStateOf returns a meeting's committed state without waiting for pending commits. For an unknown meeting it
+// returns an empty state, so users cannot distinguish a missing meeting from a forbidden one.
+func (reg *Registry) committedStateOf(ctx context.Context, id string) (meeting.State, error) {
+	actor, err := reg.getOrStartActor(ctx, id, false)
 	if errors.Is(err, errNotFound) {
 		return meeting.State{}, nil
 	}
@@ -42,7 +42,7 @@ func (reg *Registry) state(ctx context.Context, id string) (meeting.State, error
 		return meeting.State{}, err
 	}
 	actor.idleTracker.usedSinceCheck.Store(true)
-	s := actor.committed.get()
+	s := actor.lastCommittedState.get()
 	s.RoomProjectors = reg.options.projectors()
 	return s, nil
 }
@@ -50,7 +50,7 @@ func (reg *Registry) state(ctx context.Context, id string) (meeting.State, error
 // VisibleState returns the meeting as person's device would hold it, without annotation layers and the personal inbox.
 // ok is false if they may not see the meeting.
 func (reg *Registry) VisibleState(ctx context.Context, person, id string) (visible meeting.State, ok bool, err error) {
-	s, err := reg.state(ctx, id)
+	s, err := reg.committedStateOf(ctx, id)
 	if err != nil {
 		return visible, false, err
 	}
@@ -70,8 +70,8 @@ func (reg *Registry) VisibleState(ctx context.Context, person, id string) (visib
 	return visible, ok, nil
 }
 
-// Events returns a meeting's committed events in log order, without those of annotation layers. It checks no
-// permissions, and includes restricted and sealed streams. An unknown meeting has none.
+// Events returns a meeting's committed events in log order, except those of annotation layers. It checks no
+// permissions, and includes restricted and server-only streams. An unknown meeting has no events.
 func (reg *Registry) Events(ctx context.Context, id string) ([]meeting.Event, error) {
 	const noSnapshots = -1 // no snapshot has this reducer version, so Load returns every entry
 	saved, err := reg.options.Log.Load(ctx, logOwnerOf(id), noSnapshots)
@@ -92,16 +92,16 @@ func (reg *Registry) Events(ctx context.Context, id string) ([]meeting.Event, er
 	return events, nil
 }
 
-// MayRead reports whether person may read a file, and returns its name. The file must be a document version of an item
-// they may see, or a submission made by or to them.
-func (reg *Registry) MayRead(ctx context.Context, person, id, item, hash string) (name string, ok bool, err error) {
-	s, err := reg.state(ctx, id)
+// MayReadFile reports whether person may read a file, and returns its name. The file must be a document version of an
+// item they may see, or a submission made by or to them.
+func (reg *Registry) MayReadFile(ctx context.Context, person, id, item, hash string) (name string, ok bool, err error) {
+	s, err := reg.committedStateOf(ctx, id)
 	if err != nil {
 		return "", false, err
 	}
 	who, itemID := meeting.PersonID(person), meeting.ItemID(item)
 	if s.MaySee(who, itemID) {
-		if v := findVersion(s.Contents[itemID], hash); v.Hash != "" {
+		if v := findDocumentVersionByHash(s.Contents[itemID], hash); v.Hash != "" {
 			return v.Name, true, nil
 		}
 	}
@@ -111,8 +111,8 @@ func (reg *Registry) MayRead(ctx context.Context, person, id, item, hash string)
 	return "", false, nil
 }
 
-// findVersion returns the newest document version with the given hash.
-func findVersion(c meeting.Content, hash string) (out meeting.Version) {
+// findDocumentVersionByHash returns the newest document version with the given hash.
+func findDocumentVersionByHash(c meeting.Content, hash string) (out meeting.Version) {
 	for _, d := range c.Documents {
 		for _, v := range d.Versions {
 			if v.Hash == hash {
@@ -135,7 +135,7 @@ type ReadableFile struct {
 // files. A non-empty hash selects that file, even in an older version; a non-empty item selects that item. ok is false
 // if they may not see the meeting, item or file.
 func (reg *Registry) ReadableFiles(ctx context.Context, person, id, item, hash string) (files []ReadableFile, ok bool, err error) {
-	s, err := reg.state(ctx, id)
+	s, err := reg.committedStateOf(ctx, id)
 	who := meeting.PersonID(person)
 	if err != nil || !s.MaySeeMeeting(who) || item != "" && !s.MaySee(who, meeting.ItemID(item)) {
 		return nil, false, err

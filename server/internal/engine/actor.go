@@ -16,18 +16,18 @@ import (
 var ErrClosed = errors.New("the room is closing")
 
 const (
-	inboxSize     = 1024
-	batchSize     = 256              // requests decided and committed together
-	commitTimeout = 10 * time.Second // a slower disk is considered broken
+	inboxSize           = 1024
+	maxRequestsPerBatch = 256              // requests decided and committed together
+	commitTimeout       = 10 * time.Second // a slower disk is considered broken
 )
 
-// MeetingActor runs one meeting. A single goroutine orders all of the meeting's streams: it decides the queued
-// commands in turn, commits them as one batch, and only then publishes them.
+// MeetingActor runs one meeting. A single goroutine orders the events of all the meeting's streams. It turns the queued
+// commands into events, commits the events as one batch, and only then publishes them.
 type MeetingActor struct {
-	id       string
-	logOwner string
-	options  Options
-	encoder  frameEncoder
+	id              string
+	streamGroupName string
+	options         Options
+	encoder         frameEncoder
 
 	inbox   chan request
 	inboxMu sync.RWMutex // read-locked while sending to inbox
@@ -36,27 +36,27 @@ type MeetingActor struct {
 	quit    chan struct{}
 	done    chan struct{}
 
-	committed committedState
+	lastCommittedState committedState
 
 	// The fields below are owned by the actor's goroutine.
-	epoch           *Epoch
-	state           meeting.State
-	stateVersion    uint64        // changes with every committed batch; 0 after loading
-	lastEventAt     time.Time     // of the newest event
-	clockOffset     time.Duration // compensates for a clock that was set back
-	feeds           map[string]*streamFeed
-	receipts        *receiptCache
-	unsavedReceipts []Receipt // of commands that changed nothing
-	snapshotSaver   snapshotSaver
-	idleTracker     idleTracker
-	ballots         ballotBuffer
-	checkReceipts   bool // look up every command's receipt in the log
-	summary         []byte
-	summaryStale    bool // the summary may have changed without an event
-	presence        presence
-	voteScheduler   voteScheduler
-	pageSizeCache   map[string][][2]float64 // page sizes by file hash
-	batch           pendingBatch
+	epoch               *Epoch
+	state               meeting.State
+	stateVersion        uint64        // changes with every committed batch; 0 after loading
+	lastEventAt         time.Time     // of the newest event
+	clockOffset         time.Duration // compensates for a clock that was set back
+	feedByStream        map[string]*streamFeed
+	receipts            *receiptCache
+	unsavedReceipts     []Receipt // of commands that changed nothing
+	snapshotSaver       snapshotSaver
+	idleTracker         idleTracker
+	unbroadcastBallots  ballotBuffer
+	mustLookUpReceipts  bool // look up every command's receipt in the log
+	encodedSummary      []byte
+	isSummaryStale      bool // the summary may have changed without an event
+	presence            presence
+	voteScheduler       voteScheduler
+	pageSizesByFileHash map[string][][2]float64 // page sizes by file hash
+	batch               pendingBatch
 }
 
 // request is a message in the actor's inbox.
@@ -68,7 +68,7 @@ func startActor(ctx context.Context, id string, epoch *Epoch, options Options) (
 	if err != nil {
 		return nil, err
 	}
-	actor.summary, actor.summaryStale = options.storedSummary(id), true
+	actor.encodedSummary, actor.isSummaryStale = options.storedSummary(id), true
 	if len(actor.state.UnmigratedReasons()) > 0 {
 		actor.issueServerCommand(fmt.Sprintf("reasons-%d", actor.eventTime().UnixMilli()), meeting.Actor{IsServer: true}, meeting.MigrateReasons{})
 		actor.commit() // if it fails, it is tried again at the next load
@@ -80,21 +80,21 @@ func startActor(ctx context.Context, id string, epoch *Epoch, options Options) (
 // loadActor loads a meeting from the log without starting it.
 func loadActor(ctx context.Context, id string, epoch *Epoch, options Options) (*MeetingActor, error) {
 	actor := &MeetingActor{
-		id: id, logOwner: logOwnerOf(id), options: options, encoder: frameEncoder{options.PrepareFrame},
+		id: id, streamGroupName: logOwnerOf(id), options: options, encoder: frameEncoder{options.PrepareFrame},
 		inbox: make(chan request, inboxSize), quit: make(chan struct{}), done: make(chan struct{}),
-		epoch: epoch, feeds: map[string]*streamFeed{}, receipts: newReceiptCache(),
+		epoch: epoch, feedByStream: map[string]*streamFeed{}, receipts: newReceiptCache(),
 	}
 	actor.snapshotSaver.done = make(chan struct{}, 1)
 	actor.idleTracker.timer = time.NewTimer(idleCheckInterval)
 	actor.presence.init()
-	actor.ballots.init()
+	actor.unbroadcastBallots.init()
 	actor.voteScheduler.init()
-	saved, err := options.Log.Load(ctx, actor.logOwner, meeting.ReducerVersion)
+	saved, err := options.Log.Load(ctx, actor.streamGroupName, meeting.ReducerVersion)
 	if err != nil {
-		return nil, fmt.Errorf("load %s: %w", actor.logOwner, err)
+		return nil, fmt.Errorf("load %s: %w", actor.streamGroupName, err)
 	}
 	if err := actor.restore(saved); err != nil {
-		return nil, fmt.Errorf("load %s: %w", actor.logOwner, err)
+		return nil, fmt.Errorf("load %s: %w", actor.streamGroupName, err)
 	}
 	return actor, nil
 }
@@ -114,7 +114,7 @@ func (a *MeetingActor) restore(saved LoadResult) error {
 		f := newFeed(s.Stream, a.epoch, s.Seq)
 		f.storedSnapshot.seq = s.Seq
 		f.snapshotBytes.Store(int64(len(s.State)))
-		a.feeds[s.Stream] = f
+		a.feedByStream[s.Stream] = f
 	}
 	for _, e := range saved.Entries {
 		event, err := decodeEntry(e)
@@ -126,11 +126,11 @@ func (a *MeetingActor) restore(saved LoadResult) error {
 			return fmt.Errorf("%s: sequence number %d follows %d", e.Stream, e.Seq, f.seq)
 		}
 		a.state = meeting.Apply(a.state, event)
-		a.recordEntry(f, e, event)
+		a.recordEntryForResume(f, e, event)
 	}
-	a.committed.set(a.state)
+	a.lastCommittedState.set(a.state)
 	a.snapshotSaver.eventsSinceCheck = len(saved.Entries)
-	a.lastEventAt = latest(a.lastEventAt, saved.LastEntryAt)
+	a.lastEventAt = laterTime(a.lastEventAt, saved.LastEntryAt)
 	return nil
 }
 
@@ -150,22 +150,22 @@ func decodeEntry(e Entry) (meeting.Event, error) {
 }
 
 func (a *MeetingActor) feedFor(name string) *streamFeed {
-	f, ok := a.feeds[name]
+	f, ok := a.feedByStream[name]
 	if !ok {
 		f = newFeed(name, a.epoch, 0)
-		a.feeds[name] = f
+		a.feedByStream[name] = f
 	}
 	return f
 }
 
-// recordEntry records an entry for resuming subscribers. Resuming never replays the period before an item became
-// restricted, or the period when a layer was hidden.
-func (a *MeetingActor) recordEntry(feed *streamFeed, e Entry, event meeting.Event) {
-	feed.storedSnapshot.bytesSince += int64(len(e.Body))
+// recordEntryForResume keeps an entry for subscribers who reconnect and ask for missed events. They never get events
+// from before an item became restricted, or from the time when an annotation layer was hidden.
+func (a *MeetingActor) recordEntryForResume(feed *streamFeed, e Entry, event meeting.Event) {
+	feed.storedSnapshot.eventBytesSinceSnapshot += int64(len(e.Body))
 	if event.Sealed {
 		feed.setSeq(e.Seq) // sealed streams have no subscribers
 	} else {
-		feed.addRecent(protocol.Event{Seq: e.Seq, Command: e.CommandID, At: e.At, By: e.By, For: e.For, Body: e.Body})
+		feed.addRecentEvent(protocol.Event{Seq: e.Seq, Command: e.CommandID, At: e.At, By: e.By, For: e.For, Body: e.Body})
 	}
 	a.voteScheduler.needsCheck = a.voteScheduler.needsCheck || affectsVoteScheduler(event.Body)
 	if body, ok := event.Body.(meeting.AudienceSet); ok && body.Restricted {
@@ -177,7 +177,7 @@ func (a *MeetingActor) recordEntry(feed *streamFeed, e Entry, event meeting.Even
 	if hidden, ok := event.Body.(ink.LayerHidden); ok && !hidden.On {
 		feed.minResumeSeq = e.Seq // strokes added and erased while hidden must not be replayed
 	}
-	a.lastEventAt = latest(a.lastEventAt, e.At)
+	a.lastEventAt = laterTime(a.lastEventAt, e.At)
 }
 
 func (a *MeetingActor) run() {
@@ -188,12 +188,12 @@ func (a *MeetingActor) run() {
 		}
 		select {
 		case r := <-a.inbox:
-			a.drain(r)
+			a.handleQueuedRequests(r)
 		case <-a.voteScheduler.timerChan():
 			a.checkVotes()
 		case <-a.presence.timerChan():
 			a.flushPresence()
-		case <-a.ballots.timer.C:
+		case <-a.unbroadcastBallots.timer.C:
 			a.onBallotTimer()
 		case <-a.snapshotSaver.done:
 			a.onSnapshotsSaved()
@@ -203,17 +203,17 @@ func (a *MeetingActor) run() {
 				return
 			}
 		case <-a.quit:
-			a.finish()
+			a.finishBeforeStop()
 			return
 		}
 	}
 }
 
-// drain handles the queued requests as one batch.
-func (a *MeetingActor) drain(first request) {
+// handleQueuedRequests handles the queued requests as one batch.
+func (a *MeetingActor) handleQueuedRequests(first request) {
 	a.refreshProjectors()
 	a.dispatch(first)
-	for range batchSize - 1 {
+	for range maxRequestsPerBatch - 1 {
 		select {
 		case r := <-a.inbox:
 			a.dispatch(r)
@@ -226,8 +226,8 @@ func (a *MeetingActor) drain(first request) {
 	a.saveSnapshots()
 }
 
-// finish answers the remaining requests and saves snapshots.
-func (a *MeetingActor) finish() {
+// finishBeforeStop answers the remaining requests and saves snapshots.
+func (a *MeetingActor) finishBeforeStop() {
 	for {
 		select {
 		case r := <-a.inbox:
@@ -239,10 +239,10 @@ func (a *MeetingActor) finish() {
 	}
 	a.commit()
 	a.flushBallots()
-	a.ballots.timer.Stop()
+	a.unbroadcastBallots.timer.Stop()
 	a.flushReceipts()
 	a.saveAllSnapshots()
-	a.setCountdown(false)
+	a.setCountdownRunning(false)
 	a.presence.stop()
 	a.idleTracker.timer.Stop()
 }
@@ -257,8 +257,8 @@ func (a *MeetingActor) close() {
 	a.voteScheduler.stop()
 }
 
-// send queues a request. If it returns nil, the request will be handled.
-func (a *MeetingActor) send(ctx context.Context, r request) error {
+// enqueueRequest queues a request. If it returns nil, the request will be handled.
+func (a *MeetingActor) enqueueRequest(ctx context.Context, r request) error {
 	a.inboxMu.RLock()
 	defer a.inboxMu.RUnlock()
 	if a.evicted {
@@ -275,10 +275,10 @@ func (a *MeetingActor) send(ctx context.Context, r request) error {
 	}
 }
 
-// call runs f on the actor's goroutine, after committing all earlier commands, and waits for it.
-func (a *MeetingActor) call(ctx context.Context, f func()) error {
+// runOnActorGoroutine runs f on the actor's goroutine, after committing all earlier commands, and waits for it.
+func (a *MeetingActor) runOnActorGoroutine(ctx context.Context, f func()) error {
 	answered := make(chan struct{})
-	err := a.send(ctx, funcRequest(func() { f(); close(answered) }))
+	err := a.enqueueRequest(ctx, funcRequest(func() { f(); close(answered) }))
 	if err != nil {
 		return err
 	}

@@ -13,7 +13,7 @@ func (reg *Registry) PageBounds(ctx context.Context, person, id, item, document 
 	var versions []meeting.Version
 	var canSeeMeeting bool
 	sizes := map[int][][2]float64{}
-	err = reg.query(ctx, id, func(actor *MeetingActor) {
+	err = reg.queryActor(ctx, id, func(actor *MeetingActor) {
 		canSeeMeeting = actor.state.MaySeeMeeting(meeting.PersonID(person))
 		if !actor.state.MaySee(meeting.PersonID(person), meeting.ItemID(item)) {
 			return
@@ -49,36 +49,36 @@ func (reg *Registry) PageBounds(ctx context.Context, person, id, item, document 
 
 // SharedAnnotations holds the shared annotations on a file, for export.
 type SharedAnnotations struct {
-	Documents        []meeting.DocumentID // the item's documents that have this file as a version
-	Versions         map[meeting.DocumentID]int
-	HashesByVersion  map[meeting.DocumentID]map[int]string // the hash of each version
-	Strokes          map[meeting.DocumentID][]ink.Stroke   // of the shared layers that the person may see
-	ParticipantNames map[string]string                     // participant names by ID
+	Documents         []meeting.DocumentID // the item's documents that have this file as a version
+	VersionByDocument map[meeting.DocumentID]int
+	HashesByVersion   map[meeting.DocumentID]map[int]string // the hash of each version
+	StrokesByDocument map[meeting.DocumentID][]ink.Stroke   // of the shared layers that the person may see
+	ParticipantNames  map[string]string                     // participant names by ID
 }
 
 // SharedAnnotations returns the shared annotations on a file of an item. ok is false if person may not see the file.
 func (reg *Registry) SharedAnnotations(ctx context.Context, person, id, item, hash string) (out SharedAnnotations, ok bool, err error) {
-	s, err := reg.state(ctx, id)
+	s, err := reg.committedStateOf(ctx, id)
 	who := meeting.PersonID(person)
 	if err != nil || !s.MaySee(who, meeting.ItemID(item)) {
 		return SharedAnnotations{}, false, err
 	}
-	out = SharedAnnotations{Versions: map[meeting.DocumentID]int{}, HashesByVersion: map[meeting.DocumentID]map[int]string{}, Strokes: map[meeting.DocumentID][]ink.Stroke{}, ParticipantNames: map[string]string{}}
+	out = SharedAnnotations{VersionByDocument: map[meeting.DocumentID]int{}, HashesByVersion: map[meeting.DocumentID]map[int]string{}, StrokesByDocument: map[meeting.DocumentID][]ink.Stroke{}, ParticipantNames: map[string]string{}}
 	for _, d := range s.Contents[meeting.ItemID(item)].Documents {
 		files := map[int]string{}
 		for _, v := range d.Versions {
 			files[v.Number] = v.Hash
 			if v.Hash == hash {
-				out.Versions[d.ID] = v.Number
+				out.VersionByDocument[d.ID] = v.Number
 			}
 		}
-		if out.Versions[d.ID] == 0 {
+		if out.VersionByDocument[d.ID] == 0 {
 			continue
 		}
 		out.Documents, out.HashesByVersion[d.ID] = append(out.Documents, d.ID), files
 		layer := s.Layers[meeting.LayerID{Item: meeting.ItemID(item), Document: d.ID}]
 		if !layer.Hidden || s.MayChair(who) {
-			out.Strokes[d.ID] = layer.Page(0)
+			out.StrokesByDocument[d.ID] = layer.Page(0)
 		}
 	}
 	for id, p := range s.People {

@@ -17,7 +17,7 @@ var allTestPeople = []string{"desk", "clerk", "head", "deputy", "member", "guest
 func (fx *fixture) allowedReaders(stream string) (who []string) {
 	fx.t.Helper()
 	for _, w := range allTestPeople {
-		r := fx.join(w, stream)
+		r := fx.newSubscriberTo(w, stream)
 		m := r.takeMessages(fx.t)[0]
 		if m.Code == "" {
 			who = append(who, w)
@@ -37,10 +37,10 @@ func TestDraftIsVisibleToSecretaries(t *testing.T) { // [A2]
 		if v := fx.view("head", "m1"); len(v) != 0 {
 			t.Errorf("chair's view of a draft = %v, want none", v)
 		}
-		if _, ok, err := fx.registry.MayRead(context.Background(), "head", "m1", "i1", fakeHash("a")); ok || err != nil {
+		if _, ok, err := fx.registry.MayReadFile(context.Background(), "head", "m1", "i1", fakeHash("a")); ok || err != nil {
 			t.Errorf("the head may read a draft's document: %v %v", ok, err)
 		}
-		fx.mustDo("desk", "m1", meeting.Publish{})
+		fx.mustSubmit("desk", "m1", meeting.Publish{})
 		assertEqual(t, "published", fx.allowedReaders("meeting/m1"), []string{"desk", "clerk", "head", "deputy", "member", "guest", "wall"})
 	})
 }
@@ -56,13 +56,13 @@ func TestStreamAccess(t *testing.T) { // [A3] [A4] [S5]
 			assertEqual(t, stream, fx.allowedReaders(stream), want)
 		}
 		for who, want := range map[string]bool{"deputy": true, "desk": true, "head": false, "guest": false, "nobody": false} {
-			name, ok, err := fx.registry.MayRead(context.Background(), who, "m1", "i2", fakeHash("b"))
+			name, ok, err := fx.registry.MayReadFile(context.Background(), who, "m1", "i2", fakeHash("b"))
 			if ok != want || err != nil || ok && name != "kin.pdf" {
 				t.Errorf("%s may read: %q %v %v", who, name, ok, err)
 			}
 		}
 		for _, c := range [][3]string{{"m1", "i1", fakeHash("b")}, {"m1", "i9", fakeHash("a")}} {
-			if _, ok, err := fx.registry.MayRead(context.Background(), "desk", c[0], c[1], c[2]); ok || err != nil {
+			if _, ok, err := fx.registry.MayReadFile(context.Background(), "desk", c[0], c[1], c[2]); ok || err != nil {
 				t.Errorf("%v: %v %v", c, ok, err)
 			}
 		}
@@ -73,7 +73,7 @@ func TestStreamAccess(t *testing.T) { // [A3] [A4] [S5]
 	})
 }
 
-func TestExcludedSubscriberIsDroppedFirst(t *testing.T) { // [A6]
+func TestSubscriberWhoLosesAccessIsDroppedBeforeDelivery(t *testing.T) { // [A6]
 	for name, c := range map[string]struct {
 		cmd     meeting.Command
 		by      string
@@ -92,11 +92,11 @@ func TestExcludedSubscriberIsDroppedFirst(t *testing.T) { // [A6]
 				fx.openSitting()
 				readers := map[string]*fakeSubscriber{}
 				for _, who := range []string{"head", "deputy", "member", "guest", "wall"} {
-					readers[who] = fx.join(who, "item/m1/i1")
+					readers[who] = fx.newSubscriberTo(who, "item/m1/i1")
 					readers[who].takeMessages(t)
 				}
-				fx.mustDo(c.by, "m1", c.cmd)
-				fx.do("desk", "m1", meeting.RetitleDocument{Item: "i1", Document: "d1", Title: "Sau đó"}) // refused if the meeting is closed
+				fx.mustSubmit(c.by, "m1", c.cmd)
+				fx.submitAndWait("desk", "m1", meeting.RetitleDocument{Item: "i1", Document: "d1", Title: "Sau đó"}) // refused if the meeting is closed
 				for who, r := range readers {
 					got := withoutPresence(r.takeMessages(t))
 					if slices.Contains(c.dropped, who) {
@@ -117,10 +117,10 @@ func TestExcludedSubscriberIsDroppedFirst(t *testing.T) { // [A6]
 func TestExcludedSubscriberGetsNothingFromSameBatch(t *testing.T) { // [A6]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		r := fx.join("member", "meeting/m1", "item/m1/i3")
+		r := fx.newSubscriberTo("member", "meeting/m1", "item/m1/i3")
 		r.takeMessages(t)
 		release := fx.log.blockAppends()
-		fx.send(fx.nextCommandKey("head"), "m1", showPage(2))
+		fx.send(fx.nextCommandKey("head"), "m1", showPageCommand(2))
 		synctest.Wait()
 		fx.send(fx.nextCommandKey("desk"), "m1", meeting.SetAudience{ID: "i3", Restricted: true})
 		fx.send(fx.nextCommandKey("desk"), "m1", meeting.AttachDocument{Item: "i3", Document: "d7", Hash: fakeHash("a"), Name: "mật.pdf"})

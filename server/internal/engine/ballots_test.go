@@ -10,13 +10,13 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Ballots are batched for other devices. A voter receives their own ballot before its result, and other events are not
-// delayed.
+// Ballots are sent to other devices in batches. A voter receives their own ballot event before the result of their
+// command. Other events are not delayed.
 func TestBallotsAreBatched(t *testing.T) { // [S3a] [C5]
 	for _, mode := range []poll.Mode{poll.NamedLive, poll.NamedAfterResult} {
 		t.Run(string(mode), func(t *testing.T) {
 			withFixture(t, func(t *testing.T, fx *fixture) {
-				people := fx.openWithVoters(100)
+				people := fx.openMeetingWithVoters(100)
 				fx.openVote(mode, nil)
 				const stream = "item/m1/i1"
 				subscribe := func(who string, revision int) *fakeSubscriber {
@@ -38,7 +38,7 @@ func TestBallotsAreBatched(t *testing.T) { // [S3a] [C5]
 					}
 					time.Sleep(10 * time.Millisecond)
 				}
-				fx.mustDo("head", "m1", showPage(2)) // sent at once, after the buffered ballots
+				fx.mustSubmit("head", "m1", showPageCommand(2)) // sent at once, after the buffered ballots
 
 				got := withoutPresence(newClient.takeMessages(t))
 				if n := len(got) - 1; n > 25 {
@@ -68,7 +68,7 @@ func TestBallotsAreBatched(t *testing.T) { // [S3a] [C5]
 
 func TestBallotIntervalGrowsWithAudience(t *testing.T) { // [S3a]
 	withFixture(t, func(t *testing.T, fx *fixture) {
-		people := fx.openWithVoters(100)
+		people := fx.openMeetingWithVoters(100)
 		fx.openVote(poll.NamedLive, nil)
 		var r *fakeSubscriber
 		for range 1000 {
@@ -89,12 +89,12 @@ func TestBallotIntervalGrowsWithAudience(t *testing.T) { // [S3a]
 
 func TestLateSubscriberMissesNoBallot(t *testing.T) { // [S3] [R3]
 	withFixture(t, func(t *testing.T, fx *fixture) {
-		people := fx.openWithVoters(3)
+		people := fx.openMeetingWithVoters(3)
 		fx.openVote(poll.NamedLive, nil)
-		first := fx.join("member", "item/m1/i1")
+		first := fx.newSubscriberTo("member", "item/m1/i1")
 		fx.castBallot(people[0], 0)
 		fx.castBallot(people[1], 0)
-		late := fx.join("member", "item/m1/i1")
+		late := fx.newSubscriberTo("member", "item/m1/i1")
 		fx.castBallot(people[2], 0)
 		time.Sleep(time.Second)
 		if n := len(eventsOf(first.takeMessages(t))); n != 3 {
@@ -111,9 +111,9 @@ func TestLateSubscriberMissesNoBallot(t *testing.T) { // [S3] [R3]
 // Old clients take one event per message and have a bounded queue, so their ballots are not buffered.
 func TestOldClientGetsBallotsUnbuffered(t *testing.T) { // [S3a]
 	withFixture(t, func(t *testing.T, fx *fixture) {
-		people := fx.openWithVoters(20)
+		people := fx.openMeetingWithVoters(20)
 		fx.openVote(poll.NamedLive, nil)
-		voter, other := fx.join(people[3], "item/m1/i1"), fx.join("member", "item/m1/i1")
+		voter, other := fx.newSubscriberTo(people[3], "item/m1/i1"), fx.newSubscriberTo("member", "item/m1/i1")
 		for _, r := range []*fakeSubscriber{voter, other} {
 			r.takeMessages(t)
 		}

@@ -10,14 +10,14 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// openWithVoters opens the meeting with n additional voters.
-func (fx *fixture) openWithVoters(n int) (people []string) {
+// openMeetingWithVoters opens the meeting with n additional voters.
+func (fx *fixture) openMeetingWithVoters(n int) (people []string) {
 	fx.t.Helper()
 	fx.openSitting()
 	for i := range n {
 		who := roster.Person{ID: roster.PersonID(fmt.Sprint("voter", i)), Name: fmt.Sprint("Đại biểu ", i), Position: "Phó Giám đốc Sở"}
 		must(fx.t, fx.registry.Roster().Do(context.Background(), ownerActor, roster.SetPerson{Person: who}))
-		fx.mustDo("desk", "m1", meeting.SetParticipant{Participant: meeting.Participant{Person: who.ID, Member: true}})
+		fx.mustSubmit("desk", "m1", meeting.SetParticipant{Participant: meeting.Participant{Person: who.ID, Member: true}})
 		people = append(people, string(who.ID))
 	}
 	return people
@@ -29,10 +29,10 @@ func BenchmarkCommand(b *testing.B) {
 		b.Run(fmt.Sprint(n), func(b *testing.B) {
 			fx := newFixture(b)
 			defer func() { fx.registry.Close() }()
-			fx.openWithVoters(n)
+			fx.openMeetingWithVoters(n)
 			b.ReportAllocs()
 			for i := 0; b.Loop(); i++ {
-				fx.mustDo("head", "m1", showPage(2+i%2))
+				fx.mustSubmit("head", "m1", showPageCommand(2+i%2))
 			}
 		})
 	}
@@ -44,13 +44,13 @@ func BenchmarkBallots(b *testing.B) {
 		b.Run(map[bool]string{true: "live", false: "after"}[live], func(b *testing.B) {
 			fx := newFixture(b)
 			defer func() { fx.registry.Close() }()
-			people := fx.openWithVoters(1000)
+			people := fx.openMeetingWithVoters(1000)
 			b.ReportAllocs()
 			for i := 0; b.Loop(); i++ {
 				b.StopTimer()
 				vote := meeting.VoteID(fmt.Sprint("v", i))
-				fx.mustDo("head", "m1", meeting.PrepareVote{Item: "i1", Vote: vote, Plan: namedVotePlan(live, true)})
-				fx.mustDo("head", "m1", meeting.OpenVote{Item: "i1", Vote: vote})
+				fx.mustSubmit("head", "m1", meeting.PrepareVote{Item: "i1", Vote: vote, Plan: namedVotePlan(live, true)})
+				fx.mustSubmit("head", "m1", meeting.OpenVote{Item: "i1", Vote: vote})
 				b.StartTimer()
 				var results []<-chan engine.Result
 				for _, who := range people {
@@ -62,9 +62,9 @@ func BenchmarkBallots(b *testing.B) {
 					}
 				}
 				b.StopTimer()
-				fx.mustDo("head", "m1", meeting.CloseVote{Item: "i1", Vote: vote})
-				fx.mustDo("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: vote})
-				fx.mustDo("head", "m1", meeting.SetItemState{Item: "i1", To: meeting.Running})
+				fx.mustSubmit("head", "m1", meeting.CloseVote{Item: "i1", Vote: vote})
+				fx.mustSubmit("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: vote})
+				fx.mustSubmit("head", "m1", meeting.SetItemState{Item: "i1", To: meeting.Running})
 				b.StartTimer()
 			}
 		})

@@ -10,48 +10,50 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// maxGroupBytes limits the total size of the event bodies in one message.
-const maxGroupBytes = 256 << 10
+// maxEventGroupBytes limits the total size of the event bodies in one message.
+const maxEventGroupBytes = 256 << 10
 
-// eventGroup is a run of events of one stream from one commit, not interleaved with another subscribed stream.
-// Grouping turns a thousand ballots into a few messages per device.
+// eventGroup is a sequence of consecutive events of one stream and one commit, which is sent as one message. No event
+// of another subscribed stream lies between them. A thousand ballots thus need only a few messages per device.
 type eventGroup struct {
-	feed       *streamFeed
-	events     []protocol.Event
-	sizeBytes  int
-	hidesLayer bool // the events hide or show an annotation layer
-	sentSingly int  // events already sent to old clients that take one event per message
+	feed                   *streamFeed
+	events                 []protocol.Event
+	sizeBytes              int
+	hidesAnnotationLayer   bool // the events hide or show an annotation layer
+	eventsSentToOldClients int  // events already sent to old clients that take one event per message
 }
 
-func isLayerHidden(e meeting.Event) bool {
+func isLayerHiddenEvent(e meeting.Event) bool {
 	_, ok := e.Body.(ink.LayerHidden)
 	return ok
 }
 
-// accepts reports whether an event may join the group.
-func (g *eventGroup) accepts(feed *streamFeed, e Entry, event meeting.Event) bool {
-	return g.feed == feed && g.hidesLayer == isLayerHidden(event) && g.sizeBytes+len(e.Body) <= maxGroupBytes
+// canAdd reports whether an event may join the group.
+func (g *eventGroup) canAdd(feed *streamFeed, e Entry, event meeting.Event) bool {
+	return g.feed == feed && g.hidesAnnotationLayer == isLayerHiddenEvent(event) && g.sizeBytes+len(e.Body) <= maxEventGroupBytes
 }
 
 func (g *eventGroup) add(feed *streamFeed, e Entry, event meeting.Event) {
-	g.feed, g.hidesLayer = feed, isLayerHidden(event)
+	g.feed, g.hidesAnnotationLayer = feed, isLayerHiddenEvent(event)
 	g.sizeBytes += len(e.Body)
 	g.events = append(g.events, protocol.Event{Seq: e.Seq, Command: e.CommandID, At: e.At, By: e.By, For: e.For, Body: e.Body})
 }
 
-// minBallotInterval is the minimum interval between ballot broadcasts to those who did not cast them. Old clients get
-// each ballot at once, because a burst of single messages would overflow their queue.
-const minBallotInterval = 50 * time.Millisecond
+// minBallotBroadcastInterval is the minimum time between two broadcasts of ballots to subscribers other than the
+// voter. Old clients get each ballot immediately, because they need one message per ballot and a burst would overflow
+// their queue.
+const minBallotBroadcastInterval = 50 * time.Millisecond
 
-// ballotIntervalPerSubscriber scales that interval with the audience, which caps ballot messages at 5,000 per second.
-const ballotIntervalPerSubscriber = 200 * time.Microsecond
+// ballotBroadcastIntervalPerSubscriber lengthens the time between ballot broadcasts for each subscriber. This limits
+// ballot messages to 5,000 per second.
+const ballotBroadcastIntervalPerSubscriber = 200 * time.Microsecond
 
 // ballotDelay returns how long further ballots are buffered after this group is sent.
 func (g *eventGroup) ballotDelay() time.Duration {
 	if g.feed == nil {
-		return minBallotInterval
+		return minBallotBroadcastInterval
 	}
-	return max(minBallotInterval, time.Duration(g.feed.subscribers.len())*ballotIntervalPerSubscriber)
+	return max(minBallotBroadcastInterval, time.Duration(g.feed.subscribers.len())*ballotBroadcastIntervalPerSubscriber)
 }
 
 // ballotBuffer holds committed ballots that only their voters have received so far. Sending every ballot to every
@@ -63,12 +65,12 @@ type ballotBuffer struct {
 }
 
 func (b *ballotBuffer) init() {
-	b.timer = time.NewTimer(minBallotInterval)
+	b.timer = time.NewTimer(minBallotBroadcastInterval)
 	b.timer.Stop()
 }
 
-// onlyBallots reports whether all events are ballot events or sealed.
-func onlyBallots(events []meeting.Event) bool {
+// areAllBallotEvents reports whether every event is a ballot or belongs to a server-only stream.
+func areAllBallotEvents(events []meeting.Event) bool {
 	return !slices.ContainsFunc(events, func(e meeting.Event) bool {
 		switch e.Body.(type) {
 		case meeting.VoterParticipated, meeting.VoteCast, meeting.VoterAdmitted:
@@ -78,13 +80,13 @@ func onlyBallots(events []meeting.Event) bool {
 	})
 }
 
-// broadcastBallots sends g to the voters of the newest events, and to everyone else unless ballots were broadcast
-// recently.
+// broadcastBallots sends g to the voters who cast the newest ballots. It also sends g to all other subscribers, unless
+// ballots were broadcast recently.
 func (a *MeetingActor) broadcastBallots(g eventGroup, newest []meeting.Event) {
-	if !a.ballots.timerArmed {
+	if !a.unbroadcastBallots.timerArmed {
 		a.broadcast(g, nil)
-		a.ballots.timerArmed = true
-		a.ballots.timer.Reset(g.ballotDelay())
+		a.unbroadcastBallots.timerArmed = true
+		a.unbroadcastBallots.timer.Reset(g.ballotDelay())
 		return
 	}
 	voters := map[string]bool{}
@@ -92,20 +94,20 @@ func (a *MeetingActor) broadcastBallots(g eventGroup, newest []meeting.Event) {
 		voters[string(e.By)] = true
 	}
 	a.broadcast(g, voters)
-	g.sentSingly = len(g.events)
-	a.ballots.eventGroup = g
+	g.eventsSentToOldClients = len(g.events)
+	a.unbroadcastBallots.eventGroup = g
 }
 
 // flushBallots sends the buffered ballots to all subscribers.
 func (a *MeetingActor) flushBallots() {
-	a.broadcast(a.ballots.eventGroup, nil)
-	a.ballots.eventGroup = eventGroup{}
+	a.broadcast(a.unbroadcastBallots.eventGroup, nil)
+	a.unbroadcastBallots.eventGroup = eventGroup{}
 }
 
 // onBallotTimer flushes the ballots buffered since the last broadcast.
 func (a *MeetingActor) onBallotTimer() {
-	if a.ballots.timerArmed = len(a.ballots.events) > 0; a.ballots.timerArmed {
-		a.ballots.timer.Reset(a.ballots.ballotDelay())
+	if a.unbroadcastBallots.timerArmed = len(a.unbroadcastBallots.events) > 0; a.unbroadcastBallots.timerArmed {
+		a.unbroadcastBallots.timer.Reset(a.unbroadcastBallots.ballotDelay())
 		a.flushBallots()
 	}
 }
@@ -124,11 +126,11 @@ func (a *MeetingActor) broadcast(g eventGroup, onlyPeople map[string]bool) {
 		if onlyPeople != nil && !onlyPeople[sub.Person()] && !isOldClient {
 			continue
 		}
-		if !g.hidesLayer && name.Document != "" && a.isLayerHiddenFrom(meeting.PersonID(sub.Person()), name) {
+		if !g.hidesAnnotationLayer && name.Document != "" && a.isLayerHiddenFrom(meeting.PersonID(sub.Person()), name) {
 			continue
 		}
 		frames := &batchedFrames
-		if isOldClient || len(g.events) == 1 && g.sentSingly == 0 {
+		if isOldClient || len(g.events) == 1 && g.eventsSentToOldClients == 0 {
 			frames = &singleFrames
 		}
 		if *frames == nil {
@@ -144,7 +146,7 @@ func (a *MeetingActor) encodeGroup(g eventGroup, batched bool) []*Frame {
 	messages := []protocol.Message{{Type: protocol.TypeEvents, Stream: g.feed.name, Events: g.events}}
 	if !batched {
 		messages = messages[:0]
-		for _, e := range g.events[g.sentSingly:] {
+		for _, e := range g.events[g.eventsSentToOldClients:] {
 			messages = append(messages, protocol.Message{
 				Type: protocol.TypeEvent, Stream: g.feed.name, Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body,
 			})
@@ -152,7 +154,7 @@ func (a *MeetingActor) encodeGroup(g eventGroup, batched bool) []*Frame {
 	}
 	out := make([]*Frame, 0, len(messages))
 	for _, m := range messages {
-		frame, err := a.encoder.frame(m)
+		frame, err := a.encoder.encodeFrame(m)
 		if err != nil {
 			slog.Error("cannot encode event message", "stream", m.Stream, "err", err) // clients detect the gap at the next event
 			continue

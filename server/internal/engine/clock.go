@@ -11,10 +11,10 @@ type clock struct {
 	systemNow func() time.Time
 	startedAt time.Time // base for monotonic time
 
-	mu            sync.Mutex
-	syncedAt      time.Time     // system time at the last sync
-	syncedElapsed time.Duration // monotonic time of the last sync
-	freezeCount   int           // number of meetings with a running countdown
+	mu                     sync.Mutex
+	syncedAt               time.Time     // system time at the last sync
+	syncedElapsed          time.Duration // monotonic time of the last sync
+	ignoreSystemClockCount int           // number of meetings with a running countdown
 }
 
 func newClock(system func() time.Time) *clock {
@@ -25,19 +25,19 @@ func (c *clock) now() time.Time {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	elapsed := time.Since(c.startedAt)
-	if c.freezeCount == 0 {
+	if c.ignoreSystemClockCount == 0 {
 		c.syncedAt, c.syncedElapsed = c.systemNow().Round(0), elapsed // Round strips the monotonic reading
 	}
 	return c.syncedAt.Add(elapsed - c.syncedElapsed)
 }
 
-// freezeOffset stops (true) or resumes (false) following the system clock. Calls nest.
-func (c *clock) freezeOffset(enabled bool) {
+// setIgnoreSystemClock stops (true) or resumes (false) following the system clock. Calls nest.
+func (c *clock) setIgnoreSystemClock(enabled bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if enabled {
-		c.freezeCount++
+		c.ignoreSystemClockCount++
 	} else {
-		c.freezeCount--
+		c.ignoreSystemClockCount--
 	}
 }

@@ -22,7 +22,7 @@ func TestCloseAnswersQueuedCommands(t *testing.T) { // [C10]
 		release := fx.log.blockAppends()
 		var results []<-chan engine.Result
 		for page := 2; page < 9; page++ {
-			results = append(results, fx.send(fx.nextCommandKey("head"), "m1", showPage(page)))
+			results = append(results, fx.send(fx.nextCommandKey("head"), "m1", showPageCommand(page)))
 		}
 		closed := make(chan struct{})
 		go func() { fx.registry.Close(); close(closed) }()
@@ -46,10 +46,10 @@ func TestCloseAnswersQueuedCommands(t *testing.T) { // [C10]
 func TestNoDeliveryAfterUnsubscribeDuringClose(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		r := fx.join("member", "item/m1/i1")
+		r := fx.newSubscriberTo("member", "item/m1/i1")
 		r.takeMessages(t)
 		release := fx.log.blockAppends()
-		result := fx.send(fx.nextCommandKey("head"), "m1", showPage(2))
+		result := fx.send(fx.nextCommandKey("head"), "m1", showPageCommand(2))
 		registry, closed, left := fx.registry, make(chan struct{}), make(chan []protocol.Message, 1)
 		go func() { registry.Close(); close(closed) }()
 		synctest.Wait()
@@ -68,23 +68,23 @@ func TestNoDeliveryAfterUnsubscribeDuringClose(t *testing.T) {
 	})
 }
 
-func TestAfterClose(t *testing.T) { // [C10]
+func TestRequestsAfterClose(t *testing.T) { // [C10]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		ctx := context.Background()
 		fx.openSitting()
-		r := fx.join("head", "room", "meeting/m1", "item/m1/i1")
+		r := fx.newSubscriberTo("head", "room", "meeting/m1", "item/m1/i1")
 		closed := fx.registry
 		closed.Close()
 		closed.Close()
 		r.takeMessages(t)
 		result := func(engine.Result) { t.Error("answered after the close") }
 		_, view := closed.View(ctx, "head", "m1")
-		_, _, read := closed.MayRead(ctx, "head", "m1", "i1", fakeHash("a"))
+		_, _, read := closed.MayReadFile(ctx, "head", "m1", "i1", fakeHash("a"))
 		for name, err := range map[string]error{
-			"submit":    closed.Submit(ctx, "m1", engine.Command{Key: fx.nextCommandKey("head"), Actor: meeting.Actor{Person: "head"}, Payload: showPage(2), OnResult: result}),
+			"submit":    closed.Submit(ctx, "m1", engine.Command{Key: fx.nextCommandKey("head"), Actor: meeting.Actor{Person: "head"}, Payload: showPageCommand(2), OnResult: result}),
 			"subscribe": closed.Subscribe(ctx, r, protocol.Position{Stream: "meeting/m1"}),
 			"the room":  closed.Subscribe(ctx, r, protocol.Position{Stream: "room"}),
-			"tell":      closed.SendPresence(ctx, r, "item/m1/i1", readingPresence(true)),
+			"tell":      closed.SendPresence(ctx, r, "item/m1/i1", followingStatusPresence(true)),
 			"roster":    closed.Roster().Do(ctx, ownerActor, roster.SetRoomName{Name: "x"}),
 			"view":      view,
 			"read":      read,

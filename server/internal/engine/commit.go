@@ -16,9 +16,9 @@ import (
 // Result is the outcome of a command. An empty Code means success: the change is durable, and Positions holds the
 // resulting stream positions.
 type Result struct {
-	Positions []protocol.Position
-	Code      string
-	What      string
+	Positions      []protocol.Position
+	Code           string
+	RefusalSubject string
 }
 
 // Command is a meeting command received over a WebSocket or HTTP.
@@ -32,37 +32,37 @@ type Command struct {
 	// OnResult is called once, on the actor's goroutine, after the events have been delivered. It must not block.
 	OnResult func(Result)
 
-	refusal *meeting.Refusal // validation failure; ignored if the command already has a receipt
-	file    *fileClaim       // nil if the command names no uploaded file
+	refusal         *meeting.Refusal // validation failure; ignored if the command already has a receipt
+	fileAccessProof *fileAccessProof // nil if the command names no uploaded file
 }
 
-// pendingBatch holds commands that are decided but not yet durable.
+// pendingBatch holds commands whose results and events are computed but not yet written to the log.
 type pendingBatch struct {
-	state     meeting.State
-	started   bool
-	commands  []*Command // awaiting their results, in order
-	entries   []Entry
-	events    []meeting.Event
-	receipts  []Receipt
-	onSuccess []func()
-	onFailure []func(Result)
-	seqs      map[string]uint64
+	state           meeting.State
+	started         bool
+	commands        []*Command // awaiting their results, in order
+	entries         []Entry
+	events          []meeting.Event
+	receipts        []Receipt
+	onSuccess       []func()
+	onFailure       []func(Result)
+	lastSeqByStream map[string]uint64
 }
 
 func (c *Command) handle(actor *MeetingActor) {
 	b := &actor.batch
 	if !b.started {
 		b.started, b.state = true, actor.state
-		b.seqs = map[string]uint64{}
+		b.lastSeqByStream = map[string]uint64{}
 	}
 	if !c.Actor.IsServer {
 		actor.extendVotesAfterStall()
 	}
-	if !actor.checkReceipts && actor.tryFastPath(c) {
+	if !actor.mustLookUpReceipts && actor.tryExecuteWithoutReceiptLookup(c) {
 		return
 	}
-	if receipt, ok, err := actor.receipt(c.Key); err != nil {
-		slog.Error("cannot read command receipt", "owner", actor.logOwner, "err", err)
+	if receipt, ok, err := actor.findReceipt(c.Key); err != nil {
+		slog.Error("cannot read command receipt", "owner", actor.streamGroupName, "err", err)
 		c.OnResult(Result{Code: protocol.CodeUnavailable})
 		return
 	} else if ok {
@@ -70,13 +70,13 @@ func (c *Command) handle(actor *MeetingActor) {
 		return
 	}
 	if actor.isOutOfOrder(c) {
-		c.OnResult(Result{Code: protocol.CodeUnavailable, What: "after"})
+		c.OnResult(Result{Code: protocol.CodeUnavailable, RefusalSubject: "after"})
 		return
 	}
 	at := actor.eventTime()
-	if why := actor.checkFacts(c, at); why != nil {
+	if why := actor.checkAgainstServerData(c, at); why != nil {
 		if protocol.IsTransient(string(why.Code)) {
-			c.OnResult(Result{Code: string(why.Code), What: why.What})
+			c.OnResult(Result{Code: string(why.Code), RefusalSubject: why.What})
 		} else {
 			actor.refuse(c, why)
 		}
@@ -93,18 +93,18 @@ func (c *Command) handle(actor *MeetingActor) {
 		}
 		return
 	}
-	actor.stageEvents(c, events)
+	actor.addEventsToBatch(c, events)
 }
 
-// tryFastPath executes a state-changing command without looking up its receipt in the log, and reports whether it did.
-// If the command is a duplicate, storing the receipt conflicts and the whole batch is decided again; see
-// retryWithReceipts.
-func (a *MeetingActor) tryFastPath(c *Command) bool {
-	if _, ok := a.recentReceipt(c.Key); ok || a.isOutOfOrder(c) {
+// tryExecuteWithoutReceiptLookup executes a state-changing command without looking in the log for a receipt (the
+// stored result of an earlier attempt). It reports whether it executed the command. If the command is a duplicate, the
+// commit fails with a conflict and retryWithReceipts executes the whole batch again.
+func (a *MeetingActor) tryExecuteWithoutReceiptLookup(c *Command) bool {
+	if _, ok := a.findReceiptInMemory(c.Key); ok || a.isOutOfOrder(c) {
 		return false
 	}
 	at := a.eventTime()
-	if a.checkFacts(c, at) != nil {
+	if a.checkAgainstServerData(c, at) != nil {
 		return false
 	}
 	c.Actor.RoomName = a.options.roomName()
@@ -112,22 +112,23 @@ func (a *MeetingActor) tryFastPath(c *Command) bool {
 	if err != nil || len(events) == 0 {
 		return false
 	}
-	a.stageEvents(c, events)
+	a.addEventsToBatch(c, events)
 	return true
 }
 
-// retryWithReceipts decides a batch again after a receipt conflict, this time looking up the receipt of every command.
+// retryWithReceipts executes a batch again after its commit found a duplicate command. This time it looks up the stored
+// result (receipt) of every command.
 func (a *MeetingActor) retryWithReceipts(commands []*Command) {
-	a.checkReceipts = true
-	defer func() { a.checkReceipts = false }()
+	a.mustLookUpReceipts = true
+	defer func() { a.mustLookUpReceipts = false }()
 	for _, c := range commands {
 		c.handle(a)
 	}
 	a.commit()
 }
 
-// stageEvents adds the events of a command to the pending batch.
-func (a *MeetingActor) stageEvents(c *Command, events []meeting.Event) {
+// addEventsToBatch adds the events of a command to the pending batch.
+func (a *MeetingActor) addEventsToBatch(c *Command, events []meeting.Event) {
 	b := &a.batch
 	entries, err := a.encodeEvents(c.Key.CommandID, events)
 	if err != nil {
@@ -150,14 +151,15 @@ func (a *MeetingActor) stageEvents(c *Command, events []meeting.Event) {
 	a.replyAfterCommit(c, receipt.result(a.epoch.Name()))
 }
 
-// checkFacts refuses a command that contradicts server-side facts, such as a missing file or a point outside the page.
-// Permission errors take precedence, so that the facts do not leak.
-func (a *MeetingActor) checkFacts(c *Command, at time.Time) *meeting.Refusal {
+// checkAgainstServerData refuses a command that conflicts with the server's data, such as one that names a missing
+// file or a point outside the page. Permission errors come first, so that an unauthorized user learns nothing about
+// that data.
+func (a *MeetingActor) checkAgainstServerData(c *Command, at time.Time) *meeting.Refusal {
 	refusal := c.refusal
 	if refusal == nil {
 		refusal = a.checkVoteKey(c.Payload)
 	}
-	if refusal == nil && !c.file.isValid(a.batch.state, c.Actor.Person) {
+	if refusal == nil && !c.fileAccessProof.isValid(a.batch.state, c.Actor.Person) {
 		refusal = &meeting.Refusal{Code: meeting.NotFound, What: "hash"} // indistinguishable from a missing file
 	}
 	if refusal == nil {
@@ -184,7 +186,7 @@ func (a *MeetingActor) replyFromReceipt(c *Command, receipt Receipt) {
 // refuse answers with a refusal and records it for retries. Refusals of the server's own commands are not recorded, so
 // they can be tried again.
 func (a *MeetingActor) refuse(c *Command, refusal *meeting.Refusal) {
-	r := Receipt{CommandKey: c.Key, Code: string(refusal.Code), What: refusal.What}
+	r := Receipt{CommandKey: c.Key, Code: string(refusal.Code), RefusalSubject: refusal.What}
 	if !c.Actor.IsServer {
 		a.batch.receipts = append(a.batch.receipts, r)
 	}
@@ -202,13 +204,13 @@ func (a *MeetingActor) replyAfterCommit(c *Command, r Result) {
 // was set back, the result stays constant until the clock catches up, except during a vote countdown.
 func (a *MeetingActor) eventTime() time.Time {
 	now := a.options.clock.now().UTC().Truncate(time.Millisecond)
-	if !a.voteScheduler.inCountdown {
+	if !a.voteScheduler.isCountdownRunning {
 		a.clockOffset = max(0, a.lastEventAt.Sub(now))
 	}
-	return latest(now.Add(a.clockOffset), a.lastEventAt)
+	return laterTime(now.Add(a.clockOffset), a.lastEventAt)
 }
 
-func latest(a, b time.Time) time.Time {
+func laterTime(a, b time.Time) time.Time {
 	if a.Before(b) {
 		return b
 	}
@@ -217,12 +219,12 @@ func latest(a, b time.Time) time.Time {
 
 // encodeEvents encodes the events of one command, all or nothing.
 func (a *MeetingActor) encodeEvents(command string, events []meeting.Event) ([]Entry, error) {
-	before := maps.Clone(a.batch.seqs)
+	before := maps.Clone(a.batch.lastSeqByStream)
 	out := make([]Entry, 0, len(events))
 	for _, e := range events {
 		entry, err := a.encodeEvent(command, e)
 		if err != nil {
-			a.batch.seqs = before
+			a.batch.lastSeqByStream = before
 			return nil, fmt.Errorf("%s: %w", e.Body.Kind(), err)
 		}
 		out = append(out, entry)
@@ -237,7 +239,7 @@ func (a *MeetingActor) encodeEvent(command string, e meeting.Event) (Entry, erro
 	}
 	stream := protocol.MeetingStream(a.id)
 	if e.Sealed {
-		stream = sealedStream(a.id, string(e.Item))
+		stream = serverOnlyStreamName(a.id, string(e.Item))
 	} else if e.To != "" {
 		stream = protocol.InboxStream(a.id, string(e.To))
 	} else if e.Absence {
@@ -249,15 +251,15 @@ func (a *MeetingActor) encodeEvent(command string, e meeting.Event) (Entry, erro
 	} else if e.Item != "" {
 		stream = protocol.ItemStream(a.id, string(e.Item))
 	}
-	seq, ok := a.batch.seqs[stream]
+	seq, ok := a.batch.lastSeqByStream[stream]
 	if !ok {
-		if f, exists := a.feeds[stream]; exists { // a new feed is created only after the commit
+		if f, exists := a.feedByStream[stream]; exists { // a new feed is created only after the commit
 			seq = f.seq
 		}
 	}
 	seq++
-	a.batch.seqs[stream] = seq
-	a.lastEventAt = latest(a.lastEventAt, e.At)
+	a.batch.lastSeqByStream[stream] = seq
+	a.lastEventAt = laterTime(a.lastEventAt, e.At)
 	return Entry{Stream: stream, Seq: seq, CommandID: command, At: e.At, By: string(e.By), For: string(e.For), Body: body}, nil
 }
 
@@ -270,8 +272,8 @@ func (a *MeetingActor) commit() {
 		return
 	}
 	if len(b.entries) > 0 {
-		err := a.append(b)
-		if errors.Is(err, ErrConflict) && !a.checkReceipts {
+		err := a.appendBatchToLog(b)
+		if errors.Is(err, ErrConflict) && !a.mustLookUpReceipts {
 			a.retryWithReceipts(b.commands)
 			return
 		}
@@ -280,10 +282,10 @@ func (a *MeetingActor) commit() {
 			if errors.Is(err, ErrStorageFull) {
 				code = protocol.CodeStorageFull
 			}
-			slog.Error("cannot commit events", "owner", a.logOwner, "events", len(b.entries), "err", err)
+			slog.Error("cannot commit events", "owner", a.streamGroupName, "events", len(b.entries), "err", err)
 			for i, reply := range b.onFailure {
 				res := Result{Code: code}
-				if receipt, ok, err := a.receipt(b.commands[i].Key); ok && err == nil {
+				if receipt, ok, err := a.findReceipt(b.commands[i].Key); ok && err == nil {
 					res = receipt.result(a.epoch.Name()) // already executed earlier
 				}
 				reply(res)
@@ -299,17 +301,17 @@ func (a *MeetingActor) commit() {
 	}
 }
 
-func (a *MeetingActor) append(b pendingBatch) error {
+func (a *MeetingActor) appendBatchToLog(b pendingBatch) error {
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
-	out := Batch{Owner: a.logOwner, Entries: b.entries, Receipts: slices.Concat(a.unsavedReceipts, b.receipts)}
-	summary, changed := a.summary, false
-	if a.summaryStale || slices.ContainsFunc(b.events, affectsSummary) {
+	out := Batch{Owner: a.streamGroupName, Entries: b.entries, Receipts: slices.Concat(a.unsavedReceipts, b.receipts)}
+	summary, changed := a.encodedSummary, false
+	if a.isSummaryStale || slices.ContainsFunc(b.events, affectsSummary) {
 		var err error
 		if summary, err = summaryOf(a.id, b.state); err != nil {
 			return err
 		}
-		changed = string(summary) != string(a.summary)
+		changed = string(summary) != string(a.encodedSummary)
 	}
 	if changed {
 		out.Summary = &Summary{MeetingID: a.id, ChangedAt: b.entries[len(b.entries)-1].At, Body: summary}
@@ -317,12 +319,12 @@ func (a *MeetingActor) append(b pendingBatch) error {
 	if err := a.options.Log.Append(ctx, out); err != nil {
 		return err
 	}
-	a.unsavedReceipts, a.summaryStale = nil, false
+	a.unsavedReceipts, a.isSummaryStale = nil, false
 	for _, r := range b.receipts {
 		a.receipts.put(r)
 	}
 	if changed {
-		a.summary = summary
+		a.encodedSummary = summary
 		a.options.onSummary(*out.Summary)
 	}
 	return nil
@@ -332,28 +334,28 @@ func (a *MeetingActor) append(b pendingBatch) error {
 // receive no later event.
 func (a *MeetingActor) publish(b pendingBatch) {
 	a.state = b.state
-	a.committed.set(b.state)
-	a.stateVersion = a.options.stateVersions.Add(1)
+	a.lastCommittedState.set(b.state)
+	a.stateVersion = a.options.stateVersionCounter.Add(1)
 	a.snapshotSaver.eventsSinceCheck += len(b.entries)
 	a.options.Stats.CommittedEvents.Add(int64(len(b.entries)))
-	ballots := onlyBallots(b.events)
+	ballots := areAllBallotEvents(b.events)
 	if !ballots {
 		a.flushBallots()
 	}
 	for _, e := range b.events {
 		if changesAudience(e.Body) {
-			a.dropExcluded()
+			a.unsubscribeThoseWithoutAccess()
 			break
 		}
 	}
-	g := a.ballots.eventGroup
+	g := a.unbroadcastBallots.eventGroup
 	for i, e := range b.entries {
 		f := a.feedFor(e.Stream)
-		a.recordEntry(f, e, b.events[i])
+		a.recordEntryForResume(f, e, b.events[i])
 		if f.subscribers.len() == 0 {
 			continue
 		}
-		if !g.accepts(f, e, b.events[i]) {
+		if !g.canAdd(f, e, b.events[i]) {
 			a.broadcast(g, nil)
 			g = eventGroup{}
 		}
@@ -364,7 +366,7 @@ func (a *MeetingActor) publish(b pendingBatch) {
 	} else {
 		a.broadcast(g, nil)
 	}
-	a.presence.stateChanged(a.state)
+	a.presence.clearOutdatedViewports(a.state)
 }
 
 func changesAudience(b meeting.Body) bool {

@@ -9,13 +9,15 @@ import (
 const (
 	// countdownInterval is how often a running countdown is checked.
 	countdownInterval = time.Second
-	// stallThreshold is how late a timer must fire for the server to count as stalled.
-	stallThreshold = 2 * time.Second
-	// reconnectGrace is how long devices have after a stall to reconnect and send their queued commands.
-	reconnectGrace = 10 * time.Second
-	// writtenOpinionGrace extends a written opinion poll whose deadline passed during a stall. The clock may have been
-	// set wrongly, and a closed poll cannot be reopened.
-	writtenOpinionGrace = 10 * time.Minute
+	// serverStallThreshold is how late a timer must fire for the server to count as stalled.
+	serverStallThreshold = 2 * time.Second
+	// reconnectGracePeriod is how long devices have to reconnect and send their queued commands after the server was
+	// unresponsive.
+	reconnectGracePeriod = 10 * time.Second
+	// opinionPollGracePeriod is the extra time for a written opinion poll (a vote over several days) whose deadline
+	// passed while the server was unresponsive. The clock may have been set wrongly, and a closed poll cannot be
+	// reopened.
+	opinionPollGracePeriod = 10 * time.Minute
 )
 
 // hasCountdown reports whether a vote with a time limit in seconds is open. Written opinion polls end on a date and do
@@ -29,25 +31,26 @@ func hasCountdown(s meeting.State) bool {
 	return false
 }
 
-// setCountdown keeps the clock monotonic while a countdown runs in this meeting.
-func (a *MeetingActor) setCountdown(enabled bool) {
-	if a.voteScheduler.inCountdown != enabled {
-		a.voteScheduler.inCountdown = enabled
-		a.options.clock.freezeOffset(enabled)
+// setCountdownRunning keeps the clock monotonic while a countdown runs in this meeting.
+func (a *MeetingActor) setCountdownRunning(enabled bool) {
+	if a.voteScheduler.isCountdownRunning != enabled {
+		a.voteScheduler.isCountdownRunning = enabled
+		a.options.clock.setIgnoreSystemClock(enabled)
 	}
 }
 
-// extendVotesAfterStall extends open votes after a stall (system sleep, hung disk, restart), so that devices can
-// deliver the ballots cast meanwhile. It runs before any decision, and reports whether it extended a vote.
+// extendVotesAfterStall extends open votes after the server was unresponsive (system sleep, hung disk, restart), so
+// that devices can deliver the ballots cast in that time. It runs before any command is executed, and reports whether
+// it extended a vote.
 func (a *MeetingActor) extendVotesAfterStall() (extended bool) {
 	scheduler, now := &a.voteScheduler, a.options.Now()
-	// System sleep may stop either the monotonic or the wall clock.
-	if !scheduler.nextCheck.IsZero() && max(now.Sub(scheduler.nextCheck), now.Round(0).Sub(scheduler.nextCheck.Round(0))) >= stallThreshold {
-		scheduler.nextCheck, scheduler.chairAbsentSince, scheduler.resumedAt = time.Time{}, time.Time{}, a.eventTime()
-		clear(scheduler.waitingSince)
+	// Check both clocks, because system sleep may stop either the monotonic clock or the wall clock.
+	if !scheduler.nextCheckAt.IsZero() && max(now.Sub(scheduler.nextCheckAt), now.Round(0).Sub(scheduler.nextCheckAt.Round(0))) >= serverStallThreshold {
+		scheduler.nextCheckAt, scheduler.chairAbsentSince, scheduler.lastStallEndedAt = time.Time{}, time.Time{}, a.eventTime()
+		clear(scheduler.ballotWaitStartByVote)
 	}
-	graceEnd, at := scheduler.resumedAt.Add(reconnectGrace), a.eventTime()
-	if scheduler.resumedAt.IsZero() || !at.Before(graceEnd) {
+	graceEnd, at := scheduler.lastStallEndedAt.Add(reconnectGracePeriod), a.eventTime()
+	if scheduler.lastStallEndedAt.IsZero() || !at.Before(graceEnd) {
 		return false
 	}
 	s := a.state
@@ -56,12 +59,12 @@ func (a *MeetingActor) extendVotesAfterStall() (extended bool) {
 	}
 	for item, c := range s.Contents {
 		v, ok := c.ActiveVote()
-		if !ok || v.Deadline.IsZero() || len(v.OfflineVoters) > 0 || !v.Deadline.Before(graceEnd) || !v.Opened.Before(scheduler.resumedAt) {
+		if !ok || v.Deadline.IsZero() || len(v.OfflineVoters) > 0 || !v.Deadline.Before(graceEnd) || !v.Opened.Before(scheduler.lastStallEndedAt) {
 			continue
 		}
 		until := graceEnd
 		if v.Plan.InAdvance {
-			until = scheduler.resumedAt.Add(writtenOpinionGrace)
+			until = scheduler.lastStallEndedAt.Add(opinionPollGracePeriod)
 		}
 		a.issueVoteCommand("wait", item, v, meeting.ExtendVote{Item: item, Vote: v.ID, Until: until})
 		extended = true

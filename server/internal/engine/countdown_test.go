@@ -57,7 +57,7 @@ func TestClockSetDuringAVote(t *testing.T) { // [E4] [Q17]
 				}
 				fx.clockOffset.Store(-int64(time.Hour))
 				fx.reopen()
-				fx.mustDo("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: "v1"})
+				fx.mustSubmit("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: "v1"})
 				fx.checkTimeMonotonic()
 			})
 		})
@@ -93,7 +93,7 @@ func TestVoteIsExtendedAfterStall(t *testing.T) { // [Q17]
 			return fx.send(fx.nextCommandKey(who), "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}})
 		}
 		for range 2 { // the first attempt to save the extension fails too
-			fx.log.FailNext(errBroken)
+			fx.log.FailNext(errBallotBoxFailure)
 		}
 		release := fx.log.blockAppends()
 		first := cast("head")
@@ -103,7 +103,7 @@ func TestVoteIsExtendedAfterStall(t *testing.T) { // [Q17]
 		release()
 		for _, r := range []engine.Result{<-first, <-second} {
 			if r.Code != "" && !protocol.IsTransient(r.Code) {
-				t.Errorf("got permanent refusal %s %s, want a retryable one", r.Code, r.What)
+				t.Errorf("got permanent refusal %s %s, want a retryable one", r.Code, r.RefusalSubject)
 			}
 		}
 		fx.castBallot("head", 0)
@@ -127,18 +127,18 @@ func TestOpinionPollEndsAtDeadline(t *testing.T) { // [Q17]
 		open      time.Duration // after its date
 	}{
 		"server keeps running":          {func(*fixture) { time.Sleep(day) }, 0},
-		"the server was off":            {func(fx *fixture) { fx.registry.Close(); time.Sleep(day); fx.open() }, writtenOpinionGrace},
-		"clock jumps past the deadline": {func(fx *fixture) { fx.clockOffset.Store(int64(day)); time.Sleep(time.Minute) }, writtenOpinionGrace - time.Minute},
+		"the server was off":            {func(fx *fixture) { fx.registry.Close(); time.Sleep(day); fx.open() }, opinionPollGracePeriod},
+		"clock jumps past the deadline": {func(fx *fixture) { fx.clockOffset.Store(int64(day)); time.Sleep(time.Minute) }, opinionPollGracePeriod - time.Minute},
 	} {
 		t.Run(name, func(t *testing.T) {
 			withFixture(t, func(t *testing.T, fx *fixture) {
 				fx.createDraft()
-				fx.mustDo("desk", "m1", meeting.Publish{})
+				fx.mustSubmit("desk", "m1", meeting.Publish{})
 				rule, _ := poll.BuiltinRule(poll.SetCommittee)
 				plan := meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members, InAdvance: true, Until: time.Now().Add(day),
 					Poll: poll.Poll{Method: poll.Approve, Mode: poll.NamedAfterResult, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}}
-				fx.mustDo("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: plan})
-				fx.mustDo("desk", "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
+				fx.mustSubmit("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: plan})
+				fx.mustSubmit("desk", "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
 				synctest.Wait()
 				c.meanwhile(fx)
 				synctest.Wait()
@@ -147,7 +147,7 @@ func TestOpinionPollEndsAtDeadline(t *testing.T) { // [Q17]
 					time.Sleep(c.open - time.Minute)
 					synctest.Wait()
 					fx.castBallot("deputy", 0)
-					time.Sleep(time.Minute + 2*maxDeadlineWait)
+					time.Sleep(time.Minute + 2*maxVoteDeadlineTimer)
 					synctest.Wait()
 				}
 				if s := fx.voteView("head"); s.Voting.State != meeting.Tallied {
@@ -161,6 +161,6 @@ func TestOpinionPollEndsAtDeadline(t *testing.T) { // [Q17]
 
 // These mirror the engine's unexported constants.
 const (
-	writtenOpinionGrace = 10 * time.Minute
-	maxDeadlineWait     = 30 * time.Second
+	opinionPollGracePeriod = 10 * time.Minute
+	maxVoteDeadlineTimer   = 30 * time.Second
 )

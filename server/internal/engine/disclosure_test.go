@@ -11,12 +11,12 @@ import (
 )
 
 // Refusals must not reveal restricted versions, prepared votes, uploaded files or drafts.
-func TestRefusalsLeakNothing(t *testing.T) { // [H4] [C8]
+func TestRefusalsRevealNoRestrictedData(t *testing.T) { // [H4] [C8]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.files[fakeHash("b")] = engine.FileInfo{PageCount: 1, SizeBytes: 400, PageSizes: [][2]float64{{100, 100}}}
 		fx.openSitting()
 		rule, _ := poll.BuiltinRule(poll.SetCommittee)
-		fx.mustDo("desk", "m1", meeting.PrepareVote{Item: "i2", Vote: "v1", Plan: meeting.VotePlan{Question: "Kín?", Electors: meeting.Everybody,
+		fx.mustSubmit("desk", "m1", meeting.PrepareVote{Item: "i2", Vote: "v1", Plan: meeting.VotePlan{Question: "Kín?", Electors: meeting.Everybody,
 			Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}}})
 		offPageStroke := func(item meeting.ItemID) meeting.AddStroke {
 			return meeting.AddStroke{Item: item, Document: "d1", Stroke: ink.Stroke{ID: "s1", Page: 1, Version: 1, Tool: ink.Pen,
@@ -40,13 +40,13 @@ func TestRefusalsLeakNothing(t *testing.T) { // [H4] [C8]
 			if meetingID == "" {
 				meetingID = "m1"
 			}
-			if got, want := fx.do(c.who, "m1", c.cmd), fx.do(c.who, meetingID, c.sameAs); got.Code != want.Code || got.What != want.What || got.Code == "" {
-				t.Errorf("%s: %s got %s %q, want the refusal for a missing target, %s %q", name, c.who, got.Code, got.What, want.Code, want.What)
+			if got, want := fx.submitAndWait(c.who, "m1", c.cmd), fx.submitAndWait(c.who, meetingID, c.sameAs); got.Code != want.Code || got.RefusalSubject != want.RefusalSubject || got.Code == "" {
+				t.Errorf("%s: %s got %s %q, want the refusal for a missing target, %s %q", name, c.who, got.Code, got.RefusalSubject, want.Code, want.RefusalSubject)
 			}
 		}
 		// A user who prepares the meeting gets the real reason.
-		if r := fx.do("clerk", "m1", meeting.AttachDocument{Item: "i1", Document: "d7", Hash: fakeHash("c")}); r.Code != string(meeting.NotFound) || r.What != "hash" {
-			t.Errorf("the clerk: %s %q", r.Code, r.What)
+		if r := fx.submitAndWait("clerk", "m1", meeting.AttachDocument{Item: "i1", Document: "d7", Hash: fakeHash("c")}); r.Code != string(meeting.NotFound) || r.RefusalSubject != "hash" {
+			t.Errorf("the clerk: %s %q", r.Code, r.RefusalSubject)
 		}
 	})
 }
@@ -59,7 +59,7 @@ func TestHiddenDraftLooksMissing(t *testing.T) { // [H4]
 			if v, err := fx.registry.View(ctx, "head", id); len(v) != 0 || err != nil {
 				t.Errorf("view of %s: %v %v", id, v, err)
 			}
-			if _, ok, err := fx.registry.MayRead(ctx, "head", id, "i1", fakeHash("a")); ok || err != nil {
+			if _, ok, err := fx.registry.MayReadFile(ctx, "head", id, "i1", fakeHash("a")); ok || err != nil {
 				t.Errorf("a document of %s: %v %v", id, ok, err)
 			}
 			if _, ok, err := fx.registry.ReadableFiles(ctx, "head", id, "", ""); ok || err != nil {

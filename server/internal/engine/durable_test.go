@@ -25,11 +25,11 @@ func resultIfReady(c <-chan engine.Result) (engine.Result, bool) {
 func TestNothingIsSeenBeforeItIsDurable(t *testing.T) { // [C5]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		r := fx.join("member", "item/m1/i1")
+		r := fx.newSubscriberTo("member", "item/m1/i1")
 		synctest.Wait()
 		r.takeMessages(t)
 		release := fx.log.blockAppends()
-		result := fx.send(fx.nextCommandKey("head"), "m1", showPage(2))
+		result := fx.send(fx.nextCommandKey("head"), "m1", showPageCommand(2))
 		synctest.Wait()
 		if _, ok := resultIfReady(result); ok {
 			t.Error("answered while the disk is still writing")
@@ -52,7 +52,7 @@ func TestReadsDoNotWaitForCommit(t *testing.T) { // [C5] [A1]
 		reads := func() [4]bool {
 			ctx, cancel := context.WithTimeout(context.Background(), time.Millisecond)
 			defer cancel()
-			_, page, err := fx.registry.MayRead(ctx, "member", "m1", "i1", fakeHash("a"))
+			_, page, err := fx.registry.MayReadFile(ctx, "member", "m1", "i1", fakeHash("a"))
 			must(t, err)
 			_, search, err := fx.registry.ReadableFiles(ctx, "member", "m1", "i1", "")
 			must(t, err)
@@ -87,18 +87,18 @@ func TestFailedCommitHasNoEffect(t *testing.T) { // [C6]
 		t.Run(name, func(t *testing.T) {
 			withFixture(t, func(t *testing.T, fx *fixture) {
 				fx.openSitting()
-				r := fx.join("member", "meeting/m1", "item/m1/i1")
+				r := fx.newSubscriberTo("member", "meeting/m1", "item/m1/i1")
 				before, list := fx.view("desk", "m1"), fx.registry.Meetings("desk")
 				r.takeMessages(t)
 				c.fail(fx)
 				key := fx.nextCommandKey("head")
-				assertEqual(t, "answer", <-fx.send(key, "m1", showPage(2)), engine.Result{Code: c.code})
+				assertEqual(t, "answer", <-fx.send(key, "m1", showPageCommand(2)), engine.Result{Code: c.code})
 				expectMessages(t, "the reader", withoutPresence(r.takeMessages(t)))
 				assertEqual(t, "state", fx.view("desk", "m1"), before)
 				assertEqual(t, "list", fx.registry.Meetings("desk"), list)
 				time.Sleep(20 * time.Second)
 				// The command can be retried with the same ID.
-				if again := <-fx.send(key, "m1", showPage(2)); again.Code != "" {
+				if again := <-fx.send(key, "m1", showPageCommand(2)); again.Code != "" {
 					t.Errorf("again: %+v", again)
 				}
 			})
@@ -110,10 +110,10 @@ func TestBatchFailsAtomically(t *testing.T) { // [C6]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		release := fx.log.blockAppends()
-		first := fx.send(fx.nextCommandKey("head"), "m1", showPage(2))
+		first := fx.send(fx.nextCommandKey("head"), "m1", showPageCommand(2))
 		synctest.Wait() // the first batch is being written; later commands form the next batch
 		var results []<-chan engine.Result
-		for _, c := range []meeting.Command{showPage(3), meeting.Close{}, showPage(4)} {
+		for _, c := range []meeting.Command{showPageCommand(3), meeting.Close{}, showPageCommand(4)} {
 			results = append(results, fx.send(fx.nextCommandKey("head"), "m1", c))
 		}
 		before := fx.log.Appends()
@@ -127,7 +127,7 @@ func TestBatchFailsAtomically(t *testing.T) { // [C6]
 		if n := fx.log.Appends() - before; n != 0 {
 			t.Errorf("%d batches were written", n)
 		}
-		fx.mustDo("head", "m1", showPage(4))
+		fx.mustSubmit("head", "m1", showPageCommand(4))
 	})
 }
 
@@ -136,11 +136,11 @@ func TestAddItemAfterFailedCommit(t *testing.T) { // [C6]
 		fx.createDraft()
 		add := meeting.AddItem{ID: "i9", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Chín"}}
 		fx.log.FailNext(errors.New("broken"))
-		if r := fx.do("desk", "m1", add); r.Code != protocol.CodeUnavailable {
+		if r := fx.submitAndWait("desk", "m1", add); r.Code != protocol.CodeUnavailable {
 			t.Fatalf("%+v", r)
 		}
 		fx.reopen()
-		fx.mustDo("desk", "m1", add)
+		fx.mustSubmit("desk", "m1", add)
 	})
 }
 
@@ -152,7 +152,7 @@ func TestCommandKeyIsIdempotent(t *testing.T) { // [C4]
 		if len(first.Positions) != 1 {
 			t.Fatalf("%+v", first)
 		}
-		subscriber := fx.join("member", "item/m1/i1")
+		subscriber := fx.newSubscriberTo("member", "item/m1/i1")
 		subscriber.takeMessages(t)
 		assertEqual(t, "again", <-fx.send(key, "m1", meeting.RecallFollowers{Item: "i1"}), first)
 		fx.reopen()
@@ -174,24 +174,24 @@ func TestARefusedCommandStaysRefused(t *testing.T) { // [C4]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		turn, add := fx.nextCommandKey("member"), fx.nextCommandKey("desk")
-		refused := <-fx.send(turn, "m1", showPage(2))
+		refused := <-fx.send(turn, "m1", showPageCommand(2))
 		if refused.Code != protocol.CodeNotAllowed {
 			t.Fatalf("%+v", refused)
 		}
 		unknown := <-fx.send(add, "m1", meeting.AttachDocument{Item: "i1", Document: "d9", Hash: fakeHash("c"), Name: "c.pdf"})
-		fx.mustDo("head", "m1", meeting.GivePresenter{Item: "i1", To: "member"})
+		fx.mustSubmit("head", "m1", meeting.GivePresenter{Item: "i1", To: "member"})
 		fx.files[fakeHash("c")] = engine.FileInfo{PageCount: 1, SizeBytes: 1}
-		assertEqual(t, "again", <-fx.send(turn, "m1", showPage(2)), refused)
+		assertEqual(t, "again", <-fx.send(turn, "m1", showPageCommand(2)), refused)
 		assertEqual(t, "again", <-fx.send(add, "m1", meeting.AttachDocument{Item: "i1", Document: "d9", Hash: fakeHash("c"), Name: "c.pdf"}), unknown)
-		fx.mustDo("member", "m1", showPage(2)) // with a new key it succeeds
+		fx.mustSubmit("member", "m1", showPageCommand(2)) // with a new key it succeeds
 
 		release := fx.log.blockAppends() // the same within one batch
-		fx.send(fx.nextCommandKey("member"), "m1", showPage(3))
+		fx.send(fx.nextCommandKey("member"), "m1", showPageCommand(3))
 		synctest.Wait()
 		turn = fx.nextCommandKey("head")
-		first := fx.send(turn, "m1", showPage(4))
+		first := fx.send(turn, "m1", showPageCommand(4))
 		fx.send(fx.nextCommandKey("member"), "m1", meeting.GivePresenter{Item: "i1", To: "head"})
-		second := fx.send(turn, "m1", showPage(4))
+		second := fx.send(turn, "m1", showPageCommand(4))
 		release()
 		assertEqual(t, "the second", <-second, <-first)
 	})
@@ -201,7 +201,7 @@ func TestTheSameKeyTwiceInOneBatch(t *testing.T) { // [C4]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		release := fx.log.blockAppends()
-		fx.send(fx.nextCommandKey("head"), "m1", showPage(2))
+		fx.send(fx.nextCommandKey("head"), "m1", showPageCommand(2))
 		synctest.Wait()
 		key := fx.nextCommandKey("head")
 		one, two := fx.send(key, "m1", meeting.RecallFollowers{Item: "i1"}), fx.send(key, "m1", meeting.RecallFollowers{Item: "i1"})
@@ -231,14 +231,14 @@ func TestExecutedCommandIsNeverRefusedOnRetry(t *testing.T) { // [C4]
 				t.Fatalf("%s: %+v", c.Kind(), first[key])
 			}
 		}
-		must(t, fx.registry.Roster().Do(ctx, ownerActor, setPersonByID("second", true)))
-		must(t, fx.registry.Roster().Do(ctx, ownerActor, setPersonByID("desk", false)))
-		must(t, fx.registry.Roster().Do(ctx, ownerActor, removePerson("outsider")))
+		must(t, fx.registry.Roster().Do(ctx, ownerActor, setPersonByIDCommand("second", true)))
+		must(t, fx.registry.Roster().Do(ctx, ownerActor, setPersonByIDCommand("desk", false)))
+		must(t, fx.registry.Roster().Do(ctx, ownerActor, removePersonCommand("outsider")))
 		delete(fx.files, fakeHash("b"))
 		for key, c := range cmds {
 			assertEqual(t, c.Kind(), <-fx.send(key, meetings[key], c), first[key])
 		}
-		// The retry is also not rejected when the write fails for another command in its batch.
+		// The retried command is not rejected even if the write of another command in the same batch fails.
 		release := fx.log.blockAppends()
 		fx.send(fx.nextCommandKey("desk"), "m1", meeting.MoveItem{ID: "i1"})
 		synctest.Wait()
@@ -254,12 +254,12 @@ func TestExecutedCommandIsNeverRefusedOnRetry(t *testing.T) { // [C4]
 	})
 }
 
-func TestServerOverridesClientFacts(t *testing.T) { // [C7]
+func TestServerOverwritesUntrustedCommandFields(t *testing.T) { // [C7]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.createDraft()
-		fx.mustDo("desk", "m1", meeting.AttachDocument{Item: "i3", Document: "d1", Hash: fakeHash("a"), Name: "của-tôi.pdf", Pages: 1, Bytes: 1})
-		fx.mustDo("desk", "m1", meeting.ReplaceDocument{Item: "i3", Document: "d1", Hash: fakeHash("b"), Name: "hai.pdf", Pages: 1, Bytes: 1})
-		fx.mustDo("desk", "m1", meeting.SetParticipant{Participant: meeting.Participant{Person: "outsider", Name: "Ai đó", Position: "Bí thư", Order: 77}})
+		fx.mustSubmit("desk", "m1", meeting.AttachDocument{Item: "i3", Document: "d1", Hash: fakeHash("a"), Name: "của-tôi.pdf", Pages: 1, Bytes: 1})
+		fx.mustSubmit("desk", "m1", meeting.ReplaceDocument{Item: "i3", Document: "d1", Hash: fakeHash("b"), Name: "hai.pdf", Pages: 1, Bytes: 1})
+		fx.mustSubmit("desk", "m1", meeting.SetParticipant{Participant: meeting.Participant{Person: "outsider", Name: "Ai đó", Position: "Bí thư", Order: 77}})
 		var c meeting.Content
 		decode(t, fx.view("desk", "m1")["item/m1/i3"].Snapshot, &c)
 		for i, want := range []meeting.Version{{Number: 1, Name: "của-tôi.pdf", Pages: 9, Bytes: 900}, {Number: 2, Name: "hai.pdf", Pages: 4, Bytes: 400}} {
@@ -278,7 +278,7 @@ func TestServerOverridesClientFacts(t *testing.T) { // [C7]
 			meeting.ReplaceDocument{Item: "i3", Document: "d1", Hash: fakeHash("c"), Name: "x.pdf", Pages: 1, Bytes: 1},
 			meeting.SetParticipant{Participant: meeting.Participant{Person: "nobody", Name: "x"}},
 		} {
-			if r := fx.do("desk", "m1", c); r.Code != protocol.CodeNotFound {
+			if r := fx.submitAndWait("desk", "m1", c); r.Code != protocol.CodeNotFound {
 				t.Errorf("%s: %+v", c.Kind(), r)
 			}
 		}
@@ -294,9 +294,9 @@ func TestTimeNeverRunsBackwards(t *testing.T) { // [E4]
 	must(t, err)
 	defer fx.registry.Close()
 	fx.openSitting()
-	r := fx.join("head", "item/m1/i1")
+	r := fx.newSubscriberTo("head", "item/m1/i1")
 	now = now.Add(-time.Hour)
-	fx.mustDo("head", "m1", showPage(3))
+	fx.mustSubmit("head", "m1", showPageCommand(3))
 	all := withoutPresence(r.takeMessages(t))
 	last := all[len(all)-1]
 	if want := time.Date(2026, 11, 24, 1, 0, 0, 123_000_000, time.UTC); !last.At.Equal(want) {

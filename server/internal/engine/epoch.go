@@ -10,7 +10,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Epoch identifies the history that a room serves. It is shared by all streams and is safe for concurrent use.
+// Epoch identifies one history of the room's event log. A new epoch begins when the log may have lost events, as after
+// a restore, so that clients discard their old sequence numbers. All streams share the epoch. It is safe for concurrent
+// use.
 type Epoch struct {
 	log  Log
 	name atomic.Pointer[string]
@@ -30,21 +32,21 @@ func openEpoch(ctx context.Context, log Log) (*Epoch, error) {
 	return e, nil
 }
 
-// Name returns the name of the current epoch.
+// Name returns the random ID of the log's current history.
 func (e *Epoch) Name() string { return *e.name.Load() }
 
-// OnRenew sets the function called after a new epoch begins. It should close all connections, so that devices report
-// their positions again.
-func (e *Epoch) OnRenew(f func()) {
+// OnNewEpoch sets the function that is called when a new epoch (history of the log) begins. f should close all
+// connections, so that devices report their stream positions again.
+func (e *Epoch) OnNewEpoch(f func()) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	e.onRenew = f
 }
 
-// CommonPrefix returns, for a client positioned in another epoch, how much of the previous epoch's stream is part of
-// the current one. It returns nil if position is in the current epoch or the answer is unknown. person is set only for
-// private notes.
-func (e *Epoch) CommonPrefix(person string, position protocol.Position) *protocol.Position {
+// LastPositionSharedWithPreviousEpoch returns the last position of a stream that the previous and the current epoch
+// (history of the log) have in common. It returns nil if position is in the current epoch or the answer is unknown.
+// person is set only for private notes.
+func (e *Epoch) LastPositionSharedWithPreviousEpoch(person string, position protocol.Position) *protocol.Position {
 	if position.Epoch == "" || position.Epoch == e.Name() {
 		return nil
 	}
@@ -61,12 +63,13 @@ func (e *Epoch) CommonPrefix(person string, position protocol.Position) *protoco
 	return &previous
 }
 
-// HandleClientAhead handles a client whose position is beyond the end of a stream. Clients receive only durable
-// events, so the log must have been rolled back. A new epoch begins before the missing sequence numbers are reused.
+// HandleClientAheadOfLog handles a client whose position is beyond the end of a stream. Clients receive only durable
+// events, so the log must have been rolled back. It starts a new epoch (history of the log) before the missing
+// sequence numbers are reused.
 //
-// Any signed-in client can trigger this, so it happens at most once per server run. That is enough: a log is only
-// rolled back while the server is stopped, and old positions mean nothing in the new epoch.
-func (e *Epoch) HandleClientAhead(person string, position protocol.Position, logSeq uint64) {
+// Any signed-in client can trigger this, so it starts at most one epoch per server run. One is enough, because a log
+// is only rolled back while the server is stopped, and the new epoch invalidates all old positions.
+func (e *Epoch) HandleClientAheadOfLog(person string, position protocol.Position, logSeq uint64) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	if e.renewedByClient || position.Epoch != e.Name() {

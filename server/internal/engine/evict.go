@@ -15,10 +15,10 @@ import (
 // idleCheckInterval is how often an actor checks whether it is idle. It is evicted after a full interval without use.
 const idleCheckInterval = 5 * time.Minute
 
-// With more than maxResidentMeetings in memory, each new actor triggers an idle check in evictionSampleSize others, so
+// With more than maxMeetingsInMemory in memory, each new actor triggers an idle check in evictionSampleSize others, so
 // that browsing the archive does not fill memory.
 const (
-	maxResidentMeetings = 32
+	maxMeetingsInMemory = 32
 	evictionSampleSize  = 4
 )
 
@@ -31,8 +31,8 @@ type idleTracker struct {
 	usedSinceCheck atomic.Bool // since the last check; set from any goroutine
 }
 
-// disconnectRequest removes a closed connection from a meeting. Every actor receives it, but it counts as use only
-// where the connection was subscribed.
+// disconnectRequest removes a closed connection from a meeting. Every actor receives the request, but only the meetings
+// to which the connection was subscribed are marked as recently used.
 type disconnectRequest struct {
 	subscriber Subscriber
 	done       chan struct{}
@@ -40,7 +40,7 @@ type disconnectRequest struct {
 
 func (f disconnectRequest) handle(actor *MeetingActor) {
 	actor.commit()
-	for _, feed := range actor.feeds {
+	for _, feed := range actor.feedByStream {
 		if feed.subscribers.has(f.subscriber) {
 			actor.idleTracker.usedSinceCheck.Store(true)
 		}
@@ -60,11 +60,11 @@ func (a *MeetingActor) dispatch(r request) {
 // triggerEviction triggers an idle check in a few arbitrary actors when too many are loaded. An actor is evicted after
 // two checks with no use between them. The caller must hold reg.mu.
 func (reg *Registry) triggerEviction() {
-	if len(reg.meetings) <= maxResidentMeetings {
+	if len(reg.actorByMeeting) <= maxMeetingsInMemory {
 		return
 	}
 	remaining := evictionSampleSize
-	for _, slot := range reg.meetings {
+	for _, slot := range reg.actorByMeeting {
 		select {
 		case <-slot.ready:
 			if slot.actor != nil {
@@ -80,10 +80,10 @@ func (reg *Registry) triggerEviction() {
 
 // canEvict reports whether the meeting has no subscribers and no work in progress that a reload would lose.
 func (a *MeetingActor) canEvict() bool {
-	if a.idleTracker.usedSinceCheck.Swap(false) || hasPendingVote(a.state) || len(a.voteScheduler.callInProgress)+len(a.voteScheduler.waitingSince) > 0 || a.snapshotSaver.inFlight != nil {
+	if a.idleTracker.usedSinceCheck.Swap(false) || hasPendingVote(a.state) || len(a.voteScheduler.hasBallotBoxCallByVote)+len(a.voteScheduler.ballotWaitStartByVote) > 0 || a.snapshotSaver.streamsBeingSaved != nil {
 		return false
 	}
-	for _, f := range a.feeds {
+	for _, f := range a.feedByStream {
 		if f.subscribers.len() > 0 {
 			return false
 		}
@@ -115,7 +115,7 @@ func (a *MeetingActor) tryEvict() bool {
 
 // stopEvicted shuts down an evicted actor.
 func (a *MeetingActor) stopEvicted() {
-	a.finish()
+	a.finishBeforeStop()
 	a.voteScheduler.stop()
 	a.options.onEvicted(a)
 }
@@ -127,14 +127,14 @@ func (reg *Registry) removeEvicted(actor *MeetingActor) {
 	}
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
-	delete(reg.meetings, actor.id)
+	delete(reg.actorByMeeting, actor.id)
 }
 
 // withActor calls f with a meeting's actor, and retries with a new actor if that one was evicted before accepting the
 // request.
 func (reg *Registry) withActor(ctx context.Context, id string, create bool, f func(*MeetingActor) error) error {
 	for {
-		actor, err := reg.getOrStart(ctx, id, create)
+		actor, err := reg.getOrStartActor(ctx, id, create)
 		if err != nil {
 			return err
 		}

@@ -17,26 +17,26 @@ import (
 func TestIdleMeetingIsEvicted(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		r := fx.join("member", "item/m1/i1")
+		r := fx.newSubscriberTo("member", "item/m1/i1")
 		time.Sleep(10 * engine.IdleCheckInterval)
-		if got := fx.registry.Running(); !slices.Equal(got, []string{"m1"}) {
+		if got := fx.registry.LoadedMeetingIDs(); !slices.Equal(got, []string{"m1"}) {
 			t.Fatalf("Running() = %q, want m1, which has a subscriber", got)
 		}
 		fx.registry.UnsubscribeAll(r)
 		key := fx.nextCommandKey("head")
-		first := <-fx.send(key, "m1", showPage(3))
+		first := <-fx.send(key, "m1", showPageCommand(3))
 		before, list := fx.view("desk", "m1"), fx.registry.Meetings("desk")
 		time.Sleep(3 * engine.IdleCheckInterval)
-		if got := fx.registry.Running(); len(got) > 0 {
+		if got := fx.registry.LoadedMeetingIDs(); len(got) > 0 {
 			t.Fatalf("still in memory: %q", got)
 		}
 		assertEqual(t, "the list", fx.registry.Meetings("desk"), list)
 		assertEqual(t, "view", fx.view("desk", "m1"), before)
-		assertEqual(t, "the same command again", <-fx.send(key, "m1", showPage(3)), first)
+		assertEqual(t, "the same command again", <-fx.send(key, "m1", showPageCommand(3)), first)
 		assertEqual(t, "view after the retry", fx.view("desk", "m1"), before)
-		r = fx.join("member", "item/m1/i1")
+		r = fx.newSubscriberTo("member", "item/m1/i1")
 		r.takeMessages(t)
-		fx.mustDo("head", "m1", showPage(4))
+		fx.mustSubmit("head", "m1", showPageCommand(4))
 		expectMessages(t, "the next page", withoutPresence(r.takeMessages(t)), "event item/m1/i1 page.shown")
 	})
 }
@@ -45,16 +45,16 @@ func TestIdleMeetingIsEvicted(t *testing.T) {
 func TestDisconnectDoesNotDelayOtherEvictions(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		r := fx.join("member", "item/m1/i1")
+		r := fx.newSubscriberTo("member", "item/m1/i1")
 		time.Sleep(3*engine.IdleCheckInterval - time.Second)
 		fx.registry.UnsubscribeAll(r)
 		time.Sleep(time.Minute)
-		assertEqual(t, "running right after the disconnect", fx.registry.Running(), []string{"m1"})
+		assertEqual(t, "running right after the disconnect", fx.registry.LoadedMeetingIDs(), []string{"m1"})
 		for range 10 {
 			fx.registry.UnsubscribeAll(&fakeSubscriber{personID: "head"})
 			time.Sleep(engine.IdleCheckInterval / 4)
 		}
-		if got := fx.registry.Running(); len(got) > 0 {
+		if got := fx.registry.LoadedMeetingIDs(); len(got) > 0 {
 			t.Errorf("still in memory: %q", got)
 		}
 	})
@@ -63,12 +63,12 @@ func TestDisconnectDoesNotDelayOtherEvictions(t *testing.T) {
 func TestEvictionIsFasterAboveLimit(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		r := fx.join("member", "item/m1/i1")
-		const many = 10 * engine.MaxResidentMeetings
+		r := fx.newSubscriberTo("member", "item/m1/i1")
+		const many = 10 * engine.MaxMeetingsInMemory
 		for i := range many {
-			fx.mustDo("desk", fmt.Sprint("old", i), meeting.Create{Description: meeting.Description{Title: "Phiên họp cũ"}})
+			fx.mustSubmit("desk", fmt.Sprint("old", i), meeting.Create{Description: meeting.Description{Title: "Phiên họp cũ"}})
 			synctest.Wait()
-			if got := fx.registry.Running(); len(got) > 3*engine.MaxResidentMeetings || !slices.Contains(got, "m1") {
+			if got := fx.registry.LoadedMeetingIDs(); len(got) > 3*engine.MaxMeetingsInMemory || !slices.Contains(got, "m1") {
 				t.Fatalf("after %d: %q", i, got)
 			}
 		}
@@ -78,7 +78,7 @@ func TestEvictionIsFasterAboveLimit(t *testing.T) {
 			}
 		}
 		r.takeMessages(t)
-		fx.mustDo("head", "m1", showPage(4))
+		fx.mustSubmit("head", "m1", showPageCommand(4))
 		expectMessages(t, "subscriber", withoutPresence(r.takeMessages(t)), "event item/m1/i1 page.shown")
 	})
 }
@@ -88,14 +88,14 @@ func TestTimedVotePreventsEviction(t *testing.T) {
 		fx.openSitting()
 		long := namedVotePlan(true, false)
 		long.Seconds = int((4 * engine.IdleCheckInterval).Seconds())
-		fx.mustDo("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: long})
-		fx.mustDo("head", "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
+		fx.mustSubmit("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: long})
+		fx.mustSubmit("head", "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
 		time.Sleep(3 * engine.IdleCheckInterval)
-		if got := fx.registry.Running(); len(got) != 1 {
+		if got := fx.registry.LoadedMeetingIDs(); len(got) != 1 {
 			t.Fatalf("running: %q", got)
 		}
 		time.Sleep(4 * engine.IdleCheckInterval)
-		if got := fx.registry.Running(); len(got) > 0 {
+		if got := fx.registry.LoadedMeetingIDs(); len(got) > 0 {
 			t.Errorf("after the vote still in memory: %q", got)
 		}
 		if s := fx.voteView("head"); s.Voting.State != meeting.Tallied {
@@ -149,13 +149,13 @@ func TestRequestDuringEvictionIsNotLost(t *testing.T) { // [C5] [S3]
 	})
 }
 
-// evictingFiles evicts meetings during a file lookup.
-type evictingFiles struct {
+// evictingFileStore evicts meetings during a file lookup.
+type evictingFileStore struct {
 	fakeFiles
 	evict func()
 }
 
-func (a evictingFiles) File(ctx context.Context, hash string) (engine.FileInfo, bool, error) {
+func (a evictingFileStore) File(ctx context.Context, hash string) (engine.FileInfo, bool, error) {
 	a.evict()
 	return a.fakeFiles.File(ctx, hash)
 }
@@ -166,17 +166,17 @@ func TestInFlightCommandReloadsEvictedMeeting(t *testing.T) { // [C5]
 		fx.registry.Close()
 		times := 0
 		var err error
-		fx.registry, err = engine.Open(context.Background(), engine.Options{Log: fx.log, Now: time.Now, Files: evictingFiles{fx.files, func() {
+		fx.registry, err = engine.Open(context.Background(), engine.Options{Log: fx.log, Now: time.Now, Files: evictingFileStore{fx.files, func() {
 			if times++; times == 1 {
 				fx.registry.EvictIdle()
-				if got := fx.registry.Running(); len(got) > 0 {
+				if got := fx.registry.LoadedMeetingIDs(); len(got) > 0 {
 					t.Errorf("running: %q", got)
 				}
 			}
 		}}})
 		must(t, err)
 		before := fx.view("desk", "m1")["item/m1/i1"].Seq
-		fx.mustDo("desk", "m1", meeting.AttachDocument{Item: "i1", Document: "d7", Hash: fakeHash("b"), Name: "b.pdf"})
+		fx.mustSubmit("desk", "m1", meeting.AttachDocument{Item: "i1", Document: "d7", Hash: fakeHash("b"), Name: "b.pdf"})
 		if now := fx.view("desk", "m1")["item/m1/i1"].Seq; now != before+1 || times < 2 {
 			t.Errorf("seq went from %d to %d with %d file lookups, want one event and at least 2 lookups", before, now, times)
 		}
@@ -187,11 +187,11 @@ func TestCancelledVoteAllowsEviction(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		fx.openVote(poll.Secret, nil)
-		fx.mustDo("member", "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
-		fx.mustDo("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
-		fx.mustDo("head", "m1", meeting.CancelVote{Item: "i1", Vote: "v1", Reason: "Mở nhầm"})
+		fx.mustSubmit("member", "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
+		fx.mustSubmit("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
+		fx.mustSubmit("head", "m1", meeting.CancelVote{Item: "i1", Vote: "v1", Reason: "Mở nhầm"})
 		time.Sleep(4 * engine.IdleCheckInterval)
-		if got := fx.registry.Running(); len(got) > 0 {
+		if got := fx.registry.LoadedMeetingIDs(); len(got) > 0 {
 			t.Errorf("still in memory: %q", got)
 		}
 	})

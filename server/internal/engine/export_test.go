@@ -13,19 +13,19 @@ var SummaryOf = summaryOf
 // IdleCheckInterval exposes idleCheckInterval to tests.
 const IdleCheckInterval = idleCheckInterval
 
-// MaxResidentMeetings exposes maxResidentMeetings to tests.
-const MaxResidentMeetings = maxResidentMeetings
+// MaxMeetingsInMemory exposes maxMeetingsInMemory to tests.
+const MaxMeetingsInMemory = maxMeetingsInMemory
 
-// Running lists the meetings that are in memory.
-func (reg *Registry) Running() []string {
+// LoadedMeetingIDs lists the meetings that are in memory.
+func (reg *Registry) LoadedMeetingIDs() []string {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
-	return slices.Sorted(maps.Keys(reg.meetings))
+	return slices.Sorted(maps.Keys(reg.actorByMeeting))
 }
 
 // EvictIdle evicts every meeting that can be evicted, as if it had long been idle.
 func (reg *Registry) EvictIdle() {
-	for _, id := range reg.Running() {
+	for _, id := range reg.LoadedMeetingIDs() {
 		for actor := reg.runningActor(id); actor.evictNow(); {
 		}
 	}
@@ -35,7 +35,7 @@ func (reg *Registry) EvictIdle() {
 // again.
 func (a *MeetingActor) evictNow() (retry bool) {
 	evictable := false
-	err := a.call(context.Background(), func() {
+	err := a.runOnActorGoroutine(context.Background(), func() {
 		a.idleTracker.usedSinceCheck.Store(false)
 		evictable = a.canEvict()
 	})

@@ -11,14 +11,14 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// encodingCount returns how many shared frames were encoded since the last call.
-func (fx *fixture) encodingCount() (n int) {
+// takeEncodedFrameCount returns how many shared frames were encoded since the last call.
+func (fx *fixture) takeEncodedFrameCount() (n int) {
 	fx.mu.Lock()
 	defer fx.mu.Unlock()
-	for _, times := range fx.preparedCounts {
+	for _, times := range fx.encodeCountByMessage {
 		n += times
 	}
-	clear(fx.preparedCounts)
+	clear(fx.encodeCountByMessage)
 	return n
 }
 
@@ -26,10 +26,10 @@ func (fx *fixture) encodingCount() (n int) {
 func TestSubscribeResponseIsEncodedOnce(t *testing.T) { // [S3] [R2]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		fx.mustDo("head", "m1", showPage(2))
+		fx.mustSubmit("head", "m1", showPageCommand(2))
 		streams := []string{"room", "meeting/m1", "item/m1/i1"}
 		subscribeMany := func(positions ...protocol.Position) (all []*fakeSubscriber) {
-			fx.encodingCount()
+			fx.takeEncodedFrameCount()
 			for range 200 {
 				r := &fakeSubscriber{personID: "member"}
 				for _, at := range positions {
@@ -38,7 +38,7 @@ func TestSubscribeResponseIsEncodedOnce(t *testing.T) { // [S3] [R2]
 				all = append(all, r)
 			}
 			fx.waitIdle("m1")
-			if n := fx.encodingCount(); n != 0 {
+			if n := fx.takeEncodedFrameCount(); n != 0 {
 				t.Errorf("%d messages were encoded before anybody sent one", n)
 			}
 			for _, r := range all {
@@ -46,7 +46,7 @@ func TestSubscribeResponseIsEncodedOnce(t *testing.T) { // [S3] [R2]
 					t.Fatalf("got %q", describeMessages(got))
 				}
 			}
-			if n := fx.encodingCount(); n != len(positions) {
+			if n := fx.takeEncodedFrameCount(); n != len(positions) {
 				t.Errorf("%d encodings of %d streams for %d devices", n, len(positions), len(all))
 			}
 			return all
@@ -65,8 +65,8 @@ func TestSubscribeResponseIsEncodedOnce(t *testing.T) { // [S3] [R2]
 		subscribeMany(old...)
 
 		// An event invalidates the cached response.
-		fx.mustDo("head", "m1", showPage(3))
-		r := fx.join("member", "item/m1/i1")
+		fx.mustSubmit("head", "m1", showPageCommand(3))
+		r := fx.newSubscriberTo("member", "item/m1/i1")
 		if m := takeStreamMessage(t, r); m.Seq != seq+1 {
 			t.Errorf("seq = %d, want %d", m.Seq, seq+1)
 		}
@@ -78,7 +78,7 @@ func TestSubscribeDoesNotSplitBatch(t *testing.T) { // [S3] [C5]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		release := fx.log.blockAppends()
-		first := fx.send(fx.nextCommandKey("head"), "m1", showPage(2))
+		first := fx.send(fx.nextCommandKey("head"), "m1", showPageCommand(2))
 		synctest.Wait() // the first batch is being written; later commands form the next batch
 		before := fx.log.Appends()
 		var results []<-chan engine.Result
@@ -87,7 +87,7 @@ func TestSubscribeDoesNotSplitBatch(t *testing.T) { // [S3] [C5]
 			r := &fakeSubscriber{personID: "member"}
 			must(t, fx.registry.Subscribe(context.Background(), r, protocol.Position{Stream: "item/m1/i1"}))
 			all = append(all, r)
-			results = append(results, fx.send(fx.nextCommandKey("head"), "m1", showPage(3+i%2)))
+			results = append(results, fx.send(fx.nextCommandKey("head"), "m1", showPageCommand(3+i%2)))
 		}
 		release()
 		for _, a := range append(results, first) {
@@ -127,19 +127,19 @@ func TestBatchIsSentAsOneMessage(t *testing.T) { // [S3a] [M5]
 			fx.waitIdle("m1")
 			r.takeMessages(t)
 		}
-		fx.encodingCount()
+		fx.takeEncodedFrameCount()
 		release := fx.log.blockAppends()
-		results := []<-chan engine.Result{fx.send(fx.nextCommandKey("head"), "m1", showPage(2))}
+		results := []<-chan engine.Result{fx.send(fx.nextCommandKey("head"), "m1", showPageCommand(2))}
 		synctest.Wait() // the first batch is being written; later commands form the next batch
 		const pages = 50
 		for i := range pages {
-			results = append(results, fx.send(fx.nextCommandKey("head"), "m1", showPage(3+i%2)))
+			results = append(results, fx.send(fx.nextCommandKey("head"), "m1", showPageCommand(3+i%2)))
 		}
 		release()
 		for _, a := range results {
 			<-a
 		}
-		if n := fx.encodingCount(); n != 1+1+pages {
+		if n := fx.takeEncodedFrameCount(); n != 1+1+pages {
 			t.Errorf("%d encodings", n)
 		}
 		one, all := withoutPresence(oldClient.takeMessages(t)), withoutPresence(newClient.takeMessages(t))

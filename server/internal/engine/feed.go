@@ -14,16 +14,16 @@ import (
 // Frame is a message that is encoded once for all recipients, either eagerly or on first send. It is safe for
 // concurrent use.
 type Frame struct {
-	weight  int64
-	ready   bool
-	content func() (data []byte, prepared any)
+	queuedSizeBytes int64
+	isEncoded       bool
+	content         func() (data []byte, prepared any)
 }
 
-// NewFrame wraps an encoded message. The frame is for a single subscriber unless prepared is set.
+// NewFrame wraps an encoded message. If prepared is nil, the frame may be sent to only one subscriber.
 func NewFrame(data []byte, prepared any) *Frame {
-	f := &Frame{ready: true, content: func() ([]byte, any) { return data, prepared }}
+	f := &Frame{isEncoded: true, content: func() ([]byte, any) { return data, prepared }}
 	if prepared == nil {
-		f.weight = int64(len(data))
+		f.queuedSizeBytes = int64(len(data))
 	}
 	return f
 }
@@ -31,12 +31,12 @@ func NewFrame(data []byte, prepared any) *Frame {
 // Content returns the encoded message and the result of Options.PrepareFrame.
 func (f *Frame) Content() (data []byte, prepared any) { return f.content() }
 
-// Ready reports whether the frame was encoded eagerly, so that Content never blocks.
-func (f *Frame) Ready() bool { return f.ready }
+// IsEncoded reports whether the frame was encoded eagerly, so that Content never blocks.
+func (f *Frame) IsEncoded() bool { return f.isEncoded }
 
-// Weight returns the bytes that the frame counts against each subscriber's queue, as estimated at creation. It never
-// changes.
-func (f *Frame) Weight() int64 { return f.weight }
+// QueuedSizeBytes returns the size in bytes that the frame occupies in a subscriber's send queue. The size is
+// estimated when the frame is created and never changes.
+func (f *Frame) QueuedSizeBytes() int64 { return f.queuedSizeBytes }
 
 // Subscriber is a client connection that receives stream messages. Its methods must not block.
 type Subscriber interface {
@@ -52,7 +52,7 @@ type Subscriber interface {
 // frameEncoder encodes messages into frames.
 type frameEncoder struct{ prepare func([]byte) any }
 
-func (e frameEncoder) frame(msg protocol.Message) (*Frame, error) {
+func (e frameEncoder) encodeFrame(msg protocol.Message) (*Frame, error) {
 	data, err := json.Marshal(msg)
 	if err != nil {
 		return nil, fmt.Errorf("encode %s: %w", msg.Type, err)
@@ -66,15 +66,15 @@ func (e frameEncoder) frame(msg protocol.Message) (*Frame, error) {
 // lazyFrame returns a frame that is encoded by the first goroutine to send it. If encoding fails, refusal is sent
 // instead.
 func (e frameEncoder) lazyFrame(weight int64, encode func() (protocol.Message, error), refusal protocol.Message) *Frame {
-	return &Frame{weight: weight, content: sync.OnceValues(func() ([]byte, any) {
+	return &Frame{queuedSizeBytes: weight, content: sync.OnceValues(func() ([]byte, any) {
 		msg, err := encode()
 		var frame *Frame
 		if err == nil {
-			frame, err = e.frame(msg)
+			frame, err = e.encodeFrame(msg)
 		}
 		if err != nil {
 			slog.Error("cannot encode stream message", "stream", refusal.Stream, "err", err)
-			if frame, err = e.frame(refusal); err != nil {
+			if frame, err = e.encodeFrame(refusal); err != nil {
 				return nil, nil // cannot happen: the refusal has only a name and a code
 			}
 		}
@@ -82,8 +82,8 @@ func (e frameEncoder) lazyFrame(weight int64, encode func() (protocol.Message, e
 	})}
 }
 
-// streamFeed is the in-memory side of one stream: its sequence number, recent events for resuming, and subscribers.
-// Only its owner's goroutine may use it.
+// streamFeed holds the in-memory state of one stream: its sequence number, its subscribers, and recent events for
+// clients that reconnect. Only the goroutine that owns the stream may use it.
 type streamFeed struct {
 	name         string
 	epoch        *Epoch
@@ -92,22 +92,22 @@ type streamFeed struct {
 	minResumeSeq uint64           // clients before this position get a snapshot
 	subscribers  subscriberSet
 
-	snapshot        func() ([]byte, error) // at seq; created on first use
-	cachedResponses map[responseKey]*Frame // cached subscribe responses at seq
-	snapshotBytes   *atomic.Int64          // of the last encoded snapshot
+	snapshot        func() ([]byte, error)          // at seq; created on first use
+	cachedResponses map[subscribeResponseKey]*Frame // cached subscribe responses at seq
+	snapshotBytes   *atomic.Int64                   // of the last encoded snapshot
 	storedSnapshot  storedSnapshot
 }
 
-// responseKey holds everything that a subscribe response depends on.
-type responseKey struct {
+// subscribeResponseKey holds everything that a subscribe response depends on.
+type subscribeResponseKey struct {
 	epoch        string
 	afterSeq     uint64 // send the events after this number; 0 means a snapshot
 	isOtherEpoch bool   // the client's position is in another epoch
 }
 
-// maxCachedResponses limits the responses cached per sequence number. Clients that reconnect after an outage mostly
-// share one position.
-const maxCachedResponses = 16
+// maxCachedSubscribeResponses limits the responses cached per sequence number. Clients that reconnect after an outage
+// mostly share one position.
+const maxCachedSubscribeResponses = 16
 
 func newFeed(name string, epoch *Epoch, seq uint64) *streamFeed {
 	return &streamFeed{name: name, epoch: epoch, seq: seq, snapshotBytes: new(atomic.Int64)}
@@ -116,8 +116,8 @@ func newFeed(name string, epoch *Epoch, seq uint64) *streamFeed {
 // setSeq moves the stream to seq and clears its caches.
 func (f *streamFeed) setSeq(seq uint64) { f.seq, f.snapshot, f.cachedResponses = seq, nil, nil }
 
-// addRecent records an event for clients that resume.
-func (f *streamFeed) addRecent(e protocol.Event) {
+// addRecentEvent records an event for clients that resume.
+func (f *streamFeed) addRecentEvent(e protocol.Event) {
 	f.setSeq(e.Seq)
 	if len(f.recentEvents) >= 2*protocol.MaxResume {
 		f.recentEvents = append(f.recentEvents[:0:0], f.recentEvents[len(f.recentEvents)-protocol.MaxResume:]...)
@@ -142,9 +142,9 @@ func (f *streamFeed) eventsAfter(at uint64) (events []protocol.Event, ok bool) {
 // the same position share a frame. It does not block: snapshot is called on first send, from any goroutine.
 func (f *streamFeed) subscribeResponse(sub Subscriber, position protocol.Position, encoder frameEncoder, snapshot func() ([]byte, error)) *Frame {
 	if position.Seq > f.seq {
-		f.epoch.HandleClientAhead(sub.Person(), position, f.seq)
+		f.epoch.HandleClientAheadOfLog(sub.Person(), position, f.seq)
 	}
-	key := responseKey{epoch: f.epoch.Name()}
+	key := subscribeResponseKey{epoch: f.epoch.Name()}
 	events, ok := f.eventsAfter(position.Seq)
 	if ok && position.Seq > 0 && position.Epoch == key.epoch {
 		key.afterSeq = position.Seq
@@ -160,15 +160,15 @@ func (f *streamFeed) subscribeResponse(sub Subscriber, position protocol.Positio
 		weight = f.snapshotBytes.Load()
 		encodeSnapshot, epoch := f.cachedSnapshot(snapshot), f.epoch
 		encode = func() (_ protocol.Message, err error) {
-			msg.Before = epoch.CommonPrefix("", protocol.Position{Stream: msg.Stream, Epoch: position.Epoch})
+			msg.Before = epoch.LastPositionSharedWithPreviousEpoch("", protocol.Position{Stream: msg.Stream, Epoch: position.Epoch})
 			msg.Snapshot, err = encodeSnapshot()
 			return msg, err
 		}
 	}
-	if len(f.cachedResponses) >= maxCachedResponses || f.cachedResponses == nil {
-		f.cachedResponses = map[responseKey]*Frame{}
+	if len(f.cachedResponses) >= maxCachedSubscribeResponses || f.cachedResponses == nil {
+		f.cachedResponses = map[subscribeResponseKey]*Frame{}
 	}
-	frame := encoder.lazyFrame(weight, encode, refusedStream(f.name, protocol.CodeUnavailable))
+	frame := encoder.lazyFrame(weight, encode, subscriptionRefusedMessage(f.name, protocol.CodeUnavailable))
 	f.cachedResponses[key] = frame
 	return frame
 }
@@ -195,6 +195,6 @@ func (f *streamFeed) deliver(frame *Frame) {
 	}
 }
 
-func refusedStream(name, code string) protocol.Message {
+func subscriptionRefusedMessage(name, code string) protocol.Message {
 	return protocol.Message{Type: protocol.TypeStream, Stream: name, Code: code}
 }

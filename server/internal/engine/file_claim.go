@@ -8,33 +8,33 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// fileClaim is the evidence that a user may add a file to a meeting by its hash. Knowing the hash is not enough: the
-// user must have uploaded the file, be allowed to read it now, or be a secretary restoring a removed document.
-type fileClaim struct {
+// fileAccessProof is the evidence that a user may add a file to a meeting by its hash. Knowing the hash is not enough:
+// the user must have uploaded the file, be allowed to read it now, or be a secretary restoring a removed document.
+type fileAccessProof struct {
 	hash string
-	// verified is true if the user uploaded the file or may read it in another meeting.
-	verified bool
-	// items lists the items of this meeting that have or once had the file.
-	items []meeting.ItemID
+	// isUploadedOrReadableElsewhere is true if the user uploaded the file or may read it in another meeting.
+	isUploadedOrReadableElsewhere bool
+	// itemsWithFile lists the items of this meeting that have or once had the file.
+	itemsWithFile []meeting.ItemID
 }
 
 // isValid reports whether the claim is valid in state s. A nil claim is valid.
-func (c *fileClaim) isValid(s meeting.State, person meeting.PersonID) bool {
-	if c == nil || c.verified {
+func (c *fileAccessProof) isValid(s meeting.State, person meeting.PersonID) bool {
+	if c == nil || c.isUploadedOrReadableElsewhere {
 		return true
 	}
 	for _, i := range s.Agenda {
-		if s.MaySee(person, i) && findVersion(s.Contents[i], c.hash).Hash != "" {
+		if s.MaySee(person, i) && findDocumentVersionByHash(s.Contents[i], c.hash).Hash != "" {
 			return true
 		}
 	}
-	return s.People[person].Has(meeting.Secretary) && slices.ContainsFunc(c.items, func(i meeting.ItemID) bool { return s.MaySee(person, i) })
+	return s.People[person].Has(meeting.Secretary) && slices.ContainsFunc(c.itemsWithFile, func(i meeting.ItemID) bool { return s.MaySee(person, i) })
 }
 
-// fileClaimFor collects the evidence for a command that names a file. Access within the command's own meeting is
-// checked later, when the actor decides the command.
-func (reg *Registry) fileClaimFor(ctx context.Context, person meeting.PersonID, id string, cmd meeting.Command) (*fileClaim, error) {
-	c := &fileClaim{}
+// collectFileAccessProof collects the evidence for a command that names a file. Access within the command's own
+// meeting is checked later, when the actor decides the command.
+func (reg *Registry) collectFileAccessProof(ctx context.Context, person meeting.PersonID, id string, cmd meeting.Command) (*fileAccessProof, error) {
+	c := &fileAccessProof{}
 	switch wish := cmd.(type) {
 	case meeting.AttachDocument:
 		c.hash = wish.Hash
@@ -46,7 +46,7 @@ func (reg *Registry) fileClaimFor(ctx context.Context, person meeting.PersonID, 
 		return nil, nil //nolint:nilnil // the command names no file
 	}
 	var err error
-	if c.verified, err = reg.options.Files.HasSent(ctx, c.hash, string(person)); err != nil || c.verified {
+	if c.isUploadedOrReadableElsewhere, err = reg.options.Files.HasSent(ctx, c.hash, string(person)); err != nil || c.isUploadedOrReadableElsewhere {
 		return c, err
 	}
 	streams, err := reg.options.Log.StreamsWithFile(ctx, c.hash)
@@ -56,13 +56,13 @@ func (reg *Registry) fileClaimFor(ctx context.Context, person meeting.PersonID, 
 	for _, stream := range streams {
 		name, _ := protocol.ParseStream(stream)
 		if name.Meeting == id {
-			c.items = append(c.items, meeting.ItemID(name.Item))
+			c.itemsWithFile = append(c.itemsWithFile, meeting.ItemID(name.Item))
 			continue
 		}
 		if !reg.isParticipant(string(person), name.Meeting) {
 			continue
 		}
-		if _, c.verified, err = reg.MayRead(ctx, string(person), name.Meeting, name.Item, c.hash); err != nil || c.verified {
+		if _, c.isUploadedOrReadableElsewhere, err = reg.MayReadFile(ctx, string(person), name.Meeting, name.Item, c.hash); err != nil || c.isUploadedOrReadableElsewhere {
 			return c, err
 		}
 	}
@@ -73,6 +73,6 @@ func (reg *Registry) fileClaimFor(ctx context.Context, person meeting.PersonID, 
 func (reg *Registry) isParticipant(person, id string) bool {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
-	_, ok := reg.summaries[id].body.RolesByPerson[person]
+	_, ok := reg.summaryByMeeting[id].body.RolesByPerson[person]
 	return ok
 }

@@ -16,15 +16,15 @@ func TestAttachFilePermissions(t *testing.T) {
 		secretary := func(who string) meeting.Command {
 			return meeting.SetParticipant{Participant: meeting.Participant{Person: meeting.PersonID(who), Roles: []meeting.Role{meeting.Secretary}}}
 		}
-		fx.mustDo("desk", "m2", meeting.Create{Description: meeting.Description{Title: "Phiên khác"}})
-		fx.mustDo("desk", "m2", secretary("outsider"))
-		fx.mustDo("desk", "m2", secretary("clerk"))
-		fx.mustDo("desk", "m2", meeting.AddItem{ID: "x", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Một"}})
+		fx.mustSubmit("desk", "m2", meeting.Create{Description: meeting.Description{Title: "Phiên khác"}})
+		fx.mustSubmit("desk", "m2", secretary("outsider"))
+		fx.mustSubmit("desk", "m2", secretary("clerk"))
+		fx.mustSubmit("desk", "m2", meeting.AddItem{ID: "x", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Một"}})
 		try := func(who, id string, c meeting.Command, want string) engine.Result {
 			t.Helper()
-			r := fx.do(who, id, c)
+			r := fx.submitAndWait(who, id, c)
 			if r.Code != want {
-				t.Errorf("%s in %s by %s: %q %s, want %q", c.Kind(), id, who, r.Code, r.What, want)
+				t.Errorf("%s in %s by %s: %q %s, want %q", c.Kind(), id, who, r.Code, r.RefusalSubject, want)
 			}
 			return r
 		}
@@ -36,7 +36,7 @@ func TestAttachFilePermissions(t *testing.T) {
 		}
 		// A file of another meeting, or of an item that the user cannot see, is reported as not found.
 		foreign := try("outsider", "m2", attach("x", "o1", "a"), protocol.CodeNotFound)
-		assertEqual(t, "refusals for a hidden and a missing file", foreign, fx.do("outsider", "m2", attach("x", "o1", "c")))
+		assertEqual(t, "refusals for a hidden and a missing file", foreign, fx.submitAndWait("outsider", "m2", attach("x", "o1", "c")))
 		try("clerk", "m1", attach("i1", "c1", "b"), protocol.CodeNotFound)
 		try("clerk", "m2", attach("x", "c1", "b"), protocol.CodeNotFound)
 		try("clerk", "m1", replace("i1", "d1", "b"), protocol.CodeNotFound)
@@ -54,11 +54,11 @@ func TestAttachFilePermissions(t *testing.T) {
 		fx.crash()
 		try("clerk", "m1", attach("i1", "d1", "a"), "")
 		// A person removed from the file's meetings loses access, but earlier command results stay the same.
-		fx.mustDo("desk", "m1", meeting.RemoveParticipant{Person: "clerk"})
-		fx.mustDo("desk", "m2", meeting.RemoveDocument{Item: "x", Document: "c2"})
-		fx.mustDo("desk", "m3", meeting.Create{Description: meeting.Description{Title: "Phiên thứ ba"}})
-		fx.mustDo("desk", "m3", secretary("clerk"))
-		fx.mustDo("desk", "m3", meeting.AddItem{ID: "y", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Một"}})
+		fx.mustSubmit("desk", "m1", meeting.RemoveParticipant{Person: "clerk"})
+		fx.mustSubmit("desk", "m2", meeting.RemoveDocument{Item: "x", Document: "c2"})
+		fx.mustSubmit("desk", "m3", meeting.Create{Description: meeting.Description{Title: "Phiên thứ ba"}})
+		fx.mustSubmit("desk", "m3", secretary("clerk"))
+		fx.mustSubmit("desk", "m3", meeting.AddItem{ID: "y", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Một"}})
 		try("clerk", "m3", attach("y", "c4", "a"), protocol.CodeNotFound)
 		if r := <-fx.send(copied, "m2", attach("x", "c2", "a")); r.Code != "" {
 			t.Errorf("the copy, sent again: %+v", r)

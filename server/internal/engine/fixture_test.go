@@ -21,8 +21,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// tester is the part of testing.T that a property test also provides.
-type tester interface {
+// testingT lists the methods that both testing.T and the property-test type rapid.T have.
+type testingT interface {
 	Helper()
 	Errorf(format string, args ...any)
 	Error(args ...any)
@@ -33,12 +33,12 @@ type tester interface {
 // faultyLog is a Log whose writes can be blocked or made to fail.
 type faultyLog struct {
 	*memlog.Log
-	mu             sync.Mutex
-	blocked        chan struct{}
-	dropsSnapshots bool // if set, snapshots are no longer saved
-	onSave         func([]engine.Snapshot)
-	receiptLookups int  // calls of Receipt
-	lostReceipts   bool // receipts of no-op commands were lost, because no later write carried them
+	mu               sync.Mutex
+	appendsUnblocked chan struct{}
+	dropsSnapshots   bool // if set, snapshots are no longer saved
+	onSave           func([]engine.Snapshot)
+	receiptLookups   int  // calls of Receipt
+	lostReceipts     bool // receipts of no-op commands were lost, because no later write carried them
 }
 
 func (d *faultyLog) SaveSnapshots(ctx context.Context, owner string, reducerVersion int, all []engine.Snapshot) error {
@@ -79,18 +79,18 @@ func (d *faultyLog) blockAppends() (release func()) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	snapshot := make(chan struct{})
-	d.blocked = snapshot
+	d.appendsUnblocked = snapshot
 	return func() {
 		d.mu.Lock()
 		defer d.mu.Unlock()
-		d.blocked = nil
+		d.appendsUnblocked = nil
 		close(snapshot)
 	}
 }
 
 func (d *faultyLog) Append(ctx context.Context, b engine.Batch) error {
 	d.mu.Lock()
-	snapshot := d.blocked
+	snapshot := d.appendsUnblocked
 	d.mu.Unlock()
 	if snapshot != nil {
 		select {
@@ -108,7 +108,8 @@ func (d *faultyLog) Append(ctx context.Context, b engine.Batch) error {
 	return err
 }
 
-// hasLostReceipts reports whether receipts of no-op commands could not be saved. Those commands may be decided again.
+// hasLostReceipts reports whether saving the results of no-op commands has failed. A retry may execute such a command
+// again.
 func (d *faultyLog) hasLostReceipts() bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -132,7 +133,7 @@ func fakeHash(c string) string { return strings.Repeat(c, 64) }
 
 // fixture is a room under test: its persistent stores and the registry running on them.
 type fixture struct {
-	t            tester
+	t            testingT
 	log          *faultyLog
 	files        fakeFiles
 	stats        engine.Stats
@@ -140,9 +141,9 @@ type fixture struct {
 	clockOffset  atomic.Int64 // clock offset in nanoseconds
 	registry     *engine.Registry
 	commandCount int
-	// preparedCounts counts the messages encoded as shared frames.
-	preparedCounts map[string]int
-	mu             sync.Mutex
+	// encodeCountByMessage counts the messages encoded as shared frames.
+	encodeCountByMessage map[string]int
+	mu                   sync.Mutex
 }
 
 // testPeople is the test roster: desk and clerk are the meeting's secretaries, head and deputy may chair, and guest is
@@ -153,8 +154,8 @@ var testPeople = []roster.Person{
 	{ID: "wall", Name: "Màn hình", Kind: roster.KindProjector}, {ID: "outsider", Name: "Người ngoài", Order: 8},
 }
 
-func newFixture(t tester) *fixture {
-	p := &fixture{t: t, log: &faultyLog{Log: memlog.New("epoch-1")}, ballotBox: &fakeBallotBox{}, preparedCounts: map[string]int{}, files: fakeFiles{
+func newFixture(t testingT) *fixture {
+	p := &fixture{t: t, log: &faultyLog{Log: memlog.New("epoch-1")}, ballotBox: &fakeBallotBox{}, encodeCountByMessage: map[string]int{}, files: fakeFiles{
 		fakeHash("a"): {PageCount: 9, SizeBytes: 900}, fakeHash("b"): {PageCount: 4, SizeBytes: 400},
 	}}
 	p.open()
@@ -173,7 +174,7 @@ func (fx *fixture) open() {
 		PrepareFrame: func(data []byte) any {
 			fx.mu.Lock()
 			defer fx.mu.Unlock()
-			fx.preparedCounts[string(data)]++
+			fx.encodeCountByMessage[string(data)]++
 			return len(data)
 		},
 	})
@@ -224,24 +225,24 @@ func (fx *fixture) nextCommandKey(person string) engine.CommandKey {
 	return engine.CommandKey{PersonID: person, ClientID: "c-" + person, CommandID: fmt.Sprint("k", fx.commandCount)}
 }
 
-// do submits a command and waits for its result.
-func (fx *fixture) do(person, id string, c meeting.Command) engine.Result {
+// submitAndWait submits a command and waits for its result.
+func (fx *fixture) submitAndWait(person, id string, c meeting.Command) engine.Result {
 	fx.t.Helper()
 	return <-fx.send(fx.nextCommandKey(person), id, c)
 }
 
-// mustDo runs a command and fails the test if it is rejected.
-func (fx *fixture) mustDo(person, id string, c meeting.Command) engine.Result {
+// mustSubmit runs a command and fails the test if it is rejected.
+func (fx *fixture) mustSubmit(person, id string, c meeting.Command) engine.Result {
 	fx.t.Helper()
-	r := fx.do(person, id, c)
+	r := fx.submitAndWait(person, id, c)
 	if r.Code != "" {
-		fx.t.Fatalf("%s by %s: %s %s", c.Kind(), person, r.Code, r.What)
+		fx.t.Fatalf("%s by %s: %s %s", c.Kind(), person, r.Code, r.RefusalSubject)
 	}
 	return r
 }
 
-// createDraft prepares the meeting "m1": i1 is open and the guest is invited, i2 is restricted to the deputy, i3 is
-// open to all but guests.
+// createDraft creates the draft meeting "m1" with three items. Item i1 is visible to all, including the guest. Item i2
+// is restricted to the deputy. Item i3 is visible to all except guests.
 func (fx *fixture) createDraft() {
 	fx.t.Helper()
 	participant := func(who string, member bool, roles ...meeting.Role) meeting.Command {
@@ -257,7 +258,7 @@ func (fx *fixture) createDraft() {
 		meeting.AttachDocument{Item: "i1", Document: "d1", Hash: fakeHash("a"), Name: "bao-cao.pdf"},
 		meeting.AttachDocument{Item: "i2", Document: "d1", Hash: fakeHash("b"), Name: "kin.pdf"},
 	} {
-		fx.mustDo("desk", "m1", c)
+		fx.mustSubmit("desk", "m1", c)
 	}
 }
 
@@ -265,12 +266,12 @@ func (fx *fixture) createDraft() {
 func (fx *fixture) openSitting() {
 	fx.t.Helper()
 	fx.createDraft()
-	fx.mustDo("desk", "m1", meeting.Publish{})
-	fx.mustDo("head", "m1", meeting.OpenSitting{})
-	fx.mustDo("head", "m1", meeting.SetItemState{Item: "i1", To: meeting.Running})
+	fx.mustSubmit("desk", "m1", meeting.Publish{})
+	fx.mustSubmit("head", "m1", meeting.OpenSitting{})
+	fx.mustSubmit("head", "m1", meeting.SetItemState{Item: "i1", To: meeting.Running})
 }
 
-func showPage(page int) meeting.Command {
+func showPageCommand(page int) meeting.Command {
 	return meeting.ShowPage{Item: "i1", PageRef: meeting.PageRef{Document: "d1", Page: page}}
 }
 
@@ -296,7 +297,7 @@ func (r *fakeSubscriber) Deliver(f *engine.Frame) {
 }
 
 // takeMessages returns the messages received since the last call.
-func (r *fakeSubscriber) takeMessages(t tester) []protocol.Message {
+func (r *fakeSubscriber) takeMessages(t testingT) []protocol.Message {
 	t.Helper()
 	r.mu.Lock()
 	frames := r.frames
@@ -314,8 +315,8 @@ func (r *fakeSubscriber) takeMessages(t tester) []protocol.Message {
 	return out
 }
 
-// join subscribes a new reader to streams.
-func (fx *fixture) join(person string, streams ...string) *fakeSubscriber {
+// newSubscriberTo subscribes a new reader to streams.
+func (fx *fixture) newSubscriberTo(person string, streams ...string) *fakeSubscriber {
 	fx.t.Helper()
 	r := &fakeSubscriber{personID: person}
 	for _, s := range streams {
@@ -347,7 +348,7 @@ func describeMessages(messages []protocol.Message) []string {
 	return out
 }
 
-func expectMessages(t tester, description string, got []protocol.Message, want ...string) {
+func expectMessages(t testingT, description string, got []protocol.Message, want ...string) {
 	t.Helper()
 	if s := describeMessages(got); !slices.Equal(s, want) {
 		t.Errorf("%s:\ngot  %q\nwant %q", description, s, want)
@@ -381,7 +382,7 @@ func withFixture(t *testing.T, test func(t *testing.T, fx *fixture)) {
 	})
 }
 
-func assertEqual(t tester, description string, got, want any) {
+func assertEqual(t testingT, description string, got, want any) {
 	t.Helper()
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("%s:\ngot  %+v\nwant %+v", description, got, want)

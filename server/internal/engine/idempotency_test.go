@@ -11,8 +11,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// After a lost connection the device resends its commands in order. One that changed nothing the first time must not
-// overwrite later changes.
+// After a lost connection the device resends its commands in order. A resent command that changed nothing the first
+// time must not overwrite later changes.
 func TestRetriedNoOpIsNotExecutedLater(t *testing.T) { // [C4]
 	open, closed := meeting.SetAudience{ID: "i3"}, meeting.SetAudience{ID: "i3", Restricted: true}
 	vote := func(mark int) meeting.Command {
@@ -21,8 +21,8 @@ func TestRetriedNoOpIsNotExecutedLater(t *testing.T) { // [C4]
 	for name, cmds := range map[string][]meeting.Command{
 		"a ballot is cast as it was, then changed":        {vote(0), vote(1)},
 		"an item that is open is opened, then restricted": {open, closed},
-		"the current page is shown again, then another":   {showPage(1), showPage(5)},
-		"a refused command, then a successful one":        {meeting.RemoveDocument{Item: "i1", Document: "d1"}, showPage(3)},
+		"the current page is shown again, then another":   {showPageCommand(1), showPageCommand(5)},
+		"a refused command, then a successful one":        {meeting.RemoveDocument{Item: "i1", Document: "d1"}, showPageCommand(3)},
 	} {
 		for how, restart := range map[string]func(*fixture){
 			"": func(*fixture) {}, ", after a restart": (*fixture).reopen, ", after a power cut": (*fixture).crash,
@@ -30,7 +30,7 @@ func TestRetriedNoOpIsNotExecutedLater(t *testing.T) { // [C4]
 			t.Run(name+how, func(t *testing.T) {
 				withFixture(t, func(t *testing.T, fx *fixture) {
 					fx.openSitting()
-					fx.mustDo("head", "m1", showPage(1))
+					fx.mustSubmit("head", "m1", showPageCommand(1))
 					fx.openVote(poll.NamedLive, func(plan *meeting.VotePlan) { plan.Poll.AllowChanges = true })
 					fx.castBallot("head", 0)
 					keys, results := []engine.CommandKey{}, []engine.Result{}
@@ -43,36 +43,36 @@ func TestRetriedNoOpIsNotExecutedLater(t *testing.T) { // [C4]
 						keys = append(keys, fx.nextCommandKey(who))
 						results = append(results, <-fx.send(keys[len(keys)-1], "m1", w))
 					}
-					before := fx.observe()
+					before := fx.captureObservedState()
 					restart(fx)
 					for i, w := range cmds {
 						assertEqual(t, "retry of "+w.Kind(), <-fx.send(keys[i], "m1", w), results[i])
 					}
-					assertEqual(t, "the meeting", fx.observe(), before)
+					assertEqual(t, "the meeting", fx.captureObservedState(), before)
 				})
 			})
 		}
 	}
 }
 
-// Receipts of no-op commands are not written until many accumulate or the meeting ends.
+// The stored results (receipts) of no-op commands are not written until many accumulate or the meeting ends.
 func TestNoOpCommandsCauseNoWrite(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		fx.mustDo("head", "m1", showPage(1))
+		fx.mustSubmit("head", "m1", showPageCommand(1))
 		before := fx.log.Appends()
 		for range 50 {
-			fx.mustDo("head", "m1", showPage(1))
+			fx.mustSubmit("head", "m1", showPageCommand(1))
 		}
 		if n := fx.log.Appends() - before; n != 0 {
 			t.Errorf("got %d writes for no-op commands, want 0", n)
 		}
-		fx.mustDo("head", "m1", showPage(2))
+		fx.mustSubmit("head", "m1", showPageCommand(2))
 		if n := fx.log.Appends() - before; n != 1 {
 			t.Errorf("%d writes for one change", n)
 		}
 		for range 2000 {
-			fx.mustDo("head", "m1", showPage(2))
+			fx.mustSubmit("head", "m1", showPageCommand(2))
 		}
 		if n := fx.log.Appends() - before; n < 2 || n > 5 {
 			t.Errorf("got %d writes for 2,000 no-op commands, want 2 to 5", n)
@@ -87,12 +87,12 @@ func TestOrderIsPreservedAfterRetryableFailure(t *testing.T) { // [C6]
 		fx.openSitting()
 		first, second := fx.nextCommandKey("head"), fx.nextCommandKey("head")
 		fx.log.FailNext(errors.New("broken"))
-		assertEqual(t, "the first", <-fx.send(first, "m1", showPage(2)), engine.Result{Code: protocol.CodeUnavailable})
-		next := func() engine.Result { return <-fx.sendAfter(first.CommandID, second, "m1", showPage(5)) }
+		assertEqual(t, "the first", <-fx.send(first, "m1", showPageCommand(2)), engine.Result{Code: protocol.CodeUnavailable})
+		next := func() engine.Result { return <-fx.sendAfter(first.CommandID, second, "m1", showPageCommand(5)) }
 		if r := next(); r.Code != protocol.CodeUnavailable {
 			t.Fatalf("second command ran before the first: %+v", r)
 		}
-		if r := <-fx.send(first, "m1", showPage(2)); r.Code != "" {
+		if r := <-fx.send(first, "m1", showPageCommand(2)); r.Code != "" {
 			t.Fatalf("the first, again: %+v", r)
 		}
 		if r := next(); r.Code != "" {
@@ -107,18 +107,18 @@ func TestOrderIsPreservedAfterRetryableFailure(t *testing.T) { // [C6]
 
 // A new state-changing command needs no receipt lookup. A duplicate gets its original result in any batch and is not
 // executed twice.
-func TestFastPathIsIdempotent(t *testing.T) { // [C4]
+func TestCommandWithoutReceiptLookupIsIdempotent(t *testing.T) { // [C4]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		recall := meeting.RecallFollowers{Item: "i1"} // produces an event every time
 		old := fx.nextCommandKey("head")
 		first := <-fx.send(old, "m1", recall)
 		for range 3000 { // evicts the receipt from the cache, so that only the log has it
-			fx.mustDo("head", "m1", recall)
+			fx.mustSubmit("head", "m1", recall)
 		}
 		before := fx.log.receiptLookupCount()
 		for i := range 100 {
-			fx.mustDo("head", "m1", showPage(2+i%2))
+			fx.mustSubmit("head", "m1", showPageCommand(2+i%2))
 		}
 		if n := fx.log.receiptLookupCount() - before; n != 0 {
 			t.Errorf("got %d receipt lookups for 100 new commands, want 0", n)
@@ -155,7 +155,7 @@ func TestRetrySucceedsWhenDiskIsFull(t *testing.T) { // [C4] [C6]
 		fx.log.FailNext(engine.ErrStorageFull)
 		assertEqual(t, "retry", <-fx.send(old, "m1", meeting.RecallFollowers{Item: "i1"}), first)
 		fx.log.FailNext(engine.ErrStorageFull)
-		if r := fx.do("head", "m1", meeting.RecallFollowers{Item: "i1"}); r.Code != protocol.CodeStorageFull {
+		if r := fx.submitAndWait("head", "m1", meeting.RecallFollowers{Item: "i1"}); r.Code != protocol.CodeStorageFull {
 			t.Errorf("a new one: %+v", r)
 		}
 	})

@@ -14,8 +14,8 @@ func layerIDOf(n protocol.StreamName) meeting.LayerID {
 	return meeting.LayerID{Item: meeting.ItemID(n.Item), Document: meeting.DocumentID(n.Document)}
 }
 
-// hiddenLayerEpoch is the epoch sent for a hidden layer. It matches no real epoch, so subscribers get a full snapshot
-// once the layer is shown.
+// hiddenLayerEpoch is the placeholder epoch (log history ID) that is sent for a hidden annotation layer. It matches no
+// real epoch, so subscribers get a full snapshot when the layer is shown again.
 const hiddenLayerEpoch = "hidden"
 
 // isLayerHiddenFrom reports whether the stream is an annotation layer whose strokes must not be sent to person.
@@ -29,8 +29,8 @@ func hiddenLayerMessage(stream string) (protocol.Message, error) {
 	return protocol.Message{Type: protocol.TypeStream, Stream: stream, Epoch: hiddenLayerEpoch, Snapshot: data}, err
 }
 
-// deliverInk sends a frame to the subscribers who may see the layer's strokes.
-func (a *MeetingActor) deliverInk(feed *streamFeed, frame *Frame) {
+// deliverToLayerViewers sends a frame to the subscribers who may see the layer's strokes.
+func (a *MeetingActor) deliverToLayerViewers(feed *streamFeed, frame *Frame) {
 	name, _ := protocol.ParseStream(feed.name)
 	for sub := range feed.subscribers.all() {
 		if !a.isLayerHiddenFrom(meeting.PersonID(sub.Person()), name) {
@@ -39,8 +39,8 @@ func (a *MeetingActor) deliverInk(feed *streamFeed, frame *Frame) {
 	}
 }
 
-// Limits on in-progress stroke segments between two presence frames. The excess is dropped; finished strokes arrive as
-// events.
+// These constants limit how many segments of unfinished strokes are buffered between two broadcasts. Extra segments are
+// dropped, because clients later get each finished stroke as an event.
 const (
 	maxLiveStrokesPerWriter = 4
 	maxLiveStrokesPerLayer  = 128
@@ -60,7 +60,7 @@ func (req *presenceRequest) handleLiveStroke(actor *MeetingActor, feed *streamFe
 		return
 	}
 	s.By = string(who)
-	segments := actor.presence.liveStrokes[feed.name]
+	segments := actor.presence.liveStrokesByStream[feed.name]
 	ownCount, oldest := 0, -1
 	for i, o := range segments {
 		if o.By == s.By {
@@ -75,7 +75,7 @@ func (req *presenceRequest) handleLiveStroke(actor *MeetingActor, feed *streamFe
 	case len(segments) >= maxLiveStrokesPerLayer:
 		return
 	}
-	actor.presence.liveStrokes[feed.name] = append(segments, s)
+	actor.presence.liveStrokesByStream[feed.name] = append(segments, s)
 	actor.presence.armTimer()
 }
 
@@ -94,11 +94,11 @@ func isValidLiveStroke(s protocol.LiveStroke) bool {
 
 // flushLiveStrokes sends the buffered segments of each layer, in one frame for all writers.
 func (a *MeetingActor) flushLiveStrokes() {
-	for stream, segments := range a.presence.liveStrokes {
-		delete(a.presence.liveStrokes, stream)
-		if f, ok := a.feeds[stream]; ok && f.subscribers.len() > 0 {
+	for stream, segments := range a.presence.liveStrokesByStream {
+		delete(a.presence.liveStrokesByStream, stream)
+		if f, ok := a.feedByStream[stream]; ok && f.subscribers.len() > 0 {
 			if frame := a.presenceFrame(stream, protocol.Presence{Kind: protocol.PresenceInk, Strokes: segments}); frame != nil {
-				a.deliverInk(f, frame)
+				a.deliverToLayerViewers(f, frame)
 			}
 		}
 	}
@@ -112,7 +112,7 @@ func (req *presenceRequest) handleLaser(actor *MeetingActor, i *itemPresence) {
 	if c.Presenter != meeting.PersonID(req.subscriber.Person()) || page != c.Shown || !isValidCoordinate(b.X) || !isValidCoordinate(b.Y) {
 		return
 	}
-	i.pendingLaser = &protocol.Presence{Kind: b.Kind, Document: b.Document, Version: b.Version, Page: b.Page, X: b.X, Y: b.Y, Off: b.Off}
+	i.unsentLaserPosition = &protocol.Presence{Kind: b.Kind, Document: b.Document, Version: b.Version, Page: b.Page, X: b.X, Y: b.Y, Off: b.Off}
 	actor.presence.armTimer()
 }
 
@@ -151,22 +151,22 @@ const maxCachedPageSizes = 500
 
 // pageSizes returns the page sizes of a file, with caching.
 func (a *MeetingActor) pageSizes(hash string) [][2]float64 {
-	if sizes, ok := a.pageSizeCache[hash]; ok {
+	if sizes, ok := a.pageSizesByFileHash[hash]; ok {
 		return sizes
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
 	f, ok, err := a.options.Files.File(ctx, hash)
 	if err != nil {
-		slog.Warn("cannot read page sizes", "owner", a.logOwner, "err", err)
+		slog.Warn("cannot read page sizes", "owner", a.streamGroupName, "err", err)
 		return nil
 	}
-	if a.pageSizeCache == nil || len(a.pageSizeCache) >= maxCachedPageSizes {
-		a.pageSizeCache = map[string][][2]float64{}
+	if a.pageSizesByFileHash == nil || len(a.pageSizesByFileHash) >= maxCachedPageSizes {
+		a.pageSizesByFileHash = map[string][][2]float64{}
 	}
 	if !ok {
 		f.PageSizes = nil
 	}
-	a.pageSizeCache[hash] = f.PageSizes
+	a.pageSizesByFileHash[hash] = f.PageSizes
 	return f.PageSizes
 }

@@ -16,7 +16,7 @@ import (
 
 const layerStream = "ink/m1/i1/d1"
 
-func packPoints(t tester, points ...ink.Point) string {
+func packPoints(t testingT, points ...ink.Point) string {
 	t.Helper()
 	s, err := ink.Pack(points, false)
 	if err != nil {
@@ -25,7 +25,7 @@ func packPoints(t tester, points ...ink.Point) string {
 	return s
 }
 
-func addStroke(t tester, id string) meeting.AddStroke {
+func addStrokeCommand(t testingT, id string) meeting.AddStroke {
 	t.Helper()
 	return meeting.AddStroke{Item: "i1", Document: "d1", Stroke: ink.Stroke{
 		ID: id, Page: 3, Version: 1, Tool: ink.Pen, Ink: packPoints(t, ink.Point{X: 100, Y: 100}, ink.Point{X: 120, Y: 110, Millis: 60}),
@@ -33,7 +33,7 @@ func addStroke(t tester, id string) meeting.AddStroke {
 }
 
 // decodeLayer decodes the layer from a snapshot message.
-func decodeLayer(t tester, m protocol.Message) (l ink.Layer) {
+func decodeLayer(t testingT, m protocol.Message) (l ink.Layer) {
 	t.Helper()
 	decode(t, m.Snapshot, &l)
 	return l
@@ -42,11 +42,11 @@ func decodeLayer(t tester, m protocol.Message) (l ink.Layer) {
 func TestStrokesUseOnlyLayerStream(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		member := fx.join("member", "meeting/m1", "item/m1/i1", layerStream)
-		unsubscribed := fx.join("deputy", "meeting/m1", "item/m1/i1")
+		member := fx.newSubscriberTo("member", "meeting/m1", "item/m1/i1", layerStream)
+		unsubscribed := fx.newSubscriberTo("deputy", "meeting/m1", "item/m1/i1")
 		member.takeMessages(t)
 		unsubscribed.takeMessages(t)
-		res := fx.mustDo("head", "m1", addStroke(t, "s1"))
+		res := fx.mustSubmit("head", "m1", addStrokeCommand(t, "s1"))
 		assertEqual(t, "positions", res.Positions, []protocol.Position{{Stream: layerStream, Epoch: "epoch-1", Seq: 1}})
 		expectMessages(t, "layer subscriber", withoutPresence(member.takeMessages(t)), "event "+layerStream+" stroke.added")
 		expectMessages(t, "subscriber without the layer", withoutPresence(unsubscribed.takeMessages(t)))
@@ -55,7 +55,7 @@ func TestStrokesUseOnlyLayerStream(t *testing.T) {
 				t.Errorf("the stroke is in %s", stream)
 			}
 		}
-		late := fx.join("guest", layerStream)
+		late := fx.newSubscriberTo("guest", layerStream)
 		if l := decodeLayer(t, late.takeMessages(t)[0]); l.Len() != 1 || l.Page(3)[0].Author != "head" || l.Page(3)[0].At == 0 {
 			t.Errorf("a late reader has %v", l.Page(0))
 		}
@@ -66,30 +66,30 @@ func TestHiddenLayerStrokesAreNotSent(t *testing.T) {
 	hide := func(on bool) meeting.Command { return meeting.HideLayer{Item: "i1", Document: "d1", On: on} }
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		fx.mustDo("head", "m1", addStroke(t, "before"))
-		here, chair := fx.join("member", layerStream), fx.join("head", layerStream)
+		fx.mustSubmit("head", "m1", addStrokeCommand(t, "before"))
+		here, chair := fx.newSubscriberTo("member", layerStream), fx.newSubscriberTo("head", layerStream)
 		snapshot := here.takeMessages(t)[0]
 		chair.takeMessages(t)
-		fx.mustDo("head", "m1", hide(true))
+		fx.mustSubmit("head", "m1", hide(true))
 		expectMessages(t, "layer subscriber", here.takeMessages(t), "event "+layerStream+" layer.hidden")
-		fx.mustDo("head", "m1", addStroke(t, "meanwhile"))
-		fx.mustDo("head", "m1", addStroke(t, "gone"))
-		fx.mustDo("head", "m1", meeting.EraseStrokes{Item: "i1", Document: "d1", IDs: []string{"gone"}})
+		fx.mustSubmit("head", "m1", addStrokeCommand(t, "meanwhile"))
+		fx.mustSubmit("head", "m1", addStrokeCommand(t, "gone"))
+		fx.mustSubmit("head", "m1", meeting.EraseStrokes{Item: "i1", Document: "d1", IDs: []string{"gone"}})
 		expectMessages(t, "layer subscriber while hidden", here.takeMessages(t))
 		expectMessages(t, "the chair", chair.takeMessages(t), "event "+layerStream+" layer.hidden", "event "+layerStream+" stroke.added",
 			"event "+layerStream+" stroke.added", "event "+layerStream+" strokes.erased")
-		late, back := fx.join("deputy", layerStream), &fakeSubscriber{personID: "member"}
+		late, back := fx.newSubscriberTo("deputy", layerStream), &fakeSubscriber{personID: "member"}
 		fx.subscribe(back, protocol.Position{Stream: layerStream, Epoch: snapshot.Epoch, Seq: snapshot.Seq})
 		for who, r := range map[string]*fakeSubscriber{"new subscriber": late, "resuming subscriber": back} {
 			if m := r.takeMessages(t)[0]; string(m.Snapshot) != `{"hidden":true}` || m.Seq != 0 || m.Epoch == snapshot.Epoch {
 				t.Errorf("%s has %s, %s %d", who, m.Snapshot, m.Epoch, m.Seq)
 			}
 		}
-		fx.mustDo("head", "m1", hide(false))
+		fx.mustSubmit("head", "m1", hide(false))
 		for who, r := range map[string]*fakeSubscriber{"earlier subscriber": here, "subscriber who joined while hidden": late} {
 			shown := r.takeMessages(t)
 			expectMessages(t, who, shown, "event "+layerStream+" layer.hidden")
-			// The sequence number is not the next one for either client, so both resubscribe.
+			// Both clients see a gap in the sequence numbers, so both subscribe again.
 			at := protocol.Position{Stream: layerStream, Epoch: snapshot.Epoch, Seq: snapshot.Seq + 1}
 			if shown[0].Seq <= at.Seq+1 {
 				t.Errorf("%s gets number %d", who, shown[0].Seq)
@@ -109,19 +109,19 @@ func TestOnlyAudienceReadsLayer(t *testing.T) {
 			"ink/m1/i2/d1": "member", "ink/m1/i1/none": "head", "ink/m1/none/d1": "head", "ink/m1/i3/d1": "head",
 			"ink/none/i1/d1": "head", "person/m1": "head", layerStream: "outsider",
 		} {
-			expectMessages(t, stream+" for "+who, fx.join(who, stream).takeMessages(t), "stream "+stream+" not_found")
+			expectMessages(t, stream+" for "+who, fx.newSubscriberTo(who, stream).takeMessages(t), "stream "+stream+" not_found")
 		}
-		expectMessages(t, "the guest", fx.join("guest", layerStream).takeMessages(t), "stream "+layerStream)
-		guest := fx.join("guest", layerStream)
-		deputy := fx.join("deputy", "ink/m1/i2/d1")
+		expectMessages(t, "the guest", fx.newSubscriberTo("guest", layerStream).takeMessages(t), "stream "+layerStream)
+		guest := fx.newSubscriberTo("guest", layerStream)
+		deputy := fx.newSubscriberTo("deputy", "ink/m1/i2/d1")
 		guest.takeMessages(t)
 		expectMessages(t, "the deputy", deputy.takeMessages(t), "stream ink/m1/i2/d1")
-		fx.mustDo("head", "m1", meeting.SetItemState{Item: "i1", To: meeting.Done})
+		fx.mustSubmit("head", "m1", meeting.SetItemState{Item: "i1", To: meeting.Done})
 		expectMessages(t, "when the item has ended", guest.takeMessages(t), "dropped "+layerStream+" not_found")
-		fx.mustDo("clerk", "m1", meeting.AttachDocument{Item: "i3", Document: "d9", Hash: fakeHash("a"), Name: "a.pdf"})
-		open := fx.join("member", "ink/m1/i3/d9")
+		fx.mustSubmit("clerk", "m1", meeting.AttachDocument{Item: "i3", Document: "d9", Hash: fakeHash("a"), Name: "a.pdf"})
+		open := fx.newSubscriberTo("member", "ink/m1/i3/d9")
 		open.takeMessages(t)
-		fx.mustDo("clerk", "m1", meeting.RemoveDocument{Item: "i3", Document: "d9"})
+		fx.mustSubmit("clerk", "m1", meeting.RemoveDocument{Item: "i3", Document: "d9"})
 		expectMessages(t, "after the document is removed", open.takeMessages(t), "dropped ink/m1/i3/d9 not_found")
 	})
 }
@@ -132,16 +132,16 @@ func TestStrokesSurviveRestart(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			withFixture(t, func(t *testing.T, fx *fixture) {
 				fx.openSitting()
-				fx.mustDo("head", "m1", meeting.OpenInk{Item: "i1"})
+				fx.mustSubmit("head", "m1", meeting.OpenInk{Item: "i1"})
 				for n := range 30 {
-					fx.mustDo("member", "m1", addStroke(t, fmt.Sprint("s", n)))
+					fx.mustSubmit("member", "m1", addStrokeCommand(t, fmt.Sprint("s", n)))
 				}
 				key := fx.nextCommandKey("head")
-				first := <-fx.send(key, "m1", addStroke(t, "last"))
+				first := <-fx.send(key, "m1", addStrokeCommand(t, "last"))
 				at := protocol.Position{Stream: layerStream, Epoch: "epoch-1", Seq: 25}
 				again(fx)
-				assertEqual(t, "sent again", <-fx.send(key, "m1", addStroke(t, "last")), first)
-				assertEqual(t, "from somebody else", fx.do("member", "m1", addStroke(t, "last")).Code, string(meeting.Exists))
+				assertEqual(t, "sent again", <-fx.send(key, "m1", addStrokeCommand(t, "last")), first)
+				assertEqual(t, "from somebody else", fx.submitAndWait("member", "m1", addStrokeCommand(t, "last")).Code, string(meeting.Exists))
 				r := &fakeSubscriber{personID: "deputy"}
 				fx.subscribe(r, protocol.Position{Stream: layerStream})
 				if l := decodeLayer(t, r.takeMessages(t)[0]); l.Len() != 31 {
@@ -166,18 +166,18 @@ func TestStrokesOffTheirPageAreRefused(t *testing.T) {
 		}
 		fx.files[fakeHash("a")] = engine.FileInfo{PageCount: 9, SizeBytes: 900, PageSizes: sizes}
 		fx.openSitting()
-		far := addStroke(t, "far")
+		far := addStrokeCommand(t, "far")
 		far.Stroke.Ink = packPoints(t, ink.Point{X: 700, Y: 10})
-		assertEqual(t, "outside the page", fx.do("head", "m1", far), fx.do("head", "m1", far))
-		assertEqual(t, "outside the page", fx.do("head", "m1", far).Code, protocol.CodeInvalid)
-		assertEqual(t, "ReplaceStrokes outside the page", fx.do("head", "m1", meeting.ReplaceStrokes{Item: "i1", Document: "d1", IDs: []string{"x"}, Strokes: []ink.Stroke{far.Stroke}}).Code, protocol.CodeInvalid)
+		assertEqual(t, "outside the page", fx.submitAndWait("head", "m1", far), fx.submitAndWait("head", "m1", far))
+		assertEqual(t, "outside the page", fx.submitAndWait("head", "m1", far).Code, protocol.CodeInvalid)
+		assertEqual(t, "ReplaceStrokes outside the page", fx.submitAndWait("head", "m1", meeting.ReplaceStrokes{Item: "i1", Document: "d1", IDs: []string{"x"}, Strokes: []ink.Stroke{far.Stroke}}).Code, protocol.CodeInvalid)
 		far.Stroke.Page = 10
-		assertEqual(t, "on no page", fx.do("head", "m1", far).Code, protocol.CodeInvalid)
-		fx.mustDo("head", "m1", addStroke(t, "near"))
+		assertEqual(t, "on no page", fx.submitAndWait("head", "m1", far).Code, protocol.CodeInvalid)
+		fx.mustSubmit("head", "m1", addStrokeCommand(t, "near"))
 	})
 }
 
-func liveStroke(t tester, id string, from int, points ...ink.Point) protocol.Presence {
+func liveStrokePresence(t testingT, id string, from int, points ...ink.Point) protocol.Presence {
 	t.Helper()
 	return protocol.Presence{Kind: protocol.PresenceInk, Strokes: []protocol.LiveStroke{{
 		ID: id, By: "head", Page: 3, Version: 1, Tool: "pen", From: from, Ink: packPoints(t, points...),
@@ -188,13 +188,13 @@ func liveStroke(t tester, id string, from int, points ...ink.Point) protocol.Pre
 func TestLiveStrokes(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		head, member, unsubscribed := fx.join("head", layerStream), fx.join("member", layerStream, "item/m1/i1"), fx.join("deputy", "item/m1/i1")
+		head, member, unsubscribed := fx.newSubscriberTo("head", layerStream), fx.newSubscriberTo("member", layerStream, "item/m1/i1"), fx.newSubscriberTo("deputy", "item/m1/i1")
 		time.Sleep(time.Second)
 		for _, r := range []*fakeSubscriber{head, member, unsubscribed} {
 			r.takeMessages(t)
 		}
 		for n := range 30 { // 30 a second
-			fx.sendPresence(head, layerStream, liveStroke(t, "s", n, ink.Point{X: float64(n), Y: 5}))
+			fx.sendPresence(head, layerStream, liveStrokePresence(t, "s", n, ink.Point{X: float64(n), Y: 5}))
 			time.Sleep(time.Second / 30)
 		}
 		time.Sleep(time.Second)
@@ -211,7 +211,7 @@ func TestLiveStrokes(t *testing.T) {
 		}
 		assertEqual(t, "subscriber without the layer", takePresence(t, unsubscribed, protocol.PresenceInk), []protocol.Presence(nil))
 		fx.waitIdle("m1")
-		late := fx.join("member", layerStream)
+		late := fx.newSubscriberTo("member", layerStream)
 		if l := decodeLayer(t, late.takeMessages(t)[0]); l.Len() != 0 {
 			t.Error("unfinished strokes were stored")
 		}
@@ -221,9 +221,9 @@ func TestLiveStrokes(t *testing.T) {
 func TestUnauthorizedLiveStrokesAreDropped(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		head, member := fx.join("head", layerStream), fx.join("member", layerStream)
+		head, member := fx.newSubscriberTo("head", layerStream), fx.newSubscriberTo("member", layerStream)
 		stranger := &fakeSubscriber{personID: "deputy"}
-		segment := liveStroke(t, "s", 0, ink.Point{X: 1})
+		segment := liveStrokePresence(t, "s", 0, ink.Point{X: 1})
 		checkFrames := func(what string, r *fakeSubscriber, body protocol.Presence, want int) {
 			t.Helper()
 			time.Sleep(time.Second)
@@ -242,20 +242,20 @@ func TestUnauthorizedLiveStrokesAreDropped(t *testing.T) {
 			"odd tool": func(s *protocol.LiveStroke) { s.Tool = "spray" }, "from": func(s *protocol.LiveStroke) { s.From = -1 },
 			"too many": func(s *protocol.LiveStroke) { s.Ink = packPoints(t, make([]ink.Point, protocol.MaxLivePoints+1)...) },
 		} {
-			b := liveStroke(t, "s", 0, ink.Point{X: 1})
+			b := liveStrokePresence(t, "s", 0, ink.Point{X: 1})
 			change(&b.Strokes[0])
 			checkFrames(what, head, b, 0)
 		}
 		checkFrames("two at once", head, protocol.Presence{Kind: protocol.PresenceInk, Strokes: append(segment.Strokes, segment.Strokes...)}, 0)
-		fx.mustDo("head", "m1", meeting.OpenInk{Item: "i1"})
+		fx.mustSubmit("head", "m1", meeting.OpenInk{Item: "i1"})
 		checkFrames("layer open to everyone", member, segment, 1)
-		fx.mustDo("head", "m1", meeting.LockLayer{Item: "i1", Document: "d1", On: true})
+		fx.mustSubmit("head", "m1", meeting.LockLayer{Item: "i1", Document: "d1", On: true})
 		checkFrames("locked", member, segment, 0)
 		checkFrames("locked, the chair", head, segment, 1)
 		// When a writer floods the server, only the newest segments are kept.
 		head.takeMessages(t)
 		for n := range 50 {
-			fx.sendPresence(head, layerStream, liveStroke(t, "s", n, ink.Point{X: 1}))
+			fx.sendPresence(head, layerStream, liveStrokePresence(t, "s", n, ink.Point{X: 1}))
 		}
 		time.Sleep(time.Second)
 		got := takePresence(t, head, protocol.PresenceInk)
@@ -268,7 +268,7 @@ func TestUnauthorizedLiveStrokesAreDropped(t *testing.T) {
 func TestLaserPointer(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		head, wall, member := fx.join("head", "item/m1/i1"), fx.join("wall", "item/m1/i1"), fx.join("member", "item/m1/i1")
+		head, wall, member := fx.newSubscriberTo("head", "item/m1/i1"), fx.newSubscriberTo("wall", "item/m1/i1"), fx.newSubscriberTo("member", "item/m1/i1")
 		at := func(x float64, page int) protocol.Presence {
 			return protocol.Presence{Kind: protocol.PresenceLaser, Document: "d1", Version: 1, Page: page, X: x, Y: 40, Followers: 7}
 		}
@@ -289,7 +289,7 @@ func TestLaserPointer(t *testing.T) {
 		off := at(0, 1)
 		off.Off, off.Followers = true, 0
 		assertEqual(t, "taken away", take(head, off), []protocol.Presence{off})
-		later := fx.join("deputy", "item/m1/i1")
+		later := fx.newSubscriberTo("deputy", "item/m1/i1")
 		time.Sleep(time.Second)
 		assertEqual(t, "later subscriber", takePresence(t, later, protocol.PresenceLaser), []protocol.Presence(nil))
 	})
@@ -298,7 +298,7 @@ func TestLaserPointer(t *testing.T) {
 func TestLaserRejectsNaN(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		head := fx.join("head", "item/m1/i1")
+		head := fx.newSubscriberTo("head", "item/m1/i1")
 		fx.sendPresence(head, "item/m1/i1", protocol.Presence{Kind: protocol.PresenceLaser, Document: "d1", Version: 1, Page: 1, X: math.NaN()})
 		time.Sleep(time.Second)
 		assertEqual(t, "NaN coordinate", takePresence(t, head, protocol.PresenceLaser), []protocol.Presence(nil))
@@ -306,14 +306,14 @@ func TestLaserRejectsNaN(t *testing.T) {
 }
 
 // The snapshot of a heavily used layer stays far below the message size limit.
-func TestLayerOfTenWritersIsSmall(t *testing.T) {
+func TestAnnotationSnapshotOfTenWritersIsSmall(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		fx.mustDo("head", "m1", meeting.OpenInk{Item: "i1"})
+		fx.mustSubmit("head", "m1", meeting.OpenInk{Item: "i1"})
 		for n := range 1000 {
-			fx.mustDo([]string{"head", "deputy", "member", "clerk"}[n%4], "m1", addStroke(t, fmt.Sprint("s", n)))
+			fx.mustSubmit([]string{"head", "deputy", "member", "clerk"}[n%4], "m1", addStrokeCommand(t, fmt.Sprint("s", n)))
 		}
-		m := fx.join("guest", layerStream).takeMessages(t)[0]
+		m := fx.newSubscriberTo("guest", layerStream).takeMessages(t)[0]
 		data, err := json.Marshal(m)
 		if err != nil || len(data) > 200_000 {
 			t.Errorf("%d bytes, %v", len(data), err)

@@ -9,15 +9,15 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Listing is a decoded meeting summary, used to list meetings across rooms.
-type Listing struct {
+// MeetingListEntry is a decoded meeting summary, used to list meetings across rooms.
+type MeetingListEntry struct {
 	summary Summary
 	body    summaryBody
 }
 
-// ParseListing decodes a stored summary.
-func ParseListing(s Summary) (Listing, error) {
-	l := Listing{summary: s}
+// ParseMeetingListEntry decodes a stored summary.
+func ParseMeetingListEntry(s Summary) (MeetingListEntry, error) {
+	l := MeetingListEntry{summary: s}
 	if err := json.Unmarshal(s.Body, &l.body); err != nil {
 		return l, fmt.Errorf("summary of %s: %w", s.MeetingID, err)
 	}
@@ -25,12 +25,14 @@ func ParseListing(s Summary) (Listing, error) {
 }
 
 // IsFinished reports whether the meeting is closed or discarded.
-func (l Listing) IsFinished() bool { return isClosed(l.body.Phase) || l.body.Discarded != "" }
+func (l MeetingListEntry) IsFinished() bool { return isClosed(l.body.Phase) || l.body.Discarded != "" }
 
-// People returns the sorted IDs of the participants.
-func (l Listing) People() []string { return slices.Sorted(maps.Keys(l.body.RolesByPerson)) }
+// ParticipantIDs returns the sorted IDs of the participants.
+func (l MeetingListEntry) ParticipantIDs() []string {
+	return slices.Sorted(maps.Keys(l.body.RolesByPerson))
+}
 
 // SummaryFor returns the list entry for person, and whether they may see it.
-func (l Listing) SummaryFor(person string) (protocol.MeetingSummary, bool) {
-	return l.body.forPerson(person, l.summary)
+func (l MeetingListEntry) SummaryFor(person string) (protocol.MeetingSummary, bool) {
+	return l.body.summaryForPerson(person, l.summary)
 }

@@ -17,18 +17,18 @@ var (
 	ErrConflict = errors.New("log: sequence conflict")
 )
 
-// Log is the durable event store. Streams are grouped by owner: all streams of a meeting have the owner "meeting/ID",
-// and the room's stream has the owner "room".
+// Log is the durable event store. Streams are stored in groups, and the name of a group is called its owner. All
+// streams of a meeting have the owner "meeting/ID", and the room's stream has the owner "room".
 type Log interface {
-	// Load returns an owner's newest snapshots for reducerVersion, and the entries after each stream's snapshot in
-	// append order across streams. An unknown owner loads as empty.
+	// Load reads a group of streams (see Log for owner). It returns each stream's newest snapshot for reducerVersion,
+	// and all later entries in the order in which they were appended. An unknown owner gives an empty result.
 	Load(ctx context.Context, owner string, reducerVersion int) (LoadResult, error)
 
 	// Append writes b and b.OtherOwners atomically and durably. On success all of it survives a power cut; on error none of
 	// it is written. A stream's entries must continue its sequence without gaps, or Append returns ErrConflict.
 	Append(ctx context.Context, b Batch) error
 
-	// Receipt returns the stored receipt of a command, if any.
+	// Receipt returns the stored result of a command, if there is one.
 	Receipt(ctx context.Context, owner string, k CommandKey) (Receipt, bool, error)
 
 	// StreamsWithFile lists, latest first, the item streams to which the file with this hash was ever added as a
@@ -45,14 +45,16 @@ type Log interface {
 	// Tasks returns the matching task rows, ordered by ID.
 	Tasks(ctx context.Context, filter TaskFilter) ([]TaskRow, error)
 
-	// Epoch returns the random name of this history. It changes when the log is not the one that was last closed.
+	// Epoch returns the random ID of the log's current history. The ID changes if the log differs from the one that the
+	// server last closed, as after a restore.
 	Epoch(ctx context.Context) (string, error)
 
-	// RenewEpoch starts a new epoch and returns its name.
+	// RenewEpoch gives the log a new history ID (epoch) and returns it.
 	RenewEpoch(ctx context.Context) (string, error)
 
-	// PreviousEpoch returns the previous epoch and how far the stream had advanced in it. The epoch is empty if there
-	// was none. person is the owner of a private notes stream, or "" for other streams.
+	// PreviousEpoch returns the log's previous history ID (epoch) and the stream's last sequence number in that
+	// history. The ID is empty if there was no previous history. person is the owner of a private notes stream, or ""
+	// for other streams.
 	PreviousEpoch(ctx context.Context, person, stream string) (protocol.Position, error)
 }
 
@@ -76,8 +78,8 @@ type CommandKey struct {
 // Receipt is the stored result of a command. Code is empty unless it was refused.
 type Receipt struct {
 	CommandKey
-	Positions  []protocol.Position // Epoch is left empty
-	Code, What string
+	Positions            []protocol.Position // Epoch is left empty
+	Code, RefusalSubject string
 }
 
 // Snapshot is the state of one stream after Seq.
@@ -101,14 +103,16 @@ type Batch struct {
 	Receipts []Receipt
 	Summary  *Summary // nil: unchanged
 	Tasks    []TaskRow
-	// OtherOwners holds batches of other owners to write in the same transaction. They must not be nested further.
+	// OtherOwners holds batches for other stream groups, which are written in the same transaction. Those batches must
+	// not have OtherOwners themselves.
 	OtherOwners []Batch
 }
 
 // TaskRow is the index row of a task, used for lists and reminders. A later row replaces an earlier one.
 type TaskRow struct {
 	TaskID string
-	// RootTaskID is the top-level task of its family, possibly itself. A family's events share one owner.
+	// RootTaskID is the ID of the top-level task above this task, or the task's own ID. The events of a top-level task
+	// and of its subtasks are stored together.
 	RootTaskID string
 	AssignerID string
 	MeetingID  string

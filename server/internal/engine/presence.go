@@ -16,23 +16,23 @@ const presenceInterval = 50 * time.Millisecond
 
 // presence holds transient state that is never logged: who follows the presenter, and the presenter's viewport.
 type presence struct {
-	timer       *time.Timer
-	timerArmed  bool
-	byItem      map[string]*itemPresence
-	liveStrokes map[string][]protocol.LiveStroke // unsent segments by layer stream
+	timer               *time.Timer
+	timerArmed          bool
+	byItem              map[string]*itemPresence
+	liveStrokesByStream map[string][]protocol.LiveStroke // unsent segments by layer stream
 }
 
 type itemPresence struct {
-	isFollowing   map[Subscriber]bool
-	viewport      *protocol.Presence
-	viewportDirty bool
-	countsDirty   bool
-	pendingLaser  *protocol.Presence // not yet sent
+	isFollowingPresenter  map[Subscriber]bool
+	viewport              *protocol.Presence
+	viewportChanged       bool
+	followerCountsChanged bool
+	unsentLaserPosition   *protocol.Presence // not yet sent
 }
 
 func (p *presence) init() {
 	p.byItem = map[string]*itemPresence{}
-	p.liveStrokes = map[string][]protocol.LiveStroke{}
+	p.liveStrokesByStream = map[string][]protocol.LiveStroke{}
 	p.timer = time.NewTimer(time.Hour)
 	p.timer.Stop()
 }
@@ -50,7 +50,7 @@ func (p *presence) armTimer() {
 func (p *presence) item(id string) *itemPresence {
 	i, ok := p.byItem[id]
 	if !ok {
-		i = &itemPresence{isFollowing: map[Subscriber]bool{}}
+		i = &itemPresence{isFollowingPresenter: map[Subscriber]bool{}}
 		p.byItem[id] = i
 	}
 	return i
@@ -59,9 +59,9 @@ func (p *presence) item(id string) *itemPresence {
 // sendInitialPresence sends the presenter's viewport to a new subscriber of an item.
 func (a *MeetingActor) sendInitialPresence(sub Subscriber, name protocol.StreamName) {
 	i := a.presence.item(name.Item)
-	i.countsDirty = true
+	i.followerCountsChanged = true
 	a.presence.armTimer()
-	if i.viewport == nil || i.viewportDirty { // the next flush sends it to everyone
+	if i.viewport == nil || i.viewportChanged { // the next flush sends it to everyone
 		return
 	}
 	if frame := a.presenceFrame(name.String(), *i.viewport); frame != nil {
@@ -74,22 +74,22 @@ func (p *presence) removeSubscriber(item string, sub Subscriber) {
 	if !ok {
 		return
 	}
-	if _, had := i.isFollowing[sub]; had {
-		delete(i.isFollowing, sub)
-		i.countsDirty = true
+	if _, had := i.isFollowingPresenter[sub]; had {
+		delete(i.isFollowingPresenter, sub)
+		i.followerCountsChanged = true
 		p.armTimer()
 	}
 }
 
-// stateChanged clears the viewport of a page that is no longer presented.
-func (p *presence) stateChanged(s meeting.State) {
+// clearOutdatedViewports clears the viewport of a page that is no longer presented.
+func (p *presence) clearOutdatedViewports(s meeting.State) {
 	for id, i := range p.byItem {
 		shown := s.Contents[meeting.ItemID(id)].Shown
 		if v := i.viewport; v != nil && (v.Document != string(shown.Document) || v.Version != shown.Version || v.Page != shown.Page) {
 			i.viewport = nil
 		}
 		if string(s.Current) == id {
-			i.countsDirty = true
+			i.followerCountsChanged = true
 			p.armTimer()
 		}
 	}
@@ -103,7 +103,7 @@ type presenceRequest struct {
 }
 
 func (req *presenceRequest) handle(actor *MeetingActor) {
-	f, ok := actor.feeds[req.name.String()]
+	f, ok := actor.feedByStream[req.name.String()]
 	if !ok {
 		return
 	}
@@ -119,9 +119,9 @@ func (req *presenceRequest) handle(actor *MeetingActor) {
 	case protocol.PresenceLaser:
 		req.handleLaser(actor, i)
 	case protocol.PresenceReading:
-		if wasFollowing, known := i.isFollowing[req.subscriber]; !known || wasFollowing != req.body.Following {
-			i.isFollowing[req.subscriber] = req.body.Following
-			i.countsDirty = true
+		if wasFollowing, known := i.isFollowingPresenter[req.subscriber]; !known || wasFollowing != req.body.Following {
+			i.isFollowingPresenter[req.subscriber] = req.body.Following
+			i.followerCountsChanged = true
 			actor.presence.armTimer()
 		}
 	case protocol.PresenceView:
@@ -132,7 +132,7 @@ func (req *presenceRequest) handle(actor *MeetingActor) {
 		}
 		v := req.body
 		v.Following, v.Followers, v.Independent, v.X, v.Y, v.Off, v.Strokes = false, 0, 0, 0, 0, false, nil
-		i.viewport, i.viewportDirty = &v, true
+		i.viewport, i.viewportChanged = &v, true
 		actor.presence.armTimer()
 	}
 }
@@ -143,23 +143,23 @@ func (a *MeetingActor) flushPresence() {
 	a.presence.timerArmed = false
 	a.flushLiveStrokes()
 	for id, i := range a.presence.byItem {
-		f, ok := a.feeds[protocol.ItemStream(a.id, id)]
+		f, ok := a.feedByStream[protocol.ItemStream(a.id, id)]
 		if !ok {
 			continue
 		}
-		if i.countsDirty {
-			i.countsDirty = false
+		if i.followerCountsChanged {
+			i.followerCountsChanged = false
 			a.sendFollowerCounts(id, i, f)
 		}
-		if i.pendingLaser != nil {
-			frame := a.presenceFrame(f.name, *i.pendingLaser)
-			i.pendingLaser = nil
+		if i.unsentLaserPosition != nil {
+			frame := a.presenceFrame(f.name, *i.unsentLaserPosition)
+			i.unsentLaserPosition = nil
 			if frame != nil {
 				f.deliver(frame)
 			}
 		}
-		if i.viewportDirty && i.viewport != nil {
-			i.viewportDirty = false
+		if i.viewportChanged && i.viewport != nil {
+			i.viewportChanged = false
 			if frame := a.presenceFrame(f.name, *i.viewport); frame != nil {
 				f.deliver(frame)
 			}
@@ -172,7 +172,7 @@ func (a *MeetingActor) flushPresence() {
 func (a *MeetingActor) sendFollowerCounts(item string, i *itemPresence, feed *streamFeed) {
 	presenter := a.state.Contents[meeting.ItemID(item)].Presenter
 	people := map[meeting.PersonID]bool{}
-	for sub, following := range i.isFollowing {
+	for sub, following := range i.isFollowingPresenter {
 		who := meeting.PersonID(sub.Person())
 		if who == presenter || a.state.IsProjector(who) {
 			continue
@@ -203,7 +203,7 @@ func (a *MeetingActor) presenceFrame(stream string, p protocol.Presence) *Frame 
 	body, err := json.Marshal(p)
 	if err == nil {
 		var frame *Frame
-		if frame, err = a.encoder.frame(protocol.Message{Type: protocol.TypePresence, Stream: stream, Body: body}); err == nil {
+		if frame, err = a.encoder.encodeFrame(protocol.Message{Type: protocol.TypePresence, Stream: stream, Body: body}); err == nil {
 			return frame
 		}
 	}

@@ -11,7 +11,7 @@ import (
 )
 
 // takePresence returns the received presence messages of one kind.
-func takePresence(t tester, subscriber *fakeSubscriber, kind string) (out []protocol.Presence) {
+func takePresence(t testingT, subscriber *fakeSubscriber, kind string) (out []protocol.Presence) {
 	t.Helper()
 	for _, m := range subscriber.takeMessages(t) {
 		if m.Type != protocol.TypePresence {
@@ -31,24 +31,24 @@ func (fx *fixture) sendPresence(subscriber *fakeSubscriber, stream string, prese
 	must(fx.t, fx.registry.SendPresence(context.Background(), subscriber, stream, presence))
 }
 
-func readingPresence(following bool) protocol.Presence {
+func followingStatusPresence(following bool) protocol.Presence {
 	return protocol.Presence{Kind: protocol.PresenceReading, Following: following}
 }
 
 func TestFollowerCounts(t *testing.T) { // [N5] [N6]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		head, member, phone := fx.join("head", "item/m1/i1"), fx.join("member", "item/m1/i1"), fx.join("member", "item/m1/i1")
-		deputy, wall := fx.join("deputy", "item/m1/i1"), fx.join("wall", "item/m1/i1")
+		head, member, phone := fx.newSubscriberTo("head", "item/m1/i1"), fx.newSubscriberTo("member", "item/m1/i1"), fx.newSubscriberTo("member", "item/m1/i1")
+		deputy, wall := fx.newSubscriberTo("deputy", "item/m1/i1"), fx.newSubscriberTo("wall", "item/m1/i1")
 		time.Sleep(time.Second)
 		for _, r := range []*fakeSubscriber{head, member, phone, deputy, wall} {
 			r.takeMessages(t)
 		}
-		fx.sendPresence(head, "item/m1/i1", readingPresence(true)) // the presenter follows nobody
-		fx.sendPresence(wall, "item/m1/i1", readingPresence(true)) // projectors are not counted
-		fx.sendPresence(member, "item/m1/i1", readingPresence(false))
-		fx.sendPresence(phone, "item/m1/i1", readingPresence(true)) // one person with two devices
-		fx.sendPresence(deputy, "item/m1/i1", readingPresence(false))
+		fx.sendPresence(head, "item/m1/i1", followingStatusPresence(true)) // the presenter follows nobody
+		fx.sendPresence(wall, "item/m1/i1", followingStatusPresence(true)) // projectors are not counted
+		fx.sendPresence(member, "item/m1/i1", followingStatusPresence(false))
+		fx.sendPresence(phone, "item/m1/i1", followingStatusPresence(true)) // one person with two devices
+		fx.sendPresence(deputy, "item/m1/i1", followingStatusPresence(false))
 		time.Sleep(time.Second)
 		assertEqual(t, "the presenter", takePresence(t, head, protocol.PresenceFollowers), []protocol.Presence{{Kind: protocol.PresenceFollowers, Followers: 1, Independent: 1}})
 		for name, r := range map[string]*fakeSubscriber{"member": member, "deputy": deputy, "wall": wall} {
@@ -57,7 +57,7 @@ func TestFollowerCounts(t *testing.T) { // [N5] [N6]
 		fx.registry.UnsubscribeAll(phone)
 		time.Sleep(time.Second)
 		assertEqual(t, "without the phone", takePresence(t, head, protocol.PresenceFollowers), []protocol.Presence{{Kind: protocol.PresenceFollowers, Independent: 2}})
-		fx.sendPresence(deputy, "item/m1/i1", readingPresence(false)) // nothing new
+		fx.sendPresence(deputy, "item/m1/i1", followingStatusPresence(false)) // nothing new
 		time.Sleep(time.Second)
 		assertEqual(t, "nothing new", takePresence(t, head, protocol.PresenceFollowers), []protocol.Presence(nil))
 	})
@@ -66,7 +66,7 @@ func TestFollowerCounts(t *testing.T) { // [N5] [N6]
 func TestOnlyPresenterSetsViewport(t *testing.T) { // [N7]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		head, member := fx.join("head", "item/m1/i1"), fx.join("member", "item/m1/i1")
+		head, member := fx.newSubscriberTo("head", "item/m1/i1"), fx.newSubscriberTo("member", "item/m1/i1")
 		time.Sleep(time.Second)
 		member.takeMessages(t)
 		view := protocol.Presence{Kind: protocol.PresenceView, Document: "d1", Version: 1, Page: 1, Top: 0.25, Height: 0.5}
@@ -92,29 +92,29 @@ func TestOnlyPresenterSetsViewport(t *testing.T) { // [N7]
 		time.Sleep(time.Second)
 		last := with(func(v *protocol.Presence) { v.Top = 0.99 })
 		assertEqual(t, "only the newest counts", takePresence(t, member, protocol.PresenceView), []protocol.Presence{last})
-		late := fx.join("deputy", "item/m1/i1")
+		late := fx.newSubscriberTo("deputy", "item/m1/i1")
 		time.Sleep(time.Second)
 		assertEqual(t, "late subscriber", takePresence(t, late, protocol.PresenceView), []protocol.Presence{last})
 		assertEqual(t, "existing subscriber after another joins", takePresence(t, member, protocol.PresenceView), []protocol.Presence(nil))
-		fx.mustDo("head", "m1", showPage(2))
-		later := fx.join("clerk", "item/m1/i1")
+		fx.mustSubmit("head", "m1", showPageCommand(2))
+		later := fx.newSubscriberTo("clerk", "item/m1/i1")
 		time.Sleep(time.Second)
 		assertEqual(t, "of a page that was turned", takePresence(t, later, protocol.PresenceView), []protocol.Presence(nil))
 	})
 }
 
-func TestPresenceStaysInTheAudience(t *testing.T) { // [N2]
+func TestPresenceIsSentOnlyToItemAudience(t *testing.T) { // [N2]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		head, guest := fx.join("head", "item/m1/i1"), fx.join("guest", "item/m1/i1")
-		fx.sendPresence(guest, "item/m1/i1", readingPresence(true))
+		head, guest := fx.newSubscriberTo("head", "item/m1/i1"), fx.newSubscriberTo("guest", "item/m1/i1")
+		fx.sendPresence(guest, "item/m1/i1", followingStatusPresence(true))
 		time.Sleep(time.Second)
 		assertEqual(t, "with the guest", takePresence(t, head, protocol.PresenceFollowers), []protocol.Presence{{Kind: protocol.PresenceFollowers, Followers: 1}})
-		fx.mustDo("desk", "m1", meeting.SetAudience{ID: "i1"})
+		fx.mustSubmit("desk", "m1", meeting.SetAudience{ID: "i1"})
 		time.Sleep(time.Second)
 		guest.takeMessages(t)
 		assertEqual(t, "without the guest", takePresence(t, head, protocol.PresenceFollowers), []protocol.Presence{{Kind: protocol.PresenceFollowers}})
-		fx.sendPresence(guest, "item/m1/i1", readingPresence(true))
+		fx.sendPresence(guest, "item/m1/i1", followingStatusPresence(true))
 		fx.sendPresence(head, "item/m1/i1", protocol.Presence{Kind: protocol.PresenceView, Document: "d1", Version: 1, Page: 1, Height: 1})
 		time.Sleep(time.Second)
 		expectMessages(t, "the guest", guest.takeMessages(t))

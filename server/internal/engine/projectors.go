@@ -9,9 +9,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// projectorListRetention is how long a closed meeting stays in the projectors' list, so that they can show that it has
-// ended.
-const projectorListRetention = 12 * time.Hour
+// closedMeetingProjectorListDuration is how long a closed meeting stays in the projectors' list, so that they can show
+// that it has ended.
+const closedMeetingProjectorListDuration = 12 * time.Hour
 
 // refreshProjectors updates the list of projectors and unsubscribes accounts that no longer are one.
 func (a *MeetingActor) refreshProjectors() {
@@ -19,15 +19,15 @@ func (a *MeetingActor) refreshProjectors() {
 	if slices.Equal(projectors, a.state.RoomProjectors) {
 		return
 	}
-	a.state.RoomProjectors, a.summaryStale = projectors, true
-	a.dropExcluded()
+	a.state.RoomProjectors, a.isSummaryStale = projectors, true
+	a.unsubscribeThoseWithoutAccess()
 }
 
 // refreshProjectors asynchronously refreshes the projectors of all running meetings.
 func (reg *Registry) refreshProjectors() {
 	reg.mu.Lock()
-	slots := make([]*actorSlot, 0, len(reg.meetings))
-	for _, slot := range reg.meetings {
+	slots := make([]*loadingActor, 0, len(reg.actorByMeeting))
+	for _, slot := range reg.actorByMeeting {
 		slots = append(slots, slot)
 	}
 	reg.mu.Unlock()
@@ -38,21 +38,21 @@ func (reg *Registry) refreshProjectors() {
 		for _, slot := range slots {
 			<-slot.ready
 			if slot.actor != nil {
-				_ = slot.actor.send(context.Background(), funcRequest(slot.actor.refreshProjectors)) // a stopping actor needs no refresh
+				_ = slot.actor.enqueueRequest(context.Background(), funcRequest(slot.actor.refreshProjectors)) // a stopping actor needs no refresh
 			}
 		}
 	}()
 }
 
-// forProjector returns the list entry for a projector that is not a participant of the meeting.
-func (b summaryBody) forProjector(stored Summary, now time.Time) (protocol.MeetingSummary, bool) {
+// summaryForProjector returns the list entry for a projector that is not a participant of the meeting.
+func (b summaryBody) summaryForProjector(stored Summary, now time.Time) (protocol.MeetingSummary, bool) {
 	out := b.MeetingSummary
 	out.Changed = stored.ChangedAt
 	switch meeting.Phase(out.Phase) {
 	case meeting.Draft:
 		return protocol.MeetingSummary{}, false
 	case meeting.Closed:
-		return out, now.Sub(stored.ChangedAt) < projectorListRetention
+		return out, now.Sub(stored.ChangedAt) < closedMeetingProjectorListDuration
 	}
 	return out, true
 }

@@ -38,25 +38,25 @@ func TestProjectorReceivesPublicStreams(t *testing.T) { // [A1a]
 			assertEqual(t, "drafts on "+projector, fx.listedMeetings(projector), []string(nil))
 			assertEqual(t, "a draft's streams for "+projector, len(fx.view(projector, "m1")), 0)
 		}
-		fx.mustDo("desk", "m1", meeting.Publish{})
+		fx.mustSubmit("desk", "m1", meeting.Publish{})
 		assertEqual(t, "published", fx.listedMeetings("left"), []string{"m1"})
 		assertEqual(t, "streams before the sitting", len(fx.view("left", "m1")), 1)
-		fx.mustDo("head", "m1", meeting.OpenSitting{})
-		fx.mustDo("head", "m1", meeting.SetItemState{Item: "i1", To: meeting.Running})
-		both := []*fakeSubscriber{fx.join("left", "meeting/m1", "item/m1/i1"), fx.join("right", "meeting/m1", "item/m1/i1", "item/m1/i2")}
+		fx.mustSubmit("head", "m1", meeting.OpenSitting{})
+		fx.mustSubmit("head", "m1", meeting.SetItemState{Item: "i1", To: meeting.Running})
+		both := []*fakeSubscriber{fx.newSubscriberTo("left", "meeting/m1", "item/m1/i1"), fx.newSubscriberTo("right", "meeting/m1", "item/m1/i1", "item/m1/i2")}
 		for _, r := range both {
 			r.takeMessages(t)
 		}
-		fx.mustDo("head", "m1", showPage(2))
+		fx.mustSubmit("head", "m1", showPageCommand(2))
 		for _, r := range both {
 			expectMessages(t, r.personID, withoutPresence(r.takeMessages(t)), "event item/m1/i1 page.shown")
 		}
-		if _, ok, err := fx.registry.MayRead(context.Background(), "left", "m1", "i1", fakeHash("a")); !ok || err != nil {
+		if _, ok, err := fx.registry.MayReadFile(context.Background(), "left", "m1", "i1", fakeHash("a")); !ok || err != nil {
 			t.Errorf("the presented document: %v, %v", ok, err)
 		}
-		fx.mustDo("head", "m1", meeting.EndSitting{})
+		fx.mustSubmit("head", "m1", meeting.EndSitting{})
 		assertEqual(t, "streams after the sitting", len(fx.view("left", "m1")), 1)
-		fx.mustDo("head", "m1", meeting.Close{})
+		fx.mustSubmit("head", "m1", meeting.Close{})
 		assertEqual(t, "just closed", fx.listedMeetings("left"), []string{"m1"})
 		time.Sleep(24 * time.Hour)
 		assertEqual(t, "the day after", fx.listedMeetings("left"), []string(nil))
@@ -68,11 +68,11 @@ func TestProjectorReceivesNoRestrictedItem(t *testing.T) { // [A1a] [A4]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.addAccount("left", roster.KindProjector)
 		fx.openSitting()
-		r := fx.join("left", "meeting/m1", "item/m1/i1", "item/m1/i2", "item/m1/i3")
+		r := fx.newSubscriberTo("left", "meeting/m1", "item/m1/i1", "item/m1/i2", "item/m1/i3")
 		all := r.takeMessages(t)
-		fx.mustDo("desk", "m1", meeting.PassChair{To: "deputy"})
-		fx.mustDo("deputy", "m1", meeting.SetItemState{Item: "i2", To: meeting.Running})
-		fx.mustDo("deputy", "m1", meeting.ShowPage{Item: "i2", PageRef: meeting.PageRef{Document: "d1", Page: 3}})
+		fx.mustSubmit("desk", "m1", meeting.PassChair{To: "deputy"})
+		fx.mustSubmit("deputy", "m1", meeting.SetItemState{Item: "i2", To: meeting.Running})
+		fx.mustSubmit("deputy", "m1", meeting.ShowPage{Item: "i2", PageRef: meeting.PageRef{Document: "d1", Page: 3}})
 		all = append(all, r.takeMessages(t)...)
 		for _, m := range all {
 			if m.Stream == "item/m1/i2" && m.Code != protocol.CodeNotFound {
@@ -82,14 +82,14 @@ func TestProjectorReceivesNoRestrictedItem(t *testing.T) { // [A1a] [A4]
 				t.Errorf("message leaks restricted content: %s", text)
 			}
 		}
-		if _, ok, err := fx.registry.MayRead(context.Background(), "left", "m1", "i2", fakeHash("b")); ok || err != nil {
+		if _, ok, err := fx.registry.MayReadFile(context.Background(), "left", "m1", "i2", fakeHash("b")); ok || err != nil {
 			t.Errorf("the restricted document: %v, %v", ok, err)
 		}
 		// An item becomes restricted while it is on the projector.
-		fx.mustDo("deputy", "m1", meeting.SetItemState{Item: "i3", To: meeting.Running})
+		fx.mustSubmit("deputy", "m1", meeting.SetItemState{Item: "i3", To: meeting.Running})
 		r.takeMessages(t)
-		fx.mustDo("desk", "m1", meeting.SetAudience{ID: "i3", Restricted: true})
-		fx.mustDo("desk", "m1", meeting.ChangeItem{ID: "i3", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Kín rồi"}})
+		fx.mustSubmit("desk", "m1", meeting.SetAudience{ID: "i3", Restricted: true})
+		fx.mustSubmit("desk", "m1", meeting.ChangeItem{ID: "i3", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Kín rồi"}})
 		got := withoutPresence(r.takeMessages(t))
 		expectMessages(t, "the wall", got[:1], "dropped item/m1/i3 "+protocol.CodeNotFound)
 		for _, m := range got {
@@ -104,16 +104,16 @@ func TestFormerProjectorIsUnsubscribed(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		fx.addAccount("left", roster.KindPerson)
-		r := fx.join("left", "meeting/m1")
+		r := fx.newSubscriberTo("left", "meeting/m1")
 		expectMessages(t, "a person", r.takeMessages(t), "stream meeting/m1 "+protocol.CodeNotFound)
 		fx.addAccount("left", roster.KindProjector)
 		synctest.Wait()
-		r = fx.join("left", "meeting/m1", "item/m1/i1")
+		r = fx.newSubscriberTo("left", "meeting/m1", "item/m1/i1")
 		r.takeMessages(t)
 		fx.addAccount("left", roster.KindPerson)
 		synctest.Wait()
 		assertEqual(t, "dropped", len(withoutPresence(r.takeMessages(t))), 2)
-		fx.mustDo("head", "m1", showPage(2))
+		fx.mustSubmit("head", "m1", showPageCommand(2))
 		expectMessages(t, "afterwards", withoutPresence(r.takeMessages(t)))
 		assertEqual(t, "the list", fx.listedMeetings("left"), []string(nil))
 	})
@@ -123,9 +123,9 @@ func TestProjectorIsNotCountedAsFollower(t *testing.T) { // [N5]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.addAccount("left", roster.KindProjector)
 		fx.openSitting()
-		head := fx.join("head", "item/m1/i1")
+		head := fx.newSubscriberTo("head", "item/m1/i1")
 		for _, who := range []string{"left", "wall", "member"} {
-			fx.sendPresence(fx.join(who, "item/m1/i1"), "item/m1/i1", protocol.Presence{Kind: protocol.PresenceReading, Following: true})
+			fx.sendPresence(fx.newSubscriberTo(who, "item/m1/i1"), "item/m1/i1", protocol.Presence{Kind: protocol.PresenceReading, Following: true})
 		}
 		time.Sleep(time.Second)
 		var last string

@@ -13,9 +13,9 @@ import (
 func TestClientQuorumRuleIsIgnored(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.createDraft()
-		fx.mustDo("desk", "m1", meeting.Publish{})
-		fx.mustDo("member", "m1", meeting.RecordPresence{As: attendance.Present})
-		fx.mustDo("head", "m1", meeting.OpenSitting{Rule: poll.Rule{Set: poll.SetStraw}})
+		fx.mustSubmit("desk", "m1", meeting.Publish{})
+		fx.mustSubmit("member", "m1", meeting.RecordPresence{As: attendance.Present})
+		fx.mustSubmit("head", "m1", meeting.OpenSitting{Rule: poll.Rule{Set: poll.SetStraw}})
 		s, err := meeting.State{}.RestoreMeeting(fx.view("head", "m1")[protocol.MeetingStream("m1")].Snapshot)
 		if err != nil {
 			t.Fatal(err)

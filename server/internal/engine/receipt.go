@@ -7,35 +7,36 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// receiptCache holds the newest receipts, so that a quick retry needs no log lookup.
+// receiptCache holds the newest command results (receipts), so that a quick retry needs no log lookup.
 type receiptCache struct {
-	byKey map[CommandKey]Receipt
-	order []CommandKey
+	byKey                map[CommandKey]Receipt
+	keysInInsertionOrder []CommandKey
 }
 
 const (
 	maxCachedReceipts = 2048
-	// maxUnsavedReceipts limits the receipts waiting for the next write. The cache always holds at least that many.
-	maxUnsavedReceipts = maxCachedReceipts/2 - batchSize
+	// maxUnsavedReceipts limits the command results that wait for the next write. It is small enough that all of them
+	// stay in the cache.
+	maxUnsavedReceipts = maxCachedReceipts/2 - maxRequestsPerBatch
 )
 
 func newReceiptCache() *receiptCache { return &receiptCache{byKey: map[CommandKey]Receipt{}} }
 
 func (c *receiptCache) put(r Receipt) {
 	if _, ok := c.byKey[r.CommandKey]; !ok {
-		c.order = append(c.order, r.CommandKey)
+		c.keysInInsertionOrder = append(c.keysInInsertionOrder, r.CommandKey)
 	}
 	c.byKey[r.CommandKey] = r
-	if len(c.order) > maxCachedReceipts {
-		for _, k := range c.order[:maxCachedReceipts/2] {
+	if len(c.keysInInsertionOrder) > maxCachedReceipts {
+		for _, k := range c.keysInInsertionOrder[:maxCachedReceipts/2] {
 			delete(c.byKey, k)
 		}
-		c.order = append(c.order[:0:0], c.order[maxCachedReceipts/2:]...)
+		c.keysInInsertionOrder = append(c.keysInInsertionOrder[:0:0], c.keysInInsertionOrder[maxCachedReceipts/2:]...)
 	}
 }
 
-// recentReceipt looks up a receipt in the pending batch and the cache.
-func (a *MeetingActor) recentReceipt(k CommandKey) (Receipt, bool) {
+// findReceiptInMemory looks up a receipt in the pending batch and the cache.
+func (a *MeetingActor) findReceiptInMemory(k CommandKey) (Receipt, bool) {
 	for _, r := range a.batch.receipts {
 		if r.CommandKey == k {
 			return r, true
@@ -45,30 +46,31 @@ func (a *MeetingActor) recentReceipt(k CommandKey) (Receipt, bool) {
 	return r, ok
 }
 
-// receipt looks up a receipt in memory, then in the log.
-func (a *MeetingActor) receipt(k CommandKey) (Receipt, bool, error) {
-	if r, ok := a.recentReceipt(k); ok {
+// findReceipt looks up a receipt in memory, then in the log.
+func (a *MeetingActor) findReceipt(k CommandKey) (Receipt, bool, error) {
+	if r, ok := a.findReceiptInMemory(k); ok {
 		return r, true, nil
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
-	return a.options.Log.Receipt(ctx, a.logOwner, k)
+	return a.options.Log.Receipt(ctx, a.streamGroupName, k)
 }
 
-// isOutOfOrder reports whether c would overtake its predecessor, which the client must resend first.
+// isOutOfOrder reports whether c depends on an earlier command that has no final result yet. The client must resend
+// that command first.
 func (a *MeetingActor) isOutOfOrder(c *Command) bool {
 	if c.AfterCommandID == "" {
 		return false
 	}
 	before := c.Key
 	before.CommandID = c.AfterCommandID
-	_, answered, err := a.receipt(before)
+	_, answered, err := a.findReceipt(before)
 	return err != nil || !answered
 }
 
-// deferReceipts queues the receipts of commands that changed nothing, to be written with the next change. Until then a
-// retry sees the same state and has the same result. After it, a retry without a receipt could overwrite newer
-// changes.
+// deferReceipts queues the results (receipts) of commands that changed nothing, to be written together with the next
+// state change. Before that change, a retried command sees the same state and gets the same result. After that change
+// the receipt is needed, or the retried command could overwrite newer data.
 func (a *MeetingActor) deferReceipts(receipts []Receipt) {
 	for _, r := range receipts {
 		a.receipts.put(r)
@@ -86,9 +88,9 @@ func (a *MeetingActor) flushReceipts() bool {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
-	if err := a.options.Log.Append(ctx, Batch{Owner: a.logOwner, Receipts: a.unsavedReceipts}); err != nil {
+	if err := a.options.Log.Append(ctx, Batch{Owner: a.streamGroupName, Receipts: a.unsavedReceipts}); err != nil {
 		// Losing the receipts is harmless for now: the state is unchanged, so a retry still changes nothing.
-		slog.Warn("cannot save command receipts", "owner", a.logOwner, "answers", len(a.unsavedReceipts), "err", err)
+		slog.Warn("cannot save command receipts", "owner", a.streamGroupName, "answers", len(a.unsavedReceipts), "err", err)
 		if len(a.unsavedReceipts) > maxUnsavedReceipts {
 			a.unsavedReceipts = nil
 		}
@@ -101,7 +103,7 @@ func (a *MeetingActor) flushReceipts() bool {
 // result converts the receipt to a Result.
 func (r Receipt) result(epoch string) Result {
 	if r.Code != "" {
-		return Result{Code: r.Code, What: r.What}
+		return Result{Code: r.Code, RefusalSubject: r.RefusalSubject}
 	}
 	return Result{Positions: withEpoch(r.Positions, epoch)}
 }

@@ -1,6 +1,6 @@
-// Package engine runs the meetings, roster and tasks of one room (tenant). A Registry loads one MeetingActor goroutine
-// per meeting, which decides commands, appends the events to a Log, and only then delivers them to Subscribers. The
-// package has no storage of its own.
+// Package engine runs the meetings, roster and tasks of one room (tenant). A Registry starts one MeetingActor goroutine
+// per meeting. The actor turns commands into events, appends the events to a Log, and only then delivers them to
+// Subscribers. The package has no storage of its own.
 package engine
 
 import (
@@ -57,9 +57,9 @@ type Options struct {
 	projectors          func() []roster.PersonID
 	onProjectorsChanged func()
 	// onPersonRemoved is called when a person is removed from the roster.
-	onPersonRemoved func(roster.PersonID)
-	onEvicted       func(*MeetingActor) // called after an actor was evicted
-	stateVersions   *atomic.Uint64      // version counter shared by all meetings
+	onPersonRemoved     func(roster.PersonID)
+	onEvicted           func(*MeetingActor) // called after an actor was evicted
+	stateVersionCounter *atomic.Uint64      // version counter shared by all meetings
 }
 
 // Stats holds counters since the server started.
@@ -78,14 +78,14 @@ type Registry struct {
 	searchCache searchCache
 
 	mu                sync.Mutex
-	meetings          map[string]*actorSlot
-	summaries         map[string]summaryEntry
+	actorByMeeting    map[string]*loadingActor
+	summaryByMeeting  map[string]summaryEntry
 	sittingBreakCount uint64 // see SittingStatus
 	closed            bool
 }
 
-// actorSlot is a meeting actor that may still be loading. actor and err are valid once ready is closed.
-type actorSlot struct {
+// loadingActor is a meeting actor that may still be loading. actor and err are valid once ready is closed.
+type loadingActor struct {
 	ready chan struct{}
 	actor *MeetingActor
 	err   error
@@ -101,14 +101,14 @@ func Open(ctx context.Context, options Options) (*Registry, error) {
 	if options.Stats == nil {
 		options.Stats = &Stats{}
 	}
-	reg := &Registry{meetings: map[string]*actorSlot{}, summaries: map[string]summaryEntry{}, searchCache: newSearchCache()}
+	reg := &Registry{actorByMeeting: map[string]*loadingActor{}, summaryByMeeting: map[string]summaryEntry{}, searchCache: newSearchCache()}
 	options.onSummary, options.clock = reg.onSummary, newClock(options.Now)
 	options.roomName = func() string { return reg.rosterActor.State().Name }
 	options.projectors = func() []roster.PersonID { return reg.rosterActor.Projectors() }
 	options.onProjectorsChanged = reg.refreshProjectors
 	options.onPersonRemoved = func(who roster.PersonID) { reg.tasks.onPersonRemoved(who) }
 	options.storedSummary = reg.storedSummary
-	options.onEvicted, options.stateVersions = reg.removeEvicted, &atomic.Uint64{}
+	options.onEvicted, options.stateVersionCounter = reg.removeEvicted, &atomic.Uint64{}
 	reg.options = options
 	var err error
 	if reg.epoch, err = openEpoch(ctx, options.Log); err != nil {
@@ -129,7 +129,7 @@ func Open(ctx context.Context, options Options) (*Registry, error) {
 	}
 	reg.tasks.reconcileRemovedPeople()
 	reg.startMeetingsWithVotes(ctx)
-	reg.reassignOrphansAtStart(ctx)
+	reg.reassignOrphanedMeetingsAtStart(ctx)
 	return reg, nil
 }
 
@@ -137,20 +137,20 @@ func Open(ctx context.Context, options Options) (*Registry, error) {
 func (reg *Registry) startMeetingsWithVotes(ctx context.Context) {
 	var ids []string
 	reg.mu.Lock()
-	for id, s := range reg.summaries {
+	for id, s := range reg.summaryByMeeting {
 		if s.body.HasPendingVote {
 			ids = append(ids, id)
 		}
 	}
 	reg.mu.Unlock()
 	for _, id := range ids {
-		if _, err := reg.getOrStart(ctx, id, false); err != nil {
+		if _, err := reg.getOrStartActor(ctx, id, false); err != nil {
 			slog.Error("cannot start a meeting that has a vote in progress", "meeting", id, "err", err)
 		}
 	}
 }
 
-// Close stops the room after deciding and answering all queued commands. It is idempotent.
+// Close executes and answers all queued commands, and then stops the room. It is idempotent.
 func (reg *Registry) Close() {
 	reg.mu.Lock()
 	if reg.closed {
@@ -158,8 +158,8 @@ func (reg *Registry) Close() {
 		return
 	}
 	reg.closed = true
-	slots := make([]*actorSlot, 0, len(reg.meetings))
-	for _, slot := range reg.meetings {
+	slots := make([]*loadingActor, 0, len(reg.actorByMeeting))
+	for _, slot := range reg.actorByMeeting {
 		slots = append(slots, slot)
 	}
 	reg.mu.Unlock()
@@ -173,7 +173,7 @@ func (reg *Registry) Close() {
 	reg.rosterActor.close()
 }
 
-// Epoch returns the room's epoch.
+// Epoch returns the identifier of the current history of the room's event log.
 func (reg *Registry) Epoch() *Epoch { return reg.epoch }
 
 // Now returns the room's time, which vote deadlines are measured against.
@@ -185,9 +185,9 @@ func (reg *Registry) Tasks() *Tasks { return reg.tasks }
 // Roster returns the room's roster actor.
 func (reg *Registry) Roster() *RosterActor { return reg.rosterActor }
 
-// getOrStart returns a meeting's actor, starting it if needed. For an unknown meeting it returns errNotFound unless
-// create is set.
-func (reg *Registry) getOrStart(ctx context.Context, id string, create bool) (*MeetingActor, error) {
+// getOrStartActor returns a meeting's actor, starting it if needed. For an unknown meeting it returns errNotFound
+// unless create is set.
+func (reg *Registry) getOrStartActor(ctx context.Context, id string, create bool) (*MeetingActor, error) {
 	if !text.ValidID(id) {
 		return nil, errNotFound
 	}
@@ -196,15 +196,15 @@ func (reg *Registry) getOrStart(ctx context.Context, id string, create bool) (*M
 		reg.mu.Unlock()
 		return nil, ErrClosed
 	}
-	if _, exists := reg.summaries[id]; !exists && !create && reg.meetings[id] == nil {
+	if _, exists := reg.summaryByMeeting[id]; !exists && !create && reg.actorByMeeting[id] == nil {
 		reg.mu.Unlock()
 		return nil, errNotFound
 	}
-	slot, ok := reg.meetings[id]
+	slot, ok := reg.actorByMeeting[id]
 	if !ok {
 		reg.triggerEviction()
-		slot = &actorSlot{ready: make(chan struct{})}
-		reg.meetings[id] = slot
+		slot = &loadingActor{ready: make(chan struct{})}
+		reg.actorByMeeting[id] = slot
 	}
 	reg.mu.Unlock()
 	if ok {
@@ -218,7 +218,7 @@ func (reg *Registry) getOrStart(ctx context.Context, id string, create bool) (*M
 	slot.actor, slot.err = startActor(context.WithoutCancel(ctx), id, reg.epoch, reg.options)
 	if slot.err != nil {
 		reg.mu.Lock()
-		delete(reg.meetings, id) // so that the next caller retries
+		delete(reg.actorByMeeting, id) // so that the next caller retries
 		reg.mu.Unlock()
 	}
 	close(slot.ready)
@@ -227,10 +227,11 @@ func (reg *Registry) getOrStart(ctx context.Context, id string, create bool) (*M
 
 var errNotFound = &meeting.Refusal{Code: meeting.NotFound, What: "meeting"}
 
-// query runs f on a meeting's goroutine. For an unknown meeting it skips f and returns nil, so that it looks like one
-// the person may not see. After an error f may still run, so its results must not be read.
-func (reg *Registry) query(ctx context.Context, id string, f func(*MeetingActor)) error {
-	err := reg.withActor(ctx, id, false, func(actor *MeetingActor) error { return actor.call(ctx, func() { f(actor) }) })
+// queryActor runs f on a meeting's goroutine. For an unknown meeting it skips f and returns nil, so users cannot
+// distinguish a missing meeting from a forbidden one. If query returns an error, f may still run later, so the caller
+// must not read what f writes.
+func (reg *Registry) queryActor(ctx context.Context, id string, f func(*MeetingActor)) error {
+	err := reg.withActor(ctx, id, false, func(actor *MeetingActor) error { return actor.runOnActorGoroutine(ctx, func() { f(actor) }) })
 	if errors.Is(err, errNotFound) {
 		return nil
 	}
@@ -242,16 +243,16 @@ func (reg *Registry) query(ctx context.Context, id string, f func(*MeetingActor)
 func (reg *Registry) Submit(ctx context.Context, id string, c Command) error {
 	who := reg.rosterActor.State().People[c.Actor.Person]
 	if who.ID == "" {
-		c.OnResult(Result{Code: protocol.CodeNotAllowed, What: "person"})
+		c.OnResult(Result{Code: protocol.CodeNotAllowed, RefusalSubject: "person"})
 		return nil
 	}
 	c.Actor.IsAdmin, c.Actor.IsServer = who.Admin, false
 	_, create := c.Payload.(meeting.Create)
 	err := reg.withActor(ctx, id, create && who.Admin, func(actor *MeetingActor) error { return reg.submit(ctx, actor, c, who) })
 	if err == error(errNotFound) { //nolint:errorlint // sentinel, never wrapped
-		res := Result{Code: protocol.CodeNotFound, What: errNotFound.What}
+		res := Result{Code: protocol.CodeNotFound, RefusalSubject: errNotFound.What}
 		if create && text.ValidID(id) {
-			res = Result{Code: protocol.CodeNotAllowed, What: c.Payload.Kind()}
+			res = Result{Code: protocol.CodeNotAllowed, RefusalSubject: c.Payload.Kind()}
 		}
 		c.OnResult(res)
 		return nil
@@ -259,29 +260,30 @@ func (reg *Registry) Submit(ctx context.Context, id string, c Command) error {
 	return err
 }
 
-// submit adds server-side facts to a command and queues it.
+// submit fills in the command's fields that only the server may set, and queues the command.
 func (reg *Registry) submit(ctx context.Context, actor *MeetingActor, c Command, person roster.Person) error {
-	cmd, err := reg.withFacts(ctx, c.Payload, person)
+	cmd, err := reg.fillTrustedFields(ctx, c.Payload, person)
 	if open, ok := cmd.(meeting.OpenVote); ok {
-		cmd, err = reg.withVoteKey(ctx, actor, open, person.ID)
+		cmd, err = reg.fillSecretVoteKey(ctx, actor, open, person.ID)
 	}
 	if errors.As(err, &c.refusal) {
-		// Queue the command anyway: it may have succeeded earlier, and the actor checks its receipt first.
-		return actor.send(ctx, &c)
+		// Queue the command despite the error. An earlier attempt may have succeeded, and the actor then replies with
+		// the stored result.
+		return actor.enqueueRequest(ctx, &c)
 	}
 	if err == nil {
-		c.file, err = reg.fileClaimFor(ctx, person.ID, actor.id, cmd)
+		c.fileAccessProof, err = reg.collectFileAccessProof(ctx, person.ID, actor.id, cmd)
 	}
 	if err != nil {
 		return err
 	}
 	c.Payload = cmd
-	return actor.send(ctx, &c)
+	return actor.enqueueRequest(ctx, &c)
 }
 
-// withFacts overwrites the fields that clients are not trusted with: names come from the roster, page and byte counts
-// from the uploaded file.
-func (reg *Registry) withFacts(ctx context.Context, c meeting.Command, actor roster.Person) (meeting.Command, error) {
+// fillTrustedFields overwrites the fields that clients are not trusted with: names come from the roster, page and byte
+// counts from the uploaded file.
+func (reg *Registry) fillTrustedFields(ctx context.Context, c meeting.Command, actor roster.Person) (meeting.Command, error) {
 	switch c := c.(type) {
 	case meeting.Create:
 		c.Creator = withRosterDetails(c.Creator, actor)
@@ -300,22 +302,22 @@ func (reg *Registry) withFacts(ctx context.Context, c meeting.Command, actor ros
 		c.Participant = withRosterDetails(c.Participant, p)
 		return c, nil
 	case meeting.AttachDocument:
-		f, err := reg.file(ctx, c.Hash)
+		f, err := reg.lookUpFileInfo(ctx, c.Hash)
 		c.Pages, c.Bytes = f.PageCount, f.SizeBytes
 		return c, err
 	case meeting.ReplaceDocument:
-		f, err := reg.file(ctx, c.Hash)
+		f, err := reg.lookUpFileInfo(ctx, c.Hash)
 		c.Pages, c.Bytes = f.PageCount, f.SizeBytes
 		return c, err
 	case meeting.Submit:
-		f, err := reg.file(ctx, c.Hash)
+		f, err := reg.lookUpFileInfo(ctx, c.Hash)
 		c.Pages, c.Bytes = f.PageCount, f.SizeBytes
 		return c, err
 	}
 	return c, nil
 }
 
-func (reg *Registry) file(ctx context.Context, hash string) (FileInfo, error) {
+func (reg *Registry) lookUpFileInfo(ctx context.Context, hash string) (FileInfo, error) {
 	f, ok, err := reg.options.Files.File(ctx, hash)
 	if err == nil && !ok {
 		err = &meeting.Refusal{Code: meeting.NotFound, What: "hash"}
@@ -339,15 +341,17 @@ func (reg *Registry) Subscribe(ctx context.Context, sub Subscriber, position pro
 		return reg.rosterActor.subscribe(ctx, sub, position)
 	}
 	if ok {
-		err := reg.withActor(ctx, name.Meeting, false, func(actor *MeetingActor) error { return actor.send(ctx, &subscribeRequest{sub, name, position}) })
+		err := reg.withActor(ctx, name.Meeting, false, func(actor *MeetingActor) error {
+			return actor.enqueueRequest(ctx, &subscribeRequest{sub, name, position})
+		})
 		if err != error(errNotFound) { //nolint:errorlint // sentinel, never wrapped
 			return err
 		}
 		if position.Seq > 0 {
-			reg.epoch.HandleClientAhead(sub.Person(), position, 0) // meetings are never deleted, so the log was rolled back
+			reg.epoch.HandleClientAheadOfLog(sub.Person(), position, 0) // meetings are never deleted, so the log was rolled back
 		}
 	}
-	frame, err := frameEncoder{}.frame(refusedStream(position.Stream, protocol.CodeNotFound))
+	frame, err := frameEncoder{}.encodeFrame(subscriptionRefusedMessage(position.Stream, protocol.CodeNotFound))
 	if err == nil {
 		sub.Deliver(frame)
 	}
@@ -367,19 +371,19 @@ func (reg *Registry) Unsubscribe(ctx context.Context, sub Subscriber, stream str
 	if name.Meeting == "" {
 		return reg.rosterActor.unsubscribe(ctx, sub)
 	}
-	return reg.withRunningActor(name.Meeting, func(actor *MeetingActor) error { return actor.send(ctx, &unsubscribeRequest{sub, stream}) })
+	return reg.withRunningActor(name.Meeting, func(actor *MeetingActor) error { return actor.enqueueRequest(ctx, &unsubscribeRequest{sub, stream}) })
 }
 
 // UnsubscribeAll removes a closed connection from all streams. No frame is delivered to sub after it returns.
 func (reg *Registry) UnsubscribeAll(sub Subscriber) {
 	ctx := context.Background()
 	reg.mu.Lock()
-	ids := slices.Collect(maps.Keys(reg.meetings))
+	ids := slices.Collect(maps.Keys(reg.actorByMeeting))
 	reg.mu.Unlock()
 	for _, id := range ids {
 		if actor := reg.runningActor(id); actor != nil {
 			req := disconnectRequest{sub, make(chan struct{})}
-			if actor.send(ctx, req) != nil {
+			if actor.enqueueRequest(ctx, req) != nil {
 				req.done = actor.done // the actor is stopping; wait until it has
 			}
 			<-req.done
@@ -395,13 +399,13 @@ func (reg *Registry) SendPresence(ctx context.Context, sub Subscriber, stream st
 	if !ok || name.Item == "" || name.Secretariat {
 		return nil
 	}
-	return reg.withRunningActor(name.Meeting, func(actor *MeetingActor) error { return actor.send(ctx, &presenceRequest{sub, name, p}) })
+	return reg.withRunningActor(name.Meeting, func(actor *MeetingActor) error { return actor.enqueueRequest(ctx, &presenceRequest{sub, name, p}) })
 }
 
 // runningActor returns a meeting's actor, or nil if it is not running.
 func (reg *Registry) runningActor(id string) *MeetingActor {
 	reg.mu.Lock()
-	slot := reg.meetings[id]
+	slot := reg.actorByMeeting[id]
 	reg.mu.Unlock()
 	if slot == nil {
 		return nil
@@ -419,7 +423,7 @@ func (reg *Registry) runningActor(id string) *MeetingActor {
 func (reg *Registry) View(ctx context.Context, person, id string) ([]protocol.StreamView, error) {
 	var views []protocol.StreamView
 	var snapshots []func() ([]byte, error)
-	if err := reg.query(ctx, id, func(actor *MeetingActor) { views, snapshots = actor.view(person) }); err != nil {
+	if err := reg.queryActor(ctx, id, func(actor *MeetingActor) { views, snapshots = actor.readableStreamViews(person) }); err != nil {
 		return nil, err
 	}
 	for i, snapshot := range snapshots {
@@ -431,8 +435,8 @@ func (reg *Registry) View(ctx context.Context, person, id string) ([]protocol.St
 	return views, nil
 }
 
-// view lists the streams that person may read, with a snapshot encoder for each.
-func (a *MeetingActor) view(person string) (out []protocol.StreamView, snapshots []func() ([]byte, error)) {
+// readableStreamViews lists the streams that person may read, with a snapshot encoder for each.
+func (a *MeetingActor) readableStreamViews(person string) (out []protocol.StreamView, snapshots []func() ([]byte, error)) {
 	for _, n := range readableStreams(a.state, a.id, meeting.PersonID(person)) {
 		f := a.feedFor(n.String())
 		out = append(out, protocol.StreamView{Stream: f.name, Epoch: a.epoch.Name(), Seq: f.seq})

@@ -17,26 +17,26 @@ import (
 // ErrReplayMismatch reports that stored data is not what the events produce.
 var ErrReplayMismatch = errors.New("it differs from the replayed events")
 
-// Replay rebuilds the state of one owner from its events alone, to check what is
-// stored beside them. It is not safe for concurrent use.
+// Replay rebuilds the state of one group of streams from its events alone, so that the stored snapshots and summaries
+// can be checked. It is not safe for concurrent use.
 type Replay interface {
-	// Reducer returns the version of the snapshots that the server would load.
-	Reducer() int
+	// ReducerVersion returns the version of the snapshots that the server would load.
+	ReducerVersion() int
 	// Apply applies the next entry, in log order.
 	Apply(e Entry) error
 	// Check returns an error unless s is the current state of its stream.
 	Check(s Snapshot) error
 }
 
-// NewReplay returns a *MeetingReplay, a *TasksReplay or a replay of the roster. It
-// returns nil for an owner that the server never loads.
+// NewReplay returns a *MeetingReplay, a *TasksReplay or a replay of the roster, depending on the name of the stream
+// group (owner). It returns nil for a group that the server never loads.
 func NewReplay(owner string) Replay {
 	name, ok := protocol.ParseStream(owner)
 	switch {
 	case owner == rosterLogOwner:
 		return &rosterReplay{}
-	case strings.HasPrefix(owner, familyStreamPrefix):
-		return &TasksReplay{list: task.List{}.Unbounded(), isFamilyStream: true}
+	case strings.HasPrefix(owner, rootTaskStreamPrefix):
+		return &TasksReplay{list: task.List{}.Unbounded(), isRootTaskStream: true}
 	case ok && name.IsTasks():
 		return &TasksReplay{}
 	case ok && owner == logOwnerOf(name.Meeting):
@@ -51,8 +51,8 @@ type MeetingReplay struct {
 	State meeting.State
 }
 
-// Reducer implements Replay.
-func (*MeetingReplay) Reducer() int { return meeting.ReducerVersion }
+// ReducerVersion implements Replay.
+func (*MeetingReplay) ReducerVersion() int { return meeting.ReducerVersion }
 
 // Apply implements Replay.
 func (r *MeetingReplay) Apply(e Entry) error {
@@ -70,7 +70,7 @@ func (r *MeetingReplay) Check(s Snapshot) error {
 		return err
 	}
 	name, sealed, _ := parseLogStream(s.Stream)
-	return sameState(s.State, want, func(data []byte) ([]byte, error) {
+	return checkSameState(s.State, want, func(data []byte) ([]byte, error) {
 		state, err := restoreSnapshot(meeting.State{}, name, sealed, data)
 		if err != nil {
 			return nil, err
@@ -88,18 +88,18 @@ func (r *MeetingReplay) CheckSummary(body []byte) error {
 	if err != nil {
 		return err
 	}
-	return sameState(body, want, reencode[summaryBody])
+	return checkSameState(body, want, reencode[summaryBody])
 }
 
-// TasksReplay replays a family of tasks, or the tasks of one person.
+// TasksReplay replays a top-level task with its subtasks, or the tasks of one person.
 type TasksReplay struct {
-	list           task.List
-	pending        []task.Event // applied in bulk, because each task.Apply copies the list
-	isFamilyStream bool
+	list             task.List
+	pending          []task.Event // applied in bulk, because each task.Apply copies the list
+	isRootTaskStream bool
 }
 
-// Reducer implements Replay.
-func (*TasksReplay) Reducer() int { return task.ReducerVersion }
+// ReducerVersion implements Replay.
+func (*TasksReplay) ReducerVersion() int { return task.ReducerVersion }
 
 // Apply implements Replay.
 func (r *TasksReplay) Apply(e Entry) error {
@@ -110,22 +110,22 @@ func (r *TasksReplay) Apply(e Entry) error {
 	return err
 }
 
-func (r *TasksReplay) current() task.List {
+func (r *TasksReplay) currentTaskList() task.List {
 	r.list, r.pending = task.Apply(r.list, r.pending...), nil
 	return r.list
 }
 
 // Check implements Replay.
 func (r *TasksReplay) Check(s Snapshot) error {
-	return CheckSnapshot(s.State, r.current(), task.Restore)
+	return CheckSnapshot(s.State, r.currentTaskList(), task.Restore)
 }
 
-// Rows returns the rows that a family contributes to the task list. A person's stream contributes none.
+// Rows returns the task list rows of a top-level task and its subtasks. It returns no rows for a person's task stream.
 func (r *TasksReplay) Rows() (out []TaskRow, err error) {
-	if !r.isFamilyStream {
+	if !r.isRootTaskStream {
 		return nil, nil
 	}
-	for _, t := range r.current().All() {
+	for _, t := range r.currentTaskList().All() {
 		row, err := taskRowOf(t)
 		if err != nil {
 			return nil, err
@@ -143,13 +143,13 @@ func CheckTaskRow(stored, want TaskRow) error {
 	if columns(stored) != columns(want) {
 		return ErrReplayMismatch
 	}
-	return sameState(stored.Body, want.Body, reencode[task.Task])
+	return checkSameState(stored.Body, want.Body, reencode[task.Task])
 }
 
 type rosterReplay struct{ state roster.State }
 
-// Reducer implements Replay.
-func (*rosterReplay) Reducer() int { return rosterReducerVersion }
+// ReducerVersion implements Replay.
+func (*rosterReplay) ReducerVersion() int { return rosterReducerVersion }
 
 // Apply implements Replay.
 func (r *rosterReplay) Apply(e Entry) error {
@@ -171,7 +171,7 @@ func CheckSnapshot[S interface{ Snapshot() ([]byte, error) }](stored []byte, rep
 	if err != nil {
 		return err
 	}
-	return sameState(stored, want, func(data []byte) ([]byte, error) {
+	return checkSameState(stored, want, func(data []byte) ([]byte, error) {
 		state, err := restore(data)
 		if err != nil {
 			return nil, err
@@ -180,10 +180,10 @@ func CheckSnapshot[S interface{ Snapshot() ([]byte, error) }](stored []byte, rep
 	})
 }
 
-// sameState compares two JSON encodings of a state. Unless they are identical, both
-// pass through roundTrip, which must use the server's own decoder: a generic one
-// would treat duplicate keys or their case differently from what is served.
-func sameState(stored, want []byte, roundTrip func([]byte) ([]byte, error)) error {
+// checkSameState compares two JSON encodings of a state. If the bytes differ, it normalizes both with roundTrip and
+// compares again. roundTrip must use the server's own decoder, because a generic decoder treats duplicate keys and
+// letter case differently.
+func checkSameState(stored, want []byte, roundTrip func([]byte) ([]byte, error)) error {
 	if bytes.Equal(stored, want) {
 		return nil
 	}

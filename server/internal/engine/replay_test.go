@@ -42,12 +42,12 @@ func TestReplayedStateEqualsLiveState(t *testing.T) { // [R3] [C4] [C6]
 			case 3:
 				who := rapid.SampledFrom(testPeople).Draw(t, "person")
 				who.Name = rapid.SampledFrom([]string{"Một", "Hai"}).Draw(t, "name")
-				_ = fx.registry.Roster().Do(context.Background(), ownerActor, setPerson(who)) // the disk may fail
+				_ = fx.registry.Roster().Do(context.Background(), ownerActor, setPersonCommand(who)) // the disk may fail
 			default:
-				g := drawCommand(t)
+				g := generateRandomCommand(t)
 				g.result = <-fx.send(g.key, g.meeting, g.cmd)
 				again := slices.ContainsFunc(all, func(o issuedCommand) bool { return o.key == g.key && o.meeting == g.meeting })
-				if !again && g.result.Code != protocol.CodeUnavailable && g.result.What != "meeting" { // no receipts are stored for a meeting that does not exist
+				if !again && g.result.Code != protocol.CodeUnavailable && g.result.RefusalSubject != "meeting" { // no receipts are stored for a meeting that does not exist
 					all = append(all, g)
 				}
 			}
@@ -55,11 +55,11 @@ func TestReplayedStateEqualsLiveState(t *testing.T) { // [R3] [C4] [C6]
 		fx.checkSameAfterRestart(fx.crash)
 		fx.checkSameAfterRestart(fx.reopen)
 		fx.checkSameAfterRestart(fx.registry.EvictIdle)
-		before := fx.observe()
+		before := fx.captureObservedState()
 		for _, g := range all {
 			fx.checkRetryResult(g)
 		}
-		assertEqual(t, "state after retrying all commands", fx.observe(), before)
+		assertEqual(t, "state after retrying all commands", fx.captureObservedState(), before)
 	})
 }
 
@@ -85,7 +85,7 @@ type observedState struct {
 	roster any
 }
 
-func (fx *fixture) observe() observedState {
+func (fx *fixture) captureObservedState() observedState {
 	o := observedState{map[string]map[string]protocol.StreamView{}, map[string][]protocol.MeetingSummary{}, fx.registry.Roster().State()}
 	for _, who := range allTestPeople {
 		o.lists[who] = fx.registry.Meetings(who)
@@ -107,10 +107,10 @@ func (fx *fixture) observe() observedState {
 
 func (fx *fixture) checkSameAfterRestart(restart func()) {
 	fx.t.Helper()
-	before := fx.observe()
+	before := fx.captureObservedState()
 	fx.checkMatchesReplay()
 	restart()
-	after := fx.observe()
+	after := fx.captureObservedState()
 	assertEqual(fx.t, "the roster after a restart", after.roster, before.roster)
 	assertEqual(fx.t, "the lists after a restart", after.lists, before.lists)
 	for _, who := range allTestPeople {
@@ -168,8 +168,8 @@ func (fx *fixture) checkMatchesReplay() {
 	}
 }
 
-// drawCommand generates a command that is often valid and permitted.
-func drawCommand(t *rapid.T) issuedCommand {
+// generateRandomCommand generates a command that is often valid and permitted.
+func generateRandomCommand(t *rapid.T) issuedCommand {
 	pick := func(label string, all ...string) string { return rapid.SampledFrom(all).Draw(t, label) }
 	who := pick("who", "desk", "desk", "desk", "clerk", "head", "head", "head", "deputy", "member", "guest", "wall", "outsider")
 	someone := meeting.PersonID(pick("someone", "clerk", "head", "deputy", "member", "guest", "outsider"))

@@ -37,7 +37,7 @@ func (fx *fixture) newClient(person string) *testClient {
 
 func (s *testClient) connect() {
 	s.conn = &fakeSubscriber{personID: s.personID, revision: len(s.personID) % 2} // some clients use an older protocol revision
-	s.serve(s.replica.Connected(time.Now())...)
+	s.handleClientMessages(s.replica.Connected(time.Now())...)
 }
 
 func (s *testClient) disconnect() {
@@ -49,7 +49,7 @@ func (s *testClient) disconnect() {
 }
 
 // sendTo sends a message to one connection.
-func sendTo(t tester, to *fakeSubscriber, m protocol.Message) {
+func sendTo(t testingT, to *fakeSubscriber, m protocol.Message) {
 	data, err := json.Marshal(m)
 	if err != nil {
 		t.Error(err)
@@ -57,8 +57,8 @@ func sendTo(t tester, to *fakeSubscriber, m protocol.Message) {
 	to.Deliver(engine.NewFrame(data, nil))
 }
 
-// serve handles a client's messages as the web package does.
-func (s *testClient) serve(all ...protocol.Message) {
+// handleClientMessages handles a client's messages as the web package does.
+func (s *testClient) handleClientMessages(all ...protocol.Message) {
 	ctx := context.Background()
 	for _, m := range all {
 		switch m.Type {
@@ -67,36 +67,36 @@ func (s *testClient) serve(all ...protocol.Message) {
 				sendTo(s.fixture.t, s.conn, protocol.Message{Type: protocol.TypeWelcome, Now: time.Now(), Person: s.personID, Room: "room-1"})
 			}
 			for _, at := range m.Streams {
-				s.check(s.fixture.registry.Subscribe(ctx, s.conn, at))
+				s.failOnError(s.fixture.registry.Subscribe(ctx, s.conn, at))
 			}
 		case protocol.TypeUnsubscribe:
 			for _, at := range m.Streams {
-				s.check(s.fixture.registry.Unsubscribe(ctx, s.conn, at.Stream))
+				s.failOnError(s.fixture.registry.Unsubscribe(ctx, s.conn, at.Stream))
 			}
 		case protocol.TypeCommand:
-			s.command(m)
+			s.handleCommandMessage(m)
 		}
 	}
 }
 
-func (s *testClient) command(m protocol.Message) {
+func (s *testClient) handleCommandMessage(m protocol.Message) {
 	cmd, err := meeting.DecodeCommand(m.Body)
-	s.check(err)
+	s.failOnError(err)
 	name, _ := protocol.ParseStream(m.Stream)
 	to := s.conn
-	s.check(s.fixture.registry.Submit(context.Background(), name.Meeting, engine.Command{
+	s.failOnError(s.fixture.registry.Submit(context.Background(), name.Meeting, engine.Command{
 		Key: engine.CommandKey{PersonID: s.personID, ClientID: "c-" + s.personID, CommandID: m.Command}, Actor: meeting.Actor{Person: meeting.PersonID(s.personID)}, Payload: cmd, AfterCommandID: m.After,
 		OnResult: func(r engine.Result) {
 			a := protocol.Message{Type: protocol.TypeDone, Command: m.Command, Positions: r.Positions}
 			if r.Code != "" {
-				a = protocol.Message{Type: protocol.TypeRefused, Command: m.Command, Code: r.Code, What: r.What}
+				a = protocol.Message{Type: protocol.TypeRefused, Command: m.Command, Code: r.Code, What: r.RefusalSubject}
 			}
 			sendTo(s.fixture.t, to, a)
 		},
 	}))
 }
 
-func (s *testClient) check(err error) {
+func (s *testClient) failOnError(err error) {
 	s.fixture.t.Helper()
 	if err != nil {
 		s.fixture.t.Fatal(s.personID, ": ", err)
@@ -118,7 +118,7 @@ func (s *testClient) receive(n int) (received int) {
 		data, _ := f.Content()
 		decode(s.fixture.t, data, &m)
 		e, err := s.replica.Receive(time.Now(), m)
-		s.check(err)
+		s.failOnError(err)
 		s.applyEffects(e)
 	}
 	return received
@@ -126,7 +126,7 @@ func (s *testClient) receive(n int) (received int) {
 
 func (s *testClient) applyEffects(e replica.Effects) {
 	if s.conn != nil {
-		s.serve(e.Send...)
+		s.handleClientMessages(e.Send...)
 	}
 	s.needsRetry = s.needsRetry || e.RetryCode != ""
 	for _, id := range e.Done {
@@ -154,7 +154,7 @@ func (s *testClient) submit(id string, n int, c meeting.Command) {
 	name := fmt.Sprintf("%s-%d", s.personID, n)
 	s.results[name] = ""
 	e, err := s.replica.Submit(time.Now(), name, protocol.MeetingStream(id), c)
-	s.check(err)
+	s.failOnError(err)
 	s.applyEffects(e)
 }
 
@@ -162,7 +162,7 @@ func (s *testClient) submit(id string, n int, c meeting.Command) {
 // end all replicas converge, every command is answered, refused commands leave no trace, and each device's order is
 // preserved.
 func TestReplicasConvergeWithRegistry(t *testing.T) { // [R3] [C3] [C4] [C6] [C9] [A5]
-	cmds := rapid.Custom(drawCommand)
+	cmds := rapid.Custom(generateRandomCommand)
 	for seed := range 60 {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			withFixture(t, func(t *testing.T, fx *fixture) {
@@ -175,7 +175,7 @@ func TestReplicasConvergeWithRegistry(t *testing.T) { // [R3] [C3] [C4] [C6] [C9
 				for n := range 300 {
 					randomStep(fx, rnd, all, n, cmds.Example(seed*1000+n))
 				}
-				settle(fx, all)
+				runUntilClientsAreIdle(fx, all)
 				checkConverged(fx, all)
 			})
 		})
@@ -213,7 +213,7 @@ func randomStep(fx *fixture, rnd *rand.Rand, all []*testClient, n int, issued is
 	}
 }
 
-func settle(fx *fixture, all []*testClient) {
+func runUntilClientsAreIdle(fx *fixture, all []*testClient) {
 	for _, s := range all {
 		if s.conn == nil {
 			s.connect()
@@ -266,12 +266,12 @@ func checkConverged(fx *fixture, all []*testClient) {
 		}
 		assertEqual(fx.t, s.personID+": roster", s.replica.Roster(), fx.registry.Roster().State())
 		for _, id := range []string{"m1", "m2"} {
-			s.compare(id)
+			s.checkReplicaMatchesServer(id)
 		}
 	}
 }
 
-func (s *testClient) compare(id string) {
+func (s *testClient) checkReplicaMatchesServer(id string) {
 	views, err := s.fixture.registry.View(context.Background(), s.personID, id)
 	if err != nil && !errors.As(err, new(*meeting.Refusal)) {
 		s.fixture.t.Fatal(err)

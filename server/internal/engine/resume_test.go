@@ -14,7 +14,7 @@ import (
 )
 
 // takeStreamMessage returns the single stream message that answers a subscription.
-func takeStreamMessage(t tester, subscriber *fakeSubscriber) protocol.Message {
+func takeStreamMessage(t testingT, subscriber *fakeSubscriber) protocol.Message {
 	t.Helper()
 	all := withoutPresence(subscriber.takeMessages(t))
 	if len(all) != 1 || all[0].Type != protocol.TypeStream {
@@ -26,7 +26,7 @@ func takeStreamMessage(t tester, subscriber *fakeSubscriber) protocol.Message {
 func TestSubscriberGetsSnapshotThenEvents(t *testing.T) { // [S3] [R3]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		r := fx.join("member", "item/m1/i1")
+		r := fx.newSubscriberTo("member", "item/m1/i1")
 		m := takeStreamMessage(t, r)
 		if m.Epoch != "epoch-1" || m.Seq == 0 || len(m.Events) != 0 {
 			t.Fatalf("%+v", m)
@@ -34,7 +34,7 @@ func TestSubscriberGetsSnapshotThenEvents(t *testing.T) { // [S3] [R3]
 		s, err := meeting.State{}.RestoreItem("i1", m.Snapshot)
 		must(t, err)
 		for page := 2; page < 6; page++ {
-			fx.mustDo("head", "m1", showPage(page))
+			fx.mustSubmit("head", "m1", showPageCommand(page))
 		}
 		for i, e := range withoutPresence(r.takeMessages(t)) {
 			if e.Seq != m.Seq+uint64(i)+1 || e.By != "head" || e.Command == "" || e.At.IsZero() {
@@ -50,7 +50,7 @@ func TestSubscriberGetsSnapshotThenEvents(t *testing.T) { // [S3] [R3]
 	})
 }
 
-func decodeEvent(t tester, m protocol.Message) meeting.Event {
+func decodeEvent(t testingT, m protocol.Message) meeting.Event {
 	t.Helper()
 	name, _ := protocol.ParseStream(m.Stream)
 	body, err := meeting.DecodeBody(m.Body)
@@ -63,7 +63,7 @@ func TestResume(t *testing.T) { // [R2]
 		fx.openSitting()
 		start := fx.view("member", "m1")["item/m1/i1"].Seq
 		for i := range uint64(protocol.MaxResume) {
-			fx.mustDo("head", "m1", showPage(2+int(i%2)))
+			fx.mustSubmit("head", "m1", showPageCommand(2+int(i%2)))
 		}
 		last := start + protocol.MaxResume
 		check := func(when string, cases map[string]resumeCase) {
@@ -109,7 +109,7 @@ func TestClientAheadOfLogRenewsEpoch(t *testing.T) { // [R1]
 		const item = "item/m1/i1"
 		seq := fx.view("member", "m1")[item].Seq
 		renewals := 0
-		fx.registry.Epoch().OnRenew(func() { renewals++ })
+		fx.registry.Epoch().OnNewEpoch(func() { renewals++ })
 		subscribe := func(who, name, epoch string, seq uint64) protocol.Message {
 			r := &fakeSubscriber{personID: who}
 			fx.subscribe(r, protocol.Position{Stream: name, Epoch: epoch, Seq: seq})
@@ -129,10 +129,10 @@ func TestClientAheadOfLogRenewsEpoch(t *testing.T) { // [R1]
 		if other := subscribe("head", item, "epoch-1", seq); other.Snapshot == nil || other.Epoch != m.Epoch {
 			t.Errorf("got %+v, want a snapshot in the new epoch", other)
 		}
-		if fx.mustDo("head", "m1", showPage(3)).Positions[0].Epoch != m.Epoch {
+		if fx.mustSubmit("head", "m1", showPageCommand(3)).Positions[0].Epoch != m.Epoch {
 			t.Error("a command was answered in the old epoch")
 		}
-		// Repeating the request does not renew the epoch again.
+		// Repeating the request does not start another epoch (history of the log).
 		for range 3 {
 			if again := subscribe("member", item, m.Epoch, seq+99); again.Epoch != m.Epoch || renewals != 1 {
 				t.Errorf("got %d renewals, want 1; message %+v", renewals, again)
@@ -158,12 +158,12 @@ type resumeCase struct {
 func TestNoResumeAcrossPublicTitleChange(t *testing.T) { // [R4]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.createDraft()
-		fx.mustDo("desk", "m1", meeting.Publish{})
-		fx.mustDo("desk", "m1", meeting.AddItem{ID: "i9", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Nhân sự chủ chốt"}})
+		fx.mustSubmit("desk", "m1", meeting.Publish{})
+		fx.mustSubmit("desk", "m1", meeting.AddItem{ID: "i9", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Nhân sự chủ chốt"}})
 		before := fx.view("member", "m1")["meeting/m1"]
-		fx.mustDo("desk", "m1", meeting.ChangeItem{ID: "i9", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Nhân sự chủ chốt"}, Minutes: 5})
-		fx.mustDo("desk", "m1", meeting.SetAudience{ID: "i9", Restricted: true})
-		fx.mustDo("desk", "m1", meeting.MoveItem{ID: "i1"})
+		fx.mustSubmit("desk", "m1", meeting.ChangeItem{ID: "i9", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Nhân sự chủ chốt"}, Minutes: 5})
+		fx.mustSubmit("desk", "m1", meeting.SetAudience{ID: "i9", Restricted: true})
+		fx.mustSubmit("desk", "m1", meeting.MoveItem{ID: "i1"})
 		for _, when := range []string{"live", "after a crash"} {
 			r := &fakeSubscriber{personID: "member"}
 			fx.subscribe(r, protocol.Position{Stream: "meeting/m1", Epoch: before.Epoch, Seq: before.Seq})
@@ -179,16 +179,16 @@ func TestNoResumeAcrossPublicTitleChange(t *testing.T) { // [R4]
 func TestSlowSubscriberDoesNotBlockOthers(t *testing.T) { // [R7]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		slow, quick := fx.join("member", "item/m1/i1"), fx.join("deputy", "item/m1/i1")
+		slow, quick := fx.newSubscriberTo("member", "item/m1/i1"), fx.newSubscriberTo("deputy", "item/m1/i1")
 		at := takeStreamMessage(t, slow)
 		quick.takeMessages(t)
-		fx.mustDo("head", "m1", showPage(2))
+		fx.mustSubmit("head", "m1", showPageCommand(2))
 		withoutPresence(slow.takeMessages(t))
 		slow.mu.Lock()
 		slow.closed = true // its queue is full, so it is disconnected and will reconnect
 		slow.mu.Unlock()
 		for page := 3; page < 9; page++ {
-			fx.mustDo("head", "m1", showPage(page))
+			fx.mustSubmit("head", "m1", showPageCommand(page))
 		}
 		if n := len(withoutPresence(quick.takeMessages(t))); n != 7 {
 			t.Errorf("the other one got %d events", n)
@@ -207,12 +207,12 @@ func TestOneEncodingForManyReaders(t *testing.T) {
 		fx.openSitting()
 		var all []*fakeSubscriber
 		for range 50 {
-			all = append(all, fx.join("member", "item/m1/i1"))
+			all = append(all, fx.newSubscriberTo("member", "item/m1/i1"))
 		}
 		for _, r := range all {
 			r.takeMessages(t)
 		}
-		fx.mustDo("head", "m1", showPage(2))
+		fx.mustSubmit("head", "m1", showPageCommand(2))
 		synctest.Wait()
 		first := all[0].frames
 		if len(first) == 0 {
@@ -224,7 +224,7 @@ func TestOneEncodingForManyReaders(t *testing.T) {
 			}
 		}
 		data, prepared := first[0].Content()
-		if n := fx.preparedCounts[string(data)]; n != 1 || prepared != len(data) {
+		if n := fx.encodeCountByMessage[string(data)]; n != 1 || prepared != len(data) {
 			t.Errorf("prepared %d times, as %v", n, prepared)
 		}
 	})
@@ -234,17 +234,17 @@ func TestUnsubscribeAndLeave(t *testing.T) { // [S4]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		ctx := context.Background()
 		fx.openSitting()
-		r := fx.join("member", "room", "meeting/m1", "item/m1/i1")
+		r := fx.newSubscriberTo("member", "room", "meeting/m1", "item/m1/i1")
 		r.takeMessages(t)
 		must(t, fx.registry.Unsubscribe(ctx, r, "item/m1/i1"))
 		must(t, fx.registry.Unsubscribe(ctx, r, "item/m9/i1"))
 		must(t, fx.registry.Unsubscribe(ctx, r, "no such stream"))
-		fx.mustDo("head", "m1", showPage(2))
-		fx.mustDo("head", "m1", meeting.PauseSitting{})
+		fx.mustSubmit("head", "m1", showPageCommand(2))
+		fx.mustSubmit("head", "m1", meeting.PauseSitting{})
 		expectMessages(t, "after unsubscribe", withoutPresence(r.takeMessages(t)), "event meeting/m1 sitting.paused")
 		fx.registry.UnsubscribeAll(r)
-		fx.mustDo("head", "m1", meeting.ResumeSitting{})
-		must(t, fx.registry.Roster().Do(ctx, ownerActor, setPersonByID("new", false)))
+		fx.mustSubmit("head", "m1", meeting.ResumeSitting{})
+		must(t, fx.registry.Roster().Do(ctx, ownerActor, setPersonByIDCommand("new", false)))
 		expectMessages(t, "after leaving", r.takeMessages(t))
 		must(t, fx.registry.Unsubscribe(ctx, r, "room"))
 	})
@@ -254,7 +254,7 @@ func TestUnsubscribeAndLeave(t *testing.T) { // [S4]
 func TestMissedEventsFitIntoAMessage(t *testing.T) { // [R2]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		fx.mustDo("head", "m1", addStroke(t, "first"))
+		fx.mustSubmit("head", "m1", addStrokeCommand(t, "first"))
 		var points []ink.Point
 		for i := range ink.MaxPoints {
 			points = append(points, ink.Point{X: 100 + float64(i*7919%397), Y: 100 + float64(i*7907%397), Millis: i * 100})
@@ -263,12 +263,12 @@ func TestMissedEventsFitIntoAMessage(t *testing.T) { // [R2]
 		for size := 0; size < protocol.MaxResumeSize; {
 			var ids []string
 			for i := range 100 {
-				s := addStroke(t, fmt.Sprint(size, "-", i))
+				s := addStrokeCommand(t, fmt.Sprint(size, "-", i))
 				s.Stroke.Ink = long
-				fx.mustDo("head", "m1", s)
+				fx.mustSubmit("head", "m1", s)
 				ids, size = append(ids, s.Stroke.ID), size+len(long)
 			}
-			fx.mustDo("head", "m1", meeting.EraseStrokes{Item: "i1", Document: "d1", IDs: ids})
+			fx.mustSubmit("head", "m1", meeting.EraseStrokes{Item: "i1", Document: "d1", IDs: ids})
 		}
 		r := &fakeSubscriber{personID: "member"}
 		fx.subscribe(r, protocol.Position{Stream: layerStream, Epoch: "epoch-1", Seq: 1})
@@ -278,16 +278,16 @@ func TestMissedEventsFitIntoAMessage(t *testing.T) { // [R2]
 	})
 }
 
-func TestResumeFrameWeightMatchesEvents(t *testing.T) {
+func TestResumeFrameSizeMatchesEvents(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		seq := fx.view("member", "m1")["item/m1/i1"].Seq
-		fx.mustDo("head", "m1", showPage(2))
-		fx.join("member", "item/m1/i1").takeMessages(t) // the snapshot is encoded, and its size known
+		fx.mustSubmit("head", "m1", showPageCommand(2))
+		fx.newSubscriberTo("member", "item/m1/i1").takeMessages(t) // the snapshot is encoded, and its size known
 		r := &fakeSubscriber{personID: "member"}
 		fx.subscribe(r, protocol.Position{Stream: "item/m1/i1", Epoch: "epoch-1", Seq: seq + 1})
-		if n := r.frames[0].Weight(); n != 0 {
-			t.Errorf("Weight() = %d for an up-to-date subscriber, want 0", n)
+		if n := r.frames[0].QueuedSizeBytes(); n != 0 {
+			t.Errorf("QueuedSizeBytes() = %d for an up-to-date subscriber, want 0", n)
 		}
 	})
 }

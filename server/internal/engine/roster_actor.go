@@ -15,20 +15,20 @@ import (
 const (
 	rosterLogOwner       = protocol.RoomStream
 	rosterReducerVersion = 3
-	// listNotifyInterval is the minimum interval between notifications that the meeting list changed.
-	listNotifyInterval = 300 * time.Millisecond
+	// meetingListNotifyInterval is the minimum interval between notifications that the meeting list changed.
+	meetingListNotifyInterval = 300 * time.Millisecond
 )
 
 // RosterActor serializes changes to the room's stream: its name and its people. It is safe for concurrent use.
 type RosterActor struct {
-	options     Options
-	encoder     frameEncoder
-	inbox       chan func()
-	quit        chan struct{}
-	done        chan struct{}
-	committed   atomic.Pointer[roster.State] // the durable state
-	projectors  atomic.Pointer[[]roster.PersonID]
-	listChanged chan struct{}
+	options            Options
+	encoder            frameEncoder
+	inbox              chan func()
+	quit               chan struct{}
+	done               chan struct{}
+	lastCommittedState atomic.Pointer[roster.State] // the durable state
+	projectors         atomic.Pointer[[]roster.PersonID]
+	meetingListChanged chan struct{}
 
 	// The fields below are owned by the actor's goroutine.
 	state roster.State
@@ -38,7 +38,7 @@ type RosterActor struct {
 func openRosterActor(ctx context.Context, epoch *Epoch, options Options) (*RosterActor, error) {
 	ra := &RosterActor{
 		options: options, encoder: frameEncoder{options.PrepareFrame}, inbox: make(chan func(), inboxSize),
-		quit: make(chan struct{}), done: make(chan struct{}), listChanged: make(chan struct{}, 1),
+		quit: make(chan struct{}), done: make(chan struct{}), meetingListChanged: make(chan struct{}, 1),
 		feed: newFeed(protocol.RoomStream, epoch, 0),
 	}
 	saved, err := options.Log.Load(ctx, rosterLogOwner, rosterReducerVersion)
@@ -57,7 +57,7 @@ func openRosterActor(ctx context.Context, epoch *Epoch, options Options) (*Roste
 			return nil, fmt.Errorf("roster entry %d: %w", e.Seq, err)
 		}
 		ra.state = roster.Apply(ra.state, event)
-		ra.feed.addRecent(protocol.Event{Seq: e.Seq, Command: e.CommandID, At: e.At, By: e.By, Body: e.Body})
+		ra.feed.addRecentEvent(protocol.Event{Seq: e.Seq, Command: e.CommandID, At: e.At, By: e.By, Body: e.Body})
 	}
 	ra.publishState()
 	go ra.run()
@@ -66,11 +66,11 @@ func openRosterActor(ctx context.Context, epoch *Epoch, options Options) (*Roste
 
 func (ra *RosterActor) publishState() {
 	s := ra.state
-	ra.committed.Store(&s)
+	ra.lastCommittedState.Store(&s)
 	if projectors := s.Projectors(); ra.projectors.Load() == nil || !slices.Equal(projectors, ra.Projectors()) {
 		ra.projectors.Store(&projectors)
 		ra.options.onProjectorsChanged()
-		ra.meetingsChanged()
+		ra.notifyMeetingListChanged()
 	}
 }
 
@@ -78,26 +78,26 @@ func (ra *RosterActor) publishState() {
 func (ra *RosterActor) Projectors() []roster.PersonID { return *ra.projectors.Load() }
 
 // State returns the committed roster. The caller must not modify its maps.
-func (ra *RosterActor) State() roster.State { return *ra.committed.Load() }
+func (ra *RosterActor) State() roster.State { return *ra.lastCommittedState.Load() }
 
 // StatePointer is like State, but returns the same pointer until the roster changes.
-func (ra *RosterActor) StatePointer() *roster.State { return ra.committed.Load() }
+func (ra *RosterActor) StatePointer() *roster.State { return ra.lastCommittedState.Load() }
 
 func (ra *RosterActor) run() {
 	defer close(ra.done)
 	timer := time.NewTimer(time.Hour)
 	timer.Stop()
 	defer timer.Stop()
-	dirty := ra.listChanged
+	dirty := ra.meetingListChanged
 	for {
 		select {
 		case f := <-ra.inbox:
 			f()
 		case <-dirty:
 			dirty = nil
-			timer.Reset(listNotifyInterval)
+			timer.Reset(meetingListNotifyInterval)
 		case <-timer.C:
-			dirty = ra.listChanged
+			dirty = ra.meetingListChanged
 			select {
 			case <-dirty: // this notification also covers changes made while the timer ran
 			default:
@@ -122,8 +122,8 @@ func (ra *RosterActor) close() {
 	<-ra.done
 }
 
-// call runs f on the actor's goroutine and waits for it.
-func (ra *RosterActor) call(ctx context.Context, f func()) error {
+// runOnActorGoroutine runs f on the actor's goroutine and waits for it.
+func (ra *RosterActor) runOnActorGoroutine(ctx context.Context, f func()) error {
 	answered := make(chan struct{})
 	select {
 	case <-ra.done:
@@ -151,7 +151,7 @@ func (ra *RosterActor) call(ctx context.Context, f func()) error {
 // context error or ErrClosed the outcome is unknown, and the command may be retried.
 func (ra *RosterActor) Do(ctx context.Context, by roster.Actor, c roster.Command) error {
 	var result error
-	if err := ra.call(ctx, func() { result = ra.do(by, c) }); err != nil {
+	if err := ra.runOnActorGoroutine(ctx, func() { result = ra.do(by, c) }); err != nil {
 		return err // the command may still run, so failed must not be read
 	}
 	if c, ok := c.(roster.RemovePerson); ok && result == nil {
@@ -193,8 +193,8 @@ func (ra *RosterActor) do(by roster.Actor, c roster.Command) error {
 }
 
 func (ra *RosterActor) broadcast(e Entry) {
-	ra.feed.addRecent(protocol.Event{Seq: e.Seq, At: e.At, By: e.By, Body: e.Body})
-	frame, err := ra.encoder.frame(protocol.Message{
+	ra.feed.addRecentEvent(protocol.Event{Seq: e.Seq, At: e.At, By: e.By, Body: e.Body})
+	frame, err := ra.encoder.encodeFrame(protocol.Message{
 		Type: protocol.TypeEvent, Stream: e.Stream, Seq: e.Seq, At: e.At, By: e.By, Body: e.Body,
 	})
 	if err != nil {
@@ -205,26 +205,27 @@ func (ra *RosterActor) broadcast(e Entry) {
 }
 
 func (ra *RosterActor) subscribe(ctx context.Context, sub Subscriber, position protocol.Position) error {
-	return ra.call(ctx, func() {
+	return ra.runOnActorGoroutine(ctx, func() {
 		sub.Deliver(ra.feed.subscribeResponse(sub, position, ra.encoder, ra.state.Snapshot))
 		ra.feed.subscribers.add(sub)
 	})
 }
 
 func (ra *RosterActor) unsubscribe(ctx context.Context, sub Subscriber) error {
-	return ra.call(ctx, func() { ra.feed.subscribers.remove(sub) })
+	return ra.runOnActorGoroutine(ctx, func() { ra.feed.subscribers.remove(sub) })
 }
 
-// meetingsChanged schedules a notification that the meeting list changed. It does not reveal which meetings changed.
-func (ra *RosterActor) meetingsChanged() {
+// notifyMeetingListChanged schedules a notification that the meeting list changed. It does not reveal which meetings
+// changed.
+func (ra *RosterActor) notifyMeetingListChanged() {
 	select {
-	case ra.listChanged <- struct{}{}:
+	case ra.meetingListChanged <- struct{}{}:
 	default:
 	}
 }
 
 func (ra *RosterActor) broadcastMeetingsChanged() {
-	frame, err := ra.encoder.frame(protocol.Message{
+	frame, err := ra.encoder.encodeFrame(protocol.Message{
 		Type: protocol.TypePresence, Stream: protocol.RoomStream,
 		Body: []byte(`{"kind":"` + protocol.PresenceMeetings + `"}`),
 	})

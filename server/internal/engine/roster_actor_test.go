@@ -16,20 +16,22 @@ import (
 
 var ownerActor = roster.Actor{IsOwner: true}
 
-func setPersonByID(id string, isAdmin bool) roster.Command {
+func setPersonByIDCommand(id string, isAdmin bool) roster.Command {
 	return roster.SetPerson{Person: roster.Person{ID: roster.PersonID(id), Name: "Tên " + id, Admin: isAdmin}}
 }
 
-func removePerson(id string) roster.Command { return roster.RemovePerson{Person: roster.PersonID(id)} }
+func removePersonCommand(id string) roster.Command {
+	return roster.RemovePerson{Person: roster.PersonID(id)}
+}
 
-func must(t tester, err error) {
+func must(t testingT, err error) {
 	t.Helper()
 	if err != nil {
 		t.Fatal(err)
 	}
 }
 
-func decode(t tester, data []byte, into any) {
+func decode(t testingT, data []byte, into any) {
 	t.Helper()
 	if err := json.Unmarshal(data, into); err != nil {
 		t.Fatalf("%s: %v", data, err)
@@ -39,12 +41,12 @@ func decode(t tester, data []byte, into any) {
 func TestRoster(t *testing.T) { // [T1] [T3]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		ctx, rosterActor := context.Background(), fx.registry.Roster()
-		r := fx.join("member", "room")
+		r := fx.newSubscriberTo("member", "room")
 		expectMessages(t, "joined", r.takeMessages(t), "stream room")
 		must(t, rosterActor.Do(ctx, roster.Actor{Person: "desk"}, roster.SetRoomName{Name: "Phòng họp số 1"}))
-		must(t, rosterActor.Do(ctx, roster.Actor{Person: "desk"}, setPersonByID("new", false)))
-		must(t, rosterActor.Do(ctx, roster.Actor{Person: "desk"}, setPersonByID("new", false))) // a no-op
-		must(t, rosterActor.Do(ctx, roster.Actor{Person: "desk"}, removePerson("new")))
+		must(t, rosterActor.Do(ctx, roster.Actor{Person: "desk"}, setPersonByIDCommand("new", false)))
+		must(t, rosterActor.Do(ctx, roster.Actor{Person: "desk"}, setPersonByIDCommand("new", false))) // a no-op
+		must(t, rosterActor.Do(ctx, roster.Actor{Person: "desk"}, removePersonCommand("new")))
 		expectMessages(t, "told", r.takeMessages(t), "event room room.named", "event room person.set", "event room person.removed")
 		for name, c := range map[string]struct {
 			who  roster.Actor
@@ -52,7 +54,7 @@ func TestRoster(t *testing.T) { // [T1] [T3]
 			code string
 		}{
 			"no secretary":       {roster.Actor{Person: "member"}, roster.SetRoomName{Name: "x"}, "not_allowed"},
-			"the last secretary": {ownerActor, removePerson("desk"), "last_secretary"},
+			"the last secretary": {ownerActor, removePersonCommand("desk"), "last_secretary"},
 			"no name":            {ownerActor, roster.SetRoomName{Name: " \u202e "}, "invalid"},
 		} {
 			var refusal *roster.Refusal
@@ -70,12 +72,12 @@ func TestRoster(t *testing.T) { // [T1] [T3]
 func TestTheRosterIsDurableBeforeItIsVisible(t *testing.T) { // [C5] [C6]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		ctx, rosterActor := context.Background(), fx.registry.Roster()
-		r := fx.join("member", "room")
+		r := fx.newSubscriberTo("member", "room")
 		r.takeMessages(t)
 		before := rosterActor.State()
 		release := fx.log.blockAppends()
 		done := make(chan error, 1)
-		go func() { done <- rosterActor.Do(ctx, ownerActor, setPersonByID("new", false)) }()
+		go func() { done <- rosterActor.Do(ctx, ownerActor, setPersonByIDCommand("new", false)) }()
 		synctest.Wait()
 		assertEqual(t, "while the disk is writing", rosterActor.State(), before)
 		expectMessages(t, "while the disk is writing", r.takeMessages(t))
@@ -85,12 +87,12 @@ func TestTheRosterIsDurableBeforeItIsVisible(t *testing.T) { // [C5] [C6]
 
 		before = rosterActor.State()
 		fx.log.FailNext(engine.ErrStorageFull)
-		if err := rosterActor.Do(ctx, ownerActor, setPersonByID("other", false)); !errors.Is(err, engine.ErrStorageFull) {
+		if err := rosterActor.Do(ctx, ownerActor, setPersonByIDCommand("other", false)); !errors.Is(err, engine.ErrStorageFull) {
 			t.Errorf("%v", err)
 		}
 		assertEqual(t, "after a full disk", rosterActor.State(), before)
 		expectMessages(t, "after a full disk", r.takeMessages(t))
-		must(t, rosterActor.Do(ctx, ownerActor, setPersonByID("other", false)))
+		must(t, rosterActor.Do(ctx, ownerActor, setPersonByIDCommand("other", false)))
 	})
 }
 
@@ -100,10 +102,10 @@ func TestCancelledCallerDoesNotRaceWithActor(t *testing.T) {
 		ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 		defer cancel()
 		release := fx.log.blockAppends()
-		fx.send(fx.nextCommandKey("head"), "m1", showPage(2))
+		fx.send(fx.nextCommandKey("head"), "m1", showPageCommand(2))
 		go func() { time.Sleep(2 * time.Second); release() }()
 		done := make(chan error, 3)
-		go func() { done <- fx.registry.Roster().Do(ctx, ownerActor, setPersonByID("new", true)) }()
+		go func() { done <- fx.registry.Roster().Do(ctx, ownerActor, setPersonByIDCommand("new", true)) }()
 		go func() { _, err := fx.registry.View(ctx, "head", "m1"); done <- err }()
 		go func() { _, _, err := fx.registry.PageBounds(ctx, "head", "m1", "i1", "d1"); done <- err }()
 		for range 3 {
@@ -119,15 +121,15 @@ func TestCancelledCallerDoesNotRaceWithActor(t *testing.T) {
 func TestMeetingListHasSittingTimes(t *testing.T) { // [H14]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.createDraft()
-		fx.mustDo("desk", "m1", meeting.Publish{})
+		fx.mustSubmit("desk", "m1", meeting.Publish{})
 		since := func() time.Time { return fx.registry.Meetings("member")[0].Since }
 		assertEqual(t, "before the first", since(), time.Time{})
 		for _, c := range []meeting.Command{meeting.OpenSitting{}, meeting.EndSitting{}} {
 			time.Sleep(time.Hour)
 			at := fx.registry.Now()
-			fx.mustDo("head", "m1", c)
+			fx.mustSubmit("head", "m1", c)
 			time.Sleep(time.Hour)
-			fx.mustDo("member", "m1", meeting.GiveRSVP{Reply: meeting.StandsIn, Name: c.Kind()})
+			fx.mustSubmit("member", "m1", meeting.GiveRSVP{Reply: meeting.StandsIn, Name: c.Kind()})
 			if got := since(); got.Sub(at).Abs() > time.Minute {
 				t.Errorf("%s at %v: since %v", c.Kind(), at, got)
 			}
@@ -137,10 +139,10 @@ func TestMeetingListHasSittingTimes(t *testing.T) { // [H14]
 
 func TestMeetingList(t *testing.T) { // [H14] [N4]
 	withFixture(t, func(t *testing.T, fx *fixture) {
-		r := fx.join("member", "room")
+		r := fx.newSubscriberTo("member", "room")
 		r.takeMessages(t)
 		fx.createDraft()
-		fx.mustDo("desk", "m2", meeting.Create{Description: meeting.Description{Title: "Họp sau", Starts: time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC)}})
+		fx.mustSubmit("desk", "m2", meeting.Create{Description: meeting.Description{Title: "Họp sau", Starts: time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC)}})
 		time.Sleep(time.Second)
 		expectMessages(t, "many changes", r.takeMessages(t), "presence room meetings")
 		ids := func(who string) (out []string) {
@@ -152,7 +154,7 @@ func TestMeetingList(t *testing.T) { // [H14] [N4]
 		assertEqual(t, "desk", ids("desk"), []string{"m2", "m1"})
 		assertEqual(t, "clerk", ids("clerk"), []string{"m1"})
 		assertEqual(t, "member, of a draft", ids("member"), []string(nil))
-		fx.mustDo("desk", "m1", meeting.Publish{})
+		fx.mustSubmit("desk", "m1", meeting.Publish{})
 		assertEqual(t, "member", ids("member"), []string{"m1"})
 		assertEqual(t, "outsider", ids("outsider"), []string(nil))
 		row := fx.registry.Meetings("head")[0]
@@ -162,7 +164,7 @@ func TestMeetingList(t *testing.T) { // [H14] [N4]
 		fx.reopen()
 		assertEqual(t, "after a restart", fx.registry.Meetings("desk"), list)
 		for who, may := range map[string]bool{"desk": true, "clerk": true, "head": false, "outsider": false, "nobody": false} {
-			if fx.registry.MayUpload(who) != may || fx.registry.MayPrepare(who) != may {
+			if fx.registry.MayUpload(who) != may || fx.registry.MayPrepareMeetings(who) != may {
 				t.Errorf("%s may upload: %v", who, !may)
 			}
 		}
@@ -173,19 +175,19 @@ func TestUnknownPersonIsRefused(t *testing.T) { // [C8]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.createDraft()
 		create := meeting.Create{Description: meeting.Description{Title: "Họp"}}
-		for who, c := range map[string]meeting.Command{"nobody": showPage(1), "member": create} {
-			if r := fx.do(who, "m3", c); r.Code != protocol.CodeNotAllowed {
+		for who, c := range map[string]meeting.Command{"nobody": showPageCommand(1), "member": create} {
+			if r := fx.submitAndWait(who, "m3", c); r.Code != protocol.CodeNotAllowed {
 				t.Errorf("%s: %+v", who, r)
 			}
 		}
 		for id, who := range map[string]string{"m9": "desk", "not an id": "desk", "": "desk", "m1": "outsider"} {
-			if r := fx.do(who, id, meeting.Publish{}); r.Code != protocol.CodeNotFound {
+			if r := fx.submitAndWait(who, id, meeting.Publish{}); r.Code != protocol.CodeNotFound {
 				t.Errorf("%q: %+v", id, r)
 			}
 		}
 		// The creator sent by the client is ignored.
 		create.Creator = meeting.Participant{Person: "head", Name: "x"}
-		fx.mustDo("desk", "m3", create)
+		fx.mustSubmit("desk", "m3", create)
 		var s meeting.State
 		decode(t, fx.view("desk", "m3")["meeting/m3"].Snapshot, &s)
 		if len(s.People) != 1 || s.People["desk"].Name != "Văn phòng" {
@@ -194,4 +196,4 @@ func TestUnknownPersonIsRefused(t *testing.T) { // [C8]
 	})
 }
 
-func setPerson(person roster.Person) roster.Command { return roster.SetPerson{Person: person} }
+func setPersonCommand(person roster.Person) roster.Command { return roster.SetPerson{Person: person} }

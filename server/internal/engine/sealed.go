@@ -6,15 +6,17 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// sealedPrefix starts the names of server-only streams, one per item with hidden ballots or results. They are stored
-// like other streams, but the protocol cannot name them, so no client can subscribe.
-const sealedPrefix = "sealed/"
+// serverOnlyStreamPrefix starts the names of server-only streams, one per item with hidden ballots or results. They
+// are stored like other streams, but the protocol cannot name them, so no client can subscribe.
+const serverOnlyStreamPrefix = "sealed/"
 
-func sealedStream(meeting, item string) string { return sealedPrefix + meeting + "/" + item }
+func serverOnlyStreamName(meeting, item string) string {
+	return serverOnlyStreamPrefix + meeting + "/" + item
+}
 
 // parseLogStream parses a stream name from the log, including sealed streams.
 func parseLogStream(stream string) (name protocol.StreamName, sealed, ok bool) {
-	if rest, isSealed := strings.CutPrefix(stream, sealedPrefix); isSealed {
+	if rest, isSealed := strings.CutPrefix(stream, serverOnlyStreamPrefix); isSealed {
 		name, ok = protocol.ParseStream("item/" + rest)
 		return name, true, ok && name.Item != ""
 	}

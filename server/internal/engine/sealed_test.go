@@ -8,21 +8,21 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// Nobody, not even the chair, can read a ballot before the announcement. A ballot that cannot be stored sealed is not
-// stored.
+// Nobody, not even the chair, can read a ballot before the result is announced. If a ballot cannot be written to the
+// server-only stream, it is not stored at all.
 func TestSealedBallotsAreUnreadable(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		r := fx.join("head", "meeting/m1", "item/m1/i1")
+		r := fx.newSubscriberTo("head", "meeting/m1", "item/m1/i1")
 		plan := meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members, Poll: poll.Poll{
 			Method: poll.Approve, Mode: poll.NamedAfterResult, Rule: poll.Rule{Set: "own", Base: poll.OfMembers, Need: poll.Share{Num: 1, Den: 2, More: true}},
 			Options:      []poll.Option{{Key: "agree", Side: poll.For}, {Key: "disagree", Side: poll.Against}},
 			AllowRemarks: true,
 		}}
-		fx.mustDo("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: plan})
-		fx.mustDo("head", "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
-		fx.do("member", "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{1}, Remark: "chưa đồng tình"}})
-		fx.do("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
+		fx.mustSubmit("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: plan})
+		fx.mustSubmit("head", "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
+		fx.submitAndWait("member", "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{1}, Remark: "chưa đồng tình"}})
+		fx.submitAndWait("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
 		for _, m := range r.takeMessages(t) {
 			if s := string(m.Body) + string(m.Snapshot); strings.Contains(s, "chưa đồng tình") || strings.Contains(s, "vote.sealed") || strings.Contains(s, "vote.counted") {
 				t.Errorf("%s %s %s", m.Type, m.Stream, s)
@@ -34,6 +34,6 @@ func TestSealedBallotsAreUnreadable(t *testing.T) {
 				t.Errorf("%s: %s", stream, v.Snapshot)
 			}
 		}
-		fx.mustDo("head", "m1", showPage(2)) // and the meeting goes on
+		fx.mustSubmit("head", "m1", showPageCommand(2)) // and the meeting goes on
 	})
 }

@@ -24,7 +24,7 @@ func (f MeetingFilter) matches(m protocol.MeetingSummary) bool {
 	return (f.After.IsZero() || !m.Starts.Before(f.After)) && (f.Before.IsZero() || m.Starts.Before(f.Before)) && (f.Kind == "" || f.Kind == m.Kind)
 }
 
-// SearchableMeeting is a meeting as one person may currently search it.
+// SearchableMeeting is the part of a meeting that one person is currently allowed to search.
 type SearchableMeeting struct {
 	Summary protocol.MeetingSummary
 	viewer  meeting.PersonID
@@ -95,13 +95,13 @@ func newSearchEntry(s meeting.State, stateVersion uint64) *searchEntry {
 
 // searchCache caches search entries by meeting ID.
 type searchCache struct {
-	mu       sync.Mutex
-	entries  map[string]*searchEntry
-	loadSlot chan struct{} // allows one load at a time, as many users search right after a start
+	mu            sync.Mutex
+	entries       map[string]*searchEntry
+	loadSemaphore chan struct{} // allows one load at a time, as many users search right after a start
 }
 
 func newSearchCache() searchCache {
-	return searchCache{entries: map[string]*searchEntry{}, loadSlot: make(chan struct{}, 1)}
+	return searchCache{entries: map[string]*searchEntry{}, loadSemaphore: make(chan struct{}, 1)}
 }
 
 func (s *searchCache) get(id string) *searchEntry {
@@ -123,13 +123,14 @@ func (s *searchCache) put(id string, entry *searchEntry) *searchEntry {
 	return entry
 }
 
-// searchEntryFor returns the up-to-date search entry of a meeting. A running actor is queried, so revoked access
-// applies at once. Any other meeting cannot change and is read from the log once, without starting its actor.
+// searchEntryFor returns the up-to-date search entry of a meeting. If the meeting's actor is running, it asks the
+// actor, so revoked access applies immediately. Otherwise the meeting cannot change, so it reads the log once and
+// starts no actor.
 func (reg *Registry) searchEntryFor(ctx context.Context, id string) (*searchEntry, error) {
 	if actor := reg.runningActor(id); actor != nil {
 		var state meeting.State
 		var stateVersion uint64
-		err := actor.call(ctx, func() { state, stateVersion = actor.state, actor.stateVersion })
+		err := actor.runOnActorGoroutine(ctx, func() { state, stateVersion = actor.state, actor.stateVersion })
 		if errors.Is(err, errEvicted) {
 			<-actor.done
 			return reg.searchEntryFor(ctx, id)
@@ -146,8 +147,8 @@ func (reg *Registry) searchEntryFor(ctx context.Context, id string) (*searchEntr
 		return entry, nil
 	}
 	select {
-	case reg.searchCache.loadSlot <- struct{}{}:
-		defer func() { <-reg.searchCache.loadSlot }()
+	case reg.searchCache.loadSemaphore <- struct{}{}:
+		defer func() { <-reg.searchCache.loadSemaphore }()
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
@@ -167,8 +168,8 @@ func (reg *Registry) searchEntryFor(ctx context.Context, id string) (*searchEntr
 // WarmSearchCache indexes all meetings, so that the first search after a start is fast.
 func (reg *Registry) WarmSearchCache(ctx context.Context) {
 	reg.mu.Lock()
-	ids := make([]string, 0, len(reg.summaries))
-	for id := range reg.summaries {
+	ids := make([]string, 0, len(reg.summaryByMeeting))
+	for id := range reg.summaryByMeeting {
 		ids = append(ids, id)
 	}
 	reg.mu.Unlock()

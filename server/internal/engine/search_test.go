@@ -63,7 +63,7 @@ func TestSearchRespectsAccess(t *testing.T) { // [H24a] [A1] [A2]
 			{"head", meeting.SetItemState{Item: "i1", To: meeting.Done}}, {"desk", meeting.RemoveParticipant{Person: "member"}},
 			{"head", meeting.EndSitting{}}, {"head", meeting.Close{}},
 		} {
-			fx.mustDo(step.who, "m1", step.c)
+			fx.mustSubmit(step.who, "m1", step.c)
 			fx.checkSearchMatchesAccess(step.c.Kind())
 			if step.c.Kind() == "sitting.end" {
 				fx.registry.Close()
@@ -83,11 +83,11 @@ func TestSearchRespectsAccess(t *testing.T) { // [H24a] [A1] [A2]
 func TestSearchFindsMeetingText(t *testing.T) { // [H24a]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		fx.mustDo("desk", "m1", meeting.ChangeItem{ID: "i3", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Ba", Unit: "Sở Tài chính"}})
-		fx.mustDo("desk", "m1", meeting.RecordConclusion{Item: "i1", Text: "Giao lập phương án cũ"})
-		fx.mustDo("desk", "m1", meeting.RecordConclusion{Item: "i1", Text: "Thống nhất chủ trương.\n\nGiao Sở Xây dựng hoàn thiện."})
+		fx.mustSubmit("desk", "m1", meeting.ChangeItem{ID: "i3", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Ba", Unit: "Sở Tài chính"}})
+		fx.mustSubmit("desk", "m1", meeting.RecordConclusion{Item: "i1", Text: "Giao lập phương án cũ"})
+		fx.mustSubmit("desk", "m1", meeting.RecordConclusion{Item: "i1", Text: "Thống nhất chủ trương.\n\nGiao Sở Xây dựng hoàn thiện."})
 		starts := time.Date(2026, 3, 2, 1, 0, 0, 0, time.UTC)
-		fx.mustDo("desk", "m2", meeting.Create{Description: meeting.Description{Title: "Họp giao ban", Kind: "Giao ban", Place: "Phòng họp số 2", Starts: starts}})
+		fx.mustSubmit("desk", "m2", meeting.Create{Description: meeting.Description{Title: "Họp giao ban", Kind: "Giao ban", Place: "Phòng họp số 2", Starts: starts}})
 		for _, c := range []struct {
 			who, phrase string
 			filter      engine.MeetingFilter

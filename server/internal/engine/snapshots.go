@@ -13,40 +13,40 @@ import (
 // changed.
 
 const (
-	snapshotCheckEvents = 500 // events between checks for due snapshots
+	eventsBetweenSnapshotChecks = 500 // events between checks for due snapshots
 	// A snapshot is rewritten once the newer events reach 1/snapshotGrowthDivisor of its size, so a large layer is not
 	// rewritten for a few strokes.
 	snapshotGrowthDivisor = 4
-	// maxSnapshotWriteBytes is the size of one write. A command waits for at most one such write, or one large
-	// snapshot.
+	// maxSnapshotWriteBytes limits the snapshot data in one database write. A command therefore waits for at most one
+	// such write, or for one snapshot that is larger than this limit.
 	maxSnapshotWriteBytes = 256 << 10
 )
 
 // storedSnapshot describes a stream's stored snapshot.
 type storedSnapshot struct {
-	seq        uint64 // 0 if there is none or it is unknown
-	bytesSince int64  // size of the events since the snapshot
+	seq                     uint64 // 0 if there is none or it is unknown
+	eventBytesSinceSnapshot int64  // size of the events since the snapshot
 }
 
 // snapshotSaver tracks the background save. Only one runs at a time.
 type snapshotSaver struct {
-	eventsSinceCheck int           // events since the last check
-	inFlight         []string      // streams being saved
-	done             chan struct{} // signalled when the save ends
-	failed           atomic.Bool
+	eventsSinceCheck  int           // events since the last check
+	streamsBeingSaved []string      // streams being saved
+	done              chan struct{} // signalled when the save ends
+	failed            atomic.Bool
 }
 
 // saveSnapshots starts saving the snapshots that are due.
 func (a *MeetingActor) saveSnapshots() {
-	if a.snapshotSaver.eventsSinceCheck < snapshotCheckEvents || a.snapshotSaver.inFlight != nil {
+	if a.snapshotSaver.eventsSinceCheck < eventsBetweenSnapshotChecks || a.snapshotSaver.streamsBeingSaved != nil {
 		return
 	}
-	snapshots := a.snapshotsDue(snapshotGrowthDivisor)
+	snapshots := a.snapshotsToSave(snapshotGrowthDivisor)
 	if a.snapshotSaver.eventsSinceCheck = 0; len(snapshots) == 0 {
 		return
 	}
 	for _, s := range snapshots {
-		a.snapshotSaver.inFlight = append(a.snapshotSaver.inFlight, s.stream)
+		a.snapshotSaver.streamsBeingSaved = append(a.snapshotSaver.streamsBeingSaved, s.stream)
 	}
 	go func() {
 		a.snapshotSaver.failed.Store(!a.writeSnapshots(snapshots))
@@ -57,20 +57,20 @@ func (a *MeetingActor) saveSnapshots() {
 // onSnapshotsSaved is called when a background save ends.
 func (a *MeetingActor) onSnapshotsSaved() {
 	if a.snapshotSaver.failed.Load() {
-		for _, name := range a.snapshotSaver.inFlight {
-			a.feeds[name].storedSnapshot.seq = 0 // retried at the next check
+		for _, name := range a.snapshotSaver.streamsBeingSaved {
+			a.feedByStream[name].storedSnapshot.seq = 0 // retried at the next check
 		}
 	}
-	a.snapshotSaver.inFlight = nil
+	a.snapshotSaver.streamsBeingSaved = nil
 }
 
 // saveAllSnapshots saves the snapshots of all changed streams and waits.
 func (a *MeetingActor) saveAllSnapshots() {
-	if a.snapshotSaver.inFlight != nil {
+	if a.snapshotSaver.streamsBeingSaved != nil {
 		<-a.snapshotSaver.done
 		a.onSnapshotsSaved()
 	}
-	a.writeSnapshots(a.snapshotsDue(0))
+	a.writeSnapshots(a.snapshotsToSave(0))
 }
 
 // pendingSnapshot is a snapshot waiting to be encoded and saved.
@@ -80,10 +80,11 @@ type pendingSnapshot struct {
 	encode func() ([]byte, error)
 }
 
-// snapshotsDue lists the streams that have grown by 1/divisor of their snapshot size. With divisor 0, any change counts.
-func (a *MeetingActor) snapshotsDue(divisor int64) (out []pendingSnapshot) {
-	for name, f := range a.feeds {
-		if f.seq == f.storedSnapshot.seq || f.storedSnapshot.seq > 0 && f.storedSnapshot.bytesSince*divisor < f.snapshotBytes.Load() && divisor > 0 {
+// snapshotsToSave lists the streams that have grown by 1/divisor of their snapshot size. With divisor 0, any change
+// counts.
+func (a *MeetingActor) snapshotsToSave(divisor int64) (out []pendingSnapshot) {
+	for name, f := range a.feedByStream {
+		if f.seq == f.storedSnapshot.seq || f.storedSnapshot.seq > 0 && f.storedSnapshot.eventBytesSinceSnapshot*divisor < f.snapshotBytes.Load() && divisor > 0 {
 			continue
 		}
 		if name == protocol.MeetingStream(a.id) && len(a.state.UnmigratedReasons()) > 0 {
@@ -110,10 +111,10 @@ func (a *MeetingActor) writeSnapshots(snapshots []pendingSnapshot) (ok bool) {
 			continue
 		}
 		ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
-		err = a.options.Log.SaveSnapshots(ctx, a.logOwner, meeting.ReducerVersion, group)
+		err = a.options.Log.SaveSnapshots(ctx, a.streamGroupName, meeting.ReducerVersion, group)
 		cancel()
 		if err != nil {
-			slog.Warn("cannot save snapshots", "owner", a.logOwner, "err", err)
+			slog.Warn("cannot save snapshots", "owner", a.streamGroupName, "err", err)
 			return false
 		}
 		group, size = nil, 0

@@ -40,7 +40,7 @@ func TestSnapshotsDoNotBlockCommands(t *testing.T) {
 		hold := make(chan struct{})
 		stored := fx.log.recordSnapshots(hold)
 		for i := range 1100 {
-			fx.mustDo("head", "m1", showPage(2+i%2)) // including while a snapshot is being saved
+			fx.mustSubmit("head", "m1", showPageCommand(2+i%2)) // including while a snapshot is being saved
 		}
 		if got := stored(); len(got) > 0 {
 			t.Errorf("stored %q while the disk is busy", got)

@@ -40,7 +40,7 @@ func (reg *Registry) SubmissionRequests(person string) []protocol.SubmissionRequ
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
 	var out []protocol.SubmissionRequest
-	for _, s := range reg.summaries {
+	for _, s := range reg.summaryByMeeting {
 		out = append(out, s.body.SubmissionRequests[person]...)
 	}
 	slices.SortStableFunc(out, func(a, b protocol.SubmissionRequest) int {
@@ -52,11 +52,11 @@ func (reg *Registry) SubmissionRequests(person string) []protocol.SubmissionRequ
 // MayUpload reports whether person may upload files: they prepare a meeting, are asked to submit documents, or have an
 // open task.
 func (reg *Registry) MayUpload(person string) bool {
-	if reg.MayPrepare(person) {
+	if reg.MayPrepareMeetings(person) {
 		return true
 	}
 	reg.mu.Lock()
-	for _, s := range reg.summaries {
+	for _, s := range reg.summaryByMeeting {
 		if len(s.body.SubmissionRequests[person]) > 0 {
 			reg.mu.Unlock()
 			return true
@@ -66,14 +66,14 @@ func (reg *Registry) MayUpload(person string) bool {
 	return reg.tasks.hasOpenTask(person)
 }
 
-// MayPrepare reports whether person is a room administrator or a secretary of any meeting.
-func (reg *Registry) MayPrepare(person string) bool {
+// MayPrepareMeetings reports whether person is a room administrator or a secretary of any meeting.
+func (reg *Registry) MayPrepareMeetings(person string) bool {
 	if reg.rosterActor.State().People[roster.PersonID(person)].Admin {
 		return true
 	}
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
-	for _, s := range reg.summaries {
+	for _, s := range reg.summaryByMeeting {
 		if slices.Contains(s.body.RolesByPerson[person], string(meeting.Secretary)) {
 			return true
 		}

@@ -17,25 +17,25 @@ func TestSubmissionToDraftMeeting(t *testing.T) { // [C34] [A8a] [H14]
 		fx.createDraft()
 		fx.files[fakeHash("e")] = engine.FileInfo{PageCount: 3, SizeBytes: 300}
 		submit := meeting.Submit{Item: "i2", Submission: "h1", Hash: fakeHash("e"), Name: "to-trinh.docx"}
-		if r := fx.do("member", "m1", submit); r.Code != protocol.CodeNotFound || fx.registry.MayUpload("member") {
+		if r := fx.submitAndWait("member", "m1", submit); r.Code != protocol.CodeNotFound || fx.registry.MayUpload("member") {
 			t.Errorf("unrequested submission: result = %+v, want not_found and no upload permission", r)
 		}
-		fx.mustDo("desk", "m1", meeting.RequestSubmission{Item: "i2", From: "member", Due: "2026-11-20"})
-		fx.mustDo("desk", "m1", meeting.RequestSubmission{Item: "i3", From: "guest", Due: "2026-11-19"})
+		fx.mustSubmit("desk", "m1", meeting.RequestSubmission{Item: "i2", From: "member", Due: "2026-11-20"})
+		fx.mustSubmit("desk", "m1", meeting.RequestSubmission{Item: "i3", From: "guest", Due: "2026-11-19"})
 		assertEqual(t, "submission requests", fx.registry.SubmissionRequests("member"), []protocol.SubmissionRequest{{Meeting: "m1", Item: "i2", Title: "Kín", MeetingTitle: "Phiên họp thường kỳ", Due: "2026-11-20", Awaited: true}})
-		if !fx.registry.MayUpload("member") || fx.registry.MayPrepare("member") || len(fx.registry.Meetings("member")) != 0 {
+		if !fx.registry.MayUpload("member") || fx.registry.MayPrepareMeetings("member") || len(fx.registry.Meetings("member")) != 0 {
 			t.Error("submitter must be allowed to upload, and nothing more")
 		}
-		if r := fx.mustDo("member", "m1", submit); len(r.Positions) != 0 {
+		if r := fx.mustSubmit("member", "m1", submit); len(r.Positions) != 0 {
 			t.Errorf("Positions = %+v, want none that the submitter cannot read", r.Positions)
 		}
 		submit.Submission, submit.Hash = "h2", fakeHash("b") // knows the hash but has not uploaded the file
-		if r := fx.do("member", "m1", submit); r.Code != protocol.CodeNotFound || r.What != "hash" {
+		if r := fx.submitAndWait("member", "m1", submit); r.Code != protocol.CodeNotFound || r.RefusalSubject != "hash" {
 			t.Errorf("a file of others: %+v", r)
 		}
 		readers := func() (out []string) {
 			for _, who := range allTestPeople {
-				if name, ok, err := fx.registry.MayRead(context.Background(), who, "m1", "i2", fakeHash("e")); ok && err == nil && name == "to-trinh.docx" {
+				if name, ok, err := fx.registry.MayReadFile(context.Background(), who, "m1", "i2", fakeHash("e")); ok && err == nil && name == "to-trinh.docx" {
 					out = append(out, who)
 				}
 			}
@@ -48,18 +48,18 @@ func TestSubmissionToDraftMeeting(t *testing.T) { // [C34] [A8a] [H14]
 		if row.Awaited || len(row.Submissions) != 1 || row.Submissions[0].Pages != 3 || row.Submissions[0].State != "" {
 			t.Errorf("after a restart: %+v", row)
 		}
-		fx.mustDo("desk", "m1", meeting.Publish{})
+		fx.mustSubmit("desk", "m1", meeting.Publish{})
 		if s := string(fx.view("head", "m1")["meeting/m1"].Snapshot); strings.Contains(s, "to-trinh") {
 			t.Errorf("meeting snapshot leaks restricted content: %s", s)
 		}
-		fx.mustDo("desk", "m1", meeting.AcceptSubmission{Item: "i2", Submission: "h1", Document: "d9"})
+		fx.mustSubmit("desk", "m1", meeting.AcceptSubmission{Item: "i2", Submission: "h1", Document: "d9"})
 		assertEqual(t, "approved", readers(), []string{"desk", "deputy", "member"})
-		fx.mustDo("desk", "m1", meeting.RemoveParticipant{Person: "member"})
+		fx.mustSubmit("desk", "m1", meeting.RemoveParticipant{Person: "member"})
 		if len(fx.registry.SubmissionRequests("member")) != 0 || fx.registry.MayUpload("member") {
 			t.Error("removed participant can still submit")
 		}
-		fx.mustDo("head", "m1", meeting.OpenSitting{})
-		fx.mustDo("head", "m1", meeting.Close{})
+		fx.mustSubmit("head", "m1", meeting.OpenSitting{})
+		fx.mustSubmit("head", "m1", meeting.Close{})
 		if len(fx.registry.SubmissionRequests("guest")) != 0 {
 			t.Error("closed meeting still has submission requests")
 		}

@@ -18,13 +18,13 @@ type subscribeRequest struct {
 func (s *subscribeRequest) handle(actor *MeetingActor) {
 	stream := s.name.String()
 	who := meeting.PersonID(s.subscriber.Person())
-	// Pending changes arrive later as events, so a burst of subscriptions does not force a commit each. Commit only if
-	// the subscriber has no access yet, as a pending command may grant it.
+	// Do not commit the pending batch for each subscription: the subscriber gets those changes later as events. Commit
+	// only if the subscriber has no access yet, because a pending command may grant access.
 	if !mayRead(actor.state, who, s.name) {
 		actor.commit()
 	}
 	if !mayRead(actor.state, who, s.name) {
-		s.reply(refusedStream(stream, protocol.CodeNotFound))
+		s.reply(subscriptionRefusedMessage(stream, protocol.CodeNotFound))
 		return
 	}
 	f := actor.feedFor(stream)
@@ -46,7 +46,7 @@ func (s *subscribeRequest) handle(actor *MeetingActor) {
 
 // reply sends a short message to the subscriber.
 func (s *subscribeRequest) reply(msg protocol.Message) {
-	frame, err := frameEncoder{}.frame(msg)
+	frame, err := frameEncoder{}.encodeFrame(msg)
 	if err != nil {
 		slog.Error("cannot encode stream message", "stream", msg.Stream, "err", err)
 		return
@@ -97,7 +97,7 @@ type unsubscribeRequest struct {
 }
 
 func (u *unsubscribeRequest) handle(actor *MeetingActor) {
-	for name, f := range actor.feeds {
+	for name, f := range actor.feedByStream {
 		if u.stream == "" || u.stream == name {
 			f.subscribers.remove(u.subscriber)
 			if n, ok := protocol.ParseStream(name); ok && isItemStream(n) {
@@ -107,9 +107,9 @@ func (u *unsubscribeRequest) handle(actor *MeetingActor) {
 	}
 }
 
-// dropExcluded unsubscribes everyone who has lost access to a stream.
-func (a *MeetingActor) dropExcluded() {
-	for stream, f := range a.feeds {
+// unsubscribeThoseWithoutAccess unsubscribes everyone who has lost access to a stream.
+func (a *MeetingActor) unsubscribeThoseWithoutAccess() {
+	for stream, f := range a.feedByStream {
 		if f.subscribers.len() == 0 {
 			continue
 		}
@@ -121,7 +121,7 @@ func (a *MeetingActor) dropExcluded() {
 			}
 			if frame == nil {
 				var err error
-				frame, err = a.encoder.frame(protocol.Message{Type: protocol.TypeDropped, Stream: stream, Code: protocol.CodeNotFound})
+				frame, err = a.encoder.encodeFrame(protocol.Message{Type: protocol.TypeDropped, Stream: stream, Code: protocol.CodeNotFound})
 				if err != nil {
 					slog.Error("cannot encode dropped message", "stream", stream, "err", err)
 					return

@@ -23,8 +23,9 @@ const (
 	chairAbsenceTimeout = 20 * time.Second
 )
 
-// checkChairPresence records when nobody who may chair is connected while someone who could take over is, and when the
-// chair returns. It reports whether to check again and whether it issued a command.
+// checkChairPresence records the chair as absent if nobody who may chair is connected but a possible substitute is
+// connected. It also records the chair's return. It reports whether another check is needed and whether it issued a
+// command.
 func (a *MeetingActor) checkChairPresence() (checkAgain, issued bool) {
 	s := a.state
 	if s.Phase != meeting.Open && s.Phase != meeting.Paused {
@@ -32,7 +33,7 @@ func (a *MeetingActor) checkChairPresence() (checkAgain, issued bool) {
 		return false, false
 	}
 	chairConnected, substituteConnected := false, false
-	if f, ok := a.feeds[protocol.MeetingStream(a.id)]; ok {
+	if f, ok := a.feedByStream[protocol.MeetingStream(a.id)]; ok {
 		for sub := range f.subscribers.all() {
 			who := meeting.PersonID(sub.Person())
 			chairConnected = chairConnected || s.MayChair(who)
@@ -54,19 +55,20 @@ func (a *MeetingActor) checkChairPresence() (checkAgain, issued bool) {
 	return true, false
 }
 
-// ReassignOrphans repairs meetings after people were removed from the roster. A meeting without a secretary goes to
-// successor, and a restricted item without a reader goes to someone in its meeting. It is idempotent.
-func (reg *Registry) ReassignOrphans(ctx context.Context, successor roster.Person) error {
-	return reg.reassignOrphans(ctx, successor, func(summaryBody) bool { return true })
+// ReassignOrphanedMeetings repairs meetings after people were removed from the roster. It makes successor the
+// secretary of each meeting that has no secretary. If nobody can read a restricted item, it gives a participant of
+// that meeting access. It is idempotent.
+func (reg *Registry) ReassignOrphanedMeetings(ctx context.Context, successor roster.Person) error {
+	return reg.reassignOrphanedMeetings(ctx, successor, func(summaryBody) bool { return true })
 }
 
-// reassignOrphans implements ReassignOrphans. Meetings that still have a secretary are handled only if include returns
-// true.
-func (reg *Registry) reassignOrphans(ctx context.Context, successor roster.Person, include func(summaryBody) bool) error {
+// reassignOrphanedMeetings implements ReassignOrphanedMeetings. Meetings that still have a secretary are handled only
+// if include returns true.
+func (reg *Registry) reassignOrphanedMeetings(ctx context.Context, successor roster.Person, include func(summaryBody) bool) error {
 	people := reg.rosterActor.State().People
 	removedByMeeting := map[string][]meeting.PersonID{}
 	reg.mu.Lock()
-	for id, s := range reg.summaries {
+	for id, s := range reg.summaryByMeeting {
 		var removed []meeting.PersonID
 		hasSecretary := false
 		for who, roles := range s.body.RolesByPerson {
@@ -83,7 +85,7 @@ func (reg *Registry) reassignOrphans(ctx context.Context, successor roster.Perso
 	reg.mu.Unlock()
 	for id, removed := range removedByMeeting {
 		err := reg.withActor(ctx, id, false, func(actor *MeetingActor) error {
-			return actor.call(ctx, func() {
+			return actor.runOnActorGoroutine(ctx, func() {
 				actor.issueServerCommand(fmt.Sprintf("inherit-%d", actor.eventTime().UnixMilli()), meeting.Actor{Person: successor.ID, IsServer: true},
 					meeting.Reassign{Successor: withRosterDetails(meeting.Participant{}, successor), Removed: removed})
 				actor.commit()
@@ -96,14 +98,14 @@ func (reg *Registry) reassignOrphans(ctx context.Context, successor roster.Perso
 	return nil
 }
 
-// reassignOrphansAtStart finishes reassignments that a shutdown interrupted, with the first administrator as
+// reassignOrphanedMeetingsAtStart finishes reassignments that a shutdown interrupted, with the first administrator as
 // successor. Closed meetings are handled only if they have no secretary.
-func (reg *Registry) reassignOrphansAtStart(ctx context.Context) {
+func (reg *Registry) reassignOrphanedMeetingsAtStart(ctx context.Context) {
 	for _, p := range reg.rosterActor.State().Sorted() {
 		if !p.Admin {
 			continue
 		}
-		if err := reg.reassignOrphans(ctx, p, func(b summaryBody) bool { return b.Phase != string(meeting.Closed) }); err != nil {
+		if err := reg.reassignOrphanedMeetings(ctx, p, func(b summaryBody) bool { return b.Phase != string(meeting.Closed) }); err != nil {
 			slog.Error("cannot reassign orphaned meetings", "err", err)
 		}
 		return

@@ -12,7 +12,8 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// eventSummaries returns the meeting stream's new events, each as "kind by for".
+// eventSummaries returns the meeting stream's new events. Each string has the event kind, the actor, and the person on
+// whose behalf the actor acted.
 func eventSummaries(t *testing.T, subscriber *fakeSubscriber) (out []string) {
 	t.Helper()
 	for _, m := range subscriber.takeMessages(t) {
@@ -31,19 +32,19 @@ func (fx *fixture) disconnect(subscriber *fakeSubscriber) {
 	fx.waitIdle("m1")
 }
 
-// When the chair's device disconnects, participants are notified and a secretary acts under their own name until the
-// chair returns and revokes that.
+// When the chair's device disconnects, the participants are notified. A secretary can then chair in their own name,
+// until the chair returns and takes control back.
 func TestChairDisconnects(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		head, clerk := fx.join("head", "meeting/m1"), fx.join("clerk", "meeting/m1")
-		if r := fx.do("clerk", "m1", meeting.AllowActing{Person: "clerk", On: true}); r.Code != "not_allowed" {
+		head, clerk := fx.newSubscriberTo("head", "meeting/m1"), fx.newSubscriberTo("clerk", "meeting/m1")
+		if r := fx.submitAndWait("clerk", "m1", meeting.AllowActing{Person: "clerk", On: true}); r.Code != "not_allowed" {
 			t.Errorf("a secretary took over from a chair who is there: %+v", r)
 		}
 		eventSummaries(t, clerk)
 		fx.disconnect(head)
 		time.Sleep(10 * time.Second)
-		head = fx.join("head", "meeting/m1") // reconnects after Wi-Fi roaming
+		head = fx.newSubscriberTo("head", "meeting/m1") // reconnects after Wi-Fi roaming
 		time.Sleep(time.Minute)
 		synctest.Wait()
 		if all := eventSummaries(t, clerk); len(all) > 0 {
@@ -55,14 +56,14 @@ func TestChairDisconnects(t *testing.T) {
 		if all := eventSummaries(t, clerk); len(all) != 1 || all[0] != "chair.cut_off" {
 			t.Fatalf("events = %q, want chair.cut_off", all)
 		}
-		fx.mustDo("clerk", "m1", meeting.AllowActing{Person: "clerk", On: true})
-		fx.mustDo("clerk", "m1", meeting.SetItemState{Item: "i1", To: meeting.Done})
+		fx.mustSubmit("clerk", "m1", meeting.AllowActing{Person: "clerk", On: true})
+		fx.mustSubmit("clerk", "m1", meeting.SetItemState{Item: "i1", To: meeting.Done})
 		if all := eventSummaries(t, clerk); len(all) != 2 || all[0] != "acting.taken clerk" || all[1] != "item.state_set clerk" {
 			t.Errorf("events = %q, want both in the secretary's own name", all)
 		}
-		fx.join("head", "meeting/m1")
-		fx.mustDo("head", "m1", meeting.AllowActing{Person: "clerk"})
-		if r := fx.do("clerk", "m1", meeting.PauseSitting{}); r.Code != "not_allowed" {
+		fx.newSubscriberTo("head", "meeting/m1")
+		fx.mustSubmit("head", "m1", meeting.AllowActing{Person: "clerk"})
+		if r := fx.submitAndWait("clerk", "m1", meeting.PauseSitting{}); r.Code != "not_allowed" {
 			t.Errorf("after the chair stopped it: %+v", r)
 		}
 		fx.checkSameAfterRestart(fx.crash)
@@ -73,15 +74,15 @@ func TestChairDisconnects(t *testing.T) {
 func TestChairReconnects(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		clerk := fx.join("clerk", "meeting/m1")
+		clerk := fx.newSubscriberTo("clerk", "meeting/m1")
 		time.Sleep(time.Minute)
-		fx.join("head", "meeting/m1")
+		fx.newSubscriberTo("head", "meeting/m1")
 		time.Sleep(10 * time.Second)
 		synctest.Wait()
 		if all := eventSummaries(t, clerk); len(all) != 2 || all[0] != "chair.cut_off" || all[1] != "chair.back" {
 			t.Errorf("events = %q, want chair.cut_off and chair.back", all)
 		}
-		fx.mustDo("clerk", "m1", meeting.PassChair{To: "deputy"})
+		fx.mustSubmit("clerk", "m1", meeting.PassChair{To: "deputy"})
 		if all := eventSummaries(t, clerk); len(all) != 1 || all[0] != "chair.passed clerk" {
 			t.Errorf("handed over: %q", all)
 		}
@@ -100,7 +101,7 @@ func TestAMeetingIsNeverWithoutSecretary(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if err := fx.registry.ReassignOrphans(ctx, successor); err != nil || len(fx.registry.Meetings("heir")) != 0 {
+		if err := fx.registry.ReassignOrphanedMeetings(ctx, successor); err != nil || len(fx.registry.Meetings("heir")) != 0 {
 			t.Fatalf("meeting was reassigned although it has a secretary (error %v)", err)
 		}
 		if err := fx.registry.Roster().Do(ctx, owner, roster.RemovePerson{Person: "clerk"}); err != nil {
@@ -110,7 +111,7 @@ func TestAMeetingIsNeverWithoutSecretary(t *testing.T) {
 		if all := fx.registry.Meetings("heir"); len(all) != 1 || all[0].ID != "m1" {
 			t.Fatalf("successor's meetings = %+v, want m1", all)
 		}
-		fx.mustDo("heir", "m1", meeting.Publish{})
+		fx.mustSubmit("heir", "m1", meeting.Publish{})
 	})
 }
 
@@ -120,14 +121,14 @@ func TestARestrictedItemIsNeverWithoutAReader(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		ctx := context.Background()
 		fx.createDraft()
-		fx.mustDo("desk", "m1", meeting.AddItem{ID: "i4", Parent: "i2", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Kín, phần hai"}, Restricted: true})
+		fx.mustSubmit("desk", "m1", meeting.AddItem{ID: "i4", Parent: "i2", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Kín, phần hai"}, Restricted: true})
 		owner := roster.Actor{IsOwner: true}
 		successor := roster.Person{ID: "heir", Name: "Thư ký mới", Admin: true, Order: 20}
 		if err := fx.registry.Roster().Do(ctx, owner, roster.SetPerson{Person: successor}); err != nil {
 			t.Fatal(err)
 		}
 		reads := func(who string, item meeting.ItemID) bool {
-			return fx.do(who, "m1", meeting.ChangeItem{ID: item, Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Thư ký đọc"}}).Code != "not_found"
+			return fx.submitAndWait(who, "m1", meeting.ChangeItem{ID: item, Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Thư ký đọc"}}).Code != "not_found"
 		}
 		removeFromRoster := func(who roster.PersonID) {
 			if err := fx.registry.Roster().Do(ctx, owner, roster.RemovePerson{Person: who}); err != nil {
@@ -135,7 +136,7 @@ func TestARestrictedItemIsNeverWithoutAReader(t *testing.T) {
 			}
 		}
 		removeFromRoster("desk")
-		if err := fx.registry.ReassignOrphans(ctx, successor); err != nil || reads("clerk", "i2") || reads("clerk", "i4") {
+		if err := fx.registry.ReassignOrphanedMeetings(ctx, successor); err != nil || reads("clerk", "i2") || reads("clerk", "i4") {
 			t.Fatalf("an item that the deputy reads is given to somebody else: %v", err)
 		}
 		time.Sleep(time.Minute)

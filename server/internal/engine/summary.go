@@ -19,7 +19,7 @@ type summaryBody struct {
 	RolesByPerson map[string][]string `json:"people"` // roles by person
 	// RSVPByPerson holds the replies to the invitation, by person.
 	RSVPByPerson map[string]string `json:"answers,omitempty"`
-	// HasPendingVote is true if the meeting must run to close or count a vote.
+	// HasPendingVote is true if the meeting's actor must be running so that it can close or count a vote.
 	HasPendingVote bool `json:"due,omitempty"`
 	// SubmissionRequests holds the open submission requests, by person.
 	SubmissionRequests map[string][]protocol.SubmissionRequest `json:"to_hand_in,omitempty"`
@@ -61,8 +61,8 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 	return out, nil
 }
 
-// affectsSummary reports whether an event may change the summary. Frequent in-sitting events do not, which avoids work
-// per participant.
+// affectsSummary reports whether an event may change the meeting's list entry. It is false for the frequent events of a
+// running meeting, because rebuilding the entry takes time for each participant.
 func affectsSummary(e meeting.Event) bool {
 	if e.Document != "" || e.Sealed {
 		return false
@@ -77,8 +77,8 @@ func affectsSummary(e meeting.Event) bool {
 	return true
 }
 
-// forPerson returns the list entry for person, and whether they may see it.
-func (b summaryBody) forPerson(person string, stored Summary) (protocol.MeetingSummary, bool) {
+// summaryForPerson returns the list entry for person, and whether they may see it.
+func (b summaryBody) summaryForPerson(person string, stored Summary) (protocol.MeetingSummary, bool) {
 	roles, ok := b.RolesByPerson[person]
 	if !ok {
 		return protocol.MeetingSummary{}, false
@@ -100,10 +100,10 @@ func (reg *Registry) Meetings(person string) []protocol.MeetingSummary {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
 	out := []protocol.MeetingSummary{}
-	for _, s := range reg.summaries {
-		summary, ok := s.body.forPerson(person, s.Summary)
+	for _, s := range reg.summaryByMeeting {
+		summary, ok := s.body.summaryForPerson(person, s.Summary)
 		if _, isParticipant := s.body.RolesByPerson[person]; isProjector && !isParticipant {
-			summary, ok = s.body.forProjector(s.Summary, now)
+			summary, ok = s.body.summaryForProjector(s.Summary, now)
 		}
 		if ok {
 			out = append(out, summary)
@@ -115,23 +115,24 @@ func (reg *Registry) Meetings(person string) []protocol.MeetingSummary {
 	return out
 }
 
-// takeOverWindow is how long a closed meeting is still offered to other secretaries, as conclusions may be missing.
-const takeOverWindow = 90 * 24 * time.Hour
+// closedMeetingTakeoverPeriod is how long other secretaries can still take over a closed meeting, for example to add
+// missing conclusions.
+const closedMeetingTakeoverPeriod = 90 * 24 * time.Hour
 
-// OtherMeetings lists the meetings of which person is not a secretary, with their secretaries: unfinished ones by
-// start time, then recently closed ones, latest first.
-func (reg *Registry) OtherMeetings(person string) (out []protocol.TakeoverCandidate) {
+// TakeoverCandidates lists the meetings of which person is not a secretary. Each entry names the meeting's
+// secretaries. Unfinished meetings come first, by start time; recently closed meetings follow, latest first.
+func (reg *Registry) TakeoverCandidates(person string) (out []protocol.TakeoverCandidate) {
 	now := reg.Now()
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
-	for id, s := range reg.summaries {
+	for id, s := range reg.summaryByMeeting {
 		secretaries := []string{}
 		for who, roles := range s.body.RolesByPerson {
 			if slices.Contains(roles, string(meeting.Secretary)) {
 				secretaries = append(secretaries, who)
 			}
 		}
-		if isClosed(s.body.Phase) && now.Sub(s.ChangedAt) >= takeOverWindow || s.body.Discarded != "" || slices.Contains(secretaries, person) {
+		if isClosed(s.body.Phase) && now.Sub(s.ChangedAt) >= closedMeetingTakeoverPeriod || s.body.Discarded != "" || slices.Contains(secretaries, person) {
 			continue
 		}
 		slices.Sort(secretaries)
@@ -154,12 +155,12 @@ func (reg *Registry) OtherMeetings(person string) (out []protocol.TakeoverCandid
 func isClosed(phase string) bool { return phase == string(meeting.Closed) }
 
 // NotifyListChanged notifies devices that they should fetch the meeting list again.
-func (reg *Registry) NotifyListChanged() { reg.rosterActor.meetingsChanged() }
+func (reg *Registry) NotifyListChanged() { reg.rosterActor.notifyMeetingListChanged() }
 
 // onSummary is called by an actor after a commit that changed its summary.
 func (reg *Registry) onSummary(s Summary) {
 	if err := reg.cacheSummary(s); err == nil {
-		reg.rosterActor.meetingsChanged()
+		reg.rosterActor.notifyMeetingListChanged()
 	}
 }
 
@@ -170,23 +171,23 @@ func (reg *Registry) cacheSummary(s Summary) error {
 	}
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
-	if previous := reg.summaries[s.MeetingID].body.Phase; previous != e.body.Phase && previous != "" && isInterrupted(e.body.Phase) {
+	if previous := reg.summaryByMeeting[s.MeetingID].body.Phase; previous != e.body.Phase && previous != "" && isSittingInterrupted(e.body.Phase) {
 		reg.sittingBreakCount++
 	}
-	reg.summaries[s.MeetingID] = e
+	reg.summaryByMeeting[s.MeetingID] = e
 	return nil
 }
 
-func isInterrupted(phase string) bool {
+func isSittingInterrupted(phase string) bool {
 	return phase == string(meeting.Paused) || phase == string(meeting.Adjourned) || isClosed(phase)
 }
 
-// SittingStatus reports whether any meeting is in a sitting (a break counts as part of it), and how often a meeting
-// has been paused, adjourned or closed since Open.
+// SittingStatus reports whether any meeting is in session, including its breaks. breaks counts how often meetings have
+// been paused, adjourned or closed since Open.
 func (reg *Registry) SittingStatus() (active bool, breaks uint64) {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
-	for _, s := range reg.summaries {
+	for _, s := range reg.summaryByMeeting {
 		if s.body.Phase == string(meeting.Open) || s.body.Phase == string(meeting.Paused) {
 			return true, reg.sittingBreakCount
 		}
@@ -197,5 +198,5 @@ func (reg *Registry) SittingStatus() (active bool, breaks uint64) {
 func (reg *Registry) storedSummary(id string) []byte {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
-	return reg.summaries[id].Body
+	return reg.summaryByMeeting[id].Body
 }

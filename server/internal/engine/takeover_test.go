@@ -18,24 +18,24 @@ func TestAdminTakesOverMeeting(t *testing.T) { // [C35] [H14]
 		if err := fx.registry.Roster().Do(context.Background(), roster.Actor{IsOwner: true}, roster.SetPerson{Person: roster.Person{ID: "outsider", Name: "Văn thư", Admin: true}}); err != nil {
 			t.Fatal(err)
 		}
-		assertEqual(t, "takeover candidates", fx.registry.OtherMeetings("outsider"), []protocol.TakeoverCandidate{{ID: "m1", Title: "Phiên họp thường kỳ", Phase: "draft", Secretaries: []string{"clerk", "desk"}}})
-		if r := fx.do("member", "m1", meeting.TakeOver{}); r.Code != protocol.CodeNotFound {
+		assertEqual(t, "takeover candidates", fx.registry.TakeoverCandidates("outsider"), []protocol.TakeoverCandidate{{ID: "m1", Title: "Phiên họp thường kỳ", Phase: "draft", Secretaries: []string{"clerk", "desk"}}})
+		if r := fx.submitAndWait("member", "m1", meeting.TakeOver{}); r.Code != protocol.CodeNotFound {
 			t.Errorf("a member takes over a draft: %+v", r)
 		}
-		fx.mustDo("outsider", "m1", meeting.TakeOver{By: meeting.Participant{Name: "Người khác"}})
-		if len(fx.registry.OtherMeetings("outsider")) != 0 || len(fx.registry.Meetings("outsider")) != 1 {
+		fx.mustSubmit("outsider", "m1", meeting.TakeOver{By: meeting.Participant{Name: "Người khác"}})
+		if len(fx.registry.TakeoverCandidates("outsider")) != 0 || len(fx.registry.Meetings("outsider")) != 1 {
 			t.Error("meeting was not taken over")
 		}
 		if s := string(fx.view("outsider", "m1")["meeting/m1"].Snapshot); !strings.Contains(s, "Văn thư") || strings.Contains(s, "Người khác") {
 			t.Errorf("client-supplied name was used: %s", s)
 		}
-		fx.mustDo("outsider", "m1", meeting.Publish{})
+		fx.mustSubmit("outsider", "m1", meeting.Publish{})
 		for who, want := range map[string]string{"desk": "outsider", "clerk": "outsider", "outsider": "outsider", "member": ""} {
 			if got := fx.registry.Meetings(who)[0].TakenOver; got.By != want || got.At.IsZero() != (want == "") {
 				t.Errorf("%s: unexpected TakenOver %+v", who, got)
 			}
 		}
-		assertEqual(t, "takeover candidates of the meeting's secretary", fx.registry.OtherMeetings("desk"), []protocol.TakeoverCandidate(nil))
+		assertEqual(t, "takeover candidates of the meeting's secretary", fx.registry.TakeoverCandidates("desk"), []protocol.TakeoverCandidate(nil))
 	})
 }
 
@@ -43,11 +43,11 @@ func TestAdminTakesOverMeeting(t *testing.T) { // [C35] [H14]
 func TestFinishedMeetingCanBeTakenOver(t *testing.T) { // [C35] [H14]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		fx.mustDo("head", "m1", meeting.EndSitting{})
-		fx.mustDo("head", "m1", meeting.Close{})
-		fx.mustDo("desk", "m2", meeting.Create{Description: meeting.Description{Title: "Giao ban", Starts: fx.registry.Now().Add(time.Hour), Ends: fx.registry.Now().Add(2 * time.Hour)}})
+		fx.mustSubmit("head", "m1", meeting.EndSitting{})
+		fx.mustSubmit("head", "m1", meeting.Close{})
+		fx.mustSubmit("desk", "m2", meeting.Create{Description: meeting.Description{Title: "Giao ban", Starts: fx.registry.Now().Add(time.Hour), Ends: fx.registry.Now().Add(2 * time.Hour)}})
 		offered := func() (ids []string) {
-			for _, m := range fx.registry.OtherMeetings("outsider") {
+			for _, m := range fx.registry.TakeoverCandidates("outsider") {
 				ids = append(ids, m.ID+" "+m.Phase)
 			}
 			return ids

@@ -16,14 +16,14 @@ import (
 )
 
 const (
-	tasksLogOwner        = "tasks" // owner of task command receipts
-	maxCachedTaskStreams = 500     // above this, streams without subscribers are evicted
-	taskSnapshotEvents   = 300     // events between snapshots
-	familyStreamPrefix   = "task/" // followed by the root task's ID; clients cannot name it
+	tasksLogOwner              = "tasks" // owner of task command receipts
+	maxCachedTaskStreams       = 500     // above this, streams without subscribers are evicted
+	eventsBetweenTaskSnapshots = 300     // events between snapshots
+	rootTaskStreamPrefix       = "task/" // followed by the root task's ID; clients cannot name it
 )
 
-// Tasks serializes all task commands. A task and its subtasks (a family) are decided together in a server-only stream.
-// Events are copied to the streams of the people involved in the same transaction.
+// Tasks executes all task commands, one at a time. A top-level task and its subtasks (a family) share one server-only
+// stream. The same transaction copies each event to the streams of the people involved.
 type Tasks struct {
 	registry   *Registry
 	background sync.WaitGroup // background work
@@ -59,12 +59,12 @@ type TaskCommand struct {
 func (t *Tasks) Do(ctx context.Context, c TaskCommand) (Result, error) {
 	who := t.registry.rosterActor.State().People[roster.PersonID(c.Key.PersonID)]
 	if who.ID == "" {
-		return Result{Code: protocol.CodeNotAllowed, What: "person"}, nil
+		return Result{Code: protocol.CodeNotAllowed, RefusalSubject: "person"}, nil
 	}
 	resolved := resolvedTaskCommand{commandID: c.Key.CommandID, raw: c.Payload}
 	var err error
 	if resolved.actor, err = t.registry.taskActor(ctx, who, c.Payload); err == nil {
-		resolved.resolved, err = t.registry.taskFacts(ctx, who, c.Payload)
+		resolved.resolved, err = t.registry.fillTrustedTaskFields(ctx, who, c.Payload)
 	}
 	if err != nil && !errors.As(err, &resolved.refusal) {
 		return Result{}, err
@@ -79,7 +79,7 @@ func (t *Tasks) Do(ctx context.Context, c TaskCommand) (Result, error) {
 		before := c.Key
 		before.CommandID = c.AfterCommandID
 		if _, found, err := t.receipt(ctx, before); err != nil || !found {
-			return Result{Code: protocol.CodeUnavailable, What: "after"}, nil
+			return Result{Code: protocol.CodeUnavailable, RefusalSubject: "after"}, nil
 		}
 	}
 	if err == nil && !answered {
@@ -104,7 +104,7 @@ func (t *Tasks) receipt(ctx context.Context, k CommandKey) (Receipt, bool, error
 	return t.registry.options.Log.Receipt(ctx, tasksLogOwner, k)
 }
 
-// resolvedTaskCommand is a task command with server-side facts added.
+// resolvedTaskCommand is a task command in which the server has filled in names and file details.
 type resolvedTaskCommand struct {
 	commandID string
 	actor     task.Actor
@@ -113,8 +113,8 @@ type resolvedTaskCommand struct {
 	refusal   *meeting.Refusal
 }
 
-// decide returns the command's events. Permission errors take precedence over refusals based on facts, so that the
-// facts do not leak.
+// decide returns the command's events. Permission errors come before refusals that depend on the server's data, so that
+// an unauthorized user learns nothing about that data.
 func (o resolvedTaskCommand) decide(list task.List, at time.Time) ([]task.Event, error) {
 	if o.refusal == nil {
 		return task.Decide(list, o.actor, o.resolved, at)
@@ -126,17 +126,17 @@ func (o resolvedTaskCommand) decide(list task.List, at time.Time) ([]task.Event,
 	return nil, o.refusal
 }
 
-// execute decides a command and commits its events and receipt.
+// execute computes a command's events, and commits them together with the command's result (receipt).
 func (t *Tasks) execute(ctx context.Context, k CommandKey, cmd resolvedTaskCommand) (Receipt, error) {
 	r := Receipt{CommandKey: k}
-	family, err := t.familyOf(ctx, cmd.raw)
+	family, err := t.rootTaskStreamOf(ctx, cmd.raw)
 	if err != nil {
 		return r, err
 	}
 	events, err := cmd.decide(family.list, t.now())
 	var refusal *meeting.Refusal
 	if errors.As(err, &refusal) {
-		r.Code, r.What = string(refusal.Code), refusal.What
+		r.Code, r.RefusalSubject = string(refusal.Code), refusal.What
 	} else if err != nil {
 		return r, err
 	}
@@ -157,11 +157,11 @@ func (t *Tasks) execute(ctx context.Context, k CommandKey, cmd resolvedTaskComma
 
 // now returns the room's time, never earlier than the newest event.
 func (t *Tasks) now() time.Time {
-	return latest(t.registry.options.clock.now().UTC().Truncate(time.Millisecond), t.lastEventAt)
+	return laterTime(t.registry.options.clock.now().UTC().Truncate(time.Millisecond), t.lastEventAt)
 }
 
-// familyOf returns the stream of the task family that c refers to.
-func (t *Tasks) familyOf(ctx context.Context, c task.Command) (*taskStream, error) {
+// rootTaskStreamOf returns the stream that c's task shares with its top-level task and subtasks.
+func (t *Tasks) rootTaskStreamOf(ctx context.Context, c task.Command) (*taskStream, error) {
 	ids := []task.ID{c.TaskID()}
 	if assign, ok := c.(task.Assign); ok && assign.Parent != "" {
 		ids = append(ids, assign.Parent)
@@ -175,10 +175,10 @@ func (t *Tasks) familyOf(ctx context.Context, c task.Command) (*taskStream, erro
 			return nil, err
 		}
 		if len(rows) > 0 {
-			return t.loadStream(ctx, familyStreamPrefix+rows[0].RootTaskID)
+			return t.loadStream(ctx, rootTaskStreamPrefix+rows[0].RootTaskID)
 		}
 	}
-	return &taskStream{feed: newFeed(familyStreamPrefix+string(c.TaskID()), t.registry.epoch, 0), list: task.List{}.Unbounded()}, nil // a new family is cached after its first commit
+	return &taskStream{feed: newFeed(rootTaskStreamPrefix+string(c.TaskID()), t.registry.epoch, 0), list: task.List{}.Unbounded()}, nil // a new family is cached after its first commit
 }
 
 // loadStream returns a task stream from the cache or the log.
@@ -197,7 +197,7 @@ func (t *Tasks) loadStream(ctx context.Context, name string) (*taskStream, error
 		}
 		f.feed.seq = s.Seq
 	}
-	if strings.HasPrefix(name, familyStreamPrefix) {
+	if strings.HasPrefix(name, rootTaskStreamPrefix) {
 		f.list = f.list.Unbounded()
 	}
 	events := make([]task.Event, 0, len(saved.Entries))
@@ -207,10 +207,10 @@ func (t *Tasks) loadStream(ctx context.Context, name string) (*taskStream, error
 			return nil, err
 		}
 		events = append(events, event)
-		f.feed.addRecent(protocol.Event{Seq: e.Seq, Command: e.CommandID, At: e.At, By: e.By, For: e.For, Body: e.Body})
+		f.feed.addRecentEvent(protocol.Event{Seq: e.Seq, Command: e.CommandID, At: e.At, By: e.By, For: e.For, Body: e.Body})
 	}
 	f.list = task.Apply(f.list, events...)
-	t.lastEventAt = latest(t.lastEventAt, saved.LastEntryAt)
+	t.lastEventAt = laterTime(t.lastEventAt, saved.LastEntryAt)
 	t.cacheStream(f)
 	return f, nil
 }

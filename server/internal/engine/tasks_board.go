@@ -21,18 +21,20 @@ type TaskQuery struct {
 	MeetingID       string // source meeting; "" matches every task
 	IncludeFinished bool   // also list finished tasks
 	OnlyOwn         bool   // only tasks that involve the person
-	// ForPublicReview selects the tasks to review in public at a meeting of MeetingKind: top-level tasks from unrestricted
-	// items of meetings of that kind (which have the same participants), including recently finished ones.
+	// ForPublicReview selects the tasks whose progress is reviewed in front of everyone at a meeting of kind
+	// MeetingKind. These are the top-level tasks, open or recently finished, from unrestricted items of meetings of
+	// that kind. Such meetings have the same participants.
 	ForPublicReview bool
 	MeetingKind     string
 }
 
-// reviewWindow is how long a finished task stays in the review.
-const reviewWindow = 40 * 24 * time.Hour
+// finishedTaskReviewPeriod is how long a finished task stays in the review.
+const finishedTaskReviewPeriod = 40 * 24 * time.Hour
 
-// Board lists the tasks that person may browse, without steps and in order of assignment: those involving them, and those
-// from visible items of meetings where they are a secretary or chair.
-func (t *Tasks) Board(ctx context.Context, person roster.PersonID, query TaskQuery) ([]task.Task, error) {
+// ListForBoard lists the tasks that person may browse, in order of assignment and without their progress history. It
+// includes the tasks that involve person, and the tasks from visible items of meetings in which person is a secretary
+// or chair.
+func (t *Tasks) ListForBoard(ctx context.Context, person roster.PersonID, query TaskQuery) ([]task.Task, error) {
 	query.IncludeFinished = query.IncludeFinished || query.ForPublicReview
 	found := map[string]TaskRow{}
 	add := func(f TaskFilter, accept func(task.Source) bool) error {
@@ -54,46 +56,46 @@ func (t *Tasks) Board(ctx context.Context, person roster.PersonID, query TaskQue
 	if err := add(TaskFilter{Person: string(person), Meeting: query.MeetingID, OnlyOpen: !query.IncludeFinished}, nil); err != nil {
 		return nil, err
 	}
-	for _, id := range t.registry.meetingsRunBy(person) {
+	for _, id := range t.registry.meetingsManagedBy(person) {
 		if query.OnlyOwn || query.MeetingID != "" && id != query.MeetingID {
 			continue
 		}
-		if err := add(TaskFilter{Meeting: id, OnlyOpen: !query.IncludeFinished}, t.registry.sourceFilter(ctx, person, id)); err != nil {
+		if err := add(TaskFilter{Meeting: id, OnlyOpen: !query.IncludeFinished}, t.registry.visibleTaskSourceFilter(ctx, person, id)); err != nil {
 			return nil, err
 		}
 	}
 	tasks, err := DecodeTasks(slices.Collect(maps.Values(found)))
 	if query.ForPublicReview {
-		since := t.registry.Now().Add(-reviewWindow)
+		since := t.registry.Now().Add(-finishedTaskReviewPeriod)
 		tasks = slices.DeleteFunc(tasks, func(candidate task.Task) bool {
 			old := candidate.IsFinished() && (candidate.State == task.Withdrawn || candidate.Since.Before(since))
-			return old || candidate.Parent != "" || !t.registry.isPublicSource(ctx, candidate.Source, query.MeetingKind)
+			return old || candidate.Parent != "" || !t.registry.isUnrestrictedTaskSource(ctx, candidate.Source, query.MeetingKind)
 		})
 	}
 	return tasks, err
 }
 
-// isPublicSource reports whether a task comes from an unrestricted part of a meeting of this kind.
-func (reg *Registry) isPublicSource(ctx context.Context, source task.Source, kind string) bool {
+// isUnrestrictedTaskSource reports whether a task comes from an unrestricted part of a meeting of this kind.
+func (reg *Registry) isUnrestrictedTaskSource(ctx context.Context, source task.Source, kind string) bool {
 	if source.Meeting == "" {
 		return false
 	}
-	s, err := reg.state(ctx, source.Meeting)
+	s, err := reg.committedStateOf(ctx, source.Meeting)
 	item, exists := s.Items[source.Item]
 	return err == nil && s.Exists() && s.Kind == kind && (source.Item == "" || exists && !item.Restricted)
 }
 
-// rowsPerGoroutine is how many task rows one goroutine decodes.
-const rowsPerGoroutine = 1000
+// taskRowsPerGoroutine is how many task rows one goroutine decodes.
+const taskRowsPerGoroutine = 1000
 
 // DecodeTasks decodes task rows and sorts the tasks by time of assignment.
 func DecodeTasks(rows []TaskRow) ([]task.Task, error) {
 	out := make([]task.Task, len(rows))
-	errs := make([]error, len(rows)/rowsPerGoroutine+1)
+	errs := make([]error, len(rows)/taskRowsPerGoroutine+1)
 	var wg sync.WaitGroup
 	for chunk := range errs {
 		wg.Go(func() {
-			for i := chunk * rowsPerGoroutine; i < min((chunk+1)*rowsPerGoroutine, len(rows)) && errs[chunk] == nil; i++ {
+			for i := chunk * taskRowsPerGoroutine; i < min((chunk+1)*taskRowsPerGoroutine, len(rows)) && errs[chunk] == nil; i++ {
 				if err := json.Unmarshal(rows[i].Body, &out[i]); err != nil {
 					errs[chunk] = fmt.Errorf("task %s: %w", rows[i].TaskID, err)
 				}
@@ -105,11 +107,11 @@ func DecodeTasks(rows []TaskRow) ([]task.Task, error) {
 	return out, errors.Join(errs...)
 }
 
-// meetingsRunBy lists the meetings in which person is a secretary or chair.
-func (reg *Registry) meetingsRunBy(person roster.PersonID) (out []string) {
+// meetingsManagedBy lists the meetings in which person is a secretary or chair.
+func (reg *Registry) meetingsManagedBy(person roster.PersonID) (out []string) {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
-	for id, s := range reg.summaries {
+	for id, s := range reg.summaryByMeeting {
 		ownRoles := s.body.RolesByPerson[string(person)]
 		if slices.Contains(ownRoles, string(meeting.Chair)) || slices.Contains(ownRoles, string(meeting.Secretary)) {
 			out = append(out, id)
@@ -118,14 +120,14 @@ func (reg *Registry) meetingsRunBy(person roster.PersonID) (out []string) {
 	return out
 }
 
-// sourceFilter returns a predicate for the task sources that person may see in a meeting. It loads the meeting lazily, as
-// most have no tasks.
-func (reg *Registry) sourceFilter(ctx context.Context, person roster.PersonID, id string) func(task.Source) bool {
+// visibleTaskSourceFilter returns a predicate for the task sources that person may see in a meeting. It loads the
+// meeting lazily, as most have no tasks.
+func (reg *Registry) visibleTaskSourceFilter(ctx context.Context, person roster.PersonID, id string) func(task.Source) bool {
 	known := map[meeting.ItemID]bool{}
 	return func(source task.Source) bool {
 		visible, cached := known[source.Item]
 		if !cached {
-			visible = reg.checkSourceVisible(ctx, person, task.Source{Meeting: id, Item: source.Item}) == nil
+			visible = reg.checkTaskSourceVisible(ctx, person, task.Source{Meeting: id, Item: source.Item}) == nil
 			known[source.Item] = visible
 		}
 		return visible

@@ -46,7 +46,7 @@ func (c *taskChanges) add(name, command string, e task.Event, after task.Task, l
 	return nil
 }
 
-// planChanges computes the entries for the family's stream and for the streams of everyone involved.
+// planChanges computes the log entries for the top-level task's stream and for the stream of each person involved.
 func (t *Tasks) planChanges(ctx context.Context, family *taskStream, command string, events []task.Event) (taskChanges, error) {
 	plan, list := taskChanges{batch: Batch{Owner: tasksLogOwner}, byStream: map[string]*streamChange{}}, family.list
 	loadFamily := func(string) (*taskStream, error) { return family, nil }
@@ -117,11 +117,11 @@ func (t *Tasks) commit(plan taskChanges) error {
 			t.cacheStream(change.taskStream)
 		}
 		for _, e := range change.entries {
-			t.lastEventAt = latest(t.lastEventAt, e.At)
+			t.lastEventAt = laterTime(t.lastEventAt, e.At)
 			t.broadcast(change.feed, e)
 		}
 		t.registry.options.Stats.CommittedEvents.Add(int64(len(change.entries)))
-		if change.eventsSinceSnapshot += len(change.entries); change.eventsSinceSnapshot >= taskSnapshotEvents {
+		if change.eventsSinceSnapshot += len(change.entries); change.eventsSinceSnapshot >= eventsBetweenTaskSnapshots {
 			t.saveSnapshot(ctx, change.taskStream)
 		}
 	}
@@ -129,11 +129,11 @@ func (t *Tasks) commit(plan taskChanges) error {
 }
 
 func (t *Tasks) broadcast(feed *streamFeed, e Entry) {
-	feed.addRecent(protocol.Event{Seq: e.Seq, Command: e.CommandID, At: e.At, By: e.By, For: e.For, Body: e.Body})
+	feed.addRecentEvent(protocol.Event{Seq: e.Seq, Command: e.CommandID, At: e.At, By: e.By, For: e.For, Body: e.Body})
 	if feed.subscribers.len() == 0 {
 		return
 	}
-	frame, err := frameEncoder{t.registry.options.PrepareFrame}.frame(protocol.Message{
+	frame, err := frameEncoder{t.registry.options.PrepareFrame}.encodeFrame(protocol.Message{
 		Type: protocol.TypeEvent, Stream: e.Stream, Seq: e.Seq, Command: e.CommandID, At: e.At, By: e.By, For: e.For, Body: e.Body,
 	})
 	if err != nil {
@@ -159,7 +159,7 @@ func (t *Tasks) saveSnapshot(ctx context.Context, f *taskStream) {
 // subscribe subscribes sub to its own task stream.
 func (t *Tasks) subscribe(ctx context.Context, sub Subscriber, position protocol.Position) error {
 	refuse := func(code string) error {
-		frame, err := frameEncoder{}.frame(refusedStream(position.Stream, code))
+		frame, err := frameEncoder{}.encodeFrame(subscriptionRefusedMessage(position.Stream, code))
 		if err == nil {
 			sub.Deliver(frame)
 		}
@@ -192,9 +192,9 @@ func (t *Tasks) unsubscribe(sub Subscriber) {
 	}
 }
 
-// MayRead reports whether person may read a task's file: they are involved in the task, and its result or a retained
-// step has the file.
-func (t *Tasks) MayRead(ctx context.Context, person string, id task.ID, hash string) (name string, ok bool, err error) {
+// MayReadFile reports whether person may read a task's file. The person must be involved in the task, and the file
+// must be attached to the task's result or to a stored progress step.
+func (t *Tasks) MayReadFile(ctx context.Context, person string, id task.ID, hash string) (name string, ok bool, err error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	f, err := t.loadStream(ctx, protocol.TasksStream(person))

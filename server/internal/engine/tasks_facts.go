@@ -22,7 +22,7 @@ func (reg *Registry) taskActor(ctx context.Context, person roster.Person, c task
 		return a, nil
 	}
 	reg.mu.Lock()
-	for _, s := range reg.summaries {
+	for _, s := range reg.summaryByMeeting {
 		ownRoles := s.body.RolesByPerson[string(person.ID)]
 		a.MayAssign = a.MayAssign || slices.Contains(ownRoles, string(meeting.Chair))
 		if !slices.Contains(ownRoles, string(meeting.Secretary)) {
@@ -44,50 +44,50 @@ func (reg *Registry) taskActor(ctx context.Context, person roster.Person, c task
 	return a, err
 }
 
-// taskFacts overwrites the fields that clients are not trusted with: names come from the roster, page and byte counts
-// from the user's own uploads. The user must be able to see the task's source.
-func (reg *Registry) taskFacts(ctx context.Context, person roster.Person, c task.Command) (task.Command, error) {
+// fillTrustedTaskFields overwrites the fields that clients are not trusted with: names come from the roster, page and
+// byte counts from the user's own uploads. The user must be able to see the task's source.
+func (reg *Registry) fillTrustedTaskFields(ctx context.Context, person roster.Person, c task.Command) (task.Command, error) {
 	var err error
 	switch c := c.(type) {
 	case task.Assign:
 		if c.Assigner.IsZero() {
 			c.Assigner.Person = person.ID
 		}
-		if err = reg.resolveParties("people", &c.Assigner, &c.Assignee); err == nil {
-			c.Helpers, err = reg.resolveHelpers(c.Helpers)
+		if err = reg.fillPartiesFromRoster("people", &c.Assigner, &c.Assignee); err == nil {
+			c.Helpers, err = reg.fillHelpersFromRoster(c.Helpers)
 		}
 		if err == nil {
-			err = reg.checkSourceVisible(ctx, person.ID, c.Source)
+			err = reg.checkTaskSourceVisible(ctx, person.ID, c.Source)
 		}
 		return c, err
 	case task.Reassign:
-		err = reg.resolveParties("to", &c.To)
+		err = reg.fillPartiesFromRoster("to", &c.To)
 		return c, err
 	case task.Amend:
-		c.Helpers, err = reg.resolveHelpers(c.Helpers)
+		c.Helpers, err = reg.fillHelpersFromRoster(c.Helpers)
 		return c, err
 	case task.TakeOver:
 		c.By.Person = person.ID
-		err = reg.resolveParties("by", &c.By)
+		err = reg.fillPartiesFromRoster("by", &c.By)
 		return c, err
 	case task.Report:
-		c.Files, err = reg.taskFiles(ctx, person.ID, c.Files)
+		c.Files, err = reg.fillTaskFileMetadata(ctx, person.ID, c.Files)
 		return c, err
 	case task.Ask:
-		c.Files, err = reg.taskFiles(ctx, person.ID, c.Files)
+		c.Files, err = reg.fillTaskFileMetadata(ctx, person.ID, c.Files)
 		return c, err
 	case task.Answer:
-		c.Files, err = reg.taskFiles(ctx, person.ID, c.Files)
+		c.Files, err = reg.fillTaskFileMetadata(ctx, person.ID, c.Files)
 		return c, err
 	case task.Submit:
-		c.Files, err = reg.taskFiles(ctx, person.ID, c.Files)
+		c.Files, err = reg.fillTaskFileMetadata(ctx, person.ID, c.Files)
 		return c, err
 	}
 	return c, nil
 }
 
-// resolveParties fills in people's details from the roster. It refuses projectors.
-func (reg *Registry) resolveParties(field string, parties ...*task.Party) error {
+// fillPartiesFromRoster fills in people's details from the roster. It returns an error for a projector account.
+func (reg *Registry) fillPartiesFromRoster(field string, parties ...*task.Party) error {
 	people := reg.rosterActor.State().People
 	for _, p := range parties {
 		person, inRoster := people[p.Person]
@@ -99,25 +99,25 @@ func (reg *Registry) resolveParties(field string, parties ...*task.Party) error 
 	return nil
 }
 
-func (reg *Registry) resolveHelpers(helpers []task.Party) ([]task.Party, error) {
+func (reg *Registry) fillHelpersFromRoster(helpers []task.Party) ([]task.Party, error) {
 	if len(helpers) > task.MaxHelpers {
 		return helpers, &meeting.Refusal{Code: meeting.TooMany, What: "helpers"}
 	}
 	helpers = slices.Clone(helpers)
 	for i := range helpers {
-		if err := reg.resolveParties("helpers", &helpers[i]); err != nil {
+		if err := reg.fillPartiesFromRoster("helpers", &helpers[i]); err != nil {
 			return helpers, err
 		}
 	}
 	return helpers, nil
 }
 
-// checkSourceVisible refuses a task source that person may not see.
-func (reg *Registry) checkSourceVisible(ctx context.Context, person roster.PersonID, source task.Source) error {
+// checkTaskSourceVisible returns an error if person may not see the meeting or item that a task comes from.
+func (reg *Registry) checkTaskSourceVisible(ctx context.Context, person roster.PersonID, source task.Source) error {
 	if source.Meeting == "" {
 		return nil
 	}
-	s, err := reg.state(ctx, source.Meeting)
+	s, err := reg.committedStateOf(ctx, source.Meeting)
 	visible := s.MaySeeMeeting(person) && (source.Item == "" || s.MaySee(person, source.Item))
 	if err == nil && !visible {
 		err = &meeting.Refusal{Code: meeting.NotFound, What: "source"}
@@ -125,14 +125,14 @@ func (reg *Registry) checkSourceVisible(ctx context.Context, person roster.Perso
 	return err
 }
 
-// taskFiles fills in file metadata. Knowing a hash is not enough: person must have uploaded the file.
-func (reg *Registry) taskFiles(ctx context.Context, person roster.PersonID, files []task.File) ([]task.File, error) {
+// fillTaskFileMetadata fills in file metadata. Knowing a hash is not enough: person must have uploaded the file.
+func (reg *Registry) fillTaskFileMetadata(ctx context.Context, person roster.PersonID, files []task.File) ([]task.File, error) {
 	if len(files) > task.MaxFiles {
 		return files, &meeting.Refusal{Code: meeting.TooMany, What: "files"}
 	}
 	files = slices.Clone(files)
 	for i := range files {
-		f, err := reg.file(ctx, files[i].Hash)
+		f, err := reg.lookUpFileInfo(ctx, files[i].Hash)
 		if err != nil {
 			return files, err
 		}
@@ -151,7 +151,7 @@ func (reg *Registry) taskFiles(ctx context.Context, person roster.PersonID, file
 // onPersonRemoved records in the background, on all of a person's open tasks, that they were removed from the roster.
 // Work interrupted by shutdown resumes at the next start.
 func (t *Tasks) onPersonRemoved(person roster.PersonID) {
-	t.goBackground(func() {
+	t.runInBackground(func() {
 		rows, err := t.registry.options.Log.Tasks(context.Background(), TaskFilter{Person: string(person), OnlyOpen: true})
 		for _, row := range rows {
 			if err == nil {
@@ -164,8 +164,8 @@ func (t *Tasks) onPersonRemoved(person roster.PersonID) {
 	})
 }
 
-// goBackground runs f in a goroutine that close waits for. It does nothing after close.
-func (t *Tasks) goBackground(f func()) {
+// runInBackground runs f in a goroutine that close waits for. It does nothing after close.
+func (t *Tasks) runInBackground(f func()) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if !t.closed {
@@ -185,7 +185,7 @@ func (t *Tasks) markPersonRemoved(c task.RemovePerson) error {
 
 // reconcileRemovedPeople updates the tasks of people whose removal was interrupted by a shutdown.
 func (t *Tasks) reconcileRemovedPeople() {
-	t.goBackground(func() {
+	t.runInBackground(func() {
 		rows, err := t.registry.options.Log.Tasks(context.Background(), TaskFilter{OnlyOpen: true})
 		if err != nil {
 			slog.Warn("cannot list open tasks", "err", err)
@@ -194,7 +194,7 @@ func (t *Tasks) reconcileRemovedPeople() {
 		people, removed := t.registry.rosterActor.State().People, map[roster.PersonID]bool{}
 		for _, row := range rows {
 			for _, id := range row.People {
-				if _, ok := people[roster.PersonID(id)]; !ok && stillInvolves(row, roster.PersonID(id)) {
+				if _, ok := people[roster.PersonID(id)]; !ok && hasActiveRoleInTask(row, roster.PersonID(id)) {
 					removed[roster.PersonID(id)] = true
 				}
 			}
@@ -205,8 +205,8 @@ func (t *Tasks) reconcileRemovedPeople() {
 	})
 }
 
-// stillInvolves reports whether a task still has person in an active role.
-func stillInvolves(row TaskRow, person roster.PersonID) bool {
+// hasActiveRoleInTask reports whether a task still has person in an active role.
+func hasActiveRoleInTask(row TaskRow, person roster.PersonID) bool {
 	var t task.Task
 	if err := json.Unmarshal(row.Body, &t); err != nil {
 		return false

@@ -34,14 +34,14 @@ func (fx *fixture) mustDoTasks(person string, all ...task.Command) {
 	}
 }
 
-func assignTask(lead roster.PersonID) task.Assign {
+func assignTaskCommand(lead roster.PersonID) task.Assign {
 	return task.Assign{Ref: firstTaskRef, Description: "Trình phương án", Assigner: task.Party{Person: "head"}, Assignee: task.Party{Person: lead, Name: "Ai đó"}, Source: task.Source{Meeting: "m1", Item: "i1"}}
 }
 
 // tasksOf returns the task list that a newly connected client receives.
 func (fx *fixture) tasksOf(person string) task.List {
 	fx.t.Helper()
-	r := fx.join(person, protocol.TasksStream(person))
+	r := fx.newSubscriberTo(person, protocol.TasksStream(person))
 	all := r.takeMessages(fx.t)
 	if len(all) != 1 || all[0].Snapshot == nil {
 		fx.t.Fatalf("%s gets %+v", person, all)
@@ -55,11 +55,11 @@ func (fx *fixture) tasksOf(person string) task.List {
 func TestTaskReachesAssignee(t *testing.T) { // [Z1] [Z3]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		member, head, guest := fx.join("member", "tasks/member"), fx.join("head", "tasks/head"), fx.join("guest", "tasks/guest", "tasks/member")
+		member, head, guest := fx.newSubscriberTo("member", "tasks/member"), fx.newSubscriberTo("head", "tasks/head"), fx.newSubscriberTo("guest", "tasks/guest", "tasks/member")
 		expectMessages(t, "empty task list", member.takeMessages(t), "stream tasks/member")
 		expectMessages(t, "another person's task stream", guest.takeMessages(t), "stream tasks/guest", "stream tasks/member not_found")
 		head.takeMessages(t)
-		fx.mustDoTasks("clerk", assignTask("member"))
+		fx.mustDoTasks("clerk", assignTaskCommand("member"))
 		messages := member.takeMessages(t)
 		expectMessages(t, "assignee", messages, "event tasks/member task.given")
 		expectMessages(t, "assigner", head.takeMessages(t), "event tasks/head task.given")
@@ -87,7 +87,7 @@ func TestTaskReachesAssignee(t *testing.T) { // [Z1] [Z3]
 func TestTaskCommandIsIdempotent(t *testing.T) { // [C4] [C5] [C6]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		fx.mustDoTasks("clerk", assignTask("member"))
+		fx.mustDoTasks("clerk", assignTaskCommand("member"))
 		key := fx.nextCommandKey("member")
 		report := task.Report{Ref: firstTaskRef, Message: task.Message{Step: "s1", Text: "Đang làm"}}
 		fx.log.FailNext(engine.ErrStorageFull)
@@ -117,13 +117,13 @@ func TestTaskCommandIsIdempotent(t *testing.T) { // [C4] [C5] [C6]
 }
 
 // The server sets names, permissions and file details itself.
-func TestServerOverridesTaskFacts(t *testing.T) { // [C7] [Z2]
+func TestServerOverwritesUntrustedTaskFields(t *testing.T) { // [C7] [Z2]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		file := func(c string) task.Command {
 			return task.Report{Ref: firstTaskRef, Message: task.Message{Step: "s1", Files: []task.File{{Hash: fakeHash(c), Name: "a.pdf", Pages: 77}}}}
 		}
-		hidden, own, nobody, projector := assignTask("member"), assignTask("member"), assignTask("nobody"), assignTask("wall")
+		hidden, own, nobody, projector := assignTaskCommand("member"), assignTaskCommand("member"), assignTaskCommand("nobody"), assignTaskCommand("wall")
 		hidden.Source.Item, own.Assigner = "i2", task.Party{}
 		for name, c := range map[string]struct {
 			who  string
@@ -131,12 +131,12 @@ func TestServerOverridesTaskFacts(t *testing.T) { // [C7] [Z2]
 			code string
 		}{
 			"hidden source item":                        {"clerk", hidden, "not_found"},
-			"on behalf of the chair without permission": {"member", assignTask("guest"), "not_allowed"},
+			"on behalf of the chair without permission": {"member", assignTaskCommand("guest"), "not_allowed"},
 			"in own name without permission":            {"member", own, "not_allowed"},
 			"unknown assignee":                          {"clerk", nobody, "not_found"},
 			"projector as assignee":                     {"clerk", projector, "not_found"},
 			"unknown sender":                            {"nobody", own, "not_allowed"},
-			"sender outside the meeting":                {"outsider", assignTask("guest"), "not_allowed"},
+			"sender outside the meeting":                {"outsider", assignTaskCommand("guest"), "not_allowed"},
 			"a task that is not there":                  {"head", task.Withdraw{Ref: firstTaskRef, Text: "Thôi"}, "not_found"},
 			"server-only command":                       {"head", task.RemovePerson{Ref: firstTaskRef, Person: "member"}, "not_found"},
 		} {
@@ -144,7 +144,7 @@ func TestServerOverridesTaskFacts(t *testing.T) { // [C7] [Z2]
 				t.Errorf("%s: %+v, want %s", name, r, c.code)
 			}
 		}
-		fx.mustDoTasks("clerk", assignTask("member"))
+		fx.mustDoTasks("clerk", assignTaskCommand("member"))
 		if r := fx.doTask(fx.nextCommandKey("member"), file("a")); r.Code != protocol.CodeNotFound {
 			t.Errorf("file uploaded by someone else: result = %+v, want not_found", r)
 		}
@@ -159,8 +159,8 @@ func TestServerOverridesTaskFacts(t *testing.T) { // [C7] [Z2]
 func TestRemovedPersonIsMarkedOnTasks(t *testing.T) { // [Z4]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		fx.mustDoTasks("clerk", assignTask("member"))
-		must(t, fx.registry.Roster().Do(context.Background(), ownerActor, removePerson("member")))
+		fx.mustDoTasks("clerk", assignTaskCommand("member"))
+		must(t, fx.registry.Roster().Do(context.Background(), ownerActor, removePersonCommand("member")))
 		synctest.Wait()
 		if got, _ := fx.tasksOf("head").Task("t1"); got.Assignee.RemovedAt.IsZero() {
 			t.Errorf("assignee = %+v, want RemovedAt set", got.Assignee)
@@ -185,7 +185,7 @@ func TestRemovedPersonIsMarkedOnTasks(t *testing.T) { // [Z4]
 func TestTaskStreamReloadsFromSnapshot(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		fx.mustDoTasks("clerk", assignTask("member"))
+		fx.mustDoTasks("clerk", assignTaskCommand("member"))
 		for n := range 350 {
 			time.Sleep(time.Minute)
 			fx.mustDoTasks("head", task.Amend{Ref: firstTaskRef, Description: "Việc " + string(rune('a'+n%20))})

@@ -7,7 +7,8 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// A vote may become secret while its open command is in flight, after the key lookup. It must not open without a key.
+// A vote may be changed to secret after the server has looked up the key for the open command. The vote must not open
+// without a key.
 func TestSecretVoteIsNotOpenedWithoutKey(t *testing.T) {
 	for _, c := range []struct {
 		mode    poll.Mode
@@ -32,8 +33,8 @@ func TestSecretVoteIsNotOpenedWithoutKey(t *testing.T) {
 	}
 }
 
-// A vote's key comes from the ballot box. A client-supplied key is dropped even for a non-secret vote, which may
-// become secret before the command is decided.
+// A vote's key comes from the ballot box. The server ignores a key from the client even for a non-secret vote, because
+// the vote may become secret before the command is executed.
 func TestClientVoteKeyIsIgnored(t *testing.T) {
 	v := meeting.Voting{ID: "v", State: meeting.Prepared, Plan: meeting.VotePlan{Poll: poll.Poll{Mode: poll.NamedAfterResult}}}
 	l := &MeetingActor{id: "m", inbox: make(chan request)}
@@ -41,7 +42,7 @@ func TestClientVoteKeyIsIgnored(t *testing.T) {
 	l.state.Contents = map[meeting.ItemID]meeting.Content{"i": {Votes: []meeting.Voting{v}}}
 	go func() { (<-l.inbox).handle(l) }()
 	h := &Registry{}
-	got, err := h.withVoteKey(t.Context(), l, meeting.OpenVote{Item: "i", Vote: "v", Key: "forged"}, "head")
+	got, err := h.fillSecretVoteKey(t.Context(), l, meeting.OpenVote{Item: "i", Vote: "v", Key: "forged"}, "head")
 	if err != nil || got.Key != "" || got.Vote != "v" {
 		t.Errorf("%+v, %v", got, err)
 	}

@@ -11,7 +11,7 @@ import (
 // VoteReport is the data for a vote's generated documents, limited to what one person may see.
 type VoteReport struct {
 	VoteView
-	// VoteRecord holds the facts as of the count, or the current facts before that.
+	// VoteRecord holds the vote's details at the time of counting. Before counting, it holds the current details.
 	meeting.VoteRecord
 	// People holds all participants, with the details from VoteRecord where it has them.
 	People map[meeting.PersonID]meeting.Participant
@@ -24,7 +24,7 @@ func (reg *Registry) VoteReport(ctx context.Context, person, id, item, vote stri
 	var out VoteReport
 	var found bool
 	room := reg.rosterActor.State().Name
-	err = reg.query(ctx, id, func(actor *MeetingActor) {
+	err = reg.queryActor(ctx, id, func(actor *MeetingActor) {
 		itemID := meeting.ItemID(item)
 		out.VoteView, found = voteViewFor(actor.state, meeting.PersonID(person), itemID, meeting.VoteID(vote))
 		if !found {

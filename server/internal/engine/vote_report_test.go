@@ -35,15 +35,16 @@ func TestBallotTimesAreRevealedWithChoices(t *testing.T) {
 		}
 		hidden := map[string][]meeting.PersonID{"head": nil, "member": {"member"}, "deputy": {"deputy"}, "guest": nil}
 		checkTimes("while the vote runs", hidden)
-		fx.mustDo("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
+		fx.mustSubmit("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
 		checkTimes("before the announcement", hidden)
-		fx.mustDo("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: "v1"})
+		fx.mustSubmit("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: "v1"})
 		all := []meeting.PersonID{"deputy", "member"}
 		checkTimes("after it", map[string][]meeting.PersonID{"head": all, "member": all, "guest": all})
 	})
 }
 
-// A voter who leaves later stays on the report, and a later chair does not sign it.
+// The report of a counted vote still lists a voter who leaves afterwards. Its signer does not change when another
+// person becomes chair.
 func TestReportOfCountedVoteIsFinal(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
@@ -57,8 +58,8 @@ func TestReportOfCountedVoteIsFinal(t *testing.T) {
 		renameRoom(oldName)
 		fx.openVote(poll.NamedAfterResult, nil)
 		fx.castBallot("member", 0)
-		fx.mustDo("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
-		fx.mustDo("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: "v1"})
+		fx.mustSubmit("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
+		fx.mustSubmit("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: "v1"})
 		loadReport := func() (s engine.VoteReport) {
 			t.Helper()
 			s, ok, err := fx.registry.VoteReport(context.Background(), "head", "m1", "i1", "v1")
@@ -71,7 +72,7 @@ func TestReportOfCountedVoteIsFinal(t *testing.T) {
 		if before.Room != oldName || before.People["member"].Name == "" || before.Secretary == "" || before.Presiding != "head" {
 			t.Fatalf("%+v", before.VoteRecord)
 		}
-		fx.mustDo(string(before.Secretary), "m1", meeting.RemoveParticipant{Person: "member"})
+		fx.mustSubmit(string(before.Secretary), "m1", meeting.RemoveParticipant{Person: "member"})
 		renameRoom("Ủy ban nhân dân phường Hải Lam")
 		if now := loadReport(); !reflect.DeepEqual(now.VoteRecord, before.VoteRecord) || now.People["member"].Name != before.People["member"].Name {
 			t.Errorf("was %+v\nnow %+v", before.VoteRecord, now.VoteRecord)

@@ -33,36 +33,36 @@ func VoteName(id string, item meeting.ItemID, vote meeting.VoteID) string {
 }
 
 const (
-	// maxDeadlineWait caps the timer for a vote's deadline, because the wall clock may jump.
-	maxDeadlineWait = 30 * time.Second
+	// maxVoteDeadlineTimer caps the timer for a vote's deadline, because the wall clock may jump.
+	maxVoteDeadlineTimer = 30 * time.Second
 	// retryInterval is the delay after a failed write.
 	retryInterval = 2 * time.Second
 	// lateBallotTimeout is how long a closed secret vote waits for outstanding ballots. Clients send them after a
 	// random delay, and the network may be down. A restart resets the wait.
 	lateBallotTimeout = 20 * time.Second
-	// ballotPollInterval is how often the ballot box is polled meanwhile.
+	// ballotPollInterval is how often the ballot box is polled while a closed secret vote waits for late ballots.
 	ballotPollInterval = 500 * time.Millisecond
 )
 
-// voteScheduler closes votes at their deadline and has secret votes counted. It is owned by the actor's goroutine;
-// only ballot box calls run elsewhere.
+// voteScheduler closes votes at their deadline and starts the counting of secret votes. Only the actor's goroutine uses
+// it; ballot box calls run in other goroutines.
 type voteScheduler struct {
 	timer *time.Timer
 	// needsCheck is true if votes or the chair changed since the last check.
 	needsCheck bool
 	// chairAbsentSince is when the last person who may chair disconnected, or zero.
 	chairAbsentSince time.Time
-	// callInProgress holds the secret votes with a ballot box call in progress.
-	callInProgress map[string]bool
-	// inCountdown is true while a vote countdown runs.
-	inCountdown bool
-	// nextCheck is when the next check is due, or zero if none is scheduled. It starts in the distant past, so that
-	// loading counts as a stall.
-	nextCheck time.Time
-	// resumedAt is when the last stall ended.
-	resumedAt time.Time
-	// waitingSince records when each closed secret vote began waiting for its last ballots.
-	waitingSince map[string]time.Time
+	// hasBallotBoxCallByVote holds the secret votes with a ballot box call in progress.
+	hasBallotBoxCallByVote map[string]bool
+	// isCountdownRunning is true while a vote countdown runs.
+	isCountdownRunning bool
+	// nextCheckAt is when the votes are checked next, or zero if no check is scheduled. Its initial value is far in
+	// the past, so that a newly loaded meeting is treated as if the server had been unresponsive.
+	nextCheckAt time.Time
+	// lastStallEndedAt is when the server last became responsive again after a sleep, hang or restart.
+	lastStallEndedAt time.Time
+	// ballotWaitStartByVote records when each closed secret vote began waiting for its last ballots.
+	ballotWaitStartByVote map[string]time.Time
 	// discardedVotes holds the cancelled votes whose ballots have been destroyed.
 	discardedVotes map[string]bool
 
@@ -74,8 +74,8 @@ type voteScheduler struct {
 func (t *voteScheduler) init() {
 	t.timer = time.NewTimer(time.Hour)
 	t.timer.Stop()
-	t.needsCheck, t.nextCheck = true, time.Unix(0, 0)
-	t.callInProgress, t.discardedVotes, t.waitingSince = map[string]bool{}, map[string]bool{}, map[string]time.Time{}
+	t.needsCheck, t.nextCheckAt = true, time.Unix(0, 0)
+	t.hasBallotBoxCallByVote, t.discardedVotes, t.ballotWaitStartByVote = map[string]bool{}, map[string]bool{}, map[string]time.Time{}
 	t.ctx, t.cancel = context.WithCancel(context.Background())
 }
 
@@ -103,11 +103,11 @@ func (a *MeetingActor) checkVotes() {
 	a.voteScheduler.needsCheck = false
 	extended := a.extendVotesAfterStall()
 	countingDown := hasCountdown(a.state)
-	a.setCountdown(countingDown)
+	a.setCountdownRunning(countingDown)
 	now := a.eventTime()
 	next := time.Duration(-1)
 	checkWithin := func(d time.Duration) {
-		if d = min(max(d, time.Millisecond), maxDeadlineWait); next < 0 || d < next {
+		if d = min(max(d, time.Millisecond), maxVoteDeadlineTimer); next < 0 || d < next {
 			next = d
 		}
 	}
@@ -139,17 +139,17 @@ func (a *MeetingActor) checkVotes() {
 		a.commit()
 		checkWithin(retryInterval) // in case the commit failed
 	}
-	a.voteScheduler.nextCheck = time.Time{}
+	a.voteScheduler.nextCheckAt = time.Time{}
 	if next >= 0 {
 		a.voteScheduler.timer.Reset(next)
-		a.voteScheduler.nextCheck = a.options.Now().Add(next)
+		a.voteScheduler.nextCheckAt = a.options.Now().Add(next)
 	}
 }
 
 // connectedPeople returns the people subscribed to an item, except projectors.
 func (a *MeetingActor) connectedPeople(item meeting.ItemID) map[meeting.PersonID]bool {
 	connected := map[meeting.PersonID]bool{}
-	if f, ok := a.feeds[protocol.ItemStream(a.id, string(item))]; ok {
+	if f, ok := a.feedByStream[protocol.ItemStream(a.id, string(item))]; ok {
 		for sub := range f.subscribers.all() {
 			if who := meeting.PersonID(sub.Person()); !a.state.IsProjector(who) {
 				connected[who] = true
@@ -179,7 +179,7 @@ func (a *MeetingActor) issueVoteCommand(action string, item meeting.ItemID, v me
 func (a *MeetingActor) issueServerCommand(name string, by meeting.Actor, cmd meeting.Command) {
 	(&Command{Key: CommandKey{ClientID: "room", CommandID: name}, Actor: by, Payload: cmd, OnResult: func(r Result) {
 		if r.Code != "" {
-			slog.Warn("the server's own command was rejected", "kind", cmd.Kind(), "owner", a.logOwner, "code", r.Code)
+			slog.Warn("the server's own command was rejected", "kind", cmd.Kind(), "owner", a.streamGroupName, "code", r.Code)
 		}
 	}}).handle(a)
 }
@@ -187,15 +187,15 @@ func (a *MeetingActor) issueServerCommand(name string, by meeting.Actor, cmd mee
 // callBallotBox runs f in a new goroutine, one at a time per vote, and handles the request it returns on the actor's
 // goroutine.
 func (a *MeetingActor) callBallotBox(name string, f func(ctx context.Context) request) {
-	if a.options.BallotBox == nil || a.voteScheduler.callInProgress[name] {
+	if a.options.BallotBox == nil || a.voteScheduler.hasBallotBoxCallByVote[name] {
 		return
 	}
-	a.voteScheduler.callInProgress[name] = true
+	a.voteScheduler.hasBallotBoxCallByVote[name] = true
 	a.voteScheduler.wg.Go(func() {
 		r := f(a.voteScheduler.ctx)
 		// An error means shutdown; the call is repeated after the restart.
-		_ = a.send(a.voteScheduler.ctx, funcRequest(func() {
-			delete(a.voteScheduler.callInProgress, name)
+		_ = a.enqueueRequest(a.voteScheduler.ctx, funcRequest(func() {
+			delete(a.voteScheduler.hasBallotBoxCallByVote, name)
 			r.handle(a)
 		}))
 	})
@@ -205,10 +205,10 @@ func (a *MeetingActor) callBallotBox(name string, f func(ctx context.Context) re
 // returns the delay until the next check.
 func (a *MeetingActor) countSecretVote(item meeting.ItemID, v meeting.Voting) time.Duration {
 	name := VoteName(a.id, item, v.ID)
-	since, ok := a.voteScheduler.waitingSince[name]
+	since, ok := a.voteScheduler.ballotWaitStartByVote[name]
 	if !ok {
 		since = time.Now()
-		a.voteScheduler.waitingSince[name] = since
+		a.voteScheduler.ballotWaitStartByVote[name] = since
 	}
 	stillWaiting := time.Since(since) < lateBallotTimeout
 	a.callBallotBox(name, func(ctx context.Context) request {
@@ -223,7 +223,7 @@ func (a *MeetingActor) countSecretVote(item meeting.ItemID, v meeting.Voting) ti
 				a.logAndRetry("cannot count secret ballots", name, err)
 				return
 			}
-			delete(a.voteScheduler.waitingSince, name)
+			delete(a.voteScheduler.ballotWaitStartByVote, name)
 			a.issueVoteCommand("count", item, v, meeting.CountVote{Item: item, Vote: v.ID, Name: name, List: list})
 		})
 	})
@@ -236,7 +236,7 @@ func (a *MeetingActor) countSecretVote(item meeting.ItemID, v meeting.Voting) ti
 // discardBallots destroys the ballots of a cancelled vote.
 func (a *MeetingActor) discardBallots(item meeting.ItemID, v meeting.Voting) {
 	name := VoteName(a.id, item, v.ID)
-	delete(a.voteScheduler.waitingSince, name) // stop waiting for ballots
+	delete(a.voteScheduler.ballotWaitStartByVote, name) // stop waiting for ballots
 	if a.voteScheduler.discardedVotes[name] {
 		return
 	}
@@ -277,7 +277,7 @@ type VoteView struct {
 	MayVote bool
 	// CanManage is true if the person runs the vote and sees the result first.
 	CanManage bool
-	// OwnBallot is the person's open ballot, or nil.
+	// OwnBallot is the person's ballot in a non-secret vote, or nil.
 	OwnBallot *poll.Ballot
 	// ConnectedPeople lists, sorted, the people connected to the item. It is set only if CanManage is true.
 	ConnectedPeople []meeting.PersonID
@@ -290,7 +290,7 @@ type VoteView struct {
 func (reg *Registry) Vote(ctx context.Context, person, id, item, vote string) (s VoteView, ok bool, err error) {
 	var view VoteView
 	var found bool
-	err = reg.query(ctx, id, func(actor *MeetingActor) {
+	err = reg.queryActor(ctx, id, func(actor *MeetingActor) {
 		view, found = voteViewFor(actor.state, meeting.PersonID(person), meeting.ItemID(item), meeting.VoteID(vote))
 		if view.CanManage {
 			view.ConnectedPeople = slices.Sorted(maps.Keys(actor.connectedPeople(meeting.ItemID(item))))
@@ -336,7 +336,7 @@ func (reg *Registry) NotifyBallotCast(ctx context.Context, id, item, vote string
 
 func (reg *Registry) closeIfAllVoted(ctx context.Context, actor *MeetingActor, item, vote string) error {
 	var v meeting.Voting
-	err := actor.call(ctx, func() { v, _ = actor.state.Contents[meeting.ItemID(item)].FindVote(meeting.VoteID(vote)) })
+	err := actor.runOnActorGoroutine(ctx, func() { v, _ = actor.state.Contents[meeting.ItemID(item)].FindVote(meeting.VoteID(vote)) })
 	if err != nil || v.State != meeting.Polling || !v.Plan.AutoClose || len(v.PendingVoters()) > 0 {
 		return err
 	}
@@ -344,7 +344,7 @@ func (reg *Registry) closeIfAllVoted(ctx context.Context, actor *MeetingActor, i
 	if err != nil || n < v.Voted.Len() {
 		return err
 	}
-	return actor.send(ctx, funcRequest(func() {
+	return actor.enqueueRequest(ctx, funcRequest(func() {
 		current, _ := actor.state.Contents[meeting.ItemID(item)].FindVote(v.ID)
 		if current.Voted.Len() != v.Voted.Len() || len(current.PendingVoters()) > 0 {
 			return // a voter was admitted meanwhile; their ballot will close the vote
@@ -353,8 +353,8 @@ func (reg *Registry) closeIfAllVoted(ctx context.Context, actor *MeetingActor, i
 	}))
 }
 
-// checkVoteKey refuses, with a retryable error, to open a secret vote without a key. That happens if the vote became
-// secret after the key lookup.
+// checkVoteKey returns a retryable refusal if c opens a secret vote but has no key. The key is missing if the vote was
+// changed to secret after the server looked up the key.
 func (a *MeetingActor) checkVoteKey(c meeting.Command) *meeting.Refusal {
 	open, ok := c.(meeting.OpenVote)
 	if !ok || open.Key != "" {
@@ -367,11 +367,11 @@ func (a *MeetingActor) checkVoteKey(c meeting.Command) *meeting.Refusal {
 	return &meeting.Refusal{Code: protocol.CodeUnavailable, What: "key"}
 }
 
-// withVoteKey fills in the key of a secret vote that is being opened. A client-supplied key is ignored.
-func (reg *Registry) withVoteKey(ctx context.Context, actor *MeetingActor, c meeting.OpenVote, person meeting.PersonID) (meeting.OpenVote, error) {
+// fillSecretVoteKey fills in the key of a secret vote that is being opened. A client-supplied key is ignored.
+func (reg *Registry) fillSecretVoteKey(ctx context.Context, actor *MeetingActor, c meeting.OpenVote, person meeting.PersonID) (meeting.OpenVote, error) {
 	c.Key = ""
 	var secret bool
-	err := actor.call(ctx, func() {
+	err := actor.runOnActorGoroutine(ctx, func() {
 		s, _ := voteViewFor(actor.state, person, c.Item, c.Vote)
 		v := s.Voting
 		secret = s.CanManage && v.Plan.Poll.Mode == poll.Secret && (v.State == meeting.Prepared || v.State == meeting.Posed)

@@ -17,15 +17,15 @@ import (
 
 // fakeBallotBox is a ballot box that tests can fill and make fail.
 type fakeBallotBox struct {
-	mu        sync.Mutex
-	ballots   []poll.ListedBallot
-	sealCount int
-	discarded []string
-	broken    bool
-	onCount   func(n int) // called while n ballots are being counted
+	mu             sync.Mutex
+	ballots        []poll.ListedBallot
+	sealCount      int
+	discardedVotes []string
+	isFailing      bool
+	onCount        func(n int) // called while n ballots are being counted
 }
 
-var errBroken = errors.New("the box is broken")
+var errBallotBoxFailure = errors.New("the box is broken")
 
 func (b *fakeBallotBox) put(all ...poll.ListedBallot) {
 	b.mu.Lock()
@@ -33,10 +33,10 @@ func (b *fakeBallotBox) put(all ...poll.ListedBallot) {
 	b.ballots = append(b.ballots, all...)
 }
 
-func (b *fakeBallotBox) setBroken(enabled bool) {
+func (b *fakeBallotBox) setFailing(enabled bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.broken = enabled
+	b.isFailing = enabled
 }
 
 func (b *fakeBallotBox) Key(_ context.Context, vote string) ([]byte, error) {
@@ -46,8 +46,8 @@ func (b *fakeBallotBox) Key(_ context.Context, vote string) ([]byte, error) {
 func (b *fakeBallotBox) Seal(ctx context.Context, _ string) ([]poll.ListedBallot, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if err := ctx.Err(); err != nil || b.broken {
-		return nil, errors.Join(err, errBroken)
+	if err := ctx.Err(); err != nil || b.isFailing {
+		return nil, errors.Join(err, errBallotBoxFailure)
 	}
 	b.sealCount++
 	return slices.Clone(b.ballots), nil
@@ -55,10 +55,10 @@ func (b *fakeBallotBox) Seal(ctx context.Context, _ string) ([]poll.ListedBallot
 
 func (b *fakeBallotBox) Count(context.Context, string) (int, error) {
 	b.mu.Lock()
-	n, meanwhile, broken := len(b.ballots), b.onCount, b.broken
+	n, meanwhile, broken := len(b.ballots), b.onCount, b.isFailing
 	b.mu.Unlock()
 	if broken {
-		return 0, errBroken
+		return 0, errBallotBoxFailure
 	}
 	if meanwhile != nil {
 		meanwhile(n)
@@ -69,10 +69,10 @@ func (b *fakeBallotBox) Count(context.Context, string) (int, error) {
 func (b *fakeBallotBox) Discard(_ context.Context, vote string) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if b.broken {
-		return errBroken
+	if b.isFailing {
+		return errBallotBoxFailure
 	}
-	b.discarded = append(b.discarded, vote)
+	b.discardedVotes = append(b.discardedVotes, vote)
 	return nil
 }
 
@@ -89,13 +89,13 @@ func (fx *fixture) openVote(mode poll.Mode, change func(*meeting.VotePlan)) {
 	if change != nil {
 		change(&plan)
 	}
-	fx.mustDo("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: plan})
-	fx.mustDo("head", "m1", meeting.OpenVote{Item: "i1", Vote: "v1", Key: "forged"})
+	fx.mustSubmit("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: plan})
+	fx.mustSubmit("head", "m1", meeting.OpenVote{Item: "i1", Vote: "v1", Key: "forged"})
 }
 
 func (fx *fixture) castBallot(person string, mark int) {
 	fx.t.Helper()
-	fx.mustDo(person, "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{mark}}})
+	fx.mustSubmit(person, "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{mark}}})
 }
 
 func (fx *fixture) voteView(person string) engine.VoteView {
@@ -112,7 +112,7 @@ func withOneMinuteLimit(p *meeting.VotePlan) { p.Seconds = 60 }
 func TestVoteClosesAtDeadline(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		r := fx.join("member", "item/m1/i1")
+		r := fx.newSubscriberTo("member", "item/m1/i1")
 		fx.openVote(poll.NamedAfterResult, withOneMinuteLimit)
 		fx.castBallot("member", 0)
 		time.Sleep(59 * time.Second)
@@ -136,7 +136,7 @@ func TestVoteClosesAtDeadline(t *testing.T) {
 		if n := len(last); n < 2 || !strings.Contains(string(last[n-2].Body), "vote.closed") || last[n-2].By != "" {
 			t.Errorf("messages = %q, want vote.closed by the server", describeMessages(last))
 		}
-		fx.mustDo("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: "v1"})
+		fx.mustSubmit("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: "v1"})
 		if s := fx.voteView("deputy"); s.Result == nil || s.Voting.Choices.Len() != 1 {
 			t.Errorf("the deputy, after it: %+v", s)
 		}
@@ -185,13 +185,13 @@ func TestExtendedVoteEndsLater(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		fx.openVote(poll.NamedLive, withOneMinuteLimit)
-		fx.mustDo("head", "m1", meeting.ExtendVote{Item: "i1", Vote: "v1", Until: time.Now().Add(2 * time.Minute)})
+		fx.mustSubmit("head", "m1", meeting.ExtendVote{Item: "i1", Vote: "v1", Until: time.Now().Add(2 * time.Minute)})
 		time.Sleep(119 * time.Second)
 		synctest.Wait()
 		if s := fx.voteView("head"); s.Voting.State != meeting.Polling {
 			t.Fatal("vote ended at its original deadline")
 		}
-		fx.mustDo("head", "m1", meeting.ExtendVote{Item: "i1", Vote: "v1"})
+		fx.mustSubmit("head", "m1", meeting.ExtendVote{Item: "i1", Vote: "v1"})
 		time.Sleep(24 * time.Hour)
 		synctest.Wait()
 		if s := fx.voteView("head"); s.Voting.State != meeting.Polling {
@@ -200,13 +200,13 @@ func TestExtendedVoteEndsLater(t *testing.T) {
 	})
 }
 
-// A disconnected voter keeps the vote open; a connected voter who does not vote does not.
+// The vote stays open for a voter who is disconnected. It does not stay open for a connected voter who has not voted.
 func TestVoteWaitsForDisconnectedVoters(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		fx.join("head", "item/m1/i1")
-		deputy := fx.join("deputy", "item/m1/i1")
-		fx.join("member", "item/m1/i1")
+		fx.newSubscriberTo("head", "item/m1/i1")
+		deputy := fx.newSubscriberTo("deputy", "item/m1/i1")
+		fx.newSubscriberTo("member", "item/m1/i1")
 		fx.openVote(poll.NamedLive, func(plan *meeting.VotePlan) { plan.Seconds, plan.WaitForOffline = 60, true })
 		fx.castBallot("head", 0)
 		fx.registry.UnsubscribeAll(deputy)
@@ -216,8 +216,8 @@ func TestVoteWaitsForDisconnectedVoters(t *testing.T) {
 		if s.Voting.State != meeting.Polling || !slices.Equal(s.Voting.OfflineVoters, []meeting.PersonID{"deputy"}) {
 			t.Fatalf("%s, held for %v", s.Voting.State, s.Voting.OfflineVoters)
 		}
-		fx.join("deputy", "item/m1/i1")
-		fx.mustDo("head", "m1", meeting.ExtendVote{Item: "i1", Vote: "v1", Until: time.Now().Add(time.Minute)})
+		fx.newSubscriberTo("deputy", "item/m1/i1")
+		fx.mustSubmit("head", "m1", meeting.ExtendVote{Item: "i1", Vote: "v1", Until: time.Now().Add(time.Minute)})
 		time.Sleep(time.Minute)
 		synctest.Wait()
 		if s := fx.voteView("head"); s.Voting.State != meeting.Tallied {
@@ -254,17 +254,17 @@ func TestSecretVoteIsCounted(t *testing.T) {
 			t.Errorf("the key is %q", s.Voting.Key)
 		}
 		for _, who := range []string{"head", "deputy", "member"} {
-			fx.mustDo(who, "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
+			fx.mustSubmit(who, "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
 		}
 		fx.ballotBox.put(listedBallot(7, 0), listedBallot(3, 1))
-		fx.ballotBox.setBroken(true)
-		fx.mustDo("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
+		fx.ballotBox.setFailing(true)
+		fx.mustSubmit("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
 		synctest.Wait()
 		if s := fx.voteView("head"); s.Voting.State != meeting.PollClosed {
 			t.Fatalf("state = %s while the ballot box fails, want closed", s.Voting.State)
 		}
 		fx.crash() // it goes on after a restart
-		fx.ballotBox.setBroken(false)
+		fx.ballotBox.setFailing(false)
 		time.Sleep(30 * time.Second) // one ballot never comes
 		synctest.Wait()
 		s := fx.voteView("head")
@@ -297,17 +297,17 @@ func TestVotesOfSimilarNamesAreAllCounted(t *testing.T) {
 			item meeting.ItemID
 			vote meeting.VoteID
 		}{{"a", "b-c"}, {"a-b", "c"}} {
-			fx.mustDo("desk", "m1", meeting.AddItem{ID: at.item, Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: string(at.item)}})
-			fx.mustDo("desk", "m1", meeting.PrepareVote{Item: at.item, Vote: at.vote, Plan: plan})
-			fx.mustDo("head", "m1", meeting.SetItemState{Item: at.item, To: meeting.Running})
-			fx.mustDo("head", "m1", meeting.OpenVote{Item: at.item, Vote: at.vote})
-			fx.mustDo("head", "m1", meeting.CloseVote{Item: at.item, Vote: at.vote})
+			fx.mustSubmit("desk", "m1", meeting.AddItem{ID: at.item, Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: string(at.item)}})
+			fx.mustSubmit("desk", "m1", meeting.PrepareVote{Item: at.item, Vote: at.vote, Plan: plan})
+			fx.mustSubmit("head", "m1", meeting.SetItemState{Item: at.item, To: meeting.Running})
+			fx.mustSubmit("head", "m1", meeting.OpenVote{Item: at.item, Vote: at.vote})
+			fx.mustSubmit("head", "m1", meeting.CloseVote{Item: at.item, Vote: at.vote})
 			synctest.Wait()
 			s, _, err := fx.registry.Vote(context.Background(), "head", "m1", string(at.item), string(at.vote))
 			if err != nil || s.Voting.State != meeting.Tallied {
 				t.Fatalf("the vote %s of %s is %s: %v", at.vote, at.item, s.Voting.State, err)
 			}
-			fx.mustDo("head", "m1", meeting.AnnounceVote{Item: at.item, Vote: at.vote})
+			fx.mustSubmit("head", "m1", meeting.AnnounceVote{Item: at.item, Vote: at.vote})
 		}
 	})
 }
@@ -321,13 +321,13 @@ func TestCountWaitsForInFlightBallots(t *testing.T) { // [Q9]
 				fx.openSitting()
 				fx.openVote(poll.Secret, nil)
 				for _, who := range []string{"head", "deputy", "member"} {
-					fx.mustDo(who, "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
+					fx.mustSubmit(who, "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
 				}
 				fx.ballotBox.put(listedBallot(1, 0))
-				fx.ballotBox.setBroken(true) // a failed count must not end the wait
-				fx.mustDo("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
+				fx.ballotBox.setFailing(true) // a failed count must not end the wait
+				fx.mustSubmit("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
 				time.Sleep(2 * time.Second)
-				fx.ballotBox.setBroken(false)
+				fx.ballotBox.setFailing(false)
 				meanwhile(fx)
 				fx.ballotBox.put(listedBallot(2, 0))
 				time.Sleep(2 * time.Second)
@@ -357,10 +357,10 @@ func TestSecretVoteClosesWithItsLastBallot(t *testing.T) {
 			}
 			synctest.Wait()
 		}
-		fx.mustDo("head", "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
+		fx.mustSubmit("head", "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
 		castBallot(1)
-		fx.mustDo("deputy", "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
-		fx.mustDo("member", "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
+		fx.mustSubmit("deputy", "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
+		fx.mustSubmit("member", "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
 		castBallot(2) // one is still on its way
 		if s := fx.voteView("head"); s.Voting.State != meeting.Polling {
 			t.Fatalf("state = %s while a ballot is in flight", s.Voting.State)
@@ -378,12 +378,12 @@ func TestAutoCloseWaitsForLateVoter(t *testing.T) {
 		fx.openSitting()
 		fx.openVote(poll.Secret, func(plan *meeting.VotePlan) { plan.AutoClose, plan.AllowLate = true, true })
 		for _, who := range []string{"head", "deputy", "member"} {
-			fx.mustDo(who, "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
+			fx.mustSubmit(who, "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
 		}
-		fx.mustDo("desk", "m1", meeting.SetParticipant{Participant: meeting.Participant{Person: "outsider", Member: true}})
+		fx.mustSubmit("desk", "m1", meeting.SetParticipant{Participant: meeting.Participant{Person: "outsider", Member: true}})
 		fx.ballotBox.onCount = func(n int) {
 			if n == 3 {
-				fx.mustDo("outsider", "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
+				fx.mustSubmit("outsider", "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
 			}
 		}
 		for token := range byte(4) {
@@ -406,14 +406,14 @@ func TestBallotsOfACancelledVoteAreDestroyed(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		fx.openVote(poll.Secret, nil)
-		fx.ballotBox.setBroken(true)
-		fx.mustDo("head", "m1", meeting.CancelVote{Item: "i1", Vote: "v1", Reason: "Nhầm câu hỏi"})
+		fx.ballotBox.setFailing(true)
+		fx.mustSubmit("head", "m1", meeting.CancelVote{Item: "i1", Vote: "v1", Reason: "Nhầm câu hỏi"})
 		time.Sleep(5 * time.Second)
-		fx.ballotBox.setBroken(false)
+		fx.ballotBox.setFailing(false)
 		time.Sleep(5 * time.Second)
 		synctest.Wait()
-		if !slices.Equal(fx.ballotBox.discarded, []string{"m1/i1/v1"}) {
-			t.Errorf("destroyed %v", fx.ballotBox.discarded)
+		if !slices.Equal(fx.ballotBox.discardedVotes, []string{"m1/i1/v1"}) {
+			t.Errorf("destroyed %v", fx.ballotBox.discardedVotes)
 		}
 	})
 }
@@ -424,13 +424,13 @@ func TestSealedStreamRejectsSubscription(t *testing.T) {
 		fx.openSitting()
 		fx.openVote(poll.NamedAfterResult, nil)
 		fx.castBallot("member", 1)
-		r := fx.join("head", "sealed/m1/i1", "item/sealed/m1", "sealed/m1")
+		r := fx.newSubscriberTo("head", "sealed/m1/i1", "item/sealed/m1", "sealed/m1")
 		for _, m := range r.takeMessages(t) {
 			if m.Code == "" || len(m.Snapshot) > 0 {
 				t.Errorf("%s %s %s", m.Type, m.Stream, m.Snapshot)
 			}
 		}
-		if res := fx.do("deputy", "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}}); len(res.Positions) != 1 || strings.HasPrefix(res.Positions[0].Stream, "sealed") {
+		if res := fx.submitAndWait("deputy", "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}}); len(res.Positions) != 1 || strings.HasPrefix(res.Positions[0].Stream, "sealed") {
 			t.Errorf("Positions = %v, want one stream that is not sealed", res.Positions)
 		}
 	})

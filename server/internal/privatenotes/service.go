@@ -33,10 +33,11 @@ type Meetings interface {
 // Epoch identifies the tenant's current event history.
 type Epoch interface {
 	Name() string
-	// HandleClientAhead is called when a subscriber's position is beyond the end of the stream.
-	HandleClientAhead(person string, position protocol.Position, logSeq uint64)
-	// CommonPrefix returns how much of another epoch's stream this epoch contains, or nil if unknown.
-	CommonPrefix(person string, position protocol.Position) *protocol.Position
+	// HandleClientAheadOfLog is called when a subscriber's position is beyond the end of the stream.
+	HandleClientAheadOfLog(person string, position protocol.Position, logSeq uint64)
+	// LastPositionSharedWithPreviousEpoch returns how much of another epoch's stream this epoch contains, or nil if
+	// unknown.
+	LastPositionSharedWithPreviousEpoch(person string, position protocol.Position) *protocol.Position
 }
 
 // Subscriber is a client connection. Send must not block.
@@ -216,7 +217,7 @@ func (s *Service) Subscribe(ctx context.Context, sub Subscriber, position protoc
 	}
 	err = s.withNotebook(ctx, NotebookID{sub.Person(), name.Meeting}, func(b *notebook) error {
 		if position.Seq > b.seq {
-			s.config.Epoch.HandleClientAhead(b.id.Person, position, b.seq)
+			s.config.Epoch.HandleClientAheadOfLog(b.id.Person, position, b.seq)
 		}
 		if !isParticipant && b.seq == 0 {
 			refuse(protocol.CodeNotFound) // people removed from a meeting keep their notes
@@ -248,7 +249,7 @@ func (s *Service) catchUpMessage(book *notebook, position protocol.Position) (pr
 	}
 	var err error
 	m.Snapshot, err = book.state.Snapshot()
-	m.Before = s.config.Epoch.CommonPrefix(book.id.Person, position)
+	m.Before = s.config.Epoch.LastPositionSharedWithPreviousEpoch(book.id.Person, position)
 	return m, err
 }
 

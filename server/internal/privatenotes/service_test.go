@@ -48,9 +48,9 @@ func (r *fakeSubscriber) takeMessages() []protocol.Message {
 
 type fakeEpoch string
 
-func (e fakeEpoch) Name() string                                      { return string(e) }
-func (fakeEpoch) HandleClientAhead(string, protocol.Position, uint64) {}
-func (fakeEpoch) CommonPrefix(string, protocol.Position) *protocol.Position {
+func (e fakeEpoch) Name() string                                           { return string(e) }
+func (fakeEpoch) HandleClientAheadOfLog(string, protocol.Position, uint64) {}
+func (fakeEpoch) LastPositionSharedWithPreviousEpoch(string, protocol.Position) *protocol.Position {
 	return nil
 }
 

@@ -15,10 +15,10 @@ import (
 	"phonghop/shared/protocol"
 )
 
-const privateReason = "nằm viện"
+const privateAbsenceReason = "nằm viện"
 
-// everyStream lists all streams that could carry the delegate's reason.
-func everyStream(person string, meetingAt protocol.Position) []protocol.Position {
+// allStreamPositions lists all streams that could contain the delegate's reason for absence.
+func allStreamPositions(person string, meetingAt protocol.Position) []protocol.Position {
 	meetingAt.Stream = "meeting/m1"
 	out := []protocol.Position{meetingAt}
 	for _, name := range slices.Compact([]string{"room", "absence/m1", "desk/m1", "item/m1/open", "box/m1/" + person, "box/m1/" + servertest.Delegate}) {
@@ -27,9 +27,9 @@ func everyStream(person string, meetingAt protocol.Position) []protocol.Position
 	return out
 }
 
-// rawUntilQuiet returns the bytes that the socket receives up to the answer to
-// one more subscription, which the meeting sends after everything before it.
-func (s *socket) rawUntilQuiet() (all []byte) {
+// readAllPendingBytes returns all bytes that are pending on the socket. It sends one more subscription and reads up to
+// the reply, which the server sends after all earlier messages.
+func (s *socket) readAllPendingBytes() (all []byte) {
 	s.t.Helper()
 	s.send(protocol.Message{Type: protocol.TypeSubscribe, Streams: []protocol.Position{{Stream: "item/m1/marker"}}})
 	for !bytes.Contains(all, []byte("item/m1/marker")) {
@@ -43,7 +43,7 @@ func (s *socket) rawUntilQuiet() (all []byte) {
 	return all
 }
 
-func (d *device) rawGet(path string) []byte {
+func (d *testDevice) rawGet(path string) []byte {
 	d.t.Helper()
 	resp := d.do("GET", path, nil, nil)
 	defer func() { _ = resp.Body.Close() }()
@@ -54,31 +54,32 @@ func (d *device) rawGet(path string) []byte {
 	return data
 }
 
-func (d *device) meetingPosition() protocol.Position {
+func (d *testDevice) meetingPosition() protocol.Position {
 	d.t.Helper()
 	var view protocol.MeetingView
-	d.call("GET", "/v1/meetings/m1", nil, &view)
+	d.callJSON("GET", "/v1/meetings/m1", nil, &view)
 	return protocol.Position{Epoch: view.Streams[0].Epoch, Seq: view.Streams[0].Seq}
 }
 
-var mayKnowReason = map[string]bool{servertest.Secretary: true, servertest.Chair: true, servertest.Delegate: true, servertest.Guest: false, servertest.Screen: false}
+var maySeeAbsenceReason = map[string]bool{servertest.Secretary: true, servertest.Chair: true, servertest.Delegate: true, servertest.Guest: false, servertest.Screen: false}
 
-// checkReasonAudience checks snapshots, resuming from before the answer, and HTTP.
-func checkReasonAudience(t *testing.T, r *servertest.Room, before protocol.Position) {
+// checkWhoSeesAbsenceReason checks who receives the reason for an absence: in snapshots, in events replayed from
+// position before, and over HTTP.
+func checkWhoSeesAbsenceReason(t *testing.T, r *servertest.Room, before protocol.Position) {
 	t.Helper()
-	for person, allowed := range mayKnowReason {
+	for person, allowed := range maySeeAbsenceReason {
 		d := newSignedInDevice(t, r, person)
 		for how, got := range map[string][]byte{
-			"snapshot": d.connect(everyStream(person, protocol.Position{})...).rawUntilQuiet(),
-			"resume":   d.connect(everyStream(person, before)...).rawUntilQuiet(),
+			"snapshot": d.connect(allStreamPositions(person, protocol.Position{})...).readAllPendingBytes(),
+			"resume":   d.connect(allStreamPositions(person, before)...).readAllPendingBytes(),
 			"HTTP":     d.rawGet("/v1/meetings/m1"),
 		} {
-			if has := bytes.Contains(got, []byte(privateReason)); has != allowed || !bytes.Contains(got, []byte(`"reply":"absent"`)) {
+			if has := bytes.Contains(got, []byte(privateAbsenceReason)); has != allowed || !bytes.Contains(got, []byte(`"reply":"absent"`)) {
 				t.Errorf("%s, %s: has the reason: %v, want %v, and the reply: %.300s", person, how, has, allowed, got)
 			}
 		}
 		for _, path := range []string{"/v1/meetings", "/read/m1", "/v1/search?q=vien", "/v1/meetings/m1/search?q=vien", "/v1/meetings/m1/calendar", "/v1/meetings/m1/invitations"} {
-			if !allowed && bytes.Contains(d.rawGet(path), []byte(privateReason)) {
+			if !allowed && bytes.Contains(d.rawGet(path), []byte(privateAbsenceReason)) {
 				t.Errorf("%s gets the reason from %s", person, path)
 			}
 		}
@@ -93,24 +94,24 @@ func checkReasonAudience(t *testing.T, r *servertest.Room, before protocol.Posit
 func TestAbsenceReasonReachesOnlyItsAudience(t *testing.T) { // [C17]
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
-	secretary.command(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Member: true}})
+	secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Member: true}})
 	before, live := secretary.meetingPosition(), map[string]*socket{}
-	for person := range mayKnowReason {
-		live[person] = newSignedInDevice(t, r, person).connect(everyStream(person, protocol.Position{})...)
-		live[person].rawUntilQuiet()
+	for person := range maySeeAbsenceReason {
+		live[person] = newSignedInDevice(t, r, person).connect(allStreamPositions(person, protocol.Position{})...)
+		live[person].readAllPendingBytes()
 	}
-	newSignedInDevice(t, r, servertest.Delegate).command(testMeetingID, meeting.GiveRSVP{Reply: meeting.Absent, Reason: privateReason})
-	for person, allowed := range mayKnowReason {
-		if got := live[person].rawUntilQuiet(); bytes.Contains(got, []byte(privateReason)) != allowed {
+	newSignedInDevice(t, r, servertest.Delegate).runCommand(testMeetingID, meeting.GiveRSVP{Reply: meeting.Absent, Reason: privateAbsenceReason})
+	for person, allowed := range maySeeAbsenceReason {
+		if got := live[person].readAllPendingBytes(); bytes.Contains(got, []byte(privateAbsenceReason)) != allowed {
 			t.Errorf("%s receives the events %s", person, got)
 		}
 	}
-	checkReasonAudience(t, r, before)
+	checkWhoSeesAbsenceReason(t, r, before)
 
-	// A chair who becomes a guest receives no later reason.
-	secretary.command(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Guest}}})
-	secretary.command(testMeetingID, meeting.GiveRSVP{Person: servertest.Delegate, Reply: meeting.StandsIn, Name: "Chi", Reason: "vẫn " + privateReason})
-	if got := live[servertest.Chair].rawUntilQuiet(); bytes.Contains(got, []byte(privateReason)) {
+	// After a chair becomes a guest, they receive no further reasons for absence.
+	secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Guest}}})
+	secretary.runCommand(testMeetingID, meeting.GiveRSVP{Person: servertest.Delegate, Reply: meeting.StandsIn, Name: "Chi", Reason: "vẫn " + privateAbsenceReason})
+	if got := live[servertest.Chair].readAllPendingBytes(); bytes.Contains(got, []byte(privateAbsenceReason)) {
 		t.Errorf("the former chair receives %s", got)
 	}
 }
@@ -119,22 +120,22 @@ func TestAbsenceReasonReachesOnlyItsAudience(t *testing.T) { // [C17]
 func TestAbsenceReasonOfAnOlderVersionIsPrivateToo(t *testing.T) { // [C17]
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
-	secretary.command(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Member: true}})
-	newSignedInDevice(t, r, servertest.Chair).command(testMeetingID, meeting.OpenSitting{})
+	secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Member: true}})
+	newSignedInDevice(t, r, servertest.Chair).runCommand(testMeetingID, meeting.OpenSitting{})
 	before := secretary.meetingPosition()
 	r.Stop()
 	old := engine.Entry{Stream: "meeting/m1", Seq: before.Seq + 1, CommandID: "old", At: r.Now().UTC().Truncate(time.Millisecond), By: servertest.Delegate,
-		Body: json.RawMessage(`{"kind":"answer.given","v":1,"data":{"person":"delegate","reply":"absent","reason":"` + privateReason + `"}}`)}
+		Body: json.RawMessage(`{"kind":"answer.given","v":1,"data":{"person":"delegate","reply":"absent","reason":"` + privateAbsenceReason + `"}}`)}
 	if err := r.Log().Append(t.Context(), engine.Batch{Owner: "meeting/m1", Entries: []engine.Entry{old}}); err != nil {
 		t.Fatal(err)
 	}
 	for range 2 { // from the events, then from the new snapshots
 		r.Start()
-		checkReasonAudience(t, r, before)
+		checkWhoSeesAbsenceReason(t, r, before)
 		reader := newSignedInDevice(t, r, servertest.Secretary)
 		for kind, want := range map[string]bool{"attendance": true, "minutes": false} {
 			text := servertest.DOCXText(t, reader.rawGet("/v1/meetings/m1/papers/"+kind+".docx"))
-			if strings.Contains(text, privateReason) != want {
+			if strings.Contains(text, privateAbsenceReason) != want {
 				t.Errorf("%s has the reason = %v, want %v: %s", kind, !want, want, text)
 			}
 		}

@@ -44,7 +44,7 @@ var contentRoutes = []struct {
 	{"GET /read/{meeting}/now", "", "", [5]int{200, 200, 404, 404, 200}},
 	{"GET /read/{meeting}/{item}/{hash}", "", "", [5]int{200, 404, 404, 404, 200}},
 	{"GET /v1/meetings/{meeting}", "", "", [5]int{200, 200, 404, 404, 401}},
-	// Attaching the file by its hash to one's own item.
+	// This request tries to attach the file, by its hash, to the caller's own item.
 	{"POST /v1/meetings/{meeting}/commands", "", `{"client":"c","command":"k-{who}","body":{"kind":"document.attach","data":{"item":"mine","document":"d-{who}","hash":"{hash}","name":"a.pdf"}}}`,
 		[5]int{404, 404, 404, 404, 401}},
 }
@@ -58,12 +58,12 @@ func TestDocumentAccess(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	secretary.command(testMeetingID, meeting.AddItem{ID: "other", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Khác"}, Audience: []meeting.PersonID{servertest.Guest}})
-	secretary.command(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: "former"}})
-	secretary.command(testMeetingID, meeting.RemoveParticipant{Person: "former"})
-	secretary.command("m2", meeting.Create{Description: meeting.Description{Title: "Phiên khác"}})
-	secretary.command("m2", meeting.SetParticipant{Participant: meeting.Participant{Person: "foreign", Roles: []meeting.Role{meeting.Secretary}}})
-	secretary.command("m2", meeting.AddItem{ID: "mine", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Của tôi"}})
+	secretary.runCommand(testMeetingID, meeting.AddItem{ID: "other", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Khác"}, Audience: []meeting.PersonID{servertest.Guest}})
+	secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: "former"}})
+	secretary.runCommand(testMeetingID, meeting.RemoveParticipant{Person: "former"})
+	secretary.runCommand("m2", meeting.Create{Description: meeting.Description{Title: "Phiên khác"}})
+	secretary.runCommand("m2", meeting.SetParticipant{Participant: meeting.Participant{Person: "foreign", Roles: []meeting.Role{meeting.Secretary}}})
+	secretary.runCommand("m2", meeting.AddItem{ID: "mine", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Của tôi"}})
 	ref, adminSocket := task.Ref{Task: "t-1"}, secretary.connect()
 	adminSocket.taskCommand(servertest.Secretary, "k1", task.Assign{Ref: ref, Description: "Trình phương án", Assignee: task.Party{Person: servertest.Delegate}})
 	file := task.Message{Step: "s1", Files: []task.File{{Hash: hash, Name: "bao-cao.pdf"}}}

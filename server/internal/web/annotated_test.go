@@ -18,7 +18,7 @@ import (
 )
 
 // exportAnnotated fetches an annotated copy and checks that it is labelled as one.
-func (d *device) exportAnnotated(item, hash, layer string) (header http.Header, strokes []annotate.Stroke) {
+func (d *testDevice) exportAnnotated(item, hash, layer string) (header http.Header, strokes []annotate.Stroke) {
 	d.t.Helper()
 	resp := d.do("GET", "/v1/meetings/"+testMeetingID+"/items/"+item+"/documents/"+hash+"/annotated?layer="+layer, nil, nil)
 	defer func() { _ = resp.Body.Close() }()
@@ -52,12 +52,12 @@ func TestExportAnnotated(t *testing.T) { // [W8]
 	r := servertest.New(t)
 	_, open, closed := prepareMeeting(t, r)
 	chair, delegate := newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Delegate)
-	chair.command(testMeetingID, meeting.OpenSitting{})
-	chair.command(testMeetingID, meeting.SetItemState{Item: "open", To: meeting.Running})
-	chair.command(testMeetingID, noteStroke(t, "open", "d1", "of-the-chair", 2))
+	chair.runCommand(testMeetingID, meeting.OpenSitting{})
+	chair.runCommand(testMeetingID, meeting.SetItemState{Item: "open", To: meeting.Running})
+	chair.runCommand(testMeetingID, privateStrokeCommand(t, "open", "d1", "of-the-chair", 2))
 	s := delegate.connect(protocol.Position{Stream: notesStream})
-	s.command(notesStream, "k1", noteStroke(t, "open", "d1", "mine", 2))
-	s.command(notesStream, "k2", noteStroke(t, "open", "other", "elsewhere", 2))
+	s.sendCommand(notesStream, "k1", privateStrokeCommand(t, "open", "d1", "mine", 2))
+	s.sendCommand(notesStream, "k2", privateStrokeCommand(t, "open", "other", "elsewhere", 2))
 
 	header, strokes := delegate.exportAnnotated("open", open, "shared")
 	if got := describeStrokes(strokes); got != "of-the-chair by Đỗ Khắc Tường" {
@@ -74,7 +74,7 @@ func TestExportAnnotated(t *testing.T) { // [W8]
 		t.Errorf("the chair has the delegate's: %s", describeStrokes(strokes))
 	}
 
-	chair.command(testMeetingID, meeting.HideLayer{Item: "open", Document: "d1", On: true})
+	chair.runCommand(testMeetingID, meeting.HideLayer{Item: "open", Document: "d1", On: true})
 	if _, strokes = delegate.exportAnnotated("open", open, "shared"); len(strokes) != 0 {
 		t.Errorf("a hidden layer: %s", describeStrokes(strokes))
 	}
@@ -98,7 +98,7 @@ func TestExportReanchorsStrokes(t *testing.T) { // [W8] [W10]
 	secretary, open, closed := prepareMeeting(t, r)
 	replace := func(title string, pages int) string {
 		hash := secretary.upload("bao-cao.pdf", servertest.PDF(title, pages)).Hash
-		secretary.command(testMeetingID, meeting.ReplaceDocument{Item: "open", Document: "d1", Hash: hash, Name: "bao-cao.pdf"})
+		secretary.runCommand(testMeetingID, meeting.ReplaceDocument{Item: "open", Document: "d1", Hash: hash, Name: "bao-cao.pdf"})
 		return hash
 	}
 	second := replace("paged budget roads schools", 3)
@@ -106,9 +106,9 @@ func TestExportReanchorsStrokes(t *testing.T) { // [W8] [W10]
 	delegate := newSignedInDevice(t, r, servertest.Delegate)
 	s := delegate.connect(protocol.Position{Stream: notesStream})
 	for i, page := range []int{1, 2, 3} {
-		cmd := noteStroke(t, "open", "d1", []string{"budget", "roads", "schools"}[i], page)
+		cmd := privateStrokeCommand(t, "open", "d1", []string{"budget", "roads", "schools"}[i], page)
 		cmd.Stroke.Version = 2
-		s.command(notesStream, "k"+strconv.Itoa(page), cmd)
+		s.sendCommand(notesStream, "k"+strconv.Itoa(page), cmd)
 	}
 	where := func(hash string) (out string) {
 		_, strokes := delegate.exportAnnotated("open", hash, "mine")
@@ -131,7 +131,7 @@ func TestExportReanchorsStrokes(t *testing.T) { // [W8] [W10]
 	carried := func(item, to, from string) string {
 		return "/v1/meetings/m1/items/" + item + "/documents/" + to + "/carried?from=" + from
 	}
-	if delegate.call("GET", carried("open", third, second), nil, &m) != 200 || fmt.Sprint(m.Pages) != "[2 0 3]" || len(m.Areas) != 2 {
+	if delegate.callJSON("GET", carried("open", third, second), nil, &m) != 200 || fmt.Sprint(m.Pages) != "[2 0 3]" || len(m.Areas) != 2 {
 		t.Errorf("carried: %+v", m)
 	}
 	for _, path := range []string{carried("open", third, closed), carried("closed", closed, closed), carried("open", third, ""), carried("open", closed, third)} {
@@ -146,11 +146,11 @@ func TestExportRechecksAccess(t *testing.T) {
 	delegate, guest := newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, servertest.Guest)
 	path := "/v1/meetings/m1/items/open/documents/" + open + "/annotated?layer=mine"
 	r.BeforeAnnotate = func() {
-		secretary.command(testMeetingID, meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Guest}})
+		secretary.runCommand(testMeetingID, meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Guest}})
 	}
 	delegate.expectError("GET", path, nil, http.StatusNotFound, protocol.CodeNotFound)
 	r.BeforeAnnotate = func() {
-		if status := secretary.call("PUT", "/v1/people/"+servertest.Guest+"/pin", protocol.ChangePINRequest{New: "904417"}, nil); status != http.StatusNoContent {
+		if status := secretary.callJSON("PUT", "/v1/people/"+servertest.Guest+"/pin", protocol.ChangePINRequest{New: "904417"}, nil); status != http.StatusNoContent {
 			t.Errorf("the guest's PIN: %d", status)
 		}
 	}

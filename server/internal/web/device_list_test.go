@@ -9,10 +9,10 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func (d *device) allDevices() []protocol.DeviceState {
+func (d *testDevice) allDevices() []protocol.DeviceState {
 	d.t.Helper()
 	var found protocol.AllDevices
-	if status := d.call("GET", "/v1/devices", nil, &found); status != http.StatusOK || found.Program == "" {
+	if status := d.callJSON("GET", "/v1/devices", nil, &found); status != http.StatusOK || found.Program == "" {
 		d.t.Fatal(status, found)
 	}
 	return found.Devices
@@ -31,7 +31,7 @@ func TestListAllDevices(t *testing.T) { // [H37] [H38]
 	r := servertest.NewDurable(t)
 	admin, chair, delegate := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Delegate)
 	socket := chair.connect()
-	if status := chair.call("PUT", "/v1/devices/current", protocol.DeviceReport{Documents: 14, Ready: 11}, nil); status != http.StatusNoContent {
+	if status := chair.callJSON("PUT", "/v1/devices/current", protocol.DeviceReport{Documents: 14, Ready: 11}, nil); status != http.StatusNoContent {
 		t.Fatal(status)
 	}
 	chair.expectError("PUT", "/v1/devices/current", protocol.DeviceReport{Documents: 1, Ready: 2}, http.StatusBadRequest, protocol.CodeInvalid)
@@ -66,27 +66,27 @@ func TestRemoteSignOut(t *testing.T) { // [H37]
 	id := admin.devicesOf(servertest.Chair)[0].ID
 	path := "/v1/people/" + servertest.Chair + "/devices/" + id + "/sign-in"
 	chair.expectError("DELETE", path, nil, http.StatusForbidden, protocol.CodeNotAllowed)
-	if status := admin.call("DELETE", path, nil, nil); status != http.StatusNoContent {
+	if status := admin.callJSON("DELETE", path, nil, nil); status != http.StatusNoContent {
 		t.Fatal(status)
 	}
 	admin.expectError("DELETE", path, nil, http.StatusNotFound, protocol.CodeNotFound)
 	if code := socket.waitForClose(); code != protocol.CloseSignIn {
 		t.Errorf("its socket was closed with %d", code)
 	}
-	chair.expectWipe("")
+	chair.expectEraseDataOrder("")
 	if lines := admin.listSignIns("person=" + servertest.Chair); lines[0].What != protocol.SignedOut || lines[0].By == "" {
 		t.Errorf("%+v", lines)
 	}
 }
 
-// A sign-out does not cancel a wipe order.
+// Signing a lost device out does not cancel the order to erase its data.
 func TestLostDeviceStaysRevoked(t *testing.T) { // [H28] [H37]
 	r := servertest.New(t)
 	admin, chair := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Chair)
 	path := "/v1/people/" + servertest.Chair + "/devices/" + admin.devicesOf(servertest.Chair)[0].ID
-	if status := admin.call("DELETE", path, nil, nil); status != http.StatusNoContent {
+	if status := admin.callJSON("DELETE", path, nil, nil); status != http.StatusNoContent {
 		t.Fatal(status)
 	}
 	admin.expectError("DELETE", path+"/sign-in", nil, http.StatusNotFound, protocol.CodeNotFound)
-	chair.expectWipe(protocol.WipeAll)
+	chair.expectEraseDataOrder(protocol.WipeAll)
 }

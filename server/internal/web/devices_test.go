@@ -8,20 +8,20 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func (d *device) devicesOf(person string) []protocol.SignedInDevice {
+func (d *testDevice) devicesOf(person string) []protocol.SignedInDevice {
 	d.t.Helper()
 	var found protocol.Devices
-	if status := d.call("GET", "/v1/people/"+person+"/devices", nil, &found); status != http.StatusOK {
+	if status := d.callJSON("GET", "/v1/people/"+person+"/devices", nil, &found); status != http.StatusOK {
 		d.t.Fatal(status)
 	}
 	return found.Devices
 }
 
-// expectWipe sends a request and checks what the device is told to wipe.
-func (d *device) expectWipe(want string) {
+// expectEraseDataOrder sends a request and checks what the device is told to wipe.
+func (d *testDevice) expectEraseDataOrder(want string) {
 	d.t.Helper()
 	var p protocol.Problem
-	if status := d.call("GET", "/v1/meetings", nil, &p); status != http.StatusUnauthorized || p.Code != protocol.CodeSignIn || p.Wipe != want {
+	if status := d.callJSON("GET", "/v1/meetings", nil, &p); status != http.StatusUnauthorized || p.Code != protocol.CodeSignIn || p.Wipe != want {
 		d.t.Errorf("%d %+v, want to wipe %q", status, p, want)
 	}
 }
@@ -38,24 +38,24 @@ func TestLostDevice(t *testing.T) { // [G5a] [H28]
 	admin.expectError("DELETE", path+"unknown", nil, http.StatusNotFound, protocol.CodeNotFound)
 	admin.expectError("DELETE", "/v1/people/"+servertest.Delegate+"/devices/"+all[1].ID, nil, http.StatusNotFound, protocol.CodeNotFound)
 	for range 2 { // the request is idempotent
-		if status := admin.call("DELETE", path+all[1].ID, nil, nil); status != http.StatusNoContent {
+		if status := admin.callJSON("DELETE", path+all[1].ID, nil, nil); status != http.StatusNoContent {
 			t.Fatal(status)
 		}
 	}
 	if code := socket.waitForClose(); code != protocol.CloseSignIn {
 		t.Errorf("its socket was closed with %d", code)
 	}
-	lost.expectWipe(protocol.WipeAll)
-	if other.call("GET", "/v1/me", nil, nil) != http.StatusOK {
+	lost.expectEraseDataOrder(protocol.WipeAll)
+	if other.callJSON("GET", "/v1/me", nil, nil) != http.StatusOK {
 		t.Error("the person's other device was signed out")
 	}
 	if all = admin.devicesOf(servertest.Chair); len(all) != 2 || all[1].Wipe != protocol.WipeAll {
 		t.Errorf("%+v", all)
 	}
-	if status := lost.call("DELETE", "/v1/sessions/current", nil, nil); status != http.StatusNoContent {
+	if status := lost.callJSON("DELETE", "/v1/sessions/current", nil, nil); status != http.StatusNoContent {
 		t.Errorf("confirming the wipe: status = %d, want 204", status)
 	}
-	lost.expectWipe("")
+	lost.expectEraseDataOrder("")
 	if all = admin.devicesOf(servertest.Chair); len(all) != 1 {
 		t.Errorf("%+v", all)
 	}
@@ -68,15 +68,15 @@ func TestLostDevice(t *testing.T) { // [G5a] [H28]
 func TestNewPINWipesDevices(t *testing.T) { // [G5a]
 	r := servertest.New(t)
 	admin, chair, delegate := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Delegate)
-	if admin.call("PUT", "/v1/people/"+servertest.Chair+"/pin", protocol.ChangePINRequest{New: "904419"}, nil) != http.StatusNoContent {
+	if admin.callJSON("PUT", "/v1/people/"+servertest.Chair+"/pin", protocol.ChangePINRequest{New: "904419"}, nil) != http.StatusNoContent {
 		t.Error("administrator cannot set the PIN")
 	}
-	chair.expectWipe(protocol.WipeSynced)
+	chair.expectEraseDataOrder(protocol.WipeSynced)
 	r.AccountStore().FailNext(http.ErrAbortHandler) // the person is removed, but their sessions still exist
 	for _, want := range []int{http.StatusServiceUnavailable, http.StatusNoContent} {
-		if status := admin.call("DELETE", "/v1/people/"+servertest.Delegate, nil, nil); status != want {
+		if status := admin.callJSON("DELETE", "/v1/people/"+servertest.Delegate, nil, nil); status != want {
 			t.Errorf("remove: %d, want %d", status, want)
 		}
-		delegate.expectWipe(protocol.WipeSynced)
+		delegate.expectEraseDataOrder(protocol.WipeSynced)
 	}
 }

@@ -80,7 +80,7 @@ func TestCrossOriginSocketIsRejected(t *testing.T) {
 		"cookie": func() (string, http.Header) { return "", http.Header{"Cookie": {"__Host-phonghop=" + d.token}} },
 		"ticket": func() (string, http.Header) {
 			var ticket struct{ Ticket string }
-			d.call("POST", "/v1/socket-ticket", nil, &ticket)
+			d.callJSON("POST", "/v1/socket-ticket", nil, &ticket)
 			return "?ticket=" + ticket.Ticket, http.Header{}
 		},
 	} {

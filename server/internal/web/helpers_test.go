@@ -19,8 +19,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// device is a test client that uses only what SPEC.md defines.
-type device struct {
+// testDevice is a test client that uses only what SPEC.md defines.
+type testDevice struct {
 	t            testing.TB
 	room         *servertest.Room
 	token        string
@@ -28,16 +28,16 @@ type device struct {
 	commandCount int
 }
 
-func newSignedInDevice(t testing.TB, r *servertest.Room, person string) *device {
+func newSignedInDevice(t testing.TB, r *servertest.Room, person string) *testDevice {
 	t.Helper()
 	tr := &http.Transport{TLSClientConfig: keypin.ClientConfig(keypin.New(r.Fingerprint))}
 	t.Cleanup(tr.CloseIdleConnections)
-	d := &device{t: t, room: r, http: &http.Client{Transport: tr, Timeout: 20 * time.Second}}
+	d := &testDevice{t: t, room: r, http: &http.Client{Transport: tr, Timeout: 20 * time.Second}}
 	if person == "" {
 		return d
 	}
 	var s protocol.Session
-	status := d.call("POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: servertest.PIN, Device: protocol.Device{ID: "d-" + person}}, &s)
+	status := d.callJSON("POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: servertest.PIN, Device: protocol.Device{ID: "d-" + person}}, &s)
 	if status != http.StatusCreated || s.Token == "" || string(s.Person.ID) != person {
 		t.Fatalf("sign in %s: %d %+v", person, status, s)
 	}
@@ -46,7 +46,7 @@ func newSignedInDevice(t testing.TB, r *servertest.Room, person string) *device 
 }
 
 // do makes a request; a nil body sends none.
-func (d *device) do(method, path string, body io.Reader, header map[string]string) *http.Response {
+func (d *testDevice) do(method, path string, body io.Reader, header map[string]string) *http.Response {
 	d.t.Helper()
 	req, err := http.NewRequestWithContext(context.Background(), method, d.room.URL+path, body)
 	if err != nil {
@@ -68,8 +68,8 @@ func (d *device) do(method, path string, body io.Reader, header map[string]strin
 	return resp
 }
 
-// call sends JSON and reads JSON.
-func (d *device) call(method, path string, reqBody, respBody any) int {
+// callJSON sends JSON and reads JSON.
+func (d *testDevice) callJSON(method, path string, reqBody, respBody any) int {
 	d.t.Helper()
 	var body io.Reader
 	if reqBody != nil {
@@ -94,10 +94,10 @@ func (d *device) call(method, path string, reqBody, respBody any) int {
 }
 
 // expectError makes a call and checks that it fails with the given status and code.
-func (d *device) expectError(method, path string, reqBody any, status int, code string) {
+func (d *testDevice) expectError(method, path string, reqBody any, status int, code string) {
 	d.t.Helper()
 	var p protocol.Problem
-	if got := d.call(method, path, reqBody, &p); got != status || p.Code != code || p.Message == "" {
+	if got := d.callJSON(method, path, reqBody, &p); got != status || p.Code != code || p.Message == "" {
 		d.t.Errorf("%s %s: %d %q (%s; %q), want %d %q", method, path, got, p.Code, p.What, p.Message, status, code)
 	}
 }
@@ -111,12 +111,12 @@ func encodeCommand(t testing.TB, c meeting.Command) json.RawMessage {
 	return body
 }
 
-// command runs a command over HTTP.
-func (d *device) command(id string, c meeting.Command) {
+// runCommand runs a command over HTTP.
+func (d *testDevice) runCommand(id string, c meeting.Command) {
 	d.t.Helper()
 	d.commandCount++
 	var p protocol.Problem
-	status := d.call("POST", "/v1/meetings/"+id+"/commands",
+	status := d.callJSON("POST", "/v1/meetings/"+id+"/commands",
 		protocol.CommandRequest{Client: "http", Command: commandID(d.commandCount), Body: encodeCommand(d.t, c)}, &p)
 	if status != http.StatusOK {
 		d.t.Fatalf("%s: %d %s %s", c.Kind(), status, p.Code, p.What)
@@ -126,7 +126,7 @@ func (d *device) command(id string, c meeting.Command) {
 func commandID(n int) string { return "c" + strconv.Itoa(n) }
 
 // upload sends a file and returns its hash.
-func (d *device) upload(name string, data []byte) protocol.UploadResponse {
+func (d *testDevice) upload(name string, data []byte) protocol.UploadResponse {
 	d.t.Helper()
 	resp := d.do("POST", "/v1/documents?name="+name, bytes.NewReader(data), map[string]string{"Content-Type": "application/pdf"})
 	defer func() { _ = resp.Body.Close() }()
@@ -141,25 +141,25 @@ const testMeetingID = "m1"
 
 // prepareMeeting makes a published meeting: item "open" with a document of 20 pages, and item "closed" for the chair
 // and the secretary only.
-func prepareMeeting(t testing.TB, r *servertest.Room) (secretary *device, publicHash, restrictedHash string) {
+func prepareMeeting(t testing.TB, r *servertest.Room) (secretary *testDevice, publicHash, restrictedHash string) {
 	t.Helper()
 	s := newSignedInDevice(t, r, servertest.Secretary)
-	s.command(testMeetingID, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ"}})
+	s.runCommand(testMeetingID, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ"}})
 	for person, f := range map[string]meeting.Role{servertest.Chair: meeting.Chair, servertest.Delegate: "", servertest.Guest: meeting.Guest, servertest.Screen: meeting.Projector} {
 		p := meeting.Participant{Person: meeting.PersonID(person)}
 		if f != "" {
 			p.Roles = []meeting.Role{f}
 		}
-		s.command(testMeetingID, meeting.SetParticipant{Participant: p})
+		s.runCommand(testMeetingID, meeting.SetParticipant{Participant: p})
 	}
-	s.command(testMeetingID, meeting.AddItem{ID: "open", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
-	s.command(testMeetingID, meeting.AddItem{ID: "closed", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Nhân sự"},
+	s.runCommand(testMeetingID, meeting.AddItem{ID: "open", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
+	s.runCommand(testMeetingID, meeting.AddItem{ID: "closed", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Nhân sự"},
 		Restricted: true, Audience: []meeting.PersonID{servertest.Chair, servertest.Secretary}})
 	publicHash = s.upload("bao-cao.pdf", servertest.PDF("report", 20)).Hash
 	restrictedHash = s.upload("nhan-su.pdf", servertest.PDF("personnel", 3)).Hash
-	s.command(testMeetingID, meeting.AttachDocument{Item: "open", Document: "d1", Title: "Báo cáo", Hash: publicHash, Name: "bao-cao.pdf"})
-	s.command(testMeetingID, meeting.AttachDocument{Item: "closed", Document: "d2", Title: "Tờ trình", Hash: restrictedHash, Name: "nhan-su.pdf"})
-	s.command(testMeetingID, meeting.Publish{})
+	s.runCommand(testMeetingID, meeting.AttachDocument{Item: "open", Document: "d1", Title: "Báo cáo", Hash: publicHash, Name: "bao-cao.pdf"})
+	s.runCommand(testMeetingID, meeting.AttachDocument{Item: "closed", Document: "d2", Title: "Tờ trình", Hash: restrictedHash, Name: "nhan-su.pdf"})
+	s.runCommand(testMeetingID, meeting.Publish{})
 	return s, publicHash, restrictedHash
 }
 
@@ -170,7 +170,7 @@ type socket struct {
 }
 
 // dial opens a socket without sending a hello.
-func (d *device) dial() *socket {
+func (d *testDevice) dial() *socket {
 	d.t.Helper()
 	s, err := d.tryDial("")
 	if err != nil {
@@ -179,7 +179,7 @@ func (d *device) dial() *socket {
 	return s
 }
 
-func (d *device) tryDial(query string) (*socket, error) {
+func (d *testDevice) tryDial(query string) (*socket, error) {
 	dialer := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(keypin.New(d.room.Fingerprint)), HandshakeTimeout: 10 * time.Second}
 	header := http.Header{}
 	if d.token != "" && query == "" {
@@ -195,7 +195,7 @@ func (d *device) tryDial(query string) (*socket, error) {
 }
 
 // connect opens a socket, sends the hello and reads the welcome.
-func (d *device) connect(streams ...protocol.Position) *socket {
+func (d *testDevice) connect(streams ...protocol.Position) *socket {
 	d.t.Helper()
 	return d.connectAs("client-"+strconv.FormatInt(socketCount.Add(1), 10), streams...)
 }
@@ -203,7 +203,7 @@ func (d *device) connect(streams ...protocol.Position) *socket {
 // socketCount counts the opened sockets, to give each a unique client ID.
 var socketCount atomic.Int64
 
-func (d *device) connectAs(client string, streams ...protocol.Position) *socket {
+func (d *testDevice) connectAs(client string, streams ...protocol.Position) *socket {
 	d.t.Helper()
 	s := d.dial()
 	s.send(protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, Client: client, Program: "test", Streams: streams})

@@ -22,11 +22,11 @@ func TestPublicRoutes(t *testing.T) {
 	r := servertest.New(t)
 	d := newSignedInDevice(t, r, "")
 	var h protocol.Health
-	if d.call("GET", "/healthz", nil, &h) != 200 || h.Status != "ok" || h.Room != r.ID || h.Protocol != protocol.Version {
+	if d.callJSON("GET", "/healthz", nil, &h) != 200 || h.Status != "ok" || h.Room != r.ID || h.Protocol != protocol.Version {
 		t.Errorf("health: %+v", h)
 	}
 	var info protocol.RoomInfo
-	if d.call("GET", "/v1/room", nil, &info) != 200 || info.Fingerprint != r.Fingerprint.String() || len(info.People) != 5 {
+	if d.callJSON("GET", "/v1/room", nil, &info) != 200 || info.Fingerprint != r.Fingerprint.String() || len(info.People) != 5 {
 		t.Errorf("room: %+v", info)
 	}
 	for i, p := range servertest.People() {
@@ -69,7 +69,7 @@ func TestSignInAndOut(t *testing.T) {
 	d = newSignedInDevice(t, r, servertest.Chair)
 	s := d.connect()
 	old := d.token
-	if got := d.call("DELETE", "/v1/sessions/current", nil, nil); got != http.StatusNoContent {
+	if got := d.callJSON("DELETE", "/v1/sessions/current", nil, nil); got != http.StatusNoContent {
 		t.Fatalf("sign out: %d", got)
 	}
 	if code := s.waitForClose(); code != protocol.CloseSignIn {
@@ -88,7 +88,7 @@ func TestWrongPINsAreSlowedDown(t *testing.T) {
 	in := protocol.SignInRequest{Person: servertest.Chair, PIN: "736150", Device: protocol.Device{ID: "d"}}
 	for range 10 {
 		var p protocol.Problem
-		if d.call("POST", "/v1/sessions", in, &p) == http.StatusTooManyRequests {
+		if d.callJSON("POST", "/v1/sessions", in, &p) == http.StatusTooManyRequests {
 			if p.Code != protocol.CodeSlowDown || p.RetryAfter < 1 {
 				t.Errorf("%+v", p)
 			}
@@ -133,7 +133,7 @@ func TestPeople(t *testing.T) {
 	chair.expectError("POST", "/v1/people", p, http.StatusForbidden, protocol.CodeNotAllowed)
 	var got roster.Person
 	for range 2 { // the request is idempotent
-		if status := admin.call("POST", "/v1/people", p, &got); status != http.StatusCreated || got.Name != "Lê Thanh Bình" {
+		if status := admin.callJSON("POST", "/v1/people", p, &got); status != http.StatusCreated || got.Name != "Lê Thanh Bình" {
 			t.Fatalf("add: %d %+v", status, got)
 		}
 	}
@@ -145,30 +145,30 @@ func TestPeople(t *testing.T) {
 	admin.expectError("POST", "/v1/people", p, http.StatusBadRequest, protocol.CodeInvalid)
 
 	d := newSignedInDevice(t, r, "")
-	d.call("POST", "/v1/sessions", protocol.SignInRequest{Person: "binh", PIN: "618203", Device: protocol.Device{ID: "d"}}, nil)
+	d.callJSON("POST", "/v1/sessions", protocol.SignInRequest{Person: "binh", PIN: "618203", Device: protocol.Device{ID: "d"}}, nil)
 	s := chair.connect(protocol.Position{Stream: protocol.RoomStream})
 	s.readUntil(protocol.TypeStream)
 	got.Position = "Chuyên viên"
-	if admin.call("PUT", "/v1/people/binh", got, nil) != 200 {
+	if admin.callJSON("PUT", "/v1/people/binh", got, nil) != 200 {
 		t.Error("change")
 	}
 	if m := s.readUntil(protocol.TypeEvent); m.By != servertest.Secretary || !strings.Contains(string(m.Body), "Chuyên viên") {
 		t.Errorf("event: %+v", m)
 	}
-	if admin.call("DELETE", "/v1/people/binh", nil, nil) != http.StatusNoContent {
+	if admin.callJSON("DELETE", "/v1/people/binh", nil, nil) != http.StatusNoContent {
 		t.Error("remove")
 	}
 	d.expectError("POST", "/v1/sessions", protocol.SignInRequest{Person: "binh", PIN: "618203", Device: protocol.Device{ID: "d"}}, 401, protocol.CodeWrongPIN)
 	admin.expectError("DELETE", "/v1/people/"+servertest.Secretary, nil, http.StatusUnprocessableEntity, "last_secretary")
 	chair.expectError("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{New: "904417"}, http.StatusForbidden, protocol.CodeNotAllowed)
 	chair.expectError("PUT", "/v1/people/chair/pin", protocol.ChangePINRequest{Old: "904418", New: "904417"}, http.StatusUnauthorized, protocol.CodeWrongPIN)
-	if chair.call("PUT", "/v1/people/chair/pin", protocol.ChangePINRequest{Old: servertest.PIN, New: "904417"}, nil) != http.StatusNoContent {
+	if chair.callJSON("PUT", "/v1/people/chair/pin", protocol.ChangePINRequest{Old: servertest.PIN, New: "904417"}, nil) != http.StatusNoContent {
 		t.Error("own PIN")
 	}
-	if chair.call("GET", "/v1/me", nil, nil) != 200 {
+	if chair.callJSON("GET", "/v1/me", nil, nil) != 200 {
 		t.Error("the session in which the PIN was changed has ended")
 	}
-	if admin.call("PUT", "/v1/people/chair/pin", protocol.ChangePINRequest{New: "904419"}, nil) != http.StatusNoContent {
+	if admin.callJSON("PUT", "/v1/people/chair/pin", protocol.ChangePINRequest{New: "904419"}, nil) != http.StatusNoContent {
 		t.Error("administrator cannot set the PIN")
 	}
 	if code := s.waitForClose(); code != protocol.CloseSignIn {
@@ -189,7 +189,7 @@ func TestRemovedPersonLosesAccessImmediately(t *testing.T) { // [G5]
 		t.Errorf("the socket was closed with %d", code)
 	}
 	delegate.expectError("GET", "/v1/me", nil, http.StatusUnauthorized, protocol.CodeSignIn)
-	if admin.call("DELETE", "/v1/people/"+servertest.Delegate, nil, nil) != http.StatusNoContent {
+	if admin.callJSON("DELETE", "/v1/people/"+servertest.Delegate, nil, nil) != http.StatusNoContent {
 		t.Error("repeated removal failed")
 	}
 	delegate.expectError("POST", "/v1/sessions", protocol.SignInRequest{Person: servertest.Delegate, PIN: servertest.PIN, Device: protocol.Device{ID: "d"}}, 401, protocol.CodeWrongPIN)
@@ -198,11 +198,11 @@ func TestRemovedPersonLosesAccessImmediately(t *testing.T) { // [G5]
 // deadlineRecorder is a writer that remembers the deadlines it was given.
 type deadlineRecorder struct {
 	*httptest.ResponseRecorder
-	read, write time.Time
+	readDeadline, writeDeadline time.Time
 }
 
-func (w *deadlineRecorder) SetReadDeadline(at time.Time) error  { w.read = at; return nil }
-func (w *deadlineRecorder) SetWriteDeadline(at time.Time) error { w.write = at; return nil }
+func (w *deadlineRecorder) SetReadDeadline(at time.Time) error  { w.readDeadline = at; return nil }
+func (w *deadlineRecorder) SetWriteDeadline(at time.Time) error { w.writeDeadline = at; return nil }
 
 // Over HTTP/1.1 the request context ends at the read deadline, so slow routes need a longer one.
 func TestSlowRoutesExtendDeadlines(t *testing.T) {
@@ -215,13 +215,13 @@ func TestSlowRoutesExtendDeadlines(t *testing.T) {
 		req.Header.Set("Authorization", "Bearer "+d.token)
 		began := time.Now()
 		r.Handler().ServeHTTP(w, req)
-		if w.Code != http.StatusOK || w.read.Sub(began) < minimum {
-			t.Errorf("%s: %d, read within %s, written within %s", path, w.Code, w.read.Sub(began), w.write.Sub(began))
+		if w.Code != http.StatusOK || w.readDeadline.Sub(began) < minimum {
+			t.Errorf("%s: %d, read within %s, written within %s", path, w.Code, w.readDeadline.Sub(began), w.writeDeadline.Sub(began))
 		}
 	}
 }
 
-func TestBadBodies(t *testing.T) {
+func TestInvalidRequestBodiesAreRejected(t *testing.T) {
 	r := servertest.New(t)
 	d := newSignedInDevice(t, r, servertest.Secretary)
 	for name, c := range map[string]struct {
@@ -266,11 +266,11 @@ func TestDocuments(t *testing.T) {
 		t.Errorf("conditional: %d", resp.StatusCode)
 	}
 	var info protocol.DocumentInfo
-	if delegate.call("GET", base+"/info", nil, &info) != 200 || info.Pages != 20 || len(info.Sizes) != 20 || info.Sizes[0] != [2]float64{595, 842} || len(info.Outline) != 1 {
+	if delegate.callJSON("GET", base+"/info", nil, &info) != 200 || info.Pages != 20 || len(info.Sizes) != 20 || info.Sizes[0] != [2]float64{595, 842} || len(info.Outline) != 1 {
 		t.Errorf("info: %+v", info)
 	}
 	var text protocol.PageText
-	if delegate.call("GET", base+"/pages/3/text", nil, &text) != 200 || text.Lines[0].Words[1].Text != "3" || text.Lines[0].Words[0].Box != [4]float64{72, 72, 172, 84} {
+	if delegate.callJSON("GET", base+"/pages/3/text", nil, &text) != 200 || text.Lines[0].Words[1].Text != "3" || text.Lines[0].Words[0].Box != [4]float64{72, 72, 172, 84} {
 		t.Errorf("text: %+v", text)
 	}
 	for path, want := range map[string]int{
@@ -290,7 +290,7 @@ func TestDocuments(t *testing.T) {
 	delegate.expectError("GET", "/v1/meetings/m1/items/closed/documents/"+closed, nil, 404, protocol.CodeNotFound)
 	delegate.expectError("GET", "/v1/meetings/m1/items/open/documents/"+closed+"/pages/1?width=800", nil, 404, protocol.CodeNotFound)
 	delegate.expectError("GET", "/v1/meetings/m1/items/open/documents/..%2f..%2fphonghop.db", nil, 404, protocol.CodeNotFound)
-	if secretary.call("GET", "/v1/meetings/m1/items/closed/documents/"+closed+"/info", nil, nil) != 200 {
+	if secretary.callJSON("GET", "/v1/meetings/m1/items/closed/documents/"+closed+"/info", nil, nil) != 200 {
 		t.Error("the secretary cannot read the restricted document")
 	}
 	delegate.expectError("POST", "/v1/documents?name=a.pdf", struct{}{}, http.StatusForbidden, protocol.CodeNotAllowed)
@@ -348,7 +348,7 @@ func TestRepeatedCommandIsIdempotent(t *testing.T) {
 	chair := newSignedInDevice(t, r, servertest.Chair)
 	req := protocol.CommandRequest{Client: "c", Command: "open-1", Body: encodeCommand(t, meeting.OpenSitting{})}
 	var first, second protocol.CommandResponse
-	if chair.call("POST", "/v1/meetings/m1/commands", req, &first) != 200 || chair.call("POST", "/v1/meetings/m1/commands", req, &second) != 200 {
+	if chair.callJSON("POST", "/v1/meetings/m1/commands", req, &first) != 200 || chair.callJSON("POST", "/v1/meetings/m1/commands", req, &second) != 200 {
 		t.Fatal("open")
 	}
 	if first.Positions[0] != second.Positions[0] {

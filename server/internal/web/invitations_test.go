@@ -17,44 +17,44 @@ import (
 )
 
 // setUpInvitations publishes a meeting whose people have or lack e-mail addresses, and returns its secretary.
-func setUpInvitations(t *testing.T, r *servertest.Room) *device {
+func setUpInvitations(t *testing.T, r *servertest.Room) *testDevice {
 	t.Helper()
 	d := newSignedInDevice(t, r, servertest.Secretary)
-	d.command(testMeetingID, meeting.Create{Description: plannedFor(8)})
+	d.runCommand(testMeetingID, meeting.Create{Description: descriptionWithStartHour(8)})
 	for _, id := range []meeting.PersonID{servertest.Chair, servertest.Delegate, servertest.Guest} {
 		f := map[meeting.PersonID][]meeting.Role{servertest.Chair: {meeting.Chair}, servertest.Guest: {meeting.Guest}}[id]
-		d.command(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: id, Roles: f}})
+		d.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: id, Roles: f}})
 	}
-	d.command(testMeetingID, meeting.AddItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
+	d.runCommand(testMeetingID, meeting.AddItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
 	for id, c := range map[string]roster.Contact{servertest.Chair: {Mail: "tuong@hailam.gov.vn"}, servertest.Delegate: {Mail: "ngan@hailam.gov.vn", Phone: "0912 345 678"}} {
-		if status := d.call("PUT", "/v1/people/"+id+"/contact", c, nil); status != http.StatusOK {
+		if status := d.callJSON("PUT", "/v1/people/"+id+"/contact", c, nil); status != http.StatusOK {
 			t.Fatalf("contact of %s: %d", id, status)
 		}
 	}
 	return d
 }
 
-func plannedFor(hour int) meeting.Description {
+func descriptionWithStartHour(hour int) meeting.Description {
 	return meeting.Description{Title: "Phiên họp thường kỳ", Place: "Phòng họp số 1", Starts: time.Date(2099, 11, 24, hour-7, 0, 0, 0, time.UTC)}
 }
 
 const invitationsPath = "/v1/meetings/" + testMeetingID + "/invitations"
 
-// waitTimeout limits the wait for an e-mail. It elapses only when a test fails.
-const waitTimeout = 90 * time.Second
+// emailWaitTimeout limits the wait for an e-mail. It elapses only when a test fails.
+const emailWaitTimeout = 90 * time.Second
 
-// sendNow requests invitation e-mails and waits until each is sent or rejected.
-func sendNow(t *testing.T, d *device, body protocol.SendInvitations) (out protocol.Invitations) {
+// sendInvitationsAndWait requests invitation e-mails and waits until each is sent or rejected.
+func sendInvitationsAndWait(t *testing.T, d *testDevice, body protocol.SendInvitations) (out protocol.Invitations) {
 	t.Helper()
-	if status := d.call("POST", invitationsPath, body, &out); status != http.StatusOK {
+	if status := d.callJSON("POST", invitationsPath, body, &out); status != http.StatusOK {
 		t.Fatalf("%+v: %d", body, status)
 	}
-	for deadline := time.Now().Add(waitTimeout); time.Now().Before(deadline); time.Sleep(5 * time.Millisecond) {
+	for deadline := time.Now().Add(emailWaitTimeout); time.Now().Before(deadline); time.Sleep(5 * time.Millisecond) {
 		if !slices.ContainsFunc(out.People, func(p protocol.Invitee) bool { return p.State == protocol.EmailQueued }) {
 			return out
 		}
 		out = protocol.Invitations{}
-		if status := d.call("GET", invitationsPath, nil, &out); status != http.StatusOK {
+		if status := d.callJSON("GET", invitationsPath, nil, &out); status != http.StatusOK {
 			t.Fatal(status)
 		}
 	}
@@ -71,53 +71,54 @@ func formatDeliveryStates(i protocol.Invitations) string {
 	return strings.Join(out, " ")
 }
 
-// Covers the first e-mail, a wrong address, a time change and the end. Everybody gets each update once.
+// The test covers the first invitation, a wrong address, a change of time and the cancellation. Each person gets each
+// e-mail once.
 func TestInvitationEmailLifecycle(t *testing.T) { // [H33] [H34]
 	r := servertest.New(t)
 	r.SMTPServer.RcptReplies = map[string]string{"ngan@hailam.gov.vn": "550 5.1.1 no such user"}
 	d := setUpInvitations(t, r)
 	d.expectError("POST", invitationsPath, protocol.SendInvitations{ID: "s0"}, http.StatusConflict, string(meeting.BadState))
-	d.command(testMeetingID, meeting.Publish{})
+	d.runCommand(testMeetingID, meeting.Publish{})
 	var before protocol.Invitations
-	d.call("GET", invitationsPath, nil, &before)
+	d.callJSON("GET", invitationsPath, nil, &before)
 	if !before.Mail || before.Due != 2 || len(before.People) != 3 || !strings.Contains(before.Text, "08 giờ 00, thứ Ba, ngày 24 tháng 11 năm 2099") {
 		t.Errorf("%+v", before)
 	}
-	got := sendNow(t, d, protocol.SendInvitations{ID: "s1"})
+	got := sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s1"})
 	if formatDeliveryStates(got) != "chair:sent delegate:refusedno_mailbox guest:" || got.Due != 0 || got.People[1].ServerReply != "550 5.1.1 no such user" {
 		t.Errorf("%s, %d due", formatDeliveryStates(got), got.Due)
 	}
-	sendNow(t, d, protocol.SendInvitations{ID: "s1"}) // the answer was lost
-	sendNow(t, d, protocol.SendInvitations{ID: "s2"}) // a second request sends nothing new
+	sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s1"}) // the answer was lost
+	sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s2"}) // a second request sends nothing new
 	if n := len(r.SMTPServer.Messages()); n != 1 {
 		t.Errorf("unexpected number of emails: %d", n)
 	}
 
-	d.call("PUT", "/v1/people/delegate/contact", roster.Contact{Mail: "ngan.luu@hailam.gov.vn"}, nil)
-	if got = sendNow(t, d, protocol.SendInvitations{ID: "s3"}); formatDeliveryStates(got) != "chair:sent delegate:sent guest:" || len(r.SMTPServer.Messages()) != 2 {
+	d.callJSON("PUT", "/v1/people/delegate/contact", roster.Contact{Mail: "ngan.luu@hailam.gov.vn"}, nil)
+	if got = sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s3"}); formatDeliveryStates(got) != "chair:sent delegate:sent guest:" || len(r.SMTPServer.Messages()) != 2 {
 		t.Errorf("with the right address: %s", formatDeliveryStates(got))
 	}
 
-	d.command(testMeetingID, meeting.Describe{Description: plannedFor(14)})
-	d.command(testMeetingID, meeting.RemoveParticipant{Person: servertest.Delegate})
-	d.call("GET", invitationsPath, nil, &before)
+	d.runCommand(testMeetingID, meeting.Describe{Description: descriptionWithStartHour(14)})
+	d.runCommand(testMeetingID, meeting.RemoveParticipant{Person: servertest.Delegate})
+	d.callJSON("GET", invitationsPath, nil, &before)
 	if before.Due != 2 || !before.People[0].Outdated {
 		t.Errorf("after a change: %+v", before)
 	}
-	if got = sendNow(t, d, protocol.SendInvitations{ID: "s4"}); formatDeliveryStates(got) != "chair:sent guest: delegate:withdrawn" || got.Due != 0 {
+	if got = sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s4"}); formatDeliveryStates(got) != "chair:sent guest: delegate:withdrawn" || got.Due != 0 {
 		t.Errorf("after a change: %s, %d due", formatDeliveryStates(got), got.Due)
 	}
 	// The cancellation goes to the address that received the invitation, even if the last e-mail was rejected.
 	r.SMTPServer.Set(func(s *smtptest.Server) {
 		s.RcptReplies = map[string]string{"tuong@hailam.gov.vn": "552 5.2.2 mailbox full"}
 	})
-	d.command(testMeetingID, meeting.Describe{Description: plannedFor(15)})
-	if got = sendNow(t, d, protocol.SendInvitations{ID: "s4a"}); formatDeliveryStates(got) != "chair:refusedmailbox_full guest: delegate:withdrawn" {
+	d.runCommand(testMeetingID, meeting.Describe{Description: descriptionWithStartHour(15)})
+	if got = sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s4a"}); formatDeliveryStates(got) != "chair:refusedmailbox_full guest: delegate:withdrawn" {
 		t.Errorf("to a full mailbox: %s", formatDeliveryStates(got))
 	}
 	r.SMTPServer.Set(func(s *smtptest.Server) { s.RcptReplies = nil })
-	d.call("PUT", "/v1/people/chair/contact", roster.Contact{}, nil)
-	got = sendNow(t, d, protocol.SendInvitations{ID: "s5", Withdraw: true})
+	d.callJSON("PUT", "/v1/people/chair/contact", roster.Contact{}, nil)
+	got = sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s5", Withdraw: true})
 	if formatDeliveryStates(got) != "chair:withdrawn guest: delegate:withdrawn" || !got.Withdrawn || !strings.Contains(got.Text, "thu hồi giấy mời") {
 		t.Errorf("withdrawn: %s, %+v", formatDeliveryStates(got), got)
 	}
@@ -134,10 +135,10 @@ func TestInvitationsWithoutMail(t *testing.T) { // [H34] [H35]
 	r.WithoutMail = true
 	r.Start()
 	d := setUpInvitations(t, r)
-	d.command(testMeetingID, meeting.Publish{})
+	d.runCommand(testMeetingID, meeting.Publish{})
 	d.expectError("POST", invitationsPath, protocol.SendInvitations{ID: "s1"}, http.StatusConflict, string(meeting.BadState))
 	var got protocol.Invitations
-	if status := d.call("GET", invitationsPath, nil, &got); status != http.StatusOK || got.Mail || got.Text == "" {
+	if status := d.callJSON("GET", invitationsPath, nil, &got); status != http.StatusOK || got.Mail || got.Text == "" {
 		t.Errorf("%d, %+v", status, got)
 	}
 	for path, begins := range map[string]string{"phones": "PK", "calendar": "BEGIN:VCALENDAR\r\n"} {
@@ -163,13 +164,13 @@ func TestContactsAreForSecretaries(t *testing.T) { // [H33]
 	added := protocol.CreatePersonRequest{Person: roster.Person{ID: "binh", Kind: roster.KindPerson, Name: "Lê Văn Bình"}, PIN: "618203", Contact: roster.Contact{Mail: "binh@"}}
 	d.expectError("POST", "/v1/people", added, http.StatusBadRequest, protocol.CodeInvalid)
 	added.Contact = roster.Contact{Phone: "0912 345 678"}
-	if status := d.call("POST", "/v1/people", added, nil); status != http.StatusCreated {
+	if status := d.callJSON("POST", "/v1/people", added, nil); status != http.StatusCreated {
 		t.Errorf("a person with a telephone: %d", status)
 	}
 	d.expectError("PUT", "/v1/people/guest/contact", roster.Contact{Mail: "toàn"}, http.StatusBadRequest, protocol.CodeInvalid)
-	d.call("DELETE", "/v1/people/"+servertest.Delegate, nil, nil)
+	d.callJSON("DELETE", "/v1/people/"+servertest.Delegate, nil, nil)
 	var got protocol.Contacts
-	d.call("GET", "/v1/contacts", nil, &got)
+	d.callJSON("GET", "/v1/contacts", nil, &got)
 	if len(got.Contacts) != 2 || got.Contacts[servertest.Chair].Mail == "" || got.Contacts["binh"].Phone != "0912345678" {
 		t.Errorf("%v", got)
 	}

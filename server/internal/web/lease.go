@@ -15,23 +15,24 @@ import (
 // Lease is the period in which this node's copy of the room is known to be current.
 // *cluster.Lease implements it.
 type Lease interface {
-	// Wait reports whether the lease is valid, waiting for a renewal until ctx ends.
-	Wait(ctx context.Context) bool
-	// Guard returns a connection that is closed when the lease expires.
-	Guard(net.Conn) net.Conn
+	// WaitUntilValid reports whether the lease is valid, waiting for a renewal until ctx ends.
+	WaitUntilValid(ctx context.Context) bool
+	// GuardConn returns a connection that is closed when the lease expires.
+	GuardConn(net.Conn) net.Conn
 }
 
-// leaseWait is how long a request waits for an expired lease to be renewed.
-const leaseWait = 2 * time.Second
+// leaseRenewalTimeout is how long a request waits for an expired lease to be renewed.
+const leaseRenewalTimeout = 2 * time.Second
 
 var (
 	errLeaseExpired = &httpx.Error{Status: http.StatusServiceUnavailable, Problem: protocol.Problem{Code: protocol.CodeUnavailable, What: "this node cannot reach the database", RetryAfter: 1}}
 	errMisdirected  = httpx.NewError(http.StatusMisdirectedRequest, protocol.CodeUnavailable, "this connection belongs to another host name")
 )
 
-// servedWithoutLease reports whether a route's response cannot be stale: documents are
-// addressed by their hash, and the browser client is static. Annotations can change.
-func servedWithoutLease(pattern string) bool {
+// isServedWithoutLease reports whether a route may be served while this node may no longer own the room. That is safe
+// for documents, which are addressed by hash, and for the static browser client. It is not safe for annotations, which
+// can change.
+func isServedWithoutLease(pattern string) bool {
 	if _, part, ok := strings.Cut(pattern, "/documents/{hash}"); ok && strings.HasPrefix(pattern, "GET ") {
 		return part == "" || part == "/info" || part == "/original" || strings.HasPrefix(part, "/pages/")
 	}
@@ -50,10 +51,10 @@ func requireLease(mux *http.ServeMux, lease Lease, misdirected func(*http.Reques
 		case misdirected != nil && misdirected(r):
 			w.Header().Set("Connection", "close")
 			responder.WriteError(w, r, errMisdirected)
-		case servedWithoutLease(r.Pattern):
+		case isServedWithoutLease(r.Pattern):
 			mux.ServeHTTP(w, r)
 		case waitForLease(r.Context(), lease):
-			lw := &leasedWriter{ResponseWriter: w, lease: lease}
+			lw := &leaseCheckingWriter{ResponseWriter: w, lease: lease}
 			mux.ServeHTTP(lw, r)
 			lw.checkLease()
 		case r.Pattern == "GET /v1/socket":
@@ -65,21 +66,21 @@ func requireLease(mux *http.ServeMux, lease Lease, misdirected func(*http.Reques
 }
 
 func waitForLease(ctx context.Context, l Lease) bool {
-	ctx, cancel := context.WithTimeout(ctx, leaseWait)
+	ctx, cancel := context.WithTimeout(ctx, leaseRenewalTimeout)
 	defer cancel()
-	return l.Wait(ctx)
+	return l.WaitUntilValid(ctx)
 }
 
-// leasedWriter checks the lease again when the response begins, because the request may
-// have been slow or the process paused. Without a lease it aborts the connection: the
-// command may have been applied, and the client must retry it.
-type leasedWriter struct {
+// leaseCheckingWriter checks the lease again when the response begins, because the request may have been slow or the
+// process paused. Without a lease it aborts the connection: the command may have been applied, and the client must
+// retry it.
+type leaseCheckingWriter struct {
 	http.ResponseWriter
 	lease        Lease
 	leaseChecked bool
 }
 
-func (w *leasedWriter) checkLease() {
+func (w *leaseCheckingWriter) checkLease() {
 	if !w.leaseChecked && !waitForLease(context.Background(), w.lease) {
 		panic(http.ErrAbortHandler)
 	}
@@ -87,26 +88,26 @@ func (w *leasedWriter) checkLease() {
 }
 
 // WriteHeader implements http.ResponseWriter.
-func (w *leasedWriter) WriteHeader(status int) {
+func (w *leaseCheckingWriter) WriteHeader(status int) {
 	w.checkLease()
 	w.ResponseWriter.WriteHeader(status)
 }
 
 // Write implements http.ResponseWriter.
-func (w *leasedWriter) Write(p []byte) (int, error) {
+func (w *leaseCheckingWriter) Write(p []byte) (int, error) {
 	w.checkLease()
 	return w.ResponseWriter.Write(p)
 }
 
 // Unwrap lets http.ResponseController set deadlines.
-func (w *leasedWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
+func (w *leaseCheckingWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
 // Hijack implements http.Hijacker.
-func (w *leasedWriter) Hijack() (net.Conn, *bufio.ReadWriter, error) {
+func (w *leaseCheckingWriter) Hijack() (net.Conn, *bufio.ReadWriter, error) {
 	c, buffers, err := http.NewResponseController(w.ResponseWriter).Hijack()
 	if err != nil {
 		return nil, nil, err
 	}
 	w.leaseChecked = true
-	return w.lease.Guard(c), buffers, nil
+	return w.lease.GuardConn(c), buffers, nil
 }

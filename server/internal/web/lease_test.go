@@ -13,7 +13,7 @@ type fakeLease struct {
 	expired bool
 }
 
-func (l *fakeLease) Wait(context.Context) bool { return !l.expired }
+func (l *fakeLease) WaitUntilValid(context.Context) bool { return !l.expired }
 
 func TestLeaseExpiresDuringRequest(t *testing.T) {
 	lease, mux, w := &fakeLease{}, http.NewServeMux(), httptest.NewRecorder()

@@ -184,7 +184,7 @@ func TestNoScriptPageFollowsPresenter(t *testing.T) {
 		meeting.OpenSitting{}, meeting.SetItemState{Item: item, To: meeting.Running}, meeting.GivePresenter{Item: item, To: servertest.Chair},
 		meeting.ShowPage{Item: item, PageRef: meeting.PageRef{Document: "d1", Version: 1, Page: 20}},
 	} {
-		chair.command(testMeetingID, c)
+		chair.runCommand(testMeetingID, c)
 	}
 	if _, page := b.open(path); !strings.Contains(page, "20/20") || !strings.Contains(page, open+"/pages/20") {
 		t.Errorf("the presented page is not shown: %s", page)

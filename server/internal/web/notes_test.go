@@ -16,7 +16,7 @@ import (
 
 const notesStream = "person/" + testMeetingID
 
-func noteStroke(t testing.TB, item, document, id string, page int) meeting.AddStroke {
+func privateStrokeCommand(t testing.TB, item, document, id string, page int) meeting.AddStroke {
 	t.Helper()
 	packed, err := ink.Pack([]ink.Point{{X: 50, Y: 60}}, false)
 	if err != nil {
@@ -27,8 +27,8 @@ func noteStroke(t testing.TB, item, document, id string, page int) meeting.AddSt
 	}}
 }
 
-// command sends a command on a stream and waits for the response.
-func (s *socket) command(stream, id string, c meeting.Command) protocol.Message {
+// sendCommand sends a command on a stream and waits for the response.
+func (s *socket) sendCommand(stream, id string, c meeting.Command) protocol.Message {
 	s.t.Helper()
 	s.send(protocol.Message{Type: protocol.TypeCommand, Command: id, Stream: stream, Body: encodeCommand(s.t, c)})
 	for {
@@ -58,14 +58,14 @@ func TestNotesSyncAcrossDevices(t *testing.T) { // [W7]
 	first, second := d.connect(protocol.Position{Stream: notesStream}), d.connect(protocol.Position{Stream: notesStream})
 	restoreNotes(t, first.readUntil(protocol.TypeStream))
 	at := second.readUntil(protocol.TypeStream)
-	done := first.command(notesStream, "k1", noteStroke(t, "open", "d1", "s1", 2))
+	done := first.sendCommand(notesStream, "k1", privateStrokeCommand(t, "open", "d1", "s1", 2))
 	if len(done.Positions) != 1 || done.Positions[0].Stream != notesStream || done.Positions[0].Seq != 1 {
 		t.Fatalf("%+v", done)
 	}
 	if e := second.readUntil(protocol.TypeEvent); e.Stream != notesStream || e.Seq != 1 || e.By != servertest.Delegate || !strings.Contains(string(e.Body), "bí mật s1") {
 		t.Errorf("%+v", e)
 	}
-	first.command(notesStream, "k2", noteStroke(t, "open", "d1", "s2", 2))
+	first.sendCommand(notesStream, "k2", privateStrokeCommand(t, "open", "d1", "s2", 2))
 	r.Stop()
 	r.Start()
 	again := d.connect(protocol.Position{Stream: notesStream, Epoch: at.Epoch, Seq: 1})
@@ -73,7 +73,7 @@ func TestNotesSyncAcrossDevices(t *testing.T) { // [W7]
 	if len(m.Events) != 1 && len(m.Snapshot) == 0 || m.Seq != 2 || m.Epoch != at.Epoch {
 		t.Errorf("resumed: %+v", m)
 	}
-	if done := again.command(notesStream, "k1", noteStroke(t, "open", "d1", "s1", 2)); done.Type != protocol.TypeDone || len(done.Positions) != 0 {
+	if done := again.sendCommand(notesStream, "k1", privateStrokeCommand(t, "open", "d1", "s1", 2)); done.Type != protocol.TypeDone || len(done.Positions) != 0 {
 		t.Errorf("the same stroke from another device: %+v", done)
 	}
 	fresh := d.connect(protocol.Position{Stream: notesStream})
@@ -88,7 +88,7 @@ func TestNotesArePrivate(t *testing.T) { // [W7]
 	prepareMeeting(t, r)
 	owner := newSignedInDevice(t, r, servertest.Delegate).connect(protocol.Position{Stream: notesStream})
 	owner.readUntil(protocol.TypeStream)
-	if m := owner.command(notesStream, "k1", noteStroke(t, "open", "d1", "s1", 2)); m.Type != protocol.TypeDone {
+	if m := owner.sendCommand(notesStream, "k1", privateStrokeCommand(t, "open", "d1", "s1", 2)); m.Type != protocol.TypeDone {
 		t.Fatalf("%+v", m)
 	}
 	for _, who := range []string{servertest.Secretary, servertest.Chair, servertest.Screen, servertest.Guest} {
@@ -96,7 +96,7 @@ func TestNotesArePrivate(t *testing.T) { // [W7]
 		var seen bytes.Buffer
 		for _, path := range []string{"/v1/meetings/" + testMeetingID, "/v1/meetings"} {
 			var body json.RawMessage
-			d.call("GET", path, nil, &body)
+			d.callJSON("GET", path, nil, &body)
 			seen.Write(body)
 		}
 		streams := []string{notesStream, "person/" + servertest.Delegate, "person/" + testMeetingID + "/" + servertest.Delegate, "person",
@@ -114,8 +114,8 @@ func TestNotesArePrivate(t *testing.T) { // [W7]
 			seen.Write(data)
 		}
 		// Erasing the same stroke ID affects only the user's own notes.
-		s.command(notesStream, "erase", meeting.EraseStrokes{Item: "open", Document: "d1", IDs: []string{"s1"}})
-		s.command(notesStream, "clear", meeting.ClearLayer{Item: "open", Document: "d1"})
+		s.sendCommand(notesStream, "erase", meeting.EraseStrokes{Item: "open", Document: "d1", IDs: []string{"s1"}})
+		s.sendCommand(notesStream, "clear", meeting.ClearLayer{Item: "open", Document: "d1"})
 		if strings.Contains(seen.String(), "bí mật") || strings.Contains(seen.String(), `s1`) {
 			t.Errorf("%s sees the notes", who)
 		}
@@ -126,7 +126,7 @@ func TestNotesArePrivate(t *testing.T) { // [W7]
 	}
 }
 
-func TestNotesAreRefused(t *testing.T) {
+func TestInvalidNoteCommandsAreRefused(t *testing.T) {
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
 	s := newSignedInDevice(t, r, servertest.Delegate).connect(protocol.Position{Stream: notesStream})
@@ -136,21 +136,21 @@ func TestNotesAreRefused(t *testing.T) {
 		cmd    meeting.Command
 		code   string
 	}{
-		"no such page":      {notesStream, noteStroke(t, "open", "d1", "s1", 21), protocol.CodeInvalid},
+		"no such page":      {notesStream, privateStrokeCommand(t, "open", "d1", "s1", 21), protocol.CodeInvalid},
 		"another command":   {notesStream, meeting.Publish{}, string(meeting.UnknownKind)},
-		"no such meeting":   {"person/none", noteStroke(t, "open", "d1", "s1", 1), protocol.CodeNotFound},
-		"a restricted item": {notesStream, noteStroke(t, "closed", "d2", "s1", 99), ""}, // the page count is not revealed
-		"an unknown item":   {notesStream, noteStroke(t, "none", "d2", "s2", 99), ""},
-		"the shared layer":  {"ink/" + testMeetingID + "/open/d1", noteStroke(t, "open", "d1", "s1", 1), string(meeting.BadState)},
-		"invalid item ID":   {notesStream, noteStroke(t, "../x", "d2", "s1", 1), protocol.CodeInvalid},
+		"no such meeting":   {"person/none", privateStrokeCommand(t, "open", "d1", "s1", 1), protocol.CodeNotFound},
+		"a restricted item": {notesStream, privateStrokeCommand(t, "closed", "d2", "s1", 99), ""}, // the page count is not revealed
+		"an unknown item":   {notesStream, privateStrokeCommand(t, "none", "d2", "s2", 99), ""},
+		"the shared layer":  {"ink/" + testMeetingID + "/open/d1", privateStrokeCommand(t, "open", "d1", "s1", 1), string(meeting.BadState)},
+		"invalid item ID":   {notesStream, privateStrokeCommand(t, "../x", "d2", "s1", 1), protocol.CodeInvalid},
 	} {
-		m := s.command(c.stream, strings.ReplaceAll(name, " ", "-"), c.cmd)
+		m := s.sendCommand(c.stream, strings.ReplaceAll(name, " ", "-"), c.cmd)
 		if m.Code != c.code {
 			t.Errorf("%s: %+v", name, m)
 		}
 	}
 	stranger := secretary // a room administrator who is in this meeting but not in the other
-	stranger.command("m2", meeting.Create{Description: meeting.Description{Title: "Phiên họp khác"}})
+	stranger.runCommand("m2", meeting.Create{Description: meeting.Description{Title: "Phiên họp khác"}})
 	s.send(protocol.Message{Type: protocol.TypeSubscribe, Streams: []protocol.Position{{Stream: "person/m2"}}})
 	if m := s.readUntil(protocol.TypeStream); m.Code != protocol.CodeNotFound {
 		t.Errorf("notes in a meeting of others: %+v", m)
@@ -163,9 +163,9 @@ func TestRemovedParticipantKeepsNotes(t *testing.T) {
 	d := newSignedInDevice(t, r, servertest.Delegate)
 	s := d.connect(protocol.Position{Stream: notesStream})
 	s.readUntil(protocol.TypeStream)
-	s.command(notesStream, "k1", noteStroke(t, "open", "d1", "s1", 2))
-	secretary.command(testMeetingID, meeting.RemoveParticipant{Person: servertest.Delegate})
-	if m := s.command(notesStream, "k2", noteStroke(t, "open", "d1", "s2", 2)); m.Type != protocol.TypeDone {
+	s.sendCommand(notesStream, "k1", privateStrokeCommand(t, "open", "d1", "s1", 2))
+	secretary.runCommand(testMeetingID, meeting.RemoveParticipant{Person: servertest.Delegate})
+	if m := s.sendCommand(notesStream, "k2", privateStrokeCommand(t, "open", "d1", "s2", 2)); m.Type != protocol.TypeDone {
 		t.Errorf("note after removal from the meeting: got %+v, want done", m)
 	}
 	if s := restoreNotes(t, d.connect(protocol.Position{Stream: notesStream}).readUntil(protocol.TypeStream)); s.Layer(meeting.LayerID{Item: "open", Document: "d1"}).Len() != 2 {
@@ -173,7 +173,7 @@ func TestRemovedParticipantKeepsNotes(t *testing.T) {
 	}
 	s.send(protocol.Message{Type: protocol.TypeUnsubscribe, Streams: []protocol.Position{{Stream: notesStream}}})
 	for n := range 3 {
-		if m := s.command(notesStream, fmt.Sprint("late", n), noteStroke(t, "open", "d1", fmt.Sprint("late", n), 2)); m.Type != protocol.TypeDone {
+		if m := s.sendCommand(notesStream, fmt.Sprint("late", n), privateStrokeCommand(t, "open", "d1", fmt.Sprint("late", n), 2)); m.Type != protocol.TypeDone {
 			t.Errorf("%+v", m)
 		}
 	}

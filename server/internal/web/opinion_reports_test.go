@@ -18,13 +18,13 @@ func (h *voteFixture) openOpinionPoll(id meeting.VoteID) {
 	h.t.Helper()
 	plan, _ := meeting.VoteTemplate(meeting.TemplateOpinion)
 	plan.Question = "Cho ý kiến dự thảo Quyết định?"
-	h.secretary.command(testMeetingID, meeting.PrepareVote{Item: "open", Vote: id, Plan: plan})
+	h.secretary.runCommand(testMeetingID, meeting.PrepareVote{Item: "open", Vote: id, Plan: plan})
 	h.chair.expectError("GET", votesPath+string(id)+"/opinions/"+servertest.Chair, nil, 409, string(meeting.BadState))
-	h.secretary.command(testMeetingID, meeting.OpenVote{Item: "open", Vote: id})
+	h.secretary.runCommand(testMeetingID, meeting.OpenVote{Item: "open", Vote: id})
 }
 
 // getPDF fetches a file and returns it.
-func (d *device) getPDF(path string) []byte {
+func (d *testDevice) getPDF(path string) []byte {
 	d.t.Helper()
 	resp := d.do("GET", path, nil, nil)
 	defer resp.Body.Close()
@@ -41,8 +41,8 @@ func TestOpinionReports(t *testing.T) { // [Q14]
 	const of = votesPath + "v1/opinions"
 	own := func(i int) string { return fmt.Sprintf("%s/voter-%02d", of, i) }
 	blank := h.members[0].getPDF(own(0))
-	h.members[0].command(testMeetingID, meeting.CastVote{Item: "open", Vote: "v1", Ballot: poll.Ballot{Marks: []int{1}, Remark: "Chưa rõ nguồn vốn.\nĐề nghị làm rõ."}})
-	h.members[1].command(testMeetingID, meeting.CastVote{Item: "open", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}})
+	h.members[0].runCommand(testMeetingID, meeting.CastVote{Item: "open", Vote: "v1", Ballot: poll.Ballot{Marks: []int{1}, Remark: "Chưa rõ nguồn vốn.\nĐề nghị làm rõ."}})
+	h.members[1].runCommand(testMeetingID, meeting.CastVote{Item: "open", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}})
 	if bytes.Equal(blank, h.members[0].getPDF(own(0))) {
 		t.Error("the own answer is not on the form")
 	}
@@ -51,7 +51,7 @@ func TestOpinionReports(t *testing.T) { // [Q14]
 	}
 	h.members[1].expectError("GET", own(0), nil, 404, protocol.CodeNotFound)
 	h.members[1].expectError("GET", of+"?form=forms", nil, 403, protocol.CodeNotAllowed)
-	h.secretary.command(testMeetingID, meeting.CloseVote{Item: "open", Vote: "v1"})
+	h.secretary.runCommand(testMeetingID, meeting.CloseVote{Item: "open", Vote: "v1"})
 	h.waitUntilTallied("v1")
 	h.secretary.getPDF(of)
 	h.secretary.getPDF(of + "?form=forms")
@@ -63,18 +63,18 @@ func TestOpinionReports(t *testing.T) { // [Q14]
 	h.members[1].expectError("GET", own(0), nil, 404, protocol.CodeNotFound)
 	h.secretary.expectError("GET", of+"/nobody", nil, 404, protocol.CodeNotFound)
 	h.secretary.expectError("GET", of+"?form=all", nil, 400, protocol.CodeInvalid)
-	h.secretary.command(testMeetingID, meeting.AnnounceVote{Item: "open", Vote: "v1"})
+	h.secretary.runCommand(testMeetingID, meeting.AnnounceVote{Item: "open", Vote: "v1"})
 	h.members[1].getPDF(of)
 	h.members[1].expectError("GET", own(0), nil, 404, protocol.CodeNotFound)
 }
 
-func TestNoFormsWhereNobodyAnswered(t *testing.T) {
+func TestUnansweredOpinionPollHasNoForms(t *testing.T) {
 	h := newVoteFixture(t, servertest.New(t), 1)
 	h.openOpinionPoll("v1")
-	h.secretary.command(testMeetingID, meeting.CloseVote{Item: "open", Vote: "v1"})
+	h.secretary.runCommand(testMeetingID, meeting.CloseVote{Item: "open", Vote: "v1"})
 	h.waitUntilTallied("v1")
 	h.secretary.getPDF(votesPath + "v1/opinions")
 	h.secretary.expectError("GET", votesPath+"v1/opinions?form=forms", nil, 404, protocol.CodeNotFound)
-	h.open("v2", poll.Secret)
+	h.openVote("v2", poll.Secret)
 	h.secretary.expectError("GET", votesPath+"v2/opinions", nil, 404, protocol.CodeNotFound)
 }

@@ -15,10 +15,10 @@ import (
 )
 
 // tryPIN signs in and returns the code of the refusal, "" for none.
-func (d *device) tryPIN(person, pin, deviceID string) string {
+func (d *testDevice) tryPIN(person, pin, deviceID string) string {
 	d.t.Helper()
 	var p protocol.Problem
-	d.call("POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: pin, Device: protocol.Device{ID: deviceID}}, &p)
+	d.callJSON("POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: pin, Device: protocol.Device{ID: deviceID}}, &p)
 	return p.Code
 }
 
@@ -56,7 +56,7 @@ func TestOwnSignInDoesNotResetGuessLimit(t *testing.T) { // [G4]
 func TestPersonIDIsNeverReused(t *testing.T) { // [T1]
 	r := servertest.NewDurable(t)
 	admin := newSignedInDevice(t, r, servertest.Secretary)
-	if status := admin.call("DELETE", "/v1/people/"+servertest.Delegate, nil, nil); status != http.StatusNoContent {
+	if status := admin.callJSON("DELETE", "/v1/people/"+servertest.Delegate, nil, nil); status != http.StatusNoContent {
 		t.Fatal(status)
 	}
 	for range 2 {
@@ -73,14 +73,14 @@ func TestPersonIDIsNeverReused(t *testing.T) { // [T1]
 func TestNewPINRevokesCalendarURL(t *testing.T) { // [Z9]
 	for _, by := range []string{servertest.Delegate, servertest.Secretary} {
 		r := servertest.New(t)
-		otherRoom := r.NewSibling() // the PIN is changed in another room of the installation
+		otherRoom := r.NewRoomSharingAccounts() // the PIN is changed in another room of the installation
 		owner, reader := newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, "")
 		var calendar, shown protocol.TaskCalendar
-		owner.call("POST", "/v1/task-calendar", nil, &calendar)
+		owner.callJSON("POST", "/v1/task-calendar", nil, &calendar)
 		if !bytes.Contains(reader.rawGet(calendar.Path), []byte("VCALENDAR")) {
 			t.Fatal("there is no calendar")
 		}
-		if status := newSignedInDevice(t, otherRoom, by).call("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{Old: servertest.PIN, New: "860214"}, nil); status != http.StatusNoContent {
+		if status := newSignedInDevice(t, otherRoom, by).callJSON("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{Old: servertest.PIN, New: "860214"}, nil); status != http.StatusNoContent {
 			t.Fatal(status)
 		}
 		if bytes.Contains(reader.rawGet(calendar.Path), []byte("VCALENDAR")) {
@@ -90,12 +90,12 @@ func TestNewPINRevokesCalendarURL(t *testing.T) { // [Z9]
 		owner.expectError("POST", "/v1/task-calendar", nil, http.StatusUnauthorized, protocol.CodeSignIn)
 
 		var session protocol.Session
-		reader.call("POST", "/v1/sessions", protocol.SignInRequest{Person: servertest.Delegate, PIN: "860214", Device: protocol.Device{ID: "d"}}, &session)
+		reader.callJSON("POST", "/v1/sessions", protocol.SignInRequest{Person: servertest.Delegate, PIN: "860214", Device: protocol.Device{ID: "d"}}, &session)
 		owner.token = session.Token
-		if owner.call("GET", "/v1/task-calendar", nil, &shown); shown.Path != "" {
+		if owner.callJSON("GET", "/v1/task-calendar", nil, &shown); shown.Path != "" {
 			t.Errorf("the ended address is still shown: %s", shown.Path)
 		}
-		owner.call("POST", "/v1/task-calendar", nil, &calendar)
+		owner.callJSON("POST", "/v1/task-calendar", nil, &calendar)
 		if !bytes.Contains(reader.rawGet(calendar.Path), []byte("VCALENDAR")) {
 			t.Error("a new address does not work")
 		}
@@ -105,18 +105,18 @@ func TestNewPINRevokesCalendarURL(t *testing.T) { // [Z9]
 func TestPINResetIsReportedDespiteAnEarlierSignIn(t *testing.T) { // [G7]
 	r := servertest.NewDurable(t)
 	admin, d := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, "")
-	admin.call("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{New: "860214"}, nil)
+	admin.callJSON("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{New: "860214"}, nil)
 	var session struct {
 		Token  string
 		Resets []struct{ Name string } `json:"pin_resets"`
 	}
 	// The administrator signs in as the person, and changes the PIN once more.
-	d.call("POST", "/v1/sessions", protocol.SignInRequest{Person: servertest.Delegate, PIN: "860214", Device: protocol.Device{ID: "d"}}, &session)
+	d.callJSON("POST", "/v1/sessions", protocol.SignInRequest{Person: servertest.Delegate, PIN: "860214", Device: protocol.Device{ID: "d"}}, &session)
 	d.token, session.Resets = session.Token, nil
-	d.call("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{Old: "860214", New: servertest.PIN}, nil)
+	d.callJSON("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{Old: "860214", New: servertest.PIN}, nil)
 	r.Stop()
 	r.Start()
-	d.call("POST", "/v1/sessions", protocol.SignInRequest{Person: servertest.Delegate, PIN: servertest.PIN, Device: protocol.Device{ID: "d"}}, &session)
+	d.callJSON("POST", "/v1/sessions", protocol.SignInRequest{Person: servertest.Delegate, PIN: servertest.PIN, Device: protocol.Device{ID: "d"}}, &session)
 	if len(session.Resets) != 1 || session.Resets[0].Name != "Trần Thu Vân" {
 		t.Errorf("resets: %+v", session.Resets)
 	}
@@ -146,7 +146,7 @@ func TestSecretaryAdmitsABlockedPersonWithoutScripts(t *testing.T) { // [G4a]
 	browser.http.Jar = jar
 	submit("730164", "xin thư ký mã mở khóa")
 	var admission protocol.Admission
-	if status := admin.call("POST", "/v1/people/chair/admission", nil, &admission); status != http.StatusCreated {
+	if status := admin.callJSON("POST", "/v1/people/chair/admission", nil, &admission); status != http.StatusCreated {
 		t.Fatal(status)
 	}
 	submit(admission.Code[:3]+"+"+admission.Code[3:], "Đã nhận mã mở khóa")

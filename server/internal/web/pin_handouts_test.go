@@ -15,7 +15,7 @@ func TestPINHandouts(t *testing.T) { // [H26]
 	one := protocol.PINHandoutRequest{Address: "192.168.1.10:8443", Handouts: []protocol.PINHandout{{Person: servertest.Chair, PIN: "480217"}}}
 	newSignedInDevice(t, r, servertest.Chair).expectError("POST", "/v1/slips", one, http.StatusForbidden, protocol.CodeNotAllowed)
 	d := newSignedInDevice(t, r, servertest.Secretary)
-	if got := d.call("POST", "/v1/slips", one, nil); got != http.StatusOK {
+	if got := d.callJSON("POST", "/v1/slips", one, nil); got != http.StatusOK {
 		t.Errorf("one handout: status = %d, want 200", got)
 	}
 	many := one

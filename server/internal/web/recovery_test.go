@@ -9,7 +9,7 @@ import (
 	"phonghop/server/servertest"
 )
 
-func TestRecoveryPageNeedsTLSAndFollowsTheSignIn(t *testing.T) { // [P7]
+func TestRecoveryPageNeedsTLSAndOpensAfterSignIn(t *testing.T) { // [P7]
 	r := servertest.New(t)
 	s, c := servePlainHTTPAs(t, r, servertest.Secretary)
 	for _, method := range []string{"GET", "POST"} {

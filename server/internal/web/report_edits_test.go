@@ -9,8 +9,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-func newEditor(d *device, reportKind string) *reportEditor {
-	e := &reportEditor{device: d, path: "/v1/meetings/" + testMeetingID + "/papers/" + reportKind + "/text"}
+func newEditor(d *testDevice, reportKind string) *reportEditor {
+	e := &reportEditor{testDevice: d, path: "/v1/meetings/" + testMeetingID + "/papers/" + reportKind + "/text"}
 	e.load()
 	return e
 }
@@ -27,18 +27,18 @@ func (e *reportEditor) mustWrite(id, text string) {
 func TestEditsOfRestrictedItemAreHidden(t *testing.T) {
 	r := servertest.New(t)
 	d, other := setUpInvitations(t, r), newSignedInDevice(t, r, servertest.Delegate)
-	d.command(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
-	d.command(testMeetingID, meeting.Publish{})
+	d.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
+	d.runCommand(testMeetingID, meeting.Publish{})
 	invitation := newEditor(d, "invitation")
 	invitation.mustWrite("programme/item a/text.0", "1. Xem xét việc của ông Y.")
 	chair := newSignedInDevice(t, r, servertest.Chair)
-	chair.command(testMeetingID, meeting.OpenSitting{})
-	chair.command(testMeetingID, meeting.SetItemState{Item: "a", To: meeting.Running})
+	chair.runCommand(testMeetingID, meeting.OpenSitting{})
+	chair.runCommand(testMeetingID, meeting.SetItemState{Item: "a", To: meeting.Running})
 	minutes := newEditor(d, "minutes")
 	minutes.mustWrite("item a/subheading.0", "Nội dung 1. Việc của ông Y")
 	minutes.mustWrite("item a/concluded/blank.0", "Đồng ý với ông Y.")
 
-	d.command(testMeetingID, meeting.SetAudience{ID: "a", Restricted: true, Audience: []meeting.PersonID{servertest.Secretary, servertest.Chair}})
+	d.runCommand(testMeetingID, meeting.SetAudience{ID: "a", Restricted: true, Audience: []meeting.PersonID{servertest.Secretary, servertest.Chair}})
 	for name, e := range map[string]*reportEditor{"invitation": invitation, "minutes": minutes} {
 		if strings.Contains(e.exportedXML(), "ông Y") {
 			t.Errorf("public %s contains the restricted edit", name)
@@ -51,7 +51,7 @@ func TestEditsOfRestrictedItemAreHidden(t *testing.T) {
 		}
 	}
 	otherEditor.mustWrite("kind", "BIÊN BẢN PHIÊN HỌP")
-	d.command(testMeetingID, meeting.SetAudience{ID: "a"})
+	d.runCommand(testMeetingID, meeting.SetAudience{ID: "a"})
 	if text := minutes.exportedXML(); !strings.Contains(text, "Đồng ý với ông Y") || !strings.Contains(text, "BIÊN BẢN PHIÊN HỌP") {
 		t.Error("edits are missing after the item became public again")
 	}
@@ -60,11 +60,11 @@ func TestEditsOfRestrictedItemAreHidden(t *testing.T) {
 func TestEditFollowsMovedParagraph(t *testing.T) {
 	r := servertest.New(t)
 	d := setUpInvitations(t, r)
-	d.command(testMeetingID, meeting.Publish{})
-	newSignedInDevice(t, r, servertest.Chair).command(testMeetingID, meeting.OpenSitting{})
-	d.command(testMeetingID, meeting.RecordConclusion{Item: "a", Text: "Giao Sở Tài chính.\nGiao Sở Xây dựng."})
+	d.runCommand(testMeetingID, meeting.Publish{})
+	newSignedInDevice(t, r, servertest.Chair).runCommand(testMeetingID, meeting.OpenSitting{})
+	d.runCommand(testMeetingID, meeting.RecordConclusion{Item: "a", Text: "Giao Sở Tài chính.\nGiao Sở Xây dựng."})
 	newEditor(d, "notice").mustWrite("item a/text.1", "Giao Sở Xây dựng chủ trì.")
-	d.command(testMeetingID, meeting.RecordConclusion{Item: "a", Text: "Thống nhất chủ trương.\nGiao Sở Tài chính.\nGiao Sở Xây dựng."})
+	d.runCommand(testMeetingID, meeting.RecordConclusion{Item: "a", Text: "Thống nhất chủ trương.\nGiao Sở Tài chính.\nGiao Sở Xây dựng."})
 	e := newEditor(d, "notice")
 	if got := e.passage("item a/text.1").Text + e.passage("item a/text.2").Text; got != "Giao Sở Tài chính.Giao Sở Xây dựng chủ trì." {
 		t.Errorf("text = %q, want the edit on the moved paragraph", got)
@@ -78,9 +78,9 @@ func TestEditFollowsMovedParagraph(t *testing.T) {
 func TestChairAndSecretaryReadTheSameMinutes(t *testing.T) {
 	r := servertest.New(t)
 	d, chair := setUpInvitations(t, r), newSignedInDevice(t, r, servertest.Chair)
-	d.command(testMeetingID, meeting.Publish{})
-	chair.command(testMeetingID, meeting.OpenSitting{})
-	d.command(testMeetingID, meeting.TakeNote{Item: "a", Note: "n1", Text: "Hỏi về kinh phí"})
+	d.runCommand(testMeetingID, meeting.Publish{})
+	chair.runCommand(testMeetingID, meeting.OpenSitting{})
+	d.runCommand(testMeetingID, meeting.TakeNote{Item: "a", Note: "n1", Text: "Hỏi về kinh phí"})
 	e := newEditor(d, "minutes")
 	if newEditor(chair, "minutes").exportedXML() != e.exportedXML() {
 		t.Error("the chair's minutes differ from the secretary's")

@@ -15,7 +15,7 @@ import (
 
 // reportEditor is a secretary who is editing a meeting's minutes.
 type reportEditor struct {
-	*device
+	*testDevice
 	path    string
 	current protocol.ReportText
 }
@@ -23,7 +23,7 @@ type reportEditor struct {
 func (e *reportEditor) load() {
 	e.t.Helper()
 	e.current = protocol.ReportText{}
-	if status := e.call("GET", e.path, nil, &e.current); status != http.StatusOK {
+	if status := e.callJSON("GET", e.path, nil, &e.current); status != http.StatusOK {
 		e.t.Fatalf("the text: %d", status)
 	}
 }
@@ -39,7 +39,7 @@ func (e *reportEditor) passage(id string) protocol.Passage {
 func (e *reportEditor) write(id, text string) int {
 	e.t.Helper()
 	var next protocol.ReportText
-	status := e.call("PUT", e.path, protocol.PassageChange{ID: id, ETag: e.passage(id).ETag, Text: text}, &next)
+	status := e.callJSON("PUT", e.path, protocol.PassageChange{ID: id, ETag: e.passage(id).ETag, Text: text}, &next)
 	if status == http.StatusOK {
 		e.current = next
 	}
@@ -65,16 +65,16 @@ func (e *reportEditor) exportedXML() string {
 func TestEditGeneratedDocument(t *testing.T) {
 	r := servertest.New(t)
 	d, other, chair := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, servertest.Chair)
-	d.command(testMeetingID, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ", Place: "Phòng số 1"}})
-	d.command(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Member: true, Roles: []meeting.Role{meeting.Chair}}})
-	d.command(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
-	d.command(testMeetingID, meeting.AddItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
-	d.command(testMeetingID, meeting.Publish{})
-	chair.command(testMeetingID, meeting.OpenSitting{})
-	chair.command(testMeetingID, meeting.SetItemState{Item: "a", To: meeting.Running})
+	d.runCommand(testMeetingID, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ", Place: "Phòng số 1"}})
+	d.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Member: true, Roles: []meeting.Role{meeting.Chair}}})
+	d.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
+	d.runCommand(testMeetingID, meeting.AddItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
+	d.runCommand(testMeetingID, meeting.Publish{})
+	chair.runCommand(testMeetingID, meeting.OpenSitting{})
+	chair.runCommand(testMeetingID, meeting.SetItemState{Item: "a", To: meeting.Running})
 	const place, heading, room, own = "dia diem.0", "item a/subheading.0", "item a/concluded/blank.0", "item a/subheading.0+"
-	first := &reportEditor{device: d, path: "/v1/meetings/" + testMeetingID + "/papers/minutes/text"}
-	second := &reportEditor{device: other, path: first.path}
+	first := &reportEditor{testDevice: d, path: "/v1/meetings/" + testMeetingID + "/papers/minutes/text"}
+	second := &reportEditor{testDevice: other, path: first.path}
 	first.load()
 	second.load()
 	if !first.current.MayEdit || first.passage(place).Text != "Địa điểm: Phòng số 1." || first.passage(heading).Text != "Nội dung 1. Báo cáo" {
@@ -103,9 +103,9 @@ func TestEditGeneratedDocument(t *testing.T) {
 		t.Error("exported file does not match the edits")
 	}
 	// When the meeting changes, unedited passages are updated and edited ones are flagged.
-	d.command(testMeetingID, meeting.ChangeItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo quý IV"}})
-	d.command(testMeetingID, meeting.RecordConclusion{Item: "a", Text: "Giao Sở Tài chính."})
-	d.command(testMeetingID, meeting.Describe{Description: meeting.Description{Title: "Phiên họp thường kỳ", Place: "Phòng số 2"}})
+	d.runCommand(testMeetingID, meeting.ChangeItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo quý IV"}})
+	d.runCommand(testMeetingID, meeting.RecordConclusion{Item: "a", Text: "Giao Sở Tài chính."})
+	d.runCommand(testMeetingID, meeting.Describe{Description: meeting.Description{Title: "Phiên họp thường kỳ", Place: "Phòng số 2"}})
 	first.load()
 	if p := first.passage(place); !p.SourceChanged || p.GeneratedText != "Địa điểm: Phòng số 2." || p.Text != "Địa điểm: Phòng khánh tiết." {
 		t.Errorf("the changed place: %+v", p)
@@ -114,11 +114,11 @@ func TestEditGeneratedDocument(t *testing.T) {
 		t.Errorf("after the meeting went on: %+v", first.current)
 	}
 	var next protocol.ReportText
-	if status := d.call("PUT", first.path, protocol.PassageChange{ID: place, ETag: first.passage(place).ETag, Undo: true}, &next); status != http.StatusOK {
+	if status := d.callJSON("PUT", first.path, protocol.PassageChange{ID: place, ETag: first.passage(place).ETag, Undo: true}, &next); status != http.StatusOK {
 		t.Errorf("undo: status = %d, want 200", status)
 	}
 	next = protocol.ReportText{}
-	d.call("PUT", first.path, protocol.PassageChange{ID: room, Undo: true}, &next)
+	d.callJSON("PUT", first.path, protocol.PassageChange{ID: room, Undo: true}, &next)
 	if first.current = next; first.passage(place).Text != "Địa điểm: Phòng số 2." || len(next.Orphaned) > 0 {
 		t.Errorf("taken back: %+v", next)
 	}

@@ -19,10 +19,10 @@ import (
 func TestMeetingDocuments(t *testing.T) { // [H31]
 	r := servertest.New(t)
 	d := newSignedInDevice(t, r, servertest.Secretary)
-	d.command(testMeetingID, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ"}})
-	d.command(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Member: true, Roles: []meeting.Role{meeting.Chair}}})
-	d.command(testMeetingID, meeting.AddItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
-	d.command(testMeetingID, meeting.Publish{})
+	d.runCommand(testMeetingID, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ"}})
+	d.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Member: true, Roles: []meeting.Role{meeting.Chair}}})
+	d.runCommand(testMeetingID, meeting.AddItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
+	d.runCommand(testMeetingID, meeting.Publish{})
 	path := "/v1/meetings/" + testMeetingID + "/papers/"
 	get := func(name string) []byte {
 		t.Helper()
@@ -39,8 +39,8 @@ func TestMeetingDocuments(t *testing.T) { // [H31]
 	}
 	d.expectError("GET", path+"minutes.pdf", nil, http.StatusConflict, string(meeting.BadState))
 	chair := newSignedInDevice(t, r, servertest.Chair)
-	chair.command(testMeetingID, meeting.RecordPresence{As: "present"})
-	chair.command(testMeetingID, meeting.OpenSitting{})
+	chair.runCommand(testMeetingID, meeting.RecordPresence{As: "present"})
+	chair.runCommand(testMeetingID, meeting.OpenSitting{})
 	for _, name := range protocol.ReportKinds() {
 		if data := get(name + ".docx"); !bytes.HasPrefix(data, []byte("PK")) || !bytes.Equal(data, get(name+".docx")) {
 			t.Errorf("%s begins with %q, or differs between two requests", name, data[:min(8, len(data))])
@@ -56,7 +56,7 @@ func TestMeetingDocuments(t *testing.T) { // [H31]
 }
 
 // checkCustomTemplate checks that a custom template is stored once for all users and replaces the previous one. [H32]
-func checkCustomTemplate(t *testing.T, d *device, path string) {
+func checkCustomTemplate(t *testing.T, d *testDevice, path string) {
 	t.Helper()
 	saveTemplate := func(said string) (int, string) {
 		var file bytes.Buffer
@@ -83,7 +83,7 @@ func checkCustomTemplate(t *testing.T, d *device, path string) {
 		t.Errorf("a file with an unknown field: %d, %s", status, text)
 	}
 	var all protocol.ReportTemplates
-	if d.call("GET", strings.TrimSuffix(path, "/"), nil, &all); len(all.Templates) != 1 || all.Templates[0].Report != protocol.ReportMinutes || all.Templates[0].Name != "Mẫu.docx" || all.Templates[0].By == "" {
+	if d.callJSON("GET", strings.TrimSuffix(path, "/"), nil, &all); len(all.Templates) != 1 || all.Templates[0].Report != protocol.ReportMinutes || all.Templates[0].Name != "Mẫu.docx" || all.Templates[0].By == "" {
 		t.Errorf("the forms: %+v", all)
 	}
 	status, data := d.readResponse("GET", path+"minutes.docx?own", nil)
@@ -102,7 +102,7 @@ func checkCustomTemplate(t *testing.T, d *device, path string) {
 }
 
 // readResponse sends a raw body and returns the status and the raw response.
-func (d *device) readResponse(method, path string, body io.Reader) (int, string) {
+func (d *testDevice) readResponse(method, path string, body io.Reader) (int, string) {
 	d.t.Helper()
 	resp := d.do(method, path, body, nil)
 	defer func() { _ = resp.Body.Close() }()

@@ -23,15 +23,15 @@ import (
 
 // Roles in the access table, in addition to servertest.People. The guest is invited to the item "open".
 const (
-	meetingSecretary  = "clerk"  // a secretary of the meeting, not of the room
-	outsideAdmin      = "keeper" // a room administrator who is not in the meeting
-	formerParticipant = "former" // removed from the meeting
-	removedPerson     = "gone"   // removed from the room
-	outsideProjector  = "wall"   // a projector that is not in the meeting
-	anonymous         = ""       // has not signed in
+	meetingSecretary        = "clerk"  // a secretary of the meeting, not of the room
+	nonParticipantAdmin     = "keeper" // a room administrator who is not in the meeting
+	formerParticipant       = "former" // removed from the meeting
+	removedPerson           = "gone"   // removed from the room
+	nonParticipantProjector = "wall"   // a projector that is not in the meeting
+	anonymousRole           = ""       // has not signed in
 )
 
-var roles = []string{servertest.Secretary, meetingSecretary, servertest.Chair, servertest.Delegate, servertest.Guest, servertest.Screen, outsideProjector, outsideAdmin, formerParticipant, removedPerson, anonymous}
+var roles = []string{servertest.Secretary, meetingSecretary, servertest.Chair, servertest.Delegate, servertest.Guest, servertest.Screen, nonParticipantProjector, nonParticipantAdmin, formerParticipant, removedPerson, anonymousRole}
 
 var phases = []meeting.Phase{meeting.Draft, meeting.Published, meeting.Open, meeting.Paused, meeting.Adjourned, meeting.Closed}
 
@@ -40,18 +40,18 @@ type accessRule func(role string, phase meeting.Phase) string
 
 func allowEveryone(string, meeting.Phase) string { return "" }
 
-// featureDisabled is the rule for features that the test server does not have.
-func featureDisabled(string, meeting.Phase) string { return protocol.CodeNotFound }
+// denyAsFeatureDisabled is the rule for features that the test server does not have.
+func denyAsFeatureDisabled(string, meeting.Phase) string { return protocol.CodeNotFound }
 
-// unknownName is the rule for a sign-in with an unknown name [G4].
-func unknownName(string, meeting.Phase) string { return protocol.CodeSignIn }
+// denyAsUnknownName is the rule for a sign-in with an unknown name [G4].
+func denyAsUnknownName(string, meeting.Phase) string { return protocol.CodeSignIn }
 
-// notFoundForAll is the rule for resources that do not exist.
-func notFoundForAll(string, meeting.Phase) string { return protocol.CodeNotFound }
+// denyAsNotFound is the rule for resources that do not exist.
+func denyAsNotFound(string, meeting.Phase) string { return protocol.CodeNotFound }
 
-// [G5] [H1]
-func anySignedIn(role string, _ meeting.Phase) string {
-	if role == removedPerson || role == anonymous {
+// allowAnySignedIn allows every signed-in role. [G5] [H1]
+func allowAnySignedIn(role string, _ meeting.Phase) string {
+	if role == removedPerson || role == anonymousRole {
 		return protocol.CodeSignIn
 	}
 	return ""
@@ -60,7 +60,7 @@ func anySignedIn(role string, _ meeting.Phase) string {
 // allowOnly allows the given signed-in roles; the others get the error code.
 func allowOnly(code string, allowedRoles ...string) accessRule {
 	return func(role string, phase meeting.Phase) string {
-		if why := anySignedIn(role, phase); why != "" || slices.Contains(allowedRoles, role) {
+		if why := allowAnySignedIn(role, phase); why != "" || slices.Contains(allowedRoles, role) {
 			return why
 		}
 		return code
@@ -68,28 +68,28 @@ func allowOnly(code string, allowedRoles ...string) accessRule {
 }
 
 var (
-	adminsOnly = allowOnly(protocol.CodeNotAllowed, servertest.Secretary, outsideAdmin)                   // [H6]
-	uploaders  = allowOnly(protocol.CodeNotAllowed, servertest.Secretary, outsideAdmin, meetingSecretary) // [H17]
+	allowAdminsOnly = allowOnly(protocol.CodeNotAllowed, servertest.Secretary, nonParticipantAdmin)                   // [H6]
+	allowUploaders  = allowOnly(protocol.CodeNotAllowed, servertest.Secretary, nonParticipantAdmin, meetingSecretary) // [H17]
 )
 
-// allowParticipants allows participants and projectors; in a draft, only the meeting's secretaries.
+// allowParticipants allows participants and projectors. For a draft meeting it allows only the meeting's secretaries.
 func allowParticipants(role string, phase meeting.Phase) string { // [A1] [A1a] [A2] [H4]
 	if phase == meeting.Draft {
 		return allowOnly(protocol.CodeNotFound, servertest.Secretary, meetingSecretary)(role, phase)
 	}
-	return allowOnly(protocol.CodeNotFound, servertest.Secretary, meetingSecretary, servertest.Chair, servertest.Delegate, servertest.Guest, servertest.Screen, outsideProjector)(role, phase)
+	return allowOnly(protocol.CodeNotFound, servertest.Secretary, meetingSecretary, servertest.Chair, servertest.Delegate, servertest.Guest, servertest.Screen, nonParticipantProjector)(role, phase)
 }
 
-// chairOrSecretary allows the meeting's secretaries and those who may chair.
-func chairOrSecretary(role string, phase meeting.Phase) string { // [H29]
+// allowChairOrSecretary allows the meeting's secretaries and those who may chair.
+func allowChairOrSecretary(role string, phase meeting.Phase) string { // [H29]
 	if code := allowParticipants(role, phase); code != "" {
 		return code
 	}
 	return allowOnly(protocol.CodeNotAllowed, servertest.Secretary, meetingSecretary, servertest.Chair)(role, phase)
 }
 
-// secretaryOnly allows the meeting's secretaries.
-func secretaryOnly(role string, phase meeting.Phase) string { // [H34]
+// allowSecretaryOnly allows the meeting's secretaries.
+func allowSecretaryOnly(role string, phase meeting.Phase) string { // [H34]
 	if code := allowParticipants(role, phase); code != "" {
 		return code
 	}
@@ -101,7 +101,7 @@ func allowItemViewers(role string, phase meeting.Phase) string { // [A3]
 	if role == servertest.Guest && (phase == meeting.Adjourned || phase == meeting.Closed) {
 		return protocol.CodeNotFound
 	}
-	if role == outsideProjector && phase != meeting.Open && phase != meeting.Paused { // [A1a]
+	if role == nonParticipantProjector && phase != meeting.Open && phase != meeting.Paused { // [A1a]
 		return protocol.CodeNotFound
 	}
 	return allowParticipants(role, phase)
@@ -115,13 +115,13 @@ func allowRestrictedAudience(role string, phase meeting.Phase) string { // [A4]
 	return allowOnly(protocol.CodeNotFound, servertest.Secretary, servertest.Chair)(role, phase)
 }
 
-// allowOwnRequest is the rule for a user's own request in the item "open". A closed meeting tells all participants that it is
-// closed.
+// allowOwnRequest is the access rule for a user's own request in the item named "open". After the meeting is closed,
+// every participant gets the "closed" error.
 func allowOwnRequest(role string, phase meeting.Phase) string { // [C8] [C12]
 	if phase == meeting.Closed {
 		return allowParticipants(role, phase)
 	}
-	if role == outsideProjector && phase != meeting.Draft { // [A1a]
+	if role == nonParticipantProjector && phase != meeting.Draft { // [A1a]
 		return protocol.CodeNotAllowed
 	}
 	return allowItemViewers(role, phase)
@@ -140,9 +140,9 @@ func allowIfBoth(a, b accessRule) accessRule {
 // routeCase is a row of the access table: a route, its SPEC.md rules and a request. Mutating requests are chosen
 // to have no effect when allowed.
 type routeCase struct {
-	route, specRules string
-	access           accessRule
-	body             string
+	route, specRuleIDs string
+	access             accessRule
+	body               string
 }
 
 const (
@@ -154,90 +154,90 @@ const (
 
 var routeCases = []routeCase{
 	{"GET /healthz", "H6", allowEveryone, ""},
-	{"GET /metrics", "H6", featureDisabled, ""},
+	{"GET /metrics", "H6", denyAsFeatureDisabled, ""},
 	{"GET /join", "H6", allowEveryone, ""},
 	{"GET /help", "H6", allowEveryone, ""},
 	{"GET /read", "H6", allowEveryone, ""},
-	{"POST /read/sign-in", "G4", unknownName, "no form"},
+	{"POST /read/sign-in", "G4", denyAsUnknownName, "no form"},
 	{"POST /read/sign-out", "H6", allowEveryone, ""},
-	{"GET /read/{meeting}", "H6 A1 A2", pageRule(allowParticipants), ""},
-	{"GET /read/{meeting}/now", "H6 A1 A2", pageRule(allowParticipants), ""},
-	{"GET /read/{meeting}/{item}/{hash}", "H6 H18", pageRule(allowItemViewers), ""},
+	{"GET /read/{meeting}", "H6 A1 A2", htmlPageAccessRule(allowParticipants), ""},
+	{"GET /read/{meeting}/now", "H6 A1 A2", htmlPageAccessRule(allowParticipants), ""},
+	{"GET /read/{meeting}/{item}/{hash}", "H6 H18", htmlPageAccessRule(allowItemViewers), ""},
 	{"GET /help.png", "H6", allowEveryone, ""},
 	{"GET /authority.pem", "H6", allowEveryone, ""},
 	{"GET /phonghop.mobileconfig", "H6", allowEveryone, ""},
-	{"GET /certificate", "P6", pageRule(adminsOnly), ""},
-	{"POST /certificate", "P6", pageRule(adminsOnly), "no form"},
-	{"POST /certificate/drop", "P6", pageRule(adminsOnly), ""},
-	{"GET /recovery", "P7", pageRule(adminsOnly), ""},
-	{"POST /recovery", "P7", pageRule(adminsOnly), ""},
+	{"GET /certificate", "P6", htmlPageAccessRule(allowAdminsOnly), ""},
+	{"POST /certificate", "P6", htmlPageAccessRule(allowAdminsOnly), "no form"},
+	{"POST /certificate/drop", "P6", htmlPageAccessRule(allowAdminsOnly), ""},
+	{"GET /recovery", "P7", htmlPageAccessRule(allowAdminsOnly), ""},
+	{"POST /recovery", "P7", htmlPageAccessRule(allowAdminsOnly), ""},
 	{"GET /v1/room", "H6", allowEveryone, ""},
 	{"POST /v1/sessions", "H6", allowEveryone, "{}"},
-	{"DELETE /v1/sessions/current", "G5", anySignedIn, ""},
-	{"GET /v1/me", "H1", anySignedIn, ""},
-	{"PUT /v1/room", "H12", adminsOnly, "{}"},
-	{"PUT /v1/lists/{list}", "H25", adminsOnly, "{}"},
-	{"POST /v1/people", "H9", adminsOnly, "{}"},
-	{"PUT /v1/people/{person}", "H10", adminsOnly, "{}"},
-	{"DELETE /v1/people/{person}", "H6", adminsOnly, ""},
-	{"PUT /v1/people/{person}/pin", "H11", adminsOnly, "{}"},
-	{"POST /v1/people/{person}/admission", "G4a", adminsOnly, ""},
-	{"GET /v1/people/{person}/devices", "H28", adminsOnly, ""},
-	{"DELETE /v1/people/{person}/devices/{device}", "H28", allowIfBoth(adminsOnly, notFoundForAll), ""},
-	{"DELETE /v1/people/{person}/devices/{device}/sign-in", "H37", allowIfBoth(adminsOnly, notFoundForAll), ""},
-	{"GET /v1/devices", "H37", adminsOnly, ""},
-	{"PUT /v1/devices/current", "H38", anySignedIn, "{}"},
-	{"GET /v1/server-log", "H39", adminsOnly, ""},
-	{"GET /v1/contacts", "H33", adminsOnly, ""},
-	{"GET /v1/directory", "H40", allowIfBoth(adminsOnly, notFoundForAll), ""},
-	{"PUT /v1/people/{person}/contact", "H33", adminsOnly, "{}"},
-	{"POST /v1/slips", "H26", adminsOnly, "{}"},
-	{"GET /v1/sign-ins", "H27", adminsOnly, ""},
-	{"GET /v1/health-report", "H27a", adminsOnly, ""},
-	{"PUT /v1/days-off/{year}", "T6", adminsOnly, "{}"},
-	{"DELETE /v1/days-off/{year}", "T6", adminsOnly, ""},
-	{"PUT /v1/rules/{rule}", "T5", adminsOnly, "{}"},
-	{"DELETE /v1/rules/{rule}", "T5", adminsOnly, ""},
-	{"GET /v1/meetings", "H14", anySignedIn, ""},
+	{"DELETE /v1/sessions/current", "G5", allowAnySignedIn, ""},
+	{"GET /v1/me", "H1", allowAnySignedIn, ""},
+	{"PUT /v1/room", "H12", allowAdminsOnly, "{}"},
+	{"PUT /v1/lists/{list}", "H25", allowAdminsOnly, "{}"},
+	{"POST /v1/people", "H9", allowAdminsOnly, "{}"},
+	{"PUT /v1/people/{person}", "H10", allowAdminsOnly, "{}"},
+	{"DELETE /v1/people/{person}", "H6", allowAdminsOnly, ""},
+	{"PUT /v1/people/{person}/pin", "H11", allowAdminsOnly, "{}"},
+	{"POST /v1/people/{person}/admission", "G4a", allowAdminsOnly, ""},
+	{"GET /v1/people/{person}/devices", "H28", allowAdminsOnly, ""},
+	{"DELETE /v1/people/{person}/devices/{device}", "H28", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
+	{"DELETE /v1/people/{person}/devices/{device}/sign-in", "H37", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
+	{"GET /v1/devices", "H37", allowAdminsOnly, ""},
+	{"PUT /v1/devices/current", "H38", allowAnySignedIn, "{}"},
+	{"GET /v1/server-log", "H39", allowAdminsOnly, ""},
+	{"GET /v1/contacts", "H33", allowAdminsOnly, ""},
+	{"GET /v1/directory", "H40", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
+	{"PUT /v1/people/{person}/contact", "H33", allowAdminsOnly, "{}"},
+	{"POST /v1/slips", "H26", allowAdminsOnly, "{}"},
+	{"GET /v1/sign-ins", "H27", allowAdminsOnly, ""},
+	{"GET /v1/health-report", "H27a", allowAdminsOnly, ""},
+	{"PUT /v1/days-off/{year}", "T6", allowAdminsOnly, "{}"},
+	{"DELETE /v1/days-off/{year}", "T6", allowAdminsOnly, ""},
+	{"PUT /v1/rules/{rule}", "T5", allowAdminsOnly, "{}"},
+	{"DELETE /v1/rules/{rule}", "T5", allowAdminsOnly, ""},
+	{"GET /v1/meetings", "H14", allowAnySignedIn, ""},
 	{"GET /v1/meetings/{meeting}", "H15 A1 A2", allowParticipants, ""},
 	{"POST /v1/meetings/{meeting}/commands", "H16 C8 C12", allowOwnRequest, `{"client":"c","command":"COMMAND","body":{"kind":"presenter.drop","data":{"item":"open","person":"ROLE"}}}`},
-	{"POST /v1/documents", "H17", uploaders, ""},
-	{"GET /v1/uploads/{upload}", "H17a", uploaders, ""},
-	{"DELETE /v1/uploads/{upload}", "H17a", uploaders, ""},
-	{"POST " + documentPath + "/turned", "H17b", allowIfBoth(uploaders, allowItemViewers), "{}"},
+	{"POST /v1/documents", "H17", allowUploaders, ""},
+	{"GET /v1/uploads/{upload}", "H17a", allowUploaders, ""},
+	{"DELETE /v1/uploads/{upload}", "H17a", allowUploaders, ""},
+	{"POST " + documentPath + "/turned", "H17b", allowIfBoth(allowUploaders, allowItemViewers), "{}"},
 	{"GET " + documentPath, "H18", allowItemViewers, ""},
 	{"GET " + documentPath + "/info", "H19", allowItemViewers, ""},
-	{"GET " + documentPath + "/original", "H18a", allowIfBoth(allowIfBoth(uploaders, allowItemViewers), notFoundForAll), ""},
+	{"GET " + documentPath + "/original", "H18a", allowIfBoth(allowIfBoth(allowUploaders, allowItemViewers), denyAsNotFound), ""},
 	{"GET " + documentPath + "/annotated", "W8", allowItemViewers, ""},
 	{"GET " + documentPath + "/carried", "W10", allowItemViewers, ""},
 	{"GET " + documentPath + "/pages/{page}", "H20", allowItemViewers, ""},
 	{"GET " + documentPath + "/pages/{page}/tile", "H21", allowItemViewers, ""},
 	{"GET " + documentPath + "/pages/{page}/text", "H22", allowItemViewers, ""},
-	{"GET " + taskDocumentPath, "Z7", allowIfBoth(anySignedIn, notFoundForAll), ""}, // no task exists
-	{"GET " + taskDocumentPath + "/info", "Z7", allowIfBoth(anySignedIn, notFoundForAll), ""},
-	{"GET " + taskDocumentPath + "/original", "Z7", allowIfBoth(uploaders, notFoundForAll), ""},
-	{"GET " + taskDocumentPath + "/pages/{page}", "Z7", allowIfBoth(anySignedIn, notFoundForAll), ""},
-	{"GET " + taskDocumentPath + "/pages/{page}/tile", "Z7", allowIfBoth(anySignedIn, notFoundForAll), ""},
-	{"GET " + taskDocumentPath + "/pages/{page}/text", "Z7", allowIfBoth(anySignedIn, notFoundForAll), ""},
-	{"GET /v1/tasks", "Z8", anySignedIn, ""},
-	{"GET /v1/task-figures", "Z8", anySignedIn, ""},
-	{"GET /v1/task-calendar", "Z9", anySignedIn, ""},
-	{"POST /v1/task-calendar", "Z9", anySignedIn, ""},
-	{"DELETE /v1/task-calendar", "Z9", anySignedIn, ""},
-	{"GET /v1/calendars/{person}/{key}", "Z9", notFoundForAll, ""}, // nobody has the key
+	{"GET " + taskDocumentPath, "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound), ""}, // no task exists
+	{"GET " + taskDocumentPath + "/info", "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound), ""},
+	{"GET " + taskDocumentPath + "/original", "Z7", allowIfBoth(allowUploaders, denyAsNotFound), ""},
+	{"GET " + taskDocumentPath + "/pages/{page}", "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound), ""},
+	{"GET " + taskDocumentPath + "/pages/{page}/tile", "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound), ""},
+	{"GET " + taskDocumentPath + "/pages/{page}/text", "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound), ""},
+	{"GET /v1/tasks", "Z8", allowAnySignedIn, ""},
+	{"GET /v1/task-figures", "Z8", allowAnySignedIn, ""},
+	{"GET /v1/task-calendar", "Z9", allowAnySignedIn, ""},
+	{"POST /v1/task-calendar", "Z9", allowAnySignedIn, ""},
+	{"DELETE /v1/task-calendar", "Z9", allowAnySignedIn, ""},
+	{"GET /v1/calendars/{person}/{key}", "Z9", denyAsNotFound, ""}, // nobody has the key
 	{"GET /v1/meetings/{meeting}/search", "H23", allowParticipants, ""},
-	{"GET /v1/search", "H24a", anySignedIn, ""},
-	{"GET /v1/meetings/{meeting}/attendance", "H29", chairOrSecretary, ""},
-	{"GET /v1/meetings/{meeting}/seat-cards", "H30", chairOrSecretary, ""},
-	{"GET /v1/meetings/{meeting}/papers/{paper}", "H31", chairOrSecretary, ""},
-	{"GET /v1/meetings/{meeting}/papers", "H32", chairOrSecretary, ""},
-	{"GET /v1/meetings/{meeting}/papers/{paper}/text", "H36", allowIfBoth(chairOrSecretary, notFoundForAll), ""},
-	{"PUT /v1/meetings/{meeting}/papers/{paper}/text", "H36", allowIfBoth(chairOrSecretary, notFoundForAll), "{}"},
-	{"PUT /v1/forms/{paper}", "H32", allowIfBoth(adminsOnly, notFoundForAll), "no DOCX"},
-	{"DELETE /v1/forms/{paper}", "H32", allowIfBoth(adminsOnly, notFoundForAll), ""},
-	{"GET /v1/meetings/{meeting}/invitations", "H34", secretaryOnly, ""},
-	{"POST /v1/meetings/{meeting}/invitations", "H34", secretaryOnly, "{}"},
-	{"GET /v1/meetings/{meeting}/phones", "H35", secretaryOnly, ""},
+	{"GET /v1/search", "H24a", allowAnySignedIn, ""},
+	{"GET /v1/meetings/{meeting}/attendance", "H29", allowChairOrSecretary, ""},
+	{"GET /v1/meetings/{meeting}/seat-cards", "H30", allowChairOrSecretary, ""},
+	{"GET /v1/meetings/{meeting}/papers/{paper}", "H31", allowChairOrSecretary, ""},
+	{"GET /v1/meetings/{meeting}/papers", "H32", allowChairOrSecretary, ""},
+	{"GET /v1/meetings/{meeting}/papers/{paper}/text", "H36", allowIfBoth(allowChairOrSecretary, denyAsNotFound), ""},
+	{"PUT /v1/meetings/{meeting}/papers/{paper}/text", "H36", allowIfBoth(allowChairOrSecretary, denyAsNotFound), "{}"},
+	{"PUT /v1/forms/{paper}", "H32", allowIfBoth(allowAdminsOnly, denyAsNotFound), "no DOCX"},
+	{"DELETE /v1/forms/{paper}", "H32", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
+	{"GET /v1/meetings/{meeting}/invitations", "H34", allowSecretaryOnly, ""},
+	{"POST /v1/meetings/{meeting}/invitations", "H34", allowSecretaryOnly, "{}"},
+	{"GET /v1/meetings/{meeting}/phones", "H35", allowSecretaryOnly, ""},
 	{"GET /v1/meetings/{meeting}/calendar", "H35", allowParticipants, ""},
 	{"GET " + votePath, "Q7", allowItemViewers, ""},
 	{"POST " + votePath + "/credential", "Q8", allowItemViewers, "{}"},
@@ -246,12 +246,12 @@ var routeCases = []routeCase{
 	{"GET " + votePath + "/opinions", "Q14", allowItemViewers, ""},
 	{"GET " + votePath + "/opinions/{person}", "Q14", allowItemViewers, ""},
 	{"POST /v1/ballots", "Q9", allowEveryone, "{}"},
-	{"POST /v1/socket-ticket", "M2", anySignedIn, ""},
+	{"POST /v1/socket-ticket", "M2", allowAnySignedIn, ""},
 	{"GET /v1/socket", "M2", allowEveryone, ""},
 }
 
-// pageRule adapts a rule for HTML pages, which ask anonymous users to sign in [H6].
-func pageRule(allowed accessRule) accessRule {
+// htmlPageAccessRule adapts a rule for HTML pages, which ask anonymous users to sign in [H6].
+func htmlPageAccessRule(allowed accessRule) accessRule {
 	return func(role string, phase meeting.Phase) string {
 		if code := allowed(role, phase); code != protocol.CodeSignIn {
 			return code
@@ -263,7 +263,7 @@ func pageRule(allowed accessRule) accessRule {
 // roleFixture is a meeting with one person for each role in the table.
 type roleFixture struct {
 	room         *servertest.Room
-	devices      map[string]*device
+	devices      map[string]*testDevice
 	hashByItem   map[string]string // by item
 	requestCount int
 }
@@ -271,10 +271,10 @@ type roleFixture struct {
 func newRoleFixture(t *testing.T) *roleFixture {
 	t.Helper()
 	r := servertest.New(t)
-	p := &roleFixture{room: r, devices: map[string]*device{}}
-	for i, id := range []string{meetingSecretary, outsideAdmin, formerParticipant, removedPerson, outsideProjector} {
-		kind := map[bool]roster.Kind{true: roster.KindProjector, false: roster.KindPerson}[id == outsideProjector]
-		who := roster.Person{ID: roster.PersonID(id), Kind: kind, Name: "Người " + id, Order: 10 + i, Admin: id == outsideAdmin}
+	p := &roleFixture{room: r, devices: map[string]*testDevice{}}
+	for i, id := range []string{meetingSecretary, nonParticipantAdmin, formerParticipant, removedPerson, nonParticipantProjector} {
+		kind := map[bool]roster.Kind{true: roster.KindProjector, false: roster.KindPerson}[id == nonParticipantProjector]
+		who := roster.Person{ID: roster.PersonID(id), Kind: kind, Name: "Người " + id, Order: 10 + i, Admin: id == nonParticipantAdmin}
 		if err := r.Services().AddPerson(context.Background(), who, servertest.PIN); err != nil {
 			t.Fatal(err)
 		}
@@ -283,30 +283,30 @@ func newRoleFixture(t *testing.T) *roleFixture {
 		p.devices[role] = newSignedInDevice(t, r, role)
 	}
 	s := p.devices[servertest.Secretary]
-	s.command(testMeetingID, meeting.Create{Description: meeting.Description{Title: "Phiên họp"}})
+	s.runCommand(testMeetingID, meeting.Create{Description: meeting.Description{Title: "Phiên họp"}})
 	for id, f := range map[string]meeting.Role{meetingSecretary: meeting.Secretary, servertest.Chair: meeting.Chair, servertest.Delegate: "", servertest.Guest: meeting.Guest,
 		servertest.Screen: meeting.Projector, formerParticipant: ""} {
 		part := meeting.Participant{Person: meeting.PersonID(id), Member: id == servertest.Chair || id == servertest.Delegate}
 		if f != "" {
 			part.Roles = []meeting.Role{f}
 		}
-		s.command(testMeetingID, meeting.SetParticipant{Participant: part})
+		s.runCommand(testMeetingID, meeting.SetParticipant{Participant: part})
 	}
-	s.command(testMeetingID, meeting.AddItem{ID: "open", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}, Audience: []meeting.PersonID{servertest.Guest}})
-	s.command(testMeetingID, meeting.AddItem{ID: "closed", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Nhân sự"},
+	s.runCommand(testMeetingID, meeting.AddItem{ID: "open", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}, Audience: []meeting.PersonID{servertest.Guest}})
+	s.runCommand(testMeetingID, meeting.AddItem{ID: "closed", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Nhân sự"},
 		Restricted: true, Audience: []meeting.PersonID{servertest.Chair, servertest.Secretary}})
 	p.hashByItem = map[string]string{}
 	for _, item := range []string{"open", "closed"} {
 		p.hashByItem[item] = s.upload(item+".pdf", servertest.PDF(item, 2)).Hash
-		s.command(testMeetingID, meeting.AttachDocument{Item: meeting.ItemID(item), Document: "d", Title: item, Hash: p.hashByItem[item], Name: item + ".pdf"})
+		s.runCommand(testMeetingID, meeting.AttachDocument{Item: meeting.ItemID(item), Document: "d", Title: item, Hash: p.hashByItem[item], Name: item + ".pdf"})
 		for id, name := range map[meeting.VoteID]string{"secret": meeting.TemplatePersonnel, "written": meeting.TemplateOpinion} {
 			plan, _ := meeting.VoteTemplate(name)
 			plan.Question = "Thông qua?"
-			s.command(testMeetingID, meeting.PrepareVote{Item: meeting.ItemID(item), Vote: id, Plan: plan})
+			s.runCommand(testMeetingID, meeting.PrepareVote{Item: meeting.ItemID(item), Vote: id, Plan: plan})
 		}
 	}
-	s.command(testMeetingID, meeting.RemoveParticipant{Person: formerParticipant})
-	if status := s.call("DELETE", "/v1/people/"+removedPerson, nil, nil); status != http.StatusNoContent {
+	s.runCommand(testMeetingID, meeting.RemoveParticipant{Person: formerParticipant})
+	if status := s.callJSON("DELETE", "/v1/people/"+removedPerson, nil, nil); status != http.StatusNoContent {
 		t.Fatalf("taken off the room: %d", status)
 	}
 	return p
@@ -317,15 +317,15 @@ func (p *roleFixture) advanceTo(to meeting.Phase) {
 	s, chair := p.devices[servertest.Secretary], p.devices[servertest.Chair]
 	switch to {
 	case meeting.Published:
-		s.command(testMeetingID, meeting.Publish{})
+		s.runCommand(testMeetingID, meeting.Publish{})
 	case meeting.Open:
-		chair.command(testMeetingID, meeting.OpenSitting{})
+		chair.runCommand(testMeetingID, meeting.OpenSitting{})
 	case meeting.Paused:
-		chair.command(testMeetingID, meeting.PauseSitting{})
+		chair.runCommand(testMeetingID, meeting.PauseSitting{})
 	case meeting.Adjourned:
-		chair.command(testMeetingID, meeting.EndSitting{})
+		chair.runCommand(testMeetingID, meeting.EndSitting{})
 	case meeting.Closed:
-		chair.command(testMeetingID, meeting.Close{})
+		chair.runCommand(testMeetingID, meeting.Close{})
 	}
 }
 
@@ -353,7 +353,7 @@ func (p *roleFixture) request(t *testing.T, row routeCase, role, item string) st
 	} else if token != "" {
 		r.Header.Set("Authorization", "Bearer "+token)
 	}
-	if role != removedPerson && role != anonymous && (row.route == "DELETE /v1/sessions/current" || row.route == "POST /read/sign-out") {
+	if role != removedPerson && role != anonymousRole && (row.route == "DELETE /v1/sessions/current" || row.route == "POST /read/sign-out") {
 		defer func() { p.devices[role].token = p.room.SignIn(role) }()
 	}
 	resp := httptest.NewRecorder()
@@ -380,14 +380,14 @@ func TestEveryRouteByRoleAndPhase(t *testing.T) { // [H1] [H4] [H6]
 			for _, role := range roles {
 				got, want := p.request(t, row, role, "open"), row.access(role, phase)
 				if got != want {
-					t.Errorf("%s, %q, %s: %q, want %q [%s]", row.route, role, phase, got, want, row.specRules)
+					t.Errorf("%s, %q, %s: %q, want %q [%s]", row.route, role, phase, got, want, row.specRuleIDs)
 				}
 				if !strings.Contains(row.route, "{item}") {
 					continue
 				}
 				if secretaryAllowed := row.access(servertest.Secretary, phase) == ""; secretaryAllowed && (want == "" || want == protocol.CodeNotFound) {
 					if want = allowRestrictedAudience(role, phase); strings.HasPrefix(row.route, "GET /read") {
-						want = pageRule(allowRestrictedAudience)(role, phase)
+						want = htmlPageAccessRule(allowRestrictedAudience)(role, phase)
 					}
 				}
 				if got := p.request(t, row, role, "closed"); got != want {
@@ -423,7 +423,7 @@ func TestOwnNotesByRoleAndPhase(t *testing.T) { // [W7] [W9]
 	for _, phase := range phases {
 		p.advanceTo(phase)
 		for _, role := range roles {
-			if role == removedPerson || role == anonymous {
+			if role == removedPerson || role == anonymousRole {
 				continue // has no socket [M2]
 			}
 			s := p.devices[role].connect()
@@ -470,7 +470,7 @@ func TestEveryRouteIsInTheTable(t *testing.T) {
 	}
 	for _, row := range routeCases {
 		listed = append(listed, row.route)
-		for _, rule := range strings.Fields(row.specRules) {
+		for _, rule := range strings.Fields(row.specRuleIDs) {
 			if !bytes.Contains(spec, []byte("**["+rule+"]**")) {
 				t.Errorf("%s: SPEC.md has no rule %s", row.route, rule)
 			}

@@ -9,8 +9,9 @@ import (
 	"phonghop/server/internal/web/pages"
 )
 
-// routes creates the handlers and registers their routes. The route tables are in api/routes.go and pages/routes.go.
-func (s *Server) routes(c Config, auth *httpx.Authenticator) *http.ServeMux {
+// newServeMux creates the handlers and registers their routes. The route tables are in api/routes.go and
+// pages/routes.go.
+func (s *Server) newServeMux(c Config, auth *httpx.Authenticator) *http.ServeMux {
 	mux, responder := http.NewServeMux(), auth.Responder
 	router := &httpx.Router{Mux: mux, Responder: responder, Auth: auth}
 
@@ -19,14 +20,14 @@ func (s *Server) routes(c Config, auth *httpx.Authenticator) *http.ServeMux {
 		Hub: s.hub, Devices: s.sockets.Devices, Translator: responder.Translator, ProgramVersion: c.ProgramVersion, Now: c.Now, Log: c.Log,
 	}
 	people.Register(router)
-	c.Accounts.OnGuessing(people.ReportGuessing)
+	c.Accounts.OnPINGuessing(people.ReportPINGuessing)
 	(&api.RoomHandler{
 		Auth: auth, Registry: c.Registry, Translator: responder.Translator, RoomID: c.RoomID, ProgramVersion: c.ProgramVersion, Fingerprint: c.Fingerprint,
 		CheckHealth: c.CheckHealth, RecentLogs: c.RecentLogs, StartedAt: c.Now().UTC().Truncate(time.Second), Now: c.Now,
 	}).Register(router)
 	(&api.MeetingHandler{Registry: c.Registry, Accounts: c.Accounts, Ballots: c.Ballots, Directory: c.Directory, Alerts: c.Alerts}).Register(router)
 	(&api.DocumentHandler{
-		Auth: auth, Registry: c.Registry, Documents: c.Documents, Notes: c.Notes, Annotator: c.Annotator, MaxUploads: c.MaxUploads, Log: c.Log,
+		Auth: auth, Registry: c.Registry, Documents: c.Documents, Notes: c.Notes, Annotator: c.Annotator, MaxConcurrentUploads: c.MaxConcurrentUploads, Log: c.Log,
 	}).Register(router)
 	(&api.ReportHandler{
 		Registry: c.Registry, KV: c.KV, Mail: c.Mail, Translator: responder.Translator, Room: c.RoomID, Fingerprint: c.Fingerprint, Code: c.FingerprintCode, Now: c.Now,
@@ -37,7 +38,7 @@ func (s *Server) routes(c Config, auth *httpx.Authenticator) *http.ServeMux {
 		Recovery: c.Recovery, CACertPEM: c.CACertPEM, Fingerprint: c.Fingerprint, Code: c.FingerprintCode, AdvertisedAddress: c.AdvertisedAddress, Now: c.Now,
 	}).Register(mux)
 
-	router.SignedIn("POST /v1/socket-ticket", s.sockets.IssueTicket)
+	router.HandleSignedIn("POST /v1/socket-ticket", s.sockets.IssueTicket)
 	mux.Handle("GET /v1/socket", s.sockets)
 	notFound := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { responder.WriteError(w, r, httpx.ErrNoRoute) })
 	if c.Gatherer != nil {

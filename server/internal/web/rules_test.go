@@ -18,10 +18,10 @@ func TestVotingRules(t *testing.T) { // [T5]
 	const at = "/v1/rules/r-1"
 	member.expectError("PUT", at, rule, 403, protocol.CodeNotAllowed)
 	var first, again roster.Rule
-	if status := admin.call("PUT", at, rule, &first); status != http.StatusOK || first.ID != "r-1" || first.Version != 1 || first.Name != "Quy chế làm việc" {
+	if status := admin.callJSON("PUT", at, rule, &first); status != http.StatusOK || first.ID != "r-1" || first.Version != 1 || first.Name != "Quy chế làm việc" {
 		t.Fatalf("%d, %+v", status, first)
 	}
-	if status := admin.call("PUT", at, rule, &again); status != http.StatusOK || again != first {
+	if status := admin.callJSON("PUT", at, rule, &again); status != http.StatusOK || again != first {
 		t.Errorf("sent again: %d, %+v", status, again)
 	}
 	bad := rule
@@ -33,13 +33,13 @@ func TestVotingRules(t *testing.T) { // [T5]
 	s := member.connect(protocol.Position{Stream: protocol.RoomStream})
 	s.readUntil(protocol.TypeStream)
 	bad.Version = 1
-	if status := admin.call("PUT", at, bad, &again); status != http.StatusOK || again.Version != 2 {
+	if status := admin.callJSON("PUT", at, bad, &again); status != http.StatusOK || again.Version != 2 {
 		t.Errorf("changed: %d, %+v", status, again)
 	}
 	s.readUntil(protocol.TypeEvent)
 	member.expectError("DELETE", at, nil, 403, protocol.CodeNotAllowed)
 	for range 2 {
-		if status := admin.call("DELETE", at, nil, nil); status != http.StatusNoContent {
+		if status := admin.callJSON("DELETE", at, nil, nil); status != http.StatusNoContent {
 			t.Errorf("removed: %d", status)
 		}
 	}
@@ -55,7 +55,7 @@ func TestDaysOffOfAYear(t *testing.T) { // [T6]
 	s := member.connect(protocol.Position{Stream: protocol.RoomStream})
 	s.readUntil(protocol.TypeStream)
 	for range 2 {
-		if status := admin.call("PUT", at, n, nil); status != http.StatusNoContent {
+		if status := admin.callJSON("PUT", at, n, nil); status != http.StatusNoContent {
 			t.Errorf("entered: %d", status)
 		}
 	}
@@ -64,7 +64,7 @@ func TestDaysOffOfAYear(t *testing.T) { // [T6]
 	admin.expectError("PUT", "/v1/days-off/next", n, 404, protocol.CodeNotFound)
 	member.expectError("DELETE", at, nil, 403, protocol.CodeNotAllowed)
 	for range 2 {
-		if status := admin.call("DELETE", at, nil, nil); status != http.StatusNoContent {
+		if status := admin.callJSON("DELETE", at, nil, nil); status != http.StatusNoContent {
 			t.Errorf("removed: %d", status)
 		}
 	}

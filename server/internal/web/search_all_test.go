@@ -19,9 +19,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func (d *device) searchAll(query string) (found protocol.MeetingSearchResponse) {
+func (d *testDevice) searchAll(query string) (found protocol.MeetingSearchResponse) {
 	d.t.Helper()
-	if status := d.call("GET", "/v1/search?"+query, nil, &found); status != 200 {
+	if status := d.callJSON("GET", "/v1/search?"+query, nil, &found); status != 200 {
 		d.t.Fatalf("search %s: %d", query, status)
 	}
 	return found
@@ -48,12 +48,12 @@ func TestFindInAllMeetings(t *testing.T) { // [H24a]
 	secretary.extractText("open", open, 20)
 	secretary.extractText("closed", closed, 3)
 	// The delegate is not a participant of the second meeting, which has the same file.
-	secretary.command("m2", meeting.Create{Description: meeting.Description{Title: "Họp báo cáo riêng", Kind: "Họp riêng", Starts: time.Now()}})
-	secretary.command("m2", meeting.AddItem{ID: "i1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Một"}})
-	secretary.command("m2", meeting.AttachDocument{Item: "i1", Document: "d1", Hash: open, Name: "a.pdf"})
+	secretary.runCommand("m2", meeting.Create{Description: meeting.Description{Title: "Họp báo cáo riêng", Kind: "Họp riêng", Starts: time.Now()}})
+	secretary.runCommand("m2", meeting.AddItem{ID: "i1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Một"}})
+	secretary.runCommand("m2", meeting.AttachDocument{Item: "i1", Document: "d1", Hash: open, Name: "a.pdf"})
 
 	for _, c := range []struct {
-		who         *device
+		who         *testDevice
 		query, want string
 	}{
 		{delegate, "q=report", "m1 20: page/open/1 page/open/2 page/open/3"},
@@ -80,7 +80,7 @@ func TestFindInAllMeetings(t *testing.T) { // [H24a]
 		delegate.expectError("GET", "/v1/search"+bad, nil, 400, protocol.CodeInvalid)
 	}
 	newSignedInDevice(t, r, "").expectError("GET", "/v1/search?q=a", nil, 401, protocol.CodeSignIn)
-	secretary.command(testMeetingID, meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Chair}})
+	secretary.runCommand(testMeetingID, meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Chair}})
 	if got := formatMeetings(delegate.searchAll("q=report")); got != "" {
 		t.Errorf("found %s in an item that is now restricted", got)
 	}
@@ -91,7 +91,7 @@ func TestSearchNormalizesQuery(t *testing.T) { // [H24a]
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
 	delegate := newSignedInDevice(t, r, servertest.Delegate)
-	secretary.command(testMeetingID, meeting.ChangeItem{ID: "closed", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: norm.NFD.String("Hoà giải về nhân sự"), Unit: "Sở Nội vụ"}})
+	secretary.runCommand(testMeetingID, meeting.ChangeItem{ID: "closed", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: norm.NFD.String("Hoà giải về nhân sự"), Unit: "Sở Nội vụ"}})
 	for _, phrase := range []string{"hoà giải", "hòa giải", "HÒA GIẢI", "hoa giai", "  hòa,  giải "} {
 		for _, form := range []norm.Form{norm.NFC, norm.NFD} {
 			query := "q=" + url.QueryEscape(form.String(phrase))
@@ -115,7 +115,7 @@ func TestSearchAllMeetingsPagination(t *testing.T) { // [H24a]
 	s := newSignedInDevice(t, r, servertest.Secretary)
 	const all = 2*protocol.MaxFoundMeetings + 3
 	for i := range all {
-		s.command(fmt.Sprintf("m%02d", i), meeting.Create{Description: meeting.Description{Title: "Họp tuần", Starts: time.Now().Add(-time.Duration(i) * time.Hour)}})
+		s.runCommand(fmt.Sprintf("m%02d", i), meeting.Create{Description: meeting.Description{Title: "Họp tuần", Starts: time.Now().Add(-time.Duration(i) * time.Hour)}})
 	}
 	var got []string
 	from := 0
@@ -155,7 +155,7 @@ func BenchmarkFind(b *testing.B) {
 		var wait sync.WaitGroup
 		for page := range 200 { // concurrently, so that the writes share disk syncs
 			wait.Go(func() {
-				if err := records.PutText(b.Context(), hash, page+1, benchPage(doc*200+page)); err != nil {
+				if err := records.PutText(b.Context(), hash, page+1, benchmarkPageText(doc*200+page)); err != nil {
 					b.Error(err)
 				}
 			})
@@ -163,10 +163,10 @@ func BenchmarkFind(b *testing.B) {
 		wait.Wait()
 		id := fmt.Sprint("m", doc/2)
 		if doc%2 == 0 {
-			s.command(id, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ"}})
-			s.command(id, meeting.AddItem{ID: "i1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Kế hoạch"}})
+			s.runCommand(id, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ"}})
+			s.runCommand(id, meeting.AddItem{ID: "i1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Kế hoạch"}})
 		}
-		s.command(id, meeting.AttachDocument{Item: "i1", Document: meeting.DocumentID(fmt.Sprint("d", doc)), Hash: hash, Name: "a.pdf"})
+		s.runCommand(id, meeting.AttachDocument{Item: "i1", Document: meeting.DocumentID(fmt.Sprint("d", doc)), Hash: hash, Name: "a.pdf"})
 	}
 	raw, err := sql.Open("sqlite", "file:"+filepath.ToSlash(filepath.Join(r.Dir(), sqlite.FileName))+"?_query_only=1")
 	if err != nil {
@@ -205,8 +205,8 @@ func BenchmarkFind(b *testing.B) {
 	}
 }
 
-// benchPage is a page of 45 lines of 12 words; each fifth is about investment.
-func benchPage(page int) (text document.Text) {
+// benchmarkPageText returns a page with 45 lines of 12 words. Every fifth page is about investment.
+func benchmarkPageText(page int) (text document.Text) {
 	for y := range 45 {
 		var line document.Line
 		for x := range 12 {

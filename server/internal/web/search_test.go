@@ -12,18 +12,18 @@ import (
 )
 
 // extractText forces text extraction of a document's pages.
-func (d *device) extractText(item, hash string, pages int) {
+func (d *testDevice) extractText(item, hash string, pages int) {
 	d.t.Helper()
 	for page := 1; page <= pages; page++ {
-		if status := d.call("GET", fmt.Sprintf("/v1/meetings/%s/items/%s/documents/%s/pages/%d/text", testMeetingID, item, hash, page), nil, nil); status != 200 {
+		if status := d.callJSON("GET", fmt.Sprintf("/v1/meetings/%s/items/%s/documents/%s/pages/%d/text", testMeetingID, item, hash, page), nil, nil); status != 200 {
 			d.t.Fatalf("text of page %d: %d", page, status)
 		}
 	}
 }
 
-func (d *device) search(phrase, extraQuery string) (found protocol.SearchResponse) {
+func (d *testDevice) search(phrase, extraQuery string) (found protocol.SearchResponse) {
 	d.t.Helper()
-	if status := d.call("GET", "/v1/meetings/"+testMeetingID+"/search?q="+url.QueryEscape(phrase)+extraQuery, nil, &found); status != 200 {
+	if status := d.callJSON("GET", "/v1/meetings/"+testMeetingID+"/search?q="+url.QueryEscape(phrase)+extraQuery, nil, &found); status != 200 {
 		d.t.Fatalf("search %q%s: %d", phrase, extraQuery, status)
 	}
 	return found
@@ -69,7 +69,7 @@ func TestSearch(t *testing.T) { // [H23] [H24]
 	newSignedInDevice(t, r, "").expectError("GET", "/v1/meetings/m1/search?q=a", nil, 401, protocol.CodeSignIn)
 
 	// An item that becomes restricted is no longer searched for users outside its audience.
-	secretary.command(testMeetingID, meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Chair}})
+	secretary.runCommand(testMeetingID, meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Chair}})
 	if got := delegate.search("report", ""); len(got.Hits) > 0 {
 		t.Errorf("found %s in an item that is now restricted", formatHits(got))
 	}
@@ -80,10 +80,10 @@ func TestSearchVersionsAndPages(t *testing.T) { // [H23]
 	r := servertest.New(t)
 	s, old, _ := prepareMeeting(t, r)
 	grown := s.upload("moi.pdf", servertest.PDF("report đầu tư", 120)).Hash
-	scan := s.upload("scan.pdf", servertest.PDF(servertest.TitleScan, 4)).Hash
-	s.command(testMeetingID, meeting.ReplaceDocument{Item: "open", Document: "d1", Hash: grown, Name: "moi.pdf"})
-	s.command(testMeetingID, meeting.AttachDocument{Item: "closed", Document: "d3", Title: "Cùng tệp", Hash: grown, Name: "moi.pdf"})
-	s.command(testMeetingID, meeting.AttachDocument{Item: "open", Document: "d4", Title: "Bản quét", Hash: scan, Name: "scan.pdf"})
+	scan := s.upload("scan.pdf", servertest.PDF(servertest.TitlePrefixNoText, 4)).Hash
+	s.runCommand(testMeetingID, meeting.ReplaceDocument{Item: "open", Document: "d1", Hash: grown, Name: "moi.pdf"})
+	s.runCommand(testMeetingID, meeting.AttachDocument{Item: "closed", Document: "d3", Title: "Cùng tệp", Hash: grown, Name: "moi.pdf"})
+	s.runCommand(testMeetingID, meeting.AttachDocument{Item: "open", Document: "d4", Title: "Bản quét", Hash: scan, Name: "scan.pdf"})
 	s.extractText("open", old, 20)
 	s.extractText("open", grown, 120)
 	s.extractText("open", scan, 4)

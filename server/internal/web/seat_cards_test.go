@@ -14,7 +14,7 @@ import (
 func TestSeatCards(t *testing.T) { // [H30]
 	r := servertest.New(t)
 	d := newSignedInDevice(t, r, servertest.Secretary)
-	d.command(testMeetingID, meeting.Create{Description: meeting.Description{Title: "Phiên họp"}})
+	d.runCommand(testMeetingID, meeting.Create{Description: meeting.Description{Title: "Phiên họp"}})
 	const path = "/v1/meetings/" + testMeetingID + "/seat-cards"
 	resp := d.do("GET", path+"?address=192.168.1.10:8443", nil, nil)
 	_ = resp.Body.Close()

@@ -11,10 +11,10 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func (d *device) listSignIns(query string) []protocol.SignInRecord {
+func (d *testDevice) listSignIns(query string) []protocol.SignInRecord {
 	d.t.Helper()
 	var found protocol.SignInLog
-	if status := d.call("GET", "/v1/sign-ins?"+query, nil, &found); status != http.StatusOK || found.Head == "" {
+	if status := d.callJSON("GET", "/v1/sign-ins?"+query, nil, &found); status != http.StatusOK || found.Head == "" {
 		d.t.Fatal(status, found)
 	}
 	return found.SignIns
@@ -26,7 +26,7 @@ func TestSignInAuditLog(t *testing.T) {
 	try := func(person, pin string, status int) {
 		t.Helper()
 		in := protocol.SignInRequest{Person: person, PIN: pin, Device: protocol.Device{ID: "tablet-12", Name: "=Máy 12"}}
-		if got := stranger.call("POST", "/v1/sessions", in, nil); got != status {
+		if got := stranger.callJSON("POST", "/v1/sessions", in, nil); got != status {
 			t.Fatalf("%s: %d", person, got)
 		}
 	}
@@ -34,7 +34,7 @@ func TestSignInAuditLog(t *testing.T) {
 	try(servertest.Chair, "730165", http.StatusUnauthorized)
 	try("730164", "730164", http.StatusUnauthorized) // a PIN where the name belongs
 	try(servertest.Chair, servertest.PIN, http.StatusCreated)
-	if status := admin.call("PUT", "/v1/people/"+servertest.Guest+"/pin", protocol.ChangePINRequest{New: "860214"}, nil); status != http.StatusNoContent {
+	if status := admin.callJSON("PUT", "/v1/people/"+servertest.Guest+"/pin", protocol.ChangePINRequest{New: "860214"}, nil); status != http.StatusNoContent {
 		t.Fatal(status)
 	}
 

@@ -19,7 +19,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func TestSocketFollowsPages(t *testing.T) {
+func TestSocketDeliversPageTurns(t *testing.T) {
 	r := servertest.New(t)
 	prepareMeeting(t, r)
 	chair, delegate := newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Delegate)
@@ -114,8 +114,8 @@ func TestSocketRefusesCommandsFromWrongRoles(t *testing.T) {
 	r := servertest.New(t)
 	prepareMeeting(t, r)
 	chair := newSignedInDevice(t, r, servertest.Chair)
-	chair.command("m1", meeting.OpenSitting{})
-	chair.command("m1", meeting.SetItemState{Item: "open", To: meeting.Running})
+	chair.runCommand("m1", meeting.OpenSitting{})
+	chair.runCommand("m1", meeting.SetItemState{Item: "open", To: meeting.Running})
 	for _, who := range []string{servertest.Delegate, servertest.Guest, servertest.Screen} {
 		s := newSignedInDevice(t, r, who).connect()
 		for n, cmd := range []meeting.Command{meeting.EndSitting{}, meeting.Close{}, meeting.Publish{},
@@ -180,7 +180,7 @@ func TestSocketTickets(t *testing.T) { // [M2]
 	r := servertest.New(t)
 	d := newSignedInDevice(t, r, servertest.Delegate)
 	var ticket struct{ Ticket string }
-	if d.call("POST", "/v1/socket-ticket", nil, &ticket) != http.StatusCreated || ticket.Ticket == "" {
+	if d.callJSON("POST", "/v1/socket-ticket", nil, &ticket) != http.StatusCreated || ticket.Ticket == "" {
 		t.Fatal("no ticket")
 	}
 	s, err := d.tryDial("?ticket=" + ticket.Ticket)
@@ -192,7 +192,7 @@ func TestSocketTickets(t *testing.T) { // [M2]
 		t.Errorf("%+v", m)
 	}
 	// A server restart or pause does not sign anybody out.
-	d.call("POST", "/v1/socket-ticket", nil, &ticket)
+	d.callJSON("POST", "/v1/socket-ticket", nil, &ticket)
 	r.Stop()
 	r.Start()
 	for _, used := range []string{ticket.Ticket, "nonsense"} {
@@ -208,13 +208,13 @@ func TestSocketTickets(t *testing.T) { // [M2]
 	}
 }
 
-func TestRestrictionDropsReaders(t *testing.T) {
+func TestRestrictingItemUnsubscribesOtherReaders(t *testing.T) {
 	r := servertest.New(t)
 	secretary, open, _ := prepareMeeting(t, r)
 	delegate := newSignedInDevice(t, r, servertest.Delegate)
 	s := delegate.connect(protocol.Position{Stream: protocol.ItemStream("m1", "open")})
 	s.readUntil(protocol.TypeStream)
-	secretary.command("m1", meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Chair, servertest.Secretary}})
+	secretary.runCommand("m1", meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Chair, servertest.Secretary}})
 	if m := s.readUntil(protocol.TypeDropped); m.Stream != protocol.ItemStream("m1", "open") {
 		t.Errorf("%+v", m)
 	}
@@ -280,12 +280,12 @@ func TestReconnectReplacesOldSocket(t *testing.T) {
 
 // A client that sends many requests and reads nothing does not block the presenter or the others. Its disconnection is
 // tested separately.
-func TestSlowReader(t *testing.T) {
+func TestSlowReaderDoesNotBlockOthers(t *testing.T) {
 	r := servertest.New(t)
 	prepareMeeting(t, r)
 	chair := newSignedInDevice(t, r, servertest.Chair)
-	chair.command("m1", meeting.OpenSitting{})
-	chair.command("m1", meeting.SetItemState{Item: "open", To: meeting.Running})
+	chair.runCommand("m1", meeting.OpenSitting{})
+	chair.runCommand("m1", meeting.SetItemState{Item: "open", To: meeting.Running})
 	open := protocol.ItemStream("m1", "open")
 	slow := newSignedInDevice(t, r, servertest.Delegate).dial()
 	if c, ok := slow.ws.NetConn().(interface{ NetConn() net.Conn }); ok {

@@ -14,7 +14,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// The people of the examples in SPEC.md.
+// These are the people who appear in the examples of SPEC.md.
 const (
 	personAn     = "p-an"   // chairs the meeting and is the committee's Chairman
 	personBinh   = "p-binh" // a member, as is p-dung
@@ -66,8 +66,8 @@ const (
 // submissionSteps are the steps that precede a command on a submitted document.
 var submissionSteps = []string{"p-vp EXAMPLE papers.ask", "p-binh EXAMPLE paper.hand_in"}
 
-// exampleSetups gives each example command's sender, setup stage and preceding steps. The key of a kind's second
-// example ends in "2".
+// exampleSetups gives the sender, the setup stage and the preceding steps of each example command. Keys are command
+// kinds; the second example of a kind has the suffix "2".
 var exampleSetups = map[string]struct {
 	who, stage string
 	before     []string
@@ -177,8 +177,8 @@ type specExample struct {
 	body string
 }
 
-// examplesOf returns the SPEC.md code blocks with the given label.
-func examplesOf(t *testing.T, format string) (out []specExample) {
+// specExamplesWithLabel returns the SPEC.md code blocks with the given label.
+func specExamplesWithLabel(t *testing.T, format string) (out []specExample) {
 	t.Helper()
 	data, err := os.ReadFile("../../../shared/protocol/SPEC.md")
 	if err != nil {
@@ -193,14 +193,14 @@ func examplesOf(t *testing.T, format string) (out []specExample) {
 	return out
 }
 
-// submitterCommands are commands whose events the sender cannot read.
-var submitterCommands = map[string]bool{"paper.hand_in": true, "paper.take_back": true}
+// commandsWithEventsHiddenFromSender are commands whose events the sender cannot read.
+var commandsWithEventsHiddenFromSender = map[string]bool{"paper.hand_in": true, "paper.take_back": true}
 
 // commandExamples reads the commands of SPEC.md, also those within messages and requests.
 func commandExamples(t *testing.T) (out []specExample) {
 	t.Helper()
-	all := examplesOf(t, "command")
-	for _, e := range append(examplesOf(t, "message"), examplesOf(t, "CommandRequest")...) {
+	all := specExamplesWithLabel(t, "command")
+	for _, e := range append(specExamplesWithLabel(t, "message"), specExamplesWithLabel(t, "CommandRequest")...) {
 		var m struct {
 			Type string          `json:"type"`
 			Body json.RawMessage `json:"body"`
@@ -229,22 +229,22 @@ func commandExamples(t *testing.T) (out []specExample) {
 
 // exampleRunner runs each example in its own meeting.
 type exampleRunner struct {
-	t            *testing.T
-	room         *servertest.Room
-	sockets      map[string]*socket
-	sentCount    map[string]int
-	replacer     *strings.Replacer
-	bodyByKey    map[string]string // of the examples, by key
-	commandCount int
+	t                 *testing.T
+	room              *servertest.Room
+	sockets           map[string]*socket
+	sentCountByPerson map[string]int
+	replacer          *strings.Replacer
+	bodyByKey         map[string]string // of the examples, by key
+	commandCount      int
 }
 
-// mustDo sends a command and fails the test if it is rejected.
-func (s *exampleRunner) mustDo(id, person, body string) protocol.Message {
+// mustSendCommand sends a command and fails the test if it is rejected.
+func (s *exampleRunner) mustSendCommand(id, person, body string) protocol.Message {
 	s.t.Helper()
-	if s.commandCount++; s.sentCount[person]%150 == 0 { // reconnect to avoid the rate limit [L2]
+	if s.commandCount++; s.sentCountByPerson[person]%150 == 0 { // reconnect to avoid the rate limit [L2]
 		s.sockets[person] = newSignedInDevice(s.t, s.room, person).connect()
 	}
-	s.sentCount[person]++
+	s.sentCountByPerson[person]++
 	stream := protocol.MeetingStream(id)
 	for _, own := range []string{"place.keep", "page.mark", "meeting.see"} { // [W9]
 		if strings.Contains(body, own) {
@@ -274,7 +274,7 @@ func (s *exampleRunner) prepare(id, stage string, before []string) {
 		if key, ok := strings.CutPrefix(body, "EXAMPLE "); ok {
 			body = s.bodyByKey[key]
 		}
-		if m := s.mustDo(id, who, body); m.Type != protocol.TypeDone {
+		if m := s.mustSendCommand(id, who, body); m.Type != protocol.TypeDone {
 			s.t.Fatalf("%s: before the example: %s: %s %s", id, body, m.Code, m.What)
 		}
 	}
@@ -284,7 +284,7 @@ func (s *exampleRunner) prepare(id, stage string, before []string) {
 func newExampleRunner(t *testing.T) *exampleRunner {
 	t.Helper()
 	r := servertest.New(t)
-	s := &exampleRunner{t: t, room: r, sockets: map[string]*socket{}, sentCount: map[string]int{}, bodyByKey: map[string]string{}}
+	s := &exampleRunner{t: t, room: r, sockets: map[string]*socket{}, sentCountByPerson: map[string]int{}, bodyByKey: map[string]string{}}
 	for i, id := range []string{personAn, personBinh, personChi, "p-dung", personOffice, personGuest} {
 		who := roster.Person{ID: roster.PersonID(id), Kind: roster.KindPerson, Name: "Người " + id, Order: 10 + i, Admin: id == personOffice || id == "p-dung"}
 		if err := r.Services().AddPerson(context.Background(), who, servertest.PIN); err != nil {
@@ -314,7 +314,7 @@ func TestServerAcceptsSpecCommands(t *testing.T) { // [C1] [H16]
 		}
 		id := fmt.Sprint("m-", e.line)
 		s.prepare(id, f.stage, f.before)
-		if m := s.mustDo(id, f.who, e.body); m.Type != protocol.TypeDone || len(m.Positions) == 0 && !submitterCommands[e.key] {
+		if m := s.mustSendCommand(id, f.who, e.body); m.Type != protocol.TypeDone || len(m.Positions) == 0 && !commandsWithEventsHiddenFromSender[e.key] {
 			t.Errorf("SPEC.md, line %d: the server answers %s with %s %s %s", e.line, e.body, m.Type, m.Code, m.What)
 		}
 	}

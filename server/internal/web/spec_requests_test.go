@@ -29,10 +29,10 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 	}
 	admin := newSignedInDevice(t, r, personOffice)
 	hash := admin.upload("a.pdf", servertest.PDF("turned", 3)).Hash
-	admin.command(testMeetingID, meeting.Create{Description: meeting.Description{Title: "Phiên họp"}})
-	admin.command(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: personAn, Roles: []meeting.Role{meeting.Chair}}})
-	admin.command(testMeetingID, meeting.AddItem{ID: "i-03", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
-	admin.command(testMeetingID, meeting.AttachDocument{Item: "i-03", Document: "d-1", Hash: hash, Name: "a.pdf"})
+	admin.runCommand(testMeetingID, meeting.Create{Description: meeting.Description{Title: "Phiên họp"}})
+	admin.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: personAn, Roles: []meeting.Role{meeting.Chair}}})
+	admin.runCommand(testMeetingID, meeting.AddItem{ID: "i-03", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
+	admin.runCommand(testMeetingID, meeting.AttachDocument{Item: "i-03", Document: "d-1", Hash: hash, Name: "a.pdf"})
 
 	spec, err := os.ReadFile("../../../shared/protocol/SPEC.md")
 	if err != nil {
@@ -48,7 +48,7 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 		if body == "PassageChange" {
 			continue // needs a current ETag; see report_text_test.go
 		}
-		found := examplesOf(t, body)
+		found := specExamplesWithLabel(t, body)
 		if body == "Person" { // SPEC.md shows it only inside other examples
 			found = []specExample{{body: `{"id":"p-binh","kind":"person","name":"Lê Văn Bình"}`}}
 		}
@@ -59,7 +59,7 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 		method, path, _ := strings.Cut(route, " ")
 		who, person := admin, "p-binh" // added by an earlier example
 		if body == "NewPIN" {          // the example changes the caller's own PIN
-			who, person = &device{t: t, room: r, http: admin.http, token: signInToken(t, r, personAn, anPIN)}, personAn
+			who, person = &testDevice{t: t, room: r, http: admin.http, token: signInToken(t, r, personAn, anPIN)}, personAn
 		}
 		resp := who.do(method, strings.ReplaceAll(fill.Replace(path), "{person}", person), strings.NewReader(found[0].body), nil)
 		respBody, err := io.ReadAll(resp.Body)
@@ -78,7 +78,7 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 func signInToken(t *testing.T, r *servertest.Room, person, code string) string {
 	t.Helper()
 	var s protocol.Session
-	newSignedInDevice(t, r, "").call("POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: code, Device: protocol.Device{ID: "device-of-" + person}}, &s)
+	newSignedInDevice(t, r, "").callJSON("POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: code, Device: protocol.Device{ID: "device-of-" + person}}, &s)
 	return s.Token
 }
 
@@ -89,7 +89,7 @@ func TestServerAcceptsSpecMessages(t *testing.T) { // [M3] [S3]
 	s.prepare(id, "open", nil)
 	ws := newSignedInDevice(t, s.room, personAn).dial()
 	sent := 0
-	for _, e := range examplesOf(t, "message") {
+	for _, e := range specExamplesWithLabel(t, "message") {
 		var m protocol.Message
 		if err := json.Unmarshal([]byte(e.body), &m); err != nil {
 			t.Fatal(err)

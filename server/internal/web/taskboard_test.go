@@ -28,7 +28,7 @@ func TestTaskBoardAccess(t *testing.T) { // [Z8]
 	assign("t-own", task.Source{})
 	for _, c := range []struct{ who, query, want string }{
 		{servertest.Delegate, "", "t-open t-closed t-own"}, {servertest.Chair, "&meeting=" + testMeetingID, "t-open t-closed"}, {servertest.Secretary, "", "t-open t-closed"},
-		{meetingSecretary, "", "t-open"}, {meetingSecretary, "&meeting=other", ""}, {outsideAdmin, "", ""}, {servertest.Guest, "", ""}, {servertest.Chair, "&review", "t-open"}, {servertest.Secretary, "&review", "t-open"},
+		{meetingSecretary, "", "t-open"}, {meetingSecretary, "&meeting=other", ""}, {nonParticipantAdmin, "", ""}, {servertest.Guest, "", ""}, {servertest.Chair, "&review", "t-open"}, {servertest.Secretary, "&review", "t-open"},
 		{servertest.Secretary, "&review&kind=other", ""}, // tasks from a restricted item are not shown to a wider audience
 	} {
 		status, data := p.devices[c.who].readResponse("GET", "/v1/tasks?form=docx"+c.query, nil)
@@ -43,7 +43,7 @@ func TestTaskBoardAccess(t *testing.T) { // [Z8]
 		}
 	}
 	var figures protocol.TaskStats
-	if status := p.devices[meetingSecretary].call("GET", "/v1/task-figures", nil, &figures); status != http.StatusOK || len(figures.Stats) != 1 || figures.Stats[0].Open != 1 {
+	if status := p.devices[meetingSecretary].callJSON("GET", "/v1/task-figures", nil, &figures); status != http.StatusOK || len(figures.Stats) != 1 || figures.Stats[0].Open != 1 {
 		t.Errorf("%d, %+v", status, figures)
 	}
 }
@@ -56,21 +56,21 @@ func TestTaskCalendar(t *testing.T) { // [Z9]
 	nobody.token = ""
 	chair.taskCommand(servertest.Chair, "k1", task.Assign{Ref: task.Ref{Task: "t-1"}, Description: "Trình phương án", Due: "2100-03-05", Assignee: task.Party{Person: servertest.Delegate}})
 	var at, next protocol.TaskCalendar
-	if d.call("GET", "/v1/task-calendar", nil, &at); at.Path != "" {
+	if d.callJSON("GET", "/v1/task-calendar", nil, &at); at.Path != "" {
 		t.Errorf("calendar = %+v before it was created, want none", at)
 	}
-	d.call("POST", "/v1/task-calendar", nil, &at)
+	d.callJSON("POST", "/v1/task-calendar", nil, &at)
 	if status, text := nobody.readResponse("GET", at.Path, nil); status != http.StatusOK || !strings.Contains(text, "DTSTART;VALUE=DATE:21000305") {
 		t.Errorf("%d %s", status, text)
 	}
-	d.call("POST", "/v1/task-calendar", nil, &next)
+	d.callJSON("POST", "/v1/task-calendar", nil, &next)
 	if status, _ := nobody.readResponse("GET", at.Path, nil); status != http.StatusNotFound || next.Path == at.Path {
 		t.Errorf("the former address: %d", status)
 	}
-	if d.call("GET", "/v1/task-calendar", nil, &at); at != next {
+	if d.callJSON("GET", "/v1/task-calendar", nil, &at); at != next {
 		t.Errorf("calendar = %+v, want %+v", at, next)
 	}
-	if status := d.call("DELETE", "/v1/task-calendar", nil, nil); status != http.StatusNoContent {
+	if status := d.callJSON("DELETE", "/v1/task-calendar", nil, nil); status != http.StatusNoContent {
 		t.Errorf("%d", status)
 	}
 	if status, _ := nobody.readResponse("GET", next.Path, nil); status != http.StatusNotFound {

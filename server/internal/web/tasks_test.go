@@ -56,7 +56,7 @@ func TestTasksBetweenDevices(t *testing.T) { // [Z1] [C1] [S1]
 		t.Fatalf("a file: %+v", m)
 	}
 	info := "/v1/tasks/t-1/documents/" + sent + "/info"
-	if status := chair.call("GET", info, nil, &protocol.DocumentInfo{}); status != http.StatusOK {
+	if status := chair.callJSON("GET", info, nil, &protocol.DocumentInfo{}); status != http.StatusOK {
 		t.Errorf("assigner reads the report: status = %d, want 200", status)
 	}
 	other := newSignedInDevice(t, r, servertest.Secretary)

@@ -15,7 +15,7 @@ import (
 )
 
 // uploadChunk uploads part of a file and returns the status, the error code and the result.
-func (d *device) uploadChunk(query string, data []byte) (int, string, protocol.UploadResponse) {
+func (d *testDevice) uploadChunk(query string, data []byte) (int, string, protocol.UploadResponse) {
 	d.t.Helper()
 	resp := d.do("POST", "/v1/documents?name=a.pdf&"+query, bytes.NewReader(data), map[string]string{"Content-Type": "application/pdf"})
 	defer func() { _ = resp.Body.Close() }()
@@ -30,9 +30,9 @@ func (d *device) uploadChunk(query string, data []byte) (int, string, protocol.U
 }
 
 // uploadProgress returns how much of an upload the server has.
-func (d *device) uploadProgress(id string) (part protocol.UploadProgress) {
+func (d *testDevice) uploadProgress(id string) (part protocol.UploadProgress) {
 	d.t.Helper()
-	if got := d.call("GET", "/v1/uploads/"+id, nil, &part); got != http.StatusOK {
+	if got := d.callJSON("GET", "/v1/uploads/"+id, nil, &part); got != http.StatusOK {
 		d.t.Errorf("progress of %s: status = %d, want 200", id, got)
 	}
 	return part
@@ -42,8 +42,8 @@ func (d *device) uploadProgress(id string) (part protocol.UploadProgress) {
 func TestUploadResumes(t *testing.T) { // [H17a]
 	r := servertest.New(t)
 	d := newSignedInDevice(t, r, servertest.Secretary)
-	d.command("m2", meeting.Create{Description: meeting.Description{Title: "Giao ban"}})
-	d.command("m2", meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
+	d.runCommand("m2", meeting.Create{Description: meeting.Description{Title: "Giao ban"}})
+	d.runCommand("m2", meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
 	other := newSignedInDevice(t, r, servertest.Delegate)
 	file := servertest.PDF("resumed", 3)
 	half := len(file) / 2
@@ -62,7 +62,7 @@ func TestUploadResumes(t *testing.T) { // [H17a]
 	if status, code, _ := other.uploadChunk(all(half), file[half:]); status != http.StatusConflict || code != protocol.CodeOffset {
 		t.Errorf("another user resumes: got %d %s, want 409", status, code)
 	}
-	if got := other.call("DELETE", "/v1/uploads/u1", nil, nil); got != http.StatusNoContent {
+	if got := other.callJSON("DELETE", "/v1/uploads/u1", nil, nil); got != http.StatusNoContent {
 		t.Errorf("another user cancels: status = %d, want 204", got)
 	}
 	if status, code, _ := d.uploadChunk(all(half-1), file[half-1:]); status != http.StatusConflict || code != protocol.CodeOffset {
@@ -76,7 +76,7 @@ func TestUploadResumes(t *testing.T) { // [H17a]
 	}
 
 	_, _, _ = d.uploadChunk(all(0), file[:half])
-	if got := d.call("DELETE", "/v1/uploads/u1", nil, nil); got != http.StatusNoContent || d.uploadProgress("u1").Bytes != 0 {
+	if got := d.callJSON("DELETE", "/v1/uploads/u1", nil, nil); got != http.StatusNoContent || d.uploadProgress("u1").Bytes != 0 {
 		t.Errorf("dropped: %d", got)
 	}
 }
@@ -111,7 +111,7 @@ func TestRotatePages(t *testing.T) { // [H17b]
 	const items = "/v1/meetings/m1/items/"
 	turn := protocol.RotatePagesRequest{Degrees: 90, Pages: []int{2}}
 	var created protocol.UploadResponse
-	if got := d.call("POST", items+"open/documents/"+open+"/turned", turn, &created); got != http.StatusCreated || created.Hash == open || created.Pages != 20 || created.Name != "bao-cao.pdf" {
+	if got := d.callJSON("POST", items+"open/documents/"+open+"/turned", turn, &created); got != http.StatusCreated || created.Hash == open || created.Pages != 20 || created.Name != "bao-cao.pdf" {
 		t.Errorf("turned: %d %+v", got, created)
 	}
 	for _, degrees := range []int{0, 45, 360, 450, -450} {
@@ -119,8 +119,8 @@ func TestRotatePages(t *testing.T) { // [H17b]
 	}
 	d.expectError("POST", items+"open/documents/"+open+"/turned", protocol.RotatePagesRequest{Degrees: 90, Pages: make([]int, meeting.MaxPages+1)}, http.StatusBadRequest, protocol.CodeInvalid)
 	newSignedInDevice(t, r, servertest.Chair).expectError("POST", items+"open/documents/"+open+"/turned", turn, http.StatusForbidden, protocol.CodeNotAllowed)
-	d.command("m2", meeting.Create{Description: meeting.Description{Title: "Giao ban"}})
-	d.command("m2", meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
+	d.runCommand("m2", meeting.Create{Description: meeting.Description{Title: "Giao ban"}})
+	d.runCommand("m2", meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
 	other := newSignedInDevice(t, r, servertest.Delegate)
 	other.expectError("POST", items+"closed/documents/"+closed+"/turned", turn, http.StatusNotFound, protocol.CodeNotFound)
 	other.expectError("POST", items+"open/documents/"+closed+"/turned", turn, http.StatusNotFound, protocol.CodeNotFound)

@@ -57,8 +57,8 @@ func encodingsOf(b []byte) [][]byte {
 		[]byte(base64.StdEncoding.EncodeToString(b)), []byte(base64.RawURLEncoding.EncodeToString(b))}
 }
 
-// Searches the data directory and the log during a secret vote, after it and after shutdown. Nothing may link a person
-// to a choice.
+// The test searches the data directory and the log during a secret vote, after the vote and after shutdown. Nothing in
+// them may link a person to a choice.
 func TestDataDirDoesNotLinkVoterToChoice(t *testing.T) {
 	var log logCapture
 	old := slog.Default()
@@ -67,7 +67,7 @@ func TestDataDirDoesNotLinkVoterToChoice(t *testing.T) {
 
 	r := servertest.NewDurable(t)
 	h := newVoteFixture(t, r, 12)
-	h.open("v1", poll.Secret)
+	h.openVote("v1", poll.Secret)
 	key := h.voteKey("v1")
 	var ballots []protocol.SecretBallot
 	for i, d := range h.members {
@@ -75,7 +75,7 @@ func TestDataDirDoesNotLinkVoterToChoice(t *testing.T) {
 	}
 	rand.Shuffle(len(ballots), func(i, j int) { ballots[i], ballots[j] = ballots[j], ballots[i] })
 	for _, b := range ballots {
-		h.cast(b, false)
+		h.castBallot(b, false)
 	}
 
 	// While the vote is open, tokens are only in the ballot box and the clients' random values are stored nowhere, so
@@ -103,12 +103,12 @@ func TestDataDirDoesNotLinkVoterToChoice(t *testing.T) {
 		t.Fatalf("found %d tokens and signatures in the box: does the search work?", inBox)
 	}
 
-	h.close("v1")
+	h.closeVote("v1")
 	h.waitUntilTallied("v1")
-	h.chair.command(testMeetingID, meeting.AnnounceVote{Item: "open", Vote: "v1"})
-	checkClosed(t, r.Dir(), ballots)
+	h.chair.runCommand(testMeetingID, meeting.AnnounceVote{Item: "open", Vote: "v1"})
+	checkClosedVoteData(t, r.Dir(), ballots)
 	r.Stop()
-	checkClosed(t, r.Dir(), ballots)
+	checkClosedVoteData(t, r.Dir(), ballots)
 	log.mu.Lock()
 	defer log.mu.Unlock()
 	for _, b := range ballots {
@@ -121,9 +121,9 @@ func TestDataDirDoesNotLinkVoterToChoice(t *testing.T) {
 	}
 }
 
-// checkClosed checks the data of a closed vote: the ballot box names no person, and tokens are always stored in sorted
-// order.
-func checkClosed(t *testing.T, dir string, ballots []protocol.SecretBallot) {
+// checkClosedVoteData checks the data of a closed vote: the ballot box names no person, and tokens are always stored
+// in sorted order.
+func checkClosedVoteData(t *testing.T, dir string, ballots []protocol.SecretBallot) {
 	t.Helper()
 	var sorted []string
 	for _, b := range ballots {

@@ -27,8 +27,8 @@ const votesPath = "/v1/meetings/m1/items/open/votes/"
 type voteFixture struct {
 	t                *testing.T
 	room             *servertest.Room
-	secretary, chair *device
-	members          []*device
+	secretary, chair *testDevice
+	members          []*testDevice
 }
 
 // newVoteFixture makes a running meeting with n members beside the Chairman.
@@ -36,7 +36,7 @@ func newVoteFixture(t *testing.T, r *servertest.Room, n int) *voteFixture {
 	t.Helper()
 	h := &voteFixture{t: t, room: r}
 	h.secretary, _, _ = prepareMeeting(t, r)
-	h.secretary.command(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{
+	h.secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{
 		Person: servertest.Chair, Member: true, Chairman: true, Roles: []meeting.Role{meeting.Chair}}})
 	for i := range n {
 		id := fmt.Sprintf("voter-%02d", i)
@@ -44,42 +44,42 @@ func newVoteFixture(t *testing.T, r *servertest.Room, n int) *voteFixture {
 		if err := r.Services().AddPerson(context.Background(), p, servertest.PIN); err != nil {
 			t.Fatal(err)
 		}
-		h.secretary.command(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: roster.PersonID(id), Member: true}})
-		h.members = append(h.members, h.device(id))
+		h.secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: roster.PersonID(id), Member: true}})
+		h.members = append(h.members, h.signedInDevice(id))
 	}
 	h.chair = newSignedInDevice(t, r, servertest.Chair)
-	h.chair.command(testMeetingID, meeting.OpenSitting{})
-	h.chair.command(testMeetingID, meeting.SetItemState{Item: "open", To: meeting.Running})
+	h.chair.runCommand(testMeetingID, meeting.OpenSitting{})
+	h.chair.runCommand(testMeetingID, meeting.SetItemState{Item: "open", To: meeting.Running})
 	return h
 }
 
-// device returns a signed-in device without using the rate-limited sign-in request.
-func (h *voteFixture) device(person string) *device {
+// signedInDevice returns a signed-in device without using the rate-limited sign-in request.
+func (h *voteFixture) signedInDevice(person string) *testDevice {
 	d := newSignedInDevice(h.t, h.room, "")
 	d.token = h.room.SignIn(person)
 	return d
 }
 
-// open opens a vote of the members.
-func (h *voteFixture) open(id meeting.VoteID, mode poll.Mode) {
+// openVote opens a vote of the members.
+func (h *voteFixture) openVote(id meeting.VoteID, mode poll.Mode) {
 	h.t.Helper()
 	rule, _ := poll.BuiltinRule(poll.SetCommittee)
 	plan := meeting.VotePlan{Question: "Thông qua phương án nhân sự?", Electors: meeting.Members,
 		Poll: poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}}
-	h.secretary.command(testMeetingID, meeting.PrepareVote{Item: "open", Vote: id, Plan: plan})
-	h.chair.command(testMeetingID, meeting.OpenVote{Item: "open", Vote: id})
+	h.secretary.runCommand(testMeetingID, meeting.PrepareVote{Item: "open", Vote: id, Plan: plan})
+	h.chair.runCommand(testMeetingID, meeting.OpenVote{Item: "open", Vote: id})
 }
 
-func (h *voteFixture) close(id meeting.VoteID) {
+func (h *voteFixture) closeVote(id meeting.VoteID) {
 	h.t.Helper()
-	h.chair.command(testMeetingID, meeting.CloseVote{Item: "open", Vote: id})
+	h.chair.runCommand(testMeetingID, meeting.CloseVote{Item: "open", Vote: id})
 }
 
 // voteState returns the vote as a member sees it in the item's stream.
 func (h *voteFixture) voteState(id meeting.VoteID) meeting.Voting {
 	h.t.Helper()
 	var view protocol.MeetingView
-	h.chair.call("GET", "/v1/meetings/"+testMeetingID, nil, &view)
+	h.chair.callJSON("GET", "/v1/meetings/"+testMeetingID, nil, &view)
 	var s meeting.State
 	for _, v := range view.Streams {
 		if v.Stream == protocol.ItemStream(testMeetingID, "open") {
@@ -116,11 +116,11 @@ func (h *voteFixture) newBallotRequest(id meeting.VoteID, key []byte, seed byte)
 }
 
 // obtainSignedBallot gets a signed ballot, without marks.
-func (h *voteFixture) obtainSignedBallot(d *device, id meeting.VoteID, key []byte, seed byte) protocol.SecretBallot {
+func (h *voteFixture) obtainSignedBallot(d *testDevice, id meeting.VoteID, key []byte, seed byte) protocol.SecretBallot {
 	h.t.Helper()
 	r := h.newBallotRequest(id, key, seed)
 	var a protocol.CredentialResponse
-	if status := d.call("POST", votesPath+string(id)+"/credential", protocol.CredentialRequest{Blinded: r.Blinded()}, &a); status != 200 {
+	if status := d.callJSON("POST", votesPath+string(id)+"/credential", protocol.CredentialRequest{Blinded: r.Blinded()}, &a); status != 200 {
 		h.t.Fatalf("credential: %d", status)
 	}
 	signature, err := r.Finish(a.Signature)
@@ -137,12 +137,12 @@ func withMarks(b protocol.SecretBallot, marks ...int) protocol.SecretBallot {
 }
 
 // anonymousDevice returns a device with its own connection and no session.
-func (h *voteFixture) anonymousDevice() *device { return newSignedInDevice(h.t, h.room, "") }
+func (h *voteFixture) anonymousDevice() *testDevice { return newSignedInDevice(h.t, h.room, "") }
 
-func (h *voteFixture) cast(b protocol.SecretBallot, wantDuplicate bool) {
+func (h *voteFixture) castBallot(b protocol.SecretBallot, wantDuplicate bool) {
 	h.t.Helper()
 	var a protocol.BallotResponse
-	if status := h.anonymousDevice().call("POST", "/v1/ballots", b, &a); status != 200 || a.Duplicate != wantDuplicate {
+	if status := h.anonymousDevice().callJSON("POST", "/v1/ballots", b, &a); status != 200 || a.Duplicate != wantDuplicate {
 		h.t.Errorf("cast: %d, again %v", status, a.Duplicate)
 	}
 }
@@ -162,48 +162,48 @@ func (h *voteFixture) waitUntilTallied(id meeting.VoteID) {
 func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 	r := servertest.New(t)
 	h := newVoteFixture(t, r, 3)
-	h.open("v1", poll.Secret)
+	h.openVote("v1", poll.Secret)
 	key := h.voteKey("v1")
 	first := h.obtainSignedBallot(h.members[0], "v1", key, 1)
 	if again := h.obtainSignedBallot(h.members[0], "v1", key, 1); again.Token != first.Token || !bytes.Equal(again.Signature, first.Signature) {
 		t.Error("the same request was signed differently")
 	}
 	second := h.newBallotRequest("v1", key, 99)
-	h.device("voter-00").expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: second.Blinded()}, 409, string(meeting.Exists))
-	h.cast(withMarks(first, 0), false)
-	h.cast(withMarks(first, 0), true)
+	h.signedInDevice("voter-00").expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: second.Blinded()}, 409, string(meeting.Exists))
+	h.castBallot(withMarks(first, 0), false)
+	h.castBallot(withMarks(first, 0), true)
 
-	// The server restarts between the credential and the ballot.
+	// The server restarts after the voter gets a credential and before the ballot is cast.
 	mine := h.obtainSignedBallot(h.members[1], "v1", key, 2)
 	r.Stop()
 	r.Start()
-	h.cast(withMarks(mine, 1), false)
-	h.cast(withMarks(first, 0), true)
+	h.castBallot(withMarks(mine, 1), false)
+	h.castBallot(withMarks(first, 0), true)
 
 	var seen protocol.VoteView
-	if h.chair.call("GET", votesPath+"v1", nil, &seen); seen.BallotsReceived != 2 || seen.Result != nil || !seen.MayVote {
+	if h.chair.callJSON("GET", votesPath+"v1", nil, &seen); seen.BallotsReceived != 2 || seen.Result != nil || !seen.MayVote {
 		t.Errorf("the chair sees %+v", seen)
 	}
 	if v := h.voteState("v1"); !slices.Equal(v.Voted.List(), []meeting.PersonID{"voter-00", "voter-01"}) || v.Choices.Len() > 0 {
 		t.Errorf("the room sees %+v", v)
 	}
 	h.members[0].expectError("GET", votesPath+"v1/ballots", nil, 404, protocol.CodeNotFound)
-	h.close("v1")
+	h.closeVote("v1")
 	h.waitUntilTallied("v1")
 	late := h.newBallotRequest("v1", key, 3)
 	h.members[2].expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: late.Blinded()}, 409, string(meeting.BadState))
-	h.cast(withMarks(mine, 1), true) // a voter who lost the response still learns that the ballot counts
+	h.castBallot(withMarks(mine, 1), true) // a voter who lost the response still learns that the ballot counts
 
-	if h.members[0].call("GET", votesPath+"v1", nil, &seen); seen.Result != nil {
+	if h.members[0].callJSON("GET", votesPath+"v1", nil, &seen); seen.Result != nil {
 		t.Error("a member sees the result before the announcement")
 	}
-	if h.chair.call("GET", votesPath+"v1", nil, &seen); seen.Result == nil || seen.Result.For != 1 || seen.Result.Against != 1 {
+	if h.chair.callJSON("GET", votesPath+"v1", nil, &seen); seen.Result == nil || seen.Result.For != 1 || seen.Result.Against != 1 {
 		t.Errorf("the chair sees %+v", seen)
 	}
 	h.members[0].expectError("GET", votesPath+"v1/ballots", nil, 404, protocol.CodeNotFound)
-	h.chair.command(testMeetingID, meeting.AnnounceVote{Item: "open", Vote: "v1"})
+	h.chair.runCommand(testMeetingID, meeting.AnnounceVote{Item: "open", Vote: "v1"})
 	var list protocol.BallotList
-	if status := h.members[2].call("GET", votesPath+"v1/ballots", nil, &list); status != 200 {
+	if status := h.members[2].callJSON("GET", votesPath+"v1/ballots", nil, &list); status != 200 {
 		t.Fatalf("list: %d", status)
 	}
 	result, err := ballot.Recount(list)
@@ -220,35 +220,36 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 	}
 }
 
-// The chair closes a secret vote while one ballot is in flight and the credential response for another was lost.
+// The chair closes a secret vote while one ballot is still being sent and another voter has not received the reply with
+// their credential.
 func TestInFlightBallotsAreCounted(t *testing.T) { // [Q8] [Q9]
 	r := servertest.New(t)
 	h := newVoteFixture(t, r, 3)
-	h.open("v1", poll.Secret)
+	h.openVote("v1", poll.Secret)
 	key := h.voteKey("v1")
 	away := h.obtainSignedBallot(h.members[0], "v1", key, 1)
 	h.obtainSignedBallot(h.members[1], "v1", key, 2) // the response is lost
-	h.close("v1")
-	h.cast(withMarks(away, 0), false)
+	h.closeVote("v1")
+	h.castBallot(withMarks(away, 0), false)
 	var seen protocol.VoteView
-	if h.chair.call("GET", votesPath+"v1", nil, &seen); seen.State != string(meeting.PollClosed) || seen.BallotsReceived != 1 || seen.MayVote {
+	if h.chair.callJSON("GET", votesPath+"v1", nil, &seen); seen.State != string(meeting.PollClosed) || seen.BallotsReceived != 1 || seen.MayVote {
 		t.Errorf("the chair sees %+v", seen)
 	}
 	late := h.newBallotRequest("v1", key, 3)
 	h.members[2].expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: late.Blinded()}, 409, string(meeting.BadState))
-	h.cast(withMarks(h.obtainSignedBallot(h.members[1], "v1", key, 2), 1), false)
+	h.castBallot(withMarks(h.obtainSignedBallot(h.members[1], "v1", key, 2), 1), false)
 	h.waitUntilTallied("v1")
-	if h.chair.call("GET", votesPath+"v1", nil, &seen); seen.Result == nil || seen.Result.Cast != 2 {
+	if h.chair.callJSON("GET", votesPath+"v1", nil, &seen); seen.Result == nil || seen.Result.Cast != 2 {
 		t.Errorf("counted %+v", seen.Result)
 	}
 }
 
-func TestBallotsRefused(t *testing.T) { // [Q9]
+func TestInvalidBallotsAreRefused(t *testing.T) { // [Q9]
 	r := servertest.New(t)
 	h := newVoteFixture(t, r, 2)
-	h.open("v1", poll.Secret)
+	h.openVote("v1", poll.Secret)
 	one := h.obtainSignedBallot(h.members[0], "v1", h.voteKey("v1"), 1)
-	h.cast(withMarks(one, 0), false)
+	h.castBallot(withMarks(one, 0), false)
 	two := h.obtainSignedBallot(h.members[1], "v1", h.voteKey("v1"), 2)
 	nobody := h.anonymousDevice()
 	for name, c := range map[string]struct {
@@ -282,12 +283,12 @@ func TestBallotsRefused(t *testing.T) { // [Q9]
 	h.chair.expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: []byte("short")}, 400, protocol.CodeInvalid)
 	h.chair.expectError("POST", votesPath+"v9/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 404, protocol.CodeNotFound)
 	h.anonymousDevice().expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 401, protocol.CodeSignIn)
-	outsider := h.device(servertest.Guest)
+	outsider := h.signedInDevice(servertest.Guest)
 	outsider.expectError("GET", votesPath+"v1", nil, 404, protocol.CodeNotFound) // not invited to this item
 
-	h.chair.command(testMeetingID, meeting.CancelVote{Item: "open", Vote: "v1", Reason: "Nhầm câu hỏi"})
+	h.chair.runCommand(testMeetingID, meeting.CancelVote{Item: "open", Vote: "v1", Reason: "Nhầm câu hỏi"})
 	for range 400 { // the ballot box is emptied asynchronously
-		if h.anonymousDevice().call("POST", "/v1/ballots", withMarks(one, 0), nil) == 404 {
+		if h.anonymousDevice().callJSON("POST", "/v1/ballots", withMarks(one, 0), nil) == 404 {
 			return
 		}
 		time.Sleep(10 * time.Millisecond)
@@ -296,14 +297,14 @@ func TestBallotsRefused(t *testing.T) { // [Q9]
 }
 
 // In a named vote with hidden choices, everybody sees who has voted but only their own ballot until the announcement.
-func TestOwnBallot(t *testing.T) { // [Q4] [Q7]
+func TestVoterSeesOnlyOwnBallotBeforeAnnouncement(t *testing.T) { // [Q4] [Q7]
 	r := servertest.New(t)
 	h := newVoteFixture(t, r, 2)
-	h.open("v1", poll.NamedAfterResult)
-	h.members[0].command(testMeetingID, meeting.CastVote{Item: "open", Vote: "v1", Ballot: poll.Ballot{Marks: []int{1}}})
+	h.openVote("v1", poll.NamedAfterResult)
+	h.members[0].runCommand(testMeetingID, meeting.CastVote{Item: "open", Vote: "v1", Ballot: poll.Ballot{Marks: []int{1}}})
 	for i, want := range []bool{true, false} {
 		var seen protocol.VoteView
-		h.members[i].call("GET", votesPath+"v1", nil, &seen)
+		h.members[i].callJSON("GET", votesPath+"v1", nil, &seen)
 		if (seen.Mine != nil) != want || want && seen.Mine.Marks[0] != 1 {
 			t.Errorf("member %d sees %+v", i, seen.Mine)
 		}
@@ -320,27 +321,27 @@ func TestConcurrentVoters(t *testing.T) {
 	r := servertest.NewDurable(t)
 	const n = 40
 	h := newVoteFixture(t, r, n)
-	h.open("v1", poll.Secret)
+	h.openVote("v1", poll.Secret)
 	key := h.voteKey("v1")
 	var wait sync.WaitGroup
 	for i, d := range h.members {
 		wait.Go(func() {
 			b := withMarks(h.obtainSignedBallot(d, "v1", key, byte(i+1)), 0)
 			for range 3 {
-				if status := h.anonymousDevice().call("POST", "/v1/ballots", b, nil); status != http.StatusOK {
+				if status := h.anonymousDevice().callJSON("POST", "/v1/ballots", b, nil); status != http.StatusOK {
 					t.Errorf("voter %d: %d", i, status)
 				}
 			}
 		})
 	}
 	for range 5 {
-		h.chair.command(testMeetingID, meeting.RemindVoters{Item: "open", Vote: "v1"})
+		h.chair.runCommand(testMeetingID, meeting.RemindVoters{Item: "open", Vote: "v1"})
 	}
 	wait.Wait()
-	h.close("v1")
+	h.closeVote("v1")
 	h.waitUntilTallied("v1")
 	var seen protocol.VoteView
-	if h.chair.call("GET", votesPath+"v1", nil, &seen); seen.Result == nil || seen.Result.For != n || seen.Result.NotVoted != 1 {
+	if h.chair.callJSON("GET", votesPath+"v1", nil, &seen); seen.Result == nil || seen.Result.For != n || seen.Result.NotVoted != 1 {
 		t.Errorf("%+v", seen.Result)
 	}
 }
@@ -348,22 +349,22 @@ func TestConcurrentVoters(t *testing.T) {
 func TestVoteReport(t *testing.T) { // [Q13]
 	r := servertest.New(t)
 	h := newVoteFixture(t, r, 2)
-	h.open("v1", poll.NamedAfterResult)
+	h.openVote("v1", poll.NamedAfterResult)
 	mark := meeting.CastVote{Item: "open", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}}
-	h.members[0].command(testMeetingID, mark)
+	h.members[0].runCommand(testMeetingID, mark)
 	h.chair.expectError("GET", votesPath+"v1/report", nil, 409, string(meeting.BadState))
-	h.close("v1")
+	h.closeVote("v1")
 	h.waitUntilTallied("v1")
 	h.members[0].expectError("GET", votesPath+"v1/report", nil, 409, string(meeting.BadState))
 	var first, later struct {
 		Result  poll.Result                      `json:"result"`
 		Choices map[meeting.PersonID]poll.Ballot `json:"choices"`
 	}
-	if status := h.chair.call("GET", votesPath+"v1/report?form=json", nil, &first); status != 200 || first.Result.For != 1 || len(first.Choices) > 0 {
+	if status := h.chair.callJSON("GET", votesPath+"v1/report?form=json", nil, &first); status != 200 || first.Result.For != 1 || len(first.Choices) > 0 {
 		t.Errorf("the chair first: %d, %+v", status, first)
 	}
-	h.chair.command(testMeetingID, meeting.AnnounceVote{Item: "open", Vote: "v1"})
-	if status := h.members[1].call("GET", votesPath+"v1/report?form=json", nil, &later); status != 200 || len(later.Choices) != 1 {
+	h.chair.runCommand(testMeetingID, meeting.AnnounceVote{Item: "open", Vote: "v1"})
+	if status := h.members[1].callJSON("GET", votesPath+"v1/report?form=json", nil, &later); status != 200 || len(later.Choices) != 1 {
 		t.Errorf("a member later: %d, %+v", status, later)
 	}
 	resp := h.members[1].do("GET", votesPath+"v1/report?form=docx", nil, nil)

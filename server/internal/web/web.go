@@ -68,13 +68,14 @@ type Config struct {
 	// Requests from these addresses never count as coming from the server's own host.
 	TrustedProxies []netip.Prefix
 
-	// Lease limits when a cluster node may serve meeting state. It is nil on a single server.
+	// Lease says whether this cluster node still owns the room and may serve meeting state. It is nil on a single
+	// server.
 	Lease Lease
 	// IsMisdirected reports whether a request is addressed to another room. It may be nil.
 	IsMisdirected func(*http.Request) bool
 
 	// Recovery holds the recovery sheet for the backups; nil if there is none.
-	Recovery pages.Recovery
+	Recovery pages.RecoveryKeyStore
 
 	// Alerts returns maintenance alerts for administrators. It may be nil.
 	Alerts func() *protocol.MaintenanceAlerts
@@ -95,8 +96,8 @@ type Config struct {
 
 	// MaxSockets limits the open WebSocket connections. The default is 5,000.
 	MaxSockets int
-	// MaxUploads limits concurrent uploads. The default is 8.
-	MaxUploads int
+	// MaxConcurrentUploads limits concurrent uploads. The default is 8.
+	MaxConcurrentUploads int
 }
 
 // Server is the HTTP handler of one room. It is safe for concurrent use.
@@ -116,8 +117,8 @@ func New(c Config) (*Server, error) {
 	if c.MaxSockets <= 0 {
 		c.MaxSockets = 5_000
 	}
-	if c.MaxUploads <= 0 {
-		c.MaxUploads = 8
+	if c.MaxConcurrentUploads <= 0 {
+		c.MaxConcurrentUploads = 8
 	}
 	translator, err := httpx.LoadTranslator()
 	if err != nil {
@@ -131,10 +132,10 @@ func New(c Config) (*Server, error) {
 		RoomID: c.RoomID, ProgramVersion: c.ProgramVersion, AdvertisedAddress: c.AdvertisedAddress, FallbackAddr: c.FallbackAddr, Now: c.Now,
 	}, responder)
 	c.Accounts.OnRevoked(s.hub.DisconnectSession)
-	c.Registry.Epoch().OnRenew(s.hub.DisconnectAll)
+	c.Registry.Epoch().OnNewEpoch(s.hub.DisconnectAll)
 
-	metrics := newHTTPMetrics(c.Metrics, s.hub.Count)
-	handler := requireLease(s.routes(c, auth), c.Lease, c.IsMisdirected, responder)
+	metrics := newHTTPMetrics(c.Metrics, s.hub.ConnCount)
+	handler := requireLease(s.newServeMux(c, auth), c.Lease, c.IsMisdirected, responder)
 	handler = withCSRFAndRecovery(handler, responder, metrics.panics)
 	handler = metrics.instrument(withSecurityHeaders(handler, c.PlainHTTPEnabled))
 	s.handler = httpx.WithClientAddress(handler, c.TrustedProxies, c.Log)
@@ -150,8 +151,8 @@ func (s *Server) Close(ctx context.Context) error { return s.sockets.Close(ctx) 
 // PlainHTTPHandler returns the handler for unencrypted connections.
 func (s *Server) PlainHTTPHandler() http.Handler { return httpx.MarkPlainHTTP(s.handler) }
 
-// OpenSockets returns the number of open WebSocket connections.
-func (s *Server) OpenSockets() int { return s.hub.Count() }
+// OpenSocketCount returns the number of open WebSocket connections.
+func (s *Server) OpenSocketCount() int { return s.hub.ConnCount() }
 
 // NewSetupHandler initializes setup and returns its handler. Of c, only Log and TrustedProxies are used.
 func NewSetupHandler(setup *pages.Setup, c Config) (http.Handler, error) {
@@ -166,5 +167,5 @@ func NewSetupHandler(setup *pages.Setup, c Config) (http.Handler, error) {
 
 // RecheckSessions closes the connections of sessions that were ended in other rooms.
 func (s *Server) RecheckSessions(ctx context.Context) error {
-	return s.accounts.SyncRevocations(ctx, slices.Collect(maps.Keys(s.hub.Sessions())))
+	return s.accounts.SyncRevocations(ctx, slices.Collect(maps.Keys(s.hub.ConnectedSessionIDs())))
 }

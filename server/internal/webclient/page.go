@@ -12,8 +12,8 @@ import (
 )
 
 // indexTemplate is the start page. It has no inline script or style, so that the content security policy can block
-// injected ones. The input element backs the client's text fields, because tablets open their keyboard only for DOM
-// elements.
+// injected ones. The client's text fields get their input from the page's input element, because tablets open their
+// keyboard only for DOM elements.
 var indexTemplate = template.Must(template.New("index").Parse(`<!DOCTYPE html>
 <html lang="{{.T "language.code"}}"><head><meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1, maximum-scale=1, user-scalable=no, interactive-widget=resizes-content">
@@ -57,7 +57,7 @@ func (l assetLinks) Runtime() string           { return l.client.runtimeURL }
 func (l assetLinks) Script(name string) string { return l.client.scriptURLs[name] }
 func (l assetLinks) Style() string             { return l.client.styleURL }
 func (l assetLinks) Manifest() string          { return l.client.manifestURL }
-func (l assetLinks) Icon(name string) string   { return l.client.icons[name] }
+func (l assetLinks) Icon(name string) string   { return l.client.iconURLs[name] }
 
 // safeHostPattern matches a Host header that is safe to embed in a content security policy.
 var safeHostPattern = regexp.MustCompile(`^[A-Za-z0-9.\-]{1,253}(:[0-9]{1,5})?$|^\[[0-9A-Fa-f:]{2,45}\](:[0-9]{1,5})?$`)

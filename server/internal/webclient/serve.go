@@ -24,7 +24,7 @@ const (
 // an old version's files.
 func (c *Client) File(w http.ResponseWriter, r *http.Request) bool {
 	if r.PathValue("file") == serviceWorkerFile {
-		c.serveWorker(w, r)
+		c.serveServiceWorker(w, r)
 		return true
 	}
 	f, ok := c.files[r.PathValue("file")]
@@ -36,7 +36,7 @@ func (c *Client) File(w http.ResponseWriter, r *http.Request) bool {
 	h.Set("Cache-Control", "public, max-age=31536000, immutable")
 	h.Set("Cross-Origin-Resource-Policy", "same-origin")
 	h.Set("Vary", "Accept-Encoding")
-	body, encoding := f.negotiate(r.Header.Get("Accept-Encoding"))
+	body, encoding := f.chooseEncoding(r.Header.Get("Accept-Encoding"))
 	etag := `"` + f.hash[:16] + etagSuffix(encoding) + `"`
 	h.Set("ETag", etag)
 	if r.Header.Get("If-None-Match") == etag {
@@ -96,9 +96,9 @@ func etagSuffix(encoding string) string {
 	return "-" + encoding
 }
 
-// negotiate returns the best body and encoding for an Accept-Encoding header. A nil body means that the file must be
-// decompressed.
-func (f *asset) negotiate(accept string) (body []byte, encoding string) {
+// chooseEncoding returns the best body and encoding for an Accept-Encoding header. A nil body means that the file must
+// be decompressed.
+func (f *asset) chooseEncoding(accept string) (body []byte, encoding string) {
 	encodings := parseAcceptEncoding(accept)
 	switch {
 	case f.brotli != nil && encodings["br"]:

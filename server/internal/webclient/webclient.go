@@ -2,7 +2,7 @@
 // page downloads and starts.
 //
 // The program is built and compressed before the server, and embedded in it. A server built without it reports
-// [ErrNotBuilt] and otherwise works normally.
+// [ErrClientNotBuilt] and otherwise works normally.
 package webclient
 
 import (
@@ -25,8 +25,8 @@ var buildFS embed.FS
 //go:embed page
 var pageFS embed.FS
 
-// ErrNotBuilt means that the server was built without the browser client.
-var ErrNotBuilt = errors.New("this server has no browser client; build it with make browser")
+// ErrClientNotBuilt means that the server was built without the browser client.
+var ErrClientNotBuilt = errors.New("this server has no browser client; build it with make browser")
 
 // Names of the build outputs. The program is stored only in compressed form.
 const (
@@ -52,7 +52,7 @@ type Client struct {
 	manifestURL   string
 	serviceWorker []byte
 	version       string // hash of all files
-	icons         map[string]string
+	iconURLs      map[string]string
 }
 
 // asset is an immutable file whose name contains its hash.
@@ -66,7 +66,7 @@ type asset struct {
 	uncompressedSize int64 // uncompressed
 }
 
-// Open loads the embedded client. It returns ErrNotBuilt if there is none.
+// Open loads the embedded client. It returns ErrClientNotBuilt if there is none.
 func Open() (*Client, error) {
 	sub, err := fs.Sub(buildFS, "files")
 	if err != nil {
@@ -78,7 +78,7 @@ func Open() (*Client, error) {
 func load(files fs.FS) (*Client, error) {
 	data, err := fs.ReadFile(files, buildInfoFile)
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, ErrNotBuilt
+		return nil, ErrClientNotBuilt
 	}
 	if err != nil {
 		return nil, err
@@ -87,19 +87,19 @@ func load(files fs.FS) (*Client, error) {
 	if err := json.Unmarshal(data, &info); err != nil || len(info.Hash) != 2*sha256.Size || info.UncompressedBytes <= 0 {
 		return nil, fmt.Errorf("%s is invalid: rebuild with make browser", buildInfoFile)
 	}
-	c := &Client{files: map[string]*asset{}, icons: map[string]string{}, scriptURLs: map[string]string{}}
+	c := &Client{files: map[string]*asset{}, iconURLs: map[string]string{}, scriptURLs: map[string]string{}}
 	c.wasmAsset = &asset{contentType: "application/wasm", hash: info.Hash, uncompressedSize: info.UncompressedBytes}
 	for name, dst := range map[string]*[]byte{wasmBrotliFile: &c.wasmAsset.brotli, wasmGzipFile: &c.wasmAsset.gzip} {
 		if *dst, err = fs.ReadFile(files, name); err != nil {
 			return nil, fmt.Errorf("the browser client is incomplete, build it again with make browser: %w", err)
 		}
 	}
-	c.register("phonghop.wasm", c.wasmAsset)
+	c.registerAsset("phonghop.wasm", c.wasmAsset)
 	wasmExec, err := fs.ReadFile(files, wasmExecFile)
 	if err != nil {
 		return nil, fmt.Errorf("the browser client is incomplete, build it again with make browser: %w", err)
 	}
-	c.runtimeURL = c.add(wasmExecFile, wasmExec)
+	c.runtimeURL = c.addFile(wasmExecFile, wasmExec)
 	if err := c.loadPageAssets(); err != nil {
 		return nil, err
 	}
@@ -115,16 +115,16 @@ func (c *Client) loadPageAssets() error {
 		}
 		switch path.Ext(name) {
 		case ".svg", ".png":
-			c.icons[name] = c.add(name, data)
+			c.iconURLs[name] = c.addFile(name, data)
 		case ".js":
-			c.scriptURLs[name] = c.add(name, data)
+			c.scriptURLs[name] = c.addFile(name, data)
 		case ".css":
-			c.styleURL = c.add(name, data)
+			c.styleURL = c.addFile(name, data)
 		default:
-			for icon, address := range c.icons {
+			for icon, address := range c.iconURLs {
 				data = bytes.ReplaceAll(data, []byte(`"`+icon+`"`), []byte(`"`+address+`"`))
 			}
-			c.manifestURL = c.add(name, data)
+			c.manifestURL = c.addFile(name, data)
 		}
 	}
 	return nil
@@ -136,18 +136,18 @@ var contentTypes = map[string]string{
 	".png": "image/png", ".webmanifest": "application/manifest+json",
 }
 
-// add registers a small file and returns its URL.
-func (c *Client) add(name string, data []byte) string {
+// addFile registers a small file and returns its URL.
+func (c *Client) addFile(name string, data []byte) string {
 	sum := sha256.Sum256(data)
 	f := &asset{contentType: contentTypes[path.Ext(name)], uncompressed: data, uncompressedSize: int64(len(data)), hash: hex.EncodeToString(sum[:])}
 	if path.Ext(name) != ".png" && len(data) > 1000 {
 		f.gzip = gzipBytes(data)
 	}
-	return c.register(name, f)
+	return c.registerAsset(name, f)
 }
 
-// register gives a file a content-hashed URL and returns it.
-func (c *Client) register(name string, f *asset) string {
+// registerAsset gives a file a content-hashed URL and returns it.
+func (c *Client) registerAsset(name string, f *asset) string {
 	ext := path.Ext(name)
 	unique := strings.TrimSuffix(name, ext) + "-" + f.hash[:16] + ext
 	c.files[unique] = f

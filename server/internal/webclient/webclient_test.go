@@ -15,14 +15,14 @@ import (
 	"github.com/andybalholm/brotli"
 )
 
-var program = bytes.Repeat([]byte("\x00asm a program "), 20_000)
+var fakeWasmProgram = bytes.Repeat([]byte("\x00asm a program "), 20_000)
 
 // fakeBuild returns the build outputs for the test program.
 func fakeBuild(t *testing.T) fstest.MapFS {
 	t.Helper()
 	var br, gz bytes.Buffer
 	for _, w := range []io.WriteCloser{brotli.NewWriterLevel(&br, 4), gzip.NewWriter(&gz)} {
-		if _, err := w.Write(program); err != nil {
+		if _, err := w.Write(fakeWasmProgram); err != nil {
 			t.Fatal(err)
 		}
 		if err := w.Close(); err != nil {
@@ -30,7 +30,7 @@ func fakeBuild(t *testing.T) fstest.MapFS {
 		}
 	}
 	return fstest.MapFS{
-		"built.json":       {Data: []byte(`{"hash":"` + strings.Repeat("ab", 32) + `","bytes":` + itoa(len(program)) + `}`)},
+		"built.json":       {Data: []byte(`{"hash":"` + strings.Repeat("ab", 32) + `","bytes":` + itoa(len(fakeWasmProgram)) + `}`)},
 		"phonghop.wasm.br": {Data: br.Bytes()}, "phonghop.wasm.gz": {Data: gz.Bytes()},
 		"wasm_exec.js": {Data: []byte("// runtime")},
 	}
@@ -88,7 +88,7 @@ func TestContentEncodingNegotiation(t *testing.T) {
 			body = z
 		}
 		data, err := io.ReadAll(body)
-		if err != nil || !bytes.Equal(data, program) {
+		if err != nil || !bytes.Equal(data, fakeWasmProgram) {
 			t.Errorf("%.30q: %d bytes, %v", accept, len(data), err)
 		}
 		h := resp.Header()
@@ -205,7 +205,7 @@ func TestUnknownFiles(t *testing.T) {
 }
 
 func TestIncompleteBuilds(t *testing.T) {
-	if _, err := load(fstest.MapFS{"README.md": {}}); !errors.Is(err, ErrNotBuilt) {
+	if _, err := load(fstest.MapFS{"README.md": {}}); !errors.Is(err, ErrClientNotBuilt) {
 		t.Errorf("not built: %v", err)
 	}
 	for name := range fakeBuild(t) {
@@ -217,7 +217,7 @@ func TestIncompleteBuilds(t *testing.T) {
 			}
 		}
 		delete(f, name)
-		if _, err := load(f); err == nil || errors.Is(err, ErrNotBuilt) != (name == "built.json") {
+		if _, err := load(f); err == nil || errors.Is(err, ErrClientNotBuilt) != (name == "built.json") {
 			t.Errorf("without %s: %v", name, err)
 		}
 	}

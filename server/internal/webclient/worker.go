@@ -45,8 +45,8 @@ func (c *Client) buildServiceWorker() error {
 	return nil
 }
 
-// serveWorker serves the service worker's script.
-func (c *Client) serveWorker(w http.ResponseWriter, r *http.Request) {
+// serveServiceWorker serves the service worker's script.
+func (c *Client) serveServiceWorker(w http.ResponseWriter, r *http.Request) {
 	h := w.Header()
 	h.Set("Content-Type", contentTypes[".js"])
 	h.Set("Cache-Control", "no-cache")

@@ -9,8 +9,8 @@ import (
 
 const millionsPerBillion = 1000
 
-// makeAnnex writes the budget tables on landscape A4 and A3 pages.
-func makeAnnex(w io.Writer) error {
+// writeBudgetAnnexPDF writes the budget tables on landscape A4 and A3 pages.
+func writeBudgetAnnexPDF(w io.Writer) error {
 	date := date2026(time.November, 18)
 	opt := documentOptions("Phụ lục: Các biểu dự toán ngân sách năm 2027", date)
 	opt.Landscape, opt.BodySize = true, 13
@@ -18,11 +18,11 @@ func makeAnnex(w io.Writer) error {
 	d := typeset.New(opt)
 	writeAnnexHeading(d, "01", "DỰ TOÁN THU NGÂN SÁCH NHÀ NƯỚC TRÊN ĐỊA BÀN NĂM 2027")
 	all, inner := sumLines(append([]budgetLine{customsRevenue}, domesticRevenue...)), sumLines(domesticRevenue)
-	rows := []typeset.Row{budgetRow("", withName("TỔNG THU TRÊN ĐỊA BÀN", all), "B"), budgetRow("A", withName("Thu nội địa", inner), "B")}
+	rows := []typeset.Row{budgetRow("", renameBudgetLine("TỔNG THU TRÊN ĐỊA BÀN", all), "B"), budgetRow("A", renameBudgetLine("Thu nội địa", inner), "B")}
 	rows = append(rows, budgetRows(domesticRevenue)...)
 	d.DrawTable(wideBudgetTable(), append(rows, budgetRow("B", customsRevenue, "B")))
-	writeAnnexTable(d, "02", "CÂN ĐỐI THU, CHI NGÂN SÁCH ĐỊA PHƯƠNG NĂM 2027", balanceRows())
-	writeAnnexTable(d, "03", "CHI ĐẦU TƯ PHÁT TRIỂN VÀ CHI THƯỜNG XUYÊN NĂM 2027 THEO NGUỒN, LĨNH VỰC", categoryRows())
+	writeAnnexTable(d, "02", "CÂN ĐỐI THU, CHI NGÂN SÁCH ĐỊA PHƯƠNG NĂM 2027", budgetBalanceRows())
+	writeAnnexTable(d, "03", "CHI ĐẦU TƯ PHÁT TRIỂN VÀ CHI THƯỜNG XUYÊN NĂM 2027 THEO NGUỒN, LĨNH VỰC", spendingCategoryRows())
 	d.NewPageOf(typeset.A3, true)
 	writeAgencyAnnex(d)
 	d.NewPage()
@@ -39,7 +39,7 @@ func writeAnnexHeading(doc *typeset.Doc, number, title string) {
 	if number > "03" {
 		unit = "triệu đồng"
 	}
-	writeUnitNote(doc, unit)
+	writeAmountUnitNote(doc, unit)
 }
 
 func writeAnnexTable(doc *typeset.Doc, number, title string, rows []typeset.Row) {
@@ -55,24 +55,24 @@ func wideBudgetTable() typeset.Table {
 	return t
 }
 
-func balanceRows() []typeset.Row {
-	rows := []typeset.Row{budgetRow("A", withName("TỔNG THU NGÂN SÁCH ĐỊA PHƯƠNG", sumLines(localRevenue)), "B")}
+func budgetBalanceRows() []typeset.Row {
+	rows := []typeset.Row{budgetRow("A", renameBudgetLine("TỔNG THU NGÂN SÁCH ĐỊA PHƯƠNG", sumLines(localRevenue)), "B")}
 	rows = append(rows, budgetRows(localRevenue)...)
-	rows = append(rows, budgetRow("B", withName("TỔNG CHI NGÂN SÁCH ĐỊA PHƯƠNG", sumLines(spending)), "B"))
-	rows = append(rows, budgetRows(spending)...)
-	return append(rows, budgetRow("C", withName("BỘI CHI NGÂN SÁCH ĐỊA PHƯƠNG", budgetLine{}), "B"))
+	rows = append(rows, budgetRow("B", renameBudgetLine("TỔNG CHI NGÂN SÁCH ĐỊA PHƯƠNG", sumLines(localSpending)), "B"))
+	rows = append(rows, budgetRows(localSpending)...)
+	return append(rows, budgetRow("C", renameBudgetLine("BỘI CHI NGÂN SÁCH ĐỊA PHƯƠNG", budgetLine{}), "B"))
 }
 
-func categoryRows() []typeset.Row {
-	rows := []typeset.Row{budgetRow("A", withName("CHI ĐẦU TƯ PHÁT TRIỂN", sumLines(investmentSpending)), "B")}
+func spendingCategoryRows() []typeset.Row {
+	rows := []typeset.Row{budgetRow("A", renameBudgetLine("CHI ĐẦU TƯ PHÁT TRIỂN", sumLines(investmentSpending)), "B")}
 	rows = append(rows, budgetRows(investmentSpending)...)
-	rows = append(rows, budgetRow("B", withName("CHI THƯỜNG XUYÊN", sumLines(recurrentSpending)), "B"))
+	rows = append(rows, budgetRow("B", renameBudgetLine("CHI THƯỜNG XUYÊN", sumLines(recurrentSpending)), "B"))
 	return append(rows, budgetRows(recurrentSpending)...)
 }
 
-// allocateMatrix splits each column's amount among the rows by weight, so that every column adds up exactly. amounts
-// are in billions and the result is in millions.
-func allocateMatrix(amounts []int64, rows int, weight func(row, col int) float64) [][]int64 {
+// splitAmountsAmongRows splits each column's amount among the rows by weight, so that every column adds up exactly.
+// amounts are in billions and the result is in millions.
+func splitAmountsAmongRows(amounts []int64, rows int, weight func(row, col int) float64) [][]int64 {
 	out := make([][]int64, rows)
 	for i := range out {
 		out[i] = make([]int64, len(amounts))
@@ -87,7 +87,7 @@ func allocateMatrix(amounts []int64, rows int, weight func(row, col int) float64
 		if all == 0 {
 			continue
 		}
-		for row, v := range apportion(amount*millionsPerBillion/5, w) {
+		for row, v := range splitByWeight(amount*millionsPerBillion/5, w) {
 			out[row][col] = v * 5
 		}
 	}
@@ -106,7 +106,7 @@ func writeAgencyAnnex(doc *typeset.Doc) {
 	for i := range recurrentSpending {
 		amounts[i] = recurrentSpending[i].budget2027 - communeRecurrentSpending[i]
 	}
-	cells := allocateMatrix(amounts, len(agencies), func(row, col int) float64 { return agencies[row].weightByCategory[col] })
+	cells := splitAmountsAmongRows(amounts, len(agencies), func(row, col int) float64 { return agencies[row].weightByCategory[col] })
 	t := typeset.Table{Size: 11, NumberColumns: true, Columns: []typeset.Column{
 		{Width: 11, Align: "C"}, {Width: 66}, {Width: 24, Align: "R"},
 	}, Head: []typeset.HeadCell{
@@ -170,7 +170,7 @@ func writeCommuneAnnex(doc *typeset.Doc) {
 	}
 	heads, amounts = append(heads, "Dự phòng ngân sách"), append(amounts, spendingByLevel[4][1])
 	r := newRandom(505)
-	cells := allocateMatrix(amounts, len(units), func(row, _ int) float64 {
+	cells := splitAmountsAmongRows(amounts, len(units), func(row, _ int) float64 {
 		return float64(units[row].population) * (0.85 + 0.3*r.Float64())
 	})
 	t := typeset.Table{Size: 11, NumberColumns: true, Columns: []typeset.Column{

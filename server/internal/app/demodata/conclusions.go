@@ -7,9 +7,9 @@ import (
 	"phonghop/shared/typeset"
 )
 
-// makeConclusions writes the notice of conclusions of the October session, which the office issues on the Chairman's
-// behalf.
-func makeConclusions(w io.Writer) error {
+// writeConclusionsPDF writes the notice of conclusions of the October session, which the office issues on the
+// Chairman's behalf.
+func writeConclusionsPDF(w io.Writer) error {
 	date := date2026(time.October, 30)
 	d := typeset.New(documentOptions("Thông báo số 402/TB-VP kết luận phiên họp tháng 10", date))
 	d.DrawLetterhead(typeset.Letterhead{
@@ -17,9 +17,9 @@ func makeConclusions(w io.Writer) error {
 		Number: "402/TB-VP", Place: CityName, Date: date,
 	})
 	d.Bookmark("Thông báo số 402/TB-VP", 0)
-	d.Title("THÔNG BÁO", "Kết luận của Chủ tịch UBND thành phố "+nameOf("tuong"), "tại phiên họp thường kỳ tháng 10 năm 2026")
+	d.Title("THÔNG BÁO", "Kết luận của Chủ tịch UBND thành phố "+personNameByKey("tuong"), "tại phiên họp thường kỳ tháng 10 năm 2026")
 	d.Texts(
-		"Ngày 27 tháng 10 năm 2026, tại Trụ sở UBND thành phố, Chủ tịch UBND thành phố "+nameOf("tuong")+" chủ trì phiên họp thường kỳ tháng 10 năm 2026. "+
+		"Ngày 27 tháng 10 năm 2026, tại Trụ sở UBND thành phố, Chủ tịch UBND thành phố "+personNameByKey("tuong")+" chủ trì phiên họp thường kỳ tháng 10 năm 2026. "+
 			"Có mặt 18/19 thành viên, vắng có lý do 01 thành viên; dự phiên họp có đại diện Thường trực HĐND, Ủy ban Mặt trận Tổ quốc Việt Nam thành phố, "+
 			"các Ban của HĐND và lãnh đạo các cơ quan liên quan.",
 		"Sau khi nghe báo cáo và ý kiến thảo luận của các thành viên, Chủ tịch UBND thành phố kết luận như sau:",
@@ -28,7 +28,7 @@ func makeConclusions(w io.Writer) error {
 	writeItemConclusions(d)
 	d.Text("Văn phòng UBND thành phố thông báo để các cơ quan, đơn vị, địa phương biết, thực hiện./.")
 	d.Sign(typeset.Signature{
-		Lines: []string{"TL. CHỦ TỊCH", "CHÁNH VĂN PHÒNG"}, Name: nameOf("dinh"),
+		Lines: []string{"TL. CHỦ TỊCH", "CHÁNH VĂN PHÒNG"}, Name: personNameByKey("dinh"),
 		Recipients: []string{
 			"Thường trực Thành ủy, HĐND thành phố", "Chủ tịch, các Phó Chủ tịch UBND thành phố", "Các thành viên UBND thành phố",
 			"Các sở, ban, ngành thành phố", "UBND các phường, xã, đặc khu", "Lưu: VT, TH",
@@ -55,7 +55,7 @@ func writeEconomyConclusions(doc *typeset.Doc) {
 func writeItemConclusions(doc *typeset.Doc) {
 	doc.Section("2. Về dự toán ngân sách năm 2027", 1)
 	doc.Text("Giao Sở Tài chính tiếp thu ý kiến các thành viên, hoàn thiện dự toán và phương án phân bổ, gửi các thành viên nghiên cứu trước phiên họp ít nhất " +
-		"03 ngày làm việc, trình UBND thành phố tại phiên họp thường kỳ tháng 11 năm 2026 trước khi trình " + council + ".")
+		"03 ngày làm việc, trình UBND thành phố tại phiên họp thường kỳ tháng 11 năm 2026 trước khi trình " + councilName + ".")
 	doc.Section("3. Về đồ án quy hoạch phân khu đô thị ven sông Lam Giang", 1)
 	doc.Text("Giao Sở Xây dựng lấy ý kiến UBND các phường Vọng Hải, Bến Lam và cộng đồng dân cư; làm rõ hành lang thoát lũ, diện tích cây xanh và phương án " +
 		"tái định cư; báo cáo UBND thành phố tại phiên họp tháng 11 năm 2026.")
@@ -67,8 +67,8 @@ func writeItemConclusions(doc *typeset.Doc) {
 		"khi thành viên có yêu cầu. Văn phòng UBND thành phố hướng dẫn sử dụng và có phương án dự phòng khi mất điện, mất mạng.")
 }
 
-// makeProgramme writes the draft work programme for December.
-func makeProgramme(w io.Writer) error {
+// writeWorkProgrammePDF writes the draft work programme for December.
+func writeWorkProgrammePDF(w io.Writer) error {
 	date := date2026(time.November, 20)
 	opt := documentOptions("Dự thảo Chương trình công tác tháng 12 năm 2026", date)
 	opt.Landscape, opt.BodySize = true, 13
@@ -79,7 +79,7 @@ func makeProgramme(w io.Writer) error {
 	writeProgrammeFollowUp(d)
 	writeProgrammeTable(d)
 	d.Sign(typeset.Signature{
-		Lines: []string{"TM. ỦY BAN NHÂN DÂN", "CHỦ TỊCH"}, Name: nameOf("tuong"),
+		Lines: []string{"TM. ỦY BAN NHÂN DÂN", "CHỦ TỊCH"}, Name: personNameByKey("tuong"),
 		Recipients: []string{"Các thành viên UBND thành phố", "Các sở, ban, ngành thành phố", "UBND các phường, xã, đặc khu", "Lưu: VT, TH"},
 	})
 	return d.Write(w)
@@ -94,8 +94,8 @@ func writeProgrammeFollowUp(doc *typeset.Doc) {
 		{Cells: []string{"1", "Trình điều chuyển vốn của các dự án giải ngân chậm", "Sở Tài chính", "15/11/2026", "Đã hoàn thành: điều chuyển 412 tỷ đồng của 23 dự án"}},
 		{Cells: []string{"2", "Phương án xử lý hồ sơ đất đai quá hạn", "Sở Nông nghiệp và Môi trường", "10/11/2026", "Đã hoàn thành: hồ sơ quá hạn giảm từ 1.846 xuống 327"}},
 		{Cells: []string{"3", "Kết nối hệ thống giải quyết thủ tục hành chính với cấp xã", "Sở Khoa học và Công nghệ", "30/11/2026", "Đang thực hiện: 58/62 phường, xã, đặc khu"}},
-		{Cells: []string{"4", "Hoàn thiện dự toán ngân sách năm 2027", unitFinance, "18/11/2026", "Đã hoàn thành: Tờ trình số 12/TTr-STC"}},
-		{Cells: []string{"5", "Lấy ý kiến về đồ án quy hoạch phân khu đô thị ven sông Lam Giang", unitBuilding, "20/11/2026", "Đã hoàn thành: Tờ trình số 48/TTr-SXD"}},
+		{Cells: []string{"4", "Hoàn thiện dự toán ngân sách năm 2027", financeAgencyName, "18/11/2026", "Đã hoàn thành: Tờ trình số 12/TTr-STC"}},
+		{Cells: []string{"5", "Lấy ý kiến về đồ án quy hoạch phân khu đô thị ven sông Lam Giang", constructionAgencyName, "20/11/2026", "Đã hoàn thành: Tờ trình số 48/TTr-SXD"}},
 		{Cells: []string{"6", "Kiểm tra an toàn 37 hồ chứa trước mùa mưa lũ", "Sở Nông nghiệp và Môi trường", "15/11/2026", "Đã hoàn thành: 34 hồ an toàn, 03 hồ hạn chế tích nước"}},
 	})
 }
@@ -109,18 +109,18 @@ func writeProgrammeTable(doc *typeset.Doc) {
 		{Title: "Lãnh đạo phụ trách", Width: 44}, {Title: "Thời gian", Width: 24, Align: "C"},
 	}})
 	for i, r := range [][4]string{
-		{"Quyết định giao chỉ tiêu kế hoạch phát triển kinh tế - xã hội và dự toán ngân sách năm 2027", unitFinance, nameOf("tuong"), "18/12/2026"},
-		{"Kế hoạch hành động thực hiện Nghị quyết của Hội đồng nhân dân thành phố về nhiệm vụ năm 2027", unitOffice, nameOf("tuong"), "22/12/2026"},
-		{"Phê duyệt đồ án quy hoạch phân khu đô thị ven sông Lam Giang, tỷ lệ 1/2000", unitBuilding, nameOf("trong"), "24/12/2026"},
-		{"Bảng giá đất áp dụng từ ngày 01 tháng 01 năm 2027", "Sở Nông nghiệp và Môi trường", nameOf("trong"), "15/12/2026"},
-		{"Kế hoạch chuyển đổi số năm 2027 và kiến trúc số của thành phố", "Sở Khoa học và Công nghệ", nameOf("thang"), "16/12/2026"},
-		{"Đề án sắp xếp các trường tiểu học, trung học cơ sở ở khu vực có dân số tăng nhanh", "Sở Giáo dục và Đào tạo", nameOf("ngan"), "17/12/2026"},
-		{"Phương án bình ổn thị trường và cung ứng hàng hóa dịp Tết Nguyên đán Đinh Mùi", "Sở Công Thương", nameOf("thang"), "10/12/2026"},
-		{"Kế hoạch thăm hỏi, tặng quà người có công, hộ nghèo, đối tượng bảo trợ xã hội dịp Tết", unitInterior, nameOf("ngan"), "11/12/2026"},
-		{"Báo cáo tổng kết công tác quốc phòng, quân sự địa phương năm 2026", "Bộ Chỉ huy quân sự thành phố", nameOf("tuong"), "23/12/2026"},
-		{"Kế hoạch cao điểm tấn công, trấn áp tội phạm, bảo đảm an ninh trật tự dịp Tết", "Công an thành phố", nameOf("tuong"), "09/12/2026"},
-		{"Chương trình xúc tiến du lịch năm 2027 và Lễ hội Cầu ngư Vọng Hải", "Sở Văn hóa, Thể thao và Du lịch", nameOf("ngan"), "25/12/2026"},
-		{"Kế hoạch thanh tra năm 2027", "Thanh tra thành phố", nameOf("tuong"), "14/12/2026"},
+		{"Quyết định giao chỉ tiêu kế hoạch phát triển kinh tế - xã hội và dự toán ngân sách năm 2027", financeAgencyName, personNameByKey("tuong"), "18/12/2026"},
+		{"Kế hoạch hành động thực hiện Nghị quyết của Hội đồng nhân dân thành phố về nhiệm vụ năm 2027", officeAgencyName, personNameByKey("tuong"), "22/12/2026"},
+		{"Phê duyệt đồ án quy hoạch phân khu đô thị ven sông Lam Giang, tỷ lệ 1/2000", constructionAgencyName, personNameByKey("trong"), "24/12/2026"},
+		{"Bảng giá đất áp dụng từ ngày 01 tháng 01 năm 2027", "Sở Nông nghiệp và Môi trường", personNameByKey("trong"), "15/12/2026"},
+		{"Kế hoạch chuyển đổi số năm 2027 và kiến trúc số của thành phố", "Sở Khoa học và Công nghệ", personNameByKey("thang"), "16/12/2026"},
+		{"Đề án sắp xếp các trường tiểu học, trung học cơ sở ở khu vực có dân số tăng nhanh", "Sở Giáo dục và Đào tạo", personNameByKey("ngan"), "17/12/2026"},
+		{"Phương án bình ổn thị trường và cung ứng hàng hóa dịp Tết Nguyên đán Đinh Mùi", "Sở Công Thương", personNameByKey("thang"), "10/12/2026"},
+		{"Kế hoạch thăm hỏi, tặng quà người có công, hộ nghèo, đối tượng bảo trợ xã hội dịp Tết", homeAffairsAgencyName, personNameByKey("ngan"), "11/12/2026"},
+		{"Báo cáo tổng kết công tác quốc phòng, quân sự địa phương năm 2026", "Bộ Chỉ huy quân sự thành phố", personNameByKey("tuong"), "23/12/2026"},
+		{"Kế hoạch cao điểm tấn công, trấn áp tội phạm, bảo đảm an ninh trật tự dịp Tết", "Công an thành phố", personNameByKey("tuong"), "09/12/2026"},
+		{"Chương trình xúc tiến du lịch năm 2027 và Lễ hội Cầu ngư Vọng Hải", "Sở Văn hóa, Thể thao và Du lịch", personNameByKey("ngan"), "25/12/2026"},
+		{"Kế hoạch thanh tra năm 2027", "Thanh tra thành phố", personNameByKey("tuong"), "14/12/2026"},
 	} {
 		s.Row(typeset.Row{Cells: append([]string{typeset.Number(int64(i + 1))}, r[:]...)})
 	}

@@ -43,8 +43,8 @@ type Person struct {
 	// Name, Position and Unit are written as on a name plate; the projector has
 	// neither position nor unit.
 	Name, Position, Unit string
-	// Precedence is the position in lists, from 1, without gaps or duplicates.
-	Precedence int
+	// ListOrder is the position in lists, from 1, without gaps or duplicates.
+	ListOrder int
 	// IsCommitteeMember is true for committee members, who may vote.
 	IsCommitteeMember bool
 	// Role is the person's default role.
@@ -53,28 +53,28 @@ type Person struct {
 	PIN string
 }
 
-// Kind is the purpose of an agenda item.
-type Kind string
+// ItemKind is the purpose of an agenda item.
+type ItemKind string
 
 // The kinds of agenda items.
 const (
-	KindReport  Kind = "report"  // for information
-	KindDiscuss Kind = "discuss" // for comments
-	KindDecide  Kind = "decide"  // the chair concludes
-	KindVote    Kind = "vote"    // the members vote
+	KindReport  ItemKind = "report"  // for information
+	KindDiscuss ItemKind = "discuss" // for comments
+	KindDecide  ItemKind = "decide"  // the chair concludes
+	KindVote    ItemKind = "vote"    // the members vote
 )
 
-// Status is the phase of a meeting.
-type Status string
+// MeetingStatus is the phase of a meeting.
+type MeetingStatus string
 
 // The initial phases of sample meetings.
 const (
-	StatusDraft     Status = "draft"
-	StatusPublished Status = "published"
+	StatusDraft     MeetingStatus = "draft"
+	StatusPublished MeetingStatus = "published"
 )
 
-// Ballot is a vote prepared for an item.
-type Ballot struct {
+// PreparedVote is a vote prepared for an item.
+type PreparedVote struct {
 	Question string
 	IsSecret bool
 }
@@ -85,22 +85,22 @@ type Item struct {
 	Number string
 	// Title is the full title. For a restricted item only its audience sees it.
 	Title string
-	// NeutralTitle is the title shown to people outside the item's audience; empty unless Restricted.
-	NeutralTitle string
-	Kind         Kind
+	// TitleForOutsiders is the title shown to people outside the item's audience; empty unless Restricted.
+	TitleForOutsiders string
+	Kind              ItemKind
 	// Unit is the agency that prepares the item. ReporterKey is the key of its presenter.
 	Unit, ReporterKey string
 	// DurationMinutes is the planned duration.
 	DurationMinutes int
-	// Restricted items are visible only to members, the meeting's secretaries and the item's guests. A personnel item
-	// has no guests.
+	// Restricted is true if only committee members, the meeting's secretaries and the item's guests may see the item. A
+	// personnel item has no guests.
 	Restricted bool
 	// GuestKeys are the keys of the people invited for this item.
 	GuestKeys []string
 	// DocumentKeys are the keys of the item's documents, in reading order.
 	DocumentKeys []string
-	// Ballot is the prepared vote; nil unless Kind is KindVote.
-	Ballot *Ballot
+	// PreparedVote is the prepared vote; nil unless Kind is KindVote.
+	PreparedVote *PreparedVote
 }
 
 // Participant is a person's role in one meeting.
@@ -113,7 +113,7 @@ type Participant struct {
 type Meeting struct {
 	Key, Title, Place string
 	Start             time.Time
-	Status            Status
+	Status            MeetingStatus
 	// Unit is the agency that holds the meeting.
 	Unit string
 	// Participants are in order of precedence. Exactly one is the chair.
@@ -131,7 +131,7 @@ type Document struct {
 	Title string
 	// Kind is the document type: "Tờ trình", "Báo cáo", ...
 	Kind string
-	// Restricted documents belong to a restricted item only.
+	// Restricted is true for a document that is attached only to a restricted agenda item.
 	Restricted bool
 	// WritePDF writes the PDF deterministically. It may run concurrently with WritePDF of other documents.
 	WritePDF func(io.Writer) error

@@ -37,8 +37,8 @@ func TestPeople(t *testing.T) {
 		if strings.HasPrefix(p.Position, "Phó Chủ tịch") {
 			vice++
 		}
-		if p.Precedence != i+1 {
-			t.Errorf("%s has precedence %d at place %d", p.Name, p.Precedence, i+1)
+		if p.ListOrder != i+1 {
+			t.Errorf("%s has precedence %d at place %d", p.Name, p.ListOrder, i+1)
 		}
 		if keys[p.Key] || names[p.Name] || pins[p.PIN] {
 			t.Errorf("%s: key, name or PIN is used twice", p.Name)
@@ -100,7 +100,7 @@ func TestMeetings(t *testing.T) {
 			if p := person(t, item.ReporterKey); !p.IsCommitteeMember && !contains(item.GuestKeys, p.Key) {
 				t.Errorf("item %s is reported by %s, who is not invited to it", item.Number, p.Name)
 			}
-			if item.Restricted != (item.NeutralTitle != "") || (item.Ballot != nil) != (item.Kind == demodata.KindVote) {
+			if item.Restricted != (item.TitleForOutsiders != "") || (item.PreparedVote != nil) != (item.Kind == demodata.KindVote) {
 				t.Errorf("item %s: its neutral title or ballot does not match its kind", item.Number)
 			}
 			for _, key := range item.DocumentKeys {
@@ -136,7 +136,7 @@ func TestRegularMeeting(t *testing.T) {
 	if want := time.Date(2026, 11, 25, 1, 0, 0, 0, time.UTC); !m.Start.Equal(want) {
 		t.Errorf("it starts at %v, want %v", m.Start, want)
 	}
-	if !m.Items[4].Ballot.IsSecret || m.Items[1].Ballot.IsSecret {
+	if !m.Items[4].PreparedVote.IsSecret || m.Items[1].PreparedVote.IsSecret {
 		t.Error("the vote about personnel must be secret, that about the budget open")
 	}
 	if len(m.Items[4].GuestKeys) > 0 {

@@ -9,7 +9,7 @@ import (
 // Figures of the fictional city. Amounts are in billions of đồng unless noted. Totals are always computed, so that the
 // documents agree.
 
-// budgetLine is a row of a budget table: the budget and the expected outturn for 2026, and the budget for 2027.
+// budgetLine is a row of a budget table: the planned and the expected amount for 2026, and the planned amount for 2027.
 type budgetLine struct {
 	name                                 string
 	budget2026, expected2026, budget2027 int64
@@ -25,7 +25,7 @@ func sumLines(lines []budgetLine) budgetLine {
 	return s
 }
 
-// domesticRevenue is collected in the city.
+// domesticRevenue lists the taxes and fees that are collected in the city.
 var domesticRevenue = []budgetLine{
 	{"Thu từ khu vực doanh nghiệp nhà nước do Trung ương quản lý", 2150, 2235, 2320},
 	{"Thu từ khu vực doanh nghiệp nhà nước do địa phương quản lý", 310, 322, 335},
@@ -50,8 +50,8 @@ var localRevenue = []budgetLine{
 	{"Thu chuyển nguồn cải cách tiền lương từ năm trước", 1100, 1100, 1250},
 }
 
-// spending is the local budget's spending; it equals localRevenue in all years.
-var spending = []budgetLine{
+// localSpending is the local budget's spending; it equals localRevenue in all years.
+var localSpending = []budgetLine{
 	{"Chi đầu tư phát triển", 11240, 11110, 12480},
 	{"Chi thường xuyên", 15050, 15490, 16350},
 	{"Chi trả nợ lãi các khoản do chính quyền địa phương vay", 105, 105, 95},
@@ -89,7 +89,7 @@ var spendingByLevel = [][2]int64{{11000, 1480}, {6945, 9405}, {95, 0}, {5, 0}, {
 // communeRecurrentSpending is the part of recurrentSpending that wards and communes spend, with matching rows.
 var communeRecurrentSpending = []int64{5150, 0, 95, 160, 1180, 890, 330, 1420, 150, 30}
 
-func cityTotal() int64 {
+func cityBudgetTotal() int64 {
 	var t int64
 	for _, l := range spendingByLevel {
 		t += l[0]
@@ -97,7 +97,7 @@ func cityTotal() int64 {
 	return t
 }
 
-func communeTotal() int64 { return sumLines(spending).budget2027 - cityTotal() }
+func communeBudgetTotal() int64 { return sumLines(localSpending).budget2027 - cityBudgetTotal() }
 
 // monthLabels are the labels of the eleven months reported.
 var monthLabels = []string{"T1", "T2", "T3", "T4", "T5", "T6", "T7", "T8", "T9", "T10", "T11"}
@@ -118,11 +118,11 @@ var (
 // Other figures that several documents use.
 const (
 	industrialGrowthPercent = 11.2   // growth of industrial production in 11 months, per cent
-	grossProduct            = 198600 // the city's GRDP in 2026
+	grossRegionalProduct    = 198600 // the city's GRDP in 2026
 	population              = 1912400
 	investmentDisbursed     = 8587 // public investment paid out by 20 November
-	newCompanies            = 5240
-	foreignCapital          = 1850 // million USD
+	newCompanyCount         = 5240
+	foreignInvestment       = 1850 // million USD
 )
 
 func roundedSum(values []float64) int64 {
@@ -170,7 +170,7 @@ func communes() []commune {
 	add("phường", wardNames, 0.8, 1.7)
 	add("xã", communeNames, 0.35, 0.9)
 	add("đặc khu", "Hòn Sam", 0.25, 0.26)
-	people := apportion(population/10, communeWeights(all))
+	people := splitByWeight(population/10, communeWeights(all))
 	for i := range all {
 		all[i].population = people[i] * 10
 	}
@@ -190,9 +190,9 @@ func newRandom(seed uint64) *rand.Rand {
 	return rand.New(rand.NewPCG(seed, 20261125)) //nolint:gosec // sample data needs no secure randomness
 }
 
-// apportion splits total by weight into integers that add up exactly, using the largest remainder method. Ties go to
-// the lower index.
-func apportion(total int64, weights []float64) []int64 {
+// splitByWeight splits total by weight into integers that add up exactly, using the largest remainder method. Ties go
+// to the lower index.
+func splitByWeight(total int64, weights []float64) []int64 {
 	all := 0.0
 	for _, w := range weights {
 		all += w

@@ -8,19 +8,19 @@ import (
 )
 
 func TestBudgetBalances(t *testing.T) {
-	s, r := sumLines(spending), sumLines(localRevenue)
+	s, r := sumLines(localSpending), sumLines(localRevenue)
 	if s.budget2027 != r.budget2027 || s.expected2026 != r.expected2026 || s.budget2026 != r.budget2026 {
 		t.Errorf("spending %v does not equal revenue %v", s, r)
 	}
-	if got := sumLines(investmentSpending); got.budget2027 != spending[0].budget2027 || got.expected2026 != spending[0].expected2026 || got.budget2026 != spending[0].budget2026 {
-		t.Errorf("the investment sources sum to %v, want %v", got, spending[0])
+	if got := sumLines(investmentSpending); got.budget2027 != localSpending[0].budget2027 || got.expected2026 != localSpending[0].expected2026 || got.budget2026 != localSpending[0].budget2026 {
+		t.Errorf("the investment sources sum to %v, want %v", got, localSpending[0])
 	}
-	if got := sumLines(recurrentSpending); got.budget2027 != spending[1].budget2027 || got.expected2026 != spending[1].expected2026 || got.budget2026 != spending[1].budget2026 {
-		t.Errorf("recurrent spending sums to %v, want %v", got, spending[1])
+	if got := sumLines(recurrentSpending); got.budget2027 != localSpending[1].budget2027 || got.expected2026 != localSpending[1].expected2026 || got.budget2026 != localSpending[1].budget2026 {
+		t.Errorf("recurrent spending sums to %v, want %v", got, localSpending[1])
 	}
 	for i, l := range spendingByLevel {
-		if l[0]+l[1] != spending[i].budget2027 {
-			t.Errorf("%s: the levels sum to %d, want %d", spending[i].name, l[0]+l[1], spending[i].budget2027)
+		if l[0]+l[1] != localSpending[i].budget2027 {
+			t.Errorf("%s: the levels sum to %d, want %d", localSpending[i].name, l[0]+l[1], localSpending[i].budget2027)
 		}
 	}
 	var local int64
@@ -82,7 +82,7 @@ func TestApportionSumsToTotal(t *testing.T) {
 		whole := rapid.Int64Range(0, 50_000_000).Draw(t, "whole")
 		weights := rapid.SliceOfN(rapid.Float64Range(0.01, 1000), 1, 80).Draw(t, "weights")
 		var got int64
-		for _, v := range apportion(whole, weights) {
+		for _, v := range splitByWeight(whole, weights) {
 			if v < 0 {
 				t.Fatalf("a part is negative: %d", v)
 			}

@@ -6,7 +6,7 @@ import (
 	"phonghop/shared/typeset"
 )
 
-// Shared by all documents: issuing bodies, dates and number formats.
+// This file defines what all documents share: issuing bodies, dates and number formats.
 
 var (
 	cityIssuerLines    = []string{"ỦY BAN NHÂN DÂN", "THÀNH PHỐ HẢI LAM"}
@@ -14,9 +14,9 @@ var (
 )
 
 const (
-	author    = "UBND thành phố Hải Lam (dữ liệu mẫu)"
-	committee = "Ủy ban nhân dân thành phố"
-	council   = "Hội đồng nhân dân thành phố"
+	documentAuthor = "UBND thành phố Hải Lam (dữ liệu mẫu)"
+	committeeName  = "Ủy ban nhân dân thành phố"
+	councilName    = "Hội đồng nhân dân thành phố"
 )
 
 // date2026 returns 08:00 UTC on a day of 2026.
@@ -26,7 +26,7 @@ func date2026(month time.Month, day int) time.Time {
 
 // documentOptions returns the options for an official document in portrait format.
 func documentOptions(title string, date time.Time) typeset.Options {
-	return typeset.Options{Title: title, Author: author, Subject: "Tài liệu mẫu, không phải văn bản thật", Date: date}
+	return typeset.Options{Title: title, Author: documentAuthor, Subject: "Tài liệu mẫu, không phải văn bản thật", Date: date}
 }
 
 // formatBillions formats an amount and its unit with non-breaking spaces.
@@ -41,7 +41,8 @@ func formatChange(current, previous int64) string {
 	return "tăng " + typeset.Decimal(change, 1) + "%"
 }
 
-// budgetRows returns table rows with the columns STT, nội dung, dự toán 2026, ước 2026, dự toán 2027, so sánh.
+// budgetRows returns table rows with these columns: row number, name, 2026 budget, 2026 estimate, 2027 budget and
+// comparison.
 func budgetRows(lines []budgetLine) []typeset.Row {
 	var rows []typeset.Row
 	for i, l := range lines {
@@ -60,7 +61,7 @@ func budgetRow(number string, l budgetLine, style string) typeset.Row {
 	return row
 }
 
-func withName(name string, l budgetLine) budgetLine { l.name = name; return l }
+func renameBudgetLine(name string, l budgetLine) budgetLine { l.name = name; return l }
 
 func budgetTable(size float64) typeset.Table {
 	return typeset.Table{Size: size, Columns: []typeset.Column{
@@ -70,8 +71,8 @@ func budgetTable(size float64) typeset.Table {
 	}}
 }
 
-// writeUnitNote writes the unit of a table's amounts directly above it.
-func writeUnitNote(doc *typeset.Doc, unit string) {
+// writeAmountUnitNote writes the unit of a table's amounts directly above it.
+func writeAmountUnitNote(doc *typeset.Doc, unit string) {
 	const minSpace = 45 // room for the table's heading and a few rows
 	doc.EnsureSpace(minSpace)
 	doc.Paragraph("Đơn vị tính: "+unit, typeset.ParagraphStyle{Style: "I", Align: "R", Size: 12, After: 0.8})

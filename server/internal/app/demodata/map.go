@@ -18,25 +18,25 @@ type landUseMap struct {
 }
 
 const (
-	sheetWidth, sheetHeight = 1189.0, 841.0
-	mapScale                = 0.5 // millimetres on paper per metre on the ground
-	mapX, mapY              = 48.0, 190.0
-	fieldW, fieldH          = 880.0, 801.0 // size of the drawing inside the frame
-	frameInset              = 20.0
-	panelX                  = 912.0
-	panelWidth              = 252.0
+	sheetWidth, sheetHeight     = 1189.0, 841.0
+	mapScale                    = 0.5 // millimetres on paper per metre on the ground
+	mapX, mapY                  = 48.0, 190.0
+	mapAreaWidth, mapAreaHeight = 880.0, 801.0 // size of the drawing inside the frame
+	frameInset                  = 20.0
+	panelX                      = 912.0
+	panelWidth                  = 252.0
 )
 
-// makeMap draws the land use map.
-func makeMap(w io.Writer) error {
+// writeLandUseMapPDF draws the land use map.
+func writeLandUseMapPDF(w io.Writer) error {
 	opt := documentOptions("QH-04: Bản đồ quy hoạch tổng mặt bằng sử dụng đất", date2026(time.November, 16))
 	opt.Page, opt.Landscape, opt.Sans, opt.Unnumbered = typeset.A0, true, true, true
 	d := typeset.New(opt)
 	m := &landUseMap{doc: d, canvas: d.Canvas(), plan: layOutPlan()}
-	m.canvas.ClipRect(frameInset, frameInset, fieldW, fieldH, false)
+	m.canvas.ClipRect(frameInset, frameInset, mapAreaWidth, mapAreaHeight, false)
 	m.drawSurroundings()
 	m.drawRiver()
-	m.drawSite()
+	m.drawPlannedArea()
 	m.drawRoadNames()
 	m.drawGrid()
 	m.canvas.ClipEnd()
@@ -45,14 +45,14 @@ func makeMap(w io.Writer) error {
 	return d.Write(w)
 }
 
-func (m *landUseMap) toPage(p point) fpdf.PointType {
+func (m *landUseMap) toPagePoint(p point) fpdf.PointType {
 	return fpdf.PointType{X: mapX + p.x*mapScale, Y: mapY + p.y*mapScale}
 }
 
 func (m *landUseMap) toPagePolygon(points []point) []fpdf.PointType {
 	out := make([]fpdf.PointType, len(points))
 	for i, p := range points {
-		out[i] = m.toPage(p)
+		out[i] = m.toPagePoint(p)
 	}
 	return out
 }
@@ -60,7 +60,7 @@ func (m *landUseMap) toPagePolygon(points []point) []fpdf.PointType {
 // drawSurroundings draws the built-up plots outside the plan's boundary in muted colours.
 func (m *landUseMap) drawSurroundings() {
 	m.canvas.SetFillColor(246, 244, 238)
-	m.canvas.Rect(frameInset, frameInset, fieldW, fieldH, "F")
+	m.canvas.Rect(frameInset, frameInset, mapAreaWidth, mapAreaHeight, "F")
 	m.canvas.SetLineWidth(0.15)
 	m.canvas.SetDrawColor(196, 190, 178)
 	m.canvas.SetFillColor(233, 229, 219)
@@ -69,7 +69,7 @@ func (m *landUseMap) drawSurroundings() {
 		for u := -80.0; u < 1760; {
 			width := 18 + 30*r.Float64()
 			if r.IntN(6) > 0 {
-				m.canvas.Polygon(m.toPagePolygon(outline(u, u+width-4, v, v+22+12*r.Float64())), "FD")
+				m.canvas.Polygon(m.toPagePolygon(groundPolygon(u, u+width-4, v, v+22+12*r.Float64())), "FD")
 			}
 			u += width
 		}
@@ -78,7 +78,7 @@ func (m *landUseMap) drawSurroundings() {
 		for u := -80.0; u < 1760; {
 			width := 22 + 40*r.Float64()
 			if r.IntN(3) > 0 {
-				m.canvas.Polygon(m.toPagePolygon(outline(u, u+width-5, v, v+26)), "FD")
+				m.canvas.Polygon(m.toPagePolygon(groundPolygon(u, u+width-5, v, v+26)), "FD")
 			}
 			u += width
 		}
@@ -91,19 +91,19 @@ func (m *landUseMap) drawRiver() {
 	m.canvas.SetFillColor(186, 216, 236)
 	m.canvas.SetDrawColor(70, 130, 180)
 	m.canvas.SetLineWidth(0.5)
-	m.canvas.Polygon(m.toPagePolygon(outline(-120, 1800, far, -14)), "FD")
+	m.canvas.Polygon(m.toPagePolygon(groundPolygon(-120, 1800, far, -14)), "FD")
 	m.canvas.SetDrawColor(140, 184, 214)
 	m.canvas.SetLineWidth(0.2)
 	for v := far + 20; v < -20; v += 18 {
 		m.drawPolyline(-120, 1800, v)
 	}
 	m.canvas.SetFillColor(186, 216, 236)
-	m.canvas.Polygon(m.toPagePolygon(outline(1668, 1700, -20, 1300)), "F")
-	m.drawText(m.toPage(point{1684, 560}), "KÊNH SẬY", 20, 90, 30, 90, 150)
+	m.canvas.Polygon(m.toPagePolygon(groundPolygon(1668, 1700, -20, 1300)), "F")
+	m.drawText(m.toPagePoint(point{1684, 560}), "KÊNH SẬY", 20, 90, 30, 90, 150)
 	m.drawSpacedText("SÔNG LAM GIANG", 340, -92, 46, 58)
 	m.canvas.SetDrawColor(30, 90, 150)
 	m.canvas.SetLineWidth(0.8)
-	a, b := m.toPage(toGround(1240, -120)), m.toPage(toGround(1360, -120))
+	a, b := m.toPagePoint(planToGroundPoint(1240, -120)), m.toPagePoint(planToGroundPoint(1360, -120))
 	m.canvas.Line(a.X, a.Y, b.X, b.Y)
 	m.canvas.Line(b.X, b.Y, b.X-8, b.Y-3)
 	m.canvas.Line(b.X, b.Y, b.X-8, b.Y+3)
@@ -111,9 +111,9 @@ func (m *landUseMap) drawRiver() {
 
 func (m *landUseMap) drawPolyline(u0, u1, v float64) {
 	const step = 12.0
-	last := m.toPage(toGround(u0, v))
+	last := m.toPagePoint(planToGroundPoint(u0, v))
 	for u := u0 + step; u <= u1; u += step {
-		p := m.toPage(toGround(u, v))
+		p := m.toPagePoint(planToGroundPoint(u, v))
 		m.canvas.Line(last.X, last.Y, p.X, p.Y)
 		last = p
 	}
@@ -123,18 +123,18 @@ func (m *landUseMap) drawPolyline(u0, u1, v float64) {
 func (m *landUseMap) drawSpacedText(text string, u, v, size, advance float64) {
 	m.canvas.SetTextColor(30, 90, 150)
 	for _, r := range text {
-		p := m.toPage(toGround(u, v))
+		p := m.toPagePoint(planToGroundPoint(u, v))
 		m.doc.TextIn(p.X-10, p.Y-typeset.LineHeight(size)/2, 20, string(r), "", size, "C")
 		u += advance
 	}
 	m.canvas.SetTextColor(0, 0, 0)
 }
 
-// drawSite draws the planned area: blocks, plots, trees and the boundary.
-func (m *landUseMap) drawSite() {
+// drawPlannedArea draws the planned area: blocks, plots, trees and the boundary.
+func (m *landUseMap) drawPlannedArea() {
 	road := landUses[len(landUses)-1]
 	m.canvas.SetFillColor(road.r, road.g, road.b)
-	limit := m.toPagePolygon(outline(0, siteLength, 0, siteDepth))
+	limit := m.toPagePolygon(groundPolygon(0, siteLength, 0, siteDepth))
 	m.canvas.Polygon(limit, "F")
 	for _, b := range m.plan.blocks {
 		m.drawBlock(b)
@@ -156,19 +156,19 @@ func (m *landUseMap) drawBlock(b landBlock) {
 	m.canvas.Polygon(m.toPagePolygon(b.outline), "FD")
 	switch u.key {
 	case 'o', 'c':
-		m.drawPlots(b)
+		m.drawResidentialPlots(b)
 	case 'x':
 		m.drawTrees(b)
 	}
 	m.drawLabel(b)
 }
 
-// drawPlots divides a residential block into two rows of plots.
-func (m *landUseMap) drawPlots(b landBlock) {
+// drawResidentialPlots divides a residential block into two rows of plots.
+func (m *landUseMap) drawResidentialPlots(b landBlock) {
 	m.canvas.SetDrawColor(176, 150, 90)
 	m.canvas.SetLineWidth(0.12)
 	line := func(ua, va, ub, vb float64) {
-		p, q := m.toPage(toGround(ua, va)), m.toPage(toGround(ub, vb))
+		p, q := m.toPagePoint(planToGroundPoint(ua, va)), m.toPagePoint(planToGroundPoint(ub, vb))
 		m.canvas.Line(p.X, p.Y, q.X, q.Y)
 	}
 	const depth, front = 20.0, 8.0
@@ -191,14 +191,14 @@ func (m *landUseMap) drawTrees(b landBlock) {
 	for range count {
 		u := b.u0 + 5 + (b.u1-b.u0-10)*r.Float64()
 		v := b.v0 + 5 + (b.v1-b.v0-10)*r.Float64()
-		p := m.toPage(toGround(u, v))
+		p := m.toPagePoint(planToGroundPoint(u, v))
 		m.canvas.Circle(p.X, p.Y, 0.9+0.8*r.Float64(), "F")
 	}
 }
 
 // drawLabel writes a block's name, area and maximum height at its centre.
 func (m *landUseMap) drawLabel(b landBlock) {
-	p := m.toPage(toGround((b.u0+b.u1)/2, (b.v0+b.v1)/2))
+	p := m.toPagePoint(planToGroundPoint((b.u0+b.u1)/2, (b.v0+b.v1)/2))
 	const w, h = 40.0, 19.0
 	m.canvas.SetFillColor(255, 255, 255)
 	m.canvas.SetAlpha(0.72, "Normal")
@@ -233,11 +233,11 @@ func (m *landUseMap) drawCentreLines() {
 	for _, v := range []float64{60, 174, 312, 460, 604, 758} {
 		m.drawPolyline(0, siteLength, v)
 	}
-	for i := 1; i < len(blockSpans); i++ {
-		u := (blockSpans[i-1][1] + blockSpans[i][0]) / 2
-		last := m.toPage(toGround(u, parkDepth))
+	for i := 1; i < len(blockWestEastRanges); i++ {
+		u := (blockWestEastRanges[i-1][1] + blockWestEastRanges[i][0]) / 2
+		last := m.toPagePoint(planToGroundPoint(u, parkDepth))
 		for v := parkDepth + 12; v <= siteDepth; v += 12 {
-			p := m.toPage(toGround(u, v))
+			p := m.toPagePoint(planToGroundPoint(u, v))
 			m.canvas.Line(last.X, last.Y, p.X, p.Y)
 			last = p
 		}
@@ -250,9 +250,9 @@ func (m *landUseMap) drawBridge() {
 	m.canvas.SetFillColor(250, 250, 248)
 	m.canvas.SetDrawColor(60, 60, 60)
 	m.canvas.SetLineWidth(0.5)
-	ring := []point{toGround(814, 66), toGround(834, 66), toGround(834, -215), toGround(814, -215)}
+	ring := []point{planToGroundPoint(814, 66), planToGroundPoint(834, 66), planToGroundPoint(834, -215), planToGroundPoint(814, -215)}
 	m.canvas.Polygon(m.toPagePolygon(ring), "FD")
-	m.drawText(m.toPage(toGround(824, -90)), "CẦU VỌNG HẢI", 17, 90, 60, 60, 60)
+	m.drawText(m.toPagePoint(planToGroundPoint(824, -90)), "CẦU VỌNG HẢI", 17, 90, 60, 60, 60)
 }
 
 // drawText writes a line centred on a point and rotated by degrees.
@@ -279,12 +279,12 @@ func (m *landUseMap) drawRoadNames() {
 		{"Đường Trần Lãm (rộng 36 m)", 300, 1020, 24},
 		{"Đường Trần Lãm (rộng 36 m)", 1300, 1020, 24},
 	} {
-		a, b := toGround(n.u-40, n.v), toGround(n.u+40, n.v)
+		a, b := planToGroundPoint(n.u-40, n.v), planToGroundPoint(n.u+40, n.v)
 		angle := -math.Atan2(b.y-a.y, b.x-a.x) * 180 / math.Pi
-		m.drawText(m.toPage(toGround(n.u, n.v)), n.text, n.size, angle, 110, 40, 40)
+		m.drawText(m.toPagePoint(planToGroundPoint(n.u, n.v)), n.text, n.size, angle, 110, 40, 40)
 	}
-	m.drawText(m.toPage(point{-22, 520}), "Đường Bến Cũ (rộng 20 m)", 22, 90, 110, 40, 40)
-	m.drawText(m.toPage(toGround(824, 690)), "Đại lộ Vọng Hải (rộng 24 m)", 20, 90, 110, 40, 40)
+	m.drawText(m.toPagePoint(point{-22, 520}), "Đường Bến Cũ (rộng 20 m)", 22, 90, 110, 40, 40)
+	m.drawText(m.toPagePoint(planToGroundPoint(824, 690)), "Đại lộ Vọng Hải (rộng 24 m)", 20, 90, 110, 40, 40)
 }
 
 // drawGrid marks every 200 m with a cross and, at the frame, with coordinates.
@@ -293,15 +293,15 @@ func (m *landUseMap) drawGrid() {
 	m.canvas.SetLineWidth(0.2)
 	for x := 0.0; x <= 1700; x += 200 {
 		for y := -200.0; y <= 1200; y += 200 {
-			p := m.toPage(point{x, y})
+			p := m.toPagePoint(point{x, y})
 			m.canvas.Line(p.X-3, p.Y, p.X+3, p.Y)
 			m.canvas.Line(p.X, p.Y-3, p.X, p.Y+3)
 		}
-		p := m.toPage(point{x, 0})
-		m.doc.TextIn(p.X-25, frameInset+fieldH-9, 50, typeset.Number(561200+int64(x)), "", 13, "C")
+		p := m.toPagePoint(point{x, 0})
+		m.doc.TextIn(p.X-25, frameInset+mapAreaHeight-9, 50, typeset.Number(561200+int64(x)), "", 13, "C")
 	}
 	for y := -200.0; y <= 1200; y += 200 {
-		p := m.toPage(point{0, y})
+		p := m.toPagePoint(point{0, y})
 		m.drawText(fpdf.PointType{X: frameInset + 6, Y: p.Y}, typeset.Number(1824600-int64(y)), 13, 90, 0, 0, 0)
 	}
 }
@@ -312,5 +312,5 @@ func (m *landUseMap) drawFrame() {
 	m.canvas.Rect(frameInset, frameInset, sheetWidth-2*frameInset, sheetHeight-2*frameInset, "D")
 	m.canvas.SetLineWidth(0.4)
 	m.canvas.Rect(frameInset-4, frameInset-4, sheetWidth-2*frameInset+8, sheetHeight-2*frameInset+8, "D")
-	m.canvas.Line(frameInset+fieldW, frameInset, frameInset+fieldW, sheetHeight-frameInset)
+	m.canvas.Line(frameInset+mapAreaWidth, frameInset, frameInset+mapAreaWidth, sheetHeight-frameInset)
 }

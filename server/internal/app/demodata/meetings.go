@@ -21,7 +21,7 @@ func regularMeeting(start time.Time) Meeting {
 		Place:        "Phòng họp số 1, Trụ sở UBND thành phố Hải Lam",
 		Start:        start,
 		Status:       StatusPublished,
-		Unit:         unitCommittee,
+		Unit:         committeeAgencyName,
 		Participants: participants,
 		Items:        []Item{reportAgendaItem(), budgetAgendaItem(), projectsAgendaItem(), planningAgendaItem(), personnelAgendaItem(), programmeAgendaItem()},
 	}
@@ -32,7 +32,7 @@ func reportAgendaItem() Item {
 		Number: "1",
 		Title: "Báo cáo tình hình kinh tế - xã hội, quốc phòng, an ninh tháng 11 và 11 tháng năm 2026; " +
 			"nhiệm vụ, giải pháp trọng tâm tháng 12 năm 2026",
-		Kind: KindReport, Unit: unitFinance, ReporterKey: "trach", DurationMinutes: 40,
+		Kind: KindReport, Unit: financeAgencyName, ReporterKey: "trach", DurationMinutes: 40,
 		GuestKeys:    []string{"lanh", "thao", "que"},
 		DocumentKeys: []string{DocReport, DocSlides},
 	}
@@ -43,10 +43,10 @@ func budgetAgendaItem() Item {
 		Number: "2",
 		Title: "Dự toán ngân sách địa phương và phương án phân bổ ngân sách cấp thành phố năm 2027, " +
 			"trình Hội đồng nhân dân thành phố",
-		Kind: KindVote, Unit: unitFinance, ReporterKey: "trach", DurationMinutes: 60,
+		Kind: KindVote, Unit: financeAgencyName, ReporterKey: "trach", DurationMinutes: 60,
 		GuestKeys:    []string{"lanh", "chi", "thao"},
 		DocumentKeys: []string{DocSubmission, DocResolution, DocAnnex},
-		Ballot: &Ballot{Question: "Thông qua nội dung trình Hội đồng nhân dân thành phố về dự toán ngân sách địa phương " +
+		PreparedVote: &PreparedVote{Question: "Thông qua nội dung trình Hội đồng nhân dân thành phố về dự toán ngân sách địa phương " +
 			"và phương án phân bổ ngân sách cấp thành phố năm 2027"},
 	}
 }
@@ -55,7 +55,7 @@ func projectsAgendaItem() Item {
 	return Item{
 		Number: "3",
 		Title:  "Danh mục công trình, dự án sử dụng vốn đầu tư công năm 2027 của thành phố",
-		Kind:   KindDecide, Unit: unitFinance, ReporterKey: "chi", DurationMinutes: 30,
+		Kind:   KindDecide, Unit: financeAgencyName, ReporterKey: "chi", DurationMinutes: 30,
 		GuestKeys:    []string{"lanh", "chi", "kich"},
 		DocumentKeys: []string{DocProjects},
 	}
@@ -65,7 +65,7 @@ func planningAgendaItem() Item {
 	return Item{
 		Number: "4",
 		Title:  "Đồ án quy hoạch phân khu đô thị ven sông Lam Giang, tỷ lệ 1/2000",
-		Kind:   KindDiscuss, Unit: unitBuilding, ReporterKey: "khoat", DurationMinutes: 45,
+		Kind:   KindDiscuss, Unit: constructionAgencyName, ReporterKey: "khoat", DurationMinutes: 45,
 		GuestKeys:    []string{"toan", "mai", "thoa", "an"},
 		DocumentKeys: []string{DocPlanning, DocMap, DocScan},
 	}
@@ -73,13 +73,13 @@ func planningAgendaItem() Item {
 
 func personnelAgendaItem() Item {
 	return Item{
-		Number:       "5",
-		Title:        "Kiện toàn nhân sự lãnh đạo Ban Quản lý dự án đầu tư xây dựng thành phố",
-		NeutralTitle: "Nội dung có thành phần hạn chế",
-		Kind:         KindVote, Unit: unitInterior, ReporterKey: "khue", DurationMinutes: 20,
+		Number:            "5",
+		Title:             "Kiện toàn nhân sự lãnh đạo Ban Quản lý dự án đầu tư xây dựng thành phố",
+		TitleForOutsiders: "Nội dung có thành phần hạn chế",
+		Kind:              KindVote, Unit: homeAffairsAgencyName, ReporterKey: "khue", DurationMinutes: 20,
 		Restricted:   true,
 		DocumentKeys: []string{DocPersonnel},
-		Ballot: &Ballot{
+		PreparedVote: &PreparedVote{
 			Question: "Thống nhất chủ trương bổ nhiệm ông Hà Thiện Lương giữ chức vụ Phó Giám đốc Ban Quản lý dự án " +
 				"đầu tư xây dựng thành phố",
 			IsSecret: true,
@@ -91,7 +91,7 @@ func programmeAgendaItem() Item {
 	return Item{
 		Number: "6",
 		Title:  "Việc thực hiện kết luận phiên họp tháng 10 và Chương trình công tác tháng 12 năm 2026",
-		Kind:   KindDecide, Unit: unitOffice, ReporterKey: "dinh", DurationMinutes: 20,
+		Kind:   KindDecide, Unit: officeAgencyName, ReporterKey: "dinh", DurationMinutes: 20,
 		DocumentKeys: []string{DocConclusions, DocProgramme},
 	}
 }
@@ -115,7 +115,7 @@ func lunarNewYearMeeting(start time.Time) Meeting {
 		Place:        "Phòng họp số 2, Trụ sở UBND thành phố Hải Lam",
 		Start:        start,
 		Status:       StatusDraft,
-		Unit:         unitCommittee,
+		Unit:         committeeAgencyName,
 		Participants: participants,
 		Items: []Item{
 			{

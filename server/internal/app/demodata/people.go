@@ -2,24 +2,24 @@ package demodata
 
 // Agency names as of 2026, after the departments were merged.
 const (
-	unitCommittee = "UBND thành phố Hải Lam"
-	unitOffice    = "Văn phòng UBND thành phố"
-	unitFinance   = "Sở Tài chính"
-	unitBuilding  = "Sở Xây dựng"
-	unitInterior  = "Sở Nội vụ"
+	committeeAgencyName    = "UBND thành phố Hải Lam"
+	officeAgencyName       = "Văn phòng UBND thành phố"
+	financeAgencyName      = "Sở Tài chính"
+	constructionAgencyName = "Sở Xây dựng"
+	homeAffairsAgencyName  = "Sở Nội vụ"
 )
 
 var members = []Person{
-	{Key: "tuong", Name: "Đỗ Khắc Tường", Position: "Chủ tịch UBND thành phố", Unit: unitCommittee, Role: RoleChair, PIN: "482917"},
-	{Key: "ngan", Name: "Lưu Thị Hoài Ngân", Position: "Phó Chủ tịch Thường trực UBND thành phố", Unit: unitCommittee, PIN: "615038"},
-	{Key: "trong", Name: "Phùng Đình Trọng", Position: "Phó Chủ tịch UBND thành phố", Unit: unitCommittee, PIN: "730652"},
-	{Key: "thang", Name: "Vũ Nhật Thăng", Position: "Phó Chủ tịch UBND thành phố", Unit: unitCommittee, PIN: "294806"},
-	{Key: "dinh", Name: "Cao Xuân Đĩnh", Position: "Chánh Văn phòng UBND thành phố", Unit: unitOffice, PIN: "857140"},
+	{Key: "tuong", Name: "Đỗ Khắc Tường", Position: "Chủ tịch UBND thành phố", Unit: committeeAgencyName, Role: RoleChair, PIN: "482917"},
+	{Key: "ngan", Name: "Lưu Thị Hoài Ngân", Position: "Phó Chủ tịch Thường trực UBND thành phố", Unit: committeeAgencyName, PIN: "615038"},
+	{Key: "trong", Name: "Phùng Đình Trọng", Position: "Phó Chủ tịch UBND thành phố", Unit: committeeAgencyName, PIN: "730652"},
+	{Key: "thang", Name: "Vũ Nhật Thăng", Position: "Phó Chủ tịch UBND thành phố", Unit: committeeAgencyName, PIN: "294806"},
+	{Key: "dinh", Name: "Cao Xuân Đĩnh", Position: "Chánh Văn phòng UBND thành phố", Unit: officeAgencyName, PIN: "857140"},
 	{Key: "quyen", Name: "Hồ Sỹ Quyền", Position: "Giám đốc Công an thành phố", Unit: "Công an thành phố", PIN: "163579"},
 	{Key: "tan", Name: "Võ Duy Tấn", Position: "Chỉ huy trưởng Bộ Chỉ huy quân sự thành phố", Unit: "Bộ Chỉ huy quân sự thành phố", PIN: "908261"},
-	{Key: "khue", Name: "Tạ Minh Khuê", Position: "Giám đốc Sở Nội vụ", Unit: unitInterior, PIN: "371824"},
-	{Key: "trach", Name: "Nguyễn Hữu Trạch", Position: "Giám đốc Sở Tài chính", Unit: unitFinance, PIN: "546093"},
-	{Key: "khoat", Name: "Lê Bá Khoát", Position: "Giám đốc Sở Xây dựng", Unit: unitBuilding, PIN: "820475"},
+	{Key: "khue", Name: "Tạ Minh Khuê", Position: "Giám đốc Sở Nội vụ", Unit: homeAffairsAgencyName, PIN: "371824"},
+	{Key: "trach", Name: "Nguyễn Hữu Trạch", Position: "Giám đốc Sở Tài chính", Unit: financeAgencyName, PIN: "546093"},
+	{Key: "khoat", Name: "Lê Bá Khoát", Position: "Giám đốc Sở Xây dựng", Unit: constructionAgencyName, PIN: "820475"},
 	{Key: "dien", Name: "Hoàng Văn Điền", Position: "Giám đốc Sở Nông nghiệp và Môi trường", Unit: "Sở Nông nghiệp và Môi trường", PIN: "139568"},
 	{Key: "chan", Name: "Bùi Quốc Chấn", Position: "Giám đốc Sở Công Thương", Unit: "Sở Công Thương", PIN: "762341"},
 	{Key: "kha", Name: "Đặng Vĩnh Kha", Position: "Giám đốc Sở Khoa học và Công nghệ", Unit: "Sở Khoa học và Công nghệ", PIN: "405987"},
@@ -32,14 +32,14 @@ var members = []Person{
 }
 
 var staff = []Person{
-	{Key: "van", Name: "Lý Thị Thùy Vân", Position: "Phó Chánh Văn phòng UBND thành phố", Unit: unitOffice, Role: RoleSecretary, PIN: "426857"},
-	{Key: "lam", Name: "Nguyễn Thế Lãm", Position: "Chuyên viên Phòng Tổng hợp", Unit: unitOffice, Role: RoleSecretary, PIN: "065293"},
+	{Key: "van", Name: "Lý Thị Thùy Vân", Position: "Phó Chánh Văn phòng UBND thành phố", Unit: officeAgencyName, Role: RoleSecretary, PIN: "426857"},
+	{Key: "lam", Name: "Nguyễn Thế Lãm", Position: "Chuyên viên Phòng Tổng hợp", Unit: officeAgencyName, Role: RoleSecretary, PIN: "065293"},
 }
 
 var guests = []Person{
 	{Key: "lanh", Name: "Tống Phước Lành", Position: "Trưởng Ban Kinh tế - Ngân sách HĐND thành phố", Unit: "HĐND thành phố Hải Lam", PIN: "853604"},
-	{Key: "chi", Name: "Trương Thị Lan Chi", Position: "Phó Giám đốc Sở Tài chính", Unit: unitFinance, PIN: "179436"},
-	{Key: "toan", Name: "Châu Bảo Toàn", Position: "Phó Giám đốc Sở Xây dựng", Unit: unitBuilding, PIN: "632809"},
+	{Key: "chi", Name: "Trương Thị Lan Chi", Position: "Phó Giám đốc Sở Tài chính", Unit: financeAgencyName, PIN: "179436"},
+	{Key: "toan", Name: "Châu Bảo Toàn", Position: "Phó Giám đốc Sở Xây dựng", Unit: constructionAgencyName, PIN: "632809"},
 	{Key: "thao", Name: "Dương Văn Tháo", Position: "Trưởng Thuế thành phố", Unit: "Thuế thành phố", PIN: "914728"},
 	{Key: "que", Name: "Lâm Thị Nguyệt Quế", Position: "Trưởng Thống kê thành phố", Unit: "Thống kê thành phố", PIN: "508371"},
 	{Key: "kich", Name: "Đoàn Trung Kích", Position: "Giám đốc Ban Quản lý dự án đầu tư xây dựng thành phố", Unit: "Ban Quản lý dự án đầu tư xây dựng thành phố", PIN: "267950"},
@@ -68,13 +68,13 @@ func People() []Person {
 	}
 	all = append(all, projector)
 	for i := range all {
-		all[i].Precedence = i + 1
+		all[i].ListOrder = i + 1
 	}
 	return all
 }
 
-// nameOf returns the name of the person with a key, or "".
-func nameOf(key string) string {
+// personNameByKey returns the name of the person with a key, or "".
+func personNameByKey(key string) string {
 	for _, p := range People() {
 		if p.Key == key {
 			return p.Name

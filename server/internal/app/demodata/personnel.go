@@ -7,8 +7,8 @@ import (
 	"phonghop/shared/typeset"
 )
 
-// makePersonnel writes the submission for the restricted item. The candidate is fictional.
-func makePersonnel(w io.Writer) error {
+// writePersonnelSubmissionPDF writes the submission for the restricted item. The candidate is fictional.
+func writePersonnelSubmissionPDF(w io.Writer) error {
 	date := date2026(time.November, 19)
 	d := typeset.New(documentOptions("Tờ trình số 96/TTr-SNV về nhân sự", date))
 	d.DrawLetterhead(typeset.Letterhead{
@@ -17,23 +17,23 @@ func makePersonnel(w io.Writer) error {
 	})
 	d.Bookmark("Tờ trình số 96/TTr-SNV", 0)
 	d.Title("TỜ TRÌNH", "Về việc bổ nhiệm Phó Giám đốc Ban Quản lý dự án", "đầu tư xây dựng thành phố")
-	d.Addressee(committee + ".")
+	d.Addressee(committeeName + ".")
 	d.Texts(
 		"Căn cứ Luật Tổ chức chính quyền địa phương số 72/2025/QH15; Luật Viên chức; các quy định về phân cấp quản lý, bổ nhiệm và giới thiệu " +
-			"nhân sự giữ chức vụ lãnh đạo, quản lý; Quy chế làm việc của " + committee + "; xét đề nghị của Ban Quản lý dự án đầu tư xây dựng thành phố " +
-			"tại Tờ trình số 188/TTr-BQLDA ngày 27 tháng 10 năm 2026, Sở Nội vụ kính trình " + committee + " như sau:",
+			"nhân sự giữ chức vụ lãnh đạo, quản lý; Quy chế làm việc của " + committeeName + "; xét đề nghị của Ban Quản lý dự án đầu tư xây dựng thành phố " +
+			"tại Tờ trình số 188/TTr-BQLDA ngày 27 tháng 10 năm 2026, Sở Nội vụ kính trình " + committeeName + " như sau:",
 	)
-	writePersonnelNeed(d)
+	writePersonnelNeedSection(d)
 	writePersonnelCandidate(d)
 	writePersonnelProcess(d)
 	d.Sign(typeset.Signature{
-		Lines: []string{"GIÁM ĐỐC"}, Name: nameOf("khue"),
+		Lines: []string{"GIÁM ĐỐC"}, Name: personNameByKey("khue"),
 		Recipients: []string{"Như trên", "Chủ tịch, các Phó Chủ tịch UBND thành phố", "Lưu: VT, TCCB (02 bản)"},
 	})
 	return d.Write(w)
 }
 
-func writePersonnelNeed(doc *typeset.Doc) {
+func writePersonnelNeedSection(doc *typeset.Doc) {
 	doc.Section("I. Thực trạng và sự cần thiết", 1)
 	doc.Texts(
 		"Ban Quản lý dự án đầu tư xây dựng thành phố được tổ chức lại từ ba ban quản lý dự án, hiện có 214 viên chức và người lao động, "+
@@ -75,7 +75,7 @@ func writePersonnelProcess(doc *typeset.Doc) {
 	})
 	doc.Section("IV. Đề xuất", 1)
 	doc.Texts(
-		"Sở Nội vụ đã thẩm định hồ sơ, nhân sự đủ tiêu chuẩn, điều kiện bổ nhiệm. Kính trình "+committee+
+		"Sở Nội vụ đã thẩm định hồ sơ, nhân sự đủ tiêu chuẩn, điều kiện bổ nhiệm. Kính trình "+committeeName+
 			" xem xét, biểu quyết bằng phiếu kín về chủ trương bổ nhiệm ông Hà Thiện Lương giữ chức vụ Phó Giám đốc Ban Quản lý dự án "+
 			"đầu tư xây dựng thành phố, thời hạn 05 năm.",
 		"Tài liệu này chỉ sử dụng trong nội dung có thành phần hạn chế của phiên họp và được thu hồi sau khi kết thúc nội dung./.",

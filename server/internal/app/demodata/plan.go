@@ -13,7 +13,8 @@ type landUse struct {
 	r, g, b    int
 }
 
-// landUses are the rows of the land use table. Roads come last and take the area that the blocks leave.
+// landUses are the rows of the land use table. The last row is roads, whose area is the total area minus the area of
+// all blocks.
 var landUses = []landUse{
 	{'o', "OM", "Đất nhóm nhà ở mới", 255, 226, 132},
 	{'c', "OC", "Đất nhóm nhà ở hiện trạng, chỉnh trang", 250, 202, 122},
@@ -31,11 +32,12 @@ const (
 	siteDepth  = 1000.0
 )
 
-// Bands between streets, from the river southwards, and their land uses from west to east.
+// The site is divided into strips of land between streets. Strips are listed from the river southwards, and the land
+// uses of each strip from west to east.
 var (
-	blockBands        = [][2]float64{{68, 168}, {180, 300}, {324, 454}, {466, 596}, {612, 752}, {764, 1000}}
-	landUseKeysByBand = []string{"thoxohhoxt", "oogoxyoogo", "oocoxoooco", "ccgoxohgok", "ccooxoyooo", "hhhtxthhhk"}
-	blockSpans        = [][2]float64{
+	blockNorthSouthRanges = [][2]float64{{68, 168}, {180, 300}, {324, 454}, {466, 596}, {612, 752}, {764, 1000}}
+	landUseKeysByBand     = []string{"thoxohhoxt", "oogoxyoogo", "oocoxoooco", "ccgoxohgok", "ccooxoyooo", "hhhtxthhhk"}
+	blockWestEastRanges   = [][2]float64{
 		{0, 150}, {166, 322}, {336, 494}, {508, 676}, {700, 812}, {836, 996}, {1010, 1166}, {1180, 1330}, {1344, 1484}, {1498, 1640},
 	}
 )
@@ -57,21 +59,22 @@ type zoningPlan struct {
 	totalArea     float64
 }
 
-// toGround converts plan coordinates to the ground. The curve of the river bank fades towards the south.
-func toGround(u, v float64) point {
+// planToGroundPoint converts plan coordinates to a position on the ground. Streets follow the curved river bank and
+// become straighter towards the south.
+func planToGroundPoint(u, v float64) point {
 	bank := 34*math.Sin(u/255+0.4) + 18*math.Sin(u/102+1.3)
 	return point{u + 16*math.Sin(v/310), v + bank*(1-v/siteDepth)}
 }
 
-// outline returns the ground polygon of a rectangle in plan coordinates.
-func outline(u0, u1, v0, v1 float64) []point {
+// groundPolygon returns the ground polygon of a rectangle in plan coordinates.
+func groundPolygon(u0, u1, v0, v1 float64) []point {
 	const step = 12.0
 	var ring []point
 	edge := func(ua, va, ub, vb float64) {
 		n := int(math.Max(math.Abs(ub-ua), math.Abs(vb-va))/step) + 1
 		for i := range n {
 			t := float64(i) / float64(n)
-			ring = append(ring, toGround(ua+(ub-ua)*t, va+(vb-va)*t))
+			ring = append(ring, planToGroundPoint(ua+(ub-ua)*t, va+(vb-va)*t))
 		}
 	}
 	edge(u0, v0, u1, v0)
@@ -93,13 +96,13 @@ func polygonArea(ring []point) float64 {
 
 // layOutPlan divides the site into blocks and measures them.
 func layOutPlan() zoningPlan {
-	p := zoningPlan{areaByLandUse: make([]float64, len(landUses)), totalArea: polygonArea(outline(0, siteLength, 0, siteDepth))}
+	p := zoningPlan{areaByLandUse: make([]float64, len(landUses)), totalArea: polygonArea(groundPolygon(0, siteLength, 0, siteDepth))}
 	counts := make([]int, len(landUses))
 	add := func(key byte, u0, u1, v0, v1 float64) {
 		use := landUseIndexOf(key)
 		counts[use]++
-		b := landBlock{landUseIndex: use, u0: u0, u1: u1, v0: v0, v1: v1, outline: outline(u0, u1, v0, v1)}
-		b.name = landUses[use].code + "-" + twoDigits(counts[use])
+		b := landBlock{landUseIndex: use, u0: u0, u1: u1, v0: v0, v1: v1, outline: groundPolygon(u0, u1, v0, v1)}
+		b.name = landUses[use].code + "-" + formatTwoDigits(counts[use])
 		b.areaSquareMetres = polygonArea(b.outline)
 		p.blocks = append(p.blocks, b)
 		p.areaByLandUse[use] += b.areaSquareMetres
@@ -108,8 +111,8 @@ func layOutPlan() zoningPlan {
 	add('x', 700, 812, 0, parkDepth)
 	add('x', 836, 996, 0, parkDepth)
 	add('x', 1010, siteLength, 0, parkDepth)
-	for i, band := range blockBands {
-		for j, span := range blockSpans {
+	for i, band := range blockNorthSouthRanges {
+		for j, span := range blockWestEastRanges {
 			add(landUseKeysByBand[i][j], span[0], span[1], band[0], band[1])
 		}
 	}
@@ -130,4 +133,4 @@ func landUseIndexOf(key byte) int {
 	return len(landUses) - 1
 }
 
-func twoDigits(n int) string { return string([]byte{byte('0' + n/10), byte('0' + n%10)}) }
+func formatTwoDigits(n int) string { return string([]byte{byte('0' + n/10), byte('0' + n%10)}) }

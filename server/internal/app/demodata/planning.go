@@ -7,8 +7,9 @@ import (
 	"phonghop/shared/typeset"
 )
 
-// makePlanning writes the construction department's submission of the zoning plan, with the areas measured on the map.
-func makePlanning(w io.Writer) error {
+// writeZoningSubmissionPDF writes the construction department's submission of the zoning plan, with the areas measured
+// on the map.
+func writeZoningSubmissionPDF(w io.Writer) error {
 	date := date2026(time.November, 19)
 	d := typeset.New(documentOptions("Tờ trình số 48/TTr-SXD về đồ án quy hoạch phân khu", date))
 	d.DrawLetterhead(typeset.Letterhead{
@@ -17,12 +18,12 @@ func makePlanning(w io.Writer) error {
 	})
 	d.Bookmark("Tờ trình số 48/TTr-SXD", 0)
 	d.Title("TỜ TRÌNH", "Về đồ án quy hoạch phân khu đô thị ven sông Lam Giang,", "tỷ lệ 1/2000")
-	d.Addressee(committee + ".")
+	d.Addressee(committeeName + ".")
 	p := layOutPlan()
 	writePlanningContent(d, p)
 	writePlanningOpinions(d)
 	d.Sign(typeset.Signature{
-		Lines: []string{"GIÁM ĐỐC"}, Name: nameOf("khoat"),
+		Lines: []string{"GIÁM ĐỐC"}, Name: personNameByKey("khoat"),
 		Recipients: []string{
 			"Như trên", "Các Phó Chủ tịch UBND thành phố", "Sở Nông nghiệp và Môi trường", "UBND các phường: Vọng Hải, Bến Lam",
 			"Viện Quy hoạch xây dựng thành phố", "Lưu: VT, QHKT",
@@ -34,8 +35,8 @@ func makePlanning(w io.Writer) error {
 func writePlanningContent(doc *typeset.Doc, p zoningPlan) {
 	doc.Texts(
 		"Căn cứ Luật Tổ chức chính quyền địa phương số 72/2025/QH15; Luật Quy hoạch đô thị và nông thôn số 47/2024/QH15; Quyết định số 1127/QĐ-UBND " +
-			"ngày 14 tháng 4 năm 2026 của " + committee + " phê duyệt nhiệm vụ quy hoạch; thực hiện Thông báo số 402/TB-VP ngày 30 tháng 10 năm 2026, " +
-			"Sở Xây dựng báo cáo, xin ý kiến " + committee + " về đồ án như sau:",
+			"ngày 14 tháng 4 năm 2026 của " + committeeName + " phê duyệt nhiệm vụ quy hoạch; thực hiện Thông báo số 402/TB-VP ngày 30 tháng 10 năm 2026, " +
+			"Sở Xây dựng báo cáo, xin ý kiến " + committeeName + " về đồ án như sau:",
 	)
 	doc.Section("1. Phạm vi, quy mô", 1)
 	doc.Texts(
@@ -76,7 +77,7 @@ func writePlanningOpinions(doc *typeset.Doc) {
 			"(3) tỷ lệ nhà ở xã hội trong các lô đất ở mới.",
 	)
 	doc.Section("5. Kiến nghị", 1)
-	doc.Text("Kính đề nghị " + committee + " cho ý kiến về đồ án để Sở Xây dựng hoàn thiện, thẩm định và trình phê duyệt trong tháng 12 năm 2026./.")
+	doc.Text("Kính đề nghị " + committeeName + " cho ý kiến về đồ án để Sở Xây dựng hoàn thiện, thẩm định và trình phê duyệt trong tháng 12 năm 2026./.")
 }
 
 // formatHectares formats square metres as hectares.

@@ -15,9 +15,9 @@ const (
 	communeProjectCount = 26   // minimum per ward or commune
 )
 
-// makeProjects writes the long project list: a cover with totals, the city's projects by sector, and the others by
-// ward and commune.
-func makeProjects(w io.Writer) error {
+// writeProjectListPDF writes the long project list: a cover with totals, the city's projects by sector, and the others
+// by ward and commune.
+func writeProjectListPDF(w io.Writer) error {
 	opt := documentOptions("Danh mục công trình, dự án sử dụng vốn đầu tư công năm 2027", date2026(time.November, 18))
 	opt.Landscape, opt.BodySize = true, 13
 	opt.Margins = [4]float64{20, 15, 15, 20}
@@ -27,18 +27,18 @@ func makeProjects(w io.Writer) error {
 	d.NewPage()
 	s := d.StartTable(projectsTable())
 	d.Bookmark("A. Dự án do thành phố quản lý", 0)
-	s.Row(groupRow("A", "DỰ ÁN DO THÀNH PHỐ QUẢN LÝ", city...))
+	s.Row(projectGroupTotalRow("A", "DỰ ÁN DO THÀNH PHỐ QUẢN LÝ", city...))
 	number := 0
 	for i, list := range city {
-		number = writeProjectRows(d, s, romanNumeral(i+1), sectors[i].name, list, number)
+		number = writeProjectRows(d, s, romanNumeral(i+1), investmentSectors[i].name, list, number)
 	}
 	units := communes()
 	d.Bookmark("B. Dự án do phường, xã, đặc khu quản lý", 0)
-	s.Row(groupRow("B", "DỰ ÁN DO PHƯỜNG, XÃ, ĐẶC KHU QUẢN LÝ", local...))
+	s.Row(projectGroupTotalRow("B", "DỰ ÁN DO PHƯỜNG, XÃ, ĐẶC KHU QUẢN LÝ", local...))
 	for i, list := range local {
 		number = writeProjectRows(d, s, typeset.Number(int64(i+1)), units[i].capitalisedName(), list, number)
 	}
-	s.Row(groupRow("", "TỔNG CỘNG", append(append([][]project{}, city...), local...)...))
+	s.Row(projectGroupTotalRow("", "TỔNG CỘNG", append(append([][]project{}, city...), local...)...))
 	return d.Write(w)
 }
 
@@ -51,19 +51,19 @@ func generateCityProjects() [][]project {
 	var weight []float64
 	var counts []int
 	shareAll := 0.0
-	for _, s := range sectors {
+	for _, s := range investmentSectors {
 		shareAll += s.capitalShare
 	}
-	for _, s := range sectors {
+	for _, s := range investmentSectors {
 		n := int(cityProjectCount * s.capitalShare / shareAll)
 		counts = append(counts, n)
 		for range n {
-			p, w := draftProject(r, pickRandom(r, s.templates), pickRandom(r, units))
+			p, w := generateProject(r, pickRandom(r, s.templates), pickRandom(r, units))
 			p.owner = pickRandom(r, projectOwners[s.name])
 			all, weight = append(all, p), append(weight, w)
 		}
 	}
-	return priceAndGroup(r, all, weight, counts, spendingByLevel[0][0], "TP")
+	return priceAndGroupProjects(r, all, weight, counts, spendingByLevel[0][0], "TP")
 }
 
 // generateCommuneProjects generates the projects of the wards and communes.
@@ -76,19 +76,19 @@ func generateCommuneProjects() [][]project {
 		n := communeProjectCount + r.IntN(3)
 		counts = append(counts, n)
 		for range n {
-			p, w := draftProject(r, pickRandom(r, communeWorks), u)
+			p, w := generateProject(r, pickRandom(r, communeConstructionTemplates), u)
 			p.owner = "UBND " + u.fullName()
 			all, weight = append(all, p), append(weight, w)
 		}
 	}
-	return priceAndGroup(r, all, weight, counts, spendingByLevel[0][1], "CX")
+	return priceAndGroupProjects(r, all, weight, counts, spendingByLevel[0][1], "CX")
 }
 
-// priceAndGroup prices the projects and splits them into groups. amount is in billions.
-func priceAndGroup(rng *rand.Rand, all []project, weight []float64, counts []int, amount int64, prefix string) [][]project {
-	plans := apportion(amount*millionsPerBillion/10, weight)
+// priceAndGroupProjects prices the projects and splits them into groups. amount is in billions.
+func priceAndGroupProjects(rng *rand.Rand, all []project, weight []float64, counts []int, amount int64, prefix string) [][]project {
+	plans := splitByWeight(amount*millionsPerBillion/10, weight)
 	for i := range all {
-		all[i] = withAmounts(rng, all[i], plans[i]*10)
+		all[i] = setProjectAmounts(rng, all[i], plans[i]*10)
 		all[i].code = fmt.Sprintf("%s27.%04d", prefix, i+1)
 	}
 	var groups [][]project
@@ -123,7 +123,7 @@ func projectsTable() typeset.Table {
 	}}
 }
 
-func groupRow(number, name string, lists ...[]project) typeset.Row {
+func projectGroupTotalRow(number, name string, lists ...[]project) typeset.Row {
 	count, price, spent, plan := sumProjects(lists...)
 	return typeset.Row{Style: "B", Fill: typeset.GroupFill(), Cells: []string{
 		number, "", name + " (" + typeset.Number(int64(count)) + " dự án)", "", "", "", "", typeset.Number(price), typeset.Number(spent), typeset.Number(plan),
@@ -132,7 +132,7 @@ func groupRow(number, name string, lists ...[]project) typeset.Row {
 
 // writeProjectRows writes a group of projects and returns the number of the last one.
 func writeProjectRows(doc *typeset.Doc, s *typeset.TableWriter, mark, name string, list []project, number int) int {
-	row := groupRow(mark, name, list)
+	row := projectGroupTotalRow(mark, name, list)
 	const minSpace = 45 // keep a group's row with its first projects
 	s.EnsureSpace(minSpace)
 	doc.Bookmark(mark+". "+name, 1)
@@ -151,7 +151,7 @@ func writeProjectsCover(doc *typeset.Doc, city, local [][]project) {
 	doc.DrawLetterhead(typeset.Letterhead{Superior: cityIssuerLines, Issuer: []string{"SỞ TÀI CHÍNH"}, Number: "13/DM-STC", Place: CityName, Date: date2026(time.November, 18)})
 	doc.Bookmark("Tổng hợp", 0)
 	doc.Title("DANH MỤC CÔNG TRÌNH, DỰ ÁN", "Sử dụng vốn đầu tư công năm 2027 của thành phố Hải Lam")
-	writeUnitNote(doc, "triệu đồng")
+	writeAmountUnitNote(doc, "triệu đồng")
 	s := doc.StartTable(typeset.Table{Size: 12, Columns: []typeset.Column{
 		{Title: "STT", Width: 14, Align: "C"}, {Title: "Nhóm dự án", Width: 110}, {Title: "Số dự án", Width: 24, Align: "R"},
 		{Title: "Tổng mức đầu tư", Width: 36, Align: "R"}, {Title: "Vốn đã bố trí đến hết 2026", Width: 36, Align: "R"},
@@ -170,7 +170,7 @@ func writeProjectsCover(doc *typeset.Doc, city, local [][]project) {
 	row("", "TỔNG CỘNG", "B", append(append([][]project{}, city...), local...)...)
 	row("A", "Dự án do thành phố quản lý", "B", city...)
 	for i, list := range city {
-		row(romanNumeral(i+1), sectors[i].name, "", list)
+		row(romanNumeral(i+1), investmentSectors[i].name, "", list)
 	}
 	row("B", "Dự án do phường, xã, đặc khu quản lý", "B", local...)
 	s.End()

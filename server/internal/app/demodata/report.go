@@ -7,9 +7,9 @@ import (
 	"phonghop/shared/typeset"
 )
 
-// makeReport writes the monthly report: text, charts and tables, and an annex
-// with a page or so for every ward and commune.
-func makeReport(w io.Writer) error {
+// writeMonthlyReportPDF writes the monthly report: text, charts and tables, and an annex with a page or so for every
+// ward and commune.
+func writeMonthlyReportPDF(w io.Writer) error {
 	date := date2026(time.November, 20)
 	d := typeset.New(documentOptions("Báo cáo số 215/BC-STC về kinh tế - xã hội 11 tháng năm 2026", date))
 	d.DrawLetterhead(typeset.Letterhead{
@@ -17,16 +17,16 @@ func makeReport(w io.Writer) error {
 		Number: "215/BC-STC", Place: CityName, Date: date,
 	})
 	d.Title("BÁO CÁO", "Tình hình kinh tế - xã hội, quốc phòng, an ninh tháng 11", "và 11 tháng năm 2026; nhiệm vụ, giải pháp trọng tâm tháng 12 năm 2026")
-	d.Text("Thực hiện Chương trình công tác năm 2026 của " + committee + ", Sở Tài chính phối hợp Thống kê thành phố và các cơ quan, đơn vị tổng hợp, " +
+	d.Text("Thực hiện Chương trình công tác năm 2026 của " + committeeName + ", Sở Tài chính phối hợp Thống kê thành phố và các cơ quan, đơn vị tổng hợp, " +
 		"báo cáo tình hình kinh tế - xã hội, quốc phòng, an ninh tháng 11 và 11 tháng năm 2026 như sau:")
 	d.CenterTitle(0, "PHẦN THỨ NHẤT", "TÌNH HÌNH THÁNG 11 VÀ 11 THÁNG NĂM 2026")
 	writeSections(d, economySections())
 	writeSections(d, societySections())
 	d.CenterTitle(0, "PHẦN THỨ HAI", "NHIỆM VỤ, GIẢI PHÁP TRỌNG TÂM THÁNG 12 NĂM 2026")
 	writeSections(d, taskSections())
-	d.Text("Trên đây là báo cáo tình hình kinh tế - xã hội, quốc phòng, an ninh tháng 11 và 11 tháng năm 2026, Sở Tài chính kính báo cáo " + committee + "./.")
+	d.Text("Trên đây là báo cáo tình hình kinh tế - xã hội, quốc phòng, an ninh tháng 11 và 11 tháng năm 2026, Sở Tài chính kính báo cáo " + committeeName + "./.")
 	d.Sign(typeset.Signature{
-		Lines: []string{"GIÁM ĐỐC"}, Name: nameOf("trach"),
+		Lines: []string{"GIÁM ĐỐC"}, Name: personNameByKey("trach"),
 		Recipients: []string{
 			"UBND thành phố (để báo cáo)", "Các thành viên UBND thành phố", "Văn phòng UBND thành phố", "Thống kê thành phố", "Lưu: VT, THQH",
 		},
@@ -73,12 +73,12 @@ func drawGrowthChart(doc *typeset.Doc) {
 // grossProductBySector splits the 2026 GRDP into shares of 5.8, 44.6, 41.9 and 7.7 per cent.
 func grossProductBySector() []typeset.Slice {
 	return []typeset.Slice{
-		{Name: "Nông, lâm nghiệp, thủy sản", Value: grossProduct * 0.058}, {Name: "Công nghiệp, xây dựng", Value: grossProduct * 0.446},
-		{Name: "Dịch vụ", Value: grossProduct * 0.419}, {Name: "Thuế sản phẩm trừ trợ cấp", Value: grossProduct * 0.077},
+		{Name: "Nông, lâm nghiệp, thủy sản", Value: grossRegionalProduct * 0.058}, {Name: "Công nghiệp, xây dựng", Value: grossRegionalProduct * 0.446},
+		{Name: "Dịch vụ", Value: grossRegionalProduct * 0.419}, {Name: "Thuế sản phẩm trừ trợ cấp", Value: grossRegionalProduct * 0.077},
 	}
 }
 
-func drawIndexChart(doc *typeset.Doc) {
+func drawIndustrialGrowthChart(doc *typeset.Doc) {
 	doc.LineChart(typeset.Chart{
 		Title: "Biểu đồ 3. Chỉ số sản xuất công nghiệp tăng so với cùng kỳ", Unit: "%", Labels: monthLabels, Digits: 1, ShowValues: true, AxisMin: 6,
 		Series: []typeset.Series{chartSeries("Mức tăng từng tháng", 4, monthlyIndustrialGrowth)},

@@ -9,15 +9,15 @@ import (
 // writeReportTables writes the tables of the first annex.
 func writeReportTables(doc *typeset.Doc) {
 	doc.CenterTitle(0, "PHỤ LỤC I", "MỘT SỐ CHỈ TIÊU CHỦ YẾU")
-	writeUnitNote(doc, "như ghi trong bảng")
+	writeAmountUnitNote(doc, "như ghi trong bảng")
 	doc.DrawTable(typeset.Table{Size: 12, NumberColumns: true, Columns: []typeset.Column{
 		{Title: "STT", Width: 12, Align: "C"}, {Title: "Chỉ tiêu", Width: 74}, {Title: "Đơn vị", Width: 26, Align: "C"},
 		{Title: "11 tháng năm 2026", Width: 30, Align: "R"}, {Title: "So với cùng kỳ", Width: 26, Align: "R"},
 	}}, indicatorRows())
 	all := sumLines(append([]budgetLine{customsRevenue}, domesticRevenue...))
 	doc.CenterTitle(1, "Bảng 2. Thu ngân sách nhà nước trên địa bàn")
-	writeUnitNote(doc, "tỷ đồng")
-	doc.DrawTable(budgetTable(12), append([]typeset.Row{budgetRow("", withName("TỔNG THU", all), "B")}, append(budgetRows(domesticRevenue), budgetRow("13", customsRevenue, ""))...))
+	writeAmountUnitNote(doc, "tỷ đồng")
+	doc.DrawTable(budgetTable(12), append([]typeset.Row{budgetRow("", renameBudgetLine("TỔNG THU", all), "B")}, append(budgetRows(domesticRevenue), budgetRow("13", customsRevenue, ""))...))
 	doc.CenterTitle(1, "Bảng 3. Kết quả theo tháng")
 	s := doc.StartTable(typeset.Table{Size: 12, Zebra: true, Columns: []typeset.Column{
 		{Title: "Tháng", Width: 16, Align: "C"}, {Title: "Thu ngân sách (tỷ đồng)", Width: 26, Align: "R"}, {Title: "Bán lẻ, dịch vụ (tỷ đồng)", Width: 26, Align: "R"},
@@ -48,8 +48,8 @@ func indicatorRows() []typeset.Row {
 		{"Lượt khách du lịch", "nghìn lượt", typeset.Number(roundedSum(monthlyTourists)), "118,2%"},
 		{"Thu ngân sách nhà nước trên địa bàn", "tỷ đồng", typeset.Number(roundedSum(monthlyRevenue)), "109,4%"},
 		{"Giải ngân vốn đầu tư công (đến ngày 20/11)", "tỷ đồng", typeset.Number(investmentDisbursed), "tăng 6,3 điểm"},
-		{"Doanh nghiệp thành lập mới", "doanh nghiệp", typeset.Number(newCompanies), "115,8%"},
-		{"Vốn đầu tư trực tiếp nước ngoài", "triệu USD", typeset.Number(foreignCapital), "121,0%"},
+		{"Doanh nghiệp thành lập mới", "doanh nghiệp", typeset.Number(newCompanyCount), "115,8%"},
+		{"Vốn đầu tư trực tiếp nước ngoài", "triệu USD", typeset.Number(foreignInvestment), "121,0%"},
 		{"Dân số trung bình", "người", typeset.Number(population), "101,2%"},
 		{"Tỷ lệ bao phủ bảo hiểm y tế", "%", "96,1", "tăng 0,6 điểm"},
 		{"Tỷ lệ hồ sơ trực tuyến toàn trình", "%", "81,3", "tăng 12,5 điểm"},
@@ -67,12 +67,13 @@ type communeFigures struct {
 	households, shops, percent int64
 }
 
-// allCommuneFigures generates the figures of all communes. Their revenue adds up to the shared revenue.
+// allCommuneFigures generates the figures of all communes. The sum of their revenue equals the shared-revenue line of
+// the budget.
 func allCommuneFigures() []communeFigures {
 	const sharedRevenue = 3_864_500 // millions: the revenue shared with the commune level
 	r := newRandom(1126)
 	units := communes()
-	revenue := apportion(sharedRevenue/10, communeWeights(units))
+	revenue := splitByWeight(sharedRevenue/10, communeWeights(units))
 	out := make([]communeFigures, len(units))
 	for i, u := range units {
 		l := communeFigures{commune: u, revenue: revenue[i] * 10, caseCount: u.population/2 + int64(r.IntN(3000)), percent: 62 + int64(r.IntN(35))}
@@ -84,7 +85,7 @@ func allCommuneFigures() []communeFigures {
 	return out
 }
 
-// writeCommunePages writes the second annex: a page for each unit.
+// writeCommunePages writes the second annex, which has a page for each ward or commune.
 func writeCommunePages(doc *typeset.Doc) {
 	doc.CenterTitle(0, "PHỤ LỤC II", "TÌNH HÌNH TẠI CÁC PHƯỜNG, XÃ, ĐẶC KHU")
 	r := newRandom(3031)
@@ -134,17 +135,17 @@ func writeCommunePage(doc *typeset.Doc, rng *rand.Rand, number int, figures comm
 		doc.Text(capitalise(insertName(themeTexts[i], name)))
 	}
 	doc.Text(pickRandom(rng, difficultyTexts))
-	drawCasesChart(doc, rng, figures)
+	drawAdministrativeCasesChart(doc, rng, figures)
 	doc.Text(insertName(pickRandom(rng, planTexts), name))
 }
 
-// drawCasesChart charts a commune's administrative cases by month.
-func drawCasesChart(doc *typeset.Doc, rng *rand.Rand, figures communeFigures) {
+// drawAdministrativeCasesChart charts a commune's administrative cases by month.
+func drawAdministrativeCasesChart(doc *typeset.Doc, rng *rand.Rand, figures communeFigures) {
 	weight := make([]float64, len(monthLabels))
 	for i := range weight {
 		weight[i] = 0.8 + 0.4*rng.Float64()
 	}
-	parts := apportion(figures.caseCount, weight)
+	parts := splitByWeight(figures.caseCount, weight)
 	values := make([]float64, len(parts))
 	for i, v := range parts {
 		values[i] = float64(v)

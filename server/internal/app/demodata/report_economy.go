@@ -8,13 +8,13 @@ func economySections() []section {
 	return []section{
 		{"I. ĐÁNH GIÁ CHUNG", []string{
 			"Năm 2026 là năm đầu thực hiện Kế hoạch phát triển kinh tế - xã hội 5 năm 2026 - 2030, cũng là năm đầu hoạt động trọn vẹn theo mô hình chính quyền địa phương hai cấp. " +
-				"Ngay từ đầu năm, " + committee + " đã ban hành chương trình hành động với 178 nhiệm vụ, phân công rõ cơ quan chủ trì, thời hạn và sản phẩm; đến ngày 20 tháng 11 đã hoàn thành 151 nhiệm vụ, " +
+				"Ngay từ đầu năm, " + committeeName + " đã ban hành chương trình hành động với 178 nhiệm vụ, phân công rõ cơ quan chủ trì, thời hạn và sản phẩm; đến ngày 20 tháng 11 đã hoàn thành 151 nhiệm vụ, " +
 				"24 nhiệm vụ đang thực hiện trong hạn và 03 nhiệm vụ quá hạn, đều có lý do khách quan và đã được đôn đốc.",
 			"Kinh tế thành phố tiếp tục duy trì đà tăng trưởng cao; sản xuất công nghiệp, thương mại, du lịch phục hồi rõ nét; thu ngân sách đạt tiến độ; an sinh xã hội được bảo đảm; quốc phòng, an ninh được giữ vững. " +
 				"Bộ máy phường, xã, đặc khu hoạt động ổn định, thủ tục hành chính được tiếp nhận liên tục, không để gián đoạn phục vụ người dân và doanh nghiệp.",
 		}, nil},
 		{"II. TĂNG TRƯỞNG KINH TẾ", []string{
-			"Tổng sản phẩm trên địa bàn (GRDP) năm 2026 ước tăng " + typeset.Decimal(yearlyGrowthPercent[5], 1) + "%, cao hơn năm 2025 (" + typeset.Decimal(yearlyGrowthPercent[4], 1) + "%); quy mô kinh tế ước đạt " + formatBillions(grossProduct) +
+			"Tổng sản phẩm trên địa bàn (GRDP) năm 2026 ước tăng " + typeset.Decimal(yearlyGrowthPercent[5], 1) + "%, cao hơn năm 2025 (" + typeset.Decimal(yearlyGrowthPercent[4], 1) + "%); quy mô kinh tế ước đạt " + formatBillions(grossRegionalProduct) +
 				", bình quân đầu người khoảng 103,8 triệu đồng. Khu vực công nghiệp, xây dựng đóng góp 5,1 điểm phần trăm; khu vực dịch vụ đóng góp 4,3 điểm phần trăm vào mức tăng chung.",
 			"Cơ cấu kinh tế chuyển dịch đúng hướng: tỷ trọng công nghiệp, xây dựng 44,6%; dịch vụ 41,9%; nông, lâm nghiệp và thủy sản 5,8%; thuế sản phẩm trừ trợ cấp 7,7%. Năng suất lao động xã hội ước tăng 8,9%; " +
 				"kinh tế số ước chiếm 21,4% GRDP, vượt mục tiêu đề ra.",
@@ -24,7 +24,7 @@ func economySections() []section {
 				"%, trong đó công nghiệp chế biến, chế tạo tăng 12,0%, sản xuất và phân phối điện tăng 8,1%, cung cấp nước và xử lý rác thải tăng 7,4%. Ba ngành dẫn dắt tăng trưởng là điện tử, cơ khí chính xác và chế biến thủy sản.",
 			"Trong tháng có 04 dự án hoàn thành đầu tư và đi vào sản xuất tại Khu công nghiệp Cảng Lam với tổng vốn 2.150 tỷ đồng, tạo thêm khoảng 1.900 việc làm. Chỉ số tồn kho giảm 3,2% so với tháng trước; " +
 				"chỉ số sử dụng lao động tăng 1,4%. Khó khăn chủ yếu là giá nguyên liệu nhập khẩu tăng, thiếu lao động kỹ thuật và tiến độ hoàn thành đường dẫn vào khu công nghiệp chậm so với kế hoạch.",
-		}, drawIndexChart},
+		}, drawIndustrialGrowthChart},
 		{"IV. NÔNG NGHIỆP, THỦY SẢN VÀ NÔNG THÔN", []string{
 			"Diện tích gieo trồng vụ đông đạt 8.640 ha, bằng 102,1% kế hoạch; năng suất lúa mùa đạt 56,8 tạ/ha. Đàn gia súc, gia cầm ổn định, không phát sinh ổ dịch lớn; tỷ lệ tiêm phòng đạt trên 90%. " +
 				"Sản lượng thủy sản 11 tháng đạt 96,4 nghìn tấn, tăng 4,1% so với cùng kỳ; 100% tàu cá hoạt động vùng khơi đã lắp thiết bị giám sát hành trình.",
@@ -50,21 +50,21 @@ func economySections() []section {
 		}, drawTourismChart},
 		{"VIII. TÀI CHÍNH, NGÂN SÁCH VÀ TÍN DỤNG", []string{
 			"Thu ngân sách nhà nước trên địa bàn 11 tháng đạt " + formatBillions(eleven) + ", bằng " + typeset.Percent(eleven, all.budget2026) + " dự toán; ước cả năm " + formatBillions(all.expected2026) + ", bằng " +
-				typeset.Percent(all.expected2026, all.budget2026) + " dự toán. Chi ngân sách địa phương ước cả năm " + formatBillions(sumLines(spending).expected2026) + ", trong đó chi đầu tư phát triển " +
-				formatBillions(spending[0].expected2026) + ", chi thường xuyên " + formatBillions(spending[1].expected2026) + ".",
+				typeset.Percent(all.expected2026, all.budget2026) + " dự toán. Chi ngân sách địa phương ước cả năm " + formatBillions(sumLines(localSpending).expected2026) + ", trong đó chi đầu tư phát triển " +
+				formatBillions(localSpending[0].expected2026) + ", chi thường xuyên " + formatBillions(localSpending[1].expected2026) + ".",
 			"Tổng nguồn vốn huy động của các tổ chức tín dụng đạt 168.400 tỷ đồng, tăng 10,9% so với cuối năm 2025; dư nợ cho vay đạt 181.700 tỷ đồng, tăng 13,2%; nợ xấu chiếm 1,7% tổng dư nợ. " +
 				"Tín dụng tập trung vào sản xuất, kinh doanh, xuất khẩu, nhà ở xã hội và doanh nghiệp nhỏ và vừa.",
 		}, drawRevenueChart},
 		{"IX. ĐẦU TƯ CÔNG VÀ XÂY DỰNG", []string{
-			"Kế hoạch vốn đầu tư công năm 2026 là " + formatBillions(spending[0].budget2026) + ". Đến ngày 20 tháng 11 đã giải ngân " + formatBillions(investmentDisbursed) + ", đạt " + typeset.Percent(investmentDisbursed, spending[0].budget2026) +
+			"Kế hoạch vốn đầu tư công năm 2026 là " + formatBillions(localSpending[0].budget2026) + ". Đến ngày 20 tháng 11 đã giải ngân " + formatBillions(investmentDisbursed) + ", đạt " + typeset.Percent(investmentDisbursed, localSpending[0].budget2026) +
 				" kế hoạch, cao hơn cùng kỳ 6,3 điểm phần trăm. Có 19 chủ đầu tư giải ngân trên 85%, 07 chủ đầu tư giải ngân dưới 50%; 412 tỷ đồng của 23 dự án chậm tiến độ đã được điều chuyển.",
 			"Vướng mắc lớn nhất vẫn là giải phóng mặt bằng (31 dự án), nguồn đất đắp và cát xây dựng (12 dự án), thủ tục điều chỉnh quy hoạch (08 dự án). " +
-				"Tổ công tác của " + committee + " đã làm việc trực tiếp với từng chủ đầu tư, giao mốc thời gian và ký cam kết tiến độ hằng tuần.",
+				"Tổ công tác của " + committeeName + " đã làm việc trực tiếp với từng chủ đầu tư, giao mốc thời gian và ký cam kết tiến độ hằng tuần.",
 		}, drawDisbursementChart},
 		{"X. DOANH NGHIỆP VÀ THU HÚT ĐẦU TƯ", []string{
-			"Trong 11 tháng có " + typeset.Number(newCompanies) + " doanh nghiệp thành lập mới với tổng vốn đăng ký 43.600 tỷ đồng, tăng 15,8% về số lượng; 1.612 doanh nghiệp hoạt động trở lại; 1.940 doanh nghiệp tạm ngừng kinh doanh. " +
+			"Trong 11 tháng có " + typeset.Number(newCompanyCount) + " doanh nghiệp thành lập mới với tổng vốn đăng ký 43.600 tỷ đồng, tăng 15,8% về số lượng; 1.612 doanh nghiệp hoạt động trở lại; 1.940 doanh nghiệp tạm ngừng kinh doanh. " +
 				"100% hồ sơ đăng ký doanh nghiệp được nộp qua mạng, thời gian giải quyết bình quân 1,6 ngày làm việc.",
-			"Vốn đầu tư trực tiếp nước ngoài thu hút mới và tăng thêm đạt " + typeset.Number(foreignCapital) + " triệu USD với 78 dự án cấp mới, 41 lượt dự án tăng vốn; vốn thực hiện ước 1.120 triệu USD. " +
+			"Vốn đầu tư trực tiếp nước ngoài thu hút mới và tăng thêm đạt " + typeset.Number(foreignInvestment) + " triệu USD với 78 dự án cấp mới, 41 lượt dự án tăng vốn; vốn thực hiện ước 1.120 triệu USD. " +
 				"Đầu tư trong nước có 64 dự án được chấp thuận chủ trương với tổng vốn 52.300 tỷ đồng.",
 		}, nil},
 		{"XI. QUY HOẠCH, ĐẤT ĐAI VÀ MÔI TRƯỜNG", []string{

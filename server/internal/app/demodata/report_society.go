@@ -5,7 +5,7 @@ func societySections() []section {
 		{"XII. KHOA HỌC, CÔNG NGHỆ VÀ CHUYỂN ĐỔI SỐ", []string{
 			"Hệ thống giải quyết thủ tục hành chính đã kết nối 58/62 phường, xã, đặc khu; tỷ lệ hồ sơ trực tuyến toàn trình đạt 81,3%, hồ sơ đúng hạn 96,8%. Kho dữ liệu dùng chung của thành phố có 214 bộ dữ liệu, phục vụ 37 ứng dụng nghiệp vụ. " +
 				"Vùng phủ sóng 5G đạt 91% dân số.",
-			"Thành phố có 312 doanh nghiệp công nghệ số, 46 doanh nghiệp khởi nghiệp sáng tạo được hỗ trợ. Từ phiên họp này, tài liệu của " + committee + " được sử dụng trên hệ thống phòng họp không giấy vận hành trong mạng nội bộ, không phụ thuộc đường truyền bên ngoài.",
+			"Thành phố có 312 doanh nghiệp công nghệ số, 46 doanh nghiệp khởi nghiệp sáng tạo được hỗ trợ. Từ phiên họp này, tài liệu của " + committeeName + " được sử dụng trên hệ thống phòng họp không giấy vận hành trong mạng nội bộ, không phụ thuộc đường truyền bên ngoài.",
 		}, nil},
 		{"XIII. GIÁO DỤC VÀ ĐÀO TẠO", []string{
 			"Năm học 2026 - 2027 toàn thành phố có 634 trường với 418.600 học sinh, tăng 9.200 em so với năm học trước, tập trung ở các phường có khu công nghiệp. 100% trường tiểu học tổ chức học 2 buổi/ngày; tỷ lệ trường đạt chuẩn quốc gia 71,6%.",
@@ -49,7 +49,7 @@ func societySections() []section {
 func taskSections() []section {
 	return []section{
 		{"I. NHIỆM VỤ CHUNG", []string{
-			"Tập trung hoàn thành cao nhất các chỉ tiêu năm 2026; chuẩn bị chu đáo nội dung trình kỳ họp thường lệ cuối năm của " + council + "; giao kế hoạch, dự toán năm 2027 trước ngày 20 tháng 12 năm 2026; chăm lo Tết Nguyên đán Đinh Mùi cho Nhân dân.",
+			"Tập trung hoàn thành cao nhất các chỉ tiêu năm 2026; chuẩn bị chu đáo nội dung trình kỳ họp thường lệ cuối năm của " + councilName + "; giao kế hoạch, dự toán năm 2027 trước ngày 20 tháng 12 năm 2026; chăm lo Tết Nguyên đán Đinh Mùi cho Nhân dân.",
 		}, nil},
 		{"II. NHIỆM VỤ CỤ THỂ", []string{
 			"1. Sở Tài chính: hoàn thiện hồ sơ dự toán ngân sách năm 2027; theo dõi giải ngân hằng tuần, phấn đấu giải ngân đến hết ngày 31 tháng 01 năm 2027 đạt trên 98% kế hoạch.",

@@ -7,15 +7,15 @@ import (
 	"phonghop/shared/typeset"
 )
 
-// makeResolution writes the draft resolution for the People's Council.
-func makeResolution(w io.Writer) error {
+// writeResolutionPDF writes the draft resolution for the People's Council.
+func writeResolutionPDF(w io.Writer) error {
 	d := typeset.New(documentOptions("Dự thảo Nghị quyết về dự toán ngân sách năm 2027", date2026(time.November, 18)))
 	d.DrawLetterhead(typeset.Letterhead{Issuer: councilIssuerLines, Symbol: "/NQ-HĐND", Place: CityName, Draft: true})
 	d.Bookmark("Dự thảo Nghị quyết", 0)
 	d.Title("NGHỊ QUYẾT", "Về dự toán ngân sách địa phương và phương án phân bổ", "ngân sách cấp thành phố năm 2027")
 	d.Paragraph("HỘI ĐỒNG NHÂN DÂN THÀNH PHỐ HẢI LAM", typeset.ParagraphStyle{Style: "B", Align: "C", After: 0.2})
 	d.Paragraph("KHÓA XVII, NHIỆM KỲ 2026 - 2031, KỲ HỌP THỨ TƯ", typeset.ParagraphStyle{Style: "B", Align: "C", After: 4})
-	for _, basis := range resolutionBasis() {
+	for _, basis := range resolutionLegalBasis() {
 		d.Paragraph(basis, typeset.ParagraphStyle{Style: "I", Indent: 12.7})
 	}
 	d.Paragraph("QUYẾT NGHỊ:", typeset.ParagraphStyle{Style: "B", Align: "C", After: 3})
@@ -31,7 +31,7 @@ func makeResolution(w io.Writer) error {
 	return d.Write(w)
 }
 
-func resolutionBasis() []string {
+func resolutionLegalBasis() []string {
 	return []string{
 		"Căn cứ Luật Tổ chức chính quyền địa phương số 72/2025/QH15;",
 		"Căn cứ Luật Ngân sách nhà nước số 89/2025/QH15;",
@@ -43,7 +43,7 @@ func resolutionBasis() []string {
 }
 
 func writeResolutionArticles(doc *typeset.Doc) {
-	inner, all, local, s := sumLines(domesticRevenue), sumLines(append([]budgetLine{customsRevenue}, domesticRevenue...)), sumLines(localRevenue), sumLines(spending)
+	inner, all, local, s := sumLines(domesticRevenue), sumLines(append([]budgetLine{customsRevenue}, domesticRevenue...)), sumLines(localRevenue), sumLines(localSpending)
 	writeArticle(doc, "Điều 1.", "Quyết định dự toán ngân sách năm 2027")
 	doc.Texts(
 		"1. Tổng thu ngân sách nhà nước trên địa bàn: "+formatBillions(all.budget2027)+", trong đó:",
@@ -52,15 +52,15 @@ func writeResolutionArticles(doc *typeset.Doc) {
 		"2. Tổng thu ngân sách địa phương: "+formatBillions(local.budget2027)+".",
 		"3. Tổng chi ngân sách địa phương: "+formatBillions(s.budget2027)+", trong đó:",
 	)
-	writeClauses(doc, spending, func(l budgetLine) int64 { return l.budget2027 })
+	writeClauses(doc, localSpending, func(l budgetLine) int64 { return l.budget2027 })
 	doc.Text("4. Bội chi ngân sách địa phương: không có.")
 	writeArticle(doc, "Điều 2.", "Quyết định phương án phân bổ ngân sách năm 2027")
 	doc.Texts(
-		"1. Chi ngân sách cấp thành phố: "+formatBillions(cityTotal())+"; chi ngân sách cấp xã: "+formatBillions(communeTotal())+".",
-		"2. Chi đầu tư phát triển "+formatBillions(spending[0].budget2027)+", bố trí theo các nguồn vốn:",
+		"1. Chi ngân sách cấp thành phố: "+formatBillions(cityBudgetTotal())+"; chi ngân sách cấp xã: "+formatBillions(communeBudgetTotal())+".",
+		"2. Chi đầu tư phát triển "+formatBillions(localSpending[0].budget2027)+", bố trí theo các nguồn vốn:",
 	)
 	writeClauses(doc, investmentSpending, func(l budgetLine) int64 { return l.budget2027 })
-	doc.Text("3. Chi thường xuyên " + formatBillions(spending[1].budget2027) + ", phân bổ theo các lĩnh vực:")
+	doc.Text("3. Chi thường xuyên " + formatBillions(localSpending[1].budget2027) + ", phân bổ theo các lĩnh vực:")
 	writeClauses(doc, recurrentSpending, func(l budgetLine) int64 { return l.budget2027 })
 	doc.Text("4. Chi tiết thu, chi theo từng cơ quan, đơn vị và từng phường, xã, đặc khu tại các biểu trong Phụ lục kèm theo Nghị quyết này.")
 	writeArticle(doc, "Điều 3.", "Một số giải pháp thực hiện dự toán")

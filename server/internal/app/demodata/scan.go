@@ -25,12 +25,12 @@ const (
 	scanJPEGQuality  = 68
 )
 
-// makeScan writes a letter as scanned images: slightly rotated, on off-white paper, with noise.
-func makeScan(w io.Writer) error {
+// writeScannedLetterPDF writes a letter as scanned images: slightly rotated, on off-white paper, with noise.
+func writeScannedLetterPDF(w io.Writer) error {
 	opt := documentOptions("Công văn số 317/UBND-KTHTĐT của UBND phường Vọng Hải (bản chụp)", date2026(time.November, 17))
 	opt.Unnumbered = true
 	d := typeset.New(opt)
-	pages, err := letterPages()
+	pages, err := renderLetterPages()
 	if err != nil {
 		return fmt.Errorf("scan: %w", err)
 	}
@@ -47,7 +47,7 @@ func makeScan(w io.Writer) error {
 		if err := jpeg.Encode(&jpg, shot, &jpeg.Options{Quality: scanJPEGQuality}); err != nil {
 			return fmt.Errorf("scan page %d: %w", i+1, err)
 		}
-		name := "page" + twoDigits(i+1)
+		name := "page" + formatTwoDigits(i+1)
 		o := fpdf.ImageOptions{ImageType: "JPG"}
 		d.Canvas().RegisterImageOptionsReader(name, o, &jpg)
 		d.Canvas().ImageOptions(name, 0, 0, typeset.A4.Width, typeset.A4.Height, false, o, 0, "")

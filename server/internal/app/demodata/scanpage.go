@@ -17,9 +17,9 @@ import (
 
 // pageRasterizer renders the clean pages of the scanned letter as images.
 type pageRasterizer struct {
-	faces     map[string]font.Face
-	pages     []*image.Gray
-	nextLineY int // top of the next line, in pixels
+	fontFaceByStyle map[string]font.Face
+	pages           []*image.Gray
+	nextLineY       int // top of the next line, in pixels
 }
 
 const (
@@ -30,8 +30,8 @@ const (
 	textSize            = 14
 )
 
-func letterPages() ([]*image.Gray, error) {
-	p := &pageRasterizer{faces: map[string]font.Face{}}
+func renderLetterPages() ([]*image.Gray, error) {
+	p := &pageRasterizer{fontFaceByStyle: map[string]font.Face{}}
 	for style, data := range map[string][]byte{
 		"": fonts.TinosRegular, "B": fonts.TinosBold, "I": fonts.TinosItalic, "BI": fonts.TinosBoldItalic,
 	} {
@@ -43,11 +43,11 @@ func letterPages() ([]*image.Gray, error) {
 		if err != nil {
 			return nil, err
 		}
-		p.faces[style] = face
+		p.fontFaceByStyle[style] = face
 	}
 	p.newPage()
 	p.drawLetterhead()
-	for _, text := range scanText {
+	for _, text := range scannedLetterText {
 		style := ""
 		if strings.HasPrefix(text, "*") {
 			style, text = "B", text[1:]
@@ -55,7 +55,7 @@ func letterPages() ([]*image.Gray, error) {
 		p.drawParagraph(text, style)
 	}
 	p.drawSignatureBlock()
-	for _, f := range p.faces {
+	for _, f := range p.fontFaceByStyle {
 		if err := f.Close(); err != nil {
 			return nil, err
 		}
@@ -76,12 +76,12 @@ func (p *pageRasterizer) newPage() {
 func (p *pageRasterizer) currentPage() *image.Gray { return p.pages[len(p.pages)-1] }
 
 func (p *pageRasterizer) textWidth(text, style string) int {
-	return font.MeasureString(p.faces[style], text).Round()
+	return font.MeasureString(p.fontFaceByStyle[style], text).Round()
 }
 
 func (p *pageRasterizer) drawText(text, style string, x, y int) {
 	const baseline = 38
-	d := font.Drawer{Dst: p.currentPage(), Src: image.NewUniform(color.Gray{Y: 28}), Face: p.faces[style], Dot: fixed.P(x, y+baseline)}
+	d := font.Drawer{Dst: p.currentPage(), Src: image.NewUniform(color.Gray{Y: 28}), Face: p.fontFaceByStyle[style], Dot: fixed.P(x, y+baseline)}
 	d.DrawString(text)
 }
 
@@ -90,7 +90,7 @@ func (p *pageRasterizer) drawCentred(text, style string, x, y int) {
 	p.drawText(text, style, x-p.textWidth(text, style)/2, y)
 }
 
-func (p *pageRasterizer) drawRule(x, y, w int) {
+func (p *pageRasterizer) drawHorizontalLine(x, y, w int) {
 	draw.Draw(p.currentPage(), image.Rect(x-w/2, y, x+w/2, y+2), image.NewUniform(color.Gray{Y: 40}), image.Point{}, draw.Src)
 }
 
@@ -98,11 +98,11 @@ func (p *pageRasterizer) drawLetterhead() {
 	const left, right = 470, 1096
 	p.drawCentred("ỦY BAN NHÂN DÂN", "B", left, p.nextLineY)
 	p.drawCentred("PHƯỜNG VỌNG HẢI", "B", left, p.nextLineY+48)
-	p.drawRule(left, p.nextLineY+106, 150)
+	p.drawHorizontalLine(left, p.nextLineY+106, 150)
 	nation := "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM"
 	p.drawText(nation, "B", textRight-p.textWidth(nation, "B")+30, p.nextLineY)
 	p.drawCentred("Độc lập - Tự do - Hạnh phúc", "B", right, p.nextLineY+48)
-	p.drawRule(right, p.nextLineY+106, p.textWidth("Độc lập - Tự do - Hạnh phúc", "B"))
+	p.drawHorizontalLine(right, p.nextLineY+106, p.textWidth("Độc lập - Tự do - Hạnh phúc", "B"))
 	p.drawCentred("Số: 317/UBND-KTHTĐT", "", left, p.nextLineY+128)
 	p.drawCentred("Vọng Hải, ngày 16 tháng 11 năm 2026", "I", right, p.nextLineY+128)
 	p.drawCentred("V/v góp ý đồ án quy hoạch", "", left, p.nextLineY+188)
@@ -190,7 +190,7 @@ func (p *pageRasterizer) drawSignatureBlock() {
 	p.drawCentred("TM. ỦY BAN NHÂN DÂN", "B", right, p.nextLineY)
 	p.drawCentred("CHỦ TỊCH", "B", right, p.nextLineY+48)
 	p.drawSignature(right-150, p.nextLineY+150)
-	p.drawCentred(nameOf("thoa"), "B", right, p.nextLineY+300)
+	p.drawCentred(personNameByKey("thoa"), "B", right, p.nextLineY+300)
 }
 
 // drawSignature draws a fictional signature.
@@ -218,7 +218,7 @@ func (p *pageRasterizer) drawSignature(x, y int) {
 	z.Draw(p.currentPage(), p.currentPage().Bounds(), ink, image.Point{})
 }
 
-var scanText = []string{
+var scannedLetterText = []string{
 	"Phúc đáp Công văn số 2986/SXD-QHKT ngày 30 tháng 10 năm 2026 của Sở Xây dựng về việc lấy ý kiến đồ án quy hoạch phân khu đô thị ven sông Lam Giang, tỷ lệ 1/2000, Ủy ban nhân dân phường Vọng Hải có ý kiến như sau:",
 	"*1. Về việc niêm yết và lấy ý kiến cộng đồng dân cư",
 	"Từ ngày 01 đến ngày 15 tháng 11 năm 2026, hồ sơ đồ án được niêm yết tại trụ sở Ủy ban nhân dân phường và 09 nhà sinh hoạt cộng đồng; phường đã tổ chức 04 hội nghị với sự tham gia của 386 người dân. Kết quả phát ra 782 phiếu, thu về 765 phiếu, trong đó 716 phiếu thống nhất với đồ án, 49 phiếu thống nhất và có ý kiến bổ sung.",

@@ -7,7 +7,7 @@ import (
 	"phonghop/shared/typeset"
 )
 
-// slideDeck is the report's 16:9 slide show, with the same figures.
+// slideDeck draws the 16:9 slides that present the monthly report.
 type slideDeck struct {
 	doc                   *typeset.Doc
 	pageWidth, pageHeight float64
@@ -18,8 +18,8 @@ var (
 	deckBackground = typeset.Color{R: 247, G: 245, B: 240}
 )
 
-// makeSlides draws the slides.
-func makeSlides(w io.Writer) error {
+// writeSlidesPDF draws the slides.
+func writeSlidesPDF(w io.Writer) error {
 	opt := documentOptions("Trình chiếu: Tình hình kinh tế - xã hội 11 tháng năm 2026", date2026(time.November, 20))
 	opt.Page, opt.Landscape, opt.Sans, opt.Unnumbered = typeset.Wide, true, true, true
 	opt.Margins = [4]float64{14, 22, 12, 22}
@@ -67,7 +67,7 @@ func (k *slideDeck) drawCover() {
 	k.doc.TextAt(22, 68, "Tình hình kinh tế - xã hội", "B", 44)
 	k.doc.TextAt(22, 88, "11 tháng năm 2026", "B", 36)
 	k.doc.TextAt(22, 116, "Phiên họp thường kỳ tháng 11 năm 2026", "", 20)
-	k.doc.TextAt(22, 160, "Người trình bày: "+nameOf("trach")+", Giám đốc Sở Tài chính", "", 18)
+	k.doc.TextAt(22, 160, "Người trình bày: "+personNameByKey("trach")+", Giám đốc Sở Tài chính", "", 18)
 	k.setTextColour(typeset.Color{})
 }
 

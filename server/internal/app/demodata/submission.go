@@ -7,8 +7,8 @@ import (
 	"phonghop/shared/typeset"
 )
 
-// makeSubmission writes the finance department's budget submission.
-func makeSubmission(w io.Writer) error {
+// writeBudgetSubmissionPDF writes the finance department's budget submission.
+func writeBudgetSubmissionPDF(w io.Writer) error {
 	date := date2026(time.November, 18)
 	d := typeset.New(documentOptions("Tờ trình số 12/TTr-STC về dự toán ngân sách năm 2027", date))
 	d.DrawLetterhead(typeset.Letterhead{
@@ -17,15 +17,15 @@ func makeSubmission(w io.Writer) error {
 	})
 	d.Bookmark("Tờ trình số 12/TTr-STC", 0)
 	d.Title("TỜ TRÌNH", "Về dự toán ngân sách địa phương và phương án phân bổ", "ngân sách cấp thành phố năm 2027")
-	d.Addressee(committee + ".")
-	writeSubmissionBasis(d)
+	d.Addressee(committeeName + ".")
+	writeSubmissionLegalBasis(d)
 	writeSubmissionReview(d)
 	writeSubmissionRevenue(d)
 	writeSubmissionSpending(d)
 	writeSubmissionMeasures(d)
 	writeSubmissionRequest(d)
 	d.Sign(typeset.Signature{
-		Lines: []string{"GIÁM ĐỐC"}, Name: nameOf("trach"),
+		Lines: []string{"GIÁM ĐỐC"}, Name: personNameByKey("trach"),
 		Recipients: []string{
 			"Như trên", "Chủ tịch, các Phó Chủ tịch UBND thành phố (để báo cáo)",
 			"Văn phòng UBND thành phố", "Các sở: Nội vụ, Tư pháp, Xây dựng (để phối hợp)",
@@ -35,12 +35,12 @@ func makeSubmission(w io.Writer) error {
 	return d.Write(w)
 }
 
-func writeSubmissionBasis(doc *typeset.Doc) {
+func writeSubmissionLegalBasis(doc *typeset.Doc) {
 	doc.Texts(
 		"Căn cứ Luật Tổ chức chính quyền địa phương số 72/2025/QH15; Luật Ngân sách nhà nước số 89/2025/QH15; Luật Đầu tư công số 58/2024/QH15; " +
 			"Nghị định số 314/2025/NĐ-CP ngày 08 tháng 12 năm 2025 của Chính phủ về Quy chế làm việc mẫu của Ủy ban nhân dân tỉnh, thành phố; " +
 			"trên cơ sở số dự kiến giao của cơ quan có thẩm quyền ở Trung ương và kết quả thảo luận dự toán với các sở, ban, ngành, " +
-			"Ủy ban nhân dân 62 phường, xã, đặc khu từ ngày 05 đến ngày 16 tháng 10 năm 2026, Sở Tài chính kính trình " + committee +
+			"Ủy ban nhân dân 62 phường, xã, đặc khu từ ngày 05 đến ngày 16 tháng 10 năm 2026, Sở Tài chính kính trình " + committeeName +
 			" dự toán ngân sách địa phương và phương án phân bổ ngân sách cấp thành phố năm 2027 như sau:",
 	)
 	doc.Section("I. SỰ CẦN THIẾT VÀ QUÁ TRÌNH XÂY DỰNG", 1)
@@ -50,7 +50,7 @@ func writeSubmissionBasis(doc *typeset.Doc) {
 			"Việc quyết định dự toán đúng thời hạn là điều kiện để các đơn vị phân bổ, giao dự toán trước ngày 31 tháng 12 năm 2026 "+
 			"và triển khai nhiệm vụ ngay từ ngày đầu năm.",
 		"Sở Tài chính đã hướng dẫn các đơn vị lập dự toán (Công văn số 2164/STC-QLNS ngày 10 tháng 7 năm 2026), tổng hợp nhu cầu, "+
-			"tổ chức thảo luận với "+typeset.Number(int64(len(agencies)))+" đơn vị dự toán cấp I và 62 phường, xã, đặc khu; lấy ý kiến các thành viên "+committee+
+			"tổ chức thảo luận với "+typeset.Number(int64(len(agencies)))+" đơn vị dự toán cấp I và 62 phường, xã, đặc khu; lấy ý kiến các thành viên "+committeeName+
 			" bằng văn bản. Đến ngày 13 tháng 11 năm 2026 có 19/19 thành viên trả lời, trong đó 16 ý kiến thống nhất toàn bộ, "+
 			"03 ý kiến thống nhất và đề nghị làm rõ thêm về nguồn thu tiền sử dụng đất, mức chi cho chuyển đổi số và kinh phí bảo trì trường học. "+
 			"Các ý kiến đã được tiếp thu, giải trình tại bảng tổng hợp kèm theo hồ sơ.",
@@ -65,7 +65,7 @@ func writeSubmissionReview(doc *typeset.Doc) {
 	doc.Texts(
 		"Thu ngân sách nhà nước trên địa bàn 11 tháng đạt "+formatBillions(eleven)+", bằng "+typeset.Percent(eleven, all.budget2026)+
 			" dự toán. Ước thực hiện cả năm là "+formatBillions(all.expected2026)+", bằng "+typeset.Percent(all.expected2026, all.budget2026)+" dự toán "+
-			council+" giao ("+formatBillions(all.budget2026)+"), trong đó:",
+			councilName+" giao ("+formatBillions(all.budget2026)+"), trong đó:",
 		"a) Thu nội địa ước đạt "+formatBillions(inner.expected2026)+", bằng "+typeset.Percent(inner.expected2026, inner.budget2026)+
 			" dự toán. Có "+formatTargetsMet(domesticRevenue)+" khoản thu đạt và vượt dự toán; các khoản có quy mô lớn như thu từ khu vực ngoài quốc doanh, "+
 			"khu vực có vốn đầu tư nước ngoài và thuế thu nhập cá nhân đều tăng nhờ sản xuất công nghiệp, thương mại và dịch vụ phục hồi tốt.",
@@ -75,13 +75,13 @@ func writeSubmissionReview(doc *typeset.Doc) {
 			typeset.Percent(customsRevenue.expected2026, customsRevenue.budget2026)+" dự toán.",
 	)
 	doc.Section("2. Chi ngân sách địa phương", 2)
-	s := sumLines(spending)
+	s := sumLines(localSpending)
 	doc.Texts(
 		"Tổng chi ngân sách địa phương ước thực hiện " + formatBillions(s.expected2026) + ", bằng " + typeset.Percent(s.expected2026, s.budget2026) +
-			" dự toán. Chi đầu tư phát triển ước " + formatBillions(spending[0].expected2026) + ", bằng " +
-			typeset.Percent(spending[0].expected2026, spending[0].budget2026) + " dự toán; đến ngày 20 tháng 11 năm 2026 đã giải ngân " +
-			formatBillions(investmentDisbursed) + ", đạt " + typeset.Percent(investmentDisbursed, spending[0].budget2026) + " kế hoạch. Chi thường xuyên ước " +
-			formatBillions(spending[1].expected2026) + ", bằng " + typeset.Percent(spending[1].expected2026, spending[1].budget2026) +
+			" dự toán. Chi đầu tư phát triển ước " + formatBillions(localSpending[0].expected2026) + ", bằng " +
+			typeset.Percent(localSpending[0].expected2026, localSpending[0].budget2026) + " dự toán; đến ngày 20 tháng 11 năm 2026 đã giải ngân " +
+			formatBillions(investmentDisbursed) + ", đạt " + typeset.Percent(investmentDisbursed, localSpending[0].budget2026) + " kế hoạch. Chi thường xuyên ước " +
+			formatBillions(localSpending[1].expected2026) + ", bằng " + typeset.Percent(localSpending[1].expected2026, localSpending[1].budget2026) +
 			" dự toán, bảo đảm đầy đủ các chế độ, chính sách đã ban hành, nhất là chính sách cho cán bộ, công chức sau sắp xếp bộ máy và an sinh xã hội.",
 	)
 	doc.Section("3. Hạn chế và nguyên nhân", 2)
@@ -105,8 +105,8 @@ func writeSubmissionRevenue(doc *typeset.Doc) {
 			formatChange(inner.budget2027-domesticRevenue[8].budget2027-domesticRevenue[10].budget2027, inner.expected2026-domesticRevenue[8].expected2026-domesticRevenue[10].expected2026) +
 			", phù hợp với mức tăng trưởng kinh tế dự kiến 10,5% và yêu cầu chống thất thu.",
 	)
-	writeUnitNote(doc, "tỷ đồng")
-	rows := []typeset.Row{budgetRow("", withName("TỔNG THU TRÊN ĐỊA BÀN", all), "B"), budgetRow("A", withName("Thu nội địa", inner), "B")}
+	writeAmountUnitNote(doc, "tỷ đồng")
+	rows := []typeset.Row{budgetRow("", renameBudgetLine("TỔNG THU TRÊN ĐỊA BÀN", all), "B"), budgetRow("A", renameBudgetLine("Thu nội địa", inner), "B")}
 	rows = append(rows, budgetRows(domesticRevenue)...)
 	rows = append(rows, budgetRow("B", customsRevenue, "B"))
 	doc.DrawTable(budgetTable(12), rows)
@@ -118,24 +118,24 @@ func writeSubmissionRevenue(doc *typeset.Doc) {
 }
 
 func writeSubmissionSpending(doc *typeset.Doc) {
-	s := sumLines(spending)
+	s := sumLines(localSpending)
 	doc.Section("3. Dự toán chi ngân sách địa phương", 2)
 	doc.Text("Tổng chi ngân sách địa phương năm 2027 là **" + formatBillions(s.budget2027) + "**, bằng tổng thu ngân sách địa phương; không có bội chi. " +
-		"Dự toán ưu tiên chi đầu tư phát triển (" + typeset.Percent(spending[0].budget2027, s.budget2027) + " tổng chi), giáo dục và đào tạo (" +
-		typeset.Percent(recurrentSpending[0].budget2027, spending[1].budget2027) + " chi thường xuyên), khoa học, công nghệ, đổi mới sáng tạo và chuyển đổi số (" +
-		typeset.Percent(recurrentSpending[2].budget2027, spending[1].budget2027) + " chi thường xuyên); tiết kiệm thêm 10% chi thường xuyên ngoài lương để tạo nguồn cải cách tiền lương.")
-	writeUnitNote(doc, "tỷ đồng")
-	rows := []typeset.Row{budgetRow("", withName("TỔNG CHI NGÂN SÁCH ĐỊA PHƯƠNG", s), "B")}
-	doc.DrawTable(budgetTable(12), append(rows, budgetRows(spending)...))
+		"Dự toán ưu tiên chi đầu tư phát triển (" + typeset.Percent(localSpending[0].budget2027, s.budget2027) + " tổng chi), giáo dục và đào tạo (" +
+		typeset.Percent(recurrentSpending[0].budget2027, localSpending[1].budget2027) + " chi thường xuyên), khoa học, công nghệ, đổi mới sáng tạo và chuyển đổi số (" +
+		typeset.Percent(recurrentSpending[2].budget2027, localSpending[1].budget2027) + " chi thường xuyên); tiết kiệm thêm 10% chi thường xuyên ngoài lương để tạo nguồn cải cách tiền lương.")
+	writeAmountUnitNote(doc, "tỷ đồng")
+	rows := []typeset.Row{budgetRow("", renameBudgetLine("TỔNG CHI NGÂN SÁCH ĐỊA PHƯƠNG", s), "B")}
+	doc.DrawTable(budgetTable(12), append(rows, budgetRows(localSpending)...))
 	doc.Section("4. Chi đầu tư phát triển theo nguồn vốn", 2)
-	doc.Text("Chi đầu tư phát triển " + formatBillions(spending[0].budget2027) + " được bố trí từ bốn nguồn: vốn xây dựng cơ bản tập trung " +
+	doc.Text("Chi đầu tư phát triển " + formatBillions(localSpending[0].budget2027) + " được bố trí từ bốn nguồn: vốn xây dựng cơ bản tập trung " +
 		formatBillions(investmentSpending[0].budget2027) + "; vốn từ thu tiền sử dụng đất " + formatBillions(investmentSpending[1].budget2027) + "; vốn xổ số kiến thiết " +
 		formatBillions(investmentSpending[2].budget2027) + "; vốn ngân sách trung ương bổ sung có mục tiêu " + formatBillions(investmentSpending[3].budget2027) +
 		". Danh mục công trình, dự án kèm theo từng nguồn vốn được trình riêng tại nội dung 3 của phiên họp.")
 	doc.Section("5. Phân bổ giữa ngân sách cấp thành phố và ngân sách cấp xã", 2)
-	doc.Text("Ngân sách cấp thành phố được bố trí " + formatBillions(cityTotal()) + " (" + typeset.Percent(cityTotal(), s.budget2027) +
-		"); ngân sách 62 phường, xã, đặc khu " + formatBillions(communeTotal()) + " (" + typeset.Percent(communeTotal(), s.budget2027) + "), cụ thể:")
-	writeUnitNote(doc, "tỷ đồng")
+	doc.Text("Ngân sách cấp thành phố được bố trí " + formatBillions(cityBudgetTotal()) + " (" + typeset.Percent(cityBudgetTotal(), s.budget2027) +
+		"); ngân sách 62 phường, xã, đặc khu " + formatBillions(communeBudgetTotal()) + " (" + typeset.Percent(communeBudgetTotal(), s.budget2027) + "), cụ thể:")
+	writeAmountUnitNote(doc, "tỷ đồng")
 	doc.DrawTable(spendingByLevelTable(), spendingByLevelRows())
 }
 
@@ -148,9 +148,9 @@ func spendingByLevelTable() typeset.Table {
 
 func spendingByLevelRows() []typeset.Row {
 	rows := []typeset.Row{{Style: "B", Fill: typeset.GroupFill(), Cells: []string{
-		"", "TỔNG CHI", typeset.Number(sumLines(spending).budget2027), typeset.Number(cityTotal()), typeset.Number(communeTotal()),
+		"", "TỔNG CHI", typeset.Number(sumLines(localSpending).budget2027), typeset.Number(cityBudgetTotal()), typeset.Number(communeBudgetTotal()),
 	}}}
-	for i, l := range spending {
+	for i, l := range localSpending {
 		rows = append(rows, typeset.Row{Cells: []string{
 			typeset.Number(int64(i + 1)), l.name, typeset.Number(l.budget2027), typeset.Number(spendingByLevel[i][0]), typeset.Number(spendingByLevel[i][1]),
 		}})
@@ -177,12 +177,12 @@ func writeSubmissionMeasures(doc *typeset.Doc) {
 func writeSubmissionRequest(doc *typeset.Doc) {
 	doc.Section("V. KIẾN NGHỊ", 1)
 	doc.Texts(
-		"Sở Tài chính kính đề nghị "+committee+" xem xét, thảo luận và biểu quyết thông qua nội dung trình "+council+
+		"Sở Tài chính kính đề nghị "+committeeName+" xem xét, thảo luận và biểu quyết thông qua nội dung trình "+councilName+
 			" tại kỳ họp thường lệ cuối năm 2026, gồm:",
 		"1. Dự toán thu ngân sách nhà nước trên địa bàn, thu, chi ngân sách địa phương năm 2027 như Mục III Tờ trình này.",
 		"2. Phương án phân bổ ngân sách cấp thành phố và số bổ sung cho ngân sách cấp xã năm 2027 theo các biểu trong Phụ lục kèm theo.",
-		"3. Dự thảo Nghị quyết của "+council+" về dự toán ngân sách địa phương và phương án phân bổ ngân sách cấp thành phố năm 2027.",
-		"Sở Tài chính kính trình "+committee+" xem xét, quyết định./.",
+		"3. Dự thảo Nghị quyết của "+councilName+" về dự toán ngân sách địa phương và phương án phân bổ ngân sách cấp thành phố năm 2027.",
+		"Sở Tài chính kính trình "+committeeName+" xem xét, quyết định./.",
 	)
 }
 

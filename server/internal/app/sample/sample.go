@@ -56,7 +56,7 @@ func addPeople(ctx context.Context, s *app.Services) ([]Person, error) {
 		}
 		err := s.AddPerson(ctx, roster.Person{
 			ID: roster.PersonID(p.Key), Kind: kind, Name: p.Name, Position: p.Position, Unit: p.Unit,
-			Order: p.Precedence, Admin: p.Role == demodata.RoleSecretary,
+			Order: p.ListOrder, Admin: p.Role == demodata.RoleSecretary,
 		}, p.PIN)
 		if err != nil {
 			return nil, fmt.Errorf("sample person %s: %w", p.Key, err)
@@ -75,7 +75,7 @@ type uploadedFile struct {
 func uploadDocuments(ctx context.Context, s *app.Services) (map[string]uploadedFile, error) {
 	out := map[string]uploadedFile{}
 	for _, d := range demodata.Documents() {
-		stored, err := uploadOne(ctx, s, d)
+		stored, err := uploadDocument(ctx, s, d)
 		if err != nil {
 			return nil, fmt.Errorf("sample document %s: %w", d.Key, err)
 		}
@@ -84,7 +84,7 @@ func uploadDocuments(ctx context.Context, s *app.Services) (map[string]uploadedF
 	return out, nil
 }
 
-func uploadOne(ctx context.Context, s *app.Services, d demodata.Document) (document.Document, error) {
+func uploadDocument(ctx context.Context, s *app.Services, d demodata.Document) (document.Document, error) {
 	r, w := io.Pipe()
 	made := make(chan struct{})
 	go func() {
@@ -121,7 +121,7 @@ func (w *commandSubmitter) submit(ctx context.Context, commands ...meeting.Comma
 		select {
 		case r := <-answered:
 			if r.Code != "" {
-				return fmt.Errorf("%s: %s: %s", c.Kind(), r.Code, r.What)
+				return fmt.Errorf("%s: %s: %s", c.Kind(), r.Code, r.RefusalSubject)
 			}
 		case <-ctx.Done():
 			return ctx.Err()
@@ -208,10 +208,10 @@ func addItem(ctx context.Context, w *commandSubmitter, id string, m demodata.Mee
 			return err
 		}
 	}
-	if i.Ballot == nil {
+	if i.PreparedVote == nil {
 		return nil
 	}
-	plan, err := votePlan(*i.Ballot)
+	plan, err := newVotePlan(*i.PreparedVote)
 	if err != nil {
 		return err
 	}
@@ -221,8 +221,8 @@ func addItem(ctx context.Context, w *commandSubmitter, id string, m demodata.Mee
 	return w.submit(ctx, meeting.PrepareVote{Item: add.ID, Vote: meeting.VoteID(id + "-vote"), Plan: plan})
 }
 
-// votePlan returns the plan of a demo vote: a committee resolution, or a secret personnel vote.
-func votePlan(b demodata.Ballot) (meeting.VotePlan, error) {
+// newVotePlan returns the plan of a demo vote: a committee resolution, or a secret personnel vote.
+func newVotePlan(b demodata.PreparedVote) (meeting.VotePlan, error) {
 	name := meeting.TemplateResolution
 	if b.IsSecret {
 		name = meeting.TemplatePersonnel

@@ -17,14 +17,14 @@ import (
 	"golang.org/x/sys/windows/svc/mgr"
 )
 
-// Install installs this program as a service that starts at boot, or restarts the existing service after an upgrade,
-// and starts it.
+// Install installs this program as a Windows service that starts at boot, and starts the service. If the service
+// already exists, as after an upgrade, Install restarts it.
 func Install(ctx context.Context, out io.Writer) error {
 	program, err := os.Executable()
 	if err != nil {
 		return err
 	}
-	if err := prepareDir(baseDir()); err != nil {
+	if err := prepareServiceDir(baseDir()); err != nil {
 		return fmt.Errorf("prepare directory %s: %w", baseDir(), err)
 	}
 	m, err := mgr.Connect()
@@ -44,7 +44,7 @@ func Install(ctx context.Context, out io.Writer) error {
 		return fmt.Errorf("create service: %w", err)
 	}
 	defer func() { _ = s.Close() }()
-	if err := stop(ctx, s); err != nil {
+	if err := stopService(ctx, s); err != nil {
 		return err
 	}
 	if err := enableAutoRestart(s); err != nil {
@@ -81,7 +81,7 @@ func Remove(ctx context.Context, out io.Writer) error {
 		return fmt.Errorf("open service %s: %w", Name, err)
 	}
 	defer func() { _ = s.Close() }()
-	if err := errors.Join(stop(ctx, s), s.Delete()); err != nil {
+	if err := errors.Join(stopService(ctx, s), s.Delete()); err != nil {
 		return err
 	}
 	_ = netsh(ctx, "delete", "rule", "name="+firewallRuleName)
@@ -89,7 +89,7 @@ func Remove(ctx context.Context, out io.Writer) error {
 	return err
 }
 
-func stop(ctx context.Context, s *mgr.Service) error {
+func stopService(ctx context.Context, s *mgr.Service) error {
 	ctx, cancel := context.WithTimeout(ctx, 2*stopTimeout)
 	defer cancel()
 	for {
@@ -136,9 +136,9 @@ func netsh(ctx context.Context, args ...string) error {
 	return nil
 }
 
-// prepareDir creates the service's directory and default settings, accessible only to the system, administrators and
-// the service.
-func prepareDir(path string) error {
+// prepareServiceDir creates the service's directory and default settings, accessible only to the system,
+// administrators and the service.
+func prepareServiceDir(path string) error {
 	rights, err := windows.SecurityDescriptorFromString("O:BAG:BAD:PAI(A;OICI;FA;;;SY)(A;OICI;FA;;;BA)(A;OICI;0x1301bf;;;" + serviceSID(Name) + ")")
 	if err != nil {
 		return err
@@ -149,7 +149,7 @@ func prepareDir(path string) error {
 	}
 	err = windows.CreateDirectory(name, &windows.SecurityAttributes{Length: 24, SecurityDescriptor: rights})
 	if errors.Is(err, windows.ERROR_ALREADY_EXISTS) {
-		err = restoreACL(path, rights)
+		err = resetDirPermissions(path, rights)
 	}
 	if err != nil {
 		return err
@@ -172,9 +172,9 @@ func prepareDir(path string) error {
 	return errors.Join(err, f.Close())
 }
 
-// restoreACL resets the permissions of an existing directory. Any user can create directories there, so it refuses one
-// owned by someone else.
-func restoreACL(path string, rights *windows.SECURITY_DESCRIPTOR) error {
+// resetDirPermissions resets the permissions of the existing service directory. It returns an error if another user
+// owns the directory, because any user could have created it.
+func resetDirPermissions(path string, rights *windows.SECURITY_DESCRIPTOR) error {
 	now, err := windows.GetNamedSecurityInfo(path, windows.SE_FILE_OBJECT, windows.OWNER_SECURITY_INFORMATION)
 	if err != nil {
 		return err

@@ -40,8 +40,8 @@ var (
 // RateLimitError reports that a rate limit refused the attempt (protocol.CodeSlowDown).
 type RateLimitError struct {
 	RetryAfter time.Duration // more than 0, at most a minute
-	// SharedLimitReached is set if a budget that others share is used up, so that waiting may not help. Otherwise the
-	// device is in its own backoff.
+	// SharedLimitReached is true if the attempt hit a limit that other devices also use up, so waiting may not help. If
+	// it is false, only this device must wait.
 	SharedLimitReached bool
 }
 
@@ -49,8 +49,8 @@ func (e *RateLimitError) Error() string {
 	return fmt.Sprintf("too many wrong PINs: try again in %s", e.RetryAfter.Round(time.Second/10))
 }
 
-// SessionRevokedError reports that a session was revoked and its device has not yet confirmed the wipe. It wraps
-// ErrNoSession.
+// SessionRevokedError reports that a session was revoked and that its device has not yet confirmed erasing its local
+// data. It wraps ErrNoSession.
 type SessionRevokedError struct{ Session Session }
 
 func (e *SessionRevokedError) Error() string {
@@ -60,21 +60,21 @@ func (e *SessionRevokedError) Error() string {
 // Unwrap returns ErrNoSession.
 func (e *SessionRevokedError) Unwrap() error { return ErrNoSession }
 
-// Weakness is the reason why a secret is rejected.
-type Weakness string
+// RejectionReason is the reason why a secret is rejected.
+type RejectionReason string
 
 // Reasons for rejecting a secret.
 const (
-	TooShort   Weakness = "too_short"  // fewer than 6 digits, or fewer than 8 characters if not all are digits
-	TooLong    Weakness = "too_long"   // more than 128 bytes
-	TooCommon  Weakness = "too_common" // easy to guess: common, sequential or repeating
-	Unreadable Weakness = "unreadable" // control characters, or not UTF-8
+	TooShort    RejectionReason = "too_short"  // fewer than 6 digits, or fewer than 8 characters if not all are digits
+	TooLong     RejectionReason = "too_long"   // more than 128 bytes
+	TooCommon   RejectionReason = "too_common" // easy to guess: common, sequential or repeating
+	InvalidText RejectionReason = "unreadable" // control characters, or not UTF-8
 )
 
 // WeakSecretError reports that a secret was rejected (protocol.CodeWeakPIN).
-type WeakSecretError struct{ Weakness Weakness }
+type WeakSecretError struct{ Reason RejectionReason }
 
-func (e *WeakSecretError) Error() string { return "the PIN is not accepted: " + string(e.Weakness) }
+func (e *WeakSecretError) Error() string { return "the PIN is not accepted: " + string(e.Reason) }
 
 // Session is a person's sign-in on one device.
 type Session struct {
@@ -88,12 +88,12 @@ type Session struct {
 	PendingWipe string
 }
 
-// Hash is the SHA-256 of a session's token.
-type Hash [sha256.Size]byte
+// TokenHash is the SHA-256 of a session's token.
+type TokenHash [sha256.Size]byte
 
-// Record is a stored session with its token hash.
-type Record struct {
-	TokenHash Hash
+// StoredSession is a stored session with its token hash.
+type StoredSession struct {
+	TokenHash TokenHash
 	Session
 }
 
@@ -111,16 +111,16 @@ type Store interface {
 	// Secret returns a person's hashed secret, or ErrNoSecret.
 	Secret(ctx context.Context, person roster.PersonID) (string, error)
 	// SetSecret sets a person's secret and ends the person's sessions.
-	SetSecret(ctx context.Context, person roster.PersonID, secret string) (ended []Record, err error)
+	SetSecret(ctx context.Context, person roster.PersonID, secret string) (ended []StoredSession, err error)
 	// ChangeSecret replaces a person's secret if it still equals oldSecret, and ends all their sessions except keepToken.
 	// Otherwise it returns ErrConflict.
-	ChangeSecret(ctx context.Context, person roster.PersonID, oldSecret, secret string, keepToken Hash) (ended []Record, err error)
+	ChangeSecret(ctx context.Context, person roster.PersonID, oldSecret, secret string, keepToken TokenHash) (ended []StoredSession, err error)
 	// RehashSecret replaces a person's secret if it still equals oldSecret, without ending sessions. Otherwise it returns
 	// ErrConflict.
 	RehashSecret(ctx context.Context, person roster.PersonID, oldSecret, secret string) error
 	// RemoveSecret removes a person's secret, if any, and ends the person's
 	// sessions.
-	RemoveSecret(ctx context.Context, person roster.PersonID) (ended []Record, err error)
+	RemoveSecret(ctx context.Context, person roster.PersonID) (ended []StoredSession, err error)
 
 	// Account returns a person's account, or ErrNoSecret if there is none.
 	Account(ctx context.Context, person roster.PersonID) (Account, error)
@@ -130,17 +130,17 @@ type Store interface {
 
 	// AddSession adds a session if the person's secret still equals secret, and returns ErrConflict otherwise. It
 	// deletes all sessions that expired by r.StartedAt without returning them; those with a pending wipe stay
-	// WipeRetention longer. It then ends the person's oldest active sessions beyond the limit.
-	AddSession(ctx context.Context, r Record, secret string, limit int) (ended []Record, err error)
+	// PendingWipeRetention longer. It then ends the person's oldest active sessions beyond the limit.
+	AddSession(ctx context.Context, r StoredSession, secret string, limit int) (ended []StoredSession, err error)
 	// Session returns a session, even if it has expired or has a pending wipe, or ErrNoSession.
-	Session(ctx context.Context, tokenHash Hash) (Record, error)
+	Session(ctx context.Context, tokenHash TokenHash) (StoredSession, error)
 	// Sessions returns all of a person's stored sessions, newest first.
-	Sessions(ctx context.Context, person roster.PersonID) ([]Record, error)
+	Sessions(ctx context.Context, person roster.PersonID) ([]StoredSession, error)
 	// EndSession deletes a session, or returns ErrNoSession.
-	EndSession(ctx context.Context, tokenHash Hash) (ended Record, err error)
+	EndSession(ctx context.Context, tokenHash TokenHash) (ended StoredSession, err error)
 	// WipeSession marks a person's session with WipeAll, even if it is already marked protocol.WipeSynced, or returns
 	// ErrNoSession.
-	WipeSession(ctx context.Context, person roster.PersonID, id string) (ended Record, err error)
+	WipeSession(ctx context.Context, person roster.PersonID, id string) (ended StoredSession, err error)
 }
 
 // SharedStore is a Store in which other rooms or nodes can also end sessions.
@@ -150,6 +150,6 @@ type SharedStore interface {
 	EndedSessions(ctx context.Context, ids []string) ([]string, error)
 }
 
-// WipeRetention is how long a session with a pending wipe is kept after it expires, because a lost device may
-// reconnect much later.
-const WipeRetention = 366 * 24 * time.Hour
+// PendingWipeRetention is how long an expired session is kept if its device must still erase its data. A lost device
+// may reconnect much later.
+const PendingWipeRetention = 366 * 24 * time.Hour

@@ -13,20 +13,21 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// ErrAdmitted means that the PIN field held a valid admission code. There is no
-// session; the device may now try the PIN (protocol.CodeAdmitted).
-var ErrAdmitted = errors.New("the device is admitted: now enter the PIN")
+// ErrAdmissionCodeAccepted means that the user entered a valid admission code (a code from a secretary that unblocks
+// one device) instead of a PIN. No session was started; the device may now try the PIN (protocol.CodeAdmitted).
+var ErrAdmissionCodeAccepted = errors.New("the device is admitted: now enter the PIN")
 
 const (
-	admissionDigits   = 9
-	admissionTTL      = 10 * time.Minute
-	admissionAttempts = 5
+	admissionCodeDigits         = 9
+	admissionCodeTTL            = 10 * time.Minute
+	pinAttemptsPerAdmissionCode = 5
 )
 
-// admissionRate limits how often admission codes are issued, so that a secretary cannot use them to guess a PIN.
-var admissionRate = rate{3, time.Hour}
+// admissionCodeIssueRate limits how often admission codes are issued, so that a secretary cannot use them to guess a
+// PIN.
+var admissionCodeIssueRate = tokenBucketRate{3, time.Hour}
 
-// admissionGrant gives one device a few PIN attempts that no other rate limit applies to.
+// admissionGrant lets one blocked device try the PIN a few more times. No other rate limit applies to these attempts.
 type admissionGrant struct {
 	CodeDigest   string    `json:"code"` // digest of the code
 	Expires      time.Time `json:"expires"`
@@ -34,7 +35,7 @@ type admissionGrant struct {
 	AttemptsLeft int       `json:"attempts"`        // attempts left
 }
 
-func (a *admissionGrant) takeAttempt(ref deviceRef, now time.Time) bool {
+func (a *admissionGrant) consumePINAttempt(ref deviceRef, now time.Time) bool {
 	if a.Device != ref || ref.ID == "" || a.AttemptsLeft <= 0 || !now.Before(a.Expires) {
 		return false
 	}
@@ -51,12 +52,12 @@ func (s *Service) IssueAdmissionCode(ctx context.Context, person roster.PersonID
 		return protocol.Admission{}, fmt.Errorf("get random bytes: %w", err)
 	}
 	now := s.now().UTC().Truncate(time.Millisecond)
-	out := protocol.Admission{Code: fmt.Sprintf("%0*d", admissionDigits, n), Expires: now.Add(admissionTTL)}
+	out := protocol.Admission{Code: fmt.Sprintf("%0*d", admissionCodeDigits, n), Expires: now.Add(admissionCodeTTL)}
 	err = s.updateState(ctx, person, func(st *accountState) error {
-		if !st.AdmissionBucket.takeToken(admissionRate, now) {
-			return newRateLimitError(st.AdmissionBucket.waitForToken(admissionRate, now), false)
+		if !st.AdmissionBucket.takeToken(admissionCodeIssueRate, now) {
+			return newRateLimitError(st.AdmissionBucket.timeUntilNextToken(admissionCodeIssueRate, now), false)
 		}
-		st.Admission = admissionGrant{CodeDigest: digest(out.Code), Expires: out.Expires, AttemptsLeft: admissionAttempts}
+		st.Admission = admissionGrant{CodeDigest: sha256Hex(out.Code), Expires: out.Expires, AttemptsLeft: pinAttemptsPerAdmissionCode}
 		return nil
 	})
 	if err != nil {
@@ -65,17 +66,17 @@ func (s *Service) IssueAdmissionCode(ctx context.Context, person roster.PersonID
 	return out, nil
 }
 
-// redeemAdmissionCode returns ErrAdmitted if input is the account's admission code, and nil
-// if it is not. It is not rate limited, because an attacker could exhaust that
-// limit too; a guessed code is worth only admissionAttempts guesses.
+// redeemAdmissionCode returns ErrAdmissionCodeAccepted if input is the account's admission code, and nil otherwise. It
+// has no rate limit, because an attacker could use up that limit and keep the user blocked. An attacker who guesses
+// the code gains only pinAttemptsPerAdmissionCode tries of the PIN.
 func (s *Service) redeemAdmissionCode(ctx context.Context, attempt signInAttempt, input string) error {
 	input = strings.ReplaceAll(input, " ", "") // it is displayed in groups
-	if len(input) != admissionDigits {
+	if len(input) != admissionCodeDigits {
 		return nil
 	}
 	err := s.updateState(ctx, attempt.person, func(st *accountState) error {
 		pending := &st.Admission
-		if pending.CodeDigest != digest(input) || !s.now().Before(pending.Expires) || pending.Device.ID != "" && pending.Device != attempt.device {
+		if pending.CodeDigest != sha256Hex(input) || !s.now().Before(pending.Expires) || pending.Device.ID != "" && pending.Device != attempt.device {
 			return ErrInvalidCredentials
 		}
 		pending.Device = attempt.device
@@ -83,7 +84,7 @@ func (s *Service) redeemAdmissionCode(ctx context.Context, attempt signInAttempt
 	})
 	switch {
 	case err == nil:
-		return ErrAdmitted
+		return ErrAdmissionCodeAccepted
 	case errors.Is(err, ErrInvalidCredentials), errors.Is(err, ErrNoSecret):
 		return nil
 	}

@@ -85,14 +85,14 @@ func TestGuessingDeviceDoesNotBlockOthers(t *testing.T) {
 }
 
 // Accounts created by an older server version have no stored list of known devices.
-func TestExistingSessionMakesADeviceKnown(t *testing.T) {
+func TestDeviceWithSessionCountsAsKnownDevice(t *testing.T) {
 	fx := newFixture(t, "p1")
 	fx.signIn("p1")
 	stored, err := fx.store.Account(t.Context(), "p1")
 	if err := errors.Join(err, fx.store.SwapState(t.Context(), "p1", stored.State, "")); err != nil {
 		t.Fatal(err)
 	}
-	fx.exhaustBudgets("p1")
+	fx.exhaustGuessLimits("p1")
 	fx.wantSignInResult("p1", goodPIN, tablet, tabletKey, nil)
 }
 
@@ -171,7 +171,7 @@ func TestClockSetBackLocksNobodyOut(t *testing.T) {
 	fx.signIn("p1")
 }
 
-func TestCancelledAttemptsAreNotCharged(t *testing.T) {
+func TestCancelledAttemptsAreNotCountedAsFailures(t *testing.T) {
 	fx := newFixture(t, "p1")
 	ctx, cancel := context.WithCancelCause(t.Context())
 	gone := errors.New("the device has gone")
@@ -259,7 +259,7 @@ type secretChangingStore struct {
 	secrets []string
 }
 
-func (s *secretChangingStore) AddSession(ctx context.Context, r account.Record, secret string, limit int) ([]account.Record, error) {
+func (s *secretChangingStore) AddSession(ctx context.Context, r account.StoredSession, secret string, limit int) ([]account.StoredSession, error) {
 	if len(s.secrets) > 0 {
 		if _, err := s.SetSecret(ctx, r.Person, s.secrets[0]); err != nil {
 			return nil, err
@@ -283,7 +283,7 @@ func TestSecretThatChangesDuringSignIn(t *testing.T) {
 		t.Fatal(err)
 	}
 	store := &secretChangingStore{fx.store, []string{same}}
-	c := newFixtureWithStore(t, store, fastParams)
+	c := newFixtureWithStore(t, store, fastHashParams)
 	token, s := c.signIn("p1")
 	c.wantSignedIn(token, s)
 	store.secrets = []string{other}

@@ -27,8 +27,8 @@ func (fx *fixture) wantSignInResult(person roster.PersonID, pin string, device p
 	}
 }
 
-// exhaustBudgets uses up the budget of the account and that of the address.
-func (fx *fixture) exhaustBudgets(person roster.PersonID) {
+// exhaustGuessLimits makes wrong guesses until the rate limits of both the account and the client address are reached.
+func (fx *fixture) exhaustGuessLimits(person roster.PersonID) {
 	for i := range 300 {
 		fx.guessWrongPIN(person, numberedDevice(i), clientAddr)
 		fx.guessWrongPIN(roster.PersonID(fmt.Sprint("q", i)), numberedDevice(i), clientAddr)
@@ -49,7 +49,7 @@ func TestAccountGuessLimitCannotBeBypassed(t *testing.T) {
 	for minute := range 60 {
 		var wg sync.WaitGroup
 		for range 3 {
-			room := newFixtureWithStore(t, first.store, fastParams)
+			room := newFixtureWithStore(t, first.store, fastHashParams)
 			room.advanceClock(time.Duration(minute) * time.Minute)
 			room.signIn("victim")
 			for range 8 {
@@ -70,7 +70,7 @@ func TestAccountGuessLimitCannotBeBypassed(t *testing.T) {
 	}
 }
 
-func TestSourceBudgetHoldsAcrossAccounts(t *testing.T) {
+func TestAddressGuessLimitAppliesAcrossAccounts(t *testing.T) {
 	for format, want := range map[string]int{"10.0.0.1:%d": 200, "[::ffff:10.0.0.1]:%d": 200, "2001:db8:1:2::%x": 200, "2001:db8:1:%x::1": 400, "pipe%d": 200} {
 		fx, checked := newFixture(t, "attacker"), 0
 		for i := range 500 {
@@ -118,8 +118,8 @@ func TestKnownDeviceCanSignInDuringAttack(t *testing.T) {
 	for i := range 9 { // shared devices do not evict it
 		fx.wantSignInResult("p1", goodPIN, protocol.Device{ID: fmt.Sprint("shared-", i), Shared: true}, "key", nil)
 	}
-	fx = newFixtureWithStore(t, fx.store, fastParams) // a restart
-	fx.exhaustBudgets("p1")
+	fx = newFixtureWithStore(t, fx.store, fastHashParams) // a restart
+	fx.exhaustGuessLimits("p1")
 	for i := range 50 { // the attacker has seen the tablet's id
 		for _, key := range []string{"", fmt.Sprint(i)} {
 			if err := fx.trySignIn("p1", goodPIN, tablet, key); !isBlockedError(err) {
@@ -132,7 +132,7 @@ func TestKnownDeviceCanSignInDuringAttack(t *testing.T) {
 
 	checked := 0
 	for range 60 { // whoever holds the tablet has a bounded budget too
-		fx.exhaustBudgets("p1")
+		fx.exhaustGuessLimits("p1")
 		if errors.Is(fx.trySignIn("p1", wrongPIN, tablet, tabletKey), account.ErrInvalidCredentials) {
 			checked++
 		}
@@ -149,16 +149,16 @@ func TestLostDeviceIsNoLongerKnown(t *testing.T) {
 	if _, err := fx.RevokeAndWipe(t.Context(), "p1", session.ID); err != nil {
 		t.Fatal(err)
 	}
-	fx.exhaustBudgets("p1")
+	fx.exhaustGuessLimits("p1")
 	if err := fx.trySignIn("p1", goodPIN, tablet, ""); !isBlockedError(err) {
 		t.Errorf("the lost device: %v", err)
 	}
 }
 
-func TestChangingThePINSharesTheBudget(t *testing.T) {
+func TestPINChangeCountsTowardsGuessLimit(t *testing.T) {
 	fx := newFixture(t, "p1")
 	token, _ := fx.signIn("p1")
-	fx.exhaustBudgets("p1")
+	fx.exhaustGuessLimits("p1")
 	if err := fx.ChangeSecret(t.Context(), "p1", goodPIN, "860214", ""); !isBlockedError(err) {
 		t.Errorf("from an unknown device: %v", err)
 	}
@@ -184,27 +184,27 @@ func TestAdmissionLetsOneDeviceTryThePIN(t *testing.T) {
 			t.Fatalf("%s: %v", what, err)
 		}
 	}
-	fx.exhaustBudgets("p1")
+	fx.exhaustGuessLimits("p1")
 	code := admit()
 	wantBlocked("before the code", "p1", goodPIN, "k")
 	wantBlocked("another person", "p2", code, "k")
 	for range 2 { // the first answer may be lost
-		fx.wantSignInResult("p1", code, borrowed, "k", account.ErrAdmitted)
+		fx.wantSignInResult("p1", code, borrowed, "k", account.ErrAdmissionCodeAccepted)
 	}
 	wantBlocked("the code on a second device", "p1", code, "other")
 	wantBlocked("the PIN on a second device", "p1", goodPIN, "other")
 	for range 5 {
 		fx.wantSignInResult("p1", wrongPIN, borrowed, "k", account.ErrInvalidCredentials)
 	}
-	fx.wantSignInResult("p1", code, borrowed, "k", account.ErrAdmitted)
+	fx.wantSignInResult("p1", code, borrowed, "k", account.ErrAdmissionCodeAccepted)
 	wantBlocked("a sixth attempt", "p1", goodPIN, "k")
 
 	code = admit()
 	fx.advanceClock(10 * time.Minute)
-	fx.exhaustBudgets("p1")
+	fx.exhaustGuessLimits("p1")
 	wantBlocked("an expired code", "p1", code, "k")
 
-	fx.wantSignInResult("p1", admit(), borrowed, "k", account.ErrAdmitted)
+	fx.wantSignInResult("p1", admit(), borrowed, "k", account.ErrAdmissionCodeAccepted)
 	fx.wantSignInResult("p1", goodPIN, borrowed, "k", nil)
 	if _, err := fx.IssueAdmissionCode(t.Context(), "p1"); err == nil {
 		t.Error("a secretary can issue codes without limit")
@@ -213,7 +213,7 @@ func TestAdmissionLetsOneDeviceTryThePIN(t *testing.T) {
 
 func TestSlowGuessingRaisesAnAlert(t *testing.T) {
 	fx, calls := newFixture(t, "p1"), 0
-	fx.OnGuessing(func(roster.PersonID) { calls++ })
+	fx.OnPINGuessing(func(roster.PersonID) { calls++ })
 	for i := range 24 { // always within the budget
 		if fx.guessWrongPIN("p1", numberedDevice(i), clientAddr) != 0 {
 			t.Fatal("blocked")
@@ -228,7 +228,7 @@ func TestSlowGuessingRaisesAnAlert(t *testing.T) {
 	}
 }
 
-func TestResetNoticeCannotBeConsumedOrPushedOut(t *testing.T) {
+func TestPINResetNoticeSurvivesSignInsAndMoreResets(t *testing.T) {
 	fx := newFixture(t, "p1")
 	for i := range 30 {
 		if err := fx.ResetSecret(t.Context(), "p1", goodPIN, roster.Person{ID: roster.PersonID(fmt.Sprint("admin", i))}); err != nil {

@@ -19,15 +19,15 @@ func (brokenStore) Secret(_ context.Context, _ roster.PersonID) (string, error) 
 	return "", errors.New("torn")
 }
 
-func (brokenStore) RemoveSecret(context.Context, roster.PersonID) ([]account.Record, error) {
+func (brokenStore) RemoveSecret(context.Context, roster.PersonID) ([]account.StoredSession, error) {
 	return nil, errors.New("torn")
 }
 
-func (brokenStore) WipeSession(context.Context, roster.PersonID, string) (account.Record, error) {
-	return account.Record{}, errors.New("torn")
+func (brokenStore) WipeSession(context.Context, roster.PersonID, string) (account.StoredSession, error) {
+	return account.StoredSession{}, errors.New("torn")
 }
 
-func (brokenStore) Sessions(context.Context, roster.PersonID) ([]account.Record, error) {
+func (brokenStore) Sessions(context.Context, roster.PersonID) ([]account.StoredSession, error) {
 	return nil, errors.New("torn")
 }
 

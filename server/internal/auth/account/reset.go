@@ -13,33 +13,34 @@ import (
 )
 
 const (
-	// resetNoticeTTL is how long a PIN reset is reported at each sign-in; it is reported once more after that. A
-	// sign-in does not clear the notice, because the secretary who reset the PIN can sign in too.
-	resetNoticeTTL = 90 * 24 * time.Hour
-	resetRetryTime = time.Minute // a reset by the same person within it is a retry
-	resetTimeout   = time.Minute
-	maxResets      = 10
+	// pinResetNoticeTTL is the period in which every sign-in tells the user about a PIN reset. After this period the
+	// user is told one last time. A sign-in does not clear the notice, because the secretary who reset the PIN could
+	// sign in to hide it.
+	pinResetNoticeTTL   = 90 * 24 * time.Hour
+	pinResetRetryWindow = time.Minute // a reset by the same person within it is a retry
+	pinResetTimeout     = time.Minute
+	maxPINResetNotices  = 10
 )
 
 type pinResetNotice struct {
 	protocol.PINReset
-	FinalNoticeShown bool `json:"final,omitempty"` // reported to a sign-in after resetNoticeTTL
+	FinalNoticeShown bool `json:"final,omitempty"` // reported to a sign-in after pinResetNoticeTTL
 }
 
-// addReset records a reset. A full list keeps its oldest entries, so that more
-// resets cannot hide the first one.
-func (st *accountState) addReset(r protocol.PINReset) {
-	if n := len(st.Resets); n > 0 && st.Resets[n-1].By == r.By && r.At.Sub(st.Resets[n-1].At).Abs() < resetRetryTime {
+// addPINResetNotice records a reset. A full list keeps its oldest entries, so that more resets cannot hide the first
+// one.
+func (st *accountState) addPINResetNotice(r protocol.PINReset) {
+	if n := len(st.Resets); n > 0 && st.Resets[n-1].By == r.By && r.At.Sub(st.Resets[n-1].At).Abs() < pinResetRetryWindow {
 		return
 	}
-	st.Resets = append(st.Resets[:min(len(st.Resets), maxResets-1)], pinResetNotice{PINReset: r})
+	st.Resets = append(st.Resets[:min(len(st.Resets), maxPINResetNotices-1)], pinResetNotice{PINReset: r})
 }
 
-// ageResets expires old PIN reset notices. It runs at each sign-in.
-func (st *accountState) ageResets(now time.Time) {
+// expirePINResetNotices expires old PIN reset notices. It runs at each sign-in.
+func (st *accountState) expirePINResetNotices(now time.Time) {
 	st.Resets = slices.DeleteFunc(st.Resets, func(r pinResetNotice) bool { return r.FinalNoticeShown })
 	for i, r := range st.Resets {
-		st.Resets[i].FinalNoticeShown = now.Sub(r.At) >= resetNoticeTTL
+		st.Resets[i].FinalNoticeShown = now.Sub(r.At) >= pinResetNoticeTTL
 	}
 }
 
@@ -49,10 +50,10 @@ func (s *Service) ResetSecret(ctx context.Context, person roster.PersonID, pin s
 		return err
 	}
 	// Ignore cancellation, so that a reset does not stop between its writes.
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), resetTimeout)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), pinResetTimeout)
 	defer cancel()
 	notice := protocol.PINReset{At: s.now().UTC().Truncate(time.Millisecond), By: string(by.ID), Name: by.Name}
-	record := func(st *accountState) error { st.addReset(notice); return nil }
+	record := func(st *accountState) error { st.addPINResetNotice(notice); return nil }
 	// Write the notice first, so that a crash cannot leave a PIN reset without a notice.
 	err := s.updateState(ctx, person, record)
 	hadNone := errors.Is(err, ErrNoSecret)
@@ -78,10 +79,9 @@ func (s *Service) PINResets(ctx context.Context, person roster.PersonID) (out []
 	return out, nil
 }
 
-// Generation returns a number that changes with each new PIN of a person.
-// Credentials other than sessions store it, and are valid while it is the same.
-// The error is ErrNoSecret.
-func (s *Service) Generation(ctx context.Context, person roster.PersonID) (int64, error) {
+// SecretGeneration returns a number that changes whenever the person gets a new PIN. A credential other than a session
+// stores this number, and is valid until the number changes. The error is ErrNoSecret.
+func (s *Service) SecretGeneration(ctx context.Context, person roster.PersonID) (int64, error) {
 	account, err := s.store.Account(ctx, person)
 	if err != nil {
 		return 0, fmt.Errorf("read the account: %w", err)
@@ -89,10 +89,11 @@ func (s *Service) Generation(ctx context.Context, person roster.PersonID) (int64
 	return account.SecretGeneration, nil
 }
 
-// SessionGeneration is like Generation, but also checks the token's session in the store, bypassing the cache. A
-// session that a new PIN has just ended gets ErrNoSession, never the new generation. Use it to issue a credential.
-func (s *Service) SessionGeneration(ctx context.Context, person roster.PersonID, token string) (int64, error) {
-	generation, err := s.Generation(ctx, person)
+// SecretGenerationForSession is like SecretGeneration, but also checks the token's session in the store, bypassing the
+// cache. If a PIN change has just ended the session, it returns ErrNoSession and not the new number. Use it to issue a
+// credential.
+func (s *Service) SecretGenerationForSession(ctx context.Context, person roster.PersonID, token string) (int64, error) {
+	generation, err := s.SecretGeneration(ctx, person)
 	if err != nil {
 		return 0, err
 	}

@@ -64,8 +64,8 @@ func (p HashParams) validate() error {
 	return nil
 }
 
-// hash is an argon2id hash with its parameters and salt.
-type hash struct {
+// argon2Hash is an argon2id hash with its parameters and salt.
+type argon2Hash struct {
 	memoryKiB, iterations uint32
 	threads               uint8
 	salt, key             []byte
@@ -74,32 +74,32 @@ type hash struct {
 var errInvalidHash = errors.New("a stored secret is damaged: set the person's PIN again")
 
 // String returns the PHC form: $argon2id$v=19$m=…,t=…,p=…$salt$key.
-func (h hash) String() string {
+func (h argon2Hash) String() string {
 	b64 := base64.RawStdEncoding.EncodeToString
 	return fmt.Sprintf("$argon2id$v=%d$m=%d,t=%d,p=%d$%s$%s",
 		argon2.Version, h.memoryKiB, h.iterations, h.threads, b64(h.salt), b64(h.key))
 }
 
 // parseHash parses the output of hash.String, or returns errInvalidHash.
-func parseHash(s string) (h hash, err error) {
+func parseHash(s string) (h argon2Hash, err error) {
 	parts := strings.Split(s, "$")
 	if len(parts) != 6 || parts[0] != "" || parts[1] != "argon2id" || parts[2] != fmt.Sprintf("v=%d", argon2.Version) {
-		return hash{}, errInvalidHash
+		return argon2Hash{}, errInvalidHash
 	}
 	if n, err := fmt.Sscanf(parts[3], "m=%d,t=%d,p=%d", &h.memoryKiB, &h.iterations, &h.threads); err != nil || n != 3 {
-		return hash{}, errInvalidHash
+		return argon2Hash{}, errInvalidHash
 	}
 	if (HashParams{MemoryKiB: h.memoryKiB, Iterations: h.iterations, Threads: h.threads}).validate() != nil {
-		return hash{}, errInvalidHash
+		return argon2Hash{}, errInvalidHash
 	}
 	if h.salt, err = base64.RawStdEncoding.Strict().DecodeString(parts[4]); err != nil || len(h.salt) < 8 || len(h.salt) > maxHashFieldBytes {
-		return hash{}, errInvalidHash
+		return argon2Hash{}, errInvalidHash
 	}
 	if h.key, err = base64.RawStdEncoding.Strict().DecodeString(parts[5]); err != nil || len(h.key) < 16 || len(h.key) > maxHashFieldBytes {
-		return hash{}, errInvalidHash
+		return argon2Hash{}, errInvalidHash
 	}
 	if h.String() != s {
-		return hash{}, errInvalidHash
+		return argon2Hash{}, errInvalidHash
 	}
 	return h, nil
 }
@@ -109,7 +109,7 @@ type hasher struct {
 	params    HashParams
 	rand      io.Reader
 	slots     chan struct{}
-	dummyHash hash // compared when a person has no secret; matches no PIN
+	dummyHash argon2Hash // compared when a person has no secret; matches no PIN
 }
 
 func newHasher(p HashParams, rand io.Reader) (*hasher, error) {
@@ -121,7 +121,7 @@ func newHasher(p HashParams, rand io.Reader) (*hasher, error) {
 	if p.MaxConcurrent > 0 {
 		h.slots = make(chan struct{}, p.MaxConcurrent)
 	}
-	h.dummyHash = hash{memoryKiB: p.MemoryKiB, iterations: p.Iterations, threads: p.Threads, salt: make([]byte, saltBytes), key: make([]byte, keyBytes)}
+	h.dummyHash = argon2Hash{memoryKiB: p.MemoryKiB, iterations: p.Iterations, threads: p.Threads, salt: make([]byte, saltBytes), key: make([]byte, keyBytes)}
 	for _, b := range [][]byte{h.dummyHash.salt, h.dummyHash.key} {
 		if _, err := io.ReadFull(rand, b); err != nil {
 			return nil, fmt.Errorf("get random bytes: %w", err)
@@ -130,8 +130,8 @@ func newHasher(p HashParams, rand io.Reader) (*hasher, error) {
 	return h, nil
 }
 
-// acquire waits for a hashing slot or for ctx to be done.
-func (h *hasher) acquire(ctx context.Context) error {
+// acquireSlot waits for a hashing slot or for ctx to be done.
+func (h *hasher) acquireSlot(ctx context.Context) error {
 	if err := ctx.Err(); err != nil {
 		return context.Cause(ctx)
 	}
@@ -143,31 +143,31 @@ func (h *hasher) acquire(ctx context.Context) error {
 	}
 }
 
-func (h *hasher) release() { <-h.slots }
+func (h *hasher) releaseSlot() { <-h.slots }
 
 // hashSecret hashes a normalised secret.
 func (h *hasher) hashSecret(ctx context.Context, secret string) (string, error) {
 	p := h.params
-	out := hash{memoryKiB: p.MemoryKiB, iterations: p.Iterations, threads: p.Threads, salt: make([]byte, saltBytes)}
+	out := argon2Hash{memoryKiB: p.MemoryKiB, iterations: p.Iterations, threads: p.Threads, salt: make([]byte, saltBytes)}
 	if _, err := io.ReadFull(h.rand, out.salt); err != nil {
 		return "", fmt.Errorf("get random bytes: %w", err)
 	}
-	if err := h.acquire(ctx); err != nil {
+	if err := h.acquireSlot(ctx); err != nil {
 		return "", err
 	}
-	defer h.release()
+	defer h.releaseSlot()
 	out.key = argon2.IDKey([]byte(secret), out.salt, out.iterations, out.memoryKiB, out.threads, keyBytes)
 	return out.String(), nil
 }
 
 // matches reports whether a normalised secret matches h. The caller must hold a hashing slot.
-func (h hash) matches(secret string) bool {
+func (h argon2Hash) matches(secret string) bool {
 	got := argon2.IDKey([]byte(secret), h.salt, h.iterations, h.memoryKiB, h.threads, uint32(len(h.key)))
 	return subtle.ConstantTimeCompare(got, h.key) == 1
 }
 
 // needsRehash reports whether a hash was made with other parameters than the current ones.
-func (h *hasher) needsRehash(current hash) bool {
+func (h *hasher) needsRehash(current argon2Hash) bool {
 	return current.memoryKiB != h.params.MemoryKiB || current.iterations != h.params.Iterations || current.threads != h.params.Threads ||
 		len(current.key) != keyBytes
 }

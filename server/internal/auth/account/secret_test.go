@@ -12,7 +12,7 @@ import (
 )
 
 func TestValidateSecret(t *testing.T) {
-	for secret, want := range map[string]Weakness{
+	for secret, want := range map[string]RejectionReason{
 		"493817": "", "49381720": "", "493817204915": "", "4938172049158": "",
 		"mật mã riêng": "", "Thanh7hai": "", "mùa xuân": "", "135792": "", "100200": "",
 
@@ -22,14 +22,14 @@ func TestValidateSecret(t *testing.T) {
 		"234567890": TooCommon, "890123": TooCommon, "210987": TooCommon, "121212": TooCommon, "123123": TooCommon,
 		"112233": TooCommon, "abcdefgh": TooCommon, "hgfedcba": TooCommon, "aaaaaaaa": TooCommon, "Password": TooCommon,
 		"MatKhau123": TooCommon, "phonghop": TooCommon,
-		"4938\n17": Unreadable, "mat\x00khau rieng": Unreadable, "\xff\xfe493817": Unreadable, "matkhau\u202erieng": Unreadable,
+		"4938\n17": InvalidText, "mat\x00khau rieng": InvalidText, "\xff\xfe493817": InvalidText, "matkhau\u202erieng": InvalidText,
 	} {
 		got, err := normaliseAndValidate(secret)
 		var weak *WeakSecretError
 		switch {
 		case want == "" && (err != nil || got != secret):
 			t.Errorf("%q: %q, %v", secret, got, err)
-		case want != "" && (!errors.As(err, &weak) || weak.Weakness != want):
+		case want != "" && (!errors.As(err, &weak) || weak.Reason != want):
 			t.Errorf("%.30q: %v, want %s", secret, err, want)
 		}
 	}
@@ -43,7 +43,7 @@ func FuzzAccept(f *testing.F) {
 		if err != nil {
 			return
 		}
-		if len(out) > maxSecret || len(out) < minDigits {
+		if len(out) > maxSecretBytes || len(out) < minPINDigits {
 			t.Errorf("%q has %d bytes", out, len(out))
 		}
 		if again, ok := normalise(s); !ok || again != out {
@@ -55,7 +55,7 @@ func FuzzAccept(f *testing.F) {
 	})
 }
 
-func TestHashes(t *testing.T) {
+func TestSecretHashing(t *testing.T) {
 	h, err := newHasher(HashParams{MemoryKiB: 64, Iterations: 1}, rand.Reader)
 	if err != nil {
 		t.Fatal(err)
@@ -84,7 +84,7 @@ func TestHashes(t *testing.T) {
 			t.Errorf("with %+v it is not outdated", p)
 		}
 	}
-	if h.dummyHash.String() == (hash{}).String() || h.needsRehash(h.dummyHash) {
+	if h.dummyHash.String() == (argon2Hash{}).String() || h.needsRehash(h.dummyHash) {
 		t.Error("dummy hash has other parameters than a real one, so timing reveals unknown accounts")
 	}
 }
@@ -134,10 +134,10 @@ func FuzzParseHash(f *testing.F) {
 
 var testTime = time.Date(2026, 9, 14, 8, 0, 0, 0, time.UTC)
 
-func TestFloodEvictsNoExhaustedAddress(t *testing.T) {
+func TestBlockedAddressStaysBlockedWhenTableIsFull(t *testing.T) {
 	th := newThrottle()
 	from := func(i int, address string) error {
-		return th.charge(signInAttempt{roster.PersonID(fmt.Sprint("p", i)), deviceRef{ID: fmt.Sprint("d", i)}, address}, accountBudget, testTime)
+		return th.countFailedGuess(signInAttempt{roster.PersonID(fmt.Sprint("p", i)), deviceRef{ID: fmt.Sprint("d", i)}, address}, accountGuessLimit, testTime)
 	}
 	for i := 0; from(i, "192.168.1.20") == nil; i++ {
 	}
@@ -146,7 +146,7 @@ func TestFloodEvictsNoExhaustedAddress(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if n := max(len(th.backoffs), len(th.devices), len(th.networks)); n > maxThrottleEntries {
+	if n := max(len(th.backoffs), len(th.bucketByDevice), len(th.bucketByNetwork)); n > maxThrottleEntries {
 		t.Errorf("a table has %d entries", n)
 	}
 	if from(-1, "192.168.1.20") == nil {
@@ -163,7 +163,7 @@ func TestShortDeviceIDsAreNotRemembered(t *testing.T) {
 
 func TestCacheIgnoresPutAfterEviction(t *testing.T) {
 	c := newSessionCache()
-	r := Record{TokenHash: Hash{1}}
+	r := StoredSession{TokenHash: TokenHash{1}}
 	_, _, evictions := c.get(r.TokenHash) // then it is read from the store
 	c.evict(r.TokenHash)                  // and ended
 	c.put(r, evictions)
@@ -172,7 +172,7 @@ func TestCacheIgnoresPutAfterEviction(t *testing.T) {
 	}
 	for i := range maxCachedSessions + 100 {
 		_, _, evictions := c.get(r.TokenHash)
-		c.put(Record{TokenHash: Hash{byte(i), byte(i >> 8), byte(i >> 16)}}, evictions)
+		c.put(StoredSession{TokenHash: TokenHash{byte(i), byte(i >> 8), byte(i >> 16)}}, evictions)
 	}
 	if len(c.sessions) != maxCachedSessions {
 		t.Errorf("%d sessions are remembered", len(c.sessions))

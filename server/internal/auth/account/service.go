@@ -19,10 +19,10 @@ import (
 
 // Session lifetimes and limits.
 const (
-	OwnDeviceTTL       = 30 * 24 * time.Hour
-	SharedDeviceTTL    = 12 * time.Hour
-	MaxSessions        = 20 // per person; beyond this the oldest is ended
-	MaxDeviceNameRunes = 80 // runes
+	OwnDeviceSessionTTL    = 30 * 24 * time.Hour
+	SharedDeviceSessionTTL = 12 * time.Hour
+	MaxSessionsPerPerson   = 20 // per person; beyond this the oldest is ended
+	MaxDeviceNameRunes     = 80 // runes
 )
 
 const (
@@ -58,7 +58,7 @@ type Service struct {
 // New returns a Service. It fails if the hash parameters are invalid or random bytes cannot be read.
 func New(c Config) (*Service, error) {
 	s := &Service{store: c.Store, now: c.Now, rand: c.Rand, throttle: newThrottle(), cache: newSessionCache()}
-	s.alerts.active = map[roster.PersonID]alert{}
+	s.alerts.alertByPerson = map[roster.PersonID]alert{}
 	if s.now == nil {
 		s.now = time.Now
 	}
@@ -95,12 +95,12 @@ func (s *Service) SetSecret(ctx context.Context, person roster.PersonID, pin str
 	if err != nil {
 		return err
 	}
-	same, err := s.hasSecret(ctx, person, secret)
+	same, err := s.isCurrentSecret(ctx, person, secret)
 	if err != nil {
 		return err
 	}
 	if same {
-		return s.resetLimits(ctx, person)
+		return s.resetGuessLimits(ctx, person)
 	}
 	hashed, err := s.hasher.hashSecret(ctx, secret)
 	if err != nil {
@@ -111,18 +111,18 @@ func (s *Service) SetSecret(ctx context.Context, person roster.PersonID, pin str
 		return fmt.Errorf("set a PIN: %w", err)
 	}
 	s.evictAndNotify(ended...)
-	return s.resetLimits(ctx, person)
+	return s.resetGuessLimits(ctx, person)
 }
 
-// resetLimits lifts the limits that earlier failures have put on an account.
-func (s *Service) resetLimits(ctx context.Context, person roster.PersonID) error {
+// resetGuessLimits lifts the limits that earlier failures have put on an account.
+func (s *Service) resetGuessLimits(ctx context.Context, person roster.PersonID) error {
 	s.throttle.clearBackoffs(person)
 	return s.updateState(ctx, person, func(st *accountState) error { st.refillBuckets(); return nil })
 }
 
-// hasSecret reports whether secret is the person's current secret. It is false if the stored one is missing or
+// isCurrentSecret reports whether secret is the person's current secret. It is false if the stored one is missing or
 // corrupt.
-func (s *Service) hasSecret(ctx context.Context, person roster.PersonID, secret string) (bool, error) {
+func (s *Service) isCurrentSecret(ctx context.Context, person roster.PersonID, secret string) (bool, error) {
 	stored, err := s.store.Secret(ctx, person)
 	if errors.Is(err, ErrNoSecret) {
 		return false, nil
@@ -134,10 +134,10 @@ func (s *Service) hasSecret(ctx context.Context, person roster.PersonID, secret 
 	if err != nil {
 		return false, nil // a corrupt hash is simply replaced
 	}
-	if err := s.hasher.acquire(ctx); err != nil {
+	if err := s.hasher.acquireSlot(ctx); err != nil {
 		return false, err
 	}
-	defer s.hasher.release()
+	defer s.hasher.releaseSlot()
 	return want.matches(secret), nil
 }
 
@@ -160,7 +160,7 @@ func (s *Service) ChangeSecret(ctx context.Context, person roster.PersonID, oldS
 	if err != nil {
 		return err
 	}
-	stored, err := s.verify(ctx, signInAttempt{person: validPerson(person), device: s.deviceOf(ctx, person, keepToken)}, oldSecret, func(*accountState) {})
+	stored, err := s.verifyPIN(ctx, signInAttempt{person: personIDOrEmptyIfInvalid(person), device: s.deviceOfSession(ctx, person, keepToken)}, oldSecret, func(*accountState) {})
 	if err != nil {
 		return err
 	}
@@ -168,7 +168,7 @@ func (s *Service) ChangeSecret(ctx context.Context, person roster.PersonID, oldS
 	if err != nil {
 		return err
 	}
-	var keep Hash
+	var keep TokenHash
 	if keepToken != "" {
 		keep = sha256.Sum256([]byte(keepToken))
 	}
@@ -183,9 +183,9 @@ func (s *Service) ChangeSecret(ctx context.Context, person roster.PersonID, oldS
 	return nil
 }
 
-// deviceOf returns the device of a session. The token proves the device, so the
-// stored key is filled in. After any error the caller counts as an unknown device.
-func (s *Service) deviceOf(ctx context.Context, person roster.PersonID, token string) deviceRef {
+// deviceOfSession returns the device of a session, including the device's stored key, because the session token
+// already authenticates the device. After any error it returns an unknown device.
+func (s *Service) deviceOfSession(ctx context.Context, person roster.PersonID, token string) deviceRef {
 	session, err := s.Authenticate(ctx, token)
 	if err != nil || session.Person != person {
 		return deviceRef{}
@@ -206,21 +206,21 @@ func (s *Service) SignIn(ctx context.Context, person roster.PersonID, pin string
 }
 
 // SignInWithKey starts a session. address is the client's address, with or without a port. The errors are
-// ErrInvalidCredentials, *RateLimitError, ErrAdmitted and ErrInvalidDevice. The token is 43 characters of base64url
-// and is not stored.
+// ErrInvalidCredentials, *RateLimitError, ErrAdmissionCodeAccepted and ErrInvalidDevice. The token is 43 characters of
+// base64url and is not stored.
 func (s *Service) SignInWithKey(ctx context.Context, req protocol.SignInRequest, address string) (token string, _ Session, err error) {
 	device, err := checkDevice(req.Device)
 	if err != nil || len(req.DeviceKey) > protocol.MaxPIN {
 		return "", Session{}, ErrInvalidDevice
 	}
-	a := signInAttempt{validPerson(roster.PersonID(req.Person)), deviceRef{device.ID, digest(req.DeviceKey)}, cmp.Or(address, "unknown")}
+	a := signInAttempt{personIDOrEmptyIfInvalid(roster.PersonID(req.Person)), deviceRef{device.ID, sha256Hex(req.DeviceKey)}, cmp.Or(address, "unknown")}
 	if err := s.redeemAdmissionCode(ctx, a, req.PIN); err != nil {
 		return "", Session{}, err
 	}
 	for range maxSignInTries {
-		stored, err := s.verify(ctx, a, req.PIN, func(st *accountState) {
+		stored, err := s.verifyPIN(ctx, a, req.PIN, func(st *accountState) {
 			st.rememberDevice(a.device, device.Shared)
-			st.ageResets(s.now())
+			st.expirePINResetNotices(s.now())
 		})
 		if err != nil {
 			return "", Session{}, err
@@ -233,8 +233,8 @@ func (s *Service) SignInWithKey(ctx context.Context, req protocol.SignInRequest,
 	return "", Session{}, fmt.Errorf("sign in: %w", ErrConflict)
 }
 
-// validPerson returns person, or "" if it is not a valid person ID.
-func validPerson(person roster.PersonID) roster.PersonID {
+// personIDOrEmptyIfInvalid returns person, or "" if it is not a valid person ID.
+func personIDOrEmptyIfInvalid(person roster.PersonID) roster.PersonID {
 	if !text.ValidID(string(person)) {
 		return ""
 	}
@@ -250,9 +250,9 @@ func checkDevice(d protocol.Device) (protocol.Device, error) {
 	return d, nil
 }
 
-// loadSecret returns a person's stored hash as a string and parsed. For a person without one it returns "" and a dummy
-// hash.
-func (s *Service) loadSecret(ctx context.Context, person roster.PersonID) (string, hash, error) {
+// loadSecret returns a person's stored hash in both encoded and parsed form. If the person has no secret, it returns ""
+// and a dummy hash.
+func (s *Service) loadSecret(ctx context.Context, person roster.PersonID) (string, argon2Hash, error) {
 	if person == "" {
 		return "", s.hasher.dummyHash, nil
 	}
@@ -260,12 +260,12 @@ func (s *Service) loadSecret(ctx context.Context, person roster.PersonID) (strin
 	if errors.Is(err, ErrNoSecret) {
 		return "", s.hasher.dummyHash, nil
 	}
-	var want hash
+	var want argon2Hash
 	if err == nil {
 		want, err = parseHash(stored)
 	}
 	if err != nil {
-		return "", hash{}, fmt.Errorf("read a PIN: %w", err)
+		return "", argon2Hash{}, fmt.Errorf("read a PIN: %w", err)
 	}
 	return stored, want, nil
 }
@@ -293,16 +293,16 @@ func (s *Service) startSession(ctx context.Context, person roster.PersonID, devi
 	}
 	token := base64.RawURLEncoding.EncodeToString(random[:tokenBytes])
 	now := s.now().UTC().Truncate(time.Millisecond)
-	ttl := OwnDeviceTTL
+	ttl := OwnDeviceSessionTTL
 	if device.Shared {
-		ttl = SharedDeviceTTL
+		ttl = SharedDeviceSessionTTL
 	}
-	r := Record{TokenHash: sha256.Sum256([]byte(token)), Session: Session{
+	r := StoredSession{TokenHash: sha256.Sum256([]byte(token)), Session: Session{
 		ID:     base64.RawURLEncoding.EncodeToString(random[tokenBytes:]),
 		Person: person, Device: device, StartedAt: now, ExpiresAt: now.Add(ttl),
 	}}
 	_, _, evictions := s.cache.get(r.TokenHash)
-	ended, err := s.store.AddSession(ctx, r, storedHash, MaxSessions)
+	ended, err := s.store.AddSession(ctx, r, storedHash, MaxSessionsPerPerson)
 	if err != nil {
 		return "", Session{}, fmt.Errorf("start a session: %w", err)
 	}

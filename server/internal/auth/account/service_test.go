@@ -16,8 +16,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// fastParams are cheap hash parameters for tests: one hash takes about a millisecond.
-var fastParams = account.HashParams{MemoryKiB: 64, Iterations: 1, Threads: 1}
+// fastHashParams are cheap hash parameters for tests: one hash takes about a millisecond.
+var fastHashParams = account.HashParams{MemoryKiB: 64, Iterations: 1, Threads: 1}
 
 const (
 	goodPIN    = "493817"
@@ -33,14 +33,14 @@ type fixture struct {
 	t     *testing.T
 	store account.Store
 
-	mu         sync.Mutex
-	now        time.Time
-	revokedIDs []string
+	mu                sync.Mutex
+	now               time.Time
+	revokedSessionIDs []string
 }
 
 func newFixture(t *testing.T, people ...roster.PersonID) *fixture {
 	t.Helper()
-	return newFixtureWithStore(t, memstore.NewAccounts(), fastParams, people...)
+	return newFixtureWithStore(t, memstore.NewAccounts(), fastHashParams, people...)
 }
 
 func newFixtureWithStore(t *testing.T, store account.Store, params account.HashParams, people ...roster.PersonID) *fixture {
@@ -54,7 +54,7 @@ func newFixtureWithStore(t *testing.T, store account.Store, params account.HashP
 	fx.OnRevoked(func(id string) {
 		fx.mu.Lock()
 		defer fx.mu.Unlock()
-		fx.revokedIDs = append(fx.revokedIDs, id)
+		fx.revokedSessionIDs = append(fx.revokedSessionIDs, id)
 	})
 	for _, p := range people {
 		if err := fx.SetSecret(t.Context(), p, goodPIN); err != nil {
@@ -76,12 +76,12 @@ func (fx *fixture) advanceClock(d time.Duration) {
 	fx.now = fx.now.Add(d)
 }
 
-// takeRevoked returns the session IDs reported to OnRevoked since the last call.
-func (fx *fixture) takeRevoked() []string {
+// takeRevokedSessionIDs returns the session IDs reported to OnRevoked since the last call.
+func (fx *fixture) takeRevokedSessionIDs() []string {
 	fx.mu.Lock()
 	defer fx.mu.Unlock()
-	out := fx.revokedIDs
-	fx.revokedIDs = nil
+	out := fx.revokedSessionIDs
+	fx.revokedSessionIDs = nil
 	return out
 }
 
@@ -136,7 +136,7 @@ func TestSignIn(t *testing.T) {
 	if s.Person != "p1" || s.Device != tablet || s.ID == "" || strings.Contains(token, s.ID) {
 		t.Errorf("session %+v", s)
 	}
-	if s.ExpiresAt.Sub(s.StartedAt) != account.OwnDeviceTTL || s.StartedAt != fx.currentTime().Truncate(time.Millisecond) {
+	if s.ExpiresAt.Sub(s.StartedAt) != account.OwnDeviceSessionTTL || s.StartedAt != fx.currentTime().Truncate(time.Millisecond) {
 		t.Errorf("from %s to %s", s.StartedAt, s.ExpiresAt)
 	}
 	fx.wantSignedIn(token, s)
@@ -152,13 +152,13 @@ func TestSignIn(t *testing.T) {
 func TestSessionsSurviveRestart(t *testing.T) {
 	fx := newFixture(t, "p1")
 	token, s := fx.signIn("p1")
-	newFixtureWithStore(t, fx.store, fastParams).wantSignedIn(token, s)
+	newFixtureWithStore(t, fx.store, fastHashParams).wantSignedIn(token, s)
 }
 
 func TestSessionsExpire(t *testing.T) {
 	for _, shared := range []bool{false, true} {
 		fx := newFixture(t, "p1")
-		ttl := map[bool]time.Duration{false: account.OwnDeviceTTL, true: account.SharedDeviceTTL}[shared]
+		ttl := map[bool]time.Duration{false: account.OwnDeviceSessionTTL, true: account.SharedDeviceSessionTTL}[shared]
 		device := tablet
 		device.Shared = shared
 		token, s, err := fx.SignIn(t.Context(), "p1", goodPIN, device, clientAddr)
@@ -183,7 +183,7 @@ func TestSignOut(t *testing.T) {
 	}
 	fx.wantSignedOut(token)
 	fx.wantSignedIn(other, s2)
-	if got := fx.takeRevoked(); !slices.Equal(got, []string{s.ID}) {
+	if got := fx.takeRevokedSessionIDs(); !slices.Equal(got, []string{s.ID}) {
 		t.Errorf("OnRevoked got %v, want the ended sessions", got)
 	}
 	if err := fx.SignOut(t.Context(), token); !errors.Is(err, account.ErrNoSession) {
@@ -191,8 +191,8 @@ func TestSignOut(t *testing.T) {
 	}
 }
 
-// wantWipe checks the wipe order that a token receives.
-func (fx *fixture) wantWipe(token, want string) {
+// checkPendingWipe checks which data the server tells the token's device to erase.
+func (fx *fixture) checkPendingWipe(token, want string) {
 	fx.t.Helper()
 	_, err := fx.Authenticate(fx.t.Context(), token)
 	var ended *account.SessionRevokedError
@@ -214,11 +214,11 @@ func TestLostDevice(t *testing.T) {
 		if previous, err := fx.RevokeAndWipe(t.Context(), "p1", s1.ID); err != nil || previous.PendingWipe != before {
 			t.Errorf("RevokeAndWipe() = %+v, %v, want previous Wipe %q", previous, err, before)
 		}
-		fx.wantWipe(t1, protocol.WipeAll)
+		fx.checkPendingWipe(t1, protocol.WipeAll)
 	}
 	fx.wantSignedIn(t2, s2)
 	fx.wantSignedIn(t3, s3)
-	if got := fx.takeRevoked(); !slices.Equal(got, []string{s1.ID, s1.ID}) {
+	if got := fx.takeRevokedSessionIDs(); !slices.Equal(got, []string{s1.ID, s1.ID}) {
 		t.Errorf("OnRevoked got %v, want the ended sessions", got)
 	}
 	if records, err := fx.Sessions(t.Context(), "p1"); err != nil || len(records) != 2 || records[0] != s2 || records[1].PendingWipe != protocol.WipeAll {
@@ -229,16 +229,16 @@ func TestLostDevice(t *testing.T) {
 	if err := fx.SetSecret(t.Context(), "p1", "904417"); err != nil {
 		t.Fatal(err)
 	}
-	fx.wantWipe(t1, protocol.WipeAll)
-	fx.wantWipe(t2, protocol.WipeSynced)
+	fx.checkPendingWipe(t1, protocol.WipeAll)
+	fx.checkPendingWipe(t2, protocol.WipeSynced)
 	if previous, err := fx.RevokeAndWipe(t.Context(), "p1", s2.ID); err != nil || previous.PendingWipe != protocol.WipeSynced {
 		t.Errorf("signed out by the PIN, then lost: %+v, %v", previous, err)
 	}
-	fx.wantWipe(t2, protocol.WipeAll)
+	fx.checkPendingWipe(t2, protocol.WipeAll)
 	if err := fx.SignOut(t.Context(), t2); err != nil { // confirms the wipe
 		t.Error(err)
 	}
-	fx.wantWipe(t2, "")
+	fx.checkPendingWipe(t2, "")
 }
 
 func TestSessionLimit(t *testing.T) {
@@ -246,7 +246,7 @@ func TestSessionLimit(t *testing.T) {
 	other, s2 := fx.signIn("p2")
 	first, s := fx.signIn("p1")
 	var last string
-	for range account.MaxSessions {
+	for range account.MaxSessionsPerPerson {
 		fx.advanceClock(time.Second)
 		last, _ = fx.signIn("p1")
 	}
@@ -255,7 +255,7 @@ func TestSessionLimit(t *testing.T) {
 	if _, err := fx.Authenticate(t.Context(), last); err != nil {
 		t.Error(err)
 	}
-	if got := fx.takeRevoked(); !slices.Equal(got, []string{s.ID}) {
+	if got := fx.takeRevokedSessionIDs(); !slices.Equal(got, []string{s.ID}) {
 		t.Errorf("OnRevoked got %v, want %v", got, s.ID)
 	}
 }
@@ -271,7 +271,7 @@ func TestSetSecretEndsSessions(t *testing.T) {
 		t.Fatal(err)
 	}
 	fx.wantSignedOut(token)
-	if got := fx.takeRevoked(); !slices.Equal(got, []string{s.ID}) {
+	if got := fx.takeRevokedSessionIDs(); !slices.Equal(got, []string{s.ID}) {
 		t.Errorf("OnRevoked got %v, want the ended sessions", got)
 	}
 	if fx.guessWrongPIN("p1", tablet, clientAddr) != 0 {
@@ -294,7 +294,7 @@ func TestRemoveSecret(t *testing.T) {
 		}
 	}
 	fx.wantSignedOut(token)
-	if got := fx.takeRevoked(); !slices.Equal(got, []string{s.ID}) {
+	if got := fx.takeRevokedSessionIDs(); !slices.Equal(got, []string{s.ID}) {
 		t.Errorf("OnRevoked got %v, want the ended sessions", got)
 	}
 	if _, _, err := fx.SignIn(t.Context(), "p1", goodPIN, tablet, clientAddr); !errors.Is(err, account.ErrInvalidCredentials) {
@@ -376,7 +376,7 @@ func TestDeviceAndPersonIDsAreValidated(t *testing.T) {
 	}
 }
 
-func TestParamsCanBeRaised(t *testing.T) {
+func TestHashCostCanBeRaised(t *testing.T) {
 	fx := newFixture(t, "p1")
 	old, err := fx.store.Secret(t.Context(), "p1")
 	if err != nil || !strings.HasPrefix(old, "$argon2id$v=19$m=64,t=1,p=1$") {
@@ -400,7 +400,7 @@ func TestParamsCanBeRaised(t *testing.T) {
 	}
 }
 
-func TestParamsOutOfBounds(t *testing.T) {
+func TestOutOfRangeHashParamsAreRejected(t *testing.T) {
 	for _, p := range []account.HashParams{{MemoryKiB: 1 << 30}, {Iterations: 1000}, {Threads: 200}, {MemoryKiB: 4, Threads: 1}} {
 		if _, err := account.New(account.Config{Store: memstore.NewAccounts(), Params: p}); err == nil {
 			t.Errorf("%+v was accepted", p)

@@ -19,7 +19,7 @@ func (s *Service) Authenticate(ctx context.Context, token string) (Session, erro
 	if len(token) != base64.RawURLEncoding.EncodedLen(tokenBytes) {
 		return Session{}, ErrNoSession
 	}
-	h := Hash(sha256.Sum256([]byte(token)))
+	h := TokenHash(sha256.Sum256([]byte(token)))
 	session, ok, evictions := s.cache.get(h)
 	if !ok {
 		r, err := s.store.Session(ctx, h)
@@ -42,8 +42,8 @@ func (s *Service) Authenticate(ctx context.Context, token string) (Session, erro
 	return session, nil
 }
 
-// SignOut ends the session of a token. For a revoked session it confirms the wipe and deletes the session. The error
-// is ErrNoSession if there is none.
+// SignOut ends the session of a token. For a revoked session, the call confirms that the device has erased its data,
+// and the session is deleted. The error is ErrNoSession if the token has no session.
 func (s *Service) SignOut(ctx context.Context, token string) error {
 	r, err := s.store.EndSession(ctx, sha256.Sum256([]byte(token)))
 	if errors.Is(err, ErrNoSession) {
@@ -75,7 +75,7 @@ func (s *Service) EndSession(ctx context.Context, person roster.PersonID, id str
 	if err != nil {
 		return Session{}, fmt.Errorf("look up session: %w", err)
 	}
-	i := slices.IndexFunc(records, func(r Record) bool { return r.ID == id && r.PendingWipe == "" })
+	i := slices.IndexFunc(records, func(r StoredSession) bool { return r.ID == id && r.PendingWipe == "" })
 	if i < 0 {
 		return Session{}, ErrNoSession
 	}
@@ -112,7 +112,7 @@ func (s *Service) RevokeAndWipe(ctx context.Context, person roster.PersonID, id 
 // SharedStore, and revokes them here too.
 func (s *Service) SyncRevocations(ctx context.Context, openIDs []string) error {
 	store, ok := s.store.(SharedStore)
-	ids := append(s.cache.ids(), openIDs...)
+	ids := append(s.cache.sessionIDs(), openIDs...)
 	if !ok || len(ids) == 0 {
 		return nil
 	}
@@ -130,7 +130,7 @@ func (s *Service) SyncRevocations(ctx context.Context, openIDs []string) error {
 }
 
 // evictAndNotify removes ended sessions from the cache and calls the OnRevoked callbacks.
-func (s *Service) evictAndNotify(ended ...Record) {
+func (s *Service) evictAndNotify(ended ...StoredSession) {
 	for _, r := range ended {
 		s.cache.evict(r.TokenHash)
 	}
@@ -158,23 +158,23 @@ const maxCachedSessions = 20_000
 // sessionCache holds recently used sessions.
 type sessionCache struct {
 	mu            sync.RWMutex
-	sessions      map[Hash]Session
+	sessions      map[TokenHash]Session
 	evictionCount uint64
 }
 
-func newSessionCache() *sessionCache { return &sessionCache{sessions: map[Hash]Session{}} }
+func newSessionCache() *sessionCache { return &sessionCache{sessions: map[TokenHash]Session{}} }
 
 // get returns a cached session and the eviction count, which the caller passes to put.
-func (c *sessionCache) get(h Hash) (s Session, ok bool, evictions uint64) {
+func (c *sessionCache) get(h TokenHash) (s Session, ok bool, evictions uint64) {
 	c.mu.RLock()
 	defer c.mu.RUnlock()
 	s, ok = c.sessions[h]
 	return s, ok, c.evictionCount
 }
 
-// put caches a session that was read or written after get. It does nothing if any session was evicted since, because
-// it may have been this one.
-func (c *sessionCache) put(r Record, evictions uint64) {
+// put caches a session that was read or written after a call to get. It does nothing if any session was evicted after
+// that call, because the evicted session may be this one.
+func (c *sessionCache) put(r StoredSession, evictions uint64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.evictionCount != evictions {
@@ -189,15 +189,15 @@ func (c *sessionCache) put(r Record, evictions uint64) {
 	c.sessions[r.TokenHash] = r.Session
 }
 
-func (c *sessionCache) evict(h Hash) {
+func (c *sessionCache) evict(h TokenHash) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.evictionCount++
 	delete(c.sessions, h)
 }
 
-// ids returns the IDs of the cached sessions.
-func (c *sessionCache) ids() []string {
+// sessionIDs returns the IDs of the cached sessions.
+func (c *sessionCache) sessionIDs() []string {
 	c.mu.RLock()
 	defer c.mu.RUnlock()
 	out := make([]string, 0, len(c.sessions))
@@ -211,5 +211,5 @@ func (c *sessionCache) evictIDs(ids []string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.evictionCount++
-	maps.DeleteFunc(c.sessions, func(_ Hash, s Session) bool { return slices.Contains(ids, s.ID) })
+	maps.DeleteFunc(c.sessions, func(_ TokenHash, s Session) bool { return slices.Contains(ids, s.ID) })
 }

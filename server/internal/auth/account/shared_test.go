@@ -23,7 +23,7 @@ func (s *fakeSharedStore) EndedSessions(context.Context, []string) ([]string, er
 func TestSyncRevocations(t *testing.T) {
 	fx := newFixture(t, "p1", "p2")
 	store := &fakeSharedStore{Store: fx.store}
-	room := newFixtureWithStore(t, store, fastParams)
+	room := newFixtureWithStore(t, store, fastHashParams)
 	token, gone := room.signIn("p1")
 	other, _ := room.signIn("p2")
 	for _, one := range []string{token, other} {

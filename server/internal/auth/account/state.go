@@ -14,14 +14,14 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Limits of one account. They are stored with it, so they hold across devices,
+// These are the rate limits of one account. Their state is stored with the account, so they apply across devices,
 // addresses, restarts and the rooms of a cluster.
 var (
-	accountRate     = rate{15, time.Minute}      // all unknown devices together
-	knownDeviceRate = rate{10, 15 * time.Minute} // each known device
+	accountGuessRate     = tokenBucketRate{15, time.Minute}      // all unknown devices together
+	knownDeviceGuessRate = tokenBucketRate{10, 15 * time.Minute} // each known device
 	// accountAlertRate is the failure rate above which an alert is raised. It is lower than the guess limits, so that
 	// guessing within those limits is noticed too.
-	accountAlertRate = rate{9, time.Hour}
+	accountAlertRate = tokenBucketRate{9, time.Hour}
 )
 
 const (
@@ -29,11 +29,11 @@ const (
 	minDeviceIDLength = 16 // bytes; a shorter id without a key could be guessed
 )
 
-// budgetKind identifies the rate limit that a sign-in attempt counts against.
-type budgetKind int
+// guessLimitKind identifies the rate limit that a sign-in attempt counts against.
+type guessLimitKind int
 
 const (
-	accountBudget budgetKind = iota
+	accountGuessLimit guessLimitKind = iota
 	knownDeviceBudget
 	admissionBudget
 )
@@ -62,8 +62,8 @@ type knownDevice struct {
 	GuessBucket    tokenBucket `json:"guesses,omitempty"`
 }
 
-// digest returns the hexadecimal SHA-256 of secret, or "" if secret is empty.
-func digest(secret string) string {
+// sha256Hex returns the hexadecimal SHA-256 of secret, or "" if secret is empty.
+func sha256Hex(secret string) string {
 	if secret == "" {
 		return ""
 	}
@@ -82,7 +82,7 @@ func (st *accountState) findKnownDevice(ref deviceRef) *knownDevice {
 	return nil
 }
 
-// rememberDevice makes a device known. Shared devices are evicted first.
+// rememberDevice adds a device to the account's known devices. If the list is full, a shared device is removed first.
 func (st *accountState) rememberDevice(ref deviceRef, shared bool) {
 	if ref.Key == "" && len(ref.ID) < minDeviceIDLength {
 		return
@@ -103,42 +103,42 @@ func (st *accountState) forgetDevice(deviceID string) {
 	st.Devices = slices.DeleteFunc(st.Devices, func(k knownDevice) bool { return k.ID == deviceID })
 }
 
-// guessCharge records which rate limit tokens a sign-in attempt consumed.
-type guessCharge struct {
-	budget      budgetKind
+// countedGuess records which rate limit tokens a sign-in attempt consumed.
+type countedGuess struct {
+	limitKind   guessLimitKind
 	raisesAlert bool // state.FailureBucket had no token left
 }
 
-// charge counts an attempt as a failure, or returns a *RateLimitError.
-func (st *accountState) charge(ref deviceRef, now time.Time) (guessCharge, error) {
-	var c guessCharge
+// countFailedGuess counts an attempt as a failure, or returns a *RateLimitError.
+func (st *accountState) countFailedGuess(ref deviceRef, now time.Time) (countedGuess, error) {
+	var c countedGuess
 	switch known := st.findKnownDevice(ref); {
-	case st.Admission.takeAttempt(ref, now):
-		c.budget = admissionBudget
-	case known != nil && known.GuessBucket.takeToken(knownDeviceRate, now):
-		c.budget = knownDeviceBudget
-	case !st.GuessBucket.takeToken(accountRate, now):
-		c.raisesAlert = st.FailureBucket.waitForToken(accountAlertRate, now) > 0
-		return c, newRateLimitError(st.GuessBucket.waitForToken(accountRate, now), true)
+	case st.Admission.consumePINAttempt(ref, now):
+		c.limitKind = admissionBudget
+	case known != nil && known.GuessBucket.takeToken(knownDeviceGuessRate, now):
+		c.limitKind = knownDeviceBudget
+	case !st.GuessBucket.takeToken(accountGuessRate, now):
+		c.raisesAlert = st.FailureBucket.timeUntilNextToken(accountAlertRate, now) > 0
+		return c, newRateLimitError(st.GuessBucket.timeUntilNextToken(accountGuessRate, now), true)
 	}
 	c.raisesAlert = !st.FailureBucket.takeToken(accountAlertRate, now)
 	return c, nil
 }
 
-// refund undoes one charge. Earlier failures stay counted.
-func (st *accountState) refund(ref deviceRef, charged guessCharge) {
+// undoFailedGuess undoes one charge. Earlier failures stay counted.
+func (st *accountState) undoFailedGuess(ref deviceRef, charged countedGuess) {
 	switch known := st.findKnownDevice(ref); {
-	case charged.budget == accountBudget:
-		st.GuessBucket.refund(accountRate)
-	case charged.budget == knownDeviceBudget && known != nil:
-		known.GuessBucket.refund(knownDeviceRate)
+	case charged.limitKind == accountGuessLimit:
+		st.GuessBucket.returnToken(accountGuessRate)
+	case charged.limitKind == knownDeviceBudget && known != nil:
+		known.GuessBucket.returnToken(knownDeviceGuessRate)
 	}
 	if !charged.raisesAlert {
-		st.FailureBucket.refund(accountAlertRate)
+		st.FailureBucket.returnToken(accountAlertRate)
 	}
 }
 
-// refillBuckets resets the budgets after a new PIN: earlier guesses are worthless now.
+// refillBuckets resets the rate limits after a PIN change, because guesses at the old PIN do not help an attacker.
 func (st *accountState) refillBuckets() {
 	st.GuessBucket, st.FailureBucket, st.Admission = 0, 0, admissionGrant{}
 	for i := range st.Devices {
@@ -168,9 +168,8 @@ func (s *Service) loadState(ctx context.Context, person roster.PersonID) (st acc
 	return st, "", err
 }
 
-// updateState changes an account's state atomically, by compare-and-swap: change may
-// run several times. If it fails, nothing is stored and its error is returned.
-// The error is ErrNoSecret if there is no such account.
+// updateState changes an account's state atomically, by compare-and-swap, so change may run several times. If change
+// fails, updateState stores nothing and returns that error. It returns ErrNoSecret if there is no such account.
 func (s *Service) updateState(ctx context.Context, person roster.PersonID, change func(*accountState) error) error {
 	for ctx.Err() == nil {
 		st, old, err := s.loadState(ctx, person)

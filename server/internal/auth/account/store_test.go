@@ -14,23 +14,23 @@ type failingStore struct{ account.Store }
 
 var errDisk = errors.New("disk failure")
 
-func (failingStore) AddSession(context.Context, account.Record, string, int) ([]account.Record, error) {
+func (failingStore) AddSession(context.Context, account.StoredSession, string, int) ([]account.StoredSession, error) {
 	return nil, errDisk
 }
 
-func (failingStore) Session(context.Context, account.Hash) (account.Record, error) {
-	return account.Record{}, errDisk
+func (failingStore) Session(context.Context, account.TokenHash) (account.StoredSession, error) {
+	return account.StoredSession{}, errDisk
 }
 
-func (failingStore) EndSession(context.Context, account.Hash) (account.Record, error) {
-	return account.Record{}, errDisk
+func (failingStore) EndSession(context.Context, account.TokenHash) (account.StoredSession, error) {
+	return account.StoredSession{}, errDisk
 }
 
 func TestStoreErrors(t *testing.T) {
 	fx := newFixture(t, "p1")
 	token, s := fx.signIn("p1")
 	fx.wantSignedIn(token, s)
-	bad := newFixtureWithStore(t, failingStore{fx.store}, fastParams)
+	bad := newFixtureWithStore(t, failingStore{fx.store}, fastHashParams)
 	for range 20 {
 		if _, _, err := bad.SignIn(t.Context(), "p1", goodPIN, tablet, clientAddr); !errors.Is(err, errDisk) {
 			t.Fatalf("SignIn: %v", err)
@@ -42,7 +42,7 @@ func TestStoreErrors(t *testing.T) {
 	if err := bad.SignOut(t.Context(), token); !errors.Is(err, errDisk) {
 		t.Errorf("SignOut: %v", err)
 	}
-	if len(bad.takeRevoked()) > 0 {
+	if len(bad.takeRevokedSessionIDs()) > 0 {
 		t.Error("OnRevoked was called for a session that did not end")
 	}
 }
@@ -50,12 +50,12 @@ func TestStoreErrors(t *testing.T) {
 // noLookupStore fails every session lookup.
 type noLookupStore struct{ account.Store }
 
-func (noLookupStore) Session(context.Context, account.Hash) (account.Record, error) {
-	return account.Record{}, errors.New("the store was asked")
+func (noLookupStore) Session(context.Context, account.TokenHash) (account.StoredSession, error) {
+	return account.StoredSession{}, errors.New("the store was asked")
 }
 
 func TestNewSessionIsCached(t *testing.T) {
-	fx := newFixtureWithStore(t, noLookupStore{memstore.NewAccounts()}, fastParams, "an")
+	fx := newFixtureWithStore(t, noLookupStore{memstore.NewAccounts()}, fastHashParams, "an")
 	token, _ := fx.signIn("an")
 	if _, err := fx.Authenticate(t.Context(), token); err != nil {
 		t.Error(err)

@@ -12,8 +12,8 @@ import (
 // This file limits guesses per source, in memory. The limits per account are
 // durable; see state.go. docs/admin/sign-in.md lists all of them.
 
-// rate is the size of a token bucket and the time in which it regains one token.
-type rate struct {
+// tokenBucketRate is the size of a token bucket and the time in which it regains one token.
+type tokenBucketRate struct {
 	burst    int
 	interval time.Duration
 }
@@ -22,47 +22,47 @@ type rate struct {
 // full.
 type tokenBucket int64
 
-// clockSlack is how far clocks may disagree before a bucket is reset.
-const clockSlack = 5 * time.Minute
+// maxClockSkew is how far clocks may disagree before a bucket is reset.
+const maxClockSkew = 5 * time.Minute
 
 // timeUntilFull returns how long the bucket needs to become full.
-func (b tokenBucket) timeUntilFull(r rate, now time.Time) time.Duration {
+func (b tokenBucket) timeUntilFull(r tokenBucketRate, now time.Time) time.Duration {
 	debt := time.UnixMilli(int64(b)).Sub(now)
-	if debt < 0 || debt > time.Duration(r.burst)*r.interval+clockSlack { // the latter: the clock was set back
+	if debt < 0 || debt > time.Duration(r.burst)*r.interval+maxClockSkew { // the latter: the clock was set back
 		return 0
 	}
 	return debt
 }
 
-// waitForToken returns the time until the bucket has a token, 0 if it has one now.
-func (b tokenBucket) waitForToken(r rate, now time.Time) time.Duration {
+// timeUntilNextToken returns the time until the bucket has a token, 0 if it has one now.
+func (b tokenBucket) timeUntilNextToken(r tokenBucketRate, now time.Time) time.Duration {
 	return max(0, b.timeUntilFull(r, now)-time.Duration(r.burst-1)*r.interval)
 }
 
 // takeToken removes a token and reports whether there was one.
-func (b *tokenBucket) takeToken(r rate, now time.Time) bool {
-	if b.waitForToken(r, now) > 0 {
+func (b *tokenBucket) takeToken(r tokenBucketRate, now time.Time) bool {
+	if b.timeUntilNextToken(r, now) > 0 {
 		return false
 	}
 	*b = tokenBucket(now.Add(b.timeUntilFull(r, now) + r.interval).UnixMilli())
 	return true
 }
 
-// refund returns one token that was taken.
-func (b *tokenBucket) refund(r rate) { *b -= tokenBucket(r.interval.Milliseconds()) }
+// returnToken returns one token that was taken.
+func (b *tokenBucket) returnToken(r tokenBucketRate) { *b -= tokenBucket(r.interval.Milliseconds()) }
 
 // Rate limits per source (device or network), across all accounts.
 var (
-	// An attacker can change the device ID. This limit only stops a device with a fixed
-	// ID from using up the budget of the address that it shares with others.
-	deviceRate = rate{15, time.Minute}
-	// addressRate applies to an IPv4 address or IPv6 /64, which may be a whole room behind one router.
-	addressRate = rate{200, 10 * time.Second}
-	// siteRate applies to an IPv6 /48, because one subscriber may own all its /64 networks.
-	siteRate = rate{400, 5 * time.Second}
+	// deviceGuessRate limits the guesses of one device ID. An attacker can change the ID, so this only stops a device
+	// with a fixed ID from using up the limit of an address that other devices share.
+	deviceGuessRate = tokenBucketRate{15, time.Minute}
+	// addressGuessRate applies to an IPv4 address or IPv6 /64, which may be a whole room behind one router.
+	addressGuessRate = tokenBucketRate{200, 10 * time.Second}
+	// ipv6SiteGuessRate applies to an IPv6 /48, because one subscriber may own all its /64 networks.
+	ipv6SiteGuessRate = tokenBucketRate{400, 5 * time.Second}
 )
 
-// Exponential backoff of one device at one account.
+// These constants set the exponential backoff after one device enters wrong PINs for one account.
 const (
 	attemptsBeforeBackoff = 5
 	maxRetryAfter         = time.Minute
@@ -89,58 +89,59 @@ type backoff struct {
 	lastFailureAt time.Time
 }
 
-// throttle limits attempts per source. It is safe for concurrent use. Devices
-// and networks have separate tables, so invented device ids evict no address.
+// throttle limits sign-in attempts per device and per network. It is safe for concurrent use. Devices and networks have
+// separate tables, so a flood of fake device IDs cannot evict the entry of a network.
 type throttle struct {
-	mu       sync.Mutex
-	backoffs map[backoffKey]backoff
-	devices  map[deviceRef]tokenBucket
-	networks map[netip.Prefix]tokenBucket
+	mu              sync.Mutex
+	backoffs        map[backoffKey]backoff
+	bucketByDevice  map[deviceRef]tokenBucket
+	bucketByNetwork map[netip.Prefix]tokenBucket
 }
 
 func newThrottle() *throttle {
-	return &throttle{backoffs: map[backoffKey]backoff{}, devices: map[deviceRef]tokenBucket{}, networks: map[netip.Prefix]tokenBucket{}}
+	return &throttle{backoffs: map[backoffKey]backoff{}, bucketByDevice: map[deviceRef]tokenBucket{}, bucketByNetwork: map[netip.Prefix]tokenBucket{}}
 }
 
-// check returns a *RateLimitError if the attempt must wait. It charges nothing.
-func (t *throttle) check(attempt signInAttempt, budget budgetKind, now time.Time) error {
+// checkRateLimits returns a *RateLimitError if the attempt must wait. It does not count the attempt.
+func (t *throttle) checkRateLimits(attempt signInAttempt, budget guessLimitKind, now time.Time) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	return t.checkLocked(attempt, budget, now)
+	return t.checkRateLimitsLocked(attempt, budget, now)
 }
 
-func (t *throttle) checkLocked(attempt signInAttempt, budget budgetKind, now time.Time) error {
+func (t *throttle) checkRateLimitsLocked(attempt signInAttempt, budget guessLimitKind, now time.Time) error {
 	if budget == admissionBudget {
 		return nil
 	}
 	if wait := t.backoffs[backoffKey{attempt.person, attempt.device}].remainingWait(now); wait > 0 {
 		return newRateLimitError(wait, false)
 	}
-	if !attempt.limitedBySource(budget) {
+	if !attempt.isLimitedByDeviceAndAddress(budget) {
 		return nil
 	}
-	for network, r := range networksOf(attempt.address) {
-		if wait := t.networks[network].waitForToken(r, now); wait > 0 {
+	for network, r := range rateByNetworkOf(attempt.address) {
+		if wait := t.bucketByNetwork[network].timeUntilNextToken(r, now); wait > 0 {
 			return newRateLimitError(wait, true)
 		}
 	}
-	if wait := t.devices[attempt.device].waitForToken(deviceRate, now); wait > 0 {
+	if wait := t.bucketByDevice[attempt.device].timeUntilNextToken(deviceGuessRate, now); wait > 0 {
 		return newRateLimitError(wait, true)
 	}
 	return nil
 }
 
-// limitedBySource is false for known and admitted devices, so that an attacker
-// behind the same router cannot block them.
-func (a signInAttempt) limitedBySource(budget budgetKind) bool {
-	return budget == accountBudget && a.address != ""
+// isLimitedByDeviceAndAddress reports whether the limits per device and per address apply. They do not apply to a
+// device that has signed in before or has entered an admission code, so that an attacker behind the same router cannot
+// block that device.
+func (a signInAttempt) isLimitedByDeviceAndAddress(budget guessLimitKind) bool {
+	return budget == accountGuessLimit && a.address != ""
 }
 
-// charge counts the attempt as a failure, or returns a *RateLimitError.
-func (t *throttle) charge(attempt signInAttempt, budget budgetKind, now time.Time) error {
+// countFailedGuess counts the attempt as a failure, or returns a *RateLimitError.
+func (t *throttle) countFailedGuess(attempt signInAttempt, budget guessLimitKind, now time.Time) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if err := t.checkLocked(attempt, budget, now); err != nil {
+	if err := t.checkRateLimitsLocked(attempt, budget, now); err != nil {
 		return err
 	}
 	key := backoffKey{attempt.person, attempt.device}
@@ -148,26 +149,26 @@ func (t *throttle) charge(attempt signInAttempt, budget budgetKind, now time.Tim
 	if now.Sub(b.lastFailureAt) > backoffExpiry {
 		b.failures = 0
 	}
-	putBounded(t.backoffs, key, backoff{b.failures + 1, now}, func(b backoff) int64 { return b.lastFailureAt.UnixMilli() })
-	if attempt.limitedBySource(budget) {
-		takeTokenFor(t.devices, attempt.device, deviceRate, now)
-		for network, r := range networksOf(attempt.address) {
-			takeTokenFor(t.networks, network, r, now)
+	putInBoundedMap(t.backoffs, key, backoff{b.failures + 1, now}, func(b backoff) int64 { return b.lastFailureAt.UnixMilli() })
+	if attempt.isLimitedByDeviceAndAddress(budget) {
+		takeTokenFor(t.bucketByDevice, attempt.device, deviceGuessRate, now)
+		for network, r := range rateByNetworkOf(attempt.address) {
+			takeTokenFor(t.bucketByNetwork, network, r, now)
 		}
 	}
 	return nil
 }
 
-// refund undoes the charge of an attempt that had the right PIN, and ends the
-// backoff of that device at that account. Other failures stay counted.
-func (t *throttle) refund(attempt signInAttempt, budget budgetKind) {
+// undoFailedGuess stops counting an attempt as a failure, because its PIN was right. It also ends the backoff of that
+// device for that account. Other failures stay counted.
+func (t *throttle) undoFailedGuess(attempt signInAttempt, budget guessLimitKind) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	delete(t.backoffs, backoffKey{attempt.person, attempt.device})
-	if attempt.limitedBySource(budget) {
-		refundTokenFor(t.devices, attempt.device, deviceRate)
-		for network, r := range networksOf(attempt.address) {
-			refundTokenFor(t.networks, network, r)
+	if attempt.isLimitedByDeviceAndAddress(budget) {
+		refundTokenFor(t.bucketByDevice, attempt.device, deviceGuessRate)
+		for network, r := range rateByNetworkOf(attempt.address) {
+			refundTokenFor(t.bucketByNetwork, network, r)
 		}
 	}
 }
@@ -197,22 +198,22 @@ func newRateLimitError(wait time.Duration, blocked bool) error {
 	return &RateLimitError{RetryAfter: min(wait, maxRetryAfter), SharedLimitReached: blocked}
 }
 
-func takeTokenFor[K comparable](table map[K]tokenBucket, key K, r rate, now time.Time) {
+func takeTokenFor[K comparable](table map[K]tokenBucket, key K, r tokenBucketRate, now time.Time) {
 	b := table[key]
 	b.takeToken(r, now)
-	putBounded(table, key, b, func(b tokenBucket) int64 { return int64(b) })
+	putInBoundedMap(table, key, b, func(b tokenBucket) int64 { return int64(b) })
 }
 
-func refundTokenFor[K comparable](table map[K]tokenBucket, key K, r rate) {
+func refundTokenFor[K comparable](table map[K]tokenBucket, key K, r tokenBucketRate) {
 	if b, ok := table[key]; ok {
-		b.refund(r)
+		b.returnToken(r)
 		table[key] = b
 	}
 }
 
-// putBounded sets an entry. If the table is full it evicts the entry of the
-// lowest weight, so a flood of new keys does not free an exhausted bucket.
-func putBounded[K comparable, V any](table map[K]V, key K, value V, weight func(V) int64) {
+// putInBoundedMap sets a map entry. If the map is full, it evicts the entry with the lowest weight. A flood of new
+// keys therefore cannot evict the entry of a blocked client.
+func putInBoundedMap[K comparable, V any](table map[K]V, key K, value V, weight func(V) int64) {
 	if _, ok := table[key]; !ok && len(table) >= maxThrottleEntries {
 		var lightest K
 		lowest := int64(1<<63 - 1)
@@ -226,18 +227,18 @@ func putBounded[K comparable, V any](table map[K]V, key K, value V, weight func(
 	table[key] = value
 }
 
-// networksOf returns the networks that an address is charged to. Everything
-// that is not an IP address shares the zero prefix.
-func networksOf(address string) map[netip.Prefix]rate {
+// rateByNetworkOf returns the networks whose rate limits apply to an address. All strings that are not IP addresses
+// map to the zero prefix.
+func rateByNetworkOf(address string) map[netip.Prefix]tokenBucketRate {
 	if host, _, err := net.SplitHostPort(address); err == nil {
 		address = host
 	}
 	ip, err := netip.ParseAddr(address)
 	if err != nil {
-		return map[netip.Prefix]rate{{}: addressRate}
+		return map[netip.Prefix]tokenBucketRate{{}: addressGuessRate}
 	}
 	if ip = ip.Unmap().WithZone(""); ip.Is4() {
-		return map[netip.Prefix]rate{netip.PrefixFrom(ip, 32): addressRate}
+		return map[netip.Prefix]tokenBucketRate{netip.PrefixFrom(ip, 32): addressGuessRate}
 	}
-	return map[netip.Prefix]rate{netip.PrefixFrom(ip, 64).Masked(): addressRate, netip.PrefixFrom(ip, 48).Masked(): siteRate}
+	return map[netip.Prefix]tokenBucketRate{netip.PrefixFrom(ip, 64).Masked(): addressGuessRate, netip.PrefixFrom(ip, 48).Masked(): ipv6SiteGuessRate}
 }

@@ -11,24 +11,25 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// refundTimeout bounds a refund, which is written even if the caller has gone.
-const refundTimeout = 10 * time.Second
+// undoFailedGuessTimeout limits the write that undoes a counted failure. That write continues even if the request was
+// cancelled.
+const undoFailedGuessTimeout = 10 * time.Second
 
-// verify checks a PIN within all limits and returns the stored hash. If the PIN is right, onSuccess changes the
-// account's state in the same write as the refund. The errors are ErrInvalidCredentials and *RateLimitError.
+// verifyPIN checks a PIN, subject to all rate limits, and returns the stored hash. The errors are
+// ErrInvalidCredentials and *RateLimitError.
 //
 // The attempt is stored as a failure before the PIN is compared, so concurrent requests and crashes give no extra
-// guesses.
-func (s *Service) verify(ctx context.Context, attempt signInAttempt, pin string, onSuccess func(*accountState)) (storedHash string, err error) {
-	var c guessCharge
+// guesses. If the PIN is right, one write undoes that failure and applies onSuccess to the account's state.
+func (s *Service) verifyPIN(ctx context.Context, attempt signInAttempt, pin string, onSuccess func(*accountState)) (storedHash string, err error) {
+	var c countedGuess
 	err = s.updateState(ctx, attempt.person, func(st *accountState) (err error) {
-		if c, err = st.charge(attempt.device, s.now()); err != nil {
+		if c, err = st.countFailedGuess(attempt.device, s.now()); err != nil {
 			return err
 		}
-		return s.throttle.check(attempt, c.budget, s.now())
+		return s.throttle.checkRateLimits(attempt, c.limitKind, s.now())
 	})
 	if errors.Is(err, ErrNoSecret) {
-		err = s.throttle.check(attempt, c.budget, s.now())
+		err = s.throttle.checkRateLimits(attempt, c.limitKind, s.now())
 	}
 	if err != nil {
 		if c.raisesAlert { // alerts are in memory, and the attack may have begun before a restart
@@ -36,15 +37,15 @@ func (s *Service) verify(ctx context.Context, attempt signInAttempt, pin string,
 		}
 		return "", err
 	}
-	storedHash, err = s.compare(ctx, attempt, c.budget, pin)
+	storedHash, err = s.comparePIN(ctx, attempt, c.limitKind, pin)
 	if errors.Is(err, ErrInvalidCredentials) {
 		s.alerts.recordFailure(attempt.person, c.raisesAlert, s.now())
 		return "", err
 	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), refundTimeout)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), undoFailedGuessTimeout)
 	defer cancel()
 	refundErr := s.updateState(ctx, attempt.person, func(st *accountState) error {
-		if st.refund(attempt.device, c); err == nil {
+		if st.undoFailedGuess(attempt.device, c); err == nil {
 			onSuccess(st)
 		}
 		return nil
@@ -58,40 +59,41 @@ func (s *Service) verify(ctx context.Context, attempt signInAttempt, pin string,
 	return storedHash, err
 }
 
-// compare hashes the PIN and returns the stored hash if it matches. The source
-// is charged only once a hashing slot is free: many users who sign in at
-// the same moment from one address then hold only a few tokens at a time.
-func (s *Service) compare(ctx context.Context, attempt signInAttempt, budget budgetKind, pin string) (string, error) {
-	if err := s.hasher.acquire(ctx); err != nil {
+// comparePIN hashes the PIN and returns the stored hash if it matches. It counts the attempt against the device and
+// address limits only after a hashing slot is free. Otherwise many users who wait to sign in from one address would
+// use up that address's limit.
+func (s *Service) comparePIN(ctx context.Context, attempt signInAttempt, budget guessLimitKind, pin string) (string, error) {
+	if err := s.hasher.acquireSlot(ctx); err != nil {
 		return "", err
 	}
-	defer s.hasher.release()
+	defer s.hasher.releaseSlot()
 	stored, want, err := s.loadSecret(ctx, attempt.person)
 	if err != nil {
 		return "", err
 	}
-	if err := s.throttle.charge(attempt, budget, s.now()); err != nil {
+	if err := s.throttle.countFailedGuess(attempt, budget, s.now()); err != nil {
 		return "", err
 	}
 	// A person without a secret is compared with a dummy hash, which takes as long and never matches.
 	if secret, ok := normalise(pin); !ok || !want.matches(secret) || stored == "" {
 		return "", ErrInvalidCredentials
 	}
-	s.throttle.refund(attempt, budget)
+	s.throttle.undoFailedGuess(attempt, budget)
 	return stored, nil
 }
 
 // roomAlertRate is the rate of failed sign-ins, across all accounts, above which an alert is raised.
-var roomAlertRate = rate{100, time.Minute}
+var roomAlertRate = tokenBucketRate{100, time.Minute}
 
-// alertDuration is how long an alert lasts, and how often it is repeated.
-const alertDuration = time.Hour
+// guessingAlertDuration is how long an alert lasts, and how often it is repeated.
+const guessingAlertDuration = time.Hour
 
-// guessingAlerts tracks the accounts whose PINs are being guessed. The key "" stands for many accounts.
+// guessingAlerts tracks the accounts whose PINs are being guessed. The empty person ID means an attack on many
+// accounts.
 type guessingAlerts struct {
 	mu            sync.Mutex
 	failureBucket tokenBucket
-	active        map[roster.PersonID]alert
+	alertByPerson map[roster.PersonID]alert
 	notify        func(roster.PersonID)
 }
 
@@ -112,32 +114,31 @@ func (a *guessingAlerts) recordFailure(person roster.PersonID, targeted bool, no
 
 func (a *guessingAlerts) raise(person roster.PersonID, now time.Time) {
 	a.mu.Lock()
-	entry, notify := a.active[person], a.notify
-	due := now.Sub(entry.notifiedAt).Abs() >= alertDuration
+	entry, notify := a.alertByPerson[person], a.notify
+	due := now.Sub(entry.notifiedAt).Abs() >= guessingAlertDuration
 	if entry.lastRaisedAt = now; due {
 		entry.notifiedAt = now
 	}
-	a.active[person] = entry
+	a.alertByPerson[person] = entry
 	a.mu.Unlock()
 	if due && notify != nil {
 		notify(person)
 	}
 }
 
-// OnGuessing sets the function that is called when PINs are being guessed, at
-// most once an hour per person. The person is "" for guesses at many accounts.
-// f runs in the goroutine of the failed attempt.
-func (s *Service) OnGuessing(f func(roster.PersonID)) {
+// OnPINGuessing sets the function that is called when PINs are being guessed, at most once an hour per person. The
+// person is "" for guesses at many accounts. f runs in the goroutine of the failed attempt.
+func (s *Service) OnPINGuessing(f func(roster.PersonID)) {
 	s.alerts.mu.Lock()
 	defer s.alerts.mu.Unlock()
 	s.alerts.notify = f
 }
 
-// AccountsUnderAttack returns the sorted person IDs reported to OnGuessing in the last hour.
+// AccountsUnderAttack returns the sorted person IDs reported to OnPINGuessing in the last hour.
 func (s *Service) AccountsUnderAttack() []roster.PersonID {
 	now := s.now()
 	s.alerts.mu.Lock()
 	defer s.alerts.mu.Unlock()
-	maps.DeleteFunc(s.alerts.active, func(_ roster.PersonID, a alert) bool { return now.Sub(a.lastRaisedAt).Abs() >= alertDuration })
-	return slices.Sorted(maps.Keys(s.alerts.active))
+	maps.DeleteFunc(s.alerts.alertByPerson, func(_ roster.PersonID, a alert) bool { return now.Sub(a.lastRaisedAt).Abs() >= guessingAlertDuration })
+	return slices.Sorted(maps.Keys(s.alerts.alertByPerson))
 }

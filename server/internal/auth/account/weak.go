@@ -9,11 +9,11 @@ import (
 )
 
 const (
-	minDigits        = 6
-	minRunes         = 8
-	maxSecret        = 128 // bytes, in NFC
-	maxRawBytes      = 4 * maxSecret
-	maxPatternLength = 3 // length of the longest repeated pattern that is rejected
+	minPINDigits               = 6
+	minPasswordRunes           = 8
+	maxSecretBytes             = 128 // bytes, in NFC
+	maxUnnormalisedSecretBytes = 4 * maxSecretBytes
+	maxPatternLength           = 3 // length of the longest repeated pattern that is rejected
 )
 
 // commonSecrets lists easily guessed secrets that the pattern rules do not catch. Most come from lists of popular
@@ -32,11 +32,11 @@ var commonSecrets = map[string]bool{
 // normalise converts a secret to NFC before hashing, because devices encode letters such as "ế" differently. ok is
 // false if it cannot be a valid secret.
 func normalise(secret string) (out string, ok bool) {
-	if len(secret) > maxRawBytes || !utf8.ValidString(secret) {
+	if len(secret) > maxUnnormalisedSecretBytes || !utf8.ValidString(secret) {
 		return "", false
 	}
 	out = norm.NFC.String(secret)
-	return out, out != "" && len(out) <= maxSecret
+	return out, out != "" && len(out) <= maxSecretBytes
 }
 
 // ValidateSecret returns a *WeakSecretError if a new secret would be rejected.
@@ -48,7 +48,7 @@ func ValidateSecret(secret string) error {
 // normaliseAndValidate returns the normalised form of a new secret, or a *WeakSecretError.
 func normaliseAndValidate(secret string) (string, error) {
 	if !utf8.ValidString(secret) || strings.ContainsFunc(secret, func(r rune) bool { return !unicode.IsGraphic(r) }) {
-		return "", &WeakSecretError{Unreadable}
+		return "", &WeakSecretError{InvalidText}
 	}
 	out, ok := normalise(secret)
 	n := utf8.RuneCountInString(out)
@@ -56,7 +56,7 @@ func normaliseAndValidate(secret string) (string, error) {
 	switch {
 	case !ok && secret != "":
 		return "", &WeakSecretError{TooLong}
-	case n < minDigits || n < minRunes && !digits:
+	case n < minPINDigits || n < minPasswordRunes && !digits:
 		return "", &WeakSecretError{TooShort}
 	case commonSecrets[strings.ToLower(out)] || isSequence([]rune(out), 1) || isSequence([]rune(out), -1) || isRepeatedPattern([]rune(out)):
 		return "", &WeakSecretError{TooCommon}

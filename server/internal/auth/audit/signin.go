@@ -14,8 +14,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Retention is how long entries are kept. It is limited because they are personal data.
-const Retention = 365 * 24 * time.Hour
+// EntryRetention is how long entries are kept. It is limited because they are personal data.
+const EntryRetention = 365 * 24 * time.Hour
 
 // Query selects entries. Zero filter fields match everything; Limit is the maximum number of results.
 type Query struct {
@@ -28,7 +28,7 @@ type Query struct {
 
 // Store persists the entries in a hash chain.
 type Store interface {
-	// Add durably appends entries, assigns their IDs, and deletes entries older than Retention.
+	// Add durably appends entries, assigns their IDs, and deletes entries older than EntryRetention.
 	Add(ctx context.Context, entries ...protocol.SignInRecord) error
 	// Find returns the matching entries, newest first.
 	Find(ctx context.Context, q Query) ([]protocol.SignInRecord, error)
@@ -40,9 +40,9 @@ const (
 	aggregationWindow = time.Hour // of aggregation
 	// maxEntriesPerWindow is how many entries of one kind and person are written before aggregation starts.
 	maxEntriesPerWindow = 30
-	// maxGroups is the number of groups above which refusals are no longer grouped by network, because an attacker can
-	// use any number of networks.
-	maxGroups = 200
+	// maxAggregationGroups limits the groups of similar entries that are counted in memory. Above it, refused sign-ins
+	// are no longer grouped by network, because an attacker can use any number of networks.
+	maxAggregationGroups = 200
 )
 
 // Log writes and reads audit entries. It is safe for concurrent use.
@@ -51,35 +51,35 @@ type Log struct {
 	now   func() time.Time
 
 	mu     sync.Mutex
-	groups map[groupKey]*group
+	groups map[aggregationKey]*aggregationGroup
 }
 
-type groupKey struct {
+type aggregationKey struct {
 	kind, person, code string
 	network            netip.Prefix
 }
 
-// group counts similar entries within one window.
-type group struct {
-	windowEnd time.Time
-	count     int
-	pending   protocol.SignInRecord // the latest unwritten entry; Times holds the count
+// aggregationGroup counts similar entries within one window.
+type aggregationGroup struct {
+	windowEnd      time.Time
+	entryCount     int
+	unwrittenEntry protocol.SignInRecord // the latest unwritten entry; Times holds the count
 }
 
 // New returns a Log.
 func New(store Store, now func() time.Time) *Log {
-	return &Log{store: store, now: now, groups: map[groupKey]*group{}}
+	return &Log{store: store, now: now, groups: map[aggregationKey]*aggregationGroup{}}
 }
 
-// Record writes an entry that is not a refusal; remoteAddr is the client's address. A secretary's action (By is set) is
-// always written at once. So are other entries, up to 30 an hour per kind and person; the rest are aggregated into
-// one.
+// Record writes an entry other than a refused sign-in; remoteAddr is the client's address. A secretary's action (By is
+// set) is always written immediately. For other entries, the first 30 per hour, kind and person are written
+// immediately, and the rest are aggregated into one entry.
 func (l *Log) Record(ctx context.Context, entry protocol.SignInRecord, remoteAddr string) error {
 	entry.At, entry.From = l.timestamp(), addressKind(parseAddress(remoteAddr))
 	if entry.By != "" {
 		return l.store.Add(ctx, entry)
 	}
-	return l.aggregate(ctx, groupKey{kind: entry.What, person: entry.Person}, entry, maxEntriesPerWindow)
+	return l.writeOrAggregate(ctx, aggregationKey{kind: entry.What, person: entry.Person}, entry, maxEntriesPerWindow)
 }
 
 // RecordRefusal writes a refused sign-in. The first is written at once; further ones for the same person and network
@@ -87,27 +87,27 @@ func (l *Log) Record(ctx context.Context, entry protocol.SignInRecord, remoteAdd
 func (l *Log) RecordRefusal(ctx context.Context, entry protocol.SignInRecord, remoteAddr string) error {
 	address := parseAddress(remoteAddr)
 	entry.What, entry.At, entry.From, entry.Times = protocol.SignInRefused, l.timestamp(), addressKind(address), 1
-	return l.aggregate(ctx, groupKey{entry.What, entry.Person, entry.Code, network(address)}, entry, 1)
+	return l.writeOrAggregate(ctx, aggregationKey{entry.What, entry.Person, entry.Code, networkPrefixOf(address)}, entry, 1)
 }
 
-// aggregate writes the entry if it is among the first of its group, and counts it otherwise. It also writes the counts
-// of expired groups.
-func (l *Log) aggregate(ctx context.Context, key groupKey, entry protocol.SignInRecord, maxIndividual int) error {
+// writeOrAggregate writes the entry if it is among the first of its group, and counts it otherwise. It also writes the
+// counts of expired groups.
+func (l *Log) writeOrAggregate(ctx context.Context, key aggregationKey, entry protocol.SignInRecord, maxIndividual int) error {
 	l.mu.Lock()
 	toWrite := l.expireGroups(entry.At)
-	if l.groups[key] == nil && len(l.groups) >= maxGroups {
+	if l.groups[key] == nil && len(l.groups) >= maxAggregationGroups {
 		key.network = netip.Prefix{}
 	}
 	g := l.groups[key]
 	if g == nil {
-		g = &group{windowEnd: entry.At.Add(aggregationWindow)}
+		g = &aggregationGroup{windowEnd: entry.At.Add(aggregationWindow)}
 		l.groups[key] = g
 	}
-	if g.count++; g.count <= maxIndividual {
+	if g.entryCount++; g.entryCount <= maxIndividual {
 		toWrite = append(toWrite, entry)
 	} else {
-		entry.Times = g.pending.Times + 1
-		g.pending = entry
+		entry.Times = g.unwrittenEntry.Times + 1
+		g.unwrittenEntry = entry
 	}
 	l.mu.Unlock()
 	if len(toWrite) == 0 {
@@ -132,9 +132,9 @@ func (l *Log) Flush(ctx context.Context) error {
 	l.mu.Lock()
 	var counted []protocol.SignInRecord
 	for _, g := range l.groups {
-		if g.pending.Times > 0 {
-			counted = append(counted, g.pending)
-			g.pending = protocol.SignInRecord{}
+		if g.unwrittenEntry.Times > 0 {
+			counted = append(counted, g.unwrittenEntry)
+			g.unwrittenEntry = protocol.SignInRecord{}
 		}
 	}
 	l.mu.Unlock()
@@ -148,8 +148,8 @@ func (l *Log) Flush(ctx context.Context) error {
 func (l *Log) expireGroups(now time.Time) (entries []protocol.SignInRecord) {
 	for key, g := range l.groups {
 		if !now.Before(g.windowEnd) || g.windowEnd.Sub(now) > 2*aggregationWindow { // the latter: the clock was set back
-			if g.pending.Times > 0 {
-				entries = append(entries, g.pending)
+			if g.unwrittenEntry.Times > 0 {
+				entries = append(entries, g.unwrittenEntry)
 			}
 			delete(l.groups, key)
 		}
@@ -170,8 +170,8 @@ func parseAddress(remoteAddr string) netip.Addr {
 	return a.Unmap().WithZone("")
 }
 
-// network returns the IPv4 address or the IPv6 /64 as a prefix.
-func network(a netip.Addr) netip.Prefix {
+// networkPrefixOf returns the IPv4 address or the IPv6 /64 as a prefix.
+func networkPrefixOf(a netip.Addr) netip.Prefix {
 	bits := a.BitLen()
 	if a.Is6() {
 		bits = 64

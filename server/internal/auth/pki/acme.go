@@ -19,8 +19,8 @@ import (
 	"golang.org/x/crypto/acme/autocert"
 )
 
-// ErrACME is returned for ACME settings without a usable host name.
-var ErrACME = errors.New("ACME requires the room's own fully qualified host name, such as phonghop.example.gov.vn")
+// ErrInvalidACMEHostName is returned for ACME settings without a usable host name.
+var ErrInvalidACMEHostName = errors.New("ACME requires the room's own fully qualified host name, such as phonghop.example.gov.vn")
 
 // ACMEConfig configures the institution's ACME CA (RFC 8555).
 type ACMEConfig struct {
@@ -28,7 +28,7 @@ type ACMEConfig struct {
 	HostName     string // host name at which the CA reaches the server
 	RootsPEM     []byte // PEM roots for the directory URL; nil uses the system roots
 
-	// External account binding, if the CA requires it.
+	// KeyID and HMACKey are the external account binding, if the CA requires one.
 	KeyID   string
 	HMACKey []byte
 }
@@ -42,10 +42,10 @@ type ACMERenewer struct {
 }
 
 // EnableACME configures the institution's certificate to come from an ACME CA. Call Run on the result to obtain it.
-// The CA validates on port 443 (tls-alpn-01, served by TLS) or port 80 (http-01, served by HTTPHandler).
+// The CA validates on port 443 (tls-alpn-01, served by TLSConfig) or port 80 (http-01, served by HTTPHandler).
 func (a *Authority) EnableACME(config ACMEConfig, log *slog.Logger) (*ACMERenewer, error) {
 	if !isValidHostName(config.HostName) || !strings.Contains(config.HostName, ".") || net.ParseIP(config.HostName) != nil {
-		return nil, fmt.Errorf("%w: %q", ErrACME, config.HostName)
+		return nil, fmt.Errorf("%w: %q", ErrInvalidACMEHostName, config.HostName)
 	}
 	client := &acme.Client{DirectoryURL: config.DirectoryURL, UserAgent: "phonghop"}
 	if config.RootsPEM != nil {
@@ -80,7 +80,7 @@ const (
 func (r *ACMERenewer) Run(ctx context.Context) {
 	for ctx.Err() == nil {
 		wait := acmeRefreshInterval
-		if err := r.refresh(ctx); err != nil && ctx.Err() == nil {
+		if err := r.refreshCertificate(ctx); err != nil && ctx.Err() == nil {
 			wait = acmeRetryInterval
 			r.log.Warn("no certificate from the ACME CA, retrying in a few minutes; the CA must reach this host by name on port 80 or 443", "name", r.hostName, "err", err)
 		}
@@ -91,8 +91,8 @@ func (r *ACMERenewer) Run(ctx context.Context) {
 	}
 }
 
-// refresh installs the current certificate, obtaining one if needed.
-func (r *ACMERenewer) refresh(ctx context.Context) error {
+// refreshCertificate installs the current certificate, obtaining one if needed.
+func (r *ACMERenewer) refreshCertificate(ctx context.Context) error {
 	done := make(chan error, 1)
 	go func() { // GetCertificate cannot be cancelled
 		cert, err := r.manager.GetCertificate(&tls.ClientHelloInfo{ServerName: r.hostName, CipherSuites: []uint16{tls.TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256}})

@@ -48,7 +48,8 @@ func portOf(l net.Listener) int {
 	return 0
 }
 
-// Both tls-alpn-01 and http-01 work, and apps are not affected.
+// Both challenge types, tls-alpn-01 and http-01, obtain a certificate. Native clients still get the room's own
+// certificate.
 func TestACMECertificate(t *testing.T) {
 	t.Setenv("PEBBLE_VA_NOSLEEP", "1")
 	t.Setenv("PEBBLE_WFE_NONCEREJECT", "0")
@@ -92,11 +93,11 @@ func TestACMECertificate(t *testing.T) {
 			t.Fatal(err)
 		}
 		challengeHandler = r.HTTPHandler(http.NotFoundHandler())
-		server := &http.Server{Handler: http.NotFoundHandler(), TLSConfig: a.TLS(time.Now), ErrorLog: discardLog} //nolint:gosec // test server
+		server := &http.Server{Handler: http.NotFoundHandler(), TLSConfig: a.TLSConfig(time.Now), ErrorLog: discardLog} //nolint:gosec // test server
 		go func() { _ = server.ServeTLS(room, "", "") }()
 		defer func() { _ = server.Close() }()
 
-		if err := r.refresh(t.Context()); err != nil {
+		if err := r.refreshCertificate(t.Context()); err != nil {
 			t.Fatalf("%s: %v", challenge, err)
 		}
 		root := pebbleCA.GetRootCert(0).PEM()
@@ -107,7 +108,7 @@ func TestACMECertificate(t *testing.T) {
 			t.Fatalf("%s: a browser: %v", challenge, err)
 		}
 		_ = conn.Close()
-		app := keypin.ClientConfig(pinFor(t, a))
+		app := keypin.ClientConfig(newKeyPinFor(t, a))
 		app.ServerName = name
 		if conn, err = tls.Dial("tcp", room.Addr().String(), app); err != nil {
 			t.Fatalf("%s: an app: %v", challenge, err)
@@ -121,7 +122,7 @@ func TestACMECertificate(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if err := r.refresh(t.Context()); err != nil || !again.Institution().Equal(a.Institution()) {
+		if err := r.refreshCertificate(t.Context()); err != nil || !again.InstitutionCert().Equal(a.InstitutionCert()) {
 			t.Errorf("%s: after a restart: %v", challenge, err)
 		}
 	}

@@ -15,15 +15,16 @@ import (
 	"phonghop/shared/keypin"
 )
 
-// InstitutionFile holds the institution's certificate with its key and chain, if one was installed.
-const InstitutionFile = "institution.pem"
+// InstitutionCertFile holds the institution's certificate with its key and chain, if one was installed.
+const InstitutionCertFile = "institution.pem"
 
-// The institution's certificate is served alongside the room's own. Browsers that ask for its name get it. Apps pin
-// the room's key and never do, so it can be added, rekeyed or removed without affecting them.
+// The server has two certificates: the institution's and the room's own. A browser that asks for a name in the
+// institution's certificate gets that certificate. Native clients pin the room's key and always get the room's
+// certificate, so changes to the institution's certificate do not affect them.
 
-// openInstitution loads the installed certificate. A corrupt file is ignored, so that it cannot lock users out.
-func (a *Authority) openInstitution(now time.Time) error {
-	path := filepath.Join(a.dir, InstitutionFile)
+// loadInstitutionCert loads the installed certificate. A corrupt file is ignored, so that it cannot lock users out.
+func (a *Authority) loadInstitutionCert(now time.Time) error {
+	path := filepath.Join(a.dir, InstitutionCertFile)
 	data, err := readFile(path)
 	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, errInvalidKeyPair) {
 		return nil
@@ -43,23 +44,23 @@ func (a *Authority) openInstitution(now time.Time) error {
 	return nil
 }
 
-// InstallInstitution saves the institution's certificate and serves it on new connections. Open connections are not
-// affected.
-func (a *Authority) InstallInstitution(bundle *Bundle) error {
+// InstallInstitutionCert saves the institution's certificate and serves it on new connections. Open connections are
+// not affected.
+func (a *Authority) InstallInstitutionCert(bundle *Bundle) error {
 	data, err := bundle.encodePEM()
 	if err != nil {
 		return err
 	}
-	if err := writeFile(filepath.Join(a.dir, InstitutionFile), data); err != nil {
+	if err := writeFile(filepath.Join(a.dir, InstitutionCertFile), data); err != nil {
 		return fmt.Errorf("save the institution's certificate: %w", err)
 	}
 	a.institutionCert.Store(bundle.tlsCertificate())
 	return nil
 }
 
-// RemoveInstitution removes the institution's certificate.
-func (a *Authority) RemoveInstitution() error {
-	if err := os.Remove(filepath.Join(a.dir, InstitutionFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+// RemoveInstitutionCert removes the institution's certificate.
+func (a *Authority) RemoveInstitutionCert() error {
+	if err := os.Remove(filepath.Join(a.dir, InstitutionCertFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("remove the institution's certificate: %w", err)
 	}
 	a.institutionCert.Store(nil)
@@ -69,8 +70,8 @@ func (a *Authority) RemoveInstitution() error {
 // Renews reports whether the institution's certificate comes from ACME, in which case it cannot be installed manually.
 func (a *Authority) Renews() bool { return a.acmeRenewer != nil }
 
-// Institution returns the institution's certificate, or nil.
-func (a *Authority) Institution() *x509.Certificate {
+// InstitutionCert returns the institution's certificate, or nil.
+func (a *Authority) InstitutionCert() *x509.Certificate {
 	if c := a.institutionCert.Load(); c != nil {
 		return c.Leaf
 	}
@@ -79,7 +80,7 @@ func (a *Authority) Institution() *x509.Certificate {
 
 // ExpiresSoon reports whether cert expires within 60 days or a quarter of its lifetime, whichever is shorter.
 func ExpiresSoon(cert *x509.Certificate, now time.Time) bool {
-	return cert.NotAfter.Sub(now) < min(renewBefore, cert.NotAfter.Sub(cert.NotBefore)/4)
+	return cert.NotAfter.Sub(now) < min(renewalMarginBeforeExpiry, cert.NotAfter.Sub(cert.NotBefore)/4)
 }
 
 // HostName returns a host name for which cert is valid, or an IP address if it has no names. For a wildcard

@@ -32,8 +32,8 @@ func bundleOf(t *testing.T, issuer testCA) *Bundle {
 func TestInstitutionCertIsServedOnlyToBrowsers(t *testing.T) {
 	dir := t.TempDir()
 	a := openTestAuthority(t, dir, today, "192.168.1.10")
-	server := a.TLS(fixedClock(today))
-	app := keypin.ClientConfig(pinFor(t, a))
+	server := a.TLSConfig(fixedClock(today))
+	app := keypin.ClientConfig(newKeyPinFor(t, a))
 	app.ServerName = "phonghop.hailam.gov.vn"
 	browserTrusts := func(issuer testCA, name string) bool {
 		c := browserConfig(t, pemOf(pemTypeCert, issuer.root.cert.Raw), name, today)
@@ -46,43 +46,43 @@ func TestInstitutionCertIsServedOnlyToBrowsers(t *testing.T) {
 		t.Fatal("certificate is trusted before it is installed")
 	}
 	for _, issuer := range []testCA{first, second} {
-		if err := a.InstallInstitution(bundleOf(t, issuer)); err != nil {
+		if err := a.InstallInstitutionCert(bundleOf(t, issuer)); err != nil {
 			t.Fatal(err)
 		}
 		if !browserTrusts(issuer, "phonghop.hailam.gov.vn") {
 			t.Error("a browser does not trust the room")
 		}
-		if browserTrusts(issuer, "192.168.1.10") || !a.Institution().Equal(issuer.leaf) {
+		if browserTrusts(issuer, "192.168.1.10") || !a.InstitutionCert().Equal(issuer.leaf) {
 			t.Error("wrong certificate is served for the name")
 		}
 		cs, err := handshake(t, server, app)
 		if err != nil || cs.NegotiatedProtocol != "http/1.1" {
 			t.Errorf("an app: %v, speaks %q", err, cs.NegotiatedProtocol)
 		}
-		before := &tls.Config{InsecureSkipVerify: true, VerifyConnection: pinFor(t, a).VerifyConnection, ServerName: "192.168.1.10"} //nolint:gosec // like older apps
+		before := &tls.Config{InsecureSkipVerify: true, VerifyConnection: newKeyPinFor(t, a).VerifyConnection, ServerName: "192.168.1.10"} //nolint:gosec // like older apps
 		if _, err := handshake(t, server, before); err != nil {
 			t.Errorf("an earlier app: %v", err)
 		}
 	}
-	path := filepath.Join(dir, InstitutionFile)
+	path := filepath.Join(dir, InstitutionCertFile)
 	if info, err := os.Stat(path); err != nil || info.Mode().Perm() != 0o600 {
 		t.Errorf("the key's file: %v %v", info, err)
 	}
 	a = openTestAuthority(t, dir, today, "192.168.1.10")
-	server = a.TLS(fixedClock(today))
+	server = a.TLSConfig(fixedClock(today))
 	if !browserTrusts(second, "phonghop.hailam.gov.vn") {
 		t.Error("certificate is not served after a restart")
 	}
-	if err := a.RemoveInstitution(); err != nil {
+	if err := a.RemoveInstitutionCert(); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := os.Stat(path); err == nil || browserTrusts(second, "phonghop.hailam.gov.vn") || a.Institution() != nil {
-		t.Error("certificate remains after RemoveInstitution")
+	if _, err := os.Stat(path); err == nil || browserTrusts(second, "phonghop.hailam.gov.vn") || a.InstitutionCert() != nil {
+		t.Error("certificate remains after RemoveInstitutionCert")
 	}
 	if err := os.WriteFile(path, []byte("cut o"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if a = openTestAuthority(t, dir, today); a.Institution() != nil {
+	if a = openTestAuthority(t, dir, today); a.InstitutionCert() != nil {
 		t.Error("corrupt certificate file was loaded")
 	}
 }
@@ -90,18 +90,18 @@ func TestInstitutionCertIsServedOnlyToBrowsers(t *testing.T) {
 func TestInstitutionCertForIPAddress(t *testing.T) {
 	issuer := newTestCA(t, func(c *x509.Certificate) { c.DNSNames, c.IPAddresses = nil, []net.IP{net.IPv4(127, 0, 0, 1)} })
 	a := openTestAuthority(t, t.TempDir(), today)
-	if err := a.InstallInstitution(bundleOf(t, issuer)); err != nil {
+	if err := a.InstallInstitutionCert(bundleOf(t, issuer)); err != nil {
 		t.Fatal(err)
 	}
 	c := browserConfig(t, pemOf(pemTypeCert, issuer.root.cert.Raw), "127.0.0.1", today)
 	c.NextProtos = []string{"http/1.1"}
-	if _, err := handshake(t, a.TLS(fixedClock(today)), c); err != nil {
+	if _, err := handshake(t, a.TLSConfig(fixedClock(today)), c); err != nil {
 		t.Errorf("a browser: %v", err)
 	}
-	if _, err := handshake(t, a.TLS(fixedClock(today)), keypin.ClientConfig(pinFor(t, a))); err != nil {
+	if _, err := handshake(t, a.TLSConfig(fixedClock(today)), keypin.ClientConfig(newKeyPinFor(t, a))); err != nil {
 		t.Errorf("an app: %v", err)
 	}
-	if name := HostName(a.Institution()); name != "127.0.0.1" {
+	if name := HostName(a.InstitutionCert()); name != "127.0.0.1" {
 		t.Errorf("its name is %q", name)
 	}
 }
@@ -132,7 +132,7 @@ func TestUnsupportedKeyTypeFallsBack(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := a.InstallInstitution(bundle); err != nil {
+	if err := a.InstallInstitutionCert(bundle); err != nil {
 		t.Fatal(err)
 	}
 	hello := &tls.ClientHelloInfo{
@@ -150,14 +150,14 @@ func TestUnsupportedKeyTypeFallsBack(t *testing.T) {
 // Devices that trust the room's CA can still connect after the institution's certificate expires.
 func TestExpiredInstitutionCertFallsBack(t *testing.T) {
 	a, issuer := openTestAuthority(t, t.TempDir(), today, "phonghop.hailam.gov.vn"), newTestCA(t, nil)
-	if err := a.InstallInstitution(bundleOf(t, issuer)); err != nil {
+	if err := a.InstallInstitutionCert(bundleOf(t, issuer)); err != nil {
 		t.Fatal(err)
 	}
 	for days, root := range map[int][]byte{-1: pemOf(pemTypeCert, issuer.root.cert.Raw), 1: a.CertificatePEM()} {
 		at := issuer.leaf.NotAfter.AddDate(0, 0, days)
 		c := browserConfig(t, root, issuer.leaf.DNSNames[0], at)
 		c.NextProtos = []string{"h2", "http/1.1"}
-		if _, err := handshake(t, a.TLS(fixedClock(at)), c); err != nil {
+		if _, err := handshake(t, a.TLSConfig(fixedClock(at)), c); err != nil {
 			t.Errorf("%d days after its end: %v", days, err)
 		}
 	}

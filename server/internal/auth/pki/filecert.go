@@ -24,14 +24,14 @@ type FileCertificate struct {
 	certFile, keyFile string
 	fingerprint       keypin.Fingerprint
 
-	mu        sync.Mutex
-	chain     *tls.Certificate
-	stamp     fileStamp
-	lastCheck time.Time
+	mu           sync.Mutex
+	chain        *tls.Certificate
+	fileVersions fileSizesAndModTimes
+	lastCheck    time.Time
 }
 
-// fileStamp holds file sizes and modification times, to detect changes.
-type fileStamp [2]struct {
+// fileSizesAndModTimes holds file sizes and modification times, to detect changes.
+type fileSizesAndModTimes [2]struct {
 	size    int64
 	modTime time.Time
 }
@@ -40,7 +40,7 @@ type fileStamp [2]struct {
 func LoadFileCertificate(certFile, keyFile string) (*FileCertificate, error) {
 	c := &FileCertificate{certFile: certFile, keyFile: keyFile}
 	var err error
-	if c.stamp, err = c.statFiles(); err != nil {
+	if c.fileVersions, err = c.statFiles(); err != nil {
 		return nil, fmt.Errorf("read the institution's certificate: %w", err)
 	}
 	if c.chain, c.fingerprint, err = c.load(); err != nil {
@@ -49,11 +49,11 @@ func LoadFileCertificate(certFile, keyFile string) (*FileCertificate, error) {
 	return c, nil
 }
 
-func (c *FileCertificate) statFiles() (s fileStamp, err error) {
+func (c *FileCertificate) statFiles() (s fileSizesAndModTimes, err error) {
 	for i, path := range []string{c.certFile, c.keyFile} {
 		info, err := os.Stat(path)
 		if err != nil {
-			return fileStamp{}, err
+			return fileSizesAndModTimes{}, err
 		}
 		s[i].size, s[i].modTime = info.Size(), info.ModTime()
 	}
@@ -107,12 +107,12 @@ func (c *FileCertificate) reload() error {
 	return nil
 }
 
-// TLS returns a server configuration like Authority.TLS. It checks the files at most every ten seconds and picks up a
-// renewed certificate with the same key. A new key takes effect only at the next start, because devices pin the old
-// one. Invalid files are ignored.
-func (c *FileCertificate) TLS(now func() time.Time) *tls.Config {
+// TLSConfig returns a server configuration like Authority.TLSConfig. It checks the files at most every ten seconds and picks
+// up a renewed certificate with the same key. A new key takes effect only at the next start, because devices pin the
+// old one. Invalid files are ignored.
+func (c *FileCertificate) TLSConfig(now func() time.Time) *tls.Config {
 	return newTLSConfig(func(*tls.ClientHelloInfo) (*tls.Certificate, error) {
-		if c.changed(now()) {
+		if c.haveFilesChanged(now()) {
 			_ = c.reload() // keep the old certificate on error
 		}
 		c.mu.Lock()
@@ -121,8 +121,8 @@ func (c *FileCertificate) TLS(now func() time.Time) *tls.Config {
 	})
 }
 
-// changed reports whether the files changed since the last check.
-func (c *FileCertificate) changed(now time.Time) bool {
+// haveFilesChanged reports whether the files changed since the last check.
+func (c *FileCertificate) haveFilesChanged(now time.Time) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if since := now.Sub(c.lastCheck); since >= 0 && since < reloadInterval {
@@ -130,22 +130,22 @@ func (c *FileCertificate) changed(now time.Time) bool {
 	}
 	c.lastCheck = now
 	s, err := c.statFiles()
-	if err != nil || s == c.stamp {
+	if err != nil || s == c.fileVersions {
 		return false
 	}
-	c.stamp = s
+	c.fileVersions = s
 	return true
 }
 
-// Fingerprint returns the key fingerprint that devices pin, formatted by keypin.Fingerprint.String. It is that of the
-// certificate's key, or of a room CA if one in the chain issued it.
+// Fingerprint returns the key fingerprint that devices pin, formatted by keypin.Fingerprint.String. If a room CA in the
+// chain issued the certificate, the key is that CA's. Otherwise it is the certificate's own key.
 func (c *FileCertificate) Fingerprint() string { return c.fingerprint.String() }
 
-// Code returns the short fingerprint that people compare.
-func (c *FileCertificate) Code() string { return c.fingerprint.Code() }
+// ShortFingerprint returns the short fingerprint that people compare.
+func (c *FileCertificate) ShortFingerprint() string { return c.fingerprint.Code() }
 
-// Institution returns the certificate being served.
-func (c *FileCertificate) Institution() *x509.Certificate {
+// InstitutionCert returns the certificate being served.
+func (c *FileCertificate) InstitutionCert() *x509.Certificate {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.chain.Leaf

@@ -29,7 +29,7 @@ func newKey(t *testing.T) *ecdsa.PrivateKey {
 // writeInstitutionFiles writes a chain and key as if issued at the given time.
 func writeInstitutionFiles(t *testing.T, certFile, keyFile string, ca keyPair, key *ecdsa.PrivateKey, at time.Time) {
 	t.Helper()
-	leaf, err := sign(&x509.Certificate{
+	leaf, err := signCertificate(&x509.Certificate{
 		NotBefore: at, NotAfter: at.AddDate(1, 0, 0), DNSNames: []string{"hop.ubnd.gov.vn"},
 		KeyUsage: x509.KeyUsageDigitalSignature, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
 	}, ca.cert, key, ca.key)
@@ -61,7 +61,7 @@ func newPublicCA(t *testing.T) keyPair {
 		Subject: pkix.Name{CommonName: "a public authority"}, NotBefore: today.AddDate(-1, 0, 0), NotAfter: today.AddDate(10, 0, 0),
 		IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageCertSign,
 	}
-	ca, err := sign(tpl, tpl, key, key)
+	ca, err := signCertificate(tpl, tpl, key, key)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -77,18 +77,18 @@ func TestFileCertificate(t *testing.T) {
 		t.Fatal(err)
 	}
 	now := today
-	config := c.TLS(func() time.Time { return now })
+	config := c.TLSConfig(func() time.Time { return now })
 	seen := func() *x509.Certificate {
 		t.Helper()
-		cs, err := handshake(t, config, keypin.ClientConfig(pinFor(t, c)))
+		cs, err := handshake(t, config, keypin.ClientConfig(newKeyPinFor(t, c)))
 		if err != nil {
 			t.Fatal(err)
 		}
 		return cs.PeerCertificates[0]
 	}
 	first := seen()
-	if f := keypin.FingerprintOf(first); f.String() != c.Fingerprint() || f.Code() != c.Code() || c.CertificatePEM() != nil {
-		t.Errorf("fingerprint %s, code %s; the key's is %s", c.Fingerprint(), c.Code(), f)
+	if f := keypin.FingerprintOf(first); f.String() != c.Fingerprint() || f.Code() != c.ShortFingerprint() || c.CertificatePEM() != nil {
+		t.Errorf("fingerprint %s, code %s; the key's is %s", c.Fingerprint(), c.ShortFingerprint(), f)
 	}
 
 	// A renewed certificate with the same key is picked up automatically.
@@ -159,14 +159,14 @@ func TestFileCertificateIssuedByRoomCA(t *testing.T) {
 	if c.Fingerprint() != room.Fingerprint() {
 		t.Error("not recognised by the authority that issued it")
 	}
-	if _, err := handshake(t, c.TLS(fixedClock(today)), keypin.ClientConfig(pinFor(t, room))); err != nil {
+	if _, err := handshake(t, c.TLSConfig(fixedClock(today)), keypin.ClientConfig(newKeyPinFor(t, room))); err != nil {
 		t.Error(err)
 	}
 }
 
 var _ = []interface {
-	TLS(func() time.Time) *tls.Config
+	TLSConfig(func() time.Time) *tls.Config
 	Fingerprint() string
-	Code() string
+	ShortFingerprint() string
 	CertificatePEM() []byte
 }{(*Authority)(nil), (*FileCertificate)(nil)}

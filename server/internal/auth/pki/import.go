@@ -21,8 +21,8 @@ type Bundle struct {
 	Key crypto.Signer
 	// Chain starts with the server certificate. It omits the root, because clients must already have it.
 	Chain []*x509.Certificate
-	// UnknownIssuer names the issuer of the last certificate if it is neither in the files nor trusted by this
-	// machine, and is otherwise empty. It is either a private root or a missing intermediate.
+	// UnknownIssuer is the name of the last certificate's issuer, if that issuer is neither in the files nor trusted by
+	// this machine. Such an issuer is a private root or a missing intermediate CA. Otherwise the field is empty.
 	UnknownIssuer string
 }
 
@@ -37,7 +37,7 @@ const (
 	WrongPassword Problem = "password"       // wrong or missing PFX password
 	KeyMismatch   Problem = "other_key"      // the key matches no certificate
 	SelfSigned    Problem = "self_signed"    // not issued by a CA
-	NoNames       Problem = "no_names"       // no DNS names or IP addresses
+	NoHostNames   Problem = "no_names"       // no DNS names or IP addresses
 	WrongKeyUsage Problem = "purpose"        // not valid for server authentication
 	Expired       Problem = "ended"          // At is the expiry time
 	NotYetValid   Problem = "early"          // At is the start of validity
@@ -236,7 +236,7 @@ func (bundle *Bundle) validate(now time.Time) error {
 	case !forServers:
 		return &BundleError{Problem: WrongKeyUsage}
 	case len(leaf.DNSNames)+len(leaf.IPAddresses) == 0:
-		return &BundleError{Problem: NoNames}
+		return &BundleError{Problem: NoHostNames}
 	}
 	return nil
 }

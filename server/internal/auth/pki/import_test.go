@@ -29,7 +29,7 @@ func newTestCA(t *testing.T, change func(*x509.Certificate)) testCA {
 	issuer := testCA{root: newPublicCA(t), key: newKey(t)}
 	intermediate := newKey(t)
 	var err error
-	if issuer.intermediate, err = sign(&x509.Certificate{
+	if issuer.intermediate, err = signCertificate(&x509.Certificate{
 		Subject: pkix.Name{CommonName: "CA cấp tỉnh"}, NotBefore: today.AddDate(-1, 0, 0), NotAfter: today.AddDate(5, 0, 0), IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageCertSign,
 	}, issuer.root.cert, intermediate, issuer.root.key); err != nil {
 		t.Fatal(err)
@@ -41,7 +41,7 @@ func newTestCA(t *testing.T, change func(*x509.Certificate)) testCA {
 	if change != nil {
 		change(leaf)
 	}
-	p, err := sign(leaf, issuer.intermediate.cert, issuer.key, intermediate)
+	p, err := signCertificate(leaf, issuer.intermediate.cert, issuer.key, intermediate)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -158,7 +158,7 @@ func TestParseBundleProblems(t *testing.T) {
 		WrongPassword: {must[[]byte](t)(pkcs12.Modern.Encode(issuer.key, issuer.leaf, nil, "another"))},
 		KeyMismatch:   {issuer.leaf.Raw, der(other)},
 		SelfSigned:    {issuer.root.cert.Raw, der(issuer.root.key)},
-		NoNames:       with(func(c *x509.Certificate) { c.DNSNames = nil }),
+		NoHostNames:   with(func(c *x509.Certificate) { c.DNSNames = nil }),
 		WrongKeyUsage: with(func(c *x509.Certificate) { c.ExtKeyUsage = []x509.ExtKeyUsage{x509.ExtKeyUsageEmailProtection} }),
 		Expired:       with(func(c *x509.Certificate) { c.NotAfter = today.Add(-time.Hour) }),
 		NotYetValid:   with(func(c *x509.Certificate) { c.NotBefore = today.Add(time.Hour) }),

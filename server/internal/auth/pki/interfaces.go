@@ -15,30 +15,31 @@ import (
 // type.
 var virtualNamePattern = regexp.MustCompile(`(?i)^(vethernet|docker|br-|veth|virbr|vmnet|vboxnet|tun|tap|utun|wg|zt|bridge1)|vmware|virtualbox|hyper-v|wsl|tailscale|wireguard|openvpn|zerotier|loopback`)
 
-// isVirtual reports whether an interface leads to local VMs, containers or a VPN instead of to devices in the room.
-func isVirtual(ifi net.Interface) bool {
+// isVirtualInterface reports whether an interface leads to local VMs, containers or a VPN instead of to devices in the
+// room.
+func isVirtualInterface(ifi net.Interface) bool {
 	if ifi.Flags&net.FlagPointToPoint != 0 {
 		return true
 	}
 	if runtime.GOOS == "linux" {
 		sys := os.DirFS("/sys/class/net")
 		if _, err := fs.Stat(sys, ifi.Name); err == nil {
-			return !hasHardware(sys, ifi.Name, 4)
+			return !isBackedByNetworkCard(sys, ifi.Name, 4)
 		}
 	}
 	return virtualNamePattern.MatchString(ifi.Name)
 }
 
-// hasHardware reports whether a Linux interface is backed by a network card, directly or through a bridge, bond or
-// VLAN.
-func hasHardware(sys fs.FS, name string, maxDepth int) bool {
+// isBackedByNetworkCard reports whether a Linux interface is backed by a network card, directly or through a bridge,
+// bond or VLAN.
+func isBackedByNetworkCard(sys fs.FS, name string, maxDepth int) bool {
 	if _, err := fs.Stat(sys, name+"/device"); err == nil {
 		return true
 	}
 	parts, err := fs.ReadDir(sys, name)
 	return err == nil && maxDepth > 0 && slices.ContainsFunc(parts, func(p fs.DirEntry) bool {
 		lower, ok := strings.CutPrefix(p.Name(), "lower_")
-		return ok && hasHardware(sys, lower, maxDepth-1)
+		return ok && isBackedByNetworkCard(sys, lower, maxDepth-1)
 	})
 }
 

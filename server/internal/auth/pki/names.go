@@ -17,8 +17,8 @@ import (
 var ErrInvalidName = errors.New("not a host name or an IP address")
 
 const (
-	maxNames          = 200
-	maxHostNameLength = 253
+	maxCertificateNames = 200
+	maxHostNameLength   = 253
 )
 
 // subjectNames holds the subject alternative names of a certificate, sorted and without duplicates.
@@ -29,8 +29,8 @@ type subjectNames struct {
 
 // parseNames splits a list into host names and IP addresses, and adds the loopback names. It drops IPv6 zones.
 func parseNames(list []string) (subjectNames, error) {
-	if len(list) > maxNames {
-		return subjectNames{}, fmt.Errorf("%w: %d names exceed the limit of %d", ErrInvalidName, len(list), maxNames)
+	if len(list) > maxCertificateNames {
+		return subjectNames{}, fmt.Errorf("%w: %d names exceed the limit of %d", ErrInvalidName, len(list), maxCertificateNames)
 	}
 	n := subjectNames{
 		hosts: []string{"localhost"},
@@ -108,7 +108,7 @@ func LocalNames(extra ...string) ([]string, error) {
 	}
 	for _, a := range addrs {
 		ip := a.Addr
-		if !slices.Contains(out, ip.String()) && len(out) < maxNames {
+		if !slices.Contains(out, ip.String()) && len(out) < maxCertificateNames {
 			out = append(out, ip.String())
 		}
 	}
@@ -140,7 +140,7 @@ func Addresses() ([]LocalAddr, error) {
 		if err != nil {
 			continue // the interface was just removed
 		}
-		virtual := isVirtual(ifi)
+		virtual := isVirtualInterface(ifi)
 		for _, a := range list {
 			if p, err := netip.ParsePrefix(a.String()); err == nil && isReachable(p.Addr().Unmap()) {
 				ip := p.Addr().Unmap()

@@ -35,7 +35,7 @@ func TestParseNames(t *testing.T) {
 			t.Errorf("%.40q: the error is %d bytes long", bad, len(err.Error()))
 		}
 	}
-	many := make([]string, maxNames+1)
+	many := make([]string, maxCertificateNames+1)
 	for i := range many {
 		many[i] = "h" + strconv.Itoa(i)
 	}
@@ -43,7 +43,7 @@ func TestParseNames(t *testing.T) {
 		t.Errorf("%d names: %v", len(many), err)
 	}
 	if _, err := parseNames(many[1:]); err != nil {
-		t.Errorf("%d names: %v", maxNames, err)
+		t.Errorf("%d names: %v", maxCertificateNames, err)
 	}
 }
 
@@ -134,8 +134,8 @@ func TestHasHardware(t *testing.T) {
 	for name, want := range map[string]bool{
 		"eth0": true, "vmbr0": true, "bond0.5": true, "docker0": false, "veth1": false, "wg0": false, "loop": false, "none": false,
 	} {
-		if hasHardware(sys, name, 4) != want {
-			t.Errorf("hasHardware(%s) != %v", name, want)
+		if isBackedByNetworkCard(sys, name, 4) != want {
+			t.Errorf("isBackedByNetworkCard(%s) != %v", name, want)
 		}
 	}
 	for name, want := range map[string]bool{

@@ -30,26 +30,26 @@ import (
 
 // Files in the key directory. Each holds a key and its certificate in PEM.
 const (
-	AuthorityFile = "authority.pem" // if lost, every device must join again
-	ServerFile    = "server.pem"    // recreated if missing
+	CAFile         = "authority.pem" // if lost, every device must join again
+	ServerCertFile = "server.pem"    // recreated if missing
 )
 
 // Certificate lifetimes. Browsers reject more than 398 days. Certificates are backdated for devices whose clock is
 // behind.
 const (
-	authorityBackdate = 365 * 24 * time.Hour
-	authorityLifetime = 10 * 365 * 24 * time.Hour // from creation
-	serverBackdate    = 60 * 24 * time.Hour
-	serverLifetime    = 330 * 24 * time.Hour // from creation
-	renewBefore       = 60 * 24 * time.Hour  // before expiry
+	caCertBackdating          = 365 * 24 * time.Hour
+	caCertLifetime            = 10 * 365 * 24 * time.Hour // from creation
+	serverCertBackdating      = 60 * 24 * time.Hour
+	serverCertLifetime        = 330 * 24 * time.Hour // from creation
+	renewalMarginBeforeExpiry = 60 * 24 * time.Hour  // before expiry
 )
 
-// minPlausibleTime predates this program. A clock that shows an earlier time is wrong.
+// minPlausibleTime is a date before this program was released. A clock that shows an earlier time is wrong.
 var minPlausibleTime = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
 
-// ErrDamaged means that the CA file is invalid. It is never replaced automatically, because every device would have to
-// join again.
-var ErrDamaged = errors.New("the room's CA file is damaged: restore it from a backup, " +
+// ErrDamagedCAFile means that the CA file is invalid. It is never replaced automatically, because every device would
+// have to join again.
+var ErrDamagedCAFile = errors.New("the room's CA file is damaged: restore it from a backup, " +
 	"or delete it to create a new CA, after which every device must join again")
 
 // Authority is the room's private CA with its server certificate. It is safe for concurrent use.
@@ -59,12 +59,12 @@ type Authority struct {
 	institutionCert atomic.Pointer[tls.Certificate] // nil if none
 	acmeRenewer     *ACMERenewer                    // nil without ACME
 
-	mu            sync.Mutex
-	ca            keyPair
-	serverKeyPair keyPair
-	names         subjectNames
-	seenAddrs     []netip.Addr // local addresses of connections that are not in names; newest last
-	chain         *tls.Certificate
+	mu                        sync.Mutex
+	ca                        keyPair
+	serverKeyPair             keyPair
+	names                     subjectNames
+	localAddrsFromConnections []netip.Addr // local addresses of connections that are not in names; newest last
+	chain                     *tls.Certificate
 }
 
 // keyPair is a private key and its certificate.
@@ -74,7 +74,7 @@ type keyPair struct {
 }
 
 // Open loads the CA from dir, creating both if needed. names lists the server's host names and IP addresses besides
-// localhost; see LocalNames. The error wraps ErrDamaged, ErrInvalidName or a file system error.
+// localhost; see LocalNames. The error wraps ErrDamagedCAFile, ErrInvalidName or a file system error.
 func Open(dir string, now time.Time, names []string) (*Authority, error) {
 	wanted, err := parseNames(names)
 	if err != nil {
@@ -92,18 +92,18 @@ func Open(dir string, now time.Time, names []string) (*Authority, error) {
 	}
 	a.fingerprint = keypin.FingerprintOf(a.ca.cert)
 	// Recreate an unusable server certificate. Devices do not pin its key.
-	if a.serverKeyPair, err = readKeyPair(filepath.Join(dir, ServerFile)); err != nil || !a.isValidServerCert(a.serverKeyPair.cert) {
+	if a.serverKeyPair, err = readKeyPair(filepath.Join(dir, ServerCertFile)); err != nil || !a.isValidServerCert(a.serverKeyPair.cert) {
 		a.serverKeyPair = keyPair{}
 	}
 	if err := a.ensureServerCert(now); err != nil {
 		return nil, err
 	}
-	return a, a.openInstitution(now)
+	return a, a.loadInstitutionCert(now)
 }
 
 // openAuthority loads the CA, or creates it if it does not exist.
 func (a *Authority) openAuthority(now time.Time) error {
-	path := filepath.Join(a.dir, AuthorityFile)
+	path := filepath.Join(a.dir, CAFile)
 	ca, err := readKeyPair(path)
 	if err == nil {
 		err = restrictPermissions(path, 0o600)
@@ -114,11 +114,11 @@ func (a *Authority) openAuthority(now time.Time) error {
 			return fmt.Errorf("generate CA key: %w", err)
 		}
 	case errors.Is(err, errInvalidKeyPair):
-		return fmt.Errorf("%s: %w (%w)", path, ErrDamaged, err)
+		return fmt.Errorf("%s: %w (%w)", path, ErrDamagedCAFile, err)
 	case err != nil:
 		return fmt.Errorf("read the room's authority: %w", err)
 	case !keypin.IsRoomCA(ca.cert):
-		return fmt.Errorf("%s: %w (not a room CA certificate)", path, ErrDamaged)
+		return fmt.Errorf("%s: %w (not a room CA certificate)", path, ErrDamagedCAFile)
 	}
 	a.ca = ca
 	return a.ensureCACert(now)
@@ -127,14 +127,14 @@ func (a *Authority) openAuthority(now time.Time) error {
 // ensureCACert issues the CA certificate if it is missing or would expire within a server certificate's lifetime. The
 // key does not change.
 func (a *Authority) ensureCACert(now time.Time) error {
-	if a.ca.cert != nil && !needsRenewal(a.ca.cert, now, serverLifetime) {
+	if a.ca.cert != nil && !needsRenewal(a.ca.cert, now, serverCertLifetime) {
 		return nil
 	}
-	ca, err := signAuthority(a.ca.key, now)
+	ca, err := issueCACert(a.ca.key, now)
 	if err != nil {
 		return fmt.Errorf("create the room's authority: %w", err)
 	}
-	if err := writeKeyPair(filepath.Join(a.dir, AuthorityFile), ca); err != nil {
+	if err := writeKeyPair(filepath.Join(a.dir, CAFile), ca); err != nil {
 		return fmt.Errorf("save the room's authority: %w", err)
 	}
 	a.ca = ca
@@ -144,8 +144,8 @@ func (a *Authority) ensureCACert(now time.Time) error {
 // ensureServerCert issues the server certificate if it is missing, about to expire or has other names. It reuses the
 // existing key.
 func (a *Authority) ensureServerCert(now time.Time) error {
-	names := a.names.withAddrs(a.seenAddrs)
-	if a.serverKeyPair.cert != nil && !needsRenewal(a.serverKeyPair.cert, now, renewBefore) && names.matches(a.serverKeyPair.cert) {
+	names := a.names.withAddrs(a.localAddrsFromConnections)
+	if a.serverKeyPair.cert != nil && !needsRenewal(a.serverKeyPair.cert, now, renewalMarginBeforeExpiry) && names.matches(a.serverKeyPair.cert) {
 		a.setChain(a.serverKeyPair)
 		return nil
 	}
@@ -159,13 +159,13 @@ func (a *Authority) ensureServerCert(now time.Time) error {
 			return fmt.Errorf("generate server key: %w", err)
 		}
 	}
-	server, err := signServer(a.ca, key, names, now)
+	server, err := issueServerCert(a.ca, key, names, now)
 	if err != nil {
 		return fmt.Errorf("create server certificate: %w", err)
 	}
 	a.serverKeyPair = server
 	a.setChain(server)
-	if err := writeKeyPair(filepath.Join(a.dir, ServerFile), server); err != nil {
+	if err := writeKeyPair(filepath.Join(a.dir, ServerCertFile), server); err != nil {
 		return fmt.Errorf("save server certificate: %w", err)
 	}
 	return nil
@@ -196,8 +196,8 @@ func needsRenewal(cert *x509.Certificate, now time.Time, margin time.Duration) b
 	return now.Before(cert.NotBefore) || now.Add(margin).After(cert.NotAfter)
 }
 
-func signAuthority(key *ecdsa.PrivateKey, now time.Time) (keyPair, error) {
-	now = clampToPlausible(now)
+func issueCACert(key *ecdsa.PrivateKey, now time.Time) (keyPair, error) {
+	now = clampToMinPlausibleTime(now)
 	spki, err := x509.MarshalPKIXPublicKey(key.Public())
 	if err != nil {
 		return keyPair{}, err
@@ -209,23 +209,23 @@ func signAuthority(key *ecdsa.PrivateKey, now time.Time) (keyPair, error) {
 			CommonName:         "phonghop " + keypin.Fingerprint(sha256.Sum256(spki)).Code(),
 			OrganizationalUnit: []string{keypin.RoomCAUnit},
 		},
-		NotBefore:             now.Add(-authorityBackdate),
-		NotAfter:              now.Add(authorityLifetime),
+		NotBefore:             now.Add(-caCertBackdating),
+		NotAfter:              now.Add(caCertLifetime),
 		KeyUsage:              x509.KeyUsageCertSign | x509.KeyUsageCRLSign,
 		ExtKeyUsage:           []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
 		BasicConstraintsValid: true,
 		IsCA:                  true,
 		MaxPathLenZero:        true,
 	}
-	return sign(t, t, key, key)
+	return signCertificate(t, t, key, key)
 }
 
-func signServer(ca keyPair, key *ecdsa.PrivateKey, n subjectNames, now time.Time) (keyPair, error) {
-	now = clampToPlausible(now)
+func issueServerCert(ca keyPair, key *ecdsa.PrivateKey, n subjectNames, now time.Time) (keyPair, error) {
+	now = clampToMinPlausibleTime(now)
 	t := &x509.Certificate{
 		Subject:               pkix.Name{CommonName: "phonghop server"},
-		NotBefore:             later(now.Add(-serverBackdate), ca.cert.NotBefore),
-		NotAfter:              earlier(now.Add(serverLifetime), ca.cert.NotAfter),
+		NotBefore:             laterTime(now.Add(-serverCertBackdating), ca.cert.NotBefore),
+		NotAfter:              earlierTime(now.Add(serverCertLifetime), ca.cert.NotAfter),
 		KeyUsage:              x509.KeyUsageDigitalSignature,
 		ExtKeyUsage:           []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
 		BasicConstraintsValid: true,
@@ -234,10 +234,10 @@ func signServer(ca keyPair, key *ecdsa.PrivateKey, n subjectNames, now time.Time
 	for _, ip := range n.addrs {
 		t.IPAddresses = append(t.IPAddresses, ip.AsSlice())
 	}
-	return sign(t, ca.cert, key, ca.key)
+	return signCertificate(t, ca.cert, key, ca.key)
 }
 
-func sign(template, parent *x509.Certificate, key, issuerKey *ecdsa.PrivateKey) (keyPair, error) {
+func signCertificate(template, parent *x509.Certificate, key, issuerKey *ecdsa.PrivateKey) (keyPair, error) {
 	serial, err := rand.Int(rand.Reader, new(big.Int).Lsh(big.NewInt(1), 127))
 	if err != nil {
 		return keyPair{}, err
@@ -251,16 +251,16 @@ func sign(template, parent *x509.Certificate, key, issuerKey *ecdsa.PrivateKey) 
 	return keyPair{key, cert}, err
 }
 
-func clampToPlausible(now time.Time) time.Time { return later(now, minPlausibleTime).UTC() }
+func clampToMinPlausibleTime(now time.Time) time.Time { return laterTime(now, minPlausibleTime).UTC() }
 
-func later(a, b time.Time) time.Time {
+func laterTime(a, b time.Time) time.Time {
 	if a.After(b) {
 		return a
 	}
 	return b
 }
 
-func earlier(a, b time.Time) time.Time {
+func earlierTime(a, b time.Time) time.Time {
 	if a.Before(b) {
 		return a
 	}
@@ -271,8 +271,8 @@ func earlier(a, b time.Time) time.Time {
 // as the CA file exists.
 func (a *Authority) Fingerprint() string { return a.fingerprint.String() }
 
-// Code returns the short fingerprint that people compare.
-func (a *Authority) Code() string { return a.fingerprint.Code() }
+// ShortFingerprint returns the short fingerprint that people compare.
+func (a *Authority) ShortFingerprint() string { return a.fingerprint.Code() }
 
 // CertificatePEM returns the CA certificate for a browser or system trust store.
 func (a *Authority) CertificatePEM() []byte {
@@ -281,10 +281,10 @@ func (a *Authority) CertificatePEM() []byte {
 	return pem.EncodeToMemory(&pem.Block{Type: pemTypeCert, Bytes: a.ca.cert.Raw})
 }
 
-// TLS returns a server configuration with TLS 1.2 or newer and only HTTP/1.1 in NextProtos, as WebSockets require. The
-// caller may modify it. The server certificate is reissued during a handshake if it is about to expire or lacks the
-// connection's local address. Browsers that ask for a name in the institution's certificate get that one.
-func (a *Authority) TLS(now func() time.Time) *tls.Config {
+// TLSConfig returns a server configuration with TLS 1.2 or newer and only HTTP/1.1 in NextProtos, as WebSockets
+// require. The caller may modify it. The server certificate is reissued during a handshake if it is about to expire or
+// lacks the connection's local address. Browsers that ask for a name in the institution's certificate get that one.
+func (a *Authority) TLSConfig(now func() time.Time) *tls.Config {
 	c := newTLSConfig(func(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
 		if a.acmeRenewer.isChallenge(hello) {
 			return a.acmeRenewer.manager.GetCertificate(hello)
@@ -292,7 +292,7 @@ func (a *Authority) TLS(now func() time.Time) *tls.Config {
 		if c := a.institutionCertFor(hello, now()); c != nil {
 			return c, nil
 		}
-		return a.certificate(now(), localAddrOf(hello))
+		return a.certificateForConnection(now(), localAddrOf(hello))
 	})
 	if a.acmeRenewer != nil {
 		c.NextProtos = append(c.NextProtos, acme.ALPNProto)
@@ -304,18 +304,19 @@ func newTLSConfig(getCertificate func(*tls.ClientHelloInfo) (*tls.Certificate, e
 	return &tls.Config{MinVersion: tls.VersionTLS12, NextProtos: []string{"http/1.1"}, GetCertificate: getCertificate}
 }
 
-// maxSeenAddrs limits the addresses added to the certificate because connections arrived on them.
-const maxSeenAddrs = 16
+// maxLocalAddrsFromConnections limits how many local IP addresses are added to the certificate at run time. An address
+// is added when a connection arrives on it.
+const maxLocalAddrsFromConnections = 16
 
-// certificate returns the chain for a connection on the given local address, which may be zero.
-func (a *Authority) certificate(now time.Time, localIP netip.Addr) (*tls.Certificate, error) {
+// certificateForConnection returns the chain for a connection on the given local address, which may be zero.
+func (a *Authority) certificateForConnection(now time.Time, localIP netip.Addr) (*tls.Certificate, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if isReachable(localIP) && !a.names.hasAddr(localIP) && !slices.Contains(a.seenAddrs, localIP) {
-		if len(a.seenAddrs) == maxSeenAddrs {
-			a.seenAddrs = a.seenAddrs[1:]
+	if isReachable(localIP) && !a.names.hasAddr(localIP) && !slices.Contains(a.localAddrsFromConnections, localIP) {
+		if len(a.localAddrsFromConnections) == maxLocalAddrsFromConnections {
+			a.localAddrsFromConnections = a.localAddrsFromConnections[1:]
 		}
-		a.seenAddrs = append(slices.Clone(a.seenAddrs), localIP)
+		a.localAddrsFromConnections = append(slices.Clone(a.localAddrsFromConnections), localIP)
 	}
 	// Serve a certificate even if saving or renewing it failed. Devices accept expired certificates, so an old one is
 	// better than none.

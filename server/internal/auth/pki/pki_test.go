@@ -64,14 +64,14 @@ func handshake(t *testing.T, server, client *tls.Config) (tls.ConnectionState, e
 // servedChain returns the certificates that a connection receives.
 func servedChain(t *testing.T, a *Authority, now time.Time) []*x509.Certificate {
 	t.Helper()
-	cs, err := handshake(t, a.TLS(fixedClock(now)), keypin.ClientConfig(pinFor(t, a)))
+	cs, err := handshake(t, a.TLSConfig(fixedClock(now)), keypin.ClientConfig(newKeyPinFor(t, a)))
 	if err != nil {
 		t.Fatalf("handshake: %v", err)
 	}
 	return cs.PeerCertificates
 }
 
-func pinFor(t *testing.T, a interface{ Fingerprint() string }) *keypin.Pin {
+func newKeyPinFor(t *testing.T, a interface{ Fingerprint() string }) *keypin.Pin {
 	t.Helper()
 	f, err := keypin.Parse(a.Fingerprint())
 	if err != nil {
@@ -93,7 +93,7 @@ func browserConfig(t *testing.T, ca []byte, name string, now time.Time) *tls.Con
 func TestClientsPinRoomKey(t *testing.T) {
 	room := openTestAuthority(t, t.TempDir(), today)
 	other := openTestAuthority(t, t.TempDir(), today)
-	cs, err := handshake(t, room.TLS(fixedClock(today)), keypin.ClientConfig(pinFor(t, room)))
+	cs, err := handshake(t, room.TLSConfig(fixedClock(today)), keypin.ClientConfig(newKeyPinFor(t, room)))
 	if err != nil {
 		t.Fatalf("the room was refused: %v", err)
 	}
@@ -101,29 +101,29 @@ func TestClientsPinRoomKey(t *testing.T) {
 		t.Error("the authority was not sent with the certificate")
 	}
 	learnedPin := keypin.New(keypin.Fingerprint{})
-	if _, err := handshake(t, room.TLS(fixedClock(today)), keypin.ClientConfig(learnedPin)); err != nil {
+	if _, err := handshake(t, room.TLSConfig(fixedClock(today)), keypin.ClientConfig(learnedPin)); err != nil {
 		t.Fatal(err)
 	}
-	if f := learnedPin.Fingerprint(); f.String() != room.Fingerprint() || f.Code() != room.Code() {
-		t.Errorf("pinned fingerprint = %s, want %s (%s)", f, room.Fingerprint(), room.Code())
+	if f := learnedPin.Fingerprint(); f.String() != room.Fingerprint() || f.Code() != room.ShortFingerprint() {
+		t.Errorf("pinned fingerprint = %s, want %s (%s)", f, room.Fingerprint(), room.ShortFingerprint())
 	}
 	var changed *keypin.KeyChangedError
-	if _, err := handshake(t, other.TLS(fixedClock(today)), keypin.ClientConfig(learnedPin)); !errors.As(err, &changed) {
+	if _, err := handshake(t, other.TLSConfig(fixedClock(today)), keypin.ClientConfig(learnedPin)); !errors.As(err, &changed) {
 		t.Errorf("another room: %v, want a KeyChangedError", err)
 	}
 }
 
 func TestTLSVersionAndProtocols(t *testing.T) {
 	room := openTestAuthority(t, t.TempDir(), today)
-	client := keypin.ClientConfig(pinFor(t, room))
+	client := keypin.ClientConfig(newKeyPinFor(t, room))
 	client.NextProtos = []string{"h2", "http/1.1"}
-	cs, err := handshake(t, room.TLS(fixedClock(today)), client)
+	cs, err := handshake(t, room.TLSConfig(fixedClock(today)), client)
 	if err != nil || cs.NegotiatedProtocol != "http/1.1" || cs.Version != tls.VersionTLS13 {
 		t.Errorf("protocol %q over %x, %v", cs.NegotiatedProtocol, cs.Version, err)
 	}
-	old := keypin.ClientConfig(pinFor(t, room))
+	old := keypin.ClientConfig(newKeyPinFor(t, room))
 	old.MinVersion, old.MaxVersion = tls.VersionTLS10, tls.VersionTLS11
-	if _, err := handshake(t, room.TLS(fixedClock(today)), old); err == nil {
+	if _, err := handshake(t, room.TLSConfig(fixedClock(today)), old); err == nil {
 		t.Error("TLS 1.1 was accepted")
 	}
 }
@@ -132,13 +132,13 @@ func TestBrowsersThatTrustTheAuthority(t *testing.T) {
 	room := openTestAuthority(t, t.TempDir(), today, "192.168.1.10", "fd00::10", "Phonghop", "phonghop.local", "hop.ubnd.gov.vn.")
 	for _, name := range []string{"192.168.1.10", "fd00::10", "phonghop", "phonghop.local", "hop.ubnd.gov.vn", "localhost", "127.0.0.1", "::1"} {
 		for _, at := range []time.Time{today.Add(-50 * day), today, today.Add(200 * day)} {
-			if _, err := handshake(t, room.TLS(fixedClock(today)), browserConfig(t, room.CertificatePEM(), name, at)); err != nil {
+			if _, err := handshake(t, room.TLSConfig(fixedClock(today)), browserConfig(t, room.CertificatePEM(), name, at)); err != nil {
 				t.Errorf("%s at %s: %v", name, at, err)
 			}
 		}
 	}
 	for _, name := range []string{"192.168.1.11", "bank.example"} {
-		if _, err := handshake(t, room.TLS(fixedClock(today)), browserConfig(t, room.CertificatePEM(), name, today)); err == nil {
+		if _, err := handshake(t, room.TLSConfig(fixedClock(today)), browserConfig(t, room.CertificatePEM(), name, today)); err == nil {
 			t.Errorf("the certificate is good for %s", name)
 		}
 	}
@@ -180,7 +180,7 @@ func TestKeyFilesHaveOwnerOnlyPermissions(t *testing.T) {
 	openTestAuthority(t, dir, today)
 	check := func() {
 		t.Helper()
-		for name, want := range map[string]os.FileMode{"": 0o700, AuthorityFile: 0o600, ServerFile: 0o600} {
+		for name, want := range map[string]os.FileMode{"": 0o700, CAFile: 0o600, ServerCertFile: 0o600} {
 			info, err := os.Stat(filepath.Join(dir, name))
 			if err != nil || info.Mode().Perm() != want {
 				t.Errorf("%q: %v, %v, want %o", name, info.Mode(), err, want)
@@ -188,12 +188,12 @@ func TestKeyFilesHaveOwnerOnlyPermissions(t *testing.T) {
 		}
 	}
 	check()
-	for name, mode := range map[string]os.FileMode{"": 0o755, AuthorityFile: 0o644} {
+	for name, mode := range map[string]os.FileMode{"": 0o755, CAFile: 0o644} {
 		if err := os.Chmod(filepath.Join(dir, name), mode); err != nil {
 			t.Fatal(err)
 		}
 	}
-	left := filepath.Join(dir, AuthorityFile+".123.part")
+	left := filepath.Join(dir, CAFile+".123.part")
 	if err := os.WriteFile(left, []byte("half a key"), 0o600); err != nil {
 		t.Fatal(err)
 	}
@@ -208,10 +208,10 @@ func TestRenewal(t *testing.T) {
 	dir := t.TempDir()
 	room := openTestAuthority(t, dir, today)
 	first := servedChain(t, room, today)
-	if !servedChain(t, room, today.Add(serverLifetime-renewBefore-day))[0].Equal(first[0]) {
+	if !servedChain(t, room, today.Add(serverCertLifetime-renewalMarginBeforeExpiry-day))[0].Equal(first[0]) {
 		t.Error("renewed too early")
 	}
-	then := today.Add(serverLifetime - renewBefore + day)
+	then := today.Add(serverCertLifetime - renewalMarginBeforeExpiry + day)
 	next := servedChain(t, room, then)
 	if next[0].Equal(first[0]) || !next[0].NotAfter.After(then.Add(300*day)) {
 		t.Errorf("not renewed: valid until %s", next[0].NotAfter)
@@ -234,9 +234,9 @@ func TestCAKeySurvivesCertificateRenewal(t *testing.T) {
 	if bytes.Equal(room.CertificatePEM(), old) {
 		t.Error("the authority's certificate has expired")
 	}
-	// A browser that trusts the old CA certificate works until that expires.
-	late := today.Add(authorityLifetime - 30*day)
-	if _, err := handshake(t, openTestAuthority(t, dir, late).TLS(fixedClock(late)), browserConfig(t, old, "localhost", late)); err != nil {
+	// A browser that trusts the old CA certificate can connect until that certificate expires.
+	late := today.Add(caCertLifetime - 30*day)
+	if _, err := handshake(t, openTestAuthority(t, dir, late).TLSConfig(fixedClock(late)), browserConfig(t, old, "localhost", late)); err != nil {
 		t.Errorf("a browser with the authority's first certificate: %v", err)
 	}
 	if openTestAuthority(t, dir, today.AddDate(11, 0, 0)).Fingerprint() != fingerprint {
@@ -265,11 +265,11 @@ func TestWrongClocks(t *testing.T) {
 		}
 		last := clocks[len(clocks)-1]
 		room := openTestAuthority(t, dir, last)
-		if _, err := handshake(t, room.TLS(fixedClock(last)), browserConfig(t, room.CertificatePEM(), "localhost", last)); err != nil {
+		if _, err := handshake(t, room.TLSConfig(fixedClock(last)), browserConfig(t, room.CertificatePEM(), "localhost", last)); err != nil {
 			t.Errorf("%s: a browser, once the clock is right: %v", name, err)
 		}
 	}
-	// An implausible time triggers no renewal.
+	// The certificates are not renewed when the clock is obviously wrong.
 	dir := t.TempDir()
 	before := servedChain(t, openTestAuthority(t, dir, today), today)
 	if after := servedChain(t, openTestAuthority(t, dir, time.Unix(0, 0)), time.Unix(0, 0)); !after[0].Equal(before[0]) {
@@ -300,7 +300,7 @@ func TestConnectionAddressIsAddedToCertificate(t *testing.T) {
 	room := openTestAuthority(t, t.TempDir(), today, "10.0.0.1")
 	get := func(ip string) *x509.Certificate {
 		t.Helper()
-		chain, err := room.certificate(today, netip.MustParseAddr(ip))
+		chain, err := room.certificateForConnection(today, netip.MustParseAddr(ip))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -316,7 +316,7 @@ func TestConnectionAddressIsAddedToCertificate(t *testing.T) {
 	for i := range 100 {
 		get(netip.AddrFrom4([4]byte{10, 1, 0, byte(i)}).String())
 	}
-	if last := get("10.1.0.99"); len(last.IPAddresses) != 3+maxSeenAddrs || last.VerifyHostname("192.168.7.7") == nil {
+	if last := get("10.1.0.99"); len(last.IPAddresses) != 3+maxLocalAddrsFromConnections || last.VerifyHostname("192.168.7.7") == nil {
 		t.Errorf("%d addresses after many", len(last.IPAddresses))
 	}
 }
@@ -328,7 +328,7 @@ func TestConnectionsWhileAddressesChange(t *testing.T) {
 		wg.Go(func() {
 			for j := range 10 {
 				ip := netip.AddrFrom4([4]byte{10, 0, byte(i), byte(j)})
-				chain, err := room.certificate(today, ip)
+				chain, err := room.certificateForConnection(today, ip)
 				if err != nil || len(chain.Certificate) != 2 || chain.Leaf.VerifyHostname(ip.String()) != nil {
 					t.Errorf("%v: %v", ip, err)
 				}
@@ -342,13 +342,13 @@ func TestConnectionsWhileAddressesChange(t *testing.T) {
 func TestBrokenAuthority(t *testing.T) {
 	dir := t.TempDir()
 	openTestAuthority(t, dir, today)
-	path := filepath.Join(dir, AuthorityFile)
+	path := filepath.Join(dir, CAFile)
 	good, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
 	}
 	key, cert := pem.Decode(good)
-	server, err := os.ReadFile(filepath.Join(dir, ServerFile))
+	server, err := os.ReadFile(filepath.Join(dir, ServerCertFile))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -367,8 +367,8 @@ func TestBrokenAuthority(t *testing.T) {
 		if err := os.WriteFile(path, b, 0o600); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := Open(dir, today, nil); !errors.Is(err, ErrDamaged) {
-			t.Errorf("%s: %v, want ErrDamaged", name, err)
+		if _, err := Open(dir, today, nil); !errors.Is(err, ErrDamagedCAFile) {
+			t.Errorf("%s: %v, want ErrDamagedCAFile", name, err)
 		}
 		if now, err := os.ReadFile(path); err != nil || !bytes.Equal(now, b) {
 			t.Errorf("%s: the damaged file was touched", name)
@@ -380,12 +380,12 @@ func TestCorruptServerCertificateIsRecreated(t *testing.T) {
 	dir, elsewhere := t.TempDir(), t.TempDir()
 	room := openTestAuthority(t, dir, today)
 	openTestAuthority(t, elsewhere, today)
-	foreign, err := os.ReadFile(filepath.Join(elsewhere, ServerFile))
+	foreign, err := os.ReadFile(filepath.Join(elsewhere, ServerCertFile))
 	if err != nil {
 		t.Fatal(err)
 	}
 	for name, b := range map[string][]byte{"empty": {}, "noise": []byte("noise"), "another room's": foreign} {
-		if err := os.WriteFile(filepath.Join(dir, ServerFile), b, 0o600); err != nil {
+		if err := os.WriteFile(filepath.Join(dir, ServerCertFile), b, 0o600); err != nil {
 			t.Fatal(err)
 		}
 		again := openTestAuthority(t, dir, today)
@@ -401,7 +401,7 @@ func TestOpenFailsIfDirIsAFile(t *testing.T) {
 	if err := os.WriteFile(path, nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := Open(path, today, nil); err == nil || errors.Is(err, ErrDamaged) {
+	if _, err := Open(path, today, nil); err == nil || errors.Is(err, ErrDamagedCAFile) {
 		t.Errorf("a file in place of the folder: %v", err)
 	}
 }
@@ -416,7 +416,7 @@ func TestRenewalWithoutDisk(t *testing.T) {
 	if leaf := servedChain(t, room, then)[0]; !leaf.NotAfter.After(then) {
 		t.Errorf("serves a certificate that ended on %s", leaf.NotAfter)
 	}
-	chain, err := room.certificate(then, netip.MustParseAddr("10.0.0.9"))
+	chain, err := room.certificateForConnection(then, netip.MustParseAddr("10.0.0.9"))
 	if err != nil || chain.Leaf.VerifyHostname("10.0.0.9") != nil {
 		t.Errorf("an address that is new is not served: %v", err)
 	}

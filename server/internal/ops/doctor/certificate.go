@@ -78,7 +78,7 @@ func (c Config) configuredChain() ([]*x509.Certificate, error) {
 	if c.CertFile != "" {
 		return readChain(c.CertFile)
 	}
-	return readChain(filepath.Join(c.DataDir, "tls", pki.ServerFile))
+	return readChain(filepath.Join(c.DataDir, "tls", pki.ServerCertFile))
 }
 
 func readChain(file string) ([]*x509.Certificate, error) {

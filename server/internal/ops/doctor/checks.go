@@ -93,7 +93,7 @@ func (c Config) institutionChain() (chain []*x509.Certificate, source string) {
 		return nil, ""
 	}
 	if c.Live == nil || c.Live.InstitutionCert == nil {
-		chain, _ = readChain(filepath.Join(c.DataDir, "tls", pki.InstitutionFile)) // a corrupt file is not served either
+		chain, _ = readChain(filepath.Join(c.DataDir, "tls", pki.InstitutionCertFile)) // a corrupt file is not served either
 		return chain, "uploaded"
 	}
 	cert, renews := c.Live.InstitutionCert()

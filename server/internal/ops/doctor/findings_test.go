@@ -205,7 +205,7 @@ func TestEveryFindingIsTranslated(t *testing.T) {
 // The advice for an uploaded certificate is to upload a new one. A corrupt file is ignored.
 func TestCertificateAdviceDependsOnSource(t *testing.T) {
 	c := Config{DataDir: t.TempDir(), Now: func() time.Time { return today }}
-	file := filepath.Join(c.DataDir, "tls", pki.InstitutionFile)
+	file := filepath.Join(c.DataDir, "tls", pki.InstitutionCertFile)
 	write := func(text []byte) {
 		if err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o700), os.WriteFile(file, text, 0o600)); err != nil {
 			t.Fatal(err)

@@ -95,7 +95,7 @@ func (a *verifier) checkOwner(owner string, unchecked listRowSet) error {
 // stream reaches the snapshot's position. Snapshots of another reducer version are
 // skipped: the server does not load them. It returns the entries' times in Unix ms.
 func (a *verifier) checkSnapshots(owner string, replay engine.Replay) (times []int64, err error) {
-	all, err := a.LoadSnapshots(owner, replay.Reducer())
+	all, err := a.LoadSnapshots(owner, replay.ReducerVersion())
 	if err != nil {
 		return nil, err
 	}

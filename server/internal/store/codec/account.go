@@ -13,7 +13,7 @@ const SessionColumns = `token, name, person, device, device_name, shared, starte
 type SessionRow struct {
 	token            []byte
 	started, expires int64 // Unix milliseconds
-	record           account.Record
+	record           account.StoredSession
 }
 
 // Fields returns the scan destinations for SessionColumns.
@@ -22,8 +22,8 @@ func (s *SessionRow) Fields() []any {
 	return []any{&s.token, &r.ID, &r.Person, &r.Device.ID, &r.Device.Name, &r.Device.Shared, &s.started, &s.expires, &r.PendingWipe}
 }
 
-// Record converts the row to an account.Record.
-func (s *SessionRow) Record() account.Record {
+// Record converts the row to an account.StoredSession.
+func (s *SessionRow) Record() account.StoredSession {
 	copy(s.record.TokenHash[:], s.token)
 	s.record.StartedAt, s.record.ExpiresAt = time.UnixMilli(s.started).UTC(), time.UnixMilli(s.expires).UTC()
 	return s.record

@@ -17,7 +17,7 @@ import (
 type BallotBlock int
 
 // signatureSize is the size of a ballot signature in bytes.
-const signatureSize = ballotbox.KeyBits / 8
+const signatureSize = ballotbox.RSAKeyBits / 8
 
 const headerSize = 2 // holds 1 + the number of marks; 0 means an unused record
 

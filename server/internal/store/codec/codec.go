@@ -19,7 +19,7 @@ type refusal struct {
 func EncodeReceipt(r engine.Receipt) (string, error) {
 	var v any = r.Positions
 	if r.Code != "" {
-		v = refusal{r.Code, r.What}
+		v = refusal{r.Code, r.RefusalSubject}
 	}
 	b, err := json.Marshal(v)
 	return string(b), err
@@ -32,6 +32,6 @@ func DecodeReceipt(stored string, r *engine.Receipt) error {
 	}
 	var refused refusal
 	err := json.Unmarshal([]byte(stored), &refused)
-	r.Code, r.What = refused.Code, refused.What
+	r.Code, r.RefusalSubject = refused.Code, refused.What
 	return err
 }

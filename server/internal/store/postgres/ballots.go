@@ -69,7 +69,7 @@ func (s *BallotStore) WaitForKeys(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, keyWaitTimeout)
 	defer cancel()
 	for _, name := range names {
-		s.keys.Await(ctx, name)
+		s.keys.WaitForKey(ctx, name)
 	}
 	return s.db.mapError(err)
 }
@@ -168,9 +168,9 @@ func (s *BallotStore) Claim(ctx context.Context, vote, person string, blinded []
 		return nil, err
 	}
 	if b.Sealed {
-		return nil, fmt.Errorf("%s: %w", vote, ballotbox.ErrSealed)
+		return nil, fmt.Errorf("%s: %w", vote, ballotbox.ErrVoteEnded)
 	}
-	pseudonym, err := key.Pseudonym(person)
+	pseudonym, err := key.KeyedHash(person)
 	if err != nil {
 		return nil, err
 	}
@@ -191,7 +191,7 @@ func (s *BallotStore) Claim(ctx context.Context, vote, person string, blinded []
 			}
 			err = tx.QueryRow(ctx, selectClaimSQL, vote, pseudonym).Scan(&found)
 			if tag.RowsAffected() == 0 && errors.Is(err, pgx.ErrNoRows) {
-				return fmt.Errorf("%s: %w", vote, ballotbox.ErrSealed)
+				return fmt.Errorf("%s: %w", vote, ballotbox.ErrVoteEnded)
 			}
 			return err
 		})
@@ -275,7 +275,7 @@ func (w *batchWriter) add(ctx context.Context, ballot ballotbox.Ballot) (rejecti
 		return rejection, err
 	}
 	if b.Sealed {
-		return ballotbox.ErrSealed, nil
+		return ballotbox.ErrVoteEnded, nil
 	}
 	b.ballots, b.changed = b.layout.Insert(b.ballots, record, b.capacity), true
 	return nil, nil

@@ -40,7 +40,7 @@ func (r *Registry) BeginHeartbeat(ctx context.Context, m cluster.Member) (commit
 		_, err = tx.Exec(ctx, lockMemberSQL, m.Address)
 	}
 	if err == nil {
-		_, err = tx.Exec(ctx, upsertMemberSQL, m.Address, m.RunID, m.HeartbeatCount, m.Draining, m.LeaseDuration, m.Joining)
+		_, err = tx.Exec(ctx, upsertMemberSQL, m.Address, m.RunID, m.HeartbeatCount, m.IsShuttingDown, m.LeaseDuration, m.IsJoining)
 	}
 	return func() error { return tx.Commit(ctx) }, err
 }

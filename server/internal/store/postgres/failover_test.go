@@ -196,11 +196,11 @@ func TestSharedWritesWaitForStandby(t *testing.T) {
 	defer registry.Close()
 	ctx, directory := t.Context(), registry.SharedDirectory("a")
 	added := cluster.Room{Name: "b", Port: 2}
-	accounts, token := directory.Accounts(), account.Hash{1}
+	accounts, token := directory.Accounts(), account.TokenHash{1}
 	if _, err := accounts.SetSecret(ctx, "p1", "old"); err != nil {
 		t.Fatal(err)
 	}
-	session := account.Record{TokenHash: token}
+	session := account.StoredSession{TokenHash: token}
 	session.ID, session.Person, session.StartedAt, session.ExpiresAt = "s", "p1", time.Now(), time.Now().Add(time.Hour)
 	if _, err := accounts.AddSession(ctx, session, "old", 5); err != nil {
 		t.Fatal(err)

@@ -15,7 +15,7 @@ import (
 // keyringChannel is the NOTIFY channel for key changes.
 const keyringChannel = "phonghop_keyring"
 
-// KeyExchange implements keyring.Exchange on the registry's tables. It is not safe for concurrent use.
+// KeyExchange implements keyring.KeyExchange on the registry's tables. It is not safe for concurrent use.
 type KeyExchange struct {
 	config *pgx.ConnConfig
 	conn   *pgx.Conn // nil if not connected
@@ -42,8 +42,8 @@ func (e *KeyExchange) ensureConnected(ctx context.Context) error {
 	return nil
 }
 
-// Announce implements keyring.Exchange. A node that has been silent for 3 seconds is left out.
-func (e *KeyExchange) Announce(ctx context.Context, self keyring.Node) (nodes []keyring.Node, copies []keyring.KeyCopy, err error) {
+// Announce implements keyring.KeyExchange. A node that has been silent for 3 seconds is left out.
+func (e *KeyExchange) Announce(ctx context.Context, self keyring.Node) (nodes []keyring.Node, copies []keyring.EncryptedKeyCopy, err error) {
 	if err := e.ensureConnected(ctx); err != nil {
 		return nil, nil, err
 	}
@@ -55,28 +55,28 @@ func (e *KeyExchange) Announce(ctx context.Context, self keyring.Node) (nodes []
 		return err
 	})
 	batch.Queue(`SELECT key, server, closed FROM keyring_copy`).Query(func(rows pgx.Rows) (err error) {
-		copies, err = sqlcommon.Collect(rows, func(c *keyring.KeyCopy) []any { return []any{&c.KeyName, &c.NodeID, &c.Ciphertext} })
+		copies, err = sqlcommon.Collect(rows, func(c *keyring.EncryptedKeyCopy) []any { return []any{&c.KeyName, &c.NodeID, &c.Ciphertext} })
 		return err
 	})
 	return nodes, copies, e.conn.SendBatch(ctx, &batch).Close()
 }
 
-// Put implements keyring.Exchange.
-func (e *KeyExchange) Put(ctx context.Context, copies []keyring.KeyCopy) error {
-	return e.applyAndNotify(ctx, copies, func(batch *pgx.Batch, c keyring.KeyCopy) {
+// Put implements keyring.KeyExchange.
+func (e *KeyExchange) Put(ctx context.Context, copies []keyring.EncryptedKeyCopy) error {
+	return e.applyAndNotify(ctx, copies, func(batch *pgx.Batch, c keyring.EncryptedKeyCopy) {
 		batch.Queue(`INSERT INTO keyring_copy (key, server, closed) SELECT $1, id, $3 FROM keyring_server WHERE id = $2
 			ON CONFLICT (key, server) DO UPDATE SET closed = excluded.closed`, c.KeyName, c.NodeID, sqlcommon.NonNil(c.Ciphertext))
 	})
 }
 
-// Delete implements keyring.Exchange.
-func (e *KeyExchange) Delete(ctx context.Context, copies []keyring.KeyCopy) error {
-	return e.applyAndNotify(ctx, copies, func(batch *pgx.Batch, c keyring.KeyCopy) {
+// Delete implements keyring.KeyExchange.
+func (e *KeyExchange) Delete(ctx context.Context, copies []keyring.EncryptedKeyCopy) error {
+	return e.applyAndNotify(ctx, copies, func(batch *pgx.Batch, c keyring.EncryptedKeyCopy) {
 		batch.Queue(`DELETE FROM keyring_copy WHERE key = $1 AND server = $2`, c.KeyName, c.NodeID)
 	})
 }
 
-func (e *KeyExchange) applyAndNotify(ctx context.Context, copies []keyring.KeyCopy, queue func(*pgx.Batch, keyring.KeyCopy)) error {
+func (e *KeyExchange) applyAndNotify(ctx context.Context, copies []keyring.EncryptedKeyCopy, queue func(*pgx.Batch, keyring.EncryptedKeyCopy)) error {
 	if err := e.ensureConnected(ctx); err != nil {
 		return err
 	}
@@ -88,8 +88,8 @@ func (e *KeyExchange) applyAndNotify(ctx context.Context, copies []keyring.KeyCo
 	return e.conn.SendBatch(ctx, &batch).Close()
 }
 
-// KeysInUse implements keyring.Exchange. The commit that ended a vote may be visible without being replicated, and the
-// vote would then be open again after a failover.
+// KeysInUse implements keyring.KeyExchange. The commit that ended a vote may be visible without being replicated, and
+// the vote would then be open again after a failover.
 func (e *KeyExchange) KeysInUse(ctx context.Context, room string, held []string) ([]string, error) {
 	if err := e.ensureConnected(ctx); err != nil {
 		return nil, err
@@ -105,7 +105,7 @@ func (e *KeyExchange) KeysInUse(ctx context.Context, room string, held []string)
 	return found, err
 }
 
-// Replicated implements keyring.Exchange.
+// Replicated implements keyring.KeyExchange.
 func (e *KeyExchange) Replicated(ctx context.Context) (replicated bool, err error) {
 	if err := e.ensureConnected(ctx); err != nil {
 		return false, err
@@ -114,7 +114,7 @@ func (e *KeyExchange) Replicated(ctx context.Context) (replicated bool, err erro
 	return replicated, err
 }
 
-// Wait implements keyring.Exchange.
+// Wait implements keyring.KeyExchange.
 func (e *KeyExchange) Wait(ctx context.Context) {
 	if e.conn == nil {
 		<-ctx.Done()
@@ -123,7 +123,7 @@ func (e *KeyExchange) Wait(ctx context.Context) {
 	_, _ = e.conn.WaitForNotification(ctx) // the caller polls in any case
 }
 
-// Leave implements keyring.Exchange.
+// Leave implements keyring.KeyExchange.
 func (e *KeyExchange) Leave(ctx context.Context, id string) error {
 	if err := e.ensureConnected(ctx); err != nil {
 		return err

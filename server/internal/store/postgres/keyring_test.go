@@ -58,7 +58,7 @@ func TestSecretVoteSurvivesLossOfPrimaryAndOwner(t *testing.T) {
 	newcomer, _ := startKeyring(t, url, t.TempDir())
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
-	newcomer.Await(ctx, name)
+	newcomer.WaitForKey(ctx, name)
 	if got, err := newcomer.Key(name); got != key || err != nil {
 		t.Errorf("a node that joins after the failover has no key: %v", err)
 	}

@@ -13,7 +13,7 @@ import (
 
 // queueIndexUpdate adds a meeting to the cross-room meeting index, or removes it once it has ended.
 func (c *SharedDirectory) queueIndexUpdate(out *pgx.Batch, s engine.Summary) error {
-	listing, err := engine.ParseListing(s)
+	listing, err := engine.ParseMeetingListEntry(s)
 	if err != nil {
 		return err
 	}
@@ -23,7 +23,7 @@ func (c *SharedDirectory) queueIndexUpdate(out *pgx.Batch, s engine.Summary) err
 	}
 	out.Queue(`INSERT INTO phonghop.listed (room, meeting, changed, people, body) VALUES ($1, $2, $3, $4, $5)
 		ON CONFLICT (room, meeting) DO UPDATE SET changed = excluded.changed, people = excluded.people, body = excluded.body`,
-		c.room, s.MeetingID, s.ChangedAt.UnixMilli(), append([]string{}, listing.People()...), s.Body)
+		c.room, s.MeetingID, s.ChangedAt.UnixMilli(), append([]string{}, listing.ParticipantIDs()...), s.Body)
 	return nil
 }
 
@@ -53,7 +53,7 @@ func (db *DB) rebuildMeetingIndex(ctx context.Context) error {
 // RemoteMeeting is a meeting in another room that people of this room take part in.
 type RemoteMeeting struct {
 	Room    protocol.OtherRoom
-	Meeting engine.Listing
+	Meeting engine.MeetingListEntry
 	People  []string // participants who are members of both rooms
 }
 
@@ -75,7 +75,7 @@ func (c *SharedDirectory) RemoteMeetings(ctx context.Context) ([]RemoteMeeting, 
 		room := &r.Room
 		return []any{&room.ID, &room.Name, &room.Port, &room.Host, &room.Fingerprint, &r.Summary.MeetingID, (*sqlcommon.Millis)(&r.ChangedAt), &r.Body, &r.People}
 	}, func(r row) (err error) {
-		r.RemoteMeeting.Meeting, err = engine.ParseListing(r.Summary)
+		r.RemoteMeeting.Meeting, err = engine.ParseMeetingListEntry(r.Summary)
 		out = append(out, r.RemoteMeeting)
 		return err
 	})

@@ -104,17 +104,17 @@ const upsertMemberSQL = `INSERT INTO server (address, run, beats, ending, lease)
 	WHERE server.run = excluded.run OR $6`
 
 // Heartbeat implements cluster.Registry.
-func (r *Registry) Heartbeat(ctx context.Context, m cluster.Member) (v cluster.View, err error) {
+func (r *Registry) Heartbeat(ctx context.Context, m cluster.Member) (v cluster.RegistrySnapshot, err error) {
 	var batch pgx.Batch
 	var stored bool
 	batch.Queue(lockMemberSQL, m.Address)
-	batch.Queue(upsertMemberSQL, m.Address, m.RunID, m.HeartbeatCount, m.Draining, m.LeaseDuration, m.Joining).Exec(func(tag pgconn.CommandTag) error {
+	batch.Queue(upsertMemberSQL, m.Address, m.RunID, m.HeartbeatCount, m.IsShuttingDown, m.LeaseDuration, m.IsJoining).Exec(func(tag pgconn.CommandTag) error {
 		stored = tag.RowsAffected() == 1
 		return nil
 	})
 	batch.Queue(`SELECT address, run, beats, ending, lease FROM server ORDER BY address`).Query(func(rows pgx.Rows) (err error) {
 		v.Members, err = sqlcommon.Collect(rows, func(m *cluster.Member) []any {
-			return []any{&m.Address, &m.RunID, &m.HeartbeatCount, &m.Draining, &m.LeaseDuration}
+			return []any{&m.Address, &m.RunID, &m.HeartbeatCount, &m.IsShuttingDown, &m.LeaseDuration}
 		})
 		return err
 	})
@@ -126,10 +126,10 @@ func (r *Registry) Heartbeat(ctx context.Context, m cluster.Member) (v cluster.V
 	})
 	batch.Queue(`SELECT value FROM setting WHERE name = 'secret'`).QueryRow(func(row pgx.Row) error { return row.Scan(&v.PeerSecret) })
 	if err := r.pool.SendBatch(ctx, &batch).Close(); err != nil {
-		return cluster.View{}, err
+		return cluster.RegistrySnapshot{}, err
 	}
 	if !stored {
-		return cluster.View{}, cluster.ErrReplaced
+		return cluster.RegistrySnapshot{}, cluster.ErrNodeReplaced
 	}
 	return v, nil
 }

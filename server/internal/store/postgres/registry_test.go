@@ -34,7 +34,7 @@ func member(n int) cluster.Member {
 }
 
 // heartbeat retries, because a crash leaves dead connections in the pool.
-func heartbeat(t *testing.T, r *postgres.Registry, m *cluster.Member) (v cluster.View) {
+func heartbeat(t *testing.T, r *postgres.Registry, m *cluster.Member) (v cluster.RegistrySnapshot) {
 	t.Helper()
 	var err error
 	for range 10 {
@@ -89,13 +89,13 @@ func TestNewHeartbeatPreventsAcquisition(t *testing.T) {
 	if acquire(t, r, seen, &b) || !acquire(t, r, a, &b) {
 		t.Fatal("a room must be acquired only if its owner's last heartbeat was seen")
 	}
-	a.Draining = true
+	a.IsShuttingDown = true
 	if v := heartbeat(t, r, &a); v.Rooms[0].OwnerID != b.ID() || v.Rooms[0].LeaseDuration != b.LeaseDuration || !slices.Equal(v.Members, []cluster.Member{a, b}) {
 		t.Errorf("heartbeat() = %+v", v)
 	}
-	next := cluster.Member{Address: a.Address, RunID: "next", HeartbeatCount: 7, Joining: true}
+	next := cluster.Member{Address: a.Address, RunID: "next", HeartbeatCount: 7, IsJoining: true}
 	heartbeat(t, r, &next)
-	if _, err := r.Heartbeat(t.Context(), a); !errors.Is(err, cluster.ErrReplaced) {
+	if _, err := r.Heartbeat(t.Context(), a); !errors.Is(err, cluster.ErrNodeReplaced) {
 		t.Errorf("Heartbeat of a replaced node: %v", err)
 	}
 	if err := r.Deregister(t.Context(), next); err != nil {
@@ -168,7 +168,7 @@ func TestHeartbeatsSurviveACrash(t *testing.T) {
 	seen := a
 	heartbeat(t, r, &a)
 	server.Kill()
-	if _, err := r.Heartbeat(t.Context(), a); err == nil || errors.Is(err, cluster.ErrReplaced) {
+	if _, err := r.Heartbeat(t.Context(), a); err == nil || errors.Is(err, cluster.ErrNodeReplaced) {
 		t.Errorf("a heartbeat without a database: %v", err)
 	}
 	if err := server.Run(); err != nil {

@@ -70,8 +70,8 @@ func (a SharedAccounts) SwapState(ctx context.Context, person roster.PersonID, o
 }
 
 // SetSecret implements account.Store. The error is ErrOtherRoom where the person belongs to another room.
-func (a SharedAccounts) SetSecret(ctx context.Context, person roster.PersonID, secret string) ([]account.Record, error) {
-	return a.updateSessions(ctx, "set the secret", person, func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
+func (a SharedAccounts) SetSecret(ctx context.Context, person roster.PersonID, secret string) ([]account.StoredSession, error) {
+	return a.updateSessions(ctx, "set the secret", person, func(ctx context.Context, tx pgx.Tx) ([]account.StoredSession, error) {
 		if inOtherRoom, err := a.belongsToOtherRoom(ctx, tx, person); err != nil || inOtherRoom {
 			return nil, errors.Join(err, ErrOtherRoom)
 		}
@@ -80,7 +80,7 @@ func (a SharedAccounts) SetSecret(ctx context.Context, person roster.PersonID, s
 		if err != nil {
 			return nil, err
 		}
-		return endSessions(ctx, tx, person, account.Hash{})
+		return endSessions(ctx, tx, person, account.TokenHash{})
 	})
 }
 
@@ -90,8 +90,8 @@ func (a SharedAccounts) belongsToOtherRoom(ctx context.Context, tx pgx.Tx, perso
 }
 
 // ChangeSecret implements account.Store.
-func (a SharedAccounts) ChangeSecret(ctx context.Context, person roster.PersonID, old, secret string, keepToken account.Hash) ([]account.Record, error) {
-	return a.updateSessions(ctx, "change the secret", person, func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
+func (a SharedAccounts) ChangeSecret(ctx context.Context, person roster.PersonID, old, secret string, keepToken account.TokenHash) ([]account.StoredSession, error) {
+	return a.updateSessions(ctx, "change the secret", person, func(ctx context.Context, tx pgx.Tx) ([]account.StoredSession, error) {
 		if err := swapSecret(ctx, tx, person, old, secret, 1); err != nil {
 			return nil, err
 		}
@@ -109,24 +109,24 @@ func (a SharedAccounts) RehashSecret(ctx context.Context, person roster.PersonID
 }
 
 // RemoveSecret implements account.Store. It does nothing for a person of another room.
-func (a SharedAccounts) RemoveSecret(ctx context.Context, person roster.PersonID) ([]account.Record, error) {
-	return a.updateSessions(ctx, "remove the secret", person, func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
+func (a SharedAccounts) RemoveSecret(ctx context.Context, person roster.PersonID) ([]account.StoredSession, error) {
+	return a.updateSessions(ctx, "remove the secret", person, func(ctx context.Context, tx pgx.Tx) ([]account.StoredSession, error) {
 		if inOtherRoom, err := a.belongsToOtherRoom(ctx, tx, person); err != nil || inOtherRoom {
 			return nil, err
 		}
 		if _, err := tx.Exec(ctx, `DELETE FROM secret WHERE person = $1`, person); err != nil {
 			return nil, err
 		}
-		return endSessions(ctx, tx, person, account.Hash{})
+		return endSessions(ctx, tx, person, account.TokenHash{})
 	})
 }
 
 // AddSession implements account.Store. Expired sessions that another transaction has locked are deleted later.
-func (a SharedAccounts) AddSession(ctx context.Context, r account.Record, secret string, limit int) ([]account.Record, error) {
-	return a.updateSessions(ctx, "add a session", r.Person, func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
+func (a SharedAccounts) AddSession(ctx context.Context, r account.StoredSession, secret string, limit int) ([]account.StoredSession, error) {
+	return a.updateSessions(ctx, "add a session", r.Person, func(ctx context.Context, tx pgx.Tx) ([]account.StoredSession, error) {
 		_, err := tx.Exec(ctx, `DELETE FROM session WHERE id IN (SELECT id FROM session
 			WHERE expires <= $1 AND (wipe = '' OR expires <= $2) FOR UPDATE SKIP LOCKED)`,
-			r.StartedAt.UnixMilli(), r.StartedAt.Add(-account.WipeRetention).UnixMilli())
+			r.StartedAt.UnixMilli(), r.StartedAt.Add(-account.PendingWipeRetention).UnixMilli())
 		if err != nil {
 			return nil, err
 		}
@@ -146,7 +146,7 @@ func (a SharedAccounts) AddSession(ctx context.Context, r account.Record, secret
 //
 // An ended session is reported only once that is replicated, because the device takes it as confirmation of its
 // sign-out and wipes its data.
-func (a SharedAccounts) Session(ctx context.Context, token account.Hash) (account.Record, error) {
+func (a SharedAccounts) Session(ctx context.Context, token account.TokenHash) (account.StoredSession, error) {
 	var s codec.SessionRow
 	var usedHere bool
 	const find = `SELECT ` + codec.SessionColumns + `, $2 = ANY(rooms) FROM session WHERE token = $1`
@@ -162,16 +162,16 @@ func (a SharedAccounts) Session(ctx context.Context, token account.Hash) (accoun
 		})
 	}
 	if errors.Is(err, pgx.ErrNoRows) {
-		return account.Record{}, account.ErrNoSession
+		return account.StoredSession{}, account.ErrNoSession
 	}
 	if err != nil {
-		return account.Record{}, fmt.Errorf("session: %w", mapPgError(err))
+		return account.StoredSession{}, fmt.Errorf("session: %w", mapPgError(err))
 	}
 	return s.Record(), nil
 }
 
 // Sessions implements account.Store.
-func (a SharedAccounts) Sessions(ctx context.Context, person roster.PersonID) ([]account.Record, error) {
+func (a SharedAccounts) Sessions(ctx context.Context, person roster.PersonID) ([]account.StoredSession, error) {
 	rows, _ := a.pool.Query(ctx, `SELECT `+codec.SessionColumns+` FROM session WHERE person = $1 AND (wipe = '' OR $2 = ANY(rooms)) ORDER BY id DESC`, person, a.room)
 	sessions, err := sqlcommon.CollectSessions(rows)
 	if err != nil {
@@ -182,8 +182,8 @@ func (a SharedAccounts) Sessions(ctx context.Context, person roster.PersonID) ([
 
 // EndSession implements account.Store. A session with a pending wipe is removed for this room only; other rooms that
 // the device used still have it.
-func (a SharedAccounts) EndSession(ctx context.Context, token account.Hash) (account.Record, error) {
-	return sqlcommon.SingleSession(a.updateSessions(ctx, "end a session", "", func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
+func (a SharedAccounts) EndSession(ctx context.Context, token account.TokenHash) (account.StoredSession, error) {
+	return sqlcommon.SingleSession(a.updateSessions(ctx, "end a session", "", func(ctx context.Context, tx pgx.Tx) ([]account.StoredSession, error) {
 		ended, err := modifySessions(ctx, tx, `UPDATE session SET rooms = array_remove(rooms, $2) WHERE token = $1 AND (wipe = '' OR $2 = ANY(rooms))`, token[:], a.room)
 		if err == nil {
 			_, err = tx.Exec(ctx, `DELETE FROM session WHERE token = $1 AND (wipe = '' OR rooms = '{}')`, token[:])
@@ -193,8 +193,8 @@ func (a SharedAccounts) EndSession(ctx context.Context, token account.Hash) (acc
 }
 
 // WipeSession implements account.Store.
-func (a SharedAccounts) WipeSession(ctx context.Context, person roster.PersonID, id string) (account.Record, error) {
-	return sqlcommon.SingleSession(a.updateSessions(ctx, "revoke session", person, func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
+func (a SharedAccounts) WipeSession(ctx context.Context, person roster.PersonID, id string) (account.StoredSession, error) {
+	return sqlcommon.SingleSession(a.updateSessions(ctx, "revoke session", person, func(ctx context.Context, tx pgx.Tx) ([]account.StoredSession, error) {
 		return modifySessions(ctx, tx, `UPDATE session SET wipe = $1 WHERE person = $2 AND name = $3`, protocol.WipeAll, person, sanitizeText(id))
 	}))
 }
@@ -210,7 +210,7 @@ func (a SharedAccounts) EndedSessions(ctx context.Context, ids []string) ([]stri
 }
 
 // updateSessions runs a transaction that ends sessions. Its errors contain no personal data.
-func (a SharedAccounts) updateSessions(ctx context.Context, op string, person roster.PersonID, f func(context.Context, pgx.Tx) ([]account.Record, error)) (ended []account.Record, err error) {
+func (a SharedAccounts) updateSessions(ctx context.Context, op string, person roster.PersonID, f func(context.Context, pgx.Tx) ([]account.StoredSession, error)) (ended []account.StoredSession, err error) {
 	err = a.withPersonLock(ctx, person, func(ctx context.Context, tx pgx.Tx) (err error) {
 		ended, err = f(ctx, tx)
 		return err
@@ -236,13 +236,13 @@ func requireAffected(tag pgconn.CommandTag, err error) error {
 
 // endSessions ends all sessions of a person except keepToken, and returns their previous state. The rows stay, flagged for
 // a wipe, so that the devices can be notified.
-func endSessions(ctx context.Context, tx pgx.Tx, person roster.PersonID, keepToken account.Hash) ([]account.Record, error) {
+func endSessions(ctx context.Context, tx pgx.Tx, person roster.PersonID, keepToken account.TokenHash) ([]account.StoredSession, error) {
 	return modifySessions(ctx, tx, `UPDATE session SET wipe = $1 WHERE person = $2 AND token <> $3 AND wipe = ''`, protocol.WipeSynced, person, keepToken[:])
 }
 
 // modifySessions runs an UPDATE or DELETE on sessions and returns their previous state, oldest first. This works
 // because all parts of a statement see the same snapshot.
-func modifySessions(ctx context.Context, tx pgx.Tx, change string, args ...any) ([]account.Record, error) {
+func modifySessions(ctx context.Context, tx pgx.Tx, change string, args ...any) ([]account.StoredSession, error) {
 	rows, _ := tx.Query(ctx, `WITH gone AS (`+change+` RETURNING id)
 		SELECT `+codec.SessionColumns+` FROM session WHERE id IN (SELECT id FROM gone) ORDER BY id`, args...)
 	return sqlcommon.CollectSessions(rows)

@@ -149,10 +149,10 @@ func TestPersonIDIsUniqueAcrossRooms(t *testing.T) {
 }
 
 // signIn gives a person a secret and a session in a room.
-func signIn(t *testing.T, c *postgres.SharedDirectory, person roster.PersonID, number byte) account.Record {
+func signIn(t *testing.T, c *postgres.SharedDirectory, person roster.PersonID, number byte) account.StoredSession {
 	t.Helper()
 	at := time.UnixMilli(1_790_000_000_000).UTC()
-	r := account.Record{TokenHash: account.Hash{number}, Session: account.Session{ID: "s" + string('0'+rune(number)), Person: person, Device: protocol.Device{ID: "d"}, StartedAt: at, ExpiresAt: at.Add(time.Hour)}}
+	r := account.StoredSession{TokenHash: account.TokenHash{number}, Session: account.Session{ID: "s" + string('0'+rune(number)), Person: person, Device: protocol.Device{ID: "d"}, StartedAt: at, ExpiresAt: at.Add(time.Hour)}}
 	if _, err := c.Accounts().AddSession(t.Context(), r, "$pin", 9); err != nil {
 		t.Fatal(err)
 	}

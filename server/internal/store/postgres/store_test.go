@@ -68,7 +68,7 @@ func TestAuditLogChain(t *testing.T) {
 	db := openAt(t, address)
 	noon := time.Date(2026, 3, 5, 12, 0, 0, 0, time.UTC)
 	for i := range 6 {
-		record := protocol.SignInRecord{At: noon.Add(audit.Retention / 4 * time.Duration(i)), What: protocol.SignedIn, Person: "p1"}
+		record := protocol.SignInRecord{At: noon.Add(audit.EntryRetention / 4 * time.Duration(i)), What: protocol.SignedIn, Person: "p1"}
 		if err := db.AuditLog().Add(t.Context(), record); err != nil {
 			t.Fatal(err)
 		}

@@ -45,20 +45,20 @@ func (a *Accounts) SwapState(ctx context.Context, person roster.PersonID, oldSta
 }
 
 // SetSecret implements account.Store.
-func (a *Accounts) SetSecret(ctx context.Context, person roster.PersonID, secret string) ([]account.Record, error) {
-	return a.updateSessions(ctx, "set secret", func(tx Tx) ([]account.Record, error) {
+func (a *Accounts) SetSecret(ctx context.Context, person roster.PersonID, secret string) ([]account.StoredSession, error) {
+	return a.updateSessions(ctx, "set secret", func(tx Tx) ([]account.StoredSession, error) {
 		_, err := tx.Exec(`INSERT INTO secret (person, hash) VALUES ($1, $2)
 			ON CONFLICT (person) DO UPDATE SET hash = excluded.hash, generation = secret.generation + 1`, person, secret)
 		if err != nil {
 			return nil, err
 		}
-		return endSessions(tx, person, account.Hash{})
+		return endSessions(tx, person, account.TokenHash{})
 	})
 }
 
 // ChangeSecret implements account.Store.
-func (a *Accounts) ChangeSecret(ctx context.Context, person roster.PersonID, oldSecret, secret string, keepToken account.Hash) ([]account.Record, error) {
-	return a.updateSessions(ctx, "change secret", func(tx Tx) ([]account.Record, error) {
+func (a *Accounts) ChangeSecret(ctx context.Context, person roster.PersonID, oldSecret, secret string, keepToken account.TokenHash) ([]account.StoredSession, error) {
+	return a.updateSessions(ctx, "change secret", func(tx Tx) ([]account.StoredSession, error) {
 		err := execOrFail(tx, account.ErrConflict, `UPDATE secret SET hash = $1, generation = generation + 1 WHERE person = $2 AND hash = $3`, secret, person, oldSecret)
 		if err != nil {
 			return nil, err
@@ -75,20 +75,20 @@ func (a *Accounts) RehashSecret(ctx context.Context, person roster.PersonID, old
 }
 
 // RemoveSecret implements account.Store.
-func (a *Accounts) RemoveSecret(ctx context.Context, person roster.PersonID) ([]account.Record, error) {
-	return a.updateSessions(ctx, "remove secret", func(tx Tx) ([]account.Record, error) {
+func (a *Accounts) RemoveSecret(ctx context.Context, person roster.PersonID) ([]account.StoredSession, error) {
+	return a.updateSessions(ctx, "remove secret", func(tx Tx) ([]account.StoredSession, error) {
 		if _, err := tx.Exec(`DELETE FROM secret WHERE person = $1`, person); err != nil {
 			return nil, err
 		}
-		return endSessions(tx, person, account.Hash{})
+		return endSessions(tx, person, account.TokenHash{})
 	})
 }
 
 // AddSession implements account.Store.
-func (a *Accounts) AddSession(ctx context.Context, r account.Record, secret string, limit int) ([]account.Record, error) {
-	return a.updateSessions(ctx, "add session", func(tx Tx) ([]account.Record, error) {
+func (a *Accounts) AddSession(ctx context.Context, r account.StoredSession, secret string, limit int) ([]account.StoredSession, error) {
+	return a.updateSessions(ctx, "add session", func(tx Tx) ([]account.StoredSession, error) {
 		_, err := tx.Exec(`DELETE FROM session WHERE expires <= $1 AND (wipe = '' OR expires <= $2)`,
-			r.StartedAt.UnixMilli(), r.StartedAt.Add(-account.WipeRetention).UnixMilli())
+			r.StartedAt.UnixMilli(), r.StartedAt.Add(-account.PendingWipeRetention).UnixMilli())
 		if err != nil {
 			return nil, err
 		}
@@ -104,33 +104,33 @@ func (a *Accounts) AddSession(ctx context.Context, r account.Record, secret stri
 }
 
 // Session implements account.Store.
-func (a *Accounts) Session(ctx context.Context, token account.Hash) (account.Record, error) {
+func (a *Accounts) Session(ctx context.Context, token account.TokenHash) (account.StoredSession, error) {
 	sessions, err := CollectSessions(a.db.Query(ctx, `SELECT `+codec.SessionColumns+` FROM session WHERE token = $1`, token[:]))
 	return SingleSession(sessions, wrap("read session", err))
 }
 
 // Sessions implements account.Store.
-func (a *Accounts) Sessions(ctx context.Context, person roster.PersonID) ([]account.Record, error) {
+func (a *Accounts) Sessions(ctx context.Context, person roster.PersonID) ([]account.StoredSession, error) {
 	sessions, err := CollectSessions(a.db.Query(ctx, `SELECT `+codec.SessionColumns+` FROM session WHERE person = $1 ORDER BY id DESC`, person))
 	return sessions, wrap("list sessions", err)
 }
 
 // EndSession implements account.Store.
-func (a *Accounts) EndSession(ctx context.Context, token account.Hash) (account.Record, error) {
-	return SingleSession(a.updateSessions(ctx, "end session", func(tx Tx) ([]account.Record, error) {
+func (a *Accounts) EndSession(ctx context.Context, token account.TokenHash) (account.StoredSession, error) {
+	return SingleSession(a.updateSessions(ctx, "end session", func(tx Tx) ([]account.StoredSession, error) {
 		return modifySessions(tx, `DELETE FROM session`, `token = $1`, token[:])
 	}))
 }
 
 // WipeSession implements account.Store.
-func (a *Accounts) WipeSession(ctx context.Context, person roster.PersonID, id string) (account.Record, error) {
-	return SingleSession(a.updateSessions(ctx, "revoke session", func(tx Tx) ([]account.Record, error) {
+func (a *Accounts) WipeSession(ctx context.Context, person roster.PersonID, id string) (account.StoredSession, error) {
+	return SingleSession(a.updateSessions(ctx, "revoke session", func(tx Tx) ([]account.StoredSession, error) {
 		return modifySessions(tx, `UPDATE session SET wipe = '`+protocol.WipeAll+`'`, `person = $1 AND name = $2`, person, a.db.SanitizeText(id))
 	}))
 }
 
 // updateSessions runs f in a write transaction and returns the sessions that f ended.
-func (a *Accounts) updateSessions(ctx context.Context, operation string, f func(Tx) ([]account.Record, error)) (ended []account.Record, err error) {
+func (a *Accounts) updateSessions(ctx context.Context, operation string, f func(Tx) ([]account.StoredSession, error)) (ended []account.StoredSession, err error) {
 	err = a.db.Update(ctx, func(tx Tx) (err error) {
 		ended, err = f(tx)
 		return err
@@ -143,13 +143,13 @@ func (a *Accounts) updateSessions(ctx context.Context, operation string, f func(
 
 // endSessions ends all sessions of a person except keepToken, and returns their previous state. The rows stay, flagged for
 // a wipe, so that the devices can be notified.
-func endSessions(tx Tx, person roster.PersonID, keepToken account.Hash) ([]account.Record, error) {
+func endSessions(tx Tx, person roster.PersonID, keepToken account.TokenHash) ([]account.StoredSession, error) {
 	return modifySessions(tx, `UPDATE session SET wipe = '`+protocol.WipeSynced+`'`, `person = $1 AND token <> $2 AND wipe = ''`, person, keepToken[:])
 }
 
 // modifySessions runs an UPDATE or DELETE on the sessions that match condition, and returns their previous state,
 // oldest first.
-func modifySessions(tx Tx, change, condition string, args ...any) ([]account.Record, error) {
+func modifySessions(tx Tx, change, condition string, args ...any) ([]account.StoredSession, error) {
 	sessions, err := CollectSessions(tx.Query(`SELECT `+codec.SessionColumns+` FROM session WHERE `+condition+` ORDER BY id`, args...))
 	if err == nil && len(sessions) > 0 {
 		_, err = tx.Exec(change+` WHERE `+condition, args...)
@@ -158,7 +158,7 @@ func modifySessions(tx Tx, change, condition string, args ...any) ([]account.Rec
 }
 
 // CollectSessions reads rows of codec.SessionColumns and closes them.
-func CollectSessions(rows Rows) (sessions []account.Record, err error) {
+func CollectSessions(rows Rows) (sessions []account.StoredSession, err error) {
 	found, err := Collect(rows, (*codec.SessionRow).Fields)
 	for i := range found {
 		sessions = append(sessions, found[i].Record())
@@ -167,12 +167,12 @@ func CollectSessions(rows Rows) (sessions []account.Record, err error) {
 }
 
 // SingleSession returns the first of sessions, or account.ErrNoSession if there is none. It passes err through.
-func SingleSession(sessions []account.Record, err error) (account.Record, error) {
+func SingleSession(sessions []account.StoredSession, err error) (account.StoredSession, error) {
 	if err != nil {
-		return account.Record{}, err
+		return account.StoredSession{}, err
 	}
 	if len(sessions) == 0 {
-		return account.Record{}, account.ErrNoSession
+		return account.StoredSession{}, account.ErrNoSession
 	}
 	return sessions[0], nil
 }

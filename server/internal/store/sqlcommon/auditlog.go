@@ -48,7 +48,7 @@ func (l *AuditLog) Add(ctx context.Context, records ...protocol.SignInRecord) er
 		if err := tx.ExecBatch(inserts); err != nil {
 			return err
 		}
-		return pruneAuditRows(tx, newest-audit.Retention.Milliseconds())
+		return pruneAuditRows(tx, newest-audit.EntryRetention.Milliseconds())
 	}))
 }
 

@@ -89,7 +89,7 @@ func noteReceiptOwner(notebook privatenotes.NotebookID) string { return "notes/"
 func saveNoteResults(tx Tx, notebook privatenotes.NotebookID, results []privatenotes.Result) error {
 	receipts := make([]engine.Receipt, len(results))
 	for i, r := range results {
-		receipts[i] = engine.Receipt{CommandKey: engine.CommandKey{PersonID: notebook.Person, ClientID: r.Client, CommandID: r.Command}, Code: r.Code, What: r.What}
+		receipts[i] = engine.Receipt{CommandKey: engine.CommandKey{PersonID: notebook.Person, ClientID: r.Client, CommandID: r.Command}, Code: r.Code, RefusalSubject: r.What}
 		if r.Seq > 0 {
 			receipts[i].Positions = []protocol.Position{{Seq: r.Seq}} // the notebook implies the stream
 		}
@@ -116,7 +116,7 @@ func (n *Notes) Find(ctx context.Context, notebook privatenotes.NotebookID, clie
 	if err != nil || !found {
 		return privatenotes.Result{}, false, err
 	}
-	result.Code, result.What = receipt.Code, receipt.What
+	result.Code, result.What = receipt.Code, receipt.RefusalSubject
 	if len(receipt.Positions) > 0 {
 		result.Seq = receipt.Positions[0].Seq
 	}

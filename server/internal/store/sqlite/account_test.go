@@ -36,7 +36,7 @@ func TestAccountsOfAClosedDatabase(t *testing.T) {
 	if _, err := a.SetSecret(t.Context(), "p1", "x"); !errors.Is(err, sqlite.ErrClosed) {
 		t.Errorf("SetSecret: %v", err)
 	}
-	if _, err := a.Session(t.Context(), account.Hash{}); !errors.Is(err, sqlite.ErrClosed) {
+	if _, err := a.Session(t.Context(), account.TokenHash{}); !errors.Is(err, sqlite.ErrClosed) {
 		t.Errorf("Session: %v", err)
 	}
 }

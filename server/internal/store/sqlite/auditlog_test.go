@@ -35,7 +35,7 @@ func TestAuditLogChain(t *testing.T) {
 	noon := time.Date(2026, 3, 5, 12, 0, 0, 0, time.UTC)
 	record := protocol.SignInRecord{What: protocol.SignedIn, Person: "p1"}
 	for i := range 6 {
-		record.At = noon.Add(audit.Retention / 4 * time.Duration(i))
+		record.At = noon.Add(audit.EntryRetention / 4 * time.Duration(i))
 		if err := db.AuditLog().Add(t.Context(), record); err != nil {
 			t.Fatal(err)
 		}

@@ -39,9 +39,9 @@ func RunAccountStoreTests(t *testing.T, setup func(t *testing.T) (open func() ac
 }
 
 // newSession returns a session that starts the given minutes after noon.
-func newSession(person roster.PersonID, number byte, minutes int) account.Record {
+func newSession(person roster.PersonID, number byte, minutes int) account.StoredSession {
 	at := testTime.Add(time.Duration(minutes) * time.Minute)
-	return account.Record{TokenHash: account.Hash{0: 1, 31: number}, Session: account.Session{
+	return account.StoredSession{TokenHash: account.TokenHash{0: 1, 31: number}, Session: account.Session{
 		ID:        fmt.Sprintf("s%d", number),
 		Person:    person,
 		Device:    protocol.Device{ID: fmt.Sprintf("d%d", number), Name: "Máy tính bảng “phòng họp”", Shared: number%2 == 0},
@@ -49,19 +49,19 @@ func newSession(person roster.PersonID, number byte, minutes int) account.Record
 	}}
 }
 
-func setSecret(t *testing.T, s account.Store, person roster.PersonID, secret string, ended ...account.Record) {
+func setSecret(t *testing.T, s account.Store, person roster.PersonID, secret string, ended ...account.StoredSession) {
 	t.Helper()
 	got, err := s.SetSecret(t.Context(), person, secret)
 	sameSessions(t, "SetSecret", got, err, ended...)
 }
 
-func addSession(t *testing.T, s account.Store, r account.Record, secret string, limit int, ended ...account.Record) {
+func addSession(t *testing.T, s account.Store, r account.StoredSession, secret string, limit int, ended ...account.StoredSession) {
 	t.Helper()
 	got, err := s.AddSession(t.Context(), r, secret, limit)
 	sameSessions(t, "AddSession", got, err, ended...)
 }
 
-func sameSessions(t *testing.T, op string, got []account.Record, err error, want ...account.Record) {
+func sameSessions(t *testing.T, op string, got []account.StoredSession, err error, want ...account.StoredSession) {
 	t.Helper()
 	if err != nil || len(got) != len(want) || len(want) > 0 && !reflect.DeepEqual(got, want) {
 		t.Errorf("%s ended %v (error %v), want %v", op, got, err, want)
@@ -80,7 +80,7 @@ func wantSecret(t *testing.T, s account.Store, person roster.PersonID, want stri
 	}
 }
 
-func wantSessions(t *testing.T, s account.Store, want ...account.Record) {
+func wantSessions(t *testing.T, s account.Store, want ...account.StoredSession) {
 	t.Helper()
 	for _, r := range want {
 		if got, err := s.Session(t.Context(), r.TokenHash); err != nil || !reflect.DeepEqual(got, r) {
@@ -89,7 +89,7 @@ func wantSessions(t *testing.T, s account.Store, want ...account.Record) {
 	}
 }
 
-func wantNoSessions(t *testing.T, s account.Store, ended ...account.Record) {
+func wantNoSessions(t *testing.T, s account.Store, ended ...account.StoredSession) {
 	t.Helper()
 	for _, r := range ended {
 		if got, err := s.Session(t.Context(), r.TokenHash); !errors.Is(err, account.ErrNoSession) {
@@ -135,7 +135,7 @@ func testAccountState(t *testing.T, open func() account.Store) {
 	want("a swap", 0, "a")
 	setSecret(t, s, "p1", "$two")
 	want("a reset", 1, "a")
-	_, err := s.ChangeSecret(ctx, "p1", "$two", "$three", account.Hash{})
+	_, err := s.ChangeSecret(ctx, "p1", "$two", "$three", account.TokenHash{})
 	if err := errors.Join(err, s.RehashSecret(ctx, "p1", "$three", "$four")); err != nil {
 		t.Fatal(err)
 	}
@@ -155,7 +155,7 @@ func testAccountSecretChanged(t *testing.T, open func() account.Store) {
 	addSession(t, s, a, "$one", 9)
 	addSession(t, s, b, "$one", 9)
 	for _, person := range []roster.PersonID{"p1", "p2"} {
-		if _, err := s.ChangeSecret(t.Context(), person, "$other", "$two", account.Hash{}); !errors.Is(err, account.ErrConflict) {
+		if _, err := s.ChangeSecret(t.Context(), person, "$other", "$two", account.TokenHash{}); !errors.Is(err, account.ErrConflict) {
 			t.Errorf("ChangeSecret with a wrong old secret: %v, want ErrConflict", err)
 		}
 		if err := s.RehashSecret(t.Context(), person, "$other", "$two"); !errors.Is(err, account.ErrConflict) {
@@ -181,7 +181,7 @@ func testAccountSessions(t *testing.T, open func() account.Store) {
 	wantNoSessions(t, s, newSession("p1", 1, 0))
 	setSecret(t, s, "p1", "$one")
 	setSecret(t, s, "p2", "$one")
-	all := []account.Record{newSession("p1", 1, 0), newSession("p1", 2, 1), newSession("p2", 3, 2)}
+	all := []account.StoredSession{newSession("p1", 1, 0), newSession("p1", 2, 1), newSession("p2", 3, 2)}
 	all[1].Device.Name = ""
 	for _, r := range all {
 		addSession(t, s, r, "$one", 9)
@@ -230,7 +230,7 @@ func testAccountSessionLimit(t *testing.T, open func() account.Store) {
 	setSecret(t, s, "p2", "$two")
 	other := newSession("p2", 100, 0)
 	addSession(t, s, other, "$two", 3)
-	var all []account.Record
+	var all []account.StoredSession
 	for i := range 5 {
 		// Start times decrease: insertion order decides which session is oldest.
 		r := newSession("p1", byte(i+1), -i)
@@ -270,12 +270,12 @@ func testAccountEndSession(t *testing.T, open func() account.Store) {
 	setSecret(t, s, "p1", "$one")
 	setSecret(t, s, "p2", "$two")
 	a, b, c, d := newSession("p1", 1, 0), newSession("p1", 2, 1), newSession("p1", 3, 2), newSession("p2", 4, 3)
-	for _, r := range []account.Record{a, b, c} {
+	for _, r := range []account.StoredSession{a, b, c} {
 		addSession(t, s, r, "$one", 9)
 	}
 	addSession(t, s, d, "$two", 9)
 	got, err := s.EndSession(t.Context(), b.TokenHash)
-	sameSessions(t, "EndSession", []account.Record{got}, err, b)
+	sameSessions(t, "EndSession", []account.StoredSession{got}, err, b)
 	if _, err := s.EndSession(t.Context(), b.TokenHash); !errors.Is(err, account.ErrNoSession) {
 		t.Errorf("EndSession again: %v, want ErrNoSession", err)
 	}
@@ -286,7 +286,7 @@ func testAccountEndSession(t *testing.T, open func() account.Store) {
 	}
 	for range 2 {
 		got, err = s.WipeSession(t.Context(), "p1", a.ID)
-		sameSessions(t, "WipeSession", []account.Record{got}, err, a)
+		sameSessions(t, "WipeSession", []account.StoredSession{got}, err, a)
 		a.PendingWipe = protocol.WipeAll
 	}
 	s = open()
@@ -313,7 +313,7 @@ func testAccountWipe(t *testing.T, open func() account.Store) {
 	setSecret(t, s, "p1", "$three", b)
 	b.PendingWipe = protocol.WipeSynced
 	late := newSession("p1", 3, 0)
-	late.StartedAt = a.ExpiresAt.Add(account.WipeRetention)
+	late.StartedAt = a.ExpiresAt.Add(account.PendingWipeRetention)
 	late.ExpiresAt = late.StartedAt.Add(time.Hour)
 	addSession(t, s, late, "$three", 1)
 	s = open()

@@ -74,7 +74,7 @@ func testAuditRetention(t *testing.T, open func() audit.Store) {
 	s := open()
 	old := signInAt(0, "p1", protocol.SignedIn)
 	late := old
-	late.At = old.At.Add(audit.Retention + time.Minute)
+	late.At = old.At.Add(audit.EntryRetention + time.Minute)
 	for _, r := range []protocol.SignInRecord{old, late} {
 		if err := s.Add(t.Context(), r); err != nil {
 			t.Fatal(err)

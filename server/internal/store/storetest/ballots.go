@@ -36,7 +36,7 @@ func CreateBox(t testing.TB, s ballotbox.Store, vote string, marks, voters int) 
 // NewBallot returns the n-th ballot of a vote, deterministically.
 func NewBallot(vote string, n, mark int) ballotbox.Ballot {
 	r := rand.NewChaCha8([32]byte{1: byte(n), 2: byte(n >> 8)})
-	b := ballotbox.Ballot{Vote: vote, Signature: make([]byte, ballotbox.KeyBits/8), Marks: []int{mark}}
+	b := ballotbox.Ballot{Vote: vote, Signature: make([]byte, ballotbox.RSAKeyBits/8), Marks: []int{mark}}
 	_, _ = r.Read(b.Token[:])
 	_, _ = r.Read(b.Signature)
 	return b
@@ -91,7 +91,7 @@ func testBallotsPersist(t *testing.T, open func() ballotbox.Store) {
 			t.Errorf("b = %+v", b)
 		}
 	}
-	if got := AddBallots(t, s, testBallot(4, 0), second); !errors.Is(got[0], ballotbox.ErrSealed) || !errors.Is(got[1], ballotbox.ErrDuplicate) {
+	if got := AddBallots(t, s, testBallot(4, 0), second); !errors.Is(got[0], ballotbox.ErrVoteEnded) || !errors.Is(got[1], ballotbox.ErrDuplicate) {
 		t.Errorf("after the close: %v", got)
 	}
 	if again, err := s.Seal(ctx, vote); err != nil || len(again) != 2 {
@@ -111,7 +111,7 @@ func testBallotClaims(t *testing.T, open func() ballotbox.Store) {
 	if _, err := s.Seal(ctx, vote); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := s.Claim(ctx, vote, "chi", []byte("three")); !errors.Is(err, ballotbox.ErrSealed) {
+	if _, err := s.Claim(ctx, vote, "chi", []byte("three")); !errors.Is(err, ballotbox.ErrVoteEnded) {
 		t.Errorf("after the close: %v", err)
 	}
 	if b, err := s.Find(ctx, vote); err != nil || len(b.PrivateKey) > 0 || !b.Sealed {

@@ -24,7 +24,7 @@ func testLogReceipts(t *testing.T, open func() engine.Log) {
 	two := receipt("y", protocol.Position{Stream: item, Seq: 1})
 	b := batch(entry(stream, 1), entry(stream, 2), entry(item, 1))
 	refused := receipt("no")
-	refused.Code, refused.What = "not_allowed", "page.show"
+	refused.Code, refused.RefusalSubject = "not_allowed", "page.show"
 	b.Receipts = []engine.Receipt{one, two, refused, receipt("nothing")}
 	appendOK(t, l, b)
 	for _, want := range b.Receipts {

@@ -26,12 +26,12 @@ import (
 
 // Errors returned by a Service or Store.
 var (
-	ErrNoVote         = errors.New("there is no such secret vote")
-	ErrSealed         = errors.New("the vote is closed")
-	ErrAlreadyClaimed = errors.New("this person already received a ballot on another device")
-	ErrInvalidBallot  = errors.New("the ballot is not valid for this vote")
-	ErrTokenUsed      = errors.New("the token was used for another choice")
-	ErrClosed         = errors.New("the ballot box is closing")
+	ErrNoVote             = errors.New("there is no such secret vote")
+	ErrVoteEnded          = errors.New("the vote is closed")
+	ErrTokenAlreadyIssued = errors.New("this person already received a ballot on another device")
+	ErrInvalidBallot      = errors.New("the ballot is not valid for this vote")
+	ErrTokenUsed          = errors.New("the token was used for another choice")
+	ErrClosed             = errors.New("the ballot box is closing")
 )
 
 // Store persists ballot boxes. A write is durable when it returns nil. Implementations must be safe for concurrent
@@ -41,18 +41,19 @@ type Store interface {
 	Create(ctx context.Context, b Box) (Box, error)
 	// Find returns a vote's box, or an error that wraps ErrNoVote.
 	Find(ctx context.Context, vote string) (Box, error)
-	// Allocate saves the poll and reserves space for the given number of voters. Later calls do nothing.
+	// Allocate saves the vote's definition (poll) and reserves space for the given number of voters. Later calls do
+	// nothing.
 	Allocate(ctx context.Context, vote string, poll []byte, marks, voters int) error
-	// Claim saves a person's blinded token and returns the first one they submitted in this vote. For a sealed box,
-	// the error wraps ErrSealed.
+	// Claim saves a person's blinded token and returns the first token that the person submitted in this vote. If the
+	// vote has ended, the error wraps ErrVoteEnded.
 	Claim(ctx context.Context, vote, person string, blinded []byte) ([]byte, error)
-	// Add adds ballots to allocated boxes in one write. It returns one result per ballot: nil, ErrSealed,
+	// Add adds ballots to allocated boxes in one write. It returns one result per ballot: nil, ErrVoteEnded,
 	// ErrTokenUsed, ErrNoVote or ErrDuplicate.
 	Add(ctx context.Context, ballots []Ballot) ([]error, error)
 	// Count returns the number of ballots in a box.
 	Count(ctx context.Context, vote string) (int, error)
-	// Seal ends a vote, permanently deletes its private key and claims, and returns the ballots sorted by token. It is
-	// idempotent.
+	// Seal ends a vote and returns the ballots sorted by token. It permanently deletes the vote's private key and the
+	// record of who requested a token. It is idempotent.
 	Seal(ctx context.Context, vote string) ([]Ballot, error)
 	// Ballots returns the same ballots as Seal, or ErrNoVote if the box is still open.
 	Ballots(ctx context.Context, vote string) ([]Ballot, error)
@@ -80,34 +81,34 @@ type Ballot struct {
 	Marks     []int
 }
 
-// KeyBits is the RSA key size for a vote.
+// RSAKeyBits is the RSA key size for a vote.
 //
-// A key is used only during its vote. Breaking it would allow adding ballots while the vote is open, which the
-// participant count reveals, but not linking a ballot to a voter, because blinding does not depend on the key size.
-// 2048 bits are considered safe until 2030 even for long-lived keys. Signing takes a third of the time of 3072 bits
-// and a seventh of 4096 (BenchmarkKeySizes in shared/ballot).
-const KeyBits = 2048
+// A key is used only during its vote. An attacker who broke the key could add ballots while the vote is open, but the
+// participant count would reveal them. The attacker could not link a ballot to a voter, because blinding does not
+// depend on the key size. 2048 bits are considered safe until 2030 even for long-lived keys. Signing is three times
+// faster than with 3072 bits and seven times faster than with 4096 (BenchmarkKeySizes in shared/ballot).
+const RSAKeyBits = 2048
 
-// pregeneratedKeys is the number of keys generated in advance, because one takes 0.2 s or more.
-const pregeneratedKeys = 2
+// pregeneratedKeyCount is the number of keys generated in advance, because one takes 0.2 s or more.
+const pregeneratedKeyCount = 2
 
-// keygenDelay postpones key generation at startup, when all devices reconnect at once and need the CPU.
-const keygenDelay = 20 * time.Second
+// keyGenerationStartDelay postpones key generation at startup, when all devices reconnect at once and need the CPU.
+const keyGenerationStartDelay = 20 * time.Second
 
 // Service manages all ballot boxes. It is safe for concurrent use.
 type Service struct {
 	store            Store
 	pregeneratedKeys chan *rsa.PrivateKey
-	pending          chan pendingBallot
+	pendingBallots   chan pendingBallot
 	quit             chan struct{}
 	wg               sync.WaitGroup
 
 	// signingSlots limits concurrent signing, to leave CPU for the meeting.
 	signingSlots chan struct{}
 
-	mu          sync.Mutex
-	verifiers   map[string]*ballotVerifier
-	privateKeys map[string]*rsa.PrivateKey // of open votes
+	mu               sync.Mutex
+	verifierByVote   map[string]*ballotVerifier
+	privateKeyByVote map[string]*rsa.PrivateKey // of open votes
 }
 
 // ballotVerifier holds what is needed to check the ballots of one vote.
@@ -119,16 +120,16 @@ type ballotVerifier struct {
 // Open starts the service. The caller remains responsible for closing store.
 func Open(store Store) *Service {
 	s := &Service{
-		store: store, pregeneratedKeys: make(chan *rsa.PrivateKey, pregeneratedKeys), pending: make(chan pendingBallot), quit: make(chan struct{}),
-		signingSlots: make(chan struct{}, max(1, runtime.GOMAXPROCS(0)-1)),
-		verifiers:    map[string]*ballotVerifier{}, privateKeys: map[string]*rsa.PrivateKey{},
+		store: store, pregeneratedKeys: make(chan *rsa.PrivateKey, pregeneratedKeyCount), pendingBallots: make(chan pendingBallot), quit: make(chan struct{}),
+		signingSlots:   make(chan struct{}, max(1, runtime.GOMAXPROCS(0)-1)),
+		verifierByVote: map[string]*ballotVerifier{}, privateKeyByVote: map[string]*rsa.PrivateKey{},
 	}
 	s.wg.Go(s.generateKeys)
 	s.wg.Go(s.writeLoop)
 	return s
 }
 
-// Close stops the service after answering the ballots being written.
+// Close finishes the ballot writes in progress, replies to their callers, and stops the service.
 func (s *Service) Close() {
 	close(s.quit)
 	s.wg.Wait()
@@ -138,7 +139,7 @@ func (s *Service) generateKeys() {
 	select {
 	case <-s.quit:
 		return
-	case <-time.After(keygenDelay):
+	case <-time.After(keyGenerationStartDelay):
 	}
 	for {
 		select {
@@ -159,7 +160,7 @@ func (s *Service) generateKeys() {
 }
 
 func newKey() (*rsa.PrivateKey, error) {
-	return rsa.GenerateKey(rand.Reader, KeyBits)
+	return rsa.GenerateKey(rand.Reader, RSAKeyBits)
 }
 
 // Key returns the public key of a vote as a DER SubjectPublicKeyInfo. It creates the box on first use.
@@ -193,18 +194,18 @@ func (s *Service) Key(ctx context.Context, vote string) ([]byte, error) {
 }
 
 // Claim records the blinded token that a person wants signed. Each person gets one signature per vote: repeating the
-// same token succeeds, and another token returns ErrAlreadyClaimed. voters is the number of people who may vote.
+// same token succeeds, and another token returns ErrTokenAlreadyIssued. voters is the number of people who may vote.
 func (s *Service) Claim(ctx context.Context, vote string, p poll.Poll, voters int, person string, blinded []byte) error {
 	b, err := s.store.Find(ctx, vote)
 	if err != nil {
 		return err
 	}
 	if b.Sealed {
-		return ErrSealed
+		return ErrVoteEnded
 	}
 	if k, err := s.privateKey(b); err != nil {
 		return err
-	} else if err := checkSize(k, blinded); err != nil {
+	} else if err := checkBlindedTokenSize(k, blinded); err != nil {
 		return err
 	}
 	if len(b.PollJSON) == 0 {
@@ -212,7 +213,7 @@ func (s *Service) Claim(ctx context.Context, vote string, p poll.Poll, voters in
 		if err != nil {
 			return err
 		}
-		if err := s.store.Allocate(ctx, vote, data, maxMarks(p), voters); err != nil {
+		if err := s.store.Allocate(ctx, vote, data, maxMarksPerBallot(p), voters); err != nil {
 			return err
 		}
 	}
@@ -221,20 +222,20 @@ func (s *Service) Claim(ctx context.Context, vote string, p poll.Poll, voters in
 		return err
 	}
 	if string(stored) != string(blinded) {
-		return ErrAlreadyClaimed
+		return ErrTokenAlreadyIssued
 	}
 	return nil
 }
 
-// Sign signs a claimed token. Call it only after the person's participation is durably recorded, so that ballots never
-// outnumber participants.
+// Sign signs a blinded token that Claim has recorded. Call it only after the person's participation is durably
+// recorded, so that there are never more ballots than participants.
 func (s *Service) Sign(ctx context.Context, vote, person string, blinded []byte) ([]byte, error) {
 	stored, err := s.store.Claim(ctx, vote, person, blinded)
 	if err != nil {
 		return nil, err
 	}
 	if string(stored) != string(blinded) {
-		return nil, ErrAlreadyClaimed
+		return nil, ErrTokenAlreadyIssued
 	}
 	b, err := s.store.Find(ctx, vote)
 	if err != nil {
@@ -257,14 +258,14 @@ func (s *Service) Sign(ctx context.Context, vote, person string, blinded []byte)
 	return signature, nil
 }
 
-// privateKey returns the private key of an unsealed box.
+// privateKey returns the private key of a vote that has not ended.
 func (s *Service) privateKey(b Box) (*rsa.PrivateKey, error) {
 	if len(b.PrivateKey) == 0 {
-		return nil, ErrSealed
+		return nil, ErrVoteEnded
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if k, ok := s.privateKeys[b.Vote]; ok {
+	if k, ok := s.privateKeyByVote[b.Vote]; ok {
 		return k, nil
 	}
 	parsed, err := x509.ParsePKCS8PrivateKey(b.PrivateKey)
@@ -275,15 +276,15 @@ func (s *Service) privateKey(b Box) (*rsa.PrivateKey, error) {
 	if !ok {
 		return nil, fmt.Errorf("key of %s is not an RSA key", b.Vote)
 	}
-	if len(s.privateKeys) >= maxCachedVotes {
-		clear(s.privateKeys)
+	if len(s.privateKeyByVote) >= maxCachedVotes {
+		clear(s.privateKeyByVote)
 	}
-	s.privateKeys[b.Vote] = k
+	s.privateKeyByVote[b.Vote] = k
 	return k, nil
 }
 
-// checkSize validates a blinded token before it is stored.
-func checkSize(k *rsa.PrivateKey, blinded []byte) error {
+// checkBlindedTokenSize validates a blinded token before it is stored.
+func checkBlindedTokenSize(k *rsa.PrivateKey, blinded []byte) error {
 	if len(blinded) != k.Size() {
 		return fmt.Errorf("%w: %d bytes to sign, not %d", ErrInvalidBallot, len(blinded), k.Size())
 	}
@@ -293,8 +294,8 @@ func checkSize(k *rsa.PrivateKey, blinded []byte) error {
 	return nil
 }
 
-// maxMarks returns the largest number of marks that a ballot of the poll can have.
-func maxMarks(p poll.Poll) int {
+// maxMarksPerBallot returns the largest number of marks (chosen answers) that a ballot of the poll can have.
+func maxMarksPerBallot(p poll.Poll) int {
 	//exhaustive:enforce
 	switch p.Method {
 	case poll.ChooseMany:
@@ -317,7 +318,7 @@ func (s *Service) Seal(ctx context.Context, vote string) ([]poll.ListedBallot, e
 	if err != nil {
 		return nil, err
 	}
-	s.evict(vote)
+	s.evictCachedVote(vote)
 	list := make([]poll.ListedBallot, len(ballots))
 	for i, b := range ballots {
 		list[i] = poll.ListedBallot{Token: b.Token, Marks: b.Marks}
@@ -326,20 +327,20 @@ func (s *Service) Seal(ctx context.Context, vote string) ([]poll.ListedBallot, e
 	return list, nil
 }
 
-// Ballots returns the ballots of a sealed vote, with their signatures.
+// Ballots returns the ballots of an ended vote, with their signatures.
 func (s *Service) Ballots(ctx context.Context, vote string) ([]Ballot, error) {
 	return s.store.Ballots(ctx, vote)
 }
 
 // Discard deletes a cancelled vote. It is idempotent.
 func (s *Service) Discard(ctx context.Context, vote string) error {
-	s.evict(vote)
+	s.evictCachedVote(vote)
 	return s.store.Discard(ctx, vote)
 }
 
-func (s *Service) evict(vote string) {
+func (s *Service) evictCachedVote(vote string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	delete(s.verifiers, vote)
-	delete(s.privateKeys, vote)
+	delete(s.verifierByVote, vote)
+	delete(s.privateKeyByVote, vote)
 }

@@ -33,7 +33,7 @@ type fixture struct {
 	store *ballots.Store
 }
 
-func openAt(t testing.TB, dir string) *fixture {
+func openFixtureInDir(t testing.TB, dir string) *fixture {
 	t.Helper()
 	store, err := ballots.Open(context.Background(), dir)
 	if err != nil {
@@ -100,7 +100,7 @@ func castAndCheck(t testing.TB, fx *fixture, b ballotbox.Ballot, wantDuplicate b
 
 func TestSecretBallots(t *testing.T) {
 	dir := t.TempDir()
-	fx := openAt(t, dir)
+	fx := openFixtureInDir(t, dir)
 	ctx := context.Background()
 	an := obtainSignedBallot(t, fx, testVoteName, "an", 1)
 	binh := obtainSignedBallot(t, fx, testVoteName, "binh", 2)
@@ -123,7 +123,7 @@ func TestSecretBallots(t *testing.T) {
 
 	// The server restarts between issuing the token and casting.
 	fx.close(t)
-	fx = openAt(t, dir)
+	fx = openFixtureInDir(t, dir)
 	defer fx.close(t)
 	if duplicate := obtainSignedBallot(t, fx, testVoteName, "binh", 2); duplicate.Token != binh.Token || string(duplicate.Signature) != string(binh.Signature) {
 		t.Error("the same request was signed differently")
@@ -132,10 +132,10 @@ func TestSecretBallots(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := fx.Claim(ctx, testVoteName, secretPoll(), 20, "binh", r.Blinded()); !errors.Is(err, ballotbox.ErrAlreadyClaimed) {
+	if err := fx.Claim(ctx, testVoteName, secretPoll(), 20, "binh", r.Blinded()); !errors.Is(err, ballotbox.ErrTokenAlreadyIssued) {
 		t.Errorf("a second ballot of one person: %v", err)
 	}
-	if _, err := fx.Sign(ctx, testVoteName, "binh", r.Blinded()); !errors.Is(err, ballotbox.ErrAlreadyClaimed) {
+	if _, err := fx.Sign(ctx, testVoteName, "binh", r.Blinded()); !errors.Is(err, ballotbox.ErrTokenAlreadyIssued) {
 		t.Errorf("a second signature of one person: %v", err)
 	}
 	castAndCheck(t, fx, withMarks(binh, 2), false, nil)
@@ -148,7 +148,7 @@ func TestSecretBallots(t *testing.T) {
 	late := withMarks(obtainSignedBallot(t, fx, "m/i/w", "chi", 9), 0)
 	late.Vote = testVoteName
 	castAndCheck(t, fx, late, false, ballot.ErrForged)
-	if err := fx.Claim(ctx, testVoteName, secretPoll(), 20, "dung", r.Blinded()); !errors.Is(err, ballotbox.ErrSealed) {
+	if err := fx.Claim(ctx, testVoteName, secretPoll(), 20, "dung", r.Blinded()); !errors.Is(err, ballotbox.ErrVoteEnded) {
 		t.Errorf("a claim after the close: %v", err)
 	}
 	if err := fx.Discard(ctx, testVoteName); err != nil {
@@ -157,8 +157,8 @@ func TestSecretBallots(t *testing.T) {
 	castAndCheck(t, fx, withMarks(binh, 2), false, ballotbox.ErrNoVote)
 }
 
-func TestClaimsRefused(t *testing.T) {
-	fx := openAt(t, t.TempDir())
+func TestInvalidTokenRequestsAreRefused(t *testing.T) {
+	fx := openFixtureInDir(t, t.TempDir())
 	defer fx.close(t)
 	ctx := context.Background()
 	voteKey(t, fx, testVoteName)
@@ -172,8 +172,9 @@ func TestClaimsRefused(t *testing.T) {
 	}
 }
 
-// signedTokens signs n ballots directly with the vote's key. Blind signing gives equivalent signatures but is slower.
-func signedTokens(t testing.TB, fx *fixture, n int) []ballotbox.Ballot {
+// newSignedBallots signs n ballots directly with the vote's key. Blind signing gives equivalent signatures but is
+// slower.
+func newSignedBallots(t testing.TB, fx *fixture, n int) []ballotbox.Ballot {
 	t.Helper()
 	voteKey(t, fx, testVoteName)
 	b, err := fx.store.Find(context.Background(), testVoteName)
@@ -216,9 +217,9 @@ func TestBurstOfBallots(t *testing.T) {
 	if testing.Short() {
 		n = 500
 	}
-	fx := openAt(t, t.TempDir())
+	fx := openFixtureInDir(t, t.TempDir())
 	defer fx.close(t)
-	all := signedTokens(t, fx, n)
+	all := newSignedBallots(t, fx, n)
 	var fresh, duplicate atomic.Int64
 	var wg sync.WaitGroup
 	for i := range 2 * n {
@@ -262,8 +263,8 @@ func TestCastInChildProcess(t *testing.T) {
 	if dir == "" {
 		t.Skip("only as a child")
 	}
-	fx := openAt(t, dir)
-	for _, b := range signedTokens(t, fx, 2000) {
+	fx := openFixtureInDir(t, dir)
+	for _, b := range newSignedBallots(t, fx, 2000) {
 		go func() {
 			if _, err := fx.Cast(context.Background(), b); err == nil {
 				fmt.Printf("counted %x\n", b.Token) // one write, so lines do not interleave
@@ -301,7 +302,7 @@ func TestKilledWhileCasting(t *testing.T) {
 	if len(counted) < 300 {
 		t.Fatalf("only %d were counted before the end", len(counted))
 	}
-	fx := openAt(t, dir)
+	fx := openFixtureInDir(t, dir)
 	defer fx.close(t)
 	more := obtainSignedBallot(t, fx, testVoteName, "an", 1)
 	castAndCheck(t, fx, withMarks(more, 1), false, nil)
@@ -324,7 +325,7 @@ func TestKilledWhileCasting(t *testing.T) {
 // BenchmarkCredential measures issuing tokens sequentially, from blinded token to durable signature, without the
 // meeting's participation record.
 func BenchmarkCredential(b *testing.B) {
-	fx := openAt(b, b.TempDir())
+	fx := openFixtureInDir(b, b.TempDir())
 	defer fx.close(b)
 	pub := voteKey(b, fx, testVoteName)
 	var requests []*ballot.Request

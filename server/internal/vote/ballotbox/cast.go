@@ -38,7 +38,7 @@ func (s *Service) Cast(ctx context.Context, b Ballot) (duplicate bool, err error
 	}
 	c := pendingBallot{b, make(chan error, 1)}
 	select {
-	case s.pending <- c:
+	case s.pendingBallots <- c:
 	case <-ctx.Done():
 		return false, ctx.Err()
 	case <-s.quit:
@@ -58,7 +58,7 @@ func (s *Service) Cast(ctx context.Context, b Ballot) (duplicate bool, err error
 // verifierFor returns the verifier of a vote, cached while the vote is open.
 func (s *Service) verifierFor(ctx context.Context, vote string) (*ballotVerifier, error) {
 	s.mu.Lock()
-	verifier := s.verifiers[vote]
+	verifier := s.verifierByVote[vote]
 	s.mu.Unlock()
 	if verifier != nil {
 		return verifier, nil
@@ -82,10 +82,10 @@ func (s *Service) verifierFor(ctx context.Context, vote string) (*ballotVerifier
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if len(s.verifiers) >= maxCachedVotes {
-		clear(s.verifiers)
+	if len(s.verifierByVote) >= maxCachedVotes {
+		clear(s.verifierByVote)
 	}
-	s.verifiers[vote] = verifier
+	s.verifierByVote[vote] = verifier
 	return verifier, nil
 }
 
@@ -93,7 +93,7 @@ func (s *Service) verifierFor(ctx context.Context, vote string) (*ballotVerifier
 func (s *Service) writeLoop() {
 	for {
 		select {
-		case c := <-s.pending:
+		case c := <-s.pendingBallots:
 			s.writeBatch(s.collectBatch(c))
 		case <-s.quit:
 			return
@@ -105,7 +105,7 @@ func (s *Service) collectBatch(first pendingBallot) []pendingBallot {
 	batch := []pendingBallot{first}
 	for len(batch) < maxBatchSize {
 		select {
-		case c := <-s.pending:
+		case c := <-s.pendingBallots:
 			batch = append(batch, c)
 			continue
 		default:

@@ -16,7 +16,7 @@ var errFull = errors.New("the disk is full")
 func (fullDiskStore) Add(context.Context, []ballotbox.Ballot) ([]error, error) { return nil, errFull }
 
 func TestDiskIsFull(t *testing.T) {
-	fx := openAt(t, t.TempDir())
+	fx := openFixtureInDir(t, t.TempDir())
 	b := withMarks(obtainSignedBallot(t, fx, testVoteName, "an", 1), 0)
 	s := ballotbox.Open(fullDiskStore{fx.store})
 	if _, err := s.Cast(context.Background(), b); !errors.Is(err, errFull) {
@@ -31,7 +31,7 @@ func TestDiskIsFull(t *testing.T) {
 }
 
 func TestCancelledContext(t *testing.T) {
-	fx := openAt(t, t.TempDir())
+	fx := openFixtureInDir(t, t.TempDir())
 	defer fx.close(t)
 	b := withMarks(obtainSignedBallot(t, fx, testVoteName, "an", 1), 0)
 	ctx, cancel := context.WithCancel(context.Background())

@@ -13,8 +13,8 @@ import (
 // keyNamePattern matches key names: the room's schema, a dot and a random suffix. They are also used as file names.
 var keyNamePattern = regexp.MustCompile(`^([a-z][a-z0-9_]{0,60})\.[A-Z2-7]{20,40}$`)
 
-// roomOf returns the schema part of a key name, or "" if the name is invalid.
-func roomOf(name string) string {
+// roomOfKeyName returns the schema part of a key name, or "" if the name is invalid.
+func roomOfKeyName(name string) string {
 	if parts := keyNamePattern.FindStringSubmatch(name); parts != nil {
 		return parts[1]
 	}
@@ -39,7 +39,7 @@ func (f keyDir) load() (map[string]Key, error) {
 			return nil, err
 		}
 		var k Key
-		if roomOf(e.Name()) != "" && copy(k[:], data) == len(k) { // otherwise the write was interrupted, and the key was never used
+		if roomOfKeyName(e.Name()) != "" && copy(k[:], data) == len(k) { // otherwise the write was interrupted, and the key was never used
 			out[e.Name()] = k
 		}
 	}

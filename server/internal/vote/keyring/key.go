@@ -15,12 +15,12 @@ type Key [32]byte
 // ErrDecrypt means that the data was modified, or encrypted with another key or purpose.
 var ErrDecrypt = errors.New("cannot decrypt the stored data of a secret vote")
 
-func (k Key) derive(purpose string) ([]byte, error) {
+func (k Key) deriveSubkey(purpose string) ([]byte, error) {
 	return hkdf.Key(sha256.New, k[:], nil, "phonghop 1 "+purpose, sha256.Size)
 }
 
-func (k Key) cipher(purpose string) (cipher.AEAD, error) {
-	sub, err := k.derive(purpose)
+func (k Key) cipherFor(purpose string) (cipher.AEAD, error) {
+	sub, err := k.deriveSubkey(purpose)
 	if err != nil {
 		return nil, err
 	}
@@ -34,7 +34,7 @@ func (k Key) cipher(purpose string) (cipher.AEAD, error) {
 // Encrypt encrypts content with AES-GCM and a random nonce, so the same content gives different bytes of the same
 // length.
 func (k Key) Encrypt(purpose string, content []byte) ([]byte, error) {
-	c, err := k.cipher(purpose)
+	c, err := k.cipherFor(purpose)
 	if err != nil {
 		return nil, err
 	}
@@ -43,7 +43,7 @@ func (k Key) Encrypt(purpose string, content []byte) ([]byte, error) {
 
 // Decrypt decrypts the output of Encrypt for the same purpose, or returns ErrDecrypt.
 func (k Key) Decrypt(purpose string, ciphertext []byte) ([]byte, error) {
-	c, err := k.cipher(purpose)
+	c, err := k.cipherFor(purpose)
 	if err != nil {
 		return nil, err
 	}
@@ -54,10 +54,10 @@ func (k Key) Decrypt(purpose string, ciphertext []byte) ([]byte, error) {
 	return content, nil
 }
 
-// Pseudonym returns a deterministic keyed hash (HMAC) of a value, which can be used for lookups but reveals nothing
+// KeyedHash returns a deterministic keyed hash (HMAC) of a value, which can be used for lookups but reveals nothing
 // without the key.
-func (k Key) Pseudonym(value string) ([]byte, error) {
-	sub, err := k.derive("alias")
+func (k Key) KeyedHash(value string) ([]byte, error) {
+	sub, err := k.deriveSubkey("alias")
 	if err != nil {
 		return nil, err
 	}

@@ -1,8 +1,8 @@
 // Package keyring replicates the keys of secret votes among the nodes of a cluster, so that a vote survives the loss
 // of a node, and destroys them when the vote is over.
 //
-// Keys travel through an Exchange in the database, encrypted to a one-time public key of the receiving node. The
-// Exchange is not in the WAL, so a failover empties it; the keys survive because each node holds them in memory and on
+// Keys travel through a KeyExchange in the database, encrypted to a one-time public key of the receiving node. The
+// KeyExchange is not in the WAL, so a failover empties it; the keys survive because each node holds them in memory and on
 // disk. A node destroys a key once the room's database durably no longer refers to it.
 package keyring
 
@@ -24,24 +24,24 @@ type Node struct {
 	PublicKey []byte // HPKE public key for sending keys to the node
 }
 
-// KeyCopy is a key addressed to one node.
-type KeyCopy struct {
+// EncryptedKeyCopy is a key addressed to one node.
+type EncryptedKeyCopy struct {
 	KeyName    string // name of the key
 	NodeID     string // the recipient
 	Ciphertext []byte // emptied once the recipient has the key
 }
 
-// Exchange is the shared table through which nodes send each other keys. It may be emptied at any time; the nodes
+// KeyExchange is the shared table through which nodes send each other keys. It may be emptied at any time; the nodes
 // refill it.
-type Exchange interface {
+type KeyExchange interface {
 	// Announce records that a node is alive, and returns all live nodes, including it, and all key copies.
-	Announce(ctx context.Context, self Node) ([]Node, []KeyCopy, error)
+	Announce(ctx context.Context, self Node) ([]Node, []EncryptedKeyCopy, error)
 	// Put stores copies, replacing those for the same key and node.
-	Put(ctx context.Context, copies []KeyCopy) error
+	Put(ctx context.Context, copies []EncryptedKeyCopy) error
 	// Delete removes copies.
-	Delete(ctx context.Context, copies []KeyCopy) error
-	// KeysInUse returns the keys that a room's open votes refer to. If one of held is not among them, it returns only
-	// once a failover can no longer change that.
+	Delete(ctx context.Context, copies []EncryptedKeyCopy) error
+	// KeysInUse returns the keys that a room's open votes refer to. held lists the keys that this node has. If a key in
+	// held is no longer in use, KeysInUse waits until a database failover cannot make that key needed again.
 	KeysInUse(ctx context.Context, room string, held []string) ([]string, error)
 	// Replicated reports whether the database is configured to survive the loss of a host.
 	Replicated(ctx context.Context) (bool, error)
@@ -56,12 +56,13 @@ const (
 	syncInterval = time.Second
 	// exchangeTimeout bounds one round of calls to the exchange.
 	exchangeTimeout = 5 * time.Second
-	// replicationTimeout is how long all live nodes may take to receive a new key.
-	replicationTimeout = 15 * time.Second
+	// keyReplicationTimeout is how long all live nodes may take to receive a new key.
+	keyReplicationTimeout = 15 * time.Second
 	// unusedKeyTTL is how long a new key is kept if no vote refers to it.
 	unusedKeyTTL = 5 * time.Minute
-	// rejoinTimeout is how long running nodes may take to reappear in an emptied exchange.
-	rejoinTimeout = 5 * time.Second
+	// nodeRejoinTimeout is how long running nodes may take to register again after a database failover has emptied the
+	// exchange table.
+	nodeRejoinTimeout = 5 * time.Second
 )
 
 // Errors of a Ring.
@@ -73,26 +74,26 @@ var (
 
 // keyEntry is a key held by this node.
 type keyEntry struct {
-	key              Key
-	addedAt          time.Time
-	referencedByVote bool // a vote in the room's database has referred to it
-	createdHere      bool
-	replicated       chan struct{} // closed once every live node has the key
-	once             sync.Once
+	key               Key
+	addedAt           time.Time
+	referencedByVote  bool // a vote in the room's database has referred to it
+	createdByThisNode bool
+	replicationDone   chan struct{} // closed once every live node has the key
+	once              sync.Once
 }
 
 // Ring holds the keys of one node. It is safe for concurrent use.
 type Ring struct {
-	exchange Exchange
-	dir      keyDir
-	log      *slog.Logger
-	id       string
-	wake     chan struct{}
+	exchange      KeyExchange
+	dir           keyDir
+	log           *slog.Logger
+	id            string
+	syncRequested chan struct{}
 
 	// The fields below are used only by the Run goroutine.
-	privateKey  hpke.PrivateKey
-	expectPeers bool      // other nodes were there recently
-	aloneSince  time.Time // zero: not known to be alone
+	privateKey   hpke.PrivateKey
+	expectPeers  bool      // other nodes were there recently
+	noPeersSince time.Time // zero: not known to be alone
 
 	mu       sync.Mutex
 	keys     map[string]*keyEntry
@@ -100,8 +101,8 @@ type Ring struct {
 }
 
 // Open loads the keys in the directory at path, creating it if needed.
-func Open(path string, exchange Exchange, log *slog.Logger) (*Ring, error) {
-	r := &Ring{exchange: exchange, dir: keyDir(path), log: log, id: rand.Text(), wake: make(chan struct{}, 1), keys: map[string]*keyEntry{}, keyAdded: make(chan struct{})}
+func Open(path string, exchange KeyExchange, log *slog.Logger) (*Ring, error) {
+	r := &Ring{exchange: exchange, dir: keyDir(path), log: log, id: rand.Text(), syncRequested: make(chan struct{}, 1), keys: map[string]*keyEntry{}, keyAdded: make(chan struct{})}
 	found, err := r.dir.load()
 	if err == nil {
 		err = r.rotateKeyPair()
@@ -110,17 +111,18 @@ func Open(path string, exchange Exchange, log *slog.Logger) (*Ring, error) {
 		return nil, fmt.Errorf("load the keys of secret votes: %w", err)
 	}
 	for name, k := range found {
-		r.keys[name] = &keyEntry{key: k, addedAt: time.Now(), referencedByVote: true, replicated: make(chan struct{})}
+		r.keys[name] = &keyEntry{key: k, addedAt: time.Now(), referencedByVote: true, replicationDone: make(chan struct{})}
 	}
 	return r, nil
 }
 
-// NewKey creates a key for a vote in a room's schema, and returns once every running node has it. If the database is
-// replicated, those must be at least two: ballots would otherwise survive the loss of a host, but their key would not.
-// After 15 seconds the error wraps ErrNotReplicated. A key that no vote refers to expires after five minutes.
+// NewKey creates a key for a vote in a room's schema, and returns once every running node has the key. If the database
+// is replicated, at least two nodes must have the key. Otherwise the ballots would survive the loss of a host but their
+// key would not. After 15 seconds the error wraps ErrNotReplicated. A key that no vote refers to expires after five
+// minutes.
 func (r *Ring) NewKey(ctx context.Context, room string) (name string, k Key, err error) {
 	name = room + "." + rand.Text()
-	if roomOf(name) == "" {
+	if roomOfKeyName(name) == "" {
 		return "", k, fmt.Errorf("%w: %q", errInvalidName, room)
 	}
 	_, _ = rand.Read(k[:]) // never fails
@@ -128,10 +130,10 @@ func (r *Ring) NewKey(ctx context.Context, room string) (name string, k Key, err
 		return "", Key{}, errors.Join(err, r.dir.destroy(name))
 	}
 	entry := r.add(name, k, true)
-	ctx, cancel := context.WithTimeout(ctx, replicationTimeout)
+	ctx, cancel := context.WithTimeout(ctx, keyReplicationTimeout)
 	defer cancel()
 	select {
-	case <-entry.replicated:
+	case <-entry.replicationDone:
 		return name, k, nil
 	case <-ctx.Done():
 		return "", Key{}, errors.Join(ErrNotReplicated, ctx.Err(), r.Destroy(name))
@@ -143,19 +145,19 @@ func (r *Ring) add(name string, k Key, createdHere bool) *keyEntry {
 	defer r.mu.Unlock()
 	entry := r.keys[name]
 	if entry == nil {
-		entry = &keyEntry{key: k, addedAt: time.Now(), createdHere: createdHere, replicated: make(chan struct{})}
+		entry = &keyEntry{key: k, addedAt: time.Now(), createdByThisNode: createdHere, replicationDone: make(chan struct{})}
 		r.keys[name] = entry
 		close(r.keyAdded)
 		r.keyAdded = make(chan struct{})
 	}
-	r.wakeUp()
+	r.requestSync()
 	return entry
 }
 
-// wakeUp makes Run poll the exchange immediately.
-func (r *Ring) wakeUp() {
+// requestSync makes Run poll the exchange immediately.
+func (r *Ring) requestSync() {
 	select {
-	case r.wake <- struct{}{}:
+	case r.syncRequested <- struct{}{}:
 	default:
 	}
 }
@@ -170,8 +172,8 @@ func (r *Ring) Key(name string) (Key, error) {
 	return Key{}, ErrNoKey
 }
 
-// Await waits until this node has a key or ctx is done. A newly started node receives its keys from the others.
-func (r *Ring) Await(ctx context.Context, name string) {
+// WaitForKey waits until this node has a key or ctx is done. A newly started node receives its keys from the others.
+func (r *Ring) WaitForKey(ctx context.Context, name string) {
 	for {
 		r.mu.Lock()
 		_, ok := r.keys[name]
@@ -196,11 +198,11 @@ func (r *Ring) Destroy(name string) error {
 	r.mu.Lock()
 	delete(r.keys, name)
 	r.mu.Unlock()
-	r.wakeUp()
+	r.requestSync()
 	return nil
 }
 
-func (r *Ring) snapshot() map[string]*keyEntry {
+func (r *Ring) copyKeyEntries() map[string]*keyEntry {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return maps.Clone(r.keys)

@@ -19,20 +19,20 @@ import (
 
 const room = "room_a"
 
-// fakeExchange is an in-memory keyring.Exchange.
+// fakeExchange is an in-memory keyring.KeyExchange.
 type fakeExchange struct {
-	mu        sync.Mutex
-	nodes     map[string]keyring.Node
-	copies    map[[2]string]keyring.KeyCopy
-	inUse     []string
-	outageErr error
-	written   []byte // everything ever written to it
-	changed   chan struct{}
+	mu           sync.Mutex
+	nodes        map[string]keyring.Node
+	copies       map[[2]string]keyring.EncryptedKeyCopy
+	keysInUse    []string
+	outageErr    error
+	writtenBytes []byte // everything ever written to it
+	changed      chan struct{}
 }
 
 func newFakeExchange() *fakeExchange {
 	exchange := &fakeExchange{changed: make(chan struct{})}
-	exchange.empty()
+	exchange.clearAll()
 	return exchange
 }
 
@@ -45,8 +45,8 @@ func (exchange *fakeExchange) do(f func()) error {
 	return exchange.outageErr
 }
 
-func (exchange *fakeExchange) empty() {
-	exchange.nodes, exchange.copies = map[string]keyring.Node{}, map[[2]string]keyring.KeyCopy{}
+func (exchange *fakeExchange) clearAll() {
+	exchange.nodes, exchange.copies = map[string]keyring.Node{}, map[[2]string]keyring.EncryptedKeyCopy{}
 }
 
 func (exchange *fakeExchange) change(f func()) error {
@@ -57,7 +57,7 @@ func (exchange *fakeExchange) change(f func()) error {
 	})
 }
 
-func (exchange *fakeExchange) Announce(_ context.Context, self keyring.Node) (nodes []keyring.Node, copies []keyring.KeyCopy, err error) {
+func (exchange *fakeExchange) Announce(_ context.Context, self keyring.Node) (nodes []keyring.Node, copies []keyring.EncryptedKeyCopy, err error) {
 	err = exchange.do(func() {
 		exchange.nodes[self.ID] = self
 		nodes, copies = slices.Collect(maps.Values(exchange.nodes)), slices.Collect(maps.Values(exchange.copies))
@@ -65,18 +65,18 @@ func (exchange *fakeExchange) Announce(_ context.Context, self keyring.Node) (no
 	return nodes, copies, err
 }
 
-func (exchange *fakeExchange) Put(_ context.Context, all []keyring.KeyCopy) error {
+func (exchange *fakeExchange) Put(_ context.Context, all []keyring.EncryptedKeyCopy) error {
 	return exchange.change(func() {
 		for _, c := range all {
 			if _, ok := exchange.nodes[c.NodeID]; ok {
 				exchange.copies[[2]string{c.KeyName, c.NodeID}] = c
-				exchange.written = append(exchange.written, c.Ciphertext...)
+				exchange.writtenBytes = append(exchange.writtenBytes, c.Ciphertext...)
 			}
 		}
 	})
 }
 
-func (exchange *fakeExchange) Delete(_ context.Context, all []keyring.KeyCopy) error {
+func (exchange *fakeExchange) Delete(_ context.Context, all []keyring.EncryptedKeyCopy) error {
 	return exchange.change(func() {
 		for _, c := range all {
 			delete(exchange.copies, [2]string{c.KeyName, c.NodeID})
@@ -85,7 +85,7 @@ func (exchange *fakeExchange) Delete(_ context.Context, all []keyring.KeyCopy) e
 }
 
 func (exchange *fakeExchange) KeysInUse(context.Context, string, []string) (inUse []string, err error) {
-	err = exchange.do(func() { inUse = slices.Clone(exchange.inUse) })
+	err = exchange.do(func() { inUse = slices.Clone(exchange.keysInUse) })
 	return inUse, err
 }
 
@@ -107,11 +107,11 @@ func (exchange *fakeExchange) Leave(_ context.Context, id string) error {
 
 func (exchange *fakeExchange) removeNode(id string) {
 	delete(exchange.nodes, id)
-	maps.DeleteFunc(exchange.copies, func(at [2]string, _ keyring.KeyCopy) bool { return at[1] == id })
+	maps.DeleteFunc(exchange.copies, func(at [2]string, _ keyring.EncryptedKeyCopy) bool { return at[1] == id })
 }
 
-func (exchange *fakeExchange) setInUse(all ...string) {
-	_ = exchange.do(func() { exchange.inUse = all })
+func (exchange *fakeExchange) setKeysInUse(all ...string) {
+	_ = exchange.do(func() { exchange.keysInUse = all })
 }
 
 // testNode is a node's keyring with its directory.
@@ -121,7 +121,7 @@ type testNode struct {
 	stop func()
 }
 
-func start(t *testing.T, exchange keyring.Exchange, dir string) *testNode {
+func startTestNode(t *testing.T, exchange keyring.KeyExchange, dir string) *testNode {
 	t.Helper()
 	r, err := keyring.Open(dir, exchange, slog.New(slog.DiscardHandler))
 	if err != nil {
@@ -162,68 +162,69 @@ func newKey(t *testing.T, s *testNode) (string, keyring.Key) {
 	return name, k
 }
 
-const settleTime = 3 * time.Second // on the synctest clock
+const keySyncWaitTime = 3 * time.Second // on the synctest clock
 
 // Every node has the key during the vote, including nodes that join or restart, and none has it afterwards.
 func TestNodesShareKeys(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		exchange := newFakeExchange()
-		first, second := start(t, exchange, t.TempDir()), start(t, exchange, t.TempDir())
+		first, second := startTestNode(t, exchange, t.TempDir()), startTestNode(t, exchange, t.TempDir())
 		name, k := newKey(t, first)
 		second.wantKey(t, name, k) // as soon as NewKey returns
-		exchange.setInUse(name)
-		time.Sleep(settleTime)
+		exchange.setKeysInUse(name)
+		time.Sleep(keySyncWaitTime)
 		first.stop()
 
-		third := start(t, exchange, t.TempDir())
-		time.Sleep(settleTime)
+		third := startTestNode(t, exchange, t.TempDir())
+		time.Sleep(keySyncWaitTime)
 		third.wantKey(t, name, k)
 
-		_ = exchange.change(exchange.empty) // a crash of the database
-		fourth := start(t, exchange, t.TempDir())
-		time.Sleep(settleTime)
+		_ = exchange.change(exchange.clearAll) // a crash of the database
+		fourth := startTestNode(t, exchange, t.TempDir())
+		time.Sleep(keySyncWaitTime)
 		fourth.wantKey(t, name, k)
 
 		for _, s := range []*testNode{second, third, fourth} { // all nodes lose power
 			s.stop()
 		}
-		again, newNode := start(t, exchange, third.dir), start(t, exchange, t.TempDir())
-		time.Sleep(settleTime)
+		again, newNode := startTestNode(t, exchange, third.dir), startTestNode(t, exchange, t.TempDir())
+		time.Sleep(keySyncWaitTime)
 		again.wantKey(t, name, k)
 		newNode.wantKey(t, name, k)
 
-		exchange.setInUse() // the vote is over
+		exchange.setKeysInUse() // the vote is over
 		if err := newNode.Destroy(name); err != nil {
 			t.Error(err)
 		}
 		newNode.wantNoKey(t, name)
-		late := start(t, exchange, first.dir) // it was offline and still has the key
-		time.Sleep(settleTime)
+		late := startTestNode(t, exchange, first.dir) // it was offline and still has the key
+		time.Sleep(keySyncWaitTime)
 		for _, s := range []*testNode{again, newNode, late} {
 			s.wantNoKey(t, name)
 			s.stop()
 		}
-		if len(exchange.copies) > 0 || bytes.Contains(exchange.written, k[:]) {
+		if len(exchange.copies) > 0 || bytes.Contains(exchange.writtenBytes, k[:]) {
 			t.Errorf("%d copies are left, or a plaintext key was in the exchange", len(exchange.copies))
 		}
 	})
 }
 
-// A node that receives the key of an ended vote cannot distinguish it from a new one, so it must not pass it on.
+// A node cannot tell whether a received key belongs to a new vote or to an ended one, so the node must not forward the
+// key.
 func TestKeyOfEndedVoteIsNotRedistributed(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		exchange := newFakeExchange()
-		first := start(t, exchange, t.TempDir())
+		first := startTestNode(t, exchange, t.TempDir())
 		name, _ := newKey(t, first)
-		exchange.setInUse(name)
-		time.Sleep(settleTime)
+		exchange.setKeysInUse(name)
+		time.Sleep(keySyncWaitTime)
 		slow := &pausedExchange{exchange, make(chan struct{})}
-		late := start(t, slow, t.TempDir())
-		time.Sleep(settleTime) // a key copy is waiting for this node
-		exchange.setInUse()
-		time.Sleep(settleTime)
+		late := startTestNode(t, slow, t.TempDir())
+		time.Sleep(keySyncWaitTime) // a key copy is waiting for this node
+		exchange.setKeysInUse()
+		time.Sleep(keySyncWaitTime)
 		close(slow.resume)
-		time.Sleep(settleTime)
+		time.Sleep(keySyncWaitTime)
 		first.wantNoKey(t, name)
 		time.Sleep(10 * time.Minute)
 		for _, s := range []*testNode{first, late} {
@@ -244,38 +245,38 @@ func (s *pausedExchange) Wait(ctx context.Context) {
 	s.fakeExchange.Wait(ctx)
 }
 
-// A failover empties the exchange. The node that returns to it first does not conclude
-// that it is alone, unless the others stay away.
+// A failover empties the exchange table. The first node that registers again waits for the other nodes before it
+// concludes that it is alone.
 func TestNewKeyWaitsForPeersAfterFailover(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		exchange := newFakeExchange()
 		slow := &pausedExchange{exchange, make(chan struct{})}
-		first, second := start(t, exchange, t.TempDir()), start(t, slow, t.TempDir())
-		time.Sleep(settleTime)
-		_ = exchange.change(exchange.empty)
+		first, second := startTestNode(t, exchange, t.TempDir()), startTestNode(t, slow, t.TempDir())
+		time.Sleep(keySyncWaitTime)
+		_ = exchange.change(exchange.clearAll)
 		time.AfterFunc(2*time.Second, func() { close(slow.resume) })
 		name, k := newKey(t, first)
 		second.wantKey(t, name, k)
-		time.Sleep(settleTime)
+		time.Sleep(keySyncWaitTime)
 		second.stop()
 		newKey(t, first)
 		first.stop()
 	})
 }
 
-// The commit that begins a vote may wait for a standby for any length of time. That
-// time does not count towards the expiry of its key.
+// The commit that opens a vote may wait indefinitely for a standby database. The vote's key must not expire during this
+// wait.
 func TestUnreferencedKeySurvivesOutage(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		exchange := newFakeExchange()
-		s := start(t, exchange, t.TempDir())
+		s := startTestNode(t, exchange, t.TempDir())
 		name, k := newKey(t, s)
 		_ = exchange.do(func() { exchange.outageErr = errors.New("away") })
 		time.Sleep(time.Hour)
 		exchange.mu.Lock()
 		exchange.outageErr = nil
 		exchange.mu.Unlock()
-		time.Sleep(settleTime)
+		time.Sleep(keySyncWaitTime)
 		s.wantKey(t, name, k)
 		s.stop()
 	})
@@ -285,7 +286,7 @@ func TestUnreferencedKeySurvivesOutage(t *testing.T) {
 func TestKeyWithoutVote(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		exchange := newFakeExchange()
-		first, second := start(t, exchange, t.TempDir()), start(t, exchange, t.TempDir())
+		first, second := startTestNode(t, exchange, t.TempDir()), startTestNode(t, exchange, t.TempDir())
 		name, k := newKey(t, first)
 		time.Sleep(time.Minute)
 		first.wantKey(t, name, k)
@@ -302,10 +303,10 @@ func TestKeyWithoutVote(t *testing.T) {
 func TestExchangeUnavailable(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		exchange := newFakeExchange()
-		s := start(t, exchange, t.TempDir())
+		s := startTestNode(t, exchange, t.TempDir())
 		name, k := newKey(t, s)
-		exchange.setInUse(name)
-		time.Sleep(settleTime)
+		exchange.setKeysInUse(name)
+		time.Sleep(keySyncWaitTime)
 		exchange.mu.Lock()
 		exchange.outageErr = errors.New("away")
 		exchange.mu.Unlock()
@@ -347,10 +348,10 @@ func TestEncryptDecrypt(t *testing.T) {
 			t.Errorf("%s: %s, %v", name, got, err)
 		}
 	}
-	one, _ := k.Pseudonym("p1")
-	for _, x := range []func() ([]byte, error){func() ([]byte, error) { return k.Pseudonym("p2") }, func() ([]byte, error) { return other.Pseudonym("p1") }} {
+	one, _ := k.KeyedHash("p1")
+	for _, x := range []func() ([]byte, error){func() ([]byte, error) { return k.KeyedHash("p2") }, func() ([]byte, error) { return other.KeyedHash("p1") }} {
 		if got, err := x(); err != nil || bytes.Equal(got, one) {
-			t.Errorf("Pseudonym() = %x, %v, want a different value", got, err)
+			t.Errorf("KeyedHash() = %x, %v, want a different value", got, err)
 		}
 	}
 }

@@ -28,25 +28,25 @@ func (r *Ring) Run(ctx context.Context) {
 	}
 }
 
-// restartTimers keeps an outage of the database from counting towards any timeout.
+// restartTimers restarts all timeouts, so that the duration of a database outage does not count towards them.
 func (r *Ring) restartTimers() {
-	r.aloneSince = time.Time{}
-	for _, entry := range r.snapshot() {
+	r.noPeersSince = time.Time{}
+	for _, entry := range r.copyKeyEntries() {
 		entry.addedAt = time.Now()
 	}
 }
 
-// enoughNodes reports whether there are enough live nodes to hold a new key.
-func (r *Ring) enoughNodes(ctx context.Context, nodeCount int) (bool, error) {
+// hasEnoughNodes reports whether there are enough live nodes to hold a new key.
+func (r *Ring) hasEnoughNodes(ctx context.Context, nodeCount int) (bool, error) {
 	if nodeCount > 1 {
-		r.expectPeers, r.aloneSince = true, time.Time{}
+		r.expectPeers, r.noPeersSince = true, time.Time{}
 		return true, nil
 	}
-	if r.aloneSince.IsZero() {
-		r.aloneSince = time.Now()
+	if r.noPeersSince.IsZero() {
+		r.noPeersSince = time.Now()
 	}
-	r.expectPeers = r.expectPeers && time.Since(r.aloneSince) < rejoinTimeout
-	if r.expectPeers || len(r.snapshot()) == 0 {
+	r.expectPeers = r.expectPeers && time.Since(r.noPeersSince) < nodeRejoinTimeout
+	if r.expectPeers || len(r.copyKeyEntries()) == 0 {
 		return false, nil
 	}
 	replicated, err := r.exchange.Replicated(ctx)
@@ -65,7 +65,7 @@ func (r *Ring) waitForWork(ctx context.Context, unavailable bool) {
 	go func() {
 		defer close(watcherDone)
 		select {
-		case <-r.wake:
+		case <-r.syncRequested:
 			cancel()
 		case <-ctx.Done():
 		}
@@ -87,11 +87,12 @@ func (r *Ring) syncOnce(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	// This must follow Announce, so that copies deleted for an ended vote are not stored again.
+	// Destroy unused keys after calling Announce. Otherwise this node could store the deleted key copies of an ended
+	// vote again.
 	if err := r.destroyUnusedKeys(ctx); err != nil {
 		return err
 	}
-	enough, err := r.enoughNodes(ctx, len(nodes))
+	enough, err := r.hasEnoughNodes(ctx, len(nodes))
 	if err != nil {
 		return err
 	}
@@ -112,7 +113,7 @@ func (r *Ring) syncOnce(ctx context.Context) error {
 
 // receiveKeys decrypts and saves the keys addressed to this node. It returns the acknowledgements to store and the
 // copies to delete.
-func (r *Ring) receiveKeys(copies []KeyCopy) (toStore, toDelete []KeyCopy, err error) {
+func (r *Ring) receiveKeys(copies []EncryptedKeyCopy) (toStore, toDelete []EncryptedKeyCopy, err error) {
 	received := false
 	for _, c := range copies {
 		if c.NodeID != r.id {
@@ -127,7 +128,7 @@ func (r *Ring) receiveKeys(copies []KeyCopy) (toStore, toDelete []KeyCopy, err e
 		}
 		content, err := hpke.Open(r.privateKey, hpke.HKDFSHA256(), hpke.AES256GCM(), []byte(c.KeyName), c.Ciphertext)
 		var k Key
-		if err != nil || copy(k[:], content) != len(k) || roomOf(c.KeyName) == "" {
+		if err != nil || copy(k[:], content) != len(k) || roomOfKeyName(c.KeyName) == "" {
 			toDelete = append(toDelete, c) // encrypted to an old key pair; it will be sent again
 			continue
 		}
@@ -138,7 +139,7 @@ func (r *Ring) receiveKeys(copies []KeyCopy) (toStore, toDelete []KeyCopy, err e
 			}
 			r.add(c.KeyName, k, false)
 		}
-		toStore = append(toStore, KeyCopy{KeyName: c.KeyName, NodeID: r.id})
+		toStore = append(toStore, EncryptedKeyCopy{KeyName: c.KeyName, NodeID: r.id})
 	}
 	if received {
 		err = r.rotateKeyPair()
@@ -149,9 +150,9 @@ func (r *Ring) receiveKeys(copies []KeyCopy) (toStore, toDelete []KeyCopy, err e
 // destroyUnusedKeys destroys the keys of ended votes, and expired keys that no vote has used.
 func (r *Ring) destroyUnusedKeys(ctx context.Context) error {
 	rooms := map[string][]string{}
-	entries := r.snapshot()
+	entries := r.copyKeyEntries()
 	for name := range entries {
-		rooms[roomOf(name)] = append(rooms[roomOf(name)], name)
+		rooms[roomOfKeyName(name)] = append(rooms[roomOfKeyName(name)], name)
 	}
 	for room, held := range rooms {
 		found, err := r.exchange.KeysInUse(ctx, room, held)
@@ -177,28 +178,28 @@ func (r *Ring) destroyUnusedKeys(ctx context.Context) error {
 	return nil
 }
 
-// distributeKeys encrypts this node's keys for the nodes that lack them. If there are enough nodes, it releases the
-// callers of NewKey whose key all of them have.
-func (r *Ring) distributeKeys(nodes []Node, copies []KeyCopy, hasEnoughNodes bool) (toStore []KeyCopy, err error) {
+// distributeKeys encrypts this node's keys for the nodes that lack them. If there are enough nodes and all of them have
+// a key, the NewKey call that waits for that key returns.
+func (r *Ring) distributeKeys(nodes []Node, copies []EncryptedKeyCopy, hasEnoughNodes bool) (toStore []EncryptedKeyCopy, err error) {
 	type copyID struct{ key, node string }
-	existing := map[copyID]KeyCopy{}
+	existing := map[copyID]EncryptedKeyCopy{}
 	for _, c := range copies {
 		existing[copyID{c.KeyName, c.NodeID}] = c
 	}
-	for name, entry := range r.snapshot() {
+	for name, entry := range r.copyKeyEntries() {
 		allHaveIt := true
 		for _, node := range nodes {
 			c, sent := existing[copyID{name, node.ID}]
 			switch {
 			case node.ID == r.id:
 				if !sent {
-					toStore = append(toStore, KeyCopy{KeyName: name, NodeID: r.id})
+					toStore = append(toStore, EncryptedKeyCopy{KeyName: name, NodeID: r.id})
 				}
 				continue
 			case sent:
 				allHaveIt = allHaveIt && len(c.Ciphertext) == 0
 				continue
-			case !entry.referencedByVote && !entry.createdHere: // the vote may have ended, and the other nodes may have destroyed the key
+			case !entry.referencedByVote && !entry.createdByThisNode: // the vote may have ended, and the other nodes may have destroyed the key
 				continue
 			}
 			allHaveIt = false
@@ -206,10 +207,10 @@ func (r *Ring) distributeKeys(nodes []Node, copies []KeyCopy, hasEnoughNodes boo
 			if err != nil {
 				return nil, err
 			}
-			toStore = append(toStore, KeyCopy{name, node.ID, ciphertext})
+			toStore = append(toStore, EncryptedKeyCopy{name, node.ID, ciphertext})
 		}
 		if allHaveIt && hasEnoughNodes {
-			entry.once.Do(func() { close(entry.replicated) })
+			entry.once.Do(func() { close(entry.replicationDone) })
 		}
 	}
 	return toStore, nil

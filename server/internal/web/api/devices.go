@@ -15,7 +15,7 @@ import (
 
 // listPersonDevices lists a person's sessions for administrators.
 func (h *PeopleHandler) listPersonDevices(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	p, err := h.personInPath(r, caller)
+	p, err := h.personFromURLPath(r, caller)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -28,17 +28,17 @@ func (h *PeopleHandler) listPersonDevices(_ http.ResponseWriter, r *http.Request
 		if session.PendingWipe == "" && !h.Now().Before(session.ExpiresAt) {
 			continue
 		}
-		out.Devices = append(out.Devices, signedInDevice(session, caller))
+		out.Devices = append(out.Devices, toSignedInDevice(session, caller))
 	}
 	return http.StatusOK, out, nil
 }
 
-func signedInDevice(session account.Session, caller httpx.Caller) protocol.SignedInDevice {
+func toSignedInDevice(session account.Session, caller httpx.Caller) protocol.SignedInDevice {
 	return protocol.SignedInDevice{ID: session.ID, Device: session.Device, Since: session.StartedAt, Current: session.ID == caller.Session.ID, Wipe: session.PendingWipe}
 }
 
-// personInPath returns the person named in the path. The caller must be an administrator.
-func (h *PeopleHandler) personInPath(r *http.Request, caller httpx.Caller) (roster.Person, error) {
+// personFromURLPath returns the person named in the path. The caller must be an administrator.
+func (h *PeopleHandler) personFromURLPath(r *http.Request, caller httpx.Caller) (roster.Person, error) {
 	if !caller.Person.Admin {
 		return roster.Person{}, httpx.ErrNotAllowed
 	}
@@ -51,7 +51,7 @@ func (h *PeopleHandler) personInPath(r *http.Request, caller httpx.Caller) (rost
 
 // reportLostDevice revokes a lost device's session and orders it to wipe its data. Repeated calls are logged once.
 func (h *PeopleHandler) reportLostDevice(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	p, err := h.personInPath(r, caller)
+	p, err := h.personFromURLPath(r, caller)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -69,8 +69,8 @@ func (h *PeopleHandler) reportLostDevice(_ http.ResponseWriter, r *http.Request,
 	return http.StatusNoContent, nil, h.AuditLog.Record(r.Context(), record, r.RemoteAddr)
 }
 
-// logWiped logs that a lost device has confirmed its wipe.
-func (h *PeopleHandler) logWiped(r *http.Request, lost account.Session) error {
+// logWipeConfirmation records in the sign-in log that a lost device has erased its data.
+func (h *PeopleHandler) logWipeConfirmation(r *http.Request, lost account.Session) error {
 	if lost.PendingWipe != protocol.WipeAll {
 		return nil
 	}
@@ -85,7 +85,7 @@ func (h *PeopleHandler) listAllDevices(_ http.ResponseWriter, r *http.Request, c
 	if err != nil {
 		return 0, nil, err
 	}
-	online := h.Hub.Sessions()
+	online := h.Hub.ConnectedSessionIDs()
 	out := protocol.AllDevices{Program: h.ProgramVersion, Devices: []protocol.DeviceState{}}
 	for id := range h.Registry.Roster().State().People {
 		sessions, err := h.Accounts.Sessions(r.Context(), id)
@@ -98,7 +98,7 @@ func (h *PeopleHandler) listAllDevices(_ http.ResponseWriter, r *http.Request, c
 			}
 			record := records[session.ID]
 			out.Devices = append(out.Devices, protocol.DeviceState{
-				SignedInDevice: signedInDevice(session, caller), Person: string(id), Online: online[session.ID],
+				SignedInDevice: toSignedInDevice(session, caller), Person: string(id), Online: online[session.ID],
 				Seen: record.LastSeen, Program: record.ProgramVersion, System: record.OperatingSystem, Browser: record.IsBrowser, DeviceReport: record.Report,
 			})
 		}
@@ -117,11 +117,11 @@ func compareLastSeen(a, b protocol.DeviceState) int {
 		}
 		return 1
 	}
-	return lastSeen(b).Compare(lastSeen(a))
+	return deviceLastSeenAt(b).Compare(deviceLastSeenAt(a))
 }
 
-// lastSeen returns the later of a device's last contact and its sign-in time.
-func lastSeen(d protocol.DeviceState) time.Time {
+// deviceLastSeenAt returns the later of a device's last contact and its sign-in time.
+func deviceLastSeenAt(d protocol.DeviceState) time.Time {
 	if d.Seen.After(d.Since) {
 		return d.Seen
 	}
@@ -130,7 +130,7 @@ func lastSeen(d protocol.DeviceState) time.Time {
 
 // signOutDevice ends a person's session on one device. The device keeps its data, as when a session expires.
 func (h *PeopleHandler) signOutDevice(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	p, err := h.personInPath(r, caller)
+	p, err := h.personFromURLPath(r, caller)
 	if err == nil {
 		err = h.requireHomeRoom(r, p.ID) // a session is valid in all rooms
 	}
@@ -155,8 +155,8 @@ func (h *PeopleHandler) saveDeviceReport(w http.ResponseWriter, r *http.Request,
 		return 0, nil, err
 	}
 	if body.Documents < 0 || body.Documents > protocol.MaxReported || body.Ready < 0 || body.Ready > body.Documents {
-		return 0, nil, httpx.Invalid("documents")
+		return 0, nil, httpx.NewBadRequestError("documents")
 	}
-	h.Devices.Touch(caller.Session.ID, func(c *ws.DeviceRecord) { c.Report = body })
+	h.Devices.MarkSeen(caller.Session.ID, func(c *ws.DeviceRecord) { c.Report = body })
 	return http.StatusNoContent, nil, nil
 }

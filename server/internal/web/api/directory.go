@@ -36,7 +36,7 @@ func (h *PeopleHandler) searchDirectory(_ http.ResponseWriter, r *http.Request, 
 	}
 	query, ok := text.CleanLine(r.URL.Query().Get("q"), 0, text.MaxQueryRunes)
 	if !ok {
-		return 0, nil, httpx.Invalid("q")
+		return 0, nil, httpx.NewBadRequestError("q")
 	}
 	out := protocol.Directory{People: []protocol.DirectoryPerson{}}
 	if words := text.Tokens(text.Fold(query)); len(words) > 0 {
@@ -56,7 +56,7 @@ func (h *PeopleHandler) addFromDirectory(r *http.Request, caller httpx.Caller, r
 		return http.StatusCreated, existing, nil
 	}
 	if !text.ValidID(string(requested.ID)) {
-		return 0, nil, httpx.Invalid("person.id")
+		return 0, nil, httpx.NewBadRequestError("person.id")
 	}
 	p, ok, err := h.Directory.AdmitGuest(r.Context(), requested.ID)
 	if err != nil {
@@ -72,8 +72,8 @@ func (h *PeopleHandler) addFromDirectory(r *http.Request, caller httpx.Caller, r
 	return h.savePerson(r, caller, roster.SetPerson{Person: p, Returning: true}, http.StatusCreated)
 }
 
-// claimPersonID reserves a person ID, so that two rooms never use the same one.
-func (h *PeopleHandler) claimPersonID(r *http.Request, person roster.PersonID) error {
+// reservePersonID reserves a person ID, so that two rooms never use the same one.
+func (h *PeopleHandler) reservePersonID(r *http.Request, person roster.PersonID) error {
 	if h.Directory == nil {
 		return nil
 	}

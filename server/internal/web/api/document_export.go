@@ -35,8 +35,8 @@ type Annotator interface {
 // exportTimeout limits how long rewriting a document may take.
 const exportTimeout = 2 * time.Minute
 
-// rewriteDocument calls write to produce a modified copy of a document in a temporary file, passes that file to use,
-// and deletes it. Only one runs at a time.
+// rewriteDocument calls write to produce a modified copy of a document in a temporary file. It passes the file to the
+// function use, and then deletes the file. Only one document is rewritten at a time.
 func (h *DocumentHandler) rewriteDocument(w http.ResponseWriter, r *http.Request, hash string,
 	write func(ctx context.Context, file, out string) error, use func(ctx context.Context, result *os.File) error) error {
 	httpx.SetDeadlines(w, exportTimeout, httpx.ResponseTimeout)
@@ -77,7 +77,7 @@ func (h *DocumentHandler) exportAnnotated(w http.ResponseWriter, r *http.Request
 	if err != nil {
 		return 0, nil, err
 	}
-	strokes, err := h.exportStrokes(r, caller, hash)
+	strokes, err := h.strokesForExport(r, caller, hash)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -106,8 +106,8 @@ func exportFileName(name, change string) string {
 	return name + copyMarker + change + ").pdf"
 }
 
-// exportStrokes returns the strokes of the requested layer, with their authors' names.
-func (h *DocumentHandler) exportStrokes(r *http.Request, caller httpx.Caller, hash string) ([]annotate.Stroke, error) {
+// strokesForExport returns the strokes of the requested layer, with their authors' names.
+func (h *DocumentHandler) strokesForExport(r *http.Request, caller httpx.Caller, hash string) ([]annotate.Stroke, error) {
 	meetingID, item := r.PathValue("meeting"), r.PathValue("item")
 	annotations, ok, err := h.Registry.SharedAnnotations(r.Context(), caller.ID(), meetingID, item, hash)
 	if err != nil {
@@ -126,15 +126,15 @@ func (h *DocumentHandler) exportStrokes(r *http.Request, caller httpx.Caller, ha
 			return nil, err
 		}
 	default:
-		return nil, httpx.Invalid("layer")
+		return nil, httpx.NewBadRequestError("layer")
 	}
 	var out []annotate.Stroke
 	for _, documentID := range annotations.Documents {
-		strokes := annotations.Strokes[documentID]
+		strokes := annotations.StrokesByDocument[documentID]
 		if !shared {
 			strokes = privateNotes.Layer(meeting.LayerID{Item: meeting.ItemID(item), Document: documentID}).Page(0)
 		}
-		placed, err := h.reanchorStrokes(r.Context(), strokes, annotations.HashesByVersion[documentID], annotations.Versions[documentID])
+		placed, err := h.mapStrokesToVersion(r.Context(), strokes, annotations.HashesByVersion[documentID], annotations.VersionByDocument[documentID])
 		if err != nil {
 			return nil, err
 		}
@@ -148,19 +148,19 @@ func (h *DocumentHandler) exportStrokes(r *http.Request, caller httpx.Caller, ha
 	if len(out) == 0 {
 		return nil, nil
 	}
-	return append(out[:min(len(out), annotate.MaxStrokes-1)], marginNote("copy", 1, 0, "Bản sao có ghi chú, không thay bản gốc")), nil
+	return append(out[:min(len(out), annotate.MaxStrokes-1)], newMarginNote("copy", 1, 0, "Bản sao có ghi chú, không thay bản gốc")), nil
 }
 
-// marginNote returns a server-generated note at the top of the first page, moved down by lineOffset lines.
-func marginNote(id string, version, lineOffset int, text string) annotate.Stroke {
+// newMarginNote returns a server-generated note at the top of the first page, moved down by lineOffset lines.
+func newMarginNote(id string, version, lineOffset int, text string) annotate.Stroke {
 	s := ink.Stroke{ID: id, Page: 1, Version: version, Tool: ink.Note, Colour: 1, Text: text}
 	s.Ink, _ = ink.Pack([]ink.Point{{X: 12, Y: 8 + float64(lineOffset)*s.Thickness()*ink.LineHeight}}, false) // packing a single point cannot fail
 	return annotate.Stroke{Stroke: s}
 }
 
-// reanchorStrokes maps strokes onto one version of a document and labels those from earlier versions. Strokes that
+// mapStrokesToVersion maps strokes onto one version of a document and labels those from earlier versions. Strokes that
 // cannot be placed reliably are listed in a margin note. Strokes of later versions are omitted.
-func (h *DocumentHandler) reanchorStrokes(ctx context.Context, strokes []ink.Stroke, files map[int]string, version int) (out []annotate.Stroke, err error) {
+func (h *DocumentHandler) mapStrokesToVersion(ctx context.Context, strokes []ink.Stroke, files map[int]string, version int) (out []annotate.Stroke, err error) {
 	mapsByVersion, unplacedPages := map[int]reanchor.Map{}, map[int][]int{}
 	for _, stroke := range strokes {
 		if stroke.Version > version {
@@ -200,23 +200,23 @@ func unplacedStrokesNote(unplacedPages map[int][]int, version int) annotate.Stro
 		for _, p := range slices.Compact(pages) {
 			names = append(names, strconv.Itoa(p))
 		}
-		if len(names) > maxNotePages {
-			names = append(names[:maxNotePages], "…")
+		if len(names) > maxPagesInMarginNote {
+			names = append(names[:maxPagesInMarginNote], "…")
 		}
 		lines = append(lines, fmt.Sprintf("Còn %d ghi chú trên bản %d, trang %s", len(pages), oldVersion, strings.Join(names, ", ")))
 	}
-	return marginNote("left-behind", version, 1, strings.Join(lines[:min(len(lines), maxNoteLines)], "\n"))
+	return newMarginNote("left-behind", version, 1, strings.Join(lines[:min(len(lines), maxMarginNoteLines)], "\n"))
 }
 
 // Limits on the length of a margin note.
 const (
-	maxNotePages = 12
-	maxNoteLines = 3
+	maxPagesInMarginNote = 12
+	maxMarginNoteLines   = 3
 )
 
 // rotatePages creates a new document with rotated pages. Annotations stay with the original.
 func (h *DocumentHandler) rotatePages(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	if !h.Registry.MayPrepare(caller.ID()) {
+	if !h.Registry.MayPrepareMeetings(caller.ID()) {
 		return 0, nil, httpx.ErrNotAllowed
 	}
 	hash, name, err := h.authorizeDocument(r, caller)

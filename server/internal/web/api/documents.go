@@ -21,13 +21,13 @@ import (
 
 // DocumentHandler serves uploaded documents: uploads, downloads, page images, annotated copies and search.
 type DocumentHandler struct {
-	Auth       *httpx.Authenticator
-	Registry   *engine.Registry
-	Documents  *document.Service
-	Notes      *privatenotes.Service
-	Annotator  Annotator
-	MaxUploads int // concurrent uploads
-	Log        *slog.Logger
+	Auth                 *httpx.Authenticator
+	Registry             *engine.Registry
+	Documents            *document.Service
+	Notes                *privatenotes.Service
+	Annotator            Annotator
+	MaxConcurrentUploads int // concurrent uploads
+	Log                  *slog.Logger
 
 	uploadSlots chan struct{} // semaphore for uploads in progress
 	exportSlots chan struct{} // one export at a time: exports share workers with page rendering
@@ -39,9 +39,9 @@ func (h *DocumentHandler) authorizeDocument(r *http.Request, caller httpx.Caller
 	hash = r.PathValue("hash")
 	var ok bool
 	if id := r.PathValue("task"); id != "" {
-		name, ok, err = h.Registry.Tasks().MayRead(r.Context(), caller.ID(), task.ID(id), hash)
+		name, ok, err = h.Registry.Tasks().MayReadFile(r.Context(), caller.ID(), task.ID(id), hash)
 	} else {
-		name, ok, err = h.Registry.MayRead(r.Context(), caller.ID(), r.PathValue("meeting"), r.PathValue("item"), hash)
+		name, ok, err = h.Registry.MayReadFile(r.Context(), caller.ID(), r.PathValue("meeting"), r.PathValue("item"), hash)
 	}
 	if err == nil && !ok {
 		err = httpx.ErrNotFound
@@ -49,9 +49,9 @@ func (h *DocumentHandler) authorizeDocument(r *http.Request, caller httpx.Caller
 	return hash, name, err
 }
 
-// setImmutable lets native clients cache a content-addressed response forever. Browsers get no-store, because signing
-// out does not clear their cache; the web client has its own store.
-func setImmutable(w http.ResponseWriter, r *http.Request) {
+// setImmutableCacheHeaders lets native clients cache a content-addressed response forever. Browsers get no-store,
+// because signing out does not clear their cache; the web client has its own store.
+func setImmutableCacheHeaders(w http.ResponseWriter, r *http.Request) {
 	if r.Header.Get("Authorization") == "" {
 		return
 	}
@@ -61,7 +61,7 @@ func setImmutable(w http.ResponseWriter, r *http.Request) {
 	h.Add("Vary", "Cookie")
 }
 
-func (h *DocumentHandler) documentFile(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+func (h *DocumentHandler) serveDocumentFile(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	hash, name, err := h.authorizeDocument(r, caller)
 	if err != nil {
 		return 0, nil, err
@@ -74,10 +74,10 @@ func (h *DocumentHandler) documentFile(w http.ResponseWriter, r *http.Request, c
 	return 0, nil, nil
 }
 
-// originalFile sends the office file that a document was converted from. It may contain hidden content such as deleted
-// text, so only people who prepare meetings may get it.
-func (h *DocumentHandler) originalFile(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	if !h.Registry.MayPrepare(caller.ID()) {
+// serveOriginalFile sends the office file that a document was converted from. It may contain hidden content such as
+// deleted text, so only people who prepare meetings may get it.
+func (h *DocumentHandler) serveOriginalFile(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	if !h.Registry.MayPrepareMeetings(caller.ID()) {
 		return 0, nil, httpx.ErrNotAllowed
 	}
 	hash, _, err := h.authorizeDocument(r, caller)
@@ -95,7 +95,7 @@ func (h *DocumentHandler) originalFile(w http.ResponseWriter, r *http.Request, c
 // sendFile sends a file and closes it.
 func sendFile(w http.ResponseWriter, r *http.Request, f *document.File, contentType, disposition, name string) {
 	defer func() { _ = f.Close() }() // read-only
-	setImmutable(w, r)
+	setImmutableCacheHeaders(w, r)
 	h := w.Header()
 	h.Set("Content-Type", contentType)
 	h.Set("Content-Disposition", disposition+"; filename*=UTF-8''"+url.PathEscape(name))
@@ -103,7 +103,7 @@ func sendFile(w http.ResponseWriter, r *http.Request, f *document.File, contentT
 	http.ServeContent(&idleTimeoutWriter{ResponseWriter: w, controller: http.NewResponseController(w)}, r, "", time.Time{}, f)
 }
 
-func (h *DocumentHandler) documentInfo(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+func (h *DocumentHandler) serveDocumentInfo(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	hash, _, err := h.authorizeDocument(r, caller)
 	if err != nil {
 		return 0, nil, err
@@ -115,12 +115,12 @@ func (h *DocumentHandler) documentInfo(w http.ResponseWriter, r *http.Request, c
 	out := protocol.DocumentInfo{Hash: hash, Pages: record.Info.Pages(), Sizes: make([][2]float64, 0, record.Info.Pages()), NoCopy: record.Info.NoCopy,
 		Signatures: toProtocolSignatures(record.Info)}
 	for _, size := range record.Info.PageSizes {
-		out.Sizes = append(out.Sizes, [2]float64{roundPoints(size.W), roundPoints(size.H)})
+		out.Sizes = append(out.Sizes, [2]float64{roundToHundredthOfPoint(size.W), roundToHundredthOfPoint(size.H)})
 	}
 	for _, o := range record.Info.Outline {
 		out.Outline = append(out.Outline, protocol.OutlineEntry{Title: o.Title, Page: o.Page, Level: o.Level})
 	}
-	setImmutable(w, r)
+	setImmutableCacheHeaders(w, r)
 	return http.StatusOK, out, nil
 }
 
@@ -132,7 +132,7 @@ func toProtocolSignatures(info document.Info) []protocol.Signature {
 	return out
 }
 
-func (h *DocumentHandler) pageImage(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+func (h *DocumentHandler) servePageImage(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	hash, page, err := h.authorizePage(r, caller)
 	if err != nil {
 		return 0, nil, err
@@ -145,7 +145,7 @@ func (h *DocumentHandler) pageImage(w http.ResponseWriter, r *http.Request, call
 	return sendImage(w, r, image, err)
 }
 
-func (h *DocumentHandler) pageTile(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+func (h *DocumentHandler) servePageTile(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	hash, page, err := h.authorizePage(r, caller)
 	if err != nil {
 		return 0, nil, err
@@ -165,14 +165,14 @@ func sendImage(w http.ResponseWriter, r *http.Request, image document.RenderedIm
 		return 0, nil, err
 	}
 	httpx.SetDeadlines(w, httpx.ResponseTimeout, 0) // rendering used up part of the deadline
-	setImmutable(w, r)
+	setImmutableCacheHeaders(w, r)
 	w.Header().Set("Content-Type", image.ContentType)
 	w.Header().Set("ETag", image.ETag)
 	http.ServeContent(w, r, "", time.Time{}, bytes.NewReader(image.Data))
 	return 0, nil, nil
 }
 
-func (h *DocumentHandler) pageText(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+func (h *DocumentHandler) servePageText(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	hash, page, err := h.authorizePage(r, caller)
 	if err != nil {
 		return 0, nil, err
@@ -181,7 +181,7 @@ func (h *DocumentHandler) pageText(w http.ResponseWriter, r *http.Request, calle
 	if err != nil {
 		return 0, nil, err
 	}
-	setImmutable(w, r)
+	setImmutableCacheHeaders(w, r)
 	return http.StatusOK, toPageText(page, found), nil
 }
 
@@ -191,7 +191,7 @@ func (h *DocumentHandler) authorizePage(r *http.Request, caller httpx.Caller) (h
 	}
 	page, err = strconv.Atoi(r.PathValue("page"))
 	if err != nil {
-		return "", 0, httpx.Invalid("page")
+		return "", 0, httpx.NewBadRequestError("page")
 	}
 	return hash, page, nil
 }
@@ -199,34 +199,34 @@ func (h *DocumentHandler) authorizePage(r *http.Request, caller httpx.Caller) (h
 func intParam(r *http.Request, name string) (int, error) {
 	n, err := strconv.Atoi(r.URL.Query().Get(name))
 	if err != nil {
-		return 0, httpx.Invalid(name)
+		return 0, httpx.NewBadRequestError(name)
 	}
 	return n, nil
 }
 
-// roundPoints rounds a length to a hundredth of a point.
-func roundPoints(v float32) float64 { return math.Round(float64(v)*100) / 100 }
+// roundToHundredthOfPoint rounds a length to a hundredth of a point.
+func roundToHundredthOfPoint(v float32) float64 { return math.Round(float64(v)*100) / 100 }
 
-// reanchorTimeout is how long a request waits for the map between two versions. Progress is cached, so a retry
-// continues from there.
-const reanchorTimeout = 10 * time.Second
+// positionMapTimeout is how long a request waits while the server maps positions between two versions of a document.
+// Partial results are cached, so a retry continues the work.
+const positionMapTimeout = 10 * time.Second
 
-// reanchorMap returns the map from positions in another version of a document to this one.
-func (h *DocumentHandler) reanchorMap(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+// servePositionMap returns the map from positions in another version of a document to this one.
+func (h *DocumentHandler) servePositionMap(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	hash, _, err := h.authorizeDocument(r, caller)
 	if err != nil {
 		return 0, nil, err
 	}
 	from := r.URL.Query().Get("from")
-	_, ok, err := h.Registry.MayRead(r.Context(), caller.ID(), r.PathValue("meeting"), r.PathValue("item"), from)
+	_, ok, err := h.Registry.MayReadFile(r.Context(), caller.ID(), r.PathValue("meeting"), r.PathValue("item"), from)
 	if err == nil && !ok {
 		err = httpx.ErrNotFound
 	}
 	if err != nil {
 		return 0, nil, err
 	}
-	httpx.SetDeadlines(w, reanchorTimeout+httpx.ResponseTimeout, 0)
-	ctx, cancel := context.WithTimeout(r.Context(), reanchorTimeout)
+	httpx.SetDeadlines(w, positionMapTimeout+httpx.ResponseTimeout, 0)
+	ctx, cancel := context.WithTimeout(r.Context(), positionMapTimeout)
 	defer cancel()
 	m, err := h.Documents.ReanchorMap(ctx, from, hash)
 	if errors.Is(err, context.DeadlineExceeded) && r.Context().Err() == nil {

@@ -44,7 +44,7 @@ func (h *ReportHandler) loadInvitationState(r *http.Request, caller httpx.Caller
 	if err != nil {
 		return inv, err
 	}
-	inv.Invitation = invite.Invitation{Data: h.meetingData(record.Planned(state)), State: state, Edits: edits, Meeting: id, At: h.Now()}
+	inv.Invitation = invite.Invitation{Data: h.toMeetingReportData(record.Planned(state)), State: state, Edits: edits, Meeting: id, At: h.Now()}
 	if inv.people, inv.Previous, err = invite.Statuses(state, inv.contacts, inv.emails); err != nil {
 		return inv, err
 	}
@@ -105,7 +105,7 @@ func (h *ReportHandler) sendInvitations(w http.ResponseWriter, r *http.Request, 
 	case phase == meeting.Draft, phase == meeting.Closed:
 		return 0, nil, httpx.NewError(http.StatusConflict, string(meeting.BadState), string(phase))
 	case !text.ValidID(body.ID):
-		return 0, nil, httpx.Invalid("id")
+		return 0, nil, httpx.NewBadRequestError("id")
 	case slices.ContainsFunc(inv.emails, func(email mailqueue.Delivery) bool { return email.MailingID == body.ID }):
 		return http.StatusOK, h.invitationStatus(inv), nil // a retry of the same request
 	}
@@ -137,14 +137,14 @@ func (inv invitationState) recipients(selected []roster.PersonID) (recipients []
 	}
 	for _, id := range selected {
 		if !slices.ContainsFunc(recipients, func(p invite.Status) bool { return p.Person == id }) {
-			return nil, httpx.Invalid("people")
+			return nil, httpx.NewBadRequestError("people")
 		}
 	}
 	return recipients, nil
 }
 
-// phoneList sends the participants' phone list to the meeting's secretaries.
-func (h *ReportHandler) phoneList(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+// servePhoneList sends the participants' phone list to the meeting's secretaries.
+func (h *ReportHandler) servePhoneList(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	inv, err := h.loadInvitationState(r, caller)
 	if err != nil {
 		return 0, nil, err
@@ -157,8 +157,8 @@ func (h *ReportHandler) phoneList(w http.ResponseWriter, r *http.Request, caller
 	return 0, nil, nil
 }
 
-// meetingCalendar sends the meeting as an iCalendar file to its participants.
-func (h *ReportHandler) meetingCalendar(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+// serveMeetingCalendar sends the meeting as an iCalendar file to its participants.
+func (h *ReportHandler) serveMeetingCalendar(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	id := r.PathValue("meeting")
 	state, err := h.mainStreamState(r, caller, id)
 	if err != nil {
@@ -168,7 +168,7 @@ func (h *ReportHandler) meetingCalendar(w http.ResponseWriter, r *http.Request, 
 	if err != nil {
 		return 0, nil, err
 	}
-	invitation := invite.Invitation{Data: h.meetingData(record.Planned(state)), State: state, Meeting: id, At: h.Now()}
+	invitation := invite.Invitation{Data: h.toMeetingReportData(record.Planned(state)), State: state, Meeting: id, At: h.Now()}
 	if _, invitation.Previous, err = invite.Statuses(state, nil, emails); err != nil {
 		return 0, nil, err
 	}

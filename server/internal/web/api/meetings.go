@@ -24,8 +24,8 @@ type MeetingHandler struct {
 	ballotSlots chan struct{} // semaphore for secret ballots in progress
 }
 
-// withGuessingAlerts adds the current PIN guessing alerts to alerts, which may be nil.
-func (h *MeetingHandler) withGuessingAlerts(alerts *protocol.MaintenanceAlerts) *protocol.MaintenanceAlerts {
+// addPINGuessingAlerts adds the current PIN guessing alerts to alerts, which may be nil.
+func (h *MeetingHandler) addPINGuessingAlerts(alerts *protocol.MaintenanceAlerts) *protocol.MaintenanceAlerts {
 	targets := h.Accounts.AccountsUnderAttack()
 	if len(targets) == 0 {
 		return alerts
@@ -49,16 +49,16 @@ func (h *MeetingHandler) listMeetings(_ http.ResponseWriter, _ *http.Request, ca
 		out.OtherRooms = h.Directory.RemoteMeetings(caller.Person.ID)
 	}
 	if caller.Person.Admin {
-		out.TakeoverCandidates = h.Registry.OtherMeetings(caller.ID())
+		out.TakeoverCandidates = h.Registry.TakeoverCandidates(caller.ID())
 		if h.Alerts != nil {
 			out.Maintenance = h.Alerts()
 		}
-		out.Maintenance = h.withGuessingAlerts(out.Maintenance)
+		out.Maintenance = h.addPINGuessingAlerts(out.Maintenance)
 	}
 	return http.StatusOK, out, nil
 }
 
-func (h *MeetingHandler) meetingView(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+func (h *MeetingHandler) serveMeetingView(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	streams, err := h.Registry.View(r.Context(), caller.ID(), r.PathValue("meeting"))
 	if err != nil {
 		return 0, nil, err
@@ -75,7 +75,7 @@ func (h *MeetingHandler) executeCommand(w http.ResponseWriter, r *http.Request, 
 		return 0, nil, err
 	}
 	if !text.ValidID(body.Client) || !text.ValidID(body.Command) {
-		return 0, nil, httpx.Invalid("client, command")
+		return 0, nil, httpx.NewBadRequestError("client, command")
 	}
 	cmd, err := meeting.DecodeCommand(body.Body)
 	if err != nil {
@@ -104,7 +104,7 @@ func (h *MeetingHandler) submit(ctx context.Context, meetingID string, cmd engin
 	select {
 	case res := <-results:
 		if res.Code != "" {
-			return res, httpx.NewError(httpx.StatusOf(res.Code), res.Code, res.What)
+			return res, httpx.NewError(httpx.HTTPStatusForCode(res.Code), res.Code, res.RefusalSubject)
 		}
 		return res, nil
 	case <-ctx.Done():

@@ -56,7 +56,7 @@ func (h *PeopleHandler) addPerson(w http.ResponseWriter, r *http.Request, caller
 		}
 		return 0, nil, httpx.NewError(http.StatusConflict, "exists", "person.id")
 	}
-	if err := h.claimPersonID(r, body.Person.ID); err != nil {
+	if err := h.reservePersonID(r, body.Person.ID); err != nil {
 		return 0, nil, err
 	}
 	if err := h.Accounts.SetSecret(r.Context(), body.Person.ID, body.PIN); err != nil {
@@ -122,7 +122,7 @@ func (h *PeopleHandler) removePerson(_ http.ResponseWriter, r *http.Request, cal
 	if err := h.Mail.Store.SetContact(r.Context(), person, roster.Contact{}); err != nil {
 		return 0, nil, err
 	}
-	return http.StatusNoContent, nil, h.Registry.ReassignOrphans(r.Context(), caller.Person)
+	return http.StatusNoContent, nil, h.Registry.ReassignOrphanedMeetings(r.Context(), caller.Person)
 }
 
 // setPIN sets a person's PIN and ends their sessions. Changing one's own PIN requires the old one and keeps the
@@ -150,19 +150,19 @@ func (h *PeopleHandler) setPIN(w http.ResponseWriter, r *http.Request, caller ht
 		return 0, nil, err
 	}
 	record := protocol.SignInRecord{What: protocol.PINRenewed, Person: string(person), Name: p.Name, By: caller.Person.Name}
-	return http.StatusNoContent, nil, h.logDetached(r, record)
+	return http.StatusNoContent, nil, h.writeAuditEntryIgnoringCancel(r, record)
 }
 
 func (h *PeopleHandler) changeOwnPIN(r *http.Request, caller httpx.Caller, body protocol.ChangePINRequest) error {
 	if err := h.Accounts.ChangeSecret(r.Context(), caller.Person.ID, body.Old, body.New, caller.Token); err != nil {
-		h.Auth.LogRefusal(r, caller.ID(), caller.Session.Device, err)
+		h.Auth.LogRefusedSignIn(r, caller.ID(), caller.Session.Device, err)
 		return err
 	}
-	return h.logDetached(r, protocol.SignInRecord{What: protocol.PINChanged, Person: caller.ID(), Name: caller.Person.Name, Device: caller.Session.Device, Unencrypted: httpx.IsPlainHTTP(r)})
+	return h.writeAuditEntryIgnoringCancel(r, protocol.SignInRecord{What: protocol.PINChanged, Person: caller.ID(), Name: caller.Person.Name, Device: caller.Session.Device, Unencrypted: httpx.IsPlainHTTP(r)})
 }
 
-// logDetached writes an audit log entry, even if the client has disconnected.
-func (h *PeopleHandler) logDetached(r *http.Request, record protocol.SignInRecord) error {
+// writeAuditEntryIgnoringCancel writes an audit log entry, even if the client has disconnected.
+func (h *PeopleHandler) writeAuditEntryIgnoringCancel(r *http.Request, record protocol.SignInRecord) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), httpx.CommandTimeout)
 	defer cancel()
 	return h.AuditLog.Record(ctx, record, r.RemoteAddr)

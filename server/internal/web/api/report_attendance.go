@@ -10,14 +10,14 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// attendanceList sends a sitting's attendance list, as PDF or XLSX, to the meeting's secretaries and chairs. Like all
-// official documents, it is in Vietnamese.
-func (h *ReportHandler) attendanceList(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+// serveAttendanceList sends a sitting's attendance list, as PDF or XLSX, to the meeting's secretaries and chairs. Like
+// all official documents, it is in Vietnamese.
+func (h *ReportHandler) serveAttendanceList(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	state, err := h.meetingForReports(r, caller)
 	if err != nil {
 		return 0, nil, err
 	}
-	data, err := h.recordedData(r)
+	data, err := h.loadMeetingReportData(r)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -37,7 +37,7 @@ func (h *ReportHandler) attendanceList(w http.ResponseWriter, r *http.Request, c
 			sendDownload(w, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", "Danh sách điểm danh.xlsx", out.Bytes())
 		}
 	default:
-		return 0, nil, httpx.Invalid("form")
+		return 0, nil, httpx.NewBadRequestError("form")
 	}
 	return 0, nil, err
 }
@@ -48,7 +48,7 @@ func requestedSitting(sittings []record.Sitting, param string, phase meeting.Pha
 	if param != "" {
 		n, err := strconv.Atoi(param)
 		if err != nil || n < 1 {
-			return record.Sitting{}, httpx.Invalid("sitting")
+			return record.Sitting{}, httpx.NewBadRequestError("sitting")
 		}
 		number = n
 	}

@@ -33,7 +33,7 @@ type passageEdit struct {
 // passageEdits holds a document's edits by passage ID. Other passages keep the generated text.
 type passageEdits map[string]passageEdit
 
-func (e passageEdits) texts() map[string]string {
+func (e passageEdits) textByPassageID() map[string]string {
 	out := make(map[string]string, len(e))
 	for id, edit := range e {
 		out[id] = edit.Text
@@ -41,13 +41,13 @@ func (e passageEdits) texts() map[string]string {
 	return out
 }
 
-// editsKey returns the storage key of a document's edits.
-func editsKey(meetingID, kind string, item meeting.ItemID) string {
+// editsStorageKey returns the storage key of a document's edits.
+func editsStorageKey(meetingID, kind string, item meeting.ItemID) string {
 	return kvstore.PassagePrefix + meetingID + "/" + kind + "/" + string(item)
 }
 
 func (h *ReportHandler) loadEdits(r *http.Request, kind string, item meeting.ItemID) (passageEdits, error) {
-	f, ok, err := h.KV.Open(r.Context(), editsKey(r.PathValue("meeting"), kind, item))
+	f, ok, err := h.KV.Open(r.Context(), editsStorageKey(r.PathValue("meeting"), kind, item))
 	if err != nil || !ok {
 		return passageEdits{}, err
 	}
@@ -58,20 +58,20 @@ func (h *ReportHandler) loadEdits(r *http.Request, kind string, item meeting.Ite
 	return out, nil
 }
 
-// reportText returns a generated document's passages with manual edits applied.
-func (h *ReportHandler) reportText(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+// serveReportText returns a generated document's passages with manual edits applied.
+func (h *ReportHandler) serveReportText(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	doc, err := h.buildReport(r, caller, r.PathValue("paper"))
 	if err != nil {
 		return 0, nil, err
 	}
-	edits, _, err := h.editsFor(r, doc)
+	edits, _, err := h.splitEditsByVisibility(r, doc)
 	if err != nil {
 		return 0, nil, err
 	}
-	return http.StatusOK, h.reportTextOf(doc, edits, caller), nil
+	return http.StatusOK, h.buildReportText(doc, edits, caller), nil
 }
 
-func (h *ReportHandler) reportTextOf(doc requestedReport, edits passageEdits, caller httpx.Caller) protocol.ReportText {
+func (h *ReportHandler) buildReportText(doc requestedReport, edits passageEdits, caller httpx.Caller) protocol.ReportText {
 	out := protocol.ReportText{Passages: []protocol.Passage{}, MayEdit: doc.canEdit(caller)}
 	people, remaining := h.Registry.Roster().State().People, maps.Clone(edits)
 	addPassage := func(id string, style decree30.PassageKind, source string) {
@@ -124,7 +124,7 @@ func (h *ReportHandler) editReportText(w http.ResponseWriter, r *http.Request, c
 	if !doc.canEdit(caller) {
 		return 0, nil, httpx.ErrNotAllowed
 	}
-	edits, stored, err := h.editsFor(r, doc)
+	edits, stored, err := h.splitEditsByVisibility(r, doc)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -141,22 +141,22 @@ func (h *ReportHandler) editReportText(w http.ResponseWriter, r *http.Request, c
 		if len(stored) > protocol.MaxPassages || len(data) > protocol.MaxEditedSize {
 			return 0, nil, httpx.NewError(http.StatusConflict, string(meeting.TooMany), "passages")
 		}
-		err = h.KV.Put(r.Context(), kvstore.File{Name: editsKey(r.PathValue("meeting"), doc.kind, doc.item), By: caller.ID(), At: h.Now(), Data: data})
+		err = h.KV.Put(r.Context(), kvstore.File{Name: editsStorageKey(r.PathValue("meeting"), doc.kind, doc.item), By: caller.ID(), At: h.Now(), Data: data})
 		if err != nil {
 			return 0, nil, err
 		}
 	}
-	return http.StatusOK, h.reportTextOf(doc, next, caller), nil
+	return http.StatusOK, h.buildReportText(doc, next, caller), nil
 }
 
 // applyEdit returns the document's edits with change applied.
 func (h *ReportHandler) applyEdit(doc requestedReport, edits passageEdits, caller httpx.Caller, change protocol.PassageChange) (passageEdits, error) {
 	body, ok := text.CleanParagraphs(change.Text, 0, protocol.MaxPassage)
 	if !ok {
-		return nil, httpx.Invalid("text")
+		return nil, httpx.NewBadRequestError("text")
 	}
 	next, old := maps.Clone(edits), edits[change.ID]
-	p, found := findPassage(h.reportTextOf(doc, edits, caller).Passages, change.ID)
+	p, found := findPassage(h.buildReportText(doc, edits, caller).Passages, change.ID)
 	source := p.Text
 	if !p.At.IsZero() {
 		source = p.GeneratedText
@@ -172,7 +172,7 @@ func (h *ReportHandler) applyEdit(doc requestedReport, edits passageEdits, calle
 	case change.ETag != p.ETag:
 		return nil, httpx.NewError(http.StatusConflict, string(meeting.Changed), "passage")
 	case p.Style == string(decree30.KindTable) && !change.Undo && body != "":
-		return nil, httpx.Invalid("id") // a table can only be omitted
+		return nil, httpx.NewBadRequestError("id") // a table can only be omitted
 	case change.Undo || body == source:
 		delete(next, change.ID)
 	default:
@@ -194,27 +194,27 @@ func findPassage(passages []protocol.Passage, id string) (protocol.Passage, bool
 	return protocol.Passage{ID: id, Style: string(decree30.KindText)}, true
 }
 
-// editsFor splits a document's manual edits into those the caller may see, moved to their passages' current IDs, and
-// the rest.
-func (h *ReportHandler) editsFor(r *http.Request, doc requestedReport) (visible, hidden passageEdits, err error) {
+// splitEditsByVisibility returns a document's manual edits in two sets: those that the caller may see, and the others.
+// The visible edits are keyed by the current IDs of their passages.
+func (h *ReportHandler) splitEditsByVisibility(r *http.Request, doc requestedReport) (visible, hidden passageEdits, err error) {
 	edits, err := h.loadEdits(r, doc.kind, doc.item)
 	if err != nil {
 		return nil, nil, err
 	}
 	visible, hidden = passageEdits{}, passageEdits{}
 	for id, edit := range edits {
-		if doc.isVisible(id) {
+		if doc.isPassageVisible(id) {
 			visible[id] = edit
 		} else {
 			hidden[id] = edit
 		}
 	}
-	return visible.reanchored(doc.Passages()), hidden, nil
+	return visible.movedToCurrentPassages(doc.Passages()), hidden, nil
 }
 
-// isVisible reports whether the edit of a passage belongs in this document. Text of a restricted item appears only in that
-// item's own documents.
-func (d requestedReport) isVisible(id string) bool {
+// isPassageVisible reports whether the edit of a passage belongs in this document. Text of a restricted item appears
+// only in that item's own documents.
+func (d requestedReport) isPassageVisible(id string) bool {
 	if vote, isVote := strings.CutPrefix(id, "vote "); isVote {
 		vote, _, _ = strings.Cut(vote, "/")
 		for item, content := range d.state.Contents {
@@ -233,9 +233,9 @@ func (d requestedReport) isVisible(id string) bool {
 	return true
 }
 
-// reanchored moves each edit to the passage that now has its source text. Passage IDs are positional, so inserting a
-// paragraph changes them.
-func (e passageEdits) reanchored(passages []decree30.Passage) passageEdits {
+// movedToCurrentPassages moves each edit to the passage that now has the generated text which the edit replaced.
+// Passage IDs are positions, so inserting a paragraph changes them.
+func (e passageEdits) movedToCurrentPassages(passages []decree30.Passage) passageEdits {
 	textByID := map[string]string{}
 	for _, p := range passages {
 		textByID[p.ID] = p.Text
@@ -251,7 +251,7 @@ func (e passageEdits) reanchored(passages []decree30.Passage) passageEdits {
 	for _, id := range displaced {
 		newID := id
 		for _, p := range passages {
-			if _, taken := out[p.ID]; !taken && p.Text == e[id].Source && sectionOf(p.ID) == sectionOf(id) {
+			if _, taken := out[p.ID]; !taken && p.Text == e[id].Source && sectionOfPassageID(p.ID) == sectionOfPassageID(id) {
 				newID = p.ID
 				break
 			}
@@ -264,8 +264,8 @@ func (e passageEdits) reanchored(passages []decree30.Passage) passageEdits {
 	return out
 }
 
-// sectionOf returns the section prefix of a passage ID.
-func sectionOf(id string) string { return id[:strings.LastIndexByte(id, '/')+1] }
+// sectionOfPassageID returns the section prefix of a passage ID.
+func sectionOfPassageID(id string) string { return id[:strings.LastIndexByte(id, '/')+1] }
 
 // withoutOutdated returns the edits whose source text is unchanged.
 func (e passageEdits) withoutOutdated(passages []decree30.Passage) passageEdits {
@@ -281,11 +281,11 @@ func (e passageEdits) withoutOutdated(passages []decree30.Passage) passageEdits 
 // invitationEdits returns the manual edits for the invitation attached to emails. Outdated edits are omitted, so that
 // the attachment agrees with the email on time and place.
 func (h *ReportHandler) invitationEdits(r *http.Request, state meeting.State) (map[string]string, error) {
-	invitation, err := h.meetingData(record.Planned(state)).Invitation()
+	invitation, err := h.toMeetingReportData(record.Planned(state)).Invitation()
 	if err != nil {
 		return nil, err
 	}
 	doc := requestedReport{Document: invitation, state: state, kind: protocol.ReportInvitation}
-	edits, _, err := h.editsFor(r, doc)
-	return edits.withoutOutdated(invitation.Passages()).texts(), err
+	edits, _, err := h.splitEditsByVisibility(r, doc)
+	return edits.withoutOutdated(invitation.Passages()).textByPassageID(), err
 }

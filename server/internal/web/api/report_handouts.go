@@ -22,8 +22,9 @@ func (h *ReportHandler) joinLink(address string, extra url.Values) string {
 	return "https://" + address + "/join?" + q.Encode()
 }
 
-// seatCards generates a QR sheet for the entrance and a card for each seat, for the meeting's secretaries and chairs.
-func (h *ReportHandler) seatCards(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+// serveSeatCards generates a QR sheet for the entrance and a card for each seat, for the meeting's secretaries and
+// chairs.
+func (h *ReportHandler) serveSeatCards(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	id := r.PathValue("meeting")
 	state, err := h.mainStreamState(r, caller, id)
 	if err != nil {
@@ -37,7 +38,7 @@ func (h *ReportHandler) seatCards(w http.ResponseWriter, r *http.Request, caller
 		address = r.Host
 	}
 	if !httpx.HostPortPattern.MatchString(address) {
-		return 0, nil, httpx.Invalid("address")
+		return 0, nil, httpx.NewBadRequestError("address")
 	}
 	printout := report.SeatCards{
 		Room: h.Registry.Roster().State().Name, Title: state.Title, Place: state.Place, Address: address, Code: h.Code, Date: h.Now(),
@@ -64,9 +65,9 @@ func (h *ReportHandler) seatCards(w http.ResponseWriter, r *http.Request, caller
 	return 0, nil, nil
 }
 
-// pinHandouts generates a PDF with one handout per person for PINs that an administrator has just set. Nothing is
+// servePINHandouts generates a PDF with one handout per person for PINs that an administrator has just set. Nothing is
 // stored.
-func (h *ReportHandler) pinHandouts(w http.ResponseWriter, r *http.Request, _ httpx.Caller) (int, any, error) {
+func (h *ReportHandler) servePINHandouts(w http.ResponseWriter, r *http.Request, _ httpx.Caller) (int, any, error) {
 	if httpx.IsPlainHTTP(r) {
 		return 0, nil, httpx.ErrNotAllowed // an eavesdropper would learn every PIN
 	}
@@ -78,7 +79,7 @@ func (h *ReportHandler) pinHandouts(w http.ResponseWriter, r *http.Request, _ ht
 		body.Address = r.Host
 	}
 	if !httpx.HostPortPattern.MatchString(body.Address) {
-		return 0, nil, httpx.Invalid("address")
+		return 0, nil, httpx.NewBadRequestError("address")
 	}
 	if len(body.Handouts) == 0 || len(body.Handouts) > protocol.MaxPINHandouts {
 		return 0, nil, httpx.NewError(http.StatusUnprocessableEntity, protocol.CodeTooMany, "slips")
@@ -94,7 +95,7 @@ func (h *ReportHandler) pinHandouts(w http.ResponseWriter, r *http.Request, _ ht
 			return 0, nil, httpx.ErrNotFound
 		}
 		if len(slip.PIN) > protocol.MaxPIN {
-			return 0, nil, httpx.Invalid("pin")
+			return 0, nil, httpx.NewBadRequestError("pin")
 		}
 		printout.People = append(printout.People, report.PINSlip{Name: p.Name, Position: p.Position, Unit: p.Unit, PIN: slip.PIN})
 	}

@@ -16,9 +16,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// voteReport sends the official record of a vote, as PDF, DOCX, CSV or JSON, to those who may see its result. It is in
-// Vietnamese.
-func (h *ReportHandler) voteReport(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+// serveVoteReport sends the official record of a vote, as PDF, DOCX, CSV or JSON, to those who may see its result. It
+// is in Vietnamese.
+func (h *ReportHandler) serveVoteReport(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	voteReport, ok, err := h.Registry.VoteReport(r.Context(), caller.ID(), r.PathValue("meeting"), r.PathValue("item"), r.PathValue("vote"))
 	if err != nil {
 		return 0, nil, err
@@ -31,7 +31,7 @@ func (h *ReportHandler) voteReport(w http.ResponseWriter, r *http.Request, calle
 	}
 	format := r.URL.Query().Get("form")
 	var out bytes.Buffer
-	vote := h.voteData(voteReport)
+	vote := h.voteReportData(voteReport)
 	var contentType string
 	switch format {
 	case "", "pdf":
@@ -43,7 +43,7 @@ func (h *ReportHandler) voteReport(w http.ResponseWriter, r *http.Request, calle
 	case "json":
 		contentType, err = "application/json", vote.JSON(&out)
 	default:
-		return 0, nil, httpx.Invalid("form")
+		return 0, nil, httpx.NewBadRequestError("form")
 	}
 	if err != nil {
 		return 0, nil, err
@@ -52,8 +52,8 @@ func (h *ReportHandler) voteReport(w http.ResponseWriter, r *http.Request, calle
 	return 0, nil, nil
 }
 
-// voteData builds the input for a vote's record.
-func (h *ReportHandler) voteData(voteReport engine.VoteReport) report.Vote {
+// voteReportData builds the input for a vote's record.
+func (h *ReportHandler) voteReportData(voteReport engine.VoteReport) report.Vote {
 	personOf := func(id meeting.PersonID) report.Person {
 		p := voteReport.People[id]
 		return report.Person{Name: p.Name, Position: p.Position}
@@ -63,8 +63,8 @@ func (h *ReportHandler) voteData(voteReport engine.VoteReport) report.Vote {
 		Zone: workday.Zone, Translate: h.Translator.FormatVietnamese}
 }
 
-// errNotOpened reports that the poll has not been opened.
-var errNotOpened = httpx.NewError(http.StatusConflict, string(meeting.BadState), string(meeting.Prepared))
+// errPollNotOpened reports that the poll has not been opened.
+var errPollNotOpened = httpx.NewError(http.StatusConflict, string(meeting.BadState), string(meeting.Prepared))
 
 // loadOpinionPoll returns the data for the documents of a written opinion poll.
 func (h *ReportHandler) loadOpinionPoll(r *http.Request, caller httpx.Caller) (engine.VoteReport, error) {
@@ -77,21 +77,21 @@ func (h *ReportHandler) loadOpinionPoll(r *http.Request, caller httpx.Caller) (e
 		return voteReport, httpx.ErrNotFound
 	}
 	if v.State == meeting.Prepared || v.State == meeting.Posed {
-		return voteReport, errNotOpened
+		return voteReport, errPollNotOpened
 	}
 	return voteReport, nil
 }
 
-func (h *ReportHandler) opinionData(voteReport engine.VoteReport) report.Opinion {
+func (h *ReportHandler) opinionPollReportData(voteReport engine.VoteReport) report.Opinion {
 	if voteReport.Result == nil {
 		voteReport.Result = &poll.Result{}
 	}
-	return report.Opinion{Vote: h.voteData(voteReport), Document: voteReport.About, Times: voteReport.BallotTimes}
+	return report.Opinion{Vote: h.voteReportData(voteReport), Document: voteReport.About, Times: voteReport.BallotTimes}
 }
 
-// opinionReport sends the summary of all opinions to those who may see the result, or all completed forms to the
-// person who runs the poll.
-func (h *ReportHandler) opinionReport(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+// serveOpinionPollReport sends the summary of all opinions to those who may see the result, or all completed forms to
+// the person who runs the poll.
+func (h *ReportHandler) serveOpinionPollReport(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	voteReport, err := h.loadOpinionPoll(r, caller)
 	if err != nil {
 		return 0, nil, err
@@ -99,7 +99,7 @@ func (h *ReportHandler) opinionReport(w http.ResponseWriter, r *http.Request, ca
 	form := r.URL.Query().Get("form")
 	switch {
 	case form != "" && form != protocol.OpinionSummary && form != protocol.OpinionForms:
-		return 0, nil, httpx.Invalid("form")
+		return 0, nil, httpx.NewBadRequestError("form")
 	case form == protocol.OpinionForms && !voteReport.CanManage:
 		return 0, nil, httpx.ErrNotAllowed
 	case voteReport.Result == nil:
@@ -113,9 +113,9 @@ func (h *ReportHandler) opinionReport(w http.ResponseWriter, r *http.Request, ca
 			return 0, nil, slotErr
 		}
 		defer release()
-		name, err = "Phiếu lấy ý kiến nội dung ", h.opinionData(voteReport).Forms(&out)
+		name, err = "Phiếu lấy ý kiến nội dung ", h.opinionPollReportData(voteReport).Forms(&out)
 	} else {
-		err = h.opinionData(voteReport).Summary(&out)
+		err = h.opinionPollReportData(voteReport).Summary(&out)
 	}
 	if errors.Is(err, report.ErrNoResult) {
 		return 0, nil, httpx.ErrNotFound // nobody has answered in writing
@@ -127,9 +127,9 @@ func (h *ReportHandler) opinionReport(w http.ResponseWriter, r *http.Request, ca
 	return 0, nil, nil
 }
 
-// opinionForm sends one person's form: to that person once they were asked, and to the person who runs the poll after
-// the count.
-func (h *ReportHandler) opinionForm(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+// serveOpinionPollForm sends one person's form of a written opinion poll. That person may get it once they have been
+// asked for their opinion. The person who runs the poll may get it after the count.
+func (h *ReportHandler) serveOpinionPollForm(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	voteReport, err := h.loadOpinionPoll(r, caller)
 	if err != nil {
 		return 0, nil, err
@@ -149,7 +149,7 @@ func (h *ReportHandler) opinionForm(w http.ResponseWriter, r *http.Request, call
 		return 0, nil, httpx.NewError(http.StatusConflict, string(meeting.BadState), string(voteReport.Voting.State))
 	}
 	var out bytes.Buffer
-	if err := h.opinionData(voteReport).Form(&out, person); err != nil {
+	if err := h.opinionPollReportData(voteReport).Form(&out, person); err != nil {
 		return 0, nil, err
 	}
 	sendDownload(w, "application/pdf", "Phiếu lấy ý kiến nội dung "+voteReport.Number+", "+voteReport.People[person].Name+".pdf", out.Bytes())

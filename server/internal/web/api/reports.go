@@ -81,7 +81,7 @@ func (h *ReportHandler) buildReport(r *http.Request, caller httpx.Caller, kind s
 	if !known || out.item != "" && (kind != protocol.ReportMinutes || !state.MaySee(meeting.PersonID(caller.ID()), out.item)) {
 		return out, httpx.ErrNotFound
 	}
-	data, err := h.recordedData(r)
+	data, err := h.loadMeetingReportData(r)
 	if err != nil {
 		return out, err
 	}
@@ -103,8 +103,8 @@ func (h *ReportHandler) acquireRenderSlot(r *http.Request) (release func(), err 
 	}
 }
 
-// meetingReport sends a generated document as PDF, as DOCX, or in the custom template.
-func (h *ReportHandler) meetingReport(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+// serveMeetingReport sends a generated document as PDF, as DOCX, or in the custom template.
+func (h *ReportHandler) serveMeetingReport(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	kind, format, _ := strings.Cut(r.PathValue("paper"), ".")
 	if format != "pdf" && format != "docx" {
 		kind = "" // results in ErrNotFound
@@ -113,11 +113,11 @@ func (h *ReportHandler) meetingReport(w http.ResponseWriter, r *http.Request, ca
 	if err != nil {
 		return 0, nil, err
 	}
-	edits, _, err := h.editsFor(r, requested)
+	edits, _, err := h.splitEditsByVisibility(r, requested)
 	if err != nil {
 		return 0, nil, err
 	}
-	doc := requested.WithEdits(edits.texts())
+	doc := requested.WithEdits(edits.textByPassageID())
 	write, contentType := doc.PDF, "application/pdf"
 	if format == "docx" {
 		write, contentType = doc.DOCX, decree30.ContentType
@@ -139,7 +139,7 @@ func (h *ReportHandler) meetingReport(w http.ResponseWriter, r *http.Request, ca
 	defer release()
 	var out bytes.Buffer
 	if err := write(&out); errors.Is(err, decree30.ErrTemplate) {
-		return 0, nil, httpx.Invalid("form") // the template has no field of this document
+		return 0, nil, httpx.NewBadRequestError("form") // the template has no field of this document
 	} else if err != nil {
 		return 0, nil, err
 	}
@@ -186,7 +186,7 @@ func (h *ReportHandler) saveTemplate(w http.ResponseWriter, r *http.Request, cal
 	}
 	title, ok := text.CleanLine(r.URL.Query().Get("name"), 1, protocol.MaxTemplateName)
 	if !ok {
-		return 0, nil, httpx.Invalid("name")
+		return 0, nil, httpx.NewBadRequestError("name")
 	}
 	data, err := io.ReadAll(http.MaxBytesReader(w, io.NopCloser(&idleTimeoutReader{body: r.Body, controller: http.NewResponseController(w)}), protocol.MaxTemplate))
 	if err != nil {
@@ -194,10 +194,10 @@ func (h *ReportHandler) saveTemplate(w http.ResponseWriter, r *http.Request, cal
 	}
 	unknown, err := decree30.UnknownFields(data)
 	if err != nil {
-		return 0, nil, httpx.Invalid("form")
+		return 0, nil, httpx.NewBadRequestError("form")
 	}
 	if len(unknown) > 0 {
-		return 0, nil, httpx.Invalid("form: " + strings.Join(unknown, " "))
+		return 0, nil, httpx.NewBadRequestError("form: " + strings.Join(unknown, " "))
 	}
 	return http.StatusNoContent, nil, h.KV.Put(r.Context(), kvstore.File{Name: name, Title: title, By: caller.ID(), At: h.Now(), Data: data})
 }
@@ -235,15 +235,15 @@ func sendDownload(w http.ResponseWriter, contentType, name string, data []byte) 
 	_, _ = w.Write(data) //nolint:gosec // the content type is explicit and nosniff is set
 }
 
-// recordedData returns the input for the documents of the meeting in the path, from its whole event log. The caller
-// must have checked the permission, since the record does not depend on the reader.
-func (h *ReportHandler) recordedData(r *http.Request) (report.MeetingData, error) {
+// loadMeetingReportData builds the input for a meeting's generated documents from its whole event log. The caller must
+// check permissions first, because the result is not filtered for the reader.
+func (h *ReportHandler) loadMeetingReportData(r *http.Request) (report.MeetingData, error) {
 	events, err := h.Registry.Events(r.Context(), r.PathValue("meeting"))
-	return h.meetingData(record.Build(events)), err
+	return h.toMeetingReportData(record.Build(events)), err
 }
 
-// meetingData combines the record of a meeting with the room's settings.
-func (h *ReportHandler) meetingData(m record.Meeting) report.MeetingData {
+// toMeetingReportData combines the record of a meeting with the room's settings.
+func (h *ReportHandler) toMeetingReportData(m record.Meeting) report.MeetingData {
 	room := h.Registry.Roster().State()
 	recipients, customized := room.Lists[roster.ListRecipients]
 	if !customized {
@@ -252,9 +252,9 @@ func (h *ReportHandler) meetingData(m record.Meeting) report.MeetingData {
 	return report.MeetingData{Room: room.Name, Issuers: room.Lists[roster.ListIssuers], Recipients: recipients, Meeting: m, Zone: workday.Zone, Translate: h.Translator.FormatVietnamese}
 }
 
-// taskList sends the tasks that the caller may browse, as PDF, DOCX or XLSX.
-func (h *ReportHandler) taskList(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	tasks, err := h.Registry.Tasks().Board(r.Context(), caller.Person.ID, parseTaskQuery(r))
+// serveTaskList sends the tasks that the caller may browse, as PDF, DOCX or XLSX.
+func (h *ReportHandler) serveTaskList(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	tasks, err := h.Registry.Tasks().ListForBoard(r.Context(), caller.Person.ID, parseTaskQuery(r))
 	if err != nil {
 		return 0, nil, err
 	}
@@ -269,7 +269,7 @@ func (h *ReportHandler) taskList(w http.ResponseWriter, r *http.Request, caller 
 	case "docx":
 		write, contentType = list.Document().DOCX, decree30.ContentType
 	default:
-		return 0, nil, httpx.Invalid("form")
+		return 0, nil, httpx.NewBadRequestError("form")
 	}
 	release, err := h.acquireRenderSlot(r)
 	if err != nil {

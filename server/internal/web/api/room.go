@@ -28,9 +28,9 @@ type RoomHandler struct {
 	people peopleCache
 }
 
-// healthReport reports the health of the server and its host to administrators, and without a session to local
-// programs.
-func (h *RoomHandler) healthReport(_ http.ResponseWriter, r *http.Request) (int, any, error) {
+// serveHealthReport reports the health of the server and its host. Administrators may call it, and programs on the
+// same machine may call it without signing in.
+func (h *RoomHandler) serveHealthReport(_ http.ResponseWriter, r *http.Request) (int, any, error) {
 	if httpx.SessionToken(r) != "" || !httpx.IsLocal(r) {
 		caller, err := h.Auth.Authenticate(r)
 		if err != nil {
@@ -51,8 +51,8 @@ func (h *RoomHandler) healthReport(_ http.ResponseWriter, r *http.Request) (int,
 	return http.StatusOK, report, err
 }
 
-// setRule adds or changes a voting rule.
-func (h *RoomHandler) setRule(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+// setVotingRule adds or changes a voting rule.
+func (h *RoomHandler) setVotingRule(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	body, err := httpx.ReadJSON[roster.Rule](w, r)
 	if err != nil {
 		return 0, nil, err
@@ -64,8 +64,8 @@ func (h *RoomHandler) setRule(w http.ResponseWriter, r *http.Request, caller htt
 	return http.StatusOK, h.Registry.Roster().State().Rules[body.ID], nil
 }
 
-// removeRule deletes a voting rule.
-func (h *RoomHandler) removeRule(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+// removeVotingRule deletes a voting rule.
+func (h *RoomHandler) removeVotingRule(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	rule := r.PathValue("rule")
 	if !text.ValidID(rule) {
 		return 0, nil, httpx.ErrNotFound
@@ -95,7 +95,7 @@ func (h *RoomHandler) removeDaysOff(_ http.ResponseWriter, r *http.Request, call
 	return http.StatusNoContent, nil, h.Registry.Roster().Do(r.Context(), roster.Actor{Person: caller.Person.ID}, roster.RemoveDaysOff{Year: year})
 }
 
-func (h *RoomHandler) health(http.ResponseWriter, *http.Request) (int, any, error) {
+func (h *RoomHandler) serveLivenessCheck(http.ResponseWriter, *http.Request) (int, any, error) {
 	return http.StatusOK, protocol.Health{
 		Status: "ok", Room: h.RoomID, Name: h.Registry.Roster().State().Name, Program: h.ProgramVersion, Protocol: protocol.Version,
 	}, nil
@@ -109,8 +109,8 @@ func (h *RoomHandler) setRoomName(w http.ResponseWriter, r *http.Request, caller
 	return http.StatusNoContent, nil, h.Registry.Roster().Do(r.Context(), roster.Actor{Person: caller.Person.ID}, body)
 }
 
-// setList replaces one of the room's suggestion lists.
-func (h *RoomHandler) setList(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+// setSuggestionList replaces one of the room's suggestion lists.
+func (h *RoomHandler) setSuggestionList(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	body, err := httpx.ReadJSON[protocol.SuggestionList](w, r)
 	if err != nil {
 		return 0, nil, err
@@ -119,8 +119,8 @@ func (h *RoomHandler) setList(w http.ResponseWriter, r *http.Request, caller htt
 	return http.StatusNoContent, nil, h.Registry.Roster().Do(r.Context(), roster.Actor{Person: caller.Person.ID}, c)
 }
 
-// serverLog returns recent warnings and errors to administrators.
-func (h *RoomHandler) serverLog(_ http.ResponseWriter, _ *http.Request, _ httpx.Caller) (int, any, error) {
+// serveRecentLogs returns recent warnings and errors to administrators.
+func (h *RoomHandler) serveRecentLogs(_ http.ResponseWriter, _ *http.Request, _ httpx.Caller) (int, any, error) {
 	out := protocol.ServerLog{Since: h.StartedAt, Lines: []protocol.LogEntry{}}
 	if h.RecentLogs != nil {
 		out.Lines = append(out.Lines, h.RecentLogs()...)

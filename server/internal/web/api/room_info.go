@@ -16,27 +16,27 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// compressedSuffix is the common end of a frequently requested response, compressed once. The part that varies comes
-// before it.
-type compressedSuffix struct{ uncompressed, deflated []byte }
+// precompressedResponseEnd is the common end of a frequently requested response, compressed once. The part that varies
+// comes before it.
+type precompressedResponseEnd struct{ uncompressed, deflated []byte }
 
-func compressSuffix(plain []byte) (compressedSuffix, error) {
+func compressSuffix(plain []byte) (precompressedResponseEnd, error) {
 	var out bytes.Buffer
 	w, err := flate.NewWriter(&out, flate.BestCompression)
 	if err != nil {
-		return compressedSuffix{}, err
+		return precompressedResponseEnd{}, err
 	}
 	if _, err := w.Write(plain); err != nil {
-		return compressedSuffix{}, err
+		return precompressedResponseEnd{}, err
 	}
 	if err := w.Close(); err != nil {
-		return compressedSuffix{}, err
+		return precompressedResponseEnd{}, err
 	}
-	return compressedSuffix{plain, out.Bytes()}, nil
+	return precompressedResponseEnd{plain, out.Bytes()}, nil
 }
 
-// gzip returns a gzip stream (RFC 1952) of the uncompressed head followed by the suffix.
-func (p compressedSuffix) gzip(head []byte) []byte {
+// gzipWithHead returns a gzip stream (RFC 1952) of the uncompressed head followed by the suffix.
+func (p precompressedResponseEnd) gzipWithHead(head []byte) []byte {
 	out := make([]byte, 0, len(head)+len(p.deflated)+32)
 	out = append(out, 0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 0xff) // deflate; no time, no system
 	sum := crc32.Update(crc32.ChecksumIEEE(head), crc32.IEEETable, p.uncompressed)
@@ -72,30 +72,30 @@ func acceptsGzip(r *http.Request) bool {
 type peopleCache struct {
 	mu    sync.Mutex
 	state *roster.State
-	compressedSuffix
+	precompressedResponseEnd
 	buildCount int // for tests
 }
 
-func (p *peopleCache) get(state *roster.State) (compressedSuffix, error) {
+func (p *peopleCache) get(state *roster.State) (precompressedResponseEnd, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.state == state {
-		return p.compressedSuffix, nil
+		return p.precompressedResponseEnd, nil
 	}
 	list, err := json.Marshal(state.Sorted())
 	if err != nil {
-		return compressedSuffix{}, err
+		return precompressedResponseEnd{}, err
 	}
-	if p.compressedSuffix, err = compressSuffix(append(list, '}')); err != nil {
-		return compressedSuffix{}, err
+	if p.precompressedResponseEnd, err = compressSuffix(append(list, '}')); err != nil {
+		return precompressedResponseEnd{}, err
 	}
 	p.state = state
 	p.buildCount++
-	return p.compressedSuffix, nil
+	return p.precompressedResponseEnd, nil
 }
 
-// roomInfo returns the room's details and people. Every device calls it when connecting, so it must be cheap.
-func (h *RoomHandler) roomInfo(w http.ResponseWriter, r *http.Request) (int, any, error) {
+// serveRoomInfo returns the room's details and people. Every device calls it when connecting, so it must be cheap.
+func (h *RoomHandler) serveRoomInfo(w http.ResponseWriter, r *http.Request) (int, any, error) {
 	state := h.Registry.Roster().StatePointer()
 	suffix, err := h.people.get(state)
 	if err != nil {
@@ -114,7 +114,7 @@ func (h *RoomHandler) roomInfo(w http.ResponseWriter, r *http.Request) (int, any
 	var body []byte
 	if acceptsGzip(r) {
 		header.Set("Content-Encoding", "gzip")
-		body = suffix.gzip(head)
+		body = suffix.gzipWithHead(head)
 	} else {
 		body = slices.Concat(head, suffix.uncompressed)
 	}

@@ -21,7 +21,7 @@ func TestCompressedSuffixIsValidGzip(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, head := range []string{"", "{", strings.Repeat("x", 0xffff), strings.Repeat("xy", 0xffff)} {
-		r, err := gzip.NewReader(bytes.NewReader(p.gzip([]byte(head))))
+		r, err := gzip.NewReader(bytes.NewReader(p.gzipWithHead([]byte(head))))
 		if err != nil {
 			t.Fatal(err)
 		}

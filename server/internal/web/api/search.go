@@ -21,7 +21,7 @@ func (h *DocumentHandler) search(_ http.ResponseWriter, r *http.Request, caller 
 	query := r.URL.Query()
 	q, ok := text.ParseQuery(query.Get("q"))
 	if !ok {
-		return 0, nil, httpx.Invalid("q")
+		return 0, nil, httpx.NewBadRequestError("q")
 	}
 	offset, err := parseOffset(query)
 	if err != nil {
@@ -53,7 +53,7 @@ func (h *DocumentHandler) search(_ http.ResponseWriter, r *http.Request, caller 
 		return true
 	})
 	if err == nil && offset == 0 {
-		out.Unsearched, err = h.unsearchedDocuments(r, files, hashes)
+		out.Unsearched, err = h.listUnsearchableDocuments(r, files, hashes)
 	}
 	if err != nil {
 		return 0, nil, err
@@ -69,13 +69,13 @@ func parseOffset(query url.Values) (int, error) {
 	}
 	n, err := strconv.Atoi(f)
 	if err != nil || n < 0 || n > maxSearchOffset {
-		return 0, httpx.Invalid("from")
+		return 0, httpx.NewBadRequestError("from")
 	}
 	return n, nil
 }
 
-// unsearchedDocuments lists the documents with pages that are scanned or not yet indexed.
-func (h *DocumentHandler) unsearchedDocuments(r *http.Request, files []engine.ReadableFile, hashes []string) (out []protocol.UnsearchedDocument, err error) {
+// listUnsearchableDocuments lists the documents with pages that are scanned or not yet indexed.
+func (h *DocumentHandler) listUnsearchableDocuments(r *http.Request, files []engine.ReadableFile, hashes []string) (out []protocol.UnsearchedDocument, err error) {
 	coverage, err := h.Documents.Coverage(r.Context(), hashes)
 	if err != nil {
 		return nil, err
@@ -98,14 +98,14 @@ func toPageText(page int, pageText document.Text) protocol.PageText {
 		for _, word := range line.Words {
 			b := word.Box
 			words = append(words, protocol.TextWord{Text: word.Text,
-				Box: [4]float64{roundPoints(b.X), roundPoints(b.Y), roundPoints(b.X + b.W), roundPoints(b.Y + b.H)}})
+				Box: [4]float64{roundToHundredthOfPoint(b.X), roundToHundredthOfPoint(b.Y), roundToHundredthOfPoint(b.X + b.W), roundToHundredthOfPoint(b.Y + b.H)}})
 		}
 		out.Lines = append(out.Lines, protocol.TextLine{Words: words, Bold: line.Bold, CustomEncoding: line.LegacyEncoded})
 	}
 	for _, l := range pageText.Links {
 		b := l.Box
 		out.Links = append(out.Links, protocol.PageLink{Page: l.Page, URI: l.URI,
-			Box: [4]float64{roundPoints(b.X), roundPoints(b.Y), roundPoints(b.X + b.W), roundPoints(b.Y + b.H)}})
+			Box: [4]float64{roundToHundredthOfPoint(b.X), roundToHundredthOfPoint(b.Y), roundToHundredthOfPoint(b.X + b.W), roundToHundredthOfPoint(b.Y + b.H)}})
 	}
 	return out
 }
@@ -165,7 +165,7 @@ func parseSearchQuery(params url.Values) (q text.Query, filter engine.MeetingFil
 		if value := params.Get(name); value != "" {
 			var ok bool
 			if *phrase, ok = text.ParseQuery(value); !ok {
-				return q, filter, 0, httpx.Invalid(name)
+				return q, filter, 0, httpx.NewBadRequestError(name)
 			}
 			hasCriteria = true
 		}
@@ -173,13 +173,13 @@ func parseSearchQuery(params url.Values) (q text.Query, filter engine.MeetingFil
 	for name, bound := range map[string]*time.Time{"after": &filter.After, "before": &filter.Before} {
 		if value := params.Get(name); value != "" {
 			if *bound, err = time.Parse(time.RFC3339, value); err != nil {
-				return q, filter, 0, httpx.Invalid(name)
+				return q, filter, 0, httpx.NewBadRequestError(name)
 			}
 			hasCriteria = true
 		}
 	}
 	if !hasCriteria {
-		return q, filter, 0, httpx.Invalid("q")
+		return q, filter, 0, httpx.NewBadRequestError("q")
 	}
 	offset, err = parseOffset(params)
 	return q, filter, offset, err

@@ -43,12 +43,12 @@ func (h *PeopleHandler) signIn(w http.ResponseWriter, r *http.Request) (int, any
 	return http.StatusCreated, protocol.Session{Token: token, Person: caller.Person, Expires: session.ExpiresAt, PINResets: resets}, nil
 }
 
-// signOut ends a session. For a device that was ordered to wipe, it confirms the wipe.
+// signOut ends a session. If the device was told to erase its data, the call confirms that it has done so.
 func (h *PeopleHandler) signOut(w http.ResponseWriter, r *http.Request) (int, any, error) {
 	caller, err := h.Auth.Authenticate(r)
 	var revoked *account.SessionRevokedError
 	if errors.As(err, &revoked) {
-		err = h.logWiped(r, revoked.Session)
+		err = h.logWipeConfirmation(r, revoked.Session)
 	}
 	if err == nil {
 		err = h.Accounts.SignOut(r.Context(), httpx.SessionToken(r))
@@ -61,7 +61,7 @@ func (h *PeopleHandler) signOut(w http.ResponseWriter, r *http.Request) (int, an
 	return http.StatusNoContent, nil, nil
 }
 
-func (h *PeopleHandler) currentPerson(_ http.ResponseWriter, _ *http.Request, caller httpx.Caller) (int, any, error) {
+func (h *PeopleHandler) getCurrentPerson(_ http.ResponseWriter, _ *http.Request, caller httpx.Caller) (int, any, error) {
 	return http.StatusOK, caller.Person, nil
 }
 
@@ -81,7 +81,7 @@ func (h *PeopleHandler) listSignIns(w http.ResponseWriter, r *http.Request, _ ht
 	if format == "csv" {
 		q.BeforeID, q.Limit = 0, maxExportedSignIns+1
 	} else if format != "" && format != "json" {
-		return 0, nil, httpx.Invalid("form")
+		return 0, nil, httpx.NewBadRequestError("form")
 	}
 	records, err := h.AuditLog.Find(r.Context(), q)
 	if err != nil {
@@ -115,7 +115,7 @@ func parseSignInQuery(query url.Values) (q audit.Query, err error) {
 	q = audit.Query{PersonID: query.Get("person"), OnlyRefused: query.Get("refused") == "1", Limit: signInsPageSize}
 	if before := query.Get("before"); before != "" {
 		if q.BeforeID, err = strconv.ParseInt(before, 10, 64); err != nil || q.BeforeID <= 0 {
-			return q, httpx.Invalid("before")
+			return q, httpx.NewBadRequestError("before")
 		}
 	}
 	if q.From, err = parseDayParam(query, "from"); err != nil {
@@ -133,13 +133,14 @@ func parseDayParam(query url.Values, name string) (time.Time, error) {
 	}
 	day, err := time.ParseInLocation(time.DateOnly, query.Get(name), workday.Zone)
 	if err != nil {
-		return time.Time{}, httpx.Invalid(name)
+		return time.Time{}, httpx.NewBadRequestError(name)
 	}
 	return day, nil
 }
 
-// ReportGuessing writes an alert to both logs and notifies the administrators' devices.
-func (h *PeopleHandler) ReportGuessing(person roster.PersonID) {
+// ReportPINGuessing writes a PIN guessing alert to the server log and the sign-in log, and notifies the
+// administrators' devices.
+func (h *PeopleHandler) ReportPINGuessing(person roster.PersonID) {
 	ctx, cancel := context.WithTimeout(context.Background(), httpx.CommandTimeout)
 	defer cancel()
 	name := h.Registry.Roster().State().People[person].Name
@@ -154,10 +155,10 @@ func (h *PeopleHandler) ReportGuessing(person roster.PersonID) {
 	h.Registry.NotifyListChanged()
 }
 
-// issueAdmissionCode gives a secretary an admission code for a rate-limited person. The code is returned only after it
-// is recorded in the audit log.
+// issueAdmissionCode gives a secretary a code that lets a rate-limited person try their PIN again. The code is returned
+// only after its issue is recorded in the audit log.
 func (h *PeopleHandler) issueAdmissionCode(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	p, err := h.personInPath(r, caller)
+	p, err := h.personFromURLPath(r, caller)
 	if err != nil {
 		return 0, nil, err
 	}

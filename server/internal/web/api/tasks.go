@@ -33,11 +33,11 @@ func parseTaskQuery(r *http.Request) engine.TaskQuery {
 	return engine.TaskQuery{MeetingID: q.Get("meeting"), IncludeFinished: q.Has("over"), ForPublicReview: q.Has("review"), MeetingKind: q.Get("kind")}
 }
 
-// taskStats returns task counts for charts.
-func (h *TaskHandler) taskStats(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+// serveTaskStats returns task counts for charts.
+func (h *TaskHandler) serveTaskStats(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	query := parseTaskQuery(r)
 	query.IncludeFinished = true
-	tasks, err := h.Registry.Tasks().Board(r.Context(), caller.Person.ID, query)
+	tasks, err := h.Registry.Tasks().ListForBoard(r.Context(), caller.Person.ID, query)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -51,69 +51,69 @@ func calendarAddress(person, key string) protocol.TaskCalendar {
 	return protocol.TaskCalendar{Path: "/v1/calendars/" + person + "/" + key}
 }
 
-// generationTag is stored as the Title of a calendar key, and ties the key to
-// the PIN under which it was made. It is "" for generation 0, as in the keys of
-// earlier versions.
-func generationTag(generation int64) string {
+// pinGenerationTag returns the tag that ties a calendar secret to the person's current PIN. The tag is stored in the
+// entry's Title field. It is "" for generation 0, which matches the entries of earlier versions.
+func pinGenerationTag(generation int64) string {
 	if generation == 0 {
 		return ""
 	}
 	return strconv.FormatInt(generation, 10)
 }
 
-// calendarKey returns the secret part of a person's calendar address. It is ""
-// if there is none, or if the PIN has changed since, in any room.
-func (h *TaskHandler) calendarKey(ctx context.Context, person roster.PersonID) (string, error) {
+// loadCalendarSecret returns the secret part of a person's calendar address. It returns "" if there is none, or if the
+// person's PIN was changed in any room after the secret was created.
+func (h *TaskHandler) loadCalendarSecret(ctx context.Context, person roster.PersonID) (string, error) {
 	f, ok, err := h.KV.Open(ctx, calendarKeyPrefix+string(person))
 	if err != nil || !ok {
 		return "", err
 	}
-	generation, err := h.Accounts.Generation(ctx, person)
+	generation, err := h.Accounts.SecretGeneration(ctx, person)
 	if errors.Is(err, account.ErrNoSecret) {
 		return "", nil
 	}
-	if err != nil || f.Title != generationTag(generation) {
+	if err != nil || f.Title != pinGenerationTag(generation) {
 		return "", err
 	}
 	return string(f.Data), nil
 }
 
-// taskCalendar returns the caller's calendar address, if there is one.
-func (h *TaskHandler) taskCalendar(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	key, err := h.calendarKey(r.Context(), caller.Person.ID)
+// serveCalendarAddress returns the caller's calendar address, if there is one.
+func (h *TaskHandler) serveCalendarAddress(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	key, err := h.loadCalendarSecret(r.Context(), caller.Person.ID)
 	if key == "" {
 		return http.StatusOK, protocol.TaskCalendar{}, err
 	}
 	return http.StatusOK, calendarAddress(caller.ID(), key), nil
 }
 
-// newTaskCalendar replaces the caller's calendar address.
-func (h *TaskHandler) newTaskCalendar(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	generation, err := h.Accounts.SessionGeneration(r.Context(), caller.Person.ID, caller.Token)
+// replaceCalendarAddress replaces the caller's calendar address.
+func (h *TaskHandler) replaceCalendarAddress(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	generation, err := h.Accounts.SecretGenerationForSession(r.Context(), caller.Person.ID, caller.Token)
 	if err != nil {
 		return 0, nil, err
 	}
 	key := rand.Text()
-	err = h.KV.Put(r.Context(), kvstore.File{Name: calendarKeyPrefix + caller.ID(), Title: generationTag(generation), By: caller.ID(), At: h.Now(), Data: []byte(key)})
+	err = h.KV.Put(r.Context(), kvstore.File{Name: calendarKeyPrefix + caller.ID(), Title: pinGenerationTag(generation), By: caller.ID(), At: h.Now(), Data: []byte(key)})
 	return http.StatusOK, calendarAddress(caller.ID(), key), err
 }
 
-func (h *TaskHandler) deleteTaskCalendar(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+func (h *TaskHandler) deleteCalendarAddress(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	return http.StatusNoContent, nil, h.KV.Delete(r.Context(), calendarKeyPrefix+caller.ID())
 }
 
-// calendarFeed serves task deadlines to calendar apps, which cannot sign in. The secret URL is the only credential.
-func (h *TaskHandler) calendarFeed(w http.ResponseWriter, r *http.Request) (int, any, error) {
+// serveCalendarFeed serves task deadlines to calendar apps, which cannot sign in. The secret URL is the only
+// credential.
+func (h *TaskHandler) serveCalendarFeed(w http.ResponseWriter, r *http.Request) (int, any, error) {
 	state := h.Registry.Roster().State()
 	person := roster.PersonID(r.PathValue("person"))
-	key, err := h.calendarKey(r.Context(), person)
+	key, err := h.loadCalendarSecret(r.Context(), person)
 	if err != nil {
 		return 0, nil, err
 	}
 	if _, inRoster := state.People[person]; !inRoster || key == "" || subtle.ConstantTimeCompare([]byte(key), []byte(r.PathValue("key"))) != 1 {
 		return 0, nil, httpx.ErrNotFound
 	}
-	tasks, err := h.Registry.Tasks().Board(r.Context(), person, engine.TaskQuery{OnlyOwn: true})
+	tasks, err := h.Registry.Tasks().ListForBoard(r.Context(), person, engine.TaskQuery{OnlyOwn: true})
 	if err != nil {
 		return 0, nil, err
 	}

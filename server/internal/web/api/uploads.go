@@ -64,8 +64,8 @@ func (h *DocumentHandler) receiveUpload(r *http.Request, caller httpx.Caller, bo
 // uploadKey scopes an upload ID to the caller.
 func uploadKey(caller httpx.Caller, id string) string { return caller.ID() + "/" + id }
 
-// uploadProgress reports how much of a resumable upload has arrived.
-func (h *DocumentHandler) uploadProgress(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+// serveUploadProgress reports how much of a resumable upload has arrived.
+func (h *DocumentHandler) serveUploadProgress(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	id := r.PathValue("upload")
 	if !h.Registry.MayUpload(caller.ID()) {
 		return 0, nil, httpx.ErrNotAllowed

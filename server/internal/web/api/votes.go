@@ -25,8 +25,8 @@ var errTLSRequired = httpx.NewError(http.StatusForbidden, protocol.CodeNotAllowe
 // maxConcurrentBallots limits the secret ballots being processed. Further clients are told to retry.
 const maxConcurrentBallots = 4096
 
-// voteInPath returns the vote in the path as the caller may see it.
-func (h *MeetingHandler) voteInPath(r *http.Request, caller httpx.Caller) (engine.VoteView, error) {
+// voteFromURLPath returns the vote in the path as the caller may see it.
+func (h *MeetingHandler) voteFromURLPath(r *http.Request, caller httpx.Caller) (engine.VoteView, error) {
 	view, ok, err := h.Registry.Vote(r.Context(), caller.ID(), r.PathValue("meeting"), r.PathValue("item"), r.PathValue("vote"))
 	if err == nil && !ok {
 		err = httpx.ErrNotFound
@@ -38,8 +38,8 @@ func voteName(r *http.Request) string {
 	return engine.VoteName(r.PathValue("meeting"), meeting.ItemID(r.PathValue("item")), meeting.VoteID(r.PathValue("vote")))
 }
 
-func (h *MeetingHandler) voteView(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	view, err := h.voteInPath(r, caller)
+func (h *MeetingHandler) serveVoteView(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	view, err := h.voteFromURLPath(r, caller)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -59,9 +59,9 @@ func (h *MeetingHandler) voteView(_ http.ResponseWriter, r *http.Request, caller
 	return http.StatusOK, out, nil
 }
 
-// issueCredential signs a blinded ballot token. It stores the token, then records the voter's participation, and only
-// then signs. After any failure in between, nobody has two credentials and ballots never outnumber participants.
-func (h *MeetingHandler) issueCredential(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+// issueBallotCredential signs a blinded ballot token. It stores the token, then records the voter's participation, and
+// only then signs. After any failure in between, nobody has two credentials and ballots never outnumber participants.
+func (h *MeetingHandler) issueBallotCredential(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	if httpx.IsPlainHTTP(r) {
 		return 0, nil, errTLSRequired
 	}
@@ -69,13 +69,13 @@ func (h *MeetingHandler) issueCredential(w http.ResponseWriter, r *http.Request,
 	if err != nil {
 		return 0, nil, err
 	}
-	view, err := h.voteInPath(r, caller)
+	view, err := h.voteFromURLPath(r, caller)
 	if err != nil {
 		return 0, nil, err
 	}
 	v := view.Voting
-	// A recorded participant may fetch the signature again even after the vote has closed, because the count waits for
-	// their ballot.
+	// A voter whose participation is recorded may fetch the signature again after the vote has closed, because the
+	// count waits for their ballot.
 	isRetry := v.Voted.Has(caller.Person.ID)
 	switch {
 	case v.Plan.Poll.Mode != poll.Secret || h.Ballots == nil:
@@ -108,7 +108,7 @@ func (h *MeetingHandler) recordParticipation(r *http.Request, caller httpx.Calle
 	defer cancel()
 	cmd := meeting.TakeBallot{Item: meeting.ItemID(r.PathValue("item")), Vote: meeting.VoteID(r.PathValue("vote"))}
 	_, err := h.submit(ctx, r.PathValue("meeting"), engine.Command{
-		// Each attempt has its own key; a repeated TakeBallot is a no-op.
+		// Each attempt uses a new idempotency key. That is safe, because a repeated TakeBallot command changes nothing.
 		Key:   engine.CommandKey{PersonID: caller.ID(), ClientID: "ballot", CommandID: rand.Text()},
 		Actor: meeting.Actor{Person: caller.Person.ID}, Payload: cmd,
 	})
@@ -122,7 +122,7 @@ func (h *MeetingHandler) castSecretBallot(w http.ResponseWriter, r *http.Request
 	}
 	if httpx.SessionToken(r) != "" {
 		// A session would identify the voter. Our clients never send one.
-		return 0, nil, httpx.Invalid("a ballot comes without session")
+		return 0, nil, httpx.NewBadRequestError("a ballot comes without session")
 	}
 	select {
 	case h.ballotSlots <- struct{}{}:
@@ -140,7 +140,7 @@ func (h *MeetingHandler) castSecretBallot(w http.ResponseWriter, r *http.Request
 	raw, err := hex.DecodeString(body.Token)
 	parts := strings.Split(body.Vote, "/")
 	if err != nil || len(raw) != len(b.Token) || len(parts) != 3 || !allValidIDs(parts) {
-		return 0, nil, httpx.Invalid("vote, token")
+		return 0, nil, httpx.NewBadRequestError("vote, token")
 	}
 	copy(b.Token[:], raw)
 	if h.Ballots == nil {
@@ -164,9 +164,9 @@ func allValidIDs(ids []string) bool {
 	return true
 }
 
-// ballotList returns the ballots of an announced secret vote.
-func (h *MeetingHandler) ballotList(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	view, err := h.voteInPath(r, caller)
+// serveBallotList returns the ballots of an announced secret vote.
+func (h *MeetingHandler) serveBallotList(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	view, err := h.voteFromURLPath(r, caller)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -197,14 +197,14 @@ func ballotBoxError(err error) error {
 	switch {
 	case errors.Is(err, ballotbox.ErrNoVote):
 		return httpx.NewError(http.StatusNotFound, protocol.CodeNotFound, "vote")
-	case errors.Is(err, ballotbox.ErrSealed):
+	case errors.Is(err, ballotbox.ErrVoteEnded):
 		return httpx.NewError(http.StatusConflict, string(meeting.BadState), "closed")
-	case errors.Is(err, ballotbox.ErrAlreadyClaimed):
+	case errors.Is(err, ballotbox.ErrTokenAlreadyIssued):
 		return httpx.NewError(http.StatusConflict, string(meeting.Exists), "ballot of another device")
 	case errors.Is(err, ballotbox.ErrTokenUsed):
 		return httpx.NewError(http.StatusConflict, string(meeting.Exists), "token")
 	case errors.Is(err, ballotbox.ErrInvalidBallot):
-		return httpx.Invalid("ballot")
+		return httpx.NewBadRequestError("ballot")
 	case errors.Is(err, ballot.ErrForged):
 		return httpx.NewError(http.StatusForbidden, protocol.CodeNotAllowed, "signature")
 	}

@@ -13,12 +13,12 @@ import (
 // HostPortPattern matches a host with an optional port that is safe to put in a URL unescaped.
 var HostPortPattern = regexp.MustCompile(`^[A-Za-z0-9.\-]{1,253}(:[0-9]{1,5})?$|^\[[0-9A-Fa-f:]{2,45}\](:[0-9]{1,5})?$`)
 
-// AddressFunc returns the host:port that other devices should use to reach the room, given the two ends of a
+// AdvertisedAddressFunc returns the host:port that other devices should use to reach the room, given the two ends of a
 // connection. It returns "" if the address that the client used will do.
-type AddressFunc func(local, remote netip.Addr) string
+type AdvertisedAddressFunc func(local, remote netip.Addr) string
 
-// For returns the address for a request, taking a trusted proxy into account. f may be nil.
-func (f AddressFunc) For(r *http.Request) string {
+// ForRequest returns the address for a request, taking a trusted proxy into account. f may be nil.
+func (f AdvertisedAddressFunc) ForRequest(r *http.Request) string {
 	if ViaTrustedProxy(r) && HostPortPattern.MatchString(r.Host) {
 		return proxyAddress(r)
 	}

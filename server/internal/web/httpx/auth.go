@@ -133,7 +133,7 @@ func (a *Authenticator) SignIn(r *http.Request, req protocol.SignInRequest) (Cal
 		}
 	}
 	if err != nil {
-		a.LogRefusal(r, req.Person, req.Device, err)
+		a.LogRefusedSignIn(r, req.Person, req.Device, err)
 		return Caller{}, err
 	}
 	record := protocol.SignInRecord{What: protocol.SignedIn, Person: req.Person, Name: caller.Person.Name, Device: session.Device, Unencrypted: IsPlainHTTP(r)}
@@ -143,9 +143,9 @@ func (a *Authenticator) SignIn(r *http.Request, req protocol.SignInRequest) (Cal
 	return caller, nil
 }
 
-// LogRefusal logs a wrong PIN, a rate limit or a used admission code, and ignores
-// other errors. An unknown person id is left out: people type their PIN there too.
-func (a *Authenticator) LogRefusal(r *http.Request, person string, device protocol.Device, err error) {
+// LogRefusedSignIn logs a wrong PIN, a rate limit or a used admission code, and ignores other errors. It does not log
+// an unknown person ID, because users sometimes type their PIN into that field.
+func (a *Authenticator) LogRefusedSignIn(r *http.Request, person string, device protocol.Device, err error) {
 	record := protocol.SignInRecord{Device: device, Unencrypted: IsPlainHTTP(r)}
 	record.Device.Name, _ = text.CleanLine(device.Name, 0, account.MaxDeviceNameRunes)
 	if p, ok := a.Registry.Roster().State().People[roster.PersonID(person)]; ok {
@@ -156,11 +156,11 @@ func (a *Authenticator) LogRefusal(r *http.Request, person string, device protoc
 	defer cancel()
 	var rateLimited *account.RateLimitError
 	switch {
-	case errors.Is(err, account.ErrAdmitted):
+	case errors.Is(err, account.ErrAdmissionCodeAccepted):
 		record.What = protocol.DeviceAdmitted
 		err = a.AuditLog.Record(ctx, record, r.RemoteAddr)
 	case errors.Is(err, account.ErrInvalidCredentials), errors.As(err, &rateLimited):
-		record.Code = a.Classify(r, err).Code
+		record.Code = a.ToClientError(r, err).Code
 		err = a.AuditLog.RecordRefusal(ctx, record, r.RemoteAddr)
 	default:
 		return

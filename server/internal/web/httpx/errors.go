@@ -49,14 +49,14 @@ var (
 	errSignInRequired = NewError(http.StatusUnauthorized, protocol.CodeSignIn, "")
 	// errPersonRemoved tells the device of a removed person to wipe the room's data.
 	errPersonRemoved = &Error{http.StatusUnauthorized, protocol.Problem{Code: protocol.CodeSignIn, What: protocol.RemovedFromRoom, Wipe: protocol.WipeSynced}}
-	// ErrTicketUnavailable does not imply that the session is invalid: the server may have stalled or restarted since
-	// it issued the ticket.
-	ErrTicketUnavailable = NewError(http.StatusServiceUnavailable, protocol.CodeUnavailable, "ticket")
-	ErrInternal          = NewError(http.StatusInternalServerError, protocol.CodeUnavailable, "")
+	// ErrSocketTicketUnavailable means that the one-time ticket for opening a WebSocket is unknown or expired. The
+	// session may still be valid, because the server may have paused or restarted since it issued the ticket.
+	ErrSocketTicketUnavailable = NewError(http.StatusServiceUnavailable, protocol.CodeUnavailable, "ticket")
+	ErrInternal                = NewError(http.StatusInternalServerError, protocol.CodeUnavailable, "")
 )
 
-// Invalid returns a 400 error. detail names the invalid field or parameter.
-func Invalid(detail string) *Error {
+// NewBadRequestError returns a 400 error. detail names the invalid field or parameter.
+func NewBadRequestError(detail string) *Error {
 	return NewError(http.StatusBadRequest, protocol.CodeInvalid, detail)
 }
 
@@ -89,7 +89,7 @@ func (rs *Responder) writeJSON(w http.ResponseWriter, r *http.Request, status in
 
 // WriteError writes err as a protocol.Problem.
 func (rs *Responder) WriteError(w http.ResponseWriter, r *http.Request, err error) {
-	p := rs.Classify(r, err)
+	p := rs.ToClientError(r, err)
 	if p.RetryAfter > 0 {
 		w.Header().Set("Retry-After", strconv.Itoa(p.RetryAfter))
 	}
@@ -105,8 +105,8 @@ func (rs *Responder) Message(r *http.Request, p Error) string {
 	return rs.Translator.RefusalText(r.Header.Get("Accept-Language"), p.Code)
 }
 
-// Classify maps any error to the reply for the client. An unexpected error is logged and becomes a 503.
-func (rs *Responder) Classify(r *http.Request, err error) Error {
+// ToClientError maps any error to the reply for the client. An unexpected error is logged and becomes a 503.
+func (rs *Responder) ToClientError(r *http.Request, err error) Error {
 	var (
 		known           *Error
 		meetingRefusal  *meeting.Refusal
@@ -119,23 +119,23 @@ func (rs *Responder) Classify(r *http.Request, err error) Error {
 	case errors.As(err, &known):
 		return *known
 	case errors.As(err, &meetingRefusal):
-		return *NewError(StatusOf(string(meetingRefusal.Code)), string(meetingRefusal.Code), meetingRefusal.What)
+		return *NewError(HTTPStatusForCode(string(meetingRefusal.Code)), string(meetingRefusal.Code), meetingRefusal.What)
 	case errors.As(err, &rosterRefusal):
-		return *NewError(StatusOf(rosterRefusal.Code), rosterRefusal.Code, rosterRefusal.What)
+		return *NewError(HTTPStatusForCode(rosterRefusal.Code), rosterRefusal.Code, rosterRefusal.What)
 	case errors.As(err, &documentRefusal):
 		what := documentRefusal.Detail
 		if documentRefusal.Code == document.CodeNoSpace {
 			what = "" // the detail contains local paths
 		}
-		return *NewError(StatusOf(string(documentRefusal.Code)), string(documentRefusal.Code), what)
+		return *NewError(HTTPStatusForCode(string(documentRefusal.Code)), string(documentRefusal.Code), what)
 	case errors.Is(err, engine.ErrStorageFull):
 		return *NewError(http.StatusInsufficientStorage, protocol.CodeStorageFull, "")
 	case errors.As(err, &tooLarge):
 		return *NewError(http.StatusRequestEntityTooLarge, protocol.CodeTooLarge, fmt.Sprintf("more than %d bytes", tooLarge.Limit))
 	case malformed:
-		return *Invalid("body")
+		return *NewBadRequestError("body")
 	}
-	if p := accountError(err); p != nil {
+	if p := mapAccountError(err); p != nil {
 		return *p
 	}
 	if r.Context().Err() == nil {
@@ -150,15 +150,16 @@ func (rs *Responder) Classify(r *http.Request, err error) Error {
 // of a log line could link a ballot to its voter. The metrics count its failures.
 const anonymousBallotRoute = "POST /v1/ballots"
 
-// LogFailure logs a failed request with cause as the attribute key, unless the request is a secret ballot.
+// LogFailure logs a failed request, with cause as the value of the log attribute named key. It logs nothing for a
+// secret ballot.
 func (rs *Responder) LogFailure(r *http.Request, key string, cause any) {
 	if r.Pattern != anonymousBallotRoute {
 		rs.Log.Error("request failed", "route", r.Pattern, key, cause)
 	}
 }
 
-// accountError maps the errors of package account, and returns nil for others.
-func accountError(err error) *Error {
+// mapAccountError maps the errors of package account, and returns nil for others.
+func mapAccountError(err error) *Error {
 	var (
 		rateLimited *account.RateLimitError
 		revoked     *account.SessionRevokedError
@@ -167,11 +168,11 @@ func accountError(err error) *Error {
 	switch {
 	case errors.As(err, &rateLimited):
 		p := NewError(http.StatusTooManyRequests, protocol.CodeSlowDown, "")
-		if p.RetryAfter = WholeSeconds(rateLimited.RetryAfter); rateLimited.SharedLimitReached {
+		if p.RetryAfter = RoundUpToSeconds(rateLimited.RetryAfter); rateLimited.SharedLimitReached {
 			p.What = protocol.Blocked
 		}
 		return p
-	case errors.Is(err, account.ErrAdmitted):
+	case errors.Is(err, account.ErrAdmissionCodeAccepted):
 		return NewError(http.StatusUnauthorized, protocol.CodeAdmitted, "")
 	case errors.As(err, &weak):
 		return NewError(http.StatusUnprocessableEntity, protocol.CodeWeakPIN, "pin")
@@ -184,15 +185,15 @@ func accountError(err error) *Error {
 	case errors.Is(err, account.ErrNoSession):
 		return errSignInRequired
 	case errors.Is(err, account.ErrInvalidDevice):
-		return Invalid("device")
+		return NewBadRequestError("device")
 	case errors.Is(err, account.ErrInvalidPersonID):
-		return Invalid("person")
+		return NewBadRequestError("person")
 	}
 	return nil
 }
 
-// StatusOf maps a refusal code to an HTTP status, for clients that do not know the codes.
-func StatusOf(code string) int {
+// HTTPStatusForCode maps a refusal code to an HTTP status, for clients that do not know the codes.
+func HTTPStatusForCode(code string) int {
 	switch code {
 	case protocol.CodeNotAllowed:
 		return http.StatusForbidden
@@ -215,13 +216,13 @@ func StatusOf(code string) int {
 // errMalformed reports that a request body is not the expected JSON.
 var errMalformed = errors.New("malformed request body")
 
-// ReadJSON decodes a JSON request body of at most MaxBody bytes. Unknown fields are ignored, for newer clients.
+// ReadJSON decodes a JSON request body of at most MaxBodyBytes bytes. Unknown fields are ignored, for newer clients.
 func ReadJSON[T any](w http.ResponseWriter, r *http.Request) (body T, err error) {
 	mediaType, _, _ := mime.ParseMediaType(r.Header.Get("Content-Type"))
 	if mediaType != "application/json" {
 		return body, NewError(http.StatusUnsupportedMediaType, protocol.CodeInvalid, "Content-Type: application/json is needed")
 	}
-	data, err := io.ReadAll(http.MaxBytesReader(w, r.Body, MaxBody))
+	data, err := io.ReadAll(http.MaxBytesReader(w, r.Body, MaxBodyBytes))
 	if err != nil {
 		var tooLarge *http.MaxBytesError
 		if errors.As(err, &tooLarge) {
@@ -235,10 +236,10 @@ func ReadJSON[T any](w http.ResponseWriter, r *http.Request) (body T, err error)
 	return body, nil
 }
 
-// WholeSeconds converts d to seconds for Retry-After. It rounds up, so that a client never retries too early.
-func WholeSeconds(d time.Duration) int { return int(math.Ceil(d.Seconds())) }
+// RoundUpToSeconds converts d to seconds for Retry-After. It rounds up, so that a client never retries too early.
+func RoundUpToSeconds(d time.Duration) int { return int(math.Ceil(d.Seconds())) }
 
 // IsSignInRequired reports whether err means that the client has no valid session.
 func (rs *Responder) IsSignInRequired(r *http.Request, err error) bool {
-	return rs.Classify(r, err).Code == protocol.CodeSignIn
+	return rs.ToClientError(r, err).Code == protocol.CodeSignIn
 }

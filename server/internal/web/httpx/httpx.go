@@ -22,7 +22,7 @@ type Router struct {
 const (
 	BodyTimeout     = 15 * time.Second // for reading a JSON request body
 	ResponseTimeout = 30 * time.Second // for writing a response
-	MaxBody         = 128 << 10        // bytes of a JSON request
+	MaxBodyBytes    = 128 << 10        // bytes of a JSON request
 )
 
 // HandlerFunc returns a status and a JSON body, or an error. Status 0 means that it has written the response itself.
@@ -31,8 +31,8 @@ type HandlerFunc func(w http.ResponseWriter, r *http.Request) (status int, body 
 // SignedInHandlerFunc is a handler that requires a session.
 type SignedInHandlerFunc func(w http.ResponseWriter, r *http.Request, caller Caller) (status int, body any, err error)
 
-// Public registers a handler that needs no session. pattern is an http.ServeMux pattern.
-func (rt *Router) Public(pattern string, handle HandlerFunc) {
+// HandlePublic registers a handler that needs no session. pattern is an http.ServeMux pattern.
+func (rt *Router) HandlePublic(pattern string, handle HandlerFunc) {
 	rt.Mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
 		if r.ContentLength == 0 {
 			SetDeadlines(w, BodyTimeout+ResponseTimeout, 0)
@@ -44,9 +44,9 @@ func (rt *Router) Public(pattern string, handle HandlerFunc) {
 	})
 }
 
-// SignedIn registers a handler that needs a session. Other requests get status 401.
-func (rt *Router) SignedIn(pattern string, handle SignedInHandlerFunc) {
-	rt.Public(pattern, func(w http.ResponseWriter, r *http.Request) (int, any, error) {
+// HandleSignedIn registers a handler that needs a session. Other requests get status 401.
+func (rt *Router) HandleSignedIn(pattern string, handle SignedInHandlerFunc) {
+	rt.HandlePublic(pattern, func(w http.ResponseWriter, r *http.Request) (int, any, error) {
 		caller, err := rt.Auth.Authenticate(r)
 		if err != nil {
 			return 0, nil, err
@@ -55,9 +55,9 @@ func (rt *Router) SignedIn(pattern string, handle SignedInHandlerFunc) {
 	})
 }
 
-// Admin registers a handler for the room's administrators. Other signed-in users get status 403.
-func (rt *Router) Admin(pattern string, handle SignedInHandlerFunc) {
-	rt.SignedIn(pattern, func(w http.ResponseWriter, r *http.Request, caller Caller) (int, any, error) {
+// HandleAdmin registers a handler for the room's administrators. Other signed-in users get status 403.
+func (rt *Router) HandleAdmin(pattern string, handle SignedInHandlerFunc) {
+	rt.HandleSignedIn(pattern, func(w http.ResponseWriter, r *http.Request, caller Caller) (int, any, error) {
 		if !caller.Person.Admin {
 			return 0, nil, ErrNotAllowed
 		}
@@ -65,8 +65,9 @@ func (rt *Router) Admin(pattern string, handle SignedInHandlerFunc) {
 	})
 }
 
-// SetDeadlines sets the read deadline to read from now, and the write deadline to write after that. Over HTTP/1.1 the
-// request context ends at the read deadline, even if the body was fully read. Errors occur only with test writers.
+// SetDeadlines sets the read deadline to now+read and the write deadline to now+read+write. Over HTTP/1.1 the request
+// context ends at the read deadline, even if the body was fully read. Errors are ignored, because only test writers
+// return them.
 func SetDeadlines(w http.ResponseWriter, read, write time.Duration) {
 	c := http.NewResponseController(w)
 	_ = c.SetReadDeadline(time.Now().Add(read))

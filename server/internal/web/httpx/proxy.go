@@ -23,8 +23,8 @@ func ViaTrustedProxy(r *http.Request) bool { return r.Context().Value(viaProxyKe
 func WithClientAddress(next http.Handler, proxies []netip.Prefix, log *slog.Logger) http.Handler {
 	warning := rate.Sometimes{Interval: time.Minute}
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if isTrusted(proxies, parseAddress(r.RemoteAddr)) {
-			client := forwardedClient(proxies, r.Header)
+		if isTrustedProxy(proxies, parseAddress(r.RemoteAddr)) {
+			client := forwardedClientAddr(proxies, r.Header)
 			if !client.IsValid() {
 				client = netip.IPv4Unspecified()                                   // the proxy's own address might look local
 				if r.URL.Path == "/v1/sessions" || r.URL.Path == "/read/sign-in" { // only sign-ins: ballots have no address on purpose
@@ -40,22 +40,22 @@ func WithClientAddress(next http.Handler, proxies []netip.Prefix, log *slog.Logg
 	})
 }
 
-func isTrusted(proxies []netip.Prefix, addr netip.Addr) bool {
+func isTrustedProxy(proxies []netip.Prefix, addr netip.Addr) bool {
 	return slices.ContainsFunc(proxies, func(p netip.Prefix) bool { return p.Contains(addr) })
 }
 
-// forwardedClient returns the rightmost address of X-Forwarded-For that is not a trusted
-// proxy; the client can forge everything to its left. It is invalid if there is none.
-func forwardedClient(proxies []netip.Prefix, h http.Header) (client netip.Addr) {
+// forwardedClientAddr returns the rightmost address in X-Forwarded-For that is not a trusted proxy, or the zero Addr.
+// The client can forge all addresses to the left of that one.
+func forwardedClientAddr(proxies []netip.Prefix, h http.Header) (client netip.Addr) {
 	for _, hop := range slices.Backward(strings.Split(strings.Join(h.Values("X-Forwarded-For"), ","), ",")) {
-		if client = parseAddress(strings.TrimSpace(hop)); !isTrusted(proxies, client) {
+		if client = parseAddress(strings.TrimSpace(hop)); !isTrustedProxy(proxies, client) {
 			break
 		}
 	}
 	return client
 }
 
-// parseAddress parses an IP address with an optional port. It is invalid on failure.
+// parseAddress parses an IP address with an optional port. It returns the zero Addr on failure.
 func parseAddress(s string) netip.Addr {
 	a, _ := netip.ParseAddr(HostOf(s))
 	return a.Unmap().WithZone("")
@@ -69,9 +69,9 @@ func proxyAddress(r *http.Request) string {
 	return r.Host
 }
 
-// IsLocal reports whether a request comes from a program on the server's own host.
-// A proxy there connects from a loopback address too. If it is not configured as trusted,
-// it is recognized by the headers of the request.
+// IsLocal reports whether a request comes from a program on the server's own host. A reverse proxy on that host also
+// connects from a loopback address. If the proxy is not configured as trusted, IsLocal detects it from the request
+// headers and returns false.
 func IsLocal(r *http.Request) bool {
 	host := strings.Trim(HostOf(r.Host), "[]")
 	return parseAddress(r.RemoteAddr).IsLoopback() && (host == "localhost" || parseAddress(host).IsLoopback()) &&
@@ -95,8 +95,8 @@ func looksProxied(r *http.Request) bool {
 			return true
 		}
 	}
-	// By default nginx adds no header, but it closes or upgrades every connection. Local
-	// tools that close connections normally offer ALPN, which nginx does not.
+	// By default nginx adds no forwarding header, but it asks to close or upgrade every connection. Local tools may
+	// also ask to close, but they normally offer ALPN, and nginx does not.
 	alpn := r.TLS != nil && r.TLS.NegotiatedProtocol != ""
 	return r.Close && !alpn || strings.EqualFold(r.Header.Get("Connection"), "upgrade")
 }

@@ -14,8 +14,8 @@ import (
 
 // Translator holds the UI texts in all supported languages.
 type Translator struct {
-	matcher language.Matcher
-	tables  []map[string]string // in the order of the matcher's languages
+	matcher         language.Matcher
+	textsByLanguage []map[string]string // in the order of the matcher's languages
 }
 
 // LoadTranslator loads the translations once for all rooms.
@@ -26,17 +26,17 @@ var LoadTranslator = sync.OnceValues(func() (*Translator, error) {
 		if err := json.Unmarshal(file, &table); err != nil {
 			return nil, fmt.Errorf("translations: %w", err)
 		}
-		t.tables = append(t.tables, table)
+		t.textsByLanguage = append(t.textsByLanguage, table)
 	}
 	return t, nil
 })
 
-// Table returns the texts that best match an Accept-Language header. The default is Vietnamese.
-func (t *Translator) Table(acceptLanguage string) map[string]string {
-	return t.tables[t.index(acceptLanguage)]
+// TextsFor returns the texts that best match an Accept-Language header. The default is Vietnamese.
+func (t *Translator) TextsFor(acceptLanguage string) map[string]string {
+	return t.textsByLanguage[t.languageIndex(acceptLanguage)]
 }
 
-func (t *Translator) index(acceptLanguage string) int {
+func (t *Translator) languageIndex(acceptLanguage string) int {
 	if len(acceptLanguage) > 200 {
 		acceptLanguage = ""
 	}
@@ -46,12 +46,12 @@ func (t *Translator) index(acceptLanguage string) int {
 
 // Language returns the best matching language: "vi" or "en".
 func (t *Translator) Language(acceptLanguage string) string {
-	return [...]string{"vi", "en"}[t.index(acceptLanguage)]
+	return [...]string{"vi", "en"}[t.languageIndex(acceptLanguage)]
 }
 
 // RefusalText returns the user-facing explanation of a refusal code.
 func (t *Translator) RefusalText(acceptLanguage, code string) string {
-	texts := t.Table(acceptLanguage)
+	texts := t.TextsFor(acceptLanguage)
 	if text, ok := texts["refusal."+code]; ok {
 		return text
 	}
@@ -60,7 +60,7 @@ func (t *Translator) RefusalText(acceptLanguage, code string) string {
 
 // FormatVietnamese returns the Vietnamese text for key, with values filled in.
 func (t *Translator) FormatVietnamese(key string, values ...any) string {
-	text, ok := t.tables[0][key]
+	text, ok := t.textsByLanguage[0][key]
 	if !ok {
 		return key
 	}

@@ -38,15 +38,15 @@ var appleProfileTemplate = template.Must(template.New("profile").Funcs(template.
 </dict></plist>
 `))
 
-type profileData struct{ Name, Description, Code, fingerprint, Certificate string }
+type appleProfileData struct{ Name, Description, Code, fingerprint, Certificate string }
 
 // Identifier is constant for a room, so a new profile replaces the old one.
-func (d profileData) Identifier() string {
+func (d appleProfileData) Identifier() string {
 	return "phonghop.room." + strings.ToLower(strings.ReplaceAll(d.Code, "-", ""))
 }
 
 // UUID returns a UUID derived from the room's key.
-func (d profileData) UUID(part string) string {
+func (d appleProfileData) UUID(part string) string {
 	return strings.ToUpper(uuid.NewSHA1(uuid.NameSpaceOID, []byte("phonghop "+part+" "+d.fingerprint)).String())
 }
 
@@ -56,17 +56,17 @@ func escapeXML(s string) (string, error) {
 	return out.String(), err
 }
 
-// appleProfile serves the room's CA to iPads, iPhones and Macs.
-func (h *Handler) appleProfile(w http.ResponseWriter, r *http.Request) {
+// serveAppleProfile serves the room's CA to iPads, iPhones and Macs.
+func (h *Handler) serveAppleProfile(w http.ResponseWriter, r *http.Request) {
 	block, _ := pem.Decode(h.CACertPEM)
 	if block == nil {
 		h.WriteError(w, r, httpx.ErrNotFound)
 		return
 	}
 	httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
-	base := h.pageBaseFor(r)
+	base := h.commonPageDataFor(r)
 	var out bytes.Buffer
-	err := appleProfileTemplate.Execute(&out, profileData{
+	err := appleProfileTemplate.Execute(&out, appleProfileData{
 		Name: base.Title, Description: base.T("help.profile"), Code: h.Code, fingerprint: h.Fingerprint, Certificate: base64.StdEncoding.EncodeToString(block.Bytes),
 	})
 	if err != nil {

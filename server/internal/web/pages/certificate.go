@@ -20,9 +20,9 @@ import (
 
 // CertificateStore holds the institution's TLS certificate, which browsers trust without installing anything.
 type CertificateStore interface {
-	Institution() *x509.Certificate // nil if there is none
-	InstallInstitution(bundle *pki.Bundle) error
-	RemoveInstitution() error
+	InstitutionCert() *x509.Certificate // nil if there is none
+	InstallInstitutionCert(bundle *pki.Bundle) error
+	RemoveInstitutionCert() error
 	// Renews reports whether the certificate is renewed automatically and cannot be uploaded.
 	Renews() bool
 }
@@ -46,7 +46,7 @@ var certificatePage = newPageTemplate("certificate", `<body><main><p><a href="/h
 {{else}}<p class="help">{{if .Renews}}{{.T "certificate.renews"}}{{else}}{{.T "certificate.elsewhere"}}{{end}}</p>{{end}}</main></body>`)
 
 type certificateData struct {
-	pageBase
+	commonPageData
 	ErrorText, SuccessText string
 	Address, ExpiryText    string // of the current certificate; "" if there is none
 	DNSWarning             string // set if the host name does not resolve to this server
@@ -64,10 +64,10 @@ func (h *Handler) showCertificate(w http.ResponseWriter, r *http.Request, _ http
 	return nil
 }
 
-// adminPage wraps the handler of a page for administrators. It rejects plain HTTP with an explanatory page, before the
-// user can enter a PIN or a private key.
-func (h *Handler) adminPage(handle signedInPageFunc) http.HandlerFunc {
-	next := h.signedInPage(func(w http.ResponseWriter, r *http.Request, caller httpx.Caller) error {
+// requireAdminForPage wraps the handler of a page for administrators. It rejects plain HTTP with an explanatory page,
+// before the user can enter a PIN or a private key.
+func (h *Handler) requireAdminForPage(handle signedInPageFunc) http.HandlerFunc {
+	next := h.requireSignInForPage(func(w http.ResponseWriter, r *http.Request, caller httpx.Caller) error {
 		if !caller.Person.Admin {
 			return httpx.ErrNotAllowed
 		}
@@ -79,22 +79,22 @@ func (h *Handler) adminPage(handle signedInPageFunc) http.HandlerFunc {
 			return
 		}
 		httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
-		base := h.pageBaseFor(r)
+		base := h.commonPageDataFor(r)
 		h.renderPage(w, r, http.StatusForbidden, errorPage, errorPageData{base, base.T("certificate.in_clear")})
 	}
 }
 
 func (h *Handler) renderCertificate(w http.ResponseWriter, r *http.Request, status int, errorText, successText string) {
-	data := certificateData{pageBase: h.pageBaseFor(r), ErrorText: errorText, SuccessText: successText, CanUpload: h.Certificates != nil && !h.Certificates.Renews()}
+	data := certificateData{commonPageData: h.commonPageDataFor(r), ErrorText: errorText, SuccessText: successText, CanUpload: h.Certificates != nil && !h.Certificates.Renews()}
 	if h.Certificates != nil {
 		data.Renews = h.Certificates.Renews()
-		h.describeCertificate(r, &data, h.Certificates.Institution())
+		h.fillCertificateDetails(r, &data, h.Certificates.InstitutionCert())
 	}
 	h.renderPage(w, r, status, certificatePage, data)
 }
 
-// describeCertificate fills in the certificate's address and expiry, and whether its name resolves to this server.
-func (h *Handler) describeCertificate(r *http.Request, data *certificateData, cert *x509.Certificate) {
+// fillCertificateDetails fills in the certificate's address and expiry, and whether its name resolves to this server.
+func (h *Handler) fillCertificateDetails(r *http.Request, data *certificateData, cert *x509.Certificate) {
 	if cert == nil {
 		return
 	}
@@ -149,8 +149,8 @@ func (h *Handler) installCertificate(w http.ResponseWriter, r *http.Request, _ h
 	}
 	r.Body = http.MaxBytesReader(w, r.Body, maxCertificateBytes)
 	if err := r.ParseMultipartForm(maxCertificateBytes); err != nil { //nolint:gosec // bounded above
-		// No certificate is that large.
-		h.renderCertificate(w, r, http.StatusUnprocessableEntity, h.pageBaseFor(r).T("certificate.flaw."+string(pki.NoCertificate)), "")
+		// The upload is too large to be a certificate.
+		h.renderCertificate(w, r, http.StatusUnprocessableEntity, h.commonPageDataFor(r).T("certificate.flaw."+string(pki.NoCertificate)), "")
 		return nil //nolint:nilerr // the page shows the error
 	}
 	files, err := readUploads(r.MultipartForm.File["files"])
@@ -161,19 +161,19 @@ func (h *Handler) installCertificate(w http.ResponseWriter, r *http.Request, _ h
 	var bundleErr *pki.BundleError
 	switch {
 	case errors.As(err, &bundleErr):
-		h.renderCertificate(w, r, http.StatusUnprocessableEntity, fillPlaceholders(h.pageBaseFor(r).T("certificate.flaw."+string(bundleErr.Problem)), formatDay(bundleErr.At)), "")
+		h.renderCertificate(w, r, http.StatusUnprocessableEntity, fillPlaceholders(h.commonPageDataFor(r).T("certificate.flaw."+string(bundleErr.Problem)), formatDay(bundleErr.At)), "")
 		return nil
 	case err != nil:
 		return err
 	}
-	if err := h.Certificates.InstallInstitution(bundle); err != nil {
+	if err := h.Certificates.InstallInstitutionCert(bundle); err != nil {
 		return err
 	}
 	h.Registry.NotifyListChanged() // clears the administrators' certificate warning
 	h.Log.Info("institution certificate installed", "names", bundle.Chain[0].DNSNames, "ends", bundle.Chain[0].NotAfter)
-	successText := h.pageBaseFor(r).T("certificate.taken")
+	successText := h.commonPageDataFor(r).T("certificate.taken")
 	if bundle.UnknownIssuer != "" {
-		successText += " " + fillPlaceholders(h.pageBaseFor(r).T("certificate.lacks"), bundle.UnknownIssuer)
+		successText += " " + fillPlaceholders(h.commonPageDataFor(r).T("certificate.lacks"), bundle.UnknownIssuer)
 	}
 	h.renderCertificate(w, r, http.StatusOK, "", successText)
 	return nil
@@ -199,7 +199,7 @@ func (h *Handler) removeCertificate(w http.ResponseWriter, r *http.Request, _ ht
 	if h.Certificates == nil || h.Certificates.Renews() {
 		return httpx.ErrNotFound
 	}
-	if err := h.Certificates.RemoveInstitution(); err != nil {
+	if err := h.Certificates.RemoveInstitutionCert(); err != nil {
 		return err
 	}
 	h.Registry.NotifyListChanged()

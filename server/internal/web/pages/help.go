@@ -29,7 +29,7 @@ var helpPage = newPageTemplate("help", `{{define "steps"}}<section id="{{.System
 <p class="help"><a href="{{.RoomURL}}join">{{.T "plain.back"}}</a></p></main></body>`)
 
 type helpData struct {
-	pageBase
+	commonPageData
 	Code             string // "" if devices already trust the certificate
 	ScanURL          string // this page's URL for phones and tablets; "" if viewed on one
 	RoomURL          string // link to the room
@@ -38,7 +38,7 @@ type helpData struct {
 
 // helpSteps holds the instructions for one operating system.
 type helpSteps struct {
-	pageBase
+	commonPageData
 	System string
 }
 
@@ -76,8 +76,8 @@ func (h helpSteps) Kind() string {
 	return "file"
 }
 
-// helpSystems lists the systems that have instructions.
-var helpSystems = []string{"android", "ipad", "windows", "macos", "linux", "firefox"}
+// operatingSystemsWithHelp lists the systems that have instructions.
+var operatingSystemsWithHelp = []string{"android", "ipad", "windows", "macos", "linux", "firefox"}
 
 // Command returns the equivalent terminal command, or "".
 func (h helpSteps) Command() string {
@@ -90,18 +90,18 @@ func (h helpSteps) Command() string {
 
 func (h *Handler) showHelp(w http.ResponseWriter, r *http.Request) {
 	httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
-	data := helpData{pageBase: h.pageBaseFor(r), RoomURL: "/"}
+	data := helpData{commonPageData: h.commonPageDataFor(r), RoomURL: "/"}
 	if r.TLS == nil && !data.Unencrypted && httpx.HostPortPattern.MatchString(r.Host) {
 		data.RoomURL = "https://" + r.Host + "/"
 	}
 	if h.CACertPEM != nil {
-		detected := guessSystems(r.UserAgent())
+		detected := guessOperatingSystems(r.UserAgent())
 		for _, system := range detected {
-			data.Detected = append(data.Detected, helpSteps{data.pageBase, system})
+			data.Detected = append(data.Detected, helpSteps{data.commonPageData, system})
 		}
-		for _, system := range helpSystems {
+		for _, system := range operatingSystemsWithHelp {
 			if !slices.Contains(detected, system) {
-				data.Others = append(data.Others, helpSteps{data.pageBase, system})
+				data.Others = append(data.Others, helpSteps{data.commonPageData, system})
 			}
 		}
 		data.Code = h.Code
@@ -112,8 +112,8 @@ func (h *Handler) showHelp(w http.ResponseWriter, r *http.Request) {
 	h.renderPage(w, r, http.StatusOK, helpPage, data)
 }
 
-// helpQRCode serves a QR code that links to the help page.
-func (h *Handler) helpQRCode(w http.ResponseWriter, r *http.Request) {
+// serveHelpQRCode serves a QR code that links to the help page.
+func (h *Handler) serveHelpQRCode(w http.ResponseWriter, r *http.Request) {
 	httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
 	png, err := discovery.QRPNG(h.helpURL(r), 8)
 	if err != nil {
@@ -134,11 +134,11 @@ func (h *Handler) helpURL(r *http.Request) string {
 
 // externalAddress returns the host:port at which other devices reach the room.
 func (h *Handler) externalAddress(r *http.Request) string {
-	return cmp.Or(h.AdvertisedAddress.For(r), r.Host)
+	return cmp.Or(h.AdvertisedAddress.ForRequest(r), r.Host)
 }
 
-// guessSystems returns the systems that a User-Agent may stand for. An iPad identifies as a Mac.
-func guessSystems(userAgent string) []string {
+// guessOperatingSystems returns the systems that a User-Agent may stand for. An iPad identifies as a Mac.
+func guessOperatingSystems(userAgent string) []string {
 	for _, rule := range []struct {
 		substring string
 		systems   []string
@@ -155,12 +155,12 @@ func guessSystems(userAgent string) []string {
 			return rule.systems
 		}
 	}
-	return helpSystems
+	return operatingSystemsWithHelp
 }
 
-// IsTrustBootstrap reports whether r asks for something that a browser needs before it trusts the room's CA. Such
-// requests are also served over plain HTTP, to avoid the certificate warning. The content is public. A man in the
+// IsCAInstallationRequest reports whether r asks for something that a browser needs before it trusts the room's CA.
+// Such requests are also served over plain HTTP, to avoid the certificate warning. The content is public. A man in the
 // middle could alter it, just as when a user clicks through that warning.
-func IsTrustBootstrap(r *http.Request) bool {
+func IsCAInstallationRequest(r *http.Request) bool {
 	return r.Method == http.MethodGet && slices.Contains([]string{"/help", "/help.png", "/phonghop.mobileconfig", "/authority.pem"}, r.URL.Path)
 }

@@ -15,17 +15,17 @@ type WebClient interface {
 	File(w http.ResponseWriter, r *http.Request) bool
 }
 
-// frontPage serves the browser client at the room's root URL, or redirects to /join if there is none.
-func (h *Handler) frontPage(w http.ResponseWriter, r *http.Request) {
+// serveFrontPage serves the browser client at the room's root URL, or redirects to /join if there is none.
+func (h *Handler) serveFrontPage(w http.ResponseWriter, r *http.Request) {
 	httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
 	if h.WebClient == nil {
 		http.Redirect(w, r, "/join", http.StatusFound)
 		return
 	}
-	h.WebClient.Page(w, r, h.Registry.Roster().State().Name, h.Translator.Table(r.Header.Get("Accept-Language")))
+	h.WebClient.Page(w, r, h.Registry.Roster().State().Name, h.Translator.TextsFor(r.Header.Get("Accept-Language")))
 }
 
-func (h *Handler) clientFile(w http.ResponseWriter, r *http.Request) {
+func (h *Handler) serveClientFile(w http.ResponseWriter, r *http.Request) {
 	httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
 	if h.WebClient == nil || !h.WebClient.File(w, r) {
 		h.WriteError(w, r, httpx.ErrNotFound)
@@ -43,7 +43,7 @@ var joinPage = newPageTemplate("join", `<body><main><h1>{{.Title}}</h1>
 </main></body>`)
 
 type joinData struct {
-	pageBase
+	commonPageData
 	Host, Code   string
 	HasCA        bool
 	HasWebClient bool // the browser client is available
@@ -57,12 +57,12 @@ func (h *Handler) showJoin(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	h.renderPage(w, r, http.StatusOK, joinPage, joinData{
-		pageBase: h.pageBaseFor(r), Host: r.Host, Code: h.Code, HasCA: h.CACertPEM != nil, HasWebClient: h.WebClient != nil,
+		commonPageData: h.commonPageDataFor(r), Host: r.Host, Code: h.Code, HasCA: h.CACertPEM != nil, HasWebClient: h.WebClient != nil,
 	})
 }
 
-// caCertificate serves the room's CA certificate for devices to install.
-func (h *Handler) caCertificate(w http.ResponseWriter, r *http.Request) {
+// serveCACertificate serves the room's CA certificate for devices to install.
+func (h *Handler) serveCACertificate(w http.ResponseWriter, r *http.Request) {
 	if h.CACertPEM == nil {
 		h.WriteError(w, r, httpx.ErrNotFound)
 		return

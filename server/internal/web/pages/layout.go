@@ -38,7 +38,7 @@ var contentSecurityPolicy = func() string {
 		"'; img-src 'self'; form-action 'self'; frame-ancestors 'none'; base-uri 'none'"
 }()
 
-// newPageTemplate wraps a body template in the common page layout. Its data must embed pageBase.
+// newPageTemplate wraps a body template in the common page layout. Its data must embed commonPageData.
 func newPageTemplate(name, body string) *template.Template {
 	return template.Must(template.New(name).Parse(`<!DOCTYPE html>
 <html lang="{{.T "language.code"}}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
@@ -47,8 +47,8 @@ func newPageTemplate(name, body string) *template.Template {
 `))
 }
 
-// pageBase holds the template data common to all pages.
-type pageBase struct {
+// commonPageData holds the template data common to all pages.
+type commonPageData struct {
 	Title       string
 	Refresh     int  // auto-refresh interval in seconds; 0 disables it
 	Unencrypted bool // the page is served over plain HTTP
@@ -56,11 +56,11 @@ type pageBase struct {
 }
 
 // T returns the translated text for key.
-func (d pageBase) T(key string) string { return d.texts[key] }
+func (d commonPageData) T(key string) string { return d.texts[key] }
 
-// pageBaseFor returns the common data in the request's language, with the room's name as title.
-func (h *Handler) pageBaseFor(r *http.Request) pageBase {
-	return pageBase{Title: h.Registry.Roster().State().Name, Unencrypted: httpx.IsPlainHTTP(r), texts: h.Translator.Table(r.Header.Get("Accept-Language"))}
+// commonPageDataFor returns the common data in the request's language, with the room's name as title.
+func (h *Handler) commonPageDataFor(r *http.Request) commonPageData {
+	return commonPageData{Title: h.Registry.Roster().State().Name, Unencrypted: httpx.IsPlainHTTP(r), texts: h.Translator.TextsFor(r.Header.Get("Accept-Language"))}
 }
 
 // renderPage executes a page template and writes the response.

@@ -18,14 +18,14 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// No-script reader for browsers that cannot run the client. It shows the agenda and document pages using only links
-// and forms. Package engine decides access, as for every other client.
+// This file serves a document reader for browsers that cannot run the client. It shows the agenda and document pages
+// using only links and forms. Package engine checks access, as for every other client.
 
 // signedInPageFunc renders a page for a signed-in user. If it returns an error, the error page is shown.
 type signedInPageFunc func(w http.ResponseWriter, r *http.Request, caller httpx.Caller) error
 
-// signedInPage wraps a page handler that needs a session. Other visitors get the sign-in page.
-func (h *Handler) signedInPage(handle signedInPageFunc) http.HandlerFunc {
+// requireSignInForPage wraps a page handler that needs a session. Other visitors get the sign-in page.
+func (h *Handler) requireSignInForPage(handle signedInPageFunc) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
 		caller, err := h.Auth.Authenticate(r)
@@ -43,7 +43,7 @@ func (h *Handler) signedInPage(handle signedInPageFunc) http.HandlerFunc {
 }
 
 type signInPageData struct {
-	pageBase
+	commonPageData
 	People     []roster.Person
 	Selected   roster.PersonID
 	ErrorText  string
@@ -52,7 +52,7 @@ type signInPageData struct {
 
 // showSignInPage shows the sign-in form. errorText is the error message of the previous attempt.
 func (h *Handler) showSignInPage(w http.ResponseWriter, r *http.Request, status int, chosen roster.PersonID, errorText string) {
-	data := signInPageData{pageBase: h.pageBaseFor(r), Selected: chosen, ErrorText: errorText}
+	data := signInPageData{commonPageData: h.commonPageDataFor(r), Selected: chosen, ErrorText: errorText}
 	data.ReturnPath = adminReturnPath(r)
 	for _, p := range h.Registry.Roster().State().Sorted() {
 		if p.Kind != roster.KindProjector {
@@ -69,15 +69,15 @@ func (h *Handler) noScriptSignIn(w http.ResponseWriter, r *http.Request) {
 	httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
 	r.Body = http.MaxBytesReader(w, r.Body, maxFormBytes)
 	if err := r.ParseForm(); err != nil {
-		h.showErrorPage(w, r, httpx.Invalid("form"))
+		h.showErrorPage(w, r, httpx.NewBadRequestError("form"))
 		return
 	}
 	person := roster.PersonID(r.PostForm.Get("person"))
-	id, key := browserDevice(r)
+	id, key := browserDeviceIDAndKey(r)
 	caller, err := h.Auth.SignIn(r, protocol.SignInRequest{Person: string(person), PIN: strings.TrimSpace(r.PostForm.Get("pin")),
 		Device: protocol.Device{ID: id, Name: "HTML", Shared: true}, DeviceKey: key})
 	if err != nil {
-		p := h.Classify(r, err)
+		p := h.ToClientError(r, err)
 		if p.RetryAfter > 0 {
 			w.Header().Set("Retry-After", strconv.Itoa(p.RetryAfter))
 		}
@@ -100,12 +100,12 @@ func adminReturnPath(r *http.Request) string {
 	return ""
 }
 
-// deviceCookieSuffix is appended to the name of the session cookie. That cookie holds
-// the device key of a browser without scripts.
+// deviceCookieSuffix is appended to the session cookie's name to form the name of the device cookie. The device cookie
+// holds the device key of a browser without scripts.
 const deviceCookieSuffix = "-device"
 
-// browserDevice returns the browser's device id and key, new ones if it has none.
-func browserDevice(r *http.Request) (id, key string) {
+// browserDeviceIDAndKey returns the browser's device id and key, new ones if it has none.
+func browserDeviceIDAndKey(r *http.Request) (id, key string) {
 	key = rand.Text()
 	if c, err := r.Cookie(httpx.SessionCookieName(r) + deviceCookieSuffix); err == nil && len(c.Value) == len(key) {
 		key = c.Value
@@ -136,17 +136,17 @@ func (h *Handler) noScriptSignOut(w http.ResponseWriter, r *http.Request) {
 }
 
 type errorPageData struct {
-	pageBase
+	commonPageData
 	Message string
 }
 
 func (h *Handler) showErrorPage(w http.ResponseWriter, r *http.Request, err error) {
-	p := h.Classify(r, err)
-	h.renderPage(w, r, p.Status, errorPage, errorPageData{h.pageBaseFor(r), h.Translator.RefusalText(r.Header.Get("Accept-Language"), p.Code)})
+	p := h.ToClientError(r, err)
+	h.renderPage(w, r, p.Status, errorPage, errorPageData{h.commonPageDataFor(r), h.Translator.RefusalText(r.Header.Get("Accept-Language"), p.Code)})
 }
 
 type meetingsPageData struct {
-	pageBase
+	commonPageData
 	Person    string
 	Meetings  []meetingRow
 	PINResets []string // notices that an administrator has reset the person's PIN
@@ -157,8 +157,8 @@ type meetingRow struct {
 	Running              bool
 }
 
-func (h *Handler) noScriptMeetings(w http.ResponseWriter, r *http.Request, caller httpx.Caller) error {
-	data := meetingsPageData{pageBase: h.pageBaseFor(r), Person: caller.Person.Name}
+func (h *Handler) showNoScriptMeetingList(w http.ResponseWriter, r *http.Request, caller httpx.Caller) error {
+	data := meetingsPageData{commonPageData: h.commonPageDataFor(r), Person: caller.Person.Name}
 	resets, err := h.Accounts.PINResets(r.Context(), caller.Person.ID)
 	if err != nil {
 		return err
@@ -180,7 +180,7 @@ func (h *Handler) noScriptMeetings(w http.ResponseWriter, r *http.Request, calle
 }
 
 type agendaPageData struct {
-	pageBase
+	commonPageData
 	ID, Meeting string
 	Presenting  bool
 	Items       []agendaRow
@@ -197,13 +197,13 @@ type documentRow struct {
 	Pages       int
 }
 
-func (h *Handler) noScriptAgenda(w http.ResponseWriter, r *http.Request, caller httpx.Caller) error {
+func (h *Handler) showNoScriptAgenda(w http.ResponseWriter, r *http.Request, caller httpx.Caller) error {
 	id := r.PathValue("meeting")
 	state, err := httpx.VisibleMeeting(r.Context(), h.Registry, caller, id)
 	if err != nil {
 		return err
 	}
-	data := agendaPageData{pageBase: h.pageBaseFor(r), ID: id, Meeting: state.Title, Presenting: state.Current != ""}
+	data := agendaPageData{commonPageData: h.commonPageDataFor(r), ID: id, Meeting: state.Title, Presenting: state.Current != ""}
 	for _, i := range state.Agenda {
 		content, known := state.Contents[i]
 		item := agendaRow{ID: string(i), Number: state.Number(i), Title: state.ItemDetails(i).Title, Hidden: !known}
@@ -219,7 +219,7 @@ func (h *Handler) noScriptAgenda(w http.ResponseWriter, r *http.Request, caller 
 }
 
 type documentPageData struct {
-	pageBase
+	commonPageData
 	ID, Item, Hash, Document string
 	Page, Pages              int
 	Following                bool // the page follows the presenter
@@ -242,7 +242,7 @@ func (d documentPageData) ImageURL() string {
 		"?edition=" + strconv.Itoa(document.RendererVersion) + "&width="
 }
 
-func (h *Handler) noScriptDocument(w http.ResponseWriter, r *http.Request, caller httpx.Caller) error {
+func (h *Handler) showNoScriptDocument(w http.ResponseWriter, r *http.Request, caller httpx.Caller) error {
 	id, item, hash := r.PathValue("meeting"), meeting.ItemID(r.PathValue("item")), r.PathValue("hash")
 	state, err := httpx.VisibleMeeting(r.Context(), h.Registry, caller, id)
 	if err != nil {
@@ -258,7 +258,7 @@ func (h *Handler) noScriptDocument(w http.ResponseWriter, r *http.Request, calle
 				page = 1
 			}
 			h.renderPage(w, r, http.StatusOK, documentPage, documentPageData{
-				pageBase: h.pageBaseFor(r), ID: id, Item: string(item), Hash: hash, Document: d.Title, Page: max(1, min(page, v.Pages)), Pages: v.Pages,
+				commonPageData: h.commonPageDataFor(r), ID: id, Item: string(item), Hash: hash, Document: d.Title, Page: max(1, min(page, v.Pages)), Pages: v.Pages,
 			})
 			return nil
 		}
@@ -266,18 +266,18 @@ func (h *Handler) noScriptDocument(w http.ResponseWriter, r *http.Request, calle
 	return httpx.ErrNotFound
 }
 
-// followRefreshSeconds is how often the page that follows the presenter reloads.
-const followRefreshSeconds = 4
+// presentedPageRefreshSeconds is how often the page that follows the presenter reloads.
+const presentedPageRefreshSeconds = 4
 
-// noScriptFollow shows the presented page and reloads periodically.
-func (h *Handler) noScriptFollow(w http.ResponseWriter, r *http.Request, caller httpx.Caller) error {
+// showNoScriptPresentedPage shows the presented page and reloads periodically.
+func (h *Handler) showNoScriptPresentedPage(w http.ResponseWriter, r *http.Request, caller httpx.Caller) error {
 	id := r.PathValue("meeting")
 	state, err := httpx.VisibleMeeting(r.Context(), h.Registry, caller, id)
 	if err != nil {
 		return err
 	}
-	data := documentPageData{pageBase: h.pageBaseFor(r), ID: id, Item: string(state.Current), Following: true}
-	data.Refresh = followRefreshSeconds
+	data := documentPageData{commonPageData: h.commonPageDataFor(r), ID: id, Item: string(state.Current), Following: true}
+	data.Refresh = presentedPageRefreshSeconds
 	content := state.Contents[state.Current]
 	if d, ok := content.Document(content.Shown.Document); ok && content.Shown.Page > 0 {
 		if v, ok := d.Version(content.Shown.Version); ok {

@@ -8,12 +8,11 @@ import (
 	"phonghop/server/internal/web/httpx"
 )
 
-// Recovery gives access to the key that decrypts the backups, for as long as the
-// server still holds it.
-type Recovery interface {
+// RecoveryKeyStore gives access to the key that decrypts the backups, for as long as the server still holds it.
+type RecoveryKeyStore interface {
 	// Sheet returns the recovery sheet, or nil if the server does not hold the key.
 	Sheet() (*sheet.Sheet, error)
-	// Confirm deletes the key from the server if code is the end of the key.
+	// Confirm deletes the key from the server if code equals the last characters of the key.
 	Confirm(code string) (ok bool, err error)
 }
 
@@ -26,7 +25,7 @@ var recoveryPage = newPageTemplate("recovery", `<body><main>{{with .ErrorText}}<
 {{else}}<h1>{{.Title}}</h1><p class="done" role="status">{{.T "recovery.done"}}</p><p class="help">{{.T "recovery.lost"}}</p><pre>phonghop-server backup-key replace</pre>{{end}}</main></body>`)
 
 type recoveryData struct {
-	pageBase
+	commonPageData
 	Sheet     template.HTML // empty if the server does not hold the key
 	ErrorText string
 }
@@ -36,15 +35,15 @@ func (h *Handler) showRecovery(w http.ResponseWriter, r *http.Request, caller ht
 	return h.renderRecovery(w, r, caller, false)
 }
 
-// noRecovery is the Recovery of a server without backups.
-type noRecovery struct{}
+// noRecoveryKeyStore is the RecoveryKeyStore of a server without backups.
+type noRecoveryKeyStore struct{}
 
-func (noRecovery) Sheet() (*sheet.Sheet, error) { return nil, nil }
+func (noRecoveryKeyStore) Sheet() (*sheet.Sheet, error) { return nil, nil }
 
-func (noRecovery) Confirm(string) (bool, error) { return false, nil }
+func (noRecoveryKeyStore) Confirm(string) (bool, error) { return false, nil }
 
 func (h *Handler) renderRecovery(w http.ResponseWriter, r *http.Request, caller httpx.Caller, wrongCode bool) error {
-	data := recoveryData{pageBase: h.pageBaseFor(r)}
+	data := recoveryData{commonPageData: h.commonPageDataFor(r)}
 	pending, err := h.Recovery.Sheet()
 	if err != nil {
 		return err
@@ -63,7 +62,8 @@ func (h *Handler) renderRecovery(w http.ResponseWriter, r *http.Request, caller 
 	return nil
 }
 
-// confirmRecovery records that the sheet is stored, which deletes the key from the server.
+// confirmRecovery handles the user's confirmation that the recovery sheet is stored safely. It deletes the backup key
+// from the server.
 func (h *Handler) confirmRecovery(w http.ResponseWriter, r *http.Request, caller httpx.Caller) error {
 	r.Body = http.MaxBytesReader(w, r.Body, maxFormBytes)
 	ok, err := h.Recovery.Confirm(r.PostFormValue("code"))

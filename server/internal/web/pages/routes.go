@@ -19,34 +19,34 @@ type Handler struct {
 	Accounts          *account.Service
 	WebClient         WebClient        // may be nil
 	Certificates      CertificateStore // may be nil
-	Recovery          Recovery         // may be nil
+	Recovery          RecoveryKeyStore // may be nil
 	CACertPEM         []byte
 	Fingerprint, Code string
-	AdvertisedAddress httpx.AddressFunc
+	AdvertisedAddress httpx.AdvertisedAddressFunc
 	Now               func() time.Time
 }
 
 // Register registers the browser client and the HTML pages.
 func (h *Handler) Register(m *http.ServeMux) {
 	if h.Recovery == nil {
-		h.Recovery = noRecovery{}
+		h.Recovery = noRecoveryKeyStore{}
 	}
-	m.HandleFunc("GET /{$}", h.frontPage)
-	m.HandleFunc("GET /client/{file}", h.clientFile)
+	m.HandleFunc("GET /{$}", h.serveFrontPage)
+	m.HandleFunc("GET /client/{file}", h.serveClientFile)
 	m.HandleFunc("GET /join", h.showJoin)
 	m.HandleFunc("GET /help", h.showHelp)
-	m.HandleFunc("GET /help.png", h.helpQRCode)
-	m.HandleFunc("GET /authority.pem", h.caCertificate)
-	m.HandleFunc("GET /phonghop.mobileconfig", h.appleProfile)
-	m.HandleFunc("GET /certificate", h.adminPage(h.showCertificate))
-	m.HandleFunc("POST /certificate", h.adminPage(h.installCertificate))
-	m.HandleFunc("POST /certificate/drop", h.adminPage(h.removeCertificate))
-	m.HandleFunc("GET /recovery", h.adminPage(h.showRecovery))
-	m.HandleFunc("POST /recovery", h.adminPage(h.confirmRecovery))
-	m.HandleFunc("GET /read", h.signedInPage(h.noScriptMeetings))
+	m.HandleFunc("GET /help.png", h.serveHelpQRCode)
+	m.HandleFunc("GET /authority.pem", h.serveCACertificate)
+	m.HandleFunc("GET /phonghop.mobileconfig", h.serveAppleProfile)
+	m.HandleFunc("GET /certificate", h.requireAdminForPage(h.showCertificate))
+	m.HandleFunc("POST /certificate", h.requireAdminForPage(h.installCertificate))
+	m.HandleFunc("POST /certificate/drop", h.requireAdminForPage(h.removeCertificate))
+	m.HandleFunc("GET /recovery", h.requireAdminForPage(h.showRecovery))
+	m.HandleFunc("POST /recovery", h.requireAdminForPage(h.confirmRecovery))
+	m.HandleFunc("GET /read", h.requireSignInForPage(h.showNoScriptMeetingList))
 	m.HandleFunc("POST /read/sign-in", h.noScriptSignIn)
 	m.HandleFunc("POST /read/sign-out", h.noScriptSignOut)
-	m.HandleFunc("GET /read/{meeting}", h.signedInPage(h.noScriptAgenda))
-	m.HandleFunc("GET /read/{meeting}/now", h.signedInPage(h.noScriptFollow))
-	m.HandleFunc("GET /read/{meeting}/{item}/{hash}", h.signedInPage(h.noScriptDocument))
+	m.HandleFunc("GET /read/{meeting}", h.requireSignInForPage(h.showNoScriptAgenda))
+	m.HandleFunc("GET /read/{meeting}/now", h.requireSignInForPage(h.showNoScriptPresentedPage))
+	m.HandleFunc("GET /read/{meeting}/{item}/{hash}", h.requireSignInForPage(h.showNoScriptDocument))
 }

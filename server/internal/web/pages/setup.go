@@ -22,7 +22,7 @@ type Setup struct {
 	Code      string
 	Addresses []string
 	// Recovery provides the recovery sheet that is shown once, after the room is created. It may be nil.
-	Recovery Recovery
+	Recovery RecoveryKeyStore
 
 	pages    *Handler
 	mu       sync.Mutex // held while a request is handled
@@ -59,7 +59,7 @@ var setupPage = newPageTemplate("setup", `<body><main><h1>{{.Title}}</h1>
 <button>{{.T "first.make"}}</button></form>{{end}}</main></body>`)
 
 type setupData struct {
-	pageBase
+	commonPageData
 	Room, Code string
 	Addresses  []string
 	ErrorText  string
@@ -71,7 +71,7 @@ type setupData struct {
 func (setupData) MaxNameLength() int { return roster.MaxName }
 
 func (s *Setup) pageData(r *http.Request) setupData {
-	data := setupData{pageBase: pageBase{texts: s.pages.Translator.Table(r.Header.Get("Accept-Language"))}, Room: s.roomName, Code: s.Code, Addresses: s.Addresses}
+	data := setupData{commonPageData: commonPageData{texts: s.pages.Translator.TextsFor(r.Header.Get("Accept-Language"))}, Room: s.roomName, Code: s.Code, Addresses: s.Addresses}
 	if data.Title = data.T("first.title"); s.roomName != "" {
 		data.Title = s.roomName
 	}
@@ -82,7 +82,7 @@ func (s *Setup) handleGet(w http.ResponseWriter, r *http.Request) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
-	s.show(w, r, http.StatusOK, s.pageData(r))
+	s.renderSetupPage(w, r, http.StatusOK, s.pageData(r))
 }
 
 func (s *Setup) handlePost(w http.ResponseWriter, r *http.Request) {
@@ -90,7 +90,7 @@ func (s *Setup) handlePost(w http.ResponseWriter, r *http.Request) {
 	defer s.mu.Unlock()
 	httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
 	data := s.pageData(r)
-	r.Body = http.MaxBytesReader(w, r.Body, httpx.MaxBody)
+	r.Body = http.MaxBytesReader(w, r.Body, httpx.MaxBodyBytes)
 	data.Form.Room, data.Form.Secretary = strings.TrimSpace(r.PostFormValue("room")), strings.TrimSpace(r.PostFormValue("secretary"))
 	pin := r.PostFormValue("pin")
 	status := http.StatusOK
@@ -100,7 +100,7 @@ func (s *Setup) handlePost(w http.ResponseWriter, r *http.Request) {
 		data.ErrorText, status = data.T("first.differ"), http.StatusUnprocessableEntity
 	default:
 		if err := s.CreateRoom(r.Context(), data.Form.Room, data.Form.Secretary, pin); err != nil {
-			p := s.pages.Classify(r, err)
+			p := s.pages.ToClientError(r, err)
 			data.ErrorText, status = s.pages.Translator.RefusalText(r.Header.Get("Accept-Language"), p.Code), p.Status
 			break
 		}
@@ -111,11 +111,11 @@ func (s *Setup) handlePost(w http.ResponseWriter, r *http.Request) {
 		}
 		defer close(s.done)
 	}
-	s.show(w, r, status, data)
+	s.renderSetupPage(w, r, status, data)
 }
 
-// show renders the page, or a plain-text summary for command-line clients.
-func (s *Setup) show(w http.ResponseWriter, r *http.Request, status int, data setupData) {
+// renderSetupPage renders the page, or a plain-text summary for command-line clients.
+func (s *Setup) renderSetupPage(w http.ResponseWriter, r *http.Request, status int, data setupData) {
 	if r.Header.Get("Accept") != "text/plain" {
 		s.pages.renderPage(w, r, status, setupPage, data)
 		return

@@ -9,21 +9,21 @@ import (
 	"time"
 )
 
-// maxCoalescedBytes is the largest coalesced write: one TLS record (RFC 8446, 5.1).
-const maxCoalescedBytes = 16 << 10
+// maxMergedWriteBytes limits a write that merges several messages to the size of one TLS record (RFC 8446, 5.1).
+const maxMergedWriteBytes = 16 << 10
 
-// coalescingConn is the network connection under a WebSocket. It merges consecutive messages into one write, which
+// writeMergingConn is the network connection under a WebSocket. It merges consecutive messages into one write, which
 // saves Wi-Fi packets. Writes must not be concurrent.
-type coalescingConn struct {
+type writeMergingConn struct {
 	net.Conn
-	moreFollows     atomic.Bool   // another message follows at once
-	buf             *bufio.Writer // nil if nothing is buffered
-	ignoreDeadlines bool          // conn detects stalled writes itself; set before the value is shared
+	moreMessagesFollow atomic.Bool   // another message follows at once
+	buf                *bufio.Writer // nil if nothing is buffered
+	ignoreDeadlines    bool          // conn detects stalled writes itself; set before the value is shared
 }
 
-// SetWriteDeadline implements net.Conn. It is called before every message, and setting a real timer each time would
-// cost a tenth of a page turn.
-func (c *coalescingConn) SetWriteDeadline(t time.Time) error {
+// SetWriteDeadline implements net.Conn. It does nothing while ignoreDeadlines is set, because it is called before every
+// message, and setting a timer each time would add a tenth to the cost of broadcasting a page turn.
+func (c *writeMergingConn) SetWriteDeadline(t time.Time) error {
 	if c.ignoreDeadlines {
 		return nil
 	}
@@ -31,15 +31,15 @@ func (c *coalescingConn) SetWriteDeadline(t time.Time) error {
 }
 
 // setCloseDeadline gives pending and later writes closeTimeout to finish.
-func (c *coalescingConn) setCloseDeadline() {
+func (c *writeMergingConn) setCloseDeadline() {
 	_ = c.Conn.SetWriteDeadline(time.Now().Add(closeTimeout)) // fails only if already closed
 }
 
-var writeBufferPool = sync.Pool{New: func() any { return bufio.NewWriterSize(nil, maxCoalescedBytes) }}
+var writeBufferPool = sync.Pool{New: func() any { return bufio.NewWriterSize(nil, maxMergedWriteBytes) }}
 
 // Write implements net.Conn.
-func (c *coalescingConn) Write(p []byte) (int, error) {
-	more := c.moreFollows.Load()
+func (c *writeMergingConn) Write(p []byte) (int, error) {
+	more := c.moreMessagesFollow.Load()
 	if c.buf == nil {
 		if !more {
 			return c.Conn.Write(p)
@@ -58,14 +58,14 @@ func (c *coalescingConn) Write(p []byte) (int, error) {
 	return n, err
 }
 
-// coalescingHijacker wraps a hijacked connection in a coalescingConn.
-type coalescingHijacker struct{ http.ResponseWriter }
+// writeMergingHijacker wraps a hijacked connection in a writeMergingConn.
+type writeMergingHijacker struct{ http.ResponseWriter }
 
 // Hijack implements http.Hijacker.
-func (w coalescingHijacker) Hijack() (net.Conn, *bufio.ReadWriter, error) {
+func (w writeMergingHijacker) Hijack() (net.Conn, *bufio.ReadWriter, error) {
 	c, buffers, err := http.NewResponseController(w.ResponseWriter).Hijack()
 	if err != nil {
 		return nil, nil, err
 	}
-	return &coalescingConn{Conn: c}, buffers, nil
+	return &writeMergingConn{Conn: c}, buffers, nil
 }

@@ -43,7 +43,7 @@ func TestLongMessagesAreCompressedForApps(t *testing.T) { // [M1]
 		}
 		c := newConn(ws, httpx.Caller{Session: account.Session{ExpiresAt: time.Now().Add(time.Hour)}}, time.Now)
 		for _, f := range frames {
-			if err := c.send(f); err != nil {
+			if err := c.writeFrame(f); err != nil {
 				t.Error(err)
 			}
 		}

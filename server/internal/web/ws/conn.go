@@ -44,36 +44,36 @@ const (
 	readTimeout  = 3 * protocol.PingInterval
 )
 
-// maxProgramRunes limits a client's program name and version. Longer ones are not stored.
-const maxProgramRunes = 80
+// maxProgramNameRunes limits a client's program name and version. Longer ones are not stored.
+const maxProgramNameRunes = 80
 
 // conn is one WebSocket connection. Frames wait in its queue until a goroutine of the sender pool writes them. It
 // implements engine.Subscriber.
 type conn struct {
 	ws                *websocket.Conn
-	netConn           *coalescingConn // the underlying connection
+	netConn           *writeMergingConn // the underlying connection
 	personID          string
 	sessionID         string
 	sessionExpiresAt  time.Time
 	now               func() time.Time
 	clientID          string // set by the hello; guarded by the hub
 	userAgent         string
-	advertisedAddress string // for join links, see httpx.AddressFunc
+	advertisedAddress string // for join links, see httpx.AdvertisedAddressFunc
 	isBrowser         bool
 	protocolRevision  int           // protocol revision, set by the hello message
 	readDone          chan struct{} // closed when reading has ended
-	released          chan struct{} // closed when the hub has released the connection
+	removedFromHub    chan struct{} // closed when the hub has released the connection
 	quota             *personQuota  // the person's; set by hub.join
 	senders           *senderPool   // set by hub.join
-	flush             func()        // c.write
+	writeQueuedFrames func()        // c.write
 
 	queuedBytes atomic.Int64 // size of the queued frames that are not shared with other connections
 
 	mu             sync.Mutex
 	queue          fifo[*engine.Frame]
-	pingDue        bool
+	isPingDue      bool
 	writeScheduled bool // a sender has been scheduled
-	writing        bool // a sender is writing; there is only one at a time
+	isWriting      bool // a sender is writing; there is only one at a time
 	closeCode      int  // non-zero once the connection is closing
 
 	ctx       context.Context // cancelled when the connection starts closing
@@ -84,24 +84,24 @@ type conn struct {
 func newConn(ws *websocket.Conn, caller httpx.Caller, now func() time.Time) *conn {
 	c := &conn{
 		ws: ws, personID: caller.ID(), sessionID: caller.Session.ID, sessionExpiresAt: caller.Session.ExpiresAt, now: now,
-		writeDone: make(chan struct{}), released: make(chan struct{}), readDone: make(chan struct{}),
+		writeDone: make(chan struct{}), removedFromHub: make(chan struct{}), readDone: make(chan struct{}),
 	}
 	c.ctx, c.stop = context.WithCancel(context.Background())
-	c.flush = c.write
-	c.netConn, _ = ws.NetConn().(*coalescingConn) // upgrade always creates this type
+	c.writeQueuedFrames = c.write
+	c.netConn, _ = ws.NetConn().(*writeMergingConn) // upgrade always creates this type
 	c.netConn.ignoreDeadlines = true
 	return c
 }
 
 // recordClientInfo records the client's program and operating system.
 func (c *conn) recordClientInfo(record *DeviceRecord, program string) {
-	program, ok := text.CleanLine(program, 0, maxProgramRunes)
+	program, ok := text.CleanLine(program, 0, maxProgramNameRunes)
 	if !ok {
 		program = ""
 	}
 	record.IsBrowser = c.isBrowser
-	if record.ProgramVersion, record.OperatingSystem = parseProgram(program); c.isBrowser {
-		record.OperatingSystem = systemOf(c.userAgent)
+	if record.ProgramVersion, record.OperatingSystem = parseProgramAndOS(program); c.isBrowser {
+		record.OperatingSystem = operatingSystemOf(c.userAgent)
 	}
 }
 
@@ -115,16 +115,17 @@ func (c *conn) Revision() int { return c.protocolRevision }
 // connection; the client then reconnects and resumes. A frame of any size is accepted into an empty queue.
 func (c *conn) Deliver(f *engine.Frame) { c.deliver(f, false) }
 
-// deliver queues a frame. An urgent frame moves the connection ahead of those waiting for broadcasts.
+// deliver queues a frame. If urgent is true, this connection is written before the connections that have only
+// broadcasts queued.
 func (c *conn) deliver(f *engine.Frame, urgent bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.closeCode != 0 {
 		return // it would never be sent
 	}
-	size, queued := f.Weight(), c.queue.len()
-	if c.chargeQuota(size) > maxQueuedBytes && queued > 0 || queued >= protocol.MaxQueuedMessages {
-		c.releaseQuota(f)
+	size, queued := f.QueuedSizeBytes(), c.queue.len()
+	if c.addQueuedBytesToQuota(size) > maxQueuedBytes && queued > 0 || queued >= protocol.MaxQueuedMessages {
+		c.subtractFrameFromQuota(f)
 		c.closeWithLocked(protocol.CloseSlow)
 		return
 	}
@@ -134,18 +135,18 @@ func (c *conn) deliver(f *engine.Frame, urgent bool) {
 
 // scheduleWrite asks the sender pool to flush the connection. The caller must hold c.mu.
 func (c *conn) scheduleWrite(urgent bool) {
-	if !c.writing && (!c.writeScheduled || urgent) {
+	if !c.isWriting && (!c.writeScheduled || urgent) {
 		c.writeScheduled = true
-		c.senders.add(c.flush, urgent)
+		c.senders.add(c.writeQueuedFrames, urgent)
 	}
 }
 
-// releaseQuota returns a frame's bytes to the person's quota.
-func (c *conn) releaseQuota(f *engine.Frame) { c.chargeQuota(-f.Weight()) }
+// subtractFrameFromQuota returns a frame's bytes to the person's quota.
+func (c *conn) subtractFrameFromQuota(f *engine.Frame) { c.addQueuedBytesToQuota(-f.QueuedSizeBytes()) }
 
-// chargeQuota adds n to the person's queued bytes and returns the total. It returns 0 if n is 0, as for a shared
-// frame.
-func (c *conn) chargeQuota(n int64) int64 {
+// addQueuedBytesToQuota adds n to the person's queued bytes and returns the total. It returns 0 if n is 0, as for a
+// shared frame.
+func (c *conn) addQueuedBytesToQuota(n int64) int64 {
 	if n == 0 {
 		return 0
 	}
@@ -163,7 +164,7 @@ func (c *conn) Send(m protocol.Message) {
 	c.deliver(engine.NewFrame(data, nil), true)
 }
 
-// closeWith starts closing the connection. The first code wins.
+// closeWith starts closing the connection with a close code. If it is called again, the first code is kept.
 func (c *conn) closeWith(code int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -181,8 +182,8 @@ func (c *conn) closeWithLocked(code int) {
 	c.scheduleWrite(false)
 }
 
-// startPings pings the client periodically. It closes the connection when the session expires, or when a ping is still
-// unsent at the time of the next.
+// startPings pings the client periodically. It closes the connection when the session expires, or when the previous
+// ping has still not been sent.
 func (c *conn) startPings() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -193,11 +194,11 @@ func (c *conn) startPings() {
 		}
 		c.mu.Lock()
 		defer c.mu.Unlock()
-		if c.pingDue {
+		if c.isPingDue {
 			c.closeWithLocked(websocket.CloseGoingAway)
 		}
 		if c.closeCode == 0 {
-			c.pingDue = true
+			c.isPingDue = true
 			c.scheduleWrite(false)
 			timer.Reset(protocol.PingInterval)
 		}
@@ -212,7 +213,7 @@ func (c *conn) write() {
 	}
 	for {
 		f, more, closing := c.nextFrame()
-		c.netConn.moreFollows.Store(more)
+		c.netConn.moreMessagesFollow.Store(more)
 		var err error
 		switch {
 		case closing:
@@ -225,8 +226,8 @@ func (c *conn) write() {
 		case f == pingFrame:
 			err = c.ws.WriteControl(websocket.PingMessage, nil, time.Time{})
 		default:
-			err = c.send(f)
-			c.releaseQuota(f)
+			err = c.writeFrame(f)
+			c.subtractFrameFromQuota(f)
 		}
 		if err != nil {
 			c.closeWith(websocket.CloseGoingAway)
@@ -234,13 +235,13 @@ func (c *conn) write() {
 	}
 }
 
-// beginWrite reports whether this sender is the first to claim the connection.
+// beginWrite marks the connection as being written. It returns false if another goroutine is already writing.
 func (c *conn) beginWrite() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	first := c.writeScheduled
 	if first {
-		c.writeScheduled, c.writing = false, true
+		c.writeScheduled, c.isWriting = false, true
 	}
 	return first
 }
@@ -248,26 +249,26 @@ func (c *conn) beginWrite() bool {
 // pingFrame is a sentinel that stands for a ping.
 var pingFrame = new(engine.Frame)
 
-// nextFrame returns the next frame to write, pings first, and whether another is ready to follow. After it returns nil
-// without ended, the next Deliver schedules a new sender.
+// nextFrame returns the next frame to write, and whether another frame is ready. Pings come first. If it returns nil
+// and closing is false, the next Deliver schedules a new write.
 func (c *conn) nextFrame() (f *engine.Frame, more, closing bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	switch {
 	case c.closeCode != 0:
 		return nil, false, true
-	case c.pingDue:
-		c.pingDue = false
+	case c.isPingDue:
+		c.isPingDue = false
 		return pingFrame, false, false
 	case c.queue.len() == 0:
-		c.writing = false
+		c.isWriting = false
 		return nil, false, false
 	}
 	f = c.queue.pop()
-	return f, c.queue.len() > 0 && c.queue.items[0].Ready(), false
+	return f, c.queue.len() > 0 && c.queue.items[0].IsEncoded(), false
 }
 
-func (c *conn) send(f *engine.Frame) error {
+func (c *conn) writeFrame(f *engine.Frame) error {
 	data, prepared := f.Content() // may block while encoding
 	if c.ctx.Err() != nil {
 		c.netConn.setCloseDeadline() // renew the deadline: a timed-out write would also lose the close frame
@@ -288,7 +289,7 @@ func (c *conn) sendClose() {
 	if err != nil || c.closeCode == protocol.CloseSlow || c.closeCode == protocol.CloseReplaced {
 		return // the peer is not reading
 	}
-	// Wait for the peer's close frame. Closing the TCP connection earlier could discard the code unread.
+	// Wait for the peer's close frame. If the TCP connection closed earlier, the peer might never read the close code.
 	select {
 	case <-c.readDone:
 	case <-time.After(closeTimeout):

@@ -70,7 +70,7 @@ func newPipeConn(t *testing.T, h *Hub, person string) pipeConn {
 	}
 	p.writeCount.Store(0)
 	p.conn = newConn(ws, httpx.Caller{Person: roster.Person{ID: roster.PersonID(person)}, Session: account.Session{ExpiresAt: time.Now().Add(time.Hour)}}, time.Now)
-	if code := h.join(p.conn); code != 0 {
+	if code := h.addConn(p.conn); code != 0 {
 		t.Fatal(code)
 	}
 	t.Cleanup(func() {
@@ -80,15 +80,15 @@ func newPipeConn(t *testing.T, h *Hub, person string) pipeConn {
 	return p
 }
 
-// stalledConn returns a hub socket whose queue is never drained.
-func stalledConn(t *testing.T, h *Hub, person string) *conn {
+// newStalledConn returns a hub socket whose queue is never drained.
+func newStalledConn(t *testing.T, h *Hub, person string) *conn {
 	t.Helper()
 	c := newPipeConn(t, h, person).conn
-	c.writing = true
+	c.isWriting = true
 	return c
 }
 
-func (c *conn) ended() bool { return c.ctx.Err() != nil }
+func (c *conn) isClosing() bool { return c.ctx.Err() != nil }
 
 // isDone reports whether the connection has shut down completely.
 func (c *conn) isDone() bool {
@@ -100,15 +100,15 @@ func (c *conn) isDone() bool {
 	}
 }
 
-// deliverRange delivers numbered messages.
-func (p pipeConn) deliverRange(from, to int) {
+// deliverNumberedMessages delivers numbered messages.
+func (p pipeConn) deliverNumberedMessages(from, to int) {
 	for i := from; i < to; i++ {
 		p.Deliver(engine.NewFrame([]byte(strconv.Itoa(i)), nil))
 	}
 }
 
-// expectRange reads the numbered messages sent by deliverRange.
-func (p pipeConn) expectRange(t *testing.T, from, to int) {
+// expectNumberedMessages reads the numbered messages sent by deliverNumberedMessages.
+func (p pipeConn) expectNumberedMessages(t *testing.T, from, to int) {
 	t.Helper()
 	for i := from; i < to; i++ {
 		if _, got, err := p.peer.ReadMessage(); err != nil || string(got) != strconv.Itoa(i) {
@@ -127,10 +127,10 @@ func TestBlockedConnectionsDoNotDelayOthers(t *testing.T) { // [R7]
 		start := time.Now()
 		for _, p := range all {
 			p.startPings()
-			p.deliverRange(0, 3)
+			p.deliverNumberedMessages(0, 3)
 		}
 		last := all[len(all)-1] // none of the earlier peers reads
-		if last.expectRange(t, 0, 3); time.Since(start) > 0 {
+		if last.expectNumberedMessages(t, 0, 3); time.Since(start) > 0 {
 			t.Errorf("reading connection was delayed by %s", time.Since(start))
 		}
 		last.peer.SetPingHandler(func(string) error { return nil })
@@ -148,11 +148,11 @@ func TestBlockedConnectionsDoNotDelayOthers(t *testing.T) { // [R7]
 func TestSlowEncodingDoesNotLoseCloseCode(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := newPipeConn(t, NewHub(1), "one")
-		p.writing = true // a sender holds the frame and waits for it to be encoded
+		p.isWriting = true // a sender holds the frame and waits for it to be encoded
 		p.closeWith(protocol.CloseRestart)
 		time.Sleep(2 * closeTimeout)
-		go func() { _ = p.send(engine.NewFrame([]byte("0"), nil)); p.sendClose(); _ = p.ws.Close() }()
-		p.expectRange(t, 0, 1)
+		go func() { _ = p.writeFrame(engine.NewFrame([]byte("0"), nil)); p.sendClose(); _ = p.ws.Close() }()
+		p.expectNumberedMessages(t, 0, 1)
 		if _, _, err := p.peer.ReadMessage(); !websocket.IsCloseError(err, protocol.CloseRestart) {
 			t.Error(err)
 		}
@@ -166,16 +166,16 @@ func TestCommandResultHasPriority(t *testing.T) {
 		h := NewHub(2)
 		other, voter := newPipeConn(t, h, "other"), newPipeConn(t, h, "voter")
 		h.senders.senderStarting = true // keeps the pool from starting a sender
-		other.deliverRange(0, 1)
-		voter.deliverRange(0, 1)
+		other.deliverNumberedMessages(0, 1)
+		voter.deliverNumberedMessages(0, 1)
 		voter.Send(protocol.Message{Type: protocol.TypeDone})
-		go h.senders.next().pop()()
-		voter.expectRange(t, 0, 1)
+		go h.senders.nextQueue().pop()()
+		voter.expectNumberedMessages(t, 0, 1)
 		if _, got, err := voter.peer.ReadMessage(); err != nil || !bytes.Contains(got, []byte(protocol.TypeDone)) || other.writeCount.Load() > 0 {
 			t.Errorf("%s, %v, after %d writes to the other", got, err, other.writeCount.Load())
 		}
 		go h.senders.run()
-		other.expectRange(t, 0, 1)
+		other.expectNumberedMessages(t, 0, 1)
 		if synctest.Wait(); voter.writeCount.Load() != 1 {
 			t.Errorf("%d writes to the voter", voter.writeCount.Load())
 		}
@@ -185,10 +185,10 @@ func TestCommandResultHasPriority(t *testing.T) {
 func TestQueuedMessagesAreCoalesced(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := newPipeConn(t, NewHub(1), "one")
-		p.deliverRange(0, 1)
+		p.deliverNumberedMessages(0, 1)
 		synctest.Wait() // this one is being written
-		p.deliverRange(1, 100)
-		if p.expectRange(t, 0, 100); p.writeCount.Load() != 2 {
+		p.deliverNumberedMessages(1, 100)
+		if p.expectNumberedMessages(t, 0, 100); p.writeCount.Load() != 2 {
 			t.Errorf("%d writes", p.writeCount.Load())
 		}
 	})
@@ -197,20 +197,20 @@ func TestQueuedMessagesAreCoalesced(t *testing.T) {
 func TestLongMessagesKeepOrder(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := newPipeConn(t, NewHub(1), "one")
-		p.deliverRange(0, 1)
+		p.deliverNumberedMessages(0, 1)
 		synctest.Wait()
-		long := bytes.Repeat([]byte("họp "), maxCoalescedBytes)
-		p.deliverRange(1, 5)
+		long := bytes.Repeat([]byte("họp "), maxMergedWriteBytes)
+		p.deliverNumberedMessages(1, 5)
 		p.Deliver(engine.NewFrame(long, nil))
 		p.Deliver(engine.NewFrame(long, PrepareMessage(long)))
-		p.deliverRange(5, 9)
-		p.expectRange(t, 0, 5)
+		p.deliverNumberedMessages(5, 9)
+		p.expectNumberedMessages(t, 0, 5)
 		for range 2 {
 			if _, got, err := p.peer.ReadMessage(); err != nil || !bytes.Equal(got, long) {
 				t.Fatalf("%d bytes, %v", len(got), err)
 			}
 		}
-		p.expectRange(t, 5, 9)
+		p.expectNumberedMessages(t, 5, 9)
 	})
 }
 
@@ -236,37 +236,37 @@ func TestQueuedBytesAreBounded(t *testing.T) {
 	data := make([]byte, protocol.MaxServerMessage)
 	large := engine.NewFrame(data, nil)
 	fill := func(c *conn, limit int) (count int) {
-		for ; count < limit && !c.ended(); count++ {
+		for ; count < limit && !c.isClosing(); count++ {
 			c.Deliver(large)
 		}
 		return count
 	}
-	session, two, other := stalledConn(t, h, "one"), stalledConn(t, h, "one"), stalledConn(t, h, "other")
+	session, two, other := newStalledConn(t, h, "one"), newStalledConn(t, h, "one"), newStalledConn(t, h, "other")
 	const fits = maxQueuedBytes / protocol.MaxServerMessage
-	if n := fill(session, fits); n != fits || session.ended() {
+	if n := fill(session, fits); n != fits || session.isClosing() {
 		t.Fatalf("ended after %d of %d messages", n, fits)
 	}
 	two.Deliver(large) // the first is always taken
-	if two.ended() {
+	if two.isClosing() {
 		t.Fatal("ended by its first message")
 	}
-	if fill(two, 1); !two.ended() || two.closeCode != protocol.CloseSlow {
-		t.Errorf("a second socket has more: ended %v with %d", two.ended(), two.closeCode)
+	if fill(two, 1); !two.isClosing() || two.closeCode != protocol.CloseSlow {
+		t.Errorf("a second socket has more: ended %v with %d", two.isClosing(), two.closeCode)
 	}
-	if n := fill(other, fits); n != fits || other.ended() {
+	if n := fill(other, fits); n != fits || other.isClosing() {
 		t.Errorf("another person's connection was closed after %d messages", n)
 	}
 	for range protocol.MaxQueuedMessages - fits {
 		session.Deliver(engine.NewFrame(data, "of all")) // a shared frame does not count towards the quota
 	}
-	if session.ended() {
+	if session.isClosing() {
 		t.Error("connection was closed because of shared frames")
 	}
-	h.leave(two)
+	h.removeConn(two)
 	for range fits {
-		session.releaseQuota(session.queue.pop())
+		session.subtractFrameFromQuota(session.queue.pop())
 	}
-	if fill(session, 1); session.ended() {
+	if fill(session, 1); session.isClosing() {
 		t.Error("sent frames or closed connections still count towards the quota")
 	}
 }

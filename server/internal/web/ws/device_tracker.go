@@ -37,10 +37,10 @@ type DeviceTracker struct {
 	fileMu sync.Mutex // held while the file is read or written
 	loaded bool
 
-	mu        sync.Mutex
-	bySession map[string]DeviceRecord
-	savedAt   time.Time
-	dirty     bool
+	mu                sync.Mutex
+	bySession         map[string]DeviceRecord
+	savedAt           time.Time
+	hasUnsavedChanges bool
 }
 
 // NewDeviceTracker creates a DeviceTracker that saves its records in store.
@@ -48,8 +48,8 @@ func NewDeviceTracker(store kvstore.Store, now func() time.Time) *DeviceTracker 
 	return &DeviceTracker{store: store, now: now, bySession: map[string]DeviceRecord{}, savedAt: now()}
 }
 
-// Touch marks a device as seen now and applies change, which may be nil.
-func (t *DeviceTracker) Touch(sessionID string, change func(*DeviceRecord)) {
+// MarkSeen marks a device as seen now and applies change, which may be nil.
+func (t *DeviceTracker) MarkSeen(sessionID string, change func(*DeviceRecord)) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	record, ok := t.bySession[sessionID]
@@ -60,7 +60,7 @@ func (t *DeviceTracker) Touch(sessionID string, change func(*DeviceRecord)) {
 	if change != nil {
 		change(&record)
 	}
-	t.bySession[sessionID], t.dirty = record, true
+	t.bySession[sessionID], t.hasUnsavedChanges = record, true
 }
 
 // evictOldest removes the least recently seen tenth of the devices. The caller must hold t.mu.
@@ -109,9 +109,9 @@ func (t *DeviceTracker) load(ctx context.Context) error {
 func (t *DeviceTracker) save(ctx context.Context, force bool) error {
 	now := t.now()
 	t.mu.Lock()
-	due := t.dirty && (force || now.Sub(t.savedAt) >= deviceSaveInterval || now.Before(t.savedAt))
+	due := t.hasUnsavedChanges && (force || now.Sub(t.savedAt) >= deviceSaveInterval || now.Before(t.savedAt))
 	if due {
-		t.savedAt, t.dirty = now, false
+		t.savedAt, t.hasUnsavedChanges = now, false
 	}
 	t.mu.Unlock()
 	if !due {
@@ -137,8 +137,8 @@ var userAgentSystems = [][2]string{
 	{"Macintosh", protocol.SystemMac}, {"Linux", protocol.SystemLinux},
 }
 
-// systemOf returns the operating system named in a User-Agent, or "".
-func systemOf(userAgent string) string {
+// operatingSystemOf returns the operating system named in a User-Agent, or "".
+func operatingSystemOf(userAgent string) string {
 	for _, s := range userAgentSystems {
 		if strings.Contains(userAgent, s[0]) {
 			return s[1]
@@ -147,8 +147,8 @@ func systemOf(userAgent string) string {
 	return ""
 }
 
-// parseProgram splits a client string such as "phonghop 1.0 (android)" into program and operating system.
-func parseProgram(program string) (name, system string) {
+// parseProgramAndOS splits a client string such as "phonghop 1.0 (android)" into program and operating system.
+func parseProgramAndOS(program string) (name, system string) {
 	name, rest, ok := strings.Cut(program, " (")
 	system, closed := strings.CutSuffix(rest, ")")
 	for _, s := range userAgentSystems {

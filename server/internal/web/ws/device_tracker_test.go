@@ -15,14 +15,14 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func TestProgramsAndSystems(t *testing.T) { // [H37]
+func TestParseProgramAndOperatingSystem(t *testing.T) { // [H37]
 	for program, want := range map[string][2]string{
 		"phonghop 1.0 (android)": {"phonghop 1.0", protocol.SystemAndroid},
 		"phonghop 1.0":           {"phonghop 1.0", ""},
 		"viewer (beta)":          {"viewer (beta)", ""},
 		"":                       {"", ""},
 	} {
-		if name, system := parseProgram(program); [2]string{name, system} != want {
+		if name, system := parseProgramAndOS(program); [2]string{name, system} != want {
 			t.Errorf("%q: %q, %q", program, name, system)
 		}
 	}
@@ -32,15 +32,15 @@ func TestProgramsAndSystems(t *testing.T) { // [H37]
 		"Mozilla/5.0 (iPad; CPU OS 17_0 like Mac OS X)":               protocol.SystemIOS,
 		"curl/8": "",
 	} {
-		if got := systemOf(userAgent); got != want {
+		if got := operatingSystemOf(userAgent); got != want {
 			t.Errorf("%s: %q, want %q", userAgent, got, want)
 		}
 	}
 }
 
-func TestALongProgramIsNotRemembered(t *testing.T) { // [H37]
+func TestOverlongProgramNameIsNotStored(t *testing.T) { // [H37]
 	var to DeviceRecord
-	for _, n := range []int{maxProgramRunes + 1, 16 * maxProgramRunes} {
+	for _, n := range []int{maxProgramNameRunes + 1, 16 * maxProgramNameRunes} {
 		if (&conn{}).recordClientInfo(&to, strings.Repeat("x", n)); to.ProgramVersion != "" {
 			t.Errorf("stored %d characters of a program name of %d, want none", len(to.ProgramVersion), n)
 		}
@@ -59,7 +59,7 @@ func TestDeviceSaveTimesOut(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		start := time.Now()
 		s := &Handler{Responder: &httpx.Responder{Log: slog.New(slog.DiscardHandler)}, Config: Config{Devices: NewDeviceTracker(hangingStore{}, time.Now)}}
-		s.Devices.Touch("a", nil)
+		s.Devices.MarkSeen("a", nil)
 		s.saveDevices(true)
 		if took := time.Since(start); took > 10*time.Second {
 			t.Errorf("it took %s", took)
@@ -76,7 +76,7 @@ func TestDevicesAreRemembered(t *testing.T) {
 	written := func() bool { f, _, _ := store.Open(t.Context(), deviceRecordsKey); return f.At.Equal(now) }
 	for i := range maxTrackedDevices + 1 {
 		now = now.Add(time.Second)
-		h.Touch(fmt.Sprint("s", i), nil)
+		h.MarkSeen(fmt.Sprint("s", i), nil)
 	}
 	if _, hasOldest := h.bySession["s0"]; hasOldest || len(h.bySession) > maxTrackedDevices {
 		t.Errorf("%d devices are remembered, the first too: %t", len(h.bySession), hasOldest)
@@ -84,7 +84,7 @@ func TestDevicesAreRemembered(t *testing.T) {
 	if err := h.save(t.Context(), false); err != nil || !written() {
 		t.Error("not written", err)
 	}
-	h.Touch("late", func(c *DeviceRecord) { c.OperatingSystem = protocol.SystemLinux })
+	h.MarkSeen("late", func(c *DeviceRecord) { c.OperatingSystem = protocol.SystemLinux })
 	now = now.Add(time.Second)
 	if err := h.save(t.Context(), false); err != nil || written() {
 		t.Error("written again at once", err)
@@ -93,7 +93,7 @@ func TestDevicesAreRemembered(t *testing.T) {
 		t.Error("not written at the end", err)
 	}
 	next := NewDeviceTracker(store, clock)
-	next.Touch("s9", nil)
+	next.MarkSeen("s9", nil)
 	all, err := next.All(t.Context())
 	if err != nil || all["late"].OperatingSystem != protocol.SystemLinux || !all["s9"].LastSeen.Equal(now) {
 		t.Errorf("%d, %+v, %v", len(all), all["late"], err)

@@ -31,22 +31,22 @@ type Config struct {
 
 	// The fields below are sent in the welcome message; see web.Config.
 	RoomID, ProgramVersion string
-	AdvertisedAddress      httpx.AddressFunc // may be nil
-	FallbackAddr           func() string     // may be nil
+	AdvertisedAddress      httpx.AdvertisedAddressFunc // may be nil
+	FallbackAddr           func() string               // may be nil
 }
 
 // Handler serves the WebSocket endpoint. It is safe for concurrent use.
 type Handler struct {
 	Config
 	*httpx.Responder
-	tickets                     *ticketStore
-	hostWarning, upgradeWarning rate.Sometimes // limit the warnings about a misconfigured proxy
+	tickets                                   *ticketStore
+	hostWarningLimiter, upgradeWarningLimiter rate.Sometimes // limit the warnings about a misconfigured proxy
 }
 
 // NewHandler creates a Handler.
 func NewHandler(c Config, responder *httpx.Responder) *Handler {
 	h := &Handler{Config: c, Responder: responder, tickets: newTicketStore(c.Now)}
-	h.hostWarning.Interval, h.upgradeWarning.Interval = time.Minute, time.Minute
+	h.hostWarningLimiter.Interval, h.upgradeWarningLimiter.Interval = time.Minute, time.Minute
 	return h
 }
 
@@ -56,7 +56,7 @@ func (h *Handler) Close(ctx context.Context) error {
 	return h.Hub.close(ctx)
 }
 
-func (h *Handler) fallback() string {
+func (h *Handler) fallbackAddress() string {
 	if h.FallbackAddr == nil {
 		return ""
 	}
@@ -68,12 +68,12 @@ func (h *Handler) warnSocketRefused(r *http.Request) {
 	origin := r.Header.Get("Origin")
 	switch u, err := url.Parse(origin); {
 	case !websocket.IsWebSocketUpgrade(r) && r.Header.Get("Sec-WebSocket-Key") != "":
-		h.upgradeWarning.Do(func() {
+		h.upgradeWarningLimiter.Do(func() {
 			h.Log.Warn("WebSocket refused: the Upgrade header is missing. A reverse proxy must pass it on; in nginx add: " +
 				"proxy_http_version 1.1; proxy_set_header Upgrade $http_upgrade; proxy_set_header Connection upgrade;")
 		})
 	case origin != "" && err == nil && !strings.EqualFold(u.Host, r.Host):
-		h.hostWarning.Do(func() {
+		h.hostWarningLimiter.Do(func() {
 			h.Log.Warn("WebSocket refused: the Host header differs from the page's Origin. A reverse proxy must pass on Host, with its port; in nginx add: "+
 				"proxy_set_header Host $http_host;", "host", fmt.Sprintf("%.100s", r.Host), "origin", fmt.Sprintf("%.100s", origin))
 		})
@@ -99,7 +99,7 @@ var upgrader = websocket.Upgrader{
 func upgrade(w http.ResponseWriter, r *http.Request) (*websocket.Conn, error) {
 	u := upgrader
 	u.EnableCompression = r.Header.Get("Origin") == ""
-	ws, err := u.Upgrade(coalescingHijacker{w}, r, nil)
+	ws, err := u.Upgrade(writeMergingHijacker{w}, r, nil)
 	if err == nil {
 		ws.EnableWriteCompression(false) // enabled per message, for prepared broadcasts
 	}
@@ -109,7 +109,7 @@ func upgrade(w http.ResponseWriter, r *http.Request) (*websocket.Conn, error) {
 // ServeHTTP serves a WebSocket. Without a session it upgrades and then closes with CloseSignIn, because browser scripts
 // can read a close code but not the status of a failed upgrade.
 func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	caller, err := h.socketCaller(r)
+	caller, err := h.authenticateSocket(r)
 	if err != nil && !h.IsSignInRequired(r, err) {
 		h.WriteError(w, r, err)
 		return
@@ -127,14 +127,14 @@ func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	c := newConn(ws, caller, h.Now)
-	if code := h.Hub.join(c); code != 0 {
+	if code := h.Hub.addConn(c); code != 0 {
 		c.netConn.setCloseDeadline()
 		closeNow(ws, code)
 		return
 	}
 	c.userAgent, c.isBrowser = r.UserAgent(), r.Header.Get("Origin") != ""
-	c.advertisedAddress = h.AdvertisedAddress.For(r)
-	defer h.Hub.leave(c)
+	c.advertisedAddress = h.AdvertisedAddress.ForRequest(r)
+	defer h.Hub.removeConn(c)
 	defer h.recordDisconnect(c)
 	c.startPings()
 	// Check again: a sign-out or removal just before hub.join would not have closed this connection.
@@ -151,7 +151,7 @@ func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 // recordDisconnect updates the device's last-seen time.
 func (h *Handler) recordDisconnect(c *conn) {
 	if c.clientID != "" {
-		h.Devices.Touch(c.sessionID, nil)
+		h.Devices.MarkSeen(c.sessionID, nil)
 		h.saveDevices(false)
 	}
 }
@@ -161,12 +161,12 @@ func closeNow(ws *websocket.Conn, code int) {
 	_ = ws.Close()
 }
 
-// socketCaller authenticates a WebSocket request by ticket (browsers cannot set headers) or in the usual way.
-func (h *Handler) socketCaller(r *http.Request) (httpx.Caller, error) {
+// authenticateSocket authenticates a WebSocket request by ticket (browsers cannot set headers) or in the usual way.
+func (h *Handler) authenticateSocket(r *http.Request) (httpx.Caller, error) {
 	if ticketID := r.URL.Query().Get("ticket"); ticketID != "" {
 		token, ok := h.tickets.redeem(ticketID)
 		if !ok {
-			return httpx.Caller{}, httpx.ErrTicketUnavailable
+			return httpx.Caller{}, httpx.ErrSocketTicketUnavailable
 		}
 		return h.Auth.AuthenticateToken(r.Context(), token)
 	}

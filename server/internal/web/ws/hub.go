@@ -27,11 +27,11 @@ type Hub struct {
 	wg       sync.WaitGroup
 	senders  senderPool
 
-	mu       sync.Mutex
-	closed   bool
-	conns    map[*conn]struct{}
-	byPerson map[string]*personQuota
-	byClient map[clientKey]*conn
+	mu            sync.Mutex
+	closed        bool
+	conns         map[*conn]struct{}
+	quotaByPerson map[string]*personQuota
+	connByClient  map[clientKey]*conn
 }
 
 // clientKey identifies one client program of a person.
@@ -39,14 +39,14 @@ type clientKey struct{ person, client string }
 
 // NewHub creates a Hub that accepts at most maxConns connections.
 func NewHub(maxConns int) *Hub {
-	return &Hub{maxConns: maxConns, conns: map[*conn]struct{}{}, byPerson: map[string]*personQuota{}, byClient: map[clientKey]*conn{}}
+	return &Hub{maxConns: maxConns, conns: map[*conn]struct{}{}, quotaByPerson: map[string]*personQuota{}, connByClient: map[clientKey]*conn{}}
 }
 
-// join adds a connection. It returns 0, or the close code to reject it with.
-func (h *Hub) join(c *conn) (code int) {
+// addConn adds a connection. It returns 0, or the close code to reject it with.
+func (h *Hub) addConn(c *conn) (code int) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	quota := h.byPerson[c.personID]
+	quota := h.quotaByPerson[c.personID]
 	switch {
 	case h.closed:
 		return protocol.CloseRestart
@@ -54,7 +54,7 @@ func (h *Hub) join(c *conn) (code int) {
 		return protocol.CloseBusy
 	case quota == nil:
 		quota = &personQuota{}
-		h.byPerson[c.personID] = quota
+		h.quotaByPerson[c.personID] = quota
 	}
 	h.conns[c] = struct{}{}
 	quota.socketCount++
@@ -63,19 +63,19 @@ func (h *Hub) join(c *conn) (code int) {
 	return 0
 }
 
-// leave removes a connection. Nothing may be delivered to it afterwards.
-func (h *Hub) leave(c *conn) {
+// removeConn removes a connection. Nothing may be delivered to it afterwards.
+func (h *Hub) removeConn(c *conn) {
 	h.mu.Lock()
 	delete(h.conns, c)
 	c.quota.queuedBytes.Add(-c.queuedBytes.Swap(0))
 	if c.quota.socketCount--; c.quota.socketCount == 0 {
-		delete(h.byPerson, c.personID)
+		delete(h.quotaByPerson, c.personID)
 	}
-	if k := (clientKey{c.personID, c.clientID}); h.byClient[k] == c {
-		delete(h.byClient, k)
+	if k := (clientKey{c.personID, c.clientID}); h.connByClient[k] == c {
+		delete(h.connByClient, k)
 	}
 	h.mu.Unlock()
-	close(c.released)
+	close(c.removedFromHub)
 	h.wg.Done()
 }
 
@@ -84,23 +84,23 @@ func (h *Hub) leave(c *conn) {
 func (h *Hub) registerClient(ctx context.Context, c *conn, client string) error {
 	h.mu.Lock()
 	k := clientKey{c.personID, client}
-	older := h.byClient[k]
-	c.clientID, h.byClient[k] = client, c
+	older := h.connByClient[k]
+	c.clientID, h.connByClient[k] = client, c
 	h.mu.Unlock()
 	if older == nil {
 		return nil
 	}
 	older.closeWith(protocol.CloseReplaced)
 	select {
-	case <-older.released:
+	case <-older.removedFromHub:
 		return nil
 	case <-ctx.Done():
 		return ctx.Err()
 	}
 }
 
-// Sessions returns the IDs of the sessions with an open connection.
-func (h *Hub) Sessions() map[string]bool {
+// ConnectedSessionIDs returns the IDs of the sessions with an open connection.
+func (h *Hub) ConnectedSessionIDs() map[string]bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	out := make(map[string]bool, len(h.conns))
@@ -110,8 +110,8 @@ func (h *Hub) Sessions() map[string]bool {
 	return out
 }
 
-// Count returns the number of open connections.
-func (h *Hub) Count() int {
+// ConnCount returns the number of open connections.
+func (h *Hub) ConnCount() int {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return len(h.conns)

@@ -3,8 +3,8 @@ package ws
 import "sync"
 
 // senderPool writes to the connections that have queued frames. A few goroutines serve a thousand connections, which
-// saves memory and wake-ups. A blocked connection delays no other: while work is queued, a spare goroutine is always
-// starting.
+// saves memory and wake-ups. A blocked connection does not delay the others, because the pool starts another goroutine
+// whenever work is waiting.
 type senderPool struct {
 	mu             sync.Mutex
 	urgentQueue    fifo[func()] // served first
@@ -21,11 +21,11 @@ func (s *senderPool) add(send func(), urgent bool) {
 	} else {
 		s.normalQueue.push(send)
 	}
-	s.spawnIfNeeded()
+	s.startSenderIfNeeded()
 }
 
-// next returns the queue to serve next, or nil if both are empty. The caller must hold s.mu.
-func (s *senderPool) next() *fifo[func()] {
+// nextQueue returns the queue to serve next, or nil if both are empty. The caller must hold s.mu.
+func (s *senderPool) nextQueue() *fifo[func()] {
 	switch {
 	case s.urgentQueue.len() > 0:
 		return &s.urgentQueue
@@ -35,9 +35,9 @@ func (s *senderPool) next() *fifo[func()] {
 	return nil
 }
 
-// spawnIfNeeded starts a goroutine if work is queued and none is starting. The caller must hold s.mu.
-func (s *senderPool) spawnIfNeeded() {
-	if !s.senderStarting && s.next() != nil {
+// startSenderIfNeeded starts a goroutine if work is queued and none is starting. The caller must hold s.mu.
+func (s *senderPool) startSenderIfNeeded() {
+	if !s.senderStarting && s.nextQueue() != nil {
 		s.senderStarting = true
 		go s.run()
 	}
@@ -46,9 +46,9 @@ func (s *senderPool) spawnIfNeeded() {
 func (s *senderPool) run() {
 	s.mu.Lock()
 	s.senderStarting = false
-	for q := s.next(); q != nil; q = s.next() {
+	for q := s.nextQueue(); q != nil; q = s.nextQueue() {
 		send := q.pop()
-		s.spawnIfNeeded()
+		s.startSenderIfNeeded()
 		s.mu.Unlock()
 		send()
 		s.mu.Lock()

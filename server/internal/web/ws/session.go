@@ -18,16 +18,16 @@ import (
 
 // socketSession is the protocol state of one WebSocket connection.
 type socketSession struct {
-	handler        *Handler
-	conn           *conn
-	clientID       string // set by the hello
-	helloReceived  bool
-	subscribed     map[string]struct{}
-	subscribeLimit *rate.Limiter // each response may be large
+	handler           *Handler
+	conn              *conn
+	clientID          string // set by the hello
+	helloReceived     bool
+	subscribedStreams map[string]struct{}
+	subscribeLimit    *rate.Limiter // each response may be large
 }
 
 func newSocketSession(h *Handler, c *conn) *socketSession {
-	return &socketSession{handler: h, conn: c, subscribed: map[string]struct{}{}, subscribeLimit: rate.NewLimiter(messagesPerSecond, protocol.MaxStreams)}
+	return &socketSession{handler: h, conn: c, subscribedStreams: map[string]struct{}{}, subscribeLimit: rate.NewLimiter(messagesPerSecond, protocol.MaxStreams)}
 }
 
 func (s *socketSession) handle(ctx context.Context, m protocol.Message) error {
@@ -42,7 +42,7 @@ func (s *socketSession) handle(ctx context.Context, m protocol.Message) error {
 		return s.subscribe(ctx, m.Streams)
 	case protocol.TypeUnsubscribe:
 		for _, position := range m.Streams {
-			delete(s.subscribed, position.Stream)
+			delete(s.subscribedStreams, position.Stream)
 			if name, ok := protocol.ParseStream(position.Stream); ok && name.Private {
 				s.handler.Notes.Unsubscribe(s.conn, name.Meeting)
 				continue
@@ -77,14 +77,14 @@ func (s *socketSession) handleHello(ctx context.Context, m protocol.Message) err
 		return err
 	}
 	s.helloReceived, s.clientID = true, m.Client
-	s.handler.Devices.Touch(s.conn.sessionID, func(c *DeviceRecord) { s.conn.recordClientInfo(c, m.Program) })
+	s.handler.Devices.MarkSeen(s.conn.sessionID, func(c *DeviceRecord) { s.conn.recordClientInfo(c, m.Program) })
 	s.conn.protocolRevision = max(0, min(m.Revision, protocol.Revision))
 	if err := s.conn.extendReadDeadline(); err != nil {
 		return err
 	}
 	s.send(protocol.Message{Type: protocol.TypeWelcome, Version: protocol.Version, Revision: s.conn.protocolRevision, Now: s.handler.Registry.Now(),
 		Person: s.conn.personID, Room: s.handler.RoomID, Program: s.handler.ProgramVersion, Address: s.conn.advertisedAddress,
-		Standby: s.handler.fallback(), RenderVersion: document.RendererVersion})
+		Standby: s.handler.fallbackAddress(), RenderVersion: document.RendererVersion})
 	return s.subscribe(ctx, m.Streams)
 }
 
@@ -93,11 +93,11 @@ func (s *socketSession) subscribe(ctx context.Context, positions []protocol.Posi
 		if err := s.subscribeLimit.Wait(ctx); err != nil {
 			return err
 		}
-		if _, ok := s.subscribed[position.Stream]; !ok && len(s.subscribed) >= protocol.MaxStreams {
+		if _, ok := s.subscribedStreams[position.Stream]; !ok && len(s.subscribedStreams) >= protocol.MaxStreams {
 			s.send(protocol.Message{Type: protocol.TypeStream, Stream: position.Stream, Code: protocol.CodeTooMany})
 			continue
 		}
-		s.subscribed[position.Stream] = struct{}{}
+		s.subscribedStreams[position.Stream] = struct{}{}
 		if err := s.subscribeOne(ctx, position); err != nil {
 			return err
 		}
@@ -147,7 +147,7 @@ func (s *socketSession) handleCommand(ctx context.Context, m protocol.Message) e
 		Payload: cmd, AfterCommandID: m.After,
 		OnResult: func(res engine.Result) {
 			if res.Code != "" {
-				refuse(res.Code, res.What)
+				refuse(res.Code, res.RefusalSubject)
 				return
 			}
 			s.send(protocol.Message{Type: protocol.TypeDone, Command: m.Command, Stream: m.Stream, Positions: res.Positions})
@@ -214,7 +214,7 @@ func (s *socketSession) handleTaskCommand(ctx context.Context, m protocol.Messag
 		s.handler.Log.Error("cannot submit task command", "err", err)
 		refuse(protocol.CodeUnavailable, "")
 	case result.Code != "":
-		refuse(result.Code, result.What)
+		refuse(result.Code, result.RefusalSubject)
 	default:
 		s.send(protocol.Message{Type: protocol.TypeDone, Command: m.Command, Stream: m.Stream, Positions: result.Positions})
 	}

@@ -23,8 +23,8 @@ type ticketStore struct {
 }
 
 type ticket struct {
-	token   string
-	expires time.Time
+	sessionToken string
+	expires      time.Time
 }
 
 func newTicketStore(now func() time.Time) *ticketStore {
@@ -60,7 +60,7 @@ func (s *ticketStore) redeem(id string) (token string, ok bool) {
 	if !ok || s.now().After(t.expires) {
 		return "", false
 	}
-	return t.token, true
+	return t.sessionToken, true
 }
 
 // IssueTicket responds with a single-use ticket that opens a WebSocket as the caller.
@@ -68,7 +68,7 @@ func (h *Handler) IssueTicket(_ http.ResponseWriter, _ *http.Request, caller htt
 	id, ok := h.tickets.issue(caller.Token)
 	if !ok {
 		p := *httpx.ErrInternal
-		p.RetryAfter = httpx.WholeSeconds(ticketTTL)
+		p.RetryAfter = httpx.RoundUpToSeconds(ticketTTL)
 		return 0, nil, &p
 	}
 	return http.StatusCreated, map[string]string{"ticket": id}, nil

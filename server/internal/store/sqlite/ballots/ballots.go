@@ -256,7 +256,7 @@ func (s *Store) Claim(ctx context.Context, vote, person string, blinded []byte) 
 			return err
 		}
 		if b.Sealed {
-			return ballotbox.ErrSealed
+			return ballotbox.ErrVoteEnded
 		}
 		c.exec(`INSERT INTO claim (vote, person, blinded) VALUES (?, ?, ?) ON CONFLICT DO NOTHING`, vote, person, blinded)
 		if c.err != nil {
@@ -415,7 +415,7 @@ func (w *batchWriter) add(ballot ballotbox.Ballot) (rejection, err error) {
 		return rejection, err
 	}
 	if b.Sealed {
-		return ballotbox.ErrSealed, nil
+		return ballotbox.ErrVoteEnded, nil
 	}
 	s.data, s.changed = b.Insert(s.data, record, b.ballotsPerSlot), true
 	return nil, nil

@@ -20,8 +20,8 @@ type Accounts struct {
 	mu       sync.Mutex
 	secrets  map[roster.PersonID]string
 	accounts map[roster.PersonID]account.Account
-	sessions []account.Record // the oldest first
-	nextErr  error            // returned by the next RemoveSecret
+	sessions []account.StoredSession // the oldest first
+	nextErr  error                   // returned by the next RemoveSecret
 }
 
 // NewAccounts returns an empty store.
@@ -49,11 +49,11 @@ func (m *Accounts) Secret(_ context.Context, person roster.PersonID) (string, er
 }
 
 // SetSecret implements account.Store.
-func (m *Accounts) SetSecret(_ context.Context, person roster.PersonID, secret string) ([]account.Record, error) {
+func (m *Accounts) SetSecret(_ context.Context, person roster.PersonID, secret string) ([]account.StoredSession, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.replace(person, secret)
-	return m.revokeSessions(person, account.Hash{}), nil
+	return m.revokeSessions(person, account.TokenHash{}), nil
 }
 
 func (m *Accounts) replace(person roster.PersonID, secret string) {
@@ -88,7 +88,7 @@ func (m *Accounts) SwapState(_ context.Context, person roster.PersonID, old, sta
 }
 
 // ChangeSecret implements account.Store.
-func (m *Accounts) ChangeSecret(_ context.Context, person roster.PersonID, old, secret string, keepToken account.Hash) ([]account.Record, error) {
+func (m *Accounts) ChangeSecret(_ context.Context, person roster.PersonID, old, secret string, keepToken account.TokenHash) ([]account.StoredSession, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if !m.secretEquals(person, old) {
@@ -110,7 +110,7 @@ func (m *Accounts) RehashSecret(_ context.Context, person roster.PersonID, old, 
 }
 
 // RemoveSecret implements account.Store.
-func (m *Accounts) RemoveSecret(_ context.Context, person roster.PersonID) ([]account.Record, error) {
+func (m *Accounts) RemoveSecret(_ context.Context, person roster.PersonID) ([]account.StoredSession, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if err := m.nextErr; err != nil {
@@ -119,21 +119,21 @@ func (m *Accounts) RemoveSecret(_ context.Context, person roster.PersonID) ([]ac
 	}
 	delete(m.secrets, person)
 	delete(m.accounts, person)
-	return m.revokeSessions(person, account.Hash{}), nil
+	return m.revokeSessions(person, account.TokenHash{}), nil
 }
 
 // AddSession implements account.Store.
-func (m *Accounts) AddSession(_ context.Context, r account.Record, secret string, limit int) ([]account.Record, error) {
+func (m *Accounts) AddSession(_ context.Context, r account.StoredSession, secret string, limit int) ([]account.StoredSession, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if !m.secretEquals(r.Person, secret) {
 		return nil, account.ErrConflict
 	}
-	if slices.ContainsFunc(m.sessions, func(s account.Record) bool { return s.TokenHash == r.TokenHash }) {
+	if slices.ContainsFunc(m.sessions, func(s account.StoredSession) bool { return s.TokenHash == r.TokenHash }) {
 		return nil, errDuplicateToken
 	}
-	m.sessions = slices.DeleteFunc(m.sessions, func(s account.Record) bool {
-		return !s.ExpiresAt.After(r.StartedAt) && (s.PendingWipe == "" || !s.ExpiresAt.Add(account.WipeRetention).After(r.StartedAt))
+	m.sessions = slices.DeleteFunc(m.sessions, func(s account.StoredSession) bool {
+		return !s.ExpiresAt.After(r.StartedAt) && (s.PendingWipe == "" || !s.ExpiresAt.Add(account.PendingWipeRetention).After(r.StartedAt))
 	})
 	m.sessions = append(m.sessions, r)
 	ended := -limit
@@ -142,7 +142,7 @@ func (m *Accounts) AddSession(_ context.Context, r account.Record, secret string
 			ended++
 		}
 	}
-	return m.deleteSessions(func(s account.Record) bool {
+	return m.deleteSessions(func(s account.StoredSession) bool {
 		if s.Person != r.Person || s.PendingWipe != "" || ended <= 0 {
 			return false
 		}
@@ -152,7 +152,7 @@ func (m *Accounts) AddSession(_ context.Context, r account.Record, secret string
 }
 
 // Session implements account.Store.
-func (m *Accounts) Session(_ context.Context, token account.Hash) (account.Record, error) {
+func (m *Accounts) Session(_ context.Context, token account.TokenHash) (account.StoredSession, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for _, s := range m.sessions {
@@ -160,11 +160,11 @@ func (m *Accounts) Session(_ context.Context, token account.Hash) (account.Recor
 			return s, nil
 		}
 	}
-	return account.Record{}, account.ErrNoSession
+	return account.StoredSession{}, account.ErrNoSession
 }
 
 // Sessions implements account.Store.
-func (m *Accounts) Sessions(_ context.Context, person roster.PersonID) (out []account.Record, err error) {
+func (m *Accounts) Sessions(_ context.Context, person roster.PersonID) (out []account.StoredSession, err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for _, s := range slices.Backward(m.sessions) {
@@ -176,18 +176,18 @@ func (m *Accounts) Sessions(_ context.Context, person roster.PersonID) (out []ac
 }
 
 // EndSession implements account.Store.
-func (m *Accounts) EndSession(_ context.Context, token account.Hash) (account.Record, error) {
+func (m *Accounts) EndSession(_ context.Context, token account.TokenHash) (account.StoredSession, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	ended := m.deleteSessions(func(s account.Record) bool { return s.TokenHash == token })
+	ended := m.deleteSessions(func(s account.StoredSession) bool { return s.TokenHash == token })
 	if len(ended) == 0 {
-		return account.Record{}, account.ErrNoSession
+		return account.StoredSession{}, account.ErrNoSession
 	}
 	return ended[0], nil
 }
 
 // WipeSession implements account.Store.
-func (m *Accounts) WipeSession(_ context.Context, person roster.PersonID, id string) (account.Record, error) {
+func (m *Accounts) WipeSession(_ context.Context, person roster.PersonID, id string) (account.StoredSession, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for i, s := range m.sessions {
@@ -196,7 +196,7 @@ func (m *Accounts) WipeSession(_ context.Context, person roster.PersonID, id str
 			return s, nil
 		}
 	}
-	return account.Record{}, account.ErrNoSession
+	return account.StoredSession{}, account.ErrNoSession
 }
 
 func (m *Accounts) secretEquals(person roster.PersonID, secret string) bool {
@@ -205,7 +205,7 @@ func (m *Accounts) secretEquals(person roster.PersonID, secret string) bool {
 }
 
 // revokeSessions marks all of a person's sessions except keepToken with protocol.WipeSynced.
-func (m *Accounts) revokeSessions(person roster.PersonID, keepToken account.Hash) (ended []account.Record) {
+func (m *Accounts) revokeSessions(person roster.PersonID, keepToken account.TokenHash) (ended []account.StoredSession) {
 	for i, s := range m.sessions {
 		if s.Person == person && s.TokenHash != keepToken && s.PendingWipe == "" {
 			ended = append(ended, s)
@@ -216,8 +216,8 @@ func (m *Accounts) revokeSessions(person roster.PersonID, keepToken account.Hash
 }
 
 // deleteSessions removes and returns the sessions for which f is true.
-func (m *Accounts) deleteSessions(f func(account.Record) bool) (deleted []account.Record) {
-	m.sessions = slices.DeleteFunc(m.sessions, func(s account.Record) bool {
+func (m *Accounts) deleteSessions(f func(account.StoredSession) bool) (deleted []account.StoredSession) {
+	m.sessions = slices.DeleteFunc(m.sessions, func(s account.StoredSession) bool {
 		if !f(s) {
 			return false
 		}

@@ -30,7 +30,7 @@ func (m *AuditLog) Add(_ context.Context, entries ...protocol.SignInRecord) erro
 		m.entries = append(m.entries, entry)
 	}
 	newest := m.entries[len(m.entries)-1].At
-	for m.entries[0].At.Before(newest.Add(-audit.Retention)) {
+	for m.entries[0].At.Before(newest.Add(-audit.EntryRetention)) {
 		m.entries = m.entries[1:]
 	}
 	return nil
